@@ -169,24 +169,35 @@ static void fire_timers(struct vr_ring *ring)
 	}
 }
 
+/* The kernel has work for this thread. Linux 7.3 sometimes goes on saying so when it is done. */
+static bool is_announced(const struct vr_ring *ring)
+{
+	return IO_URING_READ_ONCE(*ring->uring.sq.kflags) & IORING_SQ_TASKRUN;
+}
+
 /*
  * Since Linux 6.13 a process that was woken gets one completion, however many there are, and 20
  * with each further call. What is answered together must be taken together: each acknowledgement
  * that is sent alone costs as much as one of all.
  */
-static void take_all(struct vr_ring *ring)
+static unsigned take_all(struct vr_ring *ring)
 {
-	const unsigned *flags = ring->uring.sq.kflags;
-	for (int n = 0; n < TAKES_MAX && IO_URING_READ_ONCE(*flags) & IORING_SQ_TASKRUN; n++)
-		if (io_uring_get_events(&ring->uring) < 0)
-			return; /* the next wait tells it */
+	unsigned ready = io_uring_cq_ready(&ring->uring);
+	for (int n = 0; n < TAKES_MAX && is_announced(ring); n++) {
+		unsigned had = ready;
+		io_uring_get_events(&ring->uring); /* the next wait tells an error */
+		ready = io_uring_cq_ready(&ring->uring);
+		if (ready == had)
+			break;
+	}
+	return ready;
 }
 
 static void dispatch(struct vr_ring *ring)
 {
 	struct io_uring_cqe *cqe;
-	take_all(ring);
-	unsigned ready = io_uring_cq_ready(&ring->uring);
+	unsigned ready = take_all(ring);
+	ring->soon &= ready > 0; /* announced in vain: the next wait sleeps */
 	if (ready > BATCH_MAX)
 		ready = BATCH_MAX;
 	for (; ready > 0 && io_uring_peek_cqe(&ring->uring, &cqe) == 0; ready--) {
@@ -231,8 +242,7 @@ static void run_hooks(struct vr_ring *ring)
 
 static bool is_there(const struct vr_ring *ring)
 {
-	return io_uring_cq_ready(&ring->uring) > 0 ||
-	       IO_URING_READ_ONCE(*ring->uring.sq.kflags) & IORING_SQ_TASKRUN;
+	return io_uring_cq_ready(&ring->uring) > 0 || is_announced(ring);
 }
 
 /* True: a completion is there, and nobody has to sleep. */

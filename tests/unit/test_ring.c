@@ -180,12 +180,34 @@ static void idle_hooks(void **state)
 	vr_close(ring);
 }
 
+/* Some kernels leave the flag set although there is nothing to take. */
+static void announced_in_vain(void **state)
+{
+	struct probe p = {.op.done = on_done};
+	struct vr_ring *ring = open_ring();
+	unsigned *flags = ((struct io_uring *)ring)->sq.kflags, rounds = 0;
+	(void)state;
+	for (int i = 0; i < 100; i++) { /* completions come soon: it looks out for the next one */
+		struct io_uring_sqe *sqe = vr_sqe(ring);
+		io_uring_prep_nop(sqe);
+		vr_attach(sqe, &p.op);
+		vr_step(ring, UINT64_MAX);
+	}
+	for (uint64_t until = vt_boottime_ns() + 50 * MS; vt_boottime_ns() < until; rounds++) {
+		*flags |= IORING_SQ_TASKRUN;
+		vr_step(ring, until);
+	}
+	assert_in_range(rounds, 0, 4);
+	vr_close(ring);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-	    cmocka_unit_test(queue_overflow),  cmocka_unit_test(cancel),
-	    cmocka_unit_test(timers_in_order), cmocka_unit_test(step_has_a_limit),
-	    cmocka_unit_test(idle_hooks),      cmocka_unit_test(one_round),
+	    cmocka_unit_test(queue_overflow),	 cmocka_unit_test(cancel),
+	    cmocka_unit_test(timers_in_order),	 cmocka_unit_test(step_has_a_limit),
+	    cmocka_unit_test(idle_hooks),	 cmocka_unit_test(one_round),
+	    cmocka_unit_test(announced_in_vain),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
