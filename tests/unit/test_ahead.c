@@ -245,12 +245,13 @@ static void trust_is_bounded(void **state)
 static void wait_long(uint64_t seq)
 {
 	for (; path.window[seq]; seq++)
-		path.window[seq]->sent_ns = vt_boottime_ns() - HOUR_NS;
+		path.window[seq]->sent_ns = 1; /* since this machine's start */
 }
 
 static bool late(void)
 {
-	vd_check_peer(&path, vt_boottime_ns(), HOUR_NS / 2);
+	uint64_t now = vt_boottime_ns();
+	vd_check_peer(&path, now, now / 2);
 	return path.broken;
 }
 
