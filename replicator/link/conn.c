@@ -285,7 +285,8 @@ static int choose_dest(struct vl_conn *c)
 	}
 	/* Back-pressure: what the peer sends stays in the sockets until the store has caught up.
 	 * Acknowledgements may use the reserve, for they are what empties the pool. */
-	c->payload = vp_get(c->link->pool, urgent);
+	bool is_read_into = c->h.type == VF_HASH || c->h.type == VF_CHECK;
+	c->payload = vp_get_for(c->link->pool, is_read_into ? VP_SIZE : c->h.length, urgent);
 	if (!c->payload) {
 		c->starved = true;
 		vp_wait(c->link->pool, vl_pool_wake, c->link);

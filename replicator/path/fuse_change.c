@@ -159,8 +159,8 @@ static void ll_write(fuse_req_t req, fuse_ino_t ino, const char *data, size_t si
 	op->inode = vs_ref(vd_req_inode(req, ino));
 	op->offset = (uint64_t)off;
 	op->length = size;
-	op->buf = vp_ref(path->front.current);
-	op->payload = (const uint8_t *)data;
+	op->buf = vd_front_buffer(path, size);
+	op->payload = op->buf == path->front.current ? data : memcpy(op->buf->mem, data, size);
 	op->frame = VF_WRITE;
 	op->start = write_start;
 	vd_guest_submit(op);

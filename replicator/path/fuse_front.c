@@ -113,6 +113,12 @@ static struct vp_buf *request_buf(struct vd_path *path)
 	return buf;
 }
 
+struct vp_buf *vd_front_buffer(struct vd_path *path, size_t length)
+{
+	struct vp_buf *buf = length <= VP_LITTLE ? vp_get_for(path->pool, length, false) : NULL;
+	return buf ? buf : vp_ref(path->front.current);
+}
+
 void vd_front_resume(void *ctx)
 {
 	struct vd_path *path = ctx;

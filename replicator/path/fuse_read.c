@@ -145,7 +145,7 @@ static void ll_read(fuse_req_t req, fuse_ino_t ino, size_t size, off_t off,
 	op->inode = vs_ref(vd_req_inode(req, ino));
 	op->offset = (uint64_t)off;
 	op->length = size;
-	op->buf = vp_ref(path->front.current); /* the request has been read: its buffer is free */
+	op->buf = vd_front_buffer(path, size);
 	vd_rw_read(op, read_done);
 }
 

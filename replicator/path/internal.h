@@ -31,6 +31,7 @@
 /* Source: writes answered because the peer has them in memory, and not written there yet. They keep
  * their buffers, of which guests need the rest. */
 #define VD_EARLY_MAX 128
+#define VD_EARLY_BYTES (16u << 20)
 /* With less free space, writes are not acknowledged in memory: they may fail on both hosts alike.
  */
 #define VD_ROOM (1ull << 30)
@@ -321,6 +322,8 @@ int vd_front_open(struct vd_path *path, struct vt_fail *fail);
 void vd_front_close(struct vd_path *path);   /* unmounts */
 void vd_front_destroy(struct vd_path *path); /* nothing is to be answered any more */
 void vd_front_resume(void *path);	     /* goes on reading requests */
+/* For the bytes of the request that is being dispatched: its own buffer, if they are many. */
+struct vp_buf *vd_front_buffer(struct vd_path *path, size_t length);
 void vd_answer(struct vd_op *op, int error);
 void vd_front_read_ops(struct fuse_lowlevel_ops *ops);
 void vd_front_change_ops(struct fuse_lowlevel_ops *ops);

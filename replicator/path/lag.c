@@ -11,14 +11,14 @@ void vd_limit_ahead(struct vd_path *path, size_t bytes, uint64_t ns)
 	path->lag.max_ns = ns;
 }
 
-static bool is_on(const struct vd_path *path)
+bool vd_lag_is_on(const struct vd_path *path)
 {
 	return path->lag.stream && path->lag.stream == path->gen;
 }
 
 static void close_if_idle(struct vd_path *path)
 {
-	if (!is_on(path) && path->lag.ring.used == 0)
+	if (!vd_lag_is_on(path) && path->lag.ring.used == 0)
 		kp_close(&path->lag.ring);
 }
 
@@ -40,7 +40,7 @@ void vd_set_ahead(struct vd_path *path, bool on)
 bool vd_lag_tells(const struct vd_op *op)
 {
 	const struct vd_path *path = op->path;
-	if (!is_on(path) || !op->guest || path->gate != VD_PAIR)
+	if (!vd_lag_is_on(path) || !op->guest || path->gate != VD_PAIR)
 		return false;
 	/* What both disks may refuse alike is no reason to copy everything again: it waits. */
 	return op->frame == VF_FLUSH || ((op->frame == VF_WRITE || op->frame == VF_ZERO) &&
@@ -66,7 +66,7 @@ static bool in_time(const struct vd_path *path)
 bool vd_lag_keeps(struct vd_op *op)
 {
 	struct vd_lag *lag = &op->path->lag;
-	if (!is_on(op->path) || !op->told)
+	if (!vd_lag_is_on(op->path) || !op->told)
 		return false;
 	bool room = in_time(op->path);
 	if (room && op->frame == VF_WRITE) {
@@ -85,7 +85,7 @@ bool vd_lag_keeps(struct vd_op *op)
 
 bool vd_lag_delays(const struct vd_op *op)
 {
-	return op->told || is_on(op->path) || op->path->lag.ring.used > 0;
+	return op->told || vd_lag_is_on(op->path) || op->path->lag.ring.used > 0;
 }
 
 void vd_lag_shrank(struct vd_path *path)

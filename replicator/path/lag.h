@@ -22,6 +22,7 @@ struct vd_lag {
 	struct kp_ring ring;
 };
 
+bool vd_lag_is_on(const struct vd_path *path);
 /* As the frame goes out: may the guest be told ahead of the peer? That marks the frame. */
 bool vd_lag_tells(const struct vd_op *op);
 /* Done here. True: the guest may be answered now; what the stream still needs is kept in the ring,

@@ -72,6 +72,14 @@ void vd_unrange(struct vd_op *op)
 	rg_remove(&op->path->ranges, &op->range, node_ready, NULL);
 }
 
+#define BACKLOG_MAX (16u << 20)
+
+/* What waits in the link is in memory twice. In mode async, the lag has a bound of its own. */
+static bool link_is_full(const struct vd_path *path)
+{
+	return path->connected && vl_backlog(path->link) > BACKLOG_MAX && !vd_lag_is_on(path);
+}
+
 /* The gate: nothing of the guest starts when frozen, nor in a pair without a stream (S1). */
 static bool may_start(const struct vd_path *path, const struct vd_op *op)
 {
@@ -81,7 +89,8 @@ static bool may_start(const struct vd_path *path, const struct vd_op *op)
 		return false; /* the tree comes first, and that waits for what runs */
 	if (path->gate != VD_SOLO && !(path->gate == VD_PAIR && vd_stream_live(path)))
 		return false;
-	return !vd_stream_live(path) || vd_window_room(path, VD_WINDOW_KEEP);
+	return !vd_stream_live(path) ||
+	       (vd_window_room(path, VD_WINDOW_KEEP) && !link_is_full(path));
 }
 
 static void unlink_guest(struct vd_op *op)
@@ -235,7 +244,8 @@ static bool counts_early(struct vd_op *op)
 		return path->early < VD_EARLY_MAX && path->early_bytes < AHEAD_OF_COPIES;
 	if (op->local_res < 0 || path->gate != VD_PAIR)
 		return false;
-	return (op->received && path->early < VD_EARLY_MAX) || vd_lag_keeps(op);
+	bool room = path->early < VD_EARLY_MAX && path->early_bytes < VD_EARLY_BYTES;
+	return (op->received && room) || vd_lag_keeps(op);
 }
 
 /* Answered already, but the peer may still fail to write it: until then it can be sent again. */

@@ -18,13 +18,33 @@ struct vp_pool {
 	uint8_t *area; /* count * VP_SIZE, pages appear when first written */
 	size_t area_size;
 	struct vp_buf *bufs;
-	struct vp_buf *free; /* last in, first out: the warm buffer is used again */
-	unsigned count, free_count, reserve, touched;
+	/* By `large`. Last in, first out: the warm buffer is used again. */
+	struct vp_buf *free[2];
+	unsigned count, free_count, reserve, large;
 	unsigned waiters_len;
 	struct waiter waiters[WAITERS_MAX];
 };
 
 static_assert(VP_SIZE % 4096 == 0, "buffers follow each other page-aligned");
+
+static void add_free(struct vp_pool *pool, struct vp_buf *buf)
+{
+	buf->next = pool->free[buf->large];
+	pool->free[buf->large] = buf;
+}
+
+/* All are free, and none has memory. */
+static void begin_anew(struct vp_pool *pool)
+{
+	pool->free[false] = pool->free[true] = NULL;
+	pool->free_count = pool->count;
+	pool->large = 0;
+	for (unsigned i = pool->count; i-- > 0;) {
+		pool->bufs[i] =
+		    (struct vp_buf){.mem = pool->area + (size_t)i * VP_SIZE, .pool = pool};
+		add_free(pool, &pool->bufs[i]);
+	}
+}
 
 struct vp_pool *vp_create(unsigned count)
 {
@@ -44,14 +64,7 @@ struct vp_pool *vp_create(unsigned count)
 		free(pool);
 		return NULL;
 	}
-	for (unsigned i = count; i-- > 0;) {
-		struct vp_buf *buf = &pool->bufs[i];
-		buf->mem = pool->area + (size_t)i * VP_SIZE;
-		buf->pool = pool;
-		buf->next = pool->free;
-		pool->free = buf;
-	}
-	pool->free_count = count;
+	begin_anew(pool);
 	return pool;
 }
 
@@ -64,19 +77,25 @@ void vp_destroy(struct vp_pool *pool)
 	free(pool);
 }
 
-struct vp_buf *vp_get(struct vp_pool *pool, bool urgent)
+struct vp_buf *vp_get_for(struct vp_pool *pool, size_t length, bool urgent)
 {
+	bool large = length > VP_LITTLE;
 	if (pool->free_count <= (urgent ? 0 : pool->reserve))
 		return NULL;
-	struct vp_buf *buf = pool->free;
-	pool->free = buf->next;
+	struct vp_buf **list = &pool->free[pool->free[large] ? large : !large], *buf = *list;
+	*list = buf->next;
 	pool->free_count--;
 	buf->next = NULL;
 	buf->data = buf->mem;
 	buf->refs = 1;
-	pool->touched += !buf->touched;
-	buf->touched = true;
+	pool->large += large && !buf->large;
+	buf->large |= large;
 	return buf;
+}
+
+struct vp_buf *vp_get(struct vp_pool *pool, bool urgent)
+{
+	return vp_get_for(pool, VP_SIZE, urgent);
 }
 
 struct vp_buf *vp_ref(struct vp_buf *buf)
@@ -100,11 +119,8 @@ static void wake_all(struct vp_pool *pool)
 /* Nobody uses a buffer. Writes that were held, or a disk that was slow, may have taken all. */
 static void give_memory_back(struct vp_pool *pool)
 {
-	if (madvise(pool->area, pool->area_size, MADV_DONTNEED) < 0)
-		return;
-	for (unsigned i = 0; i < pool->count; i++)
-		pool->bufs[i].touched = false;
-	pool->touched = 0;
+	if (madvise(pool->area, pool->area_size, MADV_DONTNEED_LOCKED) == 0)
+		begin_anew(pool);
 }
 
 void vp_put(struct vp_buf *buf)
@@ -115,10 +131,9 @@ void vp_put(struct vp_buf *buf)
 	if (--buf->refs > 0)
 		return;
 	struct vp_pool *pool = buf->pool;
-	buf->next = pool->free;
-	pool->free = buf;
+	add_free(pool, buf);
 	pool->free_count++;
-	if (pool->free_count == pool->count && pool->touched > VP_WARM)
+	if (pool->free_count == pool->count && pool->large > VP_WARM)
 		give_memory_back(pool);
 	/* The first buffer after none may be what an urgent user waits for. */
 	if (pool->waiters_len > 0 && (pool->free_count > pool->reserve || pool->free_count == 1))

@@ -24,18 +24,22 @@ full_load() { # SECONDS
 		--rw=randrw --bs=1M --iodepth=32 $options >"$WORK/fio" 2>&1
 }
 
-memory_at_full_load() {
-	local FS_MIB=900 half=$((${SECS:-5} + 1)) first second load
-	workers_up || return
+two_images() { full_file "$1/small" 200 && full_file "$1/large" 200; } # DIRECTORY
+
+memory_at_full_load() { # [LINE...]: of the unit's file
+	local FS_MIB=1600 FILL=two_images half=$((${SECS:-5} + 1)) first second load host
+	workers_up "$@" || return
 	full_load $((half * 2)) &
 	load=$!
 	first=$(most_mib $half) second=$(most_mib $half)
 	wait $load || fail "fio: $(tail -n 3 "$WORK/fio")" || return
 	say "most memory of a worker: $first MiB in the first $half s, $second MiB in the next"
-	[ "$second" -le 96 ] || say "warning: more than 96 MiB"
 	[ "$second" -le $((first + 8)) ] || say "warning: it has grown"
-	# How many of the guest's requests wait at a time depends on how busy the machine is. This is more than they all take.
 	[ "$first" -gt 0 ] || fail "no worker was there" || return
-	[ "$second" -le 256 ] || fail "more than 256 MiB"
+	[ "$first" -le 96 ] && [ "$second" -le 96 ] || fail "more than 96 MiB" || return
+	for host in a b; do
+		grep -q '^VmLck:[[:space:]]*[1-9]' "/proc/${WORKERS[$host]}/status" || fail "the memory of $host is not locked" || return
+	done
 }
 test_memory_at_full_load() { memory_at_full_load; workers_end; }
+test_memory_at_full_load_semi() { memory_at_full_load "mode = semi"; workers_end; }

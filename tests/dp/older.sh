@@ -61,7 +61,7 @@ one_image() { dd if=/dev/urandom of="$1/disk" bs=1M count=24 status=none; } # DI
 # A unit on both hosts, whose workers are not started yet. [LINE...]: of its file. MKFS: options for host b; FS_MIB: size of each
 # host's disk; FILL: who makes the VM's files
 workers_made() {
-	local n dir
+	local n dir line
 	[ -d /etc/corosync ] || { fail "no /etc/corosync"; return; }
 	mkdir -p "$WORK/key"
 	head -c 256 /dev/zero >"$WORK/key/authkey"
@@ -82,7 +82,9 @@ workers_made() {
 	for n in a b; do
 		"$BUILD/vmtwin" create vm1 --unit-dir "$(host $n)/units" --directory "$(mounted $n)" --hosts a,b --good-host a --host $n --port "$PORT" >>"$WORK/err" ||
 			{ fail "the unit is not created on $n"; return; }
-		[ $# = 0 ] || printf '%s\n' "$@" >>"$(host $n)/units/vm1.conf"
+		for line; do
+			sed -i -e "\$a $line" -e "/^${line%% *} /d" "$(host $n)/units/vm1.conf"
+		done
 	done
 	: >"$WORK/err"
 	rm -f "$WORK/in"

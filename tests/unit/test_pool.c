@@ -146,12 +146,32 @@ static void memory_after_a_burst(void **state)
 	vp_destroy(pool);
 }
 
+/* Few large requests among many small ones, which end in any order. */
+static void large_ones_are_used_again(void **state)
+{
+	struct vp_buf *bufs[100] = {0};
+	struct vp_pool *pool = vp_create(256);
+	struct vp_buf *first = vp_get_for(pool, 1, false); /* never all are free */
+	(void)state;
+	for (unsigned i = 0; i < 1000; i++) {
+		unsigned large = i % 4, small = 4 + i % 96;
+		vp_put(bufs[large]);
+		vp_put(bufs[small]);
+		bufs[large] = vp_get(pool, false);
+		bufs[small] = vp_get_for(pool, 4096, false);
+		memset(bufs[large]->mem, 1, VP_SIZE);
+		memset(bufs[small]->mem, 1, 4096);
+	}
+	assert_int_equal(resident_mib(first, 256), 4);
+	vp_destroy(pool);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(bounded_with_reserve), cmocka_unit_test(references),
 	    cmocka_unit_test(wakes_once),	    cmocka_unit_test(waker_may_take),
-	    cmocka_unit_test(memory_after_a_burst),
+	    cmocka_unit_test(memory_after_a_burst), cmocka_unit_test(large_ones_are_used_again),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
+#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
@@ -248,6 +249,17 @@ static void allow_files(void)
 		setrlimit(RLIMIT_NOFILE, &sure); /* refused: fewer files */
 }
 
+/* A write must not wait for swap, and keys and the guest's data must not get there. Pages are
+ * locked when they are used first. */
+static void lock_memory(const struct worker *w)
+{
+	if (mlockall(MCL_CURRENT | MCL_FUTURE | MCL_ONFAULT) < 0)
+		vt_log(VT_NOTICE, w->conf.name,
+		       "the worker's memory cannot be locked: %s. If this host swaps, the VM's "
+		       "writes may wait for that. Start vmtwind with LimitMEMLOCK=infinity",
+		       strerror(errno));
+}
+
 int main(int argc, char **argv)
 {
 	static struct worker w; /* large, and there is one */
@@ -285,6 +297,7 @@ int main(int argc, char **argv)
 	prctl(PR_SET_DUMPABLE, 0, 0, 0, 0);
 	prctl(PR_SET_IO_FLUSHER, 1, 0, 0, 0); /* we are below the page cache of our own mount */
 	start(&w, conf_dir, run_dir, log_dir, argv[optind]);
+	lock_memory(&w);
 	int res;
 	do {
 		res = vr_run(w.ring);
