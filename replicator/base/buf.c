@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "base/buf.h"
 
+#include <endian.h>
 #include <string.h>
 
 void vt_wbuf_init(struct vt_wbuf *w, void *data, size_t cap)
@@ -19,11 +20,12 @@ static uint8_t *reserve(struct vt_wbuf *w, size_t n)
 	return at;
 }
 
-static void put_le(struct vt_wbuf *w, uint64_t v, size_t n)
+static inline void put_le(struct vt_wbuf *w, uint64_t v, size_t n)
 {
 	uint8_t *at = reserve(w, n);
-	for (size_t i = 0; at && i < n; i++)
-		at[i] = (uint8_t)(v >> (8 * i));
+	uint64_t bytes = htole64(v);
+	if (at)
+		memcpy(at, &bytes, n);
 }
 
 void vt_put_u8(struct vt_wbuf *w, uint8_t v)
