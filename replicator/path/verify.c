@@ -13,7 +13,7 @@
 #define TICK_NS 100000000u
 #define REST 3u		       /* times as long as something took */
 #define REST_MAX_NS 100000000u /* on a busy disk it took so long because of the others */
-#define ACTIVE_NS 1000000000u  /* a guest that did something so long ago is active */
+#define ACTIVE_NS 50000000u  /* a guest that did something so long ago is active */
 #define ANSWER_S 120u	       /* for one question */
 #define QUESTION_MAX (VY_HEAD + VY_NAMES_MAX * VY_ENTRY_MAX)
 
