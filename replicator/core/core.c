@@ -21,11 +21,17 @@ void act_persist(struct step *x)
 	act(x, VC_A_PERSIST)->u.durable = x->s->d;
 }
 
+void drop_map(struct step *x)
+{
+	x->s->maps_given_up = false;
+	x->s->d.map_base = 0;
+	act_persist(x);
+}
+
 void give_up_maps(struct step *x)
 {
 	if (x->s->maps_given_up)
-		act_persist(x);
-	x->s->maps_given_up = false;
+		drop_map(x);
 }
 
 void act_cpg(struct step *x, enum vc_msg_type type, uint64_t pairing, uint64_t request)

@@ -110,12 +110,10 @@ struct vc_event {
  * - to 0: there is no map any more;
  * - in standing `paired`: a new map begins, which names nothing but what is still under way. It is
  *   in memory only: the old file does not count any more. The activity log begins anew too;
- * - in standing `syncing`: the map stays, but in memory only. If one of the two workers ends before
- *   the resync does, the next one compares everything;
+ * - in standing `syncing`: the map stays, but in memory only, until the first stage (core/stage.h);
  * - in standing `solo`: the map stays. Its file is written under the new id first, then `durable`.
  * In the last two, a map that is missing begins, and names everything. The source of a resync that
- * compares everything names everything too. As the copies become equal, names may leave the map in
- * memory, but not its file.
+ * compares everything names everything too. Names leave the maps only at a stage.
  */
 enum vc_action_type {
 	VC_A_PERSIST,	  /* make `durable` durable (file and directory) */

@@ -336,21 +336,6 @@ static void see_log(struct step *x, const struct vc_eralog *log)
 		story(x, VC_R_TAIL_HERE);
 }
 
-/*
- * A resync by maps goes on by maps only between the workers that began it. The source's disk may
- * have been replaced by a copy from the midst of the resync: what it wrote and sent after that is
- * here, and in no map.
- */
-static void map_of_resync_ends(struct step *x, uint64_t peer_incarnation)
-{
-	struct vc_state *s = x->s;
-	if (s->d.standing != VC_SYNCING || !s->d.map_base ||
-	    peer_incarnation == s->pair_incarnation)
-		return;
-	s->d.map_base = 0;
-	handshake_changed(x);
-}
-
 void handshake_on_hello(struct step *x, bool own, uint64_t sender, const struct vc_hello *hello)
 {
 	struct vc_state *s = x->s;
@@ -362,7 +347,6 @@ void handshake_on_hello(struct step *x, bool own, uint64_t sender, const struct 
 	}
 	bool news = hello->nonce != s->theirs.nonce;
 	s->theirs = *hello;
-	map_of_resync_ends(x, hello->incarnation);
 	if (s->d.standing == VC_PAIRED &&
 	    memcmp(hello->unit_id, s->d.unit_id, sizeof hello->unit_id) == 0)
 		see_log(x, &hello->log);

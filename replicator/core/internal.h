@@ -17,6 +17,8 @@ struct step {
 /* ---- actions (core.c) */
 struct vc_action *act(struct step *x, enum vc_action_type type);
 void act_persist(struct step *x);
+/* Records that this host has no map of changes. */
+void drop_map(struct step *x);
 /* Before the first change of the store that they don't name, if no maps are kept any more. */
 void give_up_maps(struct step *x);
 void act_cpg(struct step *x, enum vc_msg_type type, uint64_t pairing, uint64_t request);

@@ -85,14 +85,11 @@ void operator_undo(struct step *x)
 		act_reply(x, VC_E_UNDO, -EBUSY, why);
 		return;
 	}
-	give_up_maps(x);
-	/* The grains put back are dirty, durably, before the copy counts as whole again (TRAPS
-	 * 17). */
+	drop_map(x); /* no map follows the files that are put back (TRAPS 17) */
 	act(x, VC_A_UNDO_BACK);
 	act(x, VC_A_FLUSH);
 	take(x, VC_T_OUTDATED_BY_UNDO);
 	s->d.undo = 0;
-	s->d.map_base = 0; /* no map has followed the files that were put back */
 	act_persist(x);
 	act(x, VC_A_UNDO_DROP);
 	story(x, VC_R_UNDONE);

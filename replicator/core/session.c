@@ -90,8 +90,11 @@ static void begin_target(struct step *x)
 	const struct vc_era *last = vc_eralog_last(&s->d.log);
 	if (s->config.keeps_undo && s->d.standing != VC_SYNCING && last)
 		s->d.undo = last->number;
-	s->d.map_base = s->config.keeps_maps ? s->pairing : 0;
 	take(x, VC_T_OVERWRITTEN);
+	/* The two maps are not enough, and an interrupted resync must not take them for it. */
+	if (s->config.keeps_maps && s->scope == VC_SCOPE_ALL)
+		drop_map(x);
+	s->d.map_base = s->config.keeps_maps ? s->pairing : 0;
 	act_persist(x); /* before the first overwrite */
 	act(x, VC_A_TARGET_START)->u.keep_old = s->d.undo != 0;
 	s->forgot = false; /* of this stream */

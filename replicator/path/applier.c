@@ -232,6 +232,10 @@ static void flush_applied(struct vd_op *op, int res)
 	op->path->running--;
 	long_ends(op->path);
 	int result = vd_flush_result(op->path, res);
+	if (result >= 0 && op->file && !op->path->lacks) {
+		vd_stage_record(op);
+		return;
+	}
 	/* What the peer's guest was told of before is to be durable too. That it is missing says
 	 * nothing against this disk. */
 	vd_apply_done(op, result >= 0 && op->path->lacks ? -ESTALE : result);

@@ -34,7 +34,7 @@ void vd_changes_wait(struct vd_op *op)
 	vd_changes_write(op->path);
 }
 
-static bool stored(const struct vd_path *path, uint64_t ticket)
+bool vd_changes_stored(const struct vd_path *path, uint64_t ticket)
 {
 	return !path->changes || vs_map_stored_to(path->changes) >= ticket;
 }
@@ -47,10 +47,10 @@ static void go_on(struct vd_path *path)
 	c->waiting = (struct vd_queue){.tail = &c->waiting.head};
 	for (struct vd_op *next, *op = q.head; op; op = next) {
 		next = op->queue_next;
-		vd_queue_push(&path->gated, op);
+		vd_queue_push(op->gated ? &path->gated : &path->open, op);
 	}
 	void (*done)(void *ctx) = c->done;
-	if (done && stored(path, c->done_ticket)) {
+	if (done && vd_changes_stored(path, c->done_ticket)) {
 		c->done = NULL;
 		done(c->done_ctx);
 	}
@@ -71,6 +71,7 @@ static void forget(struct vd_path *path)
 			close(c->fd);
 	}
 	path->changes = NULL;
+	vd_stages_free(&c->stages);
 	c->fd = -1;
 	c->again = false; /* the next map is in memory only, until somebody goes alone */
 }
@@ -222,12 +223,22 @@ bool vd_changes_writing(const struct vd_path *path)
 	return path->changes_file && (path->changes_file->writing || (log && log->writing));
 }
 
+/* It stays as it is, until a new one takes its place. */
+static void leave_file(struct vd_changes *c)
+{
+	if (c->fd < 0)
+		return;
+	close(c->fd);
+	c->fd = -1;
+	vs_map_move(c->path->changes, c->place);
+}
+
 /* ---- eras ---- */
 
 static void when_stored(struct vd_path *path, uint64_t ticket, void (*done)(void *ctx), void *ctx)
 {
 	struct vd_changes *c = path->changes_file;
-	if (stored(path, ticket)) {
+	if (vd_changes_stored(path, ticket)) {
 		done(ctx);
 		return;
 	}
@@ -271,6 +282,10 @@ void vd_changes_rebase(struct vd_path *path, uint64_t was, uint64_t since, bool 
 			vs_map_all(path->changes);
 	}
 	uint64_t ticket = path->changes ? vs_map_rebase(path->changes, was, since) : 0;
+	/* A file that is younger than the map's is a stranger (changes_open.c). */
+	if (c && !source && !c->writing)
+		leave_file(c);
+	vd_stages_begin(path, source);
 	vd_log_rest(path);
 	when_stored(path, source ? ticket : 0, done, ctx);
 }
@@ -282,20 +297,12 @@ void vd_changes_fold(struct vd_path *path, void (*done)(void *ctx), void *ctx)
 	when_stored(path, path->changes ? vs_map_next_round(path->changes) : 0, done, ctx);
 }
 
-bool vd_changes_anew(struct vd_path *path, struct vs_map **until_now)
+void vd_changes_mark(struct vd_path *path)
 {
-	/* Not resumable: a guest's operation was given up, and is only in the map. */
-	if (!path->changes || !path->resumable || path->repairs_running > 0)
-		return false;
-	if (until_now)
-		*until_now = vs_map_copy(path->changes);
-	if (until_now && !*until_now)
-		return false;
-	if (path->changes_file)
-		path->changes_file->turn++; /* what is under way is named again if it fails */
-	vs_map_clear(path->changes);
+	vs_map_mark(path->changes);
+	path->changes_file->turn++; /* what waits is named again when it starts */
+	vd_changes_running(path);
 	vd_repair_name(path);
-	return true;
 }
 
 void vd_changes_free(struct vd_path *path)
@@ -308,6 +315,15 @@ void vd_changes_free(struct vd_path *path)
 	path->changes_file = NULL;
 }
 
+/* A target's head says that the rest is complete, so it must not reach the disk before that. */
+static int store_at_last(struct vd_changes *c, struct vs_map *map, struct vt_fail *fail)
+{
+	if (c->fd >= 0 && !c->stages.receives)
+		return vs_map_store(map, c->fd);
+	leave_file(c);
+	return vs_map_create(map, &c->fd, c->meta_dir, fail);
+}
+
 void vd_changes_close(struct vd_path *path, bool whole)
 {
 	struct vd_changes *c = path->changes_file;
@@ -316,9 +332,9 @@ void vd_changes_close(struct vd_path *path, bool whole)
 	if (!c)
 		return;
 	if (path->changes && whole) {
+		vd_stages_close(path);
 		vs_map_trim(path->changes);
-		rc = c->fd < 0 ? vs_map_create(path->changes, &c->fd, c->meta_dir, &fail)
-			       : vs_map_store(path->changes, c->fd);
+		rc = store_at_last(c, path->changes, &fail);
 	}
 	if (rc < 0)
 		vt_log(VT_WARN, path->unit,
@@ -326,7 +342,8 @@ void vd_changes_close(struct vd_path *path, bool whole)
 		       "compares everything",
 		       c->meta_dir, strerror(-rc));
 	/* On a disk that has failed, more may be wrong than what was changed lately. */
-	if (!whole && vs_log_remove(c->meta_dir, &fail) < 0)
+	if (!whole && (vs_log_remove(c->meta_dir, &fail) < 0 ||
+		       (c->stages.receives && vs_map_remove(c->meta_dir, &fail) < 0)))
 		vt_log(VT_WARN, path->unit, "%s", fail.text);
 	vd_changes_free(path);
 }

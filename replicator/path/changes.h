@@ -35,8 +35,8 @@ void vd_changes_log_begin(struct vd_path *path, uint64_t since, void (*done)(voi
 void vd_changes_look(struct vd_path *path, uint64_t now_ns);
 /*
  * A resync begins, and map_base becomes another one. When done(ctx) is called, perhaps before this
- * returns, the source's map is on the disk under it. The target's is there only after the worker
- * has ended in order: what it gets until then, no map could name. Without a map a new one begins,
+ * returns, the source's map is on the disk under it. The target's is there at the first stage
+ * (stage.h), or when the worker has ended in order. Without a map a new one begins,
  * which names every file until the resync has compared some.
  */
 void vd_changes_rebase(struct vd_path *path, uint64_t was, uint64_t since, bool source,

@@ -6,6 +6,7 @@
 
 #include "path/changes.h"
 #include "path/internal.h"
+#include "path/stage.h"
 
 #define VD_CHANGES_PIECE 65536u
 
@@ -20,6 +21,7 @@ struct vd_changes {
 	int fd;	     /* the map's file; -1: none that counts */
 	bool is_new; /* it has no name yet */
 	uint32_t turn;
+	struct vd_stages stages;
 
 	/* A round: pieces, a flush, and for a new file its name. */
 	struct vr_op io;
@@ -48,6 +50,8 @@ void vd_changes_free(struct vd_path *path);
 /* Writes what has changed of the map. Then the operations that wait go on. */
 void vd_changes_write(struct vd_path *path);
 void vd_changes_wait(struct vd_op *op);
+/* The round with this ticket has ended, or there is no map any more. */
+bool vd_changes_stored(const struct vd_path *path, uint64_t ticket);
 bool vd_changes_writing(const struct vd_path *path);
 /* Which map it is, counted; 0: none. */
 uint32_t vd_changes_turn(const struct vd_path *path);
@@ -55,11 +59,8 @@ uint32_t vd_changes_turn(const struct vd_path *path);
 /* NULL: none can be kept here. */
 struct vd_log *vd_changes_log(const struct vd_path *path);
 
-/*
- * Source of a resync: from now on the map names only what is changed from now on. *until_now, which
- * the caller frees, is what it named before; until_now NULL: nobody asks. False: it stays as it is.
- */
-bool vd_changes_anew(struct vd_path *path, struct vs_map **until_now);
+/* A stage begins: vs_map_mark, and what is under way or waits for a repair is named again. */
+void vd_changes_mark(struct vd_path *path);
 
 /* changes_name.c: hooks of the pipeline */
 /* False: op starts later, when what it changes is named on the disk. */

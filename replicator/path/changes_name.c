@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * What an operation names: alone in the map of changes, in a pair in the activity log. The target
+ * What an operation names: alone in the map of changes, in a pair in the activity log, as the
+ * target of a resync in what it has received (stage.h). The target
  * of a resync knows a file by its path, so a file that gets one is named as a whole, and with a
  * directory's new name every file is.
  */
@@ -11,21 +12,26 @@
 #include "path/log.h"
 #include "store/map.h"
 
+enum list { MAP, LOG, RECEIVED };
+
 /* A change of names or attributes. The files are NULL if there are none, or none here. */
 struct change {
 	struct vd_path *path;
 	const struct mo_op *op;
 	struct vs_inode *file, *parent, *parent2, *made;
-	bool log;
+	enum list in;
 };
 
 /* For the map a ticket; for the log 0, or 1 if the disk does not name it yet. file 0: every one. */
-static uint64_t name_range(struct vd_path *path, bool log, uint64_t file, uint64_t start,
+static uint64_t name_range(struct vd_path *path, enum list in, uint64_t file, uint64_t start,
 			   uint64_t end)
 {
-	if (log)
+	if (in == MAP)
+		return vs_map_add(path->changes, file, start, end);
+	if (in == LOG)
 		return !vd_log_touch(path, file, start, end);
-	return vs_map_add(path->changes, file, start, end);
+	vd_stage_receives(path, file, start, end);
+	return 0;
 }
 
 static uint64_t later(uint64_t a, uint64_t b)
@@ -36,9 +42,9 @@ static uint64_t later(uint64_t a, uint64_t b)
 static uint64_t name_file(const struct change *c, const struct vs_inode *inode)
 {
 	if (inode && S_ISDIR(inode->mode))
-		return name_range(c->path, c->log, 0, 0, VS_MAP_TO_END);
+		return name_range(c->path, c->in, 0, 0, VS_MAP_TO_END);
 	return inode && S_ISREG(inode->mode)
-		   ? name_range(c->path, c->log, inode->ino, 0, VS_MAP_TO_END)
+		   ? name_range(c->path, c->in, inode->ino, 0, VS_MAP_TO_END)
 		   : 0;
 }
 
@@ -49,7 +55,7 @@ static uint64_t name_entry(const struct change *c, struct vs_inode *dir, const c
 	struct stat st;
 	int rc = dir ? vs_lookup(c->path->store, dir, name, &inode, &st) : -ENOENT;
 	if (rc < 0)
-		return rc == -ENOENT ? 0 : name_range(c->path, c->log, 0, 0, VS_MAP_TO_END);
+		return rc == -ENOENT ? 0 : name_range(c->path, c->in, 0, 0, VS_MAP_TO_END);
 	uint64_t ticket = name_file(c, inode);
 	vs_unref(inode);
 	return ticket;
@@ -84,7 +90,7 @@ static uint64_t name_meta(const struct change *c)
 			     name_entry(c, c->parent2, m->name2));
 	case MO_SETATTR:
 		return m->flags & MO_SET_SIZE && c->file
-			   ? name_range(c->path, c->log, c->file->ino, from_end(c->file, m->size),
+			   ? name_range(c->path, c->in, c->file->ino, from_end(c->file, m->size),
 					VS_MAP_TO_END)
 			   : 0;
 	default:
@@ -92,15 +98,15 @@ static uint64_t name_meta(const struct change *c)
 	}
 }
 
-static uint64_t name_op(const struct vd_op *op, bool log)
+static uint64_t name_op(const struct vd_op *op, enum list in)
 {
 	const struct change c = {op->path,    &op->meta, op->inode, op->parent,
-				 op->parent2, op->made,	 log};
+				 op->parent2, op->made,	 in};
 	if (op->frame == VF_META)
 		return name_meta(&c);
 	if (op->frame != VF_WRITE && op->frame != VF_ZERO && op->frame != VF_COPY)
 		return 0;
-	return name_range(op->path, log, op->inode->ino, from_end(op->inode, op->offset),
+	return name_range(op->path, in, op->inode->ino, from_end(op->inode, op->offset),
 			  op->offset + op->length);
 }
 
@@ -114,10 +120,10 @@ static void name_once(struct vd_op *op)
 	if (is_named(op))
 		return;
 	op->named = vd_changes_turn(op->path);
-	op->ticket = name_op(op, false);
+	op->ticket = name_op(op, MAP);
 }
 
-/* ---- in a pair ---- */
+/* ---- in a pair, and as a target ---- */
 
 static struct vs_inode *by_id(const struct vd_path *path, uint64_t id)
 {
@@ -125,10 +131,12 @@ static struct vs_inode *by_id(const struct vd_path *path, uint64_t id)
 }
 
 /* A frame of the stream that has not been looked at yet. */
-static uint64_t log_meta(const struct vd_op *op)
+static uint64_t name_frame(const struct vd_op *op, enum list in)
 {
 	struct vd_path *path = op->path;
 	struct mo_op m;
+	if (op->frame != VF_META)
+		return name_op(op, in);
 	if (mo_get_op(&m, op->payload, op->length) < 0)
 		return 0;
 	const struct change c = {.path = path,
@@ -136,7 +144,7 @@ static uint64_t log_meta(const struct vd_op *op)
 				 .file = by_id(path, m.file),
 				 .parent = by_id(path, m.parent),
 				 .parent2 = by_id(path, m.parent2),
-				 .log = true};
+				 .in = in};
 	return name_meta(&c);
 }
 
@@ -155,11 +163,16 @@ static bool has_log(const struct vd_path *path)
 	return log && log->open;
 }
 
+static bool receives(const struct vd_path *path)
+{
+	return path->changes && path->changes_file && path->changes_file->stages.receives;
+}
+
 bool vd_changes_apply(struct vd_op *op)
 {
-	if (!has_log(op->path))
-		return true;
-	return logged(op, op->frame == VF_META ? log_meta(op) : name_op(op, true));
+	if (receives(op->path) && !(op->zero_mode & VF_IF_ROOM))
+		name_frame(op, RECEIVED);
+	return !has_log(op->path) || logged(op, name_frame(op, LOG));
 }
 
 /* Nothing may be written to a new file that is not named: its creation is not answered before. */
@@ -175,6 +188,8 @@ static bool log_due(const struct vd_op *op)
 
 bool vd_changes_applied(struct vd_op *op)
 {
+	if (receives(op->path) && op->made)
+		name_op(op, RECEIVED);
 	return logged(op, log_due(op));
 }
 
@@ -182,13 +197,13 @@ void vd_changes_touch_all(struct vd_path *path)
 {
 	for (const struct vd_op *op = path->oldest_op; op; op = op->list_next)
 		if (op->started)
-			name_op(op, true);
+			name_op(op, LOG);
 	for (uint32_t i = 0; i < path->ranges.count; i++) {
 		struct rg_node *node = path->ranges.entries[i].node;
 		const struct vd_op *op =
 		    (struct vd_op *)((char *)node - offsetof(struct vd_op, range));
 		if (op->inode && op->frame != VF_META)
-			name_op(op, true);
+			name_op(op, LOG);
 	}
 }
 
@@ -198,7 +213,7 @@ bool vd_changes_before(struct vd_op *op)
 {
 	struct vd_path *path = op->path;
 	if (op->guest && path->gate == VD_PAIR && has_log(path))
-		return logged(op, name_op(op, true));
+		return logged(op, name_op(op, LOG));
 	if (!path->changes || !op->guest || path->gate != VD_SOLO)
 		return true;
 	name_once(op);
@@ -214,7 +229,7 @@ void vd_changes_made(struct vd_op *op)
 		vd_log_write(vd_changes_log(op->path));
 	if (!op->path->changes || !op->made || op->path->gate != VD_SOLO)
 		return;
-	op->ticket = name_op(op, false);
+	op->ticket = name_op(op, MAP);
 	if (vd_changes_due(op))
 		vd_changes_write(op->path);
 }

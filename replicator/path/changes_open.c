@@ -141,6 +141,8 @@ void vd_changes_attach(struct vd_path *path, struct vd_changes *c)
 	path->changes = c->first;
 	if (c->log)
 		c->log->path = path;
-	if (path->changes)
-		name_strangers(path, c);
+	if (!path->changes)
+		return;
+	c->stages.forgets = vs_map_stage(path->changes).crashed;
+	name_strangers(path, c);
 }

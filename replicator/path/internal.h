@@ -157,7 +157,6 @@ struct vd_path {
 	struct vs_store *store;
 	struct vs_map *changes; /* what the peer may lack; NULL: that is not known */
 	bool by_map;		/* source: a resync may leave out what no map names */
-	bool told_names;	/* target: the source will know what the map here names */
 	struct vd_changes *changes_file;
 	struct vd_front front;
 	bool closing;

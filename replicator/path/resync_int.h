@@ -8,6 +8,7 @@
 
 #include "path/internal.h"
 #include "path/resync_progress.h"
+#include "path/stage.h"
 
 enum vd_phase {
 	VD_PHASE_TREE,
@@ -28,8 +29,9 @@ struct vd_tree_read {
 
 struct vd_sync_file {
 	struct vs_inode *inode; /* kept */
-	uint64_t data : 63;	/* bytes of it that were not compared yet */
+	uint64_t data : 62;	/* bytes of it that were not compared yet */
 	uint64_t touched : 1;	/* some of it was compared */
+	uint64_t spacious : 1;	/* and it gets its disk space when the resync ends */
 };
 
 #define VD_BATCHES_MOST 128u /* compared or copied at a time */
@@ -58,12 +60,10 @@ struct vd_sync {
 	uint64_t begun_first, begun_next;
 	bool waiting; /* for a buffer */
 	bool stepping;
-	bool taken;  /* the target has the tree */
-	bool by_map; /* only what the map names is compared */
-	/* path->changes names only what was changed since the comparison began, and map what it
-	 * named until then; NULL: every file. */
-	bool anew;
-	struct vs_map *map;
+	bool taken;	    /* the target has the tree */
+	bool by_map;	    /* only what the map names is compared */
+	struct vs_map *map; /* what it named when the comparison began; NULL: see path->changes */
+	struct vd_stage stage;
 	bool named_ended; /* the target has said all */
 	bool named_bad;	  /* or something that can't be */
 	uint64_t sum;	  /* of the file at `at` */
@@ -86,7 +86,7 @@ bool vd_named_next(const struct vd_path *path, const struct vs_inode *inode, uin
 		   uint64_t *start, uint64_t *end);
 /* Adds up what is to be compared, in pieces; then the copying begins. */
 void vd_named_sum(struct vd_path *path);
-/* The resync ends: what was not compared yet is named for the next one. */
-void vd_named_rest(struct vd_path *path);
+/* Names again what is not done yet. False: it is too much, and only a part is named. */
+bool vd_named_rest(struct vd_path *path);
 
 #endif

@@ -74,7 +74,7 @@ static void collect(struct vd_path *path, struct list *l)
 void vd_named_send(struct vd_path *path, uint64_t their_note)
 {
 	const struct vn_range everything = {.end = VN_TO_END};
-	const uint64_t note = vd_log_note(path);
+	const uint64_t note = vd_log_note(path), stage = vd_stage_note(path);
 	struct list l = {.store = path->store};
 	struct vt_wbuf w;
 	vd_log_exchange(path, their_note);
@@ -88,6 +88,7 @@ void vd_named_send(struct vd_path *path, uint64_t their_note)
 		struct vf_header h = {.type = VF_NAMED,
 				      .flags = at == len ? VF_NAMED_ALL : 0,
 				      .length = (uint32_t)w.len,
+				      .file = stage,
 				      .offset = note};
 		if (path->connected)
 			vl_send(path->link, &h, path->scratch);
@@ -122,16 +123,23 @@ void vd_on_named(struct vd_path *path, const struct vf_header *h, const void *pa
 	vt_rbuf_init(&r, payload, h->length);
 	while (!sync->named_bad && vt_rbuf_left(&r) > 0)
 		sync->named_bad = vn_get(&range, &r) < 0 || !take(path, &range);
-	if (h->flags & VF_NAMED_ALL)
-		vd_log_exchange(path, h->offset);
-	sync->named_ended |= h->flags & VF_NAMED_ALL;
+	if (!(h->flags & VF_NAMED_ALL))
+		return;
+	vd_log_exchange(path, h->offset);
+	vd_stage_exchange(path, h->file);
+	sync->named_ended = true;
 }
 
-/* From here on the map keeps up with what is done: whoever is interrupted goes on there. */
+/* What the guest writes from here on is sent anyway: a copy of the map says what is to be done. */
 static void begin_copy(struct vd_path *path)
 {
 	struct vd_sync *sync = path->sync;
-	sync->anew = vd_changes_anew(path, sync->by_map ? &sync->map : NULL);
+	if (path->changes && sync->by_map)
+		sync->map = vs_map_copy(path->changes);
+	if (path->changes && !sync->by_map)
+		vs_map_all(path->changes);
+	if (path->changes)
+		vs_map_doubt(path->changes);
 	sync->phase = VD_PHASE_COPY;
 	vd_speed_begin(path, &sync->speed);
 }
@@ -165,32 +173,32 @@ bool vd_named_next(const struct vd_path *path, const struct vs_inode *inode, uin
 	return vs_map_next(map, inode->ino, pos, start, end);
 }
 
-/* The next resync has at least this much to do, and adding it up takes time. */
+/* More takes too long: the guest waits meanwhile. */
 #define REST_MAX 65536u
 
-void vd_named_rest(struct vd_path *path)
+bool vd_named_rest(struct vd_path *path)
 {
 	const struct vd_sync *sync = path->sync;
 	uint64_t pos = sync->pos, start, end;
 	uint32_t at = sync->at, ranges = 0;
-	if (!sync->anew || !path->changes)
-		return;
 	if (sync->begun_first < sync->begun_next) {
 		const struct vd_sync_place *oldest =
 		    &sync->begun[sync->begun_first % VD_BATCHES_MOST];
 		at = oldest->file;
 		pos = oldest->pos;
 	}
+	for (uint32_t i = sync->timed; i < sync->files_len; i++)
+		if (sync->files[i].spacious)
+			vs_map_add_exact(path->changes, sync->files[i].inode->ino, 0, 1);
 	for (; at < sync->files_len && ranges <= REST_MAX; at++, pos = 0) {
 		const struct vs_inode *inode = sync->files[at].inode;
 		for (; pos < VS_MAP_TO_END && ranges <= REST_MAX; pos = end, ranges++) {
 			if (!vd_named_next(path, inode, pos, &start, &end))
 				break;
-			vs_map_add_unsure(path->changes, inode->ino, start, end);
+			vs_map_add_exact(path->changes, inode->ino, start, end);
 		}
 	}
-	if (ranges > REST_MAX)
-		vs_map_all(path->changes);
+	return ranges <= REST_MAX;
 }
 
 /* Of one file; holes count only as far as it has no more data. False: it goes on later. */

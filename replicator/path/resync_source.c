@@ -61,8 +61,6 @@ static void leave_file(struct vd_path *path, struct vs_inode *inode)
 void vd_sync_stop(struct vd_path *path)
 {
 	struct vd_sync *sync = path->sync;
-	if (sync)
-		vd_named_rest(path);
 	path->sync = NULL;
 	vp_unwait(path->pool, sync_wake, path);
 	vd_pace_stop(path);
@@ -155,12 +153,10 @@ static void was_read(struct vd_op *batch)
 	sync->slow = vt_boottime_ns() - batch->started_ns > SLOW_NS;
 }
 
-/* The end of the resync gives it the space that it has here. If that is not reached, the next one
- * has to look at it again. */
-static void touch(struct vd_path *path, struct vd_sync_file *file)
+static void touch(struct vd_sync_file *file)
 {
-	if (!file->touched && path->changes && vd_space_all(file->inode))
-		vs_map_add_unsure(path->changes, file->inode->ino, 0, 1);
+	if (!file->touched)
+		file->spacious = vd_space_all(file->inode) > 0;
 	file->touched = true;
 }
 
@@ -203,7 +199,7 @@ static bool start_batch(struct vd_path *path)
 	/* A file that grows meanwhile does so in the stream: what was its end is done with. */
 	sync->pos = (sync->pos + length + VD_GRAIN - 1) & ~(uint64_t)(VD_GRAIN - 1);
 	sync->batches++;
-	touch(path, &sync->files[sync->at]);
+	touch(&sync->files[sync->at]);
 	batch->buf = buf;
 	if (buf) {
 		batch->started_ns = vt_boottime_ns();
@@ -298,6 +294,7 @@ void vd_sync_step(struct vd_path *path)
 	    path->broken)
 		return;
 	sync->stepping = true;
+	vd_stage_step(path);
 	uint64_t until_ns = vt_boottime_ns() + VD_PIECE_NS;
 	while (may_go_on(path) && start_batch(path))
 		if (vt_boottime_ns() >= until_ns) { /* many empty files */

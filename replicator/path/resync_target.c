@@ -518,7 +518,6 @@ void vd_tree_step(struct vd_path *path)
 	    op->offset & VF_ASKS_NAMED)
 		vd_named_send(path, op->offset);
 	path->tree_op = NULL;
-	path->told_names = rc == 0 && op->gen == path->gen && op->frame == VF_TREE_END;
 	vd_apply_done(op, rc);
 }
 
@@ -567,11 +566,6 @@ static void hash_done(struct vd_op *op, int res)
 
 void vd_hash_start(struct vd_op *op)
 {
-	struct vd_path *path = op->path;
-	/* The source has added our names to its own, or compares everything. */
-	if (path->told_names && path->changes)
-		vs_map_clear(path->changes);
-	path->told_names = false;
 	size_t len = (size_t)(op->length / VD_GRAIN) * VD_HASH_SIZE;
 	memmove(op->buf->mem + HASHES_AT, op->payload, len);
 	vd_rw_read(op, hash_done);

@@ -4,6 +4,7 @@
 
 #include "path/internal.h"
 #include "path/resync_named.h"
+#include "path/stage.h"
 #include "store/map.h"
 
 void vd_set_link(struct vd_path *path, struct vl_link *link)
@@ -19,7 +20,7 @@ static void stream_reset(struct vd_path *path)
 	path->connected = false;
 	path->resumable = false;
 	path->ack_count = 0;
-	path->in_memory = path->told_names = false;
+	path->in_memory = false;
 	path->stream = VD_STREAM_NONE;
 	vd_sync_stop(path);
 	vd_repair_forget(path);
@@ -101,6 +102,7 @@ void vd_stream_end(struct vd_path *path)
 {
 	stream_reset(path);
 	vs_clear_ids(path->store);
+	vd_stages_rest(path);
 	vd_finish_all(path);
 }
 

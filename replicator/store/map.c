@@ -62,7 +62,7 @@ static struct vs_change *find_or_add(struct vs_map *m, uint64_t file, uint64_t r
 				     unsigned level)
 {
 	struct vs_change *r = find(m, file, region, level), *all = everything(m);
-	if (r || all->dirty)
+	if (r || all->recent)
 		return r ? r : all;
 	if (m->used < m->count)
 		return vs_map_put(m, &m->records[m->used++], file, region, level);
@@ -112,30 +112,45 @@ static void name_around(struct vs_map *m, struct vs_change *r)
 }
 
 /* On the disk only, so that no change there waits. */
-static void name_beside(struct vs_map *m, uint64_t file, uint64_t region)
+static void name_beside(struct vs_map *m, uint64_t file, uint64_t region, bool hot)
 {
 	uint32_t group = vs_named_at_once(m->used, 256);
 	uint64_t first = region - region % group;
-	for (uint64_t n = first; n < first + group && m->used < m->count / 2; n++)
-		if (!find(m, file, n, 0))
-			name_around(m, vs_map_put(m, &m->records[m->used++], file, n, 0));
+	for (uint64_t n = first; n < first + group && m->used < m->count / 2; n++) {
+		struct vs_change *r = find(m, file, n, 0);
+		if (!r)
+			r = vs_map_put(m, &m->records[m->used++], file, n, 0);
+		if (!r->around)
+			name_around(m, r);
+		r->hot |= hot;
+	}
 }
 
-/* What the disk names already stays as it is there until vs_map_trim. */
-static uint64_t name(struct vs_map *m, struct vs_change *r, uint64_t bits)
+enum how { SURE, UNSURE, EXACT };
+
+/* What the disk names already stays as it is there until vs_map_trim or vs_map_forget. */
+static uint64_t name(struct vs_map *m, struct vs_change *r, uint64_t bits, enum how how)
 {
 	bool is_new = !r->around;
 	if (r == everything(m))
 		bits = UINT64_MAX;
 	r->dirty |= bits;
-	if (bits & ~r->around)
-		name_around(m, r);
+	r->recent |= bits;
+	r->unsure |= how != SURE;
+	r->hot |= how == SURE && r->level == 0;
+	if (!(bits & ~r->around))
+		return r->ticket;
+	if (how == EXACT) {
+		r->around |= bits;
+		return r->ticket = touch(m, r);
+	}
+	name_around(m, r);
 	if (is_new && r->level == 0)
-		name_beside(m, r->file, r->region);
+		name_beside(m, r->file, r->region, r->hot);
 	return r->ticket;
 }
 
-static uint64_t add(struct vs_map *m, uint64_t file, uint64_t start, uint64_t end, bool unsure)
+static uint64_t add(struct vs_map *m, uint64_t file, uint64_t start, uint64_t end, enum how how)
 {
 	uint64_t ticket = 0, at = start / MB_GRAIN;
 	struct part part;
@@ -143,21 +158,25 @@ static uint64_t add(struct vs_map *m, uint64_t file, uint64_t start, uint64_t en
 		return vs_map_all(m);
 	while (next_part(&at, grains_up(end), &part)) {
 		struct vs_change *r = find_or_add(m, file, part.region, part.level);
-		uint64_t now = name(m, r, part.bits);
+		uint64_t now = name(m, r, part.bits, how);
 		ticket = now > ticket ? now : ticket;
-		r->unsure |= unsure;
 	}
 	return ticket;
 }
 
 uint64_t vs_map_add(struct vs_map *m, uint64_t file, uint64_t start, uint64_t end)
 {
-	return add(m, file, start, end, false);
+	return add(m, file, start, end, SURE);
 }
 
 uint64_t vs_map_add_unsure(struct vs_map *m, uint64_t file, uint64_t start, uint64_t end)
 {
-	return add(m, file, start, end, true);
+	return add(m, file, start, end, UNSURE);
+}
+
+void vs_map_add_exact(struct vs_map *m, uint64_t file, uint64_t start, uint64_t end)
+{
+	add(m, file, start, end, EXACT);
 }
 
 uint64_t vs_map_all(struct vs_map *m)
@@ -165,16 +184,37 @@ uint64_t vs_map_all(struct vs_map *m)
 	struct vs_change *all = everything(m);
 	if (!all->taken)
 		vs_map_put(m, all, 0, 0, MB_LEVELS - 1);
-	return name(m, all, UINT64_MAX);
+	return name(m, all, UINT64_MAX, UNSURE);
 }
 
-void vs_map_clear(struct vs_map *m)
+/* ---- stages of a resync ---- */
+
+void vs_map_doubt(struct vs_map *m)
 {
 	for (uint32_t i = 0; i < m->used; i++) {
-		m->records[i].dirty = 0;
-		m->records[i].unsure = false;
+		m->records[i].unsure = true;
+		m->records[i].hot = false;
+	}
+}
+
+void vs_map_mark(struct vs_map *m)
+{
+	for (uint32_t i = 0; i < m->used; i++)
+		m->records[i].recent = 0;
+}
+
+void vs_map_forget(struct vs_map *m)
+{
+	for (uint32_t i = 0; i < m->used; i++) {
+		struct vs_change *r = &m->records[i];
+		uint64_t around = r->hot ? r->around : r->recent;
+		if (r->around != around)
+			touch(m, r);
+		r->dirty = r->recent;
+		r->around = around;
 	}
 	m->head.from_log = false;
+	vs_map_touch_block(m, 0);
 }
 
 /* ---- eras ---- */

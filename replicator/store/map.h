@@ -16,8 +16,9 @@
 #include <stdint.h>
 
 #include "base/log.h"
+#include "core/stage.h"
 
-#define VS_MAP_RECORDS 262140u /* 1 TiB touched, 4 MiB each; 8.5 MiB on disk, 19 MiB in memory */
+#define VS_MAP_RECORDS 262140u /* 1 TiB touched, 4 MiB each; 8.5 MiB on disk, 17 MiB in memory */
 #define VS_MAP_TO_END UINT64_MAX
 
 struct vs_map;
@@ -59,8 +60,16 @@ uint64_t vs_map_all(struct vs_map *map);
 /* The same, but perhaps it was not changed. A resync asks before it copies that. */
 uint64_t vs_map_add_unsure(struct vs_map *map, uint64_t file, uint64_t start, uint64_t end);
 
-/* Nothing is named any more, but on the disk, where what was named stays until vs_map_trim. */
-void vs_map_clear(struct vs_map *map);
+/* The same, and on the disk nothing around it: nobody is about to write there. */
+void vs_map_add_exact(struct vs_map *map, uint64_t file, uint64_t start, uint64_t end);
+
+/* A resync begins to copy: of all that is named, it is not known any more whether it differs. */
+void vs_map_doubt(struct vs_map *map);
+/* What is named from now on, again or for the first time, outlasts vs_map_forget. */
+void vs_map_mark(struct vs_map *map);
+/* The rest leaves the map. Its file must name all that stays before this is called: the blocks of
+ * the next round reach the disk in any order. */
+void vs_map_forget(struct vs_map *map);
 /* To be read only. NULL: no memory. */
 struct vs_map *vs_map_copy(const struct vs_map *map);
 
@@ -104,7 +113,10 @@ size_t vs_map_size(const struct vs_map *map); /* of the file */
  * (core/activity.h). */
 void vs_map_take_log(struct vs_map *map);
 bool vs_map_is_from_log(const struct vs_map *map);
-/* Its place, and another one. */
+/* What the file says of the last resync. */
+struct vc_stage_note vs_map_stage(const struct vs_map *map);
+void vs_map_set_stage(struct vs_map *map, struct vc_stage_note stage);
+/* Its place, and another one: a new file, to which all of it has to be written. */
 uint64_t vs_map_at(const struct vs_map *map);
 void vs_map_move(struct vs_map *map, uint64_t place);
 

@@ -82,6 +82,17 @@ bool vs_map_is_from_log(const struct vs_map *m)
 	return m->head.from_log;
 }
 
+struct vc_stage_note vs_map_stage(const struct vs_map *m)
+{
+	return m->head.stage;
+}
+
+void vs_map_set_stage(struct vs_map *m, struct vc_stage_note stage)
+{
+	m->head.stage = stage;
+	vs_map_touch_block(m, 0);
+}
+
 uint64_t vs_map_at(const struct vs_map *m)
 {
 	return m->head.place;
@@ -90,7 +101,8 @@ uint64_t vs_map_at(const struct vs_map *m)
 void vs_map_move(struct vs_map *m, uint64_t place)
 {
 	m->head.place = place;
-	vs_map_touch_block(m, 0);
+	for (uint32_t i = 0; i <= m->head.blocks; i++)
+		vs_map_touch_block(m, i);
 }
 
 /* ---- beginning and end ---- */
@@ -154,8 +166,8 @@ struct vs_map *vs_map_new(uint64_t place, uint64_t since, uint32_t records)
 			       .blocks = records / MB_RECORDS + 1};
 	assert(head.blocks <= MB_BLOCKS_MAX);
 	struct vs_map *m = new_map(&head);
-	for (uint32_t i = 0; m && i <= head.blocks; i++)
-		vs_map_touch_block(m, i);
+	if (m)
+		vs_map_move(m, place);
 	return m;
 }
 
@@ -169,7 +181,7 @@ static void load_record(struct vs_map *m, uint32_t index, const struct mb_record
 	if (index >= m->used)
 		m->used = index + 1;
 	vs_map_put(m, r, in->file, in->region, in->level);
-	r->dirty = r->around = in->around | in->dirty;
+	r->dirty = r->recent = r->around = in->around | in->dirty;
 	r->unsure = true;
 }
 

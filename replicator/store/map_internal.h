@@ -12,6 +12,7 @@
 struct vs_change {
 	uint64_t file, region; /* file and level 0: free */
 	uint64_t dirty;	       /* pieces where the other host may have something else */
+	uint64_t recent;       /* those of them that were named since vs_map_mark */
 	uint64_t around; /* pieces that the disk names: all of the above, and what surrounds it */
 	uint64_t ticket; /* the round that brings it to the disk */
 	uint32_t next;	 /* in its chain */
@@ -19,6 +20,7 @@ struct vs_change {
 	uint8_t level;
 	bool taken;
 	bool unsure; /* perhaps some of it was not changed */
+	bool hot;    /* the guest writes there: what surrounds it stays on the disk at a stage */
 };
 
 struct vs_map {

@@ -63,6 +63,9 @@ enum vf_type {
 /* offset of VF_FLUSH, only for a peer that said VF_LOGS: the checkpoint of this id is complete, and
  * the log begins anew. Or: */
 #define VF_MARKS_LOG 1 /* a checkpoint begins with this flush */
+/* file of VF_FLUSH: if not 0, the id of a stage of the resync, which the target records after the
+ * flush. file of VF_NAMED: the id of its last one, and in the lowest bit: */
+#define VF_CRASHED 1 /* it has forgotten what it received since */
 /* flags of VF_WRITE and VF_ZERO: the guest may have been told already. The peer does it although
  * the stream ends, or nothing that comes after it. Only in mode async, which older releases don't
  * know: */

@@ -20,6 +20,9 @@ void mb_put_head(const struct mb_head *head, uint8_t *out)
 	vt_put_u64(&w, head->since[0]);
 	vt_put_u64(&w, head->since[1]);
 	vt_put_u8(&w, head->from_log);
+	vt_put_u8(&w, head->stage.crashed);
+	vt_put_u64(&w, head->stage.id);
+	vt_put_u64(&w, head->stage.next);
 	sc_seal(out);
 }
 
@@ -32,7 +35,8 @@ int mb_get_head(struct mb_head *head, const uint8_t *in)
 	vt_get_bytes(&r, found, sizeof found);
 	if (memcmp(found, magic, sizeof magic) != 0)
 		return -EBADMSG;
-	if (vt_get_u32(&r) != MB_FORMAT)
+	uint32_t format = vt_get_u32(&r);
+	if (format != MB_FORMAT && format != 1)
 		return -EPROTONOSUPPORT;
 	head->blocks = vt_get_u32(&r);
 	head->map = vt_get_u64(&r);
@@ -40,8 +44,12 @@ int mb_get_head(struct mb_head *head, const uint8_t *in)
 	head->since[0] = vt_get_u64(&r);
 	head->since[1] = vt_get_u64(&r);
 	uint8_t from_log = vt_get_u8(&r);
+	uint8_t crashed = vt_get_u8(&r);
 	head->from_log = from_log;
-	bool sane = head->blocks > 0 && head->blocks <= MB_BLOCKS_MAX && from_log <= 1;
+	head->stage.crashed = crashed || format == 1; /* it does not say */
+	head->stage.id = vt_get_u64(&r);
+	head->stage.next = vt_get_u64(&r);
+	bool sane = head->blocks > 0 && head->blocks <= MB_BLOCKS_MAX && (from_log | crashed) <= 1;
 	return sane && sc_ends(&r) ? 0 : -EBADMSG;
 }
 

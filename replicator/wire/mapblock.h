@@ -9,10 +9,11 @@
 
 #include <stdint.h>
 
+#include "core/stage.h"
 #include "wire/sector.h"
 
 #define MB_SIZE SC_SIZE
-#define MB_FORMAT 1u
+#define MB_FORMAT 2u /* 1: the same, without stages */
 #define MB_RECORDS 15u
 #define MB_BLOCKS_MAX 65536u /* of records */
 
@@ -27,6 +28,8 @@ struct mb_head {
 			    * in the metadata is one of them */
 	uint32_t blocks;   /* of records, behind the head */
 	bool from_log;	   /* it was made of the activity log (wire/logblock.h) */
+	/* crashed: a resync is running, so that is true for who reads this file */
+	struct vc_stage_note stage;
 };
 
 /* 64 pieces of a file. Nothing set: the place is free, and all of it is zero. */

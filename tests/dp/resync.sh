@@ -135,18 +135,25 @@ link_is_cut() {
 	ip link set lo up
 }
 
+# The head of b's map has an id then.
+wait_for_a_stage() {
+	local i
+	for ((i = 0; i < 600 && $(od -An -td8 -j50 -N8 "$(store b)/meta/maps") == 0; i++)); do sleep 0.1; done
+}
+
 # Half of an image was written while b was away. In the middle of the resync one of the two, or the link, is lost and returns.
 interrupted() { # source|target|link
 	local IMAGE_MIB=${MIB:-64} FS_MIB FILL=full_image dirty link sent limit on_a i
 	disks_for "$IMAGE_MIB"
 	dirty=$((IMAGE_MIB * 524288))
 	workers_up && real_disks && leaves && guest_writes --rw=write --io_size=$dirty || return
-	limit=$((IMAGE_MIB * 2)) # it takes four seconds at least
+	limit=$((IMAGE_MIB / 2)) # it takes eight seconds at least: some stages
 	echo "resync_max_mbps = $limit" >>"$(host a)/units/vm1.conf"
 	link=$(link_bytes)
 	: >"$WORK/err"
 	worker start b
 	for ((i = 0; i < 60000 && $(link_bytes) - link < dirty / 2; i++)); do sleep 0.01; done
+	wait_for_a_stage
 	case $1 in
 	source)
 		worker kill a
@@ -164,6 +171,7 @@ interrupted() { # source|target|link
 	sent=$(($(link_bytes) - link)) on_a=$(($(read_bytes a) - on_a))
 	say "$1 lost in the middle of $(mib_of "$dirty") MiB: sent $(ratio "$sent" "$dirty") times that in all; read after it: $(mib_of $on_a) MiB"
 	[ $((sent * 100)) -le $((dirty * 105)) ] || fail "$sent bytes were sent" || return
+	! grep -q 'everything' "$WORK/err" || fail "it began anew" || return
 	same_data
 }
 test_resync_loses_source() { interrupted source; workers_end; }

@@ -3,9 +3,11 @@
  * What a resync compares (core/core.h, above the actions; docs/PROTOCOL.md). The map names what did
  * not succeed on both hosts: in a pair it is in memory only, and who writes alone has each write in
  * its file first. The activity log names on the disk what is touched in a pair. No checkpoint
- * shortens it here: the simulation has them.
+ * shortens it here, and a stage of a resync is one step, without an id: the simulation has the
+ * rest.
  */
 #include "core/activity.h"
+#include "core/stage.h"
 #include "tests/model/world.h"
 
 bool m_maps_kept;
@@ -26,7 +28,9 @@ static uint8_t compare(const struct m_world *w, enum vc_scope scope)
 	const struct m_shell *a = &w->host[0].s, *b = &w->host[1].s;
 	const struct vc_log_note mine = note(a), theirs = note(b);
 	enum vc_logs logs = vc_logs_of(&mine, &theirs);
-	if (!m_maps_kept || scope == VC_SCOPE_ALL || logs == VC_LOGS_DIFFER)
+	const struct vc_stage_note here = {.crashed = a->forgets}, there = {.crashed = b->forgets};
+	if (!m_maps_kept || scope == VC_SCOPE_ALL || logs == VC_LOGS_DIFFER ||
+	    !vc_stages_fit(&here, &there))
 		return M_ALL_CELLS;
 	return a->dirty | b->dirty | (logs == VC_LOGS_BOTH ? a->log | b->log : 0);
 }
@@ -53,10 +57,12 @@ void m_maps_record(struct m_world *w, unsigned h, const struct vc_durable *next)
 	if (next->map_base != 0 && next->standing != VC_PAIRED) {
 		if (me->s.logged) /* it counts for the old map_base */
 			me->s.logged = M_LOG_IN_MEMORY;
+		if (me->disk.map_base == 0)
+			me->s.dirty = M_ALL_CELLS;
 		return;
 	}
 	me->s.log = me->s.dirty = 0;
-	me->s.from_log = false;
+	me->s.from_log = me->s.forgets = false;
 	me->s.logged = next->map_base ? M_LOG_ON_DISK : M_LOG_NONE;
 	if (next->map_base && me->s.pending < M_WRITES)
 		me->s.log = (uint8_t)(1u << me->s.pending);
@@ -65,7 +71,10 @@ void m_maps_record(struct m_world *w, unsigned h, const struct vc_durable *next)
 void m_maps_end(struct m_world *w, unsigned h, bool clean)
 {
 	struct m_shell *me = &w->host[h].s;
+	bool in_resync = me->stream == M_SOURCE ? w->host[h].disk.standing == VC_SOLO
+						: w->host[h].disk.standing == VC_SYNCING;
 	me->filed |= clean && has_map(w, h);
+	me->forgets = me->filed && (me->forgets || (in_resync && !clean));
 	if (!me->filed) {
 		me->dirty = 0;
 		me->from_log = false;
@@ -123,7 +132,7 @@ void m_maps_source(struct m_world *w, unsigned h, enum vc_scope scope)
 {
 	struct m_shell *me = &w->host[h].s;
 	me->named = compare(w, scope);
-	me->part = false;
+	me->part = M_NOT_COPIED;
 	if (has_map(w, h))
 		me->dirty |= me->named;
 }
@@ -138,13 +147,31 @@ static void copy(struct m_world *w, unsigned source)
 bool m_may_copy_part(const struct m_world *w, unsigned source)
 {
 	const struct m_shell *from = &w->host[source].s;
-	return m_maps_kept && m_may_resync(w, source) && !from->part && from->cache & from->named;
+	return m_maps_kept && m_may_resync(w, source) && from->part != M_STAGE_REACHED &&
+	       from->cache & from->named;
+}
+
+/* The target names nothing of what it gets from then on: this is the worst case. */
+static void reach_stage(struct m_world *w, unsigned source)
+{
+	for (unsigned h = 0; h < 2; h++) {
+		struct m_shell *s = &w->host[h].s;
+		s->durable = s->cache;
+		s->dirty = under_way(w, h);
+		s->filed = has_map(w, h);
+		s->from_log = s->forgets = false;
+	}
+	w->host[source].s.part = M_STAGE_REACHED;
 }
 
 void m_copy_part(struct m_world *w, unsigned source)
 {
+	if (w->host[source].s.part == M_COPIED) {
+		reach_stage(w, source);
+		return;
+	}
 	copy(w, source);
-	w->host[source].s.part = true;
+	w->host[source].s.part = M_COPIED;
 }
 
 /* What was written meanwhile came over the stream. */

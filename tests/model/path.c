@@ -194,7 +194,7 @@ void m_begin_stream(struct m_world *w, unsigned h, enum m_stream stream)
 	m_forget_early(me);
 	me->acked = false;
 	me->named = 0;
-	me->part = false;
+	me->part = M_NOT_COPIED;
 	me->pending_seq = 0; /* what waits lost its place: the resync brings it over */
 	m_settle_pending(w, h, false);
 }

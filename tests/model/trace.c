@@ -99,7 +99,7 @@ static const char *const move_names[M_MOVE_TYPES] = {
     [M_FORCE] = "is forced by the operator",
     [M_PUT_BY] = "a copy of its disk is put by",
     [M_PUT_BACK] = "its disk is replaced by the copy put by",
-    [M_PART] = "has sent what the resync named, not known to be durable there",
+    [M_PART] = "has sent what the resync named; the second time: a stage is reached",
     [M_UNFENCE] = "unfences the other",
 };
 

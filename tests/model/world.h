@@ -39,6 +39,9 @@ struct m_item {
  * lives. */
 enum m_log { M_LOG_NONE, M_LOG_ON_DISK, M_LOG_IN_MEMORY };
 
+/* Copied: all are on the target, but perhaps not durable. */
+enum m_part { M_NOT_COPIED, M_COPIED, M_STAGE_REACHED };
+
 enum m_stream { M_NONE, M_SOURCE, M_TARGET };
 
 /* Hashed and copied as it is: no pointers, ids in words of their own, no hole. */
@@ -65,7 +68,7 @@ struct m_shell {
 	uint8_t logged;	    /* enum m_log */
 	bool from_log;	    /* the map was made from the log */
 	uint8_t named;	    /* cells: of the resync from here */
-	bool part;	    /* all of them are on the target, but perhaps not durable */
+	uint8_t part;	    /* enum m_part: what has become of them */
 	/* of the other, in its fencer's history; 0: never */
 	uint8_t fenced_at, unfenced_at, failed_at;
 	bool semi;	/* what it receives is acknowledged in memory */
@@ -77,7 +80,8 @@ struct m_shell {
 	uint8_t early, early_seq; /* cell told of and not confirmed, 0: none; its place */
 	uint8_t lead;		  /* cells told of that the peer has never had */
 	uint8_t loose;		  /* cells acknowledged here since the disk says async */
-	uint8_t spare[7];
+	bool forgets;		  /* it has crashed in a resync (core/stage.h) */
+	uint8_t spare[6];
 };
 
 struct m_host {

@@ -56,6 +56,7 @@ static void on_stream(struct world *w, unsigned h, const struct vc_action *a)
 	case VC_A_STREAM_END:
 		me->flowing = false;
 		sim_stream_begin(w, h, SIM_NONE);
+		sim_stage_rest(me);
 		break;
 	case VC_A_STREAM_TURN:
 		sim_stream_begin(w, h, me->stream == SIM_SOURCE ? SIM_TARGET : SIM_SOURCE);

@@ -16,6 +16,12 @@ void sim_add(struct cells *c, unsigned n)
 	c->bit[n / 64] |= 1ull << (n % 64);
 }
 
+void sim_add_all(struct cells *to, const struct cells *more)
+{
+	for (unsigned i = 0; i < SIM_WRITES / 64; i++)
+		to->bit[i] |= more->bit[i];
+}
+
 bool sim_has(const struct cells *c, unsigned n)
 {
 	return c->bit[n / 64] >> (n % 64) & 1;

@@ -57,6 +57,7 @@ static void add(struct total *t, const struct world *w)
 	t->n.by_maps += n->by_maps;
 	t->n.by_logs += n->by_logs;
 	t->n.checkpoints += n->checkpoints;
+	t->n.stages += n->stages;
 	t->n.ahead += n->ahead;
 	t->n.tails += n->tails;
 	if (n->events < t->least_events)
@@ -96,14 +97,16 @@ static void print_total(const struct total *t)
 	       (unsigned long long)n->faults, (unsigned long long)t->least_faults,
 	       (unsigned long long)n->acked, (unsigned long long)n->flushed);
 	printf("promotions %llu, times alone %llu, times in sync %llu, resyncs by maps %llu "
-	       "(with logs %llu), checkpoints %llu, damaged slots met %llu, frames of old "
+	       "(with logs %llu), checkpoints %llu, stages %llu, damaged slots met %llu, frames of "
+	       "old "
 	       "connections %llu, connections half open "
 	       "%llu, disks rolled back %llu\n",
 	       (unsigned long long)t->promotions, (unsigned long long)t->solos,
 	       (unsigned long long)t->insyncs, (unsigned long long)n->by_maps,
 	       (unsigned long long)n->by_logs, (unsigned long long)n->checkpoints,
-	       (unsigned long long)n->torn, (unsigned long long)n->stale_frames,
-	       (unsigned long long)n->half_open, (unsigned long long)n->rolled_back);
+	       (unsigned long long)n->stages, (unsigned long long)n->torn,
+	       (unsigned long long)n->stale_frames, (unsigned long long)n->half_open,
+	       (unsigned long long)n->rolled_back);
 	printf("acknowledged ahead of the other host %llu, times their end was missing %llu\n",
 	       (unsigned long long)n->ahead, (unsigned long long)n->tails);
 	printf("ends: in sync %lu, fork after a false fencing, found and kept %lu, no complete "

@@ -6,32 +6,27 @@
  */
 #include "tests/sim/world.h"
 
-#define WORDS (SIM_WRITES / 64)
-
-static void name(struct cells *map, const struct cells *more)
-{
-	for (unsigned i = 0; i < WORDS; i++)
-		map->bit[i] |= more->bit[i];
-}
-
 static bool file_is_of(const struct host *me, uint64_t base)
 {
 	return base && (me->map_file.of[0] == base || me->map_file.of[1] == base);
 }
 
-static void write_file(struct host *me, uint64_t was, uint64_t base)
+void sim_maps_write_file(struct host *me, uint64_t was, uint64_t base)
 {
 	me->map_file.map = me->map;
 	me->map_file.of[0] = was;
 	me->map_file.of[1] = base;
 	me->map_file.from_log = me->from_log;
+	me->map_file.stage = me->stages.head;
 }
 
 /* A file that counts is written before what it names is changed. */
-static void changed(struct host *me)
+static void name(struct host *me, const struct cells *cells)
 {
+	sim_add_all(&me->map, cells);
+	sim_add_all(&me->stages.recent, cells);
 	if (me->has_map && file_is_of(me, me->disk.map_base))
-		me->map_file.map = me->map;
+		sim_add_all(&me->map_file.map, cells);
 }
 
 /* ---- the worker's life ---------------------------------------------------------------------- */
@@ -47,14 +42,20 @@ bool sim_maps_open(struct world *w, unsigned h, const struct vc_durable *disk)
 	me->from_log = log || (file && me->map_file.from_log);
 	me->map = log ? me->log_file.named : me->map_file.map;
 	me->has_map = file || log;
+	me->stages = (struct sim_stages){0};
+	if (file)
+		me->stages.head = me->map_file.stage;
+	me->stages.forgets = me->stages.head.crashed;
 	return me->has_map;
 }
 
 void sim_maps_exit(struct world *w, unsigned h)
 {
 	struct host *me = &w->host[h];
+	me->map = sim_stage_named(me);
+	me->stages.head = sim_stage_note(me);
 	if (me->has_map)
-		write_file(me, me->disk.map_base, me->disk.map_base);
+		sim_maps_write_file(me, me->disk.map_base, me->disk.map_base);
 }
 
 void sim_maps_record(struct world *w, unsigned h, const struct vc_durable *next)
@@ -62,6 +63,8 @@ void sim_maps_record(struct world *w, unsigned h, const struct vc_durable *next)
 	struct host *me = &w->host[h];
 	if (next->map_base == me->disk.map_base)
 		return;
+	if (next->map_base == 0 || next->standing == VC_PAIRED || !me->has_map)
+		me->stages = (struct sim_stages){0};
 	if (next->map_base == 0) {
 		me->has_map = false;
 		me->log_id = 0;
@@ -69,15 +72,17 @@ void sim_maps_record(struct world *w, unsigned h, const struct vc_durable *next)
 	}
 	if (next->standing == VC_PAIRED) {
 		me->has_map = true;
-		memset(&me->map, 0, sizeof me->map);
+		me->map = me->named = (struct cells){0};
 		sim_log_begin(w, h, next->map_base);
 		return;
 	}
 	if (!me->has_map)
 		memset(&me->map, 0xff, sizeof me->map);
 	me->has_map = true;
+	me->stages.receives = next->standing == VC_SYNCING;
+	me->stages.head.crashed = true;
 	if (next->standing == VC_SOLO)
-		write_file(me, me->disk.map_base, next->map_base);
+		sim_maps_write_file(me, me->disk.map_base, next->map_base);
 }
 
 /* ---- what changes --------------------------------------------------------------------------- */
@@ -85,9 +90,10 @@ void sim_maps_record(struct world *w, unsigned h, const struct vc_durable *next)
 void sim_maps_write(struct world *w, unsigned h, unsigned n)
 {
 	struct host *me = &w->host[h];
+	struct cells one = {0};
+	sim_add(&one, n);
 	if (me->gate != VC_G_PAIR || me->disk.standing == VC_SOLO)
-		sim_add(&me->map, n);
-	changed(me);
+		name(me, &one);
 	sim_log_touch(w, h, n);
 }
 
@@ -116,8 +122,7 @@ void sim_maps_under_way(struct world *w, unsigned h)
 {
 	struct host *me = &w->host[h];
 	struct cells open = sim_under_way(me);
-	name(&me->map, &open);
-	changed(me);
+	name(me, &open);
 }
 
 bool sim_maps_half(struct world *w, unsigned h)
@@ -143,24 +148,31 @@ void sim_maps_fold(struct world *w, unsigned h)
 	struct cells open = sim_under_way(me);
 	if (!me->has_map)
 		return;
-	name(&me->map, &open);
-	write_file(me, me->disk.map_base, me->disk.map_base);
+	sim_add_all(&me->map, &open);
+	sim_maps_write_file(me, me->disk.map_base, me->disk.map_base);
 }
 
 /* ---- resync --------------------------------------------------------------------------------- */
 
-static uint64_t compare(const struct world *w, enum vc_scope scope, unsigned i)
+static struct cells compare(const struct world *w, unsigned source, enum vc_scope scope)
 {
-	const struct host *mine = &w->host[0], *theirs = &w->host[1];
-	struct vc_log_note my_log = sim_log_note(mine), their_log = sim_log_note(theirs);
-	enum vc_logs logs = vc_logs_of(&my_log, &their_log);
-	if (scope == VC_SCOPE_ALL || logs == VC_LOGS_DIFFER)
-		return ~0ull;
-	uint64_t logged = mine->log_file.named.bit[i] | theirs->log_file.named.bit[i];
-	return mine->map.bit[i] | theirs->map.bit[i] | (logs == VC_LOGS_BOTH ? logged : 0);
+	const struct host *from = &w->host[source], *to = &w->host[1 - source];
+	const struct vc_log_note from_log = sim_log_note(from), to_log = sim_log_note(to);
+	const struct vc_stage_note from_stage = sim_stage_note(from), to_stage = sim_stage_note(to);
+	enum vc_logs logs = vc_logs_of(&from_log, &to_log);
+	struct cells named = sim_stage_named(to);
+	sim_add_all(&named, &from->map);
+	if (logs == VC_LOGS_BOTH) {
+		sim_add_all(&named, &from->log_file.named);
+		sim_add_all(&named, &to->log_file.named);
+	}
+	if (scope == VC_SCOPE_ALL || logs == VC_LOGS_DIFFER ||
+	    !vc_stages_fit(&from_stage, &to_stage))
+		memset(&named, 0xff, sizeof named);
+	return named;
 }
 
-/* The source takes over what the target's map names. */
+/* The source takes over what the target's map names, in memory. */
 void sim_maps_source(struct world *w, unsigned h, enum vc_scope scope)
 {
 	struct host *me = &w->host[h];
@@ -169,28 +181,20 @@ void sim_maps_source(struct world *w, unsigned h, enum vc_scope scope)
 	w->n.by_logs += scope == VC_SCOPE_MAPS && (me->from_log || to->from_log);
 	if (scope == VC_SCOPE_MAPS && !me->has_map)
 		sim_violation(w, h, "maps: a resync goes by a map that is not there");
-	/* A log that was being written since may count only now. */
-	for (unsigned i = 0; i < WORDS; i++)
-		me->named.bit[i] = compare(w, scope, i) | to->named.bit[i];
-	name(&me->map, &me->named);
-	changed(me);
-}
-
-/* What is equal now leaves the maps, but what is under way may become different again. */
-void sim_maps_copied(struct world *w, unsigned source, const struct cells *some)
-{
-	struct host *from = &w->host[source], *to = &w->host[1 - source];
-	for (unsigned i = 0; i < WORDS; i++)
-		from->map.bit[i] &= ~some->bit[i];
-	memset(&to->map, 0, sizeof to->map); /* the source has taken it over */
-	sim_maps_under_way(w, source);
+	me->named = compare(w, h, scope);
+	sim_add_all(&me->named, &to->named); /* a log that was being written may count only now */
+	sim_add_all(&me->map, &me->named);
+	me->stages.left = me->named;
+	me->stages.theirs = scope == VC_SCOPE_MAPS ? to->stages.head.id : 0;
+	me->stages.step = SIM_STAGE_NAMES;
 }
 
 void sim_maps_target(struct world *w, unsigned h)
 {
-	enum vc_scope scope = w->host[h].core.scope;
-	if (scope == VC_SCOPE_MAPS && !w->host[h].has_map)
+	struct host *me = &w->host[h];
+	if (me->core.scope == VC_SCOPE_MAPS && !me->has_map)
 		sim_violation(w, h, "maps: a resync goes by a map that is not there");
-	for (unsigned i = 0; i < WORDS; i++)
-		w->host[h].named.bit[i] = compare(w, scope, i);
+	me->named = compare(w, 1 - h, me->core.scope);
+	me->map = sim_stage_named(me);
+	memset(me->stages.received, 0, sizeof me->stages.received);
 }

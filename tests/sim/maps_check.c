@@ -16,19 +16,12 @@ struct view {
 	const struct vc_durable *disk;
 	struct cells has, or_has, named, log;
 	struct vc_log_note note;
+	struct vc_stage_note stage;
 };
 
 static bool file_is_of(const struct sim_map_file *file, uint64_t base)
 {
 	return base && (file->of[0] == base || file->of[1] == base);
-}
-
-static struct cells with(const struct cells *map, const struct cells *more)
-{
-	struct cells both;
-	for (unsigned i = 0; i < WORDS; i++)
-		both.bit[i] = map->bit[i] | more->bit[i];
-	return both;
 }
 
 /* False: the core says that everything is compared. */
@@ -38,7 +31,9 @@ static bool look_alive(const struct host *me, struct view *v)
 	v->disk = &me->disk;
 	v->note = sim_log_note(me);
 	v->log = me->log_file.named;
-	v->named = with(&me->map, &open);
+	v->stage = sim_stage_note(me);
+	v->named = sim_stage_named(me);
+	sim_add_all(&v->named, &open);
 	for (unsigned i = 0; i < WORDS; i++) {
 		v->has.bit[i] = v->or_has.bit[i] = me->cache.bit[i] | me->unwritten.bit[i];
 		v->log.bit[i] |= me->unwritten.bit[i]; /* named before it is written */
@@ -55,6 +50,7 @@ static bool look_at_disk(const struct world *w, const struct sim_old_disk *d, st
 	v->disk = &d->disk;
 	v->note.id = counts ? d->log.id : 0;
 	v->note.from_log = log || d->map.from_log;
+	v->stage = file ? d->map.stage : (struct vc_stage_note){0};
 	v->log = d->log.named;
 	v->named = log ? d->log.named : d->map.map;
 	v->has = v->or_has = d->store;
@@ -78,21 +74,12 @@ static bool look(const struct world *w, unsigned h, enum state s, struct view *v
 	return counts;
 }
 
-/* A resync goes on by maps between the same two workers only, and this one has not heard of
- * another one yet. */
-static bool goes_on(const struct world *w, unsigned h, bool both_live)
-{
-	const struct host *me = &w->host[h];
-	uint64_t peer = w->host[1 - h].core.config.incarnation;
-	return both_live &&
-	       (peer == me->core.pair_incarnation || peer == me->core.theirs.incarnation);
-}
-
-static bool by_maps(const struct world *w, const struct view v[2], bool both_live)
+static bool by_maps(const struct view v[2])
 {
 	const struct vc_eralog *a = &v[0].disk->log, *b = &v[1].disk->log;
 	for (unsigned h = 0; h < 2; h++)
-		if (v[h].disk->standing == VC_SYNCING && !goes_on(w, h, both_live))
+		if (v[h].disk->standing == VC_SYNCING &&
+		    !vc_stages_fit(&v[1 - h].stage, &v[h].stage))
 			return false;
 	return v[0].disk->map_base && v[0].disk->map_base == v[1].disk->map_base &&
 	       !vc_eralog_rolled_back(a, b, 0) && !vc_eralog_rolled_back(b, a, 1);
@@ -124,8 +111,7 @@ void sim_maps_check(struct world *w)
 		if (!look(w, 0, a, &v[0]))
 			continue;
 		for (enum state b = LIVES; b < STATES; b++)
-			if (look(w, 1, b, &v[1]) && by_maps(w, v, a == LIVES && b == LIVES) &&
-			    differ_unnamed(&v[0], &v[1]))
+			if (look(w, 1, b, &v[1]) && by_maps(v) && differ_unnamed(&v[0], &v[1]))
 				sim_violation(w, 0, wrong[a > b ? a : b]);
 	}
 }
@@ -159,7 +145,8 @@ void sim_maps_check_fold(struct world *w, unsigned h)
 	if (!file_is_of(&me->map_file, me->disk.map_base))
 		sim_violation(w, h, "maps: a solo era begins without the map's file");
 	for (unsigned i = 0; i < WORDS; i++)
-		if ((me->map.bit[i] | open.bit[i]) & ~me->map_file.map.bit[i])
+		/* What a resync has added reaches the file at its first stage. */
+		if (((me->map.bit[i] & ~me->named.bit[i]) | open.bit[i]) & ~me->map_file.map.bit[i])
 			sim_violation(w, h,
 				      "maps: a solo era begins, but what was under way is not "
 				      "dirty");

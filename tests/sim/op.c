@@ -384,6 +384,8 @@ static bool do_any(struct world *w, const struct sim_op *op)
 		return sim_maps_half(w, h);
 	case SIM_OP_RESYNC_PART:
 		sim_resync_part(w, h);
+		for (uint64_t steps = world_random(w, 12); steps > 0; steps--)
+			sim_stage_step(w, h);
 		return true;
 	case SIM_OP_RESYNC_DONE:
 		world_resync_done(w, h);

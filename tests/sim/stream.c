@@ -149,12 +149,14 @@ void sim_stream_target(struct world *w, unsigned h, bool keep_old)
 		me->has_old = true;
 	}
 	sim_maps_target(w, h);
+	const struct cells before = me->cache;
 	/* half overwritten is neither the old nor the new content */
 	for (unsigned i = 0; i < SIM_WRITES / 64; i++) {
 		me->cache.bit[i] &= world_random(w, 0) | ~me->named.bit[i];
 		me->durable.bit[i] = (me->durable.bit[i] & ~me->named.bit[i]) |
 				     (me->cache.bit[i] & me->named.bit[i]);
 	}
+	sim_stage_receives(me, &before);
 	sim_stream_begin(w, h, SIM_TARGET);
 	me->flowing = me->conn != 0;
 }
@@ -258,6 +260,8 @@ static void take_frame(struct world *w, unsigned h, const struct link_item *item
 			sim_add(&me->cache, item->write);
 			if (me->disk.standing == VC_SYNCING)
 				sim_add(&me->landed, item->write);
+			if (me->stages.receives)
+				sim_add(&me->stages.received[0], item->write);
 		}
 	}
 	sim_link_push(w, h, &ack);
@@ -282,7 +286,7 @@ void sim_stream_take(struct world *w, unsigned h, const struct link_item *item)
 
 /* ---- resync --------------------------------------------------------------------------------- */
 
-static bool resync_runs(const struct world *w, unsigned source)
+bool sim_resync_runs(const struct world *w, unsigned source)
 {
 	const struct host *from = &w->host[source], *to = &w->host[1 - source];
 	return from->stream == SIM_SOURCE && to->stream == SIM_TARGET && from->flowing &&
@@ -292,31 +296,39 @@ static bool resync_runs(const struct world *w, unsigned source)
 	       !sim_stopped(w, 1 - source);
 }
 
+bool sim_resync_drained(struct world *w, unsigned source)
+{
+	if (!sim_resync_runs(w, source))
+		return false;
+	while (world_deliver_link(w, 1 - source))
+		;
+	return sim_resync_runs(w, source);
+}
+
 void sim_resync_part(struct world *w, unsigned source)
 {
 	struct host *from = &w->host[source], *to = &w->host[1 - source];
+	const struct cells before = to->cache;
 	struct cells some;
-	if (!resync_runs(w, source))
+	if (!sim_resync_runs(w, source))
 		return;
 	for (unsigned i = 0; i < SIM_WRITES / 64; i++) {
-		some.bit[i] = world_random(w, 0) & from->named.bit[i];
+		some.bit[i] = world_random(w, 0) & from->stages.left.bit[i];
+		from->stages.left.bit[i] &= ~some.bit[i];
 		to->cache.bit[i] =
 		    (to->cache.bit[i] & ~some.bit[i]) | (from->cache.bit[i] & some.bit[i]);
 		to->durable.bit[i] &= to->cache.bit[i];
 	}
-	sim_maps_copied(w, source, &some);
+	sim_stage_receives(to, &before);
 }
 
 /* What is compared of the target's content becomes the source's. */
 void world_resync_done(struct world *w, unsigned source)
 {
 	struct host *from = &w->host[source], *to = &w->host[1 - source];
-	if (!resync_runs(w, source))
+	if (!sim_resync_drained(w, source))
 		return;
-	while (world_deliver_link(w, 1 - source))
-		;
-	if (!resync_runs(w, source))
-		return;
+	const struct cells before = to->cache;
 	for (unsigned i = 0; i < SIM_WRITES / 64; i++) {
 		/* what was written since came over the stream */
 		uint64_t named = from->named.bit[i];
@@ -326,5 +338,6 @@ void world_resync_done(struct world *w, unsigned source)
 		from->at_risk.bit[i] &= ~from->cache.bit[i];
 		from->lead.bit[i] &= ~to->cache.bit[i];
 	}
+	sim_stage_receives(to, &before);
 	world_event_type(w, source, VC_E_SYNC_DONE);
 }

@@ -15,6 +15,7 @@
 #include <string.h>
 
 #include "core/activity.h"
+#include "core/stage.h"
 #include "core/core.h"
 #include "core/fence_history.h"
 #include "core/verdict.h"
@@ -91,6 +92,25 @@ struct fence_item {	 /* one entry of a fencing history */
 	int64_t wall_ns;
 };
 
+enum sim_stage_step {
+	SIM_STAGE_NAMES,
+	SIM_STAGE_OFFERS,
+	SIM_STAGE_ASKS,
+	SIM_STAGE_RECORDS,
+	SIM_STAGE_FORGETS
+};
+
+/* In a worker's memory, beside its map of changes (path/stage.h). */
+struct sim_stages {
+	struct vc_stage_note head; /* as the map's file is written next */
+	bool forgets, receives;
+	struct cells received[2];
+	/* Of the source. */
+	enum sim_stage_step step; /* the next one */
+	uint64_t theirs;
+	struct cells left, recent; /* not compared yet; named since the stage began */
+};
+
 struct host {
 	struct vc_state core;
 	bool powered, worker, master;
@@ -134,7 +154,9 @@ struct host {
 		struct cells map;
 		uint64_t of[2]; /* the values of map_base that it counts for */
 		bool from_log;
+		struct vc_stage_note stage;
 	} map_file;
+	struct sim_stages stages;
 	/* The activity log, if both hosts keep one; written at once, but for a checkpoint here. */
 	bool keeps_log, from_log; /* from_log: the map was made from it */
 	uint64_t log_id;	  /* 0: there is none that counts */
@@ -228,7 +250,7 @@ enum sim_class { SIM_PLAIN, SIM_WILD_CLOCKS, SIM_FORKING, SIM_FORCING, SIM_ROLLB
 struct sim_counts {
 	uint64_t events, faults, promotions, solos, insyncs, acked, flushed, forced;
 	uint64_t torn, stale_frames, half_open, rolled_back, forks, by_maps, ahead, tails;
-	uint64_t by_logs, checkpoints;
+	uint64_t by_logs, checkpoints, stages;
 };
 
 struct world {
@@ -369,6 +391,9 @@ void sim_link_pass(struct world *w, unsigned h, uint64_t ms);
 void world_guest_write(struct world *w, unsigned h);
 void world_guest_flush(struct world *w, unsigned h);
 void world_resync_done(struct world *w, unsigned source);
+bool sim_resync_runs(const struct world *w, unsigned source);
+/* It still runs when the target has all that was sent. */
+bool sim_resync_drained(struct world *w, unsigned source);
 void sim_resync_part(struct world *w, unsigned source);
 bool sim_stream_runs(const struct world *w, unsigned h);
 void sim_stream_begin(struct world *w, unsigned h, enum stream stream);
@@ -399,6 +424,14 @@ void sim_tail_marked(struct world *w, unsigned h, const struct vc_durable *durab
 /* The source of a resync was the last writer, and a power cut took what it had not flushed. */
 void sim_unflushed_left(struct world *w, unsigned source);
 
+/* ---- stage.c -------------------------------------------------------------------------------- */
+
+void sim_stage_step(struct world *w, unsigned source);
+struct vc_stage_note sim_stage_note(const struct host *me);
+struct cells sim_stage_named(const struct host *me); /* by its map, or as received */
+void sim_stage_receives(struct host *me, const struct cells *before); /* its store has changed */
+void sim_stage_rest(struct host *me);				      /* the stream has ended */
+
 /* ---- maps.c --------------------------------------------------------------------------------- */
 
 /* At a worker's start, with what its disk says: whether there is a map that counts. */
@@ -413,8 +446,7 @@ void sim_maps_under_way(struct world *w, unsigned h);
 void sim_maps_fold(struct world *w, unsigned h);
 void sim_maps_source(struct world *w, unsigned h, enum vc_scope scope);
 void sim_maps_target(struct world *w, unsigned h);
-/* Some cells have become equal on both hosts. */
-void sim_maps_copied(struct world *w, unsigned source, const struct cells *some);
+void sim_maps_write_file(struct host *me, uint64_t was, uint64_t base);
 void sim_maps_check(struct world *w);
 /* Host h is about to open for writes alone. */
 void sim_maps_check_fold(struct world *w, unsigned h);
@@ -459,6 +491,7 @@ static inline bool sim_same(const void *a, const void *b, size_t n)
 	return memcmp(a, b, n) == 0;
 }
 void sim_add(struct cells *c, unsigned n);
+void sim_add_all(struct cells *to, const struct cells *more);
 bool sim_has(const struct cells *c, unsigned n);
 bool sim_includes(const struct cells *all, const struct cells *some);
 void sim_persist(struct world *w, unsigned h, const struct vc_durable *durable);

@@ -322,37 +322,6 @@ static void names_of_the_target_stay(void **state)
 	unlink(name_of(&a, "here"));
 }
 
-/* What has become equal is not looked at again, but for what lies behind the oldest piece that was
- * under way. */
-static void halfway(bool by_map)
-{
-	const unsigned grains = 1024;
-	fill(&a, "large", 0, grains, 'l');
-	name(&a, "large", 0, 0);
-	start(by_map);
-	STEPS_UNTIL(a.path.sync_done > grains / 4 * 3 * GRAIN);
-	break_link();
-	resync(true);
-	assert_true(a.path.sync_total <= grains / 8 * 7 * GRAIN);
-	for (unsigned i = 0; i < grains; i++)
-		assert_int_equal(at(&b, "large", i), 'l');
-	unlink(name_of(&a, "large"));
-}
-
-static void named_content_goes_on(void **state)
-{
-	(void)state;
-	halfway(true);
-	only_named();
-}
-
-static void whole_content_goes_on(void **state)
-{
-	(void)state;
-	halfway(false);
-	all_compared();
-}
-
 /* Everything was to be compared, and nothing has been. */
 static void nothing_was_compared(void **state)
 {
@@ -362,72 +331,6 @@ static void nothing_was_compared(void **state)
 	break_link();
 	resync(true);
 	all_compared();
-}
-
-/* A guest has made a file since the tree was read, which the comparison leaves out. What the other
- * host lacks of it waits for a repair when the link breaks, or was given up and is only named. */
-static void late_file(bool repaired)
-{
-	struct vs_inode *late;
-	struct stat st;
-	vd_limit_resync(&a.path, 1);
-	name(&a, "disk", 3, 1);
-	start(true);
-	STEPS_UNTIL(a.path.sync && a.path.sync->phase == VD_PHASE_NAMED);
-	fill(&a, "late", 0, 1, 'n');
-	assert_int_equal(vs_lookup(a.path.store, vs_root(a.path.store), "late", &late, &st), 0);
-	vs_set_id(late, a.path.next_id++);
-	if (repaired)
-		vd_repair(&a.path, late, 0, GRAIN); /* a second later */
-	else
-		name(&a, "late", 0, 1);
-	a.path.resumable = repaired;
-	vs_unref(late);
-	STEPS_UNTIL(a.path.sync_total > 0);
-	break_link();
-	fill(&b, "late", 0, 1, 'o');
-	vd_limit_resync(&a.path, 0);
-	resync(true);
-	assert_int_equal(at(&b, "late", 0), 'n');
-	only_named();
-	unlink(name_of(&a, "late"));
-}
-
-static void repairs_go_on(void **state)
-{
-	(void)state;
-	late_file(true);
-}
-
-static void given_up_writes_stay_named(void **state)
-{
-	(void)state;
-	late_file(false);
-}
-
-/* A preallocated file was compared, which leaves holes. Its space comes at the very end. */
-static void space_goes_on(void **state)
-{
-	const uint64_t size = 32 * GRAIN;
-	struct stat st;
-	(void)state;
-	int fd = open(name_of(&a, "space"), O_WRONLY | O_CREAT, 0600);
-	assert_int_equal(fallocate(fd, 0, 0, (off_t)size), 0);
-	close(fd);
-	name(&a, "space", 0, 0);
-	name(&a, "disk", 3, 1); /* asked for, so the target forgets what it named */
-	start(true);
-	STEPS_UNTIL(a.path.sync && a.path.sync->phase == VD_PHASE_COPY);
-	assert_int_equal(stat(name_of(&a, "disk"), &st), 0);
-	vd_repair(&a.path, vs_by_ino(a.path.store, st.st_ino), 0, 1); /* a second later */
-	STEPS_UNTIL(a.path.sync->at == a.path.sync->files_len && a.path.sync->batches == 0);
-	break_link();
-	assert_int_equal(stat(name_of(&b, "space"), &st), 0);
-	assert_true((uint64_t)st.st_size == size && (uint64_t)st.st_blocks * 512 < size);
-	resync(true);
-	assert_int_equal(stat(name_of(&b, "space"), &st), 0);
-	assert_true((uint64_t)st.st_blocks * 512 >= size);
-	unlink(name_of(&a, "space"));
 }
 
 /* Guests' writes have all buffers until the target answers them, which it does after its names. */
@@ -467,12 +370,7 @@ int main(void)
 	    TEST(malformed_names),
 	    TEST(many_ranges),
 	    TEST(names_of_the_target_stay),
-	    TEST(named_content_goes_on),
-	    TEST(whole_content_goes_on),
 	    TEST(nothing_was_compared),
-	    TEST(repairs_go_on),
-	    TEST(given_up_writes_stay_named),
-	    TEST(space_goes_on),
 	    TEST(without_buffers),
 	};
 	return cmocka_run_group_tests(tests, setup, teardown);

@@ -130,27 +130,6 @@ static void resync_without_a_map(void **state)
 	assert_true(w.host[0].disk.map_base == 0 && w.host[1].disk.map_base != 0);
 }
 
-/* What has become equal before the link breaks is not compared again, but what was written then. */
-static void interrupted_resync_goes_on(void **state)
-{
-	(void)state;
-	world_guest_write(&w, 0);
-	world_settle(&w);
-	restart(1, true);
-	check_whole();
-	for (unsigned i = 0; i < 64; i++) /* a random part each time */
-		sim_resync_part(&w, 0);
-	world_cut_link(&w);
-	world_guest_write(&w, 0);
-	settle(500);
-	w.link_net_up = true;
-	until_target(1);
-	assert_int_equal(w.host[1].core.scope, VC_SCOPE_MAPS);
-	assert_true(sim_has(&w.host[0].named, w.next_write - 1));
-	assert_false(sim_has(&w.host[0].named, 0));
-	check_in_sync();
-}
-
 /* In a pair the map is in memory only. */
 static void crash_in_a_pair_loses_the_map(void **state)
 {
@@ -159,16 +138,18 @@ static void crash_in_a_pair_loses_the_map(void **state)
 	check_whole();
 }
 
-/* What a target has received is in no map. */
-static void restarted_target_has_no_map(void **state)
+/* Before the first stage, a target's map is on its disk only if it has stopped in order. */
+static void crashed_target_has_no_map(void **state)
 {
 	(void)state;
 	stop(1);
 	start(1, true);
 	until_target(1);
-	assert_int_equal(w.host[1].core.scope, VC_SCOPE_MAPS);
 	stop(1);
 	start(1, true);
+	until_target(1);
+	assert_int_equal(w.host[1].core.scope, VC_SCOPE_MAPS);
+	restart(1, true);
 	check_whole();
 }
 
@@ -305,20 +286,119 @@ static void copy_from_before_a_resync(void **state)
 	check_in_sync();
 }
 
-/* The target has what the source wrote and sent after that, and neither names it. */
-static void copy_from_within_a_resync(void **state)
+/* ---- a resync that is interrupted ---- */
+
+static void stage(void)
 {
-	(void)state;
-	stop(1);
-	start(1, true);
-	until_target(1);
-	assert_int_equal(w.host[1].core.scope, VC_SCOPE_MAPS);
+	for (int step = SIM_STAGE_NAMES; step <= SIM_STAGE_FORGETS; step++) {
+		sim_stage_step(&w, 0);
+		sim_check(&w);
+	}
+}
+
+/* Write 0 was copied before the last stage but one, write 1 was sent after the last. */
+static void half_done(void)
+{
+	world_guest_write(&w, 0);
+	world_settle(&w);
+	restart(1, true);
+	check_whole();
+	for (unsigned i = 0; i < 64; i++) /* a random part each time */
+		sim_resync_part(&w, 0);
+	stage();
+	stage();
 	sim_disk_copy(&w, 0);
 	world_guest_write(&w, 0);
 	world_settle(&w);
-	put_back(0);
-	check_whole();
+}
+
+static void check_goes_on(bool goes_on)
+{
+	until_target(1);
+	assert_int_equal(w.host[1].core.scope, VC_SCOPE_MAPS);
+	assert_true(sim_has(&w.host[0].named, 1));
+	assert_int_equal(sim_has(&w.host[0].named, 0), !goes_on);
 	check_in_sync();
+}
+
+static void goes_on_after_a_lost_link(void **state)
+{
+	(void)state;
+	half_done();
+	world_cut_link(&w);
+	settle(500);
+	w.link_net_up = true;
+	check_goes_on(true);
+}
+
+static void goes_on_after_a_crash_of_either_host(void **state)
+{
+	for (unsigned h = 0; h < 2; h++) {
+		pair_with_maps(state);
+		half_done();
+		world_kill_worker(&w, h);
+		world_settle(&w);
+		start(h, true);
+		check_goes_on(true);
+	}
+}
+
+/* The source had the time to record that it has sent no more. */
+static void goes_on_after_one_crash_after_the_other(void **state)
+{
+	(void)state;
+	half_done();
+	world_kill_worker(&w, 1);
+	settle(500);
+	restart(0, true);
+	start(1, true);
+	check_goes_on(true);
+}
+
+/* The source's disk may as well be an older copy, and the target has forgotten what it got. */
+static void begins_anew_after_a_crash_of_both(void **state)
+{
+	(void)state;
+	half_done();
+	world_kill_worker(&w, 0);
+	restart(1, true);
+	start(0, true);
+	check_goes_on(false);
+}
+
+/* The target has what the source wrote and sent after that, and only the target names it. */
+static void copy_from_within_a_resync(void **state)
+{
+	(void)state;
+	half_done();
+	put_back(0);
+	check_goes_on(true);
+}
+
+/* Nobody names it any more. */
+static void copy_from_an_earlier_stage(void **state)
+{
+	(void)state;
+	half_done();
+	stage();
+	stage();
+	put_back(0);
+	check_goes_on(false);
+}
+
+/* Both have a map, but not since the same moment. What the source adds to its own is in memory. */
+static void everything_stays_everything(void **state)
+{
+	(void)state;
+	stop(1);
+	w.host[1].disk.map_base = w.host[1].map_file.of[0] = 77;
+	start(1, true);
+	check_whole();
+	world_kill_worker(&w, 0);
+	world_settle(&w);
+	start(0, true);
+	until_target(1);
+	assert_true(sim_has(&w.host[0].named, SIM_WRITES - 1));
 }
 
 int main(void)
@@ -328,9 +408,8 @@ int main(void)
 	    MAPS(resync_goes_by_maps),
 	    MAPS(resync_within_a_pair_goes_by_maps),
 	    MAPS(resync_without_a_map),
-	    MAPS(interrupted_resync_goes_on),
 	    MAPS(crash_in_a_pair_loses_the_map),
-	    MAPS(restarted_target_has_no_map),
+	    MAPS(crashed_target_has_no_map),
 	    MAPS(lacking_copy_has_no_map),
 	    MAPS(lacking_target_begins_anew),
 	    MAPS(lacking_copy_agrees_anew),
@@ -339,7 +418,13 @@ int main(void)
 	    MAPS(maps_given_up_before_an_undo),
 	    MAPS(copy_from_the_pair),
 	    MAPS(copy_from_before_a_resync),
+	    MAPS(goes_on_after_a_lost_link),
+	    MAPS(goes_on_after_a_crash_of_either_host),
+	    MAPS(goes_on_after_one_crash_after_the_other),
+	    MAPS(begins_anew_after_a_crash_of_both),
 	    MAPS(copy_from_within_a_resync),
+	    MAPS(copy_from_an_earlier_stage),
+	    MAPS(everything_stays_everything),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
