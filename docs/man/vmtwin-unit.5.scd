@@ -125,12 +125,13 @@ digit. For *vmtwin-config*(8) it must start with a letter.
 
 *undo*
 	Whether a host that is resynchronised keeps its older, consistent copy until the resynchronisation has ended. If the other host is
-	lost for good in the meantime, *vmtwin force-primary* _UNIT_ returns to that copy. auto: it is kept if the store's file system has
-	reflinks (xfs, btrfs), and deleted early if less than 2 GiB is free, or less than 5 % of a file system below 40 GiB. required: it is
-	kept on every file system, and the resynchronisation waits for space instead. off: none is kept. Default: auto.
+	lost for good in the meantime, *vmtwin force-primary* _UNIT_ returns to that copy. auto: it is kept, but deleted early if less than
+	2 GiB is free, or less than 5 % of a file system below 40 GiB. required: the resynchronisation waits for space instead.
+	off: none is kept. Default: auto.
 
-	Without reflinks (ext4), what is overwritten is first copied to a file. So the resynchronisation takes longer, and the VM's writes
-	wait for that, too. To return to the older copy then takes as long as the disk needs to put these data back.
+	On xfs and btrfs, the two copies share their blocks (reflinks). On other file systems, such as ext4, what is overwritten is first
+	copied to a file. So the resynchronisation takes longer. To return to the older copy then takes as long as the disk needs to put these
+	data back.
 
 	The older copy needs space only for what has been overwritten since, at most as much as the VM's data. The key applies from the next
 	start of the unit. For older releases, the same applies as for *resync\_max\_mbps*.

@@ -123,7 +123,8 @@ source_is_lost() {
 	worker kill a
 	tell lose a
 }
-keeps_old() { [ "$old" = "$(sum "$(store b)/before/data")" ] || fail "the older copy has changed"; }
+# Without reflinks it is whole only when what was overwritten has been put back.
+keeps_old() { [ -d "$(store b)/before/files" ] || [ "$old" = "$(sum "$(store b)/before/data")" ] || fail "the older copy has changed"; }
 in_store() { (cd "$(store b)" && printf '%s\n' * | paste -sd ' '); }
 tidied() { # nothing is left but the unit's own
 	local i
@@ -148,6 +149,7 @@ older_copy_is_used() {
 	tidied
 }
 test_older_copy_is_used() { older_copy_is_used; workers_end; }
+test_older_copy_is_used_without_reflinks() { MKFS='-m reflink=0' older_copy_is_used; workers_end; }
 
 # The worker was killed after the exchange and before it was recorded: the operator has no answer, so nothing has happened.
 exchange_is_recorded_or_not_made() {
@@ -173,6 +175,7 @@ older_copy_makes_room() {
 	shown b "SECOND green"
 }
 test_older_copy_makes_room() { older_copy_makes_room; workers_end; }
+test_older_copy_makes_room_without_reflinks() { MKFS='-m reflink=0' older_copy_makes_room; workers_end; }
 
 # When the resync has ended, it goes.
 older_copy_ends() {
@@ -187,7 +190,7 @@ older_copy_ends() {
 }
 test_older_copy_ends() { older_copy_ends; workers_end; }
 
-# A file system that can't share blocks: what is overwritten is kept in a file, if the unit's file insists.
+# A file system that can't share blocks: what is overwritten is kept in a file. The unit's file insists on it.
 older_copy_in_a_file() {
 	MKFS='-m reflink=0' workers_up "undo = required" || return
 	mix "$(mounted a)" "${SEED:-1}" 1 && resync_begins && mix "$(mounted a)" "${SEED:-1}0" 2 || return # all kinds of changes
@@ -209,9 +212,8 @@ older_copy_in_a_file() {
 }
 test_older_copy_in_a_file() { older_copy_in_a_file; workers_end; }
 
-# Without undo in the unit's file there is none there, and the resync goes on.
-older_copy_is_not_required() {
-	MKFS='-m reflink=0' workers_up || return
+older_copy_is_not_wanted() {
+	workers_up "undo = off" || return
 	worker kill b
 	shown a "ALONE green" || return
 	echo new >"$(mounted a)/new"
@@ -219,4 +221,4 @@ older_copy_is_not_required() {
 	shown b "SECOND green" && tidied || return
 	! grep -q 'is kept until the resynchronisation has ended' "$WORK/err" || fail "one was kept"
 }
-test_older_copy_is_not_required() { older_copy_is_not_required; workers_end; }
+test_older_copy_is_not_wanted() { older_copy_is_not_wanted; workers_end; }

@@ -85,15 +85,14 @@ resync_of() {
 }
 
 # A hundredth of an image was rewritten at random while b was away. MIB: its size.
-returns() { # TIMES [LINE...]: of the unit's file
+returns() { # TIMES
 	local times=$1 dirty IMAGE_MIB=${MIB:-96} FS_MIB FILL=full_image
-	shift
 	disks_for "$IMAGE_MIB"
 	dirty=$((IMAGE_MIB * 16 / 100 < 64 ? 64 : IMAGE_MIB * 16 / 100))
-	workers_up "$@" && real_disks && leaves && guest_writes --rw=randwrite --io_size=$((dirty * 64))k && resync_of $((dirty * 65536)) "$times" && same_data
+	workers_up && real_disks && leaves && guest_writes --rw=randwrite --io_size=$((dirty * 64))k && resync_of $((dirty * 65536)) "$times" && same_data
 }
 test_resync_after_absence() { returns 2; workers_end; }
-test_resync_after_absence_undo_file() { MKFS='-m reflink=0' returns 4 "undo = required"; workers_end; }
+test_resync_after_absence_undo_file() { MKFS='-m reflink=0' returns 4; workers_end; }
 
 # Data in pieces of a mebibyte, all over the image. MIB, DATA_MIB
 sparse_image() {

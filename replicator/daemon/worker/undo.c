@@ -173,7 +173,7 @@ bool wk_undo_holds(struct worker *w, const struct vc_event *e)
 	/* A VM that runs on this copy is ended at once. A copy that is incomplete already is not
 	 * worth it; the older one stays. */
 	if (s->role != VC_SECONDARY || s->d.standing == VC_SYNCING || s->d.log.count == 0 ||
-	    w->conf.undo == VT_UNDO_OFF || (!u->can && w->conf.undo == VT_UNDO_AUTO))
+	    w->conf.undo == VT_UNDO_OFF)
 		return false;
 	u->go = *e;
 	u->go_waits = true;
