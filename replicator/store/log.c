@@ -107,7 +107,8 @@ static struct region *add_region(struct vs_log *log, uint64_t file, uint32_t num
 	bool next = is_next(log, file, number);
 	uint32_t group = vs_named_at_once(log->len, 1024);
 	struct region *r = add(log, file, number);
-	if (log->len < VS_LOG_LONG && number != LB_WHOLE) {
+	/* Never so many that every file is named for want of room. */
+	if (log->len + group + AHEAD < VS_LOG_RECORDS - 1 && number != LB_WHOLE) {
 		add_some(log, file, number - number % group, group);
 		add_some(log, file, number + 1, next ? AHEAD : 0);
 	}

@@ -32,7 +32,7 @@ struct vs_map;
 static inline uint32_t vs_named_at_once(uint32_t named, uint32_t few)
 {
 	uint32_t count = 1;
-	while (count < 16 && named >= count * few)
+	while (count < 64 && named >= count * few)
 		count *= 2;
 	return named < 16384 ? count : 1;
 }

@@ -146,7 +146,8 @@ rewrite() { # PLACES MIB: grains spread over the image
 
 write_bytes() { awk '/^write_bytes/ { print $2 }' "/proc/$PAIR_PID/io"; }
 
-# WRITES of 4 KiB all over a sparse image, 32 at a time: "RATE BYTES", what is written to the disks for each.
+# WRITES of 4 KiB all over a sparse image, 32 at a time: "RATE BYTES", what is written to the disks for each. The rate includes
+# a flush: else only the run without a map could leave its data in the disk's cache.
 scatter() { # pair|alone GIB maps|none
 	local before rate bytes
 	fresh
@@ -156,7 +157,7 @@ scatter() { # pair|alone GIB maps|none
 	{ pair_start && pair_up && must era 1000 && { [ "$1" = pair ] || part; }; } >&2 || return
 	before=$(write_bytes)
 	rate=$(fio --name=s --filename="$MA/disk" --rw=randwrite --bs=4k --iodepth=32 --ioengine=libaio --direct=1 --randrepeat=0 --norandommap \
-		--number_ios="$writes" --output-format=terse --terse-version=3 2>"$WORK/fio" | awk -F';' '/^3;/ && $5 == 0 { print $49 }')
+		--number_ios="$writes" --end_fsync=1 --output-format=terse --terse-version=3 2>"$WORK/fio" | awk -F';' '/^3;/ && $5 == 0 { print $49 }')
 	must flush a >&2 && bytes=$((($(write_bytes) - before) / writes))
 	pair_stop >&2 # before the answer: then the next one begins
 	[ -z "$rate" ] || echo "$rate $bytes"
