@@ -81,6 +81,7 @@ help:
 	@echo 'soak-machines   the life of such a pair on Debian 12 and 13: hours'
 	@echo 'bench        vmtwin beside raw disks, QEMU and GlusterFS; BENCH_SECONDS=1: one short round'
 	@echo 'bench-guest  what a VM gets of it: fio in the test guest'
+	@echo 'bench-floor  vmtwin beside a FUSE server that does nothing: what belongs to the kernel'
 	@echo 'bench-drbd   vmtwin beside DRBD, in two machines of QEMU; BENCH_SECONDS=1: one short round'
 	@echo 'soak-dp      ten million random file operations on a mount and on a plain directory: hours'
 	@echo 'soak-resync  what a resync, a verification and the map of changes cost with large images; needs 40 GB'
@@ -479,7 +480,11 @@ bench-guest:
 	@packaging/deps bench
 	@$(MAKE) --no-print-directory -s -j2 lab-tree guest
 	@VT_BUILD=$(abspath $(BUILD)) tests/bench/guest
-.PHONY: bench-drbd
+.PHONY: bench-drbd bench-floor
+bench-floor:
+	@packaging/deps bench
+	@$(MAKE) --no-print-directory -s -j2 all $(BUILD)/tests/worker-pair $(BUILD)/tests/fuse-floor
+	@BUILD=$(BUILD) tests/bench/floor
 bench-drbd: lab-tree guest $(BUILD)/vmtwin-config
 	@VT_BUILD=$(abspath $(BUILD)) tests/bench/drbd
 check-bench:
