@@ -203,8 +203,8 @@ struct vd_path {
 	uint32_t promised, early; /* operations that are so */
 	uint64_t early_bytes;
 	struct vd_lag lag; /* source: mode async */
-	uint64_t halted;   /* target: of this stream a write failed that the guest was told of; what
-			    * comes after it is not done. 0: of none */
+	uint64_t halted;   /* target: of this stream the tree failed, or a write that the guest was
+			      told of; what comes after it is not done. 0: of none */
 	struct vd_queue held_flushes; /* the core's, waiting for what is promised */
 	struct vd_tree *tree;
 	struct vd_op *tree_op; /* a frame of the tree that is being applied, in pieces */

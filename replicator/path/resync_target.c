@@ -517,6 +517,8 @@ void vd_tree_step(struct vd_path *path)
 	if (rc == 0 && op->gen == path->gen && op->frame == VF_TREE_END &&
 	    op->offset & VF_ASKS_NAMED)
 		vd_named_send(path, op->offset);
+	if (rc < 0) /* what was not reached would be deleted at the tree's end */
+		path->halted = op->gen;
 	path->tree_op = NULL;
 	vd_apply_done(op, rc);
 }

@@ -273,6 +273,25 @@ static void malformed_names(void **state)
 	assert_int_equal(at(&b, "disk", 60), '?');
 }
 
+static void tree_is_cut(struct vf_header *h)
+{
+	if (h->type == VF_TREE)
+		h->length -= 3;
+}
+
+/* The tree's end is on its way already. */
+static void failed_tree_deletes_nothing(void **state)
+{
+	(void)state;
+	b.on_frame = tree_is_cut;
+	start(true);
+	STEPS_UNTIL(a.broken && b.path.applied.next > 2 && b.path.apply_count == 0);
+	b.on_frame = NULL;
+	end_streams();
+	assert_int_equal(at(&b, "disk", 0), 'd');
+	assert_int_equal(at(&b, "other", 0), 'o');
+}
+
 static void name_spots(uint64_t count)
 {
 	for (unsigned i = 0; i < 2; i++) {
@@ -368,6 +387,7 @@ int main(void)
 	    TEST(source_without_a_map),
 	    TEST(target_of_an_older_release),
 	    TEST(malformed_names),
+	    TEST(failed_tree_deletes_nothing),
 	    TEST(many_ranges),
 	    TEST(names_of_the_target_stay),
 	    TEST(nothing_was_compared),
