@@ -125,7 +125,7 @@ digit. For *vmtwin-config*(8) it must start with a letter.
 
 *undo*
 	Whether a host that is resynchronised keeps its older, consistent copy until the resynchronisation has ended. If the other host is
-	lost for good in the meantime, *vmtwin force-primary* _UNIT_ returns to that copy. auto: it is kept, but deleted early if less than
+	lost for good in the meantime, *vmtwin force-primary* _UNIT_ returns to that copy. auto: it is kept unless, or until, less than
 	2 GiB is free, or less than 5 % of a file system below 40 GiB. required: the resynchronisation waits for space instead.
 	off: none is kept. Default: auto.
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwin seed: a copy that came on a disk or by rsync saves the first resync most of its way. */
 #include "ctl/seed.h"
+#include "store/older.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -81,6 +82,7 @@ static int seed(struct cs_job *j, const char *unit, const char *from, struct vt_
 static void tell_done(const struct cs_job *j)
 {
 	const char *unit = j->conf.name;
+	struct vs_older older;
 	if (j->finished)
 		printf("unit %s: an earlier, interrupted run had already brought its copy to %s; "
 		       "the directory that you gave was not read",
@@ -100,6 +102,9 @@ static void tell_done(const struct cs_job *j)
 		printf("  the incomplete copy that was here is kept in %s; delete it when the new "
 		       "one is up to date\n",
 		       j->old);
+	if (j->old[0] && vs_older_look(j->conf.store, &older, NULL) > VS_OLDER_NONE && older.linked)
+		puts("  change nothing in it: its files are also those of the older copy, to which "
+		     "`vmtwin force-primary` returns");
 }
 
 static int run_seed(const struct vt_command *cmd, int argc, char **argv)

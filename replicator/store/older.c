@@ -12,7 +12,7 @@
 #include "store/clone.h"
 
 #define DATA "data"
-#define KEPT "before"	  /* complete and durable, by its name */
+#define KEPT "before"	  /* complete and durable, as long as ABOUT is in it */
 #define MADE "before.new" /* never read */
 #define OLD "before.old"  /* what is in it is to be deleted */
 #define ABOUT "about"
@@ -85,9 +85,21 @@ static bool is_inode(int dir, const char *name, uint64_t inode)
 	       st.st_ino == inode;
 }
 
+static bool is_there(int dir, const char *name)
+{
+	return faccessat(dir, name, F_OK, AT_SYMLINK_NOFOLLOW) == 0;
+}
+
+static bool is_given_up(int dir)
+{
+	return is_there(dir, KEPT) && !is_there(dir, KEPT "/" ABOUT) && errno == ENOENT;
+}
+
 static int look(int dir, struct vs_older *out, struct vt_fail *fail)
 {
 	uint64_t inode;
+	if (is_given_up(dir))
+		return VS_OLDER_NONE;
 	int kept = open_dir(dir, KEPT);
 	if (kept < 0)
 		return errno == ENOENT ? VS_OLDER_NONE : failed(fail, KEPT);
@@ -97,7 +109,7 @@ static int look(int dir, struct vs_older *out, struct vt_fail *fail)
 		     : is_inode(dir, DATA, inode)
 			 ? VS_OLDER_IN_USE
 			 : vt_fail(fail, -ESTALE, "%s belongs to another store", KEPT);
-	out->linked = faccessat(kept, VS_FILES, F_OK, AT_SYMLINK_NOFOLLOW) == 0;
+	out->linked = is_there(kept, VS_FILES);
 	close(kept);
 	return rc;
 }
@@ -116,8 +128,7 @@ int vs_older_look(const char *store, struct vs_older *out, struct vt_fail *fail)
 bool vs_older_leftovers(const char *store)
 {
 	int dir = open_store(store, false, NULL);
-	bool any = dir >= 0 && (faccessat(dir, MADE, F_OK, AT_SYMLINK_NOFOLLOW) == 0 ||
-				faccessat(dir, OLD, F_OK, AT_SYMLINK_NOFOLLOW) == 0);
+	bool any = dir >= 0 && (is_there(dir, MADE) || is_there(dir, OLD) || is_given_up(dir));
 	if (dir >= 0)
 		close(dir);
 	return any;
@@ -178,14 +189,38 @@ int vs_older_keep(const char *store, uint64_t era, bool links, struct vt_fail *f
 	return rc;
 }
 
+static int give_up(int dir, struct vt_fail *fail)
+{
+	int kept = open_dir(dir, KEPT);
+	if (kept < 0)
+		return errno == ENOENT ? 0 : failed(fail, KEPT);
+	bool gone = unlinkat(kept, ABOUT, 0) == 0 || errno == ENOENT;
+	int rc = gone && fsync(kept) == 0 ? 0 : failed(fail, KEPT "/" ABOUT);
+	close(kept);
+	return rc;
+}
+
+int vs_older_give_up(const char *store, struct vt_fail *fail)
+{
+	int dir = open_store(store, false, fail);
+	if (dir < 0)
+		return dir;
+	int rc = give_up(dir, fail);
+	close(dir);
+	return rc;
+}
+
+/* It needs no space: that is what a full disk gets from it. */
 int vs_older_drop(const char *store, bool all, struct vt_fail *fail)
 {
 	int dir = open_store(store, true, fail);
 	if (dir < 0)
 		return dir;
-	int rc = put_aside(dir, MADE, fail);
-	if (rc == 0 && all)
-		rc = put_aside(dir, KEPT, fail);
+	int rc = all ? give_up(dir, fail) : 0;
+	if (rc == 0 && is_given_up(dir))
+		rc = vs_delete_tree(dir, KEPT, fail);
+	if (rc == 0)
+		rc = vs_delete_tree(dir, MADE, fail);
 	if (rc == 0)
 		rc = vs_delete_tree(dir, OLD, fail);
 	close(dir);

@@ -38,6 +38,9 @@ bool vs_older_leftovers(const char *store);
 int vs_older_keep(const char *store, uint64_t era, bool links, struct vt_fail *fail);
 /* The same kind. Deletes what is left of other steps, and with all the older copy too. */
 int vs_older_drop(const char *store, bool all, struct vt_fail *fail);
+/* The older copy does not count any more, durably; vs_older_drop deletes it. Quick, and it works on
+ * a full disk. */
+int vs_older_give_up(const char *store, struct vt_fail *fail);
 /* Exchanges `data` and the older copy by one rename, durably. Nobody may use `data`. */
 int vs_older_exchange(const char *store, struct vt_fail *fail);
 

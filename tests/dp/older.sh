@@ -57,8 +57,10 @@ workers_end() {
 }
 
 one_image() { dd if=/dev/urandom of="$1/disk" bs=1M count=24 status=none; } # DIRECTORY
+with_reflinks() { mkfs.xfs -q "$1"; }
+without_reflinks() { mkfs.ext4 -qF -b 4096 -m 0 "$1"; }
 
-# A unit on both hosts, whose workers are not started yet. [LINE...]: of its file. MKFS: options for host b; FS_MIB: size of each
+# A unit on both hosts, whose workers are not started yet. [LINE...]: of its file. MKFS: who makes the file systems; FS_MIB: size of each
 # host's disk; FILL: who makes the VM's files
 workers_made() {
 	local n dir line
@@ -70,9 +72,8 @@ workers_made() {
 		dir=$(host $n)
 		mkdir -p "$dir"/{run,fs,units,log}
 		truncate -s "${FS_MIB:-400}M" "$dir/img"
-		# shellcheck disable=SC2086 # several words
-		if ! mkfs.xfs -q ${MKFS:-} "$dir/img" || ! mount -o loop "$dir/img" "$dir/fs"; then
-			fail "no xfs"
+		if ! "${MKFS:-with_reflinks}" "$dir/img" || ! mount -o loop "$dir/img" "$dir/fs"; then
+			fail "no file system"
 			return
 		fi
 		mkdir "$(mounted $n)"
@@ -123,8 +124,9 @@ source_is_lost() {
 	worker kill a
 	tell lose a
 }
-# Without reflinks it is whole only when what was overwritten has been put back.
-keeps_old() { [ -d "$(store b)/before/files" ] || [ "$old" = "$(sum "$(store b)/before/data")" ] || fail "the older copy has changed"; }
+# Without reflinks, only the return to it shows that.
+keeps_old() { [ "${MKFS:-}" = without_reflinks ] || [ "$old" = "$(sum "$(store b)/before/data")" ] || fail "the older copy has changed"; }
+leave_free() { fallocate -l $(($(df --output=avail -B1 "$(store b)" | tail -n 1) - $1)) "$(host b)/fs/full"; } # BYTES
 in_store() { (cd "$(store b)" && printf '%s\n' * | paste -sd ' '); }
 tidied() { # nothing is left but the unit's own
 	local i
@@ -149,7 +151,7 @@ older_copy_is_used() {
 	tidied
 }
 test_older_copy_is_used() { older_copy_is_used; workers_end; }
-test_older_copy_is_used_without_reflinks() { MKFS='-m reflink=0' older_copy_is_used; workers_end; }
+test_older_copy_is_used_without_reflinks() { MKFS=without_reflinks older_copy_is_used; workers_end; }
 
 # The worker was killed after the exchange and before it was recorded: the operator has no answer, so nothing has happened.
 exchange_is_recorded_or_not_made() {
@@ -169,13 +171,43 @@ test_older_copy_exchange_is_recorded() { exchange_is_recorded_or_not_made; worke
 
 older_copy_makes_room() {
 	workers_up && resync_begins || return
-	fallocate -l $(($(df --output=avail -B1 "$(store b)" | tail -n 1) - 15000000)) "$(host b)/fs/full"
+	leave_free 15000000
 	shown b "SECOND orange older=- the older copy was deleted" && tidied || return
 	sed -i /resync_max/d "$(host a)/units/vm1.conf"
-	shown b "SECOND green"
+	shown b "SECOND green" && same_files "$(store a)/data" "$(store b)/data"
 }
 test_older_copy_makes_room() { older_copy_makes_room; workers_end; }
-test_older_copy_makes_room_without_reflinks() { MKFS='-m reflink=0' older_copy_makes_room; workers_end; }
+test_older_copy_makes_room_without_reflinks() { MKFS=without_reflinks older_copy_makes_room; workers_end; }
+
+# Not a block is left, and the files are overwritten further: nothing must lead back to them.
+older_copy_on_a_full_disk() {
+	workers_up && resync_begins || return
+	leave_free 1000000
+	dd if=/dev/zero of="$(host b)/fs/fuller" bs=4k oflag=direct status=none 2>/dev/null
+	shown b "SECOND orange older=- the older copy was deleted" && tidied || return
+	source_is_lost
+	worker kill b
+	rm "$(host b)"/fs/full*
+	worker start b
+	shown b "WAIT red older=- this copy is incomplete"
+}
+test_older_copy_on_a_full_disk() { MKFS=without_reflinks older_copy_on_a_full_disk; workers_end; }
+
+# To make a file shorter, the older copy would need space.
+older_copy_has_no_room() {
+	workers_up || return
+	worker kill b
+	shown a "ALONE green" || return
+	echo "<domain/>" >"$(mounted a)/vm1.xml"
+	leave_free 15000000
+	: >"$WORK/err"
+	worker start b
+	shown b "SECOND green" || return
+	grep -q 'no older copy is kept .* nearly full' "$WORK/err" || fail "the log does not say it" || return
+	! grep -q broken "$WORK/err" || fail "it took several attempts" || return
+	same_files "$(store a)/data" "$(store b)/data"
+}
+test_older_copy_has_no_room() { MKFS=without_reflinks older_copy_has_no_room; workers_end; }
 
 # When the resync has ended, it goes.
 older_copy_ends() {
@@ -192,14 +224,14 @@ test_older_copy_ends() { older_copy_ends; workers_end; }
 
 # A file system that can't share blocks: what is overwritten is kept in a file. The unit's file insists on it.
 older_copy_in_a_file() {
-	MKFS='-m reflink=0' workers_up "undo = required" || return
+	MKFS=without_reflinks workers_up "undo = required" || return
 	mix "$(mounted a)" "${SEED:-1}" 1 && resync_begins && mix "$(mounted a)" "${SEED:-1}0" 2 || return # all kinds of changes
 	[ -e "$(store b)/before/old.0" ] || fail "nothing is kept" || return
 	worker kill b # and begins anew
 	worker start b
 	shown b "SECOND orange older=[0-9]" || return
 	sleep 2
-	fallocate -l $(($(df --output=avail -B1 "$(store b)" | tail -n 1) - 15000000)) "$(host b)/fs/full"
+	leave_free 15000000
 	shown b "SECOND orange older=[0-9]* b has no space" || return
 	rm "$(host b)/fs/full"
 	shown b "SECOND orange older=[0-9]* resynchronising" || return

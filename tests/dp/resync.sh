@@ -92,7 +92,7 @@ returns() { # TIMES
 	workers_up && real_disks && leaves && guest_writes --rw=randwrite --io_size=$((dirty * 64))k && resync_of $((dirty * 65536)) "$times" && same_data
 }
 test_resync_after_absence() { returns 2; workers_end; }
-test_resync_after_absence_undo_file() { MKFS='-m reflink=0' returns 4; workers_end; }
+test_resync_after_absence_undo_file() { MKFS=without_reflinks returns 4; workers_end; }
 
 # Data in pieces of a mebibyte, all over the image. MIB, DATA_MIB
 sparse_image() {

@@ -70,6 +70,39 @@ static int start_job(struct worker *w, const char *what)
 	return pid < 0 ? pid : 0;
 }
 
+/* ---- space ---------------------------------------------------------------------------------- */
+
+/* Unless the unit's file insists on an older copy. */
+static bool needs_the_space(const struct worker *w)
+{
+	struct vd_progress p;
+	struct statvfs fs;
+	vd_progress(w->path, &p);
+	return w->conf.undo != VT_UNDO_REQUIRED &&
+	       (p.no_space || (statvfs(w->conf.store, &fs) == 0 && vs_room_lacks(&fs)));
+}
+
+/* What is overwritten is kept until the disk says that the older copy does not count any more. */
+static void make_room(struct worker *w)
+{
+	struct wk_undo *u = &w->undo;
+	struct vt_fail fail = {0};
+	if (!wk_undo_usable(w) || !needs_the_space(w))
+		return;
+	if (vs_older_give_up(w->conf.store, &fail) < 0)
+		wk_die(w, "unit %s: the older copy in %s cannot be deleted: %s. Check the disk",
+		       w->conf.name, w->conf.store, fail.text);
+	vd_old_end(w->path);
+	u->there = false;
+	u->rest = true;
+	u->tidy_ns = 0;
+	snprintf(u->why, sizeof u->why,
+		 "the older copy was deleted during this resynchronisation, because the disk is "
+		 "nearly full");
+	w->shown_valid = false;
+	vt_log(VT_WARN, w->conf.name, "%s: %s", u->why, w->conf.store);
+}
+
 /* ---- before the first overwrite -------------------------------------------------------------- */
 
 /* Nothing was written to the copy since it was begun: an era would tell. */
@@ -147,6 +180,8 @@ static void on_flushed(void *ctx, int res)
 		return;
 	if (res < 0 || vd_lacks(w->path) || !is_as_it_was(w))
 		none_kept(w, "this host's copy is incomplete");
+	else if (needs_the_space(w))
+		none_kept(w, "the disk is nearly full");
 	else if (start_job(w, w->undo.can ? "keep" : "link") < 0)
 		none_kept(w, "the log has the reason");
 }
@@ -170,6 +205,7 @@ bool wk_undo_holds(struct worker *w, const struct vc_event *e)
 		return false;
 	w->core.config.keeps_undo = false;
 	u->why[0] = '\0';
+	make_room(w);
 	/* A VM that runs on this copy is ended at once. A copy that is incomplete already is not
 	 * worth it; the older one stays. */
 	if (s->role != VC_SECONDARY || s->d.standing == VC_SYNCING || s->d.log.count == 0 ||
@@ -188,16 +224,6 @@ bool wk_undo_holds(struct worker *w, const struct vc_event *e)
 
 /* ---- until it is not needed any more --------------------------------------------------------- */
 
-static bool is_short_of_space(const struct worker *w)
-{
-	struct vd_progress p;
-	struct statvfs fs;
-	vd_progress(w->path, &p);
-	if (p.no_space)
-		return true;
-	return statvfs(w->conf.store, &fs) == 0 && vs_room_lacks(&fs);
-}
-
 /* all: the older copy too. */
 static void discard(struct worker *w, bool all)
 {
@@ -208,19 +234,6 @@ static void discard(struct worker *w, bool all)
 	u->there &= !all;
 	u->rest = start_job(w, all ? "drop" : "tidy") < 0;
 	u->tidy_ns = vt_boottime_ns() + DELETE_AGAIN_NS;
-}
-
-static void look_at_space(struct worker *w)
-{
-	struct wk_undo *u = &w->undo;
-	if (w->core.phase != VC_TARGET || w->conf.undo == VT_UNDO_REQUIRED || !is_short_of_space(w))
-		return;
-	snprintf(u->why, sizeof u->why,
-		 "the older copy was deleted during this resynchronisation, because the disk is "
-		 "nearly full");
-	w->shown_valid = false;
-	vt_log(VT_WARN, w->conf.name, "%s: %s", u->why, w->conf.store);
-	discard(w, true);
 }
 
 /* The data path can't be closed in a callback. */
@@ -279,8 +292,8 @@ static void look_after(struct worker *w, uint64_t now)
 		discard(w, true);
 	} else if (u->rest && now >= u->tidy_ns && !u->foreign) {
 		discard(w, !u->there);
-	} else if (u->there) {
-		look_at_space(w);
+	} else if (w->core.phase == VC_TARGET) {
+		make_room(w);
 	}
 }
 
