@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * What an operation names: alone in the map of changes, in a pair in the activity log, as the
- * target of a resync in what it has received (stage.h). The target
- * of a resync knows a file by its path, so a file that gets one is named as a whole, and with a
- * directory's new name every file is.
+ * What an operation names: alone in the map of changes, in a pair in the activity log, and as the
+ * target of a resync in what it has received (stage.h). That target knows a file by its path, so a
+ * file that gets one is named as a whole, and with a directory's new name every file is.
  */
 #include <errno.h>
 #include <sys/stat.h>

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "path/stage.h"
 
+#include <errno.h>
+#include <sys/statvfs.h>
+
 #include "path/changes_int.h"
 #include "store/map.h"
 
@@ -90,6 +93,14 @@ void vd_stages_close(struct vd_path *path)
 	say_crashed(path, s->forgets);
 }
 
+static bool has_room(const struct vd_path *path)
+{
+	const struct vd_changes *c = path->changes_file;
+	struct statvfs fs;
+	return c->fd >= 0 || fstatvfs(c->dir, &fs) < 0 || fs.f_blocks == 0 ||
+	       (uint64_t)fs.f_bavail * fs.f_frsize > 2 * vs_map_size(path->changes);
+}
+
 static void when_recorded(struct vd_op *flush)
 {
 	struct vd_path *path = flush->path;
@@ -109,6 +120,10 @@ void vd_stage_record(struct vd_op *flush)
 	struct vd_stages *s = stages_of(path);
 	if (!s || !s->receives || flush->gen != path->gen) {
 		vd_apply_done(flush, 0);
+		return;
+	}
+	if (!has_room(path)) { /* the map would end with the attempt */
+		vd_apply_done(flush, -ESTALE);
 		return;
 	}
 	vs_map_free(s->received[1]);

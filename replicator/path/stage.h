@@ -31,7 +31,8 @@ void vd_stages_close(struct vd_path *path);
 void vd_stages_free(struct vd_stages *stages);
 /* Target: this is about to be changed. file 0: every one. */
 void vd_stage_receives(struct vd_path *path, uint64_t file, uint64_t start, uint64_t end);
-/* Target: the flush of a stage is done. It is acknowledged when the stage is recorded. */
+/* Target: the flush of a stage is done. It is acknowledged when the stage is recorded, or with
+ * -ESTALE if there is no space for that. */
 void vd_stage_record(struct vd_op *flush);
 /* Target: adds what it has received to its map. The result is the `file` of VF_NAMED. */
 uint64_t vd_stage_note(struct vd_path *path);
@@ -49,7 +50,7 @@ enum vd_stage_step {
 struct vd_stage {
 	enum vd_stage_step step;
 	bool flushes;
-	bool forgets; /* all that is left is named anew */
+	bool complete; /* all that is left is named anew */
 	uint64_t theirs, id;
 	uint64_t ticket; /* of the map's round that is waited for */
 	uint64_t began_ns, due_ns;

@@ -3,6 +3,7 @@
  * The steps of a stage. Whichever of them a power cut interrupts, the map's file names all that may
  * differ from a target that has one of its ids.
  */
+#include <errno.h>
 #include <string.h>
 
 #include "path/changes_int.h"
@@ -75,7 +76,7 @@ static void begin(struct vd_path *path)
 		return;
 	stage->began_ns = vt_boottime_ns();
 	vd_changes_mark(path);
-	stage->forgets = vd_named_rest(path);
+	stage->complete = vd_named_rest(path);
 	write_map(path, VD_STAGE_NAMES);
 	stage->flushes = true;
 	vd_sync_inodes(op, flushed);
@@ -87,9 +88,11 @@ static void answered(struct vd_op *op)
 	bool ours = op->gen == path->gen && !op->lost && path->sync && path->changes;
 	int res = op->peer_res;
 	vd_op_free(op);
-	if (ours && res < 0)
+	if (ours && res == -ESTALE)
+		end(&path->sync->stage);
+	else if (ours && res < 0)
 		vd_broken(path, "the peer can't make its copy durable: %s", strerror(-res));
-	if (!ours || path->broken)
+	if (!ours || res < 0 || path->broken)
 		return;
 	path->sync->stage.theirs = path->sync->stage.id;
 	write_ids(path, 0, VD_STAGE_RECORDS);
@@ -133,7 +136,7 @@ void vd_stage_step(struct vd_path *path)
 		break;
 	case VD_STAGE_RECORDS:
 		path->changes_file->stages.forgets = 0;
-		if (stage->forgets)
+		if (stage->complete)
 			vs_map_forget(path->changes);
 		vd_changes_write(path);
 		end(stage);

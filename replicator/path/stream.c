@@ -49,7 +49,7 @@ void vd_target_start(struct vd_path *path)
 	path->next_id = 1;
 	path->undurable = true; /* what the hashes find equal may only be in memory */
 	aw_reset(&path->applied);
-	path->lacks = false; /* all is compared */
+	path->lacks = false; /* the map has ended with that write */
 	path->stream = VD_STREAM_TARGET;
 	path->connected = true;
 	vd_finish_all(path);

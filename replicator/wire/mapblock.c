@@ -35,8 +35,7 @@ int mb_get_head(struct mb_head *head, const uint8_t *in)
 	vt_get_bytes(&r, found, sizeof found);
 	if (memcmp(found, magic, sizeof magic) != 0)
 		return -EBADMSG;
-	uint32_t format = vt_get_u32(&r);
-	if (format != MB_FORMAT && format != 1)
+	if (vt_get_u32(&r) != MB_FORMAT)
 		return -EPROTONOSUPPORT;
 	head->blocks = vt_get_u32(&r);
 	head->map = vt_get_u64(&r);
@@ -46,7 +45,7 @@ int mb_get_head(struct mb_head *head, const uint8_t *in)
 	uint8_t from_log = vt_get_u8(&r);
 	uint8_t crashed = vt_get_u8(&r);
 	head->from_log = from_log;
-	head->stage.crashed = crashed || format == 1; /* it does not say */
+	head->stage.crashed = crashed;
 	head->stage.id = vt_get_u64(&r);
 	head->stage.next = vt_get_u64(&r);
 	bool sane = head->blocks > 0 && head->blocks <= MB_BLOCKS_MAX && (from_log | crashed) <= 1;

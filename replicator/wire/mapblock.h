@@ -13,7 +13,7 @@
 #include "wire/sector.h"
 
 #define MB_SIZE SC_SIZE
-#define MB_FORMAT 2u /* 1: the same, without stages */
+#define MB_FORMAT 2u
 #define MB_RECORDS 15u
 #define MB_BLOCKS_MAX 65536u /* of records */
 

@@ -268,6 +268,22 @@ static void a_copy_of_it_counts_for_nothing(void **state)
 	assert_int_equal(vs_log_remove(dir, &fail), 0);
 }
 
+/* A guest that writes all over 64 GiB waits for few of the regions. */
+static void wide_image(void **state)
+{
+	const uint64_t regions = 16384, region = 4u << 20;
+	unsigned waits = 0;
+	(void)state;
+	for (uint64_t i = 0; i < regions; i++) {
+		uint64_t at = i * 6151 % regions * region;
+		if (vs_log_touch(log_, 7, at, at + 1))
+			continue;
+		store();
+		waits++;
+	}
+	assert_in_range(waits, 1024, regions / 4);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -279,6 +295,7 @@ int main(void)
 	    cmocka_unit_test_setup_teardown(what_is_damaged_counts_for_nothing, begin, end),
 	    cmocka_unit_test_setup_teardown(a_block_of_an_older_log_is_damage, begin, end),
 	    cmocka_unit_test_setup_teardown(a_copy_of_it_counts_for_nothing, begin, end),
+	    cmocka_unit_test_setup_teardown(wide_image, begin, end),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -5,6 +5,8 @@
  */
 #include "tests/unit/path_pair.h"
 
+#include <sys/statvfs.h>
+
 #include "path/changes_int.h"
 #include "path/resync_int.h"
 
@@ -13,6 +15,7 @@
 
 static char top[] = "/tmp/vmtwin-stages-XXXXXX";
 static uint64_t base;
+static bool full;
 
 /* ---- the workers' lives ---- */
 
@@ -337,6 +340,29 @@ static void waiting_repairs(void **state)
 	assert_int_equal(at(&b, "disk", 107), 'w');
 }
 
+/* Instead of the C library's. */
+int fstatvfs(int fd, struct statvfs *fs)
+{
+	(void)fd;
+	*fs = (struct statvfs){.f_frsize = 4096,
+			       .f_blocks = 1u << 30,
+			       .f_bavail = full ? 0 : 1u << 29};
+	return 0;
+}
+
+static void target_has_no_space_for_its_map(void **state)
+{
+	(void)state;
+	resync_begins(false);
+	copy_until(1);
+	full = true;
+	stage();
+	full = false;
+	assert_false(a.path.broken);
+	assert_int_equal(vs_map_stage(a.path.changes).id, vs_map_stage(b.path.changes).id);
+	assert_int_equal(vs_map_stage(b.path.changes).id, 0);
+}
+
 /* Only the map knows of it. */
 static void no_stage_after_a_write_that_was_given_up(void **state)
 {
@@ -424,6 +450,7 @@ int main(void)
 	    TEST(batches_under_way),
 	    TEST(writes_under_way),
 	    TEST(waiting_repairs),
+	    TEST(target_has_no_space_for_its_map),
 	    TEST(no_stage_after_a_write_that_was_given_up),
 	    TEST(space_is_still_due),
 	    TEST(too_much_is_left),
