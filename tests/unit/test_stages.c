@@ -335,7 +335,7 @@ static void waiting_repairs(void **state)
 	vr_timer_cancel(a.path.ring, &a.path.repair_timer);
 	stage();
 	fill(&a, "disk", 107, 1, 'w');
-	crash_and_start(&a);
+	crash_and_start(&b);
 	ends(true);
 	assert_int_equal(at(&b, "disk", 107), 'w');
 }

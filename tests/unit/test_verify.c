@@ -465,6 +465,27 @@ static void hold(struct vd_op *op)
 	(void)op;
 }
 
+/* The target has a write already that this disk takes long for. */
+static void slow_write(void **state)
+{
+	const uint8_t written = byte_at(0, 5, NULL) ^ 1;
+	struct vd_op *op = vd_op_get(&here);
+	(void)state;
+	op->inode = disk(&here);
+	op->start = hold;
+	vd_wait_range(op, vd_key(op->inode), 0, RG_PAGE);
+	byte_at(1, 5, &written);
+	start_run(false);
+	uint64_t until = vt_boottime_ns() + LIMIT_NS;
+	while (here.ranges.count < 2 && verify->state == VD_VERIFY_RUNS && vt_boottime_ns() < until)
+		round_of(false); /* until the second look waits for it */
+	byte_at(0, 5, &written);
+	vd_unrange(op);
+	vd_op_free(op);
+	vd_pump(&here);
+	assert_int_equal(wait_for_end().findings, 0);
+}
+
 /* The link breaks when the bytes are to be sent: they are sent when it is up again. */
 static void link_breaks_in_repair(void **state)
 {
@@ -564,6 +585,7 @@ int main(void)
 	    cmocka_unit_test(equal),
 	    cmocka_unit_test(one_byte),
 	    cmocka_unit_test(writes_in_flight),
+	    cmocka_unit_test(slow_write),
 	    cmocka_unit_test(broken_link),
 	    cmocka_unit_test(unreadable_copy),
 	    cmocka_unit_test(answer_of_an_earlier_run),
