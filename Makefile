@@ -89,6 +89,7 @@ help:
 	@echo 'soak-lab     every row of docs/FAILURE-MODES.md on the real stack, in its long form: hours'
 	@echo 'soak-drbd    a unit on DRBD: two machines of QEMU with the kernel module, cuts and failovers'
 	@echo 'soak-isolation  every isolation of docs/FENCING.md, both ways round, with default times: hours'
+	@echo 'soak-lint    the static analysis of make lint, to its full depth'
 	@echo 'soak-sim     a million simulated lives, and the deliberate faults (docs/SIMULATION.md)'
 	@echo 'check-model  every state of the decision core within bounds; MUTATE=all: its deliberate faults'
 	@echo 'soak-model   the same with larger bounds, and all faults'
@@ -410,10 +411,15 @@ lint-width:
 lint-cppcheck:
 	cppcheck --quiet --error-exitcode=1 --enable=warning,portability,performance --inline-suppr --std=c11 -j2 \
 		--suppress=missingIncludeSystem --suppress=legacyUninitvar --suppress=normalCheckLevelMaxBranches -D_GNU_SOURCE -Ireplicator -I. $(LINT_SRC)
+# How far the analyzer follows each function. Its own default takes three times as long: make soak-lint.
+TIDY_STEPS ?= 30000
+.PHONY: soak-lint
+soak-lint:
+	@$(MAKE) --no-print-directory BUILD=$(BUILD)/soak-lint TIDY_STEPS=225000 lint-tidy
 lint-tidy: $(LINT_SRC:%.c=$(BUILD)/lint/%.tidy)
 $(BUILD)/lint/%.tidy: %.c .clang-tidy $(LINT_HEADERS)
 	@mkdir -p $(@D)
-	@clang-tidy --quiet $< -- $(LINT_FLAGS) 2>$@.err || { cat $@.err >&2; false; }
+	@clang-tidy --quiet $< -- $(LINT_FLAGS) -Xclang -analyzer-config -Xclang max-nodes=$(TIDY_STEPS) 2>$@.err || { cat $@.err >&2; false; }
 	@touch $@
 
 lint-warnings: $(PROGRAMS) $(UNIT_TESTS) $(TOOLS) $(BUILD)/tests/sim $(BUILD)/tests/model
@@ -454,7 +460,7 @@ check-docs: $(BUILD)/tests/state-machine
 # ---- everything ------------------------------------------------------------------------------------------
 # deps may bring pkg-config and the libraries' flags, which are asked for when the makefile is read: a new make after it.
 # A+B: side by side; A,B: one after the other; @A: when nobody else wants a processor.
-CHECK_PARTS ?= docs bench config import unit san valgrind \
+CHECK_PARTS ?= docs,bench,config,import,unit,valgrind+san \
 	plan,dp,lab+mutants,mutants-config,ocf,ocf-images,fuzz,lab-self,watchdog,kernel,iso-device,iso-plain+ctl,machines,lab-xfs+@lint,model,sim
 .PHONY: deps demo check check-fuzz check-programs
 check-programs: all $(UNIT_TESTS) $(TOOLS) $(BUILD)/tests/sim $(BUILD)/tests/model $(BUILD)/watchdog-guest lab-tree lab-tools guest
