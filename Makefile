@@ -461,7 +461,7 @@ check-docs: $(BUILD)/tests/state-machine
 # deps may bring pkg-config and the libraries' flags, which are asked for when the makefile is read: a new make after it.
 # A+B: side by side; A,B: one after the other; @A: when nobody else wants a processor.
 CHECK_PARTS ?= docs,bench,config,import,unit,valgrind+san \
-	plan,dp,lab+mutants,mutants-config,ocf,ocf-images,fuzz,lab-self,watchdog,kernel,iso-device,iso-plain+ctl,machines,lab-xfs+@lint,model,sim
+	plan,dp,lab+mutants,mutants-config,ocf,ocf-images,fuzz,lab-self,watchdog,kernel,iso-device+ctl,machines,lab-xfs,iso-plain+@lint,model,sim
 .PHONY: deps demo check check-fuzz check-programs
 check-programs: all $(UNIT_TESTS) $(TOOLS) $(BUILD)/tests/sim $(BUILD)/tests/model $(BUILD)/watchdog-guest lab-tree lab-tools guest
 deps:

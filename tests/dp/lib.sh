@@ -126,19 +126,24 @@ listing() {
 # Data extents of a file, as "start-end" in grains.
 holes() { xfs_io -r -c 'seek -a -r 0' "$1" 2>/dev/null | awk '{ printf "%s %d\n", $1, $2 / 65536 }'; }
 
+# Of the same size. cmp would read every hole.
+same_content() { # FILE FILE SIZE
+	if [ "$3" -lt $((64 << 20)) ]; then cmp -s "$1" "$2"; else qemu-img compare -q -U -f raw -F raw "$1" "$2"; fi
+}
+
 same_files() { # DIR DIR
 	if ! diff <(listing "$1") <(listing "$2") >"$WORK/diff"; then
 		cp "$WORK/diff" "$WORK/diff.names"
 		fail "names or attributes differ: $(head -n 5 "$WORK/diff")"
 		return 1
 	fi
-	local f
-	while IFS= read -r -d '' f; do
-		cmp -s "$1/$f" "$2/$f" || {
+	local size f
+	while IFS=' ' read -r -d '' size f; do
+		same_content "$1/$f" "$2/$f" "$size" || {
 			fail "content differs: $f: $(cmp "$1/$f" "$2/$f" 2>&1)"
 			return 1
 		}
-	done < <(cd "$1" && find . -type f -print0)
+	done < <(cd "$1" && find . -type f -printf '%s %p\0')
 }
 
 compare() {
