@@ -134,12 +134,6 @@ link_is_cut() {
 	ip link set lo up
 }
 
-# The head of b's map has an id then.
-wait_for_a_stage() {
-	local i
-	for ((i = 0; i < 600 && $(od -An -td8 -j50 -N8 "$(store b)/meta/maps") == 0; i++)); do sleep 0.1; done
-}
-
 # Half of an image was written while b was away. In the middle of the resync one of the two, or the link, is lost and returns.
 interrupted() { # source|target|link
 	local IMAGE_MIB=${MIB:-64} FS_MIB FILL=full_image dirty link sent limit on_a i
@@ -176,6 +170,56 @@ interrupted() { # source|target|link
 test_resync_loses_source() { interrupted source; workers_end; }
 test_resync_loses_target() { interrupted target; workers_end; }
 test_resync_loses_link() { interrupted link; workers_end; }
+
+# Until the mount fails, or $WORK/enough is there. Odd lengths stay in the page cache of both hosts.
+scribble() { # SEED
+	local dir
+	dir=$(mounted a)
+	RANDOM=$1
+	while [ ! -e "$WORK/enough" ] && dd if=/dev/urandom of="$dir/disk" bs=1001 seek=$((RANDOM * 2)) count=1 conv=notrunc,nocreat status=none; do
+		case $((RANDOM % 12)) in
+		0) head -c $((RANDOM * 9)) /dev/urandom >"$dir/f$((RANDOM % 3))" ;;
+		1) mv "$dir/f$((RANDOM % 3))" "$dir/f$((RANDOM % 3))" ;;
+		2) truncate -s $((RANDOM * 9)) "$dir/f$((RANDOM % 3))" ;;
+		esac
+		sleep 0.03
+	done 2>/dev/null
+}
+
+stage_of() { od -An -td8 -j50 -N8 "$(store b)/meta/maps"; } # its id, in the head of b's map
+
+wait_for_a_stage() { # [ID]: another one than this
+	local i
+	for ((i = 0; i < 900 && $(stage_of) == ${1:-0}; i++)); do sleep 0.1; done
+}
+
+# One resync beside a guest, and again and again a worker or the power of one host ends. ROUNDS, SEED
+interrupted_again_and_again() {
+	local IMAGE_MIB=64 FILL=full_image round who last=0 guest
+	workers_up && leaves && guest_writes --rw=write || return
+	echo "resync_max_mbps = 8" >>"$(host a)/units/vm1.conf"
+	worker start b
+	for ((round = ${SEED:-1}; round < ${SEED:-1} + ${ROUNDS:-4}; round++)); do
+		rm -f "$WORK/enough"
+		scribble $round &
+		guest=$!
+		wait_for_a_stage "$last"
+		sleep "0.$((round * 37 % 10))"
+		who=a
+		[ $((round % 2)) = 0 ] || who=b
+		touch "$WORK/enough"
+		if [ $((round / 2 % 2)) = 0 ]; then host_loses_power $who || return; else worker kill $who; fi
+		wait $guest
+		last=$(stage_of)
+		worker start $who
+		[ $who = b ] || { shown a "WAIT orange" && answered a promote rc=0; } || return
+	done
+	sed -i /resync_max/d "$(host a)/units/vm1.conf"
+	shown b "SECOND green" || return
+	! grep 'crashed during\|do not agree' "$WORK/err" || fail "it began anew" || return
+	same_data
+}
+test_resync_interrupted_again_and_again() { interrupted_again_and_again; workers_end; }
 
 # Mean and 99th percentile of writes of 4 KiB, one after the other, in us. FILE
 latency() {

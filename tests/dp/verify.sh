@@ -80,27 +80,39 @@ load_begins() {
 }
 load_ends() {
 	touch "$WORK/enough"
-	wait "$mix_pid" || fail "the mix failed: $(tail -n 2 "$WORK/mix")" || return
+	[ -z "${mix_pid:-}" ] || wait "$mix_pid" || fail "the mix failed: $(tail -n 2 "$WORK/mix")" || return
 	wait "$fio_pid" || fail "fio: $(tail -n 3 "$WORK/fio")"
 }
 
+# As a guest: bursts of writes all over the image that is compared, each followed by a flush.
+bursts_begin() {
+	rm -f "$WORK/enough"
+	(
+		while [ ! -e "$WORK/enough" ]; do
+			fio --name=w --filename="$MA/image" --offset=1M --rw=randwrite --bs=4k --iodepth=16 --ioengine=libaio --direct=1 --runtime=5 \
+				--time_based --randrepeat=0 --norandommap --fdatasync=256 --thinktime=500ms --thinktime_blocks=256 >"$WORK/fio" 2>&1 || exit 1
+		done
+	) &
+	fio_pid=$!
+}
+
 # Everything that a verification compares changes meanwhile, and still both copies are the same at each moment of the stream. Then one
-# byte is flipped. MIB: an image beside it; RUNS
+# byte is flipped. MIB: an image beside it; RUNS; LOAD: bursts_begin instead
 test_verify_under_load() {
 	local mix_pid fio_pid i began=$SECONDS mib=${MIB:-24}
 	seed_store "$SA"
 	full_file "$SA/image" "$mib"
 	SYNC_S=900 && pair_start && pair_up || return
-	load_begins
+	"${LOAD:-load_begins}"
 	for ((i = 0; i < ${RUNS:-5}; i++)); do
 		ANSWER_S=900 cmd verify a compare - || break
 	done
 	began=$((SECONDS - began))
-	flip_byte "$SB/image" $((mib * 700001))
+	flip_byte "$SB/image" 700001
 	ANSWER_S=900 cmd verify a repair "$WORK/replaced/load"
 	load_ends || return
 	[ "$(grep -c '^verified' "$WORK/out")" = $((${RUNS:-5} + 1)) ] || fail "a run did not end" || return
-	[ "$(found)" = "found content $((mib * 700001)) $((mib * 700001 + 1)) repaired 1 image" ] || fail "not just the flipped byte: $(found)" || return
+	[ "$(found)" = "found content 700001 700002 repaired 1 image" ] || fail "not just the flipped byte: $(found)" || return
 	say "$i times $mib MiB compared under load in $began s: no false alarm; one flipped byte was found and repaired"
 	compare
 }
