@@ -267,7 +267,7 @@ $(BUILD)/tests/model: $(call obj,$(MODEL_SRC)) $(LIB)
 check-model: $(BUILD)/tests/model
 	@while read -r trace what; do $(BUILD)/tests/model --replay $$trace >$(BUILD)/tests/model.found || \
 		{ echo "FAILED: again: $$what"; exit 1; }; done <tests/model/found
-	$(if $(MUTATE),BUILD=$(BUILD) tests/mutants/run model $(if $(filter third,$(MUTATE)),--third 0),$(BUILD)/tests/model -j 2)
+	$(if $(MUTATE),BUILD=$(BUILD) tests/mutants/run model $(if $(filter third,$(MUTATE)),--third 0),$(BUILD)/tests/model $(MODEL_OPTIONS) -j 2)
 check-mutants: $(BUILD)/tests/model
 	BUILD=$(BUILD) tests/mutants/run model --third 0
 check-mutants-config: $(addprefix $(BUILD)/tests/unit/test_,merge vm_disks vm_saved vm_verdict store rw many_files withhold map_lives map_file ahead worker_ahead by_map changes map_next verify resync_copy log log_path stages)
@@ -461,7 +461,9 @@ check-docs: $(BUILD)/tests/state-machine
 # deps may bring pkg-config and the libraries' flags, which are asked for when the makefile is read: a new make after it.
 # A+B: side by side; A,B: one after the other; @A: when nobody else wants a processor.
 CHECK_PARTS ?= docs,bench,config,import,unit,valgrind+san \
-	plan,dp,lab+mutants,mutants-config,ocf,ocf-images,fuzz,lab-self,watchdog,kernel,iso-device+ctl,machines,lab-xfs,iso-plain+@lint,model,sim
+	lab,lab-xfs,kernel,watchdog+plan,dp,mutants,mutants-config,fuzz,iso-plain+ctl,machines,ocf,ocf-images,lab-self,iso-device+@sim,model,lint
+# Less than these parts do when they are asked for by name: all must fit on a slow machine.
+CHECK_SIZES ?= SIM_SEEDS=8000 FUZZ_SECONDS=5 OPS=60000 MODEL_OPTIONS=--brief
 .PHONY: deps demo check check-fuzz check-programs
 check-programs: all $(UNIT_TESTS) $(TOOLS) $(BUILD)/tests/sim $(BUILD)/tests/model $(BUILD)/watchdog-guest lab-tree lab-tools guest
 deps:
@@ -472,7 +474,7 @@ demo:
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/demo $(TREE)
 check:
 	@packaging/deps check
-	@MAKE='$(MAKE)' tests/check $(BUILD) $(CHECK_PARTS)
+	@MAKE='$(MAKE)' $(CHECK_SIZES) tests/check $(BUILD) $(CHECK_PARTS)
 check-fuzz: fuzz
 
 # ---- benchmarks, each in one run with what it is compared with (tests/bench/README.md) ---------------

@@ -205,7 +205,7 @@ static void search(struct search *x)
 void m_explore(const struct m_scope *scope, const struct m_options *o, struct m_result *r)
 {
 	struct search x = {.scope = scope, .o = o, .r = r, .began = now_s()};
-	struct m_budget budget = o->soak ? scope->soak : scope->check;
+	struct m_budget budget = m_budget_of(scope, o);
 	unsigned most = budget.faults < o->faults_max ? budget.faults : o->faults_max;
 	memset(r, 0, sizeof *r);
 	x.stack_bytes = M_DEPTH * sizeof(struct frame);

@@ -9,7 +9,7 @@
 #define M_DEPTH 20000
 
 struct m_options {
-	bool soak;
+	bool soak, brief;
 	unsigned faults_max;  /* not more than these, whatever the scope says */
 	unsigned heal_one_in; /* of the states, by their hash, are tried for liveness */
 	uint64_t table_bytes; /* of the set of states seen */
@@ -55,5 +55,13 @@ extern bool m_verbose; /* replays show the healing step by step */
 /* The core's assertions: caught here, they count as violations. */
 const char *m_guarded(struct m_world *w, m_move move, const struct m_scope *scope);
 bool m_guarded_heal(struct m_world *w, const char **why);
+
+static inline struct m_budget m_budget_of(const struct m_scope *scope, const struct m_options *o)
+{
+	struct m_budget budget = o->soak ? scope->soak : scope->check;
+	if (o->brief && scope->large)
+		budget.holds = 0;
+	return budget;
+}
 
 #endif

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * model [--soak] [-j N] [--faults N] [--heal N] [--mib N] [--seconds N] [--moves N] [--partial]
+ * model [--soak] [--brief] [-j N] [--faults N] [--heal N] [--mib N] [--seconds N] [--moves N]
+ * [--partial]
  * [--list] [SCOPE...] model --replay SCOPE:MOVE,... Explores the scopes. The last line counts them
  * as passed, failed, skipped: with --partial a scope that a limit ended without a violation counts
  * as skipped, otherwise as failed.
@@ -42,7 +43,7 @@ static const char *verdict(const struct m_options *o, const struct m_result *r)
 static void print_result(const struct m_scope *scope, const struct m_options *o,
 			 const struct m_result *r)
 {
-	const struct m_budget *b = o->soak ? &scope->soak : &scope->check;
+	const struct m_budget budget = m_budget_of(scope, o), *b = &budget;
 	printf("%s %-12s %11llu states %12llu moves, depth %u, eras %u, healed %llu, beyond %llu; "
 	       "bounds: faults %u writes %u flushes %u promotes %u demotes %u stops %u slow %u "
 	       "proofs %u waits %u holds %u fences %u forces %u copies %u; %.1f s\n",
@@ -126,11 +127,17 @@ static void list(void)
 int main(int argc, char **argv)
 {
 	static const struct option options[] = {
-	    {"soak", no_argument, NULL, 's'},	       {"faults", required_argument, NULL, 'f'},
-	    {"heal", required_argument, NULL, 'h'},    {"mib", required_argument, NULL, 'm'},
-	    {"seconds", required_argument, NULL, 't'}, {"list", no_argument, NULL, 'l'},
-	    {"replay", required_argument, NULL, 'r'},  {"moves", required_argument, NULL, 'o'},
-	    {"partial", no_argument, NULL, 'p'},       {0},
+	    {"soak", no_argument, NULL, 's'},
+	    {"faults", required_argument, NULL, 'f'},
+	    {"heal", required_argument, NULL, 'h'},
+	    {"mib", required_argument, NULL, 'm'},
+	    {"seconds", required_argument, NULL, 't'},
+	    {"list", no_argument, NULL, 'l'},
+	    {"replay", required_argument, NULL, 'r'},
+	    {"moves", required_argument, NULL, 'o'},
+	    {"partial", no_argument, NULL, 'p'},
+	    {"brief", no_argument, NULL, 'b'},
+	    {0},
 	};
 	struct m_options o = {.faults_max = 99, .heal_one_in = 64, .table_bytes = 1ull << 30};
 	const struct m_scope *scope[64];
@@ -140,6 +147,8 @@ int main(int argc, char **argv)
 		const unsigned long v = optarg ? strtoul(optarg, NULL, 10) : 0;
 		if (c == 's')
 			o.soak = true;
+		else if (c == 'b')
+			o.brief = true;
 		else if (c == 'f')
 			o.faults_max = (unsigned)v;
 		else if (c == 'h')

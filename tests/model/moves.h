@@ -72,6 +72,7 @@ struct m_scope {
 	bool maps;	   /* activity log and dirty map are kept */
 	enum vt_mode mode; /* of the pair */
 	bool lies;	   /* named exceptions are allowed (S6) */
+	bool large;	   /* with --brief, nothing is late in it */
 	struct m_budget check, soak;
 };
 
