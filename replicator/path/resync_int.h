@@ -43,6 +43,12 @@ struct vd_sync_place {
 	uint64_t pos;
 };
 
+/* Whether the disk has to move its heads, as far as the times of reads tell. */
+struct vd_heads {
+	uint32_t slow;	    /* short reads in a row */
+	uint32_t long_left; /* reads that are long although a guest uses the disk */
+};
+
 struct vd_sync {
 	struct vd_speed speed;
 	enum vd_phase phase;
@@ -54,7 +60,8 @@ struct vd_sync {
 	uint32_t batches;
 	uint64_t bytes; /* theirs */
 	uint32_t reads; /* of them, what the disk has not answered yet */
-	bool slow, far; /* the last read took long; the last batch as a whole */
+	bool far;	/* the last batch took long */
+	struct vd_heads heads;
 	/* All that lies before the oldest of them is done. */
 	struct vd_sync_place begun[VD_BATCHES_MOST];
 	uint64_t begun_first, begun_next;
@@ -70,6 +77,9 @@ struct vd_sync {
 	/* The id of the first file that is not in the tree. */
 	uint64_t first_new;
 };
+
+/* resync_source.c */
+void vd_note_read(struct vd_heads *heads, uint64_t length, uint64_t took_ns);
 
 /* resync_tree.c */
 void vd_tree_read_step(struct vd_path *path);

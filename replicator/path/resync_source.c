@@ -21,6 +21,10 @@
 #define BATCHES_BUSY 8
 #define LENGTH_BUSY VD_GRAIN
 #define SLOW_NS 2000000u
+/* A flush beside it makes one short read slow, and a long one is slow on many disks: only several
+ * short ones in a row tell, and only for a while. */
+#define SLOW_READS 8
+#define LONG_READS 64
 #define FAR_NS 1000000u
 #define BUSY_NS 20000000u      /* a guest comes back soon */
 #define BACKLOG_MAX (4u << 20) /* bytes in the link, before resync adds only a few */
@@ -144,13 +148,24 @@ static bool is_busy(const struct vd_path *path)
 	return path->guest_count > 0 || vt_boottime_ns() - path->guest_ns < BUSY_NS;
 }
 
+void vd_note_read(struct vd_heads *heads, uint64_t length, uint64_t took_ns)
+{
+	if (length > LENGTH_BUSY) {
+		heads->long_left -= heads->long_left > 0;
+		return;
+	}
+	heads->slow = took_ns > SLOW_NS ? heads->slow + 1 : 0;
+	if (heads->slow == SLOW_READS)
+		*heads = (struct vd_heads){.long_left = LONG_READS};
+}
+
 static void was_read(struct vd_op *batch)
 {
 	struct vd_sync *sync = batch->path->sync;
 	if (batch->gen != batch->path->gen || !sync)
 		return;
 	sync->reads--;
-	sync->slow = vt_boottime_ns() - batch->started_ns > SLOW_NS;
+	vd_note_read(&sync->heads, batch->length, vt_boottime_ns() - batch->started_ns);
 }
 
 static void touch(struct vd_sync_file *file)
@@ -179,7 +194,8 @@ static bool start_batch(struct vd_path *path)
 	}
 	if (plan == VD_PLAN_DATA && vd_pace_holds(path))
 		return false;
-	if (plan == VD_PLAN_DATA && length > LENGTH_BUSY && is_busy(path) && !sync->slow)
+	if (plan == VD_PLAN_DATA && length > LENGTH_BUSY && is_busy(path) &&
+	    sync->heads.long_left == 0)
 		length = LENGTH_BUSY;
 	struct vp_buf *buf = plan == VD_PLAN_DATA ? vp_get(path->pool, false) : NULL;
 	if (plan == VD_PLAN_DATA && !buf) {

@@ -421,6 +421,23 @@ static void too_much_is_left(void **state)
 	assert_true(vs_map_next(a.path.changes, ino, 2 * spots * GRAIN, &ino, &ino));
 }
 
+/* The flush of a stage holds up a read of a fast disk. */
+static void slow_read_is_no_slow_disk(void **state)
+{
+	const uint64_t slow_ns = 9000000;
+	struct vd_heads heads = {0};
+	unsigned long_ones = 0;
+	(void)state;
+	for (int i = 0; i < 100; i++)
+		vd_note_read(&heads, GRAIN, i % 2 ? slow_ns : 1);
+	assert_int_equal(heads.long_left, 0);
+	for (int i = 0; i < 720; i++) { /* a hard disk */
+		long_ones += heads.long_left > 0;
+		vd_note_read(&heads, heads.long_left ? VD_BATCH : GRAIN, slow_ns);
+	}
+	assert_in_range(long_ones, 600, 700);
+}
+
 static int make_top(void **state)
 {
 	return mkdtemp(top) ? setup(state) : -1;
@@ -454,6 +471,7 @@ int main(void)
 	    TEST(no_stage_after_a_write_that_was_given_up),
 	    TEST(space_is_still_due),
 	    TEST(too_much_is_left),
+	    cmocka_unit_test(slow_read_is_no_slow_disk),
 	};
 	return cmocka_run_group_tests(tests, make_top, remove_top);
 }
