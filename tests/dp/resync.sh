@@ -146,7 +146,7 @@ interrupted() { # source|target|link
 	: >"$WORK/err"
 	worker start b
 	for ((i = 0; i < 60000 && $(link_bytes) - link < dirty / 2; i++)); do sleep 0.01; done
-	wait_for_a_stage
+	wait_for_a_stage || return
 	case $1 in
 	source)
 		worker kill a
@@ -191,6 +191,7 @@ stage_of() { od -An -td8 -j50 -N8 "$(store b)/meta/maps"; } # its id, in the hea
 wait_for_a_stage() { # [ID]: another one than this
 	local i
 	for ((i = 0; i < 900 && $(stage_of) == ${1:-0}; i++)); do sleep 0.1; done
+	[ $(($(stage_of))) != $((${1:-0})) ] || fail "no stage was reached in 90 s"
 }
 
 # One resync beside a guest, and again and again a worker or the power of one host ends. ROUNDS, SEED
@@ -203,7 +204,7 @@ interrupted_again_and_again() {
 		rm -f "$WORK/enough"
 		scribble $round &
 		guest=$!
-		wait_for_a_stage "$last"
+		wait_for_a_stage "$last" || { touch "$WORK/enough"; return 1; }
 		sleep "0.$((round * 37 % 10))"
 		who=a
 		[ $((round % 2)) = 0 ] || who=b
