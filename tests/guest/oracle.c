@@ -22,7 +22,8 @@
  *
  * An acknowledgement tells which boot it is of. One of an older boot after a newer one has begun
  * means two guests at once: a fault, told apart from lost writes, and the gap of that handover is
- * negative.
+ * negative. One is excused: that of the very last record the newer guest has read back. A host that
+ * hangs may stop between a flush and the line that tells of it.
  *
  * Waits exit 0 when met, 1 when the time is up. --stamp ends when its parent does.
  */
@@ -46,6 +47,7 @@
 struct boot {
 	char tag[TAG_CHARS + 1];
 	uint64_t acks;
+	uint64_t untold; /* its last record, if the next boot found it before it was acknowledged */
 	double first_ack, last_ack; /* when they came, if the log says so */
 };
 
@@ -141,8 +143,19 @@ static bool is_of_last_boot(struct judge *j, const char *tag)
 	return boot == &j->list[j->boots - 1];
 }
 
+static bool is_told_late(struct judge *j, uint64_t n, const char *tag)
+{
+	struct boot *boot = boot_of(j, tag);
+	bool late = n > 0 && n == boot->untold;
+
+	boot->untold = 0;
+	return late;
+}
+
 static void on_ack(struct judge *j, uint64_t n, const char *tag)
 {
+	if (is_told_late(j, n, tag))
+		return;
 	if (!is_of_last_boot(j, tag)) {
 		j->acks++;
 		fault(j,
@@ -173,6 +186,8 @@ static void on_found(struct judge *j, uint64_t count, uint64_t last)
 	j->founds++;
 	j->judged = j->acked;
 	j->may_ack = true;
+	if (last > j->acked && j->boots > 1)
+		j->list[j->boots - 2].untold = last;
 	if (last < j->acked && j->tail_s > 0 && is_tail(j, last)) {
 		j->tail += j->acked - last;
 	} else if (last < j->acked) {
