@@ -12,6 +12,7 @@
 #include "path/changes_int.h"
 #include "path/internal.h"
 #include "path/log.h"
+#include "path/space.h"
 
 #define ACK_SIZE 12
 
@@ -272,12 +273,22 @@ static void apply_barrier(struct vd_op *op)
 	}
 }
 
+/* To punch it again would wait for all reads and writes of the file, and hold up the next ones. */
+static bool is_hole_already(const struct vd_op *op)
+{
+	return op->zero_mode == (FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE) &&
+	       vd_space_none(op->inode, op->offset, op->length);
+}
+
 static void apply_data(struct vd_op *op)
 {
 	switch (op->frame) {
 	case VF_ZERO:
 		long_begins(op->path);
-		vd_rw_zero(op, data_applied);
+		if (is_hole_already(op))
+			data_applied(op, 0);
+		else
+			vd_rw_zero(op, data_applied);
 		break;
 	case VF_HASH:
 		vd_hash_start(op);

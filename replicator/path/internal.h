@@ -357,6 +357,7 @@ void vd_target_free(struct vd_path *path);
 /* resync_target.c */
 void vd_tree_apply(struct vd_op *op);	 /* VF_TREE, VF_TREE_END */
 void vd_tree_step(struct vd_path *path); /* goes on with it */
+/* resync_need.c */
 void vd_hash_start(struct vd_op *op);
 
 /* resync_source.c */

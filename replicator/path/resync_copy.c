@@ -9,11 +9,11 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <string.h>
-#include <unistd.h>
 
 #include <xxhash.h>
 
 #include "path/internal.h"
+#include "path/space.h"
 
 #define BLOCK 4096u /* zeroes are found in this size */
 
@@ -44,13 +44,7 @@ int vd_plan_next(struct vs_inode *inode, uint64_t pos, uint64_t end, uint64_t *l
 		end = (uint64_t)st.st_size;
 	if (pos >= end || st.st_nlink == 0) /* without a name it ends with this host */
 		return VD_PLAN_END;
-	int fd = vs_data_fd(inode);
-	if (fd < 0)
-		return fd;
-	off_t data = lseek(fd, (off_t)pos, SEEK_DATA);
-	if (data < 0 && errno != ENXIO)
-		data = (off_t)pos; /* can't tell: read it */
-	uint64_t hole_end = data < 0 ? end : (uint64_t)data & ~(uint64_t)(VD_GRAIN - 1);
+	uint64_t hole_end = vd_next_data(inode, pos) & ~(uint64_t)(VD_GRAIN - 1);
 	if (hole_end > end)
 		hole_end = end;
 	if (hole_end > pos) {
@@ -115,9 +109,7 @@ static void hole_acked(struct vd_op *op)
 static void hole_start(struct vd_op *op)
 {
 	struct vd_path *path = op->path;
-	int fd = vs_data_fd(op->inode);
-	off_t data = fd < 0 || stale(op) ? 0 : lseek(fd, (off_t)op->offset, SEEK_DATA);
-	if (stale(op) || (data >= 0 && (uint64_t)data < op->offset + op->length)) {
+	if (stale(op) || vd_next_data(op->inode, op->offset) < op->offset + op->length) {
 		if (!stale(op))
 			vd_repair(path, op->inode, op->offset, op->length);
 		batch_end(op);
@@ -155,10 +147,19 @@ static void piece_acked(struct vd_op *piece)
 		batch_end(batch);
 }
 
-static void send_piece(struct vd_op *batch, const uint8_t *data, uint64_t offset, uint64_t length,
-		       bool zero)
+/* A part of a batch that one frame stands for. */
+struct run {
+	uint64_t at, length;
+	bool zero;
+};
+
+static void send_run(struct vd_op *batch, const struct run *run)
 {
 	struct vd_path *path = batch->path;
+	uint64_t offset = batch->offset + run->at, length = run->length;
+	bool zero = run->zero;
+	if (length == 0)
+		return;
 	struct vd_op *piece = vd_op_get(path);
 	if (!piece) {
 		vd_repair(path, batch->inode, offset, length);
@@ -169,7 +170,7 @@ static void send_piece(struct vd_op *batch, const uint8_t *data, uint64_t offset
 	piece->length = length;
 	piece->frame = zero ? VF_ZERO : VF_COPY;
 	piece->zero_mode = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE;
-	piece->payload = data;
+	piece->payload = zero ? NULL : batch->payload + run->at;
 	piece->owner = batch;
 	piece->on_ack = piece_acked;
 	batch->pending++;
@@ -181,6 +182,18 @@ static void send_piece(struct vd_op *batch, const uint8_t *data, uint64_t offset
 		batch->pending--;
 		vd_op_free(piece);
 	}
+}
+
+/* Neighbours of one kind become one frame: the other disk gets few large writes. */
+static void add_run(struct vd_op *batch, struct run *unsent, struct run next)
+{
+	static_assert(VD_BATCH <= VF_PAYLOAD_MAX, "a whole batch fits into a frame");
+	if (next.at == unsent->at + unsent->length && next.zero == unsent->zero) {
+		unsent->length += next.length;
+		return;
+	}
+	send_run(batch, unsent);
+	*unsent = next;
 }
 
 /* Length of the run of equal kind (zero or not) at the beginning of p. */
@@ -208,24 +221,20 @@ static unsigned count_runs(const uint8_t *p, size_t len)
 	return runs;
 }
 
-static void send_grain(struct vd_op *batch, uint64_t at, size_t len, size_t have)
+static void add_grain(struct vd_op *batch, struct run *unsent, uint64_t at, size_t len, size_t have)
 {
 	const uint8_t *p = batch->payload + at;
-	uint64_t offset = batch->offset + at;
-	bool zero = false;
-	if (have < len) /* beyond our end there's nothing on the target either */
-		send_piece(batch, NULL, offset + have, len - have, true);
-	if (have == 0)
-		return;
-	if (count_runs(p, have) > VD_RUNS_MAX) {
-		send_piece(batch, p, offset, have, false);
-		return;
-	}
+	bool whole = count_runs(p, have) > VD_RUNS_MAX;
 	for (size_t i = 0; i < have;) {
-		size_t n = run_length(p + i, have - i, &zero);
-		send_piece(batch, p + i, offset + i, n, zero);
-		i += n;
+		struct run run = {.at = at + i, .length = have};
+		if (!whole)
+			run.length = run_length(p + i, have - i, &run.zero);
+		add_run(batch, unsent, run);
+		i += run.length;
 	}
+	if (have < len) /* beyond our end there's nothing on the target either */
+		add_run(batch, unsent,
+			(struct run){.at = at + have, .length = len - have, .zero = true});
 }
 
 static void copy_read(struct vd_op *op, int res)
@@ -236,13 +245,15 @@ static void copy_read(struct vd_op *op, int res)
 		vd_unread(path, op->inode, op->offset, op->length, res);
 	if (res >= 0 && !stale(op)) {
 		op->inode->timed = true;
+		struct run unsent = {0};
 		uint64_t end = op->length;
 		for (uint64_t at = 0, i = 0; at < end; at += VD_GRAIN, i++) {
 			size_t len = end - at < VD_GRAIN ? end - at : VD_GRAIN;
 			size_t have = (uint64_t)res <= at ? 0 : (uint64_t)res - at;
 			if (op->need & (1ull << i))
-				send_grain(op, at, len, have < len ? have : len);
+				add_grain(op, &unsent, at, len, have < len ? have : len);
 		}
+		send_run(op, &unsent);
 	}
 	vd_unrange(op);
 	vp_put(op->buf);

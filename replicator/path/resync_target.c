@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The target's half of a resync: taking over the source's tree of names and attributes, then
- * telling which grains differ. Content comes as VF_COPY and VF_ZERO.
+ * The target of a resync takes over the source's tree of names and attributes. Content comes after
+ * it, as VF_COPY and VF_ZERO (resync_need.c says which is needed).
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -527,48 +527,4 @@ void vd_tree_apply(struct vd_op *op)
 {
 	op->path->tree_op = op;
 	vr_again(op->path->ring);
-}
-
-/* ---- hashes ---- */
-
-/* The batch's hashes are kept behind the data that is read into the same buffer. */
-#define HASHES_AT (VD_BATCH + 4096u)
-
-static void send_need(struct vd_op *op, uint64_t need)
-{
-	struct vd_path *path = op->path;
-	uint8_t bytes[16];
-	struct vt_wbuf w;
-	struct vf_header h = {.type = VF_NEED, .file = op->file, .offset = op->offset};
-	vt_wbuf_init(&w, bytes, sizeof bytes);
-	vt_put_u64(&w, op->seq);
-	vt_put_u64(&w, need);
-	h.length = (uint32_t)w.len;
-	if (path->connected)
-		vl_send(path->link, &h, bytes);
-}
-
-static void hash_done(struct vd_op *op, int res)
-{
-	uint8_t mine[VD_HASH_SIZE];
-	uint64_t need = 0;
-	if (res >= 0 && op->gen == op->path->gen) {
-		memset(op->buf->mem + res, 0, (size_t)op->length - (size_t)res);
-		for (uint64_t i = 0; i < op->length / VD_GRAIN; i++) {
-			const uint8_t *theirs = op->buf->mem + HASHES_AT + i * VD_HASH_SIZE;
-			vd_grain_hash(op->buf->mem + i * VD_GRAIN, mine);
-			if (memcmp(mine, theirs, VD_HASH_SIZE) != 0)
-				need |= 1ull << i;
-		}
-		if (need)
-			send_need(op, need);
-	}
-	vd_apply_done(op, res);
-}
-
-void vd_hash_start(struct vd_op *op)
-{
-	size_t len = (size_t)(op->length / VD_GRAIN) * VD_HASH_SIZE;
-	memmove(op->buf->mem + HASHES_AT, op->payload, len);
-	vd_rw_read(op, hash_done);
 }

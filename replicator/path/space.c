@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "path/space.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <linux/fiemap.h>
+#include <linux/fs.h>
+#include <sys/ioctl.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
@@ -36,6 +40,30 @@ uint64_t vd_space_all(struct vs_inode *inode)
 	uint64_t size = (uint64_t)st.st_size;
 	/* A preallocated qcow2 image has small holes between its tables. */
 	return (uint64_t)st.st_blocks * 512 + size / 256 + VD_GRAIN < size ? 0 : size;
+}
+
+uint64_t vd_next_data(struct vs_inode *inode, uint64_t offset)
+{
+	int fd = vs_data_fd(inode);
+	if (fd < 0)
+		return offset;
+	off_t data = lseek(fd, (off_t)offset, SEEK_DATA);
+	if (data < 0)
+		return errno == ENXIO ? UINT64_MAX : offset;
+	return (uint64_t)data;
+}
+
+/* Each question misses what the other one finds: data that is only in the page cache, and space
+ * that was never written. */
+bool vd_space_none(struct vs_inode *inode, uint64_t offset, uint64_t length)
+{
+	union {
+		struct fiemap map;
+		uint8_t room[sizeof(struct fiemap) + sizeof(struct fiemap_extent)];
+	} ask = {.map = {.fm_start = offset, .fm_length = length, .fm_extent_count = 1}};
+	int fd = vs_data_fd(inode);
+	return fd >= 0 && ioctl(fd, FS_IOC_FIEMAP, &ask.map) == 0 &&
+	       ask.map.fm_mapped_extents == 0 && vd_next_data(inode, offset) >= offset + length;
 }
 
 void vd_space_keep(struct vd_path *path, struct vs_inode *inode)

@@ -13,6 +13,11 @@ struct vs_inode;
 /* The size of a file that has all of its space on this host's disk; 0: another one, or a small one.
  */
 uint64_t vd_space_all(struct vs_inode *inode);
+/* Where the file's next data is, from `offset` on. UINT64_MAX: there is none; `offset` itself also
+ * if the file system can't tell. */
+uint64_t vd_next_data(struct vs_inode *inode, uint64_t offset);
+/* True if it is certain that the file has neither data nor space in the range. */
+bool vd_space_none(struct vs_inode *inode, uint64_t offset, uint64_t length);
 /*
  * Source, at the end of a resync: a file that has all of its space here gets it on the target too,
  * also for zeroes and for what was never written. Else a preallocated image would be sparse there,

@@ -4,6 +4,7 @@
  * frames of the stream, answers, and changes nothing. A disk that can't read is the answer, not the
  * end of this copy.
  */
+#include "path/space.h"
 #include "path/verify_int.h"
 
 #include <dirent.h>
@@ -139,11 +140,7 @@ static void compare(struct vd_op *op, int res)
 static void find_data(struct vd_op *op)
 {
 	uint8_t head[VY_HEAD];
-	int fd = vs_data_fd(op->inode);
-	off_t data = fd < 0 ? fd : lseek(fd, (off_t)op->offset, SEEK_DATA);
-	if (data < 0 && (fd < 0 || errno != ENXIO))
-		data = (off_t)op->offset; /* can't tell: it is to be read */
-	send_answer(op, 0, data < 0 ? UINT64_MAX : (uint64_t)data, head, 0);
+	send_answer(op, 0, vd_next_data(op->inode, op->offset), head, 0);
 	end(op);
 }
 

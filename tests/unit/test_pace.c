@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* resync_max_mbps: what a resync reads, and so what it sends, keeps to it. */
+/* How a resync holds back: it keeps to resync_max_mbps, and its reads are short beside a guest. */
 #include "tests/unit/data_path.h"
 
 #include <fcntl.h>
@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "link/internal.h"
+#include "path/resync_int.h"
 
 #define S 1000000000u
 
@@ -126,6 +127,23 @@ static void resync_keeps_the_limit(void **state)
 	assert_true(path.next_seq >= 12);
 }
 
+/* The flush of a stage holds up a read of a fast disk. */
+static void slow_read_is_no_slow_disk(void **state)
+{
+	const uint64_t slow_ns = 9000000;
+	struct vd_heads heads = {0};
+	unsigned long_ones = 0;
+	(void)state;
+	for (int i = 0; i < 100; i++)
+		vd_note_read(&heads, VD_GRAIN, i % 2 ? slow_ns : 1);
+	assert_int_equal(heads.long_left, 0);
+	for (int i = 0; i < 720; i++) { /* a hard disk */
+		long_ones += heads.long_left > 0;
+		vd_note_read(&heads, heads.long_left ? VD_BATCH : VD_GRAIN, slow_ns);
+	}
+	assert_in_range(long_ones, 600, 700);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -133,6 +151,7 @@ int main(void)
 	    cmocka_unit_test(keeps_the_limit),
 	    cmocka_unit_test(no_burst),
 	    cmocka_unit_test(resync_keeps_the_limit),
+	    cmocka_unit_test(slow_read_is_no_slow_disk),
 	};
 	return cmocka_run_group_tests(tests, setup, teardown);
 }

@@ -253,6 +253,37 @@ static void at_each_step(void **state)
 		}
 }
 
+/* The disk gets its time, and the stage gets no turn meanwhile. */
+static void settles(void)
+{
+	UNTIL(&pair, !vd_changes_writing(&a.path) && !a.path.sync->stage.flushes, LIMIT_MS);
+}
+
+static void gets_to(enum vd_stage_step step_of_it)
+{
+	vd_stage_step(&a.path);
+	assert_int_equal(a.path.sync->stage.step, step_of_it);
+}
+
+static void each_step_is_durable_before_the_next(void **state)
+{
+	(void)state;
+	half_done();
+	struct vd_stage *stage = &a.path.sync->stage;
+	settles();
+	stage->due_ns = 1;
+	gets_to(VD_STAGE_NAMES);
+	settles();
+	stage->flushes = true; /* the data takes longer than the map */
+	gets_to(VD_STAGE_NAMES);
+	stage->flushes = false;
+	gets_to(VD_STAGE_OFFERS);
+	gets_to(VD_STAGE_OFFERS); /* the new id is not in the file yet */
+	settles();
+	gets_to(VD_STAGE_ASKS);
+	STEPS_UNTIL(stage->step == VD_STAGE_NONE);
+}
+
 /* ---- older copies of a disk ---- */
 
 /* As a guest's write arrives. The source's map is left out: its disk will not know of it. */
@@ -421,23 +452,6 @@ static void too_much_is_left(void **state)
 	assert_true(vs_map_next(a.path.changes, ino, 2 * spots * GRAIN, &ino, &ino));
 }
 
-/* The flush of a stage holds up a read of a fast disk. */
-static void slow_read_is_no_slow_disk(void **state)
-{
-	const uint64_t slow_ns = 9000000;
-	struct vd_heads heads = {0};
-	unsigned long_ones = 0;
-	(void)state;
-	for (int i = 0; i < 100; i++)
-		vd_note_read(&heads, GRAIN, i % 2 ? slow_ns : 1);
-	assert_int_equal(heads.long_left, 0);
-	for (int i = 0; i < 720; i++) { /* a hard disk */
-		long_ones += heads.long_left > 0;
-		vd_note_read(&heads, heads.long_left ? VD_BATCH : GRAIN, slow_ns);
-	}
-	assert_in_range(long_ones, 600, 700);
-}
-
 static int make_top(void **state)
 {
 	return mkdtemp(top) ? setup(state) : -1;
@@ -462,6 +476,7 @@ int main(void)
 	    TEST(both_at_once),
 	    TEST(target_crashes_before_a_stage),
 	    TEST(at_each_step),
+	    TEST(each_step_is_durable_before_the_next),
 	    TEST(target_names_what_it_got),
 	    TEST(target_is_of_an_earlier_stage),
 	    TEST(batches_under_way),
@@ -471,7 +486,6 @@ int main(void)
 	    TEST(no_stage_after_a_write_that_was_given_up),
 	    TEST(space_is_still_due),
 	    TEST(too_much_is_left),
-	    cmocka_unit_test(slow_read_is_no_slow_disk),
 	};
 	return cmocka_run_group_tests(tests, make_top, remove_top);
 }
