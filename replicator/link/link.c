@@ -85,6 +85,14 @@ static unsigned reap(struct vl_link *link)
 	return alive;
 }
 
+/* The other host is often ready for a new pairing a moment later than we are: the first pauses are
+ * short. */
+static uint64_t next_try_ns(const struct vl_link *link)
+{
+	uint64_t now = vt_boottime_ns(), pause = now - link->enabled_ns + VL_RETRY_NS / 20;
+	return now + (pause < VL_RETRY_NS ? pause : VL_RETRY_NS);
+}
+
 static void idle(void *ctx)
 {
 	struct vl_link *link = ctx;
@@ -97,7 +105,7 @@ static void idle(void *ctx)
 	unsigned alive = reap(link);
 	vl_listen_reap(link);
 	if (link->enabled && link->config.connector && alive == 0 && !link->retry.at_ns)
-		vr_timer_arm(link->ring, &link->retry, vt_boottime_ns() + VL_RETRY_NS);
+		vr_timer_arm(link->ring, &link->retry, next_try_ns(link));
 }
 
 int vl_open(struct vl_link **out, struct vr_ring *ring, struct vp_pool *pool,
