@@ -23,12 +23,20 @@ worker() { # start|kill HOST
 declare -A WORKERS
 
 shown() { # HOST PATTERN: it is what the host shows now. SHOWN_S: how long it may take
-	local i
-	for ((i = 0; i < ${SHOWN_S:-60} * 10; i++)); do
-		grep -E "^(status|ended) $1" "$WORK/out" | tail -n 1 | grep -q "$2" && return # not what a worker showed that has ended
-		sleep 0.1
+	local until=$((SECONDS + ${SHOWN_S:-60})) file line part='' last='' never
+	# Without starting programs: they would take the processor from what is measured.
+	exec {file}<"$WORK/out" {never}<> <(:)
+	while :; do
+		while IFS= read -r -u $file line; do
+			[[ ! $part$line =~ ^(status|ended)\ $1 ]] || last=$part$line # not what a worker showed that has ended
+			part=
+		done
+		part+=$line
+		[[ ! $last =~ $2 && $SECONDS -lt $until ]] || break
+		read -r -t 0.01 -u $never
 	done
-	fail "$1 does not show '$2'"
+	exec {file}<&- {never}<&-
+	[[ $last =~ $2 ]] || fail "$1 does not show '$2'"
 }
 tell() { echo "$*" >&9; }
 answered() { # HOST CMD PATTERN

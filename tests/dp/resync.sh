@@ -84,12 +84,16 @@ resync_of() {
 	[ $((on_b * 10)) -le $((dirty * 21)) ] || fail "b read $on_b bytes"
 }
 
-# A hundredth of an image was rewritten at random while b was away. MIB: its size.
+# A hundredth of an image was rewritten at random while b was away. MIB: its size; ROUNDS
 returns() { # TIMES
-	local times=$1 dirty IMAGE_MIB=${MIB:-96} FS_MIB FILL=full_image
+	local times=$1 round dirty IMAGE_MIB=${MIB:-96} FS_MIB FILL=full_image
 	disks_for "$IMAGE_MIB"
 	dirty=$((IMAGE_MIB * 16 / 100 < 64 ? 64 : IMAGE_MIB * 16 / 100))
-	workers_up && real_disks && leaves && guest_writes --rw=randwrite --io_size=$((dirty * 64))k && resync_of $((dirty * 65536)) "$times" && same_data
+	workers_up && real_disks || return
+	for ((round = 0; round < ${ROUNDS:-1}; round++)); do
+		leaves && guest_writes --rw=randwrite --io_size=$((dirty * 64))k && resync_of $((dirty * 65536)) "$times" && tidied || return
+	done
+	same_data
 }
 test_resync_after_absence() { returns 2; workers_end; }
 test_resync_after_absence_undo_file() { MKFS=without_reflinks returns 4; workers_end; }
@@ -255,7 +259,7 @@ ready() {
 	workers_up && leaves || return
 	link=$(link_bytes) began=$(now_ms)
 	worker start b
-	shown b "WAIT\|SECOND" || return
+	shown b "WAIT|SECOND" || return
 	ms=$(($(now_ms) - began))
 	shown b "SECOND green" || return
 	sent=$(($(link_bytes) - link))

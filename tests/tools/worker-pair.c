@@ -23,6 +23,7 @@
 #include "wire/wmsg.h"
 
 #define TURN_MS 100
+#define SEEK_MS 5   /* for a worker that is not there: its start is part of times that are told */
 #define FENCED 4711 /* any record of a fencing */
 
 struct node {
@@ -213,6 +214,20 @@ static void obey(char *line)
 	tell(n, &msg);
 }
 
+/* Standard input, and both workers. */
+static void wait_a_turn(struct pollfd p[3])
+{
+	for (int ms = 0; ms < TURN_MS; ms += SEEK_MS) {
+		p[0] = (struct pollfd){.fd = STDIN_FILENO, .events = POLLIN};
+		for (int i = 0; i < 2; i++) {
+			seek(&nodes[i]);
+			p[i + 1] = (struct pollfd){.fd = nodes[i].fd, .events = POLLIN};
+		}
+		if (poll(p, 3, SEEK_MS) != 0)
+			return;
+	}
+}
+
 int main(int argc, char **argv)
 {
 	char line[256];
@@ -224,13 +239,10 @@ int main(int argc, char **argv)
 	setvbuf(stdout, NULL, _IOLBF, 0);
 	setvbuf(stdin, NULL, _IONBF, 0);
 	for (;;) {
-		struct pollfd p[3] = {{.fd = STDIN_FILENO, .events = POLLIN}};
-		for (int i = 0; i < 2; i++) {
-			seek(&nodes[i]);
-			prove(&nodes[i]);
-			p[i + 1] = (struct pollfd){.fd = nodes[i].fd, .events = POLLIN};
-		}
-		poll(p, 3, TURN_MS);
+		struct pollfd p[3];
+		prove(&nodes[0]);
+		prove(&nodes[1]);
+		wait_a_turn(p);
 		for (int i = 0; i < 2; i++)
 			if (p[i + 1].revents)
 				receive(&nodes[i]);
