@@ -12,7 +12,7 @@ worker() { # start|kill HOST
 	local dir
 	dir=$(host "$2")
 	if [ "$1" = start ]; then
-		"$BUILD/vmtwin-worker" --conf-dir "$dir/units" --run-dir "$dir/run" --log-dir "$dir/log" vm1 2>>"$WORK/err" 9>&- &
+		"${PROGRAMS[$2]:-$BUILD}/vmtwin-worker" --conf-dir "$dir/units" --run-dir "$dir/run" --log-dir "$dir/log" vm1 2>>"$WORK/err" 9>&- &
 		WORKERS[$2]=$!
 		return
 	fi
@@ -20,7 +20,7 @@ worker() { # start|kill HOST
 	wait "${WORKERS[$2]}" 2>/dev/null
 	umount -l "$(mounted "$2")"
 }
-declare -A WORKERS
+declare -A WORKERS PROGRAMS # of each host: its pid; the directory with its programs, if not BUILD
 
 shown() { # HOST PATTERN: it is what the host shows now. SHOWN_S: how long it may take
 	local until=$((SECONDS + ${SHOWN_S:-60})) file line part='' last='' never
@@ -89,7 +89,7 @@ workers_made() {
 	echo "<domain type='qemu'><name>vm1</name></domain>" >"$(mounted a)/vm1.xml"
 	"${FILL:-one_image}" "$(mounted a)" || { fail "no files"; return; }
 	for n in a b; do
-		"$BUILD/vmtwin" create vm1 --unit-dir "$(host $n)/units" --directory "$(mounted $n)" --hosts a,b --good-host a --host $n --port "$PORT" >>"$WORK/err" ||
+		"${PROGRAMS[$n]:-$BUILD}/vmtwin" create vm1 --unit-dir "$(host $n)/units" --directory "$(mounted $n)" --hosts a,b --good-host a --host $n --port "$PORT" >>"$WORK/err" ||
 			{ fail "the unit is not created on $n"; return; }
 		for line; do
 			sed -i -e "\$a $line" -e "/^${line%% *} /d" "$(host $n)/units/vm1.conf"

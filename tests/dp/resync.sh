@@ -84,11 +84,13 @@ resync_of() {
 	[ $((on_b * 10)) -le $((dirty * 21)) ] || fail "b read $on_b bytes"
 }
 
+hundredth() { echo $((IMAGE_MIB * 16 / 100 < 64 ? 64 : IMAGE_MIB * 16 / 100)); } # of the image, in grains
+
 # A hundredth of an image was rewritten at random while b was away. MIB: its size; ROUNDS
 returns() { # TIMES
 	local times=$1 round dirty IMAGE_MIB=${MIB:-96} FS_MIB FILL=full_image
 	disks_for "$IMAGE_MIB"
-	dirty=$((IMAGE_MIB * 16 / 100 < 64 ? 64 : IMAGE_MIB * 16 / 100))
+	dirty=$(hundredth)
 	workers_up && real_disks || return
 	for ((round = 0; round < ${ROUNDS:-1}; round++)); do
 		leaves && guest_writes --rw=randwrite --io_size=$((dirty * 64))k && resync_of $((dirty * 65536)) "$times" && tidied || return

@@ -488,6 +488,8 @@ test_close_while_open() {
 . tests/dp/older.sh
 # shellcheck source=tests/dp/resync.sh
 . tests/dp/resync.sh
+# shellcheck source=tests/dp/released.sh
+. tests/dp/released.sh
 # shellcheck source=tests/dp/memory.sh
 . tests/dp/memory.sh
 

@@ -1,0 +1,40 @@
+# shellcheck shell=bash disable=SC2034,SC2154 # variables of lib.sh
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Resyncs with workers of the first release, on a unit that it has made (older.sh, resync.sh). RELEASED: where its programs are;
+# tests/dp/large builds them. Sourced by run.sh.
+
+# Host b returns after a hundredth of the image was rewritten, and everything is compared. WHO: for the line that tells the time
+compares_everything() {
+	local began reads
+	guest_writes --rw=randwrite --io_size=$((dirty * 64))k || return
+	reads=$(read_bytes a) began=$(now_ms)
+	worker start b
+	shown b "SECOND green" || return
+	reads=$(($(read_bytes a) - reads))
+	say "$1: $((dirty / 16)) MiB changed, the source read $(mib_of $reads) MiB; green after $(($(now_ms) - began)) ms"
+	[ "$(mib_of $reads)" -ge "$IMAGE_MIB" ] || fail "not everything was compared" || return
+	same_data
+}
+
+a_is_updated() {
+	answered a demote rc=0 && answered a stop rc=0 || return
+	wait "${WORKERS[a]}"
+	PROGRAMS[a]=$BUILD
+	worker start a
+	shown a "WAIT orange" && answered a promote rc=0 && shown a "ALONE green"
+}
+
+hosts_are_updated() { # MIB
+	local IMAGE_MIB=${MIB:-96} FS_MIB FILL=full_image dirty
+	local -A PROGRAMS=([a]=$RELEASED [b]=$RELEASED)
+	disks_for "$IMAGE_MIB"
+	dirty=$(hundredth)
+	workers_up && real_disks || return
+	leaves && compares_everything "both of the first release" || return
+	leaves && PROGRAMS[b]=$BUILD && compares_everything "the source of the first release" || return
+	leaves && PROGRAMS[b]=$RELEASED && a_is_updated || return
+	guest_writes --rw=write --io_size=8M && compares_everything "the target of the first release" || return # whole batches too
+	leaves && PROGRAMS[b]=$BUILD && compares_everything "both updated" || return
+	leaves && guest_writes --rw=randwrite --io_size=$((dirty * 64))k && resync_of $((dirty * 65536)) 2 && same_data
+}
+resync_with_the_first_release() { hosts_are_updated; workers_end; }
