@@ -6,7 +6,7 @@
 # Host b returns after a hundredth of the image was rewritten, and everything is compared. WHO: for the line that tells the time
 compares_everything() {
 	local began reads
-	guest_writes --rw=randwrite --io_size=$((dirty * 64))k || return
+	guest_rewrites "$dirty" || return
 	reads=$(read_bytes a) began=$(now_ms)
 	worker start b
 	shown b "SECOND green" || return
@@ -35,6 +35,6 @@ hosts_are_updated() { # MIB
 	leaves && PROGRAMS[b]=$RELEASED && a_is_updated || return
 	guest_writes --rw=write --io_size=8M && compares_everything "the target of the first release" || return # whole batches too
 	leaves && PROGRAMS[b]=$BUILD && compares_everything "both updated" || return
-	leaves && guest_writes --rw=randwrite --io_size=$((dirty * 64))k && resync_of $((dirty * 65536)) 2 && same_data
+	leaves && guest_rewrites "$dirty" && resync_of $((dirty * 65536)) 2 && same_data
 }
 resync_with_the_first_release() { hosts_are_updated; workers_end; }

@@ -84,6 +84,8 @@ resync_of() {
 	[ $((on_b * 10)) -le $((dirty * 21)) ] || fail "b read $on_b bytes"
 }
 
+# Flushed: both hosts have one disk here, and the first flush of the one that returns would pay for it.
+guest_rewrites() { guest_writes --rw=randwrite --io_size=$(($1 * 64))k --end_fsync=1; } # GRAINS
 hundredth() { echo $((IMAGE_MIB * 16 / 100 < 64 ? 64 : IMAGE_MIB * 16 / 100)); } # of the image, in grains
 
 # A hundredth of an image was rewritten at random while b was away. MIB: its size; ROUNDS
@@ -93,7 +95,7 @@ returns() { # TIMES
 	dirty=$(hundredth)
 	workers_up && real_disks || return
 	for ((round = 0; round < ${ROUNDS:-1}; round++)); do
-		leaves && guest_writes --rw=randwrite --io_size=$((dirty * 64))k && resync_of $((dirty * 65536)) "$times" && tidied || return
+		leaves && guest_rewrites "$dirty" && resync_of $((dirty * 65536)) "$times" && tidied || return
 	done
 	same_data
 }
