@@ -49,7 +49,7 @@ void vd_hash_start(struct vd_op *op)
 {
 	size_t len = (size_t)(op->length / VD_GRAIN) * VD_HASH_SIZE;
 	memmove(op->buf->mem + HASHES_AT, op->payload, len);
-	if (vd_next_data(op->inode, op->offset) >= op->offset + op->length)
+	if (vd_space_none(op->inode, op->offset, op->length))
 		compare(op, 0); /* as all through a first sync */
 	else
 		vd_rw_read(op, compare);

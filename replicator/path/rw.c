@@ -231,6 +231,7 @@ static void zero_cqe(struct vr_op *io, int res, bool more)
 {
 	struct vd_op *op = (struct vd_op *)io;
 	(void)more;
+	op->inode->zeroing--;
 	if (res == -EOPNOTSUPP && (op->zero_mode & FALLOC_FL_ZERO_RANGE))
 		zero_as_hole(op);
 	else if (try_again(op, res))
@@ -244,6 +245,7 @@ static void zero_step(struct vd_op *op)
 	struct io_uring_sqe *sqe = vr_sqe(op->path->ring);
 	int mode = (int)(op->zero_mode & ~VF_IF_ROOM);
 	io_uring_prep_fallocate(sqe, op->rw_fd, mode, op->offset, op->length);
+	op->inode->zeroing++;
 	op->io.done = zero_cqe;
 	vr_attach(sqe, &op->io);
 }

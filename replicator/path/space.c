@@ -42,9 +42,15 @@ uint64_t vd_space_all(struct vs_inode *inode)
 	return (uint64_t)st.st_blocks * 512 + size / 256 + VD_GRAIN < size ? 0 : size;
 }
 
+/* While a hole is punched, which can take minutes, ext4 lets all who ask about the file wait. */
+static int fd_to_ask(struct vs_inode *inode)
+{
+	return inode->zeroing > 0 ? -EBUSY : vs_data_fd(inode);
+}
+
 uint64_t vd_next_data(struct vs_inode *inode, uint64_t offset)
 {
-	int fd = vs_data_fd(inode);
+	int fd = fd_to_ask(inode);
 	if (fd < 0)
 		return offset;
 	off_t data = lseek(fd, (off_t)offset, SEEK_DATA);
@@ -61,7 +67,7 @@ bool vd_space_none(struct vs_inode *inode, uint64_t offset, uint64_t length)
 		struct fiemap map;
 		uint8_t room[sizeof(struct fiemap) + sizeof(struct fiemap_extent)];
 	} ask = {.map = {.fm_start = offset, .fm_length = length, .fm_extent_count = 1}};
-	int fd = vs_data_fd(inode);
+	int fd = fd_to_ask(inode);
 	return fd >= 0 && ioctl(fd, FS_IOC_FIEMAP, &ask.map) == 0 &&
 	       ask.map.fm_mapped_extents == 0 && vd_next_data(inode, offset) >= offset + length;
 }

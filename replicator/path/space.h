@@ -14,7 +14,7 @@ struct vs_inode;
  */
 uint64_t vd_space_all(struct vs_inode *inode);
 /* Where the file's next data is, from `offset` on. UINT64_MAX: there is none; `offset` itself also
- * if the file system can't tell. */
+ * if the file system can't tell, or not without a wait. */
 uint64_t vd_next_data(struct vs_inode *inode, uint64_t offset);
 /* True if it is certain that the file has neither data nor space in the range. */
 bool vd_space_none(struct vs_inode *inode, uint64_t offset, uint64_t length);

@@ -37,6 +37,7 @@ struct vs_inode {
 	uint32_t refs;	  /* held by operations, which may be using its data descriptors */
 	uint32_t kept;	  /* held by lists of files */
 	uint32_t syncing; /* flushes of it in flight */
+	uint32_t zeroing; /* fallocate() calls on it in flight */
 	uint64_t reaches; /* its size is known to be at least this */
 	mode_t mode;	  /* type bits are valid, others may be old */
 	uint8_t dirt;

@@ -203,12 +203,28 @@ static void space_is_left(void **state)
 	assert_int_equal(path.space_due, 0);
 }
 
+/* The answer would come when the punching has ended, and the worker has only this thread. */
+static void nobody_asks_while_a_hole_is_punched(void **state)
+{
+	struct vd_op op = {.path = &path, .inode = &inode, .length = 1};
+	const uint64_t beyond = 1u << 30;
+	(void)state;
+	op.zero_mode = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE;
+	inode.fd = inode.buffered_fd;
+	vd_rw_zero(&op, done);
+	assert_true(vd_next_data(&inode, beyond) == beyond);
+	assert_false(vd_space_none(&inode, beyond, 1));
+	run();
+	assert_true(vd_next_data(&inode, beyond) == UINT64_MAX);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test_setup_teardown(alignment_goes_during_a_read, setup, teardown),
 	    cmocka_unit_test_setup_teardown(read_at_the_last_place, setup, teardown),
 	    cmocka_unit_test_setup_teardown(space_is_left, setup, teardown),
+	    cmocka_unit_test_setup_teardown(nobody_asks_while_a_hole_is_punched, setup, teardown),
 	    cmocka_unit_test_setup_teardown(unreadable_place, setup, teardown),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
