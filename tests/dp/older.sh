@@ -96,6 +96,7 @@ workers_made() {
 		done
 	done
 	: >"$WORK/err"
+	: >"$WORK/out" # before anybody looks at it
 	rm -f "$WORK/in"
 	mkfifo "$WORK/in"
 	"$BUILD/tests/worker-pair" vm1 "$(host a)/run" "$(host b)/run" <"$WORK/in" >"$WORK/out" 2>&1 &

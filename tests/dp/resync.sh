@@ -78,7 +78,7 @@ resync_of() {
 	need=$(needed_ms "$dirty")
 	say "$(mib_of "$dirty") MiB changed: sent $(ratio "$sent" "$dirty") times that, read $(ratio "$on_a" "$dirty") and $(ratio "$on_b" "$dirty") times;" \
 		"green after $ms ms, disk and link need $need ms"
-	[ "$ms" -le $((need * $2 + 2000)) ] || say "warning: more than $2 times that; is the machine busy?"
+	[ "$ms" -le $((need * $2 + 200)) ] || say "warning: more than $2 times that; is the machine busy?"
 	[ $((sent * 100)) -le $((dirty * 105)) ] || fail "$sent bytes were sent" || return
 	[ $((on_a * 10)) -le $((dirty * 11)) ] || fail "a read $on_a bytes" || return
 	[ $((on_b * 10)) -le $((dirty * 21)) ] || fail "b read $on_b bytes"
@@ -127,7 +127,7 @@ first_sync() {
 	need=$(needed_ms "$data")
 	say "first sync of $(mib_of "$data") MiB in ${MIB:-320}: sent $(ratio "$sent" "$data") times that, $here KiB allocated here, $there there;" \
 		"green after $ms ms, disk and link need $need ms"
-	[ $((ms * 7)) -le $((need * 10 + 14000)) ] || say "warning: less than 70 % of their rate; is the machine busy?"
+	[ $((ms * 7)) -le $((need * 10 + 1400)) ] || say "warning: less than 70 % of their rate; is the machine busy?"
 	[ $((sent * 100)) -le $((data * 102)) ] || fail "$sent bytes were sent" || return
 	[ $((here > there ? here - there : there - here)) -le $((here / 100)) ] || fail "not the same space" || return
 	same_data

@@ -149,6 +149,10 @@ static bool is_told_late(struct judge *j, uint64_t n, const char *tag)
 	bool late = n > 0 && n == boot->untold;
 
 	boot->untold = 0;
+	if (late && !j->quiet)
+		printf("line %u: an older guest tells late of record %" PRIu64
+		       ", which was found\n",
+		       j->line, n);
 	return late;
 }
 
