@@ -23,7 +23,7 @@
 #include "wire/wmsg.h"
 
 #define TURN_MS 100
-#define SEEK_MS 5   /* for a worker that is not there: its start is part of times that are told */
+#define SEEK_MS 5   /* between attempts to connect; short, since tests time a start */
 #define FENCED 4711 /* any record of a fencing */
 
 struct node {
