@@ -65,19 +65,21 @@ test_older_release_does_not_preallocate() {
 }
 compare_content() { must drain a && must flush a && must flush b && same_files "$SA" "$SB"; }
 
-# Progress counts what takes time: data. A hole of a terabyte is done at once.
+# Progress counts what takes time: data. A hole of a terabyte is done at once. The total is the space that the files take, and so
+# includes the list of their extents, which ext4 keeps in a block of its own from the fifth on.
 test_progress_counts_data() {
+	local data=$((40 * 1048576 + 5 * 4096)) space total came sent i
 	truncate -s 1T "$SA/sparse"
 	dd if=/dev/urandom of="$SA/sparse" bs=1M seek=500000 count=30 conv=notrunc status=none
-	dd if=/dev/urandom of="$SA/sparse" bs=4k seek=900000 count=1 conv=notrunc status=none
+	for i in {1..5}; do dd if=/dev/urandom of="$SA/sparse" bs=4k seek=$((i * 900000)) count=1 conv=notrunc status=none; done
 	dd if=/dev/urandom of="$SA/dense" bs=1M count=10 status=none
 	sync -f "$SA"
+	space=$(($(kib "$SA/sparse") * 1024 + 10 * 1048576))
 	pair_start && pair_up && must stat a || return
-	local total came sent
 	read -r total came sent < <(grep '^stat a' "$WORK/out" | tail -n 1 | awk '{ print $4, $6, $8 }')
-	[ "$total" = $((40 * 1048576 + 4096)) ] || fail "$total bytes to compare" || return
+	[ "$total" = $space ] || fail "$total bytes to compare, and the files take $space" || return
 	[ "$came" = "$total" ] || fail "$came of $total bytes compared" || return
-	[ "$sent" = "$total" ] || fail "$sent of $total bytes sent" || return
+	[ "$sent" = $data ] || fail "$sent bytes sent of $data" || return
 	grep -q 'resynchronisation: complete after .* s, 40.0 MiB compared, 40.0 MiB sent' "$WORK/err" || fail "the log: $(cat "$WORK/err")"
 }
 
