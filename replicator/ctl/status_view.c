@@ -67,13 +67,13 @@ static void fill_host(const struct vt_kv *reply, unsigned index, bool peer, stru
 		h->text = text_field(reply, index, peer, "trouble");
 	h->colour = colour_of(text_field(reply, index, peer, "colour"), h->state);
 	h->uptodate = uptodate == 0 || uptodate == 1 ? (int)uptodate : -1;
-	h->progress = number_field(reply, index, peer, "progress");
-	if (h->progress > 100)
-		h->progress = -1;
-	h->eta_s = number_field(reply, index, peer, "eta_s");
-	h->total_bytes = bytes_field(reply, index, peer, "total_bytes");
-	h->done_bytes = bytes_field(reply, index, peer, "done_bytes");
-	h->bytes_per_s = bytes_field(reply, index, peer, "bytes_per_s");
+	h->resync.percent = number_field(reply, index, peer, "progress");
+	if (h->resync.percent > 100)
+		h->resync.percent = -1;
+	h->resync.eta_s = number_field(reply, index, peer, "eta_s");
+	h->resync.total_bytes = bytes_field(reply, index, peer, "total_bytes");
+	h->resync.done_bytes = bytes_field(reply, index, peer, "done_bytes");
+	h->resync.bytes_per_s = bytes_field(reply, index, peer, "bytes_per_s");
 	h->held = number_field(reply, index, peer, "held");
 	h->lag_s = number_field(reply, index, peer, "lag_s");
 	h->lag_bytes = bytes_field(reply, index, peer, "lag_bytes");
@@ -81,31 +81,21 @@ static void fill_host(const struct vt_kv *reply, unsigned index, bool peer, stru
 	h->ring = number_field(reply, index, peer, "ring");
 }
 
-static void drop_progress(struct sv_host *h)
-{
-	h->progress = h->eta_s = -1;
-	h->total_bytes = h->done_bytes = h->bytes_per_s = 0;
-}
-
 /* How far a resync is, its source knows; it is shown with the host that is not up to date. */
 static void give_progress(struct sv_host *source, struct sv_host *target)
 {
-	if (source->progress < 0 || source->uptodate != 1 || target->progress >= 0 ||
+	if (source->resync.percent < 0 || source->uptodate != 1 || target->resync.percent >= 0 ||
 	    target->uptodate == 1)
 		return;
-	target->progress = source->progress;
-	target->eta_s = source->eta_s;
-	target->total_bytes = source->total_bytes;
-	target->done_bytes = source->done_bytes;
-	target->bytes_per_s = source->bytes_per_s;
-	drop_progress(source);
+	target->resync = source->resync;
+	source->resync = VT_PROGRESS_NONE;
 }
 
 /* A copy that holds everything has no resync any more, whatever was said last of one. */
 static void end_progress(struct sv_host *h)
 {
 	if (h->uptodate == 1)
-		drop_progress(h);
+		h->resync = VT_PROGRESS_NONE;
 }
 
 unsigned sv_add_page(struct sv_list *list, const struct vt_kv *reply, unsigned from,
@@ -172,49 +162,15 @@ static void put_column(FILE *out, const char *s, int width)
 	fprintf(out, "%*s", larger(width, s) - larger(0, s) + 2, "");
 }
 
-static void put_duration(FILE *out, long s)
-{
-	if (s < 120)
-		fprintf(out, "%ld s", s);
-	else if (s < 7200)
-		fprintf(out, "%ld min", s / 60);
-	else
-		fprintf(out, "%ld h %ld min", s / 3600, s % 3600 / 60);
-}
-
-/* "1.2 of 40.0 GiB" */
-static void put_bytes(FILE *out, uint64_t done, uint64_t total)
-{
-	static const char *const unit[] = {"KiB", "MiB", "GiB", "TiB"};
-	unsigned i = 0;
-	double size = 1024;
-	while (i < 3 && (double)total >= size * 1024) {
-		size *= 1024;
-		i++;
-	}
-	fprintf(out, "%.1f of %.1f %s", (double)done / size, (double)total / size, unit[i]);
-}
-
 static void put_details(FILE *out, const char *unit, const struct sv_host *h)
 {
-	if (h->progress >= 0 && h->progress < 100) {
-		fprintf(out, "  resync %ld%%", h->progress);
-		if (h->eta_s >= 0) {
-			fputs(", ETA ", out);
-			put_duration(out, h->eta_s);
-		}
-		if (h->total_bytes > 0) {
-			fputs(", ", out);
-			put_bytes(out, h->done_bytes, h->total_bytes);
-		}
-		if (h->bytes_per_s > 0)
-			fprintf(out, ", %.1f MiB/s", (double)h->bytes_per_s / (1 << 20));
-	}
+	char words[VT_PROGRESS_TEXT];
+	if (vt_progress_runs(&h->resync))
+		fprintf(out, "  resync %s", vt_progress_text(&h->resync, words));
 	if (h->older_copy > 0) {
 		int64_t age = (int64_t)time(NULL) - (int64_t)h->older_copy;
-		fputs("  older copy kept, ", out);
-		put_duration(out, age > 0 ? (long)age : 0);
-		fputs(" old", out);
+		fprintf(out, "  older copy kept, %s old",
+			vt_duration_text(age > 0 ? (long)age : 0, words));
 	}
 	if (strcmp(h->mode, "semi") == 0 || strcmp(h->mode, "async") == 0)
 		fprintf(out, "  mode %s", h->mode);
@@ -345,10 +301,11 @@ static void put_json_number(FILE *out, const char *key, long value)
 
 static void put_json_bytes(FILE *out, const struct sv_host *h)
 {
-	if (h->total_bytes > 0)
+	if (h->resync.total_bytes > 0)
 		fprintf(out, ", \"total_bytes\": %llu, \"done_bytes\": %llu, \"bytes_per_s\": %llu",
-			(unsigned long long)h->total_bytes, (unsigned long long)h->done_bytes,
-			(unsigned long long)h->bytes_per_s);
+			(unsigned long long)h->resync.total_bytes,
+			(unsigned long long)h->resync.done_bytes,
+			(unsigned long long)h->resync.bytes_per_s);
 }
 
 static void put_json_host(FILE *out, const struct sv_unit *unit, int host)
@@ -366,8 +323,8 @@ static void put_json_host(FILE *out, const struct sv_unit *unit, int host)
 		h->uptodate < 0	  ? "null"
 		: h->uptodate > 0 ? "true"
 				  : "false");
-	put_json_number(out, "progress", h->progress);
-	put_json_number(out, "eta_s", h->eta_s);
+	put_json_number(out, "progress", h->resync.percent);
+	put_json_number(out, "eta_s", h->resync.eta_s);
 	put_json_bytes(out, h);
 	if (h->older_copy > 0)
 		fprintf(out, ", \"older_copy\": %llu", (unsigned long long)h->older_copy);

@@ -8,6 +8,7 @@
 #include <stdio.h>
 
 #include "base/kv.h"
+#include "base/progress.h"
 
 #define SV_UNITS_MAX 256 /* units shown; vmtwind runs no more */
 
@@ -18,11 +19,8 @@ struct sv_host {
 	const char *name, *state, *text;
 	const char *mode; /* sync, semi or async; "": not told */
 	enum sv_colour colour;
-	int uptodate;  /* 1, 0, -1: not told */
-	long progress; /* percent of a resync, -1: not told */
-	long eta_s;    /* seconds left, -1: not told */
-	/* of the resync: bytes to be compared, those that were, and how fast; 0: not told */
-	uint64_t total_bytes, done_bytes, bytes_per_s;
+	int uptodate; /* 1, 0, -1: not told */
+	struct vt_progress resync;
 	/* of a host that is resynchronised: the VM's last write in the copy from before, in seconds
 	 * since 1970; 0: none is kept */
 	uint64_t older_copy;

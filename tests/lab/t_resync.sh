@@ -15,7 +15,7 @@ moves() { # at a tenth of a megabyte a second, more or less
 	echo "bytes per second: $rate"
 	[ "${rate:-0}" -gt 0 ] && [ "$rate" -lt 250000 ]
 }
-mon_shows_progress() { quiet_on "$primary" crm_mon -1A | grep -qE 'vmtwin.resync-vm1 .*: [0-9]*0%'; }
+mon_shows_progress() { quiet_on "$primary" crm_mon -1A | grep -qE 'vmtwin.resync-vm1 .*: [0-9]+%, ETA .*, [0-9.]+ of [0-9.]+ [KMG]iB, 0\.[0-9] MiB/s'; }
 
 need "vm1 is ready" vm1_ready
 primary=$(vm_host)

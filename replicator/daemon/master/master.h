@@ -34,6 +34,7 @@
 #include "base/kv.h"
 #include "base/log.h"
 #include "base/paths.h"
+#include "base/progress.h"
 #include "base/unitconf.h"
 #include "base/hostconf.h"
 #include "base/timing.h"
@@ -179,6 +180,8 @@ struct ma_unit {
 	struct vw_status status;
 	struct vt_kv peer_status;
 	struct ma_published score, attribute, progress, lag;
+	struct vt_progress progress_shown; /* what progress.want says, and since when */
+	uint64_t progress_ns;
 	bool fresh;	  /* we have started its worker, and it has had no score since */
 	uint64_t held_ns; /* since when its first score waits; 0: it does not */
 	qb_loop_timer_handle order_timer;

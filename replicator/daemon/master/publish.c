@@ -14,7 +14,6 @@
 
 #define CRM_ATTRIBUTE "/usr/sbin/crm_attribute"
 #define ATTRD_UPDATER "/usr/sbin/attrd_updater"
-#define PROGRESS_STEP 10 /* percent */
 
 static void kick(struct ma_published *p);
 
@@ -131,19 +130,36 @@ static const char *uptodate_word(const struct vt_kv *kv)
 	return yes ? "uptodate" : "not uptodate";
 }
 
-/* How far this host's copy is. Its source, the other host, knows. In steps, because Pacemaker
- * calculates anew after each change of an attribute. */
+/* How far this host's copy is: its source, the other host, knows. */
+static struct vt_progress progress_of(const struct vt_kv *source)
+{
+	return (struct vt_progress){
+	    .percent = vt_kv_long(source, "progress", -1),
+	    .eta_s = vt_kv_long(source, "eta_s", -1),
+	    .total_bytes = (uint64_t)vt_kv_long(source, "total_bytes", 0),
+	    .done_bytes = (uint64_t)vt_kv_long(source, "done_bytes", 0),
+	    .bytes_per_s = (uint64_t)vt_kv_long(source, "bytes_per_s", 0),
+	};
+}
+
+/* In steps, because Pacemaker calculates anew after each change of an attribute. */
 static void want_progress(struct ma_unit *unit, bool uptodate)
 {
 	struct ma_published *p = &unit->progress;
-	long percent = !uptodate && unit->has_peer_status
-			   ? vt_kv_long(&unit->peer_status, "progress", -1)
-			   : -1;
-	p->want[0] = '\0';
-	if (percent >= 0 && percent < 100) {
-		snprintf(p->want, sizeof p->want, "%ld%%", percent - percent % PROGRESS_STEP);
-		p->wanted = true; /* from then on: it is to be deleted, too */
+	const struct vt_progress now =
+	    !uptodate && unit->has_peer_status ? progress_of(&unit->peer_status) : VT_PROGRESS_NONE;
+	uint64_t now_ns = vt_boottime_ns();
+	if (!vt_progress_runs(&now)) {
+		p->want[0] = '\0';
+		return;
 	}
+	if (p->want[0] &&
+	    !vt_progress_is_news(&now, &unit->progress_shown, now_ns - unit->progress_ns))
+		return;
+	unit->progress_shown = now;
+	unit->progress_ns = now_ns;
+	vt_progress_text(&now, p->want);
+	p->wanted = true; /* from then on: it is to be deleted, too */
 }
 
 /* Also in steps: 1, 2, 4 s and so on. */
