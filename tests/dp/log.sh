@@ -141,10 +141,13 @@ test_log_of_an_older_disk() {
 
 # ---- two real workers (older.sh has the words) ----
 
-host_loses_power() { # HOST
-	worker kill "$1"
+disk_loses_power() { # HOST, whose worker has ended
 	xfs_io -x -c shutdown "$(host "$1")/fs" && umount "$(host "$1")/fs" && mount -o loop "$(host "$1")/img" "$(host "$1")/fs" ||
 		fail "the power of $1 can't be cut" || return
+}
+host_loses_power() { # HOST
+	worker kill "$1"
+	disk_loses_power "$1"
 }
 
 last_compared() { sed -n 's/.*resynchronisation: \([0-9]*\)\.[0-9] MiB are to be compared.*/\1/p' "$WORK/err" | tail -n 1; }

@@ -102,6 +102,39 @@ returns() { # TIMES
 test_resync_after_absence() { returns 2; workers_end; }
 test_resync_after_absence_undo_file() { MKFS=without_reflinks returns 4; workers_end; }
 
+# How many regions the activity logs of both hosts name together, if only one file was written (docs/DISK-FORMAT.md).
+logged_regions() {
+	local n
+	for n in a b; do od -An -v -tu4 -w512 -j512 "$(store $n)/meta/log"; done |
+		awk '{ for (i = 5; i < 125; i += 3) if ($i || $(i + 1)) named[$(i + 2)] } END { for (r in named) n++; print n + 0 }'
+}
+
+# The VM's host loses its power while the guest writes at random, and returns when the other one has the VM. MIB
+after_a_power_cut() {
+	local IMAGE_MIB=${MIB:-192} FS_MIB FILL=full_image guest logged reads began ms on_a on_b i
+	disks_for "$IMAGE_MIB"
+	workers_up && real_disks || return
+	fio --name=g --filename="$(mounted a)/disk" --rw=randwrite --bs=4k --ioengine=libaio --iodepth=8 --direct=1 --randrepeat=0 \
+		--rate_iops=$((IMAGE_MIB / 48)) --runtime=120 --time_based >"$WORK/fio" 2>&1 &
+	guest=$!
+	for ((i = 0; i < 600 && $(logged_regions) < IMAGE_MIB / 24; i++)); do sleep 0.1; done # a sixth of the image
+	worker kill a
+	wait $guest
+	disk_loses_power a && real_disks || return
+	logged=$(($(logged_regions) << 22))
+	answered b promote rc=0 && shown b "ALONE green" || return
+	reads=$(read_bytes b) began=$(now_ms)
+	worker start a
+	shown a "SECOND green" || return
+	ms=$(($(now_ms) - began)) on_a=$(read_bytes a) on_b=$(($(read_bytes b) - reads))
+	say "the logs name $(mib_of $logged) of $IMAGE_MIB MiB: $(last_compared) MiB compared, read $(ratio "$on_a" $logged) and $(ratio $on_b $logged)" \
+		"times that; green after $ms ms"
+	[ "$(last_compared)" -le "$(mib_of $logged)" ] || fail "more was compared than the logs name" || return
+	[ $((on_a * 10)) -le $((logged * 11)) ] && [ $((on_b * 10)) -le $((logged * 11)) ] || fail "a read $on_a bytes, b $on_b" || return
+	same_data
+}
+test_resync_after_a_power_cut() { after_a_power_cut; workers_end; }
+
 # Data in pieces of a mebibyte, all over the image. MIB, DATA_MIB
 sparse_image() {
 	local i
