@@ -149,6 +149,7 @@ $(BUILD)/fence_vmtwin: $(call obj,$(FENCE_AGENT_SRC)) $(LIB)
 
 $(BUILD)/tests/unit/test_fence_options: $(call obj,stonith/options.c)
 $(BUILD)/tests/unit/test_probe: $(call obj,replicator/daemon/worker/probe.c)
+$(BUILD)/tests/unit/test_worker_pause: $(call obj,replicator/daemon/worker/pause.c)
 $(BUILD)/tests/unit/test_worker_ahead: $(call obj,replicator/daemon/worker/ahead.c)
 $(BUILD)/tests/unit/test_apparmor: $(call obj,replicator/ctl/apparmor.c replicator/ctl/dirs.c)
 $(BUILD)/tests/unit/test_ctl_mode: $(call obj,replicator/ctl/mode.c replicator/ctl/options.c replicator/ctl/ask.c)
@@ -270,7 +271,7 @@ check-model: $(BUILD)/tests/model
 	$(if $(MUTATE),BUILD=$(BUILD) tests/mutants/run model $(if $(filter third,$(MUTATE)),--third 0),$(BUILD)/tests/model $(MODEL_OPTIONS) -j 2)
 check-mutants: $(BUILD)/tests/model
 	BUILD=$(BUILD) tests/mutants/run model --third 0
-check-mutants-config: $(addprefix $(BUILD)/tests/unit/test_,merge vm_disks vm_saved vm_verdict store rw many_files withhold map_lives map_file ahead worker_ahead by_map changes map_next verify resync_copy resync_holes log log_path stages)
+check-mutants-config: $(addprefix $(BUILD)/tests/unit/test_,merge vm_disks vm_saved vm_verdict store rw many_files withhold map_lives map_file ahead worker_ahead worker_pause by_map changes map_next verify resync_copy resync_holes log log_path stages)
 	BUILD=$(BUILD) tests/mutants/run config
 	BUILD=$(BUILD) tests/mutants/run vm
 	BUILD=$(BUILD) tests/mutants/run path

@@ -218,6 +218,26 @@ older_copy_has_no_room() {
 }
 test_older_copy_has_no_room() { MKFS=without_reflinks older_copy_has_no_room; workers_end; }
 
+# The same, but the unit's file insists: each resync fails at its beginning. The source says why, and does not try all the time.
+older_copy_waits_for_room() {
+	workers_up "undo = required" || return
+	worker kill b
+	shown a "ALONE green" || return
+	echo "<domain/>" >"$(mounted a)/vm1.xml"
+	leave_free 15000000
+	: >"$WORK/err"
+	worker start b
+	shown a "ALONE green .* of b has failed [4-9] times: .*No space left" && shown b "WAIT red older=[0-9]* waiting for a to begin" || return
+	tell ask a explain # twice: one may fall between two pauses
+	sleep 1
+	answered a explain rc=0 && grep -q "^reply a explain .* of b has failed" "$WORK/out" || fail "explain does not say it" || return
+	timeout 30 dd if=/dev/zero of="$(mounted a)/disk" bs=4k count=1 conv=notrunc,fsync status=none || fail "the VM is hindered" || return
+	[ "$(grep -c 'resynchronising b from' "$WORK/err")" -lt 15 ] || fail "it is tried too often" || return
+	rm "$(host b)/fs/full"
+	SHOWN_S=120 shown b "SECOND green" && same_data
+}
+test_older_copy_waits_for_room() { MKFS=without_reflinks older_copy_waits_for_room; workers_end; }
+
 # When the resync has ended, it goes.
 older_copy_ends() {
 	workers_up && old=x || return

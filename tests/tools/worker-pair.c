@@ -105,9 +105,11 @@ static void print_reply(const struct node *n)
 {
 	const char *key, *value;
 	printf("reply %c %s", n->name, n->cmd);
-	for (size_t pos = 0; vt_kv_next(&in.u.request.kv, &pos, &key, &value);)
-		if (strcmp(key, "text") != 0 || !strchr(value, '\n'))
-			printf(" %s=%s", key, value);
+	for (size_t pos = 0; vt_kv_next(&in.u.request.kv, &pos, &key, &value);) {
+		printf(" %s=", key);
+		for (; *value; value++)
+			putchar(*value == '\n' ? ' ' : *value);
+	}
 	putchar('\n');
 }
 

@@ -245,7 +245,7 @@ static bool perform(struct worker *w, const struct vc_action *a)
 		disable_link(w);
 		break;
 	case VC_A_LINK_SEND:
-		if (still_whole(w, &a->u.msg))
+		if (still_whole(w, &a->u.msg) && !wk_pause_holds(w, &a->u.msg, vt_boottime_ns()))
 			send_link(w, &a->u.msg);
 		break;
 	case VC_A_GATE:
@@ -399,6 +399,9 @@ static void on_tick(struct vr_timer *t)
 	vd_check_peer(w->path, now, peer_ms * VT_NS_PER_MS);
 	vd_check_disk(w->path, now, WK_STUCK_MS * VT_NS_PER_MS);
 	vd_changes_look(w->path, now);
+	const struct vc_msg *go = wk_pause_ends(w, now);
+	if (go)
+		send_link(w, go);
 	struct vc_event tick = {.type = VC_E_TICK, .u.ahead = wk_is_ahead(w)};
 	if (!w->actions.waiting && w->event_count == 0)
 		wk_event(w, &tick);
@@ -526,6 +529,7 @@ static void on_stream_broken(void *ctx, const char *text)
 {
 	struct worker *w = ctx;
 	vt_log(VT_WARN, w->conf.name, "stream with %s broken: %s", w->who.peer_name, text);
+	wk_pause_broken(w, text);
 	wk_event_type(w, VC_E_STREAM_BROKEN);
 }
 

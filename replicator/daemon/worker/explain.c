@@ -148,11 +148,13 @@ static void add_keys(struct worker *w, struct vt_kv *kv, const struct vc_view *v
 }
 
 /* Why the other host's copy does not become complete, and what helps. */
-static void unread_words(const struct worker *w, char *out, size_t cap)
+static void hindrance_words(const struct worker *w, char *out, size_t cap)
 {
 	struct vd_progress p;
+	char pause[400];
 	vd_progress(w->path, &p);
-	out[0] = '\0';
+	wk_pause_words(w, pause, sizeof pause);
+	snprintf(out, cap, "%s%s", pause, pause[0] ? "\n" : "");
 	if (w->core.phase == VC_SOURCE && p.unread[0])
 		snprintf(out, cap,
 			 "the copy on %s cannot become complete: %s. The VM goes on. Check the "
@@ -168,7 +170,7 @@ void wk_answer_explain(struct worker *w, uint32_t id)
 	struct vc_view v = vc_look(&w->core, now);
 	struct vc_advice a = vc_advise(&w->core, now);
 	char because[SENTENCE], changes[SENTENCE], loses[SENTENCE], recorded[48], facts[2048],
-	    unread[900], lag[480];
+	    hindrance[900], lag[480];
 	const char *peer = w->who.peer_name;
 	recorded_text(w, recorded, sizeof recorded);
 	vc_expand(because, sizeof because, a.because, peer, recorded);
@@ -176,7 +178,7 @@ void wk_answer_explain(struct worker *w, uint32_t id)
 	vc_expand(loses, sizeof loses, a.loses, peer, recorded);
 	wk_undo_tell(w, changes, loses, SENTENCE);
 	fact_words(w, &v, now, facts, sizeof facts);
-	unread_words(w, unread, sizeof unread);
+	hindrance_words(w, hindrance, sizeof hindrance);
 	wk_lag_words(w, lag, sizeof lag);
 	struct vt_kv *kv = wk_begin_reply(w, id, 0);
 	vt_kv_add(kv, "text",
@@ -188,7 +190,7 @@ void wk_answer_explain(struct worker *w, uint32_t id)
 		  "%s%s%s",
 		  wk_show_names[v.show], wk_colour_names[v.colour],
 		  v.uptodate ? "uptodate" : "not uptodate", answer_names[a.answer], because, a.name,
-		  w->since_text, changes, loses, unread, lag, facts);
+		  w->since_text, changes, loses, hindrance, lag, facts);
 	vt_kv_add(kv, "loses", "%s", loses);
 	add_keys(w, kv, &v, &a, now);
 	wk_send_reply(w);

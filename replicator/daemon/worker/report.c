@@ -233,10 +233,12 @@ static void note_since(struct worker *w, const struct vc_view *v)
 }
 
 /* A resync that can't end is told by its cause. */
-static void cause_text(const struct worker *w, char *out, size_t cap)
+static void cause_text(const struct worker *w, enum vc_reason reason, char *out, size_t cap)
 {
 	struct vd_progress p;
+	char pause[400];
 	vd_progress(w->path, &p);
+	wk_pause_words(w, pause, sizeof pause);
 	bool source = w->core.phase == VC_SOURCE;
 	if (p.no_space && (source || w->core.phase == VC_TARGET))
 		snprintf(out, cap, "%s has no space for the rest of the copy",
@@ -246,6 +248,12 @@ static void cause_text(const struct worker *w, char *out, size_t cap)
 			 p.unread);
 	else if (wk_undo_why(w)[0])
 		snprintf(out, cap, "%s", wk_undo_why(w));
+	else if (pause[0])
+		snprintf(out, cap, "%s", pause);
+	else if (reason == VC_R_NOT_CONNECTED && w->core.phase == VC_LINKING && vl_is_up(w->link) &&
+		 !w->core.resuming)
+		snprintf(out, cap, "waiting for %s to begin the resynchronisation",
+			 w->who.peer_name);
 	else if (!out[0])
 		wk_mode_words(w, mode_of(w), out, cap);
 }
@@ -290,7 +298,7 @@ void wk_report(struct worker *w)
 	vt_kv_add(kv, "promises", "1");
 	if (ring >= 0)
 		vt_kv_add(kv, "ring", "%d", ring);
-	cause_text(w, text, sizeof text);
+	cause_text(w, v.reason, text, sizeof text);
 	if (text[0])
 		vt_kv_add(kv, "text", "%s", text);
 	if (wk_undo_usable(w))

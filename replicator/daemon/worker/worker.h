@@ -8,6 +8,7 @@
 
 #include "base/unitconf.h"
 #include "core/core.h"
+#include "daemon/worker/pause.h"
 #include "daemon/worker/undo.h"
 #include "path/dp.h"
 #include "link/link.h"
@@ -126,6 +127,7 @@ struct worker {
 	uint8_t slot_bytes[MF_SLOT_SIZE];
 
 	struct wk_undo undo;
+	struct wk_pause pause;
 	struct vc_state core;
 	struct wk_actions actions;
 	struct vc_event events[WK_EVENTS];
