@@ -168,14 +168,19 @@ static void settle(void)
 	assert_false(busy);
 }
 
-static void confirm(uint64_t seq)
+static void acknowledge(uint64_t seq, int32_t result)
 {
 	uint8_t ack[12];
 	struct vt_wbuf w;
 	vt_wbuf_init(&w, ack, sizeof ack);
 	vt_put_u64(&w, seq);
-	vt_put_u32(&w, 0);
+	vt_put_u32(&w, (uint32_t)result);
 	vd_on_acks(&path, ack, sizeof ack);
+}
+
+static void confirm(uint64_t seq)
+{
+	acknowledge(seq, 0);
 }
 
 static void told_when_done_here(void **state)
@@ -365,6 +370,43 @@ static void without_memory(void **state)
 	assert_int_equal(answers, 0);
 }
 
+/* Mode semi keeps what the peer has only in memory, and so has a bound too. */
+static void bytes_in_memory_are_bounded(void **state)
+{
+	const uint64_t others = VD_EARLY_BYTES - SIZE;
+	(void)state;
+	vd_set_ahead(&path, false);
+	path.early_bytes += others;
+	guest_write(0, 'm');
+	guest_write(1, 'm');
+	settle();
+	acknowledge(1, VD_IN_MEMORY);
+	acknowledge(2, VD_IN_MEMORY);
+	assert_int_equal(answers, 1);
+	confirm(1);
+	confirm(2);
+	assert_int_equal(answers, 2);
+	path.early_bytes -= others;
+}
+
+/* In the other modes, the link would hold a second copy of all that the guest has under way. */
+static void nothing_starts_while_the_link_is_full(void **state)
+{
+	(void)state;
+	vd_set_ahead(&path, false);
+	path.connected = true;
+	conn.tls.queued = 17u << 20;
+	guest_write(0, 'l');
+	conn.tls.queued = 0;
+	path.connected = false; /* this link can't send */
+	assert_int_equal(path.next_seq, 1);
+	vd_pump(&path);
+	assert_int_equal(path.next_seq, 2);
+	settle();
+	confirm(1);
+	assert_int_equal(answers, 1);
+}
+
 /* ---- the target ----------------------------------------------------------------------------- */
 
 static int target(void **state)
@@ -500,6 +542,8 @@ int main(void)
 	    SOURCE(ends_in_order),
 	    SOURCE(ends_with_its_stream),
 	    SOURCE(without_memory),
+	    SOURCE(bytes_in_memory_are_bounded),
+	    SOURCE(nothing_starts_while_the_link_is_full),
 	    TARGET(does_what_it_has_received),
 	    TARGET(flushes_what_it_has_received),
 	    TARGET(nothing_after_one_that_failed),

@@ -5,11 +5,14 @@
 #define GRAINS (2 * VD_BATCH_GRAINS)
 
 static unsigned copies, zeroes;
+static uint64_t zeroed_file;
 
 static void count(struct vf_header *h)
 {
 	copies += h->type == VF_COPY;
 	zeroes += h->type == VF_ZERO;
+	if (h->type == VF_ZERO)
+		zeroed_file = h->file;
 }
 
 static int begin(void **state)
@@ -78,14 +81,40 @@ static void space_that_was_never_written_is_freed(void **state)
 	assert_true((uint64_t)stat_of(&b).st_blocks * 512 < 2 * GRAIN);
 }
 
+static bool is_punching(void)
+{
+	return zeroes > 0 && vs_by_id(b.path.store, zeroed_file)->zeroing > 0;
+}
+
+static bool resync_punches(void)
+{
+	zeroes = 0;
+	start(false);
+	STEPS_UNTIL(a.synced || is_punching());
+	bool punches = is_punching();
+	STEPS_UNTIL(a.synced);
+	assert_true(zeroes > 0);
+	end_streams();
+	return punches;
+}
+
+/* That would hold up all reads and writes of the file. */
+static void a_hole_is_not_punched_again(void **state)
+{
+	(void)state;
+	fill(&b, "disk", 0, 1, 'b');
+	fill(&a, "disk", GRAINS - 1, 1, 'a');
+	assert_true(resync_punches());
+	assert_false(resync_punches());
+}
+
 int main(void)
 {
 #define TEST(f) cmocka_unit_test_setup(f, begin)
 	const struct CMUnitTest tests[] = {
-	    TEST(neighbours_are_one_frame),
-	    TEST(what_is_equal_or_zero_parts_them),
-	    TEST(data_behind_a_hole_is_compared),
-	    TEST(space_that_was_never_written_is_freed),
+	    TEST(neighbours_are_one_frame),	  TEST(what_is_equal_or_zero_parts_them),
+	    TEST(data_behind_a_hole_is_compared), TEST(space_that_was_never_written_is_freed),
+	    TEST(a_hole_is_not_punched_again),
 	};
 	return cmocka_run_group_tests(tests, setup, teardown);
 }
