@@ -226,7 +226,7 @@ static void tree_read(struct vd_path *path, int rc)
 	if (rc == -E2BIG) {
 		path->too_large_ns = path->too_large_ns ? path->too_large_ns : vt_boottime_ns();
 		vd_broken(path, "too many files: their names and attributes take more than 1 GB. "
-				"Pack or delete some; it is tried again every 10 minutes");
+				"Pack or delete some; they are counted every 10 minutes");
 		return;
 	}
 	if (rc < 0) {

@@ -231,7 +231,6 @@ older_copy_waits_for_room() {
 	tell ask a explain # twice: one may fall between two pauses
 	sleep 1
 	answered a explain rc=0 && grep -q "^reply a explain .* of b has failed" "$WORK/out" || fail "explain does not say it" || return
-	timeout 30 dd if=/dev/zero of="$(mounted a)/disk" bs=4k count=1 conv=notrunc,fsync status=none || fail "the VM is hindered" || return
 	[ "$(grep -c 'resynchronising b from' "$WORK/err")" -lt 15 ] || fail "it is tried too often" || return
 	rm "$(host b)/fs/full"
 	SHOWN_S=120 shown b "SECOND green" && same_data

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Pauses between resyncs that fail at once. The core and the clock are played. */
+/* Pauses between resyncs that fail again and again. The core and the clock are played. */
 #include "tests/unit/unit.h"
 
 #include <string.h>
@@ -72,6 +72,16 @@ static void none_after_one_that_lasted(void **state)
 	assert_int_equal(attempt(), 0);
 }
 
+/* With very many files, it takes long to get to the same error. */
+static void slow_ones_count_if_their_stream_broke(void **state)
+{
+	(void)state;
+	attempts(9);
+	now += 500 * S;
+	wk_pause_broken(&w, "no space");
+	assert_int_equal(attempt(), 60);
+}
+
 static void none_after_one_that_succeeded(void **state)
 {
 	(void)state;
@@ -106,7 +116,10 @@ static void a_pause_outlasts_its_pairing(void **state)
 	assert_true(go_is_held());
 	now += 20 * S;
 	w.core.phase = VC_APART;
-	assert_null(wk_pause_ends(&w, now + 100 * S));
+	w.shown_valid = true;
+	assert_null(wk_pause_ends(&w, now));
+	assert_false(w.shown_valid); /* nothing is tried any more, if the other host has left */
+	assert_true(go_is_held());
 	w.core.phase = VC_SRC_WAIT; /* of the next one, whose flush comes before its GO */
 	w.core.pairing++;
 	assert_null(wk_pause_ends(&w, now + 100 * S));
@@ -129,7 +142,7 @@ static void says_why(void **state)
 	assert_string_equal(words, "");
 	assert_true(go_is_held());
 	wk_pause_words(&w, words, sizeof words);
-	assert_non_null(strstr(words, "4 times: the log of that host has the reason"));
+	assert_non_null(strstr(words, "4 times: its data link was closed"));
 }
 
 int main(void)
@@ -138,6 +151,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    TEST(pauses_grow_to_a_minute),
 	    TEST(none_after_one_that_lasted),
+	    TEST(slow_ones_count_if_their_stream_broke),
 	    TEST(none_after_one_that_succeeded),
 	    TEST(none_for_a_new_worker),
 	    TEST(none_for_a_host_of_a_pair),

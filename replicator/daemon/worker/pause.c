@@ -6,7 +6,7 @@
 #include "daemon/worker/worker.h"
 
 #define SECOND_NS 1000000000ull
-#define AT_ONCE_NS (5 * SECOND_NS) /* one that lasted longer has probably copied something */
+#define AT_ONCE_NS (5 * SECOND_NS)
 #define LONGEST_S 60u
 
 /* One failure may be chance. */
@@ -18,9 +18,11 @@ static unsigned pause_s(unsigned failures)
 	return s < LONGEST_S ? s : LONGEST_S;
 }
 
+/* If it only lost its link, and not at once, it has probably copied something. */
 static void count_last_attempt(struct wk_pause *p, uint64_t now)
 {
-	p->failures = now - p->began_ns < AT_ONCE_NS ? p->failures + 1 : 0;
+	bool failed = p->why[0] || now - p->began_ns < AT_ONCE_NS;
+	p->failures = failed ? p->failures + 1 : 0;
 	p->until_ns = now + pause_s(p->failures) * SECOND_NS;
 	p->began_ns = 0;
 }
@@ -63,10 +65,13 @@ static bool is_awaited(const struct worker *w)
 const struct vc_msg *wk_pause_ends(struct worker *w, uint64_t now)
 {
 	struct wk_pause *p = &w->pause;
-	if (!is_awaited(w) || now < p->until_ns)
+	bool awaited = is_awaited(w);
+	if (!p->holds || (awaited && now < p->until_ns))
 		return NULL;
 	p->holds = false;
 	w->shown_valid = false;
+	if (!awaited)
+		return NULL;
 	attempt_begins(p, now);
 	return &p->go;
 }
@@ -86,6 +91,7 @@ void wk_pause_words(const struct worker *w, char *out, size_t cap)
 			 "it is "
 			 "tried again by itself, after a pause of %u s",
 			 w->who.peer_name, p->failures,
-			 p->why[0] ? p->why : "the log of that host has the reason",
+			 p->why[0] ? p->why
+				   : "its data link was closed; the logs of both hosts say why",
 			 pause_s(p->failures));
 }

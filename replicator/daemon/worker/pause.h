@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Pauses between resyncs that fail at once. What makes one fail usually lasts, as a full disk does,
- * and each attempt holds up the guest and fills the log. The source's GO is only delayed, which any
- * message may be; and only while the source is alone, so that no guest waits for it.
+ * Pauses between resyncs that fail again and again. What makes one fail usually lasts, as a full
+ * disk does, and each attempt holds up the guest and fills the log. The source's GO is only
+ * delayed, which any message may be; and only while the source is alone, so that no guest waits for
+ * it.
  */
 #ifndef VMTWIN_DAEMON_PAUSE_H
 #define VMTWIN_DAEMON_PAUSE_H
@@ -20,7 +21,7 @@ struct wk_pause {
 	uint64_t until_ns;
 	bool holds;
 	struct vc_msg go;
-	char why[200]; /* the last attempt failed; "": only the other host knows */
+	char why[200]; /* the last attempt failed; "": its stream did not break here */
 };
 
 /* For each message that the core sends on the link. True: not now. */

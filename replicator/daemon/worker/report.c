@@ -15,10 +15,23 @@
 const char *const wk_show_names[] = {"STOP", "WAIT", "PRIM", "SECOND", "ALONE"};
 const char *const wk_colour_names[] = {"red", "orange", "green"};
 
+/* The core takes it for a missing link as long as it has not got the source's GO. */
+static const char *plain_reason(const struct worker *w, enum vc_reason reason)
+{
+	const struct vc_state *s = &w->core;
+	if (reason != VC_R_NOT_CONNECTED || s->phase != VC_LINKING || s->sender || s->resuming ||
+	    !vl_is_up(w->link))
+		return vc_reason_text(reason);
+	return w->undo.go_waits
+		   ? "keeping the data as it is now, before the resynchronisation from %P begins"
+		   : "waiting for %P to begin the resynchronisation; if this lasts, its status "
+		     "says why";
+}
+
 void wk_reason_text(const struct worker *w, enum vc_reason reason, char *out, size_t cap)
 {
 	const char *peer = w->who.peer_name[0] ? w->who.peer_name : "the other host";
-	vc_expand(out, cap, vc_reason_text(reason), peer, "");
+	vc_expand(out, cap, plain_reason(w, reason), peer, "");
 	/* in commands that it recommends */
 	char *named = vt_with_names(out, w->conf.name, w->who.self_name);
 	if (named)
@@ -233,7 +246,7 @@ static void note_since(struct worker *w, const struct vc_view *v)
 }
 
 /* A resync that can't end is told by its cause. */
-static void cause_text(const struct worker *w, enum vc_reason reason, char *out, size_t cap)
+static void cause_text(const struct worker *w, char *out, size_t cap)
 {
 	struct vd_progress p;
 	char pause[400];
@@ -250,10 +263,6 @@ static void cause_text(const struct worker *w, enum vc_reason reason, char *out,
 		snprintf(out, cap, "%s", wk_undo_why(w));
 	else if (pause[0])
 		snprintf(out, cap, "%s", pause);
-	else if (reason == VC_R_NOT_CONNECTED && w->core.phase == VC_LINKING && vl_is_up(w->link) &&
-		 !w->core.resuming)
-		snprintf(out, cap, "waiting for %s to begin the resynchronisation",
-			 w->who.peer_name);
 	else if (!out[0])
 		wk_mode_words(w, mode_of(w), out, cap);
 }
@@ -298,7 +307,7 @@ void wk_report(struct worker *w)
 	vt_kv_add(kv, "promises", "1");
 	if (ring >= 0)
 		vt_kv_add(kv, "ring", "%d", ring);
-	cause_text(w, v.reason, text, sizeof text);
+	cause_text(w, text, sizeof text);
 	if (text[0])
 		vt_kv_add(kv, "text", "%s", text);
 	if (wk_undo_usable(w))

@@ -213,6 +213,7 @@ bool wk_undo_holds(struct worker *w, const struct vc_event *e)
 		return false;
 	u->go = *e;
 	u->go_waits = true;
+	w->shown_valid = false;
 	u->again_ns = 0;
 	if (u->pid && u->job == WK_DELETES)
 		kill(u->pid, SIGKILL); /* what it deletes can wait */
