@@ -14,8 +14,8 @@ vmtwind - daemon of vmtwin, one on each host
 unit that Pacemaker starts, and passes the workers' messages to the other host. It answers the agents and *vmtwin*(8). It also publishes
 promotion scores and the node attribute vmtwin-_UNIT_, which *crm_mon -A* shows. While a host is
 resynchronised, its attribute vmtwin.resync-_UNIT_ has the progress: "40%, ETA 12 min, 4.0 of 10.0 GiB, 8.5 MiB/s". Each
-change makes Pacemaker schedule anew, so it is renewed only at each 10 % or after 5 minutes; *vmtwin status* is up to the second. While the other host is a second or more behind
-(mode async), vmtwin.lag-_UNIT_ says how far: 1s, 2s, 4s and so on.
+change makes Pacemaker schedule anew, so it is renewed only at each 10 % or after 5 minutes; *vmtwin status* is up to the second.
+While the other host is a second or more behind (mode async), vmtwin.lag-_UNIT_ says how far: 1s, 2s, 4s and so on.
 
 systemd starts it (vmtwind.service). It waits for corosync as long as necessary. It does not start any VM by itself. If it ends, the
 workers continue to serve their VMs, and connect to the next *vmtwind*. So you can restart or upgrade it while VMs run.

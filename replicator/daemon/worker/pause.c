@@ -88,8 +88,7 @@ void wk_pause_words(const struct worker *w, char *out, size_t cap)
 	if (is_awaited(w))
 		snprintf(out, cap,
 			 "the resynchronisation of %s has failed %u times: %s. Correct the cause; "
-			 "it is "
-			 "tried again by itself, after a pause of %u s",
+			 "it is tried again by itself, after a pause of %u s",
 			 w->who.peer_name, p->failures,
 			 p->why[0] ? p->why
 				   : "its data link was closed; the logs of both hosts say why",
