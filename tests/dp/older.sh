@@ -203,14 +203,16 @@ older_copy_on_a_full_disk() {
 test_older_copy_on_a_full_disk() { MKFS=without_reflinks older_copy_on_a_full_disk; workers_end; }
 
 # To make a file shorter, the older copy would need space.
-older_copy_has_no_room() {
-	workers_up || return
+returns_without_room() {
 	worker kill b
 	shown a "ALONE green" || return
 	echo "<domain/>" >"$(mounted a)/vm1.xml"
 	leave_free 15000000
 	: >"$WORK/err"
 	worker start b
+}
+older_copy_has_no_room() {
+	workers_up && returns_without_room || return
 	shown b "SECOND green" || return
 	grep -q 'no older copy is kept .* nearly full' "$WORK/err" || fail "the log does not say it" || return
 	! grep -q broken "$WORK/err" || fail "it took several attempts" || return
@@ -220,13 +222,7 @@ test_older_copy_has_no_room() { MKFS=without_reflinks older_copy_has_no_room; wo
 
 # The same, but the unit's file insists: each resync fails at its beginning. The source says why, and does not try all the time.
 older_copy_waits_for_room() {
-	workers_up "undo = required" || return
-	worker kill b
-	shown a "ALONE green" || return
-	echo "<domain/>" >"$(mounted a)/vm1.xml"
-	leave_free 15000000
-	: >"$WORK/err"
-	worker start b
+	workers_up "undo = required" && returns_without_room || return
 	shown a "ALONE green .* of b has failed [4-9] times: .*No space left" && shown b "WAIT red older=[0-9]* waiting for a to begin" || return
 	tell ask a explain # twice: one may fall between two pauses
 	sleep 1

@@ -122,6 +122,7 @@ after_a_power_cut() {
 	wait $guest
 	disk_loses_power a && real_disks || return
 	logged=$(($(logged_regions) << 22))
+	[ "$(mib_of $logged)" -ge $((IMAGE_MIB / 6)) ] || fail "the logs name only $logged bytes: $(cat "$WORK/fio")" || return
 	answered b promote rc=0 && shown b "ALONE green" || return
 	reads=$(read_bytes b) began=$(now_ms)
 	worker start a
