@@ -197,7 +197,7 @@ static bool start_batch(struct vd_path *path)
 	if (plan == VD_PLAN_DATA && length > LENGTH_BUSY && is_busy(path) &&
 	    sync->heads.long_left == 0)
 		length = LENGTH_BUSY;
-	struct vp_buf *buf = plan == VD_PLAN_DATA ? vp_get(path->pool, false) : NULL;
+	struct vp_buf *buf = plan == VD_PLAN_DATA ? vp_get_for(path->pool, length, false) : NULL;
 	if (plan == VD_PLAN_DATA && !buf) {
 		sync->waiting = true;
 		vp_wait(path->pool, sync_wake, path);
