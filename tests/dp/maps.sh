@@ -146,17 +146,18 @@ rewrite() { # PLACES MIB: grains spread over the image
 
 write_bytes() { awk '/^write_bytes/ { print $2 }' "/proc/$PAIR_PID/io"; }
 
-# WRITES of 4 KiB all over a sparse image, 32 at a time: "RATE BYTES", what is written to the disks for each. The rate includes
-# a flush: else only the run without a map could leave its data in the disk's cache.
+# WRITES of 4 KiB all over a sparse image, 32 at a time: "RATE BYTES", what is written to the disks for each. No place is hit twice: that
+# would spare only the small image work. The rate includes a flush: else only the run without a map could leave its data in the disk's cache.
 scatter() { # pair|alone GIB maps|none
 	local before rate bytes
 	fresh
+	sync -f "$WORK" # what the run before has left to do
 	PAIR_MORE=()
 	truncate -s "$2G" "$SA/disk"
 	[ "$3" = none ] || with_maps 0
 	{ pair_start && pair_up && must era 1000 && { [ "$1" = pair ] || part; }; } >&2 || return
 	before=$(write_bytes)
-	rate=$(fio --name=s --filename="$MA/disk" --rw=randwrite --bs=4k --iodepth=32 --ioengine=libaio --direct=1 --randrepeat=0 --norandommap \
+	rate=$(fio --name=s --filename="$MA/disk" --rw=randwrite --bs=4k --iodepth=32 --ioengine=libaio --direct=1 --randrepeat=0 \
 		--number_ios="$writes" --end_fsync=1 --output-format=terse --terse-version=3 2>"$WORK/fio" | awk -F';' '/^3;/ && $5 == 0 { print $49 }')
 	must flush a >&2 && bytes=$((($(write_bytes) - before) / writes))
 	pair_stop >&2 # before the answer: then the next one begins
@@ -164,19 +165,22 @@ scatter() { # pair|alone GIB maps|none
 }
 
 # What the map costs a guest. Bytes are judged, rates are told: they say something with many WRITES in several ROUNDS.
-test_maps_cost_little() {
-	local round how small wide none writes=${WRITES:-2000} wide_bytes none_bytes
-	for ((round = 1; round <= ${ROUNDS:-1}; round++)); do
-		for how in pair alone; do
-			read -r small _ < <(scatter $how 4 maps)
-			read -r wide wide_bytes < <(scatter $how 64 maps)
-			read -r none none_bytes < <(scatter $how 64 none)
-			[ -n "$small" ] && [ -n "$none_bytes" ] && [ -n "$wide_bytes" ] || fail "fio: $(cat "$WORK/fio")" || return
-			say "$how: $small writes a second over 4 GiB, $wide over 64 GiB, $none without a map; it adds $((wide_bytes - none_bytes)) bytes to each write"
-			[ "$writes" -lt 100000 ] || { [ $((wide * 10)) -ge $((small * 9)) ] && [ $((wide * 10)) -ge $((none * 9)) ]; } ||
-				say "warning: less than 90 %; is the machine busy?"
-			# one block of the file for its own place, and some that other writes have changed since
-			[ $((wide_bytes - none_bytes)) -le 16384 ] || fail "the map writes too much" || return
+map_costs() { # pair|alone
+	local round turn at writes=${WRITES:-2000} cases=("4 maps" "64 maps" "64 none") rate=() bytes=() sum=(0 0 0)
+	for ((round = 0; round < ${ROUNDS:-1}; round++)); do
+		for turn in 0 1 2; do
+			at=$(((round + turn) % 3)) # each is the first in its turn
+			# shellcheck disable=SC2086 # words
+			read -r "rate[at]" "bytes[at]" < <(scatter "$1" ${cases[at]}) || fail "fio: $(cat "$WORK/fio")" || return
+			sum[at]=$((sum[at] + rate[at]))
 		done
+		say "$1: ${rate[0]} writes a second over 4 GiB, ${rate[1]} over 64 GiB, ${rate[2]} without a map; it adds $((bytes[1] - bytes[2])) bytes to each write"
+		# one block of the file for its own place, and some that other writes have changed since
+		[ $((bytes[1] - bytes[2])) -le 16384 ] || fail "the map writes too much" || return
 	done
+	[ "$writes" -ge 100000 ] || return 0
+	say "$1, all rounds: $((sum[1] * 100 / sum[0])) % of the rate over 4 GiB, $((sum[1] * 100 / sum[2])) % of the rate without a map"
+	((sum[1] * 10 >= sum[0] * 9 && sum[1] * 10 >= sum[2] * 9)) || say "warning: less than 90 %; is the machine busy?"
 }
+test_maps_cost_little_in_a_pair() { map_costs pair; }
+test_maps_cost_little_alone() { map_costs alone; }
