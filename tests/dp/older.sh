@@ -111,8 +111,8 @@ workers_up() { # as workers_made
 	shown b "SECOND green" && answered a promote rc=0 && shown a "PRIM green"
 }
 
-# Host b was away, and is in the middle of a slow resync; $old is what it had before.
-resync_begins() {
+# Host b is away, and its resync will be slow; $old is what it has.
+away_and_changed() {
 	old=$(sum "$(store b)/data")
 	worker kill b
 	shown a "ALONE green" || return
@@ -120,7 +120,8 @@ resync_begins() {
 	echo 'resync_max_mbps = 8' >>"$(host a)/units/vm1.conf"
 	rm "$(mounted a)/vm1.xml"
 	echo new >"$(mounted a)/new"
-	worker start b
+}
+overwritten_in_part() {
 	shown b "SECOND orange older=[0-9]" || return
 	local i
 	for ((i = 0; i < 300; i++)); do # it is neither old nor new
@@ -129,6 +130,7 @@ resync_begins() {
 	done
 	fail "the resync does not begin"
 }
+resync_begins() { away_and_changed && worker start b && overwritten_in_part; }
 source_is_lost() {
 	worker kill a
 	tell lose a
@@ -144,6 +146,12 @@ tidied() { # nothing is left but the unit's own
 		sleep 0.1
 	done
 	fail "left in the store: $(in_store)"
+}
+returns_to_older_copy() {
+	source_is_lost
+	shown b "WAIT red older=[0-9]" && answered b force rc=0 && shown b "WAIT orange older=-" && answered b promote rc=0 && shown b "ALONE green" || return
+	[ "$old" = "$(sum "$(mounted b)")" ] || fail "it is not the older copy" || return
+	tidied
 }
 older_copy_is_used() {
 	workers_up && resync_begins && keeps_old || return
@@ -256,17 +264,33 @@ older_copy_in_a_file() {
 	shown b "SECOND orange older=[0-9]" || return
 	sleep 2
 	leave_free 15000000
+	# The resync may compare equal files for minutes before it overwrites something: their order is the file system's. So the VM
+	# overwrites what is not kept yet, as much as lies between two looks at the free space.
+	dd if=/dev/urandom of="$(mounted a)/disk" bs=1M seek=20 count=4 conv=notrunc oflag=direct status=none || fail "the VM is hindered" || return
 	shown b "SECOND orange older=[0-9]* b has no space" || return
 	rm "$(host b)/fs/full"
 	shown b "SECOND orange older=[0-9]* resynchronising" || return
 	truncate -s 15M "$(mounted a)/disk" || fail "the VM is hindered" || return
 	sleep 2
-	source_is_lost
-	shown b "WAIT red older=[0-9]" && answered b force rc=0 && shown b "WAIT orange older=-" && answered b promote rc=0 && shown b "ALONE green" || return
-	[ "$old" = "$(sum "$(mounted b)")" ] || fail "it is not the older copy" || return
-	tidied
+	returns_to_older_copy
 }
 test_older_copy_in_a_file() { older_copy_in_a_file; workers_end; }
+
+# Sharing the blocks takes too long, as with millions of extents. The store's lock holds the process up until its alarm is rung.
+older_copy_is_too_slow() {
+	local lock copier i
+	workers_up && tidied && away_and_changed || return
+	flock -o "$(store b)" sh -c "touch '$WORK/held'; while [ -e '$WORK/held' ]; do sleep 0.1; done" 9>&- &
+	lock=$!
+	for ((i = 0; i < 300; i++)); do [ -e "$WORK/held" ] && break; sleep 0.1; done
+	worker start b
+	for ((i = 0; i < 300; i++)); do copier=$(pgrep -x -P "${WORKERS[b]}" vmtwin-copy) && break; sleep 0.1; done
+	kill -ALRM "$copier"
+	rm "$WORK/held" && wait $lock && overwritten_in_part || return
+	[ -e "$(store b)/before/old.0" ] || fail "nothing is kept in a file" || return
+	returns_to_older_copy
+}
+test_older_copy_is_too_slow() { older_copy_is_too_slow; workers_end; }
 
 older_copy_is_not_wanted() {
 	workers_up "undo = off" || return

@@ -141,16 +141,36 @@ static void none_kept(struct worker *w, const char *why)
 	go_on(w);
 }
 
+static bool took_too_long(int status)
+{
+	return WIFSIGNALED(status) && WTERMSIG(status) == SIGALRM;
+}
+
+static bool ended_with(int status, int code)
+{
+	return WIFEXITED(status) && WEXITSTATUS(status) == code;
+}
+
 /* Why the process has made none. */
 static const char *reason_of(int status)
 {
-	if (WIFSIGNALED(status) && WTERMSIG(status) == SIGALRM)
+	if (took_too_long(status))
 		return "it took too long";
-	if (WIFEXITED(status) && WEXITSTATUS(status) == WK_JOB_NO_REFLINKS)
-		return "the store's file system has no reflinks, as xfs and btrfs have";
-	if (WIFEXITED(status) && WEXITSTATUS(status) == WK_JOB_NO_SPACE)
-		return "the disk is full";
-	return "the log has the reason";
+	return ended_with(status, WK_JOB_NO_SPACE) ? "the disk is full" : "the log has the reason";
+}
+
+/* Sharing takes time for each extent, and an image may have millions. Links take none, so the
+ * next try (look_after) is with them. */
+static bool turns_to_links(struct worker *w, int status)
+{
+	if (!w->undo.can || !(took_too_long(status) || ended_with(status, WK_JOB_NO_REFLINKS)))
+		return false;
+	w->undo.can = false;
+	vt_log(VT_NOTICE, w->conf.name,
+	       "no reflinks for the older copy of the data: %s. What is overwritten is kept in a "
+	       "file instead",
+	       reason_of(status));
+	return true;
 }
 
 static void copied(struct worker *w, int status)
@@ -162,7 +182,8 @@ static void copied(struct worker *w, int status)
 	u->foreign = false;
 	u->tidy_ns = 0;
 	if (!u->there) {
-		none_kept(w, reason_of(status));
+		if (!turns_to_links(w, status))
+			none_kept(w, reason_of(status));
 		return;
 	}
 	u->why[0] = '\0';

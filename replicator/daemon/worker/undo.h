@@ -16,7 +16,7 @@
 struct worker;
 
 struct wk_undo {
-	bool can;     /* the store's file system can share blocks */
+	bool can;     /* the files' blocks can be shared, and in time */
 	bool there;   /* the store has one; whether it counts: wk_undo_usable */
 	bool rest;    /* something else may have to be deleted */
 	bool foreign; /* what is there is not understood, so it is left alone */
@@ -62,7 +62,7 @@ const char *wk_undo_why(const struct worker *w);
 /* undo_job.c: the process's main, with the words behind the option. Returns its exit code. */
 enum { WK_JOB_DONE, WK_JOB_FAILED, WK_JOB_NO_REFLINKS, WK_JOB_NO_SPACE };
 #define WK_JOB_OPTION "--older-copy"
-#define WK_JOB_KEEP_S 60 /* a copy that takes longer is given up */
+#define WK_JOB_KEEP_S 60 /* for sharing blocks, and again for making links */
 int wk_undo_job(int argc, char **argv);
 
 #endif
