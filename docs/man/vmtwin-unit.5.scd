@@ -131,7 +131,10 @@ digit. For *vmtwin-config*(8) it must start with a letter.
 
 	On xfs and btrfs, the two copies share their blocks (reflinks). On other file systems, such as ext4, what is overwritten is first
 	copied to a file. So the resynchronisation takes longer. To return to the older copy then takes as long as the disk needs to put these
-	data back. The same is done on xfs and btrfs if the images are in so many pieces that their blocks are not shared within a minute.
+	data back.
+
+	If reflinks take more than a minute, because an image is very fragmented or the disk is busy, xfs and btrfs use such a file too,
+	until the unit is started again on that host.
 
 	The older copy needs space only for what has been overwritten since, at most as much as the VM's data. The key applies from the next
 	start of the unit. For older releases, the same applies as for *resync\_max\_mbps*.

@@ -278,7 +278,7 @@ and turns them back into ordinary VMs. Pacemaker starts and stops the VM, and de
 	*--copy* older|incomplete
 		With *--force*, on a host that was being resynchronised and has an older copy (*undo*, vmtwin-unit(5)): which files to give
 		back. Default: _older_, the consistent ones from before the resynchronisation. The other ones stay in the store as
-		data.old-_DATE_. On a file system without reflinks, only one copy can be given back and the other
+		data.old-_DATE_. If the older copy was made without reflinks, only one copy can be given back and the other
 		one is lost, so the command asks for this option. It also does so if the metadata is damaged. Example:
 
 		*vmtwin destroy vm1 --keep-data --force --copy older*

@@ -61,7 +61,7 @@ workers_end() {
 		umount -l "$(host $n)/fs" 2>/dev/null
 	done
 	umount /etc/corosync 2>/dev/null
-	rm -rf "$WORK/w"
+	rm -rf "$WORK/w" "$WORK/held"
 }
 
 one_image() { dd if=/dev/urandom of="$1/disk" bs=1M count=24 status=none; } # DIRECTORY
@@ -276,21 +276,61 @@ older_copy_in_a_file() {
 }
 test_older_copy_in_a_file() { older_copy_in_a_file; workers_end; }
 
-# Sharing the blocks takes too long, as with millions of extents. The store's lock holds the process up until its alarm is rung.
-older_copy_is_too_slow() {
-	local lock copier i
-	workers_up && tidied && away_and_changed || return
+# Whoever makes or deletes copies on b waits until lock_ends.
+store_is_locked() {
+	local i
 	flock -o "$(store b)" sh -c "touch '$WORK/held'; while [ -e '$WORK/held' ]; do sleep 0.1; done" 9>&- &
-	lock=$!
-	for ((i = 0; i < 300; i++)); do [ -e "$WORK/held" ] && break; sleep 0.1; done
+	LOCK_PID=$!
+	for ((i = 0; i < 300; i++)); do [ -e "$WORK/held" ] && return; sleep 0.1; done
+	fail "the store is not locked"
+}
+lock_ends() { rm "$WORK/held" && wait "$LOCK_PID"; }
+job_waits() { # WORD: of the process that is started for it, then in $job
+	local i
+	for ((i = 0; i < 300; i++)); do
+		job=$(pgrep -P "${WORKERS[b]}" -f -- "--older-copy .* $1 ") && return
+		sleep 0.1
+	done
+	fail "b does not begin to $1"
+}
+
+# Sharing the blocks takes too long, as with millions of extents: the process gets its alarm, and leaves half of a copy.
+older_copy_is_too_slow() {
+	local job i
+	workers_up "undo = required" && tidied && away_and_changed && store_is_locked || return
 	worker start b
-	for ((i = 0; i < 300; i++)); do copier=$(pgrep -x -P "${WORKERS[b]}" vmtwin-copy) && break; sleep 0.1; done
-	kill -ALRM "$copier"
-	rm "$WORK/held" && wait $lock && overwritten_in_part || return
-	[ -e "$(store b)/before/old.0" ] || fail "nothing is kept in a file" || return
+	job_waits keep && cp -a --reflink=always "$(store b)/data" "$(store b)/before.new" && kill -ALRM "$job" || return
+	lock_ends && overwritten_in_part || return
+	grep -q 'no reflinks for the older copy of the data: it took too long' "$WORK/err" || fail "the log does not say it" || return
+	for ((i = 0; i < 300; i++)); do # more than a record for the small file
+		[ -n "$(find "$(store b)/before/old.0" -size +256k)" ] && break
+		sleep 0.1
+	done
+	[ "$i" -lt 300 ] || fail "nothing of the image is kept in a file" || return
 	returns_to_older_copy
 }
 test_older_copy_is_too_slow() { older_copy_is_too_slow; workers_end; }
+
+# In the middle of a resync, something is being deleted, and that does not end.
+deletes_for_long() {
+	local job
+	MKFS=without_reflinks workers_up && resync_begins || return
+	worker kill b
+	mkdir "$(store b)/before.old" && store_is_locked || return
+	worker start b
+	job_waits tidy && shown b "SECOND orange older=[0-9]"
+}
+older_copy_makes_room_while_deleting() {
+	deletes_for_long && leave_free 15000000 && shown b "SECOND orange older=- the older copy was deleted" && lock_ends && tidied
+}
+test_older_copy_makes_room_while_deleting() { older_copy_makes_room_while_deleting; workers_end; }
+
+older_copy_is_used_while_deleting() {
+	deletes_for_long && source_is_lost && shown b "WAIT red older=[0-9]" || return
+	answered b force rc=0 && shown b "WAIT orange older=-" && lock_ends || return
+	[ "$old" = "$(sum "$(store b)/data")" ] || fail "it is not the older copy"
+}
+test_older_copy_is_used_while_deleting() { older_copy_is_used_while_deleting; workers_end; }
 
 older_copy_is_not_wanted() {
 	workers_up "undo = off" || return

@@ -70,6 +70,13 @@ static int start_job(struct worker *w, const char *what)
 	return pid < 0 ? pid : 0;
 }
 
+/* What it deletes can wait. */
+static void stop_deleting(const struct wk_undo *u)
+{
+	if (u->pid && u->job == WK_DELETES)
+		kill(u->pid, SIGKILL);
+}
+
 /* ---- space ---------------------------------------------------------------------------------- */
 
 /* Unless the unit's file insists on an older copy. */
@@ -167,9 +174,8 @@ static bool turns_to_links(struct worker *w, int status)
 		return false;
 	w->undo.can = false;
 	vt_log(VT_NOTICE, w->conf.name,
-	       "no reflinks for the older copy of the data: %s. What is overwritten is kept in a "
-	       "file instead",
-	       reason_of(status));
+	       "no reflinks for the older copy of the data: %s. Trying a file instead",
+	       took_too_long(status) ? "it took too long" : "the file system refuses them");
 	return true;
 }
 
@@ -236,8 +242,7 @@ bool wk_undo_holds(struct worker *w, const struct vc_event *e)
 	u->go_waits = true;
 	w->shown_valid = false;
 	u->again_ns = 0;
-	if (u->pid && u->job == WK_DELETES)
-		kill(u->pid, SIGKILL); /* what it deletes can wait */
+	stop_deleting(u);
 	if (!u->busy)
 		begin(w);
 	look_again(w);
@@ -289,6 +294,7 @@ static void restore(struct worker *w)
 {
 	struct wk_undo *u = &w->undo;
 	w->actions.since_ns = vt_boottime_ns();
+	stop_deleting(u);
 	if (u->busy)
 		return;
 	vt_log(VT_NOTICE, w->conf.name, "putting back what the resynchronisation has overwritten");
@@ -301,7 +307,11 @@ static void look_after(struct worker *w, uint64_t now)
 {
 	const struct wk_undo *u = &w->undo;
 	/* In the middle of a decision it may be about to count. */
-	if (!w->opened || w->ending || u->busy || w->actions.waiting || w->event_count > 0)
+	if (!w->opened || w->ending || w->actions.waiting || w->event_count > 0)
+		return;
+	if (w->core.phase == VC_TARGET)
+		make_room(w); /* also while something else is deleted, which may take long */
+	if (u->busy)
 		return;
 	if (u->go_waits && w->core.phase != VC_LINKING) {
 		w->undo.go_waits = false; /* the source is gone, or this host is to have the VM */
@@ -314,8 +324,6 @@ static void look_after(struct worker *w, uint64_t now)
 		discard(w, true);
 	} else if (u->rest && now >= u->tidy_ns && !u->foreign) {
 		discard(w, !u->there);
-	} else if (w->core.phase == VC_TARGET) {
-		make_room(w);
 	}
 }
 
