@@ -276,15 +276,15 @@ older_copy_in_a_file() {
 }
 test_older_copy_in_a_file() { older_copy_in_a_file; workers_end; }
 
-# Whoever makes or deletes copies on b waits until lock_ends.
+# Whoever makes or deletes copies on b waits until lock_ends, or for ten minutes.
 store_is_locked() {
 	local i
-	flock -o "$(store b)" sh -c "touch '$WORK/held'; while [ -e '$WORK/held' ]; do sleep 0.1; done" 9>&- &
+	flock -o "$(store b)" timeout 600 sh -c "touch '$WORK/held'; while [ -e '$WORK/held' ]; do sleep 0.1; done" 9>&- &
 	LOCK_PID=$!
 	for ((i = 0; i < 300; i++)); do [ -e "$WORK/held" ] && return; sleep 0.1; done
 	fail "the store is not locked"
 }
-lock_ends() { rm "$WORK/held" && wait "$LOCK_PID"; }
+lock_ends() { rm "$WORK/held"; wait "$LOCK_PID" || fail "the lock has ended too early"; }
 job_waits() { # WORD: of the process that is started for it, then in $job
 	local i
 	for ((i = 0; i < 300; i++)); do
@@ -299,7 +299,8 @@ older_copy_is_too_slow() {
 	local job i
 	workers_up "undo = required" && tidied && away_and_changed && store_is_locked || return
 	worker start b
-	job_waits keep && cp -a --reflink=always "$(store b)/data" "$(store b)/before.new" && kill -ALRM "$job" || return
+	job_waits keep || return
+	cp -a --reflink=always "$(store b)/data" "$(store b)/before.new" && kill -ALRM "$job" || fail "no half of a copy is left" || return
 	lock_ends && overwritten_in_part || return
 	grep -q 'no reflinks for the older copy of the data: it took too long' "$WORK/err" || fail "the log does not say it" || return
 	for ((i = 0; i < 300; i++)); do # more than a record for the small file
