@@ -14,7 +14,8 @@
 #include "store/old_record.h"
 #include "store/room.h"
 
-#define SPARE 64 /* grains between two looks at the free space */
+#define SPARE 64		 /* grains between two looks at the free space */
+#define SHORT (4 * VS_OLD_GRAIN) /* a range that is read ahead */
 
 struct vs_old {
 	pthread_mutex_t lock; /* held from the first byte until all are durable */
@@ -121,10 +122,24 @@ static int keep_range(struct vs_old *old, const struct vs_old_range *r)
 	return rc;
 }
 
+/* The disk gets all scattered reads at once, not each after the answer to the one before. In a long
+ * range the kernel reads ahead by itself, and more cheaply. */
+static void read_ahead(const struct vs_old *old, const struct vs_old_range *r)
+{
+	if (r->length > SHORT)
+		return;
+	for (uint64_t at = r->offset - r->offset % VS_OLD_GRAIN; at < r->offset + r->length;
+	     at += VS_OLD_GRAIN)
+		if (!or_table_has(&old->kept, r->inode, at / VS_OLD_GRAIN))
+			(void)posix_fadvise(r->fd, (off_t)at, VS_OLD_GRAIN, POSIX_FADV_WILLNEED);
+}
+
 void vs_old_keep(struct vs_old *old, struct vs_old_range *ranges, uint32_t count)
 {
 	pthread_mutex_lock(&old->lock);
 	uint64_t end = old->end;
+	for (uint32_t i = 0; i < count; i++)
+		read_ahead(old, &ranges[i]);
 	for (uint32_t i = 0; i < count; i++) {
 		ranges[i].res = old->failed ? old->failed : keep_range(old, &ranges[i]);
 		close(ranges[i].fd);

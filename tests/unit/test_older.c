@@ -435,6 +435,49 @@ static void torn_record_ends_a_file(void **state)
 	judge_restored();
 }
 
+static uint64_t asked_in_time; /* grains that the disk was asked for before any was kept */
+
+/* Takes the place of the C library's. */
+int posix_fadvise(int fd, off_t offset, off_t len, int advise)
+{
+	char path[128];
+	struct stat st;
+	(void)fd;
+	snprintf(path, sizeof path, "%s/" OR_NAME, store, 0u);
+	if (advise == POSIX_FADV_WILLNEED && stat(path, &st) == 0 && st.st_size == 0)
+		for (off_t at = offset; at < offset + len; at += VS_OLD_GRAIN)
+			asked_in_time |= 1ull << at / VS_OLD_GRAIN % 64;
+	return 0;
+}
+
+/* One read after the other would leave the disk idle for most of a resync. A long range is not
+ * asked for: it may be terabytes of zeroes. */
+static void scattered_grains_are_read_at_once(void **state)
+{
+	char path[128];
+	struct vs_old *old;
+	struct vs_old_range r[] = {
+	    {.offset = 64 * 1024 * 3, .length = VS_OLD_GRAIN},
+	    {.offset = 64 * 1024 * 9 - 1, .length = 2},
+	    {.offset = 64 * 1024 * 20, .length = 1ull << 30, .zeroes = true},
+	    {.offset = 64 * 1024 * 12 + 5, .length = 1},
+	};
+	(void)state;
+	need_xfs();
+	fill();
+	assert_int_equal(vs_older_keep(store, ERA, true, NULL), 0);
+	assert_int_equal(vs_old_open(&old, store), 0);
+	snprintf(path, sizeof path, "%s/data/disk", store);
+	for (int i = 0; i < 4; i++)
+		r[i].fd = open(path, O_RDONLY);
+	asked_in_time = 0;
+	vs_old_keep(old, r, 4);
+	vs_old_close(old);
+	for (int i = 0; i < 4; i++)
+		assert_int_equal(r[i].res, 0);
+	assert_int_equal(asked_in_time, 1 << 3 | 1 << 8 | 1 << 9 | 1 << 12);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -446,6 +489,7 @@ int main(void)
 	    cmocka_unit_test(links_lead_back),
 	    cmocka_unit_test(hole_behind_the_end_leads_back),
 	    cmocka_unit_test(torn_record_ends_a_file),
+	    cmocka_unit_test(scattered_grains_are_read_at_once),
 	};
 	return cmocka_run_group_tests(tests, begin, end);
 }
