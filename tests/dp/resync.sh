@@ -78,7 +78,8 @@ resync_of() {
 	need=$(needed_ms "$dirty")
 	say "$(mib_of "$dirty") MiB changed: sent $(ratio "$sent" "$dirty") times that, read $(ratio "$on_a" "$dirty") and $(ratio "$on_b" "$dirty") times;" \
 		"green after $ms ms, disk and link need $need ms"
-	[ "$ms" -le $((need * $2 + 200)) ] || say "warning: more than $2 times that; is the machine busy?"
+	# A few mebibytes take less time than a worker's start.
+	[ "$ms" -le $((need * $2 + (dirty < 64 * 1048576 ? 200 : 0))) ] || say "warning: more than $2 times that; is the machine busy?"
 	[ $((sent * 100)) -le $((dirty * 105)) ] || fail "$sent bytes were sent" || return
 	[ $((on_a * 10)) -le $((dirty * 11)) ] || fail "a read $on_a bytes" || return
 	[ $((on_b * 10)) -le $((dirty * 21)) ] || fail "b read $on_b bytes"
@@ -88,12 +89,14 @@ resync_of() {
 guest_rewrites() { guest_writes --rw=randwrite --io_size=$(($1 * 64))k --end_fsync=1; } # GRAINS
 hundredth() { echo $((IMAGE_MIB * 16 / 100 < 64 ? 64 : IMAGE_MIB * 16 / 100)); } # of the image, in grains
 
-# A hundredth of an image was rewritten at random while b was away. MIB: its size; ROUNDS
+# A hundredth of an image was rewritten at random while b was away. MIB: its size; ROUNDS; LINK_MBIT: a link as slow as a cable
 returns() { # TIMES
 	local times=$1 round dirty IMAGE_MIB=${MIB:-96} FS_MIB FILL=full_image
 	disks_for "$IMAGE_MIB"
 	dirty=$(hundredth)
 	workers_up && real_disks || return
+	[ -z "${LINK_MBIT:-}" ] || tc qdisc replace dev lo root tbf rate "${LINK_MBIT}mbit" burst 256k latency 20ms ||
+		fail "the link can't be slowed" || return
 	for ((round = 0; round < ${ROUNDS:-1}; round++)); do
 		leaves && guest_rewrites "$dirty" && resync_of $((dirty * 65536)) "$times" && tidied || return
 	done
