@@ -15,7 +15,7 @@
 #include "store/room.h"
 
 #define SPARE 64		 /* grains between two looks at the free space */
-#define SHORT (4 * VS_OLD_GRAIN) /* a range that is read ahead */
+#define SHORT (4 * VS_OLD_GRAIN) /* the longest range that is read ahead */
 
 struct vs_old {
 	pthread_mutex_t lock; /* held from the first byte until all are durable */
@@ -123,10 +123,11 @@ static int keep_range(struct vs_old *old, const struct vs_old_range *r)
 }
 
 /* The disk gets all scattered reads at once, not each after the answer to the one before. In a long
- * range the kernel reads ahead by itself, and more cheaply. */
+ * range the kernel reads ahead by itself, and more cheaply. Not for zeroes: preallocated space
+ * counts as data once it is in the cache. */
 static void read_ahead(const struct vs_old *old, const struct vs_old_range *r)
 {
-	if (r->length > SHORT)
+	if (r->length > SHORT || r->zeroes)
 		return;
 	for (uint64_t at = r->offset - r->offset % VS_OLD_GRAIN; at < r->offset + r->length;
 	     at += VS_OLD_GRAIN)

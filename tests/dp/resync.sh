@@ -79,7 +79,7 @@ resync_of() {
 	say "$(mib_of "$dirty") MiB changed: sent $(ratio "$sent" "$dirty") times that, read $(ratio "$on_a" "$dirty") and $(ratio "$on_b" "$dirty") times;" \
 		"green after $ms ms, disk and link need $need ms"
 	# A few mebibytes take less time than a worker's start.
-	[ "$ms" -le $((need * $2 + (dirty < 64 * 1048576 ? 200 : 0))) ] || say "warning: more than $2 times that; is the machine busy?"
+	[ "$ms" -le $((need * $2 + (dirty < 64 * 1048576 ? 200 : 0))) ] || say "warning: more than $2 times that; docs/PERFORMANCE.md says what is usual"
 	[ $((sent * 100)) -le $((dirty * 105)) ] || fail "$sent bytes were sent" || return
 	[ $((on_a * 10)) -le $((dirty * 11)) ] || fail "a read $on_a bytes" || return
 	[ $((on_b * 10)) -le $((dirty * 21)) ] || fail "b read $on_b bytes"
@@ -100,6 +100,7 @@ returns() { # TIMES
 	for ((round = 0; round < ${ROUNDS:-1}; round++)); do
 		leaves && guest_rewrites "$dirty" && resync_of $((dirty * 65536)) "$times" && tidied || return
 	done
+	[ -z "${LINK_MBIT:-}" ] || tc qdisc del dev lo root
 	same_data
 }
 test_resync_after_absence() { returns 2; workers_end; }

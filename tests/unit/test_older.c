@@ -435,7 +435,7 @@ static void torn_record_ends_a_file(void **state)
 	judge_restored();
 }
 
-static uint64_t asked_in_time; /* grains that the disk was asked for before any was kept */
+static uint64_t asked_in_time; /* grains that the disk was asked for before a second was kept */
 
 /* Takes the place of the C library's. */
 int posix_fadvise(int fd, off_t offset, off_t len, int advise)
@@ -444,14 +444,14 @@ int posix_fadvise(int fd, off_t offset, off_t len, int advise)
 	struct stat st;
 	(void)fd;
 	snprintf(path, sizeof path, "%s/" OR_NAME, store, 0u);
-	if (advise == POSIX_FADV_WILLNEED && stat(path, &st) == 0 && st.st_size == 0)
+	if (advise == POSIX_FADV_WILLNEED && stat(path, &st) == 0 && st.st_size <= OR_HEAD)
 		for (off_t at = offset; at < offset + len; at += VS_OLD_GRAIN)
 			asked_in_time |= 1ull << at / VS_OLD_GRAIN % 64;
 	return 0;
 }
 
-/* One read after the other would leave the disk idle for most of a resync. A long range is not
- * asked for: it may be terabytes of zeroes. */
+/* One read after the other would leave the disk idle for most of a resync. Not asked for: a long
+ * range, zeroes, and what is kept already. */
 static void scattered_grains_are_read_at_once(void **state)
 {
 	char path[128];
@@ -459,21 +459,26 @@ static void scattered_grains_are_read_at_once(void **state)
 	struct vs_old_range r[] = {
 	    {.offset = 64 * 1024 * 3, .length = VS_OLD_GRAIN},
 	    {.offset = 64 * 1024 * 9 - 1, .length = 2},
-	    {.offset = 64 * 1024 * 20, .length = 1ull << 30, .zeroes = true},
+	    {.offset = 64 * 1024 * 20, .length = 1 << 20},
+	    {.offset = 64 * 1024 * 40, .length = VS_OLD_GRAIN, .zeroes = true},
+	    {.offset = 64 * 1024 * 50, .length = VS_OLD_GRAIN},
 	    {.offset = 64 * 1024 * 12 + 5, .length = 1},
 	};
+	const uint32_t count = sizeof r / sizeof *r;
 	(void)state;
 	need_xfs();
 	fill();
 	assert_int_equal(vs_older_keep(store, ERA, true, NULL), 0);
 	assert_int_equal(vs_old_open(&old, store), 0);
 	snprintf(path, sizeof path, "%s/data/disk", store);
-	for (int i = 0; i < 4; i++)
+	for (uint32_t i = 0; i < count; i++)
 		r[i].fd = open(path, O_RDONLY);
+	vs_old_keep(old, &r[4], 1);
+	r[4].fd = open(path, O_RDONLY);
 	asked_in_time = 0;
-	vs_old_keep(old, r, 4);
+	vs_old_keep(old, r, count);
 	vs_old_close(old);
-	for (int i = 0; i < 4; i++)
+	for (uint32_t i = 0; i < count; i++)
 		assert_int_equal(r[i].res, 0);
 	assert_int_equal(asked_in_time, 1 << 3 | 1 << 8 | 1 << 9 | 1 << 12);
 }
