@@ -333,6 +333,24 @@ older_copy_is_used_while_deleting() {
 }
 test_older_copy_is_used_while_deleting() { older_copy_is_used_while_deleting; workers_end; }
 
+# The next resync begins before the older copy of the last one could be deleted. What it overwrites belongs to the new one.
+older_copy_follows_another() {
+	local job
+	deletes_for_long || return
+	sed -i /resync_max/d "$(host a)/units/vm1.conf"
+	shown b "SECOND green" || return
+	dd if=/dev/urandom of="$(mounted a)/disk" bs=1M count=24 conv=notrunc oflag=direct status=none # to be compared again
+	old=$(sum "$(store b)/data")
+	echo 'resync_max_mbps = 8' >>"$(host a)/units/vm1.conf"
+	worker kill a
+	worker start a
+	job_waits link && lock_ends && shown b "SECOND orange older=[0-9]" && answered a promote rc=0 || return
+	dd if=/dev/urandom of="$(mounted a)/disk" bs=64k count=2 conv=notrunc,fsync oflag=direct status=none || fail "the VM is hindered" || return
+	[ "$old" != "$(sum "$(store b)/data")" ] || fail "nothing was overwritten" || return
+	returns_to_older_copy
+}
+test_older_copy_follows_another() { older_copy_follows_another; workers_end; }
+
 older_copy_is_not_wanted() {
 	workers_up "undo = off" || return
 	worker kill b

@@ -217,6 +217,7 @@ static void begin(struct worker *w)
 {
 	struct wk_undo *u = &w->undo;
 	const struct vc_era *last = vc_eralog_last(&w->core.d.log);
+	vd_old_end(w->path); /* of the last resync, if that copy could not be deleted yet */
 	u->there = false;
 	u->job = WK_KEEPS;
 	u->busy = true;
