@@ -19,7 +19,9 @@
 #include "store/clone.h"
 #include "store/room.h"
 
-#define LOOK_NS 20000000u /* for the end of the process */
+/* For the end of the process. The source waits for it, and mostly it takes a few milliseconds. */
+#define LOOK_FIRST_NS 1000000u
+#define LOOK_MOST_NS 20000000u
 #define SECOND_NS 1000000000u
 #define AGAIN_NS 60000000000u	      /* undo = required */
 #define DELETE_AGAIN_NS 600000000000u /* what could not be deleted */
@@ -39,9 +41,11 @@ bool wk_undo_usable(const struct worker *w)
 static void look_again(struct worker *w)
 {
 	struct wk_undo *u = &w->undo;
-	if (u->busy || u->go_waits || u->there || u->rest)
-		vr_timer_arm(w->ring, &u->timer,
-			     vt_boottime_ns() + (u->busy ? LOOK_NS : SECOND_NS));
+	uint64_t now = vt_boottime_ns(), soon = LOOK_FIRST_NS + (now - u->begun_ns) / 16;
+	if (u->busy)
+		vr_timer_arm(w->ring, &u->timer, now + (soon < LOOK_MOST_NS ? soon : LOOK_MOST_NS));
+	else if (u->go_waits || u->there || u->rest)
+		vr_timer_arm(w->ring, &u->timer, now + SECOND_NS);
 }
 
 /* ---- the process that does it ---------------------------------------------------------------- */
@@ -221,6 +225,7 @@ static void begin(struct worker *w)
 	u->there = false;
 	u->job = WK_KEEPS;
 	u->busy = true;
+	u->begun_ns = vt_boottime_ns();
 	u->era_id = last ? last->id : 0;
 	vd_flush(w->path, on_flushed, w);
 }
