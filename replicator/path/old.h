@@ -10,7 +10,8 @@ struct vd_op;
 /* From now on, in the older copy of this store. If that can't be, the stream is broken, and nothing
  * is overwritten. To be called right after vd_target_start. */
 void vd_old_begin(struct vd_path *path, const char *store);
-/* The older copy is not needed any more, or the data path was closed (path is NULL then). */
+/* The older copy is not needed any more, or the data path is about to be closed. Fine without a
+ * beginning. */
 void vd_old_end(struct vd_path *path);
 
 /* rw.c: op is about to change its range. True: it has to wait, and again(op, 0) is called when it

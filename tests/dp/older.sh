@@ -333,6 +333,21 @@ older_copy_is_used_while_deleting() {
 }
 test_older_copy_is_used_while_deleting() { older_copy_is_used_while_deleting; workers_end; }
 
+# The resync has ended, but its older copy can't be deleted yet. No write must wait for it, or fail for its lack of space.
+older_copy_ends_while_deleting() {
+	local i
+	deletes_for_long || return
+	sed -i /resync_max/d "$(host a)/units/vm1.conf"
+	shown b "SECOND green" || return
+	for ((i = 0; i < 100; i++)); do
+		[ -n "$(find "/proc/${WORKERS[b]}/fd" -lname '*/before/old.*')" ] || break
+		sleep 0.1
+	done
+	[ "$i" -lt 100 ] || fail "old bytes are still kept" || return
+	lock_ends && same_data
+}
+test_older_copy_ends_while_deleting() { older_copy_ends_while_deleting; workers_end; }
+
 # The next resync begins before the older copy of the last one could be deleted. What it overwrites belongs to the new one.
 older_copy_follows_another() {
 	local job

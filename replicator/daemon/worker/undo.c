@@ -19,8 +19,10 @@
 #include "store/clone.h"
 #include "store/room.h"
 
-/* For the end of the process. The source waits for it, and mostly it takes a few milliseconds. */
+/* Between two looks whether the process has ended. The source waits for it, and mostly it takes a
+ * few milliseconds: so the pause begins short, and grows by a part of the time that has passed. */
 #define LOOK_FIRST_NS 1000000u
+#define LOOK_PART 16
 #define LOOK_MOST_NS 20000000u
 #define SECOND_NS 1000000000u
 #define AGAIN_NS 60000000000u	      /* undo = required */
@@ -41,7 +43,7 @@ bool wk_undo_usable(const struct worker *w)
 static void look_again(struct worker *w)
 {
 	struct wk_undo *u = &w->undo;
-	uint64_t now = vt_boottime_ns(), soon = LOOK_FIRST_NS + (now - u->begun_ns) / 16;
+	uint64_t now = vt_boottime_ns(), soon = LOOK_FIRST_NS + (now - u->begun_ns) / LOOK_PART;
 	if (u->busy)
 		vr_timer_arm(w->ring, &u->timer, now + (soon < LOOK_MOST_NS ? soon : LOOK_MOST_NS));
 	else if (u->go_waits || u->there || u->rest)
@@ -68,6 +70,7 @@ static int start_job(struct worker *w, const char *what)
 	pid_t pid = vt_spawn((char *const *)(uintptr_t)argv, -1, 1);
 	u->pid = pid > 0 ? pid : 0;
 	u->busy = pid > 0;
+	u->begun_ns = vt_boottime_ns();
 	if (pid < 0)
 		vt_log(VT_WARN, w->conf.name,
 		       "cannot start a process for the older copy of the data: %s", strerror(-pid));
@@ -262,8 +265,6 @@ static void discard(struct worker *w, bool all)
 {
 	struct wk_undo *u = &w->undo;
 	u->job = WK_DELETES;
-	if (all)
-		vd_old_end(w->path);
 	u->there &= !all;
 	u->rest = start_job(w, all ? "drop" : "tidy") < 0;
 	u->tidy_ns = vt_boottime_ns() + DELETE_AGAIN_NS;
@@ -317,6 +318,8 @@ static void look_after(struct worker *w, uint64_t now)
 		return;
 	if (w->core.phase == VC_TARGET)
 		make_room(w); /* also while something else is deleted, which may take long */
+	if (!wk_undo_usable(w))
+		vd_old_end(w->path); /* the same: no write is to wait or fail for it any more */
 	if (u->busy)
 		return;
 	if (u->go_waits && w->core.phase != VC_LINKING) {
@@ -395,7 +398,9 @@ enum vc_event_type wk_undo_request(struct worker *w)
 
 void wk_undo_target(struct worker *w)
 {
-	if (wk_undo_usable(w) && w->undo.older.linked)
+	if (!wk_undo_usable(w))
+		vd_old_end(w->path);
+	else if (w->undo.older.linked)
 		vd_old_begin(w->path, w->conf.store);
 }
 

@@ -33,7 +33,7 @@ struct wk_undo {
 	bool busy; /* the copy is being made, or something deleted */
 	pid_t pid; /* the process that does it; 0: not started yet */
 	enum { WK_KEEPS, WK_DELETES, WK_RESTORES } job;
-	uint64_t begun_ns; /* to make the last copy */
+	uint64_t begun_ns; /* busy since then */
 	uint64_t era_id;   /* the newest one then */
 	bool returns;	   /* VC_A_UNDO_BACK */
 	bool back;	   /* main has to exchange the directories */
