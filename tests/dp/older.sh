@@ -333,12 +333,17 @@ older_copy_is_used_while_deleting() {
 }
 test_older_copy_is_used_while_deleting() { older_copy_is_used_while_deleting; workers_end; }
 
-# The resync has ended, but its older copy can't be deleted yet. No write must wait for it, or fail for its lack of space.
-older_copy_ends_while_deleting() {
-	local i
+# Its older copy can't be deleted yet.
+resync_ends_while_deleting() {
 	deletes_for_long || return
 	sed -i /resync_max/d "$(host a)/units/vm1.conf"
-	shown b "SECOND green" || return
+	shown b "SECOND green"
+}
+
+# No write must wait for that copy, or fail for its lack of space.
+older_copy_ends_while_deleting() {
+	local i
+	resync_ends_while_deleting || return
 	for ((i = 0; i < 100; i++)); do
 		[ -n "$(find "/proc/${WORKERS[b]}/fd" -lname '*/before/old.*')" ] || break
 		sleep 0.1
@@ -351,9 +356,7 @@ test_older_copy_ends_while_deleting() { older_copy_ends_while_deleting; workers_
 # The next resync begins before the older copy of the last one could be deleted. What it overwrites belongs to the new one.
 older_copy_follows_another() {
 	local job
-	deletes_for_long || return
-	sed -i /resync_max/d "$(host a)/units/vm1.conf"
-	shown b "SECOND green" || return
+	resync_ends_while_deleting || return
 	dd if=/dev/urandom of="$(mounted a)/disk" bs=1M count=24 conv=notrunc oflag=direct status=none # to be compared again
 	old=$(sum "$(store b)/data")
 	echo 'resync_max_mbps = 8' >>"$(host a)/units/vm1.conf"
