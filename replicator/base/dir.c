@@ -3,8 +3,10 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #define SUFFIX ".conf"
 #define SUFFIX_BYTES (sizeof SUFFIX - 1)
@@ -15,6 +17,14 @@ bool vt_path_within(const char *path, const char *dir)
 	while (n > 0 && dir[n - 1] == '/')
 		n--;
 	return strncmp(path, dir, n) == 0 && (path[n] == '/' || path[n] == '\0');
+}
+
+bool vt_is_mount(int dir, const char *name)
+{
+	struct statx st;
+	return statx(dir, name, AT_SYMLINK_NOFOLLOW | AT_NO_AUTOMOUNT, 0, &st) < 0 ||
+	       !(st.stx_attributes_mask & STATX_ATTR_MOUNT_ROOT) ||
+	       st.stx_attributes & STATX_ATTR_MOUNT_ROOT;
 }
 
 static int is_unit_file(const struct dirent *e)

@@ -4,7 +4,6 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <fts.h>
 #include <linux/fs.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,6 +12,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/dir.h"
 #include "base/mountinfo.h"
 
 int cd_join(char *out, const char *dir, const char *name)
@@ -197,6 +197,16 @@ int cd_drop_meta(const char *meta)
 	return rc;
 }
 
+FTSENT *cd_walk(FTS *fts)
+{
+	errno = 0;
+	FTSENT *e = fts_read(fts);
+	if (e && e->fts_info == FTS_D && e->fts_level > FTS_ROOTLEVEL &&
+	    vt_is_mount(AT_FDCWD, e->fts_accpath))
+		fts_set(fts, e, FTS_SKIP);
+	return e;
+}
+
 int cd_remove_tree(const char *dir, struct vt_fail *fail)
 {
 	char path[CD_PATH_MAX];
@@ -204,10 +214,10 @@ int cd_remove_tree(const char *dir, struct vt_fail *fail)
 	FTSENT *e;
 	int rc = 0;
 	snprintf(path, sizeof path, "%s", dir);
-	FTS *fts = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR | FTS_XDEV, NULL);
+	FTS *fts = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
 	if (!fts)
 		return vt_fail(fail, -errno, "cannot read %s: %s", dir, strerror(errno));
-	while (rc == 0 && (errno = 0, e = fts_read(fts)) != NULL) {
+	while (rc == 0 && (e = cd_walk(fts)) != NULL) {
 		int failed = 0;
 		if (e->fts_info == FTS_ERR || e->fts_info == FTS_DNR || e->fts_info == FTS_NS)
 			failed = errno = e->fts_errno;

@@ -3,6 +3,7 @@
 #ifndef VMTWIN_CTL_DIRS_H
 #define VMTWIN_CTL_DIRS_H
 
+#include <fts.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -56,9 +57,11 @@ int cd_move(const char *from, const char *to, bool over_empty);
 /* Removes a metadata directory that no unit uses: its two slots and itself. Absent: 0. */
 int cd_drop_meta(const char *meta);
 
+/* fts_read that enters no mount below the root. NULL: the end, or errno is not 0. */
+FTSENT *cd_walk(FTS *fts);
 /*
- * Deletes dir and all that is in it, following no links and into no other file system. What can't
- * be deleted is told with its name, and then the rest stays.
+ * Deletes dir and all that is in it, following no links and into no mount. What can't be deleted is
+ * told with its name, and then the rest stays.
  */
 int cd_remove_tree(const char *dir, struct vt_fail *fail);
 

@@ -168,10 +168,10 @@ static int each_file(struct compare *c, const char *dir,
 	size_t n = (size_t)snprintf(path, sizeof path, "%s", dir);
 	FTSENT *e;
 	int rc = 0;
-	FTS *fts = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR | FTS_XDEV, NULL);
+	FTS *fts = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
 	if (!fts)
 		return -errno;
-	while (rc == 0 && (errno = 0, e = fts_read(fts)) != NULL) {
+	while (rc == 0 && (e = cd_walk(fts)) != NULL) {
 		if (cw_stopped())
 			rc = -ECANCELED;
 		else if (e->fts_info == FTS_D || e->fts_info == FTS_DP ||

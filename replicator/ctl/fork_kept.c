@@ -31,10 +31,10 @@ static int look_at_tree(const char *dir, uint64_t *out, time_t *changed)
 	int rc = 0;
 	*out = 0;
 	snprintf(path, sizeof path, "%s", dir);
-	FTS *fts = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR | FTS_XDEV, NULL);
+	FTS *fts = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
 	if (!fts)
 		return -errno;
-	while (rc == 0 && (errno = 0, e = fts_read(fts)) != NULL) {
+	while (rc == 0 && (e = cd_walk(fts)) != NULL) {
 		if (e->fts_info == FTS_ERR || e->fts_info == FTS_DNR || e->fts_info == FTS_NS)
 			rc = -e->fts_errno;
 		else if (e->fts_info != FTS_DP)

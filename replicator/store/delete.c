@@ -10,6 +10,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/dir.h"
 #include "store/clone.h"
 
 /* Freed at once, and the pause after it. To free many extents holds up who writes meanwhile. */
@@ -71,22 +72,21 @@ static int unlink_at(int dir, const char *name, int flags)
 	return rc;
 }
 
-static int empty(int dir, dev_t dev, bool linked, struct vt_fail *fail);
+static int empty(int dir, bool linked, struct vt_fail *fail);
 
 /* linked: the VM may have these very files open, also one that has no other name any more. */
-static int delete_entry(int dir, const char *name, dev_t dev, bool linked, struct vt_fail *fail)
+static int delete_entry(int dir, const char *name, bool linked, struct vt_fail *fail)
 {
 	struct stat st;
 	int rc = 0;
 	if (fstatat(dir, name, &st, AT_SYMLINK_NOFOLLOW) < 0)
 		return errno == ENOENT ? 0 : failed(fail, name);
-	if (dev && st.st_dev != dev)
-		return vt_fail(fail, -EXDEV, "cannot delete %s: it is on another file system",
-			       name);
+	if (vt_is_mount(dir, name))
+		return vt_fail(fail, -EBUSY, "cannot delete %s: something is mounted on it", name);
 	if (S_ISDIR(st.st_mode)) {
 		int fd = openat(dir, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
 		linked |= strcmp(name, VS_FILES) == 0;
-		rc = fd < 0 ? failed(fail, name) : empty(fd, st.st_dev, linked, fail);
+		rc = fd < 0 ? failed(fail, name) : empty(fd, linked, fail);
 		if (fd >= 0)
 			close(fd);
 	} else if (!linked) {
@@ -98,7 +98,7 @@ static int delete_entry(int dir, const char *name, dev_t dev, bool linked, struc
 }
 
 /* Deletes what is in it. Takes dir's place in the file table for reading only. */
-static int empty(int dir, dev_t dev, bool linked, struct vt_fail *fail)
+static int empty(int dir, bool linked, struct vt_fail *fail)
 {
 	const struct dirent *e;
 	int fd = openat(dir, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -106,7 +106,7 @@ static int empty(int dir, dev_t dev, bool linked, struct vt_fail *fail)
 	int rc = d ? 0 : failed(fail, "a directory");
 	while (d && rc == 0 && (errno = 0, e = readdir(d)) != NULL)
 		if (strcmp(e->d_name, ".") != 0 && strcmp(e->d_name, "..") != 0)
-			rc = delete_entry(dir, e->d_name, dev, linked, fail);
+			rc = delete_entry(dir, e->d_name, linked, fail);
 	if (d && rc == 0 && errno != 0)
 		rc = failed(fail, "a directory");
 	if (d)
@@ -118,5 +118,5 @@ static int empty(int dir, dev_t dev, bool linked, struct vt_fail *fail)
 
 int vs_delete_tree(int dir, const char *name, struct vt_fail *fail)
 {
-	return delete_entry(dir, name, 0, false, fail);
+	return delete_entry(dir, name, false, fail);
 }

@@ -112,6 +112,22 @@ kept_branches() {
 	expect 0 "no kept branches" discard --list
 }
 
+# The VM's directory was a subvolume of btrfs, so the branch's files have another device than its metadata.
+kept_subvolume() {
+	local name base=$fs/images/.vmtwin
+	name=$(basename "$(kept)")
+	cp -a "$base" "$work/stores" && truncate -s 200M "$work/btrfs"
+	if ! { mkfs.btrfs -q "$work/btrfs" && mount -o loop "$work/btrfs" "$base"; } >/dev/null 2>&1; then
+		skip "a branch in a subvolume: no btrfs"
+		return
+	fi
+	cp -a "$work/stores/." "$base" && rm -r "$base/$name/data" && btrfs -q subvolume create "$base/$name/data"
+	dd if=/dev/urandom of="$base/$name/data/disk" bs=1M count=20 conv=fsync status=none
+	expect 0 "$name  20 MiB" discard --list
+	expect 0 "is deleted" discard --delete "$name" --yes
+	umount "$base"
+}
+
 test_discard() {
 	replay_start || return
 	refused_discards
@@ -125,6 +141,7 @@ test_discard() {
 	fork_discarded "done"
 	same "owner and mode of the store" "$owner" "$(stat -c '%u:%g %a' "$data")"
 	same "the VM's directory is protected as before" "$before" "$(lsattr -d "$vm_dir" 2>/dev/null)"
+	kept_subvolume
 	kept_branches
 	prepare_fork
 	printf 'rc=-2\ntext=unit vm1 is not started on this host\n' >"$replay_dir/explain"

@@ -2,7 +2,7 @@
 /*
  * The older copy on a real file system that can share blocks, in an image. Each of its steps is
  * ended by a kill and a power cut after any of its system calls. Needs root, a loop device and
- * mkfs.xfs, else it is skipped.
+ * mkfs.xfs, for some tests mkfs.btrfs, else they are skipped.
  */
 #include "tests/unit/unit.h"
 
@@ -111,12 +111,9 @@ static void overwrite(void)
 			 0);
 }
 
-static void leads_back(void **state)
+static void keep_and_return(void)
 {
 	struct vs_older older;
-	(void)state;
-	need_xfs();
-	fill();
 	assert_int_equal(vs_older_look(store, &older, NULL), VS_OLDER_NONE);
 	assert_int_equal(vs_older_keep(store, ERA, false, NULL), 0);
 	assert_int_equal(vs_older_look(store, &older, NULL), VS_OLDER_KEPT);
@@ -136,6 +133,27 @@ static void leads_back(void **state)
 	assert_int_equal(vs_older_drop(store, true, NULL), 0);
 	assert_int_equal(vs_older_look(store, &older, NULL), VS_OLDER_NONE);
 	assert_int_equal(run("[ \"$(ls fs | xargs)\" = 'data was' ]"), 0);
+	assert_true(same("fs/was", "fs/data"));
+}
+
+static void leads_back(void **state)
+{
+	(void)state;
+	need_xfs();
+	fill();
+	keep_and_return();
+}
+
+/* It has the same device as the store. */
+static void what_is_mounted_is_not_deleted(void **state)
+{
+	(void)state;
+	need_xfs();
+	fill();
+	assert_int_equal(run("mkdir -p fs/before.old/x; mount --bind fs/data fs/before.old/x"), 0);
+	int rc = vs_older_drop(store, false, NULL);
+	assert_int_equal(run("umount fs/before.old/x"), 0);
+	assert_int_equal(rc, -EBUSY);
 	assert_true(same("fs/was", "fs/data"));
 }
 
@@ -295,6 +313,46 @@ static void dropping_ends_anywhere(void **state)
 	(void)state;
 	need_xfs();
 	ends_anywhere(drop, 83, half_overwritten, judge_dropped);
+}
+
+/* ---- btrfs ---------------------------------------------------------------------------------- */
+
+/* Over the other one, until leave_btrfs. */
+static void need_btrfs(void)
+{
+	need_xfs();
+	if (run("truncate -s 200M btrfs; mkfs.btrfs -qf btrfs >/dev/null; mount -o loop btrfs fs"))
+		skip();
+}
+
+static int leave_btrfs(void **state)
+{
+	(void)state;
+	return run("[ \"$(stat -fc %%T fs)\" != btrfs ] || umount fs");
+}
+
+/* libvirt turns copy on write off for its images. Such a file shares blocks only with its like. */
+static void image_without_cow_leads_back(void **state)
+{
+	(void)state;
+	need_btrfs();
+	fill();
+	assert_int_equal(run("cd fs/data; mv disk ..; touch disk; chattr +C disk; cp -a "
+			     "--reflink=never --sparse=always ../disk disk; rm ../disk; sync disk"),
+			 0);
+	keep_and_return();
+	assert_int_equal(run("lsattr fs/data/disk | grep -q C-"), 0);
+}
+
+/* The VM's directory was one, so `data` has another device than the store. */
+static void subvolume_leads_back(void **state)
+{
+	(void)state;
+	need_btrfs();
+	fill();
+	assert_int_equal(run("cd fs; rm -r data; btrfs -q subvolume create data; cp -a was/. data"),
+			 0);
+	keep_and_return();
 }
 
 /* ---- where blocks can't be shared ------------------------------------------------------------ */
@@ -487,10 +545,13 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(leads_back),
+	    cmocka_unit_test(what_is_mounted_is_not_deleted),
 	    cmocka_unit_test(copied_store_is_not_used),
 	    cmocka_unit_test(keeping_ends_anywhere),
 	    cmocka_unit_test(exchange_ends_anywhere),
 	    cmocka_unit_test(dropping_ends_anywhere),
+	    cmocka_unit_test_teardown(image_without_cow_leads_back, leave_btrfs),
+	    cmocka_unit_test_teardown(subvolume_leads_back, leave_btrfs),
 	    cmocka_unit_test(links_lead_back),
 	    cmocka_unit_test(hole_behind_the_end_leads_back),
 	    cmocka_unit_test(torn_record_ends_a_file),
