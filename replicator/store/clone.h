@@ -17,7 +17,7 @@ bool vs_can_clone(int dir);
  * Copies what is in the directory from into the new directory name of into: names, hard links,
  * owners, modes, times, extended attributes, holes. Not the flags of chattr, nor space that is only
  * reserved. last_write_s: the newest time of change of a file's content. Not durable yet. 0, or
- * negative errno with the reason in fail: -EOPNOTSUPP if blocks can't be shared.
+ * negative errno with the reason in fail.
  */
 int vs_clone_tree(int from, int into, const char *name, int64_t *last_write_s,
 		  struct vt_fail *fail);

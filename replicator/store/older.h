@@ -32,8 +32,7 @@ bool vs_older_leftovers(const char *store);
 /*
  * For a process of its own, as this may take long. Keeps `data` as it is now, by shared blocks or
  * by links; nobody may write to it meanwhile. It is durable, and replaces an older one, when this
- * returns 0. Else negative errno with the reason: -EOPNOTSUPP if the file system can't share
- * blocks.
+ * returns 0. Else negative errno with the reason.
  */
 int vs_older_keep(const char *store, uint64_t era, bool links, struct vt_fail *fail);
 /* The same kind. Deletes what is left of other steps, and with all the older copy too. */

@@ -11,6 +11,7 @@ LOOPS=()
 PAIR_MORE=() # further arguments of dp-pair
 FAILED=0
 PASSED=0
+SKIPPED=0
 
 say() { printf '%s\n' "$*"; }
 
@@ -20,6 +21,12 @@ fail() {
 	[ -s "$WORK/err" ] && tail -n 20 "$WORK/err" | sed 's/^/    /'
 	FAILED=$((FAILED + 1))
 	pair_stop
+	return 1
+}
+
+skip() { # WHY
+	say "skipped $TEST: $*"
+	SKIPPED=$((SKIPPED + 1))
 	return 1
 }
 
@@ -158,13 +165,13 @@ compare() {
 
 run_test() {
 	TEST=$1
-	local before=$FAILED start=$SECONDS
+	local before=$((FAILED + SKIPPED)) start=$SECONDS
 	fresh
 	PAIR_MORE=()
 	declare -F "$1" >/dev/null || fail "there is no such test"
 	"$1" || true
 	pair_stop
-	if [ "$FAILED" = "$before" ]; then
+	if [ $((FAILED + SKIPPED)) = "$before" ]; then
 		PASSED=$((PASSED + 1))
 		say "ok $TEST ($((SECONDS - start)) s)"
 	fi

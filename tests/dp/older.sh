@@ -67,6 +67,8 @@ workers_end() {
 one_image() { dd if=/dev/urandom of="$1/disk" bs=1M count=24 status=none; } # DIRECTORY
 with_reflinks() { mkfs.xfs -q "$1"; }
 without_reflinks() { mkfs.ext4 -qF -b 4096 -m 0 "$1"; }
+with_btrfs() { mkfs.btrfs -q "$1" >/dev/null; }
+has_btrfs() { grep -qw btrfs /proc/filesystems || modinfo btrfs >/dev/null 2>&1 || skip "this kernel has no btrfs"; }
 
 # A unit on both hosts, whose workers are not started yet. [LINE...]: of its file. MKFS: who makes the file systems; FS_MIB: size of each
 # host's disk; FILL: who makes the VM's files
@@ -311,6 +313,16 @@ older_copy_is_too_slow() {
 	returns_to_older_copy
 }
 test_older_copy_is_too_slow() { older_copy_is_too_slow; workers_end; }
+
+# Files from before this option have checksums, and share no blocks with new ones.
+older_copy_is_refused() {
+	has_btrfs && MKFS=with_btrfs workers_up && tidied || return
+	mount -o remount,nodatacow "$(host b)/fs" || fail "no nodatacow" || return
+	resync_begins || return
+	grep -q 'no reflinks for the older copy of the data' "$WORK/err" || fail "the log does not say it" || return
+	returns_to_older_copy
+}
+test_older_copy_is_refused() { older_copy_is_refused; workers_end; }
 
 # In the middle of a resync, something is being deleted, and that does not end.
 deletes_for_long() {

@@ -498,5 +498,5 @@ all=$(declare -F | awk '/ test_/ { print $3 }')
 for t in ${*:-$all}; do
 	run_test "$t"
 done
-say "data path: $PASSED passed, $FAILED failed"
+say "data path: $PASSED passed, $FAILED failed, $SKIPPED skipped"
 [ "$FAILED" = 0 ]

@@ -155,34 +155,32 @@ static void none_kept(struct worker *w, const char *why)
 	go_on(w);
 }
 
-static bool took_too_long(int status)
+static bool had_no_space(int status)
 {
-	return WIFSIGNALED(status) && WTERMSIG(status) == SIGALRM;
-}
-
-static bool ended_with(int status, int code)
-{
-	return WIFEXITED(status) && WEXITSTATUS(status) == code;
+	return WIFEXITED(status) && WEXITSTATUS(status) == WK_JOB_NO_SPACE;
 }
 
 /* Why the process has made none. */
 static const char *reason_of(int status)
 {
-	if (took_too_long(status))
+	if (WIFSIGNALED(status) && WTERMSIG(status) == SIGALRM)
 		return "it took too long";
-	return ended_with(status, WK_JOB_NO_SPACE) ? "the disk is full" : "the log has the reason";
+	return had_no_space(status) ? "the disk is full" : "the log has the reason";
 }
 
-/* Sharing takes time for each extent, and an image may have millions. Links take none, so the
- * next try (look_after) is with them. */
+/*
+ * Sharing takes time for each extent, and an image may have millions. And a file system may refuse
+ * it for single files, with all kinds of errors. Links have neither trouble, so the next try
+ * (look_after) is with them.
+ */
 static bool turns_to_links(struct worker *w, int status)
 {
-	if (!w->undo.can || !(took_too_long(status) || ended_with(status, WK_JOB_NO_REFLINKS)))
+	if (!w->undo.can || status == 0 || had_no_space(status))
 		return false;
 	w->undo.can = false;
 	vt_log(VT_NOTICE, w->conf.name,
 	       "no reflinks for the older copy of the data: %s. Trying a file instead",
-	       took_too_long(status) ? "it took too long" : "the file system refuses them");
+	       reason_of(status));
 	return true;
 }
 

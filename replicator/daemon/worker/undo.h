@@ -61,7 +61,7 @@ void wk_undo_tell(const struct worker *w, char *changes, char *loses, size_t cap
 const char *wk_undo_why(const struct worker *w);
 
 /* undo_job.c: the process's main, with the words behind the option. Returns its exit code. */
-enum { WK_JOB_DONE, WK_JOB_FAILED, WK_JOB_NO_REFLINKS, WK_JOB_NO_SPACE };
+enum { WK_JOB_DONE, WK_JOB_FAILED, WK_JOB_NO_SPACE };
 #define WK_JOB_OPTION "--older-copy"
 #define WK_JOB_KEEP_S 60 /* for sharing blocks, and again for making links */
 int wk_undo_job(int argc, char **argv);

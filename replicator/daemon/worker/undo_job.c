@@ -22,8 +22,6 @@ static int code_of(int rc)
 	switch (rc) {
 	case 0:
 		return WK_JOB_DONE;
-	case -EOPNOTSUPP:
-		return WK_JOB_NO_REFLINKS;
 	case -ENOSPC:
 	case -EDQUOT:
 		return WK_JOB_NO_SPACE;
