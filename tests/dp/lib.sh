@@ -58,6 +58,17 @@ small_fs() { # DIR MIB
 	LOOPS+=("$1")
 }
 
+# What was not flushed is gone. The kernel may hold the files of a killed process a moment longer, for its io_uring.
+cut_and_mount() { # IMAGE DIR
+	local i
+	xfs_io -x -c shutdown "$2" || return
+	for ((i = 0; i < 100; i++)); do
+		umount "$2" && break
+		sleep 0.1
+	done
+	[ "$i" -lt 100 ] && mount -o loop "$1" "$2"
+}
+
 pair_start() {
 	rm -f "$WORK/in"
 	mkfifo "$WORK/in"

@@ -29,8 +29,7 @@ kill_pair() {
 power_cut() { # HOST...
 	local h
 	for h; do
-		xfs_io -x -c shutdown "$WORK/host-$h" && umount "$WORK/host-$h" && mount -o loop "$WORK/host-$h.img" "$WORK/host-$h" ||
-			fail "the power of $h can't be cut" || return
+		cut_and_mount "$WORK/host-$h.img" "$WORK/host-$h" || fail "the power of $h can't be cut" || return
 	done
 }
 
@@ -142,8 +141,7 @@ test_log_of_an_older_disk() {
 # ---- two real workers (older.sh has the words) ----
 
 disk_loses_power() { # HOST, whose worker has ended
-	xfs_io -x -c shutdown "$(host "$1")/fs" && umount "$(host "$1")/fs" && mount -o loop "$(host "$1")/img" "$(host "$1")/fs" ||
-		fail "the power of $1 can't be cut" || return
+	cut_and_mount "$(host "$1")/img" "$(host "$1")/fs" || fail "the power of $1 can't be cut"
 }
 host_loses_power() { # HOST
 	worker kill "$1"
