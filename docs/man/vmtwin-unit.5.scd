@@ -133,9 +133,12 @@ digit. For *vmtwin-config*(8) it must start with a letter.
 	copied to a file. So the resynchronisation takes longer. To return to the older copy then takes as long as the disk needs to put these
 	data back.
 
-	If reflinks fail, or take more than a minute, xfs and btrfs use such a file too, until the unit is started again on that host. They
-	are slow if an image is very fragmented or the disk is busy. btrfs refuses them for files from before it was mounted with nodatacow.
-	Such a file cannot be used if the VM's directory was a subvolume of btrfs: then no older copy is kept, and the log says so.
+	If reflinks fail, or take more than a minute, xfs and btrfs use such a file too, until the unit is started again on that host.
+	Reflinks are slow if an image is very fragmented or the disk is busy. btrfs refuses them for files from before it was mounted with
+	nodatacow: use *chattr +C* on the directory of the images instead of that option.
+
+	If the VM's directory was a subvolume of btrfs, only reflinks work. Where they fail, no older copy is kept; with required, the
+	resynchronisation waits, and tries again each minute. To go on without an older copy, set auto.
 
 	The older copy needs space only for what has been overwritten since, at most as much as the VM's data. The key applies from the next
 	start of the unit. For older releases, the same applies as for *resync\_max\_mbps*.

@@ -153,6 +153,14 @@ static int link_to(int from, const char *name, int to, const char *number)
 	return errno == EPERM ? link_protected(from, name, to, number) : -1;
 }
 
+static int not_linked(struct vt_fail *fail, const char *name)
+{
+	if (errno != EXDEV)
+		return failed(fail, "cannot link", name);
+	return vt_fail(fail, -EXDEV, "cannot link %s of a subvolume; see undo in vmtwin-unit(5)",
+		       name);
+}
+
 /* Another name of the same file, and what its attributes are now. */
 static int link_file(struct cloner *c, int from, int to, const char *name, const struct stat *st)
 {
@@ -161,7 +169,7 @@ static int link_file(struct cloner *c, int from, int to, const char *name, const
 	if (st->st_mtim.tv_sec > c->last_write_s)
 		c->last_write_s = st->st_mtim.tv_sec;
 	if (link_to(from, name, to, name) < 0 || link_to(from, name, c->files, number) < 0)
-		return failed(c->fail, "cannot link", name);
+		return not_linked(c->fail, name);
 	int twin =
 	    openat(c->twins, number, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600);
 	if (twin < 0)

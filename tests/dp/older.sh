@@ -68,7 +68,10 @@ one_image() { dd if=/dev/urandom of="$1/disk" bs=1M count=24 status=none; } # DI
 with_reflinks() { mkfs.xfs -q "$1"; }
 without_reflinks() { mkfs.ext4 -qF -b 4096 -m 0 "$1"; }
 with_btrfs() { mkfs.btrfs -q "$1" >/dev/null; }
-has_btrfs() { grep -qw btrfs /proc/filesystems || modinfo btrfs >/dev/null 2>&1 || skip "this kernel has no btrfs"; }
+has_btrfs() {
+	{ grep -qw btrfs /proc/filesystems || modinfo btrfs; } >/dev/null 2>&1 || skip "this kernel has no btrfs" || return
+	command -v mkfs.btrfs >/dev/null || skip "no mkfs.btrfs"
+}
 
 # A unit on both hosts, whose workers are not started yet. [LINE...]: of its file. MKFS: who makes the file systems; FS_MIB: size of each
 # host's disk; FILL: who makes the VM's files
@@ -323,6 +326,18 @@ older_copy_is_refused() {
 	returns_to_older_copy
 }
 test_older_copy_is_refused() { older_copy_is_refused; workers_end; }
+
+# Both ways have failed. It may be the file that can't work on this disk, so the next resync tries reflinks again.
+older_copy_tries_reflinks_again() {
+	local job
+	workers_up && tidied && leaves && store_is_locked || return
+	worker start b
+	job_waits keep && kill "$job" && job_waits link && kill "$job" && shown b "SECOND green" || return
+	worker kill a
+	worker start a
+	job_waits keep && lock_ends
+}
+test_older_copy_tries_reflinks_again() { older_copy_tries_reflinks_again; workers_end; }
 
 # In the middle of a resync, something is being deleted, and that does not end.
 deletes_for_long() {

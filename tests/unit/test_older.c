@@ -347,11 +347,14 @@ static void image_without_cow_leads_back(void **state)
 /* The VM's directory was one, so `data` has another device than the store. */
 static void subvolume_leads_back(void **state)
 {
+	struct vt_fail fail = {0};
 	(void)state;
 	need_btrfs();
 	fill();
 	assert_int_equal(run("cd fs; rm -r data; btrfs -q subvolume create data; cp -a was/. data"),
 			 0);
+	assert_int_equal(vs_older_keep(store, ERA, true, &fail), -EXDEV);
+	assert_non_null(strstr(fail.text, "subvolume"));
 	keep_and_return();
 }
 

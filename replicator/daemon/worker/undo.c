@@ -168,16 +168,23 @@ static const char *reason_of(int status)
 	return had_no_space(status) ? "the disk is full" : "the log has the reason";
 }
 
+static bool shares(const struct wk_undo *u)
+{
+	return u->can && !u->failed;
+}
+
 /*
  * Sharing takes time for each extent, and an image may have millions. And a file system may refuse
  * it for single files, with all kinds of errors. Links have neither trouble, so the next try
- * (look_after) is with them.
+ * (look_after) is with them. If they fail too, nothing speaks for them any more.
  */
 static bool turns_to_links(struct worker *w, int status)
 {
-	if (!w->undo.can || status == 0 || had_no_space(status))
+	if (status == 0 || had_no_space(status))
 		return false;
-	w->undo.can = false;
+	w->undo.failed = shares(&w->undo);
+	if (!w->undo.failed)
+		return false;
 	vt_log(VT_NOTICE, w->conf.name,
 	       "no reflinks for the older copy of the data: %s. Trying a file instead",
 	       reason_of(status));
@@ -214,7 +221,7 @@ static void on_flushed(void *ctx, int res)
 		none_kept(w, "this host's copy is incomplete");
 	else if (needs_the_space(w))
 		none_kept(w, "the disk is nearly full");
-	else if (start_job(w, w->undo.can ? "keep" : "link") < 0)
+	else if (start_job(w, shares(&w->undo) ? "keep" : "link") < 0)
 		none_kept(w, "the log has the reason");
 }
 

@@ -16,7 +16,8 @@
 struct worker;
 
 struct wk_undo {
-	bool can;     /* the files' blocks can be shared, and in time */
+	bool can;     /* the files' blocks can be shared */
+	bool failed;  /* but that has failed, and links have not */
 	bool there;   /* the store has one; whether it counts: wk_undo_usable */
 	bool rest;    /* something else may have to be deleted */
 	bool foreign; /* what is there is not understood, so it is left alone */
