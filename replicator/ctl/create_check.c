@@ -168,10 +168,9 @@ static int check_store_place(const struct cc_job *job, struct vt_fail *fail)
 	if (!job->good || cd_same_place(&store, &dir))
 		return 0;
 	return vt_fail(fail, -EXDEV,
-		       "the store %s is on another file system than %s, and files are not moved "
-		       "across; leave "
-		       "out --store, or run `cp -a --sparse=always '%s' '%s/%s'` and give that "
-		       "copy as --directory",
+		       "the store %s is on another file system or subvolume than %s, and files are "
+		       "not moved across; leave out --store, or run `cp -a --sparse=always '%s' "
+		       "'%s/%s'` and give that copy as --directory",
 		       job->conf.store, job->conf.directory, job->conf.directory, job->base,
 		       job->conf.name);
 }

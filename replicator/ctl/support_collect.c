@@ -295,7 +295,8 @@ static int take_store(struct sp_job *j)
 	print_mounts(out, &j->conf);
 	note(j, "store.txt", "space on the store's file system, and its mounts");
 	int rc = finish(out);
-	TAKE(j, "files.txt", "find", j->conf.store, "-xdev", "-maxdepth", "3", "-ls");
+	/* No -xdev: `data` may be a subvolume. */
+	TAKE(j, "files.txt", "find", j->conf.store, "-maxdepth", "3", "-ls");
 	return rc;
 }
 

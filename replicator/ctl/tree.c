@@ -112,8 +112,8 @@ static int add_entry(struct reader *r, const FTSENT *e, dev_t dev)
 	}
 	if (st->st_dev != dev)
 		return vt_fail(r->fail, -EXDEV,
-			       "%s is on another file system than %s, but a unit's files must be "
-			       "on one; unmount it, or copy its files",
+			       "%s is on another file system or subvolume than %s, but a unit's "
+			       "files must be on one; unmount it, or copy its files",
 			       e->fts_path, r->dir);
 	if (e->fts_info == FTS_D && e->fts_level > VS_DEPTH_MAX)
 		return vt_fail(r->fail, -EINVAL,

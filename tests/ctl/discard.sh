@@ -96,6 +96,9 @@ kept_branches() {
 	refused 1 "is not a kept branch" discard --delete "$name" --yes
 	expect 0 "no kept branches" discard --list
 	rm "$units/$name.conf"
+	mount --bind "$units" "$fs/images/.vmtwin/$name/data/sub"
+	same "what is mounted in it is no part of it" 0 "$(discard --list | grep -c sub/vm1.conf)"
+	umount "$fs/images/.vmtwin/$name/data/sub"
 	flock -F -n "$fs/images/.vmtwin/$name/meta" sleep 60 &
 	holders+=($!)
 	sleep 0.2
@@ -124,6 +127,9 @@ kept_subvolume() {
 	cp -a "$work/stores/." "$base" && rm -r "$base/$name/data" && btrfs -q subvolume create "$base/$name/data"
 	dd if=/dev/urandom of="$base/$name/data/disk" bs=1M count=20 conv=fsync status=none
 	expect 0 "$name  20 MiB" discard --list
+	rm -r "$data" && btrfs -q subvolume snapshot "$base/$name/data" "$data"
+	support --local --output "$work/subvolume.tar.gz" >/dev/null 2>&1
+	same "support lists the files of a subvolume" 1 "$(member "$work/subvolume.tar.gz" files.txt | grep -c data/disk)"
 	expect 0 "is deleted" discard --delete "$name" --yes
 	umount "$base"
 }
