@@ -82,7 +82,8 @@ static int delete_entry(int dir, const char *name, bool linked, struct vt_fail *
 	if (fstatat(dir, name, &st, AT_SYMLINK_NOFOLLOW) < 0)
 		return errno == ENOENT ? 0 : failed(fail, name);
 	if (vt_is_mount(dir, name))
-		return vt_fail(fail, -EBUSY, "cannot delete %s: something is mounted on it", name);
+		return vt_fail(fail, -EBUSY,
+			       "cannot delete %s: something is mounted on it; unmount it", name);
 	if (S_ISDIR(st.st_mode)) {
 		int fd = openat(dir, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
 		linked |= strcmp(name, VS_FILES) == 0;

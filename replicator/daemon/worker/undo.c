@@ -170,7 +170,7 @@ static const char *reason_of(int status)
 
 static bool shares(const struct wk_undo *u)
 {
-	return u->can && !u->failed;
+	return u->can && !u->use_links;
 }
 
 /*
@@ -182,8 +182,8 @@ static bool turns_to_links(struct worker *w, int status)
 {
 	if (status == 0 || had_no_space(status))
 		return false;
-	w->undo.failed = shares(&w->undo);
-	if (!w->undo.failed)
+	w->undo.use_links = shares(&w->undo);
+	if (!w->undo.use_links)
 		return false;
 	vt_log(VT_NOTICE, w->conf.name,
 	       "no reflinks for the older copy of the data: %s. Trying a file instead",

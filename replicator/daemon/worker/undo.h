@@ -16,11 +16,11 @@
 struct worker;
 
 struct wk_undo {
-	bool can;     /* the files' blocks can be shared */
-	bool failed;  /* but that has failed, and links have not */
-	bool there;   /* the store has one; whether it counts: wk_undo_usable */
-	bool rest;    /* something else may have to be deleted */
-	bool foreign; /* what is there is not understood, so it is left alone */
+	bool can;	/* the files' blocks can be shared */
+	bool use_links; /* all the same: sharing has failed, and links have not */
+	bool there;	/* the store has one; whether it counts: wk_undo_usable */
+	bool rest;	/* something else may have to be deleted */
+	bool foreign;	/* what is there is not understood, so it is left alone */
 	struct vs_older older;
 
 	/* The source's GO. The core gets it when the older copy is kept, or when there will be
