@@ -31,7 +31,14 @@ ifeq ($(shell pkg-config --exists $(PKGS) cmocka && echo yes),yes)
 # Asked once; CPPFLAGS itself is read anew for each file.
 PKG_CFLAGS := $(shell pkg-config --cflags $(PKGS) | sed 's/-I/-isystem /g')
 CPPFLAGS += $(PKG_CFLAGS)
+# intel-ipsec-mb 1.3 or newer makes the link faster. It exists for x86-64 only, and has no file for pkg-config. NO_IPSEC_MB=1: without it.
+IPSEC_MB := $(if $(NO_IPSEC_MB),,$(shell $(CC) -dM -E -include intel-ipsec-mb.h - </dev/null 2>/dev/null | grep -q IMB_FEATURE_SELF_TEST_PASS && echo yes))
 endif
+endif
+
+ifeq ($(IPSEC_MB),yes)
+CPPFLAGS += -DVT_IPSEC_MB
+IPSEC_MB_LIBS := -lIPSec_MB
 endif
 
 # All files of a kind in folders, however deep: $(call sources,FOLDER...), $(call headers,FOLDER...).
@@ -103,6 +110,15 @@ $(BUILD)/obj/%.o: %.c Makefile
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(CPPFLAGS) $(CFLAGS) -c -o $@ $< 2>$@.said; status=$$?; cat $@.said >&2; exit $$status
 
+# The library may have come or gone since these were built. The file changes only then.
+$(call obj,replicator/link/vaes.c tests/unit/test_cipher.c): $(BUILD)/obj/ipsec-mb
+ifneq ($(file <$(BUILD)/obj/ipsec-mb),used=$(IPSEC_MB))
+.PHONY: $(BUILD)/obj/ipsec-mb
+endif
+$(BUILD)/obj/ipsec-mb:
+	@mkdir -p $(@D)
+	@echo 'used=$(IPSEC_MB)' >$@
+
 # Files of the same name in several folders: added, not replaced.
 $(LIB): $(call obj,$(LIB_SRC))
 $(CONFIG_LIB): $(call obj,$(CONFIG_LIB_SRC))
@@ -110,7 +126,7 @@ $(LIB) $(CONFIG_LIB):
 	@rm -f $@
 	$(Q)ar qcs $@ $^
 
-WORKER_LIBS := $(shell pkg-config --libs fuse3 liburing gnutls libxxhash 2>/dev/null)
+WORKER_LIBS := $(shell pkg-config --libs fuse3 liburing gnutls libxxhash 2>/dev/null) $(IPSEC_MB_LIBS)
 MASTER_LIBS := $(shell pkg-config --libs libqb libcpg libquorum libcmap libcfg libvotequorum libcorosync_common 2>/dev/null)
 FENCE_CFLAGS := $(shell pkg-config --cflags pacemaker-fencing pacemaker glib-2.0 libxml-2.0 2>/dev/null | sed 's/-I/-isystem /g') -isystem /usr/include/pacemaker
 FENCE_LIBS := -lstonithd -lcrmcommon $(shell pkg-config --libs glib-2.0 2>/dev/null)
@@ -271,7 +287,7 @@ check-model: $(BUILD)/tests/model
 	$(if $(MUTATE),BUILD=$(BUILD) tests/mutants/run model $(if $(filter third,$(MUTATE)),--third 0),$(BUILD)/tests/model $(MODEL_OPTIONS) -j 2)
 check-mutants: $(BUILD)/tests/model
 	BUILD=$(BUILD) tests/mutants/run model --third 0
-check-mutants-config: $(addprefix $(BUILD)/tests/unit/test_,merge vm_disks vm_saved vm_verdict store rw many_files withhold map_lives map_file ahead worker_ahead worker_pause by_map changes map_next verify resync_copy resync_holes log log_path stages)
+check-mutants-config: $(addprefix $(BUILD)/tests/unit/test_,merge vm_disks vm_saved vm_verdict store rw many_files withhold map_lives map_file ahead worker_ahead worker_pause by_map changes map_next verify resync_copy resync_holes log log_path stages cipher tls)
 	BUILD=$(BUILD) tests/mutants/run config
 	BUILD=$(BUILD) tests/mutants/run vm
 	BUILD=$(BUILD) tests/mutants/run path

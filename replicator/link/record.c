@@ -14,7 +14,6 @@
 #include <string.h>
 
 enum { TYPE_HANDSHAKE = 22, TYPE_DATA = 23 };
-#define TAG 16
 #define KEY_UPDATE 24 /* a message of the handshake that comes later: 24, length u24, wanted u8 */
 #define KEY_UPDATE_SIZE 5
 /* Of a record: data, its type, and zeroes that fill it up. */
@@ -133,12 +132,9 @@ static int take_keys(struct tl_session *s, struct tl_keys *keys)
 		rc = GNUTLS_E_INTERNAL_ERROR;
 	if (rc)
 		return rc;
-	if (keys->aead)
-		gnutls_aead_cipher_deinit(keys->aead);
-	keys->aead = NULL;
 	memcpy(keys->iv, iv.data, TL_NONCE);
 	keys->seq = be64toh(seq);
-	return gnutls_aead_cipher_init(&keys->aead, gnutls_cipher_get(s->gnutls), &key);
+	return tl_cipher_begin(&keys->cipher, gnutls_cipher_get(s->gnutls), &key);
 }
 
 /* GnuTLS has not seen the records that passed here. It goes on from their numbers: one that is used
@@ -180,10 +176,8 @@ int tl_records_begin(struct tl_session *s)
 
 void tl_records_end(struct tl_session *s)
 {
-	if (s->outgoing.aead)
-		gnutls_aead_cipher_deinit(s->outgoing.aead);
-	if (s->incoming.aead)
-		gnutls_aead_cipher_deinit(s->incoming.aead);
+	tl_cipher_end(&s->outgoing.cipher);
+	tl_cipher_end(&s->incoming.cipher);
 	if (s->plain)
 		explicit_bzero(s->plain, PLAIN_MAX);
 	free(s->plain);
@@ -205,21 +199,18 @@ static uint8_t *stage(struct tl_session *s)
 	return c ? c->bytes + c->len + TL_HEAD + s->staged : NULL;
 }
 
-/* The record that is being filled gets its header, for `length` bytes of plaintext. */
-static uint8_t *begin_record(struct tl_session *s, size_t length, uint8_t nonce[TL_NONCE])
+/* Ends the record that is being filled. Its data is staged there, or lies in the caller's buffer.
+ */
+static void seal(struct tl_session *s, const uint8_t *data, size_t length, uint8_t last)
 {
-	uint8_t *record = s->tail->bytes + s->tail->len;
-	size_t sealed = length + TAG;
+	uint8_t nonce[TL_NONCE], *record = s->tail->bytes + s->tail->len;
+	size_t sealed = length + TL_TAIL;
 	record[0] = TYPE_DATA;
 	record[1] = record[2] = 3; /* TLS 1.2, as far as others on the way can see */
 	record[3] = (uint8_t)(sealed >> 8);
 	record[4] = (uint8_t)sealed;
 	make_nonce(&s->outgoing, nonce);
-	return record;
-}
-
-static void end_record(struct tl_session *s, int rc, size_t sealed)
-{
+	int rc = tl_cipher_seal(&s->outgoing.cipher, nonce, record, data, length, last);
 	if (rc == 0 && s->queued > TL_OUT_MAX)
 		rc = GNUTLS_E_PUSH_ERROR;
 	if (rc) {
@@ -233,39 +224,15 @@ static void end_record(struct tl_session *s, int rc, size_t sealed)
 		s->renew = true;
 }
 
-/* Makes a record of what is staged, with zeroes up to `size` of plaintext. */
-static void seal(struct tl_session *s, size_t size)
-{
-	uint8_t nonce[TL_NONCE];
-	size_t length = size + 1, sealed = length + TAG;
-	uint8_t *record = begin_record(s, length, nonce), *plain = record + TL_HEAD;
-	memset(plain + s->staged, 0, length - s->staged);
-	plain[s->staged] = TYPE_DATA;
-	int rc = gnutls_aead_cipher_encrypt(s->outgoing.aead, nonce, TL_NONCE, record, TL_HEAD, TAG,
-					    plain, length, plain, &sealed);
-	end_record(s, rc, sealed);
-}
-
-/* A full record straight from the caller's buffer. With the plaintext in two parts GnuTLS goes over
- * it twice, but in pieces that stay in the cache: that costs less than copying it first. */
-static void seal_full(struct tl_session *s, const uint8_t *data)
-{
-	uint8_t nonce[TL_NONCE], type = TYPE_DATA;
-	size_t sealed = TL_RECORD + TL_TAIL;
-	uint8_t *record = begin_record(s, TL_RECORD + 1, nonce);
-	const giovec_t head = {.iov_base = record, .iov_len = TL_HEAD};
-	const giovec_t plain[] = {{.iov_base = (void *)data, .iov_len = TL_RECORD},
-				  {.iov_base = &type, .iov_len = 1}};
-	int rc = gnutls_aead_cipher_encryptv(s->outgoing.aead, nonce, TL_NONCE, &head, 1, TAG,
-					     plain, 2, record + TL_HEAD, &sealed);
-	end_record(s, rc, sealed);
-}
-
+/* Makes a record of what is staged and its type, with as many zeroes as `size` is more. */
 static void flush(struct tl_session *s, size_t size)
 {
 	if (s->staged == 0 || s->failed)
 		return;
-	seal(s, size);
+	uint8_t *plain = s->tail->bytes + s->tail->len + TL_HEAD;
+	plain[s->staged] = TYPE_DATA;
+	memset(plain + s->staged + 1, 0, size - s->staged);
+	seal(s, plain, size, plain[size]);
 }
 
 void tl_flush(struct tl_session *s)
@@ -291,7 +258,7 @@ void tl_write(struct tl_session *s, const void *data, size_t n)
 			return;
 		}
 		if (part == TL_RECORD) {
-			seal_full(s, from);
+			seal(s, from, TL_RECORD, TYPE_DATA);
 		} else {
 			memcpy(to, from, part);
 			s->staged += part;
@@ -321,7 +288,7 @@ void tl_alert(struct tl_session *s)
 	if (!s->error || s->failed)
 		return;
 	int error = s->error;
-	if (s->outgoing.aead)
+	if (tl_cipher_has_key(&s->outgoing.cipher))
 		lend_keys(s);
 	if (!s->failed)
 		gnutls_alert_send_appropriate(s->gnutls, error);
@@ -354,7 +321,7 @@ static ssize_t next_record(const struct tl_session *s)
 	if (have < TL_HEAD)
 		return -EAGAIN;
 	size_t size = TL_HEAD + ((size_t)in[3] << 8 | in[4]);
-	if (size > TL_HEAD + PLAIN_MAX + TAG)
+	if (size > TL_HEAD + PLAIN_MAX + TL_TAG)
 		return -EPROTO;
 	return have < size ? -EAGAIN : (ssize_t)size;
 }
@@ -365,12 +332,11 @@ static ssize_t open_record(struct tl_session *s, size_t size, uint8_t *to)
 	struct tl_keys *keys = &s->incoming;
 	const uint8_t *record = s->in + s->in_pos;
 	uint8_t nonce[TL_NONCE];
-	if (record[0] != TYPE_DATA || size <= TL_HEAD + TAG)
+	if (record[0] != TYPE_DATA || size <= TL_HEAD + TL_TAG)
 		return -1;
-	size_t length = size - TL_HEAD - TAG;
+	size_t length = size - TL_HEAD - TL_TAG;
 	make_nonce(keys, nonce);
-	if (gnutls_aead_cipher_decrypt(keys->aead, nonce, TL_NONCE, record, TL_HEAD, TAG,
-				       record + TL_HEAD, size - TL_HEAD, to, &length) != 0)
+	if (!tl_cipher_open(&keys->cipher, nonce, record, length, to))
 		return -1;
 	while (length > 0 && to[length - 1] == 0) /* what filled it up */
 		length--;
@@ -428,7 +394,7 @@ ssize_t tl_read(struct tl_session *s, void *data, size_t n)
 		if (size < 0)
 			return size;
 		/* The plaintext is longer than the data: its type, and what fills it up. */
-		bool fits = (size_t)size <= TL_HEAD + TAG + n;
+		bool fits = (size_t)size <= TL_HEAD + TL_TAG + n;
 		ssize_t got = open_record(s, (size_t)size, fits ? data : s->plain);
 		if (got > 0 && fits)
 			return got;

@@ -2,12 +2,11 @@
 /*
  * TLS 1.3 with a pre-shared key and (EC)DHE over memory: what the socket received is put in, what
  * it shall send is taken out; nothing here touches a socket. Never kernel TLS. Private to the link.
- * tls.c: keys, sessions and the handshake. record.c: data.
+ * tls.c: keys, sessions and the handshake. record.c: data. cipher.c: what encrypts it.
  */
 #ifndef VMTWIN_LINK_TLS_H
 #define VMTWIN_LINK_TLS_H
 
-#include <gnutls/crypto.h>
 #include <gnutls/gnutls.h>
 #include <stdbool.h>
 #include <stddef.h>
@@ -15,10 +14,10 @@
 #include <sys/types.h>
 #include <sys/uio.h>
 
+#include "link/cipher.h"
+
 #define TL_RECORD 16384		/* plaintext of one full record */
-#define TL_HEAD 5		/* before it: type, version, length */
-#define TL_TAIL 17		/* after it: the type of the plaintext, and the tag */
-#define TL_NONCE 12		/* bytes, of every cipher of TLS 1.3 */
+#define TL_TAIL (1 + TL_TAG)	/* after it: the type of the plaintext, and the tag */
 #define TL_IN_SIZE (256u << 10) /* ciphertext of one receive */
 /* Ciphertext waiting to be sent is kept in chunks of some full records. */
 #define TL_CHUNK ((size_t)16 * (TL_HEAD + TL_RECORD + TL_TAIL))
@@ -34,7 +33,7 @@ struct tl_chunk {
 
 /* What protects the records of one direction. */
 struct tl_keys {
-	gnutls_aead_cipher_hd_t aead;
+	struct tl_cipher cipher;
 	uint8_t iv[TL_NONCE];
 	uint64_t seq; /* of the next record */
 };

@@ -29,44 +29,34 @@ gnutls_cipher_algorithm_t gnutls_cipher_get(gnutls_session_t s)
 	(void)s;
 	return GNUTLS_CIPHER_AES_128_GCM;
 }
-int gnutls_aead_cipher_init(gnutls_aead_cipher_hd_t *h, gnutls_cipher_algorithm_t cipher,
-			    const gnutls_datum_t *key)
+int tl_cipher_begin(struct tl_cipher *c, gnutls_cipher_algorithm_t algorithm,
+		    const gnutls_datum_t *key)
 {
-	(void)h, (void)cipher, (void)key;
+	(void)c, (void)algorithm, (void)key;
 	return 0;
 }
-void gnutls_aead_cipher_deinit(gnutls_aead_cipher_hd_t h)
+void tl_cipher_end(struct tl_cipher *c)
 {
-	(void)h;
+	(void)c;
 }
-int gnutls_aead_cipher_encrypt(gnutls_aead_cipher_hd_t h, const void *nonce, size_t nonce_len,
-			       const void *auth, size_t auth_len, size_t tag_size,
-			       const void *ptext, size_t ptext_len, void *ctext, size_t *ctext_len)
+bool tl_cipher_has_key(const struct tl_cipher *c)
 {
-	(void)h, (void)nonce, (void)nonce_len, (void)auth, (void)auth_len;
-	memmove(ctext, ptext, ptext_len);
-	memset((uint8_t *)ctext + ptext_len, 0, tag_size);
-	*ctext_len = ptext_len + tag_size;
-	return 0;
+	(void)c;
+	return true;
 }
-int gnutls_aead_cipher_encryptv(gnutls_aead_cipher_hd_t h, const void *nonce, size_t nonce_len,
-				const giovec_t *auth, int auths, size_t tag_size,
-				const giovec_t *iov, int iovs, void *ctext, size_t *ctext_len)
+int tl_cipher_seal(const struct tl_cipher *c, const uint8_t nonce[TL_NONCE], uint8_t *record,
+		   const uint8_t *plain, size_t length, uint8_t last)
 {
-	(void)h, (void)nonce, (void)nonce_len, (void)auth, (void)auths, (void)iov, (void)iovs,
-	    (void)ctext;
-	*ctext_len = tag_size;
+	(void)c, (void)nonce, (void)record, (void)plain, (void)length, (void)last;
 	return GNUTLS_E_ENCRYPTION_FAILED; /* nothing is sent here */
 }
-int gnutls_aead_cipher_decrypt(gnutls_aead_cipher_hd_t h, const void *nonce, size_t nonce_len,
-			       const void *auth, size_t auth_len, size_t tag_size,
-			       const void *ctext, size_t ctext_len, void *ptext, size_t *ptext_len)
+bool tl_cipher_open(const struct tl_cipher *c, const uint8_t nonce[TL_NONCE], const uint8_t *record,
+		    size_t length, uint8_t *to)
 {
-	(void)h, (void)nonce, (void)nonce_len, (void)auth, (void)auth_len;
-	require(ctext_len > tag_size && *ptext_len >= ctext_len - tag_size);
-	memcpy(ptext, ctext, ctext_len - tag_size);
-	*ptext_len = ctext_len - tag_size;
-	return *(const uint8_t *)ctext & 1 ? 0 : GNUTLS_E_DECRYPTION_FAILED;
+	(void)c, (void)nonce;
+	require(length > 0 && record + TL_HEAD + length + TL_TAG <= session->in + session->in_len);
+	memcpy(to, record + TL_HEAD, length);
+	return record[TL_HEAD] & 1;
 }
 int gnutls_session_key_update(gnutls_session_t s, unsigned flags)
 {

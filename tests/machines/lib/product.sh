@@ -53,17 +53,18 @@ released_make() { # RELEASE
 
 is_own() { [ "$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)" = "$1" ]; }
 
-# A tree of another release than this machine's, with what it takes to build. Kept.
+# A tree of another release than this machine's, with what it takes to build. Kept as long as that is the same.
 builder_make() { # RELEASE
 	local tree=$machines_base/builders/$1 needs
-	[ ! -d "$tree" ] || return 0
-	say "making a tree of Debian $1 to build in (once)"
-	rm -rf "$tree.new"
 	needs=$("$repo/packaging/deps" list deb | tr '\n' ' ')
+	[ "$(cat "$tree/needs" 2>/dev/null)" != "$needs" ] || return 0
+	say "making a tree of Debian $1 to build in (once)"
+	rm -rf "$tree" "$tree.new"
 	# shellcheck disable=SC2086 # words
 	tree_download "$1" $needs
 	tree_copy "$1" "$tree.new" && printf '#!/bin/sh\nexit 101\n' >"$tree.new/usr/sbin/policy-rc.d" && chmod 755 "$tree.new/usr/sbin/policy-rc.d" &&
-		in_tree "$tree.new" "DEBIAN_FRONTEND=noninteractive apt-get -q -y install $needs" && mv "$tree.new" "$tree"
+		in_tree "$tree.new" "DEBIAN_FRONTEND=noninteractive apt-get -q -y install $needs" &&
+		echo "$needs" >"$tree.new/needs" && mv "$tree.new" "$tree"
 }
 
 # Its mounts are its own.
