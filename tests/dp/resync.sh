@@ -80,7 +80,7 @@ resync_of() {
 		"green after $ms ms, disk and link need $need ms"
 	# A few mebibytes take less time than a worker's start.
 	[ "$ms" -le $((need * $2 + (dirty < 64 * 1048576 ? 200 : 0))) ] || say "warning: more than $2 times that; docs/PERFORMANCE.md says what is usual"
-	[ "$ms" -le $((need * 10 + 1000)) ] || tail -n 20 "$WORK/err" # it stood still: where?
+	[ "$ms" -le $((need * 4 + 1000)) ] || tail -n 20 "$WORK/err" # it stood still: where?
 	[ $((sent * 100)) -le $((dirty * 105)) ] || fail "$sent bytes were sent" || return
 	[ $((on_a * 10)) -le $((dirty * 11)) ] || fail "a read $on_a bytes" || return
 	[ $((on_b * 10)) -le $((dirty * 21)) ] || fail "b read $on_b bytes"
