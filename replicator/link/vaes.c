@@ -19,7 +19,7 @@ struct tl_vaes {
 /* The library's functions for this processor; kept until the process ends. */
 static IMB_MGR *library;
 
-/* Without these instructions GnuTLS does as well. Old processors are told without the library. */
+/* NULL on a processor without these instructions: GnuTLS encrypts there. */
 static IMB_MGR *open_library(void)
 {
 	IMB_MGR *m = __builtin_cpu_supports("vpclmulqdq") ? alloc_mb_mgr(0) : NULL;
