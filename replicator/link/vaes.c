@@ -51,7 +51,10 @@ void tl_vaes_free(struct tl_vaes *v)
 	free(v);
 }
 
-/* A call that the library refuses does nothing: the plaintext would be sent. */
+/*
+ * A call that the library refuses does nothing: the plaintext would be sent, and the next call
+ * would work on a record that was never begun.
+ */
 static bool was_done(void)
 {
 	return imb_get_errno(library) == 0;
@@ -62,13 +65,16 @@ bool tl_vaes_seal(struct tl_vaes *v, const uint8_t nonce[TL_NONCE], uint8_t *rec
 {
 	uint8_t *body = record + TL_HEAD;
 	IMB_AES128_GCM_INIT(library, &v->key, &v->record, nonce, record, TL_HEAD);
-	bool done = was_done();
+	if (!was_done())
+		return false;
 	IMB_AES128_GCM_ENC_UPDATE(library, &v->key, &v->record, body, data, length);
-	done &= was_done();
+	if (!was_done())
+		return false;
 	IMB_AES128_GCM_ENC_UPDATE(library, &v->key, &v->record, body + length, &last, 1);
-	done &= was_done();
+	if (!was_done())
+		return false;
 	IMB_AES128_GCM_ENC_FINALIZE(library, &v->key, &v->record, body + length + 1, TL_TAG);
-	return done && was_done();
+	return was_done();
 }
 
 bool tl_vaes_open(struct tl_vaes *v, const uint8_t nonce[TL_NONCE], const uint8_t *record,
