@@ -19,6 +19,13 @@ static const uint8_t nonce[TL_NONCE] = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12};
 static uint8_t secret[32] = {7, 6, 5};
 static uint8_t plain[TL_RECORD + 1];
 
+/* In place of the one of GnuTLS: no host of a test can be put into that mode. */
+static bool fips_mode;
+unsigned gnutls_fips140_mode_enabled(void)
+{
+	return fips_mode;
+}
+
 static gnutls_datum_t key_of(gnutls_cipher_algorithm_t algorithm)
 {
 	return (gnutls_datum_t){secret, (unsigned)gnutls_cipher_get_key_size(algorithm)};
@@ -110,8 +117,7 @@ static void vaes_is_used_where_it_can_be(void **state)
 #ifdef VT_IPSEC_MB
 	unsigned a, b, features, d;
 	can = __get_cpuid_count(7, 0, &a, &b, &features, &d) && features & bit_VAES &&
-	      features & bit_VPCLMULQDQ && __builtin_cpu_supports("avx512vl") &&
-	      !gnutls_fips140_mode_enabled();
+	      features & bit_VPCLMULQDQ && __builtin_cpu_supports("avx512vl");
 #endif
 	assert_int_equal(tl_cipher_begin(&c, GNUTLS_CIPHER_AES_128_GCM, &key), 0);
 	assert_int_equal(c.vaes != NULL, can);
@@ -122,12 +128,27 @@ static void vaes_is_used_where_it_can_be(void **state)
 	tl_cipher_end(&c);
 }
 
+static void fips_mode_stays_with_gnutls(void **state)
+{
+	struct tl_cipher c = {0};
+	gnutls_datum_t key = key_of(GNUTLS_CIPHER_AES_128_GCM);
+	(void)state;
+	fips_mode = true;
+	int rc = tl_cipher_begin(&c, GNUTLS_CIPHER_AES_128_GCM, &key);
+	fips_mode = false;
+	assert_int_equal(rc, 0);
+	assert_null(c.vaes);
+	assert_non_null(c.aead);
+	tl_cipher_end(&c);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(the_bytes_of_gnutls),
 	    cmocka_unit_test(each_bit_counts),
 	    cmocka_unit_test(vaes_is_used_where_it_can_be),
+	    cmocka_unit_test(fips_mode_stays_with_gnutls),
 	};
 	return cmocka_run_group_tests(tests, fill, NULL);
 }
