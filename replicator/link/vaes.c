@@ -32,6 +32,15 @@ static IMB_MGR *open_library(void)
 	return NULL;
 }
 
+/*
+ * A call that the library refuses does nothing: the plaintext would be sent, and the next call
+ * would work on a key or a record that was never set up.
+ */
+static bool was_done(void)
+{
+	return imb_get_errno(library) == 0;
+}
+
 struct tl_vaes *tl_vaes_new(const uint8_t key[TL_VAES_KEY])
 {
 	static bool tried;
@@ -39,9 +48,13 @@ struct tl_vaes *tl_vaes_new(const uint8_t key[TL_VAES_KEY])
 		library = open_library();
 	tried = true;
 	struct tl_vaes *v = library ? aligned_alloc(_Alignof(struct tl_vaes), sizeof *v) : NULL;
-	if (v)
-		IMB_AES128_GCM_PRE(library, key, &v->key);
-	return v;
+	if (!v)
+		return NULL;
+	IMB_AES128_GCM_PRE(library, key, &v->key);
+	if (was_done())
+		return v;
+	tl_vaes_free(v);
+	return NULL;
 }
 
 void tl_vaes_free(struct tl_vaes *v)
@@ -49,15 +62,6 @@ void tl_vaes_free(struct tl_vaes *v)
 	if (v)
 		explicit_bzero(v, sizeof *v);
 	free(v);
-}
-
-/*
- * A call that the library refuses does nothing: the plaintext would be sent, and the next call
- * would work on a record that was never begun.
- */
-static bool was_done(void)
-{
-	return imb_get_errno(library) == 0;
 }
 
 bool tl_vaes_seal(struct tl_vaes *v, const uint8_t nonce[TL_NONCE], uint8_t *record,

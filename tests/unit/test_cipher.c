@@ -7,6 +7,7 @@
 #endif
 
 #include "link/tls.h"
+#include "link/vaes.h"
 
 #define RECORD_MOST (TL_HEAD + TL_RECORD + TL_TAIL)
 #define GUARD 64 /* bytes behind a record or a plaintext: no sanitizer sees into the libraries */
@@ -124,6 +125,7 @@ static void vaes_is_used_where_it_can_be(void **state)
 	if (can) { /* the library refuses this call and leaves the plaintext: that must not pass */
 		uint8_t record[TL_HEAD + 1 + TL_TAIL] = {0};
 		assert_int_not_equal(tl_cipher_seal(&c, NULL, record, record + TL_HEAD, 1, 23), 0);
+		assert_null(tl_vaes_new(NULL));
 	}
 	tl_cipher_end(&c);
 }
