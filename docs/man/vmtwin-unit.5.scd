@@ -118,7 +118,8 @@ digit. For *vmtwin-config*(8) it must start with a letter.
 *resync_max_mbps*
 	Limit for a resynchronisation, in megabits per second. Example: 800 lets it compare 100 MB/s. Data that differs counts twice,
 	so it is sent at 50 MB/s. Only the file on the host that has the VM counts. A change is applied within 5 s, also during a
-	resynchronisation. The VM's own disk accesses go first in any case. 0 to 1000000. Default: 0, no limit.
+	resynchronisation; if the file has an error, the log says so and the limit stays. The VM's own disk accesses go first in any
+	case. 0 to 1000000. Default: 0, no limit.
 
 	An older release refuses a file with this key, and a running VM may be stopped. Never write it into the file on a host with such a
 	release, and remove it on both hosts before you go back to one.

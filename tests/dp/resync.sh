@@ -173,6 +173,18 @@ first_sync() {
 }
 test_resync_first() { first_sync; workers_end; }
 
+# The operator mistypes the limit during a resync, and corrects it.
+limit_is_mistyped() {
+	local i said="vm1.conf:[0-9]*: resync_max_mbps = '1M': .*; resync_max_mbps stays 8;"
+	workers_up && resync_begins || return
+	sed -i 's/^resync_max_mbps.*/resync_max_mbps = 1M/' "$(host a)/units/vm1.conf"
+	for ((i = 0; i < 300 && $(grep -c "$said" "$WORK/err") == 0; i++)); do sleep 0.1; done
+	sed -i /resync_max/d "$(host a)/units/vm1.conf"
+	shown b "SECOND green" || return
+	[ "$(grep -c "$said" "$WORK/err")" = 1 ] || fail "the error is not logged once"
+}
+test_resync_limit_is_mistyped() { limit_is_mistyped; workers_end; }
+
 # Until it was noticed.
 link_is_cut() {
 	local i

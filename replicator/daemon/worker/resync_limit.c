@@ -8,15 +8,21 @@
 void wk_resync_limit(struct worker *w, uint64_t now)
 {
 	struct vt_unitconf conf;
+	struct vt_fail why;
 	bool source = w->core.phase == VC_SOURCE;
 	if (!source || (w->limit_ns && now - w->limit_ns < READ_NS)) {
 		w->limit_ns = source ? w->limit_ns : 0;
 		return;
 	}
 	w->limit_ns = now;
-	/* What is wrong with a file that was changed is reported when the unit starts, and by
-	 * vmtwin-config check. */
-	if (vt_unitconf_load(&conf, w->conf_dir, w->conf.name, NULL) < 0)
+	bool wrong = vt_unitconf_load(&conf, w->conf_dir, w->conf.name, &why) < 0;
+	if (wrong && !w->limit_unread)
+		vt_log(VT_WARN, w->conf.name,
+		       "%s; resync_max_mbps stays %u; correct the file, or the unit will not start "
+		       "again on this host",
+		       why.text, w->conf.resync_max_mbps);
+	w->limit_unread = wrong;
+	if (wrong)
 		return;
 	if (conf.resync_max_mbps != w->conf.resync_max_mbps)
 		vt_log(VT_NOTICE, w->conf.name, "resync_max_mbps is now %u", conf.resync_max_mbps);

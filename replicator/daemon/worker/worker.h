@@ -145,6 +145,7 @@ struct worker {
 	bool shown_busy; /* what is shown has numbers that are over when it is done */
 	uint64_t shown_ns;
 	uint64_t limit_ns; /* when resync_max_mbps was read; 0: not in this resync */
+	bool limit_unread; /* the file was wrong then, and that was logged */
 	bool shown_valid;
 	struct vc_view since_view; /* what has been so since since_text, by the wall clock */
 	char since_text[32];	   /* "": nothing seen yet */
