@@ -122,8 +122,9 @@ static void tell_difference(const struct vt_kv *page, long i)
 	snprintf(file, sizeof file, "%s", value(page, i, "file"));
 	vt_plain(file);
 	printf("  %s", file[0] ? file : "the unit's directory");
+	unsigned long long from = strtoull(value(page, i, "from"), NULL, 10);
 	if (to[0])
-		printf(", byte %s to %s", value(page, i, "from"), to);
+		printf(", offset %llu, length %llu", from, strtoull(to, NULL, 10) - from);
 	if (strcmp(kind, "content") == 0)
 		fputs(": the content differs", stdout);
 	else if (strcmp(kind, "missing") == 0)

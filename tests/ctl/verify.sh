@@ -53,9 +53,9 @@ test_verify() {
 		f1.kind=missing 'f1.file=say "no"' f1.repaired=0 f2.kind=unreadable f2.file=b f2.from=0 f2.to=65536 f2.repaired=0 \
 		'f2.error=Input/output error' >"$replay_dir/verify-look.0"
 	expect 2 "unit vm1: 4 differences between h1 and h2" "${verify[@]}" --repair
-	expect 2 "disk.raw, byte 4096 to 4097: the content differs; repaired, the replaced bytes are in file 1" "${verify[@]}" --repair
+	expect 2 "disk.raw, offset 4096, length 1: the content differs; repaired, the replaced bytes are in file 1" "${verify[@]}" --repair
 	expect 2 'say "no": missing on h2' "${verify[@]}" --repair
-	expect 2 "b, byte 0 to 65536: cannot be read on h2: Input/output error" "${verify[@]}" --repair
+	expect 2 "b, offset 0, length 65536: cannot be read on h2: Input/output error" "${verify[@]}" --repair
 	expect 2 "and 1 more, which were not repaired" "${verify[@]}" --repair
 	expect 2 "h2 received the bytes of h1, because the VM reads those" "${verify[@]}" --repair
 	expect 2 "vmtwin verify vm1 --delete 20260131-030000" "${verify[@]}" --repair

@@ -18,8 +18,8 @@ check "the copies are the same" says 0 "both copies are the same on $primary and
 check "the other host sends the operator here" says 5 "run .vmtwin verify vm1. on the host that has it" on "$second" timeout 15 vmtwin verify vm1
 check "a file beside the images" on "$primary" dd if=/dev/urandom of="$vm_dir/extra" bs=1M count=200 conv=fsync status=none
 check "one byte changes on $second" flip "$second"
-check "it is found" says 2 "extra, byte 1234567 to 1234568: the content differs" "${verify[@]}"
-check "and repaired" says 2 "extra, byte 1234567 to 1234568: the content differs; repaired" "${verify[@]}" --repair
+check "it is found" says 2 "extra, offset 1234567, length 1: the content differs" "${verify[@]}"
+check "and repaired" says 2 "extra, offset 1234567, length 1: the content differs; repaired" "${verify[@]}" --repair
 check "the copies are the same again" says 0 "both copies are the same" "${verify[@]}"
 check "the replaced byte is kept" says 0 "bytes 1234567 to 1234568 of extra, as $second had them" "${verify[@]}" --list
 "${verify[@]}" >"$world/verify" 2>&1 &
@@ -36,6 +36,6 @@ right=$(byte_on "$second")
 check "one byte changes on $primary" flip "$primary"
 check "the VM is moved to the good copy" on "$primary" timeout 120 vmtwin move vm1
 check "PRIM and SECOND green again" becomes_green || exit
-check "it is repaired from there" says 2 "extra, byte 1234567 to 1234568: the content differs; repaired" on "$second" timeout 300 vmtwin verify vm1 --repair
+check "it is repaired from there" says 2 "extra, offset 1234567, length 1: the content differs; repaired" on "$second" timeout 300 vmtwin verify vm1 --repair
 check "both have the right byte" test "$(byte_on "$primary") $(byte_on "$second")" = "${right:-none} $right"
 check "$(verdict)" nothing_lost
