@@ -249,7 +249,7 @@ static void print_done(const struct cc_job *job, bool immutable)
 		       "nobody has changed the definition\n",
 		       doubt.text);
 	printf("  next: run the same command on %s if you have not done so; then create the "
-	       "cluster's resources, see vmtwin(8), EXAMPLES\n",
+	       "cluster's resources unless they exist, see vmtwin(8), EXAMPLES\n",
 	       other);
 }
 
