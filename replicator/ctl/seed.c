@@ -92,12 +92,17 @@ static void tell_done(const struct cs_job *j)
 		       "run; the directory that you gave was not read)",
 		       unit, j->fresh);
 	else
-		printf("unit %s: the copy was accepted", unit);
+		printf("unit %s: the copy was accepted; %s %s", unit, j->from,
+		       j->copies ? "stays as it is" : "was moved into the store");
 	puts(". It counts as complete only when it has been compared with the other host's.");
 	if (j->started)
 		printf("  that happens now; to see the progress, run `vmtwin status %s`\n", unit);
 	else
 		puts("  that happens when the unit is started here");
+	if (j->undefined)
+		printf("  note: there is no %s.xml among the files; if they are not this VM's, all "
+		       "data crosses the network\n",
+		       j->conf.domain);
 	if (j->old[0])
 		printf("  the incomplete copy that was here is kept in %s; delete it when the new "
 		       "one is up to date\n",
@@ -111,7 +116,9 @@ static int run_seed(const struct vt_command *cmd, int argc, char **argv)
 {
 	struct cs_job j = {.unit_dir = VT_UNIT_DIR};
 	struct vt_fail fail = {0};
-	const struct vt_option_into options[] = {{"unit-dir", &j.unit_dir, NULL}, {0}};
+	const struct vt_option_into options[] = {{"move", NULL, &j.move},
+						 {"unit-dir", &j.unit_dir, NULL},
+						 {0}};
 	int c = vt_options(cmd, argc, argv, options);
 	if (c != VT_OPTION_END)
 		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
@@ -135,12 +142,14 @@ const struct vt_command ctl_seed = {
     .name = "seed",
     .summary = "accept a copy that was brought by hand",
     .help =
-	"Usage: vmtwin seed UNIT DIRECTORY\n\n"
+	"Usage: vmtwin seed UNIT DIRECTORY [--move]\n\n"
 	"Run it on the host that is to get a copy, after 'vmtwin create'. DIRECTORY has the VM's\n"
 	"files as they were on the other host, brought on a disk or by rsync. They may be old:\n"
 	"everything is compared, and only differences cross the network.\n\n"
-	"On the store's file system the files are moved, otherwise copied. A complete copy on\n"
-	"this host is never replaced. If the command was interrupted, run it again.\n\n"
+	"The files are copied into the store. A complete copy on this host is never replaced.\n"
+	"If the command was interrupted, run it again.\n\n"
+	"  --move           move them if they are on the store's file system; this needs no space\n"
+	"                   and no time, but files that the other host lacks are lost\n"
 	"  --unit-dir DIR   directory of the unit files (default: " VT_UNIT_DIR ")\n\n"
 	"Exit codes: 0 done, 1 refused or failed, 64 wrong usage.\n",
     .run = run_seed,

@@ -27,6 +27,7 @@
 struct cs_job {
 	struct vt_unitconf conf;
 	const char *unit_dir;
+	bool move;		/* the operator gives the directory up */
 	char from[CD_PATH_MAX]; /* the brought copy, without links in its path */
 	char data[CD_PATH_MAX], meta[CD_PATH_MAX];
 	char part[CD_PATH_MAX], fresh[CD_PATH_MAX], empty[CD_PATH_MAX];
@@ -34,7 +35,8 @@ struct cs_job {
 	bool started;	       /* vmtwind runs the unit here */
 	bool resumed;	       /* an earlier run had got as far as seed.new */
 	bool finished;	       /* ... and had exchanged it */
-	bool copies;	       /* it is on another file system, or may be a kept copy */
+	bool copies;	       /* unless it is given up, can be renamed and is no kept copy */
+	bool undefined;	       /* the VM's definition is not among the files */
 	struct ct_tree tree;
 };
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What `vmtwin seed` looks at before it changes anything. */
+#include <dirent.h>
 #include <errno.h>
 #include <fts.h>
 #include <stdio.h>
@@ -7,6 +8,7 @@
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
+#include <unistd.h>
 
 #include "base/dir.h"
 #include "ctl/ask.h"
@@ -94,7 +96,7 @@ static int check_others(struct cs_job *j, struct vt_fail *fail)
 	return rc;
 }
 
-static int check_room(const struct cs_job *j, struct vt_fail *fail)
+static int check_room(const struct cs_job *j, bool movable, struct vt_fail *fail)
 {
 	struct statvfs fs;
 	char needed[32], there[32];
@@ -107,8 +109,10 @@ static int check_room(const struct cs_job *j, struct vt_fail *fail)
 	fk_size_text(needed, sizeof needed, j->tree.bytes);
 	fk_size_text(there, sizeof there, room);
 	return vt_fail(fail, -ENOSPC,
-		       "%s has %s free, but the copy in %s needs %s; nothing was changed",
-		       j->conf.store, there, j->from, needed);
+		       "%s has %s free, but the copy in %s needs %s; free some space%s; nothing "
+		       "was changed",
+		       j->conf.store, there, j->from, needed,
+		       movable ? ", or add --move if that directory is not needed any more" : "");
 }
 
 /* The unit would not start with one (store.h). */
@@ -131,6 +135,44 @@ static int refuse_nodes(const struct cs_job *j, struct vt_fail *fail)
 	return rc;
 }
 
+static bool has_definition(const struct cs_job *j, const char *dir)
+{
+	char path[CD_PATH_MAX + sizeof j->conf.domain + 8];
+	snprintf(path, sizeof path, "%s/%s.xml", dir, j->conf.domain);
+	return access(path, F_OK) == 0;
+}
+
+/* As rsync leaves them if the slash after its source is forgotten. */
+static bool defined_below(const struct cs_job *j, char *below)
+{
+	bool found = false;
+	DIR *d = opendir(j->from);
+	for (const struct dirent *e; d && !found && (e = readdir(d));)
+		found = e->d_name[0] != '.' && cd_join(below, j->from, e->d_name) == 0 &&
+			has_definition(j, below);
+	if (d)
+		closedir(d);
+	return found;
+}
+
+/* The resync deletes what the other host lacks: a wrong directory that was moved would be lost. */
+static int check_definition(struct cs_job *j, struct vt_fail *fail)
+{
+	char below[CD_PATH_MAX];
+	j->undefined = !has_definition(j, j->from);
+	if (j->undefined && defined_below(j, below))
+		return vt_fail(fail, -EINVAL,
+			       "%s.xml is not in %s, but in %s; give that directory; nothing was "
+			       "changed",
+			       j->conf.domain, j->from, below);
+	if (j->undefined && j->move)
+		return vt_fail(fail, -EINVAL,
+			       "%s has no %s.xml, so these may not be the VM's files; if they are, "
+			       "leave out --move; nothing was changed",
+			       j->from, j->conf.domain);
+	return 0;
+}
+
 static int check_source(struct cs_job *j, struct vt_fail *fail)
 {
 	struct cd_place here, there;
@@ -150,6 +192,8 @@ static int check_source(struct cs_job *j, struct vt_fail *fail)
 	j->copies = is_beside(j->from, j->conf.store);
 	int rc = check_others(j, fail);
 	if (rc == 0)
+		rc = check_definition(j, fail);
+	if (rc == 0)
 		rc = ct_read(&j->tree, j->from, fail);
 	if (rc == 0)
 		rc = refuse_nodes(j, fail);
@@ -164,9 +208,10 @@ static int check_source(struct cs_job *j, struct vt_fail *fail)
 	struct cd_place above;
 	cd_parent(parent, j->from);
 	/* What something is mounted on can't be renamed. */
-	j->copies = j->copies || !cd_same_place(&here, &there) || cd_place(parent, &above) < 0 ||
-		    !cd_same_place(&above, &there);
-	return j->copies ? check_room(j, fail) : 0;
+	bool movable = !j->copies && cd_same_place(&here, &there) &&
+		       cd_place(parent, &above) == 0 && cd_same_place(&above, &there);
+	j->copies = !(movable && j->move);
+	return j->copies ? check_room(j, movable && !j->undefined, fail) : 0;
 }
 
 int cs_check(struct cs_job *j, struct vt_fail *fail)

@@ -19,14 +19,21 @@ test_seed() {
 	exec 8<"$brought/disk.qcow2"
 	refused 1 "disk.qcow2" "${seed[@]}" "$brought"
 	exec 8<&-
+	refused 1 "has no vm1.xml, so these may not be the VM's files" "${seed[@]}" "$brought" --move
+	: >"$brought/sub/vm1.xml"
+	refused 1 "but in $brought/sub; give that directory" "${seed[@]}" "$brought"
+	mv "$brought/sub/vm1.xml" "$brought"
+	head -c 24M /dev/zero >"$brought/big" && sync -f "$brought"
+	refused 1 "or add --move" "${seed[@]}" "$brought"
 	before=$(sha256sum "$store"/meta/slot*)
-	expect 0 "counts as complete only when it has been compared" "${seed[@]}" "$brought"
+	expect 0 "was moved into the store. It counts as complete only when it has been compared" "${seed[@]}" "$brought" --move
+	rm "$store/data/big"
 	same "the files are there" disk "$(cat "$store/data/disk.qcow2")"
 	same "the record is as it was" "$before" "$(sha256sum "$store"/meta/slot*)"
 	same "nothing is left" "data meta" "$(find "$store" -mindepth 1 -maxdepth 1 -printf '%f\n' | sort | xargs)"
 	# another one, from another file system: the copy that is here is incomplete, and still kept
-	mkdir -p "$work/other/sub" && printf newer >"$work/other/disk.qcow2" && truncate -s 1G "$work/other/sub/sparse" || return
-	expect 0 "is kept in $store/data.old-" "${seed[@]}" "$work/other"
+	mkdir -p "$work/other/sub" && printf newer | tee "$work/other/vm1.xml" >"$work/other/disk.qcow2" && truncate -s 1G "$work/other/sub/sparse" || return
+	expect 0 "is kept in $store/data.old-" "${seed[@]}" "$work/other" --move
 	same "it is replaced" newer "$(cat "$store/data/disk.qcow2")"
 	same "and kept" disk "$(cat "$store"/data.old-*/disk.qcow2)"
 	same "sparse files stay sparse" 0 "$(stat -c %b "$store/data/sub/sparse")"
@@ -58,6 +65,8 @@ test_seed() {
 	facts standing=syncing
 	expect 0 "vmtwin status vm1" "${seed[@]}" "$brought"
 	same "it is started again" "explain explain stop start" "$(asked)"
+	same "a directory that may be a wrong one stays" disk "$(cat "$brought/disk.qcow2")"
+	expect 0 "note: there is no vm1.xml among the files" "${seed[@]}" "$brought"
 	replay_stop
 }
 
@@ -73,8 +82,8 @@ test_seed_kept_copies() {
 	refused 1 "overlaps with the directories of unit 'vm2'" "${seed[@]}" "$fs/images/.vmtwin/vm2/data"
 	refused 1 "overlaps with the directories of unit 'vm2'" "${seed[@]}" "$fs/images/vm2"
 	for branch in "$store.fork-20260131-030000" "$fs/images/.vmtwin/vm2.fork-20260131-030000"; do
-		mkdir -p "$branch/data" && printf kept >"$branch/data/disk.qcow2"
-		expect 0 "the copy was accepted" "${seed[@]}" "$branch/data"
+		mkdir -p "$branch/data" && printf kept | tee "$branch/data/vm1.xml" >"$branch/data/disk.qcow2"
+		expect 0 "$branch/data stays as it is" "${seed[@]}" "$branch/data" --move
 		same "the copy is used" kept "$(cat "$store/data/disk.qcow2")"
 		same "the branch stays" kept "$(cat "$branch/data/disk.qcow2")"
 	done
@@ -86,7 +95,7 @@ prepare_seed() {
 	rm -rf "$vm_dir" "$fs/brought"
 	"$vmtwin" create vm1 --unit-dir "$units" --directory "$vm_dir" --hosts h2,h1 --good-host h1 --host h2 >/dev/null
 	printf half >"$data/disk.qcow2"
-	mkdir "$fs/brought" && printf disk >"$fs/brought/disk.qcow2"
+	mkdir "$fs/brought" && printf disk | tee "$fs/brought/vm1.xml" >"$fs/brought/disk.qcow2"
 }
 
 # Neither copy is lost, the unit could start at any moment, and the next run ends it, unless it had ended.
@@ -94,7 +103,7 @@ killed_in_seed() {
 	[ "$(find "$fs" -name disk.qcow2 -exec cat {} + | sed 's/halfdisk/diskhalf/')" = diskhalf ] || fail "seed killed at $1: a copy is lost"
 	[ -d "$data" ] || fail "seed killed at $1: the unit has no data directory"
 	if [ -e "$fs/brought" ] || [ -e "$data/../seed.new" ]; then
-		expect 0 "It counts as complete only when" "$vmtwin" seed vm1 --unit-dir "$units" "$fs/brought"
+		expect 0 "It counts as complete only when" "$vmtwin" seed vm1 --unit-dir "$units" "$fs/brought" --move
 	fi
 	same "data after kill at $1" disk "$(cat "$data/disk.qcow2")"
 	same "the other one after kill at $1" half "$(cat "$data"/../data.old-*/disk.qcow2)"
@@ -102,5 +111,5 @@ killed_in_seed() {
 
 test_seed_killed() {
 	command -v strace >/dev/null || { skip "killed at each step: no strace"; return; }
-	at_each_step prepare_seed killed_in_seed "$vmtwin" seed vm1 --unit-dir "$units" "$fs/brought"
+	at_each_step prepare_seed killed_in_seed "$vmtwin" seed vm1 --unit-dir "$units" "$fs/brought" --move
 }
