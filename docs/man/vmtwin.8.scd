@@ -246,7 +246,7 @@ and turns them back into ordinary VMs. Pacemaker starts and stops the VM, and de
 	*--export* _BRANCH_/_PATH_ *--output* _FILE_
 		Copies one file of a kept branch. _PATH_ is the name that *--list* shows. _FILE_ must not exist, and appears when the copy
 		is complete. Sparse files stay sparse. The new file belongs to root, only root can read it, and its time is that of the
-		last change. It is in the state that a power failure leaves:
+		last change. It is in the state that a power failure leaves, unless the command notes that the branch is incomplete:
 
 			vmtwin discard-fork vm1 --export vm1.fork-20260131-030000/disk.qcow2 --output /root/disk.qcow2
 
@@ -365,6 +365,10 @@ mv _STORE_.fork-_DATE_-_TIME_ _STORE_++
 pcs resource clear _UNIT_-mirror-clone
 
 Now the fork exists again, and you can decide the other way: run *discard-fork* on the other host.
+
+A branch that was discarded during a resynchronisation is incomplete: its files may be partly old and partly new. *--list* says so, and
+whether the branch has kept a consistent older copy. If the other host is lost, put the branch back as above, and run
+*vmtwin force-primary* _UNIT_. That returns to the older copy.
 
 If you need only some files of a branch, list what differs from the live copy, and export them:
 

@@ -90,7 +90,8 @@
 	  "resource ban UNIT-mirror-clone %P`")                                                  \
 	X(FORCE_PEER_PRIMARY, "%P has the VM; stop it there first: `pcs resource ban "           \
 			      "UNIT-mirror-clone %P`")                                           \
-	X(FORCE_BLANK, "this host has never had the unit's data, so there is nothing to use")    \
+	X(FORCE_BLANK, "this host has had no complete copy since its store was created or its "  \
+		       "branch discarded; to put a branch back, see vmtwin(8), DECISIONS")       \
 	X(FORCE_DEMOTE_FIRST, "this host is being demoted, or its writes failed; try again "     \
 			      "when it has been demoted")                                        \
 	X(UNDO_NONE, "no copy from before a resynchronisation is kept on this host")             \

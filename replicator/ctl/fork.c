@@ -148,9 +148,13 @@ static void tell_plan(const struct fk_job *j, const struct vt_kv *facts)
 	printf("unit %s: discard this host's branch (%s in %s)\n"
 	       "The branch is kept under another name. Then all data is copied from %s. Until that "
 	       "is done, only\n"
-	       "%s has a copy that can be used.\n\n",
+	       "%s has a copy that can be used.\n",
 	       j->conf.name, size, j->conf.store, *peer ? peer : "the other host",
 	       *peer ? peer : "the other host");
+	if (*peer && vt_kv_long(facts, "peer-member", 1) == 0)
+		printf("%s is not in the cluster: nothing is copied until it returns.\n", peer);
+	fk_tell_incomplete(j->conf.store);
+	putchar('\n');
 }
 
 static void tell_done(const struct fk_job *j)
@@ -236,7 +240,9 @@ static int delete_branch(const struct vt_command *cmd, const struct fk_job *j, c
 	if (fk_check_delete(j, name, path, &bytes, &fail) < 0)
 		return vt_command_error(cmd, EX_FAILED, "%s: %s", j->conf.name, fail.text);
 	fk_size_text(size, sizeof size, bytes);
-	printf("unit %s: delete the kept branch %s (%s) permanently\n\n", j->conf.name, path, size);
+	printf("unit %s: delete the kept branch %s (%s) permanently\n", j->conf.name, path, size);
+	fk_tell_incomplete(path);
+	putchar('\n');
 	int code = ca_confirm(cmd, j->conf.name, yes);
 	if (code != EX_DONE)
 		return code;
@@ -269,9 +275,7 @@ static int export_file(const struct vt_command *cmd, const struct fk_job *j, con
 {
 	struct vt_fail fail = {0};
 	if (fk_export(j, a->export, a->output, &fail) < 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: %s; nothing was exported",
-					j->conf.name, fail.text);
-	printf("unit %s: %s was exported to %s\n", j->conf.name, a->export, a->output);
+		return vt_command_error(cmd, EX_FAILED, "%s: %s", j->conf.name, fail.text);
 	return EX_DONE;
 }
 
@@ -284,6 +288,8 @@ static const char *wrong_options(const struct args *a)
 		return "--export BRANCH/PATH and --output FILE need each other";
 	if (a->export && (a->list || a->even_so || a->yes))
 		return "--export can be combined with --output only";
+	if (a->output && strcmp(a->output, "-") == 0)
+		return "--output needs the name of a file; standard output is not possible";
 	if ((a->brief || a->ranges) && !a->list)
 		return "--brief and --ranges need --list";
 	return a->brief && a->ranges ? "--brief compares nothing: leave out --ranges" : NULL;

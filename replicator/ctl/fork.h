@@ -67,6 +67,8 @@ int fk_name_branch(struct fk_job *job, struct vt_fail *fail);
 int fk_tree_bytes(const char *dir, uint64_t *out);
 /* "12 MiB" into out. */
 void fk_size_text(char *out, size_t cap, uint64_t bytes);
+/* Says so if the files of this store or branch are incomplete, and if it has an older copy. */
+void fk_tell_incomplete(const char *store);
 enum fk_detail { FK_BRIEF, FK_RANGES, FK_ALL_RANGES };
 /* Prints the kept branches with size, history and age, and unless FK_BRIEF what differs from the
  * live copy. How many, or negative errno. */
@@ -90,7 +92,7 @@ int fk_compare(const struct fk_job *job, const char *branch, bool all_ranges);
 void fk_put_name(const char *name);
 
 /* ---- fork_export.c */
-/* Copies the file "BRANCH/PATH" to output, which must not exist. */
+/* Copies the file "BRANCH/PATH" to output, which must not exist, and says so. */
 int fk_export(const struct fk_job *job, const char *what, const char *output, struct vt_fail *fail);
 
 #endif

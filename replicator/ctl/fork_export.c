@@ -240,6 +240,9 @@ static int open_file(const char *branch, const char *file, struct vt_fail *fail)
 	close(dir);
 	if (fd >= 0)
 		return fd;
+	if (fd == -ENOENT || fd == -EXDEV)
+		return vt_fail(fail, fd, "%s has no file '%s'; give its path below that directory",
+			       data, file);
 	bool other = fd == -EINVAL || fd == -ELOOP || fd == -ENXIO;
 	return vt_fail(fail, fd, "cannot export '%s' of %s: %s", file, branch,
 		       other ? "only regular files can be exported, one at a time" : strerror(-fd));
@@ -262,12 +265,17 @@ int fk_export(const struct fk_job *j, const char *what, const char *output, stru
 	int lock = fk_lock_kept(branch, LOCK_SH, fail); /* it is not deleted meanwhile */
 	if (lock == -EBUSY)
 		return lock;
-	struct export x = {.output = output, .to = -1, .dir = -1, .fail = fail};
-	x.from = open_file(branch, slash + 1, fail);
+	struct vt_fail why = {0};
+	struct export x = {.output = output, .to = -1, .dir = -1, .fail = &why};
+	x.from = open_file(branch, slash + 1, &why);
 	rc = x.from < 0 ? x.from : export_open(&x);
 	if (x.from >= 0)
 		close(x.from);
 	if (lock >= 0)
 		close(lock);
-	return rc;
+	if (rc < 0)
+		return vt_fail(fail, rc, "%s; nothing was exported", why.text);
+	printf("unit %s: %s was exported to %s\n", j->conf.name, what, output);
+	fk_tell_incomplete(branch);
+	return 0;
 }

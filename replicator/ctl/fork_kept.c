@@ -13,6 +13,7 @@
 #include "base/mount.h"
 #include "ctl/fork.h"
 #include "ctl/record.h"
+#include "store/older.h"
 
 static const char deleting[] = ".deleting";
 
@@ -105,7 +106,7 @@ static void put_time(const char *what, time_t when)
 	else if (s >= 2 * 3600)
 		printf(" (%.0f hours ago)", s / 3600);
 	else if (s >= 0)
-		printf(" (%.0f minutes ago)", s / 60);
+		printf(" (%.0f min ago)", s / 60);
 }
 
 /* How old the branch is: since when nothing was added to it, and what its data is of. */
@@ -124,6 +125,20 @@ static void print_age(const struct fk_job *j, const char *path, const char *name
 	putchar('\n');
 }
 
+void fk_tell_incomplete(const char *store)
+{
+	struct mf_record rec;
+	struct vs_older older;
+	time_t when;
+	if (cr_read(store, &rec, &when) != 0 || rec.durable.standing != VC_SYNCING)
+		return;
+	puts("  note: this branch is incomplete: its files may be partly old and partly new");
+	if (vs_older_look(store, &older, NULL) <= VS_OLDER_NONE || rec.durable.undo != older.era)
+		return;
+	put_time("  it has a consistent older copy, last written to", older.last_write_s);
+	puts("; if the other host is lost, that is all that remains: see vmtwin(8), DECISIONS");
+}
+
 static void print_kept(const struct fk_job *j, const char *path, const char *name)
 {
 	char size[32] = "?";
@@ -140,6 +155,7 @@ static void print_kept(const struct fk_job *j, const char *path, const char *nam
 	else
 		puts("its metadata cannot be read");
 	print_age(j, path, name);
+	fk_tell_incomplete(path);
 }
 
 int fk_list(const struct fk_job *j, enum fk_detail detail, struct vt_fail *fail)

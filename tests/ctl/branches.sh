@@ -54,6 +54,7 @@ compared_branches() {
 	expect 0 "If its VM runs, its files change meanwhile" discard --list
 	expect 0 "discarded $(date -u +%Y-%m-%dT)" discard --list
 	refuse_text "compared" discard --list --brief
+	refuse_text "incomplete" discard --list --brief
 	truncate -s 1T "$data/huge"
 	truncate -s 1T "$kept_data/huge"
 	printf x | dd of="$data/huge" bs=1 seek=$((1 << 39)) conv=notrunc status=none
@@ -101,14 +102,15 @@ exported_files() {
 	export_refused "No such file or directory" "$branch/note" "$out/none/note"
 	export_refused "where only vmtwin may write" "$branch/note" "$data/copy"
 	export_refused "where only vmtwin may write" "$branch/note" "$kept_data/sub/copy"
-	export_refused "No such file or directory" "$branch/nothing" "$out/new"
+	export_refused "$kept_data has no file 'data/note'; give its path below" "$branch/data/note" "$out/new"
 	export_refused "only regular files can be exported" "$branch/sub" "$out/new"
 	export_refused "only regular files can be exported" "$branch/pipe" "$out/new"
 	export_refused "only regular files can be exported" "$branch/outside" "$out/new"
-	export_refused "cannot export" "$branch/../../vm1/meta/slot0" "$out/new"
-	export_refused "cannot export" "$branch//etc/hostname" "$out/new"
+	export_refused "has no file" "$branch/../../vm1/meta/slot0" "$out/new"
+	export_refused "has no file" "$branch//etc/hostname" "$out/new"
 	export_refused "is not a kept branch" "vm1/note" "$out/new"
 	export_refused "--export needs a branch and a file in it" "$branch" "$out/new"
+	refused 64 "standard output is not possible" discard --export "$branch/note" --output -
 	refused 64 "need each other" discard --export "$branch/note"
 	refused 64 "--export can be combined" discard --export "$branch/note" --output "$out/new" --list
 	refused 64 "need --list" discard --brief

@@ -46,6 +46,7 @@ refused_discards() {
 	refused 1 "on a terminal and type the unit's name, or add --yes; nothing was changed" discard
 	command -v script >/dev/null &&
 		refused 1 "is not the unit's name" typed vm "$vmtwin" discard-fork vm1 --unit-dir "$units"
+	refused 1 "h2 is not in the cluster: nothing is copied until it returns" discard
 	facts fork=1 role=primary
 	refused 1 "this host is primary" discard --yes
 	refused 1 "this host is primary" discard --yes --even-so

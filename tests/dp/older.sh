@@ -191,6 +191,25 @@ exchange_is_recorded_or_not_made() {
 }
 test_older_copy_exchange_is_recorded() { exchange_is_recorded_or_not_made; workers_end; }
 
+# The operator discards the branch in a resync, is told of its older copy at each step, and puts it back.
+older_copy_is_discarded() {
+	local branch older='it has a consistent older copy, last written to 20'
+	workers_up && resync_begins || return
+	worker kill b
+	discard_says "$older" --even-so --yes && discard_says "$older" --list --brief || return
+	branch=$(echo "$(store b)".fork-*)
+	discard_says "$older" --delete "$branch" && discard_says 'partly old and partly new' --export "${branch##*/}/disk" --output "$WORK/half" || return
+	mv "$(store b)" "$(store b).aside" && mv "$branch" "$(store b)"
+	worker start b
+	shown b "SECOND orange older=[0-9]" && returns_to_older_copy
+}
+discard_says() { # TEXT OPTION...: on b, out of reach of a vmtwind that may run on this machine
+	local said
+	said=$(unshare --mount sh -c 'mount -t tmpfs run /run && exec "$@"' - "$BUILD/vmtwin" discard-fork vm1 --unit-dir "$(host b)/units" "${@:2}" 2>&1 </dev/null)
+	[[ $said = *"$1"* ]] || fail "discard-fork ${*:2} does not say '$1': $said"
+}
+test_older_copy_is_discarded() { older_copy_is_discarded; workers_end; }
+
 older_copy_makes_room() {
 	workers_up && resync_begins || return
 	leave_free 15000000
