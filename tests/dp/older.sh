@@ -336,10 +336,10 @@ older_copy_is_too_slow() {
 }
 test_older_copy_is_too_slow() { older_copy_is_too_slow; workers_end; }
 
-# Files from before this option have checksums, and share no blocks with new ones.
+# Files from before this option have checksums, and share no blocks with new ones. With nodatacow that depends on the kernel.
 older_copy_is_refused() {
 	has_btrfs && MKFS=with_btrfs workers_up && tidied || return
-	mount -o remount,nodatacow "$(host b)/fs" || fail "no nodatacow" || return
+	mount -o remount,nodatasum "$(host b)/fs" || fail "no nodatasum" || return
 	resync_begins || return
 	grep -q 'no reflinks for the older copy of the data' "$WORK/err" || fail "the log does not say it" || return
 	returns_to_older_copy
