@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Old bytes are read, appended and flushed by a thread, for all operations that have come in the
- * meantime; its answer comes through a pipe (as in whole.c).
+ * meantime; its answer comes through a pipe (as in whole.c). While it flushes, the kernel already
+ * reads for the next batch.
  */
 #include "path/old.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <pthread.h>
+#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -34,6 +36,8 @@ struct vd_old {
 	struct vs_old *old;
 	struct batch batch[2]; /* one is being filled while the thread has the other */
 	unsigned filling;
+	struct vr_op ahead; /* for all requests to read ahead */
+	uint32_t asking; /* so many have not ended: they use the files of the batch being filled */
 	bool busy, ending;
 	int ends[2];
 	char answer;
@@ -80,6 +84,16 @@ static void *work(void *arg)
 	return NULL;
 }
 
+static void go_on(struct vd_old *k)
+{
+	if (k->busy || k->asking > 0)
+		return;
+	if (k->batch[k->filling].count > 0)
+		begin(k);
+	else if (k->ending)
+		free_keeper(k);
+}
+
 static void kept(struct vr_op *io, int res, bool more)
 {
 	struct vd_old *k = (struct vd_old *)io;
@@ -93,10 +107,30 @@ static void kept(struct vr_op *io, int res, bool more)
 	for (uint32_t i = 0; i < count; i++)
 		b->waiter[i].again(b->waiter[i].op, b->range[i].res);
 	k->busy = false;
-	if (k->batch[k->filling].count > 0)
-		begin(k);
-	else if (k->ending)
-		free_keeper(k);
+	go_on(k);
+}
+
+static void asked(struct vr_op *io, int res, bool more)
+{
+	struct vd_old *k = (struct vd_old *)((char *)io - offsetof(struct vd_old, ahead));
+	(void)res; /* the thread reads what is missing */
+	(void)more;
+	k->asking--;
+	go_on(k);
+}
+
+/* Through the ring, because it blocks if the disk's queue is full. */
+static void read_ahead(struct vd_old *k, const struct vs_old_range *r)
+{
+	uint64_t offset;
+	uint32_t length = vs_old_ahead(r, &offset);
+	if (length == 0)
+		return;
+	struct io_uring_sqe *sqe = vr_sqe(k->path->ring);
+	io_uring_prep_fadvise(sqe, r->fd, offset, length, POSIX_FADV_WILLNEED);
+	k->ahead.done = asked;
+	vr_attach(sqe, &k->ahead);
+	k->asking++;
 }
 
 /* Without a thread this one does it. */
@@ -161,8 +195,10 @@ bool vd_old_first(struct vd_op *op, bool zeroes, void (*again)(struct vd_op *op,
 						     .length = op->length,
 						     .fd = fd,
 						     .zeroes = zeroes};
-	if (!k->busy)
-		begin(k);
+	/* Not for the guest's writes: they often go where all is kept already. */
+	if (k->busy && op->frame == VF_COPY)
+		read_ahead(k, &b->range[b->count - 1]);
+	go_on(k);
 	return true;
 }
 
@@ -205,6 +241,5 @@ void vd_old_end(struct vd_path *path)
 		return;
 	vs_set_keeper(path->store, NULL, NULL);
 	k->ending = true;
-	if (!k->busy)
-		free_keeper(k);
+	go_on(k);
 }

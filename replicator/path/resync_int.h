@@ -34,7 +34,8 @@ struct vd_sync_file {
 	uint64_t spacious : 1;	/* and it gets its disk space when the resync ends */
 };
 
-#define VD_BATCHES_MOST 128u /* compared or copied at a time */
+/* Compared or copied at a time. A target with a file of old data flushes twice for so many. */
+#define VD_BATCHES_MOST 256u
 
 /* Where a batch began; done: it is the same on both hosts. */
 struct vd_sync_place {

@@ -122,15 +122,21 @@ static int keep_range(struct vs_old *old, const struct vs_old_range *r)
 	return rc;
 }
 
-/* The disk gets all scattered reads at once, not each after the answer to the one before. In a long
- * range the kernel reads ahead by itself, and more cheaply. Not for zeroes: preallocated space
- * counts as data once it is in the cache. */
+/* In a long range the kernel reads ahead by itself, and more cheaply. Not for zeroes: preallocated
+ * space counts as data once it is in the cache. */
+uint32_t vs_old_ahead(const struct vs_old_range *r, uint64_t *offset)
+{
+	uint64_t end = (r->offset + r->length + VS_OLD_GRAIN - 1) / VS_OLD_GRAIN * VS_OLD_GRAIN;
+	*offset = r->offset - r->offset % VS_OLD_GRAIN;
+	return r->length > SHORT || r->zeroes ? 0 : (uint32_t)(end - *offset);
+}
+
+/* The disk gets all scattered reads at once, not each after the answer to the one before. */
 static void read_ahead(const struct vs_old *old, const struct vs_old_range *r)
 {
-	if (r->length > SHORT || r->zeroes)
-		return;
-	for (uint64_t at = r->offset - r->offset % VS_OLD_GRAIN; at < r->offset + r->length;
-	     at += VS_OLD_GRAIN)
+	uint64_t first;
+	uint32_t length = vs_old_ahead(r, &first);
+	for (uint64_t at = first; at < first + length; at += VS_OLD_GRAIN)
 		if (!or_table_has(&old->kept, r->inode, at / VS_OLD_GRAIN))
 			(void)posix_fadvise(r->fd, (off_t)at, VS_OLD_GRAIN, POSIX_FADV_WILLNEED);
 }

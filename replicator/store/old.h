@@ -29,6 +29,8 @@ struct vs_old_range {
 	bool zeroes; /* it is overwritten by zeroes: what is a hole may stay one */
 	int res;
 };
+/* How many bytes are worth reading ahead for this range, from *offset; 0: none. */
+uint32_t vs_old_ahead(const struct vs_old_range *range, uint64_t *offset);
 /*
  * Keeps what these ranges contain, durably, before it returns: they may be overwritten then if res
  * is 0. -ENOSPC: there is no space for it, so they must not be. Any thread.
