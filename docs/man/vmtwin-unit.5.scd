@@ -135,7 +135,7 @@ digit. For *vmtwin-config*(8) it must start with a letter.
 	data back.
 
 	If reflinks fail, or take more than a minute, xfs and btrfs use such a file too, until the unit is started again on that host.
-	Reflinks are slow if an image is very fragmented or the disk is busy. btrfs refuses them for files from before it was mounted with
+	Reflinks are slow if an image is very fragmented or the disk is busy. btrfs may refuse them for files from before it was mounted with
 	nodatacow: use *chattr +C* on the directory of the images instead of that option.
 
 	If the VM's directory was a subvolume of btrfs, only reflinks work. Where they fail, no older copy is kept; with required, the
