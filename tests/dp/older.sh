@@ -9,7 +9,7 @@ mounted() { echo "$WORK/w/$1/fs/vm1"; }
 sum() { (cd "$1" && find . -type f -print0 | sort -z | xargs -0 sha256sum | sha256sum); } # names and content
 
 worker() { # start|kill HOST
-	local dir
+	local dir i
 	dir=$(host "$2")
 	if [ "$1" = start ]; then
 		"${PROGRAMS[$2]:-$BUILD}/vmtwin-worker" --conf-dir "$dir/units" --run-dir "$dir/run" --log-dir "$dir/log" vm1 2>>"$WORK/err" 9>&- &
@@ -19,6 +19,11 @@ worker() { # start|kill HOST
 	kill -9 "${WORKERS[$2]}"
 	wait "${WORKERS[$2]}" 2>/dev/null
 	umount -l "$(mounted "$2")"
+	for ((i = 0; i < 300; i++)); do # nobody must take what it showed for the word of its successor
+		[[ $(grep -E "^(status|ended) $2" "$WORK/out" | tail -n 1) = status* ]] || return 0
+		sleep 0.1
+	done
+	fail "the end of $2 is not noticed"
 }
 declare -A WORKERS PROGRAMS # of each host: its pid; the directory with its programs, if not BUILD
 
@@ -39,14 +44,16 @@ shown() { # HOST PATTERN: it is what the host shows now. SHOWN_S: how long it ma
 	[[ $last =~ $2 ]] || fail "$1 does not show '$2'"
 }
 tell() { echo "$*" >&9; }
-answered() { # HOST CMD PATTERN
-	local i
+replies() { grep -c "^reply $1 $2 " "$WORK/out"; } # HOST CMD
+answered() { # HOST CMD PATTERN: in the reply to this request, not to an earlier one
+	local i before
+	before=$(replies "$1" "$2")
 	tell ask "$1" "$2"
 	for ((i = 0; i < 300; i++)); do
-		grep "^reply $1 $2" "$WORK/out" | tail -n 1 | grep -q -- "$3" && return
+		[ "$(replies "$1" "$2")" -le "$before" ] || break
 		sleep 0.1
 	done
-	fail "$1 does not answer '$3' to $2"
+	grep "^reply $1 $2 " "$WORK/out" | tail -n +$((before + 1)) | grep -q -- "$3" || fail "$1 does not answer '$3' to $2"
 }
 
 workers_end() {
@@ -256,8 +263,7 @@ test_older_copy_has_no_room() { MKFS=without_reflinks older_copy_has_no_room; wo
 older_copy_waits_for_room() {
 	workers_up "undo = required" && returns_without_room || return
 	shown a "ALONE green .* of b has failed [4-9] times: .*No space left" && shown b "WAIT red older=[0-9]* waiting for a to begin" || return
-	tell ask a explain # twice: one may fall between two pauses
-	sleep 1
+	answered a explain rc=0 && sleep 1 || return # twice: one may fall between two pauses
 	answered a explain rc=0 && grep -q "^reply a explain .* of b has failed" "$WORK/out" || fail "explain does not say it" || return
 	[ "$(grep -c 'resynchronising b from' "$WORK/err")" -lt 15 ] || fail "it is tried too often" || return
 	rm "$(host b)/fs/full"
