@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 
 #include "base/log.h"
 #include "path/old.h"
@@ -24,6 +25,7 @@ static struct vs_inode inode;
 static struct vd_op ops[WRITES];
 static off_t durable_at[WRITES]; /* of the old data, when that write might begin */
 static unsigned begun;
+static unsigned under_way; /* requests to the kernel, when the last batch began */
 static sem_t may_flush;
 static _Atomic off_t durable;
 static atomic_bool flushing, ended; /* the keeper's thread */
@@ -45,6 +47,13 @@ int fdatasync(int fd)
 		return -1;
 	durable = st.st_size;
 	return 0;
+}
+
+/* Each batch begins with it. */
+int pipe2(int ends[2], int flags)
+{
+	under_way = vr_in_flight(path.ring);
+	return (int)syscall(SYS_pipe2, ends, flags);
 }
 
 static const char *in_home(const char *name)
@@ -157,7 +166,8 @@ static void writes_wait_for_their_old_bytes(void **state)
 	assert_int_equal(durable_at[2], WRITES * record);
 }
 
-/* The thread has ended first: the answer of the kernel begins the next batch. */
+/* The thread has ended first: the answer of the kernel begins the next batch. Not earlier, for
+ * that closes the file which the kernel is asked to read. */
 static void batch_begins_after_reading_ahead(void **state)
 {
 	(void)state;
@@ -168,6 +178,7 @@ static void batch_begins_after_reading_ahead(void **state)
 	write_comes(1, VF_COPY, 30);
 	sem_post(&may_flush);
 	RUN_UNTIL(begun == 2);
+	assert_int_equal(under_way, 0);
 }
 
 int main(void)
