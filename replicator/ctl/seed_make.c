@@ -48,7 +48,12 @@ static int run_copy(const struct cs_job *j, struct vt_fail *fail)
 	cw_clear(&work);
 	if (cw_stopped())
 		return vt_fail(fail, -ECANCELED, "interrupted; to begin anew, run it again");
-	if (!WIFEXITED(status) || WEXITSTATUS(status) != 0)
+	if (WIFSIGNALED(status))
+		return vt_fail(fail, -EIO,
+			       "%s could not be copied to %s: %s was ended by signal %d (%s); to "
+			       "begin anew, run it again",
+			       j->from, j->part, CP, WTERMSIG(status), strsignal(WTERMSIG(status)));
+	if (status != 0)
 		return vt_fail(fail, -EIO, "%s could not be copied to %s; see above", j->from,
 			       j->part);
 	return 0;

@@ -33,6 +33,7 @@ test_seed() {
 	same "nothing is left" "data meta" "$(find "$store" -mindepth 1 -maxdepth 1 -printf '%f\n' | sort | xargs)"
 	# another one, from another file system: the copy that is here is incomplete, and still kept
 	mkdir -p "$work/other/sub" && printf newer | tee "$work/other/vm1.xml" >"$work/other/disk.qcow2" && truncate -s 1G "$work/other/sub/sparse" || return
+	expect 1 "was ended by signal 25 (File size limit" prlimit --fsize=1000000 --core=0 "${seed[@]}" "$work/other"
 	expect 0 "is kept in $store/data.old-" "${seed[@]}" "$work/other" --move
 	same "it is replaced" newer "$(cat "$store/data/disk.qcow2")"
 	same "and kept" disk "$(cat "$store"/data.old-*/disk.qcow2)"

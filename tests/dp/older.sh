@@ -358,6 +358,7 @@ older_copy_tries_reflinks_again() {
 	workers_up && tidied && leaves && store_is_locked || return
 	worker start b
 	job_waits keep && kill "$job" && job_waits link && kill "$job" && shown b "SECOND green" || return
+	[ "$(grep -c 'older copy in .* was ended by signal 15' "$WORK/err")" = 2 ] || fail "the log does not say why" || return
 	worker kill a
 	worker start a
 	job_waits keep && lock_ends

@@ -160,10 +160,17 @@ static bool had_no_space(int status)
 	return WIFEXITED(status) && WEXITSTATUS(status) == WK_JOB_NO_SPACE;
 }
 
-/* Why the process has made none. */
+static bool took_too_long(int status)
+{
+	return WIFSIGNALED(status) && WTERMSIG(status) == SIGALRM;
+}
+
+/* Why the process has made none that can be used. */
 static const char *reason_of(int status)
 {
-	if (WIFSIGNALED(status) && WTERMSIG(status) == SIGALRM)
+	if (status == 0)
+		return "the store has changed while it was made";
+	if (took_too_long(status))
 		return "it took too long";
 	return had_no_space(status) ? "the disk is full" : "the log has the reason";
 }
@@ -288,6 +295,11 @@ static void job_ended(struct worker *w, int status)
 	struct wk_undo *u = &w->undo;
 	u->pid = 0;
 	u->busy = false;
+	/* It could not say why. Not after its alarm, nor after stop_deleting. */
+	if (WIFSIGNALED(status) && !took_too_long(status) && u->job != WK_DELETES)
+		vt_log(VT_WARN, w->conf.name,
+		       "the process for the older copy in %s was ended by signal %d (%s)",
+		       w->conf.store, WTERMSIG(status), strsignal(WTERMSIG(status)));
 	if (u->job == WK_KEEPS)
 		copied(w, status);
 	else if (u->job == WK_DELETES)
