@@ -195,7 +195,7 @@ and turns them back into ordinary VMs. Pacemaker starts and stops the VM, and de
 		vmtwin seed vm1 /var/lib/libvirt/images/vm1.brought
 
 	The files are copied into the store, and _DIRECTORY_ stays as it is. Directories of other units are refused, and so is one that
-	has the VM's files one level further down. A complete copy on this host is never replaced. An incomplete one is kept as
+	has the VM's definition only one level further down. A complete copy on this host is never replaced. An incomplete one is kept as
 	_STORE_/data.old-_DATE_-_TIME_. The new copy counts as complete only when it has been compared with the other host's.
 
 	If the command was interrupted, run it again. If the earlier run had already brought its copy into the store, that copy is used,
@@ -203,8 +203,9 @@ and turns them back into ordinary VMs. Pacemaker starts and stops the VM, and de
 
 	*--move*
 		Moves _DIRECTORY_ into the store, which needs no space and no time. The resynchronisation then deletes all files that the
-		other host lacks. So the directory is refused unless it has the VM's definition, _DOMAIN_.xml. It is copied all the same if
-		it is on another file system, or beside a unit's store, where branches of forks are kept.
+		other host lacks. So the directory is refused unless it has the VM's definition, _DOMAIN_.xml, and no other XML file,
+		which might define another VM. It is copied all the same if it is on another file system, or beside a unit's store, where
+		branches of forks are kept.
 
 *force-primary* _UNIT_
 	Makes this host use its data although it may not be the newest. The command shows what may be lost, and asks you to type the

@@ -103,7 +103,9 @@ static int check_room(const struct cs_job *j, bool movable, struct vt_fail *fail
 	if (statvfs(j->conf.store, &fs) < 0)
 		return vt_fail(fail, -errno, "cannot read %s: %s; nothing was changed",
 			       j->conf.store, strerror(errno));
-	uint64_t room = (uint64_t)fs.f_bavail * fs.f_frsize;
+	uint64_t room = (uint64_t)fs.f_bavail * fs.f_frsize, begun;
+	if (fk_tree_bytes(j->part, &begun) == 0)
+		room += begun; /* of an interrupted run: it is deleted first */
 	if (room >= j->tree.bytes)
 		return 0;
 	fk_size_text(needed, sizeof needed, j->tree.bytes);
@@ -115,21 +117,43 @@ static int check_room(const struct cs_job *j, bool movable, struct vt_fail *fail
 		       movable ? ", or add --move if that directory is not needed any more" : "");
 }
 
-/* The unit would not start with one (store.h). */
-static int refuse_nodes(const struct cs_job *j, struct vt_fail *fail)
+static bool is_other_xml(const struct cs_job *j, const FTSENT *e)
+{
+	const char *dot = strrchr(e->fts_name, '.');
+	size_t n = strlen(j->conf.domain);
+	if (e->fts_level == FTS_ROOTLEVEL || !dot || strcmp(dot, ".xml") != 0)
+		return false;
+	return e->fts_level > 1 || strncmp(e->fts_name, j->conf.domain, n) != 0 ||
+	       dot != e->fts_name + n;
+}
+
+static int check_entry(const struct cs_job *j, const FTSENT *e, struct vt_fail *fail)
+{
+	/* The unit would not start with one (store.h). */
+	if (e->fts_info == FTS_DEFAULT &&
+	    (S_ISBLK(e->fts_statp->st_mode) || S_ISCHR(e->fts_statp->st_mode)))
+		return vt_fail(fail, -EINVAL,
+			       "%s is a device node, which a unit cannot have; delete it; nothing "
+			       "was changed",
+			       e->fts_path);
+	if (!j->copies && is_other_xml(j, e))
+		return vt_fail(fail, -EINVAL,
+			       "%s may define another VM or a backup, whose files the "
+			       "resynchronisation would delete; give a directory with this VM's "
+			       "files only, or leave out --move; nothing was changed",
+			       e->fts_path);
+	return 0;
+}
+
+static int check_entries(const struct cs_job *j, struct vt_fail *fail)
 {
 	char path[CD_PATH_MAX];
 	char *const roots[] = {path, NULL};
 	int rc = 0;
 	snprintf(path, sizeof path, "%s", j->from);
 	FTS *fts = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
-	for (FTSENT *e; rc == 0 && fts && (e = fts_read(fts));)
-		if (e->fts_info == FTS_DEFAULT &&
-		    (S_ISBLK(e->fts_statp->st_mode) || S_ISCHR(e->fts_statp->st_mode)))
-			rc = vt_fail(fail, -EINVAL,
-				     "%s is a device node, which a unit cannot have; delete it; "
-				     "nothing was changed",
-				     e->fts_path);
+	for (const FTSENT *e; rc == 0 && fts && (e = fts_read(fts));)
+		rc = check_entry(j, e, fail);
 	if (fts)
 		fts_close(fts);
 	return rc;
@@ -142,14 +166,20 @@ static bool has_definition(const struct cs_job *j, const char *dir)
 	return access(path, F_OK) == 0;
 }
 
-/* As rsync leaves them if the slash after its source is forgotten. */
-static bool defined_below(const struct cs_job *j, char *below)
+/* As rsync leaves them if the slash after its source is forgotten. How many directories have it;
+ * the last one in below. */
+static int defined_below(const struct cs_job *j, char *below)
 {
-	bool found = false;
+	char path[CD_PATH_MAX];
+	int found = 0;
 	DIR *d = opendir(j->from);
-	for (const struct dirent *e; d && !found && (e = readdir(d));)
-		found = e->d_name[0] != '.' && cd_join(below, j->from, e->d_name) == 0 &&
-			has_definition(j, below);
+	for (const struct dirent *e; d && (e = readdir(d));) {
+		if (e->d_name[0] == '.' || cd_join(path, j->from, e->d_name) < 0 ||
+		    !has_definition(j, path))
+			continue;
+		snprintf(below, CD_PATH_MAX, "%s", path);
+		found++;
+	}
 	if (d)
 		closedir(d);
 	return found;
@@ -160,11 +190,17 @@ static int check_definition(struct cs_job *j, struct vt_fail *fail)
 {
 	char below[CD_PATH_MAX];
 	j->undefined = !has_definition(j, j->from);
-	if (j->undefined && defined_below(j, below))
+	int found = j->undefined ? defined_below(j, below) : 0;
+	if (found == 1)
 		return vt_fail(fail, -EINVAL,
 			       "%s.xml is not in %s, but in %s; give that directory; nothing was "
 			       "changed",
 			       j->conf.domain, j->from, below);
+	if (found > 1)
+		return vt_fail(fail, -EINVAL,
+			       "%s.xml is not in %s, but in %d directories in it; give one of them "
+			       "(of a kept branch: data); nothing was changed",
+			       j->conf.domain, j->from, found);
 	if (j->undefined && j->move)
 		return vt_fail(fail, -EINVAL,
 			       "%s has no %s.xml, so these may not be the VM's files; if they are, "
@@ -173,9 +209,19 @@ static int check_definition(struct cs_job *j, struct vt_fail *fail)
 	return 0;
 }
 
+/* Is it on the store's file system? What something is mounted on can't be renamed. */
+static bool can_be_renamed(const struct cs_job *j)
+{
+	char parent[CD_PATH_MAX];
+	struct cd_place here, there, above;
+	cd_parent(parent, j->from);
+	return cd_place(j->from, &there) == 0 && cd_place(j->conf.store, &here) == 0 &&
+	       cd_place(parent, &above) == 0 && cd_same_place(&here, &there) &&
+	       cd_same_place(&above, &there);
+}
+
 static int check_source(struct cs_job *j, struct vt_fail *fail)
 {
-	struct cd_place here, there;
 	int kind = cd_kind(j->from);
 	if (kind != CD_FILLED)
 		return vt_fail(fail, kind < 0 ? kind : -ENOENT, "%s %s; nothing was changed",
@@ -193,25 +239,17 @@ static int check_source(struct cs_job *j, struct vt_fail *fail)
 	int rc = check_others(j, fail);
 	if (rc == 0)
 		rc = check_definition(j, fail);
-	if (rc == 0)
-		rc = ct_read(&j->tree, j->from, fail);
-	if (rc == 0)
-		rc = refuse_nodes(j, fail);
-	if (rc == 0)
-		rc = ct_in_use(&j->tree, j->from, fail);
 	if (rc < 0)
 		return rc;
-	if (cd_place(j->from, &there) < 0 || cd_place(j->conf.store, &here) < 0)
-		return vt_fail(fail, -EIO, "cannot tell on which file systems %s and %s are",
-			       j->from, j->conf.store);
-	char parent[CD_PATH_MAX];
-	struct cd_place above;
-	cd_parent(parent, j->from);
-	/* What something is mounted on can't be renamed. */
-	bool movable = !j->copies && cd_same_place(&here, &there) &&
-		       cd_place(parent, &above) == 0 && cd_same_place(&above, &there);
+	bool movable = !j->copies && can_be_renamed(j);
 	j->copies = !(movable && j->move);
-	return j->copies ? check_room(j, movable && !j->undefined, fail) : 0;
+	/* A copy has no names outside, as the files of a backup by hard links do. */
+	rc = (j->copies ? ct_read_linked : ct_read)(&j->tree, j->from, fail);
+	if (rc == 0)
+		rc = check_entries(j, fail);
+	if (rc == 0)
+		rc = ct_in_use(&j->tree, j->from, fail);
+	return rc == 0 && j->copies ? check_room(j, movable && !j->undefined, fail) : rc;
 }
 
 int cs_check(struct cs_job *j, struct vt_fail *fail)

@@ -119,7 +119,7 @@ destroy() { "$vmtwin" destroy vm1 --unit-dir "$units" --keep-data "$@"; }
 # shellcheck source=tests/ctl/advice.sh
 . tests/ctl/advice.sh
 
-for t in ${only:-usage bad_input from_file in_use good_host definition second_host destroy_older strange_states apparmor killed status status_names status_vm mode move status_silent false_vmtwind strangers strangers_message releases no_dump corosync log force discard branches verify replaced seed seed_kept_copies seed_killed support}; do
+for t in ${only:-usage bad_input from_file in_use good_host definition second_host destroy_older strange_states apparmor killed status status_names status_vm mode move status_silent false_vmtwind strangers strangers_message releases no_dump corosync log force discard branches verify replaced seed seed_copies seed_kept_copies seed_killed support}; do
 	before=$failed
 	"test_$t"
 	[ "$failed" = "$before" ] || echo "in test_$t"

@@ -3,7 +3,7 @@
 # seed: a copy that was brought by hand. Sourced by run.sh.
 
 test_seed() {
-	local seed=("$vmtwin" seed vm1 --unit-dir "$units") brought=$fs/brought store=$fs/images/.vmtwin/vm1 before
+	local seed=("$vmtwin" seed vm1 --unit-dir "$units") brought=$fs/brought store=$fs/images/.vmtwin/vm1 before other
 	new_vm
 	rm -rf "$vm_dir" "$brought"
 	"$vmtwin" create vm1 --unit-dir "$units" --directory "$vm_dir" --hosts h2,h1 --good-host h1 --host h2 >/dev/null || { fail "no unit"; return; }
@@ -22,7 +22,15 @@ test_seed() {
 	refused 1 "has no vm1.xml, so these may not be the VM's files" "${seed[@]}" "$brought" --move
 	: >"$brought/sub/vm1.xml"
 	refused 1 "but in $brought/sub; give that directory" "${seed[@]}" "$brought"
+	mkdir "$brought/older" && : >"$brought/older/vm1.xml"
+	refused 1 "but in 2 directories in it; give one of them" "${seed[@]}" "$brought"
 	mv "$brought/sub/vm1.xml" "$brought"
+	refused 1 "$brought/older/vm1.xml may define another VM or a backup" "${seed[@]}" "$brought" --move
+	for other in vm2.xml vm10.xml; do
+		rm -rf "$brought/older" && : >"$brought/$other"
+		refused 1 "$brought/$other may define another VM" "${seed[@]}" "$brought" --move
+		rm "$brought/$other"
+	done
 	head -c 24M /dev/zero >"$brought/big" && sync -f "$brought"
 	refused 1 "or add --move" "${seed[@]}" "$brought"
 	before=$(sha256sum "$store"/meta/slot*)
@@ -69,6 +77,21 @@ test_seed() {
 	same "a directory that may be a wrong one stays" disk "$(cat "$brought/disk.qcow2")"
 	expect 0 "note: there is no vm1.xml among the files" "${seed[@]}" "$brought"
 	replay_stop
+}
+
+# Copying is the default: it takes a backup by hard links with other VMs in it, and the space of an interrupted run.
+test_seed_copies() {
+	local seed=("$vmtwin" seed vm1 --unit-dir "$units") store=$fs/images/.vmtwin/vm1 backup=$fs/brought
+	prepare_seed
+	ln "$backup/disk.qcow2" "$fs/yesterday"
+	refused 1 "has a second name (hard link)" "${seed[@]}" "$backup" --move
+	: >"$backup/vm2.xml"
+	expect 0 "$backup stays as it is" "${seed[@]}" "$backup"
+	same "the copy has one name" 1 "$(stat -c %h "$store/data/disk.qcow2")"
+	mkdir "$store/seed.part" && head -c 14M /dev/urandom | tee "$store/seed.part/big" >"$backup/big" && sync -f "$backup"
+	expect 0 "the copy was accepted" "${seed[@]}" "$backup"
+	same "the copy is whole" "" "$(cmp "$backup/big" "$store/data/big" 2>&1)"
+	rm -rf "$backup" "$fs/yesterday" "$store/data/big"
 }
 
 # What is kept for somebody is copied, and what another unit has is refused.
