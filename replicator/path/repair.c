@@ -49,7 +49,7 @@ void vd_repair(struct vd_path *path, struct vs_inode *inode, uint64_t offset, ui
 	add(path, inode, offset, length, 0);
 }
 
-/* "images/vm1.raw cannot be read from byte 0 to 65536: Input/output error" */
+/* "images/vm1.raw cannot be read at offset 0, length 65536: Input/output error" */
 static void describe(const struct vd_path *path, struct vs_inode *inode, uint64_t offset,
 		     uint64_t length, int res, char *out, size_t cap)
 {
@@ -62,9 +62,9 @@ static void describe(const struct vd_path *path, struct vs_inode *inode, uint64_
 	    (uint64_t)st.st_size - offset < length)
 		length = (uint64_t)st.st_size - offset;
 	bool below = strncmp(name, path->data_dir, top) == 0 && name[top] == '/';
-	snprintf(out, cap, "%.240s cannot be read from byte %llu to %llu: %s",
+	snprintf(out, cap, "%.240s cannot be read at offset %llu, length %llu: %s",
 		 below ? name + top + 1 : name, (unsigned long long)offset,
-		 (unsigned long long)(offset + length), strerror(-res));
+		 (unsigned long long)length, strerror(-res));
 }
 
 void vd_read_failed(struct vd_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length,

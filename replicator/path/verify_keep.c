@@ -92,9 +92,10 @@ static int open_all(struct keeping *k, const char *dir, uint32_t number)
 static void describe(struct keeping *k, const struct vy_data *d, uint32_t number)
 {
 	const struct vd_finding *f = d->finding;
-	int n = snprintf(k->line, sizeof k->line, "%u: bytes %llu to %llu of %s, as %s had them",
-			 number, (unsigned long long)f->from, (unsigned long long)f->to, f->name,
-			 d->job.v->peer);
+	int n =
+	    snprintf(k->line, sizeof k->line, "%u: offset %llu, length %llu of %s, as %s had them",
+		     number, (unsigned long long)f->from, (unsigned long long)(f->to - f->from),
+		     f->name, d->job.v->peer);
 	vt_plain(k->line);
 	for (char *at = strchr(k->line, '\n'); at; at = strchr(at, '\n'))
 		*at = '?'; /* of the file's name */

@@ -35,7 +35,7 @@ found content 70000 70001 left 0 hard" ] || fail "found: $(found)" || return
 	[ "$(found | grep -c repaired)" = 3 ] || fail "not repaired: $(found)" || return
 	[ "$(sort "$WORK/replaced/1/list" | sed 's/^[0-9]*//' | grep -c 'as the peer had them')" = 3 ] || fail "no list of what was replaced" || return
 	local kept
-	kept=$(sed -n 's/^\([0-9]*\): bytes 3210987 to 3210988 of dense, .*/\1/p' "$WORK/replaced/1/list")
+	kept=$(sed -n 's/^\([0-9]*\): offset 3210987, length 1 of dense, .*/\1/p' "$WORK/replaced/1/list")
 	cmp "$WORK/replaced/1/$kept" <(tail -c +3210988 "$WORK/dense.before" | head -c 1) || fail "the replaced byte was not kept" || return
 	compare
 }

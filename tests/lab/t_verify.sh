@@ -21,7 +21,7 @@ check "one byte changes on $second" flip "$second"
 check "it is found" says 2 "extra, offset 1234567, length 1: the content differs" "${verify[@]}"
 check "and repaired" says 2 "extra, offset 1234567, length 1: the content differs; repaired" "${verify[@]}" --repair
 check "the copies are the same again" says 0 "both copies are the same" "${verify[@]}"
-check "the replaced byte is kept" says 0 "bytes 1234567 to 1234568 of extra, as $second had them" "${verify[@]}" --list
+check "the replaced byte is kept" says 0 "offset 1234567, length 1 of extra, as $second had them" "${verify[@]}" --list
 "${verify[@]}" >"$world/verify" 2>&1 &
 pid=$!
 sleep 0.5

@@ -157,7 +157,7 @@ static void unreadable_place(void **state)
 	assert_int_equal(path.disk_error, 0);
 	assert_true(vd_target_lacks(&path)); /* the copy must not count as complete */
 	assert_true(inode.repair_after_ns > vt_boottime_ns() + 60000000000ull);
-	assert_non_null(strstr(path.unread_text, "from byte 0 to 4096: Bad file descriptor"));
+	assert_non_null(strstr(path.unread_text, "at offset 0, length 4096: Bad file descriptor"));
 	vd_repair_forget(&path);
 	assert_string_equal(path.unread_text, "");
 	read_for_the_peer(VD_PAIR);
