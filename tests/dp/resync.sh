@@ -179,6 +179,7 @@ limit_is_mistyped() {
 	workers_up && resync_begins || return
 	sed -i 's/^resync_max_mbps.*/resync_max_mbps = 1M/' "$(host a)/units/vm1.conf"
 	for ((i = 0; i < 300 && $(grep -c "$said" "$WORK/err") == 0; i++)); do sleep 0.1; done
+	sleep 6 # it reads the file again
 	sed -i /resync_max/d "$(host a)/units/vm1.conf"
 	shown b "SECOND green" || return
 	[ "$(grep -c "$said" "$WORK/err")" = 1 ] || fail "the error is not logged once"
