@@ -60,7 +60,9 @@ enum vc_answer { VC_NO, VC_YES, VC_LATER /* yes, once the gate is passed */ };
 	  "this copy is incomplete: its resynchronisation from %P, recorded %T, has not ended",    \
 	  "the end of the resynchronisation, which continues by itself when %P is available",      \
 	  LOSS_SYNCING)                                                                            \
-	X(EMPTY, NO, "standing syncing", "this host has never had the unit's data",                \
+	X(EMPTY, NO, "standing syncing",                                                           \
+	  "this host has had no complete copy since its store was created or its branch "          \
+	  "discarded",                                                                             \
 	  "the first resynchronisation, which starts by itself when %P is available and has the "  \
 	  "data",                                                                                  \
 	  LOSS_EMPTY)                                                                              \
