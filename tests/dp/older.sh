@@ -182,6 +182,15 @@ older_copy_is_used() {
 test_older_copy_is_used() { older_copy_is_used; workers_end; }
 test_older_copy_is_used_without_reflinks() { MKFS=without_reflinks older_copy_is_used; workers_end; }
 
+# Its worker is stopped in order, while old bytes are being kept.
+older_copy_outlasts_a_stop() {
+	MKFS=without_reflinks workers_up && resync_begins && answered b stop rc=0 || return
+	wait "${WORKERS[b]}" || fail "the worker ends with an error" || return
+	worker start b
+	shown b "SECOND orange older=[0-9]" && returns_to_older_copy
+}
+test_older_copy_outlasts_a_stop() { older_copy_outlasts_a_stop; workers_end; }
+
 # The worker was killed after the exchange and before it was recorded: the operator has no answer, so nothing has happened.
 exchange_is_recorded_or_not_made() {
 	workers_up && resync_begins || return

@@ -19,6 +19,7 @@
 
 #include "base/mount.h"
 #include "base/paths.h"
+#include "path/old.h"
 
 /* Room for all requests that FUSE has under way (512 held writes must not stall reads) and for the
  * stream; memory is used only as far as it is touched. */
@@ -305,6 +306,7 @@ int main(int argc, char **argv)
 	if (res < 0)
 		wk_die(&w, "unit %s: the I/O ring failed: %s", w.conf.name, strerror(-res));
 	vl_close(w.link);
+	vd_old_end(w.path);
 	vd_close(w.path);
 	mf_file_close(&w.meta);
 	unlink(w.paths.sock);
