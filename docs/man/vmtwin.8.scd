@@ -368,8 +368,8 @@ pcs resource clear _UNIT_-mirror-clone
 Now the fork exists again, and you can decide the other way: run *discard-fork* on the other host.
 
 A branch that was discarded during a resynchronisation is incomplete: its files may be partly old and partly new. *--list* says so, and
-whether the branch has kept a consistent older copy. If the other host is lost, put the branch back as above, and run
-*vmtwin force-primary* _UNIT_. That returns to the older copy.
+whether the branch has kept a consistent older copy. If the other host is lost before this host has a complete copy again, put the
+branch back as above, and run *vmtwin force-primary* _UNIT_. That returns to the older copy.
 
 If you need only some files of a branch, list what differs from the live copy, and export them:
 

@@ -153,7 +153,7 @@ static void tell_plan(const struct fk_job *j, const struct vt_kv *facts)
 	       *peer ? peer : "the other host");
 	if (*peer && vt_kv_long(facts, "peer-member", 1) == 0)
 		printf("%s is not in the cluster: nothing is copied until it returns.\n", peer);
-	fk_tell_incomplete(j->conf.store);
+	fk_tell_incomplete(j, j->conf.store);
 	putchar('\n');
 }
 
@@ -241,7 +241,7 @@ static int delete_branch(const struct vt_command *cmd, const struct fk_job *j, c
 		return vt_command_error(cmd, EX_FAILED, "%s: %s", j->conf.name, fail.text);
 	fk_size_text(size, sizeof size, bytes);
 	printf("unit %s: delete the kept branch %s (%s) permanently\n", j->conf.name, path, size);
-	fk_tell_incomplete(path);
+	fk_tell_incomplete(j, path);
 	putchar('\n');
 	int code = ca_confirm(cmd, j->conf.name, yes);
 	if (code != EX_DONE)

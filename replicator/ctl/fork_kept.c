@@ -125,18 +125,37 @@ static void print_age(const struct fk_job *j, const char *path, const char *name
 	putchar('\n');
 }
 
-void fk_tell_incomplete(const char *store)
+enum copy { COMPLETE, INCOMPLETE, HAS_OLDER, UNKNOWN };
+
+static enum copy copy_in(const char *store, struct vs_older *older)
 {
 	struct mf_record rec;
-	struct vs_older older;
 	time_t when;
-	if (cr_read(store, &rec, &when) != 0 || rec.durable.standing != VC_SYNCING)
+	if (cr_read(store, &rec, &when) != 0)
+		return UNKNOWN;
+	if (rec.durable.standing != VC_SYNCING)
+		return COMPLETE;
+	bool has =
+	    vs_older_look(store, older, NULL) > VS_OLDER_NONE && rec.durable.undo == older->era;
+	return has ? HAS_OLDER : INCOMPLETE;
+}
+
+void fk_tell_incomplete(const struct fk_job *j, const char *store)
+{
+	struct vs_older older;
+	enum copy copy = copy_in(store, &older);
+	if (copy == COMPLETE || copy == UNKNOWN)
 		return;
 	puts("  note: this branch is incomplete: its files may be partly old and partly new");
-	if (vs_older_look(store, &older, NULL) <= VS_OLDER_NONE || rec.durable.undo != older.era)
+	if (copy != HAS_OLDER)
 		return;
 	put_time("  it has a consistent older copy, last written to", older.last_write_s);
-	puts("; if the other host is lost, that is all that remains: see vmtwin(8), DECISIONS");
+	/* Else the live store has something newer to go on with. */
+	if (strcmp(store, j->conf.store) == 0 || copy_in(j->conf.store, &older) == INCOMPLETE)
+		fputs("; if the other host is lost, that is all that remains: see vmtwin(8), "
+		      "DECISIONS",
+		      stdout);
+	putchar('\n');
 }
 
 static void print_kept(const struct fk_job *j, const char *path, const char *name)
@@ -155,7 +174,7 @@ static void print_kept(const struct fk_job *j, const char *path, const char *nam
 	else
 		puts("its metadata cannot be read");
 	print_age(j, path, name);
-	fk_tell_incomplete(path);
+	fk_tell_incomplete(j, path);
 }
 
 int fk_list(const struct fk_job *j, enum fk_detail detail, struct vt_fail *fail)
@@ -187,13 +206,17 @@ int fk_list(const struct fk_job *j, enum fk_detail detail, struct vt_fail *fail)
 
 int fk_find_kept(const struct fk_job *j, const char *name, char *path, struct vt_fail *fail)
 {
-	char parent[CD_PATH_MAX];
-	const char *file = base_name(name);
+	char parent[CD_PATH_MAX], given[CD_PATH_MAX];
+	int n = snprintf(given, sizeof given, "%s", name);
+	bool fits = (size_t)n < sizeof given;
+	if (fits && n > 1 && given[n - 1] == '/')
+		given[n - 1] = '\0'; /* as the shell completes it */
+	const char *file = base_name(given);
 	cd_parent(parent, j->conf.store);
-	int rc = cd_join(path, parent, file);
+	int rc = fits ? cd_join(path, parent, file) : -ENAMETOOLONG;
 	if (rc < 0)
 		return vt_fail(fail, rc, "'%.100s' is too long; nothing was changed", name);
-	if (!is_kept(j, file) || (file != name && strcmp(name, path) != 0))
+	if (!is_kept(j, file) || (file != given && strcmp(given, path) != 0))
 		return vt_fail(fail, -EINVAL,
 			       "'%.200s' is not a kept branch of this unit; to list them, run "
 			       "`vmtwin discard-fork %s --list`; nothing was changed",

@@ -93,6 +93,8 @@ kept_branches() {
 	refused 1 "is not a kept branch" discard --delete "/tmp/$name" --yes
 	refused 1 "does not exist" discard --delete vm1.fork-20000101-000000 --yes
 	refused 1 "on a terminal and type the unit's name" discard --delete "$name"
+	refused 1 "on a terminal and type the unit's name" discard --delete "$fs/images/.vmtwin/$name/"
+	refused 1 "is not a kept branch" discard --delete "$name/data/" --yes
 	cp "$units/vm1.conf" "$units/$name.conf"
 	refused 1 "is not a kept branch" discard --delete "$name" --yes
 	expect 0 "no kept branches" discard --list

@@ -209,7 +209,7 @@ test_older_copy_exchange_is_recorded() { exchange_is_recorded_or_not_made; worke
 
 # The operator discards the branch in a resync, is told of its older copy at each step, and puts it back.
 older_copy_is_discarded() {
-	local branch older='it has a consistent older copy, last written to 20'
+	local branch older='it has a consistent older copy, last written to 20*that is all that remains'
 	workers_up && resync_begins || return
 	worker kill b
 	discard_says "$older" --even-so --yes && discard_says "$older" --list --brief || return
@@ -219,11 +219,21 @@ older_copy_is_discarded() {
 	worker start b
 	shown b "SECOND orange older=[0-9]" && returns_to_older_copy
 }
-discard_says() { # TEXT OPTION...: on b, out of reach of a vmtwind that may run on this machine
-	local said
-	said=$(unshare --mount sh -c 'mount -t tmpfs run /run && exec "$@"' - "$BUILD/vmtwin" discard-fork vm1 --unit-dir "$(host b)/units" "${@:2}" 2>&1 </dev/null)
-	[[ $said = *"$1"* ]] || fail "discard-fork ${*:2} does not say '$1': $said"
+# When b has a complete copy again, nobody is sent back to that one.
+older_copy_is_superseded() {
+	workers_up && resync_begins || return
+	worker kill b
+	discard_says 'that is all that remains' --even-so --yes || return
+	sed -i /resync_max/d "$(host a)/units/vm1.conf"
+	worker start b
+	shown b "SECOND green" && discard_says 'it has a consistent older copy' --list --brief || return
+	[[ $said != *'all that remains'* ]] || fail "discard-fork still recommends it: $said"
 }
+discard_says() { # PATTERN OPTION...: on b, out of reach of a vmtwind that may run on this machine; all of it is then in $said
+	said=$(unshare --mount sh -c 'mount -t tmpfs run /run && exec "$@"' - "$BUILD/vmtwin" discard-fork vm1 --unit-dir "$(host b)/units" "${@:2}" 2>&1 </dev/null)
+	[[ $said = *$1* ]] || fail "discard-fork ${*:2} does not say '$1': $said"
+}
+test_older_copy_is_superseded() { older_copy_is_superseded; workers_end; }
 test_older_copy_is_discarded() { older_copy_is_discarded; workers_end; }
 
 older_copy_makes_room() {
