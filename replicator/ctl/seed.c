@@ -108,8 +108,8 @@ static void tell_done(const struct cs_job *j)
 		       "one is up to date\n",
 		       j->old);
 	if (j->old[0] && vs_older_look(j->conf.store, &older, NULL) > VS_OLDER_NONE && older.linked)
-		puts("  change nothing in it: its files are also those of the older copy, which "
-		     "becomes the VM's if the other host is lost before then");
+		puts("  change nothing in it: its files are also those of the older copy, to which "
+		     "force-primary returns if the other host is lost before then");
 }
 
 static int run_seed(const struct vt_command *cmd, int argc, char **argv)

@@ -96,6 +96,64 @@ static int check_others(struct cs_job *j, struct vt_fail *fail)
 	return rc;
 }
 
+/* Neither the VM's definition nor what its agent keeps of its past (ra/vm_history.h). */
+static bool is_other_xml(const struct cs_job *j, const FTSENT *e)
+{
+	const char *dot = strrchr(e->fts_name, '.');
+	size_t n = strlen(j->conf.domain);
+	if (e->fts_level == FTS_ROOTLEVEL || !dot || strcmp(dot, ".xml") != 0)
+		return false;
+	if (e->fts_level == 1)
+		return strncmp(e->fts_name, j->conf.domain, n) != 0 || dot != e->fts_name + n;
+	const char *dir = e->fts_parent->fts_name;
+	return e->fts_level > 2 ||
+	       (strcmp(dir, "snapshots") != 0 && strcmp(dir, "checkpoints") != 0);
+}
+
+static int check_entry(const struct cs_job *j, bool moves, const FTSENT *e, struct vt_fail *fail)
+{
+	/* The unit would not start with one (store.h). */
+	if (e->fts_info == FTS_DEFAULT &&
+	    (S_ISBLK(e->fts_statp->st_mode) || S_ISCHR(e->fts_statp->st_mode)))
+		return vt_fail(fail, -EINVAL,
+			       "%s is a device node, which a unit cannot have; delete it; nothing "
+			       "was changed",
+			       e->fts_path);
+	if (moves && is_other_xml(j, e))
+		return vt_fail(fail, -EINVAL,
+			       "%s may define another VM or a backup, whose files the "
+			       "resynchronisation would delete; give a directory with this VM's "
+			       "files only, or leave out --move; nothing was changed",
+			       e->fts_path);
+	return 0;
+}
+
+static int check_files(const struct cs_job *j, bool moves, struct ct_tree *tree,
+		       struct vt_fail *fail)
+{
+	char path[CD_PATH_MAX];
+	char *const roots[] = {path, NULL};
+	/* A copy has no names outside, as the files of a backup by hard links do. */
+	int rc = (moves ? ct_read : ct_read_linked)(tree, j->from, fail);
+	snprintf(path, sizeof path, "%s", j->from);
+	FTS *fts = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
+	for (const FTSENT *e; rc == 0 && fts && (e = fts_read(fts));)
+		rc = check_entry(j, moves, e, fail);
+	if (fts)
+		fts_close(fts);
+	return rc;
+}
+
+/* Is --move worth advising? */
+static bool passes_as_moved(const struct cs_job *j)
+{
+	struct ct_tree tree;
+	struct vt_fail why = {0};
+	int rc = check_files(j, true, &tree, &why);
+	ct_free(&tree);
+	return rc == 0 && !j->undefined;
+}
+
 static int check_room(const struct cs_job *j, bool movable, struct vt_fail *fail)
 {
 	struct statvfs fs;
@@ -114,49 +172,9 @@ static int check_room(const struct cs_job *j, bool movable, struct vt_fail *fail
 		       "%s has %s free, but the copy in %s needs %s; free some space%s; nothing "
 		       "was changed",
 		       j->conf.store, there, j->from, needed,
-		       movable ? ", or add --move if that directory is not needed any more" : "");
-}
-
-static bool is_other_xml(const struct cs_job *j, const FTSENT *e)
-{
-	const char *dot = strrchr(e->fts_name, '.');
-	size_t n = strlen(j->conf.domain);
-	if (e->fts_level == FTS_ROOTLEVEL || !dot || strcmp(dot, ".xml") != 0)
-		return false;
-	return e->fts_level > 1 || strncmp(e->fts_name, j->conf.domain, n) != 0 ||
-	       dot != e->fts_name + n;
-}
-
-static int check_entry(const struct cs_job *j, const FTSENT *e, struct vt_fail *fail)
-{
-	/* The unit would not start with one (store.h). */
-	if (e->fts_info == FTS_DEFAULT &&
-	    (S_ISBLK(e->fts_statp->st_mode) || S_ISCHR(e->fts_statp->st_mode)))
-		return vt_fail(fail, -EINVAL,
-			       "%s is a device node, which a unit cannot have; delete it; nothing "
-			       "was changed",
-			       e->fts_path);
-	if (!j->copies && is_other_xml(j, e))
-		return vt_fail(fail, -EINVAL,
-			       "%s may define another VM or a backup, whose files the "
-			       "resynchronisation would delete; give a directory with this VM's "
-			       "files only, or leave out --move; nothing was changed",
-			       e->fts_path);
-	return 0;
-}
-
-static int check_entries(const struct cs_job *j, struct vt_fail *fail)
-{
-	char path[CD_PATH_MAX];
-	char *const roots[] = {path, NULL};
-	int rc = 0;
-	snprintf(path, sizeof path, "%s", j->from);
-	FTS *fts = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
-	for (const FTSENT *e; rc == 0 && fts && (e = fts_read(fts));)
-		rc = check_entry(j, e, fail);
-	if (fts)
-		fts_close(fts);
-	return rc;
+		       movable && passes_as_moved(j)
+			   ? ", or add --move if that directory is not needed any more"
+			   : "");
 }
 
 static bool has_definition(const struct cs_job *j, const char *dir)
@@ -243,13 +261,10 @@ static int check_source(struct cs_job *j, struct vt_fail *fail)
 		return rc;
 	bool movable = !j->copies && can_be_renamed(j);
 	j->copies = !(movable && j->move);
-	/* A copy has no names outside, as the files of a backup by hard links do. */
-	rc = (j->copies ? ct_read_linked : ct_read)(&j->tree, j->from, fail);
-	if (rc == 0)
-		rc = check_entries(j, fail);
+	rc = check_files(j, !j->copies, &j->tree, fail);
 	if (rc == 0)
 		rc = ct_in_use(&j->tree, j->from, fail);
-	return rc == 0 && j->copies ? check_room(j, movable && !j->undefined, fail) : rc;
+	return rc == 0 && j->copies ? check_room(j, movable, fail) : rc;
 }
 
 int cs_check(struct cs_job *j, struct vt_fail *fail)

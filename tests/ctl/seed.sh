@@ -32,6 +32,10 @@ test_seed() {
 		rm "$brought/$other"
 	done
 	head -c 24M /dev/zero >"$brought/big" && sync -f "$brought"
+	ln "$brought/big" "$fs/yesterday" # --move would be refused
+	refused 1 "free some space; nothing" "${seed[@]}" "$brought"
+	rm "$fs/yesterday"
+	mkdir "$brought"/{snapshots,checkpoints} && touch "$brought"/{snapshots,checkpoints}/monday.xml
 	refused 1 "or add --move" "${seed[@]}" "$brought"
 	before=$(sha256sum "$store"/meta/slot*)
 	expect 0 "was moved into the store. It counts as complete only when it has been compared" "${seed[@]}" "$brought" --move
