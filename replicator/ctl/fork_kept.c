@@ -150,8 +150,9 @@ void fk_tell_incomplete(const struct fk_job *j, const char *store)
 	if (copy != HAS_OLDER)
 		return;
 	put_time("  it has a consistent older copy, last written to", older.last_write_s);
-	/* Else the live store has something newer to go on with. */
-	if (strcmp(store, j->conf.store) == 0 || copy_in(j->conf.store, &older) == INCOMPLETE)
+	enum copy live = copy_in(j->conf.store, &older);
+	bool newer = strcmp(store, j->conf.store) != 0 && (live == COMPLETE || live == HAS_OLDER);
+	if (!newer)
 		fputs("; if the other host is lost, that is all that remains: see vmtwin(8), "
 		      "DECISIONS",
 		      stdout);

@@ -227,7 +227,10 @@ older_copy_is_superseded() {
 	sed -i /resync_max/d "$(host a)/units/vm1.conf"
 	worker start b
 	shown b "SECOND green" && discard_says 'it has a consistent older copy' --list --brief || return
-	[[ $said != *'all that remains'* ]] || fail "discard-fork still recommends it: $said"
+	[[ $said != *'all that remains'* ]] || fail "discard-fork still recommends it: $said" || return
+	worker kill b
+	rm "$(store b)"/meta/slot* # then nobody knows
+	discard_says 'that is all that remains' --list --brief
 }
 discard_says() { # PATTERN OPTION...: on b, out of reach of a vmtwind that may run on this machine; all of it is then in $said
 	said=$(unshare --mount sh -c 'mount -t tmpfs run /run && exec "$@"' - "$BUILD/vmtwin" discard-fork vm1 --unit-dir "$(host b)/units" "${@:2}" 2>&1 </dev/null)
