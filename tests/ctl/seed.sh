@@ -85,14 +85,15 @@ test_seed() {
 
 # Copying is the default: it takes a backup by hard links with other VMs in it, and the space of an interrupted run.
 test_seed_copies() {
-	local seed=("$vmtwin" seed vm1 --unit-dir "$units") store=$fs/images/.vmtwin/vm1 backup=$fs/brought
+	local seed=("$vmtwin" seed vm1 --unit-dir "$units") store=$fs/images/.vmtwin/vm1 backup=$fs/brought kib
 	prepare_seed
 	ln "$backup/disk.qcow2" "$fs/yesterday"
 	refused 1 "has a second name (hard link)" "${seed[@]}" "$backup" --move
 	: >"$backup/vm2.xml"
 	expect 0 "$backup stays as it is" "${seed[@]}" "$backup"
 	same "the copy has one name" 1 "$(stat -c %h "$store/data/disk.qcow2")"
-	mkdir "$store/seed.part" && head -c 14M /dev/urandom | tee "$store/seed.part/big" >"$backup/big" && sync -f "$backup"
+	sync -f "$fs" && kib=$(($(df --output=avail -k "$fs" | tail -n 1) * 2 / 5)) # there is room for it twice, not three times
+	mkdir "$store/seed.part" && head -c $((kib < 24000 ? kib : 24000))K /dev/urandom | tee "$store/seed.part/big" >"$backup/big" && sync -f "$backup"
 	expect 0 "the copy was accepted" "${seed[@]}" "$backup"
 	same "the copy is whole" "" "$(cmp "$backup/big" "$store/data/big" 2>&1)"
 	rm -rf "$backup" "$fs/yesterday" "$store/data/big"
