@@ -81,7 +81,7 @@ has_btrfs() {
 }
 
 # A unit on both hosts, whose workers are not started yet. [LINE...]: of its file. MKFS: who makes the file systems; FS_MIB: size of each
-# host's disk; FILL: who makes the VM's files
+# host's disk; DISKS: who adjusts them when they are mounted; FILL: who makes the VM's files
 workers_made() {
 	local n dir line
 	[ -d /etc/corosync ] || { fail "no /etc/corosync"; return; }
@@ -98,6 +98,7 @@ workers_made() {
 		fi
 		mkdir "$(mounted $n)"
 	done
+	"${DISKS:-true}"
 	echo "<domain type='qemu'><name>vm1</name></domain>" >"$(mounted a)/vm1.xml"
 	"${FILL:-one_image}" "$(mounted a)" || { fail "no files"; return; }
 	for n in a b; do

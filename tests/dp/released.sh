@@ -25,11 +25,10 @@ a_is_updated() {
 }
 
 hosts_are_updated() { # MIB
-	local IMAGE_MIB=${MIB:-96} FS_MIB FILL=full_image dirty
+	local IMAGE_MIB=${MIB:-96} FILL=full_image dirty
 	local -A PROGRAMS=([a]=$RELEASED [b]=$RELEASED)
-	disks_for "$IMAGE_MIB"
 	dirty=$(hundredth)
-	workers_up && real_disks || return
+	on_real_disks "$IMAGE_MIB" workers_up || return
 	leaves && compares_everything "both of the first release" || return
 	leaves && PROGRAMS[b]=$BUILD && compares_everything "the source of the first release" || return
 	leaves && PROGRAMS[b]=$RELEASED && a_is_updated || return

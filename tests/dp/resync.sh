@@ -7,31 +7,33 @@ link_bytes() { awk '/lo:/ { sub(/.*:/, ""); print $1 }' /proc/net/dev; }	     # 
 read_bytes() { awk '/^read_bytes/ { print $2 }' "/proc/${WORKERS[$1]}/io"; } # HOST: from the disk, by its worker
 now_ms() { echo $((${EPOCHREALTIME/[.,]/} / 1000)); }
 ratio() { awk -v a="$1" -v b="$2" 'BEGIN { printf "%.2f", a / (b ? b : 1) }'; }
+median() { printf '%s\n' "$@" | sort -n | awk '{ v[NR] = $1 } END { printf "%.2f", (v[int((NR + 1) / 2)] + v[int(NR / 2) + 1]) / 2 }'; }
 mib_of() { echo $(($1 / 1048576)); }
 
-# A file full of data. Random bytes take long, so the same 64 MiB come again and again.
+# A file full of data. Random bytes take long, so the same 64 MiB come again and again. None of it stays in the cache.
 full_file() { # FILE MIB
-	local left
+	local at
 	head -c 64M /dev/urandom >"$WORK/random" || return
-	for ((left = $2; left > 0; left -= 64)); do
-		head -c "$((left < 64 ? left : 64))M" "$WORK/random" || return
-	done >"$1"
+	for ((at = 0; at < $2; at += 64)); do
+		dd if="$WORK/random" of="$1" bs=1M seek=$at count=$(($2 - at)) conv=fsync status=none || return
+		dd if="$1" iflag=nocache count=0 status=none
+	done
 	rm "$WORK/random"
-	sync "$1"
 }
 # The image of the VM: IMAGE_MIB
 full_image() { full_file "$1/disk" "$IMAGE_MIB"; }
 
-# Disks that have room for images of MIB, and for what is kept of one.
-disks_for() { FS_MIB=$(($1 * 2 + 700)); }
-
-# Their file systems lie in files: the machine's memory must not answer instead of its disk.
+# The hosts' file systems lie in files: the machine's memory must not answer instead of its disk.
 real_disks() {
 	local n
 	for n in a b; do
 		losetup --direct-io=on "$(findmnt -no SOURCE "$(host $n)/fs")" || say "warning: the disk of $n is cached"
 	done
 }
+
+# With room for MIB of data and for what is kept of it. They have no cache from the start: else the machine may be busy freeing gibibytes of
+# it just while a resync is timed.
+on_real_disks() { FS_MIB=$(($1 * 2 + 700)) DISKS=real_disks "$2"; } # MIB workers_made|workers_up
 
 # Host b leaves in order, so both know what changes from now on.
 leaves() {
@@ -68,7 +70,7 @@ needed_ms() { # BYTES
 same_data() { tidied && same_files "$(store a)/data" "$(store b)/data"; }
 
 # resync_of BYTES TIMES: b returns. No more is sent than these bytes and a twentieth. Host a reads them once, and so does b, or twice if it
-# keeps what it overwrites in a file.
+# keeps what it overwrites in a file. Its time, as a multiple of what disk and link need, is added to RATIOS.
 resync_of() {
 	local dirty=$1 link reads began ms sent on_a on_b need
 	link=$(link_bytes) reads=$(read_bytes a) began=$(now_ms)
@@ -76,6 +78,7 @@ resync_of() {
 	shown b "SECOND green" || return
 	ms=$(($(now_ms) - began)) sent=$(($(link_bytes) - link)) on_a=$(($(read_bytes a) - reads)) on_b=$(read_bytes b)
 	need=$(needed_ms "$dirty")
+	RATIOS+=("$(ratio "$ms" "$need")")
 	say "$(mib_of "$dirty") MiB changed: sent $(ratio "$sent" "$dirty") times that, read $(ratio "$on_a" "$dirty") and $(ratio "$on_b" "$dirty") times;" \
 		"green after $ms ms, disk and link need $need ms"
 	# A few mebibytes take less time than a worker's start.
@@ -92,10 +95,9 @@ hundredth() { echo $((IMAGE_MIB * 16 / 100 < 64 ? 64 : IMAGE_MIB * 16 / 100)); }
 
 # A hundredth of an image was rewritten at random while b was away. MIB: its size; ROUNDS; LINK_MBIT: a link as slow as a cable
 returns() { # TIMES
-	local times=$1 round dirty IMAGE_MIB=${MIB:-96} FS_MIB FILL=full_image
-	disks_for "$IMAGE_MIB"
+	local times=$1 round dirty IMAGE_MIB=${MIB:-96} FILL=full_image
 	dirty=$(hundredth)
-	workers_up && real_disks || return
+	on_real_disks "$IMAGE_MIB" workers_up || return
 	[ -z "${LINK_MBIT:-}" ] || tc qdisc replace dev lo root tbf rate "${LINK_MBIT}mbit" burst 256k latency 20ms ||
 		fail "the link can't be slowed" || return
 	for ((round = 0; round < ${ROUNDS:-1}; round++)); do
@@ -104,8 +106,17 @@ returns() { # TIMES
 	[ -z "${LINK_MBIT:-}" ] || tc qdisc del dev lo root
 	same_data
 }
-test_resync_after_absence() { returns 2; workers_end; }
-test_resync_after_absence_undo_file() { MKFS=without_reflinks returns 4; workers_end; }
+# Single times scatter widely. IMAGES: so often, each time on new disks
+returns_on_each_image() { # TIMES
+	local image RATIOS=()
+	for ((image = 0; image < ${IMAGES:-1}; image++)); do
+		[ $image = 0 ] || workers_end
+		returns "$1" || return
+	done
+	[ ${#RATIOS[@]} = 1 ] || say "median of ${#RATIOS[@]} resyncs: $(median "${RATIOS[@]}") times what disk and link need; the aim is $1"
+}
+test_resync_after_absence() { returns_on_each_image 2; workers_end; }
+test_resync_after_absence_undo_file() { MKFS=without_reflinks returns_on_each_image 4; workers_end; }
 
 # How many regions the activity logs of both hosts name together, if only one file was written (docs/DISK-FORMAT.md).
 logged_regions() {
@@ -116,9 +127,8 @@ logged_regions() {
 
 # The VM's host loses its power while the guest writes at random, and returns when the other one has the VM. MIB
 after_a_power_cut() {
-	local IMAGE_MIB=${MIB:-192} FS_MIB FILL=full_image guest logged reads began ms on_a on_b i
-	disks_for "$IMAGE_MIB"
-	workers_up && real_disks || return
+	local IMAGE_MIB=${MIB:-192} FILL=full_image guest logged reads began ms on_a on_b i
+	on_real_disks "$IMAGE_MIB" workers_up || return
 	fio --name=g --filename="$(mounted a)/disk" --rw=randwrite --bs=4k --ioengine=libaio --iodepth=8 --direct=1 --randrepeat=0 \
 		--rate_iops=$((IMAGE_MIB / 48)) --runtime=120 --time_based >"$WORK/fio" 2>&1 &
 	guest=$!
@@ -153,9 +163,8 @@ sparse_image() {
 
 # The other host has nothing yet.
 first_sync() {
-	local data=$((${DATA_MIB:-32} * 1048576)) link began ms sent need here there FS_MIB FILL=sparse_image
-	disks_for "${DATA_MIB:-32}"
-	workers_made && real_disks || return
+	local data=$((${DATA_MIB:-32} * 1048576)) link began ms sent need here there FILL=sparse_image
+	on_real_disks "${DATA_MIB:-32}" workers_made || return
 	worker start a
 	shown a "WAIT orange" && answered a promote rc=0 && shown a "ALONE green" || return
 	link=$(link_bytes) began=$(now_ms)
@@ -196,10 +205,9 @@ link_is_cut() {
 
 # Half of an image was written while b was away. In the middle of the resync one of the two, or the link, is lost and returns.
 interrupted() { # source|target|link
-	local IMAGE_MIB=${MIB:-64} FS_MIB FILL=full_image dirty link sent limit on_a i
-	disks_for "$IMAGE_MIB"
+	local IMAGE_MIB=${MIB:-64} FILL=full_image dirty link sent limit on_a i
 	dirty=$((IMAGE_MIB * 524288))
-	workers_up && real_disks && leaves && guest_writes --rw=write --io_size=$dirty || return
+	on_real_disks "$IMAGE_MIB" workers_up && leaves && guest_writes --rw=write --io_size=$dirty || return
 	limit=$((IMAGE_MIB / 2)) # it takes eight seconds at least: some stages
 	echo "resync_max_mbps = $limit" >>"$(host a)/units/vm1.conf"
 	link=$(link_bytes)
@@ -291,9 +299,9 @@ latency() {
 
 # A guest writes while the other host gets the whole image again, and does so before. MIB, SECS
 writes_meanwhile() {
-	local IMAGE_MIB=${MIB:-96} FS_MIB FILL=full_image before p99_before during p99_during still
-	disks_for "$IMAGE_MIB"
-	workers_up && real_disks && read -r before p99_before < <(latency "$(mounted a)/w") || fail "fio: $(cat "$WORK/fio")" || return
+	local IMAGE_MIB=${MIB:-96} FILL=full_image before p99_before during p99_during still
+	on_real_disks "$IMAGE_MIB" workers_up || return
+	read -r before p99_before < <(latency "$(mounted a)/w") || fail "fio: $(cat "$WORK/fio")" || return
 	leaves && guest_writes --rw=write || return
 	worker start b
 	shown b "SECOND orange" && read -r during p99_during < <(latency "$(mounted a)/w") || fail "fio: $(cat "$WORK/fio")" || return
