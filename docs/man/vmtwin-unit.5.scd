@@ -116,8 +116,8 @@ digit. For *vmtwin-config*(8) it must start with a letter.
 	until you run *vmtwin force-primary* _UNIT_ on the other host. Default: auto.
 
 *resync_max_mbps*
-	Limit for a resynchronisation, in megabits per second. Example: 800 lets it compare 100 MB/s. Data that differs counts twice,
-	so it is sent at 50 MB/s. Only the file on the host that has the VM counts. A change is applied within 5 s, also during a
+	Limit for a resynchronisation, in megabits per second. Example: 800 lets it read and compare 100 MB/s, and so send
+	at most as much. Only the file on the host that has the VM counts. A change is applied within 5 s, also during a
 	resynchronisation; if the file has an error, the log says so and the limit stays. The VM's own disk accesses go first in any
 	case. 0 to 1000000. Default: 0, no limit.
 

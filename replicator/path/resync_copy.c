@@ -133,6 +133,13 @@ void vd_batch_hole(struct vd_op *op)
 
 /* ---- data ---- */
 
+/* The limit counts reads: no more can be sent than was read. */
+static void read_batch(struct vd_op *op, void (*done)(struct vd_op *op, int res))
+{
+	vd_pace_take(&op->path->pace, vt_boottime_ns(), op->length);
+	vd_rw_read(op, done);
+}
+
 static void piece_acked(struct vd_op *piece)
 {
 	struct vd_op *batch = piece->owner;
@@ -269,11 +276,10 @@ static void copy_start(struct vd_op *op)
 		batch_end(op);
 		return;
 	}
-	vd_pace_take(&op->path->pace, vt_boottime_ns(), op->length);
 	if (op->payload)
 		copy_read(op, op->local_res);
 	else
-		vd_rw_read(op, copy_read);
+		read_batch(op, copy_read);
 }
 
 static void copies_wake(void *ctx);
@@ -374,7 +380,7 @@ void vd_batch_hash(struct vd_op *op)
 	assert(op->offset % VD_GRAIN == 0 && op->length <= VD_BATCH && op->buf);
 	op->watched =
 	    rg_watch(&op->path->ranges, &op->range, vd_key(op->inode), op->offset, op->length) >= 0;
-	vd_rw_read(op, hash_read);
+	read_batch(op, hash_read);
 }
 
 void vd_on_need(struct vd_path *path, const struct vf_header *h, const void *payload)

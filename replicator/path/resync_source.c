@@ -223,7 +223,6 @@ static bool start_batch(struct vd_path *path)
 		sync->reads++;
 		sync->bytes += length;
 		batch->need = surely_differs(sync, inode, batch->offset) ? VD_NEED_ALL : 0;
-		vd_pace_take(&path->pace, vt_boottime_ns(), length);
 		vd_batch_hash(batch);
 	} else {
 		vd_batch_hole(batch);

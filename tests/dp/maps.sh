@@ -102,7 +102,7 @@ test_maps_under_load() {
 	with_maps 0 && pair_start && pair_up && compare && must era 1000 && part || return
 	dd if=/dev/urandom of="$MA/dense" bs=64k seek=3 count=1 conv=notrunc oflag=direct status=none
 	dd if=/dev/urandom of="$MA/big" bs=1M count=24 conv=notrunc oflag=direct status=none
-	damage "$SA" x && damage "$SB" y && must limit a 100 && must link up && must wait up 10 || return
+	damage "$SA" x && damage "$SB" y && must limit a 50 && must link up && must wait up 10 || return
 	mix "$MA" 12 "$SECS" & # what it writes before the comparison begins is named, too
 	mix_pid=$!
 	resync 1100 || return

@@ -130,7 +130,7 @@ away_and_changed() {
 	worker kill b
 	shown a "ALONE green" || return
 	dd if=/dev/urandom of="$(mounted a)/disk" bs=1M count=20 conv=notrunc oflag=direct status=none
-	echo 'resync_max_mbps = 8' >>"$(host a)/units/vm1.conf"
+	echo 'resync_max_mbps = 4' >>"$(host a)/units/vm1.conf"
 	rm "$(mounted a)/vm1.xml"
 	echo new >"$(mounted a)/new"
 }
@@ -435,7 +435,7 @@ older_copy_follows_another() {
 	resync_ends_while_deleting || return
 	dd if=/dev/urandom of="$(mounted a)/disk" bs=1M count=24 conv=notrunc oflag=direct status=none # to be compared again
 	old=$(sum "$(store b)/data")
-	echo 'resync_max_mbps = 8' >>"$(host a)/units/vm1.conf"
+	echo 'resync_max_mbps = 4' >>"$(host a)/units/vm1.conf"
 	worker kill a
 	worker start a
 	job_waits link && lock_ends && shown b "SECOND orange older=[0-9]" && answered a promote rc=0 || return

@@ -184,7 +184,7 @@ test_resync_first() { first_sync; workers_end; }
 
 # The operator mistypes the limit during a resync, and corrects it.
 limit_is_mistyped() {
-	local i said="vm1.conf:[0-9]*: resync_max_mbps = '1M': .*; resync_max_mbps stays 8;"
+	local i said="vm1.conf:[0-9]*: resync_max_mbps = '1M': .*; resync_max_mbps stays 4;"
 	workers_up && resync_begins || return
 	sed -i 's/^resync_max_mbps.*/resync_max_mbps = 1M/' "$(host a)/units/vm1.conf"
 	for ((i = 0; i < 300 && $(grep -c "$said" "$WORK/err") == 0; i++)); do sleep 0.1; done
@@ -208,7 +208,7 @@ interrupted() { # source|target|link
 	local IMAGE_MIB=${MIB:-64} FILL=full_image dirty link sent limit on_a i
 	dirty=$((IMAGE_MIB * 524288))
 	on_real_disks "$IMAGE_MIB" workers_up && leaves && guest_writes --rw=write --io_size=$dirty || return
-	limit=$((IMAGE_MIB / 2)) # it takes eight seconds at least: some stages
+	limit=$((IMAGE_MIB / 4)) # it takes 16 seconds at least: some stages
 	echo "resync_max_mbps = $limit" >>"$(host a)/units/vm1.conf"
 	link=$(link_bytes)
 	: >"$WORK/err"
@@ -266,7 +266,7 @@ wait_for_a_stage() { # [ID]: another one than this
 interrupted_again_and_again() {
 	local IMAGE_MIB=64 FILL=full_image round who last=0 guest
 	workers_up && leaves && guest_writes --rw=write || return
-	echo "resync_max_mbps = 8" >>"$(host a)/units/vm1.conf"
+	echo "resync_max_mbps = 4" >>"$(host a)/units/vm1.conf"
 	worker start b
 	for ((round = ${SEED:-1}; round < ${SEED:-1} + ${ROUNDS:-4}; round++)); do
 		rm -f "$WORK/enough"

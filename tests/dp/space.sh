@@ -83,16 +83,16 @@ test_progress_counts_data() {
 	grep -q 'resynchronisation: complete after .* s, 40.0 MiB compared, 40.0 MiB sent' "$WORK/err" || fail "the log: $(cat "$WORK/err")"
 }
 
-# resync_max_mbps: a resync of 20 MiB at 10 MB/s. What differs is read twice, so it takes four seconds, but not much more.
+# resync_max_mbps: a resync of 20 MiB at 5 MB/s takes four seconds, but not much more.
 test_resync_limit() {
 	dd if=/dev/urandom of="$SA/dense" bs=1M count=20 status=none
 	sync -f "$SA"
 	local began took_ms
-	pair_start && must link up && must wait up 10 && must gate a solo && must limit a 80 || return
+	pair_start && must link up && must wait up 10 && must gate a solo && must limit a 40 || return
 	began=${EPOCHREALTIME/[.,]/}
 	must sync a && must wait synced 60 || return
 	took_ms=$(((${EPOCHREALTIME/[.,]/} - began) / 1000))
-	[ $took_ms -ge 3900 ] || fail "20 MiB took $took_ms ms, and the limit is 10 MB/s" || return
+	[ $took_ms -ge 3900 ] || fail "20 MiB took $took_ms ms, and the limit is 5 MB/s" || return
 	[ $took_ms -lt 20000 ] || fail "20 MiB took $took_ms ms" || return
 	must link down && must gate a solo && must end && must limit a 1 && must link up && must wait up 10 || return
 	began=${EPOCHREALTIME/[.,]/}

@@ -11,7 +11,7 @@ branch_is_told() { quiet_on "$1" timeout 15 vmtwin explain vm1 | grep -qE 'both 
 need "vm1 is ready" vm1_ready
 primary=$(vm_host) || exit
 second=$(other "$primary")
-check "a slow resync" on "$primary" bash -c 'f=/etc/vmtwin/units/vm1.conf; echo "resync_max_mbps = 8" >>$f && sync -f $f'
+check "a slow resync" on "$primary" bash -c 'f=/etc/vmtwin/units/vm1.conf; echo "resync_max_mbps = 4" >>$f && sync -f $f'
 check "standby of $second" on host1 timeout 60 pcs node standby "$second"
 check "$primary goes on alone" wait_for 60 state_is "$primary" "ALONE green"
 check "the guest writes meanwhile" goes_on 50

@@ -59,12 +59,30 @@ static int begin(void **state)
 	return 0;
 }
 
+/* A limit whose account is so far ahead that the clock plays no part: a microsecond a byte. */
+#define FAR_NS (UINT64_MAX / 2)
+
+static void limit_begins(void)
+{
+	a.path.pace = (struct vd_pace){.mbps = 8, .until_ns = FAR_NS};
+}
+
+/* The bytes that it has counted. */
+static uint64_t limit_ends(void)
+{
+	uint64_t bytes = (a.path.pace.until_ns - FAR_NS) / 1000;
+	vd_limit_resync(&a.path, 0);
+	return bytes;
+}
+
 /* Between the reading and the answer of the target. */
 static void change_unseen(struct vf_header *h)
 {
-	if (h->type == VF_HASH && !done)
-		fill(&a, "disk", 0, 1, 'x');
-	done |= h->type == VF_HASH;
+	if (h->type != VF_HASH || done)
+		return;
+	done = true;
+	limit_begins();
+	fill(&a, "disk", 0, 1, 'x');
 }
 
 static void is_read_once(void **state)
@@ -73,6 +91,7 @@ static void is_read_once(void **state)
 	b.on_frame = change_unseen;
 	resync(false);
 	assert_true(done);
+	assert_int_equal(limit_ends(), 0);
 	assert_int_equal(at(&b, "disk", 0),
 			 'd'); /* what no guest does: so the file was not read again */
 	assert_int_equal(at(&b, "disk", 3), 'd');
@@ -83,6 +102,7 @@ static void write_meanwhile(struct vf_header *h)
 	if (h->type != VF_HASH || done)
 		return;
 	done = true;
+	limit_begins();
 	guest_writes(1);
 	write_ends();
 	assert_int_equal(answered, 1); /* it does not wait for the copies, this host is alone */
@@ -95,6 +115,7 @@ static void guest_writes_meanwhile(void **state)
 	b.on_frame = write_meanwhile;
 	resync(false);
 	assert_true(done);
+	assert_int_equal(limit_ends(), 4 * GRAIN); /* it was read again */
 	assert_int_equal(at(&b, "disk", 1), 'w');
 	assert_int_equal(at(&b, "disk", 2), 'd');
 }
