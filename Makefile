@@ -287,7 +287,7 @@ check-model: $(BUILD)/tests/model
 	$(if $(MUTATE),BUILD=$(BUILD) tests/mutants/run model $(if $(filter third,$(MUTATE)),--third 0),$(BUILD)/tests/model $(MODEL_OPTIONS) -j 2)
 check-mutants: $(BUILD)/tests/model
 	BUILD=$(BUILD) tests/mutants/run model --third 0
-check-mutants-config: $(addprefix $(BUILD)/tests/unit/test_,merge vm_disks vm_saved vm_verdict store rw many_files withhold map_lives map_file ahead worker_ahead worker_pause by_map changes map_next verify resync_copy resync_holes log log_path stages cipher tls keeper)
+check-mutants-config: $(addprefix $(BUILD)/tests/unit/test_,merge vm_disks vm_saved vm_verdict store rw many_files withhold map_lives map_file ahead worker_ahead worker_pause by_map changes map_next verify resync_copy resync_holes resync_repair log log_path stages cipher tls keeper)
 	BUILD=$(BUILD) tests/mutants/run config
 	BUILD=$(BUILD) tests/mutants/run vm
 	BUILD=$(BUILD) tests/mutants/run path

@@ -214,6 +214,7 @@ struct vd_path {
 
 	struct vs_inode *repairs, *repairs_now; /* for the next round; of the running one */
 	struct vr_timer repair_timer;
+	struct vd_op *repair_held; /* the running one waits for the limit of the resync */
 	uint32_t repairs_running;
 	char unread_text[400];	/* what keeps the peer's copy from being complete; "": nothing */
 	uint64_t unread_log_ns; /* told last */
@@ -389,6 +390,7 @@ void vd_grain_hash(const uint8_t *grain, uint8_t out[VD_HASH_SIZE]);
 
 /* repair.c: ranges that only one side could write are copied from ours until it worked. */
 void vd_repair(struct vd_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length);
+void vd_repair_step(struct vd_path *path); /* goes on, if the limit has held it and allows it */
 void vd_repair_forget(struct vd_path *path);
 void vd_repair_name(struct vd_path *path); /* what waits for one, in the map of changes */
 /*

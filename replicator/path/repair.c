@@ -2,7 +2,8 @@
 /*
  * What the target lacks: for want of space there, or because ours can't be read. One range a file,
  * copied from ours each second, or now and then, until it worked. Bounded: further ranges of a file
- * widen its one range.
+ * widen its one range. During a resync a repair is a part of it: it sends only what differs, and
+ * keeps to the limit.
  */
 #include <errno.h>
 #include <limits.h>
@@ -127,11 +128,21 @@ void vd_repair_forget(struct vd_path *path)
 		vs_unkeep(i);
 	for (struct vs_inode *i = take(&path->repairs_now); i; i = take(&path->repairs_now))
 		vs_unkeep(i);
+	vd_repair_step(path); /* one that waits for the limit ends */
 }
 
 /* A running repair: job->inode, [job->offset, job->length) is what is left. */
 static void next_piece(struct vd_op *job);
 static void run_one(struct vd_path *path);
+
+/*
+ * Whether it compares first, and gives up its round at a failure. In a resync the range may span a
+ * whole image for a few changes, and all that is overwritten takes space in the older copy.
+ */
+static bool is_sparing(const struct vd_path *path, const struct vs_inode *inode)
+{
+	return inode->repair_after_ns != 0 || vd_sync_running(path);
+}
 
 static void job_end(struct vd_op *job)
 {
@@ -160,6 +171,10 @@ static void next_piece(struct vd_op *job)
 	struct vd_path *path = job->path;
 	uint64_t length = 0;
 	bool live = job->gen == path->gen && path->connected && !path->broken;
+	if (live && vd_sync_running(path) && vd_pace_holds(path)) {
+		path->repair_held = job;
+		return;
+	}
 	int plan = live ? vd_plan_next(job->inode, job->offset, job->length, &length) : VD_PLAN_END;
 	struct vd_op *batch = NULL;
 	uint64_t left = job->length - job->offset;
@@ -167,8 +182,8 @@ static void next_piece(struct vd_op *job)
 		vd_unread(path, job->inode, job->offset, left, plan);
 		plan = VD_PLAN_END;
 	}
-	if (plan > VD_PLAN_END && job->inode->in_repair && job->inode->repair_after_ns) {
-		/* The drive has just failed again: the rest waits as well. */
+	if (plan > VD_PLAN_END && job->inode->in_repair && is_sparing(path, job->inode)) {
+		/* It has just failed again: the rest waits as well. */
 		vd_repair(path, job->inode, job->offset, left);
 		plan = VD_PLAN_END;
 	}
@@ -192,6 +207,14 @@ static void next_piece(struct vd_op *job)
 		batch->need = VD_NEED_ALL;
 		vd_batch_copy(batch);
 	}
+}
+
+void vd_repair_step(struct vd_path *path)
+{
+	struct vd_op *job = path->repair_held;
+	path->repair_held = NULL;
+	if (job)
+		next_piece(job);
 }
 
 static void size_acked(struct vd_op *job)
@@ -239,7 +262,7 @@ static void run_one(struct vd_path *path)
 	vs_unkeep(inode);
 	job->offset = inode->repair_start;
 	job->length = inode->repair_end;
-	job->compares = inode->repair_after_ns != 0;
+	job->compares = is_sparing(path, inode);
 	job->start = size_start;
 	path->repairs_running++;
 	vd_wait_all(job);

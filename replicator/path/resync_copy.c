@@ -136,7 +136,8 @@ void vd_batch_hole(struct vd_op *op)
 /* The limit counts reads: no more can be sent than was read. */
 static void read_batch(struct vd_op *op, void (*done)(struct vd_op *op, int res))
 {
-	vd_pace_take(&op->path->pace, vt_boottime_ns(), op->length);
+	if (vd_sync_running(op->path))
+		vd_pace_take(&op->path->pace, vt_boottime_ns(), op->length);
 	vd_rw_read(op, done);
 }
 

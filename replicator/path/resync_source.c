@@ -309,6 +309,7 @@ void vd_sync_step(struct vd_path *path)
 	    path->broken)
 		return;
 	sync->stepping = true;
+	vd_repair_step(path); /* first: no stage begins until it has ended */
 	vd_stage_step(path);
 	uint64_t until_ns = vt_boottime_ns() + VD_PIECE_NS;
 	while (may_go_on(path) && start_batch(path))

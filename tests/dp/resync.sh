@@ -195,6 +195,21 @@ limit_is_mistyped() {
 }
 test_resync_limit_is_mistyped() { limit_is_mistyped; workers_end; }
 
+# Host b has no space for scattered changes, and then enough for them, but not for all that lies between them.
+target_is_full() {
+	local IMAGE_MIB=128 FILL=full_image link began sent
+	workers_up "undo = required" && leaves && guest_rewrites 128 && leave_free 2000000 || return
+	link=$(link_bytes) began=$SECONDS
+	worker start b
+	shown b "has no space" && sleep 3 && truncate -s -48M "$(host b)/fs/full" || return # some tries in vain
+	shown b "SECOND green" || return
+	sent=$(mib_of $(($(link_bytes) - link)))
+	say "8 MiB changed, and the target was full at first: $sent MiB sent"
+	[ "$sent" -le $((2 * 8 + SECONDS - began)) ] || fail "more than each piece twice, and one a second" || return
+	same_data
+}
+test_resync_target_is_full() { target_is_full; workers_end; }
+
 # Until it was noticed.
 link_is_cut() {
 	local i
