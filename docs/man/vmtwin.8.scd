@@ -204,8 +204,9 @@ and turns them back into ordinary VMs. Pacemaker starts and stops the VM, and de
 	*--move*
 		Moves _DIRECTORY_ into the store, which needs no space and no time. The resynchronisation then deletes all files that the
 		other host lacks. So the directory is refused unless it has the VM's definition, _DOMAIN_.xml, and no other XML file
-		than those of its snapshots and checkpoints: that might define another VM. It is copied all the same if it is on another file
-		system, or beside a unit's store, where branches of forks are kept.
+		than those of its snapshots and checkpoints: that might define another VM. Images of other VMs are not recognised: take
+		them out first. The directory is copied all the same if it is on another file system,
+		or beside a unit's store, where branches of forks are kept.
 
 *force-primary* _UNIT_
 	Makes this host use its data although it may not be the newest. The command shows what may be lost, and asks you to type the

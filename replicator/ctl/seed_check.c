@@ -137,8 +137,11 @@ static int check_files(const struct cs_job *j, bool moves, struct ct_tree *tree,
 	int rc = (moves ? ct_read : ct_read_linked)(tree, j->from, fail);
 	snprintf(path, sizeof path, "%s", j->from);
 	FTS *fts = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
-	for (const FTSENT *e; rc == 0 && fts && (e = fts_read(fts));)
+	for (const FTSENT *e; rc == 0 && fts && (errno = 0, e = fts_read(fts));)
 		rc = check_entry(j, moves, e, fail);
+	if (rc == 0 && errno != 0)
+		rc = vt_fail(fail, -errno, "cannot read %s: %s; nothing was changed", j->from,
+			     strerror(errno));
 	if (fts)
 		fts_close(fts);
 	return rc;
@@ -173,7 +176,8 @@ static int check_room(const struct cs_job *j, bool movable, struct vt_fail *fail
 		       "was changed",
 		       j->conf.store, there, j->from, needed,
 		       movable && passes_as_moved(j)
-			   ? ", or add --move if that directory is not needed any more"
+			   ? ", or add --move if that directory has this VM's files only (the "
+			     "resynchronisation deletes all others)"
 			   : "");
 }
 

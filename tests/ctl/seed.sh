@@ -36,7 +36,7 @@ test_seed() {
 	refused 1 "free some space; nothing" "${seed[@]}" "$brought"
 	rm "$fs/yesterday"
 	mkdir "$brought"/{snapshots,checkpoints} && touch "$brought"/{snapshots,checkpoints}/monday.xml
-	refused 1 "or add --move" "${seed[@]}" "$brought"
+	refused 1 "or add --move if that directory has this VM's files only" "${seed[@]}" "$brought"
 	before=$(sha256sum "$store"/meta/slot*)
 	expect 0 "was moved into the store. It counts as complete only when it has been compared" "${seed[@]}" "$brought" --move
 	rm "$store/data/big"
