@@ -128,7 +128,7 @@ digit. For *vmtwin-config*(8) it must start with a letter.
 	Whether a host that is resynchronised keeps its older, consistent copy until the resynchronisation has ended. If the other host is
 	lost for good in the meantime, *vmtwin force-primary* _UNIT_ returns to that copy. auto: it is kept unless, or until, less than
 	2 GiB is free, or less than 5 % of a file system below 40 GiB. required: the resynchronisation waits for space instead.
-	off: none is kept. Default: auto.
+	off: none is kept. Default: auto, because a host whose images fill its disk could otherwise never catch up.
 
 	On xfs and btrfs, the two copies share their blocks (reflinks). On other file systems, such as ext4, what is overwritten is first
 	copied to a file. So the resynchronisation takes longer. To return to the older copy then takes as long as the disk needs to put these
