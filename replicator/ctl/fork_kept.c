@@ -144,6 +144,8 @@ void fk_tell_incomplete(const struct fk_job *j, const char *store)
 {
 	struct vs_older older;
 	enum copy copy = copy_in(store, &older);
+	if (copy == UNKNOWN)
+		puts("  note: this branch may be incomplete: without its metadata nobody can tell");
 	if (copy == COMPLETE || copy == UNKNOWN)
 		return;
 	puts("  note: this branch is incomplete: its files may be partly old and partly new");

@@ -222,6 +222,7 @@ older_copy_is_discarded() {
 }
 # When b has a complete copy again, nobody is sent back to that one.
 older_copy_is_superseded() {
+	local branch
 	workers_up && resync_begins || return
 	worker kill b
 	discard_says 'that is all that remains' --even-so --yes || return
@@ -231,7 +232,10 @@ older_copy_is_superseded() {
 	[[ $said != *'all that remains'* ]] || fail "discard-fork still recommends it: $said" || return
 	worker kill b
 	rm "$(store b)"/meta/slot* # then nobody knows
-	discard_says 'that is all that remains' --list --brief
+	discard_says 'that is all that remains' --list --brief || return
+	branch=$(echo "$(store b)".fork-*)
+	rm "$branch"/meta/slot*
+	discard_says 'this branch may be incomplete' --export "${branch##*/}/disk" --output "$WORK/unknown"
 }
 discard_says() { # PATTERN OPTION...: on b, out of reach of a vmtwind that may run on this machine; all of it is then in $said
 	said=$(unshare --mount sh -c 'mount -t tmpfs run /run && exec "$@"' - "$BUILD/vmtwin" discard-fork vm1 --unit-dir "$(host b)/units" "${@:2}" 2>&1 </dev/null)
