@@ -14,6 +14,7 @@
 
 #define SLAB_OPS 64
 #define FULL_SHOWN_NS 5000000000u /* what lacks space is tried again each second */
+#define FULL_ANEW_NS 60000000000u /* after so long without a lack, the next one is logged */
 
 static int grow(struct vd_path *path)
 {
@@ -285,8 +286,17 @@ void vd_flush_begin(struct vd_path *path)
 
 void vd_note_space(const struct vd_op *op, int res)
 {
-	if (vd_no_space(res) && !(op->zero_mode & VF_IF_ROOM)) /* that leaves some of it */
-		op->path->full_ns = vt_boottime_ns();
+	struct vd_path *path = op->path;
+	if (!vd_no_space(res) || op->zero_mode & VF_IF_ROOM) /* that leaves some of it */
+		return;
+	uint64_t now = vt_boottime_ns();
+	if (path->full_ns == 0 || now - path->full_ns > FULL_ANEW_NS)
+		vt_log(VT_WARN, path->unit,
+		       "%s has no space for the copy, which is incomplete until there is. Free "
+		       "some "
+		       "on the disk of its store",
+		       path->stream == VD_STREAM_TARGET ? "this host" : "the other host");
+	path->full_ns = now;
 }
 
 bool vd_target_lacks(const struct vd_path *path)

@@ -115,6 +115,7 @@ struct vd_op {
 	uint64_t need; /* of a batch: grains the target asked for */
 	bool watched;  /* of a batch: rg_watch tells whether what was read is still so */
 	bool compares; /* of a repair */
+	bool refused;  /* of a batch: the target had no space for a piece */
 	void (*batch_read)(struct vd_op *batch); /* its first read has ended; NULL: nobody asks */
 	void (*batch_done)(struct vd_op *batch);
 };
@@ -213,6 +214,7 @@ struct vd_path {
 	struct vd_queue copies; /* batches waiting for a buffer */
 
 	struct vs_inode *repairs, *repairs_now; /* for the next round; of the running one */
+	struct vs_map *failed;			/* which grains of their ranges; NULL: all */
 	struct vr_timer repair_timer;
 	struct vd_op *repair_held; /* the running one waits for the limit of the resync */
 	uint32_t repairs_running;
@@ -365,7 +367,8 @@ void vd_hash_start(struct vd_op *op);
 void vd_sync_try_tree(struct vd_path *path); /* the stream begins once nothing runs */
 void vd_sync_step(struct vd_path *path);
 void vd_sync_stop(struct vd_path *path);
-bool vd_sync_copies(const struct vd_path *path); /* contents, and the last flush is not sent yet */
+void vd_sync_repaired(const struct vd_op *batch); /* a batch of a repair has ended */
+bool vd_sync_copies(const struct vd_path *path);  /* contents, and the last flush is not sent yet */
 bool vd_sync_running(const struct vd_path *path);
 
 /* resync_copy.c: bringing a range of the target to what ours is. */

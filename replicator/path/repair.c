@@ -2,8 +2,8 @@
 /*
  * What the target lacks: for want of space there, or because ours can't be read. One range a file,
  * copied from ours each second, or now and then, until it worked. Bounded: further ranges of a file
- * widen its one range. During a resync a repair is a part of it: it sends only what differs, and
- * keeps to the limit.
+ * widen its one range, and a map says which grains of it have failed. During a resync a repair is a
+ * part of it: it sends only what differs, keeps to the limit, and counts as progress.
  */
 #include <errno.h>
 #include <limits.h>
@@ -14,21 +14,25 @@
 #include "path/changes_int.h"
 #include "path/internal.h"
 #include "path/withhold.h"
+#include "store/map.h"
 
 /* A drive may try for seconds to read a bad sector, and everybody waits for it meanwhile. */
 #define UNREAD_AGAIN_NS 600000000000u
 #define UNREAD_LOG_NS 10000000000u
+#define FAILED_RECORDS 65536u /* regions of 4 MiB; with more, the map names everything */
+#define NAMED_MOST 65536u     /* separate ranges of a stage: the guest waits meanwhile */
 
 static void arm(struct vd_path *path);
 
-static void add(struct vd_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length,
-		uint64_t after_ns)
+static bool can_repair(const struct vd_path *path, const struct vs_inode *inode)
 {
-	uint64_t start = offset & ~(uint64_t)(VD_GRAIN - 1), end = offset + length;
 	bool source = path->stream == VD_STREAM_SOURCE || path->stream == VD_STREAM_STARTING;
-	if (!inode->id || !source || path->closing)
-		return;
-	vd_changes_differ(path, inode, start, end - start); /* if the stream ends before */
+	return inode->id && source && !path->closing;
+}
+
+static void widen(struct vd_path *path, struct vs_inode *inode, uint64_t start, uint64_t end,
+		  uint64_t after_ns)
+{
 	if (!inode->in_repair || inode->repair_after_ns < after_ns)
 		inode->repair_after_ns = after_ns;
 	if (inode->in_repair) {
@@ -43,6 +47,40 @@ static void add(struct vd_path *path, struct vs_inode *inode, uint64_t offset, u
 	path->repairs = inode;
 	vs_keep(inode);
 	arm(path);
+}
+
+static void add(struct vd_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length,
+		uint64_t after_ns)
+{
+	uint64_t start = offset & ~(uint64_t)(VD_GRAIN - 1), end = offset + length;
+	if (!can_repair(path, inode))
+		return;
+	vd_changes_differ(path, inode, start, end - start); /* if the stream ends before */
+	if (!vd_repairing(path)) /* a map that began later would not know of all */
+		path->failed = vs_map_new(0, 0, FAILED_RECORDS);
+	if (path->failed)
+		vs_map_add_exact(path->failed, inode->ino, start, end);
+	widen(path, inode, start, end, after_ns);
+}
+
+/* Narrows [*start, *end) to its first part that has failed. False: none has. */
+static bool first_failed(const struct vd_path *path, const struct vs_inode *inode, uint64_t *start,
+			 uint64_t *end)
+{
+	uint64_t from = *start, to = *end;
+	if ((path->failed && !vs_map_next(path->failed, inode->ino, *start, &from, &to)) ||
+	    from >= *end)
+		return false;
+	*start = from;
+	*end = to < *end ? to : *end;
+	return true;
+}
+
+static void nothing_is_left(struct vd_path *path)
+{
+	path->unread_text[0] = 0;
+	vs_map_free(path->failed);
+	path->failed = NULL;
 }
 
 void vd_repair(struct vd_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length)
@@ -110,9 +148,14 @@ static struct vs_inode *take(struct vs_inode **list)
 
 static void name_all(struct vd_path *path, const struct vs_inode *list)
 {
-	for (; list; list = list->repair_next)
-		vd_changes_differ(path, list, list->repair_start,
-				  list->repair_end - list->repair_start);
+	for (uint32_t ranges = 0; list; list = list->repair_next) {
+		for (uint64_t start = list->repair_start, end; start < list->repair_end;
+		     start = end) {
+			end = list->repair_end;
+			if (ranges++ >= NAMED_MOST || first_failed(path, list, &start, &end))
+				vd_changes_differ(path, list, start, end - start);
+		}
+	}
 }
 
 void vd_repair_name(struct vd_path *path)
@@ -123,7 +166,7 @@ void vd_repair_name(struct vd_path *path)
 
 void vd_repair_forget(struct vd_path *path)
 {
-	path->unread_text[0] = 0;
+	nothing_is_left(path);
 	for (struct vs_inode *i = take(&path->repairs); i; i = take(&path->repairs))
 		vs_unkeep(i);
 	for (struct vs_inode *i = take(&path->repairs_now); i; i = take(&path->repairs_now))
@@ -136,12 +179,19 @@ static void next_piece(struct vd_op *job);
 static void run_one(struct vd_path *path);
 
 /*
- * Whether it compares first, and gives up its round at a failure. In a resync the range may span a
- * whole image for a few changes, and all that is overwritten takes space in the older copy.
+ * Whether it compares first, and gives up its round at a failure. In a resync a whole image may
+ * have failed, and all that is overwritten takes space in the older copy.
  */
 static bool is_sparing(const struct vd_path *path, const struct vs_inode *inode)
 {
 	return inode->repair_after_ns != 0 || vd_sync_running(path);
+}
+
+/* What is left of it waits for the next round. It is named in the maps already. */
+static void put_off(const struct vd_op *job)
+{
+	if (can_repair(job->path, job->inode))
+		widen(job->path, job->inode, job->offset, job->length, 0);
 }
 
 static void job_end(struct vd_op *job)
@@ -155,13 +205,14 @@ static void job_end(struct vd_op *job)
 	if (path->repairs || path->repairs_now)
 		arm(path);
 	if (!vd_repairing(path))
-		path->unread_text[0] = 0;
+		nothing_is_left(path);
 	vd_check_drained(path);
 }
 
 static void piece_done(struct vd_op *batch)
 {
 	struct vd_op *job = batch->owner;
+	vd_sync_repaired(batch);
 	vd_op_free(batch);
 	next_piece(job);
 }
@@ -169,35 +220,36 @@ static void piece_done(struct vd_op *batch)
 static void next_piece(struct vd_op *job)
 {
 	struct vd_path *path = job->path;
-	uint64_t length = 0;
+	uint64_t length = 0, end = job->length;
 	bool live = job->gen == path->gen && path->connected && !path->broken;
 	if (live && vd_sync_running(path) && vd_pace_holds(path)) {
 		path->repair_held = job;
 		return;
 	}
-	int plan = live ? vd_plan_next(job->inode, job->offset, job->length, &length) : VD_PLAN_END;
+	bool more = live && first_failed(path, job->inode, &job->offset, &end);
+	int plan = more ? vd_plan_next(job->inode, job->offset, end, &length) : VD_PLAN_END;
 	struct vd_op *batch = NULL;
-	uint64_t left = job->length - job->offset;
 	if (plan < 0 && !vd_short(plan)) {
-		vd_unread(path, job->inode, job->offset, left, plan);
+		vd_unread(path, job->inode, job->offset, job->length - job->offset, plan);
 		plan = VD_PLAN_END;
 	}
 	if (plan > VD_PLAN_END && job->inode->in_repair && is_sparing(path, job->inode)) {
 		/* It has just failed again: the rest waits as well. */
-		vd_repair(path, job->inode, job->offset, left);
+		put_off(job);
 		plan = VD_PLAN_END;
 	}
 	if (plan > VD_PLAN_END)
 		batch = vd_batch_new(path, job->inode, job->offset, length, piece_done);
 	if (!batch) {
-		if (live && plan != VD_PLAN_END)
-			vd_repair(path, job->inode, job->offset, left);
+		if (plan != VD_PLAN_END)
+			put_off(job);
 		job_end(job);
 		return;
 	}
 	batch->owner = job;
-	job->offset += length;
-	/* Most of a range that was widened is on the target: compared, as far as there is room. */
+	/* A file that grows meanwhile does so in the stream: what was its end is done with. */
+	job->offset += (length + VD_GRAIN - 1) & ~(uint64_t)(VD_GRAIN - 1);
+	/* Much of it may be on the target by now: compared, as far as there is room. */
 	batch->buf = job->compares && plan == VD_PLAN_DATA ? vp_get(path->pool, false) : NULL;
 	if (plan == VD_PLAN_HOLE) {
 		vd_batch_hole(batch);
@@ -220,7 +272,7 @@ void vd_repair_step(struct vd_path *path)
 static void size_acked(struct vd_op *job)
 {
 	if (vd_no_space(job->peer_res))
-		vd_repair(job->path, job->inode, job->offset, job->length - job->offset);
+		put_off(job);
 	else if (job->peer_res < 0 && !job->lost)
 		vd_broken(job->path, "the peer failed to set a size: %s", strerror(-job->peer_res));
 	job->seq = 0;
@@ -237,7 +289,7 @@ static void size_start(struct vd_op *job)
 	struct stat st;
 	bool live = job->gen == job->path->gen && job->path->connected;
 	if (live && !vd_window_room(job->path, 0)) {
-		vd_repair(job->path, job->inode, job->offset, job->length - job->offset);
+		put_off(job);
 	} else if (live && vs_stat(job->inode, &st) == 0 && st.st_nlink > 0) {
 		job->frame = VF_META;
 		job->meta = (struct mo_op){.kind = MO_SETATTR,

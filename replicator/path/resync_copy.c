@@ -146,6 +146,7 @@ static void piece_acked(struct vd_op *piece)
 	struct vd_op *batch = piece->owner;
 	struct vd_path *path = piece->path;
 	bool space = vd_no_space(piece->peer_res);
+	batch->refused |= space;
 	if (space || (piece->lost && piece->gen == path->gen))
 		vd_repair(path, piece->inode, piece->offset, piece->length);
 	else if (piece->peer_res < 0)

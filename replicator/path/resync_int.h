@@ -59,9 +59,10 @@ struct vd_sync {
 	uint32_t timed; /* files whose times were looked at, in the end: they are let go of */
 	uint64_t pos;
 	uint32_t batches;
-	uint64_t bytes; /* theirs */
-	uint32_t reads; /* of them, what the disk has not answered yet */
-	bool far;	/* the last batch took long */
+	uint64_t bytes;	  /* theirs */
+	uint64_t refused; /* bytes that count as done only when they are repaired */
+	uint32_t reads;	  /* of them, what the disk has not answered yet */
+	bool far;	  /* the last batch took long */
 	struct vd_heads heads;
 	/* All that lies before the oldest of them is done. */
 	struct vd_sync_place begun[VD_BATCHES_MOST];

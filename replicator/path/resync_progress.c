@@ -51,6 +51,8 @@ void vd_speed_tell(const struct vd_speed *speed, struct vd_progress *out)
 	if (!speed || speed->began_ns == 0)
 		return;
 	out->bytes_per_s = vt_rate_per_s(&speed->rate, now);
+	if (out->no_space) /* it depends on the operator */
+		return;
 	out->left_s = vt_rate_left_s(&speed->rate, now,
 				     out->total_bytes > done ? out->total_bytes - done : 0);
 }

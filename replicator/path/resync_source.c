@@ -79,11 +79,36 @@ void vd_sync_stop(struct vd_path *path)
 }
 
 /* Data of a file was compared. There may be holes in what was read: never more than it has. */
-static void count(struct vd_path *path, struct vd_sync_file *file, uint64_t bytes)
+static uint64_t take_data(struct vd_sync_file *file, uint64_t bytes)
 {
 	bytes = bytes < file->data ? bytes : file->data;
 	file->data -= bytes;
-	vd_speed_add(path, &path->sync->speed, bytes);
+	return bytes;
+}
+
+static void count(struct vd_path *path, const struct vd_op *batch)
+{
+	struct vd_sync *sync = path->sync;
+	uint64_t bytes = take_data(&sync->files[sync->at], batch->length);
+	if (batch->refused)
+		sync->refused += bytes;
+	else
+		vd_speed_add(path, &sync->speed, bytes);
+}
+
+static void count_repaired(struct vd_path *path, uint64_t bytes)
+{
+	struct vd_sync *sync = path->sync;
+	bytes = bytes < sync->refused ? bytes : sync->refused;
+	sync->refused -= bytes;
+	if (bytes > 0)
+		vd_speed_add(path, &sync->speed, bytes);
+}
+
+void vd_sync_repaired(const struct vd_op *batch)
+{
+	if (batch->path->sync && batch->gen == batch->path->gen && !batch->refused)
+		count_repaired(batch->path, batch->length);
 }
 
 /* It is the same on both hosts now, if the link was there until the end. */
@@ -118,7 +143,7 @@ static void batch_ended(struct vd_op *batch, bool data)
 	}
 	if (ours && data && sync->at < sync->files_len &&
 	    sync->files[sync->at].inode == batch->inode)
-		count(path, &sync->files[sync->at], batch->length);
+		count(path, batch);
 	vd_op_free(batch);
 	if (ours)
 		vr_again(path->ring); /* the idle hook goes on */
@@ -138,7 +163,7 @@ static void hole_done(struct vd_op *batch)
 static void next_file(struct vd_path *path)
 {
 	struct vd_sync *sync = path->sync;
-	count(path, &sync->files[sync->at], UINT64_MAX);
+	vd_speed_add(path, &sync->speed, take_data(&sync->files[sync->at], UINT64_MAX));
 	sync->at++;
 	sync->pos = 0;
 }
@@ -251,6 +276,7 @@ static void flush_acked(struct vd_op *op)
 		path->sync->phase = VD_PHASE_COPY;
 		return;
 	}
+	count_repaired(path, UINT64_MAX);
 	vd_speed_end(path, &path->sync->speed);
 	vd_sync_stop(path);
 	carried_over(path);

@@ -197,15 +197,16 @@ test_resync_limit_is_mistyped() { limit_is_mistyped; workers_end; }
 
 # Host b has no space for scattered changes, and then enough for them, but not for all that lies between them.
 target_is_full() {
-	local IMAGE_MIB=128 FILL=full_image link began sent
+	local IMAGE_MIB=128 FILL=full_image link reads began sent most
 	workers_up "undo = required" && leaves && guest_rewrites 128 && leave_free 2000000 || return
-	link=$(link_bytes) began=$SECONDS
+	link=$(link_bytes) reads=$(read_bytes a) began=$SECONDS
 	worker start b
 	shown b "has no space" && sleep 3 && truncate -s -48M "$(host b)/fs/full" || return # some tries in vain
 	shown b "SECOND green" || return
-	sent=$(mib_of $(($(link_bytes) - link)))
-	say "8 MiB changed, and the target was full at first: $sent MiB sent"
-	[ "$sent" -le $((2 * 8 + SECONDS - began)) ] || fail "more than each piece twice, and one a second" || return
+	sent=$(mib_of $(($(link_bytes) - link))) reads=$(mib_of $(($(read_bytes a) - reads))) most=$((2 * 8 + SECONDS - began))
+	say "8 MiB changed, and the target was full at first: $sent MiB sent, $reads MiB read"
+	((sent <= most && reads <= most)) || fail "more than each piece twice, and one a second" || return
+	[ "$(grep -c 'host has no space for the copy' "$WORK/err")" = 2 ] || fail "it is not logged once by each host" || return
 	same_data
 }
 test_resync_target_is_full() { target_is_full; workers_end; }

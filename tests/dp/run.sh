@@ -200,6 +200,7 @@ test_peer_disk_full() {
 	wait $dd_pid || fail "the writer heard of it: $(cat "$WORK/dd")" || return
 	must link down && must link up && must wait up 10 && must sync a || return
 	cmd wait synced 4 && { fail "synced to a full disk" || return; }
+	must stat a && awk '/^stat a/ { left = $4 - $6 } END { exit left <= 0 }' "$WORK/out" || fail "what was refused counts as done" || return
 	rm "$MA/f"
 	must wait synced 30 && must gate a pair || return
 	dd if=/dev/urandom of="$MA/g" bs=1M count=20 oflag=direct status=none || fail "no space after rm" || return
@@ -315,6 +316,7 @@ test_sync_to_full_disk() {
 	dd if=/dev/urandom of="$SA/big" bs=1M count=80 status=none
 	pair_start && must link up && must wait up 10 && must gate a solo && must sync a || return
 	cmd wait synced 4 && { fail "synced to a full disk" || return; }
+	must stat a && awk '/^stat a/ { left = $4 - $6 } END { exit left <= 0 }' "$WORK/out" || fail "what was refused counts as done" || return
 	rm "$MA/big"
 	must wait synced 30 && must gate a pair && compare
 }

@@ -2,6 +2,8 @@
 /* What a resync sends again, as after a lack of space on the target. */
 #include "tests/unit/path_pair.h"
 
+#include "path/resync_progress.h"
+
 #define LAST (3 * VD_BATCH_GRAINS - 1) /* grain of the disk */
 
 static bool failed;
@@ -55,11 +57,66 @@ static void is_completed(void)
 	assert_int_equal(at(&b, "disk", LAST), 'd');
 }
 
-static void sends_nothing_between(void **state)
+static void reads_nothing_between(void **state)
 {
 	(void)state;
 	is_completed();
-	assert_int_equal(a.path.sync_sent, 2 * GRAIN);
+	assert_int_equal(b.hashed, 2);
+}
+
+static void sends_what_differs(void **state)
+{
+	(void)state;
+	fill(&b, "disk", 0, 1, 'd');
+	is_completed();
+	assert_int_equal(a.path.sync_sent, GRAIN);
+}
+
+/* As if there had been no memory for it. A later failure must not begin one. */
+static void all_between_without_a_map(void **state)
+{
+	(void)state;
+	vs_map_free(a.path.failed);
+	a.path.failed = NULL;
+	target_lacks(1);
+	is_completed();
+	assert_int_equal(b.hashed, LAST + 1);
+}
+
+static void add_up(void *sum, uint64_t file, uint64_t start, uint64_t end)
+{
+	(void)file;
+	*(uint64_t *)sum += end - start;
+}
+
+/* An interrupted resync compares that. */
+static void stage_names_nothing_between(void **state)
+{
+	uint64_t named = 0;
+	(void)state;
+	a.path.changes = vs_map_new(1, 1, 200);
+	vd_repair_name(&a.path);
+	vs_map_each(a.path.changes, add_up, &named);
+	vs_map_free(a.path.changes);
+	a.path.changes = NULL;
+	assert_int_equal(named, 2 * GRAIN);
+}
+
+static void grows_on_both(struct vf_header *h)
+{
+	if (h->type != VF_HASH || h->offset != LAST * GRAIN)
+		return;
+	fill(&a, "disk", LAST, 1, 'd');
+	fill(&b, "disk", LAST, 1, 'd');
+}
+
+/* Hashes are of whole grains: it can't go on where the file has ended. */
+static void file_grows_meanwhile(void **state)
+{
+	(void)state;
+	assert_int_equal(truncate(name_of(&a, "disk"), LAST * GRAIN + 5), 0);
+	b.on_frame = grows_on_both;
+	is_completed();
 }
 
 static void fails_again(struct vf_header *h)
@@ -76,6 +133,7 @@ static void round_ends_at_a_failure(void **state)
 	assert_int_equal(at(&b, "disk", LAST), 'o');
 	b.on_frame = NULL;
 	is_completed();
+	assert_int_equal(b.hashed, 3); /* still nothing between */
 }
 
 static void limit_holds_it(void)
@@ -115,13 +173,30 @@ static void limit_counts_only_in_a_resync(void **state)
 	assert_int_equal(vd_pace_next_ns(&a.path.pace), 0);
 }
 
+static void no_eta_without_space(void **state)
+{
+	struct vd_speed speed = {.began_ns = vt_boottime_ns() - 5000000000u};
+	struct vd_progress p = {.total_bytes = 2 * VD_BATCH, .done_bytes = VD_BATCH};
+	(void)state;
+	vt_rate_note(&speed.rate, speed.began_ns, 0);
+	vt_rate_note(&speed.rate, vt_boottime_ns(), p.done_bytes);
+	vd_speed_tell(&speed, &p);
+	assert_true(p.left_s > 0);
+	p.no_space = true;
+	vd_speed_tell(&speed, &p);
+	assert_int_equal(p.left_s, -1);
+}
+
 int main(void)
 {
 #define TEST(f) cmocka_unit_test_setup_teardown(f, begin, end)
 	const struct CMUnitTest tests[] = {
-	    TEST(sends_nothing_between),	 TEST(round_ends_at_a_failure),
+	    TEST(reads_nothing_between),	 TEST(sends_what_differs),
+	    TEST(all_between_without_a_map),	 TEST(stage_names_nothing_between),
+	    TEST(file_grows_meanwhile),		 TEST(round_ends_at_a_failure),
 	    TEST(waits_for_the_limit),		 TEST(stream_ends_while_it_waits),
 	    TEST(limit_counts_only_in_a_resync),
+	    cmocka_unit_test(no_eta_without_space),
 	};
 	return cmocka_run_group_tests(tests, setup, teardown);
 }
