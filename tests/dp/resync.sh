@@ -128,16 +128,17 @@ logged_regions() {
 # The VM's host loses its power while the guest writes at random, and returns when the other one has the VM. MIB
 after_a_power_cut() {
 	local IMAGE_MIB=${MIB:-192} FILL=full_image guest logged reads began ms on_a on_b i
+	local regions=$((IMAGE_MIB / 24)) # a sixth of the image
 	on_real_disks "$IMAGE_MIB" workers_up || return
 	fio --name=g --filename="$(mounted a)/disk" --rw=randwrite --bs=4k --ioengine=libaio --iodepth=8 --direct=1 --randrepeat=0 \
 		--rate_iops=$((IMAGE_MIB / 48)) --runtime=120 --time_based >"$WORK/fio" 2>&1 &
 	guest=$!
-	for ((i = 0; i < 600 && $(logged_regions) < IMAGE_MIB / 24; i++)); do sleep 0.1; done # a sixth of the image
+	for ((i = 0; i < 600 && $(logged_regions) < regions; i++)); do sleep 0.1; done
 	worker kill a
 	wait $guest
 	disk_loses_power a && real_disks || return
 	logged=$(($(logged_regions) << 22))
-	[ "$(mib_of $logged)" -ge $((IMAGE_MIB / 6)) ] || fail "the logs name only $logged bytes: $(cat "$WORK/fio")" || return
+	[ $logged -ge $((regions << 22)) ] || fail "the logs name only $logged bytes: $(cat "$WORK/fio")" || return
 	answered b promote rc=0 && shown b "ALONE green" || return
 	reads=$(read_bytes b) began=$(now_ms)
 	worker start a
