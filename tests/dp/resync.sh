@@ -128,7 +128,7 @@ logged_regions() {
 # The VM's host loses its power while the guest writes at random, and returns when the other one has the VM. MIB
 after_a_power_cut() {
 	local IMAGE_MIB=${MIB:-192} FILL=full_image guest logged reads began ms on_a on_b i
-	local regions=$((IMAGE_MIB / 24)) # a sixth of the image
+	local regions=$(((IMAGE_MIB + 23) / 24)) # of 4 MiB: at least a sixth of the image
 	on_real_disks "$IMAGE_MIB" workers_up || return
 	fio --name=g --filename="$(mounted a)/disk" --rw=randwrite --bs=4k --ioengine=libaio --iodepth=8 --direct=1 --randrepeat=0 \
 		--rate_iops=$((IMAGE_MIB / 48)) --runtime=120 --time_based >"$WORK/fio" 2>&1 &
