@@ -12,7 +12,7 @@ DESTDIR ?=
 SAN ?=
 CC := gcc
 
-PKGS := fuse3 liburing gnutls libqb libcpg libquorum libcmap libcfg libvotequorum libvirt libxxhash
+PKGS := fuse3 liburing gnutls libqb libcpg libquorum libcmap libcfg libvotequorum libvirt libxxhash libxml-2.0
 WARN := -Wall -Wextra -Wshadow -Wstrict-prototypes -Wmissing-prototypes -Wpointer-arith \
 	-Wwrite-strings -Wvla -Wformat=2 -Wundef -Wimplicit-fallthrough -Wnull-dereference
 HARDEN := -D_FORTIFY_SOURCE=2 -fstack-protector-strong -fPIE
@@ -54,12 +54,13 @@ WITNESS_SRC := $(call sources,replicator/daemon/witness)
 VMDOWN_SRC := $(call sources,replicator/daemon/vmdown)
 CTL_SRC := $(call sources,replicator/ctl)
 ADOPT_SRC := $(call sources,replicator/adopt)
-ADOPT_CTL_SRC := $(addprefix replicator/ctl/,create_check.c create_make.c create_others.c destroy.c destroy_copy.c dirs.c tree.c inuse.c apparmor.c vm_ask.c pacemaker.c options.c)
-DEFINITION_SRC := $(addprefix ra/vm_,disks.c images.c saved.c)
 RA_COMMON_SRC := $(filter-out ra/mirror%.c ra/vm%.c,$(wildcard ra/*.c))
 FENCE_AGENT_SRC := $(wildcard stonith/*.c)
 CONFIG_SRC := $(wildcard crm-config/*.c)
 CONFIG_LIB_SRC := $(call sources,crm-config/*/)
+# What programs share with each other and with the unit tests: a link takes only what it lacks.
+PARTS_SRC := $(filter-out %/main.c ra/vm.c ra/mirror.c stonith/fence_vmtwin.c,\
+	$(wildcard ra/*.c) $(CTL_SRC) $(ADOPT_SRC) $(WORKER_SRC) $(MASTER_SRC) $(FENCE_AGENT_SRC))
 UNIT_SRC := $(wildcard tests/unit/test_*.c)
 TOOL_SRC := $(wildcard tests/tools/*.c)
 GUEST_SRC := tests/guest/oracle.c
@@ -67,6 +68,7 @@ GUEST_SRC := tests/guest/oracle.c
 obj = $(patsubst %.c,$(BUILD)/obj/%.o,$(1))
 LIB := $(BUILD)/libvmtwin.a
 CONFIG_LIB := $(BUILD)/libvmtwin-config.a
+PARTS := $(BUILD)/libvmtwin-parts.a
 PROGRAMS := $(if $(MASTER_SRC),$(BUILD)/vmtwind) $(if $(WORKER_SRC),$(BUILD)/vmtwin-worker) \
 	$(if $(FENCEWATCH_SRC),$(BUILD)/vmtwin-fencewatch) $(BUILD)/vmtwin-witness $(if $(VMDOWN_SRC),$(BUILD)/vmtwin-vmdown) $(if $(CTL_SRC),$(BUILD)/vmtwin $(BUILD)/vmtwin-adopt) \
 	$(if $(wildcard ra/mirror.c),$(BUILD)/ra/mirror) $(if $(wildcard ra/vm.c),$(BUILD)/ra/vm) \
@@ -122,7 +124,8 @@ $(BUILD)/obj/ipsec-mb:
 # Files of the same name in several folders: added, not replaced.
 $(LIB): $(call obj,$(LIB_SRC))
 $(CONFIG_LIB): $(call obj,$(CONFIG_LIB_SRC))
-$(LIB) $(CONFIG_LIB):
+$(PARTS): $(call obj,$(PARTS_SRC))
+$(LIB) $(CONFIG_LIB) $(PARTS):
 	@rm -f $@
 	$(Q)ar qcs $@ $^
 
@@ -133,10 +136,8 @@ FENCE_LIBS := -lstonithd -lcrmcommon $(shell pkg-config --libs glib-2.0 2>/dev/n
 ALL_LIBS := $(WORKER_LIBS) $(MASTER_LIBS)
 
 XML_LIBS := $(shell pkg-config --libs libxml-2.0 2>/dev/null)
-XML_CFLAGS := $(shell pkg-config --cflags libxml-2.0 2>/dev/null | sed 's/-I/-isystem /g')
 $(call obj,$(FENCEWATCH_SRC)): CPPFLAGS += $(FENCE_CFLAGS)
 VM_AGENT_SRC := $(wildcard ra/vm*.c)
-$(call obj,$(CONFIG_SRC) $(CONFIG_LIB_SRC) $(VM_AGENT_SRC) replicator/ctl/pacemaker.c $(ADOPT_SRC)): CPPFLAGS += $(XML_CFLAGS)
 
 $(BUILD)/vmtwind: $(call obj,$(MASTER_SRC)) $(LIB)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(MASTER_LIBS)
@@ -148,11 +149,11 @@ $(BUILD)/vmtwin-witness: $(call obj,$(WITNESS_SRC)) $(LIB)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^
 $(BUILD)/vmtwin-vmdown: $(call obj,$(VMDOWN_SRC)) $(LIB)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lvirt
-$(BUILD)/vmtwin: $(call obj,$(CTL_SRC)) $(LIB)
+$(BUILD)/vmtwin: $(call obj,$(CTL_SRC)) $(PARTS) $(LIB)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(MASTER_LIBS) $(XML_LIBS)
-$(BUILD)/vmtwin-adopt: $(call obj,$(ADOPT_SRC) $(ADOPT_CTL_SRC) $(DEFINITION_SRC)) $(LIB)
+$(BUILD)/vmtwin-adopt: $(call obj,$(ADOPT_SRC)) $(PARTS) $(LIB)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(XML_LIBS) -lvirt
-$(BUILD)/vmtwin-config: $(call obj,$(CONFIG_SRC)) $(CONFIG_LIB) $(LIB)
+$(BUILD)/vmtwin-config: $(call obj,$(CONFIG_SRC)) $(CONFIG_LIB) $(PARTS) $(LIB)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(XML_LIBS) -lvirt $(MASTER_LIBS)
 $(BUILD)/ra/mirror: $(call obj,$(wildcard ra/mirror*.c) $(RA_COMMON_SRC)) $(LIB)
 	@mkdir -p $(@D)
@@ -163,29 +164,11 @@ $(BUILD)/ra/vm: $(call obj,$(VM_AGENT_SRC) $(RA_COMMON_SRC)) $(LIB)
 $(BUILD)/fence_vmtwin: $(call obj,$(FENCE_AGENT_SRC)) $(LIB)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lqb
 
-$(BUILD)/tests/unit/test_fence_options: $(call obj,stonith/options.c)
-$(BUILD)/tests/unit/test_probe: $(call obj,replicator/daemon/worker/probe.c)
-$(BUILD)/tests/unit/test_worker_pause: $(call obj,replicator/daemon/worker/pause.c)
-$(BUILD)/tests/unit/test_worker_ahead: $(call obj,replicator/daemon/worker/ahead.c)
-$(BUILD)/tests/unit/test_apparmor: $(call obj,replicator/ctl/apparmor.c replicator/ctl/dirs.c)
-$(BUILD)/tests/unit/test_ctl_mode: $(call obj,replicator/ctl/mode.c replicator/ctl/options.c replicator/ctl/ask.c)
 HOST_TESTS := $(filter $(BUILD)/tests/unit/test_host%,$(UNIT_TESTS))
-CONFIG_TESTS := $(HOST_TESTS) $(addprefix $(BUILD)/tests/unit/test_,cluster_check corosync_conf merge safekit_map)
-$(CONFIG_TESTS): $(CONFIG_LIB)
 $(HOST_TESTS): $(call obj,tests/unit/healthy_host.c)
-$(CONFIG_TESTS:$(BUILD)/%=$(BUILD)/obj/%.o): CPPFLAGS += $(XML_CFLAGS)
-$(BUILD)/tests/unit/test_vm_disks $(BUILD)/tests/unit/test_vm_saved: $(call obj,$(DEFINITION_SRC))
-$(BUILD)/tests/unit/test_vm_unit: $(call obj,ra/vm_unit.c ra/ocf.c ra/metadata.c)
-$(BUILD)/tests/unit/test_vm_refuse: $(call obj,ra/vm_refuse.c ra/ocf.c ra/metadata.c)
-$(BUILD)/tests/unit/test_vm_paused: $(call obj,$(addprefix ra/,vm_look.c vm_held.c vm_shutdown.c guard.c ocf.c metadata.c))
-$(BUILD)/tests/unit/test_vm_paused: XML_LIBS += -lvirt
-$(BUILD)/tests/unit/test_adopt_xml: $(call obj,replicator/adopt/xml.c)
-$(BUILD)/tests/unit/test_vm_verdict: $(call obj,replicator/ctl/pacemaker.c replicator/ctl/vm_verdict.c)
-$(BUILD)/obj/tests/unit/test_vm_saved.o: CPPFLAGS += $(XML_CFLAGS)
-$(BUILD)/tests/unit/%: $(BUILD)/obj/tests/unit/%.o $(LIB)
+$(BUILD)/tests/unit/%: $(BUILD)/obj/tests/unit/%.o $(CONFIG_LIB) $(PARTS) $(LIB)
 	@mkdir -p $(@D)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $(filter %.o,$^) $(filter $(CONFIG_LIB),$^) $(LIB) -lcmocka $(ALL_LIBS) $(XML_LIBS)
-$(BUILD)/obj/tests/tools/cib-normal.o: CPPFLAGS += $(XML_CFLAGS)
+	$(Q)$(CC) $(LDFLAGS) -o $@ $(filter %.o,$^) $(filter %.a,$^) -lcmocka $(ALL_LIBS) $(XML_LIBS) -lvirt
 $(BUILD)/tests/cib-normal: $(BUILD)/obj/tests/tools/cib-normal.o $(CONFIG_LIB) $(LIB)
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(XML_LIBS)

@@ -15,6 +15,7 @@
  *   order.c    whose first score waits for other units (start_after)
  *   fencer.c   the fencing watcher, and asking for fencing
  *   witness.c  the host's witnesses
+ *   ready.c    what the judge of readiness says of each unit (ready.h)
  *   helper.c   programs that tell it lines: the watcher, the prober of the witnesses
  *   fence_agent.c  what fence_vmtwin is told
  *   self_fence.c   when this host has to end itself, and the watchdog
@@ -339,6 +340,7 @@ struct ma_master {
 	struct ma_watcher watcher;
 	struct ma_witness witness;
 	struct ma_teller teller;
+	struct ma_readiness *readiness;
 	struct vt_hostconf host;
 	struct vt_cluster_timing timing;
 	struct ma_seen seen[VT_NODES_MAX]; /* by place in nodes */
