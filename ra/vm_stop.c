@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/mount.h"
+#include "base/stopping.h"
 #include "ipc/client.h"
 #include "system/qemu_proc.h"
 #include "ra/vm_follow.h"
@@ -41,6 +42,13 @@ static int polite_ms_left(const struct vm *vm)
 {
 	int left = ocf_ms_late(vm->run, DESTROY_SHARE) - fail_held_ms(vm);
 	return left > 0 ? left : 0;
+}
+
+/* The time that the guest gets: stop_tries may make it shorter. */
+static long guest_ms_left(const struct vm *vm)
+{
+	long asked_ms = vm->stop_tries * vm->stop_interval * 1000, limit_ms = polite_ms_left(vm);
+	return asked_ms > 0 && asked_ms < limit_ms ? asked_ms : limit_ms;
 }
 
 /*
@@ -192,12 +200,10 @@ static enum vm_seen end_domain(struct vm *vm, virDomainPtr dom, enum vm_seen see
 	if (no_disk)
 		vt_fail(fail, -EIO, "its disk no longer works");
 	else if (seen == VM_RUNNING || seen == VM_HELD) {
-		long asked_s = vm->stop_tries * vm->stop_interval,
-		     limit_s = patience.limit_ms / 1000;
 		vm_story(vm,
 			 "the cluster stops the VM: its guest has %ld s to shut down; to stop it "
 			 "at once: virsh destroy %s",
-			 asked_s > 0 && asked_s < limit_s ? asked_s : limit_s, vm->domain);
+			 guest_ms_left(vm) / 1000, vm->domain);
 		seen = vm_shut_down(vm, dom, &patience, what, fail);
 	}
 	if (seen == VM_UNKNOWN)
@@ -263,9 +269,11 @@ enum ocf_code vm_stop(struct ocf_run *run, struct guard_note *note, void *arg)
 	bool again;
 	vm->run = run;
 	vm->note = note;
+	int shown = vt_stop_begin(vm->unit, guest_ms_left(vm));
 	do
 		code = try_stop(vm, &again);
 	while (again);
+	vt_stop_end(vm->unit, shown);
 	if (code == OCF_SUCCESS)
 		vm_tpm_unbind(vm);
 	return code;

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "base/stopping.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/clock.h"
+#include "base/paths.h"
+#include "base/unitconf.h"
+
+static bool path_of(const char *dir, const char *unit, char path[PATH_MAX])
+{
+	return unit && vt_unit_name_ok(unit) &&
+	       snprintf(path, PATH_MAX, "%s/%s.stopping", dir, unit) < PATH_MAX;
+}
+
+static off_t now_ms(void)
+{
+	return (off_t)(vt_boottime_ns() / VT_NS_PER_MS);
+}
+
+long vt_stop_left_s_in(const char *dir, const char *unit)
+{
+	char path[PATH_MAX];
+	struct flock lock = {.l_type = F_RDLCK, .l_whence = SEEK_SET};
+	if (!path_of(dir, unit, path))
+		return -1;
+	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
+	if (fd < 0)
+		return -1;
+	int rc = fcntl(fd, F_OFD_GETLK, &lock);
+	close(fd);
+	if (rc != 0 || lock.l_type == F_UNLCK)
+		return -1;
+	off_t left_ms = lock.l_start - now_ms();
+	return left_ms > 0 ? (long)((left_ms - 1) / 1000 + 1) : 0;
+}
+
+long vt_stop_left_s(const char *unit)
+{
+	return vt_stop_left_s_in(VT_RUN_DIR, unit);
+}
+
+/* First the new lock, then away with what is before it: a reader always finds one. */
+static int lock_from(int fd, long left_ms)
+{
+	off_t end_ms = now_ms() + (left_ms > 0 ? left_ms : 0);
+	struct flock after = {.l_type = F_WRLCK, .l_whence = SEEK_SET, .l_start = end_ms},
+		     before = {.l_type = F_UNLCK, .l_whence = SEEK_SET, .l_len = end_ms};
+	if (fcntl(fd, F_OFD_SETLK, &after) != 0 || fcntl(fd, F_OFD_SETLK, &before) != 0)
+		return -errno;
+	return 0;
+}
+
+int vt_stop_begin_in(const char *dir, const char *unit, long left_ms)
+{
+	char path[PATH_MAX];
+	if (!path_of(dir, unit, path))
+		return -EINVAL;
+	mkdir(dir, 0700);
+	int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK, 0600);
+	if (fd < 0)
+		return -errno;
+	int rc = lock_from(fd, left_ms);
+	if (rc == 0)
+		return fd;
+	close(fd);
+	return rc;
+}
+
+int vt_stop_begin(const char *unit, long left_ms)
+{
+	return vt_stop_begin_in(VT_RUN_DIR, unit, left_ms);
+}
+
+void vt_stop_set_left(int handle, long left_ms)
+{
+	if (handle >= 0)
+		lock_from(handle, left_ms);
+}
+
+void vt_stop_end(const char *unit, int handle)
+{
+	char path[PATH_MAX];
+	if (handle < 0)
+		return;
+	if (path_of(VT_RUN_DIR, unit, path))
+		unlink(path);
+	close(handle);
+}

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * A stop of a unit's VM that is under way on this host. The agent holds a lock on
+ * VT_RUN_DIR/UNIT.stopping, and the position of that lock is the moment at which the guest's time
+ * ends. So there is no content that could be read half written, and the kernel takes the news back
+ * when the agent ends, also by a kill.
+ */
+#ifndef VMTWIN_BASE_STOPPING_H
+#define VMTWIN_BASE_STOPPING_H
+
+/* Seconds that the guest still has, rounded up; 0: it is being stopped by force; -1: no stop is
+ * under way. Never blocks. */
+long vt_stop_left_s(const char *unit);
+
+/* For the agent: a stop begins, and the guest has left_ms. A handle, or negative errno. */
+int vt_stop_begin(const char *unit, long left_ms);
+/* The guest's time has changed. This and vt_stop_end() do nothing for a negative handle. */
+void vt_stop_set_left(int handle, long left_ms);
+void vt_stop_end(const char *unit, int handle);
+
+/* The same in another directory, for tests. */
+long vt_stop_left_s_in(const char *dir, const char *unit);
+int vt_stop_begin_in(const char *dir, const char *unit, long left_ms);
+
+#endif
