@@ -9,6 +9,10 @@
 
 #define QCOW2_MAGIC 0x514649fbu /* "QFI", 0xfb */
 #define DATA_FILE 4u		/* incompatible feature of version 3: the data is in another file */
+#define VERSION_2_HEAD 72
+#define EXTENSION_FORMAT 0xe2792acau
+#define EXTENSION_DATA_FILE 0x44415441u
+#define EXTENSIONS_MAX 64 /* the format knows five kinds */
 
 bool vt_path_inside(const char *path, const char *dir)
 {
@@ -115,4 +119,40 @@ int vt_image_read(int fd, struct vt_image *out, char name[VT_PATH_MAX])
 		out->len = 0;
 	name[out->len] = '\0';
 	return 1;
+}
+
+/* One that is too long is cut, and so names no file that exists. */
+static int read_text(int fd, uint64_t offset, uint64_t len, char *out, size_t cap)
+{
+	ssize_t n = pread(fd, out, len < cap ? len : cap - 1, (off_t)offset);
+	out[n > 0 ? n : 0] = '\0';
+	return n < 0 ? -errno : 0;
+}
+
+int vt_image_names(int fd, struct vt_image_names *out)
+{
+	uint8_t head[VT_IMAGE_HEAD + 24] = {0}, word[8];
+	struct vt_image image;
+	*out = (struct vt_image_names){.backing = ""};
+	int rc = vt_image_read(fd, &image, out->backing);
+	if (rc <= 0)
+		return rc;
+	if (pread(fd, head, sizeof head, 0) < 0)
+		return -errno;
+	uint64_t at = big_endian(head + 4, 4) > 2 ? big_endian(head + 100, 4) : VERSION_2_HEAD;
+	rc = 0;
+	for (unsigned i = 0; i < EXTENSIONS_MAX && rc == 0; i++) {
+		ssize_t n = pread(fd, word, sizeof word, (off_t)at);
+		if (n != sizeof word || big_endian(word, 4) == 0)
+			return n < 0 ? -errno : 0;
+		uint64_t type = big_endian(word, 4), len = big_endian(word + 4, 4);
+		at += sizeof word;
+		if (type == EXTENSION_FORMAT)
+			rc =
+			    read_text(fd, at, len, out->backing_format, sizeof out->backing_format);
+		else if (type == EXTENSION_DATA_FILE && image.data_file)
+			rc = read_text(fd, at, len, out->data_file, sizeof out->data_file);
+		at += (len + 7) / 8 * 8;
+	}
+	return rc;
 }

@@ -35,4 +35,12 @@ bool vt_image_parse(const uint8_t head[VT_IMAGE_HEAD], struct vt_image *out);
  */
 int vt_image_read(int fd, struct vt_image *out, char name[VT_PATH_MAX]);
 
+/* The other files that an image's head names, as they stand there; "": none. */
+struct vt_image_names {
+	char backing[VT_PATH_MAX], backing_format[16];
+	char data_file[VT_PATH_MAX];
+};
+/* 0, also for a file that is no image of qcow2; or negative errno. */
+int vt_image_names(int fd, struct vt_image_names *out);
+
 #endif

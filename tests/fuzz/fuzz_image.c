@@ -2,6 +2,9 @@
 /* The beginning of a disk image, and a backing file's name: any bytes. */
 #include "tests/fuzz/fuzz.h"
 
+#include <sys/mman.h>
+#include <unistd.h>
+
 #include "base/image.h"
 
 static void read_name(const char *text)
@@ -13,6 +16,17 @@ static void read_name(const char *text)
 		!strstr(out, "/./") && !strstr(out, "//"));
 }
 
+static void read_names(const uint8_t *data, size_t size)
+{
+	struct vt_image_names n;
+	int fd = memfd_create("image", 0);
+	require(fd >= 0 && write(fd, data, size) == (ssize_t)size && vt_image_names(fd, &n) == 0);
+	require(memchr(n.backing, '\0', sizeof n.backing) &&
+		memchr(n.backing_format, '\0', sizeof n.backing_format) &&
+		memchr(n.data_file, '\0', sizeof n.data_file));
+	close(fd);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	uint8_t head[VT_IMAGE_HEAD] = {0};
@@ -20,6 +34,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	memcpy(head, data, size < sizeof head ? size : sizeof head);
 	require(!vt_image_parse(head, &image) ||
 		(image.len < VT_PATH_MAX && (image.len == 0 || image.offset >= 20)));
+	read_names(data, size);
 	char *text = text_of(data, size);
 	read_name(text);
 	free(text);
