@@ -302,7 +302,9 @@ static void source_has_too_many_files(void **state)
 	assert_true(path.broken);
 	assert_non_null(strstr(path.broken_text, "too many files"));
 	assert_false(vd_sync_running(&path));
-	path.too_large_ns = 1; /* long ago: it may fit now */
+	/* An hour ago: it may fit now. Before the machine's start it wraps around, as the
+	 * difference does. */
+	path.too_large_ns -= 3600000000000u;
 	vd_source_start(&path, false);
 	assert_false(path.broken);
 	assert_true(vd_sync_running(&path));
