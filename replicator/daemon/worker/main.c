@@ -228,8 +228,10 @@ static void start(struct worker *w, const char *conf_dir, const char *run_dir, c
 	int res = vr_open(&w->ring, RING_ENTRIES);
 	if (res < 0)
 		wk_die(w,
-		       "unit %s: io_uring is not available: %s (Linux 5.19 or newer is needed, and "
-		       "kernel.io_uring_disabled must be 0)",
+		       "unit %s: io_uring is not available: %s. It needs Linux 5.19 or newer. If "
+		       "it is "
+		       "disabled, run `echo kernel.io_uring_disabled=0 "
+		       ">/etc/sysctl.d/99-vmtwin.conf && sysctl -p /etc/sysctl.d/99-vmtwin.conf`",
 		       unit, strerror(-res));
 	w->pool = vp_create(POOL_BUFFERS);
 	if (!w->pool)
