@@ -182,9 +182,10 @@ static void begin(struct vd_op *op)
 		sync_whole(op);
 	if (op->inode)
 		sync_one(op, op->inode, op->datasync);
-	else
-		sync_list(op, false);
-	sync_list(op, true); /* new files hang on their names: also for a flush of one file */
+	/* Also for a flush of one file. It takes the new names and sizes of all others to the disk,
+	 * which must not be there without their data. */
+	sync_list(op, false);
+	sync_list(op, true);
 	child_done(op);
 }
 

@@ -77,12 +77,17 @@ static void answer_entry(struct vd_op *op, struct vs_inode *inode, const struct 
 }
 
 static void tail_freed(struct vd_op *cut, int error);
+static void flushed(struct vd_op *change, int error);
 static void make_durable(const struct vd_op *write);
 
 void vd_answer(struct vd_op *op, int error)
 {
 	if (op->reply == VD_REPLY_TAIL) {
 		tail_freed(op->owner, error);
+		return;
+	}
+	if (op->reply == VD_REPLY_FLUSHED) {
+		flushed(op->owner, error);
 		return;
 	}
 	if (op->reply == VD_REPLY_DURABLE && error == 0) {
@@ -254,6 +259,35 @@ static void make_durable(const struct vd_op *write)
 	op->frame = VF_FLUSH;
 	op->start = fsync_start;
 	vd_guest_submit(op);
+}
+
+/*
+ * Many programs write a new file and give it the name of the old one without a flush. A file system
+ * may make the name durable before the data, and then a power cut leaves neither content. The flush
+ * is a barrier in the stream, so the order holds on the other host too, in every mode.
+ */
+void vd_flush_first(struct vd_op *change)
+{
+	struct vd_op *op = vd_op_get(change->path);
+	if (!op) {
+		flushed(change, ENOMEM);
+		return;
+	}
+	op->reply = VD_REPLY_FLUSHED;
+	op->owner = change;
+	op->frame = VF_FLUSH;
+	op->start = fsync_start;
+	vd_guest_submit(op);
+}
+
+static void flushed(struct vd_op *change, int error)
+{
+	if (error == 0) {
+		vd_guest_submit(change);
+		return;
+	}
+	vd_answer(change, error);
+	vd_op_free(change);
 }
 
 static void ll_fsync(fuse_req_t req, fuse_ino_t ino, int datasync, struct fuse_file_info *fi)

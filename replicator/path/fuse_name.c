@@ -134,7 +134,7 @@ static void ll_link(fuse_req_t req, fuse_ino_t ino, fuse_ino_t parent, const cha
 	op->inode = vs_ref(vd_req_inode(req, ino));
 	op->parent = vs_ref(vd_req_inode(req, parent));
 	op->meta.name = name;
-	vd_guest_submit(op);
+	vd_flush_first(op);
 }
 
 static void remove_name(fuse_req_t req, fuse_ino_t parent, const char *name, enum mo_kind kind)
@@ -170,7 +170,7 @@ static void ll_rename(fuse_req_t req, fuse_ino_t parent, const char *name, fuse_
 	op->meta.name = name;
 	op->meta.name2 = name2;
 	op->meta.flags = flags;
-	vd_guest_submit(op);
+	vd_flush_first(op); /* also to a free name: the old file may have been moved away before */
 }
 
 /* "Now" becomes a time, so that both hosts set the same. */

@@ -49,7 +49,8 @@ enum vd_reply {
 	VD_REPLY_ENTRY,
 	VD_REPLY_CREATE,
 	VD_REPLY_ATTR,
-	VD_REPLY_TAIL /* to owner, which waits for it: see vd_cut */
+	VD_REPLY_TAIL,	 /* to owner, which waits for it: see vd_cut */
+	VD_REPLY_FLUSHED /* the same: see vd_flush_first */
 };
 
 /* What the stream is on this host. */
@@ -306,8 +307,8 @@ bool vd_tail_next(struct vs_inode *inode, uint64_t size, uint64_t *offset, uint6
  * its threads, at twice the cost. */
 void vd_rw_uncache(struct vd_path *path, struct vs_inode *inode);
 
-/* flush.c: makes op->inode and dirty directories (or, without inode, all dirty inodes) durable. For
- * lack of memory or descriptors it waits, and tries again. */
+/* flush.c: makes all dirty inodes durable, and op->inode if there is one; without it also what was
+ * written before our start. For lack of memory or descriptors it waits, and tries again. */
 void vd_sync_inodes(struct vd_op *op, void (*done)(struct vd_op *op, int res));
 /* whole.c: makes the whole store durable, aside from this thread, and calls op->rw_done. */
 void vd_sync_whole(struct vd_op *op);
@@ -338,6 +339,8 @@ struct vd_op *vd_guest_new(fuse_req_t req, enum vd_reply reply);
 void vd_open_reply(struct vd_path *path, fuse_req_t req, struct vs_inode *inode);
 /* Submits a guest's change of attributes, once what it cuts off is freed on both hosts. */
 void vd_cut(struct vd_op *op);
+/* Submits a guest's change of names, once all that was written before is durable. */
+void vd_flush_first(struct vd_op *op);
 
 /* sender.c */
 bool vd_stream_live(const struct vd_path *path);

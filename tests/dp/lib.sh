@@ -59,9 +59,9 @@ small_fs() { # DIR MIB
 }
 
 # What was not flushed is gone. The kernel may hold the files of a killed process a moment longer, for its io_uring.
-cut_and_mount() { # IMAGE DIR
+cut_and_mount() { xfs_io -x -c shutdown "$2" && mount_again "$@"; } # IMAGE DIR
+mount_again() {
 	local i
-	xfs_io -x -c shutdown "$2" || return
 	for ((i = 0; i < 100; i++)); do
 		umount "$2" && break
 		sleep 0.1

@@ -494,6 +494,8 @@ test_close_while_open() {
 . tests/dp/released.sh
 # shellcheck source=tests/dp/memory.sh
 . tests/dp/memory.sh
+# shellcheck source=tests/dp/replace.sh
+. tests/dp/replace.sh
 
 all=$(declare -F | awk '/ test_/ { print $3 }')
 # shellcheck disable=SC2086,SC2048
