@@ -46,9 +46,11 @@ int cd_kind(const char *path)
 		return -errno;
 	int kind = CD_EMPTY;
 	struct dirent *e;
-	while (kind == CD_EMPTY && (e = readdir(d)) != NULL)
+	while (kind == CD_EMPTY && (errno = 0, e = readdir(d)) != NULL)
 		if (strcmp(e->d_name, ".") != 0 && strcmp(e->d_name, "..") != 0)
 			kind = CD_FILLED;
+	if (kind == CD_EMPTY && errno != 0)
+		kind = -errno;
 	closedir(d);
 	return kind;
 }

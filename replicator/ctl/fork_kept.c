@@ -188,7 +188,7 @@ int fk_list(const struct fk_job *j, enum fk_detail detail, struct vt_fail *fail)
 	DIR *d = opendir(parent);
 	if (!d)
 		return vt_fail(fail, -errno, "cannot read %s: %s", parent, strerror(errno));
-	for (const struct dirent *e; (e = readdir(d)) != NULL;) {
+	for (const struct dirent *e; (errno = 0, e = readdir(d)) != NULL;) {
 		if (!is_kept(j, e->d_name) || cd_join(path, parent, e->d_name) < 0)
 			continue;
 		if (found++ == 0)
@@ -199,7 +199,10 @@ int fk_list(const struct fk_job *j, enum fk_detail detail, struct vt_fail *fail)
 			rc = now < 0 ? now : rc;
 		}
 	}
+	int err = errno;
 	closedir(d);
+	if (err)
+		return vt_fail(fail, -err, "cannot read %s: %s", parent, strerror(err));
 	if (rc < 0)
 		return vt_fail(fail, rc, "%s",
 			       rc == -ECANCELED ? "interrupted; nothing was changed"

@@ -67,6 +67,9 @@ int cr_read(const char *store, struct mf_record *out, time_t *when)
 	int rc[2];
 	for (int i = 0; i < 2; i++)
 		rc[i] = read_slot(store, i, path, &rec[i], &at[i]);
+	for (int i = 0; i < 2; i++) /* not damaged, so it may be the newer one */
+		if (rc[i] != 0 && rc[i] != -EBADMSG && rc[i] != -ENODATA)
+			return rc[i];
 	if (rc[0] != 0 && rc[1] != 0)
 		return rc[0];
 	int best = rc[0] != 0 || (rc[1] == 0 && rec[1].generation > rec[0].generation) ? 1 : 0;

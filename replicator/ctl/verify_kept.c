@@ -51,6 +51,8 @@ static void print_list(const char *dir)
 		vt_plain(line);
 		printf("  %s", line);
 	}
+	if (ferror(f))
+		printf("  the rest of its list cannot be read: %s\n", strerror(errno));
 	fclose(f);
 }
 
@@ -65,7 +67,7 @@ int cv_list(const struct vt_command *cmd, const char *unit, const struct cv_kept
 	if (!d && errno != ENOENT)
 		return vt_command_error(cmd, EX_FAILED, "%s: cannot read %s: %s", unit, dir,
 					strerror(errno));
-	for (const struct dirent *e; d && (e = readdir(d)) != NULL;) {
+	for (const struct dirent *e; d && (errno = 0, e = readdir(d)) != NULL;) {
 		if (!name_ok(e->d_name) || cd_join(path, dir, e->d_name) < 0)
 			continue;
 		if (found++ == 0)
@@ -73,8 +75,12 @@ int cv_list(const struct vt_command *cmd, const char *unit, const struct cv_kept
 		printf("%s\n", e->d_name);
 		print_list(path);
 	}
+	int err = d ? errno : 0;
 	if (d)
 		closedir(d);
+	if (err)
+		return vt_command_error(cmd, EX_FAILED, "%s: cannot read %s: %s", unit, dir,
+					strerror(err));
 	if (found == 0)
 		printf("no replaced bytes of %s are kept on this host\n", unit);
 	return EX_DONE;

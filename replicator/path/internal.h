@@ -259,6 +259,11 @@ static inline bool vd_short(int res)
 {
 	return res == -EMFILE || res == -ENFILE || res == -ENOMEM;
 }
+/* Reading extended attributes failed, and not because there are none for us. */
+static inline bool vd_xattr_unread(int err)
+{
+	return err == EIO || err == EUCLEAN || err == EBADMSG || err == ENOMEM;
+}
 /* The request's own fault, or a limit of its file system: nothing is wrong with the disk. */
 static inline bool vd_refused(int res)
 {

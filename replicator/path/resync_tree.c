@@ -76,24 +76,32 @@ static int add_file(struct vd_sync *sync, struct vs_inode *inode, uint64_t data)
 	return 0;
 }
 
-static void put_xattrs(struct vt_wbuf *w, struct mo_entry *e, struct vs_inode *inode)
+/* Those that can't be read are not left out: the target would delete its own. */
+static int put_xattrs(struct vt_wbuf *w, struct mo_entry *e, struct vs_inode *inode)
 {
 	char path[VS_PROC_PATH], list[MO_VALUE_MAX];
 	uint8_t value[MO_VALUE_MAX];
 	vs_proc_path(inode, path);
 	ssize_t n = listxattr(path, list, sizeof list);
+	if (n < 0 && vd_xattr_unread(errno))
+		return -errno;
 	e->xattr_count = 0;
 	for (ssize_t at = 0; at < n; at += (ssize_t)strlen(list + at) + 1)
 		if (getxattr(path, list + at, NULL, 0) >= 0)
 			e->xattr_count++;
+		else if (vd_xattr_unread(errno))
+			return -errno;
 	mo_put_entry(w, e);
 	for (ssize_t at = 0; at < n; at += (ssize_t)strlen(list + at) + 1) {
 		ssize_t len = getxattr(path, list + at, value, sizeof value);
+		if (len < 0 && vd_xattr_unread(errno))
+			return -errno;
 		if (len < 0)
 			continue;
 		struct mo_xattr x = {.name = list + at, .value = value, .len = (uint32_t)len};
 		mo_put_xattr(w, &x);
 	}
+	return 0;
 }
 
 static int put_entry(struct vt_wbuf *w, struct vs_inode *parent, const char *name,
@@ -119,8 +127,7 @@ static int put_entry(struct vt_wbuf *w, struct vs_inode *parent, const char *nam
 	    .name = name,
 	    .target = target,
 	};
-	put_xattrs(w, &e, inode);
-	return 0;
+	return put_xattrs(w, &e, inode);
 }
 
 static int end_frame(struct vd_tree_read *tree)

@@ -36,21 +36,27 @@ static bool is_mirrored(const char *xattr)
 }
 
 /* Equal for the same attributes in any order. */
-static uint64_t sum_xattrs(struct vs_inode *inode)
+static int sum_xattrs(struct vs_inode *inode, uint64_t *sum)
 {
 	char path[VS_PROC_PATH], list[MO_VALUE_MAX];
 	uint8_t value[MO_VALUE_MAX];
-	uint64_t sum = 0;
+	*sum = 0;
 	vs_proc_path(inode, path);
 	ssize_t n = listxattr(path, list, sizeof list);
+	if (n < 0 && vd_xattr_unread(errno))
+		return -errno;
 	for (ssize_t at = 0; at < n; at += (ssize_t)strlen(list + at) + 1) {
 		const char *name = list + at;
-		ssize_t len = is_mirrored(name) ? getxattr(path, name, value, sizeof value) : -1;
+		if (!is_mirrored(name))
+			continue;
+		ssize_t len = getxattr(path, name, value, sizeof value);
+		if (len < 0 && vd_xattr_unread(errno))
+			return -errno;
 		if (len >= 0)
-			sum += XXH3_64bits_withSeed(value, (size_t)len,
-						    XXH3_64bits(name, strlen(name)));
+			*sum += XXH3_64bits_withSeed(value, (size_t)len,
+						     XXH3_64bits(name, strlen(name)));
 	}
-	return sum;
+	return 0;
 }
 
 int vy_describe(struct vs_inode *inode, const struct stat *st, struct vy_entry *e)
@@ -69,8 +75,7 @@ int vy_describe(struct vs_inode *inode, const struct stat *st, struct vy_entry *
 			return -errno;
 		e->target = XXH3_64bits(target, (size_t)n);
 	}
-	e->xattrs = sum_xattrs(inode);
-	return 0;
+	return sum_xattrs(inode, &e->xattrs);
 }
 
 /* ---- answers ---- */
@@ -207,15 +212,16 @@ static void list_names(struct vd_op *op, struct vs_inode *dir)
 	if (a->value)
 		seekdir(d, (long)a->value);
 	vt_wbuf_init(&w, answer + VY_HEAD, sizeof answer - VY_HEAD);
-	while ((e = readdir(d))) {
+	while ((errno = 0, e = readdir(d))) {
 		if (strcmp(e->d_name, ".") != 0 && strcmp(e->d_name, "..") != 0)
 			vt_put_str(&w, e->d_name);
 		next = (uint64_t)telldir(d);
 		if (w.cap - w.len < MO_NAME_MAX + 2u)
 			break;
 	}
+	int error = e ? 0 : -errno;
 	closedir(d);
-	send_answer(op, 0, e ? next : 0, answer, (uint32_t)w.len);
+	send_answer(op, error, e ? next : 0, answer, (uint32_t)w.len);
 	end(op);
 }
 

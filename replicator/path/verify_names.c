@@ -208,7 +208,7 @@ static bool read_dir(struct vy_job *job)
 	struct vy_names *n = (struct vy_names *)job;
 	struct dirent *e = NULL;
 	n->count = 0;
-	while (n->count < VY_NAMES_MAX && (e = readdir(n->dir))) {
+	while (n->count < VY_NAMES_MAX && (errno = 0, e = readdir(n->dir))) {
 		bool self = strcmp(e->d_name, ".") == 0;
 		/* A directory's own attributes are compared where its name is; the top has none. */
 		if (strcmp(e->d_name, "..") == 0 || (self && n->at > 0))
@@ -220,6 +220,8 @@ static bool read_dir(struct vy_job *job)
 		}
 	}
 	if (!e && n->count < VY_NAMES_MAX) {
+		if (errno && !is_gone(-errno))
+			unread(job->v, n->dirs[n->at], "", -errno);
 		closedir(n->dir);
 		n->dir = NULL;
 	}

@@ -50,7 +50,8 @@ int mf_file_create(const char *meta_dir, const struct vc_durable *first, struct 
 	return res;
 }
 
-static int read_slot(int fd, struct mf_record *rec)
+/* 0, or the error of the disk. *decoded: what mf_decode says of it. */
+static int read_slot(int fd, struct mf_record *rec, int *decoded)
 {
 	uint8_t bytes[MF_SLOT_SIZE];
 	ssize_t n = pread(fd, bytes, sizeof bytes, 0);
@@ -60,9 +61,8 @@ static int read_slot(int fd, struct mf_record *rec)
 	 * here is acted upon, so no power cut may bring an older record back (S5). */
 	if (fdatasync(fd) < 0)
 		return -errno;
-	if (n != (ssize_t)sizeof bytes)
-		return -EBADMSG;
-	return mf_decode(rec, bytes);
+	*decoded = n == (ssize_t)sizeof bytes ? mf_decode(rec, bytes) : -EBADMSG;
+	return 0;
 }
 
 static int open_slots(struct mf_file *file, const char *meta_dir, struct vt_fail *fail)
@@ -91,8 +91,17 @@ static int choose_slot(struct mf_file *file, const char *meta_dir, struct vc_dur
 {
 	struct mf_record rec[2] = {0};
 	int res[2];
-	for (int i = 0; i < 2; i++)
-		res[i] = read_slot(file->fd[i], &rec[i]);
+	for (int i = 0; i < 2; i++) {
+		/* It may be whole, and the newer one: the other must not count instead. */
+		int rc = read_slot(file->fd[i], &rec[i], &res[i]);
+		if (rc < 0)
+			return vt_fail(fail, -EIO,
+				       "%s/%s cannot be read: %s; nothing was touched. Check the "
+				       "disk. "
+				       "If it stays unreadable, give it up: `truncate -s 0 %s/%s`",
+				       meta_dir, slot_name[i], strerror(-rc), meta_dir,
+				       slot_name[i]);
+	}
 	int slot = mf_choose(rec, res, damaged);
 	if (slot == -EPROTONOSUPPORT)
 		return vt_fail(fail, slot,

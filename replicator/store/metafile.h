@@ -21,7 +21,8 @@ int mf_file_create(const char *meta_dir, const struct vc_durable *first, struct 
 /*
  * Opens both slots, takes the lock, reads the newer valid one. One damaged slot is told by
  * *damaged = 1 and is rewritten by the next store. -EBUSY: another daemon has the unit. -ENOENT:
- * not created. -EBADMSG: no valid slot; nothing is touched. fail tells which file and what to do.
+ * not created. -EBADMSG: no valid slot. -EIO: a slot can't be read. Then nothing is touched. fail
+ * tells which file and what to do.
  */
 int mf_file_open(struct mf_file *file, const char *meta_dir, struct vc_durable *out, int *damaged,
 		 struct vt_fail *fail);

@@ -27,6 +27,17 @@ struct vs_old {
 	uint8_t buf[OR_HEAD + VS_OLD_GRAIN];
 };
 
+/* All before it is durable. 0 or negative errno. */
+static int mark(struct vs_old *old)
+{
+	or_encode_mark(old->buf, old->end);
+	ssize_t n = pwrite(old->fd, old->buf, OR_HEAD, (off_t)old->end);
+	if (n != OR_HEAD)
+		return n < 0 ? -errno : -ENOSPC;
+	old->end += OR_HEAD;
+	return 0;
+}
+
 int vs_old_open(struct vs_old **out, const char *store)
 {
 	char path[4096];
@@ -42,6 +53,9 @@ int vs_old_open(struct vs_old **out, const char *store)
 			break;
 	}
 	int rc = old->fd < 0 ? -errno : 0;
+	/* The first one tells the reader that there are marks. A full disk does without. */
+	if (rc == 0 && mark(old) == 0 && fdatasync(old->fd) < 0)
+		rc = -errno;
 	if (rc == 0) { /* the name, too */
 		snprintf(path, sizeof path, "%s/before", store);
 		int dir = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -153,6 +167,8 @@ void vs_old_keep(struct vs_old *old, struct vs_old_range *ranges, uint32_t count
 	}
 	if (old->end > end && fdatasync(old->fd) < 0)
 		old->failed = -errno;
+	else if (old->end > end)
+		(void)mark(old); /* durable with the next batch, whose mark also stands in for it */
 	for (uint32_t i = 0; old->failed && i < count; i++)
 		ranges[i].res = old->failed;
 	pthread_mutex_unlock(&old->lock);

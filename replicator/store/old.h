@@ -39,7 +39,8 @@ void vs_old_keep(struct vs_old *old, struct vs_old_range *ranges, uint32_t count
 /*
  * Gives the files of the older copy in the store the content and the attributes that they had. May
  * take long, and may be repeated if it was interrupted. Nobody may use the files. Durable on
- * return.
+ * return. All that was kept is read before anything is written. -EBADMSG: some of it is damaged or
+ * missing, and nothing was changed.
  */
 int vs_old_restore(const char *store, struct vt_fail *fail);
 

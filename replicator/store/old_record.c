@@ -11,7 +11,8 @@
 #include "base/buf.h"
 #include "store/old.h"
 
-#define MAGIC 0x646c6f7774776d76u /* "vmwtwold" */
+#define MAGIC 0x646c6f7774776d76u /* OR_MAGIC */
+#define MARK (1ull << 63)	  /* for an inode number, with the place of the mark */
 #define SUMMED (OR_HEAD - 8u)	  /* all of the head but its checksum */
 #define FIRST_BITS 10
 
@@ -58,6 +59,16 @@ bool or_decode(struct or_head *out, const uint8_t *head)
 bool or_intact(const struct or_head *head, const uint8_t *content)
 {
 	return head->checksum == sum(content - OR_HEAD, content, head->stored);
+}
+
+void or_encode_mark(uint8_t *out, uint64_t at)
+{
+	or_encode(out, MARK | at, 0, 0);
+}
+
+bool or_is_mark(const struct or_head *head, uint64_t at)
+{
+	return head->inode == (MARK | at) && head->length == 0;
 }
 
 /* ---- which grains ---------------------------------------------------------------------------- */

@@ -8,6 +8,7 @@
 #include <stdint.h>
 
 #define OR_HEAD 40u
+#define OR_MAGIC "vmwtwold"
 #define OR_NAME "before/old.%u"
 #define OR_FILES_MAX 100000u
 
@@ -23,6 +24,11 @@ struct or_head {
 /* False: it is none, or damaged. */
 bool or_decode(struct or_head *out, const uint8_t *head);
 bool or_intact(const struct or_head *head, const uint8_t *content);
+
+/* A mark, OR_HEAD bytes that are to lie at `at` in the file, says that all before it was durable
+ * when it was written. An older release takes it for the record of a file that it has not. */
+void or_encode_mark(uint8_t *out, uint64_t at);
+bool or_is_mark(const struct or_head *head, uint64_t at);
 
 /* A set of grains. Zeroed: empty. */
 struct or_table {

@@ -11,15 +11,17 @@
 
 #include "store/clone.h"
 #include "store/old.h"
-#include "store/old_record.h"
+#include "store/old_read.h"
 
 struct restorer {
-	int files, twins; /* directories: each file by its number, and its attributes */
-	uint64_t inode;	  /* of fd */
-	int fd;		  /* the file written to last; -1: none */
+	int before, files,
+	    twins; /* directories: the older copy; each file by its number, and its attributes */
+	unsigned olds;	/* files of old bytes */
+	uint64_t inode; /* of fd */
+	int fd;		/* the file written to last; -1: none */
 	struct or_table done;
 	struct vt_fail *fail;
-	uint8_t buf[OR_HEAD + VS_OLD_GRAIN];
+	struct or_reader in;
 };
 
 static int failed(struct vt_fail *fail, const char *what)
@@ -28,10 +30,10 @@ static int failed(struct vt_fail *fail, const char *what)
 	return vt_fail(fail, -err, "cannot restore %s: %s", what, strerror(err));
 }
 
-static int each_file(struct restorer *r, int (*act)(struct restorer *r, const char *number))
+static int each_file(struct restorer *r, int dir, int (*act)(struct restorer *r, const char *name))
 {
 	const struct dirent *e;
-	int rc = 0, fd = openat(r->twins, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	int rc = 0, fd = openat(dir, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	DIR *d = fd < 0 ? NULL : fdopendir(fd);
 	if (!d)
 		return failed(r->fail, "a directory");
@@ -42,6 +44,33 @@ static int each_file(struct restorer *r, int (*act)(struct restorer *r, const ch
 		rc = failed(r->fail, "a directory");
 	closedir(d);
 	return rc;
+}
+
+static int is_in(struct restorer *r, int dir, const char *dir_name, const char *number)
+{
+	if (faccessat(dir, number, F_OK, AT_SYMLINK_NOFOLLOW) == 0)
+		return 0;
+	return errno == ENOENT
+		   ? vt_fail(r->fail, -EBADMSG, "before/%s/%s is missing", dir_name, number)
+		   : failed(r->fail, number);
+}
+
+static int has_file(struct restorer *r, const char *number)
+{
+	return is_in(r, r->files, VS_FILES, number);
+}
+
+static int has_twin(struct restorer *r, const char *number)
+{
+	return is_in(r, r->twins, VS_TWINS, number);
+}
+
+/* Their numbers have no gaps, unless one was lost. */
+static int count_old(struct restorer *r, const char *name)
+{
+	r->olds +=
+	    strncmp(name, "old.", 4) == 0 && name[4] && !name[4 + strspn(name + 4, "0123456789")];
+	return 0;
 }
 
 static int set_size(struct restorer *r, const char *number)
@@ -89,7 +118,8 @@ static int put_back(struct restorer *r, const struct or_head *h)
 	if (rc == -ENOENT) /* made during the resync */
 		return 0;
 	if (rc == 0 && h->stored > 0 &&
-	    pwrite(r->fd, r->buf + OR_HEAD, h->stored, (off_t)h->offset) != (ssize_t)h->stored)
+	    pwrite(r->fd, r->in.record + OR_HEAD, h->stored, (off_t)h->offset) !=
+		(ssize_t)h->stored)
 		rc = errno ? -errno : -ENOSPC;
 	/* the rest was a hole, or behind the end */
 	if (rc == 0 && h->stored < VS_OLD_GRAIN &&
@@ -98,63 +128,100 @@ static int put_back(struct restorer *r, const struct or_head *h)
 	return rc < 0 ? rc : or_table_add(&r->done, h->inode, h->offset / VS_OLD_GRAIN);
 }
 
-/* A record that is not whole was being written when its process ended: nothing was overwritten for
- * it, nor for those behind it. */
-static int put_back_all(struct restorer *r, int fd)
+static ssize_t read_at(void *ctx, uint8_t *out, size_t length, uint64_t at)
 {
-	struct or_head h;
-	int rc = 0;
-	for (off_t at = 0; rc == 0; at += OR_HEAD + h.stored) {
-		if (pread(fd, r->buf, OR_HEAD, at) != OR_HEAD || !or_decode(&h, r->buf) ||
-		    pread(fd, r->buf + OR_HEAD, h.stored, at + OR_HEAD) != (ssize_t)h.stored ||
-		    !or_intact(&h, r->buf + OR_HEAD))
+	size_t have = 0;
+	while (have < length) {
+		ssize_t n = pread(*(int *)ctx, out + have, length - have, (off_t)(at + have));
+		if (n < 0)
+			return -errno;
+		if (n == 0)
 			break;
-		errno = 0;
-		rc = put_back(r, &h);
+		have += (size_t)n;
 	}
-	return rc < 0 ? vt_fail(r->fail, rc, "cannot restore the old content: %s", strerror(-rc))
-		      : 0;
+	return (ssize_t)have;
 }
 
-static int put_back_files(struct restorer *r, const char *store)
+static int read_old(struct restorer *r, int fd, const char *name, bool writes)
+{
+	int found;
+	r->in = (struct or_reader){.read = read_at, .ctx = &fd};
+	while ((found = or_next(&r->in)) == OR_GRAIN) {
+		errno = 0;
+		int rc = writes ? put_back(r, &r->in.head) : 0;
+		if (rc < 0)
+			return vt_fail(r->fail, rc, "cannot restore the old content: %s",
+				       strerror(-rc));
+	}
+	if (found == OR_DAMAGED)
+		return vt_fail(r->fail, -EBADMSG, "%s is damaged at byte %llu", name,
+			       (unsigned long long)r->in.at);
+	if (found < 0) /* a file system's own checksum is no verdict of ours */
+		return vt_fail(r->fail, found == -EBADMSG ? -EIO : found,
+			       "%s cannot be read behind byte %llu: %s", name,
+			       (unsigned long long)r->in.at, strerror(-found));
+	return 0;
+}
+
+static int read_olds(struct restorer *r, const char *store, bool writes)
 {
 	char path[4096];
 	int rc = 0;
-	for (unsigned i = 0; rc == 0 && i < OR_FILES_MAX; i++) {
+	for (unsigned i = 0; rc == 0 && i < r->olds; i++) {
 		snprintf(path, sizeof path, "%s/" OR_NAME, store, i);
 		int fd = open(path, O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
 		if (fd < 0)
-			return errno == ENOENT ? 0 : failed(r->fail, path);
-		rc = put_back_all(r, fd);
+			return errno == ENOENT ? vt_fail(r->fail, -EBADMSG, "%s is missing", path)
+					       : failed(r->fail, path);
+		rc = read_old(r, fd, path, writes);
 		close(fd);
 	}
 	return rc;
 }
 
-int vs_old_restore(const char *store, struct vt_fail *fail)
+/* The files hold the newer copy, incomplete as it is. It is not given up for half of the older one.
+ */
+static int check(struct restorer *r, const char *store)
+{
+	int rc = each_file(r, r->twins, has_file);
+	if (rc == 0)
+		rc = each_file(r, r->files, has_twin);
+	if (rc == 0)
+		rc = each_file(r, r->before, count_old);
+	return rc < 0 ? rc : read_olds(r, store, false);
+}
+
+static int open_dir(const char *store, const char *name, struct vt_fail *fail)
 {
 	char path[4096];
-	const int flags = O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC;
+	snprintf(path, sizeof path, "%s/before/%s", store, name);
+	int fd = open(path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+	return fd < 0 ? failed(fail, path) : fd;
+}
+
+int vs_old_restore(const char *store, struct vt_fail *fail)
+{
 	struct restorer *r = calloc(1, sizeof *r);
 	if (!r)
 		return vt_fail(fail, -ENOMEM, "out of memory");
 	r->fail = fail;
 	r->fd = -1;
-	snprintf(path, sizeof path, "%s/before/" VS_FILES, store);
-	r->files = open(path, flags);
-	snprintf(path, sizeof path, "%s/before/" VS_TWINS, store);
-	r->twins = open(path, flags);
-	int rc = r->files < 0 || r->twins < 0 ? failed(fail, path) : 0;
+	r->before = open_dir(store, ".", fail);
+	r->files = r->before < 0 ? r->before : open_dir(store, VS_FILES, fail);
+	r->twins = r->files < 0 ? r->files : open_dir(store, VS_TWINS, fail);
+	int rc = r->twins < 0 ? r->twins : check(r, store);
 	if (rc == 0)
-		rc = put_back_files(r, store);
+		rc = read_olds(r, store, true);
 	if (rc == 0) /* a record may reach further, if the file had become longer before */
-		rc = each_file(r, set_size);
+		rc = each_file(r, r->twins, set_size);
 	if (rc == 0)
-		rc = each_file(r, set_attributes);
+		rc = each_file(r, r->twins, set_attributes);
 	if (rc == 0 && syncfs(r->files) < 0)
 		rc = failed(fail, store);
 	if (r->fd >= 0)
 		close(r->fd);
+	if (r->before >= 0)
+		close(r->before);
 	if (r->files >= 0)
 		close(r->files);
 	if (r->twins >= 0)

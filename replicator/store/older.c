@@ -78,11 +78,13 @@ static int read_about(int kept, uint64_t *inode, struct vs_older *out, struct vt
 	return rc;
 }
 
-static bool is_inode(int dir, const char *name, uint64_t inode)
+/* 1 or 0; or negative errno: it is not known. */
+static int is_inode(int dir, const char *name, uint64_t inode, struct vt_fail *fail)
 {
 	struct stat st;
-	return fstatat(dir, name, &st, AT_SYMLINK_NOFOLLOW) == 0 && S_ISDIR(st.st_mode) &&
-	       st.st_ino == inode;
+	if (fstatat(dir, name, &st, AT_SYMLINK_NOFOLLOW) < 0)
+		return errno == ENOENT ? 0 : failed(fail, name);
+	return S_ISDIR(st.st_mode) && st.st_ino == inode;
 }
 
 static bool is_there(int dir, const char *name)
@@ -90,9 +92,25 @@ static bool is_there(int dir, const char *name)
 	return faccessat(dir, name, F_OK, AT_SYMLINK_NOFOLLOW) == 0;
 }
 
+static bool is_absent(int dir, const char *name)
+{
+	return !is_there(dir, name) && errno == ENOENT;
+}
+
+static int place_of(int dir, int kept, uint64_t inode, struct vt_fail *fail)
+{
+	int rc = is_inode(kept, DATA, inode, fail);
+	if (rc != 0)
+		return rc < 0 ? rc : VS_OLDER_KEPT;
+	rc = is_inode(dir, DATA, inode, fail);
+	if (rc != 0)
+		return rc < 0 ? rc : VS_OLDER_IN_USE;
+	return vt_fail(fail, -ESTALE, "%s belongs to another store", KEPT);
+}
+
 static bool is_given_up(int dir)
 {
-	return is_there(dir, KEPT) && !is_there(dir, KEPT "/" ABOUT) && errno == ENOENT;
+	return is_there(dir, KEPT) && is_absent(dir, KEPT "/" ABOUT);
 }
 
 static int look(int dir, struct vs_older *out, struct vt_fail *fail)
@@ -105,11 +123,9 @@ static int look(int dir, struct vs_older *out, struct vt_fail *fail)
 		return errno == ENOENT ? VS_OLDER_NONE : failed(fail, KEPT);
 	int rc = read_about(kept, &inode, out, fail);
 	if (rc == 0)
-		rc = is_inode(kept, DATA, inode) ? VS_OLDER_KEPT
-		     : is_inode(dir, DATA, inode)
-			 ? VS_OLDER_IN_USE
-			 : vt_fail(fail, -ESTALE, "%s belongs to another store", KEPT);
-	out->linked = is_there(kept, VS_FILES);
+		rc = place_of(dir, kept, inode, fail);
+	/* In doubt it is: links must never be used as they are. */
+	out->linked = !is_absent(kept, VS_FILES) || !is_absent(kept, VS_TWINS);
 	close(kept);
 	return rc;
 }

@@ -25,7 +25,7 @@ enum vs_older_place {
 };
 
 /* Where it is, with its facts in out; or negative errno with the reason: what is there is not this
- * store's, or can't be read. */
+ * store's (-ESTALE), is damaged (-EBADMSG), or can't be read. */
 int vs_older_look(const char *store, struct vs_older *out, struct vt_fail *fail);
 /* Is there something of the others' that vs_older_drop would delete? */
 bool vs_older_leftovers(const char *store);

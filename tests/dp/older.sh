@@ -183,6 +183,44 @@ older_copy_is_used() {
 test_older_copy_is_used() { older_copy_is_used; workers_end; }
 test_older_copy_is_used_without_reflinks() { MKFS=without_reflinks older_copy_is_used; workers_end; }
 
+# What it needs to return there is damaged: force says so and touches nothing. Its advice leads to the incomplete copy.
+older_copy_is_damaged() {
+	local half i
+	MKFS=without_reflinks workers_up && resync_begins || return
+	for ((i = 0; i < 300; i++)); do
+		[ -n "$(find "$(store b)/before/old.0" -size +512k)" ] && [ "$old" != "$(sum "$(store b)/before/data")" ] && break
+		sleep 0.1
+	done
+	source_is_lost
+	shown b "WAIT red older=[0-9]" || return
+	dd if=/dev/zero of="$(store b)/before/old.0" bs=512 count=1 conv=notrunc status=none
+	half=$(sum "$(store b)/data")
+	answered b force "rc=-[0-9]* .*is damaged.*mv $(store b)/before " || return
+	wait "${WORKERS[b]}"
+	[ "$half" = "$(sum "$(store b)/data")" ] || fail "the files were changed" || return
+	worker start b
+	shown b "WAIT red older=[0-9]" || return
+	mv "$(store b)/before" "$(store b)/before.damaged"
+	answered b explain 'loses=[^=]*partly' && answered b force rc=0
+}
+test_older_copy_is_damaged() { older_copy_is_damaged; workers_end; }
+
+# Without knowing of it, the worker would overwrite the files and keep nothing, and a later one would return to that.
+older_copy_is_unreadable() {
+	local about
+	MKFS=without_reflinks workers_up && resync_begins || return
+	worker kill b
+	about=$(store b)/before/about
+	mv "$about" "$WORK/about" && mkdir "$about" # a read fails
+	worker start b
+	timeout 20 tail -s 0.05 --pid "${WORKERS[b]}" -f /dev/null || fail "the worker goes on" || return
+	grep -q 'older copy in .* cannot be read' "$(host b)/run/vm1.error" || fail "it does not say why" || return
+	rmdir "$about" && mv "$WORK/about" "$about"
+	worker start b
+	shown b "SECOND orange older=[0-9]" && returns_to_older_copy
+}
+test_older_copy_is_unreadable() { older_copy_is_unreadable; workers_end; }
+
 # Its worker is stopped in order, while old bytes are being kept.
 older_copy_outlasts_a_stop() {
 	MKFS=without_reflinks workers_up && resync_begins && answered b stop rc=0 || return

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 #include "core/eralog.h"
@@ -185,6 +186,38 @@ static void both_damaged_is_refused(void **state)
 	assert_non_null(strstr(fail.text, "nothing was touched"));
 }
 
+static int unreadable_slots; /* the next so many reads fail */
+
+/* Takes the place of the C library's. */
+ssize_t pread(int fd, void *buf, size_t length, off_t at)
+{
+	if (unreadable_slots == 0)
+		return syscall(SYS_pread64, fd, buf, length, at);
+	unreadable_slots--;
+	errno = EIO;
+	return -1;
+}
+
+/* It may be whole, and the newer one: the other must not count instead, nor replace it. */
+static void failed_read_is_no_damage(void **state)
+{
+	struct vc_durable one = sample(1), two = sample(2), out;
+	struct mf_file file;
+	struct vt_fail fail = {0};
+	int damaged;
+	(void)state;
+	assert_int_equal(mf_file_create(dir, &one, NULL), 0);
+	assert_int_equal(mf_file_open(&file, dir, &out, &damaged, NULL), 0);
+	assert_int_equal(mf_file_store(&file, &two), 0);
+	mf_file_close(&file);
+	unreadable_slots = 1;
+	assert_int_equal(mf_file_open(&file, dir, &out, &damaged, &fail), -EIO);
+	assert_non_null(strstr(fail.text, "slot0 cannot be read"));
+	assert_int_equal(mf_file_open(&file, dir, &out, &damaged, NULL), 0);
+	assert_int_equal(out.log.count, 2);
+	mf_file_close(&file);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -196,6 +229,7 @@ int main(void)
 	    cmocka_unit_test_setup_teardown(damaged_slot_falls_back, setup, teardown),
 	    cmocka_unit_test_setup_teardown(lost_write_is_noticed, setup, teardown),
 	    cmocka_unit_test_setup_teardown(both_damaged_is_refused, setup, teardown),
+	    cmocka_unit_test_setup_teardown(failed_read_is_no_damage, setup, teardown),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -15,6 +15,7 @@
 #include <sys/ioctl.h>
 #include <sys/ptrace.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -496,6 +497,131 @@ static void torn_record_ends_a_file(void **state)
 	judge_restored();
 }
 
+/* Eight grains are kept, in two batches, and then overwritten. `half` is what `data` is then. */
+static void eight_grains_overwritten(void)
+{
+	struct vs_old *old;
+	fill();
+	assert_int_equal(vs_older_keep(store, ERA, true, NULL), 0);
+	assert_int_equal(vs_old_open(&old, store), 0);
+	keep_before(old, "disk", 99 * VS_OLD_GRAIN, 4 * VS_OLD_GRAIN, false);
+	keep_before(old, "disk", 103 * VS_OLD_GRAIN, 4 * VS_OLD_GRAIN, false);
+	vs_old_close(old);
+	assert_int_equal(run("dd if=/dev/urandom of=fs/data/disk bs=64k seek=99 count=8 "
+			     "conv=notrunc status=none; cp -a fs/data/disk fs/half; cp "
+			     "fs/before/old.0 fs/whole"),
+			 0);
+}
+
+static void is_refused(int error, const char *words)
+{
+	struct vt_fail fail = {0};
+	assert_int_equal(vs_old_restore(store, &fail), error);
+	assert_non_null(strstr(fail.text, words));
+	assert_int_equal(run("cmp fs/data/disk fs/half"), 0); /* nothing was touched */
+}
+
+static void is_restored(void)
+{
+	assert_int_equal(restore(), 0);
+	assert_int_equal(run("cmp fs/data/disk fs/was/disk"), 0);
+}
+
+static void zero_out(size_t at, size_t length)
+{
+	assert_int_equal(run("cp fs/whole fs/before/old.0; dd if=/dev/zero of=fs/before/old.0 bs=1 "
+			     "seek=%zu count=%zu conv=notrunc status=none",
+			     at, length),
+			 0);
+}
+
+#define RECORD (OR_HEAD + VS_OLD_GRAIN)
+
+static void damage_is_no_torn_end(void **state)
+{
+	/* the first head, content, a head in the middle, the very last record */
+	const size_t places[] = {0, 2 * RECORD + 999, 5 * RECORD + 2 * OR_HEAD, 8 * RECORD - 999};
+	(void)state;
+	need_xfs();
+	eight_grains_overwritten();
+	for (size_t i = 0; i < sizeof places / sizeof *places; i++) {
+		zero_out(places[i], 16);
+		is_refused(-EBADMSG, "old.0 is damaged");
+	}
+	assert_int_equal(run("cp fs/whole fs/before/old.1; rm fs/before/old.0"), 0);
+	is_refused(-EBADMSG, "old.0 is missing");
+	assert_int_equal(run("cd fs/before; mv old.1 old.0; mv twins ..; mkdir twins"), 0);
+	is_refused(-EBADMSG, "twins/");
+	assert_int_equal(run("cd fs/before; rmdir twins; mv ../twins ."), 0);
+	is_restored();
+}
+
+/* The release before wrote no marks. */
+static void damage_without_marks(void **state)
+{
+	(void)state;
+	need_xfs();
+	eight_grains_overwritten();
+	assert_int_equal(run("cd fs; for at in %u %u; do tail -c +$((at + 1)) before/old.0 | head "
+			     "-c %u; done >whole",
+			     OR_HEAD, 4 * RECORD + 2 * OR_HEAD, 4 * RECORD),
+			 0);
+	zero_out(2 * RECORD + 999, 16);
+	is_refused(-EBADMSG, "old.0 is damaged");
+	zero_out(0, 0);
+	is_restored();
+}
+
+/* A disk writes the records of one batch in any order. None of their grains was overwritten. */
+static void torn_batch_has_holes(void **state)
+{
+	(void)state;
+	need_xfs();
+	eight_grains_overwritten();
+	zero_out(5 * RECORD, 4096);
+	assert_int_equal(run("truncate -s -%u fs/before/old.0; dd if=fs/was/disk of=fs/data/disk "
+			     "bs=64k skip=103 seek=103 count=4 conv=notrunc status=none",
+			     OR_HEAD),
+			 0);
+	is_restored();
+}
+
+static off_t bad_sector = -1; /* of each file */
+
+/* Takes the place of the C library's. */
+ssize_t pread(int fd, void *buf, size_t length, off_t at)
+{
+	if (bad_sector >= at && bad_sector < at + (off_t)length) {
+		errno = EIO;
+		return -1;
+	}
+	return syscall(SYS_pread64, fd, buf, length, at);
+}
+
+static void failed_read_is_no_torn_end(void **state)
+{
+	(void)state;
+	need_xfs();
+	eight_grains_overwritten();
+	bad_sector = 2 * RECORD + 999;
+	is_refused(-EIO, "old.0 cannot be read");
+	bad_sector = -1;
+	is_restored();
+}
+
+/* Taken for a copy by reflinks, it would be used as it is: overwritten. */
+static void lost_links_are_noticed(void **state)
+{
+	struct vs_older older;
+	(void)state;
+	need_xfs();
+	eight_grains_overwritten();
+	assert_int_equal(run("rm -r fs/before/files"), 0);
+	assert_int_equal(vs_older_look(store, &older, NULL), VS_OLDER_KEPT);
+	assert_true(older.linked);
+	is_refused(-ENOENT, "files");
+}
+
 static uint64_t asked_in_time; /* grains that the disk was asked for before a second was kept */
 
 /* Takes the place of the C library's. */
@@ -505,7 +631,7 @@ int posix_fadvise(int fd, off_t offset, off_t len, int advise)
 	struct stat st;
 	(void)fd;
 	snprintf(path, sizeof path, "%s/" OR_NAME, store, 0u);
-	if (advise == POSIX_FADV_WILLNEED && stat(path, &st) == 0 && st.st_size <= OR_HEAD)
+	if (advise == POSIX_FADV_WILLNEED && stat(path, &st) == 0 && st.st_size <= 3 * OR_HEAD)
 		for (off_t at = offset; at < offset + len; at += VS_OLD_GRAIN)
 			asked_in_time |= 1ull << at / VS_OLD_GRAIN % 64;
 	return 0;
@@ -558,6 +684,11 @@ int main(void)
 	    cmocka_unit_test(links_lead_back),
 	    cmocka_unit_test(hole_behind_the_end_leads_back),
 	    cmocka_unit_test(torn_record_ends_a_file),
+	    cmocka_unit_test(damage_is_no_torn_end),
+	    cmocka_unit_test(damage_without_marks),
+	    cmocka_unit_test(torn_batch_has_holes),
+	    cmocka_unit_test(failed_read_is_no_torn_end),
+	    cmocka_unit_test(lost_links_are_noticed),
 	    cmocka_unit_test(scattered_grains_are_read_at_once),
 	};
 	return cmocka_run_group_tests(tests, begin, end);

@@ -176,6 +176,7 @@ void wk_answer_explain(struct worker *w, uint32_t id)
 	vc_expand(because, sizeof because, a.because, peer, recorded);
 	vc_expand(changes, sizeof changes, a.changes, peer, recorded);
 	vc_expand(loses, sizeof loses, a.loses, peer, recorded);
+	wk_undo_look(w);
 	wk_undo_tell(w, changes, loses, SENTENCE);
 	fact_words(w, &v, now, facts, sizeof facts);
 	hindrance_words(w, hindrance, sizeof hindrance);

@@ -290,6 +290,26 @@ static void exchange_soon(struct worker *w)
 	vr_stop(w->ring);
 }
 
+/* The core is in the middle of its step, so the worker ends. The operator learns why before. */
+static void not_restored(struct worker *w, int status)
+{
+	char text[512 + 3 * VT_PATH_MAX];
+	const char *store = w->conf.store;
+	bool damaged = WIFEXITED(status) && WEXITSTATUS(status) == WK_JOB_DAMAGED;
+	snprintf(text, sizeof text,
+		 "unit %s: the older copy %s; the unit's log has the details. This host was not "
+		 "forced. %s To give the older copy up and use the incomplete one, run `mv "
+		 "%s/before %s/before.damaged`, then force-primary again",
+		 w->conf.name,
+		 damaged ? "is damaged, so no file was changed" : "cannot be restored",
+		 damaged ? "If you can, start the other host instead."
+			 : "Correct the cause, then run the command again.",
+		 store, store);
+	if (w->force_id)
+		wk_reply(w, w->force_id, -EIO, text);
+	wk_die(w, "%s", text);
+}
+
 static void job_ended(struct worker *w, int status)
 {
 	struct wk_undo *u = &w->undo;
@@ -307,10 +327,7 @@ static void job_ended(struct worker *w, int status)
 	else if (status == 0)
 		exchange_soon(w);
 	else
-		wk_die(w,
-		       "unit %s: the older copy in %s cannot be restored; the line above has the "
-		       "reason. Correct it, then run `vmtwin force-primary %s` again",
-		       w->conf.name, w->conf.store, w->conf.name);
+		not_restored(w, status);
 }
 
 /* What was overwritten is put back first, which may take as long as the disk needs. */
@@ -386,6 +403,14 @@ void wk_undo_start(struct worker *w, bool damaged)
 	if (dir >= 0)
 		close(dir);
 	int place = vs_older_look(w->conf.store, &u->older, &fail);
+	/* The resync would overwrite its files and keep nothing. A later worker that can read it
+	 * would return to that. */
+	if (leads_back && place < 0 && place != -ESTALE && place != -EBADMSG)
+		wk_die(w,
+		       "unit %s: the older copy in %s cannot be read: %s. Check the disk. To give "
+		       "it "
+		       "up, run `mv %s/before %s/before.damaged`",
+		       w->conf.name, w->conf.store, fail.text, w->conf.store, w->conf.store);
 	if (place < 0)
 		vt_log(VT_WARN, w->conf.name, "the older copy in %s is not used: %s", w->conf.store,
 		       fail.text);
@@ -404,6 +429,15 @@ void wk_undo_start(struct worker *w, bool damaged)
 	u->rest = vs_older_leftovers(w->conf.store);
 	u->timer.fire = on_timer;
 	look_again(w);
+}
+
+void wk_undo_look(struct worker *w)
+{
+	struct vs_older older;
+	if (wk_undo_usable(w) && vs_older_look(w->conf.store, &older, NULL) == VS_OLDER_NONE) {
+		w->undo.there = false;
+		w->shown_valid = false;
+	}
 }
 
 enum vc_event_type wk_undo_request(struct worker *w)

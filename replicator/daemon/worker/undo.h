@@ -47,6 +47,8 @@ void wk_undo_start(struct worker *w, bool damaged);
 bool wk_undo_holds(struct worker *w, const struct vc_event *e);
 /* There is an older copy, and it is the better one. */
 bool wk_undo_usable(const struct worker *w);
+/* Before the operator is told what force would lose: a damaged one may have been moved away. */
+void wk_undo_look(struct worker *w);
 /* What the core is asked for if the operator forces this host. */
 enum vc_event_type wk_undo_request(struct worker *w);
 /* VC_A_TARGET_START: from here on data is overwritten. */
@@ -62,7 +64,7 @@ void wk_undo_tell(const struct worker *w, char *changes, char *loses, size_t cap
 const char *wk_undo_why(const struct worker *w);
 
 /* undo_job.c: the process's main, with the words behind the option. Returns its exit code. */
-enum { WK_JOB_DONE, WK_JOB_FAILED, WK_JOB_NO_SPACE };
+enum { WK_JOB_DONE, WK_JOB_FAILED, WK_JOB_NO_SPACE, WK_JOB_DAMAGED };
 #define WK_JOB_OPTION "--older-copy"
 #define WK_JOB_KEEP_S 60 /* for sharing blocks, and again for making links */
 int wk_undo_job(int argc, char **argv);

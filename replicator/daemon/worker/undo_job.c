@@ -25,6 +25,8 @@ static int code_of(int rc)
 	case -ENOSPC:
 	case -EDQUOT:
 		return WK_JOB_NO_SPACE;
+	case -EBADMSG:
+		return WK_JOB_DAMAGED;
 	default:
 		return WK_JOB_FAILED;
 	}

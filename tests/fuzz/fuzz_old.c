@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* A file of old bytes: anything; and what is no record between two marks, which is damage. */
+#include "tests/fuzz/fuzz.h"
+
+#include "store/old_read.c"   // NOLINT(bugprone-suspicious-include): not among the pure files
+#include "store/old_record.c" // NOLINT(bugprone-suspicious-include)
+
+struct file {
+	const uint8_t *bytes;
+	size_t size;
+};
+
+static ssize_t read_file(void *ctx, uint8_t *out, size_t length, uint64_t at)
+{
+	const struct file *f = ctx;
+	if (at >= f->size)
+		return 0;
+	size_t n = length < f->size - at ? length : f->size - at;
+	memcpy(out, f->bytes + at, n);
+	return (ssize_t)n;
+}
+
+/* *whole: every byte belonged to a record. */
+static int read_to_end(const uint8_t *bytes, size_t size, bool *whole)
+{
+	static struct or_reader r;
+	struct file f = {bytes, size};
+	int rc;
+	r.read = read_file;
+	r.ctx = &f;
+	r.at = 0;
+	r.marked = false;
+	while ((rc = or_next(&r)) == OR_GRAIN)
+		require(r.at <= size && r.head.stored <= VS_OLD_GRAIN);
+	require(rc == OR_END || rc == OR_DAMAGED);
+	*whole = r.at == size;
+	return rc;
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+	bool whole;
+	uint8_t *marked = malloc(size + 2 * OR_HEAD);
+	require(marked);
+	read_to_end(data, size, &whole);
+	or_encode_mark(marked, 0);
+	memcpy(marked + OR_HEAD, data, size);
+	or_encode_mark(marked + OR_HEAD + size, OR_HEAD + size);
+	require(read_to_end(marked, size + 2 * OR_HEAD, &whole) == OR_DAMAGED || whole);
+	free(marked);
+	return 0;
+}
