@@ -49,8 +49,28 @@ check "backup: ... with a checkpoint more" knows "full one two"
 snap_vm stop
 check "backup: all three together are the VM's disk" restored full one two
 
-# The VM dies: its image has no valid bitmaps.
+# libvirt takes no snapshot of a domain that is off and has a checkpoint.
+story=/var/log/vmtwin/snap.log
+snapshots_are() { diff <(echo "$1") <(snap_virt snapshot-list snap --name | xargs); }
 snap_vm start
+check "backup: a snapshot beside the checkpoints" snap_virt snapshot-create-as snap mine
+snap_vm stop
+sed -i "s/^<!-- Saved by vmtwin on [^ ]*/<!-- Saved by vmtwin on another/" "$snapdir/snap.xml" "$snapdir"/{snapshots,checkpoints}/*.xml
+snap_vm start; expect "backup: start on a host where it ran before" 0
+check "backup: ... it knows the snapshot" snapshots_are mine
+check "backup: ... and the checkpoints" knows "full one two"
+snap_virt destroy snap >/dev/null
+sed "/^<!-- Saved by vmtwin/,\$d; s/>mine</>by-hand</" "$snapdir/snapshots/mine.xml" >"$snapdir/snapshots/by-hand.xml"
+echo "<domainsnapshot" >"$snapdir/snapshots/broken.xml"
+snap_vm start; expect "backup: start with snapshots that a person put there" 0
+check "backup: ... it knows them too" snapshots_are "by-hand mine"
+check "backup: ... and the unit's log names the one that it does not take" grep -q "broken.xml was not made known" "$story"
+rm "$snapdir/snapshots/broken.xml"
+snap_virt snapshot-delete snap by-hand --metadata >/dev/null && snap_virt snapshot-delete snap mine >/dev/null
+snap_vm monitor
+check "backup: the log tells of a deleted snapshot" grep -q "snapshots/mine.xml is deleted" "$story"
+
+# The VM dies: its image has no valid bitmaps.
 wrote 4 3M
 check "backup: one more, of which the image has no bitmap yet" backup three two
 snap_vm monitor
@@ -58,6 +78,7 @@ kill -9 "$(cat /run/libvirt/qemu/snap.pid)"
 wait_for 10 snap_is_off
 snap_vm start; expect "backup: start after the VM died" 0
 check "backup: ... no checkpoint is left" knows ""
+check "backup: ... which the unit's log tells" grep -q "checkpoint three .* is deleted" "$story"
 wrote 5 4M
 rm "$backups/two"
 check "backup: ... so that a full one with a name of before is no error" backup two

@@ -17,6 +17,7 @@
 
 #define EXIT_MS 600   /* to tell the reason and end, on a busy machine; */
 #define EXIT_SHARE 90 /* ... of a short limit no more than the rest of this, in percent */
+#define TIDY_MS 1000  /* for what the child does once its result is decided */
 #define LOOK_MS 5000  /* whether the child has made a promise since */
 
 void guard_doing(struct guard_note *note, const char *fmt, ...)
@@ -30,6 +31,14 @@ void guard_doing(struct guard_note *note, const char *fmt, ...)
 void guard_alive(struct guard_note *note, int limit_ms)
 {
 	note->answer_by_ns = limit_ms > 0 ? vt_boottime_in_ms(limit_ms) : 0;
+}
+
+void guard_decided(struct guard_note *note, enum ocf_code code)
+{
+	fflush(NULL);
+	note->code = code;
+	note->decided = true;
+	guard_alive(note, TIDY_MS);
 }
 
 static void run_child(struct ocf_run *run, guard_fn fn, struct guard_note *note, void *arg)
@@ -47,6 +56,8 @@ static enum ocf_code collect(pid_t pid, const struct guard_note *note)
 	do
 		got = waitpid(pid, &status, 0);
 	while (got < 0 && errno == EINTR);
+	if (note->decided)
+		return note->code;
 	if (got < 0) /* never success by default */
 		return ocf_fail(OCF_ERR_GENERIC, "the result is lost, while %s: %s", note->text,
 				strerror(errno));
@@ -102,6 +113,9 @@ enum ocf_code guard_run(struct ocf_run *run, unsigned share, guard_fn fn, void *
 	int pidfd = pidfd_open(pid, 0);
 	if (pidfd >= 0 && wait_child(run, share, note, pidfd)) {
 		code = collect(pid, note);
+	} else if (note->decided) {
+		kill(pid, SIGKILL);
+		code = note->code;
 	} else {
 		char doing[sizeof note->text];
 		kill(pid, SIGKILL); /* not waited for: it may be stuck in the kernel */

@@ -12,6 +12,8 @@
 struct guard_note {
 	char text[200];
 	_Atomic uint64_t answer_by_ns; /* CLOCK_BOOTTIME; 0: by the end of the action */
+	_Atomic bool decided;
+	_Atomic enum ocf_code code; /* once it is decided */
 };
 
 typedef enum ocf_code (*guard_fn)(struct ocf_run *run, struct guard_note *note, void *arg);
@@ -24,6 +26,8 @@ void guard_doing(struct guard_note *note, const char *fmt, ...)
  * long action is not to wait for that until its end.
  */
 void guard_alive(struct guard_note *note, int limit_ms);
+/* This is the action's result, even if what the child does from now on hangs or crashes. */
+void guard_decided(struct guard_note *note, enum ocf_code code);
 /*
  * Runs fn in a child until `share` percent of the action's time limit. Its code; or OCF_ERR_GENERIC
  * with the reason told if it did not end (it is killed) or crashed.

@@ -200,7 +200,7 @@ static void default_numbers(struct vm *vm)
 	vm->stop_tries = 0;
 }
 
-/* libvirt does not run: what can be told from the process alone. */
+/* libvirt does not run, or has just ended: what can be told from the process alone. */
 static enum ocf_code monitor_process(const struct vm *vm, const struct vt_fail *why)
 {
 	pid_t pid = vm_is_local_qemu(vm) ? qemu_proc_find(vm->domain) : -ENOTSUP;
@@ -272,17 +272,13 @@ static enum ocf_code monitor_full(struct vm *vm, virDomainPtr dom, const char *w
 			vm->directory[0] ? vm->directory : "its disks");
 }
 
-static enum ocf_code vm_monitor(struct ocf_run *run, struct guard_note *note, void *arg)
+static enum ocf_code look(struct vm *vm)
 {
-	struct vm *vm = arg;
+	const struct ocf_run *run = vm->run;
 	struct vt_fail fail = {.code = 0};
 	const char *what;
 	virDomainPtr dom;
-	vm->run = run;
-	vm->note = note;
 	int rc = vm_connect(vm, &fail);
-	if (rc == -ENOENT)
-		return monitor_process(vm, &fail);
 	enum vm_seen seen = rc == 0 ? vm_look_closely(vm, &dom, &what, &fail) : VM_UNKNOWN;
 	if (seen != VM_UNKNOWN && vm_is_active(seen))
 		keep_unit(vm);
@@ -314,8 +310,15 @@ static enum ocf_code vm_monitor(struct ocf_run *run, struct guard_note *note, vo
 	case VM_UNKNOWN:
 		break;
 	}
-	return ocf_fail(OCF_ERR_GENERIC, "can't find out whether domain %s is running: %s",
-			vm->domain, fail.text);
+	return monitor_process(vm, &fail);
+}
+
+static enum ocf_code monitor(struct ocf_run *run, struct guard_note *note, void *arg)
+{
+	struct vm *vm = arg;
+	vm->run = run;
+	vm->note = note;
+	return vm_disconnect(vm, look(vm));
 }
 
 /* Pacemaker keeps the first 128 characters of a reason, the unit's log has all of it. */
@@ -326,7 +329,12 @@ static enum ocf_code start(struct ocf_run *run, struct guard_note *note, void *a
 	bool told = strstr(ocf_reason(), " does not start: "); /* what libvirt said */
 	if (code != OCF_SUCCESS && !told)
 		vm_story(arg, "the VM does not start: %s", ocf_reason());
-	return code;
+	return vm_disconnect(arg, code);
+}
+
+static enum ocf_code stop(struct ocf_run *run, struct guard_note *note, void *arg)
+{
+	return vm_disconnect(arg, vm_stop(run, note, arg));
 }
 
 static enum ocf_code run_start(struct ocf_run *run)
@@ -355,14 +363,14 @@ static enum ocf_code run_stop(struct ocf_run *run)
 			vm.conf_problem);
 	if (vm_init_numbers(&vm) != OCF_SUCCESS)
 		default_numbers(&vm);
-	return guard_run(run, GUARD_SHARE, vm_stop, &vm);
+	return guard_run(run, GUARD_SHARE, stop, &vm);
 }
 
 static enum ocf_code run_monitor(struct ocf_run *run)
 {
 	struct vm vm;
 	enum ocf_code code = vm_init(&vm, run, TO_LOOK);
-	return code == OCF_SUCCESS ? guard_run(run, GUARD_SHARE, vm_monitor, &vm) : code;
+	return code == OCF_SUCCESS ? guard_run(run, GUARD_SHARE, monitor, &vm) : code;
 }
 
 static enum ocf_code run_validate(struct ocf_run *run)

@@ -13,6 +13,7 @@
 #define VM_INACTIVE (VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE)
 #define VM_ABSENT_GRACE_MS 5000 /* libvirt's daemon is restarted, by an upgrade for example */
 
+#define VM_STATUS_DIR "/run/libvirt/qemu" /* NAME.pid, NAME.xml of each domain that runs */
 #define VM_DISK_NAME 64
 
 struct vm {
@@ -31,6 +32,7 @@ struct vm {
 	long start_tries, start_interval, start_delay, stop_interval;
 	long stop_tries; /* 0: as many as the operation's timeout allows */
 	virConnectPtr conn;
+	virDomainPtr dom;      /* the one handle that lives until vm_disconnect() */
 	struct asking *asking; /* of vm_shutdown.c; threads use it until the process ends */
 };
 
@@ -51,10 +53,13 @@ enum vm_seen {
 int vm_connect(struct vm *vm, struct vt_fail *fail);
 /* The same with patience while the daemon is absent, and with keepalive: for start and stop. */
 int vm_connect_patiently(struct vm *vm, struct vt_fail *fail);
+/* The last thing that an action does, with its result. libvirtd logs an error for a client that
+ * just goes away. */
+enum ocf_code vm_disconnect(struct vm *vm, enum ocf_code code);
 /* True if a domain of this URI is a QEMU process of this host that can be looked for by pid
  * file. */
 bool vm_is_local_qemu(const struct vm *vm);
-/* What the domain does. *dom is set (owned by the caller) unless VM_UNKNOWN, VM_NONE. */
+/* What the domain does. *dom is set (it is vm->dom) unless VM_UNKNOWN, VM_NONE. */
 enum vm_seen vm_look(struct vm *vm, virDomainPtr *dom, const char **note, struct vt_fail *fail);
 /* The same, and tells VM_FULL from VM_BROKEN. It hangs if QEMU does, so stop does not use it. */
 enum vm_seen vm_look_closely(struct vm *vm, virDomainPtr *dom, const char **note,
@@ -73,6 +78,9 @@ int vm_libvirt_error(struct vt_fail *fail);
 /* A line for the unit's log, `vmtwin log`; nothing for a VM without a unit. Not again if that is
  * what it ends with. */
 void vm_story(const struct vm *vm, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+/* The same, and for Pacemaker's log too. */
+void vm_tell(const struct vm *vm, const char *level, const char *fmt, ...)
+    __attribute__((format(printf, 3, 4)));
 time_t vm_story_time(const struct vm *vm); /* of the last line */
 
 /* The actions' bodies, run under guard_run. arg is struct vm. */

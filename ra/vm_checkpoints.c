@@ -52,7 +52,7 @@ static void forget_all(struct vm *vm, virDomainPtr dom)
 		if (kept &&
 		    virDomainCheckpointDelete(all[i], VIR_DOMAIN_CHECKPOINT_DELETE_METADATA_ONLY) !=
 			0)
-			ocf_log(vm->run, "warning",
+			vm_tell(vm, "warning",
 				"libvirt does not forget the checkpoint %s of domain %s: %s",
 				virDomainCheckpointGetName(all[i]), vm->domain,
 				virGetLastErrorMessage());
@@ -61,7 +61,8 @@ static void forget_all(struct vm *vm, virDomainPtr dom)
 	free(all);
 }
 
-const struct vm_kind vm_checkpoints = {"checkpoints", "checkpoint", send_all, redefine, forget_all};
+const struct vm_kind vm_checkpoints = {"checkpoints", "checkpoint", send_all,
+				       NULL,	      redefine,	    forget_all};
 
 /* With its bitmaps, if there are any: QEMU writes new ones when it closes the image, and had no
  * time for it. */
@@ -92,7 +93,7 @@ void vm_checkpoints_verify(struct vm *vm, virDomainPtr dom)
 		if (valid)
 			virDomainCheckpointFree(valid);
 		else if (xml && virGetLastErrorCode() == VIR_ERR_CHECKPOINT_INCONSISTENT)
-			ocf_log(vm->run, "notice",
+			vm_tell(vm, "notice",
 				"checkpoint %s of domain %s %s: the VM did not shut down in order, "
 				"so the next backup must be a full one",
 				name, vm->domain,

@@ -5,6 +5,7 @@
  */
 #include "ra/vm_follow.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
@@ -115,11 +116,28 @@ bool vm_send_text(int fd, const char *text)
 	return text != NULL;
 }
 
-static void send_texts(virDomainPtr dom, int fd)
+/*
+ * libvirtd logs an error if it is asked for a backup job and there is none. Its calls that tell of
+ * jobs wait for QEMU, which may hang with its disk; its file of the domain's status does not.
+ */
+static bool may_have_backup(const struct vm *vm)
+{
+	char path[sizeof VM_STATUS_DIR + sizeof vm->domain + 8];
+	struct vt_fail doubt, fail = {.code = 0};
+	if (!vm_is_local_qemu(vm))
+		return true;
+	snprintf(path, sizeof path, VM_STATUS_DIR "/%s.xml", vm->domain);
+	char *status = vm_read_file(path, &doubt, &fail);
+	bool may = status ? strstr(status, "<domainbackup") != NULL : fail.code != -ENOENT;
+	free(status);
+	return may;
+}
+
+static void send_texts(const struct vm *vm, virDomainPtr dom, int fd)
 {
 	char *xml = virDomainIsPersistent(dom) == 1 ? virDomainGetXMLDesc(dom, VM_INACTIVE) : NULL;
 	char *live = xml ? virDomainGetXMLDesc(dom, 0) : NULL;
-	char *backup = live ? virDomainBackupGetXMLDesc(dom, 0) : NULL;
+	char *backup = live && may_have_backup(vm) ? virDomainBackupGetXMLDesc(dom, 0) : NULL;
 	if (live && vm_send_text(fd, xml) && vm_send_text(fd, live) &&
 	    vm_send_text(fd, backup ? backup : ""))
 		vm_history_send(dom, fd);
@@ -135,14 +153,14 @@ static bool wait_for(int fd, uint64_t end_ns)
 }
 
 /* Serves the child until it ends. False: it was too late, and is killed. */
-static bool serve_child(virDomainPtr dom, pid_t pid, int fd, int limit_ms)
+static bool serve_child(const struct vm *vm, virDomainPtr dom, pid_t pid, int fd, int limit_ms)
 {
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
 	char ready;
 	int pidfd = pidfd_open(pid, 0);
 	bool ended = pidfd >= 0 && wait_for(fd, end_ns);
 	if (ended && recv(fd, &ready, 1, 0) == 1)
-		send_texts(dom, fd);
+		send_texts(vm, dom, fd);
 	shutdown(fd, SHUT_WR);
 	ended = ended && wait_for(pidfd, end_ns);
 	if (ended)
@@ -166,7 +184,7 @@ static void follow_in_child(struct vm *vm, virDomainPtr dom, struct reports *rep
 		run_child(vm, reports, fd[1]);
 	}
 	close(fd[1]);
-	if (pid > 0 && !serve_child(dom, pid, fd[0], limit_ms))
+	if (pid > 0 && !serve_child(vm, dom, pid, fd[0], limit_ms))
 		ocf_log(vm->run, "notice",
 			"could not compare %s with libvirt's definition within %d ms, because "
 			"libvirt or the mirror does not answer; the next monitor tries again",

@@ -18,7 +18,7 @@
 #define SUFFIX ".xml"
 #define FORGOTTEN ".forgotten"
 
-static const struct vm_kind *const kinds[VM_KINDS] = {&vm_snapshots, &vm_checkpoints};
+const struct vm_kind *const vm_kinds[VM_KINDS] = {&vm_snapshots, &vm_checkpoints};
 
 size_t vm_history_name_len(const char *file)
 {
@@ -124,8 +124,11 @@ static int remove_deleted(const struct vm *vm, const char *directory, int dir, c
 		char *xml = is_listed(texts, names[i]->d_name)
 				? NULL
 				: vm_history_saved(vm, directory, names[i]->d_name);
-		if (xml && unlinkat(dir, names[i]->d_name, 0) == 0)
+		if (xml && unlinkat(dir, names[i]->d_name, 0) == 0) {
+			vm_story(vm, "%s/%s is deleted, because it was deleted in libvirt",
+				 directory, names[i]->d_name);
 			removed++;
+		}
 		free(xml);
 		free(names[i]);
 	}
@@ -183,6 +186,11 @@ static void save(const struct vm *vm, const char *directory, const char *texts,
 	if (dir >= 0 && rc >= 0 && (any || removed > 0))
 		rc = save_current(vm, directory, dir, texts);
 	if (rc < 0)
+		vm_story(vm,
+			 "can't save the VM's %s in %s: %s; after a failover libvirt would not "
+			 "know them",
+			 directory, path, strerror(-rc));
+	if (rc < 0)
 		vm_report(report, "warning",
 			  "can't save the %s of domain %s in %s: %s; after a failover libvirt "
 			  "would not know them",
@@ -196,7 +204,7 @@ static void save(const struct vm *vm, const char *directory, const char *texts,
 
 void vm_history_send(virDomainPtr dom, int fd)
 {
-	for (int i = 0; i < VM_KINDS && kinds[i]->send(dom, fd); i++)
+	for (int i = 0; i < VM_KINDS && vm_kinds[i]->send(dom, fd); i++)
 		;
 }
 
@@ -206,7 +214,7 @@ void vm_history_save(const struct vm *vm, const char *texts, const char *end,
 	for (int i = 0; i < VM_KINDS && texts; i++) {
 		const char *next = after_list(texts, end);
 		if (next)
-			save(vm, kinds[i]->directory, texts, &reports[i]);
+			save(vm, vm_kinds[i]->directory, texts, &reports[i]);
 		texts = next;
 	}
 }
@@ -224,16 +232,15 @@ bool vm_history_forget(const struct vm *vm, const char *directory, const char *n
 		close(dir);
 	}
 	free(xml);
+	if (dir >= 0 && kept)
+		vm_story(vm,
+			 "%s of domain %s: libvirt on this host forgets %s, which the unit does "
+			 "not have; its XML is kept as %s" FORGOTTEN,
+			 directory, vm->domain, name, path);
 	if (!kept)
-		ocf_log(vm->run, "warning",
+		vm_tell(vm, "warning",
 			"%s of domain %s: libvirt keeps its old %s, because its XML can't be saved "
 			"as %s" FORGOTTEN,
 			directory, vm->domain, name, path);
 	return kept;
-}
-
-void vm_history_restore(struct vm *vm, virDomainPtr dom, bool stale)
-{
-	for (int i = 0; i < VM_KINDS; i++)
-		vm_history_redefine(vm, dom, kinds[i], stale);
 }

@@ -22,10 +22,11 @@ struct vm_kind {
 	/* The current one's name, each one's name and XML, and an empty text, which tells that
 	 * these are all. False: it failed. */
 	bool (*send)(virDomainPtr dom, int fd);
+	bool (*may_redefine)(virDomainPtr dom); /* while it is off; NULL: always */
 	bool (*redefine)(virDomainPtr dom, const char *xml, bool current);
 	void (*forget_all)(struct vm *vm, virDomainPtr dom); /* calls vm_history_forget for each */
 };
-extern const struct vm_kind vm_snapshots, vm_checkpoints;
+extern const struct vm_kind vm_snapshots, vm_checkpoints, *const vm_kinds[VM_KINDS];
 
 struct dirent;
 
@@ -37,11 +38,11 @@ void vm_history_save(const struct vm *vm, const char *texts, const char *end,
 
 /*
  * Before the VM is started: libvirt learns what the unit has. stale: the VM was on another host
- * since libvirt here knew it, so what it has is replaced. Only warns.
+ * since libvirt here knew it, so what it has is replaced.
  */
 void vm_history_restore(struct vm *vm, virDomainPtr dom, bool stale);
-/* one kind */
-void vm_history_redefine(struct vm *vm, virDomainPtr dom, const struct vm_kind *kind, bool stale);
+/* Once the VM runs: libvirt learns what it did not take before. The unit's log names the rest. */
+void vm_history_finish(struct vm *vm, virDomainPtr dom);
 /*
  * Once the VM runs: its images have no valid bitmaps for checkpoints if it did not end in order.
  * These checkpoints are deleted, so that the next backup is a full one instead of an error.

@@ -4,6 +4,7 @@
 #include <libvirt/virterror.h>
 #include <poll.h>
 #include <pthread.h>
+#include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -52,6 +53,8 @@ int vm_connect(struct vm *vm, struct vt_fail *fail)
 {
 	guard_doing(vm->note, "connecting to libvirt at %s", vm->uri);
 	virSetErrorFunc(NULL, quiet);
+	signal(SIGPIPE, SIG_IGN); /* libvirtd may end between two requests */
+	vm->dom = NULL;
 	vm->conn = virConnectOpen(vm->uri);
 	if (vm->conn)
 		return 0;
@@ -61,6 +64,16 @@ int vm_connect(struct vm *vm, struct vt_fail *fail)
 		       "libvirt does not run (%s), start it: systemctl start libvirtd (or "
 		       "virtqemud)",
 		       virGetLastErrorMessage());
+}
+
+enum ocf_code vm_disconnect(struct vm *vm, enum ocf_code code)
+{
+	guard_decided(vm->note, code);
+	if (vm->dom)
+		virDomainFree(vm->dom); /* it keeps the connection open */
+	if (vm->conn)
+		virConnectClose(vm->conn);
+	return code;
 }
 
 static void *run_events(void *arg)
@@ -117,6 +130,17 @@ void vm_story(const struct vm *vm, const char *fmt, ...)
 	va_end(ap);
 	mkdir(VT_LOG_DIR, 0750);
 	vt_story_add_new(path, text);
+}
+
+void vm_tell(const struct vm *vm, const char *level, const char *fmt, ...)
+{
+	char text[900];
+	va_list ap;
+	va_start(ap, fmt);
+	vsnprintf(text, sizeof text, fmt, ap);
+	va_end(ap);
+	vm_story(vm, "%s", text);
+	ocf_log(vm->run, level, "%s", text);
 }
 
 time_t vm_story_time(const struct vm *vm)
@@ -260,6 +284,7 @@ enum vm_seen vm_look(struct vm *vm, virDomainPtr *dom, const char **note, struct
 		virDomainFree(*dom);
 		*dom = NULL;
 	}
+	vm->dom = *dom;
 	if (!vm_held_long(vm, seen == VM_HELD))
 		return seen;
 	*note = "paused by libvirt for a snapshot, dump, save or the like, for minutes now";
@@ -270,8 +295,10 @@ enum vm_seen vm_look_closely(struct vm *vm, virDomainPtr *dom, const char **note
 			     struct vt_fail *fail)
 {
 	enum vm_seen seen = vm_look(vm, dom, note, fail);
-	if (seen != VM_BROKEN || !lacks_space(*dom))
+	if (seen != VM_BROKEN)
 		return seen;
+	if (!lacks_space(*dom)) /* or libvirtd has ended, and did not tell */
+		return vm_state(*dom, note, fail);
 	*note = "paused until there is space for its disk on this host";
 	return VM_FULL;
 }

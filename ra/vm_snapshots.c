@@ -30,6 +30,12 @@ static bool send_all(virDomainPtr dom, int fd)
 	return sent && vm_send_text(fd, "");
 }
 
+/* libvirt takes none for a domain that is off and has a checkpoint. */
+static bool may_redefine(virDomainPtr dom)
+{
+	return virDomainListAllCheckpoints(dom, NULL, 0) <= 0;
+}
+
 static bool redefine(virDomainPtr dom, const char *xml, bool current)
 {
 	unsigned flags = VIR_DOMAIN_SNAPSHOT_CREATE_REDEFINE |
@@ -51,7 +57,7 @@ static void forget_all(struct vm *vm, virDomainPtr dom)
 								  VIR_DOMAIN_SNAPSHOT_XML_SECURE));
 		if (kept &&
 		    virDomainSnapshotDelete(all[i], VIR_DOMAIN_SNAPSHOT_DELETE_METADATA_ONLY) != 0)
-			ocf_log(vm->run, "warning",
+			vm_tell(vm, "warning",
 				"libvirt does not forget the snapshot %s of domain %s: %s",
 				virDomainSnapshotGetName(all[i]), vm->domain,
 				virGetLastErrorMessage());
@@ -60,4 +66,5 @@ static void forget_all(struct vm *vm, virDomainPtr dom)
 	free(all);
 }
 
-const struct vm_kind vm_snapshots = {"snapshots", "snapshot", send_all, redefine, forget_all};
+const struct vm_kind vm_snapshots = {"snapshots",  "snapshot", send_all,
+				     may_redefine, redefine,   forget_all};

@@ -194,6 +194,7 @@ static enum ocf_code create(struct vm *vm, virDomainPtr dom)
 		enum vm_seen seen = wait_running(vm, dom, rc == 0 ? left_ms : 0, &note, &fail);
 		if (seen == VM_RUNNING) {
 			vm_story(vm, "the VM is started");
+			vm_history_finish(vm, dom);
 			vm_checkpoints_verify(vm, dom);
 			return OCF_SUCCESS;
 		}
@@ -242,6 +243,7 @@ enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg)
 	vm_saved_free(&saved);
 	if (known)
 		virDomainFree(known);
+	vm->dom = dom;
 	if (!dom)
 		return code;
 	code = prepare(vm, dom, stale);

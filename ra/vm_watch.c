@@ -26,7 +26,6 @@
 #define TELL_MS 20000	/* twice the time from one monitor to the next */
 #endif
 #define KEPT_FD 64 /* where the descriptors begin that outlive the monitor; it has fewer */
-#define PID_DIR "/run/libvirt/qemu"
 
 enum place { DEFINITIONS, SNAPSHOT_DIRS, CHECKPOINT_DIRS, SNAPSHOTS, CHECKPOINTS, PLACES };
 
@@ -269,12 +268,12 @@ static void run(struct vm *vm, int pidfd, int lock)
 
 void vm_watch(struct vm *vm)
 {
-	char path[sizeof PID_DIR + sizeof vm->domain + 8];
+	char path[sizeof VM_STATUS_DIR + sizeof vm->domain + 8];
 	pid_t qemu = vm_is_local_qemu(vm) ? qemu_proc_find(vm->domain) : 0;
 	int pidfd = qemu > 0 ? pidfd_open(qemu, 0) : -1;
 	if (pidfd < 0)
 		return;
-	int n = snprintf(path, sizeof path, PID_DIR "/%s.pid", vm->domain);
+	int n = snprintf(path, sizeof path, VM_STATUS_DIR "/%s.pid", vm->domain);
 	int lock = n < (int)sizeof path ? open(path, O_RDONLY | O_CLOEXEC) : -1;
 	/* libvirt makes this file anew at each start: one process for each life of the VM. */
 	if (lock >= 0 && flock(lock, LOCK_EX | LOCK_NB) == 0) {

@@ -120,11 +120,11 @@ static int setup(void **state)
 	*state = may ? &vm : NULL;
 	if (!may)
 		return 0;
-	make(PID_DIR);
+	make(VM_STATUS_DIR);
 	make(CONF);
 	make(DIRECTORY);
 	make("/var/lib/libvirt/qemu/snapshot");
-	put(PID_DIR "/vm1.pid");
+	put(VM_STATUS_DIR "/vm1.pid");
 	followed =
 	    mmap(NULL, sizeof *followed, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 	qemu = fork();
