@@ -76,6 +76,8 @@ static enum vc_rule rule_of(const struct vc_state *s, uint64_t now)
 		return VC_RULE_DISK;
 	if (s->role == VC_PRIMARY || s->role == VC_DEMOTING)
 		return s->failed ? VC_RULE_FAILED : s->d.fork ? VC_RULE_USED_FORK : VC_RULE_USED;
+	if (s->flawed)
+		return VC_RULE_FLAWED;
 	switch (s->d.standing) {
 	case VC_SOLO:
 		if (fork_seen(s) != VC_R_NONE)

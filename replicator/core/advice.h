@@ -60,6 +60,11 @@ enum vc_answer { VC_NO, VC_YES, VC_LATER /* yes, once the gate is passed */ };
 	  "this copy is incomplete: its resynchronisation from %P, recorded %T, has not ended",    \
 	  "the end of the resynchronisation, which continues by itself when %P is available",      \
 	  LOSS_SYNCING)                                                                            \
+	X(FLAWED, NO, "verification",                                                              \
+	  "a verification has found that it differs from the copy on %P",                          \
+	  "the repair, which that verification begins by itself. If it has ended without one, "    \
+	  "start it again on %P",                                                                  \
+	  LOSS_SYNCING)                                                                            \
 	X(EMPTY, NO, "standing syncing",                                                           \
 	  "this host has had no complete copy since its store was created or its branch "          \
 	  "discarded",                                                                             \

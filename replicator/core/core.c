@@ -18,7 +18,10 @@ struct vc_action *act(struct step *x, enum vc_action_type type)
 
 void act_persist(struct step *x)
 {
-	act(x, VC_A_PERSIST)->u.durable = x->s->d;
+	struct vc_durable *d = &act(x, VC_A_PERSIST)->u.durable;
+	*d = x->s->d;
+	if (x->s->flawed)
+		d->standing = VC_SYNCING; /* so no restart forgets it */
 }
 
 void drop_map(struct step *x)
@@ -208,31 +211,6 @@ static void on_disk_failed(struct step *x)
 	}
 }
 
-/* The peer's guest counts on a write that is nowhere here. Not even old is what this copy is. */
-static void on_lacks(struct step *x)
-{
-	struct vc_state *s = x->s;
-	uint64_t pairing = s->attached ? s->pairing : 0;
-	bool whole = s->d.standing == VC_PAIRED || s->d.standing == VC_SOLO;
-	bool by_maps = s->d.map_base && !whole;
-	if (s->d.standing != VC_SOLO)
-		s->d.map_base = 0; /* no map names the write */
-	if (by_maps) {		   /* a resync was agreed on, or has begun, in the meantime */
-		act_persist(x);
-		session_apart(x);
-	}
-	if (s->d.standing == VC_OUTDATED) { /* it has consented, or left, in the meantime */
-		take(x, VC_T_INCOMPLETE);
-		act_persist(x);
-		story(x, VC_R_LACKS_WRITE);
-	}
-	if (s->d.standing != VC_PAIRED)
-		return;
-	become_outdated(x, VC_T_INCOMPLETE, VC_R_LACKS_WRITE);
-	if (pairing)
-		act_cpg(x, VC_M_OUTDATED, pairing, 0); /* an unasked consent */
-}
-
 static void dispatch(struct step *x)
 {
 	struct vc_state *s = x->s;
@@ -295,7 +273,13 @@ static void dispatch(struct step *x)
 		on_disk_failed(x);
 		break;
 	case VC_E_LACKS:
-		on_lacks(x);
+		flaw_give_up(x, VC_R_LACKS_WRITE);
+		break;
+	case VC_E_FLAWED:
+		flaw_found(x);
+		break;
+	case VC_E_REPAIRED:
+		flaw_repaired(x);
 		break;
 	case VC_E_MODE:
 		mode_on_file(x);
@@ -322,6 +306,7 @@ void vc_step(struct vc_state *s, const struct vc_event *e, struct vc_out *out)
 		return;
 	/* before anything is decided (docs/PROTOCOL.md: checked at every decision) */
 	gate_lease(&x);
+	flaw_guard(&x);
 	dispatch(&x);
 	session_pursue(&x);
 	request_pursue(&x);

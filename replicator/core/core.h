@@ -63,8 +63,10 @@ enum vc_event_type {
 	VC_E_DEMOTE,
 	VC_E_STOP,
 	VC_E_FAIL_HELD,
-	VC_E_FORCE, /* the operator's: go on with this copy, whatever the other holds */
-	VC_E_UNDO,  /* the operator's: go back to the copy from before the resync */
+	VC_E_FORCE,    /* the operator's: go on with this copy, whatever the other holds */
+	VC_E_UNDO,     /* the operator's: go back to the copy from before the resync */
+	VC_E_FLAWED,   /* the peer's verification has found that this copy differs */
+	VC_E_REPAIRED, /* and has repaired all of that, durably */
 };
 
 enum vc_departure { VC_JOINED, VC_LEFT_CLEAN, VC_LEFT_PROCDOWN, VC_LEFT_NODEDOWN };
@@ -244,6 +246,7 @@ struct vc_state {
 	bool failed;	  /* primary whose writes fail (lease end, FAIL_HELD, disk) until demoted */
 	bool vm_down_due; /* VM_DOWN was said, and nobody has demoted us since */
 	bool disk_failed;
+	bool flawed; /* it stands paired and receives, but its disk says syncing (flaw.c) */
 
 	bool certain;
 	uint64_t lease_end_ns; /* last proof's sending + lease, less a rest: vt_timing_own_ms */

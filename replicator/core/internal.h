@@ -83,6 +83,14 @@ void fail_writes(struct step *x, enum vc_reason why);
 /* Its VM must not go on here. */
 void vm_down(struct step *x);
 
+/* ---- flaw.c: a copy in a pair that is not whole */
+/* The peer's guest counts on something that is nowhere here. Not even old is what this copy is. */
+void flaw_give_up(struct step *x, enum vc_reason why);
+void flaw_found(struct step *x);
+void flaw_repaired(struct step *x);
+/* Before each event: nothing is decided on a flawed copy (S8). */
+void flaw_guard(struct step *x);
+
 /* ---- promise.c: the lease from the peer */
 void promise_on_msg(struct step *x, const struct vc_msg *msg);
 /* Asks, if proofs of quorum stay away. */

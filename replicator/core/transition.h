@@ -68,7 +68,7 @@ enum vc_machine {
 	X(OUTDATED_BY_UNDO, STANDING, F(SYNCING), OUTDATED,                                       \
 	  "the operator went back to the copy from before the resync (S11)")                      \
 	X(INCOMPLETE, STANDING, F(PAIRED) | F(OUTDATED), SYNCING,                                 \
-	  "semi: a write that was acknowledged in memory could not be written here")              \
+	  "a write that was acknowledged in memory failed here, or a flaw was not repaired")      \
 	X(OVERWRITTEN, STANDING, F(SYNCING) | F(OUTDATED) | F(PAIRED), SYNCING,                   \
 	  "target of a resync; durable before the first overwrite")                               \
 	X(PAIRED_AS_SOURCE, STANDING, F(SOLO), PAIRED, "end of the resync, recorded here first")  \

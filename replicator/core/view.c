@@ -63,6 +63,13 @@ static struct vc_view look_paired(const struct vc_state *s, uint64_t now)
 	const struct vc_era *last = vc_eralog_last(&s->d.log);
 	bool writer = last && last->writer == s->config.slot;
 	bool waits = vc_waits_for_operator(s);
+	if (s->flawed)
+		return (struct vc_view){
+		    .show = VC_SHOW_SECOND,
+		    .colour = VC_ORANGE,
+		    .score = SCORE_NONE,
+		    .reason = VC_R_FLAWED,
+		};
 	/* Not certain: it holds all, and may be handed the VM, but can't take over from a host that
 	 * is gone. */
 	if (s->phase == VC_INSYNC || s->phase == VC_SRC_END)

@@ -62,6 +62,8 @@ static void put_begin(const char *unit, const struct vt_kv *end)
 	put_optional("names", ca_word(end, "names"), true);
 	put_optional("found", ca_word(end, "found"), true);
 	put_optional("kept_in", ca_word(end, "kept-in"), false);
+	put_optional("aside_in", ca_word(end, "aside-in"), false);
+	printf(", \"resync\": %s", vt_kv_long(end, "resync", 0) ? "true" : "false");
 	fputs(", \"differences\": [", stdout);
 }
 
@@ -74,6 +76,7 @@ static void put_difference(const struct vt_kv *page, long i)
 	put_optional("to", value(page, i, "to"), true);
 	put_optional("differs", value(page, i, "differs"), false);
 	put_optional("kept", value(page, i, "kept"), true);
+	put_optional("aside", value(page, i, "aside"), true);
 	put_optional("error", value(page, i, "error"), false);
 	printf(", \"repaired\": %s}", value(page, i, "repaired")[0] == '1' ? "true" : "false");
 }
@@ -107,8 +110,10 @@ static void tell_result(const char *unit, const struct vt_kv *end)
 static void tell_fate(const struct vt_kv *page, long i)
 {
 	const char *kept = value(page, i, "kept"), *error = value(page, i, "error");
+	const char *aside = value(page, i, "aside");
 	if (value(page, i, "repaired")[0] != '1')
-		printf("%s%s\n", error[0] ? ": " : "", error);
+		printf("%s%s%s%s\n", error[0] ? ": " : "", error,
+		       aside[0] ? "; set aside as number " : "", aside);
 	else if (kept[0])
 		printf("; repaired, the replaced bytes are in file %s\n", kept);
 	else
@@ -139,35 +144,63 @@ static void tell_difference(const struct vt_kv *page, long i)
 	tell_fate(page, i);
 }
 
-static void tell_kept(const char *unit, const struct vt_kv *end)
+static void tell_kept(const char *unit, const char *what, const char *dir, const char *host)
 {
-	const char *kept = ca_word(end, "kept-in");
-	if (kept[0])
-		printf("The replaced bytes are kept in %s on %s. To delete them when nobody needs "
-		       "them, run `vmtwin verify %s --delete %s`.\n",
-		       kept, ca_word(end, "host"), unit,
-		       strrchr(kept, '/') ? strrchr(kept, '/') + 1 : kept);
+	if (dir[0])
+		printf("%s kept in %s on %s. To delete them when nobody needs them, run `vmtwin "
+		       "verify %s --delete %s` there.\n",
+		       what, dir, host, unit, strrchr(dir, '/') ? strrchr(dir, '/') + 1 : dir);
+}
+
+/* False: the other host's state is as it was. */
+static bool tell_state(const struct vt_kv *end)
+{
+	const char *peer = ca_word(end, "peer");
+	bool resync = vt_kv_long(end, "resync", 0), flawed = vt_kv_long(end, "flawed", 0);
+	if (resync)
+		printf("A resynchronisation now repairs the rest. %s cannot take over until it is "
+		       "green again.\n",
+		       peer);
+	else if (flawed)
+		printf("The rest was not repaired, because %s could not keep what would be "
+		       "replaced. It cannot take over. Correct the error above, then run this "
+		       "command again.\n",
+		       peer);
+	return resync || flawed;
 }
 
 static void tell_next(const char *unit, const struct vt_kv *end, const struct cv_seen *seen)
 {
 	const char *host = ca_word(end, "host"), *peer = ca_word(end, "peer");
 	long more = vt_kv_long(end, "found", 0) - vt_kv_long(end, "listed", 0);
-	if (vt_kv_long(end, "found", 0) == 0)
+	if (vt_kv_long(end, "found", 0) == 0) {
+		tell_state(end); /* of an earlier run */
 		return;
+	}
 	if (more > 0)
-		printf("  and %ld more, which were not repaired\n", more);
+		printf("  and %ld more%s\n", more,
+		       vt_kv_long(end, "resync", 0) ? "" : ", which were not repaired");
 	if (seen->repaired)
 		printf("Where content differed, %s received the bytes of %s, because the VM reads "
 		       "those.\n",
 		       peer, host);
-	tell_kept(unit, end);
+	tell_kept(unit, "The replaced bytes are", ca_word(end, "kept-in"), host);
+	tell_kept(unit, "The files that were set aside are", ca_word(end, "aside-in"), peer);
+	if (tell_state(end)) {
+		if (seen->unread)
+			printf("%s cannot read all of its own copy, so neither is whole. Back up "
+			       "the VM's data now.\n",
+			       host);
+		puts("Check the disks and the memory of both hosts.");
+		return;
+	}
 	if (seen->unread) { /* the other copy may have the only good bytes: it must stay */
 		printf("%s cannot read all of its copy, and that on %s may be the only good one. "
 		       "Move the VM to %s, then replace the disk of %s.\n",
 		       host, peer, peer, host);
 		return;
 	}
+	/* One of the two workers is of the first release. */
 	if (!vt_kv_long(end, "repair", 0) && (seen->content || more > 0))
 		printf("To replace differing content of %s by that of %s, which is what the VM "
 		       "reads, run `vmtwin verify %s --repair`.\n",

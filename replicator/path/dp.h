@@ -57,6 +57,9 @@ struct vd_events {
 	/* Source, after vd_resume: the peer acknowledged something that was held, or nothing
 	 * was. */
 	void (*carried)(void *ctx);
+	/* Target, from within vd_verify_frame: this copy differs from the source's, or does not any
+	 * more. True: that is on the disk; else it is called again. NULL: nobody records it. */
+	bool (*flawed)(void *ctx, bool flawed);
 };
 
 /* Opens the store (locks nothing, changes nothing) and mounts. Gate: VD_READONLY. */

@@ -13,7 +13,7 @@
 #define TICK_NS 100000000u
 #define REST 3u		       /* times as long as something took */
 #define REST_MAX_NS 100000000u /* on a busy disk it took so long because of the others */
-#define ACTIVE_NS 50000000u  /* a guest that did something so long ago is active */
+#define ACTIVE_NS 50000000u    /* a guest that did something so long ago is active */
 #define ANSWER_S 120u	       /* for one question */
 #define QUESTION_MAX (VY_HEAD + VY_NAMES_MAX * VY_ENTRY_MAX)
 
@@ -91,7 +91,7 @@ static bool is_answer(const struct vy_job *job, const struct vf_header *h, const
 static bool is_short(struct vy_job *job, int error)
 {
 	uint64_t now = vt_boottime_ns();
-	if (!vd_short(error)) {
+	if (!vd_short(error) && error != -EAGAIN) {
 		job->short_ns = 0;
 		return false;
 	}
@@ -99,8 +99,9 @@ static bool is_short(struct vy_job *job, int error)
 		job->short_ns = now;
 	job->busy = false;
 	if (now - job->short_ns > ANSWER_S * 1000000000ull)
-		vy_end(job->v, VD_VERIFY_ENDED, "%s has lacked memory or open files for %u s: %s",
-		       job->v->peer, ANSWER_S, strerror(-error));
+		vy_end(job->v, VD_VERIFY_ENDED,
+		       "%s has lacked time, memory or open files for %u s: %s", job->v->peer,
+		       ANSWER_S, strerror(-error));
 	return true;
 }
 
@@ -196,52 +197,12 @@ static bool is_done(struct vd_verify *v, const struct vy_job *job)
 	return !job->busy && (!job->next || none_left);
 }
 
-static void flush_acked(struct vd_op *op)
+bool vy_content_done(struct vd_verify *v)
 {
-	struct vy_job *job = vy_job_of(op);
-	int res = op->peer_res;
-	bool lost = op->lost;
-	vy_op_end(op);
-	if (!vy_runs(job))
-		return;
-	if (!lost && res < 0) {
-		vy_end(job->v, VD_VERIFY_ENDED, "%s cannot make the repaired data durable: %s",
-		       job->v->peer, strerror(-res));
-		return;
-	}
-	job->v->repaired = lost;
-	vy_go_on(job, job->next);
-}
-
-/* What was repaired counts when it is durable. */
-static bool flush_there(struct vy_job *job)
-{
-	if (!job->v->repaired) {
-		job->next = NULL;
-		return true;
-	}
-	struct vd_op *op = vd_window_room(job->v->path, VD_WINDOW_KEEP) ? vy_op(job, NULL) : NULL;
-	if (!op)
-		return false;
-	op->frame = VF_FLUSH;
-	op->on_ack = flush_acked;
-	vd_emit(op);
-	if (op->seq)
-		return true;
-	vy_op_end(op);
-	job->busy = false;
-	return false;
-}
-
-/* Nothing is left to do? */
-static bool is_over(struct vd_verify *v)
-{
-	for (unsigned i = 0; i <= VY_JOBS; i++)
-		if (!is_done(v, job_at(v, i)))
+	for (unsigned i = 0; i < VY_JOBS; i++)
+		if (!is_done(v, &v->data[i].job))
 			return false;
-	if (v->repaired)
-		v->names.job.next = flush_there;
-	return !v->repaired;
+	return true;
 }
 
 static void step(struct vd_verify *v)
@@ -259,7 +220,7 @@ static void step(struct vd_verify *v)
 		now = vt_boottime_ns();
 	}
 	v->stepping = false;
-	if (v->state == VD_VERIFY_RUNS && is_over(v))
+	if (v->state == VD_VERIFY_RUNS && is_done(v, &v->names.job) && vy_content_done(v))
 		vy_end(v, VD_VERIFY_DONE, "%s", "");
 	if (v->state == VD_VERIFY_RUNS)
 		vr_timer_arm(v->path->ring, &v->timer,
@@ -344,6 +305,7 @@ void vy_end(struct vd_verify *v, enum vd_verify_state state, const char *fmt, ..
 	vsnprintf(v->text, sizeof v->text, fmt, ap);
 	va_end(ap);
 	vr_timer_cancel(v->path->ring, &v->timer);
+	vy_repair_end(v);
 	vy_names_end(v);
 	for (unsigned i = 0; i < VY_JOBS; i++)
 		vy_data_end(&v->data[i]);
@@ -389,6 +351,8 @@ int vd_verify_start(struct vd_verify **out, struct vd_path *path,
 	int rc = may_start(*out, path, config, fail);
 	if (rc < 0)
 		return rc;
+	/* The last run has left a flaw, and could not begin the resync. */
+	bool flawed = vd_verify_flawed(*out);
 	vd_verify_free(*out);
 	struct vd_verify *v = *out = calloc(1, sizeof *v);
 	if (v)
@@ -401,6 +365,7 @@ int vd_verify_start(struct vd_verify **out, struct vd_path *path,
 	v->path = path;
 	v->gen = path->gen;
 	v->config = *config;
+	v->flawed = v->resync = flawed;
 	snprintf(v->keep_dir, sizeof v->keep_dir, "%s", config->keep_dir);
 	snprintf(v->peer, sizeof v->peer, "%s", config->peer);
 	v->state = VD_VERIFY_RUNS;
@@ -431,19 +396,26 @@ void vd_verify_free(struct vd_verify *v)
 
 void vd_verify_look(struct vd_verify *v, struct vd_verify_look *out)
 {
-	*out = (struct vd_verify_look){.text = "", .keep_dir = ""};
+	*out = (struct vd_verify_look){.text = "", .keep_dir = "", .aside_dir = ""};
 	if (!v)
 		return;
 	v->looked_ns = vt_boottime_ns();
 	*out = (struct vd_verify_look){.state = v->state,
 				       .text = v->text,
 				       .keep_dir = v->kept ? v->keep_dir : "",
-				       .repair = v->config.repair,
+				       .aside_dir = v->set_aside ? v->keep_dir : "",
+				       .flawed = v->flawed,
+				       .resyncs = v->resyncs,
 				       .total_bytes = v->total,
 				       .done_bytes = v->done,
 				       .names = v->names_seen,
 				       .findings = v->findings_len,
 				       .more = v->more};
+}
+
+bool vd_verify_flawed(const struct vd_verify *v)
+{
+	return v && v->flawed && v->gen == v->path->gen;
 }
 
 const struct vd_finding *vd_verify_finding(const struct vd_verify *v, uint32_t i)

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Comparing both copies while the VM runs, by the host that has it. What differs is compared again
- * at one point of the stream, so a write in flight is no difference.
+ * at one point of the stream, so a write in flight is no difference. What differs then is repaired:
+ * content at once, all else by a resync, for which the stream is broken when the run ends.
  */
 #ifndef VMTWIN_PATH_VERIFY_H
 #define VMTWIN_PATH_VERIFY_H
@@ -13,10 +14,10 @@
 
 struct vd_verify;
 
-#define VD_FINDINGS_MAX 1000u /* that are listed and repaired; the others are counted */
+#define VD_FINDINGS_MAX 1000u  /* that are listed; the others are counted, and left to a resync */
+#define VD_REPLACED "replaced" /* beside the data on both hosts: a directory for each run */
 
 struct vd_verify_config {
-	bool repair; /* what differs in the other copy is replaced by ours */
 	const char
 	    *keep_dir;	  /* where the replaced bytes go, a new directory; its parent may be new */
 	const char *peer; /* the other host's name, for messages */
@@ -41,17 +42,20 @@ struct vd_finding {
 	uint8_t differs;   /* enum vy_differs: of attributes */
 	int error;	   /* of unreadable ones, or why it could not be repaired */
 	bool repaired;
-	uint32_t kept; /* number of the file with the replaced bytes; 0: none */
+	uint32_t kept;	/* number of the file with the replaced bytes; 0: none */
+	uint32_t aside; /* number under which the other host keeps what it had; 0: none */
 };
 
 struct vd_verify_look {
 	enum vd_verify_state state;
-	const char *text;     /* why it ended */
-	const char *keep_dir; /* where replaced bytes are; "": there are none */
-	bool repair;
+	const char *text;      /* why it ended */
+	const char *keep_dir;  /* where replaced bytes are; "": there are none */
+	const char *aside_dir; /* the same on the other host, for whole files */
+	bool flawed;	       /* the other host has recorded that its copy cannot be used */
+	bool resyncs;	       /* the run has ended, and a resync repairs the rest */
 	uint64_t total_bytes, done_bytes, names;
 	uint32_t findings; /* listed */
-	uint64_t more;	   /* not listed, nor repaired */
+	uint64_t more;	   /* not listed */
 };
 
 /*
@@ -69,6 +73,8 @@ void vd_verify_cut(struct vd_verify *v);
 void vd_verify_frame(struct vd_verify *v, struct vd_path *path, const struct vf_header *h,
 		     struct vp_buf *payload);
 void vd_verify_look(struct vd_verify *v, struct vd_verify_look *out);
+/* The other host's copy is flawed, and this stream has not ended since. */
+bool vd_verify_flawed(const struct vd_verify *v);
 /* Number i of its findings, below vd_verify_look's count. */
 const struct vd_finding *vd_verify_finding(const struct vd_verify *v, uint32_t i);
 /* After the data path was closed. */

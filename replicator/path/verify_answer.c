@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * The target's half of a verification. It compares when the question's turn has come among the
- * frames of the stream, answers, and changes nothing. A disk that can't read is the answer, not the
- * end of this copy.
+ * frames of the stream, answers, and changes nothing by itself. A disk that can't read is the
+ * answer, not the end of this copy.
  */
 #include "path/space.h"
 #include "path/verify_int.h"
@@ -91,6 +91,8 @@ static void send_answer(struct vd_op *op, int error, uint64_t value, uint8_t *pa
 			      .length = VY_HEAD + rest_len,
 			      .file = op->file,
 			      .offset = op->offset};
+	if (a->kind == VY_NAMES && path->events.flawed)
+		value = VY_RECORDS;
 	vt_wbuf_init(&w, payload, VY_HEAD);
 	vy_put_head(&w, &(struct vy_msg){.token = a->token, .error = error, .value = value});
 	if (op->gen != path->gen || !path->connected)
@@ -225,6 +227,35 @@ static void list_names(struct vd_op *op, struct vs_inode *dir)
 	end(op);
 }
 
+static void aside_done(struct vd_op *op, int res)
+{
+	struct vd_path *path = op->path;
+	const struct asked *a = op->flush_ctx;
+	uint8_t head[VY_HEAD];
+	send_answer(op, res, a->value, head, 0);
+	end(op);
+	vd_pump(path);
+}
+
+static void set_aside(struct vd_op *op)
+{
+	const struct asked *a = op->flush_ctx;
+	const struct vy_msg m = {.value = a->value, .rest = op->payload, .rest_len = a->rest_len};
+	int rc = vy_set_aside(op, &m, aside_done);
+	if (rc < 0)
+		answer_error(op, rc);
+	else
+		vd_unrange(op); /* the guest's writes need not wait for its flushes */
+}
+
+/* It needs no place in the stream: a repair is flushed before the source says so. */
+static void record_state(struct vd_op *op)
+{
+	const struct vd_events *events = &op->path->events;
+	const struct asked *a = op->flush_ctx;
+	answer_error(op, events->flawed(events->ctx, a->value == VY_FLAWED) ? 0 : -EAGAIN);
+}
+
 /* ---- questions ---- */
 
 static void start(struct vd_op *op)
@@ -236,7 +267,8 @@ static void start(struct vd_op *op)
 		return;
 	}
 	bool dir = a->kind == VY_NAMES || a->kind == VY_LIST;
-	if (!inode || (dir ? !S_ISDIR(inode->mode) : !S_ISREG(inode->mode))) {
+	if (!inode ||
+	    (a->kind != VY_ASIDE && (dir ? !S_ISDIR(inode->mode) : !S_ISREG(inode->mode)))) {
 		answer_error(op, -ESTALE);
 		return;
 	}
@@ -248,6 +280,8 @@ static void start(struct vd_op *op)
 		list_names(op, inode);
 	else if (a->kind == VY_HOLE)
 		find_data(op);
+	else if (a->kind == VY_ASIDE)
+		set_aside(op);
 	else
 		vd_rw_read(op, compare);
 }
@@ -282,6 +316,14 @@ static int parse(struct vd_op *op, struct asked *a, const struct vf_header *h,
 	case VY_NAMES:
 	case VY_LIST:
 		break;
+	case VY_STATE:
+		if (m.value != VY_FLAWED && m.value != VY_REPAIRED)
+			return -EBADMSG;
+		/* fall through */
+	case VY_ASIDE:
+		if (!op->path->events.flawed)
+			return -EBADMSG;
+		break;
 	default:
 		return -EBADMSG;
 	}
@@ -308,6 +350,10 @@ void vy_asked(struct vd_path *path, const struct vf_header *h, struct vp_buf *pa
 	if (parse(op, a, h, payload) < 0) {
 		end(op);
 		vd_broken(path, "a question of the peer is malformed (kind %u)", h->flags);
+		return;
+	}
+	if (a->kind == VY_STATE) {
+		record_state(op);
 		return;
 	}
 	op->start = start;

@@ -159,6 +159,8 @@ static void forget_mine(struct vy_data *d)
 static void next_grain(struct vy_data *d)
 {
 	d->need &= d->need - 1;
+	if (d->finding)
+		vy_repair_done(d->job.v);
 	d->finding = NULL;
 	forget_mine(d);
 	vy_go_on(&d->job, look_again);
@@ -194,15 +196,67 @@ static bool copy(struct vy_job *job)
 	return true;
 }
 
-void vy_data_kept(struct vy_data *d, int res)
+static bool next_range(struct vy_job *job)
 {
-	if (res < 0) { /* then the bytes there stay */
-		d->finding->error = res;
-		d->finding->kept = 0;
-		next_grain(d);
+	struct vy_data *d = (struct vy_data *)job;
+	d->need = 0;
+	next_grain(d);
+	return true;
+}
+
+/* It can't be repaired in place: the target keeps the whole file, and a resync copies it anew. */
+static void give_file_up(struct vy_data *d)
+{
+	struct vd_verify *v = d->job.v;
+	const struct vy_aside aside = {.inode = d->inode,
+				       .name = "",
+				       .finding = d->finding,
+				       .then = next_range};
+	if (v->at < v->files_len && v->files[v->at] == d->inode) {
+		v->at++;
+		v->pos = 0;
+	}
+	d->finding = NULL;
+	vy_repair_done(v);
+	vy_for_resync(&d->job, &aside);
+}
+
+static void kept(struct vd_op *op, int res)
+{
+	struct vy_data *d = (struct vy_data *)vy_job_of(op);
+	vy_op_end(op);
+	if (!vy_runs(&d->job))
+		return;
+	if (res == 0) {
+		vy_flawed(&d->job, copy);
 		return;
 	}
-	vy_go_on(&d->job, copy);
+	d->finding->error = res;
+	d->finding->kept = 0;
+	give_file_up(d);
+}
+
+/* The bytes that are to be replaced lie in buf. */
+static void keep(struct vy_data *d, struct vp_buf *buf, const uint8_t *bytes)
+{
+	struct vd_verify *v = d->job.v;
+	struct vd_finding *f = d->finding;
+	const struct vy_kept what = {.dir = v->keep_dir,
+				     .number = v->kept + 1,
+				     .bytes = bytes,
+				     .len = (uint32_t)(f->to - f->from)};
+	struct vd_op *op = vy_op(&d->job, NULL);
+	if (!op) {
+		give_file_up(d);
+		return;
+	}
+	op->buf = vp_ref(buf);
+	int rc = vy_keep(op, &what, kept, "offset %llu, length %u of %s, as %s had them",
+			 (unsigned long long)f->from, what.len, f->name, v->peer);
+	if (rc < 0)
+		kept(op, rc);
+	else
+		f->kept = ++v->kept;
 }
 
 /* The first and the last byte that differ. */
@@ -233,16 +287,14 @@ static void differs(struct vy_data *d, const struct vy_msg *m, struct vp_buf *pa
 		f->to = grain_at(d) + to;
 		f->error = m->error;
 	}
-	if (!f || !v->config.repair) {
-		next_grain(d);
-		return;
-	}
 	d->finding = f;
-	int rc = readable ? vy_keep(d, payload, m->rest + from, to - from) : 0;
-	if (rc < 0)
-		vy_data_kept(d, rc);
-	else if (!readable)
-		vy_go_on(&d->job, copy);
+	v->repairing++;
+	if (!f)
+		give_file_up(d);
+	else if (readable)
+		keep(d, payload, m->rest + from);
+	else
+		vy_flawed(&d->job, copy);
 }
 
 static void again_answered(struct vy_job *job, const struct vy_msg *m, struct vp_buf *payload)
@@ -253,15 +305,16 @@ static void again_answered(struct vy_job *job, const struct vy_msg *m, struct vp
 		vy_go_on(job, look_again);
 		return;
 	}
-	if (d->finding) {
-		d->finding->repaired = equal;
-		if (!equal)
-			d->finding->error = m->error ? m->error : -EIO;
-	}
-	if (equal || d->finding)
+	if (equal) {
+		if (d->finding)
+			d->finding->repaired = true;
 		next_grain(d);
-	else
+	} else if (d->finding) {
+		d->finding->error = m->error ? m->error : -EIO;
+		give_file_up(d);
+	} else {
 		differs(d, m, payload);
+	}
 }
 
 /* The range is ours. */
@@ -290,6 +343,7 @@ static void again_read(struct vd_op *op, int res)
 		f->to = f->from + VD_GRAIN;
 		f->error = res;
 	}
+	d->job.v->resync |= d->finding != NULL; /* whether that was repaired is not known */
 	next_grain(d);
 }
 

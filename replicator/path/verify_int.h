@@ -5,7 +5,8 @@
  *
  *   verify.c         begins and ends, whose turn it is    verify_names.c   names and attributes
  *   verify_data.c    content                              verify_keep.c    replaced bytes
- *   verify_answer.c  the target's half
+ *   verify_repair.c  what follows from a finding
+ *   verify_answer.c  the target's half                    verify_aside.c   what it keeps itself
  *
  * A question has no number of the stream and is never sent again: what was lost with the link is
  * asked anew. But it keeps its place among the frames of the stream, on the connection and in the
@@ -29,10 +30,20 @@ struct vy_job;
 typedef bool (*vy_next)(struct vy_job *job);
 typedef void (*vy_answered)(struct vy_job *job, const struct vy_msg *m, struct vp_buf *payload);
 
+/* What the target is to keep before a resync replaces it. */
+struct vy_aside {
+	const struct vs_inode *inode; /* a file, or the directory of name; NULL: nothing */
+	const char *name;
+	struct vd_finding *finding; /* NULL: it is not listed */
+	vy_next then;
+};
+
 struct vy_job {
 	struct vd_verify *v;
 	vy_next next; /* NULL: nothing is left. Done once more if the link broke meanwhile */
 	vy_answered answered;
+	vy_next then; /* when the target knows of a flaw */
+	struct vy_aside aside;
 	bool busy;	/* an operation or a question is under way */
 	uint64_t token; /* of that question; 0: none */
 	uint64_t asked_ns;
@@ -89,7 +100,17 @@ struct vd_verify {
 	struct vd_finding *findings; /* VD_FINDINGS_MAX */
 	uint32_t findings_len, kept;
 	uint64_t more;
-	bool repaired; /* something, and no flush has made it durable yet */
+
+	bool peer_records;    /* its release knows VY_STATE and VY_ASIDE */
+	bool flawed, told;    /* it may have recorded a flaw; it is known to have */
+	uint32_t repairing;   /* repairs in place, and their flush, that are under way */
+	bool repaired;	      /* something, and no flush has begun since */
+	uint64_t repaired_ns; /* when the last one ended */
+	bool resync;	      /* something needs one */
+	bool unkept;	      /* but it would replace what could not be kept */
+	bool resyncs;	      /* see vd_verify_look */
+	bool set_aside;	      /* something was */
+	uint32_t asides;      /* the last number for that */
 };
 
 /* verify.c */
@@ -114,6 +135,7 @@ void vy_ask(struct vy_job *job, const struct vs_inode *file, uint64_t offset,
  * again waits a while. */
 void vy_rest(struct vd_verify *v, uint64_t began_ns);
 bool vy_rests(const struct vd_verify *v);
+bool vy_content_done(struct vd_verify *v);
 /* A new finding with the file's name, which is taken over. NULL: there are too many; counted. */
 struct vd_finding *vy_found(struct vd_verify *v, enum vd_what what, char *name);
 /* Where the file is now, below the unit's directory; with a name in it if last isn't "". To be
@@ -129,11 +151,32 @@ void vy_names_end(struct vd_verify *v);
 /* verify_data.c */
 bool vy_data_take(struct vy_job *job);
 void vy_data_end(struct vy_data *d);
-void vy_data_kept(struct vy_data *d, int res);
 
-/* verify_keep.c: makes bytes that are to be replaced durable, then calls vy_data_kept. They lie in
- * buf. 0 or negative errno: then it is not called. */
-int vy_keep(struct vy_data *d, struct vp_buf *buf, const uint8_t *bytes, uint32_t len);
+/* verify_repair.c */
+/* Has the target record that its copy is flawed. The job goes on with then. */
+void vy_flawed(struct vy_job *job, vy_next then);
+/* The same for a finding that only a resync repairs. */
+void vy_for_resync(struct vy_job *job, const struct vy_aside *aside);
+/* A repair in place, counted in `repairing`, has ended. */
+void vy_repair_done(struct vd_verify *v);
+/* The run ends: the resync begins, if one is needed. */
+void vy_repair_end(struct vd_verify *v);
+
+/* verify_keep.c */
+struct vy_kept {
+	const char *dir;
+	uint32_t number;  /* its name there */
+	const char *from; /* this is moved there; NULL: a file is made of bytes, which op keeps */
+	const uint8_t *bytes;
+	uint32_t len;
+};
+/* Makes it durable with a line in the list, then calls done. 0, or negative errno: then it is not
+ * called. */
+int vy_keep(struct vd_op *op, const struct vy_kept *what, void (*done)(struct vd_op *op, int res),
+	    const char *fmt, ...) __attribute__((format(printf, 4, 5)));
+
+/* verify_aside.c: does VY_ASIDE about op->inode. Results as of vy_keep. */
+int vy_set_aside(struct vd_op *op, const struct vy_msg *m, void (*done)(struct vd_op *op, int res));
 
 /* verify_answer.c */
 void vy_asked(struct vd_path *path, const struct vf_header *h, struct vp_buf *payload);

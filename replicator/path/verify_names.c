@@ -12,6 +12,9 @@
 #include <string.h>
 #include <unistd.h>
 
+/* With these differences a resync would overwrite or cut what the target has under the name. */
+#define REPLACED (VY_OTHER | VY_SIZE | VY_TARGET)
+
 static bool open_dir(struct vy_job *job);
 static bool read_dir(struct vy_job *job);
 static bool ask_list(struct vy_job *job);
@@ -173,6 +176,7 @@ static void names_answered(struct vy_job *job, const struct vy_msg *m, struct vp
 	struct vy_names *n = (struct vy_names *)job;
 	(void)payload;
 	vy_rest(job->v, job->asked_ns);
+	job->v->peer_records |= m->value == VY_RECORDS;
 	if (m->error == 0 && m->rest_len == n->count)
 		memcpy(n->differs, m->rest, n->count);
 	else
@@ -254,6 +258,12 @@ static void leave_out(struct vd_verify *v, const struct vs_inode *inode)
 			leave(v, &v->files[i - 1]);
 }
 
+static bool end_unread(struct vy_job *job)
+{
+	vy_end(job->v, VD_VERIFY_ENDED, "%s cannot read its copy; check its disk", job->v->peer);
+	return false;
+}
+
 static void again_answered(struct vy_job *job, const struct vy_msg *m, struct vp_buf *payload)
 {
 	struct vy_names *n = (struct vy_names *)job;
@@ -264,26 +274,31 @@ static void again_answered(struct vy_job *job, const struct vy_msg *m, struct vp
 	(void)payload;
 	/* The stream would have ended without the unit's directory there. */
 	if (differs & (VY_MISSING | VY_OTHER) && strcmp(name, ".") == 0) {
-		vy_end(v, VD_VERIFY_ENDED, "%s cannot read its copy; check its disk", v->peer);
+		vy_for_resync(job, &(struct vy_aside){.then = end_unread});
 		return;
 	}
-	if (differs) {
-		struct vd_finding *f =
+	struct vy_aside aside = {.name = name, .then = next_entry};
+	if (differs)
+		aside.finding =
 		    vy_found(v,
 			     unreadable		    ? VD_F_UNREADABLE
 			     : differs & VY_MISSING ? VD_F_MISSING
 						    : VD_F_ATTRIBUTES,
 			     vy_name(v, n->dirs[n->at], strcmp(name, ".") == 0 ? "" : name));
-		if (f) {
-			f->differs = differs;
-			f->error = unreadable ? m->error : 0;
-		}
-		if (differs & (VY_MISSING | VY_OTHER))
-			leave_out(v, n->subject);
+	if (aside.finding) {
+		aside.finding->differs = differs;
+		aside.finding->error = unreadable ? m->error : 0;
 	}
+	if (differs & REPLACED)
+		aside.inode = n->dirs[n->at];
+	if (differs & (VY_MISSING | REPLACED))
+		leave_out(v, n->subject);
 	forget_subject(n);
 	n->i++;
-	vy_go_on(job, next_entry);
+	if (differs)
+		vy_for_resync(job, &aside);
+	else
+		vy_go_on(job, next_entry);
 }
 
 /* Nothing else runs here, and the question is a barrier there. */
@@ -342,17 +357,19 @@ static void forget_list(struct vy_names *n)
 static void list_answered(struct vy_job *job, const struct vy_msg *m, struct vp_buf *payload)
 {
 	struct vy_names *n = (struct vy_names *)job;
-	struct vd_finding *f =
-	    m->error && !is_gone(m->error)
-		? vy_found(job->v, VD_F_UNREADABLE, vy_name(job->v, n->dirs[n->at], ""))
-		: NULL;
-	if (f)
-		f->error = m->error;
 	forget_list(n);
 	n->list_next = m->error ? 0 : m->value;
 	n->list = vp_ref(payload);
 	vt_rbuf_init(&n->list_left, m->rest, m->error ? 0 : m->rest_len);
-	vy_go_on(job, check_list);
+	if (!m->error || is_gone(m->error)) {
+		vy_go_on(job, check_list);
+		return;
+	}
+	struct vd_finding *f =
+	    vy_found(job->v, VD_F_UNREADABLE, vy_name(job->v, n->dirs[n->at], ""));
+	if (f)
+		f->error = m->error;
+	vy_for_resync(job, &(struct vy_aside){.then = check_list});
 }
 
 static bool ask_list(struct vy_job *job)
@@ -377,9 +394,16 @@ static void extra_answered(struct vy_job *job, const struct vy_msg *m, struct vp
 	struct vy_names *n = (struct vy_names *)job;
 	(void)payload;
 	/* What can't be read there is there. */
-	if (m->error ? !is_gone(m->error) : m->rest_len == 1 && m->rest[0])
-		vy_found(job->v, VD_F_EXTRA, vy_name(job->v, n->dirs[n->at], n->extra.name));
-	vy_go_on(job, check_list);
+	if (m->error ? is_gone(m->error) : m->rest_len != 1 || !m->rest[0]) {
+		vy_go_on(job, check_list);
+		return;
+	}
+	struct vy_aside aside = {.inode = n->dirs[n->at],
+				 .name = n->extra.name,
+				 .then = check_list};
+	aside.finding =
+	    vy_found(job->v, VD_F_EXTRA, vy_name(job->v, n->dirs[n->at], n->extra.name));
+	vy_for_resync(job, &aside);
 }
 
 static void extra_start(struct vd_op *op)

@@ -72,3 +72,13 @@ uint8_t vy_differs(const struct vy_entry *mine, const struct vy_entry *theirs)
 		differs |= VY_TARGET;
 	return differs;
 }
+
+int vy_get_aside(const struct vy_msg *m, char *run, char *name)
+{
+	struct vt_rbuf r;
+	vt_rbuf_init(&r, m->rest, m->rest_len);
+	vt_get_str(&r, run, MO_NAME_MAX + 1);
+	vt_get_str(&r, name, MO_NAME_MAX + 1);
+	bool ok = vt_rbuf_done(&r) && mo_name_ok(run) && (!name[0] || mo_name_ok(name));
+	return ok && m->value > 0 && m->value <= UINT32_MAX ? 0 : -EBADMSG;
+}

@@ -16,8 +16,16 @@ enum vy_kind {
 	VY_HOLE,       /* value: length of a hole. Answer: value is where the target has data */
 	VY_NAMES, /* rest: entries of a directory. Answer: rest has a byte for each, vy_differs */
 	VY_LIST,  /* value: 0, or of the last answer. Answer: rest has names; value 0: all */
+	/* Only for a target whose answers to VY_NAMES have the value VY_RECORDS: */
+	VY_STATE, /* value: enum vy_state. Answer: it is on the disk; or -EAGAIN: ask again */
+	/* value: a number; rest: the name of the run, and a name in the directory, or "" for the
+	   file itself. It is moved out of the copy. Answer: the same number */
+	VY_ASIDE,
 	VY_KINDS
 };
+
+enum { VY_RECORDS = 1 };
+enum vy_state { VY_FLAWED = 1, VY_REPAIRED };
 
 struct vy_msg {
 	uint64_t token; /* the answer repeats that of the question */
@@ -33,6 +41,9 @@ struct vy_msg {
 void vy_put_head(struct vt_wbuf *w, const struct vy_msg *m);
 /* 0 or -EBADMSG. */
 int vy_get(struct vy_msg *m, const void *payload, size_t len);
+
+/* The two names of VY_ASIDE, into MO_NAME_MAX + 1 bytes each. 0 or -EBADMSG. */
+int vy_get_aside(const struct vy_msg *m, char *run, char *name);
 
 /* How an entry differs; 0: it does not. */
 enum vy_differs {

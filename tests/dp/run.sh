@@ -496,6 +496,8 @@ test_close_while_open() {
 . tests/dp/memory.sh
 # shellcheck source=tests/dp/replace.sh
 . tests/dp/replace.sh
+# shellcheck source=tests/dp/flaws.sh
+. tests/dp/flaws.sh
 
 all=$(declare -F | awk '/ test_/ { print $3 }')
 # shellcheck disable=SC2086,SC2048

@@ -24,15 +24,10 @@ test_verify_finds_and_repairs_a_byte() {
 	flip_byte "$SB/sparse" 500000000 # where the source has a hole
 	flip_byte "$SB/dir/odd" 70000    # the last one
 	cp "$SB/dense" "$WORK/dense.before"
-	must verify a compare - || return
-	[ "$(found)" = "found content 3210987 3210988 left 0 dense
-found content 500000000 500000001 left 0 sparse
-found content 70000 70001 left 0 dir/odd" ] || [ "$(found | sed 's,dir/odd,hard,')" = "found content 3210987 3210988 left 0 dense
-found content 500000000 500000001 left 0 sparse
-found content 70000 70001 left 0 hard" ] || fail "found: $(found)" || return
-	cmp -s "$SB/dense" "$WORK/dense.before" || fail "comparing changed the copy" || return
-	must verify a repair "$WORK/replaced/1" || return
-	[ "$(found | grep -c repaired)" = 3 ] || fail "not repaired: $(found)" || return
+	must verify a compare "$WORK/replaced/1" || return
+	[ "$(found | sed 's/repaired [1-3]/repaired/; s,dir/odd,hard,')" = "found content 3210987 3210988 repaired dense
+found content 500000000 500000001 repaired sparse
+found content 70000 70001 repaired hard" ] || fail "found: $(found)" || return
 	[ "$(sort "$WORK/replaced/1/list" | sed 's/^[0-9]*//' | grep -c 'as the peer had them')" = 3 ] || fail "no list of what was replaced" || return
 	local kept
 	kept=$(sed -n 's/^\([0-9]*\): offset 3210987, length 1 of dense, .*/\1/p' "$WORK/replaced/1/list")
@@ -57,7 +52,9 @@ found extra 0 0 left 0 dir/more
 found extra 0 0 left 0 extra
 found missing 0 0 left 0 dir/sub
 found missing 0 0 left 0 empty
-found missing 0 0 left 0 soft" ] || fail "found: $(found)"
+found missing 0 0 left 0 soft" ] || fail "found: $(found)" || return
+	# dp-pair's target keeps nothing, like one of the first release.
+	! grep -q broken "$WORK/out" || fail "a resync would delete what is not kept"
 }
 
 # Changes of every kind, until $WORK/enough is there.
@@ -109,7 +106,7 @@ test_verify_under_load() {
 	done
 	began=$((SECONDS - began))
 	flip_byte "$SB/image" 700001
-	ANSWER_S=900 cmd verify a repair "$WORK/replaced/load"
+	ANSWER_S=900 cmd verify a compare "$WORK/replaced/load"
 	load_ends || return
 	[ "$(grep -c '^verified' "$WORK/out")" = $((${RUNS:-5} + 1)) ] || fail "a run did not end" || return
 	[ "$(found)" = "found content 700001 700002 repaired 1 image" ] || fail "not just the flipped byte: $(found)" || return

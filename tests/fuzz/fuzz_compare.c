@@ -19,6 +19,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	vt_wbuf_init(&w, head, sizeof head);
 	vy_put_head(&w, &m);
 	require(!w.failed && memcmp(head, data, VY_HEAD) == 0);
+	char run[MO_NAME_MAX + 1], name[MO_NAME_MAX + 1];
+	if (vy_get_aside(&m, run, name) == 0) /* neither leads out of its directory */
+		require(run[0] && !strchr(run, '/') && strcmp(run, "..") != 0 &&
+			!strchr(name, '/') && strcmp(name, "..") != 0);
 	vt_rbuf_init(&r, m.rest, m.rest_len);
 	while (vt_rbuf_left(&r) > 0 && vy_get_entry(&e, &r) == 0) {
 		vt_wbuf_init(&w, bytes, sizeof bytes);

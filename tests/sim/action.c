@@ -117,6 +117,7 @@ static void flush(struct world *w, unsigned h)
 void sim_perform(struct world *w, unsigned h, const struct vc_action *a)
 {
 	struct host *me = &w->host[h];
+	sim_flaw_action(w, h, a);
 	switch (a->type) {
 	case VC_A_PERSIST:
 		sim_maps_record(w, h, &a->u.durable);

@@ -41,6 +41,7 @@ void sim_begin(struct world *w, uint64_t seed, FILE *trace)
 	w->logs_far = dice(w, 4);
 	w->maps_come_and_go = dice(w, 4) == 0;
 	w->async_too = seed % 3 == 2 && (w->class == SIM_PLAIN || w->class == SIM_WILD_CLOCKS);
+	w->verifies = seed % 5 == 4 && w->class == SIM_PLAIN;
 	w->modes_change = seed % 3 == 1;
 	for (unsigned h = 0; h < 2; h++) {
 		w->host[h].drift_ppm = drift(w);
@@ -262,6 +263,8 @@ struct sim_op sim_choose(struct world *w)
 		return op;
 	if ((w->modes_change || w->async_too) && dice(w, 100) == 0)
 		return edit_mode(w, h);
+	if (w->verifies && dice(w, 30) == 0)
+		return op_of(w, dice(w, 2) ? SIM_OP_FLAW : SIM_OP_FLAW_REPAIRED, h, 0);
 	if (w->keeps_logs && dice(w, 300) == 0)
 		return op_of(w, SIM_OP_HALF, h, 0);
 	if (w->host[h].early_count > 0 && dice(w, 16) == 0) /* the other host lacks something */

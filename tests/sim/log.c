@@ -99,7 +99,7 @@ void sim_log_open(struct world *w, unsigned h, const struct vc_durable *disk)
  * the pair has ended. */
 static bool is_open(const struct host *me)
 {
-	return me->log_id && (me->disk.standing == VC_PAIRED || me->disk.standing == VC_OUTDATED);
+	return me->log_id && (sim_stands_paired(me) || me->disk.standing == VC_OUTDATED);
 }
 
 void sim_log_touch(struct world *w, unsigned h, unsigned n)
@@ -153,7 +153,7 @@ uint64_t sim_log_answered(struct world *w, unsigned h, const struct request *r)
 {
 	struct host *me = &w->host[h];
 	bool goes_on = r->peer_has_it && !r->ahead && me->checkpoint && sim_stream_runs(w, h) &&
-		       me->disk.standing == VC_PAIRED;
+		       sim_stands_paired(me);
 	if (goes_on && r->log == SIM_LOG_BEGINS)
 		return lb_id_of(world_random(w, 0));
 	me->checkpoint = false;
@@ -171,7 +171,7 @@ void sim_log_frame(struct world *w, unsigned h, uint64_t log)
 	struct host *me = &w->host[h];
 	if (log == SIM_LOG_BEGINS) {
 		new_epoch(w, h);
-	} else if (log && me->log_id && me->disk.standing == VC_PAIRED) {
+	} else if (log && me->log_id && sim_stands_paired(me)) {
 		renew(w, h, me->disk.map_base, log);
 		sim_log_land(w, h);
 	}

@@ -264,6 +264,8 @@ static bool do_fault(struct world *w, const struct sim_op *op)
 		return disk_failed(w, h);
 	case SIM_OP_WRITE_FAILED:
 		return sim_memory_fail(w, h);
+	case SIM_OP_FLAW:
+		return sim_flaw_found(w, h);
 	case SIM_OP_CUT_LINK:
 		return cut_link(w);
 	case SIM_OP_BLOCK_LINK:
@@ -353,6 +355,8 @@ static bool do_repair(struct world *w, const struct sim_op *op)
 	case SIM_OP_MEND_RING:
 		world_mend_ring(w);
 		return true;
+	case SIM_OP_FLAW_REPAIRED:
+		return sim_flaw_repaired(w, h);
 	case SIM_OP_MODE:
 		return edit_mode(w, h, op->arg);
 	case SIM_OP_COPY_DISK:

@@ -39,6 +39,8 @@
 	X(SUSPEND, 1, "host%h is suspended for %n ms")                                      \
 	X(DISK_FAILED, 1, "host%h's disk fails an operation")                               \
 	X(WRITE_FAILED, 1, "host%h can't write what it has acknowledged in memory")         \
+	X(FLAW, 1, "a verification finds a flaw in host%h's copy")                          \
+	X(FLAW_REPAIRED, 0, "it has repaired host%h's copy")                                \
 	X(MODE, 0, "host%h's unit file says mode %n")                                       \
 	X(CUT_LINK, 1, "the data link's network fails")                                     \
 	X(BLOCK_LINK, 1, "what the data link carries to host%h is lost")                    \

@@ -97,6 +97,8 @@ void sim_acknowledge(struct world *w, unsigned h, const struct request *r)
 			sim_add(&w->acked_by[k], r->write);
 		if (k == h || !(alone || r->ahead))
 			sim_add(&w->host[k].must, r->write);
+		if (w->host[k].flaw != SIM_NO_FLAW)
+			sim_add(&w->host[k].at_risk, r->write);
 		if (k == h && alone)
 			sim_add(&w->host[k].alone, r->write);
 	}
@@ -248,6 +250,8 @@ void sim_check(struct world *w)
 {
 	world_check_equal(w);
 	sim_maps_check(w);
+	sim_flaw_check(w, 0);
+	sim_flaw_check(w, 1);
 	for (unsigned i = 0; i < SIM_WRITES / 64; i++) {
 		uint64_t held = w->host[0].cache.bit[i] | w->host[1].cache.bit[i] |
 				w->host[0].unwritten.bit[i] | w->host[1].unwritten.bit[i];

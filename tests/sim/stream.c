@@ -258,7 +258,7 @@ static void take_frame(struct world *w, unsigned h, const struct link_item *item
 		} else {
 			sim_log_touch(w, h, item->write);
 			sim_add(&me->cache, item->write);
-			if (me->disk.standing == VC_SYNCING)
+			if (me->disk.standing == VC_SYNCING && !me->flawed_pair)
 				sim_add(&me->landed, item->write);
 			if (me->stages.receives)
 				sim_add(&me->stages.received[0], item->write);

@@ -85,7 +85,7 @@ void sim_end_worker(struct world *w, unsigned h)
 	const struct vc_action *a = &me->acts.action[me->act_at];
 	if (me->waiting && a->type == VC_A_PERSIST)
 		sim_persist_cut(w, h, &a->u.durable);
-	me->worker = false;
+	me->worker = me->flawed_pair = false;
 	sim_memory_lose(w, h);
 	me->req_count = me->early_count = 0;
 	me->stream = SIM_NONE;

@@ -111,6 +111,8 @@ struct sim_stages {
 	struct cells left, recent; /* not compared yet; named since the stage began */
 };
 
+enum sim_flaw { SIM_NO_FLAW, SIM_FLAW_FOUND, SIM_FLAW_TOLD /* the verification was answered */ };
+
 struct host {
 	struct vc_state core;
 	bool powered, worker, master;
@@ -147,8 +149,10 @@ struct host {
 	bool lacks;		     /* one of them can't be written; the core may not know yet */
 	struct cells old;	     /* what a resync overwrote, kept for undo */
 	bool has_old;
-	uint64_t old_of; /* the era that it leads back to */
-	bool has_map;	 /* the map of changes: in memory, if there is one */
+	enum sim_flaw flaw;
+	bool flawed_pair; /* its disk says syncing, but its shell goes on as in a pair */
+	uint64_t old_of;  /* the era that it leads back to */
+	bool has_map;	  /* the map of changes: in memory, if there is one */
 	struct cells map;
 	struct sim_map_file {
 		struct cells map;
@@ -288,6 +292,7 @@ struct world {
 	bool maps_come_and_go;
 	bool modes_change; /* now and then a unit's file is edited */
 	bool async_too;	   /* also to async */
+	bool verifies;	   /* and finds flaws */
 	unsigned script_at;
 	FILE *trace;
 	const char *violation;
@@ -423,6 +428,18 @@ void sim_tail_left(struct world *w, unsigned h);
 void sim_tail_marked(struct world *w, unsigned h, const struct vc_durable *durable);
 /* The source of a resync was the last writer, and a power cut took what it had not flushed. */
 void sim_unflushed_left(struct world *w, unsigned source);
+
+/* ---- flaw.c --------------------------------------------------------------------------------- */
+
+static inline bool sim_stands_paired(const struct host *me)
+{
+	return me->disk.standing == VC_PAIRED || me->flawed_pair;
+}
+bool sim_flaw_found(struct world *w, unsigned h);
+bool sim_flaw_repaired(struct world *w, unsigned h);
+void sim_flaw_check(struct world *w, unsigned h);
+/* Before it is carried out. */
+void sim_flaw_action(struct world *w, unsigned h, const struct vc_action *a);
 
 /* ---- stage.c -------------------------------------------------------------------------------- */
 

@@ -24,7 +24,7 @@
  *   ahead NODE MIB MS  its guest is told ahead of the other (mode async), so far at most; 0: not
  *   turn, end          the stream's hand-over and end, on both
  *   check NODE MS      breaks the stream if the peer has not answered for that long
- *   verify NODE compare|repair DIR   answered when it has ended; what differs is printed as "found
+ *   verify NODE compare DIR   answered when it has ended; what differs is printed as "found
  *                      WHAT FROM TO left|repaired KEPT NAME", replaced bytes go to DIR
  *   verify NODE start|wait|stop   begins one and does not wait for its end; wait: for that; stop
  *   limit NODE MBPS    of a resync from there; 0: none
@@ -403,9 +403,7 @@ static bool do_verify(struct node *n, const char *how, const char *dir, const ch
 {
 	static struct vt_fail fail;
 	struct pair *p = n->pair;
-	const struct vd_verify_config config = {.repair = strcmp(how, "repair") == 0,
-						.keep_dir = dir,
-						.peer = "the peer"};
+	const struct vd_verify_config config = {.keep_dir = dir, .peer = "the peer"};
 	if (strcmp(how, "stop") == 0) {
 		vd_verify_stop(n->verify, "stopped");
 		return false;
@@ -543,7 +541,7 @@ static void open_node(struct pair *p, int i, char **dirs, uint16_t port, char **
 	struct vd_config dc = {.unit = name, .data_dir = dirs[0], .mount_dir = dirs[1]};
 	if (metas)
 		dc.changes = open_changes(n, dirs[0], metas[i], metas[2]);
-	struct vd_events de = {n, on_sync_done, on_broken, on_disk, on_gone, on_carried};
+	struct vd_events de = {n, on_sync_done, on_broken, on_disk, on_gone, on_carried, NULL};
 	struct vl_config lc = {.unit = "dp-pair",
 			       .port = (uint16_t)(port + i),
 			       .peer_port = (uint16_t)(port + 1 - i),

@@ -36,6 +36,9 @@ static struct vd_path here, there;
 static struct vl_link ends[2];
 static struct vd_verify *verify;
 static struct vr_ring *ring;
+static unsigned runs;
+static bool flawed; /* as the target has recorded it */
+static unsigned flaws;
 static bool knows = true; /* the peer's release */
 static bool loses_names;  /* the target finds none of its names */
 static struct {		  /* so many answers about that file say this instead */
@@ -76,7 +79,8 @@ static void put_fault(struct letter *l)
 {
 	struct vy_msg m;
 	struct vt_wbuf w;
-	if (l->h.type != VF_FOUND || fault.count == 0 || l->h.file != fault.file)
+	if (l->h.type != VF_FOUND || l->h.flags == VY_STATE || fault.count == 0 ||
+	    l->h.file != fault.file)
 		return;
 	fault.count--;
 	assert_int_equal(vy_get(&m, l->payload, l->h.length), 0);
@@ -158,6 +162,27 @@ static struct vs_inode *disk(struct vd_path *path)
 	return inode;
 }
 
+static bool record(void *ctx, bool now)
+{
+	bool was = flawed;
+	(void)ctx;
+	flaws += now && !was;
+	flawed = now;
+	return was == now; /* as a disk, it is not done at once */
+}
+
+static void ignore(struct vr_timer *timer)
+{
+	(void)timer;
+}
+
+/* The stream was broken for one. The tests go on as if it had been made. */
+static void resync_is_due(void)
+{
+	assert_true(flawed && here.broken);
+	flawed = here.broken = verify->flawed = false;
+}
+
 static int setup(void **state)
 {
 	(void)state;
@@ -171,6 +196,8 @@ static int setup(void **state)
 	here.gate = VD_PAIR;
 	here.resumable = true;
 	there.stream = VD_STREAM_TARGET;
+	there.events.flawed = record;
+	here.defer_timer.fire = ignore;
 	aw_reset(&there.applied);
 	return 0;
 }
@@ -194,13 +221,13 @@ static void round_of(bool later)
 	vd_flush_acks(&there);
 }
 
-static struct vd_verify_look run_to_end(bool repair)
+static struct vd_verify_look run_to_end(void)
 {
 	char dir[64];
 	struct vt_fail fail = {0};
 	struct vd_verify_look look;
-	snprintf(dir, sizeof dir, "%s.replaced/1", home[0]);
-	const struct vd_verify_config config = {.repair = repair, .keep_dir = dir, .peer = "h2"};
+	snprintf(dir, sizeof dir, "%s.replaced/%u", home[0], ++runs);
+	const struct vd_verify_config config = {.keep_dir = dir, .peer = "h2"};
 	assert_int_equal(vd_verify_start(&verify, &here, &config, &fail), 0);
 	uint64_t until = vt_boottime_ns() + LIMIT_NS;
 	do {
@@ -210,9 +237,9 @@ static struct vd_verify_look run_to_end(bool repair)
 	return look;
 }
 
-static struct vd_verify_look compare_both(bool repair)
+static struct vd_verify_look compare_both(void)
 {
-	struct vd_verify_look look = run_to_end(repair);
+	struct vd_verify_look look = run_to_end();
 	assert_int_equal(look.state, VD_VERIFY_DONE);
 	return look;
 }
@@ -220,7 +247,7 @@ static struct vd_verify_look compare_both(bool repair)
 static void equal(void **state)
 {
 	(void)state;
-	struct vd_verify_look look = compare_both(false);
+	struct vd_verify_look look = compare_both();
 	assert_int_equal(look.findings, 0);
 	assert_true(look.done_bytes == SIZE && look.total_bytes == SIZE);
 	assert_int_equal(look.names, 2); /* the top and the disk */
@@ -234,21 +261,19 @@ static void one_byte(void **state)
 	char name[64];
 	(void)state;
 	byte_at(1, at, &wrong);
-	assert_int_equal(compare_both(false).findings, 1);
+	assert_int_equal(compare_both().findings, 1);
 	const struct vd_finding *f = vd_verify_finding(verify, 0);
 	assert_int_equal(f->what, VD_F_CONTENT);
 	assert_string_equal(f->name, "disk");
-	assert_true(f->from == (uint64_t)at && f->to == (uint64_t)at + 1 && !f->repaired);
-	assert_int_equal(byte_at(1, at, NULL), wrong); /* nobody asked for a repair */
-	assert_int_equal(compare_both(true).findings, 1);
-	assert_true(vd_verify_finding(verify, 0)->repaired);
+	assert_true(f->from == (uint64_t)at && f->to == (uint64_t)at + 1 && f->repaired);
+	assert_true(flaws == 1 && !flawed && !here.broken);
 	assert_int_equal(byte_at(1, at, NULL), 7);
-	snprintf(name, sizeof name, "%s.replaced/1/1", home[0]);
+	snprintf(name, sizeof name, "%s.replaced/%u/1", home[0], runs);
 	int fd = open(name, O_RDONLY);
 	assert_int_equal(read(fd, &kept, 1), 1);
 	close(fd);
 	assert_int_equal(kept, wrong);
-	assert_int_equal(compare_both(false).findings, 0);
+	assert_int_equal(compare_both().findings, 0);
 }
 
 /* The peer may be the first of the two. */
@@ -355,11 +380,12 @@ static void unreadable_copy(void **state)
 {
 	(void)state;
 	loses_names = true;
-	struct vd_verify_look look = run_to_end(false);
+	struct vd_verify_look look = run_to_end();
 	loses_names = false;
 	assert_int_equal(look.state, VD_VERIFY_ENDED);
 	assert_string_equal(look.text, "h2 cannot read its copy; check its disk");
-	assert_int_equal(compare_both(false).findings, 0);
+	resync_is_due();
+	assert_int_equal(compare_both().findings, 0);
 }
 
 /* Delivers frames until such a one is the next for that end. */
@@ -382,13 +408,13 @@ static struct letter *take_letter(struct vl_link *end)
 	return l;
 }
 
-static void start_run(bool repair)
+static void start_run(void)
 {
 	static char dir[64];
 	struct vt_fail fail = {0};
 	uint64_t until = vt_boottime_ns() + LIMIT_NS;
-	snprintf(dir, sizeof dir, "%s.replaced/2", home[0]);
-	const struct vd_verify_config config = {.repair = repair, .keep_dir = dir, .peer = "h2"};
+	snprintf(dir, sizeof dir, "%s.replaced/%u", home[0], ++runs);
+	const struct vd_verify_config config = {.keep_dir = dir, .peer = "h2"};
 	int rc;
 	while ((rc = vd_verify_start(&verify, &here, &config, &fail)) == -EBUSY &&
 	       vt_boottime_ns() < until)
@@ -412,12 +438,12 @@ static void answer_of_an_earlier_run(void **state)
 {
 	const uint8_t right = byte_at(0, 5, NULL), wrong = right ^ 1;
 	(void)state;
-	start_run(false);
+	start_run();
 	run_until(&ends[0], VF_FOUND, VY_GRAINS);
 	struct letter *late = take_letter(&ends[0]);
 	vd_verify_stop(verify, "");
 	byte_at(1, 5, &wrong);
-	start_run(false);
+	start_run();
 	run_until(&ends[1], VF_CHECK, VY_GRAINS);
 	late->next = ends[0].first;
 	if (!late->next)
@@ -436,7 +462,7 @@ static void shortage(void **state)
 		fault.error = -EMFILE;
 		fault.count = 6;
 		fault.file = file;
-		assert_int_equal(compare_both(false).findings, 0);
+		assert_int_equal(compare_both().findings, 0);
 		assert_int_equal(fault.count, 0);
 	}
 }
@@ -444,13 +470,13 @@ static void shortage(void **state)
 static void lost_question(void **state)
 {
 	(void)state;
-	start_run(false);
+	start_run();
 	run_until(&ends[1], VF_CHECK, VY_GRAINS);
 	free(take_letter(&ends[1]));
 	for (unsigned i = 0; i < VY_JOBS; i++)
 		verify->data[i].job.asked_ns -= 121000000000u;
 	assert_int_equal(wait_for_end().state, VD_VERIFY_DONE);
-	start_run(false);
+	start_run();
 	for (int i = 0; i < 2; i++) { /* and if that is lost as well, it ends */
 		run_until(&ends[1], VF_CHECK, VY_GRAINS);
 		free(take_letter(&ends[1]));
@@ -475,7 +501,7 @@ static void slow_write(void **state)
 	op->start = hold;
 	vd_wait_range(op, vd_key(op->inode), 0, RG_PAGE);
 	byte_at(1, 5, &written);
-	start_run(false);
+	start_run();
 	uint64_t until = vt_boottime_ns() + LIMIT_NS;
 	while (here.ranges.count < 2 && verify->state == VD_VERIFY_RUNS && vt_boottime_ns() < until)
 		round_of(false); /* until the second look waits for it */
@@ -493,7 +519,7 @@ static void link_breaks_in_repair(void **state)
 	struct vs_inode *inode = disk(&here);
 	(void)state;
 	byte_at(1, 5, &wrong);
-	start_run(true);
+	start_run();
 	run_until(&ends[0], VF_FOUND, VY_BYTES);
 	struct vd_op *op = vd_op_get(&here);
 	assert_non_null(op);
@@ -514,6 +540,31 @@ static void link_breaks_in_repair(void **state)
 	assert_true(vd_verify_finding(verify, 0)->repaired);
 	assert_int_equal(byte_at(1, 5, NULL), right);
 	vs_unref(inode);
+}
+
+/* The target is not called whole between them. */
+static void several_flaws(void **state)
+{
+	const uint8_t wrong = 0xee;
+	(void)state;
+	for (off_t at = RG_PAGE; at < SIZE; at += VD_GRAIN)
+		byte_at(1, at, &wrong);
+	flaws = 0;
+	assert_int_equal(compare_both().findings, SIZE / VD_GRAIN);
+	assert_true(flaws == 1 && !flawed);
+}
+
+static void stopped_in_repair(void **state)
+{
+	const uint8_t right = byte_at(0, 5, NULL), wrong = right ^ 1;
+	(void)state;
+	byte_at(1, 5, &wrong);
+	start_run();
+	run_until(&ends[0], VF_FOUND, VY_STATE);
+	assert_true(flawed && byte_at(1, 5, NULL) == wrong); /* the state comes first */
+	vd_verify_stop(verify, "");
+	resync_is_due();
+	byte_at(1, 5, &right);
 }
 
 static void make_sub(struct vd_path *path, int i)
@@ -539,11 +590,11 @@ static void unreadable_names(void **state)
 	(void)state;
 	make_sub(&here, 0);
 	make_sub(&there, 1);
-	assert_int_equal(compare_both(false).findings, 0);
+	assert_int_equal(compare_both().findings, 0);
 	fault.error = -EIO;
 	fault.count = 100;
 	fault.file = 3;
-	assert_int_equal(compare_both(false).findings, 2);
+	assert_int_equal(compare_both().findings, 2);
 	fault.count = 0;
 	for (uint32_t i = 0; i < 2; i++) {
 		const struct vd_finding *f = vd_verify_finding(verify, i);
@@ -551,6 +602,7 @@ static void unreadable_names(void **state)
 		assert_int_equal(f->error, -EIO);
 		assert_string_equal(f->name, i == 0 ? "sub/file" : "sub");
 	}
+	resync_is_due();
 }
 
 static void refusals(void **state)
@@ -592,6 +644,8 @@ int main(void)
 	    cmocka_unit_test(shortage),
 	    cmocka_unit_test(lost_question),
 	    cmocka_unit_test(link_breaks_in_repair),
+	    cmocka_unit_test(several_flaws),
+	    cmocka_unit_test(stopped_in_repair),
 	    cmocka_unit_test(unreadable_names),
 	    cmocka_unit_test(refusals),
 	};

@@ -75,6 +75,7 @@ static void persist(struct worker *w, const struct vc_durable *durable)
 	w->last = *durable;
 	w->map_base = durable->map_base;
 	w->incomplete |= durable->standing == VC_SYNCING;
+	w->incomplete &= durable->standing != VC_PAIRED; /* a flaw was repaired */
 	if (w->map_base != was && w->map_base != 0 && durable->standing != VC_PAIRED) {
 		bool source = durable->standing != VC_SYNCING;
 		vd_changes_rebase(w->path, was, w->map_base, source, write_slot, w);
@@ -525,6 +526,20 @@ static void on_carried(void *ctx)
 	wk_event_type(ctx, VC_E_CARRIED);
 }
 
+static bool is_deciding(const struct worker *w)
+{
+	return w->actions.waiting || w->event_count > 0;
+}
+
+static bool on_flawed(void *ctx, bool flawed)
+{
+	struct worker *w = ctx;
+	if (is_deciding(w))
+		return false;
+	wk_event_type(w, flawed ? VC_E_FLAWED : VC_E_REPAIRED);
+	return !is_deciding(w);
+}
+
 static void on_stream_broken(void *ctx, const char *text)
 {
 	struct worker *w = ctx;
@@ -556,6 +571,7 @@ struct vd_events wk_path_events(struct worker *w)
 	    .ctx = w,
 	    .sync_done = on_sync_done,
 	    .carried = on_carried,
+	    .flawed = on_flawed,
 	    .stream_broken = on_stream_broken,
 	    .disk_failed = on_disk_failed,
 	    .mount_gone = on_mount_gone,

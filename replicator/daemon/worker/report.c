@@ -143,7 +143,8 @@ static void answer_monitor(struct worker *w, uint32_t id)
 	vt_kv_add(kv, "silent-ms", "%llu",
 		  (unsigned long long)((now - w->master.heard_ns) / VT_NS_PER_MS));
 	vt_kv_add(kv, "peer", "%s", w->who.peer_name);
-	vt_kv_add(kv, "spare", "%d", w->core.phase == VC_INSYNC && w->core.link_up);
+	vt_kv_add(kv, "spare", "%d",
+		  w->core.phase == VC_INSYNC && w->core.link_up && !wk_verify_flawed(w));
 	wk_send_reply(w);
 }
 

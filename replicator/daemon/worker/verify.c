@@ -17,22 +17,24 @@ static const char *const kinds[] = {"content", "unreadable", "unread",
 				    "missing", "extra",	     "attributes"};
 
 /* A new directory in the store, on the file system that has room for the unit. */
-static void replaced_dir(const struct worker *w, char *out, size_t cap)
+static void replaced_dir(struct worker *w, char *out, size_t cap)
 {
 	char stamp[32];
 	time_t now = time(NULL);
 	struct tm tm;
+	if (now == w->verify_s || (now < w->verify_s && w->verify_s - now < SILENCE_S))
+		now = w->verify_s + 1; /* several runs in one second */
+	w->verify_s = now;
 	gmtime_r(&now, &tm);
 	strftime(stamp, sizeof stamp, "%Y%m%d-%H%M%S", &tm);
-	snprintf(out, cap, "%s/replaced/%s", w->conf.store, stamp);
+	snprintf(out, cap, "%s/" VD_REPLACED "/%s", w->conf.store, stamp);
 }
 
-static void start(struct worker *w, struct vd_verify **v, uint32_t id, bool repair)
+static void start(struct worker *w, struct vd_verify **v, uint32_t id)
 {
 	char dir[VT_PATH_MAX + 64], text[700];
 	struct vt_fail fail = {0};
-	const struct vd_verify_config config = {.repair = repair,
-						.keep_dir = dir,
+	const struct vd_verify_config config = {.keep_dir = dir,
 						.peer = w->who.peer_name,
 						.silence_ns = SILENCE_S * 1000000000ull};
 	if (w->core.role != VC_PRIMARY) {
@@ -47,8 +49,7 @@ static void start(struct worker *w, struct vd_verify **v, uint32_t id, bool repa
 	replaced_dir(w, dir, sizeof dir);
 	int rc = vd_verify_start(v, w->path, &config, &fail);
 	if (rc == 0) {
-		vt_log(VT_NOTICE, w->conf.name, "comparing with the copy on %s%s", w->who.peer_name,
-		       repair ? ", and repairing it" : "");
+		vt_log(VT_NOTICE, w->conf.name, "comparing with the copy on %s", w->who.peer_name);
 		wk_reply(w, id, 0, NULL);
 		return;
 	}
@@ -87,6 +88,8 @@ static void add_finding(struct vt_kv *kv, uint32_t i, const struct vd_finding *f
 		ADD("differs", "%s", attributes(f->differs, text, sizeof text));
 	if (f->kept)
 		ADD("kept", "%u", f->kept);
+	if (f->aside)
+		ADD("aside", "%u", f->aside);
 	if (f->error)
 		ADD("error", "%s", strerror(-f->error));
 #undef ADD
@@ -100,7 +103,9 @@ static void look(struct worker *w, struct vd_verify *v, uint32_t id, long from)
 	vt_kv_add(kv, "state", "%s", states[l.state]);
 	vt_kv_add(kv, "host", "%s", w->who.self_name);
 	vt_kv_add(kv, "peer", "%s", w->who.peer_name);
-	vt_kv_add(kv, "repair", "%d", l.repair);
+	vt_kv_add(kv, "repair", "1"); /* workers of the first release did so on request only */
+	vt_kv_add(kv, "flawed", "%d", l.flawed);
+	vt_kv_add(kv, "resync", "%d", l.resyncs);
 	vt_kv_add(kv, "bytes", "%llu", (unsigned long long)l.total_bytes);
 	vt_kv_add(kv, "done", "%llu", (unsigned long long)l.done_bytes);
 	vt_kv_add(kv, "names", "%llu", (unsigned long long)l.names);
@@ -110,6 +115,8 @@ static void look(struct worker *w, struct vd_verify *v, uint32_t id, long from)
 		vt_kv_add(kv, "why", "%s", l.text);
 	if (l.keep_dir[0])
 		vt_kv_add(kv, "kept-in", "%s", l.keep_dir);
+	if (l.aside_dir[0])
+		vt_kv_add(kv, "aside-in", "%s", l.aside_dir);
 	uint32_t i = from > 0 ? (uint32_t)from : 0;
 	for (; i < l.findings && kv->len < VT_KV_MAX - REPLY_ROOM; i++)
 		add_finding(kv, i, vd_verify_finding(v, i));
@@ -117,11 +124,16 @@ static void look(struct worker *w, struct vd_verify *v, uint32_t id, long from)
 	wk_send_reply(w);
 }
 
+bool wk_verify_flawed(const struct worker *w)
+{
+	return w->core.flawed || vd_verify_flawed(w->verify);
+}
+
 bool wk_answer_verify(struct worker *w, struct vd_verify **v, uint32_t id, const char *cmd,
 		      const struct vt_kv *request)
 {
 	if (strcmp(cmd, "verify") == 0) {
-		start(w, v, id, vt_kv_long(request, "repair", 0) != 0);
+		start(w, v, id);
 	} else if (strcmp(cmd, "verify-look") == 0) {
 		look(w, *v, id, vt_kv_long(request, "from", 0));
 	} else if (strcmp(cmd, "verify-stop") == 0) {

@@ -11,4 +11,7 @@
 bool wk_answer_verify(struct worker *w, struct vd_verify **v, uint32_t id, const char *cmd,
 		      const struct vt_kv *request);
 
+/* It is known that the secondary's copy cannot take over, although the two are in sync. */
+bool wk_verify_flawed(const struct worker *w);
+
 #endif

@@ -107,6 +107,7 @@ struct worker {
 	struct vd_path *path;
 	struct vl_link *link;
 	struct vd_verify *verify; /* the last one, running or not; NULL: none */
+	int64_t verify_s;	  /* the time that names it */
 	uint8_t link_unit[16];	  /* the unit id the link's key was made for */
 
 	struct wk_master master;
