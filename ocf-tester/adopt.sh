@@ -124,6 +124,19 @@ check "adopt: a snapshot" snap_virt snapshot-create-as win old --disk-only --dis
 qemu-img rebase -f qcow2 -b '' "$pool/win.old"
 refuses "snapshots of images that would move" 'virsh snapshot-delete'
 
+# --- firmware without an NVRAM ---
+new_win
+sed -i "s#<nvram>.*</nvram>##; s#type='pflash'#& stateless='yes'#" "$work/win.xml"
+check "adopt: a stateless loader is defined" snap_virt define "$work/win.xml"
+says "adopt: a stateless loader" 0 "win is adopted" adopt
+check "adopt: ... gets no NVRAM" test "$(defined | grep -c nvram)" = 0
+new_win
+cp /usr/share/seabios/bios-256k.bin "$pool/nvram/all.fd"
+sed -i "s#<loader.*</nvram>#<loader readonly='no' type='pflash'>$pool/nvram/all.fd</loader>#" "$work/win.xml"
+check "adopt: a loader that is written to is defined" snap_virt define "$work/win.xml"
+says "adopt: a loader that is written to" 0 "loader: $pool/win/all.fd instead of" adopt
+check "adopt: ... is copied" cmp "$pool/nvram/all.fd" "$pool/.vmtwin/win/data/all.fd"
+
 # --- there and back ---
 adopted() { # the VM is the unit's, and nothing of it is elsewhere
 	[ -e $conf ] && cmp "$pool/.vmtwin/win/data/win.qcow2" "$work/adopt.qcow2" && cmp "$pool/.vmtwin/win/data/vdb-win.qcow2" "$work/data" &&

@@ -26,6 +26,7 @@ struct ad_file {
 	char from[VT_PATH_MAX]; /* without symbolic links */
 	char to[VT_PATH_MAX];	/* below the unit's directory */
 	bool copy;		/* it is on another file system: the old file stays */
+	bool firmware;		/* copied in any case: it may be a package's file */
 	bool directory;
 };
 
@@ -58,8 +59,10 @@ int ad_vm_define(struct ad_vm *vm, const char *xml, struct vt_fail *fail);
 
 /* ---- the definition, pure ---- */
 
+#define AD_NVRAM "nvram"
+#define AD_LOADER "loader" /* firmware that keeps the guest's variables in its own file */
 struct ad_source {
-	char what[64]; /* the disk's target, or "nvram" */
+	char what[64]; /* the disk's target, AD_NVRAM or AD_LOADER */
 	char path[VT_PATH_MAX];
 };
 #define AD_SOURCES_MAX 64

@@ -218,7 +218,9 @@ static int add_outside(struct planner *p, const struct ad_source *s, const char 
 		return p->fail->code
 			   ? rc
 			   : vt_fail(p->fail, rc, "cannot look at %s: %s", real, strerror(-rc));
-	p->a->files.file[p->a->files.count - 1].copy = !cd_same_place(&here, &there);
+	struct ad_file *f = &p->a->files.file[p->a->files.count - 1];
+	f->firmware = strcmp(s->what, AD_LOADER) == 0;
+	f->copy = f->firmware || !cd_same_place(&here, &there);
 	return snprintf(to, VT_PATH_MAX, "%s/%s", p->a->job.conf.directory, name) < VT_PATH_MAX
 		   ? 0
 		   : vt_fail(p->fail, -ENAMETOOLONG, "the new path of %s is too long", real);
@@ -228,7 +230,7 @@ static int add_file(struct planner *p, unsigned i)
 {
 	const struct ad_source *s = &p->sources.source[i];
 	const char *directory = p->a->job.conf.directory;
-	bool nvram = strcmp(s->what, "nvram") == 0;
+	bool nvram = strcmp(s->what, AD_NVRAM) == 0;
 	struct stat st;
 	if (lstat(s->path, &st) < 0 && errno == ENOENT &&
 	    nvram) { /* libvirt makes it at the first start */
@@ -393,7 +395,12 @@ void ad_plan_print(const struct adopt *a)
 	printf("%s becomes the unit %s, in the directory %s:\n", c->domain, c->name, c->directory);
 	for (unsigned i = 0; i < a->files.count; i++) {
 		const struct ad_file *f = &a->files.file[i];
-		if (f->copy)
+		if (f->firmware)
+			printf("  copied: %s, the firmware that the VM writes to, which stays "
+			       "there "
+			       "as well\n",
+			       f->from);
+		else if (f->copy)
 			printf("  copied: %s, which is on another file system and stays there; "
 			       "delete it when the VM runs\n",
 			       f->from);

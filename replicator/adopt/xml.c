@@ -11,7 +11,6 @@
 
 /* where libvirt puts it if the definition names no place */
 #define NVRAM_DIR "/var/lib/libvirt/qemu/nvram"
-#define NVRAM "nvram"
 
 static void say(ad_note note, void *ctx, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
@@ -87,15 +86,31 @@ static const char *nvram_path(const xmlNode *nvram)
 	return file[0] ? file : vt_xml_text(nvram);
 }
 
+static bool is_written_loader(const xmlNode *loader)
+{
+	return strcmp(vt_xml_attr(loader, "type"), "pflash") == 0 && vt_xml_text(loader)[0] &&
+	       strcmp(vt_xml_attr(loader, "readonly"), "yes") != 0 &&
+	       strcmp(vt_xml_attr(loader, "stateless"), "yes") != 0;
+}
+
+/* libvirt makes one at the first start, though the definition names none. */
+static bool gets_nvram(const xmlNode *os)
+{
+	const xmlNode *loader = vt_xml_child(os, AD_LOADER);
+	const char *type = vt_xml_attr(loader, "type");
+	if (strcmp(vt_xml_attr(loader, "stateless"), "yes") == 0 || is_written_loader(loader))
+		return false;
+	return type[0] ? strcmp(type, "pflash") == 0
+		       : strcmp(vt_xml_attr(os, "firmware"), "efi") == 0;
+}
+
 static int take_nvram(const xmlNode *os, const char *name, struct ad_sources *out,
 		      struct vt_fail *fail)
 {
 	char usual[sizeof NVRAM_DIR + 300];
-	const xmlNode *nvram = vt_xml_child(os, NVRAM);
+	const xmlNode *nvram = vt_xml_child(os, AD_NVRAM);
 	const char *type = vt_xml_attr(nvram, "type"), *path = nvram ? nvram_path(nvram) : "";
-	bool uefi = nvram || strcmp(vt_xml_attr(os, "firmware"), "efi") == 0 ||
-		    strcmp(vt_xml_attr(vt_xml_child(os, "loader"), "type"), "pflash") == 0;
-	if (!uefi)
+	if (!nvram && !gets_nvram(os))
 		return 0;
 	if (type[0] && strcmp(type, "file") != 0)
 		return vt_fail(fail, -ENOTSUP,
@@ -103,7 +118,7 @@ static int take_nvram(const xmlNode *os, const char *name, struct ad_sources *ou
 			       "change it with virsh edit %s",
 			       type, name);
 	snprintf(usual, sizeof usual, NVRAM_DIR "/%.250s_VARS.fd", name);
-	return add_source(out, NVRAM, path[0] ? path : usual, fail);
+	return add_source(out, AD_NVRAM, path[0] ? path : usual, fail);
 }
 
 int ad_xml_sources(const char *xml, const char *name, struct ad_sources *out, struct vt_fail *fail)
@@ -120,8 +135,11 @@ int ad_xml_sources(const char *xml, const char *name, struct ad_sources *out, st
 			rc = take_disk(n, name, out, fail);
 	if (rc == 0 && out->count == 0)
 		rc = vt_fail(fail, -ENOENT, "the VM has no disk that can be mirrored");
+	const xmlNode *os = vt_xml_child(dom, "os"), *loader = vt_xml_child(os, AD_LOADER);
 	if (rc == 0)
-		rc = take_nvram(vt_xml_child(dom, "os"), name, out, fail);
+		rc = take_nvram(os, name, out, fail);
+	if (rc == 0 && is_written_loader(loader))
+		rc = add_source(out, AD_LOADER, vt_xml_text(loader), fail);
 	xmlFreeDoc(doc);
 	return rc;
 }
@@ -183,16 +201,18 @@ static void rewrite_disk(xmlNode *disk, ad_note note, void *ctx)
 	xmlSetProp(driver, (const xmlChar *)"cache", (const xmlChar *)"none");
 }
 
-static void rewrite_nvram(xmlNode *os, const struct ad_sources *paths, char (*to)[VT_PATH_MAX])
+static void rewrite_firmware(xmlNode *os, const struct ad_sources *paths, char (*to)[VT_PATH_MAX])
 {
-	xmlNode *nvram = vt_xml_child(os, NVRAM);
 	for (unsigned i = 0; i < paths->count; i++) {
-		if (strcmp(paths->source[i].what, NVRAM) != 0 || vt_xml_child(nvram, "source"))
+		const char *what = paths->source[i].what;
+		xmlNode *n = vt_xml_child(os, what);
+		if ((strcmp(what, AD_NVRAM) != 0 && strcmp(what, AD_LOADER) != 0) ||
+		    vt_xml_child(n, "source"))
 			continue;
-		if (!nvram)
-			nvram = xmlNewChild(os, NULL, (const xmlChar *)NVRAM, NULL);
-		xmlNodeSetContent(nvram, NULL);
-		xmlNodeAddContent(nvram, (const xmlChar *)to[i]);
+		if (!n)
+			n = xmlNewChild(os, NULL, (const xmlChar *)what, NULL);
+		xmlNodeSetContent(n, NULL);
+		xmlNodeAddContent(n, (const xmlChar *)to[i]);
 	}
 }
 
@@ -212,7 +232,7 @@ char *ad_xml_rewrite(const char *xml, const struct ad_sources *paths, char (*to)
 		if (is_written(n) && vt_xml_attr(vt_xml_child(n, "source"), "file")[0])
 			rewrite_disk(n, note, ctx);
 	rewrite_sources(dom, paths, to);
-	rewrite_nvram(vt_xml_child(dom, "os"), paths, to);
+	rewrite_firmware(vt_xml_child(dom, "os"), paths, to);
 	if (doc)
 		xmlDocDumpMemory(doc, &text, &len);
 	char *copy = text ? strdup((const char *)text) : NULL;

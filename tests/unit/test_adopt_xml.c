@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Which files belong to a VM that is adopted, and what changes in its definition. */
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "adopt/adopt.h"
@@ -54,6 +55,47 @@ static void finds_the_nvram(void **state)
 					DISK("file", "file='/a/1'", "")),
 				 &s, &fail),
 			 -ENOTSUP);
+}
+
+/* libvirt refuses a definition that has both such a loader and an NVRAM. */
+static void gives_a_stateless_loader_no_nvram(void **state)
+{
+	static char to[AD_SOURCES_MAX][VT_PATH_MAX] = {"/b/1", "/b/vars"};
+	static const char *const os[] = {
+	    " firmware='efi'><loader stateless='yes'/>",
+	    "><loader readonly='yes' type='pflash' stateless='yes'>/f</loader>",
+	    " firmware='efi'><loader type='rom'>/f</loader>",
+	};
+	(void)state;
+	for (size_t i = 0; i < sizeof os / sizeof os[0]; i++) {
+		char xml[512];
+		struct ad_sources s;
+		struct vt_fail fail;
+		snprintf(xml, sizeof xml, DOMAIN("%s", DISK("file", "file='/a/1'", "")), os[i]);
+		assert_int_equal(sources(xml, &s, &fail), 0);
+		assert_int_equal(s.count, 1);
+		char *fresh = ad_xml_rewrite(xml, &s, to, NULL, NULL);
+		assert_null(strstr(fresh, "nvram"));
+		free(fresh);
+	}
+}
+
+/* The guest's variables are in the firmware's own file then. */
+static void takes_a_loader_that_is_written_to(void **state)
+{
+	static char to[AD_SOURCES_MAX][VT_PATH_MAX] = {"/b/1", "/b/f"};
+	const char *xml = DOMAIN("><loader readonly='no' type='pflash'>/a/f</loader>",
+				 DISK("file", "file='/a/1'", ""));
+	struct ad_sources s;
+	struct vt_fail fail;
+	(void)state;
+	assert_int_equal(sources(xml, &s, &fail), 0);
+	assert_int_equal(s.count, 2);
+	assert_string_equal(s.source[1].path, "/a/f");
+	char *fresh = ad_xml_rewrite(xml, &s, to, NULL, NULL);
+	assert_null(strstr(fresh, "nvram"));
+	assert_non_null(strstr(fresh, ">/b/f</loader>"));
+	free(fresh);
 }
 
 static void refuses_what_cannot_be_mirrored(void **state)
@@ -126,6 +168,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(takes_what_is_written_to),
 	    cmocka_unit_test(finds_the_nvram),
+	    cmocka_unit_test(gives_a_stateless_loader_no_nvram),
+	    cmocka_unit_test(takes_a_loader_that_is_written_to),
 	    cmocka_unit_test(refuses_what_cannot_be_mirrored),
 	    cmocka_unit_test(rewrites_paths_and_cache),
 	    cmocka_unit_test(names_what_is_left_behind),
