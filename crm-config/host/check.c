@@ -122,26 +122,33 @@ static void compare_versions(const struct hc_judge *j)
 		cf_say(j->out, CF_OK, "versions are the same on %s", other->host);
 }
 
+/* Advice must outlast a boot. */
+#define SYSCTL_FILE "/etc/sysctl.d/99-vmtwin.conf"
+#define LOAD_MODULE(name) \
+	"`modprobe " name "`, and `echo " name " >/etc/modules-load.d/" name ".conf`"
+
 static void check_fuse(const struct hc_judge *j)
 {
 	const struct hc_system *s = &j->host->system;
 	if (s->fuse_known == HC_NO)
 		cf_say(j->out, CF_ERROR,
-		       "FUSE: the kernel does not support it; `modprobe fuse`, and `echo fuse "
-		       ">/etc/modules-load.d/fuse.conf`");
+		       "FUSE: the kernel does not support it; " LOAD_MODULE("fuse"));
 	else if (s->fuse_error)
 		cf_say(j->out, CF_ERROR, "FUSE: /dev/fuse can't be opened: %s; %s",
 		       strerror(s->fuse_error),
 		       s->fuse_error == ENOENT
-			   ? "`modprobe fuse`, or mknod -m 666 /dev/fuse c 10 229"
+			   ? LOAD_MODULE("fuse") ", or mknod -m 666 /dev/fuse c 10 229"
 			   : "it must be a device that root may read and write");
 	else
 		cf_say(j->out, CF_OK, "FUSE: /dev/fuse opens");
 	if (s->uring_error)
-		cf_say(j->out, CF_ERROR,
-		       "io_uring: %s; vmtwin writes through it: `sysctl -w "
-		       "kernel.io_uring_disabled=0`, and no seccomp filter may forbid it",
-		       strerror(s->uring_error));
+		cf_say(j->out, CF_ERROR, "io_uring: %s; vmtwin writes through it: %s",
+		       strerror(s->uring_error),
+		       s->uring_error == ENOSYS
+			   ? "boot a kernel that has CONFIG_IO_URING, and no seccomp filter may "
+			     "forbid it"
+			   : "`echo kernel.io_uring_disabled=0 >" SYSCTL_FILE
+			     " && sysctl -p " SYSCTL_FILE "`, and no seccomp filter may forbid it");
 }
 
 void hc_check_programs(const struct hc_judge *j)
@@ -225,8 +232,9 @@ void hc_check_boot(const struct hc_judge *j)
 		       "without asking the cluster; `systemctl disable --now libvirt-guests`");
 	if (j->f->host->watchdog[0] && s->watchdog_error)
 		cf_say(j->out, CF_ERROR,
-		       "watchdog = %s of vmtwind.conf: %s; load its driver (`modprobe softdog` "
-		       "where there is no hardware), or remove the line",
+		       "watchdog = %s of vmtwind.conf: %s; remove the line, or load its driver; "
+		       "where "
+		       "there is no hardware: " LOAD_MODULE("softdog"),
 		       j->f->host->watchdog,
 		       s->watchdog_error == ENODEV ? "no watchdog device"
 						   : strerror(s->watchdog_error));

@@ -84,6 +84,12 @@ static void test_kernel(void **state)
 	well(state);
 	host.system.uring_error = EPERM;
 	only(CF_ERROR, "io_uring: Operation not permitted");
+	only(CF_ERROR,
+	     "`echo kernel.io_uring_disabled=0 >/etc/sysctl.d/99-vmtwin.conf && sysctl -p "
+	     "/etc/sysctl.d/99-vmtwin.conf`");
+	well(state);
+	host.system.uring_error = ENOSYS;
+	only(CF_ERROR, "CONFIG_IO_URING");
 }
 
 static void test_clock(void **state)
