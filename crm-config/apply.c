@@ -18,8 +18,11 @@
 #include "crm-config/cib/normal.h"
 #include "crm-config/cib/nvset.h"
 #include "crm-config/cib/owned.h"
+#include "crm-config/cib/read.h"
+#include "crm-config/cluster/check.h"
 #include "crm-config/host/facts.h"
 #include "crm-config/model/selection.h"
+#include "crm-config/trial.h"
 
 #define COROSYNC_CONF "/etc/corosync/corosync.conf"
 #define CHECK_LIMIT_MS 60000
@@ -34,7 +37,9 @@ static const char help[] =
     "does not belong to vmtwin, stay unchanged. The command first shows what it\n"
     "changes, then what Pacemaker will do. With UNIT: only the resources of these\n"
     "units. It can be repeated at any time.\n\n"
-    "A configuration that `vmtwin-config check` finds unsafe is refused.\n\n"
+    "A configuration that `vmtwin-config check` finds unsafe is refused. So is a new\n"
+    "require_ping or witness that does not answer, and a change that would leave a\n"
+    "running VM off.\n\n"
     "  --dry-run             show the changes, but make none\n"
     "  --force               also if the other host has applied a newer unit file\n"
     "  --unit-dir DIR        default " VT_UNIT_DIR "\n"
@@ -53,30 +58,21 @@ struct apply {
 	struct cf_corosync corosync;
 	struct vt_cluster_timing timing; /* of that */
 	xmlDoc *before, *after;
-	char text[TEXT_MAX_BYTES];
+	struct cf_cib cib; /* of before */
+	char text[TEXT_MAX_BYTES], plan_before[TEXT_MAX_BYTES];
 };
 
 static int refuse(const struct apply *a, const char *text)
 {
+	fflush(stdout);
 	vt_command_error(a->cmd, CF_EXIT_BAD, "%s", text);
 	return CF_EXIT_REFUSED;
 }
 
-static bool uses_twin(const xmlDoc *doc)
+static bool uses_twin(const struct cf_cib *cib)
 {
-	const xmlNode *in = cf_section(doc, "resources");
-	for (const xmlNode *n = in ? in->children : NULL; n; n = n->next)
-		if (vt_xml_is(n, "primitive") &&
-		    strcmp(vt_xml_attr(n, "type"), "fence_vmtwin") == 0)
-			return true;
-	return false;
-}
-
-static bool has_fencing(const xmlDoc *doc)
-{
-	const xmlNode *in = cf_section(doc, "resources");
-	for (const xmlNode *n = in ? in->children : NULL; n; n = n->next)
-		if (vt_xml_is(n, "primitive") && strcmp(vt_xml_attr(n, "class"), "stonith") == 0)
+	for (unsigned i = 0; i < cib->devices; i++)
+		if (cib->device[i].vmtwin)
 			return true;
 	return false;
 }
@@ -88,7 +84,7 @@ static int look_at_fencing(struct apply *a, struct vt_fail *fail)
 	bool drbd = false;
 	for (unsigned i = 0; i < a->m.units; i++)
 		drbd |= a->m.unit[i].conf.drbd;
-	if (drbd && uses_twin(a->before))
+	if (drbd && uses_twin(&a->cib))
 		return vt_fail(fail, -EPERM,
 			       "fence_vmtwin is configured, but a unit has storage = drbd. "
 			       "fence_vmtwin relies on leases, which DRBD does not have. Configure "
@@ -100,7 +96,7 @@ static int look_at_fencing(struct apply *a, struct vt_fail *fail)
 	for (int l = 0; l < CF_FENCE_LEVELS; l++)
 		for (int h = 0; h < CF_HOSTS; h++)
 			said |= a->m.site.power[l][h].agent[0] != '\0';
-	if (drbd || said || cf_model_fences_itself(&a->m) || !has_fencing(a->before))
+	if (drbd || said || cf_model_fences_itself(&a->m) || a->cib.devices == 0)
 		return -EPERM;
 	printf("The unit files do not contain any fencing: the configured fence devices stay "
 	       "unchanged.\n");
@@ -131,10 +127,17 @@ static void look_at_corosync(struct apply *a)
 {
 	struct vt_fail fail = {0};
 	if (vt_conf_read(a->corosync_conf, a->text, sizeof a->text, &fail) < 0 ||
-	    cf_corosync_parse(&a->corosync, a->text, a->corosync_conf, &fail) < 0)
+	    cf_corosync_parse(&a->corosync, a->text, a->corosync_conf, &fail) < 0) {
+		a->corosync.node_count = 0;
 		return;
+	}
 	a->timing = cf_corosync_timing(&a->corosync);
 	a->wanted.timing = &a->timing;
+	const struct cf_facts facts = {.corosync = &a->corosync,
+				       .cib = &a->cib,
+				       .unit = &a->m.unit[0].conf,
+				       .units = 1};
+	a->wanted.delay_s = cf_missing_delay_s(&facts);
 }
 
 static int merge(struct apply *a, struct vt_fail *fail)
@@ -257,6 +260,46 @@ static int look_at_age(struct apply *a, struct vt_fail *fail)
 	return rc;
 }
 
+static bool ping_is_in_force(const struct apply *a, const struct cf_unit *u)
+{
+	char id[VT_UNIT_NAME_MAX + 16];
+	snprintf(id, sizeof id, CF_PING, u->conf.name);
+	const xmlNode *ping = cf_find_id(cf_section(a->before, "resources"), id);
+	return strcmp(cf_pair_value(ping, "instance_attributes", "host_list"), u->ping) == 0;
+}
+
+/* That vmtwind.conf can't be read is said by the check. */
+static int try_values(const struct apply *a, struct vt_fail *fail)
+{
+	struct vt_hostconf host;
+	struct vt_fail unread = {0};
+	int rc = 0;
+	for (unsigned i = 0; i < a->m.units && rc == 0; i++)
+		if (a->wanted.unit[i])
+			rc = cf_try_ping(&a->m.site, &a->corosync, &a->m.unit[i],
+					 ping_is_in_force(a, &a->m.unit[i]), fail);
+	bool twin = a->wanted.twin || (a->wanted.site && cf_model_fences_itself(&a->m));
+	if (rc == 0 && twin && vt_hostconf_load(&host, a->host_conf, &unread) == 0)
+		rc = cf_try_witnesses(&host.witness, a->host_conf, a->wanted.twin, fail);
+	return rc;
+}
+
+/* Shows what Pacemaker will do. */
+static int try_plan(struct apply *a, const struct cf_change *c, struct vt_fail *fail)
+{
+	int rc = 0;
+	if (!cf_change_simulate(c->after, a->text, sizeof a->text)) {
+		printf("What Pacemaker will do is unknown, because crm_simulate failed.\n");
+		return 0;
+	}
+	printf("Pacemaker will do this:\n%s", a->text[0] ? a->text : "  nothing\n");
+	if (!a->text[0] || !cf_change_simulate(c->before, a->plan_before, sizeof a->plan_before))
+		return 0;
+	for (unsigned i = 0; i < a->m.units && rc == 0; i++)
+		rc = cf_try_plan(a->plan_before, a->text, a->m.unit[i].conf.name, fail);
+	return rc;
+}
+
 static int put_into_force(struct apply *a, const struct cf_change *c)
 {
 	struct vt_fail fail = {0};
@@ -267,10 +310,8 @@ static int put_into_force(struct apply *a, const struct cf_change *c)
 				"vmtwin-config check above); nothing was changed");
 	if (code != CF_EXIT_OK)
 		return code;
-	if (cf_change_simulate(c, a->text, sizeof a->text))
-		printf("Pacemaker will do this:\n%s", a->text[0] ? a->text : "  nothing\n");
-	else
-		printf("What Pacemaker will do is unknown, because crm_simulate failed.\n");
+	if (try_plan(a, c, &fail) < 0)
+		return refuse(a, fail.text);
 	if (a->dry_run) {
 		puts("Nothing was changed (--dry-run).");
 		return CF_EXIT_OK;
@@ -313,9 +354,10 @@ static int change(struct apply *a)
 	struct vt_fail fail = {0};
 	struct cf_change c = {.dir = ""};
 	a->wanted.others = has_other_nodes(a);
-	a->wanted.twin = uses_twin(a->before);
+	a->wanted.twin = uses_twin(&a->cib);
 	look_at_corosync(a);
-	if (merge(a, &fail) < 0)
+	fflush(stdout);
+	if (merge(a, &fail) < 0 || try_values(a, &fail) < 0)
 		return refuse(a, fail.text);
 	unsigned changes = show_difference(a);
 	if (changes == 0)
@@ -339,8 +381,10 @@ static int apply(struct apply *a, int count, char **names)
 	if (cf_select(&a->m, &a->wanted, a->unit_dir, count, names, &fail) < 0)
 		return vt_command_error(a->cmd, CF_EXIT_BAD, "%s", fail.text);
 	a->before = cf_live_read(&fail);
-	if (!a->before)
+	if (!a->before || cf_cib_read(&a->cib, a->before, "the live CIB", &fail) < 0) {
+		xmlFreeDoc(a->before);
 		return vt_command_error(a->cmd, CF_EXIT_BAD, "%s", fail.text);
+	}
 	int code = cf_live_schema(a->before, &fail) < 0 || look_at_fencing(a, &fail) < 0 ||
 			   look_at_storage(a, &fail) < 0
 		       ? refuse(a, fail.text)

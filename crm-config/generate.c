@@ -78,6 +78,17 @@ static int print_drbd(const struct request *q, const struct cf_model *m,
 	return CF_EXIT_OK;
 }
 
+static void tell_mistakes(const struct cf_model *m, const struct cf_wanted *wanted)
+{
+	char word[CF_ADDRESS_MAX];
+	for (unsigned i = 0; i < m->units; i++) {
+		const char *mistake = cf_ping_mistake(m->unit[i].ping, word);
+		if (wanted->unit[i] && mistake)
+			fprintf(stderr, "warning  unit %s: require_ping: '%s' %s\n",
+				m->unit[i].conf.name, word, mistake);
+	}
+}
+
 static int print_cluster(const struct request *q, const struct cf_model *m,
 			 const struct cf_wanted *wanted)
 {
@@ -94,6 +105,7 @@ static int print_cluster(const struct request *q, const struct cf_model *m,
 		vt_command_error(q->cmd, CF_EXIT_BAD, "%s", fail.text);
 		return CF_EXIT_REFUSED;
 	}
+	tell_mistakes(m, wanted);
 	if (strcmp(q->format, "pcs") == 0)
 		cf_emit_pcs(stdout, doc);
 	else if (strcmp(q->format, "crm") == 0)

@@ -253,7 +253,7 @@ static const char *in_the_way(const struct cf_change *c, const xmlDoc *before, c
 		return "something else in the configuration refers to its resources (a constraint "
 		       "with sets, or a tag; see crm_verify's output above): remove them there "
 		       "first";
-	if (!cf_change_simulate(c, plan, sizeof plan))
+	if (!cf_change_simulate(c->after, plan, sizeof plan))
 		return "it is unknown what Pacemaker would do (to see why: crm_simulate "
 		       "--live-check), so a host may be waiting for its fencing";
 	if (strstr(plan, "* Fence "))

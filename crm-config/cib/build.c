@@ -271,6 +271,13 @@ static void build_site(xmlNode *config, xmlNode *resources, xmlNode *constraints
 			 may_weigh_the_same(m) ? PRIORITY_DELAY_LONG : PRIORITY_DELAY);
 }
 
+static void delay_only(xmlNode *config, uint32_t delay_s)
+{
+	char text[24];
+	snprintf(text, sizeof text, "%us", delay_s);
+	property(config, "priority-fencing-delay", text);
+}
+
 /* ---- a unit ---------------------------------------------------------------------------------- */
 
 static xmlNode *clone_of(xmlNode *resources, const char *id, bool promotable)
@@ -568,6 +575,8 @@ xmlDoc *cf_cib_build(const struct cf_model *m, const struct cf_wanted *wanted)
 	add(root, "status");
 	if (wanted->site)
 		build_site(config, resources, constraints, topology, m, wanted);
+	else if (wanted->delay_s)
+		delay_only(config, wanted->delay_s);
 	for (unsigned i = 0; i < m->units; i++)
 		if (wanted->unit[i])
 			build_unit(resources, constraints, m, wanted, &m->unit[i]);

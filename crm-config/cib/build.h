@@ -28,6 +28,8 @@ struct cf_wanted {
 	/* what corosync works with, if that is slower than the unit files say; NULL: not known */
 	const struct vt_cluster_timing *timing;
 	bool twin; /* fence_vmtwin is configured, whoever did it */
+	/* without site: the priority-fencing-delay that the cluster's own devices lack; 0: none */
+	uint32_t delay_s;
 };
 
 /* A whole CIB (cib/configuration/...), to be freed by xmlFreeDoc; NULL: out of memory. */

@@ -205,10 +205,10 @@ int cf_change_verify(const struct cf_change *c, const xmlDoc *doc, struct vt_fai
 		       "above); nothing was changed");
 }
 
-bool cf_change_simulate(const struct cf_change *c, char *out, size_t cap)
+bool cf_change_simulate(const char *file, char *out, size_t cap)
 {
 	bool known = false;
-	const char *const args[] = {"--simulate", "--xml-file", c->after, NULL};
+	const char *const args[] = {"--simulate", "--xml-file", file, NULL};
 	char *text = calloc(1, CF_CIB_BYTES_MAX);
 	out[0] = '\0';
 	if (text &&

@@ -28,9 +28,9 @@ int cf_change_begin(struct cf_change *c, const xmlDoc *before, const xmlDoc *aft
 /* crm_verify finds nothing wrong with that configuration (of after, or of before), all hosts being
  * well; else it tells, -EINVAL and fail. */
 int cf_change_verify(const struct cf_change *c, const xmlDoc *doc, struct vt_fail *fail);
-/* What Pacemaker would do then: crm_simulate's summary, one action a line, into out; "": nothing.
- * False: it can't be foretold. */
-bool cf_change_simulate(const struct cf_change *c, char *out, size_t cap);
+/* What Pacemaker would do with before or after of a change: crm_simulate's summary, one action a
+ * line, into out; "": nothing. False: it can't be foretold. */
+bool cf_change_simulate(const char *file, char *out, size_t cap);
 /* The difference goes into the live CIB, at once or not at all; looked at before and after.
  * -EAGAIN: it is not before any more. */
 int cf_change_apply(const struct cf_change *c, const xmlDoc *before, const xmlDoc *after,

@@ -496,14 +496,19 @@ static void read_configuration(struct reader *r, const xmlNode *conf)
 	read_each(r, vt_xml_child(conf, "fencing-topology"), "fencing-level", read_level);
 }
 
-int cf_cib_parse(struct cf_cib *cib, const char *text, const char *source, struct vt_fail *fail)
+int cf_cib_read(struct cf_cib *cib, const xmlDoc *doc, const char *source, struct vt_fail *fail)
 {
 	struct reader r = {.cib = cib, .source = source, .fail = fail};
 	cf_cib_init(cib);
-	xmlDoc *doc = cf_tree_parse(text, source, fail);
-	if (!doc)
-		return -EINVAL;
-	read_configuration(&r, vt_xml_child(xmlDocGetRootElement(doc), "configuration"));
-	xmlFreeDoc(doc);
+	read_configuration(&r, cf_configuration(doc));
 	return r.rc;
+}
+
+int cf_cib_parse(struct cf_cib *cib, const char *text, const char *source, struct vt_fail *fail)
+{
+	cf_cib_init(cib);
+	xmlDoc *doc = cf_tree_parse(text, source, fail);
+	int rc = doc ? cf_cib_read(cib, doc, source, fail) : -EINVAL;
+	xmlFreeDoc(doc);
+	return rc;
 }

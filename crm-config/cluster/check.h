@@ -44,5 +44,8 @@ struct cf_facts {
 
 /* out is overwritten. */
 void cf_check(const struct cf_facts *f, struct cf_findings *out);
+/* The priority-fencing-delay without which the hosts of the first unit would fence each other; 0:
+ * something else decides which one is first. Of the facts it needs corosync, cib and that unit. */
+uint32_t cf_missing_delay_s(const struct cf_facts *f);
 
 #endif

@@ -419,6 +419,20 @@ static void check_duel(const struct cf_facts *f, const struct vt_unitconf *u,
 		       u->hosts[0], a, u->hosts[1], b);
 }
 
+uint32_t cf_missing_delay_s(const struct cf_facts *f)
+{
+	uint32_t base[2], span[2];
+	bool any[2];
+	if (!f->cib->stonith_enabled || f->cib->priority_delay_ms > 0 ||
+	    !cf_corosync_both_quorate(f->corosync))
+		return 0;
+	for (int i = 0; i < 2; i++)
+		power_delay(f, f->unit[0].hosts[i], &base[i], &span[i], &any[i]);
+	if (!any[0] || !any[1] || base[0] != base[1] || span[0] > 0 || span[1] > 0)
+		return 0;
+	return base[0] > 1000 ? (2 * base[0] + 999) / 1000 : 2;
+}
+
 void cf_check_fencing(const struct cf_facts *f, struct cf_findings *out)
 {
 	check_policy(f, out);

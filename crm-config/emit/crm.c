@@ -138,20 +138,28 @@ static void put_properties(FILE *out, const xmlNode *config)
 	fputc('\n', out);
 }
 
-static bool is_ascii(const char *text)
+/* NULL, or what crm does to the value. It writes a value out and reads it again, and escapes
+ * quotes for that but no backslashes: no spelling helps. */
+static const char *damage_to(const char *text)
 {
-	while (*text && !(*text & 0x80))
-		text++;
-	return *text == '\0';
+	for (; *text; text++) {
+		if (*text & 0x80)
+			return "damages characters that are not ASCII: it would write &#...; "
+			       "instead "
+			       "of them";
+		if (*text == '\\' && (!text[1] || text[1] == '"'))
+			return "can't read a backslash at the end of a value or before a quotation "
+			       "mark";
+	}
+	return NULL;
 }
 
 /* The first nvpair below n that crm would spoil, or NULL. */
-static const xmlNode *beyond_ascii(const xmlNode *n)
+static const xmlNode *damaged(const xmlNode *n)
 {
 	for (const xmlNode *c = n ? n->children : NULL; c; c = c->next) {
-		const xmlNode *found = vt_xml_is(c, "nvpair") && !is_ascii(vt_xml_attr(c, "value"))
-					   ? c
-					   : beyond_ascii(c);
+		const xmlNode *found =
+		    vt_xml_is(c, "nvpair") && damage_to(vt_xml_attr(c, "value")) ? c : damaged(c);
 		if (found)
 			return found;
 	}
@@ -160,15 +168,14 @@ static const xmlNode *beyond_ascii(const xmlNode *n)
 
 int cf_crm_can(const xmlDoc *doc, struct vt_fail *fail)
 {
-	const xmlNode *n = beyond_ascii(cf_configuration(doc));
+	const xmlNode *n = damaged(cf_configuration(doc));
 	if (!n)
 		return 0;
 	return vt_fail(fail, -ENOTSUP,
-		       "%s = '%s' of resource %s: crm (crmsh) damages characters that are not "
-		       "ASCII: it would write &#...; instead of them; use vmtwin-config apply, or "
-		       "the formats pcs or cib",
+		       "%s = '%s' of resource %s: crm (crmsh) %s; use vmtwin-config apply, or the "
+		       "formats pcs or cib",
 		       vt_xml_attr(n, "name"), vt_xml_attr(n, "value"),
-		       vt_xml_attr(n->parent->parent, "id"));
+		       vt_xml_attr(n->parent->parent, "id"), damage_to(vt_xml_attr(n, "value")));
 }
 
 void cf_emit_crm(FILE *out, const xmlDoc *doc)

@@ -14,13 +14,13 @@
 #define NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-"
 
 /* The next word as a shell has it: quotes around it, or around what follows its '=', are no part of
- * it, and may have blanks between them. So are commas or semicolons behind it. *quoted: there were
- * quotes. False: it is too long. */
+ * it, and may have blanks between them. Commas and semicolons around it, outside of quotes,
+ * only separate. *quoted: there were quotes. False: it is too long. */
 static bool shell_word(const char **at, char *out, size_t cap, bool *quoted)
 {
-	size_t n = 0;
+	size_t n = 0, kept = 0;
 	*quoted = false;
-	*at += strspn(*at, " \t");
+	*at += strspn(*at, " \t,;");
 	for (bool opens = true; **at && !strchr(" \t", **at); (*at)++) {
 		const char *end = opens ? vt_conf_quote_end(*at) : NULL;
 		size_t more = end ? (size_t)(end - *at) - 1 : 1;
@@ -31,8 +31,9 @@ static bool shell_word(const char **at, char *out, size_t cap, bool *quoted)
 		opens = **at == '=';
 		*at = end ? end : *at;
 		*quoted |= end != NULL;
+		kept = end ? n : kept;
 	}
-	while (n > 0 && strchr(",;", out[n - 1]))
+	while (n > kept && strchr(",;", out[n - 1]))
 		n--;
 	out[n] = '\0';
 	return true;
@@ -68,7 +69,7 @@ static int look_at_value(const struct cf_option *o, bool quoted, struct vt_fail 
 	if (!o->value[0])
 		return vt_fail(fail, -EINVAL, "%s has no value; give one, or leave the option out",
 			       o->name);
-	if (has_print_quotes(o->value))
+	if (!quoted && has_print_quotes(o->value))
 		return vt_fail(fail, -EINVAL,
 			       "the value of %s begins with a typographic quotation mark, which "
 			       "would become part of the value; type \" or leave it out",
@@ -150,7 +151,7 @@ int cf_power_parse(struct cf_power *p, const char *value, const char *host, stru
 	for (;;) {
 		if (!shell_word(&at, text, sizeof text, &quoted))
 			return vt_fail(fail, -EINVAL, "an option is too long");
-		if (!text[0])
+		if (!text[0] && !quoted)
 			return is_for_its_host(p, host, fail);
 		int rc = add_option(p, text, quoted, fail);
 		if (rc < 0)

@@ -276,43 +276,19 @@ static int set_window(struct cf_model_reader *r, const char *key, const char *va
 	return put(r, r->unit->restart_window, sizeof r->unit->restart_window, key, value);
 }
 
-/* ocf:pacemaker:ping tries each address so often, a second and a tenth at least each time, and has
- * that long for all. */
-#define PING_TRIES 3
-#define PING_LEAST_MS 1100
-#define PING_LIMIT_MS 60000
-
-static int pings_fit(struct cf_model_reader *r, const char *key, const char *value, unsigned count)
-{
-	unsigned ms = count * PING_TRIES * PING_LEAST_MS;
-	if (ms <= PING_LIMIT_MS)
-		return 0;
-	return vt_fail(r->fail, -EINVAL,
-		       "%s:%u: %s = '%.80s...': %u addresses x %d tries x %.1f s = %.1f s when "
-		       "none answers, but the operation has %d s: it would fail instead of "
-		       "reporting; give at most %d addresses",
-		       r->path, r->line, key, value, count, PING_TRIES, PING_LEAST_MS / 1000.0,
-		       ms / 1000.0, PING_LIMIT_MS / 1000,
-		       PING_LIMIT_MS / PING_TRIES / PING_LEAST_MS);
-}
-
 static int set_ping(struct cf_model_reader *r, const char *key, const char *value)
 {
 	char address[CF_ADDRESS_MAX];
-	unsigned count = 0;
+	struct vt_fail why = {0};
 	if (strcmp(value, "none") == 0)
 		return 0;
-	for (const char *at = value; at[strspn(at, " \t")]; count++) {
+	for (const char *at = value; at[strspn(at, " \t")];)
 		if (!word(&at, address, sizeof address) || !is_host(address))
 			return bad(r, key, value,
 				   "must be addresses or names, separated by spaces, or none");
-		if (vt_address_fault(address))
-			return vt_fail(r->fail, -EINVAL,
-				       "%s:%u: %s: '%s' %s: it says nothing about the network",
-				       r->path, r->line, key, address, vt_address_fault(address));
-	}
-	int rc = pings_fit(r, key, value, count);
-	return rc < 0 ? rc : put(r, r->unit->ping, sizeof r->unit->ping, key, value);
+	if (cf_ping_fits(value, &why) < 0)
+		return vt_fail(r->fail, -EINVAL, "%s:%u: %s", r->path, r->line, why.text);
+	return put(r, r->unit->ping, sizeof r->unit->ping, key, value);
 }
 
 /* One name for one device: no zeros before the number. */

@@ -95,6 +95,15 @@ int cf_power_parse(struct cf_power *p, const char *value, const char *host, stru
 int cf_model_powers_fit(const struct cf_site *site, struct vt_fail *fail);
 /* The value of the option name, NULL: not given. */
 const char *cf_power_option(const struct cf_power *p, const char *name);
+/* The next word of a require_ping. False: there is none. */
+bool cf_ping_next(const char **at, char word[CF_ADDRESS_MAX]);
+/* NULL: ping can take the word for an address or a name. Else why not: "is ...". */
+const char *cf_ping_fault(const char *word);
+/* The same of the first such word of a list. */
+const char *cf_ping_mistake(const char *list, char word[CF_ADDRESS_MAX]);
+/* The list can work: one usable word is enough for that, so a mistake beside it does not keep the
+ * file from being read. Else -EINVAL, and fail says why. */
+int cf_ping_fits(const char *list, struct vt_fail *fail);
 /* The VM of u is to be started after that of unit name. */
 bool cf_unit_starts_after(const struct cf_unit *u, const char *name);
 /* May be the name of a unit in a cluster. Else -EINVAL, and fail says why. */

@@ -50,7 +50,8 @@ The unit files (*vmtwin-unit*(5)) contain everything that is needed. You do not 
 - The cluster properties that fencing needs.
 
 Timeouts are calculated. *generate* refuses hosts that cannot be fenced. It also refuses times that do not fit each other (lease, token,
-link), and shows the sum. *crm* damages values that are not ASCII, so the format *crm* is refused for them.
+link), and shows the sum. *crm* damages values that are not ASCII, and cannot read a backslash at the end of a value or before a
+quotation mark. The format *crm* is refused for such values.
 
 ## apply
 
@@ -58,7 +59,18 @@ link), and shows the sum. *crm* damages values that are not ASCII, so the format
 difference, and what Pacemaker will do about it. Then it changes all differences in one step, and nothing else. If you run it again,
 there is nothing to change. A VM is restarted only if a change concerns it.
 
-Before anything is changed, *crm_verify*(8) and *check* examine the result. An unsafe result is refused.
+Before anything is changed, *crm_verify*(8) and *check* examine the result. An unsafe result is refused. What can stop a VM is tried
+first, also with *--dry-run*:
+
+- Each address of *require_ping* is pinged. At least one must answer that is not an address of the two hosts.
+- If *fence_vmtwin*(8) is used, the witnesses of *vmtwind.conf*(5) must answer.
+- Pacemaker's plan for the change must not stop a VM without starting it again.
+
+A new value that fails is refused. For a value that is in force already there is a warning. The trials are made from this host only, so
+run *apply --dry-run* on the other host first if its network differs.
+
+If the unit files name no fence devices, the cluster's own devices stay unchanged. If both hosts would then fence each other at the same
+moment, *apply* sets priority-fencing-delay: 2 s, or twice the devices' own delay if that is longer.
 
 Both hosts need the same unit files. *apply* notes in the cluster which host has applied which file, in the description of the clone
 UNIT-mirror. If the other host has applied another file after this host's file was last changed, *apply* refuses, because it would undo

@@ -222,7 +222,8 @@ must be the same there.
 *fence.*_HOST_ \*
 	How that host is switched off: an agent and its options, as in *pcs stonith create*. Example: fence_ipmilan ip=10.0.0.101
 	username=admin password_script=/etc/vmtwin/ipmi-host1 lanplus=1. Separate the options with spaces. A value that contains a space
-	must be in quotes (plug="Outlet 3").
+	must be in quotes (plug="Outlet 3"). A ',' or ';' behind a value is ignored. Within quotes each character counts, but a tab
+	becomes a space.
 
 	A password itself is refused, because everybody on the hosts could read it in the CIB. A cluster without any way to fence is
 	refused, unless all units have *allow_unfenced*.
@@ -274,6 +275,9 @@ must be the same there.
 	Up to 18 addresses, separated by spaces. Names are possible too, but need a name server. The VM runs only on a host from which
 	at least one of them answers. If none answers on either host, the VM is stopped on both. A host that has not tried yet may run
 	the VM. Default: none.
+
+	*vmtwin-config apply* pings a new list first, and refuses it if nothing answers. The two hosts' own addresses do not count.
+	Words such as None or no, and malformed addresses such as 192.0.2.256 or ping:192.0.2.1, are refused.
 
 *storage*
 	vmtwin: vmtwin's mirror. drbd: block replication by DRBD instead, with *drbd_device* (/dev/drbd0) and *drbd_disk* (the local

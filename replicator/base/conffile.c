@@ -57,11 +57,16 @@ static char *comment_of(char *value, enum vt_conf_kind kind)
 	return at;
 }
 
-/* Other blanks become plain ones; in a list commas do too, and several are one. */
+/* Other blanks become plain ones, but not in a word's quotes; in a list commas do too, and several
+ * are one. */
 static void plain_blanks(char *value, bool list)
 {
 	char *to = value, last = '\0';
 	while (*value) {
+		const char *quote =
+		    !list && (last == ' ' || last == '=') ? vt_conf_quote_end(value) : NULL;
+		for (; quote && value < quote; value++)
+			*to++ = *value == '\t' ? ' ' : *value; /* a CIB can't hold a tab */
 		size_t blank = list && *value == ',' ? 1 : vt_text_blank(value);
 		if (!list || !blank || last != ' ')
 			*to++ = last = blank ? ' ' : *value;

@@ -1,42 +1,6 @@
 # shellcheck shell=bash disable=SC2034,SC2119,SC2120,SC2154 # variables of run.sh
 # SPDX-License-Identifier: GPL-2.0-or-later
-# vmtwin-config apply and remove on a CIB in a file. Sourced by run.sh. On a cluster that runs: tests/lab/t_config.sh.
-
-cib=$work/apply.xml
-live() { # an empty cluster of two hosts that are there
-	empty "$cib"
-	sed -i 's|<cib |<cib have-quorum="1" |; s|<status/>|<status>'"$(online 1)$(online 2)"'</status>|' "$cib"
-}
-apply() { CIB_file=$cib $config apply --unit-dir "$units" --corosync-conf "$work/corosync" --host-conf "$work/vmtwind" "$@" 2>&1; }
-unit_files() { # CASE: those of a case, and the cluster's files that belong to them
-	rm -rf "$units"
-	cp -r "$here/cases/$1/units" "$units"
-	$config generate corosync --unit-dir "$units" >"$work/corosync"
-	$config generate vmtwind --unit-dir "$units" >"$work/vmtwind"
-}
-in_force() { # CASE: its units are in the cluster
-	unit_files "$1"
-	live
-	apply >/dev/null
-}
-# Things of an administrator's.
-add() { CIB_file=$cib cibadmin --create --scope "$1" --xml-text "$2"; } # SCOPE XML
-dummy() { # ID [OP...]
-	local id=$1
-	shift
-	add resources "<primitive id=\"$id\" class=\"ocf\" provider=\"pacemaker\" type=\"Dummy\"><operations><op id=\"$id-m\" name=\"monitor\" interval=\"10s\" timeout=\"20s\"/>$*</operations></primitive>"
-}
-set_key() { sed -i "/^$2 *=/d" "$units/$1.conf"; echo "$2 = $3" >>"$units/$1.conf"; } # UNIT KEY VALUE
-
-# Only these lines differ: "+ ..." and "- ...".
-differs_by() { # NAME LINE...
-	local name=$1
-	shift
-	if diff <(grep "^[+-] " <<<"$said" | LC_ALL=C sort) <(printf "%s\n" "$@" | LC_ALL=C sort) >"$work/diff"; then pass; else fail "$name: $(cat "$work/diff")"; fi
-}
-said_line() { [[ $said == *"$1"* ]]; } # TEXT
-untouched() { if cmp -s "$cib" "$work/kept.xml"; then pass; else fail "$1: the CIB has changed"; fi; }
-keep() { cp "$cib" "$work/kept.xml"; }
+# vmtwin-config apply and remove on a CIB in a file. Sourced by run.sh, after live.sh. On a cluster that runs: tests/lab/t_config.sh.
 
 # ---- into an empty cluster, and again --------------------------------------------------------------------------
 for case in levels tuned two-units witness unfenced power-and-ping; do
@@ -170,7 +134,6 @@ lost='<node_state id="2" uname="host2" in_ccm="false" crmd="offline" join="down"
 op_of() { # RESOURCE OPERATION CODE: of host1's history
 	echo "<lrm id=\"1\"><lrm_resources><lrm_resource id=\"$1\" class=\"ocf\" provider=\"vmtwin\" type=\"vm\"><lrm_rsc_op id=\"$1_last_0\" operation_key=\"$1_$2_0\" operation=\"$2\" crm_feature_set=\"3.16.1\" transition-key=\"1:1:0:00000000-0000-0000-0000-000000000000\" transition-magic=\"0:$3;1:1:0:00000000-0000-0000-0000-000000000000\" on_node=\"host1\" call-id=\"1\" rc-code=\"$3\" op-status=\"0\" interval=\"0\"/></lrm_resource></lrm_resources></lrm>"
 }
-removes() { CIB_file=$cib $config remove "$@" 2>&1; }
 for trouble in lost unseen failed-stop; do
 	in_force two-units
 	case $trouble in
