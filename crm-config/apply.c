@@ -140,12 +140,25 @@ static void look_at_corosync(struct apply *a)
 	a->wanted.delay_s = cf_missing_delay_s(&facts);
 }
 
+static int follow(struct apply *a, struct vt_fail *fail)
+{
+	char id[CF_UNITS_MAX][VT_UNIT_NAME_MAX + 32];
+	const char *copies[CF_UNITS_MAX + 1] = {NULL};
+	for (unsigned i = 0, count = 0; i < a->m.units; i++) {
+		const struct vt_unitconf *u = &a->m.unit[i].conf;
+		snprintf(id[i], sizeof id[i], "%s-%s-clone", u->name, u->drbd ? "drbd" : "mirror");
+		if (a->wanted.unit[i])
+			copies[count++] = id[i];
+	}
+	return cf_follow(a->after, copies, fail);
+}
+
 static int merge(struct apply *a, struct vt_fail *fail)
 {
 	struct cf_owned owned;
 	for (unsigned i = 0; i < a->m.units; i++)
-		a->wanted.there[i] = cf_child_of_id(cf_section(a->before, "resources"), "primitive",
-						    a->m.unit[i].conf.name);
+		a->wanted.there[i] =
+		    cf_resource_of_id(cf_section(a->before, "resources"), a->m.unit[i].conf.name);
 	xmlDoc *wanted = cf_cib_build(&a->m, &a->wanted);
 	int rc = cf_owned_init(&owned, a->m.units) && wanted
 		     ? 0
@@ -158,6 +171,8 @@ static int merge(struct apply *a, struct vt_fail *fail)
 		rc = vt_fail(fail, -ENOMEM, "out of memory; nothing was changed");
 	if (rc == 0)
 		rc = cf_merge(a->after, wanted, owned.id, fail);
+	if (rc == 0)
+		rc = follow(a, fail);
 	if (rc == 0)
 		cf_tell_ruled(stderr, a->after, wanted);
 	cf_owned_free(&owned);

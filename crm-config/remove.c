@@ -25,7 +25,8 @@ static const char help[] =
     "Removes a unit from the running cluster: shuts its VM down, stops its mirror on\n"
     "both hosts, and deletes their resources and constraints. The data, the unit file\n"
     "and the libvirt domain stay. If the VM does not stop within 10 minutes, nothing\n"
-    "is deleted. Fence devices stay, because they belong to the hosts.\n\n"
+    "is deleted. Fence devices stay, because they belong to the hosts. Your other\n"
+    "resources stay too; the unit leaves their groups, sets and tags.\n\n"
     "  --dry-run   show what would be deleted, but change nothing\n\n"
     "Exit codes: 0 done; 1 refused: the VM does not stop, or the cluster does not\n"
     "accept the change; 2 wrong usage, no such unit.\n";
@@ -39,8 +40,7 @@ struct removal {
 
 static bool resource_is_there(const xmlDoc *doc, const char *id)
 {
-	const xmlNode *in = cf_section(doc, "resources");
-	return cf_child_of_id(in, "clone", id) || cf_child_of_id(in, "primitive", id);
+	return cf_resource_of_id(cf_section(doc, "resources"), id);
 }
 
 static int set_meta(const struct removal *r, const char *id, const char *name, const char *value)
@@ -171,6 +171,22 @@ static void keep_promoted_only(const char *clone)
 		settle();
 }
 
+/* What follows the unit's copy, an address for example, must not stop with it. If that fails, it
+ * is only off until the unit is gone. */
+static void let_followers_go(const struct removal *r)
+{
+	struct vt_fail fail = {0};
+	struct cf_change c = {.dir = ""};
+	xmlDoc *before = cf_live_read(&fail), *after = before ? xmlCopyDoc(before, 1) : NULL;
+	if (after && cf_follow_no_more(after, r->owned.id) &&
+	    cf_change_begin(&c, before, after, &fail) == 0) {
+		cf_change_apply(&c, before, after, &fail);
+		cf_change_end(&c);
+	}
+	xmlFreeDoc(after);
+	xmlFreeDoc(before);
+}
+
 /* The VM; then the secondary, then the primary: the host that had the VM is the last one, and keeps
  * the good copy. */
 static int stop_all(const struct removal *r, const xmlDoc *doc)
@@ -185,6 +201,7 @@ static int stop_all(const struct removal *r, const xmlDoc *doc)
 		if (!runs_nowhere(r->unit))
 			return still_runs(r, r->unit);
 	}
+	let_followers_go(r);
 	for (const char *const *id = r->owned.id; *id; id++)
 		if (cf_child_of_id(cf_section(doc, "resources"), "clone", *id))
 			keep_promoted_only(*id);
@@ -250,9 +267,8 @@ static const char *in_the_way(const struct cf_change *c, const xmlDoc *before, c
 		return "Pacemaker finds errors in the present configuration (see crm_verify's "
 		       "output above): correct these first";
 	if (fail.code)
-		return "something else in the configuration refers to its resources (a constraint "
-		       "with sets, or a tag; see crm_verify's output above): remove them there "
-		       "first";
+		return "something else in the configuration refers to its resources (by an id-ref; "
+		       "see crm_verify's output above): remove that first";
 	if (!cf_change_simulate(c->after, plan, sizeof plan))
 		return "it is unknown what Pacemaker would do (to see why: crm_simulate "
 		       "--live-check), so a host may be waiting for its fencing";

@@ -19,6 +19,7 @@
 #define CF_LOCATIONS_MAX 512
 #define CF_RESOURCES_MAX 128
 #define CF_AWAY_MAX 32
+#define CF_SNAGS_MAX 256
 #define CF_SCORE_INFINITY 1000000
 /* What is asked of times, by who makes a CIB and by who checks one. A fence device's timeout must
  * be longer by that than what the fencing takes; and of a promotion's timeout the mirror agent
@@ -81,6 +82,23 @@ struct cf_resource {
 	char stop_on_fail[CF_ID_MAX], demote_on_fail[CF_ID_MAX];
 };
 
+/* An arrangement of groups and constraints that would leave a VM off. What the VM needs may be
+ * several constraints away from it. */
+enum cf_snag_kind {
+	CF_SNAG_LOOSE, /* it needs other, which does not follow its copy; rsc: that, or its group */
+	CF_SNAG_OTHER_COPY, /* it needs the promoted clone rsc, which its copy does not follow */
+	CF_SNAG_BANNED,	    /* by keeps rsc off the host other */
+	CF_SNAG_APART,	    /* by keeps rsc off the host that runs other */
+	CF_SNAG_DISABLED,   /* it needs rsc */
+	CF_SNAG_CIRCLE,	    /* by starts rsc after other, which waits for rsc */
+};
+
+struct cf_snag {
+	enum cf_snag_kind kind;
+	unsigned vm; /* its place among the resources */
+	char by[CF_ID_MAX], rsc[CF_ID_MAX], other[CF_ID_MAX];
+};
+
 /* A host that an operator has taken out. Others are not kept. */
 struct cf_away {
 	char name[CF_ID_MAX];
@@ -131,6 +149,9 @@ struct cf_cib {
 	struct cf_location location[CF_LOCATIONS_MAX];
 	struct cf_resource resource[CF_RESOURCES_MAX];
 	struct cf_away away[CF_AWAY_MAX];
+	unsigned snags;
+	bool more_snags; /* there are, or may be, more than these */
+	struct cf_snag snag[CF_SNAGS_MAX];
 	unsigned others; /* primitives that are neither vmtwin's nor fence devices; DRBD's too */
 	char other[CF_ID_MAX];	       /* the first of them */
 	int other_priority;	       /* the highest of theirs; at least 0 */

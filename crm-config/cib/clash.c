@@ -13,7 +13,7 @@ static const char *const subject[] = {"class", "rsc", "with-rsc", "first", "then
 static bool is_version_of(const xmlNode *n, const xmlNode *wanted)
 {
 	if (!xmlStrEqual(n->name, wanted->name) || !n->parent ||
-	    !xmlStrEqual(n->parent->name, wanted->parent->name))
+	    !xmlStrEqual(cf_section_of(n)->name, wanted->parent->name))
 		return false;
 	for (size_t i = 0; i < sizeof subject / sizeof subject[0]; i++)
 		if (strcmp(vt_xml_attr(n, subject[i]), vt_xml_attr(wanted, subject[i])) != 0)
@@ -24,7 +24,10 @@ static bool is_version_of(const xmlNode *n, const xmlNode *wanted)
 
 xmlNode *cf_counterpart(const xmlNode *section, const xmlNode *wanted)
 {
-	xmlNode *n = cf_child_of_id(section, (const char *)wanted->name, vt_xml_attr(wanted, "id"));
+	const char *id = vt_xml_attr(wanted, "id");
+	xmlNode *n = vt_xml_is(wanted, "primitive")
+			 ? cf_resource_of_id(section, id)
+			 : cf_child_of_id(section, (const char *)wanted->name, id);
 	return n && is_version_of(n, wanted) ? n : NULL;
 }
 
@@ -62,11 +65,7 @@ static int look(const xmlDoc *current, const xmlNode *wanted, struct vt_fail *fa
 /* One that is there already, under whatever id, needs none. */
 static bool is_there(const xmlNode *in, const xmlNode *wanted)
 {
-	for (const xmlNode *n = in ? in->children : NULL; n; n = n->next)
-		if (n->type == XML_ELEMENT_NODE && xmlStrEqual(n->name, wanted->name) &&
-		    cf_merge_same(n, wanted))
-			return true;
-	return false;
+	return in && cf_find_same(in, wanted);
 }
 
 int cf_clash(const xmlDoc *current, const xmlDoc *wanted, struct vt_fail *fail)

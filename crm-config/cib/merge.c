@@ -10,14 +10,6 @@
 #include "crm-config/cib/normal.h"
 #include "crm-config/cib/nvset.h"
 
-static bool names(const char *const *list, const char *id)
-{
-	for (; *list; list++)
-		if (strcmp(*list, id) == 0)
-			return true;
-	return false;
-}
-
 /* cib/configuration/NAME, made if it is not there. */
 static xmlNode *section(xmlDoc *doc, const char *name)
 {
@@ -26,15 +18,6 @@ static xmlNode *section(xmlDoc *doc, const char *name)
 }
 
 /* ---- constraints, levels, properties --------------------------------------------------------- */
-
-static bool about(const xmlNode *n, const char *const *ids)
-{
-	static const char *const attributes[] = {"rsc", "with-rsc", "first", "then"};
-	for (size_t i = 0; i < sizeof attributes / sizeof attributes[0]; i++)
-		if (names(ids, vt_xml_attr(n, attributes[i])))
-			return true;
-	return false;
-}
 
 /* clone is that of what keeps the copies of the VM vm_id. */
 static bool is_copier_of(const char *clone, const char *vm_id)
@@ -52,15 +35,16 @@ static bool is_ours(const xmlNode *n, const char *const *owned)
 	const char *rsc = vt_xml_attr(n, "rsc");
 	char id[512];
 	if (vt_xml_is(n, "rsc_colocation"))
-		return names(owned, rsc) && names(owned, vt_xml_attr(n, "with-rsc")) &&
+		return cf_is_among(owned, rsc) && cf_is_among(owned, vt_xml_attr(n, "with-rsc")) &&
 		       is_copier_of(vt_xml_attr(n, "with-rsc"), rsc);
 	if (vt_xml_is(n, "rsc_order")) {
 		const char *first = vt_xml_attr(n, "first"), *then = vt_xml_attr(n, "then");
 		snprintf(id, sizeof id, CF_START_AFTER, first, then);
-		return names(owned, then) && ((names(owned, first) && is_copier_of(first, then)) ||
-					      strcmp(id, vt_xml_attr(n, "id")) == 0);
+		return cf_is_among(owned, then) &&
+		       ((cf_is_among(owned, first) && is_copier_of(first, then)) ||
+			strcmp(id, vt_xml_attr(n, "id")) == 0);
 	}
-	if (!vt_xml_is(n, "rsc_location") || !names(owned, rsc))
+	if (!vt_xml_is(n, "rsc_location") || !cf_is_among(owned, rsc))
 		return false;
 	for (size_t i = 0; i < sizeof rules / sizeof rules[0]; i++) {
 		snprintf(id, sizeof id, "location-%s-%s", rsc, rules[i]);
@@ -70,18 +54,9 @@ static bool is_ours(const xmlNode *n, const char *const *owned)
 	return false;
 }
 
-static xmlNode *find_same(const xmlNode *section_node, const xmlNode *wanted)
-{
-	for (xmlNode *n = section_node->children; n; n = n->next)
-		if (n->type == XML_ELEMENT_NODE && xmlStrEqual(n->name, wanted->name) &&
-		    cf_merge_same(n, wanted))
-			return n;
-	return NULL;
-}
-
 static bool is_wanted(const xmlNode *n, const xmlNode *wanted_section)
 {
-	return wanted_section && find_same(wanted_section, n);
+	return wanted_section && cf_find_same(wanted_section, n);
 }
 
 /* A wanted one, of which somebody has changed the rest. */
@@ -115,7 +90,7 @@ static bool merge_constraints(xmlNode *in, const xmlDoc *wanted_doc, const char 
 			cf_merge_drop(n);
 	}
 	for (const xmlNode *n = wanted ? wanted->children : NULL; n; n = n->next)
-		if (n->type == XML_ELEMENT_NODE && !find_same(in, n) && !cf_merge_append(in, n))
+		if (n->type == XML_ELEMENT_NODE && !cf_find_same(in, n) && !cf_merge_append(in, n))
 			return false;
 	return true;
 }
@@ -138,7 +113,8 @@ static bool merge_levels(xmlDoc *current, const xmlNode *wanted)
 			cf_merge_drop(n);
 	}
 	for (const xmlNode *n = wanted->children; n; n = n->next)
-		if (vt_xml_is(n, "fencing-level") && !find_same(in, n) && !cf_merge_append(in, n))
+		if (vt_xml_is(n, "fencing-level") && !cf_find_same(in, n) &&
+		    !cf_merge_append(in, n))
 			return false;
 	return true;
 }
@@ -226,7 +202,7 @@ int cf_merge(xmlDoc *current, const xmlDoc *wanted, const char *const *owned, st
 	for (xmlNode *n = resources->children, *next; n;
 	     n = next) { /* a unit's ping that is no longer asked for */
 		next = n->next;
-		if (n->type == XML_ELEMENT_NODE && names(owned, vt_xml_attr(n, "id")) &&
+		if (n->type == XML_ELEMENT_NODE && cf_is_among(owned, vt_xml_attr(n, "id")) &&
 		    !cf_child_of_id(want, (const char *)n->name, vt_xml_attr(n, "id")))
 			cf_merge_drop(n);
 	}
@@ -235,24 +211,4 @@ int cf_merge(xmlDoc *current, const xmlDoc *wanted, const char *const *owned, st
 	    merge_properties(current, cf_section(wanted, "crm_config")))
 		return 0;
 	return vt_fail(fail, -ENOMEM, "out of memory; nothing was changed");
-}
-
-bool cf_take_out(xmlDoc *current, const char *const *owned)
-{
-	bool found = false;
-	xmlNode *resources = section(current, "resources"),
-		*constraints = section(current, "constraints");
-	for (xmlNode *n = resources->children, *next; n; n = next) {
-		next = n->next;
-		if (n->type == XML_ELEMENT_NODE && names(owned, vt_xml_attr(n, "id"))) {
-			cf_merge_drop(n);
-			found = true;
-		}
-	}
-	for (xmlNode *n = constraints->children, *next; n; n = next) {
-		next = n->next;
-		if (n->type == XML_ELEMENT_NODE && about(n, owned))
-			cf_merge_drop(n);
-	}
-	return found;
 }

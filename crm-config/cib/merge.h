@@ -23,8 +23,16 @@ int cf_merge(xmlDoc *current, const xmlDoc *wanted, const char *const *owned, st
 /* A line for each value that is wanted and to which such a set gives another one. Returns how
  * many. */
 unsigned cf_tell_ruled(FILE *out, const xmlDoc *current, const xmlDoc *wanted);
-/* Takes a unit's resources (by id, ended by NULL), their constraints and levels out. False: none of
- * them was there. */
+/*
+ * After cf_merge: whatever a VM has to run with, by the administrator's groups and constraints,
+ * gets a colocation with the VM's promoted copy, and such colocations that are no longer needed go.
+ * copies: ids of the clones whose VMs are meant, ended by NULL. 0, or negative errno with fail.
+ */
+int cf_follow(xmlDoc *current, const char *const *copies, struct vt_fail *fail);
+/* Takes those colocations out. False: there were none. */
+bool cf_follow_no_more(xmlDoc *current, const char *const *copies);
+/* Takes a unit's resources (by id, ended by NULL) out, with every reference to them; and groups,
+ * sets and tags that are empty then. False: none of them was there. */
 bool cf_take_out(xmlDoc *current, const char *const *owned);
 
 #endif

@@ -8,6 +8,10 @@
 
 /* They mean the same (normal.h). */
 bool cf_merge_same(const xmlNode *a, const xmlNode *b);
+/* The element of the section that means the same, or NULL. */
+xmlNode *cf_find_same(const xmlNode *section, const xmlNode *wanted);
+/* ids: ended by NULL. */
+bool cf_is_among(const char *const *ids, const char *id);
 /*
  * A copy of n becomes the last child of to, of which it is told whether it could be made. An id in
  * it that something else has already becomes another one: there ids are only names. Of what is a

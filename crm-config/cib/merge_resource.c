@@ -24,6 +24,23 @@ bool cf_merge_same(const xmlNode *a, const xmlNode *b)
 	return same_lines(cf_normal_of(a), cf_normal_of(b));
 }
 
+xmlNode *cf_find_same(const xmlNode *section, const xmlNode *wanted)
+{
+	for (xmlNode *n = section->children; n; n = n->next)
+		if (n->type == XML_ELEMENT_NODE && xmlStrEqual(n->name, wanted->name) &&
+		    cf_merge_same(n, wanted))
+			return n;
+	return NULL;
+}
+
+bool cf_is_among(const char *const *ids, const char *id)
+{
+	for (; *ids; ids++)
+		if (strcmp(*ids, id) == 0)
+			return true;
+	return false;
+}
+
 void cf_merge_drop(xmlNode *n)
 {
 	xmlUnlinkNode(n);

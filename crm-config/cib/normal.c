@@ -249,6 +249,20 @@ static void say_location(struct cf_lines *l, const xmlNode *n, const char *rest)
 		    vt_xml_attr(n, "node"), rest);
 }
 
+/* " (a b)" of a set of resources, else "". */
+static const char *members_of(char *out, size_t cap, const xmlNode *set)
+{
+	size_t at = 0;
+	out[0] = '\0';
+	for (const xmlNode *n = set->children; n && at < cap; n = n->next)
+		if (vt_xml_is(n, "resource_ref"))
+			at += (size_t)snprintf(out + at, cap - at, "%s%s", at ? " " : " (",
+					       vt_xml_attr(n, "id"));
+	if (at > 0 && at < cap)
+		snprintf(out + at, cap - at, ")");
+	return out;
+}
+
 /* What else a constraint says: such attributes and children change what it means. */
 static void rest_of(char *out, size_t cap, const xmlNode *n)
 {
@@ -267,17 +281,23 @@ static void rest_of(char *out, size_t cap, const xmlNode *n)
 			at += (size_t)snprintf(out + at, cap - at, " %s=%s", a->name,
 					       vt_xml_attr(n, (const char *)a->name));
 	}
-	for (const xmlNode *c = n->children; c && at < cap; c = c->next)
+	for (const xmlNode *c = n->children; c && at < cap; c = c->next) {
+		char members[LINE_MAX_BYTES / 2];
 		if (c->type == XML_ELEMENT_NODE && !vt_xml_is(c, "rule"))
-			at += (size_t)snprintf(out + at, cap - at, " with %s %s", c->name,
-					       vt_xml_attr(c, "id"));
+			at += (size_t)snprintf(out + at, cap - at, " with %s %s%s", c->name,
+					       vt_xml_attr(c, "id"),
+					       members_of(members, sizeof members, c));
+	}
 }
 
 static void say_constraint(struct cf_lines *l, const xmlNode *n)
 {
-	char rest[512];
+	char rest[LINE_MAX_BYTES / 2];
 	rest_of(rest, sizeof rest, n);
-	if (vt_xml_is(n, "rsc_location"))
+	if (vt_xml_child(n, "resource_set"))
+		say(l, "%s %s: %s%s", n->name, vt_xml_attr(n, "id"),
+		    or (vt_xml_attr(n, "score"), or (vt_xml_attr(n, "kind"), "Mandatory")), rest);
+	else if (vt_xml_is(n, "rsc_location"))
 		say_location(l, n, rest);
 	else if (vt_xml_is(n, "rsc_colocation"))
 		say(l, "colocation %s as %s with %s as %s: %s%s", vt_xml_attr(n, "rsc"),
@@ -304,6 +324,13 @@ static void say_property(struct cf_lines *l, const xmlNode *n)
 	say(l, "property %s=%s%s", vt_xml_attr(n, "name"), vt_xml_attr(n, "value"), rule);
 }
 
+static void say_tag(struct cf_lines *l, const xmlNode *tag)
+{
+	for (const xmlNode *n = tag->children; n; n = n->next)
+		if (vt_xml_is(n, "obj_ref"))
+			say(l, "tag %s: of %s", vt_xml_attr(tag, "id"), vt_xml_attr(n, "id"));
+}
+
 static void say_any(struct cf_lines *l, const xmlNode *n)
 {
 	const char *parent = n->parent ? (const char *)n->parent->name : "";
@@ -317,6 +344,8 @@ static void say_any(struct cf_lines *l, const xmlNode *n)
 		    vt_xml_attr(n, "devices"));
 	else if (vt_xml_is(n, "nvpair"))
 		say_property(l, n);
+	else if (vt_xml_is(n, "tag"))
+		say_tag(l, n);
 	else
 		say_resource(l, n);
 }
@@ -337,7 +366,8 @@ struct cf_lines cf_normal_operations(const xmlNode *prim)
 
 struct cf_lines cf_normal(const xmlDoc *doc)
 {
-	static const char *const sections[] = {"resources", "constraints", "fencing-topology"};
+	static const char *const sections[] = {"resources", "constraints", "fencing-topology",
+					       "tags"};
 	struct cf_lines l = {0};
 	for (size_t i = 0; i < sizeof sections / sizeof sections[0]; i++) {
 		const xmlNode *in = cf_section(doc, sections[i]);

@@ -73,7 +73,7 @@ static int add_kind(struct cf_owned *o, const xmlNode *resources, const struct k
 		return 0; /* an administrator's, and nothing is in its way */
 	if (n && !is_of_unit(n, k, unit))
 		return foreign(n, id, unit, fail);
-	if (n && n->parent != (k->suffix[0] && clone ? clone : resources))
+	if (n && (k->suffix[0] ? n->parent : cf_section_of(n)) != (clone ? clone : resources))
 		return foreign(n, id, unit, fail);
 	if (clone && (!n || !vt_xml_is(clone, "clone") || clone->parent != resources))
 		return foreign(clone, clone_id, unit, fail);

@@ -7,6 +7,7 @@
 #include <strings.h>
 
 #include "crm-config/cib/bind.h"
+#include "crm-config/cib/snags.h"
 #include "crm-config/cib/tree.h"
 #include "crm-config/cib/nvset.h"
 
@@ -355,8 +356,7 @@ static void read_resources(struct reader *r, const xmlNode *in, const struct out
 		here.requires = requires ? requires : here.requires;
 		if (vt_xml_is(n, "primitive")) {
 			read_primitive(r, n, &here);
-		} else if (vt_xml_is(n, "group") || vt_xml_is(n, "clone") ||
-			   vt_xml_is(n, "master") || vt_xml_is(n, "bundle")) {
+		} else if (cf_is_resource(n)) {
 			here.in = depth ? here.in : vt_xml_attr(n, "id");
 			read_resources(r, n, &here, depth + 1);
 		}
@@ -491,6 +491,8 @@ static void read_configuration(struct reader *r, const xmlNode *conf)
 	if (r->resources)
 		read_resources(r, r->resources, &outer, 0);
 	cf_cib_bind(r->cib, vt_xml_child(conf, "constraints"));
+	if (r->rc == 0 && !cf_cib_snags(r->cib, conf))
+		r->rc = vt_fail(r->fail, -ENOMEM, "%s: out of memory", r->source);
 	read_each(r, vt_xml_child(conf, "nodes"), "node", read_node);
 	read_each(r, vt_xml_child(conf, "constraints"), "rsc_location", read_location);
 	read_each(r, vt_xml_child(conf, "fencing-topology"), "fencing-level", read_level);

@@ -74,3 +74,27 @@ xmlNode *cf_find_id(const xmlNode *in, const char *id)
 	}
 	return NULL;
 }
+
+bool cf_is_resource(const xmlNode *n)
+{
+	return vt_xml_is(n, "primitive") || vt_xml_is(n, "group") || vt_xml_is(n, "clone") ||
+	       vt_xml_is(n, "master") || vt_xml_is(n, "bundle");
+}
+
+xmlNode *cf_resource_of_id(const xmlNode *in, const char *id)
+{
+	for (xmlNode *c = in ? in->children : NULL; c; c = c->next) {
+		xmlNode *found = !cf_is_resource(c)			 ? NULL
+				 : strcmp(vt_xml_attr(c, "id"), id) == 0 ? c
+									 : cf_resource_of_id(c, id);
+		if (found)
+			return found;
+	}
+	return NULL;
+}
+
+xmlNode *cf_section_of(const xmlNode *n)
+{
+	bool member = vt_xml_is(n, "primitive") && vt_xml_is(n->parent, "group");
+	return member ? n->parent->parent : n->parent;
+}

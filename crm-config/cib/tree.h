@@ -16,6 +16,12 @@ xmlDoc *cf_tree_parse(const char *text, const char *source, struct vt_fail *fail
 xmlNode *cf_child_of_id(const xmlNode *n, const char *name, const char *id);
 /* The first one below in that has the id, at whatever depth, or NULL. in may be NULL. */
 xmlNode *cf_find_id(const xmlNode *in, const char *id);
+/* A primitive, or something that holds primitives. */
+bool cf_is_resource(const xmlNode *n);
+/* The resource with that id, also within another one, or NULL. in may be NULL. */
+xmlNode *cf_resource_of_id(const xmlNode *in, const char *id);
+/* The section of a resource, constraint or level. A group around a primitive does not count. */
+xmlNode *cf_section_of(const xmlNode *n);
 /* cib/configuration. */
 xmlNode *cf_configuration(const xmlDoc *doc);
 /* cib/configuration/NAME; NULL: not there. */

@@ -95,6 +95,14 @@ If the cluster already contains other settings, *apply* treats them like this:
 	If only the score or the kind of a constraint was changed, it is set back, and the list of differences shows this. Constraints
 	between two units, or between a unit and something else, are yours and are left unchanged.
 
+*Groups, and resources that the VM must run with*
+	A VM may be in a group, or be tied to an address or another resource by your own constraints, also with sets or tags. They stay
+	as they are. But Pacemaker places such a resource first, without regard to the copies, and the VM stays off if its copy is
+	promoted on the other host. So *apply* adds a colocation vmtwin-follow-... that makes the resource, or its group, follow the
+	promoted copy. If the VM must run with another unit's VM, its copy follows that unit's copy. What stands behind the VM in its
+	group needs nothing. Run *apply* after each change of such a group or constraint; it also removes the colocations that are no
+	longer needed.
+
 *Ids*
 	A resource, constraint or level may need an id that something else already uses. Then nothing is changed, and the command shows
 	what uses the id.
@@ -132,9 +140,12 @@ If the cluster already contains other settings, *apply* treats them like this:
 ## remove
 
 *remove* takes a unit out of the cluster. The VM is shut down, then the secondary stops, then the primary, whose copy is the good one.
-Then the unit's resources and constraints are deleted. Your own constraints that name them are deleted too, and each one is shown. The
-command prints on which host *vmtwin destroy* _UNIT_ *--keep-data* gives back the files. After that the VM is an ordinary one. *remove*
-is refused while a host waits for its fencing.
+Then the unit's resources and constraints are deleted. The command prints on which host *vmtwin destroy* _UNIT_ *--keep-data* gives back
+the files. After that the VM is an ordinary one. *remove* is refused while a host waits for its fencing.
+
+Your other resources stay. The unit leaves its group and all sets and tags; one that is empty then is deleted. Your own constraints that
+name the unit's resources are deleted too, and each change is shown. A resource that depends on the VM stops with it, and is started
+again when the unit is gone.
 
 # CHECK
 
@@ -234,6 +245,15 @@ error    pcmk_reboot_timeout of twin = 60 s (stonith-timeout), but fencing
 
 - A colocation and an order keep each VM on the host where its copy is promoted, and start it after the promotion.
 
+*Groups and your own constraints*
+
+These are warnings about arrangements that would leave a VM off. Each one shows the command that helps.
+
+- Something that the VM must run with does not follow the promoted copy.
+- Something that the VM needs is disabled, or a constraint keeps it off one of the hosts.
+- A mandatory colocation keeps the VM apart from another resource, so that one host cannot run both.
+- Orders and groups form a circle.
+
 *What an operator has set*
 
 These are only warnings. Each one shows the command that removes the setting.
@@ -244,7 +264,7 @@ These are only warnings. Each one shows the command that removes the setting.
 - a constraint that keeps a unit off one of its hosts, as *pcs resource ban* and *move* leave them,
 - a unit that is not in the cluster yet.
 
-Settings of a single resource (*pcs resource disable*, *unmanage*) are not reported.
+Settings of the unit's own resources (*pcs resource disable*, *unmanage*) are not reported.
 
 # THE HOST
 
@@ -337,7 +357,7 @@ These things are not checked:
 
 - whether a power device really switches the right host. Test it with *pcs stonith fence* _HOST_,
 - rules in constraints and in sets of attributes and properties. They are reported, and it is an error if fencing is off at times,
-- the meaning of resource sets in constraints, and constraints of tags and templates,
+- whether a constraint with sets that names a VM and its copy really binds them; location constraints with rsc-pattern,
 - standby until the next reboot,
 - the settings of *sbd*(8),
 - without *--peer-facts*: whether the other host's files are the same,

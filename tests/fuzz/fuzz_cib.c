@@ -115,6 +115,9 @@ static void put_in(const xmlDoc *before)
 		tell(doc, before);
 		if (unique)
 			put_in_again(doc, &owned);
+		rc = cf_follow(doc, (const char *const[]){"vm1-mirror-clone", NULL}, &fail);
+		require(rc == 0 || (rc == -EINVAL && fail.text[0]));
+		require(!unique || ids_are_unique(doc));
 	}
 	xmlFreeDoc(doc);
 	cf_owned_free(&owned);

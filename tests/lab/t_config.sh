@@ -76,12 +76,32 @@ set_key lease_ms 30000
 check "refused: nothing was changed" unchanged
 check "refused: the VM was not started anew" starts_as
 
+# In a group behind a resource of the administrator's, which has to outlive the unit.
+if [ "$VT_SOAK" = yes ]; then
+	runs_since() { quiet_on "$1" stat -c %y /run/before.state; } # HOST
+	need "a resource" on host1 timeout 60 pcs resource create before ocf:pacemaker:Dummy state=/run/before.state --disabled
+	reads=$(founds)
+	need "a group" on host1 timeout 60 pcs resource group add svc before vm1
+	check "a group: check names what leaves the VM off" says 0 "before is disabled" on host1 vmtwin-config check --no-host
+	check "a group: apply" says 0 "colocation svc as Started with vm1-mirror-clone" apply
+	need "a group: the VM stops for what stands before it" wait_for 120 not vm_host
+	need "a group: enabled" on host1 timeout 60 pcs resource enable before
+	check "a group: the VM reads back" read_back $((reads + 1)) 120
+	check "a group: PRIM and SECOND green" becomes_green
+	since=$(runs_since "$(vm_host)")
+	check "a group: both run on one host" test -n "$since"
+fi
+
 primary=$(vm_host)
 file=$(quiet_on host1 cat /etc/vmtwin/units/vm1.conf)
 check "remove, tried: nothing was changed" eval 'on host1 vmtwin-config remove --dry-run vm1 >/dev/null && unchanged'
 check "remove" says 0 "has been removed from the cluster.* on $primary: vmtwin destroy" on host1 timeout 300 vmtwin-config remove vm1
 check "remove: its resources and constraints are gone" not grep -q 'vm1' <<<"$(cib_of)"
 check "remove: the VM was shut down" not vm_runs_on "$primary"
+if [ "$VT_SOAK" = yes ]; then
+	check "remove: the group's other resource never stopped" test "$since" = "$(runs_since "$primary")"
+	check "remove: it can be deleted" on host1 timeout 60 pcs resource delete svc
+fi
 check "the files are plain ones again on $primary" on "$primary" timeout 60 vmtwin destroy vm1 --keep-data
 check "and on the other host" on "$(other "$primary")" timeout 60 vmtwin destroy vm1 --keep-data --force
 check "the VM is a plain one on $primary" plain_vm "$primary"

@@ -178,11 +178,6 @@ untouched "an administrator's constraints stay"
 says "remove of an administrator's resource" 1 "that vmtwin-config did not make" removes web
 says "remove of a fence device" 1 "that vmtwin-config did not make" removes power-host1
 untouched "remove of what is no unit"
-sed 's|<primitive id="vm1" .*|<group id="grp">&|; s|class="ocf" provider="pacemaker" type="Dummy"|&|' "$cib" >"$work/x" && awk '/<group id="grp">/ { inside = 1 } { print } inside && /<\/primitive>/ { print "</group>"; inside = 0 }' "$work/x" >"$cib"
-keep
-says "a VM in a group: remove" 1 "in grp" removes vm1
-says "a VM in a group: apply" 1 "in grp" apply
-untouched "a VM in a group"
 live
 apply >/dev/null
 # Fencing is on by default. Who has switched it off is contradicted, by either name; who says that it is on is let alone.

@@ -3,8 +3,9 @@
 # Words for a CIB in a file that stands for a cluster which runs. Sourced by run.sh.
 
 # The suite's network namespace has its loopback device and nothing else. These addresses answer there; names are in /etc/hosts only.
-ip route add local 10.0.0.0/24 dev lo
-ip route add local 192.0.2.0/24 dev lo
+ip address flush dev lo scope global
+ip route replace local 10.0.0.0/24 dev lo
+ip route replace local 192.0.2.0/24 dev lo
 /usr/bin/python3 -c 'import os, socket
 witness = socket.create_server(("192.0.2.2", 443))
 if os.fork(): os._exit(0)

@@ -3,8 +3,8 @@
 # vmtwin-config generate: what it prints is what is kept in cases/*/expect.*, Pacemaker finds nothing wrong with it, and the
 # real pcs, the real crm and cibadmin make the same configuration of it. What Pacemaker does with it: simulate.sh.
 # usage: tests/plan/run.sh [BUILD]; as root, in namespaces of its own. WRITE=1 writes the expected files anew (then read them).
-# VMTWIN_PLAN_CASES, a pattern, and VMTWIN_PLAN_PARTS (imported drbd simulate apply values): some of it only;
-# apply needs the case levels.
+# VMTWIN_PLAN_CASES, a pattern, and VMTWIN_PLAN_PARTS (imported drbd simulate apply values groups): some of it only;
+# apply needs the case levels. VMTWIN_PLAN_SHORT=1: fewer arrangements of groups.
 #
 # cases/NAME/units/*.conf: the unit files. cases/NAME/refused: a text that the refusal has; then nothing is printed. refused-crm: the same
 # of the format crm alone.
@@ -146,7 +146,7 @@ refused() { # CASE
 	fi
 }
 
-wanted() { [[ " ${VMTWIN_PLAN_PARTS:-imported drbd simulate apply values} " == *" $1 "* ]]; }
+wanted() { [[ " ${VMTWIN_PLAN_PARTS:-imported drbd simulate apply values groups} " == *" $1 "* ]]; }
 generate_crm() { $config generate crm --unit-dir "$here/cases/$1/units" 2>&1; } # CASE
 each_case() {
 	local dir case tool tools
@@ -191,7 +191,7 @@ if wanted simulate; then
 fi
 # shellcheck source=tests/plan/live.sh
 . "$here/live.sh"
-for part in apply values; do
+for part in apply values groups; do
 	# shellcheck source=/dev/null
 	! wanted $part || . "$here/$part.sh"
 done

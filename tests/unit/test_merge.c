@@ -568,7 +568,8 @@ static void test_clashes(void **state)
 		"belongs to a meta_attributes in vm1-mirror-clone");
 	refuses(RESOURCES("<primitive id='vm1' class='stonith' type='f'/>"), want,
 		"id vm1 is needed for a primitive, but belongs to a primitive");
-	refuses(RESOURCES("<group id='g'>" VM("") "</group>"), want, "belongs to a primitive in g");
+	refuses(RESOURCES("<clone id='c'><group id='g'>" VM("") "</group></clone>"), want,
+		"belongs to a primitive in g");
 	refuses(RESOURCES(
 		    "<primitive id='vm1-mirror' class='ocf' provider='vmtwin' type='mirror'/>"),
 		want, "id vm1-mirror is needed");
@@ -682,7 +683,7 @@ static void test_not_owned(void **state)
 	is_foreign(RESOURCES("<group id='vm1'><primitive id='a' class='ocf' provider='x' "
 			     "type='y'/></group>"),
 		   "be called vm1, but the cluster has a group");
-	is_foreign(RESOURCES("<group id='g'>" VM(UNIT) "</group>"), "in g");
+	is_foreign(RESOURCES("<clone id='c'><group id='g'>" VM(UNIT) "</group></clone>"), "in g");
 	is_foreign(RESOURCES(DRBD("vm2")), "be called vm1-drbd,");
 	is_foreign(RESOURCES("<clone id='vm1-mirror-clone'><primitive id='web' class='ocf' "
 			     "provider='x' type='y'/></clone>"),
