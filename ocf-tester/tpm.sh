@@ -18,6 +18,7 @@ make_tpm() { # DIRECTORY NAME
 		swtpm_setup --tpm2 --tpm-state "$1/tpm2" --vmid "$2" --createek --create-ek-cert --lock-nvram --runas tss
 }
 is_tpm() { grep -qa "$2" "$1/$state" || { echo "it is another one"; ls -lR "$1"; return 1; }; } # DIRECTORY NAME
+as_older_release() { rm -rf "$snapdir/tpm" "$snapdir/spare" && sed -i '/^state /d' "$snapdir/snap.xml"; }
 is_bound() { [ "$snapdir/tpm" -ef "$place" ]; }
 is_free() { ! mountpoint -q "$place"; }
 
@@ -43,14 +44,14 @@ check "tpm: ... with the unit's TPM" is_tpm "$place" "snap:$uuid"
 snap_vm stop
 check "tpm: ... and leaves this host's as it was" is_tpm "$place" of-this-host
 
-rm -rf "$snapdir/tpm"
+as_older_release
 snap_vm start; expect "tpm: a unit of an older release, whose TPM only libvirt has" 0
 check "tpm: ... is started with it" is_tpm "$snapdir/tpm" of-this-host
 check "tpm: ... and the unit's log says so" grep -q "copied from $place to $snapdir/tpm" "$story"
 snap_vm stop
 
 # An older release has started the VM: the state is libvirt's until the next start.
-rm -rf "$snapdir/tpm"
+as_older_release
 check "tpm: a VM that runs with libvirt's own state" snap_virt start snap
 snap_vm monitor; expect "tpm: ... monitor" 0
 check "tpm: ... copies it to the unit" is_tpm "$snapdir/tpm" of-this-host
@@ -66,7 +67,7 @@ snap_vm stop
 snap_vm start; expect "tpm: ... the next start" 0
 check "tpm: ... binds it" is_bound
 snap_vm stop
-rm -rf "$snapdir/tpm"
+as_older_release
 check "tpm: the unit has a TPM of its own" make_tpm "$snapdir/tpm" of-the-unit
 check "tpm: ... and somebody starts the VM without the cluster" snap_virt start snap
 snap_vm monitor; expect "tpm: ... monitor" 0

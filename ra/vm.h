@@ -8,12 +8,14 @@
 
 #include "ra/guard.h"
 #include "ra/ocf.h"
+#include "ra/vm_saved.h"
 
 /* the persistent definition, with its passwords */
 #define VM_INACTIVE (VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE)
 #define VM_ABSENT_GRACE_MS 5000 /* libvirt's daemon is restarted, by an upgrade for example */
 
-#define VM_STATUS_DIR "/run/libvirt/qemu" /* NAME.pid, NAME.xml of each domain that runs */
+#define VM_DEFINITIONS_DIR "/etc/libvirt/qemu" /* NAME.xml */
+#define VM_STATUS_DIR "/run/libvirt/qemu"      /* NAME.pid, NAME.xml of each domain that runs */
 #define VM_DISK_NAME 64
 
 struct vm {
@@ -29,6 +31,8 @@ struct vm {
 	char history_dir[VT_PATH_MAX + 160];
 	char conf_problem[512];	       /* why config is unknown */
 	char unmirrored[VM_DISK_NAME]; /* a disk that is not, as vm_follow() saw; "": none */
+	struct vm_states states;       /* as vm_follow() saw */
+	bool starting;		       /* the VM is off, and about to run */
 	long start_tries, start_interval, start_delay, stop_interval;
 	long stop_tries; /* 0: as many as the operation's timeout allows */
 	virConnectPtr conn;

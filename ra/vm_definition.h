@@ -9,6 +9,8 @@
 #include "ra/vm_follow.h"
 #include "ra/vm_saved.h"
 
+#define VM_REPLACED ".replaced" /* after the file's name: the last text that a person wrote */
+
 /*
  * Saving has two steps. The files are looked at before libvirt is asked: an overlay that was there
  * and is not in use afterwards has no data of the VM yet, or none any more. NULL: it can't be told
@@ -18,18 +20,10 @@ struct vm_kept *vm_definition_look(const struct vm *vm, struct vm_report *report
 /* What libvirt says of the domain. */
 struct vm_told {
 	const char *xml;    /* its persistent definition */
-	const char *live;   /* what the VM runs with now */
+	const char *live;   /* what the VM runs with now, volumes as files */
 	const char *backup; /* the backup job that goes on; "": none */
 };
-/* at: the directory of the file. */
-void vm_definition_save(struct vm_kept *kept, int at, const struct vm_told *told);
-
-/*
- * The XML to start the domain from, to be freed: the file's; or that of known (the domain as
- * libvirt here knows it, or NULL), if this host saved the file and nobody has changed it since.
- * NULL with the reason told and *code set.
- */
-char *vm_definition_read(struct vm *vm, virDomainPtr known, struct vm_saved *saved,
-			 enum ocf_code *code);
+/* at: the directory of the file. Returns what the file should say, also if it can't be saved. */
+const struct vm_saved *vm_definition_save(struct vm_kept *kept, int at, const struct vm_told *told);
 
 #endif

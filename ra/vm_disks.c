@@ -56,29 +56,39 @@ static void drop(xmlNode *n)
 	xmlFreeNode(n);
 }
 
-/* All overlays are images of qcow2. What the definition tells of the old image's backing files does
- * not hold for the new one. */
-static void set_image(xmlNode *disk, const char *image)
+/* What the definition tells of the old image's backing files does not hold for the new one. */
+void vm_disks_set_image(xmlNode *disk, const char *image, const char *format)
 {
 	xmlNode *driver = vt_xml_child(disk, "driver");
 	if (!driver) {
 		driver = xmlNewChild(disk, NULL, (const xmlChar *)"driver", NULL);
 		xmlSetProp(driver, (const xmlChar *)"name", (const xmlChar *)"qemu");
 	}
-	xmlSetProp(driver, (const xmlChar *)"type", (const xmlChar *)"qcow2");
-	xmlSetProp(vt_xml_child(disk, "source"), (const xmlChar *)"file", (const xmlChar *)image);
+	xmlSetProp(driver, (const xmlChar *)"type", (const xmlChar *)format);
+	if (!file_of(disk)[0]) {
+		drop(vt_xml_child(disk, "source"));
+		xmlNewChild(disk, NULL, (const xmlChar *)"source", NULL);
+		xmlSetProp(disk, (const xmlChar *)"type", (const xmlChar *)"file");
+	}
+	xmlNode *source = vt_xml_child(disk, "source");
+	xmlSetProp(source, (const xmlChar *)"file", (const xmlChar *)image);
+	drop(vt_xml_child(source, "dataStore"));
 	drop(vt_xml_child(disk, "backingStore"));
 }
 
-static void note_change(struct vm_changes *c, const xmlNode *disk, const char *from, const char *to)
+static void describe(struct vm_change *change, const xmlNode *disk, const char *from,
+		     const char *to)
 {
-	if (c->count == VM_CHANGES_MAX)
-		return;
-	struct vm_change *change = &c->change[c->count++];
 	vt_xml_copy(change->disk, sizeof change->disk,
 		    vt_xml_attr(vt_xml_child(disk, "target"), "dev"));
 	vt_xml_copy(change->from, sizeof change->from, from);
 	vt_xml_copy(change->to, sizeof change->to, to);
+}
+
+static void note_change(struct vm_changes *c, const xmlNode *disk, const char *from, const char *to)
+{
+	if (c->count < VM_CHANGES_MAX)
+		describe(&c->change[c->count++], disk, from, to);
 }
 
 /* Finds them once, without those that the VM had done with. */
@@ -101,6 +111,26 @@ static int find_images(struct fitting *f)
 	return 0;
 }
 
+/*
+ * An overlay on the image that a definition names is a snapshot that was not saved any more, if the
+ * VM used that image last. If it used the overlay, a person has gone back to the image: true. If a
+ * person wrote the definition and neither is known, the overlay is in doubt.
+ */
+static bool is_revert(struct fitting *f, const xmlNode *disk, const char *image)
+{
+	const struct vm_disk *used = vm_saved_disk(f->saved, f->refusal->disk);
+	bool same = used && strcmp(used->image, image) == 0;
+	if (used && vm_images_is_below(f->images, image, used->image)) {
+		describe(&f->changes->revert, disk, used->image, image);
+		return true;
+	}
+	for (unsigned i = 0; i < f->images->count; i++) {
+		struct vm_overlay *o = &f->images->overlay[i];
+		o->bypassed = !same && vm_time_before(o->written, f->saved->entered);
+	}
+	return false;
+}
+
 /* 0, or negative errno with the reason in refusal. */
 static int fit_disk(struct fitting *f, xmlNode *disk)
 {
@@ -119,6 +149,8 @@ static int fit_disk(struct fitting *f, xmlNode *disk)
 		return 0;
 	if (find_images(f) != 0)
 		return why->code;
+	if (is_revert(f, disk, image))
+		return 0;
 	enum vm_choice choice = vm_images_choose(f->images, image, next, why);
 	if (choice == VM_IMAGE_FITS)
 		return 0;
@@ -133,7 +165,7 @@ static int fit_disk(struct fitting *f, xmlNode *disk)
 			       "%s is the backing file of %s and is encrypted or a part of a file",
 			       image, next);
 	note_change(f->changes, disk, file, next);
-	set_image(disk, next);
+	vm_disks_set_image(disk, next, "qcow2"); /* all overlays are */
 	return 0;
 }
 
@@ -152,7 +184,7 @@ static int fit_disks(struct fitting *f)
 	return found ? 0 : vt_fail(&f->refusal->why, -ENOENT, "it has no disk");
 }
 
-static char *print(xmlDoc *doc)
+char *vm_disks_print(xmlDoc *doc)
 {
 	xmlChar *text = NULL;
 	int len = 0;
@@ -169,6 +201,7 @@ char *vm_disks_fit(const char *xml, const char *directory, const char *at,
 	char root[VT_PATH_MAX];
 	*refusal = (struct vm_refusal){.why = {.code = 0}};
 	changes->count = 0;
+	changes->revert.disk[0] = '\0';
 	vm_real_path(directory, root);
 	xmlDoc *doc = vt_xml_read(xml);
 	const xmlNode *dom = doc ? xmlDocGetRootElement(doc) : NULL;
@@ -187,56 +220,12 @@ char *vm_disks_fit(const char *xml, const char *directory, const char *at,
 		fit_disks(&f);
 	char *out = NULL;
 	if (refusal->why.code == 0)
-		out = changes->count ? print(doc) : strdup(xml);
+		out = changes->count ? vm_disks_print(doc) : strdup(xml);
 	if (!out && refusal->why.code == 0)
 		vt_fail(&refusal->why, -ENOMEM, "no memory");
 	vm_images_free(f.images);
 	xmlFreeDoc(doc);
 	return out;
-}
-
-/* ---- what is not mirrored -------------------------------------------------------------------- */
-
-/* As it is in the definition: a file, a device, or a volume's name. "": it has none, or others
- * reach it too. */
-static const char *local_source(const xmlNode *disk)
-{
-	static const char *const types[][2] = {{"", "file"},
-					       {"file", "file"},
-					       {"block", "dev"},
-					       {"volume", "volume"},
-					       {"dir", "dir"}};
-	const char *type = vt_xml_attr(disk, "type");
-	for (size_t i = 0; i < sizeof types / sizeof types[0]; i++)
-		if (strcmp(type, types[i][0]) == 0)
-			return vt_xml_attr(vt_xml_child(disk, "source"), types[i][1]);
-	return "";
-}
-
-bool vm_disks_unmirrored(const char *xml, const char *directory, struct vm_disk *out)
-{
-	char root[VT_PATH_MAX], real[VT_PATH_MAX];
-	bool found = false;
-	xmlDoc *doc = vt_xml_read(xml);
-	const xmlNode *devices = vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "devices");
-	vm_real_path(directory, root);
-	for (const xmlNode *n = devices ? devices->children : NULL; n && !found; n = n->next) {
-		const char *source = is_hard_disk(n) ? local_source(n) : "";
-		if (!source[0] || vt_xml_child(n, "readonly") || vt_xml_child(n, "shareable"))
-			continue;
-		vm_real_path(source, real);
-		found = !vt_path_inside(real, root);
-		vt_xml_copy(out->source, sizeof out->source, source);
-		vt_xml_copy(out->target, sizeof out->target,
-			    vt_xml_attr(vt_xml_child(n, "target"), "dev"));
-		const xmlNode *driver = vt_xml_child(n, "driver");
-		const char *format = vt_xml_attr(driver, "type"),
-			   *cache = vt_xml_attr(driver, "cache");
-		out->cached = strcmp(cache, "none") != 0 && strcmp(cache, "directsync") != 0;
-		vt_xml_copy(out->format, sizeof out->format, format[0] ? format : "raw");
-	}
-	xmlFreeDoc(doc);
-	return found;
 }
 
 /* ---- what is in its drives ------------------------------------------------------------------- */
@@ -267,7 +256,7 @@ char *vm_disks_without_media(const char *xml, struct vm_changes *missing)
 		xmlSetProp(vt_xml_child(n, "source"), (const xmlChar *)"startupPolicy",
 			   (const xmlChar *)"optional");
 	}
-	char *out = missing->count ? print(doc) : NULL;
+	char *out = missing->count ? vm_disks_print(doc) : NULL;
 	xmlFreeDoc(doc);
 	return out;
 }
@@ -303,11 +292,11 @@ void vm_disks_sources(const char *xml, struct vm_sources *out)
 	xmlFreeDoc(doc);
 }
 
-bool vm_disks_are_there(const char *xml, const char *directory, const char *at)
+int vm_disks_in_unit(const char *xml, const char *directory, const char *at)
 {
 	struct vm_sources s = {.count = 0};
 	char root[VT_PATH_MAX], file[2 * VT_PATH_MAX];
-	unsigned found = 0;
+	int found = 0;
 	vm_disks_sources(xml, &s);
 	vm_real_path(directory, root);
 	for (unsigned i = 0; i < s.count && i < VM_SOURCES_MAX; i++) {
@@ -315,10 +304,15 @@ bool vm_disks_are_there(const char *xml, const char *directory, const char *at)
 			continue;
 		snprintf(file, sizeof file, "%s%s", at, s.path[i] + strlen(root));
 		if (access(file, F_OK) != 0)
-			return false;
+			return -1;
 		found++;
 	}
-	return found > 0;
+	return found;
+}
+
+bool vm_disks_are_there(const char *xml, const char *directory, const char *at)
+{
+	return vm_disks_in_unit(xml, directory, at) > 0;
 }
 
 void vm_disks_backup(const char *xml, const char *directory, struct vm_sources *out)

@@ -8,6 +8,9 @@
 
 #define VM_CHANGES_MAX 16
 
+struct _xmlDoc;
+struct _xmlNode;
+
 struct vm_change {
 	char disk[64]; /* its target: vda */
 	char from[VT_PATH_MAX], to[VT_PATH_MAX];
@@ -16,6 +19,7 @@ struct vm_change {
 struct vm_changes {
 	unsigned count; /* those beyond VM_CHANGES_MAX are made, but not listed */
 	struct vm_change change[VM_CHANGES_MAX];
+	struct vm_change revert; /* a person's: to an image below the one that the VM used last */
 };
 
 struct vm_refusal {
@@ -34,14 +38,9 @@ char *vm_disks_fit(const char *xml, const char *directory, const char *at,
 		   const struct vm_saved *saved, struct vm_changes *changes,
 		   struct vm_refusal *refusal);
 
-struct vm_disk {
-	char target[64], format[32]; /* vda, qcow2 */
-	char source[VT_PATH_MAX];    /* file or device */
-	bool cached;		     /* in the host's memory, which can't be mirrored */
-};
-/* The first disk that the guest writes to and that is not mirrored, since it is neither in the
- * directory nor reached through the network. */
-bool vm_disks_unmirrored(const char *xml, const char *directory, struct vm_disk *out);
+/* The disk has this image instead, a file. */
+void vm_disks_set_image(struct _xmlNode *disk, const char *image, const char *format);
+char *vm_disks_print(struct _xmlDoc *doc); /* to be freed; NULL: no memory */
 
 /*
  * The XML with startupPolicy='optional' for the CDs and floppy disks whose file or device is
@@ -64,10 +63,10 @@ void vm_disks_sources(const char *xml, struct vm_sources *out);
 /* Adds the files in the directory that a backup job writes to. xml: virsh backup-dumpxml; "": there
  * is none. */
 void vm_disks_backup(const char *xml, const char *directory, struct vm_sources *out);
-/*
- * The images that it names in the unit's directory are there, and there are some. at: where the
- * directory's files are now. False also where nothing is mounted on the directory.
- */
+/* How many images it names in the unit's directory; -1: one of them is not there. at: where the
+ * directory's files are now. */
+int vm_disks_in_unit(const char *xml, const char *directory, const char *at);
+/* All are there, and there are some. */
 bool vm_disks_are_there(const char *xml, const char *directory, const char *at);
 /*
  * The overlays of the used images that are none of these themselves: the VM has done with them, or

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ra/vm_file.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/magic.h>
@@ -47,6 +48,20 @@ const char *vm_files_at(const struct vm *vm)
 	bool mounted = vm->files[0] && statfs(vm->directory, &fs) == 0 &&
 		       fs.f_type == FUSE_SUPER_MAGIC && access(vm->files, R_OK | X_OK) == 0;
 	return mounted ? vm->files : vm->directory;
+}
+
+bool vm_directory_is_here(const char *directory)
+{
+	struct statfs fs;
+	if (statfs(directory, &fs) == 0 && fs.f_type == FUSE_SUPER_MAGIC)
+		return true;
+	unsigned entries = 0; /* with "." and ".." */
+	DIR *dir = opendir(directory);
+	while (dir && entries < 3 && readdir(dir))
+		entries++;
+	if (dir)
+		closedir(dir);
+	return entries == 3;
 }
 
 int vm_open_directory(const char *path)

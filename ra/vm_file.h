@@ -3,6 +3,8 @@
 #ifndef VMTWIN_RA_VM_FILE_H
 #define VMTWIN_RA_VM_FILE_H
 
+#include <stdbool.h>
+
 #include "base/log.h"
 
 struct vm;
@@ -18,6 +20,8 @@ const char *vm_file_name(const char *path); /* without its directory */
  * Through the mount each file costs requests to the worker: with very many of them the VM would not
  * start in time. */
 const char *vm_files_at(const struct vm *vm);
+/* The unit's directory is here, and not just the empty place where it is mounted. */
+bool vm_directory_is_here(const char *directory);
 int vm_open_directory(const char *path); /* that a file is in. The descriptor or negative errno */
 
 #endif

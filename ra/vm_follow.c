@@ -22,17 +22,20 @@
 #include <unistd.h>
 
 #include "ra/vm_definition.h"
-#include "ra/vm_disks.h"
 #include "ra/vm_file.h"
 #include "ra/vm_history.h"
+#include "ra/vm_spare.h"
+#include "ra/vm_states.h"
 #include "ra/vm_tpm.h"
 #include "ra/vm_unmirrored.h"
+#include "ra/vm_volumes.h"
 #include "ra/vm_watch.h"
 
 /* In memory that both processes share: a report for each kind of file. */
 struct reports {
 	struct vm_report definition, tpm, history[VM_KINDS];
 	char unmirrored[VM_DISK_NAME];
+	struct vm_states states;
 };
 
 void vm_report(struct vm_report *r, const char *level, const char *fmt, ...)
@@ -72,17 +75,19 @@ static void save(const struct vm *vm, struct vm_kept *kept, struct reports *repo
 		 const char *xml, const char *end)
 {
 	const char *live = xml + strlen(xml) + 1, *backup = live + strlen(live) + 1;
-	if (!vm_disks_are_there(live, vm->directory, vm->directory))
-		return; /* this is not the unit's directory, but the empty place where it is mounted
-			   on the host that has the VM */
+	if (!vm_directory_is_here(vm->directory))
+		return;
 	int at = vm_open_directory(vm->config);
 	/* The lock keeps out an earlier call that hangs in a write and goes on later. */
 	if (at < 0 || flock(at, LOCK_EX | LOCK_NB) != 0)
 		return;
-	vm_definition_save(kept, at, &(struct vm_told){.xml = xml, .live = live, .backup = backup});
+	const struct vm_told told = {.xml = xml, .live = live, .backup = backup};
+	const struct vm_saved *saved = vm_definition_save(kept, at, &told);
+	vm_unmirrored_tell(vm, live, saved, reports->unmirrored);
 	vm_history_save(vm, backup + strlen(backup) + 1, end, reports->history);
-	vm_unmirrored_tell(vm, live, reports->unmirrored);
 	vm_tpm_save(vm, live, &reports->tpm);
+	vm_spare_list(live, vm->directory, &reports->states);
+	vm_states_keep(vm, &reports->states);
 }
 
 static void run_child(const struct vm *vm, struct reports *reports, int fd)
@@ -133,12 +138,18 @@ static bool may_have_backup(const struct vm *vm)
 	return may;
 }
 
+/*
+ * What the VM runs with is asked for first. If a snapshot came in between the other way round, the
+ * definition would name an older image than the VM uses, as if a person had gone back to that.
+ */
 static void send_texts(const struct vm *vm, virDomainPtr dom, int fd)
 {
-	char *xml = virDomainIsPersistent(dom) == 1 ? virDomainGetXMLDesc(dom, VM_INACTIVE) : NULL;
-	char *live = xml ? virDomainGetXMLDesc(dom, 0) : NULL;
-	char *backup = live && may_have_backup(vm) ? virDomainBackupGetXMLDesc(dom, 0) : NULL;
-	if (live && vm_send_text(fd, xml) && vm_send_text(fd, live) &&
+	char *plain = virDomainGetXMLDesc(dom, 0);
+	char *live = plain ? vm_volumes_as_files(vm, plain) : NULL;
+	char *xml = live ? virDomainGetXMLDesc(dom, VM_INACTIVE) : NULL;
+	free(plain);
+	char *backup = xml && may_have_backup(vm) ? virDomainBackupGetXMLDesc(dom, 0) : NULL;
+	if (xml && vm_send_text(fd, xml) && vm_send_text(fd, live) &&
 	    vm_send_text(fd, backup ? backup : ""))
 		vm_history_send(dom, fd);
 	free(xml);
@@ -208,8 +219,10 @@ void vm_follow(struct vm *vm, virDomainPtr dom, int limit_ms)
 	struct reports *reports =
 	    mmap(NULL, sizeof *reports, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 	if (reports != MAP_FAILED) {
+		reports->states = vm->states;
 		follow_in_child(vm, dom, reports, vt_ms_until(end_ns));
 		memcpy(vm->unmirrored, reports->unmirrored, sizeof vm->unmirrored);
+		vm->states = reports->states;
 		munmap(reports, sizeof *reports);
 	}
 	vm_watch_done(turn);

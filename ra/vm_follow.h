@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * What the unit keeps of the domain follows what libvirt knows on the host that runs the VM: its
- * definition (ra/vm_definition.h), its snapshots and checkpoints (ra/vm_history.h).
+ * definition (ra/vm_definition.h), its snapshots and checkpoints (ra/vm_history.h), the state of
+ * its TPM and its NVRAM (ra/vm_states.h).
  */
 #ifndef VMTWIN_RA_VM_FOLLOW_H
 #define VMTWIN_RA_VM_FOLLOW_H

@@ -200,9 +200,24 @@ int vm_images_find(const char *directory, const char *at, struct vm_images **out
 
 /* ---- choosing -------------------------------------------------------------------------------- */
 
-static bool before(struct timespec a, struct timespec b)
+bool vm_time_before(struct timespec a, struct timespec b)
 {
 	return a.tv_sec < b.tv_sec || (a.tv_sec == b.tv_sec && a.tv_nsec < b.tv_nsec);
+}
+
+bool vm_images_is_below(const struct vm_images *all, const char *image, const char *top)
+{
+	for (unsigned steps = 0; steps < all->count; steps++) {
+		unsigned i = 0;
+		while (i < all->count && strcmp(all->overlay[i].path, top) != 0)
+			i++;
+		if (i == all->count)
+			return false;
+		top = all->overlay[i].base;
+		if (strcmp(top, image) == 0)
+			return true;
+	}
+	return false;
 }
 
 /* The only overlay of the image; NULL: there is none, or several, of which why tells. */
@@ -239,7 +254,7 @@ static bool is_like_backup(const char *path, const char *image)
 static int doubt(const struct vm_overlay *o, struct vt_fail *why)
 {
 	/* A finished blockcommit leaves such a one behind: the VM went on writing to the base. */
-	if (before(o->written, o->base_written))
+	if (vm_time_before(o->written, o->base_written))
 		return vt_fail(why, -ESTALE,
 			       "%s is the backing file of %s, but was written to after it", o->base,
 			       o->path);
@@ -254,6 +269,11 @@ static int doubt(const struct vm_overlay *o, struct vt_fail *why)
 		return vt_fail(why, -EUCLEAN,
 			       "%s is the backing file of %s, which the VM did not use a moment "
 			       "before, and which was written to since then",
+			       o->base, o->path);
+	if (o->bypassed)
+		return vt_fail(why, -EUCLEAN,
+			       "%s was entered by hand, but is the backing file of %s, which is "
+			       "newer",
 			       o->base, o->path);
 	if (is_like_backup(o->path, o->base))
 		return vt_fail(why, -EUCLEAN,

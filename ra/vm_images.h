@@ -23,6 +23,7 @@ struct vm_overlay {
 	bool data_file; /* its data is in yet another file */
 	/* the VM did not use it when its definition was saved, and it was written to since */
 	bool doubtful;
+	bool bypassed; /* a person has entered an image below it since it was last written to */
 };
 
 struct vm_images {
@@ -42,6 +43,10 @@ int vm_images_find(const char *directory, const char *at, struct vm_images **out
 void vm_images_free(struct vm_images *images);
 /* A new one at the end, all zeros. NULL: no memory, or VM_OVERLAYS_MAX. */
 struct vm_overlay *vm_images_add(struct vm_images *images);
+
+bool vm_time_before(struct timespec a, struct timespec b);
+/* The one image is below the other one in its chain. */
+bool vm_images_is_below(const struct vm_images *all, const char *image, const char *top);
 
 enum vm_choice {
 	VM_IMAGE_FITS, /* nothing is based on it */

@@ -2,6 +2,7 @@
 #include "ra/vm_refuse.h"
 
 #include <errno.h>
+#include <string.h>
 
 #include "ra/vm_images.h"
 
@@ -38,4 +39,18 @@ enum ocf_code vm_refuse(const struct vm *vm, const struct vm_refusal *r)
 			" && mv '%s' %s/" VM_UNUSED_DIR "/. Then: pcs resource cleanup %s",
 			vm->domain, r->disk, r->why.text, r->overlay, vm->config, vm->directory,
 			r->overlay, vm->directory, vm->run->instance);
+}
+
+enum ocf_code vm_refuse_older(const struct vm *vm, const struct vm_saved *saved)
+{
+	char host[VT_HOST_NAME_MAX + 1];
+	const struct vm_disk *d = vm_saved_outside(saved);
+	vm_saved_host(host);
+	if (!d || !vm->unit || strcmp(saved->host, host) == 0)
+		return OCF_SUCCESS;
+	return ocf_fail(OCF_ERR_GENERIC,
+			"disk %s was not mirrored: its newest data, in %s, is only on %s. The VM "
+			"starts there as soon as it may (after a move by pcs: pcs resource clear). "
+			"To start it here without that data: vmtwin force-start %s",
+			d->target, d->outside, saved->host, vm->unit);
 }

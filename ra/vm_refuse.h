@@ -11,5 +11,8 @@
  * that one would find the same.
  */
 enum ocf_code vm_refuse(const struct vm *vm, const struct vm_refusal *r);
+/* OCF_SUCCESS, unless the other host alone has a disk's newest data. Pacemaker goes on to try that
+ * one then, as soon as it can. */
+enum ocf_code vm_refuse_older(const struct vm *vm, const struct vm_saved *saved);
 
 #endif

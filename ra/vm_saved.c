@@ -13,11 +13,15 @@
 #define BEGIN "<!-- Saved by vmtwin on "
 #define ADVICE "While the VM runs, change it by virsh edit; while it is off, here or by virsh edit."
 #define END "-->\n"
+#define EMPTY "%" /* as a word */
+#define DISKS_MAX 1024
 
 /* ---- words in an XML comment: neither "--" nor blanks may be in them ------------------------- */
 
 static void put_word(FILE *out, const char *word)
 {
+	if (!word[0])
+		fputs(EMPTY, out);
 	for (const char *c = word; *c; c++) {
 		bool second = *c == '-' && c > word && c[-1] == '-';
 		if (*c == '%' || second || (unsigned char)*c <= ' ' || *c == 0x7f)
@@ -43,6 +47,28 @@ static bool take_word(char out[VT_PATH_MAX], const char *text, size_t len)
 	}
 	out[n] = '\0';
 	return n > 0;
+}
+
+/* The next word of a line, which may be EMPTY. False: there is none, or it does not fit. */
+static bool next_word(const char **at, char *out, size_t cap)
+{
+	char word[VT_PATH_MAX] = "";
+	const char *text = *at + (**at == ' ');
+	size_t len = strcspn(text, " \n");
+	*at = text + len;
+	bool empty = len == 1 && text[0] == EMPTY[0];
+	if ((!empty && !take_word(word, text, len)) || strlen(word) >= cap)
+		return false;
+	memcpy(out, word, strlen(word) + 1);
+	return true;
+}
+
+static void put_line(FILE *out, const char *const *words)
+{
+	for (; *words; words++) {
+		put_word(out, *words);
+		fputc(words[1] ? ' ' : '\n', out);
+	}
 }
 
 /* ---- the comment ----------------------------------------------------------------------------- */
@@ -73,8 +99,58 @@ struct vm_unused *vm_saved_add(struct vm_saved *saved)
 	return u;
 }
 
+const struct vm_disk *vm_saved_disk(const struct vm_saved *saved, const char *target)
+{
+	for (unsigned i = 0; i < saved->disk_count; i++)
+		if (strcmp(saved->disk[i].target, target) == 0)
+			return &saved->disk[i];
+	return NULL;
+}
+
+struct vm_disk *vm_saved_add_disk(struct vm_saved *saved, const char *target)
+{
+	const struct vm_disk *known = vm_saved_disk(saved, target);
+	if (known)
+		return &saved->disk[known - saved->disk];
+	size_t count = saved->disk_count + 1;
+	struct vm_disk *more =
+	    count <= DISKS_MAX ? realloc(saved->disk, count * sizeof *more) : NULL;
+	if (!more)
+		return NULL;
+	saved->disk = more;
+	struct vm_disk *d = memset(&more[saved->disk_count++], 0, sizeof *d);
+	snprintf(d->target, sizeof d->target, "%s", target);
+	return d;
+}
+
+const struct vm_disk *vm_saved_outside(const struct vm_saved *saved)
+{
+	for (unsigned i = 0; i < saved->disk_count; i++)
+		if (saved->disk[i].outside[0])
+			return &saved->disk[i];
+	return NULL;
+}
+
+bool vm_states_have(const struct vm_states *states, const char *path)
+{
+	for (unsigned i = 0; i < states->count; i++)
+		if (strcmp(states->path[i], path) == 0)
+			return true;
+	return false;
+}
+
+void vm_states_add(struct vm_states *states, const char *path)
+{
+	if (path[0] == '/' && strlen(path) < VT_PATH_MAX && states->count < VM_STATES_MAX &&
+	    !vm_states_have(states, path))
+		memcpy(states->path[states->count++], path, strlen(path) + 1);
+}
+
 void vm_saved_free(struct vm_saved *saved)
 {
+	free(saved->disk);
+	saved->disk = NULL;
+	saved->disk_count = 0;
 	free(saved->unused);
 	saved->unused = NULL;
 	saved->unused_count = saved->unused_room = 0;
@@ -104,6 +180,42 @@ static bool take_unused(struct vm_saved *saved, const char *line, size_t len)
 	return true;
 }
 
+static void take_disk(struct vm_saved *saved, const char *at)
+{
+	struct vm_disk d = {.target = ""};
+	bool whole = next_word(&at, d.target, sizeof d.target) &&
+		     next_word(&at, d.image, sizeof d.image) &&
+		     next_word(&at, d.format, sizeof d.format) &&
+		     next_word(&at, d.outside, sizeof d.outside);
+	struct vm_disk *entry = whole ? vm_saved_add_disk(saved, d.target) : NULL;
+	if (entry)
+		*entry = d;
+}
+
+/* Lines of a later release are passed over. */
+static void take_line(struct vm_saved *saved, const char *line, size_t len)
+{
+	char key[16], word[VT_PATH_MAX];
+	const char *at = line;
+	if (!next_word(&at, key, sizeof key))
+		return;
+	if (strcmp(key, "off") == 0)
+		saved->off = true;
+	else if (strcmp(key, "disk") == 0)
+		take_disk(saved, at);
+	else if (strcmp(key, "state") == 0 && next_word(&at, word, sizeof word))
+		vm_states_add(&saved->states, word);
+	else if (strcmp(key, "former") == 0 && next_word(&at, saved->former, sizeof saved->former))
+		saved->former_sum = strtoull(at, NULL, 16);
+	else
+		take_unused(saved, line, len);
+}
+
+uint64_t vm_saved_sum(const char *xml)
+{
+	return XXH3_64bits(xml, strlen(xml));
+}
+
 void vm_saved_parse(const char *text, struct vm_saved *out)
 {
 	uint64_t sum = 0;
@@ -114,12 +226,13 @@ void vm_saved_parse(const char *text, struct vm_saved *out)
 	    !take_word(host, word, strlen(word)))
 		return;
 	snprintf(out->host, sizeof out->host, "%.*s", VT_HOST_NAME_MAX, host);
+	out->sum = sum;
 	out->xml_len = (size_t)(line - text);
 	const char *next = NULL;
 	for (line = strchr(line, '\n'); line && strcmp(line, "\n" END) != 0; line = next) {
 		next = strchr(++line, '\n');
 		if (next)
-			take_unused(out, line, (size_t)(next - line));
+			take_line(out, line, (size_t)(next - line));
 	}
 	out->intact = line && sum == XXH3_64bits(text, out->xml_len);
 }
@@ -133,7 +246,21 @@ char *vm_saved_print(const char *xml, const struct vm_saved *saved)
 		return NULL;
 	fprintf(out, "%s" BEGIN, xml);
 	put_word(out, saved->host);
-	fprintf(out, " (%016" PRIx64 ").\n" ADVICE "\n", (uint64_t)XXH3_64bits(xml, strlen(xml)));
+	fprintf(out, " (%016" PRIx64 ").\n" ADVICE "\n", vm_saved_sum(xml));
+	if (saved->off)
+		fputs("off\n", out);
+	if (saved->former[0]) {
+		fputs("former ", out);
+		put_word(out, saved->former);
+		fprintf(out, " %016" PRIx64 "\n", saved->former_sum);
+	}
+	for (unsigned i = 0; i < saved->disk_count; i++) {
+		const struct vm_disk *d = &saved->disk[i];
+		put_line(out, (const char *[]){"disk", d->target, d->image, d->format, d->outside,
+					       NULL});
+	}
+	for (unsigned i = 0; i < saved->states.count; i++)
+		put_line(out, (const char *[]){"state", saved->states.path[i], NULL});
 	for (unsigned i = 0; i < saved->unused_count; i++) {
 		const struct vm_unused *u = &saved->unused[i];
 		fprintf(out, "%s %" PRId64 ".%09ld %" PRIu64 " ", writers[u->writer],

@@ -10,13 +10,15 @@
 #include <unistd.h>
 
 #include "ra/vm.h"
-#include "ra/vm_definition.h"
+#include "ra/vm_choose.h"
 #include "ra/vm_disks.h"
 #include "ra/vm_file.h"
 #include "ra/vm_history.h"
 #include "ra/vm_namesake.h"
 #include "ra/vm_refuse.h"
+#include "ra/vm_states.h"
 #include "ra/vm_tpm.h"
+#include "ra/vm_volumes.h"
 
 #define POLL_MS 200
 #define FOLLOW_MS 5000 /* for the saved definition */
@@ -47,13 +49,24 @@ static char *fit_disks(const struct vm *vm, char *xml, const struct vm_saved *sa
 	struct vm_changes changes;
 	struct vm_refusal refusal;
 	guard_doing(vm->note, "looking at the images in %s", vm->directory);
-	char *fitting =
-	    vm_disks_fit(xml, vm->directory, vm_files_at(vm), saved, &changes, &refusal);
+	char *files = vm_volumes_as_files(vm, xml);
+	char *fitting = vm_disks_fit(files ? files : xml, vm->directory, vm_files_at(vm), saved,
+				     &changes, &refusal);
+	free(files);
+	if (fitting && changes.revert.disk[0])
+		vm_tell(vm, "notice",
+			"disk %s of domain %s is %s, as its definition says now; what the VM wrote "
+			"to %s is not used any more",
+			changes.revert.disk, vm->domain, changes.revert.to, changes.revert.from);
+	if (fitting && changes.count == 0) {
+		free(fitting);
+		return xml;
+	}
 	free(xml);
 	if (!fitting)
 		*code = vm_refuse(vm, &refusal);
 	for (unsigned i = 0; fitting && i < changes.count; i++)
-		ocf_log(vm->run, "warning",
+		vm_tell(vm, "warning",
 			"disk %s of domain %s is %s, which is based on %s and newer: %s doesn't "
 			"know of that snapshot",
 			changes.change[i].disk, vm->domain, changes.change[i].to,
@@ -73,11 +86,18 @@ static virDomainPtr define(struct vm *vm, virDomainPtr known, struct vm_saved *s
 			     "the XML of domain %s is unknown: %s", vm->domain, vm->conf_problem);
 		return NULL;
 	}
-	char *xml = vm_definition_read(vm, known, saved, code);
+	char *xml = vm_choose_definition(vm, known, saved, code);
 	if (xml)
 		xml = fit_disks(vm, xml, saved, code);
 	if (!xml)
 		return NULL;
+	enum ocf_code restored = vm_states_restore(vm, xml, saved);
+	if (restored != OCF_SUCCESS) {
+		*code = restored;
+		free(xml);
+		return NULL;
+	}
+	vm_volumes_prepare(vm, xml);
 	virDomainPtr dom = define_xml(vm, xml, &fail);
 	free(xml);
 	if (!dom) {
@@ -251,6 +271,7 @@ enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg)
 		code = vm_tpm_bind(vm, dom);
 	if (code != OCF_SUCCESS)
 		return code;
+	vm->starting = true;
 	vm_follow(vm, dom, FOLLOW_MS);
 	return create(vm, dom);
 }

@@ -16,7 +16,9 @@
 #include <unistd.h>
 
 #include "base/paths.h"
+#include "ra/vm_file.h"
 #include "ra/vm_follow.h"
+#include "ra/vm_states.h"
 #include "system/qemu_proc.h"
 
 #define TURN_MS 20	/* asked again after this */
@@ -27,7 +29,7 @@
 #endif
 #define KEPT_FD 64 /* where the descriptors begin that outlive the monitor; it has fewer */
 
-enum place { DEFINITIONS, SNAPSHOT_DIRS, CHECKPOINT_DIRS, SNAPSHOTS, CHECKPOINTS, PLACES };
+enum place { DEFINITIONS, STATUS, SNAPSHOT_DIRS, CHECKPOINT_DIRS, SNAPSHOTS, CHECKPOINTS, PLACES };
 
 /* New images in the unit's directory: a backup job's, a copy's, or a snapshot's that libvirt is
  * just making. */
@@ -38,6 +40,7 @@ struct watch {
 	int pidfd;   /* QEMU */
 	int changes; /* inotify */
 	int place[PLACES];
+	int state[VM_STATES_MAX];
 	int images; /* the unit's directory */
 };
 
@@ -102,7 +105,8 @@ static void look_for_changes(struct watch *w)
 		bool own;
 		uint32_t mask;
 	} places[PLACES] = {
-	    [DEFINITIONS] = {"/etc/libvirt/qemu", false, IN_MOVED_TO | IN_DELETE},
+	    [DEFINITIONS] = {VM_DEFINITIONS_DIR, false, IN_MOVED_TO | IN_DELETE},
+	    [STATUS] = {VM_STATUS_DIR, false, IN_MOVED_TO},
 	    [SNAPSHOT_DIRS] = {"/var/lib/libvirt/qemu/snapshot", false, IN_CREATE},
 	    [CHECKPOINT_DIRS] = {"/var/lib/libvirt/qemu/checkpoint", false, IN_CREATE},
 	    [SNAPSHOTS] = {"/var/lib/libvirt/qemu/snapshot", true, IN_MOVED_TO | IN_DELETE},
@@ -116,6 +120,12 @@ static void look_for_changes(struct watch *w)
 				  ? inotify_add_watch(w->changes, path, places[i].mask | IN_ONLYDIR)
 				  : -1;
 	}
+	/* QEMU writes to the NVRAM; swtpm puts a new file in its state's place. */
+	for (unsigned i = 0; i < VM_STATES_MAX; i++)
+		w->state[i] = i < w->vm->states.count
+				  ? inotify_add_watch(w->changes, w->vm->states.path[i],
+						      IN_MODIFY | IN_ATTRIB | IN_DELETE_SELF)
+				  : -1;
 }
 
 /* Most directories have files of other domains too. */
@@ -126,8 +136,12 @@ static bool is_ours(const struct watch *w, const struct inotify_event *e)
 	if (e->wd == w->place[SNAPSHOTS] || e->wd == w->place[CHECKPOINTS] ||
 	    (e->mask & IN_Q_OVERFLOW))
 		return true;
+	for (unsigned i = 0; i < VM_STATES_MAX; i++)
+		if (e->wd == w->state[i])
+			return true;
+	bool file = e->wd == w->place[DEFINITIONS] || e->wd == w->place[STATUS];
 	return strncmp(name, w->vm->domain, len) == 0 &&
-	       strcmp(name + len, e->wd == w->place[DEFINITIONS] ? ".xml" : "") == 0;
+	       strcmp(name + len, file ? ".xml" : "") == 0;
 }
 
 /* Not what is saved in the directory each time. */
@@ -213,6 +227,19 @@ static bool keep_only(int *const kept[], int count)
 	return true;
 }
 
+/* What the guest wrote as it ended: `virsh undefine` may be the next thing that happens. */
+static void keep_last_states(const struct vm *vm)
+{
+	if (vm->states.count == 0)
+		return;
+	alarm(2 * FOLLOW_MS / 1000);
+	int turn = vm_watch_turn(vm, FOLLOW_MS);
+	if (vm_directory_is_here(vm->directory))
+		vm_states_keep(vm, &vm->states);
+	vm_watch_done(turn);
+	alarm(0);
+}
+
 /* Whoever ends a VM, or notices that it has ended, tells the unit's log. If the cluster is stopped
  * or in maintenance, nobody does. */
 static void tell_end(const struct vm *vm)
@@ -252,9 +279,9 @@ static void run(struct vm *vm, int pidfd, int lock)
 	alarm(2 * FOLLOW_MS / 1000); /* the mirror may hang too */
 	w.images = vm->directory[0] ? inotify_add_watch(w.changes, vm->directory, IMAGES) : -1;
 	while (waited != ENDED) {
+		/* libvirt hangs: the next monitor starts another one */
+		alarm(2 * FOLLOW_MS / 1000);
 		look_for_changes(&w);
-		alarm(2 * FOLLOW_MS /
-		      1000); /* libvirt hangs: the next monitor starts another one */
 		follow(vm);
 		alarm(0);
 		while (waitpid(-1, NULL, WNOHANG) > 0)
@@ -263,6 +290,7 @@ static void run(struct vm *vm, int pidfd, int lock)
 			return;
 		waited = wait_for_change(&w, waited == CHANGED ? SETTLE_MS : -1);
 	}
+	keep_last_states(vm);
 	tell_end(vm);
 }
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Between two monitors: a process of its own looks after the definition, snapshots and checkpoints
- * as soon as libvirt writes them, so that a power cut a moment later does not undo a change.
- * libvirt has no event for most of these changes, but each one is a file. The process ends with the
- * VM's QEMU.
+ * Between two monitors: a process of its own looks after the definition, the live one too,
+ * snapshots, checkpoints, TPM and NVRAM as soon as they are written, so that a power cut a moment
+ * later does not undo a change. libvirt has no event for most of these changes, but each one is a
+ * file. The process ends with the VM's QEMU.
  */
 #ifndef VMTWIN_RA_VM_WATCH_H
 #define VMTWIN_RA_VM_WATCH_H

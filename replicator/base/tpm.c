@@ -85,14 +85,15 @@ static bool same_state(const struct state *a, const struct state *b)
 	return memcmp(a->bytes, b->bytes, a->len) == 0;
 }
 
-/* 1: copied; 0: it need not be. */
-static int copy_state(int from, int to, const char *name, enum vt_tpm_old mode)
+int vt_tpm_copy_file(int from, int to, const char *name, enum vt_tpm_old mode)
 {
 	struct state new = {.len = 0}, old = {.len = 0};
 	int there = read_state(to, name, &old), rc = 0;
+	if (there == 0 && old.len == 0)
+		there = -ENOENT;
 	if (there == -ENOENT || mode != VT_TPM_STAYS)
 		rc = read_state(from, name, &new);
-	bool wanted = rc == 0 && new.bytes && !same_state(&old, &new);
+	bool wanted = rc == 0 && new.len > 0 && !same_state(&old, &new);
 	if (wanted && there != -ENOENT && mode == VT_TPM_KEPT)
 		rc = keep_old(to, name);
 	if (wanted && rc == 0)
@@ -106,7 +107,7 @@ static int copy_state(int from, int to, const char *name, enum vt_tpm_old mode)
  * Durable: its name is on the disk before what is written in it, also if an earlier attempt was
  * killed in between.
  */
-static int make_directory(const char *path, mode_t mode)
+int vt_tpm_make_directory(const char *path, mode_t mode)
 {
 	char parent[VT_PATH_MAX + 32];
 	bool made = mkdir(path, mode) == 0;
@@ -127,9 +128,9 @@ static int open_target(const char *to, const char *version)
 {
 	char path[VT_PATH_MAX + 16];
 	snprintf(path, sizeof path, "%s/%s", to, version);
-	int rc = make_directory(to, 0711);
+	int rc = vt_tpm_make_directory(to, 0711);
 	if (rc == 0)
-		rc = make_directory(path, 0700);
+		rc = vt_tpm_make_directory(path, 0700);
 	int fd = rc == 0 ? open(path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC) : -1;
 	return rc == 0 && fd < 0 ? -errno : rc == 0 ? fd : rc;
 }
@@ -143,7 +144,7 @@ static int copy_all(DIR *from, const char *to, const char *version, enum vt_tpm_
 			continue;
 		if (at < 0)
 			at = open_target(to, version);
-		rc = at < 0 ? at : copy_state(dirfd(from), at, e->d_name, old);
+		rc = at < 0 ? at : vt_tpm_copy_file(dirfd(from), at, e->d_name, old);
 		copied += rc > 0;
 	}
 	if (at >= 0)
@@ -210,9 +211,9 @@ static bool same_directory(const char *a, const char *b)
 
 static int bind_there(const char *own, const char *place, const char *record)
 {
-	int rc = make_directory(VT_TPM_LIBVIRT, 0711);
+	int rc = vt_tpm_make_directory(VT_TPM_LIBVIRT, 0711);
 	if (rc == 0)
-		rc = make_directory(place, 0711);
+		rc = vt_tpm_make_directory(place, 0711);
 	mkdir(VT_RUN_DIR, 0700);
 	unlink(record);
 	if (rc == 0 && symlink(place, record) < 0)
@@ -248,7 +249,7 @@ int vt_tpm_bind(const char *domain, const char *uuid, const char *directory, str
 	if (rc < 0)
 		return vt_fail(fail, rc, "'%s' is not a uuid", uuid);
 	own_path(own, directory, "");
-	rc = make_directory(own, 0711); /* swtpm's user passes it */
+	rc = vt_tpm_make_directory(own, 0711); /* swtpm's user passes it */
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot make %s: %s", own, strerror(-rc));
 	if (same_directory(own, place))
@@ -299,7 +300,7 @@ int vt_tpm_release(const char *domain, const char *uuid, const char *files, stru
 	if (stat(own, &st) < 0 || vt_tpm_place(place, uuid) < 0)
 		return 0;
 	int rc = vt_tpm_unbind(domain, fail);
-	if (rc == 0 && (rc = make_directory(VT_TPM_LIBVIRT, 0711)) < 0)
+	if (rc == 0 && (rc = vt_tpm_make_directory(VT_TPM_LIBVIRT, 0711)) < 0)
 		vt_fail(fail, rc, "cannot make " VT_TPM_LIBVIRT ": %s", strerror(-rc));
 	if (rc == 0)
 		rc = vt_tpm_copy(own, place, VT_TPM_KEPT, fail);

@@ -8,6 +8,7 @@
 #define VMTWIN_BASE_TPM_H
 
 #include <stdbool.h>
+#include <sys/types.h>
 
 #include "base/log.h"
 #include "base/unitconf.h"
@@ -24,6 +25,11 @@ enum vt_tpm_old {
 	VT_TPM_KEPT,	/* its file gets the end .replaced, unless there is such a file */
 	VT_TPM_DROPPED, /* it was only a copy */
 };
+/* Copies a file with a state, which may be an NVRAM too, between open directories. An empty one is
+ * no state. 1: copied; 0: it need not be; or negative errno. */
+int vt_tpm_copy_file(int from, int to, const char *name, enum vt_tpm_old mode);
+/* Makes a directory durably, unless it is there. 0 or negative errno. */
+int vt_tpm_make_directory(const char *path, mode_t mode);
 /* Copies the state from one such directory to another, which is made if need be, durably: how many
  * files that were, or negative errno. */
 int vt_tpm_copy(const char *from, const char *to, enum vt_tpm_old old, struct vt_fail *fail);

@@ -18,7 +18,8 @@ enum {
 };
 
 extern const struct vt_command ctl_create, ctl_destroy, ctl_status, ctl_explain, ctl_log, ctl_force,
-    ctl_discard, ctl_support, ctl_move, ctl_mode, ctl_adopt, ctl_release, ctl_seed, ctl_verify;
+    ctl_discard, ctl_support, ctl_move, ctl_mode, ctl_adopt, ctl_release, ctl_seed, ctl_verify,
+    ctl_force_start;
 
 /* The one argument after the options; NULL after telling what is wrong. With optional, none at all
  * gives "". */

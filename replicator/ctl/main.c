@@ -2,11 +2,11 @@
 /* vmtwin, the operator's command. */
 #include "ctl/cmd.h"
 
-static const struct vt_command *const commands[] = {&ctl_create,  &ctl_adopt,  &ctl_status,
-						    &ctl_explain, &ctl_log,    &ctl_move,
-						    &ctl_seed,	  &ctl_verify, &ctl_force,
-						    &ctl_discard, &ctl_mode,   &ctl_support,
-						    &ctl_release, &ctl_destroy};
+static const struct vt_command *const commands[] = {&ctl_create,      &ctl_adopt,   &ctl_status,
+						    &ctl_explain,     &ctl_log,	    &ctl_move,
+						    &ctl_seed,	      &ctl_verify,  &ctl_force,
+						    &ctl_force_start, &ctl_discard, &ctl_mode,
+						    &ctl_support,     &ctl_release, &ctl_destroy};
 
 int main(int argc, char **argv)
 {

@@ -18,6 +18,10 @@ static void read_file(const char *text)
 	require(!saved.intact || saved.host[0]);
 	for (unsigned i = 0; i < saved.unused_count; i++)
 		require(saved.unused[i].path[0] && memchr(saved.unused[i].path, '\0', VT_PATH_MAX));
+	require(saved.states.count <= VM_STATES_MAX &&
+		memchr(saved.former, '\0', sizeof saved.former));
+	for (unsigned i = 0; i < saved.disk_count; i++)
+		require(vm_saved_disk(&saved, saved.disk[i].target) == &saved.disk[i]);
 	char *xml = vm_disks_fit(text, NOWHERE, NOWHERE, &saved, &changes, &refusal);
 	require((xml != NULL) == (refusal.why.code == 0));
 	require(!xml || changes.count > 0 || strcmp(xml, text) == 0);
@@ -54,11 +58,17 @@ static void save_and_read(const char *text)
 		memcpy(u->path, path, len + 1);
 		at += len;
 	}
+	struct vm_disk *disk = vm_saved_add_disk(&wrote, "vda");
+	require(disk != NULL);
+	at += take_path(at, (unsigned char)*at % 40u, disk->image);
+	take_path(at, (unsigned char)*at % 40u, disk->outside);
 	char *file = vm_saved_print(text, &wrote);
 	require(file != NULL);
 	vm_saved_parse(file, &read);
 	require(read.intact && read.xml_len == strlen(text) && strcmp(read.host, wrote.host) == 0 &&
 		read.unused_count == wrote.unused_count);
+	require(read.disk_count == 1 && strcmp(read.disk->image, disk->image) == 0 &&
+		strcmp(read.disk->outside, disk->outside) == 0);
 	for (unsigned i = 0; i < wrote.unused_count; i++) {
 		const struct vm_unused *a = &wrote.unused[i], *b = &read.unused[i];
 		require(strcmp(a->path, b->path) == 0 && a->size == b->size &&

@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "ra/vm_disks.h"
+#include "ra/vm_outside.h"
 
 #define ROOM (VT_PATH_MAX + 64)
 
@@ -319,42 +319,95 @@ static void test_no_disk(void **state)
 	assert_string_equal(fitted, "<domain");
 }
 
-/* virt-manager puts a new disk into its default pool. */
-static void test_unmirrored(void **state)
+static void used_last(const char *name)
 {
-	static const char *const fine[] =
-	    {"<disk type='file' device='cdrom'><source file='/srv/x.iso'/></disk>",
-	     "<disk type='file' device='disk'><source file='/srv/x'/><readonly/></disk>",
-	     "<disk type='file' device='disk'><source file='/srv/x'/><shareable/></disk>",
-	     "<disk type='network' device='disk'><source protocol='rbd' name='a/b'/></disk>",
-	     "<disk type='file' device='disk'/>"};
-	static const char *const others[][4] = {
-	    {"file' device='disk", "file", "/srv/new.qcow2", "qcow2"},
-	    {"block", "dev", "/dev/null", ""},
-	    {"volume", "volume", "new", "raw"},
-	};
-	char xml[4096];
-	struct vm_disk disk;
+	snprintf(vm_saved_add_disk(&saved, "vda")->image, VT_PATH_MAX, "%s", at(name));
+}
+
+/* A person has entered the base, and the VM had used an overlay; or it is the other way round. */
+static void test_revert(void **state)
+{
 	(void)state;
 	image("vm1", NULL, 10);
-	for (size_t i = 0; i < sizeof fine / sizeof fine[0]; i++) {
-		snprintf(xml, sizeof xml,
-			 "<domain><devices>%s<disk><source file='%s'/></disk></devices></domain>",
-			 fine[i], at("vm1"));
-		assert_false(vm_disks_unmirrored(xml, home, &disk));
-	}
-	for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
-		snprintf(xml, sizeof xml,
-			 "<domain><devices><disk><source file='%s'/><target dev='vda'/></disk>"
-			 "<disk type='%s'><driver type='%s'/><source %s='%s'/><target "
-			 "dev='vdb'/></disk></devices></domain>",
-			 at("vm1"), others[i][0], others[i][3], others[i][1], others[i][2]);
-		assert_true(vm_disks_unmirrored(xml, home, &disk));
-		assert_string_equal(disk.target, "vdb");
-		assert_string_equal(disk.source, others[i][2]);
-		assert_true(disk.cached);
-		assert_string_equal(disk.format, others[i][3][0] ? others[i][3] : "raw");
-	}
+	image("one", "vm1", 20);
+	image("two", "one", 30);
+	saved.entered.tv_sec = 40;
+	fit_disk(at("vm1"), "");
+	refused(-EUCLEAN, at("one")); /* nothing tells what it used */
+	used_last("two");
+	fit_disk(at("vm1"), "");
+	fits();
+	assert_string_equal(changes.revert.from, at("two"));
+	used_last("vm1");
+	fit_disk(at("vm1"), "");
+	becomes(at("two"));
+	assert_string_equal(changes.revert.disk, "");
+	used_last("another");
+	saved.entered.tv_sec = 15; /* the snapshots came later */
+	fit_disk(at("vm1"), "");
+	becomes(at("two"));
+	saved.entered.tv_sec = 0;
+}
+
+/* ---- what is on one host only ---------------------------------------------------------------- */
+
+#define ELSEWHERE "/dev/null" /* is there, and not in the unit */
+
+/* The next look at the VM. chain: its layers from the top down, those in the unit by their names.
+ */
+static const struct vm_disk *record(const char *domain, const char *more, const char *const *chain)
+{
+	char xml[4096];
+	struct vm_saved fresh = {.off = strstr(domain, "off") != NULL};
+	int n = snprintf(xml, sizeof xml, "<domain %s><devices><disk><target dev='vda'/>%s", domain,
+			 more);
+	int layers = 0;
+	for (; chain[layers]; layers++)
+		n += snprintf(xml + n, sizeof xml - (size_t)n, "<source file='%s'/><backingStore>",
+			      chain[layers][0] == '/' ? chain[layers] : at(chain[layers]));
+	while (layers-- > 0)
+		n += snprintf(xml + n, sizeof xml - (size_t)n, "</backingStore>");
+	snprintf(xml + n, sizeof xml - (size_t)n, "</disk></devices></domain>");
+	vm_outside_record(xml, home, home, &saved, &fresh);
+	vm_saved_free(&saved);
+	saved = fresh;
+	return vm_saved_outside(&saved);
+}
+
+#define CHAIN(...) ((const char *const[]){__VA_ARGS__, NULL})
+#define RUNS(...) record("id='1'", "", CHAIN(__VA_ARGS__))
+
+static void is_outside(const struct vm_disk *d, const char *outside, const char *image)
+{
+	assert_non_null(d);
+	assert_string_equal(d->outside, outside);
+	assert_string_equal(d->image, image);
+}
+
+static void test_outside(void **state)
+{
+	(void)state;
+	assert_null(RUNS("top", "/srv/template"));
+	is_outside(RUNS("/srv/overlay", "top", "/srv/template"), "/srv/overlay", at("top"));
+	assert_null(RUNS("vm1"));
+	is_outside(RUNS("top", "/srv/middle", "vm1"), "/srv/middle", at("vm1"));
+	is_outside(RUNS("/srv/copy"), "/srv/copy", at("vm1"));
+	is_outside(RUNS("top", "/srv/copy"), "/srv/copy", at("vm1")); /* no template */
+	assert_null(RUNS("vm1"));
+	static const char *const fine[] = {"<readonly/>", "<shareable/>", "<transient/>"};
+	for (size_t i = 0; i < sizeof fine / sizeof fine[0]; i++)
+		assert_null(record("id='1'", fine[i], CHAIN("/srv/x")));
+	is_outside(RUNS("/srv/new"), "/srv/new", "");
+	assert_null(record("id='1'", "<mirror><source file='/srv/x'/></mirror>", CHAIN("vm1")));
+}
+
+static void test_outside_while_off(void **state)
+{
+	(void)state;
+	assert_null(record("", "", CHAIN("/srv/absent"))); /* the other host may have it */
+	is_outside(record("", "", CHAIN(ELSEWHERE)), ELSEWHERE, "");
+	is_outside(record("off=''", "", CHAIN("vm1")), ELSEWHERE, "");
+	assert_null(record("", "", CHAIN("vm1"))); /* it starts with that */
 }
 
 /* The ISO of an installation is often on one host only. */
@@ -445,11 +498,12 @@ static void files_are_elsewhere(void **state)
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
-	    TEST(test_no_snapshot),	  TEST(test_snapshot),	     TEST(test_long_chain),
-	    TEST(test_left_over),	  TEST(test_links),	     TEST(test_unsafe),
-	    TEST(test_backup_just_begun), TEST(test_written_since),  TEST(test_many_left_over),
-	    TEST(test_missing_media),	  TEST(test_unmirrored),     TEST(test_no_disk),
-	    TEST(test_several),		  TEST(files_are_elsewhere),
+	    TEST(test_no_snapshot),	  TEST(test_snapshot),	    TEST(test_long_chain),
+	    TEST(test_left_over),	  TEST(test_links),	    TEST(test_unsafe),
+	    TEST(test_backup_just_begun), TEST(test_written_since), TEST(test_many_left_over),
+	    TEST(test_missing_media),	  TEST(test_revert),	    TEST(test_outside),
+	    TEST(test_outside_while_off), TEST(test_no_disk),	    TEST(test_several),
+	    TEST(files_are_elsewhere),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -29,7 +29,15 @@ static void parse(const char *text)
 static char *print(void)
 {
 	vm_saved_free(&saved);
-	saved = (struct vm_saved){.host = "xn--host-1"};
+	saved = (struct vm_saved){.host = "xn--host-1",
+				  .off = true,
+				  .former = "b--",
+				  .former_sum = UINT64_MAX};
+	*vm_saved_add_disk(&saved, "vda") =
+	    (struct vm_disk){.target = "vda", .outside = "/a b/%--"};
+	*vm_saved_add_disk(&saved, "vdb") =
+	    (struct vm_disk){.target = "vdb", .image = "%", .format = "raw"};
+	vm_states_add(&saved.states, "/a/-->");
 	*vm_saved_add(&saved) = (struct vm_unused){.path = "/a/vm 1--s%",
 						   .written = {.tv_sec = 1766009999, .tv_nsec = 42},
 						   .size = 196616};
@@ -59,6 +67,13 @@ static void test_round(void **state)
 		assert_int_equal(found.unused[i].size, saved.unused[i].size);
 		assert_int_equal(found.unused[i].writer, saved.unused[i].writer);
 	}
+	assert_true(found.off);
+	assert_string_equal(found.former, "b--");
+	assert_int_equal(found.former_sum, UINT64_MAX);
+	assert_int_equal(found.sum, vm_saved_sum(XML));
+	assert_true(vm_states_have(&found.states, "/a/-->"));
+	assert_int_equal(found.disk_count, 2);
+	assert_memory_equal(found.disk, saved.disk, 2 * sizeof *found.disk);
 	/* libvirt takes the file as it is */
 	xmlDoc *doc = vt_xml_read(text);
 	assert_non_null(doc);

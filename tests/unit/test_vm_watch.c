@@ -22,10 +22,13 @@
 static struct {
 	_Atomic int count;
 	_Atomic pid_t by;
+	_Atomic int kept;     /* its states, when QEMU has ended */
 	_Atomic int told;     /* lines about its end in the unit's log */
 	_Atomic time_t story; /* the time of the last line */
 } * followed;
-static struct vm vm = {.domain = "vm1", .directory = DIRECTORY};
+static struct vm vm = {.domain = "vm1",
+		       .directory = DIRECTORY,
+		       .states = {.count = 1, .path = {DIRECTORY "/tpm/state"}}};
 static pid_t qemu;
 
 /* ---- what vm_watch.c uses -------------------------------------------------------------------- */
@@ -44,6 +47,11 @@ void vm_follow(struct vm *v, virDomainPtr dom, int limit_ms)
 void vm_story(const struct vm *v, const char *fmt, ...)
 {
 	followed->told += v == &vm && strstr(fmt, "the VM has ended");
+}
+
+void vm_states_keep(const struct vm *v, const struct vm_states *states)
+{
+	followed->kept += v == &vm && states->count == 1;
 }
 
 time_t vm_story_time(const struct vm *v)
@@ -122,7 +130,8 @@ static int setup(void **state)
 		return 0;
 	make(VM_STATUS_DIR);
 	make(CONF);
-	make(DIRECTORY);
+	make(DIRECTORY "/tpm");
+	put(vm.states.path[0]);
 	make("/var/lib/libvirt/qemu/snapshot");
 	put(VM_STATUS_DIR "/vm1.pid");
 	followed =
@@ -179,12 +188,20 @@ static void it_follows_until_qemu_ends(void **state)
 	put(DIRECTORY "/vm1.qcow2.backup");
 	wait_for_more_than(count);
 	count = settled();
+	put(VM_STATUS_DIR "/vm1.xml");
+	wait_for_more_than(count);
+	put(vm.states.path[0]);
+	count = settled();
+	put(vm.states.path[0]); /* the new file is watched too */
+	wait_for_more_than(count);
+	count = settled();
 	put(DIRECTORY "/vm1.xml"); /* saved by vm_follow() */
 	put(CONF "/vm10.xml");
 	assert_int_equal(settled(), count);
 	assert_int_equal(followed->by, by); /* one process, though it was asked for again */
 	kill(qemu, SIGKILL);
 	assert_int_equal(waitpid(by, NULL, 0), by);
+	assert_int_equal(followed->kept, 1);
 	assert_int_equal(followed->told, 1); /* nobody else did */
 }
 

@@ -1,0 +1,74 @@
+# shellcheck shell=bash disable=SC2154 # variables of run and lib.sh
+# SPDX-License-Identifier: GPL-2.0-or-later
+# libvirt 9 can't revert to an external snapshot, so people enter the older image in the definition. That is in force at the next
+# start, or the start is refused with the reason.
+
+# shellcheck source=ocf-tester/guest.sh
+. "$here/guest.sh" || return 0
+# shellcheck source=ocf-tester/hosts.sh
+. "$here/hosts.sh"
+base=$snapdir/disk.qcow2
+older="/<backingStore type/,/<.backingStore>/d; s|$snapdir/disk.[a-z]*'|$base'|"
+edit() { EDITOR="sed -i \"$1\"" snap_virt edit snap; }
+on_overlay() { # NAME: the VM runs
+	snap_virt snapshot-create-as snap "$1" --disk-only --no-metadata >/dev/null
+	snap_vm monitor
+}
+starts_from() { # WHAT IMAGE
+	snap_vm start; expect "revert: start after $1" 0
+	check "revert: ... from ${2##*/}" writes_to "$2"
+}
+
+snap_vm start
+on_overlay first
+snap_vm stop
+edit "$older" >/dev/null
+starts_from "virsh edit" "$base"
+check "revert: ... the log names what was given up" told "disk.first.* not used any more"
+on_overlay second
+snap_end
+sed -i "1,/<.domain>/ { $older }" "$saved"
+starts_from "a change of the file" "$base"
+
+# The snapshot came a moment before the power cut, and was not saved. A change of something else says nothing about it.
+snap_end
+qemu-img create -q -f qcow2 -F qcow2 -b "$base" "$snapdir/disk.unsaved"
+sed -i "s/<vcpu[^<]*</<vcpu>2</" "$saved"
+starts_from "a snapshot that was not saved, and another change" "$snapdir/disk.unsaved"
+check "revert: ... which the log tells" told "disk.unsaved.* newer"
+snap_end
+[ "$long" = yes ] || return 0
+
+on_host two
+snap_vm start
+snap_vm stop
+on_host one
+edit "$older" >/dev/null
+starts_from "virsh edit on the host where it did not run last" "$base"
+on_overlay third
+edit "$older" >/dev/null
+snap_vm monitor
+snap_end
+starts_from "virsh edit while it ran" "$base"
+
+# That host's definition is of before the snapshot: whoever changes it need not mean to give up the overlay.
+on_overlay fourth
+snap_vm stop
+on_host two
+edit "s/<vcpu[^<]*</<vcpu>3</" >/dev/null
+snap_vm start; expect "revert: a change of an old definition is refused" 6 'changed after the VM was stopped'
+check "revert: ... it is given up as the reason says" follow_advice 'To give it up: ' '\. Then'
+starts_from "that" "$snapdir/disk.fourth"
+check "revert: ... and kept" grep -q '>3</vcpu>' "$saved.libvirt"
+snap_vm stop
+edit "s|disk.fourth|disk.mistyped|" >/dev/null
+snap_vm start; expect "revert: an image that is not there is refused" 6 'changed after the VM was stopped'
+edit "s|disk.mistyped|disk.fourth|" >/dev/null
+
+# A new file tells nothing of what the VM ran with.
+mkdir "$snapdir/unused" && mv "$snapdir"/disk.{first,second,third,unsaved} "$snapdir/unused"
+snap_virt dumpxml snap | sed "$older" >"$saved"
+snap_vm start; expect "revert: a new file that names the older image is refused" 6 'disk.fourth.*move it away'
+check "revert: ... the command that it names" follow_advice 'move it away: ' '\. Then'
+starts_from "that" "$base"
+snap_end
