@@ -27,7 +27,7 @@ snap_virt snapshot-create-as snap z-first >/dev/null && snap_virt snapshot-creat
 mark_log
 snap_vm monitor; expect "libvirtd: monitor" 0
 check "libvirtd: ... leaves no error in its log, nor does the process between the monitors" no_errors
-for how in eof reset pipe; do
+for how in reset $([ "$long" = no ] || echo eof pipe); do
 	check "libvirtd: it ends at any request of a monitor ($how), and the VM is left alone" survives "$how"
 done
 mark_log

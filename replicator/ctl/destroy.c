@@ -13,6 +13,7 @@
 #include "ctl/apparmor.h"
 #include "ctl/cmd.h"
 #include "ctl/destroy.h"
+#include "ra/vm_spare.h"
 #include "store/metafile.h"
 
 #define XML_MAX (1u << 20)
@@ -69,6 +70,26 @@ static int check(struct cx_job *j, struct vt_fail *fail)
 	return rc < 0 ? rc : cx_choose_copy(j, fail);
 }
 
+/* What libvirt has deleted since the VM's last start: no agent will restore it any more. */
+static int restore_states(const struct cx_job *j, const char *xml, const char *files,
+			  struct vt_fail *fail)
+{
+	struct vm_states states;
+	char path[VM_SPARE_PATH];
+	const char *directory = j->conf.directory;
+	vm_spare_list(xml, directory, &states);
+	for (unsigned i = 0; i < states.count; i++) {
+		bool inside = vt_path_inside(states.path[i], directory);
+		snprintf(path, sizeof path, "%s%s", inside ? files : "",
+			 states.path[i] + (inside ? strlen(directory) : 0));
+		int rc = vm_spare_is_missing(path) ? vm_spare_restore(files, path) : 0;
+		if (rc < 0)
+			return vt_fail(fail, rc, "cannot restore %s from %s/" VM_SPARE_DIR ": %s",
+				       path, files, strerror(-rc));
+	}
+	return 0;
+}
+
 /* libvirt looks for the state of an emulated TPM by the domain's uuid. */
 static int give_back_tpm(const struct cx_job *j, struct vt_fail *fail)
 {
@@ -82,8 +103,9 @@ static int give_back_tpm(const struct cx_job *j, struct vt_fail *fail)
 	const char *at = vt_conf_read(path, xml, XML_MAX, NULL) == 0 ? strstr(xml, element) : NULL;
 	if (at)
 		snprintf(uuid, sizeof uuid, "%s", at + sizeof element - 1);
+	int rc = restore_states(j, xml, files, fail);
 	free(xml);
-	return vt_tpm_release(j->conf.domain, uuid, files, fail);
+	return rc < 0 ? rc : vt_tpm_release(j->conf.domain, uuid, files, fail);
 }
 
 static int give_back(const struct cx_job *j, struct vt_fail *fail)
