@@ -48,15 +48,15 @@ host_boot() { # HOST
 	fi
 }
 
-# By inode, since a pid says nothing about what else lives in there. Numbers return: a host of another lab that has just booted may have
-# the same; its mounts tell.
-host_has_no_process() { # NAMESPACES
+# By inode, since a pid says nothing about what else lives in there. Numbers return as soon as a namespace is gone: another host that
+# has just booted may have the same, or a QEMU there. Only this host's processes have its directory mounted.
+host_has_no_process() { # HOST
 	local link pid
 	while read -r link; do
 		pid=${link#/proc/}
-		grep -qF "/$lab_name/" "/proc/${pid%%/*}/mountinfo" 2>/dev/null && return 1
+		grep -qF "/$lab_name/hosts/$1/" "/proc/${pid%%/*}/mountinfo" 2>/dev/null && return 1
 	done < <(find /proc/[0-9]*/ns/{mnt,net,pid,ipc} -printf '%p %l\n' 2>/dev/null |
-		awk 'NR == FNR { gone[$0]; next } $2 in gone { print $1 }' "$1" -)
+		awk 'NR == FNR { gone[$0]; next } $2 in gone { print $1 }' "$(host_dir "$1")/namespaces" -)
 	return 0
 }
 
@@ -81,7 +81,7 @@ host_power_off() { # HOST REASON
 		kill -KILL "$pid"
 		power_log "power-off $1 $2"
 	fi
-	if [ -s "$dir/namespaces" ] && ! wait_for "$kill_limit_s" host_has_no_process "$dir/namespaces"; then
+	if [ -s "$dir/namespaces" ] && ! wait_for "$kill_limit_s" host_has_no_process "$1"; then
 		say "processes of $1 survive its power cut: compare /proc/*/ns with $dir/namespaces"
 		return 1
 	fi
