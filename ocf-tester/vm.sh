@@ -209,11 +209,21 @@ no_fault
 vm_up
 agent mirror start unit=vm1; expect "vm: a worker that answers agents" 0
 umount -l "$vmdir" # nobody serves the stand-in's mount
+vm stop timeout=60000; expect "vm: stop does not wait for a guest whose unit is not primary" 0 "" 10000
+check "vm: ... and says so" grep -q 'its disk no longer works: the unit is no longer primary' <<<"$output"
+agent mirror promote unit=vm1
+vm_up
+fault "monitor refuse -110 vmtwind is not in the cluster yet"
+vm stop "${fast[@]}"
+check "vm: a guest is asked if only vmtwind can't reach its worker" grep -q 'it was asked 1 times' <<<"$output"
+no_fault
+vm_up
 pid=$(worker_pid vm1)
 standin_kill
 : >"$standin_dir/log"
 vm monitor; expect "vm: monitor while vmtwind is away" 0
 vm stop timeout=20000 stop_tries=100; expect "vm: stop while vmtwind is away" 0 '' 20000
+check "vm: ... its guest gets its time" grep -q 'it was asked [0-9]* times' <<<"$output"
 check "vm: ... the worker is told to end held writes" grep -q 'worker=vm1 cmd=fail-held' "$standin_dir/log"
 check "vm: ... and lives on" alive "$pid"
 agent mirror stop unit=vm1

@@ -4,13 +4,13 @@
 #include "ra/vm_order.h"
 
 #include <errno.h>
-#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
 #include "base/spawn.h"
+#include "ra/vm_pause.h"
 
 #define CIBADMIN "/usr/sbin/cibadmin"
 #define ANSWER_MS 3000
@@ -71,5 +71,5 @@ void vm_order_wait(const struct vm *vm, const char *names, long delay_s)
 		return;
 	vm_story(vm, "the VM waits %ld s, since %s has just been started (start_delay)", wait_s,
 		 last);
-	poll(NULL, 0, (int)(wait_s * 1000));
+	vm_pause(vm, (int)(wait_s * 1000));
 }

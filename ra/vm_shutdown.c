@@ -10,6 +10,7 @@
 #include <string.h>
 
 #define POLL_MS 200
+#define LOOK_MS 1000   /* whether waiting still makes sense */
 #define WAKE_MS 10000  /* for libvirt and QEMU to resume a guest */
 #define SETTLE_MS 1000 /* a write that failed is tried again at once, and fails again */
 
@@ -157,18 +158,20 @@ static enum vm_seen ask_until(struct vm *vm, struct asking *a, virDomainPtr dom,
 			      const struct vm_patience *p, const char **what, struct vt_fail *fail)
 {
 	uint64_t begun_ns = vt_boottime_ns(), end_ns = vt_boottime_in_ms(p->limit_ms);
-	int interval_ms = (int)vm->stop_interval * 1000, left_ms = p->limit_ms;
+	uint64_t next_ns = 0;
 	enum vm_seen seen = VM_RUNNING;
-	while (may_end_itself(seen) && left_ms > 0 &&
-	       (vm->stop_tries == 0 || a->count < vm->stop_tries)) {
-		if (a->count > 0 && p->in_vain(vm)) {
-			vt_fail(fail, -EIO, "its disk no longer works");
-			return seen;
+	for (int left_ms = p->limit_ms; may_end_itself(seen) && left_ms > 0;
+	     left_ms = vt_ms_until(end_ns)) {
+		if (vt_ms_until(next_ns) == 0) {
+			if (vm->stop_tries != 0 && a->count >= vm->stop_tries)
+				break;
+			ask(vm, a, dom);
+			next_ns = vt_boottime_in_ms(vm->stop_interval * 1000);
 		}
-		ask(vm, a, dom);
-		seen =
-		    vm_wait_off(vm, dom, interval_ms < left_ms ? interval_ms : left_ms, what, fail);
-		left_ms = vt_ms_until(end_ns);
+		int wait_ms = vt_ms_until(next_ns < end_ns ? next_ns : end_ns);
+		seen = vm_wait_off(vm, dom, wait_ms < LOOK_MS ? wait_ms : LOOK_MS, what, fail);
+		if (may_end_itself(seen) && p->give_up(vm, p, fail))
+			return seen;
 	}
 	tell_refusal(vm, a);
 	if (may_end_itself(seen))

@@ -10,8 +10,9 @@
 
 struct vm_patience {
 	int limit_ms; /* for the whole shutdown */
-	/* the guest can't shut down any more; asked before each request but the first */
-	bool (*in_vain)(const struct vm *vm);
+	int shown;    /* the stop's handle of base/stopping.h */
+	/* the guest can't be waited for any longer, and fail says why; asked every second */
+	bool (*give_up)(const struct vm *vm, const struct vm_patience *p, struct vt_fail *fail);
 };
 
 /*

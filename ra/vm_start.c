@@ -15,6 +15,7 @@
 #include "ra/vm_file.h"
 #include "ra/vm_history.h"
 #include "ra/vm_namesake.h"
+#include "ra/vm_pause.h"
 #include "ra/vm_refuse.h"
 #include "ra/vm_states.h"
 #include "ra/vm_tpm.h"
@@ -220,9 +221,9 @@ static enum ocf_code create(struct vm *vm, virDomainPtr dom)
 		}
 		ocf_log(vm->run, "warning", "domain %s does not run yet (try %ld of %ld): %s",
 			vm->domain, try, vm->start_tries, fail.text[0] ? fail.text : note);
-		while (try < vm->start_tries && vt_boottime_ns() < next_ns &&
-		       ocf_ms_late(vm->run, START_SHARE) > 0)
-			poll(NULL, 0, POLL_MS);
+		int pause_ms = vt_ms_until(next_ns), most_ms = ocf_ms_late(vm->run, START_SHARE);
+		if (try < vm->start_tries)
+			vm_pause(vm, pause_ms < most_ms ? pause_ms : most_ms);
 		if (ocf_ms_late(vm->run, START_SHARE) == 0)
 			break;
 	}

@@ -12,6 +12,7 @@
 #include "base/stopping.h"
 #include "ipc/client.h"
 #include "system/qemu_proc.h"
+#include "ra/vm_disk_gone.h"
 #include "ra/vm_follow.h"
 #include "ra/vm_shutdown.h"
 #include "ra/vm_tpm.h"
@@ -24,10 +25,10 @@
 #define FOLLOW_MS 2000	    /* for the saved definition, if there is that much time */
 #define KILL_MS 2000	    /* for the death of a worker */
 #define END_QEMU_MS 60000   /* for QEMU's own end, without libvirt */
-/* without an answer of the worker, until a guest that shuts down is given up */
-#define GONE_LOOKS 5
-#define WAKE_LEAST_MS 3000 /* with less time a guest that is paused is not resumed any more */
-#define RECONNECT_MS 1000  /* libvirt is being restarted: connected again after this */
+#define SILENT_LOOKS 5	    /* without an answer of the worker, until the guest is given up */
+#define LEAST_MS 15000	    /* a guest with a disk gets that, whatever waits for it */
+#define WAKE_LEAST_MS 3000  /* with less time a guest that is paused is not resumed any more */
+#define RECONNECT_MS 1000   /* libvirt is being restarted: connected again after this */
 
 static int fail_held_ms(const struct vm *vm)
 {
@@ -104,38 +105,35 @@ static void fail_held(const struct vm *vm)
 		ocf_log(vm->run, "warning", "unit %s: %s", vm->unit, fail.text);
 }
 
-/*
- * True if the unit's worker doesn't answer, vmtwind or, while that is away, this agent, or if it
- * answers all writes with errors: then the guest has no disk to shut down with, and waiting for it
- * would only prolong the outage.
- */
-static bool disk_is_gone(const struct vm *vm)
+/* A guest is not to lose its power because one answer was late. */
+static bool disk_is_gone(const struct vm *vm, struct vt_fail *fail)
 {
-	struct vt_kv request, reply;
-	if (!vm->unit || polite_ms_left(vm) < 2 * fail_held_ms(vm))
-		return false;
-	guard_doing(vm->note, "asking vmtwind whether the worker of unit %s answers", vm->unit);
-	vt_kv_init(&request);
-	vt_kv_add(&request, "cmd", "monitor");
-	vt_kv_add(&request, "unit", "%s", vm->unit);
-	vt_kv_add(&request, "timeout_ms", "%d", fail_held_ms(vm) / 3);
-	int rc = vt_ctl_call(&request, &reply, fail_held_ms(vm), NULL);
-	bool asked_itself = rc == -ECONNREFUSED;
-	if (asked_itself)
-		rc = worker_ask(vm->unit, "monitor", fail_held_ms(vm) / 3, &reply, NULL);
-	if (rc != 0)
-		return asked_itself && rc == -ETIMEDOUT;
-	return vt_kv_long(&reply, "rc", 0) == -ETIMEDOUT || vt_kv_long(&reply, "failed", 0) == 1;
+	const char *why = "";
+	enum vm_disk disk = VM_DISK_SILENT;
+	for (int i = 0; i < SILENT_LOOKS && disk == VM_DISK_SILENT; i++) {
+		if (polite_ms_left(vm) < 2 * fail_held_ms(vm))
+			return false; /* its time is nearly over anyway */
+		disk = vm_disk_look(vm, fail_held_ms(vm), &why);
+	}
+	if (disk != VM_DISK_WORKS)
+		vt_fail(fail, -EIO, "its disk no longer works: %s", why);
+	return disk != VM_DISK_WORKS;
 }
 
-/* For a guest that is shutting down, and asked for every few seconds: it is not to lose its power
- * because one answer was late. */
-static bool disk_stays_gone(const struct vm *vm)
+/* Another VM is down until this stop ends. Most guests that obey have ended after LEAST_MS. */
+static bool is_hurried(const struct vm *vm, int shown, struct vt_fail *fail)
 {
-	for (int i = 0; i < GONE_LOOKS; i++)
-		if (!disk_is_gone(vm))
-			return false;
+	char why[VT_HURRY_TEXT];
+	if (!vt_agent_hurried(shown, why) ||
+	    vt_boottime_ns() - vm->run->started_ns < LEAST_MS * VT_NS_PER_MS)
+		return false;
+	vt_fail(fail, -ECANCELED, "its guest can't be given more time: %s", why);
 	return true;
+}
+
+static bool must_give_up(const struct vm *vm, const struct vm_patience *p, struct vt_fail *fail)
+{
+	return is_hurried(vm, p->shown, fail) || disk_is_gone(vm, fail);
 }
 
 static enum vm_seen destroy(struct vm *vm, virDomainPtr dom, const char **what,
@@ -186,9 +184,10 @@ static enum ocf_code confirm_off(const struct vm *vm)
 			vm->domain, (int)pid, (int)pid);
 }
 
-/* Gives the guest its time if that can help; then ends the domain by force, and logs why. */
+/* Gives the guest its time if that can help; then ends the domain by force, and logs why. With
+ * no_disk, fail has the reason. */
 static enum vm_seen end_domain(struct vm *vm, virDomainPtr dom, enum vm_seen seen, bool no_disk,
-			       const char **what, struct vt_fail *fail)
+			       int shown, const char **what, struct vt_fail *fail)
 {
 	int limit_ms = polite_ms_left(vm);
 	if (!no_disk && limit_ms >= WAKE_LEAST_MS && (seen == VM_PAUSED || vm_has_io_error(dom))) {
@@ -196,10 +195,10 @@ static enum vm_seen end_domain(struct vm *vm, virDomainPtr dom, enum vm_seen see
 		seen = vm_wake(vm, dom, limit_ms / 2, what, fail);
 	}
 	const struct vm_patience patience = {.limit_ms = polite_ms_left(vm),
-					     .in_vain = disk_stays_gone};
-	if (no_disk)
-		vt_fail(fail, -EIO, "its disk no longer works");
-	else if (seen == VM_RUNNING || seen == VM_HELD) {
+					     .shown = shown,
+					     .give_up = must_give_up};
+	if (!no_disk && (seen == VM_RUNNING || seen == VM_HELD)) {
+		vt_stop_set_left(shown, guest_ms_left(vm));
 		vm_story(vm,
 			 "the cluster stops the VM: its guest has %ld s to shut down; to stop it "
 			 "at once: virsh destroy %s",
@@ -218,6 +217,7 @@ static enum vm_seen end_domain(struct vm *vm, virDomainPtr dom, enum vm_seen see
 		"domain %s is %s; destroying it without a shutdown of its guest%s%s", vm->domain,
 		*what, fail->text[0] ? ": " : "", fail->text);
 	fail->text[0] = '\0';
+	vt_stop_set_left(shown, 0);
 	fail_held(vm);
 	seen = destroy(vm, dom, what, fail);
 	if (seen != VM_UNKNOWN && !vm_is_active(seen))
@@ -227,7 +227,7 @@ static enum vm_seen end_domain(struct vm *vm, virDomainPtr dom, enum vm_seen see
 
 /* *again: libvirt was restarted meanwhile, and the result does not count. The old connection is
  * left to threads that may use it. */
-static enum ocf_code try_stop(struct vm *vm, bool *again)
+static enum ocf_code try_stop(struct vm *vm, int shown, bool *again)
 {
 	struct vt_fail fail = {.code = 0};
 	const char *what;
@@ -242,9 +242,9 @@ static enum ocf_code try_stop(struct vm *vm, bool *again)
 	enum vm_seen seen = vm_look(vm, &dom, &what, &fail);
 	if (seen == VM_UNKNOWN)
 		return ocf_fail(OCF_ERR_GENERIC, "can't stop domain %s: %s", vm->domain, fail.text);
-	bool was_active = vm_is_active(seen), no_disk = was_active && disk_is_gone(vm);
+	bool was_active = vm_is_active(seen), no_disk = was_active && disk_is_gone(vm, &fail);
 	if (was_active)
-		seen = end_domain(vm, dom, seen, no_disk, &what, &fail);
+		seen = end_domain(vm, dom, seen, no_disk, shown, &what, &fail);
 	if (seen == VM_UNKNOWN && ocf_ms_late(vm->run, END_SHARE) > RECONNECT_MS) {
 		ocf_log(vm->run, "notice",
 			"the connection to libvirt was lost while domain %s was being stopped "
@@ -271,7 +271,7 @@ enum ocf_code vm_stop(struct ocf_run *run, struct guard_note *note, void *arg)
 	vm->note = note;
 	int shown = vt_stop_begin(vm->unit, guest_ms_left(vm));
 	do
-		code = try_stop(vm, &again);
+		code = try_stop(vm, shown, &again);
 	while (again);
 	vt_stop_end(vm->unit, shown);
 	if (code == OCF_SUCCESS)

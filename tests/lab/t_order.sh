@@ -3,39 +3,10 @@
 # start_after and start_delay: a second VM, app, whose unit says that vm1 is started first. After a failover, and after both hosts have
 # lost power, when copies become usable one by one.
 
-app_dir=/srv/app
+# shellcheck source=SCRIPTDIR/lib/app.sh
+. "$test_home/lib/app.sh"
+
 delay_s=10
-# Firmware alone: it runs, that is enough here.
-app_xml() {
-	cat <<-END
-		<domain type='qemu'>
-		  <name>app</name><memory unit='MiB'>24</memory>
-		  <os><type arch='x86_64' machine='pc'>hvm</type></os>
-		  <devices>
-		    <emulator>$(on host1 sh -c 'command -v qemu-system-x86_64')</emulator>
-		    <disk type='file' device='disk'><driver name='qemu' type='qcow2' cache='none'/><source file='$app_dir/app.qcow2'/><target dev='vda' bus='virtio'/></disk>
-		    <controller type='usb' model='none'/>
-		  </devices>
-		</domain>
-	END
-}
-app_up() {
-	local host
-	on host1 bash -c 'mkdir -p "$1" && qemu-img create -q -f qcow2 "$1/app.qcow2" 16M && cat >"$1/app.xml"' - "$app_dir" <<<"$(app_xml)" || return 1
-	for host in host1 host2; do
-		on "$host" vmtwin create app --directory "$app_dir" --hosts host1,host2 --good-host host1 --port 7791 || return 1
-		on "$host" bash -c 'printf "start_after = vm1\nstart_delay = %s\nstop_tries = 1\n" "$1" >>/etc/vmtwin/units/app.conf && sync /etc/vmtwin/units/app.conf' - "$delay_s" || return 1
-	done
-	on host1 timeout 120 vmtwin-config apply app
-}
-app_host() { # the one that runs it
-	local host
-	for host in host1 host2; do
-		[ "$(quiet_on "$host" timeout 10 virsh -q domstate app | head -n1)" != running ] || echo "$host"
-	done
-}
-app_runs() { [ -n "$(app_host)" ]; }
-app_green() { [ "$(quiet_on host1 timeout 15 vmtwin status app | grep -c green)" = 2 ]; }
 starts_of() { # UNIT: "SECONDS" of its starts, the last one last
 	for host in host1 host2; do
 		quiet_on "$host" cat "/var/log/vmtwin/$1.log" | grep 'the VM is started'
@@ -53,7 +24,7 @@ in_order() { # app was started the delay after vm1, both since the moment SINCE
 }
 
 need "vm1 is ready" vm1_ready
-need "a second unit, applied alone" app_up
+need "a second unit, applied alone" app_up host1 "start_after = vm1" "start_delay = $delay_s" "stop_tries = 1"
 check "the constraint is there" grep -q 'id="order-vm1-app-start_after"' <<<"$(quiet_on host1 cibadmin -Q --scope constraints)"
 need "its VM runs" wait_for 120 app_runs
 need "it is green" wait_for "$green_limit_s" app_green
@@ -85,7 +56,4 @@ check "$(verdict)" nothing_lost
 
 check "app is taken out" on host1 timeout 300 vmtwin-config remove app
 check "its constraint too" not grep -q 'app' <<<"$(quiet_on host1 cibadmin -Q --scope constraints)"
-for host in host1 host2; do
-	on "$host" timeout 60 vmtwin destroy app --keep-data --force >/dev/null
-	quiet_on "$host" bash -c 'virsh undefine app; rm -rf "$1" /srv/.vmtwin/app' - "$app_dir"
-done
+app_forget

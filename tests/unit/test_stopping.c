@@ -60,6 +60,30 @@ static void killed_agent_stops_nothing(void **state)
 	assert_int_equal(vt_stop_left_s_in(dir, "vm1"), -1);
 }
 
+static void only_an_agent_that_waits_is_hurried(void **state)
+{
+	char why[VT_HURRY_TEXT];
+	(void)state;
+	for (int stops = 0; stops < 2; stops++)
+		for (int round = 0; round < 2;
+		     round++) { /* the second finds the first one's file */
+			assert_false(vt_agent_waits(dir, "vm1"));
+			vt_agent_hurry(dir, "vm1", "too early");
+			int handle =
+			    stops ? vt_stop_begin_in(dir, "vm1", 1000) : vt_start_waits(dir, "vm1");
+			assert_true(vt_agent_waits(dir, "vm1"));
+			assert_int_equal(vt_stop_left_s_in(dir, "vm1") >= 0, stops);
+			assert_false(vt_agent_hurried(handle, why));
+			vt_agent_hurry(dir, "vm1", "a long reason");
+			vt_agent_hurry(dir, "vm1", "");
+			assert_false(vt_agent_hurried(handle, why));
+			vt_agent_hurry(dir, "vm1", "short");
+			assert_true(vt_agent_hurried(handle, why));
+			assert_string_equal(why, "short");
+			close(handle);
+		}
+}
+
 static void only_names_of_units(void **state)
 {
 	(void)state;
@@ -74,12 +98,15 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(time_left_follows_the_agent),
 	    cmocka_unit_test(killed_agent_stops_nothing),
+	    cmocka_unit_test(only_an_agent_that_waits_is_hurried),
 	    cmocka_unit_test(only_names_of_units),
 	};
 	if (!mkdtemp(dir))
 		return 1;
 	int failed = cmocka_run_group_tests(tests, NULL, NULL);
 	snprintf(path, sizeof path, "%s/vm1.stopping", dir);
+	unlink(path);
+	snprintf(path, sizeof path, "%s/vm1.starting", dir);
 	unlink(path);
 	rmdir(dir);
 	return failed;

@@ -100,6 +100,7 @@ static void on_quorum(void *ctx, bool quorate, const uint32_t *node, unsigned no
 	for (unsigned i = 0; i < nodes && i < VT_NODES_MAX; i++)
 		m->member_node[m->member_nodes++] = node[i];
 	ma_fencing_quorum(m);
+	ma_stall_quorum(m);
 	ma_tell_quorum(m);
 }
 

@@ -11,7 +11,6 @@
 #include <sys/socket.h>
 
 #define STONITH_ADMIN "/usr/sbin/stonith_admin"
-#define STONITH_TIMEOUT_S "60"
 
 void ma_fence_fill(const struct ma_unit *unit, struct vw_fence *fence)
 {
@@ -69,6 +68,7 @@ static void take_line(struct ma_master *m, const char *line, size_t len)
 	if (snap->read_ns >= w->asked_ns)
 		w->asked = false;
 	expect_line(m);
+	ma_stall_fenced(m); /* before a worker can become primary by it */
 	ma_tell_fence(m);
 	if (!was_known && snap->known)
 		ma_publish_all(m); /* Pacemaker came back */
@@ -139,6 +139,22 @@ void ma_fence_stop(struct ma_master *m)
 	ma_helper_kill(&m->watcher.helper);
 }
 
+int ma_fence_run(struct ma_master *m, const struct ma_fence_order *order, ma_job_done done,
+		 void *arg)
+{
+	char timeout[32], tolerance[32];
+	snprintf(timeout, sizeof timeout, "--timeout=%u", order->timeout_s);
+	snprintf(tolerance, sizeof tolerance, "--tolerance=%u", order->tolerance_s);
+	const char *argv[] = {STONITH_ADMIN, order->off ? "--fence" : "--reboot",
+			      order->node,   timeout,
+			      tolerance,     NULL};
+	int rc = ma_job_start(m, (char *const *)(uintptr_t)argv,
+			      order->timeout_s * 1000 + MA_FENCE_EXTRA_MS, done, arg);
+	if (rc < 0)
+		vt_log(VT_ERR, NULL, "%s can't be started: %s", STONITH_ADMIN, strerror(-rc));
+	return rc;
+}
+
 static void on_fenced(struct ma_master *m, void *arg, int result)
 {
 	struct ma_unit *unit = arg;
@@ -170,12 +186,8 @@ void ma_fence_peer(struct ma_unit *unit, const char *reason)
 	vt_log(VT_WARN, unit->name, "asking Pacemaker to fence %s: %s", unit->peer_name, reason);
 	memcpy(m->fence_asked_node, unit->peer_name, sizeof m->fence_asked_node);
 	m->fence_asked_ns = now;
-	const char *argv[] = {STONITH_ADMIN, "--reboot",	unit->peer_name,
-			      "--timeout",   STONITH_TIMEOUT_S, NULL};
-	int rc = ma_job_start(m, (char *const *)(uintptr_t)argv, MA_FENCE_PEER_TIMEOUT_MS,
-			      on_fenced, unit);
-	if (rc < 0) {
+	const struct ma_fence_order order = {.node = unit->peer_name,
+					     .timeout_s = MA_FENCE_PEER_TIMEOUT_S};
+	if (ma_fence_run(m, &order, on_fenced, unit) < 0)
 		m->fence_asked_ns = 0;
-		vt_log(VT_ERR, unit->name, "%s can't be started: %s", STONITH_ADMIN, strerror(-rc));
-	}
 }

@@ -14,6 +14,7 @@
  *   publish.c  promotion scores and node attributes
  *   order.c    whose first score waits for other units (start_after)
  *   fencer.c   the fencing watcher, and asking for fencing
+ *   stall.c    what must not wait while Pacemaker waits for a slow action
  *   witness.c  the host's witnesses
  *   ready.c    what the judge of readiness says of each unit (ready.h)
  *   helper.c   programs that tell it lines: the watcher, the prober of the witnesses
@@ -85,7 +86,8 @@ enum {
 	MA_FENCE_RESTART_MS = 1000,
 	MA_HELPER_ARGS_MAX = VT_WITNESSES_MAX,
 	MA_FENCE_PEER_INTERVAL_MS = 60000,
-	MA_FENCE_PEER_TIMEOUT_MS = 90000,
+	MA_FENCE_PEER_TIMEOUT_S = 60,
+	MA_FENCE_EXTRA_MS = 30000,  /* after its timeout, stonith_admin is killed */
 	MA_FENCE_REQUESTS_MAX = 16, /* fencings asked for at once */
 	MA_LEASE_MAX_MS = 600000,   /* as vmtwin-unit(5) */
 	MA_LEASES_MS = 5000,	    /* unit files are read again after that */
@@ -186,6 +188,8 @@ struct ma_unit {
 	bool fresh;	  /* we have started its worker, and it has had no score since */
 	uint64_t held_ns; /* since when its first score waits; 0: it does not */
 	qb_loop_timer_handle order_timer;
+	uint64_t orphaned_ns; /* when its peer was fenced while it was not primary here; 0: never */
+	uint64_t waits_ns;    /* since when its VM is seen to wait for Pacemaker; 0: it does not */
 };
 
 enum ma_request_state {
@@ -291,6 +295,25 @@ struct ma_guard {	      /* self_fence and watchdog */
 	qb_loop_timer_handle tick;
 };
 
+struct ma_absence {	   /* of a node */
+	uint64_t since_ns; /* no member while this host has quorum; 0: not so */
+	uint64_t next_ns;  /* not looked at before */
+	uint64_t record;   /* of its last fencing */
+	bool settled;	   /* it was fenced, or Pacemaker has had its turn */
+	bool told;
+};
+
+struct ma_stall {
+	struct ma_absence absence[VT_NODES_MAX]; /* by place in nodes */
+	bool looking;				 /* a program runs, for the look that began at */
+	uint64_t begun_ns;
+	bool stuck;  /* this look has found the controller in a transition, and a node absent */
+	bool asking; /* for a fencing */
+	bool failure_told;
+	uint64_t waits_next_ns;
+	qb_loop_timer_handle timer;
+};
+
 /* What is due of the attribute that has Pacemaker decide anew (pending.c). */
 enum ma_touch { MA_TOUCH_NONE, MA_TOUCH_MAKE, MA_TOUCH_DELETE };
 
@@ -337,6 +360,7 @@ struct ma_master {
 	enum ma_touch pending_touch;
 	qb_loop_timer_handle pending_timer;
 
+	struct ma_stall stall;
 	struct ma_watcher watcher;
 	struct ma_witness witness;
 	struct ma_teller teller;
@@ -455,7 +479,20 @@ ssize_t ma_helper_receive(struct ma_master *m, struct ma_helper *h, char *line, 
 void ma_helper_kill(const struct ma_helper *h);			/* SIGCHLD follows, if it runs */
 void ma_helper_ended(struct ma_master *m, struct ma_helper *h); /* its pid has been waited for */
 
+/* stall.c */
+void ma_stall_quorum(struct ma_master *m); /* quorum or membership has been told */
+void ma_stall_fenced(struct ma_master *m); /* the watcher has spoken */
+
 /* fencer.c */
+struct ma_fence_order {
+	const char *node;
+	bool off; /* else reboot */
+	unsigned timeout_s;
+	unsigned tolerance_s; /* a fencing that is not older counts instead */
+};
+/* Asks Pacemaker's fencer. 0, and done is called; or negative errno, which is logged. */
+int ma_fence_run(struct ma_master *m, const struct ma_fence_order *order, ma_job_done done,
+		 void *arg);
 void ma_fence_start(struct ma_master *m);
 void ma_fence_ask(struct ma_master *m);
 void ma_fence_child_ended(struct ma_master *m, int status);
