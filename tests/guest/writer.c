@@ -40,6 +40,7 @@ struct writer {
 	uint64_t ring_bytes;
 	unsigned int rate; /* flushes a second; 0: as fast as it goes */
 	bool ignore_button;
+	bool on_its_disk; /* the system runs from the disk, not from memory */
 	int buffered_fd;
 	int direct_fd;
 	uint8_t *buf; /* REC_MAX_BYTES, page-aligned */
@@ -113,14 +114,18 @@ static bool button_pressed(struct writer *w, int wait_ms)
 	return pressed && !w->ignore_button;
 }
 
-/* A failed disk ends the load; the guest stays up, as a real one would, until it is told to go. */
+/* A failed disk ends the load. The guest stays up and can't shut down: a real one has its programs
+ * on that disk. */
 static _Noreturn void disk_failed(struct writer *w, const char *what, uint64_t number)
 {
 	say("ERROR %s %llu: %s", what, (unsigned long long)number, strerror(errno));
-	while (!button_pressed(w, -1))
-		;
-	say("SHUTDOWN");
-	exit(EXIT_DISK);
+	if (w->on_its_disk) { /* there the system itself shows what it can still do */
+		while (!button_pressed(w, -1))
+			;
+		exit(EXIT_DISK);
+	}
+	for (;;)
+		pause();
 }
 
 /* Finds the highest record number with a valid header, anywhere in the ring. */
@@ -318,6 +323,7 @@ int main(int argc, char **argv)
 		    "[--tag WORD] FILE");
 		return EXIT_USAGE;
 	}
+	w.on_its_disk = access("/etc/debian_version", F_OK) == 0;
 	open_buttons(&w);
 	w.buf = aligned_alloc(4096, REC_MAX_BYTES);
 	w.buffered_fd = open(w.path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);

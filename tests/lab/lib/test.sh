@@ -3,7 +3,8 @@
 # What the lab's tests share: the lab they run in, the unit vm1 with its VM, waits with a limit, checks that count.
 #
 # Environment, set by run: VT_LAB (the lab's name), VT_TEST (the test's), VT_RESULTS (file that counts checks),
-# VT_BUILD (the build directory), VT_SOAK (yes: long), VT_SEED (of the random moments), VT_WATCH (what lib/watch.sh saw).
+# VT_BUILD (the build directory), VT_SOAK (yes: long), VT_SEED (of the random moments), VT_WATCH (what lib/watch.sh saw),
+# VT_GUEST (small or debian).
 
 test_home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 repo=$(cd "$test_home/../.." && pwd)
@@ -15,7 +16,11 @@ console=$world/console/vm1.log
 guest=$build/guest
 vm_dir=/var/lib/libvirt/images/vm1
 store=/var/lib/libvirt/images/.vmtwin/vm1
-readonly green_limit_s=120 start_limit_s=120 boot_limit_s=90
+if [ "${VT_GUEST:-small}" = debian ]; then
+	readonly guest_image=debian.qcow2 green_limit_s=180 start_limit_s=300 boot_limit_s=240
+else
+	readonly guest_image=vm1.qcow2 green_limit_s=120 start_limit_s=120 boot_limit_s=90
+fi
 
 # shellcheck source=SCRIPTDIR/wait.sh
 . "$test_home/lib/wait.sh"
@@ -222,7 +227,8 @@ lease_ms=${VT_LEASE_MS:-30000}
 # A VM in its directory on host1, as a user of plain libvirt has one.
 put_vm() {
 	mkdir -p "$world/guest"
-	cp "$guest/vmlinuz" "$guest/initrd" "$guest/vm1.qcow2" "$world/guest/"
+	cp "$guest/vmlinuz" "$guest/initrd" "$world/guest/"
+	cp "$guest/$guest_image" "$world/guest/vm1.qcow2"
 	"$test_home/../guest/mkxml" vm1 "$(cat "$guest/type")" "$vm_dir/vm1.qcow2" /run/world/console/vm1.log \
 		/run/world/guest "${VT_GUEST_WORDS:-}" >"$world/guest/vm1.xml"
 	on host1 bash -c 'mkdir -p "$1" && cp /run/world/guest/vm1.qcow2 /run/world/guest/vm1.xml "$1" && sync -f "$1"' - "$vm_dir"
