@@ -114,18 +114,20 @@ static bool button_pressed(struct writer *w, int wait_ms)
 	return pressed && !w->ignore_button;
 }
 
-/* A failed disk ends the load. The guest stays up and can't shut down: a real one has its programs
- * on that disk. */
+/* A real system needs programs from its disk to shut down. One that runs from memory acts so. */
+static bool can_shut_down(const struct writer *w)
+{
+	return w->on_its_disk || w->direct_fd < 0 || pread(w->direct_fd, w->buf, 4096, 0) >= 0;
+}
+
+/* A failed disk ends the load; the guest stays up, as a real one would, until it is told to go. */
 static _Noreturn void disk_failed(struct writer *w, const char *what, uint64_t number)
 {
 	say("ERROR %s %llu: %s", what, (unsigned long long)number, strerror(errno));
-	if (w->on_its_disk) { /* there the system itself shows what it can still do */
-		while (!button_pressed(w, -1))
-			;
-		exit(EXIT_DISK);
-	}
-	for (;;)
-		pause();
+	while (!button_pressed(w, -1) || !can_shut_down(w))
+		;
+	say("SHUTDOWN");
+	exit(EXIT_DISK);
 }
 
 /* Finds the highest record number with a valid header, anywhere in the ring. */
