@@ -39,7 +39,7 @@ static int ask_vmtwind(const char *unit, int limit_ms, struct vt_kv *reply)
 }
 
 /* The worker itself first: a vmtwind without corosync lets a healthy one look silent. */
-static enum vm_disk by_worker(const char *unit, int limit_ms, const char **why)
+static enum vm_disk_state by_worker(const char *unit, int limit_ms, const char **why)
 {
 	struct vt_kv reply;
 	int rc = worker_ask(unit, "monitor", limit_ms, &reply, NULL);
@@ -145,12 +145,12 @@ static bool holds_dead_file(pid_t qemu, int limit_ms)
 	       WEXITSTATUS(status) == 1;
 }
 
-enum vm_disk vm_disk_look(const struct vm *vm, int limit_ms, const char **why)
+enum vm_disk_state vm_disk_look(const struct vm *vm, int limit_ms, const char **why)
 {
 	if (!vm->unit)
 		return VM_DISK_WORKS;
 	guard_doing(vm->note, "asking whether the worker of unit %s answers", vm->unit);
-	enum vm_disk disk = by_worker(vm->unit, limit_ms / 3, why);
+	enum vm_disk_state disk = by_worker(vm->unit, limit_ms / 3, why);
 	if (disk != VM_DISK_WORKS || !vm_is_local_qemu(vm))
 		return disk;
 	*why = "the worker that served it has ended";

@@ -5,13 +5,13 @@
 
 #include "ra/vm.h"
 
-enum vm_disk {
+enum vm_disk_state {
 	VM_DISK_WORKS,	/* or nothing is known against it */
 	VM_DISK_SILENT, /* its worker has not answered in time */
 	VM_DISK_GONE,
 };
 
 /* Takes limit_ms at the most, whatever hangs. Unless the disk works, *why says what is wrong. */
-enum vm_disk vm_disk_look(const struct vm *vm, int limit_ms, const char **why);
+enum vm_disk_state vm_disk_look(const struct vm *vm, int limit_ms, const char **why);
 
 #endif

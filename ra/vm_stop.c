@@ -109,7 +109,7 @@ static void fail_held(const struct vm *vm)
 static bool disk_is_gone(const struct vm *vm, struct vt_fail *fail)
 {
 	const char *why = "";
-	enum vm_disk disk = VM_DISK_SILENT;
+	enum vm_disk_state disk = VM_DISK_SILENT;
 	for (int i = 0; i < SILENT_LOOKS && disk == VM_DISK_SILENT; i++) {
 		if (polite_ms_left(vm) < 2 * fail_held_ms(vm))
 			return false; /* its time is nearly over anyway */
