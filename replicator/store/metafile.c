@@ -90,7 +90,7 @@ static int choose_slot(struct mf_file *file, const char *meta_dir, struct vc_dur
 		       int *damaged, struct vt_fail *fail)
 {
 	struct mf_record rec[2] = {0};
-	int res[2];
+	int res[2] = {0};
 	for (int i = 0; i < 2; i++) {
 		/* It may be whole, and the newer one: the other must not count instead. */
 		int rc = read_slot(file->fd[i], &rec[i], &res[i]);

@@ -24,8 +24,9 @@ static ssize_t read_file(void *ctx, uint8_t *out, size_t length, uint64_t at)
 static int read_to_end(const uint8_t *bytes, size_t size, bool *whole)
 {
 	static struct or_reader r;
-	struct file f = {bytes, size};
+	static struct file f;
 	int rc;
+	f = (struct file){bytes, size};
 	r.read = read_file;
 	r.ctx = &f;
 	r.at = 0;
