@@ -57,7 +57,8 @@ ADOPT_SRC := $(call sources,replicator/adopt)
 RA_COMMON_SRC := $(filter-out ra/mirror%.c ra/vm%.c,$(wildcard ra/*.c))
 FENCE_AGENT_SRC := $(wildcard stonith/*.c)
 CONFIG_SRC := $(wildcard crm-config/*.c)
-CONFIG_LIB_SRC := $(call sources,crm-config/*/)
+READY_SRC := crm-config/ready/main.c
+CONFIG_LIB_SRC := $(filter-out $(READY_SRC),$(call sources,crm-config/*/))
 # What programs share with each other and with the unit tests: a link takes only what it lacks.
 PARTS_SRC := $(filter-out %/main.c ra/vm.c ra/mirror.c stonith/fence_vmtwin.c,\
 	$(wildcard ra/*.c) $(CTL_SRC) $(ADOPT_SRC) $(WORKER_SRC) $(MASTER_SRC) $(FENCE_AGENT_SRC))
@@ -72,7 +73,7 @@ PARTS := $(BUILD)/libvmtwin-parts.a
 PROGRAMS := $(if $(MASTER_SRC),$(BUILD)/vmtwind) $(if $(WORKER_SRC),$(BUILD)/vmtwin-worker) \
 	$(if $(FENCEWATCH_SRC),$(BUILD)/vmtwin-fencewatch) $(BUILD)/vmtwin-witness $(if $(VMDOWN_SRC),$(BUILD)/vmtwin-vmdown) $(if $(CTL_SRC),$(BUILD)/vmtwin $(BUILD)/vmtwin-adopt) \
 	$(if $(wildcard ra/mirror.c),$(BUILD)/ra/mirror) $(if $(wildcard ra/vm.c),$(BUILD)/ra/vm) \
-	$(if $(CONFIG_SRC),$(BUILD)/vmtwin-config) $(BUILD)/fence_vmtwin
+	$(if $(CONFIG_SRC),$(BUILD)/vmtwin-config) $(BUILD)/vmtwin-ready $(BUILD)/fence_vmtwin
 UNIT_TESTS := $(patsubst tests/unit/%.c,$(BUILD)/tests/unit/%,$(UNIT_SRC))
 TOOLS := $(patsubst tests/tools/%.c,$(BUILD)/tests/%,$(TOOL_SRC))
 
@@ -153,8 +154,10 @@ $(BUILD)/vmtwin: $(call obj,$(CTL_SRC)) $(PARTS) $(LIB)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(MASTER_LIBS) $(XML_LIBS)
 $(BUILD)/vmtwin-adopt: $(call obj,$(ADOPT_SRC)) $(PARTS) $(LIB)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(XML_LIBS) -lvirt
-$(BUILD)/vmtwin-config: $(call obj,$(CONFIG_SRC)) $(CONFIG_LIB) $(PARTS) $(LIB)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(XML_LIBS) -lvirt $(MASTER_LIBS)
+$(BUILD)/vmtwin-config: $(call obj,$(CONFIG_SRC))
+$(BUILD)/vmtwin-ready: $(call obj,$(READY_SRC))
+$(BUILD)/vmtwin-config $(BUILD)/vmtwin-ready: $(CONFIG_LIB) $(PARTS) $(LIB)
+	$(Q)$(CC) $(LDFLAGS) -o $@ $(filter %.o,$^) $(filter %.a,$^) $(XML_LIBS) -lvirt $(MASTER_LIBS)
 $(BUILD)/ra/mirror: $(call obj,$(wildcard ra/mirror*.c) $(RA_COMMON_SRC)) $(LIB)
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lqb
@@ -189,7 +192,7 @@ install: all
 		$(DESTDIR)$(PREFIX)/lib/ocf/resource.d/vmtwin $(DESTDIR)/etc/vmtwin/units
 	install -m 755 $(BUILD)/vmtwind $(BUILD)/vmtwin $(BUILD)/vmtwin-config $(BUILD)/fence_vmtwin $(DESTDIR)$(PREFIX)/sbin/
 	install -m 755 $(BUILD)/vmtwin-worker $(BUILD)/vmtwin-fencewatch $(BUILD)/vmtwin-witness $(BUILD)/vmtwin-vmdown $(BUILD)/vmtwin-adopt \
-		$(DESTDIR)$(PREFIX)/libexec/vmtwin/
+		$(BUILD)/vmtwin-ready $(DESTDIR)$(PREFIX)/libexec/vmtwin/
 	install -m 755 packaging/may-remove $(DESTDIR)$(PREFIX)/libexec/vmtwin/
 	install -d $(DESTDIR)$(UNITDIR) $(DESTDIR)$(COMPLETIONS)
 	install -m 644 packaging/vmtwind.service $(DESTDIR)$(UNITDIR)/
@@ -201,7 +204,7 @@ install: all
 uninstall:
 	$(if $(DESTDIR),,@packaging/may-remove)
 	rm -f $(addprefix $(DESTDIR)$(PREFIX)/,sbin/vmtwind sbin/vmtwin sbin/vmtwin-config sbin/fence_vmtwin libexec/vmtwin/vmtwin-worker \
-		libexec/vmtwin/vmtwin-fencewatch libexec/vmtwin/vmtwin-witness libexec/vmtwin/vmtwin-vmdown libexec/vmtwin/vmtwin-adopt libexec/vmtwin/may-remove lib/ocf/resource.d/vmtwin/mirror lib/ocf/resource.d/vmtwin/vm) \
+		libexec/vmtwin/vmtwin-fencewatch libexec/vmtwin/vmtwin-witness libexec/vmtwin/vmtwin-vmdown libexec/vmtwin/vmtwin-adopt libexec/vmtwin/vmtwin-ready libexec/vmtwin/may-remove lib/ocf/resource.d/vmtwin/mirror lib/ocf/resource.d/vmtwin/vm) \
 		$(DESTDIR)/etc/needrestart/conf.d/vmtwin.conf $(DESTDIR)$(UNITDIR)/vmtwind.service $(DESTDIR)$(COMPLETIONS)/vmtwin $(DESTDIR)$(COMPLETIONS)/vmtwin-config \
 		$(addprefix $(DESTDIR)$(PREFIX)/lib/systemd/system/,$(SYSTEMD_FILES))
 

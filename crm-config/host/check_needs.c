@@ -22,46 +22,64 @@ static const struct kind_row {
 	const char *by_hand;
 	const char *missing; /* what to do where this host has none; NULL: the VM starts without */
 	bool by_edit;	     /* that is done, or may be, in the domain's definition */
+	bool data;	     /* the guest keeps data there: outside of the unit that is lost */
+	bool fetch;	     /* a copy of the other host's file is as good */
+	const char *tool;    /* its commands of virsh begin so: net-start, net-dumpxml */
 	size_t list;	     /* of the facts, that has the other host's; 0: none has */
 } rows[HC_N_KINDS] = {
     [HC_N_NVRAM] = {.noun = "NVRAM",
 		    .why = "after a failover the firmware finds old variables (boot entries, "
 			   "Secure Boot's keys), or none",
 		    .todo = "with the VM off " COPY "<nvram>",
-		    .by_hand = "copy it to the other host, and again when they have changed"},
+		    .by_hand = "copy it to the other host, and again when they have changed",
+		    .data = true},
     [HC_N_TEMPLATE] = {.noun = "template of the NVRAM",
-		       .missing = "install the package that has it (Debian: ovmf)"},
+		       .missing = "install the package that has it (Debian: ovmf)",
+		       .fetch = true},
     [HC_N_FIRMWARE] = {.noun = "firmware",
-		       .missing = "install the package that has it (Debian: ovmf, seabios)"},
+		       .missing = "install the package that has it (Debian: ovmf, seabios)",
+		       .fetch = true},
     [HC_N_KERNEL] = {.noun = "kernel",
 		     .why = GONE,
 		     .todo = COPY "<kernel>",
 		     .by_hand = BOTH_BY_HAND,
 		     .missing = "put it there, or choose another one",
+		     .fetch = true,
 		     .by_edit = true},
     [HC_N_INITRD] = {.noun = "initrd",
 		     .why = GONE,
 		     .todo = COPY "<initrd>",
 		     .by_hand = BOTH_BY_HAND,
 		     .missing = "put it there, or choose another one",
+		     .fetch = true,
 		     .by_edit = true},
     [HC_N_DTB] = {.noun = "device tree",
 		  .why = GONE,
 		  .todo = COPY "<dtb>",
 		  .by_hand = BOTH_BY_HAND,
 		  .missing = "put it there, or choose another one",
+		  .fetch = true,
 		  .by_edit = true},
     [HC_N_BACKING] = {.noun = "backing file",
 		      .why = GONE ", and then the disk can't be read",
 		      .todo = "with the VM off make the disk independent (`qemu-img rebase -b ''` "
 			      "on its image), and remove <backingStore> if there is one",
 		      .by_hand = BOTH_BY_HAND,
-		      .missing = "copy it from the host that has it"},
+		      .missing = "copy it from the host that has it",
+		      .data = true,
+		      .fetch = true},
+    [HC_N_DATA_FILE] = {.noun = "data file",
+			.why = "the guest's data is in it",
+			.todo = "copy the whole disk into the unit",
+			.by_hand = BOTH_BY_HAND,
+			.missing = "copy it from the host that has it",
+			.data = true},
     [HC_N_SHARED] =
 	{.noun = "shared directory",
 	 .why = "after a failover the guest finds other files, or none",
-	 .todo = "put the files on a disk of the VM, or keep them the same on both hosts by hand",
+	 .todo = "put the files on a disk of the VM or on a file server, or add <readonly/>",
 	 .by_hand = BOTH_BY_HAND,
+	 .data = true,
 	 .missing = "create it, or remove <filesystem>",
 	 .by_edit = true},
     [HC_N_LOG] = {.noun = "directory of a serial line's file", .missing = "make it"},
@@ -73,13 +91,14 @@ static const struct kind_row {
 		   .by_edit = true},
     [HC_N_RANDOM] = {.noun = "source of <rng>", .missing = "use /dev/urandom", .by_edit = true},
     [HC_N_BRIDGE] = {.noun = "bridge",
-		     .missing = "create it, and make sure that it is created at boot",
+		     .missing = "create it with the same ports as on the other host, also at boot",
 		     .list = offsetof(struct hc_facts, interfaces)},
     [HC_N_LINK] = {.noun = "network interface",
 		   .missing = "create it, and make sure that it is created at boot",
 		   .list = offsetof(struct hc_facts, interfaces)},
     [HC_N_NETWORK] = {.noun = "libvirt's network",
-		      .missing = "`virsh net-define`, net-start and net-autostart",
+		      .missing = "define it as on the other host",
+		      .tool = "net",
 		      .list = offsetof(struct hc_facts, networks)},
     [HC_N_PCI] = {.noun = "PCI device",
 		  .why = "exists on this host: the VM starts on the other host only if that has "
@@ -90,21 +109,25 @@ static const struct kind_row {
     [HC_N_DEVICE] =
 	{.noun = "passed-through device",
 	 .why = "exists on this host: the VM starts on the other host only if that has the same",
-	 .todo = SEE},
+	 .todo = SEE,
+	 .missing = "plug it in, or remove it from the VM",
+	 .by_edit = true},
     [HC_N_TPM_STATE] =
 	{.noun = "state of the emulated TPM",
 	 .why = "after a failover the guest finds another TPM, and can't use what was sealed with "
 		"this one (such as BitLocker's keys)",
 	 .todo = "with the VM off remove <source> in <backend>, and copy what is in that directory "
 		 "to tpm/tpm2 in the unit's",
-	 .by_hand = "remove <tpm>, or have the recovery keys ready"},
+	 .by_hand = "remove <tpm>, or have the recovery keys ready",
+	 .data = true},
     [HC_N_TPM_PROGRAM] = {.noun = "program for the emulated TPM",
 			  .missing = "install the package swtpm-tools",
 			  .list = offsetof(struct hc_facts, programs)},
     [HC_N_TPM_CHIP] = {.noun = "TPM",
 		       .why = "belongs to this host: after a failover the guest finds another one, "
 			      "or does not start, and can't use what was sealed with this one",
-		       .todo = "remove <tpm>, or have the recovery keys ready"},
+		       .todo = "remove <tpm>, or have the recovery keys ready",
+		       .data = true},
     [HC_N_MEMORY] = {.noun = "shared memory",
 		     .why = "exists only on this host: after a failover it is empty, and programs "
 			    "here that share it can't reach the guest",
@@ -117,6 +140,7 @@ static const struct kind_row {
 		  .todo = COPY "<rom>",
 		  .by_hand = BOTH_BY_HAND,
 		  .missing = "put it there, or choose another one",
+		  .fetch = true,
 		  .by_edit = true},
     [HC_N_INPUT] = {.noun = "input device",
 		    .why = "exists on this host: the VM starts on the other host only if that has "
@@ -124,6 +148,32 @@ static const struct kind_row {
 		    .todo = SEE,
 		    .missing = "plug it in, or remove <input>",
 		    .by_edit = true},
+    [HC_N_FILE] = {.noun = "file or socket",
+		   .missing = "provide it, or remove it from the VM",
+		   .by_edit = true},
+    [HC_N_NVDIMM] = {.noun = "persistent memory",
+		     .why = "the guest's data is in it",
+		     .todo = "with the VM off " COPY "<path>",
+		     .by_hand = BOTH_BY_HAND,
+		     .missing = "put it there, or remove <memory>",
+		     .by_edit = true,
+		     .data = true},
+    [HC_N_SECRET] = {.noun = "libvirt's secret",
+		     .missing = "define it as on the other host, with its value",
+		     .tool = "secret"},
+    [HC_N_FILTER] = {.noun = "network filter",
+		     .missing = "define it as on the other host",
+		     .tool = "nwfilter"},
+    [HC_N_POOL] = {.noun = "storage pool",
+		   .missing = "define it as on the other host",
+		   .tool = "pool"},
+    [HC_N_ADDRESS] = {.noun = "address of the console",
+		      .missing =
+			  "let <graphics> listen on one that both hosts have, such as 127.0.0.1",
+		      .by_edit = true},
+    [HC_N_PROCESSOR] = {.noun = "processor in a cpuset",
+			.missing = "pin the VM to processors that both hosts have",
+			.by_edit = true},
 };
 
 struct subject {
@@ -137,8 +187,7 @@ struct subject {
 static bool in_directory(const struct subject *s, const struct hc_need *n)
 {
 	bool bound = n->kind == HC_N_TPM_STATE && strcmp(n->name, VT_TPM_LIBVIRT) == 0;
-	return !s->u->drbd && rows[n->kind].by_hand &&
-	       (bound || vt_path_inside(n->name, s->u->directory));
+	return !s->u->drbd && rows[n->kind].by_hand && (bound || n->place == VT_IN_UNIT);
 }
 
 /* "backing file of disk vda of domain vm1" */
@@ -161,6 +210,37 @@ static bool of_use(const struct subject *s, const struct hc_need *n)
 	return false;
 }
 
+/* What brings the layer of a disk into the unit while the VM runs here. */
+static const char *bring_in(const struct subject *s, const struct hc_need *n,
+			    char out[VT_READY_TEXT])
+{
+	for (const struct hc_vdisk *v = s->d->disk; v < s->d->disk + s->d->disks; v++)
+		if (v->in_use && strcmp(v->target, n->of) == 0)
+			return n->kind == HC_N_BACKING
+				   ? hc_command(out, "virsh blockpull %s %s --wait", s->u->domain,
+						n->of)
+				   : hc_block_copy(s->u, v, out);
+	return "";
+}
+
+static bool is_lost_data(const struct subject *s, const struct hc_need *n)
+{
+	return rows[n->kind].data && !s->u->drbd && n->place == VT_LOCAL && !n->passing &&
+	       !in_directory(s, n);
+}
+
+static void say_lost(const struct subject *s, const struct hc_need *n)
+{
+	const struct kind_row *row = &rows[n->kind];
+	char what[400], command[VT_READY_TEXT];
+	const char *help = bring_in(s, n, command);
+	hc_unready(s->j, VT_READY_NO, VT_READY_DATA, help,
+		   "%s is not mirrored: %.200s %s%.200s; %s", subject_text(s, n, what, sizeof what),
+		   n->name, row->by_hand ? "is not in " : "",
+		   row->by_hand ? s->u->directory : row->why,
+		   help[0] ? "it can be brought in while the VM runs" : row->todo);
+}
+
 static void check_alone(const struct subject *s, const struct hc_need *n)
 {
 	const struct kind_row *row = &rows[n->kind];
@@ -178,20 +258,66 @@ static void check_alone(const struct subject *s, const struct hc_need *n)
 		       s->u->directory, row->why, row->todo, s->edit);
 }
 
+/* libvirt does not hand out the value of a private secret, but root can read its file. */
+static const char *copy_value(const struct subject *s, const char *uuid, char out[VT_READY_TEXT])
+{
+	return hc_command(out,
+			  "ssh %s cat " HC_SECRET_DIR
+			  "/%s.base64 | virsh secret-set-value %s --file /dev/stdin",
+			  hc_other_host(s->j, s->u), uuid, uuid);
+}
+
+static const char *activate(const struct subject *s, const struct hc_need *n,
+			    char out[VT_READY_TEXT])
+{
+	const char *tool = rows[n->kind].tool;
+	if (n->kind == HC_N_SECRET)
+		return copy_value(s, n->uuid[0] ? n->uuid : n->name, out);
+	if (n->kind == HC_N_FILTER)
+		return "";
+	return hc_command(out, "virsh %s-start %s && virsh %s-autostart %s", tool, n->name, tool,
+			  n->name);
+}
+
+/* What gives this host the thing that it lacks; "": no command can. */
+static const char *provide(const struct subject *s, const struct hc_need *n,
+			   char out[VT_READY_TEXT])
+{
+	const struct kind_row *row = &rows[n->kind];
+	char define[VT_READY_TEXT], second[VT_READY_TEXT];
+	if (row->fetch)
+		return hc_fetch(s->j, s->u, n->name, out);
+	if (n->kind == HC_N_BRIDGE)
+		return hc_command(out, "ip link add name %s up type bridge", n->name);
+	if (n->kind == HC_N_LOG)
+		return hc_command(out, "mkdir -p %s", n->name);
+	if (n->kind == HC_N_TPM_PROGRAM)
+		return "apt-get install swtpm-tools";
+	/* virsh finds a secret only by its UUID */
+	if (!row->tool || (n->kind == HC_N_SECRET && n->name[strspn(n->name, "0123456789abcdef-")]))
+		return "";
+	hc_command(define, "ssh %s virsh %s-dumpxml %s | virsh %s-define /dev/stdin",
+		   hc_other_host(s->j, s->u), row->tool, n->name, row->tool);
+	const char *then = activate(s, n, second);
+	int len = snprintf(out, VT_READY_TEXT, "%s%s%s", define, then[0] ? " && " : "", then);
+	return define[0] && len < VT_READY_TEXT ? out : "";
+}
+
 static void check_active(const struct subject *s, const struct hc_need *n)
 {
-	char what[400];
+	char what[400], command[VT_READY_TEXT];
 	subject_text(s, n, what, sizeof what);
 	if (n->active == HC_NO)
-		cf_say(s->j->out, CF_ERROR,
-		       "%s: %.200s is not active on this host: the VM can't start here; `virsh "
-		       "net-start %.200s`, `virsh net-autostart %.200s`",
-		       what, n->name, n->name, n->name);
+		hc_unready(s->j, VT_READY_NO, VT_READY_HOST, activate(s, n, command),
+			   "%s: %.200s %s on %s: the VM can't start", what, n->name,
+			   n->kind == HC_N_SECRET ? "has no value" : "is not active",
+			   hc_here(s->j));
 	else if (n->at_boot == HC_NO)
 		cf_say(s->j->out, CF_WARNING,
 		       "%s: %.200s is not started at boot: after a reboot the VM can't start here; "
-		       "`virsh net-autostart %.200s`",
-		       what, n->name, n->name);
+		       "`%s`",
+		       what, n->name,
+		       hc_command(command, "virsh %s-autostart %s", rows[n->kind].tool, n->name));
 }
 
 static void check_other(const struct subject *s, const struct hc_need *n)
@@ -212,22 +338,26 @@ static void check_need(const struct subject *s, const struct hc_need *n)
 	const struct kind_row *row = &rows[n->kind];
 	const char *open = row->by_edit ? " (" : "", *edit = row->by_edit ? s->edit : "",
 		   *close = row->by_edit ? ")" : "";
-	char what[400];
+	char what[400], command[VT_READY_TEXT];
 	bool ours = in_directory(s, n);
 	if (!of_use(s, n) || (ours && (n->here != HC_NO || !row->missing)))
 		return;
 	if (ours)
-		cf_say(s->j->out, CF_ERROR,
-		       "%s: %.512s is not in the unit's store on this host: the VM can't start "
-		       "here; this is normal while the first copy from the other host is running "
-		       "(`vmtwin status %s`); otherwise put it there on the host that has the VM",
-		       subject_text(s, n, what, sizeof what), n->name, s->u->name);
+		hc_unready(
+		    s->j, VT_READY_NO, VT_READY_HOST, "",
+		    "%s: %.300s is not in the unit's store on %s: the VM can't start; this is "
+		    "normal while the first copy from the other host is running; otherwise, on "
+		    "the host that has the VM, put it there, or repair the copy (`vmtwin verify "
+		    "%s --repair`)",
+		    subject_text(s, n, what, sizeof what), n->name, hc_here(s->j), s->u->name);
+	else if (is_lost_data(s, n))
+		say_lost(s, n);
 	else if (n->here == HC_NO && row->missing)
-		cf_say(s->j->out, CF_ERROR,
-		       "%s: %.512s is not on this host: the VM can't start here; %s%s%s%s",
-		       subject_text(s, n, what, sizeof what), n->name, row->missing, open, edit,
-		       close);
-	else if (row->why)
+		hc_unready(s->j, VT_READY_NO, VT_READY_HOST, provide(s, n, command),
+			   "%s: %.300s is not on %s: the VM can't start; %s%s%s%s",
+			   subject_text(s, n, what, sizeof what), n->name, hc_here(s->j),
+			   row->missing, open, edit, close);
+	else if (row->why && n->place != VT_SHARED)
 		check_alone(s, n);
 	check_active(s, n);
 	check_other(s, n);
@@ -259,14 +389,16 @@ void hc_check_needs(const struct hc_judge *j, const struct vt_unitconf *u,
 	char definition[HC_DEFINITION_MAX], edit[300];
 	unsigned before = j->out->errors + j->out->warnings;
 	struct subject s = {.j = j, .u = u, .d = d, .edit = edit};
-	snprintf(edit, sizeof edit, "`virsh edit %.100s`, and in %.150s", u->domain,
-		 hc_definition(u, definition));
+	snprintf(edit, sizeof edit, "`virsh edit %.100s`%s%.150s", u->domain,
+		 u->drbd ? ", and in " : " on the host that has the VM",
+		 u->drbd ? hc_definition(u, definition) : "");
 	for (unsigned i = 0; i < d->needs; i++)
 		check_need(&s, &d->need[i]);
 	if (d->more_needs)
-		cf_say(j->out, CF_WARNING,
-		       "domain %s needs more than %d things of the host: the rest was not checked",
-		       u->domain, HC_NEEDS_MAX);
+		hc_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
+			   "domain %s needs more than %d things of the host: the rest was not "
+			   "checked",
+			   u->domain, HC_NEEDS_MAX);
 	if (j->out->errors + j->out->warnings == before)
 		say_well(&s);
 }

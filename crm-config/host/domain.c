@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What the check takes out of libvirt's XML. */
+#include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/xml.h"
@@ -25,7 +27,37 @@ static void take_disk(struct hc_domain *d, const xmlNode *n)
 	/* The agent starts the VM without a CD that is not there, unless its policy says more. */
 	const char *policy = vt_xml_attr(vt_xml_child(n, "source"), "startupPolicy");
 	v->optional = strcmp(policy, "optional") == 0 || (drive && !policy[0]);
-	hc_chain_take(d, v, n);
+}
+
+/* With a unit as libvirt has them: "KiB", "M", "GB", "bytes". The default is KiB. */
+static uint64_t kib_of(const char *number, const char *unit)
+{
+	static const char steps[] = "bkmgt";
+	const char *step = strchr(steps, unit[0] ? tolower((unsigned char)unit[0]) : 'k');
+	bool decimal = strlen(unit) == 2;
+	uint64_t bytes = strtoull(number, NULL, 10);
+	for (; step && step > steps; step--)
+		bytes = bytes > UINT64_MAX >> 10 ? UINT64_MAX : bytes * (decimal ? 1000 : 1024);
+	return bytes >> 10;
+}
+
+static void take_memory(struct hc_domain *d, const xmlNode *dom)
+{
+	const xmlNode *memory = vt_xml_child(dom, "memory"),
+		      *huge = vt_xml_child(vt_xml_child(dom, "memoryBacking"), "hugepages"),
+		      *page = vt_xml_child(huge, "page");
+	d->memory_kib = kib_of(vt_xml_text(memory), vt_xml_attr(memory, "unit"));
+	d->page_kib = 0;
+	if (huge)
+		d->page_kib = page ? kib_of(vt_xml_attr(page, "size"), vt_xml_attr(page, "unit"))
+				   : HC_PAGE_DEFAULT;
+}
+
+const xmlNode *hc_domain_element(xmlDoc *doc)
+{
+	const xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL;
+	/* a domain with snapshots or of a managed save lies one deeper */
+	return root && vt_xml_is(root, "domain") ? root : vt_xml_child(root, "domain");
 }
 
 int hc_domain_parse(struct hc_domain *d, const char *xml, struct vt_fail *fail)
@@ -38,9 +70,7 @@ int hc_domain_parse(struct hc_domain *d, const char *xml, struct vt_fail *fail)
 		vt_xml_why(xml, why, sizeof why);
 		return vt_fail(fail, -EINVAL, "it is not the XML of a domain: %s", why);
 	}
-	/* a domain with snapshots or of a managed save lies one deeper */
-	const xmlNode *dom =
-	    root && vt_xml_is(root, "domain") ? root : vt_xml_child(root, "domain");
+	const xmlNode *dom = hc_domain_element(doc);
 	if (!dom) {
 		snprintf(why, sizeof why, "%s%.60s%s",
 			 root ? "it begins with <" : "it has a DOCTYPE, or is too long",
@@ -55,6 +85,7 @@ int hc_domain_parse(struct hc_domain *d, const char *xml, struct vt_fail *fail)
 	for (const xmlNode *n = devices ? devices->children : NULL; n; n = n->next)
 		if (vt_xml_is(n, "disk"))
 			take_disk(d, n);
+	take_memory(d, dom);
 	hc_needs_take(d, dom);
 	xmlFreeDoc(doc);
 	return 0;

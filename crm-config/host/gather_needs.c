@@ -4,14 +4,19 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <netdb.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
+#include <sys/sysinfo.h>
 #include <unistd.h>
 
+#include "base/volume.h"
+#include "base/xml.h"
 #include "crm-config/host/internal.h"
 
 #define NET_DIR "/sys/class/net"
+#define USB_DIR "/sys/bus/usb/devices"
 #define REAL_MAX (2 * VT_PATH_MAX)
 
 static enum hc_truth exists(const char *path)
@@ -45,6 +50,60 @@ static enum hc_truth is_installed(const char *program)
 	return HC_NO;
 }
 
+/* The number in that file of a USB device; -1: none. */
+static long usb_number(const char *device, const char *file, int base)
+{
+	char path[REAL_MAX], text[16] = "";
+	snprintf(path, sizeof path, USB_DIR "/%s/%s", device, file);
+	int fd = open(path, O_RDONLY | O_CLOEXEC);
+	bool told = fd >= 0 && read(fd, text, sizeof text - 1) > 0;
+	if (fd >= 0)
+		close(fd);
+	return told ? strtol(text, NULL, base) : -1;
+}
+
+static enum hc_truth has_usb(const char *file_a, long a, const char *file_b, long b, int base)
+{
+	bool found = false;
+	DIR *dir = opendir(USB_DIR);
+	for (struct dirent *e; dir && !found && (e = readdir(dir));)
+		found = usb_number(e->d_name, file_a, base) == a &&
+			usb_number(e->d_name, file_b, base) == b;
+	if (dir)
+		closedir(dir);
+	return found ? HC_YES : HC_NO;
+}
+
+/* By the name that needs.c has given it. */
+static enum hc_truth has_device(const char *name)
+{
+	const char *last = strrchr(name, ' '), *colon = strchr(name, ':');
+	if (strncmp(name, "USB bus ", 8) == 0)
+		return has_usb("busnum", strtol(name + 8, NULL, 10), "devnum",
+			       strtol(last, NULL, 10), 10);
+	if (strncmp(name, "USB ", 4) == 0 && colon)
+		return has_usb("idVendor", strtol(last, NULL, 16), "idProduct",
+			       strtol(colon + 1, NULL, 16), 16);
+	return strncmp(name, "mdev ", 5) == 0 ? in_sys("/sys/bus/mdev/devices", name + 5, "")
+					      : HC_UNKNOWN;
+}
+
+/* As QEMU would find out. A name is not resolved: that may take long. */
+static enum hc_truth has_address(const char *text)
+{
+	struct addrinfo *a, hints = {.ai_flags = AI_NUMERICHOST, .ai_socktype = SOCK_STREAM};
+	if (getaddrinfo(text, NULL, &hints, &a) != 0)
+		return HC_UNKNOWN;
+	int fd = socket(a->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	enum hc_truth here = fd >= 0 && bind(fd, a->ai_addr, a->ai_addrlen) == 0 ? HC_YES
+			     : errno == EADDRNOTAVAIL				 ? HC_NO
+										 : HC_UNKNOWN;
+	if (fd >= 0)
+		close(fd);
+	freeaddrinfo(a);
+	return here;
+}
+
 static void look_at(struct hc_need *n)
 {
 	switch (n->kind) {
@@ -60,77 +119,154 @@ static void look_at(struct hc_need *n)
 	case HC_N_TPM_PROGRAM:
 		n->here = is_installed(n->name);
 		break;
-	default: /* a network is asked for; what has no path can't be looked up */
-		if (n->name[0] == '/')
-			n->here = exists(n->name);
+	case HC_N_DEVICE:
+		n->here = has_device(n->name);
+		break;
+	case HC_N_ADDRESS:
+		n->here = has_address(n->name);
+		break;
+	case HC_N_PROCESSOR:
+		n->here =
+		    strtoul(n->name, NULL, 10) < (unsigned long)get_nprocs_conf() ? HC_YES : HC_NO;
+		break;
+	default: /* libvirt is asked for it, or it can't be looked up */
 		break;
 	}
 }
 
-/* The name in the head of an image in the unit's directory; "": none. What can't be shown is shown
- * as '?'. */
-static void read_backing(const struct vt_unitconf *u, const char *image, char name[VT_PATH_MAX])
+/* ---- files ----------------------------------------------------------------------------------- */
+
+/* Where the unit's files are read. */
+struct places {
+	struct vt_disks walk;
+	char at[REAL_MAX];
+	bool has_store; /* that it is missing is reported of the store */
+	struct hc_domain *d;
+	bool live;
+	struct hc_vdisk *disk; /* whose layers are visited; NULL: it has no entry */
+};
+
+static void find_places(const struct vt_unitconf *u, struct places *p)
 {
-	char real[REAL_MAX];
-	struct vt_image head;
-	name[0] = '\0';
-	snprintf(real, sizeof real, "%s/data%s", u->store, image + strlen(u->directory));
-	int fd = open(real, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
-	if (fd < 0)
-		return;
-	(void)vt_image_read(fd, &head, name);
-	close(fd);
-	for (char *c = name; *c; c++)
-		if ((unsigned char)*c < ' ' || *c == 0x7f)
-			*c = '?';
+	snprintf(p->at, sizeof p->at, "%s/data", u->store);
+	p->walk.directory = u->drbd ? "" : u->directory;
+	p->walk.at = p->at;
+	p->has_store = exists(p->at) == HC_YES;
 }
 
-/* What an image of the directory is based on, and that, as long as it is in the directory. The
- * guest can't write this into its image: it doesn't see qcow2's head. */
-static void follow_chain(const struct vt_unitconf *u, struct hc_domain *d, const struct hc_vdisk *v)
+static enum hc_truth is_here(const struct places *p, const struct vt_layer *l)
 {
-	char image[VT_PATH_MAX], name[VT_PATH_MAX], next[VT_PATH_MAX];
-	snprintf(image, sizeof image, "%s", v->source);
-	for (int i = 0; i < HC_CHAIN_MAX && vt_path_inside(image, u->directory); i++) {
-		read_backing(u, image, name);
-		if (!name[0])
-			return;
-		bool path = vt_path_beside(image, name, next);
-		hc_need_add(d, HC_N_BACKING, v->target, path ? next : name);
-		snprintf(image, sizeof image, "%s", path ? next : "");
-	}
-}
-
-/* A file of the unit's directory, in the store. That the store is not there is told of the
- * store. */
-static enum hc_truth in_store(const struct vt_unitconf *u, const char *file)
-{
-	char real[REAL_MAX];
-	snprintf(real, sizeof real, "%s/data", u->store);
-	if (exists(real) != HC_YES)
+	if (!l->path[0] || (l->place == VT_IN_UNIT && !p->has_store))
 		return HC_UNKNOWN;
-	snprintf(real, sizeof real, "%s/data%s", u->store, file + strlen(u->directory));
-	return exists(real);
+	return l->error == 0 ? HC_YES : HC_NO;
+}
+
+/* A disk that only the running VM has, or has with another source, gets an entry of its own. */
+static struct hc_vdisk *disk_of(const struct places *p, const struct vt_layer *l)
+{
+	struct hc_domain *d = p->d;
+	for (struct hc_vdisk *v = d->disk; v < d->disk + d->disks; v++)
+		if (strcmp(v->target, l->target) == 0 &&
+		    (!p->live ||
+		     strcmp(v->source, l->pool[0] && l->path[0] ? l->path : l->name) == 0))
+			return v;
+	if (!p->live || !l->lasting || l->place != VT_LOCAL)
+		return NULL;
+	d->more_disks = d->more_disks || d->disks == HC_DISKS_MAX;
+	if (d->more_disks)
+		return NULL;
+	/* first, because it is the one to bring in */
+	memmove(d->disk + 1, d->disk, d->disks++ * sizeof *d->disk);
+	*d->disk = (struct hc_vdisk){.file = true, .cache = "none", .writable = true};
+	vt_xml_copy(d->disk->target, sizeof d->disk->target, l->target);
+	vt_xml_copy(d->disk->format, sizeof d->disk->format, l->format);
+	return d->disk;
+}
+
+static void choose_spare(const struct places *p, struct hc_vdisk *v)
+{
+	const char *slash = strrchr(v->source, '/'), *name = slash ? slash + 1 : v->target;
+	char file[REAL_MAX + NAME_MAX + 16], number[16] = "";
+	for (unsigned i = 2;; i++) {
+		snprintf(file, sizeof file, "%s/%.200s%s", p->at, name, number);
+		if (exists(file) != HC_YES)
+			break;
+		snprintf(number, sizeof number, "-%u", i);
+	}
+	snprintf(v->spare, sizeof v->spare, "%.800s/%.200s%s", p->walk.directory, name, number);
+}
+
+static void take_top(struct places *p, const struct vt_layer *l)
+{
+	struct hc_vdisk *v = p->disk = disk_of(p, l);
+	if (!v)
+		return;
+	vt_xml_copy(v->source, sizeof v->source, l->pool[0] && l->path[0] ? l->path : l->name);
+	v->lasting = l->lasting;
+	v->in_use = p->live;
+	v->place = l->place;
+	v->here = is_here(p, l);
+	choose_spare(p, v);
+}
+
+/* A chain may be long: what is in the unit and there needs no entry. */
+static void take_lower(struct places *p, const struct vt_layer *l)
+{
+	bool in_unit = l->place == VT_IN_UNIT;
+	if (in_unit && !l->data_file && p->disk && !p->disk->base[0])
+		vt_xml_copy(p->disk->base, sizeof p->disk->base, l->name);
+	if (in_unit && (p->live || is_here(p, l) != HC_NO))
+		return;
+	struct hc_need *n =
+	    hc_need_add(p->d, l->data_file ? HC_N_DATA_FILE : HC_N_BACKING, l->target, l->name);
+	if (!n)
+		return;
+	n->place = l->place;
+	n->passing = !l->lasting;
+	n->here = is_here(p, l);
+}
+
+static void take_layer(const struct vt_layer *l, void *ctx)
+{
+	if (l->depth > 0 || l->data_file)
+		take_lower(ctx, l);
+	else if (!l->copy)
+		take_top(ctx, l);
+}
+
+void hc_look_at_disks(const struct vt_unitconf *u, void *libvirt, const xmlNode *dom, bool live,
+		      struct hc_domain *d)
+{
+	struct places p = {.d = d, .live = live};
+	p.walk = (struct vt_disks){.volume = vt_volume_path,
+				   .libvirt = libvirt,
+				   .visit = take_layer,
+				   .ctx = &p};
+	find_places(u, &p);
+	vt_disks_walk(&p.walk, dom);
 }
 
 void hc_look_at_needs(const struct vt_unitconf *u, struct hc_domain *d)
 {
-	for (unsigned i = 0; i < d->disks; i++) {
-		struct hc_vdisk *v = &d->disk[i];
-		bool ours = !u->drbd && vt_path_inside(v->source, u->directory);
-		if (ours)
-			v->here = in_store(u, v->source);
-		if (ours && v->file && !v->chain && strcmp(v->format, "qcow2") == 0)
-			follow_chain(u, d, v);
-		else if (!ours && v->source[0] == '/')
-			v->here = exists(v->source);
+	struct places p = {.d = d};
+	find_places(u, &p);
+	for (struct hc_need *n = d->need; n < d->need + d->needs; n++) {
+		if (n->of[0] || n->kind == HC_N_SECRET)
+			continue; /* found with its disk; libvirt's, though its name may be a path
+				   */
+		if (n->name[0] != '/') {
+			look_at(n);
+			continue;
+		}
+		struct vt_layer file = {.depth = 0};
+		vt_xml_copy(file.name, sizeof file.name, n->name);
+		vt_disks_locate(&p.walk, &file);
+		n->place = file.place;
+		n->here = is_here(&p, &file);
 	}
-	for (unsigned i = 0; i < d->needs; i++)
-		if (u->drbd || !vt_path_inside(d->need[i].name, u->directory))
-			look_at(&d->need[i]);
-		else
-			d->need[i].here = in_store(u, d->need[i].name);
 }
+
+/* ---- what the other host compares ------------------------------------------------------------ */
 
 void hc_list_interfaces(char *out, size_t cap)
 {

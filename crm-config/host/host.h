@@ -8,17 +8,20 @@
 #ifndef VMTWIN_CRM_CONFIG_HOST_HOST_H
 #define VMTWIN_CRM_CONFIG_HOST_HOST_H
 
+#include "base/disks.h"
+#include "base/ready.h"
 #include "crm-config/cluster/check.h"
 #include "crm-config/host/facts.h"
 
 #define HC_PATHS_MAX 16
 #define HC_NAMES_MAX 8
-#define HC_DISKS_MAX 16
-#define HC_NEEDS_MAX 32
-#define HC_CHAIN_MAX 16 /* backing files of one disk */
+#define HC_DISKS_MAX 64
+#define HC_NEEDS_MAX 64
+#define HC_PAGE_SIZES 4 /* of huge pages */
 #define HC_ADDR_MAX 64
 #define HC_DEVICE_MAX 16
 #define HC_TYPE_MAX 32
+#define HC_UUID_MAX 40
 #define HC_PINGS 20
 #define HC_FLUSHES 20
 #define HC_RESOURCES_MAX 64
@@ -125,13 +128,17 @@ struct hc_disk {
 
 struct hc_vdisk {
 	char target[HC_TYPE_MAX], cache[HC_TYPE_MAX]; /* "vda"; "": the default */
-	/* the file, or the block device; "": neither */
-	char source[VT_PATH_MAX];
-	char format[HC_TYPE_MAX]; /* the driver's type; "": the default, raw */
+	char source[VT_PATH_MAX];		      /* the file, device or volume; "": none */
+	char format[HC_TYPE_MAX];		      /* the driver's type; "": the default, raw */
 	bool file, writable;
-	bool optional;	    /* the VM starts without the medium */
-	bool chain;	    /* the XML itself tells what the image is based on */
-	enum hc_truth here; /* a source outside the unit's directory: this host has it */
+	bool optional; /* the VM starts without the medium */
+	bool lasting;  /* as in struct vt_layer */
+	bool in_use;   /* the VM runs here, with this source */
+	enum vt_place place;
+	enum hc_truth here; /* this host has the source */
+	/* the newest of its backing files that is in the unit; "": none */
+	char base[VT_PATH_MAX];
+	char spare[VT_PATH_MAX]; /* a name in the unit that no file has, for a copy */
 };
 
 /* What a domain needs beside its disks, of the host or of files that may be outside the unit's
@@ -144,10 +151,11 @@ enum hc_need_kind {
 	HC_N_INITRD,
 	HC_N_DTB,
 	HC_N_BACKING,
-	HC_N_SHARED, /* a directory, with the guest */
-	HC_N_LOG,    /* the directory of a serial line's file: QEMU makes the file alone */
-	HC_N_LINE,   /* a device behind a serial line */
-	HC_N_RANDOM, /* a source of entropy */
+	HC_N_DATA_FILE, /* of qcow2 */
+	HC_N_SHARED,	/* a directory, with the guest */
+	HC_N_LOG,	/* the directory of a serial line's file: QEMU makes the file alone */
+	HC_N_LINE,	/* a device behind a serial line */
+	HC_N_RANDOM,	/* a source of entropy */
 	HC_N_BRIDGE,
 	HC_N_LINK, /* a network interface: of macvtap, or a bridge of Open vSwitch */
 	HC_N_NETWORK,
@@ -160,14 +168,25 @@ enum hc_need_kind {
 	HC_N_EMULATOR,
 	HC_N_ROM,
 	HC_N_INPUT, /* a keyboard or mouse of the host's */
+	HC_N_FILE,  /* another one that QEMU only reads, a socket that it connects to */
+	HC_N_NVDIMM,
+	HC_N_SECRET, /* by its UUID, or by what it is used for */
+	HC_N_FILTER,
+	HC_N_POOL,
+	HC_N_ADDRESS,	/* that a console listens on */
+	HC_N_PROCESSOR, /* the highest one that something is pinned to */
 	HC_N_KINDS
 };
 
 struct hc_need {
 	enum hc_need_kind kind;
-	enum hc_truth here;	       /* this host has it */
-	enum hc_truth active, at_boot; /* of a network */
-	char of[HC_TYPE_MAX];	       /* the disk that the backing file is of */
+	enum hc_truth here; /* this host has it */
+	/* of a network or a pool; a secret is active if it has a value */
+	enum hc_truth active, at_boot;
+	enum vt_place place;	/* of a file */
+	bool passing;		/* nothing that the guest writes is kept there */
+	char of[HC_TYPE_MAX];	/* the disk that it is of */
+	char uuid[HC_UUID_MAX]; /* of a secret that this host has */
 	char name[VT_PATH_MAX];
 };
 
@@ -180,6 +199,12 @@ struct hc_domain {
 	bool spoilt;	   /* it is there, but it is no definition */
 	bool doubted;	   /* others than root can change the file that the VM is started from */
 	char machine[HC_MACHINE_MAX], cpu_mode[HC_TYPE_MAX];
+	bool running;	 /* on this host */
+	bool unanswered; /* libvirt could not tell whether it has all that is needed */
+	char unfit[400]; /* why QEMU here can't run that machine or CPU; "": it can */
+	uint64_t memory_kib;
+	/* of the huge pages that the memory is in; 0: it is not; HC_PAGE_DEFAULT */
+	uint64_t page_kib;
 	unsigned disks;
 	bool more_disks; /* than the table holds */
 	struct hc_vdisk disk[HC_DISKS_MAX];
@@ -188,8 +213,19 @@ struct hc_domain {
 	struct hc_need need[HC_NEEDS_MAX];
 };
 
+#define HC_PAGE_DEFAULT UINT64_MAX
+
+/* In KiB. "coming" is what those VMs need that do not run here. */
+struct hc_memory {
+	uint64_t total, available, coming; /* total counts swap space too; 0: not found out */
+	struct hc_pages {
+		uint64_t size, count, free, coming; /* count is a number of pages */
+	} pages[HC_PAGE_SIZES];			    /* the default size first */
+};
+
 struct hc_vms {
 	enum hc_told told;
+	struct hc_memory memory;
 	char trouble[256]; /* why libvirt can't be asked; "": it can */
 	bool asked;	   /* what is late is the files that domains need, not libvirt */
 	struct hc_domain domain[HC_UNITS_MAX];

@@ -18,7 +18,27 @@ struct hc_judge {
 	const struct hc_host *host;
 	const struct hc_peer *peer;
 	struct cf_findings *out;
+	/* gets what keeps the domain from running here with all its data; NULL: not asked */
+	struct vt_ready *ready;
 };
+
+/* "this host"; for readiness, which is shown on both hosts, its name. */
+const char *hc_here(const struct hc_judge *j);
+/* The unit's other host, for a command. */
+const char *hc_other_host(const struct hc_judge *j, const struct vt_unitconf *u);
+/* A finding that also concerns readiness. command helps on this host; "": none does. */
+void hc_unready(const struct hc_judge *j, enum vt_ready_state state, enum vt_ready_cause cause,
+		const char *command, const char *fmt, ...) __attribute__((format(printf, 5, 6)));
+/* The command that copies a file from the other host. */
+const char *hc_fetch(const struct hc_judge *j, const struct vt_unitconf *u, const char *file,
+		     char out[VT_READY_TEXT]);
+/* The command that copies all layers of a disk into the unit while the VM runs, and switches to it.
+ */
+const char *hc_block_copy(const struct vt_unitconf *u, const struct hc_vdisk *d,
+			  char out[VT_READY_TEXT]);
+/* A command, with each %s of fmt as one word of the shell. "": it is too long. */
+const char *hc_command(char out[VT_READY_TEXT], const char *fmt, ...)
+    __attribute__((format(printf, 2, 3)));
 
 /* How many of the named units have a place in the tables. */
 unsigned hc_units(const struct cf_facts *f);
@@ -42,6 +62,8 @@ void hc_check_paths(const struct hc_judge *j);
 void hc_check_ports(const struct hc_judge *j);
 void hc_check_disks(const struct hc_judge *j);
 void hc_check_domains(const struct hc_judge *j);
+void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_domain *d);
+void hc_check_vdisks(const struct hc_judge *j, unsigned number, const struct hc_domain *d);
 void hc_check_needs(const struct hc_judge *j, const struct vt_unitconf *u,
 		    const struct hc_domain *d);
 void hc_check_drbd(const struct hc_judge *j);
@@ -66,10 +88,43 @@ void hc_ask_drbd(const struct hc_ask *a, unsigned number);
 void hc_ask_volume(const struct hc_ask *a, unsigned number);
 void hc_ask_vms(const struct hc_ask *a, unsigned number);
 
-/* Whether what the domain needs is on this host, and what its images are based on. */
+/* libvirt on this host, and what it has told so far: that is asked once for all domains. */
+struct hc_libvirt;
+/* NULL: no memory. Also if libvirt does not answer: trouble then says why, else it is "". */
+struct hc_libvirt *hc_libvirt_open(char *trouble, size_t cap);
+void hc_libvirt_close(struct hc_libvirt *l);
+/* libvirt still answers on that connection. */
+bool hc_libvirt_lives(const struct hc_libvirt *l);
+/* A virConnectPtr, or NULL. */
+void *hc_libvirt_connection(const struct hc_libvirt *l);
+/* What libvirt here knows of a domain. The texts are to be freed; NULL: it has none. */
+void hc_libvirt_domain(struct hc_libvirt *l, const char *name, struct hc_domain *d,
+		       char **persistent, char **live);
+/* Networks, secrets, filters and pools of the domain, and its machine and CPU. */
+struct _xmlNode;
+void hc_libvirt_needs(struct hc_libvirt *l, const struct _xmlNode *dom, struct hc_domain *d);
+/* Versions, CPU, machine types and networks, as the other host compares them. */
+void hc_libvirt_facts(struct hc_libvirt *l, struct hc_facts *own);
+
+/*
+ * All about the unit's domain, by the definition that would be started here, and by the live one.
+ * config: the file that its resource names; "": the default.
+ */
+void hc_look_at_domain(struct hc_libvirt *l, const struct vt_unitconf *u, const char *config,
+		       struct hc_domain *d);
+/* Where the data of the disks is that dom names. live: of the running VM; it is added. */
+void hc_look_at_disks(const struct vt_unitconf *u, void *libvirt, const struct _xmlNode *dom,
+		      bool live, struct hc_domain *d);
+/* Whether this host has the files and devices that the domain needs. */
 void hc_look_at_needs(const struct vt_unitconf *u, struct hc_domain *d);
+void hc_look_at_memory(struct hc_memory *m);
+/* Counts the domain among those that would come, unless it runs here. */
+void hc_memory_add(struct hc_memory *m, const struct hc_domain *d);
+/* Its huge pages in m; NULL: this host has none of that size. */
+const struct hc_pages *hc_pages_of(const struct hc_memory *m, const struct hc_domain *d);
 /* The names of this host's network interfaces, as the other host compares them. */
 void hc_list_interfaces(char *out, size_t cap);
+#define HC_SECRET_DIR "/etc/libvirt/secrets"
 /* libvirt needs it for an emulated TPM. Its package brings swtpm itself. */
 #define HC_TPM_PROGRAM "swtpm_setup"
 /* Which of the programs that a domain may need are here, for the same purpose. */
@@ -107,13 +162,14 @@ enum hc_port hc_try_port(const struct hc_address *own, const struct hc_address *
 /* A domain's XML, as libvirt or a file has it. 0 or -EINVAL with fail. */
 int hc_domain_parse(struct hc_domain *d, const char *xml, struct vt_fail *fail);
 /* Adds to what the domain needs, once; a name that is empty or too long is passed over. of: the
- * disk, or "". */
-void hc_need_add(struct hc_domain *d, enum hc_need_kind kind, const char *of, const char *name);
-/* The domain's element: what it needs beside its disks; and the disk's, the files its image is
- * based on, by the XML. */
-struct _xmlNode;
+ * disk, or "". NULL: it was not added. */
+struct hc_need *hc_need_add(struct hc_domain *d, enum hc_need_kind kind, const char *of,
+			    const char *name);
+/* The domain's element: what it needs beside its disks. */
 void hc_needs_take(struct hc_domain *d, const struct _xmlNode *dom);
-void hc_chain_take(struct hc_domain *d, struct hc_vdisk *v, const struct _xmlNode *disk);
+/* The <domain> of a document, which may be that of a snapshot; NULL: none. */
+struct _xmlDoc;
+const struct _xmlNode *hc_domain_element(struct _xmlDoc *doc);
 /* Adds a word to a list of words; what doesn't fit becomes " ...". False: so it was, now or
  * before. */
 bool hc_word_add(char *list, size_t cap, const char *word);

@@ -10,21 +10,23 @@
 
 #define NVRAM_DIR "/var/lib/libvirt/qemu/nvram" /* where libvirt puts it if the XML doesn't say */
 
-void hc_need_add(struct hc_domain *d, enum hc_need_kind kind, const char *of, const char *name)
+struct hc_need *hc_need_add(struct hc_domain *d, enum hc_need_kind kind, const char *of,
+			    const char *name)
 {
 	if (!name[0] || strlen(name) >= VT_PATH_MAX)
-		return;
+		return NULL;
 	for (unsigned i = 0; i < d->needs; i++)
 		if (d->need[i].kind == kind && strcmp(d->need[i].name, name) == 0 &&
 		    strcmp(d->need[i].of, of) == 0)
-			return;
+			return NULL;
 	d->more_needs = d->more_needs || d->needs == HC_NEEDS_MAX;
 	if (d->needs == HC_NEEDS_MAX)
-		return;
+		return NULL;
 	struct hc_need *n = &d->need[d->needs++];
-	*n = (struct hc_need){.kind = kind};
+	*n = (struct hc_need){.kind = kind, .place = VT_LOCAL};
 	vt_xml_copy(n->of, sizeof n->of, of);
 	vt_xml_copy(n->name, sizeof n->name, name);
+	return n;
 }
 
 /* ---- what the VM is booted by ---------------------------------------------------------------- */
@@ -68,6 +70,7 @@ static void take_os(struct hc_domain *d, const xmlNode *dom)
 	take_nvram(d, dom, os);
 	for (size_t i = 0; i < sizeof files / sizeof files[0]; i++)
 		hc_need_add(d, files[i].kind, "", vt_xml_text(vt_xml_child(os, files[i].element)));
+	hc_need_add(d, HC_N_FILE, "", vt_xml_text(vt_xml_child(vt_xml_child(os, "acpi"), "table")));
 }
 
 /* ---- devices --------------------------------------------------------------------------------- */
@@ -120,10 +123,13 @@ static void take_source(struct hc_domain *d, const xmlNode *n)
 		    strcmp(vt_xml_attr(vt_xml_child(n, "virtualport"), "type"), "openvswitch") == 0;
 		enum hc_need_kind kind = row->kind == HC_N_BRIDGE && ovs ? HC_N_LINK : row->kind;
 		const char *name = vt_xml_attr(vt_xml_child(n, "source"), row->attr);
-		if (kind == HC_N_LOG)
+		if (kind == HC_N_LOG) {
 			add_directory(d, name);
-		else
-			hc_need_add(d, kind, "", name);
+			continue;
+		}
+		struct hc_need *need = hc_need_add(d, kind, "", name);
+		if (need)
+			need->passing = vt_xml_child(n, "readonly") != NULL;
 	}
 }
 
@@ -162,11 +168,15 @@ static void take_passed(struct hc_domain *d, const xmlNode *n)
 {
 	const char *type = vt_xml_attr(n, "type");
 	const xmlNode *source = vt_xml_child(n, "source");
+	const char *mdev = vt_xml_attr(vt_xml_child(source, "address"), "uuid");
 	char name[64];
 	bool interface = vt_xml_is(n, "interface");
 	if (interface ? strcmp(type, "hostdev") != 0 : !vt_xml_is(n, "hostdev"))
 		return;
-	snprintf(name, sizeof name, "%.40s", type[0] ? type : vt_xml_attr(n, "mode"));
+	snprintf(name, sizeof name, "%.20s%s%.40s", type[0] ? type : vt_xml_attr(n, "mode"),
+		 mdev[0] ? " " : "", mdev);
+	if (strcmp(vt_xml_attr(source, "startupPolicy"), "optional") == 0)
+		return;
 	if (interface || strcmp(type, "pci") == 0)
 		take_pci(d, source);
 	else if (strcmp(type, "usb") == 0)
@@ -201,6 +211,27 @@ static void take_rom(struct hc_domain *d, const char *file)
 	hc_need_add(d, strncmp(file, "/usr/", 5) == 0 ? HC_N_FIRMWARE : HC_N_ROM, "", file);
 }
 
+/* One that QEMU connects to, and does not start without. */
+static void take_socket(struct hc_domain *d, const xmlNode *n)
+{
+	const xmlNode *source = vt_xml_child(n, "source");
+	const char *mode = vt_xml_attr(source, "mode");
+	if ((strcmp(mode, "connect") == 0 || strcmp(mode, "client") == 0) &&
+	    !vt_xml_child(source, "reconnect"))
+		hc_need_add(d, HC_N_FILE, "", vt_xml_attr(source, "path"));
+}
+
+static void take_address(struct hc_domain *d, const xmlNode *graphics)
+{
+	const xmlNode *listen = vt_xml_child(graphics, "listen");
+	const char *address =
+	    listen ? vt_xml_attr(listen, "address") : vt_xml_attr(graphics, "listen");
+	hc_need_add(d, HC_N_NETWORK, "", vt_xml_attr(listen, "network"));
+	if (strcmp(address, "0.0.0.0") != 0 && strcmp(address, "127.0.0.1") != 0 &&
+	    strcmp(address, "::") != 0)
+		hc_need_add(d, HC_N_ADDRESS, "", address);
+}
+
 static void take_device(struct hc_domain *d, const xmlNode *n)
 {
 	const xmlNode *random = vt_xml_is(n, "rng") ? vt_xml_child(n, "backend") : NULL;
@@ -212,30 +243,74 @@ static void take_device(struct hc_domain *d, const xmlNode *n)
 	if (vt_xml_is(n, "input") && strcmp(vt_xml_attr(n, "type"), "evdev") == 0)
 		hc_need_add(d, HC_N_INPUT, "", vt_xml_attr(vt_xml_child(n, "source"), "dev"));
 	take_rom(d, vt_xml_attr(vt_xml_child(n, "rom"), "file"));
+	take_socket(d, n);
+	hc_need_add(d, HC_N_FILE, "", vt_xml_attr(vt_xml_child(n, "binary"), "path"));
+	add_directory(d, vt_xml_attr(vt_xml_child(n, "log"), "file"));
+	if (vt_xml_is(n, "memory"))
+		hc_need_add(d, HC_N_NVDIMM, "",
+			    vt_xml_text(vt_xml_child(vt_xml_child(n, "source"), "path")));
+	if (vt_xml_is(n, "graphics"))
+		take_address(d, n);
 	if (vt_xml_is(n, "shmem"))
 		hc_need_add(d, HC_N_MEMORY, "", vt_xml_attr(n, "name"));
 	if (strcmp(vt_xml_attr(random, "model"), "random") == 0)
 		hc_need_add(d, HC_N_RANDOM, "", vt_xml_text(random));
 }
 
+/* ---- what any element may name --------------------------------------------------------------- */
+
+/* "1-4,^3,6": 6. */
+static unsigned long highest_in(const char *set)
+{
+	unsigned long highest = 0;
+	for (char *end = NULL; *set; set = end + (*end != '\0')) {
+		unsigned long n = strtoul(set + (*set == '^'), &end, 10);
+		if (*set != '^' && n > highest)
+			highest = n;
+	}
+	return highest;
+}
+
+static void take_names(struct hc_domain *d, const xmlNode *n, unsigned long *processor)
+{
+	if (vt_xml_is(n, "secret"))
+		hc_need_add(d, HC_N_SECRET, "",
+			    vt_xml_attr(n, vt_xml_attr(n, "uuid")[0] ? "uuid" : "usage"));
+	if (vt_xml_is(n, "encryption"))
+		hc_need_add(d, HC_N_SECRET, "", vt_xml_attr(n, "secret")); /* of a TPM */
+	if (vt_xml_is(n, "filterref"))
+		hc_need_add(d, HC_N_FILTER, "", vt_xml_attr(n, "filter"));
+	if (vt_xml_is(n, "source"))
+		hc_need_add(d, HC_N_POOL, "", vt_xml_attr(n, "pool"));
+	if (vt_xml_is(n, "entry"))
+		hc_need_add(d, HC_N_FILE, "", vt_xml_attr(n, "file")); /* of fw_cfg */
+	unsigned long pinned = highest_in(vt_xml_attr(n, "cpuset"));
+	if (pinned > *processor)
+		*processor = pinned;
+}
+
+/* libxml2 limits how deep elements lie. <metadata> belongs to other programs. */
+static void take_below(struct hc_domain *d, const xmlNode *parent, unsigned long *processor)
+{
+	for (const xmlNode *n = parent->children; n; n = n->next) {
+		if (n->type != XML_ELEMENT_NODE || vt_xml_is(n, "metadata"))
+			continue;
+		take_names(d, n, processor);
+		take_below(d, n, processor);
+	}
+}
+
 void hc_needs_take(struct hc_domain *d, const xmlNode *dom)
 {
 	const xmlNode *devices = vt_xml_child(dom, "devices");
+	unsigned long processor = 0;
+	char name[24];
 	take_os(d, dom);
 	for (const xmlNode *n = devices ? devices->children : NULL; n; n = n->next)
-		take_device(d, n);
-}
-
-void hc_chain_take(struct hc_domain *d, struct hc_vdisk *v, const xmlNode *disk)
-{
-	const xmlNode *base = vt_xml_child(disk, "backingStore");
-	v->chain = base != NULL;
-	for (int i = 0; base && i < HC_CHAIN_MAX; i++, base = vt_xml_child(base, "backingStore")) {
-		const xmlNode *source = vt_xml_child(base, "source");
-		const char *file = vt_xml_attr(source, "file"), *dev = vt_xml_attr(source, "dev");
-		hc_need_add(d, HC_N_BACKING, v->target,
-			    file[0]  ? file
-			    : dev[0] ? dev
-				     : vt_xml_attr(source, "name"));
-	}
+		if (n->type == XML_ELEMENT_NODE)
+			take_device(d, n);
+	take_below(d, dom, &processor);
+	snprintf(name, sizeof name, "%lu", processor);
+	if (processor > 0)
+		hc_need_add(d, HC_N_PROCESSOR, "", name);
 }

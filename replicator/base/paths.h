@@ -15,6 +15,7 @@
 #define VT_FENCEWATCH_PATH VT_LIBEXEC_DIR "/vmtwin-fencewatch"
 #define VT_WITNESS_PATH VT_LIBEXEC_DIR "/vmtwin-witness"
 #define VT_VMDOWN_PATH VT_LIBEXEC_DIR "/vmtwin-vmdown"
+#define VT_READY_PATH VT_LIBEXEC_DIR "/vmtwin-ready"
 #define VT_AUTHKEY "/etc/corosync/authkey"
 #define VT_CTL_SOCKET "vmtwind.ctl" /* in VT_RUN_DIR: the master's, for agents and commands */
 /* the same for releases that don't know that one: a libqb IPC service */

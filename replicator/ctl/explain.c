@@ -13,6 +13,7 @@
 #include "ctl/ask.h"
 #include "ctl/cmd.h"
 #include "ctl/hosts.h"
+#include "ctl/outlook.h"
 #include "ctl/record.h"
 #include "ctl/status_view.h"
 #include "ctl/vm_ask.h"
@@ -136,6 +137,25 @@ static int tell_not_started(const struct vt_command *cmd, const struct pm_view *
 				cause.text, cause.command);
 }
 
+/* The question that matters most comes first. */
+static void tell_outlook(const struct pm_view *view, const char *unit)
+{
+	static struct sv_list list; /* large */
+	struct vt_kv status;
+	struct vm_verdict v;
+	if (ca_call("status", unit, NULL, 0, ANSWER_MS, &status, NULL) != 0 ||
+	    sv_add_page(&list, &status, 0, unit) == 0 || list.count == 0)
+		return;
+	struct sv_unit *u = list.unit;
+	if (view)
+		vm_judge(view, unit, u->domain, &v);
+	if (view || vm_judge_alone(u->host[0].state, u->domain, &v))
+		u->vm.word = v.word;
+	int first = strcmp(ca_word(&status, "unit0.peer.role"), "primary") == 0;
+	co_print(stdout, u, first);
+	co_print(stdout, u, !first);
+}
+
 /* What vmtwind or the worker behind it answers. */
 static int tell_answer(const struct vt_command *cmd, const char *unit, const struct vt_kv *reply)
 {
@@ -149,6 +169,7 @@ static int tell_answer(const struct vt_command *cmd, const char *unit, const str
 	if (refused == -ENOENT) {
 		rc = tell_not_started(cmd, view, unit, text);
 	} else {
+		tell_outlook(view, unit);
 		tell_text(unit, reply, text && *text ? text : "vmtwind gave no explanation");
 		tell_vm(view, unit);
 	}
@@ -184,7 +205,8 @@ const struct vt_command ctl_explain = {
     .summary = "why the unit is in its state on this host, and what it waits for",
     .help =
 	"Usage: vmtwin explain UNIT\n\n"
-	"Shows whether this host's data may be used, why, which rule decides it, and since\n"
+	"First says, for each host, what becomes of the VM if that host fails now. Then it\n"
+	"shows whether this host's data may be used, why, which rule decides it, and since\n"
 	"when. It also shows what would change this, and what force-primary on this host would\n"
 	"lose. The facts follow. If the unit or its VM does not run, it shows why the cluster\n"
 	"does not start it, and the command that helps.\n\n"

@@ -14,12 +14,14 @@
 #include <unistd.h>
 
 #include "ctl/tree.h"
+#include "system/qemu_proc.h"
 
 #define LOOKS_MAX 4000000 /* open files of all processes looked at; more: refuse, don't guess */
 
 struct look {
 	const struct ct_tree *tree;
 	const char *dir;
+	pid_t own; /* of a mount: the QEMU that may use it */
 	unsigned long looks;
 	struct vt_fail *fail;
 };
@@ -30,15 +32,28 @@ static int by_number(const void *a, const void *b)
 	return x < y ? -1 : x > y;
 }
 
-/* True if what /proc's link name in dir leads to is of the tree. Never waits for a file server. */
+/* True if what /proc's link name in dir leads to is of the tree. A tree without inodes is all
+ * regular files of its device. Never waits for a file server. */
 static bool of_tree(const struct ct_tree *t, int dir, const char *name)
 {
 	struct statx st;
-	if (statx(dir, name, AT_STATX_DONT_SYNC, STATX_INO, &st) < 0)
+	if (statx(dir, name, AT_STATX_DONT_SYNC, STATX_INO | STATX_TYPE, &st) < 0)
 		return false; /* closed meanwhile */
 	uint64_t inode = st.stx_ino;
 	return st.stx_dev_major == t->dev_major && st.stx_dev_minor == t->dev_minor &&
-	       bsearch(&inode, t->inode, t->count, sizeof inode, by_number) != NULL;
+	       (t->inode ? bsearch(&inode, t->inode, t->count, sizeof inode, by_number) != NULL
+			 : S_ISREG(st.stx_mode));
+}
+
+/* They end, or let go of the files, together with the VM. */
+static bool serves_vm(const char *program)
+{
+	static const char *const names[] = {"swtpm",	 "virtiofsd", "virtlogd",     "libvirtd",
+					    "virtqemud", "vm",	      "vmtwin-follow"};
+	for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+		if (strcmp(program, names[i]) == 0)
+			return true;
+	return false;
 }
 
 static int tell(const struct look *l, int dir, const char *pid, const char *name, const char *how)
@@ -53,6 +68,8 @@ static int tell(const struct look *l, int dir, const char *pid, const char *name
 			program[strcspn(program, "\n")] = '\0';
 		fclose(f);
 	}
+	if (!l->tree->inode && (serves_vm(program) || strtol(pid, NULL, 10) == l->own))
+		return 0;
 	return vt_fail(l->fail, -EBUSY,
 		       "%s is in use: process %s (%s) has %s%s; end it first; if it is a VM, "
 		       "`virsh list` shows its name, and `virsh shutdown NAME` stops it",
@@ -128,16 +145,15 @@ static int look_at_loops(const struct look *l)
 	return rc;
 }
 
-int ct_in_use(const struct ct_tree *tree, const char *dir, struct vt_fail *fail)
+static int look_at_all(struct look l)
 {
-	struct look l = {.tree = tree, .dir = dir, .fail = fail};
 	struct dirent *e;
 	int rc = 0;
 	DIR *d = opendir("/proc");
 	if (!d)
-		return vt_fail(fail, -errno,
+		return vt_fail(l.fail, -errno,
 			       "cannot read /proc: %s; so it is not certain that nobody uses %s",
-			       strerror(errno), dir);
+			       strerror(errno), l.dir);
 	long self = (long)getpid();
 	while (rc == 0 && (e = readdir(d)) != NULL) {
 		if (e->d_name[0] < '1' || e->d_name[0] > '9' || strtol(e->d_name, NULL, 10) == self)
@@ -146,4 +162,20 @@ int ct_in_use(const struct ct_tree *tree, const char *dir, struct vt_fail *fail)
 	}
 	closedir(d);
 	return rc == 0 ? look_at_loops(&l) : rc;
+}
+
+int ct_in_use(const struct ct_tree *tree, const char *dir, struct vt_fail *fail)
+{
+	return look_at_all((struct look){.tree = tree, .dir = dir, .fail = fail});
+}
+
+int ct_in_use_by_others(const char *mount, const char *domain, struct vt_fail *fail)
+{
+	struct statx st;
+	if (statx(AT_FDCWD, mount, AT_STATX_DONT_SYNC, 0, &st) < 0 ||
+	    !(st.stx_attributes & STATX_ATTR_MOUNT_ROOT))
+		return 0;
+	const struct ct_tree all = {.dev_major = st.stx_dev_major, .dev_minor = st.stx_dev_minor};
+	return look_at_all(
+	    (struct look){.tree = &all, .dir = mount, .own = qemu_proc_find(domain), .fail = fail});
 }

@@ -12,9 +12,11 @@
 #include <strings.h>
 
 #include "base/paths.h"
+#include "base/ready.h"
 #include "base/spawn.h"
 #include "base/unitconf.h"
 #include "ctl/ask.h"
+#include "ctl/forecast.h"
 #include "ctl/vm_ask.h"
 #include "ctl/vm_verdict.h"
 
@@ -22,16 +24,21 @@
 #define CRM_ATTRIBUTE "/usr/sbin/crm_attribute"
 #define CALL_MS 20000
 #define STATUS_MS 5000
-#define LOOK_MS 2000
+#define LOOK_MS 1000
+#define RETURN_MS 120000 /* for a VM that was not started to run again where it was */
+#define FRESH_MS 20000	 /* for both hosts' readiness; then what is known counts */
+#define FRESH_LOOK_MS 100
+#define IDLE_LOOKS 5 /* that find the VM off; then Pacemaker is asked what it intends */
 #define LIMIT_MS (20 * 60 * 1000) /* as long as a stop and a start may take */
-#define SCORE "600"		  /* as the other host has otherwise: SCORE_INSYNC in core/view.c */
 #define LIFETIME "PT30M"	  /* of the constraint: longer than that */
 
 struct move {
 	const struct vt_command *cmd;
 	const char *unit;
 	char domain[128], from[PM_NAME_MAX], to[PM_NAME_MAX];
-	char mirror[VT_UNIT_NAME_MAX + 16];
+	char mirror[VT_UNIT_NAME_MAX + 16], clone[VT_UNIT_NAME_MAX + 24];
+	char vm[PM_NAME_MAX]; /* its resource */
+	bool with_vm;	      /* that gets a constraint too: others have to follow it */
 	char prefer[VT_HOST_NAME_MAX + 1];
 	bool manual; /* failover = manual */
 };
@@ -82,6 +89,74 @@ static void find_unmanaged(const struct move *m, const struct pm_view *view, cha
 		snprintf(out, cap, "pcs property set maintenance-mode=false");
 }
 
+static bool is_fresh(const struct vt_kv *status)
+{
+	return strcmp(ca_word(status, "unit0.ready-fresh"), "0") != 0 &&
+	       (!vt_kv_get(status, "unit0.peer.ready") ||
+		strcmp(ca_word(status, "unit0.ready-asked"),
+		       ca_word(status, "unit0.peer.ready-answered")) == 0);
+}
+
+/* Has both hosts judge their readiness now: somebody may have changed one a moment ago. */
+static int ask_status(const struct move *m, struct vt_kv *status, struct vt_fail *fail)
+{
+	uint64_t end_ns = vt_boottime_in_ms(FRESH_MS);
+	int rc = ca_call("status", m->unit, "fresh", 1, STATUS_MS, status, fail);
+	while (rc == 0 && !is_fresh(status) && vt_boottime_ns() < end_ns) {
+		poll(NULL, 0, FRESH_LOOK_MS);
+		rc = ca_call("status", m->unit, NULL, 0, STATUS_MS, status, fail);
+	}
+	return rc;
+}
+
+/* A doubt refuses nothing, and neither does fencing, which a move does not need. -1: go on. */
+static int check_ready(const struct move *m, const struct vt_kv *status, int to)
+{
+	const char *const prefix[] = {"unit0.", "unit0.peer."};
+	const char *users = ca_word(status, to ? "unit0.ready-users" : "unit0.peer.ready-users");
+	struct vt_ready r;
+	char text[VT_READY_LINE + 2 * PM_NAME_MAX], line[VT_READY_LINE];
+	vt_ready_take(&r, status, prefix[!to]);
+	bool astray = r.state == VT_READY_NO && r.cause == VT_READY_DATA;
+	if (!astray)
+		vt_ready_take(&r, status, prefix[to]);
+	snprintf(text, sizeof text, "it could not be started on %s: %s", m->to,
+		 vt_ready_line(&r, astray ? m->from : m->to, line));
+	if (r.state == VT_READY_NO && (r.cause == VT_READY_DATA || r.cause == VT_READY_HOST))
+		return refuse(m, text, "");
+	snprintf(text, sizeof text, "on %s, %s", m->from, users);
+	return users[0] ? refuse(m, text, "") : -1;
+}
+
+/* Would the VM run on that host? -1: it can't be told. */
+static int would_run(const struct move *m, const char *cib, const struct pm_view *view)
+{
+	const struct fc_event event = {.host = m->to,
+				       .promote = m->clone,
+				       .start = m->with_vm ? m->vm : NULL};
+	struct pm_view *then = cib ? fc_forecast(cib, view, &event) : NULL;
+	int runs = then ? fc_runs_on(then, m->vm, m->to) : -1;
+	free(then);
+	return runs;
+}
+
+/* What the VM is tied to, in a group or by constraints, follows only the VM itself. -1: go on. */
+static int check_cluster(struct move *m, struct pm_view *view)
+{
+	struct vm_cause cause;
+	char *cib = vm_ask_cib(), text[sizeof cause.text + PM_NAME_MAX + 64];
+	m->with_vm = would_run(m, cib, view) == 0;
+	bool stuck = m->with_vm && would_run(m, cib, view) == 0;
+	if (stuck)
+		pm_parse_ties(view, cib);
+	free(cib);
+	if (!stuck)
+		return -1;
+	vm_host_cause(view, m->unit, vm_find(view, m->unit, m->domain), m->to, &cause);
+	snprintf(text, sizeof text, "the cluster would not start it on %s: %s", m->to, cause.text);
+	return refuse(m, text, cause.command);
+}
+
 /* Chooses the host. An exit code, or -1: go on. */
 static int choose(struct move *m, const struct vt_kv *status, const char *wish)
 {
@@ -119,20 +194,21 @@ static int choose(struct move *m, const struct vt_kv *status, const char *wish)
 			 m->from, m->to);
 		return refuse(m, text, "vmtwin-config apply");
 	}
-	return -1;
+	return check_ready(m, status, to);
 }
 
 /* ---- moving ---------------------------------------------------------------------------------- */
 
-static int constrain(const struct move *m, bool clear)
+static int constrain_one(const struct move *m, const char *rsc, bool clear)
 {
-	char clone[sizeof m->mirror + 8], said[1024] = "";
-	snprintf(clone, sizeof clone, "%s-clone", m->mirror);
-	const char *const begin[] = {CRM_RESOURCE, "--resource", clone,	       "--node", m->to,
-				     "--move",	   "--promoted", "--lifetime", LIFETIME, NULL};
-	const char *const end[] = {CRM_RESOURCE, "--resource", clone, "--node",
+	char said[1024] = "";
+	const char *const promote[] = {CRM_RESOURCE, "--resource", rsc,		 "--node", m->to,
+				       "--move",     "--promoted", "--lifetime", LIFETIME, NULL};
+	const char *const start[] = {CRM_RESOURCE, "--resource", rsc,	   "--node", m->to,
+				     "--move",	   "--lifetime", LIFETIME, NULL};
+	const char *const end[] = {CRM_RESOURCE, "--resource", rsc, "--node",
 				   m->to,	 "--clear",    NULL};
-	const char *const *argv = clear ? end : begin;
+	const char *const *argv = clear ? end : rsc == m->clone ? promote : start;
 	int rc = vt_run((char *const *)argv, CALL_MS, said, sizeof said);
 	if (rc == 0)
 		return EX_DONE;
@@ -142,7 +218,18 @@ static int constrain(const struct move *m, bool clear)
 				m->unit,
 				clear ? "end the move: the VM stays on that host until you do"
 				      : "accept the move",
-				rc, said[0] ? ": " : "", said, clone);
+				rc, said[0] ? ": " : "", said, rsc);
+}
+
+static int constrain(const struct move *m, bool clear)
+{
+	int rc = constrain_one(m, m->clone, clear);
+	if (!m->with_vm || (rc != EX_DONE && !clear))
+		return rc;
+	int second = constrain_one(m, m->vm, clear);
+	if (second != EX_DONE && !clear)
+		constrain_one(m, m->clone, true);
+	return rc != EX_DONE ? rc : second;
 }
 
 /*
@@ -160,67 +247,93 @@ static void allow(const struct move *m, bool yes)
 				    "--lifetime=reboot",
 				    "--node",
 				    m->to,
-				    yes ? "--update=" SCORE : "--delete",
+				    yes ? "--update=" FC_SCORE : "--delete",
 				    NULL};
 	if (m->manual)
 		vt_run((char *const *)argv, CALL_MS, NULL, 0);
 }
 
-static int wait_until_there(const struct move *m)
+struct watch {
+	struct vm_verdict v;
+	char shown[PM_NAME_MAX + 32];
+	bool left;     /* the host where it was */
+	unsigned idle; /* looks in a row that found it off */
+	bool given_up; /* Pacemaker will not start it there */
+};
+
+/* Prints each change. */
+static void look(const struct move *m, struct watch *w)
 {
-	char last[PM_NAME_MAX + 32] = "", now[PM_NAME_MAX + 32];
-	struct vm_verdict v = {.word = ""};
-	bool left = false; /* the host where it was */
-	uint64_t end_ns = vt_boottime_in_ms(LIMIT_MS);
-	while (vt_boottime_ns() < end_ns) {
-		struct pm_view *view = vm_ask_pacemaker();
-		if (view)
-			vm_judge(view, m->unit, m->domain, &v);
-		if (strcmp(v.host, m->to) != 0)
-			allow(m, true);
-		free(view);
-		snprintf(now, sizeof now, "%s%s%s", v.word, v.host[0] ? " on " : "", v.host);
-		if (strcmp(now, last) != 0 && printf("%s: %s\n", m->unit, now) > 0)
-			fflush(stdout);
-		memcpy(last, now, sizeof last);
-		if (strcmp(v.word, "running") == 0 && strcmp(v.host, m->to) == 0)
-			return EX_DONE;
-		if (strcmp(v.word, "off") == 0 || strcmp(v.word, "starting") == 0)
-			left = true;
-		else if (left && strcmp(v.word, "running") == 0) {
-			allow(m, false);
-			return vt_command_error(m->cmd, EX_FAILED,
-						"%s could not be started on %s, and runs on %s "
-						"again; to see why, run `vmtwin log %s` on %s",
-						m->unit, m->to, v.host, m->unit, m->to);
-		}
-		poll(NULL, 0, LOOK_MS);
+	char now[sizeof w->shown];
+	struct pm_view *view = vm_ask_pacemaker();
+	if (view)
+		vm_judge(view, m->unit, m->domain, &w->v);
+	bool off = strcmp(w->v.word, "off") == 0;
+	w->left = w->left || off || strcmp(w->v.word, "starting") == 0;
+	w->idle = off ? w->idle + 1 : 0;
+	if (view && off && w->idle % IDLE_LOOKS == 0) {
+		char *cib = vm_ask_cib();
+		w->given_up = w->given_up || would_run(m, cib, view) == 0;
+		free(cib);
 	}
-	if (strcmp(v.host, m->to) != 0) /* else the score is that of a promoted mirror */
-		allow(m, false);
-	return vt_command_error(m->cmd, EX_FAILED,
-				"%s does not run on %s after %d minutes; it is %s%s%s; to see why, "
-				"run `vmtwin explain %s`",
-				m->unit, m->to, LIMIT_MS / 60000, v.word,
-				v.cause.text[0] ? ": " : "", v.cause.text, m->unit);
+	free(view);
+	snprintf(now, sizeof now, "%s%s%s", w->v.word, w->v.host[0] ? " on " : "", w->v.host);
+	if (strcmp(now, w->shown) != 0 && printf("%s: %s\n", m->unit, now) > 0)
+		fflush(stdout);
+	memcpy(w->shown, now, sizeof now);
 }
 
-static int move(struct move *m, const char *wish)
+static bool runs(const struct watch *w)
 {
-	struct vt_kv status;
-	struct vt_fail fail = {0};
+	return strcmp(w->v.word, "running") == 0;
+}
+
+/* True: it runs there. */
+static bool wait_until_there(const struct move *m, struct watch *w)
+{
+	uint64_t end_ns = vt_boottime_in_ms(LIMIT_MS);
+	for (;; poll(NULL, 0, LOOK_MS)) {
+		look(m, w);
+		bool there = strcmp(w->v.host, m->to) == 0;
+		if (there && runs(w))
+			return true;
+		bool over = w->given_up || (w->left && runs(w)) || vt_boottime_ns() >= end_ns;
+		if (!there) /* else the score is that of a promoted mirror */
+			allow(m, !over);
+		if (over)
+			return false;
+	}
+}
+
+/* The constraints are gone, so the VM may return. */
+static int tell_failure(const struct move *m, struct watch *w)
+{
+	uint64_t end_ns = vt_boottime_in_ms(w->given_up ? RETURN_MS : 0);
+	for (; !runs(w) && vt_boottime_ns() < end_ns; poll(NULL, 0, LOOK_MS))
+		look(m, w);
+	if (runs(w) && w->left)
+		return vt_command_error(m->cmd, EX_FAILED,
+					"%s could not be started on %s, and runs on %s again; to "
+					"see "
+					"why, run `vmtwin log %s` on %s",
+					m->unit, m->to, w->v.host, m->unit, m->to);
+	return vt_command_error(m->cmd, EX_FAILED,
+				"%s could not be started on %s; it is %s%s%s; to see why, run "
+				"`vmtwin "
+				"explain %s`",
+				m->unit, m->to, w->v.word, w->v.cause.text[0] ? ": " : "",
+				w->v.cause.text, m->unit);
+}
+
+/* An exit code, or -1: go on. */
+static int prepare(struct move *m, const struct vt_kv *status, struct pm_view *view,
+		   const char *wish)
+{
 	struct vm_verdict v;
 	char manage[PM_NAME_MAX + 64];
-	int rc = ca_call("status", m->unit, NULL, 0, STATUS_MS, &status, &fail);
-	if (rc != 0)
-		return vt_command_error(m->cmd, ca_exit_code(rc), "%s: %s", m->unit, fail.text);
-	struct pm_view *view = vm_ask_pacemaker();
-	if (!view)
-		return refuse(m, "Pacemaker does not answer on this host", "pcs cluster start");
-	snprintf(m->domain, sizeof m->domain, "%s", ca_word(&status, "unit0.domain"));
+	snprintf(m->domain, sizeof m->domain, "%s", ca_word(status, "unit0.domain"));
 	vm_judge(view, m->unit, m->domain, &v);
 	find_unmanaged(m, view, manage, sizeof manage);
-	free(view);
 	if (strcmp(v.word, "running") != 0)
 		return refuse(m,
 			      v.cause.text[0] ? v.cause.text : "the VM is being started or stopped",
@@ -231,16 +344,33 @@ static int move(struct move *m, const char *wish)
 			      "cannot move them",
 			      manage);
 	snprintf(m->from, sizeof m->from, "%s", v.host);
+	snprintf(m->vm, sizeof m->vm, "%s", vm_find(view, m->unit, m->domain)->id);
 	read_wishes(m);
-	rc = choose(m, &status, wish);
+	int rc = choose(m, status, wish);
+	return rc >= 0 ? rc : check_cluster(m, view);
+}
+
+static int move(struct move *m, const char *wish)
+{
+	struct vt_kv status;
+	struct vt_fail fail = {0};
+	struct watch w = {.v.word = ""};
+	int rc = ask_status(m, &status, &fail);
+	if (rc != 0)
+		return vt_command_error(m->cmd, ca_exit_code(rc), "%s: %s", m->unit, fail.text);
+	struct pm_view *view = vm_ask_pacemaker();
+	if (!view)
+		return refuse(m, "Pacemaker does not answer on this host", "pcs cluster start");
+	rc = prepare(m, &status, view, wish);
+	free(view);
 	if (rc >= 0)
 		return rc;
 	rc = constrain(m, false);
 	if (rc != EX_DONE)
 		return rc;
-	rc = wait_until_there(m);
-	int cleared = constrain(m, true);
-	return rc != EX_DONE ? rc : cleared;
+	bool there = wait_until_there(m, &w);
+	rc = constrain(m, true);
+	return there ? rc : tell_failure(m, &w);
 }
 
 static int run_move(const struct vt_command *cmd, int argc, char **argv)
@@ -255,6 +385,7 @@ static int run_move(const struct vt_command *cmd, int argc, char **argv)
 		return EX_BAD_USAGE;
 	struct move m = {.cmd = cmd, .unit = unit};
 	snprintf(m.mirror, sizeof m.mirror, "%s-mirror", unit);
+	snprintf(m.clone, sizeof m.clone, "%s-mirror-clone", unit);
 	return move(&m, wish);
 }
 
@@ -264,8 +395,10 @@ const struct vt_command ctl_move = {
     .help =
 	"Usage: vmtwin move UNIT [HOST]\n\n"
 	"Shuts the VM down and starts it on HOST (default: the other host). The command returns\n"
-	"when the VM runs there. If that host's copy is not up to date, the move is refused and\n"
-	"nothing is changed.\n\n"
+	"when the VM runs there. What is in a group with the VM, or tied to it, goes along.\n"
+	"The move is refused, and nothing is changed, if that host's copy is not up to date, if "
+	"it\n"
+	"is not ready to run the VM, or if another VM or process has the unit's files open.\n\n"
 	"Exit codes: 0 it runs there, 1 refused or failed, 3 vmtwind does not run, 4 no such\n"
 	"unit or no answer, 64 wrong usage.\n",
     .run = run_move,

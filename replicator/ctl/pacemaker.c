@@ -44,26 +44,49 @@ static void read_nodes(struct pm_view *v, const xmlNode *nodes)
 	}
 }
 
+static enum pm_kind kind_of(const char *agent)
+{
+	return strcmp(agent, "ocf:vmtwin:mirror") == 0 ? PM_MIRROR
+	       : strcmp(agent, "ocf:vmtwin:vm") == 0   ? PM_VM
+	       : strncmp(agent, "stonith:", 8) == 0    ? PM_DEVICE
+						       : PM_OTHER;
+}
+
+static void add_tie(struct pm_view *v, const char *rsc, const char *needs, bool together)
+{
+	if (v->ties == PM_TIES_MAX || !rsc[0] || !needs[0])
+		return;
+	struct pm_tie *t = &v->tie[v->ties++];
+	vt_xml_copy(t->rsc, sizeof t->rsc, rsc);
+	vt_xml_copy(t->needs, sizeof t->needs, needs);
+	t->together = together;
+}
+
 static void read_resource(struct pm_view *v, const xmlNode *n, const char *clone)
 {
-	const char *agent = vt_xml_attr(n, "resource_agent"),
-		   *target = vt_xml_attr(n, "target_role"), *role = vt_xml_attr(n, "role");
-	bool mirror = strcmp(agent, "ocf:vmtwin:mirror") == 0;
-	v->fence_devices += strncmp(agent, "stonith:", 8) == 0 && strcmp(target, "Stopped") != 0;
-	if ((!mirror && strcmp(agent, "ocf:vmtwin:vm") != 0) || is_true(n, "orphaned") ||
-	    v->resources == PM_RESOURCES_MAX)
+	const char *target = vt_xml_attr(n, "target_role"), *role = vt_xml_attr(n, "role");
+	enum pm_kind kind = kind_of(vt_xml_attr(n, "resource_agent"));
+	v->fence_devices += kind == PM_DEVICE && strcmp(target, "Stopped") != 0;
+	if (is_true(n, "orphaned") || v->resources == PM_RESOURCES_MAX)
 		return;
 	struct pm_resource *o = &v->resource[v->resources++];
 	COPY(o->id, n, "id");
 	vt_xml_copy(o->clone, sizeof o->clone, clone);
+	if (vt_xml_is(n->parent, "group"))
+		COPY(o->group, n->parent, "id");
+	if (o->group[0] && o > v->resource && strcmp(o[-1].group, o->group) == 0)
+		add_tie(v, o->id, o[-1].id, true);
 	if (is_true(n, "active"))
 		COPY(o->node, vt_xml_child(n, "node"), "name");
-	COPY(o->pending, n, "pending");
-	o->mirror = mirror;
+	/* A start or stop under way is shown in place of the role, and the resource as active. */
+	bool changing = strcmp(role, "Starting") == 0 || strcmp(role, "Stopping") == 0;
+	COPY(o->pending, n, changing ? "role" : "pending");
+	o->kind = kind;
 	o->promoted = strcmp(role, "Promoted") == 0 || strcmp(role, "Master") == 0;
 	o->disabled = strcmp(target, "Stopped") == 0;
 	o->managed = is_true(n, "managed");
 	o->blocked = is_true(n, "blocked");
+	o->failed = is_true(n, "failed");
 }
 
 /* Groups and clones hold others. */
@@ -199,8 +222,7 @@ static void read_bans(struct pm_view *v, const xmlNode *bans)
 	for (const xmlNode *n = bans ? bans->children : NULL; n && v->bans < PM_BANS_MAX;
 	     n = n->next) {
 		bool by_command = strncmp(vt_xml_attr(n, "id"), "cli-", 4) == 0;
-		bool lasting =
-		    strcmp(vt_xml_attr(n, "weight"), NEVER) == 0 && !is_true(n, "promoted-only");
+		bool lasting = strcmp(vt_xml_attr(n, "weight"), NEVER) == 0;
 		if (!vt_xml_is(n, "ban") || (!by_command && !lasting))
 			continue;
 		struct pm_ban *b = &v->ban[v->bans++];
@@ -208,6 +230,7 @@ static void read_bans(struct pm_view *v, const xmlNode *bans)
 		COPY(b->node, n, "node");
 		COPY(b->id, n, "id");
 		b->by_command = by_command;
+		b->of_role = is_true(n, "promoted-only");
 	}
 }
 
@@ -228,4 +251,63 @@ int pm_parse(struct pm_view *v, const char *xml)
 	}
 	xmlFreeDoc(doc);
 	return summary ? 0 : -EBADMSG;
+}
+
+int pm_parse_forecast(struct pm_view *v, const char *xml)
+{
+	memset(v, 0, sizeof *v);
+	xmlDoc *doc = vt_xml_read(xml);
+	const xmlNode *then =
+	    vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "revised_cluster_status");
+	read_resources(v, vt_xml_child(then, "resources"), "", 0);
+	xmlFreeDoc(doc);
+	return then ? 0 : -EBADMSG;
+}
+
+static bool is_infinite(const char *score)
+{
+	return strcmp(score + (score[0] == '+'), "INFINITY") == 0 || strcmp(score, "1000000") == 0;
+}
+
+/* Each member of a set needs the one before it. Of colocations, a set needs the next one; of
+ * orders, the one before. */
+static void read_sets(struct pm_view *v, const xmlNode *constraint, bool together)
+{
+	const char *first_before = "", *last = "";
+	for (const xmlNode *set = constraint->children; set; set = set->next) {
+		const char *first = "", *last_before = last;
+		bool in_turn = strcmp(vt_xml_attr(set, "sequential"), "false") != 0;
+		for (const xmlNode *n = set->children; n; n = n->next) {
+			const char *id = vt_xml_attr(n, "id");
+			if (first[0] && in_turn)
+				add_tie(v, id, last, together);
+			if (together)
+				add_tie(v, first_before, id, true);
+			else
+				add_tie(v, id, last_before, false);
+			first = first[0] ? first : id;
+			last = id;
+		}
+		first_before = first;
+	}
+}
+
+void pm_parse_ties(struct pm_view *v, const char *cib)
+{
+	xmlDoc *doc = vt_xml_read(cib);
+	const xmlNode *all =
+	    vt_xml_child(vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "configuration"),
+			 "constraints");
+	for (const xmlNode *n = all ? all->children : NULL; n; n = n->next) {
+		const char *kind = vt_xml_attr(n, "kind"), *score = vt_xml_attr(n, "score");
+		if (vt_xml_is(n, "rsc_colocation") && is_infinite(score)) {
+			add_tie(v, vt_xml_attr(n, "rsc"), vt_xml_attr(n, "with-rsc"), true);
+			read_sets(v, n, true);
+		} else if (vt_xml_is(n, "rsc_order") && strcmp(score, "0") != 0 &&
+			   (!kind[0] || strcmp(kind, "Mandatory") == 0)) {
+			add_tie(v, vt_xml_attr(n, "then"), vt_xml_attr(n, "first"), false);
+			read_sets(v, n, false);
+		}
+	}
+	xmlFreeDoc(doc);
 }

@@ -25,7 +25,8 @@
 static void show_without(const char *unit, bool json)
 {
 	struct vt_kv reply;
-	struct sv_list list = {0};
+	static struct sv_list list; /* large */
+	list.count = 0;
 	if (sa_ask_workers(&reply, unit) == 0 || sv_add_page(&list, &reply, 0, unit) == 0)
 		return;
 	if (json) {
@@ -84,6 +85,21 @@ static int ask_all(const struct vt_command *cmd, const char *unit, struct pages 
 	return EX_DONE;
 }
 
+/* A host on which the unit does not run judges nothing; Pacemaker may know why. While the VM does
+ * not run, its own cause comes first. */
+static void judge_stopped(const struct pm_view *view, struct sv_unit *unit)
+{
+	char mirror[VT_UNIT_NAME_MAX + 16];
+	struct vm_cause cause;
+	snprintf(mirror, sizeof mirror, "%s-mirror", unit->name);
+	for (struct sv_host *h = unit->host; h < unit->host + 2; h++)
+		if ((strcmp(h->state, "STOP") == 0 || strcmp(h->state, "unknown") == 0) &&
+		    h->name[0] && !h->text[0] && !unit->vm.text[0] &&
+		    vm_mirror_cause(view, mirror, h->name, &cause))
+			vt_ready_note(&h->ready, VT_READY_NO, VT_READY_PLACE, cause.command, "%s",
+				      cause.text);
+}
+
 /* The VMs' part, as Pacemaker on this host says it. The verdicts are pointed into; to be freed. */
 static struct vm_verdict *judge_vms(struct sv_list *list)
 {
@@ -96,11 +112,13 @@ static struct vm_verdict *judge_vms(struct sv_list *list)
 			vm_judge(view, unit->name, unit->domain, v);
 		else if (!vm_judge_alone(unit->host[0].state, unit->domain, v))
 			continue;
-		unit->vm = (struct sv_vm){.word = v->word,
-					  .host = v->host,
-					  .text = v->cause.text,
-					  .command = v->cause.command,
-					  .colour = v->colour};
+		sv_take_vm(unit, &(struct sv_vm){.word = v->word,
+						 .host = v->host,
+						 .text = v->cause.text,
+						 .command = v->cause.command,
+						 .colour = v->colour});
+		if (view)
+			judge_stopped(view, unit);
 	}
 	free(view);
 	return verdicts;
@@ -142,8 +160,9 @@ static int show(const struct vt_command *cmd, const char *unit, const struct sv_
 
 static int look(const struct vt_command *cmd, const char *unit, bool json)
 {
-	struct sv_list list = {0};
+	static struct sv_list list; /* large */
 	struct pages pages = {0};
+	list.count = 0;
 	int rc = ask_all(cmd, unit, &pages, &list);
 	struct vm_verdict *verdicts = rc == EX_DONE ? judge_vms(&list) : NULL;
 	struct ch_names *names = rc == EX_DONE ? name_hosts(&list) : NULL;
@@ -202,9 +221,9 @@ const struct vt_command ctl_status = {
 	"States: PRIM    has the VM and mirrors it     ALONE  has the VM, without a mirror\n"
 	"        SECOND  receives the mirror           WAIT   has no VM and receives no mirror\n"
 	"        STOP    the unit does not run here\n"
-	"Colours: green: as it should be; orange: in transition, for example while it copies "
-	"data;\n"
-	"red: out of service.\n"
+	"Colours: green on both hosts: if one fails now, the VM runs on with all its data;\n"
+	"orange: in transition, for example while it copies data, or not ready to run the VM,\n"
+	"with the cause and the command that helps; red: out of service.\n"
 	"VM: running, starting, stopping, paused or off, with the reason and the command that\n"
 	"helps. If a VM should run but does not, its host is red.\n"
 	"To see why, run 'vmtwin explain UNIT'.\n"

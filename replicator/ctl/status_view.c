@@ -58,6 +58,7 @@ static enum sv_colour colour_of(const char *colour, const char *state)
 
 static void fill_host(const struct vt_kv *reply, unsigned index, bool peer, struct sv_host *h)
 {
+	char prefix[32];
 	long uptodate = number_field(reply, index, peer, "uptodate");
 	h->name = text_field(reply, index, peer, "host");
 	h->state = text_field(reply, index, peer, "state");
@@ -79,6 +80,9 @@ static void fill_host(const struct vt_kv *reply, unsigned index, bool peer, stru
 	h->lag_bytes = bytes_field(reply, index, peer, "lag_bytes");
 	h->older_copy = bytes_field(reply, index, peer, "older_copy");
 	h->ring = number_field(reply, index, peer, "ring");
+	h->stop_s = number_field(reply, index, peer, "stop_s");
+	snprintf(prefix, sizeof prefix, "unit%u.%s", index, peer ? "peer." : "");
+	vt_ready_take(&h->ready, reply, prefix);
 }
 
 /* How far a resync is, its source knows; it is shown with the host that is not up to date. */
@@ -109,7 +113,6 @@ unsigned sv_add_page(struct sv_list *list, const struct vt_kv *reply, unsigned f
 		*unit = (struct sv_unit){
 		    .name = text_field(reply, index, false, "name"),
 		    .domain = text_field(reply, index, false, "domain"),
-		    .vm = {.word = "", .host = "", .text = "", .command = "", .colour = SV_UNKNOWN},
 		};
 		if (only[0] && strcmp(only, unit->name) != 0)
 			continue;
@@ -119,28 +122,119 @@ unsigned sv_add_page(struct sv_list *list, const struct vt_kv *reply, unsigned f
 		give_progress(&unit->host[1], &unit->host[0]);
 		end_progress(&unit->host[0]);
 		end_progress(&unit->host[1]);
+		sv_take_vm(unit, &(struct sv_vm){.word = "",
+						 .host = "",
+						 .text = "",
+						 .command = "",
+						 .colour = SV_UNKNOWN});
 		list->count++;
 	}
 	return index - from;
 }
 
-static int code_of(enum sv_colour colour)
+void sv_take_vm(struct sv_unit *unit, const struct sv_vm *vm)
 {
-	return colour == SV_RED ? EX_RED : colour == SV_GREEN ? EX_DONE : EX_ORANGE;
+	unit->vm = *vm;
+	unit->vm.stop_s = -1;
+	for (const struct sv_host *h = unit->host; h < unit->host + 2; h++) {
+		if (h->stop_s < 0)
+			continue;
+		bool known = strcmp(vm->word, "stopping") == 0;
+		unit->vm = (struct sv_vm){.word = "stopping",
+					  .host = h->name,
+					  .text = known ? vm->text : "",
+					  .command = known ? vm->command : "",
+					  .colour = known ? vm->colour : SV_ORANGE,
+					  .stop_s = h->stop_s};
+	}
+}
+
+/* ---- colours --------------------------------------------------------------------------------- */
+
+const char *sv_colour_name(enum sv_colour colour)
+{
+	return colour_name[colour];
+}
+
+/* The row that tells of the VM: that of its host, else the first. */
+static int row_of_vm(const struct sv_unit *unit)
+{
+	return unit->vm.host[0] && strcmp(unit->vm.host, unit->host[1].name) == 0 ? 1 : 0;
+}
+
+/* A host whose VM should run and does not isn't green, however well it mirrors; nor is one that is
+ * not ready, or whose VM has a disk that is not mirrored. */
+enum sv_colour sv_colour_shown(const struct sv_unit *unit, int host)
+{
+	const struct sv_host *h = &unit->host[host];
+	const struct sv_vm *vm = &unit->vm;
+	bool has_vm = host == row_of_vm(unit);
+	if (has_vm && vm->colour == SV_RED)
+		return SV_RED;
+	bool lacks = h->ready.state > VT_READY_YES ||
+		     (has_vm && vm->colour == SV_ORANGE && strcmp(vm->word, "running") == 0);
+	return lacks && h->colour == SV_GREEN ? SV_ORANGE : h->colour;
+}
+
+/* Both hosts see some causes. Then the one with the command speaks. */
+static bool repeats_other(const struct sv_unit *unit, int host)
+{
+	const struct vt_ready *own = &unit->host[host].ready, *other = &unit->host[!host].ready;
+	if (own->cause == VT_READY_DATA && other->cause == VT_READY_DATA && !own->command[0] &&
+	    other->command[0])
+		return true;
+	return host == 1 && strcmp(own->text, other->text) == 0 &&
+	       (other->command[0] || !own->command[0]);
+}
+
+/* Takes the cause if it is worse than what h has. */
+static void consider(struct sv_health *h, enum sv_colour colour, const char *host, const char *text,
+		     const char *command)
+{
+	if (colour == SV_UNKNOWN)
+		colour = SV_ORANGE;
+	if (colour > h->colour)
+		*h = (struct sv_health){colour, host, text, command};
+}
+
+struct sv_health sv_health_of(const struct sv_unit *unit)
+{
+	static const char *const silent = "its state is not known";
+	const struct sv_vm *vm = &unit->vm;
+	struct sv_health h = {SV_GREEN, "", "", ""};
+	int first = unit->host[1].ready.state > unit->host[0].ready.state ||
+		    (unit->host[1].ready.state == unit->host[0].ready.state &&
+		     unit->host[1].ready.cause > unit->host[0].ready.cause);
+	bool runs = strcmp(vm->word, "running") == 0;
+	if (!runs && vm->colour != SV_UNKNOWN)
+		consider(&h, vm->colour, vm->host, vm->text[0] ? vm->text : vm->word, vm->command);
+	for (const struct sv_host *host = unit->host; host < unit->host + 2; host++) {
+		const char *text = host->colour == SV_UNKNOWN ? silent : host->state;
+		if (host->text[0] || host->ready.text[0])
+			text = host->text[0] ? host->text : host->ready.text;
+		consider(&h, host->colour, host->name, text, host->ready.command);
+	}
+	for (int i = 0; i < 2; i++) {
+		const struct sv_host *host = &unit->host[i ^ first];
+		if (host->ready.state > VT_READY_YES && !repeats_other(unit, i ^ first))
+			consider(&h, SV_ORANGE, host->name, host->ready.text, host->ready.command);
+	}
+	if (runs)
+		consider(&h, vm->colour, vm->host, vm->text, vm->command);
+	return h;
 }
 
 int sv_exit_code(const struct sv_list *list)
 {
-	int code = EX_DONE;
-	for (unsigned i = 0; i < list->count * 3; i++) {
-		const struct sv_unit *unit = &list->unit[i / 3];
-		enum sv_colour colour = i % 3 < 2 ? unit->host[i % 3].colour : unit->vm.colour;
-		int own = i % 3 == 2 && colour == SV_UNKNOWN ? EX_DONE : code_of(colour);
-		if (own > code)
-			code = own;
+	enum sv_colour worst = SV_GREEN;
+	for (unsigned i = 0; i < list->count; i++) {
+		enum sv_colour colour = sv_health_of(&list->unit[i]).colour;
+		worst = colour > worst ? colour : worst;
 	}
-	return code;
+	return worst == SV_RED ? EX_RED : worst == SV_GREEN ? EX_DONE : EX_ORANGE;
 }
+
+/* ---- the table ------------------------------------------------------------------------------- */
 
 static int larger(int a, const char *s)
 {
@@ -187,28 +281,28 @@ static void put_details(FILE *out, const char *unit, const struct sv_host *h)
 	}
 }
 
-/* The row that tells of the VM: that of its host, else the first. */
-static int row_of_vm(const struct sv_unit *unit)
+static void put_ready(FILE *out, const struct sv_unit *unit, int host)
 {
-	return unit->vm.host[0] && strcmp(unit->vm.host, unit->host[1].name) == 0 ? 1 : 0;
+	const struct sv_host *h = &unit->host[host];
+	char line[VT_READY_LINE];
+	if (h->ready.state <= VT_READY_YES)
+		return;
+	fputs("  ", out);
+	if (repeats_other(unit, host))
+		put_plain(out, host ? "not ready: see above" : "not ready: see below");
+	else
+		put_plain(out, vt_ready_line(&h->ready, h->name, line));
 }
 
-/* A host whose VM should run and does not isn't green, however well it mirrors; nor is one whose VM
- * has a disk that is not mirrored. */
-static enum sv_colour colour_shown(const struct sv_unit *unit, int host)
+/* What is wrong with a VM that runs, readiness says better. */
+static void put_vm(FILE *out, const struct sv_unit *unit)
 {
-	enum sv_colour own = unit->host[host].colour;
-	if (host != row_of_vm(unit))
-		return own;
-	if (unit->vm.colour == SV_RED)
-		return SV_RED;
-	bool lacks = unit->vm.colour == SV_ORANGE && strcmp(unit->vm.word, "running") == 0;
-	return lacks && own == SV_GREEN ? SV_ORANGE : own;
-}
-
-static void put_vm(FILE *out, const struct sv_vm *vm)
-{
-	if (!vm->text[0])
+	const struct sv_vm *vm = &unit->vm;
+	if (vm->stop_s > 0)
+		fprintf(out, "  the guest has %ld s left to shut down", vm->stop_s);
+	if (!vm->text[0] ||
+	    (strcmp(vm->word, "running") == 0 && (unit->host[0].ready.state == VT_READY_NO ||
+						  unit->host[1].ready.state == VT_READY_NO)))
 		return;
 	fputs("  VM: ", out);
 	put_plain(out, vm->word);
@@ -231,7 +325,7 @@ static void print_rows(FILE *out, const struct sv_unit *unit, int unit_width, in
 				       : h->uptodate   ? "uptodate"
 						       : "not uptodate";
 		const struct sv_vm *vm = i == row_of_vm(unit) ? &unit->vm : NULL;
-		enum sv_colour shown = colour_shown(unit, i);
+		enum sv_colour shown = sv_colour_shown(unit, i);
 		bool colour = ansi && shown != SV_UNKNOWN;
 		put_column(out, i == 0 ? unit->name : "", unit_width);
 		put_column(out, h->name[0] ? h->name : "?", host_width);
@@ -240,8 +334,9 @@ static void print_rows(FILE *out, const struct sv_unit *unit, int unit_width, in
 			colour_name[shown], colour ? "\033[0m" : "", uptodate,
 			vm && vm->word[0] ? vm->word : "-");
 		put_details(out, unit->name, h);
+		put_ready(out, unit, i);
 		if (vm)
-			put_vm(out, vm);
+			put_vm(out, unit);
 		fputc('\n', out);
 	}
 }
@@ -271,130 +366,4 @@ void sv_print_table(FILE *out, const struct sv_list *list, bool ansi)
 	for (unsigned i = 0; i < list->count; i++)
 		print_rows(out, &list->unit[i], unit_width, host_width, ansi);
 	print_witness(out, list->facts);
-}
-
-/* A JSON string (RFC 8259). Bytes that are no UTF-8 become U+FFFD. */
-static void put_json_string(FILE *out, const char *text)
-{
-	const unsigned char *s = (const unsigned char *)text;
-	fputc('"', out);
-	while (*s) {
-		size_t n = vt_text_bytes((const char *)s);
-		if (n == 0)
-			fputs("\\ufffd", out);
-		else if (*s == '"' || *s == '\\')
-			fprintf(out, "\\%c", *s);
-		else if (*s < 0x20 || *s == 0x7f)
-			fprintf(out, "\\u%04x", *s);
-		else
-			fwrite(s, 1, n, out);
-		s += n ? n : 1;
-	}
-	fputc('"', out);
-}
-
-static void put_json_number(FILE *out, const char *key, long value)
-{
-	if (value >= 0)
-		fprintf(out, ", \"%s\": %ld", key, value);
-}
-
-static void put_json_bytes(FILE *out, const struct sv_host *h)
-{
-	if (h->resync.total_bytes > 0)
-		fprintf(out, ", \"total_bytes\": %llu, \"done_bytes\": %llu, \"bytes_per_s\": %llu",
-			(unsigned long long)h->resync.total_bytes,
-			(unsigned long long)h->resync.done_bytes,
-			(unsigned long long)h->resync.bytes_per_s);
-}
-
-static void put_json_host(FILE *out, const struct sv_unit *unit, int host)
-{
-	const struct sv_host *h = &unit->host[host];
-	char *text = vt_with_names(h->text, unit->name, h->name);
-	fputs("{\"host\": ", out);
-	put_json_string(out, h->name);
-	fprintf(out, ", \"local\": %s, \"state\": ", host == 0 ? "true" : "false");
-	if (h->state[0])
-		put_json_string(out, h->state);
-	else
-		fputs("null", out);
-	fprintf(out, ", \"colour\": \"%s\", \"uptodate\": %s", colour_name[unit->host[host].colour],
-		h->uptodate < 0	  ? "null"
-		: h->uptodate > 0 ? "true"
-				  : "false");
-	put_json_number(out, "progress", h->resync.percent);
-	put_json_number(out, "eta_s", h->resync.eta_s);
-	put_json_bytes(out, h);
-	if (h->older_copy > 0)
-		fprintf(out, ", \"older_copy\": %llu", (unsigned long long)h->older_copy);
-	put_json_number(out, "held", h->held);
-	put_json_number(out, "ring", h->ring);
-	put_json_number(out, "lag_s", h->lag_s);
-	if (h->lag_s >= 0)
-		fprintf(out, ", \"lag_bytes\": %llu", (unsigned long long)h->lag_bytes);
-	fputs(", \"mode\": ", out);
-	if (h->mode[0])
-		put_json_string(out, h->mode);
-	else
-		fputs("null", out);
-	fputs(", \"text\": ", out);
-	put_json_string(out, text ? text : h->text);
-	free(text);
-	fputc('}', out);
-}
-
-static void put_json_vm(FILE *out, const struct sv_vm *vm)
-{
-	const char *const pairs[][2] = {{"state", vm->word},
-					{"host", vm->host},
-					{"colour", colour_name[vm->colour]},
-					{"text", vm->text},
-					{"command", vm->command}};
-	const char *between = ", \"vm\": {";
-	for (size_t i = 0; i < sizeof pairs / sizeof pairs[0]; i++) {
-		fprintf(out, "%s\"%s\": ", between, pairs[i][0]);
-		if (pairs[i][1][0])
-			put_json_string(out, pairs[i][1]);
-		else
-			fputs("null", out);
-		between = ", ";
-	}
-	fputc('}', out);
-}
-
-static void put_json_facts(FILE *out, const struct vt_kv *reply)
-{
-	const char *key, *value, *between = "";
-	for (size_t pos = 0; vt_kv_next(reply, &pos, &key, &value);) {
-		if (strcmp(key, "rc") == 0 || strcmp(key, "text") == 0 ||
-		    strcmp(key, "next") == 0 || strcmp(key, "units") == 0 ||
-		    (strncmp(key, "unit", 4) == 0 && key[4] >= '0' && key[4] <= '9'))
-			continue;
-		fputs(between, out);
-		put_json_string(out, key);
-		fputs(": ", out);
-		put_json_string(out, value);
-		between = ", ";
-	}
-}
-
-void sv_print_json(FILE *out, const struct sv_list *list)
-{
-	fputs("{\"units\": [", out);
-	for (unsigned i = 0; i < list->count; i++) {
-		const struct sv_unit *unit = &list->unit[i];
-		fprintf(out, "%s{\"unit\": ", i ? ", " : "");
-		put_json_string(out, unit->name);
-		fputs(", \"hosts\": [", out);
-		put_json_host(out, unit, 0);
-		fputs(", ", out);
-		put_json_host(out, unit, 1);
-		fputs("]", out);
-		put_json_vm(out, &unit->vm);
-		fputs("}", out);
-	}
-	fputs("], \"facts\": {", out);
-	put_json_facts(out, list->facts);
-	fputs("}}\n", out);
 }

@@ -35,5 +35,10 @@ void ct_free(struct ct_tree *tree);
  * 0: none. -EBUSY: fail names pid, program and what it has open. Other negative errno.
  */
 int ct_in_use(const struct ct_tree *tree, const char *dir, struct vt_fail *fail);
+/*
+ * The same for the files of a unit's mounted directory, apart from its own VM and what serves that.
+ * A working directory does not count: nothing is taken from it.
+ */
+int ct_in_use_by_others(const char *mount, const char *domain, struct vt_fail *fail);
 
 #endif

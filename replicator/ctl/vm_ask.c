@@ -12,6 +12,19 @@
 #define CIBADMIN "/usr/sbin/cibadmin"
 #define ANSWER_MS 3000
 #define ANSWER_MAX (2u << 20)
+#define CIB_MAX (8u << 20)
+
+/* They can only be the reason why a VM is off, and cost a second question. */
+static void add_ties(struct pm_view *v)
+{
+	bool off = false;
+	for (const struct pm_resource *r = v->resource; r < v->resource + v->resources; r++)
+		off = off || (r->kind == PM_VM && !r->node[0] && !r->disabled);
+	char *cib = off ? vm_ask_cib() : NULL;
+	if (cib)
+		pm_parse_ties(v, cib);
+	free(cib);
+}
 
 struct pm_view *vm_ask_pacemaker(void)
 {
@@ -22,9 +35,21 @@ struct pm_view *vm_ask_pacemaker(void)
 	bool known =
 	    text && v && vt_run(argv, ANSWER_MS, text, ANSWER_MAX) == 0 && pm_parse(v, text) == 0;
 	free(text);
-	if (known)
-		return v;
-	free(v);
+	if (!known) {
+		free(v);
+		return NULL;
+	}
+	add_ties(v);
+	return v;
+}
+
+char *vm_ask_cib(void)
+{
+	char *const argv[] = {(char *)CIBADMIN, (char *)"--query", NULL};
+	char *text = malloc(CIB_MAX);
+	if (text && vt_run(argv, ANSWER_MS, text, CIB_MAX) == 0)
+		return text;
+	free(text);
 	return NULL;
 }
 

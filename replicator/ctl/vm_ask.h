@@ -8,6 +8,8 @@
 
 /* What it says, to be freed; NULL: it does not answer within 3 s, or does not run. */
 struct pm_view *vm_ask_pacemaker(void);
+/* The whole CIB as text, to be freed; NULL: the same. */
+char *vm_ask_cib(void);
 /* A move by pcs or crm has left a constraint that ties the resource to this host. False: there is
  * none, or it can't be asked. */
 bool vm_ask_tied(const char *rsc, char host[PM_NAME_MAX]);

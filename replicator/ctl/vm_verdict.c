@@ -4,11 +4,14 @@
 #include <stdarg.h>
 #include <string.h>
 
+#define PARTNERS_MAX 64 /* resources that a VM needs; further ones are not looked at */
+
 /* What is asked: a resource, on one host, or ("") on any. */
 struct question {
 	const struct pm_view *v;
 	const struct pm_resource *r;
 	const char *host;
+	bool promoted; /* the mirror is to be promoted, not only started */
 };
 
 static bool because(struct vm_cause *c, bool wanted, const char *command, const char *fmt, ...)
@@ -37,7 +40,8 @@ static const char *name_of(const struct pm_resource *r)
 
 static bool is_about(const char *rsc, const struct pm_resource *r)
 {
-	return strcmp(rsc, r->id) == 0 || strcmp(rsc, name_of(r)) == 0;
+	return strcmp(rsc, r->id) == 0 || strcmp(rsc, name_of(r)) == 0 ||
+	       (r->group[0] && strcmp(rsc, r->group) == 0);
 }
 
 static bool is_asked(const struct question *q, const struct pm_node *n)
@@ -161,7 +165,7 @@ static const struct pm_ban *ban_on(const struct question *q, const struct pm_nod
 	for (unsigned i = 0; i < q->v->bans; i++) {
 		const struct pm_ban *b = &q->v->ban[i];
 		if (is_about(b->rsc, q->r) && strcmp(b->node, n->name) == 0 &&
-		    (!found || b->by_command))
+		    (!b->of_role || b->by_command || q->promoted) && (!found || b->by_command))
 			found = b;
 	}
 	return found;
@@ -187,13 +191,16 @@ static bool tell_failure(const struct question *q, const struct pm_failure *f, s
 static bool tell_ban(const struct question *q, const struct pm_ban *b, struct vm_cause *c)
 {
 	char text[PM_NAME_MAX + 64];
+	size_t len = strlen(b->id);
 	if (b->by_command)
-		return because(c, true, command(text, "pcs resource clear", name_of(q->r)),
-			       "%s is banned from %s by an earlier move or ban", name_of(q->r),
+		return because(c, true, command(text, "pcs resource clear", b->rsc),
+			       "%s is banned from %s by an earlier move or ban", b->rsc, b->node);
+	if (b->of_role && len > 5 && strcmp(b->id + len - 5, "-ping") == 0)
+		return because(c, false, "", "%s reaches none of the addresses of require_ping",
 			       b->node);
 	return because(c, false, command(text, "pcs constraint delete", b->id),
-		       "a constraint keeps %s off %s, and no other host can run it", name_of(q->r),
-		       b->node);
+		       "a constraint keeps %s off %s%s", b->rsc, b->node,
+		       q->host[0] ? "" : ", and no other host can run it");
 }
 
 /* Each host that could run it has a ban, or a failure. */
@@ -239,17 +246,72 @@ static bool find_cause(const struct question *q, struct vm_cause *c)
 	return false;
 }
 
+/* ---- what the resource is tied to ------------------------------------------------------------ */
+
+/* The causes of the whole cluster have been ruled out. A clone runs on all hosts. */
+static bool by_partner(const struct question *q, const struct pm_resource *r, bool together,
+		       struct vm_cause *c)
+{
+	struct vm_cause own;
+	const struct question other = {.v = q->v, .r = r, .host = together ? q->host : ""};
+	return (by_operator(&other, &own) || by_block(&other, &own) || by_history(&other, &own)) &&
+	       because(c, own.wanted, own.command, "it needs %s, but %s", name_of(r), own.text);
+}
+
+/* Looks at all that the resource needs, nearest first. *apart: one that has to be on the host that
+ * is asked about runs on another. */
+static bool by_ties(const struct question *q, struct vm_cause *c, const struct pm_resource **apart)
+{
+	const struct pm_view *v = q->v;
+	struct {
+		const struct pm_resource *r;
+		bool together;
+	} found[PARTNERS_MAX] = {{q->r, true}};
+	unsigned count = 1;
+	bool seen[PM_RESOURCES_MAX][2] = {{false}};
+	for (unsigned at = 0; at < count; at++)
+		for (const struct pm_tie *t = v->tie; t < v->tie + v->ties; t++)
+			for (unsigned i = 0; is_about(t->rsc, found[at].r) && i < v->resources;
+			     i++) {
+				const struct pm_resource *r = &v->resource[i];
+				bool together = found[at].together && t->together;
+				if (r == q->r || r->kind == PM_MIRROR || seen[i][together] ||
+				    !is_about(t->needs, r) || count == PARTNERS_MAX)
+					continue;
+				seen[i][together] = true;
+				found[count].r = r;
+				found[count++].together = together;
+				if (by_partner(q, r, together, c))
+					return true;
+				if (together && !r->clone[0] && r->node[0] && q->host[0] &&
+				    strcmp(r->node, q->host) != 0 && !*apart)
+					*apart = r;
+			}
+	return false;
+}
+
+/* The VM is off although its mirror is promoted on that host. */
+static bool by_company(const struct question *q, const char *unit, struct vm_cause *c)
+{
+	char text[PM_NAME_MAX + 64];
+	const struct pm_resource *apart = NULL;
+	return by_ties(q, c, &apart) ||
+	       (apart && because(c, false, command(text, "vmtwin-config apply", unit),
+				 "it must run together with %s, which is on %s, but its mirror is "
+				 "promoted on %s",
+				 apart->id, apart->node, q->host));
+}
+
 /* ---- the VM ---------------------------------------------------------------------------------- */
 
-static const struct pm_resource *find_vm(const struct pm_view *v, const char *unit,
-					 const char *domain)
+const struct pm_resource *vm_find(const struct pm_view *v, const char *unit, const char *domain)
 {
 	const struct pm_resource *found = NULL;
 	for (unsigned i = 0; i < v->resources; i++) {
 		const struct pm_resource *r = &v->resource[i];
-		if (!r->mirror && strcmp(r->id, unit) == 0)
+		if (r->kind == PM_VM && strcmp(r->id, unit) == 0)
 			return r;
-		if (!r->mirror && strcmp(r->id, domain) == 0)
+		if (r->kind == PM_VM && strcmp(r->id, domain) == 0)
 			found = r;
 	}
 	return found;
@@ -261,7 +323,7 @@ static const struct pm_resource *find_mirror(const struct pm_view *v, const char
 	const struct pm_resource *found = NULL;
 	for (unsigned i = 0; i < v->resources; i++) {
 		const struct pm_resource *r = &v->resource[i];
-		if (r->mirror && strcmp(r->id, id) == 0 && (!found || r->promoted))
+		if (r->kind == PM_MIRROR && strcmp(r->id, id) == 0 && (!found || r->promoted))
 			found = r;
 	}
 	return found;
@@ -316,7 +378,11 @@ static void judge_active(const struct question *q, struct vm_verdict *out)
 		say(out, "stopping", SV_ORANGE);
 	else if (r->blocked && by_block(q, &out->cause))
 		say(out, "?", SV_RED);
-	else if (!degraded)
+	else if (r->failed && r->managed && failure_on(q, r->node)) {
+		say(out, "stopping", SV_RED); /* which is what Pacemaker does next */
+		tell_failure(q, failure_on(q, r->node), &out->cause);
+		out->cause.command[0] = '\0';
+	} else if (!degraded)
 		say(out, "running", SV_GREEN);
 	else {
 		say(out, paused ? "paused" : "running", SV_ORANGE);
@@ -327,7 +393,7 @@ static void judge_active(const struct question *q, struct vm_verdict *out)
 void vm_judge(const struct pm_view *v, const char *unit, const char *domain, struct vm_verdict *out)
 {
 	char mirror_id[PM_NAME_MAX + 8], text[PM_NAME_MAX + 64];
-	struct question q = {.v = v, .r = find_vm(v, unit, domain), .host = ""};
+	struct question q = {.v = v, .r = vm_find(v, unit, domain), .host = ""};
 	memset(out, 0, sizeof *out);
 	say(out, "?", SV_UNKNOWN);
 	if (!q.r) {
@@ -349,7 +415,8 @@ void vm_judge(const struct pm_view *v, const char *unit, const char *domain, str
 		say(out, "starting", SV_ORANGE);
 		return;
 	}
-	bool found = find_cause(&q, &out->cause);
+	const struct question there = {.v = v, .r = q.r, .host = out->host};
+	bool found = find_cause(&q, &out->cause) || by_company(&there, unit, &out->cause);
 	if (!found && copy.r && !copy.r->promoted && !find_cause(&copy, &out->cause) &&
 	    !by_standby(&copy, NULL, &out->cause))
 		because(&out->cause, false, command(text, "vmtwin explain", unit),
@@ -360,17 +427,37 @@ void vm_judge(const struct pm_view *v, const char *unit, const char *domain, str
 	say(out, "off", out->cause.wanted ? SV_ORANGE : SV_RED);
 }
 
-void vm_mirror_cause(const struct pm_view *v, const char *mirror, const char *host,
+void vm_host_cause(const struct pm_view *v, const char *unit, const struct pm_resource *vm,
+		   const char *host, struct vm_cause *out)
+{
+	char mirror[PM_NAME_MAX + 8];
+	const struct pm_resource *apart = NULL;
+	snprintf(mirror, sizeof mirror, "%s-mirror", unit);
+	const struct question q = {.v = v, .r = vm, .host = host},
+			      copy = {.v = v,
+				      .r = find_mirror(v, mirror),
+				      .host = host,
+				      .promoted = true};
+	if (!find_cause(&q, out) && !(copy.r && find_cause(&copy, out)) &&
+	    !by_ties(&q, out, &apart))
+		because(out, false, "pcs constraint config --full",
+			"a constraint, a rule or a limit of its capacity keeps %s off %s", vm->id,
+			host);
+}
+
+bool vm_mirror_cause(const struct pm_view *v, const char *mirror, const char *host,
 		     struct vm_cause *out)
 {
 	const struct question q = {.v = v, .r = find_mirror(v, mirror), .host = host};
 	memset(out, 0, sizeof *out);
 	if (!q.r)
-		because(out, false, "vmtwin-config apply", "the cluster has no resource %s",
-			mirror);
-	else if (!find_cause(&q, out))
-		because(out, false, "crm_mon -1rf",
-			"no reason is known why the cluster does not start %s on %s; it will "
-			"probably do so soon",
-			mirror, host);
+		return because(out, false, "vmtwin-config apply", "the cluster has no resource %s",
+			       mirror);
+	if (find_cause(&q, out))
+		return true;
+	because(out, false, "crm_mon -1rf",
+		"no reason is known why the cluster does not start %s on %s; it will probably do "
+		"so soon",
+		mirror, host);
+	return false;
 }

@@ -20,11 +20,15 @@ struct vm_verdict {
 	struct vm_cause cause;	/* unless it runs; or why it could not on the other host */
 };
 
-/* The VM of a unit: its resource has the unit's name, or the domain's. */
+/* The VM of a unit: its resource has the unit's name, or the domain's. NULL: there is none. */
+const struct pm_resource *vm_find(const struct pm_view *v, const char *unit, const char *domain);
 void vm_judge(const struct pm_view *v, const char *unit, const char *domain,
 	      struct vm_verdict *out);
-/* Why the unit's mirror isn't started on that host. */
-void vm_mirror_cause(const struct pm_view *v, const char *mirror, const char *host,
+/* Why Pacemaker would not start the VM on that host, as a forecast has shown. */
+void vm_host_cause(const struct pm_view *v, const char *unit, const struct pm_resource *vm,
+		   const char *host, struct vm_cause *out);
+/* Why the unit's mirror isn't started on that host. False: no reason is known, as out says. */
+bool vm_mirror_cause(const struct pm_view *v, const char *mirror, const char *host,
 		     struct vm_cause *out);
 
 #endif

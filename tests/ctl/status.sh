@@ -133,7 +133,7 @@ test_status_vm() {
 	json=$("$vmtwin" status --json)
 	same "json's exit code" 2 $?
 	if command -v jq >/dev/null; then
-		same "json of the VM" "off red host2 green pcs resource cleanup vm1" "$(jq -r '.units[0] | [.vm.state, .vm.colour, .vm.host, .hosts[1].colour, .vm.command] | join(" ")' <<<"$json")"
+		same "json of the VM" "off red host2 red pcs resource cleanup vm1" "$(jq -r '.units[0] | [.vm.state, .vm.colour, .vm.host, .hosts[1].colour, .vm.command] | join(" ")' <<<"$json")"
 	fi
 	printf 'rc=0\ntext=it is so\n' >"$dir/explain"
 	expect 0 "the VM: off: start of vm1 failed on host2: no image; run \`pcs resource cleanup vm1\`" "$vmtwin" explain vm1

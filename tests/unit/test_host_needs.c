@@ -3,9 +3,6 @@
 #include "tests/unit/healthy_host.h"
 
 #include <stdio.h>
-#include <stdlib.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 #define DIRECTORY "/var/lib/libvirt/images/vm1"
 
@@ -78,22 +75,36 @@ static void test_devices(void **state)
 	    {"<serial type='dev'><source path='/dev/ttyS0'/></serial>", HC_N_LINE, "/dev/ttyS0"},
 	    {"<rng model='virtio'><backend model='random'>/dev/hwrng</backend></rng>", HC_N_RANDOM,
 	     "/dev/hwrng"},
-	    {"<disk type='file'><source file='/a'/><backingStore type='file'><source "
-	     "file='/srv/base'/><backingStore/></backingStore><target dev='vda'/></disk>",
-	     HC_N_BACKING, "/srv/base"},
+	    {"<disk><source file='/a'/><backingStore><source file='/b'><encryption><secret "
+	     "uuid='5d0c'/></encryption></source></backingStore></disk>",
+	     HC_N_SECRET, "5d0c"},
+	    {"<disk><auth><secret type='ceph' usage='client'/></auth></disk>", HC_N_SECRET,
+	     "client"},
+	    {"<disk type='volume'><source pool='fast' volume='a'/></disk>", HC_N_POOL, "fast"},
+	    {"<interface type='user'><filterref filter='clean'/></interface>", HC_N_FILTER,
+	     "clean"},
+	    {"<graphics type='vnc'><listen type='address' address='10.0.0.1'/></graphics>",
+	     HC_N_ADDRESS, "10.0.0.1"},
+	    {"<channel type='unix'><source mode='connect' path='/run/s'/></channel>", HC_N_FILE,
+	     "/run/s"},
+	    {"<serial type='pty'><log file='/var/log/vms/a'/></serial>", HC_N_LOG, "/var/log/vms"},
+	    {"<memory model='nvdimm'><source><path>/srv/pmem</path></source></memory>", HC_N_NVDIMM,
+	     "/srv/pmem"},
 	};
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		parse("", cases[i].xml);
 		needs(cases[i].kind, cases[i].name);
 	}
-	assert_true(parsed.disk[0].chain);
-	assert_string_equal(parsed.need[0].of, "vda");
+	parse("<cputune><vcpupin cpuset='1-4,^9,6'/></cputune><metadata><a "
+	      "cpuset='99'/></metadata>",
+	      "");
+	needs(HC_N_PROCESSOR, "6");
 	parse("", "<interface type='user'/><serial type='pty'/><channel type='unix'><source "
 		  "mode='bind' path='/a/b'/></channel><disk type='file'><source file='/a' "
 		  "startupPolicy='optional'/></disk>");
 	assert_int_equal(parsed.needs, 0);
-	assert_true(parsed.disk[0].optional && !parsed.disk[0].chain);
+	assert_true(parsed.disk[0].optional);
 }
 
 static void test_tpm(void **state)
@@ -153,82 +164,10 @@ static void test_too_many(void **state)
 	host.vms.domain[0] = parsed;
 	host.vms.domain[0].source = HC_S_LIBVIRT;
 	other.interfaces[0] = '\0';
-	only(CF_WARNING, "domain vm1 needs more than 32 things");
+	only(CF_WARNING, "domain vm1 needs more than 64 things");
 }
 
 /* ---- looked up ------------------------------------------------------------------------------- */
-
-static char home[] = "/tmp/test_needs.XXXXXX";
-
-static void write_image(const char *path, const char *backing)
-{
-	static const uint8_t start[16] = {'Q', 'F', 'I', 0xfb, 0, 0, 0, 3, [15] = 104};
-	uint8_t bytes[512] = {0};
-	char full[VT_PATH_MAX];
-	memcpy(bytes, start, sizeof start);
-	bytes[19] = (uint8_t)strlen(backing);
-	snprintf((char *)bytes + 104, sizeof bytes - 104, "%s", backing);
-	snprintf(full, sizeof full, "%s/%s", home, path);
-	FILE *out = fopen(full, "w");
-	assert_non_null(out);
-	assert_int_equal(fwrite(bytes, sizeof bytes, 1, out), 1);
-	fclose(out);
-}
-
-static void clear_home(void)
-{
-	static const char *const names[] = {"store/data/top", "store/data/middle", "store/data",
-					    "store", "base"};
-	char path[VT_PATH_MAX];
-	for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-		snprintf(path, sizeof path, "%s/%s", home, names[i]);
-		remove(path);
-	}
-	rmdir(home);
-}
-
-static void test_chain(void **state)
-{
-	struct vt_unitconf *u = &unit[0];
-	char path[VT_PATH_MAX];
-	(void)state;
-	assert_non_null(mkdtemp(home));
-	snprintf(path, sizeof path, "%s/store", home);
-	assert_int_equal(mkdir(path, 0700), 0);
-	text(u->store, path);
-	snprintf(path, sizeof path, "%s/store/data", home);
-	assert_int_equal(mkdir(path, 0700), 0);
-	snprintf(u->directory, sizeof u->directory, "%s/vm1", home);
-	write_image("store/data/top", "middle");
-	write_image("store/data/middle", "../base");
-	write_image("base", "");
-	memset(&parsed, 0, sizeof parsed);
-	parsed.disks = 1;
-	parsed.disk[0] = (struct hc_vdisk){.target = "vda", .format = "qcow2", .file = true};
-	snprintf(parsed.disk[0].source, VT_PATH_MAX, "%s/vm1/top", home);
-	hc_look_at_needs(u, &parsed);
-	assert_int_equal(parsed.needs, 2);
-	assert_int_equal(parsed.disk[0].here, HC_YES);
-	assert_int_equal(parsed.need[0].here, HC_YES);
-	assert_true(vt_path_inside(parsed.need[0].name, u->directory));
-	snprintf(path, sizeof path, "%s/base", home);
-	assert_string_equal(parsed.need[1].name, path);
-	assert_string_equal(parsed.need[1].of, "vda");
-	assert_int_equal(parsed.need[1].here, HC_YES);
-	/* of a raw image the guest could have written that */
-	parsed.needs = 0;
-	text(parsed.disk[0].format, "raw");
-	hc_look_at_needs(u, &parsed);
-	assert_int_equal(parsed.needs, 0);
-	/* named by the domain, and not there */
-	snprintf(parsed.disk[0].source, VT_PATH_MAX, "%s/vm1/gone", home);
-	snprintf(path, sizeof path, "%s/vm1/kernel", home);
-	hc_need_add(&parsed, HC_N_KERNEL, "", path);
-	hc_look_at_needs(u, &parsed);
-	assert_int_equal(parsed.disk[0].here, HC_NO);
-	assert_int_equal(parsed.need[0].here, HC_NO);
-	clear_home();
-}
 
 static void test_look(void **state)
 {
@@ -245,7 +184,10 @@ static void test_look(void **state)
 	    {HC_N_LINK, "../net/lo", HC_NO},
 	    {HC_N_PCI, "ffff:ff:1f.7", HC_NO},
 	    {HC_N_NETWORK, "default", HC_UNKNOWN},
-	    {HC_N_BACKING, "nbd://x", HC_UNKNOWN},
+	    {HC_N_DEVICE, "USB ffff:fffe", HC_NO},
+	    {HC_N_ADDRESS, "127.0.0.2", HC_YES},
+	    {HC_N_PROCESSOR, "100000", HC_NO},
+	    {HC_N_SECRET, "/srv/by-usage", HC_UNKNOWN},
 	    {HC_N_KERNEL, DIRECTORY "/k", HC_UNKNOWN},
 	};
 	(void)state;
@@ -255,11 +197,6 @@ static void test_look(void **state)
 		hc_look_at_needs(&unit[0], &parsed);
 		assert_int_equal(parsed.need[0].here, cases[i].here);
 	}
-	memset(&parsed, 0, sizeof parsed);
-	parsed.disks = 1;
-	text(parsed.disk[0].source, "/dev/null/x.iso");
-	hc_look_at_needs(&unit[0], &parsed);
-	assert_int_equal(parsed.disk[0].here, HC_NO);
 }
 
 static void test_names(void **state)
@@ -282,6 +219,8 @@ static struct hc_need *need(enum hc_need_kind kind, const char *name, enum hc_tr
 	good_domain(d);
 	hc_need_add(d, kind, kind == HC_N_BACKING ? "vda" : "", name);
 	d->need[0].here = here;
+	if (vt_path_inside(name, DIRECTORY))
+		d->need[0].place = VT_IN_UNIT;
 	return &d->need[0];
 }
 
@@ -292,19 +231,21 @@ static void test_not_mirrored(void **state)
 		const char *name, *words;
 	} cases[] = {
 	    {HC_N_NVRAM, "/srv/vars",
-	     "NVRAM of domain vm1: /srv/vars is not in " DIRECTORY " and not mirrored"},
+	     "NVRAM of domain vm1 is not mirrored: /srv/vars is not in " DIRECTORY},
 	    {HC_N_KERNEL, "/boot/k", "kernel of domain vm1: /boot/k is not in"},
 	    {HC_N_INITRD, "/boot/i",
-	     "enter the new path in <initrd> (`virsh edit vm1`, and in " DIRECTORY "/vm1.xml)"},
+	     "enter the new path in <initrd> (`virsh edit vm1` on the host that has the VM)"},
 	    {HC_N_DTB, "/boot/d", "device tree of domain vm1"},
 	    {HC_N_BACKING, "/srv/base",
-	     "backing file of disk vda of domain vm1: /srv/base is not in"},
-	    {HC_N_SHARED, "/srv/share", "shared directory of domain vm1: /srv/share is not in"},
+	     "backing file of disk vda of domain vm1 is not mirrored: /srv/base is not in"},
+	    {HC_N_SHARED, "/srv/share",
+	     "shared directory of domain vm1 is not mirrored: /srv/share is not in"},
 	    {HC_N_LINE, "/dev/ttyS0", "only if that has one with the same name"},
 	    {HC_N_PCI, "0000:03:00.0", "only if that has such a device at the same address"},
 	    {HC_N_DEVICE, "USB 046d:c31c", "USB 046d:c31c exists on this host"},
-	    {HC_N_TPM_STATE, "/srv/tpm", "the guest finds another TPM"},
-	    {HC_N_TPM_CHIP, "/dev/tpm0", "TPM of domain vm1: /dev/tpm0 belongs to this host"},
+	    {HC_N_TPM_STATE, "/srv/tpm", "TPM of domain vm1 is not mirrored: /srv/tpm"},
+	    {HC_N_TPM_CHIP, "/dev/tpm0",
+	     "TPM of domain vm1 is not mirrored: /dev/tpm0 belongs to this host"},
 	    {HC_N_MEMORY, "ring", "shared memory of domain vm1: ring exists only on this host"},
 	};
 	(void)state;
@@ -335,7 +276,7 @@ static void test_missing(void **state)
 		const char *words;
 	} cases[] = {
 	    {HC_N_FIRMWARE, "install the package"},
-	    {HC_N_KERNEL, "kernel of domain vm1: /x is not on this host: the VM can't start here"},
+	    {HC_N_KERNEL, "kernel of domain vm1: /x is not on this host: the VM can't start"},
 	    {HC_N_INITRD, "initrd of domain vm1"},
 	    {HC_N_DTB, "device tree of domain vm1"},
 	    {HC_N_BACKING, "copy it from the host"},
@@ -351,7 +292,7 @@ static void test_missing(void **state)
 	};
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-		need(cases[i].kind, "/x", HC_NO);
+		need(cases[i].kind, "/x", HC_NO)->passing = true;
 		only(CF_ERROR, cases[i].words);
 	}
 	need(HC_N_KERNEL, DIRECTORY "/kernel", HC_NO);
@@ -360,9 +301,9 @@ static void test_missing(void **state)
 	need(HC_N_BRIDGE, "br0", HC_NO);
 	text(other.interfaces, "br0 eth0");
 	only(CF_ERROR,
-	     "bridge of domain vm1: br0 is not on this host: the VM can't start here; create it");
+	     "bridge of domain vm1: br0 is not on this host: the VM can't start; create it");
 	need(HC_N_NETWORK, "default", HC_NO);
-	only(CF_ERROR, "`virsh net-define`");
+	only(CF_ERROR, "virsh net-dumpxml default | virsh net-define /dev/stdin");
 	/* a template is for an NVRAM that isn't there yet; one of the directory comes with it */
 	struct hc_domain *d = &host.vms.domain[0];
 	need(HC_N_NVRAM, "/srv/vars", HC_YES);
@@ -373,17 +314,21 @@ static void test_missing(void **state)
 	judge();
 	assert_int_equal(found.errors, 1);
 	text(d->need[0].name, DIRECTORY "/vars");
+	d->need[0].place = VT_IN_UNIT;
 	judge();
 	assert_int_equal(found.errors + found.warnings, 0);
 	/* media */
 	good_domain(d);
 	text(d->disk[0].source, "/srv/x.iso");
 	d->disk[0].here = HC_NO;
+	d->disk[0].place = VT_LOCAL;
 	only(CF_ERROR,
-	     "disk vda of domain vm1: /srv/x.iso is not on this host: the VM can't start here");
+	     "disk vda of domain vm1: /srv/x.iso is not on this host: the VM can't start");
 	text(d->disk[0].source, DIRECTORY "/vm1.qcow2");
+	d->disk[0].place = VT_IN_UNIT;
 	only(CF_ERROR, "vm1.qcow2 is not in the unit's store on this host");
 	text(d->disk[0].source, "/srv/x.iso");
+	d->disk[0].place = VT_LOCAL;
 	d->disk[0].optional = true;
 	only(CF_WARNING, "not mirrored");
 	host.vms.told = HC_LATE;
@@ -395,8 +340,8 @@ static void test_networks(void **state)
 {
 	(void)state;
 	need(HC_N_NETWORK, "default", HC_YES)->active = HC_NO;
-	only(CF_ERROR, "default is not active on this host: the VM can't start here; `virsh "
-		       "net-start default`");
+	only(CF_ERROR, "default is not active on this host: the VM can't start; run `virsh "
+		       "net-start default && virsh net-autostart default`");
 	host.vms.domain[0].need[0].active = HC_YES;
 	host.vms.domain[0].need[0].at_boot = HC_NO;
 	only(CF_WARNING, "default is not started at boot");
@@ -437,6 +382,7 @@ static void test_well(void **state)
 	hc_need_add(d, HC_N_TPM_STATE, "", DIRECTORY "/tpm");
 	hc_need_add(d, HC_N_BACKING, "vda", DIRECTORY "/base");
 	hc_need_add(d, HC_N_BRIDGE, "", "br0");
+	d->need[1].place = d->need[2].place = VT_IN_UNIT;
 	d->need[3].here = HC_YES;
 	assert_true(has_ok("has everything else that it needs: NVRAM, state of the emulated TPM, "
 			   "backing file, bridge br0"));
@@ -452,9 +398,9 @@ static void test_well(void **state)
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
-	    CASE(test_devices), CASE(test_tpm),	     CASE(test_firmware), CASE(test_too_many),
-	    CASE(test_chain),	CASE(test_look),     CASE(test_names),	  CASE(test_not_mirrored),
-	    CASE(test_missing), CASE(test_networks), CASE(test_well),
+	    CASE(test_devices),	 CASE(test_tpm),   CASE(test_firmware),	    CASE(test_too_many),
+	    CASE(test_look),	 CASE(test_names), CASE(test_not_mirrored), CASE(test_missing),
+	    CASE(test_networks), CASE(test_well),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -80,16 +80,15 @@ static void test_domains(void **state)
 	judge();
 	assert_int_equal(found.errors, 0);
 	text(d->disk[0].source, "/srv/other.qcow2");
+	d->disk[0].place = VT_SHARED;
 	only(CF_WARNING, "/srv/other.qcow2 is not in /var/lib/libvirt/images/vm1 and not mirrored");
-	d->disk[0].file = false;
-	only(CF_WARNING, "it is not a file");
 	good_domain(d);
 	d->more_disks = true;
-	only(CF_WARNING, "more than 16 disks");
+	only(CF_WARNING, "more than 64 disks");
 	d->source = HC_S_NONE;
 	text(d->trouble, "No such file or directory");
-	only(CF_WARNING, "libvirt does not know it on this host, and "
-			 "/var/lib/libvirt/images/vm1/vm1.xml can't be read (No such file");
+	only(CF_WARNING,
+	     "domain vm1: /var/lib/libvirt/images/vm1/vm1.xml can't be read (No such file");
 	well(state);
 	d->spoilt = true;
 	text(d->trouble, "it is not the XML of a domain: line 4: Input is not proper UTF-8");

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What workers are told: the present facts at attachment, and each change after it. */
-#include "daemon/master/master.h"
+#include "daemon/master/ready.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -196,6 +196,7 @@ void ma_send_status(struct ma_unit *unit)
 		vt_kv_add(kv, "colour", "red");
 		vt_kv_add(kv, "text", "%.200s", unit->trouble);
 	}
+	ma_ready_put(unit, kv);
 	const char *key, *value;
 	for (size_t pos = 0; unit->has_status && vt_kv_next(&unit->status.kv, &pos, &key, &value);)
 		if (kv->len + strlen(key) + strlen(value) + 2 <= VG_STATUS_MAX)

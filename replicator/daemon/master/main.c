@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwind: arguments, the lock that makes it one a host, signals, the loop. */
-#include "daemon/master/master.h"
+#include "daemon/master/ready.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -213,6 +213,7 @@ static int run(struct ma_master *m)
 		return 1;
 	}
 	vt_log(VT_NOTICE, NULL, "started");
+	ma_ready_start(m);
 	ma_units_scan(m);
 	ma_fence_start(m);
 	ma_witness_start(m);
@@ -227,6 +228,7 @@ static int run(struct ma_master *m)
 	ma_fence_stop(m);
 	ma_guard_stop(m);
 	ma_witness_stop(m);
+	ma_ready_stop(m);
 	ma_nodes_stop(m);
 	vt_ipcs_close(m->ipcs);
 	return m->exit_code;

@@ -6,7 +6,7 @@
  * these but its commands. One command of each at a time; what changed meanwhile is sent after it,
  * the newest value only.
  */
-#include "daemon/master/master.h"
+#include "daemon/master/ready.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -184,11 +184,14 @@ void ma_publish(struct ma_unit *unit)
 		all[i]->unit = unit;
 		all[i]->kind = (enum ma_kind)i;
 	}
+	ma_ready_look(unit);
 	unit->score.want[0] = '\0';
 	unit->score.wanted = unit->attribute.wanted = true;
 	if (unit->has_status) {
 		const struct vt_kv *kv = &unit->status.kv;
 		const char *state = vt_kv_get(kv, "state"), *colour = vt_kv_get(kv, "colour");
+		if (ma_ready_lacks(unit))
+			colour = "orange";
 		if (unit->status.score >= 0 && !ma_order_holds(unit))
 			snprintf(unit->score.want, sizeof unit->score.want, "%d",
 				 unit->status.score);

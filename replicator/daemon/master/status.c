@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The reply to status: the master's facts, then each unit as both hosts see it. */
-#include "daemon/master/master.h"
+#include "daemon/master/ready.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -89,6 +89,7 @@ static void add_peer(struct vt_kv *kv, unsigned n, const struct ma_unit *unit, c
 static void add_unit(struct vt_kv *kv, unsigned n, struct ma_unit *unit)
 {
 	const struct ma_master *m = unit->m;
+	struct vt_kv ready;
 	char number[32];
 	add(kv, n, "", "name", unit->name);
 	add(kv, n, "", "host", m->self_name);
@@ -113,6 +114,9 @@ static void add_unit(struct vt_kv *kv, unsigned n, struct ma_unit *unit)
 		add(kv, n, "", "state", unit->state == MA_DOWN ? "STOP" : "WAIT");
 		add(kv, n, "", "colour", "red");
 	}
+	vt_kv_init(&ready);
+	ma_ready_put(unit, &ready);
+	add_all(kv, n, "", &ready);
 	if (unit->has_conf) {
 		add(kv, n, "", "directory", unit->conf.directory);
 		add(kv, n, "", "domain", unit->conf.domain);
@@ -164,6 +168,8 @@ void ma_status_reply(struct ma_master *m, const struct vt_kv *request, struct vt
 			continue; /* somebody only asked for it */
 		if ((long)n++ < from)
 			continue;
+		if (only && vt_kv_long(request, "fresh", 0) == 1)
+			ma_ready_ask(unit);
 		vt_kv_init(&one);
 		add_unit(&one, n - 1, unit);
 		if (reply->len + one.len + NEXT_RESERVE > VT_KV_MAX) {

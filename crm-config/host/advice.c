@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Findings that concern readiness, and the commands that they recommend. */
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "crm-config/host/internal.h"
+
+const char *hc_here(const struct hc_judge *j)
+{
+	return j->ready ? j->host->own.host : "this host";
+}
+
+const char *hc_other_host(const struct hc_judge *j, const struct vt_unitconf *u)
+{
+	return u->hosts[vt_unitconf_slot(u, j->host->own.host) == 0 ? 1 : 0];
+}
+
+/* Data outside of the unit may be there on purpose: to the check that is a warning. */
+void hc_unready(const struct hc_judge *j, enum vt_ready_state state, enum vt_ready_cause cause,
+		const char *command, const char *fmt, ...)
+{
+	char text[VT_READY_TEXT];
+	va_list ap;
+	va_start(ap, fmt);
+	vsnprintf(text, sizeof text, fmt, ap);
+	va_end(ap);
+	cf_say(j->out, state == VT_READY_NO && cause != VT_READY_DATA ? CF_ERROR : CF_WARNING,
+	       "%s%s%s%s", text, command[0] ? "; run `" : "", command, command[0] ? "`" : "");
+	if (j->ready)
+		vt_ready_note(j->ready, state, cause, command, "%s", text);
+}
+
+static void put_word(FILE *out, const char *word)
+{
+	static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
+				    "0123456789/._+-:=,@";
+	if (word[0] && !word[strspn(word, plain)]) {
+		fputs(word, out);
+		return;
+	}
+	fputc('\'', out);
+	for (; *word; word++)
+		if (*word == '\'')
+			fputs("'\\''", out);
+		else
+			fputc(*word, out);
+	fputc('\'', out);
+}
+
+const char *hc_command(char out[VT_READY_TEXT], const char *fmt, ...)
+{
+	va_list ap;
+	FILE *text = fmemopen(out, VT_READY_TEXT, "w");
+	va_start(ap, fmt);
+	for (; text && *fmt; fmt++) {
+		if (*fmt != '%')
+			fputc(*fmt, text);
+		else if (*++fmt == 's')
+			put_word(text, va_arg(ap, const char *));
+	}
+	va_end(ap);
+	bool fits = text && ftell(text) < VT_READY_TEXT - 1;
+	if (!text || fclose(text) != 0 || !fits)
+		out[0] = '\0';
+	return out;
+}
+
+const char *hc_fetch(const struct hc_judge *j, const struct vt_unitconf *u, const char *file,
+		     char out[VT_READY_TEXT])
+{
+	char remote[VT_READY_TEXT]; /* the other host's shell reads it again */
+	if (file[0] != '/' || !hc_command(remote, "%s", file)[0])
+		return "";
+	return hc_command(out, "ssh %s cat %s | install -D -m 644 /dev/stdin %s",
+			  hc_other_host(j, u), remote, file);
+}
+
+const char *hc_block_copy(const struct vt_unitconf *u, const struct hc_vdisk *d,
+			  char out[VT_READY_TEXT])
+{
+	return hc_command(out,
+			  "virsh blockcopy %s %s --dest %s --format %s --transient-job --wait "
+			  "--pivot",
+			  u->domain, d->target, d->spare, d->format[0] ? d->format : "raw");
+}

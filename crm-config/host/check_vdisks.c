@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The check's verdict on a domain's disks: they are here, and they are mirrored. */
+#include <stdio.h>
+#include <string.h>
+
+#include "crm-config/host/internal.h"
+
+/* What is written past the page cache of one host alone, is on the other one. */
+static bool check_cache(const struct hc_judge *j, const struct vt_unitconf *u,
+			const struct hc_vdisk *d)
+{
+	char definition[HC_DEFINITION_MAX];
+	bool safe = strcmp(d->cache, "none") == 0 || strcmp(d->cache, "directsync") == 0;
+	if (d->writable && !safe)
+		cf_say(j->out, CF_ERROR,
+		       "disk %s of domain %s: cache='%s': data that is only in this host's memory "
+		       "is missing on the other host; set cache='none' (`virsh edit %s`, and in "
+		       "%s)",
+		       d->target, u->domain, d->cache[0] ? d->cache : "default", u->domain,
+		       hc_definition(u, definition));
+	return safe;
+}
+
+/* True: it was told. */
+static bool check_missing(const struct hc_judge *j, const struct vt_unitconf *u,
+			  const struct hc_vdisk *d)
+{
+	char command[VT_READY_TEXT];
+	bool missing = d->here == HC_NO && !d->optional;
+	if (missing && !u->drbd && d->place == VT_IN_UNIT)
+		hc_unready(
+		    j, VT_READY_NO, VT_READY_HOST, "",
+		    "disk %s of domain %s: %s is not in the unit's store on %s: the VM can't "
+		    "start; this is normal while the first copy from the other host is "
+		    "running; otherwise, on the host that has the VM, put it there, remove the "
+		    "disk (`virsh edit %s`), or repair the copy (`vmtwin verify %s --repair`)",
+		    d->target, u->domain, d->source, hc_here(j), u->domain, u->name);
+	else if (missing)
+		hc_unready(j, VT_READY_NO, VT_READY_HOST,
+			   d->file && !d->lasting ? hc_fetch(j, u, d->source, command) : "",
+			   "disk %s of domain %s: %s is not on %s: the VM can't start; put it "
+			   "there, "
+			   "or remove the disk (`virsh edit %s`)",
+			   d->target, u->domain, d->source, hc_here(j), u->domain);
+	return missing;
+}
+
+/* A name that sed takes as it is. */
+static bool is_plain(const char *path)
+{
+	static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
+				    "0123456789/._+-";
+	return !path[strspn(path, plain)];
+}
+
+/* The VM does not use the file yet: the unit gets a copy, and the definition names that. */
+static const char *copy_in(const struct vt_unitconf *u, const struct hc_vdisk *d,
+			   char out[VT_READY_TEXT])
+{
+	char change[2 * VT_PATH_MAX + 8];
+	if (!d->file || d->here != HC_YES || !is_plain(d->source) || !is_plain(d->spare))
+		return "";
+	snprintf(change, sizeof change, "s|%s\\b|%s|", d->source, d->spare);
+	return hc_command(out,
+			  "cp -n --sparse=always %s %s && virsh dumpxml --inactive --security-info "
+			  "%s | sed %s | virsh define /dev/stdin",
+			  d->source, d->spare, u->domain, change);
+}
+
+/* Only the host that has the VM knows what is safe: the disk may be in use there. */
+static void say_not_mirrored(const struct hc_judge *j, const struct vt_unitconf *u,
+			     const struct hc_domain *domain, const struct hc_vdisk *d)
+{
+	char command[VT_READY_TEXT];
+	const char *todo = "bring it into the unit on the host that has the VM", *help = "";
+	if (d->in_use && d->base[0]) {
+		todo = "merge it back into the unit as soon as no backup reads the older image";
+		help =
+		    hc_command(command, "virsh blockcommit %s %s --base %s --active --pivot --wait",
+			       u->domain, d->target, d->base);
+	} else if (d->in_use) {
+		todo = "it can be copied into the unit while the VM runs";
+		help = hc_block_copy(u, d, command);
+	} else if (domain->running) {
+		todo = "copy it into the unit and enter the new path, or remove the disk";
+		help = copy_in(u, d, command);
+	}
+	hc_unready(j, VT_READY_NO, VT_READY_DATA, help,
+		   "disk %s of domain %s is not mirrored: %.300s is not in %.200s; %s", d->target,
+		   u->domain, d->source, u->directory, todo);
+}
+
+static void check_vdisk(const struct hc_judge *j, const struct vt_unitconf *u,
+			const struct hc_domain *domain, const struct hc_vdisk *d)
+{
+	bool safe = check_cache(j, u, d);
+	if (d->lasting && d->place == VT_LOCAL)
+		say_not_mirrored(j, u, domain, d);
+	else if (check_missing(j, u, d))
+		return;
+	else if (d->place != VT_IN_UNIT)
+		cf_say(j->out, CF_WARNING,
+		       "disk %s of domain %s: %s is not in %s and not mirrored: both hosts must "
+		       "have the same by that name",
+		       d->target, u->domain, d->source, u->directory);
+	else if (d->writable && safe)
+		cf_say(j->out, CF_OK, "disk %s of domain %s: cache='%s', in the unit's directory",
+		       d->target, u->domain, d->cache);
+}
+
+/* True: it is the unit's device. */
+static bool check_drbd_vdisk(const struct hc_judge *j, const struct vt_unitconf *u,
+			     const struct hc_vdisk *d, const char *device)
+{
+	bool safe = check_cache(j, u, d), ours = strcmp(d->source, device) == 0;
+	char definition[HC_DEFINITION_MAX];
+	hc_definition(u, definition);
+	if (ours && (d->file || (d->format[0] && strcmp(d->format, "raw") != 0)))
+		cf_say(j->out, CF_ERROR,
+		       "disk %s of domain %s is %s with type='%s %s': DRBD's device is a raw one; "
+		       "<disk type='block'> with <driver name='qemu' type='raw' cache='none'/> "
+		       "(`virsh edit %s`, and in %s)",
+		       d->target, u->domain, device, d->file ? "file" : "block",
+		       d->format[0] ? d->format : "raw", u->domain, definition);
+	else if (!ours && d->source[0] && !check_missing(j, u, d))
+		cf_say(j->out, CF_WARNING,
+		       "disk %s of domain %s: %s is not on DRBD: after a failover it is missing or "
+		       "different; put it on %s, or remove the disk",
+		       d->target, u->domain, d->source, device);
+	else if (ours && safe)
+		cf_say(j->out, CF_OK, "disk %s of domain %s: cache='%s', on %s", d->target,
+		       u->domain, d->cache, device);
+	return ours;
+}
+
+static void check_drbd_vdisks(const struct hc_judge *j, const struct cf_unit *u,
+			      const struct hc_domain *d)
+{
+	bool found = false;
+	for (unsigned i = 0; i < d->disks; i++)
+		found |= check_drbd_vdisk(j, &u->conf, &d->disk[i], u->drbd_device);
+	if (!found && !d->more_disks)
+		cf_say(j->out, CF_ERROR,
+		       "domain %s has no disk on %s, the unit's drbd_device: its data is on this "
+		       "host only; `virsh edit %s`",
+		       u->conf.domain, u->drbd_device, u->conf.domain);
+}
+
+void hc_check_vdisks(const struct hc_judge *j, unsigned number, const struct hc_domain *d)
+{
+	const struct vt_unitconf *u = &j->f->unit[number];
+	const struct cf_unit *drbd = u->drbd ? hc_model_unit(j->f, number) : NULL;
+	if (drbd)
+		check_drbd_vdisks(j, drbd, d);
+	for (unsigned i = 0; !u->drbd && i < d->disks; i++)
+		check_vdisk(j, u, d, &d->disk[i]);
+	if (d->more_disks)
+		hc_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
+			   "domain %s has more than %d disks: the rest was not checked", u->domain,
+			   HC_DISKS_MAX);
+}

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "crm-config/ready/cluster.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "crm-config/cluster/internal.h"
+#include "ctl/forecast.h"
+#include "ctl/vm_verdict.h"
+
+#define SWITCH_MS 2000 /* that a power switch takes */
+#define START_MS 2000  /* from the fencing to a QEMU that runs */
+
+static bool is_online(const struct pm_view *v, const char *host)
+{
+	for (unsigned i = 0; i < v->nodes; i++)
+		if (strcmp(v->node[i].name, host) == 0)
+			return v->node[i].online;
+	return false;
+}
+
+/* The check's own errors. Its texts have their commands in them. */
+static void check_configuration(const struct rd_cluster *c, struct vt_ready *out)
+{
+	struct cf_findings *found = calloc(1, sizeof *found);
+	if (!found)
+		return;
+	cf_check_fencing(c->facts, found);
+	cf_check_devices(c->facts, found);
+	cf_check_quorum(c->facts, found);
+	for (const struct cf_finding *f = found->list; f < found->list + found->count; f++) {
+		char command[CF_TEXT_MAX] = "vmtwin-config check";
+		const char *last = strstr(f->text, "; `");
+		int len = (int)strlen(f->text);
+		if (f->severity != CF_ERROR)
+			continue;
+		if (last && strchr(last + 3, '`') == f->text + len - 1) {
+			snprintf(command, sizeof command, "%.*s", (int)strlen(last) - 4, last + 3);
+			len = (int)(last - f->text);
+		}
+		vt_ready_note(out, VT_READY_NO, VT_READY_CLUSTER, command, "%.*s", len, f->text);
+	}
+	free(found);
+}
+
+/* It is stopped because of this failure; NULL: it runs, or is about to. */
+static const struct pm_failure *failure_of(const struct pm_view *v, const char *device)
+{
+	const struct pm_failure *found = NULL;
+	for (const struct pm_resource *r = v->resource; r < v->resource + v->resources; r++)
+		if (strcmp(r->id, device) == 0 && r->node[0] && !r->failed)
+			return NULL;
+	for (const struct pm_failure *f = v->failure; f < v->failure + v->failures; f++)
+		if (strcmp(f->rsc, device) == 0)
+			found = f;
+	return found;
+}
+
+/* The device that would fence the peer, a power switch first; NULL: none works. */
+static const struct cf_device *check_devices(const struct rd_cluster *c, struct vt_ready *out)
+{
+	const struct cf_cib *cib = c->facts->cib;
+	const struct cf_device *best = NULL;
+	struct vt_ready broken = {.state = VT_READY_YES};
+	char command[CF_ID_MAX + 32];
+	for (const struct cf_device *d = cib->device; d < cib->device + cib->devices; d++) {
+		if ((!d->disabled && !cf_device_used(c->facts, d)) ||
+		    !cf_device_covers(d, c->peer) || !cf_device_allowed(cib, d, c->self))
+			continue;
+		const struct pm_failure *f = failure_of(c->now, d->id);
+		snprintf(command, sizeof command, "pcs stonith %s %.*s",
+			 d->disabled ? "enable" : "cleanup", CF_ID_MAX, d->id);
+		if (d->disabled)
+			vt_ready_note(&broken, VT_READY_NO, VT_READY_CLUSTER, command,
+				      "%s could not fence %s: the device %s is disabled", c->self,
+				      c->peer, d->id);
+		else if (d->vmtwin && c->twin_trouble[0])
+			vt_ready_note(&broken, VT_READY_NO, VT_READY_CLUSTER, "",
+				      "%s could not fence %s: %s", c->self, c->peer,
+				      c->twin_trouble);
+		else if (f)
+			vt_ready_note(&broken, VT_READY_NO, VT_READY_CLUSTER, command,
+				      "%s could not fence %s: %s of the device %s failed on %s "
+				      "(%s); "
+				      "repair the device first",
+				      c->self, c->peer, f->task, d->id, f->node, f->reason);
+		else if (!best || (best->vmtwin && !d->vmtwin))
+			best = d;
+	}
+	if (!best)
+		vt_ready_merge(out, &broken);
+	return best;
+}
+
+static void check_votes(const struct rd_cluster *c, struct vt_ready *out)
+{
+	const struct cf_corosync *conf = c->facts->corosync;
+	if (c->witness_trouble[0])
+		vt_ready_note(out, VT_READY_NO, VT_READY_CLUSTER, "",
+			      "without %s, %s would stop its VMs: its witness is %s", c->peer,
+			      c->self, c->witness_trouble);
+	if (c->votes_left >= c->quorum)
+		return;
+	if (conf->device)
+		vt_ready_note(out, VT_READY_NO, VT_READY_CLUSTER,
+			      "systemctl restart corosync-qdevice",
+			      "without %s, %s would have no quorum: the quorum device gives no "
+			      "vote; "
+			      "make sure that corosync-qnetd runs on %s and can be reached",
+			      c->peer, c->self, conf->device_host);
+	else
+		vt_ready_note(out, VT_READY_NO, VT_READY_CLUSTER, "",
+			      "without %s, %s would have no quorum: %u of the %u votes that it "
+			      "needs; "
+			      "start the cluster's other hosts, or add a quorum device",
+			      c->peer, c->self, c->votes_left, c->quorum);
+}
+
+/* The dead host has the VM, and so the higher priority: its fencing is delayed. */
+static long takeover_s(const struct rd_cluster *c, const struct cf_device *d)
+{
+	const struct cf_facts *f = c->facts;
+	struct vt_cluster_timing t = cf_corosync_timing(f->corosync);
+	uint32_t base_ms = cf_device_base_ms(d, c->peer);
+	uint64_t delay_ms = (uint64_t)f->cib->priority_delay_ms + d->delay_ms +
+			    (d->delay_max_ms > base_ms ? (base_ms + d->delay_max_ms) / 2 : base_ms);
+	uint64_t fence_ms = delay_ms + SWITCH_MS;
+	if (d->vmtwin) /* its wait has begun by itself */
+		fence_ms = vt_timing_fence_ms(&t, cf_longest_lease_ms(f));
+	return (long)((t.token_ms + t.consensus_ms + fence_ms + START_MS + 500) / 1000);
+}
+
+void rd_check_survival(const struct rd_cluster *c, struct vt_ready *out)
+{
+	if (!is_online(c->now, c->peer))
+		return; /* it has happened */
+	check_votes(c, out);
+	const struct cf_device *device = check_devices(c, out);
+	check_configuration(c, out);
+	if (device)
+		out->takeover_s = takeover_s(c, device);
+}
+
+void rd_check_place(const struct rd_cluster *c, const struct vt_unitconf *u, struct vt_ready *out)
+{
+	char command[VT_UNIT_NAME_MAX + 32];
+	struct vm_cause cause;
+	const struct pm_resource *vm = vm_find(c->now, u->name, u->domain);
+	out->manual = u->manual_failover;
+	snprintf(command, sizeof command, "vmtwin-config apply %s", u->name);
+	if (!vm) {
+		vt_ready_note(out, VT_READY_NO, VT_READY_PLACE, command,
+			      "the cluster has no resource for the VM, and does not start it");
+		return;
+	}
+	/* Status says why a VM is off; one that runs here need not come. */
+	if (vm->disabled || strcmp(vm->node, c->self) == 0 || !is_online(c->now, c->peer))
+		return;
+	if (!c->then) {
+		vt_ready_note(out, VT_READY_DOUBT, VT_READY_PLACE,
+			      "crm_simulate --live-check --simulate",
+			      "crm_simulate on %s can't tell where the cluster would start the VM",
+			      c->self);
+	} else if (!fc_runs_on(c->then, vm->id, c->self)) {
+		vm_host_cause(c->now, u->name, vm, c->self, &cause);
+		vt_ready_note(out, VT_READY_NO, VT_READY_PLACE, cause.command,
+			      "the cluster would not start the VM on %s: %s", c->self, cause.text);
+	}
+}

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Readiness of the cluster: what was found out about it, and the verdict on that. */
+#ifndef VMTWIN_CRM_CONFIG_READY_CLUSTER_H
+#define VMTWIN_CRM_CONFIG_READY_CLUSTER_H
+
+#include "base/ready.h"
+#include "crm-config/cluster/check.h"
+#include "ctl/pacemaker.h"
+
+struct rd_cluster {
+	const char *self, *peer;
+	const struct cf_facts *facts;
+	const struct pm_view *now;
+	const struct pm_view *then; /* after the peer's death; NULL: it can't be told */
+	/* Votes that this host would have without the peer, and that it needs; 0: not known. */
+	unsigned votes_left, quorum;
+	const char *witness_trouble; /* "": they answer, or there are none */
+	const char *twin_trouble;    /* why fence_vmtwin could not work here; "": it could */
+};
+
+/* Could this host go on if the peer died? The same for all units of these two hosts. Pure. */
+void rd_check_survival(const struct rd_cluster *c, struct vt_ready *out);
+/* Would Pacemaker start the unit's VM here then? Pure. */
+void rd_check_place(const struct rd_cluster *c, const struct vt_unitconf *u, struct vt_ready *out);
+
+#endif

@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Asks corosync, Pacemaker and vmtwind for what the verdict on the cluster needs. */
+#include <corosync/votequorum.h>
+#include <errno.h>
+#include <stdlib.h>
+
+#include "base/conffile.h"
+#include "base/xml.h"
+#include "crm-config/cib/read.h"
+#include "crm-config/cluster/internal.h"
+#include "crm-config/ready/cluster.h"
+#include "crm-config/ready/judge.h"
+#include "ctl/ask.h"
+#include "ctl/forecast.h"
+#include "ctl/vm_ask.h"
+
+#define ANSWER_MS 5000
+#define CONF_MAX (256u << 10)
+
+struct work {
+	struct cf_corosync corosync;
+	struct cf_cib cib;
+	struct vt_hostconf host;
+	struct cf_facts facts;
+	struct pm_view *now;
+	char *cib_text;
+	struct vt_kv status;
+	struct vt_fail twin;
+	char conf[CONF_MAX];
+};
+
+/* ---- the definition that a resource names ---------------------------------------------------- */
+
+static const char *parameter(const xmlNode *primitive, const char *name)
+{
+	for (const xmlNode *set = primitive->children; set; set = set->next)
+		for (const xmlNode *n = set->children; n; n = n->next)
+			if (vt_xml_is(set, "instance_attributes") &&
+			    strcmp(vt_xml_attr(n, "name"), name) == 0)
+				return vt_xml_attr(n, "value");
+	return "";
+}
+
+/* libxml2 limits how deep elements lie. */
+static void take_configs(const xmlNode *parent, struct rd_site *site)
+{
+	for (const xmlNode *n = parent ? parent->children : NULL; n; n = n->next) {
+		if (!vt_xml_is(n, "primitive")) {
+			take_configs(n, site);
+			continue;
+		}
+		bool vm = strcmp(vt_xml_attr(n, "provider"), "vmtwin") == 0 &&
+			  strcmp(vt_xml_attr(n, "type"), "vm") == 0;
+		for (unsigned i = 0; vm && i < site->units; i++)
+			if (strcmp(parameter(n, "unit"), site->unit[i].name) == 0)
+				vt_xml_copy(site->config[i], VT_PATH_MAX, parameter(n, "config"));
+	}
+}
+
+static void find_configs(const char *cib, struct rd_site *site)
+{
+	xmlDoc *doc = vt_xml_read(cib);
+	const xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL;
+	take_configs(vt_xml_child(vt_xml_child(root, "configuration"), "resources"), site);
+	xmlFreeDoc(doc);
+}
+
+/* ---- the cluster ----------------------------------------------------------------------------- */
+
+/* Under auto_tie_breaker one of the halves goes on; which one is not worked out. */
+static void count_votes(const struct cf_corosync *conf, struct rd_cluster *c)
+{
+	const struct cf_node *peer = cf_corosync_node(conf, c->peer);
+	struct votequorum_info info;
+	votequorum_handle_t handle;
+	if (!peer || conf->auto_tie_breaker || votequorum_initialize(&handle, NULL) != CS_OK)
+		return;
+	if (votequorum_getinfo(handle, 0, &info) == CS_OK && info.total_votes > peer->votes) {
+		c->votes_left = info.total_votes - peer->votes;
+		c->quorum = info.quorum;
+	}
+	votequorum_finalize(handle);
+}
+
+static int find_out(const struct rd_site *site, struct work *w, struct vt_fail *fail)
+{
+	struct vt_kv reply;
+	w->facts = (struct cf_facts){.corosync = &w->corosync,
+				     .cib = &w->cib,
+				     .host = &w->host,
+				     .unit = site->unit,
+				     .units = site->units,
+				     .named = site->units};
+	w->cib_text = vm_ask_cib();
+	w->now = w->cib_text ? vm_ask_pacemaker() : NULL;
+	if (!w->now || !w->now->coordinator)
+		return vt_fail(fail, -EHOSTDOWN, "Pacemaker on %s does not answer, or is starting",
+			       site->self);
+	pm_parse_ties(w->now, w->cib_text);
+	int rc = cf_cib_parse(&w->cib, w->cib_text, "the live CIB", fail);
+	if (rc == 0)
+		rc = vt_conf_read(RD_COROSYNC_CONF, w->conf, sizeof w->conf, fail);
+	if (rc == 0)
+		rc = cf_corosync_parse(&w->corosync, w->conf, RD_COROSYNC_CONF, fail);
+	if (rc == 0)
+		rc = vt_hostconf_load(&w->host, site->host_conf, fail);
+	if (rc == 0)
+		rc = ca_call("status", site->unit[0].name, NULL, 0, ANSWER_MS, &w->status, fail);
+	if (rc == 0 && cf_uses_vmtwin(&w->facts) &&
+	    ca_call("fence-ready", "", NULL, 0, ANSWER_MS, &reply, &w->twin) == 0)
+		w->twin.text[0] = '\0';
+	return rc;
+}
+
+static const char *peer_of(const struct rd_site *site, unsigned unit)
+{
+	const struct vt_unitconf *u = &site->unit[unit];
+	return u->hosts[vt_unitconf_slot(u, site->self) == 0 ? 1 : 0];
+}
+
+/* All units that have this peer, from the first of them on. */
+static void judge_pair(const struct rd_site *site, const struct work *w, unsigned first,
+		       struct vt_ready *out)
+{
+	const char *witness = ca_word(&w->status, "witness");
+	struct vt_ready survival = {.state = VT_READY_YES};
+	struct rd_cluster c = {
+	    .self = site->self,
+	    .peer = peer_of(site, first),
+	    .facts = &w->facts,
+	    .now = w->now,
+	    .witness_trouble = !witness[0] || strcmp(witness, "reached") == 0 ? ""
+			       : strcmp(witness, "not-reached") == 0
+				   ? "not reached"
+				   : ca_word(&w->status, "witness-text"),
+	    .twin_trouble = w->twin.text,
+	};
+	struct pm_view *then =
+	    fc_forecast(w->cib_text, w->now, &(struct fc_event){.host = c.self, .failed = c.peer});
+	c.then = then;
+	count_votes(&w->corosync, &c);
+	rd_check_survival(&c, &survival);
+	for (unsigned i = first; i < site->units; i++) {
+		if (strcmp(peer_of(site, i), c.peer) != 0)
+			continue;
+		out[i] = survival;
+		rd_check_place(&c, &site->unit[i], &out[i]);
+	}
+	free(then);
+}
+
+bool rd_judge_cluster(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail)
+{
+	struct work *w = calloc(1, sizeof *w);
+	int rc = w ? find_out(site, w, fail) : vt_fail(fail, -ENOMEM, "there is no memory");
+	if (!w)
+		return false;
+	if (rc == 0)
+		find_configs(w->cib_text, site);
+	for (unsigned i = 0; rc == 0 && i < site->units; i++)
+		if (out[i].state == VT_READY_UNTOLD)
+			judge_pair(site, w, i, out);
+	free(w->now);
+	free(w->cib_text);
+	free(w);
+	return rc == 0;
+}

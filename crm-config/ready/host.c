@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Readiness of the host: the check of each unit's domain. */
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "crm-config/host/internal.h"
+#include "crm-config/ready/judge.h"
+
+/* Large, and mostly never touched. */
+struct work {
+	struct hc_host host;
+	struct cf_findings findings;
+	struct hc_domain domain[RD_UNITS_MAX];
+};
+
+static void judge(const struct rd_site *site, struct work *w, struct hc_libvirt *libvirt,
+		  struct vt_ready *out)
+{
+	const struct cf_facts facts = {.unit = site->unit,
+				       .units = site->units,
+				       .named = site->units};
+	const struct hc_peer peer = {.facts = NULL};
+	memcpy(w->host.own.host, site->self, sizeof site->self);
+	hc_look_at_memory(&w->host.vms.memory);
+	for (unsigned i = 0; i < site->units; i++) {
+		hc_look_at_domain(libvirt, &site->unit[i], site->config[i], &w->domain[i]);
+		hc_memory_add(&w->host.vms.memory, &w->domain[i]);
+	}
+	for (unsigned i = 0; i < site->units; i++) {
+		const struct hc_judge j = {.f = &facts,
+					   .host = &w->host,
+					   .peer = &peer,
+					   .out = &w->findings,
+					   .ready = &out[i]};
+		w->findings.count = 0;
+		hc_check_domain(&j, i, &w->domain[i]);
+	}
+}
+
+bool rd_judge_host(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail)
+{
+	char trouble[200] = "there is no memory";
+	struct work *w = calloc(1, sizeof *w);
+	struct hc_libvirt *libvirt = w ? hc_libvirt_open(trouble, sizeof trouble) : NULL;
+	if (libvirt && !trouble[0])
+		judge(site, w, libvirt, out);
+	/* What a connection that broke meanwhile has said is worth nothing. */
+	bool done = libvirt && !trouble[0] && hc_libvirt_lives(libvirt);
+	if (!done)
+		vt_fail(fail, -EIO, "libvirt on %s does not answer: %s", site->self,
+			trouble[0] ? trouble : "it has ended");
+	if (libvirt)
+		hc_libvirt_close(libvirt);
+	free(w);
+	return done;
+}

@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * vmtwin-ready: judges for each unit whether this host could run its VM (base/ready.h), with the
+ * code of `vmtwin-config check`, and tells vmtwind. It changes nothing.
+ *
+ *   main.c     when to judge; each part runs in a child, because libvirt or a disk may hang
+ *   host.c     the part that looks at the VM's definition and at this host
+ *   gather_cluster.c, cluster.c  the part that looks at fencing, quorum, and where Pacemaker would
+ *              start the VM
+ */
+#ifndef VMTWIN_CRM_CONFIG_READY_JUDGE_H
+#define VMTWIN_CRM_CONFIG_READY_JUDGE_H
+
+#include "base/ready.h"
+#include "base/unitconf.h"
+
+#define RD_UNITS_MAX 128 /* as vmtwind runs */
+#define RD_COROSYNC_CONF "/etc/corosync/corosync.conf"
+
+/* What the parts judge, and what they find out beside their verdicts. Shared with the children. */
+struct rd_site {
+	char self[VT_HOST_NAME_MAX + 1];
+	const char *host_conf;
+	unsigned units;
+	struct vt_unitconf unit[RD_UNITS_MAX];
+	/* the file that the VM's resource names; "": the default. From the cluster, for the host.
+	 */
+	char config[RD_UNITS_MAX][VT_PATH_MAX];
+};
+
+/* Each part fills a verdict for each unit. False: it could not find out, and fail says why. */
+bool rd_judge_host(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail);
+bool rd_judge_cluster(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail);
+
+#endif

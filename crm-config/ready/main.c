@@ -1,0 +1,303 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * When readiness is judged: when a file changes that a part depends on, when vmtwind asks, every
+ * few seconds while something is wrong, and every minute. Files are polled, because most of the
+ * directories come and go, and a hundred calls of stat a second cost less than the code to follow
+ * them.
+ *
+ * vmtwind sends: round (a number), host, and users (1: look who else uses the units' files). It
+ * gets a packet for each unit after each round, and at least every minute: round, unit, users, and
+ * the keys of base/ready.h.
+ */
+#include <errno.h>
+#include <net/if.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/pidfd.h>
+#include <sys/prctl.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#define XXH_INLINE_ALL
+#include <xxhash.h>
+
+#include "base/clock.h"
+#include "base/dir.h"
+#include "base/spawn.h"
+#include "crm-config/ready/judge.h"
+#include "ctl/tree.h"
+
+#define POLL_MS 1000
+#define WELL_MS 60000
+#define WRONG_MS 3000
+#define LIMIT_MS 30000 /* of one part */
+/* A part that can't find out keeps its last verdict so long: libvirtd may be restarting. */
+#define PATIENCE_MS 5000
+/* What keeps changing, or stays wrong, is judged at most one part in so many of the time. */
+#define REST_FACTOR 5
+#define REST_MAX_MS 5000
+
+enum { CLUSTER, HOST, PARTS }; /* in this order: the host needs rd_site.config */
+
+struct answer {
+	bool done;
+	struct vt_fail fail;
+	struct vt_ready verdict[RD_UNITS_MAX];
+};
+
+struct part {
+	bool (*judge)(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail);
+	uint64_t (*sign)(const struct rd_site *site); /* changes when it has to be judged again */
+	const char *who, *command;		      /* if it does not answer */
+	enum vt_ready_cause cause;
+	uint64_t signature, due_ns, rest_ns, failing_ns;
+	struct vt_ready verdict[RD_UNITS_MAX];
+};
+
+struct judge {
+	int fd;
+	const char *unit_dir;
+	uint64_t units_signature;
+	long round;
+	bool users;
+	struct rd_site *site;
+	struct part part[PARTS];
+};
+
+/* ---- what has changed ------------------------------------------------------------------------ */
+
+static uint64_t sign_file(uint64_t seed, const char *directory, const char *name,
+			  const char *suffix)
+{
+	char path[2 * VT_PATH_MAX];
+	struct stat st = {.st_ino = 0};
+	snprintf(path, sizeof path, "%s%s%s", directory, name, suffix);
+	stat(path, &st);
+	const int64_t facts[] = {(int64_t)st.st_ino, st.st_ctim.tv_sec, st.st_ctim.tv_nsec};
+	return XXH3_64bits_withSeed(facts, sizeof facts, seed);
+}
+
+/* Pacemaker writes its configuration, with bans and standby, at each change. */
+static uint64_t sign_cluster(const struct rd_site *site)
+{
+	uint64_t sum = sign_file(0, "/var/lib/pacemaker/cib/cib.xml", "", "");
+	return sign_file(sign_file(sum, RD_COROSYNC_CONF, "", ""), site->host_conf, "", "");
+}
+
+/* libvirt replaces a file in one of these at each change, also of a running domain. */
+static uint64_t sign_host(const struct rd_site *site)
+{
+	static const char *const places[] = {"/etc/libvirt/qemu",    "/etc/libvirt/qemu/networks",
+					     "/etc/libvirt/secrets", "/etc/libvirt/nwfilter",
+					     "/etc/libvirt/storage", "/run/libvirt/qemu",
+					     "/run/libvirt/network", "/run/libvirt/storage",
+					     "/run/libvirt"};
+	uint64_t sum = 0;
+	for (size_t i = 0; i < sizeof places / sizeof places[0]; i++)
+		sum = sign_file(sum, places[i], "", "");
+	for (unsigned i = 0; i < site->units; i++) {
+		char data[VT_PATH_MAX + 8];
+		snprintf(data, sizeof data, "%s/data/", site->unit[i].store);
+		sum = sign_file(sign_file(sum, data, "", ""), data, site->unit[i].domain, ".xml");
+		sum = XXH3_64bits_withSeed(site->config[i], strlen(site->config[i]), sum);
+	}
+	struct if_nameindex *links = if_nameindex();
+	for (const struct if_nameindex *l = links; l && l->if_name; l++)
+		sum = XXH3_64bits_withSeed(l->if_name, strlen(l->if_name), sum);
+	if (links)
+		if_freenameindex(links);
+	return sum;
+}
+
+static void make_due(struct judge *j)
+{
+	for (struct part *p = j->part; p < j->part + PARTS; p++)
+		p->due_ns = p->rest_ns = 0;
+}
+
+static const struct vt_unitconf *find_unit(const struct rd_site *site, const char *name)
+{
+	for (unsigned i = 0; i < site->units; i++)
+		if (strcmp(site->unit[i].name, name) == 0)
+			return &site->unit[i];
+	return NULL;
+}
+
+/* A unit runs on while its file has a typing error: then the last good one counts. */
+static void read_units(struct judge *j, char **names, int count)
+{
+	struct rd_site *site = j->site, *old = malloc(sizeof *old);
+	if (!old)
+		exit(1);
+	memcpy(old->unit, site->unit, site->units * sizeof *site->unit);
+	old->units = site->units;
+	site->units = 0;
+	for (int i = 0; i < count && site->units < RD_UNITS_MAX; i++) {
+		struct vt_unitconf *u = &site->unit[site->units];
+		const struct vt_unitconf *before = find_unit(old, names[i]);
+		bool read = vt_unitconf_load(u, j->unit_dir, names[i], NULL) == 0;
+		if (!read && before)
+			*u = *before;
+		site->config[site->units][0] = '\0';
+		site->units += (read || before) && !u->drbd;
+	}
+	free(old);
+	for (struct part *p = j->part; p < j->part + PARTS; p++)
+		p->verdict[0].state = VT_READY_UNTOLD; /* they are of other units now */
+	make_due(j);
+}
+
+static void follow_units(struct judge *j)
+{
+	char **names, directory[VT_PATH_MAX + 1];
+	int count = vt_unit_files(j->unit_dir, &names);
+	uint64_t sum = 1;
+	if (count < 0)
+		return;
+	snprintf(directory, sizeof directory, "%s/", j->unit_dir);
+	for (int i = 0; i < count; i++)
+		sum = sign_file(sum, directory, names[i], ".conf");
+	if (sum != j->units_signature)
+		read_units(j, names, count);
+	j->units_signature = sum;
+	vt_unit_files_free(names, count);
+}
+
+/* ---- judging --------------------------------------------------------------------------------- */
+
+/* One that hangs in the kernel is not waited for, and keeps its own copy of the answer. */
+static void ask_child(const struct judge *j, const struct part *p, struct answer *a)
+{
+	vt_fail(&a->fail, -ETIMEDOUT, "%s on %s does not answer in time", p->who, j->site->self);
+	pid_t pid = fork();
+	if (pid == 0) {
+		prctl(PR_SET_PDEATHSIG, SIGKILL);
+		close(j->fd);
+		a->done = p->judge(j->site, a->verdict, &a->fail);
+		_exit(0);
+	}
+	struct pollfd end = {.fd = pid > 0 ? pidfd_open(pid, 0) : -1, .events = POLLIN};
+	if (pid > 0 && poll(&end, 1, LIMIT_MS) != 1)
+		kill(pid, SIGKILL);
+	if (end.fd >= 0)
+		close(end.fd);
+	while (waitpid(-1, NULL, WNOHANG) > 0)
+		;
+}
+
+/* True: all is well. */
+static bool take_answer(struct part *p, unsigned units, const struct answer *a)
+{
+	uint64_t now = vt_boottime_ns();
+	bool well = a->done;
+	p->failing_ns = a->done ? 0 : p->failing_ns ? p->failing_ns : now;
+	if (!a->done && p->verdict[0].state != VT_READY_UNTOLD &&
+	    now - p->failing_ns < PATIENCE_MS * VT_NS_PER_MS)
+		return false;
+	for (unsigned i = 0; i < units; i++) {
+		p->verdict[i] =
+		    a->done ? a->verdict[i] : (struct vt_ready){.state = VT_READY_UNTOLD};
+		vt_ready_note(&p->verdict[i], a->done ? VT_READY_YES : VT_READY_DOUBT, p->cause,
+			      a->done ? "" : p->command, "%s", a->done ? "" : a->fail.text);
+		well = well && p->verdict[i].state == VT_READY_YES;
+	}
+	return well;
+}
+
+/* True: it was due. */
+static bool run_part(struct judge *j, struct part *p)
+{
+	uint64_t signature = p->sign(j->site), begun = vt_boottime_ns();
+	if (begun < p->rest_ns || (signature == p->signature && begun < p->due_ns))
+		return false;
+	struct answer *a =
+	    mmap(NULL, sizeof *a, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	if (a == MAP_FAILED)
+		exit(1);
+	ask_child(j, p, a);
+	bool well = take_answer(p, j->site->units, a);
+	uint64_t now = vt_boottime_ns(), rest = (now - begun) * (REST_FACTOR - 1);
+	p->signature = signature;
+	p->due_ns = vt_boottime_in_ms(well ? WELL_MS : WRONG_MS);
+	p->rest_ns = now + (rest < REST_MAX_MS * VT_NS_PER_MS ? rest : REST_MAX_MS * VT_NS_PER_MS);
+	munmap(a, sizeof *a);
+	return true;
+}
+
+static void tell(const struct judge *j, unsigned unit)
+{
+	const struct vt_unitconf *u = &j->site->unit[unit];
+	struct vt_ready all = j->part[HOST].verdict[unit];
+	struct vt_fail users = {.code = 0};
+	struct vt_kv kv;
+	vt_ready_merge(&all, &j->part[CLUSTER].verdict[unit]);
+	vt_kv_init(&kv);
+	vt_kv_add(&kv, "round", "%ld", j->round);
+	vt_kv_add(&kv, "unit", "%s", u->name);
+	if (j->users)
+		vt_kv_add(&kv, "users", "%s",
+			  ct_in_use_by_others(u->directory, u->domain, &users) == -EBUSY
+			      ? users.text
+			      : "");
+	vt_ready_put(&all, &kv);
+	if (send(j->fd, kv.bytes, kv.len, MSG_NOSIGNAL) < 0)
+		exit(0);
+}
+
+/* ---- vmtwind --------------------------------------------------------------------------------- */
+
+/* Takes all that waits. It ends with vmtwind. */
+static void listen_to_master(struct judge *j)
+{
+	struct pollfd p = {.fd = j->fd, .events = POLLIN};
+	struct vt_kv kv;
+	char packet[1024];
+	for (int wait_ms = POLL_MS; poll(&p, 1, wait_ms) == 1; wait_ms = 0) {
+		ssize_t n = recv(j->fd, packet, sizeof packet, 0);
+		if (n <= 0 || vt_kv_decode(&kv, packet, (size_t)n) != 0 || !vt_kv_get(&kv, "host"))
+			exit(0);
+		snprintf(j->site->self, sizeof j->site->self, "%s", vt_kv_get(&kv, "host"));
+		j->round = vt_kv_long(&kv, "round", 0);
+		j->users = j->users || vt_kv_long(&kv, "users", 0) == 1;
+		make_due(j);
+	}
+}
+
+int main(int argc, char **argv)
+{
+	static struct judge j = {
+	    .part = {[CLUSTER] = {rd_judge_cluster, sign_cluster, "the cluster",
+				  "pcs cluster start", VT_READY_CLUSTER},
+		     [HOST] = {rd_judge_host, sign_host, "libvirt or a disk",
+			       "systemctl restart libvirtd", VT_READY_HOST}}};
+	if (argc != 5 || strcmp(argv[1], "--fd") != 0) {
+		fputs("vmtwin-ready is started by vmtwind; `vmtwin status` shows what it finds\n",
+		      stderr);
+		return 2;
+	}
+	j.fd = atoi(argv[2]);
+	j.unit_dir = argv[3];
+	j.site =
+	    mmap(NULL, sizeof *j.site, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	if (j.site == MAP_FAILED)
+		return 1;
+	j.site->host_conf = argv[4];
+	vt_keep_children();
+	for (;;) {
+		listen_to_master(&j);
+		follow_units(&j);
+		if (!j.site->self[0] || j.site->units == 0)
+			continue;
+		bool judged = run_part(&j, &j.part[CLUSTER]);
+		judged = run_part(&j, &j.part[HOST]) || judged;
+		for (unsigned i = 0; judged && i < j.site->units; i++)
+			tell(&j, i);
+		j.users = false;
+	}
+}

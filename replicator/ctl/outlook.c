@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ctl/outlook.h"
+
+#include <string.h>
+
+static bool is(const char *word, const char *a)
+{
+	return strcmp(word, a) == 0;
+}
+
+static bool is_primary(const struct sv_host *h)
+{
+	return is(h->state, "PRIM") || is(h->state, "ALONE");
+}
+
+static void put_cause(FILE *out, const struct sv_host *h)
+{
+	fprintf(out, ": %s", h->ready.text);
+	if (h->ready.command[0])
+		fprintf(out, "; run `%s` on %s", h->ready.command, h->name);
+}
+
+/* The host that fails does not have the VM. */
+static void put_stay(FILE *out, const struct sv_unit *unit, const struct sv_host *gone,
+		     const struct sv_host *left)
+{
+	bool runs = is(unit->vm.word, "running") || is(unit->vm.word, "paused");
+	if (!is_primary(left) || !runs) {
+		fprintf(out, "that changes nothing for %s, which does not run there", unit->name);
+	} else if (is(left->state, "ALONE")) {
+		fprintf(out, "%s keeps running on %s alone", unit->name, left->name);
+	} else if (left->ready.dependent) {
+		fprintf(out, "%s stands still on %s", unit->name, left->name);
+		if (left->ready.cause == VT_READY_CLUSTER)
+			put_cause(out, left);
+	} else {
+		fprintf(out, "%s keeps running on %s, and its writes wait until %s is fenced",
+			unit->name, left->name, gone->name);
+	}
+}
+
+static void put_start(FILE *out, const struct sv_unit *unit, const struct sv_host *gone,
+		      const struct sv_host *left)
+{
+	if (left->ready.manual)
+		fprintf(out,
+			"%s starts on %s when you run `vmtwin force-primary %s` there (failover = "
+			"manual)",
+			unit->name, left->name, unit->name);
+	else if (left->ready.takeover_s > 0)
+		fprintf(out, "%s starts on %s after about %ld s", unit->name, left->name,
+			left->ready.takeover_s);
+	else
+		fprintf(out, "%s starts on %s", unit->name, left->name);
+	fputs(is(gone->mode, "async") ? ", and its last writes may be lost (mode async)"
+				      : ", and no acknowledged write is lost",
+	      out);
+}
+
+static void put_takeover(FILE *out, const struct sv_unit *unit, const struct sv_host *gone,
+			 const struct sv_host *left)
+{
+	bool astray = gone->ready.state == VT_READY_NO && gone->ready.cause == VT_READY_DATA;
+	if (!is(left->state, "SECOND") || left->uptodate != 1) {
+		fprintf(out,
+			"%s stays down until %s is back, because %s has no copy that is up to date",
+			unit->name, gone->name, left->name);
+	} else if (astray) {
+		fprintf(out, "%s can't run on %s with all its data", unit->name, left->name);
+		put_cause(out, gone);
+	} else if (left->ready.state > VT_READY_YES) {
+		fprintf(out, "%s %s not start on %s", unit->name,
+			left->ready.state == VT_READY_NO ? "does" : "may", left->name);
+		put_cause(out, left);
+	} else if (left->colour != SV_GREEN || left->ready.state == VT_READY_UNTOLD) {
+		fprintf(out, "it is not certain that %s starts on %s, which %s", unit->name,
+			left->name,
+			left->colour != SV_GREEN ? "is not green"
+						 : "has a release that does not check");
+	} else if (is(unit->vm.word, "off")) {
+		fprintf(out, "%s stays off, and %s has its data", unit->name, left->name);
+	} else {
+		put_start(out, unit, gone, left);
+	}
+}
+
+void co_print(FILE *out, const struct sv_unit *unit, int failing)
+{
+	const struct sv_host *gone = &unit->host[failing], *left = &unit->host[!failing];
+	if (!gone->name[0] || !left->name[0])
+		return;
+	fprintf(out, "If %s fails now, ", gone->name);
+	if (is_primary(gone))
+		put_takeover(out, unit, gone, left);
+	else
+		put_stay(out, unit, gone, left);
+	fputs(".\n", out);
+}
