@@ -87,7 +87,7 @@ help:
 	@echo 'check        all tests in their short form'
 	@echo 'check-unit check-san check-valgrind check-sim check-model check-ocf check-ocf-images check-ctl check-config check-import check-dp check-packages lint fuzz check-lab-self'
 	@echo 'check-lab check-iso check-lab-xfs check-watchdog check-kernel check-plan check-docs check-bench check-mutants check-mutants-config   its parts'
-	@echo 'check-machines  README typed on two machines with systemd and real packages, and a reboot'
+	@echo 'check-machines  README typed on two machines with systemd and real packages, a dead primary, a reboot'
 	@echo 'soak-machines   the life of such a pair on Debian 12 and 13: hours'
 	@echo 'bench        vmtwin beside raw disks, QEMU and GlusterFS; BENCH_SECONDS=1: one short round'
 	@echo 'bench-guest  what a VM gets of it: fio in the test guest'
@@ -97,6 +97,8 @@ help:
 	@echo 'soak-resync  what a resync, a verification and the map of changes cost with large images; needs 40 GB'
 	@echo 'soak-cuts    20 power cuts of the primary in each mode, 10 of the secondary'
 	@echo 'soak-lab     every row of docs/FAILURE-MODES.md on the real stack, in its long form: hours'
+	@echo 'soak-promise 60 acts of an administrator, each followed by a power cut or a move: 40 minutes'
+	@echo 'soak-ocf     the agent with all variants of disks outside the unit, reverts, a deleted TPM or NVRAM'
 	@echo 'soak-drbd    a unit on DRBD: two machines of QEMU with the kernel module, cuts and failovers'
 	@echo 'soak-isolation  every isolation of docs/FENCING.md, both ways round, with default times: hours'
 	@echo 'soak-lint    the static analysis of make lint, to its full depth'
@@ -239,6 +241,9 @@ $(BUILD)/tests/slow-shutdown.so: ocf-tester/slow-shutdown.c
 	$(Q)$(CC) -std=gnu11 -O2 $(WARN) -D_GNU_SOURCE -shared -fPIC -o $@ $< -ldl
 check-ocf: $(OCF_NEEDS)
 	ocf-tester/run $(abspath $(BUILD)) agents
+.PHONY: soak-ocf
+soak-ocf: $(OCF_NEEDS)
+	ocf-tester/run $(abspath $(BUILD)) soak
 check-ocf-images: $(OCF_NEEDS)
 	ocf-tester/run $(abspath $(BUILD)) images
 
@@ -370,6 +375,9 @@ check-lab-xfs: lab-tree guest
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --fs xfs failover both_off
 soak-cuts: lab-tree guest
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak failover modes async
+.PHONY: soak-promise
+soak-promise: lab-tree guest
+	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak promise
 # DRBD needs its kernel module: two machines of QEMU have it.
 soak-drbd: lab-tree guest $(BUILD)/vmtwin-config
 	@tests/drbd/run $(abspath $(BUILD))
@@ -466,7 +474,7 @@ check-docs: $(BUILD)/tests/state-machine
 CHECK_PARTS ?= docs,bench,config,import,unit,valgrind+san \
 	lab,lab-xfs,kernel,watchdog+plan,dp,mutants,mutants-config,fuzz,iso-plain+ctl,machines,ocf,ocf-images,lab-self,iso-device+@sim,model,lint
 # Less than these parts do when they are asked for by name: all must fit on a slow machine.
-CHECK_SIZES ?= SIM_SEEDS=8000 FUZZ_SECONDS=5 OPS=60000 MODEL_OPTIONS=--brief
+CHECK_SIZES ?= SIM_SEEDS=8000 FUZZ_SECONDS=5 OPS=60000 MODEL_OPTIONS=--brief VMTWIN_PLAN_SHORT=1
 .PHONY: deps demo check check-fuzz check-programs
 check-programs: all $(UNIT_TESTS) $(TOOLS) $(BUILD)/tests/sim $(BUILD)/tests/model $(BUILD)/watchdog-guest lab-tree lab-tools guest
 deps:

@@ -28,11 +28,10 @@ static const struct kind_row {
 	size_t list;	     /* of the facts, that has the other host's; 0: none has */
 } rows[HC_N_KINDS] = {
     [HC_N_NVRAM] = {.noun = "NVRAM",
-		    .why = "after a failover the firmware finds old variables (boot entries, "
-			   "Secure Boot's keys), or none",
+		    .why = "after a failover the firmware may find older variables (boot entries, "
+			   "Secure Boot's keys)",
 		    .todo = "with the VM off " COPY "<nvram>",
-		    .by_hand = "copy it to the other host, and again when they have changed",
-		    .data = true},
+		    .by_hand = "copy it to the other host, and again when they have changed"},
     [HC_N_TEMPLATE] = {.noun = "template of the NVRAM",
 		       .missing = "install the package that has it (Debian: ovmf)",
 		       .fetch = true},

@@ -86,8 +86,10 @@ static void say_not_mirrored(const struct hc_judge *j, const struct vt_unitconf 
 		help = copy_in(u, d, command);
 	}
 	hc_unready(j, VT_READY_NO, VT_READY_DATA, help,
-		   "disk %s of domain %s is not mirrored: %.300s is not in %.200s; %s", d->target,
-		   u->domain, d->source, u->directory, todo);
+		   "disk %s of domain %s is not mirrored: %.300s is not in %.200s; %s%s", d->target,
+		   u->domain, d->source, u->directory, todo,
+		   d->file ? ""
+			   : "; if both hosts reach this very device, add <shareable/> instead");
 }
 
 static void check_vdisk(const struct hc_judge *j, const struct vt_unitconf *u,

@@ -126,6 +126,8 @@ void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_
 		return;
 	hc_check_vdisks(j, number, d);
 	hc_check_needs(j, u, d);
+	if (d->refused[0])
+		hc_unready(j, VT_READY_NO, VT_READY_DATA, "", "%s", d->refused);
 	if (d->unfit[0])
 		hc_unready(j, VT_READY_NO, VT_READY_HOST, "",
 			   "domain %s can't start on %s: %s; install the same QEMU and firmware on "

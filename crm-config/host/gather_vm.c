@@ -8,7 +8,7 @@
 #include "base/trust.h"
 #include "base/xml.h"
 #include "crm-config/host/internal.h"
-#include "ra/vm_saved.h"
+#include "ra/vm_spare.h"
 
 /* Of a mirrored unit in the store itself, since the mounted directory may not be there now. */
 static void path_of(const struct vt_unitconf *u, const char *config, char path[HC_DEFINITION_MAX])
@@ -45,16 +45,43 @@ static char *read_file(const char *path, struct hc_domain *d)
 	return NULL;
 }
 
-/* The agent takes libvirt's own definition on the host that saved the file: it may be newer. */
-static bool was_saved_here(const char *text)
+/* Path is that of the unit's directory, or outside of it. */
+static bool is_lost(const struct vt_unitconf *u, const char *path)
+{
+	char at[VT_PATH_MAX + 8], file[2 * VT_PATH_MAX + 8];
+	bool inside = vt_path_inside(path, u->directory);
+	snprintf(at, sizeof at, "%s/data", u->store);
+	snprintf(file, sizeof file, "%s%s", inside ? at : "",
+		 path + (inside ? strlen(u->directory) : 0));
+	return vm_spare_is_lost(at, file);
+}
+
+/*
+ * What the agent has recorded with the definition, and would refuse the start for. True: this host
+ * saved the file. Then the agent takes libvirt's own definition, which may be newer.
+ */
+static bool take_record(const struct vt_unitconf *u, const char *text, struct hc_domain *d)
 {
 	struct vm_saved saved;
 	char host[VT_HOST_NAME_MAX + 1];
 	vm_saved_host(host);
 	vm_saved_parse(text, &saved);
-	bool here = saved.intact && strcmp(saved.host, host) == 0;
+	bool here = strcmp(saved.host, host) == 0, intact = saved.intact;
+	const struct vm_disk *outside = here ? NULL : vm_saved_outside(&saved);
+	if (outside)
+		snprintf(d->refused, sizeof d->refused,
+			 "disk %.31s of domain %.100s is not mirrored: its newest data, in %.200s, "
+			 "is only on %.64s",
+			 outside->target, u->domain, outside->outside, saved.host);
+	for (unsigned i = 0; !d->refused[0] && i < saved.states.count; i++)
+		if (is_lost(u, saved.states.path[i]))
+			snprintf(d->refused, sizeof d->refused,
+				 "the TPM or NVRAM of domain %.100s is gone: %.200s and its copy "
+				 "are missing; restore it, or give it up by `vmtwin force-start "
+				 "%s`",
+				 u->domain, saved.states.path[i], u->name);
 	vm_saved_free(&saved);
-	return here;
+	return here && intact;
 }
 
 static void look_at(struct hc_libvirt *l, const struct vt_unitconf *u, const char *xml, bool live,
@@ -78,7 +105,8 @@ void hc_look_at_domain(struct hc_libvirt *l, const struct vt_unitconf *u, const 
 	hc_libvirt_domain(l, u->domain, d, &persistent, &live);
 	char *file = read_file(path, d);
 	d->source = file ? HC_S_FILE : HC_S_NONE;
-	if (persistent && (!file || was_saved_here(file))) {
+	bool saved_here = file && take_record(u, file, d);
+	if (persistent && (!file || saved_here)) {
 		d->disks = d->needs = 0;
 		d->source = hc_domain_parse(d, persistent, &fail) == 0 ? HC_S_LIBVIRT : HC_S_NONE;
 	}

@@ -199,9 +199,10 @@ struct hc_domain {
 	bool spoilt;	   /* it is there, but it is no definition */
 	bool doubted;	   /* others than root can change the file that the VM is started from */
 	char machine[HC_MACHINE_MAX], cpu_mode[HC_TYPE_MAX];
-	bool running;	 /* on this host */
-	bool unanswered; /* libvirt could not tell whether it has all that is needed */
-	char unfit[400]; /* why QEMU here can't run that machine or CPU; "": it can */
+	bool running;	   /* on this host */
+	bool unanswered;   /* libvirt could not tell whether it has all that is needed */
+	char refused[500]; /* data is missing, by the record in the saved definition; "": none is */
+	char unfit[400];   /* why QEMU here can't run that machine or CPU; "": it can */
 	uint64_t memory_kib;
 	/* of the huge pages that the memory is in; 0: it is not; HC_PAGE_DEFAULT */
 	uint64_t page_kib;

@@ -395,6 +395,17 @@ advice_of_move() {
 	sed -i '/^prefer/d' "$units/vm1.conf"
 	says "${move[@]}" # the stand-in for crm_resource refuses it
 	advised ctl/move.c 'pcs resource clear %s'
+	cibadmin --create --scope constraints --xml-text '<rsc_colocation id="apart" rsc="vm1" with-rsc="power" score="-INFINITY"/>'
+	cibadmin --create --scope constraints --xml-text '<rsc_location id="there" rsc="power" node="h2" score="INFINITY"/>'
+	cibadmin --create --scope constraints --xml-text '<rsc_location id="not-here" rsc="power" node="h1" score="-INFINITY"/>'
+	says "${move[@]}"
+	advised ctl/vm_verdict.c 'pcs constraint config --full'
+	cluster promote start
+	printf '%s\n' unit0.peer.ready=yes unit0.peer.ready-manual=1 >>"$replay_dir/status"
+	facts
+	says "$vmtwin" explain vm1
+	advised ctl/outlook.c 'vmtwin force-primary %s' '[01]' # the other host is not lost yet
+	status_of PRIM SECOND
 	facts
 	says "$vmtwin" explain vm1
 	advised ctl/explain.c 'vmtwin move %s' 1 # refused as well

@@ -97,6 +97,32 @@ test_status_names() {
 	umount /etc
 }
 
+# What the hosts say of their readiness and of a stop, while the VM runs on host2.
+status_of_readiness() { # REPLY
+	local before
+	before=$(cat "$1")
+	with() { printf '%s\n' "$before" "$@" >"$reply"; }
+	local reply=$1
+	printf 'rc=0\ntext=it is so\n' >"${1%/*}/explain"
+	with unit0.ready=yes unit0.ready-takeover_s=12 unit0.peer.ready=yes
+	expect 0 "If host2 fails now, vm1 starts on host1 after about 12 s, and no acknowledged write is lost." "$vmtwin" explain vm1
+	expect 0 '"health": {"colour": "green", "host": null, "text": null, "command": null}' "$vmtwin" status --json
+	with unit0.ready=yes unit0.ready-manual=1 unit0.peer.mode=async
+	expect 0 "there (failover = manual), and its last writes may be lost" "$vmtwin" explain vm1
+	with unit0.ready=doubt "unit0.ready-text=memory is tight" unit0.peer.ready=yes
+	expect 1 "host1  SECOND   orange   uptodate      -         may not be ready: memory is tight" "$vmtwin" status
+	expect 0 "If host2 fails now, vm1 may not start on host1: memory is tight." "$vmtwin" explain vm1
+	with unit0.ready=no unit0.ready-cause=data unit0.ready-text=astray unit0.peer.ready=no unit0.peer.ready-cause=data \
+		"unit0.peer.ready-text=vda is outside" "unit0.peer.ready-command=bring it"
+	expect 1 "host2  PRIM     orange   uptodate      running   not ready: vda is outside; run \`bring it\` on host2" "$vmtwin" status
+	expect 1 '"health": {"colour": "orange", "host": "host2", "text": "vda is outside", "command": "bring it"}' "$vmtwin" status --json
+	expect 0 "vm1 can't run on host1 with all its data: vda is outside; run \`bring it\` on host2." "$vmtwin" explain vm1
+	expect 1 "could not be started on host1: not ready: vda is outside" "$vmtwin" move vm1
+	with unit0.peer.stop_s=830
+	expect 1 "stopping  the guest has 830 s left to shut down" "$vmtwin" status
+	with
+}
+
 # The VM's part, from what Pacemaker says.
 test_status_vm() {
 	local dir=$work/vm-replies json
@@ -124,6 +150,7 @@ test_status_vm() {
 	answer 'active="true"><node name="host2"/></resource>' ""
 	expect 0 "host2  PRIM     green    uptodate      running" "$vmtwin" status
 	expect 0 "host1  SECOND   green    uptodate      -" "$vmtwin" status
+	status_of_readiness "$dir/status"
 	answer 'active="false" target_role="Stopped"/>' ""
 	expect 1 "host2  PRIM     green    uptodate      off       VM: off: vm1 is disabled; run \`pcs resource enable vm1\`" "$vmtwin" status
 	local no_image

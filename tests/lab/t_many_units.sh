@@ -5,18 +5,36 @@
 readonly units=50 watched_s=60
 readonly call=$build/tests/ctl-call
 
-# Directory, unit, worker: as `vmtwin create` and the agent do it, without 50 resources in Pacemaker.
+# Directory, unit, worker: as `vmtwin create` and the agent do it, without 50 mirrors for Pacemaker to run.
 units_made() { # HOST
 	on "$1" bash -c 'for ((i = 1; i <= $1; i++)); do
 			dir=/srv/many/u$i
 			mkdir -p /srv/many
-			[ "$(hostname)" != host1 ] || { mkdir "$dir" && truncate -s 1G "$dir/disk.raw"; } || exit 1
+			[ "$(hostname)" != host1 ] || { mkdir "$dir" && truncate -s 1G "$dir/disk.raw" &&
+				sed "s|/var/lib/libvirt/images/vm1/vm1.qcow2|$dir/disk.raw|; s/qcow2/raw/; s/>vm1</>u$i</; s/>192</>32</" /run/world/guest/vm1.xml >"$dir/u$i.xml"; } || exit 1
 			vmtwin create "u$i" --directory "$dir" --port $((7800 + i)) --hosts host1,host2 --good-host host1 >/dev/null || exit 1
 		done' - $units
 }
 units_told() { # HOST REQUEST
 	on "$1" bash -c 'for ((i = 1; i <= $1; i++)); do "$2" -t 60000 cmd="$3" "unit=u$i" timeout_ms=50000 >/dev/null || exit 1; done' \
 		- $units "$call" "$2"
+}
+# Readiness has the whole configuration to look at, but the cluster leaves the mirrors alone and starts no VM.
+units_configured() {
+	local i pair='<nvpair id="%s-%s" name="%s" value="%s"/>' xml
+	set_of() { printf "<$1 id=\"$2-$1\">$pair</$1>" "$2" "$3" "$3" "$4"; } # KIND ID NAME VALUE
+	for ((i = 1; i <= units; i++)); do
+		xml+="<clone id='u$i-mirror-clone'>$(set_of meta_attributes "c$i" promotable true)<primitive id='u$i-mirror' class='ocf' provider='vmtwin'
+			type='mirror'>$(set_of instance_attributes "m$i" unit "u$i")$(set_of meta_attributes "m$i" is-managed false)</primitive></clone>
+			<primitive id='u$i' class='ocf' provider='vmtwin' type='vm'>$(set_of instance_attributes "v$i" unit "u$i")
+			$(set_of meta_attributes "v$i" target-role Stopped)</primitive>"
+	done
+	on host1 cibadmin --modify --allow-create --scope resources --xml-text "<resources>$xml</resources>" &&
+		on host1 timeout 300 crm_resource --wait
+}
+# Milliseconds that the judge of readiness has used, with the programs that it has run.
+judge_ms() { # HOST
+	echo $((($(on "$1" bash -c 'sed "s/.*) //" "/proc/$(pgrep -ox vmtwin-ready)/stat"' | cut -d" " -f12-15 | tr " " +)) * 1000 / $(getconf CLK_TCK)))
 }
 paired() { [ "$(quiet_on host1 vmtwin status | grep -c ' SECOND  *green')" = $((units + 1)) ]; }
 
@@ -33,9 +51,11 @@ taken() { # HOST
 		echo $ticks $kib'
 }
 measure() { # HOST
-	local before after kib percent
+	local before after kib percent judged
 	read -r before _ < <(taken "$1")
+	judged=$(judge_ms "$1")
 	sleep $watched_s
+	note "$1: readiness has used $(($(judge_ms "$1") - judged)) ms of a processor in $watched_s s"
 	read -r after kib < <(taken "$1")
 	percent=$(awk "BEGIN { printf \"%.2f\", ($after - $before) * 100 / $(getconf CLK_TCK) / $watched_s }")
 	note "$1: $units idle units take $percent % of a processor and $((kib / 1024)) MiB"
@@ -46,8 +66,10 @@ need "vm1 is ready" vm1_ready
 for host in host1 host2; do check "$host: $units units are made" units_made "$host" || exit; done
 for host in host1 host2; do check "$host: they start" units_told "$host" start || exit; done
 check "host1 is their primary" units_told host1 promote || exit
-check "all are mirrored" wait_for 120 paired || { quiet_on host1 vmtwin status | head; exit; }
+check "the cluster knows them" units_configured || exit
+check "all are mirrored and ready" wait_for 120 paired || { quiet_on host1 vmtwin status | head; exit; }
 measure host1
 measure host2
 for host in host1 host2; do check "$host: they stop" units_told "$host" stop; done
+check "the cluster forgets them" on host1 cibadmin --delete-all --force --xpath "//resources/*[starts-with(@id, 'u')]"
 check "PRIM and SECOND green" becomes_green

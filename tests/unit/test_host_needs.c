@@ -231,7 +231,7 @@ static void test_not_mirrored(void **state)
 		const char *name, *words;
 	} cases[] = {
 	    {HC_N_NVRAM, "/srv/vars",
-	     "NVRAM of domain vm1 is not mirrored: /srv/vars is not in " DIRECTORY},
+	     "NVRAM of domain vm1: /srv/vars is not in " DIRECTORY " and not mirrored"},
 	    {HC_N_KERNEL, "/boot/k", "kernel of domain vm1: /boot/k is not in"},
 	    {HC_N_INITRD, "/boot/i",
 	     "enter the new path in <initrd> (`virsh edit vm1` on the host that has the VM)"},

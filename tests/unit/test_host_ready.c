@@ -178,6 +178,9 @@ static void the_machine_and_the_definition(void **state)
 	expect(VT_READY_DOUBT, VT_READY_HOST, "does not list", "");
 	text(d->unfit, "no machine pc-q35-9.0");
 	expect(VT_READY_NO, VT_READY_HOST, "can't start on host1: no machine pc-q35-9.0", "");
+	text(d->refused, "only on host2");
+	expect(VT_READY_NO, VT_READY_DATA, "only on host2", "");
+	d->refused[0] = '\0';
 	text(d->trouble, "No such file");
 	expect(VT_READY_NO, VT_READY_HOST, "vm1.xml can't be read", "");
 }

@@ -103,6 +103,43 @@ static void test_there(void **state)
 	   "running", SV_GREEN, "", "");
 }
 
+/* As crm_mon shows an operation that is under way, or has just failed: the resource is active. */
+static void test_under_way(void **state)
+{
+	static const char *const cases[][2] = {{"role='Starting'", "starting"},
+					       {"role='Stopping'", "stopping"},
+					       {"role='Started' failed='true'", "stopping"}};
+	char xml[512];
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+		snprintf(xml, sizeof xml,
+			 "<r><summary/><resources><resource id='vm1' "
+			 "resource_agent='ocf:vmtwin:vm' %s managed='true' active='true'><node "
+			 "name='h'/></resource></resources>"
+			 "<failures><failure op_key='vm1_start_0' node='h' "
+			 "exitcode='1'/></failures></r>",
+			 cases[i][0]);
+		assert_int_equal(pm_parse(view, xml), 0);
+		vm_judge(view, "vm1", "vm1", &verdict);
+		assert_string_equal(verdict.word, cases[i][1]);
+	}
+}
+
+static void test_tied(void **state)
+{
+	(void)state;
+	judge(OFF(.devices = "<resource id='power' resource_agent='stonith:x'/><resource id='vip' "
+			     "managed='true' active='true'><node name='host2'/></resource>"));
+	pm_parse_ties(view,
+		      "<cib><configuration><constraints><rsc_colocation rsc='vm1' with-rsc='vip' "
+		      "score='INFINITY'/></constraints></configuration></cib>");
+	vm_judge(view, "vm1", "vm1", &verdict);
+	assert_non_null(
+	    strstr(verdict.cause.text,
+		   "together with vip, which is on host2, but its mirror is promoted on host1"));
+	assert_string_equal(verdict.cause.command, "vmtwin-config apply vm1");
+}
+
 static void test_paused(void **state)
 {
 	(void)state;
@@ -325,7 +362,8 @@ int main(void)
 	    cmocka_unit_test(test_history),	 cmocka_unit_test(test_mirror),
 	    cmocka_unit_test(test_nowhere_else), cmocka_unit_test(test_all_hosts),
 	    cmocka_unit_test(test_threshold),	 cmocka_unit_test(test_reason),
-	    cmocka_unit_test(test_unknown),
+	    cmocka_unit_test(test_unknown),	 cmocka_unit_test(test_under_way),
+	    cmocka_unit_test(test_tied),
 	};
 	int rc = cmocka_run_group_tests(tests, NULL, NULL);
 	return rc;
