@@ -79,7 +79,7 @@ check "refused: the VM was not started anew" starts_as
 # In a group behind a resource of the administrator's, which has to outlive the unit.
 if [ "$VT_SOAK" = yes ]; then
 	runs_since() { quiet_on "$1" stat -c %y /run/before.state; } # HOST
-	need "a resource" on host1 timeout 60 pcs resource create before ocf:pacemaker:Dummy state=/run/before.state --disabled
+	need "a resource" on host1 timeout 60 pcs resource create before ocf:pacemaker:Dummy state=/run/before.state meta resource-stickiness=1 --disabled
 	reads=$(founds)
 	need "a group" on host1 timeout 60 pcs resource group add svc before vm1
 	check "a group: check names what leaves the VM off" says 0 "before is disabled" on host1 vmtwin-config check --no-host
@@ -90,6 +90,7 @@ if [ "$VT_SOAK" = yes ]; then
 	check "a group: PRIM and SECOND green" becomes_green
 	since=$(runs_since "$(vm_host)")
 	check "a group: both run on one host" test -n "$since"
+	cib=$(cib_of)
 fi
 
 primary=$(vm_host)
