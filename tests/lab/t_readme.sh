@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
-# README's "Your first cluster", steps 3 to 6, typed as they stand there, on two hosts that know nothing of a unit and have no
-# fencing: to PRIM and SECOND green. Steps 1 and 2, packages and corosync, are what the lab is made of. Of the commands one thing is
-# put in the place of another: the lab's power switch for IPMI.
+# README's fencing and then docs/BY-HAND.md, typed as they stand there, on two hosts that know nothing of a unit and have no
+# fencing: to PRIM and SECOND green. Packages and corosync are what the lab is made of; README as a whole is typed in tests/machines.
+# Of the commands one thing is put in the place of another: the lab's power switch for IPMI.
 
-# steps: "HOST COMMAND" for each line of README that is typed; HOST is both or host1.
+# steps: "HOST COMMAND" for each line that is typed; HOST is both or host1.
 steps() {
 	awk '/^\*\*[0-9]\. / { step = substr($0, 3, 1); host = $0 ~ /\(both/ ? "both" : "host1" }
-		/^    / && step >= 3 && step <= 6 { sub(/^ +/, ""); if (sub(/ +# both.*/, "")) print "both", $0; else { sub(/ {3,}#.*/, ""); print host, $0 } }' "$repo/README.md" |
+		/^    / && (step == 3 || FILENAME ~ /BY-HAND/) { sub(/^ +/, ""); if (sub(/ +# both.*/, "")) print "both", $0; else { sub(/ {3,}#.*/, ""); print host, $0 } }' "$repo/README.md" "$repo/docs/BY-HAND.md" |
 		sed 's/fence_ipmilan ip=[^ ]* username=[^ ]* password=[^ ]* lanplus=1 pcmk_host_list=\(host.\)/fence_lab port=\1 pcmk_host_list=\1/'
 }
 type_step() { # HOST COMMAND
@@ -40,7 +40,7 @@ while read -r -u 4 where command; do
 	check "typed ($where): $command" type_step "$where" "$command" || exit
 	[[ $command != "virsh shutdown"* ]] || check "the VM shuts down" wait_for 60 is_off host1
 done 4< <(steps)
-check "all of the steps were found in README" test $count -ge 13
+check "all of the steps were found" test $count -ge 13
 check "the VM starts on host1 and reads back" read_back $((reads + 1)) "$start_limit_s"
 check "PRIM and SECOND green" becomes_green
 check "it runs on host1" vm_runs_on host1

@@ -41,8 +41,9 @@ while read -r -u 4 step where command; do
 		[[ $command != vmtwin-config* ]] || need "$scenario: host2 becomes green" becomes_green "$settle_limit_s"
 		type_step "$step" "$where" "$command" || exit 1
 	fi
-	# There is no AppArmor in a container.
-	[[ $command != apt-get* ]] || need "libvirt without it" host host2 'echo "security_driver = \"none\"" >>/etc/libvirt/qemu.conf && systemctl restart libvirtd'
+	[[ $command = apt-get* ]] || continue
+	need "libvirt works in a container" libvirt_in_container host2
+	need "the network that the VM uses" host host2 "virsh net-start default && virsh net-autostart default"
 done 4< <(readme_steps "$repo/docs/REPLACE-HOST.md" | own_words)
 check "$scenario: all lines of the page were found" test "$typed" = 12
 settled

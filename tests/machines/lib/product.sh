@@ -11,6 +11,8 @@ product_deb() { echo "$machines_base/product/$1"; } # RELEASE: the directory whe
 released_dir() { echo "$machines_base/released/$1"; } # RELEASE: what `make install` of the released commit gives
 # The first release: its users had no package.
 readonly released=4d5b3be
+# What Debian installs with libvirt by recommendation, and its network `default` can't start without.
+readonly default_network_packages="dnsmasq-base iptables"
 
 product_make() { # RELEASE
 	local to date
@@ -27,8 +29,8 @@ product_make() { # RELEASE
 		mv "$to"/deb/vmtwin_*.deb "$to/"
 		rm -rf "$to/deb"
 	fi
-	# shellcheck disable=SC2046 # words
-	tree_download "$1" "$to"/vmtwin_*.deb $(product_names "$1" Recommends)
+	# shellcheck disable=SC2046,SC2086 # words
+	tree_download "$1" "$to"/vmtwin_*.deb $(product_names "$1" Recommends) $default_network_packages virtinst
 }
 
 released_commit() { git -c "safe.directory=$repo" -C "$repo" rev-parse -q --verify "$released^{commit}" 2>/dev/null; }

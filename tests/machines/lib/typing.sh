@@ -8,14 +8,15 @@ readonly password=Twin-of-a-host
 readme_steps() { # [PAGE]
 	awk '/^\*\*[0-9]\. / { step = substr($0, 3, 1); host = $0 ~ /\(both/ ? "both" : $0 ~ /\(host2/ ? "host2" : "host1" }
 		/^## / { step = 0 }
-		/^    / && step && step <= 6 { sub(/^ +/, ""); if (sub(/ +# both.*/, "")) print step, "both", $0; else { sub(/ {3,}#.*/, ""); print step, host, $0 } }' "${1:-$repo/README.md}"
+		/^    / && step && step <= 6 { sub(/^ +/, ""); where = / # both/ ? "both" : / # host2$/ ? "host2" : host
+			sub(/   +#.*/, ""); sub(/ +# both.*/, ""); print step, where, $0 }' "${1:-$repo/README.md}"
 }
 hosts_of() { [ "$1" = both ] && echo host1 host2 || echo "$1"; }
 
 # What a user puts in the place of README's words: the own power switch for IPMI. Recommendations are off in a machine
-# (tree.sh), so the package's own are named.
+# (tree.sh), so the package's own are named, and those of libvirt that its default network needs.
 own_words() {
-	sed -e "s/ \.\/vmtwin_\*\.deb\$/& $(product_names "$VT_RELEASE" Recommends)/" -e 's/fence_ipmilan ip=[^ ]* username=[^ ]* password=[^ ]* lanplus=1 pcmk_host_list=\(host.\)/fence_lab port=\1 pcmk_host_list=\1/'
+	sed -e "s/ \.\/vmtwin_\*\.deb\$/& $(product_names "$VT_RELEASE" Recommends) $default_network_packages/" -e 's/fence_ipmilan ip=[^ ]* username=[^ ]* password=[^ ]* lanplus=1 pcmk_host_list=\(host.\)/fence_lab port=\1 pcmk_host_list=\1/'
 }
 
 # What a user answers when asked.
