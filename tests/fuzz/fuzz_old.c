@@ -42,7 +42,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	bool whole;
 	uint8_t *marked = malloc(size + 2 * OR_HEAD);
-	require(marked);
+	require(marked != NULL);
 	read_to_end(data, size, &whole);
 	or_encode_mark(marked, 0);
 	memcpy(marked + OR_HEAD, data, size);
