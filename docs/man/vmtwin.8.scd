@@ -122,22 +122,32 @@ and turns them back into ordinary VMs. Pacemaker starts and stops the VM, and de
 	*--watch*
 		Shows the state every 2 seconds, until Ctrl-C. With *--json* each one is a line.
 
+	Green on both hosts means that the VM would survive the loss of either one with all its data. A host that could not run the VM is
+	orange and "not ready": it lacks a bridge or a secret, a disk is outside of the unit, fencing does not work, or the cluster would
+	not start the VM there. The cause and the command that helps follow. READINESS.md in the documentation lists what is judged.
+
 	The column VM shows whether the VM runs. If the VM should run but does not, its host is red. The reason and the command that
-	helps follow.
+	helps follow. While the cluster stops the VM, the time that its guest has left is shown.
 
 *explain* _UNIT_
-	Shows whether this host's data may be used, why, which rule decides it, and since when. It also shows what would change this,
-	and what *force-primary* on this host would lose. The facts behind the answer follow. If the unit or its VM does not run, the
-	command also shows why the cluster does not start it (disabled, banned, no quorum, no fencing, a failed start), and the command
-	that helps.
+	First says, in one sentence for each host, what becomes of the VM if that host fails now, and after what time.
+
+	Then it shows whether this host's data may be used, why, which rule decides it, and since when. It also shows what would change
+	this, and what *force-primary* on this host would lose. The facts behind the answer follow. If the unit or its VM does not run, the
+	command also shows why the cluster does not start it (disabled, banned, no quorum, no fencing, a failed start, a resource that it
+	is tied to), and the command that helps.
 
 *log* _UNIT_
-	Prints what happened to the unit and its VM on this host: starts, stops, crashes and restarts, with their reasons. It prints the
-	last 50 lines, or the number given with *-n*. With *-f* it waits for new lines.
+	Prints what happened to the unit and its VM on this host: starts, stops, crashes and restarts, with their reasons, and each
+	change of either host's readiness. It prints the last 50 lines, or the number given with *-n*. With *-f* it waits for new lines.
 
 *move* _UNIT_ [_HOST_]
-	Shuts the VM down and starts it on _HOST_. Default: the other host. The command returns when the VM runs there. If that host's
-	copy is not up to date, the move is refused and nothing is changed.
+	Shuts the VM down and starts it on _HOST_. Default: the other host. The command returns when the VM runs there. Resources that
+	are in a group with the VM, or colocated with it, go along.
+
+	The move is refused, and nothing is changed, if that host's copy is not up to date, if that host lacks something that the VM needs,
+	if a disk is not mirrored, if the cluster would not start the VM there, or if another VM or process has a file of the unit open. If
+	the start fails all the same, the VM returns to its host, and the exit code is 1.
 
 	*pcs resource move* _UNIT_ is refused by pcs, which changes nothing then. It checks whether the VM would stay there, and cannot
 	know that the mirror's scores change with the move.
