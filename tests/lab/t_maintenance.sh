@@ -25,6 +25,11 @@ keeps() {
 	check "$what: the VM never stopped" test "$starts $primary" = "$(boots) $(vm_host)" || exit
 }
 
+is_maintained() {
+	explains "$primary" '^state: PRIM green' && explains "$secondary" '^state: SECOND green' &&
+		shows "$primary" "$secondary .* orange .*in maintenance mode" && shows "$secondary" "$primary  *PRIM  *green"
+}
+
 without_cluster() { # WHAT HOST...
 	local what=$1
 	shift
@@ -33,7 +38,7 @@ without_cluster() { # WHAT HOST...
 	keeps "$what" 45
 	[ "$what" != both ] || short_break
 	check "$what: cluster started" each start corosync pacemaker
-	check "$what: PRIM and SECOND green" becomes_green || exit
+	check "$what: mirrored, and not green only because of the maintenance" wait_for "$green_limit_s" is_maintained || tell_state || exit
 	check "$what: the VM never stopped" test "$starts $primary" = "$(boots) $(vm_host)" || exit
 }
 

@@ -92,6 +92,7 @@ paused() {
 	check "$what: ... and the VM goes on" goes_on 5 || exit
 	check "$what: ... which status says" wait_for 40 is_green_again "$secondary"
 }
+is_unprotected() { [ "$(told "$1")" = "running green 1" ]; }
 is_green_again() { [ "$(told "$1")" = "running green 0" ]; }
 unmanaged() {
 	begin "unmanaged, and shut down by virsh"
@@ -182,7 +183,7 @@ without_pacemaker() {
 	begin "Pacemaker stopped in maintenance"
 	check "$what: maintenance mode" maintenance true
 	check "$what" each stop pacemaker
-	check "$what: the VM runs" test "$(told "$primary")" = "running green 0"
+	check "$what: the VM runs, and is not protected" wait_for 75 is_unprotected "$primary"
 	check "$what: it ends" on "$primary" virsh -q destroy vm1
 	check "$what: the log has it soon" wait_for 40 logged "$since" "the cluster has not started it again"
 	expect "$primary" "off red 2" "Pacemaker does not answer on this host" "the cluster has not started it again"

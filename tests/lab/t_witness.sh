@@ -37,7 +37,8 @@ check "witness gone: told on $primary" wait_for 10 fact "$primary" not-reached
 check "witness gone: told in words" says 0 "witness of this host: not reached for [0-9]+ s" on "$primary" vmtwin status
 sleep $((lease_ms / 1000 + 5))
 check "witness gone: the VM goes on" goes_on 20
-check "witness gone: PRIM and SECOND stay" is_green
+check "witness gone: PRIM and SECOND stay" explains "$second" '^state: SECOND green'
+check "witness gone: but they are not ready" wait_for 75 shows "$primary" "PRIM  *orange .*its witness is not reached"
 lab mend "$lab_name" all
 check "witness back" wait_for 10 fact "$primary" reached
 
