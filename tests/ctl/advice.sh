@@ -26,7 +26,9 @@ resource() { # RESOURCE OPERATION: its last one went well, or found it stopped; 
 }
 node() { # ID NAME: what runs there is on standard input
 	cat <<-END
-		<node_state id="$1" uname="$2" in_ccm="true" crmd="online" join="member" expected="member"><lrm id="$1"><lrm_resources>$(cat)
+		<node_state id="$1" uname="$2" in_ccm="true" crmd="online" join="member" expected="member"><transient_attributes id="$1">
+		<instance_attributes id="status-$1"><nvpair id="score-$1" name="master-vm1-mirror" value="$((1400 - 400 * $1))"/></instance_attributes>
+		</transient_attributes><lrm id="$1"><lrm_resources>$(cat)
 		</lrm_resources></lrm></node_state>
 	END
 }
