@@ -17,6 +17,7 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin verify* _UNIT_ --list | --delete _NAME_ [--yes]++
 *vmtwin seed* _UNIT_ _DIRECTORY_ [--move]++
 *vmtwin force-primary* _UNIT_ [--yes]++
+*vmtwin force-start* _UNIT_ [--yes]++
 *vmtwin discard-fork* _UNIT_ [--yes] [--even-so]++
 *vmtwin discard-fork* _UNIT_ --list [--brief | --ranges]++
 *vmtwin discard-fork* _UNIT_ --export _BRANCH_/_PATH_ --output _FILE_++
@@ -168,19 +169,31 @@ and turns them back into ordinary VMs. Pacemaker starts and stops the VM, and de
 
 	The VM's reads and writes come first: while there are any, the comparison pauses most of the time. Progress is shown on a
 	terminal. To stop it, press Ctrl-C. If the other host or the link fails meanwhile, only the comparison ends, with exit code 1.
-	The unit is not affected.
+
+	Each difference is repaired from this host's copy, because that is what the VM reads. If you suspect this host's disk, move the VM
+	first. From the first finding until the repair is durable, the other host is not green and cannot take over, also after a restart.
+	If this host is lost meanwhile, *force-primary* uses the other copy as it is.
+
+	Content, and ranges that the other host cannot read, are written again at once. The replaced bytes are kept first, on this host in
+	_STORE_/replaced/_DATE_-_TIME_: one file for each range, and _list_ says where it was.
+
+	Names and attributes are repaired by a resynchronisation of everything, which begins when the comparison ends or is stopped. What
+	that would delete or overwrite is moved to _STORE_/replaced/_DATE_-_TIME_ on the other host first: a name that only that host has,
+	another file under a name, and a file of another size. So is a file with differing content after 1000 differences, or if this host
+	cannot keep the bytes. Such a file is copied anew and needs its space again. If it cannot be moved, no resynchronisation begins:
+	correct the error and run the command again. Differences that a stopped comparison had not reached are replaced and not kept.
+
+	What this host cannot read is reported only. If the other host runs an earlier release, its state changes only with the
+	resynchronisation, and none begins if something would have to be moved.
 
 	*--repair*
-		Replaces differing content of the other copy by this host's, because that is what the VM reads. Ranges that the other host
-		cannot read are written again. The replaced bytes are kept first, on this host in _STORE_/replaced/_DATE_-_TIME_: one file
-		for each range, and _list_ says where it was. Names and attributes are reported only. After 1000 differences the others
-		are counted, and not repaired.
+		Needed only while this host's worker is of an earlier release, which repairs only with it.
 
 	*--json*
 		For programs.
 
 	*--list*
-		Shows the replaced bytes that are kept on this host.
+		Shows the replaced bytes and files that are kept on this host.
 
 	*--delete* _NAME_
 		Permanently deletes the replaced bytes of one repair. *--list* shows the names. The command asks for the unit's name,
@@ -228,6 +241,15 @@ and turns them back into ordinary VMs. Pacemaker starts and stops the VM, and de
 
 	The command is refused in these cases: the two hosts are connected; the other host has the VM; the other host runs the unit, so
 	that the copies can be compared; this host may run the VM already.
+
+*force-start* _UNIT_
+	Lets the VM start although the other host alone has the newest data of a disk, or although the state of its TPM or its NVRAM is
+	lost. Run it on the host that is PRIM or ALONE. It lists what is missing, and asks you to type the unit's name. Without a terminal
+	it is refused unless *--yes* is given. It is also refused if nothing is missing, or if the unit has no image of any disk.
+
+	Each such disk gets the newest image that the unit has of it. A disk of which the unit has no image is taken out of the definition.
+	The definition from before is kept as _DOMAIN_.xml.before-force-_TIME_, and Pacemaker is told to try again. No file is deleted. But
+	once the VM has written to an image, an overlay of that image on the other host no longer fits it.
 
 *discard-fork* _UNIT_
 	Gives up this host's branch after both hosts wrote without each other. The whole store is kept as _STORE_.fork-_DATE_-_TIME_
@@ -405,6 +427,7 @@ needed only if the fencing of the other host has not succeeded: *pcs status* the
 
 If this host was being resynchronised when the other one was lost, *vmtwin status* shows whether it has kept an older copy, and how old
 that is. *force-primary* returns to it. Without an older copy, the VM will probably not start from this host's data.
+If the older copy is damaged or cannot be read, *force-primary* fails and says what to do. Damage changes no file.
 
 To put a new machine in the place of the lost host, follow REPLACE-HOST.md in /usr/share/doc/vmtwin.
 

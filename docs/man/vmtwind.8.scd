@@ -17,6 +17,13 @@ resynchronised, its attribute vmtwin.resync-_UNIT_ has the progress: "40%, ETA 1
 change makes Pacemaker schedule anew, so it is renewed only at each 10 % or after 5 minutes; *vmtwin status* is up to the second.
 While the other host is a second or more behind (mode async), vmtwin.lag-_UNIT_ says how far: 1s, 2s, 4s and so on.
 
+Its helper *vmtwin-ready* judges all the time whether this host could run each unit's VM. If not, the host is orange, in *vmtwin status*
+and in the node attribute. That changes no score.
+
+Pacemaker does nothing else while one of its actions is under way. If a host is lost during that time, vmtwind requests the fencing that
+Pacemaker would request. If a VM is down because its host was lost or because it failed, vmtwind tells the agents on this host to stop
+waiting: a guest that has had 15 s to shut down is ended by force, and a start no longer waits for *start_delay*. *vmtwin log* says so.
+
 systemd starts it (vmtwind.service). It waits for corosync as long as necessary. It does not start any VM by itself. If it ends, the
 workers continue to serve their VMs, and connect to the next *vmtwind*. So you can restart or upgrade it while VMs run.
 

@@ -334,6 +334,21 @@ advice_of_force() {
 	says "${force[@]}"
 	advised ctl/force.c 'vmtwin explain %s'
 	printf 'rc=0\n' >"$replay_dir/force"
+	advice_of_force_start
+}
+
+# ocf-tester runs the command itself, with a VM.
+advice_of_force_start() {
+	local form
+	for form in 'vmtwin status %s' 'vmtwin log %s' 'pcs resource cleanup %s'; do
+		cluster promote failed
+		says_source ctl/force_start.c "$form"
+		advised ctl/force_start.c "$form" "$any_state"
+	done
+	says_source ctl/force_start.c 'vmtwin log %s -f'
+	said=${said/ -f/} # it would not end
+	advised ctl/force_start.c 'vmtwin log %s' "$any_state"
+	printf '%s\t%s\n' ctl/force_start.c 'vmtwin log %s -f' >>"$work/advised"
 }
 
 make_fork() {

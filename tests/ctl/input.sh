@@ -9,7 +9,7 @@ test_usage() {
 	expect 64 "see vmtwin --help" "$vmtwin"
 	expect 0 "Usage: vmtwin COMMAND" "$vmtwin" --help
 	expect 0 "vmtwin 0" "$vmtwin" --version
-	for c in create status explain log force-primary discard-fork support destroy; do
+	for c in create status explain log force-primary force-start discard-fork support destroy; do
 		expect 0 "Usage: vmtwin $c" "$vmtwin" $c --help
 		expect 64 "unknown option '--frobnicate'" "$vmtwin" $c --frobnicate
 	done
