@@ -41,6 +41,7 @@ static void *call(void *arg)
 	/* that one: it is off */
 	bool refused = rc != 0 && virGetLastErrorCode() != VIR_ERR_OPERATION_INVALID;
 	snprintf(r->refusal, sizeof r->refusal, "%s", refused ? virGetLastErrorMessage() : "");
+	virDomainFree(r->dom);
 	r->under_way = false;
 	return NULL;
 }
@@ -50,11 +51,13 @@ static void begin(struct request *r, virDomainPtr dom)
 	pthread_t thread;
 	r->dom = dom;
 	r->under_way = true;
+	virDomainRef(dom); /* the thread may outlast the stop */
 	int rc = pthread_create(&thread, NULL, call, r);
 	if (rc == 0) {
 		pthread_detach(thread); /* ends with the process at the latest */
 		return;
 	}
+	virDomainFree(dom);
 	snprintf(r->refusal, sizeof r->refusal, "can't start a thread: %s", strerror(rc));
 	r->under_way = false;
 }
@@ -93,6 +96,7 @@ static void *resume(void *arg)
 	struct waking *w = arg;
 	int rc = w->asleep ? virDomainPMWakeup(w->dom, 0) : virDomainResume(w->dom);
 	snprintf(w->refusal, sizeof w->refusal, "%s", rc != 0 ? virGetLastErrorMessage() : "");
+	virDomainFree(w->dom);
 	w->under_way = false;
 	return NULL;
 }
@@ -133,7 +137,9 @@ enum vm_seen vm_wake(struct vm *vm, virDomainPtr dom, int limit_ms, const char *
 		return vm_state(dom, what, fail);
 	*w = (struct waking){.dom = dom, .asleep = vm_is_asleep(dom), .under_way = true};
 	guard_doing(vm->note, "resuming domain %s", vm->domain);
+	virDomainRef(dom);
 	if (pthread_create(&thread, NULL, resume, w) != 0) {
+		virDomainFree(dom);
 		free(w);
 		return vm_state(dom, what, fail);
 	}
