@@ -188,7 +188,7 @@ struct ma_unit {
 	bool fresh;	  /* we have started its worker, and it has had no score since */
 	uint64_t held_ns; /* since when its first score waits; 0: it does not */
 	qb_loop_timer_handle order_timer;
-	uint64_t orphaned_ns; /* when its peer was fenced while it was not primary here; 0: never */
+	uint64_t orphaned_ns; /* when its peer was lost while it was not primary here; 0: never */
 	uint64_t waits_ns;    /* since when its VM is seen to wait for Pacemaker; 0: it does not */
 };
 
@@ -299,6 +299,7 @@ struct ma_absence {	   /* of a node */
 	uint64_t since_ns; /* no member while this host has quorum; 0: not so */
 	uint64_t next_ns;  /* not looked at before */
 	uint64_t record;   /* of its last fencing */
+	bool unclean;	   /* the scheduler would fence it */
 	bool settled;	   /* it was fenced, or Pacemaker has had its turn */
 	bool told;
 };

@@ -138,6 +138,7 @@ static void judge_absence(struct ma_master *m, unsigned place, const char *graph
 	    a->since_ns > m->stall.begun_ns)
 		return; /* the answer is about another state */
 	if (vt_next_fences(graph, m->nodes.node[place].id, &f)) {
+		a->unclean = true;
 		a->next_ns = a->since_ns + f.delay_s * 1000ull * VT_NS_PER_MS;
 		if (vt_boottime_ns() >= a->next_ns)
 			ask_fencing(m, a, &f);
@@ -340,23 +341,32 @@ static void look_soon(struct ma_master *m)
 		look_in(m, FIRST_MS);
 }
 
+/* The VMs that this host does not have may have gone down with that node. */
+static void note_orphans(struct ma_master *m, const char *node)
+{
+	for (struct ma_unit *unit = m->units; unit; unit = unit->next) {
+		const char *role = unit->has_status ? vt_kv_get(&unit->status.kv, "role") : NULL;
+		bool primary = role && strcmp(role, "primary") == 0;
+		if (strcmp(unit->peer_name, node) == 0)
+			unit->orphaned_ns = primary ? 0 : vt_boottime_ns();
+	}
+	m->stall.waits_next_ns = 0;
+}
+
 void ma_stall_quorum(struct ma_master *m)
 {
 	for (unsigned i = 0; i < m->nodes.count; i++) {
 		struct ma_absence *a = &m->stall.absence[i];
+		bool member = ma_is_member(m, m->nodes.node[i].id);
+		if (member && a->unclean && !a->settled) /* it is back before it was fenced */
+			note_orphans(m, m->nodes.node[i].name);
 		/* Without quorum nobody is fenced: the absence counts from its return. */
-		if (ma_is_member(m, m->nodes.node[i].id) || !m->quorate)
+		if (member || !m->quorate)
 			*a = (struct ma_absence){.record = a->record};
 		else if (!a->since_ns)
 			a->since_ns = vt_boottime_ns();
 	}
 	look_soon(m);
-}
-
-static bool is_primary(const struct ma_unit *unit)
-{
-	const char *role = unit->has_status ? vt_kv_get(&unit->status.kv, "role") : NULL;
-	return role && strcmp(role, "primary") == 0;
 }
 
 void ma_stall_fenced(struct ma_master *m)
@@ -369,10 +379,7 @@ void ma_stall_fenced(struct ma_master *m)
 			continue;
 		a->record = fenced->record;
 		a->settled = a->since_ns != 0;
-		for (struct ma_unit *unit = m->units; unit; unit = unit->next)
-			if (strcmp(unit->peer_name, name) == 0)
-				unit->orphaned_ns = is_primary(unit) ? 0 : vt_boottime_ns();
-		m->stall.waits_next_ns = 0;
+		note_orphans(m, name);
 		look_soon(m);
 	}
 }
