@@ -108,14 +108,14 @@ if [ "$VT_SOAK" = yes ]; then
 	need "a host that is back within the delay: app runs on $dc, vm1 on $lost" arrange "$dc" "$lost"
 	on "$dc" sh -c 'pcs resource meta vm1 priority=100 && pcs property set priority-fencing-delay=300s' && settled "$dc"
 	need "app is being stopped" stop_app "$dc"
-	reads=$(founds) since=$(now_ms) before=$(shots)
+	reads=$(founds) since=$(now_ms)
 	need "$lost loses power" lab power-cut "$lab_name" "$lost"
 	need "$dc notices" wait_for "$usual_s" has_said "$dc" "$since" "left the cluster membership"
 	check "$lost has the priority: no fencing is asked for yet" not wait_for 10 has_said "$dc" "$since" "asks for the fencing"
 	lab boot "$lab_name" "$lost"
 	need "vm1 is started again" read_back $((reads + 1)) $((2 * usual_s + boot_limit_s))
 	recovers "$lost"
-	check "$lost was not fenced for its absence" test "$before" = "$(shots)"
+	check "no fencing was asked for its absence once it was back" not has_said "$dc" "$since" "asks for the fencing"
 	on "$dc" sh -c 'pcs resource meta vm1 priority=10 && pcs property set priority-fencing-delay=2s'
 
 	takeover "the controller's host is lost" "$(other "$(controller)")"
