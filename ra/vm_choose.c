@@ -103,14 +103,6 @@ static bool same_uuid(const char *a, const char *b)
 	return same;
 }
 
-/* It is this VM, and names no image that the unit lacks, as it may after a return to an older copy.
- */
-static bool can_run(const struct vm *vm, const char *xml, const char *text)
-{
-	int images = vm_disks_in_unit(xml, vm->directory, vm->directory);
-	return images > 0 || (images == 0 && vm->directory[0] && same_uuid(xml, text));
-}
-
 enum choice {
 	THE_FILE,
 	THE_FILE_INSTEAD, /* of a change in libvirt */
@@ -135,9 +127,14 @@ static enum choice choose(const struct vm *vm, const struct vm_saved *saved, con
 	    here ? saved->sum : saved->former_sum; /* in libvirt, when the VM was here */
 	if (!xml || strcmp(xml, text) == 0 || (was_here && vm_saved_sum(xml) == left))
 		return THE_FILE;
+	/* -1 also after a return to an older copy of the unit */
+	int images = vm_disks_in_unit(xml, vm->directory, vm->directory);
+	if (!vm->directory[0] || (images <= 0 && !same_uuid(xml, text)))
+		return THE_FILE; /* nothing is saved for this VM, or that is another one of its name
+				  */
 	bool since_stop = saved->off && vm_time_before(time_of(vm->config), time_of_libvirts(vm));
 	bool meant = since_stop || vm_saved_is_older(saved, text, host, xml);
-	if (meant && was_here && left == saved->sum && can_run(vm, xml, text))
+	if (meant && was_here && left == saved->sum && images >= 0)
 		return LIBVIRTS_OWN;
 	if (since_stop)
 		return UNCLEAR;

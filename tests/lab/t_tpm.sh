@@ -34,6 +34,15 @@ check "restart" restart
 comes_back "restart" "$host"
 check "its state is the same on both hosts" states_equal
 
+if [ "$VT_SOAK" = yes ]; then
+	reads=$(founds)
+	check "destroy and undefine" virsh_on "$host" 'destroy vm1; undefine vm1 --snapshots-metadata'
+	comes_back "undefine" "$host"
+	check "the log says that the state was restored" says 0 "$state was missing" on "$host" vmtwin log vm1
+	check "the failure is cleaned up" on "$host" timeout 60 pcs resource cleanup vm1
+	check "PRIM and SECOND green" becomes_green || exit
+fi
+
 reads=$(founds)
 check "move to $to" on "$host" timeout 120 vmtwin move vm1 "$to"
 comes_back "move" "$to"
