@@ -17,7 +17,7 @@
 #define CF_LEVELS_MAX 32
 #define CF_LEVEL_DEVICES_MAX 8
 #define CF_LOCATIONS_MAX 512
-#define CF_RESOURCES_MAX 128
+#define CF_RESOURCES_MAX 256 /* a mirror and a VM for each unit that vmtwind runs */
 #define CF_AWAY_MAX 32
 #define CF_SNAGS_MAX 256
 #define CF_SCORE_INFINITY 1000000

@@ -29,7 +29,7 @@ struct work {
 	char conf[CONF_MAX];
 };
 
-/* ---- the definition that a resource names ---------------------------------------------------- */
+/* ---- the VMs' resources ---------------------------------------------------------------------- */
 
 static const char *parameter(const xmlNode *primitive, const char *name)
 {
@@ -53,16 +53,22 @@ static void take_configs(const xmlNode *parent, struct rd_site *site)
 			  strcmp(vt_xml_attr(n, "type"), "vm") == 0;
 		for (unsigned i = 0; vm && i < site->units; i++)
 			if (strcmp(parameter(n, "unit"), site->unit[i].name) == 0)
-				vt_xml_copy(site->config[i], VT_PATH_MAX, parameter(n, "config"));
+				vt_xml_copy(site->resource[i].config, VT_PATH_MAX,
+					    parameter(n, "config"));
 	}
 }
 
-static void find_configs(const char *cib, struct rd_site *site)
+static void find_resources(const struct work *w, struct rd_site *site)
 {
-	xmlDoc *doc = vt_xml_read(cib);
+	xmlDoc *doc = vt_xml_read(w->cib_text);
 	const xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL;
 	take_configs(vt_xml_child(vt_xml_child(root, "configuration"), "resources"), site);
 	xmlFreeDoc(doc);
+	for (unsigned i = 0; i < site->units; i++) {
+		const struct pm_resource *vm =
+		    vm_find(w->now, site->unit[i].name, site->unit[i].domain);
+		site->resource[i].disabled = vm && vm->disabled;
+	}
 }
 
 /* ---- the cluster ----------------------------------------------------------------------------- */
@@ -156,7 +162,7 @@ bool rd_judge_cluster(struct rd_site *site, struct vt_ready *out, struct vt_fail
 	if (!w)
 		return false;
 	if (rc == 0)
-		find_configs(w->cib_text, site);
+		find_resources(w, site);
 	for (unsigned i = 0; rc == 0 && i < site->units; i++)
 		if (out[i].state == VT_READY_UNTOLD)
 			judge_pair(site, w, i, out);

@@ -24,8 +24,9 @@ static void judge(const struct rd_site *site, struct work *w, struct hc_libvirt 
 	memcpy(w->host.own.host, site->self, sizeof site->self);
 	hc_look_at_memory(&w->host.vms.memory);
 	for (unsigned i = 0; i < site->units; i++) {
-		hc_look_at_domain(libvirt, &site->unit[i], site->config[i], &w->domain[i]);
-		hc_memory_add(&w->host.vms.memory, &w->domain[i]);
+		hc_look_at_domain(libvirt, &site->unit[i], site->resource[i].config, &w->domain[i]);
+		if (!site->resource[i].disabled)
+			hc_memory_add(&w->host.vms.memory, &w->domain[i]);
 	}
 	for (unsigned i = 0; i < site->units; i++) {
 		const struct hc_judge j = {.f = &facts,
@@ -48,7 +49,7 @@ bool rd_judge_host(struct rd_site *site, struct vt_ready *out, struct vt_fail *f
 	/* What a connection that broke meanwhile has said is worth nothing. */
 	bool done = libvirt && !trouble[0] && hc_libvirt_lives(libvirt);
 	if (!done)
-		vt_fail(fail, -EIO, "libvirt on %s does not answer: %s", site->self,
+		vt_fail(fail, -EHOSTDOWN, "libvirt on %s does not answer: %s", site->self,
 			trouble[0] ? trouble : "it has ended");
 	if (libvirt)
 		hc_libvirt_close(libvirt);

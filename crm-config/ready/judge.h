@@ -23,12 +23,15 @@ struct rd_site {
 	const char *host_conf;
 	unsigned units;
 	struct vt_unitconf unit[RD_UNITS_MAX];
-	/* the file that the VM's resource names; "": the default. From the cluster, for the host.
-	 */
-	char config[RD_UNITS_MAX][VT_PATH_MAX];
+	/* What the cluster's part finds out about each VM's resource, for the host's part. */
+	struct rd_resource {
+		char config[VT_PATH_MAX]; /* the definition that it names; "": the default */
+		bool disabled;		  /* it will not come, and needs no memory */
+	} resource[RD_UNITS_MAX];
 };
 
-/* Each part fills a verdict for each unit. False: it could not find out, and fail says why. */
+/* Each part fills a verdict for each unit. False: it could not find out, and fail says why;
+ * -EHOSTDOWN: libvirt or Pacemaker does not answer. */
 bool rd_judge_host(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail);
 bool rd_judge_cluster(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail);
 

@@ -43,7 +43,7 @@
 #define REST_FACTOR 5
 #define REST_MAX_MS 5000
 
-enum { CLUSTER, HOST, PARTS }; /* in this order: the host needs rd_site.config */
+enum { CLUSTER, HOST, PARTS }; /* in this order: the host needs rd_site.resource */
 
 struct answer {
 	bool done;
@@ -69,6 +69,21 @@ struct judge {
 	struct rd_site *site;
 	struct part part[PARTS];
 };
+
+/* users NULL: that was not asked. */
+static void send_verdict(const struct judge *j, const char *unit, const struct vt_ready *verdict,
+			 const char *users)
+{
+	struct vt_kv kv;
+	vt_kv_init(&kv);
+	vt_kv_add(&kv, "round", "%ld", j->round);
+	vt_kv_add(&kv, "unit", "%s", unit);
+	if (users)
+		vt_kv_add(&kv, "users", "%s", users);
+	vt_ready_put(verdict, &kv);
+	if (send(j->fd, kv.bytes, kv.len, MSG_NOSIGNAL) < 0)
+		exit(0);
+}
 
 /* ---- what has changed ------------------------------------------------------------------------ */
 
@@ -105,7 +120,7 @@ static uint64_t sign_host(const struct rd_site *site)
 		char data[VT_PATH_MAX + 8];
 		snprintf(data, sizeof data, "%s/data/", site->unit[i].store);
 		sum = sign_file(sign_file(sum, data, "", ""), data, site->unit[i].domain, ".xml");
-		sum = XXH3_64bits_withSeed(site->config[i], strlen(site->config[i]), sum);
+		sum = XXH3_64bits_withSeed(&site->resource[i], sizeof site->resource[i], sum);
 	}
 	struct if_nameindex *links = if_nameindex();
 	for (const struct if_nameindex *l = links; l && l->if_name; l++)
@@ -129,6 +144,16 @@ static const struct vt_unitconf *find_unit(const struct rd_site *site, const cha
 	return NULL;
 }
 
+/* Its mirror runs on, but the VM's agent would not know what to start. */
+static void tell_gone(const struct judge *j, const char *unit)
+{
+	struct vt_ready gone = {.state = VT_READY_UNTOLD};
+	vt_ready_note(&gone, VT_READY_NO, VT_READY_HOST, "",
+		      "%s/%s.conf is missing on %s; copy it from the other host", j->unit_dir, unit,
+		      j->site->self);
+	send_verdict(j, unit, &gone, NULL);
+}
+
 /* A unit runs on while its file has a typing error: then the last good one counts. */
 static void read_units(struct judge *j, char **names, int count)
 {
@@ -144,9 +169,12 @@ static void read_units(struct judge *j, char **names, int count)
 		bool read = vt_unitconf_load(u, j->unit_dir, names[i], NULL) == 0;
 		if (!read && before)
 			*u = *before;
-		site->config[site->units][0] = '\0';
+		site->resource[site->units] = (struct rd_resource){.disabled = false};
 		site->units += (read || before) && !u->drbd;
 	}
+	for (unsigned i = 0; i < old->units; i++)
+		if (!find_unit(site, old->unit[i].name))
+			tell_gone(j, old->unit[i].name);
 	free(old);
 	for (struct part *p = j->part; p < j->part + PARTS; p++)
 		p->verdict[0].state = VT_READY_UNTOLD; /* they are of other units now */
@@ -174,7 +202,7 @@ static void follow_units(struct judge *j)
 /* One that hangs in the kernel is not waited for, and keeps its own copy of the answer. */
 static void ask_child(const struct judge *j, const struct part *p, struct answer *a)
 {
-	vt_fail(&a->fail, -ETIMEDOUT, "%s on %s does not answer in time", p->who, j->site->self);
+	vt_fail(&a->fail, -EHOSTDOWN, "%s on %s does not answer in time", p->who, j->site->self);
 	pid_t pid = fork();
 	if (pid == 0) {
 		prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -195,6 +223,7 @@ static void ask_child(const struct judge *j, const struct part *p, struct answer
 static bool take_answer(struct part *p, unsigned units, const struct answer *a)
 {
 	uint64_t now = vt_boottime_ns();
+	const char *command = a->fail.code == -EHOSTDOWN ? p->command : "vmtwin-config check";
 	bool well = a->done;
 	p->failing_ns = a->done ? 0 : p->failing_ns ? p->failing_ns : now;
 	if (!a->done && p->verdict[0].state != VT_READY_UNTOLD &&
@@ -204,7 +233,7 @@ static bool take_answer(struct part *p, unsigned units, const struct answer *a)
 		p->verdict[i] =
 		    a->done ? a->verdict[i] : (struct vt_ready){.state = VT_READY_UNTOLD};
 		vt_ready_note(&p->verdict[i], a->done ? VT_READY_YES : VT_READY_DOUBT, p->cause,
-			      a->done ? "" : p->command, "%s", a->done ? "" : a->fail.text);
+			      a->done ? "" : command, "%s", a->done ? "" : a->fail.text);
 		well = well && p->verdict[i].state == VT_READY_YES;
 	}
 	return well;
@@ -235,19 +264,10 @@ static void tell(const struct judge *j, unsigned unit)
 	const struct vt_unitconf *u = &j->site->unit[unit];
 	struct vt_ready all = j->part[HOST].verdict[unit];
 	struct vt_fail users = {.code = 0};
-	struct vt_kv kv;
 	vt_ready_merge(&all, &j->part[CLUSTER].verdict[unit]);
-	vt_kv_init(&kv);
-	vt_kv_add(&kv, "round", "%ld", j->round);
-	vt_kv_add(&kv, "unit", "%s", u->name);
-	if (j->users)
-		vt_kv_add(&kv, "users", "%s",
-			  ct_in_use_by_others(u->directory, u->domain, &users) == -EBUSY
-			      ? users.text
-			      : "");
-	vt_ready_put(&all, &kv);
-	if (send(j->fd, kv.bytes, kv.len, MSG_NOSIGNAL) < 0)
-		exit(0);
+	if (j->users && ct_in_use_by_others(u->directory, u->domain, &users) != -EBUSY)
+		users.text[0] = '\0';
+	send_verdict(j, u->name, &all, j->users ? users.text : NULL);
 }
 
 /* ---- vmtwind --------------------------------------------------------------------------------- */

@@ -262,6 +262,15 @@ advice_of_cluster() {
 	crm_attribute --type crm_config --name priority-fencing-delay --update 2s
 	cibadmin --delete --xpath "//primitive[@id='vm1']"
 	because "has no resource vm1" 'vmtwin-config apply'
+	cluster promote monitor
+	cibadmin --create --scope resources --xml-text '<primitive id="vip" class="ocf" provider="vmtwin" type="vip"/>'
+	cibadmin --create --scope constraints --xml-text '<rsc_colocation id="with-vip" rsc="vm1" with-rsc="vip" score="INFINITY"/>'
+	cibadmin --create --xpath "//lrm[@id='2']/lrm_resources" --xml-text "$(resource vip start)"
+	says "${explain[@]}"
+	holds "explain names the address: $said" grep -q "together with vip, which is on h2" <<<"$said"
+	advised ctl/vm_verdict.c 'vmtwin-config apply'
+	cluster promote monitor
+	crm_attribute --type crm_config --name priority-fencing-delay --update 2s
 	sed -i 's|<rsc_order .*/>||; s|<rsc_colocation .*/>||' "$CIB_file"
 	cibadmin --delete --xpath "//clone"
 	printf 'rc=-2\ntext=unit vm1 is not started on this host\n' >"$replay_dir/explain"

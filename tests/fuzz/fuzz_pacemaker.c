@@ -9,7 +9,7 @@
 static void check_view(const struct pm_view *v)
 {
 	require(v->nodes <= PM_NODES_MAX && v->resources <= PM_RESOURCES_MAX &&
-		v->failures <= PM_FAILURES_MAX && v->bans <= PM_BANS_MAX);
+		v->failures <= PM_FAILURES_MAX && v->bans <= PM_BANS_MAX && v->ties <= PM_TIES_MAX);
 	for (unsigned i = 0; i < v->failures; i++) {
 		ENDS(v->failure[i].rsc);
 		ENDS(v->failure[i].task);
@@ -39,7 +39,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	static struct vm_verdict verdict;
 	struct vm_cause cause;
 	char *text = text_of(data, size);
-	int rc = pm_parse(&v, text);
+	int rc = pm_parse_forecast(&v, text);
+	require(rc == 0 || rc == -EBADMSG);
+	check_view(&v);
+	rc = pm_parse(&v, text);
+	pm_parse_ties(&v, text);
 	free(text);
 	require(rc == 0 || rc == -EBADMSG);
 	check_view(&v);
@@ -47,5 +51,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	check_verdict(&verdict);
 	vm_mirror_cause(&v, "vm1-mirror", "host1", &cause);
 	require(cause.text[0] && cause.command[0]);
+	if (vm_find(&v, "vm1", "win")) {
+		vm_host_cause(&v, "vm1", vm_find(&v, "vm1", "win"), "host2", &cause);
+		require(cause.text[0]);
+	}
 	return 0;
 }

@@ -27,6 +27,19 @@ missing_bridge() {
 	check "the VM has run all the time" test "$(boots)" = "$starts"
 }
 
+# Neither a judge that is gone nor a unit that it can't find leaves the last verdict standing.
+no_verdict() {
+	local judge=/usr/libexec/vmtwin/vmtwin-ready file=/etc/vmtwin/units/vm1.conf
+	need "the judge on $second can't be started" on "$second" bash -c 'mv "$1" "$1.away" && kill "$(pgrep -ox vmtwin-ready)"' - $judge
+	check "that is a doubt" is_named "$second  *SECOND  *orange .*may not be ready"
+	need "it is back" on "$second" mv $judge.away $judge
+	check "green again" becomes_green
+	need "the unit's file is gone" on "$second" mv $file /root/
+	check "that is named" wait_for 20 shows "$host" "$second  *SECOND  *orange .*vm1.conf is missing"
+	need "it is back" on "$second" mv /root/vm1.conf $file
+	check "green again" becomes_green
+}
+
 other_users() {
 	local copy="<domain type='qemu'><name>copy</name><memory unit='MiB'>32</memory><os><type>hvm</type></os><devices>
 		<disk type='file'><source file='$vm_dir/copy.raw'/><target dev='vda'/></disk></devices></domain>" pid
@@ -75,6 +88,7 @@ host=$(vm_host)
 second=$(other "$host")
 check "explain promises the takeover" explains "$second" "^If $host fails now, vm1 starts on $second after about [0-9]+ s, and no acknowledged write is lost\.$"
 check "and that the VM stays" explains "$second" "^If $second fails now, vm1 keeps running on $host"
+no_verdict
 other_users
 group
 need "vm1 is ready" vm1_ready
