@@ -179,6 +179,8 @@ says "adopt: from its own directory, with all that is there" 0 'is adopted' adop
 check "adopt: ... that too" adopted
 check "adopt: ... with the TPM as libvirt had it last" tpm_is "$pool/.vmtwin/win/data/tpm" 'sealed by libvirt'
 echo 'sealed in the unit' >"$pool/.vmtwin/win/data/tpm/$tpm"
+sed -i "s#</devices>#<tpm><backend type='emulator'/></tpm>&#" "$pool/.vmtwin/win/data/win.xml"
+mkdir "$pool/.vmtwin/win/data/spare" && mv "$pool/.vmtwin/win/data/"{tpm/$tpm,spare/} # as virsh undefine leaves it
 says "destroy: gives the VM back as well" 0 'was removed from this host' $vmtwin destroy win --keep-data
 check "destroy: ... with its TPM" tpm_is "$place" 'sealed in the unit'
 older=$(cat "$pool/win/win.xml.replaced")
