@@ -185,7 +185,7 @@ static int carry_out(const struct forcing *f)
 	fflush(stdout);
 	const char *argv[] = {CRM_RESOURCE, "--cleanup", "--resource", f->unit, NULL};
 	if (vt_run((char *const *)argv, CLEANUP_MS, said, sizeof said) == 0)
-		printf("  Pacemaker tries again now; to watch it: `vmtwin log %s -f`\n", f->unit);
+		printf("  Pacemaker tries again now; see `vmtwin log %s`\n", f->unit);
 	else
 		printf("  to make Pacemaker try again, run `pcs resource cleanup %s`\n", f->unit);
 	return EX_DONE;

@@ -349,15 +349,11 @@ advice_of_force() {
 # ocf-tester runs the command itself, with a VM.
 advice_of_force_start() {
 	local form
-	for form in 'vmtwin status %s' 'vmtwin log %s' 'pcs resource cleanup %s'; do
+	for form in 'vmtwin status %s' 'vmtwin log %s' 'vmtwin log %s' 'pcs resource cleanup %s'; do
 		cluster promote failed
 		says_source ctl/force_start.c "$form"
 		advised ctl/force_start.c "$form" "$any_state"
 	done
-	says_source ctl/force_start.c 'vmtwin log %s -f'
-	said=${said/ -f/} # it would not end
-	advised ctl/force_start.c 'vmtwin log %s' "$any_state"
-	printf '%s\t%s\n' ctl/force_start.c 'vmtwin log %s -f' >>"$work/advised"
 }
 
 make_fork() {

@@ -21,8 +21,8 @@ units_told() { # HOST REQUEST
 }
 # Readiness has the whole configuration to look at, but the cluster leaves the mirrors alone and starts no VM.
 units_configured() {
-	local i pair='<nvpair id="%s-%s" name="%s" value="%s"/>' xml
-	set_of() { printf "<$1 id=\"$2-$1\">$pair</$1>" "$2" "$3" "$3" "$4"; } # KIND ID NAME VALUE
+	local i xml
+	set_of() { echo "<$1 id='$2-$1'><nvpair id='$2-$3' name='$3' value='$4'/></$1>"; } # KIND ID NAME VALUE
 	for ((i = 1; i <= units; i++)); do
 		xml+="<clone id='u$i-mirror-clone'>$(set_of meta_attributes "c$i" promotable true)<primitive id='u$i-mirror' class='ocf' provider='vmtwin'
 			type='mirror'>$(set_of instance_attributes "m$i" unit "u$i")$(set_of meta_attributes "m$i" is-managed false)</primitive></clone>
