@@ -181,7 +181,6 @@ check "adopt: ... with the TPM as libvirt had it last" tpm_is "$pool/.vmtwin/win
 echo 'sealed in the unit' >"$pool/.vmtwin/win/data/tpm/$tpm"
 sed -i "s#</devices>#<tpm><backend type='emulator'/></tpm>&#" "$pool/.vmtwin/win/data/win.xml"
 mkdir "$pool/.vmtwin/win/data/spare" && mv "$pool/.vmtwin/win/data/"{tpm/$tpm,spare/} # as virsh undefine leaves it
-mkdir "$pool/.vmtwin/win/data/spare" && mv "$pool/.vmtwin/win/data/"{tpm/$tpm,spare/} # as virsh undefine leaves it
 says "destroy: gives the VM back as well" 0 'was removed from this host' $vmtwin destroy win --keep-data
 check "destroy: ... with its TPM" tpm_is "$place" 'sealed in the unit'
 older=$(cat "$pool/win/win.xml.replaced")

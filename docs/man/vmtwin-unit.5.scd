@@ -42,6 +42,10 @@ digit. For *vmtwin-config*(8) it must start with a letter.
 	already there is copied into the unit at the VM's first start, if the unit has none. So start such a VM by the cluster only: with
 	*virsh start*, after the cluster has stopped it, it has this host's older state, or a new TPM.
 
+	*virsh undefine* deletes that state, and with *--nvram* the NVRAM too. So _spare/_ in this directory has a copy of each, made a moment
+	after every change. A start restores a file that is missing or empty, and the log says so. If its copy is gone too, the VM is not
+	started. To give the VM a new TPM, stop it, delete _tpm/_ and the copy in _spare/_, and run *vmtwin force-start*.
+
 *hosts*
 	The cluster node names of the two hosts, separated by a space or a comma. Required.
 
@@ -164,20 +168,32 @@ chmod a+x DIRECTORY
 ```
 
 All disks that the guest writes to must be files in the unit's directory. virt-manager puts new ones elsewhere. *vmtwin status* is orange
-then, and *vmtwin log* names the command that brings the disk in while the VM runs. If the file in a CD or floppy drive is missing on a
-host, the VM starts there with the drive empty, and the log says how to insert it again. The definition stays as it is.
+then, and names the command that brings the disk in while the VM runs.
+
+Until then the unit records which host has the disk's newest data, and the other host does not start the VM, even if it has a file of that
+name. This applies to overlays, copies, external data files, volumes, block devices and disks that were plugged in, from a moment after the
+change. It does not apply to network disks, files on NFS, backing files that the VM never wrote to, and disks with <shareable/>, <readonly/>
+or <transient/>. The host that has the data starts the VM as usual. *vmtwin force-start* starts it without that data.
+
+If the file in a CD or floppy drive is missing on a host, the VM starts there with the drive empty, and the log says how to insert it again.
+The definition stays as it is.
 
 The VM is started from the images that it used last. If its host failed a moment after an external snapshot, that is the snapshot's
 image, which the definition does not name yet. Other images that are based on the VM's are left alone: old snapshots, the files of backup
 jobs, and linked clones for test VMs. If it is not certain what an image is, the VM is not started, and the failed action in *crm_mon*
 says what to do. Images below _unused_ in the unit's directory are ignored: move there what the VM no longer needs.
 
+To go back to the state before an external snapshot, stop the VM and enter the older image, with *virsh edit* on the primary or in the
+saved definition. The next start uses that image, and the log names the overlay that was given up. The start is refused, with the commands
+that help, if the change was made to an outdated definition on the other host, or if a whole new file names an image that has a newer
+overlay. A change in libvirt that is not used is kept as _DOMAIN_.xml.libvirt.
+
 Snapshots and backup checkpoints move with the VM. The agent saves what libvirt knows of them in _snapshots_ and _checkpoints_ in the unit's
 directory, and makes it known to libvirt at the next start, on either host. Create and delete them while the VM runs. You can list, revert
 to and delete snapshots there as far as the installed libvirt can; libvirt 9 can neither revert to an external snapshot nor merge it when it
 is deleted. To add a snapshot from a file, use *virsh snapshot-create* _DOMAIN_ _FILE_ *--redefine*. Give memory files (*--memspec*) a path
 in the unit's directory: only that directory is mirrored. What libvirt on a host knew, but the unit did not, is kept as
-_NAME_.xml.forgotten.
+_NAME_.xml.forgotten. *vmtwin log* names each one that is deleted or can't be restored.
 
 After a planned move, incremental backups continue. If the VM did not shut down in order, for example because its host failed, QEMU can no
 longer tell what has changed since the last backup. Then the checkpoints are deleted at the next start, and the next backup must be a full
@@ -262,8 +278,10 @@ must be the same there.
 	How many times the guest is asked to shut down, and the seconds between two requests. After that the VM is ended by force. 1 to
 	60; 1 to 300. Default: every 5 seconds for 14 minutes. That is enough for a Windows server that installs updates.
 
-	While a guest shuts down, the cluster starts and moves nothing else. If the other host fails in that time, its VMs wait until
-	the guest is off. So set fewer tries for a guest that ignores the request, and if the hosts' UPS lasts less than 15 minutes:
+	The guest gets no time if its disk no longer works, and only 15 s if another VM is down and waits for this stop. Planned starts
+	and moves of other VMs wait until the guest is off.
+
+	So set fewer tries for a guest that ignores the request, and if the hosts' UPS lasts less than 15 minutes:
 	*stop_tries* = 24 gives the guest 2 minutes. To end a VM at once that is shutting down: *virsh destroy* _DOMAIN_.
 
 *on_guest_shutdown*

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/spawn.h"
+#include "base/xml.h"
 #include "system/qemu_proc.h"
 
 #define CRM_MON "/usr/sbin/crm_mon"
@@ -55,18 +56,19 @@ char *vm_ask_cib(void)
 
 bool vm_ask_tied(const char *rsc, char host[PM_NAME_MAX])
 {
-	static const char node[] = " node=\"";
-	char path[PM_NAME_MAX + 64], text[4096] = "";
-	char *const argv[] = {(char *)CIBADMIN, (char *)"--query", (char *)"--xpath", path, NULL};
-	snprintf(path, sizeof path, "//rsc_location[@id='cli-prefer-%s']", rsc);
-	if (vt_run(argv, ANSWER_MS, text, sizeof text) != 0)
-		return false;
-	const char *at = strstr(text, node); /* that of `vmtwin move` has a rule, and ends */
-	if (!at)
-		return false;
-	at += sizeof node - 1;
-	snprintf(host, PM_NAME_MAX, "%.*s", (int)strcspn(at, "\""), at);
-	return true;
+	char id[PM_NAME_MAX + 16], *cib = vm_ask_cib();
+	xmlDoc *doc = cib ? vt_xml_read(cib) : NULL;
+	const xmlNode *all = vt_xml_child(
+	    vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "configuration"), "constraints");
+	snprintf(id, sizeof id, "cli-prefer-%s", rsc);
+	host[0] = '\0';
+	/* That of `vmtwin move` has a rule in the place of a node, and ends. */
+	for (const xmlNode *n = all ? all->children : NULL; n; n = n->next)
+		if (strcmp(vt_xml_attr(n, "id"), id) == 0)
+			vt_xml_copy(host, PM_NAME_MAX, vt_xml_attr(n, "node"));
+	xmlFreeDoc(doc);
+	free(cib);
+	return host[0] != '\0';
 }
 
 bool vm_judge_alone(const char *state, const char *domain, struct vm_verdict *out)

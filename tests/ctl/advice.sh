@@ -265,7 +265,7 @@ advice_of_cluster() {
 	cluster promote monitor
 	cibadmin --create --scope resources --xml-text '<primitive id="vip" class="ocf" provider="vmtwin" type="vip"/>'
 	cibadmin --create --scope constraints --xml-text '<rsc_colocation id="with-vip" rsc="vm1" with-rsc="vip" score="INFINITY"/>'
-	cibadmin --create --xpath "//lrm[@id='2']/lrm_resources" --xml-text "$(resource vip start)"
+	cibadmin --modify --scope status --xml-text "$(resource vip start | node 2 h2)"
 	says "${explain[@]}"
 	holds "explain names the address: $said" grep -q "together with vip, which is on h2" <<<"$said"
 	advised ctl/vm_verdict.c 'vmtwin-config apply'
