@@ -6,7 +6,7 @@
 
 #include "ra/vm.h"
 
-/* The unit's log names the first one, with the command that brings it in. live: what the VM runs
+/* The unit's log names the first one. live: what the VM runs
  * with; saved: what is saved of that; disk: its target, "": all are mirrored. */
 void vm_unmirrored_tell(const struct vm *vm, const char *live, const struct vm_saved *saved,
 			char disk[VM_DISK_NAME]);

@@ -53,17 +53,14 @@ char *vm_volumes_as_files(const struct vm *vm, const char *xml)
 
 void vm_volumes_prepare(const struct vm *vm, const char *xml)
 {
-	char path[VT_PATH_MAX], real[VT_PATH_MAX], root[VT_PATH_MAX];
+	char path[VT_PATH_MAX];
 	xmlDoc *doc = vm->directory[0] ? vt_xml_read(xml) : NULL;
-	vm_real_path(vm->directory, root);
 	for (const xmlNode *n = first_device(doc); n; n = n->next) {
 		if (!vt_xml_is(n, "disk") || !find_path(vm, n, path))
 			continue;
 		bool known;
 		const char *name = vt_xml_attr(vt_xml_child(n, "source"), "pool");
-		vm_real_path(path, real);
-		virStoragePoolPtr pool =
-		    vt_path_inside(real, root) ? vt_pool_find(vm->conn, name, &known) : NULL;
+		virStoragePoolPtr pool = vt_pool_find(vm->conn, name, &known);
 		if (!pool)
 			continue;
 		guard_doing(vm->note, "refreshing the storage pool %s", name);

@@ -8,7 +8,7 @@
 /* The XML with the file of each volume in its place, for those who look at files and can't ask
  * libvirt. To be freed. NULL: libvirt is lost, or no memory. */
 char *vm_volumes_as_files(const struct vm *vm, const char *xml);
-/* Before a start: a pool on the unit's directory is active, and has seen what is mounted there. */
+/* Before a start: the VM's pools are active, and have seen what was mounted or copied there. */
 void vm_volumes_prepare(const struct vm *vm, const char *xml);
 
 #endif

@@ -69,11 +69,13 @@ const char *hc_command(char out[VT_READY_TEXT], const char *fmt, ...)
 const char *hc_fetch(const struct hc_judge *j, const struct vt_unitconf *u, const char *file,
 		     char out[VT_READY_TEXT])
 {
-	char remote[VT_READY_TEXT]; /* the other host's shell reads it again */
-	if (file[0] != '/' || !hc_command(remote, "%s", file)[0])
+	char directory[VT_PATH_MAX];
+	const char *slash = strrchr(file, '/');
+	if (file[0] != '/')
 		return "";
-	return hc_command(out, "ssh %s cat %s | install -D -m 644 /dev/stdin %s",
-			  hc_other_host(j, u), remote, file);
+	snprintf(directory, sizeof directory, "%.*s", (int)(slash - file + 1), file);
+	return hc_command(out, "mkdir -p %s && scp -p %s:%s %s", directory, hc_other_host(j, u),
+			  file, directory);
 }
 
 const char *hc_block_copy(const struct vt_unitconf *u, const struct hc_vdisk *d,

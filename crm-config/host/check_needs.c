@@ -90,7 +90,8 @@ static const struct kind_row {
 		   .by_edit = true},
     [HC_N_RANDOM] = {.noun = "source of <rng>", .missing = "use /dev/urandom", .by_edit = true},
     [HC_N_BRIDGE] = {.noun = "bridge",
-		     .missing = "create it with the same ports as on the other host, also at boot",
+		     .missing = "the command creates it, but the guest has no network until you "
+				"add the same ports as on the other host; make it permanent too",
 		     .list = offsetof(struct hc_facts, interfaces)},
     [HC_N_LINK] = {.noun = "network interface",
 		   .missing = "create it, and make sure that it is created at boot",
@@ -170,6 +171,9 @@ static const struct kind_row {
 		      .missing =
 			  "let <graphics> listen on one that both hosts have, such as 127.0.0.1",
 		      .by_edit = true},
+    [HC_N_PORT] = {.noun = "free port for the console",
+		   .missing = "another program uses it: set autoport='yes' in <graphics>",
+		   .by_edit = true},
     [HC_N_PROCESSOR] = {.noun = "processor in a cpuset",
 			.missing = "pin the VM to processors that both hosts have",
 			.by_edit = true},
@@ -272,7 +276,11 @@ static const char *activate(const struct subject *s, const struct hc_need *n,
 	const char *tool = rows[n->kind].tool;
 	if (n->kind == HC_N_SECRET)
 		return copy_value(s, n->uuid[0] ? n->uuid : n->name, out);
-	if (n->kind == HC_N_FILTER)
+	if (n->directory)
+		return hc_command(out, "virsh pool-start %s --build && virsh pool-autostart %s",
+				  n->name, n->name);
+	/* how to start a pool is known when it is defined */
+	if (n->kind == HC_N_FILTER || (n->kind == HC_N_POOL && n->here == HC_NO))
 		return "";
 	return hc_command(out, "virsh %s-start %s && virsh %s-autostart %s", tool, n->name, tool,
 			  n->name);

@@ -11,6 +11,11 @@ static bool check_cache(const struct hc_judge *j, const struct vt_unitconf *u,
 {
 	char definition[HC_DEFINITION_MAX];
 	bool safe = strcmp(d->cache, "none") == 0 || strcmp(d->cache, "directsync") == 0;
+	if (d->writable && j->ready && strcmp(d->cache, "unsafe") == 0)
+		vt_ready_note(j->ready, VT_READY_NO, VT_READY_PLACE, "",
+			      "disk %s of domain %s has cache='unsafe', which ignores the guest's "
+			      "flushes; set cache='none' (`virsh edit %s`)",
+			      d->target, u->domain, u->domain);
 	if (d->writable && !safe)
 		cf_say(j->out, CF_ERROR,
 		       "disk %s of domain %s: cache='%s': data that is only in this host's memory "
@@ -27,7 +32,12 @@ static bool check_missing(const struct hc_judge *j, const struct vt_unitconf *u,
 {
 	char command[VT_READY_TEXT];
 	bool missing = d->here == HC_NO && !d->optional;
-	if (missing && !u->drbd && d->place == VT_IN_UNIT)
+	if (missing && d->in_use && d->lasting)
+		hc_unready(j, VT_READY_NO, VT_READY_DATA, hc_block_copy(u, d, command),
+			   "disk %s of domain %s: %s was deleted or renamed; QEMU may have the "
+			   "only copy, so do not stop the VM before the disk is copied",
+			   d->target, u->domain, d->source);
+	else if (missing && !u->drbd && d->place == VT_IN_UNIT)
 		hc_unready(
 		    j, VT_READY_NO, VT_READY_HOST, "",
 		    "disk %s of domain %s: %s is not in the unit's store on %s: the VM can't "
@@ -57,14 +67,12 @@ static bool is_plain(const char *path)
 static const char *copy_in(const struct vt_unitconf *u, const struct hc_vdisk *d,
 			   char out[VT_READY_TEXT])
 {
-	char change[2 * VT_PATH_MAX + 8];
 	if (!d->file || d->here != HC_YES || !is_plain(d->source) || !is_plain(d->spare))
 		return "";
-	snprintf(change, sizeof change, "s|%s\\b|%s|", d->source, d->spare);
 	return hc_command(out,
 			  "cp -n --sparse=always %s %s && virsh dumpxml --inactive --security-info "
-			  "%s | sed %s | virsh define /dev/stdin",
-			  d->source, d->spare, u->domain, change);
+			  "%s | sed \"s|'%s'|'%s'|\" | virsh define /dev/stdin",
+			  d->source, d->spare, u->domain, d->source, d->spare);
 }
 
 /* Only the host that has the VM knows what is safe: the disk may be in use there. */
@@ -95,11 +103,24 @@ static void say_not_mirrored(const struct hc_judge *j, const struct vt_unitconf 
 static void check_vdisk(const struct hc_judge *j, const struct vt_unitconf *u,
 			const struct hc_domain *domain, const struct hc_vdisk *d)
 {
+	char command[VT_READY_TEXT];
 	bool safe = check_cache(j, u, d);
 	if (d->lasting && d->place == VT_LOCAL)
 		say_not_mirrored(j, u, domain, d);
 	else if (check_missing(j, u, d))
 		return;
+	else if (d->only_live)
+		hc_unready(j, VT_READY_DOUBT, VT_READY_DATA,
+			   d->place == VT_IN_UNIT
+			       ? hc_command(command,
+					    "virsh attach-disk %s %s %s --subdriver %s --cache "
+					    "none --config",
+					    u->domain, d->source, d->target,
+					    d->format[0] ? d->format : "raw")
+			       : "",
+			   "disk %s of domain %s is not in its definition: the VM would come back "
+			   "without it",
+			   d->target, u->domain);
 	else if (d->place != VT_IN_UNIT)
 		cf_say(j->out, CF_WARNING,
 		       "disk %s of domain %s: %s is not in %s and not mirrored: both hosts must "

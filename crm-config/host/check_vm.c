@@ -126,6 +126,12 @@ void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_
 		return;
 	hc_check_vdisks(j, number, d);
 	hc_check_needs(j, u, d);
+	if (d->unsaved)
+		hc_unready(j, VT_READY_NO, VT_READY_DATA, "",
+			   "domain %s was changed in libvirt on %s while it is off, and the other "
+			   "host would start it without that change; start it there, which saves "
+			   "the change",
+			   u->domain, hc_here(j));
 	if (d->refused[0])
 		hc_unready(j, VT_READY_NO, VT_READY_DATA, "", "%s", d->refused);
 	if (d->unfit[0])

@@ -24,9 +24,11 @@ static void take_disk(struct hc_domain *d, const xmlNode *n)
 	vt_xml_copy(v->format, sizeof v->format, vt_xml_attr(vt_xml_child(n, "driver"), "type"));
 	vt_xml_copy(v->source, sizeof v->source,
 		    vt_xml_attr(vt_xml_child(n, "source"), v->file ? "file" : "dev"));
-	/* The agent starts the VM without a CD that is not there, unless its policy says more. */
+	/* The agent empties a drive whose file or device is missing, unless its policy says more.
+	 * It starts without no other disk. */
 	const char *policy = vt_xml_attr(vt_xml_child(n, "source"), "startupPolicy");
-	v->optional = strcmp(policy, "optional") == 0 || (drive && !policy[0]);
+	bool volume = strcmp(vt_xml_attr(n, "type"), "volume") == 0;
+	v->optional = drive && (policy[0] ? strcmp(policy, "mandatory") != 0 : !volume);
 }
 
 /* With a unit as libvirt has them: "KiB", "M", "GB", "bytes". The default is KiB. */

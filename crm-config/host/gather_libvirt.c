@@ -6,6 +6,7 @@
 #include <glob.h>
 #include <libvirt/virterror.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 #include <sys/utsname.h>
 #include <unistd.h>
 
@@ -103,7 +104,10 @@ void hc_libvirt_domain(struct hc_libvirt *l, const char *name, struct hc_domain 
 		if (lasting && virDomainGetAutostart(dom, &autostart) == 0)
 			d->autostart = truth_of(autostart);
 		if (lasting)
-			*persistent = virDomainGetXMLDesc(dom, VIR_DOMAIN_XML_INACTIVE);
+			*persistent =
+			    virDomainGetXMLDesc(dom,
+						VIR_DOMAIN_XML_INACTIVE |
+						    (l->may_ask_qemu ? VIR_DOMAIN_XML_SECURE : 0));
 		d->running = virDomainIsActive(dom) == 1;
 		if (d->running)
 			*live = virDomainGetXMLDesc(dom, 0);
@@ -151,11 +155,15 @@ static void ask_network(struct hc_libvirt *l, struct hc_domain *d, struct hc_nee
 static enum hc_truth has_value(const char *uuid)
 {
 	char pattern[sizeof HC_SECRET_DIR + HC_UUID_MAX + 4];
+	struct stat st;
 	glob_t files = {.gl_pathc = 0};
 	snprintf(pattern, sizeof pattern, HC_SECRET_DIR "/%s.*", uuid);
-	size_t count = glob(pattern, GLOB_NOSORT, NULL, &files) == 0 ? files.gl_pathc : 0;
+	size_t count = glob(pattern, GLOB_NOSORT, NULL, &files) == 0 ? files.gl_pathc : 0,
+	       filled = 0;
+	for (size_t i = 0; i < count; i++)
+		filled += stat(files.gl_pathv[i], &st) == 0 && st.st_size > 0;
 	globfree(&files);
-	return count == 0 ? HC_UNKNOWN : truth_of(count > 1);
+	return count == 0 ? HC_UNKNOWN : truth_of(filled > 1); /* beside its XML */
 }
 
 static void ask_secret(struct hc_libvirt *l, struct hc_need *n)
@@ -212,6 +220,9 @@ static void ask_pool(const struct hc_libvirt *l, struct hc_need *n)
 	n->active = truth_of(virStoragePoolIsActive(pool));
 	if (virStoragePoolGetAutostart(pool, &at_boot) == 0)
 		n->at_boot = truth_of(at_boot);
+	char *xml = virStoragePoolGetXMLDesc(pool, 0);
+	n->directory = xml && strncmp(xml, "<pool type='dir'", 16) == 0;
+	free(xml);
 	virStoragePoolFree(pool);
 }
 

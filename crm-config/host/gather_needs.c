@@ -89,14 +89,17 @@ static enum hc_truth has_device(const char *name)
 }
 
 /* As QEMU would find out. A name is not resolved: that may take long. */
-static enum hc_truth has_address(const char *text)
+static enum hc_truth can_listen(const char *address, const char *port)
 {
-	struct addrinfo *a, hints = {.ai_flags = AI_NUMERICHOST, .ai_socktype = SOCK_STREAM};
-	if (getaddrinfo(text, NULL, &hints, &a) != 0)
+	struct addrinfo *a,
+	    hints = {.ai_flags = AI_NUMERICHOST | AI_NUMERICSERV, .ai_socktype = SOCK_STREAM};
+	if (getaddrinfo(address, port, &hints, &a) != 0)
 		return HC_UNKNOWN;
 	int fd = socket(a->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	if (fd >= 0)
+		setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &(int){1}, sizeof(int));
 	enum hc_truth here = fd >= 0 && bind(fd, a->ai_addr, a->ai_addrlen) == 0 ? HC_YES
-			     : errno == EADDRNOTAVAIL				 ? HC_NO
+			     : errno == EADDRNOTAVAIL || errno == EADDRINUSE	 ? HC_NO
 										 : HC_UNKNOWN;
 	if (fd >= 0)
 		close(fd);
@@ -104,7 +107,7 @@ static enum hc_truth has_address(const char *text)
 	return here;
 }
 
-static void look_at(struct hc_need *n)
+static void look_at(const struct hc_domain *d, struct hc_need *n)
 {
 	switch (n->kind) {
 	case HC_N_BRIDGE:
@@ -123,7 +126,10 @@ static void look_at(struct hc_need *n)
 		n->here = has_device(n->name);
 		break;
 	case HC_N_ADDRESS:
-		n->here = has_address(n->name);
+		n->here = can_listen(n->name, NULL);
+		break;
+	case HC_N_PORT:
+		n->here = d->running ? HC_YES : can_listen("0.0.0.0", n->name);
 		break;
 	case HC_N_PROCESSOR:
 		n->here =
@@ -161,23 +167,34 @@ static enum hc_truth is_here(const struct places *p, const struct vt_layer *l)
 	return l->error == 0 ? HC_YES : HC_NO;
 }
 
+static const char *source_of(const struct vt_layer *l)
+{
+	return l->pool[0] && l->path[0] ? l->path : l->name;
+}
+
 /* A disk that only the running VM has, or has with another source, gets an entry of its own. */
 static struct hc_vdisk *disk_of(const struct places *p, const struct vt_layer *l)
 {
 	struct hc_domain *d = p->d;
-	for (struct hc_vdisk *v = d->disk; v < d->disk + d->disks; v++)
-		if (strcmp(v->target, l->target) == 0 &&
-		    (!p->live ||
-		     strcmp(v->source, l->pool[0] && l->path[0] ? l->path : l->name) == 0))
+	bool defined = false;
+	for (struct hc_vdisk *v = d->disk; v < d->disk + d->disks; v++) {
+		if (strcmp(v->target, l->target) != 0)
+			continue;
+		if (!p->live || strcmp(v->source, source_of(l)) == 0)
 			return v;
-	if (!p->live || !l->lasting || l->place != VT_LOCAL)
+		defined = true;
+	}
+	if (!p->live || !l->lasting || (defined && l->place != VT_LOCAL))
 		return NULL;
 	d->more_disks = d->more_disks || d->disks == HC_DISKS_MAX;
 	if (d->more_disks)
 		return NULL;
 	/* first, because it is the one to bring in */
 	memmove(d->disk + 1, d->disk, d->disks++ * sizeof *d->disk);
-	*d->disk = (struct hc_vdisk){.file = true, .cache = "none", .writable = true};
+	*d->disk = (struct hc_vdisk){.file = true,
+				     .cache = "none",
+				     .writable = true,
+				     .only_live = !defined};
 	vt_xml_copy(d->disk->target, sizeof d->disk->target, l->target);
 	vt_xml_copy(d->disk->format, sizeof d->disk->format, l->format);
 	return d->disk;
@@ -201,8 +218,11 @@ static void take_top(struct places *p, const struct vt_layer *l)
 	struct hc_vdisk *v = p->disk = disk_of(p, l);
 	if (!v)
 		return;
-	vt_xml_copy(v->source, sizeof v->source, l->pool[0] && l->path[0] ? l->path : l->name);
-	v->lasting = l->lasting;
+	vt_xml_copy(v->source, sizeof v->source, source_of(l));
+	if (l->pool[0])
+		v->file = l->path[0] && strncmp(l->path, "/dev/", 5) != 0;
+	/* Other VMs may share a file on this host's disk, but the other host does not. */
+	v->lasting = l->lasting || (v->writable && v->file && !vt_xml_child(l->disk, "transient"));
 	v->in_use = p->live;
 	v->place = l->place;
 	v->here = is_here(p, l);
@@ -255,7 +275,7 @@ void hc_look_at_needs(const struct vt_unitconf *u, struct hc_domain *d)
 			continue; /* found with its disk; libvirt's, though its name may be a path
 				   */
 		if (n->name[0] != '/') {
-			look_at(n);
+			look_at(d, n);
 			continue;
 		}
 		struct vt_layer file = {.depth = 0};

@@ -60,7 +60,8 @@ static bool is_lost(const struct vt_unitconf *u, const char *path)
  * What the agent has recorded with the definition, and would refuse the start for. True: this host
  * saved the file. Then the agent takes libvirt's own definition, which may be newer.
  */
-static bool take_record(const struct vt_unitconf *u, const char *text, struct hc_domain *d)
+static bool take_record(const struct vt_unitconf *u, const char *text, const char *persistent,
+			struct hc_domain *d)
 {
 	struct vm_saved saved;
 	char host[VT_HOST_NAME_MAX + 1];
@@ -80,6 +81,9 @@ static bool take_record(const struct vt_unitconf *u, const char *text, struct hc
 				 "are missing; restore it, or give it up by `vmtwin force-start "
 				 "%s`",
 				 u->domain, saved.states.path[i], u->name);
+	/* While the VM runs, the agent saves each change within a moment. */
+	d->unsaved = saved.off && !d->running && persistent &&
+		     vm_saved_is_older(&saved, text, host, persistent);
 	vm_saved_free(&saved);
 	return here && intact;
 }
@@ -105,7 +109,7 @@ void hc_look_at_domain(struct hc_libvirt *l, const struct vt_unitconf *u, const 
 	hc_libvirt_domain(l, u->domain, d, &persistent, &live);
 	char *file = read_file(path, d);
 	d->source = file ? HC_S_FILE : HC_S_NONE;
-	bool saved_here = file && take_record(u, file, d);
+	bool saved_here = file && take_record(u, file, persistent, d);
 	if (persistent && (!file || saved_here)) {
 		d->disks = d->needs = 0;
 		d->source = hc_domain_parse(d, persistent, &fail) == 0 ? HC_S_LIBVIRT : HC_S_NONE;

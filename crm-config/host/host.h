@@ -131,9 +131,10 @@ struct hc_vdisk {
 	char source[VT_PATH_MAX];		      /* the file, device or volume; "": none */
 	char format[HC_TYPE_MAX];		      /* the driver's type; "": the default, raw */
 	bool file, writable;
-	bool optional; /* the VM starts without the medium */
-	bool lasting;  /* as in struct vt_layer */
-	bool in_use;   /* the VM runs here, with this source */
+	bool optional;	/* the VM starts without the medium */
+	bool lasting;	/* as in struct vt_layer */
+	bool in_use;	/* the VM runs here, with this source */
+	bool only_live; /* the definition has no disk of that target */
 	enum vt_place place;
 	enum hc_truth here; /* this host has the source */
 	/* the newest of its backing files that is in the unit; "": none */
@@ -174,6 +175,7 @@ enum hc_need_kind {
 	HC_N_FILTER,
 	HC_N_POOL,
 	HC_N_ADDRESS,	/* that a console listens on */
+	HC_N_PORT,	/* the same */
 	HC_N_PROCESSOR, /* the highest one that something is pinned to */
 	HC_N_KINDS
 };
@@ -185,6 +187,7 @@ struct hc_need {
 	enum hc_truth active, at_boot;
 	enum vt_place place;	/* of a file */
 	bool passing;		/* nothing that the guest writes is kept there */
+	bool directory;		/* a pool that is only that: building it formats nothing */
 	char of[HC_TYPE_MAX];	/* the disk that it is of */
 	char uuid[HC_UUID_MAX]; /* of a secret that this host has */
 	char name[VT_PATH_MAX];
@@ -201,6 +204,7 @@ struct hc_domain {
 	char machine[HC_MACHINE_MAX], cpu_mode[HC_TYPE_MAX];
 	bool running;	   /* on this host */
 	bool unanswered;   /* libvirt could not tell whether it has all that is needed */
+	bool unsaved;	   /* libvirt's definition was changed while the VM is off */
 	char refused[500]; /* data is missing, by the record in the saved definition; "": none is */
 	char unfit[400];   /* why QEMU here can't run that machine or CPU; "": it can */
 	uint64_t memory_kib;

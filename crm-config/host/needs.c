@@ -226,6 +226,9 @@ static void take_address(struct hc_domain *d, const xmlNode *graphics)
 	const xmlNode *listen = vt_xml_child(graphics, "listen");
 	const char *address =
 	    listen ? vt_xml_attr(listen, "address") : vt_xml_attr(graphics, "listen");
+	if (strcmp(vt_xml_attr(graphics, "autoport"), "yes") != 0 &&
+	    number(graphics, "port") - 1 < UINT16_MAX)
+		hc_need_add(d, HC_N_PORT, "", vt_xml_attr(graphics, "port"));
 	hc_need_add(d, HC_N_NETWORK, "", vt_xml_attr(listen, "network"));
 	if (strcmp(address, "0.0.0.0") != 0 && strcmp(address, "127.0.0.1") != 0 &&
 	    strcmp(address, "::") != 0)

@@ -29,7 +29,7 @@ static bool because(struct vm_cause *c, bool wanted, const char *command, const 
 
 static const char *command(char out[PM_NAME_MAX + 64], const char *what, const char *name)
 {
-	snprintf(out, PM_NAME_MAX + 64, "%s %s", what, name);
+	snprintf(out, PM_NAME_MAX + 64, "%s %.*s", what, PM_NAME_MAX, name);
 	return out;
 }
 
@@ -99,12 +99,22 @@ static bool by_no_device(const struct question *q, struct vm_cause *c)
 		       "agent and create a device");
 }
 
+static bool tell_maintenance(const struct pm_node *n, struct vm_cause *c)
+{
+	char text[PM_NAME_MAX + 64];
+	return because(c, false, command(text, "pcs node unmaintenance", n->name),
+		       "%s is in maintenance mode", n->name);
+}
+
 static bool by_maintenance(const struct question *q, struct vm_cause *c)
 {
 	char text[PM_NAME_MAX + 64];
 	if (q->v->maintenance)
 		return because(c, false, "pcs property set maintenance-mode=false",
 			       "the cluster is in maintenance mode and starts nothing");
+	for (const struct pm_node *n = q->v->node; n < q->v->node + q->v->nodes; n++)
+		if (!q->r->managed && n->maintenance && strcmp(n->name, q->r->node) == 0)
+			return tell_maintenance(n, c);
 	if (!q->r->managed)
 		return because(c, false, command(text, "pcs resource manage", name_of(q->r)),
 			       "%s is not managed by the cluster", name_of(q->r));
@@ -153,8 +163,7 @@ static bool by_nodes(const struct question *q, struct vm_cause *c)
 	if (by_standby(q, away, c))
 		return true;
 	if (idle)
-		return because(c, false, command(text, "pcs node unmaintenance", idle->name),
-			       "%s is in maintenance mode", idle->name);
+		return tell_maintenance(idle, c);
 	return away && because(c, false, command(text, "pcs cluster start", away->name),
 			       "the cluster does not run on %s", away->name);
 }

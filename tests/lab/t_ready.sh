@@ -66,6 +66,16 @@ start_fails() {
 	check "the recommended command makes it green" follow_advice "$host"
 }
 
+changed_while_off() {
+	need "the VM is stopped" pcs_on "$host" resource disable vm1 --wait=90
+	check "both hosts have judged" not says 0 . judged "$host"
+	check "they stay green" shows "$second" "$host  *PRIM  *green"
+	need "it is changed" virsh_on "$host" desc vm1 --config changed
+	check "that is named" is_named "changed in libvirt on $host while it is off"
+	need "it is started" pcs_on "$host" resource enable vm1
+	check "green again" becomes_green
+}
+
 group() {
 	need "an address" add_address "$host"
 	need "it keeps off $second" pcs_on "$host" resource ban vip "$second"
@@ -95,4 +105,5 @@ group
 need "vm1 is ready" vm1_ready
 missing_bridge
 start_fails
+changed_while_off
 check "nothing is lost" nothing_lost

@@ -87,6 +87,7 @@ static void test_devices(void **state)
 	     HC_N_ADDRESS, "10.0.0.1"},
 	    {"<channel type='unix'><source mode='connect' path='/run/s'/></channel>", HC_N_FILE,
 	     "/run/s"},
+	    {"<graphics type='vnc' port='5901' autoport='no'/>", HC_N_PORT, "5901"},
 	    {"<serial type='pty'><log file='/var/log/vms/a'/></serial>", HC_N_LOG, "/var/log/vms"},
 	    {"<memory model='nvdimm'><source><path>/srv/pmem</path></source></memory>", HC_N_NVDIMM,
 	     "/srv/pmem"},
@@ -104,7 +105,10 @@ static void test_devices(void **state)
 		  "mode='bind' path='/a/b'/></channel><disk type='file'><source file='/a' "
 		  "startupPolicy='optional'/></disk>");
 	assert_int_equal(parsed.needs, 0);
-	assert_true(parsed.disk[0].optional);
+	assert_false(parsed.disk[0].optional); /* the agent refuses that */
+	parse("", "<disk device='cdrom'><source file='/a'/></disk><disk type='volume' "
+		  "device='cdrom'/>");
+	assert_true(parsed.disk[0].optional && !parsed.disk[1].optional);
 }
 
 static void test_tpm(void **state)
@@ -300,8 +304,8 @@ static void test_missing(void **state)
 	     "kernel of domain vm1: " DIRECTORY "/kernel is not in the unit's store on this host");
 	need(HC_N_BRIDGE, "br0", HC_NO);
 	text(other.interfaces, "br0 eth0");
-	only(CF_ERROR,
-	     "bridge of domain vm1: br0 is not on this host: the VM can't start; create it");
+	only(CF_ERROR, "bridge of domain vm1: br0 is not on this host: the VM can't start; the "
+		       "command creates it");
 	need(HC_N_NETWORK, "default", HC_NO);
 	only(CF_ERROR, "virsh net-dumpxml default | virsh net-define /dev/stdin");
 	/* a template is for an NVRAM that isn't there yet; one of the directory comes with it */

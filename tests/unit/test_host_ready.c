@@ -120,6 +120,21 @@ static void data_outside_and_what_brings_it_in(void **state)
 	       "--pivot");
 }
 
+static void the_running_vm_has_more_than_its_definition(void **state)
+{
+	(void)state;
+	define("", DISK("@/vm1/a", ""));
+	expect(VT_READY_DOUBT, VT_READY_DATA, "would come back without it",
+	       "virsh attach-disk vm1 @/vm1/a vda --subdriver qcow2 --cache none --config");
+	define(DISK("@/vm1/gone", ""), DISK("@/vm1/gone", ""));
+	expect(VT_READY_NO, VT_READY_DATA, "do not stop the VM",
+	       "virsh blockcopy vm1 vda --dest @/vm1/gone --format qcow2 --transient-job --wait "
+	       "--pivot");
+	define(DISK("@/vm1/a", ""), NULL);
+	text(d->disk[0].cache, "unsafe");
+	expect(VT_READY_NO, VT_READY_PLACE, "ignores the guest's flushes", "");
+}
+
 /* Whatever it has by that name is older, so it is never told to fetch the file. */
 static void the_other_host_recommends_nothing_for_data(void **state)
 {
@@ -142,7 +157,9 @@ static void what_is_only_read_has_to_be_there(void **state)
 	expect_ready();
 	define(DISK("@/a;b", "<readonly/>"), NULL);
 	expect(VT_READY_NO, VT_READY_HOST, "is not on host1",
-	       "ssh host2 cat ''\\''@/a;b'\\''' | install -D -m 644 /dev/stdin '@/a;b'");
+	       "mkdir -p @/ && scp -p host2:'@/a;b' @/");
+	define(DISK("@/gone", "<shareable/>"), NULL);
+	expect(VT_READY_NO, VT_READY_DATA, "is not mirrored", "");
 	define("<filesystem><source dir='@'/></filesystem>", NULL);
 	expect(VT_READY_NO, VT_READY_DATA, "shared directory of domain vm1 is not mirrored", "");
 }
@@ -210,6 +227,7 @@ int main(void)
 	    CASE(memory_for_all_that_would_come),
 	    CASE(the_machine_and_the_definition),
 	    CASE(a_verdict_travels_unchanged),
+	    CASE(the_running_vm_has_more_than_its_definition),
 	};
 	return cmocka_run_group_tests(tests, make_files, remove_files);
 }

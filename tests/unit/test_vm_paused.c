@@ -46,6 +46,18 @@ virDomainPtr virDomainLookupByName(virConnectPtr conn, const char *name)
 	return strcmp(name, "vm1") == 0 ? (virDomainPtr)&dom : NULL;
 }
 
+int virDomainRef(virDomainPtr d)
+{
+	(void)d;
+	return 0;
+}
+
+int virDomainFree(virDomainPtr d)
+{
+	(void)d;
+	return 0;
+}
+
 int virDomainResume(virDomainPtr d)
 {
 	(void)d;

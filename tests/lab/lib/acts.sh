@@ -38,6 +38,8 @@ act_log_on_one_host() {
 act_snapshot() { virsh_on "$host" snapshot-create-as vm1 "s$n" --disk-only --no-metadata --diskspec "vda,file=$vm_dir/s$n.qcow2"; }
 undo_snapshot() { virsh_on "$host" blockcommit vm1 vda --active --shallow --pivot --wait && on "$host" rm "$vm_dir/s$n.qcow2"; }
 act_new_disk() { image "$vm_dir/d$n" && add_device "$host" "$(disk_xml "$vm_dir/d$n")" --persistent; }
+cause[disk_for_now]='the VM would come back without it'
+act_disk_for_now() { image "$vm_dir/d$n" && add_device "$host" "$(disk_xml "$vm_dir/d$n")" --live; }
 cause[overlay_outside]='disk vda of domain vm1 is not mirrored'
 act_overlay_outside() { virsh_on "$host" snapshot-create-as vm1 backup --disk-only --no-metadata --diskspec "vda,file=$outside/o$n"; }
 cause[copy_outside]='disk vda of domain vm1 is not mirrored'
@@ -58,7 +60,7 @@ act_data_file_outside() {
 
 # ---- either host ---------------------------------------------------------------------------------------------------
 
-act_restart_libvirt() { lab service "$lab_name" "$([ $((RANDOM % 2)) = 0 ] && echo "$host" || echo "$second")" kill libvirtd; }
+act_restart_libvirt() { on "host$((RANDOM % 2 + 1))" bash -c 'kill -KILL "$(cat /run/lab/libvirtd.pid)"'; }
 cause[bridge_on_one_host]='br[0-9]* is not on'
 act_bridge_on_one_host() { on "$host" ip link add "br$n" type bridge && nic bridge "br$n"; }
 cause[bridge_deleted]='br[0-9]* is not on'
@@ -86,7 +88,7 @@ act_secret_on_one_host() {
 }
 cause[pool_on_one_host]='storage pool of domain vm1: p[0-9]* is not on'
 act_pool_on_one_host() {
-	on_both bash -c 'mkdir "$1" && truncate -s 1M "$1/tools"' - "/srv/p$n" &&
+	on "$host" bash -c 'mkdir "$1" && truncate -s 1M "$1/tools"' - "/srv/p$n" &&
 		define_object "$host" pool "<pool type='dir'><name>p$n</name><target><path>/srv/p$n</path></target></pool>" &&
 		on "$host" bash -c 'virsh -q pool-start "$1" && virsh -q pool-autostart "$1"' - "p$n" &&
 		add_device "$host" "<disk type='volume'><source pool='p$n' volume='tools'/><target dev='vdb'/><readonly/></disk>" --config
@@ -102,6 +104,8 @@ cause[standby]='is in standby'
 act_standby() { pcs_on "$host" node standby "$second"; }
 cause[maintenance]='maintenance mode'
 act_maintenance() { maintenance true; }
+cause[host_maintenance]='host. is in maintenance mode'
+act_host_maintenance() { pcs_on "$host" node maintenance "$host"; }
 cause[unmanaged]='vm1 is not managed'
 act_unmanaged() { pcs_on "$host" resource unmanage vm1; }
 cause[fencing_off]='stonith-enabled = false'

@@ -25,7 +25,11 @@ type_on() ( # HOST LINE
 	# shellcheck disable=SC2317 # called by the line
 	command_not_found_handle() {
 		PATH=$path
-		if [ "$1" = ssh ]; then on "$2" bash -c "${*:3}" </dev/null; else on "$host" timeout 120 "$@"; fi
+		case $1 in
+		ssh) on "$2" bash -c "${*:3}" </dev/null ;;
+		scp) on "${3%%:*}" tar -c -C "$4" "${3##*/}" </dev/null | on "$host" tar -x -C "$4" ;;
+		*) on "$host" timeout 120 "$@" ;;
+		esac
 	}
 	set -o pipefail
 	# shellcheck disable=SC2123 # no program of this machine is to be found
