@@ -184,7 +184,7 @@ check "definition: a disk from elsewhere" snap_virt attach-disk snap "$work/pool
 snap_vm stop
 snap_vm start
 snap_vm monitor; expect "definition: ... the monitor says that it is not mirrored" 190 'disk vdc is not mirrored.*vmtwin log snap'
-check "definition: ... the command in the unit's log works" advised 'while the VM runs: '
+check "definition: ... it is copied into the unit" snap_virt blockcopy snap vdc --dest "$snapdir/pool.qcow2" --format qcow2 --transient-job --wait --pivot
 snap_vm monitor; expect "definition: ... and then it is" 0
 check "definition: ... also in the definition" grep -qF "<source file='$snapdir/pool.qcow2'" "$saved"
 

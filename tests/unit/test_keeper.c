@@ -114,10 +114,10 @@ static int setup(void **state)
 	assert_int_equal(fsync(inode.fd), 0);
 	assert_int_equal(posix_fadvise(inode.fd, 0, 0, POSIX_FADV_DONTNEED), 0);
 	begun = 0;
+	sem_init(&may_flush, 0, 1); /* for the new file's first mark */
+	vd_old_begin(&path, home);
 	durable = 0;
 	flushing = ended = false;
-	sem_init(&may_flush, 0, 0);
-	vd_old_begin(&path, home);
 	write_comes(0, VF_COPY, 10);
 	RUN_UNTIL(flushing);
 	return 0;
@@ -152,7 +152,7 @@ static void copies_are_read_during_a_flush(void **state)
 /* Also if the keeper is ended while the kernel is asked to read. */
 static void writes_wait_for_their_old_bytes(void **state)
 {
-	const off_t record = OR_HEAD + VD_GRAIN;
+	const off_t record = OR_HEAD + VD_GRAIN, mark = OR_HEAD; /* one before each batch */
 	(void)state;
 	write_comes(1, VF_COPY, 30);
 	write_comes(2, VF_COPY, 50);
@@ -161,9 +161,9 @@ static void writes_wait_for_their_old_bytes(void **state)
 	RUN_UNTIL(begun == 1);
 	sem_post(&may_flush);
 	RUN_UNTIL(begun == WRITES);
-	assert_int_equal(durable_at[0], record);
-	assert_int_equal(durable_at[1], WRITES * record);
-	assert_int_equal(durable_at[2], WRITES * record);
+	assert_int_equal(durable_at[0], mark + record);
+	assert_int_equal(durable_at[1], 2 * mark + WRITES * record);
+	assert_int_equal(durable_at[2], 2 * mark + WRITES * record);
 }
 
 /* The thread has ended first: the answer of the kernel begins the next batch. Not earlier, for
