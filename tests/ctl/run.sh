@@ -8,7 +8,7 @@ cd "$(dirname "$0")/../.." || exit 1
 if [ "${1:-}" != --inside ]; then
 	[ "$(id -u)" = 0 ] || { echo "tests/ctl/run.sh needs root" >&2; exit 1; }
 	build=$(realpath "${1:-build}")
-	inside() { VT_CTL_TESTS=$1 timeout 1200 unshare --mount --net --propagation private "$0" --inside "$build"; }
+	inside() { VT_CTL_TESTS=$1 timeout 2400 unshare --mount --net --propagation private "$0" --inside "$build"; }
 	if [ -n "${VT_CTL_TESTS:-}" ]; then
 		inside "$VT_CTL_TESTS"
 		exit

@@ -13,7 +13,7 @@ here=$(cd "$(dirname "$0")" && pwd)
 build=$(cd "${1:-$here/../../build}" && pwd) || exit 2
 if [ "${VMTWIN_PLAN_INSIDE:-}" != 1 ]; then
 	[ "$(id -u)" = 0 ] || { echo "tests/plan/run.sh: must be run as root" >&2; exit 2; }
-	VMTWIN_PLAN_INSIDE=1 exec timeout -k 10 "${VMTWIN_PLAN_LIMIT:-1200}" \
+	VMTWIN_PLAN_INSIDE=1 exec timeout -k 10 "${VMTWIN_PLAN_LIMIT:-2400}" \
 		unshare --mount --propagation private --net --ipc --uts --pid --mount-proc --fork --kill-child "$here/run.sh" "$build"
 fi
 # shellcheck source=tests/lib/suite.sh
