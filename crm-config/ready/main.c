@@ -136,12 +136,13 @@ static void make_due(struct judge *j)
 		p->due_ns = p->rest_ns = 0;
 }
 
-static const struct vt_unitconf *find_unit(const struct rd_site *site, const char *name)
+/* Its number, or -1. */
+static int find_unit(const struct rd_site *site, const char *name)
 {
 	for (unsigned i = 0; i < site->units; i++)
 		if (strcmp(site->unit[i].name, name) == 0)
-			return &site->unit[i];
-	return NULL;
+			return (int)i;
+	return -1;
 }
 
 /* Its mirror runs on, but the VM's agent would not know what to start. */
@@ -165,15 +166,15 @@ static void read_units(struct judge *j, char **names, int count)
 	site->units = 0;
 	for (int i = 0; i < count && site->units < RD_UNITS_MAX; i++) {
 		struct vt_unitconf *u = &site->unit[site->units];
-		const struct vt_unitconf *before = find_unit(old, names[i]);
+		int before = find_unit(old, names[i]);
 		bool read = vt_unitconf_load(u, j->unit_dir, names[i], NULL) == 0;
-		if (!read && before)
-			*u = *before;
+		if (!read && before >= 0)
+			*u = old->unit[before];
 		site->resource[site->units] = (struct rd_resource){.disabled = false};
-		site->units += (read || before) && !u->drbd;
+		site->units += (read || before >= 0) && !u->drbd;
 	}
 	for (unsigned i = 0; i < old->units; i++)
-		if (!find_unit(site, old->unit[i].name))
+		if (find_unit(site, old->unit[i].name) < 0)
 			tell_gone(j, old->unit[i].name);
 	free(old);
 	for (struct part *p = j->part; p < j->part + PARTS; p++)
@@ -270,6 +271,17 @@ static void tell(const struct judge *j, unsigned unit)
 	send_verdict(j, u->name, &all, j->users ? users.text : NULL);
 }
 
+static void judge_what_is_due(struct judge *j)
+{
+	if (!j->site->self[0] || j->site->units == 0)
+		return;
+	bool judged = run_part(j, &j->part[CLUSTER]);
+	judged = run_part(j, &j->part[HOST]) || judged;
+	for (unsigned i = 0; judged && i < j->site->units; i++)
+		tell(j, i);
+	j->users = false;
+}
+
 /* ---- vmtwind --------------------------------------------------------------------------------- */
 
 /* Takes all that waits. It ends with vmtwind. */
@@ -291,7 +303,7 @@ static void listen_to_master(struct judge *j)
 
 int main(int argc, char **argv)
 {
-	static struct judge j = {
+	struct judge j = {
 	    .part = {[CLUSTER] = {rd_judge_cluster, sign_cluster, "the cluster",
 				  "pcs cluster start", VT_READY_CLUSTER},
 		     [HOST] = {rd_judge_host, sign_host, "libvirt or a disk",
@@ -312,12 +324,6 @@ int main(int argc, char **argv)
 	for (;;) {
 		listen_to_master(&j);
 		follow_units(&j);
-		if (!j.site->self[0] || j.site->units == 0)
-			continue;
-		bool judged = run_part(&j, &j.part[CLUSTER]);
-		judged = run_part(&j, &j.part[HOST]) || judged;
-		for (unsigned i = 0; judged && i < j.site->units; i++)
-			tell(&j, i);
-		j.users = false;
+		judge_what_is_due(&j);
 	}
 }

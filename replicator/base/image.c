@@ -132,7 +132,7 @@ static int read_text(int fd, uint64_t offset, uint64_t len, char *out, size_t ca
 int vt_image_names(int fd, struct vt_image_names *out)
 {
 	uint8_t head[VT_IMAGE_HEAD + 24] = {0}, word[8];
-	struct vt_image image;
+	struct vt_image image = {.len = 0};
 	*out = (struct vt_image_names){.backing = ""};
 	int rc = vt_image_read(fd, &image, out->backing);
 	if (rc <= 0)

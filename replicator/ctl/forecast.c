@@ -90,11 +90,12 @@ static void change(xmlNode *cib, const struct pm_view *now, const struct fc_even
 /* The CIB has passwords: it is passed in memory, and the simulator's own copy is kept in /run. */
 static bool simulate(xmlDoc *doc, const char *failed, char *answer)
 {
+	static const char shadow[] = "CIB_shadow_dir=" VT_RUN_DIR;
 	char path[64];
 	int fd = memfd_create("cib", MFD_CLOEXEC);
 	snprintf(path, sizeof path, "/proc/%d/fd/%d", (int)getpid(), fd);
 	const char *const argv[] = {ENV,
-				    "CIB_shadow_dir=" VT_RUN_DIR,
+				    shadow,
 				    CRM_SIMULATE,
 				    "--simulate",
 				    "--output-as=xml",

@@ -261,7 +261,7 @@ static bool find_cause(const struct question *q, struct vm_cause *c)
 static bool by_partner(const struct question *q, const struct pm_resource *r, bool together,
 		       struct vm_cause *c)
 {
-	struct vm_cause own;
+	struct vm_cause own = {.wanted = false};
 	const struct question other = {.v = q->v, .r = r, .host = together ? q->host : ""};
 	return (by_operator(&other, &own) || by_block(&other, &own) || by_history(&other, &own)) &&
 	       because(c, own.wanted, own.command, "it needs %s, but %s", name_of(r), own.text);

@@ -55,7 +55,7 @@ static void mounts_where_sigchld_was_ignored(void **state)
 	assert_int_equal(vr_open(&ring, 64), 0);
 	struct vp_pool *pool = vp_create(64);
 	struct vd_config config = {.unit = "front", .data_dir = data, .mount_dir = mnt};
-	struct vd_events events = {NULL, ignore, ignore_text, ignore_error, ignore, ignore};
+	struct vd_events events = {NULL, ignore, ignore_text, ignore_error, ignore, ignore, NULL};
 	signal(SIGCHLD, SIG_IGN);
 	int rc = vd_open(&path, ring, pool, &config, &events, &fail);
 	if (rc != 0)
