@@ -17,6 +17,7 @@ allow() { # VALUE
 
 need "vm1 is ready" vm1_ready
 check "the device does not start" wait_for 60 twin_refused
+check "it is not green" wait_for 75 shows host1 "orange .*could not fence"
 check "the reason is told" says 1 "neither a third vote nor a witness" on host1 fence_vmtwin -o monitor
 check "fencing by hand is refused" says 1 "neither a third vote nor a witness" on host1 fence_vmtwin -o reboot -n host2
 check "the check refuses it" says 1 "error.*witness" on host1 vmtwin-config check --no-host
@@ -28,7 +29,7 @@ check "the secondary loses power: the VM's writes wait" lab power-cut "$lab_name
 check "it does not go on alone" not wait_for $(($(wait_s) + 5)) alone "$primary"
 check "it says that they wait" explains "$primary" "state: PRIM orange"
 check "it boots" lab boot "$lab_name" "$second"
-check "PRIM and SECOND green" becomes_green 180 || exit
+check "PRIM and SECOND are mirrored" becomes_mirrored 180 || exit
 tidy
 
 check "both unit files allow it" allow yes

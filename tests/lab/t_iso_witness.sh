@@ -13,10 +13,10 @@ configure() {
 	for host in host1 host2; do
 		on "$host" bash -c 'echo "witness = $1" >"$2"' _ "$witness" $conf || return 1
 		lab service "$lab_name" "$host" stop vmtwind && lab service "$lab_name" "$host" start vmtwind || return 1
-		becomes_green || return 1
+		becomes_mirrored || return 1
 	done
 	on host1 timeout 60 pcs stonith cleanup twin
-	wait_for 60 device_runs
+	wait_for 60 device_runs && becomes_green
 }
 device_runs() { quiet_on host1 timeout 15 crm_mon -1 | grep -q 'twin.*Started'; }
 device_refused() { quiet_on host1 timeout 15 crm_mon -1 | grep -q "twin start on host. returned 'error'"; }

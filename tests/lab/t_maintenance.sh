@@ -26,8 +26,7 @@ keeps() {
 }
 
 is_maintained() {
-	explains "$primary" '^state: PRIM green' && explains "$secondary" '^state: SECOND green' &&
-		shows "$primary" "$secondary .* orange .*in maintenance mode" && shows "$secondary" "$primary  *PRIM  *green"
+	is_mirrored && shows "$primary" "$secondary .* orange .*in maintenance mode" && shows "$secondary" "$primary  *PRIM  *green"
 }
 
 without_cluster() { # WHAT HOST...

@@ -6,7 +6,7 @@
 
 declare -A cause
 outside=/var/lib/libvirt/images
-disk_xml() { echo "<disk type='file'><driver name='qemu' type='qcow2' cache='none'/><source file='$1'/><target dev='vdb' bus='virtio'/>${2:-}</disk>"; }
+disk_xml() { echo "<disk type='file'><driver name='qemu' type='qcow2' cache='none'/><source file='$1'/><target dev='vdp' bus='virtio'/>${2:-}</disk>"; }
 image() { on "$host" qemu-img create -q -f qcow2 "$@" 16M; }
 nic() { add_device "$host" "<interface type='$1'><source $1='$2'/><model type='virtio'/>${3:-}</interface>" --config; } # TYPE NAME [MORE]
 on_both() { on host1 "$@" && on host2 "$@"; }
@@ -44,15 +44,15 @@ cause[overlay_outside]='disk vda of domain vm1 is not mirrored'
 act_overlay_outside() { virsh_on "$host" snapshot-create-as vm1 backup --disk-only --no-metadata --diskspec "vda,file=$outside/o$n"; }
 cause[copy_outside]='disk vda of domain vm1 is not mirrored'
 act_copy_outside() { virsh_on "$host" blockcopy vm1 vda --dest "$outside/c$n" --format qcow2 --transient-job --wait --pivot; }
-cause[disk_outside]='disk vdb of domain vm1 is not mirrored'
+cause[disk_outside]='disk vdp of domain vm1 is not mirrored'
 act_disk_outside() { image "$outside/d$n" && add_device "$host" "$(disk_xml "$outside/d$n")" --persistent; }
-cause[disk_for_next_start]='disk vdb of domain vm1 is not mirrored'
+cause[disk_for_next_start]='disk vdp of domain vm1 is not mirrored'
 act_disk_for_next_start() { image "$outside/d$n" && add_device "$host" "$(disk_xml "$outside/d$n")" --config; }
-cause[backing_outside]='backing file of disk vdb of domain vm1 is not mirrored'
+cause[backing_outside]='backing file of disk vdp of domain vm1 is not mirrored'
 act_backing_outside() {
 	image "$outside/b$n" && image -b "$outside/b$n" -F qcow2 "$vm_dir/d$n" && add_device "$host" "$(disk_xml "$vm_dir/d$n")" --persistent
 }
-cause[data_file_outside]='data file of disk vdb of domain vm1 is not mirrored'
+cause[data_file_outside]='data file of disk vdp of domain vm1 is not mirrored'
 act_data_file_outside() {
 	image -o "data_file=$outside/r$n" "$vm_dir/d$n" && on "$host" chmod 666 "$outside/r$n" &&
 		add_device "$host" "$(disk_xml "$vm_dir/d$n")" --persistent
@@ -91,7 +91,7 @@ act_pool_on_one_host() {
 	on "$host" bash -c 'mkdir "$1" && truncate -s 1M "$1/tools"' - "/srv/p$n" &&
 		define_object "$host" pool "<pool type='dir'><name>p$n</name><target><path>/srv/p$n</path></target></pool>" &&
 		on "$host" bash -c 'virsh -q pool-start "$1" && virsh -q pool-autostart "$1"' - "p$n" &&
-		add_device "$host" "<disk type='volume'><source pool='p$n' volume='tools'/><target dev='vdb'/><readonly/></disk>" --config
+		add_device "$host" "<disk type='volume'><source pool='p$n' volume='tools'/><target dev='vdp'/><readonly/></disk>" --config
 }
 
 # ---- the cluster ---------------------------------------------------------------------------------------------------

@@ -117,6 +117,18 @@ tell_state() {
 
 becomes_green() { wait_for "${1:-$green_limit_s}" is_green || tell_state; }
 
+# The mirror is well on both hosts, whatever their readiness.
+is_mirrored() { explains host1 '^state: (PRIM|SECOND) green' && explains host2 '^state: (PRIM|SECOND) green'; }
+becomes_mirrored() { wait_for "${1:-$green_limit_s}" is_mirrored || tell_state; }
+# Without a quorum device fence_vmtwin can't work, and nothing is green, until the test has seen to that.
+becomes_well() {
+	if [ "${VT_FENCING:-}" = vmtwin ] && ! quiet_on host1 grep -q 'device {' /etc/corosync/corosync.conf; then
+		becomes_mirrored
+	else
+		becomes_green
+	fi
+}
+
 vm_runs_on() { [ "$(quiet_on "$1" timeout 10 virsh -q domstate vm1 | head -n1)" = running ]; }
 
 # The host whose VM runs; fails unless it is exactly one. A libvirtd that has just gone on after a hang gets a moment to answer.
@@ -246,7 +258,7 @@ vm1_up() {
 		check "$file" type_commands host1 "$repo/crm-config/examples/$file" || return 1
 	done
 	check "the VM starts and reads its disk" read_back 1 "$start_limit_s" || return 1
-	check "PRIM and SECOND green" becomes_green || return 1
+	check "PRIM and SECOND are well" becomes_well || return 1
 	check "it acknowledges writes" goes_on 20
 }
 
@@ -255,5 +267,5 @@ vm1_ready() {
 	lab mend "$lab_name" all
 	mend_ports
 	lab fence-mode "$lab_name" normal
-	becomes_green && vm_host && goes_on 10
+	becomes_well && vm_host && goes_on 10
 }
