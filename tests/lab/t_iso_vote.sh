@@ -22,11 +22,13 @@ dead_before() { # CUT...
 	lab mend "$lab_name" all
 	began=$(now_ms)
 	check "$what, mended: it starts again and reads back" read_back $((reads + 1)) 150 || exit
-	check "$what, mended: PRIM and SECOND green" becomes_green || exit
+	check "$what, mended: PRIM and SECOND are mirrored" becomes_mirrored || exit
 	green_ms=$(($(now_ms) - began))
+	check "$what, mended: but not ready" wait_for 75 shows host1 "orange .*the quorum device gives no vote"
 	check "$what: $(verdict)" nothing_lost
 	qnetd start
 	check "$what: qnetd is back" wait_for 60 eval 'device_votes host1 && device_votes host2'
+	check "$what: PRIM and SECOND green" becomes_green
 	tidy
 	iso_times "$what" - - "$green_ms"
 }
