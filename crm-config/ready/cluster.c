@@ -157,6 +157,10 @@ void rd_check_place(const struct rd_cluster *c, const struct vt_unitconf *u, str
 	/* Status says why a VM is off; one that runs here need not come. */
 	if (vm->disabled || strcmp(vm->node, c->self) == 0 || !is_online(c->now, c->peer))
 		return;
+	/* The forecast is made from a CIB that was read a moment before the state. */
+	const struct pm_resource *earlier = c->then ? vm_find(c->then, u->name, u->domain) : NULL;
+	if (earlier && earlier->disabled)
+		return;
 	if (!c->then) {
 		vt_ready_note(out, VT_READY_DOUBT, VT_READY_PLACE,
 			      "crm_simulate --live-check --simulate",

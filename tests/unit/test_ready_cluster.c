@@ -165,6 +165,13 @@ static void the_scheduler_decides_and_the_cause_is_found(void **state)
 	expect(VT_READY_DOUBT, "can't tell", "crm_simulate --live-check --simulate");
 }
 
+static void a_restart_is_not_taken_for_a_ban(void **state)
+{
+	(void)state;
+	runs(WELL, "", "target_role='Stopped' active='false'/>");
+	expect(VT_READY_YES, "", "");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -172,6 +179,7 @@ int main(void)
 	    cmocka_unit_test_setup(errors_of_the_check_count, well),
 	    cmocka_unit_test_setup(quorum_after_the_loss, well),
 	    cmocka_unit_test_setup(the_scheduler_decides_and_the_cause_is_found, well),
+	    cmocka_unit_test_setup(a_restart_is_not_taken_for_a_ban, well),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
