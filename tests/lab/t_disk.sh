@@ -16,6 +16,8 @@ need "vm1 is ready" vm1_ready
 primary=$(vm_host)
 second=$(other "$primary")
 before="$(boots) $(shots)"
+# A write that finds space on one host only begins a resync, and the secondary would have nothing left to record.
+check "the guest writes nothing for now" on "$primary" timeout 20 virsh -q suspend vm1
 for host in "$second" "$primary"; do
 	check "$host has no space left for anything" fill_all "$host"
 done
@@ -26,12 +28,9 @@ mend_ports
 for host in "$second" "$primary"; do
 	empty "$host"
 done
+check "the guest is resumed" on "$primary" timeout 20 virsh -q resume vm1
 check "mended: PRIM and SECOND green" becomes_green || exit
 check "the VM never stopped, nobody was fenced" test "$before $primary" = "$(boots) $(shots) $(vm_host)"
-# The guest may have met the full disk and given up writing: it starts afresh.
-reads=$(founds)
-check "restart of the VM" on host1 timeout 120 crm_resource --restart --resource vm1
-check "it reads back" read_back $((reads + 1)) || exit
 check "it goes on" goes_on 20 || exit
 check "$(verdict)" nothing_lost
 
@@ -52,11 +51,11 @@ reads=$(founds)
 began=$(boots_of "$primary")
 check "the disk of $primary, the primary, fails" fail_disk "$primary"
 failed_at=$(now_ms)
-if ! check "the VM reads back on $second" read_back $((reads + 1)) 120; then
+if ! check "the VM reads back on $second" read_back $((reads + 1)) "$start_limit_s"; then
 	tell_state
 	note "the operator switches $primary off and on"
 	power_cycle "$primary"
-	check "the VM reads back" read_back $((reads + 1)) 120 || exit
+	check "the VM reads back" read_back $((reads + 1)) "$start_limit_s" || exit
 fi
 note "$second went alone $(took "$second" "$failed_at" "$said_alone") ms after the failure"
 check "$(verdict)" nothing_lost

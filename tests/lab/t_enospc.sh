@@ -55,8 +55,9 @@ check "restart of the VM" on host1 timeout 120 crm_resource --restart --resource
 check "it reads back" read_back $((reads + 1)) || exit
 check "it goes on" goes_on 20
 check "$(verdict)" nothing_lost
-check "disable the VM" on host1 timeout 60 pcs resource disable vm1
-check "it stops" wait_for 60 is_stopped
+# The agent saves the definition after QEMU has ended: the stores are at rest only when its stop is over.
+check "disable the VM" on host1 timeout 100 pcs resource disable vm1 --wait=90
+check "it has stopped" is_stopped
 check "both hosts hold the same bytes" stores_equal
 check "enable the VM" on host1 timeout 60 pcs resource enable vm1
 check "it reads back" read_back $((reads + 2))

@@ -14,7 +14,7 @@ check "maintenance: the worker on $primary, the primary, hangs" on "$primary" ki
 sleep "$past_all_s"
 check "maintenance: it goes on after $past_all_s s" on "$primary" kill -CONT "$pid"
 check "end of maintenance" maintenance false
-check "the VM goes on" goes_on 30 150 || { tell_state; exit; }
+check "the VM goes on" goes_on 30 $((start_limit_s + 30)) || { tell_state; exit; }
 tidy
 check "PRIM and SECOND green" becomes_green 180
 check "$(verdict)" nothing_lost

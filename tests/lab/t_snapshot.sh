@@ -6,7 +6,6 @@
 # shellcheck source=SCRIPTDIR/lib/domain.sh
 . "$test_home/lib/domain.sh"
 snapshot() { virsh_on "$1" snapshot-create-as vm1 "$2" --disk-only --atomic; } # HOST NAME
-clear_move() { quiet_on host1 timeout 60 pcs resource clear vm1-mirror-clone >/dev/null; }
 comes_back() { # WHAT: it has started once more, with everything
 	check "$1: the VM reads back" read_back $((reads + 1)) || exit
 	check "$1: $(verdict)" nothing_lost
@@ -30,7 +29,7 @@ need "another snapshot" snapshot "$host" two
 check "it goes on" goes_on 50
 check "move to $to" on host1 timeout 60 pcs resource move-with-constraint vm1-mirror-clone "$to" --promoted
 comes_back "move"
-clear_move
+need "the move's constraint is cleared" on host1 timeout 60 pcs resource clear vm1-mirror-clone
 check "with the second overlay on $to" disk_is "$to" "$vm_dir/vm1.two"
 check "libvirt on $to knows both snapshots" snapshots_are "$to" "one two"
 check "PRIM and SECOND green" becomes_green || exit
@@ -67,4 +66,6 @@ comes_back "blockcommit, power cut"
 check "the domain on $to is as it was defined last" same_domain "$want" "$to"
 check "PRIM and SECOND green" becomes_green || exit
 # A definition that a person writes from now on doesn't tell that the VM had done with them.
-check "the overlays are deleted" on "$to" rm "$vm_dir/vm1.one" "$vm_dir/vm1.two" "$vm_dir/vm1.three"
+host=$(vm_host) || exit
+[ "$host" = "$to" ] || note "warning: the VM has left $to: $(quiet_on "$to" timeout 15 vmtwin log vm1 | tail -n 20)"
+check "the overlays are deleted" on "$host" rm "$vm_dir/vm1.one" "$vm_dir/vm1.two" "$vm_dir/vm1.three"

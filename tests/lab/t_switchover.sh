@@ -2,7 +2,7 @@
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
 # Hand-over while both hosts are up: by moving the promoted role (no resync: both stay in step) and by standby.
 
-move_to() { on host1 timeout 60 pcs resource move vm1-mirror-clone "$1" --promoted; }
+move_to() { on host1 timeout "$start_limit_s" pcs resource move vm1-mirror-clone "$1" --promoted; }
 clear_move() { on host1 timeout 60 pcs resource clear vm1-mirror-clone; }
 resyncs() { quiet_on "$1" grep -ciE 'resync|catching up' /var/log/vmtwin/vm1.log; }
 
@@ -31,7 +31,7 @@ for way in "vmtwin move vm1" "vmtwin move vm1 $to"; do
 	reads=$(founds)
 	goal=$(other "$(vm_host)")
 	# shellcheck disable=SC2086 # words
-	check "$way" on host1 timeout 120 $way
+	check "$way" on host1 timeout "$start_limit_s" $way
 	check "$way: the VM reads back" read_back $((reads + 1)) || exit
 	check "$way: it runs on $goal" vm_runs_on "$goal"
 	check "$way: PRIM and SECOND green" becomes_green || exit
