@@ -46,7 +46,7 @@ sources = $(sort $(shell find $(1) -name '*.c'))
 headers = $(sort $(shell find $(1) -name '*.h'))
 
 # ---- what is built ------------------------------------------------------------------------------
-LIB_SRC := $(call sources,$(addprefix replicator/,base core wire ipc link path store system))
+LIB_SRC := $(call sources,$(addprefix replicator/,base core wire ipc link path store system domain))
 MASTER_SRC := $(call sources,replicator/daemon/master)
 WORKER_SRC := $(call sources,replicator/daemon/worker)
 FENCEWATCH_SRC := $(call sources,replicator/daemon/fencewatch)
@@ -54,15 +54,15 @@ WITNESS_SRC := $(call sources,replicator/daemon/witness)
 VMDOWN_SRC := $(call sources,replicator/daemon/vmdown)
 CTL_SRC := $(call sources,replicator/ctl)
 ADOPT_SRC := $(call sources,replicator/adopt)
-RA_COMMON_SRC := $(filter-out ra/mirror%.c ra/vm%.c,$(wildcard ra/*.c))
 FENCE_AGENT_SRC := $(wildcard stonith/*.c)
 CONFIG_SRC := $(wildcard crm-config/*.c)
 READY_SRC := crm-config/ready/main.c
 CONFIG_LIB_SRC := $(filter-out $(READY_SRC),$(call sources,crm-config/*/))
 # What programs share with each other and with the unit tests: a link takes only what it lacks.
-PARTS_SRC := $(filter-out %/main.c ra/vm.c ra/mirror.c stonith/fence_vmtwin.c,\
-	$(wildcard ra/*.c) $(CTL_SRC) $(ADOPT_SRC) $(WORKER_SRC) $(MASTER_SRC) $(FENCE_AGENT_SRC))
-UNIT_SRC := $(wildcard tests/unit/test_*.c)
+PARTS_SRC := $(filter-out %/main.c,$(call sources,ra) $(CTL_SRC) $(ADOPT_SRC) $(WORKER_SRC) $(MASTER_SRC) $(FENCE_AGENT_SRC))
+UNIT_SRC := $(wildcard tests/unit/*/test_*.c)
+# What the tests of a folder share.
+UNIT_PARTS_SRC := $(filter-out $(UNIT_SRC),$(call sources,tests/unit)) $(filter-out %/main.c,$(call sources,tests/sim))
 TOOL_SRC := $(wildcard tests/tools/*.c)
 GUEST_SRC := tests/guest/oracle.c
 
@@ -70,10 +70,9 @@ obj = $(patsubst %.c,$(BUILD)/obj/%.o,$(1))
 LIB := $(BUILD)/libvmtwin.a
 CONFIG_LIB := $(BUILD)/libvmtwin-config.a
 PARTS := $(BUILD)/libvmtwin-parts.a
-PROGRAMS := $(if $(MASTER_SRC),$(BUILD)/vmtwind) $(if $(WORKER_SRC),$(BUILD)/vmtwin-worker) \
-	$(if $(FENCEWATCH_SRC),$(BUILD)/vmtwin-fencewatch) $(BUILD)/vmtwin-witness $(if $(VMDOWN_SRC),$(BUILD)/vmtwin-vmdown) $(if $(CTL_SRC),$(BUILD)/vmtwin $(BUILD)/vmtwin-adopt) \
-	$(if $(wildcard ra/mirror.c),$(BUILD)/ra/mirror) $(if $(wildcard ra/vm.c),$(BUILD)/ra/vm) \
-	$(if $(CONFIG_SRC),$(BUILD)/vmtwin-config) $(BUILD)/vmtwin-ready $(BUILD)/fence_vmtwin
+UNIT_PARTS := $(BUILD)/libvmtwin-tests.a
+PROGRAMS := $(addprefix $(BUILD)/,vmtwind vmtwin-worker vmtwin-fencewatch vmtwin-witness vmtwin-vmdown vmtwin vmtwin-adopt \
+	ra/mirror ra/vm vmtwin-config vmtwin-ready fence_vmtwin)
 UNIT_TESTS := $(patsubst tests/unit/%.c,$(BUILD)/tests/unit/%,$(UNIT_SRC))
 TOOLS := $(patsubst tests/tools/%.c,$(BUILD)/tests/%,$(TOOL_SRC))
 
@@ -116,7 +115,7 @@ $(BUILD)/obj/%.o: %.c Makefile
 	$(Q)$(CC) $(CPPFLAGS) $(CFLAGS) -c -o $@ $< 2>$@.said; status=$$?; cat $@.said >&2; exit $$status
 
 # The library may have come or gone since these were built. The file changes only then.
-$(call obj,replicator/link/vaes.c tests/unit/test_cipher.c): $(BUILD)/obj/ipsec-mb
+$(call obj,replicator/link/vaes.c tests/unit/link/test_cipher.c): $(BUILD)/obj/ipsec-mb
 ifneq ($(file <$(BUILD)/obj/ipsec-mb),used=$(IPSEC_MB))
 .PHONY: $(BUILD)/obj/ipsec-mb
 endif
@@ -128,7 +127,8 @@ $(BUILD)/obj/ipsec-mb:
 $(LIB): $(call obj,$(LIB_SRC))
 $(CONFIG_LIB): $(call obj,$(CONFIG_LIB_SRC))
 $(PARTS): $(call obj,$(PARTS_SRC))
-$(LIB) $(CONFIG_LIB) $(PARTS):
+$(UNIT_PARTS): $(call obj,$(UNIT_PARTS_SRC))
+$(LIB) $(CONFIG_LIB) $(PARTS) $(UNIT_PARTS):
 	@rm -f $@
 	$(Q)ar qcs $@ $^
 
@@ -140,7 +140,6 @@ ALL_LIBS := $(WORKER_LIBS) $(MASTER_LIBS)
 
 XML_LIBS := $(shell pkg-config --libs libxml-2.0 2>/dev/null)
 $(call obj,$(FENCEWATCH_SRC)): CPPFLAGS += $(FENCE_CFLAGS)
-VM_AGENT_SRC := $(wildcard ra/vm*.c)
 
 $(BUILD)/vmtwind: $(call obj,$(MASTER_SRC)) $(LIB)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(MASTER_LIBS)
@@ -160,18 +159,16 @@ $(BUILD)/vmtwin-config: $(call obj,$(CONFIG_SRC))
 $(BUILD)/vmtwin-ready: $(call obj,$(READY_SRC))
 $(BUILD)/vmtwin-config $(BUILD)/vmtwin-ready: $(CONFIG_LIB) $(PARTS) $(LIB)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $(filter %.o,$^) $(filter %.a,$^) $(XML_LIBS) -lvirt $(MASTER_LIBS)
-$(BUILD)/ra/mirror: $(call obj,$(wildcard ra/mirror*.c) $(RA_COMMON_SRC)) $(LIB)
+$(BUILD)/ra/mirror: $(call obj,$(call sources,ra/mirror ra/ocf)) $(LIB)
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lqb
-$(BUILD)/ra/vm: $(call obj,$(VM_AGENT_SRC) $(RA_COMMON_SRC)) $(LIB)
+$(BUILD)/ra/vm: $(call obj,$(call sources,ra/vm ra/ocf)) $(LIB)
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lqb -lvirt $(XML_LIBS)
 $(BUILD)/fence_vmtwin: $(call obj,$(FENCE_AGENT_SRC)) $(LIB)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lqb
 
-HOST_TESTS := $(filter $(BUILD)/tests/unit/test_host%,$(UNIT_TESTS))
-$(HOST_TESTS): $(call obj,tests/unit/healthy_host.c)
-$(BUILD)/tests/unit/%: $(BUILD)/obj/tests/unit/%.o $(CONFIG_LIB) $(PARTS) $(LIB)
+$(BUILD)/tests/unit/%: $(BUILD)/obj/tests/unit/%.o $(UNIT_PARTS) $(CONFIG_LIB) $(PARTS) $(LIB)
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $(filter %.o,$^) $(filter %.a,$^) -lcmocka $(ALL_LIBS) $(XML_LIBS) -lvirt
 $(BUILD)/tests/cib-normal: $(BUILD)/obj/tests/tools/cib-normal.o $(CONFIG_LIB) $(LIB)
@@ -250,8 +247,6 @@ check-ocf-images: $(OCF_NEEDS)
 # ---- simulation of the decision core (docs/SIMULATION.md) -------------------------------------------
 SIM_SEEDS ?= 20000
 SIM_SRC := $(wildcard tests/sim/*.c)
-STORIES := $(filter $(BUILD)/tests/unit/test_core_%,$(UNIT_TESTS))
-$(STORIES) $(BUILD)/tests/unit/test_advice: $(call obj,$(filter-out tests/sim/main.c,$(SIM_SRC)))
 .PHONY: check-sim
 $(BUILD)/tests/sim: $(call obj,$(SIM_SRC)) $(LIB)
 	@mkdir -p $(@D)
@@ -278,7 +273,7 @@ check-model: $(BUILD)/tests/model
 	$(if $(MUTATE),BUILD=$(BUILD) tests/mutants/run model $(if $(filter third,$(MUTATE)),--third 0),$(BUILD)/tests/model $(MODEL_OPTIONS) -j 2)
 check-mutants: $(BUILD)/tests/model
 	BUILD=$(BUILD) tests/mutants/run model --third 0
-check-mutants-config: $(addprefix $(BUILD)/tests/unit/test_,merge vm_disks vm_saved vm_verdict store rw many_files withhold map_lives map_file ahead worker_ahead worker_pause by_map changes map_next verify resync_copy resync_holes resync_repair log log_path stages cipher tls keeper)
+check-mutants-config: $(UNIT_TESTS)
 	BUILD=$(BUILD) tests/mutants/run config
 	BUILD=$(BUILD) tests/mutants/run vm
 	BUILD=$(BUILD) tests/mutants/run path
@@ -454,12 +449,13 @@ check-kernel: $(BUILD)/tests/dp-pair $(BUILD)/tests/dp-rights guest
 	@tests/dp/kernel $(BUILD)
 
 # ---- unit tests once more, with sanitizers and under valgrind --------------------------------------------
-VALGRIND_TESTS := text merge buf kv frame group unitconf metaop fence_history fence_options verdict guard cluster_check corosync_conf safekit_map $(patsubst $(BUILD)/tests/unit/test_%,%,$(HOST_TESTS))
+# Not those that use io_uring: valgrind does not see what the kernel writes there.
+VALGRIND_TESTS := $(filter $(foreach folder,base core wire stonith crm-config,$(BUILD)/tests/unit/$(folder)/%),$(UNIT_TESTS))
 .PHONY: check-san check-valgrind
 check-san:
 	@$(MAKE) --no-print-directory SAN=1 BUILD=$(BUILD)/asan check-unit
 check-valgrind: $(UNIT_TESTS)
-	@tests/valgrind $(addprefix $(BUILD)/tests/unit/test_,$(VALGRIND_TESTS)) $(STORIES)
+	@tests/valgrind $(VALGRIND_TESTS)
 
 # ---- documents written from the code ------------------------------------------------------------------
 .PHONY: docs check-docs

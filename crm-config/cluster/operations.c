@@ -7,8 +7,8 @@
 #include "core/core.h"
 #include "crm-config/cluster/internal.h"
 
-#define OCF_LONG_MS 150000 /* ra/ocf.h */
-#define VM_HELD_MS 5000	   /* FAIL_HELD_MS of ra/vm_stop.c */
+#define OCF_LONG_MS 150000 /* ra/ocf/ocf.h */
+#define VM_HELD_MS 5000	   /* FAIL_HELD_MS of ra/vm/stop.c */
 #define VM_STOP_ADVISED_MS 120000
 #define DRBD_STOP_ADVISED_MS 100000
 
@@ -80,7 +80,7 @@ static void check_mirror_ends(const struct cf_facts *f, const struct cf_resource
 		cf_sum_add(&s, "leave", VC_LEAVE_MS);
 		cf_sum_end(&s);
 		op_text(f, r, names[i], given[i], what, sizeof what);
-		if ((uint64_t)ms * 6 / 10 < s.ms) /* STOP_SHARE of ra/mirror.c */
+		if ((uint64_t)ms * 6 / 10 < s.ms) /* STOP_SHARE of ra/mirror/main.c */
 			cf_say(out, CF_WARNING,
 			       "%s, but six tenths of it must cover %s; if the %s fails, its host "
 			       "is fenced: `pcs resource update %s op %s timeout=60s`",
@@ -100,7 +100,7 @@ static void check_drbd_stop(const struct cf_facts *f, const struct cf_resource *
 		       what, r->id);
 }
 
-/* What the vm agent keeps for itself (ra/vm_stop.c): a fifth of the timeout to end the VM by force,
+/* What the vm agent keeps for itself (ra/vm/stop.c): a fifth of the timeout to end the VM by force,
  * and for writes that are held. */
 static uint32_t kept_ms(uint32_t stop_ms)
 {

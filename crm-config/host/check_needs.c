@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/tpm.h"
+#include "domain/tpm.h"
 #include "crm-config/host/internal.h"
 
 #define GONE "it is missing or different on the other host"
@@ -186,7 +186,7 @@ struct subject {
 	const char *edit; /* "`virsh edit vm1`, and in ..." */
 };
 
-/* Or bound there, while the VM runs: base/tpm.h. */
+/* Or bound there, while the VM runs: domain/tpm.h. */
 static bool in_directory(const struct subject *s, const struct hc_need *n)
 {
 	bool bound = n->kind == HC_N_TPM_STATE && strcmp(n->name, VT_TPM_LIBVIRT) == 0;

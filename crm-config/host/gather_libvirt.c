@@ -10,7 +10,7 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
-#include "base/volume.h"
+#include "domain/volume.h"
 #include "base/xml.h"
 #include "crm-config/host/internal.h"
 

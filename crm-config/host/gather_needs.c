@@ -11,7 +11,7 @@
 #include <sys/sysinfo.h>
 #include <unistd.h>
 
-#include "base/volume.h"
+#include "domain/volume.h"
 #include "base/xml.h"
 #include "crm-config/host/internal.h"
 

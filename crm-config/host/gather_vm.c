@@ -8,7 +8,7 @@
 #include "base/trust.h"
 #include "base/xml.h"
 #include "crm-config/host/internal.h"
-#include "ra/vm_spare.h"
+#include "domain/spare.h"
 
 /* Of a mirrored unit in the store itself, since the mounted directory may not be there now. */
 static void path_of(const struct vt_unitconf *u, const char *config, char path[HC_DEFINITION_MAX])

@@ -8,7 +8,7 @@
 #ifndef VMTWIN_CRM_CONFIG_HOST_HOST_H
 #define VMTWIN_CRM_CONFIG_HOST_HOST_H
 
-#include "base/disks.h"
+#include "domain/layers.h"
 #include "base/ready.h"
 #include "crm-config/cluster/check.h"
 #include "crm-config/host/facts.h"

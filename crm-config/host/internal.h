@@ -6,7 +6,7 @@
 #include <netinet/in.h>
 #include <sys/socket.h>
 
-#include "base/image.h"
+#include "domain/image.h"
 #include "crm-config/cluster/internal.h"
 #include "crm-config/model/model.h"
 #include "crm-config/host/host.h"

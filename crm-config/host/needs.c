@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/tpm.h"
+#include "domain/tpm.h"
 #include "base/xml.h"
 #include "crm-config/host/internal.h"
 

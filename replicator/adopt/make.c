@@ -10,10 +10,10 @@
 
 #include "base/replace.h"
 #include "base/spawn.h"
-#include "base/tpm.h"
+#include "domain/tpm.h"
 #include "adopt/adopt.h"
-#include "ra/vm_disks.h"
-#include "ra/vm_file.h"
+#include "domain/disks.h"
+#include "domain/file.h"
 
 #define CP "/bin/cp"
 #define COPY_MS (24 * 3600 * 1000)

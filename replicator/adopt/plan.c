@@ -12,9 +12,9 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
-#include "base/image.h"
+#include "domain/image.h"
 #include "base/text.h"
-#include "base/tpm.h"
+#include "domain/tpm.h"
 
 struct planner {
 	struct adopt *a;

@@ -12,8 +12,8 @@
 #include "ctl/cmd.h"
 #include "ctl/destroy.h"
 #include "ctl/vm_ask.h"
-#include "ra/vm_disks.h"
-#include "ra/vm_file.h"
+#include "domain/disks.h"
+#include "domain/file.h"
 
 #define URI "qemu:///system"
 #define DRY_RUN 1
@@ -61,7 +61,7 @@ static int check_cluster(const struct cx_job *j, struct vt_fail *fail)
 }
 
 /* Changed here by virsh edit, say, since the unit's was saved: the rule by which the cluster would
- * start the VM too (ra/vm_definition.c). */
+ * start the VM too (ra/vm/definition.c). */
 static bool is_changed(const struct cx_job *j, const char *files, const char *known,
 		       const char *text)
 {

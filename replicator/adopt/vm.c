@@ -9,7 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/image.h"
+#include "domain/image.h"
 #include "base/xml.h"
 #include "adopt/adopt.h"
 

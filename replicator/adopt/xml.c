@@ -5,7 +5,7 @@
 #include <stdarg.h>
 #include <stdlib.h>
 
-#include "base/image.h"
+#include "domain/image.h"
 #include "base/xml.h"
 #include "adopt/adopt.h"
 

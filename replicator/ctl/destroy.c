@@ -8,12 +8,12 @@
 
 #include "base/mount.h"
 #include "base/paths.h"
-#include "base/tpm.h"
+#include "domain/tpm.h"
 #include "base/unitconf.h"
 #include "ctl/apparmor.h"
 #include "ctl/cmd.h"
 #include "ctl/destroy.h"
-#include "ra/vm_spare.h"
+#include "domain/spare.h"
 #include "store/metafile.h"
 
 #define XML_MAX (1u << 20)

@@ -2,7 +2,7 @@
 /*
  * vmtwin force-start: the operator's word that the VM is to start with what the unit has. It
  * changes the saved definition as a person would, and takes out of it the record that makes the
- * agent refuse (ra/vm_outside.h, ra/vm_spare.h).
+ * agent refuse (domain/outside.h, domain/spare.h).
  */
 #include <errno.h>
 #include <limits.h>
@@ -11,17 +11,17 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-#include "base/disks.h"
+#include "domain/layers.h"
 #include "base/paths.h"
 #include "base/replace.h"
 #include "base/spawn.h"
 #include "base/story.h"
 #include "base/xml.h"
 #include "ctl/ask.h"
-#include "ra/vm_file.h"
-#include "ra/vm_outside.h"
-#include "ra/vm_spare.h"
-#include "system/qemu_proc.h"
+#include "domain/file.h"
+#include "domain/outside.h"
+#include "domain/spare.h"
+#include "domain/qemu_proc.h"
 
 #define CRM_RESOURCE "/usr/sbin/crm_resource"
 #define ANSWER_MS 10000

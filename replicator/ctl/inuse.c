@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 #include "ctl/tree.h"
-#include "system/qemu_proc.h"
+#include "domain/qemu_proc.h"
 
 #define LOOKS_MAX 4000000 /* open files of all processes looked at; more: refuse, don't guess */
 

@@ -96,7 +96,7 @@ static int check_others(struct cs_job *j, struct vt_fail *fail)
 	return rc;
 }
 
-/* Neither the VM's definition nor what its agent keeps of its past (ra/vm_history.h). */
+/* Neither the VM's definition nor what its agent keeps of its past (ra/vm/history.h). */
 static bool is_other_xml(const struct cs_job *j, const FTSENT *e)
 {
 	const char *dot = strrchr(e->fts_name, '.');

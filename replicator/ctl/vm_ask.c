@@ -7,7 +7,7 @@
 
 #include "base/spawn.h"
 #include "base/xml.h"
-#include "system/qemu_proc.h"
+#include "domain/qemu_proc.h"
 
 #define CRM_MON "/usr/sbin/crm_mon"
 #define CIBADMIN "/usr/sbin/cibadmin"

@@ -301,7 +301,7 @@ wait_for() { # until TEXT is in the followed output
 	fail "log -f did not show '$1'"
 }
 
-# What the worker makes of it: tests/unit/test_core_mode.c, and the lab's modes.
+# What the worker makes of it: tests/unit/core/test_core_mode.c, and the lab's modes.
 test_mode() {
 	mount -t tmpfs none /etc || { skip "no mounts"; return; }
 	mkdir -p /etc/vmtwin/units

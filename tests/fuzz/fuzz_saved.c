@@ -2,7 +2,7 @@
 /* The saved definition of a domain: any bytes as the file, and any bytes as what is saved in it. */
 #include "tests/fuzz/fuzz.h"
 
-#include "ra/vm_disks.h"
+#include "domain/disks.h"
 
 #define NOWHERE "/nonexistent/vm"
 

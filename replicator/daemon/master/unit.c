@@ -272,7 +272,8 @@ static int spawn_worker(struct ma_unit *unit, struct vt_fail *fail)
 		argv[n++] = (char *)(uintptr_t) "--vmdown";
 		argv[n++] = (char *)(uintptr_t)m->vmdown_path;
 	}
-	argv[n++] = unit->name; /* last: by that the agents know whose worker it is (ra/worker.h) */
+	argv[n++] =
+	    unit->name; /* last: by that the agents know whose worker it is (ra/ocf/worker.h) */
 	argv[n] = NULL;
 	remove_run_file(unit, "sock");
 	remove_run_file(unit, "error");

@@ -21,7 +21,7 @@
 #include "base/log.h"
 #include "base/spawn.h"
 #include "base/unitconf.h"
-#include "system/qemu_proc.h"
+#include "domain/qemu_proc.h"
 
 enum { LIMIT_MAX_MS = 60000, KILL_LIMIT_MS = 5000, NOT_RUNNING = 3 };
 

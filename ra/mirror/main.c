@@ -1,0 +1,263 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * ocf:vmtwin:mirror, a promotable clone: one unit's mirror on this host. It asks vmtwind through
+ * the control socket. While vmtwind is away the unit's worker lives on and is asked itself; only to
+ * promote, and to start where nothing runs, vmtwind is waited for. Stop can do without either (S7,
+ * it always ends).
+ */
+#include "ra/mirror/mirror.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "base/mount.h"
+#include "base/paths.h"
+#include "ipc/client.h"
+#include "ra/mirror/score.h"
+#include "ra/mirror/service.h"
+#include "ra/ocf/worker.h"
+
+enum ocf_code mirror_init(struct mirror *m, const struct ocf_run *run, bool need_conf)
+{
+	struct vt_fail fail = {.code = 0};
+	*m = (struct mirror){.run = run, .unit = ocf_param(run, "unit")};
+	if (!m->unit)
+		return ocf_fail(OCF_ERR_CONFIGURED,
+				"parameter unit is missing: add the unit's name, as in pcs "
+				"resource create NAME ocf:vmtwin:mirror unit=NAME");
+	if (!vt_unit_name_ok(m->unit))
+		need_conf = true; /* for its error */
+	enum ocf_code code = ocf_load_unit(m->unit, &m->conf, &fail);
+	m->have_conf = code == OCF_SUCCESS;
+	if (code != OCF_SUCCESS && need_conf)
+		return ocf_fail(code, "%s", fail.text);
+	return OCF_SUCCESS;
+}
+
+int mirror_ask(const struct mirror *m, const char *cmd, unsigned share, struct vt_kv *reply,
+	       struct vt_fail *fail)
+{
+	struct vt_kv request;
+	int limit_ms = ocf_ms_left(m->run, share);
+	int work_ms = ocf_ms_left(m->run, share - (ASK_SHARE - WORK_SHARE));
+	if (limit_ms < 1)
+		return vt_fail(fail, -ETIMEDOUT, "no time left to ask vmtwind to %s unit %s", cmd,
+			       m->unit);
+	vt_kv_init(&request);
+	vt_kv_add(&request, "cmd", "%s", cmd);
+	vt_kv_add(&request, "unit", "%s", m->unit);
+	vt_kv_add(&request, "rsc", "%s", m->run->instance);
+	vt_kv_add(&request, "timeout_ms", "%d", work_ms < 1 ? 1 : work_ms);
+	int rc = vt_ctl_call(&request, reply, limit_ms, fail);
+	if (rc != 0)
+		return rc;
+	rc = (int)vt_kv_long(reply, "rc", -EBADMSG);
+	const char *text = vt_kv_get(reply, "text");
+	if (rc != 0)
+		vt_fail(fail, rc, "%s", text && *text ? text : strerror(rc < 0 ? -rc : rc));
+	return rc;
+}
+
+/*
+ * The same for what only vmtwind can do, again and again while the answer may change: -EAGAIN, and
+ * vmtwind away. Where it was merely stopped it is started; where it is not wanted, waiting is in
+ * vain.
+ */
+static int ask_patiently(const struct mirror *m, const char *cmd, struct vt_fail *fail)
+{
+	struct vt_kv reply;
+	struct vt_fail away = {.code = 0};
+	for (bool looked = false;;) {
+		int rc = mirror_ask(m, cmd, ASK_SHARE, &reply, fail);
+		bool in_vain = false;
+		if (rc == -ECONNREFUSED && !looked) {
+			in_vain = service_wake(m->run, &away) == SERVICE_OFF;
+			looked = true;
+		}
+		if ((rc == -EAGAIN || rc == -ECONNREFUSED) && !in_vain &&
+		    ocf_ms_left(m->run, WORK_SHARE) >= AGAIN_PAUSE_MS) {
+			poll(NULL, 0, AGAIN_PAUSE_MS);
+			continue;
+		}
+		if (rc == -ECONNREFUSED && away.code != 0)
+			*fail = away; /* it knows more than that nobody answers */
+		return rc;
+	}
+}
+
+enum ocf_code mirror_told(const struct mirror *m, enum ocf_code code, const struct vt_fail *fail)
+{
+	return ocf_fail(code, "can't %s unit %s: %s", m->run->action, m->unit, fail->text);
+}
+
+int mirror_mounted(const struct mirror *m)
+{
+	char type[64];
+	int rc = m->have_conf ? vt_mount_at(m->conf.directory, type, sizeof type, NULL) : 0;
+	return rc == 1 ? strcmp(type, VT_FUSE_SUBTYPE) == 0 : rc;
+}
+
+/* Without vmtwind: the unit's worker runs already, and is well. */
+static bool runs_already(const struct mirror *m)
+{
+	struct vt_kv reply;
+	struct vt_fail fail = {.code = 0};
+	int limit_ms = ocf_ms_left(m->run, TURN_SHARE);
+	return limit_ms > 0 && worker_ask(m->unit, "monitor", limit_ms, &reply, &fail) == 0 &&
+	       vt_kv_long(&reply, "failed", 0) == 0;
+}
+
+static enum ocf_code mirror_start(struct ocf_run *run)
+{
+	struct mirror m;
+	struct vt_kv reply;
+	struct vt_fail fail = {.code = 0};
+	enum ocf_code code = mirror_init(&m, run, true);
+	if (code != OCF_SUCCESS)
+		return code;
+	int rc = mirror_ask(&m, "start", ASK_SHARE, &reply, &fail);
+	if (rc == -ECONNREFUSED && runs_already(&m)) {
+		ocf_log(run, "notice", "unit %s is already running, without vmtwind: %s", m.unit,
+			fail.text);
+		return OCF_SUCCESS;
+	}
+	if (rc == -ECONNREFUSED || rc == -EAGAIN)
+		rc = ask_patiently(&m, "start", &fail);
+	if (rc == 0)
+		return OCF_SUCCESS;
+	return mirror_told(&m, rc == -EINVAL ? OCF_ERR_ARGS : OCF_ERR_GENERIC, &fail);
+}
+
+static enum ocf_code mirror_promote(struct ocf_run *run)
+{
+	struct mirror m;
+	struct vt_fail fail = {.code = 0};
+	enum ocf_code code = mirror_init(&m, run, false);
+	if (code != OCF_SUCCESS)
+		return code;
+	int rc = ask_patiently(&m, "promote", &fail);
+	if (rc == 0)
+		return OCF_SUCCESS;
+	if (rc == -ECONNREFUSED) /* its score is from before: the other host is to be tried */
+		score_withdraw(run);
+	return mirror_told(&m, rc == -ENOENT ? OCF_NOT_RUNNING : OCF_ERR_GENERIC, &fail);
+}
+
+/* By vmtwind, or by the worker itself if vmtwind is away or hangs: to go back needs nobody's
+ * leave. */
+static int demote(const struct mirror *m, struct vt_fail *fail)
+{
+	struct vt_kv reply;
+	struct vt_fail own = {.code = 0};
+	int rc = mirror_ask(m, "demote", TURN_SHARE, &reply, fail);
+	if (rc == -EAGAIN)
+		return ask_patiently(m, "demote", fail);
+	if (rc != -ECONNREFUSED && rc != -ETIMEDOUT)
+		return rc;
+	int worker_rc = worker_ask(m->unit, "demote", ocf_ms_left(m->run, ASK_SHARE), &reply, &own);
+	if (worker_rc == -ECONNREFUSED)
+		return worker_alive(m->unit) == 0 ? -ENOENT : ask_patiently(m, "demote", fail);
+	ocf_log(m->run, "notice", "unit %s is demoted without vmtwind: %s", m->unit, fail->text);
+	if (worker_rc != 0)
+		*fail = own;
+	return worker_rc;
+}
+
+static enum ocf_code mirror_demote(struct ocf_run *run)
+{
+	struct mirror m;
+	struct vt_fail fail = {.code = 0};
+	enum ocf_code code = mirror_init(&m, run, false);
+	if (code != OCF_SUCCESS)
+		return code;
+	int rc = demote(&m, &fail);
+	if (rc == 0)
+		return OCF_SUCCESS;
+	return mirror_told(&m, rc == -ENOENT ? OCF_NOT_RUNNING : OCF_ERR_GENERIC, &fail);
+}
+
+static enum ocf_code mirror_validate(struct ocf_run *run)
+{
+	struct mirror m;
+	struct stat st;
+	enum ocf_code code = mirror_init(&m, run, true);
+	if (code != OCF_SUCCESS)
+		return code;
+	/* a mounted directory is there, and asking its worker for it could hang */
+	if (vt_mount_at(m.conf.directory, NULL, 0, NULL) == 1)
+		return OCF_SUCCESS;
+	if (lstat(m.conf.directory, &st) != 0)
+		return ocf_fail(OCF_ERR_INSTALLED,
+				"unit %s: the directory %s can't be used: %s; create it "
+				"(empty) or correct %s/%s.conf",
+				m.unit, m.conf.directory, strerror(errno), VT_UNIT_DIR, m.unit);
+	if (!S_ISDIR(st.st_mode))
+		return ocf_fail(OCF_ERR_INSTALLED,
+				"unit %s: %s is not a directory; correct %s/%s.conf", m.unit,
+				m.conf.directory, VT_UNIT_DIR, m.unit);
+	return OCF_SUCCESS;
+}
+
+/* vmtwind sets scores by itself; there is nothing to reload. */
+static enum ocf_code mirror_nothing(struct ocf_run *run)
+{
+	(void)run;
+	return OCF_SUCCESS;
+}
+
+static const struct ocf_param params[] = {
+    {.name = "unit",
+     .type = "string",
+     .required = true,
+     .unique = true,
+     .shortdesc = "Name of the unit",
+     .longdesc = "The unit to mirror: the name of its file in " VT_UNIT_DIR
+		 " without .conf. The file must be there on both hosts, with the same content."},
+    {.name = NULL},
+};
+
+static const struct ocf_action actions[] = {
+    {.name = "start", .timeout_s = 60, .fn = mirror_start},
+    {.name = "stop", .timeout_s = 60, .fn = mirror_stop},
+    {.name = "promote", .timeout_s = 90, .fn = mirror_promote},
+    {.name = "demote", .timeout_s = 60, .fn = mirror_demote},
+    {.name = "monitor",
+     .timeout_s = 20,
+     .interval_s = 11,
+     .role = "Promoted",
+     .fn = mirror_monitor},
+    {.name = "monitor", .timeout_s = 20, .interval_s = 10, .role = "Unpromoted"},
+    {.name = "notify", .timeout_s = 20, .fn = mirror_nothing},
+    {.name = "reload-agent", .timeout_s = 20, .fn = mirror_nothing},
+    {.name = "validate-all", .timeout_s = 20, .fn = mirror_validate},
+    {.name = NULL},
+};
+
+static const struct ocf_agent agent = {
+    .name = "mirror",
+    .shortdesc = "Mirrors a virtual machine's directory to the other host, write by write",
+    .longdesc = "Controls the mirror of one vmtwin unit: a virtual machine's directory (disk "
+		"images, domain XML, snapshots), kept the same on two hosts with local disks.\n\n"
+		"Run it as a promotable clone with one instance on each of the two hosts. The "
+		"promoted instance gives its host the directory for reading and writing; there the "
+		"virtual machine runs (see ocf:vmtwin:vm). The other instance keeps a "
+		"crash-consistent copy, visible read-only.\n\n"
+		"Scores decide where to promote. vmtwind changes them as soon as a copy becomes "
+		"safe to use, or is no longer safe. Promotion is refused, with the reason, on data "
+		"that is stale or inconsistent. The agent needs vmtwind on both hosts (systemctl "
+		"enable --now vmtwind) and the same unit file on both in " VT_UNIT_DIR ".\n\n"
+		"Example:\n"
+		"pcs resource create vm1-mirror ocf:vmtwin:mirror unit=vm1 --disabled\n"
+		"pcs resource promotable vm1-mirror meta notify=true\n"
+		"pcs resource enable vm1-mirror",
+    .params = params,
+    .actions = actions,
+};
+
+int main(int argc, char **argv)
+{
+	return ocf_main(&agent, argc, argv);
+}

@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Monitor: one exchange with vmtwind, normally. While vmtwind is away or hangs the worker itself
+ * says how the unit is, and how long it has been without a master. A unit that works is never
+ * restarted for that; after a fixed time the VM is moved, if the other host can have it.
+ */
+#include "ra/mirror/mirror.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <string.h>
+
+#include "base/paths.h"
+#include "ra/mirror/score.h"
+#include "ra/mirror/service.h"
+#include "ra/ocf/worker.h"
+
+/* Times without vmtwind, in docs/man/vmtwind.8.scd too. */
+/* it is started if somebody only stopped it; a secondary is not promoted any more */
+#define FORGOTTEN_MS 60000
+#define HAND_OVER_MS 120000 /* the other host is to have the VM */
+/* ... and still has not got it, though it wants it: Pacemaker is told that this one failed */
+#define PRESS_MS 300000
+#define WORKER_MS 3000 /* a worker that works answers at once */
+
+static enum ocf_code answer(const struct mirror *m, const struct vt_kv *reply)
+{
+	const char *role = vt_kv_get(reply, "role");
+	const char *reason = vt_kv_get(reply, "reason");
+	bool primary = role && strcmp(role, "primary") == 0;
+	if (vt_kv_long(reply, "failed", 0) != 0) {
+		enum ocf_code code = primary ? OCF_FAILED_PROMOTED : OCF_ERR_GENERIC;
+		if (reason && *reason) /* it names the unit */
+			return ocf_fail(code, "%s", reason);
+		return ocf_fail(code, "unit %s: its worker has failed; see the unit's log",
+				m->unit);
+	}
+	if (primary)
+		return OCF_RUNNING_PROMOTED;
+	if (role && strcmp(role, "secondary") == 0)
+		return OCF_SUCCESS;
+	if (role && strcmp(role, "stopped") == 0)
+		return OCF_NOT_RUNNING;
+	return ocf_fail(OCF_ERR_GENERIC,
+			"vmtwind reports the role \"%s\" for unit %s, which this agent does not "
+			"know; install the same version of both, then restart vmtwind",
+			role ? role : "", m->unit);
+}
+
+static bool is_good(enum ocf_code code)
+{
+	return code == OCF_SUCCESS || code == OCF_RUNNING_PROMOTED;
+}
+
+/* A lazily unmounted directory still serves who has files of it open, and nobody else. */
+static enum ocf_code with_mount(const struct mirror *m, enum ocf_code code)
+{
+	if (!is_good(code) || !m->have_conf || mirror_mounted(m) != 0)
+		return code;
+	return ocf_fail(code == OCF_SUCCESS ? OCF_ERR_GENERIC : OCF_FAILED_PROMOTED,
+			"unit %s: %s is no longer mounted, because somebody unmounted it. A "
+			"running VM continues, but could not be started again, so Pacemaker "
+			"restarts the unit",
+			m->unit, m->conf.directory);
+}
+
+/* ---- without vmtwind ------------------------------------------------------------------------- */
+
+/* A primary without vmtwind for so long: the other host has all data, and its vmtwind wants the
+ * VM. */
+static enum ocf_code hand_over(const struct mirror *m, const char *peer, long away_s,
+			       const struct vt_fail *why)
+{
+	if (score_withdraw(m->run) && away_s < PRESS_MS / 1000)
+		return ocf_fail(OCF_DEGRADED_PROMOTED,
+				"unit %s has been without vmtwind for %ld s; its VM moves to %s: "
+				"%s",
+				m->unit, away_s, peer, why->text);
+	return ocf_fail(OCF_FAILED_PROMOTED, "unit %s has been without vmtwind for %ld s: %s",
+			m->unit, away_s, why->text);
+}
+
+/* The unit works, but nobody connects it with the cluster. */
+static enum ocf_code alone(const struct mirror *m, enum ocf_code code, const struct vt_kv *reply,
+			   struct vt_fail *why)
+{
+	long away_ms = vt_kv_long(reply, "silent-ms", 0);
+	const char *peer = vt_kv_get(reply, "peer");
+	bool primary = code == OCF_RUNNING_PROMOTED;
+	if (away_ms >= FORGOTTEN_MS && why->code == -ECONNREFUSED)
+		service_wake(m->run, why);
+	if (away_ms >= FORGOTTEN_MS && !primary)
+		score_withdraw(m->run);
+	if (away_ms >= HAND_OVER_MS && primary && peer && vt_kv_long(reply, "spare", 0) == 1 &&
+	    score_there(m->run, peer))
+		return hand_over(m, peer, away_ms / 1000, why);
+	if (away_ms >= HAND_OVER_MS)
+		return ocf_fail(primary ? OCF_DEGRADED_PROMOTED : OCF_DEGRADED,
+				"unit %s continues, but has been without vmtwind for %ld s and "
+				"can't fail over: %s",
+				m->unit, away_ms / 1000, why->text);
+	ocf_log(m->run, "notice", "unit %s continues without vmtwind, for %ld s now: %s", m->unit,
+		away_ms / 1000, why->text);
+	return code;
+}
+
+/* The worker's own word. False: it can't be asked. */
+static bool by_worker(const struct mirror *m, struct vt_fail *why, enum ocf_code *code)
+{
+	struct vt_kv reply;
+	struct vt_fail fail = {.code = 0};
+	int left_ms = ocf_ms_left(m->run, WORK_SHARE);
+	int rc = worker_ask(m->unit, "monitor", left_ms < WORKER_MS ? left_ms : WORKER_MS, &reply,
+			    &fail);
+	if (rc == -ECONNREFUSED || rc == -EAGAIN)
+		return false;
+	if (rc != 0) {
+		*code = ocf_fail(OCF_ERR_GENERIC, "%s (%s)", fail.text, why->text);
+		return true;
+	}
+	*code = with_mount(m, answer(m, &reply));
+	if (is_good(*code))
+		*code = alone(m, *code, &reply, why);
+	return true;
+}
+
+/* Nobody can be asked: OCF_NOT_RUNNING only if nothing is left of the unit. */
+static enum ocf_code by_looks(const struct mirror *m, const struct vt_fail *why)
+{
+	int alive = worker_alive(m->unit);
+	if (alive != 0)
+		return ocf_fail(OCF_ERR_GENERIC, "%s (the worker of unit %s %s)", why->text,
+				m->unit, alive > 0 ? "still runs" : "may still run");
+	if (mirror_mounted(m) != 0)
+		return ocf_fail(OCF_ERR_GENERIC,
+				"%s (unit %s has no worker, but %s is still mounted)", why->text,
+				m->unit, m->conf.directory);
+	return OCF_NOT_RUNNING;
+}
+
+enum ocf_code mirror_monitor(struct ocf_run *run)
+{
+	struct mirror m;
+	struct vt_kv reply;
+	enum ocf_code code = mirror_init(&m, run, false);
+	if (code != OCF_SUCCESS)
+		return code;
+	for (unsigned share = TURN_SHARE;; share = ASK_SHARE) {
+		struct vt_fail why = {.code = 0};
+		int rc = mirror_ask(&m, "monitor", share, &reply, &why);
+		const char *role = rc == 0 ? vt_kv_get(&reply, "role") : NULL;
+		bool unknown = rc == -ENOENT || (role && strcmp(role, "stopped") == 0);
+		if (rc == 0 && !unknown)
+			return with_mount(&m, answer(&m, &reply));
+		if (unknown && worker_alive(m.unit) == 0)
+			return vt_kv_long(&reply, "failed", 0) != 0 ? answer(&m, &reply)
+								    : OCF_NOT_RUNNING;
+		if (unknown)
+			vt_fail(&why, -ENOENT,
+				"vmtwind does not know the worker; once Pacemaker has stopped the "
+				"unit it can be started again");
+		/* One that vmtwind never finds (its pid file is gone) must be started anew, however
+		 * well it is. */
+		if (!unknown && by_worker(&m, &why, &code))
+			return code;
+		/* A worker that can't be asked, being started or of an older release: vmtwind may
+		 * be back in time. */
+		bool wait = (unknown || rc == -ECONNREFUSED) && worker_alive(m.unit) != 0 &&
+			    ocf_ms_left(run, WORK_SHARE) > AGAIN_PAUSE_MS;
+		if (!wait)
+			return by_looks(&m, &why);
+		poll(NULL, 0, AGAIN_PAUSE_MS);
+	}
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ra/mirror/score.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/spawn.h"
+#include "base/unitconf.h"
+
+#define CRM_ATTRIBUTE "/usr/sbin/crm_attribute"
+#define ATTRD_UPDATER "/usr/sbin/attrd_updater"
+#define CALL_MS 2000  /* Pacemaker may be ending just now */
+#define CALL_SHARE 95 /* percent of the action's time limit: nothing is asked after that */
+
+static int call(const struct ocf_run *run, const char *const argv[], char *out, size_t cap)
+{
+	int left_ms = ocf_ms_left(run, CALL_SHARE);
+	if (left_ms == 0)
+		return -ETIMEDOUT;
+	return vt_run((char *const *)(uintptr_t)argv, left_ms < CALL_MS ? left_ms : CALL_MS, out,
+		      cap);
+}
+
+static int crm_attribute(const struct ocf_run *run, const char *node, const char *what, char *out,
+			 size_t cap)
+{
+	char promotion[sizeof run->instance + 16];
+	snprintf(promotion, sizeof promotion, "--promotion=%s", run->instance);
+	/* without a node it is this one */
+	const char *argv[] = {CRM_ATTRIBUTE, "--quiet",
+			      promotion,     "--lifetime=reboot",
+			      what,	     node ? "--node" : NULL,
+			      node,	     NULL};
+	return call(run, argv, out, cap);
+}
+
+/* This node as Pacemaker calls it, or NULL: called by hand. */
+static const char *this_node(void)
+{
+	const char *name = getenv("OCF_RESKEY_CRM_meta_on_node");
+	return name && *name ? name : NULL;
+}
+
+bool score_withdraw(const struct ocf_run *run)
+{
+	return crm_attribute(run, this_node(), "--delete", NULL, 0) == 0;
+}
+
+bool score_there(const struct ocf_run *run, const char *node)
+{
+	char text[32] = "", *end = text;
+	if (crm_attribute(run, node, "--query", text, sizeof text) != 0)
+		return false;
+	long score = strtol(text, &end, 10);
+	return end != text && score >= 0;
+}
+
+void score_stopped(const struct ocf_run *run, const char *unit)
+{
+	char name[VT_UNIT_NAME_MAX + 16];
+	const char *node = this_node();
+	snprintf(name, sizeof name, "--name=vmtwin-%s", unit);
+	const char *argv[] = {ATTRD_UPDATER,	      name, "--update=STOP red",
+			      node ? "--node" : NULL, node, NULL};
+	score_withdraw(run);
+	call(run, argv, NULL, 0);
+}

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Stop: by vmtwind; if it is away or hangs, by the worker itself, in order as well; if that hangs
+ * too, by force. It always ends inside the time limit (S7), and succeeds only when it has seen that
+ * nothing of the unit is left.
+ */
+#include <errno.h>
+
+#include "base/mount.h"
+#include "base/paths.h"
+#include "ra/mirror/mirror.h"
+#include "ra/mirror/score.h"
+#include "ra/ocf/worker.h"
+
+/* Shares of the action's time limit, in percent. */
+#define VMTWIND_SHARE 35 /* stop by vmtwind */
+#define WORKER_SHARE 60	 /* by the worker; the rest is for stopping without them */
+#define KILL_SHARE 75	 /* end of the wait for the killed worker */
+#define GONE_SHARE 90	 /* end of stop */
+
+/* Nothing of the unit is left: 0. Something is or may be: -EBUSY with the reason. */
+static int verify_gone(const struct mirror *m, struct vt_fail *fail)
+{
+	int alive = worker_alive(m->unit);
+	if (alive != 0)
+		return vt_fail(fail, -EBUSY, "its worker %s",
+			       alive > 0 ? "still runs" : "may still run");
+	if (mirror_mounted(m) != 0)
+		return vt_fail(fail, -EBUSY, "%s is still mounted", m->conf.directory);
+	return 0;
+}
+
+/*
+ * Stops the unit without vmtwind: the worker dies, its mount goes. Its death is a crash to the
+ * mirror, which loses nothing acknowledged (S1). Held requests are answered with errors by the
+ * abort.
+ */
+static enum ocf_code stop_by_force(const struct mirror *m)
+{
+	struct vt_fail fail = {.code = 0};
+	int limit_ms = ocf_ms_left(m->run, KILL_SHARE);
+	int kill_rc = worker_kill(m->unit, limit_ms < 500 ? 500 : limit_ms, &fail);
+	if (mirror_mounted(m) != 0) {
+		/* also when the kill failed: the abort may be what the worker is stuck on */
+		struct vt_fail mount_fail = {.code = 0};
+		if (vt_mount_detach(m->conf.directory, &mount_fail) != 0)
+			return mirror_told(m, OCF_ERR_GENERIC, &mount_fail);
+	}
+	if (kill_rc != 0) {
+		limit_ms = ocf_ms_left(m->run, GONE_SHARE);
+		worker_wait_gone(m->unit, limit_ms < 100 ? 100 : limit_ms);
+	}
+	if (verify_gone(m, &fail) != 0)
+		return ocf_fail(OCF_ERR_GENERIC,
+				"can't stop unit %s: %s; this host must be restarted", m->unit,
+				fail.text);
+	if (!m->have_conf)
+		ocf_log(m->run, "warning",
+			"unit %s has no readable file in %s: its worker is gone, but "
+			"its directory may still be mounted; see: findmnt -t %s",
+			m->unit, VT_UNIT_DIR, VT_FUSE_SUBTYPE);
+	return OCF_SUCCESS;
+}
+
+/* Nobody else tells Pacemaker that the unit does not run here any more. */
+static enum ocf_code stopped_alone(const struct mirror *m, enum ocf_code code)
+{
+	if (code == OCF_SUCCESS)
+		score_stopped(m->run, m->unit);
+	return code;
+}
+
+/* The worker stops in order: it demotes itself if need be, and tells the other host so as far as it
+ * can. */
+static void stop_by_worker(const struct mirror *m, struct vt_fail *fail)
+{
+	struct vt_kv reply;
+	int limit_ms = ocf_ms_left(m->run, WORKER_SHARE);
+	if (limit_ms > 0 && worker_ask(m->unit, "stop", limit_ms, &reply, fail) == 0)
+		worker_wait_gone(m->unit, ocf_ms_left(m->run, WORKER_SHARE));
+}
+
+enum ocf_code mirror_stop(struct ocf_run *run)
+{
+	struct mirror m;
+	struct vt_kv reply;
+	struct vt_fail fail = {.code = 0}, left = {.code = 0};
+	const char *unit = ocf_param(run, "unit");
+	if (!unit || !vt_unit_name_ok(unit)) { /* a failed stop has the host fenced */
+		ocf_log(run, "warning", "nothing to stop, since \"%s\" can't be a unit's name",
+			unit ? unit : "");
+		return OCF_SUCCESS;
+	}
+	enum ocf_code code = mirror_init(&m, run, false);
+	if (code != OCF_SUCCESS)
+		return code;
+	int rc = mirror_ask(&m, "stop", VMTWIND_SHARE, &reply, &fail);
+	if ((rc == 0 || rc == -ENOENT || rc == -ECONNREFUSED) && verify_gone(&m, &left) == 0)
+		return OCF_SUCCESS;
+	if (worker_alive(m.unit) != 0) {
+		ocf_log(run, "notice", "stopping unit %s without vmtwind: %s", m.unit, fail.text);
+		stop_by_worker(&m, &fail);
+		if (verify_gone(&m, &left) == 0)
+			return stopped_alone(&m, OCF_SUCCESS);
+	}
+	ocf_log(run, "warning", "stopping unit %s by force: %s%s%s", m.unit, fail.text,
+		fail.text[0] && left.text[0] ? "; " : "", left.text);
+	return stopped_alone(&m, stop_by_force(&m));
+}

@@ -1,0 +1,315 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The agent's connection to libvirt, and what it sees of the domain there. */
+#include <errno.h>
+#include <libvirt/virterror.h>
+#include <linux/magic.h>
+#include <poll.h>
+#include <pthread.h>
+#include <signal.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/vfs.h>
+#include <unistd.h>
+
+#include "base/paths.h"
+#include "base/story.h"
+#include "ra/vm/held.h"
+
+#define RETRY_PAUSE_MS 250
+#define KEEPALIVE_INTERVAL_S 3
+#define KEEPALIVE_COUNT 3
+#define DISKS_MAX 64 /* looked at for errors */
+/* VIR_DOMAIN_PAUSED_API_ERROR of libvirt 9.2 and later */
+#define PAUSED_API_ERROR 14
+
+bool vm_is_local_qemu(const struct vm *vm)
+{
+	return strncmp(vm->uri, "qemu:///system", 14) == 0 ||
+	       strncmp(vm->uri, "qemu+unix:///system", 19) == 0;
+}
+
+static void quiet(void *data, virErrorPtr err)
+{
+	(void)data;
+	(void)err; /* told by the caller, where it matters */
+}
+
+int vm_libvirt_error(struct vt_fail *fail)
+{
+	virErrorPtr err = virGetLastError();
+	return vt_fail(fail, -EIO, "libvirt: %s",
+		       err && err->message ? err->message : "unknown error");
+}
+
+/* libvirt reports a failed connect(2) with the errno in int1. */
+static bool daemon_absent(void)
+{
+	virErrorPtr err = virGetLastError();
+	return err && err->code == VIR_ERR_SYSTEM_ERROR &&
+	       (err->int1 == ENOENT || err->int1 == ECONNREFUSED);
+}
+
+int vm_connect(struct vm *vm, struct vt_fail *fail)
+{
+	guard_doing(vm->note, "connecting to libvirt at %s", vm->uri);
+	virSetErrorFunc(NULL, quiet);
+	signal(SIGPIPE, SIG_IGN); /* libvirtd may end between two requests */
+	vm->dom = NULL;
+	vm->conn = virConnectOpen(vm->uri);
+	if (vm->conn)
+		return 0;
+	if (!daemon_absent())
+		return vm_libvirt_error(fail);
+	return vt_fail(fail, -ENOENT,
+		       "libvirt does not run (%s), start it: systemctl start libvirtd (or "
+		       "virtqemud)",
+		       virGetLastErrorMessage());
+}
+
+enum ocf_code vm_disconnect(struct vm *vm, enum ocf_code code)
+{
+	guard_decided(vm->note, code);
+	if (vm->dom)
+		virDomainFree(vm->dom); /* it keeps the connection open */
+	if (vm->conn)
+		virConnectClose(vm->conn);
+	return code;
+}
+
+static void *run_events(void *arg)
+{
+	while (virEventRunDefaultImpl() == 0)
+		;
+	return arg;
+}
+
+static void start_keepalive(struct vm *vm)
+{
+	static bool running; /* for all connections */
+	pthread_t thread;
+	if (!running && pthread_create(&thread, NULL, run_events, NULL) == 0) {
+		pthread_detach(thread); /* ends with the process */
+		running = true;
+	}
+	if (running)
+		virConnectSetKeepAlive(vm->conn, KEEPALIVE_INTERVAL_S, KEEPALIVE_COUNT);
+}
+
+int vm_connect_patiently(struct vm *vm, struct vt_fail *fail)
+{
+	static bool events; /* libvirt takes this once */
+	uint64_t end_ns = vt_boottime_in_ms(VM_ABSENT_GRACE_MS);
+	if (!events)
+		events = virEventRegisterDefaultImpl() == 0;
+	for (;;) {
+		int rc = vm_connect(vm, fail);
+		if (rc == 0 && events)
+			start_keepalive(vm);
+		if (rc != -ENOENT || vt_boottime_ns() >= end_ns || ocf_ms_late(vm->run, 40) == 0)
+			return rc;
+		poll(NULL, 0, RETRY_PAUSE_MS);
+	}
+}
+
+static bool story_path(const struct vm *vm, char *path, size_t cap)
+{
+	if (!vm->unit || !vt_unit_name_ok(vm->unit))
+		return false;
+	snprintf(path, cap, "%s/%s.log", VT_LOG_DIR, vm->unit);
+	return true;
+}
+
+void vm_story(const struct vm *vm, const char *fmt, ...)
+{
+	char path[sizeof VT_LOG_DIR + VT_UNIT_NAME_MAX + 8], text[900];
+	va_list ap;
+	if (!story_path(vm, path, sizeof path))
+		return;
+	va_start(ap, fmt);
+	vsnprintf(text, sizeof text, fmt, ap);
+	va_end(ap);
+	mkdir(VT_LOG_DIR, 0750);
+	vt_story_add_new(path, text);
+}
+
+void vm_tell(const struct vm *vm, const char *level, const char *fmt, ...)
+{
+	char text[900];
+	va_list ap;
+	va_start(ap, fmt);
+	vsnprintf(text, sizeof text, fmt, ap);
+	va_end(ap);
+	vm_story(vm, "%s", text);
+	ocf_log(vm->run, level, "%s", text);
+}
+
+time_t vm_story_time(const struct vm *vm)
+{
+	char path[sizeof VT_LOG_DIR + VT_UNIT_NAME_MAX + 8];
+	struct stat st;
+	return story_path(vm, path, sizeof path) && stat(path, &st) == 0 ? st.st_mtime : 0;
+}
+
+/* No space is all that is wrong with its disks. QEMU has to answer this, and can't while one of its
+ * writes is held. */
+static bool lacks_space(virDomainPtr dom)
+{
+	virDomainDiskError errors[DISKS_MAX];
+	int count = virDomainGetDiskErrors(dom, errors, DISKS_MAX, 0);
+	bool space = count > 0;
+	for (int i = 0; i < count; i++) {
+		space = space && errors[i].error == VIR_DOMAIN_DISK_ERROR_NO_SPACE;
+		free(errors[i].disk);
+	}
+	return space;
+}
+
+static enum vm_seen paused(int reason, const char **note)
+{
+	switch (reason) {
+	case VIR_DOMAIN_PAUSED_IOERROR:
+		*note = "paused on an I/O error of its disk";
+		return VM_BROKEN;
+	case VIR_DOMAIN_PAUSED_CRASHED:
+		*note = "paused after the guest crashed";
+		return VM_BROKEN;
+	case VIR_DOMAIN_PAUSED_WATCHDOG:
+		*note = "paused by its watchdog device";
+		return VM_BROKEN;
+	case VIR_DOMAIN_PAUSED_POSTCOPY_FAILED:
+		*note = "paused after a failed migration";
+		return VM_BROKEN;
+	case VIR_DOMAIN_PAUSED_USER:
+		*note = "paused by a user";
+		return VM_PAUSED;
+	case VIR_DOMAIN_PAUSED_FROM_SNAPSHOT:
+		*note = "paused since a snapshot was restored";
+		return VM_PAUSED;
+	case VIR_DOMAIN_PAUSED_UNKNOWN:
+		*note = "paused, libvirt does not know why";
+		return VM_PAUSED;
+	case PAUSED_API_ERROR:
+		*note = "paused, since libvirt could not resume it";
+		return VM_PAUSED;
+	default:
+		*note = "paused by libvirt for a snapshot, dump, save or the like";
+		return VM_HELD;
+	}
+}
+
+/* Why a domain is off, as far as libvirt remembers. */
+static const char *off(int reason)
+{
+	switch (reason) {
+	case VIR_DOMAIN_SHUTOFF_SHUTDOWN:
+		return "off: its guest shut down";
+	case VIR_DOMAIN_SHUTOFF_DESTROYED:
+		return "off: it was destroyed";
+	case VIR_DOMAIN_SHUTOFF_CRASHED:
+		return "off: its QEMU ended unexpectedly";
+	case VIR_DOMAIN_SHUTOFF_SAVED:
+		return "off: it was saved (managedsave); the saved memory is not used";
+	case VIR_DOMAIN_SHUTOFF_FAILED:
+		return "off: it failed to start";
+	default:
+		return "off";
+	}
+}
+
+bool vm_is_asleep(virDomainPtr dom)
+{
+	int state = 0;
+	return virDomainGetState(dom, &state, NULL, 0) == 0 && state == VIR_DOMAIN_PMSUSPENDED;
+}
+
+bool vm_has_io_error(virDomainPtr dom)
+{
+	int state = 0, reason = 0;
+	return virDomainGetState(dom, &state, &reason, 0) == 0 && state == VIR_DOMAIN_PAUSED &&
+	       reason == VIR_DOMAIN_PAUSED_IOERROR;
+}
+
+bool vm_has_shut_down(virDomainPtr dom)
+{
+	int state = 0, reason = 0;
+	return virDomainGetState(dom, &state, &reason, 0) == 0 && state == VIR_DOMAIN_SHUTOFF &&
+	       reason == VIR_DOMAIN_SHUTOFF_SHUTDOWN;
+}
+
+enum vm_seen vm_state(virDomainPtr dom, const char **note, struct vt_fail *fail)
+{
+	int state = 0, reason = 0;
+	*note = "running";
+	if (virDomainGetState(dom, &state, &reason, 0) != 0) {
+		virErrorPtr err = virGetLastError();
+		if (err && err->code == VIR_ERR_NO_DOMAIN)
+			return VM_NONE; /* a transient domain that has ended */
+		vm_libvirt_error(fail);
+		return VM_UNKNOWN;
+	}
+	switch (state) {
+	case VIR_DOMAIN_SHUTOFF:
+		*note = off(reason);
+		return VM_OFF;
+	case VIR_DOMAIN_CRASHED:
+		*note = "crashed";
+		return VM_BROKEN;
+	case VIR_DOMAIN_PAUSED:
+		return paused(reason, note);
+	case VIR_DOMAIN_PMSUSPENDED:
+		*note = "suspended by its guest";
+		return VM_PAUSED;
+	case VIR_DOMAIN_SHUTDOWN:
+		*note = "shutting down";
+		return VM_RUNNING;
+	default:
+		return VM_RUNNING;
+	}
+}
+
+enum vm_seen vm_look(struct vm *vm, virDomainPtr *dom, const char **note, struct vt_fail *fail)
+{
+	guard_doing(vm->note, "asking libvirt for domain %s", vm->domain);
+	*note = "not defined";
+	*dom = virDomainLookupByName(vm->conn, vm->domain);
+	if (!*dom) {
+		virErrorPtr err = virGetLastError();
+		if (err && err->code == VIR_ERR_NO_DOMAIN)
+			return VM_NONE;
+		vm_libvirt_error(fail);
+		return VM_UNKNOWN;
+	}
+	enum vm_seen seen = vm_state(*dom, note, fail);
+	if (seen == VM_UNKNOWN || seen == VM_NONE) {
+		virDomainFree(*dom);
+		*dom = NULL;
+	}
+	vm->dom = *dom;
+	if (!vm_held_long(vm, seen == VM_HELD))
+		return seen;
+	*note = "paused by libvirt for a snapshot, dump, save or the like, for minutes now";
+	return VM_PAUSED;
+}
+
+enum vm_seen vm_look_closely(struct vm *vm, virDomainPtr *dom, const char **note,
+			     struct vt_fail *fail)
+{
+	enum vm_seen seen = vm_look(vm, dom, note, fail);
+	if (seen != VM_BROKEN)
+		return seen;
+	if (!lacks_space(*dom)) /* or libvirtd has ended, and did not tell */
+		return vm_state(*dom, note, fail);
+	*note = "paused until there is space for its disk on this host";
+	return VM_FULL;
+}
+
+const char *vm_files_at(const struct vm *vm)
+{
+	struct statfs fs;
+	bool mounted = vm->files[0] && statfs(vm->directory, &fs) == 0 &&
+		       fs.f_type == FUSE_SUPER_MAGIC && access(vm->files, R_OK | X_OK) == 0;
+	return mounted ? vm->files : vm->directory;
+}

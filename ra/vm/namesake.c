@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ra/vm/namesake.h"
+
+#include <errno.h>
+#include <libvirt/virterror.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "domain/image.h"
+#include "base/xml.h"
+#include "domain/file.h"
+
+/* ---- is it the same VM? ---------------------------------------------------------------------- */
+
+static const xmlNode *first_disk(const xmlDoc *doc)
+{
+	const xmlNode *dom = doc ? xmlDocGetRootElement((xmlDoc *)doc) : NULL;
+	return vt_xml_child(vt_xml_child(dom, "devices"), "disk");
+}
+
+/* Its file, device, volume or name. */
+static const char *source_of(const xmlNode *disk)
+{
+	static const char *const attrs[] = {"file", "dev", "volume", "name"};
+	const xmlNode *source = vt_xml_child(disk, "source");
+	const char *found = "";
+	for (size_t i = 0; i < sizeof attrs / sizeof attrs[0] && !found[0]; i++)
+		found = vt_xml_attr(source, attrs[i]);
+	return vt_xml_child(disk, "readonly") ? "" : found;
+}
+
+static bool has_source(const xmlNode *disks, const char *source)
+{
+	for (const xmlNode *n = disks; n; n = n->next)
+		if (vt_xml_is(n, "disk") && strcmp(source_of(n), source) == 0)
+			return true;
+	return false;
+}
+
+/* One of its disks is one of the unit's: it is in the unit's directory, or xml has it too. */
+static bool is_same_vm(const struct vm *vm, virDomainPtr other, const char *xml)
+{
+	char *text = virDomainGetXMLDesc(other, VIR_DOMAIN_XML_INACTIVE);
+	xmlDoc *theirs = text ? vt_xml_read(text) : NULL, *ours = vt_xml_read(xml);
+	bool same = false;
+	for (const xmlNode *n = first_disk(theirs); n && !same; n = n->next) {
+		const char *source = vt_xml_is(n, "disk") ? source_of(n) : "";
+		same = source[0] && ((vm->directory[0] && vt_path_inside(source, vm->directory)) ||
+				     has_source(first_disk(ours), source));
+	}
+	xmlFreeDoc(theirs);
+	xmlFreeDoc(ours);
+	free(text);
+	return same;
+}
+
+/* ---- another name, the same uuid ------------------------------------------------------------- */
+
+static virDomainPtr find_by_uuid(struct vm *vm, const char *xml)
+{
+	xmlDoc *doc = vt_xml_read(xml);
+	const xmlNode *dom = doc ? xmlDocGetRootElement(doc) : NULL;
+	const char *uuid = vt_xml_text(vt_xml_child(dom, "uuid"));
+	virDomainPtr found = uuid[0] ? virDomainLookupByUUIDString(vm->conn, uuid) : NULL;
+	xmlFreeDoc(doc);
+	return found;
+}
+
+static enum ocf_code rename_back(struct vm *vm, virDomainPtr dom, const char *name, const char *xml)
+{
+	if (!is_same_vm(vm, dom, xml))
+		return ocf_fail(OCF_ERR_GENERIC,
+				"domain %s can't be defined: libvirt on this host has another "
+				"domain with its uuid, %s, whose disks are not those of %s. If %s "
+				"is a copy, give it a uuid of its own; if nobody needs it: virsh "
+				"undefine %s",
+				vm->domain, name, vm->domain, name, name);
+	if (virDomainIsActive(dom) != 0)
+		return ocf_fail(OCF_ERR_GENERIC,
+				"domain %s already runs on this host under the name %s, outside "
+				"the cluster; shut it down: virsh shutdown %s",
+				vm->domain, name, name);
+	if (virDomainRename(dom, vm->domain, 0) != 0)
+		return ocf_fail(OCF_ERR_GENERIC,
+				"libvirt on this host knows domain %s as %s and can't rename it: "
+				"%s; try: virsh domrename %s %s",
+				vm->domain, name, virGetLastErrorMessage(), name, vm->domain);
+	vm_story(vm,
+		 "libvirt on this host knew the VM as %s, and knows it as %s now; its name is that "
+		 "of the unit's file (domain) on both hosts",
+		 name, vm->domain);
+	return OCF_SUCCESS;
+}
+
+virDomainPtr vm_rename_back(struct vm *vm, enum ocf_code *code)
+{
+	struct vt_fail doubt = {.code = 0}, fail = {.code = 0};
+	*code = OCF_SUCCESS;
+	guard_doing(vm->note, "reading %s", vm->config);
+	char *xml = vm->config[0] ? vm_read_file(vm->config, &doubt, &fail) : NULL;
+	virDomainPtr dom = xml && doubt.code == 0 ? find_by_uuid(vm, xml) : NULL;
+	char *name = dom ? strdup(virDomainGetName(dom)) : NULL;
+	if (name && strcmp(name, vm->domain) != 0)
+		*code = rename_back(vm, dom, name, xml);
+	if (dom) {
+		virDomainFree(dom); /* it has the old name */
+		dom = *code == OCF_SUCCESS ? virDomainLookupByName(vm->conn, vm->domain) : NULL;
+	}
+	free(name);
+	free(xml);
+	return dom;
+}
+
+/* ---- the same name, another uuid ------------------------------------------------------------- */
+
+int vm_undefine_namesake(struct vm *vm, const char *xml, struct vt_fail *fail)
+{
+	virDomainPtr old = virDomainLookupByName(vm->conn, vm->domain);
+	if (!old)
+		return -1;
+	int rc = -1;
+	if (!is_same_vm(vm, old, xml))
+		vt_fail(fail, -EEXIST,
+			"libvirt on this host has another domain %s, whose disks are not this "
+			"VM's; rename it: virsh domrename %s %s-old",
+			vm->domain, vm->domain, vm->domain);
+	else if (virDomainSnapshotNum(old, 0) <= 0 && virDomainIsActive(old) == 0)
+		rc = virDomainUndefineFlags(old, VIR_DOMAIN_UNDEFINE_MANAGED_SAVE |
+						     VIR_DOMAIN_UNDEFINE_KEEP_NVRAM |
+						     VIR_DOMAIN_UNDEFINE_KEEP_TPM);
+	virDomainFree(old);
+	if (rc == 0)
+		ocf_log(vm->run, "warning",
+			"libvirt knew another domain %s, with another uuid; it is "
+			"replaced. Give %s a uuid, so that the guest sees the same machine on both "
+			"hosts",
+			vm->domain, vm->config);
+	return rc;
+}

@@ -1,0 +1,233 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Readiness of a host: from a definition and real files to the verdict and its command. */
+#include "tests/unit/crm-config/healthy_host.h"
+
+#include <stdlib.h>
+
+#include "base/xml.h"
+
+#define DISK(file, more)                                                                      \
+	"<disk type='file'><driver type='qcow2' cache='none'/><source file='" file "'/>" more \
+	"<target dev='vda'/></disk>"
+#define BELOW(file) \
+	"<backingStore type='file'><format type='qcow2'/><source file='" file "'/></backingStore>"
+
+static char top[] = "/tmp/vmtwin-ready-XXXXXX";
+static struct hc_domain *const d = &host.vms.domain[0];
+static struct vt_ready ready;
+
+/* "@" stands for top. */
+static const char *expand(const char *text)
+{
+	static char out[4096];
+	size_t n = 0;
+	for (out[0] = '\0'; *text; text++)
+		n += (size_t)(*text == '@' ? sprintf(out + n, "%s", top)
+					   : sprintf(out + n, "%c", *text));
+	return out;
+}
+
+static int shell(const char *command)
+{
+	return system(expand(command)); /* NOLINT(cert-env33-c) */
+}
+
+static int make_files(void **state)
+{
+	(void)state;
+	return !mkdtemp(top) ||
+	       shell("set -e; cd @; mkdir -p vm1 store/data; c='qemu-img create -q -f qcow2'; "
+		     "$c out 1M; $c store/data/out 1M; $c store/data/a 1M; "
+		     "$c -b @/out -F qcow2 store/data/on-out; $c -o data_file=@/raw "
+		     "store/data/split 1M");
+}
+
+static int remove_files(void **state)
+{
+	(void)state;
+	return shell("rm -r @");
+}
+
+static void look(const char *devices, bool live)
+{
+	char xml[4200];
+	struct vt_fail fail;
+	snprintf(xml, sizeof xml,
+		 "<domain><memory unit='G'>4</memory><devices>%s</devices></domain>",
+		 expand(devices));
+	if (!live)
+		assert_int_equal(hc_domain_parse(d, xml, &fail), 0);
+	xmlDoc *doc = vt_xml_read(xml);
+	hc_look_at_disks(&unit[0], NULL, xmlDocGetRootElement(doc), live, d);
+	xmlFreeDoc(doc);
+}
+
+/* live NULL: the VM does not run here. */
+static void define(const char *devices, const char *live)
+{
+	text(unit[0].directory, expand("@/vm1"));
+	text(unit[0].store, expand("@/store"));
+	*d = (struct hc_domain){.source = HC_S_FILE, .running = live != NULL};
+	look(devices, false);
+	if (live)
+		look(live, true);
+	hc_look_at_needs(&unit[0], d);
+}
+
+static void expect(enum vt_ready_state state, enum vt_ready_cause cause, const char *words,
+		   const char *command)
+{
+	const struct cf_facts f = {.unit = unit};
+	const struct hc_peer nobody = {.facts = NULL};
+	const struct hc_judge j = {.f = &f,
+				   .host = &host,
+				   .peer = &nobody,
+				   .out = &found,
+				   .ready = &ready};
+	ready = (struct vt_ready){.state = VT_READY_YES};
+	found.count = 0;
+	hc_check_domain(&j, 0, d);
+	if (ready.state != state || !strstr(ready.text, expand(words)))
+		fail_msg("%s: %s", vt_ready_word(ready.state), ready.text);
+	assert_string_equal(ready.command, expand(command));
+	assert_true(state == VT_READY_YES || ready.cause == cause);
+}
+
+static void expect_ready(void)
+{
+	expect(VT_READY_YES, VT_READY_HOST, "", "");
+}
+
+static void data_outside_and_what_brings_it_in(void **state)
+{
+	(void)state;
+	define(DISK("@/vm1/a", ""), DISK("@/vm1/a", ""));
+	expect_ready();
+	define(DISK("@/vm1/a", ""), DISK("@/out", BELOW("@/vm1/a")));
+	expect(VT_READY_NO, VT_READY_DATA, "disk vda of domain vm1 is not mirrored: @/out",
+	       "virsh blockcommit vm1 vda --base @/vm1/a --active --pivot --wait");
+	define(DISK("@/out", ""), DISK("@/out", ""));
+	expect(VT_READY_NO, VT_READY_DATA, "is not mirrored",
+	       "virsh blockcopy vm1 vda --dest @/vm1/out-2 --format qcow2 --transient-job --wait "
+	       "--pivot");
+	define(DISK("@/vm1/on-out", ""), DISK("@/vm1/on-out", ""));
+	expect(VT_READY_NO, VT_READY_DATA, "backing file of disk vda",
+	       "virsh blockpull vm1 vda --wait");
+	define(DISK("@/vm1/split", ""), DISK("@/vm1/split", ""));
+	expect(VT_READY_NO, VT_READY_DATA,
+	       "data file of disk vda of domain vm1 is not mirrored: @/raw",
+	       "virsh blockcopy vm1 vda --dest @/vm1/split-2 --format qcow2 --transient-job --wait "
+	       "--pivot");
+}
+
+static void the_running_vm_has_more_than_its_definition(void **state)
+{
+	(void)state;
+	define("", DISK("@/vm1/a", ""));
+	expect(VT_READY_DOUBT, VT_READY_DATA, "would come back without it",
+	       "virsh attach-disk vm1 @/vm1/a vda --subdriver qcow2 --cache none --config");
+	define(DISK("@/vm1/gone", ""), DISK("@/vm1/gone", ""));
+	expect(VT_READY_NO, VT_READY_DATA, "do not stop the VM",
+	       "virsh blockcopy vm1 vda --dest @/vm1/gone --format qcow2 --transient-job --wait "
+	       "--pivot");
+	define(DISK("@/vm1/a", ""), NULL);
+	text(d->disk[0].cache, "unsafe");
+	expect(VT_READY_NO, VT_READY_PLACE, "ignores the guest's flushes", "");
+}
+
+/* Whatever it has by that name is older, so it is never told to fetch the file. */
+static void the_other_host_recommends_nothing_for_data(void **state)
+{
+	(void)state;
+	define(DISK("@/out", ""), NULL);
+	expect(VT_READY_NO, VT_READY_DATA, "is not mirrored", "");
+	define(DISK("@/gone", ""), NULL);
+	expect(VT_READY_NO, VT_READY_DATA, "is not mirrored", "");
+	define(DISK("@/vm1/gone", ""), NULL);
+	expect(VT_READY_NO, VT_READY_HOST, "@/vm1/gone is not in the unit's store on host1", "");
+}
+
+static void what_is_only_read_has_to_be_there(void **state)
+{
+	(void)state;
+	define(DISK("@/out", "<readonly/>") "<disk device='cdrom'><source file='@/gone'/><target "
+					    "dev='hda'/></disk>"
+					    "<filesystem><source dir='@'/><readonly/></filesystem>",
+	       NULL);
+	expect_ready();
+	define(DISK("@/a;b", "<readonly/>"), NULL);
+	expect(VT_READY_NO, VT_READY_HOST, "is not on host1",
+	       "mkdir -p @/ && scp -p host2:'@/a;b' @/");
+	define(DISK("@/gone", "<shareable/>"), NULL);
+	expect(VT_READY_NO, VT_READY_DATA, "is not mirrored", "");
+	define("<filesystem><source dir='@'/></filesystem>", NULL);
+	expect(VT_READY_NO, VT_READY_DATA, "shared directory of domain vm1 is not mirrored", "");
+}
+
+static void memory_for_all_that_would_come(void **state)
+{
+	struct hc_memory *m = &host.vms.memory;
+	(void)state;
+	define(DISK("@/vm1/a", ""), NULL);
+	*m = (struct hc_memory){.total = 16 << 20,
+				.available = 6 << 20,
+				.pages = {{.size = 2048, .count = 10, .free = 20480}}};
+	hc_memory_add(m, d);
+	expect_ready();
+	hc_memory_add(m, d);
+	expect(VT_READY_DOUBT, VT_READY_HOST, "would come to host1 have 8192 MiB", "");
+	m->total = 3 << 20;
+	expect(VT_READY_NO, VT_READY_HOST, "it has 4096 MiB, and host1 only 3072 MiB", "");
+	d->page_kib = HC_PAGE_DEFAULT;
+	hc_memory_add(m, d);
+	expect(VT_READY_NO, VT_READY_HOST, "huge pages", "virsh allocpages 2048 2048");
+	d->page_kib = 1 << 20;
+	expect(VT_READY_NO, VT_READY_HOST, "huge pages", "");
+	d->running = true;
+	expect_ready();
+}
+
+static void the_machine_and_the_definition(void **state)
+{
+	(void)state;
+	define(DISK("@/vm1/a", ""), NULL);
+	d->unanswered = true;
+	expect(VT_READY_DOUBT, VT_READY_HOST, "does not list", "");
+	text(d->unfit, "no machine pc-q35-9.0");
+	expect(VT_READY_NO, VT_READY_HOST, "can't start on host1: no machine pc-q35-9.0", "");
+	text(d->refused, "only on host2");
+	expect(VT_READY_NO, VT_READY_DATA, "only on host2", "");
+	d->refused[0] = '\0';
+	text(d->trouble, "No such file");
+	expect(VT_READY_NO, VT_READY_HOST, "vm1.xml can't be read", "");
+}
+
+static void a_verdict_travels_unchanged(void **state)
+{
+	struct vt_ready there;
+	struct vt_kv kv;
+	(void)state;
+	ready = (struct vt_ready){.takeover_s = 12, .manual = true};
+	vt_ready_note(&ready, VT_READY_NO, VT_READY_CLUSTER, "fence", "no fencing");
+	vt_ready_note(&ready, VT_READY_NO, VT_READY_DATA, "rm\033", "a\nb");
+	vt_ready_note(&ready, VT_READY_DOUBT, VT_READY_DATA, "", "less bad");
+	vt_kv_init(&kv);
+	vt_ready_put(&ready, &kv);
+	vt_ready_take(&there, &kv, "");
+	assert_true(vt_ready_same(&ready, &there) && there.dependent && !there.command[0]);
+	assert_string_equal(there.text, "a?b");
+}
+
+int main(void)
+{
+	static const struct CMUnitTest tests[] = {
+	    CASE(data_outside_and_what_brings_it_in),
+	    CASE(the_other_host_recommends_nothing_for_data),
+	    CASE(what_is_only_read_has_to_be_there),
+	    CASE(memory_for_all_that_would_come),
+	    CASE(the_machine_and_the_definition),
+	    CASE(a_verdict_travels_unchanged),
+	    CASE(the_running_vm_has_more_than_its_definition),
+	};
+	return cmocka_run_group_tests(tests, make_files, remove_files);
+}

@@ -1,0 +1,197 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Two data paths in one process, joined by a real link: a is the source of a resync, b its target.
+ * STEPS_UNTIL runs both, with a deadline.
+ */
+#ifndef VMTWIN_TESTS_PATH_PAIR_H
+#define VMTWIN_TESTS_PATH_PAIR_H
+
+#include "tests/unit/path/data_path.h"
+#include "tests/unit/link/link_pair.h"
+
+#include <fcntl.h>
+#include <stdio.h>
+#include <sys/stat.h>
+
+#include "store/map.h"
+
+#define GRAIN ((uint64_t)VD_GRAIN)
+#define LIMIT_MS 100000
+
+struct side {
+	struct vd_path path;
+	char home[40];
+	struct end *end;
+	bool synced, broken;
+	unsigned hashed;		       /* grains that the source asked about */
+	void (*on_frame)(struct vf_header *h); /* alters what arrives */
+	bool tree_waits;		       /* as if it had very many files to look at */
+};
+
+static struct pair pair;
+static struct side a = {.home = "/tmp/vmtwin-pair-a-XXXXXX"},
+		   b = {.home = "/tmp/vmtwin-pair-b-XXXXXX"};
+
+/* ---- the two hosts ---- */
+
+static void fired(struct vr_timer *t)
+{
+	struct vd_path *path =
+	    (struct vd_path *)((char *)t - offsetof(struct vd_path, defer_timer));
+	struct side *s = path == &a.path ? &a : &b;
+	s->synced |= path->deferred & VD_EV_SYNC_DONE;
+	s->broken |= path->deferred & VD_EV_BROKEN;
+	path->deferred = 0;
+}
+
+static void arrived(struct end *e)
+{
+	struct side *s = e == a.end ? &a : &b;
+	struct vp_buf *payload = e->held_len > 0 ? e->held[--e->held_len] : NULL;
+	if (e->h.type == VF_HASH)
+		s->hashed += e->h.length / VD_HASH_SIZE;
+	if (s->on_frame)
+		s->on_frame(&e->h);
+	vd_frame(&s->path, &e->h, payload);
+}
+
+static int open_side(struct side *s, struct end *e)
+{
+	struct vd_path *path = &s->path;
+	s->end = e;
+	e->hold = true;
+	e->on_frame = arrived;
+	path->defer_timer.fire = fired;
+	path->link = e->link;
+	path->ring = e->ring;
+	path->pool = e->pool;
+	return path_begin(path, s->home, 0);
+}
+
+static void step(void)
+{
+	for (unsigned i = 0; i < 2; i++) {
+		struct side *s = i ? &b : &a;
+		vd_flush_acks(&s->path);
+		if (s->tree_waits)
+			continue;
+		vd_tree_step(&s->path);
+		vd_flush_acks(&s->path);
+		vd_sync_step(&s->path);
+	}
+	pair_step(&pair);
+}
+
+#define STEPS_UNTIL(cond)                                                           \
+	do {                                                                        \
+		uint64_t until_ = vt_boottime_ns() + LIMIT_MS * 1000000ull;         \
+		while (!(cond) && vt_boottime_ns() < until_)                        \
+			step();                                                     \
+		if (!(cond))                                                        \
+			fail_msg("not in time: %s; %s", #cond, a.path.broken_text); \
+	} while (0)
+
+static void end_streams(void)
+{
+	vd_stream_end(&a.path);
+	vd_stream_end(&b.path);
+	STEPS_UNTIL(a.path.ops_used == 0 && b.path.ops_used == 0);
+}
+
+/* With all that is under way, and is back. */
+static inline void break_link(void)
+{
+	int c = pair.c.ups, l = pair.l.ups;
+	vl_disable(pair.c.link);
+	vl_disable(pair.l.link);
+	vd_link_down(&a.path);
+	vd_link_down(&b.path);
+	end_streams();
+	pair_enable(&pair);
+	STEPS_UNTIL(pair.c.ups > c && pair.l.ups > l);
+}
+
+static void start(bool by_map)
+{
+	a.synced = a.broken = false;
+	b.hashed = 0;
+	a.path.gate = VD_SOLO;
+	vd_target_start(&b.path);
+	vd_source_start(&a.path, by_map);
+}
+
+static inline void resync(bool by_map)
+{
+	start(by_map);
+	STEPS_UNTIL(a.synced || a.broken);
+	assert_false(a.broken);
+	assert_true(a.path.sync_done == a.path.sync_total);
+	end_streams();
+}
+
+/* ---- files ---- */
+
+static const char *name_of(const struct side *s, const char *file)
+{
+	static char name[2][80];
+	static unsigned turn;
+	turn = !turn;
+	snprintf(name[turn], sizeof name[turn], "%s/%s", s->home, file);
+	return name[turn];
+}
+
+static void fill(const struct side *s, const char *file, uint64_t grain, unsigned count, char with)
+{
+	static uint8_t bytes[VD_GRAIN];
+	int fd = open(name_of(s, file), O_WRONLY | O_CREAT, 0600);
+	memset(bytes, with, sizeof bytes);
+	for (unsigned i = 0; i < count; i++)
+		assert_int_equal(pwrite(fd, bytes, sizeof bytes, (off_t)((grain + i) * GRAIN)),
+				 sizeof bytes);
+	assert_int_equal(fsync(fd), 0); /* it has its blocks */
+	close(fd);
+}
+
+/* The first byte of a grain; -1: there is none. */
+static int at(const struct side *s, const char *file, uint64_t grain)
+{
+	uint8_t byte;
+	int fd = open(name_of(s, file), O_RDONLY);
+	ssize_t n = fd < 0 ? 0 : pread(fd, &byte, 1, (off_t)(grain * GRAIN));
+	close(fd);
+	return n == 1 ? byte : -1;
+}
+
+static int setup(void **state)
+{
+	(void)state;
+	pair_init(&pair, false);
+	pair.cc.compares = pair.lc.compares = true;	 /* the peer may be asked for space */
+	pair.cc.timeout_ms = pair.lc.timeout_ms = 60000; /* nothing is lost here */
+	pair_open(&pair);
+	pair_enable(&pair);
+	UNTIL(&pair, pair.c.ups && pair.l.ups, LIMIT_MS);
+	return open_side(&a, &pair.c) < 0 ? -1 : open_side(&b, &pair.l);
+}
+
+static void close_side(struct side *s)
+{
+	struct vd_path *path = &s->path;
+	vs_map_free(path->changes);
+	path->closing = true;
+	unlink(name_of(s, "disk"));
+	unlink(name_of(s, "other"));
+	assert_int_equal(path_end(path, s->home), 0);
+}
+
+static int teardown(void **state)
+{
+	(void)state;
+	end_streams();
+	close_side(&a);
+	close_side(&b);
+	pair_close(&pair);
+	return 0;
+}
+
+#endif

@@ -1,0 +1,552 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Mode async: the source answers its guest when it has done a write or flush itself, within a
+ * bound, and keeps what the stream still needs. The target does all that it has received in order,
+ * whatever becomes of the stream; or, after a write that failed, nothing more.
+ */
+#include "tests/unit/path/data_path.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "link/internal.h"
+
+#define SIZE 4096
+#define BLOCKS 8
+#define ROOM ((size_t)3 * (SIZE + 16)) /* three writes with what the ring says of them */
+#define HOUR_NS 3600000000000u
+
+static char home[] = "/tmp/vmtwin-test-ahead-XXXXXX";
+static struct vd_path path;
+static struct vl_conn conn;
+static struct vl_link link_up = {.up = &conn};
+static struct vs_inode *file, *none;
+static unsigned answers;
+
+/* What the guest hears: instead of libfuse's. */
+int fuse_reply_write(fuse_req_t req, size_t count)
+{
+	(void)req;
+	assert_int_equal(count, SIZE);
+	answers++;
+	return 0;
+}
+
+int fuse_reply_err(fuse_req_t req, int err)
+{
+	(void)req;
+	assert_int_equal(err, 0);
+	answers++;
+	return 0;
+}
+
+static void ignore(struct vr_timer *t)
+{
+	(void)t;
+}
+
+static int setup(void **state)
+{
+	struct mo_op op = {.kind = MO_CREATE, .mode = S_IFREG | 0600, .name = "disk"};
+	(void)state;
+	path.defer_timer.fire = ignore;
+	path.link = &link_up;
+	if (path_begin(&path, home, BLOCKS) < 0 ||
+	    vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &file) < 0)
+		return -1;
+	op = (struct mo_op){.kind = MO_SETATTR, .flags = MO_SET_SIZE, .size = BLOCKS * SIZE};
+	return vs_exec(path.store, &op, NULL, NULL, file, &none);
+}
+
+static int teardown(void **state)
+{
+	struct mo_op op = {.kind = MO_UNLINK, .name = "disk"};
+	struct vs_inode *gone;
+	(void)state;
+	path.closing = true;
+	vd_stream_end(&path);
+	vs_clean(file);
+	vs_unref(file);
+	if (vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &gone) < 0)
+		return -1;
+	return path_end_all(&path, home);
+}
+
+static void run_until(const uint32_t *count, uint32_t value)
+{
+	for (uint64_t until = vt_boottime_ns() + 60000000000ull;
+	     *count != value && vt_boottime_ns() < until;)
+		assert_int_equal(vr_step(path.ring, until), 0);
+	assert_int_equal(*count, value);
+}
+
+/* ---- the source ----------------------------------------------------------------------------- */
+
+/* A pair in sync whose link is away for a moment: nothing is confirmed, frames are kept. */
+static int source(void **state)
+{
+	(void)state;
+	vd_stream_end(&path);
+	vd_stream_turn(&path);
+	path.stream = VD_STREAM_SOURCE;
+	path.resumable = true;
+	path.gate = VD_PAIR;
+	path.room_ns = UINT64_MAX; /* there is room, as the test says */
+	path.room = true;
+	vs_set_id(file, 7);
+	answers = 0;
+	vd_limit_ahead(&path, ROOM, HOUR_NS);
+	vd_trust_ahead(&path, UINT64_MAX);
+	vd_set_ahead(&path, true);
+	return 0;
+}
+
+/* The other host is given up: what it lacks is for a resync. Nothing is left of it here. */
+static int alone(void **state)
+{
+	struct vd_ahead ahead;
+	(void)state;
+	vd_stream_end(&path);
+	vd_set_gate(&path, VD_SOLO);
+	run_until(&path.guest_count, 0);
+	vd_look_ahead(&path, &ahead);
+	return ahead.writes + (unsigned)path.lag.ring.size + path.early;
+}
+
+static void nothing_more(struct vd_op *op, int res)
+{
+	vd_local_done(op, res);
+}
+
+static void start(struct vd_op *op)
+{
+	vd_emit(op);
+	if (op->frame == VF_FLUSH)
+		vd_sync_inodes(op, nothing_more);
+	else if (op->frame == VF_ZERO)
+		vd_rw_zero(op, nothing_more);
+	else
+		vd_rw_write(op, nothing_more);
+}
+
+static struct vd_op *guest(uint8_t frame)
+{
+	struct vd_op *op = vd_op_get(&path);
+	op->inode = vs_ref(file);
+	op->frame = frame;
+	op->start = start;
+	op->reply = frame == VF_FLUSH ? VD_REPLY_ERR : VD_REPLY_WRITE;
+	return op;
+}
+
+static void guest_write(unsigned block, uint8_t fill)
+{
+	struct vd_op *op = guest(VF_WRITE);
+	op->buf = vp_get(path.pool, false);
+	assert_non_null(op->buf);
+	memset(op->buf->mem, fill, SIZE);
+	op->payload = op->buf->mem;
+	op->offset = (uint64_t)block * SIZE;
+	op->length = SIZE;
+	vd_guest_submit(op);
+}
+
+static void settle(void)
+{
+	bool busy = true;
+	for (uint64_t until = vt_boottime_ns() + 60000000000ull;
+	     busy && vt_boottime_ns() < until;) {
+		busy = false;
+		for (const struct vd_op *op = path.oldest_op; op; op = op->list_next)
+			busy |= !op->local_done;
+		if (busy)
+			assert_int_equal(vr_step(path.ring, until), 0);
+	}
+	assert_false(busy);
+}
+
+static void acknowledge(uint64_t seq, int32_t result)
+{
+	uint8_t ack[12];
+	struct vt_wbuf w;
+	vt_wbuf_init(&w, ack, sizeof ack);
+	vt_put_u64(&w, seq);
+	vt_put_u32(&w, (uint32_t)result);
+	vd_on_acks(&path, ack, sizeof ack);
+}
+
+static void confirm(uint64_t seq)
+{
+	acknowledge(seq, 0);
+}
+
+static void told_when_done_here(void **state)
+{
+	unsigned before = vp_free_count(path.pool);
+	struct vd_ahead ahead;
+	(void)state;
+	guest_write(0, 'a');
+	guest_write(1, 'b');
+	settle();
+	assert_int_equal(answers, 2);
+	assert_int_equal(vp_free_count(path.pool), before); /* no large buffer is held */
+	vd_look_ahead(&path, &ahead);
+	assert_int_equal(ahead.writes, 2);
+	assert_int_equal(ahead.bytes, 2 * (SIZE + 16));
+	for (uint64_t seq = 1; seq <= 2; seq++) { /* as it is sent again after a broken link */
+		const struct vd_op *op = path.window[seq];
+		assert_int_equal(op->payload[0], seq == 1 ? 'a' : 'b');
+		assert_int_equal(op->payload[SIZE - 1], seq == 1 ? 'a' : 'b');
+	}
+	confirm(1);
+	confirm(2);
+	vd_look_ahead(&path, &ahead);
+	assert_int_equal(ahead.writes + ahead.bytes, 0);
+}
+
+/* Who waits is answered as soon as there is room, not only when it is confirmed itself. */
+static void bytes_are_bounded(void **state)
+{
+	(void)state;
+	for (unsigned i = 0; i < 5; i++) {
+		guest_write(i, 'c');
+		settle(); /* in this order */
+	}
+	assert_int_equal(answers, 3);
+	confirm(1);
+	assert_int_equal(answers, 4);
+	confirm(5); /* done there, though it was not answered yet */
+	assert_int_equal(answers, 5);
+}
+
+static void time_is_bounded(void **state)
+{
+	(void)state;
+	vd_limit_ahead(&path, ROOM, 0);
+	guest_write(0, 'd');
+	settle();
+	guest_write(1, 'e');
+	settle();
+	assert_int_equal(answers, 1);
+	confirm(1);
+	assert_int_equal(answers, 2);
+}
+
+/* The lease has ended while nobody looked: the other host may go on alone. */
+static void trust_is_bounded(void **state)
+{
+	(void)state;
+	vd_trust_ahead(&path, vt_boottime_ns());
+	guest_write(0, 's');
+	settle();
+	assert_int_equal(answers, 0);
+	vd_trust_ahead(&path, vt_boottime_ns() + HOUR_NS);
+	assert_int_equal(answers, 1);
+}
+
+static void wait_long(uint64_t seq)
+{
+	for (; path.window[seq]; seq++)
+		path.window[seq]->sent_ns = 1; /* since this machine's start */
+}
+
+static bool late(void)
+{
+	uint64_t now = vt_boottime_ns();
+	vd_check_peer(&path, now, now / 2);
+	return path.broken;
+}
+
+/* What lies behind a burst on a slow link, also what the guest waits for. */
+static void late_from_its_turn_on(void **state)
+{
+	const struct mo_op mode = {.kind = MO_SETATTR, .flags = MO_SET_MODE, .mode = 0600};
+	(void)state;
+	guest_write(0, 't');
+	guest_write(1, 'u');
+	settle();
+	vd_note(&path, file, &mode);
+	assert_int_equal(path.window[3]->frame, VF_META);
+	path.connected = true;
+	wait_long(1);
+	confirm(1);
+	assert_false(late());
+	confirm(2);
+	assert_false(late());
+	wait_long(3);
+	assert_true(late());
+}
+
+static void flush_is_durable_here(void **state)
+{
+	struct vd_ahead ahead;
+	(void)state;
+	guest_write(0, 'f');
+	settle();
+	vd_guest_submit(guest(VF_FLUSH));
+	settle();
+	assert_int_equal(answers, 2);
+	assert_int_equal(path.window[2]->frame, VF_FLUSH); /* in its place among the writes */
+	confirm(1);
+	vd_look_ahead(&path, &ahead);
+	assert_int_equal(ahead.writes, 1); /* it is not durable there */
+	confirm(2);
+}
+
+/* Both disks may be full: what they refuse alike costs no resync. */
+static void full_disks_wait(void **state)
+{
+	(void)state;
+	path.room = false;
+	guest_write(0, 'g');
+	settle();
+	assert_int_equal(answers, 0);
+	path.room = true;
+	guest_write(BLOCKS, 'h'); /* makes the file longer, as an image that grows */
+	settle();
+	assert_int_equal(answers, 1);
+	confirm(1);
+	assert_int_equal(answers, 2);
+	confirm(2);
+}
+
+/* An image that grows has its new clusters zeroed first. */
+static void zeroes_too(void **state)
+{
+	struct vd_op *op = guest(VF_ZERO);
+	(void)state;
+	op->length = SIZE;
+	op->reply = VD_REPLY_ERR;
+	vd_guest_submit(op);
+	settle();
+	assert_int_equal(answers, 1);
+	assert_int_equal(path.lag.ring.used, 0);
+	confirm(1);
+}
+
+static void ends_in_order(void **state)
+{
+	struct vd_ahead ahead;
+	(void)state;
+	guest_write(0, 'i');
+	settle();
+	vd_set_ahead(&path, false);
+	guest_write(1, 'j');
+	settle();
+	assert_int_equal(answers, 1);
+	vd_look_ahead(&path, &ahead);
+	assert_int_equal(ahead.writes, 1);
+	confirm(1);
+	vd_look_ahead(&path, &ahead);
+	assert_int_equal(ahead.writes, 0);
+	assert_int_equal(path.lag.ring.size, 0);
+	confirm(2);
+	assert_int_equal(answers, 2);
+}
+
+static void ends_with_its_stream(void **state)
+{
+	(void)state;
+	vd_stream_turn(&path);
+	path.stream = VD_STREAM_SOURCE;
+	path.resumable = true;
+	vs_set_id(file, 7);
+	guest_write(0, 'k');
+	settle();
+	assert_int_equal(answers, 0);
+}
+
+static void without_memory(void **state)
+{
+	(void)state;
+	vd_set_ahead(&path, false);
+	vd_limit_ahead(&path, 0, HOUR_NS);
+	vd_set_ahead(&path, true);
+	guest_write(0, 'l');
+	settle();
+	assert_int_equal(answers, 0);
+}
+
+/* Mode semi keeps what the peer has only in memory, and so has a bound too. */
+static void bytes_in_memory_are_bounded(void **state)
+{
+	const uint64_t others = VD_EARLY_BYTES - SIZE;
+	(void)state;
+	vd_set_ahead(&path, false);
+	path.early_bytes += others;
+	guest_write(0, 'm');
+	guest_write(1, 'm');
+	settle();
+	acknowledge(1, VD_IN_MEMORY);
+	acknowledge(2, VD_IN_MEMORY);
+	assert_int_equal(answers, 1);
+	confirm(1);
+	confirm(2);
+	assert_int_equal(answers, 2);
+	path.early_bytes -= others;
+}
+
+/* In the other modes, the link would hold a second copy of all that the guest has under way. */
+static void nothing_starts_while_the_link_is_full(void **state)
+{
+	(void)state;
+	vd_set_ahead(&path, false);
+	path.connected = true;
+	conn.tls.queued = 17u << 20;
+	guest_write(0, 'l');
+	conn.tls.queued = 0;
+	path.connected = false; /* this link can't send */
+	assert_int_equal(path.next_seq, 1);
+	vd_pump(&path);
+	assert_int_equal(path.next_seq, 2);
+	settle();
+	confirm(1);
+	assert_int_equal(answers, 1);
+}
+
+/* ---- the target ----------------------------------------------------------------------------- */
+
+static int target(void **state)
+{
+	(void)state;
+	vd_target_start(&path);
+	path.connected = false;
+	path.gate = VD_READONLY;
+	path.ack_count = 0;
+	vs_set_id(file, 7);
+	return 0;
+}
+
+static void receive(uint64_t seq, unsigned block, uint8_t fill)
+{
+	struct vf_header h = {.type = VF_WRITE,
+			      .flags = VF_TOLD,
+			      .seq = seq,
+			      .file = 7,
+			      .offset = (uint64_t)block * SIZE,
+			      .length = SIZE};
+	struct vp_buf *buf = vp_get(path.pool, false);
+	buf->data = buf->mem;
+	memset(buf->data, fill, SIZE);
+	vd_apply_frame(&path, &h, buf);
+}
+
+static int32_t result_of(unsigned at)
+{
+	struct vt_rbuf r;
+	assert_true(at < path.ack_count);
+	vt_rbuf_init(&r, path.acks + at * 12, 12);
+	vt_get_u64(&r);
+	return (int32_t)vt_get_u32(&r);
+}
+
+static uint8_t byte_at(unsigned block)
+{
+	uint8_t byte = 0;
+	char name[sizeof home + 8];
+	snprintf(name, sizeof name, "%s/disk", home);
+	int fd = open(name, O_RDONLY);
+	assert_int_equal(pread(fd, &byte, 1, (off_t)block * SIZE), 1);
+	close(fd);
+	return byte;
+}
+
+static void flushed(void *ctx, int res)
+{
+	*(uint32_t *)ctx = 0;
+	assert_int_equal(res, 0);
+}
+
+/* The writer has died. The second write waits for the first, and the third for nobody: without the
+ * second, something in the middle would be missing. */
+static void does_what_it_has_received(void **state)
+{
+	uint32_t flushing = 1;
+	(void)state;
+	receive(1, 0, 'm');
+	receive(2, 0, 'n');
+	receive(3, 1, 'o');
+	assert_int_equal(path.ack_count, 0); /* not before it is written */
+	vd_stream_end(&path);
+	vd_flush(&path, flushed, &flushing); /* as before it goes on alone */
+	run_until(&flushing, 0);
+	assert_int_equal(byte_at(0), 'n');
+	assert_int_equal(byte_at(1), 'o');
+}
+
+/* The flush between two writes of that kind: if this host loses power next, the later write may not
+ * be all that is left of them. */
+static void flushes_what_it_has_received(void **state)
+{
+	const struct vf_header flush = {.type = VF_FLUSH, .seq = 2, .file = 7};
+	(void)state;
+	receive(1, 0, 'v');
+	vd_apply_frame(&path, &flush, NULL);
+	assert_true(path.apply_count > 0);
+	vd_stream_end(&path);
+	run_until(&path.apply_count, 0);
+	assert_int_equal(byte_at(0), 'v');
+	assert_null(vs_dirty_first(path.store, false));
+}
+
+static struct vd_op *failing(void)
+{
+	struct vd_op *op = vd_op_get(&path);
+	int32_t ignored;
+	op->frame = VF_WRITE;
+	op->seq = 1;
+	op->told = op->promised = true;
+	path.promised++;
+	path.apply_count++;
+	assert_int_equal(aw_receive(&path.applied, 1, &ignored), AW_NEW);
+	return op;
+}
+
+static void nothing_after_one_that_failed(void **state)
+{
+	(void)state;
+	receive(1, 0, 'p');
+	run_until(&path.apply_count, 0);
+	target(state);
+	vd_apply_done(failing(), -ENOSPC);
+	receive(2, 0, 'q');
+	run_until(&path.apply_count, 0);
+	assert_int_equal(result_of(0), -ENOSPC);
+	assert_int_equal(result_of(1), -ESTALE);
+	assert_int_equal(byte_at(0), 'p');
+	assert_false(vd_lacks(&path)); /* it is whole, up to there */
+	assert_int_equal(path.disk_error, 0);
+	target(state); /* all is compared */
+	receive(1, 0, 'r');
+	run_until(&path.apply_count, 0);
+	assert_int_equal(result_of(0), 0);
+	assert_int_equal(byte_at(0), 'r');
+}
+
+int main(void)
+{
+#define SOURCE(f) cmocka_unit_test_setup_teardown(f, source, alone)
+#define TARGET(f) cmocka_unit_test_setup(f, target)
+	const struct CMUnitTest tests[] = {
+	    SOURCE(told_when_done_here),
+	    SOURCE(bytes_are_bounded),
+	    SOURCE(time_is_bounded),
+	    SOURCE(trust_is_bounded),
+	    SOURCE(late_from_its_turn_on),
+	    SOURCE(flush_is_durable_here),
+	    SOURCE(full_disks_wait),
+	    SOURCE(zeroes_too),
+	    SOURCE(ends_in_order),
+	    SOURCE(ends_with_its_stream),
+	    SOURCE(without_memory),
+	    SOURCE(bytes_in_memory_are_bounded),
+	    SOURCE(nothing_starts_while_the_link_is_full),
+	    TARGET(does_what_it_has_received),
+	    TARGET(flushes_what_it_has_received),
+	    TARGET(nothing_after_one_that_failed),
+	};
+	return cmocka_run_group_tests(tests, setup, teardown);
+}
