@@ -411,28 +411,28 @@ static const struct ocf_param params[] = {
      .type = "string",
      .unique = true,
      .shortdesc = "Name of the libvirt domain",
-     .longdesc =
-	 "The virtual machine's name in libvirt (virsh list --all). Without it, it is the domain "
-	 "of the unit's file, and when the VM is started its name is kept on the host, so "
-	 "that it can be stopped even if that file can't be read."},
+     .longdesc = "The VM's name in libvirt (virsh list --all). Default: the domain in the unit "
+		 "file. The agent records the name on the host at each start, so that it can stop "
+		 "the VM even if the unit file cannot be read."},
     {.name = "unit",
      .type = "string",
      .shortdesc = "Name of the unit that mirrors this VM's directory",
      .longdesc =
-	 "The unit whose mirror holds this VM, as in ocf:vmtwin:mirror. Gives the defaults of "
-	 "domain and config, and lets stop end writes that the mirror holds back before it "
-	 "destroys the VM. Leave it out for a VM that is not mirrored by vmtwin."},
+	 "The unit that mirrors this VM, as in ocf:vmtwin:mirror. The defaults of domain and "
+	 "config come from its file. Before stop destroys the VM, it makes the mirror fail the "
+	 "writes that it holds. Leave it out for a VM that vmtwin does not mirror."},
     {.name = "config",
      .type = "string",
      .shortdesc = "Path of the domain's XML",
-     .longdesc = "The file the domain is defined from at each start. In the unit's directory it is "
-		 "the same on both hosts, and is kept equal to libvirt's persistent definition. "
-		 "Default: DIRECTORY/DOMAIN.xml, with the unit's directory."},
+     .longdesc =
+	 "The XML file from which the domain is defined at each start. In the unit's directory it "
+	 "is the same on both hosts, and the agent keeps it equal to libvirt's persistent "
+	 "definition. Default: DIRECTORY/DOMAIN.xml, with the unit's directory."},
     {.name = "uri",
      .type = "string",
      .fallback = "qemu:///system",
      .shortdesc = "libvirt's connection URI",
-     .longdesc = "How to reach libvirt on the host itself."},
+     .longdesc = "The URI by which the agent connects to libvirt on its own host."},
     {.name = "start_after",
      .type = "string",
      .reloadable = true,
@@ -446,15 +446,15 @@ static const struct ocf_param params[] = {
      .fallback = "0",
      .reloadable = true,
      .shortdesc = "Seconds that the VMs of start_after have to boot",
-     .longdesc = "0 to 600. The start operation's timeout has to be longer by as much."},
+     .longdesc = "Seconds that the VMs of start_after have to boot, 0 to 600. Add this time to the "
+		 "timeout of the start operation."},
     {.name = "start_tries",
      .type = "integer",
      .fallback = "5",
      .reloadable = true,
      .shortdesc = "Tries to start the VM",
-     .longdesc =
-	 "How often start tries to get the VM running before it fails, 1 to 1000; always inside "
-	 "the operation's timeout."},
+     .longdesc = "How many times the agent tries to start the VM, 1 to 1000. The timeout of the "
+		 "start operation limits the tries too."},
     {.name = "start_interval",
      .type = "integer",
      .fallback = "5",
@@ -465,10 +465,9 @@ static const struct ocf_param params[] = {
      .type = "integer",
      .reloadable = true,
      .shortdesc = "Requests to shut down before the VM is destroyed",
-     .longdesc =
-	 "How often the guest is asked to shut down, 1 to 1000, before the VM is destroyed. "
-	 "Without it the guest has as long as the stop operation's timeout allows, minus up to 35 "
-	 "seconds that are needed to destroy the VM if it does not shut down."},
+     .longdesc = "How many times the guest is asked to shut down before the VM is destroyed, 1 to "
+		 "1000. By default the guest has the stop operation's timeout, minus up to 35 "
+		 "seconds that are needed to destroy the VM."},
     {.name = "stop_interval",
      .type = "integer",
      .fallback = "5",
@@ -482,9 +481,9 @@ static const struct ocf_param params[] = {
      .fallback = "restart",
      .reloadable = true,
      .shortdesc = "What happens when the guest shuts itself down",
-     .longdesc = "restart: the VM is started again, which counts as a failure. stay_off: the "
-		 "resource is disabled, as by pcs resource disable, and the VM stays off until the "
-		 "resource is enabled."},
+     .longdesc = "What happens when the guest shuts itself down. restart: the VM is started again, "
+		 "which counts as a failure. stay_off: the resource is disabled, as by pcs "
+		 "resource disable, and the VM stays off until the resource is enabled."},
     {.name = NULL},
 };
 
@@ -501,22 +500,24 @@ static const struct ocf_agent agent = {
     .name = "vm",
     .shortdesc = "A virtual machine (libvirt domain) whose directory vmtwin mirrors",
     .longdesc =
-	"Runs a libvirt domain. At each start the domain is defined anew from the XML in its "
-	"mirrored directory, so both hosts always agree on it. Changes of libvirt's persistent "
-	"definition are saved there. The VM is started from the newest images of its disks, or not "
-	"at all if it is unclear which ones these are. Snapshots and backup checkpoints are saved "
-	"beside it, in snapshots/ and checkpoints/, and made known to libvirt at a start. The "
-	"state "
-	"of an emulated TPM is in tpm/, which is mounted where libvirt looks for it. "
-	"Autostart is switched off, and a managed save is dropped, as it would not match the "
-	"disks.\n\n"
-	"Stop asks the guest to shut down, by its agent or by ACPI, again and again, and destroys "
-	"the VM if it still runs shortly before the operation's timeout. A Windows server that "
+	"Runs a libvirt domain whose files are in a vmtwin unit. vmtwin-config apply creates this "
+	"resource; vmtwin-unit(5) describes how the VM's definition is kept.\n\n"
+	"Start defines the domain from the XML in the mirrored directory, so both hosts use the "
+	"same definition. The VM starts from the newest images of its disks, and not at all if it "
+	"is unclear which ones these are. Start also restores the snapshots and backup checkpoints "
+	"from snapshots/ and checkpoints/, and mounts tpm/, the state of an emulated TPM, where "
+	"libvirt looks for it. It switches autostart off and deletes a managed save, which would "
+	"not match the disks. While the VM runs, changes of its persistent definition, snapshots "
+	"and checkpoints are saved in the directory.\n\n"
+	"Stop repeatedly asks the guest to shut down, through its agent or ACPI, and destroys the "
+	"VM if it still runs shortly before the operation's timeout. A Windows server that "
 	"installs updates needs up to 15 minutes. Stop reports success only after checking that "
-	"the VM is off. Monitor distinguishes a running VM from one that is off, crashed, or "
-	"paused on an I/O error. A VM that is paused by a user, or because its disk is full, is "
-	"not restarted: Pacemaker shows it as degraded, with the reason.\n\n"
-	"Colocate it with the promoted instance of its mirror and order it after the promotion:\n"
+	"the VM is off.\n\n"
+	"Monitor distinguishes a running VM from one that is off, crashed, or paused on an I/O "
+	"error. A VM that is paused by a user, or because its disk is full, is not restarted: "
+	"Pacemaker shows it as degraded, with the reason.\n\n"
+	"Colocate the VM with the promoted instance of its mirror, and start it after the "
+	"promotion:\n"
 	"pcs resource create vm1 ocf:vmtwin:vm domain=vm1 unit=vm1\n"
 	"pcs constraint colocation add vm1 with Promoted vm1-mirror-clone score=INFINITY\n"
 	"pcs constraint order promote vm1-mirror-clone then start vm1",
