@@ -74,7 +74,7 @@ static const char *next_text(const char *text)
 }
 
 /* What follows the list's end; NULL if that is missing. Each text before end has an end of its own
- * (vm_follow.c). */
+ * (follow.c). */
 static const char *after_list(const char *texts, const char *end)
 {
 	const char *name = texts < end ? next_text(texts) : end;

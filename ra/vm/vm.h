@@ -37,7 +37,7 @@ struct vm {
 	long stop_tries; /* 0: as many as the operation's timeout allows */
 	virConnectPtr conn;
 	virDomainPtr dom;      /* the one handle that lives until vm_disconnect() */
-	struct asking *asking; /* of vm_shutdown.c; threads use it until the process ends */
+	struct asking *asking; /* of shutdown.c; threads use it until the process ends */
 };
 
 enum vm_seen {

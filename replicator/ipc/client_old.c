@@ -25,7 +25,7 @@
 #define QUEUE_MS 1000
 #define BASE_MAX 90 /* characters of a connection's name */
 
-/* libqb's handshake (its ipc_int.h). */
+/* The handshake of libqb's IPC. libqb declares it in a private header, so it is repeated here. */
 struct hello {
 	struct qb_ipc_request_header hdr;
 	uint32_t max_msg_size;

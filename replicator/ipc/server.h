@@ -2,7 +2,7 @@
 /*
  * The server's side of the control socket, on libqb's default loop: VT_RUN_DIR/VT_CTL_SOCKET, one
  * packet a message, root only. Programs of releases that don't know it are answered at the name
- * that they use (ipcs_old.c).
+ * that they use (server_old.c).
  */
 #ifndef VMTWIN_IPC_SERVER_H
 #define VMTWIN_IPC_SERVER_H

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What ipcs.c and ipcs_old.c share. */
+/* What server.c and server_old.c share. */
 #ifndef VMTWIN_IPC_SERVER_INT_H
 #define VMTWIN_IPC_SERVER_INT_H
 

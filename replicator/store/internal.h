@@ -62,7 +62,7 @@ int vs_adopt(struct vs_store *s, int fd, struct vs_inode **out, struct stat *st)
 struct dirent;
 unsigned char vs_entry_type(int dir, const struct dirent *e);
 
-/* ---- store_fd.c ---- */
+/* ---- fd.c ---- */
 
 /* Whether inodes can be opened by handle: without, a known file's descriptor stays open. */
 void vs_fd_probe(struct vs_store *s);

@@ -21,7 +21,7 @@ enum vf_type {
 	/* first on a new connection, both ways: version, unit, pairing, incarnation */
 	VF_HELLO = 1,
 	VF_PING, /* keeps the link alive; no sequence number */
-	VF_CORE, /* a message of the decision core (wire/linkmsg.h) */
+	VF_CORE, /* a message of the decision core (wire/coremsg.h) */
 	VF_ACK,	 /* payload: any number of (u64 seq, i32 result) */
 	/* in stream order, each with a sequence number, each acknowledged once */
 	VF_WRITE,    /* file, offset, payload: bytes written by the guest */
