@@ -5,16 +5,7 @@
 
 #include "store/store.h"
 
-/* A table of inodes grows when there are so many in a chain. */
-#define VS_TABLE_BITS 16
-#define VS_TABLE_GROWS 4u /* by so many bits */
-#define VS_CHAIN 4u
-
-struct vs_table {
-	struct vs_inode **slot;
-	unsigned bits;
-	uint32_t count;
-};
+#define VS_TABLE_BITS 16 /* of each table of inodes, at first */
 
 /* Inodes that are listed to be flushed one by one. If there are more, the next flush is one of the
  * whole store. */
@@ -48,7 +39,7 @@ struct vs_store {
 	uint32_t listed; /* in these two */
 	uint64_t names;	 /* there were when the store was opened */
 	bool unlisted;
-	struct vs_table by_ino, by_id;
+	struct vt_hash by_ino, by_id;
 };
 
 struct vs_check {

@@ -6,16 +6,17 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/hash.h"
 #include "wire/logblock.h"
 
-#define SLOTS 32768u /* of the table that finds a region: about twice what it can hold */
-#define PARTS 1024u  /* who touches more regions of a file at once touches the whole file */
-#define AHEAD 8u     /* regions that are named in advance for who writes one after the other */
+#define TABLE_BITS 13 /* two regions in a chain when it is full */
+#define PARTS 1024u   /* who touches more regions of a file at once touches the whole file */
+#define AHEAD 8u      /* regions that are named in advance for who writes one after the other */
 
 static_assert(VS_LOG_RECORDS == VS_LOG_BLOCKS * LB_RECORDS, "the file holds the whole table");
-static_assert(VS_LOG_RECORDS < SLOTS, "there is always a free slot");
 
 struct region {
+	struct vt_hash_link link;
 	uint64_t file;
 	uint32_t number;
 	uint32_t epoch; /* in which it was touched last */
@@ -29,34 +30,18 @@ struct vs_log {
 	uint32_t gathered; /* and so many when the round is over */
 	bool renewed;	   /* all of the file has to be written */
 	struct region region[VS_LOG_RECORDS];
-	uint32_t slot[SLOTS]; /* number of the region, from 1; 0: free */
+	struct vt_hash table; /* of the regions */
 	uint8_t bytes[(1 + VS_LOG_BLOCKS) * SC_SIZE];
 };
 
 /* ---- the table ---- */
 
-static uint32_t slot_of(uint64_t file, uint32_t number)
+static struct region *find(const struct vs_log *log, uint64_t file, uint32_t number)
 {
-	uint64_t h = (file * 0x9e3779b97f4a7c15u ^ number) * 0xbf58476d1ce4e5b9u;
-	return (uint32_t)(h ^ h >> 32) % SLOTS;
-}
-
-/* The slot that has it, or is free for it. */
-static uint32_t find_slot(const struct vs_log *log, uint64_t file, uint32_t number)
-{
-	uint32_t at = slot_of(file, number);
-	for (; log->slot[at]; at = (at + 1) % SLOTS) {
-		const struct region *r = &log->region[log->slot[at] - 1];
+	VT_HASH_EACH (struct region, r, link, &log->table, vt_hash_with(file, number))
 		if (r->file == file && r->number == number)
-			break;
-	}
-	return at;
-}
-
-static struct region *find(struct vs_log *log, uint64_t file, uint32_t number)
-{
-	uint32_t at = log->slot[find_slot(log, file, number)];
-	return at ? &log->region[at - 1] : NULL;
+			return r;
+	return NULL;
 }
 
 static struct region *put(struct vs_log *log, uint64_t file, uint32_t number, uint32_t epoch)
@@ -64,7 +49,7 @@ static struct region *put(struct vs_log *log, uint64_t file, uint32_t number, ui
 	assert(log->len < VS_LOG_RECORDS);
 	struct region *r = &log->region[log->len++];
 	*r = (struct region){.file = file, .number = number, .epoch = epoch};
-	log->slot[find_slot(log, file, number)] = log->len;
+	vt_hash_add(&log->table, &r->link, vt_hash_with(file, number));
 	return r;
 }
 
@@ -148,7 +133,7 @@ void vs_log_each(const struct vs_log *log, vs_map_visit visit, void *ctx)
 
 bool vs_log_is_long(const struct vs_log *log)
 {
-	return log->len >= VS_LOG_LONG || log->slot[find_slot(log, 0, LB_WHOLE)];
+	return log->len >= VS_LOG_LONG || find(log, 0, LB_WHOLE);
 }
 
 /* ---- checkpoints ---- */
@@ -162,7 +147,7 @@ void vs_log_renew(struct vs_log *log, uint64_t place, uint64_t base, uint64_t id
 {
 	uint32_t len = log->len;
 	log->len = log->stored = log->gathered = 0;
-	memset(log->slot, 0, sizeof log->slot);
+	vt_hash_clear(&log->table);
 	for (uint32_t i = 0; i < len; i++) {
 		struct region r = log->region[i];
 		if (r.epoch == log->epoch)
@@ -230,13 +215,18 @@ void vs_log_stored(struct vs_log *log)
 struct vs_log *vs_log_new(void)
 {
 	struct vs_log *log = calloc(1, sizeof *log);
-	if (log)
-		log->epoch = 1;
+	if (!log || vt_hash_init(&log->table, TABLE_BITS, NULL) < 0) {
+		free(log);
+		return NULL;
+	}
+	log->epoch = 1;
 	return log;
 }
 
 void vs_log_free(struct vs_log *log)
 {
+	if (log)
+		vt_hash_free(&log->table);
 	free(log);
 }
 
@@ -268,7 +258,10 @@ int vs_log_load(struct vs_log *log, const uint8_t *bytes, size_t size, uint64_t 
 		log->stored = log->len;
 		return 0;
 	}
+	vt_hash_clear(&log->table);
+	struct vt_hash empty = log->table;
 	memset(log, 0, sizeof *log);
+	log->table = empty;
 	log->epoch = 1;
 	if (moved)
 		return vt_fail(fail, -ESTALE, "it is about other files: the store was copied");

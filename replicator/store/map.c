@@ -8,20 +8,16 @@
 
 /* ---- the table ---- */
 
-static uint32_t *chain_of(struct vs_map *m, uint64_t file, uint64_t region, unsigned level)
+static uint64_t hash_of(uint64_t file, uint64_t region, unsigned level)
 {
-	uint64_t h = (file * 0x9e3779b97f4a7c15u ^ region) * 0xbf58476d1ce4e5b9u + level;
-	return &m->chains[(h ^ h >> 32) & m->chain_mask];
+	return vt_hash_with(vt_hash_with(file, level), region);
 }
 
 static struct vs_change *find(struct vs_map *m, uint64_t file, uint64_t region, unsigned level)
 {
-	for (uint32_t i = *chain_of(m, file, region, level); i != VS_MAP_NONE;
-	     i = m->records[i].next) {
-		struct vs_change *r = &m->records[i];
+	VT_HASH_EACH (struct vs_change, r, link, &m->table, hash_of(file, region, level))
 		if (r->file == file && r->region == region && r->level == level)
 			return r;
-	}
 	return NULL;
 }
 
@@ -40,13 +36,11 @@ static uint64_t touch(struct vs_map *m, const struct vs_change *r)
 struct vs_change *vs_map_put(struct vs_map *m, struct vs_change *r, uint64_t file, uint64_t region,
 			     unsigned level)
 {
-	uint32_t *chain = chain_of(m, file, region, level);
 	*r = (struct vs_change){.file = file,
 				.region = region,
 				.level = (uint8_t)level,
-				.taken = true,
-				.next = *chain};
-	*chain = (uint32_t)(r - m->records);
+				.taken = true};
+	vt_hash_add(&m->table, &r->link, hash_of(file, region, level));
 	vs_map_order_add(m, r);
 	return r;
 }

@@ -112,7 +112,7 @@ void vs_map_free(struct vs_map *m)
 	if (!m)
 		return;
 	free(m->records);
-	free(m->chains);
+	vt_hash_free(&m->table);
 	free(m->changed);
 	free(m);
 }
@@ -122,20 +122,17 @@ static struct vs_map *new_map(const struct mb_head *head)
 	struct vs_map *m = calloc(1, sizeof *m);
 	if (!m)
 		return NULL;
-	uint32_t chains = 64;
+	unsigned bits = 5;
 	m->head = *head;
 	m->count = head->blocks * MB_RECORDS;
-	while (chains < m->count)
-		chains *= 2;
-	m->chain_mask = chains - 1;
+	while (2u << bits < m->count) /* two records in a chain when it is full */
+		bits++;
 	m->records = calloc(m->count, sizeof *m->records);
-	m->chains = malloc(chains * sizeof *m->chains);
 	m->changed = calloc(head->blocks / 64 + 1, sizeof *m->changed);
-	if (!m->records || !m->chains || !m->changed) {
+	if (!m->records || !m->changed || vt_hash_init(&m->table, bits, NULL) < 0) {
 		vs_map_free(m);
 		return NULL;
 	}
-	memset(m->chains, 0xff, chains * sizeof *m->chains);
 	m->root = VS_MAP_NONE;
 	m->used = 1; /* everything() */
 	return m;
@@ -147,7 +144,7 @@ struct vs_map *vs_map_copy(const struct vs_map *m)
 	if (!copy)
 		return NULL;
 	*copy = *m;
-	copy->chains = NULL;
+	copy->table = (struct vt_hash){0};
 	copy->changed = NULL;
 	copy->records = malloc(m->used * sizeof *m->records);
 	if (!copy->records) {

@@ -3,6 +3,9 @@
 #ifndef VMTWIN_STORE_MAP_INTERNAL_H
 #define VMTWIN_STORE_MAP_INTERNAL_H
 
+#include <assert.h>
+
+#include "base/hash.h"
 #include "store/map.h"
 #include "wire/mapblock.h"
 
@@ -10,25 +13,26 @@
 
 /* Its place in the array is its place in the file. */
 struct vs_change {
+	struct vt_hash_link link;
 	uint64_t file, region; /* file and level 0: free */
 	uint64_t dirty;	       /* pieces where the other host may have something else */
 	uint64_t recent;       /* those of them that were named since vs_map_mark */
 	uint64_t around; /* pieces that the disk names: all of the above, and what surrounds it */
-	uint64_t ticket; /* the round that brings it to the disk */
-	uint32_t next;	 /* in its chain */
 	uint32_t before, behind; /* what hangs from it: see map_order.c */
+	uint64_t ticket : 48;	 /* the round that brings it to the disk */
 	uint8_t level;
-	bool taken;
-	bool unsure; /* perhaps some of it was not changed */
-	bool hot;    /* the guest writes there: what surrounds it stays on the disk at a stage */
+	bool taken : 1;
+	bool unsure : 1; /* perhaps some of it was not changed */
+	bool hot : 1; /* the guest writes there: what surrounds it stays on the disk at a stage */
 };
+static_assert(sizeof(struct vs_change) <= 64, "the memory that VS_MAP_RECORDS states");
 
 struct vs_map {
 	struct mb_head head;
 	struct vs_change *records;
 	uint32_t count, used; /* used: those behind were never taken */
-	uint32_t *chains, chain_mask;
-	uint32_t root; /* of the order */
+	struct vt_hash table; /* of the records that are taken */
+	uint32_t root;	      /* of the order */
 	uint64_t rounds, stored;
 	bool running;
 	uint32_t at;	   /* the round's next block */

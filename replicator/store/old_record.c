@@ -15,6 +15,7 @@
 #define MARK (1ull << 63)	  /* for an inode number, with the place of the mark */
 #define SUMMED (OR_HEAD - 8u)	  /* all of the head but its checksum */
 #define FIRST_BITS 10
+#define FIRST_GROUPS 512u
 
 static bool is_zero(const uint8_t *bytes, uint32_t length)
 {
@@ -73,50 +74,75 @@ bool or_is_mark(const struct or_head *head, uint64_t at)
 
 /* ---- which grains ---------------------------------------------------------------------------- */
 
-static struct or_group *place_of(const struct or_table *t, uint64_t inode, uint64_t number)
+struct group {
+	struct vt_hash_link link;
+	uint64_t inode, number;
+	uint64_t grains; /* 64 of them, a bit each */
+};
+
+/* Each holds as many groups as all before it, so that few are allocated. */
+struct or_block {
+	struct or_block *before;
+	size_t used, size;
+	struct group group[];
+};
+
+static uint64_t hash_of(const struct vt_hash_link *link)
 {
-	uint64_t mask = (1ull << t->bits) - 1;
-	uint64_t at = ((inode ^ number * 0xff51afd7ed558ccdu) * 0x9e3779b97f4a7c15u) >> 20;
-	struct or_group *g = &t->group[at & mask];
-	while (g->grains && (g->inode != inode || g->number != number))
-		g = &t->group[++at & mask];
-	return g;
+	const struct group *g = VT_HASH_ENTRY(link, struct group, link);
+	return vt_hash_with(g->inode, g->number);
+}
+
+static struct group *find(const struct or_table *t, uint64_t inode, uint64_t number)
+{
+	VT_HASH_EACH (struct group, g, link, &t->groups, vt_hash_with(inode, number))
+		if (g->inode == inode && g->number == number)
+			return g;
+	return NULL;
 }
 
 bool or_table_has(const struct or_table *t, uint64_t inode, uint64_t grain)
 {
-	return t->group && place_of(t, inode, grain / 64)->grains >> grain % 64 & 1;
+	const struct group *g = find(t, inode, grain / 64);
+	return g && g->grains >> grain % 64 & 1;
 }
 
-static int grow(struct or_table *t)
+/* NULL: no memory. */
+static struct group *add_group(struct or_table *t, uint64_t inode, uint64_t number)
 {
-	struct or_table more = {.bits = t->group ? t->bits + 1 : FIRST_BITS, .count = t->count};
-	more.group = calloc(1ull << more.bits, sizeof *more.group);
-	if (!more.group)
-		return -ENOMEM;
-	for (uint64_t i = 0; t->group && i < 1ull << t->bits; i++)
-		if (t->group[i].grains)
-			*place_of(&more, t->group[i].inode, t->group[i].number) = t->group[i];
-	free(t->group);
-	*t = more;
-	return 0;
+	if (!t->groups.chain && vt_hash_init(&t->groups, FIRST_BITS, hash_of) < 0)
+		return NULL;
+	if (!t->newest || t->newest->used == t->newest->size) {
+		size_t size = t->newest ? t->groups.count : FIRST_GROUPS;
+		struct or_block *block = malloc(sizeof *block + size * sizeof block->group[0]);
+		if (!block)
+			return NULL;
+		*block = (struct or_block){.before = t->newest, .size = size};
+		t->newest = block;
+	}
+	struct group *g = &t->newest->group[t->newest->used++];
+	*g = (struct group){.inode = inode, .number = number};
+	vt_hash_add(&t->groups, &g->link, hash_of(&g->link));
+	return g;
 }
 
 int or_table_add(struct or_table *t, uint64_t inode, uint64_t grain)
 {
-	if ((!t->group || t->count >= 1ull << (t->bits - 1)) && grow(t) < 0)
+	struct group *g = find(t, inode, grain / 64);
+	if (!g)
+		g = add_group(t, inode, grain / 64);
+	if (!g)
 		return -ENOMEM;
-	struct or_group *g = place_of(t, inode, grain / 64);
-	if (!g->grains) {
-		*g = (struct or_group){.inode = inode, .number = grain / 64};
-		t->count++;
-	}
 	g->grains |= 1ull << grain % 64;
 	return 0;
 }
 
 void or_table_free(struct or_table *t)
 {
-	free(t->group);
-	*t = (struct or_table){0};
+	while (t->newest) {
+		struct or_block *block = t->newest;
+		t->newest = block->before;
+		free(block);
+	}
+	vt_hash_free(&t->groups);
 }

@@ -7,6 +7,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/hash.h"
+
 #define OR_HEAD 40u
 #define OR_MAGIC "vmwtwold"
 #define OR_NAME "before/old.%u"
@@ -32,11 +34,8 @@ bool or_is_mark(const struct or_head *head, uint64_t at);
 
 /* A set of grains. Zeroed: empty. */
 struct or_table {
-	struct or_group {
-		uint64_t inode, number, grains; /* 64 of them; 0: a free place */
-	} * group;
-	unsigned bits;
-	uint64_t count;
+	struct vt_hash groups;
+	struct or_block *newest; /* the memory of the groups */
 };
 bool or_table_has(const struct or_table *t, uint64_t inode, uint64_t grain);
 int or_table_add(struct or_table *t, uint64_t inode, uint64_t grain); /* 0 or -ENOMEM */

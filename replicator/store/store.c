@@ -11,76 +11,14 @@
 
 #include "store/internal.h"
 
-static struct vs_inode **ino_slot(const struct vs_store *s, uint64_t ino)
+static uint64_t ino_of(const struct vt_hash_link *link)
 {
-	return &s->by_ino.slot[(ino * 0x9e3779b97f4a7c15u) >> (64 - s->by_ino.bits)];
+	return VT_HASH_ENTRY(link, struct vs_inode, by_ino)->ino;
 }
 
-static struct vs_inode **id_slot(const struct vs_store *s, uint64_t id)
+static uint64_t id_of(const struct vt_hash_link *link)
 {
-	return &s->by_id.slot[id & ((1u << s->by_id.bits) - 1)];
-}
-
-/* Makes the table larger, and moves what is in it. Without memory it stays as it is: slower, not
- * wrong. */
-static bool table_grow(struct vs_table *t, unsigned bits, struct vs_table *old)
-{
-	struct vs_inode **slot = calloc(1u << bits, sizeof(struct vs_inode *));
-	if (!slot)
-		return false;
-	*old = *t;
-	t->slot = slot;
-	t->bits = bits;
-	return true;
-}
-
-static bool table_full(const struct vs_table *t)
-{
-	return t->count >> t->bits >= VS_CHAIN && t->bits + VS_TABLE_GROWS < 32;
-}
-
-static void put_ino(struct vs_inode *inode)
-{
-	struct vs_inode **slot = ino_slot(inode->store, inode->ino);
-	inode->ino_next = *slot;
-	*slot = inode;
-}
-
-static void put_id(struct vs_inode *inode)
-{
-	struct vs_inode **slot = id_slot(inode->store, inode->id);
-	inode->id_next = *slot;
-	*slot = inode;
-}
-
-static void add_ino(struct vs_store *s, struct vs_inode *inode)
-{
-	struct vs_table *t = &s->by_ino, old;
-	if (table_full(t) && table_grow(t, t->bits + VS_TABLE_GROWS, &old)) {
-		for (size_t i = 0; i < (size_t)1 << old.bits; i++)
-			for (struct vs_inode *next, *at = old.slot[i]; at; at = next) {
-				next = at->ino_next;
-				put_ino(at);
-			}
-		free(old.slot);
-	}
-	t->count++;
-	put_ino(inode);
-}
-
-static void add_id(struct vs_store *s, struct vs_inode *inode)
-{
-	struct vs_table *t = &s->by_id, old;
-	if (table_full(t) && table_grow(t, t->bits + VS_TABLE_GROWS, &old)) {
-		for (size_t i = 0; i < (size_t)1 << old.bits; i++)
-			for (struct vs_inode *next, *at = old.slot[i]; at; at = next) {
-				next = at->id_next;
-				put_id(at);
-			}
-		free(old.slot);
-	}
-	t->count++;
-	put_id(inode);
+	return VT_HASH_ENTRY(link, struct vs_inode, by_id)->id;
 }
 
 /* Takes over fd. */
@@ -95,7 +33,7 @@ static struct vs_inode *inode_new(struct vs_store *s, int fd, const struct stat 
 	inode->direct_fd = -1;
 	inode->buffered_fd = -1;
 	vs_fd_take(inode, fd);
-	add_ino(s, inode);
+	vt_hash_add(&s->by_ino, &inode->by_ino, inode->ino);
 	return inode;
 }
 
@@ -120,11 +58,7 @@ static void inode_end(struct vs_inode *inode)
 
 static void inode_free(struct vs_inode *inode)
 {
-	struct vs_inode **at = ino_slot(inode->store, inode->ino);
-	while (*at != inode)
-		at = &(*at)->ino_next;
-	*at = inode->ino_next;
-	inode->store->by_ino.count--;
+	vt_hash_remove(&inode->store->by_ino, &inode->by_ino, inode->ino);
 	inode_end(inode);
 }
 
@@ -175,10 +109,10 @@ struct vs_inode *vs_root(struct vs_store *s)
 
 struct vs_inode *vs_by_ino(const struct vs_store *s, uint64_t ino)
 {
-	struct vs_inode *inode = *ino_slot(s, ino);
-	while (inode && inode->ino != ino)
-		inode = inode->ino_next;
-	return inode;
+	VT_HASH_EACH (struct vs_inode, inode, by_ino, &s->by_ino, ino)
+		if (inode->ino == ino)
+			return inode;
+	return NULL;
 }
 
 /* Finds or makes the inode of an O_PATH descriptor, which is taken over. */
@@ -228,40 +162,32 @@ int vs_stat(struct vs_inode *inode, struct stat *st)
 
 struct vs_inode *vs_by_id(struct vs_store *s, uint64_t id)
 {
-	struct vs_inode *inode = *id_slot(s, id);
-	while (inode && inode->id != id)
-		inode = inode->id_next;
-	return inode;
-}
-
-static void id_unlink(struct vs_inode *inode)
-{
-	struct vs_inode **at = id_slot(inode->store, inode->id);
-	while (*at != inode)
-		at = &(*at)->id_next;
-	*at = inode->id_next;
-	inode->store->by_id.count--;
-	inode->id = 0;
-	inode->id_next = NULL;
+	VT_HASH_EACH (struct vs_inode, inode, by_id, &s->by_id, id)
+		if (inode->id == id)
+			return inode;
+	return NULL;
 }
 
 void vs_set_id(struct vs_inode *inode, uint64_t id)
 {
+	struct vt_hash *table = &inode->store->by_id;
 	if (inode->id)
-		id_unlink(inode);
+		vt_hash_remove(table, &inode->by_id, inode->id);
 	inode->id = id;
-	if (id == 0) {
+	if (id)
+		vt_hash_add(table, &inode->by_id, id);
+	else
 		maybe_free(inode);
-		return;
-	}
-	add_id(inode->store, inode);
+}
+
+static void clear_id(struct vt_hash_link *link)
+{
+	vs_set_id(VT_HASH_ENTRY(link, struct vs_inode, by_id), 0);
 }
 
 void vs_clear_ids(struct vs_store *s)
 {
-	for (size_t i = 0; s->by_id.count > 0; i++)
-		while (s->by_id.slot[i])
-			vs_set_id(s->by_id.slot[i], 0);
+	vt_hash_drain(&s->by_id, clear_id);
 }
 
 static struct vs_inode **dirty_list(struct vs_store *s, bool dirs)
@@ -412,8 +338,8 @@ static void store_free(struct vs_store *s)
 		close(s->mount_fd);
 	if (s->whole_fd >= 0)
 		close(s->whole_fd);
-	free(s->by_ino.slot);
-	free(s->by_id.slot);
+	vt_hash_free(&s->by_ino);
+	vt_hash_free(&s->by_id);
 	free(s);
 }
 
@@ -427,10 +353,8 @@ static struct vs_store *store_new(int fd, const struct stat *st)
 	s->fds_limit = VS_FDS_MAX;
 	s->mount_fd = openat(fd, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	s->whole_fd = openat(fd, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	s->by_ino.bits = s->by_id.bits = VS_TABLE_BITS;
-	s->by_ino.slot = calloc(1u << VS_TABLE_BITS, sizeof(struct vs_inode *));
-	s->by_id.slot = calloc(1u << VS_TABLE_BITS, sizeof(struct vs_inode *));
-	if (s->by_ino.slot && s->by_id.slot && s->whole_fd >= 0)
+	if (s->whole_fd >= 0 && vt_hash_init(&s->by_ino, VS_TABLE_BITS, ino_of) == 0 &&
+	    vt_hash_init(&s->by_id, VS_TABLE_BITS, id_of) == 0)
 		s->root = inode_new(s, fd, st);
 	if (s->root)
 		return s;
@@ -483,13 +407,15 @@ bool vs_crowded(const struct vs_store *s)
 	return s->fds >= VS_FDS_CROWD;
 }
 
+static void close_inode(struct vt_hash_link *link)
+{
+	inode_free(VT_HASH_ENTRY(link, struct vs_inode, by_ino));
+}
+
 void vs_close(struct vs_store *s)
 {
 	if (!s)
 		return;
-	for (size_t i = 0; s->by_ino.count > 0; i++)
-		while (s->by_ino.slot[i])
-			/* NOLINTNEXTLINE(clang-analyzer-unix.Malloc): inode_free() unlinks it */
-			inode_free(s->by_ino.slot[i]);
+	vt_hash_drain(&s->by_ino, close_inode);
 	store_free(s);
 }

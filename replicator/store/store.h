@@ -12,6 +12,7 @@
 #include <stdint.h>
 #include <sys/stat.h>
 
+#include "base/hash.h"
 #include "base/log.h"
 #include "wire/metaop.h"
 
@@ -25,7 +26,7 @@ enum vs_dirt { VS_DATA = 1, VS_META = 2 }; /* what a flush has to make durable *
 
 struct vs_inode {
 	struct vs_store *store;
-	struct vs_inode *ino_next, *id_next;	  /* hash chains */
+	struct vt_hash_link by_ino, by_id;	  /* in the store's two tables */
 	struct vs_inode *dirty_next, *dirty_prev; /* list of dirty inodes */
 	struct vs_inode *hotter, *colder;	  /* list of inodes with open descriptors */
 	struct vs_inode *repair_next;		  /* of the data path: see repair.c */
