@@ -1,22 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "link/cipher.h"
 
-#include "link/vaes.h"
-
 int tl_cipher_begin(struct tl_cipher *c, gnutls_cipher_algorithm_t algorithm,
 		    const gnutls_datum_t *key)
 {
 	tl_cipher_end(c);
-	/* A host in FIPS mode has chosen the library that encrypts. */
-	if (algorithm == GNUTLS_CIPHER_AES_128_GCM && key->size == TL_VAES_KEY &&
-	    !gnutls_fips140_mode_enabled())
-		c->vaes = tl_vaes_new(key->data);
-	return c->vaes ? 0 : gnutls_aead_cipher_init(&c->aead, algorithm, key);
+	return gnutls_aead_cipher_init(&c->aead, algorithm, key);
 }
 
 void tl_cipher_end(struct tl_cipher *c)
 {
-	tl_vaes_free(c->vaes);
 	if (c->aead)
 		gnutls_aead_cipher_deinit(c->aead);
 	*c = (struct tl_cipher){0};
@@ -24,7 +17,7 @@ void tl_cipher_end(struct tl_cipher *c)
 
 bool tl_cipher_has_key(const struct tl_cipher *c)
 {
-	return c->vaes || c->aead;
+	return c->aead != NULL;
 }
 
 int tl_cipher_seal(const struct tl_cipher *c, const uint8_t nonce[TL_NONCE], uint8_t *record,
@@ -32,10 +25,6 @@ int tl_cipher_seal(const struct tl_cipher *c, const uint8_t nonce[TL_NONCE], uin
 {
 	uint8_t *body = record + TL_HEAD;
 	size_t sealed = length + 1 + TL_TAG;
-	if (c->vaes)
-		return tl_vaes_seal(c->vaes, nonce, record, data, length, last)
-			   ? 0
-			   : GNUTLS_E_ENCRYPTION_FAILED;
 	if (data == body) {
 		body[length] = last;
 		return gnutls_aead_cipher_encrypt(c->aead, nonce, TL_NONCE, record, TL_HEAD, TL_TAG,
@@ -53,8 +42,6 @@ int tl_cipher_seal(const struct tl_cipher *c, const uint8_t nonce[TL_NONCE], uin
 bool tl_cipher_open(const struct tl_cipher *c, const uint8_t nonce[TL_NONCE], const uint8_t *record,
 		    size_t length, uint8_t *to)
 {
-	if (c->vaes)
-		return tl_vaes_open(c->vaes, nonce, record, length, to);
 	return gnutls_aead_cipher_decrypt(c->aead, nonce, TL_NONCE, record, TL_HEAD, TL_TAG,
 					  record + TL_HEAD, length + TL_TAG, to, &length) == 0;
 }

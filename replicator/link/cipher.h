@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The cipher of one direction of a TLS session. A record is TL_HEAD bytes that are only
- * authenticated, its body, and TL_TAG bytes. The fastest library does the work (link/vaes.h); the
- * bytes are the same with each. Private to the link.
+ * authenticated, its body, and TL_TAG bytes. Private to the link.
  */
 #ifndef VMTWIN_LINK_CIPHER_H
 #define VMTWIN_LINK_CIPHER_H
@@ -17,9 +16,8 @@
 #define TL_TAG 16   /* bytes, of every cipher that the link offers */
 #define TL_NONCE 12 /* the same */
 
-/* Zeroed: it has no key. Else one of the two has it. */
+/* Zeroed: it has no key. */
 struct tl_cipher {
-	struct tl_vaes *vaes;
 	gnutls_aead_cipher_hd_t aead;
 };
 

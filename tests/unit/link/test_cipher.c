@@ -1,17 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Whichever library makes a record on this host, it has the bytes that GnuTLS gives it. */
+/* Sealed in place or from another buffer, a record has the bytes of one plain call of GnuTLS. */
 #include "tests/unit/unit.h"
 
-#ifdef VT_IPSEC_MB
-#include <cpuid.h>
-#endif
-
 #include "link/tls.h"
-#include "link/vaes.h"
 
 #define RECORD_MOST (TL_HEAD + TL_RECORD + TL_TAIL)
-#define GUARD 64 /* bytes behind a record or a plaintext: no sanitizer sees into the libraries */
-/* Up to here each length is tried: they have code for up to 64 blocks at once. */
+#define GUARD 64 /* bytes behind a record or a plaintext: no sanitizer sees into the library */
+/* Up to here each length is tried: it has code for up to 64 blocks at once. */
 #define SMALL 1100
 
 static const gnutls_cipher_algorithm_t algorithms[] = {GNUTLS_CIPHER_AES_128_GCM,
@@ -19,13 +14,6 @@ static const gnutls_cipher_algorithm_t algorithms[] = {GNUTLS_CIPHER_AES_128_GCM
 static const uint8_t nonce[TL_NONCE] = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12};
 static uint8_t secret[32] = {7, 6, 5};
 static uint8_t plain[TL_RECORD + 1];
-
-/* In place of the one of GnuTLS: no host of a test can be put into that mode. */
-static bool fips_mode;
-unsigned gnutls_fips140_mode_enabled(void)
-{
-	return fips_mode;
-}
 
 static gnutls_datum_t key_of(gnutls_cipher_algorithm_t algorithm)
 {
@@ -108,49 +96,11 @@ static void each_bit_counts(void **state)
 	tl_cipher_end(&c);
 }
 
-/* Else the tests above compare GnuTLS with itself, and nobody would notice the slower link. */
-static void vaes_is_used_where_it_can_be(void **state)
-{
-	struct tl_cipher c = {0};
-	gnutls_datum_t key = key_of(GNUTLS_CIPHER_AES_128_GCM);
-	bool can = false;
-	(void)state;
-#ifdef VT_IPSEC_MB
-	unsigned a, b, features, d;
-	can = __get_cpuid_count(7, 0, &a, &b, &features, &d) && features & bit_VAES &&
-	      features & bit_VPCLMULQDQ && __builtin_cpu_supports("avx512vl");
-#endif
-	assert_int_equal(tl_cipher_begin(&c, GNUTLS_CIPHER_AES_128_GCM, &key), 0);
-	assert_int_equal(c.vaes != NULL, can);
-	if (can) { /* the library refuses this call and leaves the plaintext: that must not pass */
-		uint8_t record[TL_HEAD + 1 + TL_TAIL] = {0};
-		assert_int_not_equal(tl_cipher_seal(&c, NULL, record, record + TL_HEAD, 1, 23), 0);
-		assert_null(tl_vaes_new(NULL));
-	}
-	tl_cipher_end(&c);
-}
-
-static void fips_mode_stays_with_gnutls(void **state)
-{
-	struct tl_cipher c = {0};
-	gnutls_datum_t key = key_of(GNUTLS_CIPHER_AES_128_GCM);
-	(void)state;
-	fips_mode = true;
-	int rc = tl_cipher_begin(&c, GNUTLS_CIPHER_AES_128_GCM, &key);
-	fips_mode = false;
-	assert_int_equal(rc, 0);
-	assert_null(c.vaes);
-	assert_non_null(c.aead);
-	tl_cipher_end(&c);
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(the_bytes_of_gnutls),
 	    cmocka_unit_test(each_bit_counts),
-	    cmocka_unit_test(vaes_is_used_where_it_can_be),
-	    cmocka_unit_test(fips_mode_stays_with_gnutls),
 	};
 	return cmocka_run_group_tests(tests, fill, NULL);
 }
