@@ -15,11 +15,11 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/pidfd.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
 
+#include "base/pidfd.h"
 #include "base/spawn.h"
 #include "base/version.h"
 #include "crm-config/host/internal.h"
@@ -69,7 +69,7 @@ static void begin(const struct hc_ask *a, struct part *p)
 	}
 	if (p->pid > 0) {
 		setpgid(p->pid, p->pid);
-		p->pidfd = pidfd_open(p->pid, 0);
+		p->pidfd = vt_pidfd_open(p->pid);
 	}
 }
 

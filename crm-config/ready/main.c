@@ -17,7 +17,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/pidfd.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
@@ -29,6 +28,7 @@
 
 #include "base/clock.h"
 #include "base/dir.h"
+#include "base/pidfd.h"
 #include "base/spawn.h"
 #include "crm-config/ready/judge.h"
 #include "ctl/tree.h"
@@ -211,7 +211,7 @@ static void ask_child(const struct judge *j, const struct part *p, struct answer
 		a->done = p->judge(j->site, a->verdict, &a->fail);
 		_exit(0);
 	}
-	struct pollfd end = {.fd = pid > 0 ? pidfd_open(pid, 0) : -1, .events = POLLIN};
+	struct pollfd end = {.fd = pid > 0 ? vt_pidfd_open(pid) : -1, .events = POLLIN};
 	if (pid > 0 && poll(&end, 1, LIMIT_MS) != 1)
 		kill(pid, SIGKILL);
 	if (end.fd >= 0)

@@ -8,11 +8,11 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/pidfd.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/pidfd.h"
 #include "base/spawn.h"
 
 #define EXIT_MS 600   /* to tell the reason and end, on a busy machine; */
@@ -110,7 +110,7 @@ enum ocf_code guard_run(struct ocf_run *run, unsigned share, guard_fn fn, void *
 	if (pid == 0)
 		run_child(run, fn, note, arg);
 	enum ocf_code code;
-	int pidfd = pidfd_open(pid, 0);
+	int pidfd = vt_pidfd_open(pid);
 	if (pidfd >= 0 && wait_child(run, share, note, pidfd)) {
 		code = collect(pid, note);
 	} else if (note->decided) {

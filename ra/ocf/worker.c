@@ -11,11 +11,11 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
-#include <sys/pidfd.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/paths.h"
+#include "base/pidfd.h"
 #include "ra/ocf/ocf.h"
 
 #define POLL_MS 50
@@ -147,7 +147,7 @@ static int open_if_worker(const char *unit, int proc, const char *pid)
 	int is = is_worker_pid(unit, proc, pid);
 	if (is <= 0)
 		return is < 0 ? is : -ESRCH;
-	int pidfd = pidfd_open((pid_t)strtol(pid, NULL, 10), 0);
+	int pidfd = vt_pidfd_open((pid_t)strtol(pid, NULL, 10));
 	if (pidfd < 0)
 		return -errno;
 	is = is_worker_pid(unit, proc, pid);
@@ -204,7 +204,7 @@ int worker_alive(const char *unit)
 static int kill_one(int pidfd, uint64_t end_ns, int limit_ms, struct vt_fail *fail)
 {
 	struct pollfd p = {.fd = pidfd, .events = POLLIN};
-	if (pidfd_send_signal(pidfd, SIGKILL, NULL, 0) != 0 && errno != ESRCH)
+	if (vt_pidfd_signal(pidfd, SIGKILL) != 0 && errno != ESRCH)
 		return vt_fail(fail, -errno, "can't kill its worker: %s", strerror(errno));
 	if (poll(&p, 1, vt_ms_until(end_ns)) != 1)
 		return vt_fail(fail, -ETIMEDOUT,

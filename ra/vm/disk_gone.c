@@ -9,13 +9,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/pidfd.h>
 #include <sys/statfs.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "base/mount.h"
 #include "base/mountinfo.h"
+#include "base/pidfd.h"
 #include "ipc/ask_worker.h"
 #include "ipc/client.h"
 #include "domain/qemu_proc.h"
@@ -136,7 +136,7 @@ static bool holds_dead_file(pid_t qemu, int limit_ms)
 		exit_1_if_dead(files, count);
 	if (pid < 0)
 		return false;
-	struct pollfd end = {.fd = pidfd_open(pid, 0), .events = POLLIN};
+	struct pollfd end = {.fd = vt_pidfd_open(pid), .events = POLLIN};
 	if (poll(&end, 1, limit_ms) != 1)
 		kill(pid, SIGKILL);
 	if (end.fd >= 0)

@@ -15,12 +15,12 @@
 #include <string.h>
 #include <sys/file.h>
 #include <sys/mman.h>
-#include <sys/pidfd.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/pidfd.h"
 #include "ra/vm/definition.h"
 #include "domain/file.h"
 #include "ra/vm/history.h"
@@ -168,7 +168,7 @@ static bool serve_child(const struct vm *vm, virDomainPtr dom, pid_t pid, int fd
 {
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
 	char ready;
-	int pidfd = pidfd_open(pid, 0);
+	int pidfd = vt_pidfd_open(pid);
 	bool ended = pidfd >= 0 && wait_for(fd, end_ns);
 	if (ended && recv(fd, &ready, 1, 0) == 1)
 		send_texts(vm, dom, fd);

@@ -8,7 +8,6 @@
 #include <string.h>
 #include <sys/file.h>
 #include <sys/inotify.h>
-#include <sys/pidfd.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
@@ -16,6 +15,7 @@
 #include <unistd.h>
 
 #include "base/paths.h"
+#include "base/pidfd.h"
 #include "domain/file.h"
 #include "ra/vm/follow.h"
 #include "ra/vm/states.h"
@@ -298,7 +298,7 @@ void vm_watch(struct vm *vm)
 {
 	char path[sizeof VM_STATUS_DIR + sizeof vm->domain + 8];
 	pid_t qemu = vm_is_local_qemu(vm) ? qemu_proc_find(vm->domain) : 0;
-	int pidfd = qemu > 0 ? pidfd_open(qemu, 0) : -1;
+	int pidfd = qemu > 0 ? vt_pidfd_open(qemu) : -1;
 	if (pidfd < 0)
 		return;
 	int n = snprintf(path, sizeof path, VM_STATUS_DIR "/%s.pid", vm->domain);

@@ -10,11 +10,11 @@
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
-#include <sys/pidfd.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "base/log.h"
+#include "base/pidfd.h"
 
 /* What the child does between fork and exec. */
 struct child_plan {
@@ -181,7 +181,7 @@ static int reap(pid_t pid)
 /* Waits for the child and collects what comes from pipe_fd (-1: nothing is collected). */
 static int finish(pid_t pid, int pipe_fd, char *out, size_t cap, uint64_t deadline_ns)
 {
-	int pidfd = pidfd_open(pid, 0);
+	int pidfd = vt_pidfd_open(pid);
 	int rc = pidfd < 0 ? -errno : wait_end(pidfd, pipe_fd, out, cap, deadline_ns);
 	struct pollfd p = {.fd = pidfd, .events = POLLIN};
 	if (rc != 0)

@@ -9,8 +9,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/pidfd.h>
 #include <unistd.h>
+
+#include "base/pidfd.h"
 
 #define PID_DIR "/run/libvirt/qemu"
 #define CMDLINE_MAX 65536
@@ -101,16 +102,16 @@ static int end(const char *domain, int gentle_ms, int limit_ms, struct vt_fail *
 			   ? 0
 			   : vt_fail(fail, pid, "can't tell whether QEMU of domain %s runs: %s",
 				     domain, strerror(-pid));
-	int pidfd = pidfd_open(pid, 0);
+	int pidfd = vt_pidfd_open(pid);
 	if (pidfd < 0)
 		return errno == ESRCH ? 0
 				      : vt_fail(fail, -errno, "pidfd_open: %s", strerror(errno));
 	int rc = 0;
 	if (is_qemu_of(pid, domain) == 1) { /* looked at again: the handle is not a successor's */
 		if (gentle_ms > 0)
-			pidfd_send_signal(pidfd, SIGTERM, NULL, 0);
+			vt_pidfd_signal(pidfd, SIGTERM);
 		if (gentle_ms == 0 || !ended(pidfd, gentle_ms)) {
-			pidfd_send_signal(pidfd, SIGKILL, NULL, 0);
+			vt_pidfd_signal(pidfd, SIGKILL);
 			if (!ended(pidfd, limit_ms - gentle_ms))
 				rc = vt_fail(fail, -ETIMEDOUT,
 					     "QEMU of domain %s (pid %d) does not die "

@@ -15,10 +15,10 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/pidfd.h>
 #include <sys/reboot.h>
 #include <unistd.h>
 
+#include "base/pidfd.h"
 #include "base/spawn.h"
 
 /* ---- the end --------------------------------------------------------------------------------- */
@@ -26,7 +26,7 @@
 static void kill_worker(const struct ma_unit *unit)
 {
 	if (unit->pidfd >= 0)
-		pidfd_send_signal(unit->pidfd, SIGKILL, NULL, 0);
+		vt_pidfd_signal(unit->pidfd, SIGKILL);
 	else if (unit->child > 0)
 		kill(unit->child, SIGKILL);
 }

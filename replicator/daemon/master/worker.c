@@ -10,10 +10,11 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/pidfd.h>
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <unistd.h>
+
+#include "base/pidfd.h"
 
 static int32_t on_socket(int32_t fd, int32_t events, void *data);
 static void on_seek(void *data);
@@ -177,7 +178,7 @@ static void on_seek(void *data)
 	unit->fd = fd;
 	unit->detach = false;
 	unit->pid = listener_pid(fd);
-	unit->pidfd = unit->pid > 0 ? pidfd_open(unit->pid, 0) : -1;
+	unit->pidfd = unit->pid > 0 ? vt_pidfd_open(unit->pid) : -1;
 	unit->state = MA_CONNECTED;
 	unit->tries = 0;
 	ma_queue_clear(&unit->out);

@@ -11,7 +11,6 @@
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/pidfd.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -19,6 +18,7 @@
 #include <libvirt/virterror.h>
 
 #include "base/log.h"
+#include "base/pidfd.h"
 #include "base/spawn.h"
 #include "base/unitconf.h"
 #include "domain/qemu_proc.h"
@@ -85,7 +85,7 @@ static int by_libvirt_within(const char *unit, const char *domain, int limit_ms)
 	pid_t pid = fork();
 	if (pid == 0)
 		_exit(by_libvirt(unit, domain));
-	int fd = pid < 0 ? -1 : pidfd_open(pid, 0);
+	int fd = pid < 0 ? -1 : vt_pidfd_open(pid);
 	if (fd < 0) {
 		if (pid > 0)
 			kill(pid, SIGKILL);
