@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "path/internal.h"
+#include "path/pipeline.h"
 
 /* In flight for one that asks; a unit may have any number of files. */
 #define AT_ONCE 256u

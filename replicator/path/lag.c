@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "path/internal.h"
+#include "path/pipeline.h"
 
 void vd_limit_ahead(struct vd_path *path, size_t bytes, uint64_t ns)
 {

@@ -9,7 +9,7 @@
 #define VMTWIN_PATH_LAG_H
 
 #include "path/ahead.h"
-#include "path/keep.h"
+#include "path/lag_ring.h"
 
 struct vd_op;
 

@@ -8,8 +8,8 @@
 #include <errno.h>
 #include <string.h>
 
-#include "path/changes_int.h"
-#include "path/internal.h"
+#include "path/changes/internal.h"
+#include "path/pipeline.h"
 #include "path/withhold.h"
 
 void vd_queue_push(struct vd_queue *q, struct vd_op *op)

@@ -10,7 +10,7 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-#include "path/internal.h"
+#include "path/pipeline.h"
 #include "store/room.h"
 
 #define LEAST (1u << 20) /* smaller files are not worth an operation each */

@@ -3,7 +3,7 @@
 
 #include <fcntl.h>
 
-#include "path/resync_int.h"
+#include "path/resync/internal.h"
 #include "path/space.h"
 
 bool vd_withholds(const struct vd_path *path)

@@ -6,7 +6,7 @@
 #ifndef VMTWIN_PATH_WITHHOLD_H
 #define VMTWIN_PATH_WITHHOLD_H
 
-#include "path/internal.h"
+#include "path/pipeline.h"
 
 /* Is it so now? */
 bool vd_withholds(const struct vd_path *path);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Stages of a resync (core/stage.h), step by step as path/stage_source.c takes them, so that
+ * Stages of a resync (core/stage.h), step by step as path/resync/stage.c takes them, so that
  * anything may happen in between.
  */
 #include "tests/sim/world.h"

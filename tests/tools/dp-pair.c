@@ -39,7 +39,7 @@
 #include <unistd.h>
 
 #include "path/ahead.h"
-#include "path/verify.h"
+#include "path/verify/verify.h"
 
 #define BUFFERS 700
 

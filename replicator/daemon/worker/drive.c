@@ -13,7 +13,7 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "path/verify.h"
+#include "path/verify/verify.h"
 #include "wire/coremsg.h"
 
 static void run(struct worker *w);

@@ -19,7 +19,7 @@
 
 #include "base/mount.h"
 #include "base/paths.h"
-#include "path/old.h"
+#include "path/resync/older_copy.h"
 
 /* Room for all requests that FUSE has under way (512 held writes must not stall reads) and for the
  * stream; memory is used only as far as it is touched. */

@@ -14,8 +14,8 @@
 #include "base/spawn.h"
 #include "core/eralog.h"
 #include "daemon/worker/worker.h"
-#include "path/old.h"
-#include "path/verify.h"
+#include "path/resync/older_copy.h"
+#include "path/verify/verify.h"
 #include "store/clone.h"
 #include "store/room.h"
 

@@ -4,7 +4,7 @@
 #define VMTWIN_DAEMON_WORKER_VERIFY_H
 
 #include "daemon/worker/worker.h"
-#include "path/verify.h"
+#include "path/verify/verify.h"
 
 /* Answers the request if it is one of these (docs/CONTROL.md). *v is the worker's: NULL until one
  * was begun. */

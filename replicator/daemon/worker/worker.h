@@ -10,7 +10,7 @@
 #include "core/core.h"
 #include "daemon/worker/pause.h"
 #include "daemon/worker/undo.h"
-#include "path/dp.h"
+#include "path/assembly/data_path.h"
 #include "link/link.h"
 #include "store/metafile.h"
 #include "wire/coremsg.h"

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "path/internal.h"
+#include "path/pipeline.h"
 
 /* home: for mkdtemp. Without a ring of the caller's, it gets one, and that many buffers. */
 static inline int path_begin(struct vd_path *path, char *home, uint32_t buffers)

@@ -12,7 +12,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "path/changes_int.h"
+#include "path/changes/internal.h"
 
 #define SINCE 7
 

@@ -4,7 +4,7 @@
 
 #include <errno.h>
 
-#include "path/window.h"
+#include "path/stream/applied.h"
 
 static struct aw_window w;
 

@@ -6,7 +6,7 @@
  */
 #include "tests/unit/path/path_pair.h"
 
-#include "path/resync_int.h"
+#include "path/resync/internal.h"
 #include "wire/named.h"
 
 #define DISK_GRAINS 64u

@@ -13,7 +13,7 @@
 #include <unistd.h>
 
 #include "base/mount.h"
-#include "path/dp.h"
+#include "path/assembly/data_path.h"
 
 static void ignore(void *ctx)
 {

@@ -10,7 +10,7 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-#include "path/keep.h"
+#include "path/lag_ring.h"
 
 #define SIZE 65536
 #define PIECES 64

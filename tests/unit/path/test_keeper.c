@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Writes that wait until the old bytes are in their file (path/old.h). */
+/* Writes that wait until the old bytes are in their file (path/resync/older_copy.h). */
 #include "tests/unit/path/data_path.h"
 
 #include <fcntl.h>
@@ -12,7 +12,7 @@
 #include <sys/syscall.h>
 
 #include "base/log.h"
-#include "path/old.h"
+#include "path/resync/older_copy.h"
 #include "store/old_record.h"
 
 #define GRAINS 64u

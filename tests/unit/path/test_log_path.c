@@ -9,7 +9,7 @@
 #include <signal.h>
 #include <sys/resource.h>
 
-#include "path/log.h"
+#include "path/changes/activity_log.h"
 #include "store/logfile.h"
 #include "store/placed.h"
 #include "wire/logblock.h"

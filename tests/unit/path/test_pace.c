@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "link/internal.h"
-#include "path/resync_int.h"
+#include "path/resync/internal.h"
 
 #define S 1000000000u
 

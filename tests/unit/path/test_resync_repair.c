@@ -2,7 +2,7 @@
 /* What a resync sends again, as after a lack of space on the target. */
 #include "tests/unit/path/path_pair.h"
 
-#include "path/resync_progress.h"
+#include "path/resync/progress.h"
 
 #define LAST (3 * VD_BATCH_GRAINS - 1) /* grain of the disk */
 

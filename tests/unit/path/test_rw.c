@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "base/log.h"
-#include "path/internal.h"
+#include "path/pipeline.h"
 #include "path/space.h"
 
 #define FILE_SIZE 16384

@@ -7,8 +7,8 @@
 
 #include <sys/statvfs.h>
 
-#include "path/changes_int.h"
-#include "path/resync_int.h"
+#include "path/changes/internal.h"
+#include "path/resync/internal.h"
 
 #define GRAINS 512u
 #define LAST (GRAINS - 1)

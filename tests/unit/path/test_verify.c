@@ -12,7 +12,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "path/verify_int.h"
+#include "path/verify/internal.h"
 #include "wire/compare.h"
 
 #define SIZE (3u * VD_GRAIN)

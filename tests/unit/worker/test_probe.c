@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "daemon/worker/worker.h"
-#include "path/internal.h"
+#include "path/pipeline.h"
 
 #define S 1000000000u
 

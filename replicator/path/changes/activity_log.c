@@ -1,0 +1,292 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "path/changes/activity_log.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "core/activity.h"
+#include "path/changes/internal.h"
+#include "store/logfile.h"
+#include "wire/logblock.h"
+
+struct vd_log *vd_log_open(const char *meta_dir, int dir, uint64_t place, uint64_t map_base)
+{
+	struct vt_fail why = {0};
+	struct vd_log *l = calloc(1, sizeof *l);
+	if (l)
+		l->log = vs_log_new();
+	if (!l || !l->log) {
+		free(l);
+		return NULL;
+	}
+	l->meta_dir = meta_dir;
+	l->dir = dir;
+	l->place = place;
+	l->new_fd = -1;
+	l->waiting.tail = &l->waiting.head;
+	l->fd = vs_log_open(l->log, meta_dir, place, &why);
+	l->open = l->fd >= 0 && vc_log_counts(vs_log_base(l->log), map_base);
+	return l;
+}
+
+void vd_log_close(struct vd_log *l)
+{
+	if (!l)
+		return;
+	if (l->fd >= 0)
+		close(l->fd);
+	vs_log_free(l->log);
+	free(l);
+}
+
+/* ---- who waits ---- */
+
+static void go_on(struct vd_log *l)
+{
+	struct vd_path *path = l->path;
+	struct vd_queue q = l->waiting;
+	bool due = l->due;
+	l->waiting = (struct vd_queue){.tail = &l->waiting.head};
+	for (struct vd_op *next, *op = q.head; op; op = next) {
+		next = op->queue_next;
+		vd_queue_push(op->gated ? &path->gated : &path->open, op);
+	}
+	l->due = false; /* what was named too late for this round says so again */
+	if (due)
+		vd_finish_all(path);
+	else
+		vd_pump(path);
+}
+
+static void begun(struct vd_log *l)
+{
+	void (*done)(void *ctx) = l->begun;
+	l->begun = NULL;
+	if (done)
+		done(l->begun_ctx);
+}
+
+void vd_log_wait(struct vd_op *op)
+{
+	struct vd_log *l = vd_changes_log(op->path);
+	vd_queue_push(&l->waiting, op);
+	vd_log_write(l);
+}
+
+bool vd_log_touch(struct vd_path *path, uint64_t ino, uint64_t start, uint64_t end)
+{
+	struct vd_log *l = vd_changes_log(path);
+	/* When the pair has ended, what this host has promised to write still belongs to it (mode
+	 * semi). */
+	if (!l || !l->open || (!l->names && path->promised == 0))
+		return true;
+	return vs_log_touch(l->log, ino, start, end) || !l->names;
+}
+
+/* ---- giving it up ---- */
+
+static void no_file(struct vd_log *l)
+{
+	/* A round that has not been handed to the kernel yet has the number only, which may soon be
+	 * an image's: end_round() comes here again. */
+	if (l->fd >= 0 && !l->writing) {
+		close(l->fd);
+		l->fd = -1;
+	}
+	l->open = l->names = false;
+	l->next.id = 0;
+	vd_checkpoint_stored(l, false);
+}
+
+/* What is changed from now on is not named, so the file must not count any more. */
+void vd_log_give_up(struct vd_log *l, int res, const char *why)
+{
+	struct vd_path *path = l->path;
+	struct vt_fail fail = {0};
+	vt_log(res < 0 ? VT_WARN : VT_NOTICE, path->unit,
+	       "no activity log is kept until the two hosts pair again: %s%s%s. If this host "
+	       "crashes before, the next resynchronisation compares everything",
+	       why, res < 0 ? ": " : "", res < 0 ? strerror(-res) : "");
+	no_file(l);
+	res = vs_log_remove(l->meta_dir, &fail);
+	if (res < 0) {
+		vt_log(VT_ERR, path->unit, "%s", fail.text);
+		vd_disk_failed(path, -res, "a change of the activity log");
+		vd_set_gate(path, VD_FAILED); /* the old file still counts: nothing may begin */
+	}
+}
+
+/* ---- the file ---- */
+
+static struct vd_log *log_of(struct vr_op *io)
+{
+	return (struct vd_log *)((char *)io - offsetof(struct vd_log, io));
+}
+
+static void end_round(struct vd_log *l, int res)
+{
+	struct vd_path *path = l->path;
+	bool was_new = l->new_fd >= 0;
+	l->writing = false;
+	path->asides--;
+	path->aside_ns = vt_boottime_ns();
+	if (was_new) {
+		if (l->fd >= 0)
+			close(l->fd);
+		l->fd = l->new_fd;
+		l->new_fd = -1;
+	}
+	if (!l->open)
+		no_file(l); /* given up meanwhile */
+	else if (res < 0)
+		vd_log_give_up(l, res, "it cannot be written");
+	else
+		vs_log_stored(l->log);
+	if (was_new && res >= 0)
+		vd_checkpoint_stored(l, true);
+	if ((was_new || res < 0) && !l->flushing && !l->next.id)
+		begun(l);
+	go_on(l);
+	if (l->next.id || l->waiting.head || l->due)
+		vd_log_write(l);
+}
+
+static void on_named(struct vr_op *io, int res, bool more)
+{
+	(void)more;
+	end_round(log_of(io), res);
+}
+
+static void on_written(struct vr_op *io, int res, bool more)
+{
+	struct vd_log *l = log_of(io);
+	(void)more;
+	if (l->error < 0)
+		res = l->error;
+	else if (res >= 0 && (size_t)res != l->len)
+		res = -ENOSPC; /* a part of it */
+	/* What was flushed may be lost all the same: see vd_flush_result. */
+	if (res >= 0 && l->new_fd >= 0)
+		res = vd_flush_result(l->path, l->open ? 0 : -ECANCELED);
+	if (res >= 0 && l->new_fd >= 0)
+		res = vs_log_name(l->dir);
+	if (res < 0 || l->new_fd < 0) {
+		end_round(l, res);
+		return;
+	}
+	struct io_uring_sqe *sqe = vr_sqe(l->path->ring);
+	io_uring_prep_fsync(sqe, l->dir, 0);
+	l->io.done = on_named;
+	vr_attach(sqe, &l->io);
+}
+
+static void name_too(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
+{
+	vs_log_touch(ctx, ino, start, end);
+}
+
+/* It names what was touched since the checkpoint's flush began, and where the hosts are known to
+ * differ. */
+static void renew(struct vd_log *l)
+{
+	uint64_t place = l->place;
+	l->new_fd = vs_log_make(l->dir, &place);
+	l->error = l->new_fd < 0 ? l->new_fd : 0;
+	vs_log_renew(l->log, place, l->next.base, l->next.id);
+	if (l->path->changes)
+		vs_map_each(l->path->changes, name_too, l->log);
+	l->next.id = 0;
+}
+
+void vd_log_write(struct vd_log *l)
+{
+	struct vd_path *path = l->path;
+	const uint8_t *bytes;
+	uint64_t offset;
+	if (l->writing || !l->open)
+		return;
+	if (!l->next.id && (l->fd < 0 || !vs_log_is_behind(l->log)))
+		return;
+	l->error = 0;
+	if (l->next.id)
+		renew(l);
+	l->writing = true;
+	/* The disk is watched meanwhile: vd_check_disk. */
+	if (path->asides++ == 0)
+		path->aside_ns = vt_boottime_ns();
+	bytes = vs_log_gather(l->log, &l->len, &offset);
+	struct io_uring_sqe *sqe = vr_sqe(path->ring);
+	if (l->error < 0) { /* told from the loop: who asks is in the middle of something */
+		io_uring_prep_nop(sqe);
+	} else {
+		io_uring_prep_write(sqe, l->new_fd >= 0 ? l->new_fd : l->fd, bytes,
+				    (unsigned)l->len, offset);
+		sqe->rw_flags = RWF_DSYNC;
+	}
+	l->io.done = on_written;
+	vr_attach(sqe, &l->io);
+}
+
+/* ---- eras ---- */
+
+/* What came before is in no log, so it has to be durable. */
+static void flushed(struct vd_op *op, int res)
+{
+	struct vd_path *path = op->path;
+	struct vd_log *l = vd_changes_log(path);
+	l->next.base = op->offset;
+	vd_op_free(op);
+	l->flushing = false;
+	res = vd_flush_result(path, res);
+	if (res < 0) {
+		vd_disk_failed(path, -res, "a flush");
+		vd_log_give_up(l, res, "a flush failed");
+	}
+	if (l->names) {
+		l->next.id = lb_id_of(l->next.base); /* the same on both hosts */
+		vd_log_write(l);
+	} else {
+		begun(l);
+		go_on(l);
+	}
+}
+
+void vd_log_begin(struct vd_path *path, uint64_t map_base, void (*done)(void *ctx), void *ctx)
+{
+	struct vd_log *l = vd_changes_log(path);
+	struct vd_op *op = l && path->changes ? vd_op_get(path) : NULL;
+	if (!op) {
+		vd_log_forget(path);
+		done(ctx);
+		return;
+	}
+	l->checkpoint.gen = l->checkpoint.began_ns = 0; /* answers of an older one count no more */
+	l->checkpoint.unfinished = false;
+	l->begun = done;
+	l->begun_ctx = ctx;
+	l->open = l->names = l->flushing = true;
+	vs_log_mark(l->log);
+	vd_changes_touch_all(path);
+	op->offset = map_base;
+	vd_sync_inodes(op, flushed);
+}
+
+void vd_log_rest(struct vd_path *path)
+{
+	struct vd_log *l = vd_changes_log(path);
+	if (!l || !l->names)
+		return;
+	l->names = false;
+	go_on(l);
+}
+
+void vd_log_forget(struct vd_path *path)
+{
+	struct vd_log *l = vd_changes_log(path);
+	if (!l)
+		return;
+	vd_log_rest(path);
+	l->open = false;
+}

@@ -1,0 +1,317 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Requests that change data, and how changing requests are answered. */
+#include <assert.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <string.h>
+#include <linux/fuse.h>
+
+#include "path/pipeline.h"
+
+struct vd_op *vd_guest_new(fuse_req_t req, enum vd_reply reply)
+{
+	struct vd_path *path = vd_req_path(req);
+	struct vd_op *op = NULL;
+	int err = ENOMEM;
+	if (path->gate == VD_READONLY)
+		err = EROFS;
+	else if (path->gate == VD_FAILED)
+		err = EIO;
+	else
+		op = vd_op_get(path);
+	if (!op) {
+		fuse_reply_err(req, err);
+		return NULL;
+	}
+	op->req = req;
+	op->reply = reply;
+	return op;
+}
+
+static void fill_attr(struct fuse_attr *attr, const struct stat *st)
+{
+	*attr = (struct fuse_attr){
+	    .ino = st->st_ino,
+	    .size = (uint64_t)st->st_size,
+	    .blocks = (uint64_t)st->st_blocks,
+	    .atime = (uint64_t)st->st_atim.tv_sec,
+	    .mtime = (uint64_t)st->st_mtim.tv_sec,
+	    .ctime = (uint64_t)st->st_ctim.tv_sec,
+	    .atimensec = (uint32_t)st->st_atim.tv_nsec,
+	    .mtimensec = (uint32_t)st->st_mtim.tv_nsec,
+	    .ctimensec = (uint32_t)st->st_ctim.tv_nsec,
+	    .mode = st->st_mode,
+	    .nlink = (uint32_t)st->st_nlink,
+	    .uid = st->st_uid,
+	    .gid = st->st_gid,
+	    .rdev = (uint32_t)st->st_rdev,
+	    .blksize = (uint32_t)st->st_blksize,
+	};
+}
+
+static void answer_create(struct vd_op *op, struct vs_inode *inode, const struct stat *st)
+{
+	struct {
+		struct fuse_entry_out entry;
+		struct fuse_open_out open;
+	} out = {0};
+	static_assert(sizeof out == sizeof(struct fuse_entry_out) + sizeof(struct fuse_open_out),
+		      "the kernel expects the two without a gap");
+	out.entry.nodeid = (uint64_t)(uintptr_t)inode;
+	fill_attr(&out.entry.attr, st);
+	out.open.open_flags = FOPEN_DIRECT_IO | FOPEN_PARALLEL_DIRECT_WRITES;
+	inode->opens++;
+	inode->lookups++;
+	if (fuse_reply_buf(op->req, (const char *)&out, sizeof out) != 0) {
+		inode->opens--;
+		inode->lookups--;
+	}
+}
+
+static void answer_entry(struct vd_op *op, struct vs_inode *inode, const struct stat *st)
+{
+	struct fuse_entry_param e = {.ino = (fuse_ino_t)inode, .attr = *st};
+	inode->lookups++;
+	if (fuse_reply_entry(op->req, &e) != 0)
+		inode->lookups--;
+}
+
+static void tail_freed(struct vd_op *cut, int error);
+static void flushed(struct vd_op *change, int error);
+static void make_durable(const struct vd_op *write);
+
+void vd_answer(struct vd_op *op, int error)
+{
+	if (op->reply == VD_REPLY_TAIL) {
+		tail_freed(op->owner, error);
+		return;
+	}
+	if (op->reply == VD_REPLY_FLUSHED) {
+		flushed(op->owner, error);
+		return;
+	}
+	if (op->reply == VD_REPLY_DURABLE && error == 0) {
+		make_durable(op);
+		return;
+	}
+	struct vs_inode *about = op->reply == VD_REPLY_ATTR ? op->inode : op->made;
+	struct stat st;
+	bool wants_stat = op->reply == VD_REPLY_ENTRY || op->reply == VD_REPLY_CREATE ||
+			  op->reply == VD_REPLY_ATTR;
+	if (error == 0 && wants_stat)
+		error = about ? -vs_stat(about, &st) : EIO;
+	if (error != 0) {
+		fuse_reply_err(op->req, error);
+		return;
+	}
+	switch (op->reply) {
+	case VD_REPLY_WRITE:
+		op->path->writes++;
+		op->path->flushes += op->frame == VF_FLUSH;
+		fuse_reply_write(op->req, op->length);
+		break;
+	case VD_REPLY_ENTRY:
+		answer_entry(op, about, &st);
+		break;
+	case VD_REPLY_CREATE:
+		answer_create(op, about, &st);
+		break;
+	case VD_REPLY_ATTR:
+		fuse_reply_attr(op->req, &st, 0);
+		break;
+	default:
+		if (op->frame == VF_FLUSH)
+			op->path->flushes++;
+		fuse_reply_err(op->req, 0);
+		break;
+	}
+}
+
+static void data_done(struct vd_op *op, int res)
+{
+	vs_dirty(op->inode, VS_DATA);
+	op->inode->timed = true;
+	if (res < 0 && !vd_refused(res)) {
+		vd_disk_failed(op->path, -res, "a write");
+		res = -EIO;
+	}
+	vd_local_done(op, res);
+}
+
+static void write_start(struct vd_op *op)
+{
+	vd_emit(op);
+	vd_rw_write(op, data_done);
+}
+
+static void ll_write(fuse_req_t req, fuse_ino_t ino, const char *data, size_t size, off_t off,
+		     struct fuse_file_info *fi)
+{
+	struct vd_path *path = vd_req_path(req);
+	/* RWF_DSYNC counts as well: QEMU has it for a guest without a write cache. */
+	bool durable = fi->flags & O_DSYNC;
+	if (size > VF_PAYLOAD_MAX || off < 0 || size > (uint64_t)(INT64_MAX - off)) {
+		fuse_reply_err(req, EINVAL);
+		return;
+	}
+	struct vd_op *op =
+	    size > 0 ? vd_guest_new(req, durable ? VD_REPLY_DURABLE : VD_REPLY_WRITE) : NULL;
+	if (!op) {
+		if (size == 0)
+			fuse_reply_write(req, 0);
+		return;
+	}
+	op->inode = vs_ref(vd_req_inode(req, ino));
+	op->offset = (uint64_t)off;
+	op->length = size;
+	op->buf = vd_front_buffer(path, size);
+	op->payload = op->buf == path->front.current ? data : memcpy(op->buf->mem, data, size);
+	op->frame = VF_WRITE;
+	op->start = write_start;
+	vd_guest_submit(op);
+}
+
+static void zero_start(struct vd_op *op)
+{
+	vd_emit(op);
+	vd_rw_zero(op, data_done);
+}
+
+static void ll_fallocate(fuse_req_t req, fuse_ino_t ino, int mode, off_t off, off_t length,
+			 struct fuse_file_info *fi)
+{
+	const int known = FALLOC_FL_KEEP_SIZE | FALLOC_FL_PUNCH_HOLE | FALLOC_FL_ZERO_RANGE;
+	(void)fi;
+	if ((mode & ~known) || off < 0 || length <= 0 || length > INT64_MAX - off) {
+		fuse_reply_err(req, mode & ~known ? EOPNOTSUPP : EINVAL);
+		return;
+	}
+	struct vd_op *op = vd_guest_new(req, VD_REPLY_ERR);
+	if (!op)
+		return;
+	op->inode = vs_ref(vd_req_inode(req, ino));
+	op->offset = (uint64_t)off;
+	op->length = (uint64_t)length;
+	op->zero_mode = (uint32_t)mode;
+	op->frame = VF_ZERO;
+	op->start = zero_start;
+	vd_guest_submit(op);
+}
+
+void vd_cut(struct vd_op *cut)
+{
+	uint64_t offset = 0, length = 0;
+	bool due = (cut->meta.flags & MO_SET_SIZE) &&
+		   vd_tail_next(cut->inode, cut->meta.size, &offset, &length);
+	struct vd_op *op = due ? vd_op_get(cut->path) : NULL;
+	if (!op) {
+		vd_guest_submit(cut);
+		return;
+	}
+	op->reply = VD_REPLY_TAIL;
+	op->owner = cut;
+	op->inode = vs_ref(cut->inode);
+	op->offset = offset;
+	op->length = length;
+	op->zero_mode = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE;
+	op->frame = VF_ZERO;
+	op->start = zero_start;
+	vd_guest_submit(op);
+}
+
+static void tail_freed(struct vd_op *cut, int error)
+{
+	enum vd_gate gate = cut->path->gate;
+	if (gate == VD_READONLY || gate == VD_FAILED) {
+		vd_answer(cut, EIO);
+		vd_op_free(cut);
+	} else if (error) {
+		vd_guest_submit(cut); /* a file system without holes, or it fails by itself */
+	} else {
+		vd_cut(cut);
+	}
+}
+
+static void fsync_done(struct vd_op *op, int res)
+{
+	if (op->path->gate != VD_PAIR || op->told) /* else the other host has it */
+		res = vd_flush_result(op->path, res);
+	if (res < 0)
+		vd_disk_failed(op->path, -res, "a flush");
+	vd_local_done(op, res < 0 && !vd_short(res) ? -EIO : res);
+}
+
+static void fsync_start(struct vd_op *op)
+{
+	vd_emit(op);
+	vd_sync_inodes(op, fsync_done);
+}
+
+/* The kernel asks for no flush of its own after such a write, so one comes before the answer. */
+static void make_durable(const struct vd_op *write)
+{
+	struct vd_op *op = vd_guest_new(write->req, VD_REPLY_WRITE);
+	if (!op)
+		return;
+	op->inode = vs_ref(write->inode);
+	op->length = write->length;
+	op->datasync = true;
+	op->frame = VF_FLUSH;
+	op->start = fsync_start;
+	vd_guest_submit(op);
+}
+
+/*
+ * Many programs write a new file and give it the name of the old one without a flush. A file system
+ * may make the name durable before the data, and then a power cut leaves neither content. The flush
+ * is a barrier in the stream, so the order holds on the other host too, in every mode.
+ */
+void vd_flush_first(struct vd_op *change)
+{
+	struct vd_op *op = vd_op_get(change->path);
+	if (!op) {
+		flushed(change, ENOMEM);
+		return;
+	}
+	op->reply = VD_REPLY_FLUSHED;
+	op->owner = change;
+	op->frame = VF_FLUSH;
+	op->start = fsync_start;
+	vd_guest_submit(op);
+}
+
+static void flushed(struct vd_op *change, int error)
+{
+	if (error == 0) {
+		vd_guest_submit(change);
+		return;
+	}
+	vd_answer(change, error);
+	vd_op_free(change);
+}
+
+static void ll_fsync(fuse_req_t req, fuse_ino_t ino, int datasync, struct fuse_file_info *fi)
+{
+	struct vd_path *path = vd_req_path(req);
+	(void)fi;
+	if (path->gate == VD_READONLY) { /* nothing of this reader's could be lost */
+		fuse_reply_err(req, 0);
+		return;
+	}
+	struct vd_op *op = vd_guest_new(req, VD_REPLY_ERR);
+	if (!op)
+		return;
+	op->inode = vs_ref(vd_req_inode(req, ino));
+	op->datasync = datasync;
+	op->frame = VF_FLUSH;
+	op->start = fsync_start;
+	vd_guest_submit(op);
+}
+
+void vd_front_change_ops(struct fuse_lowlevel_ops *ops)
+{
+	ops->write = ll_write;
+	ops->fallocate = ll_fallocate;
+	ops->fsync = ll_fsync;
+	ops->fsyncdir = ll_fsync;
+}

@@ -1,0 +1,245 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Old bytes are read, appended and flushed by a thread, for all operations that have come in the
+ * meantime; its answer comes through a pipe (as in whole.c). While it flushes, the kernel already
+ * reads for the next batch.
+ */
+#include "path/resync/older_copy.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <pthread.h>
+#include <stddef.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "path/pipeline.h"
+#include "store/old.h"
+
+#define BATCH_FIRST 64u /* operations that a batch has room for at first */
+
+struct waiter {
+	struct vd_op *op;
+	void (*again)(struct vd_op *op, int res);
+};
+
+struct batch {
+	uint32_t count, cap;
+	struct waiter *waiter;
+	struct vs_old_range *range;
+};
+
+struct vd_old {
+	struct vr_op io; /* first: the ring gives it back */
+	struct vd_path *path;
+	struct vs_old *old;
+	struct batch batch[2]; /* one is being filled while the thread has the other */
+	unsigned filling;
+	struct vr_op ahead; /* for all requests to read ahead */
+	uint32_t asking; /* so many have not ended: they use the files of the batch being filled */
+	bool busy, ending;
+	int ends[2];
+	char answer;
+};
+
+static void begin(struct vd_old *k);
+
+static void free_keeper(struct vd_old *k)
+{
+	for (int i = 0; i < 2; i++) {
+		free(k->batch[i].waiter);
+		free(k->batch[i].range);
+	}
+	vs_old_close(k->old);
+	free(k);
+}
+
+static int make_room(struct batch *b)
+{
+	uint32_t cap = b->cap ? b->cap * 2 : BATCH_FIRST;
+	if (b->count < b->cap)
+		return 0;
+	struct waiter *waiter = realloc(b->waiter, cap * sizeof *waiter);
+	if (!waiter)
+		return -ENOMEM;
+	b->waiter = waiter;
+	struct vs_old_range *range = realloc(b->range, cap * sizeof *range);
+	if (!range)
+		return -ENOMEM;
+	b->range = range;
+	b->cap = cap;
+	return 0;
+}
+
+static void *work(void *arg)
+{
+	struct vd_old *k = arg;
+	struct batch *b = &k->batch[1 - k->filling];
+	int answer = k->ends[1];
+	vs_old_keep(k->old, b->range, b->count);
+	ssize_t ignored = write(answer, "", 1); /* k may be gone after it */
+	(void)ignored;
+	close(answer);
+	return NULL;
+}
+
+static void go_on(struct vd_old *k)
+{
+	if (k->busy || k->asking > 0)
+		return;
+	if (k->batch[k->filling].count > 0)
+		begin(k);
+	else if (k->ending)
+		free_keeper(k);
+}
+
+static void kept(struct vr_op *io, int res, bool more)
+{
+	struct vd_old *k = (struct vd_old *)io;
+	struct batch *b = &k->batch[1 - k->filling];
+	(void)res;
+	(void)more;
+	close(k->ends[0]);
+	uint32_t count = b->count;
+	b->count = 0;
+	/* They may come back with other operations: these fill the other batch. */
+	for (uint32_t i = 0; i < count; i++)
+		b->waiter[i].again(b->waiter[i].op, b->range[i].res);
+	k->busy = false;
+	go_on(k);
+}
+
+static void asked(struct vr_op *io, int res, bool more)
+{
+	struct vd_old *k = (struct vd_old *)((char *)io - offsetof(struct vd_old, ahead));
+	(void)res; /* the thread reads what is missing */
+	(void)more;
+	k->asking--;
+	go_on(k);
+}
+
+/* Through the ring, because it blocks if the disk's queue is full. */
+static void read_ahead(struct vd_old *k, const struct vs_old_range *r)
+{
+	uint64_t offset;
+	uint32_t length = vs_old_ahead(r, &offset);
+	if (length == 0)
+		return;
+	struct io_uring_sqe *sqe = vr_sqe(k->path->ring);
+	io_uring_prep_fadvise(sqe, r->fd, offset, length, POSIX_FADV_WILLNEED);
+	k->ahead.done = asked;
+	vr_attach(sqe, &k->ahead);
+	k->asking++;
+}
+
+/* Without a thread this one does it. */
+static void begin(struct vd_old *k)
+{
+	pthread_t thread;
+	pthread_attr_t attr;
+	k->filling = 1 - k->filling;
+	k->busy = true;
+	if (pipe2(k->ends, O_CLOEXEC) < 0) {
+		k->ends[0] = k->ends[1] = -1;
+	} else {
+		pthread_attr_init(&attr);
+		pthread_attr_setdetachstate(&attr, PTHREAD_CREATE_DETACHED);
+		int err = pthread_create(&thread, &attr, work, k);
+		pthread_attr_destroy(&attr);
+		if (err != 0)
+			work(k);
+	}
+	struct io_uring_sqe *sqe = vr_sqe(k->path->ring);
+	if (k->ends[0] < 0) {
+		work(k);
+		io_uring_prep_nop(sqe);
+	} else {
+		io_uring_prep_read(sqe, k->ends[0], &k->answer, 1, (__u64)-1);
+	}
+	k->io.done = kept;
+	vr_attach(sqe, &k->io);
+}
+
+static int open_file(struct vs_inode *inode)
+{
+	char path[VS_PROC_PATH];
+	int fd = vs_fd(inode);
+	if (fd < 0)
+		return fd;
+	fd = open(vs_proc_path(inode, path), O_RDONLY | O_CLOEXEC);
+	return fd < 0 ? -errno : fd;
+}
+
+static struct vd_old *keeper_of(const struct vd_path *path)
+{
+	return path->stream == VD_STREAM_TARGET ? vs_keeper(path->store) : NULL;
+}
+
+bool vd_old_first(struct vd_op *op, bool zeroes, void (*again)(struct vd_op *op, int res))
+{
+	struct vd_old *k = keeper_of(op->path);
+	if (!k || op->length == 0 || vs_old_has(k->old, op->inode->ino, op->offset, op->length))
+		return false;
+	struct batch *b = &k->batch[k->filling];
+	int fd = make_room(b);
+	if (fd == 0)
+		fd = open_file(op->inode);
+	if (fd < 0) {
+		again(op, fd);
+		return true;
+	}
+	b->waiter[b->count] = (struct waiter){.op = op, .again = again};
+	b->range[b->count++] = (struct vs_old_range){.inode = op->inode->ino,
+						     .offset = op->offset,
+						     .length = op->length,
+						     .fd = fd,
+						     .zeroes = zeroes};
+	/* Not for the guest's writes: they often go where all is kept already. */
+	if (k->busy && op->frame == VF_COPY)
+		read_ahead(k, &b->range[b->count - 1]);
+	go_on(k);
+	return true;
+}
+
+/* The store makes a file shorter, at once: a large tail was freed before, in pieces. */
+static int shrinks(void *ctx, struct vs_inode *inode, uint64_t size, uint64_t old_size)
+{
+	struct vd_old *k = ctx;
+	struct vs_old_range r = {.inode = inode->ino,
+				 .offset = size,
+				 .length = old_size - size,
+				 .zeroes = true};
+	if (!keeper_of(k->path) || vs_old_has(k->old, r.inode, r.offset, r.length))
+		return 0;
+	r.fd = open_file(inode);
+	if (r.fd < 0)
+		return r.fd;
+	vs_old_keep(k->old, &r, 1);
+	return r.res;
+}
+
+void vd_old_begin(struct vd_path *path, const char *store)
+{
+	if (vs_keeper(path->store))
+		return;
+	struct vd_old *k = calloc(1, sizeof *k);
+	int rc = k ? vs_old_open(&k->old, store) : -ENOMEM;
+	if (rc < 0) {
+		free(k);
+		vd_broken(path, "the older copy in %s cannot be kept: %s", store, strerror(-rc));
+		return;
+	}
+	k->path = path;
+	vs_set_keeper(path->store, k, shrinks);
+}
+
+void vd_old_end(struct vd_path *path)
+{
+	struct vd_old *k = vs_keeper(path->store);
+	if (!k)
+		return;
+	vs_set_keeper(path->store, NULL, NULL);
+	k->ending = true;
+	go_on(k);
+}

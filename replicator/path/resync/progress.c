@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "path/resync/progress.h"
+
+#include <stdio.h>
+
+#include "path/pipeline.h"
+
+#define TELL_NS 60000000000u /* between two lines in the log */
+
+#define MIB(bytes) ((double)(bytes) / (1 << 20))
+
+void vd_speed_begin(struct vd_path *path, struct vd_speed *speed)
+{
+	*speed = (struct vd_speed){.began_ns = vt_boottime_ns()};
+	speed->told_ns = speed->began_ns;
+	vt_rate_note(&speed->rate, speed->began_ns, 0);
+	vt_log(VT_INFO, path->unit, "resynchronisation: %.1f MiB are to be compared",
+	       MIB(path->sync_total));
+}
+
+void vd_speed_add(struct vd_path *path, struct vd_speed *speed, uint64_t bytes)
+{
+	struct vd_progress p;
+	char eta[40] = "";
+	uint64_t now = vt_boottime_ns();
+	path->sync_done += bytes;
+	vt_rate_note(&speed->rate, now, path->sync_done);
+	if (now - speed->told_ns < TELL_NS)
+		return;
+	speed->told_ns = now;
+	vd_progress(path, &p);
+	if (p.left_s >= 0)
+		snprintf(eta, sizeof eta, ", ETA %ld s", p.left_s);
+	vt_log(VT_INFO, path->unit,
+	       "resynchronisation: %.1f of %.1f MiB compared, %.1f MiB sent, %.1f MiB/s%s",
+	       MIB(p.done_bytes), MIB(p.total_bytes), MIB(p.sent_bytes), MIB(p.bytes_per_s), eta);
+}
+
+void vd_speed_end(const struct vd_path *path, const struct vd_speed *speed)
+{
+	vt_log(VT_INFO, path->unit,
+	       "resynchronisation: complete after %.1f s, %.1f MiB compared, %.1f MiB sent",
+	       (double)(vt_boottime_ns() - speed->began_ns) / 1e9, MIB(path->sync_done),
+	       MIB(path->sync_sent));
+}
+
+void vd_speed_tell(const struct vd_speed *speed, struct vd_progress *out)
+{
+	uint64_t now = vt_boottime_ns(), done = out->done_bytes;
+	out->left_s = -1;
+	if (!speed || speed->began_ns == 0)
+		return;
+	out->bytes_per_s = vt_rate_per_s(&speed->rate, now);
+	if (out->no_space) /* it depends on the operator */
+		return;
+	out->left_s = vt_rate_left_s(&speed->rate, now,
+				     out->total_bytes > done ? out->total_bytes - done : 0);
+}

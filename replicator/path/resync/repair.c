@@ -1,0 +1,361 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * What the target lacks: for want of space there, or because ours can't be read. One range a file,
+ * copied from ours each second, or now and then, until it worked. Bounded: further ranges of a file
+ * widen its one range, and a map says which grains of it have failed. During a resync a repair is a
+ * part of it: it sends only what differs, keeps to the limit, and counts as progress.
+ */
+#include <errno.h>
+#include <limits.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "path/changes/internal.h"
+#include "path/pipeline.h"
+#include "path/withhold.h"
+#include "store/map.h"
+
+/* A drive may try for seconds to read a bad sector, and everybody waits for it meanwhile. */
+#define UNREAD_AGAIN_NS 600000000000u
+#define UNREAD_LOG_NS 10000000000u
+#define FAILED_RECORDS 65536u /* regions of 4 MiB; with more, the map names everything */
+#define NAMED_MOST 65536u     /* separate ranges of a stage: the guest waits meanwhile */
+
+static void arm(struct vd_path *path);
+
+static bool can_repair(const struct vd_path *path, const struct vs_inode *inode)
+{
+	bool source = path->stream == VD_STREAM_SOURCE || path->stream == VD_STREAM_STARTING;
+	return inode->id && source && !path->closing;
+}
+
+static void widen(struct vd_path *path, struct vs_inode *inode, uint64_t start, uint64_t end,
+		  uint64_t after_ns)
+{
+	if (!inode->in_repair || inode->repair_after_ns < after_ns)
+		inode->repair_after_ns = after_ns;
+	if (inode->in_repair) {
+		inode->repair_start = start < inode->repair_start ? start : inode->repair_start;
+		inode->repair_end = end > inode->repair_end ? end : inode->repair_end;
+		return;
+	}
+	inode->in_repair = true;
+	inode->repair_start = start;
+	inode->repair_end = end;
+	inode->repair_next = path->repairs;
+	path->repairs = inode;
+	vs_keep(inode);
+	arm(path);
+}
+
+static void add(struct vd_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length,
+		uint64_t after_ns)
+{
+	uint64_t start = offset & ~(uint64_t)(VD_GRAIN - 1), end = offset + length;
+	if (!can_repair(path, inode))
+		return;
+	vd_changes_differ(path, inode, start, end - start); /* if the stream ends before */
+	if (!vd_repairing(path)) /* a map that began later would not know of all */
+		path->failed = vs_map_new(0, 0, FAILED_RECORDS);
+	if (path->failed)
+		vs_map_add_exact(path->failed, inode->ino, start, end);
+	widen(path, inode, start, end, after_ns);
+}
+
+/* Narrows [*start, *end) to its first part that has failed. False: none has. */
+static bool first_failed(const struct vd_path *path, const struct vs_inode *inode, uint64_t *start,
+			 uint64_t *end)
+{
+	uint64_t from = *start, to = *end;
+	if ((path->failed && !vs_map_next(path->failed, inode->ino, *start, &from, &to)) ||
+	    from >= *end)
+		return false;
+	*start = from;
+	*end = to < *end ? to : *end;
+	return true;
+}
+
+static void nothing_is_left(struct vd_path *path)
+{
+	path->unread_text[0] = 0;
+	vs_map_free(path->failed);
+	path->failed = NULL;
+}
+
+void vd_repair(struct vd_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length)
+{
+	add(path, inode, offset, length, 0);
+}
+
+/* "images/vm1.raw cannot be read at offset 0, length 65536: Input/output error" */
+static void describe(const struct vd_path *path, struct vs_inode *inode, uint64_t offset,
+		     uint64_t length, int res, char *out, size_t cap)
+{
+	char link[VS_PROC_PATH], name[PATH_MAX];
+	struct stat st;
+	size_t top = strlen(path->data_dir);
+	ssize_t n = readlink(vs_proc_path(inode, link), name, sizeof name - 1);
+	name[n > 0 ? n : 0] = 0;
+	if (vs_stat(inode, &st) == 0 && (uint64_t)st.st_size > offset &&
+	    (uint64_t)st.st_size - offset < length)
+		length = (uint64_t)st.st_size - offset;
+	bool below = strncmp(name, path->data_dir, top) == 0 && name[top] == '/';
+	snprintf(out, cap, "%.240s cannot be read at offset %llu, length %llu: %s",
+		 below ? name + top + 1 : name, (unsigned long long)offset,
+		 (unsigned long long)length, strerror(-res));
+}
+
+void vd_read_failed(struct vd_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length,
+		    int res, const char *what)
+{
+	char text[sizeof path->unread_text];
+	uint64_t now = vt_boottime_ns();
+	if (vd_refused(res))
+		return;
+	if (path->gate != VD_SOLO) {
+		vd_disk_failed(path, -res, what);
+		return;
+	}
+	if (path->unread_log_ns && now - path->unread_log_ns < UNREAD_LOG_NS)
+		return;
+	path->unread_log_ns = now;
+	describe(path, inode, offset, length, res, text, sizeof text);
+	vt_log(VT_ERR, path->unit, "%s (%s). Check this host's disk", text, what);
+}
+
+void vd_unread(struct vd_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length,
+	       int res)
+{
+	bool later = path->gate == VD_SOLO && !vd_short(res);
+	vd_read_failed(path, inode, offset, length, res, "a read for the peer");
+	add(path, inode, offset, length, later ? vt_boottime_ns() + UNREAD_AGAIN_NS : 0);
+	if (later)
+		describe(path, inode, offset, length, res, path->unread_text,
+			 sizeof path->unread_text);
+}
+
+static struct vs_inode *take(struct vs_inode **list)
+{
+	struct vs_inode *inode = *list;
+	if (inode) {
+		*list = inode->repair_next;
+		inode->repair_next = NULL;
+		inode->in_repair = false;
+	}
+	return inode;
+}
+
+static void name_all(struct vd_path *path, const struct vs_inode *list)
+{
+	for (uint32_t ranges = 0; list; list = list->repair_next) {
+		for (uint64_t start = list->repair_start, end; start < list->repair_end;
+		     start = end) {
+			end = list->repair_end;
+			if (ranges++ >= NAMED_MOST || first_failed(path, list, &start, &end))
+				vd_changes_differ(path, list, start, end - start);
+		}
+	}
+}
+
+void vd_repair_name(struct vd_path *path)
+{
+	name_all(path, path->repairs);
+	name_all(path, path->repairs_now);
+}
+
+void vd_repair_forget(struct vd_path *path)
+{
+	nothing_is_left(path);
+	for (struct vs_inode *i = take(&path->repairs); i; i = take(&path->repairs))
+		vs_unkeep(i);
+	for (struct vs_inode *i = take(&path->repairs_now); i; i = take(&path->repairs_now))
+		vs_unkeep(i);
+	vd_repair_step(path); /* one that waits for the limit ends */
+}
+
+/* A running repair: job->inode, [job->offset, job->length) is what is left. */
+static void next_piece(struct vd_op *job);
+static void run_one(struct vd_path *path);
+
+/*
+ * Whether it compares first, and gives up its round at a failure. In a resync a whole image may
+ * have failed, and all that is overwritten takes space in the older copy.
+ */
+static bool is_sparing(const struct vd_path *path, const struct vs_inode *inode)
+{
+	return inode->repair_after_ns != 0 || vd_sync_running(path);
+}
+
+/* What is left of it waits for the next round. It is named in the maps already. */
+static void put_off(const struct vd_op *job)
+{
+	if (can_repair(job->path, job->inode))
+		widen(job->path, job->inode, job->offset, job->length, 0);
+}
+
+static void job_end(struct vd_op *job)
+{
+	struct vd_path *path = job->path;
+	if (job->gen == path->gen)
+		vd_withheld_repaired(path, job->inode);
+	vd_op_free(job);
+	run_one(path); /* the next of this round; what failed again is for the next round */
+	path->repairs_running--;
+	if (path->repairs || path->repairs_now)
+		arm(path);
+	if (!vd_repairing(path))
+		nothing_is_left(path);
+	vd_check_drained(path);
+}
+
+static void piece_done(struct vd_op *batch)
+{
+	struct vd_op *job = batch->owner;
+	vd_sync_repaired(batch);
+	vd_op_free(batch);
+	next_piece(job);
+}
+
+static void next_piece(struct vd_op *job)
+{
+	struct vd_path *path = job->path;
+	uint64_t length = 0, end = job->length;
+	bool live = job->gen == path->gen && path->connected && !path->broken;
+	if (live && vd_sync_running(path) && vd_pace_holds(path)) {
+		path->repair_held = job;
+		return;
+	}
+	bool more = live && first_failed(path, job->inode, &job->offset, &end);
+	int plan = more ? vd_plan_next(job->inode, job->offset, end, &length) : VD_PLAN_END;
+	struct vd_op *batch = NULL;
+	if (plan < 0 && !vd_short(plan)) {
+		vd_unread(path, job->inode, job->offset, job->length - job->offset, plan);
+		plan = VD_PLAN_END;
+	}
+	if (plan > VD_PLAN_END && job->inode->in_repair && is_sparing(path, job->inode)) {
+		/* It has just failed again: the rest waits as well. */
+		put_off(job);
+		plan = VD_PLAN_END;
+	}
+	if (plan > VD_PLAN_END)
+		batch = vd_batch_new(path, job->inode, job->offset, length, piece_done);
+	if (!batch) {
+		if (plan != VD_PLAN_END)
+			put_off(job);
+		job_end(job);
+		return;
+	}
+	batch->owner = job;
+	/* A file that grows meanwhile does so in the stream: what was its end is done with. */
+	job->offset += (length + VD_GRAIN - 1) & ~(uint64_t)(VD_GRAIN - 1);
+	/* Much of it may be on the target by now: compared, as far as there is room. */
+	batch->buf = job->compares && plan == VD_PLAN_DATA ? vp_get(path->pool, false) : NULL;
+	if (plan == VD_PLAN_HOLE) {
+		vd_batch_hole(batch);
+	} else if (batch->buf) {
+		vd_batch_hash(batch);
+	} else {
+		batch->need = VD_NEED_ALL;
+		vd_batch_copy(batch);
+	}
+}
+
+void vd_repair_step(struct vd_path *path)
+{
+	struct vd_op *job = path->repair_held;
+	path->repair_held = NULL;
+	if (job)
+		next_piece(job);
+}
+
+static void size_acked(struct vd_op *job)
+{
+	if (vd_no_space(job->peer_res))
+		put_off(job);
+	else if (job->peer_res < 0 && !job->lost)
+		vd_broken(job->path, "the peer failed to set a size: %s", strerror(-job->peer_res));
+	job->seq = 0;
+	job->on_ack = NULL;
+	if (job->lost || job->peer_res < 0)
+		job_end(job);
+	else
+		next_piece(job);
+}
+
+/* Nothing else runs: our size is what the stream up to here makes of the file. */
+static void size_start(struct vd_op *job)
+{
+	struct stat st;
+	bool live = job->gen == job->path->gen && job->path->connected;
+	if (live && !vd_window_room(job->path, 0)) {
+		put_off(job);
+	} else if (live && vs_stat(job->inode, &st) == 0 && st.st_nlink > 0) {
+		job->frame = VF_META;
+		job->meta = (struct mo_op){.kind = MO_SETATTR,
+					   .flags = MO_SET_SIZE,
+					   .file = job->inode->id,
+					   .size = (uint64_t)st.st_size};
+		job->on_ack = size_acked;
+		vd_emit(job);
+	}
+	vd_unrange(job);
+	if (!job->seq)
+		job_end(job);
+}
+
+static void run_one(struct vd_path *path)
+{
+	struct vd_op *job = path->repairs_now ? vd_op_get(path) : NULL;
+	if (!job)
+		return;
+	struct vs_inode *inode = take(&path->repairs_now);
+	job->inode = vs_ref(inode);
+	vs_unkeep(inode);
+	job->offset = inode->repair_start;
+	job->length = inode->repair_end;
+	job->compares = is_sparing(path, inode);
+	job->start = size_start;
+	path->repairs_running++;
+	vd_wait_all(job);
+}
+
+/* With all whose time has come. */
+static void begin_round(struct vd_path *path)
+{
+	uint64_t now = vt_boottime_ns();
+	struct vs_inode *next, *inode = path->repairs;
+	path->repairs = NULL;
+	for (; inode; inode = next) {
+		next = inode->repair_next;
+		struct vs_inode **list =
+		    now < inode->repair_after_ns ? &path->repairs : &path->repairs_now;
+		inode->repair_next = *list;
+		*list = inode;
+	}
+}
+
+static void fire(struct vr_timer *t)
+{
+	struct vd_path *path =
+	    (struct vd_path *)((char *)t - offsetof(struct vd_path, repair_timer));
+	if (!path->connected || path->broken || path->repairs_running > 0 || vd_withholds(path)) {
+		if (path->repairs || path->repairs_now)
+			arm(path);
+		return;
+	}
+	if (!path->repairs_now)
+		begin_round(path);
+	run_one(path);
+	if ((path->repairs || path->repairs_now) && path->repairs_running == 0)
+		arm(path);
+	vd_pump(path);
+}
+
+static void arm(struct vd_path *path)
+{
+	if (path->repair_timer.at_ns || path->closing)
+		return;
+	path->repair_timer.fire = fire;
+	vr_timer_arm(path->ring, &path->repair_timer, vt_boottime_ns() + VD_RETRY_NS);
+}

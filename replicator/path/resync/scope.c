@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Which content a resync by maps looks at: what the map of either host names. The target sends its
+ * part once it has the source's tree, and the source adds it to its own map, so that a resync that
+ * was interrupted is not the last one to know it. In doubt everything is compared.
+ */
+#include <assert.h>
+#include <errno.h>
+#include <stdlib.h>
+
+#include "path/changes/internal.h"
+#include "path/changes/activity_log.h"
+#include "path/resync/internal.h"
+#include "path/resync/scope.h"
+#include "store/map.h"
+#include "wire/mapblock.h"
+#include "wire/named.h"
+
+static_assert(MB_GRAIN % VD_GRAIN == 0, "a named range begins and ends with a grain");
+static_assert(VS_MAP_TO_END == VN_TO_END, "the same on the wire");
+
+/* ---- the target ---- */
+
+#define RANGES_MAX VS_MAP_RECORDS
+#define GAP (64ull * MB_GRAIN) /* each record has one range then, but for very large ones */
+
+struct list {
+	struct vs_store *store;
+	struct vn_range *range;
+	uint32_t len;
+	uint64_t gap; /* what lies so near to each other becomes one */
+	bool all, full;
+};
+
+static bool join(struct list *l, uint64_t id, uint64_t start, uint64_t end)
+{
+	struct vn_range *last = l->len > 0 ? &l->range[l->len - 1] : NULL;
+	if (!last || last->file != id || start < last->start ||
+	    (start > last->end && start - last->end > l->gap))
+		return false;
+	last->end = end > last->end ? end : last->end;
+	return true;
+}
+
+static void add(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
+{
+	struct list *l = ctx;
+	l->all |= ino == 0;
+	const struct vs_inode *inode = l->all || l->full ? NULL : vs_by_ino(l->store, ino);
+	if (!inode || !inode->id || join(l, inode->id, start, end))
+		return; /* or there is no such file any more */
+	l->full = l->len == RANGES_MAX;
+	if (!l->full)
+		l->range[l->len++] =
+		    (struct vn_range){.file = inode->id, .start = start, .end = end};
+}
+
+static void collect(struct vd_path *path, struct list *l)
+{
+	l->range = path->changes ? malloc(RANGES_MAX * sizeof *l->range) : NULL;
+	l->all = !l->range;
+	if (l->all)
+		return;
+	vs_map_each(path->changes, add, l);
+	if (!l->full)
+		return;
+	l->full = false;
+	l->len = 0;
+	l->gap = GAP;
+	vs_map_each(path->changes, add, l);
+	l->all |= l->full;
+}
+
+void vd_named_send(struct vd_path *path, uint64_t their_note)
+{
+	const struct vn_range everything = {.end = VN_TO_END};
+	const uint64_t note = vd_log_note(path), stage = vd_stage_note(path);
+	struct list l = {.store = path->store};
+	struct vt_wbuf w;
+	vd_log_exchange(path, their_note);
+	collect(path, &l);
+	const struct vn_range *range = l.all ? &everything : l.range;
+	uint32_t at = 0, len = l.all ? 1 : l.len;
+	do {
+		vt_wbuf_init(&w, path->scratch, sizeof path->scratch);
+		for (; at < len && w.len + VN_SIZE <= w.cap; at++)
+			vn_put(&w, &range[at]);
+		struct vf_header h = {.type = VF_NAMED,
+				      .flags = at == len ? VF_NAMED_ALL : 0,
+				      .length = (uint32_t)w.len,
+				      .file = stage,
+				      .offset = note};
+		if (path->connected)
+			vl_send(path->link, &h, path->scratch);
+	} while (at < len);
+	free(l.range);
+}
+
+/* ---- the source ---- */
+
+/* False: it means nothing. */
+static bool take(struct vd_path *path, const struct vn_range *range)
+{
+	if (range->file == 0) {
+		vs_map_all(path->changes);
+		return true;
+	}
+	const struct vs_inode *inode = vs_by_id(path->store, range->file);
+	if (inode)
+		vs_map_add_unsure(path->changes, inode->ino, range->start, range->end);
+	return range->file < path->next_id; /* a guest may have deleted it meanwhile */
+}
+
+void vd_on_named(struct vd_path *path, const struct vf_header *h, const void *payload)
+{
+	struct vd_sync *sync = path->sync;
+	struct vn_range range;
+	struct vt_rbuf r;
+	if (path->stream != VD_STREAM_SOURCE || path->broken || !sync ||
+	    sync->phase != VD_PHASE_NAMED || !sync->by_map)
+		return; /* nobody has asked */
+	sync->named_bad |= sync->named_ended || !path->changes;
+	vt_rbuf_init(&r, payload, h->length);
+	while (!sync->named_bad && vt_rbuf_left(&r) > 0)
+		sync->named_bad = vn_get(&range, &r) < 0 || !take(path, &range);
+	if (!(h->flags & VF_NAMED_ALL))
+		return;
+	vd_log_exchange(path, h->offset);
+	vd_stage_exchange(path, h->file);
+	sync->named_ended = true;
+}
+
+/* What the guest writes from here on is sent anyway: a copy of the map says what is to be done. */
+static void begin_copy(struct vd_path *path)
+{
+	struct vd_sync *sync = path->sync;
+	if (path->changes && sync->by_map)
+		sync->map = vs_map_copy(path->changes);
+	if (path->changes && !sync->by_map)
+		vs_map_all(path->changes);
+	if (path->changes)
+		vs_map_doubt(path->changes);
+	sync->phase = VD_PHASE_COPY;
+	vd_speed_begin(path, &sync->speed);
+}
+
+void vd_named_end(struct vd_path *path)
+{
+	struct vd_sync *sync = path->sync;
+	vr_again(path->ring); /* the idle hook goes on */
+	if (!sync->by_map) {
+		begin_copy(path);
+		return;
+	}
+	sync->by_map = sync->named_ended && !sync->named_bad;
+	if (!sync->by_map)
+		vt_log(sync->named_bad ? VT_WARN : VT_INFO, path->unit,
+		       "the other host %s, so everything is compared",
+		       sync->named_bad ? "sent a list of its changes that can't be understood"
+				       : "does not say what has changed there");
+	sync->phase = VD_PHASE_SUM;
+}
+
+bool vd_named_next(const struct vd_path *path, const struct vs_inode *inode, uint64_t pos,
+		   uint64_t *start, uint64_t *end)
+{
+	const struct vd_sync *sync = path->sync;
+	const struct vs_map *map = sync->map ? sync->map : path->changes;
+	*start = pos;
+	*end = VS_MAP_TO_END;
+	if (!sync->by_map || !map)
+		return true;
+	return vs_map_next(map, inode->ino, pos, start, end);
+}
+
+/* More takes too long: the guest waits meanwhile. */
+#define REST_MAX 65536u
+
+bool vd_named_rest(struct vd_path *path)
+{
+	const struct vd_sync *sync = path->sync;
+	uint64_t pos = sync->pos, start, end;
+	uint32_t at = sync->at, ranges = 0;
+	if (sync->begun_first < sync->begun_next) {
+		const struct vd_sync_place *oldest =
+		    &sync->begun[sync->begun_first % VD_BATCHES_MOST];
+		at = oldest->file;
+		pos = oldest->pos;
+	}
+	for (uint32_t i = sync->timed; i < sync->files_len; i++)
+		if (sync->files[i].spacious)
+			vs_map_add_exact(path->changes, sync->files[i].inode->ino, 0, 1);
+	for (; at < sync->files_len && ranges <= REST_MAX; at++, pos = 0) {
+		const struct vs_inode *inode = sync->files[at].inode;
+		for (; pos < VS_MAP_TO_END && ranges <= REST_MAX; pos = end, ranges++) {
+			if (!vd_named_next(path, inode, pos, &start, &end))
+				break;
+			vs_map_add_exact(path->changes, inode->ino, start, end);
+		}
+	}
+	return ranges <= REST_MAX;
+}
+
+/* Of one file; holes count only as far as it has no more data. False: it goes on later. */
+static bool sum_file(struct vd_path *path, const struct vd_sync_file *file, uint64_t until_ns)
+{
+	struct vd_sync *sync = path->sync;
+	uint64_t start, end, size = 0;
+	struct stat st;
+	if (!sync->by_map)
+		sync->sum = file->data;
+	while (sync->sum < file->data &&
+	       vd_named_next(path, file->inode, sync->pos, &start, &end)) {
+		if (size == 0)
+			size = vs_stat(file->inode, &st) < 0 ? 0 : (uint64_t)st.st_size;
+		if (start >= size)
+			break;
+		sync->sum += (end < size ? end : size) - start;
+		sync->pos = end;
+		if (end >= size)
+			break;
+		if (vt_boottime_ns() >= until_ns)
+			return false;
+	}
+	return true;
+}
+
+void vd_named_sum(struct vd_path *path)
+{
+	struct vd_sync *sync = path->sync;
+	uint64_t until_ns = vt_boottime_ns() + VD_PIECE_NS;
+	if (!path->connected || path->broken)
+		return;
+	for (; sync->at < sync->files_len; sync->at++) {
+		struct vd_sync_file *file = &sync->files[sync->at];
+		if (vt_boottime_ns() >= until_ns || !sum_file(path, file, until_ns)) {
+			vr_again(path->ring);
+			return;
+		}
+		file->data = sync->sum < file->data ? sync->sum : file->data;
+		path->sync_total += file->data;
+		sync->sum = sync->pos = 0;
+	}
+	sync->at = 0;
+	begin_copy(path);
+	vd_sync_step(path);
+}

@@ -1,0 +1,284 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The beginning of a resync at its source: names and attributes of the whole tree at one moment. */
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/xattr.h>
+
+#include "path/changes/activity_log.h"
+#include "path/resync/internal.h"
+#include "path/withhold.h"
+
+#define TREE_FRAME_MAX (1u << 20)
+#define TREE_FRAMES_MAX 1000u	   /* the link holds 1 GiB: some ten million names */
+#define TOO_LARGE_NS 600000000000u /* then a tree that did not fit is read again */
+#define PIECE_NS 1000000u	   /* guests write in between */
+
+/* Goes out when the whole tree has been read. */
+struct vd_tree_frame {
+	struct vd_tree_frame *next;
+	size_t len;
+	uint8_t payload[];
+};
+
+void vd_tree_read_free(struct vd_tree_read *tree)
+{
+	vs_walk_end(tree->walker);
+	free(tree->w.data);
+	while (tree->first) {
+		struct vd_tree_frame *frame = tree->first;
+		tree->first = frame->next;
+		free(frame);
+	}
+	*tree = (struct vd_tree_read){0};
+}
+
+static void plain_acked(struct vd_op *op)
+{
+	struct vd_path *path = op->path;
+	if (op->peer_res < 0 && !op->lost)
+		vd_broken(path, "the peer can't take over the tree of files: %s",
+			  strerror(-op->peer_res));
+	vd_op_free(op);
+}
+
+int vd_emit_plain(struct vd_path *path, uint8_t frame, uint64_t offset, const void *payload,
+		  size_t len, void (*acked)(struct vd_op *op))
+{
+	struct vd_op *op = vd_op_get(path);
+	if (!op)
+		return -ENOMEM;
+	op->frame = frame;
+	op->offset = offset;
+	op->payload = payload;
+	op->length = len;
+	op->on_ack = acked;
+	vd_emit(op);
+	op->payload = NULL;
+	if (op->seq)
+		return 0;
+	vd_op_free(op);
+	return -EPIPE;
+}
+
+static int add_file(struct vd_sync *sync, struct vs_inode *inode, uint64_t data)
+{
+	if (sync->files_len == sync->files_cap) {
+		uint32_t cap = sync->files_cap ? sync->files_cap * 2 : 64;
+		struct vd_sync_file *files = realloc(sync->files, cap * sizeof *files);
+		if (!files)
+			return -ENOMEM;
+		sync->files = files;
+		sync->files_cap = cap;
+	}
+	vs_keep(inode);
+	sync->files[sync->files_len++] = (struct vd_sync_file){.inode = inode, .data = data};
+	return 0;
+}
+
+/* Those that can't be read are not left out: the target would delete its own. */
+static int put_xattrs(struct vt_wbuf *w, struct mo_entry *e, struct vs_inode *inode)
+{
+	char path[VS_PROC_PATH], list[MO_VALUE_MAX];
+	uint8_t value[MO_VALUE_MAX];
+	vs_proc_path(inode, path);
+	ssize_t n = listxattr(path, list, sizeof list);
+	if (n < 0 && vd_xattr_unread(errno))
+		return -errno;
+	e->xattr_count = 0;
+	for (ssize_t at = 0; at < n; at += (ssize_t)strlen(list + at) + 1)
+		if (getxattr(path, list + at, NULL, 0) >= 0)
+			e->xattr_count++;
+		else if (vd_xattr_unread(errno))
+			return -errno;
+	mo_put_entry(w, e);
+	for (ssize_t at = 0; at < n; at += (ssize_t)strlen(list + at) + 1) {
+		ssize_t len = getxattr(path, list + at, value, sizeof value);
+		if (len < 0 && vd_xattr_unread(errno))
+			return -errno;
+		if (len < 0)
+			continue;
+		struct mo_xattr x = {.name = list + at, .value = value, .len = (uint32_t)len};
+		mo_put_xattr(w, &x);
+	}
+	return 0;
+}
+
+static int put_entry(struct vt_wbuf *w, struct vs_inode *parent, const char *name,
+		     struct vs_inode *inode, const struct stat *st, bool link)
+{
+	char target[MO_TARGET_MAX + 1] = "";
+	if (S_ISLNK(st->st_mode)) {
+		ssize_t n = readlinkat(vs_fd(inode), "", target, sizeof target);
+		if (n < 0 || (size_t)n == sizeof target)
+			return n < 0 ? -errno : -ENAMETOOLONG;
+		target[n] = 0;
+	}
+	struct mo_entry e = {
+	    .file = inode->id,
+	    .parent = parent ? parent->id : 0,
+	    .link = link,
+	    .mode = st->st_mode & (S_IFMT | 07777),
+	    .uid = st->st_uid,
+	    .gid = st->st_gid,
+	    .size = S_ISREG(st->st_mode) ? (uint64_t)st->st_size : 0,
+	    .atime = {.sec = st->st_atim.tv_sec, .nsec = (uint32_t)st->st_atim.tv_nsec},
+	    .mtime = {.sec = st->st_mtim.tv_sec, .nsec = (uint32_t)st->st_mtim.tv_nsec},
+	    .name = name,
+	    .target = target,
+	};
+	return put_xattrs(w, &e, inode);
+}
+
+static int end_frame(struct vd_tree_read *tree)
+{
+	if (tree->w.len == 0)
+		return 0;
+	struct vd_tree_frame *frame =
+	    ++tree->frames > TREE_FRAMES_MAX ? NULL : malloc(sizeof *frame + tree->w.len);
+	if (!frame)
+		return tree->frames > TREE_FRAMES_MAX ? -E2BIG : -ENOMEM;
+	frame->next = NULL;
+	frame->len = tree->w.len;
+	memcpy(frame->payload, tree->w.data, tree->w.len);
+	*tree->last = frame;
+	tree->last = &frame->next;
+	vt_wbuf_init(&tree->w, tree->w.data, tree->w.cap);
+	return 0;
+}
+
+static int visit(void *ctx, struct vs_inode *parent, const char *name, struct vs_inode *inode,
+		 const struct stat *st)
+{
+	struct vd_path *path = ctx;
+	struct vd_tree_read *tree = &path->sync->tree;
+	bool link = inode->id != 0;
+	if (!link) {
+		vs_set_id(inode, path->next_id++);
+		inode->timed = false;
+	}
+	size_t before = tree->w.len;
+	int rc = put_entry(&tree->w, parent, name, inode, st, link);
+	if (rc >= 0 && tree->w.failed && before > 0) { /* full: it begins the next one */
+		tree->w.failed = false;
+		tree->w.len = before;
+		rc = end_frame(tree);
+		if (rc >= 0)
+			rc = put_entry(&tree->w, parent, name, inode, st, link);
+	}
+	if (rc >= 0 && tree->w.failed)
+		rc = -E2BIG;
+	if (rc < 0 || link || !S_ISREG(st->st_mode))
+		return rc;
+	uint64_t data = (uint64_t)st->st_blocks * 512, size = (uint64_t)st->st_size;
+	data = data < size ? data : size;
+	if (!path->sync->by_map)
+		path->sync_total += data; /* else it is less, and not known yet */
+	return add_file(path->sync, inode, data);
+}
+
+static int tree_begin(struct vd_path *path)
+{
+	struct vs_inode *root = vs_root(path->store);
+	struct stat st;
+	path->sync = calloc(1, sizeof *path->sync);
+	uint8_t *mem = path->sync ? malloc(TREE_FRAME_MAX) : NULL;
+	if (!mem)
+		return -ENOMEM;
+	path->sync->by_map = path->by_map && path->changes;
+	path->sync->first_new = UINT64_MAX;
+	struct vd_tree_read *tree = &path->sync->tree;
+	vt_wbuf_init(&tree->w, mem, TREE_FRAME_MAX);
+	tree->last = &tree->first;
+	int rc = vs_stat(root, &st);
+	if (rc >= 0)
+		rc = visit(path, NULL, "", root, &st);
+	return rc < 0 ? rc : vs_walk_begin(&tree->walker, path->store, visit, path);
+}
+
+/* The target has said what it names before this. */
+static void end_acked(struct vd_op *op)
+{
+	struct vd_path *path = op->path;
+	bool good = op->gen == path->gen && !op->lost && op->peer_res >= 0;
+	plain_acked(op);
+	if (good && path->sync && path->sync->phase == VD_PHASE_NAMED)
+		vd_withhold_no_more(path);
+}
+
+static int send_tree(struct vd_path *path)
+{
+	struct vd_tree_read *tree = &path->sync->tree;
+	int rc = end_frame(tree);
+	while (tree->first && rc >= 0) {
+		struct vd_tree_frame *f = tree->first;
+		rc = vd_emit_plain(path, VF_TREE, 0, f->payload, f->len, plain_acked);
+		tree->first = f->next;
+		free(f); /* the link has it now */
+	}
+	if (rc < 0)
+		return rc;
+	return vd_emit_plain(path, VF_TREE_END, path->sync->by_map ? vd_log_note(path) : 0, NULL, 0,
+			     end_acked);
+}
+
+/* The stream begins; guests go on. rc: what became of reading the tree. */
+static void tree_read(struct vd_path *path, int rc)
+{
+	path->stream = VD_STREAM_SOURCE;
+	path->connected = true;
+	path->resumable = true;
+	if (rc >= 0)
+		rc = send_tree(path);
+	if (rc == -E2BIG) {
+		path->too_large_ns = path->too_large_ns ? path->too_large_ns : vt_boottime_ns();
+		vd_broken(path, "too many files: their names and attributes take more than 1 GB. "
+				"Pack or delete some; they are counted every 10 minutes");
+		return;
+	}
+	if (rc < 0) {
+		vd_broken(path, "can't read the tree of the store: %s", strerror(-rc));
+		return;
+	}
+	vd_tree_read_free(&path->sync->tree);
+	path->sync->first_new = path->next_id;
+	path->sync->phase = VD_PHASE_NAMED;
+	vd_pump(path);
+}
+
+static bool link_lost(struct vd_path *path)
+{
+	if (vl_is_up(path->link))
+		return false;
+	path->stream = VD_STREAM_NONE; /* a new start will follow */
+	vd_sync_stop(path);
+	vd_repair_forget(path);
+	vd_pump(path);
+	return true;
+}
+
+void vd_tree_read_step(struct vd_path *path)
+{
+	if (path->stream != VD_STREAM_STARTING || link_lost(path))
+		return;
+	int rc = vs_walk_on(path->sync->tree.walker, vt_boottime_ns() + PIECE_NS);
+	if (rc > 0)
+		vr_again(path->ring); /* the idle hook goes on */
+	else
+		tree_read(path, rc);
+}
+
+void vd_sync_try_tree(struct vd_path *path)
+{
+	if (path->stream != VD_STREAM_STARTING || path->running > 0 || path->sync ||
+	    link_lost(path))
+		return;
+	path->sync_total = path->sync_done = path->sync_sent = 0;
+	if (path->too_large_ns && vt_boottime_ns() - path->too_large_ns > TOO_LARGE_NS)
+		path->too_large_ns = 0;
+	int rc = path->too_large_ns ? -E2BIG : tree_begin(path); /* guests would wait for nothing */
+	if (rc < 0)
+		tree_read(path, rc);
+	else
+		vr_again(path->ring);
+}

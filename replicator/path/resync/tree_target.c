@@ -1,0 +1,530 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The target of a resync takes over the source's tree of names and attributes. Content comes after
+ * it, as VF_COPY and VF_ZERO (resync_need.c says which is needed).
+ */
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/xattr.h>
+#include <unistd.h>
+
+#include "path/changes/internal.h"
+#include "path/pipeline.h"
+#include "path/resync/scope.h"
+#include "store/map.h"
+
+#define NAMED_BITS 20 /* 8 MiB during a resync: chains stay short with millions of names */
+#define NAMED_SIZE (1u << NAMED_BITS)
+
+struct named {
+	struct named *next;
+	uint64_t parent_ino;
+	char name[];
+};
+
+/* Names lie in large pieces of memory: a million of them are freed at once. */
+#define NAMES_BLOCK (1u << 20)
+struct block {
+	struct block *next;
+	size_t used;
+	_Alignas(struct named) uint8_t mem[];
+};
+
+struct dir_times {
+	struct vs_inode *dir; /* kept */
+	struct mo_time atime, mtime;
+};
+
+/* A name that the source does not have. */
+struct extra {
+	struct extra *next;
+	struct vs_inode *parent; /* kept */
+	char name[];
+};
+
+/* A large file that is to become shorter: once the tree is there, for it may take seconds. */
+struct cut {
+	struct cut *next;
+	struct vs_inode *inode; /* kept */
+	struct mo_op op;
+	bool at_once; /* its tail can't be freed before */
+};
+
+struct vd_tree {
+	struct cut *cuts;
+	struct vs_walker *walker; /* looks for them */
+	struct extra *extras;	  /* what is in a directory before the directory */
+	uint32_t dirs_len, dirs_cap;
+	struct dir_times *dirs;
+	struct block *blocks;
+	struct named *named[NAMED_SIZE];
+};
+
+static void free_extra(struct vd_tree *t)
+{
+	struct extra *x = t->extras;
+	t->extras = x->next;
+	vs_unkeep(x->parent);
+	free(x);
+}
+
+static void free_cut(struct vd_tree *t)
+{
+	struct cut *c = t->cuts;
+	t->cuts = c->next;
+	vs_unkeep(c->inode);
+	free(c);
+}
+
+void vd_target_free(struct vd_path *path)
+{
+	struct vd_tree *t = path->tree;
+	path->tree = NULL;
+	if (!t)
+		return;
+	vs_walk_end(t->walker);
+	while (t->extras)
+		free_extra(t);
+	while (t->cuts)
+		free_cut(t);
+	for (uint32_t i = 0; i < t->dirs_len; i++)
+		vs_unkeep(t->dirs[i].dir);
+	free(t->dirs);
+	while (t->blocks) {
+		struct block *b = t->blocks;
+		t->blocks = b->next;
+		free(b);
+	}
+	free(t);
+}
+
+static struct named **named_slot(struct vd_tree *t, uint64_t parent_ino, const char *name)
+{
+	uint64_t h = parent_ino * 0x9e3779b97f4a7c15u;
+	for (const char *p = name; *p; p++)
+		h = (h ^ (uint8_t)*p) * 0x100000001b3u;
+	return &t->named[(h >> 24) & (NAMED_SIZE - 1)];
+}
+
+static bool is_named(struct vd_tree *t, uint64_t parent_ino, const char *name)
+{
+	struct named *n = *named_slot(t, parent_ino, name);
+	while (n && (n->parent_ino != parent_ino || strcmp(n->name, name) != 0))
+		n = n->next;
+	return n != NULL;
+}
+
+static struct named *new_named(struct vd_tree *t, size_t name_len)
+{
+	const size_t align = _Alignof(struct named);
+	size_t size = (sizeof(struct named) + name_len + align - 1) / align * align;
+	struct block *b = t->blocks;
+	if (!b || b->used + size > NAMES_BLOCK) {
+		b = malloc(sizeof *b + NAMES_BLOCK);
+		if (!b)
+			return NULL;
+		b->next = t->blocks;
+		b->used = 0;
+		t->blocks = b;
+	}
+	b->used += size;
+	return (struct named *)(void *)(b->mem + b->used - size);
+}
+
+static int add_named(struct vd_tree *t, uint64_t parent_ino, const char *name)
+{
+	size_t len = strlen(name) + 1;
+	struct named *n = new_named(t, len);
+	if (!n)
+		return -ENOMEM;
+	n->parent_ino = parent_ino;
+	memcpy(n->name, name, len);
+	struct named **slot = named_slot(t, parent_ino, name);
+	n->next = *slot;
+	*slot = n;
+	return 0;
+}
+
+static int remember_times(struct vd_tree *t, struct vs_inode *dir, const struct mo_entry *e)
+{
+	if (t->dirs_len == t->dirs_cap) {
+		uint32_t cap = t->dirs_cap ? t->dirs_cap * 2 : 16;
+		struct dir_times *dirs = realloc(t->dirs, cap * sizeof *dirs);
+		if (!dirs)
+			return -ENOMEM;
+		t->dirs = dirs;
+		t->dirs_cap = cap;
+	}
+	vs_keep(dir);
+	t->dirs[t->dirs_len++] =
+	    (struct dir_times){.dir = dir, .atime = e->atime, .mtime = e->mtime};
+	return 0;
+}
+
+/* ---- attributes ---- */
+
+/* What a file system or kernel won't have isn't worth failing a whole resync. */
+static bool xattr_tolerable(int err)
+{
+	return err == ENODATA || err == EOPNOTSUPP || err == EPERM;
+}
+
+static int set_xattrs(const char *path, const struct mo_entry *e)
+{
+	uint8_t have[MO_VALUE_MAX];
+	struct mo_xattr x;
+	struct vt_rbuf r;
+	vt_rbuf_init(&r, e->xattrs, e->xattrs_len);
+	for (uint32_t i = 0; i < e->xattr_count; i++) {
+		if (mo_next_xattr(&x, &r) < 0)
+			return -EBADMSG;
+		ssize_t n = getxattr(path, x.name, have, sizeof have);
+		if (n == (ssize_t)x.len && memcmp(have, x.value, x.len) == 0)
+			continue;
+		if (setxattr(path, x.name, x.value, x.len, 0) < 0 && !xattr_tolerable(errno))
+			return -errno;
+	}
+	return 0;
+}
+
+static bool has_xattr(const struct mo_entry *e, const char *name)
+{
+	struct mo_xattr x;
+	struct vt_rbuf r;
+	vt_rbuf_init(&r, e->xattrs, e->xattrs_len);
+	for (uint32_t i = 0; i < e->xattr_count; i++)
+		if (mo_next_xattr(&x, &r) == 0 && strcmp(x.name, name) == 0)
+			return true;
+	return false;
+}
+
+static int sync_xattrs(struct vs_inode *inode, const struct mo_entry *e)
+{
+	char path[VS_PROC_PATH], list[MO_VALUE_MAX];
+	vs_proc_path(inode, path);
+	ssize_t n = listxattr(path, list, sizeof list);
+	if (n < 0 && errno != EOPNOTSUPP)
+		return -errno;
+	for (ssize_t at = 0; at < n; at += (ssize_t)strlen(list + at) + 1)
+		if (!has_xattr(e, list + at) && removexattr(path, list + at) < 0 &&
+		    !xattr_tolerable(errno))
+			return -errno;
+	return set_xattrs(path, e);
+}
+
+static int cut_later(struct vd_tree *t, struct vs_inode *inode, const struct mo_op *op)
+{
+	struct cut *c = calloc(1, sizeof *c);
+	if (!c)
+		return -ENOMEM;
+	vs_keep(inode);
+	c->inode = inode;
+	c->op = *op;
+	c->op.flags = MO_SET_SIZE | MO_SET_ATIME | MO_SET_MTIME;
+	c->next = t->cuts;
+	t->cuts = c;
+	return 0;
+}
+
+static int sync_attrs(struct vd_path *path, struct vs_inode *inode, const struct mo_entry *e)
+{
+	uint64_t offset, length;
+	struct vs_inode *made;
+	struct stat st;
+	int rc = vs_stat(inode, &st);
+	if (rc < 0)
+		return rc;
+	struct mo_op op = {.kind = MO_SETATTR,
+			   .flags = MO_SET_ATIME | MO_SET_MTIME,
+			   .mode = e->mode & 07777,
+			   .uid = e->uid,
+			   .gid = e->gid,
+			   .size = e->size,
+			   .atime = e->atime,
+			   .mtime = e->mtime};
+	bool owner = st.st_uid != e->uid || st.st_gid != e->gid;
+	if (owner)
+		op.flags |= MO_SET_UID | MO_SET_GID;
+	if (!S_ISLNK(e->mode) && (owner || (st.st_mode & 07777) != op.mode))
+		op.flags |= MO_SET_MODE;
+	if (S_ISREG(e->mode) && (uint64_t)st.st_size != e->size)
+		op.flags |= MO_SET_SIZE;
+	/* It was made just now. Or a power cut has left a new file that nobody had named yet: it
+	 * was empty, and the other host may have an older file's data under this name. */
+	if (S_ISREG(e->mode) && (uint64_t)st.st_size < e->size)
+		vd_changes_differ(path, inode, (uint64_t)st.st_size,
+				  VS_MAP_TO_END - (uint64_t)st.st_size);
+	if (vs_is_protected(inode)) {
+		/* chattr +i: a base image that is the same on both hosts stays protected */
+		bool same = st.st_mtim.tv_sec == e->mtime.sec &&
+			    (uint32_t)st.st_mtim.tv_nsec == e->mtime.nsec;
+		if (S_ISREG(e->mode) && same && op.flags == (MO_SET_ATIME | MO_SET_MTIME))
+			return 0;
+		vs_unprotect(inode);
+	}
+	rc = sync_xattrs(inode, e);
+	if (rc >= 0 && op.flags & MO_SET_SIZE && vd_tail_next(inode, e->size, &offset, &length)) {
+		rc = cut_later(path->tree, inode, &op);
+		op.flags &= ~(uint32_t)MO_SET_SIZE;
+	}
+	return rc < 0 ? rc : vs_exec(path->store, &op, NULL, NULL, inode, &made);
+}
+
+/* ---- names ---- */
+
+static bool same_target(struct vs_inode *inode, const char *target)
+{
+	char have[MO_TARGET_MAX + 1];
+	ssize_t n = readlinkat(vs_fd(inode), "", have, sizeof have);
+	return n >= 0 && (size_t)n == strlen(target) && memcmp(have, target, (size_t)n) == 0;
+}
+
+/* Whether what is here under the name can become the entry's file. */
+static bool usable(struct vs_inode *have, const struct mo_entry *e)
+{
+	if (e->link)
+		return have->id == e->file;
+	if ((have->mode & S_IFMT) != (e->mode & S_IFMT) || have->id != 0)
+		return false;
+	return !S_ISLNK(e->mode) || same_target(have, e->target);
+}
+
+static int make_entry(struct vd_path *path, struct vs_inode *parent, const struct mo_entry *e,
+		      struct vs_inode **out)
+{
+	struct vs_inode *file = NULL;
+	struct mo_op op = {.kind = e->link ? MO_LINK : MO_CREATE,
+			   .name = e->name,
+			   .target = e->target,
+			   .mode = e->mode,
+			   .uid = e->uid,
+			   .gid = e->gid};
+	if (e->link) {
+		file = vs_by_id(path->store, e->file);
+		if (!file)
+			return -ESTALE;
+	}
+	return vs_exec(path->store, &op, parent, NULL, file, out);
+}
+
+/*
+ * What can't become the entry's file loses its name. A directory, however much is in it, only gets
+ * another one, which the source does not have: the end of the tree removes it in pieces.
+ */
+static int make_way(struct vd_path *path, struct vs_inode *parent, const char *name,
+		    struct vs_inode *have)
+{
+	char aside[40];
+	struct vs_inode *made;
+	struct mo_op op = {.kind = MO_RENAME,
+			   .name = name,
+			   .name2 = aside,
+			   .flags = RENAME_NOREPLACE};
+	snprintf(aside, sizeof aside, ".vmtwin-old-%llu", (unsigned long long)have->ino);
+	if (S_ISDIR(have->mode) && vs_exec(path->store, &op, parent, parent, NULL, &made) >= 0)
+		return 0;
+	return vs_remove_tree(path->store, parent, name);
+}
+
+static int find_or_make(struct vd_path *path, struct vs_inode *parent, const struct mo_entry *e,
+			struct vs_inode **out)
+{
+	struct stat st;
+	int rc = vs_lookup(path->store, parent, e->name, out, &st);
+	if (rc == 0 && usable(*out, e))
+		return 0;
+	if (rc == 0) {
+		rc = make_way(path, parent, e->name, *out);
+		vs_unref(*out);
+	}
+	if (rc < 0 && rc != -ENOENT)
+		return rc;
+	return make_entry(path, parent, e, out);
+}
+
+static int apply_entry(struct vd_path *path, const struct mo_entry *e)
+{
+	struct vs_inode *inode, *parent;
+	int rc = 0;
+	if (e->parent == 0) {
+		inode = vs_ref(vs_root(path->store));
+	} else {
+		parent = vs_by_id(path->store, e->parent);
+		if (!parent || !S_ISDIR(parent->mode))
+			return -ESTALE;
+		rc = add_named(path->tree, parent->ino, e->name);
+		if (rc >= 0)
+			rc = find_or_make(path, parent, e, &inode);
+		if (rc < 0)
+			return rc;
+	}
+	if (!e->link) {
+		vs_set_id(inode, e->file);
+		if (e->file >= path->next_id)
+			path->next_id = e->file + 1;
+		rc = sync_attrs(path, inode, e);
+	}
+	if (rc >= 0 && S_ISDIR(e->mode))
+		rc = remember_times(path->tree, inode, e);
+	vs_unref(inode);
+	return rc;
+}
+
+/* op->rw_pos: how much of the frame has been applied. */
+static int tree_entries(struct vd_op *op, uint64_t until_ns)
+{
+	struct vd_path *path = op->path;
+	struct vt_rbuf r;
+	struct mo_entry e;
+	if (!path->tree)
+		path->tree = calloc(1, sizeof *path->tree);
+	if (!path->tree)
+		return -ENOMEM;
+	vt_rbuf_init(&r, op->payload + op->rw_pos, op->length - op->rw_pos);
+	while (vt_rbuf_left(&r) > 0) {
+		int rc = mo_get_entry(&e, &r);
+		if (rc >= 0)
+			rc = apply_entry(path, &e);
+		if (rc < 0)
+			return rc;
+		if (vt_boottime_ns() >= until_ns)
+			break;
+	}
+	op->rw_pos += r.pos;
+	return op->rw_pos < op->length;
+}
+
+/* ---- the end: what was not named is gone ---- */
+
+/* Collected first: removing below the walker's feet confuses it. */
+static int collect(void *ctx, struct vs_inode *parent, const char *name, struct vs_inode *inode,
+		   const struct stat *st)
+{
+	struct vd_tree *t = ctx;
+	(void)inode;
+	(void)st;
+	if (is_named(t, parent->ino, name))
+		return 0;
+	size_t len = strlen(name) + 1;
+	struct extra *x = malloc(sizeof *x + len);
+	if (!x)
+		return -ENOMEM;
+	vs_keep(parent);
+	x->parent = parent;
+	memcpy(x->name, name, len);
+	x->next = t->extras;
+	t->extras = x;
+	return 0;
+}
+
+static int set_times(struct vs_store *s, const struct dir_times *d)
+{
+	struct vs_inode *made;
+	struct mo_op op = {.kind = MO_SETATTR,
+			   .flags = MO_SET_ATIME | MO_SET_MTIME,
+			   .atime = d->atime,
+			   .mtime = d->mtime};
+	return vs_exec(s, &op, NULL, NULL, d->dir, &made);
+}
+
+static void tail_freed(struct vd_op *op, int res)
+{
+	struct vd_path *path = op->path;
+	path->cutting = false;
+	vs_dirty(op->inode, VS_DATA);
+	if (res < 0 && op->gen == path->gen)
+		path->tree->cuts->at_once = true;
+	vd_op_free(op);
+	vr_again(path->ring);
+}
+
+/* 0: all are as long as they should be; 1: it goes on later. */
+static int cut_files(struct vd_path *path)
+{
+	struct vd_tree *t = path->tree;
+	struct cut *c = t->cuts;
+	struct vs_inode *made;
+	uint64_t offset, length;
+	if (!c)
+		return 0;
+	bool due = !c->at_once && vd_tail_next(c->inode, c->op.size, &offset, &length);
+	struct vd_op *op = due ? vd_op_get(path) : NULL;
+	if (op) {
+		op->inode = vs_ref(c->inode);
+		op->offset = offset;
+		op->length = length;
+		op->zero_mode = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE;
+		path->cutting = true;
+		vd_rw_zero(op, tail_freed);
+		return 1;
+	}
+	int rc = vs_exec(path->store, &c->op, NULL, NULL, c->inode, &made);
+	free_cut(t);
+	return rc < 0 ? rc : 1;
+}
+
+static int tree_end(struct vd_path *path, uint64_t until_ns)
+{
+	struct vd_tree *t = path->tree;
+	if (!t)
+		return -EPROTO;
+	int rc = cut_files(path);
+	if (rc > 0)
+		return rc;
+	if (rc == 0 && !t->walker)
+		rc = vs_walk_begin(&t->walker, path->store, collect, t);
+	if (rc >= 0)
+		rc = vs_walk_on(t->walker, until_ns);
+	while (rc == 0 && t->extras && vt_boottime_ns() < until_ns) {
+		rc = vs_remove_tree(path->store, t->extras->parent, t->extras->name);
+		free_extra(t);
+	}
+	/* Only now: removing changes them. */
+	while (rc == 0 && !t->extras && t->dirs_len > 0 && vt_boottime_ns() < until_ns) {
+		const struct dir_times *d = &t->dirs[--t->dirs_len];
+		rc = set_times(path->store, d);
+		vs_unkeep(d->dir);
+	}
+	if (rc == 0 && (t->extras || t->dirs_len > 0))
+		return 1;
+	if (rc == 0)
+		path->undurable = false; /* each file that is left had its attributes set, and is
+					    flushed for that */
+	if (rc <= 0)
+		vd_target_free(path);
+	return rc;
+}
+
+/* ---- in pieces: a tree of many files takes longer than the other host may hear nothing of us
+ * ---- */
+
+void vd_tree_step(struct vd_path *path)
+{
+	struct vd_op *op = path->tree_op;
+	if (!op || path->cutting) /* also if its stream has ended: the next one must not meet it */
+		return;
+	uint64_t until_ns = vt_boottime_ns() + VD_PIECE_NS;
+	int rc = 0; /* if its stream has ended */
+	if (op->gen == path->gen)
+		rc = op->frame == VF_TREE ? tree_entries(op, until_ns) : tree_end(path, until_ns);
+	if (rc > 0) {
+		vr_again(path->ring); /* the idle hook goes on */
+		return;
+	}
+	if (rc == 0 && op->gen == path->gen && op->frame == VF_TREE_END &&
+	    op->offset & VF_ASKS_NAMED)
+		vd_named_send(path, op->offset);
+	if (rc < 0) /* what was not reached would be deleted at the tree's end */
+		path->halted = op->gen;
+	path->tree_op = NULL;
+	vd_apply_done(op, rc);
+}
+
+void vd_tree_apply(struct vd_op *op)
+{
+	op->path->tree_op = op;
+	vr_again(op->path->ring);
+}

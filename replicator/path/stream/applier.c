@@ -1,0 +1,419 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The stream's target. Data frames run side by side unless they overlap; flushes and changes of
+ * names are barriers, so that nothing after a flush is durable before what came before it (S2).
+ */
+#include <assert.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <string.h>
+#include <sys/statvfs.h>
+
+#include "path/changes/internal.h"
+#include "path/pipeline.h"
+#include "path/changes/activity_log.h"
+#include "path/space.h"
+
+#define ACK_SIZE 12
+
+void vd_flush_acks(struct vd_path *path)
+{
+	if (path->ack_count == 0 || !path->connected)
+		return; /* frames may come a moment before we are told to resume */
+	struct vf_header h = {.type = VF_ACK, .length = path->ack_count * ACK_SIZE};
+	path->ack_count = 0;
+	vl_send(path->link, &h, path->acks);
+	vr_again(path->ring); /* the link's hook may have had its turn */
+}
+
+static void ack(struct vd_path *path, uint64_t seq, int32_t res)
+{
+	struct vt_wbuf w;
+	if (path->ack_count == VD_ACKS_MAX)
+		vd_flush_acks(path);
+	if (path->ack_count == VD_ACKS_MAX)
+		return; /* not connected: it will be asked for again */
+	vt_wbuf_init(&w, path->acks + path->ack_count * ACK_SIZE, ACK_SIZE);
+	vt_put_u64(&w, seq);
+	vt_put_u32(&w, (uint32_t)res);
+	path->ack_count++;
+}
+
+static bool is_data(uint8_t frame)
+{
+	return frame == VF_WRITE || frame == VF_COPY || frame == VF_ZERO || frame == VF_HASH;
+}
+
+/* Drives and their drivers have many errors: a bad sector is ENODATA with direct I/O. What is asked
+ * of names and attributes may fail with most of them although all is well. */
+static bool disk_error(uint8_t frame, int res)
+{
+	/* What a flush had no space for was acknowledged before, and no later flush tells of it. */
+	if (frame == VF_FLUSH)
+		return res < 0 && res != -ESTALE && !vd_short(res);
+	if (is_data(frame))
+		return res < 0 && res != -ESTALE && !vd_refused(res);
+	return res == -EIO || res == -EUCLEAN || res == -EROFS || res == -ENODEV;
+}
+
+void vd_set_memory(struct vd_path *path, void (*lacks)(void *ctx), void *ctx)
+{
+	path->in_memory = lacks && path->stream == VD_STREAM_TARGET;
+	if (lacks) { /* else kept for those under way */
+		path->on_lacks = lacks;
+		path->lacks_ctx = ctx;
+	}
+}
+
+bool vd_lacks(const struct vd_path *path)
+{
+	return path->lacks;
+}
+
+bool vd_has_room(struct vd_path *path)
+{
+	struct statvfs st;
+	uint64_t now = vt_boottime_ns();
+	if (now >= path->room_ns) {
+		path->room_ns = now + VD_ROOM_NS;
+		path->room = fstatvfs(vs_fd(vs_root(path->store)), &st) == 0 &&
+			     (uint64_t)st.f_bavail * st.f_frsize > VD_ROOM;
+	}
+	return path->room;
+}
+
+/* What the disk may refuse although it is well is not promised: a copy that lacks a write which
+ * both hosts refuse would be complete all the same. */
+static bool sure_to_fit(const struct vd_op *op)
+{
+	struct stat st;
+	return vd_has_room(op->path) && vs_stat(op->inode, &st) == 0 &&
+	       op->offset + op->length <= (uint64_t)st.st_size;
+}
+
+/*
+ * From here on the write is done, whatever becomes of stream and link, or this copy does not count
+ * as whole. Or, if the guest was told ahead of us (mode async), nothing that comes after it is
+ * done: what is missing then is the end of the stream, and nothing before it.
+ */
+static void promise(struct vd_op *op)
+{
+	struct vd_path *path = op->path;
+	if (op->told) {
+		op->promised = true;
+		path->promised++;
+		return;
+	}
+	if (!path->in_memory || op->frame != VF_WRITE || !S_ISREG(op->inode->mode) || path->lacks ||
+	    path->disk_error || path->broken || !sure_to_fit(op))
+		return;
+	op->promised = true;
+	path->promised++;
+	ack(path, op->seq, VD_IN_MEMORY);
+}
+
+static void promise_ends(struct vd_op *op, int res)
+{
+	struct vd_path *path = op->path;
+	/* A copy that is being made again compares the range after this write. */
+	bool made_again = path->stream == VD_STREAM_TARGET && op->gen != path->gen;
+	bool refused = op->frame == VF_ZERO && (res == -EOPNOTSUPP || res == -EINVAL);
+	if (res < 0 && op->told && refused) {
+		/* by a file system that can't do it: the other host's is like it, or finds out */
+	} else if (res < 0 && op->told) {
+		if (path->halted != op->gen && !made_again)
+			vt_log(VT_ERR, path->unit,
+			       "a write of the other host failed in the store %s: %s. What came "
+			       "after it "
+			       "is not written here either, until everything has been compared "
+			       "again. "
+			       "Check the disk",
+			       path->data_dir, strerror(-res));
+		path->halted = op->gen;
+	} else if (res < 0 && !path->lacks && !made_again) {
+		vt_log(VT_ERR, path->unit,
+		       "a write that this host had acknowledged failed in the store %s: %s. This "
+		       "copy is incomplete until everything has been copied again. Check the disk",
+		       path->data_dir, strerror(-res));
+		path->lacks = true;
+		vd_defer(path, VD_EV_LACKS);
+	}
+	path->promised--;
+	vd_flush_begin(path);
+}
+
+void vd_apply_done(struct vd_op *op, int res)
+{
+	struct vd_path *path = op->path;
+	if (disk_error(op->frame, res))
+		vd_disk_failed(path, -res, "an operation of the peer");
+	vd_note_space(op, res);
+	if (res < 0)
+		vd_changes_differ(path, op->inode, op->offset, op->length);
+	if (op->promised)
+		promise_ends(op, res);
+	vd_unrange(op);
+	if (op->gen == path->gen) {
+		int32_t result = res < 0 ? res : 0;
+		aw_applied(&path->applied, op->seq, result);
+		ack(path, op->seq, result);
+	}
+	path->apply_count--;
+	vd_op_free(op);
+	vd_sync_try_tree(path);
+	vd_check_drained(path);
+	vd_pump(path);
+}
+
+static void apply_data(struct vd_op *op);
+
+static void long_begins(struct vd_path *path)
+{
+	if (path->longs++ == 0)
+		path->long_ns = vt_boottime_ns();
+}
+
+static void long_ends(struct vd_path *path)
+{
+	path->longs--;
+	path->long_ns = vt_boottime_ns();
+}
+
+static void data_applied(struct vd_op *op, int res)
+{
+	if (op->frame == VF_ZERO)
+		long_ends(op->path);
+	if (res == -EPERM && vs_unprotect(op->inode)) {
+		apply_data(op);
+		return;
+	}
+	vs_dirty(op->inode, VS_DATA);
+	vd_apply_done(op, res);
+}
+
+static struct vs_inode *by_id(struct vd_path *path, uint64_t id)
+{
+	return id ? vs_by_id(path->store, id) : NULL;
+}
+
+static int apply_meta(struct vd_op *op)
+{
+	struct vd_path *path = op->path;
+	struct mo_op *m = &op->meta;
+	int rc = mo_get_op(m, op->payload, op->length);
+	if (rc < 0)
+		return rc;
+	struct vs_inode *parent = by_id(path, m->parent), *parent2 = by_id(path, m->parent2);
+	struct vs_inode *file = by_id(path, m->file);
+	if ((m->parent && !parent) || (m->parent2 && !parent2))
+		return -ESTALE;
+	if (m->kind == MO_CREATE ? file != NULL : m->file && !file)
+		return -ESTALE;
+	if (m->kind == MO_FORGET) {
+		if (file == vs_root(path->store))
+			return -EINVAL;
+		op->inode = vs_ref(file); /* goes with the operation */
+		vs_clean(file);
+		vs_set_id(file, 0);
+		return 0;
+	}
+	rc = vs_exec(path->store, m, parent, parent2, file, &op->made);
+	if (rc == -EPERM && file && vs_unprotect(file))
+		rc = vs_exec(path->store, m, parent, parent2, file, &op->made);
+	if (rc >= 0 && m->kind == MO_CREATE) {
+		vs_set_id(op->made, m->file);
+		if (m->file >= path->next_id)
+			path->next_id = m->file + 1;
+	}
+	return rc;
+}
+
+static void flush_applied(struct vd_op *op, int res)
+{
+	op->path->running--;
+	long_ends(op->path);
+	int result = vd_flush_result(op->path, res);
+	if (result >= 0 && op->file && !op->path->lacks) {
+		vd_stage_record(op);
+		return;
+	}
+	/* What the peer's guest was told of before is to be durable too. That it is missing says
+	 * nothing against this disk. */
+	vd_apply_done(op, result >= 0 && op->path->lacks ? -ESTALE : result);
+}
+
+/* Perhaps again: a new file is named before anything is written to it. */
+static void meta_applied(struct vd_op *op)
+{
+	if (vd_changes_applied(op))
+		vd_apply_done(op, op->local_res);
+}
+
+static void apply_barrier(struct vd_op *op)
+{
+	switch (op->frame) {
+	case VF_META:
+		if (!vd_changes_apply(op))
+			break;
+		op->local_res = apply_meta(op);
+		op->start = meta_applied;
+		meta_applied(op);
+		break;
+	case VF_TREE:
+	case VF_TREE_END:
+		vd_tree_apply(op);
+		break;
+	default: /* VF_FLUSH */
+		if (vd_log_on_flush(op))
+			break;
+		op->path->running++;
+		long_begins(op->path);
+		vd_sync_inodes(op, flush_applied);
+		break;
+	}
+}
+
+/* To punch it again would wait for all reads and writes of the file, and hold up the next ones. */
+static bool is_hole_already(const struct vd_op *op)
+{
+	return op->zero_mode == (FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE) &&
+	       vd_space_none(op->inode, op->offset, op->length);
+}
+
+static void apply_data(struct vd_op *op)
+{
+	switch (op->frame) {
+	case VF_ZERO:
+		long_begins(op->path);
+		if (is_hole_already(op))
+			data_applied(op, 0);
+		else
+			vd_rw_zero(op, data_applied);
+		break;
+	case VF_HASH:
+		vd_hash_start(op);
+		break;
+	default:
+		if (op->length == 0)
+			vd_apply_done(op, 0);
+		else
+			vd_rw_write(op, data_applied);
+		break;
+	}
+}
+
+static void apply_start(struct vd_op *op)
+{
+	struct vd_path *path = op->path;
+	if (path->halted && op->gen == path->halted) {
+		vd_apply_done(op, -ESTALE);
+		return;
+	}
+	/* Its stream ended before its turn came. A flush keeps what is promised before and after it
+	 * in order. */
+	if (op->gen != path->gen && !op->promised && op->frame != VF_FLUSH) {
+		vd_apply_done(op, 0);
+		return;
+	}
+	if (!is_data(op->frame)) {
+		apply_barrier(op);
+		return;
+	}
+	if (!op->inode) {
+		struct vs_inode *inode = by_id(path, op->file);
+		op->inode = inode ? vs_ref(inode) : NULL;
+	}
+	if (!op->inode || !S_ISREG(op->inode->mode))
+		vd_apply_done(op, -ESTALE);
+	else if (vd_changes_apply(op))
+		apply_data(op);
+}
+
+/* Takes type-specific fields out of the frame. 0 or -EBADMSG. */
+static int parse(struct vd_op *op, const struct vf_header *h)
+{
+	const uint32_t modes = FALLOC_FL_KEEP_SIZE | FALLOC_FL_PUNCH_HOLE | FALLOC_FL_ZERO_RANGE;
+	struct vt_rbuf r;
+	op->length = h->length;
+	if (h->type == VF_ZERO) {
+		vt_rbuf_init(&r, op->payload, h->length);
+		op->length = vt_get_u64(&r);
+		op->zero_mode = h->flags & ~(uint32_t)VF_TOLD;
+		bool only_space = h->flags == (VF_IF_ROOM | FALLOC_FL_KEEP_SIZE);
+		if (!vt_rbuf_done(&r) || ((op->zero_mode & ~modes) && !only_space))
+			return -EBADMSG;
+	} else if (h->type == VF_HASH) {
+		uint32_t grains = h->length / VD_HASH_SIZE;
+		if (h->length % VD_HASH_SIZE || grains == 0 || grains > VD_BATCH_GRAINS ||
+		    h->offset % VD_GRAIN)
+			return -EBADMSG;
+		op->length = (uint64_t)grains * VD_GRAIN;
+	}
+	if (h->offset > INT64_MAX || op->length > INT64_MAX - h->offset)
+		return -EBADMSG;
+	return 0;
+}
+
+static void queue(struct vd_op *op)
+{
+	struct vd_path *path = op->path;
+	struct vs_inode *inode = is_data(op->frame) ? by_id(path, op->file) : NULL;
+	op->start = apply_start;
+	path->apply_count++;
+	if (inode) {
+		op->inode = vs_ref(inode);
+		promise(op);
+		vd_wait_range(op, vd_key(inode), op->offset, op->length ? op->length : 1);
+	} else {
+		vd_wait_all(op); /* a barrier, or a file whose creation is still before us */
+	}
+	vd_pump(path);
+}
+
+static void apply_new(struct vd_path *path, const struct vf_header *h, struct vp_buf *payload)
+{
+	struct vd_op *op = vd_op_get(path);
+	if (!op) {
+		vp_put(payload);
+		vd_broken(path, "too many operations of the peer at once");
+		return;
+	}
+	op->frame = h->type;
+	op->seq = h->seq;
+	op->file = h->file;
+	op->offset = h->offset;
+	op->told = (h->type == VF_WRITE || h->type == VF_ZERO) && (h->flags & VF_TOLD);
+	op->buf = payload;
+	op->payload = payload ? payload->data : NULL;
+	if (parse(op, h) < 0) {
+		vd_op_free(op);
+		vd_broken(path, "a frame of the peer is malformed (type %u)", h->type);
+		return;
+	}
+	queue(op);
+}
+
+void vd_apply_frame(struct vd_path *path, const struct vf_header *h, struct vp_buf *payload)
+{
+	int32_t result = 0;
+	if (path->stream != VD_STREAM_TARGET || path->broken || h->type < VF_WRITE ||
+	    h->type >= VF_NEED) {
+		vp_put(payload);
+		return;
+	}
+	switch (aw_receive(&path->applied, h->seq, &result)) {
+	case AW_NEW:
+		apply_new(path, h, payload);
+		return;
+	case AW_DONE:
+		ack(path, h->seq, result);
+		break;
+	case AW_PENDING:
+		break;
+	case AW_BROKEN:
+		vd_broken(path, "frame %llu of the peer came out of order",
+			  (unsigned long long)h->seq);
+		break;
+	}
+	vp_put(payload);
+}
