@@ -12,69 +12,50 @@ DESTDIR ?=
 SAN ?=
 CC := gcc
 
-PKGS := fuse3 liburing gnutls libqb libcpg libquorum libcmap libcfg libvotequorum libvirt libxxhash libxml-2.0
+PKGS := fuse3 liburing gnutls libqb libcpg libquorum libcmap libcfg libvotequorum libcorosync_common libvirt libxxhash libxml-2.0 json-c
+system_includes = $(patsubst -I%,-isystem %,$(shell pkg-config --cflags $(1) 2>/dev/null))
 WARN := -Wall -Wextra -Wshadow -Wstrict-prototypes -Wmissing-prototypes -Wpointer-arith \
 	-Wwrite-strings -Wvla -Wformat=2 -Wundef -Wimplicit-fallthrough -Wnull-dereference
-HARDEN := -D_FORTIFY_SOURCE=2 -fstack-protector-strong -fPIE
-CPPFLAGS += -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 -DFUSE_USE_VERSION=312 -Ireplicator -I. -MMD -MP
-CFLAGS += -std=gnu11 -O2 -g $(WARN)
-LDFLAGS += -Wl,--as-needed
-ifneq ($(SAN),)
-CFLAGS += -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
-LDFLAGS += -fsanitize=address,undefined
-else
-CFLAGS += $(HARDEN)
-LDFLAGS += -pie -Wl,-z,relro,-z,now
-endif
-ifeq ($(filter deps clean help,$(MAKECMDGOALS)),)
-ifeq ($(shell pkg-config --exists $(PKGS) cmocka && echo yes),yes)
-# Asked once; CPPFLAGS itself is read anew for each file.
-PKG_CFLAGS := $(shell pkg-config --cflags $(PKGS) | sed 's/-I/-isystem /g')
-CPPFLAGS += $(PKG_CFLAGS)
-# intel-ipsec-mb 1.3 or newer makes the link faster. It exists for x86-64 only, and has no file for pkg-config. NO_IPSEC_MB=1: without it.
-IPSEC_MB := $(if $(NO_IPSEC_MB),,$(shell $(CC) -dM -E -include intel-ipsec-mb.h - </dev/null 2>/dev/null | grep -q IMB_FEATURE_SELF_TEST_PASS && echo yes))
-endif
-endif
+SANITIZE := -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
+SOURCE_FLAGS := -std=gnu11 -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 -DFUSE_USE_VERSION=312 -Ireplicator -I. $(call system_includes,$(PKGS))
+COMPILE_FLAGS := $(SOURCE_FLAGS) -O2 -g $(WARN) $(if $(SAN),$(SANITIZE),-D_FORTIFY_SOURCE=2 -fstack-protector-strong -fPIE)
+HARDEN_LINK := -pie -Wl,-z,relro,-z,now
+# A program loads only the libraries that it calls.
+LINK_FLAGS := $(if $(SAN),$(SANITIZE),$(HARDEN_LINK)) -Wl,--as-needed $(shell pkg-config --libs $(PKGS) 2>/dev/null)
+FENCE_CFLAGS := $(call system_includes,pacemaker-fencing pacemaker glib-2.0) -isystem /usr/include/pacemaker
+FENCE_LIBS := -lstonithd -lcrmcommon $(shell pkg-config --libs glib-2.0 2>/dev/null)
+# How far the analyzer follows each function. Its own default takes three times as long: make soak-lint.
+TIDY_STEPS ?= 30000
+TIDY_FLAGS := $(SOURCE_FLAGS) $(FENCE_CFLAGS) -Xclang -analyzer-config -Xclang max-nodes=$(TIDY_STEPS)
 
-ifeq ($(IPSEC_MB),yes)
-CPPFLAGS += -DVT_IPSEC_MB
-IPSEC_MB_LIBS := -lIPSec_MB
-endif
+# What is made with flags depends on a file that has them, not on this one: another edit here rebuilds nothing.
+REMEMBERED := $(addprefix $(BUILD)/flags/,COMPILE_FLAGS LINK_FLAGS TIDY_FLAGS)
+differ = $(subst $(strip $(1)),,$(strip $(2)))$(subst $(strip $(2)),,$(strip $(1)))
+.PHONY: $(foreach flags,$(REMEMBERED),$(if $(call differ,$(file <$(flags)),$($(notdir $(flags)))),$(flags)))
+$(REMEMBERED):
+	@mkdir -p $(@D)
+	@echo '$($(@F))' >$@
 
 # All files of a kind in folders, however deep: $(call sources,FOLDER...), $(call headers,FOLDER...).
 sources = $(sort $(shell find $(1) -name '*.c'))
 headers = $(sort $(shell find $(1) -name '*.h'))
+obj = $(patsubst %.c,$(BUILD)/obj/%.o,$(1))
+objects_in = $(call obj,$(wildcard $(1)/*.c))
 
 # ---- what is built ------------------------------------------------------------------------------
-LIB_SRC := $(call sources,$(addprefix replicator/,base core wire ipc link path store system domain))
-MASTER_SRC := $(call sources,replicator/daemon/master)
-WORKER_SRC := $(call sources,replicator/daemon/worker)
-FENCEWATCH_SRC := $(call sources,replicator/daemon/fencewatch)
-WITNESS_SRC := $(call sources,replicator/daemon/witness)
-VMDOWN_SRC := $(call sources,replicator/daemon/vmdown)
-CTL_SRC := $(call sources,replicator/ctl)
-ADOPT_SRC := $(call sources,replicator/adopt)
-FENCE_AGENT_SRC := $(wildcard stonith/*.c)
-CONFIG_SRC := $(wildcard crm-config/*.c)
-READY_SRC := crm-config/ready/main.c
-CONFIG_LIB_SRC := $(filter-out $(READY_SRC),$(call sources,crm-config/*/))
-# What programs share with each other and with the unit tests: a link takes only what it lacks.
-PARTS_SRC := $(filter-out %/main.c,$(call sources,ra) $(CTL_SRC) $(ADOPT_SRC) $(WORKER_SRC) $(MASTER_SRC) $(FENCE_AGENT_SRC))
+# A folder with a main.c is a program. All other folders are the library, of which a program takes what it lacks.
+PRODUCT := replicator ra stonith crm-config
+PRODUCT_SRC := $(call sources,$(PRODUCT))
+PROGRAM_SRC := $(wildcard $(patsubst %/main.c,%/*.c,$(filter %/main.c,$(PRODUCT_SRC))))
 UNIT_SRC := $(wildcard tests/unit/*/test_*.c)
-# What the tests of a folder share.
-UNIT_PARTS_SRC := $(filter-out $(UNIT_SRC),$(call sources,tests/unit)) $(filter-out %/main.c,$(call sources,tests/sim))
-TOOL_SRC := $(wildcard tests/tools/*.c)
-GUEST_SRC := tests/guest/oracle.c
 
-obj = $(patsubst %.c,$(BUILD)/obj/%.o,$(1))
 LIB := $(BUILD)/libvmtwin.a
-CONFIG_LIB := $(BUILD)/libvmtwin-config.a
-PARTS := $(BUILD)/libvmtwin-parts.a
-UNIT_PARTS := $(BUILD)/libvmtwin-tests.a
+# For tests: the programs without their main(), and what unit tests share.
+TEST_LIB := $(BUILD)/libvmtwin-tests.a
 PROGRAMS := $(addprefix $(BUILD)/,vmtwind vmtwin-worker vmtwin-fencewatch vmtwin-witness vmtwin-vmdown vmtwin vmtwin-adopt \
 	ra/mirror ra/vm vmtwin-config vmtwin-ready fence_vmtwin)
-UNIT_TESTS := $(patsubst tests/unit/%.c,$(BUILD)/tests/unit/%,$(UNIT_SRC))
-TOOLS := $(patsubst tests/tools/%.c,$(BUILD)/tests/%,$(TOOL_SRC))
+UNIT_TESTS := $(patsubst %.c,$(BUILD)/%,$(UNIT_SRC))
+TOOLS := $(patsubst tests/tools/%.c,$(BUILD)/tests/%,$(wildcard tests/tools/*.c))
 
 .PHONY: all help clean
 all: $(PROGRAMS)
@@ -110,75 +91,44 @@ help:
 V ?=
 Q := $(if $(V),,@)
 # What the compiler says is kept: a warning fails `make lint`, never somebody's build with another compiler.
-$(BUILD)/obj/%.o: %.c Makefile
+$(BUILD)/obj/%.o: %.c $(BUILD)/flags/COMPILE_FLAGS
 	@mkdir -p $(@D)
-	$(Q)$(CC) $(CPPFLAGS) $(CFLAGS) -c -o $@ $< 2>$@.said; status=$$?; cat $@.said >&2; exit $$status
+	$(Q)$(COMPILE) -c -o $@ $< 2>$@.said; status=$$?; cat $@.said >&2; exit $$status
+COMPILE = $(CC) $(CPPFLAGS) $(CFLAGS) $(COMPILE_FLAGS) $(OWN_FLAGS) -MMD -MP
+LINK = mkdir -p $(@D) && $(CC) $(LDFLAGS) -o $@ $(filter %.o,$^) $(filter $(TEST_LIB),$^) $(LIB) $(LINK_FLAGS) $(OWN_LIBS)
+LINKED := $(LIB) $(BUILD)/flags/LINK_FLAGS
 
-# The library may have come or gone since these were built. The file changes only then.
-$(call obj,replicator/link/vaes.c tests/unit/link/test_cipher.c): $(BUILD)/obj/ipsec-mb
-ifneq ($(file <$(BUILD)/obj/ipsec-mb),used=$(IPSEC_MB))
-.PHONY: $(BUILD)/obj/ipsec-mb
-endif
-$(BUILD)/obj/ipsec-mb:
-	@mkdir -p $(@D)
-	@echo 'used=$(IPSEC_MB)' >$@
-
+$(LIB): $(call obj,$(filter-out $(PROGRAM_SRC),$(PRODUCT_SRC)))
+$(TEST_LIB): $(call obj,$(filter-out $(UNIT_SRC) %/main.c,$(call sources,tests/unit tests/sim) $(PROGRAM_SRC)))
 # Files of the same name in several folders: added, not replaced.
-$(LIB): $(call obj,$(LIB_SRC))
-$(CONFIG_LIB): $(call obj,$(CONFIG_LIB_SRC))
-$(PARTS): $(call obj,$(PARTS_SRC))
-$(UNIT_PARTS): $(call obj,$(UNIT_PARTS_SRC))
-$(LIB) $(CONFIG_LIB) $(PARTS) $(UNIT_PARTS):
+$(LIB) $(TEST_LIB):
 	@rm -f $@
 	$(Q)ar qcs $@ $^
 
-WORKER_LIBS := $(shell pkg-config --libs fuse3 liburing gnutls libxxhash 2>/dev/null) $(IPSEC_MB_LIBS)
-MASTER_LIBS := $(shell pkg-config --libs libqb libcpg libquorum libcmap libcfg libvotequorum libcorosync_common 2>/dev/null)
-FENCE_CFLAGS := $(shell pkg-config --cflags pacemaker-fencing pacemaker glib-2.0 libxml-2.0 2>/dev/null | sed 's/-I/-isystem /g') -isystem /usr/include/pacemaker
-FENCE_LIBS := -lstonithd -lcrmcommon $(shell pkg-config --libs glib-2.0 2>/dev/null)
-ALL_LIBS := $(WORKER_LIBS) $(MASTER_LIBS)
+$(BUILD)/vmtwind: $(call objects_in,replicator/daemon/master)
+$(BUILD)/vmtwin-worker: $(call objects_in,replicator/daemon/worker)
+$(BUILD)/vmtwin-fencewatch: $(call objects_in,replicator/daemon/fencewatch)
+$(BUILD)/vmtwin-witness: $(call objects_in,replicator/daemon/witness)
+$(BUILD)/vmtwin-vmdown: $(call objects_in,replicator/daemon/vmdown)
+$(BUILD)/vmtwin: $(call objects_in,replicator/ctl)
+$(BUILD)/vmtwin-adopt: $(call objects_in,replicator/adopt)
+$(BUILD)/vmtwin-config: $(call objects_in,crm-config)
+$(BUILD)/vmtwin-ready: $(call objects_in,crm-config/ready)
+$(BUILD)/ra/mirror: $(call objects_in,ra/mirror)
+$(BUILD)/ra/vm: $(call objects_in,ra/vm)
+$(BUILD)/fence_vmtwin: $(call objects_in,stonith)
+$(BUILD)/tests/sim: $(call objects_in,tests/sim)
+$(BUILD)/tests/model: $(call objects_in,tests/model)
+$(TOOLS): $(BUILD)/tests/%: $(BUILD)/obj/tests/tools/%.o
+$(UNIT_TESTS): $(BUILD)/%: $(BUILD)/obj/%.o $(TEST_LIB)
+$(PROGRAMS) $(TOOLS) $(UNIT_TESTS) $(BUILD)/tests/sim $(BUILD)/tests/model: $(LINKED)
+	$(Q)$(LINK)
 
-XML_LIBS := $(shell pkg-config --libs libxml-2.0 2>/dev/null)
-$(call obj,$(FENCEWATCH_SRC)): CPPFLAGS += $(FENCE_CFLAGS)
+$(call objects_in,replicator/daemon/fencewatch): private OWN_FLAGS := $(FENCE_CFLAGS)
+$(BUILD)/vmtwin-fencewatch: private OWN_LIBS := $(FENCE_LIBS)
+$(UNIT_TESTS): private OWN_LIBS := -lcmocka
 
-$(BUILD)/vmtwind: $(call obj,$(MASTER_SRC)) $(LIB)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(MASTER_LIBS)
-$(BUILD)/vmtwin-worker: $(call obj,$(WORKER_SRC)) $(LIB)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(WORKER_LIBS)
-$(BUILD)/vmtwin-fencewatch: $(call obj,$(FENCEWATCH_SRC)) $(LIB)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(FENCE_LIBS)
-$(BUILD)/vmtwin-witness: $(call obj,$(WITNESS_SRC)) $(LIB)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^
-$(BUILD)/vmtwin-vmdown: $(call obj,$(VMDOWN_SRC)) $(LIB)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lvirt
-$(BUILD)/vmtwin: $(call obj,$(CTL_SRC)) $(PARTS) $(LIB)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(MASTER_LIBS) $(XML_LIBS)
-$(BUILD)/vmtwin-adopt: $(call obj,$(ADOPT_SRC)) $(PARTS) $(LIB)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(XML_LIBS) -lvirt
-$(BUILD)/vmtwin-config: $(call obj,$(CONFIG_SRC))
-$(BUILD)/vmtwin-ready: $(call obj,$(READY_SRC))
-$(BUILD)/vmtwin-config $(BUILD)/vmtwin-ready: $(CONFIG_LIB) $(PARTS) $(LIB)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $(filter %.o,$^) $(filter %.a,$^) $(XML_LIBS) -lvirt $(MASTER_LIBS)
-$(BUILD)/ra/mirror: $(call obj,$(call sources,ra/mirror ra/ocf)) $(LIB)
-	@mkdir -p $(@D)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lqb
-$(BUILD)/ra/vm: $(call obj,$(call sources,ra/vm ra/ocf)) $(LIB)
-	@mkdir -p $(@D)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lqb -lvirt $(XML_LIBS)
-$(BUILD)/fence_vmtwin: $(call obj,$(FENCE_AGENT_SRC)) $(LIB)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lqb
-
-$(BUILD)/tests/unit/%: $(BUILD)/obj/tests/unit/%.o $(UNIT_PARTS) $(CONFIG_LIB) $(PARTS) $(LIB)
-	@mkdir -p $(@D)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $(filter %.o,$^) $(filter %.a,$^) -lcmocka $(ALL_LIBS) $(XML_LIBS) -lvirt
-$(BUILD)/tests/cib-normal: $(BUILD)/obj/tests/tools/cib-normal.o $(CONFIG_LIB) $(LIB)
-	@mkdir -p $(@D)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(XML_LIBS)
-$(BUILD)/tests/%: $(BUILD)/obj/tests/tools/%.o $(LIB)
-	@mkdir -p $(@D)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $(filter %.o,$^) $(LIB) $(ALL_LIBS)
-
--include $(shell find $(BUILD)/obj -name '*.d' 2>/dev/null)
+-include $(shell find $(BUILD)/obj $(BUILD)/lint $(BUILD)/lab-tools -name '*.d' 2>/dev/null)
 
 # ---- install ------------------------------------------------------------------------------------
 COMPLETIONS := $(PREFIX)/share/bash-completion/completions
@@ -223,13 +173,9 @@ check-packages: $(BUILD)/vmtwin $(BUILD)/vmtwin-config
 	tests/packages/run $(BUILD)
 
 # ---- unit tests and the agents' contract tests ----------------------------------------------------
-UNIT_TEST_LIMIT_S := 120
 .PHONY: check-unit check-ocf check-ocf-images
 check-unit: $(UNIT_TESTS)
-	@passed=0; failed=0; for t in $(UNIT_TESTS); do \
-		if timeout $(UNIT_TEST_LIMIT_S) $$t >$$t.log 2>&1; then passed=$$((passed + 1)); \
-		else failed=$$((failed + 1)); echo "FAILED $$t"; cat $$t.log; fi; \
-	done; echo "unit tests: $$passed programs passed, $$failed failed"; test $$failed = 0
+	@tests/unit/run $(UNIT_TESTS)
 OCF_NEEDS := $(BUILD)/vmtwin $(BUILD)/vmtwin-adopt $(BUILD)/ra/mirror $(BUILD)/ra/vm $(BUILD)/fence_vmtwin $(BUILD)/tests/ctl-standin $(BUILD)/tests/slow-shutdown.so
 .PHONY: ocf-needs
 ocf-needs: $(OCF_NEEDS)
@@ -246,11 +192,7 @@ check-ocf-images: $(OCF_NEEDS)
 
 # ---- simulation of the decision core (docs/SIMULATION.md) -------------------------------------------
 SIM_SEEDS ?= 20000
-SIM_SRC := $(wildcard tests/sim/*.c)
 .PHONY: check-sim
-$(BUILD)/tests/sim: $(call obj,$(SIM_SRC)) $(LIB)
-	@mkdir -p $(@D)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^
 check-sim: $(BUILD)/tests/sim
 	$(BUILD)/tests/sim --async --seeds $(SIM_SEEDS) --coverage
 .PHONY: soak-sim
@@ -260,13 +202,9 @@ soak-sim: $(BUILD)/tests/sim
 
 # ---- the model: exhaustive exploration of the decision core ---------------------------------------
 # MUTATE=all, or third: the core's deliberate faults, each must be found.
-MODEL_SRC := $(wildcard tests/model/*.c)
 MUTATE ?=
 SOAK_SCOPE_S ?= 200
 .PHONY: check-model soak-model check-mutants check-mutants-config
-$(BUILD)/tests/model: $(call obj,$(MODEL_SRC)) $(LIB)
-	@mkdir -p $(@D)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^
 check-model: $(BUILD)/tests/model
 	@while read -r trace what; do $(BUILD)/tests/model --replay $$trace >$(BUILD)/tests/model.found || \
 		{ echo "FAILED: again: $$what"; exit 1; }; done <tests/model/found
@@ -288,7 +226,8 @@ fuzz:
 	@BUILD=$(BUILD) tests/fuzz/run -t $(FUZZ_SECONDS)
 
 # ---- the command's tests, manual pages ------------------------------------------------------------
-MAN := $(patsubst docs/man/%.scd,$(BUILD)/man/%,$(wildcard docs/man/*.scd))
+MAN := $(patsubst docs/man/%.scd,$(BUILD)/man/%,$(wildcard docs/man/*.scd)) \
+	$(patsubst $(BUILD)/ra/%,$(BUILD)/man/ocf_vmtwin_%.7,$(filter $(BUILD)/ra/%,$(PROGRAMS)))
 .PHONY: check-ctl check-config check-plan check-import man install-man uninstall-man
 check-ctl: $(BUILD)/vmtwin $(BUILD)/vmtwind $(BUILD)/vmtwin-worker $(BUILD)/fence_vmtwin $(BUILD)/ra/mirror $(BUILD)/tests/ctl-replay $(BUILD)/tests/ctl-call $(BUILD)/tests/resync-begins
 	tests/ctl/run.sh $(BUILD)
@@ -299,19 +238,22 @@ check-plan: $(BUILD)/vmtwin-config $(BUILD)/tests/cib-normal $(BUILD)/ra/mirror 
 check-import: $(BUILD)/vmtwin-config
 	tests/import/run.sh $(abspath $(BUILD))
 # The first line tells man that a page may have a table; scdoc leaves it out.
+scdoc = (echo "'\\\" t" && scdoc <$(1)) >$@.new && mv $@.new $@
 $(BUILD)/man/%: docs/man/%.scd
 	@mkdir -p $(@D)
-	(echo "'\\\" t" && scdoc <$<) >$@.new && mv $@.new $@
+	$(Q)$(call scdoc,$<)
+$(BUILD)/man/ocf_vmtwin_%.7: $(BUILD)/ra/% docs/man/agent.xsl
+	@mkdir -p $(@D)
+	$(Q)set -o pipefail; $< meta-data | xsltproc --nonet --novalid docs/man/agent.xsl - >$@.scd
+	$(Q)$(call scdoc,$@.scd)
 man: $(MAN)
-install: $(if $(MAN),install-man)
+installed_page = $(DESTDIR)$(PREFIX)/share/man/man$(subst .,,$(suffix $(1)))/$(notdir $(1))
+install: install-man
 install-man: man
-	install -d $(DESTDIR)$(PREFIX)/share/man/man5 $(DESTDIR)$(PREFIX)/share/man/man8
-	install -m 644 $(filter %.5,$(MAN)) $(DESTDIR)$(PREFIX)/share/man/man5/
-	install -m 644 $(filter %.8,$(MAN)) $(DESTDIR)$(PREFIX)/share/man/man8/
+	$(foreach page,$(MAN),install -D -m 644 $(page) $(call installed_page,$(page)) &&) true
 uninstall: uninstall-man
 uninstall-man:
-	rm -f $(patsubst $(BUILD)/man/%.5,$(DESTDIR)$(PREFIX)/share/man/man5/%.5,$(filter %.5,$(MAN))) \
-		$(patsubst $(BUILD)/man/%.8,$(DESTDIR)$(PREFIX)/share/man/man8/%.8,$(filter %.8,$(MAN)))
+	rm -f $(foreach page,$(MAN),$(call installed_page,$(page)))
 
 # ---- the lab: two hosts on this machine -------------------------------------------------------------
 TREE := $(BUILD)/tree
@@ -327,22 +269,16 @@ $(BUILD)/guest/type: $(wildcard tests/guest/*)
 	@tests/guest/probe-kvm $(BUILD)/guest >$@.new && mv $@.new $@
 # Programs of "another release": the same but for the version of one protocol.
 LAB_TOOLS := $(BUILD)/lab-tools
-OTHER_SRC := replicator/wire/coremsg.c replicator/wire/hello.c replicator/wire/group.c replicator/link/connect.c
-other_obj = $(patsubst %.c,$(LAB_TOOLS)/$(1)/%.o,$(OTHER_SRC))
-define other_version
-$(LAB_TOOLS)/$(1)/%.o: %.c Makefile
+define other_version # PROGRAM FOLDER MACRO
+$(LAB_TOOLS)/$(3)/%.o: %.c $(BUILD)/flags/COMPILE_FLAGS
 	@mkdir -p $$(@D)
-	$$(Q)$$(CC) $$(CPPFLAGS) -D$(2)=99 $$(CFLAGS) -c -o $$@ $$<
+	$$(Q)$$(COMPILE) -D$(3)=99 -c -o $$@ $$<
+$(LAB_TOOLS)/$(1): $(patsubst %.c,$(LAB_TOOLS)/$(3)/%.o,$(shell grep -lw $(3) $(PRODUCT_SRC))) $(call objects_in,$(2)) $(LINKED)
+	$$(Q)$$(LINK)
 endef
-$(eval $(call other_version,core,VX_VERSION))
-$(eval $(call other_version,link,VF_VERSION))
-$(eval $(call other_version,group,VG_VERSION))
-$(LAB_TOOLS)/worker-core: $(call other_obj,core)
-$(LAB_TOOLS)/worker-link: $(call other_obj,link)
-$(LAB_TOOLS)/worker-core $(LAB_TOOLS)/worker-link: $(call obj,$(WORKER_SRC)) $(LIB)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $(filter $(LAB_TOOLS)/%,$^) $(filter-out $(LAB_TOOLS)/%,$^) $(WORKER_LIBS)
-$(LAB_TOOLS)/vmtwind-group: $(call obj,$(MASTER_SRC)) $(LAB_TOOLS)/group/replicator/wire/group.o $(LIB)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(MASTER_LIBS)
+$(eval $(call other_version,worker-core,replicator/daemon/worker,VX_VERSION))
+$(eval $(call other_version,worker-link,replicator/daemon/worker,VF_VERSION))
+$(eval $(call other_version,vmtwind-group,replicator/daemon/master,VG_VERSION))
 $(LAB_TOOLS)/%.so: tests/lab/%.c
 	@mkdir -p $(@D)
 	$(Q)$(CC) -std=gnu11 -O2 $(WARN) -D_GNU_SOURCE -shared -fPIC -o $@ $< -ldl
@@ -392,16 +328,14 @@ soak-machines: guest
 
 # ---- the watchdog on a real kernel ------------------------------------------------------------------
 .PHONY: check-watchdog
-$(BUILD)/watchdog-guest: tests/watchdog/guest.c replicator/system/watchdog.c replicator/system/watchdog.h replicator/base/log.c
-	@mkdir -p $(@D)
-	$(Q)$(CC) -std=gnu11 -O2 $(WARN) -D_GNU_SOURCE -Ireplicator -I. -static -o $@ $(filter %.c,$^)
+$(BUILD)/watchdog-guest: $(call objects_in,tests/watchdog) $(LIB)
+	$(Q)$(CC) -static -o $@ $^
 check-watchdog: $(BUILD)/watchdog-guest guest
 	@tests/watchdog/run $(BUILD)
 
 # ---- lint: all shell, all C ---------------------------------------------------------------------------
 SHELL_FILES = $(shell grep -rIlE '^.!/bin/(ba)?sh|^. shellcheck shell=' packaging tests ocf-tester crm-config .ci)
 LINT_SRC := $(call sources,replicator ra stonith crm-config ocf-tester tests)
-LINT_FLAGS = -std=gnu11 $(filter-out -MMD -MP,$(CPPFLAGS)) $(FENCE_CFLAGS)
 LINT_HEADERS := $(call headers,replicator ra stonith crm-config tests)
 .PHONY: lint lint-shell lint-width lint-cppcheck lint-tidy lint-warnings
 lint: lint-shell lint-width lint-cppcheck lint-tidy lint-warnings
@@ -417,15 +351,14 @@ lint-width:
 lint-cppcheck:
 	cppcheck --quiet --error-exitcode=1 --enable=warning,portability,performance --inline-suppr --std=c11 -j2 \
 		--suppress=missingIncludeSystem --suppress=legacyUninitvar --suppress=normalCheckLevelMaxBranches -D_GNU_SOURCE -Ireplicator -I. $(LINT_SRC)
-# How far the analyzer follows each function. Its own default takes three times as long: make soak-lint.
-TIDY_STEPS ?= 30000
 .PHONY: soak-lint
 soak-lint:
 	@$(MAKE) --no-print-directory BUILD=$(BUILD)/soak-lint TIDY_STEPS=225000 lint-tidy
 lint-tidy: $(LINT_SRC:%.c=$(BUILD)/lint/%.tidy)
-$(BUILD)/lint/%.tidy: %.c .clang-tidy $(LINT_HEADERS)
+$(BUILD)/lint/%.tidy: %.c .clang-tidy $(BUILD)/flags/TIDY_FLAGS
 	@mkdir -p $(@D)
-	@clang-tidy --quiet $< -- $(LINT_FLAGS) -Xclang -analyzer-config -Xclang max-nodes=$(TIDY_STEPS) 2>$@.err || { cat $@.err >&2; false; }
+	@clang-tidy --quiet $< -- $(TIDY_FLAGS) 2>$@.err || { cat $@.err >&2; false; }
+	@$(CC) $(SOURCE_FLAGS) $(FENCE_CFLAGS) -MM -MP -MT $@ -MF $@.d $<
 	@touch $@
 
 lint-warnings: $(PROGRAMS) $(UNIT_TESTS) $(TOOLS) $(BUILD)/tests/sim $(BUILD)/tests/model
@@ -455,7 +388,7 @@ VALGRIND_TESTS := $(filter $(foreach folder,base core wire stonith crm-config,$(
 check-san:
 	@$(MAKE) --no-print-directory SAN=1 BUILD=$(BUILD)/asan check-unit
 check-valgrind: $(UNIT_TESTS)
-	@tests/valgrind $(VALGRIND_TESTS)
+	@tests/unit/run --valgrind $(VALGRIND_TESTS)
 
 # ---- documents written from the code ------------------------------------------------------------------
 .PHONY: docs check-docs

@@ -21,7 +21,7 @@
 #include "crm-config/cib/read.h"
 #include "crm-config/cluster/check.h"
 #include "crm-config/host/facts.h"
-#include "crm-config/model/selection.h"
+#include "crm-config/cib/selection.h"
 #include "crm-config/trial.h"
 
 #define COROSYNC_CONF "/etc/corosync/corosync.conf"

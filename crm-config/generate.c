@@ -8,9 +8,10 @@
 
 #include "base/nearest.h"
 #include "base/paths.h"
+#include "crm-config/cluster/check.h"
 #include "crm-config/cmd.h"
 #include "crm-config/emit/emit.h"
-#include "crm-config/model/selection.h"
+#include "crm-config/cib/selection.h"
 
 /* clang-format off */
 static const char help[] =

@@ -10,6 +10,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "crm-config/model/duration.h"
+
 #define CF_CIB_BYTES_MAX (8u << 20)
 #define CF_ID_MAX 128
 #define CF_LIST_MAX 1024
@@ -162,9 +164,6 @@ struct cf_cib {
 
 /* Pacemaker's defaults, nothing configured. */
 void cf_cib_init(struct cf_cib *cib);
-/* As Pacemaker reads a time: "60", "60s", "120.5s", "500ms", "2minutes", "1h". In milliseconds.
- * False: not a time, or more than 24 h. */
-bool cf_time_parse(const char *text, uint32_t *ms);
 /* "100", "INFINITY", "-INFINITY"; as a million at most, which is infinity. */
 int cf_score_parse(const char *text);
 /* "true", "yes", "on", "y", "1", whatever their case; fallback for NULL and "". */

@@ -28,6 +28,7 @@ struct cf_findings {
 };
 
 struct cf_model;
+struct cf_unit;
 
 struct cf_facts {
 	const struct cf_corosync *corosync;
@@ -47,5 +48,8 @@ void cf_check(const struct cf_facts *f, struct cf_findings *out);
 /* The priority-fencing-delay without which the hosts of the first unit would fence each other; 0:
  * something else decides which one is first. Of the facts it needs corosync, cib and that unit. */
 uint32_t cf_missing_delay_s(const struct cf_facts *f);
+/* The times of the unit's file fit each other: lease, token, link, outdating, as `vmtwin-config
+ * check` asks. Else -EPERM, and fail has the sum. */
+int cf_model_times_fit(const struct cf_model *m, const struct cf_unit *u, struct vt_fail *fail);
 
 #endif

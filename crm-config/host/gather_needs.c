@@ -263,7 +263,7 @@ void hc_look_at_disks(const struct vt_unitconf *u, void *libvirt, const xmlNode 
 				   .visit = take_layer,
 				   .ctx = &p};
 	find_places(u, &p);
-	vt_disks_walk(&p.walk, dom);
+	vt_layers_walk(&p.walk, dom);
 }
 
 void hc_look_at_needs(const struct vt_unitconf *u, struct hc_domain *d)
@@ -280,7 +280,7 @@ void hc_look_at_needs(const struct vt_unitconf *u, struct hc_domain *d)
 		}
 		struct vt_layer file = {.depth = 0};
 		vt_xml_copy(file.name, sizeof file.name, n->name);
-		vt_disks_locate(&p.walk, &file);
+		vt_layers_locate(&p.walk, &file);
 		n->place = file.place;
 		n->here = is_here(&p, &file);
 	}

@@ -10,7 +10,7 @@
 #include "base/conffile.h"
 #include "base/dir.h"
 #include "base/witness.h"
-#include "crm-config/cib/cib.h"
+#include "crm-config/model/duration.h"
 
 #define SITE_KEYS_MAX 64
 #define KEY_MAX (VT_HOST_NAME_MAX + 16)

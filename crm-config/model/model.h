@@ -82,9 +82,6 @@ int cf_model_load(struct cf_model *m, const char *dir, struct vt_fail *fail);
 int cf_model_can_fence(const struct cf_model *m, struct vt_fail *fail);
 /* fence_vmtwin is a device of this cluster. */
 bool cf_model_fences_itself(const struct cf_model *m);
-/* The times of the unit's file fit each other: lease, token, link, outdating, as `vmtwin-config
- * check` asks. Else -EPERM, and fail has the sum. */
-int cf_model_times_fit(const struct cf_model *m, const struct cf_unit *u, struct vt_fail *fail);
 /* Of files that were all read: names of units and resources, rings and witnesses don't contradict
  * each other. Else -EINVAL, and fail says why. */
 int cf_model_fits(const struct cf_model *m, struct vt_fail *fail);

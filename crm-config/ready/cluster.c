@@ -6,13 +6,13 @@
 #include <string.h>
 
 #include "crm-config/cluster/internal.h"
-#include "ctl/forecast.h"
-#include "ctl/vm_verdict.h"
+#include "pacemaker/forecast.h"
+#include "pacemaker/verdict.h"
 
 #define SWITCH_MS 2000 /* that a power switch takes */
 #define START_MS 2000  /* from the fencing to a QEMU that runs */
 
-static bool is_online(const struct pm_view *v, const char *host)
+static bool is_online(const struct pacemaker_view *v, const char *host)
 {
 	for (unsigned i = 0; i < v->nodes; i++)
 		if (strcmp(v->node[i].name, host) == 0)
@@ -45,13 +45,14 @@ static void check_configuration(const struct rd_cluster *c, struct vt_ready *out
 }
 
 /* It is stopped because of this failure; NULL: it runs, or is about to. */
-static const struct pm_failure *failure_of(const struct pm_view *v, const char *device)
+static const struct pacemaker_failure *failure_of(const struct pacemaker_view *v,
+						  const char *device)
 {
-	const struct pm_failure *found = NULL;
-	for (const struct pm_resource *r = v->resource; r < v->resource + v->resources; r++)
+	const struct pacemaker_failure *found = NULL;
+	for (const struct pacemaker_resource *r = v->resource; r < v->resource + v->resources; r++)
 		if (strcmp(r->id, device) == 0 && r->node[0] && !r->failed)
 			return NULL;
-	for (const struct pm_failure *f = v->failure; f < v->failure + v->failures; f++)
+	for (const struct pacemaker_failure *f = v->failure; f < v->failure + v->failures; f++)
 		if (strcmp(f->rsc, device) == 0)
 			found = f;
 	return found;
@@ -68,7 +69,7 @@ static const struct cf_device *check_devices(const struct rd_cluster *c, struct 
 		if ((!d->disabled && !cf_device_used(c->facts, d)) ||
 		    !cf_device_covers(d, c->peer) || !cf_device_allowed(cib, d, c->self))
 			continue;
-		const struct pm_failure *f = failure_of(c->now, d->id);
+		const struct pacemaker_failure *f = failure_of(c->now, d->id);
 		snprintf(command, sizeof command, "pcs stonith %s %.*s",
 			 d->disabled ? "enable" : "cleanup", CF_ID_MAX, d->id);
 		if (d->disabled)
@@ -146,7 +147,7 @@ void rd_check_place(const struct rd_cluster *c, const struct vt_unitconf *u, str
 {
 	char command[VT_UNIT_NAME_MAX + 32];
 	struct vm_cause cause;
-	const struct pm_resource *vm = vm_find(c->now, u->name, u->domain);
+	const struct pacemaker_resource *vm = vm_find(c->now, u->name, u->domain);
 	out->manual = u->manual_failover;
 	snprintf(command, sizeof command, "vmtwin-config apply %s", u->name);
 	if (!vm) {
@@ -158,7 +159,8 @@ void rd_check_place(const struct rd_cluster *c, const struct vt_unitconf *u, str
 	if (vm->disabled || strcmp(vm->node, c->self) == 0 || !is_online(c->now, c->peer))
 		return;
 	/* The forecast is made from a CIB that was read a moment before the state. */
-	const struct pm_resource *earlier = c->then ? vm_find(c->then, u->name, u->domain) : NULL;
+	const struct pacemaker_resource *earlier =
+	    c->then ? vm_find(c->then, u->name, u->domain) : NULL;
 	if (earlier && earlier->disabled)
 		return;
 	if (!c->then) {
@@ -166,7 +168,7 @@ void rd_check_place(const struct rd_cluster *c, const struct vt_unitconf *u, str
 			      "crm_simulate --live-check --simulate",
 			      "crm_simulate on %s can't tell where the cluster would start the VM",
 			      c->self);
-	} else if (!fc_runs_on(c->then, vm->id, c->self)) {
+	} else if (!forecast_runs_on(c->then, vm->id, c->self)) {
 		vm_host_cause(c->now, u->name, vm, c->self, &cause);
 		vt_ready_note(out, VT_READY_NO, VT_READY_PLACE, cause.command,
 			      "the cluster would not start the VM on %s: %s", c->self, cause.text);

@@ -5,13 +5,13 @@
 
 #include "base/ready.h"
 #include "crm-config/cluster/check.h"
-#include "ctl/pacemaker.h"
+#include "pacemaker/view.h"
 
 struct rd_cluster {
 	const char *self, *peer;
 	const struct cf_facts *facts;
-	const struct pm_view *now;
-	const struct pm_view *then; /* after the peer's death; NULL: it can't be told */
+	const struct pacemaker_view *now;
+	const struct pacemaker_view *then; /* after the peer's death; NULL: it can't be told */
 	/* Votes that this host would have without the peer, and that it needs; 0: not known. */
 	unsigned votes_left, quorum;
 	const char *witness_trouble; /* "": they answer, or there are none */

@@ -10,9 +10,9 @@
 #include "crm-config/cluster/internal.h"
 #include "crm-config/ready/cluster.h"
 #include "crm-config/ready/judge.h"
-#include "ctl/ask.h"
-#include "ctl/forecast.h"
-#include "ctl/vm_ask.h"
+#include "ipc/ask_daemon.h"
+#include "pacemaker/forecast.h"
+#include "pacemaker/ask.h"
 
 #define ANSWER_MS 5000
 #define CONF_MAX (256u << 10)
@@ -22,7 +22,7 @@ struct work {
 	struct cf_cib cib;
 	struct vt_hostconf host;
 	struct cf_facts facts;
-	struct pm_view *now;
+	struct pacemaker_view *now;
 	char *cib_text;
 	struct vt_kv status;
 	struct vt_fail twin;
@@ -65,7 +65,7 @@ static void find_resources(const struct work *w, struct rd_site *site)
 	take_configs(vt_xml_child(vt_xml_child(root, "configuration"), "resources"), site);
 	xmlFreeDoc(doc);
 	for (unsigned i = 0; i < site->units; i++) {
-		const struct pm_resource *vm =
+		const struct pacemaker_resource *vm =
 		    vm_find(w->now, site->unit[i].name, site->unit[i].domain);
 		site->resource[i].disabled = vm && vm->disabled;
 	}
@@ -97,12 +97,12 @@ static int find_out(const struct rd_site *site, struct work *w, struct vt_fail *
 				     .unit = site->unit,
 				     .units = site->units,
 				     .named = site->units};
-	w->cib_text = vm_ask_cib();
-	w->now = w->cib_text ? vm_ask_pacemaker() : NULL;
+	w->cib_text = pacemaker_ask_cib();
+	w->now = w->cib_text ? pacemaker_ask() : NULL;
 	if (!w->now || !w->now->coordinator)
 		return vt_fail(fail, -EHOSTDOWN, "Pacemaker on %s does not answer, or is starting",
 			       site->self);
-	pm_parse_ties(w->now, w->cib_text);
+	pacemaker_parse_ties(w->now, w->cib_text);
 	int rc = cf_cib_parse(&w->cib, w->cib_text, "the live CIB", fail);
 	if (rc == 0)
 		rc = vt_conf_read(RD_COROSYNC_CONF, w->conf, sizeof w->conf, fail);
@@ -111,9 +111,9 @@ static int find_out(const struct rd_site *site, struct work *w, struct vt_fail *
 	if (rc == 0)
 		rc = vt_hostconf_load(&w->host, site->host_conf, fail);
 	if (rc == 0)
-		rc = ca_call("status", site->unit[0].name, NULL, 0, ANSWER_MS, &w->status, fail);
+		rc = daemon_ask("status", site->unit[0].name, NULL, 0, ANSWER_MS, &w->status, fail);
 	if (rc == 0 && cf_uses_vmtwin(&w->facts) &&
-	    ca_call("fence-ready", "", NULL, 0, ANSWER_MS, &reply, &w->twin) == 0)
+	    daemon_ask("fence-ready", "", NULL, 0, ANSWER_MS, &reply, &w->twin) == 0)
 		w->twin.text[0] = '\0';
 	return rc;
 }
@@ -128,7 +128,7 @@ static const char *peer_of(const struct rd_site *site, unsigned unit)
 static void judge_pair(const struct rd_site *site, const struct work *w, unsigned first,
 		       struct vt_ready *out)
 {
-	const char *witness = ca_word(&w->status, "witness");
+	const char *witness = daemon_word(&w->status, "witness");
 	struct vt_ready survival = {.state = VT_READY_YES};
 	struct rd_cluster c = {
 	    .self = site->self,
@@ -138,11 +138,12 @@ static void judge_pair(const struct rd_site *site, const struct work *w, unsigne
 	    .witness_trouble = !witness[0] || strcmp(witness, "reached") == 0 ? ""
 			       : strcmp(witness, "not-reached") == 0
 				   ? "not reached"
-				   : ca_word(&w->status, "witness-text"),
+				   : daemon_word(&w->status, "witness-text"),
 	    .twin_trouble = w->twin.text,
 	};
-	struct pm_view *then =
-	    fc_forecast(w->cib_text, w->now, &(struct fc_event){.host = c.self, .failed = c.peer});
+	struct pacemaker_view *then =
+	    forecast_make(w->cib_text, w->now,
+			  &(struct forecast_event){.host = c.self, .failed = c.peer});
 	c.then = then;
 	count_votes(&w->corosync, &c);
 	rd_check_survival(&c, &survival);

@@ -31,7 +31,7 @@
 #include "base/pidfd.h"
 #include "base/spawn.h"
 #include "crm-config/ready/judge.h"
-#include "ctl/tree.h"
+#include "unit/tree.h"
 
 #define POLL_MS 1000
 #define WELL_MS 60000
@@ -266,7 +266,7 @@ static void tell(const struct judge *j, unsigned unit)
 	struct vt_ready all = j->part[HOST].verdict[unit];
 	struct vt_fail users = {.code = 0};
 	vt_ready_merge(&all, &j->part[CLUSTER].verdict[unit]);
-	if (j->users && ct_in_use_by_others(u->directory, u->domain, &users) != -EBUSY)
+	if (j->users && tree_in_use_by_others(u->directory, u->domain, &users) != -EBUSY)
 		users.text[0] = '\0';
 	send_verdict(j, u->name, &all, j->users ? users.text : NULL);
 }
@@ -303,11 +303,10 @@ static void listen_to_master(struct judge *j)
 
 int main(int argc, char **argv)
 {
-	struct judge j = {
-	    .part = {[CLUSTER] = {rd_judge_cluster, sign_cluster, "the cluster",
-				  "pcs cluster start", VT_READY_CLUSTER},
-		     [HOST] = {rd_judge_host, sign_host, "libvirt or a disk",
-			       "systemctl restart libvirtd", VT_READY_HOST}}};
+	struct judge j = {.part = {[CLUSTER] = {rd_judge_cluster, sign_cluster, "the cluster",
+						"pcs cluster start", VT_READY_CLUSTER},
+				   [HOST] = {rd_judge_host, sign_host, "libvirt or a disk",
+					     "systemctl restart libvirtd", VT_READY_HOST}}};
 	if (argc != 5 || strcmp(argv[1], "--fd") != 0) {
 		fputs("vmtwin-ready is started by vmtwind; `vmtwin status` shows what it finds\n",
 		      stderr);

@@ -35,7 +35,8 @@ static bool is_outdated(const struct vm *vm, const char *path, const struct vm_s
 	char host[VT_HOST_NAME_MAX + 1];
 	struct vt_layer file = {.depth = 0};
 	snprintf(file.name, sizeof file.name, "%s", path);
-	vt_disks_locate(&(struct vt_disks){.directory = vm->directory, .at = vm->directory}, &file);
+	vt_layers_locate(&(struct vt_disks){.directory = vm->directory, .at = vm->directory},
+			 &file);
 	vm_saved_host(host);
 	return file.place == VT_LOCAL && strcmp(saved->host, host) != 0 &&
 	       vm_states_have(&saved->states, path);

@@ -10,9 +10,9 @@
 
 #include "base/paths.h"
 #include "adopt/plan.h"
-#include "ctl/apparmor.h"
-#include "ctl/cmd.h"
-#include "ctl/vm_ask.h"
+#include "unit/apparmor.h"
+#include "unit/command.h"
+#include "pacemaker/ask.h"
 #include "store/metafile.h"
 
 #define URI "qemu:///system"
@@ -43,7 +43,7 @@ static int read_args(const struct vt_command *cmd, int argc, char **argv, struct
 /* The two nodes of the cluster, if it has two. */
 static int find_hosts(struct args *a, struct vt_fail *fail)
 {
-	struct pm_view *view = a->hosts[0] ? NULL : vm_ask_pacemaker();
+	struct pacemaker_view *view = a->hosts[0] ? NULL : pacemaker_ask();
 	if (view && view->nodes == 2)
 		snprintf(a->hosts, sizeof a->hosts, "%.255s %.255s", view->node[0].name,
 			 view->node[1].name);
@@ -79,7 +79,7 @@ static int fill_conf(struct adopt *a, const struct args *g, struct vt_fail *fail
 		snprintf(port, sizeof port, "%u", i);
 		rc = build_conf(a, g, directory, g->port ? g->port : port, fail);
 		if (rc == 0)
-			rc = cc_check_others(&a->job, fail);
+			rc = create_check_others(&a->job, fail);
 		if (g->port || rc != -EADDRINUSE)
 			break;
 		rc = 0;
@@ -107,7 +107,8 @@ static void print_next(const struct adopt *a, bool recovered)
 	const char *other = c->hosts[strcmp(c->hosts[0], a->job.host) == 0 ? 1 : 0];
 	printf("%s is adopted%s as unit %s; from now on the cluster starts it\n", c->domain,
 	       recovered ? " (by an earlier run that was interrupted afterwards)" : "", c->name);
-	if (strcmp(a->job.unit_dir, VT_UNIT_DIR) == 0 && ca_allow(c->name, c->directory, &why) < 0)
+	if (strcmp(a->job.unit_dir, VT_UNIT_DIR) == 0 &&
+	    apparmor_allow(c->name, c->directory, &why) < 0)
 		printf("  note: AppArmor may keep libvirt from reading this VM's snapshots: %s\n",
 		       why.text);
 	printf("  on %s, type: vmtwin create %s --directory '%s' --hosts %s,%s --good-host %s "
@@ -166,9 +167,9 @@ static int begin(struct adopt *a, struct args *g, const char *host, struct vt_fa
 /* 0: adopted, or the plan is printed. */
 static int adopt(struct adopt *a, struct args *g, const char *host, struct vt_fail *fail)
 {
-	char file[CD_PATH_MAX + VT_UNIT_NAME_MAX];
+	char file[DIR_PATH_MAX + VT_UNIT_NAME_MAX];
 	snprintf(file, sizeof file, "%s/%s.conf", a->job.unit_dir, g->unit);
-	int lock = g->dry_run ? -1 : cc_lock(&a->job, fail);
+	int lock = g->dry_run ? -1 : create_lock(&a->job, fail);
 	if (lock < 0 && !g->dry_run)
 		return lock;
 	int rc = ad_vm_open(&a->vm, URI, g->domain, fail);
@@ -196,7 +197,7 @@ static int run_adopt(const struct vt_command *cmd, int argc, char **argv)
 	int c = read_args(cmd, argc, argv, &g);
 	if (c != VT_OPTION_END)
 		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	g.domain = ctl_one_argument(cmd, argc, argv, 0);
+	g.domain = command_one_argument(cmd, argc, argv, 0);
 	if (!g.domain)
 		return EX_BAD_USAGE;
 	if (!g.unit)
@@ -212,7 +213,7 @@ static int run_adopt(const struct vt_command *cmd, int argc, char **argv)
 	struct adopt *a = calloc(1, sizeof *a);
 	if (!a)
 		return vt_command_error(cmd, EX_FAILED, "out of memory");
-	a->job = (struct cc_job){.unit_dir = g.unit_dir, .good = true, .adopting = true};
+	a->job = (struct create_job){.unit_dir = g.unit_dir, .good = true, .adopting = true};
 	uname(&names);
 	umask(0022);
 	int rc = adopt(a, &g, g.host ? g.host : names.nodename, &fail);

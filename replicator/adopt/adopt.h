@@ -18,7 +18,7 @@
 
 #include <libvirt/libvirt.h>
 
-#include "ctl/create.h"
+#include "unit/create.h"
 
 #define AD_FILES_MAX 4096 /* of one VM; more: it is no directory of one VM */
 
@@ -90,12 +90,12 @@ char *ad_xml_rewrite(const char *xml, const struct ad_sources *paths, char (*to)
 /* ---- the steps ---- */
 
 struct adopt {
-	struct cc_job job;
+	struct create_job job;
 	struct ad_vm vm;
 	struct ad_files files;
 	char *xml;     /* the new definition */
 	char *changes; /* in it, and what is left behind, as lines for people */
-	char scratch[CD_PATH_MAX], list[CD_PATH_MAX]; /* in the store */
+	char scratch[DIR_PATH_MAX], list[DIR_PATH_MAX]; /* in the store */
 	bool immutable;
 };
 

@@ -2,7 +2,7 @@
 /* vmtwin-adopt: the commands of vmtwin that need libvirt, which would make all the others
  * slower. */
 #include "adopt/adopt.h"
-#include "ctl/cmd.h"
+#include "unit/command.h"
 
 static const struct vt_command *const commands[] = {&adopt_command, &release_command};
 

@@ -50,8 +50,8 @@ const struct ad_file *ad_files_find(const struct ad_files *all, const char *from
 /* Complete or not at all, durable, for root alone. */
 static int write_file(const char *path, const char *text, struct vt_fail *fail)
 {
-	char parent[CD_PATH_MAX];
-	cd_parent(parent, path);
+	char parent[DIR_PATH_MAX];
+	dir_parent(parent, path);
 	int dir = open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	int rc =
 	    dir < 0 ? -errno : vt_replace_file(dir, strrchr(path, '/') + 1, text, strlen(text));
@@ -60,9 +60,9 @@ static int write_file(const char *path, const char *text, struct vt_fail *fail)
 	return rc < 0 ? vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc)) : 0;
 }
 
-static int below(char out[CD_PATH_MAX], const char *dir, const struct ad_file *f)
+static int below(char out[DIR_PATH_MAX], const char *dir, const struct ad_file *f)
 {
-	return cd_join(out, dir, f->to);
+	return dir_join(out, dir, f->to);
 }
 
 /* ---- 1: the files ---------------------------------------------------------------------------- */
@@ -93,14 +93,14 @@ static int copy(const struct ad_file *f, const char *to, struct vt_fail *fail)
 
 static int put(const struct adopt *a, const struct ad_file *f, struct vt_fail *fail)
 {
-	char to[CD_PATH_MAX];
+	char to[DIR_PATH_MAX];
 	int rc = below(to, a->scratch, f);
 	if (rc == 0 && f->copy)
 		return copy(f, to, fail);
 	if (rc == 0 && f->directory) {
-		rc = cd_make(to, 0700);
+		rc = dir_make(to, 0700);
 		if (rc == 0)
-			rc = cd_copy_owner(to, f->from);
+			rc = dir_copy_owner(to, f->from);
 	} else if (rc == 0 && link(f->from, to) < 0) {
 		rc = -errno;
 	}
@@ -110,18 +110,18 @@ static int put(const struct adopt *a, const struct ad_file *f, struct vt_fail *f
 
 static int drop_scratch(const struct adopt *a, struct vt_fail *fail)
 {
-	return cd_kind(a->scratch) == CD_ABSENT ? 0 : cd_remove_tree(a->scratch, fail);
+	return dir_kind(a->scratch) == DIR_ABSENT ? 0 : dir_remove_tree(a->scratch, fail);
 }
 
 static int put_together(const struct adopt *a, struct vt_fail *fail)
 {
-	char xml[CD_PATH_MAX + sizeof a->job.conf.domain + 8];
+	char xml[DIR_PATH_MAX + sizeof a->job.conf.domain + 8];
 	int rc = drop_scratch(a, fail);
 	if (rc < 0)
 		return rc;
-	rc = cd_make(a->scratch, 0711);
-	if (rc == 0 && cd_kind(a->job.conf.directory) != CD_ABSENT)
-		rc = cd_copy_owner(a->scratch, a->job.conf.directory);
+	rc = dir_make(a->scratch, 0711);
+	if (rc == 0 && dir_kind(a->job.conf.directory) != DIR_ABSENT)
+		rc = dir_copy_owner(a->scratch, a->job.conf.directory);
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot make %s: %s", a->scratch, strerror(-rc));
 	for (unsigned i = 0; i < a->files.count && rc == 0; i++)
@@ -210,7 +210,7 @@ static bool same_file(const char *a, const char *b)
 /* What is in the unit is there under its old name too: only then it is deleted. */
 static int check_originals(const struct adopt *a, struct vt_fail *fail)
 {
-	char in_unit[CD_PATH_MAX];
+	char in_unit[DIR_PATH_MAX];
 	for (unsigned i = 0; i < a->files.count; i++) {
 		const struct ad_file *f = &a->files.file[i];
 		bool there = below(in_unit, a->job.data, f) == 0 &&
@@ -230,12 +230,12 @@ static int check_originals(const struct adopt *a, struct vt_fail *fail)
 /* Steps 3, 2, 1. 0, or what could not be taken back. */
 static int take_back(struct adopt *a, struct vt_fail *fail)
 {
-	int rc = cd_kind(a->job.data) == CD_ABSENT ? 0 : check_originals(a, fail);
+	int rc = dir_kind(a->job.data) == DIR_ABSENT ? 0 : check_originals(a, fail);
 	if (rc == 0 && a->vm.autostart && ad_vm_autostart(&a->vm, true, fail) < 0)
 		rc = fail->code;
-	if (rc == 0 && cd_kind(a->job.data) != CD_ABSENT) {
+	if (rc == 0 && dir_kind(a->job.data) != DIR_ABSENT) {
 		rc = drop_scratch(a, fail);
-		if (rc == 0 && (rc = cd_move(a->job.data, a->scratch, false)) < 0)
+		if (rc == 0 && (rc = dir_move(a->job.data, a->scratch, false)) < 0)
 			vt_fail(fail, rc, "cannot rename %s: %s", a->job.data, strerror(-rc));
 	}
 	if (rc == 0)
@@ -243,7 +243,7 @@ static int take_back(struct adopt *a, struct vt_fail *fail)
 	if (rc < 0)
 		return rc;
 	unlink(a->list);
-	cc_take_back(&a->job);
+	create_take_back(&a->job);
 	return 0;
 }
 
@@ -273,7 +273,7 @@ static int find_unused(const struct adopt *a, const char *xml, struct vm_saved *
 static int save_definition(struct adopt *a, struct vt_fail *fail)
 {
 	struct vm_saved saved = {.unused_count = 0};
-	char path[CD_PATH_MAX + sizeof a->job.conf.domain + 8];
+	char path[DIR_PATH_MAX + sizeof a->job.conf.domain + 8];
 	char *xml = virDomainGetXMLDesc(a->vm.dom, VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE);
 	snprintf(path, sizeof path, "%s/%s.xml", a->job.data, a->job.conf.domain);
 	vm_saved_host(saved.host);
@@ -290,7 +290,7 @@ static int save_definition(struct adopt *a, struct vt_fail *fail)
 
 static int remove_old_names(const struct adopt *a, struct vt_fail *fail)
 {
-	char in_unit[CD_PATH_MAX];
+	char in_unit[DIR_PATH_MAX];
 	for (unsigned i = a->files.count; i-- > 0;) {
 		const struct ad_file *f = &a->files.file[i];
 		int rc = 0;
@@ -309,9 +309,9 @@ static int remove_old_names(const struct adopt *a, struct vt_fail *fail)
 /* The VM is off, and libvirt's state of its emulated TPM is the newest. It stays there as well. */
 static int take_tpm(const struct adopt *a, struct vt_fail *fail)
 {
-	char uuid[VIR_UUID_STRING_BUFLEN] = "", place[VT_PATH_MAX], to[CD_PATH_MAX];
+	char uuid[VIR_UUID_STRING_BUFLEN] = "", place[VT_PATH_MAX], to[DIR_PATH_MAX];
 	if (virDomainGetUUIDString(a->vm.dom, uuid) < 0 || vt_tpm_place(place, uuid) < 0 ||
-	    cd_join(to, a->job.data, VT_TPM_DIR) < 0)
+	    dir_join(to, a->job.data, VT_TPM_DIR) < 0)
 		return vt_fail(fail, -EIO, "libvirt does not return the VM's uuid");
 	int rc = vt_tpm_copy(place, to, VT_TPM_KEPT, fail);
 	return rc < 0 ? rc : 0;
@@ -326,7 +326,7 @@ static int finish(struct adopt *a, struct vt_fail *fail)
 	if (rc == 0)
 		rc = take_tpm(a, fail);
 	if (rc == 0)
-		rc = cc_make_directory(&a->job, &a->immutable, fail);
+		rc = create_make_directory(&a->job, &a->immutable, fail);
 	if (rc == 0 && unlink(a->list) < 0)
 		rc = vt_fail(fail, -errno, "cannot remove %s: %s", a->list, strerror(errno));
 	size_t n = strlen(fail->text);
@@ -334,7 +334,7 @@ static int finish(struct adopt *a, struct vt_fail *fail)
 		snprintf(fail->text + n, sizeof fail->text - n,
 			 "; the VM is adopted already: correct this, and run the same command "
 			 "again to finish");
-	return rc < 0 ? rc : cd_sync(a->job.conf.store);
+	return rc < 0 ? rc : dir_flush(a->job.conf.store);
 }
 
 /* ---- all ------------------------------------------------------------------------------------- */
@@ -342,26 +342,26 @@ static int finish(struct adopt *a, struct vt_fail *fail)
 /* Whoever started the VM, or opened a file, since the check. */
 static int check_unused(struct adopt *a, struct vt_fail *fail)
 {
-	struct ct_tree tree = {0};
+	struct tree tree = {0};
 	int rc = ad_vm_is_off(&a->vm, fail);
 	if (rc == 0)
-		rc = ct_read_linked(&tree, a->job.data, fail);
+		rc = tree_scan_linked(&tree, a->job.data, fail);
 	if (rc == 0)
-		rc = ct_in_use(&tree, a->job.conf.directory, fail);
-	ct_free(&tree);
+		rc = tree_in_use(&tree, a->job.conf.directory, fail);
+	tree_free(&tree);
 	return rc;
 }
 
 static int prepare(struct adopt *a, struct vt_fail *fail)
 {
-	int rc = cc_make_store(&a->job, fail);
+	int rc = create_make_store(&a->job, fail);
 	if (rc == 0)
 		rc = put_together(a, fail);
 	if (rc == 0)
 		rc = write_list(a, fail);
 	if (rc == 0)
-		rc = cc_make_meta(&a->job, fail);
-	if (rc == 0 && (rc = cd_move(a->scratch, a->job.data, false)) < 0)
+		rc = create_make_meta(&a->job, fail);
+	if (rc == 0 && (rc = dir_move(a->scratch, a->job.data, false)) < 0)
 		vt_fail(fail, rc, "cannot rename %s to %s: %s", a->scratch, a->job.data,
 			strerror(-rc));
 	if (rc == 0)
@@ -371,7 +371,7 @@ static int prepare(struct adopt *a, struct vt_fail *fail)
 
 int ad_make(struct adopt *a, struct vt_fail *fail)
 {
-	char file[CD_PATH_MAX + VT_UNIT_NAME_MAX];
+	char file[DIR_PATH_MAX + VT_UNIT_NAME_MAX];
 	struct vt_fail why = {0};
 	int rc = prepare(a, fail);
 	if (rc == 0)
@@ -381,7 +381,7 @@ int ad_make(struct adopt *a, struct vt_fail *fail)
 		if (rc == 0)
 			return finish(a, fail);
 		snprintf(file, sizeof file, "%s/%s.conf", a->job.unit_dir, a->job.conf.name);
-		if (unlink(file) < 0 || cd_sync(a->job.unit_dir) < 0)
+		if (unlink(file) < 0 || dir_flush(a->job.unit_dir) < 0)
 			return rc;
 	}
 	int back = take_back(a, &why);
@@ -398,7 +398,7 @@ int ad_make(struct adopt *a, struct vt_fail *fail)
  * be older by now. */
 static int check_copies(const struct adopt *a, struct vt_fail *fail)
 {
-	char in_unit[CD_PATH_MAX];
+	char in_unit[DIR_PATH_MAX];
 	struct stat old, copied;
 	for (unsigned i = 0; i < a->files.count; i++) {
 		const struct ad_file *f = &a->files.file[i];
@@ -419,8 +419,8 @@ static int check_copies(const struct adopt *a, struct vt_fail *fail)
 
 int ad_recover(struct adopt *a, struct vt_fail *fail)
 {
-	char file[CD_PATH_MAX + VT_UNIT_NAME_MAX],
-	    xml_path[CD_PATH_MAX + sizeof a->job.conf.domain + 8];
+	char file[DIR_PATH_MAX + VT_UNIT_NAME_MAX],
+	    xml_path[DIR_PATH_MAX + sizeof a->job.conf.domain + 8];
 	struct vm_saved saved = {.intact = false};
 	snprintf(file, sizeof file, "%s/%s.conf", a->job.unit_dir, a->job.conf.name);
 	bool adopted = access(file, F_OK) == 0;

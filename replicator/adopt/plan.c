@@ -45,11 +45,11 @@ static int first_image(const struct adopt *a, char out[VT_PATH_MAX], struct vt_f
 int ad_plan_directory(const struct adopt *a, const char *given, const char *unit,
 		      char out[VT_PATH_MAX], struct vt_fail *fail)
 {
-	char image[VT_PATH_MAX], parent[CD_PATH_MAX];
+	char image[VT_PATH_MAX], parent[DIR_PATH_MAX];
 	int rc = first_image(a, image, fail);
 	if (rc < 0)
 		return rc;
-	cd_parent(parent, image);
+	dir_parent(parent, image);
 	const char *last = strrchr(parent, '/') + 1;
 	bool own = strcmp(last, unit) == 0 || strcmp(last, virDomainGetName(a->vm.dom)) == 0;
 	size_t n = given ? strlen(given) : 0;
@@ -66,11 +66,11 @@ int ad_plan_directory(const struct adopt *a, const char *given, const char *unit
 int ad_plan_paths(struct adopt *a)
 {
 	const char *store = a->job.conf.store;
-	cd_parent(a->job.parent, a->job.conf.directory);
-	cd_parent(a->job.base, store);
-	return cd_join(a->job.meta, store, "meta") | cd_join(a->job.meta_new, store, "meta.new") |
-	       cd_join(a->job.data, store, "data") | cd_join(a->scratch, store, "adopting.data") |
-	       cd_join(a->list, store, "adopting");
+	dir_parent(a->job.parent, a->job.conf.directory);
+	dir_parent(a->job.base, store);
+	return dir_join(a->job.meta, store, "meta") | dir_join(a->job.meta_new, store, "meta.new") |
+	       dir_join(a->job.data, store, "data") | dir_join(a->scratch, store, "adopting.data") |
+	       dir_join(a->list, store, "adopting");
 }
 
 /* ---- what moves ------------------------------------------------------------------------------ */
@@ -95,12 +95,12 @@ static int add(struct planner *p, const char *from, const char *to)
  * along. */
 static bool is_taken(const struct planner *p, const char *to)
 {
-	char path[CD_PATH_MAX];
+	char path[DIR_PATH_MAX];
 	struct stat st;
 	for (unsigned i = 0; i < p->a->files.count; i++)
 		if (strcmp(p->a->files.file[i].to, to) == 0)
 			return true;
-	return cd_join(path, p->a->job.conf.directory, to) == 0 && lstat(path, &st) == 0;
+	return dir_join(path, p->a->job.conf.directory, to) == 0 && lstat(path, &st) == 0;
 }
 
 /* Adds the first number that makes the name a new one, if it needs one. */
@@ -144,9 +144,9 @@ static int add_directory(struct planner *p)
 {
 	char *const roots[] = {p->a->job.conf.directory, NULL};
 	int rc = 0;
-	if (p->a->job.directory_kind != CD_FILLED)
+	if (p->a->job.directory_kind != DIR_FILLED)
 		return 0;
-	rc = ct_read(&p->a->job.tree, roots[0], p->fail);
+	rc = tree_scan(&p->a->job.tree, roots[0], p->fail);
 	if (rc < 0)
 		return rc;
 	FTS *fts = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
@@ -197,7 +197,7 @@ static int add_outside(struct planner *p, const struct ad_source *s, const char 
 		       const struct stat *st, char to[VT_PATH_MAX])
 {
 	char name[VT_PATH_MAX];
-	struct cd_place here, there;
+	struct dir_place here, there;
 	const char *base = strrchr(real, '/') + 1;
 	if (st->st_nlink > 1)
 		return vt_fail(p->fail, -EMLINK,
@@ -209,9 +209,9 @@ static int add_outside(struct planner *p, const struct ad_source *s, const char 
 		snprintf(name, sizeof name, "%s-%.*s", s->what, VT_PATH_MAX - 80, base);
 		make_free(p, name);
 	}
-	int rc = cd_place(real, &there);
+	int rc = dir_place(real, &there);
 	if (rc == 0)
-		rc = cd_place(p->a->job.parent, &here);
+		rc = dir_place(p->a->job.parent, &here);
 	if (rc == 0)
 		rc = add(p, real, name);
 	if (rc < 0)
@@ -220,7 +220,7 @@ static int add_outside(struct planner *p, const struct ad_source *s, const char 
 			   : vt_fail(p->fail, rc, "cannot look at %s: %s", real, strerror(-rc));
 	struct ad_file *f = &p->a->files.file[p->a->files.count - 1];
 	f->firmware = strcmp(s->what, AD_LOADER) == 0;
-	f->copy = f->firmware || !cd_same_place(&here, &there);
+	f->copy = f->firmware || !dir_same_place(&here, &there);
 	return snprintf(to, VT_PATH_MAX, "%s/%s", p->a->job.conf.directory, name) < VT_PATH_MAX
 		   ? 0
 		   : vt_fail(p->fail, -ENAMETOOLONG, "the new path of %s is too long", real);
@@ -319,16 +319,16 @@ static int check_in_use(const struct planner *p)
 		if (all->file[i].directory || vt_path_inside(path, p->a->job.conf.directory))
 			continue;
 		uint64_t inode = lstat(path, &st) == 0 ? st.st_ino : 0;
-		const struct ct_tree one = {.inode = &inode,
-					    .count = 1,
-					    .dev_major = major(st.st_dev),
-					    .dev_minor = minor(st.st_dev)};
-		rc = inode ? ct_in_use(&one, path, p->fail)
+		const struct tree one = {.inode = &inode,
+					 .count = 1,
+					 .dev_major = major(st.st_dev),
+					 .dev_minor = minor(st.st_dev)};
+		rc = inode ? tree_in_use(&one, path, p->fail)
 			   : vt_fail(p->fail, -errno, "%s: %s", path, strerror(errno));
 	}
-	return rc < 0 || p->a->job.directory_kind != CD_FILLED
+	return rc < 0 || p->a->job.directory_kind != DIR_FILLED
 		   ? rc
-		   : ct_in_use(&p->a->job.tree, p->a->job.conf.directory, p->fail);
+		   : tree_in_use(&p->a->job.tree, p->a->job.conf.directory, p->fail);
 }
 
 static int plan_files(struct planner *p)
@@ -349,7 +349,7 @@ static int make_plan(struct planner *p)
 {
 	size_t len = 0;
 	struct adopt *a = p->a;
-	int rc = cc_check(&a->job, p->fail);
+	int rc = create_check(&a->job, p->fail);
 	a->files.count = 0;
 	if (rc == 0)
 		rc = ad_xml_sources(a->vm.xml, a->job.conf.domain, &p->sources, p->fail);
@@ -425,7 +425,7 @@ void ad_plan_print(const struct adopt *a)
 void ad_plan_free(struct adopt *a)
 {
 	ad_vm_close(&a->vm);
-	ct_free(&a->job.tree);
+	tree_free(&a->job.tree);
 	free(a->files.file);
 	free(a->xml);
 	free(a->changes);

@@ -8,10 +8,10 @@
 
 #include "base/paths.h"
 #include "adopt/adopt.h"
-#include "ctl/apparmor.h"
-#include "ctl/cmd.h"
-#include "ctl/destroy.h"
-#include "ctl/vm_ask.h"
+#include "unit/apparmor.h"
+#include "unit/command.h"
+#include "unit/destroy.h"
+#include "pacemaker/ask.h"
 #include "domain/disks.h"
 #include "domain/file.h"
 
@@ -24,7 +24,8 @@ struct release {
 };
 
 /* Without the cluster's word the VM may run on the other host, with newer data. */
-static int check_answer(const struct cx_job *j, const struct pm_view *view, struct vt_fail *fail)
+static int check_answer(const struct destroy_job *j, const struct pacemaker_view *view,
+			struct vt_fail *fail)
 {
 	if (j->force || (view && view->coordinator && view->quorate))
 		return 0;
@@ -40,11 +41,11 @@ static int check_answer(const struct cx_job *j, const struct pm_view *view, stru
 }
 
 /* As long as the cluster has its resources, it would start the VM without its files. */
-static int check_cluster(const struct cx_job *j, struct vt_fail *fail)
+static int check_cluster(const struct destroy_job *j, struct vt_fail *fail)
 {
 	const char *unit = j->conf.name;
 	char mirror[VT_UNIT_NAME_MAX + 16];
-	struct pm_view *view = vm_ask_pacemaker();
+	struct pacemaker_view *view = pacemaker_ask();
 	int rc = check_answer(j, view, fail);
 	snprintf(mirror, sizeof mirror, "%s-mirror", unit);
 	for (unsigned i = 0; view && i < view->resources && rc == 0; i++) {
@@ -62,7 +63,7 @@ static int check_cluster(const struct cx_job *j, struct vt_fail *fail)
 
 /* Changed here by virsh edit, say, since the unit's was saved: the rule by which the cluster would
  * start the VM too (ra/vm/definition.c). */
-static bool is_changed(const struct cx_job *j, const char *files, const char *known,
+static bool is_changed(const struct destroy_job *j, const char *files, const char *known,
 		       const char *text)
 {
 	char host[VT_HOST_NAME_MAX + 1];
@@ -76,8 +77,8 @@ static bool is_changed(const struct cx_job *j, const char *files, const char *kn
 
 /* libvirt learns the VM as the unit has it; one without a saved definition, or with an older one,
  * stays as libvirt knows it. */
-static int define(const struct cx_job *j, const char *files, const char *xml, struct release *r,
-		  struct vt_fail *fail)
+static int define(const struct destroy_job *j, const char *files, const char *xml,
+		  struct release *r, struct vt_fail *fail)
 {
 	struct ad_vm vm = {.conn = NULL};
 	int rc = ad_vm_open(&vm, URI, j->conf.domain, fail);
@@ -90,10 +91,10 @@ static int define(const struct cx_job *j, const char *files, const char *xml, st
 	return rc;
 }
 
-static int before(struct cx_job *j, struct vt_fail *fail)
+static int before(struct destroy_job *j, struct vt_fail *fail)
 {
 	struct release *r = j->ctx;
-	char path[CD_PATH_MAX + sizeof j->conf.domain + 8], *xml = calloc(1, VM_FILE_MAX);
+	char path[DIR_PATH_MAX + sizeof j->conf.domain + 8], *xml = calloc(1, VM_FILE_MAX);
 	if (!xml)
 		return vt_fail(fail, -ENOMEM, "out of memory");
 	int rc = check_cluster(j, fail);
@@ -108,7 +109,7 @@ static int before(struct cx_job *j, struct vt_fail *fail)
 	return rc == 0 && r->dry_run ? DRY_RUN : rc;
 }
 
-static void print_done(const struct cx_job *j, const struct release *r)
+static void print_done(const struct destroy_job *j, const struct release *r)
 {
 	const struct vt_unitconf *c = &j->conf;
 	struct vt_fail why = {0};
@@ -126,8 +127,8 @@ static void print_done(const struct cx_job *j, const struct release *r)
 	printf("%s is released: its files are in %s, and on this host only libvirt manages it "
 	       "now\n",
 	       c->domain, c->directory);
-	cx_print_copies(j);
-	if (strcmp(j->unit_dir, VT_UNIT_DIR) == 0 && ca_allow(c->name, NULL, &why) < 0)
+	destroy_print_copies(j);
+	if (strcmp(j->unit_dir, VT_UNIT_DIR) == 0 && apparmor_allow(c->name, NULL, &why) < 0)
 		printf("  note: %s\n", why.text);
 	if (r->changed)
 		printf("  libvirt keeps its definition, which was changed since %s/%s.xml was "
@@ -143,7 +144,7 @@ static void print_done(const struct cx_job *j, const struct release *r)
 static int run_release(const struct vt_command *cmd, int argc, char **argv)
 {
 	struct release r = {.dry_run = false};
-	struct cx_job j = {.unit_dir = VT_UNIT_DIR, .before = before, .ctx = &r};
+	struct destroy_job j = {.unit_dir = VT_UNIT_DIR, .before = before, .ctx = &r};
 	struct vt_fail fail = {0};
 	const struct vt_option_into options[] = {{"dry-run", NULL, &r.dry_run},
 						 {"force", NULL, &j.force},
@@ -153,13 +154,13 @@ static int run_release(const struct vt_command *cmd, int argc, char **argv)
 	int c = vt_options(cmd, argc, argv, options);
 	if (c != VT_OPTION_END)
 		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	const char *unit = ctl_unit_argument(cmd, argc, argv, 0);
+	const char *unit = command_unit_argument(cmd, argc, argv, 0);
 	if (!unit)
 		return EX_BAD_USAGE;
 	if (geteuid() != 0)
 		return vt_command_error(cmd, EX_FAILED, "%s: run this as root; nothing was changed",
 					unit);
-	if (cx_destroy(&j, unit, &fail) < 0)
+	if (destroy_unit(&j, unit, &fail) < 0)
 		return vt_command_error(cmd, EX_FAILED, "%s: %s", unit, fail.text);
 	print_done(&j, &r);
 	return EX_DONE;

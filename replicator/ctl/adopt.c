@@ -8,14 +8,14 @@
 
 #include "base/paths.h"
 #include "ctl/cmd.h"
-#include "ctl/dirs.h"
+#include "unit/dirs.h"
 
 #define PROGRAM "vmtwin-adopt"
 
 /* It lies beside this program where that is not installed. */
 static int run_program(const struct vt_command *cmd, int argc, char **argv)
 {
-	char self[CD_PATH_MAX], path[CD_PATH_MAX + sizeof PROGRAM + 1];
+	char self[DIR_PATH_MAX], path[DIR_PATH_MAX + sizeof PROGRAM + 1];
 	char **args = calloc((size_t)argc + 2, sizeof *args);
 	ssize_t n = readlink("/proc/self/exe", self, sizeof self - 1);
 	self[n > 0 ? n : 0] = '\0';

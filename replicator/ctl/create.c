@@ -14,22 +14,23 @@
 #include "base/secret.h"
 #include "base/text.h"
 #include "base/trust.h"
-#include "ctl/apparmor.h"
+#include "unit/apparmor.h"
 #include "ctl/cmd.h"
-#include "ctl/create.h"
+#include "ctl/create_define.h"
+#include "unit/create.h"
 
 struct args {
-	char directory[CD_PATH_MAX], hosts[2 * VT_HOST_NAME_MAX + 8], store[CD_PATH_MAX];
+	char directory[DIR_PATH_MAX], hosts[2 * VT_HOST_NAME_MAX + 8], store[DIR_PATH_MAX];
 	const char *good_host, *domain, *port, *host, *unit_dir, *from;
 };
 
 /* Without slashes at the end, as the shell's completion leaves them. Cut: too long for a path. */
 static void take_path(char *out, const char *value)
 {
-	size_t n = strnlen(value, CD_PATH_MAX - 1);
+	size_t n = strnlen(value, DIR_PATH_MAX - 1);
 	while (n > 1 && value[n - 1] == '/')
 		n--;
-	snprintf(out, CD_PATH_MAX, "%.*s", (int)n, value);
+	snprintf(out, DIR_PATH_MAX, "%.*s", (int)n, value);
 }
 
 static void take_hosts(struct args *a, const char *value)
@@ -89,10 +90,10 @@ static int look_at_pair(void *ctx, unsigned line, const char *key, const char *v
 
 /* The file is the same on both hosts, so are the options otherwise. text (VT_CONF_FILE_MAX bytes)
  * becomes the unit's file. */
-static int read_file(struct cc_job *job, const struct args *a, const char *unit, char *text,
+static int read_file(struct create_job *job, const struct args *a, const char *unit, char *text,
 		     struct vt_fail *fail)
 {
-	char usual[CD_PATH_MAX], parent[CD_PATH_MAX];
+	char usual[DIR_PATH_MAX], parent[DIR_PATH_MAX];
 	if (a->directory[0] || a->hosts[0] || a->store[0] || a->domain || a->port)
 		return vt_fail(fail, -EINVAL,
 			       "--from FILE replaces the options --directory, --hosts, --store, "
@@ -110,7 +111,7 @@ static int read_file(struct cc_job *job, const struct args *a, const char *unit,
 				       fail);
 	if (rc < 0)
 		return rc;
-	cd_parent(parent, job->conf.directory);
+	dir_parent(parent, job->conf.directory);
 	job->own_store =
 	    snprintf(usual, sizeof usual, "%s/.vmtwin/%s", parent, unit) >= (int)sizeof usual ||
 	    strcmp(job->conf.store, usual) != 0;
@@ -119,7 +120,7 @@ static int read_file(struct cc_job *job, const struct args *a, const char *unit,
 	return 0;
 }
 
-static int fill_conf(struct cc_job *job, const struct args *a, const char *unit,
+static int fill_conf(struct create_job *job, const struct args *a, const char *unit,
 		     struct vt_fail *fail)
 {
 	struct vt_unitconf_value values[5];
@@ -141,7 +142,7 @@ static int fill_conf(struct cc_job *job, const struct args *a, const char *unit,
 	return vt_unitconf_build(&job->conf, unit, values, n, "options", fail);
 }
 
-static int fill_hosts(struct cc_job *job, const struct args *a, const char *nodename,
+static int fill_hosts(struct create_job *job, const struct args *a, const char *nodename,
 		      struct vt_fail *fail)
 {
 	const struct vt_unitconf *c = &job->conf;
@@ -162,11 +163,11 @@ static int fill_hosts(struct cc_job *job, const struct args *a, const char *node
 
 /* Where Pacemaker's agent finds the definition, unless told otherwise. doubt: why it would not
  * start the VM from it. */
-static bool has_definition(const struct cc_job *job, struct vt_fail *doubt)
+static bool has_definition(const struct create_job *job, struct vt_fail *doubt)
 {
-	char path[CD_PATH_MAX + sizeof job->conf.domain + 8];
+	char path[DIR_PATH_MAX + sizeof job->conf.domain + 8];
 	snprintf(path, sizeof path, "%s/%s.xml", job->data, job->conf.domain);
-	if (access(path, F_OK) != 0 && !cc_offer_definition(job, path))
+	if (access(path, F_OK) != 0 && !create_offer_definition(job, path))
 		return false;
 	int fd = vt_trust_open(path, doubt, NULL);
 	if (fd >= 0)
@@ -186,15 +187,15 @@ static bool lets_some_in(const char *path, const struct stat *st)
  * them. */
 static void tell_closed(const char *directory)
 {
-	char path[CD_PATH_MAX], next[CD_PATH_MAX];
+	char path[DIR_PATH_MAX], next[DIR_PATH_MAX];
 	struct stat st;
-	for (cd_parent(path, directory); strcmp(path, "/") != 0;
+	for (dir_parent(path, directory); strcmp(path, "/") != 0;
 	     snprintf(path, sizeof path, "%s", next)) {
 		if (stat(path, &st) == 0 && !lets_some_in(path, &st))
 			printf("  note: only root can enter %s, so QEMU cannot open the VM's disks "
 			       "and the VM cannot start; run `chmod o+x '%s'`\n",
 			       path, path);
-		cd_parent(next, path);
+		dir_parent(next, path);
 	}
 }
 
@@ -210,7 +211,7 @@ static void tell_odd_blanks(const struct vt_unitconf *c)
 			       name[i], c->name);
 }
 
-static void print_done(const struct cc_job *job, bool immutable)
+static void print_done(const struct create_job *job, bool immutable)
 {
 	const struct vt_unitconf *c = &job->conf;
 	const char *other = c->hosts[strcmp(c->hosts[0], job->host) == 0 ? 1 : 0];
@@ -254,25 +255,25 @@ static void print_done(const struct cc_job *job, bool immutable)
 }
 
 /* The unit is made in any case. */
-static void allow_libvirt(const struct cc_job *job)
+static void allow_libvirt(const struct create_job *job)
 {
 	struct vt_fail why = {0};
 	if (strcmp(job->unit_dir, VT_UNIT_DIR) == 0 &&
-	    ca_allow(job->conf.name, job->conf.directory, &why) < 0)
+	    apparmor_allow(job->conf.name, job->conf.directory, &why) < 0)
 		printf("  note: AppArmor may deny libvirt access to this VM's snapshots: %s\n",
 		       why.text);
 }
 
-static int create(struct cc_job *job, struct vt_fail *fail)
+static int create(struct create_job *job, struct vt_fail *fail)
 {
 	bool immutable;
-	int rc = cc_check(job, fail);
-	int lock = rc < 0 ? -1 : cc_lock(job, fail);
+	int rc = create_check(job, fail);
+	int lock = rc < 0 ? -1 : create_lock(job, fail);
 	if (lock < 0)
 		return rc < 0 ? rc : lock;
-	rc = cc_check(job, fail); /* again, now that nobody else changes units */
+	rc = create_check(job, fail); /* again, now that nobody else changes units */
 	if (rc == 0)
-		rc = cc_make(job, &immutable, fail);
+		rc = create_make(job, &immutable, fail);
 	if (rc == 0) {
 		print_done(job, immutable);
 		allow_libvirt(job);
@@ -284,14 +285,14 @@ static int create(struct cc_job *job, struct vt_fail *fail)
 static int run_create(const struct vt_command *cmd, int argc, char **argv)
 {
 	struct args a = {.unit_dir = VT_UNIT_DIR};
-	struct cc_job job = {0};
+	struct create_job job = {0};
 	struct vt_fail fail = {0};
 	static char text[VT_CONF_FILE_MAX];
 	struct utsname names;
 	int c = read_args(cmd, argc, argv, &a);
 	if (c != VT_OPTION_END)
 		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	const char *unit = ctl_one_argument(cmd, argc, argv, 0);
+	const char *unit = command_one_argument(cmd, argc, argv, 0);
 	if (!unit)
 		return EX_BAD_USAGE;
 	uname(&names);
@@ -304,7 +305,7 @@ static int run_create(const struct vt_command *cmd, int argc, char **argv)
 					unit);
 	umask(0022);
 	int rc = create(&job, &fail);
-	ct_free(&job.tree);
+	tree_free(&job.tree);
 	return rc < 0 ? vt_command_error(cmd, EX_FAILED, "%s: %s", unit, fail.text) : EX_DONE;
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Offers to save libvirt's definition of the VM among its files: the cluster starts it from there.
- */
+#include "ctl/create_define.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -9,7 +9,6 @@
 #include <unistd.h>
 
 #include "base/spawn.h"
-#include "ctl/create.h"
 
 #define VIRSH "/usr/bin/virsh"
 #define VIRSH_MS 20000
@@ -28,9 +27,9 @@ static bool agrees(const struct vt_unitconf *c)
 }
 
 /* Complete or not at all, for root alone: there may be passwords of consoles in it. */
-static int save(const struct cc_job *job, const char *path)
+static int save(const struct create_job *job, const char *path)
 {
-	char temp[CD_PATH_MAX + sizeof job->conf.domain + 16];
+	char temp[DIR_PATH_MAX + sizeof job->conf.domain + 16];
 	const char *argv[] =
 	    {VIRSH, "-q", "dumpxml", "--inactive", "--security-info", "--", job->conf.domain, NULL};
 	snprintf(temp, sizeof temp, "%s.new", path);
@@ -45,10 +44,10 @@ static int save(const struct cc_job *job, const char *path)
 		rc = -errno;
 	if (rc != 0)
 		unlink(temp);
-	return rc == 0 ? cd_sync(job->data) : rc;
+	return rc == 0 ? dir_flush(job->data) : rc;
 }
 
-bool cc_offer_definition(const struct cc_job *job, const char *path)
+bool create_offer_definition(const struct create_job *job, const char *path)
 {
 	if (!isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO) || access(VIRSH, X_OK) != 0 ||
 	    !agrees(&job->conf))

@@ -19,7 +19,7 @@ struct side {
 };
 
 struct found {
-	cx_range_fn range;
+	differ_range_fn range;
 	void *ctx;
 	uint64_t offset, length; /* not reported yet: it may go on */
 };
@@ -59,8 +59,8 @@ static void report(struct found *f)
 
 static void compare_piece(struct found *f, const struct side side[2], uint64_t pos, size_t length)
 {
-	for (size_t at = 0; at < length; at += CX_GRAIN) {
-		size_t grain = length - at < CX_GRAIN ? length - at : CX_GRAIN;
+	for (size_t at = 0; at < length; at += DIFFER_GRAIN) {
+		size_t grain = length - at < DIFFER_GRAIN ? length - at : DIFFER_GRAIN;
 		if (memcmp(side[0].mem + at, side[1].mem + at, grain) == 0)
 			continue;
 		if (f->length > 0 && f->offset + f->length != pos + at)
@@ -83,7 +83,7 @@ static int compare(struct side side[2], struct cw_work *work, struct found *f, i
 		if (data >= size)
 			return 0;
 		if (data > pos)
-			pos = data & ~(uint64_t)(CX_GRAIN - 1);
+			pos = data & ~(uint64_t)(DIFFER_GRAIN - 1);
 		size_t length = size - pos < PIECE ? (size_t)(size - pos) : PIECE;
 		for (*at = 0; *at < 2; ++*at) {
 			/* whole blocks, as reading past the page cache needs them */
@@ -98,7 +98,7 @@ static int compare(struct side side[2], struct cw_work *work, struct found *f, i
 	return 0;
 }
 
-int cx_differ(const int fd[2], struct cw_work *work, cx_range_fn range, void *ctx, int *at)
+int differ_files(const int fd[2], struct cw_work *work, differ_range_fn range, void *ctx, int *at)
 {
 	struct side side[2] = {{.fd = fd[0]}, {.fd = fd[1]}};
 	struct found f = {.range = range, .ctx = ctx};

@@ -7,16 +7,17 @@
 
 #include "ctl/work.h"
 
-#define CX_GRAIN 65536u /* ranges begin and end at multiples of this, or at the end of the file */
+#define DIFFER_GRAIN \
+	65536u /* ranges begin and end at multiples of this, or at the end of the file */
 
 /* Called for each range, in order. */
-typedef void (*cx_range_fn)(void *ctx, uint64_t offset, uint64_t length);
+typedef void (*differ_range_fn)(void *ctx, uint64_t offset, uint64_t length);
 
 /*
  * Compares two descriptors of cb_open(). The shorter file counts as continued by zeroes. 0,
  * -ECANCELED if the work was stopped, or negative errno; *at is 0 or 1 for the file that could not
  * be read.
  */
-int cx_differ(const int fd[2], struct cw_work *work, cx_range_fn range, void *ctx, int *at);
+int differ_files(const int fd[2], struct cw_work *work, differ_range_fn range, void *ctx, int *at);
 
 #endif

@@ -16,8 +16,8 @@
 #include "ctl/outlook.h"
 #include "ctl/record.h"
 #include "ctl/status_view.h"
-#include "ctl/vm_ask.h"
-#include "ctl/vm_verdict.h"
+#include "pacemaker/ask.h"
+#include "pacemaker/verdict.h"
 #include "ipc/ask_worker.h"
 
 #define ANSWER_MS 5000
@@ -69,10 +69,10 @@ static void tell_cause(const char *what, const struct vm_cause *cause)
 /* What a wish to move it would meet. */
 static void tell_move(const char *unit)
 {
-	char mirror[VT_UNIT_NAME_MAX + 16], host[PM_NAME_MAX];
+	char mirror[VT_UNIT_NAME_MAX + 16], host[PACEMAKER_NAME_MAX];
 	snprintf(mirror, sizeof mirror, "%s-mirror-clone", unit);
 	for (const char *const *rsc = (const char *const[]){unit, mirror, NULL}; *rsc; rsc++) {
-		if (!vm_ask_tied(*rsc, host))
+		if (!pacemaker_ask_tied(*rsc, host))
 			continue;
 		printf("the VM: running; an earlier move ties it to %s, so that it goes back there "
 		       "whenever that host can have it; run `pcs resource clear %s`\n",
@@ -85,7 +85,7 @@ static void tell_move(const char *unit)
 }
 
 /* view NULL: Pacemaker does not answer. */
-static void tell_vm(const struct pm_view *view, const char *unit)
+static void tell_vm(const struct pacemaker_view *view, const char *unit)
 {
 	struct vt_unitconf conf;
 	struct vt_kv status;
@@ -95,8 +95,8 @@ static void tell_vm(const struct pm_view *view, const char *unit)
 	    vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) == 0 ? conf.domain : unit;
 	if (view)
 		vm_judge(view, unit, domain, &v);
-	else if (ca_call("status", unit, NULL, 0, ANSWER_MS, &status, NULL) != 0 ||
-		 !vm_judge_alone(ca_word(&status, "unit0.state"), domain, &v))
+	else if (daemon_ask("status", unit, NULL, 0, ANSWER_MS, &status, NULL) != 0 ||
+		 !vm_judge_alone(daemon_word(&status, "unit0.state"), domain, &v))
 		return;
 	snprintf(what, sizeof what, "the VM: %s",
 		 strcmp(v.word, "?") == 0 ? "state unknown" : v.word);
@@ -109,7 +109,7 @@ static void tell_vm(const struct pm_view *view, const char *unit)
 }
 
 /* The unit's mirror isn't started on this host: Pacemaker knows why. */
-static int tell_not_started(const struct vt_command *cmd, const struct pm_view *view,
+static int tell_not_started(const struct vt_command *cmd, const struct pacemaker_view *view,
 			    const char *unit, const char *text)
 {
 	char mirror[VT_UNIT_NAME_MAX + 16];
@@ -129,8 +129,8 @@ static int tell_not_started(const struct vt_command *cmd, const struct pm_view *
 					"cluster start`",
 					text ? text : unit);
 	snprintf(mirror, sizeof mirror, "%s-mirror", unit);
-	bool known = ca_call("status", unit, NULL, 0, ANSWER_MS, &status, NULL) == 0;
-	ch_find(unit, known ? ca_word(&status, "node") : "", &names);
+	bool known = daemon_ask("status", unit, NULL, 0, ANSWER_MS, &status, NULL) == 0;
+	ch_find(unit, known ? daemon_word(&status, "node") : "", &names);
 	vm_mirror_cause(view, mirror, names.own, &cause);
 	tell_vm(view, unit);
 	return vt_command_error(cmd, EX_NO_ANSWER, "%s: %s; run `%s`", text ? text : unit,
@@ -138,12 +138,12 @@ static int tell_not_started(const struct vt_command *cmd, const struct pm_view *
 }
 
 /* The question that matters most comes first. */
-static void tell_outlook(const struct pm_view *view, const char *unit)
+static void tell_outlook(const struct pacemaker_view *view, const char *unit)
 {
 	static struct sv_list list; /* large */
 	struct vt_kv status;
 	struct vm_verdict v;
-	if (ca_call("status", unit, NULL, 0, ANSWER_MS, &status, NULL) != 0 ||
+	if (daemon_ask("status", unit, NULL, 0, ANSWER_MS, &status, NULL) != 0 ||
 	    sv_add_page(&list, &status, 0, unit) == 0 || list.count == 0)
 		return;
 	struct sv_unit *u = list.unit;
@@ -151,7 +151,7 @@ static void tell_outlook(const struct pm_view *view, const char *unit)
 		vm_judge(view, unit, u->domain, &v);
 	if (view || vm_judge_alone(u->host[0].state, u->domain, &v))
 		u->vm.word = v.word;
-	int first = strcmp(ca_word(&status, "unit0.peer.role"), "primary") == 0;
+	int first = strcmp(daemon_word(&status, "unit0.peer.role"), "primary") == 0;
 	co_print(stdout, u, first);
 	co_print(stdout, u, !first);
 }
@@ -163,8 +163,8 @@ static int tell_answer(const struct vt_command *cmd, const char *unit, const str
 	long refused = vt_kv_long(reply, "rc", -EBADMSG);
 	if (refused != 0 && refused != -ENOENT)
 		return vt_command_error(cmd, EX_NO_ANSWER, "%s: %s", unit,
-					text ? text : CA_NO_REASON);
-	struct pm_view *view = vm_ask_pacemaker();
+					text ? text : DAEMON_NO_REASON);
+	struct pacemaker_view *view = pacemaker_ask();
 	int rc = EX_DONE;
 	if (refused == -ENOENT) {
 		rc = tell_not_started(cmd, view, unit, text);
@@ -185,7 +185,7 @@ static int run_explain(const struct vt_command *cmd, int argc, char **argv)
 	int c = vt_options(cmd, argc, argv, none);
 	if (c != VT_OPTION_END)
 		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	const char *unit = ctl_unit_argument(cmd, argc, argv, 0);
+	const char *unit = command_unit_argument(cmd, argc, argv, 0);
 	if (!unit)
 		return EX_BAD_USAGE;
 	vt_kv_init(&request);

@@ -29,14 +29,14 @@ static int not_started(const struct vt_command *cmd, const char *unit, const str
 static int refused(const struct vt_command *cmd, const char *unit, long rc, const char *why,
 		   const struct vt_kv *facts)
 {
-	bool primary = strcmp(ca_word(facts, "role"), "primary") == 0 &&
-		       strcmp(ca_word(facts, "usable"), "yes") == 0;
+	bool primary = strcmp(daemon_word(facts, "role"), "primary") == 0 &&
+		       strcmp(daemon_word(facts, "usable"), "yes") == 0;
 	if (rc == -EALREADY || primary)
 		return vt_command_error(
 		    cmd, EX_FAILED,
 		    "%s: not needed: this host's data may be used (rule: %s); if the VM does not "
 		    "start here, run `vmtwin explain %s` to see why; nothing was changed",
-		    unit, ca_word(facts, "rule"), unit);
+		    unit, daemon_word(facts, "rule"), unit);
 	if (rc == -ENOSYS)
 		return vt_command_error(
 		    cmd, EX_FAILED,
@@ -45,7 +45,7 @@ static int refused(const struct vt_command *cmd, const char *unit, long rc, cons
 		    "`pcs resource restart %s-mirror-clone`, which restarts the VM; nothing was "
 		    "changed",
 		    unit, unit);
-	char *named = vt_with_names(why, unit, ca_word(facts, "host"));
+	char *named = vt_with_names(why, unit, daemon_word(facts, "host"));
 	vt_command_error(cmd, EX_FAILED, "%s: refused: %s; nothing was changed", unit,
 			 named && *named ? named : strerror(rc < 0 && rc > -4096 ? (int)-rc : EIO));
 	free(named);
@@ -54,10 +54,10 @@ static int refused(const struct vt_command *cmd, const char *unit, long rc, cons
 
 static void tell_loss(const char *unit, const struct vt_kv *facts)
 {
-	const char *peer = ca_word(facts, "peer");
+	const char *peer = daemon_word(facts, "peer");
 	printf("unit %s: use the copy on %s from now on, whatever %s has\n\n"
 	       "This may lose: %s.\n",
-	       unit, ca_word(facts, "host"), peer, ca_word(facts, "loses"));
+	       unit, daemon_word(facts, "host"), peer, daemon_word(facts, "loses"));
 	if (vt_kv_long(facts, "peer-member", 0) == 0)
 		printf("%s is not in the cluster. If it still runs the VM, both hosts will write: "
 		       "make sure that it is off.\n",
@@ -70,7 +70,7 @@ static void tell_loss(const char *unit, const struct vt_kv *facts)
 
 static void tell_next(const char *unit, const struct vt_kv *facts)
 {
-	const char *host = ca_word(facts, "host"), *peer = ca_word(facts, "peer");
+	const char *host = daemon_word(facts, "host"), *peer = daemon_word(facts, "peer");
 	printf("unit %s: the copy on %s may be used from now on; Pacemaker promotes it and starts "
 	       "the VM by itself\n",
 	       unit, host);
@@ -88,22 +88,22 @@ static int force(const struct vt_command *cmd, const char *unit, bool yes)
 {
 	struct vt_kv facts, reply;
 	struct vt_fail fail = {0};
-	int rc = ca_call("explain", unit, NULL, 0, ANSWER_MS, &facts, &fail);
+	int rc = daemon_ask("explain", unit, NULL, 0, ANSWER_MS, &facts, &fail);
 	if (rc == -ENOENT)
 		return not_started(cmd, unit, &fail);
 	if (rc != 0)
-		return vt_command_error(cmd, ca_exit_code(rc), "%s: %s; nothing was changed", unit,
+		return vt_command_error(cmd, ask_exit_code(rc), "%s: %s; nothing was changed", unit,
 					fail.text);
 	if (!vt_kv_get(&facts, "loses"))
 		return refused(cmd, unit, -ENOSYS, "", &facts);
 	long would = vt_kv_long(&facts, "force-rc", 0);
 	if (would != 0)
-		return refused(cmd, unit, would, ca_word(&facts, "force-text"), &facts);
+		return refused(cmd, unit, would, daemon_word(&facts, "force-text"), &facts);
 	tell_loss(unit, &facts);
-	int code = ca_confirm(cmd, unit, yes);
+	int code = ask_confirmation(cmd, unit, yes);
 	if (code != EX_DONE)
 		return code;
-	rc = ca_call("force", unit, NULL, 0, FORCE_MS, &reply, &fail);
+	rc = daemon_ask("force", unit, NULL, 0, FORCE_MS, &reply, &fail);
 	if (rc == -ETIMEDOUT)
 		return vt_command_error(cmd, EX_NO_ANSWER,
 					"%s: %s; to see whether it was done, run `vmtwin explain "
@@ -124,7 +124,7 @@ static int run_force(const struct vt_command *cmd, int argc, char **argv)
 	int c = vt_options(cmd, argc, argv, options);
 	if (c != VT_OPTION_END)
 		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	const char *unit = ctl_unit_argument(cmd, argc, argv, 0);
+	const char *unit = command_unit_argument(cmd, argc, argv, 0);
 	if (!unit)
 		return EX_BAD_USAGE;
 	if (geteuid() != 0)

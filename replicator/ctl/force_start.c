@@ -60,11 +60,11 @@ static struct search search(const struct forcing *f, const xmlNode *disk)
 {
 	struct search s = {.disk = disk};
 	const char *directory = f->conf.directory;
-	vt_disks_walk(&(struct vt_disks){.directory = directory,
-					 .at = directory,
-					 .visit = visit,
-					 .ctx = &s},
-		      xmlDocGetRootElement(f->doc));
+	vt_layers_walk(&(struct vt_disks){.directory = directory,
+					  .at = directory,
+					  .visit = visit,
+					  .ctx = &s},
+		       xmlDocGetRootElement(f->doc));
 	return s;
 }
 
@@ -199,8 +199,8 @@ static bool is_primary(const struct forcing *f)
 	struct vt_kv facts;
 	struct vt_fail fail = {0};
 	struct statvfs fs;
-	if (ca_call("explain", f->unit, NULL, 0, ANSWER_MS, &facts, &fail) == 0)
-		return strcmp(ca_word(&facts, "role"), "primary") == 0;
+	if (daemon_ask("explain", f->unit, NULL, 0, ANSWER_MS, &facts, &fail) == 0)
+		return strcmp(daemon_word(&facts, "role"), "primary") == 0;
 	return vm_directory_is_here(f->conf.directory) && statvfs(f->conf.directory, &fs) == 0 &&
 	       !(fs.f_flag & ST_RDONLY);
 }
@@ -258,7 +258,7 @@ static int force(struct forcing *f, bool yes)
 	       "image no longer fits it.\n\n",
 	       f->unit, f->losses);
 	fflush(stdout);
-	code = ca_confirm(f->cmd, f->unit, yes);
+	code = ask_confirmation(f->cmd, f->unit, yes);
 	return code == EX_DONE ? carry_out(f) : code;
 }
 
@@ -269,7 +269,7 @@ static int run_force_start(const struct vt_command *cmd, int argc, char **argv)
 	int c = vt_options(cmd, argc, argv, options);
 	if (c != VT_OPTION_END)
 		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	struct forcing f = {.cmd = cmd, .unit = ctl_unit_argument(cmd, argc, argv, 0)};
+	struct forcing f = {.cmd = cmd, .unit = command_unit_argument(cmd, argc, argv, 0)};
 	if (!f.unit)
 		return EX_BAD_USAGE;
 	if (geteuid() != 0)

@@ -53,18 +53,19 @@ static int check_fork(struct fk_job *j, enum fk_left left, struct vt_kv *facts,
 		      struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
-	int rc = ca_call("explain", j->conf.name, NULL, 0, ANSWER_MS, facts, &why);
+	int rc = daemon_ask("explain", j->conf.name, NULL, 0, ANSWER_MS, facts, &why);
 	j->started = rc == 0;
 	if (rc != 0 && rc != -ENOENT && rc != -ECONNREFUSED)
 		return vt_fail(fail, rc, "%s; nothing was changed", why.text);
-	if (rc == 0 && strcmp(ca_word(facts, "role"), "primary") == 0)
+	if (rc == 0 && strcmp(daemon_word(facts, "role"), "primary") == 0)
 		return vt_fail(fail, -EBUSY,
 			       "this host is primary: its data is in use; to keep it, run `vmtwin "
 			       "discard-fork %s` on %s; to give it up, stop the unit on both hosts "
 			       "with `pcs resource disable %s-mirror-clone --wait`, repeat this "
 			       "command, then "
 			       "run `pcs resource enable %s-mirror-clone`; nothing was changed",
-			       j->conf.name, ca_word(facts, "peer"), j->conf.name, j->conf.name);
+			       j->conf.name, daemon_word(facts, "peer"), j->conf.name,
+			       j->conf.name);
 	if (left == FK_BRANCH || j->even_so)
 		return 0;
 	if (rc == 0 && vt_kv_long(facts, "fork", 0) != 0)
@@ -74,7 +75,7 @@ static int check_fork(struct fk_job *j, enum fk_left left, struct vt_kv *facts,
 			       "no fork was seen with %s (%s), and without this copy there is only "
 			       "one until all data has been copied again; to proceed all the same, "
 			       "add --even-so; nothing was changed",
-			       ca_word(facts, "peer"), ca_word(facts, "rule"));
+			       daemon_word(facts, "peer"), daemon_word(facts, "rule"));
 	if (fk_fork_recorded(j) || left == FK_SCRATCH)
 		return 0; /* an earlier run saw it and was told to go on */
 	return vt_fail(fail, -EPERM,
@@ -111,7 +112,7 @@ static bool start_again(const struct vt_command *cmd, const struct fk_job *j)
 {
 	struct vt_kv reply;
 	struct vt_fail why = {0};
-	int rc = ca_call("start", j->conf.name, "restart", 1, START_MS, &reply, &why);
+	int rc = daemon_ask("start", j->conf.name, "restart", 1, START_MS, &reply, &why);
 	/* cancelled: Pacemaker or vmtwind has decided about it meanwhile */
 	if (rc == 0 || rc == -ECANCELED || j->resumed)
 		return true;
@@ -127,8 +128,8 @@ static int replace_store(const struct vt_command *cmd, struct fk_job *j, struct 
 {
 	struct vt_kv reply;
 	struct vt_fail why = {0};
-	int rc = j->started ? ca_call("stop", j->conf.name, "restart_ms", RESTART_MS, STOP_MS,
-				      &reply, &why)
+	int rc = j->started ? daemon_ask("stop", j->conf.name, "restart_ms", RESTART_MS, STOP_MS,
+					 &reply, &why)
 			    : 0;
 	if (rc != 0)
 		return vt_fail(fail, rc,
@@ -143,7 +144,7 @@ static int replace_store(const struct vt_command *cmd, struct fk_job *j, struct 
 static void tell_plan(const struct fk_job *j, const struct vt_kv *facts)
 {
 	char size[32];
-	const char *peer = ca_word(facts, "peer");
+	const char *peer = daemon_word(facts, "peer");
 	fk_size_text(size, sizeof size, j->bytes);
 	printf("unit %s: discard this host's branch (%s in %s)\n"
 	       "The branch is kept under another name. Then all data is copied from %s. Until that "
@@ -204,12 +205,12 @@ static int do_discard(const struct vt_command *cmd, struct fk_job *j, bool yes,
 	if (rc == 0 && left != FK_BRANCH)
 		rc = check_space(j, fail);
 	if (rc < 0)
-		return vt_command_error(cmd, ca_exit_code(rc == -ENOENT ? -EIO : rc), "%s: %s",
+		return vt_command_error(cmd, ask_exit_code(rc == -ENOENT ? -EIO : rc), "%s: %s",
 					j->conf.name, fail->text);
 	j->resumed = left == FK_SCRATCH && !j->started; /* killed after it had stopped the unit */
 	if (left != FK_BRANCH) {
 		tell_plan(j, &facts);
-		int code = ca_confirm(cmd, j->conf.name, yes);
+		int code = ask_confirmation(cmd, j->conf.name, yes);
 		if (code != EX_DONE)
 			return code;
 	}
@@ -234,7 +235,7 @@ static int discard(const struct vt_command *cmd, struct fk_job *j, bool yes)
 static int delete_branch(const struct vt_command *cmd, const struct fk_job *j, const char *name,
 			 bool yes)
 {
-	char path[CD_PATH_MAX], size[32];
+	char path[DIR_PATH_MAX], size[32];
 	uint64_t bytes = 0;
 	struct vt_fail fail = {0};
 	if (fk_check_delete(j, name, path, &bytes, &fail) < 0)
@@ -243,7 +244,7 @@ static int delete_branch(const struct vt_command *cmd, const struct fk_job *j, c
 	printf("unit %s: delete the kept branch %s (%s) permanently\n", j->conf.name, path, size);
 	fk_tell_incomplete(j, path);
 	putchar('\n');
-	int code = ca_confirm(cmd, j->conf.name, yes);
+	int code = ask_confirmation(cmd, j->conf.name, yes);
 	if (code != EX_DONE)
 		return code;
 	if (fk_delete(path, &fail) < 0)
@@ -255,7 +256,7 @@ static int delete_branch(const struct vt_command *cmd, const struct fk_job *j, c
 static int list(const struct vt_command *cmd, struct fk_job *j, const struct args *a)
 {
 	struct vt_fail fail = {0};
-	int found = cd_join(j->data, j->conf.store, "data");
+	int found = dir_join(j->data, j->conf.store, "data");
 	if (found < 0)
 		vt_fail(&fail, found, "the path of the store %s is too long", j->conf.store);
 	else
@@ -309,7 +310,7 @@ static int run_discard(const struct vt_command *cmd, int argc, char **argv)
 	int c = vt_options(cmd, argc, argv, options);
 	if (c != VT_OPTION_END)
 		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	const char *unit = ctl_unit_argument(cmd, argc, argv, 0);
+	const char *unit = command_unit_argument(cmd, argc, argv, 0);
 	if (!unit)
 		return EX_BAD_USAGE;
 	const char *wrong = wrong_options(&a);

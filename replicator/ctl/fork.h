@@ -25,7 +25,7 @@
 #include <stdint.h>
 
 #include "base/unitconf.h"
-#include "ctl/dirs.h"
+#include "unit/dirs.h"
 
 struct fk_job {
 	/* given */
@@ -33,13 +33,13 @@ struct fk_job {
 	const char *unit_dir;
 	bool even_so;
 	/* found */
-	char meta[CD_PATH_MAX], data[CD_PATH_MAX];
-	char fresh[CD_PATH_MAX]; /* STORE.discard-new */
-	char kept[CD_PATH_MAX];	 /* where the branch is in the end */
-	bool started;		 /* vmtwind runs the unit here, and is to do so in the end */
-	bool failed;		 /* ... but could not */
-	bool resumed;		 /* an earlier run had exchanged them */
-	uint64_t bytes;		 /* the branch occupies */
+	char meta[DIR_PATH_MAX], data[DIR_PATH_MAX];
+	char fresh[DIR_PATH_MAX]; /* STORE.discard-new */
+	char kept[DIR_PATH_MAX];  /* where the branch is in the end */
+	bool started;		  /* vmtwind runs the unit here, and is to do so in the end */
+	bool failed;		  /* ... but could not */
+	bool resumed;		  /* an earlier run had exchanged them */
+	uint64_t bytes;		  /* the branch occupies */
 };
 
 /* ---- fork_make.c: the steps */

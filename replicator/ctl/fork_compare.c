@@ -88,7 +88,7 @@ static int compare_files(struct compare *c, const char *name, const struct stat 
 	if (rc < 0)
 		at = fd[0] < 0 ? 0 : 1;
 	else
-		rc = cx_differ(fd, &c->work, on_range, c, &at);
+		rc = differ_files(fd, &c->work, on_range, c, &at);
 	for (int i = 0; i < 2; i++)
 		if (fd[i] >= 0)
 			close(fd[i]);
@@ -163,7 +163,7 @@ static int look_for_live(struct compare *c, const char *name, const struct stat 
 static int each_file(struct compare *c, const char *dir,
 		     int (*look)(struct compare *, const char *, const struct stat *))
 {
-	char path[CD_PATH_MAX];
+	char path[DIR_PATH_MAX];
 	char *const roots[] = {path, NULL};
 	size_t n = (size_t)snprintf(path, sizeof path, "%s", dir);
 	FTSENT *e;
@@ -171,7 +171,7 @@ static int each_file(struct compare *c, const char *dir,
 	FTS *fts = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
 	if (!fts)
 		return -errno;
-	while (rc == 0 && (e = cd_walk(fts)) != NULL) {
+	while (rc == 0 && (e = dir_walk(fts)) != NULL) {
 		if (cw_stopped())
 			rc = -ECANCELED;
 		else if (e->fts_info == FTS_D || e->fts_info == FTS_DP ||
@@ -219,10 +219,10 @@ static void tell_sum(struct compare *c, int rc)
 
 int fk_compare(const struct fk_job *j, const char *branch, bool all)
 {
-	char data[CD_PATH_MAX];
+	char data[DIR_PATH_MAX];
 	struct compare c = {.all = all};
 	uint64_t bytes[2] = {0};
-	int rc = cd_join(data, branch, "data");
+	int rc = dir_join(data, branch, "data");
 	if (rc < 0)
 		return rc;
 	c.branch = open(data, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);

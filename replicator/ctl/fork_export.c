@@ -24,8 +24,8 @@
 struct export
 {
 	const char *output, *name; /* name: the last part of output */
-	char parent[CD_PATH_MAX];
-	char partial[CD_PATH_MAX]; /* "": the new file has no name yet */
+	char parent[DIR_PATH_MAX];
+	char partial[DIR_PATH_MAX]; /* "": the new file has no name yet */
 	int from, to, dir;
 	struct stat st;
 	struct vt_fail *fail;
@@ -231,8 +231,8 @@ static int export_open(struct export *x)
 
 static int open_file(const char *branch, const char *file, struct vt_fail *fail)
 {
-	char data[CD_PATH_MAX];
-	int rc = cd_join(data, branch, "data");
+	char data[DIR_PATH_MAX];
+	int rc = dir_join(data, branch, "data");
 	int dir = rc < 0 ? -1 : open(data, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
 	if (dir < 0)
 		return vt_fail(fail, rc < 0 ? rc : -errno, "cannot open %s", data);
@@ -250,7 +250,7 @@ static int open_file(const char *branch, const char *file, struct vt_fail *fail)
 
 int fk_export(const struct fk_job *j, const char *what, const char *output, struct vt_fail *fail)
 {
-	char name[CD_PATH_MAX], branch[CD_PATH_MAX];
+	char name[DIR_PATH_MAX], branch[DIR_PATH_MAX];
 	const char *slash = strchr(what, '/');
 	if (!slash || slash == what || !slash[1] || (size_t)(slash - what) >= sizeof name)
 		return vt_fail(fail, -EINVAL,

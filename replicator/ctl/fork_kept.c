@@ -26,7 +26,7 @@ static const char *base_name(const char *path)
 /* Also when a file below dir was last written to, if changed isn't NULL. */
 static int look_at_tree(const char *dir, uint64_t *out, time_t *changed)
 {
-	char path[CD_PATH_MAX];
+	char path[DIR_PATH_MAX];
 	char *const roots[] = {path, NULL};
 	FTSENT *e;
 	int rc = 0;
@@ -35,7 +35,7 @@ static int look_at_tree(const char *dir, uint64_t *out, time_t *changed)
 	FTS *fts = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
 	if (!fts)
 		return -errno;
-	while (rc == 0 && (e = cd_walk(fts)) != NULL) {
+	while (rc == 0 && (e = dir_walk(fts)) != NULL) {
 		if (e->fts_info == FTS_ERR || e->fts_info == FTS_DNR || e->fts_info == FTS_NS)
 			rc = -e->fts_errno;
 		else if (e->fts_info != FTS_DP)
@@ -86,7 +86,7 @@ static bool suffix_ok(const char *s)
 static bool is_kept(const struct fk_job *j, const char *file)
 {
 	const char *base = base_name(j->conf.store);
-	char conf[CD_PATH_MAX + 300];
+	char conf[DIR_PATH_MAX + 300];
 	size_t n = strlen(base);
 	if (strncmp(file, base, n) != 0 || !suffix_ok(file + n))
 		return false;
@@ -112,14 +112,14 @@ static void put_time(const char *what, time_t when)
 /* How old the branch is: since when nothing was added to it, and what its data is of. */
 static void print_age(const struct fk_job *j, const char *path, const char *name)
 {
-	char data[CD_PATH_MAX];
+	char data[DIR_PATH_MAX];
 	uint64_t bytes;
 	time_t changed = 0;
 	struct tm tm = {0};
 	const char *stamp = name + strlen(base_name(j->conf.store)) + strlen(".fork-");
 	if (strptime(stamp, "%Y%m%d-%H%M%S", &tm))
 		put_time("  discarded", timegm(&tm));
-	if (cd_join(data, path, "data") == 0 && look_at_tree(data, &bytes, &changed) == 0 &&
+	if (dir_join(data, path, "data") == 0 && look_at_tree(data, &bytes, &changed) == 0 &&
 	    changed > 0)
 		put_time("; its newest file was last written to", changed);
 	putchar('\n');
@@ -182,14 +182,14 @@ static void print_kept(const struct fk_job *j, const char *path, const char *nam
 
 int fk_list(const struct fk_job *j, enum fk_detail detail, struct vt_fail *fail)
 {
-	char parent[CD_PATH_MAX], path[CD_PATH_MAX];
+	char parent[DIR_PATH_MAX], path[DIR_PATH_MAX];
 	int found = 0, rc = 0;
-	cd_parent(parent, j->conf.store);
+	dir_parent(parent, j->conf.store);
 	DIR *d = opendir(parent);
 	if (!d)
 		return vt_fail(fail, -errno, "cannot read %s: %s", parent, strerror(errno));
 	for (const struct dirent *e; (errno = 0, e = readdir(d)) != NULL;) {
-		if (!is_kept(j, e->d_name) || cd_join(path, parent, e->d_name) < 0)
+		if (!is_kept(j, e->d_name) || dir_join(path, parent, e->d_name) < 0)
 			continue;
 		if (found++ == 0)
 			printf("kept branches of %s, in %s:\n", j->conf.name, parent);
@@ -212,14 +212,14 @@ int fk_list(const struct fk_job *j, enum fk_detail detail, struct vt_fail *fail)
 
 int fk_find_kept(const struct fk_job *j, const char *name, char *path, struct vt_fail *fail)
 {
-	char parent[CD_PATH_MAX], given[CD_PATH_MAX];
+	char parent[DIR_PATH_MAX], given[DIR_PATH_MAX];
 	int n = snprintf(given, sizeof given, "%s", name);
 	bool fits = (size_t)n < sizeof given;
 	if (fits && n > 1 && given[n - 1] == '/')
 		given[n - 1] = '\0'; /* as the shell completes it */
 	const char *file = base_name(given);
-	cd_parent(parent, j->conf.store);
-	int rc = fits ? cd_join(path, parent, file) : -ENAMETOOLONG;
+	dir_parent(parent, j->conf.store);
+	int rc = fits ? dir_join(path, parent, file) : -ENAMETOOLONG;
 	if (rc < 0)
 		return vt_fail(fail, rc, "'%.100s' is too long; nothing was changed", name);
 	if (!is_kept(j, file) || (file != given && strcmp(given, path) != 0))
@@ -227,8 +227,8 @@ int fk_find_kept(const struct fk_job *j, const char *name, char *path, struct vt
 			       "'%.200s' is not a kept branch of this unit; to list them, run "
 			       "`vmtwin discard-fork %s --list`; nothing was changed",
 			       name, j->conf.name);
-	int kind = cd_kind(path);
-	if (kind != CD_EMPTY && kind != CD_FILLED)
+	int kind = dir_kind(path);
+	if (kind != DIR_EMPTY && kind != DIR_FILLED)
 		return vt_fail(fail, -ENOENT,
 			       "%s does not exist; to list the kept branches, run `vmtwin "
 			       "discard-fork %s --list`; nothing was changed",
@@ -239,11 +239,11 @@ int fk_find_kept(const struct fk_job *j, const char *name, char *path, struct vt
 int fk_check_delete(const struct fk_job *j, const char *name, char *path, uint64_t *bytes,
 		    struct vt_fail *fail)
 {
-	char found[CD_PATH_MAX];
+	char found[DIR_PATH_MAX];
 	int rc = fk_find_kept(j, name, path, fail);
 	if (rc < 0)
 		return rc;
-	rc = cd_mount_below(path, found, sizeof found);
+	rc = dir_mount_below(path, found, sizeof found);
 	if (rc != 0)
 		return vt_fail(fail, rc < 0 ? rc : -EBUSY,
 			       "%s is mounted; unmount it first; nothing "
@@ -257,8 +257,8 @@ int fk_check_delete(const struct fk_job *j, const char *name, char *path, uint64
 
 int fk_lock_kept(const char *path, int how, struct vt_fail *fail)
 {
-	char meta[CD_PATH_MAX];
-	if (cd_join(meta, path, "meta") < 0)
+	char meta[DIR_PATH_MAX];
+	if (dir_join(meta, path, "meta") < 0)
 		return -1;
 	int fd = open(meta, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (fd < 0)
@@ -272,7 +272,7 @@ int fk_lock_kept(const char *path, int how, struct vt_fail *fail)
 
 int fk_delete(const char *path, struct vt_fail *fail)
 {
-	char doomed[CD_PATH_MAX], parent[CD_PATH_MAX];
+	char doomed[DIR_PATH_MAX], parent[DIR_PATH_MAX];
 	size_t n = strlen(path), tail = sizeof deleting - 1;
 	int lock = fk_lock_kept(path, LOCK_EX, fail);
 	if (lock == -EBUSY)
@@ -285,16 +285,16 @@ int fk_delete(const char *path, struct vt_fail *fail)
 		else
 			memcpy(doomed + n, deleting, tail + 1);
 		if (rc == 0) /* from here on nobody takes it for whole */
-			rc = cd_move(path, doomed, false);
+			rc = dir_move(path, doomed, false);
 		if (rc < 0)
 			vt_fail(fail, rc, "cannot rename %s: %s; nothing was changed", path,
 				strerror(-rc));
 	}
 	if (rc == 0)
-		rc = cd_remove_tree(doomed, fail);
-	cd_parent(parent, path);
+		rc = dir_remove_tree(doomed, fail);
+	dir_parent(parent, path);
 	if (rc == 0)
-		(void)cd_sync(parent);
+		(void)dir_flush(parent);
 	if (lock >= 0)
 		close(lock);
 	return rc;

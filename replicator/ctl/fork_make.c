@@ -19,9 +19,9 @@ static int fill_paths(struct fk_job *j, struct vt_fail *fail)
 	int n = snprintf(j->fresh, sizeof j->fresh, "%s.discard-new", j->conf.store);
 	int rc = n < 0 || (size_t)n >= sizeof j->fresh ? -ENAMETOOLONG : 0;
 	if (rc == 0)
-		rc = cd_join(j->meta, j->conf.store, "meta");
+		rc = dir_join(j->meta, j->conf.store, "meta");
 	if (rc == 0)
-		rc = cd_join(j->data, j->conf.store, "data");
+		rc = dir_join(j->data, j->conf.store, "data");
 	return rc < 0 ? vt_fail(fail, rc, "the path of the store %s is too long", j->conf.store)
 		      : 0;
 }
@@ -32,7 +32,7 @@ static bool is_blank(const char *meta)
 	struct mf_file file;
 	struct vc_durable d;
 	int damaged;
-	if (cd_kind(meta) == CD_ABSENT)
+	if (dir_kind(meta) == DIR_ABSENT)
 		return true;
 	if (mf_file_open(&file, meta, &d, &damaged, NULL) < 0)
 		return false; /* not readable: never take it for nothing */
@@ -53,17 +53,17 @@ bool fk_fork_recorded(const struct fk_job *j)
 
 static int look_at_fresh(const struct fk_job *j, struct vt_fail *fail)
 {
-	char meta[CD_PATH_MAX], data[CD_PATH_MAX];
-	int kind = cd_kind(j->fresh);
-	if (kind == CD_ABSENT)
+	char meta[DIR_PATH_MAX], data[DIR_PATH_MAX];
+	int kind = dir_kind(j->fresh);
+	if (kind == DIR_ABSENT)
 		return FK_NONE;
-	if (kind < 0 || kind == CD_OTHER)
+	if (kind < 0 || kind == DIR_OTHER)
 		return vt_fail(fail, kind < 0 ? kind : -ENOTDIR, "cannot use %s: %s", j->fresh,
 			       kind < 0 ? strerror(-kind) : "it is not a directory; move it away");
-	if (cd_join(meta, j->fresh, "meta") < 0 || cd_join(data, j->fresh, "data") < 0)
+	if (dir_join(meta, j->fresh, "meta") < 0 || dir_join(data, j->fresh, "data") < 0)
 		return vt_fail(fail, -ENAMETOOLONG, "the path %s is too long", j->fresh);
-	kind = cd_kind(data);
-	return (kind == CD_ABSENT || kind == CD_EMPTY) && is_blank(meta) ? FK_SCRATCH : FK_BRANCH;
+	kind = dir_kind(data);
+	return (kind == DIR_ABSENT || kind == DIR_EMPTY) && is_blank(meta) ? FK_SCRATCH : FK_BRANCH;
 }
 
 int fk_look(struct fk_job *j, struct vt_fail *fail)
@@ -71,8 +71,8 @@ int fk_look(struct fk_job *j, struct vt_fail *fail)
 	int rc = fill_paths(j, fail);
 	if (rc < 0)
 		return rc;
-	int kind = cd_kind(j->conf.store);
-	if (kind == CD_ABSENT || kind == CD_OTHER || kind < 0)
+	int kind = dir_kind(j->conf.store);
+	if (kind == DIR_ABSENT || kind == DIR_OTHER || kind < 0)
 		return vt_fail(fail, kind < 0 ? kind : -ENOENT,
 			       "the unit's store %s is missing: %s; nothing was changed",
 			       j->conf.store, kind < 0 ? strerror(-kind) : "no such directory");
@@ -89,40 +89,40 @@ static int make_fresh_meta(const struct fk_job *j, struct vt_fail *fail)
 {
 	struct vc_durable first = {.standing =
 				       VC_SYNCING}; /* a second host's, as create makes it */
-	char meta[CD_PATH_MAX], meta_new[CD_PATH_MAX];
-	int rc = cd_join(meta, j->fresh, "meta");
+	char meta[DIR_PATH_MAX], meta_new[DIR_PATH_MAX];
+	int rc = dir_join(meta, j->fresh, "meta");
 	if (rc == 0)
-		rc = cd_join(meta_new, j->fresh, "meta.new");
-	if (rc == 0 && cd_kind(meta) != CD_ABSENT)
+		rc = dir_join(meta_new, j->fresh, "meta.new");
+	if (rc == 0 && dir_kind(meta) != DIR_ABSENT)
 		return 0; /* of an earlier run: complete, by its name */
 	if (rc == 0)
-		rc = cd_drop_meta(meta_new);
+		rc = dir_drop_meta(meta_new);
 	if (rc == 0)
-		rc = cd_make(meta_new, 0700);
+		rc = dir_make(meta_new, 0700);
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot create %s: %s", meta_new, strerror(-rc));
 	rc = mf_file_create(meta_new, &first, fail);
 	if (rc < 0)
 		return rc;
-	rc = cd_move(meta_new, meta, false);
+	rc = dir_move(meta_new, meta, false);
 	return rc < 0 ? vt_fail(fail, rc, "cannot rename %s: %s", meta_new, strerror(-rc)) : 0;
 }
 
 int fk_prepare(struct fk_job *j, struct vt_fail *fail)
 {
-	char data[CD_PATH_MAX];
-	int rc = cd_join(data, j->fresh, "data");
+	char data[DIR_PATH_MAX];
+	int rc = dir_join(data, j->fresh, "data");
 	if (rc == 0)
-		rc = cd_make(j->fresh, 0700);
+		rc = dir_make(j->fresh, 0700);
 	if (rc == 0)
-		rc = cd_make(data, 0711);
+		rc = dir_make(data, 0711);
 	if (rc == 0)
-		rc = cd_copy_owner(data, j->data);
+		rc = dir_copy_owner(data, j->data);
 	if (rc < 0)
 		return vt_fail(fail, rc,
 			       "cannot create the new, empty store %s: %s; nothing was changed",
 			       j->fresh, strerror(-rc));
-	rc = cd_copy_owner(j->fresh, j->conf.store);
+	rc = dir_copy_owner(j->fresh, j->conf.store);
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot set the owner of %s: %s; nothing was changed",
 			       j->fresh, strerror(-rc));
@@ -131,14 +131,14 @@ int fk_prepare(struct fk_job *j, struct vt_fail *fail)
 
 void fk_unprepare(struct fk_job *j)
 {
-	char path[CD_PATH_MAX];
+	char path[DIR_PATH_MAX];
 	if (look_at_fresh(j, NULL) != FK_SCRATCH)
 		return; /* it is the branch: never touched */
-	if (cd_join(path, j->fresh, "meta.new") == 0)
-		(void)cd_drop_meta(path);
-	if (cd_join(path, j->fresh, "meta") == 0)
-		(void)cd_drop_meta(path);
-	if (cd_join(path, j->fresh, "data") == 0)
+	if (dir_join(path, j->fresh, "meta.new") == 0)
+		(void)dir_drop_meta(path);
+	if (dir_join(path, j->fresh, "meta") == 0)
+		(void)dir_drop_meta(path);
+	if (dir_join(path, j->fresh, "data") == 0)
 		(void)rmdir(path);
 	(void)rmdir(j->fresh);
 }
@@ -160,12 +160,12 @@ int fk_exchange(struct fk_job *j, struct vt_fail *fail)
 {
 	struct mf_file lock;
 	struct vc_durable d;
-	char parent[CD_PATH_MAX];
+	char parent[DIR_PATH_MAX];
 	int damaged;
 	int rc = mf_file_open(&lock, j->meta, &d, &damaged, fail);
 	if (rc < 0 && rc != -EBADMSG) /* a branch whose metadata is damaged may go as well */
 		return rc;
-	cd_parent(parent, j->conf.store);
+	dir_parent(parent, j->conf.store);
 	rc = check_still(j, fail);
 	if (rc == 0 && renameat2(AT_FDCWD, j->conf.store, AT_FDCWD, j->fresh, RENAME_EXCHANGE) < 0)
 		rc = vt_fail(fail, -errno, "cannot exchange %s and %s: %s%s", j->conf.store,
@@ -174,7 +174,7 @@ int fk_exchange(struct fk_job *j, struct vt_fail *fail)
 					       "DECISIONS, describes how to do it by hand)"
 					     : "");
 	if (rc == 0) {
-		rc = cd_sync(parent);
+		rc = dir_flush(parent);
 		if (rc < 0)
 			vt_fail(fail, rc,
 				"%s was exchanged, but the disk did not confirm it: %s; check the "
@@ -199,7 +199,7 @@ int fk_name_branch(struct fk_job *j, struct vt_fail *fail)
 			    : snprintf(j->kept, sizeof j->kept, "%s.fork-%s-%d", j->conf.store,
 				       stamp, i);
 		rc = n < 0 || (size_t)n >= sizeof j->kept ? -ENAMETOOLONG
-							  : cd_move(j->fresh, j->kept, false);
+							  : dir_move(j->fresh, j->kept, false);
 	}
 	if (rc < 0)
 		return vt_fail(fail, rc,

@@ -139,7 +139,7 @@ static int run_log(const struct vt_command *cmd, int argc, char **argv)
 						"-n %s: must be a number from 0 to %d", optarg,
 						LINES_MAX);
 	}
-	const char *unit = ctl_unit_argument(cmd, argc, argv, 0);
+	const char *unit = command_unit_argument(cmd, argc, argv, 0);
 	if (!unit)
 		return EX_BAD_USAGE;
 	return show(cmd, unit, lines, on);

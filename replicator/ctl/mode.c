@@ -24,9 +24,9 @@ static int ask(const char *unit, enum vt_mode mode, struct vt_kv *reply, struct 
 	uint64_t end_ns = vt_boottime_in_ms(AGREE_MS), behind_ns = vt_boottime_in_ms(BEHIND_MS);
 	for (;;) {
 		int rc = worker_ask(unit, "mode", WORKER_MS, reply, fail);
-		bool open = strcmp(ca_word(reply, "connected"), "1") == 0 &&
-			    strcmp(ca_word(reply, "mode"), vt_mode_name(mode)) != 0;
-		if (rc == 0 && strcmp(ca_word(reply, "mode"), "async") == 0)
+		bool open = strcmp(daemon_word(reply, "connected"), "1") == 0 &&
+			    strcmp(daemon_word(reply, "mode"), vt_mode_name(mode)) != 0;
+		if (rc == 0 && strcmp(daemon_word(reply, "mode"), "async") == 0)
 			end_ns = behind_ns;
 		if (rc != 0 || !open || vt_boottime_ns() >= end_ns)
 			return rc;
@@ -40,7 +40,7 @@ static int tell(const struct vt_command *cmd, const char *unit, enum vt_mode mod
 	struct vt_fail fail = {0};
 	const char *name = vt_mode_name(mode);
 	int rc = ask(unit, mode, &reply, &fail);
-	const char *peer = ca_word(&reply, "peer");
+	const char *peer = daemon_word(&reply, "peer");
 	if (rc == -ECONNREFUSED) {
 		printf("unit %s: mode = %s is in its file on this host, and counts from the next "
 		       "start. The unit does not run here, or its worker is of an older release. "
@@ -55,22 +55,22 @@ static int tell(const struct vt_command *cmd, const char *unit, enum vt_mode mod
 					"restart "
 					"%s-mirror-clone`, which restarts the VM",
 					unit, name, fail.text, unit);
-	bool connected = strcmp(ca_word(&reply, "connected"), "1") == 0;
-	bool in_use = connected && strcmp(ca_word(&reply, "mode"), name) == 0;
+	bool connected = strcmp(daemon_word(&reply, "connected"), "1") == 0;
+	bool in_use = connected && strcmp(daemon_word(&reply, "mode"), name) == 0;
 	if (!connected)
 		printf("unit %s: mode = %s is in its file on this host, and counts when both hosts "
 		       "are in sync again\n",
 		       unit, name);
 	else if (in_use)
 		printf("unit %s: works in mode %s from now on\n", unit, name);
-	else if (strcmp(ca_word(&reply, "mode"), "async") == 0)
+	else if (strcmp(daemon_word(&reply, "mode"), "async") == 0)
 		printf("unit %s: mode = %s is in its file on this host. The unit works in mode "
 		       "async until %s has received everything; `vmtwin status` shows the mode\n",
 		       unit, name, peer);
 	else
 		printf("unit %s: mode = %s is in its file on this host. The unit works in mode %s "
 		       "until %s has the same\n",
-		       unit, name, ca_word(&reply, "mode"), peer);
+		       unit, name, daemon_word(&reply, "mode"), peer);
 	if (mode == VT_SYNC)
 		printf("  run `vmtwin mode %s sync` on %s too, so that both files name the same "
 		       "mode\n",
@@ -91,7 +91,7 @@ static int run_mode(const struct vt_command *cmd, int argc, char **argv)
 	if (c != VT_OPTION_END)
 		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
 	const char *word = argc - optind == 2 ? argv[optind + 1] : "";
-	const char *unit = ctl_unit_argument(cmd, word[0] ? argc - 1 : argc, argv, 0);
+	const char *unit = command_unit_argument(cmd, word[0] ? argc - 1 : argc, argv, 0);
 	if (!unit)
 		return EX_BAD_USAGE;
 	enum vt_mode mode = strcmp(word, "semi") == 0	 ? VT_SEMI

@@ -16,9 +16,9 @@
 #include "base/spawn.h"
 #include "base/unitconf.h"
 #include "ctl/ask.h"
-#include "ctl/forecast.h"
-#include "ctl/vm_ask.h"
-#include "ctl/vm_verdict.h"
+#include "pacemaker/forecast.h"
+#include "pacemaker/ask.h"
+#include "pacemaker/verdict.h"
 
 #define CRM_RESOURCE "/usr/sbin/crm_resource"
 #define CRM_ATTRIBUTE "/usr/sbin/crm_attribute"
@@ -35,10 +35,10 @@
 struct move {
 	const struct vt_command *cmd;
 	const char *unit;
-	char domain[128], from[PM_NAME_MAX], to[PM_NAME_MAX];
+	char domain[128], from[PACEMAKER_NAME_MAX], to[PACEMAKER_NAME_MAX];
 	char mirror[VT_UNIT_NAME_MAX + 16], clone[VT_UNIT_NAME_MAX + 24];
-	char vm[PM_NAME_MAX]; /* its resource */
-	bool with_vm;	      /* that gets a constraint too: others have to follow it */
+	char vm[PACEMAKER_NAME_MAX]; /* its resource */
+	bool with_vm;		     /* that gets a constraint too: others have to follow it */
 	char prefer[VT_HOST_NAME_MAX + 1];
 	bool manual; /* failover = manual */
 };
@@ -76,11 +76,12 @@ static void read_wishes(struct move *m)
 
 /* What the cluster does not manage, it does not move. The command that changes that; "": it manages
  * both. */
-static void find_unmanaged(const struct move *m, const struct pm_view *view, char *out, size_t cap)
+static void find_unmanaged(const struct move *m, const struct pacemaker_view *view, char *out,
+			   size_t cap)
 {
 	out[0] = '\0';
 	for (unsigned i = 0; i < view->resources; i++) {
-		const struct pm_resource *r = &view->resource[i];
+		const struct pacemaker_resource *r = &view->resource[i];
 		if (!r->managed && (strcmp(r->id, m->mirror) == 0 || strcmp(r->id, m->unit) == 0 ||
 				    strcmp(r->id, m->domain) == 0))
 			snprintf(out, cap, "pcs resource manage %s", r->id);
@@ -91,20 +92,20 @@ static void find_unmanaged(const struct move *m, const struct pm_view *view, cha
 
 static bool is_fresh(const struct vt_kv *status)
 {
-	return strcmp(ca_word(status, "unit0.ready-fresh"), "0") != 0 &&
+	return strcmp(daemon_word(status, "unit0.ready-fresh"), "0") != 0 &&
 	       (!vt_kv_get(status, "unit0.peer.ready") ||
-		strcmp(ca_word(status, "unit0.ready-asked"),
-		       ca_word(status, "unit0.peer.ready-answered")) == 0);
+		strcmp(daemon_word(status, "unit0.ready-asked"),
+		       daemon_word(status, "unit0.peer.ready-answered")) == 0);
 }
 
 /* Has both hosts judge their readiness now: somebody may have changed one a moment ago. */
 static int ask_status(const struct move *m, struct vt_kv *status, struct vt_fail *fail)
 {
 	uint64_t end_ns = vt_boottime_in_ms(FRESH_MS);
-	int rc = ca_call("status", m->unit, "fresh", 1, STATUS_MS, status, fail);
+	int rc = daemon_ask("status", m->unit, "fresh", 1, STATUS_MS, status, fail);
 	while (rc == 0 && !is_fresh(status) && vt_boottime_ns() < end_ns) {
 		poll(NULL, 0, FRESH_LOOK_MS);
-		rc = ca_call("status", m->unit, NULL, 0, STATUS_MS, status, fail);
+		rc = daemon_ask("status", m->unit, NULL, 0, STATUS_MS, status, fail);
 	}
 	return rc;
 }
@@ -113,9 +114,10 @@ static int ask_status(const struct move *m, struct vt_kv *status, struct vt_fail
 static int check_ready(const struct move *m, const struct vt_kv *status, int to)
 {
 	const char *const prefix[] = {"unit0.", "unit0.peer."};
-	const char *users = ca_word(status, to ? "unit0.ready-users" : "unit0.peer.ready-users");
+	const char *users =
+	    daemon_word(status, to ? "unit0.ready-users" : "unit0.peer.ready-users");
 	struct vt_ready r;
-	char text[VT_READY_LINE + 2 * PM_NAME_MAX], line[VT_READY_LINE];
+	char text[VT_READY_LINE + 2 * PACEMAKER_NAME_MAX], line[VT_READY_LINE];
 	vt_ready_take(&r, status, prefix[!to]);
 	bool astray = r.state == VT_READY_NO && r.cause == VT_READY_DATA;
 	if (!astray)
@@ -129,26 +131,26 @@ static int check_ready(const struct move *m, const struct vt_kv *status, int to)
 }
 
 /* Would the VM run on that host? -1: it can't be told. */
-static int would_run(const struct move *m, const char *cib, const struct pm_view *view)
+static int would_run(const struct move *m, const char *cib, const struct pacemaker_view *view)
 {
-	const struct fc_event event = {.host = m->to,
-				       .promote = m->clone,
-				       .start = m->with_vm ? m->vm : NULL};
-	struct pm_view *then = cib ? fc_forecast(cib, view, &event) : NULL;
-	int runs = then ? fc_runs_on(then, m->vm, m->to) : -1;
+	const struct forecast_event event = {.host = m->to,
+					     .promote = m->clone,
+					     .start = m->with_vm ? m->vm : NULL};
+	struct pacemaker_view *then = cib ? forecast_make(cib, view, &event) : NULL;
+	int runs = then ? forecast_runs_on(then, m->vm, m->to) : -1;
 	free(then);
 	return runs;
 }
 
 /* What the VM is tied to, in a group or by constraints, follows only the VM itself. -1: go on. */
-static int check_cluster(struct move *m, struct pm_view *view)
+static int check_cluster(struct move *m, struct pacemaker_view *view)
 {
 	struct vm_cause cause;
-	char *cib = vm_ask_cib(), text[sizeof cause.text + PM_NAME_MAX + 64];
+	char *cib = pacemaker_ask_cib(), text[sizeof cause.text + PACEMAKER_NAME_MAX + 64];
 	m->with_vm = would_run(m, cib, view) == 0;
 	bool stuck = m->with_vm && would_run(m, cib, view) == 0;
 	if (stuck)
-		pm_parse_ties(view, cib);
+		pacemaker_parse_ties(view, cib);
 	free(cib);
 	if (!stuck)
 		return -1;
@@ -160,7 +162,8 @@ static int check_cluster(struct move *m, struct pm_view *view)
 /* Chooses the host. An exit code, or -1: go on. */
 static int choose(struct move *m, const struct vt_kv *status, const char *wish)
 {
-	const char *hosts[] = {ca_word(status, "unit0.host"), ca_word(status, "unit0.peer.host")};
+	const char *hosts[] = {daemon_word(status, "unit0.host"),
+			       daemon_word(status, "unit0.peer.host")};
 	char text[VT_HOST_NAME_MAX * 3 + 64];
 	int other = strcmp(hosts[0], m->from) == 0 ? 1 : 0;
 	int to = !wish			       ? other
@@ -178,8 +181,8 @@ static int choose(struct move *m, const struct vt_kv *status, const char *wish)
 		printf("%s already runs on %s\n", m->unit, m->to);
 		return EX_DONE;
 	}
-	const char *state = ca_word(status, to ? "unit0.peer.state" : "unit0.state"),
-		   *uptodate = ca_word(status, to ? "unit0.peer.uptodate" : "unit0.uptodate");
+	const char *state = daemon_word(status, to ? "unit0.peer.state" : "unit0.state"),
+		   *uptodate = daemon_word(status, to ? "unit0.peer.uptodate" : "unit0.uptodate");
 	if (strcmp(state, "SECOND") != 0 || strcmp(uptodate, "1") != 0) {
 		snprintf(text, sizeof text,
 			 "the copy on %s is not up to date; the VM can move when `vmtwin status` "
@@ -247,7 +250,7 @@ static void allow(const struct move *m, bool yes)
 				    "--lifetime=reboot",
 				    "--node",
 				    m->to,
-				    yes ? "--update=" FC_SCORE : "--delete",
+				    yes ? "--update=" FORECAST_SCORE : "--delete",
 				    NULL};
 	if (m->manual)
 		vt_run((char *const *)argv, CALL_MS, NULL, 0);
@@ -255,7 +258,7 @@ static void allow(const struct move *m, bool yes)
 
 struct watch {
 	struct vm_verdict v;
-	char shown[PM_NAME_MAX + 32];
+	char shown[PACEMAKER_NAME_MAX + 32];
 	bool left;     /* the host where it was */
 	unsigned idle; /* looks in a row that found it off */
 	bool given_up; /* Pacemaker will not start it there */
@@ -265,14 +268,14 @@ struct watch {
 static void look(const struct move *m, struct watch *w)
 {
 	char now[sizeof w->shown];
-	struct pm_view *view = vm_ask_pacemaker();
+	struct pacemaker_view *view = pacemaker_ask();
 	if (view)
 		vm_judge(view, m->unit, m->domain, &w->v);
 	bool off = strcmp(w->v.word, "off") == 0;
 	w->left = w->left || off || strcmp(w->v.word, "starting") == 0;
 	w->idle = off ? w->idle + 1 : 0;
 	if (view && off && w->idle % IDLE_LOOKS == 0) {
-		char *cib = vm_ask_cib();
+		char *cib = pacemaker_ask_cib();
 		w->given_up = w->given_up || would_run(m, cib, view) == 0;
 		free(cib);
 	}
@@ -326,12 +329,12 @@ static int tell_failure(const struct move *m, struct watch *w)
 }
 
 /* An exit code, or -1: go on. */
-static int prepare(struct move *m, const struct vt_kv *status, struct pm_view *view,
+static int prepare(struct move *m, const struct vt_kv *status, struct pacemaker_view *view,
 		   const char *wish)
 {
 	struct vm_verdict v;
-	char manage[PM_NAME_MAX + 64];
-	snprintf(m->domain, sizeof m->domain, "%s", ca_word(status, "unit0.domain"));
+	char manage[PACEMAKER_NAME_MAX + 64];
+	snprintf(m->domain, sizeof m->domain, "%s", daemon_word(status, "unit0.domain"));
 	vm_judge(view, m->unit, m->domain, &v);
 	find_unmanaged(m, view, manage, sizeof manage);
 	if (strcmp(v.word, "running") != 0)
@@ -357,8 +360,8 @@ static int move(struct move *m, const char *wish)
 	struct watch w = {.v.word = ""};
 	int rc = ask_status(m, &status, &fail);
 	if (rc != 0)
-		return vt_command_error(m->cmd, ca_exit_code(rc), "%s: %s", m->unit, fail.text);
-	struct pm_view *view = vm_ask_pacemaker();
+		return vt_command_error(m->cmd, ask_exit_code(rc), "%s: %s", m->unit, fail.text);
+	struct pacemaker_view *view = pacemaker_ask();
 	if (!view)
 		return refuse(m, "Pacemaker does not answer on this host", "pcs cluster start");
 	rc = prepare(m, &status, view, wish);
@@ -380,7 +383,7 @@ static int run_move(const struct vt_command *cmd, int argc, char **argv)
 	if (c != VT_OPTION_END)
 		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
 	const char *wish = argc - optind == 2 ? argv[optind + 1] : NULL;
-	const char *unit = ctl_unit_argument(cmd, wish ? argc - 1 : argc, argv, 0);
+	const char *unit = command_unit_argument(cmd, wish ? argc - 1 : argc, argv, 0);
 	if (!unit)
 		return EX_BAD_USAGE;
 	struct move m = {.cmd = cmd, .unit = unit};

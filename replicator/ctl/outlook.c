@@ -72,10 +72,10 @@ static void put_takeover(FILE *out, const struct sv_unit *unit, const struct sv_
 		fprintf(out, "%s %s not start on %s", unit->name,
 			left->ready.state == VT_READY_NO ? "does" : "may", left->name);
 		put_cause(out, left);
-	} else if (left->colour != SV_GREEN || left->ready.state == VT_READY_UNTOLD) {
+	} else if (left->colour != VT_GREEN || left->ready.state == VT_READY_UNTOLD) {
 		fprintf(out, "it is not certain that %s starts on %s, which %s", unit->name,
 			left->name,
-			left->colour != SV_GREEN ? "is not green"
+			left->colour != VT_GREEN ? "is not green"
 						 : "has a release that does not check");
 	} else if (is(unit->vm.word, "off")) {
 		fprintf(out, "%s stays off, and %s has its data", unit->name, left->name);

@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "core/transition.h"
-#include "ctl/dirs.h"
+#include "unit/dirs.h"
 
 static const char *const slot_names[2] = {"slot0", "slot1"};
 
@@ -47,7 +47,7 @@ static int read_slot(const char *store, int slot, char *path, struct mf_record *
 {
 	uint8_t bytes[MF_SLOT_SIZE];
 	struct stat st = {0};
-	if (cd_join(path, store, slot == 0 ? "meta/slot0" : "meta/slot1") < 0)
+	if (dir_join(path, store, slot == 0 ? "meta/slot0" : "meta/slot1") < 0)
 		return -ENAMETOOLONG;
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
 	if (fd < 0)
@@ -61,7 +61,7 @@ static int read_slot(const char *store, int slot, char *path, struct mf_record *
 
 int cr_read(const char *store, struct mf_record *out, time_t *when)
 {
-	char path[CD_PATH_MAX];
+	char path[DIR_PATH_MAX];
 	struct mf_record rec[2] = {0};
 	time_t at[2] = {0};
 	int rc[2];
@@ -80,7 +80,7 @@ int cr_read(const char *store, struct mf_record *out, time_t *when)
 
 static void print_slot(FILE *out, const char *store, int slot)
 {
-	char path[CD_PATH_MAX];
+	char path[DIR_PATH_MAX];
 	struct mf_record rec = {0};
 	time_t when = 0;
 	int rc = read_slot(store, slot, path, &rec, &when);

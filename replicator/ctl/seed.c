@@ -25,15 +25,17 @@ static int take_over(struct cs_job *j, struct vt_fail *fail)
 	struct vt_kv reply;
 	struct vt_fail why = {0};
 	const char *unit = j->conf.name;
-	int rc =
-	    j->started ? ca_call("stop", unit, "restart_ms", RESTART_MS, STOP_MS, &reply, &why) : 0;
+	int rc = j->started
+		     ? daemon_ask("stop", unit, "restart_ms", RESTART_MS, STOP_MS, &reply, &why)
+		     : 0;
 	if (rc != 0)
 		return vt_fail(fail, rc,
 			       "the unit cannot be stopped on this host: %s; the copy is "
 			       "ready in %s: run the command again",
 			       why.text, j->fresh);
 	rc = cs_accept(j, fail);
-	int started = j->started ? ca_call("start", unit, "restart", 1, START_MS, &reply, &why) : 0;
+	int started =
+	    j->started ? daemon_ask("start", unit, "restart", 1, START_MS, &reply, &why) : 0;
 	/* cancelled: Pacemaker or vmtwind has decided about it meanwhile */
 	if (rc == 0 && started != 0 && started != -ECANCELED)
 		return vt_fail(fail, started,
@@ -74,7 +76,7 @@ static int seed(struct cs_job *j, const char *unit, const char *from, struct vt_
 		rc = cs_bring(j, fail);
 	if (rc == 0)
 		rc = take_over(j, fail);
-	ct_free(&j->tree);
+	tree_free(&j->tree);
 	close(lock);
 	return rc;
 }

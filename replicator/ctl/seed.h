@@ -20,24 +20,24 @@
 #include <stdint.h>
 
 #include "base/unitconf.h"
-#include "ctl/dirs.h"
-#include "ctl/tree.h"
+#include "unit/dirs.h"
+#include "unit/tree.h"
 #include "store/metafile.h"
 
 struct cs_job {
 	struct vt_unitconf conf;
 	const char *unit_dir;
-	bool move;		/* the operator gives the directory up */
-	char from[CD_PATH_MAX]; /* the brought copy, without links in its path */
-	char data[CD_PATH_MAX], meta[CD_PATH_MAX];
-	char part[CD_PATH_MAX], fresh[CD_PATH_MAX], empty[CD_PATH_MAX];
-	char old[CD_PATH_MAX]; /* "": nothing was put aside */
-	bool started;	       /* vmtwind runs the unit here */
-	bool resumed;	       /* an earlier run had got as far as seed.new */
-	bool finished;	       /* ... and had exchanged it */
-	bool copies;	       /* unless it is given up, can be renamed and is no kept copy */
-	bool undefined;	       /* the VM's definition is not among the files */
-	struct ct_tree tree;
+	bool move;		 /* the operator gives the directory up */
+	char from[DIR_PATH_MAX]; /* the brought copy, without links in its path */
+	char data[DIR_PATH_MAX], meta[DIR_PATH_MAX];
+	char part[DIR_PATH_MAX], fresh[DIR_PATH_MAX], empty[DIR_PATH_MAX];
+	char old[DIR_PATH_MAX]; /* "": nothing was put aside */
+	bool started;		/* vmtwind runs the unit here */
+	bool resumed;		/* an earlier run had got as far as seed.new */
+	bool finished;		/* ... and had exchanged it */
+	bool copies;		/* unless it is given up, can be renamed and is no kept copy */
+	bool undefined;		/* the VM's definition is not among the files */
+	struct tree tree;
 };
 
 /* Looks at all; changes nothing. 0 or negative errno. */

@@ -20,9 +20,10 @@
 static int fill_paths(struct cs_job *j, struct vt_fail *fail)
 {
 	const char *store = j->conf.store;
-	if (cd_join(j->data, store, "data") < 0 || cd_join(j->meta, store, "meta") < 0 ||
-	    cd_join(j->part, store, "seed.part") < 0 || cd_join(j->fresh, store, "seed.new") < 0 ||
-	    cd_join(j->empty, store, "seed.empty") < 0)
+	if (dir_join(j->data, store, "data") < 0 || dir_join(j->meta, store, "meta") < 0 ||
+	    dir_join(j->part, store, "seed.part") < 0 ||
+	    dir_join(j->fresh, store, "seed.new") < 0 ||
+	    dir_join(j->empty, store, "seed.empty") < 0)
 		return vt_fail(fail, -ENAMETOOLONG, "the path of the store %s is too long", store);
 	return 0;
 }
@@ -44,12 +45,12 @@ static int check_standing(struct cs_job *j, struct vt_fail *fail)
 	struct vt_fail why = {0};
 	struct mf_file lock;
 	struct vc_durable d;
-	int damaged, rc = ca_call("explain", j->conf.name, NULL, 0, ANSWER_MS, &facts, &why);
+	int damaged, rc = daemon_ask("explain", j->conf.name, NULL, 0, ANSWER_MS, &facts, &why);
 	j->started = rc == 0;
 	if (rc == 0)
-		return strcmp(ca_word(&facts, "standing"), "syncing") == 0
+		return strcmp(daemon_word(&facts, "standing"), "syncing") == 0
 			   ? 0
-			   : refuse_usable(j, ca_word(&facts, "standing"), fail);
+			   : refuse_usable(j, daemon_word(&facts, "standing"), fail);
 	if (rc != -ENOENT && rc != -ECONNREFUSED)
 		return vt_fail(fail, rc, "%s; nothing was changed", why.text);
 	rc = mf_file_open(&lock, j->meta, &d, &damaged, fail);
@@ -67,8 +68,8 @@ static bool overlap(const char *a, const char *b)
 /* Beside a store lie the branches of its unit's forks, which may be the only copy of something. */
 static bool is_beside(const char *path, const char *store)
 {
-	char base[CD_PATH_MAX];
-	cd_parent(base, store);
+	char base[DIR_PATH_MAX];
+	dir_parent(base, store);
 	return vt_path_within(path, base);
 }
 
@@ -128,13 +129,12 @@ static int check_entry(const struct cs_job *j, bool moves, const FTSENT *e, stru
 	return 0;
 }
 
-static int check_files(const struct cs_job *j, bool moves, struct ct_tree *tree,
-		       struct vt_fail *fail)
+static int check_files(const struct cs_job *j, bool moves, struct tree *tree, struct vt_fail *fail)
 {
-	char path[CD_PATH_MAX];
+	char path[DIR_PATH_MAX];
 	char *const roots[] = {path, NULL};
 	/* A copy has no names outside, as the files of a backup by hard links do. */
-	int rc = (moves ? ct_read : ct_read_linked)(tree, j->from, fail);
+	int rc = (moves ? tree_scan : tree_scan_linked)(tree, j->from, fail);
 	snprintf(path, sizeof path, "%s", j->from);
 	FTS *fts = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
 	for (const FTSENT *e; rc == 0 && fts && (errno = 0, e = fts_read(fts));)
@@ -150,10 +150,10 @@ static int check_files(const struct cs_job *j, bool moves, struct ct_tree *tree,
 /* Is --move worth advising? */
 static bool passes_as_moved(const struct cs_job *j)
 {
-	struct ct_tree tree;
+	struct tree tree;
 	struct vt_fail why = {0};
 	int rc = check_files(j, true, &tree, &why);
-	ct_free(&tree);
+	tree_free(&tree);
 	return rc == 0 && !j->undefined;
 }
 
@@ -183,7 +183,7 @@ static int check_room(const struct cs_job *j, bool movable, struct vt_fail *fail
 
 static bool has_definition(const struct cs_job *j, const char *dir)
 {
-	char path[CD_PATH_MAX + sizeof j->conf.domain + 8];
+	char path[DIR_PATH_MAX + sizeof j->conf.domain + 8];
 	snprintf(path, sizeof path, "%s/%s.xml", dir, j->conf.domain);
 	return access(path, F_OK) == 0;
 }
@@ -192,14 +192,14 @@ static bool has_definition(const struct cs_job *j, const char *dir)
  * the last one in below. */
 static int defined_below(const struct cs_job *j, char *below)
 {
-	char path[CD_PATH_MAX];
+	char path[DIR_PATH_MAX];
 	int found = 0;
 	DIR *d = opendir(j->from);
 	for (const struct dirent *e; d && (e = readdir(d));) {
-		if (e->d_name[0] == '.' || cd_join(path, j->from, e->d_name) < 0 ||
+		if (e->d_name[0] == '.' || dir_join(path, j->from, e->d_name) < 0 ||
 		    !has_definition(j, path))
 			continue;
-		snprintf(below, CD_PATH_MAX, "%s", path);
+		snprintf(below, DIR_PATH_MAX, "%s", path);
 		found++;
 	}
 	if (d)
@@ -210,7 +210,7 @@ static int defined_below(const struct cs_job *j, char *below)
 /* The resync deletes what the other host lacks: a wrong directory that was moved would be lost. */
 static int check_definition(struct cs_job *j, struct vt_fail *fail)
 {
-	char below[CD_PATH_MAX];
+	char below[DIR_PATH_MAX];
 	j->undefined = !has_definition(j, j->from);
 	int found = j->undefined ? defined_below(j, below) : 0;
 	if (found == 1)
@@ -234,24 +234,24 @@ static int check_definition(struct cs_job *j, struct vt_fail *fail)
 /* Is it on the store's file system? What something is mounted on can't be renamed. */
 static bool can_be_renamed(const struct cs_job *j)
 {
-	char parent[CD_PATH_MAX];
-	struct cd_place here, there, above;
-	cd_parent(parent, j->from);
-	return cd_place(j->from, &there) == 0 && cd_place(j->conf.store, &here) == 0 &&
-	       cd_place(parent, &above) == 0 && cd_same_place(&here, &there) &&
-	       cd_same_place(&above, &there);
+	char parent[DIR_PATH_MAX];
+	struct dir_place here, there, above;
+	dir_parent(parent, j->from);
+	return dir_place(j->from, &there) == 0 && dir_place(j->conf.store, &here) == 0 &&
+	       dir_place(parent, &above) == 0 && dir_same_place(&here, &there) &&
+	       dir_same_place(&above, &there);
 }
 
 static int check_source(struct cs_job *j, struct vt_fail *fail)
 {
-	int kind = cd_kind(j->from);
-	if (kind != CD_FILLED)
+	int kind = dir_kind(j->from);
+	if (kind != DIR_FILLED)
 		return vt_fail(fail, kind < 0 ? kind : -ENOENT, "%s %s; nothing was changed",
 			       j->from,
-			       kind == CD_EMPTY	   ? "is empty"
-			       : kind == CD_ABSENT ? "does not exist"
-			       : kind == CD_OTHER  ? "is not a directory"
-						   : strerror(-kind));
+			       kind == DIR_EMPTY    ? "is empty"
+			       : kind == DIR_ABSENT ? "does not exist"
+			       : kind == DIR_OTHER  ? "is not a directory"
+						    : strerror(-kind));
 	if (overlap(j->from, j->conf.store) || overlap(j->from, j->conf.directory))
 		return vt_fail(fail, -EINVAL,
 			       "%s and the unit's own directories (%s, %s) are inside each other; "
@@ -267,7 +267,7 @@ static int check_source(struct cs_job *j, struct vt_fail *fail)
 	j->copies = !(movable && j->move);
 	rc = check_files(j, !j->copies, &j->tree, fail);
 	if (rc == 0)
-		rc = ct_in_use(&j->tree, j->from, fail);
+		rc = tree_in_use(&j->tree, j->from, fail);
 	return rc == 0 && j->copies ? check_room(j, movable, fail) : rc;
 }
 
@@ -278,7 +278,7 @@ int cs_check(struct cs_job *j, struct vt_fail *fail)
 		rc = check_standing(j, fail);
 	if (rc < 0)
 		return rc;
-	j->finished = cd_kind(j->fresh) == CD_EMPTY;
-	j->resumed = j->finished || cd_kind(j->fresh) == CD_FILLED;
+	j->finished = dir_kind(j->fresh) == DIR_EMPTY;
+	j->resumed = j->finished || dir_kind(j->fresh) == DIR_FILLED;
 	return j->resumed ? 0 : check_source(j, fail);
 }

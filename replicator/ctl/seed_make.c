@@ -74,15 +74,15 @@ int cs_bring(struct cs_job *j, struct vt_fail *fail)
 	int rc = 0;
 	if (j->resumed)
 		return 0;
-	if (cd_kind(j->part) != CD_ABSENT)
-		rc = cd_remove_tree(j->part, fail);
+	if (dir_kind(j->part) != DIR_ABSENT)
+		rc = dir_remove_tree(j->part, fail);
 	if (rc == 0 && j->copies)
 		rc = run_copy(j, fail);
 	if (rc == 0)
 		rc = sync_tree(j->copies ? j->part : j->from, fail);
 	if (rc < 0)
 		return rc;
-	rc = cd_move(j->copies ? j->part : j->from, j->fresh, false);
+	rc = dir_move(j->copies ? j->part : j->from, j->fresh, false);
 	return rc < 0 ? vt_fail(fail, rc, "cannot rename %s to %s: %s",
 				j->copies ? j->part : j->from, j->fresh, strerror(-rc))
 		      : 0;
@@ -93,7 +93,7 @@ static int exchange(const struct cs_job *j, const char *other, struct vt_fail *f
 {
 	int rc = renameat2(AT_FDCWD, j->data, AT_FDCWD, other, RENAME_EXCHANGE) < 0 ? -errno : 0;
 	if (rc == 0)
-		rc = cd_sync(j->conf.store);
+		rc = dir_flush(j->conf.store);
 	return rc < 0 ? vt_fail(fail, rc, "cannot exchange %s and %s: %s", j->data, other,
 				strerror(-rc))
 		      : 0;
@@ -110,9 +110,9 @@ static int name_old(struct cs_job *j, struct vt_fail *fail)
 		size_t n = strftime(stamp, sizeof stamp, "data.old-%Y%m%d-%H%M%S", &tm);
 		if (i > 0)
 			snprintf(stamp + n, sizeof stamp - n, "-%d", i);
-		rc = cd_join(j->old, j->conf.store, stamp);
+		rc = dir_join(j->old, j->conf.store, stamp);
 		if (rc == 0)
-			rc = cd_move(j->empty, j->old, false);
+			rc = dir_move(j->empty, j->old, false);
 	}
 	return rc < 0 ? vt_fail(fail, rc, "cannot rename %s: %s", j->empty, strerror(-rc)) : 0;
 }
@@ -121,13 +121,13 @@ static int name_old(struct cs_job *j, struct vt_fail *fail)
 static int put_aside(struct cs_job *j, struct vt_fail *fail)
 {
 	int rc = 0;
-	if (cd_kind(j->empty) == CD_FILLED) /* an earlier run was killed before it had its name */
+	if (dir_kind(j->empty) == DIR_FILLED) /* an earlier run was killed before it had its name */
 		rc = name_old(j, fail);
-	if (rc < 0 || cd_kind(j->data) != CD_FILLED)
+	if (rc < 0 || dir_kind(j->data) != DIR_FILLED)
 		return rc;
-	rc = cd_make(j->empty, 0700);
+	rc = dir_make(j->empty, 0700);
 	if (rc == 0)
-		rc = cd_copy_owner(j->empty, j->data);
+		rc = dir_copy_owner(j->empty, j->data);
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot create %s: %s", j->empty, strerror(-rc));
 	rc = exchange(j, j->empty, fail);
@@ -150,10 +150,10 @@ static int forget_maps(struct mf_file *meta, struct vc_durable *d, struct vt_fai
 static int check_unused(struct cs_job *j, struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
-	ct_free(&j->tree);
-	int rc = ct_read(&j->tree, j->fresh, &why);
+	tree_free(&j->tree);
+	int rc = tree_scan(&j->tree, j->fresh, &why);
 	if (rc == 0)
-		rc = ct_in_use(&j->tree, j->fresh, &why);
+		rc = tree_in_use(&j->tree, j->fresh, &why);
 	return rc < 0 ? vt_fail(fail, rc, "%s; then run the command again; nothing was replaced",
 				why.text)
 		      : 0;
@@ -178,7 +178,7 @@ int cs_accept(struct cs_job *j, struct vt_fail *fail)
 	if (rc == 0 && !j->finished)
 		rc = put_aside(j, fail);
 	if (rc == 0 && !j->finished &&
-	    (cd_copy_owner(j->fresh, j->data) < 0 || cd_make_roots(j->fresh) < 0))
+	    (dir_copy_owner(j->fresh, j->data) < 0 || dir_make_roots(j->fresh) < 0))
 		rc = vt_fail(fail, -errno, "cannot set the owner of %s: %s", j->fresh,
 			     strerror(errno));
 	if (rc == 0 && !j->finished)

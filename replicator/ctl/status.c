@@ -14,8 +14,8 @@
 #include "ctl/hosts.h"
 #include "ctl/status_alone.h"
 #include "ctl/status_view.h"
-#include "ctl/vm_ask.h"
-#include "ctl/vm_verdict.h"
+#include "pacemaker/ask.h"
+#include "pacemaker/verdict.h"
 
 #define ANSWER_MS 5000
 #define PAGES_MAX SV_UNITS_MAX
@@ -53,7 +53,7 @@ static int ask(const struct vt_command *cmd, const char *unit, long from, struct
 					"%s", fail.text);
 	if (vt_kv_long(reply, "rc", 0) != 0) {
 		const char *text = vt_kv_get(reply, "text");
-		return vt_command_error(cmd, EX_NO_ANSWER, "%s", text ? text : CA_NO_REASON);
+		return vt_command_error(cmd, EX_NO_ANSWER, "%s", text ? text : DAEMON_NO_REASON);
 	}
 	return EX_DONE;
 }
@@ -87,7 +87,7 @@ static int ask_all(const struct vt_command *cmd, const char *unit, struct pages 
 
 /* A host on which the unit does not run judges nothing; Pacemaker may know why. While the VM does
  * not run, its own cause comes first. */
-static void judge_stopped(const struct pm_view *view, struct sv_unit *unit)
+static void judge_stopped(const struct pacemaker_view *view, struct sv_unit *unit)
 {
 	char mirror[VT_UNIT_NAME_MAX + 16];
 	struct vm_cause cause;
@@ -103,7 +103,7 @@ static void judge_stopped(const struct pm_view *view, struct sv_unit *unit)
 /* The VMs' part, as Pacemaker on this host says it. The verdicts are pointed into; to be freed. */
 static struct vm_verdict *judge_vms(struct sv_list *list)
 {
-	struct pm_view *view = list->count > 0 ? vm_ask_pacemaker() : NULL;
+	struct pacemaker_view *view = list->count > 0 ? pacemaker_ask() : NULL;
 	struct vm_verdict *verdicts = calloc(list->count + 1, sizeof *verdicts);
 	for (unsigned i = 0; verdicts && i < list->count; i++) {
 		struct sv_unit *unit = &list->unit[i];
@@ -205,7 +205,7 @@ static int run_status(const struct vt_command *cmd, int argc, char **argv)
 		json = json || c == 'j';
 		again = again || c == 'w';
 	}
-	const char *unit = ctl_unit_argument(cmd, argc, argv, 1);
+	const char *unit = command_unit_argument(cmd, argc, argv, 1);
 	if (!unit)
 		return EX_BAD_USAGE;
 	return again ? watch(cmd, unit, json) : look(cmd, unit, json);

@@ -32,14 +32,14 @@ static void add_unit(struct vt_kv *reply, unsigned n, const char *unit, int limi
 	ch_find(unit, "", &names);
 	add(reply, n, "host", names.own);
 	if (rc == 0) {
-		add(reply, n, "state", ca_word(&said, "state"));
-		add(reply, n, "text", ca_word(&said, "reason"));
+		add(reply, n, "state", daemon_word(&said, "state"));
+		add(reply, n, "text", daemon_word(&said, "reason"));
 	} else {
 		add(reply, n, "state", "unknown");
 		add(reply, n, "text",
 		    fail.text[0] ? fail.text : "not asked, because the others took too long");
 	}
-	add(reply, n, "peer.host", rc == 0 ? ca_word(&said, "peer") : names.peer);
+	add(reply, n, "peer.host", rc == 0 ? daemon_word(&said, "peer") : names.peer);
 	add(reply, n, "peer.state", "unknown");
 }
 

@@ -9,7 +9,7 @@
 #include "ctl/cmd.h"
 
 static const char *const colour_name[] =
-    {[SV_GREEN] = "green", [SV_ORANGE] = "orange", [SV_RED] = "red", [SV_UNKNOWN] = "unknown"};
+    {[VT_GREEN] = "green", [VT_ORANGE] = "orange", [VT_RED] = "red", [VT_UNKNOWN] = "unknown"};
 
 /* The value of unitN.WORD, or of unitN.peer.WORD; NULL if there is none. */
 static const char *field(const struct vt_kv *reply, unsigned index, bool peer, const char *word)
@@ -46,14 +46,14 @@ static uint64_t bytes_field(const struct vt_kv *reply, unsigned index, bool peer
 }
 
 /* An absent colour follows from the state where the state allows one colour only. */
-static enum sv_colour colour_of(const char *colour, const char *state)
+static enum vt_colour colour_of(const char *colour, const char *state)
 {
-	for (unsigned i = 0; i < SV_UNKNOWN; i++)
+	for (unsigned i = 0; i < VT_UNKNOWN; i++)
 		if (strcmp(colour, colour_name[i]) == 0)
-			return (enum sv_colour)i;
+			return (enum vt_colour)i;
 	if (strcmp(state, "STOP") == 0 || strcmp(state, "WAIT") == 0)
-		return SV_RED;
-	return SV_UNKNOWN;
+		return VT_RED;
+	return VT_UNKNOWN;
 }
 
 static void fill_host(const struct vt_kv *reply, unsigned index, bool peer, struct sv_host *h)
@@ -126,7 +126,7 @@ unsigned sv_add_page(struct sv_list *list, const struct vt_kv *reply, unsigned f
 						 .host = "",
 						 .text = "",
 						 .command = "",
-						 .colour = SV_UNKNOWN});
+						 .colour = VT_UNKNOWN});
 		list->count++;
 	}
 	return index - from;
@@ -144,14 +144,14 @@ void sv_take_vm(struct sv_unit *unit, const struct sv_vm *vm)
 					  .host = h->name,
 					  .text = known ? vm->text : "",
 					  .command = known ? vm->command : "",
-					  .colour = known ? vm->colour : SV_ORANGE,
+					  .colour = known ? vm->colour : VT_ORANGE,
 					  .stop_s = h->stop_s};
 	}
 }
 
 /* ---- colours --------------------------------------------------------------------------------- */
 
-const char *sv_colour_name(enum sv_colour colour)
+const char *sv_colour_name(enum vt_colour colour)
 {
 	return colour_name[colour];
 }
@@ -164,16 +164,16 @@ static int row_of_vm(const struct sv_unit *unit)
 
 /* A host whose VM should run and does not isn't green, however well it mirrors; nor is one that is
  * not ready, or whose VM has a disk that is not mirrored. */
-enum sv_colour sv_colour_shown(const struct sv_unit *unit, int host)
+enum vt_colour sv_colour_shown(const struct sv_unit *unit, int host)
 {
 	const struct sv_host *h = &unit->host[host];
 	const struct sv_vm *vm = &unit->vm;
 	bool has_vm = host == row_of_vm(unit);
-	if (has_vm && vm->colour == SV_RED)
-		return SV_RED;
+	if (has_vm && vm->colour == VT_RED)
+		return VT_RED;
 	bool lacks = h->ready.state > VT_READY_YES ||
-		     (has_vm && vm->colour == SV_ORANGE && strcmp(vm->word, "running") == 0);
-	return lacks && h->colour == SV_GREEN ? SV_ORANGE : h->colour;
+		     (has_vm && vm->colour == VT_ORANGE && strcmp(vm->word, "running") == 0);
+	return lacks && h->colour == VT_GREEN ? VT_ORANGE : h->colour;
 }
 
 /* Both hosts see some causes. Then the one with the command speaks. */
@@ -188,11 +188,11 @@ static bool repeats_other(const struct sv_unit *unit, int host)
 }
 
 /* Takes the cause if it is worse than what h has. */
-static void consider(struct sv_health *h, enum sv_colour colour, const char *host, const char *text,
+static void consider(struct sv_health *h, enum vt_colour colour, const char *host, const char *text,
 		     const char *command)
 {
-	if (colour == SV_UNKNOWN)
-		colour = SV_ORANGE;
+	if (colour == VT_UNKNOWN)
+		colour = VT_ORANGE;
 	if (colour > h->colour)
 		*h = (struct sv_health){colour, host, text, command};
 }
@@ -201,15 +201,15 @@ struct sv_health sv_health_of(const struct sv_unit *unit)
 {
 	static const char *const silent = "its state is not known";
 	const struct sv_vm *vm = &unit->vm;
-	struct sv_health h = {SV_GREEN, "", "", ""};
+	struct sv_health h = {VT_GREEN, "", "", ""};
 	int first = unit->host[1].ready.state > unit->host[0].ready.state ||
 		    (unit->host[1].ready.state == unit->host[0].ready.state &&
 		     unit->host[1].ready.cause > unit->host[0].ready.cause);
 	bool runs = strcmp(vm->word, "running") == 0;
-	if (!runs && vm->colour != SV_UNKNOWN)
+	if (!runs && vm->colour != VT_UNKNOWN)
 		consider(&h, vm->colour, vm->host, vm->text[0] ? vm->text : vm->word, vm->command);
 	for (const struct sv_host *host = unit->host; host < unit->host + 2; host++) {
-		const char *text = host->colour == SV_UNKNOWN ? silent : host->state;
+		const char *text = host->colour == VT_UNKNOWN ? silent : host->state;
 		if (host->text[0] || host->ready.text[0])
 			text = host->text[0] ? host->text : host->ready.text;
 		consider(&h, host->colour, host->name, text, host->ready.command);
@@ -217,7 +217,7 @@ struct sv_health sv_health_of(const struct sv_unit *unit)
 	for (int i = 0; i < 2; i++) {
 		const struct sv_host *host = &unit->host[i ^ first];
 		if (host->ready.state > VT_READY_YES && !repeats_other(unit, i ^ first))
-			consider(&h, SV_ORANGE, host->name, host->ready.text, host->ready.command);
+			consider(&h, VT_ORANGE, host->name, host->ready.text, host->ready.command);
 	}
 	if (runs)
 		consider(&h, vm->colour, vm->host, vm->text, vm->command);
@@ -226,12 +226,12 @@ struct sv_health sv_health_of(const struct sv_unit *unit)
 
 int sv_exit_code(const struct sv_list *list)
 {
-	enum sv_colour worst = SV_GREEN;
+	enum vt_colour worst = VT_GREEN;
 	for (unsigned i = 0; i < list->count; i++) {
-		enum sv_colour colour = sv_health_of(&list->unit[i]).colour;
+		enum vt_colour colour = sv_health_of(&list->unit[i]).colour;
 		worst = colour > worst ? colour : worst;
 	}
-	return worst == SV_RED ? EX_RED : worst == SV_GREEN ? EX_DONE : EX_ORANGE;
+	return worst == VT_RED ? EX_RED : worst == VT_GREEN ? EX_DONE : EX_ORANGE;
 }
 
 /* ---- the table ------------------------------------------------------------------------------- */
@@ -325,8 +325,8 @@ static void print_rows(FILE *out, const struct sv_unit *unit, int unit_width, in
 				       : h->uptodate   ? "uptodate"
 						       : "not uptodate";
 		const struct sv_vm *vm = i == row_of_vm(unit) ? &unit->vm : NULL;
-		enum sv_colour shown = sv_colour_shown(unit, i);
-		bool colour = ansi && shown != SV_UNKNOWN;
+		enum vt_colour shown = sv_colour_shown(unit, i);
+		bool colour = ansi && shown != VT_UNKNOWN;
 		put_column(out, i == 0 ? unit->name : "", unit_width);
 		put_column(out, h->name[0] ? h->name : "?", host_width);
 		put_column(out, h->state[0] ? h->state : "?", 7);

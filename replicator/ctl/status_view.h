@@ -7,19 +7,18 @@
 #include <stdint.h>
 #include <stdio.h>
 
+#include "base/colour.h"
 #include "base/kv.h"
 #include "base/progress.h"
 #include "base/ready.h"
 
 #define SV_UNITS_MAX 256 /* units shown; vmtwind runs no more */
 
-enum sv_colour { SV_GREEN, SV_ORANGE, SV_RED, SV_UNKNOWN };
-
 /* What one host says of a unit. Strings point into the reply; "" where it says nothing. */
 struct sv_host {
 	const char *name, *state, *text;
 	const char *mode;      /* sync, semi or async; "": not told */
-	enum sv_colour colour; /* of the mirror alone */
+	enum vt_colour colour; /* of the mirror alone */
 	struct vt_ready ready;
 	long stop_s;  /* that the guest has left in a stop; -1: none is under way */
 	int uptodate; /* 1, 0, -1: not told */
@@ -37,7 +36,7 @@ struct sv_host {
 struct sv_vm {
 	const char *word, *host;    /* running, ...; that has it, "": none */
 	const char *text, *command; /* why it does not run, and what helps; "": nothing to say */
-	enum sv_colour colour;
+	enum vt_colour colour;
 	long stop_s; /* as in struct sv_host */
 };
 
@@ -62,12 +61,12 @@ unsigned sv_add_page(struct sv_list *list, const struct vt_kv *reply, unsigned f
 /* Takes what Pacemaker says of the VM, unless a host knows of a stop that is under way. */
 void sv_take_vm(struct sv_unit *unit, const struct sv_vm *vm);
 /* The colour that is shown for a host: that of its mirror, its readiness and its VM together. */
-enum sv_colour sv_colour_shown(const struct sv_unit *unit, int host);
-const char *sv_colour_name(enum sv_colour colour);
+enum vt_colour sv_colour_shown(const struct sv_unit *unit, int host);
+const char *sv_colour_name(enum vt_colour colour);
 
 /* All about a unit in one: the worst colour, and the cause that matters most. */
 struct sv_health {
-	enum sv_colour colour;
+	enum vt_colour colour;
 	const char *host, *text, *command; /* where, what, what helps there; "": nothing */
 };
 struct sv_health sv_health_of(const struct sv_unit *unit);

@@ -34,9 +34,9 @@ static void find_hosts(struct sp_job *j)
 	struct utsname u;
 	uname(&u);
 	snprintf(j->host, sizeof j->host, "%s", u.nodename);
-	if (ca_call("status", j->unit, NULL, 0, ANSWER_MS, &reply, &fail) == 0 &&
-	    *ca_word(&reply, "node"))
-		snprintf(j->host, sizeof j->host, "%s", ca_word(&reply, "node"));
+	if (daemon_ask("status", j->unit, NULL, 0, ANSWER_MS, &reply, &fail) == 0 &&
+	    *daemon_word(&reply, "node"))
+		snprintf(j->host, sizeof j->host, "%s", daemon_word(&reply, "node"));
 	if (strchr(j->host, '/') || j->host[0] == '.') /* it becomes a path's part */
 		snprintf(j->host, sizeof j->host, "this-host");
 	int slot = j->have_conf ? vt_unitconf_slot(&j->conf, j->host) : -ENOENT;
@@ -68,9 +68,9 @@ static int load(struct sp_job *j, struct vt_fail *fail)
  * done. */
 static int open_output(const struct sp_job *j, const char *given, char *path, struct vt_fail *fail)
 {
-	int n = given ? snprintf(path, CD_PATH_MAX, "%s", given)
-		      : snprintf(path, CD_PATH_MAX, "%s.tar.gz", j->name);
-	if (n < 0 || n >= CD_PATH_MAX - 64)
+	int n = given ? snprintf(path, DIR_PATH_MAX, "%s", given)
+		      : snprintf(path, DIR_PATH_MAX, "%s.tar.gz", j->name);
+	if (n < 0 || n >= DIR_PATH_MAX - 64)
 		return vt_fail(fail, -ENAMETOOLONG, "--output: the path is too long");
 	if (strcmp(path, "-") == 0)
 		return isatty(STDOUT_FILENO) ? vt_fail(fail, -EINVAL,
@@ -87,11 +87,11 @@ static int open_output(const struct sp_job *j, const char *given, char *path, st
 
 static int make_work(struct sp_job *j, const char *output, struct vt_fail *fail)
 {
-	char base[CD_PATH_MAX] = ".";
+	char base[DIR_PATH_MAX] = ".";
 	if (strcmp(output, "-") == 0)
 		snprintf(base, sizeof base, "/var/tmp");
 	else if (strchr(output, '/'))
-		cd_parent(base, output);
+		dir_parent(base, output);
 	int n = snprintf(j->work, sizeof j->work, "%s/.vmtwin-support-XXXXXX", base);
 	int rc = n < 0 || (size_t)n >= sizeof j->work ? -ENAMETOOLONG : 0;
 	if (rc == 0 && !mkdtemp(j->work)) {
@@ -115,7 +115,7 @@ static int make_work(struct sp_job *j, const char *output, struct vt_fail *fail)
 /* Unpacks the other host's part of an archive made there. Nothing else of it is taken. */
 static int unpack_peer(const struct sp_job *j, const char *archive, struct vt_fail *fail)
 {
-	char tar[CD_PATH_MAX], to[CD_PATH_MAX], pattern[CD_PATH_MAX], found[CD_PATH_MAX];
+	char tar[DIR_PATH_MAX], to[DIR_PATH_MAX], pattern[DIR_PATH_MAX], found[DIR_PATH_MAX];
 	if (sp_find_program("tar", tar) < 0)
 		return vt_fail(fail, -ENOENT, "the program tar is missing");
 	snprintf(to, sizeof to, "%.*s", (int)(strlen(j->dir) - strlen(j->host) - 1), j->dir);
@@ -135,7 +135,7 @@ static int unpack_peer(const struct sp_job *j, const char *archive, struct vt_fa
 	int null = open("/dev/null", O_WRONLY | O_CLOEXEC);
 	int rc = vt_run_to(argv, TAR_MS, null, null);
 	close(null);
-	if (cd_join(found, to, j->peer) < 0 || cd_kind(found) != CD_FILLED)
+	if (dir_join(found, to, j->peer) < 0 || dir_kind(found) != DIR_FILLED)
 		return vt_fail(fail, -EINVAL,
 			       "it contains nothing of unit %s from %s (tar ended with %d); it "
 			       "must be the archive that `vmtwin support %s --local` made there",
@@ -146,10 +146,10 @@ static int unpack_peer(const struct sp_job *j, const char *archive, struct vt_fa
 /* By ssh, if root may do so without being asked anything; else why not. */
 static int fetch_peer(const struct sp_job *j, struct vt_fail *fail)
 {
-	char ssh[CD_PATH_MAX], archive[CD_PATH_MAX];
+	char ssh[DIR_PATH_MAX], archive[DIR_PATH_MAX];
 	if (sp_find_program("ssh", ssh) < 0)
 		return vt_fail(fail, -ENOENT, "the program ssh is missing");
-	if (cd_join(archive, j->work, "peer.tar.gz") < 0)
+	if (dir_join(archive, j->work, "peer.tar.gz") < 0)
 		return vt_fail(fail, -ENAMETOOLONG, "the path %s is too long", j->work);
 	char *argv[] = {ssh,
 			(char *)(uintptr_t) "-o",
@@ -182,7 +182,7 @@ static int fetch_peer(const struct sp_job *j, struct vt_fail *fail)
 /* Said on the screen and in the archive: exactly what to type, and where. */
 static int tell_missing(const struct sp_job *j, const char *why)
 {
-	char text[2048], path[CD_PATH_MAX];
+	char text[2048], path[DIR_PATH_MAX];
 	snprintf(text, sizeof text,
 		 "The archive has no part from %s (%s). To add it, run on %s:\n"
 		 "  vmtwin support %s --local --output /root/%s-%s.tar.gz\n"
@@ -233,7 +233,7 @@ static int add_peer(const struct sp_job *j, const struct args *a, struct vt_fail
 
 static int pack(const struct sp_job *j, int fd, struct vt_fail *fail)
 {
-	char tar[CD_PATH_MAX], work[CD_PATH_MAX];
+	char tar[DIR_PATH_MAX], work[DIR_PATH_MAX];
 	if (sp_find_program("tar", tar) < 0)
 		return vt_fail(fail, -ENOENT, "the program tar is missing; install it");
 	snprintf(work, sizeof work, "%s", j->work);
@@ -264,13 +264,13 @@ static int make_archive(struct sp_job *j, const struct args *a, const char *outp
 	if (rc == 0)
 		rc = pack(j, fd, fail);
 	if (j->work[0])
-		(void)cd_remove_tree(j->work, NULL);
+		(void)dir_remove_tree(j->work, NULL);
 	return rc;
 }
 
 static int support(const struct vt_command *cmd, struct sp_job *j, const struct args *a)
 {
-	char output[CD_PATH_MAX];
+	char output[DIR_PATH_MAX];
 	struct vt_fail fail = {0};
 	if (a->peer_archive && access(a->peer_archive, R_OK) != 0)
 		return vt_command_error(cmd, EX_FAILED,
@@ -313,7 +313,7 @@ static int run_support(const struct vt_command *cmd, int argc, char **argv)
 	int c = vt_options(cmd, argc, argv, options);
 	if (c != VT_OPTION_END)
 		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	j.unit = ctl_unit_argument(cmd, argc, argv, 0);
+	j.unit = command_unit_argument(cmd, argc, argv, 0);
 	if (!j.unit)
 		return EX_BAD_USAGE;
 	if (a.local && a.peer_archive)

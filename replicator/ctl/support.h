@@ -11,7 +11,7 @@
 #include <stdio.h>
 
 #include "base/unitconf.h"
-#include "ctl/dirs.h"
+#include "unit/dirs.h"
 
 #define SP_LOG_MAX (16 << 20) /* bytes kept of the end of a log */
 
@@ -23,8 +23,8 @@ struct sp_job {
 	char host[VT_HOST_NAME_MAX + 1];  /* this host's node name */
 	char peer[VT_HOST_NAME_MAX + 1];  /* "": not known */
 	char name[VT_UNIT_NAME_MAX + 64]; /* vmtwin-support-UNIT-DATE */
-	char work[CD_PATH_MAX]; /* where the archive is put together, removed in the end */
-	char dir[CD_PATH_MAX];	/* WORK/NAME/HOST */
+	char work[DIR_PATH_MAX]; /* where the archive is put together, removed in the end */
+	char dir[DIR_PATH_MAX];	 /* WORK/NAME/HOST */
 	FILE *manifest;
 };
 
@@ -34,7 +34,7 @@ struct sp_job {
 int sp_collect(struct sp_job *job, struct vt_fail *fail);
 /* True if a signal that ends this command is waiting: what was begun is to be taken back first. */
 bool sp_interrupted(void);
-/* The path of a program in the system's directories into out[CD_PATH_MAX], or -ENOENT. */
+/* The path of a program in the system's directories into out[DIR_PATH_MAX], or -ENOENT. */
 int sp_find_program(const char *name, char *out);
 
 #endif

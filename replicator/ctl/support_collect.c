@@ -29,7 +29,7 @@ int sp_find_program(const char *name, char *out)
 {
 	static const char *const dirs[] = {"/usr/sbin", "/usr/bin", "/sbin", "/bin"};
 	for (size_t i = 0; i < sizeof dirs / sizeof dirs[0]; i++)
-		if (cd_join(out, dirs[i], name) == 0 && access(out, X_OK) == 0)
+		if (dir_join(out, dirs[i], name) == 0 && access(out, X_OK) == 0)
 			return 0;
 	return -ENOENT;
 }
@@ -57,8 +57,8 @@ static void note(struct sp_job *j, const char *name, const char *fmt, ...)
 
 static FILE *begin(const struct sp_job *j, const char *name)
 {
-	char path[CD_PATH_MAX];
-	int fd = cd_join(path, j->dir, name) < 0
+	char path[DIR_PATH_MAX];
+	int fd = dir_join(path, j->dir, name) < 0
 		     ? -1
 		     : open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	FILE *f = fd < 0 ? NULL : fdopen(fd, "w");
@@ -151,7 +151,7 @@ static int take_blanked(struct sp_job *j, const char *path, const char *name, co
  * errno. */
 static int run_into(const char *path, const char *const *words, size_t count)
 {
-	char program[CD_PATH_MAX];
+	char program[DIR_PATH_MAX];
 	char *argv[12] = {program};
 	if (sp_interrupted())
 		return -EINTR;
@@ -172,8 +172,8 @@ static int run_into(const char *path, const char *const *words, size_t count)
 /* One program's output under one name. A program that is missing or fails is told, no error. */
 static void take_output(struct sp_job *j, const char *name, const char *const *words, size_t count)
 {
-	char path[CD_PATH_MAX], line[256] = "";
-	if (cd_join(path, j->dir, name) < 0)
+	char path[DIR_PATH_MAX], line[256] = "";
+	if (dir_join(path, j->dir, name) < 0)
 		return;
 	int rc = run_into(path, words, count);
 	for (size_t i = 0; i < count; i++)
@@ -192,7 +192,7 @@ static void take_output(struct sp_job *j, const char *name, const char *const *w
 
 static void take_own(struct sp_job *j)
 {
-	char self[CD_PATH_MAX];
+	char self[DIR_PATH_MAX];
 	ssize_t n = readlink("/proc/self/exe", self, sizeof self - 1);
 	if (n <= 0)
 		return;
@@ -205,12 +205,12 @@ static void take_own(struct sp_job *j)
 
 static void take_cluster(struct sp_job *j)
 {
-	char raw[CD_PATH_MAX];
+	char raw[DIR_PATH_MAX];
 	TAKE(j, "crm_mon.txt", "crm_mon", "-1rfA");
 	TAKE(j, "quorum.txt", "corosync-quorumtool", "-s");
 	TAKE(j, "links.txt", "corosync-cfgtool", "-s");
 	/* taken whole beside the archive's tree, and removed before that is packed */
-	if (cd_join(raw, j->work, "cib.raw") < 0)
+	if (dir_join(raw, j->work, "cib.raw") < 0)
 		return;
 	static const char *const query[] = {"cibadmin", "-Q"};
 	int rc = run_into(raw, query, 2);
@@ -303,7 +303,7 @@ static int take_store(struct sp_job *j)
 static int take_versions(struct sp_job *j)
 {
 	struct utsname u;
-	char path[CD_PATH_MAX];
+	char path[DIR_PATH_MAX];
 	FILE *out = begin(j, "versions.txt");
 	if (!out)
 		return -errno;
@@ -315,7 +315,7 @@ static int take_versions(struct sp_job *j)
 						  {"libvirtd", "--version"},
 						  {"qemu-system-x86_64", "--version"},
 						  {"pcs", "--version"}};
-	if (cd_join(path, j->dir, "versions.txt") == 0)
+	if (dir_join(path, j->dir, "versions.txt") == 0)
 		for (size_t i = 0; i < sizeof programs / sizeof programs[0]; i++)
 			(void)run_into(path, programs[i], 2);
 	note(j, "versions.txt",
@@ -336,7 +336,7 @@ static int open_manifest(struct sp_job *j)
 
 int sp_collect(struct sp_job *j, struct vt_fail *fail)
 {
-	char path[CD_PATH_MAX];
+	char path[DIR_PATH_MAX];
 	int rc = open_manifest(j);
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot write in %s: %s", j->dir, strerror(-rc));

@@ -25,8 +25,8 @@
 
 static void show_progress(struct cw_work *work, const struct vt_kv *r)
 {
-	uint64_t done = strtoull(ca_word(r, "done"), NULL, 10);
-	work->total = strtoull(ca_word(r, "bytes"), NULL, 10);
+	uint64_t done = strtoull(daemon_word(r, "done"), NULL, 10);
+	work->total = strtoull(daemon_word(r, "bytes"), NULL, 10);
 	if (done > work->done)
 		cw_add(work, done - work->done);
 }
@@ -50,21 +50,21 @@ static int wait_for_end(const char *unit, struct vt_kv *reply, struct vt_fail *f
 	bool stopped = false;
 	cw_begin(&work, "comparing", 0);
 	for (;;) {
-		int rc = ca_call("verify-look", unit, "from", NO_LIST, ANSWER_MS, reply, fail);
+		int rc = daemon_ask("verify-look", unit, "from", NO_LIST, ANSWER_MS, reply, fail);
 		if (rc == 0)
 			heard = time(NULL);
 		else if (!is_away(rc) || time(NULL) - heard > AWAY_S) {
 			cw_clear(&work);
 			return rc;
 		}
-		if (rc == 0 && strcmp(ca_word(reply, "state"), "running") != 0)
+		if (rc == 0 && strcmp(daemon_word(reply, "state"), "running") != 0)
 			break;
 		if (rc == 0)
 			show_progress(&work, reply);
 		if (cw_stopped() && !stopped) {
 			struct vt_kv ignored;
-			stopped =
-			    ca_call("verify-stop", unit, NULL, 0, ANSWER_MS, &ignored, fail) == 0;
+			stopped = daemon_ask("verify-stop", unit, NULL, 0, ANSWER_MS, &ignored,
+					     fail) == 0;
 			continue;
 		}
 		pause_ms(LOOK_MS);
@@ -85,7 +85,7 @@ static int report(const struct vt_command *cmd, const char *unit, const struct v
 	int rc = page ? 0 : -ENOMEM;
 	cv_begin(unit, end, json);
 	while (rc == 0 && from < listed) {
-		rc = ca_call("verify-look", unit, "from", from, ANSWER_MS, page, &fail);
+		rc = daemon_ask("verify-look", unit, "from", from, ANSWER_MS, page, &fail);
 		long next = vt_kv_long(page, "next", 0);
 		for (long i = from; rc == 0 && i < next; i++) {
 			cv_difference(page, i, json);
@@ -101,19 +101,19 @@ static int report(const struct vt_command *cmd, const char *unit, const struct v
 	if (rc != 0)
 		return vt_command_error(cmd, EX_FAILED, "%s: the list is incomplete: %s", unit,
 					fail.text[0] ? fail.text : strerror(-rc));
-	if (strcmp(ca_word(end, "state"), "done") != 0)
+	if (strcmp(daemon_word(end, "state"), "done") != 0)
 		return vt_command_error(cmd, EX_FAILED,
 					"%s: not all was compared: %s; run the command again", unit,
-					ca_word(end, "why")[0] ? ca_word(end, "why")
-							       : "the worker was restarted");
-	return strcmp(ca_word(end, "found"), "0") == 0 ? EX_DONE : EX_DIFFERENT;
+					daemon_word(end, "why")[0] ? daemon_word(end, "why")
+								   : "the worker was restarted");
+	return strcmp(daemon_word(end, "found"), "0") == 0 ? EX_DONE : EX_DIFFERENT;
 }
 
 static int verify(const struct vt_command *cmd, const char *unit, bool repair, bool json)
 {
 	struct vt_kv reply;
 	struct vt_fail fail = {0};
-	int rc = ca_call("verify", unit, "repair", repair, ANSWER_MS, &reply, &fail);
+	int rc = daemon_ask("verify", unit, "repair", repair, ANSWER_MS, &reply, &fail);
 	if (rc == -ENOSYS)
 		return vt_command_error(cmd, EX_FAILED,
 					"%s: the unit's worker on this host was started by an "
@@ -121,11 +121,11 @@ static int verify(const struct vt_command *cmd, const char *unit, bool repair, b
 					"Restart the unit to replace it; this restarts the VM",
 					unit);
 	if (rc != 0)
-		return vt_command_error(cmd, rc == -EREMOTE ? EX_ELSEWHERE : ca_exit_code(rc),
+		return vt_command_error(cmd, rc == -EREMOTE ? EX_ELSEWHERE : ask_exit_code(rc),
 					"%s; nothing was changed", fail.text);
 	rc = wait_for_end(unit, &reply, &fail);
 	if (rc != 0)
-		return vt_command_error(cmd, ca_exit_code(rc),
+		return vt_command_error(cmd, ask_exit_code(rc),
 					"%s: not all was compared: %s; run the command again", unit,
 					fail.text);
 	return report(cmd, unit, &reply, json);
@@ -145,7 +145,7 @@ static int run_verify(const struct vt_command *cmd, int argc, char **argv)
 	int c = vt_options(cmd, argc, argv, options);
 	if (c != VT_OPTION_END)
 		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	const char *unit = ctl_unit_argument(cmd, argc, argv, 0);
+	const char *unit = command_unit_argument(cmd, argc, argv, 0);
 	if (!unit)
 		return EX_BAD_USAGE;
 	if (repair + list + (kept.name != NULL) > 1 || (json && (list || kept.name)))

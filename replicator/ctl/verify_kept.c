@@ -9,7 +9,7 @@
 
 #include "base/unitconf.h"
 #include "ctl/ask.h"
-#include "ctl/dirs.h"
+#include "unit/dirs.h"
 #include "ctl/verify.h"
 
 #define LINE_MAX_BYTES 4400 /* of a list: a path and what is said of it */
@@ -23,7 +23,7 @@ static bool name_ok(const char *name)
 	return !shape[i] && !name[i];
 }
 
-/* STORE/replaced into out[CD_PATH_MAX]. 0, or an exit code after telling what is wrong. */
+/* STORE/replaced into out[DIR_PATH_MAX]. 0, or an exit code after telling what is wrong. */
 static int find_dir(const struct vt_command *cmd, const char *unit, const struct cv_kept *kept,
 		    char *out)
 {
@@ -33,7 +33,7 @@ static int find_dir(const struct vt_command *cmd, const char *unit, const struct
 	if (rc < 0)
 		return vt_command_error(cmd, rc == -ENOENT ? EX_NO_ANSWER : EX_FAILED, "%s: %s",
 					unit, fail.text);
-	if (cd_join(out, conf.store, "replaced") < 0)
+	if (dir_join(out, conf.store, "replaced") < 0)
 		return vt_command_error(cmd, EX_FAILED, "%s: the path of its store is too long",
 					unit);
 	return EX_DONE;
@@ -41,8 +41,8 @@ static int find_dir(const struct vt_command *cmd, const char *unit, const struct
 
 static void print_list(const char *dir)
 {
-	char path[CD_PATH_MAX], line[LINE_MAX_BYTES];
-	FILE *f = cd_join(path, dir, "list") < 0 ? NULL : fopen(path, "re");
+	char path[DIR_PATH_MAX], line[LINE_MAX_BYTES];
+	FILE *f = dir_join(path, dir, "list") < 0 ? NULL : fopen(path, "re");
 	if (!f) {
 		printf("  its list cannot be read: %s\n", strerror(errno));
 		return;
@@ -58,7 +58,7 @@ static void print_list(const char *dir)
 
 int cv_list(const struct vt_command *cmd, const char *unit, const struct cv_kept *kept)
 {
-	char dir[CD_PATH_MAX], path[CD_PATH_MAX];
+	char dir[DIR_PATH_MAX], path[DIR_PATH_MAX];
 	unsigned found = 0;
 	int code = find_dir(cmd, unit, kept, dir);
 	if (code != EX_DONE)
@@ -68,7 +68,7 @@ int cv_list(const struct vt_command *cmd, const char *unit, const struct cv_kept
 		return vt_command_error(cmd, EX_FAILED, "%s: cannot read %s: %s", unit, dir,
 					strerror(errno));
 	for (const struct dirent *e; d && (errno = 0, e = readdir(d)) != NULL;) {
-		if (!name_ok(e->d_name) || cd_join(path, dir, e->d_name) < 0)
+		if (!name_ok(e->d_name) || dir_join(path, dir, e->d_name) < 0)
 			continue;
 		if (found++ == 0)
 			printf("replaced bytes of %s, in %s:\n", unit, dir);
@@ -88,13 +88,13 @@ int cv_list(const struct vt_command *cmd, const char *unit, const struct cv_kept
 
 int cv_delete(const struct vt_command *cmd, const char *unit, const struct cv_kept *kept, bool yes)
 {
-	char dir[CD_PATH_MAX], path[CD_PATH_MAX];
+	char dir[DIR_PATH_MAX], path[DIR_PATH_MAX];
 	struct vt_fail fail = {0};
 	int code = find_dir(cmd, unit, kept, dir);
 	if (code != EX_DONE)
 		return code;
-	if (!name_ok(kept->name) || cd_join(path, dir, kept->name) < 0 ||
-	    (cd_kind(path) != CD_FILLED && cd_kind(path) != CD_EMPTY))
+	if (!name_ok(kept->name) || dir_join(path, dir, kept->name) < 0 ||
+	    (dir_kind(path) != DIR_FILLED && dir_kind(path) != DIR_EMPTY))
 		return vt_command_error(cmd, EX_FAILED,
 					"%s: there are no replaced bytes named '%s'; to list them, "
 					"run `vmtwin verify %s --list`; nothing was changed",
@@ -102,10 +102,10 @@ int cv_delete(const struct vt_command *cmd, const char *unit, const struct cv_ke
 	printf("%s\n", kept->name);
 	print_list(path);
 	printf("These bytes will be deleted permanently.\n");
-	code = ca_confirm(cmd, unit, yes);
+	code = ask_confirmation(cmd, unit, yes);
 	if (code != EX_DONE)
 		return code;
-	if (cd_remove_tree(path, &fail) < 0)
+	if (dir_remove_tree(path, &fail) < 0)
 		return vt_command_error(cmd, EX_FAILED, "%s: %s", unit, fail.text);
 	printf("unit %s: the replaced bytes %s were deleted\n", unit, kept->name);
 	return EX_DONE;

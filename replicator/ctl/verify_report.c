@@ -13,7 +13,7 @@ static const char *value(const struct vt_kv *page, long i, const char *name)
 {
 	char key[32];
 	snprintf(key, sizeof key, "f%ld.%s", i, name);
-	return ca_word(page, key);
+	return daemon_word(page, key);
 }
 
 /* ---- JSON ---- */
@@ -49,20 +49,20 @@ static void put_optional(const char *key, const char *text, bool number)
 
 static void put_begin(const char *unit, const struct vt_kv *end)
 {
-	bool done = strcmp(ca_word(end, "state"), "done") == 0;
+	bool done = strcmp(daemon_word(end, "state"), "done") == 0;
 	putchar('{');
 	put_string("unit", unit);
-	put_optional("host", ca_word(end, "host"), false);
-	put_optional("peer", ca_word(end, "peer"), false);
+	put_optional("host", daemon_word(end, "host"), false);
+	put_optional("peer", daemon_word(end, "peer"), false);
 	printf(", \"complete\": %s, \"repair\": %s", done ? "true" : "false",
 	       vt_kv_long(end, "repair", 0) ? "true" : "false");
-	put_optional("text", ca_word(end, "why"), false);
-	put_optional("bytes", ca_word(end, "bytes"), true);
-	put_optional("compared", ca_word(end, "done"), true);
-	put_optional("names", ca_word(end, "names"), true);
-	put_optional("found", ca_word(end, "found"), true);
-	put_optional("kept_in", ca_word(end, "kept-in"), false);
-	put_optional("aside_in", ca_word(end, "aside-in"), false);
+	put_optional("text", daemon_word(end, "why"), false);
+	put_optional("bytes", daemon_word(end, "bytes"), true);
+	put_optional("compared", daemon_word(end, "done"), true);
+	put_optional("names", daemon_word(end, "names"), true);
+	put_optional("found", daemon_word(end, "found"), true);
+	put_optional("kept_in", daemon_word(end, "kept-in"), false);
+	put_optional("aside_in", daemon_word(end, "aside-in"), false);
 	printf(", \"resync\": %s", vt_kv_long(end, "resync", 0) ? "true" : "false");
 	fputs(", \"differences\": [", stdout);
 }
@@ -92,14 +92,14 @@ static void size_text(char *out, size_t cap, const char *bytes)
 static void tell_result(const char *unit, const struct vt_kv *end)
 {
 	char size[32];
-	const char *found = ca_word(end, "found"), *host = ca_word(end, "host"),
-		   *peer = ca_word(end, "peer");
-	bool done = strcmp(ca_word(end, "state"), "done") == 0, none = strcmp(found, "0") == 0;
-	size_text(size, sizeof size, ca_word(end, "done"));
+	const char *found = daemon_word(end, "found"), *host = daemon_word(end, "host"),
+		   *peer = daemon_word(end, "peer");
+	bool done = strcmp(daemon_word(end, "state"), "done") == 0, none = strcmp(found, "0") == 0;
+	size_text(size, sizeof size, daemon_word(end, "done"));
 	if (none)
 		printf("unit %s: %s on %s and %s (%s, %s names)\n", unit,
 		       done ? "both copies are the same" : "no difference so far", host, peer, size,
-		       ca_word(end, "names"));
+		       daemon_word(end, "names"));
 	else
 		printf("unit %s: %s %s between %s and %s%s\n", unit, found,
 		       strcmp(found, "1") == 0 ? "difference" : "differences", host, peer,
@@ -133,14 +133,14 @@ static void tell_difference(const struct vt_kv *page, long i)
 	if (strcmp(kind, "content") == 0)
 		fputs(": the content differs", stdout);
 	else if (strcmp(kind, "missing") == 0)
-		printf(": missing on %s", ca_word(page, "peer"));
+		printf(": missing on %s", daemon_word(page, "peer"));
 	else if (strcmp(kind, "extra") == 0)
-		printf(": only on %s", ca_word(page, "peer"));
+		printf(": only on %s", daemon_word(page, "peer"));
 	else if (strcmp(kind, "attributes") == 0)
 		printf(": different %s", value(page, i, "differs"));
 	else
 		printf(": cannot be read on %s",
-		       ca_word(page, strcmp(kind, "unread") == 0 ? "host" : "peer"));
+		       daemon_word(page, strcmp(kind, "unread") == 0 ? "host" : "peer"));
 	tell_fate(page, i);
 }
 
@@ -155,7 +155,7 @@ static void tell_kept(const char *unit, const char *what, const char *dir, const
 /* False: the other host's state is as it was. */
 static bool tell_state(const struct vt_kv *end)
 {
-	const char *peer = ca_word(end, "peer");
+	const char *peer = daemon_word(end, "peer");
 	bool resync = vt_kv_long(end, "resync", 0), flawed = vt_kv_long(end, "flawed", 0);
 	if (resync)
 		printf("A resynchronisation now repairs the rest. %s cannot take over until it is "
@@ -171,7 +171,7 @@ static bool tell_state(const struct vt_kv *end)
 
 static void tell_next(const char *unit, const struct vt_kv *end, const struct cv_seen *seen)
 {
-	const char *host = ca_word(end, "host"), *peer = ca_word(end, "peer");
+	const char *host = daemon_word(end, "host"), *peer = daemon_word(end, "peer");
 	long more = vt_kv_long(end, "found", 0) - vt_kv_long(end, "listed", 0);
 	if (vt_kv_long(end, "found", 0) == 0) {
 		tell_state(end); /* of an earlier run */
@@ -184,8 +184,8 @@ static void tell_next(const char *unit, const struct vt_kv *end, const struct cv
 		printf("Where content differed, %s received the bytes of %s, because the VM reads "
 		       "those.\n",
 		       peer, host);
-	tell_kept(unit, "The replaced bytes are", ca_word(end, "kept-in"), host);
-	tell_kept(unit, "The files that were set aside are", ca_word(end, "aside-in"), peer);
+	tell_kept(unit, "The replaced bytes are", daemon_word(end, "kept-in"), host);
+	tell_kept(unit, "The files that were set aside are", daemon_word(end, "aside-in"), peer);
 	if (tell_state(end)) {
 		if (seen->unread)
 			printf("%s cannot read all of its own copy, so neither is whole. Back up "

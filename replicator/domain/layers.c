@@ -84,7 +84,7 @@ static void locate(const struct vt_disks *w, const char *name, struct vt_layer *
 							    : VT_LOCAL;
 }
 
-void vt_disks_locate(const struct vt_disks *w, struct vt_layer *layer)
+void vt_layers_locate(const struct vt_disks *w, struct vt_layer *layer)
 {
 	char file[FILE_MAX];
 	locate(w, layer->name, layer, file);
@@ -230,7 +230,7 @@ static void walk_disk(const struct vt_disks *w, const xmlNode *disk)
 		w->visit(&steps->layer, w->ctx);
 }
 
-void vt_disks_walk(const struct vt_disks *w, const xmlNode *domain)
+void vt_layers_walk(const struct vt_disks *w, const xmlNode *domain)
 {
 	const xmlNode *devices = vt_xml_child(domain, "devices");
 	for (const xmlNode *n = devices ? devices->children : NULL; n; n = n->next)

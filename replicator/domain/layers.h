@@ -47,8 +47,8 @@ struct vt_disks {
 };
 
 /* Visits all layers of all disks of a <domain>, each disk from the top down. */
-void vt_disks_walk(const struct vt_disks *w, const struct _xmlNode *domain);
+void vt_layers_walk(const struct vt_disks *w, const struct _xmlNode *domain);
 /* Fills path, place and error for the file or device that layer->name names. */
-void vt_disks_locate(const struct vt_disks *w, struct vt_layer *layer);
+void vt_layers_locate(const struct vt_disks *w, struct vt_layer *layer);
 
 #endif

@@ -118,7 +118,7 @@ void vm_outside_record(const char *xml, const char *directory, const char *at,
 	struct recording r = {.old = old, .fresh = fresh, .live = vm_is_live(xml)};
 	const struct vt_disks walk = {.directory = directory, .at = at, .visit = visit, .ctx = &r};
 	xmlDoc *doc = vt_xml_read(xml);
-	vt_disks_walk(&walk, doc ? xmlDocGetRootElement(doc) : NULL);
+	vt_layers_walk(&walk, doc ? xmlDocGetRootElement(doc) : NULL);
 	end_disk(&r);
 	if (fresh->off || !doc)
 		keep_what_it_ran_with(old, fresh);

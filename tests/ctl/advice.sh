@@ -126,24 +126,24 @@ advice_of_create() {
 	advised ctl/create.c "chmod o+x '%s'"
 	holds "QEMU's user gets to the directory" setpriv --reuid 64055 --regid 64055 --clear-groups test -x "$vm_dir"
 	says create --host h1
-	advised ctl/create_check.c 'vmtwin status %s' "$any_state"
+	advised unit/create_check.c 'vmtwin status %s' "$any_state"
 	rm -rf "$fs/images/.vmtwin" # the disk was replaced
 	chattr -i "$vm_dir" 2>/dev/null
 	rm -rf "$vm_dir"
 	says create --host h2
-	advised ctl/create_check.c 'vmtwin destroy %s --keep-data'
+	advised unit/create_check.c 'vmtwin destroy %s --keep-data'
 	expect 0 "was created on h2" create --host h2
 
 	rm "$units/vm1.conf" # as if killed before it
 	says create --host h1
 	expect 0 "was created on h2" create --host h2
-	advised ctl/create_check.c 'vmtwin destroy %s --keep-data'
+	advised unit/create_check.c 'vmtwin destroy %s --keep-data'
 	new_vm
 	expect 0 "was created on h1" create --host h1
 	rm "$units/vm1.conf"
 	says create --host h2
 	expect 0 "was created on h1" create --host h1
-	advised ctl/create_check.c 'vmtwin destroy %s --keep-data'
+	advised unit/create_check.c 'vmtwin destroy %s --keep-data'
 	same "the disk is back" disk "$(cat "$vm_dir/disk.qcow2")"
 
 	rm "$vm_dir/vm1.xml"
@@ -156,28 +156,28 @@ advice_of_create() {
 	dir=$work/elsewhere
 	mkdir "$dir"
 	says create --host h1 --store "$dir/store"
-	advised ctl/create_check.c "cp -a --sparse=always '%s' '%s/%s'"
+	advised unit/create_check.c "cp -a --sparse=always '%s' '%s/%s'"
 	expect 0 "was created on h1" create --host h1 --store "$dir/store" --directory "$dir/vm1"
 	expect 0 "was removed" destroy
 	ln "$vm_dir/disk.qcow2" "$fs/images/second-name"
 	says create --host h1
-	advised ctl/tree.c "f='%s'; cp -a --sparse=always \"\$f\" \"\$f.copy\" && mv \"\$f.copy\" \"\$f\""
+	advised unit/tree.c "f='%s'; cp -a --sparse=always \"\$f\" \"\$f.copy\" && mv \"\$f.copy\" \"\$f\""
 	hold bash -c "exec sleep 60 <'$vm_dir/disk.qcow2'"
 	says create --host h1
-	advised ctl/inuse.c 'virsh list'
-	advised ctl/inuse.c 'virsh shutdown NAME'
+	advised unit/inuse.c 'virsh list'
+	advised unit/inuse.c 'virsh shutdown NAME'
 	let_go
 	truncate -s 1M "$vm_dir/raw"
 	if dir=$(losetup -f --show "$vm_dir/raw" 2>/dev/null); then
 		says create --host h1
-		advised ctl/inuse.c 'losetup -d /dev/%s'
+		advised unit/inuse.c 'losetup -d /dev/%s'
 	else
 		skip "no loop device"
-		printf 'ctl/inuse.c\tlosetup -d /dev/%%s\n' >>"$work/advised"
+		printf 'unit/inuse.c\tlosetup -d /dev/%%s\n' >>"$work/advised"
 	fi
 	chattr +i "$vm_dir"
 	says create --host h1
-	advised ctl/create_make.c "chattr -i -a '%s'"
+	advised unit/create_make.c "chattr -i -a '%s'"
 	expect 0 "was created on h1" create --host h1
 }
 
@@ -190,7 +190,7 @@ advice_of_destroy() {
 	set_meta vm1-mirror-clone target-role Stopped
 	mount --bind "$data" "$vm_dir"
 	says destroy
-	advised ctl/destroy.c 'vmtwin-config remove %s'
+	advised unit/destroy.c 'vmtwin-config remove %s'
 	umount "$vm_dir"
 	expect 0 "was removed" destroy
 	create --host h1 >/dev/null
@@ -204,12 +204,12 @@ advice_of_cluster() {
 	because() { # TEXT COMMAND: it says so, and no more after the command
 		says "${explain[@]}"
 		holds "explain says '$1': $said" grep -q -- "$1" <<<"$said"
-		advised ctl/vm_verdict.c "$2"
+		advised pacemaker/verdict.c "$2"
 		says_no_more "$1" "${explain[@]}"
 	}
 	look() { # COMMAND
 		says "${explain[@]}"
-		advised ctl/vm_verdict.c "$1"
+		advised pacemaker/verdict.c "$1"
 	}
 	cluster promote monitor
 	look 'crm_mon -1rf'
@@ -253,7 +253,7 @@ advice_of_cluster() {
 	look 'pcs stonith list'
 	cluster start monitor
 	says "$vmtwin" status vm1
-	advised ctl/vm_verdict.c 'vmtwin explain'
+	advised pacemaker/verdict.c 'vmtwin explain'
 	cluster promote start
 	crm_resource --resource vm1 --ban --node h2 >/dev/null 2>&1
 	because "also when h1 is lost" 'pcs resource clear'
@@ -268,7 +268,7 @@ advice_of_cluster() {
 	cibadmin --modify --scope status --xml-text "$(resource vip start | node 2 h2)"
 	says "${explain[@]}"
 	holds "explain names the address: $said" grep -q "together with vip, which is on h2" <<<"$said"
-	advised ctl/vm_verdict.c 'vmtwin-config apply'
+	advised pacemaker/verdict.c 'vmtwin-config apply'
 	cluster promote monitor
 	crm_attribute --type crm_config --name priority-fencing-delay --update 2s
 	sed -i 's|<rsc_order .*/>||; s|<rsc_colocation .*/>||' "$CIB_file"
@@ -296,10 +296,10 @@ advice_of_explain() {
 	advised ctl/explain.c 'pcs cluster start'
 	printf 'rc=-5\n' >"$replay_dir/explain"
 	says "$vmtwin" explain vm1
-	advised ctl/ask.h 'journalctl -u vmtwind'
+	advised ipc/ask_daemon.h 'journalctl -u vmtwind'
 	facts
 	says env -u CIB_file "$vmtwin" status vm1
-	advised ctl/vm_ask.c 'pcs cluster start'
+	advised pacemaker/ask.c 'pcs cluster start'
 	says "$vmtwin" status vm9
 	advised ctl/status.c 'vmtwin status' "$any_state"
 	printf 'rc=0\n' >"$replay_dir/status"
@@ -307,9 +307,9 @@ advice_of_explain() {
 	advised ctl/status.c 'vmtwin create --help'
 	status_of PRIM SECOND
 	says "$vmtwin" log
-	advised ctl/options.c 'vmtwin %s --help'
+	advised unit/command.c 'vmtwin %s --help'
 	says "$vmtwin" log a b
-	advised ctl/options.c 'vmtwin %s --help'
+	advised unit/command.c 'vmtwin %s --help'
 	says "$vmtwin" --help
 	said=${said//UNIT/vm1}
 	advised ctl/main.c 'pcs resource disable UNIT'
@@ -421,7 +421,7 @@ advice_of_move() {
 	cibadmin --create --scope constraints --xml-text '<rsc_location id="there" rsc="power" node="h2" score="INFINITY"/>'
 	cibadmin --create --scope constraints --xml-text '<rsc_location id="not-here" rsc="power" node="h1" score="-INFINITY"/>'
 	says "${move[@]}"
-	advised ctl/vm_verdict.c 'pcs constraint config --full'
+	advised pacemaker/verdict.c 'pcs constraint config --full'
 	cluster promote start
 	printf '%s\n' unit0.peer.ready=yes unit0.peer.ready-manual=1 >>"$replay_dir/status"
 	facts
@@ -537,8 +537,8 @@ advice_of_support() {
 	says "$vmtwin" support vm1 --peer-archive "$work/nonsense" --output "$work/other.tar.gz"
 	advised ctl/support.c 'vmtwin support %s --local'
 	umount "${fakes[@]}"
-	says_source ctl/apparmor.c 'systemctl reload apparmor'
-	advised ctl/apparmor.c 'systemctl reload apparmor'
+	says_source unit/apparmor.c 'systemctl reload apparmor'
+	advised unit/apparmor.c 'systemctl reload apparmor'
 }
 
 test_advice() {
@@ -567,6 +567,6 @@ test_advice() {
 	replay_stop
 	umount /etc /usr/sbin/crm_resource
 	unset CIB_file LIBVIRT_DEFAULT_URI
-	[ -n "${VT_CTL_ADVICE:-}" ] || same "each recommended command is run here (add those that follow)" "" "$(comm -23 <(tests/ctl/recommended replicator/ctl/*.[ch] replicator/core/{advice,reason}.h |
+	[ -n "${VT_CTL_ADVICE:-}" ] || same "each recommended command is run here (add those that follow)" "" "$(comm -23 <(tests/ctl/recommended replicator/{ctl,unit,pacemaker}/*.[ch] replicator/ipc/ask_daemon.[ch] replicator/core/{advice,reason}.h |
 		sed 's/^replicator.//' | sort) <(sort "$work/advised"))"
 }

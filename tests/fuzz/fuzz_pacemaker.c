@@ -2,14 +2,15 @@
 /* What crm_mon says of a cluster, and what is made of it for people: any bytes. */
 #include "tests/fuzz/fuzz.h"
 
-#include "ctl/vm_verdict.h"
+#include "pacemaker/verdict.h"
 
 #define ENDS(text) require(memchr(text, '\0', sizeof(text)) != NULL)
 
-static void check_view(const struct pm_view *v)
+static void check_view(const struct pacemaker_view *v)
 {
-	require(v->nodes <= PM_NODES_MAX && v->resources <= PM_RESOURCES_MAX &&
-		v->failures <= PM_FAILURES_MAX && v->bans <= PM_BANS_MAX && v->ties <= PM_TIES_MAX);
+	require(v->nodes <= PACEMAKER_NODES_MAX && v->resources <= PACEMAKER_RESOURCES_MAX &&
+		v->failures <= PACEMAKER_FAILURES_MAX && v->bans <= PACEMAKER_BANS_MAX &&
+		v->ties <= PACEMAKER_TIES_MAX);
 	for (unsigned i = 0; i < v->failures; i++) {
 		ENDS(v->failure[i].rsc);
 		ENDS(v->failure[i].task);
@@ -28,22 +29,22 @@ static void check_verdict(const struct vm_verdict *v)
 	ENDS(v->cause.command);
 	require(v->word && v->word[0]);
 	/* What is red has a reason, and what is off as well. */
-	require(v->colour != SV_RED || v->cause.text[0]);
+	require(v->colour != VT_RED || v->cause.text[0]);
 	require(strcmp(v->word, "off") != 0 || (v->cause.text[0] && v->cause.command[0]));
-	require(strcmp(v->word, "running") != 0 || (v->colour == SV_GREEN && v->host[0]));
+	require(strcmp(v->word, "running") != 0 || (v->colour == VT_GREEN && v->host[0]));
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-	static struct pm_view v;
+	static struct pacemaker_view v;
 	static struct vm_verdict verdict;
 	struct vm_cause cause;
 	char *text = text_of(data, size);
-	int rc = pm_parse_forecast(&v, text);
+	int rc = pacemaker_parse_forecast(&v, text);
 	require(rc == 0 || rc == -EBADMSG);
 	check_view(&v);
-	rc = pm_parse(&v, text);
-	pm_parse_ties(&v, text);
+	rc = pacemaker_parse(&v, text);
+	pacemaker_parse_ties(&v, text);
 	free(text);
 	require(rc == 0 || rc == -EBADMSG);
 	check_view(&v);

@@ -16,13 +16,13 @@
 #define WELL POWER ON("host2") VM ON("host1") MIRROR
 #define BAN(id, rsc, more)                                                                      \
 	"<bans><ban id='" id "' resource='" rsc "' node='host2' weight='-1000000' " more "/></" \
-											 "bans>"
+	"bans>"
 
 static struct cf_corosync corosync;
 static struct cf_cib cib;
 static struct vt_hostconf host;
 static struct vt_unitconf unit;
-static struct pm_view now, then;
+static struct pacemaker_view now, then;
 static struct rd_cluster cluster;
 static struct vt_ready ready;
 
@@ -34,12 +34,12 @@ static void runs(const char *resources, const char *more, const char *vm_then)
 		 "with_quorum='true'/></summary><nodes><node name='host1' online='true'/><node "
 		 "name='host2' online='true'/></nodes><resources>%s</resources>%s</r>",
 		 resources, more);
-	assert_int_equal(pm_parse(&now, xml), 0);
+	assert_int_equal(pacemaker_parse(&now, xml), 0);
 	snprintf(xml, sizeof xml,
 		 "<r><revised_cluster_status><resources>" VM
 		 "%s</resources></revised_cluster_status></r>",
 		 vm_then);
-	assert_int_equal(pm_parse_forecast(&then, xml), 0);
+	assert_int_equal(pacemaker_parse_forecast(&then, xml), 0);
 }
 
 static int well(void **state)
@@ -153,10 +153,10 @@ static void the_scheduler_decides_and_the_cause_is_found(void **state)
 	       "pcs constraint delete off");
 	runs(WELL VIP "managed='true' target_role='Stopped'/>", "", "/>");
 	expect(VT_READY_NO, "keeps vm1 off host2", "pcs constraint config --full");
-	pm_parse_ties(&now,
-		      "<cib><configuration><constraints><rsc_order><resource_set><resource_ref "
-		      "id='vip'/><resource_ref "
-		      "id='vm1'/></resource_set></rsc_order></constraints></configuration></cib>");
+	pacemaker_parse_ties(
+	    &now, "<cib><configuration><constraints><rsc_order><resource_set><resource_ref "
+		  "id='vip'/><resource_ref "
+		  "id='vm1'/></resource_set></rsc_order></constraints></configuration></cib>");
 	expect(VT_READY_NO, "it needs vip, but vip is disabled", "pcs resource enable vip");
 	runs(MIRROR, "", "/>");
 	expect(VT_READY_NO, "no resource for the VM", "vmtwin-config apply vm1");

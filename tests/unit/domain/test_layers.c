@@ -60,7 +60,7 @@ static void expect(const char *disk, const char *layers)
 	xmlDoc *doc = vt_xml_read(xml);
 	assert_non_null(doc);
 	seen[0] = '\0';
-	vt_disks_walk(&w, xmlDocGetRootElement(doc));
+	vt_layers_walk(&w, xmlDocGetRootElement(doc));
 	xmlFreeDoc(doc);
 	assert_string_equal(seen, expand(layers));
 }
@@ -157,7 +157,7 @@ static void a_chain_in_a_circle_ends(void **state)
 	(void)state;
 	xmlDoc *doc = vt_xml_read(expand("<domain><devices><disk>" QCOW2 "<source "
 					 "file='@/store/loop.qcow2'/></disk></devices></domain>"));
-	vt_disks_walk(&w, xmlDocGetRootElement(doc));
+	vt_layers_walk(&w, xmlDocGetRootElement(doc));
 	xmlFreeDoc(doc);
 	assert_int_equal(layers, VT_CHAIN_MAX);
 }

@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Does a unit's VM run, and if not: why, and what helps. Judged by what Pacemaker says. Pure. */
+#ifndef VMTWIN_PACEMAKER_VERDICT_H
+#define VMTWIN_PACEMAKER_VERDICT_H
+
+#include "base/colour.h"
+#include "pacemaker/view.h"
+
+/* The cause that keeps a resource from running, the first that has to go, and the command that
+ * helps. "": none is known. */
+struct vm_cause {
+	char text[768], command[PACEMAKER_NAME_MAX + 64];
+	bool wanted; /* an operator has switched it off */
+};
+
+struct vm_verdict {
+	const char *word;      /* running, starting, stopping, paused, off; "?": can't be told */
+	enum vt_colour colour; /* red: it should run, and does not; VT_UNKNOWN: can't be told */
+	char host[PACEMAKER_NAME_MAX]; /* that has it, or where it would start; "": none */
+	struct vm_cause cause;	       /* unless it runs; or why it could not on the other host */
+};
+
+/* The VM of a unit: its resource has the unit's name, or the domain's. NULL: there is none. */
+const struct pacemaker_resource *vm_find(const struct pacemaker_view *v, const char *unit,
+					 const char *domain);
+void vm_judge(const struct pacemaker_view *v, const char *unit, const char *domain,
+	      struct vm_verdict *out);
+/* Why Pacemaker would not start the VM on that host, as a forecast has shown. */
+void vm_host_cause(const struct pacemaker_view *v, const char *unit,
+		   const struct pacemaker_resource *vm, const char *host, struct vm_cause *out);
+/* Why the unit's mirror isn't started on that host. False: no reason is known, as out says. */
+bool vm_mirror_cause(const struct pacemaker_view *v, const char *mirror, const char *host,
+		     struct vm_cause *out);
+
+#endif
