@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * When the activity logs of the two hosts count (docs/PROTOCOL.md, "What a resync compares"). A log
+ * When the activity logs of the two hosts count (docs/RESYNC.md, "What a resync compares"). A log
  * names the regions in which its host's copy may differ from what both had at the last checkpoint,
  * whose id it carries. So two copies with the same id differ only where one of the two logs says
  * so, whatever a power cut has taken, and even if one disk was replaced by an older copy. Pure.

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * When an interrupted resync goes on by the maps (docs/PROTOCOL.md, "Stages of a resync"). At a
+ * When an interrupted resync goes on by the maps (docs/RESYNC.md, "Stages of a resync"). At a
  * stage, all that has been compared is on both disks, and both maps get its id. From then on the
  * source names what is left and what it sends, and the target names what it receives. Pure.
  */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The activity log of one host: which regions of which files it has changed since the last
- * checkpoint, when both hosts had the same on their disks (docs/PROTOCOL.md, "The activity log").
+ * checkpoint, when both hosts had the same on their disks (docs/RESYNC.md, "The activity log").
  * This is the table in memory, and the bytes of its file; logfile.h has the file. Files are known
  * by their inode number.
  *
