@@ -59,14 +59,14 @@ quotation mark. The format *crm* is refused for such values.
 difference, and what Pacemaker will do about it. Then it changes all differences in one step, and nothing else. If you run it again,
 there is nothing to change. A VM is restarted only if a change concerns it.
 
-Before anything is changed, *crm_verify*(8) and *check* examine the result. An unsafe result is refused. What can stop a VM is tried
-first, also with *--dry-run*:
+Before anything is changed, *crm_verify*(8) and *check* examine the result. An unsafe result is refused. Settings that could stop a VM are
+tested first, also with *--dry-run*:
 
 - Each address of *require_ping* is pinged. At least one must answer that is not an address of the two hosts.
 - If *fence_vmtwin*(8) is used, the witnesses of *vmtwind.conf*(5) must answer.
 - Pacemaker's plan for the change must not stop a VM without starting it again.
 
-A new value that fails is refused. For a value that is in force already there is a warning. The trials are made from this host only, so
+A new value that fails is refused. For a value that is in force already there is a warning. These tests run on this host only, so
 run *apply --dry-run* on the other host first if its network differs.
 
 If the unit files name no fence devices, the cluster's own devices stay unchanged. If both hosts would then fence each other at the same
@@ -96,11 +96,11 @@ If the cluster already contains other settings, *apply* treats them like this:
 	between two units, or between a unit and something else, are yours and are left unchanged.
 
 *Groups, and resources that the VM must run with*
-	A VM may be in a group, or be tied to an address or another resource by your own constraints, also with sets or tags. They stay
-	as they are. But Pacemaker places such a resource first, without regard to the copies, and the VM stays off if its copy is
-	promoted on the other host. So *apply* adds a colocation vmtwin-follow-... that makes the resource, or its group, follow the
-	promoted copy. If the VM must run with another unit's VM, its copy follows that unit's copy. What stands behind the VM in its
-	group needs nothing. Run *apply* after each change of such a group or constraint; it also removes the colocations that are no
+	A VM may be in a group, or be tied to an address or another resource by your own constraints, also with sets or tags. They stay as
+	they are. But Pacemaker places such a resource first, without regard to the copies, and the VM stays off if its copy is promoted
+	on the other host. So *apply* adds a colocation vmtwin-follow-... that makes the resource, or its group, follow the promoted copy.
+	If the VM must run with another unit's VM, its mirror follows that unit's mirror. Resources that come after the VM in its group
+	need no such colocation. Run *apply* after each change of such a group or constraint; it also removes the colocations that are no
 	longer needed.
 
 *Ids*
@@ -113,7 +113,7 @@ If the cluster already contains other settings, *apply* treats them like this:
 
 *A longer priority-fencing-delay*
 	A value that is longer than 2 s is kept (longer than 4 s if both hosts may have the same weight). Set a longer value if fence
-	devices are slow, see docs/FENCING.md.
+	devices are slow, see FENCING.md in /usr/share/doc/vmtwin.
 
 *Times of corosync*
 	If corosync's times (token, the quorum device's) are longer than those in the unit files, the longer ones count. The device of
@@ -276,7 +276,7 @@ measure the disk, it creates a file without a name beside each store. That file 
 - The versions of Pacemaker (2.1 at least), corosync (3.1), libvirt (7.0), QEMU (5.2) and the kernel (5.10) are new enough.
 - FUSE and io_uring work.
 - The running vmtwind is the installed one.
-- No unit on either host still runs in a worker of an old release without promises: *vmtwind*(8), MAINTENANCE.
+- No unit on either host still runs in a worker of commit 4d5b3be: see UPGRADING.md in /usr/share/doc/vmtwin.
 
 *Clock and services*
 
@@ -306,7 +306,8 @@ measure the disk, it creates a file without a name beside each store. That file 
 *Disks*, for each unit's store:
 
 - The file system is ext4 or xfs, with barriers, direct I/O and extended attributes, and a tenth of it is free.
-- The time until a write of 4 KiB is safe is measured. If it is too short to be true for a disk with a volatile cache, this is reported.
+- The time until a write of 4 KiB is safe is measured. A time that is implausibly short for a disk with a volatile cache is
+  reported, because the disk may ignore flushes.
 
 *VMs*
 
@@ -348,7 +349,7 @@ store, leases):
 - The versions, unit files, corosync.conf and vmtwind.conf are the same.
 - The other host's QEMU has the domains' machine types. The other host has their bridges and libvirt networks. Its CPU is the same if a
   domain uses the host's own CPU.
-- Its copy fits on the disk here.
+- The other host's copy fits on this host's disk.
 - For a unit on DRBD: the module, drbd-utils, the size of the volume and the domain's definition are the same.
 
 # LIMITS
@@ -356,8 +357,9 @@ store, leases):
 These things are not checked:
 
 - whether a power device really switches the right host. Test it with *pcs stonith fence* _HOST_,
-- rules in constraints and in sets of attributes and properties. They are reported, and it is an error if fencing is off at times,
-- whether a constraint with sets that names a VM and its copy really binds them; location constraints with rsc-pattern,
+- rules in constraints and in sets of attributes and properties. They are reported, and a rule that switches fencing off at certain times
+  is an error,
+- whether a constraint with sets really ties a VM to its mirror; location constraints with rsc-pattern,
 - standby until the next reboot,
 - the settings of *sbd*(8),
 - without *--peer-facts*: whether the other host's files are the same,
@@ -373,13 +375,11 @@ network is read from the interface, not measured.
 *vmtwin-config import* _USERCONFIG_ [_CLUSTER_] reads SafeKit's userconfig.xml. From cluster.xml it reads the hosts' names and
 addresses. It writes a unit file (*vmtwin-unit*(5)) to standard output, and does not change the two files.
 
-On standard error there is a line for each element and attribute, with its file and line. The line shows the result: *taken over* and as
-what, *changed* to what and why, or *not taken over* and what to do instead. docs/IMPORT.md lists the result for each setting, and
-explains how to move a VM.
+On standard error it reports what became of each setting. IMPORT.md in /usr/share/doc/vmtwin explains the report, and how to move a VM.
 
 *--hosts* _A_,_B_
-	The two hosts' cluster node names. Needed if there is no _CLUSTER_, or if it has more than two nodes. If both are missing, the
-	unit file has no hosts, and a line in it says so.
+	The two hosts' cluster node names, as *crm_node -l* lists them. Needed if there is no _CLUSTER_, or if it has more than two nodes.
+	If both are missing, the unit file has no hosts, and vmtwind refuses it until you add them.
 
 *--unit* _NAME_
 	The unit's name. Default: the VM's name (VM_NAME) in lower case.
@@ -395,88 +395,12 @@ lease.
 
 # DRBD
 
-A unit with *storage = drbd* (*vmtwin-unit*(5)) has no mirrored directory. DRBD replicates one block device, which is the VM's disk.
-*vmtwin-config generate drbd* [*--drbd* 8.4|9] [_UNIT_...] prints the unit's file for /etc/drbd.d. Without _UNIT_ it prints the files of
-all such units, one after the other. In the other formats, DRBD's own agent replaces vmtwin's mirror.
+A unit with *storage = drbd* (*vmtwin-unit*(5)) uses DRBD instead of vmtwin's mirror.
 
-_When to use it._ Use DRBD if the hosts already have it, or if you want a block device of fixed size and each microsecond of a write
-counts. DRBD works in the kernel and has been in use for many years. Use vmtwin's mirror if the hosts have no free volume, if the images
-are files (qcow2, sparse, several disks, with the definition and snapshots beside them), or if there is no power fencing.
+*vmtwin-config generate drbd* [*--drbd* 8.4|9] [_UNIT_...] prints the unit's file for /etc/drbd.d. Without _UNIT_ it prints the files of all
+such units, one after the other. *--drbd* chooses the version of DRBD. Default: 8.4 with one ring, 9 with several.
 
-_What DRBD does not have._ It has no leases: a host that is cut off continues, so the other host cannot wait until the VM has certainly
-ended. Therefore *fence_vmtwin*(8) is not configured in a cluster with such a unit, and each host needs *fence.*_HOST_ (power). Without
-it the unit file is refused. *failover = manual* and the commands of *vmtwin*(8) do not work for such a unit. Its data is sent over the
-network unencrypted.
-
-_Which version of the module._ Linux contains DRBD 8.4. LINBIT publishes version 9 separately. Debian's drbd-utils works with both, but
-each version refuses the file of the other. *modinfo -F version drbd* shows which one a host has.
-
-8.4 supports only one address for each host. So with one ring the file is for 8.4. With several rings it is for 9, and has a path in
-each ring. Use *--drbd* to choose the version yourself: 8.4 with several rings uses only ring0. A host's cluster node name must be what
-*uname -n* prints.
-
-With this file, I/O waits while the other host is being fenced (resource-and-stonith). DRBD's scripts for Pacemaker do this: they add a
-location constraint drbd-fence-by-handler-... and remove it when both copies are the same again. Do not change that constraint.
-Automatic recovery after a split is off: only the operator discards data. There is no quorum with two hosts.
-
-_Set it up._ First create the unit file and an empty volume on both hosts. The volumes must have the same size. Then run on both hosts:
-
-```
-apt-get install drbd-utils
-systemctl disable --now drbd.service
-vmtwin-config generate drbd vm1 >/etc/drbd.d/vm1.res
-drbdadm create-md vm1
-drbdadm up vm1
-```
-
-*create-md* writes DRBD's metadata at the end of the volume. If the volume holds a file system or an image, the data there would be
-lost, so the command asks first. The service is off because Pacemaker starts DRBD. Then run on one host only, the one whose content you
-want to keep:
-
-```
-drbdadm primary --force vm1
-qemu-img convert -n -O raw old.qcow2 /dev/drbd0
-drbdadm secondary vm1
-```
-
-*--force* declares the other host's copy to be the older one. Use it only this once: later it would discard what the other host has.
-After the setup, Pacemaker promotes, not you.
-
-Wait until *drbdadm status vm1* shows UpToDate for both hosts. Then save the VM's definition as /etc/vmtwin/domains/vm1.xml on both
-hosts, with /dev/drbd0 as its disk (type block, driver raw, cache none). Then run on one host:
-
-```
-vmtwin-config apply
-```
-
-Before and after *apply*, *vmtwin-config check* on each host shows which of these steps are missing, and how to do them.
-
-_Once a month._ Run *drbdadm verify vm1* on one host, to find differences that nobody has noticed. The kernel's log shows them. To copy
-these blocks from the other host, run *drbdadm disconnect vm1* and *drbdadm connect vm1* on the host that is not primary.
-
-_Remove it._ *vmtwin-config remove vm1* stops the VM and DRBD on both hosts and takes the unit out of the cluster. To use the VM without
-the cluster, run the first command on both hosts, and the others on the host that *remove* names:
-
-```
-drbdadm up vm1
-```
-
-```
-drbdadm primary vm1
-virsh define /etc/vmtwin/domains/vm1.xml
-virsh start vm1
-```
-
-_After a split._ Each copy has writes that the other one does not have, and DRBD stays StandAlone. Choose the copy that you discard. On
-its host, while the VM does not run there:
-
-```
-drbdadm disconnect vm1
-drbdadm secondary vm1
-drbdadm connect --discard-my-data vm1
-```
-
-Then run *drbdadm connect vm1* on the other host.
+DRBD.md in /usr/share/doc/vmtwin says when to use DRBD, and how to set it up, verify it, remove it and recover from a split brain.
 
 # EXIT CODES
 
@@ -510,4 +434,5 @@ ssh host2 vmtwin-config check --facts | vmtwin-config check --peer-facts -
 
 # SEE ALSO
 
-*vmtwin*(8), *vmtwind.conf*(5), *vmtwin-unit*(5), *fence_vmtwin*(8), *corosync.conf*(5), *votequorum*(5), *corosync-qdevice*(8)
+*vmtwin*(8), *vmtwind.conf*(5), *vmtwin-unit*(5), *fence_vmtwin*(8), *ocf_vmtwin_mirror*(7), *ocf_vmtwin_vm*(7), *corosync.conf*(5),
+*votequorum*(5), *corosync-qdevice*(8)
