@@ -14,17 +14,29 @@ fence_vmtwin - fence agent of vmtwin: confirms that a silent host has stopped it
 
 *fence_vmtwin* lets Pacemaker fence hosts of vmtwin if there is no power switch. If there is one, but it may fail together with its
 host, use *fence_vmtwin* as the second level. The agent switches nothing off. It asks *vmtwind*(8) on its own host until vmtwind is sure
-that the other host has ended its VMs. Only then it reports success:
+that the other host has ended its VMs. Only then does it report success:
 
 - *The host is not heard.* It may use vmtwin's data only until its lease runs out (lease_ms, *vmtwin-unit*(5)). The agent reports
-  success when that time and a margin have passed in silence. During all that time this host must have had quorum. If it has witnesses
-  (*vmtwind.conf*(5)), it must have reached them too. After an interruption the time starts again.
-- *The host's VM still runs because this host has promised not to take it* (*vmtwind*(8), MAINTENANCE). That VM ends within one lease
-  after the request. This host does not start it before that.
-- *The host is a member of the cluster.* It is ordered to end its VMs and to reset itself. It confirms that.
-- *Nothing shows which side is cut off* (plain two_node without a witness). The agent refuses to fence, and its device does not start,
-  unless all units have allow_unfenced = yes.
+  success when the lease and a margin have passed in silence. During all that time this host must have had quorum, and must have reached
+  its witnesses if it has any (*vmtwind.conf*(5)). The wait starts again after an interruption, after this host itself hung, and after any
+  change of votes or of corosync's times. So a side without the vote never succeeds.
+- *The host is a member, and its vmtwind answers.* The usual reason is a resource that did not stop there. The host is ordered to kill
+  its workers and VMs. It confirms this, and resets itself through the kernel (sysrq). The agent succeeds when the host has left the
+  cluster.
+- *The host is a member, but its vmtwind does not run or hangs.* Its units get no proofs of quorum, so the agent waits as if the host were
+  not heard. A vmtwind that hangs is still sent the order, and obeys when it wakes up.
+- *The host came back during the fencing, or within the last 20 s.* The agent refuses, so that a request from the time of the break does
+  not kill a healthy host. Pacemaker requests the fencing again if it is still needed. An order that was sent just before the break, and
+  that corosync delivers only now, is ignored.
+- *Nothing shows which side is cut off* (plain two_node without a witness). Both sides would succeed, so the agent refuses, and its device
+  does not start, unless all units have allow_unfenced = yes.
 - *The host is this host itself.* The agent refuses.
+
+Two kinds of VM may still run on a host whose fencing was confirmed. Neither can be started twice:
+
+- A unit that is ALONE continues to run. Its other copy is outdated and cannot start anywhere.
+- A VM may run because this host has promised not to take it (*vmtwind*(8), MAINTENANCE). The promise is not renewed during a fencing, so
+  that VM ends within about one lease after the request. This host does not start it before the promise has ended.
 
 If vmtwind does not run or does not answer, the agent waits for it, because systemd starts it again. No answer, or an answer that makes
 no sense, never counts as success. The agent may be killed at any time. An order that a member has received is not cancelled by that.
@@ -106,10 +118,9 @@ pcs stonith create twin fence_vmtwin pcmk_host_check=static-list pcmk_host_list=
     pcmk_reboot_timeout=90s pcmk_off_timeout=90s op monitor interval=60s timeout=20s
 ```
 
-pcmk_reboot_timeout and pcmk_off_timeout must be longer than this sum: the lease, the cluster's times (token, consensus, the quorum
-device's), and any delay. With default times and a quorum device, Pacemaker's default of 60 s is too short. The first line that the
-agent prints shows how long fencing takes. If you set wait_timeout to the same value as pcmk_reboot_timeout, monitor fails when that
-value is too short.
+pcmk_reboot_timeout and pcmk_off_timeout must be longer than the agent's wait, which the first line of its output shows. FENCING.md in
+/usr/share/doc/vmtwin explains the sum, and *vmtwin-config check* verifies it. If you set wait_timeout to the same value as
+pcmk_reboot_timeout, monitor fails when that value is too short.
 
 To test it by hand, cut the network of host2 and run this on the other host:
 

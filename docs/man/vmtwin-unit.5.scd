@@ -6,16 +6,37 @@ vmtwin-unit - configuration file of a mirrored virtual machine
 
 # DESCRIPTION
 
-/etc/vmtwin/units/_UNIT_.conf describes one unit. The file is the same on both hosts. *vmtwin create* writes it. After you change it,
-restart the unit on both hosts: *pcs resource restart* _UNIT_-mirror-clone.
+/etc/vmtwin/units/_UNIT_.conf describes one unit. The file is the same on both hosts. *vmtwin create* writes it. APPLYING A
+CHANGE, below, says when an edit takes effect.
 
 Each line is _key_ = _value_, in UTF-8. Empty lines and lines starting with # are ignored. A comment may follow a value, with a space on
 both sides of the #. A value may be in quotes. This is necessary only for a path or name that contains such a # or that is itself in
 quotes. If a key is unknown or repeated, or a value is out of range, the unit does not start, and the log shows the error with its line.
-A VM that runs by then continues, and can be stopped and started on the other host.
+A VM that is already running continues, and can be stopped and started on the other host.
+
+An older release refuses a file with a key or mode that it does not know, and a running VM may then be stopped. Upgrade both hosts before you
+use a new one. UPGRADING.md in /usr/share/doc/vmtwin lists them.
 
 The unit's name is also the name of the file. It has 1 to 63 characters from a-z, 0-9, '.', '\_' and '-', and starts with a letter or
 digit. For *vmtwin-config*(8) it must start with a letter.
+
+# APPLYING A CHANGE
+
+Make the change on both hosts. The next step depends on the key:
+
+*resync\_max\_mbps*, *allow\_unfenced*
+	None. The change applies within 5 s.
+
+*mode*
+	Do not edit the file, but run *vmtwin mode*. The VM keeps running.
+
+The KEYS FOR THE CLUSTER
+	Run *vmtwin-config apply* on one host. It first shows whether Pacemaker will restart the VM; *--dry-run* only shows that. It does not
+	write corosync.conf and vmtwind.conf.
+
+All other keys
+	They apply when the unit starts. *pcs resource restart* _UNIT_-mirror-clone restarts it on both hosts, and *shuts the VM down* for
+	that. After a change of times, also run *vmtwin-config apply*, which adapts the cluster's timeouts.
 
 # KEYS
 
@@ -23,16 +44,18 @@ digit. For *vmtwin-config*(8) it must start with a letter.
 	The VM's directory as QEMU sees it: an absolute path without symbolic links. Required. Everything in it is mirrored, and nothing
 	else.
 
-	The directory is made for disk images. Two things differ from an ordinary one. On Debian 12, a file can't be mapped as shared
+	The directory is made for disk images. It differs from an ordinary one in a few ways. On Debian 12, a file can't be mapped as shared
 	memory: _mmap_ with MAP\_SHARED fails with ENODEV. So SQLite's WAL mode ends with "disk I/O error", unless the database is opened
 	with *PRAGMA locking\_mode=EXCLUSIVE*. Other journal modes work. Backup programs that map files need their option for plain reading.
 	On Debian 13 files can be mapped (this needs Linux 6.9 and libfuse 3.17); on the secondary, a mapping may show old content until the
-	file is opened again. And each write goes to both hosts at once, without a cache that gathers small ones: copy with large blocks,
+	file is opened again.
+
+	Each write goes to both hosts at once, without a cache that gathers small ones: copy with large blocks,
 	for example *dd bs=1M*, and pack many small files into an archive. With more than about 10 million files the other host can't be
-	synchronised, and the log says so. Directories can be 64 levels deep; what would make them deeper fails with "File name too long".
+	synchronised, and the log says so. Directories can be 64 levels deep; creating a deeper one fails with "File name too long".
 
 	Flags set with *chattr* are not mirrored. A protected file (*+i*, *+a*), such as a base image, can be read but not written on the
-	host that has the flag. When a host takes over the other one's files, only files that are the same on both keep the flag.
+	host that has the flag. After a resynchronisation, only files that were the same on both hosts keep the flag.
 
 	libvirt stores the NVRAM of a VM with UEFI in another place. With the VM off, copy it into this directory and set the new path
 	in the domain: <nvram>DIRECTORY/UNIT\_VARS.fd</nvram>. *vmtwin-config check* reports it if this is missing.
@@ -60,9 +83,9 @@ digit. For *vmtwin-config*(8) it must start with a letter.
 	When a write of the VM is acknowledged. sync: when both hosts have written it. semi: when this host has written it and the other
 	one has received it; writes then do not wait for the other host's disk. async: when this host has written it. Default: sync.
 
-	In modes sync and semi, a flush (fsync) waits until everything before it is durable on both disks. Writes since the last flush can
-	be lost in these cases. sync: both hosts lose power. semi: also if the host of the VM loses power and at the same moment the other
-	host's worker ends or its disk fails.
+	In modes sync and semi, a flush (fsync) waits until everything before it is durable on both disks. In mode sync, writes since the
+	last flush can be lost only if both hosts lose power. In mode semi they can also be lost if the VM's host loses power, and at the
+	same moment the other host's worker ends or its disk fails.
 
 	In mode semi, writes that make a file longer, and all writes while the other host's store has less than 1 GiB free, are acknowledged
 	as with sync. So preallocate raw images, or let qcow2 images grow once.
@@ -73,18 +96,15 @@ digit. For *vmtwin-config*(8) it must start with a letter.
 	then as after a power failure shortly before: nothing is missing in the middle. *vmtwin status* shows how far the other host is
 	behind, and after a failover how much may be missing. *vmtwin explain* _UNIT_ also says before a failover what it would cost.
 
-	A VM that is moved or stopped in order loses nothing if the other host receives the rest within 40 s; the link may be away for a
-	part of that time. Otherwise it is as after a failure of the host. While the store on the VM's host has less than 1 GiB free,
-	everything waits for the other host.
+	A VM that is moved or stopped cleanly loses nothing if the other host receives the rest within 40 s; the link may be away for a
+	part of that time. Otherwise the last writes may be missing, as after a failure of the host. While the store on the VM's host has
+	less than 1 GiB free, everything waits for the other host.
 
-	To change the mode while the VM runs, run *vmtwin mode* _UNIT_ with semi or async on both hosts. If the two files differ, the
-	stricter mode counts; if one host has a release that does not know the other one's mode, sync. Never write such a mode into the
-	file on a host with an older release: it refuses the file, and a running VM may be stopped. Before you go back to such a release,
-	run *vmtwin mode* _UNIT_ sync on both hosts.
+	If the two hosts' files differ, the stricter mode is used.
 
 *lag\_max\_mib*
 	Mode async: how many MiB may be acknowledged to the VM and not yet written by the other host, 4 to 256. The host that has the VM
-	locks that much memory, and may need the same again for what the link has not sent. Apart from that, at most 2000 writes and
+	locks that much memory, and may need the same again for what the link has not sent. Apart from that, at most 2048 writes and
 	flushes are ahead. Default: 16.
 
 	Choose no more than the link carries within half of *lease\_ms*: 10 Mbit/s carry 1.2 MiB a second.
@@ -93,8 +113,7 @@ digit. For *vmtwin-config*(8) it must start with a letter.
 	Mode async: how many seconds of the VM's writes may be missing after a failover. When the oldest write that the other host has not
 	confirmed is older, the VM waits. 1 to 20, and at most half of *lease\_ms*. Default: 5.
 
-	Write the same *lag\_max\_mib* and *lag\_max\_s* on both hosts. A change applies from the next start. An older release refuses a file
-	with these keys, and a running VM may be stopped.
+	Write the same *lag\_max\_mib* and *lag\_max\_s* on both hosts.
 
 *port*
 	TCP port of the unit's data link, 1 to 65535. Each unit needs its own port. Default: 7790.
@@ -113,20 +132,16 @@ digit. For *vmtwin-config*(8) it must start with a letter.
 *allow_unfenced*
 	yes: *fence_vmtwin*(8) may confirm a fencing although neither quorum nor a witness shows which host is cut off. Then both hosts
 	run the VM when they do not hear each other, and you must later discard one of the two branches by hand (*vmtwin discard-fork*).
-	All units of the host must have this setting. vmtwind applies a change within 5 s. Default: no.
+	All units of the host must have this setting. Default: no.
 
 *failover*
 	auto: when its host fails, the cluster promotes the other host. manual: the cluster does not. The VM waits for its host, or
 	until you run *vmtwin force-primary* _UNIT_ on the other host. Default: auto.
 
 *resync_max_mbps*
-	Limit for a resynchronisation, in megabits per second. Example: 800 lets it read and compare 100 MB/s, and so send
-	at most as much. Only the file on the host that has the VM counts. A change is applied within 5 s, also during a
-	resynchronisation; if the file has an error, the log says so and the limit stays. The VM's own disk accesses go first in any
-	case. 0 to 1000000. Default: 0, no limit.
-
-	An older release refuses a file with this key, and a running VM may be stopped. Never write it into the file on a host with such a
-	release, and remove it on both hosts before you go back to one.
+	Limit for a resynchronisation, in megabits per second. Example: 800 lets it read and compare 100 MB/s, and so send at most as
+	much. Only the file on the host that has the VM counts. A change also applies to a running resynchronisation; if the file has an
+	error, the log says so and the limit stays. The VM's own disk accesses go first in any case. 0 to 1000000. Default: 0, no limit.
 
 *undo*
 	Whether a host that is resynchronised keeps its older, consistent copy until the resynchronisation has ended. If the other host is
@@ -134,19 +149,17 @@ digit. For *vmtwin-config*(8) it must start with a letter.
 	2 GiB is free, or less than 5 % of a file system below 40 GiB. required: the resynchronisation waits for space instead.
 	off: none is kept. Default: auto, because a host whose images fill its disk could otherwise never catch up.
 
-	On xfs and btrfs, the two copies share their blocks (reflinks). On other file systems, such as ext4, what is overwritten is first
-	copied to a file. So the resynchronisation takes longer. To return to the older copy then takes as long as the disk needs to put these
-	data back.
+	On xfs, the two copies share their blocks (reflinks). On ext4, the old content is saved to an undo file before it is overwritten. So
+	the resynchronisation takes longer, and a return to the older copy has to write that content back. The older copy needs space only
+	for the data that has been overwritten, at most as much as the VM's data.
 
-	If reflinks fail, or take more than a minute, xfs and btrfs use such a file too, until the unit is started again on that host.
-	Reflinks are slow if an image is very fragmented or the disk is busy. btrfs may refuse them for files from before it was mounted with
-	nodatacow: use *chattr +C* on the directory of the images instead of that option.
+	If reflinks fail, or take more than a minute, an undo file is used until the unit is started again on that host. Reflinks are slow if
+	an image is very fragmented or the disk is busy.
 
-	If the VM's directory was a subvolume of btrfs, only reflinks work. Where they fail, no older copy is kept; with required, the
-	resynchronisation waits, and tries again each minute. To go on without an older copy, set auto.
-
-	The older copy needs space only for what has been overwritten since, at most as much as the VM's data. The key applies from the next
-	start of the unit. For older releases, the same applies as for *resync\_max\_mbps*.
+	vmtwin is tested with ext4 and xfs only, and *vmtwin-config check* warns of other file systems. If you use btrfs all the same: it may
+	refuse reflinks of files from before it was mounted with nodatacow, so use *chattr +C* on the images' directory instead. If the VM's
+	directory was a subvolume, an undo file is not possible. Where reflinks fail there, auto keeps no older copy, and required makes the
+	resynchronisation wait and try again each minute.
 
 # THE VM'S DEFINITION
 
@@ -158,8 +171,8 @@ _DOMAIN_.xml.replaced. Only root can read the file, because it may contain passw
 
 libvirt starts as root whatever that file says. Therefore the file and its directory must belong to root, nobody else may have write
 permission for them, and the file must not be a symbolic link. The same applies to the files in _snapshots_ and _checkpoints_. Images may
-belong to QEMU's user, but the directory must not. The agent corrects the owner and the mode itself while the file says the same as
-libvirt's own definition. Otherwise the VM is not started. Look at what the file says, then correct them:
+belong to QEMU's user, but the directory must not. The agent corrects the owner and the mode itself if the file matches
+libvirt's own definition. Otherwise the VM is not started. Inspect the file, then correct owner and mode:
 
 ```
 chown root:root DIRECTORY DIRECTORY/DOMAIN.xml
@@ -183,19 +196,21 @@ image, which the definition does not name yet. Other images that are based on th
 jobs, and linked clones for test VMs. If it is not certain what an image is, the VM is not started, and the failed action in *crm_mon*
 says what to do. Images below _unused_ in the unit's directory are ignored: move there what the VM no longer needs.
 
-To go back to the state before an external snapshot, stop the VM and enter the older image, with *virsh edit* on the primary or in the
-saved definition. The next start uses that image, and the log names the overlay that was given up. The start is refused, with the commands
-that help, if the change was made to an outdated definition on the other host, or if a whole new file names an image that has a newer
-overlay. A change in libvirt that is not used is kept as _DOMAIN_.xml.libvirt.
+To go back to the state before an external snapshot, stop the VM and point its disk to the older image, with *virsh edit* on the primary
+or in the saved definition. The next start uses that image, and the log names the overlay that was given up. The start is refused in two
+cases, and the message has the commands that help: you edited libvirt's outdated definition on the other host, or you replaced the whole
+saved definition by one whose image has a newer overlay. If the agent does not use a change that was made in libvirt, it saves that
+definition as _DOMAIN_.xml.libvirt.
 
-Snapshots and backup checkpoints move with the VM. The agent saves what libvirt knows of them in _snapshots_ and _checkpoints_ in the unit's
-directory, and makes it known to libvirt at the next start, on either host. Create and delete them while the VM runs. You can list, revert
+Snapshots and backup checkpoints move with the VM. The agent saves libvirt's metadata about them in _snapshots_ and _checkpoints_ in the
+unit's directory, and restores it at the next start, on either host. Create and delete them while the VM runs. You can list, revert
 to and delete snapshots there as far as the installed libvirt can; libvirt 9 can neither revert to an external snapshot nor merge it when it
 is deleted. To add a snapshot from a file, use *virsh snapshot-create* _DOMAIN_ _FILE_ *--redefine*. Give memory files (*--memspec*) a path
-in the unit's directory: only that directory is mirrored. What libvirt on a host knew, but the unit did not, is kept as
-_NAME_.xml.forgotten. *vmtwin log* names each one that is deleted or can't be restored.
+in the unit's directory: only that directory is mirrored. If libvirt on the starting host has a snapshot or checkpoint that the unit lacks,
+the agent removes it from libvirt and saves its XML as _NAME_.xml.forgotten. *vmtwin log* lists each snapshot or checkpoint that is deleted or
+cannot be restored.
 
-After a planned move, incremental backups continue. If the VM did not shut down in order, for example because its host failed, QEMU can no
+After a planned move, incremental backups continue. If the VM did not shut down cleanly, for example because its host failed, QEMU can no
 longer tell what has changed since the last backup. Then the checkpoints are deleted at the next start, and the next backup must be a full
 one.
 
@@ -203,17 +218,17 @@ one.
 
 With AppArmor, Debian's default, libvirt lets a VM open only its own disk images. To find the images below a snapshot, libvirt reads the
 image files. It may do that only in /var/lib/libvirt/images and a few other places. Therefore *vmtwin create* adds a rule for the unit's
-directory to /etc/apparmor.d/local/usr.lib.libvirt.virt-aa-helper, and *vmtwin destroy* removes it. For units created by an older
-release, *vmtwin-config check* prints the rule to add.
+directory to /etc/apparmor.d/local/usr.lib.libvirt.virt-aa-helper, and *vmtwin destroy* removes it. If the rule is missing,
+*vmtwin-config check* prints it.
 
 With libvirt older than 12.1, *virsh blockcommit* fails ("Permission denied") if the VM was started after the snapshot was taken, for
 example by a takeover. Use *virsh blockpull* instead.
 
 # KEYS FOR THE CLUSTER
 
-Only *vmtwin-config*(8) uses these keys. It creates the cluster's configuration from them; vmtwind ignores them. Keys marked with \*
-describe the hosts. For all units of the same two hosts it is enough to have them in one unit file. If several files have them, they
-must be the same there.
+*vmtwin-config*(8) creates the cluster's configuration from these keys. vmtwind reads only *start_after*, when the unit starts. Keys
+marked with \* describe the hosts. For all units of the same two hosts it is enough to have them in one unit file. If several files have
+them, they must be the same there.
 
 *cluster* \*
 	The cluster's name, at most 15 letters, digits, '-' and '\_'. Default: vmtwin.
@@ -238,7 +253,7 @@ must be the same there.
 *fence.*_HOST_ \*
 	How that host is switched off: an agent and its options, as in *pcs stonith create*. Example: fence_ipmilan ip=10.0.0.101
 	username=admin password_script=/etc/vmtwin/ipmi-host1 lanplus=1. Separate the options with spaces. A value that contains a space
-	must be in quotes (plug="Outlet 3"). A ',' or ';' behind a value is ignored. Within quotes each character counts, but a tab
+	must be in quotes (plug="Outlet 3"). A ',' or ';' after a value is ignored. Within quotes each character is kept, except that a tab
 	becomes a space.
 
 	A password itself is refused, because everybody on the hosts could read it in the CIB. A cluster without any way to fence is
@@ -300,7 +315,7 @@ must be the same there.
 *storage*
 	vmtwin: vmtwin's mirror. drbd: block replication by DRBD instead, with *drbd_device* (/dev/drbd0) and *drbd_disk* (the local
 	block device, the same on both hosts, at most 127 bytes). The VM's disk is then *drbd_device*, and *mode*, *port* and
-	*link_timeout_ms* apply to DRBD. See DRBD in *vmtwin-config*(8). Default: vmtwin.
+	*link_timeout_ms* apply to DRBD. See DRBD.md in /usr/share/doc/vmtwin. Default: vmtwin.
 
 # EXAMPLE
 
@@ -315,4 +330,4 @@ port = 7790
 
 # SEE ALSO
 
-*vmtwin*(8), *vmtwind*(8)
+*vmtwin*(8), *vmtwin-config*(8), *vmtwind*(8), *ocf_vmtwin_mirror*(7), *ocf_vmtwin_vm*(7)

@@ -103,10 +103,10 @@ and turns them back into ordinary VMs. Pacemaker starts and stops the VM, and de
 		As for *create*. Default port: the first one from 7790 that no unit on this host uses.
 
 *release* _UNIT_
-	Undoes *adopt*. Run it on the host whose copy you want to keep. The VM must no longer be in the cluster: run
-	*vmtwin-config remove* _UNIT_ first. The command moves the files back to the VM's directory, defines the VM in libvirt as the
-	unit has it, unless it was changed in libvirt there since, and removes the unit file. *--dry-run* works as for *adopt*, *--force* and *--copy* as for *destroy*.
-	*--force* is also needed if the cluster does not answer, because it is gone for good.
+	Undoes *adopt*. Run it on the host whose copy you want to keep. The VM must no longer be in the cluster: run *vmtwin-config
+	remove* _UNIT_ first. The command moves the files back to the VM's directory, defines the VM in libvirt as the unit has it, unless
+	libvirt's definition on this host is newer, and removes the unit file. *--dry-run* works as for *adopt*, *--force* and *--copy* as
+	for *destroy*. *--force* is also needed if the cluster does not answer, because it is gone for good.
 
 *status* [_UNIT_]
 	Shows the state of both hosts (STOP, WAIT, PRIM, SECOND or ALONE), its colour, whether the data is up to date, and the progress
@@ -116,16 +116,16 @@ and turns them back into ordinary VMs. Pacemaker starts and stops the VM, and de
 
 	During a resynchronisation the line of the host that receives it shows how much of the data has been compared, the rate of the last
 	half minute, and the time that is left at this rate. Holes of sparse images do not count. After an orderly stop or a broken link,
-	only what has changed since is compared. If a host or its worker crashed, so is what was written in the time before, usually at most
-	32 GiB. If it is not known what that was, everything is compared, and the log says why. If that host keeps its older copy
-	meanwhile, the line also shows how long ago the VM wrote to it last.
+	only what has changed since is compared. After a crash of a host or its worker, the recently written regions are compared too, usually
+	at most 32 GiB. If they are not known, everything is compared, and the log says why. If the receiving host keeps an older copy, the
+	line also shows the age of that copy.
 
 	*--watch*
-		Shows the state every 2 seconds, until Ctrl-C. With *--json* each one is a line.
+		Shows the state every 2 seconds, until Ctrl-C. With *--json* each update is one line.
 
 	Green on both hosts means that the VM would survive the loss of either one with all its data. A host that could not run the VM is
 	orange and "not ready": it lacks a bridge or a secret, a disk is outside of the unit, fencing does not work, or the cluster would
-	not start the VM there. The cause and the command that helps follow. READINESS.md in the documentation lists what is judged.
+	not start the VM there. The cause and the command that helps follow. READINESS.md in /usr/share/doc/vmtwin lists what is judged.
 
 	The column VM shows whether the VM runs. If the VM should run but does not, its host is red. The reason and the command that
 	helps follow. While the cluster stops the VM, the time that its guest has left is shown.
@@ -157,9 +157,8 @@ and turns them back into ordinary VMs. Pacemaker starts and stops the VM, and de
 	Changes when a write of the VM is acknowledged (*vmtwin-unit*(5), *mode*). The command writes the mode into the unit's file on
 	this host. Run it on both hosts: the stricter of the two modes counts. No restart is needed. To leave mode async, the command waits
 	until the other host has received everything. *vmtwin status* shows "mode semi" or "mode async" while both hosts use it; while
-	they are apart, it shows what the host's own file says. In mode async it also shows what the other host has not confirmed, once
-	that is a second old, and after a failover how much may be missing. Run *vmtwin mode* with sync on both
-	hosts before you go back to a release that does not know this command.
+	they are apart, it shows what the host's own file says. In mode async it also shows how far the other host is behind, if that is
+	a second or more, and after a failover how much may be missing.
 
 *verify* _UNIT_
 	Compares the names, attributes and content of both copies while the VM runs. Run it on the host that has the VM. It names each
@@ -175,19 +174,20 @@ and turns them back into ordinary VMs. Pacemaker starts and stops the VM, and de
 	If this host is lost meanwhile, *force-primary* uses the other copy as it is.
 
 	Content, and ranges that the other host cannot read, are written again at once. The replaced bytes are kept first, on this host in
-	_STORE_/replaced/_DATE_-_TIME_: one file for each range, and _list_ says where it was.
+	_STORE_/replaced/_DATE_-_TIME_: one file for each range, and the file _list_ has their positions.
 
-	Names and attributes are repaired by a resynchronisation of everything, which begins when the comparison ends or is stopped. What
-	that would delete or overwrite is moved to _STORE_/replaced/_DATE_-_TIME_ on the other host first: a name that only that host has,
-	another file under a name, and a file of another size. So is a file with differing content after 1000 differences, or if this host
-	cannot keep the bytes. Such a file is copied anew and needs its space again. If it cannot be moved, no resynchronisation begins:
-	correct the error and run the command again. Differences that a stopped comparison had not reached are replaced and not kept.
+	Names and attributes are repaired by a resynchronisation of everything, which begins when the comparison ends or is stopped. Files
+	that it would delete or overwrite are first moved to _STORE_/replaced/_DATE_-_TIME_ on the other host: a file that only that host
+	has, a different file under the same name, and a file of another size. A file with different content is moved there too if 1000
+	differences have been found already, or if this host cannot save the replaced bytes. Such a file is copied anew and needs its
+	space again. If it cannot be moved, no resynchronisation begins: correct the error and run the command again. Differences that a
+	stopped comparison had not reached are replaced and not kept.
 
-	What this host cannot read is reported only. If the other host runs an earlier release, its state changes only with the
-	resynchronisation, and none begins if something would have to be moved.
+	Ranges that this host cannot read are only reported.
 
 	*--repair*
-		Needed only while this host's worker is of an earlier release, which repairs only with it.
+		Has no effect, except on a worker of version 0.1.0, which repairs only with this option. See UPGRADING.md in
+		/usr/share/doc/vmtwin.
 
 	*--json*
 		For programs.
@@ -217,19 +217,20 @@ and turns them back into ordinary VMs. Pacemaker starts and stops the VM, and de
 
 		vmtwin seed vm1 /var/lib/libvirt/images/vm1.brought
 
-	The files are copied into the store, and _DIRECTORY_ stays as it is. Directories of other units are refused, and so is one that
-	has the VM's definition only one level further down. A complete copy on this host is never replaced. An incomplete one is kept as
-	_STORE_/data.old-_DATE_-_TIME_. The new copy counts as complete only when it has been compared with the other host's.
+	The files are copied into the store, and _DIRECTORY_ stays as it is. Directories of other units are refused, and so is a directory
+	whose subdirectory holds the VM's definition: name that subdirectory instead. A complete copy on this host is never replaced. An
+	incomplete one is kept as _STORE_/data.old-_DATE_-_TIME_. The new copy counts as complete only when it has been compared with the
+	other host's.
 
 	If the command was interrupted, run it again. If the earlier run had already brought its copy into the store, that copy is used,
 	and _DIRECTORY_ is not read.
 
 	*--move*
 		Moves _DIRECTORY_ into the store, which needs no space and no time. The resynchronisation then deletes all files that the
-		other host lacks. So the directory is refused unless it has the VM's definition, _DOMAIN_.xml, and no other XML file
-		than those of its snapshots and checkpoints: that might define another VM. Images of other VMs are not recognised: take
-		them out first. The directory is copied all the same if it is on another file system,
-		or beside a unit's store, where branches of forks are kept.
+		other host lacks. So the directory is refused unless it has the VM's definition, _DOMAIN_.xml, and no other XML files
+		except those of its snapshots and checkpoints. Any other XML file might define another VM. Images of other VMs are not
+		recognised: take them out first. The directory is copied all the same if it is on another file system, or beside a unit's
+		store, where branches of forks are kept.
 
 *force-primary* _UNIT_
 	Makes this host use its data although it may not be the newest. The command shows what may be lost, and asks you to type the
@@ -309,9 +310,9 @@ and turns them back into ordinary VMs. Pacemaker starts and stops the VM, and de
 
 *destroy* _UNIT_ *--keep-data*
 	Removes the unit from this host and gives back the VM's files. The files are moved back to the VM's directory, the metadata is
-	kept in the store under another name, and the unit file is removed. libvirt gets the state of an emulated TPM; one that it had on
-	this host is kept beside it, with the end _.replaced_. The command is refused while a worker of the unit runs. On a host whose files
-	are outdated or incomplete it is refused unless *--force* is given.
+	kept in the store under another name, and the unit file is removed. The state of an emulated TPM is copied back to libvirt. An
+	earlier state on this host is kept beside it, with the suffix _.replaced_. The command is refused while a worker of the unit runs.
+	On a host whose files are outdated or incomplete it is refused unless *--force* is given.
 
 	*--copy* older|incomplete
 		With *--force*, on a host that was being resynchronised and has an older copy (*undo*, vmtwin-unit(5)): which files to give
@@ -330,7 +331,7 @@ and turns them back into ordinary VMs. Pacemaker starts and stops the VM, and de
 |  1
 :  refused, not confirmed, or failed; *status*: a host is orange, its state is not known, or a VM is starting, stopping, paused or switched off
 |  2
-:  *status*: a host is red, or a VM that should run does not run; *verify*: differences were found, also if *--repair* has corrected them
+:  *status*: a host is red, or a VM that should run does not run; *verify*: differences were found, even if they were repaired
 |  3
 :  vmtwind is not running on this host
 |  4
@@ -346,21 +347,11 @@ Create the unit vm1, on both hosts:
 
 	vmtwin create vm1 --directory /var/lib/libvirt/images/vm1 --hosts host1,host2 --good-host host1
 
-Create its resources, on one host:
+Create its resources in the cluster, on one host:
 
-	pcs resource create vm1-mirror ocf:vmtwin:mirror unit=vm1 meta migration-threshold=3 failure-timeout=10min --disabled
+	vmtwin-config apply
 
-	pcs resource promotable vm1-mirror meta promoted-max=1 promoted-node-max=1 clone-max=2 clone-node-max=1 notify=true interleave=true
-
-	pcs resource create vm1 ocf:vmtwin:vm unit=vm1 meta priority=10 migration-threshold=3 failure-timeout=24h resource-stickiness=100 --disabled
-
-	pcs constraint colocation add vm1 with Promoted vm1-mirror-clone score=INFINITY
-
-	pcs constraint order promote vm1-mirror-clone then start vm1
-
-	pcs property set priority-fencing-delay=2s
-
-	pcs resource enable vm1-mirror vm1
+BY-HAND.md in /usr/share/doc/vmtwin has the *pcs* commands that do the same.
 
 # DECISIONS
 
@@ -450,4 +441,6 @@ _PARENT_/.vmtwin/_UNIT_.fork-_DATE_-_TIME_/
 
 # SEE ALSO
 
-*vmtwind*(8), *vmtwin-unit*(5), *pcs*(8), *crm_mon*(8)
+*vmtwind*(8), *vmtwin-config*(8), *vmtwin-unit*(5), *pcs*(8), *crm_mon*(8)
+
+TROUBLESHOOTING.md and GLOSSARY.md in /usr/share/doc/vmtwin.

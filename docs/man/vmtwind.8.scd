@@ -6,7 +6,8 @@ vmtwind - daemon of vmtwin, one on each host
 
 # SYNOPSIS
 
-*vmtwind* [--foreground] [--debug]
+*vmtwind* [--foreground] [--debug]++
+*vmtwind* --version
 
 # DESCRIPTION
 
@@ -20,9 +21,8 @@ While the other host is a second or more behind (mode async), vmtwin.lag-_UNIT_ 
 Its helper *vmtwin-ready* judges all the time whether this host could run each unit's VM. If not, the host is orange, in *vmtwin status*
 and in the node attribute. That changes no score.
 
-Pacemaker does nothing else while one of its actions is under way. If a host is lost during that time, vmtwind requests the fencing that
-Pacemaker would request. If a VM is down because its host was lost or because it failed, vmtwind tells the agents on this host to stop
-waiting: a guest that has had 15 s to shut down is ended by force, and a start no longer waits for *start_delay*. *vmtwin log* says so.
+Pacemaker does nothing else while one of its actions is under way. If a host is lost during that time, vmtwind requests the fencing itself,
+and cuts a slow start or stop short if another VM is down because of it. FENCING.md in /usr/share/doc/vmtwin has the rules.
 
 systemd starts it (vmtwind.service). It waits for corosync as long as necessary. It does not start any VM by itself. If it ends, the
 workers continue to serve their VMs, and connect to the next *vmtwind*. So you can restart or upgrade it while VMs run.
@@ -45,11 +45,11 @@ in *vmtwin-unit*(5)). Otherwise, the time without *vmtwind* decides what happens
 	If the VM has still not moved although the other host could take it, the monitor fails, and Pacemaker restarts the unit on the
 	other host.
 
-When *vmtwind* is back, it takes the workers over, and the hosts are mirrored again. The entry in *crm_mon* stays until you run
-*pcs resource cleanup*. It has no effect.
+When *vmtwind* is back, it takes the workers over, and the hosts are mirrored again. The entry in *crm_mon* may stay, and has no
+effect. Do not remove it with a plain *pcs resource cleanup*, which can restart the VM: see TROUBLESHOOTING.md in /usr/share/doc/vmtwin.
 
 Only starting and promoting a unit need *vmtwind*. These actions wait for it within their time limit and then fail. Pacemaker tries the
-other host, and tries this one again after the resource's failure-timeout (README: 10 minutes).
+other host, and tries this one again after the resource's failure-timeout (10 minutes, as *vmtwin-config apply* sets it).
 
 # MAINTENANCE
 
@@ -66,12 +66,11 @@ pcs property set maintenance-mode=false
 The VM stays where it is and is mirrored, as described above. Keep the data link up. If it is down for nine tenths of _lease_ms_, the VM
 is ended, and starts again with the cluster.
 
-Both hosts need a release of vmtwin that supports this. Otherwise the VM is ended when its lease is over. To install a new package is
-not enough: each unit keeps its old worker on a host until the unit is stopped and started there, or the host is rebooted. So after an
-upgrade from an older release, first restart the units at a time when their VMs may stop: *pcs resource restart* _UNIT_-mirror-clone.
+This does not work while a unit still runs in a worker of commit 4d5b3be. *vmtwin-config check* warns of that, and UPGRADING.md in
+/usr/share/doc/vmtwin explains it.
 
 After *pcs cluster start* the two copies are compared. Keep both hosts running until *vmtwin status* shows SECOND green. Before that,
-the other host cannot take over, and the VM may be unable to continue without it.
+the secondary cannot take over, and the primary may be unable to continue alone.
 
 # REBOOT, SHUTDOWN AND RESTARTS
 
@@ -114,6 +113,9 @@ unit file has keys for the addresses (*ring0* and others in *vmtwin-unit*(5)), c
 
 *--debug*
 	Writes more messages to the log.
+
+*--version*
+	Prints the version.
 
 *--run-dir*, *--unit-dir*, *--host-conf*, *--worker*, *--fencewatch*, *--witness*, *--vmdown*, *--sysrq*
 	Use files and programs in other places. For tests.

@@ -26,7 +26,7 @@ witness:
 - an address that moves with the cluster,
 - a machine that runs on these hosts.
 
-They would answer whatever is cut off.
+They would answer even on a host that is cut off.
 
 The file should be the same on both hosts. Each line is _key_ = _value_, in UTF-8. Empty lines and lines starting with # are ignored.
 Errors are logged and shown by *vmtwin status*; the witness then counts as unreachable. After a change restart vmtwind, on one host
@@ -63,8 +63,8 @@ after the other: *systemctl restart vmtwind*.
 	program may use the device.
 
 *watchdog_timeout_s*
-	The watchdog resets the host when it was not fed for this number of seconds, 3 to 60. It must not be more than half of nine
-	tenths of the longest lease. Default: 10.
+	The watchdog resets the host when it was not fed for this number of seconds, 3 to 60. It must not be more than 45 % of the longest
+	lease. Default: 10.
 
 # EXAMPLE
 
