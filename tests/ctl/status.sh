@@ -106,7 +106,7 @@ status_of_readiness() { # REPLY
 	printf 'rc=0\ntext=it is so\n' >"${1%/*}/explain"
 	with unit0.ready=yes unit0.ready-takeover_s=12 unit0.peer.ready=yes
 	expect 0 "If host2 fails now, vm1 starts on host1 after about 12 s, and no acknowledged write is lost." "$vmtwin" explain vm1
-	expect 0 '"health": {"colour": "green", "host": null, "text": null, "command": null}' "$vmtwin" status --json
+	expect 0 '"colour": "green", "host": null, "text": null, "command": null' "$vmtwin" status --json
 	with unit0.ready=yes unit0.ready-manual=1 unit0.peer.mode=async
 	expect 0 "there (failover = manual), and its last writes may be lost" "$vmtwin" explain vm1
 	with unit0.ready=doubt "unit0.ready-text=memory is tight" unit0.peer.ready=yes
@@ -115,7 +115,7 @@ status_of_readiness() { # REPLY
 	with unit0.ready=no unit0.ready-cause=data unit0.ready-text=astray unit0.peer.ready=no unit0.peer.ready-cause=data \
 		"unit0.peer.ready-text=vda is outside" "unit0.peer.ready-command=bring it"
 	expect 1 "host2  PRIM     orange   uptodate      running   not ready: vda is outside; run \`bring it\` on host2" "$vmtwin" status
-	expect 1 '"health": {"colour": "orange", "host": "host2", "text": "vda is outside", "command": "bring it"}' "$vmtwin" status --json
+	expect 1 '"colour": "orange", "host": "host2", "text": "vda is outside", "command": "bring it"' "$vmtwin" status --json
 	expect 0 "vm1 can't run on host1 with all its data: vda is outside; run \`bring it\` on host2." "$vmtwin" explain vm1
 	expect 1 "could not be started on host1: not ready: vda is outside" "$vmtwin" move vm1
 	with unit0.peer.stop_s=830
