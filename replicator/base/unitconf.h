@@ -1,27 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * A unit's file, /etc/vmtwin/units/NAME.conf: "key = value" lines, '#' comments. The same on both
- * hosts. Keys (default):
- *   directory          the VM's directory as QEMU sees it; absolute, no symlinks      (required)
- *   hosts              the two hosts' cluster node names, separated by a space        (required)
- *   store              where data and metadata really are  (<parent>/.vmtwin/<unit>)
- *   domain             the libvirt domain's name                            (the unit's name)
- *   mode               sync, semi, async: when a write is acknowledged (mode.h)       (sync)
- *   lag_max_mib        async: MiB that the other host may be behind, 4..256             (16)
- *   lag_max_s          async: the same in seconds, 1..20                                 (5)
- *   port               TCP port of this unit's data link, 1..65535                     (7790)
- *   link_timeout_ms    silence on the data link after which it is given up, 1000..60000 (5000)
- *   lease_ms           how long this host may trust its last proof of quorum, 5000..600000 (30000)
- *   outdate_timeout_ms wait for the peer's answer to OUTDATE before fencing is asked for,
- *                      1000..60000 (5000)
- *   allow_unfenced     yes: fence_vmtwin may report success with neither quorum nor a witness; both
- *                      sides of a split then go on, and the operator gives up one branch (no)
- *   failover           auto; manual: only the operator promotes a secondary (auto)
- *   resync_max_mbps    megabits per second that a resync reads and sends at most; 0: no limit (0)
- *   undo               auto, required, off: whether a host that is resynchronised keeps its older
- *                      copy until that has ended (auto)
- * Keys that only vmtwin-config reads: config_key[] in unitconf.c; crm-config/model/model.c looks at
- * their values. Of them `storage` and `start_after` are kept here too.
+ * hosts. base/unitkeys.h has the keys, their limits and defaults. Of those that only vmtwin-config
+ * checks, `storage` and `start_after` are kept here too.
  */
 #ifndef VMTWIN_BASE_UNITCONF_H
 #define VMTWIN_BASE_UNITCONF_H
@@ -46,19 +27,19 @@ enum vt_undo {
 
 struct vt_unitconf {
 	char name[VT_UNIT_NAME_MAX + 1];
-	char directory[VT_PATH_MAX];
-	char store[VT_PATH_MAX]; /* holds data/ and meta/ */
+	char directory[VT_PATH_MAX]; /* as QEMU sees it */
+	char store[VT_PATH_MAX];     /* holds data/ and meta/ */
 	char domain[128];
 	char hosts[2][VT_HOST_NAME_MAX + 1];
 	enum vt_mode mode;
-	uint16_t port;
-	uint32_t link_timeout_ms;
-	uint32_t lease_ms;
-	uint32_t outdate_timeout_ms;
-	bool allow_unfenced;
-	bool manual_failover;
-	uint32_t resync_max_mbps;
-	uint32_t lag_max_mib, lag_max_s;
+	uint16_t port;			 /* of the data link */
+	uint32_t link_timeout_ms;	 /* silence after which the data link is given up */
+	uint32_t lease_ms;		 /* how long this host may trust its last proof of quorum */
+	uint32_t outdate_timeout_ms;	 /* for the answer to OUTDATE; then fencing is requested */
+	bool allow_unfenced;		 /* fence_vmtwin needs neither quorum nor a witness */
+	bool manual_failover;		 /* only the operator promotes a secondary */
+	uint32_t resync_max_mbps;	 /* 0: no limit */
+	uint32_t lag_max_mib, lag_max_s; /* mode async: how far the peer may be behind */
 	enum vt_undo undo;
 	bool drbd; /* storage = drbd: nothing of it is mirrored by vmtwin */
 	/* units, separated by blanks, whose VMs are started first; "": none */
@@ -69,8 +50,8 @@ struct vt_unitconf {
 int vt_unit_name_ok(const char *name);
 /* The len bytes at name may name a cluster node. */
 bool vt_host_name_ok(const char *name, size_t len);
-/* True for a key that only vmtwin-config reads: "ring0", "fence.host1". */
-bool vt_unitconf_config_key(const char *key);
+/* True if key, as it stands in a file, is the one of that row: "fence.host1" of "fence.HOST". */
+bool vt_unitconf_key_is(const char *key, const char *row_name);
 /*
  * Reads the unit's file from dir (normally VT_UNIT_DIR) into conf. Unknown keys, repeated keys, bad
  * values, missing keys: -EINVAL with file, line, what is wrong and, for an unknown key, the nearest
