@@ -67,7 +67,7 @@ static void check_vmtwind(const struct hc_judge *j)
 		       "its version; restart it: `systemctl restart vmtwind` (VMs continue)",
 		       own);
 	else if (strcmp(own, running) != 0)
-		cf_say(j->out, CF_ERROR,
+		cf_say(j->out, CF_WARNING,
 		       "the running vmtwind has version %s, but %s is installed; restart it: "
 		       "`systemctl restart vmtwind` (VMs continue)",
 		       running, own);
@@ -104,17 +104,17 @@ static void check_corosync(const struct hc_judge *j)
 		       "`journalctl -u corosync`");
 }
 
+/* Never an error: hosts are upgraded one after the other, and work together meanwhile. */
 static void compare_versions(const struct hc_judge *j)
 {
 	const struct hc_facts *own = &j->host->own, *other = j->peer->facts;
 	unsigned differ = 0;
 	for (unsigned p = 0; other && p < HC_PROGRAMS; p++) {
-		bool ours = p == HC_VMTWIN || p == HC_VMTWIND;
 		if (!own->version[p][0] || !other->version[p][0] ||
 		    strcmp(own->version[p], other->version[p]) == 0)
 			continue;
 		differ++;
-		cf_say(j->out, ours ? CF_ERROR : CF_WARNING,
+		cf_say(j->out, CF_WARNING,
 		       "version of %s: %s here, %s on %s; install the same on both hosts",
 		       hc_program_name(p), own->version[p], other->version[p], other->host);
 	}

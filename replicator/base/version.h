@@ -2,6 +2,6 @@
 #ifndef VMTWIN_BASE_VERSION_H
 #define VMTWIN_BASE_VERSION_H
 
-#define VT_VERSION "0.1.0"
+#define VT_VERSION "0.2.0"
 
 #endif

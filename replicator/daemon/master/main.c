@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "base/spawn.h"
+#include "base/version.h"
 
 void ma_timer(struct ma_master *m, qb_loop_timer_handle *timer, unsigned ms, void *data,
 	      qb_loop_timer_dispatch_fn fn)
@@ -126,6 +127,7 @@ static int usage(void)
 		"usage: vmtwind [--foreground] [--run-dir DIR] [--unit-dir DIR] [--worker FILE]\n"
 		"               [--host-conf FILE] [--fencewatch FILE] [--witness FILE] [--vmdown "
 		"FILE] [--sysrq FILE] [--debug]\n"
+		"       vmtwind --version\n"
 		"The master of vmtwin, one a host. It stays in the foreground always; systemd "
 		"starts\n"
 		"it (vmtwind.service). The options after --foreground serve tests.\n");
@@ -144,6 +146,7 @@ static int parse(struct ma_master *m, int argc, char **argv)
 	    {"host-conf", required_argument, NULL, 'c'},
 	    {"witness", required_argument, NULL, 'p'},
 	    {"debug", no_argument, NULL, 'd'},
+	    {"version", no_argument, NULL, 'V'},
 	    {"sysrq", required_argument, NULL, 's'},
 	    {"fd", required_argument, NULL, 'F'},
 	    {"tell-nodes", no_argument, NULL, 't'},
@@ -184,6 +187,9 @@ static int parse(struct ma_master *m, int argc, char **argv)
 		case 't':
 			m->tells_nodes = true;
 			break;
+		case 'V':
+			puts("vmtwind " VT_VERSION);
+			exit(0);
 		case 'd':
 			level = VT_DEBUG;
 			break;

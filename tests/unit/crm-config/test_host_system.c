@@ -26,13 +26,13 @@ static void test_versions(void **state)
 	well(state);
 	text(host.own.version[HC_VMTWIND], "0.0.9");
 	text(other.version[HC_VMTWIND], "0.0.9");
-	only(CF_ERROR, "the running vmtwind has version 0.0.9, but 0.1.0 is installed");
+	only(CF_WARNING, "the running vmtwind has version 0.0.9, but 0.1.0 is installed");
 	well(state);
 	host.own.version[HC_VMTWIND][0] = '\0';
 	only(CF_WARNING, "the running vmtwind is older than this command");
 	well(state);
 	text(other.version[HC_VMTWIN], "0.2.0");
-	only(CF_ERROR, "version of vmtwin: 0.1.0 here, 0.2.0 on host2");
+	only(CF_WARNING, "version of vmtwin: 0.1.0 here, 0.2.0 on host2");
 	well(state);
 	text(other.version[HC_QEMU], "8.0.0");
 	only(CF_WARNING, "version of QEMU: 7.2.9 here, 8.0.0 on host2");
