@@ -79,23 +79,21 @@ static int report(const struct vt_command *cmd, const char *unit, const struct v
 		  bool json)
 {
 	struct vt_fail fail = {0};
-	struct cv_seen seen = {0};
+	struct cv_report out;
 	struct vt_kv *page = malloc(sizeof *page);
 	long from = 0, listed = vt_kv_long(end, "listed", 0);
 	int rc = page ? 0 : -ENOMEM;
-	cv_begin(unit, end, json);
+	cv_begin(&out, unit, end, json);
 	while (rc == 0 && from < listed) {
 		rc = daemon_ask("verify-look", unit, "from", from, ANSWER_MS, page, &fail);
 		long next = vt_kv_long(page, "next", 0);
-		for (long i = from; rc == 0 && i < next; i++) {
-			cv_difference(page, i, json);
-			cv_note(&seen, page, i);
-		}
+		for (long i = from; rc == 0 && i < next; i++)
+			cv_difference(&out, page, i);
 		if (rc == 0 && next <= from)
 			rc = -EBADMSG;
 		from = next;
 	}
-	cv_end(unit, end, &seen, json);
+	cv_end(&out, unit, end);
 	fflush(stdout); /* what is wrong comes last */
 	free(page);
 	if (rc != 0)

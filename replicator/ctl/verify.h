@@ -11,18 +11,20 @@
 enum { EX_DIFFERENT = 2, EX_ELSEWHERE = 5 };
 
 /* ---- verify_report.c: to standard output. `end` is what the worker said in the end. */
-void cv_begin(const char *unit, const struct vt_kv *end, bool json);
-/* Number i of the differences, which page has. */
-void cv_difference(const struct vt_kv *page, long i, bool json);
-/* What was among the differences decides what to do next. */
-struct cv_seen {
-	bool unread;   /* this host can't read something */
-	bool content;  /* it differs, and was not repaired */
-	bool repaired; /* something was */
-	bool names;    /* names or attributes differ */
+struct cv_report {
+	struct json_object *json, *differences; /* NULL: it is text */
+	/* What was among the differences decides what to do next. */
+	struct cv_seen {
+		bool unread;   /* this host can't read something */
+		bool content;  /* it differs, and was not repaired */
+		bool repaired; /* something was */
+		bool names;    /* names or attributes differ */
+	} seen;
 };
-void cv_note(struct cv_seen *seen, const struct vt_kv *page, long i);
-void cv_end(const char *unit, const struct vt_kv *end, const struct cv_seen *seen, bool json);
+void cv_begin(struct cv_report *report, const char *unit, const struct vt_kv *end, bool json);
+/* Number i of the differences, which page has. */
+void cv_difference(struct cv_report *report, const struct vt_kv *page, long i);
+void cv_end(struct cv_report *report, const char *unit, const struct vt_kv *end);
 
 /* ---- verify_kept.c: STORE/replaced/DATE-TIME, a directory for each repair. Exit codes. */
 struct cv_kept {

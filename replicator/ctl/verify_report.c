@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "base/log.h"
-#include "base/text.h"
 #include "ctl/ask.h"
+#include "ctl/json.h"
 
 static const char *value(const struct vt_kv *page, long i, const char *name)
 {
@@ -18,67 +18,48 @@ static const char *value(const struct vt_kv *page, long i, const char *name)
 
 /* ---- JSON ---- */
 
-static void put_string(const char *key, const char *text)
+/* What the worker did not say is left out. */
+static void add_text(struct json_object *to, const char *key, const char *text)
 {
-	printf("\"%s\": \"", key);
-	for (const char *s = text; *s;) {
-		size_t n = vt_text_bytes(s);
-		if (n == 0)
-			fputs("\\ufffd", stdout);
-		else if (*s == '"' || *s == '\\')
-			printf("\\%c", *s);
-		else if ((unsigned char)*s < 0x20 || *s == 0x7f)
-			printf("\\u%04x", (unsigned)*s);
-		else
-			fwrite(s, 1, n, stdout);
-		s += n ? n : 1;
-	}
-	putchar('"');
+	if (text[0])
+		ctl_json_text(to, key, text);
 }
 
-static void put_optional(const char *key, const char *text, bool number)
+static void add_number(struct json_object *to, const char *key, const char *digits)
 {
-	if (!text[0])
-		return;
-	fputs(", ", stdout);
-	if (number)
-		printf("\"%s\": %s", key, text);
-	else
-		put_string(key, text);
+	if (digits[0] && digits[strspn(digits, "0123456789")] == '\0')
+		ctl_json_number(to, key, strtoull(digits, NULL, 10));
 }
 
-static void put_begin(const char *unit, const struct vt_kv *end)
+static void add_result(struct json_object *to, const char *unit, const struct vt_kv *end)
 {
-	bool done = strcmp(daemon_word(end, "state"), "done") == 0;
-	putchar('{');
-	put_string("unit", unit);
-	put_optional("host", daemon_word(end, "host"), false);
-	put_optional("peer", daemon_word(end, "peer"), false);
-	printf(", \"complete\": %s, \"repair\": %s", done ? "true" : "false",
-	       vt_kv_long(end, "repair", 0) ? "true" : "false");
-	put_optional("text", daemon_word(end, "why"), false);
-	put_optional("bytes", daemon_word(end, "bytes"), true);
-	put_optional("compared", daemon_word(end, "done"), true);
-	put_optional("names", daemon_word(end, "names"), true);
-	put_optional("found", daemon_word(end, "found"), true);
-	put_optional("kept_in", daemon_word(end, "kept-in"), false);
-	put_optional("aside_in", daemon_word(end, "aside-in"), false);
-	printf(", \"resync\": %s", vt_kv_long(end, "resync", 0) ? "true" : "false");
-	fputs(", \"differences\": [", stdout);
+	ctl_json_text(to, "unit", unit);
+	add_text(to, "host", daemon_word(end, "host"));
+	add_text(to, "peer", daemon_word(end, "peer"));
+	ctl_json_bool(to, "complete", strcmp(daemon_word(end, "state"), "done") == 0);
+	ctl_json_bool(to, "repair", vt_kv_long(end, "repair", 0));
+	add_text(to, "text", daemon_word(end, "why"));
+	add_number(to, "bytes", daemon_word(end, "bytes"));
+	add_number(to, "compared", daemon_word(end, "done"));
+	add_number(to, "names", daemon_word(end, "names"));
+	add_number(to, "found", daemon_word(end, "found"));
+	add_text(to, "kept_in", daemon_word(end, "kept-in"));
+	add_text(to, "aside_in", daemon_word(end, "aside-in"));
+	ctl_json_bool(to, "resync", vt_kv_long(end, "resync", 0));
 }
 
-static void put_difference(const struct vt_kv *page, long i)
+static void add_difference(struct json_object *differences, const struct vt_kv *page, long i)
 {
-	fputs(i ? ", {" : "{", stdout);
-	put_string("file", value(page, i, "file"));
-	put_optional("kind", value(page, i, "kind"), false);
-	put_optional("from", value(page, i, "from"), true);
-	put_optional("to", value(page, i, "to"), true);
-	put_optional("differs", value(page, i, "differs"), false);
-	put_optional("kept", value(page, i, "kept"), true);
-	put_optional("aside", value(page, i, "aside"), true);
-	put_optional("error", value(page, i, "error"), false);
-	printf(", \"repaired\": %s}", value(page, i, "repaired")[0] == '1' ? "true" : "false");
+	struct json_object *to = ctl_json_element(differences);
+	ctl_json_text(to, "file", value(page, i, "file"));
+	add_text(to, "kind", value(page, i, "kind"));
+	add_number(to, "from", value(page, i, "from"));
+	add_number(to, "to", value(page, i, "to"));
+	add_text(to, "differs", value(page, i, "differs"));
+	add_number(to, "kept", value(page, i, "kept"));
+	add_number(to, "aside", value(page, i, "aside"));
+	add_text(to, "error", value(page, i, "error"));
+	ctl_json_bool(to, "repaired", value(page, i, "repaired")[0] == '1');
 }
 
 /* ---- text ---- */
@@ -213,25 +194,7 @@ static void tell_next(const char *unit, const struct vt_kv *end, const struct cv
 	puts("Check the disks and the memory of both hosts.");
 }
 
-/* ---- both ---- */
-
-void cv_begin(const char *unit, const struct vt_kv *end, bool json)
-{
-	if (json)
-		put_begin(unit, end);
-	else
-		tell_result(unit, end);
-}
-
-void cv_difference(const struct vt_kv *page, long i, bool json)
-{
-	if (json)
-		put_difference(page, i);
-	else
-		tell_difference(page, i);
-}
-
-void cv_note(struct cv_seen *seen, const struct vt_kv *page, long i)
+static void note_kind(struct cv_seen *seen, const struct vt_kv *page, long i)
 {
 	const char *kind = value(page, i, "kind");
 	bool repaired = value(page, i, "repaired")[0] == '1';
@@ -246,10 +209,32 @@ void cv_note(struct cv_seen *seen, const struct vt_kv *page, long i)
 		seen->names = true;
 }
 
-void cv_end(const char *unit, const struct vt_kv *end, const struct cv_seen *seen, bool json)
+/* ---- both ---- */
+
+void cv_begin(struct cv_report *report, const char *unit, const struct vt_kv *end, bool json)
 {
-	if (json)
-		puts("]}");
+	*report = (struct cv_report){.json = json ? ctl_json_begin() : NULL};
+	if (!json) {
+		tell_result(unit, end);
+		return;
+	}
+	add_result(report->json, unit, end);
+	report->differences = ctl_json_array(report->json, "differences");
+}
+
+void cv_difference(struct cv_report *report, const struct vt_kv *page, long i)
+{
+	note_kind(&report->seen, page, i);
+	if (report->json)
+		add_difference(report->differences, page, i);
 	else
-		tell_next(unit, end, seen);
+		tell_difference(page, i);
+}
+
+void cv_end(struct cv_report *report, const char *unit, const struct vt_kv *end)
+{
+	if (report->json)
+		ctl_json_end(report->json, stdout);
+	else
+		tell_next(unit, end, &report->seen);
 }

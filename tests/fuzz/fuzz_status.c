@@ -3,9 +3,11 @@
  * and is one line of JSON. */
 #include "tests/fuzz/fuzz.h"
 
+#include <json-c/json_tokener.h>
 #include <stdbool.h>
 #include <stdio.h>
 
+#include "base/text.h"
 #include "ctl/cmd.h"
 #include "ctl/status_view.h"
 #include "wire/ctl.h"
@@ -27,26 +29,19 @@ static char *shown(const struct sv_list *list, bool json)
 	return text;
 }
 
-/* Strings end, brackets meet; "\n" is at the end only. */
+/* One document in UTF-8; "\n" is at the end only. */
 static void check_json(const char *text)
 {
-	char open[8];
-	size_t depth = 0;
-	bool string = false;
-	for (; *text && *text != '\n'; text++) {
-		if (string && *text == '\\') {
-			require(strchr("\"\\u", text[1]) && text[1]);
-			text++;
-		} else if (*text == '"') {
-			string = !string;
-		} else if (!string && strchr("{[", *text)) {
-			require(depth < sizeof open);
-			open[depth++] = *text == '{' ? '}' : ']';
-		} else if (!string && strchr("}]", *text)) {
-			require(depth > 0 && open[--depth] == *text);
-		}
-	}
-	require(!string && depth == 0 && text[0] == '\n' && text[1] == '\0');
+	size_t length = strlen(text);
+	struct json_tokener *reader = json_tokener_new();
+	require(reader != NULL && length > 0 && strchr(text, '\n') == text + length - 1);
+	json_tokener_set_flags(reader, JSON_TOKENER_STRICT);
+	struct json_object *document = json_tokener_parse_ex(reader, text, (int)length + 1);
+	require(json_object_is_type(document, json_type_object));
+	json_object_put(document);
+	json_tokener_free(reader);
+	for (const char *at = text; *at; at += vt_text_bytes(at))
+		require(vt_text_bytes(at) > 0);
 }
 
 static void show(const struct vt_kv *reply)
