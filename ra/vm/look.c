@@ -2,7 +2,6 @@
 /* The agent's connection to libvirt, and what it sees of the domain there. */
 #include <errno.h>
 #include <libvirt/virterror.h>
-#include <linux/magic.h>
 #include <poll.h>
 #include <pthread.h>
 #include <signal.h>
@@ -14,6 +13,7 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
+#include "base/kernel.h"
 #include "base/paths.h"
 #include "base/story.h"
 #include "ra/vm/held.h"

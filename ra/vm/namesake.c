@@ -10,6 +10,11 @@
 #include "base/xml.h"
 #include "domain/file.h"
 
+/* An older libvirt refuses this flag, so the namesake stays. Without it the TPM state would go. */
+#if !LIBVIR_CHECK_VERSION(8, 9, 0)
+#define VIR_DOMAIN_UNDEFINE_KEEP_TPM (1 << 6)
+#endif
+
 /* ---- is it the same VM? ---------------------------------------------------------------------- */
 
 static const xmlNode *first_disk(const xmlDoc *doc)

@@ -6,6 +6,8 @@
 #include <string.h>
 #include <sys/mman.h>
 
+#include "base/kernel.h"
+
 /* The users of one pool are few and fixed: FUSE front, link, resync reader, and room for tests. */
 #define WAITERS_MAX 16
 

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "base/log.h"
+#include "system/old_liburing.h"
 
 /* Completions handled before idle callbacks get their turn. */
 #define BATCH_MAX 512
