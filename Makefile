@@ -64,27 +64,16 @@ help:
 	@echo 'all          build everything into $(BUILD)/'
 	@echo 'deps         install what build and tests need (apt), without starting services'
 	@echo 'demo         two hosts, a real VM, a power cut, nothing lost: about three minutes'
-	@echo 'check        all tests in their short form'
-	@echo 'check-unit check-san check-valgrind check-sim check-model check-ocf check-ocf-images check-ctl check-config check-import check-dp check-packages lint fuzz check-lab-self'
-	@echo 'check-lab check-iso check-lab-xfs check-watchdog check-kernel check-plan check-docs check-bench check-mutants check-mutants-config   its parts'
-	@echo 'check-machines  README typed on two machines with systemd and real packages, a dead primary, a reboot'
-	@echo 'soak-machines   the life of such a pair on Debian 12 and 13: hours'
+	@echo 'check-quick  while you work: unit tests, a short simulation, the commands, lint of what changed'
+	@echo 'check        all tests in their short form; CHECK_PARTS="unit ctl": only these'
+	@echo 'soak         all long forms, and the tests of the tests; continues where it was stopped; SOAK_PARTS: only these'
+	@echo 'Their parts (tests/README.md):'
+	@sed -nE 's/^((check|soak|lint)(-[a-z]+)+|lint|fuzz):.*/\1/p' Makefile | sort -u | xargs | fold -sw 110 | sed 's/^/    /'
 	@echo 'bench        vmtwin beside raw disks, QEMU and GlusterFS; BENCH_SECONDS=1: one short round'
 	@echo 'bench-guest  what a VM gets of it: fio in the test guest'
 	@echo 'bench-floor  vmtwin beside a FUSE server that does nothing: what belongs to the kernel'
 	@echo 'bench-drbd   vmtwin beside DRBD, in two machines of QEMU; BENCH_SECONDS=1: one short round'
-	@echo 'soak-dp      ten million random file operations on a mount and on a plain directory: hours'
-	@echo 'soak-resync  what a resync, a verification and the map of changes cost with large images; needs 40 GB'
-	@echo 'soak-cuts    20 power cuts of the primary in each mode, 10 of the secondary'
-	@echo 'soak-lab     every row of docs/FAILURE-MODES.md on the real stack, in its long form: hours'
-	@echo 'soak-promise 60 acts of an administrator, each followed by a power cut or a move: 40 minutes'
-	@echo 'soak-ocf     the agent with all variants of disks outside the unit, reverts, a deleted TPM or NVRAM'
-	@echo 'soak-drbd    a unit on DRBD: two machines of QEMU with the kernel module, cuts and failovers'
-	@echo 'soak-isolation  every isolation of docs/FENCING.md, both ways round, with default times: hours'
-	@echo 'soak-lint    the static analysis of make lint, to its full depth'
-	@echo 'soak-sim     a million simulated lives, and the deliberate faults (docs/SIMULATION.md)'
-	@echo 'check-model  every state of the decision core within bounds; MUTATE=all: its deliberate faults'
-	@echo 'soak-model   the same with larger bounds, and all faults'
+	@echo 'docs         the pages that are written from the code'
 	@echo 'deb rpm dist  a package or the source as a tarball, in $(BUILD)/deb/ ...'
 	@echo 'install uninstall   honour DESTDIR and PREFIX'
 
@@ -196,28 +185,26 @@ SIM_SEEDS ?= 20000
 check-sim: $(BUILD)/tests/sim
 	$(BUILD)/tests/sim --async --seeds $(SIM_SEEDS) --coverage
 .PHONY: soak-sim
-soak-sim: $(BUILD)/tests/sim
+soak-sim: compiled
 	$(BUILD)/tests/sim --async --seeds 1000000
 	BUILD=$(BUILD) tests/mutants/run sim
 
 # ---- the model: exhaustive exploration of the decision core ---------------------------------------
-# MUTATE=all, or third: the core's deliberate faults, each must be found.
-MUTATE ?=
 SOAK_SCOPE_S ?= 200
-.PHONY: check-model soak-model check-mutants check-mutants-config
+.PHONY: check-model soak-model
 check-model: $(BUILD)/tests/model
 	@while read -r trace what; do $(BUILD)/tests/model --replay $$trace >$(BUILD)/tests/model.found || \
 		{ echo "FAILED: again: $$what"; exit 1; }; done <tests/model/found
-	$(if $(MUTATE),BUILD=$(BUILD) tests/mutants/run model $(if $(filter third,$(MUTATE)),--third 0),$(BUILD)/tests/model $(MODEL_OPTIONS) -j 2)
-check-mutants: $(BUILD)/tests/model
-	BUILD=$(BUILD) tests/mutants/run model --third 0
-check-mutants-config: $(UNIT_TESTS)
-	BUILD=$(BUILD) tests/mutants/run config
-	BUILD=$(BUILD) tests/mutants/run vm
-	BUILD=$(BUILD) tests/mutants/run path
+	$(BUILD)/tests/model $(MODEL_OPTIONS) -j 2
 soak-model: $(BUILD)/tests/model
 	$(BUILD)/tests/model --soak --partial --seconds $(SOAK_SCOPE_S) --mib 3072 -j 2
-	BUILD=$(BUILD) tests/mutants/run model
+
+# ---- deliberate faults: each must be noticed by a test ---------------------------------------------
+.PHONY: check-mutants check-mutants-changed
+check-mutants: compiled
+	BUILD=$(BUILD) tests/mutants/run all
+check-mutants-changed: compiled
+	BUILD=$(BUILD) tests/mutants/run all --changed
 
 # ---- fuzzing: every decoder against any bytes ------------------------------------------------------
 FUZZ_SECONDS ?= 10
@@ -334,14 +321,21 @@ check-watchdog: $(BUILD)/watchdog-guest guest
 	@tests/watchdog/run $(BUILD)
 
 # ---- lint: all shell, all C ---------------------------------------------------------------------------
-SHELL_FILES = $(shell grep -rIlE '^.!/bin/(ba)?sh|^. shellcheck shell=' packaging tests ocf-tester crm-config .ci)
-LINT_SRC := $(call sources,replicator ra stonith crm-config ocf-tester tests)
-LINT_HEADERS := $(call headers,replicator ra stonith crm-config tests)
-.PHONY: lint lint-shell lint-width lint-cppcheck lint-tidy lint-warnings
+# LINT_ONLY: the slow linters read only these files.
+linted = $(if $(LINT_ONLY),$(filter $(LINT_ONLY),$(1)),$(1))
+SHELL_FILES = $(call linted,$(shell grep -rIlE '^.!/bin/(ba)?sh|^. shellcheck shell=' packaging tests ocf-tester crm-config .ci))
+LINT_SRC := $(call sources,$(PRODUCT) ocf-tester tests)
+LINT_HEADERS := $(call headers,$(PRODUCT) tests)
+.PHONY: lint lint-changed lint-shell lint-width lint-layers lint-cppcheck lint-tidy lint-warnings
 lint: lint-shell lint-width lint-cppcheck lint-tidy lint-warnings
+lint-changed: compiled
+	@$(MAKE) --no-print-directory lint LINT_ONLY="Makefile $$(tests/changed $(BUILD) | xargs)"
 lint-shell:
-	shellcheck -x -P SCRIPTDIR $(SHELL_FILES)
-	shellcheck -s sh tests/guest/init.in
+	@echo $(SHELL_FILES) | xargs -r shellcheck -x -P SCRIPTDIR
+	@shellcheck -s sh tests/guest/init.in
+lint-layers: $(call obj,$(PRODUCT_SRC))
+	@tests/lint/layers-test
+	@tests/lint/layers docs/ARCHITECTURE.md $(BUILD)/obj $(PRODUCT_SRC) $(call headers,$(PRODUCT))
 # clang-format of another release may break lines elsewhere: only their width is checked.
 lint-width:
 	@awk -v limit=$$(sed -n 's/^ColumnLimit: //p' .clang-format) '{ parts = split($$0, part, "\t"); width = length(part[1]); \
@@ -349,19 +343,21 @@ lint-width:
 		if (width > limit) { bad = 1; print FILENAME ":" FNR ": wider than " limit " columns: clang-format -i " FILENAME } } \
 		END { exit bad }' $(LINT_SRC) $(LINT_HEADERS)
 lint-cppcheck:
-	cppcheck --quiet --error-exitcode=1 --enable=warning,portability,performance --inline-suppr --std=c11 -j2 \
-		--suppress=missingIncludeSystem --suppress=legacyUninitvar --suppress=normalCheckLevelMaxBranches -D_GNU_SOURCE -Ireplicator -I. $(LINT_SRC)
+	@mkdir -p $(BUILD)/lint/cppcheck
+	@echo $(call linted,$(LINT_SRC)) | xargs -r cppcheck $(if $(LINT_ONLY),,--cppcheck-build-dir=$(BUILD)/lint/cppcheck) \
+		--quiet --error-exitcode=1 --enable=warning,portability,performance --inline-suppr --std=c11 -j2 \
+		--suppress=missingIncludeSystem --suppress=legacyUninitvar --suppress=normalCheckLevelMaxBranches -D_GNU_SOURCE -Ireplicator -I.
 .PHONY: soak-lint
 soak-lint:
 	@$(MAKE) --no-print-directory BUILD=$(BUILD)/soak-lint TIDY_STEPS=225000 lint-tidy
-lint-tidy: $(LINT_SRC:%.c=$(BUILD)/lint/%.tidy)
+lint-tidy: $(patsubst %.c,$(BUILD)/lint/%.tidy,$(call linted,$(LINT_SRC)))
 $(BUILD)/lint/%.tidy: %.c .clang-tidy $(BUILD)/flags/TIDY_FLAGS
 	@mkdir -p $(@D)
 	@clang-tidy --quiet $< -- $(TIDY_FLAGS) 2>$@.err || { cat $@.err >&2; false; }
 	@$(CC) $(SOURCE_FLAGS) $(FENCE_CFLAGS) -MM -MP -MT $@ -MF $@.d $<
 	@touch $@
 
-lint-warnings: $(PROGRAMS) $(UNIT_TESTS) $(TOOLS) $(BUILD)/tests/sim $(BUILD)/tests/model
+lint-warnings: compiled
 	@failed=0; for said in $$(find $(BUILD)/obj -name '*.said' -size +0); do \
 		source=$${said#$(BUILD)/obj/}; source=$${source%.o.said}.c; [ ! -e $$source ] || \
 		{ echo "FAILED the compiler warns of $$source:"; cat $$said; failed=1; }; done; exit $$failed
@@ -398,23 +394,34 @@ check-docs: $(BUILD)/tests/state-machine
 	@$< | diff -u docs/STATE-MACHINE.md - || { echo "FAILED docs/STATE-MACHINE.md is not what the code says: make docs"; false; }
 
 # ---- everything ------------------------------------------------------------------------------------------
-# deps may bring pkg-config and the libraries' flags, which are asked for when the makefile is read: a new make after it.
 # A+B: side by side; A,B: one after the other; @A: when nobody else wants a processor.
-CHECK_PARTS ?= docs,bench,config,import,unit,valgrind+san \
-	lab,lab-xfs,kernel,watchdog+plan,dp,mutants,mutants-config,fuzz,iso-plain+ctl,machines,ocf,ocf-images,lab-self,iso-device+@sim,model,lint
-# Less than these parts do when they are asked for by name: all must fit on a slow machine.
+QUICK_PARTS ?= ctl+docs,unit,config,import+sim,lint-changed
+CHECK_PARTS ?= docs,bench,config,import,unit+san \
+	lab,kernel,watchdog+plan,dp,fuzz,iso-plain+ctl,machines,ocf,ocf-images,iso-device+@sim,model,mutants-changed,lint
+SOAK_PARTS ?= valgrind,mutants,model,fuzz+packages,lab-xfs,lab-self,plan,dp \
+	soak-lab+soak-ocf,soak-isolation+soak-machines,soak-drbd+@soak-lint,soak-model,soak-sim soak-dp soak-resync
+# Less than these parts do when they are asked for by name.
+QUICK_SIZES ?= SIM_SEEDS=2000
 CHECK_SIZES ?= SIM_SEEDS=8000 FUZZ_SECONDS=5 OPS=60000 MODEL_OPTIONS=--brief VMTWIN_PLAN_SHORT=1
-.PHONY: deps demo check check-fuzz check-programs
-check-programs: all $(UNIT_TESTS) $(TOOLS) $(BUILD)/tests/sim $(BUILD)/tests/model $(BUILD)/watchdog-guest lab-tree lab-tools guest
+.PHONY: deps demo compiled check-quick check soak check-fuzz check-programs
+compiled: all $(UNIT_TESTS) $(TOOLS) $(BUILD)/tests/sim $(BUILD)/tests/model
+check-programs: compiled $(BUILD)/watchdog-guest lab-tree lab-tools guest
+# deps may bring pkg-config and the libraries' flags, which are asked for when the makefile is read: a new make after it.
 deps:
 	@packaging/deps check
 demo:
 	@packaging/deps lab
 	@$(MAKE) --no-print-directory -s -j2 lab-tree guest
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/demo $(TREE)
+check-quick:
+	@packaging/deps check
+	@MAKE='$(MAKE)' $(QUICK_SIZES) tests/check $(BUILD) compiled $(QUICK_PARTS)
 check:
 	@packaging/deps check
-	@MAKE='$(MAKE)' $(CHECK_SIZES) tests/check $(BUILD) $(CHECK_PARTS)
+	@MAKE='$(MAKE)' $(CHECK_SIZES) tests/check $(BUILD) check-programs $(CHECK_PARTS)
+soak:
+	@packaging/deps check
+	@MAKE='$(MAKE)' tests/check --continue $(BUILD) check-programs $(SOAK_PARTS)
 check-fuzz: fuzz
 
 # ---- benchmarks, each in one run with what it is compared with (tests/bench/README.md) ---------------

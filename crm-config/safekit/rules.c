@@ -143,9 +143,7 @@ static const struct attr_rule attr_rules[] = {
      NULL},
     {"rfs", "nbrei", NULL, PACES, NULL},
     {"rfs", "reiallowedbw", NULL,
-     "limit the port's traffic with tc(8) instead, if the network is shared: a resynchronisation "
-     "has no limit of its own",
-     NULL},
+     "set resync_max_mbps in the unit's file instead, if the network is shared", NULL},
     {"rfs", "nbremconn", NULL, "no action needed: a unit has one data link", NULL},
     {"rfs", "syncdelta", NULL,
      "decide by hand instead when the host with the newest data is lost: `vmtwin explain UNIT` "
