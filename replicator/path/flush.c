@@ -2,13 +2,13 @@
 /*
  * Making things durable: one fsync an inode, all at once through the ring. An inode whose earlier
  * flush is still under way is flushed again: that flush may have begun before the last write. If
- * there are more than the store lists, the whole store is flushed (whole.c).
+ * there are more than the store lists, the whole store is flushed (flush_store.c).
  */
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "path/pipeline.h"
+#include "path/internal.h"
 
 /* In flight for one that asks; a unit may have any number of files. */
 #define AT_ONCE 256u
@@ -38,7 +38,7 @@ static void child_done(struct vd_op *op)
 		struct vs_inode *inode = todo->inode[todo->at++];
 		if (inode->in_dirty) /* else it became durable, or lost its name, meanwhile */
 			sync_one(op, inode, true);
-		vd_note_gone(op->path, inode);
+		op->path->hooks->releases(op->path, inode);
 		vs_unkeep(inode);
 	}
 	if (--op->pending > 0)
@@ -144,10 +144,10 @@ static void begin_again(struct vr_op *io, int res, bool more)
 static void tell_shortage(struct vd_path *path, int res)
 {
 	uint64_t now = vt_boottime_ns();
-	if (path->short_ns == 0 || now - path->short_ns > TELL_NS)
+	if (path->pipeline->short_ns == 0 || now - path->pipeline->short_ns > TELL_NS)
 		vt_log(VT_WARN, path->unit, "a flush has to wait: %s. It is tried again",
 		       strerror(-res));
-	path->short_ns = now;
+	path->pipeline->short_ns = now;
 }
 
 /* A shortage says nothing about the disk. If it lasts, vd_check_disk or the caller's limit ends the
@@ -178,7 +178,7 @@ static void begin(struct vd_op *op)
 		path->undurable = rc < 0;
 		first_error(op, rc);
 	}
-	if (vs_whole_due(path->store) || path->whole_now)
+	if (vs_whole_due(path->store) || path->pipeline->whole_now)
 		sync_whole(op);
 	if (op->inode)
 		sync_one(op, op->inode, op->datasync);
@@ -203,8 +203,7 @@ int vd_flush_result(const struct vd_path *path, int res)
 static void aside_done(struct vd_op *op, int res)
 {
 	struct vd_path *path = op->path;
-	path->asides--;
-	path->aside_ns = vt_boottime_ns();
+	vd_aside_ends(path);
 	if (res < 0)
 		vd_disk_failed(path, -res, "a flush");
 	vd_op_free(op);
@@ -214,16 +213,60 @@ static void aside_done(struct vd_op *op, int res)
 void vd_flush_aside(void *ctx, struct vs_inode *inode)
 {
 	struct vd_path *path = ctx;
-	struct vd_op *op = path->closing || path->asides >= ASIDE ? NULL : vd_op_get(path);
+	struct vd_op *op =
+	    path->closing || path->pipeline->asides >= ASIDE ? NULL : vd_op_get(path);
 	if (!op)
 		return;
-	if (path->asides++ == 0)
-		path->aside_ns = vt_boottime_ns();
+	vd_aside_begins(path);
 	op->rw_done = aside_done;
 	sync_one(op, inode, true);
-	if (op->pending ==
-	    0) { /* not started. Whoever wanted a descriptor must not find others at work here */
-		path->asides--;
+	/* Not started. Whoever wanted a descriptor must not find others at work here. */
+	if (op->pending == 0) {
+		path->pipeline->asides--;
 		vd_op_free(op);
+	}
+}
+
+/* ---- for the core, and for a checkpoint ---- */
+
+static void flushed(struct vd_op *op, int res)
+{
+	struct vd_path *path = op->path;
+	void (*done)(void *ctx, int res) = op->flush_done;
+	void *ctx = op->ctx;
+	if (res < 0)
+		vd_disk_failed(path, -res, "a flush");
+	vd_op_free(op);
+	done(ctx, res < 0 ? res : 0);
+}
+
+void vd_flush(struct vd_path *path, void (*done)(void *ctx, int res), void *ctx)
+{
+	struct vd_op *op = path->pipeline->core_flushes
+			       ? vd_op_get(path)
+			       : vd_op_init(path, &path->pipeline->core_flush);
+	if (!op) {
+		done(ctx, -ENOMEM);
+		return;
+	}
+	path->pipeline->core_flushes = true;
+	op->flush_done = done;
+	op->ctx = ctx;
+	if (path->promised > 0)
+		vd_queue_push(&path->pipeline->held_flushes, op);
+	else
+		vd_sync_inodes(op, flushed);
+}
+
+void vd_flush_begin(struct vd_path *path)
+{
+	struct vd_op *next, *op = path->promised == 0 ? path->pipeline->held_flushes.head : NULL;
+	if (!op)
+		return;
+	path->pipeline->held_flushes.head = NULL;
+	path->pipeline->held_flushes.tail = &path->pipeline->held_flushes.head;
+	for (; op; op = next) {
+		next = op->queue_next;
+		vd_sync_inodes(op, flushed);
 	}
 }

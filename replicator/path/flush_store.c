@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "path/pipeline.h"
+#include "path/internal.h"
 
 struct job {
 	int store, answer;
@@ -63,14 +63,14 @@ static void begin(struct vd_path *path);
 
 static void ended(struct vd_path *path, int res)
 {
-	struct vd_op *next, *op = path->whole_now;
-	path->whole_now = NULL;
+	struct vd_op *next, *op = path->pipeline->whole_now;
+	path->pipeline->whole_now = NULL;
 	vs_whole_end(path->store, res >= 0);
 	for (; op; op = next) {
 		next = op->queue_next;
 		op->rw_done(op, res);
 	}
-	if (!path->whole_now && path->whole_next)
+	if (!path->pipeline->whole_now && path->pipeline->whole_next)
 		begin(path);
 }
 
@@ -85,9 +85,10 @@ static void answered(struct vr_op *io, int res, bool more)
 static void begin(struct vd_path *path)
 {
 	struct vd_op *op =
-	    path->whole_next; /* the first one has the pipe, the others get the same answer */
-	path->whole_now = op;
-	path->whole_next = NULL;
+	    path->pipeline
+		->whole_next; /* the first one has the pipe, the others get the same answer */
+	path->pipeline->whole_now = op;
+	path->pipeline->whole_next = NULL;
 	vs_whole_begin(path->store);
 	op->rw_fd = start_thread(path);
 	if (op->rw_fd < 0) {
@@ -105,10 +106,11 @@ void vd_sync_whole(struct vd_op *op)
 	struct vd_path *path = op->path;
 	/* The one under way has begun with all that is not listed any more; what came since is
 	 * listed, and the flush that asks here sees to it. Behind the first, which has the pipe. */
-	bool joins = path->whole_now && !vs_whole_due(path->store);
-	struct vd_op **list = joins ? &path->whole_now->queue_next : &path->whole_next;
+	bool joins = path->pipeline->whole_now && !vs_whole_due(path->store);
+	struct vd_op **list =
+	    joins ? &path->pipeline->whole_now->queue_next : &path->pipeline->whole_next;
 	op->queue_next = *list;
 	*list = op;
-	if (!path->whole_now)
+	if (!path->pipeline->whole_now)
 		begin(path);
 }

@@ -8,8 +8,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-#include "path/pipeline.h"
-#include "path/resync/older_copy.h"
+#include "path/internal.h"
 #include "path/space.h"
 
 #define READ_ALIGN_MAX 4096u /* room for rounding in a pool buffer */
@@ -24,7 +23,7 @@ static void read_step(struct vd_op *op);
 static void finish(struct vd_op *op, int res)
 {
 	op->path->running--;
-	op->path->space_due -= op->space_due;
+	op->path->pipeline->space_due -= op->space_due;
 	op->space_due = 0;
 	op->rw_done(op, res);
 }
@@ -92,7 +91,7 @@ void vd_rw_write(struct vd_op *op, void (*done)(struct vd_op *op, int res))
 	op->rw_len = op->length;
 	op->rw_pos = 0;
 	op->rw_tries = 0;
-	if (!vd_old_first(op, false, write_begin))
+	if (!op->path->hooks->overwrites(op, false, write_begin))
 		write_begin(op, 0);
 }
 
@@ -274,6 +273,6 @@ void vd_rw_zero(struct vd_op *op, void (*done)(struct vd_op *op, int res))
 {
 	op->rw_done = done;
 	op->rw_tries = 0;
-	if (only_space(op) || !vd_old_first(op, true, zero_begin))
+	if (only_space(op) || !op->path->hooks->overwrites(op, true, zero_begin))
 		zero_begin(op, 0);
 }

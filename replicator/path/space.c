@@ -3,33 +3,16 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <limits.h>
 #include <linux/fiemap.h>
 #include <linux/fs.h>
 #include <sys/ioctl.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-#include "path/pipeline.h"
+#include "path/internal.h"
 #include "store/room.h"
 
 #define LEAST (1u << 20) /* smaller files are not worth an operation each */
-
-static void kept(struct vd_op *op)
-{
-	struct vd_path *path = op->path;
-	char link[VS_PROC_PATH], name[PATH_MAX];
-	if (!op->lost && vd_no_space(op->peer_res)) {
-		ssize_t n = readlink(vs_proc_path(op->inode, link), name, sizeof name - 1);
-		name[n > 0 ? n : 0] = '\0';
-		vt_log(VT_WARN, path->unit,
-		       "%s is preallocated here, but the other host has too little space to do the "
-		       "same. Its copy is complete, but later writes can run out of space there: "
-		       "free space on that host",
-		       name);
-	}
-	vd_op_free(op); /* all else is a matter of its file system: the content is there */
-}
 
 uint64_t vd_space_all(struct vs_inode *inode)
 {
@@ -72,23 +55,6 @@ bool vd_space_none(struct vs_inode *inode, uint64_t offset, uint64_t length)
 	       ask.map.fm_mapped_extents == 0 && vd_next_data(inode, offset) >= offset + length;
 }
 
-void vd_space_keep(struct vd_path *path, struct vs_inode *inode)
-{
-	/* An older release would fill its disk before it finds that there is too little space. */
-	uint64_t size = vl_peer_compares(path->link) ? vd_space_all(inode) : 0;
-	struct vd_op *op = size ? vd_batch_new(path, inode, 0, size, NULL) : NULL;
-	if (!op)
-		return;
-	op->frame = VF_ZERO;
-	/* neither a hole nor a zero range: only space */
-	op->zero_mode = FALLOC_FL_KEEP_SIZE | VF_IF_ROOM;
-	op->on_ack = kept;
-	inode->timed = true; /* it changes the file's time there */
-	vd_emit(op);
-	if (!op->seq) /* the stream ended under us */
-		vd_op_free(op);
-}
-
 bool vd_space_lacks(struct vd_op *op)
 {
 	struct statvfs fs;
@@ -102,10 +68,10 @@ bool vd_space_lacks(struct vd_op *op)
 	uint64_t need = op->length > has ? op->length - has : 0;
 	if (!(op->zero_mode & VF_IF_ROOM))
 		return need > (uint64_t)fs.f_bfree * fs.f_frsize;
-	if (need > 0 &&
-	    need + op->path->space_due + vs_room_kept(&fs) > (uint64_t)fs.f_bavail * fs.f_frsize)
+	if (need > 0 && need + op->path->pipeline->space_due + vs_room_kept(&fs) >
+			    (uint64_t)fs.f_bavail * fs.f_frsize)
 		return true;
 	op->space_due = need;
-	op->path->space_due += need;
+	op->path->pipeline->space_due += need;
 	return false;
 }

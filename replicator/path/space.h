@@ -7,7 +7,6 @@
 #include <stdint.h>
 
 struct vd_op;
-struct vd_path;
 struct vs_inode;
 
 /* The size of a file that has all of its space on this host's disk; 0: another one, or a small one.
@@ -18,12 +17,6 @@ uint64_t vd_space_all(struct vs_inode *inode);
 uint64_t vd_next_data(struct vs_inode *inode, uint64_t offset);
 /* True if it is certain that the file has neither data nor space in the range. */
 bool vd_space_none(struct vs_inode *inode, uint64_t offset, uint64_t length);
-/*
- * Source, at the end of a resync: a file that has all of its space here gets it on the target too,
- * also for zeroes and for what was never written. Else a preallocated image would be sparse there,
- * and its VM could run out of space after a takeover. A sparse file is left alone.
- */
-void vd_space_keep(struct vd_path *path, struct vs_inode *inode);
 /*
  * True if a fallocate() can't succeed. It would take all that is left before it fails, and others
  * need that. With VF_IF_ROOM, also if too little would be left afterwards, or if others that are

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * When a resync begins, guests do not wait for the tree of names. Until the target has it, what
- * they write is done here only, for this host is alone then. The comparison that follows sees it.
+ * they write is done here only, for this host is alone then. The comparison that follows sees it
+ * (resync/withheld.c).
  */
 #ifndef VMTWIN_PATH_WITHHOLD_H
 #define VMTWIN_PATH_WITHHOLD_H
@@ -14,15 +15,13 @@ bool vd_withholds(const struct vd_path *path);
  * target frees them before it, too. */
 static inline bool vd_is_content(const struct vd_op *op)
 {
-	return op->frame != VF_META && op->reply != VD_REPLY_TAIL;
+	return op->frame != VF_META && !op->cuts_tail;
 }
 /* Asked when op starts. True: it gets no frame. */
 bool vd_withhold(struct vd_op *op);
-/* Its local part is done. */
-void vd_withheld_done(struct vd_op *op);
-/* A repair of inode has ended, perhaps of what was withheld: space and times follow. */
-void vd_withheld_repaired(struct vd_path *path, struct vs_inode *inode);
-/* The target has the tree: all that starts from now on is sent. */
-void vd_withhold_no_more(struct vd_path *path);
+static inline bool vd_is_withheld(const struct vd_op *op)
+{
+	return op->life.peer == PEER_WITHHELD || op->life.peer == PEER_UNSEEN;
+}
 
 #endif

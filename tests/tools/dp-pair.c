@@ -39,6 +39,7 @@
 #include <unistd.h>
 
 #include "path/ahead.h"
+#include "path/assembly/data_path.h"
 #include "path/verify/verify.h"
 
 #define BUFFERS 700

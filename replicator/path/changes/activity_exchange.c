@@ -9,7 +9,7 @@ static struct vc_log_note mine(const struct vd_path *path)
 	const struct vd_log *l = vd_changes_log(path);
 	return (struct vc_log_note){
 	    .id = l && l->open ? vs_log_id(l->log) : 0,
-	    .from_log = path->changes && vs_map_is_from_log(path->changes),
+	    .from_log = vd_changes_map(path) && vs_map_is_from_log(vd_changes_map(path)),
 	};
 }
 
@@ -29,19 +29,19 @@ void vd_log_exchange(struct vd_path *path, uint64_t word)
 	const struct vc_log_note here = mine(path),
 				 there = {.id = word & ~(uint64_t)(VF_ASKS_NAMED | VF_FROM_LOG),
 					  .from_log = word & VF_FROM_LOG};
-	if (!path->changes)
+	if (!vd_changes_map(path))
 		return; /* everything is compared */
 	switch (vc_logs_of(&here, &there)) {
 	case VC_LOGS_NOT_NEEDED:
 		break;
 	case VC_LOGS_BOTH:
-		vs_log_each(vd_changes_log(path)->log, name_too, path->changes);
+		vs_log_each(vd_changes_log(path)->log, name_too, vd_changes_map(path));
 		break;
 	case VC_LOGS_DIFFER:
 		vt_log(VT_INFO, path->unit,
 		       "a host crashed, and the activity logs of the two don't belong together, so "
 		       "everything is compared");
-		vs_map_all(path->changes);
+		vs_map_all(vd_changes_map(path));
 		break;
 	}
 }

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+/* The file of the activity log. vd_log_write makes it durable, before the writes that wait start.
+ */
 #include "path/changes/activity_log.h"
 
 #include <errno.h>
@@ -51,7 +53,7 @@ static void go_on(struct vd_log *l)
 	l->waiting = (struct vd_queue){.tail = &l->waiting.head};
 	for (struct vd_op *next, *op = q.head; op; op = next) {
 		next = op->queue_next;
-		vd_queue_push(op->gated ? &path->gated : &path->open, op);
+		vd_wait_none(op);
 	}
 	l->due = false; /* what was named too late for this round says so again */
 	if (due)
@@ -130,8 +132,7 @@ static void end_round(struct vd_log *l, int res)
 	struct vd_path *path = l->path;
 	bool was_new = l->new_fd >= 0;
 	l->writing = false;
-	path->asides--;
-	path->aside_ns = vt_boottime_ns();
+	vd_aside_ends(path);
 	if (was_new) {
 		if (l->fd >= 0)
 			close(l->fd);
@@ -195,8 +196,8 @@ static void renew(struct vd_log *l)
 	l->new_fd = vs_log_make(l->dir, &place);
 	l->error = l->new_fd < 0 ? l->new_fd : 0;
 	vs_log_renew(l->log, place, l->next.base, l->next.id);
-	if (l->path->changes)
-		vs_map_each(l->path->changes, name_too, l->log);
+	if (vd_changes_map(l->path))
+		vs_map_each(vd_changes_map(l->path), name_too, l->log);
 	l->next.id = 0;
 }
 
@@ -213,9 +214,7 @@ void vd_log_write(struct vd_log *l)
 	if (l->next.id)
 		renew(l);
 	l->writing = true;
-	/* The disk is watched meanwhile: vd_check_disk. */
-	if (path->asides++ == 0)
-		path->aside_ns = vt_boottime_ns();
+	vd_aside_begins(path);
 	bytes = vs_log_gather(l->log, &l->len, &offset);
 	struct io_uring_sqe *sqe = vr_sqe(path->ring);
 	if (l->error < 0) { /* told from the loop: who asks is in the middle of something */
@@ -256,7 +255,7 @@ static void flushed(struct vd_op *op, int res)
 void vd_log_begin(struct vd_path *path, uint64_t map_base, void (*done)(void *ctx), void *ctx)
 {
 	struct vd_log *l = vd_changes_log(path);
-	struct vd_op *op = l && path->changes ? vd_op_get(path) : NULL;
+	struct vd_op *op = l && vd_changes_map(path) ? vd_op_get(path) : NULL;
 	if (!op) {
 		vd_log_forget(path);
 		done(ctx);

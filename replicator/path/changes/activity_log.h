@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The activity log of the data path (store/log.h; the rules are in docs/PROTOCOL.md, "The activity
+ * The activity log of the data path (store/log.h; the rules are in docs/RESYNC.md, "The activity
  * log"). While the two hosts are a pair, each of them names on its disk what it is about to change.
- * log.c has the file and who waits for it, checkpoint.c lets it begin anew, log_exchange.c uses it
- * in a resync.
+ * activity_log.c has the file and who waits for it, checkpoint.c lets it begin anew,
+ * activity_exchange.c uses it in a resync. For the files of changes/ only.
  */
 #ifndef VMTWIN_PATH_CHANGES_ACTIVITY_LOG_H
 #define VMTWIN_PATH_CHANGES_ACTIVITY_LOG_H
@@ -11,14 +11,11 @@
 #include "path/pipeline.h"
 #include "store/log.h"
 
-/* Source: a checkpoint's steps. Target: what it knows of them. */
+/* What this host knows of the last checkpoint. */
 struct vd_checkpoint {
-	uint32_t pending;    /* answers that are waited for */
-	bool failed;	     /* one of them was an error, or came too late */
 	bool unfinished;     /* perhaps only one of the hosts has its new log */
 	bool in_vain;	     /* the last one has not made the log shorter for long */
 	uint64_t gen;	     /* of the stream that it belongs to */
-	uint64_t id;	     /* of the new log */
 	uint64_t began_ns;   /* the last one */
 	struct vd_op *asked; /* target: answered when the new log is on the disk */
 };
@@ -50,7 +47,7 @@ struct vd_log {
 	struct vd_checkpoint checkpoint;
 };
 
-/* ---- log.c ---- */
+/* ---- activity_log.c ---- */
 
 /* Reads the file, if there is one that counts since map_base. NULL: no memory. */
 struct vd_log *vd_log_open(const char *meta_dir, int dir, uint64_t place, uint64_t map_base);
@@ -69,24 +66,14 @@ void vd_log_forget(struct vd_path *path);
 /* True: the disk names it. Else op starts again, or is looked at again, when it does. */
 bool vd_log_touch(struct vd_path *path, uint64_t ino, uint64_t start, uint64_t end);
 void vd_log_wait(struct vd_op *op);
+/* Makes what was touched durable, by one write with RWF_DSYNC. Then those that wait go on. */
 void vd_log_write(struct vd_log *log);
 /* There is no log any more; res, or why: what the reason is. */
 void vd_log_give_up(struct vd_log *log, int res, const char *why);
 
 /* ---- checkpoint.c ---- */
 
-/* Source, now and then: makes a checkpoint if one is due. */
-void vd_log_look(struct vd_path *path, uint64_t now_ns);
-/* Target: a flush of the stream that says something of the log. False: it is an ordinary one. */
-bool vd_log_on_flush(struct vd_op *op);
 /* The new file is on the disk, or there is no log any more. */
 void vd_checkpoint_stored(struct vd_log *log, bool good);
-
-/* ---- log_exchange.c ---- */
-
-/* The offset of VF_TREE_END and VF_NAMED. */
-uint64_t vd_log_note(const struct vd_path *path);
-/* The same of the other host: adds to the map of changes what the log knows, or everything. */
-void vd_log_exchange(struct vd_path *path, uint64_t theirs);
 
 #endif

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * What the other host may lack, in memory and in its file (store/map.h; the rules are in
- * docs/PROTOCOL.md, "What a resync compares"). In a pair only what did not succeed on both hosts is
- * named, in memory, and the activity log has the rest (log.h). In a solo era each change is named
- * on the disk before it begins.
+ * docs/RESYNC.md, "What a resync compares"). In a pair only what did not succeed on both hosts is
+ * named, in memory, and the activity log has the rest (activity_log.h). In a solo era each change
+ * is named on the disk before it begins.
  */
 #ifndef VMTWIN_PATH_CHANGES_CHANGES_H
 #define VMTWIN_PATH_CHANGES_CHANGES_H
@@ -31,12 +31,10 @@ void vd_changes_begin(struct vd_path *path, uint64_t since);
 /* The same with an activity log, which is on the disk when done(ctx) is called, perhaps before this
  * returns. Or there is none, for want of space. */
 void vd_changes_log_begin(struct vd_path *path, uint64_t since, void (*done)(void *ctx), void *ctx);
-/* To be called now and then: the log must not grow for ever. */
-void vd_changes_look(struct vd_path *path, uint64_t now_ns);
 /*
  * A resync begins, and map_base becomes another one. When done(ctx) is called, perhaps before this
  * returns, the source's map is on the disk under it. The target's is there at the first stage
- * (stage.h), or when the worker has ended in order. Without a map a new one begins,
+ * (stage.c), or when the worker has ended in order. Without a map a new one begins,
  * which names every file until the resync has compared some.
  */
 void vd_changes_rebase(struct vd_path *path, uint64_t was, uint64_t since, bool source,

@@ -8,7 +8,6 @@
 
 #include "path/changes/internal.h"
 #include "path/changes/activity_log.h"
-#include "path/resync/internal.h"
 #include "wire/logblock.h"
 
 /* Between two of them. Whoever touches more than a log holds names everything meanwhile, and waits
@@ -25,80 +24,50 @@ static bool is_current(const struct vd_log *l)
 
 /* ---- the source ---- */
 
-static void installed_there(struct vd_op *op)
-{
-	struct vd_path *path = op->path;
-	struct vd_log *l = vd_changes_log(path);
-	struct vd_checkpoint *cp = &l->checkpoint;
-	bool lost = op->lost || !is_current(l) || path->disk_error;
-	int res = op->peer_res;
-	vd_op_free(op);
-	cp->pending--;
-	if (lost)
-		return;
-	if (res < 0) {
-		vd_log_give_up(l, 0, "the other host keeps none");
-		return;
-	}
-	l->next.base = vs_log_base(l->log);
-	l->next.id = cp->id;
-	vd_log_write(l);
-}
-
-static void flushed(struct vd_log *l, bool good)
-{
-	struct vd_checkpoint *cp = &l->checkpoint;
-	cp->failed |= !good || !is_current(l);
-	if (--cp->pending > 0 || cp->failed)
-		return;
-	cp->id = lb_id_of(vt_random_u64());
-	cp->unfinished = true;
-	cp->pending = 1;
-	if (vd_emit_plain(l->path, VF_FLUSH, cp->id, NULL, 0, installed_there) < 0)
-		cp->pending = 0;
-}
-
-static void flushed_here(void *ctx, int res)
-{
-	flushed(vd_changes_log(ctx), vd_flush_result(ctx, res) >= 0);
-}
-
-static void flushed_there(struct vd_op *op)
-{
-	struct vd_log *l = vd_changes_log(op->path);
-	bool good = !op->lost && op->peer_res >= 0;
-	vd_op_free(op);
-	flushed(l, good);
-}
-
-void vd_log_look(struct vd_path *path, uint64_t now_ns)
+bool vd_checkpoint_begin(struct vd_path *path, uint64_t now_ns)
 {
 	struct vd_log *l = vd_changes_log(path);
-	bool live = vd_stream_live(path) && !path->disk_error && path->gate == VD_PAIR &&
-		    vd_window_room(path, VD_WINDOW_KEEP);
-	if (!l || !l->names || !live || l->flushing || l->next.id || l->checkpoint.pending > 0)
-		return;
+	if (!l || !l->names || l->flushing || l->next.id)
+		return false;
 	struct vd_checkpoint *cp = &l->checkpoint;
 	/* The guest writes everywhere, and would wait for each region again and again. */
 	cp->in_vain |= cp->began_ns && vs_log_is_long(l->log) && now_ns - cp->began_ns < BUSY_NS;
 	uint64_t apart_ns = cp->unfinished ? UNFINISHED_NS : cp->in_vain ? IN_VAIN_NS : APART_NS;
 	if (!(cp->unfinished || vs_log_is_long(l->log)) || now_ns - cp->began_ns < apart_ns)
-		return;
+		return false;
 	cp->began_ns = now_ns;
 	cp->gen = path->gen;
-	cp->failed = false;
-	cp->pending = 2;
 	vs_log_mark(l->log);
 	vd_changes_touch_all(path);
-	if (vd_emit_plain(path, VF_FLUSH, VF_MARKS_LOG, NULL, 0, flushed_there) < 0)
-		flushed(l, false);
-	vd_flush(path, flushed_here, path);
+	return true;
+}
+
+bool vd_checkpoint_counts(const struct vd_path *path)
+{
+	return is_current(vd_changes_log(path));
+}
+
+void vd_checkpoint_ask(struct vd_path *path)
+{
+	vd_changes_log(path)->checkpoint.unfinished = true;
+}
+
+void vd_checkpoint_answered(struct vd_path *path, uint64_t id, int res)
+{
+	struct vd_log *l = vd_changes_log(path);
+	if (res < 0) {
+		vd_log_give_up(l, 0, "the other host keeps none");
+		return;
+	}
+	l->next.base = vs_log_base(l->log);
+	l->next.id = id;
+	vd_log_write(l);
 }
 
 /* ---- the target ---- */
 
 /* Nothing else runs: a flush is a barrier. */
-bool vd_log_on_flush(struct vd_op *op)
+bool vd_log_on_flush(struct vd_op *op, void (*done)(struct vd_op *op, int res))
 {
 	struct vd_path *path = op->path;
 	struct vd_log *l = vd_changes_log(path);
@@ -114,9 +83,10 @@ bool vd_log_on_flush(struct vd_op *op)
 	}
 	if (!l || !is_current(l) || op->gen != path->gen || path->disk_error ||
 	    !lb_id_ok(op->offset)) {
-		vd_apply_done(op, -ESTALE);
+		done(op, -ESTALE);
 		return true;
 	}
+	op->rw_done = done;
 	l->checkpoint.asked = op;
 	l->checkpoint.unfinished = true; /* as far as this host knows */
 	l->next.base = vs_log_base(l->log);
@@ -132,7 +102,7 @@ void vd_checkpoint_stored(struct vd_log *l, bool good)
 	struct vd_op *op = l->checkpoint.asked;
 	l->checkpoint.asked = NULL;
 	if (op)
-		vd_apply_done(op, good ? 0 : -ESTALE);
+		op->rw_done(op, good ? 0 : -ESTALE);
 	else if (good)
 		l->checkpoint.unfinished = false;
 	l->checkpoint.in_vain = good && vs_log_is_long(l->log);

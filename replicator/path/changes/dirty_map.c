@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+/* The map of changes in memory and in its file, and who waits for that. */
 #include "path/changes/changes.h"
 
 #include <errno.h>
@@ -13,41 +14,47 @@
 
 struct vd_log *vd_changes_log(const struct vd_path *path)
 {
-	return path->changes_file ? path->changes_file->log : NULL;
+	return path->changes ? path->changes->log : NULL;
+}
+
+struct vs_map *vd_changes_map(const struct vd_path *path)
+{
+	return path->changes ? path->changes->map : NULL;
 }
 
 bool vd_changes_kept(const struct vd_path *path)
 {
-	return path->changes && !path->disk_error; /* more may be wrong than what was changed */
+	return vd_changes_map(path) &&
+	       !path->disk_error; /* more may be wrong than what was changed */
 }
 
 uint32_t vd_changes_turn(const struct vd_path *path)
 {
-	return path->changes ? path->changes_file->turn : 0;
+	return vd_changes_map(path) ? path->changes->turn : 0;
 }
 
 /* ---- who waits ---- */
 
 void vd_changes_wait(struct vd_op *op)
 {
-	vd_queue_push(&op->path->changes_file->waiting, op);
+	vd_queue_push(&op->path->changes->waiting, op);
 	vd_changes_write(op->path);
 }
 
 bool vd_changes_stored(const struct vd_path *path, uint64_t ticket)
 {
-	return !path->changes || vs_map_stored_to(path->changes) >= ticket;
+	return !vd_changes_map(path) || vs_map_stored_to(vd_changes_map(path)) >= ticket;
 }
 
 /* Whose ticket has not come yet waits again. */
 static void go_on(struct vd_path *path)
 {
-	struct vd_changes *c = path->changes_file;
+	struct vd_changes *c = path->changes;
 	struct vd_queue q = c->waiting;
 	c->waiting = (struct vd_queue){.tail = &c->waiting.head};
 	for (struct vd_op *next, *op = q.head; op; op = next) {
 		next = op->queue_next;
-		vd_queue_push(op->gated ? &path->gated : &path->open, op);
+		vd_wait_none(op);
 	}
 	void (*done)(void *ctx) = c->done;
 	if (done && vd_changes_stored(path, c->done_ticket)) {
@@ -61,16 +68,16 @@ static void go_on(struct vd_path *path)
 
 static void forget(struct vd_path *path)
 {
-	struct vd_changes *c = path->changes_file;
+	struct vd_changes *c = path->changes;
 	if (c->writing && !c->left) {
-		c->left = path->changes;
+		c->left = vd_changes_map(path);
 		c->left_fd = c->fd;
 	} else {
-		vs_map_free(path->changes);
+		vs_map_free(vd_changes_map(path));
 		if (c->fd >= 0)
 			close(c->fd);
 	}
-	path->changes = NULL;
+	c->map = NULL;
 	vd_stages_free(&c->stages);
 	c->fd = -1;
 	c->again = false; /* the next map is in memory only, until somebody goes alone */
@@ -79,7 +86,7 @@ static void forget(struct vd_path *path)
 /* Nothing may be changed unnamed while the file counts. */
 static void give_up(struct vd_path *path, int res)
 {
-	struct vd_changes *c = path->changes_file;
+	struct vd_changes *c = path->changes;
 	struct vt_fail fail = {0};
 	vt_log(VT_WARN, path->unit,
 	       "the map of changes in %s cannot be written: %s. The next resynchronisation "
@@ -107,8 +114,7 @@ static void end_round(struct vd_changes *c)
 {
 	struct vd_path *path = c->path;
 	c->writing = false;
-	path->asides--;
-	path->aside_ns = vt_boottime_ns();
+	vd_aside_ends(path);
 	go_on(path);
 	if (c->again || c->waiting.head || c->done)
 		vd_changes_write(path);
@@ -139,7 +145,7 @@ static void on_named(struct vr_op *io, int res, bool more)
 	if (!goes_on(c, res))
 		return;
 	c->is_new = false;
-	vs_map_stored(c->path->changes);
+	vs_map_stored(vd_changes_map(c->path));
 	end_round(c);
 }
 
@@ -181,7 +187,7 @@ static void on_not_made(struct vr_op *io, int res, bool more)
 static void next_piece(struct vd_changes *c)
 {
 	uint64_t offset = 0;
-	c->len = vs_map_gather(c->path->changes, c->bytes, sizeof c->bytes, &offset);
+	c->len = vs_map_gather(vd_changes_map(c->path), c->bytes, sizeof c->bytes, &offset);
 	if (c->len == 0) {
 		sync_fd(c, c->fd, on_synced);
 		return;
@@ -194,18 +200,16 @@ static void next_piece(struct vd_changes *c)
 
 void vd_changes_write(struct vd_path *path)
 {
-	struct vd_changes *c = path->changes_file;
+	struct vd_changes *c = path->changes;
 	c->again = c->writing;
-	if (c->writing || !path->changes)
+	if (c->writing || !vd_changes_map(path))
 		return;
 	if (c->fd < 0) {
-		c->fd = vs_map_make(path->changes, c->dir);
+		c->fd = vs_map_make(vd_changes_map(path), c->dir);
 		c->is_new = true;
 	}
 	c->writing = true;
-	/* The disk is watched meanwhile: vd_check_disk. */
-	if (path->asides++ == 0)
-		path->aside_ns = vt_boottime_ns();
+	vd_aside_begins(path);
 	if (c->fd >= 0) {
 		next_piece(c);
 		return;
@@ -220,7 +224,7 @@ void vd_changes_write(struct vd_path *path)
 bool vd_changes_writing(const struct vd_path *path)
 {
 	const struct vd_log *log = vd_changes_log(path);
-	return path->changes_file && (path->changes_file->writing || (log && log->writing));
+	return path->changes && (path->changes->writing || (log && log->writing));
 }
 
 /* It stays as it is, until a new one takes its place. */
@@ -230,14 +234,14 @@ static void leave_file(struct vd_changes *c)
 		return;
 	close(c->fd);
 	c->fd = -1;
-	vs_map_move(c->path->changes, c->place);
+	vs_map_move(vd_changes_map(c->path), c->place);
 }
 
 /* ---- eras ---- */
 
 static void when_stored(struct vd_path *path, uint64_t ticket, void (*done)(void *ctx), void *ctx)
 {
-	struct vd_changes *c = path->changes_file;
+	struct vd_changes *c = path->changes;
 	if (vd_changes_stored(path, ticket)) {
 		done(ctx);
 		return;
@@ -250,14 +254,14 @@ static void when_stored(struct vd_path *path, uint64_t ticket, void (*done)(void
 
 void vd_changes_begin(struct vd_path *path, uint64_t since)
 {
-	struct vd_changes *c = path->changes_file;
+	struct vd_changes *c = path->changes;
 	if (!c)
 		return;
 	forget(path);
 	vd_log_forget(path);
 	c->turn++;
 	if (since)
-		path->changes = vs_map_new(c->place, since, c->records);
+		c->map = vs_map_new(c->place, since, c->records);
 }
 
 void vd_changes_log_begin(struct vd_path *path, uint64_t since, void (*done)(void *ctx), void *ctx)
@@ -266,23 +270,19 @@ void vd_changes_log_begin(struct vd_path *path, uint64_t since, void (*done)(voi
 	vd_log_begin(path, since, done, ctx);
 }
 
-void vd_changes_look(struct vd_path *path, uint64_t now_ns)
-{
-	vd_log_look(path, now_ns);
-}
-
 void vd_changes_rebase(struct vd_path *path, uint64_t was, uint64_t since, bool source,
 		       void (*done)(void *ctx), void *ctx)
 {
-	struct vd_changes *c = path->changes_file;
-	if (!path->changes && c) {
+	struct vd_changes *c = path->changes;
+	if (!vd_changes_map(path) && c) {
 		c->turn++;
-		path->changes = vs_map_new(c->place, since, c->records);
-		if (path->changes)
-			vs_map_all(path->changes);
+		c->map = vs_map_new(c->place, since, c->records);
+		if (vd_changes_map(path))
+			vs_map_all(vd_changes_map(path));
 	}
-	uint64_t ticket = path->changes ? vs_map_rebase(path->changes, was, since) : 0;
-	/* A file that is younger than the map's is a stranger (changes_open.c). */
+	uint64_t ticket =
+	    vd_changes_map(path) ? vs_map_rebase(vd_changes_map(path), was, since) : 0;
+	/* A file that is younger than the map's is a stranger (open.c). */
 	if (c && !source && !c->writing)
 		leave_file(c);
 	vd_stages_begin(path, source);
@@ -294,25 +294,18 @@ void vd_changes_fold(struct vd_path *path, void (*done)(void *ctx), void *ctx)
 {
 	vd_changes_running(path);
 	vd_log_rest(path);
-	when_stored(path, path->changes ? vs_map_next_round(path->changes) : 0, done, ctx);
-}
-
-void vd_changes_mark(struct vd_path *path)
-{
-	vs_map_mark(path->changes);
-	path->changes_file->turn++; /* what waits is named again when it starts */
-	vd_changes_running(path);
-	vd_repair_name(path);
+	when_stored(path, vd_changes_map(path) ? vs_map_next_round(vd_changes_map(path)) : 0, done,
+		    ctx);
 }
 
 void vd_changes_free(struct vd_path *path)
 {
-	struct vd_changes *c = path->changes_file;
+	struct vd_changes *c = path->changes;
 	vd_log_close(c->log);
 	forget(path);
 	close(c->dir);
 	free(c);
-	path->changes_file = NULL;
+	path->changes = NULL;
 }
 
 /* A target's head says that the rest is complete, so it must not reach the disk before that. */
@@ -326,15 +319,15 @@ static int store_at_last(struct vd_changes *c, struct vs_map *map, struct vt_fai
 
 void vd_changes_close(struct vd_path *path, bool whole)
 {
-	struct vd_changes *c = path->changes_file;
+	struct vd_changes *c = path->changes;
 	struct vt_fail fail = {0};
 	int rc = 0;
 	if (!c)
 		return;
-	if (path->changes && whole) {
+	if (vd_changes_map(path) && whole) {
 		vd_stages_close(path);
-		vs_map_trim(path->changes);
-		rc = store_at_last(c, path->changes, &fail);
+		vs_map_trim(vd_changes_map(path));
+		rc = store_at_last(c, vd_changes_map(path), &fail);
 	}
 	if (rc < 0)
 		vt_log(VT_WARN, path->unit,

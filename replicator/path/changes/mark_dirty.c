@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * What an operation names: alone in the map of changes, in a pair in the activity log, and as the
- * target of a resync in what it has received (stage.h). That target knows a file by its path, so a
+ * target of a resync in what it has received (stage.c). That target knows a file by its path, so a
  * file that gets one is named as a whole, and with a directory's new name every file is.
  */
 #include <errno.h>
@@ -26,7 +26,7 @@ static uint64_t name_range(struct vd_path *path, enum list in, uint64_t file, ui
 			   uint64_t end)
 {
 	if (in == MAP)
-		return vs_map_add(path->changes, file, start, end);
+		return vs_map_add(vd_changes_map(path), file, start, end);
 	if (in == LOG)
 		return !vd_log_touch(path, file, start, end);
 	vd_stage_receives(path, file, start, end);
@@ -164,7 +164,7 @@ static bool has_log(const struct vd_path *path)
 
 static bool receives(const struct vd_path *path)
 {
-	return path->changes && path->changes_file && path->changes_file->stages.receives;
+	return vd_changes_map(path) && path->changes->stages.receives;
 }
 
 bool vd_changes_apply(struct vd_op *op)
@@ -192,28 +192,28 @@ bool vd_changes_applied(struct vd_op *op)
 	return logged(op, log_due(op));
 }
 
+static void touch_data(const struct vd_op *op)
+{
+	if (op->inode && op->frame != VF_META)
+		name_op(op, LOG);
+}
+
 void vd_changes_touch_all(struct vd_path *path)
 {
 	for (const struct vd_op *op = path->oldest_op; op; op = op->list_next)
-		if (op->started)
+		if (op->life.local != LOCAL_WAITING)
 			name_op(op, LOG);
-	for (uint32_t i = 0; i < path->ranges.count; i++) {
-		struct rg_node *node = path->ranges.entries[i].node;
-		const struct vd_op *op =
-		    (struct vd_op *)((char *)node - offsetof(struct vd_op, range));
-		if (op->inode && op->frame != VF_META)
-			name_op(op, LOG);
-	}
+	vd_each_in_ranges(path, touch_data);
 }
 
-/* ---- the hooks ---- */
+/* ---- a guest's operation ---- */
 
 bool vd_changes_before(struct vd_op *op)
 {
 	struct vd_path *path = op->path;
-	if (op->guest && path->gate == VD_PAIR && has_log(path))
+	if (path->gate == VD_PAIR && has_log(path))
 		return logged(op, name_op(op, LOG));
-	if (!path->changes || !op->guest || path->gate != VD_SOLO)
+	if (!vd_changes_map(path) || path->gate != VD_SOLO)
 		return true;
 	name_once(op);
 	if (!vd_changes_due(op))
@@ -226,7 +226,7 @@ void vd_changes_made(struct vd_op *op)
 {
 	if (log_due(op))
 		vd_log_write(vd_changes_log(op->path));
-	if (!op->path->changes || !op->made || op->path->gate != VD_SOLO)
+	if (!vd_changes_map(op->path) || !op->made || op->path->gate != VD_SOLO)
 		return;
 	op->ticket = name_op(op, MAP);
 	if (vd_changes_due(op))
@@ -238,32 +238,34 @@ bool vd_changes_due(const struct vd_op *op)
 	const struct vd_path *path = op->path;
 	if (log_due(op))
 		return true;
-	return path->changes && is_named(op) && vs_map_stored_to(path->changes) < op->ticket;
+	return vd_changes_map(path) && is_named(op) &&
+	       vs_map_stored_to(vd_changes_map(path)) < op->ticket;
 }
 
-/* Of what both hosts refuse for the same reason neither has done a part. */
+/* If both hosts refused it as invalid or unsupported, neither has written anything. */
 static bool same_everywhere(const struct vd_op *op)
 {
 	if (op->frame == VF_META && op->local_res < 0)
 		return true;
-	bool both = op->acked && op->local_res >= 0 && op->peer_res >= 0;
-	bool neither = op->acked && op->local_res == op->peer_res &&
+	bool confirmed = op->life.peer == PEER_CONFIRMED;
+	bool both = confirmed && op->local_res >= 0 && op->peer_res >= 0;
+	bool neither = confirmed && op->local_res == op->peer_res &&
 		       (op->local_res == -EINVAL || op->local_res == -EOPNOTSUPP);
 	return both || neither;
 }
 
 void vd_changes_end(struct vd_op *op)
 {
-	if (op->path->changes && op->started && !same_everywhere(op))
+	if (vd_changes_map(op->path) && op->life.local != LOCAL_WAITING && !same_everywhere(op))
 		name_once(op);
 }
 
 void vd_changes_differ(struct vd_path *path, const struct vs_inode *inode, uint64_t offset,
 		       uint64_t length)
 {
-	if (!path->changes || !inode)
+	if (!vd_changes_map(path) || !inode)
 		return;
-	vs_map_add(path->changes, inode->ino, offset, offset + length);
+	vs_map_add(vd_changes_map(path), inode->ino, offset, offset + length);
 	/* The map is in memory only, and may end with this worker. */
 	if (has_log(path) && !vd_log_touch(path, inode->ino, offset, offset + length))
 		vd_log_write(vd_changes_log(path));
@@ -271,7 +273,8 @@ void vd_changes_differ(struct vd_path *path, const struct vs_inode *inode, uint6
 
 void vd_changes_running(struct vd_path *path)
 {
-	for (struct vd_op *op = path->changes ? path->oldest_op : NULL; op; op = op->list_next)
-		if (op->started)
+	for (struct vd_op *op = vd_changes_map(path) ? path->oldest_op : NULL; op;
+	     op = op->list_next)
+		if (op->life.local != LOCAL_WAITING)
 			name_once(op);
 }

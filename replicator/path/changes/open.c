@@ -37,23 +37,23 @@ static bool take_log(struct vd_changes *c, const struct vc_durable *durable)
 {
 	if (!c->log || !c->log->open || !vc_log_becomes_map(vs_log_base(c->log->log), durable))
 		return false;
-	c->first = vs_map_new(c->place, durable->map_base, c->records);
-	if (!c->first)
+	c->map = vs_map_new(c->place, durable->map_base, c->records);
+	if (!c->map)
 		return false;
-	vs_log_each(c->log->log, name_logged, c->first);
-	vs_map_take_log(c->first);
+	vs_log_each(c->log->log, name_logged, c->map);
+	vs_map_take_log(c->map);
 	return true;
 }
 
 static int read_file(struct vd_changes *c, const struct vc_durable *durable, struct vt_fail *fail)
 {
-	int rc = vs_map_open(&c->first, &c->fd, c->meta_dir, c->place, fail);
-	if (rc == 0 && vs_map_covers(c->first, durable->map_base))
+	int rc = vs_map_open(&c->map, &c->fd, c->meta_dir, c->place, fail);
+	if (rc == 0 && vs_map_covers(c->map, durable->map_base))
 		return 0;
 	if (rc < 0 && rc != -ENOENT)
 		return rc;
-	vs_map_free(c->first);
-	c->first = NULL;
+	vs_map_free(c->map);
+	c->map = NULL;
 	if (c->fd >= 0)
 		close(c->fd);
 	c->fd = -1;
@@ -122,27 +122,26 @@ static int name_newer(void *ctx, struct vs_inode *parent, const char *name, stru
  * The map's file is as old as the map; the log's is used again, but written for each new file. */
 static void name_strangers(struct vd_path *path, const struct vd_changes *c)
 {
-	struct newer n = {.map = path->changes};
+	struct newer n = {.map = vd_changes_map(path)};
 	struct statx sx;
 	bool log = c->fd < 0 && c->log;
 	if (statx(log ? c->log->fd : c->fd, "", AT_EMPTY_PATH, STATX_BTIME | STATX_MTIME, &sx) == 0)
 		n.than = log ? sx.stx_mtime : sx.stx_btime;
 	if (vs_walk(path->store, name_newer, &n) < 0)
-		vs_map_all(path->changes);
+		vs_map_all(vd_changes_map(path));
 }
 
 void vd_changes_attach(struct vd_path *path, struct vd_changes *c)
 {
-	path->changes_file = c;
+	path->changes = c;
 	if (!c)
 		return;
 	c->path = path;
 	c->turn = 1;
-	path->changes = c->first;
 	if (c->log)
 		c->log->path = path;
-	if (!path->changes)
+	if (!vd_changes_map(path))
 		return;
-	c->stages.forgets = vs_map_stage(path->changes).crashed;
+	c->stages.forgets = vs_map_stage(vd_changes_map(path)).crashed;
 	name_strangers(path, c);
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "path/changes/stage.h"
-
+/*
+ * What both hosts remember of the stages of a resync, so that an interrupted one goes on where it
+ * was (core/stage.h; the rules are in docs/RESYNC.md).
+ */
 #include <errno.h>
 #include <sys/statvfs.h>
 
@@ -11,15 +13,15 @@
 
 static struct vd_stages *stages_of(const struct vd_path *path)
 {
-	return path->changes && path->changes_file ? &path->changes_file->stages : NULL;
+	return vd_changes_map(path) ? &path->changes->stages : NULL;
 }
 
 /* What a worker would have to assume that found the map's file as it is written next. */
 static void say_crashed(struct vd_path *path, bool crashed)
 {
-	struct vc_stage_note stage = vs_map_stage(path->changes);
+	struct vc_stage_note stage = vs_map_stage(vd_changes_map(path));
 	stage.crashed = crashed;
-	vs_map_set_stage(path->changes, stage);
+	vs_map_set_stage(vd_changes_map(path), stage);
 }
 
 void vd_stages_begin(struct vd_path *path, bool source)
@@ -34,7 +36,7 @@ void vd_stages_begin(struct vd_path *path, bool source)
 void vd_stages_rest(struct vd_path *path)
 {
 	const struct vd_stages *s = stages_of(path);
-	if (!s || s->receives || s->forgets || !vs_map_stage(path->changes).crashed)
+	if (!s || s->receives || s->forgets || !vs_map_stage(vd_changes_map(path)).crashed)
 		return;
 	say_crashed(path, false);
 	vd_changes_write(path);
@@ -51,7 +53,7 @@ void vd_stages_free(struct vd_stages *s)
 
 void vd_stage_receives(struct vd_path *path, uint64_t file, uint64_t start, uint64_t end)
 {
-	struct vd_stages *s = &path->changes_file->stages;
+	struct vd_stages *s = &path->changes->stages;
 	if (!s->received[0])
 		s->received[0] = vs_map_new(0, 0, RECEIVED_RECORDS);
 	if (s->received[0])
@@ -69,7 +71,7 @@ static void name_received(struct vd_path *path, struct vd_stages *s)
 {
 	for (int i = 0; i < 2; i++) {
 		if (s->received[i])
-			vs_map_each(s->received[i], name_too, path->changes);
+			vs_map_each(s->received[i], name_too, vd_changes_map(path));
 		vs_map_free(s->received[i]);
 		s->received[i] = NULL;
 	}
@@ -81,7 +83,7 @@ uint64_t vd_stage_note(struct vd_path *path)
 	if (!s)
 		return 0;
 	name_received(path, s);
-	return vs_map_stage(path->changes).id | (s->forgets ? VF_CRASHED : 0);
+	return vs_map_stage(vd_changes_map(path)).id | (s->forgets ? VF_CRASHED : 0);
 }
 
 void vd_stages_close(struct vd_path *path)
@@ -95,10 +97,10 @@ void vd_stages_close(struct vd_path *path)
 
 static bool has_room(const struct vd_path *path)
 {
-	const struct vd_changes *c = path->changes_file;
+	const struct vd_changes *c = path->changes;
 	struct statvfs fs;
 	return c->fd >= 0 || fstatvfs(c->dir, &fs) < 0 || fs.f_blocks == 0 ||
-	       (uint64_t)fs.f_bavail * fs.f_frsize > 2 * vs_map_size(path->changes);
+	       (uint64_t)fs.f_bavail * fs.f_frsize > 2 * vs_map_size(vd_changes_map(path));
 }
 
 static void when_recorded(struct vd_op *flush)
@@ -107,34 +109,55 @@ static void when_recorded(struct vd_op *flush)
 	if (flush->gen == path->gen && !vd_changes_stored(path, flush->ticket))
 		vd_changes_wait(flush);
 	else
-		vd_apply_done(flush, 0);
+		flush->rw_done(flush, 0);
 }
 
 /*
  * The source's disk names all that this host has named. But it got the new id some time ago, and a
  * copy of it from then lacks what was sent since: so that is remembered for one more stage.
  */
-void vd_stage_record(struct vd_op *flush)
+void vd_stage_record(struct vd_op *flush, void (*done)(struct vd_op *op, int res))
 {
 	struct vd_path *path = flush->path;
 	struct vd_stages *s = stages_of(path);
 	if (!s || !s->receives || flush->gen != path->gen) {
-		vd_apply_done(flush, 0);
+		done(flush, 0);
 		return;
 	}
 	if (!has_room(path)) { /* the map would end with the attempt */
-		vd_apply_done(flush, -ESTALE);
+		done(flush, -ESTALE);
 		return;
 	}
 	vs_map_free(s->received[1]);
 	s->received[1] = s->received[0];
 	s->received[0] = NULL;
 	s->forgets -= s->forgets > 0;
-	vs_map_doubt(path->changes);
-	vs_map_mark(path->changes);
-	vs_map_forget(path->changes);
-	vs_map_set_stage(path->changes, (struct vc_stage_note){.id = flush->file, .crashed = true});
-	flush->ticket = vs_map_next_round(path->changes);
+	vs_map_doubt(vd_changes_map(path));
+	vs_map_mark(vd_changes_map(path));
+	vs_map_forget(vd_changes_map(path));
+	vs_map_set_stage(vd_changes_map(path),
+			 (struct vc_stage_note){.id = flush->file, .crashed = true});
+	flush->ticket = vs_map_next_round(vd_changes_map(path));
+	flush->rw_done = done;
 	flush->start = when_recorded;
 	vd_changes_wait(flush);
+}
+
+/* ---- the source ---- */
+
+void vd_changes_mark(struct vd_path *path)
+{
+	vs_map_mark(vd_changes_map(path));
+	path->changes->turn++; /* what waits is named again when it starts */
+	vd_changes_running(path);
+}
+
+bool vd_stages_crashed(const struct vd_path *path)
+{
+	return path->changes->stages.forgets > 0;
+}
+
+void vd_stage_recorded(struct vd_path *path)
+{
+	path->changes->stages.forgets = 0;
 }

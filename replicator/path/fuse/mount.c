@@ -19,7 +19,7 @@
 
 #include "base/mount.h"
 #include "base/spawn.h"
-#include "path/pipeline.h"
+#include "path/fuse/internal.h"
 
 #define MAX_WRITE (1u << 20)
 #define MAX_BACKGROUND 512u
@@ -77,16 +77,16 @@ static void op_init(void *userdata, struct fuse_conn_info *conn)
 
 static void gone(struct vd_path *path)
 {
-	if (path->front.gone || path->closing)
+	if (path->front->gone || path->closing)
 		return;
-	path->front.gone = true;
+	path->front->gone = true;
 	vd_defer(path, VD_EV_GONE);
 }
 
 /* 1: dispatched; 0: nothing there; -1: the mount is gone. */
 static int take_one(struct vd_path *path, struct vp_buf *buf)
 {
-	struct vd_front *front = &path->front;
+	struct vd_front *front = path->front;
 	ssize_t n = -1;
 	buf->data = buf->mem + PAGE - HEADERS;
 	for (int i = 0; i < MISSES && n < 0; i++) {
@@ -103,12 +103,14 @@ static int take_one(struct vd_path *path, struct vp_buf *buf)
 	return 1;
 }
 
+static void resume(void *ctx);
+
 static struct vp_buf *request_buf(struct vd_path *path)
 {
 	struct vp_buf *buf = vp_get(path->pool, false);
 	if (!buf) {
-		path->front.stalled = true;
-		vp_wait(path->pool, vd_front_resume, path);
+		path->front->stalled = true;
+		vp_wait(path->pool, resume, path);
 	}
 	return buf;
 }
@@ -116,13 +118,13 @@ static struct vp_buf *request_buf(struct vd_path *path)
 struct vp_buf *vd_front_buffer(struct vd_path *path, size_t length)
 {
 	struct vp_buf *buf = length <= VP_LITTLE ? vp_get_for(path->pool, length, false) : NULL;
-	return buf ? buf : vp_ref(path->front.current);
+	return buf ? buf : vp_ref(path->front->current);
 }
 
-void vd_front_resume(void *ctx)
+static void resume(void *ctx)
 {
 	struct vd_path *path = ctx;
-	struct vd_front *front = &path->front;
+	struct vd_front *front = path->front;
 	if (front->gone || !front->mounted || front->reading)
 		return;
 	front->stalled = false;
@@ -144,8 +146,13 @@ void vd_front_resume(void *ctx)
 	front->reading = false;
 	if (rc < 0)
 		gone(path);
-	else if (rc > 0 && !front->stalled)
-		vd_defer(path, VD_EV_READ); /* there may be more */
+	else if (rc > 0 && !front->stalled && !front->more.at_ns)
+		vr_timer_arm(path->ring, &front->more, vt_boottime_ns());
+}
+
+static void read_more(struct vr_timer *t)
+{
+	resume(((struct vd_front *)((char *)t - offsetof(struct vd_front, more)))->path);
 }
 
 static void poll_start(struct vd_path *path);
@@ -153,28 +160,28 @@ static void poll_start(struct vd_path *path);
 static void polled(struct vr_op *op, int res, bool more)
 {
 	struct vd_path *path =
-	    (struct vd_path *)((char *)op - offsetof(struct vd_path, front.poll));
+	    ((struct vd_front *)((char *)op - offsetof(struct vd_front, poll)))->path;
 	if (!more)
-		path->front.polling = false;
-	if (path->closing || !path->front.mounted)
+		path->front->polling = false;
+	if (path->closing || !path->front->mounted)
 		return;
 	if (res < 0 || (res & (POLLERR | POLLHUP))) {
 		gone(path);
 		return;
 	}
-	if (!path->front.stalled)
-		vd_front_resume(path);
-	if (!more && !path->front.gone)
+	if (!path->front->stalled)
+		resume(path);
+	if (!more && !path->front->gone)
 		poll_start(path);
 }
 
 static void poll_start(struct vd_path *path)
 {
 	struct io_uring_sqe *sqe = vr_sqe(path->ring);
-	io_uring_prep_poll_multishot(sqe, path->front.fd, POLLIN);
-	path->front.poll.done = polled;
-	path->front.polling = true;
-	vr_attach(sqe, &path->front.poll);
+	io_uring_prep_poll_multishot(sqe, path->front->fd, POLLIN);
+	path->front->poll.done = polled;
+	path->front->polling = true;
+	vr_attach(sqe, &path->front->poll);
 }
 
 /* The bare directory is immutable, so that nothing is written under a mount that isn't there. */
@@ -193,12 +200,12 @@ static void guard_dir(const char *dir)
 
 static int check_empty(struct vd_path *path, struct vt_fail *fail)
 {
-	DIR *dir = opendir(path->mount_dir);
+	DIR *dir = opendir(path->front->mount_dir);
 	if (!dir) {
 		int err = errno;
 		return vt_fail(fail, -err,
 			       "unit %s: can't open the mount directory %s: %s; create it",
-			       path->unit, path->mount_dir, strerror(err));
+			       path->unit, path->front->mount_dir, strerror(err));
 	}
 	int rc = 0;
 	for (struct dirent *e = readdir(dir); e && rc == 0; e = readdir(dir))
@@ -207,7 +214,7 @@ static int check_empty(struct vd_path *path, struct vt_fail *fail)
 				     "unit %s: the mount directory %s isn't empty ('%.64s'); move "
 				     "what "
 				     "is in it to the store or away",
-				     path->unit, path->mount_dir, e->d_name);
+				     path->unit, path->front->mount_dir, e->d_name);
 	closedir(dir);
 	return rc;
 }
@@ -215,25 +222,25 @@ static int check_empty(struct vd_path *path, struct vt_fail *fail)
 static int check_mount_dir(struct vd_path *path, struct vt_fail *fail)
 {
 	char type[64];
-	int rc = vt_mount_at(path->mount_dir, type, sizeof type, NULL);
+	int rc = vt_mount_at(path->front->mount_dir, type, sizeof type, NULL);
 	if (rc > 0 && strcmp(type, VT_FUSE_SUBTYPE) != 0)
 		return vt_fail(fail, -EBUSY,
 			       "unit %s: a %s file system is mounted at %s; unmount it or choose "
 			       "another directory for the unit",
-			       path->unit, type, path->mount_dir);
+			       path->unit, type, path->front->mount_dir);
 	if (rc > 0)
-		rc = vt_mount_detach(path->mount_dir, fail); /* left by a worker that died */
+		rc = vt_mount_detach(path->front->mount_dir, fail); /* left by a worker that died */
 	if (rc < 0)
 		return rc;
 	rc = check_empty(path, fail);
 	if (rc == 0)
-		guard_dir(path->mount_dir);
+		guard_dir(path->front->mount_dir);
 	return rc;
 }
 
 static int mount_session(struct vd_path *path, struct vt_fail *fail)
 {
-	struct vd_front *front = &path->front;
+	struct vd_front *front = path->front;
 	char options[256];
 	snprintf(options, sizeof options,
 		 "allow_other,default_permissions,subtype=vmtwin,fsname=%s", path->unit);
@@ -251,13 +258,13 @@ static int mount_session(struct vd_path *path, struct vt_fail *fail)
 		return vt_fail(fail, -EIO,
 			       "unit %s: can't set up FUSE; is the unit's name plain text?",
 			       path->unit);
-	if (fuse_session_mount(front->se, path->mount_dir) < 0) {
+	if (fuse_session_mount(front->se, path->front->mount_dir) < 0) {
 		int err = errno ? errno : EIO;
 		return vt_fail(fail, -err,
 			       "unit %s: can't mount at %s: %s; is the fuse module loaded "
 			       "(modprobe "
 			       "fuse) and are we root?",
-			       path->unit, path->mount_dir, strerror(err));
+			       path->unit, path->front->mount_dir, strerror(err));
 	}
 	front->fd = fuse_session_fd(front->se);
 	int flags = fcntl(front->fd, F_GETFL);
@@ -267,34 +274,38 @@ static int mount_session(struct vd_path *path, struct vt_fail *fail)
 	return 0;
 }
 
-int vd_front_open(struct vd_path *path, struct vt_fail *fail)
+int vd_front_open(struct vd_path *path, const char *mount_dir, struct vt_fail *fail)
 {
+	struct vd_front *front = calloc(1, sizeof *front);
+	if (!front)
+		return vt_fail(fail, -ENOMEM, "unit %s: no memory", path->unit);
+	path->front = front;
+	front->path = path;
+	front->more.fire = read_more;
+	snprintf(front->mount_dir, sizeof front->mount_dir, "%s", mount_dir);
 	int rc = check_mount_dir(path, fail);
-	if (rc < 0)
-		return rc;
-	rc = mount_session(path, fail);
+	if (rc >= 0)
+		rc = mount_session(path, fail);
 	if (rc < 0) {
-		if (path->front.se) {
-			fuse_session_unmount(path->front.se);
-			fuse_session_destroy(path->front.se);
-		}
+		vd_front_destroy(path);
 		return rc;
 	}
-	path->front.mounted = true;
+	front->mounted = true;
 	poll_start(path);
 	return 0;
 }
 
 void vd_front_close(struct vd_path *path)
 {
-	struct vd_front *front = &path->front;
+	struct vd_front *front = path->front;
 	if (!front->mounted)
 		return;
 	front->mounted = false;
-	vp_unwait(path->pool, vd_front_resume, path);
+	vr_timer_cancel(path->ring, &front->more);
+	vp_unwait(path->pool, resume, path);
 	/* Busy: abort, so that nobody hangs in it, and detach. */
-	if (umount2(path->mount_dir, UMOUNT_NOFOLLOW) < 0 && errno == EBUSY)
-		(void)vt_mount_detach(path->mount_dir, NULL);
+	if (umount2(path->front->mount_dir, UMOUNT_NOFOLLOW) < 0 && errno == EBUSY)
+		(void)vt_mount_detach(path->front->mount_dir, NULL);
 	if (front->polling)
 		vr_cancel(path->ring, &front->poll);
 	for (int i = 0; i < 100 && front->polling; i++)
@@ -304,9 +315,11 @@ void vd_front_close(struct vd_path *path)
 
 void vd_front_destroy(struct vd_path *path)
 {
-	if (!path->front.se)
-		return;
-	fuse_session_unmount(path->front.se); /* has been done; frees what mounting allocated */
-	fuse_session_destroy(path->front.se);
-	path->front.se = NULL;
+	struct vd_front *front = path->front;
+	if (front->se) {
+		fuse_session_unmount(front->se); /* frees what mounting allocated, in any case */
+		fuse_session_destroy(front->se);
+	}
+	free(front);
+	path->front = NULL;
 }

@@ -9,7 +9,8 @@
 #include <string.h>
 #include <time.h>
 
-#include "path/pipeline.h"
+#include "path/fuse/internal.h"
+#include "path/stream/frames.h"
 
 static bool takes_part(const struct vs_inode *inode)
 {
@@ -57,7 +58,7 @@ static struct vd_op *meta_new(fuse_req_t req, enum vd_reply reply, enum mo_kind 
 	struct vd_op *op = vd_guest_new(req, reply);
 	if (!op)
 		return NULL;
-	op->buf = vp_ref(op->path->front.current);
+	op->buf = vp_ref(op->path->front->current);
 	op->frame = VF_META;
 	op->start = meta_start;
 	op->meta.kind = (uint8_t)kind;

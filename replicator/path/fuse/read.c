@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Requests that change nothing: served whatever the gate, from this host's store. */
+/* Requests that change nothing: served whatever the policy, from this host's store. */
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -10,7 +10,8 @@
 #include <unistd.h>
 #include <linux/fuse.h>
 
-#include "path/pipeline.h"
+#include "path/fuse/internal.h"
+#include "path/stream/frames.h"
 
 #define DIR_REPLY_MAX 32768u /* bytes of one readdir answer */
 
@@ -78,10 +79,9 @@ static void ll_readlink(fuse_req_t req, fuse_ino_t ino)
 }
 
 /* Answered by hand: libfuse's own reply can't say that writes may run in parallel. */
-void vd_open_reply(struct vd_path *path, fuse_req_t req, struct vs_inode *inode)
+static void open_reply(fuse_req_t req, struct vs_inode *inode)
 {
 	struct fuse_open_out out = {.open_flags = FOPEN_DIRECT_IO | FOPEN_PARALLEL_DIRECT_WRITES};
-	(void)path;
 	inode->opens++;
 	if (fuse_reply_buf(req, (const char *)&out, sizeof out) != 0)
 		inode->opens--;
@@ -100,7 +100,7 @@ static void ll_open(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi)
 	} else {
 		if (inode->opens == 0)
 			vd_rw_uncache(path, inode);
-		vd_open_reply(path, req, inode);
+		open_reply(req, inode);
 	}
 }
 
@@ -122,10 +122,10 @@ static void read_done(struct vd_op *op, int res)
 {
 	struct vd_path *path = op->path;
 	if (res < 0) {
-		fuse_reply_err(op->req, -res);
+		fuse_reply_err(vd_request_of(op)->req, -res);
 		vd_read_failed(path, op->inode, op->offset, op->length, res, "a read");
 	} else {
-		fuse_reply_buf(op->req, (const char *)op->payload, (size_t)res);
+		fuse_reply_buf(vd_request_of(op)->req, (const char *)op->payload, (size_t)res);
 		path->reads++;
 	}
 	vd_op_free(op);
@@ -141,7 +141,7 @@ static void ll_read(fuse_req_t req, fuse_ino_t ino, size_t size, off_t off,
 		fuse_reply_err(req, size <= VF_PAYLOAD_MAX ? ENOMEM : EINVAL);
 		return;
 	}
-	op->req = req;
+	vd_request_of(op)->req = req;
 	op->inode = vs_ref(vd_req_inode(req, ino));
 	op->offset = (uint64_t)off;
 	op->length = size;

@@ -6,7 +6,8 @@
 #include <string.h>
 #include <linux/fuse.h>
 
-#include "path/pipeline.h"
+#include "path/fuse/internal.h"
+#include "path/stream/frames.h"
 
 struct vd_op *vd_guest_new(fuse_req_t req, enum vd_reply reply)
 {
@@ -23,8 +24,8 @@ struct vd_op *vd_guest_new(fuse_req_t req, enum vd_reply reply)
 		fuse_reply_err(req, err);
 		return NULL;
 	}
-	op->req = req;
-	op->reply = reply;
+	vd_request_of(op)->req = req;
+	vd_request_of(op)->reply = reply;
 	return op;
 }
 
@@ -62,7 +63,7 @@ static void answer_create(struct vd_op *op, struct vs_inode *inode, const struct
 	out.open.open_flags = FOPEN_DIRECT_IO | FOPEN_PARALLEL_DIRECT_WRITES;
 	inode->opens++;
 	inode->lookups++;
-	if (fuse_reply_buf(op->req, (const char *)&out, sizeof out) != 0) {
+	if (fuse_reply_buf(vd_request_of(op)->req, (const char *)&out, sizeof out) != 0) {
 		inode->opens--;
 		inode->lookups--;
 	}
@@ -72,43 +73,44 @@ static void answer_entry(struct vd_op *op, struct vs_inode *inode, const struct 
 {
 	struct fuse_entry_param e = {.ino = (fuse_ino_t)inode, .attr = *st};
 	inode->lookups++;
-	if (fuse_reply_entry(op->req, &e) != 0)
+	if (fuse_reply_entry(vd_request_of(op)->req, &e) != 0)
 		inode->lookups--;
 }
 
 static void tail_freed(struct vd_op *cut, int error);
 static void flushed(struct vd_op *change, int error);
-static void make_durable(const struct vd_op *write);
+static void make_durable(struct vd_op *write);
 
 void vd_answer(struct vd_op *op, int error)
 {
-	if (op->reply == VD_REPLY_TAIL) {
+	if (vd_request_of(op)->reply == VD_REPLY_TAIL) {
 		tail_freed(op->owner, error);
 		return;
 	}
-	if (op->reply == VD_REPLY_FLUSHED) {
+	if (vd_request_of(op)->reply == VD_REPLY_FLUSHED) {
 		flushed(op->owner, error);
 		return;
 	}
-	if (op->reply == VD_REPLY_DURABLE && error == 0) {
+	if (vd_request_of(op)->reply == VD_REPLY_DURABLE && error == 0) {
 		make_durable(op);
 		return;
 	}
-	struct vs_inode *about = op->reply == VD_REPLY_ATTR ? op->inode : op->made;
+	struct vs_inode *about = vd_request_of(op)->reply == VD_REPLY_ATTR ? op->inode : op->made;
 	struct stat st;
-	bool wants_stat = op->reply == VD_REPLY_ENTRY || op->reply == VD_REPLY_CREATE ||
-			  op->reply == VD_REPLY_ATTR;
+	bool wants_stat = vd_request_of(op)->reply == VD_REPLY_ENTRY ||
+			  vd_request_of(op)->reply == VD_REPLY_CREATE ||
+			  vd_request_of(op)->reply == VD_REPLY_ATTR;
 	if (error == 0 && wants_stat)
 		error = about ? -vs_stat(about, &st) : EIO;
 	if (error != 0) {
-		fuse_reply_err(op->req, error);
+		fuse_reply_err(vd_request_of(op)->req, error);
 		return;
 	}
-	switch (op->reply) {
+	switch (vd_request_of(op)->reply) {
 	case VD_REPLY_WRITE:
 		op->path->writes++;
 		op->path->flushes += op->frame == VF_FLUSH;
-		fuse_reply_write(op->req, op->length);
+		fuse_reply_write(vd_request_of(op)->req, op->length);
 		break;
 	case VD_REPLY_ENTRY:
 		answer_entry(op, about, &st);
@@ -117,12 +119,12 @@ void vd_answer(struct vd_op *op, int error)
 		answer_create(op, about, &st);
 		break;
 	case VD_REPLY_ATTR:
-		fuse_reply_attr(op->req, &st, 0);
+		fuse_reply_attr(vd_request_of(op)->req, &st, 0);
 		break;
 	default:
 		if (op->frame == VF_FLUSH)
 			op->path->flushes++;
-		fuse_reply_err(op->req, 0);
+		fuse_reply_err(vd_request_of(op)->req, 0);
 		break;
 	}
 }
@@ -165,7 +167,7 @@ static void ll_write(fuse_req_t req, fuse_ino_t ino, const char *data, size_t si
 	op->offset = (uint64_t)off;
 	op->length = size;
 	op->buf = vd_front_buffer(path, size);
-	op->payload = op->buf == path->front.current ? data : memcpy(op->buf->mem, data, size);
+	op->payload = op->buf == path->front->current ? data : memcpy(op->buf->mem, data, size);
 	op->frame = VF_WRITE;
 	op->start = write_start;
 	vd_guest_submit(op);
@@ -208,7 +210,8 @@ void vd_cut(struct vd_op *cut)
 		vd_guest_submit(cut);
 		return;
 	}
-	op->reply = VD_REPLY_TAIL;
+	vd_request_of(op)->reply = VD_REPLY_TAIL;
+	op->cuts_tail = true;
 	op->owner = cut;
 	op->inode = vs_ref(cut->inode);
 	op->offset = offset;
@@ -234,7 +237,8 @@ static void tail_freed(struct vd_op *cut, int error)
 
 static void fsync_done(struct vd_op *op, int res)
 {
-	if (op->path->gate != VD_PAIR || op->told) /* else the other host has it */
+	if (op->path->gate != VD_PAIR ||
+	    op->life.ahead == AHEAD_ALLOWED) /* else the other host has it */
 		res = vd_flush_result(op->path, res);
 	if (res < 0)
 		vd_disk_failed(op->path, -res, "a flush");
@@ -248,9 +252,9 @@ static void fsync_start(struct vd_op *op)
 }
 
 /* The kernel asks for no flush of its own after such a write, so one comes before the answer. */
-static void make_durable(const struct vd_op *write)
+static void make_durable(struct vd_op *write)
 {
-	struct vd_op *op = vd_guest_new(write->req, VD_REPLY_WRITE);
+	struct vd_op *op = vd_guest_new(vd_request_of(write)->req, VD_REPLY_WRITE);
 	if (!op)
 		return;
 	op->inode = vs_ref(write->inode);
@@ -273,7 +277,7 @@ void vd_flush_first(struct vd_op *change)
 		flushed(change, ENOMEM);
 		return;
 	}
-	op->reply = VD_REPLY_FLUSHED;
+	vd_request_of(op)->reply = VD_REPLY_FLUSHED;
 	op->owner = change;
 	op->frame = VF_FLUSH;
 	op->start = fsync_start;

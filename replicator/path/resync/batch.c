@@ -12,10 +12,11 @@
 
 #include <xxhash.h>
 
-#include "path/pipeline.h"
+#include "path/resync/internal.h"
 #include "path/space.h"
 
-#define BLOCK 4096u /* zeroes are found in this size */
+#define BLOCK 4096u    /* zeroes are found in this size */
+#define VD_RUNS_MAX 6u /* frames a grain is cut into around its zeroes */
 
 static bool is_zero(const uint8_t *p, size_t len)
 {
@@ -65,16 +66,16 @@ struct vd_op *vd_batch_new(struct vd_path *path, struct vs_inode *inode, uint64_
 	op->file = inode->id;
 	op->offset = offset;
 	op->length = length;
-	op->batch_done = done;
+	vd_batch_of(op)->batch_done = done;
 	return op;
 }
 
 /* True: what was read since the watch began is still what the file has. */
 static bool unwatch(struct vd_op *op)
 {
-	bool watched = op->watched;
-	op->watched = false;
-	return watched && rg_unwatch(&op->path->ranges, &op->range);
+	bool watched = vd_batch_of(op)->watched;
+	vd_batch_of(op)->watched = false;
+	return watched && vd_unwatch(op);
 }
 
 static void batch_end(struct vd_op *op)
@@ -83,7 +84,7 @@ static void batch_end(struct vd_op *op)
 	vd_unrange(op);
 	vp_put(op->buf);
 	op->buf = NULL;
-	op->batch_done(op);
+	vd_batch_of(op)->batch_done(op);
 }
 
 static bool stale(const struct vd_op *op)
@@ -95,7 +96,7 @@ static bool stale(const struct vd_op *op)
 
 static void hole_acked(struct vd_op *op)
 {
-	if (op->peer_res < 0 && !op->lost) {
+	if (op->peer_res < 0 && !vd_is_lost(op)) {
 		if (vd_no_space(op->peer_res))
 			vd_repair(op->path, op->inode, op->offset, op->length);
 		else
@@ -137,7 +138,7 @@ void vd_batch_hole(struct vd_op *op)
 static void read_batch(struct vd_op *op, void (*done)(struct vd_op *op, int res))
 {
 	if (vd_sync_running(op->path))
-		vd_pace_take(&op->path->pace, vt_boottime_ns(), op->length);
+		vd_pace_take(&op->path->resync->pace, vt_boottime_ns(), op->length);
 	vd_rw_read(op, done);
 }
 
@@ -146,8 +147,8 @@ static void piece_acked(struct vd_op *piece)
 	struct vd_op *batch = piece->owner;
 	struct vd_path *path = piece->path;
 	bool space = vd_no_space(piece->peer_res);
-	batch->refused |= space;
-	if (space || (piece->lost && piece->gen == path->gen))
+	vd_batch_of(batch)->refused |= space;
+	if (space || (vd_is_lost(piece) && piece->gen == path->gen))
 		vd_repair(path, piece->inode, piece->offset, piece->length);
 	else if (piece->peer_res < 0)
 		vd_broken(path, "the peer failed to write a copy: %s", strerror(-piece->peer_res));
@@ -186,7 +187,7 @@ static void send_run(struct vd_op *batch, const struct run *run)
 	vd_emit(piece);
 	piece->payload = NULL; /* taken over by the link */
 	if (!zero)
-		path->sync_sent += length;
+		path->resync->sent_bytes += length;
 	if (!piece->seq) { /* the stream ended under us */
 		batch->pending--;
 		vd_op_free(piece);
@@ -259,7 +260,7 @@ static void copy_read(struct vd_op *op, int res)
 		for (uint64_t at = 0, i = 0; at < end; at += VD_GRAIN, i++) {
 			size_t len = end - at < VD_GRAIN ? end - at : VD_GRAIN;
 			size_t have = (uint64_t)res <= at ? 0 : (uint64_t)res - at;
-			if (op->need & (1ull << i))
+			if (vd_batch_of(op)->need & (1ull << i))
 				add_grain(op, &unsent, at, len, have < len ? have : len);
 		}
 		send_run(op, &unsent);
@@ -310,13 +311,13 @@ static bool copy_try(struct vd_op *op)
 static void copies_wake(void *ctx)
 {
 	struct vd_path *path = ctx;
-	struct vd_queue q = path->copies;
-	path->copies = (struct vd_queue){.tail = &path->copies.head};
+	struct vd_queue q = path->resync->copies;
+	path->resync->copies = (struct vd_queue){.tail = &path->resync->copies.head};
 	struct vd_op *next;
 	for (struct vd_op *op = q.head; op; op = next) {
 		next = op->queue_next;
 		if (!copy_try(op)) {
-			vd_queue_push(&path->copies, op);
+			vd_queue_push(&path->resync->copies, op);
 			vp_wait(path->pool, copies_wake, path);
 		}
 	}
@@ -325,21 +326,31 @@ static void copies_wake(void *ctx)
 
 void vd_batch_copy(struct vd_op *op)
 {
-	vd_queue_push(&op->path->copies, op);
+	vd_queue_push(&op->path->resync->copies, op);
 	copies_wake(op->path);
+}
+
+void vd_batch_copy_grain(struct vd_op *op, uint64_t offset, void (*done)(struct vd_op *op))
+{
+	op->file = op->inode->id;
+	op->offset = offset;
+	op->length = VD_GRAIN;
+	vd_batch_of(op)->need = 1;
+	vd_batch_of(op)->batch_done = done;
+	vd_batch_copy(op);
 }
 
 /* ---- hashes first ---- */
 
 static void hash_acked(struct vd_op *op)
 {
-	if (op->peer_res < 0 && !op->lost)
+	if (op->peer_res < 0 && !vd_is_lost(op))
 		vd_broken(op->path, "the peer failed to compare a range: %s",
 			  strerror(-op->peer_res));
 	op->frame = 0;
 	op->seq = 0;
 	op->on_ack = NULL;
-	if (op->lost || op->need == 0 || stale(op))
+	if (vd_is_lost(op) || vd_batch_of(op)->need == 0 || stale(op))
 		batch_end(op);
 	else
 		vd_batch_copy(op);
@@ -347,8 +358,8 @@ static void hash_acked(struct vd_op *op)
 
 static void hash_read(struct vd_op *op, int res)
 {
-	if (op->batch_read)
-		op->batch_read(op);
+	if (vd_batch_of(op)->batch_read)
+		vd_batch_of(op)->batch_read(op);
 	if (res < 0 && !stale(op))
 		vd_unread(op->path, op->inode, op->offset, op->length, res);
 	if (res < 0 || stale(op)) {
@@ -356,7 +367,7 @@ static void hash_read(struct vd_op *op, int res)
 		return;
 	}
 	op->local_res = res;
-	if (op->need == VD_NEED_ALL) {
+	if (vd_batch_of(op)->need == VD_NEED_ALL) {
 		vd_batch_copy(op);
 		return;
 	}
@@ -380,8 +391,7 @@ static void hash_read(struct vd_op *op, int res)
 void vd_batch_hash(struct vd_op *op)
 {
 	assert(op->offset % VD_GRAIN == 0 && op->length <= VD_BATCH && op->buf);
-	op->watched =
-	    rg_watch(&op->path->ranges, &op->range, vd_key(op->inode), op->offset, op->length) >= 0;
+	vd_batch_of(op)->watched = vd_watch(op);
 	read_batch(op, hash_read);
 }
 
@@ -390,12 +400,12 @@ void vd_on_need(struct vd_path *path, const struct vf_header *h, const void *pay
 	struct vt_rbuf r;
 	vt_rbuf_init(&r, payload, h->length);
 	uint64_t seq = vt_get_u64(&r), need = vt_get_u64(&r);
-	if (path->stream != VD_STREAM_SOURCE || path->broken)
+	if (path->role != VD_STREAM_SOURCE || path->broken)
 		return;
-	struct vd_op *op = path->window[seq % AW_SIZE];
-	if (!vt_rbuf_done(&r) || !op || op->seq != seq || op->frame != VF_HASH) {
+	struct vd_op *op = vd_sent_op(path, seq);
+	if (!vt_rbuf_done(&r) || !op || op->frame != VF_HASH) {
 		vd_broken(path, "the peer asked for a range it wasn't told of");
 		return;
 	}
-	op->need = need & ((1ull << VD_BATCH_GRAINS) - 1);
+	vd_batch_of(op)->need = need & ((1ull << VD_BATCH_GRAINS) - 1);
 }

@@ -3,7 +3,7 @@
  */
 #include <string.h>
 
-#include "path/pipeline.h"
+#include "path/resync/internal.h"
 #include "path/space.h"
 
 /* The batch's hashes are kept behind the data that is read into the same buffer. */

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Old bytes are read, appended and flushed by a thread, for all operations that have come in the
- * meantime; its answer comes through a pipe (as in whole.c). While it flushes, the kernel already
- * reads for the next batch.
+ * meantime; its answer comes through a pipe (as in flush_store.c). While it flushes, the kernel
+ * already reads for the next batch.
  */
 #include "path/resync/older_copy.h"
 
@@ -173,7 +173,7 @@ static int open_file(struct vs_inode *inode)
 
 static struct vd_old *keeper_of(const struct vd_path *path)
 {
-	return path->stream == VD_STREAM_TARGET ? vs_keeper(path->store) : NULL;
+	return path->role == VD_STREAM_TARGET ? vs_keeper(path->store) : NULL;
 }
 
 bool vd_old_first(struct vd_op *op, bool zeroes, void (*again)(struct vd_op *op, int res))

@@ -3,9 +3,10 @@
 #ifndef VMTWIN_PATH_RESYNC_OLDER_COPY_H
 #define VMTWIN_PATH_RESYNC_OLDER_COPY_H
 
-#include "path/assembly/data_path.h"
+#include <stdbool.h>
 
 struct vd_op;
+struct vd_path;
 
 /* From now on, in the older copy of this store. If that can't be, the stream is broken, and nothing
  * is overwritten. To be called right after vd_target_start. */
@@ -14,7 +15,7 @@ void vd_old_begin(struct vd_path *path, const char *store);
  * beginning. */
 void vd_old_end(struct vd_path *path);
 
-/* rw.c: op is about to change its range. True: it has to wait, and again(op, 0) is called when it
+/* op is about to change its range. True: it has to wait, and again(op, 0) is called when it
  * may, or with a negative errno if it must not. */
 bool vd_old_first(struct vd_op *op, bool zeroes, void (*again)(struct vd_op *op, int res));
 

@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-#include "path/pipeline.h"
+#include "path/resync/internal.h"
 
 #define TELL_NS 60000000000u /* between two lines in the log */
 
@@ -15,20 +15,20 @@ void vd_speed_begin(struct vd_path *path, struct vd_speed *speed)
 	speed->told_ns = speed->began_ns;
 	vt_rate_note(&speed->rate, speed->began_ns, 0);
 	vt_log(VT_INFO, path->unit, "resynchronisation: %.1f MiB are to be compared",
-	       MIB(path->sync_total));
+	       MIB(path->resync->total_bytes));
 }
 
 void vd_speed_add(struct vd_path *path, struct vd_speed *speed, uint64_t bytes)
 {
-	struct vd_progress p;
+	struct vd_progress p = {0};
 	char eta[40] = "";
 	uint64_t now = vt_boottime_ns();
-	path->sync_done += bytes;
-	vt_rate_note(&speed->rate, now, path->sync_done);
+	path->resync->done_bytes += bytes;
+	vt_rate_note(&speed->rate, now, path->resync->done_bytes);
 	if (now - speed->told_ns < TELL_NS)
 		return;
 	speed->told_ns = now;
-	vd_progress(path, &p);
+	vd_resync_progress(path, &p);
 	if (p.left_s >= 0)
 		snprintf(eta, sizeof eta, ", ETA %ld s", p.left_s);
 	vt_log(VT_INFO, path->unit,
@@ -40,8 +40,8 @@ void vd_speed_end(const struct vd_path *path, const struct vd_speed *speed)
 {
 	vt_log(VT_INFO, path->unit,
 	       "resynchronisation: complete after %.1f s, %.1f MiB compared, %.1f MiB sent",
-	       (double)(vt_boottime_ns() - speed->began_ns) / 1e9, MIB(path->sync_done),
-	       MIB(path->sync_sent));
+	       (double)(vt_boottime_ns() - speed->began_ns) / 1e9, MIB(path->resync->done_bytes),
+	       MIB(path->resync->sent_bytes));
 }
 
 void vd_speed_tell(const struct vd_speed *speed, struct vd_progress *out)
@@ -55,4 +55,15 @@ void vd_speed_tell(const struct vd_speed *speed, struct vd_progress *out)
 		return;
 	out->left_s = vt_rate_left_s(&speed->rate, now,
 				     out->total_bytes > done ? out->total_bytes - done : 0);
+}
+
+void vd_resync_progress(const struct vd_path *path, struct vd_progress *out)
+{
+	const struct vd_resync *resync = path->resync;
+	out->total_bytes = resync->total_bytes;
+	out->done_bytes = resync->done_bytes;
+	out->sent_bytes = resync->sent_bytes;
+	out->no_space = vd_stream_lacks_space(path);
+	out->unread = resync->repairs.unread_text;
+	vd_speed_tell(resync->source ? &resync->source->speed : NULL, out);
 }

@@ -5,14 +5,14 @@
 #define VMTWIN_PATH_RESYNC_PROGRESS_H
 
 #include "base/rate.h"
-#include "path/assembly/data_path.h"
+#include "path/path.h"
 
 struct vd_speed {
 	struct vt_rate rate;
 	uint64_t began_ns, told_ns;
 };
 
-/* The copying begins: path->sync_total bytes are to be compared. */
+/* The copying begins: path->resync->total_bytes bytes are to be compared. */
 void vd_speed_begin(struct vd_path *path, struct vd_speed *speed);
 /* So many bytes more have been compared, and copied where they differed. */
 void vd_speed_add(struct vd_path *path, struct vd_speed *speed, uint64_t bytes);
@@ -20,8 +20,5 @@ void vd_speed_add(struct vd_path *path, struct vd_speed *speed, uint64_t bytes);
 void vd_speed_end(const struct vd_path *path, const struct vd_speed *speed);
 /* Fills in bytes_per_s and left_s. speed NULL: no resync runs. */
 void vd_speed_tell(const struct vd_speed *speed, struct vd_progress *out);
-
-/* resync_source.c: of the running resync; NULL if none runs. */
-const struct vd_speed *vd_sync_speed(const struct vd_path *path);
 
 #endif

@@ -6,27 +6,23 @@
  * part of it: it sends only what differs, keeps to the limit, and counts as progress.
  */
 #include <errno.h>
-#include <limits.h>
-#include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
-#include "path/changes/internal.h"
-#include "path/pipeline.h"
+#include "path/resync/internal.h"
 #include "path/withhold.h"
 #include "store/map.h"
 
 /* A drive may try for seconds to read a bad sector, and everybody waits for it meanwhile. */
 #define UNREAD_AGAIN_NS 600000000000u
-#define UNREAD_LOG_NS 10000000000u
-#define FAILED_RECORDS 65536u /* regions of 4 MiB; with more, the map names everything */
-#define NAMED_MOST 65536u     /* separate ranges of a stage: the guest waits meanwhile */
+#define VD_RETRY_NS 1000000000u /* between tries of what failed for lack of space */
+#define FAILED_RECORDS 65536u	/* regions of 4 MiB; with more, the map names everything */
+#define NAMED_MOST 65536u	/* separate ranges of a stage: the guest waits meanwhile */
 
 static void arm(struct vd_path *path);
 
 static bool can_repair(const struct vd_path *path, const struct vs_inode *inode)
 {
-	bool source = path->stream == VD_STREAM_SOURCE || path->stream == VD_STREAM_STARTING;
+	bool source = path->role == VD_STREAM_SOURCE || path->role == VD_STREAM_STARTING;
 	return inode->id && source && !path->closing;
 }
 
@@ -41,10 +37,11 @@ static void widen(struct vd_path *path, struct vs_inode *inode, uint64_t start, 
 		return;
 	}
 	inode->in_repair = true;
+	path->repairs_due++;
 	inode->repair_start = start;
 	inode->repair_end = end;
-	inode->repair_next = path->repairs;
-	path->repairs = inode;
+	inode->repair_next = path->resync->repairs.waiting;
+	path->resync->repairs.waiting = inode;
 	vs_keep(inode);
 	arm(path);
 }
@@ -57,9 +54,9 @@ static void add(struct vd_path *path, struct vs_inode *inode, uint64_t offset, u
 		return;
 	vd_changes_differ(path, inode, start, end - start); /* if the stream ends before */
 	if (!vd_repairing(path)) /* a map that began later would not know of all */
-		path->failed = vs_map_new(0, 0, FAILED_RECORDS);
-	if (path->failed)
-		vs_map_add_exact(path->failed, inode->ino, start, end);
+		path->resync->repairs.failed = vs_map_new(0, 0, FAILED_RECORDS);
+	if (path->resync->repairs.failed)
+		vs_map_add_exact(path->resync->repairs.failed, inode->ino, start, end);
 	widen(path, inode, start, end, after_ns);
 }
 
@@ -68,7 +65,8 @@ static bool first_failed(const struct vd_path *path, const struct vs_inode *inod
 			 uint64_t *end)
 {
 	uint64_t from = *start, to = *end;
-	if ((path->failed && !vs_map_next(path->failed, inode->ino, *start, &from, &to)) ||
+	if ((path->resync->repairs.failed &&
+	     !vs_map_next(path->resync->repairs.failed, inode->ino, *start, &from, &to)) ||
 	    from >= *end)
 		return false;
 	*start = from;
@@ -78,9 +76,9 @@ static bool first_failed(const struct vd_path *path, const struct vs_inode *inod
 
 static void nothing_is_left(struct vd_path *path)
 {
-	path->unread_text[0] = 0;
-	vs_map_free(path->failed);
-	path->failed = NULL;
+	path->resync->repairs.unread_text[0] = 0;
+	vs_map_free(path->resync->repairs.failed);
+	path->resync->repairs.failed = NULL;
 }
 
 void vd_repair(struct vd_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length)
@@ -88,40 +86,16 @@ void vd_repair(struct vd_path *path, struct vs_inode *inode, uint64_t offset, ui
 	add(path, inode, offset, length, 0);
 }
 
-/* "images/vm1.raw cannot be read at offset 0, length 65536: Input/output error" */
-static void describe(const struct vd_path *path, struct vs_inode *inode, uint64_t offset,
-		     uint64_t length, int res, char *out, size_t cap)
+/* One host has the bytes and the other may not: ours count. If both refused it as invalid or
+ * unsupported, neither has written anything. */
+void vd_repair_if_unequal(struct vd_op *op)
 {
-	char link[VS_PROC_PATH], name[PATH_MAX];
-	struct stat st;
-	size_t top = strlen(path->data_dir);
-	ssize_t n = readlink(vs_proc_path(inode, link), name, sizeof name - 1);
-	name[n > 0 ? n : 0] = 0;
-	if (vs_stat(inode, &st) == 0 && (uint64_t)st.st_size > offset &&
-	    (uint64_t)st.st_size - offset < length)
-		length = (uint64_t)st.st_size - offset;
-	bool below = strncmp(name, path->data_dir, top) == 0 && name[top] == '/';
-	snprintf(out, cap, "%.240s cannot be read at offset %llu, length %llu: %s",
-		 below ? name + top + 1 : name, (unsigned long long)offset,
-		 (unsigned long long)length, strerror(-res));
-}
-
-void vd_read_failed(struct vd_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length,
-		    int res, const char *what)
-{
-	char text[sizeof path->unread_text];
-	uint64_t now = vt_boottime_ns();
-	if (vd_refused(res))
-		return;
-	if (path->gate != VD_SOLO) {
-		vd_disk_failed(path, -res, what);
-		return;
-	}
-	if (path->unread_log_ns && now - path->unread_log_ns < UNREAD_LOG_NS)
-		return;
-	path->unread_log_ns = now;
-	describe(path, inode, offset, length, res, text, sizeof text);
-	vt_log(VT_ERR, path->unit, "%s (%s). Check this host's disk", text, what);
+	bool data = op->frame == VF_WRITE || op->frame == VF_ZERO;
+	bool neither = op->local_res == op->peer_res &&
+		       (op->local_res == -EINVAL || op->local_res == -EOPNOTSUPP);
+	if (data && op->life.peer == PEER_CONFIRMED && !neither &&
+	    (op->local_res < 0 || op->peer_res < 0))
+		vd_repair(op->path, op->inode, op->offset, op->length);
 }
 
 void vd_unread(struct vd_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length,
@@ -131,17 +105,18 @@ void vd_unread(struct vd_path *path, struct vs_inode *inode, uint64_t offset, ui
 	vd_read_failed(path, inode, offset, length, res, "a read for the peer");
 	add(path, inode, offset, length, later ? vt_boottime_ns() + UNREAD_AGAIN_NS : 0);
 	if (later)
-		describe(path, inode, offset, length, res, path->unread_text,
-			 sizeof path->unread_text);
+		vd_describe_unread(path, inode, offset, length, res,
+				   path->resync->repairs.unread_text);
 }
 
-static struct vs_inode *take(struct vs_inode **list)
+static struct vs_inode *take(struct vd_path *path, struct vs_inode **list)
 {
 	struct vs_inode *inode = *list;
 	if (inode) {
 		*list = inode->repair_next;
 		inode->repair_next = NULL;
 		inode->in_repair = false;
+		path->repairs_due--;
 	}
 	return inode;
 }
@@ -160,16 +135,18 @@ static void name_all(struct vd_path *path, const struct vs_inode *list)
 
 void vd_repair_name(struct vd_path *path)
 {
-	name_all(path, path->repairs);
-	name_all(path, path->repairs_now);
+	name_all(path, path->resync->repairs.waiting);
+	name_all(path, path->resync->repairs.round);
 }
 
 void vd_repair_forget(struct vd_path *path)
 {
 	nothing_is_left(path);
-	for (struct vs_inode *i = take(&path->repairs); i; i = take(&path->repairs))
+	for (struct vs_inode *i = take(path, &path->resync->repairs.waiting); i;
+	     i = take(path, &path->resync->repairs.waiting))
 		vs_unkeep(i);
-	for (struct vs_inode *i = take(&path->repairs_now); i; i = take(&path->repairs_now))
+	for (struct vs_inode *i = take(path, &path->resync->repairs.round); i;
+	     i = take(path, &path->resync->repairs.round))
 		vs_unkeep(i);
 	vd_repair_step(path); /* one that waits for the limit ends */
 }
@@ -201,8 +178,9 @@ static void job_end(struct vd_op *job)
 		vd_withheld_repaired(path, job->inode);
 	vd_op_free(job);
 	run_one(path); /* the next of this round; what failed again is for the next round */
-	path->repairs_running--;
-	if (path->repairs || path->repairs_now)
+	path->resync->repairs.running--;
+	path->repairs_due--;
+	if (path->resync->repairs.waiting || path->resync->repairs.round)
 		arm(path);
 	if (!vd_repairing(path))
 		nothing_is_left(path);
@@ -223,7 +201,7 @@ static void next_piece(struct vd_op *job)
 	uint64_t length = 0, end = job->length;
 	bool live = job->gen == path->gen && path->connected && !path->broken;
 	if (live && vd_sync_running(path) && vd_pace_holds(path)) {
-		path->repair_held = job;
+		path->resync->repairs.held = job;
 		return;
 	}
 	bool more = live && first_failed(path, job->inode, &job->offset, &end);
@@ -250,21 +228,22 @@ static void next_piece(struct vd_op *job)
 	/* A file that grows meanwhile does so in the stream: what was its end is done with. */
 	job->offset += (length + VD_GRAIN - 1) & ~(uint64_t)(VD_GRAIN - 1);
 	/* Much of it may be on the target by now: compared, as far as there is room. */
-	batch->buf = job->compares && plan == VD_PLAN_DATA ? vp_get(path->pool, false) : NULL;
+	batch->buf =
+	    vd_batch_of(job)->compares && plan == VD_PLAN_DATA ? vp_get(path->pool, false) : NULL;
 	if (plan == VD_PLAN_HOLE) {
 		vd_batch_hole(batch);
 	} else if (batch->buf) {
 		vd_batch_hash(batch);
 	} else {
-		batch->need = VD_NEED_ALL;
+		vd_batch_of(batch)->need = VD_NEED_ALL;
 		vd_batch_copy(batch);
 	}
 }
 
 void vd_repair_step(struct vd_path *path)
 {
-	struct vd_op *job = path->repair_held;
-	path->repair_held = NULL;
+	struct vd_op *job = path->resync->repairs.held;
+	path->resync->repairs.held = NULL;
 	if (job)
 		next_piece(job);
 }
@@ -273,11 +252,11 @@ static void size_acked(struct vd_op *job)
 {
 	if (vd_no_space(job->peer_res))
 		put_off(job);
-	else if (job->peer_res < 0 && !job->lost)
+	else if (job->peer_res < 0 && !vd_is_lost(job))
 		vd_broken(job->path, "the peer failed to set a size: %s", strerror(-job->peer_res));
 	job->seq = 0;
 	job->on_ack = NULL;
-	if (job->lost || job->peer_res < 0)
+	if (vd_is_lost(job) || job->peer_res < 0)
 		job_end(job);
 	else
 		next_piece(job);
@@ -306,17 +285,18 @@ static void size_start(struct vd_op *job)
 
 static void run_one(struct vd_path *path)
 {
-	struct vd_op *job = path->repairs_now ? vd_op_get(path) : NULL;
+	struct vd_op *job = path->resync->repairs.round ? vd_op_get(path) : NULL;
 	if (!job)
 		return;
-	struct vs_inode *inode = take(&path->repairs_now);
+	struct vs_inode *inode = take(path, &path->resync->repairs.round);
 	job->inode = vs_ref(inode);
 	vs_unkeep(inode);
 	job->offset = inode->repair_start;
 	job->length = inode->repair_end;
-	job->compares = is_sparing(path, inode);
+	vd_batch_of(job)->compares = is_sparing(path, inode);
 	job->start = size_start;
-	path->repairs_running++;
+	path->resync->repairs.running++;
+	path->repairs_due++;
 	vd_wait_all(job);
 }
 
@@ -324,12 +304,13 @@ static void run_one(struct vd_path *path)
 static void begin_round(struct vd_path *path)
 {
 	uint64_t now = vt_boottime_ns();
-	struct vs_inode *next, *inode = path->repairs;
-	path->repairs = NULL;
+	struct vs_inode *next, *inode = path->resync->repairs.waiting;
+	path->resync->repairs.waiting = NULL;
 	for (; inode; inode = next) {
 		next = inode->repair_next;
-		struct vs_inode **list =
-		    now < inode->repair_after_ns ? &path->repairs : &path->repairs_now;
+		struct vs_inode **list = now < inode->repair_after_ns
+					     ? &path->resync->repairs.waiting
+					     : &path->resync->repairs.round;
 		inode->repair_next = *list;
 		*list = inode;
 	}
@@ -338,24 +319,26 @@ static void begin_round(struct vd_path *path)
 static void fire(struct vr_timer *t)
 {
 	struct vd_path *path =
-	    (struct vd_path *)((char *)t - offsetof(struct vd_path, repair_timer));
-	if (!path->connected || path->broken || path->repairs_running > 0 || vd_withholds(path)) {
-		if (path->repairs || path->repairs_now)
+	    ((struct vd_resync *)((char *)t - offsetof(struct vd_resync, repairs.timer)))->path;
+	if (!path->connected || path->broken || path->resync->repairs.running > 0 ||
+	    vd_withholds(path)) {
+		if (path->resync->repairs.waiting || path->resync->repairs.round)
 			arm(path);
 		return;
 	}
-	if (!path->repairs_now)
+	if (!path->resync->repairs.round)
 		begin_round(path);
 	run_one(path);
-	if ((path->repairs || path->repairs_now) && path->repairs_running == 0)
+	if ((path->resync->repairs.waiting || path->resync->repairs.round) &&
+	    path->resync->repairs.running == 0)
 		arm(path);
 	vd_pump(path);
 }
 
 static void arm(struct vd_path *path)
 {
-	if (path->repair_timer.at_ns || path->closing)
+	if (path->resync->repairs.timer.at_ns || path->closing)
 		return;
-	path->repair_timer.fire = fire;
-	vr_timer_arm(path->ring, &path->repair_timer, vt_boottime_ns() + VD_RETRY_NS);
+	path->resync->repairs.timer.fire = fire;
+	vr_timer_arm(path->ring, &path->resync->repairs.timer, vt_boottime_ns() + VD_RETRY_NS);
 }

@@ -8,10 +8,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
-#include "path/changes/internal.h"
-#include "path/changes/activity_log.h"
 #include "path/resync/internal.h"
-#include "path/resync/scope.h"
 #include "store/map.h"
 #include "wire/mapblock.h"
 #include "wire/named.h"
@@ -57,17 +54,17 @@ static void add(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
 
 static void collect(struct vd_path *path, struct list *l)
 {
-	l->range = path->changes ? malloc(RANGES_MAX * sizeof *l->range) : NULL;
+	l->range = vd_changes_map(path) ? malloc(RANGES_MAX * sizeof *l->range) : NULL;
 	l->all = !l->range;
 	if (l->all)
 		return;
-	vs_map_each(path->changes, add, l);
+	vs_map_each(vd_changes_map(path), add, l);
 	if (!l->full)
 		return;
 	l->full = false;
 	l->len = 0;
 	l->gap = GAP;
-	vs_map_each(path->changes, add, l);
+	vs_map_each(vd_changes_map(path), add, l);
 	l->all |= l->full;
 }
 
@@ -76,13 +73,14 @@ void vd_named_send(struct vd_path *path, uint64_t their_note)
 	const struct vn_range everything = {.end = VN_TO_END};
 	const uint64_t note = vd_log_note(path), stage = vd_stage_note(path);
 	struct list l = {.store = path->store};
+	uint8_t payload[MO_OP_MAX];
 	struct vt_wbuf w;
 	vd_log_exchange(path, their_note);
 	collect(path, &l);
 	const struct vn_range *range = l.all ? &everything : l.range;
 	uint32_t at = 0, len = l.all ? 1 : l.len;
 	do {
-		vt_wbuf_init(&w, path->scratch, sizeof path->scratch);
+		vt_wbuf_init(&w, payload, sizeof payload);
 		for (; at < len && w.len + VN_SIZE <= w.cap; at++)
 			vn_put(&w, &range[at]);
 		struct vf_header h = {.type = VF_NAMED,
@@ -91,7 +89,7 @@ void vd_named_send(struct vd_path *path, uint64_t their_note)
 				      .file = stage,
 				      .offset = note};
 		if (path->connected)
-			vl_send(path->link, &h, path->scratch);
+			vl_send(path->link, &h, payload);
 	} while (at < len);
 	free(l.range);
 }
@@ -102,24 +100,24 @@ void vd_named_send(struct vd_path *path, uint64_t their_note)
 static bool take(struct vd_path *path, const struct vn_range *range)
 {
 	if (range->file == 0) {
-		vs_map_all(path->changes);
+		vs_map_all(vd_changes_map(path));
 		return true;
 	}
 	const struct vs_inode *inode = vs_by_id(path->store, range->file);
 	if (inode)
-		vs_map_add_unsure(path->changes, inode->ino, range->start, range->end);
+		vs_map_add_unsure(vd_changes_map(path), inode->ino, range->start, range->end);
 	return range->file < path->next_id; /* a guest may have deleted it meanwhile */
 }
 
 void vd_on_named(struct vd_path *path, const struct vf_header *h, const void *payload)
 {
-	struct vd_sync *sync = path->sync;
+	struct vd_sync *sync = path->resync->source;
 	struct vn_range range;
 	struct vt_rbuf r;
-	if (path->stream != VD_STREAM_SOURCE || path->broken || !sync ||
-	    sync->phase != VD_PHASE_NAMED || !sync->by_map)
+	if (path->role != VD_STREAM_SOURCE || path->broken ||
+	    (path->phase != VD_PHASE_NAMED && path->phase != VD_PHASE_TAKEN) || !sync->by_map)
 		return; /* nobody has asked */
-	sync->named_bad |= sync->named_ended || !path->changes;
+	sync->named_bad |= sync->named_ended || !vd_changes_map(path);
 	vt_rbuf_init(&r, payload, h->length);
 	while (!sync->named_bad && vt_rbuf_left(&r) > 0)
 		sync->named_bad = vn_get(&range, &r) < 0 || !take(path, &range);
@@ -133,20 +131,20 @@ void vd_on_named(struct vd_path *path, const struct vf_header *h, const void *pa
 /* What the guest writes from here on is sent anyway: a copy of the map says what is to be done. */
 static void begin_copy(struct vd_path *path)
 {
-	struct vd_sync *sync = path->sync;
-	if (path->changes && sync->by_map)
-		sync->map = vs_map_copy(path->changes);
-	if (path->changes && !sync->by_map)
-		vs_map_all(path->changes);
-	if (path->changes)
-		vs_map_doubt(path->changes);
-	sync->phase = VD_PHASE_COPY;
+	struct vd_sync *sync = path->resync->source;
+	if (vd_changes_map(path) && sync->by_map)
+		sync->map = vs_map_copy(vd_changes_map(path));
+	if (vd_changes_map(path) && !sync->by_map)
+		vs_map_all(vd_changes_map(path));
+	if (vd_changes_map(path))
+		vs_map_doubt(vd_changes_map(path));
+	path->phase = VD_PHASE_COPY;
 	vd_speed_begin(path, &sync->speed);
 }
 
 void vd_named_end(struct vd_path *path)
 {
-	struct vd_sync *sync = path->sync;
+	struct vd_sync *sync = path->resync->source;
 	vr_again(path->ring); /* the idle hook goes on */
 	if (!sync->by_map) {
 		begin_copy(path);
@@ -158,14 +156,14 @@ void vd_named_end(struct vd_path *path)
 		       "the other host %s, so everything is compared",
 		       sync->named_bad ? "sent a list of its changes that can't be understood"
 				       : "does not say what has changed there");
-	sync->phase = VD_PHASE_SUM;
+	path->phase = VD_PHASE_SUM;
 }
 
 bool vd_named_next(const struct vd_path *path, const struct vs_inode *inode, uint64_t pos,
 		   uint64_t *start, uint64_t *end)
 {
-	const struct vd_sync *sync = path->sync;
-	const struct vs_map *map = sync->map ? sync->map : path->changes;
+	const struct vd_sync *sync = path->resync->source;
+	const struct vs_map *map = sync->map ? sync->map : vd_changes_map(path);
 	*start = pos;
 	*end = VS_MAP_TO_END;
 	if (!sync->by_map || !map)
@@ -178,7 +176,7 @@ bool vd_named_next(const struct vd_path *path, const struct vs_inode *inode, uin
 
 bool vd_named_rest(struct vd_path *path)
 {
-	const struct vd_sync *sync = path->sync;
+	const struct vd_sync *sync = path->resync->source;
 	uint64_t pos = sync->pos, start, end;
 	uint32_t at = sync->at, ranges = 0;
 	if (sync->begun_first < sync->begun_next) {
@@ -189,13 +187,13 @@ bool vd_named_rest(struct vd_path *path)
 	}
 	for (uint32_t i = sync->timed; i < sync->files_len; i++)
 		if (sync->files[i].spacious)
-			vs_map_add_exact(path->changes, sync->files[i].inode->ino, 0, 1);
+			vs_map_add_exact(vd_changes_map(path), sync->files[i].inode->ino, 0, 1);
 	for (; at < sync->files_len && ranges <= REST_MAX; at++, pos = 0) {
 		const struct vs_inode *inode = sync->files[at].inode;
 		for (; pos < VS_MAP_TO_END && ranges <= REST_MAX; pos = end, ranges++) {
 			if (!vd_named_next(path, inode, pos, &start, &end))
 				break;
-			vs_map_add_exact(path->changes, inode->ino, start, end);
+			vs_map_add_exact(vd_changes_map(path), inode->ino, start, end);
 		}
 	}
 	return ranges <= REST_MAX;
@@ -204,7 +202,7 @@ bool vd_named_rest(struct vd_path *path)
 /* Of one file; holes count only as far as it has no more data. False: it goes on later. */
 static bool sum_file(struct vd_path *path, const struct vd_sync_file *file, uint64_t until_ns)
 {
-	struct vd_sync *sync = path->sync;
+	struct vd_sync *sync = path->resync->source;
 	uint64_t start, end, size = 0;
 	struct stat st;
 	if (!sync->by_map)
@@ -227,7 +225,7 @@ static bool sum_file(struct vd_path *path, const struct vd_sync_file *file, uint
 
 void vd_named_sum(struct vd_path *path)
 {
-	struct vd_sync *sync = path->sync;
+	struct vd_sync *sync = path->resync->source;
 	uint64_t until_ns = vt_boottime_ns() + VD_PIECE_NS;
 	if (!path->connected || path->broken)
 		return;
@@ -238,7 +236,7 @@ void vd_named_sum(struct vd_path *path)
 			return;
 		}
 		file->data = sync->sum < file->data ? sync->sum : file->data;
-		path->sync_total += file->data;
+		path->resync->total_bytes += file->data;
 		sync->sum = sync->pos = 0;
 	}
 	sync->at = 0;

@@ -30,28 +30,11 @@
 #define BACKLOG_MAX (4u << 20) /* bytes in the link, before resync adds only a few */
 #define WINDOW_MAX 1024	       /* frames in flight before resync adds no more */
 
-const struct vd_speed *vd_sync_speed(const struct vd_path *path)
-{
-	return path->sync ? &path->sync->speed : NULL;
-}
-
-bool vd_sync_running(const struct vd_path *path)
-{
-	return path->sync != NULL;
-}
-
-/* What is answered then was sent before the last flush, so the target has it when the resync ends.
- */
-bool vd_sync_copies(const struct vd_path *path)
-{
-	return path->sync && path->sync->phase == VD_PHASE_COPY;
-}
-
 static void sync_wake(void *ctx)
 {
 	struct vd_path *path = ctx;
-	if (path->sync)
-		path->sync->waiting = false;
+	if (path->resync->source)
+		path->resync->source->waiting = false;
 	vd_sync_step(path);
 	vd_pump(path);
 }
@@ -64,8 +47,9 @@ static void leave_file(struct vd_path *path, struct vs_inode *inode)
 
 void vd_sync_stop(struct vd_path *path)
 {
-	struct vd_sync *sync = path->sync;
-	path->sync = NULL;
+	struct vd_sync *sync = path->resync->source;
+	path->resync->source = NULL;
+	path->phase = VD_PHASE_NONE;
 	vp_unwait(path->pool, sync_wake, path);
 	vd_pace_stop(path);
 	if (!sync)
@@ -86,11 +70,11 @@ static uint64_t take_data(struct vd_sync_file *file, uint64_t bytes)
 	return bytes;
 }
 
-static void count(struct vd_path *path, const struct vd_op *batch)
+static void count(struct vd_path *path, struct vd_op *batch)
 {
-	struct vd_sync *sync = path->sync;
+	struct vd_sync *sync = path->resync->source;
 	uint64_t bytes = take_data(&sync->files[sync->at], batch->length);
-	if (batch->refused)
+	if (vd_batch_of(batch)->refused)
 		sync->refused += bytes;
 	else
 		vd_speed_add(path, &sync->speed, bytes);
@@ -98,26 +82,27 @@ static void count(struct vd_path *path, const struct vd_op *batch)
 
 static void count_repaired(struct vd_path *path, uint64_t bytes)
 {
-	struct vd_sync *sync = path->sync;
+	struct vd_sync *sync = path->resync->source;
 	bytes = bytes < sync->refused ? bytes : sync->refused;
 	sync->refused -= bytes;
 	if (bytes > 0)
 		vd_speed_add(path, &sync->speed, bytes);
 }
 
-void vd_sync_repaired(const struct vd_op *batch)
+void vd_sync_repaired(struct vd_op *batch)
 {
-	if (batch->path->sync && batch->gen == batch->path->gen && !batch->refused)
+	if (batch->path->resync->source && batch->gen == batch->path->gen &&
+	    !vd_batch_of(batch)->refused)
 		count_repaired(batch->path, batch->length);
 }
 
 /* It is the same on both hosts now, if the link was there until the end. */
-static void note_done(struct vd_path *path, const struct vd_op *batch)
+static void note_done(struct vd_path *path, struct vd_op *batch)
 {
-	struct vd_sync *sync = path->sync;
+	struct vd_sync *sync = path->resync->source;
 	if (!path->connected || path->broken)
 		return;
-	sync->begun[batch->ticket % VD_BATCHES_MOST].done = true;
+	sync->begun[vd_batch_of(batch)->number % VD_BATCHES_MOST].done = true;
 	while (sync->begun_first < sync->begun_next &&
 	       sync->begun[sync->begun_first % VD_BATCHES_MOST].done)
 		sync->begun_first++;
@@ -132,7 +117,7 @@ static bool surely_differs(const struct vd_sync *sync, const struct vs_inode *in
 static void batch_ended(struct vd_op *batch, bool data)
 {
 	struct vd_path *path = batch->path;
-	struct vd_sync *sync = path->sync;
+	struct vd_sync *sync = path->resync->source;
 	bool ours = batch->gen == path->gen && sync;
 	if (ours) {
 		if (data)
@@ -162,7 +147,7 @@ static void hole_done(struct vd_op *batch)
 /* The last batches of the one before are counted in advance. */
 static void next_file(struct vd_path *path)
 {
-	struct vd_sync *sync = path->sync;
+	struct vd_sync *sync = path->resync->source;
 	vd_speed_add(path, &sync->speed, take_data(&sync->files[sync->at], UINT64_MAX));
 	sync->at++;
 	sync->pos = 0;
@@ -186,7 +171,7 @@ void vd_note_read(struct vd_heads *heads, uint64_t length, uint64_t took_ns)
 
 static void was_read(struct vd_op *batch)
 {
-	struct vd_sync *sync = batch->path->sync;
+	struct vd_sync *sync = batch->path->resync->source;
 	if (batch->gen != batch->path->gen || !sync)
 		return;
 	sync->reads--;
@@ -203,7 +188,7 @@ static void touch(struct vd_sync_file *file)
 /* Starts one batch. False: not now. */
 static bool start_batch(struct vd_path *path)
 {
-	struct vd_sync *sync = path->sync;
+	struct vd_sync *sync = path->resync->source;
 	struct vs_inode *inode = sync->files[sync->at].inode;
 	uint64_t end, length = 0;
 	if (!vd_named_next(path, inode, sync->pos, &sync->pos, &end)) {
@@ -234,8 +219,8 @@ static bool start_batch(struct vd_path *path)
 		vp_put(buf);
 		return false;
 	}
-	batch->ticket = sync->begun_next++;
-	sync->begun[batch->ticket % VD_BATCHES_MOST] =
+	vd_batch_of(batch)->number = sync->begun_next++;
+	sync->begun[vd_batch_of(batch)->number % VD_BATCHES_MOST] =
 	    (struct vd_sync_place){.file = sync->at, .pos = sync->pos};
 	/* A file that grows meanwhile does so in the stream: what was its end is done with. */
 	sync->pos = (sync->pos + length + VD_GRAIN - 1) & ~(uint64_t)(VD_GRAIN - 1);
@@ -244,10 +229,11 @@ static bool start_batch(struct vd_path *path)
 	batch->buf = buf;
 	if (buf) {
 		batch->started_ns = vt_boottime_ns();
-		batch->batch_read = was_read;
+		vd_batch_of(batch)->batch_read = was_read;
 		sync->reads++;
 		sync->bytes += length;
-		batch->need = surely_differs(sync, inode, batch->offset) ? VD_NEED_ALL : 0;
+		vd_batch_of(batch)->need =
+		    surely_differs(sync, inode, batch->offset) ? VD_NEED_ALL : 0;
 		vd_batch_hash(batch);
 	} else {
 		vd_batch_hole(batch);
@@ -259,25 +245,26 @@ static bool start_batch(struct vd_path *path)
 static void carried_over(struct vd_path *path)
 {
 	for (struct vd_op *op = path->oldest_op; op; op = op->list_next)
-		op->lost = false;
+		if (op->life.peer == PEER_LOST)
+			vd_take(op, WRITE_RESYNCED);
 }
 
 static void flush_acked(struct vd_op *op)
 {
 	struct vd_path *path = op->path;
-	bool good = op->gen == path->gen && !op->lost;
+	bool good = op->gen == path->gen && !vd_is_lost(op);
 	if (good && op->peer_res < 0)
 		vd_broken(path, "the peer can't make its copy durable: %s",
 			  strerror(-op->peer_res));
 	vd_op_free(op);
-	if (!good || path->broken || !path->sync)
+	if (!good || path->broken || !path->resync->source)
 		return;
 	if (vd_repairing(path)) { /* something came up: again after it */
-		path->sync->phase = VD_PHASE_COPY;
+		path->phase = VD_PHASE_COPY;
 		return;
 	}
 	count_repaired(path, UINT64_MAX);
-	vd_speed_end(path, &path->sync->speed);
+	vd_speed_end(path, &path->resync->source->speed);
 	vd_sync_stop(path);
 	carried_over(path);
 	vd_defer(path, VD_EV_SYNC_DONE);
@@ -286,7 +273,7 @@ static void flush_acked(struct vd_op *op)
 
 static void finish_sync(struct vd_path *path)
 {
-	struct vd_sync *sync = path->sync;
+	struct vd_sync *sync = path->resync->source;
 	if (sync->batches > 0 || vd_repairing(path))
 		return;
 	uint64_t until_ns = vt_boottime_ns() + VD_PIECE_NS;
@@ -305,12 +292,12 @@ static void finish_sync(struct vd_path *path)
 		leave_file(path, inode);
 	}
 	if (vd_emit_plain(path, VF_FLUSH, 0, NULL, 0, flush_acked) == 0)
-		sync->phase = VD_PHASE_FLUSH;
+		path->phase = VD_PHASE_FLUSH;
 }
 
 static bool may_go_on(const struct vd_path *path)
 {
-	const struct vd_sync *sync = path->sync;
+	const struct vd_sync *sync = path->resync->source;
 	if (!sync || sync->waiting || path->broken || !path->connected)
 		return false;
 	uint32_t most = !is_busy(path) ? VD_BATCHES_MOST : sync->far ? BATCHES_BUSY : 1;
@@ -322,16 +309,16 @@ static bool may_go_on(const struct vd_path *path)
 
 void vd_sync_step(struct vd_path *path)
 {
-	struct vd_sync *sync = path->sync;
-	if (sync && sync->phase == VD_PHASE_TREE) {
+	struct vd_sync *sync = path->resync->source;
+	if (path->phase == VD_PHASE_TREE) {
 		vd_tree_read_step(path);
 		return;
 	}
-	if (sync && sync->phase == VD_PHASE_SUM) {
+	if (path->phase == VD_PHASE_SUM) {
 		vd_named_sum(path);
 		return;
 	}
-	if (!sync || sync->stepping || sync->phase != VD_PHASE_COPY || !path->connected ||
+	if (!sync || sync->stepping || path->phase != VD_PHASE_COPY || !path->connected ||
 	    path->broken)
 		return;
 	sync->stepping = true;

@@ -6,7 +6,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "path/changes/internal.h"
+#include "core/stage.h"
 #include "path/resync/internal.h"
 #include "store/map.h"
 
@@ -19,33 +19,33 @@ void vd_stage_exchange(struct vd_path *path, uint64_t note)
 {
 	const struct vc_stage_note theirs = {.id = note & ~(uint64_t)VF_CRASHED,
 					     .crashed = note & VF_CRASHED};
-	if (!path->changes || !path->changes_file)
+	if (!vd_changes_map(path))
 		return;
-	struct vc_stage_note mine = vs_map_stage(path->changes);
-	mine.crashed = path->changes_file->stages.forgets;
-	path->sync->stage.theirs = theirs.id;
+	struct vc_stage_note mine = vs_map_stage(vd_changes_map(path));
+	mine.crashed = vd_stages_crashed(path);
+	path->resync->source->stage.theirs = theirs.id;
 	if (vc_stages_fit(&mine, &theirs))
 		return;
 	vt_log(VT_INFO, path->unit, "%s, so everything is compared",
 	       mine.crashed && theirs.crashed
 		   ? "both hosts crashed during the last resynchronisation"
 		   : "the two hosts do not agree on how far the last resynchronisation came");
-	vs_map_all(path->changes);
+	vs_map_all(vd_changes_map(path));
 }
 
 static void write_map(struct vd_path *path, enum vd_stage_step step)
 {
-	path->sync->stage.step = step;
-	path->sync->stage.ticket = vs_map_next_round(path->changes);
+	path->resync->source->stage.step = step;
+	path->resync->source->stage.ticket = vs_map_next_round(vd_changes_map(path));
 	vd_changes_write(path);
 }
 
 static void write_ids(struct vd_path *path, uint64_t next, enum vd_stage_step step)
 {
-	const struct vc_stage_note ids = {.id = path->sync->stage.theirs,
+	const struct vc_stage_note ids = {.id = path->resync->source->stage.theirs,
 					  .next = next,
 					  .crashed = true};
-	vs_map_set_stage(path->changes, ids);
+	vs_map_set_stage(vd_changes_map(path), ids);
 	write_map(path, step);
 }
 
@@ -62,20 +62,22 @@ static void flushed(struct vd_op *op, int res)
 	struct vd_path *path = op->path;
 	if (res < 0)
 		vd_disk_failed(path, -res, "a flush");
-	if (op->gen == path->gen && path->sync && res >= 0)
-		path->sync->stage.flushes = false;
+	if (op->gen == path->gen && path->resync->source && res >= 0)
+		path->resync->source->stage.flushes = false;
 	vd_op_free(op);
 }
 
 static void begin(struct vd_path *path)
 {
-	struct vd_stage *stage = &path->sync->stage;
+	struct vd_stage *stage = &path->resync->source->stage;
 	/* Not resumable: a guest's operation was given up, and only the map knows of it. */
-	struct vd_op *op = path->resumable && path->repairs_running == 0 ? vd_op_get(path) : NULL;
+	struct vd_op *op =
+	    path->resumable && path->resync->repairs.running == 0 ? vd_op_get(path) : NULL;
 	if (!op)
 		return;
 	stage->began_ns = vt_boottime_ns();
 	vd_changes_mark(path);
+	vd_repair_name(path);
 	stage->complete = vd_named_rest(path);
 	write_map(path, VD_STAGE_NAMES);
 	stage->flushes = true;
@@ -85,16 +87,17 @@ static void begin(struct vd_path *path)
 static void answered(struct vd_op *op)
 {
 	struct vd_path *path = op->path;
-	bool ours = op->gen == path->gen && !op->lost && path->sync && path->changes;
+	bool ours =
+	    op->gen == path->gen && !vd_is_lost(op) && path->resync->source && vd_changes_map(path);
 	int res = op->peer_res;
 	vd_op_free(op);
 	if (ours && res == -ESTALE)
-		end(&path->sync->stage);
+		end(&path->resync->source->stage);
 	else if (ours && res < 0)
 		vd_broken(path, "the peer can't make its copy durable: %s", strerror(-res));
 	if (!ours || res < 0 || path->broken)
 		return;
-	path->sync->stage.theirs = path->sync->stage.id;
+	path->resync->source->stage.theirs = path->resync->source->stage.id;
 	write_ids(path, 0, VD_STAGE_RECORDS);
 }
 
@@ -103,9 +106,9 @@ static void ask(struct vd_path *path)
 	struct vd_op *op = vd_window_room(path, 0) ? vd_op_get(path) : NULL;
 	if (!op)
 		return;
-	path->sync->stage.step = VD_STAGE_ASKS;
+	path->resync->source->stage.step = VD_STAGE_ASKS;
 	op->frame = VF_FLUSH;
-	op->file = path->sync->stage.id;
+	op->file = path->resync->source->stage.id;
 	op->on_ack = answered;
 	vd_emit(op);
 	if (!op->seq) /* the stream ended under us */
@@ -114,9 +117,8 @@ static void ask(struct vd_path *path)
 
 void vd_stage_step(struct vd_path *path)
 {
-	struct vd_stage *stage = &path->sync->stage;
-	if (!path->changes_file || !vd_changes_kept(path) || stage->flushes ||
-	    !vd_changes_stored(path, stage->ticket))
+	struct vd_stage *stage = &path->resync->source->stage;
+	if (!vd_changes_kept(path) || stage->flushes || !vd_changes_stored(path, stage->ticket))
 		return;
 	switch (stage->step) {
 	case VD_STAGE_NONE:
@@ -135,9 +137,9 @@ void vd_stage_step(struct vd_path *path)
 	case VD_STAGE_ASKS:
 		break;
 	case VD_STAGE_RECORDS:
-		path->changes_file->stages.forgets = 0;
+		vd_stage_recorded(path);
 		if (stage->complete)
-			vs_map_forget(path->changes);
+			vs_map_forget(vd_changes_map(path));
 		vd_changes_write(path);
 		end(stage);
 		break;

@@ -5,9 +5,7 @@
 #include <string.h>
 #include <sys/xattr.h>
 
-#include "path/changes/activity_log.h"
 #include "path/resync/internal.h"
-#include "path/withhold.h"
 
 #define TREE_FRAME_MAX (1u << 20)
 #define TREE_FRAMES_MAX 1000u	   /* the link holds 1 GiB: some ten million names */
@@ -36,29 +34,10 @@ void vd_tree_read_free(struct vd_tree_read *tree)
 static void plain_acked(struct vd_op *op)
 {
 	struct vd_path *path = op->path;
-	if (op->peer_res < 0 && !op->lost)
+	if (op->peer_res < 0 && !vd_is_lost(op))
 		vd_broken(path, "the peer can't take over the tree of files: %s",
 			  strerror(-op->peer_res));
 	vd_op_free(op);
-}
-
-int vd_emit_plain(struct vd_path *path, uint8_t frame, uint64_t offset, const void *payload,
-		  size_t len, void (*acked)(struct vd_op *op))
-{
-	struct vd_op *op = vd_op_get(path);
-	if (!op)
-		return -ENOMEM;
-	op->frame = frame;
-	op->offset = offset;
-	op->payload = payload;
-	op->length = len;
-	op->on_ack = acked;
-	vd_emit(op);
-	op->payload = NULL;
-	if (op->seq)
-		return 0;
-	vd_op_free(op);
-	return -EPIPE;
 }
 
 static int add_file(struct vd_sync *sync, struct vs_inode *inode, uint64_t data)
@@ -151,7 +130,7 @@ static int visit(void *ctx, struct vs_inode *parent, const char *name, struct vs
 		 const struct stat *st)
 {
 	struct vd_path *path = ctx;
-	struct vd_tree_read *tree = &path->sync->tree;
+	struct vd_tree_read *tree = &path->resync->source->tree;
 	bool link = inode->id != 0;
 	if (!link) {
 		vs_set_id(inode, path->next_id++);
@@ -172,22 +151,25 @@ static int visit(void *ctx, struct vs_inode *parent, const char *name, struct vs
 		return rc;
 	uint64_t data = (uint64_t)st->st_blocks * 512, size = (uint64_t)st->st_size;
 	data = data < size ? data : size;
-	if (!path->sync->by_map)
-		path->sync_total += data; /* else it is less, and not known yet */
-	return add_file(path->sync, inode, data);
+	if (!path->resync->source->by_map)
+		path->resync->total_bytes += data; /* else it is less, and not known yet */
+	return add_file(path->resync->source, inode, data);
 }
 
 static int tree_begin(struct vd_path *path)
 {
 	struct vs_inode *root = vs_root(path->store);
 	struct stat st;
-	path->sync = calloc(1, sizeof *path->sync);
-	uint8_t *mem = path->sync ? malloc(TREE_FRAME_MAX) : NULL;
+	path->resync->source = calloc(1, sizeof *path->resync->source);
+	if (!path->resync->source)
+		return -ENOMEM;
+	path->phase = VD_PHASE_TREE;
+	path->first_new = UINT64_MAX;
+	uint8_t *mem = malloc(TREE_FRAME_MAX);
 	if (!mem)
 		return -ENOMEM;
-	path->sync->by_map = path->by_map && path->changes;
-	path->sync->first_new = UINT64_MAX;
-	struct vd_tree_read *tree = &path->sync->tree;
+	path->resync->source->by_map = path->resync->by_map && vd_changes_map(path);
+	struct vd_tree_read *tree = &path->resync->source->tree;
 	vt_wbuf_init(&tree->w, mem, TREE_FRAME_MAX);
 	tree->last = &tree->first;
 	int rc = vs_stat(root, &st);
@@ -200,15 +182,15 @@ static int tree_begin(struct vd_path *path)
 static void end_acked(struct vd_op *op)
 {
 	struct vd_path *path = op->path;
-	bool good = op->gen == path->gen && !op->lost && op->peer_res >= 0;
+	bool good = op->gen == path->gen && !vd_is_lost(op) && op->peer_res >= 0;
 	plain_acked(op);
-	if (good && path->sync && path->sync->phase == VD_PHASE_NAMED)
+	if (good && path->phase == VD_PHASE_NAMED)
 		vd_withhold_no_more(path);
 }
 
 static int send_tree(struct vd_path *path)
 {
-	struct vd_tree_read *tree = &path->sync->tree;
+	struct vd_tree_read *tree = &path->resync->source->tree;
 	int rc = end_frame(tree);
 	while (tree->first && rc >= 0) {
 		struct vd_tree_frame *f = tree->first;
@@ -218,20 +200,20 @@ static int send_tree(struct vd_path *path)
 	}
 	if (rc < 0)
 		return rc;
-	return vd_emit_plain(path, VF_TREE_END, path->sync->by_map ? vd_log_note(path) : 0, NULL, 0,
+	return vd_emit_plain(path, VF_TREE_END,
+			     path->resync->source->by_map ? vd_log_note(path) : 0, NULL, 0,
 			     end_acked);
 }
 
 /* The stream begins; guests go on. rc: what became of reading the tree. */
 static void tree_read(struct vd_path *path, int rc)
 {
-	path->stream = VD_STREAM_SOURCE;
-	path->connected = true;
-	path->resumable = true;
+	vd_stream_flows(path);
 	if (rc >= 0)
 		rc = send_tree(path);
 	if (rc == -E2BIG) {
-		path->too_large_ns = path->too_large_ns ? path->too_large_ns : vt_boottime_ns();
+		path->resync->too_large_ns =
+		    path->resync->too_large_ns ? path->resync->too_large_ns : vt_boottime_ns();
 		vd_broken(path, "too many files: their names and attributes take more than 1 GB. "
 				"Pack or delete some; they are counted every 10 minutes");
 		return;
@@ -240,9 +222,9 @@ static void tree_read(struct vd_path *path, int rc)
 		vd_broken(path, "can't read the tree of the store: %s", strerror(-rc));
 		return;
 	}
-	vd_tree_read_free(&path->sync->tree);
-	path->sync->first_new = path->next_id;
-	path->sync->phase = VD_PHASE_NAMED;
+	vd_tree_read_free(&path->resync->source->tree);
+	path->first_new = path->next_id;
+	path->phase = VD_PHASE_NAMED;
 	vd_pump(path);
 }
 
@@ -250,18 +232,17 @@ static bool link_lost(struct vd_path *path)
 {
 	if (vl_is_up(path->link))
 		return false;
-	path->stream = VD_STREAM_NONE; /* a new start will follow */
-	vd_sync_stop(path);
-	vd_repair_forget(path);
+	vd_stream_call_off(path);
+	vd_sync_forget(path);
 	vd_pump(path);
 	return true;
 }
 
 void vd_tree_read_step(struct vd_path *path)
 {
-	if (path->stream != VD_STREAM_STARTING || link_lost(path))
+	if (path->role != VD_STREAM_STARTING || link_lost(path))
 		return;
-	int rc = vs_walk_on(path->sync->tree.walker, vt_boottime_ns() + PIECE_NS);
+	int rc = vs_walk_on(path->resync->source->tree.walker, vt_boottime_ns() + PIECE_NS);
 	if (rc > 0)
 		vr_again(path->ring); /* the idle hook goes on */
 	else
@@ -270,13 +251,15 @@ void vd_tree_read_step(struct vd_path *path)
 
 void vd_sync_try_tree(struct vd_path *path)
 {
-	if (path->stream != VD_STREAM_STARTING || path->running > 0 || path->sync ||
+	if (path->role != VD_STREAM_STARTING || path->running > 0 || path->resync->source ||
 	    link_lost(path))
 		return;
-	path->sync_total = path->sync_done = path->sync_sent = 0;
-	if (path->too_large_ns && vt_boottime_ns() - path->too_large_ns > TOO_LARGE_NS)
-		path->too_large_ns = 0;
-	int rc = path->too_large_ns ? -E2BIG : tree_begin(path); /* guests would wait for nothing */
+	path->resync->total_bytes = path->resync->done_bytes = path->resync->sent_bytes = 0;
+	if (path->resync->too_large_ns &&
+	    vt_boottime_ns() - path->resync->too_large_ns > TOO_LARGE_NS)
+		path->resync->too_large_ns = 0;
+	int rc = path->resync->too_large_ns ? -E2BIG
+					    : tree_begin(path); /* guests would wait for nothing */
 	if (rc < 0)
 		tree_read(path, rc);
 	else

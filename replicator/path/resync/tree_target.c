@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * The target of a resync takes over the source's tree of names and attributes. Content comes after
- * it, as VF_COPY and VF_ZERO (resync_need.c says which is needed).
+ * it, as VF_COPY and VF_ZERO (need.c says which is needed).
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -11,16 +11,14 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-#include "path/changes/internal.h"
-#include "path/pipeline.h"
-#include "path/resync/scope.h"
+#include "base/hash.h"
+#include "path/resync/internal.h"
 #include "store/map.h"
 
 #define NAMED_BITS 20 /* 8 MiB during a resync: chains stay short with millions of names */
-#define NAMED_SIZE (1u << NAMED_BITS)
 
 struct named {
-	struct named *next;
+	struct vt_hash_link link;
 	uint64_t parent_ino;
 	char name[];
 };
@@ -60,7 +58,7 @@ struct vd_tree {
 	uint32_t dirs_len, dirs_cap;
 	struct dir_times *dirs;
 	struct block *blocks;
-	struct named *named[NAMED_SIZE];
+	struct vt_hash named;
 };
 
 static void free_extra(struct vd_tree *t)
@@ -79,10 +77,19 @@ static void free_cut(struct vd_tree *t)
 	free(c);
 }
 
+static struct vd_tree *new_tree(void)
+{
+	struct vd_tree *t = calloc(1, sizeof *t);
+	if (!t || vt_hash_init(&t->named, NAMED_BITS, NULL) == 0)
+		return t;
+	free(t);
+	return NULL;
+}
+
 void vd_target_free(struct vd_path *path)
 {
-	struct vd_tree *t = path->tree;
-	path->tree = NULL;
+	struct vd_tree *t = path->resync->tree;
+	path->resync->tree = NULL;
 	if (!t)
 		return;
 	vs_walk_end(t->walker);
@@ -93,6 +100,7 @@ void vd_target_free(struct vd_path *path)
 	for (uint32_t i = 0; i < t->dirs_len; i++)
 		vs_unkeep(t->dirs[i].dir);
 	free(t->dirs);
+	vt_hash_free(&t->named);
 	while (t->blocks) {
 		struct block *b = t->blocks;
 		t->blocks = b->next;
@@ -101,20 +109,12 @@ void vd_target_free(struct vd_path *path)
 	free(t);
 }
 
-static struct named **named_slot(struct vd_tree *t, uint64_t parent_ino, const char *name)
-{
-	uint64_t h = parent_ino * 0x9e3779b97f4a7c15u;
-	for (const char *p = name; *p; p++)
-		h = (h ^ (uint8_t)*p) * 0x100000001b3u;
-	return &t->named[(h >> 24) & (NAMED_SIZE - 1)];
-}
-
 static bool is_named(struct vd_tree *t, uint64_t parent_ino, const char *name)
 {
-	struct named *n = *named_slot(t, parent_ino, name);
-	while (n && (n->parent_ino != parent_ino || strcmp(n->name, name) != 0))
-		n = n->next;
-	return n != NULL;
+	VT_HASH_EACH (struct named, n, link, &t->named, vt_hash_with_text(parent_ino, name))
+		if (n->parent_ino == parent_ino && strcmp(n->name, name) == 0)
+			return true;
+	return false;
 }
 
 static struct named *new_named(struct vd_tree *t, size_t name_len)
@@ -142,9 +142,7 @@ static int add_named(struct vd_tree *t, uint64_t parent_ino, const char *name)
 		return -ENOMEM;
 	n->parent_ino = parent_ino;
 	memcpy(n->name, name, len);
-	struct named **slot = named_slot(t, parent_ino, name);
-	n->next = *slot;
-	*slot = n;
+	vt_hash_add(&t->named, &n->link, vt_hash_with_text(parent_ino, name));
 	return 0;
 }
 
@@ -267,7 +265,7 @@ static int sync_attrs(struct vd_path *path, struct vs_inode *inode, const struct
 	}
 	rc = sync_xattrs(inode, e);
 	if (rc >= 0 && op.flags & MO_SET_SIZE && vd_tail_next(inode, e->size, &offset, &length)) {
-		rc = cut_later(path->tree, inode, &op);
+		rc = cut_later(path->resync->tree, inode, &op);
 		op.flags &= ~(uint32_t)MO_SET_SIZE;
 	}
 	return rc < 0 ? rc : vs_exec(path->store, &op, NULL, NULL, inode, &made);
@@ -355,7 +353,7 @@ static int apply_entry(struct vd_path *path, const struct mo_entry *e)
 		parent = vs_by_id(path->store, e->parent);
 		if (!parent || !S_ISDIR(parent->mode))
 			return -ESTALE;
-		rc = add_named(path->tree, parent->ino, e->name);
+		rc = add_named(path->resync->tree, parent->ino, e->name);
 		if (rc >= 0)
 			rc = find_or_make(path, parent, e, &inode);
 		if (rc < 0)
@@ -368,7 +366,7 @@ static int apply_entry(struct vd_path *path, const struct mo_entry *e)
 		rc = sync_attrs(path, inode, e);
 	}
 	if (rc >= 0 && S_ISDIR(e->mode))
-		rc = remember_times(path->tree, inode, e);
+		rc = remember_times(path->resync->tree, inode, e);
 	vs_unref(inode);
 	return rc;
 }
@@ -379,9 +377,9 @@ static int tree_entries(struct vd_op *op, uint64_t until_ns)
 	struct vd_path *path = op->path;
 	struct vt_rbuf r;
 	struct mo_entry e;
-	if (!path->tree)
-		path->tree = calloc(1, sizeof *path->tree);
-	if (!path->tree)
+	if (!path->resync->tree)
+		path->resync->tree = new_tree();
+	if (!path->resync->tree)
 		return -ENOMEM;
 	vt_rbuf_init(&r, op->payload + op->rw_pos, op->length - op->rw_pos);
 	while (vt_rbuf_left(&r) > 0) {
@@ -433,10 +431,10 @@ static int set_times(struct vs_store *s, const struct dir_times *d)
 static void tail_freed(struct vd_op *op, int res)
 {
 	struct vd_path *path = op->path;
-	path->cutting = false;
+	path->resync->cutting = false;
 	vs_dirty(op->inode, VS_DATA);
 	if (res < 0 && op->gen == path->gen)
-		path->tree->cuts->at_once = true;
+		path->resync->tree->cuts->at_once = true;
 	vd_op_free(op);
 	vr_again(path->ring);
 }
@@ -444,7 +442,7 @@ static void tail_freed(struct vd_op *op, int res)
 /* 0: all are as long as they should be; 1: it goes on later. */
 static int cut_files(struct vd_path *path)
 {
-	struct vd_tree *t = path->tree;
+	struct vd_tree *t = path->resync->tree;
 	struct cut *c = t->cuts;
 	struct vs_inode *made;
 	uint64_t offset, length;
@@ -457,7 +455,7 @@ static int cut_files(struct vd_path *path)
 		op->offset = offset;
 		op->length = length;
 		op->zero_mode = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE;
-		path->cutting = true;
+		path->resync->cutting = true;
 		vd_rw_zero(op, tail_freed);
 		return 1;
 	}
@@ -468,7 +466,7 @@ static int cut_files(struct vd_path *path)
 
 static int tree_end(struct vd_path *path, uint64_t until_ns)
 {
-	struct vd_tree *t = path->tree;
+	struct vd_tree *t = path->resync->tree;
 	if (!t)
 		return -EPROTO;
 	int rc = cut_files(path);
@@ -503,8 +501,9 @@ static int tree_end(struct vd_path *path, uint64_t until_ns)
 
 void vd_tree_step(struct vd_path *path)
 {
-	struct vd_op *op = path->tree_op;
-	if (!op || path->cutting) /* also if its stream has ended: the next one must not meet it */
+	struct vd_op *op = path->resync->tree_op;
+	/* Also if its stream has ended: the next one must not meet it. */
+	if (!op || path->resync->cutting)
 		return;
 	uint64_t until_ns = vt_boottime_ns() + VD_PIECE_NS;
 	int rc = 0; /* if its stream has ended */
@@ -518,13 +517,7 @@ void vd_tree_step(struct vd_path *path)
 	    op->offset & VF_ASKS_NAMED)
 		vd_named_send(path, op->offset);
 	if (rc < 0) /* what was not reached would be deleted at the tree's end */
-		path->halted = op->gen;
-	path->tree_op = NULL;
+		vd_apply_halt(op);
+	path->resync->tree_op = NULL;
 	vd_apply_done(op, rc);
-}
-
-void vd_tree_apply(struct vd_op *op)
-{
-	op->path->tree_op = op;
-	vr_again(op->path->ring);
 }

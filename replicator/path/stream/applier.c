@@ -7,36 +7,32 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <string.h>
-#include <sys/statvfs.h>
 
-#include "path/changes/internal.h"
-#include "path/pipeline.h"
-#include "path/changes/activity_log.h"
+#include "path/changes/marks.h"
 #include "path/space.h"
-
-#define ACK_SIZE 12
+#include "path/stream/internal.h"
 
 void vd_flush_acks(struct vd_path *path)
 {
-	if (path->ack_count == 0 || !path->connected)
+	if (path->stream->ack_count == 0 || !path->connected)
 		return; /* frames may come a moment before we are told to resume */
-	struct vf_header h = {.type = VF_ACK, .length = path->ack_count * ACK_SIZE};
-	path->ack_count = 0;
-	vl_send(path->link, &h, path->acks);
+	struct vf_header h = {.type = VF_ACK, .length = path->stream->ack_count * ACK_SIZE};
+	path->stream->ack_count = 0;
+	vl_send(path->link, &h, path->stream->acks);
 	vr_again(path->ring); /* the link's hook may have had its turn */
 }
 
 static void ack(struct vd_path *path, uint64_t seq, int32_t res)
 {
 	struct vt_wbuf w;
-	if (path->ack_count == VD_ACKS_MAX)
+	if (path->stream->ack_count == VD_ACKS_MAX)
 		vd_flush_acks(path);
-	if (path->ack_count == VD_ACKS_MAX)
+	if (path->stream->ack_count == VD_ACKS_MAX)
 		return; /* not connected: it will be asked for again */
-	vt_wbuf_init(&w, path->acks + path->ack_count * ACK_SIZE, ACK_SIZE);
+	vt_wbuf_init(&w, path->stream->acks + path->stream->ack_count * ACK_SIZE, ACK_SIZE);
 	vt_put_u64(&w, seq);
 	vt_put_u32(&w, (uint32_t)res);
-	path->ack_count++;
+	path->stream->ack_count++;
 }
 
 static bool is_data(uint8_t frame)
@@ -58,28 +54,14 @@ static bool disk_error(uint8_t frame, int res)
 
 void vd_set_memory(struct vd_path *path, void (*lacks)(void *ctx), void *ctx)
 {
-	path->in_memory = lacks && path->stream == VD_STREAM_TARGET;
-	if (lacks) { /* else kept for those under way */
-		path->on_lacks = lacks;
-		path->lacks_ctx = ctx;
-	}
+	path->stream->in_memory = lacks && path->role == VD_STREAM_TARGET;
+	if (lacks) /* else kept for those under way */
+		vd_on_lacks(path, lacks, ctx);
 }
 
 bool vd_lacks(const struct vd_path *path)
 {
-	return path->lacks;
-}
-
-bool vd_has_room(struct vd_path *path)
-{
-	struct statvfs st;
-	uint64_t now = vt_boottime_ns();
-	if (now >= path->room_ns) {
-		path->room_ns = now + VD_ROOM_NS;
-		path->room = fstatvfs(vs_fd(vs_root(path->store)), &st) == 0 &&
-			     (uint64_t)st.f_bavail * st.f_frsize > VD_ROOM;
-	}
-	return path->room;
+	return path->stream->lacks;
 }
 
 /* What the disk may refuse although it is well is not promised: a copy that lacks a write which
@@ -99,29 +81,34 @@ static bool sure_to_fit(const struct vd_op *op)
 static void promise(struct vd_op *op)
 {
 	struct vd_path *path = op->path;
-	if (op->told) {
-		op->promised = true;
+	if (op->life.ahead == AHEAD_ALLOWED) {
+		vd_take(op, WRITE_PROMISED);
 		path->promised++;
 		return;
 	}
-	if (!path->in_memory || op->frame != VF_WRITE || !S_ISREG(op->inode->mode) || path->lacks ||
-	    path->disk_error || path->broken || !sure_to_fit(op))
+	if (!path->stream->in_memory || op->frame != VF_WRITE || !S_ISREG(op->inode->mode) ||
+	    path->stream->lacks || path->disk_error || path->broken || !sure_to_fit(op))
 		return;
-	op->promised = true;
+	vd_take(op, WRITE_PROMISED);
 	path->promised++;
 	ack(path, op->seq, VD_IN_MEMORY);
+}
+
+void vd_apply_halt(const struct vd_op *op)
+{
+	op->path->stream->halted = op->gen;
 }
 
 static void promise_ends(struct vd_op *op, int res)
 {
 	struct vd_path *path = op->path;
 	/* A copy that is being made again compares the range after this write. */
-	bool made_again = path->stream == VD_STREAM_TARGET && op->gen != path->gen;
+	bool made_again = path->role == VD_STREAM_TARGET && op->gen != path->gen;
 	bool refused = op->frame == VF_ZERO && (res == -EOPNOTSUPP || res == -EINVAL);
-	if (res < 0 && op->told && refused) {
+	if (res < 0 && op->life.ahead == AHEAD_ALLOWED && refused) {
 		/* by a file system that can't do it: the other host's is like it, or finds out */
-	} else if (res < 0 && op->told) {
-		if (path->halted != op->gen && !made_again)
+	} else if (res < 0 && op->life.ahead == AHEAD_ALLOWED) {
+		if (path->stream->halted != op->gen && !made_again)
 			vt_log(VT_ERR, path->unit,
 			       "a write of the other host failed in the store %s: %s. What came "
 			       "after it "
@@ -129,13 +116,13 @@ static void promise_ends(struct vd_op *op, int res)
 			       "again. "
 			       "Check the disk",
 			       path->data_dir, strerror(-res));
-		path->halted = op->gen;
-	} else if (res < 0 && !path->lacks && !made_again) {
+		vd_apply_halt(op);
+	} else if (res < 0 && !path->stream->lacks && !made_again) {
 		vt_log(VT_ERR, path->unit,
 		       "a write that this host had acknowledged failed in the store %s: %s. This "
 		       "copy is incomplete until everything has been copied again. Check the disk",
 		       path->data_dir, strerror(-res));
-		path->lacks = true;
+		path->stream->lacks = true;
 		vd_defer(path, VD_EV_LACKS);
 	}
 	path->promised--;
@@ -150,39 +137,27 @@ void vd_apply_done(struct vd_op *op, int res)
 	vd_note_space(op, res);
 	if (res < 0)
 		vd_changes_differ(path, op->inode, op->offset, op->length);
-	if (op->promised)
+	if (op->life.promise == PROMISE_GIVEN)
 		promise_ends(op, res);
 	vd_unrange(op);
 	if (op->gen == path->gen) {
 		int32_t result = res < 0 ? res : 0;
-		aw_applied(&path->applied, op->seq, result);
+		aw_applied(&path->stream->applied, op->seq, result);
 		ack(path, op->seq, result);
 	}
 	path->apply_count--;
 	vd_op_free(op);
-	vd_sync_try_tree(path);
+	vd_check_quiet(path);
 	vd_check_drained(path);
 	vd_pump(path);
 }
 
 static void apply_data(struct vd_op *op);
 
-static void long_begins(struct vd_path *path)
-{
-	if (path->longs++ == 0)
-		path->long_ns = vt_boottime_ns();
-}
-
-static void long_ends(struct vd_path *path)
-{
-	path->longs--;
-	path->long_ns = vt_boottime_ns();
-}
-
 static void data_applied(struct vd_op *op, int res)
 {
 	if (op->frame == VF_ZERO)
-		long_ends(op->path);
+		vd_long_ends(op->path);
 	if (res == -EPERM && vs_unprotect(op->inode)) {
 		apply_data(op);
 		return;
@@ -231,15 +206,15 @@ static int apply_meta(struct vd_op *op)
 static void flush_applied(struct vd_op *op, int res)
 {
 	op->path->running--;
-	long_ends(op->path);
+	vd_long_ends(op->path);
 	int result = vd_flush_result(op->path, res);
-	if (result >= 0 && op->file && !op->path->lacks) {
-		vd_stage_record(op);
+	if (result >= 0 && op->file && !op->path->stream->lacks) {
+		vd_stage_record(op, vd_apply_done);
 		return;
 	}
 	/* What the peer's guest was told of before is to be durable too. That it is missing says
 	 * nothing against this disk. */
-	vd_apply_done(op, result >= 0 && op->path->lacks ? -ESTALE : result);
+	vd_apply_done(op, result >= 0 && op->path->stream->lacks ? -ESTALE : result);
 }
 
 /* Perhaps again: a new file is named before anything is written to it. */
@@ -261,13 +236,13 @@ static void apply_barrier(struct vd_op *op)
 		break;
 	case VF_TREE:
 	case VF_TREE_END:
-		vd_tree_apply(op);
+		op->path->stream->resync_frame(op);
 		break;
 	default: /* VF_FLUSH */
-		if (vd_log_on_flush(op))
+		if (vd_log_on_flush(op, vd_apply_done))
 			break;
 		op->path->running++;
-		long_begins(op->path);
+		vd_long_begins(op->path);
 		vd_sync_inodes(op, flush_applied);
 		break;
 	}
@@ -284,14 +259,14 @@ static void apply_data(struct vd_op *op)
 {
 	switch (op->frame) {
 	case VF_ZERO:
-		long_begins(op->path);
+		vd_long_begins(op->path);
 		if (is_hole_already(op))
 			data_applied(op, 0);
 		else
 			vd_rw_zero(op, data_applied);
 		break;
 	case VF_HASH:
-		vd_hash_start(op);
+		op->path->stream->resync_frame(op);
 		break;
 	default:
 		if (op->length == 0)
@@ -305,13 +280,13 @@ static void apply_data(struct vd_op *op)
 static void apply_start(struct vd_op *op)
 {
 	struct vd_path *path = op->path;
-	if (path->halted && op->gen == path->halted) {
+	if (path->stream->halted && op->gen == path->stream->halted) {
 		vd_apply_done(op, -ESTALE);
 		return;
 	}
 	/* Its stream ended before its turn came. A flush keeps what is promised before and after it
 	 * in order. */
-	if (op->gen != path->gen && !op->promised && op->frame != VF_FLUSH) {
+	if (op->gen != path->gen && op->life.promise == PROMISE_NONE && op->frame != VF_FLUSH) {
 		vd_apply_done(op, 0);
 		return;
 	}
@@ -382,7 +357,8 @@ static void apply_new(struct vd_path *path, const struct vf_header *h, struct vp
 	op->seq = h->seq;
 	op->file = h->file;
 	op->offset = h->offset;
-	op->told = (h->type == VF_WRITE || h->type == VF_ZERO) && (h->flags & VF_TOLD);
+	if ((h->type == VF_WRITE || h->type == VF_ZERO) && (h->flags & VF_TOLD))
+		vd_take(op, WRITE_AHEAD_HEARD);
 	op->buf = payload;
 	op->payload = payload ? payload->data : NULL;
 	if (parse(op, h) < 0) {
@@ -396,12 +372,12 @@ static void apply_new(struct vd_path *path, const struct vf_header *h, struct vp
 void vd_apply_frame(struct vd_path *path, const struct vf_header *h, struct vp_buf *payload)
 {
 	int32_t result = 0;
-	if (path->stream != VD_STREAM_TARGET || path->broken || h->type < VF_WRITE ||
+	if (path->role != VD_STREAM_TARGET || path->broken || h->type < VF_WRITE ||
 	    h->type >= VF_NEED) {
 		vp_put(payload);
 		return;
 	}
-	switch (aw_receive(&path->applied, h->seq, &result)) {
+	switch (aw_receive(&path->stream->applied, h->seq, &result)) {
 	case AW_NEW:
 		apply_new(path, h, payload);
 		return;

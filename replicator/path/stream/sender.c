@@ -9,19 +9,9 @@
 #include <string.h>
 #include <time.h>
 
-#include "path/pipeline.h"
+#include "path/lag.h"
+#include "path/stream/internal.h"
 #include "path/withhold.h"
-
-bool vd_stream_live(const struct vd_path *path)
-{
-	return path->stream == VD_STREAM_SOURCE && !path->broken &&
-	       (path->connected || path->resumable);
-}
-
-bool vd_window_room(const struct vd_path *path, uint32_t keep)
-{
-	return path->next_seq - path->oldest_seq + keep < AW_SIZE;
-}
 
 static void send_frame(struct vd_op *op, uint8_t type, const void *payload, size_t length)
 {
@@ -32,7 +22,7 @@ static void send_frame(struct vd_op *op, uint8_t type, const void *payload, size
 			      .offset = op->offset};
 	if (type == VF_ZERO)
 		h.flags = (uint8_t)op->zero_mode;
-	if (op->told && (type == VF_WRITE || type == VF_ZERO))
+	if (op->life.ahead == AHEAD_ALLOWED && (type == VF_WRITE || type == VF_ZERO))
 		h.flags |= VF_TOLD;
 	vl_send(op->path->link, &h, payload);
 }
@@ -55,10 +45,10 @@ void vd_send(struct vd_op *op)
 	struct vt_wbuf w;
 	switch (op->frame) {
 	case VF_ZERO:
-		send_length(op, op->lost ? 0 : op->length);
+		send_length(op, vd_is_lost(op) ? 0 : op->length);
 		return;
 	case VF_META:
-		vt_wbuf_init(&w, path->scratch, sizeof path->scratch);
+		vt_wbuf_init(&w, path->stream->scratch, sizeof path->stream->scratch);
 		mo_put_op(&w, &op->meta);
 		assert(!w.failed); /* MO_OP_MAX holds every operation */
 		send_frame(op, VF_META, w.data, w.len);
@@ -68,7 +58,7 @@ void vd_send(struct vd_op *op)
 		send_frame(op, op->frame, NULL, 0);
 		return;
 	case VF_COPY:
-		if (op->lost) { /* its bytes are gone; the range is copied anew */
+		if (vd_is_lost(op)) { /* its bytes are gone; the range is copied anew */
 			send_length(op, 0);
 			return;
 		}
@@ -91,33 +81,70 @@ void vd_emit(struct vd_op *op)
 	}
 	op->seq = path->next_seq++;
 	op->gen = path->gen;
-	op->told = vd_lag_tells(op);
-	assert(!path->window[op->seq % AW_SIZE]);
-	path->window[op->seq % AW_SIZE] = op;
+	vd_take(op, vd_is_guest(op) ? WRITE_SENT : WRITE_OWN_SENT);
+	if (vd_lag_tells(op))
+		vd_take(op, WRITE_AHEAD_ALLOWED);
+	assert(!path->stream->window[op->seq % VD_WINDOW]);
+	path->stream->window[op->seq % VD_WINDOW] = op;
 	vd_send(op);
+}
+
+int vd_emit_plain(struct vd_path *path, uint8_t frame, uint64_t offset, const void *payload,
+		  size_t len, void (*acked)(struct vd_op *op))
+{
+	struct vd_op *op = vd_op_get(path);
+	if (!op)
+		return -ENOMEM;
+	op->frame = frame;
+	op->offset = offset;
+	op->payload = payload;
+	op->length = len;
+	op->on_ack = acked;
+	vd_emit(op);
+	op->payload = NULL;
+	if (op->seq)
+		return 0;
+	vd_op_free(op);
+	return -EPIPE;
+}
+
+struct vd_op *vd_sent_op(const struct vd_path *path, uint64_t seq)
+{
+	struct vd_op *op = path->stream->window[seq % VD_WINDOW];
+	return op && op->seq == seq ? op : NULL;
+}
+
+void vd_sent_op_ends(struct vd_op *op)
+{
+	struct vd_path *path = op->path;
+	if (op->life.peer != PEER_SENT)
+		return;
+	/* Ended without the peer: its frame can't be sent again. */
+	path->stream->window[op->seq % VD_WINDOW] = NULL;
+	path->resumable = false;
 }
 
 static void advance(struct vd_path *path)
 {
 	uint64_t was = path->oldest_seq;
-	while (path->oldest_seq < path->next_seq && !path->window[path->oldest_seq % AW_SIZE])
+	while (path->oldest_seq < path->next_seq &&
+	       !path->stream->window[path->oldest_seq % VD_WINDOW])
 		path->oldest_seq++;
-	struct vd_op *op = path->window[path->oldest_seq % AW_SIZE];
+	struct vd_op *op = path->stream->window[path->oldest_seq % VD_WINDOW];
 	if (op && path->oldest_seq != was && (vd_lag_delays(op) || vd_sync_running(path)))
 		op->sent_ns = vt_boottime_ns(); /* the peer begins with it only now, however long
 						   the tree before it took */
 }
 
-/* Unacknowledged operations lose their place in the stream, which is over. */
 void vd_forget_window(struct vd_path *path)
 {
-	for (uint32_t i = 0; i < AW_SIZE; i++) {
-		struct vd_op *op = path->window[i];
-		path->window[i] = NULL;
+	for (uint32_t i = 0; i < VD_WINDOW; i++) {
+		struct vd_op *op = path->stream->window[i];
+		path->stream->window[i] = NULL;
 		if (!op)
 			continue;
 		op->seq = 0;
-		op->lost = true;
+		vd_take(op, WRITE_STREAM_ENDED);
 		if (op->on_ack)
 			op->on_ack(op);
 	}
@@ -131,7 +158,7 @@ static void guest_acked(struct vd_op *op)
 	struct vd_path *path = op->path;
 	bool data = op->frame == VF_WRITE || op->frame == VF_ZERO;
 	if (op->peer_res < 0 && !(vd_refused(op->peer_res) && data)) {
-		op->acked = false; /* never answered by this stream */
+		vd_take(op, WRITE_PEER_FAILS);
 		vd_broken(path, "the peer failed an operation: %s", strerror(-op->peer_res));
 		return;
 	}
@@ -140,22 +167,22 @@ static void guest_acked(struct vd_op *op)
 
 static void on_ack(struct vd_path *path, uint64_t seq, int32_t res)
 {
-	struct vd_op *op = path->window[seq % AW_SIZE];
-	if (!op || op->seq != seq) {
+	struct vd_op *op = vd_sent_op(path, seq);
+	if (!op) {
 		if (res < 0) /* the guest was answered with an error, and it is done here */
 			vd_broken(path, "the peer failed an operation that nobody waits for: %s",
 				  strerror(-res));
 		return;
 	}
 	if (res == VD_IN_MEMORY) {
-		if (op->guest && op->frame == VF_WRITE) {
-			op->received = true;
+		if (vd_is_guest(op) && op->frame == VF_WRITE) {
+			vd_take(op, WRITE_PROMISE_HEARD);
 			vd_try_finish(op);
 		}
 		return; /* it stays in the window: after a broken link it is sent again */
 	}
-	path->window[seq % AW_SIZE] = NULL;
-	op->acked = true;
+	path->stream->window[seq % VD_WINDOW] = NULL;
+	vd_take(op, op->life.peer == PEER_DROPPED ? WRITE_DROPPED_CONFIRMED : WRITE_CONFIRMED);
 	op->peer_res = res > 0 ? 0 : res;
 	vd_note_space(op, res);
 	if (op->on_ack)
@@ -164,29 +191,29 @@ static void on_ack(struct vd_path *path, uint64_t seq, int32_t res)
 		guest_acked(op);
 }
 
-void vd_on_acks(struct vd_path *path, const void *payload, uint32_t length)
+bool vd_on_acks(struct vd_path *path, const void *payload, uint32_t length)
 {
 	struct vt_rbuf r;
 	vt_rbuf_init(&r, payload, length);
-	if (path->stream != VD_STREAM_SOURCE || path->broken)
-		return;
+	if (path->role != VD_STREAM_SOURCE || path->broken)
+		return false;
 	while (vt_rbuf_left(&r) > 0) {
 		uint64_t seq = vt_get_u64(&r);
 		int32_t res = (int32_t)vt_get_u32(&r);
 		if (r.failed) {
 			vd_broken(path, "the peer sent a malformed acknowledgement");
-			return;
+			return false;
 		}
 		on_ack(path, seq, res);
 	}
 	advance(path);
 	vd_lag_shrank(path);
-	if (path->unproven && length > 0) {
-		path->unproven = false;
+	if (path->stream->unproven && length > 0) {
+		path->stream->unproven = false;
 		vd_defer(path, VD_EV_CARRIED);
 	}
 	vd_pump(path);
-	vd_sync_step(path);
+	return true;
 }
 
 #define TREE_FILE_NS 100000u /* ten times what it took where the disk was slow */
@@ -194,10 +221,10 @@ void vd_on_acks(struct vd_path *path, const void *payload, uint32_t length)
 void vd_check_peer(struct vd_path *path, uint64_t now_ns, uint64_t limit_ns)
 {
 	struct vd_op *op = NULL;
-	if (path->stream != VD_STREAM_SOURCE || !path->connected || path->broken)
+	if (path->role != VD_STREAM_SOURCE || !path->connected || path->broken)
 		return;
 	for (uint64_t seq = path->oldest_seq; seq < path->next_seq && !op; seq++)
-		op = path->window[seq % AW_SIZE];
+		op = path->stream->window[seq % VD_WINDOW];
 	if (op && (op->frame == VF_FLUSH || op->frame == VF_ZERO) && limit_ns < VD_LONG_NS)
 		limit_ns = VD_LONG_NS;	    /* the peer watches its disk meanwhile: vd_check_disk */
 	if (op && op->frame == VF_TREE_END) /* the target looks at each of its files for it */
@@ -209,7 +236,7 @@ void vd_check_peer(struct vd_path *path, uint64_t now_ns, uint64_t limit_ns)
 
 static void note_acked(struct vd_op *op)
 {
-	if (op->peer_res < 0 && !op->lost)
+	if (op->peer_res < 0 && !vd_is_lost(op))
 		vd_broken(op->path, "the peer failed an operation: %s", strerror(-op->peer_res));
 	vd_op_free(op);
 }
@@ -253,7 +280,7 @@ void vd_note_gone(struct vd_path *path, struct vs_inode *inode)
 	if (vs_has_name(inode))
 		return;
 	bool last = inode->lookups == 0 && inode->refs + inode->kept == 1;
-	bool ours = path->stream != VD_STREAM_TARGET || inode->id == 0;
+	bool ours = path->role != VD_STREAM_TARGET || inode->id == 0;
 	if (!last || !ours || inode == vs_root(path->store) || vs_stat(inode, &st) < 0 ||
 	    st.st_nlink > 0)
 		return;

@@ -1,143 +1,138 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Beginning, breaking, resuming, turning and ending the stream. */
-#include <errno.h>
+#include <stdlib.h>
 
-#include "path/pipeline.h"
-#include "path/resync/scope.h"
-#include "path/changes/stage.h"
-#include "store/map.h"
+#include "path/stream/internal.h"
+
+#define FULL_SHOWN_NS 5000000000u /* what lacks space is tried again each second */
+#define FULL_ANEW_NS 60000000000u /* after so long without a lack, the next one is logged */
+
+int vd_stream_open(struct vd_path *path, void (*resync_frame)(struct vd_op *op))
+{
+	path->stream = calloc(1, sizeof *path->stream);
+	if (!path->stream)
+		return -ENOMEM;
+	path->stream->resync_frame = resync_frame;
+	path->next_seq = path->oldest_seq = 1;
+	path->next_id = 1;
+	return 0;
+}
+
+void vd_stream_free(struct vd_path *path)
+{
+	free(path->stream);
+	path->stream = NULL;
+}
 
 void vd_set_link(struct vd_path *path, struct vl_link *link)
 {
 	path->link = link;
 }
 
-/* What belonged to the old stream must not touch the new one. */
-static void stream_reset(struct vd_path *path)
+void vd_stream_reset(struct vd_path *path)
 {
 	path->gen++;
 	path->broken = false;
 	path->connected = false;
 	path->resumable = false;
-	path->ack_count = 0;
-	path->in_memory = false;
-	path->stream = VD_STREAM_NONE;
-	vd_sync_stop(path);
-	vd_repair_forget(path);
-	vd_forget_window(path);
-	vd_target_free(path);
+	path->stream->ack_count = 0;
+	path->stream->in_memory = false;
+	path->role = VD_STREAM_NONE;
 }
 
-void vd_source_start(struct vd_path *path, bool by_map)
+void vd_stream_begin(struct vd_path *path, enum vd_stream role)
 {
-	stream_reset(path);
-	path->by_map = by_map;
-	if (!by_map && path->changes)
-		vs_map_all(path->changes); /* if it is interrupted before it has compared some */
 	vs_clear_ids(path->store);
 	path->next_id = 1;
-	path->lacks = false; /* the operator may have forced it: it is what both go on with */
-	path->stream = VD_STREAM_STARTING;
-	vd_sync_try_tree(path);
-	vd_finish_all(path);
-}
-
-void vd_target_start(struct vd_path *path)
-{
-	stream_reset(path);
-	vs_clear_ids(path->store);
-	path->next_id = 1;
+	/* A target's map has ended with that write. A source may have been forced by the operator:
+	 * its copy is what both go on with. */
+	path->stream->lacks = false;
+	path->role = role;
+	if (role != VD_STREAM_TARGET)
+		return;
 	path->undurable = true; /* what the hashes find equal may only be in memory */
-	aw_reset(&path->applied);
-	path->lacks = false; /* the map has ended with that write */
-	path->stream = VD_STREAM_TARGET;
+	aw_reset(&path->stream->applied);
 	path->connected = true;
-	vd_finish_all(path);
 }
 
-void vd_link_down(struct vd_path *path)
+void vd_stream_flows(struct vd_path *path)
+{
+	path->role = VD_STREAM_SOURCE;
+	path->connected = true;
+	path->resumable = true;
+}
+
+void vd_stream_call_off(struct vd_path *path)
+{
+	path->role = VD_STREAM_NONE;
+}
+
+void vd_stream_reverse(struct vd_path *path, enum vd_stream was, bool connected)
+{
+	path->connected = connected;
+	if (was == VD_STREAM_TARGET) {
+		path->role = VD_STREAM_SOURCE;
+		path->resumable = true;
+	} else if (was == VD_STREAM_SOURCE) {
+		aw_reset(&path->stream->applied);
+		path->role = VD_STREAM_TARGET;
+	}
+}
+
+/* The guest's writes stay in the window, and hold.c holds them. */
+void vd_stream_disconnect(struct vd_path *path)
 {
 	path->connected = false;
-	path->ack_count = 0; /* asked for again by what is sent again */
-	if (path->stream == VD_STREAM_STARTING) {
-		path->stream = VD_STREAM_NONE;
-		vd_sync_stop(path);
-		vd_repair_forget(path);
-	}
+	path->stream->ack_count = 0; /* asked for again by what is sent again */
 	if (vd_sync_running(path) || vd_repairing(path))
 		path->resumable = false; /* these keep no buffers: a resync starts anew */
 	for (uint64_t seq = path->oldest_seq; seq < path->next_seq; seq++) {
-		struct vd_op *op = path->window[seq % AW_SIZE];
+		struct vd_op *op = path->stream->window[seq % VD_WINDOW];
 		if (op && op->on_ack)
-			op->lost = true;
+			vd_take(op, WRITE_LINK_DOWN);
 	}
-	vd_finish_all(path);
 }
 
 void vd_resume(struct vd_path *path)
 {
 	if (!vl_is_up(path->link))
 		return; /* lost again meanwhile: we'll be asked once more */
-	if (path->stream == VD_STREAM_TARGET) {
+	if (path->role == VD_STREAM_TARGET) {
 		path->connected = !path->broken;
 		return;
 	}
-	if (path->stream != VD_STREAM_SOURCE || path->broken || !path->resumable) {
+	if (path->role != VD_STREAM_SOURCE || path->broken || !path->resumable) {
 		vd_broken(path, "frames of the broken connection are no longer in memory");
 		/* if it was broken before, the core has passed that over */
 		vd_defer(path, VD_EV_BROKEN);
 		return;
 	}
 	path->connected = true;
-	path->unproven = path->oldest_seq < path->next_seq;
+	path->stream->unproven = path->oldest_seq < path->next_seq;
 	for (uint64_t seq = path->oldest_seq; seq < path->next_seq; seq++)
-		if (path->window[seq % AW_SIZE])
-			vd_send(path->window[seq % AW_SIZE]);
-	if (!path->unproven)
+		if (path->stream->window[seq % VD_WINDOW])
+			vd_send(path->stream->window[seq % VD_WINDOW]);
+	if (!path->stream->unproven)
 		vd_defer(path, VD_EV_CARRIED);
 	vd_pump(path);
 }
 
-void vd_stream_end(struct vd_path *path)
+void vd_note_space(const struct vd_op *op, int res)
 {
-	stream_reset(path);
-	vs_clear_ids(path->store);
-	vd_stages_rest(path);
-	vd_finish_all(path);
-}
-
-void vd_stream_turn(struct vd_path *path)
-{
-	enum vd_stream was = path->stream;
-	bool connected = path->connected;
-	stream_reset(path);
-	path->connected = connected;
-	if (was == VD_STREAM_TARGET) {
-		path->stream = VD_STREAM_SOURCE;
-		path->resumable = true;
-	} else if (was == VD_STREAM_SOURCE) {
-		aw_reset(&path->applied);
-		path->stream = VD_STREAM_TARGET;
-	}
-	vd_finish_all(path);
-}
-
-void vd_frame(struct vd_path *path, const struct vf_header *h, struct vp_buf *payload)
-{
-	const uint8_t *data = payload ? payload->data : NULL;
-	switch (h->type) {
-	case VF_ACK:
-		vd_on_acks(path, data, h->length);
-		break;
-	case VF_NEED:
-		vd_on_need(path, h, data);
-		break;
-	case VF_NAMED:
-		vd_on_named(path, h, data);
-		break;
-	default:
-		vd_apply_frame(path, h, payload); /* takes the payload over */
+	struct vd_path *path = op->path;
+	if (!vd_no_space(res) || op->zero_mode & VF_IF_ROOM) /* that leaves some of it */
 		return;
-	}
-	vp_put(payload);
+	uint64_t now = vt_boottime_ns();
+	if (path->stream->full_ns == 0 || now - path->stream->full_ns > FULL_ANEW_NS)
+		vt_log(VT_WARN, path->unit,
+		       "%s has no space for the copy, which is incomplete until there is. Free "
+		       "some "
+		       "on the disk of its store",
+		       path->role == VD_STREAM_TARGET ? "this host" : "the other host");
+	path->stream->full_ns = now;
+}
+
+bool vd_stream_lacks_space(const struct vd_path *path)
+{
+	return path->stream->full_ns && vt_boottime_ns() - path->stream->full_ns < FULL_SHOWN_NS;
 }

@@ -84,7 +84,7 @@ static void send_answer(struct vd_op *op, int error, uint64_t value, uint8_t *pa
 			uint32_t rest_len)
 {
 	struct vd_path *path = op->path;
-	const struct asked *a = op->flush_ctx;
+	const struct asked *a = op->ctx;
 	struct vt_wbuf w;
 	struct vf_header h = {.type = VF_FOUND,
 			      .flags = a->kind,
@@ -103,8 +103,8 @@ static void send_answer(struct vd_op *op, int error, uint64_t value, uint8_t *pa
 
 static void end(struct vd_op *op)
 {
-	free(op->flush_ctx);
-	op->flush_ctx = NULL;
+	free(op->ctx);
+	op->ctx = NULL;
 	vd_unrange(op);
 	vd_op_free(op);
 }
@@ -119,7 +119,7 @@ static void answer_error(struct vd_op *op, int error)
 static void compare(struct vd_op *op, int res)
 {
 	struct vd_path *path = op->path;
-	const struct asked *a = op->flush_ctx;
+	const struct asked *a = op->ctx;
 	uint8_t mine[VD_HASH_SIZE], *answer = op->buf->mem + VD_BATCH;
 	uint64_t differ = 0;
 	uint32_t rest_len = 0;
@@ -172,7 +172,7 @@ static int judge(struct vs_inode *dir, const struct vy_entry *theirs)
 
 static void compare_names(struct vd_op *op, struct vs_inode *dir)
 {
-	const struct asked *a = op->flush_ctx;
+	const struct asked *a = op->ctx;
 	uint8_t answer[VY_HEAD + VY_NAMES_MAX];
 	uint32_t count = 0;
 	struct vy_entry theirs;
@@ -198,7 +198,7 @@ static void compare_names(struct vd_op *op, struct vs_inode *dir)
  * opens it. */
 static void list_names(struct vd_op *op, struct vs_inode *dir)
 {
-	const struct asked *a = op->flush_ctx;
+	const struct asked *a = op->ctx;
 	uint8_t answer[VY_HEAD + LIST_MAX * 64u];
 	struct dirent *e;
 	struct vt_wbuf w;
@@ -230,7 +230,7 @@ static void list_names(struct vd_op *op, struct vs_inode *dir)
 static void aside_done(struct vd_op *op, int res)
 {
 	struct vd_path *path = op->path;
-	const struct asked *a = op->flush_ctx;
+	const struct asked *a = op->ctx;
 	uint8_t head[VY_HEAD];
 	send_answer(op, res, a->value, head, 0);
 	end(op);
@@ -239,7 +239,7 @@ static void aside_done(struct vd_op *op, int res)
 
 static void set_aside(struct vd_op *op)
 {
-	const struct asked *a = op->flush_ctx;
+	const struct asked *a = op->ctx;
 	const struct vy_msg m = {.value = a->value, .rest = op->payload, .rest_len = a->rest_len};
 	int rc = vy_set_aside(op, &m, aside_done);
 	if (rc < 0)
@@ -252,7 +252,7 @@ static void set_aside(struct vd_op *op)
 static void record_state(struct vd_op *op)
 {
 	const struct vd_events *events = &op->path->events;
-	const struct asked *a = op->flush_ctx;
+	const struct asked *a = op->ctx;
 	answer_error(op, events->flawed(events->ctx, a->value == VY_FLAWED) ? 0 : -EAGAIN);
 }
 
@@ -260,7 +260,7 @@ static void record_state(struct vd_op *op)
 
 static void start(struct vd_op *op)
 {
-	const struct asked *a = op->flush_ctx;
+	const struct asked *a = op->ctx;
 	struct vs_inode *inode = op->file ? vs_by_id(op->path->store, op->file) : NULL;
 	if (op->gen != op->path->gen) { /* its stream has ended */
 		end(op);
@@ -332,7 +332,7 @@ static int parse(struct vd_op *op, struct asked *a, const struct vf_header *h,
 
 void vy_asked(struct vd_path *path, const struct vf_header *h, struct vp_buf *payload)
 {
-	if (path->stream != VD_STREAM_TARGET || path->broken) {
+	if (path->role != VD_STREAM_TARGET || path->broken) {
 		vp_put(payload);
 		return;
 	}
@@ -346,7 +346,7 @@ void vy_asked(struct vd_path *path, const struct vf_header *h, struct vp_buf *pa
 		return;
 	}
 	op->buf = payload;
-	op->flush_ctx = a;
+	op->ctx = a;
 	if (parse(op, a, h, payload) < 0) {
 		end(op);
 		vd_broken(path, "a question of the peer is malformed (kind %u)", h->flags);

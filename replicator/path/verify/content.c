@@ -4,7 +4,7 @@
  * differ then are looked at again, one by one, while the source holds them: what was written before
  * is in the stream before the question, and what comes later waits. Only that counts.
  */
-#include "path/changes/internal.h"
+#include "path/changes/marks.h"
 #include "path/verify/internal.h"
 
 #include <errno.h>
@@ -186,13 +186,8 @@ static bool copy(struct vy_job *job)
 	    vd_window_room(job->v->path, VD_WINDOW_KEEP) ? vy_op(job, d->inode) : NULL;
 	if (!op)
 		return false;
-	op->file = d->inode->id;
-	op->offset = grain_at(d);
-	op->length = VD_GRAIN;
-	op->need = 1;
-	op->batch_done = copied;
 	job->v->repaired = true;
-	vd_batch_copy(op);
+	vd_batch_copy_grain(op, grain_at(d), copied);
 	return true;
 }
 

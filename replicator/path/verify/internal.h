@@ -3,10 +3,10 @@
  * A verification inside, on the host that has the VM. One job reads names, then some compare
  * content. A job asks the target something and goes on with the answer.
  *
- *   verify.c         begins and ends, whose turn it is    verify_names.c   names and attributes
- *   verify_data.c    content                              verify_keep.c    replaced bytes
- *   verify_repair.c  what follows from a finding
- *   verify_answer.c  the target's half                    verify_aside.c   what it keeps itself
+ *   verify.c         begins and ends, whose turn it is    names.c     names and attributes
+ *   content.c        content                              replaced.c  replaced bytes
+ *   repair.c         what follows from a finding
+ *   answer.c         the target's half                    aside.c     what it keeps itself
  *
  * A question has no number of the stream and is never sent again: what was lost with the link is
  * asked anew. But it keeps its place among the frames of the stream, on the connection and in the
@@ -18,7 +18,8 @@
 
 #include <dirent.h>
 
-#include "path/pipeline.h"
+#include "path/resync/batch.h"
+#include "path/stream/frames.h"
 #include "path/verify/verify.h"
 #include "wire/compare.h"
 
@@ -118,7 +119,7 @@ struct vd_verify {
 struct vd_op *vy_op(struct vy_job *job, struct vs_inode *inode);
 static inline struct vy_job *vy_job_of(const struct vd_op *op)
 {
-	return (struct vy_job *)op->flush_ctx;
+	return (struct vy_job *)op->ctx;
 }
 static inline bool vy_runs(const struct vy_job *job)
 {
@@ -144,15 +145,15 @@ char *vy_name(struct vd_verify *v, struct vs_inode *inode, const char *last);
 void vy_end(struct vd_verify *v, enum vd_verify_state state, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* verify_names.c */
+/* names.c */
 bool vy_names_begin(struct vy_job *job);
 void vy_names_end(struct vd_verify *v);
 
-/* verify_data.c */
+/* content.c */
 bool vy_data_take(struct vy_job *job);
 void vy_data_end(struct vy_data *d);
 
-/* verify_repair.c */
+/* repair.c */
 /* Has the target record that its copy is flawed. The job goes on with then. */
 void vy_flawed(struct vy_job *job, vy_next then);
 /* The same for a finding that only a resync repairs. */
@@ -162,7 +163,7 @@ void vy_repair_done(struct vd_verify *v);
 /* The run ends: the resync begins, if one is needed. */
 void vy_repair_end(struct vd_verify *v);
 
-/* verify_keep.c */
+/* replaced.c */
 struct vy_kept {
 	const char *dir;
 	uint32_t number;  /* its name there */
@@ -175,10 +176,10 @@ struct vy_kept {
 int vy_keep(struct vd_op *op, const struct vy_kept *what, void (*done)(struct vd_op *op, int res),
 	    const char *fmt, ...) __attribute__((format(printf, 4, 5)));
 
-/* verify_aside.c: does VY_ASIDE about op->inode. Results as of vy_keep. */
+/* aside.c: does VY_ASIDE about op->inode. Results as of vy_keep. */
 int vy_set_aside(struct vd_op *op, const struct vy_msg *m, void (*done)(struct vd_op *op, int res));
 
-/* verify_answer.c */
+/* answer.c */
 void vy_asked(struct vd_path *path, const struct vf_header *h, struct vp_buf *payload);
 /* An inode as both hosts describe it, all but its name. 0 or negative errno. */
 int vy_describe(struct vs_inode *inode, const struct stat *st, struct vy_entry *e);

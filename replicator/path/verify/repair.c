@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * What follows from a finding. The target records that its copy is flawed. Content is repaired in
- * place (verify_data.c), and once that is durable the target takes the record back. All else is
+ * place (content.c), and once that is durable the target takes the record back. All else is
  * left to a resync, which begins when the run ends; what that would delete or overwrite is set
  * aside on the target before.
  */
@@ -103,7 +103,7 @@ static void flush_acked(struct vd_op *op)
 {
 	struct vy_job *job = vy_job_of(op);
 	int res = op->peer_res;
-	bool lost = op->lost;
+	bool lost = vd_is_lost(op);
 	vy_op_end(op);
 	if (!vy_runs(job))
 		return;

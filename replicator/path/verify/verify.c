@@ -25,7 +25,7 @@ struct vd_op *vy_op(struct vy_job *job, struct vs_inode *inode)
 	if (!op)
 		return NULL;
 	op->inode = inode ? vs_ref(inode) : NULL;
-	op->flush_ctx = job;
+	op->ctx = job;
 	job->v->ops++;
 	job->busy = true;
 	return op;
@@ -331,7 +331,7 @@ static int may_start(const struct vd_verify *v, const struct vd_path *path,
 		return vt_fail(fail, -EBUSY,
 			       "the previous comparison is still ending; try again in a few "
 			       "seconds");
-	if (path->stream != VD_STREAM_SOURCE || path->gate != VD_PAIR || !path->connected ||
+	if (path->role != VD_STREAM_SOURCE || path->gate != VD_PAIR || !path->connected ||
 	    path->broken || vd_sync_running(path))
 		return vt_fail(fail, -ENOTCONN,
 			       "%s is not connected or has no complete copy; wait until `vmtwin "

@@ -10,8 +10,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "path/assembly/data_path.h"
+#include "base/log.h"
+#include "link/link.h"
 
+struct vd_path;
 struct vd_verify;
 
 #define VD_FINDINGS_MAX 1000u  /* that are listed; the others are counted, and left to a resync */

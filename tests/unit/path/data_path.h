@@ -8,22 +8,22 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "path/pipeline.h"
+#include "path/assembly/parts.h"
+#include "path/changes/internal.h"
+#include "path/fuse/internal.h"
+#include "path/internal.h"
+#include "path/resync/internal.h"
+#include "path/stream/internal.h"
 
 /* home: for mkdtemp. Without a ring of the caller's, it gets one, and that many buffers. */
 static inline int path_begin(struct vd_path *path, char *home, uint32_t buffers)
 {
 	struct vt_fail fail = {0};
-	path->next_seq = path->oldest_seq = path->next_id = 1;
-	path->gated.tail = &path->gated.head;
-	path->open.tail = &path->open.head;
-	path->copies.tail = &path->copies.head;
-	path->held_flushes.tail = &path->held_flushes.head;
 	if (!path->ring && vr_open(&path->ring, 64) < 0)
 		return -1;
 	if (!path->pool)
 		path->pool = vp_create(buffers);
-	if (!path->pool || !mkdtemp(home) || rg_init(&path->ranges, VD_RANGES_MAX) < 0)
+	if (!path->pool || !mkdtemp(home) || vd_parts_open(path) < 0)
 		return -1;
 	return vs_open(&path->store, "vm1", home, &fail);
 }
@@ -35,10 +35,8 @@ static inline int path_end(struct vd_path *path, const char *home)
 		while (vs_dirty_first(path->store, dirs))
 			vs_clean(vs_dirty_first(path->store, dirs));
 	vs_close(path->store);
-	rg_free(&path->ranges);
-	for (uint32_t i = 0; i < path->slab_count; i++)
-		free(path->slabs[i]);
-	free(path->slabs);
+	vd_parts_stop(path);
+	vd_parts_free(path);
 	return rmdir(home);
 }
 

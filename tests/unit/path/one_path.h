@@ -12,7 +12,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "path/assembly/parts.h"
 #include "path/changes/internal.h"
+#include "path/fuse/internal.h"
+#include "path/internal.h"
+#include "path/resync/internal.h"
+#include "path/stream/internal.h"
 
 #define SINCE 7
 
@@ -35,19 +40,14 @@ static inline int setup(void **state)
 	struct vt_fail fail = {0};
 	struct vd_changes *changes;
 	(void)state;
-	path = (struct vd_path){.gate = VD_SOLO, .next_seq = 1, .oldest_seq = 1, .next_id = 1};
-	path.gated.tail = &path.gated.head;
-	path.open.tail = &path.open.head;
-	path.copies.tail = &path.copies.head;
-	path.held_flushes.tail = &path.held_flushes.head;
+	path = (struct vd_path){.gate = VD_SOLO};
 	strcpy(home + sizeof home - 7, "XXXXXX");
 	if (!mkdtemp(home))
 		return -1;
 	snprintf(data, sizeof data, "%s/data", home);
 	snprintf(meta, sizeof meta, "%s/meta", home);
 	if (mkdir(data, 0700) < 0 || mkdir(meta, 0700) < 0 || vr_open(&path.ring, 64) < 0 ||
-	    rg_init(&path.ranges, VD_RANGES_MAX) < 0 ||
-	    vs_open(&path.store, "vm1", data, &fail) < 0 ||
+	    vd_parts_open(&path) < 0 || vs_open(&path.store, "vm1", data, &fail) < 0 ||
 	    vd_changes_open(&changes, meta, data, NULL, &fail) < 0)
 		return -1;
 	vd_changes_attach(&path, changes);
@@ -68,11 +68,9 @@ static inline int teardown(void **state)
 	while (vs_dirty_first(path.store, true))
 		vs_clean(vs_dirty_first(path.store, true));
 	vs_close(path.store);
-	rg_free(&path.ranges);
+	vd_parts_stop(&path);
+	vd_parts_free(&path);
 	vr_close(path.ring);
-	for (uint32_t i = 0; i < path.slab_count; i++)
-		free(path.slabs[i]);
-	free(path.slabs);
 	snprintf(command, sizeof command, "rm -r %s", home);
 	return system(command);
 }
@@ -108,7 +106,7 @@ static inline struct vd_op *new_meta(struct mo_op meta_op, struct vs_inode *inod
 static inline void end(struct vd_op *op)
 {
 	if (op->list_next || op->list_prev || path.oldest_op == op) {
-		op->answered = true;
+		op->life.guest = GUEST_GIVEN_UP;
 		vd_local_done(op, 0);
 	} else {
 		vd_op_free(op);

@@ -20,6 +20,7 @@
 
 struct side {
 	struct vd_path path;
+	struct vd_changes fileless; /* for a map that is in memory only; it has no stages */
 	char home[40];
 	struct end *end;
 	bool synced, broken;
@@ -36,12 +37,11 @@ static struct side a = {.home = "/tmp/vmtwin-pair-a-XXXXXX"},
 
 static void fired(struct vr_timer *t)
 {
-	struct vd_path *path =
-	    (struct vd_path *)((char *)t - offsetof(struct vd_path, defer_timer));
-	struct side *s = path == &a.path ? &a : &b;
-	s->synced |= path->deferred & VD_EV_SYNC_DONE;
-	s->broken |= path->deferred & VD_EV_BROKEN;
-	path->deferred = 0;
+	struct side *s = t == &a.path.pipeline->defer_timer ? &a : &b;
+	struct vd_path *path = &s->path;
+	s->synced |= path->pipeline->deferred & VD_EV_SYNC_DONE;
+	s->broken |= path->pipeline->deferred & VD_EV_BROKEN;
+	path->pipeline->deferred = 0;
 }
 
 static void arrived(struct end *e)
@@ -61,11 +61,14 @@ static int open_side(struct side *s, struct end *e)
 	s->end = e;
 	e->hold = true;
 	e->on_frame = arrived;
-	path->defer_timer.fire = fired;
 	path->link = e->link;
 	path->ring = e->ring;
 	path->pool = e->pool;
-	return path_begin(path, s->home, 0);
+	if (path_begin(path, s->home, 0) < 0)
+		return -1;
+	path->pipeline->defer_timer.fire = fired;
+	path->changes = &s->fileless;
+	return 0;
 }
 
 static void step(void)
@@ -73,6 +76,8 @@ static void step(void)
 	for (unsigned i = 0; i < 2; i++) {
 		struct side *s = i ? &b : &a;
 		vd_flush_acks(&s->path);
+		if (s->path.resync->source && s->path.changes == &s->fileless)
+			s->path.resync->source->stage.due_ns = UINT64_MAX;
 		if (s->tree_waits)
 			continue;
 		vd_tree_step(&s->path);
@@ -82,20 +87,20 @@ static void step(void)
 	pair_step(&pair);
 }
 
-#define STEPS_UNTIL(cond)                                                           \
-	do {                                                                        \
-		uint64_t until_ = vt_boottime_ns() + LIMIT_MS * 1000000ull;         \
-		while (!(cond) && vt_boottime_ns() < until_)                        \
-			step();                                                     \
-		if (!(cond))                                                        \
-			fail_msg("not in time: %s; %s", #cond, a.path.broken_text); \
+#define STEPS_UNTIL(cond)                                                                     \
+	do {                                                                                  \
+		uint64_t until_ = vt_boottime_ns() + LIMIT_MS * 1000000ull;                   \
+		while (!(cond) && vt_boottime_ns() < until_)                                  \
+			step();                                                               \
+		if (!(cond))                                                                  \
+			fail_msg("not in time: %s; %s", #cond, a.path.pipeline->broken_text); \
 	} while (0)
 
 static void end_streams(void)
 {
 	vd_stream_end(&a.path);
 	vd_stream_end(&b.path);
-	STEPS_UNTIL(a.path.ops_used == 0 && b.path.ops_used == 0);
+	STEPS_UNTIL(a.path.pipeline->ops_used == 0 && b.path.pipeline->ops_used == 0);
 }
 
 /* With all that is under way, and is back. */
@@ -125,7 +130,7 @@ static inline void resync(bool by_map)
 	start(by_map);
 	STEPS_UNTIL(a.synced || a.broken);
 	assert_false(a.broken);
-	assert_true(a.path.sync_done == a.path.sync_total);
+	assert_true(a.path.resync->done_bytes == a.path.resync->total_bytes);
 	end_streams();
 }
 
@@ -177,7 +182,7 @@ static int setup(void **state)
 static void close_side(struct side *s)
 {
 	struct vd_path *path = &s->path;
-	vs_map_free(path->changes);
+	vs_map_free(s->fileless.map);
 	path->closing = true;
 	unlink(name_of(s, "disk"));
 	unlink(name_of(s, "other"));

@@ -52,11 +52,11 @@ static int setup(void **state)
 {
 	struct mo_op op = {.kind = MO_CREATE, .mode = S_IFREG | 0600, .name = "disk"};
 	(void)state;
-	path.defer_timer.fire = ignore;
 	path.link = &link_up;
 	if (path_begin(&path, home, BLOCKS) < 0 ||
 	    vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &file) < 0)
 		return -1;
+	path.pipeline->defer_timer.fire = ignore;
 	op = (struct mo_op){.kind = MO_SETATTR, .flags = MO_SET_SIZE, .size = BLOCKS * SIZE};
 	return vs_exec(path.store, &op, NULL, NULL, file, &none);
 }
@@ -91,11 +91,11 @@ static int source(void **state)
 	(void)state;
 	vd_stream_end(&path);
 	vd_stream_turn(&path);
-	path.stream = VD_STREAM_SOURCE;
+	path.role = VD_STREAM_SOURCE;
 	path.resumable = true;
 	path.gate = VD_PAIR;
-	path.room_ns = UINT64_MAX; /* there is room, as the test says */
-	path.room = true;
+	path.pipeline->room_ns = UINT64_MAX; /* there is room, as the test says */
+	path.pipeline->room = true;
 	vs_set_id(file, 7);
 	answers = 0;
 	vd_limit_ahead(&path, ROOM, HOUR_NS);
@@ -113,7 +113,7 @@ static int alone(void **state)
 	vd_set_gate(&path, VD_SOLO);
 	run_until(&path.guest_count, 0);
 	vd_look_ahead(&path, &ahead);
-	return ahead.writes + (unsigned)path.lag.ring.size + path.early;
+	return ahead.writes + (unsigned)path.pipeline->lag.ring.size + path.pipeline->early;
 }
 
 static void nothing_more(struct vd_op *op, int res)
@@ -138,7 +138,7 @@ static struct vd_op *guest(uint8_t frame)
 	op->inode = vs_ref(file);
 	op->frame = frame;
 	op->start = start;
-	op->reply = frame == VF_FLUSH ? VD_REPLY_ERR : VD_REPLY_WRITE;
+	vd_request_of(op)->reply = frame == VF_FLUSH ? VD_REPLY_ERR : VD_REPLY_WRITE;
 	return op;
 }
 
@@ -161,7 +161,7 @@ static void settle(void)
 	     busy && vt_boottime_ns() < until;) {
 		busy = false;
 		for (const struct vd_op *op = path.oldest_op; op; op = op->list_next)
-			busy |= !op->local_done;
+			busy |= op->life.local != LOCAL_DONE;
 		if (busy)
 			assert_int_equal(vr_step(path.ring, until), 0);
 	}
@@ -197,7 +197,7 @@ static void told_when_done_here(void **state)
 	assert_int_equal(ahead.writes, 2);
 	assert_int_equal(ahead.bytes, 2 * (SIZE + 16));
 	for (uint64_t seq = 1; seq <= 2; seq++) { /* as it is sent again after a broken link */
-		const struct vd_op *op = path.window[seq];
+		const struct vd_op *op = path.stream->window[seq];
 		assert_int_equal(op->payload[0], seq == 1 ? 'a' : 'b');
 		assert_int_equal(op->payload[SIZE - 1], seq == 1 ? 'a' : 'b');
 	}
@@ -249,8 +249,8 @@ static void trust_is_bounded(void **state)
 
 static void wait_long(uint64_t seq)
 {
-	for (; path.window[seq]; seq++)
-		path.window[seq]->sent_ns = 1; /* since this machine's start */
+	for (; path.stream->window[seq]; seq++)
+		path.stream->window[seq]->sent_ns = 1; /* since this machine's start */
 }
 
 static bool late(void)
@@ -269,7 +269,7 @@ static void late_from_its_turn_on(void **state)
 	guest_write(1, 'u');
 	settle();
 	vd_note(&path, file, &mode);
-	assert_int_equal(path.window[3]->frame, VF_META);
+	assert_int_equal(path.stream->window[3]->frame, VF_META);
 	path.connected = true;
 	wait_long(1);
 	confirm(1);
@@ -289,7 +289,8 @@ static void flush_is_durable_here(void **state)
 	vd_guest_submit(guest(VF_FLUSH));
 	settle();
 	assert_int_equal(answers, 2);
-	assert_int_equal(path.window[2]->frame, VF_FLUSH); /* in its place among the writes */
+	assert_int_equal(path.stream->window[2]->frame,
+			 VF_FLUSH); /* in its place among the writes */
 	confirm(1);
 	vd_look_ahead(&path, &ahead);
 	assert_int_equal(ahead.writes, 1); /* it is not durable there */
@@ -300,11 +301,11 @@ static void flush_is_durable_here(void **state)
 static void full_disks_wait(void **state)
 {
 	(void)state;
-	path.room = false;
+	path.pipeline->room = false;
 	guest_write(0, 'g');
 	settle();
 	assert_int_equal(answers, 0);
-	path.room = true;
+	path.pipeline->room = true;
 	guest_write(BLOCKS, 'h'); /* makes the file longer, as an image that grows */
 	settle();
 	assert_int_equal(answers, 1);
@@ -319,11 +320,11 @@ static void zeroes_too(void **state)
 	struct vd_op *op = guest(VF_ZERO);
 	(void)state;
 	op->length = SIZE;
-	op->reply = VD_REPLY_ERR;
+	vd_request_of(op)->reply = VD_REPLY_ERR;
 	vd_guest_submit(op);
 	settle();
 	assert_int_equal(answers, 1);
-	assert_int_equal(path.lag.ring.used, 0);
+	assert_int_equal(path.pipeline->lag.ring.used, 0);
 	confirm(1);
 }
 
@@ -342,7 +343,7 @@ static void ends_in_order(void **state)
 	confirm(1);
 	vd_look_ahead(&path, &ahead);
 	assert_int_equal(ahead.writes, 0);
-	assert_int_equal(path.lag.ring.size, 0);
+	assert_int_equal(path.pipeline->lag.ring.size, 0);
 	confirm(2);
 	assert_int_equal(answers, 2);
 }
@@ -351,7 +352,7 @@ static void ends_with_its_stream(void **state)
 {
 	(void)state;
 	vd_stream_turn(&path);
-	path.stream = VD_STREAM_SOURCE;
+	path.role = VD_STREAM_SOURCE;
 	path.resumable = true;
 	vs_set_id(file, 7);
 	guest_write(0, 'k');
@@ -376,7 +377,7 @@ static void bytes_in_memory_are_bounded(void **state)
 	const uint64_t others = VD_EARLY_BYTES - SIZE;
 	(void)state;
 	vd_set_ahead(&path, false);
-	path.early_bytes += others;
+	path.pipeline->early_bytes += others;
 	guest_write(0, 'm');
 	guest_write(1, 'm');
 	settle();
@@ -386,7 +387,7 @@ static void bytes_in_memory_are_bounded(void **state)
 	confirm(1);
 	confirm(2);
 	assert_int_equal(answers, 2);
-	path.early_bytes -= others;
+	path.pipeline->early_bytes -= others;
 }
 
 /* In the other modes, the link would hold a second copy of all that the guest has under way. */
@@ -407,6 +408,36 @@ static void nothing_starts_while_the_link_is_full(void **state)
 	assert_int_equal(answers, 1);
 }
 
+/* The link is lost, and the core has frozen the writes. */
+static void held_while_frozen(void **state)
+{
+	(void)state;
+	vd_set_ahead(&path, false);
+	guest_write(0, 'w');
+	vd_set_gate(&path, VD_FROZEN);
+	settle();
+	confirm(1);
+	guest_write(1, 'w');
+	assert_int_equal(answers, 0);
+	assert_int_equal(path.next_seq, 2);
+	vd_set_gate(&path, VD_PAIR);
+	assert_int_equal(answers, 1);
+	assert_int_equal(path.next_seq, 3);
+}
+
+/* Nobody knows whether the peer has it. */
+static void held_in_a_pair_if_its_stream_has_ended(void **state)
+{
+	(void)state;
+	vd_set_ahead(&path, false);
+	guest_write(0, 'x');
+	settle();
+	vd_stream_end(&path);
+	assert_int_equal(answers, 0);
+	vd_set_gate(&path, VD_SOLO);
+	assert_int_equal(answers, 1);
+}
+
 /* ---- the target ----------------------------------------------------------------------------- */
 
 static int target(void **state)
@@ -415,7 +446,7 @@ static int target(void **state)
 	vd_target_start(&path);
 	path.connected = false;
 	path.gate = VD_READONLY;
-	path.ack_count = 0;
+	path.stream->ack_count = 0;
 	vs_set_id(file, 7);
 	return 0;
 }
@@ -437,8 +468,8 @@ static void receive(uint64_t seq, unsigned block, uint8_t fill)
 static int32_t result_of(unsigned at)
 {
 	struct vt_rbuf r;
-	assert_true(at < path.ack_count);
-	vt_rbuf_init(&r, path.acks + at * 12, 12);
+	assert_true(at < path.stream->ack_count);
+	vt_rbuf_init(&r, path.stream->acks + at * 12, 12);
 	vt_get_u64(&r);
 	return (int32_t)vt_get_u32(&r);
 }
@@ -469,7 +500,7 @@ static void does_what_it_has_received(void **state)
 	receive(1, 0, 'm');
 	receive(2, 0, 'n');
 	receive(3, 1, 'o');
-	assert_int_equal(path.ack_count, 0); /* not before it is written */
+	assert_int_equal(path.stream->ack_count, 0); /* not before it is written */
 	vd_stream_end(&path);
 	vd_flush(&path, flushed, &flushing); /* as before it goes on alone */
 	run_until(&flushing, 0);
@@ -498,10 +529,11 @@ static struct vd_op *failing(void)
 	int32_t ignored;
 	op->frame = VF_WRITE;
 	op->seq = 1;
-	op->told = op->promised = true;
+	vd_take(op, WRITE_AHEAD_HEARD);
+	vd_take(op, WRITE_PROMISED);
 	path.promised++;
 	path.apply_count++;
-	assert_int_equal(aw_receive(&path.applied, 1, &ignored), AW_NEW);
+	assert_int_equal(aw_receive(&path.stream->applied, 1, &ignored), AW_NEW);
 	return op;
 }
 
@@ -544,6 +576,8 @@ int main(void)
 	    SOURCE(without_memory),
 	    SOURCE(bytes_in_memory_are_bounded),
 	    SOURCE(nothing_starts_while_the_link_is_full),
+	    SOURCE(held_while_frozen),
+	    SOURCE(held_in_a_pair_if_its_stream_has_ended),
 	    TARGET(does_what_it_has_received),
 	    TARGET(flushes_what_it_has_received),
 	    TARGET(nothing_after_one_that_failed),

@@ -6,7 +6,6 @@
  */
 #include "tests/unit/path/path_pair.h"
 
-#include "path/resync/internal.h"
 #include "wire/named.h"
 
 #define DISK_GRAINS 64u
@@ -16,16 +15,16 @@ static void name(struct side *s, const char *file, uint64_t grain, uint64_t coun
 	struct stat st;
 	assert_int_equal(stat(name_of(s, file), &st), 0);
 	uint64_t end = count ? (grain + count) * GRAIN : VS_MAP_TO_END;
-	vs_map_add_unsure(s->path.changes, st.st_ino, grain * GRAIN, end);
+	vs_map_add_unsure(s->path.changes->map, st.st_ino, grain * GRAIN, end);
 }
 
 static void new_maps(void)
 {
 	for (unsigned i = 0; i < 2; i++) {
 		struct side *s = i ? &b : &a;
-		vs_map_free(s->path.changes);
-		s->path.changes = vs_map_new(1, 1, 200);
-		assert_non_null(s->path.changes);
+		vs_map_free(s->path.changes->map);
+		s->path.changes->map = vs_map_new(1, 1, 200);
+		assert_non_null(s->path.changes->map);
 		s->on_frame = NULL;
 	}
 }
@@ -68,13 +67,13 @@ static void only_what_is_named(void **state)
 	assert_int_equal(at(&b, "disk", 41), 'y');
 	only_named();
 	assert_int_equal(b.hashed, 4);
-	assert_true(a.path.sync_total == 4 * GRAIN);
-	assert_true(a.path.sync_sent == 3 * GRAIN);
-	vs_map_free(a.path.changes);
-	a.path.changes = vs_map_new(1, 1, 200);
+	assert_true(a.path.resync->total_bytes == 4 * GRAIN);
+	assert_true(a.path.resync->sent_bytes == 3 * GRAIN);
+	vs_map_free(a.path.changes->map);
+	a.path.changes->map = vs_map_new(1, 1, 200);
 	resync(true);
 	assert_int_equal(b.hashed, 0);
-	assert_true(a.path.sync_total == 0);
+	assert_true(a.path.resync->total_bytes == 0);
 	only_named();
 }
 
@@ -85,12 +84,12 @@ static void what_is_certain(void **state)
 	(void)state;
 	fill(&a, "disk", 3, 1, 'x');
 	assert_int_equal(stat(name_of(&a, "disk"), &st), 0);
-	vs_map_add(a.path.changes, st.st_ino, 3 * GRAIN, 5 * GRAIN);
+	vs_map_add(a.path.changes->map, st.st_ino, 3 * GRAIN, 5 * GRAIN);
 	name(&a, "other", 1, 1);
 	resync(true);
 	assert_int_equal(at(&b, "disk", 3), 'x');
 	assert_int_equal(b.hashed, 1);
-	assert_true(a.path.sync_sent == 2 * GRAIN);
+	assert_true(a.path.resync->sent_bytes == 2 * GRAIN);
 	only_named();
 }
 
@@ -169,7 +168,7 @@ static void space_and_times(void **state)
 	name(&a, "other", 2, 0);
 	resync(true);
 	assert_int_equal(b.hashed, 1);
-	assert_true(a.path.sync_total == GRAIN + size);
+	assert_true(a.path.resync->total_bytes == GRAIN + size);
 	assert_int_equal(stat(name_of(&b, "space"), &st), 0);
 	assert_true((uint64_t)st.st_size == size && (uint64_t)st.st_blocks * 512 >= size);
 	assert_true(same_time("disk") && same_time("other") && same_time("space"));
@@ -200,7 +199,7 @@ static void cut_and_grown(void **state)
 static void every_file(void **state)
 {
 	(void)state;
-	vs_map_all(a.path.changes);
+	vs_map_all(a.path.changes->map);
 	resync(true);
 	all_compared();
 	assert_int_equal(b.hashed, DISK_GRAINS + 2);
@@ -209,7 +208,7 @@ static void every_file(void **state)
 static void every_file_of_the_target(void **state)
 {
 	(void)state;
-	vs_map_all(b.path.changes);
+	vs_map_all(b.path.changes->map);
 	resync(true);
 	all_compared();
 }
@@ -217,8 +216,8 @@ static void every_file_of_the_target(void **state)
 static void target_without_a_map(void **state)
 {
 	(void)state;
-	vs_map_free(b.path.changes);
-	b.path.changes = NULL;
+	vs_map_free(b.path.changes->map);
+	b.path.changes->map = NULL;
 	resync(true);
 	all_compared();
 }
@@ -226,8 +225,8 @@ static void target_without_a_map(void **state)
 static void source_without_a_map(void **state)
 {
 	(void)state;
-	vs_map_free(a.path.changes);
-	a.path.changes = NULL;
+	vs_map_free(a.path.changes->map);
+	a.path.changes->map = NULL;
 	resync(true);
 	all_compared();
 }
@@ -244,7 +243,7 @@ static void target_of_an_older_release(void **state)
 	b.on_frame = is_older;
 	resync(true);
 	all_compared();
-	assert_true(a.path.sync_total == (DISK_GRAINS + 2) * GRAIN);
+	assert_true(a.path.resync->total_bytes == (DISK_GRAINS + 2) * GRAIN);
 }
 
 static void is_cut(struct vf_header *h)
@@ -285,7 +284,7 @@ static void failed_tree_deletes_nothing(void **state)
 	(void)state;
 	b.on_frame = tree_is_cut;
 	start(true);
-	STEPS_UNTIL(a.broken && b.path.applied.next > 2 && b.path.apply_count == 0);
+	STEPS_UNTIL(a.broken && b.path.stream->applied.next > 2 && b.path.apply_count == 0);
 	b.on_frame = NULL;
 	end_streams();
 	assert_int_equal(at(&b, "disk", 0), 'd');
@@ -296,8 +295,8 @@ static void name_spots(uint64_t count)
 {
 	for (unsigned i = 0; i < 2; i++) {
 		struct side *s = i ? &b : &a;
-		vs_map_free(s->path.changes);
-		s->path.changes = vs_map_new(1, 1, (uint32_t)(count / 32) + 20);
+		vs_map_free(s->path.changes->map);
+		s->path.changes->map = vs_map_new(1, 1, (uint32_t)(count / 32) + 20);
 	}
 	assert_int_equal(truncate(name_of(&a, "other"), (off_t)(2 * count * GRAIN)), 0);
 	for (uint64_t i = 0; i < count; i++)
@@ -329,11 +328,11 @@ static void names_of_the_target_stay(void **state)
 	name(&b, "disk", 7, 1);
 	vd_limit_resync(&a.path, 1);
 	start(true);
-	STEPS_UNTIL(a.path.sync_total > 0);
+	STEPS_UNTIL(a.path.resync->total_bytes > 0);
 	break_link();
 	vd_limit_resync(&a.path, 0);
-	vs_map_free(b.path.changes);
-	b.path.changes = vs_map_new(1, 1, 200);
+	vs_map_free(b.path.changes->map);
+	b.path.changes->map = vs_map_new(1, 1, 200);
 	resync(true);
 	assert_int_equal(at(&b, "here", 0), 'h');
 	assert_int_equal(at(&b, "disk", 7), 'd');
@@ -362,7 +361,7 @@ static void without_buffers(void **state)
 		n++;
 	name(&b, "disk", 7, 1);
 	start(true);
-	STEPS_UNTIL(a.path.sync_total > 0);
+	STEPS_UNTIL(a.path.resync->total_bytes > 0);
 	while (n > 0)
 		vp_put(taken[--n]);
 	STEPS_UNTIL(a.synced);

@@ -12,34 +12,34 @@
 static bool named(const struct vs_inode *inode, uint64_t from, uint64_t to)
 {
 	uint64_t start_at, end_at = from;
-	while (path.changes && end_at < to) {
-		if (!vs_map_next(path.changes, inode->ino, end_at, &start_at, &end_at) ||
+	while (path.changes->map && end_at < to) {
+		if (!vs_map_next(path.changes->map, inode->ino, end_at, &start_at, &end_at) ||
 		    start_at > from)
 			return false;
 		from = end_at;
 	}
-	return path.changes != NULL;
+	return path.changes->map != NULL;
 }
 
 static bool names_anything(const struct vs_inode *inode)
 {
 	uint64_t from, to;
-	return vs_map_next(path.changes, inode->ino, 0, &from, &to);
+	return vs_map_next(path.changes->map, inode->ino, 0, &from, &to);
 }
 
 /* Is it so on the disk, for who reads it now? */
 static bool on_disk(uint64_t from, uint64_t to)
 {
 	struct vt_fail fail = {0};
-	struct vs_map *map, *was = path.changes;
+	struct vs_map *map, *was = path.changes->map;
 	uint64_t place;
 	int fd;
 	assert_int_equal(vs_place_of(data, &place), 0);
 	if (vs_map_open(&map, &fd, meta, place, &fail) < 0)
 		return false;
-	path.changes = map;
+	path.changes->map = map;
 	bool yes = vs_map_covers(map, SINCE) && named(file, from, to);
-	path.changes = was;
+	path.changes->map = was;
 	vs_map_free(map);
 	close(fd);
 	return yes;
@@ -66,9 +66,11 @@ static void what_gets_a_name_is_named_as_a_whole(void **state)
 {
 	(void)state;
 	struct vd_op *op = new_meta((struct mo_op){.kind = MO_LINK, .name = "other"}, file);
-	assert_false(vd_changes_before((op->guest = true, op)));
+	vd_guest_submit(op);
+	assert_int_equal(started, 0);
 	until_written();
 	assert_true(on_disk(0, VS_MAP_TO_END));
+	end(op);
 	struct vs_inode *second = make("second", S_IFREG | 0600);
 	op = new_meta((struct mo_op){.kind = MO_RENAME, .name = "second", .name2 = "third"}, NULL);
 	vd_guest_submit(op);
@@ -86,7 +88,7 @@ static struct vd_op *create(const char *name)
 	op->made = make(name, S_IFREG | 0600);
 	vd_unrange(op);
 	vd_changes_made(op);
-	op->answered = true;
+	op->life.guest = GUEST_GIVEN_UP;
 	return op;
 }
 
@@ -175,10 +177,10 @@ static bool ends_named(int local_res, int peer_res)
 	path.gate = VD_PAIR;
 	struct vd_op *op = new_op(VF_WRITE, file, 0, 4096);
 	assert_true(vd_changes_before(op));
-	op->started = op->local_done = true;
-	op->acked = peer_res != 1;
+	op->life.local = LOCAL_DONE;
+	op->life.peer = peer_res != 1 ? PEER_CONFIRMED : PEER_SENT;
 	op->local_res = local_res;
-	op->peer_res = op->acked ? peer_res : 0;
+	op->peer_res = peer_res != 1 ? peer_res : 0;
 	vd_changes_end(op);
 	end(op);
 	return names_anything(file);
@@ -201,7 +203,7 @@ static void going_alone_names_what_is_under_way(void **state)
 	bool done = false;
 	(void)state;
 	path.gate = VD_PAIR;
-	path.stream = VD_STREAM_SOURCE;
+	path.role = VD_STREAM_SOURCE;
 	path.resumable = true;
 	struct vd_op *op = new_op(VF_WRITE, file, 0, 4096);
 	vd_guest_submit(op);
@@ -210,7 +212,7 @@ static void going_alone_names_what_is_under_way(void **state)
 	assert_false(done);
 	until_written();
 	assert_true(done && on_disk(0, 4096));
-	path.stream = VD_STREAM_NONE;
+	path.role = VD_STREAM_NONE;
 	end(op);
 }
 
@@ -235,7 +237,7 @@ static void a_map_that_cannot_be_written_is_given_up(void **state)
 	end(op);
 	/* The next block lies behind the largest file that is allowed now; a log is shorter. */
 	for (uint64_t i = 1; i < 4000; i++)
-		vs_map_add(path.changes, file->ino, i << 22, (i << 22) + 1);
+		vs_map_add(path.changes->map, file->ino, i << 22, (i << 22) + 1);
 	vd_changes_write(&path);
 	until_written();
 	signal(SIGXFSZ, SIG_IGN);
@@ -288,12 +290,12 @@ static void a_pair_has_no_file(void **state)
 	assert_true(vd_changes_writing(&path));
 	vd_changes_begin(&path, SINCE + 1);
 	path.gate = VD_PAIR;
-	path.stream = VD_STREAM_SOURCE;
+	path.role = VD_STREAM_SOURCE;
 	path.resumable = true;
 	until_written();
 	assert_true(vd_changes_kept(&path));
-	assert_int_equal(vs_map_stored_to(path.changes), 0);
-	path.stream = VD_STREAM_NONE;
+	assert_int_equal(vs_map_stored_to(path.changes->map), 0);
+	path.role = VD_STREAM_NONE;
 	end(op);
 }
 

@@ -38,11 +38,11 @@ static int setup(void **state)
 {
 	struct mo_op op = {.kind = MO_CREATE, .mode = S_IFREG | 0600, .name = "disk"};
 	(void)state;
-	path.defer_timer.fire = ignore;
 	path.link = &link_up;
 	if (path_begin(&path, home, 8) < 0 ||
 	    vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &file) < 0)
 		return -1;
+	path.pipeline->defer_timer.fire = ignore;
 	op = (struct mo_op){.kind = MO_SETATTR, .flags = MO_SET_SIZE, .size = SIZE};
 	return vs_exec(path.store, &op, NULL, NULL, file, &none);
 }
@@ -68,12 +68,12 @@ static int target(void **state)
 	vd_target_start(&path);
 	path.connected = false;
 	vs_set_id(file, 7);
-	path.ack_count = 0;
-	path.lacks = false;
-	path.deferred = 0;
+	path.stream->ack_count = 0;
+	path.stream->lacks = false;
+	path.pipeline->deferred = 0;
 	path.disk_error = 0;
-	path.room_ns = UINT64_MAX; /* there is room, as the test says */
-	path.room = true;
+	path.pipeline->room_ns = UINT64_MAX; /* there is room, as the test says */
+	path.pipeline->room = true;
 	lacking = 0;
 	vd_set_memory(&path, lacks, NULL);
 	return 0;
@@ -91,8 +91,8 @@ static void receive(uint64_t seq, uint8_t fill)
 static void expect_ack(unsigned at, uint64_t seq, int32_t result)
 {
 	struct vt_rbuf r;
-	assert_true(at < path.ack_count);
-	vt_rbuf_init(&r, path.acks + at * 12, 12);
+	assert_true(at < path.stream->ack_count);
+	vt_rbuf_init(&r, path.stream->acks + at * 12, 12);
 	assert_int_equal(vt_get_u64(&r), seq);
 	assert_int_equal((int32_t)vt_get_u32(&r), result);
 }
@@ -120,14 +120,14 @@ static void acknowledged_twice(void **state)
 {
 	(void)state;
 	receive(1, 'a');
-	assert_int_equal(path.ack_count, 1);
+	assert_int_equal(path.stream->ack_count, 1);
 	expect_ack(0, 1, VD_IN_MEMORY);
 	run_while(&path.apply_count);
 	expect_ack(1, 1, 0);
 	assert_int_equal(first_byte(), 'a');
 	vd_set_memory(&path, NULL, NULL);
 	receive(2, 'b');
-	assert_int_equal(path.ack_count, 2);
+	assert_int_equal(path.stream->ack_count, 2);
 	run_while(&path.apply_count);
 	expect_ack(2, 2, 0);
 }
@@ -170,7 +170,7 @@ static struct vd_op *promised(void)
 {
 	struct vd_op *op = vd_op_get(&path);
 	op->frame = VF_WRITE;
-	op->promised = true;
+	vd_take(op, WRITE_PROMISED);
 	path.promised++;
 	path.apply_count++;
 	return op;
@@ -187,10 +187,10 @@ static void fail_one(void)
 static void only_what_fits(void **state)
 {
 	(void)state;
-	path.room = false; /* both disks may be full */
+	path.pipeline->room = false; /* both disks may be full */
 	receive(1, 'h');
 	assert_int_equal(path.promised, 0);
-	path.room = true;
+	path.pipeline->room = true;
 	vs_set_id(file, 7);
 	struct mo_op cut = {.kind = MO_SETATTR, .flags = MO_SET_SIZE, .size = SIZE - 1};
 	run_while(&path.apply_count);
@@ -211,15 +211,15 @@ static void failed_promise(void **state)
 	int32_t ignored;
 	(void)state;
 	receive(1, 'g');
-	assert_int_equal(aw_receive(&path.applied, 2, &ignored), AW_NEW);
+	assert_int_equal(aw_receive(&path.stream->applied, 2, &ignored), AW_NEW);
 	op = promised();
 	op->seq = 2;
 	vd_apply_done(op, -ENOSPC);
 	assert_true(vd_lacks(&path));
-	assert_true(path.deferred & VD_EV_LACKS);
+	assert_true(path.pipeline->deferred & VD_EV_LACKS);
 	vd_apply_frame(&path, &flush, NULL);
 	run_while(&path.apply_count);
-	assert_int_equal(path.applied.result[3], -ESTALE);
+	assert_int_equal(path.stream->applied.result[3], -ESTALE);
 	assert_int_equal(path.disk_error, 0); /* a full disk is well */
 	vd_target_start(&path);		      /* all is compared */
 	assert_false(vd_lacks(&path));

@@ -104,7 +104,7 @@ static int setup(void **state)
 	static uint8_t bytes[GRAINS * VD_GRAIN];
 	(void)state;
 	strcpy(home, "/var/tmp/vmtwin-test-keeper-XXXXXX");
-	path = (struct vd_path){.stream = VD_STREAM_TARGET};
+	path = (struct vd_path){.role = VD_STREAM_TARGET};
 	assert_int_equal(path_begin(&path, home, 1), 0);
 	assert_int_equal(mkdir(in_home("before"), 0700), 0);
 	inode = (struct vs_inode){.mode = S_IFREG, .ino = 1};

@@ -58,10 +58,10 @@ static void begin_era(void)
 static void as(enum vd_stream stream)
 {
 	path.gate = stream == VD_STREAM_SOURCE ? VD_PAIR : VD_READONLY;
-	path.stream = stream;
+	path.role = stream;
 	path.resumable = true;
 	path.gen = 1;
-	aw_reset(&path.applied);
+	aw_reset(&path.stream->applied);
 }
 
 static int setup_pair(void **state)
@@ -78,7 +78,7 @@ static int setup_pair(void **state)
 static void end_all(void)
 {
 	for (struct vd_op *op = path.oldest_op; op; op = op->list_next)
-		op->answered = true;
+		op->life.guest = GUEST_GIVEN_UP;
 	until_written();
 	vd_pump(&path);
 	while (path.oldest_op)
@@ -89,8 +89,8 @@ static int teardown_pair(void **state)
 {
 	vd_stream_end(&path);
 	end_all();
-	UNTIL(path.ops_used == 0);
-	vr_timer_cancel(path.ring, &path.defer_timer);
+	UNTIL(path.pipeline->ops_used == 0);
+	vr_timer_cancel(path.ring, &path.pipeline->defer_timer);
 	int rc = teardown(state);
 	vp_destroy(path.pool);
 	return rc;
@@ -187,14 +187,14 @@ static void receive(uint8_t type, uint64_t seq, uint64_t offset, uint32_t length
 
 static bool applied(uint64_t seq)
 {
-	return path.applied.done[seq % AW_SIZE];
+	return path.stream->applied.done[seq % AW_SIZE];
 }
 
 static int32_t result(uint64_t seq)
 {
-	bool *done = &path.applied.done[seq % AW_SIZE];
+	bool *done = &path.stream->applied.done[seq % AW_SIZE];
 	UNTIL(*done);
-	return path.applied.result[seq % AW_SIZE];
+	return path.stream->applied.result[seq % AW_SIZE];
 }
 
 static bool has_data(void)
@@ -270,9 +270,9 @@ static struct vd_op *long_log(void)
 	until_written();
 	assert_true(on_disk(file, REGION, 3 * REGION));
 	struct vd_op *op = write_at(REGION); /* under way in what follows */
-	vd_log_look(&path, 20000000000u);
+	vd_changes_look(&path, 20000000000u);
 	assert_int_equal(path.next_seq, 2);
-	assert_int_equal(path.window[1]->offset, VF_MARKS_LOG);
+	assert_int_equal(path.stream->window[1]->offset, VF_MARKS_LOG);
 	return op;
 }
 
@@ -280,10 +280,11 @@ static void a_checkpoint_of_the_source(void **state)
 {
 	(void)state;
 	struct vd_op *op = long_log();
-	vs_map_add(path.changes, file->ino, 30 * REGION, 31 * REGION); /* the peer refused it */
+	vs_map_add(path.changes->map, file->ino, 30 * REGION,
+		   31 * REGION); /* the peer refused it */
 	answer(1, 0);
 	step_until_sent(3); /* when it is flushed here too */
-	uint64_t id = path.window[2]->offset;
+	uint64_t id = path.stream->window[2]->offset;
 	assert_true(lb_id_ok(id));
 	assert_true(on_disk(file, 2 * REGION, 3 * REGION));
 	assert_true(id_on_disk == lb_id_of(SINCE + 1));
@@ -297,7 +298,7 @@ static void a_checkpoint_of_the_source(void **state)
 	assert_true(on_disk(file, 2 * REGION, 3 * REGION));
 	assert_true(on_disk(file, 30 * REGION, 31 * REGION));
 	assert_false(on_disk(file, 3 * REGION, 4 * REGION));
-	vd_log_look(&path, 90000000000u);
+	vd_changes_look(&path, 90000000000u);
 	assert_int_equal(path.next_seq, 3);
 	end(op);
 	end(next);
@@ -318,14 +319,14 @@ static void an_interrupted_checkpoint_keeps_the_log(void **state)
 		assert_true(on_disk(file, REGION, 3 * REGION));
 		assert_true(id_on_disk == lb_id_of(SINCE + 1));
 		end(op);
-		UNTIL(path.ops_used == 0);
+		UNTIL(path.pipeline->ops_used == 0);
 		as(VD_STREAM_SOURCE);
 		path.gen = 10 + at;
 		if (at < 2)
 			continue;
 		/* It is made up for at once, however short the log is. */
 		vs_log_mark(log_of_path()->log);
-		vd_log_look(&path, 21000000001u);
+		vd_changes_look(&path, 21000000001u);
 		assert_int_equal(path.next_seq, 2);
 	}
 }
@@ -381,7 +382,7 @@ static void a_checkpoint_of_the_target(void **state)
 	receive(VF_FLUSH, 5, 2, 0);
 	assert_int_equal(result(5), -ESTALE);
 	path.gen++;
-	aw_reset(&path.applied);
+	aw_reset(&path.stream->applied);
 	receive(VF_FLUSH, 1, id + 4, 0);
 	assert_int_equal(result(1), -ESTALE);
 	assert_true(!on_disk(file, 0, 1) && id_on_disk == id);
@@ -416,7 +417,7 @@ static bool starts_with(enum vc_standing standing, uint64_t base, uint64_t *from
 	vd_changes_attach(&other, again);
 	*from = *to = 0;
 	if (rc == 0)
-		vs_map_next(other.changes, file->ino, 0, from, to);
+		vs_map_next(other.changes->map, file->ino, 0, from, to);
 	assert_true(rc < 0 || vd_log_note(&other) == (lb_id_of(SINCE + 1) | 3));
 	vd_changes_free(&other);
 	return rc == 0;
@@ -441,7 +442,7 @@ static void after_a_crash_the_log_is_the_map(void **state)
 static bool map_names(uint64_t start_at)
 {
 	uint64_t from, to;
-	return vs_map_next(path.changes, file->ino, start_at, &from, &to) && from == start_at;
+	return vs_map_next(path.changes->map, file->ino, start_at, &from, &to) && from == start_at;
 }
 
 /* The peer says: its log's id, and whether its map was made from the log. */
@@ -463,7 +464,7 @@ static void a_resync_adds_the_log_if_a_map_needs_it(void **state)
 	assert_true(map_names(7 * REGION));
 	vd_changes_begin(&path, SINCE + 2); /* with a host that keeps none */
 	assert_true(vd_log_note(&path) == VF_ASKS_NAMED);
-	vs_map_take_log(path.changes);
+	vs_map_take_log(path.changes->map);
 	assert_true(vd_log_note(&path) == (VF_ASKS_NAMED | VF_FROM_LOG));
 	vd_log_exchange(&path, 0);
 	assert_true(map_names(7 * REGION));

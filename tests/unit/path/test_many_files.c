@@ -57,7 +57,7 @@ static void put(struct vt_wbuf *w, uint64_t file, uint32_t mode, const char *nam
 static unsigned pieces(void)
 {
 	unsigned n = 0;
-	while (path.tree_op) {
+	while (path.resync->tree_op) {
 		vd_tree_step(&path);
 		n++;
 	}
@@ -103,9 +103,9 @@ static void target_takes_it_over(void **state)
 	assert_true(pieces() > 1);
 	assert_int_equal(names(), FILES);
 	assert_false(path.undurable);
-	assert_true(path.applied.done[1] && path.applied.done[2]);
-	assert_int_equal(path.applied.result[1], 0);
-	assert_int_equal(path.applied.result[2], 0);
+	assert_true(path.stream->applied.done[1] && path.stream->applied.done[2]);
+	assert_int_equal(path.stream->applied.result[1], 0);
+	assert_int_equal(path.stream->applied.result[2], 0);
 }
 
 static void remove_file(const char *name)
@@ -143,13 +143,13 @@ static void more_than_a_million_names(void **state)
 		assert_false(w.failed);
 		frame(seq, VF_TREE, &w, buf);
 		pieces();
-		assert_true(path.applied.done[seq]);
-		assert_int_equal(path.applied.result[seq], 0);
+		assert_true(path.stream->applied.done[seq]);
+		assert_int_equal(path.stream->applied.result[seq], 0);
 		seq++;
 	}
 	frame(seq, VF_TREE_END, NULL, NULL);
 	pieces();
-	assert_int_equal(path.applied.result[seq], 0);
+	assert_int_equal(path.stream->applied.result[seq], 0);
 	assert_int_equal(names(), 1);
 	remove_file("n");
 }
@@ -176,11 +176,11 @@ static void file_in_place_of_a_directory(void **state)
 	path.connected = false;
 	frame(1, VF_TREE, &w, buf);
 	pieces();
-	assert_int_equal(path.applied.result[1], 0);
+	assert_int_equal(path.stream->applied.result[1], 0);
 	assert_int_equal(names(), 2); /* the directory has only made way */
 	frame(2, VF_TREE_END, NULL, NULL);
 	assert_true(pieces() > 2);
-	assert_int_equal(path.applied.result[2], 0);
+	assert_int_equal(path.stream->applied.result[2], 0);
 	assert_int_equal(names(), 1);
 	remove_file("d");
 	close(dir);
@@ -216,16 +216,16 @@ static void short_file_comes(void)
 	pieces();
 	frame(2, VF_TREE_END, NULL, NULL);
 	vd_tree_step(&path);
-	assert_true(path.cutting);
+	assert_true(path.resync->cutting);
 }
 
 static void cutting_ends(void)
 {
 	for (uint64_t until = vt_boottime_ns() + 60000000000ull;
-	     path.tree_op && vt_boottime_ns() < until; vd_tree_step(&path))
-		if (path.cutting)
+	     path.resync->tree_op && vt_boottime_ns() < until; vd_tree_step(&path))
+		if (path.resync->cutting)
 			assert_int_equal(vr_step(path.ring, until), 0);
-	assert_null(path.tree_op);
+	assert_null(path.resync->tree_op);
 }
 
 /* What is here under the name of a short file is large: its blocks are freed while the thread does
@@ -239,15 +239,15 @@ static void large_file_becomes_short(void **state)
 	short_file_comes();
 	vd_target_start(&path); /* the stream ends: the next one must not meet what is under way */
 	vd_tree_step(&path);
-	assert_non_null(path.tree_op);
+	assert_non_null(path.resync->tree_op);
 	cutting_ends();
 	assert_int_equal(fstat(fd, &st), 0);
 	assert_int_equal(st.st_size, 20 << 20);
 	fill(fd);
 	short_file_comes();
 	cutting_ends();
-	assert_true(path.applied.done[2]);
-	assert_int_equal(path.applied.result[2], 0);
+	assert_true(path.stream->applied.done[2]);
+	assert_int_equal(path.stream->applied.result[2], 0);
 	assert_int_equal(fstat(fd, &st), 0);
 	assert_int_equal(st.st_size, 5);
 	assert_int_equal(st.st_mtim.tv_sec, 7);
@@ -279,11 +279,11 @@ static void source_reads_it(void **state)
 {
 	(void)state;
 	vd_source_start(&path, false);
-	assert_int_equal(path.stream, VD_STREAM_STARTING);
+	assert_int_equal(path.role, VD_STREAM_STARTING);
 	vd_sync_step(&path);
 	assert_true(vd_sync_running(&path));
 	vd_link_down(&path);
-	assert_int_equal(path.stream, VD_STREAM_NONE);
+	assert_int_equal(path.role, VD_STREAM_NONE);
 	assert_false(vd_sync_running(&path));
 }
 
@@ -296,19 +296,19 @@ static void ignore(struct vr_timer *t)
 static void source_has_too_many_files(void **state)
 {
 	(void)state;
-	path.defer_timer.fire = ignore; /* would report it */
-	path.too_large_ns = vt_boottime_ns();
+	path.pipeline->defer_timer.fire = ignore; /* would report it */
+	path.resync->too_large_ns = vt_boottime_ns();
 	vd_source_start(&path, false);
 	assert_true(path.broken);
-	assert_non_null(strstr(path.broken_text, "too many files"));
+	assert_non_null(strstr(path.pipeline->broken_text, "too many files"));
 	assert_false(vd_sync_running(&path));
 	/* An hour ago: it may fit now. Before the machine's start it wraps around, as the
 	 * difference does. */
-	path.too_large_ns -= 3600000000000u;
+	path.resync->too_large_ns -= 3600000000000u;
 	vd_source_start(&path, false);
 	assert_false(path.broken);
 	assert_true(vd_sync_running(&path));
-	assert_int_equal(path.too_large_ns, 0);
+	assert_int_equal(path.resync->too_large_ns, 0);
 	vd_link_down(&path);
 }
 
@@ -336,14 +336,14 @@ static void flush_for_the_store_hangs(void **state)
 	struct mo_op op = {.kind = MO_CREATE, .mode = S_IFREG | 0600, .name = "f"};
 	uint64_t now = vt_boottime_ns(), limit = 30000000000ull;
 	(void)state;
-	path.defer_timer.fire = ignore; /* would report it */
+	path.pipeline->defer_timer.fire = ignore; /* would report it */
 	assert_int_equal(vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &made), 0);
 	vd_flush_aside(&path, made);
 	vd_check_disk(&path, now + limit / 2, limit);
 	assert_int_equal(path.disk_error, 0);
 	vd_check_disk(&path, now + 10 * limit, limit);
 	assert_int_equal(path.disk_error, ETIMEDOUT);
-	while (path.asides > 0)
+	while (path.pipeline->asides > 0)
 		assert_int_equal(vr_step(path.ring, now + 2 * limit), 0);
 	path.disk_error = 0;
 	vd_check_disk(&path, now + 10 * limit, limit);
@@ -359,8 +359,8 @@ static void long_flush_of_the_peer(void **state)
 {
 	const uint64_t s = 1000000000u, limit = 30 * s;
 	(void)state;
-	path.defer_timer.fire = ignore; /* would report it */
-	path.answered_ns = 0;
+	path.pipeline->defer_timer.fire = ignore; /* would report it */
+	path.pipeline->answered_ns = 0;
 	vd_target_start(&path);
 	path.connected = false;
 	frame(1, VF_FLUSH, NULL, NULL);
@@ -382,7 +382,7 @@ static void long_flush_of_the_peer(void **state)
 	while (path.apply_count > 0)
 		assert_int_equal(vr_step(path.ring, vt_boottime_ns() + 60 * s), 0);
 	assert_int_equal(vd_long_since(&path), 0);
-	path.answered_ns = 0;
+	path.pipeline->answered_ns = 0;
 }
 
 /* An earlier flush reported a write error. The next one succeeds in the kernel, but the copy still
@@ -398,8 +398,8 @@ static void flush_after_a_lost_write(void **state)
 	while (path.apply_count > 0 && vt_boottime_ns() < until)
 		assert_int_equal(vr_step(path.ring, until), 0);
 	path.disk_error = 0;
-	assert_true(path.applied.done[1]);
-	assert_int_equal(path.applied.result[1], -EIO);
+	assert_true(path.stream->applied.done[1]);
+	assert_int_equal(path.stream->applied.result[1], -EIO);
 }
 
 static void answer_frame(uint8_t type, int res)
@@ -417,7 +417,7 @@ static void answer_frame(uint8_t type, int res)
 static void bad_sector_of_the_target(void **state)
 {
 	(void)state;
-	path.defer_timer.fire = ignore; /* would report it */
+	path.pipeline->defer_timer.fire = ignore; /* would report it */
 	vd_target_start(&path);
 	path.connected = false;
 	answer_frame(VF_HASH, -ENODATA);
@@ -485,17 +485,17 @@ static void no_memory_for_a_flush(void **state)
 	(void)state;
 	assert_int_equal(vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &made), 0);
 	vs_unref(made);
-	struct vd_op *had = path.free_ops;
-	uint32_t count = path.op_count;
-	path.free_ops = NULL;
-	path.op_count = VD_OPS_MAX;
+	struct vd_op *had = path.pipeline->free_ops;
+	uint32_t count = path.pipeline->op_count;
+	path.pipeline->free_ops = NULL;
+	path.pipeline->op_count = VD_OPS_MAX;
 	path.undurable = false;
 	vd_flush(&path, flushed, &res);
 	vd_disk_failed(&path, ENOMEM, "a read");
 	assert_int_equal(res, 1); /* not done, and not given up */
 	assert_int_equal(path.disk_error, 0);
-	path.free_ops = had;
-	path.op_count = count;
+	path.pipeline->free_ops = had;
+	path.pipeline->op_count = count;
 	run_until(&res);
 	assert_int_equal(res, 0);
 	assert_null(vs_dirty_first(path.store, false));

@@ -7,7 +7,6 @@
 #include <unistd.h>
 
 #include "link/internal.h"
-#include "path/resync/internal.h"
 
 #define S 1000000000u
 
@@ -117,7 +116,7 @@ static void resync_keeps_the_limit(void **state)
 	(void)state;
 	vd_limit_resync(&path, 16); /* two pieces a second */
 	vd_source_start(&path, false);
-	while (path.stream == VD_STREAM_STARTING)
+	while (path.role == VD_STREAM_STARTING)
 		vd_sync_step(&path);
 	tree_is_taken();
 	uint64_t sent = frames_in_ms(2000);

@@ -64,13 +64,13 @@ static int begin(void **state)
 
 static void limit_begins(void)
 {
-	a.path.pace = (struct vd_pace){.mbps = 8, .until_ns = FAR_NS};
+	a.path.resync->pace = (struct vd_pace){.mbps = 8, .until_ns = FAR_NS};
 }
 
 /* The bytes that it has counted. */
 static uint64_t limit_ends(void)
 {
-	uint64_t bytes = (a.path.pace.until_ns - FAR_NS) / 1000;
+	uint64_t bytes = (a.path.resync->pace.until_ns - FAR_NS) / 1000;
 	vd_limit_resync(&a.path, 0);
 	return bytes;
 }

@@ -53,7 +53,7 @@ static void what_is_equal_or_zero_parts_them(void **state)
 		assert_int_equal(at(&b, "disk", i), at(&a, "disk", i));
 	assert_int_equal(copies, 3);
 	assert_int_equal(zeroes, 1);
-	assert_true(a.path.sync_sent == 5 * GRAIN);
+	assert_true(a.path.resync->sent_bytes == 5 * GRAIN);
 }
 
 /* The target has nothing but the last grain of a batch. */

@@ -2,8 +2,6 @@
 /* What a resync sends again, as after a lack of space on the target. */
 #include "tests/unit/path/path_pair.h"
 
-#include "path/resync/progress.h"
-
 #define LAST (3 * VD_BATCH_GRAINS - 1) /* grain of the disk */
 
 static bool failed;
@@ -69,15 +67,15 @@ static void sends_what_differs(void **state)
 	(void)state;
 	fill(&b, "disk", 0, 1, 'd');
 	is_completed();
-	assert_int_equal(a.path.sync_sent, GRAIN);
+	assert_int_equal(a.path.resync->sent_bytes, GRAIN);
 }
 
 /* As if there had been no memory for it. A later failure must not begin one. */
 static void all_between_without_a_map(void **state)
 {
 	(void)state;
-	vs_map_free(a.path.failed);
-	a.path.failed = NULL;
+	vs_map_free(a.path.resync->repairs.failed);
+	a.path.resync->repairs.failed = NULL;
 	target_lacks(1);
 	is_completed();
 	assert_int_equal(b.hashed, LAST + 1);
@@ -94,11 +92,11 @@ static void stage_names_nothing_between(void **state)
 {
 	uint64_t named = 0;
 	(void)state;
-	a.path.changes = vs_map_new(1, 1, 200);
+	a.path.changes->map = vs_map_new(1, 1, 200);
 	vd_repair_name(&a.path);
-	vs_map_each(a.path.changes, add_up, &named);
-	vs_map_free(a.path.changes);
-	a.path.changes = NULL;
+	vs_map_each(a.path.changes->map, add_up, &named);
+	vs_map_free(a.path.changes->map);
+	a.path.changes->map = NULL;
 	assert_int_equal(named, 2 * GRAIN);
 }
 
@@ -129,7 +127,7 @@ static void round_ends_at_a_failure(void **state)
 {
 	(void)state;
 	b.on_frame = fails_again;
-	STEPS_UNTIL(a.path.sync_sent > 0 && a.path.repairs_running == 0);
+	STEPS_UNTIL(a.path.resync->sent_bytes > 0 && a.path.resync->repairs.running == 0);
 	assert_int_equal(at(&b, "disk", LAST), 'o');
 	b.on_frame = NULL;
 	is_completed();
@@ -138,8 +136,9 @@ static void round_ends_at_a_failure(void **state)
 
 static void limit_holds_it(void)
 {
-	a.path.pace = (struct vd_pace){.mbps = 1, .until_ns = vt_boottime_in_ms(2 * LIMIT_MS)};
-	STEPS_UNTIL(a.path.repair_held || a.synced);
+	a.path.resync->pace =
+	    (struct vd_pace){.mbps = 1, .until_ns = vt_boottime_in_ms(2 * LIMIT_MS)};
+	STEPS_UNTIL(a.path.resync->repairs.held || a.synced);
 	assert_int_equal(b.hashed, 0);
 }
 
@@ -170,7 +169,7 @@ static void limit_counts_only_in_a_resync(void **state)
 	target_lacks(1);
 	STEPS_UNTIL(!vd_repairing(&a.path));
 	assert_int_equal(at(&b, "disk", 1), 'd');
-	assert_int_equal(vd_pace_next_ns(&a.path.pace), 0);
+	assert_int_equal(vd_pace_next_ns(&a.path.resync->pace), 0);
 }
 
 static void no_eta_without_space(void **state)
@@ -195,8 +194,7 @@ int main(void)
 	    TEST(all_between_without_a_map),	 TEST(stage_names_nothing_between),
 	    TEST(file_grows_meanwhile),		 TEST(round_ends_at_a_failure),
 	    TEST(waits_for_the_limit),		 TEST(stream_ends_while_it_waits),
-	    TEST(limit_counts_only_in_a_resync),
-	    cmocka_unit_test(no_eta_without_space),
+	    TEST(limit_counts_only_in_a_resync), cmocka_unit_test(no_eta_without_space),
 	};
 	return cmocka_run_group_tests(tests, setup, teardown);
 }

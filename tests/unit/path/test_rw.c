@@ -11,7 +11,9 @@
 #include <unistd.h>
 
 #include "base/log.h"
-#include "path/pipeline.h"
+#include "path/assembly/parts.h"
+#include "path/internal.h"
+#include "path/resync/internal.h"
 #include "path/space.h"
 
 #define FILE_SIZE 16384
@@ -56,13 +58,15 @@ static int setup(void **state)
 				  .align = 512,
 				  .mem_align = 1};
 	int rc = ring ? 0 : vr_open(&ring, 8);
-	path.ring = ring;
-	return rc;
+	path = (struct vd_path){.ring = ring};
+	return rc < 0 ? rc : vd_parts_open(&path);
 }
 
 static int teardown(void **state)
 {
 	(void)state;
+	vd_parts_stop(&path);
+	vd_parts_free(&path);
 	close(inode.buffered_fd);
 	return 0;
 }
@@ -126,11 +130,8 @@ static void batch_done(struct vd_op *batch)
 static void read_for_the_peer(enum vd_gate gate)
 {
 	struct vp_buf *buf = vp_get(path.pool, false);
-	struct vd_op batch = {.path = &path,
-			      .inode = &inode,
-			      .length = 4096,
-			      .buf = buf,
-			      .batch_done = batch_done};
+	struct vd_op batch = {.path = &path, .inode = &inode, .length = 4096, .buf = buf};
+	vd_batch_of(&batch)->batch_done = batch_done;
 	path.gate = gate;
 	answered = false;
 	vd_batch_hash(&batch);
@@ -150,23 +151,21 @@ static void unreadable_place(void **state)
 	inode.fd = inode.buffered_fd;
 	inode.id = inode.lookups = 1; /* it isn't the store's to free */
 	path.pool = vp_create(2);
-	path.stream = VD_STREAM_SOURCE;
+	path.role = VD_STREAM_SOURCE;
 	path.connected = true;
-	path.defer_timer.fire = ignore_timer;
+	path.pipeline->defer_timer.fire = ignore_timer;
 	read_for_the_peer(VD_SOLO);
 	assert_int_equal(path.disk_error, 0);
 	assert_true(vd_target_lacks(&path)); /* the copy must not count as complete */
 	assert_true(inode.repair_after_ns > vt_boottime_ns() + 60000000000ull);
-	assert_non_null(strstr(path.unread_text, "at offset 0, length 4096: Bad file descriptor"));
+	assert_non_null(strstr(path.resync->repairs.unread_text,
+			       "at offset 0, length 4096: Bad file descriptor"));
 	vd_repair_forget(&path);
-	assert_string_equal(path.unread_text, "");
+	assert_string_equal(path.resync->repairs.unread_text, "");
 	read_for_the_peer(VD_PAIR);
 	assert_int_equal(path.disk_error, EBADF);
 	vd_repair_forget(&path);
-	vr_timer_cancel(ring, &path.repair_timer);
-	vr_timer_cancel(ring, &path.defer_timer);
 	vp_destroy(path.pool);
-	path = (struct vd_path){0};
 }
 
 /* A resync's target takes disk space early only from what is plenty, whoever else does so. */
@@ -191,16 +190,16 @@ static void space_is_left(void **state)
 	struct vd_op other = op;
 	assert_false(vd_space_lacks(&op));
 	assert_true(vd_space_lacks(&other)); /* they are allocated at the same time */
-	path.space_due = 0;
+	path.pipeline->space_due = 0;
 
 	struct vd_op small = {.path = &path, .inode = &inode, .length = 2 * FILE_SIZE};
 	small.zero_mode = op.zero_mode;
 	inode.fd = inode.buffered_fd;
 	vd_rw_zero(&small, done);
-	assert_true(path.space_due > 0);
+	assert_true(path.pipeline->space_due > 0);
 	run();
 	assert_int_equal(answer, 0);
-	assert_int_equal(path.space_due, 0);
+	assert_int_equal(path.pipeline->space_due, 0);
 }
 
 /* The answer would come when the punching has ended, and the worker has only this thread. */

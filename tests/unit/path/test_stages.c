@@ -7,9 +7,6 @@
 
 #include <sys/statvfs.h>
 
-#include "path/changes/internal.h"
-#include "path/resync/internal.h"
-
 #define GRAINS 512u
 #define LAST (GRAINS - 1)
 
@@ -63,7 +60,7 @@ static void is_done(void *ctx)
 static void hold(bool held)
 {
 	const uint64_t much = 1ull << 40;
-	a.path.sync->bytes = a.path.sync->bytes % much + (held ? much : 0);
+	a.path.resync->source->bytes = a.path.resync->source->bytes % much + (held ? much : 0);
 }
 
 /* Stages come when the test says so, and the copying waits for it too. */
@@ -75,10 +72,10 @@ static void resync_begins(bool by_map)
 	base++;
 	STEPS_UNTIL(here && there);
 	start(by_map);
-	STEPS_UNTIL(a.path.sync);
-	a.path.sync->stage.due_ns = UINT64_MAX;
+	STEPS_UNTIL(a.path.resync->source);
+	a.path.resync->source->stage.due_ns = UINT64_MAX;
 	hold(true);
-	STEPS_UNTIL(a.path.sync->phase == VD_PHASE_COPY);
+	STEPS_UNTIL(a.path.phase == VD_PHASE_COPY);
 }
 
 static void copy_some(void)
@@ -90,15 +87,15 @@ static void copy_some(void)
 
 static void copy_until(uint64_t grains)
 {
-	while (a.path.sync_done < grains * GRAIN) {
+	while (a.path.resync->done_bytes < grains * GRAIN) {
 		copy_some();
-		STEPS_UNTIL(a.path.sync->batches == 0);
+		STEPS_UNTIL(a.path.resync->source->batches == 0);
 	}
 }
 
 static void stage_until(enum vd_stage_step step_of_it)
 {
-	struct vd_stage *stage = &a.path.sync->stage;
+	struct vd_stage *stage = &a.path.resync->source->stage;
 	stage->due_ns = 1;
 	vd_stage_step(&a.path);
 	assert_int_equal(stage->step, VD_STAGE_NAMES);
@@ -174,7 +171,7 @@ static void link_is_lost(void **state)
 	half_done();
 	lose_link();
 	ends(true);
-	assert_true(a.path.sync_total <= GRAINS / 4 * 3 * GRAIN);
+	assert_true(a.path.resync->total_bytes <= GRAINS / 4 * 3 * GRAIN);
 }
 
 static void source_crashes(void **state)
@@ -183,7 +180,7 @@ static void source_crashes(void **state)
 	half_done();
 	crash_and_start(&a);
 	ends(true);
-	assert_true(a.path.sync_total <= GRAINS / 4 * 3 * GRAIN);
+	assert_true(a.path.resync->total_bytes <= GRAINS / 4 * 3 * GRAIN);
 }
 
 static void target_crashes(void **state)
@@ -192,7 +189,7 @@ static void target_crashes(void **state)
 	half_done();
 	crash_and_start(&b);
 	ends(true);
-	assert_true(a.path.sync_total <= GRAINS / 4 * 3 * GRAIN);
+	assert_true(a.path.resync->total_bytes <= GRAINS / 4 * 3 * GRAIN);
 }
 
 /* Each resync gives the target's map a new file. */
@@ -256,20 +253,21 @@ static void at_each_step(void **state)
 /* The disk gets its time, and the stage gets no turn meanwhile. */
 static void settles(void)
 {
-	UNTIL(&pair, !vd_changes_writing(&a.path) && !a.path.sync->stage.flushes, LIMIT_MS);
+	UNTIL(&pair, !vd_changes_writing(&a.path) && !a.path.resync->source->stage.flushes,
+	      LIMIT_MS);
 }
 
 static void gets_to(enum vd_stage_step step_of_it)
 {
 	vd_stage_step(&a.path);
-	assert_int_equal(a.path.sync->stage.step, step_of_it);
+	assert_int_equal(a.path.resync->source->stage.step, step_of_it);
 }
 
 static void each_step_is_durable_before_the_next(void **state)
 {
 	(void)state;
 	half_done();
-	struct vd_stage *stage = &a.path.sync->stage;
+	struct vd_stage *stage = &a.path.resync->source->stage;
 	settles();
 	stage->due_ns = 1;
 	gets_to(VD_STAGE_NAMES);
@@ -292,9 +290,9 @@ static void sent_unnamed(uint64_t grain)
 	struct vd_op *op =
 	    vd_batch_new(&a.path, inode_of("disk"), grain * GRAIN, GRAIN, vd_op_free);
 	fill(&a, "disk", grain, 1, 'w');
-	op->need = 1;
+	vd_batch_of(op)->need = 1;
 	vd_batch_copy(op);
-	STEPS_UNTIL(a.path.ops_used == 0);
+	STEPS_UNTIL(a.path.pipeline->ops_used == 0);
 	assert_int_equal(at(&b, "disk", grain), 'w');
 	fill(&a, "disk", grain, 1, 'd');
 }
@@ -318,10 +316,10 @@ static void target_is_of_an_earlier_stage(void **state)
 {
 	(void)state;
 	half_done();
-	struct vc_stage_note earlier = vs_map_stage(b.path.changes);
+	struct vc_stage_note earlier = vs_map_stage(b.path.changes->map);
 	stage();
 	lose_link();
-	vs_map_set_stage(b.path.changes, earlier);
+	vs_map_set_stage(b.path.changes->map, earlier);
 	ends(false);
 }
 
@@ -347,7 +345,7 @@ static void writes_under_way(void **state)
 			      .inode = inode_of("disk"),
 			      .offset = 107 * GRAIN,
 			      .length = 1,
-			      .started = true,
+			      .life = {.guest = GUEST_WAITING, .local = LOCAL_RUNNING},
 			      .named = vd_changes_turn(&a.path)};
 	a.path.oldest_op = &write;
 	stage();
@@ -363,7 +361,7 @@ static void waiting_repairs(void **state)
 	(void)state;
 	half_done();
 	vd_repair(&a.path, inode_of("disk"), 107 * GRAIN, 1);
-	vr_timer_cancel(a.path.ring, &a.path.repair_timer);
+	vr_timer_cancel(a.path.ring, &a.path.resync->repairs.timer);
 	stage();
 	fill(&a, "disk", 107, 1, 'w');
 	crash_and_start(&b);
@@ -390,8 +388,9 @@ static void target_has_no_space_for_its_map(void **state)
 	stage();
 	full = false;
 	assert_false(a.path.broken);
-	assert_int_equal(vs_map_stage(a.path.changes).id, vs_map_stage(b.path.changes).id);
-	assert_int_equal(vs_map_stage(b.path.changes).id, 0);
+	assert_int_equal(vs_map_stage(a.path.changes->map).id,
+			 vs_map_stage(b.path.changes->map).id);
+	assert_int_equal(vs_map_stage(b.path.changes->map).id, 0);
 }
 
 /* Only the map knows of it. */
@@ -400,9 +399,15 @@ static void no_stage_after_a_write_that_was_given_up(void **state)
 	(void)state;
 	resync_begins(false);
 	a.path.resumable = false;
-	a.path.sync->stage.due_ns = 1;
+	a.path.resync->source->stage.due_ns = 1;
 	vd_stage_step(&a.path);
-	assert_int_equal(a.path.sync->stage.step, VD_STAGE_NONE);
+	assert_int_equal(a.path.resync->source->stage.step, VD_STAGE_NONE);
+}
+
+static void repair_runs(int more)
+{
+	a.path.resync->repairs.running += (uint32_t)more;
+	a.path.repairs_due += (uint32_t)more;
 }
 
 /* A preallocated file was compared, which leaves holes. Its space comes at the very end. */
@@ -415,15 +420,16 @@ static void space_is_still_due(void **state)
 	assert_int_equal(fallocate(fd, 0, 0, (off_t)size), 0);
 	close(fd);
 	resync_begins(false);
-	a.path.repairs_running++; /* it does not end */
+	repair_runs(1); /* it does not end */
 	hold(false);
-	STEPS_UNTIL(a.path.sync->at == a.path.sync->files_len && a.path.sync->batches == 0);
-	a.path.repairs_running--;
-	a.path.sync->stage.due_ns = 1;
+	STEPS_UNTIL(a.path.resync->source->at == a.path.resync->source->files_len &&
+		    a.path.resync->source->batches == 0);
+	repair_runs(-1);
+	a.path.resync->source->stage.due_ns = 1;
 	vd_stage_step(&a.path);
-	a.path.repairs_running++;
-	STEPS_UNTIL(a.path.sync->stage.step == VD_STAGE_NONE);
-	a.path.repairs_running--;
+	repair_runs(1);
+	STEPS_UNTIL(a.path.resync->source->stage.step == VD_STAGE_NONE);
+	repair_runs(-1);
 	crash_and_start(&b);
 	assert_int_equal(stat(name_of(&b, "other"), &st), 0);
 	assert_true((uint64_t)st.st_size == size && (uint64_t)st.st_blocks * 512 < size);
@@ -446,10 +452,10 @@ static void too_much_is_left(void **state)
 	vd_changes_begin(&a.path, base);
 	vd_changes_begin(&b.path, base);
 	for (uint64_t i = 1; i <= spots; i++)
-		vs_map_add(a.path.changes, ino, 2 * i * GRAIN, 2 * i * GRAIN + 1);
+		vs_map_add(a.path.changes->map, ino, 2 * i * GRAIN, 2 * i * GRAIN + 1);
 	resync_begins(true);
 	stage();
-	assert_true(vs_map_next(a.path.changes, ino, 2 * spots * GRAIN, &ino, &ino));
+	assert_true(vs_map_next(a.path.changes->map, ino, 2 * spots * GRAIN, &ino, &ino));
 }
 
 static int make_top(void **state)

@@ -192,13 +192,13 @@ static int setup(void **state)
 	open_path(&there, 1);
 	vs_unref(disk(&here));
 	vs_unref(disk(&there));
-	here.stream = VD_STREAM_SOURCE;
+	here.role = VD_STREAM_SOURCE;
 	here.gate = VD_PAIR;
 	here.resumable = true;
-	there.stream = VD_STREAM_TARGET;
+	there.role = VD_STREAM_TARGET;
 	there.events.flawed = record;
-	here.defer_timer.fire = ignore;
-	aw_reset(&there.applied);
+	here.pipeline->defer_timer.fire = ignore;
+	aw_reset(&there.stream->applied);
 	return 0;
 }
 
@@ -336,7 +336,7 @@ static void writes_in_flight(void **state)
 		assert_int_equal(vd_verify_start(&verify, &here, &config, &fail), 0);
 		unsigned i = 0;
 		do {
-			if (here.next_seq - here.oldest_seq < 16 && here.ops_used < 40)
+			if (here.next_seq - here.oldest_seq < 16 && here.pipeline->ops_used < 40)
 				write_byte(inode, (uint8_t)i);
 			round_of(i++ % 3 != 0);
 			vd_verify_look(verify, &look);
@@ -503,7 +503,8 @@ static void slow_write(void **state)
 	byte_at(1, 5, &written);
 	start_run();
 	uint64_t until = vt_boottime_ns() + LIMIT_NS;
-	while (here.ranges.count < 2 && verify->state == VD_VERIFY_RUNS && vt_boottime_ns() < until)
+	while (here.pipeline->ranges.count < 2 && verify->state == VD_VERIFY_RUNS &&
+	       vt_boottime_ns() < until)
 		round_of(false); /* until the second look waits for it */
 	byte_at(0, 5, &written);
 	vd_unrange(op);

@@ -7,6 +7,7 @@
 #include "tests/unit/path/path_pair.h"
 
 static struct fuse_lowlevel_ops ops;
+static struct vd_front front;
 static unsigned asked, answered;
 
 /* Instead of libfuse's: the guest's answer. */
@@ -69,7 +70,7 @@ static void guest(enum request what, const char *name, uint64_t grain, char with
 	struct vp_buf *buf = vp_get(a.path.pool, false);
 	fuse_ino_t ino = (fuse_ino_t)(uintptr_t)inode;
 	assert_non_null(buf);
-	a.path.front.current = buf;
+	front.current = buf;
 	asked++;
 	if (what == WRITES) {
 		memset(buf->mem, with, GRAIN);
@@ -105,6 +106,7 @@ static void same(const char *file)
 static int begin(void **state)
 {
 	(void)state;
+	a.path.front = &front;
 	vd_front_read_ops(&ops);
 	vd_front_change_ops(&ops);
 	vd_front_name_ops(&ops);
@@ -118,7 +120,7 @@ static int begin(void **state)
 static void tree_is_read(void)
 {
 	a.tree_waits = false;
-	STEPS_UNTIL(a.path.stream == VD_STREAM_SOURCE);
+	STEPS_UNTIL(a.path.role == VD_STREAM_SOURCE);
 }
 
 static void ends(void)
@@ -138,7 +140,7 @@ static void while_the_source_reads(void **state)
 	guest(RESERVES, "disk", 20, 0);
 	guest(FLUSHES, "disk", 0, 0);
 	STEPS_UNTIL(answered == asked);
-	assert_int_equal(a.path.stream, VD_STREAM_STARTING);
+	assert_int_equal(a.path.role, VD_STREAM_STARTING);
 	tree_is_read();
 	ends();
 	assert_int_equal(at(&b, "disk", 1), 'x');
@@ -262,7 +264,7 @@ static void the_vm_stops(void **state)
 	vd_set_gate(&a.path, VD_FAILED);
 	vd_drain(&a.path, drained, NULL);
 	assert_false(a.path.broken);
-	a.path.drain_done = NULL;
+	a.path.pipeline->drain_done = NULL;
 	ends();
 	end_streams();
 }
@@ -285,7 +287,7 @@ static void compared_when_all_is_written(void **state)
 	op->offset = 3 * GRAIN;
 	op->length = GRAIN;
 	op->frame = VF_WRITE;
-	op->reply = VD_REPLY_WRITE;
+	vd_request_of(op)->reply = VD_REPLY_WRITE;
 	op->start = slow_start;
 	asked++;
 	vd_guest_submit(op);
@@ -310,8 +312,8 @@ static void link_breaks(void **state)
 	guest(WRITES, "disk", 40, 'l');
 	STEPS_UNTIL(answered == asked);
 	vd_link_down(&a.path);
-	assert_int_equal(a.path.stream, VD_STREAM_NONE);
-	assert_null(a.path.repairs);
+	assert_int_equal(a.path.role, VD_STREAM_NONE);
+	assert_null(a.path.resync->repairs.waiting);
 	guest(WRITES, "disk", 41, 'l');
 	STEPS_UNTIL(answered == asked);
 	start(false);

@@ -7,12 +7,13 @@
 #include <unistd.h>
 
 #include "daemon/worker/worker.h"
-#include "path/pipeline.h"
+#include "path/internal.h"
 
 #define S 1000000000u
 
 static struct worker w;
-static struct vd_path path;
+static struct vd_pipeline pipeline;
+static struct vd_path path = {.pipeline = &pipeline};
 
 static bool asked_at(uint64_t now)
 {
@@ -35,17 +36,17 @@ static void long_work_is_watched(void **state)
 	w.path = &path;
 	w.meta.fd[0] = fd;
 	assert_false(asked_at(now)); /* nothing is under way */
-	path.longs = 1;
-	path.long_ns = now - 4ull * S;
+	path.pipeline->longs = 1;
+	path.pipeline->long_ns = now - 4ull * S;
 	assert_false(asked_at(now));
-	path.long_ns = now - 6ull * S;
+	path.pipeline->long_ns = now - 6ull * S;
 	if (!asked_at(now))
 		skip(); /* a file system without direct I/O */
 	while (w.probe.asked && vt_boottime_ns() < until)
 		assert_int_equal(vr_step(w.ring, until), 0);
-	assert_in_range(path.answered_ns, now, until);
+	assert_in_range(path.pipeline->answered_ns, now, until);
 	assert_false(asked_at(now + 4ull * S)); /* not all the time */
-	path.longs = 0;
+	path.pipeline->longs = 0;
 	w.actions.waiting = true; /* the core's own flush */
 	w.actions.since_ns = now;
 	assert_true(asked_at(now + 6ull * S));
