@@ -10,28 +10,28 @@
 #include <stddef.h>
 #include <stdint.h>
 
-struct vd_path;
+struct data_path;
 
-struct vd_ahead {
+struct path_ahead {
 	uint32_t writes; /* answered, and not confirmed by the peer; with flushes. 0: nothing */
 	size_t bytes;
 	uint64_t ns; /* since the oldest of them came */
 };
 
-/* How far ahead the guest may be told, from the next vd_set_ahead on. */
-void vd_limit_ahead(struct vd_path *path, size_t bytes, uint64_t ns);
+/* How far ahead the guest may be told, from the next path_set_ahead on. */
+void path_limit_ahead(struct data_path *path, size_t bytes, uint64_t ns);
 /*
- * Source, gate VD_PAIR: on: from now on, until the stream ends or turns. off: each operation waits
- * for the peer again; what was answered before stays in flight until vd_look_ahead shows none.
- * If the memory for it can't be had, that is logged, and nothing is told ahead.
+ * Source, policy PATH_PAIR: on: from now on, until the stream ends or turns. off: each operation
+ * waits for the peer again; what was answered before stays in flight until path_look_ahead shows
+ * none. If the memory for it can't be had, that is logged, and nothing is told ahead.
  */
-void vd_set_ahead(struct vd_path *path, bool on);
+void path_set_ahead(struct data_path *path, bool on);
 /*
  * Until when, on CLOCK_BOOTTIME, the peer is known not to go on alone: only so long the guest is
  * told ahead. A process that was stopped, or slept with its host, finds out before anything else.
  * 0: that is not known at all.
  */
-void vd_trust_ahead(struct vd_path *path, uint64_t until_ns);
-void vd_look_ahead(const struct vd_path *path, struct vd_ahead *out);
+void path_trust_ahead(struct data_path *path, uint64_t until_ns);
+void path_look_ahead(const struct data_path *path, struct path_ahead *out);
 
 #endif

@@ -8,24 +8,24 @@
 
 #include "path/internal.h"
 
-#define VD_ROOM_NS 100000000u /* the free space is asked for again after this */
+#define ROOM_NS 100000000u /* the free space is asked for again after this */
 #define UNREAD_LOG_NS 10000000000u
 
 /* ---- errors ---- */
 
-void vd_disk_failed(struct vd_path *path, int error, const char *what)
+void path_disk_failed(struct data_path *path, int error, const char *what)
 {
-	if (path->disk_error || path->closing || vd_short(-error))
+	if (path->disk_error || path->closing || path_short(-error))
 		return; /* said once: the unit leaves this disk */
 	path->disk_error = error;
 	snprintf(path->pipeline->disk_text, sizeof path->pipeline->disk_text,
 		 "unit %s: %s in the store %.200s failed: %s; check the disk and the kernel's log",
 		 path->unit, what, path->data_dir, strerror(error));
-	vd_defer(path, VD_EV_DISK);
+	path_defer(path, PATH_EVENT_DISK);
 }
 
-void vd_describe_unread(const struct vd_path *path, struct vs_inode *inode, uint64_t offset,
-			uint64_t length, int res, char out[VD_UNREAD_TEXT])
+void path_describe_unread(const struct data_path *path, struct vs_inode *inode, uint64_t offset,
+			  uint64_t length, int res, char out[PATH_UNREAD_TEXT])
 {
 	char link[VS_PROC_PATH], name[PATH_MAX];
 	struct stat st;
@@ -36,108 +36,108 @@ void vd_describe_unread(const struct vd_path *path, struct vs_inode *inode, uint
 	    (uint64_t)st.st_size - offset < length)
 		length = (uint64_t)st.st_size - offset;
 	bool below = strncmp(name, path->data_dir, top) == 0 && name[top] == '/';
-	snprintf(out, VD_UNREAD_TEXT, "%.240s cannot be read at offset %llu, length %llu: %s",
+	snprintf(out, PATH_UNREAD_TEXT, "%.240s cannot be read at offset %llu, length %llu: %s",
 		 below ? name + top + 1 : name, (unsigned long long)offset,
 		 (unsigned long long)length, strerror(-res));
 }
 
-void vd_read_failed(struct vd_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length,
-		    int res, const char *what)
+void path_read_failed(struct data_path *path, struct vs_inode *inode, uint64_t offset,
+		      uint64_t length, int res, const char *what)
 {
-	char text[VD_UNREAD_TEXT];
+	char text[PATH_UNREAD_TEXT];
 	uint64_t now = vt_boottime_ns();
-	if (vd_refused(res))
+	if (path_refused(res))
 		return;
-	if (path->gate != VD_SOLO) {
-		vd_disk_failed(path, -res, what);
+	if (path->policy != PATH_SOLO) {
+		path_disk_failed(path, -res, what);
 		return;
 	}
 	if (path->pipeline->unread_log_ns && now - path->pipeline->unread_log_ns < UNREAD_LOG_NS)
 		return;
 	path->pipeline->unread_log_ns = now;
-	vd_describe_unread(path, inode, offset, length, res, text);
+	path_describe_unread(path, inode, offset, length, res, text);
 	vt_log(VT_ERR, path->unit, "%s (%s). Check this host's disk", text, what);
 }
 
-bool vd_has_room(struct vd_path *path)
+bool path_has_room(struct data_path *path)
 {
 	struct statvfs st;
 	uint64_t now = vt_boottime_ns();
 	if (now >= path->pipeline->room_ns) {
-		path->pipeline->room_ns = now + VD_ROOM_NS;
+		path->pipeline->room_ns = now + ROOM_NS;
 		path->pipeline->room = fstatvfs(vs_fd(vs_root(path->store)), &st) == 0 &&
-				       (uint64_t)st.f_bavail * st.f_frsize > VD_ROOM;
+				       (uint64_t)st.f_bavail * st.f_frsize > PATH_ROOM;
 	}
 	return path->pipeline->room;
 }
 
 /* ---- silence ---- */
 
-void vd_aside_begins(struct vd_path *path)
+void path_aside_begins(struct data_path *path)
 {
 	if (path->pipeline->asides++ == 0)
 		path->pipeline->aside_ns = vt_boottime_ns();
 }
 
-void vd_aside_ends(struct vd_path *path)
+void path_aside_ends(struct data_path *path)
 {
 	path->pipeline->asides--;
 	path->pipeline->aside_ns = vt_boottime_ns();
 }
 
-void vd_long_begins(struct vd_path *path)
+void path_long_begins(struct data_path *path)
 {
 	if (path->pipeline->longs++ == 0)
 		path->pipeline->long_ns = vt_boottime_ns();
 }
 
-void vd_long_ends(struct vd_path *path)
+void path_long_ends(struct data_path *path)
 {
 	path->pipeline->longs--;
 	path->pipeline->long_ns = vt_boottime_ns();
 }
 
-uint64_t vd_long_since(const struct vd_path *path)
+uint64_t path_long_since(const struct data_path *path)
 {
 	uint64_t since = path->pipeline->longs > 0 ? path->pipeline->long_ns : UINT64_MAX;
 	if (path->pipeline->asides > 0 && path->pipeline->aside_ns < since)
 		since = path->pipeline->aside_ns;
-	for (const struct vd_op *op = path->oldest_op; op; op = op->list_next)
+	for (const struct path_op *op = path->oldest_op; op; op = op->list_next)
 		if ((op->frame == VF_FLUSH || op->frame == VF_ZERO) &&
 		    op->life.local == LOCAL_RUNNING && op->started_ns < since)
 			since = op->started_ns;
 	return since == UINT64_MAX ? 0 : since;
 }
 
-void vd_disk_answered(struct vd_path *path, uint64_t now_ns)
+void path_disk_answered(struct data_path *path, uint64_t now_ns)
 {
 	path->pipeline->answered_ns = now_ns;
 }
 
-bool vd_disk_silent(const struct vd_path *path, uint64_t since_ns, uint64_t now_ns,
-		    uint64_t limit_ns)
+bool path_disk_silent(const struct data_path *path, uint64_t since_ns, uint64_t now_ns,
+		      uint64_t limit_ns)
 {
 	uint64_t heard_ns =
 	    path->pipeline->answered_ns > since_ns ? path->pipeline->answered_ns : since_ns;
 	return now_ns > heard_ns &&
-	       (now_ns - heard_ns > limit_ns || now_ns - since_ns > VD_LONG_NS);
+	       (now_ns - heard_ns > limit_ns || now_ns - since_ns > PATH_LONG_NS);
 }
 
-void vd_check_disk(struct vd_path *path, uint64_t now_ns, uint64_t limit_ns)
+void path_check_disk(struct data_path *path, uint64_t now_ns, uint64_t limit_ns)
 {
-	struct vd_op *op = path->oldest_op;
+	struct path_op *op = path->oldest_op;
 	while (op && op->life.local != LOCAL_RUNNING)
 		op = op->list_next; /* held, or waiting for the peer */
-	if (op && vd_disk_silent(path, op->started_ns, now_ns, limit_ns))
-		vd_disk_failed(path, ETIMEDOUT, "an operation");
+	if (op && path_disk_silent(path, op->started_ns, now_ns, limit_ns))
+		path_disk_failed(path, ETIMEDOUT, "an operation");
 	/* With too many open files all others wait for these. */
 	if (path->pipeline->asides > 0 &&
-	    vd_disk_silent(path, path->pipeline->aside_ns, now_ns, limit_ns))
-		vd_disk_failed(path, ETIMEDOUT, "a flush");
+	    path_disk_silent(path, path->pipeline->aside_ns, now_ns, limit_ns))
+		path_disk_failed(path, ETIMEDOUT, "a flush");
 	/* The peer leaves it to us how long these may take, and its guest may be waiting. */
 	if (path->pipeline->longs > 0 &&
-	    vd_disk_silent(path, path->pipeline->long_ns, now_ns, limit_ns)) {
-		vd_disk_failed(path, ETIMEDOUT, "an operation of the peer");
-		vd_broken(path, "this host's disk does not answer");
+	    path_disk_silent(path, path->pipeline->long_ns, now_ns, limit_ns)) {
+		path_disk_failed(path, ETIMEDOUT, "an operation of the peer");
+		path_broken(path, "this host's disk does not answer");
 	}
 }

@@ -17,27 +17,27 @@
 /* Between messages about the same shortage. */
 #define TELL_NS 60000000000u
 
-struct vd_todo {
+struct flush_todo {
 	uint32_t len, cap, at;
 	struct vs_inode *inode[]; /* kept */
 };
 
-static void sync_one(struct vd_op *op, struct vs_inode *inode, bool datasync);
+static void flush_one(struct path_op *op, struct vs_inode *inode, bool datasync);
 
-static void first_error(struct vd_op *op, int res)
+static void first_error(struct path_op *op, int res)
 {
-	if (res < 0 && (op->local_res == 0 || vd_short(op->local_res)))
+	if (res < 0 && (op->local_res == 0 || path_short(op->local_res)))
 		op->local_res =
 		    res; /* the kernel tells it once: it must not hide behind what passes */
 }
 
-static void child_done(struct vd_op *op)
+static void child_done(struct path_op *op)
 {
-	struct vd_todo *todo = op->todo;
+	struct flush_todo *todo = op->todo;
 	while (todo && todo->at < todo->len && op->pending <= AT_ONCE) {
 		struct vs_inode *inode = todo->inode[todo->at++];
 		if (inode->in_dirty) /* else it became durable, or lost its name, meanwhile */
-			sync_one(op, inode, true);
+			flush_one(op, inode, true);
 		op->path->hooks->releases(op->path, inode);
 		vs_unkeep(inode);
 	}
@@ -49,9 +49,9 @@ static void child_done(struct vd_op *op)
 }
 
 /* Its turn comes when others are done. */
-static bool sync_later(struct vd_op *op, struct vs_inode *inode)
+static bool flush_later(struct path_op *op, struct vs_inode *inode)
 {
-	struct vd_todo *todo = op->todo;
+	struct flush_todo *todo = op->todo;
 	if (!todo || todo->len == todo->cap) {
 		uint32_t cap = todo ? todo->cap * 2 : 1024;
 		todo = realloc(todo, sizeof *todo + cap * sizeof(struct vs_inode *));
@@ -67,21 +67,21 @@ static bool sync_later(struct vd_op *op, struct vs_inode *inode)
 	return true;
 }
 
-static void sync_cqe(struct vr_op *io, int res, bool more)
+static void flush_cqe(struct vr_op *io, int res, bool more)
 {
-	struct vd_op *child = (struct vd_op *)io, *op = child->owner;
+	struct path_op *child = (struct path_op *)io, *op = child->owner;
 	(void)more;
 	vs_sync_end(child->inode, child->dirt, res >= 0);
 	first_error(op,
 		    res == -ENOMEM ? -EIO : res); /* a write was lost for it, and it is told once */
-	vd_op_free(child);
+	path_op_free(child);
 	child_done(op);
 }
 
-static void sync_one(struct vd_op *op, struct vs_inode *inode, bool datasync)
+static void flush_one(struct path_op *op, struct vs_inode *inode, bool datasync)
 {
 	int fd = vs_data_fd(inode);
-	struct vd_op *child = fd >= 0 ? vd_op_get(op->path) : NULL;
+	struct path_op *child = fd >= 0 ? path_op_get(op->path) : NULL;
 	if (!child) {
 		first_error(op, fd < 0 ? fd : -ENOMEM);
 		return;
@@ -93,12 +93,12 @@ static void sync_one(struct vd_op *op, struct vs_inode *inode, bool datasync)
 	struct io_uring_sqe *sqe = vr_sqe(op->path->ring);
 	bool only_data = datasync && !(child->dirt & VS_META);
 	io_uring_prep_fsync(sqe, fd, only_data ? IORING_FSYNC_DATASYNC : 0);
-	child->io.done = sync_cqe;
+	child->io.done = flush_cqe;
 	vr_attach(sqe, &child->io);
 }
 
 /* All directories, or all other inodes, that are dirty now. */
-static void sync_list(struct vd_op *op, bool dirs)
+static void flush_list(struct path_op *op, bool dirs)
 {
 	struct vs_inode *next;
 	for (struct vs_inode *i = vs_dirty_first(op->path->store, dirs); i; i = next) {
@@ -106,42 +106,42 @@ static void sync_list(struct vd_op *op, bool dirs)
 		if (i == op->inode)
 			continue;
 		if (op->pending <= AT_ONCE)
-			sync_one(op, i, true);
-		else if (!sync_later(op, i))
+			flush_one(op, i, true);
+		else if (!flush_later(op, i))
 			first_error(op, -ENOMEM);
 	}
 }
 
-static void whole_synced(struct vd_op *child, int res)
+static void whole_flushed(struct path_op *child, int res)
 {
-	struct vd_op *op = child->owner;
+	struct path_op *op = child->owner;
 	first_error(op, res);
-	vd_op_free(child);
+	path_op_free(child);
 	child_done(op);
 }
 
-static void sync_whole(struct vd_op *op)
+static void flush_whole(struct path_op *op)
 {
-	struct vd_op *child = vd_op_get(op->path);
+	struct path_op *child = path_op_get(op->path);
 	if (!child) {
 		first_error(op, -ENOMEM);
 		return;
 	}
 	child->owner = op;
-	child->rw_done = whole_synced;
+	child->rw_done = whole_flushed;
 	op->pending++;
-	vd_sync_whole(child);
+	path_flush_store(child);
 }
 
-static void begin(struct vd_op *op);
+static void begin(struct path_op *op);
 
 static void begin_again(struct vr_op *io, int res, bool more)
 {
 	(void)res, (void)more;
-	begin((struct vd_op *)io);
+	begin((struct path_op *)io);
 }
 
-static void tell_shortage(struct vd_path *path, int res)
+static void tell_shortage(struct data_path *path, int res)
 {
 	uint64_t now = vt_boottime_ns();
 	if (path->pipeline->short_ns == 0 || now - path->pipeline->short_ns > TELL_NS)
@@ -150,14 +150,14 @@ static void tell_shortage(struct vd_path *path, int res)
 	path->pipeline->short_ns = now;
 }
 
-/* A shortage says nothing about the disk. If it lasts, vd_check_disk or the caller's limit ends the
- * wait. */
-static void settled(struct vd_op *op, int res)
+/* A shortage says nothing about the disk. If it lasts, path_check_disk or the caller's limit ends
+ * the wait. */
+static void settled(struct path_op *op, int res)
 {
 	static struct __kernel_timespec soon = {.tv_nsec = 100000000};
-	struct vd_path *path = op->path;
-	if (!vd_short(res) || path->closing) {
-		op->synced(op, res);
+	struct data_path *path = op->path;
+	if (!path_short(res) || path->closing) {
+		op->flushed(op, res);
 		return;
 	}
 	tell_shortage(path, res);
@@ -167,9 +167,9 @@ static void settled(struct vd_op *op, int res)
 	vr_attach(sqe, &op->io);
 }
 
-static void begin(struct vd_op *op)
+static void begin(struct path_op *op)
 {
-	struct vd_path *path = op->path;
+	struct data_path *path = op->path;
 	op->rw_done = settled;
 	op->local_res = 0;
 	op->pending = 1; /* until all are started */
@@ -179,72 +179,72 @@ static void begin(struct vd_op *op)
 		first_error(op, rc);
 	}
 	if (vs_whole_due(path->store) || path->pipeline->whole_now)
-		sync_whole(op);
+		flush_whole(op);
 	if (op->inode)
-		sync_one(op, op->inode, op->datasync);
+		flush_one(op, op->inode, op->datasync);
 	/* Also for a flush of one file. It takes the new names and sizes of all others to the disk,
 	 * which must not be there without their data. */
-	sync_list(op, false);
-	sync_list(op, true);
+	flush_list(op, false);
+	flush_list(op, true);
 	child_done(op);
 }
 
-void vd_sync_inodes(struct vd_op *op, void (*done)(struct vd_op *op, int res))
+void path_flush_inodes(struct path_op *op, void (*done)(struct path_op *op, int res))
 {
-	op->synced = done;
+	op->flushed = done;
 	begin(op);
 }
 
-int vd_flush_result(const struct vd_path *path, int res)
+int path_flush_result(const struct data_path *path, int res)
 {
 	return res >= 0 && path->disk_error ? -path->disk_error : res;
 }
 
-static void aside_done(struct vd_op *op, int res)
+static void aside_done(struct path_op *op, int res)
 {
-	struct vd_path *path = op->path;
-	vd_aside_ends(path);
+	struct data_path *path = op->path;
+	path_aside_ends(path);
 	if (res < 0)
-		vd_disk_failed(path, -res, "a flush");
-	vd_op_free(op);
-	vd_pump(path); /* what waited because of too many open files */
+		path_disk_failed(path, -res, "a flush");
+	path_op_free(op);
+	path_pump(path); /* what waited because of too many open files */
 }
 
-void vd_flush_aside(void *ctx, struct vs_inode *inode)
+void path_flush_aside(void *ctx, struct vs_inode *inode)
 {
-	struct vd_path *path = ctx;
-	struct vd_op *op =
-	    path->closing || path->pipeline->asides >= ASIDE ? NULL : vd_op_get(path);
+	struct data_path *path = ctx;
+	struct path_op *op =
+	    path->closing || path->pipeline->asides >= ASIDE ? NULL : path_op_get(path);
 	if (!op)
 		return;
-	vd_aside_begins(path);
+	path_aside_begins(path);
 	op->rw_done = aside_done;
-	sync_one(op, inode, true);
+	flush_one(op, inode, true);
 	/* Not started. Whoever wanted a descriptor must not find others at work here. */
 	if (op->pending == 0) {
 		path->pipeline->asides--;
-		vd_op_free(op);
+		path_op_free(op);
 	}
 }
 
 /* ---- for the core, and for a checkpoint ---- */
 
-static void flushed(struct vd_op *op, int res)
+static void flushed(struct path_op *op, int res)
 {
-	struct vd_path *path = op->path;
+	struct data_path *path = op->path;
 	void (*done)(void *ctx, int res) = op->flush_done;
 	void *ctx = op->ctx;
 	if (res < 0)
-		vd_disk_failed(path, -res, "a flush");
-	vd_op_free(op);
+		path_disk_failed(path, -res, "a flush");
+	path_op_free(op);
 	done(ctx, res < 0 ? res : 0);
 }
 
-void vd_flush(struct vd_path *path, void (*done)(void *ctx, int res), void *ctx)
+void path_flush(struct data_path *path, void (*done)(void *ctx, int res), void *ctx)
 {
-	struct vd_op *op = path->pipeline->core_flushes
-			       ? vd_op_get(path)
-			       : vd_op_init(path, &path->pipeline->core_flush);
+	struct path_op *op = path->pipeline->core_flushes
+				 ? path_op_get(path)
+				 : path_op_init(path, &path->pipeline->core_flush);
 	if (!op) {
 		done(ctx, -ENOMEM);
 		return;
@@ -253,20 +253,20 @@ void vd_flush(struct vd_path *path, void (*done)(void *ctx, int res), void *ctx)
 	op->flush_done = done;
 	op->ctx = ctx;
 	if (path->promised > 0)
-		vd_queue_push(&path->pipeline->held_flushes, op);
+		path_queue_push(&path->pipeline->held_flushes, op);
 	else
-		vd_sync_inodes(op, flushed);
+		path_flush_inodes(op, flushed);
 }
 
-void vd_flush_begin(struct vd_path *path)
+void path_flush_begin(struct data_path *path)
 {
-	struct vd_op *next, *op = path->promised == 0 ? path->pipeline->held_flushes.head : NULL;
+	struct path_op *next, *op = path->promised == 0 ? path->pipeline->held_flushes.head : NULL;
 	if (!op)
 		return;
 	path->pipeline->held_flushes.head = NULL;
 	path->pipeline->held_flushes.tail = &path->pipeline->held_flushes.head;
 	for (; op; op = next) {
 		next = op->queue_next;
-		vd_sync_inodes(op, flushed);
+		path_flush_inodes(op, flushed);
 	}
 }

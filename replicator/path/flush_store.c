@@ -29,7 +29,7 @@ static void *work(void *arg)
 }
 
 /* Returns where the answer will come from, or -errno. */
-static int start_thread(struct vd_path *path)
+static int start_thread(struct data_path *path)
 {
 	pthread_t thread;
 	pthread_attr_t attr;
@@ -59,11 +59,11 @@ static int start_thread(struct vd_path *path)
 	return -ENOMEM; /* EAGAIN: too many threads, for the moment */
 }
 
-static void begin(struct vd_path *path);
+static void begin(struct data_path *path);
 
-static void ended(struct vd_path *path, int res)
+static void ended(struct data_path *path, int res)
 {
-	struct vd_op *next, *op = path->pipeline->whole_now;
+	struct path_op *next, *op = path->pipeline->whole_now;
 	path->pipeline->whole_now = NULL;
 	vs_whole_end(path->store, res >= 0);
 	for (; op; op = next) {
@@ -76,15 +76,15 @@ static void ended(struct vd_path *path, int res)
 
 static void answered(struct vr_op *io, int res, bool more)
 {
-	struct vd_op *op = (struct vd_op *)io;
+	struct path_op *op = (struct path_op *)io;
 	(void)more;
 	close(op->rw_fd);
 	ended(op->path, res == sizeof op->peer_res ? op->peer_res : -EIO);
 }
 
-static void begin(struct vd_path *path)
+static void begin(struct data_path *path)
 {
-	struct vd_op *op =
+	struct path_op *op =
 	    path->pipeline
 		->whole_next; /* the first one has the pipe, the others get the same answer */
 	path->pipeline->whole_now = op;
@@ -101,13 +101,13 @@ static void begin(struct vd_path *path)
 	vr_attach(sqe, &op->io);
 }
 
-void vd_sync_whole(struct vd_op *op)
+void path_flush_store(struct path_op *op)
 {
-	struct vd_path *path = op->path;
+	struct data_path *path = op->path;
 	/* The one under way has begun with all that is not listed any more; what came since is
 	 * listed, and the flush that asks here sees to it. Behind the first, which has the pipe. */
 	bool joins = path->pipeline->whole_now && !vs_whole_due(path->store);
-	struct vd_op **list =
+	struct path_op **list =
 	    joins ? &path->pipeline->whole_now->queue_next : &path->pipeline->whole_next;
 	op->queue_next = *list;
 	*list = op;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * When a guest's write is held: before it starts, and before it is answered. If the link is lost,
- * the core sets the policy VD_FROZEN, under which no write does either. The write stays in the
- * stream's window meanwhile, and vd_set_gate looks at each one again when the link is back or the
- * core has decided. docs/WRITE.md has the states.
+ * the core sets the policy PATH_FROZEN, under which no write does either. The write stays in the
+ * stream's window meanwhile, and path_set_policy looks at each one again when the link is back or
+ * the core has decided. docs/WRITE.md has the states.
  */
 #include <string.h>
 
@@ -14,62 +14,62 @@
 /* Bytes: a guest that writes more than the link carries leaves it room. */
 #define AHEAD_OF_COPIES (2u << 20)
 
-void vd_set_gate(struct vd_path *path, enum vd_gate gate)
+void path_set_policy(struct data_path *path, enum path_policy policy)
 {
-	path->gate = gate;
-	if (gate != VD_FROZEN)
-		vd_finish_all(path);
+	path->policy = policy;
+	if (policy != PATH_FROZEN)
+		path_finish_all(path);
 }
 
 /* ---- before it starts ---- */
 
 /* What waits in the link is in memory twice. In mode async, the lag has a bound of its own. */
-static bool link_is_full(const struct vd_path *path)
+static bool link_is_full(const struct data_path *path)
 {
-	return path->connected && vl_backlog(path->link) > BACKLOG_MAX && !vd_lag_is_on(path);
+	return path->connected && vl_backlog(path->link) > BACKLOG_MAX && !lag_is_on(path);
 }
 
 /* Nothing of the guest starts when frozen, nor in a pair without a stream (S1). */
-bool vd_may_start(const struct vd_op *op)
+bool hold_may_start(const struct path_op *op)
 {
-	const struct vd_path *path = op->path;
-	if (vd_is_answered(op) || (vd_is_content(op) && vd_withholds(path)))
+	const struct data_path *path = op->path;
+	if (path_is_answered(op) || (path_is_content(op) && path_withholds(path)))
 		return true;
-	if (path->role == VD_STREAM_STARTING)
+	if (path->role == STREAM_STARTING)
 		return false; /* the tree comes first, and that waits for what runs */
-	if (path->gate != VD_SOLO && !(path->gate == VD_PAIR && vd_stream_live(path)))
+	if (path->policy != PATH_SOLO && !(path->policy == PATH_PAIR && path_stream_live(path)))
 		return false;
-	return !vd_stream_live(path) ||
-	       (vd_window_room(path, VD_WINDOW_KEEP) && !link_is_full(path));
+	return !path_stream_live(path) ||
+	       (path_window_room(path, PATH_WINDOW_KEEP) && !link_is_full(path));
 }
 
 /* ---- before it is answered ---- */
 
-static bool is_unconfirmed(const struct vd_op *op)
+static bool is_unconfirmed(const struct path_op *op)
 {
 	return op->life.peer == PEER_SENT || op->life.peer == PEER_FAILED;
 }
 
-static bool needs_peer(const struct vd_op *op)
+static bool needs_peer(const struct path_op *op)
 {
-	const struct vd_path *path = op->path;
-	if (!is_unconfirmed(op) || path->role != VD_STREAM_SOURCE)
+	const struct data_path *path = op->path;
+	if (!is_unconfirmed(op) || path->role != STREAM_SOURCE)
 		return false;
-	return path->gate == VD_PAIR || (path->connected && !path->broken);
+	return path->policy == PATH_PAIR || (path->connected && !path->broken);
 }
 
 /* Only the other host of the pair can't do it. Its trouble is not the guest's: this host goes on
  * alone, and a resync brings the other one what it lacks. */
-static bool peer_falls_behind(struct vd_op *op)
+static bool peer_falls_behind(struct path_op *op)
 {
-	struct vd_path *path = op->path;
-	if (path->gate == VD_SOLO && (op->frame == VF_WRITE || op->frame == VF_ZERO))
+	struct data_path *path = op->path;
+	if (path->policy == PATH_SOLO && (op->frame == VF_WRITE || op->frame == VF_ZERO))
 		return false; /* it is repaired when it ends */
-	if (!(path->gate == VD_PAIR || op->life.guest == GUEST_ANSWERED_EARLY) ||
+	if (!(path->policy == PATH_PAIR || op->life.guest == GUEST_ANSWERED_EARLY) ||
 	    op->life.peer != PEER_CONFIRMED || op->local_res < 0 || op->peer_res >= 0)
 		return false;
-	vd_take(op, WRITE_PEER_FAILS);
-	vd_broken(path, "a write that succeeds here fails there: %s", strerror(-op->peer_res));
+	path_take(op, WRITE_PEER_FAILS);
+	path_broken(path, "a write that succeeds here fails there: %s", strerror(-op->peer_res));
 	return true;
 }
 
@@ -78,34 +78,34 @@ static bool peer_falls_behind(struct vd_op *op)
  * resync this one is alone, so nobody waits until the target has taken over the tree, or for the
  * copies that were sent before.
  */
-static bool counts_early(struct vd_op *op, enum write_transition *how)
+static bool counts_early(struct path_op *op, enum write_transition *how)
 {
-	const struct vd_path *path = op->path;
-	const struct vd_pipeline *pipeline = path->pipeline;
+	const struct data_path *path = op->path;
+	const struct pipeline *pipeline = path->pipeline;
 	*how = WRITE_ANSWERED_IN_RESYNC;
-	if (vd_withholds(path))
-		return pipeline->early < VD_EARLY_MAX;
+	if (path_withholds(path))
+		return pipeline->early < PATH_EARLY_MAX;
 	/* It was sent before the resync's last flush, so the target has it when the resync ends. */
-	if (path->gate == VD_SOLO && vd_is_content(op) && path->phase == VD_PHASE_COPY)
-		return pipeline->early < VD_EARLY_MAX && pipeline->early_bytes < AHEAD_OF_COPIES;
-	if (op->local_res < 0 || path->gate != VD_PAIR)
+	if (path->policy == PATH_SOLO && path_is_content(op) && path->phase == RESYNC_COPY)
+		return pipeline->early < PATH_EARLY_MAX && pipeline->early_bytes < AHEAD_OF_COPIES;
+	if (op->local_res < 0 || path->policy != PATH_PAIR)
 		return false;
-	bool room = pipeline->early < VD_EARLY_MAX && pipeline->early_bytes < VD_EARLY_BYTES;
+	bool room = pipeline->early < PATH_EARLY_MAX && pipeline->early_bytes < PATH_EARLY_BYTES;
 	bool in_memory = op->life.promise == PROMISE_GIVEN && room;
 	*how = in_memory ? WRITE_ANSWERED_SEMI : WRITE_ANSWERED_ASYNC;
-	return in_memory || vd_lag_keeps(op);
+	return in_memory || lag_keeps(op);
 }
 
-bool vd_may_answer(struct vd_op *op, enum write_transition *how)
+bool hold_may_answer(struct path_op *op, enum write_transition *how)
 {
-	const struct vd_path *path = op->path;
-	if (path->gate != VD_PAIR && path->gate != VD_SOLO)
+	const struct data_path *path = op->path;
+	if (path->policy != PATH_PAIR && path->policy != PATH_SOLO)
 		return false;
 	if (needs_peer(op))
 		return counts_early(op, how);
 	if (peer_falls_behind(op))
 		return false;
-	if (path->gate == VD_SOLO) {
+	if (path->policy == PATH_SOLO) {
 		*how = WRITE_ANSWERED_ALONE;
 		return true;
 	}
@@ -120,11 +120,11 @@ bool vd_may_answer(struct vd_op *op, enum write_transition *how)
 
 /* If it was answered early, the peer may still fail to write it: until then it can be sent again.
  */
-bool vd_may_end(struct vd_op *op)
+bool hold_may_end(struct path_op *op)
 {
-	const struct vd_path *path = op->path;
-	if (op->life.guest != GUEST_ANSWERED_EARLY || path->role != VD_STREAM_SOURCE ||
-	    path->gate == VD_FAILED || path->gate == VD_READONLY)
+	const struct data_path *path = op->path;
+	if (op->life.guest != GUEST_ANSWERED_EARLY || path->role != STREAM_SOURCE ||
+	    path->policy == PATH_FAILED || path->policy == PATH_READONLY)
 		return true;
 	return !is_unconfirmed(op) && !peer_falls_behind(op);
 }

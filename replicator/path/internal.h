@@ -7,55 +7,55 @@
 #include "path/lag_ring.h"
 #include "path/pipeline.h"
 
-#define VD_RANGES_MAX VD_OPS_MAX /* operations in the conflict table */
-#define VD_RW_TRIES 16 /* times one request may be continued after a short or broken step */
+#define PATH_RANGES_MAX PATH_OPS_MAX /* operations in the conflict table */
+#define LOCAL_TRIES 16 /* times one request may be continued after a short or broken step */
 /* Source: writes answered because the peer has them in memory, and not written there yet. They keep
  * their buffers, of which guests need the rest. */
-#define VD_EARLY_MAX 128
-#define VD_EARLY_BYTES (16u << 20)
+#define PATH_EARLY_MAX 128
+#define PATH_EARLY_BYTES (16u << 20)
 /* With less free space, no write is acknowledged early: it may fail on both hosts alike. */
-#define VD_ROOM (1ull << 30)
+#define PATH_ROOM (1ull << 30)
 
-struct vd_lag {
+struct lag {
 	size_t max_bytes;
 	uint64_t max_ns;
-	uint64_t until_ns; /* vd_trust_ahead */
+	uint64_t until_ns; /* path_trust_ahead */
 	uint64_t stream;   /* path->gen of the one in which the guest is told ahead; 0: none */
 	bool full;	   /* somebody waits although it is done here */
-	struct kp_ring ring;
+	struct lag_ring ring;
 };
 
-struct vd_pipeline {
-	struct vd_path *path;
+struct pipeline {
+	struct data_path *path;
 
 	/* op.c */
-	struct vd_op *free_ops;
+	struct path_op *free_ops;
 	void **slabs;
 	uint32_t slab_count, op_count, ops_used;
 
 	/* pipeline.c */
-	struct rg_table ranges;
-	struct vd_op *newest_op;
+	struct range_table ranges;
+	struct path_op *newest_op;
 	/* They overlap no earlier operation: those of the guest, which hold.c may hold; the others.
 	 */
-	struct vd_queue held, ready;
+	struct path_queue held, ready;
 	bool pumping;
 	uint32_t early; /* operations that are GUEST_ANSWERED_EARLY */
 	uint64_t early_bytes;
 	void (*drain_done)(void *ctx);
 	void *drain_ctx;
-	struct vd_lag lag;
+	struct lag lag;
 	uint64_t space_due; /* sum of those of the running operations */
 
 	/* flush.c, flush_store.c */
-	struct vd_queue held_flushes;	      /* the core's, waiting for what is promised */
-	struct vd_op *whole_now, *whole_next; /* flushes of the whole store: under way; to come */
-	struct vd_op core_flush; /* for vd_flush: it must not fail for lack of memory */
+	struct path_queue held_flushes;		/* the core's, waiting for what is promised */
+	struct path_op *whole_now, *whole_next; /* flushes of the whole store: under way; to come */
+	struct path_op core_flush; /* for path_flush: it must not fail for lack of memory */
 	bool core_flushes;
 	uint64_t short_ns; /* a flush had to wait for memory or descriptors: logged then */
 
 	/* disk.c */
-	uint32_t asides;      /* see vd_aside_begins */
+	uint32_t asides;      /* see path_aside_begins */
 	uint64_t aside_ns;    /* when the last of them ended, or the first began */
 	uint32_t longs;	      /* flushes and holes of the peer that are under way */
 	uint64_t long_ns;     /* as aside_ns */
@@ -73,31 +73,31 @@ struct vd_pipeline {
 };
 
 /* The guest has had its answer, or an error. */
-static inline bool vd_is_answered(const struct vd_op *op)
+static inline bool path_is_answered(const struct path_op *op)
 {
 	return op->life.guest != GUEST_NONE && op->life.guest != GUEST_WAITING;
 }
 
 /* op.c: makes op a new one. It need not come from the free list. */
-struct vd_op *vd_op_init(struct vd_path *path, struct vd_op *op);
+struct path_op *path_op_init(struct data_path *path, struct path_op *op);
 
 /* events.c */
-void vd_report_deferred(struct vr_timer *defer_timer);
+void path_report_deferred(struct vr_timer *defer_timer);
 
 /* hold.c, about an operation of the guest */
-bool vd_may_start(const struct vd_op *op);
+bool hold_may_start(const struct path_op *op);
 /* It is done here and not answered. False: it is held; else *how it is answered now. */
-bool vd_may_answer(struct vd_op *op, enum write_transition *how);
+bool hold_may_answer(struct path_op *op, enum write_transition *how);
 /* It is done here and answered. False: it is kept for the peer. */
-bool vd_may_end(struct vd_op *op);
+bool hold_may_end(struct path_op *op);
 
 /* lag.c. Done here. True: the guest may be answered now; what the stream still needs is kept in the
  * ring, and the request's buffer is given back. */
-bool vd_lag_keeps(struct vd_op *op);
-bool vd_lag_is_on(const struct vd_path *path);
-void vd_lag_ends(struct vd_op *op);
+bool lag_keeps(struct path_op *op);
+bool lag_is_on(const struct data_path *path);
+void lag_ends(struct path_op *op);
 
 /* flush_store.c: makes the whole store durable, aside from this thread, and calls op->rw_done. */
-void vd_sync_whole(struct vd_op *op);
+void path_flush_store(struct path_op *op);
 
 #endif

@@ -10,13 +10,13 @@
 
 #include "path/ahead.h"
 
-struct vd_op;
+struct path_op;
 
 /* As the frame goes out: may the guest be told ahead of the peer? That marks the frame. */
-bool vd_lag_tells(const struct vd_op *op);
+bool lag_tells(const struct path_op *op);
 /* What was sent before it may keep the peer busy for long: it is not late before its turn. */
-bool vd_lag_delays(const struct vd_op *op);
+bool lag_delays(const struct path_op *op);
 /* The peer has confirmed something: who waited may be answered now. */
-void vd_lag_shrank(struct vd_path *path);
+void lag_shrank(struct data_path *path);
 
 #endif

@@ -13,12 +13,12 @@ struct head {
 
 #define ALIGN sizeof(struct head)
 
-static struct head *at(const struct kp_ring *ring, size_t offset)
+static struct head *at(const struct lag_ring *ring, size_t offset)
 {
 	return (struct head *)(void *)(ring->mem + offset);
 }
 
-int kp_open(struct kp_ring *ring, size_t size)
+int lag_ring_open(struct lag_ring *ring, size_t size)
 {
 	assert(ring->size == 0 && size % ALIGN == 0);
 	void *mem = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
@@ -28,19 +28,19 @@ int kp_open(struct kp_ring *ring, size_t size)
 		munmap(mem, size);
 		return -ENOMEM;
 	}
-	*ring = (struct kp_ring){.mem = mem, .size = size};
+	*ring = (struct lag_ring){.mem = mem, .size = size};
 	return 0;
 }
 
-void kp_close(struct kp_ring *ring)
+void lag_ring_close(struct lag_ring *ring)
 {
 	assert(ring->used == 0);
 	if (ring->size > 0)
 		munmap(ring->mem, ring->size);
-	*ring = (struct kp_ring){0};
+	*ring = (struct lag_ring){0};
 }
 
-static void *place(struct kp_ring *ring, size_t size, bool taken)
+static void *place(struct lag_ring *ring, size_t size, bool taken)
 {
 	struct head *piece = at(ring, ring->head);
 	*piece = (struct head){.size = size, .taken = taken};
@@ -49,7 +49,7 @@ static void *place(struct kp_ring *ring, size_t size, bool taken)
 	return piece + 1;
 }
 
-void *kp_take(struct kp_ring *ring, size_t length)
+void *lag_ring_take(struct lag_ring *ring, size_t length)
 {
 	size_t need = sizeof(struct head) + (length + ALIGN - 1) / ALIGN * ALIGN;
 	if (ring->used == 0)
@@ -67,7 +67,7 @@ void *kp_take(struct kp_ring *ring, size_t length)
 	return place(ring, need, true);
 }
 
-void kp_give(struct kp_ring *ring, void *piece)
+void lag_ring_give(struct lag_ring *ring, void *piece)
 {
 	struct head *given = (struct head *)piece - 1;
 	assert(given->taken);

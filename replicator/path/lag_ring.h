@@ -11,7 +11,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-struct kp_ring {
+struct lag_ring {
 	uint8_t *mem;
 	size_t size; /* 0: there is none */
 	size_t head; /* the next piece begins here */
@@ -20,11 +20,11 @@ struct kp_ring {
 };
 
 /* Of at least one piece of VF_PAYLOAD_MAX. 0, or -ENOMEM if so much can't be had or locked. */
-int kp_open(struct kp_ring *ring, size_t size);
+int lag_ring_open(struct lag_ring *ring, size_t size);
 /* Everything was given back. */
-void kp_close(struct kp_ring *ring);
+void lag_ring_close(struct lag_ring *ring);
 /* length bytes in one piece, or NULL if there is no room now. */
-void *kp_take(struct kp_ring *ring, size_t length);
-void kp_give(struct kp_ring *ring, void *piece);
+void *lag_ring_take(struct lag_ring *ring, size_t length);
+void lag_ring_give(struct lag_ring *ring, void *piece);
 
 #endif

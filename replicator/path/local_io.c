@@ -16,11 +16,11 @@
 #define TAIL_BLOCKS (16u << 11) /* of 512 bytes */
 #define TAIL_PIECE (128u << 20)
 
-static void write_step(struct vd_op *op);
-static void read_step(struct vd_op *op);
+static void write_step(struct path_op *op);
+static void read_step(struct path_op *op);
 
 /* Ends a changing step. */
-static void finish(struct vd_op *op, int res)
+static void finish(struct path_op *op, int res)
 {
 	op->path->running--;
 	op->path->pipeline->space_due -= op->space_due;
@@ -28,16 +28,16 @@ static void finish(struct vd_op *op, int res)
 	op->rw_done(op, res);
 }
 
-static bool try_again(struct vd_op *op, int res)
+static bool try_again(struct path_op *op, int res)
 {
-	return (res == -EINTR || res == -EAGAIN) && ++op->rw_tries < VD_RW_TRIES;
+	return (res == -EINTR || res == -EAGAIN) && ++op->rw_tries < LOCAL_TRIES;
 }
 
 static void write_cqe(struct vr_op *io, int res, bool more)
 {
-	struct vd_op *op = (struct vd_op *)io;
+	struct path_op *op = (struct path_op *)io;
 	(void)more;
-	if (res == -EINVAL && op->rw_align && ++op->rw_tries < VD_RW_TRIES) {
+	if (res == -EINVAL && op->rw_align && ++op->rw_tries < LOCAL_TRIES) {
 		op->inode->align = 0; /* alignment isn't what the kernel said */
 		op->inode->mem_align = 0;
 		write_step(op);
@@ -45,7 +45,7 @@ static void write_cqe(struct vr_op *io, int res, bool more)
 	}
 	if (res > 0) {
 		op->rw_pos += (uint64_t)res;
-		if (op->rw_pos == op->rw_len || ++op->rw_tries >= VD_RW_TRIES)
+		if (op->rw_pos == op->rw_len || ++op->rw_tries >= LOCAL_TRIES)
 			finish(op, op->rw_pos == op->rw_len ? (int)op->rw_len : -EIO);
 		else
 			write_step(op);
@@ -58,7 +58,7 @@ static void write_cqe(struct vr_op *io, int res, bool more)
 	finish(op, res == 0 ? -EIO : res);
 }
 
-static void write_step(struct vd_op *op)
+static void write_step(struct path_op *op)
 {
 	const uint8_t *mem = op->payload + op->rw_pos;
 	uint64_t off = op->offset + op->rw_pos, len = op->rw_len - op->rw_pos;
@@ -76,7 +76,7 @@ static void write_step(struct vd_op *op)
 	vr_attach(sqe, &op->io);
 }
 
-static void write_begin(struct vd_op *op, int res)
+static void write_begin(struct path_op *op, int res)
 {
 	op->path->running++;
 	if (res < 0)
@@ -85,7 +85,7 @@ static void write_begin(struct vd_op *op, int res)
 		write_step(op);
 }
 
-void vd_rw_write(struct vd_op *op, void (*done)(struct vd_op *op, int res))
+void local_write(struct path_op *op, void (*done)(struct path_op *op, int res))
 {
 	op->rw_done = done;
 	op->rw_len = op->length;
@@ -95,7 +95,7 @@ void vd_rw_write(struct vd_op *op, void (*done)(struct vd_op *op, int res))
 		write_begin(op, 0);
 }
 
-static void read_finish(struct vd_op *op)
+static void read_finish(struct path_op *op)
 {
 	uint64_t got = op->rw_pos > op->rw_skip ? op->rw_pos - op->rw_skip : 0;
 	op->payload = op->rw_mem + op->rw_skip;
@@ -104,7 +104,7 @@ static void read_finish(struct vd_op *op)
 
 static void read_cqe(struct vr_op *io, int res, bool more)
 {
-	struct vd_op *op = (struct vd_op *)io;
+	struct path_op *op = (struct path_op *)io;
 	(void)more;
 	if (try_again(op, res)) {
 		read_step(op);
@@ -114,14 +114,14 @@ static void read_cqe(struct vr_op *io, int res, bool more)
 		op->rw_pos += (uint64_t)res;
 		bool aligned = !op->rw_align || res % (int)op->rw_align == 0;
 		bool go_on = res > 0 && op->rw_pos < op->rw_len && aligned;
-		if (go_on && ++op->rw_tries < VD_RW_TRIES)
+		if (go_on && ++op->rw_tries < LOCAL_TRIES)
 			read_step(op);
 		else
 			read_finish(op);
 	}
 }
 
-static void read_step(struct vd_op *op)
+static void read_step(struct path_op *op)
 {
 	struct io_uring_sqe *sqe = vr_sqe(op->path->ring);
 	io_uring_prep_read(sqe, op->rw_fd, op->rw_mem + op->rw_pos,
@@ -131,12 +131,12 @@ static void read_step(struct vd_op *op)
 }
 
 /* Rounded up, its end would be more than the kernel takes for a place in a file. */
-static bool last_place(const struct vd_op *op)
+static bool last_place(const struct path_op *op)
 {
 	return op->offset + op->length > INT64_MAX - (uint64_t)READ_ALIGN_MAX;
 }
 
-void vd_rw_read(struct vd_op *op, void (*done)(struct vd_op *op, int res))
+void local_read(struct path_op *op, void (*done)(struct path_op *op, int res))
 {
 	struct stat st;
 	bool last = last_place(op);
@@ -165,10 +165,10 @@ void vd_rw_read(struct vd_op *op, void (*done)(struct vd_op *op, int res))
 		read_step(op);
 }
 
-bool vd_tail_next(struct vs_inode *inode, uint64_t size, uint64_t *offset, uint64_t *length)
+bool local_tail_next(struct vs_inode *inode, uint64_t size, uint64_t *offset, uint64_t *length)
 {
 	struct stat st;
-	uint64_t from = (size + VD_GRAIN - 1) & ~(uint64_t)(VD_GRAIN - 1);
+	uint64_t from = (size + PATH_GRAIN - 1) & ~(uint64_t)(PATH_GRAIN - 1);
 	if (!S_ISREG(inode->mode) || vs_stat(inode, &st) < 0 || st.st_blocks < TAIL_BLOCKS ||
 	    (uint64_t)st.st_size <= from)
 		return false;
@@ -186,13 +186,13 @@ static void uncached(struct vr_op *io, int res, bool more)
 {
 	(void)res; /* advice: nothing depends on it */
 	(void)more;
-	vd_op_free((struct vd_op *)io);
+	path_op_free((struct path_op *)io);
 }
 
-void vd_rw_uncache(struct vd_path *path, struct vs_inode *inode)
+void local_uncache(struct data_path *path, struct vs_inode *inode)
 {
 	int fd = vs_data_fd(inode);
-	struct vd_op *op = fd >= 0 ? vd_op_get(path) : NULL;
+	struct path_op *op = fd >= 0 ? path_op_get(path) : NULL;
 	if (!op)
 		return;
 	op->inode = vs_ref(inode);
@@ -202,17 +202,17 @@ void vd_rw_uncache(struct vd_path *path, struct vs_inode *inode)
 	vr_attach(sqe, &op->io);
 }
 
-static void zero_step(struct vd_op *op);
+static void zero_step(struct path_op *op);
 
 static void size_cqe(struct vr_op *io, int res, bool more)
 {
-	struct vd_op *op = (struct vd_op *)io;
+	struct path_op *op = (struct path_op *)io;
 	(void)more;
 	finish(op, res);
 }
 
 /* A zero range that the file system can't do is a hole plus, where asked for, the size. */
-static void zero_as_hole(struct vd_op *op)
+static void zero_as_hole(struct path_op *op)
 {
 	struct stat st;
 	bool keep = op->zero_mode & FALLOC_FL_KEEP_SIZE;
@@ -228,7 +228,7 @@ static void zero_as_hole(struct vd_op *op)
 
 static void zero_cqe(struct vr_op *io, int res, bool more)
 {
-	struct vd_op *op = (struct vd_op *)io;
+	struct path_op *op = (struct path_op *)io;
 	(void)more;
 	op->inode->zeroing--;
 	if (res == -EOPNOTSUPP && (op->zero_mode & FALLOC_FL_ZERO_RANGE))
@@ -239,7 +239,7 @@ static void zero_cqe(struct vr_op *io, int res, bool more)
 		size_cqe(io, res, more);
 }
 
-static void zero_step(struct vd_op *op)
+static void zero_step(struct path_op *op)
 {
 	struct io_uring_sqe *sqe = vr_sqe(op->path->ring);
 	int mode = (int)(op->zero_mode & ~VF_IF_ROOM);
@@ -249,7 +249,7 @@ static void zero_step(struct vd_op *op)
 	vr_attach(sqe, &op->io);
 }
 
-static void zero_begin(struct vd_op *op, int res)
+static void zero_begin(struct path_op *op, int res)
 {
 	op->rw_fd = res < 0 ? res : vs_write_fd(op->inode);
 	op->path->running++;
@@ -257,19 +257,19 @@ static void zero_begin(struct vd_op *op, int res)
 		finish(op, op->rw_fd);
 	else if (op->length == 0) /* a filler: nothing to do */
 		finish(op, 0);
-	else if (vd_space_lacks(op))
+	else if (space_lacks(op))
 		finish(op, -ENOSPC);
 	else
 		zero_step(op);
 }
 
 /* Neither content nor size changes: the older copy needs nothing of it. */
-static bool only_space(const struct vd_op *op)
+static bool only_space(const struct path_op *op)
 {
 	return (op->zero_mode & ~VF_IF_ROOM) == FALLOC_FL_KEEP_SIZE;
 }
 
-void vd_rw_zero(struct vd_op *op, void (*done)(struct vd_op *op, int res))
+void local_zero(struct path_op *op, void (*done)(struct path_op *op, int res))
 {
 	op->rw_done = done;
 	op->rw_tries = 0;

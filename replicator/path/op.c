@@ -7,16 +7,16 @@
 
 #define SLAB_OPS 64
 
-static int grow(struct vd_path *path)
+static int grow(struct data_path *path)
 {
-	if (path->pipeline->op_count + SLAB_OPS > VD_OPS_MAX)
+	if (path->pipeline->op_count + SLAB_OPS > PATH_OPS_MAX)
 		return -ENOMEM;
 	void **slabs =
 	    realloc(path->pipeline->slabs, (path->pipeline->slab_count + 1) * sizeof *slabs);
 	if (!slabs)
 		return -ENOMEM;
 	path->pipeline->slabs = slabs;
-	struct vd_op *ops = calloc(SLAB_OPS, sizeof *ops);
+	struct path_op *ops = calloc(SLAB_OPS, sizeof *ops);
 	if (!ops)
 		return -ENOMEM;
 	slabs[path->pipeline->slab_count++] = ops;
@@ -28,7 +28,7 @@ static int grow(struct vd_path *path)
 	return 0;
 }
 
-struct vd_op *vd_op_init(struct vd_path *path, struct vd_op *op)
+struct path_op *path_op_init(struct data_path *path, struct path_op *op)
 {
 	memset(op, 0, sizeof *op);
 	op->path = path;
@@ -37,19 +37,19 @@ struct vd_op *vd_op_init(struct vd_path *path, struct vd_op *op)
 	return op;
 }
 
-struct vd_op *vd_op_get(struct vd_path *path)
+struct path_op *path_op_get(struct data_path *path)
 {
 	if (!path->pipeline->free_ops && grow(path) < 0)
 		return NULL;
-	struct vd_op *op = path->pipeline->free_ops;
+	struct path_op *op = path->pipeline->free_ops;
 	path->pipeline->free_ops = op->queue_next;
-	return vd_op_init(path, op);
+	return path_op_init(path, op);
 }
 
-void vd_op_free(struct vd_op *op)
+void path_op_free(struct path_op *op)
 {
-	struct vd_path *path = op->path;
-	vd_lag_ends(op);
+	struct data_path *path = op->path;
+	lag_ends(op);
 	if (op->inode)
 		path->hooks->releases(path, op->inode);
 	vs_unref(op->inode);
@@ -66,14 +66,14 @@ void vd_op_free(struct vd_op *op)
 	vp_put(op->buf); /* last: may wake the front, which takes the next operation */
 }
 
-bool vd_ops_in_use(const struct vd_path *path)
+bool path_ops_in_use(const struct data_path *path)
 {
 	return path->pipeline->ops_used > 0;
 }
 
-int vd_pipeline_open(struct vd_path *path, const struct vd_hooks *hooks)
+int pipeline_open(struct data_path *path, const struct path_hooks *hooks)
 {
-	struct vd_pipeline *pipeline = calloc(1, sizeof *pipeline);
+	struct pipeline *pipeline = calloc(1, sizeof *pipeline);
 	if (!pipeline)
 		return -ENOMEM;
 	path->pipeline = pipeline;
@@ -82,17 +82,17 @@ int vd_pipeline_open(struct vd_path *path, const struct vd_hooks *hooks)
 	pipeline->held.tail = &pipeline->held.head;
 	pipeline->ready.tail = &pipeline->ready.head;
 	pipeline->held_flushes.tail = &pipeline->held_flushes.head;
-	pipeline->defer_timer.fire = vd_report_deferred;
-	return rg_init(&pipeline->ranges, VD_RANGES_MAX);
+	pipeline->defer_timer.fire = path_report_deferred;
+	return range_init(&pipeline->ranges, PATH_RANGES_MAX);
 }
 
-void vd_pipeline_free(struct vd_path *path)
+void pipeline_free(struct data_path *path)
 {
-	struct vd_pipeline *pipeline = path->pipeline;
+	struct pipeline *pipeline = path->pipeline;
 	if (!pipeline)
 		return;
-	rg_free(&pipeline->ranges);
-	vd_set_ahead(path, false);
+	range_free(&pipeline->ranges);
+	path_set_ahead(path, false);
 	for (uint32_t i = 0; i < pipeline->slab_count; i++)
 		free(pipeline->slabs[i]);
 	free(pipeline->slabs);

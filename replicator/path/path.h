@@ -7,19 +7,19 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-struct vd_path;
+struct data_path;
 
 /* What becomes of the guest's writes. The decision core sets it, and hold.c obeys it. */
-enum vd_gate {
-	VD_READONLY, /* secondary: reads are served, everything that changes gets EROFS */
-	VD_PAIR,     /* an operation is acknowledged when both hosts did it */
-	VD_SOLO,   /* acknowledged when done here; if a stream runs, the peer's answer is waited for
+enum path_policy {
+	PATH_READONLY, /* secondary: reads are served, everything that changes gets EROFS */
+	PATH_PAIR,     /* an operation is acknowledged when both hosts did it */
+	PATH_SOLO, /* acknowledged when done here; if a stream runs, the peer's answer is waited for
 		    * as long as the link is up */
-	VD_FROZEN, /* nothing new starts, nothing is acknowledged, reads are served */
-	VD_FAILED, /* everything that changes gets EIO at once */
+	PATH_FROZEN, /* nothing new starts, nothing is acknowledged, reads are served */
+	PATH_FAILED, /* everything that changes gets EIO at once */
 };
 
-struct vd_progress {
+struct path_progress {
 	/* of the running resync: data to be compared, compared, sent; holes don't count */
 	uint64_t total_bytes, done_bytes, sent_bytes;
 	uint64_t bytes_per_s; /* compared, over the last half minute */
@@ -31,10 +31,10 @@ struct vd_progress {
 	const char *unread; /* what can't be read here, so that the target lacks it; "": nothing */
 };
 
-struct vd_events {
+struct path_events {
 	void *ctx;
 	/* Source: everything is on the target and was made durable there; the stream goes on. */
-	void (*sync_done)(void *ctx);
+	void (*resync_done)(void *ctx);
 	/* The stream or the resync can't go on (checksum, order, an operation that failed on the
 	 * target only; in a resync not ENOSPC, which is tried again): link must be dropped and a
 	 * new resync made. */
@@ -43,10 +43,10 @@ struct vd_events {
 	void (*disk_failed)(void *ctx, int error, const char *text);
 	/* The mount was taken away or its FUSE connection aborted from outside. */
 	void (*mount_gone)(void *ctx);
-	/* Source, after vd_resume: the peer acknowledged something that was held, or nothing
+	/* Source, after stream_resume: the peer acknowledged something that was held, or nothing
 	 * was. */
 	void (*carried)(void *ctx);
-	/* Target, from within vd_verify_frame: this copy differs from the source's, or does not any
+	/* Target, from within verify_frame: this copy differs from the source's, or does not any
 	 * more. True: that is on the disk; else it is called again. NULL: nobody records it. */
 	bool (*flawed)(void *ctx, bool flawed);
 };
@@ -54,35 +54,35 @@ struct vd_events {
 /*
  * PAIR or FROZEN -> SOLO acknowledges what is done here and starts what was held; FROZEN -> PAIR
  * goes on waiting for the peer; -> FAILED answers held and waiting operations with EIO (those
- * already on the local disk too: not acknowledged); -> READONLY expects that vd_drain or FAILED
+ * already on the local disk too: not acknowledged); -> READONLY expects that path_drain or FAILED
  * came first.
  */
-void vd_set_gate(struct vd_path *path, enum vd_gate gate);
+void path_set_policy(struct data_path *path, enum path_policy policy);
 /*
  * done(ctx), from the loop, once no changing operation is in flight or held, here or received from
  * the peer, and what only one side could write for lack of space was repaired: on a full disk that
  * may last, so the caller has a limit of its own (S7). One at a time.
  */
-void vd_drain(struct vd_path *path, void (*done)(void *ctx), void *ctx);
+void path_drain(struct data_path *path, void (*done)(void *ctx), void *ctx);
 /* Makes all that is written in the store durable: files and directories. done(ctx, 0 or -errno),
  * perhaps before this returns. The first one also covers what an earlier process wrote. */
-void vd_flush(struct vd_path *path, void (*done)(void *ctx, int res), void *ctx);
+void path_flush(struct data_path *path, void (*done)(void *ctx, int res), void *ctx);
 
 /* Reports this host's disk as failed if it has left a guest's operation, or a long one of the peer,
  * undone and was silent for limit_ns (S7). To be called now and then, now_ns on CLOCK_BOOTTIME. */
-void vd_check_disk(struct vd_path *path, uint64_t now_ns, uint64_t limit_ns);
+void path_check_disk(struct data_path *path, uint64_t now_ns, uint64_t limit_ns);
 /*
  * A flush waits for what everybody has written, and a hole may have any number of extents: such
  * work may take minutes on a disk that is well. So while it goes on the disk is asked something
- * small now and then; its silence is limited, and the work by VD_LONG_NS.
+ * small now and then; its silence is limited, and the work by PATH_LONG_NS.
  */
-#define VD_LONG_NS 600000000000u
+#define PATH_LONG_NS 600000000000u
 /* Since when such work is under way; 0: there is none. */
-uint64_t vd_long_since(const struct vd_path *path);
+uint64_t path_long_since(const struct data_path *path);
 /* The disk has just answered. */
-void vd_disk_answered(struct vd_path *path, uint64_t now_ns);
+void path_disk_answered(struct data_path *path, uint64_t now_ns);
 /* Is the disk to be given up, with work that began at since_ns? */
-bool vd_disk_silent(const struct vd_path *path, uint64_t since_ns, uint64_t now_ns,
-		    uint64_t limit_ns);
+bool path_disk_silent(const struct data_path *path, uint64_t since_ns, uint64_t now_ns,
+		      uint64_t limit_ns);
 
 #endif

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The pipeline, as the folders beside it see it. One struct vd_op is one operation of any kind:
+ * The pipeline, as the folders beside it see it. One struct path_op is one operation of any kind:
  * from the guest, from the peer or of a resync. What differs is in its function pointers.
  *
  *   pipeline.c    order, start and end of an operation (S3)   op.c        the list of free ones
@@ -17,8 +17,8 @@
  *   verify/    comparing both copies
  *   assembly/  puts them together
  *
- * The pipeline calls none of them. It reports the events of struct vd_hooks, and reads the state
- * that they set in struct vd_path. A folder's internal.h is for its own files only.
+ * The pipeline calls none of them. It reports the events of struct path_hooks, and reads the state
+ * that they set in struct data_path. A folder's internal.h is for its own files only.
  */
 #ifndef VMTWIN_PATH_PIPELINE_H
 #define VMTWIN_PATH_PIPELINE_H
@@ -35,39 +35,41 @@
 #include "system/ring.h"
 #include "wire/metaop.h"
 
-#define VD_OPS_MAX 16384      /* operations of all kinds; FUSE itself stops at a few hundred */
-#define VD_WINDOW 4096u	      /* frames that the stream may have unacknowledged */
-#define VD_WINDOW_KEEP 2048   /* of them, left by guests to resync and repair */
-#define VD_PIECE_NS 10000000u /* long work on many files leaves the thread to others after that */
+#define PATH_OPS_MAX 16384    /* operations of all kinds; FUSE itself stops at a few hundred */
+#define PATH_WINDOW 4096u     /* frames that the stream may have unacknowledged */
+#define PATH_WINDOW_KEEP 2048 /* of them, left by guests to resync and repair */
+#define PATH_PIECE_NS                                                               \
+	10000000u /* long work on many files leaves the thread to others after that \
+		   */
 /* Content is compared by the hashes of grains, a batch of them at a time. */
-#define VD_GRAIN 65536u
-#define VD_BATCH_GRAINS 16u
-#define VD_BATCH (VD_GRAIN * VD_BATCH_GRAINS)
-#define VD_HASH_SIZE 16u
+#define PATH_GRAIN 65536u
+#define PATH_BATCH_GRAINS 16u
+#define PATH_BATCH (PATH_GRAIN * PATH_BATCH_GRAINS)
+#define PATH_HASH_SIZE 16u
 
-struct vd_op {
+struct path_op {
 	struct vr_op io; /* first: the ring gives it back */
-	struct vd_path *path;
-	struct vd_op *queue_next;	     /* ready queue, or free list */
-	struct vd_op *list_next, *list_prev; /* guest operations by age */
-	struct rg_node range;
+	struct data_path *path;
+	struct path_op *queue_next;	       /* ready queue, or free list */
+	struct path_op *list_next, *list_prev; /* guest operations by age */
+	struct range_node range;
 	bool in_ranges;
 	struct write_life life; /* only write_take() changes it */
 	uint64_t arrival_ns, started_ns;
 
-	void (*start)(struct vd_op *op); /* nothing that it must wait for is left */
-	void (*rw_done)(struct vd_op *op, int res);
-	void (*on_ack)(struct vd_op *op); /* NULL: a guest operation */
-	struct vd_op *owner;		  /* of which this one is a part */
-	uint32_t pending;		  /* parts that have not ended */
-	void *ctx;			  /* its maker's */
+	void (*start)(struct path_op *op); /* nothing that it must wait for is left */
+	void (*rw_done)(struct path_op *op, int res);
+	void (*on_ack)(struct path_op *op); /* NULL: a guest operation */
+	struct path_op *owner;		    /* of which this one is a part */
+	uint32_t pending;		    /* parts that have not ended */
+	void *ctx;			    /* its maker's */
 	uint64_t own[5]; /* its maker's too: fuse/ and resync/ lay a struct of their own over it */
 
 	/* what it does */
 	struct vs_inode *inode, *parent, *parent2, *made; /* referenced */
 	uint64_t offset, length;
 	uint32_t zero_mode; /* FALLOC_FL_*, VF_IF_ROOM */
-	bool cuts_tail;	    /* a hole that is a part of a truncation: see vd_tail_next */
+	bool cuts_tail;	    /* a hole that is a part of a truncation: see local_tail_next */
 	uint64_t space_due; /* VF_IF_ROOM: bytes that it takes from the disk */
 	struct vp_buf *buf; /* referenced; payload and names lie in it */
 	const uint8_t *payload;
@@ -76,7 +78,7 @@ struct vd_op {
 	int local_res, peer_res;
 
 	/* changes/ */
-	uint32_t named;	 /* the map of changes in which it is marked dirty, counted; 0: none */
+	uint32_t marked; /* the map of changes in which it is marked dirty, counted; 0: none */
 	uint64_t ticket; /* it goes on when the map is on the disk up to there */
 
 	/* stream/ */
@@ -91,67 +93,70 @@ struct vd_op {
 	uint64_t rw_off, rw_len, rw_pos, rw_skip;
 
 	/* flushes: a parent with one child an inode, and perhaps one for the whole store */
-	void (*synced)(struct vd_op *op, int res);
-	struct vd_todo *todo; /* inodes whose turn comes later */
+	void (*flushed)(struct path_op *op, int res);
+	struct flush_todo *todo; /* inodes whose turn comes later */
 	uint8_t dirt;
 	bool datasync;
 	void (*flush_done)(void *ctx, int res);
 };
 
-struct vd_queue {
-	struct vd_op *head, **tail;
+struct path_queue {
+	struct path_op *head, **tail;
 };
 
 /* What the pipeline reports to the folders. assembly/parts.c says who hears what. */
-struct vd_hooks {
-	/* A guest's operation is about to start. False: not yet; it comes back by vd_wait_none. */
-	bool (*starts)(struct vd_op *op);
+struct path_hooks {
+	/* A guest's operation is about to start. False: not yet; it comes back by path_wait_none.
+	 */
+	bool (*starts)(struct path_op *op);
 	/* Its range is about to be overwritten, whoever made it. True: it has to wait for
 	 * again(op, 0), or with a negative errno if it must not go on. */
-	bool (*overwrites)(struct vd_op *op, bool zeroes, void (*again)(struct vd_op *op, int res));
+	bool (*overwrites)(struct path_op *op, bool zeroes,
+			   void (*again)(struct path_op *op, int res));
 	/* A guest's operation is done on this host. */
-	void (*written)(struct vd_op *op);
-	/* True: it must neither be answered nor end yet. vd_finish_all asks again. */
-	bool (*unfinished)(const struct vd_op *op);
+	void (*written)(struct path_op *op);
+	/* True: it must neither be answered nor end yet. path_finish_all asks again. */
+	bool (*unfinished)(const struct path_op *op);
 	/* It is to be answered now; error is 0 or an errno. */
-	void (*answer)(struct vd_op *op, int error);
+	void (*answer)(struct path_op *op, int error);
 	/* It ends, whatever has become of it. */
-	void (*ends)(struct vd_op *op);
+	void (*ends)(struct path_op *op);
 	/* A change has ended, and the disk is busy with no other. */
-	void (*quiet)(struct vd_path *path);
+	void (*quiet)(struct data_path *path);
 	/* The pipeline is about to let go of a file, perhaps as its last user. */
-	void (*releases)(struct vd_path *path, struct vs_inode *inode);
+	void (*releases)(struct data_path *path, struct vs_inode *inode);
 };
 
 /* What the stream is on this host. */
-enum vd_stream { VD_STREAM_NONE, VD_STREAM_STARTING, VD_STREAM_SOURCE, VD_STREAM_TARGET };
+enum stream_role { STREAM_NONE, STREAM_STARTING, STREAM_SOURCE, STREAM_TARGET };
 
 /* How far the source of a resync is. */
-enum vd_phase {
-	VD_PHASE_NONE,
-	VD_PHASE_TREE,	/* it reads the tree of names */
-	VD_PHASE_NAMED, /* the target takes the tree over, and perhaps says what is dirty there */
-	VD_PHASE_TAKEN, /* it has; writes that were withheld from it are still under way */
-	VD_PHASE_SUM,	/* how much is to be compared */
-	VD_PHASE_COPY,
-	VD_PHASE_FLUSH
+enum resync_phase {
+	RESYNC_NONE,
+	RESYNC_TREE,	    /* it reads the tree of names */
+	RESYNC_TAKING_OVER, /* the target takes the tree over, and perhaps says what is dirty there
+			     */
+	RESYNC_TAKEN_OVER,  /* it has; writes that were withheld from it are still under way */
+	RESYNC_SUM,	    /* how much is to be compared */
+	RESYNC_COPY,
+	RESYNC_FLUSH
 };
 
 /* What all may read. A field is set by the part under whose heading it stands. */
-struct vd_path {
+struct data_path {
 	/* assembly/ */
 	struct vr_ring *ring;
 	struct vp_pool *pool;
 	struct vs_store *store;
-	struct vd_events events;
-	const struct vd_hooks *hooks;
+	struct path_events events;
+	const struct path_hooks *hooks;
 	char unit[128], data_dir[4096];
 	bool closing;
 
 	/* the pipeline */
-	struct vd_pipeline *pipeline;
-	enum vd_gate gate;
-	struct vd_op *oldest_op; /* of the guest; list_next is the next younger one */
+	struct pipeline *pipeline;
+	enum path_policy policy;
+	struct path_op *oldest_op; /* of the guest; list_next is the next younger one */
 	uint32_t guest_count;
 	uint64_t guest_ns; /* the last change of a guest came then */
 	uint32_t
@@ -163,15 +168,15 @@ struct vd_path {
 	bool undurable;
 
 	/* changes/ */
-	struct vd_changes *changes; /* NULL: no map of changes can be kept */
+	struct changes *changes; /* NULL: no map of changes can be kept */
 
 	/* stream/ */
-	struct vd_strm *stream;
+	struct stream *stream;
 	struct vl_link *link;
-	enum vd_stream role;
+	enum stream_role role;
 	bool connected; /* frames flow */
 	bool resumable; /* every unacknowledged frame can be sent again */
-	bool broken;	/* set by vd_broken */
+	bool broken;	/* set by path_broken */
 	uint64_t gen;	/* of the stream: what belongs to an older one is dropped */
 	uint64_t next_seq, oldest_seq;
 	uint64_t next_id;     /* of a file; whoever gives a file its id counts on */
@@ -179,157 +184,158 @@ struct vd_path {
 	uint32_t promised;    /* of them, those that are written whatever becomes of the stream */
 
 	/* fuse/ */
-	struct vd_front *front;
+	struct front *front;
 	uint64_t writes, reads, flushes; /* answered */
 
 	/* resync/ */
-	struct vd_resync *resync;
-	enum vd_phase phase;
+	struct resync *resync;
+	enum resync_phase phase;
 	uint64_t first_new;   /* the id of the first file that is not in the tree that was sent */
 	uint32_t repairs_due; /* files that wait for a repair, and repairs that run */
 };
 
-static inline bool vd_stream_live(const struct vd_path *path)
+static inline bool path_stream_live(const struct data_path *path)
 {
-	return path->role == VD_STREAM_SOURCE && !path->broken &&
-	       (path->connected || path->resumable);
+	return path->role == STREAM_SOURCE && !path->broken && (path->connected || path->resumable);
 }
 
-static inline bool vd_window_room(const struct vd_path *path, uint32_t keep)
+static inline bool path_window_room(const struct data_path *path, uint32_t keep)
 {
-	return path->next_seq - path->oldest_seq + keep < VD_WINDOW;
+	return path->next_seq - path->oldest_seq + keep < PATH_WINDOW;
 }
 
-static inline bool vd_sync_running(const struct vd_path *path)
+static inline bool path_resyncing(const struct data_path *path)
 {
-	return path->phase != VD_PHASE_NONE;
+	return path->phase != RESYNC_NONE;
 }
 
-static inline bool vd_repairing(const struct vd_path *path)
+static inline bool path_repairing(const struct data_path *path)
 {
 	return path->repairs_due > 0;
 }
 
 /* ---- write_life.h, for an operation ---- */
 
-static inline void vd_take(struct vd_op *op, enum write_transition transition)
+static inline void path_take(struct path_op *op, enum write_transition transition)
 {
-	write_take(&op->life, transition, op->path->gate);
+	write_take(&op->life, transition, op->path->policy);
 }
 
-static inline bool vd_is_guest(const struct vd_op *op)
+static inline bool path_is_guest(const struct path_op *op)
 {
 	return op->life.guest != GUEST_NONE;
 }
 
 /* The peer's acknowledgement will not come, or says nothing about its bytes. */
-static inline bool vd_is_lost(const struct vd_op *op)
+static inline bool path_is_lost(const struct path_op *op)
 {
 	return op->life.peer == PEER_DROPPED || op->life.peer == PEER_LOST;
 }
 
 /* ---- results ---- */
 
-static inline bool vd_no_space(int res)
+static inline bool path_no_space(int res)
 {
 	return res == -ENOSPC || res == -EDQUOT;
 }
 /* It may be done in a moment, and nothing is wrong with the disk: too many open files, or no
  * memory. */
-static inline bool vd_short(int res)
+static inline bool path_short(int res)
 {
 	return res == -EMFILE || res == -ENFILE || res == -ENOMEM;
 }
 /* Reading extended attributes failed, and not because there are none for us. */
-static inline bool vd_xattr_unread(int err)
+static inline bool path_xattr_unread(int err)
 {
 	return err == EIO || err == EUCLEAN || err == EBADMSG || err == ENOMEM;
 }
 /* The request's own fault, or a limit of its file system: nothing is wrong with the disk. */
-static inline bool vd_refused(int res)
+static inline bool path_refused(int res)
 {
-	return vd_no_space(res) || res == -EFBIG || res == -EOPNOTSUPP || res == -EINVAL ||
-	       vd_short(res) || vs_protected(res);
+	return path_no_space(res) || res == -EFBIG || res == -EOPNOTSUPP || res == -EINVAL ||
+	       path_short(res) || vs_protected(res);
 }
 
 /* ---- op.c ---- */
 
-/* 0 or -ENOMEM. vd_pipeline_free is fine after either; no operation is in use then. */
-int vd_pipeline_open(struct vd_path *path, const struct vd_hooks *hooks);
-void vd_pipeline_free(struct vd_path *path);
-struct vd_op *vd_op_get(struct vd_path *path); /* zeroed; NULL: VD_OPS_MAX are in use */
-void vd_op_free(struct vd_op *op);	       /* gives back references and buffer as well */
-bool vd_ops_in_use(const struct vd_path *path);
+/* 0 or -ENOMEM. pipeline_free is fine after either; no operation is in use then. */
+int pipeline_open(struct data_path *path, const struct path_hooks *hooks);
+void pipeline_free(struct data_path *path);
+struct path_op *path_op_get(struct data_path *path); /* zeroed; NULL: PATH_OPS_MAX are in use */
+void path_op_free(struct path_op *op);		     /* gives back references and buffer as well */
+bool path_ops_in_use(const struct data_path *path);
 
 /* ---- events.c: what the worker hears ---- */
 
-enum vd_defer {
-	VD_EV_SYNC_DONE = 1,
-	VD_EV_BROKEN = 2,
-	VD_EV_DISK = 4,
-	VD_EV_GONE = 8,
-	VD_EV_DRAIN = 16,
-	VD_EV_CARRIED = 32,
-	VD_EV_LACKS = 64
+enum path_defer {
+	PATH_EVENT_RESYNCED = 1,
+	PATH_EVENT_BROKEN = 2,
+	PATH_EVENT_DISK = 4,
+	PATH_EVENT_GONE = 8,
+	PATH_EVENT_DRAIN = 16,
+	PATH_EVENT_CARRIED = 32,
+	PATH_EVENT_LACKS = 64
 };
 
 /* Has events reported from the loop, not from within whatever is running. */
-void vd_defer(struct vd_path *path, enum vd_defer what);
+void path_defer(struct data_path *path, enum path_defer what);
 /* What was deferred is not reported any more. */
-void vd_defer_stop(struct vd_path *path);
-/* Who hears of VD_EV_LACKS. */
-void vd_on_lacks(struct vd_path *path, void (*lacks)(void *ctx), void *ctx);
-void vd_broken(struct vd_path *path, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+void path_defer_stop(struct data_path *path);
+/* Who hears of PATH_EVENT_LACKS. */
+void path_on_lacks(struct data_path *path, void (*lacks)(void *ctx), void *ctx);
+void path_broken(struct data_path *path, const char *fmt, ...)
+    __attribute__((format(printf, 2, 3)));
 
 /* ---- disk.c ---- */
 
-void vd_disk_failed(struct vd_path *path, int error, const char *what);
+void path_disk_failed(struct data_path *path, int error, const char *what);
 /*
  * A read failed. A host that goes on alone has the only good copy: the error is the answer to that
  * read, and nothing else, for the guest may never need what is there. In a pair the other host has
  * it, and this disk is given up.
  */
-void vd_read_failed(struct vd_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length,
-		    int res, const char *what);
-#define VD_UNREAD_TEXT 400
+void path_read_failed(struct data_path *path, struct vs_inode *inode, uint64_t offset,
+		      uint64_t length, int res, const char *what);
+#define PATH_UNREAD_TEXT 400
 /* "images/vm1.raw cannot be read at offset 0, length 65536: Input/output error" */
-void vd_describe_unread(const struct vd_path *path, struct vs_inode *inode, uint64_t offset,
-			uint64_t length, int res, char out[VD_UNREAD_TEXT]);
+void path_describe_unread(const struct data_path *path, struct vs_inode *inode, uint64_t offset,
+			  uint64_t length, int res, char out[PATH_UNREAD_TEXT]);
 /* There is so much free space that a write is unlikely to fail for lack of it. */
-bool vd_has_room(struct vd_path *path);
-/* Around work that vd_check_disk is to watch: that of no operation, which the guest may wait for
+bool path_has_room(struct data_path *path);
+/* Around work that path_check_disk is to watch: that of no operation, which the guest may wait for
  * all the same; and a flush or hole of the peer. */
-void vd_aside_begins(struct vd_path *path);
-void vd_aside_ends(struct vd_path *path);
-void vd_long_begins(struct vd_path *path);
-void vd_long_ends(struct vd_path *path);
+void path_aside_begins(struct data_path *path);
+void path_aside_ends(struct data_path *path);
+void path_long_begins(struct data_path *path);
+void path_long_ends(struct data_path *path);
 
 /* ---- pipeline.c ---- */
 
-void vd_queue_push(struct vd_queue *q, struct vd_op *op);
+void path_queue_push(struct path_queue *q, struct path_op *op);
 /* How an operation waits for others before its start: */
-void vd_wait_range(struct vd_op *op, uint64_t key, uint64_t offset, uint64_t length);
-void vd_wait_all(struct vd_op *op);
-void vd_wait_none(struct vd_op *op);
-void vd_unrange(struct vd_op *op); /* lets those behind it go */
-/* rg_watch and rg_unwatch, of the operation's own range. vd_watch is false if there is no room. */
-bool vd_watch(struct vd_op *op);
-bool vd_unwatch(struct vd_op *op);
+void path_wait_range(struct path_op *op, uint64_t key, uint64_t offset, uint64_t length);
+void path_wait_all(struct path_op *op);
+void path_wait_none(struct path_op *op);
+void path_unrange(struct path_op *op); /* lets those behind it go */
+/* range_watch and range_unwatch, of the operation's own range. path_watch is false if there is no
+ * room. */
+bool path_watch(struct path_op *op);
+bool path_unwatch(struct path_op *op);
 /* Each operation that holds or watches a range, or waits for one. */
-void vd_each_in_ranges(struct vd_path *path, void (*visit)(const struct vd_op *op));
+void path_each_in_ranges(struct data_path *path, void (*visit)(const struct path_op *op));
 /* Starts those that may start. */
-void vd_pump(struct vd_path *path);
+void path_pump(struct data_path *path);
 /* Takes a guest's changing operation: it starts when policy and order allow. */
-void vd_guest_submit(struct vd_op *op);
-void vd_local_done(struct vd_op *op, int res);
-void vd_try_finish(struct vd_op *op);
-void vd_finish_all(struct vd_path *path); /* the policy or the stream changed */
+void path_guest_submit(struct path_op *op);
+void path_local_done(struct path_op *op, int res);
+void path_try_finish(struct path_op *op);
+void path_finish_all(struct data_path *path); /* the policy or the stream changed */
 /* An operation has ended: these report it if somebody waits for that. */
-void vd_check_quiet(struct vd_path *path);
-void vd_check_drained(struct vd_path *path);
+void path_check_quiet(struct data_path *path);
+void path_check_drained(struct data_path *path);
 /* Fills in held and oldest_ns. */
-void vd_held_progress(const struct vd_path *path, struct vd_progress *out);
-static inline uint64_t vd_key(const struct vs_inode *inode)
+void path_held_progress(const struct data_path *path, struct path_progress *out);
+static inline uint64_t path_key(const struct vs_inode *inode)
 {
 	return (uint64_t)(uintptr_t)inode;
 }
@@ -337,33 +343,33 @@ static inline uint64_t vd_key(const struct vs_inode *inode)
 /* ---- local_io.c ---- */
 
 /* One local request; rw_done gets what was done, or -errno. */
-void vd_rw_write(struct vd_op *op, void (*done)(struct vd_op *op, int res));
+void local_write(struct path_op *op, void (*done)(struct path_op *op, int res));
 /* Reads into op->buf; op->payload is where the data begins. Shorter at the end of the file. */
-void vd_rw_read(struct vd_op *op, void (*done)(struct vd_op *op, int res));
-void vd_rw_zero(struct vd_op *op, void (*done)(struct vd_op *op, int res));
+void local_read(struct path_op *op, void (*done)(struct path_op *op, int res));
+void local_zero(struct path_op *op, void (*done)(struct path_op *op, int res));
 /*
  * Making a file shorter frees its blocks, for seconds if there are very many extents. So the data
  * of a large tail is freed before, in pieces, as holes: these don't hold up the thread. The next
  * piece behind size, or false: the rest goes quickly.
  */
-bool vd_tail_next(struct vs_inode *inode, uint64_t size, uint64_t *offset, uint64_t *length);
+bool local_tail_next(struct vs_inode *inode, uint64_t size, uint64_t *offset, uint64_t *length);
 /* Has the kernel forget cached pages of the file: a direct write over them would go through one of
  * its threads, at twice the cost. */
-void vd_rw_uncache(struct vd_path *path, struct vs_inode *inode);
+void local_uncache(struct data_path *path, struct vs_inode *inode);
 
 /* ---- flush.c ---- */
 
 /* Makes all dirty inodes durable, and op->inode if there is one; without it also what was
  * written before our start. For lack of memory or descriptors it waits, and tries again. */
-void vd_sync_inodes(struct vd_op *op, void (*done)(struct vd_op *op, int res));
+void path_flush_inodes(struct path_op *op, void (*done)(struct path_op *op, int res));
 /*
  * What a flush may be answered with. The kernel reports a write error to the first flush of an open
  * file and to no later one, so once the disk has failed, another flush that succeeds says nothing.
  */
-int vd_flush_result(const struct vd_path *path, int res);
+int path_flush_result(const struct data_path *path, int res);
 /* Makes one inode durable because the store wants to close it (vs_on_crowd). */
-void vd_flush_aside(void *path, struct vs_inode *inode);
-/* If nothing is promised any more, the flushes of vd_flush begin that have waited for that. */
-void vd_flush_begin(struct vd_path *path);
+void path_flush_aside(void *path, struct vs_inode *inode);
+/* If nothing is promised any more, the flushes of path_flush begin that have waited for that. */
+void path_flush_begin(struct data_path *path);
 
 #endif

@@ -10,50 +10,52 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#define RG_PAGE 4096u
-#define RG_WHOLE UINT64_MAX /* as length: to the end of everything */
+#define RANGE_PAGE 4096u
+#define RANGE_WHOLE UINT64_MAX /* as length: to the end of everything */
 
 /* Embedded in the operation; private but for reading `blockers`. */
-struct rg_node {
+struct range_node {
 	uint32_t index;
 	uint32_t blockers; /* earlier ones that must end first; 0: may run. A watch: see below */
 };
 
-struct rg_entry {
+struct range_entry {
 	uint64_t file, start, end; /* end is exclusive, rounded; file 0: every file */
 	uint64_t order;		   /* 0: a watch */
-	struct rg_node *node;
+	struct range_node *node;
 };
 
 /* Entries lie in one array without order: a scan touches a few cache lines at a usual depth. */
-struct rg_table {
-	struct rg_entry *entries;
+struct range_table {
+	struct range_entry *entries;
 	uint32_t count, cap;
 	uint64_t next_order;
 };
 
 /* cap: most operations at a time. 0 or -ENOMEM. */
-int rg_init(struct rg_table *t, uint32_t cap);
-void rg_free(struct rg_table *t);
+int range_init(struct range_table *t, uint32_t cap);
+void range_free(struct range_table *t);
 /*
- * Adds [start, start+length) of file (an id, not 0). Length 0 or RG_WHOLE reaches to the end.
+ * Adds [start, start+length) of file (an id, not 0). Length 0 or RANGE_WHOLE reaches to the end.
  * Returns how many earlier ones it waits for, or -ENOSPC if the table is full.
  */
-int rg_add(struct rg_table *t, struct rg_node *n, uint64_t file, uint64_t start, uint64_t length);
+int range_add(struct range_table *t, struct range_node *n, uint64_t file, uint64_t start,
+	      uint64_t length);
 /* Adds a barrier: waits for everything in the table, and everything later waits for it. */
-int rg_add_all(struct rg_table *t, struct rg_node *n);
+int range_add_all(struct range_table *t, struct range_node *n);
 /*
  * Removes n, which had no blockers, or had (it gave up waiting). Calls ready for each operation
  * that now has none left; ready must not add or remove.
  */
-void rg_remove(struct rg_table *t, struct rg_node *n, void (*ready)(void *ctx, struct rg_node *n),
-	       void *ctx);
+void range_remove(struct range_table *t, struct range_node *n,
+		  void (*ready)(void *ctx, struct range_node *n), void *ctx);
 /*
  * Notes in n whether anything overlaps this range from now on, or does so already. It waits for
- * nobody, and nobody waits for it. -ENOSPC if the table is full. rg_unwatch ends it; true: nothing
- * came.
+ * nobody, and nobody waits for it. -ENOSPC if the table is full. range_unwatch ends it; true:
+ * nothing came.
  */
-int rg_watch(struct rg_table *t, struct rg_node *n, uint64_t file, uint64_t start, uint64_t length);
-bool rg_unwatch(struct rg_table *t, struct rg_node *n);
+int range_watch(struct range_table *t, struct range_node *n, uint64_t file, uint64_t start,
+		uint64_t length);
+bool range_unwatch(struct range_table *t, struct range_node *n);
 
 #endif

@@ -14,7 +14,7 @@
 
 #define LEAST (1u << 20) /* smaller files are not worth an operation each */
 
-uint64_t vd_space_all(struct vs_inode *inode)
+uint64_t space_all(struct vs_inode *inode)
 {
 	struct stat st;
 	if (vs_stat(inode, &st) < 0 || !S_ISREG(st.st_mode) || st.st_nlink == 0 ||
@@ -22,7 +22,7 @@ uint64_t vd_space_all(struct vs_inode *inode)
 		return 0;
 	uint64_t size = (uint64_t)st.st_size;
 	/* A preallocated qcow2 image has small holes between its tables. */
-	return (uint64_t)st.st_blocks * 512 + size / 256 + VD_GRAIN < size ? 0 : size;
+	return (uint64_t)st.st_blocks * 512 + size / 256 + PATH_GRAIN < size ? 0 : size;
 }
 
 /* While a hole is punched, which can take minutes, ext4 lets all who ask about the file wait. */
@@ -31,7 +31,7 @@ static int fd_to_ask(struct vs_inode *inode)
 	return inode->zeroing > 0 ? -EBUSY : vs_data_fd(inode);
 }
 
-uint64_t vd_next_data(struct vs_inode *inode, uint64_t offset)
+uint64_t space_next_data(struct vs_inode *inode, uint64_t offset)
 {
 	int fd = fd_to_ask(inode);
 	if (fd < 0)
@@ -44,7 +44,7 @@ uint64_t vd_next_data(struct vs_inode *inode, uint64_t offset)
 
 /* Each question misses what the other one finds: data that is only in the page cache, and space
  * that was never written. */
-bool vd_space_none(struct vs_inode *inode, uint64_t offset, uint64_t length)
+bool space_none(struct vs_inode *inode, uint64_t offset, uint64_t length)
 {
 	union {
 		struct fiemap map;
@@ -52,10 +52,10 @@ bool vd_space_none(struct vs_inode *inode, uint64_t offset, uint64_t length)
 	} ask = {.map = {.fm_start = offset, .fm_length = length, .fm_extent_count = 1}};
 	int fd = fd_to_ask(inode);
 	return fd >= 0 && ioctl(fd, FS_IOC_FIEMAP, &ask.map) == 0 &&
-	       ask.map.fm_mapped_extents == 0 && vd_next_data(inode, offset) >= offset + length;
+	       ask.map.fm_mapped_extents == 0 && space_next_data(inode, offset) >= offset + length;
 }
 
-bool vd_space_lacks(struct vd_op *op)
+bool space_lacks(struct path_op *op)
 {
 	struct statvfs fs;
 	struct stat st;

@@ -10,16 +10,16 @@
 #include "path/pipeline.h"
 
 /* Is it so now? */
-bool vd_withholds(const struct vd_path *path);
+bool path_withholds(const struct data_path *path);
 /* What a comparison finds. Pieces of a tail that is cut off belong to the change of the size: the
  * target frees them before it, too. */
-static inline bool vd_is_content(const struct vd_op *op)
+static inline bool path_is_content(const struct path_op *op)
 {
 	return op->frame != VF_META && !op->cuts_tail;
 }
 /* Asked when op starts. True: it gets no frame. */
-bool vd_withhold(struct vd_op *op);
-static inline bool vd_is_withheld(const struct vd_op *op)
+bool path_withhold(struct path_op *op);
+static inline bool path_is_withheld(const struct path_op *op)
 {
 	return op->life.peer == PEER_WITHHELD || op->life.peer == PEER_UNSEEN;
 }

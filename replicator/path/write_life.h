@@ -58,7 +58,8 @@ enum write_part {
 	WRITE_PROMISE,
 	WRITE_AHEAD,
 	WRITE_PARTS,
-	WRITE_POLICY = WRITE_PARTS /* enum vd_gate: a condition of rows, but not a write's own */
+	WRITE_POLICY =
+	    WRITE_PARTS /* enum path_policy: a condition of rows, but not a write's own */
 };
 
 struct write_life {
@@ -170,8 +171,8 @@ extern const struct write_row write_rows[WRITE_TRANSITION_COUNT];
 /* The states that a row lists for a part or for WRITE_POLICY, a bit each. 0: any will do. */
 unsigned write_listed(const struct write_row *row, enum write_part part);
 bool write_allows(const struct write_life *life, enum write_transition transition,
-		  enum vd_gate gate);
+		  enum path_policy policy);
 /* Aborts if it is not allowed: a wrong answer to the guest would be worse than none. */
-void write_take(struct write_life *life, enum write_transition transition, enum vd_gate gate);
+void write_take(struct write_life *life, enum write_transition transition, enum path_policy policy);
 
 #endif

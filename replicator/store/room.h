@@ -8,7 +8,7 @@
 #include <stdint.h>
 #include <sys/statvfs.h>
 
-/* How much: 2 GiB, or a twentieth of a small disk. Mode semi needs some of it (VD_ROOM). */
+/* How much: 2 GiB, or a twentieth of a small disk. Mode semi needs some of it (PATH_ROOM). */
 static inline uint64_t vs_room_kept(const struct statvfs *fs)
 {
 	const uint64_t most = 2ull << 30;

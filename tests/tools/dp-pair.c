@@ -50,13 +50,13 @@ struct node {
 	struct pair *pair;
 	char name;
 	struct vp_pool *pool;
-	struct vd_path *path;
+	struct data_path *path;
 	struct vl_link *link;
 	bool streams; /* a stream runs and may be resumed */
-	bool freeze;  /* gate goes to frozen when the link breaks, as the core does it */
+	bool freeze;  /* the policy goes to frozen when the link breaks, as the core does it */
 	bool ahead;   /* or not, in mode async */
-	enum vd_gate gate;
-	struct vd_verify *verify;
+	enum path_policy policy;
+	struct verify *verify;
 	uint64_t since;
 };
 
@@ -156,20 +156,20 @@ static void on_gone(void *ctx)
 	event(ctx, "mount gone");
 }
 
-static void set_gate(struct node *n, enum vd_gate gate)
+static void set_policy(struct node *n, enum path_policy policy)
 {
-	n->gate = gate;
-	vd_set_gate(n->path, gate);
+	n->policy = policy;
+	path_set_policy(n->path, policy);
 }
 
 static void went_down(struct node *n)
 {
 	event(n, "down");
-	vd_link_down(n->path);
-	vd_verify_cut(n->verify);
-	if (n->gate == VD_PAIR && !n->ahead) {
+	data_path_link_down(n->path);
+	verify_cut(n->verify);
+	if (n->policy == PATH_PAIR && !n->ahead) {
 		n->freeze = true;
-		set_gate(n, VD_FROZEN);
+		set_policy(n, PATH_FROZEN);
 	}
 }
 
@@ -183,14 +183,14 @@ static void on_up(void *ctx)
 	p->ups = 0;
 	/* Both ends are up: the target first, so that it hears all that is sent again. */
 	for (int i = 0; i < 2; i++)
-		if (p->node[i].streams && p->node[i].gate == VD_READONLY)
-			vd_resume(p->node[i].path);
+		if (p->node[i].streams && p->node[i].policy == PATH_READONLY)
+			stream_resume(p->node[i].path);
 	for (int i = 0; i < 2; i++) {
-		if (!p->node[i].streams || p->node[i].gate == VD_READONLY)
+		if (!p->node[i].streams || p->node[i].policy == PATH_READONLY)
 			continue;
-		vd_resume(p->node[i].path);
+		stream_resume(p->node[i].path);
 		if (p->node[i].freeze)
-			set_gate(&p->node[i], VD_PAIR);
+			set_policy(&p->node[i], PATH_PAIR);
 		p->node[i].freeze = false;
 	}
 	happened(p, W_UP);
@@ -206,9 +206,9 @@ static void on_frame(void *ctx, const struct vf_header *h, struct vp_buf *payloa
 {
 	struct node *n = ctx;
 	if (h->type == VF_CHECK || h->type == VF_FOUND)
-		vd_verify_frame(n->verify, n->path, h, payload);
+		verify_frame(n->verify, n->path, h, payload);
 	else
-		vd_frame(n->path, h, payload);
+		data_path_frame(n->path, h, payload);
 }
 
 static void on_note(void *ctx, enum vt_level level, const char *text)
@@ -253,7 +253,7 @@ static const char *do_gate(struct node *n, const char *arg)
 	static const char *const names[] = {"readonly", "pair", "solo", "frozen", "failed"};
 	for (int i = 0; i < 5; i++) {
 		if (strcmp(arg, names[i]) == 0) {
-			set_gate(n, (enum vd_gate)i);
+			set_policy(n, (enum path_policy)i);
 			return NULL;
 		}
 	}
@@ -278,9 +278,10 @@ static void do_era(struct pair *p, const char *id, bool logs)
 	for (int i = 0; i < 2; i++) {
 		p->node[i].since = strtoull(id, NULL, 10);
 		if (logs)
-			vd_changes_log_begin(p->node[i].path, p->node[i].since, log_begun, p);
+			changes_begin_with_activity_log(p->node[i].path, p->node[i].since,
+							log_begun, p);
 		else
-			vd_changes_begin(p->node[i].path, p->node[i].since);
+			changes_begin(p->node[i].path, p->node[i].since);
 	}
 	if (!logs)
 		log_begun(p);
@@ -288,7 +289,7 @@ static void do_era(struct pair *p, const char *id, bool logs)
 
 static void do_die(const struct node *n)
 {
-	vd_close(n->pair->node[n == &n->pair->node[0]].path);
+	data_path_close(n->pair->node[n == &n->pair->node[0]].path);
 	_exit(0);
 }
 
@@ -297,29 +298,29 @@ static void do_sync(struct pair *p, struct node *source, bool by_map)
 	struct node *target = &p->node[source == &p->node[0]];
 	for (int i = 0; i < 2 && by_map; i++) {
 		struct node *n = &p->node[i];
-		vd_changes_rebase(n->path, n->since, n->since + 1, n == source, nothing, NULL);
+		changes_rebase(n->path, n->since, n->since + 1, n == source, nothing, NULL);
 		n->since++;
 	}
 	source->streams = target->streams = true;
 	p->seen[W_SYNCED] = p->seen[W_BROKEN] = 0;
-	vd_target_start(target->path);
-	vd_source_start(source->path, by_map);
+	data_path_start_target(target->path);
+	data_path_start_source(source->path, by_map);
 }
 
 static void set_ahead(struct node *n, size_t mib, uint64_t ms)
 {
 	n->ahead = mib > 0;
-	vd_limit_ahead(n->path, mib << 20, ms * 1000000u);
-	vd_trust_ahead(n->path, UINT64_MAX);
-	vd_set_ahead(n->path, n->ahead);
+	path_limit_ahead(n->path, mib << 20, ms * 1000000u);
+	path_trust_ahead(n->path, UINT64_MAX);
+	path_set_ahead(n->path, n->ahead);
 }
 
 static void do_stat(struct node *n)
 {
-	struct vd_progress g;
-	struct vd_ahead ahead;
-	vd_progress(n->path, &g);
-	vd_look_ahead(n->path, &ahead);
+	struct path_progress g;
+	struct path_ahead ahead;
+	data_path_progress(n->path, &g);
+	path_look_ahead(n->path, &ahead);
 	printf("stat %c total %llu done %llu sent %llu held %llu writes %llu reads %llu flushes "
 	       "%llu ahead %u bytes %zu\n",
 	       n->name, (unsigned long long)g.total_bytes, (unsigned long long)g.done_bytes,
@@ -362,20 +363,20 @@ static const char *do_both(struct pair *p, const char *word)
 {
 	for (int i = 0; i < 2; i++) {
 		if (strcmp(word, "turn") == 0)
-			vd_stream_turn(p->node[i].path);
+			data_path_turn_stream(p->node[i].path);
 		else
-			vd_stream_end(p->node[i].path);
+			data_path_end_stream(p->node[i].path);
 		p->node[i].streams = strcmp(word, "turn") == 0;
 	}
 	return NULL;
 }
 
-static void tell_findings(const struct node *n, const struct vd_verify_look *look)
+static void tell_findings(const struct node *n, const struct verify_look *look)
 {
 	static const char *const what[] = {"content", "unreadable", "unread",
 					   "missing", "extra",	    "attributes"};
 	for (uint32_t i = 0; i < look->findings; i++) {
-		const struct vd_finding *f = vd_verify_finding(n->verify, i);
+		const struct verify_finding *f = verify_finding(n->verify, i);
 		printf("found %s %llu %llu %s %u %s\n", what[f->what], (unsigned long long)f->from,
 		       (unsigned long long)f->to, f->repaired ? "repaired" : "left", f->kept,
 		       f->name);
@@ -388,14 +389,14 @@ static void tell_findings(const struct node *n, const struct vd_verify_look *loo
 static void look_at_verify(struct vr_timer *t)
 {
 	struct pair *p = (struct pair *)((char *)t - offsetof(struct pair, verify_timer));
-	struct vd_verify_look look;
-	vd_verify_look(p->verifier->verify, &look);
-	if (look.state == VD_VERIFY_RUNS) {
+	struct verify_look look;
+	verify_look(p->verifier->verify, &look);
+	if (look.state == VERIFY_RUNS) {
 		vr_timer_arm(p->ring, t, vt_boottime_ns() + 10000000u);
 		return;
 	}
 	tell_findings(p->verifier, &look);
-	answer(p, look.state == VD_VERIFY_DONE ? NULL : look.text);
+	answer(p, look.state == VERIFY_DONE ? NULL : look.text);
 	next_line(p);
 }
 
@@ -404,12 +405,12 @@ static bool do_verify(struct node *n, const char *how, const char *dir, const ch
 {
 	static struct vt_fail fail;
 	struct pair *p = n->pair;
-	const struct vd_verify_config config = {.keep_dir = dir, .peer = "the peer"};
+	const struct verify_config config = {.keep_dir = dir, .peer = "the peer"};
 	if (strcmp(how, "stop") == 0) {
-		vd_verify_stop(n->verify, "stopped");
+		verify_stop(n->verify, "stopped");
 		return false;
 	}
-	if (strcmp(how, "wait") != 0 && vd_verify_start(&n->verify, n->path, &config, &fail) < 0) {
+	if (strcmp(how, "wait") != 0 && verify_start(&n->verify, n->path, &config, &fail) < 0) {
 		*why = fail.text;
 		return false;
 	}
@@ -436,35 +437,36 @@ static void command(struct pair *p)
 		do_era(p, words[1], strcmp(words[2], "log") == 0);
 		return;
 	} else if (strcmp(words[0], "checkpoint") == 0) {
-		vd_changes_look(n->path, vt_boottime_ns());
+		stream_checkpoint(n->path, vt_boottime_ns());
 	} else if (strcmp(words[0], "fold") == 0) {
-		vd_changes_fold(n->path, done_ctx, p);
+		changes_fold(n->path, done_ctx, p);
 		return;
 	} else if (strcmp(words[0], "wait") == 0) {
 		do_wait(p, words[1], words[2]);
 		return;
 	} else if (strcmp(words[0], "flush") == 0) {
-		vd_flush(n->path, flush_done, p);
+		path_flush(n->path, flush_done, p);
 		return;
 	} else if (strcmp(words[0], "memory") == 0) {
-		vd_set_memory(n->path, strcmp(words[2], "on") == 0 ? on_lacks : NULL, n);
+		stream_set_memory(n->path, strcmp(words[2], "on") == 0 ? on_lacks : NULL, n);
 	} else if (strcmp(words[0], "ahead") == 0) {
 		set_ahead(n, strtoull(words[2], NULL, 10), strtoull(words[3], NULL, 10));
 	} else if (strcmp(words[0], "drain") == 0) {
-		vd_drain(n->path, done_ctx, p);
+		path_drain(n->path, done_ctx, p);
 		return;
 	} else if (strcmp(words[0], "link") == 0) {
 		do_link(p, words[1]);
 	} else if (strcmp(words[0], "turn") == 0 || strcmp(words[0], "end") == 0) {
 		why = do_both(p, words[0]);
 	} else if (strcmp(words[0], "check") == 0) {
-		vd_check_peer(n->path, vt_boottime_ns(), strtoull(words[2], NULL, 10) * 1000000u);
-		vd_check_disk(n->path, vt_boottime_ns(), strtoull(words[2], NULL, 10) * 1000000u);
+		stream_check_peer(n->path, vt_boottime_ns(),
+				  strtoull(words[2], NULL, 10) * 1000000u);
+		path_check_disk(n->path, vt_boottime_ns(), strtoull(words[2], NULL, 10) * 1000000u);
 	} else if (strcmp(words[0], "verify") == 0) {
 		if (do_verify(n, words[2], words[3], &why))
 			return;
 	} else if (strcmp(words[0], "limit") == 0) {
-		vd_limit_resync(n->path, (uint32_t)strtoul(words[2], NULL, 10));
+		resync_limit(n->path, (uint32_t)strtoul(words[2], NULL, 10));
 	} else if (strcmp(words[0], "stat") == 0) {
 		do_stat(n);
 	} else if (strcmp(words[0], "die") == 0) {
@@ -519,14 +521,14 @@ static void read_more(struct pair *p)
 	vr_attach(sqe, &p->input);
 }
 
-static struct vd_changes *open_changes(struct node *n, const char *data, const char *meta,
-				       const char *since)
+static struct changes *open_changes(struct node *n, const char *data, const char *meta,
+				    const char *since)
 {
-	struct vd_changes *changes;
+	struct changes *changes;
 	struct vt_fail fail = {0};
 	n->since = strtoull(since, NULL, 10);
 	const struct vc_durable durable = {.standing = VC_PAIRED, .map_base = n->since};
-	if (vd_changes_open(&changes, meta, data, &durable, &fail) < 0)
+	if (changes_open(&changes, meta, data, &durable, &fail) < 0)
 		fprintf(stderr, "note %c %s\n", n->name, fail.text);
 	return changes;
 }
@@ -539,10 +541,10 @@ static void open_node(struct pair *p, int i, char **dirs, uint16_t port, char **
 	n->pair = p;
 	n->name = (char)('a' + i);
 	n->pool = vp_create(BUFFERS);
-	struct vd_config dc = {.unit = name, .data_dir = dirs[0], .mount_dir = dirs[1]};
+	struct data_path_config dc = {.unit = name, .data_dir = dirs[0], .mount_dir = dirs[1]};
 	if (metas)
 		dc.changes = open_changes(n, dirs[0], metas[i], metas[2]);
-	struct vd_events de = {n, on_sync_done, on_broken, on_disk, on_gone, on_carried, NULL};
+	struct path_events de = {n, on_sync_done, on_broken, on_disk, on_gone, on_carried, NULL};
 	struct vl_config lc = {.unit = "dp-pair",
 			       .port = (uint16_t)(port + i),
 			       .peer_port = (uint16_t)(port + 1 - i),
@@ -558,14 +560,14 @@ static void open_node(struct pair *p, int i, char **dirs, uint16_t port, char **
 			       .frame = on_frame,
 			       .note = on_note};
 	memset(lc.key, 7, sizeof lc.key);
-	if (!n->pool || vd_open(&n->path, p->ring, n->pool, &dc, &de, &fail) < 0 ||
+	if (!n->pool || data_path_open(&n->path, p->ring, n->pool, &dc, &de, &fail) < 0 ||
 	    vl_open(&n->link, p->ring, n->pool, &lc, &le, &fail) < 0) {
 		fprintf(stderr, "%s\n", fail.text);
 		if (p->node[0].path)
-			vd_close(p->node[0].path);
+			data_path_close(p->node[0].path);
 		exit(1);
 	}
-	vd_set_link(n->path, n->link);
+	stream_set_link(n->path, n->link);
 }
 
 int main(int argc, char **argv)
@@ -594,11 +596,11 @@ int main(int argc, char **argv)
 	if (p->dies)
 		do_die(p->dies);
 	for (int i = 0; i < 2; i++)
-		vd_verify_stop(p->node[i].verify, "dp-pair ends");
+		verify_stop(p->node[i].verify, "dp-pair ends");
 	for (int i = 0; i < 2; i++) {
 		vl_close(p->node[i].link);
-		vd_close(p->node[i].path);
-		vd_verify_free(p->node[i].verify);
+		data_path_close(p->node[i].path);
+		verify_free(p->node[i].verify);
 		vp_destroy(p->node[i].pool);
 	}
 	printf("bye\n");

@@ -24,11 +24,11 @@ static const struct {
 	{"policy",
 	 "Not a part of a write's state: the decision core sets it for the whole unit\n"
 	 "([STATE-MACHINE.md](STATE-MACHINE.md)).",
-	 {[VD_READONLY] = {"READONLY", "this host is secondary; a change gets EROFS"},
-	  [VD_PAIR] = {"PAIR", "a write counts when both hosts have it"},
-	  [VD_SOLO] = {"SOLO", "a write counts when this host has it"},
-	  [VD_FROZEN] = {"FROZEN", "writes are held: none starts, none is answered"},
-	  [VD_FAILED] = {"FAILED", "writes are answered with EIO"}}},
+	 {[PATH_READONLY] = {"READONLY", "this host is secondary; a change gets EROFS"},
+	  [PATH_PAIR] = {"PAIR", "a write counts when both hosts have it"},
+	  [PATH_SOLO] = {"SOLO", "a write counts when this host has it"},
+	  [PATH_FROZEN] = {"FROZEN", "writes are held: none starts, none is answered"},
+	  [PATH_FAILED] = {"FAILED", "writes are answered with EIO"}}},
 };
 #undef X
 

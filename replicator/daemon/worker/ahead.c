@@ -17,31 +17,31 @@ static unsigned limit_s(const struct worker *w)
 
 void wk_set_ahead(struct worker *w, bool on)
 {
-	vd_limit_ahead(w->path, (size_t)w->conf.lag_max_mib << 20,
-		       limit_s(w) * 1000u * VT_NS_PER_MS);
-	vd_set_ahead(w->path, on);
+	path_limit_ahead(w->path, (size_t)w->conf.lag_max_mib << 20,
+			 limit_s(w) * 1000u * VT_NS_PER_MS);
+	path_set_ahead(w->path, on);
 }
 
 void wk_trust_ahead(struct worker *w)
 {
-	vd_trust_ahead(w->path, vc_ahead_until(&w->core));
+	path_trust_ahead(w->path, vc_ahead_until(&w->core));
 }
 
 bool wk_is_ahead(const struct worker *w)
 {
-	struct vd_ahead ahead;
-	vd_look_ahead(w->path, &ahead);
+	struct path_ahead ahead;
+	path_look_ahead(w->path, &ahead);
 	return ahead.writes > 0;
 }
 
 /* The time that frames and acknowledgements take on the way is no lag worth a report each time. */
 void wk_lag(const struct worker *w, struct wk_lag *out)
 {
-	struct vd_ahead ahead;
+	struct path_ahead ahead;
 	*out = (struct wk_lag){0};
 	if (w->core.role == VC_SECONDARY)
 		return;
-	vd_look_ahead(w->path, &ahead);
+	path_look_ahead(w->path, &ahead);
 	if (ahead.ns < VT_NS_PER_MS * WK_REPORT_MS)
 		return;
 	out->s = (uint32_t)(ahead.ns / 1000000000u);
@@ -68,7 +68,7 @@ void wk_mode_words(const struct worker *w, enum vt_mode used, char *out, size_t 
 
 void wk_lag_words(const struct worker *w, char *out, size_t cap)
 {
-	struct vd_ahead ahead;
+	struct path_ahead ahead;
 	const char *peer = w->who.peer_name;
 	out[0] = '\0';
 	if (lacks_tail(w)) {
@@ -82,7 +82,7 @@ void wk_lag_words(const struct worker *w, char *out, size_t cap)
 			 peer, peer, w->conf.lag_max_mib, limit_s(w));
 	} else if (w->core.role != VC_SECONDARY && w->core.d.standing == VC_PAIRED &&
 		   w->core.pair_mode == VT_ASYNC) {
-		vd_look_ahead(w->path, &ahead);
+		path_look_ahead(w->path, &ahead);
 		snprintf(out, cap,
 			 "mode async: %u writes and flushes, %.1f MiB, are acknowledged and not "
 			 "confirmed by %s, the oldest for %llu ms. At most %u MiB and %u s\n",

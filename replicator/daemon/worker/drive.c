@@ -59,7 +59,7 @@ static void on_written(struct vr_op *op, int res, bool more)
 static void write_slot(void *ctx)
 {
 	struct worker *w = ctx;
-	if (!vd_changes_kept(w->path))
+	if (!changes_kept(w->path))
 		w->last.map_base = 0;
 	mf_file_prepare(&w->meta, &w->last, w->slot_bytes);
 	struct io_uring_sqe *sqe = vr_sqe(w->ring);
@@ -78,15 +78,15 @@ static void persist(struct worker *w, const struct vc_durable *durable)
 	w->incomplete &= durable->standing != VC_PAIRED; /* a flaw was repaired */
 	if (w->map_base != was && w->map_base != 0 && durable->standing != VC_PAIRED) {
 		bool source = durable->standing != VC_SYNCING;
-		vd_changes_rebase(w->path, was, w->map_base, source, write_slot, w);
+		changes_rebase(w->path, was, w->map_base, source, write_slot, w);
 		return;
 	}
 	if (w->map_base != was && w->map_base != 0 && vl_peer_logs(w->link)) {
-		vd_changes_log_begin(w->path, w->map_base, write_slot, w);
+		changes_begin_with_activity_log(w->path, w->map_base, write_slot, w);
 		return;
 	}
 	if (w->map_base != was)
-		vd_changes_begin(w->path, w->map_base);
+		changes_begin(w->path, w->map_base);
 	write_slot(w);
 }
 
@@ -97,10 +97,10 @@ static void on_flushed(void *ctx, int res)
 		wk_die(w, "unit %s: its data in %s cannot be made durable: %s. Check the disk",
 		       w->conf.name, w->paths.data, strerror(-res));
 	/* Mode semi: the core may be about to go alone, and does not know yet. */
-	if (vd_lacks(w->path) && !w->incomplete) {
+	if (stream_lacks(w->path) && !w->incomplete) {
 		struct vc_durable incomplete = w->last;
 		incomplete.standing = VC_SYNCING;
-		incomplete.map_base = 0; /* no map names that write */
+		incomplete.map_base = 0; /* no map has that write */
 		w->gives_up = true;
 		persist(w, &incomplete);
 		return;
@@ -125,21 +125,21 @@ static void on_drained(void *ctx)
 
 /* ---- the other actions ----------------------------------------------------------------------- */
 
-static enum vd_gate gate_of(enum vc_gate gate)
+static enum path_policy policy_of(enum vc_gate gate)
 {
 	switch (gate) {
 	case VC_G_READONLY:
-		return VD_READONLY;
+		return PATH_READONLY;
 	case VC_G_PAIR:
-		return VD_PAIR;
+		return PATH_PAIR;
 	case VC_G_SOLO:
-		return VD_SOLO;
+		return PATH_SOLO;
 	case VC_G_FROZEN:
-		return VD_FROZEN;
+		return PATH_FROZEN;
 	case VC_G_FAILED:
 		break;
 	}
-	return VD_FAILED;
+	return PATH_FAILED;
 }
 
 static void send_cpg(struct worker *w, const struct vc_msg *msg)
@@ -165,7 +165,7 @@ static void send_link(struct worker *w, const struct vc_msg *msg)
  * acknowledged meanwhile. Then it is not told that its copy is whole: a resync begins anew. */
 static bool still_whole(struct worker *w, const struct vc_msg *msg)
 {
-	if (msg->type != VC_M_PAIR || !vd_target_lacks(w->path))
+	if (msg->type != VC_M_PAIR || !resync_target_lacks(w->path))
 		return true;
 	vt_log(VT_WARN, w->conf.name, "%s lacks a write since the resync: comparing again",
 	       w->who.peer_name);
@@ -201,8 +201,8 @@ static void enable_link(struct worker *w, const struct vc_action *a)
 static void disable_link(struct worker *w)
 {
 	vl_disable(w->link);
-	vd_link_down(w->path);
-	vd_verify_cut(w->verify);
+	data_path_link_down(w->path);
+	verify_cut(w->verify);
 	for (unsigned i = 0; i < w->event_count; i++) {
 		struct vc_event *e = &w->events[(w->event_head + i) % WK_EVENTS];
 		if (e->type == VC_E_LINK_UP || e->type == VC_E_LINK_DOWN ||
@@ -221,7 +221,7 @@ static void tell_master(struct worker *w, enum vw_type type, const char *text)
 static void do_exit(struct worker *w)
 {
 	wk_report(w);
-	vd_verify_stop(w->verify, "the unit was stopped");
+	verify_stop(w->verify, "the unit was stopped");
 	w->ending = true;
 	vr_stop(w->ring); /* main closes: it may run the ring, a callback may not */
 }
@@ -234,7 +234,7 @@ static bool perform(struct worker *w, const struct vc_action *a)
 		persist(w, &a->u.durable);
 		return false;
 	case VC_A_FLUSH:
-		vd_flush(w->path, on_flushed, w);
+		path_flush(w->path, on_flushed, w);
 		return false;
 	case VC_A_CPG_SEND:
 		send_cpg(w, &a->u.msg);
@@ -250,22 +250,22 @@ static bool perform(struct worker *w, const struct vc_action *a)
 			send_link(w, &a->u.msg);
 		break;
 	case VC_A_GATE:
-		vd_set_gate(w->path, gate_of(a->u.gate));
+		path_set_policy(w->path, policy_of(a->u.gate));
 		break;
 	case VC_A_DRAIN:
-		vd_drain(w->path, on_drained, w);
+		path_drain(w->path, on_drained, w);
 		break;
 	case VC_A_SOURCE_START:
-		vd_source_start(w->path, a->u.scope == VC_SCOPE_MAPS);
+		data_path_start_source(w->path, a->u.scope == VC_SCOPE_MAPS);
 		w->incomplete = false; /* as below */
 		break;
 	case VC_A_TARGET_START:
-		vd_target_start(w->path);
+		data_path_start_target(w->path);
 		w->incomplete = false; /* from now on it may lack something anew */
 		wk_undo_target(w);
 		break;
 	case VC_A_FOLD:
-		vd_changes_fold(w->path, on_folded, w);
+		changes_fold(w->path, on_folded, w);
 		return false;
 	case VC_A_UNDO_BACK:
 		wk_undo_back(w);
@@ -273,16 +273,16 @@ static bool perform(struct worker *w, const struct vc_action *a)
 	case VC_A_UNDO_DROP:
 		break; /* undo.c deletes it when nothing leads back to it */
 	case VC_A_RESUME:
-		vd_resume(w->path);
+		stream_resume(w->path);
 		break;
 	case VC_A_STREAM_END:
-		vd_stream_end(w->path);
+		data_path_end_stream(w->path);
 		break;
 	case VC_A_STREAM_TURN:
-		vd_stream_turn(w->path);
+		data_path_turn_stream(w->path);
 		break;
 	case VC_A_MODE:
-		vd_set_memory(w->path, a->u.mode == VT_SEMI ? on_lacks : NULL, w);
+		stream_set_memory(w->path, a->u.mode == VT_SEMI ? on_lacks : NULL, w);
 		wk_set_ahead(w, a->u.mode == VT_ASYNC);
 		break;
 	case VC_A_ASK_FENCE:
@@ -388,18 +388,18 @@ static void on_tick(struct vr_timer *t)
 	struct worker *w = (struct worker *)((char *)t - offsetof(struct worker, tick));
 	uint64_t now = vt_boottime_ns();
 	if (w->actions.waiting &&
-	    vd_disk_silent(w->path, w->actions.since_ns, now, WK_STUCK_MS * VT_NS_PER_MS))
+	    path_disk_silent(w->path, w->actions.since_ns, now, WK_STUCK_MS * VT_NS_PER_MS))
 		wk_die(w,
 		       "unit %s: the disk did not answer for %d s, or a flush took %d minutes; "
 		       "ending, so that the other host can go on. Check the disk with %s",
-		       w->conf.name, WK_STUCK_MS / 1000, (int)(VD_LONG_NS / 60000000000u),
+		       w->conf.name, WK_STUCK_MS / 1000, (int)(PATH_LONG_NS / 60000000000u),
 		       w->conf.store);
 	wk_probe(w, now);
 	vr_timer_arm(w->ring, t, next_tick(w, now));
 	uint64_t peer_ms = w->core.phase == VC_SOURCE ? WK_PEER_SYNC_MS : WK_PEER_MS;
-	vd_check_peer(w->path, now, peer_ms * VT_NS_PER_MS);
-	vd_check_disk(w->path, now, WK_STUCK_MS * VT_NS_PER_MS);
-	vd_changes_look(w->path, now);
+	stream_check_peer(w->path, now, peer_ms * VT_NS_PER_MS);
+	path_check_disk(w->path, now, WK_STUCK_MS * VT_NS_PER_MS);
+	stream_checkpoint(w->path, now);
 	const struct vc_msg *go = wk_pause_ends(w, now);
 	if (go)
 		send_link(w, go);
@@ -445,8 +445,8 @@ static void on_link_down(void *ctx, const char *text)
 	struct worker *w = ctx;
 	vt_log(VT_WARN, w->conf.name, "data link to %s lost: %s", w->who.peer_name, text);
 	snprintf(w->link_note, sizeof w->link_note, "lost: %s", text);
-	vd_link_down(w->path);
-	vd_verify_cut(w->verify);
+	data_path_link_down(w->path);
+	verify_cut(w->verify);
 	wk_event_type(w, VC_E_LINK_DOWN);
 }
 
@@ -465,11 +465,11 @@ static void on_frame(void *ctx, const struct vf_header *h, struct vp_buf *payloa
 {
 	struct worker *w = ctx;
 	if (h->type == VF_CHECK || h->type == VF_FOUND) {
-		vd_verify_frame(w->verify, w->path, h, payload);
+		verify_frame(w->verify, w->path, h, payload);
 		return;
 	}
 	if (h->type != VF_CORE) {
-		vd_frame(w->path, h, payload);
+		data_path_frame(w->path, h, payload);
 		return;
 	}
 	on_core_frame(w, h, payload);
@@ -565,11 +565,11 @@ static void on_mount_gone(void *ctx)
 	wk_event_type(w, VC_E_STOP);
 }
 
-struct vd_events wk_path_events(struct worker *w)
+struct path_events wk_path_events(struct worker *w)
 {
-	return (struct vd_events){
+	return (struct path_events){
 	    .ctx = w,
-	    .sync_done = on_sync_done,
+	    .resync_done = on_sync_done,
 	    .carried = on_carried,
 	    .flawed = on_flawed,
 	    .stream_broken = on_stream_broken,

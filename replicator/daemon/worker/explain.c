@@ -89,11 +89,11 @@ static void fact_words(struct worker *w, const struct vc_view *v, uint64_t now, 
 {
 	char text[400], eras[512], link[VW_ADDR_MAX + 64];
 	const struct vc_state *s = &w->core;
-	struct vd_progress p;
+	struct path_progress p;
 	wk_reason_text(w, v->reason, text, sizeof text);
 	era_words(w, eras, sizeof eras);
 	link_words(w, link, sizeof link);
-	vd_progress(w->path, &p);
+	data_path_progress(w->path, &p);
 	uint64_t oldest_ms = p.oldest_ns ? (now - p.oldest_ns) / VT_NS_PER_MS : 0;
 	uint64_t answered = p.writes + p.flushes;
 	char promise[80] = "";
@@ -150,9 +150,9 @@ static void add_keys(struct worker *w, struct vt_kv *kv, const struct vc_view *v
 /* Why the other host's copy does not become complete, and what helps. */
 static void hindrance_words(const struct worker *w, char *out, size_t cap)
 {
-	struct vd_progress p;
+	struct path_progress p;
 	char pause[400];
-	vd_progress(w->path, &p);
+	data_path_progress(w->path, &p);
 	wk_pause_words(w, pause, sizeof pause);
 	snprintf(out, cap, "%s%s", pause, pause[0] ? "\n" : "");
 	if (w->core.phase == VC_SOURCE && p.unread[0])

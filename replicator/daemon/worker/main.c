@@ -114,7 +114,7 @@ static bool open_metadata(struct worker *w)
 static bool open_changes(struct worker *w, const struct vc_durable *durable)
 {
 	struct vt_fail fail = {0};
-	int rc = vd_changes_open(&w->changes, w->paths.meta, w->paths.data, durable, &fail);
+	int rc = changes_open(&w->changes, w->paths.meta, w->paths.data, durable, &fail);
 	if (rc < 0 && durable && durable->map_base)
 		vt_log(VT_NOTICE, w->conf.name,
 		       "the next resynchronisation compares everything: %s", fail.text);
@@ -180,17 +180,17 @@ void wk_open_path(struct worker *w)
 	struct vt_fail fail = {0};
 	if (!w->changes) /* an older copy of the data is used again: no map has followed it */
 		open_changes(w, NULL);
-	struct vd_config config = {
+	struct data_path_config config = {
 	    .unit = w->conf.name,
 	    .data_dir = w->paths.data,
 	    .mount_dir = w->conf.directory,
 	    .changes = w->changes,
 	};
 	w->changes = NULL; /* the data path's now */
-	struct vd_events events = wk_path_events(w);
-	if (vd_open(&w->path, w->ring, w->pool, &config, &events, &fail) < 0)
+	struct path_events events = wk_path_events(w);
+	if (data_path_open(&w->path, w->ring, w->pool, &config, &events, &fail) < 0)
 		wk_die(w, "%s", fail.text);
-	vd_set_link(w->path, w->link);
+	stream_set_link(w->path, w->link);
 }
 
 void wk_open(struct worker *w)
@@ -308,8 +308,8 @@ int main(int argc, char **argv)
 	if (res < 0)
 		wk_die(&w, "unit %s: the I/O ring failed: %s", w.conf.name, strerror(-res));
 	vl_close(w.link);
-	vd_old_end(w.path);
-	vd_close(w.path);
+	older_copy_end(w.path);
+	data_path_close(w.path);
 	mf_file_close(&w.meta);
 	unlink(w.paths.sock);
 	unlink(w.paths.ask);

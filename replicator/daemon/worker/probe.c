@@ -18,12 +18,12 @@ static void on_probed(struct vr_op *op, int res, bool more)
 	close(w->probe.fd);
 	w->probe.asked = false;
 	if (res > 0)
-		vd_disk_answered(w->path, vt_boottime_ns());
+		path_disk_answered(w->path, vt_boottime_ns());
 }
 
 static bool due(const struct worker *w, uint64_t now)
 {
-	uint64_t since = vd_long_since(w->path), pause = WK_PROBE_MS * VT_NS_PER_MS;
+	uint64_t since = path_long_since(w->path), pause = WK_PROBE_MS * VT_NS_PER_MS;
 	if (w->actions.waiting && (since == 0 || w->actions.since_ns < since))
 		since = w->actions.since_ns;
 	return since && now > since + pause && now > w->probe.asked_ns + pause && !w->probe.asked;

@@ -210,8 +210,8 @@ void wk_request(struct worker *w, uint32_t id, const struct vt_kv *request)
 
 static void add_progress(const struct worker *w, struct vt_kv *kv, uint64_t now)
 {
-	struct vd_progress p;
-	vd_progress(w->path, &p);
+	struct path_progress p;
+	data_path_progress(w->path, &p);
 	/* Else what is in flight at this moment would be shown as held until the next report. */
 	bool frozen = w->core.gate == VC_G_FROZEN && w->core.phase != VC_SRC_END;
 	if (frozen)
@@ -249,9 +249,9 @@ static void note_since(struct worker *w, const struct vc_view *v)
 /* A resync that can't end is told by its cause. */
 static void cause_text(const struct worker *w, char *out, size_t cap)
 {
-	struct vd_progress p;
+	struct path_progress p;
 	char pause[400];
-	vd_progress(w->path, &p);
+	data_path_progress(w->path, &p);
 	wk_pause_words(w, pause, sizeof pause);
 	bool source = w->core.phase == VC_SOURCE;
 	if (p.no_space && (source || w->core.phase == VC_TARGET))

@@ -27,5 +27,5 @@ void wk_resync_limit(struct worker *w, uint64_t now)
 	if (conf.resync_max_mbps != w->conf.resync_max_mbps)
 		vt_log(VT_NOTICE, w->conf.name, "resync_max_mbps is now %u", conf.resync_max_mbps);
 	w->conf.resync_max_mbps = conf.resync_max_mbps;
-	vd_limit_resync(w->path, conf.resync_max_mbps);
+	resync_limit(w->path, conf.resync_max_mbps);
 }

@@ -89,9 +89,9 @@ static void stop_deleting(const struct wk_undo *u)
 /* Unless the unit's file insists on an older copy. */
 static bool needs_the_space(const struct worker *w)
 {
-	struct vd_progress p;
+	struct path_progress p;
 	struct statvfs fs;
-	vd_progress(w->path, &p);
+	data_path_progress(w->path, &p);
 	return w->conf.undo != VT_UNDO_REQUIRED &&
 	       (p.no_space || (statvfs(w->conf.store, &fs) == 0 && vs_room_lacks(&fs)));
 }
@@ -106,7 +106,7 @@ static void make_room(struct worker *w)
 	if (vs_older_give_up(w->conf.store, &fail) < 0)
 		wk_die(w, "unit %s: the older copy in %s cannot be deleted: %s. Check the disk",
 		       w->conf.name, w->conf.store, fail.text);
-	vd_old_end(w->path);
+	older_copy_end(w->path);
 	u->there = false;
 	u->rest = true;
 	u->tidy_ns = 0;
@@ -224,7 +224,7 @@ static void on_flushed(void *ctx, int res)
 	w->undo.busy = false;
 	if (w->ending || !w->undo.go_waits)
 		return;
-	if (res < 0 || vd_lacks(w->path) || !is_as_it_was(w))
+	if (res < 0 || stream_lacks(w->path) || !is_as_it_was(w))
 		none_kept(w, "this host's copy is incomplete");
 	else if (needs_the_space(w))
 		none_kept(w, "the disk is nearly full");
@@ -236,13 +236,13 @@ static void begin(struct worker *w)
 {
 	struct wk_undo *u = &w->undo;
 	const struct vc_era *last = vc_eralog_last(&w->core.d.log);
-	vd_old_end(w->path); /* of the last resync, if that copy could not be deleted yet */
+	older_copy_end(w->path); /* of the last resync, if that copy could not be deleted yet */
 	u->there = false;
 	u->job = WK_KEEPS;
 	u->busy = true;
 	u->begun_ns = vt_boottime_ns();
 	u->era_id = last ? last->id : 0;
-	vd_flush(w->path, on_flushed, w);
+	path_flush(w->path, on_flushed, w);
 }
 
 bool wk_undo_holds(struct worker *w, const struct vc_event *e)
@@ -353,7 +353,7 @@ static void look_after(struct worker *w, uint64_t now)
 	if (w->core.phase == VC_TARGET)
 		make_room(w); /* also while something else is deleted, which may take long */
 	if (!wk_undo_usable(w))
-		vd_old_end(w->path); /* the same: no write is to wait or fail for it any more */
+		older_copy_end(w->path); /* the same: no write is to wait or fail for it any more */
 	if (u->busy)
 		return;
 	if (u->go_waits && w->core.phase != VC_LINKING) {
@@ -450,9 +450,9 @@ enum vc_event_type wk_undo_request(struct worker *w)
 void wk_undo_target(struct worker *w)
 {
 	if (!wk_undo_usable(w))
-		vd_old_end(w->path);
+		older_copy_end(w->path);
 	else if (w->undo.older.linked)
-		vd_old_begin(w->path, w->conf.store);
+		older_copy_begin(w->path, w->conf.store);
 }
 
 void wk_undo_back(struct worker *w)
@@ -470,10 +470,10 @@ bool wk_undo_exchange(struct worker *w)
 	if (!u->back)
 		return false;
 	u->back = false;
-	vd_verify_stop(w->verify, "the unit returns to its older copy");
-	vd_old_end(w->path);
-	vd_close(w->path);
-	vd_verify_free(w->verify);
+	verify_stop(w->verify, "the unit returns to its older copy");
+	older_copy_end(w->path);
+	data_path_close(w->path);
+	verify_free(w->verify);
 	w->verify = NULL;
 	w->path = NULL;
 	exchange(w);

@@ -27,16 +27,16 @@ static void replaced_dir(struct worker *w, char *out, size_t cap)
 	w->verify_s = now;
 	gmtime_r(&now, &tm);
 	strftime(stamp, sizeof stamp, "%Y%m%d-%H%M%S", &tm);
-	snprintf(out, cap, "%s/" VD_REPLACED "/%s", w->conf.store, stamp);
+	snprintf(out, cap, "%s/" VERIFY_REPLACED "/%s", w->conf.store, stamp);
 }
 
-static void start(struct worker *w, struct vd_verify **v, uint32_t id)
+static void start(struct worker *w, struct verify **v, uint32_t id)
 {
 	char dir[VT_PATH_MAX + 64], text[700];
 	struct vt_fail fail = {0};
-	const struct vd_verify_config config = {.keep_dir = dir,
-						.peer = w->who.peer_name,
-						.silence_ns = SILENCE_S * 1000000000ull};
+	const struct verify_config config = {.keep_dir = dir,
+					     .peer = w->who.peer_name,
+					     .silence_ns = SILENCE_S * 1000000000ull};
 	if (w->core.role != VC_PRIMARY) {
 		snprintf(text, sizeof text,
 			 "unit %s: %s does not have the VM; run `vmtwin verify %s` on the host "
@@ -47,7 +47,7 @@ static void start(struct worker *w, struct vd_verify **v, uint32_t id)
 		return;
 	}
 	replaced_dir(w, dir, sizeof dir);
-	int rc = vd_verify_start(v, w->path, &config, &fail);
+	int rc = verify_start(v, w->path, &config, &fail);
 	if (rc == 0) {
 		vt_log(VT_NOTICE, w->conf.name, "comparing with the copy on %s", w->who.peer_name);
 		wk_reply(w, id, 0, NULL);
@@ -73,7 +73,7 @@ static const char *attributes(uint8_t differs, char *out, size_t cap)
 	return out;
 }
 
-static void add_finding(struct vt_kv *kv, uint32_t i, const struct vd_finding *f)
+static void add_finding(struct vt_kv *kv, uint32_t i, const struct verify_finding *f)
 {
 	char key[32], text[128];
 #define ADD(name, ...) (snprintf(key, sizeof key, "f%u." name, i), vt_kv_add(kv, key, __VA_ARGS__))
@@ -84,7 +84,7 @@ static void add_finding(struct vt_kv *kv, uint32_t i, const struct vd_finding *f
 		ADD("from", "%llu", (unsigned long long)f->from);
 		ADD("to", "%llu", (unsigned long long)f->to);
 	}
-	if (f->what == VD_F_ATTRIBUTES)
+	if (f->what == FINDING_ATTRIBUTES)
 		ADD("differs", "%s", attributes(f->differs, text, sizeof text));
 	if (f->kept)
 		ADD("kept", "%u", f->kept);
@@ -95,10 +95,10 @@ static void add_finding(struct vt_kv *kv, uint32_t i, const struct vd_finding *f
 #undef ADD
 }
 
-static void look(struct worker *w, struct vd_verify *v, uint32_t id, long from)
+static void look(struct worker *w, struct verify *v, uint32_t id, long from)
 {
-	struct vd_verify_look l;
-	vd_verify_look(v, &l);
+	struct verify_look l;
+	verify_look(v, &l);
 	struct vt_kv *kv = wk_begin_reply(w, id, 0);
 	vt_kv_add(kv, "state", "%s", states[l.state]);
 	vt_kv_add(kv, "host", "%s", w->who.self_name);
@@ -119,17 +119,17 @@ static void look(struct worker *w, struct vd_verify *v, uint32_t id, long from)
 		vt_kv_add(kv, "aside-in", "%s", l.aside_dir);
 	uint32_t i = from > 0 ? (uint32_t)from : 0;
 	for (; i < l.findings && kv->len < VT_KV_MAX - REPLY_ROOM; i++)
-		add_finding(kv, i, vd_verify_finding(v, i));
+		add_finding(kv, i, verify_finding(v, i));
 	vt_kv_add(kv, "next", "%u", i);
 	wk_send_reply(w);
 }
 
 bool wk_verify_flawed(const struct worker *w)
 {
-	return w->core.flawed || vd_verify_flawed(w->verify);
+	return w->core.flawed || verify_flawed(w->verify);
 }
 
-bool wk_answer_verify(struct worker *w, struct vd_verify **v, uint32_t id, const char *cmd,
+bool wk_answer_verify(struct worker *w, struct verify **v, uint32_t id, const char *cmd,
 		      const struct vt_kv *request)
 {
 	if (strcmp(cmd, "verify") == 0) {
@@ -137,7 +137,7 @@ bool wk_answer_verify(struct worker *w, struct vd_verify **v, uint32_t id, const
 	} else if (strcmp(cmd, "verify-look") == 0) {
 		look(w, *v, id, vt_kv_long(request, "from", 0));
 	} else if (strcmp(cmd, "verify-stop") == 0) {
-		vd_verify_stop(*v, "it was stopped");
+		verify_stop(*v, "it was stopped");
 		wk_reply(w, id, 0, NULL);
 	} else {
 		return false;

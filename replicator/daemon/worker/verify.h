@@ -8,7 +8,7 @@
 
 /* Answers the request if it is one of these (docs/CONTROL.md). *v is the worker's: NULL until one
  * was begun. */
-bool wk_answer_verify(struct worker *w, struct vd_verify **v, uint32_t id, const char *cmd,
+bool wk_answer_verify(struct worker *w, struct verify **v, uint32_t id, const char *cmd,
 		      const struct vt_kv *request);
 
 /* It is known that the secondary's copy cannot take over, although the two are in sync. */

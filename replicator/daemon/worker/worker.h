@@ -104,11 +104,11 @@ struct worker {
 	struct wk_paths paths;
 	struct vr_ring *ring;
 	struct vp_pool *pool;
-	struct vd_path *path;
+	struct data_path *path;
 	struct vl_link *link;
-	struct vd_verify *verify; /* the last one, running or not; NULL: none */
-	int64_t verify_s;	  /* the time that names it */
-	uint8_t link_unit[16];	  /* the unit id the link's key was made for */
+	struct verify *verify; /* the last one, running or not; NULL: none */
+	int64_t verify_s;      /* the time that names it */
+	uint8_t link_unit[16]; /* the unit id the link's key was made for */
 
 	struct wk_master master;
 	struct wk_ask ask;
@@ -117,10 +117,10 @@ struct worker {
 	uint64_t started_ns;
 
 	struct mf_file meta;
-	struct vc_durable first;    /* as read at the start */
-	struct vc_durable last;	    /* as written last */
-	uint64_t map_base;	    /* as the core wanted it last */
-	struct vd_changes *changes; /* until the data path is open */
+	struct vc_durable first; /* as read at the start */
+	struct vc_durable last;	 /* as written last */
+	uint64_t map_base;	 /* as the core wanted it last */
+	struct changes *changes; /* until the data path is open */
 	bool incomplete; /* the disk says so of this copy, since it began to lack something */
 	bool gives_up;	 /* word of that is being left on the disk; then the process ends */
 	struct vr_op write_op, sync_op;
@@ -190,7 +190,7 @@ void wk_event_type(struct worker *w, enum vc_event_type type);
 void wk_action_done(struct worker *w);
 void wk_tick_start(struct worker *w);
 void wk_link_open(struct worker *w);
-struct vd_events wk_path_events(struct worker *w);
+struct path_events wk_path_events(struct worker *w);
 
 /* report.c */
 void wk_request(struct worker *w, uint32_t id, const struct vt_kv *request);

@@ -12,10 +12,10 @@
 
 static void idle(void *ctx)
 {
-	struct vd_path *path = ctx;
-	vd_tree_step(path);
-	vd_flush_acks(path);
-	vd_sync_step(path);
+	struct data_path *path = ctx;
+	tree_target_step(path);
+	stream_send_acks(path);
+	resync_step(path);
 }
 
 static void closed(struct vr_op *op, int res, bool more)
@@ -27,27 +27,28 @@ static void closed(struct vr_op *op, int res, bool more)
 static void end_file(void *ctx, int fd)
 {
 	static struct vr_op nobody = {.done = closed};
-	const struct vd_path *path = ctx;
+	const struct data_path *path = ctx;
 	struct io_uring_sqe *sqe = vr_sqe(path->ring);
 	io_uring_prep_close(sqe, fd);
 	io_uring_sqe_set_flags(sqe, IOSQE_ASYNC);
 	vr_attach(sqe, &nobody);
 }
 
-static void free_path(struct vd_path *path)
+static void free_path(struct data_path *path)
 {
 	if (path->store)
 		vs_on_end(path->store, NULL, NULL); /* nobody runs the ring any more */
 	vs_close(path->store);
-	vd_parts_free(path);
+	data_path_free_parts(path);
 	free(path);
 }
 
-static int copy_config(struct vd_path *path, const struct vd_config *config, struct vt_fail *fail)
+static int copy_config(struct data_path *path, const struct data_path_config *config,
+		       struct vt_fail *fail)
 {
 	if (strlen(config->unit) >= sizeof path->unit ||
 	    strlen(config->data_dir) >= sizeof path->data_dir ||
-	    strlen(config->mount_dir) >= VD_MOUNT_DIR_MAX)
+	    strlen(config->mount_dir) >= FRONT_MOUNT_DIR_MAX)
 		return vt_fail(fail, -ENAMETOOLONG, "unit %.64s: a path is too long; shorten it",
 			       config->unit);
 	strcpy(path->unit, config->unit);
@@ -55,66 +56,67 @@ static int copy_config(struct vd_path *path, const struct vd_config *config, str
 	return 0;
 }
 
-int vd_open(struct vd_path **out, struct vr_ring *ring, struct vp_pool *pool,
-	    const struct vd_config *config, const struct vd_events *events, struct vt_fail *fail)
+int data_path_open(struct data_path **out, struct vr_ring *ring, struct vp_pool *pool,
+		   const struct data_path_config *config, const struct path_events *events,
+		   struct vt_fail *fail)
 {
-	struct vd_path *path = calloc(1, sizeof *path);
+	struct data_path *path = calloc(1, sizeof *path);
 	if (!path)
 		return vt_fail(fail, -ENOMEM, "unit %s: no memory", config->unit);
 	path->ring = ring;
 	path->pool = pool;
 	path->events = *events;
-	path->gate = VD_READONLY;
+	path->policy = PATH_READONLY;
 	path->undurable = true;
 	int rc = copy_config(path, config, fail);
-	if (rc >= 0 && vd_parts_open(path) < 0)
+	if (rc >= 0 && data_path_open_parts(path) < 0)
 		rc = vt_fail(fail, -ENOMEM, "unit %s: no memory", config->unit);
 	if (rc >= 0)
 		rc = vs_open(&path->store, path->unit, path->data_dir, fail);
 	if (rc >= 0) {
 		vs_on_end(path->store, end_file, path);
-		vs_on_crowd(path->store, vd_flush_aside, path);
-		rc = vd_front_open(path, config->mount_dir, fail);
+		vs_on_crowd(path->store, path_flush_aside, path);
+		rc = front_open(path, config->mount_dir, fail);
 	}
 	if (rc < 0) {
 		free_path(path);
 		return rc;
 	}
-	vd_changes_attach(path, config->changes);
+	changes_attach(path, config->changes);
 	vr_on_idle(ring, idle, path);
 	*out = path;
 	return 0;
 }
 
-void vd_progress(const struct vd_path *path, struct vd_progress *out)
+void data_path_progress(const struct data_path *path, struct path_progress *out)
 {
-	*out = (struct vd_progress){.writes = path->writes,
-				    .reads = path->reads,
-				    .flushes = path->flushes};
-	vd_held_progress(path, out);
-	vd_resync_progress(path, out);
+	*out = (struct path_progress){.writes = path->writes,
+				      .reads = path->reads,
+				      .flushes = path->flushes};
+	path_held_progress(path, out);
+	resync_progress(path, out);
 }
 
 /* Operations whose I/O the kernel still has must end before their memory goes. */
 #define CLOSE_WAIT_NS 10000000000u
 
-void vd_close(struct vd_path *path)
+void data_path_close(struct data_path *path)
 {
 	if (!path)
 		return;
 	path->closing = true;
-	vd_set_gate(path, VD_FAILED);
-	vd_stream_end(path);
-	vd_front_close(path);
+	path_set_policy(path, PATH_FAILED);
+	data_path_end_stream(path);
+	front_close(path);
 	uint64_t until = vt_boottime_ns() + CLOSE_WAIT_NS;
-	while ((vd_ops_in_use(path) || vd_changes_writing(path)) && vt_boottime_ns() < until)
+	while ((path_ops_in_use(path) || changes_writing(path)) && vt_boottime_ns() < until)
 		if (vr_step(path->ring, until) < 0)
 			break;
-	vd_parts_stop(path);
+	data_path_stop_parts(path);
 	vr_on_idle(path->ring, NULL, path);
-	if (vd_ops_in_use(path) || vd_changes_writing(path))
+	if (path_ops_in_use(path) || changes_writing(path))
 		return; /* a disk that never answers: leaking is safe, freeing is not (S7) */
-	vd_changes_close(path, !path->disk_error);
-	vd_front_destroy(path);
+	changes_close(path, !path->disk_error);
+	front_destroy(path);
 	free_path(path);
 }

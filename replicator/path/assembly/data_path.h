@@ -17,36 +17,37 @@
 #include "system/pool.h"
 #include "system/ring.h"
 
-struct vd_config {
+struct data_path_config {
 	const char *unit;
-	const char *data_dir;	    /* the store's data directory */
-	const char *mount_dir;	    /* the unit's directory; empty, mounted over */
-	struct vd_changes *changes; /* NULL: no map of changes is kept */
+	const char *data_dir;	 /* the store's data directory */
+	const char *mount_dir;	 /* the unit's directory; empty, mounted over */
+	struct changes *changes; /* NULL: no map of changes is kept */
 };
 
-/* Opens the store (locks nothing, changes nothing) and mounts. Policy: VD_READONLY. */
-int vd_open(struct vd_path **path, struct vr_ring *ring, struct vp_pool *pool,
-	    const struct vd_config *config, const struct vd_events *events, struct vt_fail *fail);
+/* Opens the store (locks nothing, changes nothing) and mounts. Policy: PATH_READONLY. */
+int data_path_open(struct data_path **path, struct vr_ring *ring, struct vp_pool *pool,
+		   const struct data_path_config *config, const struct path_events *events,
+		   struct vt_fail *fail);
 /* A frame of type VF_ACK, VF_WRITE..VF_NEED or VF_NAMED. The payload is taken over. */
-void vd_frame(struct vd_path *path, const struct vf_header *h, struct vp_buf *payload);
+void data_path_frame(struct data_path *path, const struct vf_header *h, struct vp_buf *payload);
 /* Begin a resync as its source (new stream from sequence 1; tree, then content that differs; guest
  * writes take part from the start) or as its target (forgets file ids; expects a tree).
- * by_map: the maps of both hosts name each difference in content, so the rest may be left out. */
-void vd_source_start(struct vd_path *path, bool by_map);
-void vd_target_start(struct vd_path *path);
+ * by_map: the maps of both hosts cover each difference in content, so the rest may be left out. */
+void data_path_start_source(struct data_path *path, bool by_map);
+void data_path_start_target(struct data_path *path);
 /* The link went down; the stream may be resumed (same pairing) or replaced by a new start. */
-void vd_link_down(struct vd_path *path);
+void data_path_link_down(struct data_path *path);
 /* The stream is over (pairing void): forget ids and unacknowledged frames; the policy rules what
  * happens. */
-void vd_stream_end(struct vd_path *path);
+void data_path_end_stream(struct data_path *path);
 /* Hand-over in a running stream: the target becomes its sender and the other way round. Both ends
  * are idle (drained). File ids stay. */
-void vd_stream_turn(struct vd_path *path);
+void data_path_turn_stream(struct data_path *path);
 
-void vd_progress(const struct vd_path *path, struct vd_progress *out);
+void data_path_progress(const struct data_path *path, struct path_progress *out);
 /* Fails what is held, unmounts (lazily if busy: the FUSE connection is aborted then) and frees.
  * Runs the ring until the kernel has given back all buffers, 10 s at most: never called from a
  * callback. */
-void vd_close(struct vd_path *path);
+void data_path_close(struct data_path *path);
 
 #endif

@@ -7,47 +7,47 @@
 #include "path/resync/older_copy.h"
 #include "path/stream/frames.h"
 
-static void written(struct vd_op *op)
+static void written(struct path_op *op)
 {
-	vd_changes_made(op);
-	vd_withheld_done(op);
+	changes_made(op);
+	withheld_done(op);
 }
 
-static void ends(struct vd_op *op)
+static void ends(struct path_op *op)
 {
-	vd_repair_if_unequal(op);
-	vd_sent_op_ends(op);
-	vd_changes_end(op);
+	repair_if_unequal(op);
+	stream_op_ends(op);
+	changes_end(op);
 }
 
-static const struct vd_hooks hooks = {
-    .starts = vd_changes_before,
-    .overwrites = vd_old_first,
+static const struct path_hooks hooks = {
+    .starts = changes_before,
+    .overwrites = older_copy_saves,
     .written = written,
-    .unfinished = vd_changes_due,
-    .answer = vd_answer,
+    .unfinished = changes_due,
+    .answer = front_answer,
     .ends = ends,
-    .quiet = vd_sync_try_tree,
-    .releases = vd_note_gone,
+    .quiet = resync_try_tree,
+    .releases = stream_note_gone,
 };
 
-int vd_parts_open(struct vd_path *path)
+int data_path_open_parts(struct data_path *path)
 {
-	int rc = vd_pipeline_open(path, &hooks);
+	int rc = pipeline_open(path, &hooks);
 	if (rc >= 0)
-		rc = vd_stream_open(path, vd_resync_frame);
-	return rc < 0 ? rc : vd_resync_open(path);
+		rc = stream_open(path, resync_frame);
+	return rc < 0 ? rc : resync_open(path);
 }
 
-void vd_parts_stop(struct vd_path *path)
+void data_path_stop_parts(struct data_path *path)
 {
-	vd_defer_stop(path);
-	vd_resync_stop_timers(path);
+	path_defer_stop(path);
+	resync_stop_timers(path);
 }
 
-void vd_parts_free(struct vd_path *path)
+void data_path_free_parts(struct data_path *path)
 {
-	vd_resync_free(path);
-	vd_stream_free(path);
-	vd_pipeline_free(path);
+	resync_free(path);
+	stream_free(path);
+	pipeline_free(path);
 }

@@ -6,10 +6,10 @@
 #include "path/assembly/data_path.h"
 #include "path/pipeline.h"
 
-/* path has its ring and pool. 0 or -ENOMEM; vd_parts_free is fine after either. */
-int vd_parts_open(struct vd_path *path);
+/* path has its ring and pool. 0 or -ENOMEM; data_path_free_parts is fine after either. */
+int data_path_open_parts(struct data_path *path);
 /* No timer of theirs fires any more. */
-void vd_parts_stop(struct vd_path *path);
-void vd_parts_free(struct vd_path *path);
+void data_path_stop_parts(struct data_path *path);
+void data_path_free_parts(struct data_path *path);
 
 #endif

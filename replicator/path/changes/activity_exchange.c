@@ -1,47 +1,47 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* A resync by maps whose maps may name too little: the logs of both hosts name the rest. */
+/* A resync by maps whose maps may lack something: the activity logs of both hosts have the rest. */
 #include "core/activity.h"
 #include "path/changes/internal.h"
 #include "path/changes/activity_log.h"
 
-static struct vc_log_note mine(const struct vd_path *path)
+static struct vc_log_note mine(const struct data_path *path)
 {
-	const struct vd_log *l = vd_changes_log(path);
+	const struct activity_log *l = changes_activity_log(path);
 	return (struct vc_log_note){
-	    .id = l && l->open ? vs_log_id(l->log) : 0,
-	    .from_log = vd_changes_map(path) && vs_map_is_from_log(vd_changes_map(path)),
+	    .id = l && l->open ? vs_log_id(l->regions) : 0,
+	    .from_log = changes_map(path) && vs_map_is_from_log(changes_map(path)),
 	};
 }
 
-uint64_t vd_log_note(const struct vd_path *path)
+uint64_t activity_log_note(const struct data_path *path)
 {
 	const struct vc_log_note note = mine(path);
 	return note.id | (note.from_log ? VF_FROM_LOG : 0) | VF_ASKS_NAMED;
 }
 
-static void name_too(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
+static void mark_too(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
 {
 	vs_map_add_unsure(ctx, ino, start, end);
 }
 
-void vd_log_exchange(struct vd_path *path, uint64_t word)
+void activity_log_exchange(struct data_path *path, uint64_t word)
 {
 	const struct vc_log_note here = mine(path),
 				 there = {.id = word & ~(uint64_t)(VF_ASKS_NAMED | VF_FROM_LOG),
 					  .from_log = word & VF_FROM_LOG};
-	if (!vd_changes_map(path))
+	if (!changes_map(path))
 		return; /* everything is compared */
 	switch (vc_logs_of(&here, &there)) {
 	case VC_LOGS_NOT_NEEDED:
 		break;
 	case VC_LOGS_BOTH:
-		vs_log_each(vd_changes_log(path)->log, name_too, vd_changes_map(path));
+		vs_log_each(changes_activity_log(path)->regions, mark_too, changes_map(path));
 		break;
 	case VC_LOGS_DIFFER:
 		vt_log(VT_INFO, path->unit,
 		       "a host crashed, and the activity logs of the two don't belong together, so "
 		       "everything is compared");
-		vs_map_all(vd_changes_map(path));
+		vs_map_all(changes_map(path));
 		break;
 	}
 }

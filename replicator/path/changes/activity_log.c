@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The file of the activity log. vd_log_write makes it durable, before the writes that wait start.
+/* The file of the activity log. activity_log_write makes it durable, before the writes that wait
+ * start.
  */
 #include "path/changes/activity_log.h"
 
@@ -13,13 +14,14 @@
 #include "store/logfile.h"
 #include "wire/logblock.h"
 
-struct vd_log *vd_log_open(const char *meta_dir, int dir, uint64_t place, uint64_t map_base)
+struct activity_log *activity_log_open(const char *meta_dir, int dir, uint64_t place,
+				       uint64_t map_base)
 {
 	struct vt_fail why = {0};
-	struct vd_log *l = calloc(1, sizeof *l);
+	struct activity_log *l = calloc(1, sizeof *l);
 	if (l)
-		l->log = vs_log_new();
-	if (!l || !l->log) {
+		l->regions = vs_log_new();
+	if (!l || !l->regions) {
 		free(l);
 		return NULL;
 	}
@@ -28,41 +30,41 @@ struct vd_log *vd_log_open(const char *meta_dir, int dir, uint64_t place, uint64
 	l->place = place;
 	l->new_fd = -1;
 	l->waiting.tail = &l->waiting.head;
-	l->fd = vs_log_open(l->log, meta_dir, place, &why);
-	l->open = l->fd >= 0 && vc_log_counts(vs_log_base(l->log), map_base);
+	l->fd = vs_log_open(l->regions, meta_dir, place, &why);
+	l->open = l->fd >= 0 && vc_log_counts(vs_log_base(l->regions), map_base);
 	return l;
 }
 
-void vd_log_close(struct vd_log *l)
+void activity_log_close(struct activity_log *l)
 {
 	if (!l)
 		return;
 	if (l->fd >= 0)
 		close(l->fd);
-	vs_log_free(l->log);
+	vs_log_free(l->regions);
 	free(l);
 }
 
 /* ---- who waits ---- */
 
-static void go_on(struct vd_log *l)
+static void go_on(struct activity_log *l)
 {
-	struct vd_path *path = l->path;
-	struct vd_queue q = l->waiting;
+	struct data_path *path = l->path;
+	struct path_queue q = l->waiting;
 	bool due = l->due;
-	l->waiting = (struct vd_queue){.tail = &l->waiting.head};
-	for (struct vd_op *next, *op = q.head; op; op = next) {
+	l->waiting = (struct path_queue){.tail = &l->waiting.head};
+	for (struct path_op *next, *op = q.head; op; op = next) {
 		next = op->queue_next;
-		vd_wait_none(op);
+		path_wait_none(op);
 	}
-	l->due = false; /* what was named too late for this round says so again */
+	l->due = false; /* what was marked too late for this round says so again */
 	if (due)
-		vd_finish_all(path);
+		path_finish_all(path);
 	else
-		vd_pump(path);
+		path_pump(path);
 }
 
-static void begun(struct vd_log *l)
+static void begun(struct activity_log *l)
 {
 	void (*done)(void *ctx) = l->begun;
 	l->begun = NULL;
@@ -70,26 +72,26 @@ static void begun(struct vd_log *l)
 		done(l->begun_ctx);
 }
 
-void vd_log_wait(struct vd_op *op)
+void activity_log_wait(struct path_op *op)
 {
-	struct vd_log *l = vd_changes_log(op->path);
-	vd_queue_push(&l->waiting, op);
-	vd_log_write(l);
+	struct activity_log *l = changes_activity_log(op->path);
+	path_queue_push(&l->waiting, op);
+	activity_log_write(l);
 }
 
-bool vd_log_touch(struct vd_path *path, uint64_t ino, uint64_t start, uint64_t end)
+bool activity_log_touch(struct data_path *path, uint64_t ino, uint64_t start, uint64_t end)
 {
-	struct vd_log *l = vd_changes_log(path);
+	struct activity_log *l = changes_activity_log(path);
 	/* When the pair has ended, what this host has promised to write still belongs to it (mode
 	 * semi). */
-	if (!l || !l->open || (!l->names && path->promised == 0))
+	if (!l || !l->open || (!l->marks && path->promised == 0))
 		return true;
-	return vs_log_touch(l->log, ino, start, end) || !l->names;
+	return vs_log_touch(l->regions, ino, start, end) || !l->marks;
 }
 
 /* ---- giving it up ---- */
 
-static void no_file(struct vd_log *l)
+static void no_file(struct activity_log *l)
 {
 	/* A round that has not been handed to the kernel yet has the number only, which may soon be
 	 * an image's: end_round() comes here again. */
@@ -97,15 +99,15 @@ static void no_file(struct vd_log *l)
 		close(l->fd);
 		l->fd = -1;
 	}
-	l->open = l->names = false;
+	l->open = l->marks = false;
 	l->next.id = 0;
-	vd_checkpoint_stored(l, false);
+	checkpoint_stored(l, false);
 }
 
-/* What is changed from now on is not named, so the file must not count any more. */
-void vd_log_give_up(struct vd_log *l, int res, const char *why)
+/* What is changed from now on is not marked dirty, so the file must not count any more. */
+void activity_log_give_up(struct activity_log *l, int res, const char *why)
 {
-	struct vd_path *path = l->path;
+	struct data_path *path = l->path;
 	struct vt_fail fail = {0};
 	vt_log(res < 0 ? VT_WARN : VT_NOTICE, path->unit,
 	       "no activity log is kept until the two hosts pair again: %s%s%s. If this host "
@@ -115,24 +117,25 @@ void vd_log_give_up(struct vd_log *l, int res, const char *why)
 	res = vs_log_remove(l->meta_dir, &fail);
 	if (res < 0) {
 		vt_log(VT_ERR, path->unit, "%s", fail.text);
-		vd_disk_failed(path, -res, "a change of the activity log");
-		vd_set_gate(path, VD_FAILED); /* the old file still counts: nothing may begin */
+		path_disk_failed(path, -res, "a change of the activity log");
+		path_set_policy(path,
+				PATH_FAILED); /* the old file still counts: nothing may begin */
 	}
 }
 
 /* ---- the file ---- */
 
-static struct vd_log *log_of(struct vr_op *io)
+static struct activity_log *activity_log_of(struct vr_op *io)
 {
-	return (struct vd_log *)((char *)io - offsetof(struct vd_log, io));
+	return (struct activity_log *)((char *)io - offsetof(struct activity_log, io));
 }
 
-static void end_round(struct vd_log *l, int res)
+static void end_round(struct activity_log *l, int res)
 {
-	struct vd_path *path = l->path;
+	struct data_path *path = l->path;
 	bool was_new = l->new_fd >= 0;
 	l->writing = false;
-	vd_aside_ends(path);
+	path_aside_ends(path);
 	if (was_new) {
 		if (l->fd >= 0)
 			close(l->fd);
@@ -142,35 +145,35 @@ static void end_round(struct vd_log *l, int res)
 	if (!l->open)
 		no_file(l); /* given up meanwhile */
 	else if (res < 0)
-		vd_log_give_up(l, res, "it cannot be written");
+		activity_log_give_up(l, res, "it cannot be written");
 	else
-		vs_log_stored(l->log);
+		vs_log_stored(l->regions);
 	if (was_new && res >= 0)
-		vd_checkpoint_stored(l, true);
+		checkpoint_stored(l, true);
 	if ((was_new || res < 0) && !l->flushing && !l->next.id)
 		begun(l);
 	go_on(l);
 	if (l->next.id || l->waiting.head || l->due)
-		vd_log_write(l);
+		activity_log_write(l);
 }
 
 static void on_named(struct vr_op *io, int res, bool more)
 {
 	(void)more;
-	end_round(log_of(io), res);
+	end_round(activity_log_of(io), res);
 }
 
 static void on_written(struct vr_op *io, int res, bool more)
 {
-	struct vd_log *l = log_of(io);
+	struct activity_log *l = activity_log_of(io);
 	(void)more;
 	if (l->error < 0)
 		res = l->error;
 	else if (res >= 0 && (size_t)res != l->len)
 		res = -ENOSPC; /* a part of it */
-	/* What was flushed may be lost all the same: see vd_flush_result. */
+	/* What was flushed may be lost all the same: see path_flush_result. */
 	if (res >= 0 && l->new_fd >= 0)
-		res = vd_flush_result(l->path, l->open ? 0 : -ECANCELED);
+		res = path_flush_result(l->path, l->open ? 0 : -ECANCELED);
 	if (res >= 0 && l->new_fd >= 0)
 		res = vs_log_name(l->dir);
 	if (res < 0 || l->new_fd < 0) {
@@ -183,39 +186,39 @@ static void on_written(struct vr_op *io, int res, bool more)
 	vr_attach(sqe, &l->io);
 }
 
-static void name_too(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
+static void mark_too(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
 {
 	vs_log_touch(ctx, ino, start, end);
 }
 
-/* It names what was touched since the checkpoint's flush began, and where the hosts are known to
+/* It has what was touched since the checkpoint's flush began, and where the hosts are known to
  * differ. */
-static void renew(struct vd_log *l)
+static void renew(struct activity_log *l)
 {
 	uint64_t place = l->place;
 	l->new_fd = vs_log_make(l->dir, &place);
 	l->error = l->new_fd < 0 ? l->new_fd : 0;
-	vs_log_renew(l->log, place, l->next.base, l->next.id);
-	if (vd_changes_map(l->path))
-		vs_map_each(vd_changes_map(l->path), name_too, l->log);
+	vs_log_renew(l->regions, place, l->next.base, l->next.id);
+	if (changes_map(l->path))
+		vs_map_each(changes_map(l->path), mark_too, l->regions);
 	l->next.id = 0;
 }
 
-void vd_log_write(struct vd_log *l)
+void activity_log_write(struct activity_log *l)
 {
-	struct vd_path *path = l->path;
+	struct data_path *path = l->path;
 	const uint8_t *bytes;
 	uint64_t offset;
 	if (l->writing || !l->open)
 		return;
-	if (!l->next.id && (l->fd < 0 || !vs_log_is_behind(l->log)))
+	if (!l->next.id && (l->fd < 0 || !vs_log_is_behind(l->regions)))
 		return;
 	l->error = 0;
 	if (l->next.id)
 		renew(l);
 	l->writing = true;
-	vd_aside_begins(path);
-	bytes = vs_log_gather(l->log, &l->len, &offset);
+	path_aside_begins(path);
+	bytes = vs_log_gather(l->regions, &l->len, &offset);
 	struct io_uring_sqe *sqe = vr_sqe(path->ring);
 	if (l->error < 0) { /* told from the loop: who asks is in the middle of something */
 		io_uring_prep_nop(sqe);
@@ -230,34 +233,35 @@ void vd_log_write(struct vd_log *l)
 
 /* ---- eras ---- */
 
-/* What came before is in no log, so it has to be durable. */
-static void flushed(struct vd_op *op, int res)
+/* What came before is in no activity log, so it has to be durable. */
+static void flushed(struct path_op *op, int res)
 {
-	struct vd_path *path = op->path;
-	struct vd_log *l = vd_changes_log(path);
+	struct data_path *path = op->path;
+	struct activity_log *l = changes_activity_log(path);
 	l->next.base = op->offset;
-	vd_op_free(op);
+	path_op_free(op);
 	l->flushing = false;
-	res = vd_flush_result(path, res);
+	res = path_flush_result(path, res);
 	if (res < 0) {
-		vd_disk_failed(path, -res, "a flush");
-		vd_log_give_up(l, res, "a flush failed");
+		path_disk_failed(path, -res, "a flush");
+		activity_log_give_up(l, res, "a flush failed");
 	}
-	if (l->names) {
+	if (l->marks) {
 		l->next.id = lb_id_of(l->next.base); /* the same on both hosts */
-		vd_log_write(l);
+		activity_log_write(l);
 	} else {
 		begun(l);
 		go_on(l);
 	}
 }
 
-void vd_log_begin(struct vd_path *path, uint64_t map_base, void (*done)(void *ctx), void *ctx)
+void activity_log_begin(struct data_path *path, uint64_t map_base, void (*done)(void *ctx),
+			void *ctx)
 {
-	struct vd_log *l = vd_changes_log(path);
-	struct vd_op *op = l && vd_changes_map(path) ? vd_op_get(path) : NULL;
+	struct activity_log *l = changes_activity_log(path);
+	struct path_op *op = l && changes_map(path) ? path_op_get(path) : NULL;
 	if (!op) {
-		vd_log_forget(path);
+		activity_log_forget(path);
 		done(ctx);
 		return;
 	}
@@ -265,27 +269,27 @@ void vd_log_begin(struct vd_path *path, uint64_t map_base, void (*done)(void *ct
 	l->checkpoint.unfinished = false;
 	l->begun = done;
 	l->begun_ctx = ctx;
-	l->open = l->names = l->flushing = true;
-	vs_log_mark(l->log);
-	vd_changes_touch_all(path);
+	l->open = l->marks = l->flushing = true;
+	vs_log_mark(l->regions);
+	changes_touch_all(path);
 	op->offset = map_base;
-	vd_sync_inodes(op, flushed);
+	path_flush_inodes(op, flushed);
 }
 
-void vd_log_rest(struct vd_path *path)
+void activity_log_rest(struct data_path *path)
 {
-	struct vd_log *l = vd_changes_log(path);
-	if (!l || !l->names)
+	struct activity_log *l = changes_activity_log(path);
+	if (!l || !l->marks)
 		return;
-	l->names = false;
+	l->marks = false;
 	go_on(l);
 }
 
-void vd_log_forget(struct vd_path *path)
+void activity_log_forget(struct data_path *path)
 {
-	struct vd_log *l = vd_changes_log(path);
+	struct activity_log *l = changes_activity_log(path);
 	if (!l)
 		return;
-	vd_log_rest(path);
+	activity_log_rest(path);
 	l->open = false;
 }

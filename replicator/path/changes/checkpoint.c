@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * A checkpoint lets the activity logs begin anew, so that what a resync has to compare stays
- * bounded. Its steps, in this order: both hosts flush; the target has its new log on the disk; the
+ * bounded. Its steps, in this order: both hosts flush; the target has its new one on the disk; the
  * source has. In between their ids differ, and after a crash everything is compared.
  */
 #include <errno.h>
@@ -10,74 +10,75 @@
 #include "path/changes/activity_log.h"
 #include "wire/logblock.h"
 
-/* Between two of them. Whoever touches more than a log holds names everything meanwhile, and waits
- * for nothing. So the next one comes late if the log is long again soon. */
+/* Between two of them. Whoever touches more than an activity log holds marks everything dirty
+ * meanwhile, and waits for nothing. So the next one comes late if it is long again soon. */
 #define APART_NS 10000000000u
 #define IN_VAIN_NS 600000000000u
 #define BUSY_NS 60000000000u
 #define UNFINISHED_NS 1000000000u
 
-static bool is_current(const struct vd_log *l)
+static bool is_current(const struct activity_log *l)
 {
-	return l->names && l->checkpoint.gen == l->path->gen;
+	return l->marks && l->checkpoint.gen == l->path->gen;
 }
 
 /* ---- the source ---- */
 
-bool vd_checkpoint_begin(struct vd_path *path, uint64_t now_ns)
+bool checkpoint_begin(struct data_path *path, uint64_t now_ns)
 {
-	struct vd_log *l = vd_changes_log(path);
-	if (!l || !l->names || l->flushing || l->next.id)
+	struct activity_log *l = changes_activity_log(path);
+	if (!l || !l->marks || l->flushing || l->next.id)
 		return false;
-	struct vd_checkpoint *cp = &l->checkpoint;
+	struct checkpoint *cp = &l->checkpoint;
 	/* The guest writes everywhere, and would wait for each region again and again. */
-	cp->in_vain |= cp->began_ns && vs_log_is_long(l->log) && now_ns - cp->began_ns < BUSY_NS;
+	cp->in_vain |=
+	    cp->began_ns && vs_log_is_long(l->regions) && now_ns - cp->began_ns < BUSY_NS;
 	uint64_t apart_ns = cp->unfinished ? UNFINISHED_NS : cp->in_vain ? IN_VAIN_NS : APART_NS;
-	if (!(cp->unfinished || vs_log_is_long(l->log)) || now_ns - cp->began_ns < apart_ns)
+	if (!(cp->unfinished || vs_log_is_long(l->regions)) || now_ns - cp->began_ns < apart_ns)
 		return false;
 	cp->began_ns = now_ns;
 	cp->gen = path->gen;
-	vs_log_mark(l->log);
-	vd_changes_touch_all(path);
+	vs_log_mark(l->regions);
+	changes_touch_all(path);
 	return true;
 }
 
-bool vd_checkpoint_counts(const struct vd_path *path)
+bool checkpoint_counts(const struct data_path *path)
 {
-	return is_current(vd_changes_log(path));
+	return is_current(changes_activity_log(path));
 }
 
-void vd_checkpoint_ask(struct vd_path *path)
+void checkpoint_ask(struct data_path *path)
 {
-	vd_changes_log(path)->checkpoint.unfinished = true;
+	changes_activity_log(path)->checkpoint.unfinished = true;
 }
 
-void vd_checkpoint_answered(struct vd_path *path, uint64_t id, int res)
+void checkpoint_answered(struct data_path *path, uint64_t id, int res)
 {
-	struct vd_log *l = vd_changes_log(path);
+	struct activity_log *l = changes_activity_log(path);
 	if (res < 0) {
-		vd_log_give_up(l, 0, "the other host keeps none");
+		activity_log_give_up(l, 0, "the other host keeps none");
 		return;
 	}
-	l->next.base = vs_log_base(l->log);
+	l->next.base = vs_log_base(l->regions);
 	l->next.id = id;
-	vd_log_write(l);
+	activity_log_write(l);
 }
 
 /* ---- the target ---- */
 
 /* Nothing else runs: a flush is a barrier. */
-bool vd_log_on_flush(struct vd_op *op, void (*done)(struct vd_op *op, int res))
+bool checkpoint_on_flush(struct path_op *op, void (*done)(struct path_op *op, int res))
 {
-	struct vd_path *path = op->path;
-	struct vd_log *l = vd_changes_log(path);
+	struct data_path *path = op->path;
+	struct activity_log *l = changes_activity_log(path);
 	if (op->offset == 0)
 		return false;
 	if (op->offset == VF_MARKS_LOG) {
-		if (l && l->names) {
+		if (l && l->marks) {
 			l->checkpoint.gen = op->gen;
-			vs_log_mark(l->log);
-			vd_changes_touch_all(path);
+			vs_log_mark(l->regions);
+			changes_touch_all(path);
 		}
 		return false;
 	}
@@ -89,21 +90,21 @@ bool vd_log_on_flush(struct vd_op *op, void (*done)(struct vd_op *op, int res))
 	op->rw_done = done;
 	l->checkpoint.asked = op;
 	l->checkpoint.unfinished = true; /* as far as this host knows */
-	l->next.base = vs_log_base(l->log);
+	l->next.base = vs_log_base(l->regions);
 	l->next.id = op->offset;
-	vd_log_write(l);
+	activity_log_write(l);
 	return true;
 }
 
 /* ---- both ---- */
 
-void vd_checkpoint_stored(struct vd_log *l, bool good)
+void checkpoint_stored(struct activity_log *l, bool good)
 {
-	struct vd_op *op = l->checkpoint.asked;
+	struct path_op *op = l->checkpoint.asked;
 	l->checkpoint.asked = NULL;
 	if (op)
 		op->rw_done(op, good ? 0 : -ESTALE);
 	else if (good)
 		l->checkpoint.unfinished = false;
-	l->checkpoint.in_vain = good && vs_log_is_long(l->log);
+	l->checkpoint.in_vain = good && vs_log_is_long(l->regions);
 }

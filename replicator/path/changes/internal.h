@@ -9,12 +9,12 @@
 #include "core/stage.h"
 #include "path/changes/marks.h"
 
-#define VD_CHANGES_PIECE 65536u
+#define CHANGES_PIECE 65536u
 
 /* Beside the map of changes, and as long as it. */
-struct vd_stages {
+struct stages {
 	/* For so many more stages it counts as crashed (struct vc_stage_note): one after a crash,
-	 * two after it had no memory to name something. */
+	 * two after it had no memory to mark something dirty. */
 	unsigned forgets;
 	bool receives; /* this host is the target */
 	/* What it was sent since the last stage, and before that since the one before. In memory
@@ -22,18 +22,18 @@ struct vd_stages {
 	struct vs_map *received[2];
 };
 
-struct vd_changes {
-	struct vd_path *path;
+struct changes {
+	struct data_path *path;
 	char meta_dir[4096];
 	int dir; /* the same, open */
 	uint64_t place;
 	uint32_t records; /* of a new map */
-	struct vd_log *log;
+	struct activity_log *activity_log;
 	struct vs_map *map; /* what the peer may lack; NULL: that is not known */
 	int fd;		    /* the map's file; -1: none that counts */
 	bool is_new;	    /* it has no name yet */
 	uint32_t turn;
-	struct vd_stages stages;
+	struct stages stages;
 
 	/* A round: pieces, a flush, and for a new file its name. */
 	struct vr_op io;
@@ -42,34 +42,34 @@ struct vd_changes {
 	int left_fd;
 	int error;
 	size_t len;
-	uint8_t bytes[VD_CHANGES_PIECE];
+	uint8_t bytes[CHANGES_PIECE];
 
-	struct vd_queue waiting;
+	struct path_queue waiting;
 	void (*done)(void *ctx);
 	void *done_ctx;
 	uint64_t done_ticket;
 };
 
 /* dirty_map.c */
-/* The last step of vd_changes_close: the files stay as they are. */
-void vd_changes_free(struct vd_path *path);
-void vd_changes_wait(struct vd_op *op);
+/* The last step of changes_close: the files stay as they are. */
+void changes_free(struct data_path *path);
+void changes_wait(struct path_op *op);
 /* Which map it is, counted; 0: none. */
-uint32_t vd_changes_turn(const struct vd_path *path);
+uint32_t changes_turn(const struct data_path *path);
 /* NULL: none can be kept here. */
-struct vd_log *vd_changes_log(const struct vd_path *path);
+struct activity_log *changes_activity_log(const struct data_path *path);
 
 /* mark_dirty.c: all operations that are under way, in the activity log's next file; in the map. */
-void vd_changes_touch_all(struct vd_path *path);
-void vd_changes_running(struct vd_path *path);
+void changes_touch_all(struct data_path *path);
+void changes_running(struct data_path *path);
 
 /* stage.c */
 /* The map has a new base: its file says from now on that a resync runs. */
-void vd_stages_begin(struct vd_path *path, bool source);
+void stages_begin(struct data_path *path, bool source);
 /* The worker ends in order: all that the target has received becomes dirty in its map. */
-void vd_stages_close(struct vd_path *path);
-void vd_stages_free(struct vd_stages *stages);
+void stages_close(struct data_path *path);
+void stages_free(struct stages *stages);
 /* Target: this is about to be changed. file 0: every one. */
-void vd_stage_receives(struct vd_path *path, uint64_t file, uint64_t start, uint64_t end);
+void stage_receives(struct data_path *path, uint64_t file, uint64_t start, uint64_t end);
 
 #endif

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * What an operation names: alone in the map of changes, in a pair in the activity log, and as the
- * target of a resync in what it has received (stage.c). That target knows a file by its path, so a
- * file that gets one is named as a whole, and with a directory's new name every file is.
+ * What an operation marks dirty: alone in the map of changes, in a pair in the activity log, and as
+ * the target of a resync in what it has received (stage.c). That target knows a file by its path,
+ * so a file that gets one is dirty as a whole, and with a directory's new name every file is.
  */
 #include <errno.h>
 #include <sys/stat.h>
@@ -11,25 +11,26 @@
 #include "path/changes/activity_log.h"
 #include "store/map.h"
 
-enum list { MAP, LOG, RECEIVED };
+enum list { MAP, ACTIVITY_LOG, RECEIVED };
 
 /* A change of names or attributes. The files are NULL if there are none, or none here. */
 struct change {
-	struct vd_path *path;
+	struct data_path *path;
 	const struct mo_op *op;
 	struct vs_inode *file, *parent, *parent2, *made;
 	enum list in;
 };
 
-/* For the map a ticket; for the log 0, or 1 if the disk does not name it yet. file 0: every one. */
-static uint64_t name_range(struct vd_path *path, enum list in, uint64_t file, uint64_t start,
+/* For the map a ticket; for the activity log 0, or 1 if that is not on the disk yet. file 0: every
+ * one. */
+static uint64_t mark_range(struct data_path *path, enum list in, uint64_t file, uint64_t start,
 			   uint64_t end)
 {
 	if (in == MAP)
-		return vs_map_add(vd_changes_map(path), file, start, end);
-	if (in == LOG)
-		return !vd_log_touch(path, file, start, end);
-	vd_stage_receives(path, file, start, end);
+		return vs_map_add(changes_map(path), file, start, end);
+	if (in == ACTIVITY_LOG)
+		return !activity_log_touch(path, file, start, end);
+	stage_receives(path, file, start, end);
 	return 0;
 }
 
@@ -38,32 +39,32 @@ static uint64_t later(uint64_t a, uint64_t b)
 	return a > b ? a : b;
 }
 
-static uint64_t name_file(const struct change *c, const struct vs_inode *inode)
+static uint64_t mark_file(const struct change *c, const struct vs_inode *inode)
 {
 	if (inode && S_ISDIR(inode->mode))
-		return name_range(c->path, c->in, 0, 0, VS_MAP_TO_END);
+		return mark_range(c->path, c->in, 0, 0, VS_MAP_TO_END);
 	return inode && S_ISREG(inode->mode)
-		   ? name_range(c->path, c->in, inode->ino, 0, VS_MAP_TO_END)
+		   ? mark_range(c->path, c->in, inode->ino, 0, VS_MAP_TO_END)
 		   : 0;
 }
 
 /* Before a renaming and after it, the file has one of the two names. */
-static uint64_t name_entry(const struct change *c, struct vs_inode *dir, const char *name)
+static uint64_t mark_entry(const struct change *c, struct vs_inode *dir, const char *name)
 {
 	struct vs_inode *inode;
 	struct stat st;
 	int rc = dir ? vs_lookup(c->path->store, dir, name, &inode, &st) : -ENOENT;
 	if (rc < 0)
-		return rc == -ENOENT ? 0 : name_range(c->path, c->in, 0, 0, VS_MAP_TO_END);
-	uint64_t ticket = name_file(c, inode);
+		return rc == -ENOENT ? 0 : mark_range(c->path, c->in, 0, 0, VS_MAP_TO_END);
+	uint64_t ticket = mark_file(c, inode);
 	vs_unref(inode);
 	return ticket;
 }
 
 /*
  * From the end of the file, if this lies before: a power cut may have left a new file that nobody
- * had named yet. It was empty, and where it gets a hole now, the other host may have an older
- * file's data under this name.
+ * had marked dirty yet. It was empty, and where it gets a hole now, the other host may have an
+ * older file's data under this name.
  */
 static uint64_t from_end(struct vs_inode *inode, uint64_t start)
 {
@@ -76,20 +77,20 @@ static uint64_t from_end(struct vs_inode *inode, uint64_t start)
 	return (uint64_t)st.st_size < start ? (uint64_t)st.st_size : start;
 }
 
-static uint64_t name_meta(const struct change *c)
+static uint64_t mark_meta(const struct change *c)
 {
 	const struct mo_op *m = c->op;
 	switch (m->kind) {
 	case MO_CREATE:
-		return S_ISREG(m->mode) ? name_file(c, c->made) : 0;
+		return S_ISREG(m->mode) ? mark_file(c, c->made) : 0;
 	case MO_LINK:
-		return name_file(c, c->file);
+		return mark_file(c, c->file);
 	case MO_RENAME:
-		return later(name_entry(c, c->parent, m->name),
-			     name_entry(c, c->parent2, m->name2));
+		return later(mark_entry(c, c->parent, m->name),
+			     mark_entry(c, c->parent2, m->name2));
 	case MO_SETATTR:
 		return m->flags & MO_SET_SIZE && c->file
-			   ? name_range(c->path, c->in, c->file->ino, from_end(c->file, m->size),
+			   ? mark_range(c->path, c->in, c->file->ino, from_end(c->file, m->size),
 					VS_MAP_TO_END)
 			   : 0;
 	default:
@@ -97,45 +98,45 @@ static uint64_t name_meta(const struct change *c)
 	}
 }
 
-static uint64_t name_op(const struct vd_op *op, enum list in)
+static uint64_t mark_op(const struct path_op *op, enum list in)
 {
 	const struct change c = {op->path,    &op->meta, op->inode, op->parent,
 				 op->parent2, op->made,	 in};
 	if (op->frame == VF_META)
-		return name_meta(&c);
+		return mark_meta(&c);
 	if (op->frame != VF_WRITE && op->frame != VF_ZERO && op->frame != VF_COPY)
 		return 0;
-	return name_range(op->path, in, op->inode->ino, from_end(op->inode, op->offset),
+	return mark_range(op->path, in, op->inode->ino, from_end(op->inode, op->offset),
 			  op->offset + op->length);
 }
 
-static bool is_named(const struct vd_op *op)
+static bool is_marked(const struct path_op *op)
 {
-	return op->named == vd_changes_turn(op->path);
+	return op->marked == changes_turn(op->path);
 }
 
-static void name_once(struct vd_op *op)
+static void mark_once(struct path_op *op)
 {
-	if (is_named(op))
+	if (is_marked(op))
 		return;
-	op->named = vd_changes_turn(op->path);
-	op->ticket = name_op(op, MAP);
+	op->marked = changes_turn(op->path);
+	op->ticket = mark_op(op, MAP);
 }
 
 /* ---- in a pair, and as a target ---- */
 
-static struct vs_inode *by_id(const struct vd_path *path, uint64_t id)
+static struct vs_inode *by_id(const struct data_path *path, uint64_t id)
 {
 	return id ? vs_by_id(path->store, id) : NULL;
 }
 
 /* A frame of the stream that has not been looked at yet. */
-static uint64_t name_frame(const struct vd_op *op, enum list in)
+static uint64_t mark_frame(const struct path_op *op, enum list in)
 {
-	struct vd_path *path = op->path;
+	struct data_path *path = op->path;
 	struct mo_op m;
 	if (op->frame != VF_META)
-		return name_op(op, in);
+		return mark_op(op, in);
 	if (mo_get_op(&m, op->payload, op->length) < 0)
 		return 0;
 	const struct change c = {.path = path,
@@ -144,106 +145,107 @@ static uint64_t name_frame(const struct vd_op *op, enum list in)
 				 .parent = by_id(path, m.parent),
 				 .parent2 = by_id(path, m.parent2),
 				 .in = in};
-	return name_meta(&c);
+	return mark_meta(&c);
 }
 
 /* It is asked again when it starts again: a checkpoint may have begun meanwhile. */
-static bool logged(struct vd_op *op, uint64_t missing)
+static bool logged(struct path_op *op, uint64_t missing)
 {
 	if (!missing)
 		return true;
-	vd_log_wait(op);
+	activity_log_wait(op);
 	return false;
 }
 
-static bool has_log(const struct vd_path *path)
+static bool has_activity_log(const struct data_path *path)
 {
-	const struct vd_log *log = vd_changes_log(path);
-	return log && log->open;
+	const struct activity_log *l = changes_activity_log(path);
+	return l && l->open;
 }
 
-static bool receives(const struct vd_path *path)
+static bool receives(const struct data_path *path)
 {
-	return vd_changes_map(path) && path->changes->stages.receives;
+	return changes_map(path) && path->changes->stages.receives;
 }
 
-bool vd_changes_apply(struct vd_op *op)
+bool changes_apply(struct path_op *op)
 {
 	if (receives(op->path) && !(op->zero_mode & VF_IF_ROOM))
-		name_frame(op, RECEIVED);
-	return !has_log(op->path) || logged(op, name_frame(op, LOG));
+		mark_frame(op, RECEIVED);
+	return !has_activity_log(op->path) || logged(op, mark_frame(op, ACTIVITY_LOG));
 }
 
-/* Nothing may be written to a new file that is not named: its creation is not answered before. */
-static bool log_due(const struct vd_op *op)
+/* Nothing may be written to a new file that is not marked dirty: its creation is not answered
+ * before. */
+static bool activity_log_due(const struct path_op *op)
 {
-	struct vd_log *log = vd_changes_log(op->path);
-	if (!op->made || !S_ISREG(op->made->mode) || !log || !log->names ||
-	    vd_log_touch(op->path, op->made->ino, 0, VS_MAP_TO_END))
+	struct activity_log *l = changes_activity_log(op->path);
+	if (!op->made || !S_ISREG(op->made->mode) || !l || !l->marks ||
+	    activity_log_touch(op->path, op->made->ino, 0, VS_MAP_TO_END))
 		return false;
-	log->due = true;
+	l->due = true;
 	return true;
 }
 
-bool vd_changes_applied(struct vd_op *op)
+bool changes_applied(struct path_op *op)
 {
 	if (receives(op->path) && op->made)
-		name_op(op, RECEIVED);
-	return logged(op, log_due(op));
+		mark_op(op, RECEIVED);
+	return logged(op, activity_log_due(op));
 }
 
-static void touch_data(const struct vd_op *op)
+static void touch_data(const struct path_op *op)
 {
 	if (op->inode && op->frame != VF_META)
-		name_op(op, LOG);
+		mark_op(op, ACTIVITY_LOG);
 }
 
-void vd_changes_touch_all(struct vd_path *path)
+void changes_touch_all(struct data_path *path)
 {
-	for (const struct vd_op *op = path->oldest_op; op; op = op->list_next)
+	for (const struct path_op *op = path->oldest_op; op; op = op->list_next)
 		if (op->life.local != LOCAL_WAITING)
-			name_op(op, LOG);
-	vd_each_in_ranges(path, touch_data);
+			mark_op(op, ACTIVITY_LOG);
+	path_each_in_ranges(path, touch_data);
 }
 
 /* ---- a guest's operation ---- */
 
-bool vd_changes_before(struct vd_op *op)
+bool changes_before(struct path_op *op)
 {
-	struct vd_path *path = op->path;
-	if (path->gate == VD_PAIR && has_log(path))
-		return logged(op, name_op(op, LOG));
-	if (!vd_changes_map(path) || path->gate != VD_SOLO)
+	struct data_path *path = op->path;
+	if (path->policy == PATH_PAIR && has_activity_log(path))
+		return logged(op, mark_op(op, ACTIVITY_LOG));
+	if (!changes_map(path) || path->policy != PATH_SOLO)
 		return true;
-	name_once(op);
-	if (!vd_changes_due(op))
+	mark_once(op);
+	if (!changes_due(op))
 		return true;
-	vd_changes_wait(op);
+	changes_wait(op);
 	return false;
 }
 
-void vd_changes_made(struct vd_op *op)
+void changes_made(struct path_op *op)
 {
-	if (log_due(op))
-		vd_log_write(vd_changes_log(op->path));
-	if (!vd_changes_map(op->path) || !op->made || op->path->gate != VD_SOLO)
+	if (activity_log_due(op))
+		activity_log_write(changes_activity_log(op->path));
+	if (!changes_map(op->path) || !op->made || op->path->policy != PATH_SOLO)
 		return;
-	op->ticket = name_op(op, MAP);
-	if (vd_changes_due(op))
-		vd_changes_write(op->path);
+	op->ticket = mark_op(op, MAP);
+	if (changes_due(op))
+		changes_write(op->path);
 }
 
-bool vd_changes_due(const struct vd_op *op)
+bool changes_due(const struct path_op *op)
 {
-	const struct vd_path *path = op->path;
-	if (log_due(op))
+	const struct data_path *path = op->path;
+	if (activity_log_due(op))
 		return true;
-	return vd_changes_map(path) && is_named(op) &&
-	       vs_map_stored_to(vd_changes_map(path)) < op->ticket;
+	return changes_map(path) && is_marked(op) &&
+	       vs_map_stored_to(changes_map(path)) < op->ticket;
 }
 
 /* If both hosts refused it as invalid or unsupported, neither has written anything. */
-static bool same_everywhere(const struct vd_op *op)
+static bool same_everywhere(const struct path_op *op)
 {
 	if (op->frame == VF_META && op->local_res < 0)
 		return true;
@@ -254,27 +256,28 @@ static bool same_everywhere(const struct vd_op *op)
 	return both || neither;
 }
 
-void vd_changes_end(struct vd_op *op)
+void changes_end(struct path_op *op)
 {
-	if (vd_changes_map(op->path) && op->life.local != LOCAL_WAITING && !same_everywhere(op))
-		name_once(op);
+	if (changes_map(op->path) && op->life.local != LOCAL_WAITING && !same_everywhere(op))
+		mark_once(op);
 }
 
-void vd_changes_differ(struct vd_path *path, const struct vs_inode *inode, uint64_t offset,
-		       uint64_t length)
+void changes_differ(struct data_path *path, const struct vs_inode *inode, uint64_t offset,
+		    uint64_t length)
 {
-	if (!vd_changes_map(path) || !inode)
+	if (!changes_map(path) || !inode)
 		return;
-	vs_map_add(vd_changes_map(path), inode->ino, offset, offset + length);
+	vs_map_add(changes_map(path), inode->ino, offset, offset + length);
 	/* The map is in memory only, and may end with this worker. */
-	if (has_log(path) && !vd_log_touch(path, inode->ino, offset, offset + length))
-		vd_log_write(vd_changes_log(path));
+	if (has_activity_log(path) &&
+	    !activity_log_touch(path, inode->ino, offset, offset + length))
+		activity_log_write(changes_activity_log(path));
 }
 
-void vd_changes_running(struct vd_path *path)
+void changes_running(struct data_path *path)
 {
-	for (struct vd_op *op = vd_changes_map(path) ? path->oldest_op : NULL; op;
+	for (struct path_op *op = changes_map(path) ? path->oldest_op : NULL; op;
 	     op = op->list_next)
 		if (op->life.local != LOCAL_WAITING)
-			name_once(op);
+			mark_once(op);
 }

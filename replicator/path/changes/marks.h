@@ -9,70 +9,70 @@
 
 /* ---- open.c, dirty_map.c ---- */
 
-void vd_changes_attach(struct vd_path *path, struct vd_changes *c);
+void changes_attach(struct data_path *path, struct changes *c);
 /* The last of it: nothing is under way any more. whole: what was written is durable, and the disk
  * is well. */
-void vd_changes_close(struct vd_path *path, bool whole);
+void changes_close(struct data_path *path, bool whole);
 /* What the peer may lack; NULL: that is not known. */
-struct vs_map *vd_changes_map(const struct vd_path *path);
+struct vs_map *changes_map(const struct data_path *path);
 /* Writes what has changed of the map. Then the operations that wait go on. */
-void vd_changes_write(struct vd_path *path);
+void changes_write(struct data_path *path);
 /* The round with this ticket has ended, or there is no map any more. */
-bool vd_changes_stored(const struct vd_path *path, uint64_t ticket);
-bool vd_changes_writing(const struct vd_path *path);
+bool changes_stored(const struct data_path *path, uint64_t ticket);
+bool changes_writing(const struct data_path *path);
 
 /* ---- mark_dirty.c ---- */
 
 /* A guest's operation. False: it starts later, when what it changes is marked dirty on the disk. */
-bool vd_changes_before(struct vd_op *op);
+bool changes_before(struct path_op *op);
 /* Its local part is done: only now it is known which file it has made. */
-void vd_changes_made(struct vd_op *op);
+void changes_made(struct path_op *op);
 /* It must not be answered yet. */
-bool vd_changes_due(const struct vd_op *op);
+bool changes_due(const struct path_op *op);
 /* It ends: what may not have succeeded on both hosts is marked dirty. */
-void vd_changes_end(struct vd_op *op);
+void changes_end(struct path_op *op);
 /* Target: before an operation, and after a change of names. False: op starts again later. */
-bool vd_changes_apply(struct vd_op *op);
-bool vd_changes_applied(struct vd_op *op);
+bool changes_apply(struct path_op *op);
+bool changes_applied(struct path_op *op);
 /* The other host has something else there, for whatever reason. */
-void vd_changes_differ(struct vd_path *path, const struct vs_inode *inode, uint64_t offset,
-		       uint64_t length);
+void changes_differ(struct data_path *path, const struct vs_inode *inode, uint64_t offset,
+		    uint64_t length);
 
 /* ---- checkpoint.c; stream/checkpoint.c has the source's messages ---- */
 
 /* Source. True: one was due and has begun; both hosts are to flush now. */
-bool vd_checkpoint_begin(struct vd_path *path, uint64_t now_ns);
+bool checkpoint_begin(struct data_path *path, uint64_t now_ns);
 /* The one that began last still belongs to this pair and this stream. */
-bool vd_checkpoint_counts(const struct vd_path *path);
+bool checkpoint_counts(const struct data_path *path);
 /* Both have flushed, and the target is about to be asked for its new activity log. */
-void vd_checkpoint_ask(struct vd_path *path);
+void checkpoint_ask(struct data_path *path);
 /* The target has answered with res: this host writes its own under the id, or keeps none either. */
-void vd_checkpoint_answered(struct vd_path *path, uint64_t id, int res);
+void checkpoint_answered(struct data_path *path, uint64_t id, int res);
 /* Target: a flush of the stream. False: it is to be done as an ordinary one. Else it asks for the
  * new activity log, and done is called, perhaps before this returns. */
-bool vd_log_on_flush(struct vd_op *op, void (*done)(struct vd_op *op, int res));
+bool checkpoint_on_flush(struct path_op *op, void (*done)(struct path_op *op, int res));
 
 /* ---- activity_exchange.c ---- */
 
 /* The offset of VF_TREE_END and VF_NAMED. */
-uint64_t vd_log_note(const struct vd_path *path);
+uint64_t activity_log_note(const struct data_path *path);
 /* The same of the other host: adds to the map of changes what the activity log has, or everything.
  */
-void vd_log_exchange(struct vd_path *path, uint64_t theirs);
+void activity_log_exchange(struct data_path *path, uint64_t theirs);
 
 /* ---- stage.c: what both hosts remember of a resync's stages; resync/stage.c has the steps ---- */
 
 /* The stream has ended: all that was sent is dirty in the source's map. */
-void vd_stages_rest(struct vd_path *path);
+void stages_rest(struct data_path *path);
 /* Source, with a map. A stage begins: vs_map_mark, and what is under way is marked dirty again. */
-void vd_changes_mark(struct vd_path *path);
+void stage_begin_marks(struct data_path *path);
 /* Whether this host counts as crashed (struct vc_stage_note); after a stage it does not. */
-bool vd_stages_crashed(const struct vd_path *path);
-void vd_stage_recorded(struct vd_path *path);
+bool stages_crashed(const struct data_path *path);
+void stage_recorded(struct data_path *path);
 /* Target: the flush of a stage is done. done is called when the stage is recorded, or with -ESTALE
  * if there is no space for that. */
-void vd_stage_record(struct vd_op *flush, void (*done)(struct vd_op *op, int res));
+void stage_record(struct path_op *flush, void (*done)(struct path_op *op, int res));
 /* Target: adds what it has received to its map. The result is the `file` of VF_NAMED. */
-uint64_t vd_stage_note(struct vd_path *path);
+uint64_t stage_note(struct data_path *path);
 
 #endif

@@ -27,25 +27,26 @@ static uint32_t records_for(const char *data_dir)
 	return n < VS_MAP_RECORDS ? (uint32_t)n : VS_MAP_RECORDS;
 }
 
-static void name_logged(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
+static void mark_logged(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
 {
 	vs_map_add_unsure(ctx, ino, start, end);
 }
 
 /* The host or its worker has crashed in a pair. */
-static bool take_log(struct vd_changes *c, const struct vc_durable *durable)
+static bool take_activity_log(struct changes *c, const struct vc_durable *durable)
 {
-	if (!c->log || !c->log->open || !vc_log_becomes_map(vs_log_base(c->log->log), durable))
+	if (!c->activity_log || !c->activity_log->open ||
+	    !vc_log_becomes_map(vs_log_base(c->activity_log->regions), durable))
 		return false;
 	c->map = vs_map_new(c->place, durable->map_base, c->records);
 	if (!c->map)
 		return false;
-	vs_log_each(c->log->log, name_logged, c->map);
+	vs_log_each(c->activity_log->regions, mark_logged, c->map);
 	vs_map_take_log(c->map);
 	return true;
 }
 
-static int read_file(struct vd_changes *c, const struct vc_durable *durable, struct vt_fail *fail)
+static int read_file(struct changes *c, const struct vc_durable *durable, struct vt_fail *fail)
 {
 	int rc = vs_map_open(&c->map, &c->fd, c->meta_dir, c->place, fail);
 	if (rc == 0 && vs_map_covers(c->map, durable->map_base))
@@ -57,7 +58,7 @@ static int read_file(struct vd_changes *c, const struct vc_durable *durable, str
 	if (c->fd >= 0)
 		close(c->fd);
 	c->fd = -1;
-	if (take_log(c, durable))
+	if (take_activity_log(c, durable))
 		return 0;
 	return vt_fail(fail, -ESTALE,
 		       "this host did not stop in order while the two were in sync, or its disk "
@@ -65,11 +66,11 @@ static int read_file(struct vd_changes *c, const struct vc_durable *durable, str
 		       "replaced by an older copy");
 }
 
-int vd_changes_open(struct vd_changes **out, const char *meta_dir, const char *data_dir,
-		    const struct vc_durable *durable, struct vt_fail *fail)
+int changes_open(struct changes **out, const char *meta_dir, const char *data_dir,
+		 const struct vc_durable *durable, struct vt_fail *fail)
 {
 	uint64_t since = durable ? durable->map_base : 0;
-	struct vd_changes *c = calloc(1, sizeof *c);
+	struct changes *c = calloc(1, sizeof *c);
 	*out = NULL;
 	if (!c || strlen(meta_dir) >= sizeof c->meta_dir) {
 		free(c);
@@ -88,7 +89,7 @@ int vd_changes_open(struct vd_changes **out, const char *meta_dir, const char *d
 		return vt_fail(fail, rc, "no map of changes can be kept in %s: %s", meta_dir,
 			       strerror(-rc));
 	}
-	c->log = vd_log_open(c->meta_dir, c->dir, c->place, since);
+	c->activity_log = activity_log_open(c->meta_dir, c->dir, c->place, since);
 	*out = c;
 	return since ? read_file(c, durable, fail) : 0;
 }
@@ -103,7 +104,7 @@ static bool is_after(const struct statx_timestamp *a, const struct statx_timesta
 	return a->tv_sec != b->tv_sec ? a->tv_sec > b->tv_sec : a->tv_nsec > b->tv_nsec;
 }
 
-static int name_newer(void *ctx, struct vs_inode *parent, const char *name, struct vs_inode *inode,
+static int mark_newer(void *ctx, struct vs_inode *parent, const char *name, struct vs_inode *inode,
 		      const struct stat *st)
 {
 	struct newer *n = ctx;
@@ -119,29 +120,31 @@ static int name_newer(void *ctx, struct vs_inode *parent, const char *name, stru
 }
 
 /* A file that somebody has put there, from a backup perhaps, while the worker did not run: whole.
- * The map's file is as old as the map; the log's is used again, but written for each new file. */
-static void name_strangers(struct vd_path *path, const struct vd_changes *c)
+ * The map's file is as old as the map; the activity log's is used again, but written for each new
+ * file. */
+static void mark_strangers(struct data_path *path, const struct changes *c)
 {
-	struct newer n = {.map = vd_changes_map(path)};
+	struct newer n = {.map = changes_map(path)};
 	struct statx sx;
-	bool log = c->fd < 0 && c->log;
-	if (statx(log ? c->log->fd : c->fd, "", AT_EMPTY_PATH, STATX_BTIME | STATX_MTIME, &sx) == 0)
-		n.than = log ? sx.stx_mtime : sx.stx_btime;
-	if (vs_walk(path->store, name_newer, &n) < 0)
-		vs_map_all(vd_changes_map(path));
+	bool logged = c->fd < 0 && c->activity_log;
+	if (statx(logged ? c->activity_log->fd : c->fd, "", AT_EMPTY_PATH,
+		  STATX_BTIME | STATX_MTIME, &sx) == 0)
+		n.than = logged ? sx.stx_mtime : sx.stx_btime;
+	if (vs_walk(path->store, mark_newer, &n) < 0)
+		vs_map_all(changes_map(path));
 }
 
-void vd_changes_attach(struct vd_path *path, struct vd_changes *c)
+void changes_attach(struct data_path *path, struct changes *c)
 {
 	path->changes = c;
 	if (!c)
 		return;
 	c->path = path;
 	c->turn = 1;
-	if (c->log)
-		c->log->path = path;
-	if (!vd_changes_map(path))
+	if (c->activity_log)
+		c->activity_log->path = path;
+	if (!changes_map(path))
 		return;
-	c->stages.forgets = vs_map_stage(vd_changes_map(path)).crashed;
-	name_strangers(path, c);
+	c->stages.forgets = vs_map_stage(changes_map(path)).crashed;
+	mark_strangers(path, c);
 }

@@ -9,51 +9,51 @@
 #include "path/changes/internal.h"
 #include "store/map.h"
 
-#define RECEIVED_RECORDS 65536u /* between two stages; more: everything is named */
+#define RECEIVED_RECORDS 65536u /* between two stages; more: everything is dirty */
 
-static struct vd_stages *stages_of(const struct vd_path *path)
+static struct stages *stages_of(const struct data_path *path)
 {
-	return vd_changes_map(path) ? &path->changes->stages : NULL;
+	return changes_map(path) ? &path->changes->stages : NULL;
 }
 
 /* What a worker would have to assume that found the map's file as it is written next. */
-static void say_crashed(struct vd_path *path, bool crashed)
+static void say_crashed(struct data_path *path, bool crashed)
 {
-	struct vc_stage_note stage = vs_map_stage(vd_changes_map(path));
+	struct vc_stage_note stage = vs_map_stage(changes_map(path));
 	stage.crashed = crashed;
-	vs_map_set_stage(vd_changes_map(path), stage);
+	vs_map_set_stage(changes_map(path), stage);
 }
 
-void vd_stages_begin(struct vd_path *path, bool source)
+void stages_begin(struct data_path *path, bool source)
 {
-	struct vd_stages *s = stages_of(path);
+	struct stages *s = stages_of(path);
 	if (!s)
 		return;
 	s->receives = !source;
 	say_crashed(path, true);
 }
 
-void vd_stages_rest(struct vd_path *path)
+void stages_rest(struct data_path *path)
 {
-	const struct vd_stages *s = stages_of(path);
-	if (!s || s->receives || s->forgets || !vs_map_stage(vd_changes_map(path)).crashed)
+	const struct stages *s = stages_of(path);
+	if (!s || s->receives || s->forgets || !vs_map_stage(changes_map(path)).crashed)
 		return;
 	say_crashed(path, false);
-	vd_changes_write(path);
+	changes_write(path);
 }
 
-void vd_stages_free(struct vd_stages *s)
+void stages_free(struct stages *s)
 {
 	vs_map_free(s->received[0]);
 	vs_map_free(s->received[1]);
-	*s = (struct vd_stages){0};
+	*s = (struct stages){0};
 }
 
 /* ---- the target ---- */
 
-void vd_stage_receives(struct vd_path *path, uint64_t file, uint64_t start, uint64_t end)
+void stage_receives(struct data_path *path, uint64_t file, uint64_t start, uint64_t end)
 {
-	struct vd_stages *s = &path->changes->stages;
+	struct stages *s = &path->changes->stages;
 	if (!s->received[0])
 		s->received[0] = vs_map_new(0, 0, RECEIVED_RECORDS);
 	if (s->received[0])
@@ -62,64 +62,64 @@ void vd_stage_receives(struct vd_path *path, uint64_t file, uint64_t start, uint
 		s->forgets = 2;
 }
 
-static void name_too(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
+static void mark_too(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
 {
 	vs_map_add_exact(ctx, ino, start, end);
 }
 
-static void name_received(struct vd_path *path, struct vd_stages *s)
+static void mark_received(struct data_path *path, struct stages *s)
 {
 	for (int i = 0; i < 2; i++) {
 		if (s->received[i])
-			vs_map_each(s->received[i], name_too, vd_changes_map(path));
+			vs_map_each(s->received[i], mark_too, changes_map(path));
 		vs_map_free(s->received[i]);
 		s->received[i] = NULL;
 	}
 }
 
-uint64_t vd_stage_note(struct vd_path *path)
+uint64_t stage_note(struct data_path *path)
 {
-	struct vd_stages *s = stages_of(path);
+	struct stages *s = stages_of(path);
 	if (!s)
 		return 0;
-	name_received(path, s);
-	return vs_map_stage(vd_changes_map(path)).id | (s->forgets ? VF_CRASHED : 0);
+	mark_received(path, s);
+	return vs_map_stage(changes_map(path)).id | (s->forgets ? VF_CRASHED : 0);
 }
 
-void vd_stages_close(struct vd_path *path)
+void stages_close(struct data_path *path)
 {
-	struct vd_stages *s = stages_of(path);
+	struct stages *s = stages_of(path);
 	if (!s || !s->receives)
 		return;
-	name_received(path, s);
+	mark_received(path, s);
 	say_crashed(path, s->forgets);
 }
 
-static bool has_room(const struct vd_path *path)
+static bool has_room(const struct data_path *path)
 {
-	const struct vd_changes *c = path->changes;
+	const struct changes *c = path->changes;
 	struct statvfs fs;
 	return c->fd >= 0 || fstatvfs(c->dir, &fs) < 0 || fs.f_blocks == 0 ||
-	       (uint64_t)fs.f_bavail * fs.f_frsize > 2 * vs_map_size(vd_changes_map(path));
+	       (uint64_t)fs.f_bavail * fs.f_frsize > 2 * vs_map_size(changes_map(path));
 }
 
-static void when_recorded(struct vd_op *flush)
+static void when_recorded(struct path_op *flush)
 {
-	struct vd_path *path = flush->path;
-	if (flush->gen == path->gen && !vd_changes_stored(path, flush->ticket))
-		vd_changes_wait(flush);
+	struct data_path *path = flush->path;
+	if (flush->gen == path->gen && !changes_stored(path, flush->ticket))
+		changes_wait(flush);
 	else
 		flush->rw_done(flush, 0);
 }
 
 /*
- * The source's disk names all that this host has named. But it got the new id some time ago, and a
- * copy of it from then lacks what was sent since: so that is remembered for one more stage.
+ * The source's disk has all that this host has marked dirty. But it got the new id some time ago,
+ * and a copy of it from then lacks what was sent since: so that is remembered for one more stage.
  */
-void vd_stage_record(struct vd_op *flush, void (*done)(struct vd_op *op, int res))
+void stage_record(struct path_op *flush, void (*done)(struct path_op *op, int res))
 {
-	struct vd_path *path = flush->path;
-	struct vd_stages *s = stages_of(path);
+	struct data_path *path = flush->path;
+	struct stages *s = stages_of(path);
 	if (!s || !s->receives || flush->gen != path->gen) {
 		done(flush, 0);
 		return;
@@ -132,32 +132,32 @@ void vd_stage_record(struct vd_op *flush, void (*done)(struct vd_op *op, int res
 	s->received[1] = s->received[0];
 	s->received[0] = NULL;
 	s->forgets -= s->forgets > 0;
-	vs_map_doubt(vd_changes_map(path));
-	vs_map_mark(vd_changes_map(path));
-	vs_map_forget(vd_changes_map(path));
-	vs_map_set_stage(vd_changes_map(path),
+	vs_map_doubt(changes_map(path));
+	vs_map_mark(changes_map(path));
+	vs_map_forget(changes_map(path));
+	vs_map_set_stage(changes_map(path),
 			 (struct vc_stage_note){.id = flush->file, .crashed = true});
-	flush->ticket = vs_map_next_round(vd_changes_map(path));
+	flush->ticket = vs_map_next_round(changes_map(path));
 	flush->rw_done = done;
 	flush->start = when_recorded;
-	vd_changes_wait(flush);
+	changes_wait(flush);
 }
 
 /* ---- the source ---- */
 
-void vd_changes_mark(struct vd_path *path)
+void stage_begin_marks(struct data_path *path)
 {
-	vs_map_mark(vd_changes_map(path));
-	path->changes->turn++; /* what waits is named again when it starts */
-	vd_changes_running(path);
+	vs_map_mark(changes_map(path));
+	path->changes->turn++; /* what waits is marked again when it starts */
+	changes_running(path);
 }
 
-bool vd_stages_crashed(const struct vd_path *path)
+bool stages_crashed(const struct data_path *path)
 {
 	return path->changes->stages.forgets > 0;
 }
 
-void vd_stage_recorded(struct vd_path *path)
+void stage_recorded(struct data_path *path)
 {
 	path->changes->stages.forgets = 0;
 }

@@ -30,15 +30,15 @@
 /* Interrupted or withdrawn requests in a row before the loop looks again later. */
 #define MISSES 64
 
-struct vd_path *vd_req_path(fuse_req_t req)
+struct data_path *front_path_of(fuse_req_t req)
 {
 	return fuse_req_userdata(req);
 }
 
-struct vs_inode *vd_req_inode(fuse_req_t req, fuse_ino_t ino)
+struct vs_inode *front_inode_of(fuse_req_t req, fuse_ino_t ino)
 {
 	if (ino == FUSE_ROOT_ID)
-		return vs_root(vd_req_path(req)->store);
+		return vs_root(front_path_of(req)->store);
 	return (struct vs_inode *)ino;
 }
 
@@ -75,18 +75,18 @@ static void op_init(void *userdata, struct fuse_conn_info *conn)
 #endif
 }
 
-static void gone(struct vd_path *path)
+static void gone(struct data_path *path)
 {
 	if (path->front->gone || path->closing)
 		return;
 	path->front->gone = true;
-	vd_defer(path, VD_EV_GONE);
+	path_defer(path, PATH_EVENT_GONE);
 }
 
 /* 1: dispatched; 0: nothing there; -1: the mount is gone. */
-static int take_one(struct vd_path *path, struct vp_buf *buf)
+static int take_one(struct data_path *path, struct vp_buf *buf)
 {
-	struct vd_front *front = path->front;
+	struct front *front = path->front;
 	ssize_t n = -1;
 	buf->data = buf->mem + PAGE - HEADERS;
 	for (int i = 0; i < MISSES && n < 0; i++) {
@@ -105,7 +105,7 @@ static int take_one(struct vd_path *path, struct vp_buf *buf)
 
 static void resume(void *ctx);
 
-static struct vp_buf *request_buf(struct vd_path *path)
+static struct vp_buf *request_buf(struct data_path *path)
 {
 	struct vp_buf *buf = vp_get(path->pool, false);
 	if (!buf) {
@@ -115,7 +115,7 @@ static struct vp_buf *request_buf(struct vd_path *path)
 	return buf;
 }
 
-struct vp_buf *vd_front_buffer(struct vd_path *path, size_t length)
+struct vp_buf *front_buffer(struct data_path *path, size_t length)
 {
 	struct vp_buf *buf = length <= VP_LITTLE ? vp_get_for(path->pool, length, false) : NULL;
 	return buf ? buf : vp_ref(path->front->current);
@@ -123,8 +123,8 @@ struct vp_buf *vd_front_buffer(struct vd_path *path, size_t length)
 
 static void resume(void *ctx)
 {
-	struct vd_path *path = ctx;
-	struct vd_front *front = path->front;
+	struct data_path *path = ctx;
+	struct front *front = path->front;
 	if (front->gone || !front->mounted || front->reading)
 		return;
 	front->stalled = false;
@@ -152,15 +152,15 @@ static void resume(void *ctx)
 
 static void read_more(struct vr_timer *t)
 {
-	resume(((struct vd_front *)((char *)t - offsetof(struct vd_front, more)))->path);
+	resume(((struct front *)((char *)t - offsetof(struct front, more)))->path);
 }
 
-static void poll_start(struct vd_path *path);
+static void poll_start(struct data_path *path);
 
 static void polled(struct vr_op *op, int res, bool more)
 {
-	struct vd_path *path =
-	    ((struct vd_front *)((char *)op - offsetof(struct vd_front, poll)))->path;
+	struct data_path *path =
+	    ((struct front *)((char *)op - offsetof(struct front, poll)))->path;
 	if (!more)
 		path->front->polling = false;
 	if (path->closing || !path->front->mounted)
@@ -175,7 +175,7 @@ static void polled(struct vr_op *op, int res, bool more)
 		poll_start(path);
 }
 
-static void poll_start(struct vd_path *path)
+static void poll_start(struct data_path *path)
 {
 	struct io_uring_sqe *sqe = vr_sqe(path->ring);
 	io_uring_prep_poll_multishot(sqe, path->front->fd, POLLIN);
@@ -198,7 +198,7 @@ static void guard_dir(const char *dir)
 	close(fd);
 }
 
-static int check_empty(struct vd_path *path, struct vt_fail *fail)
+static int check_empty(struct data_path *path, struct vt_fail *fail)
 {
 	DIR *dir = opendir(path->front->mount_dir);
 	if (!dir) {
@@ -219,7 +219,7 @@ static int check_empty(struct vd_path *path, struct vt_fail *fail)
 	return rc;
 }
 
-static int check_mount_dir(struct vd_path *path, struct vt_fail *fail)
+static int check_mount_dir(struct data_path *path, struct vt_fail *fail)
 {
 	char type[64];
 	int rc = vt_mount_at(path->front->mount_dir, type, sizeof type, NULL);
@@ -238,9 +238,9 @@ static int check_mount_dir(struct vd_path *path, struct vt_fail *fail)
 	return rc;
 }
 
-static int mount_session(struct vd_path *path, struct vt_fail *fail)
+static int mount_session(struct data_path *path, struct vt_fail *fail)
 {
-	struct vd_front *front = path->front;
+	struct front *front = path->front;
 	char options[256];
 	snprintf(options, sizeof options,
 		 "allow_other,default_permissions,subtype=vmtwin,fsname=%s", path->unit);
@@ -248,9 +248,9 @@ static int mount_session(struct vd_path *path, struct vt_fail *fail)
 	char *argv[] = {name, flag, options, NULL};
 	struct fuse_args args = FUSE_ARGS_INIT(3, argv);
 	struct fuse_lowlevel_ops ops = {.init = op_init};
-	vd_front_read_ops(&ops);
-	vd_front_change_ops(&ops);
-	vd_front_name_ops(&ops);
+	front_read_ops(&ops);
+	front_change_ops(&ops);
+	front_name_ops(&ops);
 	vt_keep_children(); /* libfuse starts processes to mount, and waits for them */
 	front->se = fuse_session_new(&args, &ops, sizeof ops, path);
 	fuse_opt_free_args(&args);
@@ -274,9 +274,9 @@ static int mount_session(struct vd_path *path, struct vt_fail *fail)
 	return 0;
 }
 
-int vd_front_open(struct vd_path *path, const char *mount_dir, struct vt_fail *fail)
+int front_open(struct data_path *path, const char *mount_dir, struct vt_fail *fail)
 {
-	struct vd_front *front = calloc(1, sizeof *front);
+	struct front *front = calloc(1, sizeof *front);
 	if (!front)
 		return vt_fail(fail, -ENOMEM, "unit %s: no memory", path->unit);
 	path->front = front;
@@ -287,7 +287,7 @@ int vd_front_open(struct vd_path *path, const char *mount_dir, struct vt_fail *f
 	if (rc >= 0)
 		rc = mount_session(path, fail);
 	if (rc < 0) {
-		vd_front_destroy(path);
+		front_destroy(path);
 		return rc;
 	}
 	front->mounted = true;
@@ -295,9 +295,9 @@ int vd_front_open(struct vd_path *path, const char *mount_dir, struct vt_fail *f
 	return 0;
 }
 
-void vd_front_close(struct vd_path *path)
+void front_close(struct data_path *path)
 {
-	struct vd_front *front = path->front;
+	struct front *front = path->front;
 	if (!front->mounted)
 		return;
 	front->mounted = false;
@@ -313,9 +313,9 @@ void vd_front_close(struct vd_path *path)
 			break;
 }
 
-void vd_front_destroy(struct vd_path *path)
+void front_destroy(struct data_path *path)
 {
-	struct vd_front *front = path->front;
+	struct front *front = path->front;
 	if (front->se) {
 		fuse_session_unmount(front->se); /* frees what mounting allocated, in any case */
 		fuse_session_destroy(front->se);

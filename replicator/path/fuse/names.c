@@ -18,7 +18,7 @@ static bool takes_part(const struct vs_inode *inode)
 }
 
 /* Deeper ones would keep the unit from starting again. */
-static bool fits(const struct vd_op *op)
+static bool fits(const struct path_op *op)
 {
 	const struct mo_op *m = &op->meta;
 	if (m->kind == MO_CREATE && S_ISDIR(m->mode))
@@ -29,33 +29,33 @@ static bool fits(const struct vd_op *op)
 	       (!(m->flags & RENAME_EXCHANGE) || vs_fits(op->parent2, m->name2, op->parent));
 }
 
-static void meta_start(struct vd_op *op)
+static void meta_start(struct path_op *op)
 {
-	struct vd_path *path = op->path;
+	struct data_path *path = op->path;
 	struct mo_op *m = &op->meta;
 	int rc = fits(op) ? vs_exec(path->store, m, op->parent, op->parent2, op->inode, &op->made)
 			  : -ENAMETOOLONG;
 	bool disk = rc == -EIO || rc == -EUCLEAN || rc == -EROFS || rc == -ENODEV;
 	if (disk)
-		vd_disk_failed(path, -rc, "a change of names or attributes");
+		path_disk_failed(path, -rc, "a change of names or attributes");
 	if (m->kind == MO_SETATTR && m->flags & MO_SET_MTIME)
 		op->inode->timed = false;
 	bool known = takes_part(op->inode) && takes_part(op->parent) && takes_part(op->parent2);
-	if (rc >= 0 && known && vd_stream_live(path)) {
+	if (rc >= 0 && known && path_stream_live(path)) {
 		if (m->kind == MO_CREATE)
 			vs_set_id(op->made, path->next_id++);
 		struct vs_inode *file = op->made ? op->made : op->inode;
 		m->file = file ? file->id : 0;
 		m->parent = op->parent ? op->parent->id : 0;
 		m->parent2 = op->parent2 ? op->parent2->id : 0;
-		vd_emit(op);
+		stream_emit(op);
 	}
-	vd_local_done(op, rc);
+	path_local_done(op, rc);
 }
 
-static struct vd_op *meta_new(fuse_req_t req, enum vd_reply reply, enum mo_kind kind)
+static struct path_op *meta_new(fuse_req_t req, enum front_reply reply, enum mo_kind kind)
 {
-	struct vd_op *op = vd_guest_new(req, reply);
+	struct path_op *op = front_new_op(req, reply);
 	if (!op)
 		return NULL;
 	op->buf = vp_ref(op->path->front->current);
@@ -74,15 +74,15 @@ static bool name_ok(fuse_req_t req, const char *name)
 }
 
 static void create(fuse_req_t req, fuse_ino_t parent, const char *name, mode_t mode,
-		   const char *target, enum vd_reply reply)
+		   const char *target, enum front_reply reply)
 {
 	const struct fuse_ctx *ctx = fuse_req_ctx(req);
-	struct vs_inode *dir = vd_req_inode(req, parent);
+	struct vs_inode *dir = front_inode_of(req, parent);
 	struct stat st;
 	if (!name_ok(req, name))
 		return;
 	int rc = vs_stat(dir, &st);
-	struct vd_op *op = rc >= 0 ? meta_new(req, reply, MO_CREATE) : NULL;
+	struct path_op *op = rc >= 0 ? meta_new(req, reply, MO_CREATE) : NULL;
 	if (!op) {
 		if (rc < 0)
 			fuse_reply_err(req, -rc);
@@ -95,28 +95,28 @@ static void create(fuse_req_t req, fuse_ino_t parent, const char *name, mode_t m
 	op->meta.mode = (mode & (S_IFMT | 07777)) | (inherit && S_ISDIR(mode) ? S_ISGID : 0u);
 	op->meta.uid = ctx->uid;
 	op->meta.gid = inherit ? st.st_gid : ctx->gid;
-	vd_guest_submit(op);
+	path_guest_submit(op);
 }
 
 static void ll_create(fuse_req_t req, fuse_ino_t parent, const char *name, mode_t mode,
 		      struct fuse_file_info *fi)
 {
 	(void)fi;
-	create(req, parent, name, (mode & 07777) | S_IFREG, NULL, VD_REPLY_CREATE);
+	create(req, parent, name, (mode & 07777) | S_IFREG, NULL, REPLY_CREATE);
 }
 
 static void ll_mknod(fuse_req_t req, fuse_ino_t parent, const char *name, mode_t mode, dev_t rdev)
 {
 	(void)rdev;
 	if (S_ISREG(mode) || S_ISFIFO(mode) || S_ISSOCK(mode))
-		create(req, parent, name, mode, NULL, VD_REPLY_ENTRY);
+		create(req, parent, name, mode, NULL, REPLY_ENTRY);
 	else
 		fuse_reply_err(req, EPERM);
 }
 
 static void ll_mkdir(fuse_req_t req, fuse_ino_t parent, const char *name, mode_t mode)
 {
-	create(req, parent, name, (mode & 07777) | S_IFDIR, NULL, VD_REPLY_ENTRY);
+	create(req, parent, name, (mode & 07777) | S_IFDIR, NULL, REPLY_ENTRY);
 }
 
 static void ll_symlink(fuse_req_t req, const char *target, fuse_ino_t parent, const char *name)
@@ -124,28 +124,28 @@ static void ll_symlink(fuse_req_t req, const char *target, fuse_ino_t parent, co
 	if (strlen(target) > MO_TARGET_MAX || !target[0])
 		fuse_reply_err(req, target[0] ? ENAMETOOLONG : ENOENT);
 	else
-		create(req, parent, name, S_IFLNK | 0777, target, VD_REPLY_ENTRY);
+		create(req, parent, name, S_IFLNK | 0777, target, REPLY_ENTRY);
 }
 
 static void ll_link(fuse_req_t req, fuse_ino_t ino, fuse_ino_t parent, const char *name)
 {
-	struct vd_op *op = name_ok(req, name) ? meta_new(req, VD_REPLY_ENTRY, MO_LINK) : NULL;
+	struct path_op *op = name_ok(req, name) ? meta_new(req, REPLY_ENTRY, MO_LINK) : NULL;
 	if (!op)
 		return;
-	op->inode = vs_ref(vd_req_inode(req, ino));
-	op->parent = vs_ref(vd_req_inode(req, parent));
+	op->inode = vs_ref(front_inode_of(req, ino));
+	op->parent = vs_ref(front_inode_of(req, parent));
 	op->meta.name = name;
-	vd_flush_first(op);
+	front_flush_first(op);
 }
 
 static void remove_name(fuse_req_t req, fuse_ino_t parent, const char *name, enum mo_kind kind)
 {
-	struct vd_op *op = name_ok(req, name) ? meta_new(req, VD_REPLY_ERR, kind) : NULL;
+	struct path_op *op = name_ok(req, name) ? meta_new(req, REPLY_ERR, kind) : NULL;
 	if (!op)
 		return;
-	op->parent = vs_ref(vd_req_inode(req, parent));
+	op->parent = vs_ref(front_inode_of(req, parent));
 	op->meta.name = name;
-	vd_guest_submit(op);
+	path_guest_submit(op);
 }
 
 static void ll_unlink(fuse_req_t req, fuse_ino_t parent, const char *name)
@@ -163,15 +163,16 @@ static void ll_rename(fuse_req_t req, fuse_ino_t parent, const char *name, fuse_
 {
 	if (!name_ok(req, name) || !name_ok(req, name2))
 		return;
-	struct vd_op *op = meta_new(req, VD_REPLY_ERR, MO_RENAME);
+	struct path_op *op = meta_new(req, REPLY_ERR, MO_RENAME);
 	if (!op)
 		return;
-	op->parent = vs_ref(vd_req_inode(req, parent));
-	op->parent2 = vs_ref(vd_req_inode(req, parent2));
+	op->parent = vs_ref(front_inode_of(req, parent));
+	op->parent2 = vs_ref(front_inode_of(req, parent2));
 	op->meta.name = name;
 	op->meta.name2 = name2;
 	op->meta.flags = flags;
-	vd_flush_first(op); /* also to a free name: the old file may have been moved away before */
+	front_flush_first(
+	    op); /* also to a free name: the old file may have been moved away before */
 }
 
 /* "Now" becomes a time, so that both hosts set the same. */
@@ -210,7 +211,7 @@ static void fill_setattr(struct mo_op *m, const struct stat *attr, int valid)
 static void ll_setattr(fuse_req_t req, fuse_ino_t ino, struct stat *attr, int valid,
 		       struct fuse_file_info *fi)
 {
-	struct vs_inode *inode = vd_req_inode(req, ino);
+	struct vs_inode *inode = front_inode_of(req, ino);
 	struct mo_op m = {.kind = MO_SETATTR};
 	struct stat st;
 	(void)fi;
@@ -223,18 +224,18 @@ static void ll_setattr(fuse_req_t req, fuse_ino_t ino, struct stat *attr, int va
 			fuse_reply_attr(req, &st, 0);
 		return;
 	}
-	struct vd_op *op = meta_new(req, VD_REPLY_ATTR, MO_SETATTR);
+	struct path_op *op = meta_new(req, REPLY_ATTR, MO_SETATTR);
 	if (!op)
 		return;
 	op->inode = vs_ref(inode);
 	op->meta = m;
-	vd_cut(op);
+	front_cut(op);
 }
 
 /* Debian 12's kernel lets everybody change any file's security.* but for file capabilities. */
 static bool xattr_refused(fuse_req_t req, const char *name)
 {
-	if (vd_xattr_refused(req, name))
+	if (front_xattr_refused(req, name))
 		return true;
 	if (strncmp(name, "security.", 9) != 0 || fuse_req_ctx(req)->uid == 0)
 		return false;
@@ -252,35 +253,35 @@ static void ll_setxattr(fuse_req_t req, fuse_ino_t ino, const char *name, const 
 		fuse_reply_err(req, size > MO_VALUE_MAX ? E2BIG : ERANGE);
 		return;
 	}
-	struct vd_op *op = meta_new(req, VD_REPLY_ERR, MO_SETXATTR);
+	struct path_op *op = meta_new(req, REPLY_ERR, MO_SETXATTR);
 	if (!op)
 		return;
-	op->inode = vs_ref(vd_req_inode(req, ino));
+	op->inode = vs_ref(front_inode_of(req, ino));
 	op->meta.name = name;
 	op->meta.value = (const uint8_t *)value;
 	op->meta.value_len = (uint32_t)size;
 	op->meta.flags = (uint32_t)flags;
-	vd_guest_submit(op);
+	path_guest_submit(op);
 }
 
 static void ll_removexattr(fuse_req_t req, fuse_ino_t ino, const char *name)
 {
 	size_t len = strlen(name);
-	struct vd_op *op = NULL;
+	struct path_op *op = NULL;
 	if (xattr_refused(req, name))
 		return;
 	if (len == 0 || len > MO_NAME_MAX)
 		fuse_reply_err(req, ERANGE);
 	else
-		op = meta_new(req, VD_REPLY_ERR, MO_REMOVEXATTR);
+		op = meta_new(req, REPLY_ERR, MO_REMOVEXATTR);
 	if (!op)
 		return;
-	op->inode = vs_ref(vd_req_inode(req, ino));
+	op->inode = vs_ref(front_inode_of(req, ino));
 	op->meta.name = name;
-	vd_guest_submit(op);
+	path_guest_submit(op);
 }
 
-void vd_front_name_ops(struct fuse_lowlevel_ops *ops)
+void front_name_ops(struct fuse_lowlevel_ops *ops)
 {
 	ops->create = ll_create;
 	ops->mknod = ll_mknod;

@@ -17,10 +17,10 @@
 
 static void ll_lookup(fuse_req_t req, fuse_ino_t parent, const char *name)
 {
-	struct vd_path *path = vd_req_path(req);
+	struct data_path *path = front_path_of(req);
 	struct fuse_entry_param e = {0};
 	struct vs_inode *inode;
-	int rc = vs_lookup(path->store, vd_req_inode(req, parent), name, &inode, &e.attr);
+	int rc = vs_lookup(path->store, front_inode_of(req, parent), name, &inode, &e.attr);
 	if (rc < 0) {
 		fuse_reply_err(req, -rc);
 		return;
@@ -32,26 +32,27 @@ static void ll_lookup(fuse_req_t req, fuse_ino_t parent, const char *name)
 	vs_unref(inode);
 }
 
-static void forget_one(struct vd_path *path, struct vs_inode *inode, uint64_t n)
+static void forget_one(struct data_path *path, struct vs_inode *inode, uint64_t n)
 {
 	if (inode == vs_root(path->store))
 		return;
 	vs_ref(inode);
 	vs_forget(inode, n);
-	vd_note_gone(path, inode);
+	stream_note_gone(path, inode);
 	vs_unref(inode);
 }
 
 static void ll_forget(fuse_req_t req, fuse_ino_t ino, uint64_t n)
 {
-	forget_one(vd_req_path(req), vd_req_inode(req, ino), n);
+	forget_one(front_path_of(req), front_inode_of(req, ino), n);
 	fuse_reply_none(req);
 }
 
 static void ll_forget_multi(fuse_req_t req, size_t count, struct fuse_forget_data *forgets)
 {
 	for (size_t i = 0; i < count; i++)
-		forget_one(vd_req_path(req), vd_req_inode(req, forgets[i].ino), forgets[i].nlookup);
+		forget_one(front_path_of(req), front_inode_of(req, forgets[i].ino),
+			   forgets[i].nlookup);
 	fuse_reply_none(req);
 }
 
@@ -59,7 +60,7 @@ static void ll_getattr(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi
 {
 	struct stat st;
 	(void)fi;
-	int rc = vs_stat(vd_req_inode(req, ino), &st);
+	int rc = vs_stat(front_inode_of(req, ino), &st);
 	if (rc < 0)
 		fuse_reply_err(req, -rc);
 	else
@@ -69,7 +70,7 @@ static void ll_getattr(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi
 static void ll_readlink(fuse_req_t req, fuse_ino_t ino)
 {
 	char target[MO_TARGET_MAX + 1];
-	ssize_t n = readlinkat(vs_fd(vd_req_inode(req, ino)), "", target, sizeof target);
+	ssize_t n = readlinkat(vs_fd(front_inode_of(req, ino)), "", target, sizeof target);
 	if (n < 0 || (size_t)n == sizeof target) {
 		fuse_reply_err(req, n < 0 ? errno : ENAMETOOLONG);
 		return;
@@ -89,64 +90,64 @@ static void open_reply(fuse_req_t req, struct vs_inode *inode)
 
 static void ll_open(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi)
 {
-	struct vd_path *path = vd_req_path(req);
-	struct vs_inode *inode = vd_req_inode(req, ino);
+	struct data_path *path = front_path_of(req);
+	struct vs_inode *inode = front_inode_of(req, ino);
 	bool writes = (fi->flags & O_ACCMODE) != O_RDONLY;
-	int fd = writes && path->gate != VD_READONLY ? vs_write_fd(inode) : vs_data_fd(inode);
-	if (writes && path->gate == VD_READONLY) {
+	int fd = writes && path->policy != PATH_READONLY ? vs_write_fd(inode) : vs_data_fd(inode);
+	if (writes && path->policy == PATH_READONLY) {
 		fuse_reply_err(req, EROFS);
 	} else if (fd < 0) {
 		fuse_reply_err(req, -fd);
 	} else {
 		if (inode->opens == 0)
-			vd_rw_uncache(path, inode);
+			local_uncache(path, inode);
 		open_reply(req, inode);
 	}
 }
 
 static void ll_release(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi)
 {
-	struct vd_path *path = vd_req_path(req);
-	struct vs_inode *inode = vd_req_inode(req, ino);
+	struct data_path *path = front_path_of(req);
+	struct vs_inode *inode = front_inode_of(req, ino);
 	(void)fi;
 	if (inode->opens > 0)
 		inode->opens--;
 	if (inode->opens == 0) {
-		vd_note_times(path, inode);
+		stream_note_times(path, inode);
 		vs_release_data(inode);
 	}
 	fuse_reply_err(req, 0);
 }
 
-static void read_done(struct vd_op *op, int res)
+static void read_done(struct path_op *op, int res)
 {
-	struct vd_path *path = op->path;
+	struct data_path *path = op->path;
 	if (res < 0) {
-		fuse_reply_err(vd_request_of(op)->req, -res);
-		vd_read_failed(path, op->inode, op->offset, op->length, res, "a read");
+		fuse_reply_err(front_request_of(op)->req, -res);
+		path_read_failed(path, op->inode, op->offset, op->length, res, "a read");
 	} else {
-		fuse_reply_buf(vd_request_of(op)->req, (const char *)op->payload, (size_t)res);
+		fuse_reply_buf(front_request_of(op)->req, (const char *)op->payload, (size_t)res);
 		path->reads++;
 	}
-	vd_op_free(op);
+	path_op_free(op);
 }
 
 static void ll_read(fuse_req_t req, fuse_ino_t ino, size_t size, off_t off,
 		    struct fuse_file_info *fi)
 {
-	struct vd_path *path = vd_req_path(req);
-	struct vd_op *op = size <= VF_PAYLOAD_MAX ? vd_op_get(path) : NULL;
+	struct data_path *path = front_path_of(req);
+	struct path_op *op = size <= VF_PAYLOAD_MAX ? path_op_get(path) : NULL;
 	(void)fi;
 	if (!op) {
 		fuse_reply_err(req, size <= VF_PAYLOAD_MAX ? ENOMEM : EINVAL);
 		return;
 	}
-	vd_request_of(op)->req = req;
-	op->inode = vs_ref(vd_req_inode(req, ino));
+	front_request_of(op)->req = req;
+	op->inode = vs_ref(front_inode_of(req, ino));
 	op->offset = (uint64_t)off;
 	op->length = size;
-	op->buf = vd_front_buffer(path, size);
-	vd_rw_read(op, read_done);
+	op->buf = front_buffer(path, size);
+	local_read(op, read_done);
 }
 
 struct dir_handle {
@@ -158,7 +159,7 @@ struct dir_handle {
 
 static void ll_opendir(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi)
 {
-	int fd = vs_fd_at(vd_req_inode(req, ino), ".", O_RDONLY | O_DIRECTORY, 0);
+	int fd = vs_fd_at(front_inode_of(req, ino), ".", O_RDONLY | O_DIRECTORY, 0);
 	int err = -fd;
 	struct dir_handle *d = fd >= 0 ? calloc(1, sizeof *d) : NULL;
 	if (d)
@@ -231,7 +232,7 @@ static void ll_statfs(fuse_req_t req, fuse_ino_t ino)
 {
 	struct statvfs st;
 	(void)ino;
-	if (fstatvfs(vs_fd(vs_root(vd_req_path(req)->store)), &st) < 0)
+	if (fstatvfs(vs_fd(vs_root(front_path_of(req)->store)), &st) < 0)
 		fuse_reply_err(req, errno);
 	else
 		fuse_reply_statfs(req, &st);
@@ -256,7 +257,7 @@ static bool is_system(const char *name)
  * ACLs are such attributes. The kernel leaves it to a file system to check who may change them, and
  * before Linux 6.2 it passes them on to this one from anybody.
  */
-bool vd_xattr_refused(fuse_req_t req, const char *name)
+bool front_xattr_refused(fuse_req_t req, const char *name)
 {
 	if (!is_system(name))
 		return false;
@@ -268,9 +269,9 @@ static void ll_getxattr(fuse_req_t req, fuse_ino_t ino, const char *name, size_t
 {
 	char value[MO_VALUE_MAX], path[VS_PROC_PATH];
 	size_t room = size < sizeof value ? size : sizeof value;
-	if (vd_xattr_refused(req, name))
+	if (front_xattr_refused(req, name))
 		return;
-	vs_proc_path(vd_req_inode(req, ino), path);
+	vs_proc_path(front_inode_of(req, ino), path);
 	reply_xattr(req, getxattr(path, name, room ? value : NULL, room), size, value);
 }
 
@@ -278,7 +279,7 @@ static void ll_listxattr(fuse_req_t req, fuse_ino_t ino, size_t size)
 {
 	char list[MO_VALUE_MAX], path[VS_PROC_PATH];
 	size_t room = size < sizeof list ? size : sizeof list;
-	vs_proc_path(vd_req_inode(req, ino), path);
+	vs_proc_path(front_inode_of(req, ino), path);
 	ssize_t n = listxattr(path, room ? list : NULL, room), kept = 0;
 	for (ssize_t at = 0, next; room && at < n;
 	     at = next) { /* names that can't be read are not shown */
@@ -294,7 +295,7 @@ static void ll_listxattr(fuse_req_t req, fuse_ino_t ino, size_t size)
 static void ll_lseek(fuse_req_t req, fuse_ino_t ino, off_t off, int whence,
 		     struct fuse_file_info *fi)
 {
-	int fd = vs_data_fd(vd_req_inode(req, ino));
+	int fd = vs_data_fd(front_inode_of(req, ino));
 	off_t at = fd < 0 ? -1 : lseek(fd, off, whence);
 	(void)fi;
 	if (at < 0)
@@ -303,7 +304,7 @@ static void ll_lseek(fuse_req_t req, fuse_ino_t ino, off_t off, int whence,
 		fuse_reply_lseek(req, at);
 }
 
-void vd_front_read_ops(struct fuse_lowlevel_ops *ops)
+void front_read_ops(struct fuse_lowlevel_ops *ops)
 {
 	ops->lookup = ll_lookup;
 	ops->forget = ll_forget;

@@ -9,23 +9,23 @@
 #include "path/fuse/internal.h"
 #include "path/stream/frames.h"
 
-struct vd_op *vd_guest_new(fuse_req_t req, enum vd_reply reply)
+struct path_op *front_new_op(fuse_req_t req, enum front_reply reply)
 {
-	struct vd_path *path = vd_req_path(req);
-	struct vd_op *op = NULL;
+	struct data_path *path = front_path_of(req);
+	struct path_op *op = NULL;
 	int err = ENOMEM;
-	if (path->gate == VD_READONLY)
+	if (path->policy == PATH_READONLY)
 		err = EROFS;
-	else if (path->gate == VD_FAILED)
+	else if (path->policy == PATH_FAILED)
 		err = EIO;
 	else
-		op = vd_op_get(path);
+		op = path_op_get(path);
 	if (!op) {
 		fuse_reply_err(req, err);
 		return NULL;
 	}
-	vd_request_of(op)->req = req;
-	vd_request_of(op)->reply = reply;
+	front_request_of(op)->req = req;
+	front_request_of(op)->reply = reply;
 	return op;
 }
 
@@ -50,7 +50,7 @@ static void fill_attr(struct fuse_attr *attr, const struct stat *st)
 	};
 }
 
-static void answer_create(struct vd_op *op, struct vs_inode *inode, const struct stat *st)
+static void answer_create(struct path_op *op, struct vs_inode *inode, const struct stat *st)
 {
 	struct {
 		struct fuse_entry_out entry;
@@ -63,120 +63,120 @@ static void answer_create(struct vd_op *op, struct vs_inode *inode, const struct
 	out.open.open_flags = FOPEN_DIRECT_IO | FOPEN_PARALLEL_DIRECT_WRITES;
 	inode->opens++;
 	inode->lookups++;
-	if (fuse_reply_buf(vd_request_of(op)->req, (const char *)&out, sizeof out) != 0) {
+	if (fuse_reply_buf(front_request_of(op)->req, (const char *)&out, sizeof out) != 0) {
 		inode->opens--;
 		inode->lookups--;
 	}
 }
 
-static void answer_entry(struct vd_op *op, struct vs_inode *inode, const struct stat *st)
+static void answer_entry(struct path_op *op, struct vs_inode *inode, const struct stat *st)
 {
 	struct fuse_entry_param e = {.ino = (fuse_ino_t)inode, .attr = *st};
 	inode->lookups++;
-	if (fuse_reply_entry(vd_request_of(op)->req, &e) != 0)
+	if (fuse_reply_entry(front_request_of(op)->req, &e) != 0)
 		inode->lookups--;
 }
 
-static void tail_freed(struct vd_op *cut, int error);
-static void flushed(struct vd_op *change, int error);
-static void make_durable(struct vd_op *write);
+static void tail_freed(struct path_op *cut, int error);
+static void flushed(struct path_op *change, int error);
+static void make_durable(struct path_op *write);
 
-void vd_answer(struct vd_op *op, int error)
+void front_answer(struct path_op *op, int error)
 {
-	if (vd_request_of(op)->reply == VD_REPLY_TAIL) {
+	if (front_request_of(op)->reply == REPLY_TAIL) {
 		tail_freed(op->owner, error);
 		return;
 	}
-	if (vd_request_of(op)->reply == VD_REPLY_FLUSHED) {
+	if (front_request_of(op)->reply == REPLY_FLUSHED) {
 		flushed(op->owner, error);
 		return;
 	}
-	if (vd_request_of(op)->reply == VD_REPLY_DURABLE && error == 0) {
+	if (front_request_of(op)->reply == REPLY_DURABLE && error == 0) {
 		make_durable(op);
 		return;
 	}
-	struct vs_inode *about = vd_request_of(op)->reply == VD_REPLY_ATTR ? op->inode : op->made;
+	struct vs_inode *about = front_request_of(op)->reply == REPLY_ATTR ? op->inode : op->made;
 	struct stat st;
-	bool wants_stat = vd_request_of(op)->reply == VD_REPLY_ENTRY ||
-			  vd_request_of(op)->reply == VD_REPLY_CREATE ||
-			  vd_request_of(op)->reply == VD_REPLY_ATTR;
+	bool wants_stat = front_request_of(op)->reply == REPLY_ENTRY ||
+			  front_request_of(op)->reply == REPLY_CREATE ||
+			  front_request_of(op)->reply == REPLY_ATTR;
 	if (error == 0 && wants_stat)
 		error = about ? -vs_stat(about, &st) : EIO;
 	if (error != 0) {
-		fuse_reply_err(vd_request_of(op)->req, error);
+		fuse_reply_err(front_request_of(op)->req, error);
 		return;
 	}
-	switch (vd_request_of(op)->reply) {
-	case VD_REPLY_WRITE:
+	switch (front_request_of(op)->reply) {
+	case REPLY_WRITE:
 		op->path->writes++;
 		op->path->flushes += op->frame == VF_FLUSH;
-		fuse_reply_write(vd_request_of(op)->req, op->length);
+		fuse_reply_write(front_request_of(op)->req, op->length);
 		break;
-	case VD_REPLY_ENTRY:
+	case REPLY_ENTRY:
 		answer_entry(op, about, &st);
 		break;
-	case VD_REPLY_CREATE:
+	case REPLY_CREATE:
 		answer_create(op, about, &st);
 		break;
-	case VD_REPLY_ATTR:
-		fuse_reply_attr(vd_request_of(op)->req, &st, 0);
+	case REPLY_ATTR:
+		fuse_reply_attr(front_request_of(op)->req, &st, 0);
 		break;
 	default:
 		if (op->frame == VF_FLUSH)
 			op->path->flushes++;
-		fuse_reply_err(vd_request_of(op)->req, 0);
+		fuse_reply_err(front_request_of(op)->req, 0);
 		break;
 	}
 }
 
-static void data_done(struct vd_op *op, int res)
+static void data_done(struct path_op *op, int res)
 {
 	vs_dirty(op->inode, VS_DATA);
 	op->inode->timed = true;
-	if (res < 0 && !vd_refused(res)) {
-		vd_disk_failed(op->path, -res, "a write");
+	if (res < 0 && !path_refused(res)) {
+		path_disk_failed(op->path, -res, "a write");
 		res = -EIO;
 	}
-	vd_local_done(op, res);
+	path_local_done(op, res);
 }
 
-static void write_start(struct vd_op *op)
+static void write_start(struct path_op *op)
 {
-	vd_emit(op);
-	vd_rw_write(op, data_done);
+	stream_emit(op);
+	local_write(op, data_done);
 }
 
 static void ll_write(fuse_req_t req, fuse_ino_t ino, const char *data, size_t size, off_t off,
 		     struct fuse_file_info *fi)
 {
-	struct vd_path *path = vd_req_path(req);
+	struct data_path *path = front_path_of(req);
 	/* RWF_DSYNC counts as well: QEMU has it for a guest without a write cache. */
 	bool durable = fi->flags & O_DSYNC;
 	if (size > VF_PAYLOAD_MAX || off < 0 || size > (uint64_t)(INT64_MAX - off)) {
 		fuse_reply_err(req, EINVAL);
 		return;
 	}
-	struct vd_op *op =
-	    size > 0 ? vd_guest_new(req, durable ? VD_REPLY_DURABLE : VD_REPLY_WRITE) : NULL;
+	struct path_op *op =
+	    size > 0 ? front_new_op(req, durable ? REPLY_DURABLE : REPLY_WRITE) : NULL;
 	if (!op) {
 		if (size == 0)
 			fuse_reply_write(req, 0);
 		return;
 	}
-	op->inode = vs_ref(vd_req_inode(req, ino));
+	op->inode = vs_ref(front_inode_of(req, ino));
 	op->offset = (uint64_t)off;
 	op->length = size;
-	op->buf = vd_front_buffer(path, size);
+	op->buf = front_buffer(path, size);
 	op->payload = op->buf == path->front->current ? data : memcpy(op->buf->mem, data, size);
 	op->frame = VF_WRITE;
 	op->start = write_start;
-	vd_guest_submit(op);
+	path_guest_submit(op);
 }
 
-static void zero_start(struct vd_op *op)
+static void zero_start(struct path_op *op)
 {
-	vd_emit(op);
-	vd_rw_zero(op, data_done);
+	stream_emit(op);
+	local_zero(op, data_done);
 }
 
 static void ll_fallocate(fuse_req_t req, fuse_ino_t ino, int mode, off_t off, off_t length,
@@ -188,29 +188,29 @@ static void ll_fallocate(fuse_req_t req, fuse_ino_t ino, int mode, off_t off, of
 		fuse_reply_err(req, mode & ~known ? EOPNOTSUPP : EINVAL);
 		return;
 	}
-	struct vd_op *op = vd_guest_new(req, VD_REPLY_ERR);
+	struct path_op *op = front_new_op(req, REPLY_ERR);
 	if (!op)
 		return;
-	op->inode = vs_ref(vd_req_inode(req, ino));
+	op->inode = vs_ref(front_inode_of(req, ino));
 	op->offset = (uint64_t)off;
 	op->length = (uint64_t)length;
 	op->zero_mode = (uint32_t)mode;
 	op->frame = VF_ZERO;
 	op->start = zero_start;
-	vd_guest_submit(op);
+	path_guest_submit(op);
 }
 
-void vd_cut(struct vd_op *cut)
+void front_cut(struct path_op *cut)
 {
 	uint64_t offset = 0, length = 0;
 	bool due = (cut->meta.flags & MO_SET_SIZE) &&
-		   vd_tail_next(cut->inode, cut->meta.size, &offset, &length);
-	struct vd_op *op = due ? vd_op_get(cut->path) : NULL;
+		   local_tail_next(cut->inode, cut->meta.size, &offset, &length);
+	struct path_op *op = due ? path_op_get(cut->path) : NULL;
 	if (!op) {
-		vd_guest_submit(cut);
+		path_guest_submit(cut);
 		return;
 	}
-	vd_request_of(op)->reply = VD_REPLY_TAIL;
+	front_request_of(op)->reply = REPLY_TAIL;
 	op->cuts_tail = true;
 	op->owner = cut;
 	op->inode = vs_ref(cut->inode);
@@ -219,42 +219,42 @@ void vd_cut(struct vd_op *cut)
 	op->zero_mode = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE;
 	op->frame = VF_ZERO;
 	op->start = zero_start;
-	vd_guest_submit(op);
+	path_guest_submit(op);
 }
 
-static void tail_freed(struct vd_op *cut, int error)
+static void tail_freed(struct path_op *cut, int error)
 {
-	enum vd_gate gate = cut->path->gate;
-	if (gate == VD_READONLY || gate == VD_FAILED) {
-		vd_answer(cut, EIO);
-		vd_op_free(cut);
+	enum path_policy policy = cut->path->policy;
+	if (policy == PATH_READONLY || policy == PATH_FAILED) {
+		front_answer(cut, EIO);
+		path_op_free(cut);
 	} else if (error) {
-		vd_guest_submit(cut); /* a file system without holes, or it fails by itself */
+		path_guest_submit(cut); /* a file system without holes, or it fails by itself */
 	} else {
-		vd_cut(cut);
+		front_cut(cut);
 	}
 }
 
-static void fsync_done(struct vd_op *op, int res)
+static void fsync_done(struct path_op *op, int res)
 {
-	if (op->path->gate != VD_PAIR ||
+	if (op->path->policy != PATH_PAIR ||
 	    op->life.ahead == AHEAD_ALLOWED) /* else the other host has it */
-		res = vd_flush_result(op->path, res);
+		res = path_flush_result(op->path, res);
 	if (res < 0)
-		vd_disk_failed(op->path, -res, "a flush");
-	vd_local_done(op, res < 0 && !vd_short(res) ? -EIO : res);
+		path_disk_failed(op->path, -res, "a flush");
+	path_local_done(op, res < 0 && !path_short(res) ? -EIO : res);
 }
 
-static void fsync_start(struct vd_op *op)
+static void fsync_start(struct path_op *op)
 {
-	vd_emit(op);
-	vd_sync_inodes(op, fsync_done);
+	stream_emit(op);
+	path_flush_inodes(op, fsync_done);
 }
 
 /* The kernel asks for no flush of its own after such a write, so one comes before the answer. */
-static void make_durable(struct vd_op *write)
+static void make_durable(struct path_op *write)
 {
-	struct vd_op *op = vd_guest_new(vd_request_of(write)->req, VD_REPLY_WRITE);
+	struct path_op *op = front_new_op(front_request_of(write)->req, REPLY_WRITE);
 	if (!op)
 		return;
 	op->inode = vs_ref(write->inode);
@@ -262,7 +262,7 @@ static void make_durable(struct vd_op *write)
 	op->datasync = true;
 	op->frame = VF_FLUSH;
 	op->start = fsync_start;
-	vd_guest_submit(op);
+	path_guest_submit(op);
 }
 
 /*
@@ -270,49 +270,49 @@ static void make_durable(struct vd_op *write)
  * may make the name durable before the data, and then a power cut leaves neither content. The flush
  * is a barrier in the stream, so the order holds on the other host too, in every mode.
  */
-void vd_flush_first(struct vd_op *change)
+void front_flush_first(struct path_op *change)
 {
-	struct vd_op *op = vd_op_get(change->path);
+	struct path_op *op = path_op_get(change->path);
 	if (!op) {
 		flushed(change, ENOMEM);
 		return;
 	}
-	vd_request_of(op)->reply = VD_REPLY_FLUSHED;
+	front_request_of(op)->reply = REPLY_FLUSHED;
 	op->owner = change;
 	op->frame = VF_FLUSH;
 	op->start = fsync_start;
-	vd_guest_submit(op);
+	path_guest_submit(op);
 }
 
-static void flushed(struct vd_op *change, int error)
+static void flushed(struct path_op *change, int error)
 {
 	if (error == 0) {
-		vd_guest_submit(change);
+		path_guest_submit(change);
 		return;
 	}
-	vd_answer(change, error);
-	vd_op_free(change);
+	front_answer(change, error);
+	path_op_free(change);
 }
 
 static void ll_fsync(fuse_req_t req, fuse_ino_t ino, int datasync, struct fuse_file_info *fi)
 {
-	struct vd_path *path = vd_req_path(req);
+	struct data_path *path = front_path_of(req);
 	(void)fi;
-	if (path->gate == VD_READONLY) { /* nothing of this reader's could be lost */
+	if (path->policy == PATH_READONLY) { /* nothing of this reader's could be lost */
 		fuse_reply_err(req, 0);
 		return;
 	}
-	struct vd_op *op = vd_guest_new(req, VD_REPLY_ERR);
+	struct path_op *op = front_new_op(req, REPLY_ERR);
 	if (!op)
 		return;
-	op->inode = vs_ref(vd_req_inode(req, ino));
+	op->inode = vs_ref(front_inode_of(req, ino));
 	op->datasync = datasync;
 	op->frame = VF_FLUSH;
 	op->start = fsync_start;
-	vd_guest_submit(op);
+	path_guest_submit(op);
 }
 
-void vd_front_change_ops(struct fuse_lowlevel_ops *ops)
+void front_change_ops(struct fuse_lowlevel_ops *ops)
 {
 	ops->write = ll_write;
 	ops->fallocate = ll_fallocate;

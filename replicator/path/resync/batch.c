@@ -15,27 +15,27 @@
 #include "path/resync/internal.h"
 #include "path/space.h"
 
-#define BLOCK 4096u    /* zeroes are found in this size */
-#define VD_RUNS_MAX 6u /* frames a grain is cut into around its zeroes */
+#define BLOCK 4096u /* zeroes are found in this size */
+#define RUNS_MAX 6u /* frames a grain is cut into around its zeroes */
 
 static bool is_zero(const uint8_t *p, size_t len)
 {
 	return p[0] == 0 && memcmp(p, p + 1, len - 1) == 0;
 }
 
-void vd_grain_hash(const uint8_t *grain, uint8_t out[VD_HASH_SIZE])
+void batch_grain_hash(const uint8_t *grain, uint8_t out[PATH_HASH_SIZE])
 {
 	XXH128_canonical_t canonical;
-	static_assert(sizeof canonical == VD_HASH_SIZE, "a hash on the wire");
-	if (is_zero(grain, VD_GRAIN)) {
-		memset(out, 0, VD_HASH_SIZE); /* stands for zeroes and holes */
+	static_assert(sizeof canonical == PATH_HASH_SIZE, "a hash on the wire");
+	if (is_zero(grain, PATH_GRAIN)) {
+		memset(out, 0, PATH_HASH_SIZE); /* stands for zeroes and holes */
 		return;
 	}
-	XXH128_canonicalFromHash(&canonical, XXH3_128bits(grain, VD_GRAIN));
-	memcpy(out, &canonical, VD_HASH_SIZE);
+	XXH128_canonicalFromHash(&canonical, XXH3_128bits(grain, PATH_GRAIN));
+	memcpy(out, &canonical, PATH_HASH_SIZE);
 }
 
-int vd_plan_next(struct vs_inode *inode, uint64_t pos, uint64_t end, uint64_t *length)
+int batch_plan_next(struct vs_inode *inode, uint64_t pos, uint64_t end, uint64_t *length)
 {
 	struct stat st;
 	int rc = vs_stat(inode, &st);
@@ -44,115 +44,116 @@ int vd_plan_next(struct vs_inode *inode, uint64_t pos, uint64_t end, uint64_t *l
 	if (end > (uint64_t)st.st_size)
 		end = (uint64_t)st.st_size;
 	if (pos >= end || st.st_nlink == 0) /* without a name it ends with this host */
-		return VD_PLAN_END;
-	uint64_t hole_end = vd_next_data(inode, pos) & ~(uint64_t)(VD_GRAIN - 1);
+		return PLAN_END;
+	uint64_t hole_end = space_next_data(inode, pos) & ~(uint64_t)(PATH_GRAIN - 1);
 	if (hole_end > end)
 		hole_end = end;
 	if (hole_end > pos) {
 		*length = hole_end - pos;
-		return VD_PLAN_HOLE;
+		return PLAN_HOLE;
 	}
-	*length = end - pos < VD_BATCH ? end - pos : VD_BATCH;
-	return VD_PLAN_DATA;
+	*length = end - pos < PATH_BATCH ? end - pos : PATH_BATCH;
+	return PLAN_DATA;
 }
 
-struct vd_op *vd_batch_new(struct vd_path *path, struct vs_inode *inode, uint64_t offset,
-			   uint64_t length, void (*done)(struct vd_op *batch))
+struct path_op *batch_new(struct data_path *path, struct vs_inode *inode, uint64_t offset,
+			  uint64_t length, void (*done)(struct path_op *batch))
 {
-	struct vd_op *op = vd_op_get(path);
+	struct path_op *op = path_op_get(path);
 	if (!op)
 		return NULL;
 	op->inode = vs_ref(inode);
 	op->file = inode->id;
 	op->offset = offset;
 	op->length = length;
-	vd_batch_of(op)->batch_done = done;
+	batch_of(op)->batch_done = done;
 	return op;
 }
 
 /* True: what was read since the watch began is still what the file has. */
-static bool unwatch(struct vd_op *op)
+static bool unwatch(struct path_op *op)
 {
-	bool watched = vd_batch_of(op)->watched;
-	vd_batch_of(op)->watched = false;
-	return watched && vd_unwatch(op);
+	bool watched = batch_of(op)->watched;
+	batch_of(op)->watched = false;
+	return watched && path_unwatch(op);
 }
 
-static void batch_end(struct vd_op *op)
+static void batch_end(struct path_op *op)
 {
 	unwatch(op);
-	vd_unrange(op);
+	path_unrange(op);
 	vp_put(op->buf);
 	op->buf = NULL;
-	vd_batch_of(op)->batch_done(op);
+	batch_of(op)->batch_done(op);
 }
 
-static bool stale(const struct vd_op *op)
+static bool stale(const struct path_op *op)
 {
 	return op->gen != op->path->gen || !op->path->connected || op->path->broken;
 }
 
 /* ---- holes ---- */
 
-static void hole_acked(struct vd_op *op)
+static void hole_acked(struct path_op *op)
 {
-	if (op->peer_res < 0 && !vd_is_lost(op)) {
-		if (vd_no_space(op->peer_res))
-			vd_repair(op->path, op->inode, op->offset, op->length);
+	if (op->peer_res < 0 && !path_is_lost(op)) {
+		if (path_no_space(op->peer_res))
+			repair_range(op->path, op->inode, op->offset, op->length);
 		else
-			vd_broken(op->path, "the peer failed to punch a hole: %s",
-				  strerror(-op->peer_res));
+			path_broken(op->path, "the peer failed to punch a hole: %s",
+				    strerror(-op->peer_res));
 	}
 	batch_end(op);
 }
 
 /* The range is ours: say it's a hole, unless a guest wrote there since it was planned. */
-static void hole_start(struct vd_op *op)
+static void hole_start(struct path_op *op)
 {
-	struct vd_path *path = op->path;
-	if (stale(op) || vd_next_data(op->inode, op->offset) < op->offset + op->length) {
+	struct data_path *path = op->path;
+	if (stale(op) || space_next_data(op->inode, op->offset) < op->offset + op->length) {
 		if (!stale(op))
-			vd_repair(path, op->inode, op->offset, op->length);
+			repair_range(path, op->inode, op->offset, op->length);
 		batch_end(op);
 		return;
 	}
 	op->frame = VF_ZERO;
 	op->zero_mode = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE;
 	op->on_ack = hole_acked;
-	vd_emit(op);
-	vd_unrange(op);
+	stream_emit(op);
+	path_unrange(op);
 	if (!op->seq)
 		batch_end(op);
 }
 
-void vd_batch_hole(struct vd_op *op)
+void batch_hole(struct path_op *op)
 {
 	op->start = hole_start;
-	vd_wait_range(op, vd_key(op->inode), op->offset, op->length);
-	vd_pump(op->path);
+	path_wait_range(op, path_key(op->inode), op->offset, op->length);
+	path_pump(op->path);
 }
 
 /* ---- data ---- */
 
 /* The limit counts reads: no more can be sent than was read. */
-static void read_batch(struct vd_op *op, void (*done)(struct vd_op *op, int res))
+static void read_batch(struct path_op *op, void (*done)(struct path_op *op, int res))
 {
-	if (vd_sync_running(op->path))
-		vd_pace_take(&op->path->resync->pace, vt_boottime_ns(), op->length);
-	vd_rw_read(op, done);
+	if (path_resyncing(op->path))
+		pace_take(&op->path->resync->pace, vt_boottime_ns(), op->length);
+	local_read(op, done);
 }
 
-static void piece_acked(struct vd_op *piece)
+static void piece_acked(struct path_op *piece)
 {
-	struct vd_op *batch = piece->owner;
-	struct vd_path *path = piece->path;
-	bool space = vd_no_space(piece->peer_res);
-	vd_batch_of(batch)->refused |= space;
-	if (space || (vd_is_lost(piece) && piece->gen == path->gen))
-		vd_repair(path, piece->inode, piece->offset, piece->length);
+	struct path_op *batch = piece->owner;
+	struct data_path *path = piece->path;
+	bool space = path_no_space(piece->peer_res);
+	batch_of(batch)->refused |= space;
+	if (space || (path_is_lost(piece) && piece->gen == path->gen))
+		repair_range(path, piece->inode, piece->offset, piece->length);
 	else if (piece->peer_res < 0)
-		vd_broken(path, "the peer failed to write a copy: %s", strerror(-piece->peer_res));
-	vd_op_free(piece);
+		path_broken(path, "the peer failed to write a copy: %s",
+			    strerror(-piece->peer_res));
+	path_op_free(piece);
 	if (--batch->pending == 0)
 		batch_end(batch);
 }
@@ -163,16 +164,16 @@ struct run {
 	bool zero;
 };
 
-static void send_run(struct vd_op *batch, const struct run *run)
+static void send_run(struct path_op *batch, const struct run *run)
 {
-	struct vd_path *path = batch->path;
+	struct data_path *path = batch->path;
 	uint64_t offset = batch->offset + run->at, length = run->length;
 	bool zero = run->zero;
 	if (length == 0)
 		return;
-	struct vd_op *piece = vd_op_get(path);
+	struct path_op *piece = path_op_get(path);
 	if (!piece) {
-		vd_repair(path, batch->inode, offset, length);
+		repair_range(path, batch->inode, offset, length);
 		return;
 	}
 	piece->inode = vs_ref(batch->inode);
@@ -184,20 +185,20 @@ static void send_run(struct vd_op *batch, const struct run *run)
 	piece->owner = batch;
 	piece->on_ack = piece_acked;
 	batch->pending++;
-	vd_emit(piece);
+	stream_emit(piece);
 	piece->payload = NULL; /* taken over by the link */
 	if (!zero)
 		path->resync->sent_bytes += length;
 	if (!piece->seq) { /* the stream ended under us */
 		batch->pending--;
-		vd_op_free(piece);
+		path_op_free(piece);
 	}
 }
 
 /* Neighbours of one kind become one frame: the other disk gets few large writes. */
-static void add_run(struct vd_op *batch, struct run *unsent, struct run next)
+static void add_run(struct path_op *batch, struct run *unsent, struct run next)
 {
-	static_assert(VD_BATCH <= VF_PAYLOAD_MAX, "a whole batch fits into a frame");
+	static_assert(PATH_BATCH <= VF_PAYLOAD_MAX, "a whole batch fits into a frame");
 	if (next.at == unsent->at + unsent->length && next.zero == unsent->zero) {
 		unsent->length += next.length;
 		return;
@@ -231,10 +232,11 @@ static unsigned count_runs(const uint8_t *p, size_t len)
 	return runs;
 }
 
-static void add_grain(struct vd_op *batch, struct run *unsent, uint64_t at, size_t len, size_t have)
+static void add_grain(struct path_op *batch, struct run *unsent, uint64_t at, size_t len,
+		      size_t have)
 {
 	const uint8_t *p = batch->payload + at;
-	bool whole = count_runs(p, have) > VD_RUNS_MAX;
+	bool whole = count_runs(p, have) > RUNS_MAX;
 	for (size_t i = 0; i < have;) {
 		struct run run = {.at = at + i, .length = have};
 		if (!whole)
@@ -247,33 +249,33 @@ static void add_grain(struct vd_op *batch, struct run *unsent, uint64_t at, size
 			(struct run){.at = at + have, .length = len - have, .zero = true});
 }
 
-static void copy_read(struct vd_op *op, int res)
+static void copy_read(struct path_op *op, int res)
 {
-	struct vd_path *path = op->path;
+	struct data_path *path = op->path;
 	op->pending = 1; /* until all pieces are out */
 	if (res < 0 && !stale(op))
-		vd_unread(path, op->inode, op->offset, op->length, res);
+		repair_unread(path, op->inode, op->offset, op->length, res);
 	if (res >= 0 && !stale(op)) {
 		op->inode->timed = true;
 		struct run unsent = {0};
 		uint64_t end = op->length;
-		for (uint64_t at = 0, i = 0; at < end; at += VD_GRAIN, i++) {
-			size_t len = end - at < VD_GRAIN ? end - at : VD_GRAIN;
+		for (uint64_t at = 0, i = 0; at < end; at += PATH_GRAIN, i++) {
+			size_t len = end - at < PATH_GRAIN ? end - at : PATH_GRAIN;
 			size_t have = (uint64_t)res <= at ? 0 : (uint64_t)res - at;
-			if (vd_batch_of(op)->need & (1ull << i))
+			if (batch_of(op)->need & (1ull << i))
 				add_grain(op, &unsent, at, len, have < len ? have : len);
 		}
 		send_run(op, &unsent);
 	}
-	vd_unrange(op);
+	path_unrange(op);
 	vp_put(op->buf);
 	op->buf = NULL;
 	if (--op->pending == 0)
 		batch_end(op);
-	vd_pump(path);
+	path_pump(path);
 }
 
-static void copy_start(struct vd_op *op)
+static void copy_start(struct path_op *op)
 {
 	if (stale(op)) {
 		batch_end(op);
@@ -292,7 +294,7 @@ static void copies_wake(void *ctx);
  * have the bytes already that were compared. If nobody was there since, nobody is now, so the range
  * is ours at once.
  */
-static bool copy_try(struct vd_op *op)
+static bool copy_try(struct path_op *op)
 {
 	if (stale(op)) {
 		batch_end(op);
@@ -304,108 +306,109 @@ static bool copy_try(struct vd_op *op)
 	if (!op->buf)
 		return false;
 	op->start = copy_start;
-	vd_wait_range(op, vd_key(op->inode), op->offset, op->length);
+	path_wait_range(op, path_key(op->inode), op->offset, op->length);
 	return true;
 }
 
 static void copies_wake(void *ctx)
 {
-	struct vd_path *path = ctx;
-	struct vd_queue q = path->resync->copies;
-	path->resync->copies = (struct vd_queue){.tail = &path->resync->copies.head};
-	struct vd_op *next;
-	for (struct vd_op *op = q.head; op; op = next) {
+	struct data_path *path = ctx;
+	struct path_queue q = path->resync->copies;
+	path->resync->copies = (struct path_queue){.tail = &path->resync->copies.head};
+	struct path_op *next;
+	for (struct path_op *op = q.head; op; op = next) {
 		next = op->queue_next;
 		if (!copy_try(op)) {
-			vd_queue_push(&path->resync->copies, op);
+			path_queue_push(&path->resync->copies, op);
 			vp_wait(path->pool, copies_wake, path);
 		}
 	}
-	vd_pump(path);
+	path_pump(path);
 }
 
-void vd_batch_copy(struct vd_op *op)
+void batch_copy(struct path_op *op)
 {
-	vd_queue_push(&op->path->resync->copies, op);
+	path_queue_push(&op->path->resync->copies, op);
 	copies_wake(op->path);
 }
 
-void vd_batch_copy_grain(struct vd_op *op, uint64_t offset, void (*done)(struct vd_op *op))
+void batch_copy_grain(struct path_op *op, uint64_t offset, void (*done)(struct path_op *op))
 {
 	op->file = op->inode->id;
 	op->offset = offset;
-	op->length = VD_GRAIN;
-	vd_batch_of(op)->need = 1;
-	vd_batch_of(op)->batch_done = done;
-	vd_batch_copy(op);
+	op->length = PATH_GRAIN;
+	batch_of(op)->need = 1;
+	batch_of(op)->batch_done = done;
+	batch_copy(op);
 }
 
 /* ---- hashes first ---- */
 
-static void hash_acked(struct vd_op *op)
+static void hash_acked(struct path_op *op)
 {
-	if (op->peer_res < 0 && !vd_is_lost(op))
-		vd_broken(op->path, "the peer failed to compare a range: %s",
-			  strerror(-op->peer_res));
+	if (op->peer_res < 0 && !path_is_lost(op))
+		path_broken(op->path, "the peer failed to compare a range: %s",
+			    strerror(-op->peer_res));
 	op->frame = 0;
 	op->seq = 0;
 	op->on_ack = NULL;
-	if (vd_is_lost(op) || vd_batch_of(op)->need == 0 || stale(op))
+	if (path_is_lost(op) || batch_of(op)->need == 0 || stale(op))
 		batch_end(op);
 	else
-		vd_batch_copy(op);
+		batch_copy(op);
 }
 
-static void hash_read(struct vd_op *op, int res)
+static void hash_read(struct path_op *op, int res)
 {
-	if (vd_batch_of(op)->batch_read)
-		vd_batch_of(op)->batch_read(op);
+	if (batch_of(op)->batch_read)
+		batch_of(op)->batch_read(op);
 	if (res < 0 && !stale(op))
-		vd_unread(op->path, op->inode, op->offset, op->length, res);
+		repair_unread(op->path, op->inode, op->offset, op->length, res);
 	if (res < 0 || stale(op)) {
 		batch_end(op);
 		return;
 	}
 	op->local_res = res;
-	if (vd_batch_of(op)->need == VD_NEED_ALL) {
-		vd_batch_copy(op);
+	if (batch_of(op)->need == BATCH_NEED_ALL) {
+		batch_copy(op);
 		return;
 	}
-	uint8_t hashes[VD_BATCH_GRAINS * VD_HASH_SIZE];
+	uint8_t hashes[PATH_BATCH_GRAINS * PATH_HASH_SIZE];
 	uint64_t length = op->length;
-	unsigned grains = (unsigned)((length + VD_GRAIN - 1) / VD_GRAIN);
-	memset(op->buf->mem + res, 0, (size_t)grains * VD_GRAIN - (size_t)res);
+	unsigned grains = (unsigned)((length + PATH_GRAIN - 1) / PATH_GRAIN);
+	memset(op->buf->mem + res, 0, (size_t)grains * PATH_GRAIN - (size_t)res);
 	for (unsigned i = 0; i < grains; i++)
-		vd_grain_hash(op->buf->mem + (size_t)i * VD_GRAIN, hashes + i * VD_HASH_SIZE);
+		batch_grain_hash(op->buf->mem + (size_t)i * PATH_GRAIN,
+				 hashes + i * PATH_HASH_SIZE);
 	op->frame = VF_HASH;
 	op->payload = hashes;
-	op->length = grains * VD_HASH_SIZE;
+	op->length = grains * PATH_HASH_SIZE;
 	op->on_ack = hash_acked;
-	vd_emit(op);
+	stream_emit(op);
 	op->payload = NULL;
 	op->length = length;
 	if (!op->seq)
 		batch_end(op);
 }
 
-void vd_batch_hash(struct vd_op *op)
+void batch_hash(struct path_op *op)
 {
-	assert(op->offset % VD_GRAIN == 0 && op->length <= VD_BATCH && op->buf);
-	vd_batch_of(op)->watched = vd_watch(op);
+	assert(op->offset % PATH_GRAIN == 0 && op->length <= PATH_BATCH && op->buf);
+	batch_of(op)->watched = path_watch(op);
 	read_batch(op, hash_read);
 }
 
-void vd_on_need(struct vd_path *path, const struct vf_header *h, const void *payload)
+void resync_on_need(struct data_path *path, const struct vf_header *h, const void *payload)
 {
 	struct vt_rbuf r;
 	vt_rbuf_init(&r, payload, h->length);
 	uint64_t seq = vt_get_u64(&r), need = vt_get_u64(&r);
-	if (path->role != VD_STREAM_SOURCE || path->broken)
+	if (path->role != STREAM_SOURCE || path->broken)
 		return;
-	struct vd_op *op = vd_sent_op(path, seq);
+	struct path_op *op = stream_sent_op(path, seq);
 	if (!vt_rbuf_done(&r) || !op || op->frame != VF_HASH) {
-		vd_broken(path, "the peer asked for a range it wasn't told of");
+		path_broken(path, "the peer asked for a range it wasn't told of");
 		return;
 	}
-	vd_batch_of(op)->need = need & ((1ull << VD_BATCH_GRAINS) - 1);
+	batch_of(op)->need = need & ((1ull << PATH_BATCH_GRAINS) - 1);
 }

@@ -5,11 +5,11 @@
 
 #include "path/pipeline.h"
 
-enum vd_plan { VD_PLAN_END, VD_PLAN_HOLE, VD_PLAN_DATA };
+enum batch_plan { PLAN_END, PLAN_HOLE, PLAN_DATA };
 /* What comes at pos, below end: a hole or data of *length bytes (data: one batch at most). */
-int vd_plan_next(struct vs_inode *inode, uint64_t pos, uint64_t end, uint64_t *length);
-void vd_grain_hash(const uint8_t *grain, uint8_t out[VD_HASH_SIZE]);
+int batch_plan_next(struct vs_inode *inode, uint64_t pos, uint64_t end, uint64_t *length);
+void batch_grain_hash(const uint8_t *grain, uint8_t out[PATH_HASH_SIZE]);
 /* Copies the grain of op->inode at offset. op is a new one, and done has to free it. */
-void vd_batch_copy_grain(struct vd_op *op, uint64_t offset, void (*done)(struct vd_op *op));
+void batch_copy_grain(struct path_op *op, uint64_t offset, void (*done)(struct path_op *op));
 
 #endif

@@ -7,11 +7,11 @@
 #include "path/space.h"
 
 /* The batch's hashes are kept behind the data that is read into the same buffer. */
-#define HASHES_AT (VD_BATCH + 4096u)
+#define HASHES_AT (PATH_BATCH + 4096u)
 
-static void send_need(struct vd_op *op, uint64_t need)
+static void send_need(struct path_op *op, uint64_t need)
 {
-	struct vd_path *path = op->path;
+	struct data_path *path = op->path;
 	uint8_t bytes[16];
 	struct vt_wbuf w;
 	struct vf_header h = {.type = VF_NEED, .file = op->file, .offset = op->offset};
@@ -24,33 +24,33 @@ static void send_need(struct vd_op *op, uint64_t need)
 }
 
 /* `have`: so many bytes were read; the rest are zeroes. */
-static void compare(struct vd_op *op, int have)
+static void compare(struct path_op *op, int have)
 {
 	uint64_t need = 0;
 	if (have < 0 || op->gen != op->path->gen) {
-		vd_apply_done(op, have);
+		stream_apply_done(op, have);
 		return;
 	}
-	memset(op->buf->mem + have, 0, -(size_t)have % VD_GRAIN); /* the rest of its last grain */
-	for (uint64_t i = 0; i < op->length / VD_GRAIN; i++) {
-		const uint8_t *theirs = op->buf->mem + HASHES_AT + i * VD_HASH_SIZE;
-		uint8_t mine[VD_HASH_SIZE] = {0}; /* as for zeroes */
-		if (i * VD_GRAIN < (uint64_t)have)
-			vd_grain_hash(op->buf->mem + i * VD_GRAIN, mine);
-		if (memcmp(mine, theirs, VD_HASH_SIZE) != 0)
+	memset(op->buf->mem + have, 0, -(size_t)have % PATH_GRAIN); /* the rest of its last grain */
+	for (uint64_t i = 0; i < op->length / PATH_GRAIN; i++) {
+		const uint8_t *theirs = op->buf->mem + HASHES_AT + i * PATH_HASH_SIZE;
+		uint8_t mine[PATH_HASH_SIZE] = {0}; /* as for zeroes */
+		if (i * PATH_GRAIN < (uint64_t)have)
+			batch_grain_hash(op->buf->mem + i * PATH_GRAIN, mine);
+		if (memcmp(mine, theirs, PATH_HASH_SIZE) != 0)
 			need |= 1ull << i;
 	}
 	if (need)
 		send_need(op, need);
-	vd_apply_done(op, have);
+	stream_apply_done(op, have);
 }
 
-void vd_hash_start(struct vd_op *op)
+void need_compare(struct path_op *op)
 {
-	size_t len = (size_t)(op->length / VD_GRAIN) * VD_HASH_SIZE;
+	size_t len = (size_t)(op->length / PATH_GRAIN) * PATH_HASH_SIZE;
 	memmove(op->buf->mem + HASHES_AT, op->payload, len);
-	if (vd_space_none(op->inode, op->offset, op->length))
-		compare(op, 0); /* as all through a first sync */
+	if (space_none(op->inode, op->offset, op->length))
+		compare(op, 0); /* as all through a first resync */
 	else
-		vd_rw_read(op, compare);
+		local_read(op, compare);
 }

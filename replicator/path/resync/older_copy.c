@@ -20,8 +20,8 @@
 #define BATCH_FIRST 64u /* operations that a batch has room for at first */
 
 struct waiter {
-	struct vd_op *op;
-	void (*again)(struct vd_op *op, int res);
+	struct path_op *op;
+	void (*again)(struct path_op *op, int res);
 };
 
 struct batch {
@@ -30,9 +30,9 @@ struct batch {
 	struct vs_old_range *range;
 };
 
-struct vd_old {
+struct older_copy {
 	struct vr_op io; /* first: the ring gives it back */
-	struct vd_path *path;
+	struct data_path *path;
 	struct vs_old *old;
 	struct batch batch[2]; /* one is being filled while the thread has the other */
 	unsigned filling;
@@ -43,9 +43,9 @@ struct vd_old {
 	char answer;
 };
 
-static void begin(struct vd_old *k);
+static void begin(struct older_copy *k);
 
-static void free_keeper(struct vd_old *k)
+static void free_older_copy(struct older_copy *k)
 {
 	for (int i = 0; i < 2; i++) {
 		free(k->batch[i].waiter);
@@ -74,7 +74,7 @@ static int make_room(struct batch *b)
 
 static void *work(void *arg)
 {
-	struct vd_old *k = arg;
+	struct older_copy *k = arg;
 	struct batch *b = &k->batch[1 - k->filling];
 	int answer = k->ends[1];
 	vs_old_keep(k->old, b->range, b->count);
@@ -84,19 +84,19 @@ static void *work(void *arg)
 	return NULL;
 }
 
-static void go_on(struct vd_old *k)
+static void go_on(struct older_copy *k)
 {
 	if (k->busy || k->asking > 0)
 		return;
 	if (k->batch[k->filling].count > 0)
 		begin(k);
 	else if (k->ending)
-		free_keeper(k);
+		free_older_copy(k);
 }
 
 static void kept(struct vr_op *io, int res, bool more)
 {
-	struct vd_old *k = (struct vd_old *)io;
+	struct older_copy *k = (struct older_copy *)io;
 	struct batch *b = &k->batch[1 - k->filling];
 	(void)res;
 	(void)more;
@@ -112,7 +112,8 @@ static void kept(struct vr_op *io, int res, bool more)
 
 static void asked(struct vr_op *io, int res, bool more)
 {
-	struct vd_old *k = (struct vd_old *)((char *)io - offsetof(struct vd_old, ahead));
+	struct older_copy *k =
+	    (struct older_copy *)((char *)io - offsetof(struct older_copy, ahead));
 	(void)res; /* the thread reads what is missing */
 	(void)more;
 	k->asking--;
@@ -120,7 +121,7 @@ static void asked(struct vr_op *io, int res, bool more)
 }
 
 /* Through the ring, because it blocks if the disk's queue is full. */
-static void read_ahead(struct vd_old *k, const struct vs_old_range *r)
+static void read_ahead(struct older_copy *k, const struct vs_old_range *r)
 {
 	uint64_t offset;
 	uint32_t length = vs_old_ahead(r, &offset);
@@ -134,7 +135,7 @@ static void read_ahead(struct vd_old *k, const struct vs_old_range *r)
 }
 
 /* Without a thread this one does it. */
-static void begin(struct vd_old *k)
+static void begin(struct older_copy *k)
 {
 	pthread_t thread;
 	pthread_attr_t attr;
@@ -171,14 +172,14 @@ static int open_file(struct vs_inode *inode)
 	return fd < 0 ? -errno : fd;
 }
 
-static struct vd_old *keeper_of(const struct vd_path *path)
+static struct older_copy *older_copy_of(const struct data_path *path)
 {
-	return path->role == VD_STREAM_TARGET ? vs_keeper(path->store) : NULL;
+	return path->role == STREAM_TARGET ? vs_keeper(path->store) : NULL;
 }
 
-bool vd_old_first(struct vd_op *op, bool zeroes, void (*again)(struct vd_op *op, int res))
+bool older_copy_saves(struct path_op *op, bool zeroes, void (*again)(struct path_op *op, int res))
 {
-	struct vd_old *k = keeper_of(op->path);
+	struct older_copy *k = older_copy_of(op->path);
 	if (!k || op->length == 0 || vs_old_has(k->old, op->inode->ino, op->offset, op->length))
 		return false;
 	struct batch *b = &k->batch[k->filling];
@@ -205,12 +206,12 @@ bool vd_old_first(struct vd_op *op, bool zeroes, void (*again)(struct vd_op *op,
 /* The store makes a file shorter, at once: a large tail was freed before, in pieces. */
 static int shrinks(void *ctx, struct vs_inode *inode, uint64_t size, uint64_t old_size)
 {
-	struct vd_old *k = ctx;
+	struct older_copy *k = ctx;
 	struct vs_old_range r = {.inode = inode->ino,
 				 .offset = size,
 				 .length = old_size - size,
 				 .zeroes = true};
-	if (!keeper_of(k->path) || vs_old_has(k->old, r.inode, r.offset, r.length))
+	if (!older_copy_of(k->path) || vs_old_has(k->old, r.inode, r.offset, r.length))
 		return 0;
 	r.fd = open_file(inode);
 	if (r.fd < 0)
@@ -219,24 +220,24 @@ static int shrinks(void *ctx, struct vs_inode *inode, uint64_t size, uint64_t ol
 	return r.res;
 }
 
-void vd_old_begin(struct vd_path *path, const char *store)
+void older_copy_begin(struct data_path *path, const char *store)
 {
 	if (vs_keeper(path->store))
 		return;
-	struct vd_old *k = calloc(1, sizeof *k);
+	struct older_copy *k = calloc(1, sizeof *k);
 	int rc = k ? vs_old_open(&k->old, store) : -ENOMEM;
 	if (rc < 0) {
 		free(k);
-		vd_broken(path, "the older copy in %s cannot be kept: %s", store, strerror(-rc));
+		path_broken(path, "the older copy in %s cannot be kept: %s", store, strerror(-rc));
 		return;
 	}
 	k->path = path;
 	vs_set_keeper(path->store, k, shrinks);
 }
 
-void vd_old_end(struct vd_path *path)
+void older_copy_end(struct data_path *path)
 {
-	struct vd_old *k = vs_keeper(path->store);
+	struct older_copy *k = vs_keeper(path->store);
 	if (!k)
 		return;
 	vs_set_keeper(path->store, NULL, NULL);

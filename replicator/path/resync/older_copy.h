@@ -5,18 +5,18 @@
 
 #include <stdbool.h>
 
-struct vd_op;
-struct vd_path;
+struct path_op;
+struct data_path;
 
 /* From now on, in the older copy of this store. If that can't be, the stream is broken, and nothing
- * is overwritten. To be called right after vd_target_start. */
-void vd_old_begin(struct vd_path *path, const char *store);
+ * is overwritten. To be called right after data_path_start_target. */
+void older_copy_begin(struct data_path *path, const char *store);
 /* The older copy is not needed any more, or the data path is about to be closed. Fine without a
  * beginning. */
-void vd_old_end(struct vd_path *path);
+void older_copy_end(struct data_path *path);
 
 /* op is about to change its range. True: it has to wait, and again(op, 0) is called when it
  * may, or with a negative errno if it must not. */
-bool vd_old_first(struct vd_op *op, bool zeroes, void (*again)(struct vd_op *op, int res));
+bool older_copy_saves(struct path_op *op, bool zeroes, void (*again)(struct path_op *op, int res));
 
 #endif

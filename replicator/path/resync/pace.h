@@ -6,21 +6,21 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-struct vd_path;
+struct data_path;
 
-struct vd_pace {
+struct pace {
 	uint32_t mbps;	   /* megabits per second; 0: no limit */
 	uint64_t until_ns; /* what was taken so far is paid for at that moment */
 };
 
 /* Takes bytes, whenever it is: who takes more than there is makes the next one wait longer. */
-void vd_pace_take(struct vd_pace *pace, uint64_t now_ns, uint64_t bytes);
+void pace_take(struct pace *pace, uint64_t now_ns, uint64_t bytes);
 /* When the next bytes may be taken: a moment not after now, or a later one. */
-uint64_t vd_pace_next_ns(const struct vd_pace *pace);
+uint64_t pace_next_ns(const struct pace *pace);
 
 /* True if the resync has to wait; it is called again when it may go on. */
-bool vd_pace_holds(struct vd_path *path);
+bool pace_holds(struct data_path *path);
 /* Nobody waits any more. */
-void vd_pace_stop(struct vd_path *path);
+void pace_stop(struct data_path *path);
 
 #endif

@@ -7,11 +7,11 @@
 #include "path/resync/internal.h"
 #include "path/space.h"
 
-static void kept(struct vd_op *op)
+static void kept(struct path_op *op)
 {
-	struct vd_path *path = op->path;
+	struct data_path *path = op->path;
 	char link[VS_PROC_PATH], name[PATH_MAX];
-	if (!vd_is_lost(op) && vd_no_space(op->peer_res)) {
+	if (!path_is_lost(op) && path_no_space(op->peer_res)) {
 		ssize_t n = readlink(vs_proc_path(op->inode, link), name, sizeof name - 1);
 		name[n > 0 ? n : 0] = '\0';
 		vt_log(VT_WARN, path->unit,
@@ -20,14 +20,14 @@ static void kept(struct vd_op *op)
 		       "free space on that host",
 		       name);
 	}
-	vd_op_free(op); /* all else is a matter of its file system: the content is there */
+	path_op_free(op); /* all else is a matter of its file system: the content is there */
 }
 
-void vd_space_keep(struct vd_path *path, struct vs_inode *inode)
+void resync_preallocate(struct data_path *path, struct vs_inode *inode)
 {
 	/* An older release would fill its disk before it finds that there is too little space. */
-	uint64_t size = vl_peer_compares(path->link) ? vd_space_all(inode) : 0;
-	struct vd_op *op = size ? vd_batch_new(path, inode, 0, size, NULL) : NULL;
+	uint64_t size = vl_peer_compares(path->link) ? space_all(inode) : 0;
+	struct path_op *op = size ? batch_new(path, inode, 0, size, NULL) : NULL;
 	if (!op)
 		return;
 	op->frame = VF_ZERO;
@@ -35,7 +35,7 @@ void vd_space_keep(struct vd_path *path, struct vs_inode *inode)
 	op->zero_mode = FALLOC_FL_KEEP_SIZE | VF_IF_ROOM;
 	op->on_ack = kept;
 	inode->timed = true; /* it changes the file's time there */
-	vd_emit(op);
+	stream_emit(op);
 	if (!op->seq) /* the stream ended under us */
-		vd_op_free(op);
+		path_op_free(op);
 }

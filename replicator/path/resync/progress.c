@@ -9,18 +9,18 @@
 
 #define MIB(bytes) ((double)(bytes) / (1 << 20))
 
-void vd_speed_begin(struct vd_path *path, struct vd_speed *speed)
+void speed_begin(struct data_path *path, struct speed *speed)
 {
-	*speed = (struct vd_speed){.began_ns = vt_boottime_ns()};
+	*speed = (struct speed){.began_ns = vt_boottime_ns()};
 	speed->told_ns = speed->began_ns;
 	vt_rate_note(&speed->rate, speed->began_ns, 0);
 	vt_log(VT_INFO, path->unit, "resynchronisation: %.1f MiB are to be compared",
 	       MIB(path->resync->total_bytes));
 }
 
-void vd_speed_add(struct vd_path *path, struct vd_speed *speed, uint64_t bytes)
+void speed_add(struct data_path *path, struct speed *speed, uint64_t bytes)
 {
-	struct vd_progress p = {0};
+	struct path_progress p = {0};
 	char eta[40] = "";
 	uint64_t now = vt_boottime_ns();
 	path->resync->done_bytes += bytes;
@@ -28,7 +28,7 @@ void vd_speed_add(struct vd_path *path, struct vd_speed *speed, uint64_t bytes)
 	if (now - speed->told_ns < TELL_NS)
 		return;
 	speed->told_ns = now;
-	vd_resync_progress(path, &p);
+	resync_progress(path, &p);
 	if (p.left_s >= 0)
 		snprintf(eta, sizeof eta, ", ETA %ld s", p.left_s);
 	vt_log(VT_INFO, path->unit,
@@ -36,7 +36,7 @@ void vd_speed_add(struct vd_path *path, struct vd_speed *speed, uint64_t bytes)
 	       MIB(p.done_bytes), MIB(p.total_bytes), MIB(p.sent_bytes), MIB(p.bytes_per_s), eta);
 }
 
-void vd_speed_end(const struct vd_path *path, const struct vd_speed *speed)
+void speed_end(const struct data_path *path, const struct speed *speed)
 {
 	vt_log(VT_INFO, path->unit,
 	       "resynchronisation: complete after %.1f s, %.1f MiB compared, %.1f MiB sent",
@@ -44,7 +44,7 @@ void vd_speed_end(const struct vd_path *path, const struct vd_speed *speed)
 	       MIB(path->resync->sent_bytes));
 }
 
-void vd_speed_tell(const struct vd_speed *speed, struct vd_progress *out)
+void speed_tell(const struct speed *speed, struct path_progress *out)
 {
 	uint64_t now = vt_boottime_ns(), done = out->done_bytes;
 	out->left_s = -1;
@@ -57,13 +57,13 @@ void vd_speed_tell(const struct vd_speed *speed, struct vd_progress *out)
 				     out->total_bytes > done ? out->total_bytes - done : 0);
 }
 
-void vd_resync_progress(const struct vd_path *path, struct vd_progress *out)
+void resync_progress(const struct data_path *path, struct path_progress *out)
 {
-	const struct vd_resync *resync = path->resync;
+	const struct resync *resync = path->resync;
 	out->total_bytes = resync->total_bytes;
 	out->done_bytes = resync->done_bytes;
 	out->sent_bytes = resync->sent_bytes;
-	out->no_space = vd_stream_lacks_space(path);
+	out->no_space = stream_lacks_space(path);
 	out->unread = resync->repairs.unread_text;
-	vd_speed_tell(resync->source ? &resync->source->speed : NULL, out);
+	speed_tell(resync->source ? &resync->source->speed : NULL, out);
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Which content a resync by maps looks at: what the map of either host names. The target sends its
- * part once it has the source's tree, and the source adds it to its own map, so that a resync that
- * was interrupted is not the last one to know it. In doubt everything is compared.
+ * Which content a resync by maps looks at: what is dirty in the map of either host. The target
+ * sends its part once it has the source's tree, and the source adds it to its own map, so that a
+ * resync that was interrupted is not the last one to know it. In doubt everything is compared.
  */
 #include <assert.h>
 #include <errno.h>
@@ -13,7 +13,7 @@
 #include "wire/mapblock.h"
 #include "wire/named.h"
 
-static_assert(MB_GRAIN % VD_GRAIN == 0, "a named range begins and ends with a grain");
+static_assert(MB_GRAIN % PATH_GRAIN == 0, "a dirty range begins and ends with a grain");
 static_assert(VS_MAP_TO_END == VN_TO_END, "the same on the wire");
 
 /* ---- the target ---- */
@@ -52,30 +52,30 @@ static void add(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
 		    (struct vn_range){.file = inode->id, .start = start, .end = end};
 }
 
-static void collect(struct vd_path *path, struct list *l)
+static void collect(struct data_path *path, struct list *l)
 {
-	l->range = vd_changes_map(path) ? malloc(RANGES_MAX * sizeof *l->range) : NULL;
+	l->range = changes_map(path) ? malloc(RANGES_MAX * sizeof *l->range) : NULL;
 	l->all = !l->range;
 	if (l->all)
 		return;
-	vs_map_each(vd_changes_map(path), add, l);
+	vs_map_each(changes_map(path), add, l);
 	if (!l->full)
 		return;
 	l->full = false;
 	l->len = 0;
 	l->gap = GAP;
-	vs_map_each(vd_changes_map(path), add, l);
+	vs_map_each(changes_map(path), add, l);
 	l->all |= l->full;
 }
 
-void vd_named_send(struct vd_path *path, uint64_t their_note)
+void scope_send(struct data_path *path, uint64_t their_note)
 {
 	const struct vn_range everything = {.end = VN_TO_END};
-	const uint64_t note = vd_log_note(path), stage = vd_stage_note(path);
+	const uint64_t note = activity_log_note(path), stage = stage_note(path);
 	struct list l = {.store = path->store};
 	uint8_t payload[MO_OP_MAX];
 	struct vt_wbuf w;
-	vd_log_exchange(path, their_note);
+	activity_log_exchange(path, their_note);
 	collect(path, &l);
 	const struct vn_range *range = l.all ? &everything : l.range;
 	uint32_t at = 0, len = l.all ? 1 : l.len;
@@ -97,76 +97,77 @@ void vd_named_send(struct vd_path *path, uint64_t their_note)
 /* ---- the source ---- */
 
 /* False: it means nothing. */
-static bool take(struct vd_path *path, const struct vn_range *range)
+static bool take(struct data_path *path, const struct vn_range *range)
 {
 	if (range->file == 0) {
-		vs_map_all(vd_changes_map(path));
+		vs_map_all(changes_map(path));
 		return true;
 	}
 	const struct vs_inode *inode = vs_by_id(path->store, range->file);
 	if (inode)
-		vs_map_add_unsure(vd_changes_map(path), inode->ino, range->start, range->end);
+		vs_map_add_unsure(changes_map(path), inode->ino, range->start, range->end);
 	return range->file < path->next_id; /* a guest may have deleted it meanwhile */
 }
 
-void vd_on_named(struct vd_path *path, const struct vf_header *h, const void *payload)
+void resync_on_dirty(struct data_path *path, const struct vf_header *h, const void *payload)
 {
-	struct vd_sync *sync = path->resync->source;
+	struct resync_source *source = path->resync->source;
 	struct vn_range range;
 	struct vt_rbuf r;
-	if (path->role != VD_STREAM_SOURCE || path->broken ||
-	    (path->phase != VD_PHASE_NAMED && path->phase != VD_PHASE_TAKEN) || !sync->by_map)
+	if (path->role != STREAM_SOURCE || path->broken ||
+	    (path->phase != RESYNC_TAKING_OVER && path->phase != RESYNC_TAKEN_OVER) ||
+	    !source->by_map)
 		return; /* nobody has asked */
-	sync->named_bad |= sync->named_ended || !vd_changes_map(path);
+	source->list_bad |= source->list_ended || !changes_map(path);
 	vt_rbuf_init(&r, payload, h->length);
-	while (!sync->named_bad && vt_rbuf_left(&r) > 0)
-		sync->named_bad = vn_get(&range, &r) < 0 || !take(path, &range);
+	while (!source->list_bad && vt_rbuf_left(&r) > 0)
+		source->list_bad = vn_get(&range, &r) < 0 || !take(path, &range);
 	if (!(h->flags & VF_NAMED_ALL))
 		return;
-	vd_log_exchange(path, h->offset);
-	vd_stage_exchange(path, h->file);
-	sync->named_ended = true;
+	activity_log_exchange(path, h->offset);
+	stage_exchange(path, h->file);
+	source->list_ended = true;
 }
 
 /* What the guest writes from here on is sent anyway: a copy of the map says what is to be done. */
-static void begin_copy(struct vd_path *path)
+static void begin_copy(struct data_path *path)
 {
-	struct vd_sync *sync = path->resync->source;
-	if (vd_changes_map(path) && sync->by_map)
-		sync->map = vs_map_copy(vd_changes_map(path));
-	if (vd_changes_map(path) && !sync->by_map)
-		vs_map_all(vd_changes_map(path));
-	if (vd_changes_map(path))
-		vs_map_doubt(vd_changes_map(path));
-	path->phase = VD_PHASE_COPY;
-	vd_speed_begin(path, &sync->speed);
+	struct resync_source *source = path->resync->source;
+	if (changes_map(path) && source->by_map)
+		source->map = vs_map_copy(changes_map(path));
+	if (changes_map(path) && !source->by_map)
+		vs_map_all(changes_map(path));
+	if (changes_map(path))
+		vs_map_doubt(changes_map(path));
+	path->phase = RESYNC_COPY;
+	speed_begin(path, &source->speed);
 }
 
-void vd_named_end(struct vd_path *path)
+void scope_begin(struct data_path *path)
 {
-	struct vd_sync *sync = path->resync->source;
+	struct resync_source *source = path->resync->source;
 	vr_again(path->ring); /* the idle hook goes on */
-	if (!sync->by_map) {
+	if (!source->by_map) {
 		begin_copy(path);
 		return;
 	}
-	sync->by_map = sync->named_ended && !sync->named_bad;
-	if (!sync->by_map)
-		vt_log(sync->named_bad ? VT_WARN : VT_INFO, path->unit,
+	source->by_map = source->list_ended && !source->list_bad;
+	if (!source->by_map)
+		vt_log(source->list_bad ? VT_WARN : VT_INFO, path->unit,
 		       "the other host %s, so everything is compared",
-		       sync->named_bad ? "sent a list of its changes that can't be understood"
-				       : "does not say what has changed there");
-	path->phase = VD_PHASE_SUM;
+		       source->list_bad ? "sent a list of its changes that can't be understood"
+					: "does not say what has changed there");
+	path->phase = RESYNC_SUM;
 }
 
-bool vd_named_next(const struct vd_path *path, const struct vs_inode *inode, uint64_t pos,
-		   uint64_t *start, uint64_t *end)
+bool scope_next(const struct data_path *path, const struct vs_inode *inode, uint64_t pos,
+		uint64_t *start, uint64_t *end)
 {
-	const struct vd_sync *sync = path->resync->source;
-	const struct vs_map *map = sync->map ? sync->map : vd_changes_map(path);
+	const struct resync_source *source = path->resync->source;
+	const struct vs_map *map = source->map ? source->map : changes_map(path);
 	*start = pos;
 	*end = VS_MAP_TO_END;
-	if (!sync->by_map || !map)
+	if (!source->by_map || !map)
 		return true;
 	return vs_map_next(map, inode->ino, pos, start, end);
 }
@@ -174,47 +175,47 @@ bool vd_named_next(const struct vd_path *path, const struct vs_inode *inode, uin
 /* More takes too long: the guest waits meanwhile. */
 #define REST_MAX 65536u
 
-bool vd_named_rest(struct vd_path *path)
+bool scope_mark_rest(struct data_path *path)
 {
-	const struct vd_sync *sync = path->resync->source;
-	uint64_t pos = sync->pos, start, end;
-	uint32_t at = sync->at, ranges = 0;
-	if (sync->begun_first < sync->begun_next) {
-		const struct vd_sync_place *oldest =
-		    &sync->begun[sync->begun_first % VD_BATCHES_MOST];
+	const struct resync_source *source = path->resync->source;
+	uint64_t pos = source->pos, start, end;
+	uint32_t at = source->at, ranges = 0;
+	if (source->begun_first < source->begun_next) {
+		const struct resync_place *oldest =
+		    &source->begun[source->begun_first % BATCHES_MOST];
 		at = oldest->file;
 		pos = oldest->pos;
 	}
-	for (uint32_t i = sync->timed; i < sync->files_len; i++)
-		if (sync->files[i].spacious)
-			vs_map_add_exact(vd_changes_map(path), sync->files[i].inode->ino, 0, 1);
-	for (; at < sync->files_len && ranges <= REST_MAX; at++, pos = 0) {
-		const struct vs_inode *inode = sync->files[at].inode;
+	for (uint32_t i = source->timed; i < source->files_len; i++)
+		if (source->files[i].spacious)
+			vs_map_add_exact(changes_map(path), source->files[i].inode->ino, 0, 1);
+	for (; at < source->files_len && ranges <= REST_MAX; at++, pos = 0) {
+		const struct vs_inode *inode = source->files[at].inode;
 		for (; pos < VS_MAP_TO_END && ranges <= REST_MAX; pos = end, ranges++) {
-			if (!vd_named_next(path, inode, pos, &start, &end))
+			if (!scope_next(path, inode, pos, &start, &end))
 				break;
-			vs_map_add_exact(vd_changes_map(path), inode->ino, start, end);
+			vs_map_add_exact(changes_map(path), inode->ino, start, end);
 		}
 	}
 	return ranges <= REST_MAX;
 }
 
 /* Of one file; holes count only as far as it has no more data. False: it goes on later. */
-static bool sum_file(struct vd_path *path, const struct vd_sync_file *file, uint64_t until_ns)
+static bool sum_file(struct data_path *path, const struct resync_file *file, uint64_t until_ns)
 {
-	struct vd_sync *sync = path->resync->source;
+	struct resync_source *source = path->resync->source;
 	uint64_t start, end, size = 0;
 	struct stat st;
-	if (!sync->by_map)
-		sync->sum = file->data;
-	while (sync->sum < file->data &&
-	       vd_named_next(path, file->inode, sync->pos, &start, &end)) {
+	if (!source->by_map)
+		source->sum = file->data;
+	while (source->sum < file->data &&
+	       scope_next(path, file->inode, source->pos, &start, &end)) {
 		if (size == 0)
 			size = vs_stat(file->inode, &st) < 0 ? 0 : (uint64_t)st.st_size;
 		if (start >= size)
 			break;
-		sync->sum += (end < size ? end : size) - start;
-		sync->pos = end;
+		source->sum += (end < size ? end : size) - start;
+		source->pos = end;
 		if (end >= size)
 			break;
 		if (vt_boottime_ns() >= until_ns)
@@ -223,23 +224,23 @@ static bool sum_file(struct vd_path *path, const struct vd_sync_file *file, uint
 	return true;
 }
 
-void vd_named_sum(struct vd_path *path)
+void scope_sum(struct data_path *path)
 {
-	struct vd_sync *sync = path->resync->source;
-	uint64_t until_ns = vt_boottime_ns() + VD_PIECE_NS;
+	struct resync_source *source = path->resync->source;
+	uint64_t until_ns = vt_boottime_ns() + PATH_PIECE_NS;
 	if (!path->connected || path->broken)
 		return;
-	for (; sync->at < sync->files_len; sync->at++) {
-		struct vd_sync_file *file = &sync->files[sync->at];
+	for (; source->at < source->files_len; source->at++) {
+		struct resync_file *file = &source->files[source->at];
 		if (vt_boottime_ns() >= until_ns || !sum_file(path, file, until_ns)) {
 			vr_again(path->ring);
 			return;
 		}
-		file->data = sync->sum < file->data ? sync->sum : file->data;
+		file->data = source->sum < file->data ? source->sum : file->data;
 		path->resync->total_bytes += file->data;
-		sync->sum = sync->pos = 0;
+		source->sum = source->pos = 0;
 	}
-	sync->at = 0;
+	source->at = 0;
 	begin_copy(path);
-	vd_sync_step(path);
+	resync_step(path);
 }

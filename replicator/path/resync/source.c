@@ -19,7 +19,7 @@
  * more batches are under way there.
  */
 #define BATCHES_BUSY 8
-#define LENGTH_BUSY VD_GRAIN
+#define LENGTH_BUSY PATH_GRAIN
 #define SLOW_NS 2000000u
 /* A flush beside it makes one short read slow, and a long one is slow on many disks: only several
  * short ones in a row tell, and only for a while. */
@@ -30,135 +30,136 @@
 #define BACKLOG_MAX (4u << 20) /* bytes in the link, before resync adds only a few */
 #define WINDOW_MAX 1024	       /* frames in flight before resync adds no more */
 
-static void sync_wake(void *ctx)
+static void wake(void *ctx)
 {
-	struct vd_path *path = ctx;
+	struct data_path *path = ctx;
 	if (path->resync->source)
 		path->resync->source->waiting = false;
-	vd_sync_step(path);
-	vd_pump(path);
+	resync_step(path);
+	path_pump(path);
 }
 
-static void leave_file(struct vd_path *path, struct vs_inode *inode)
+static void leave_file(struct data_path *path, struct vs_inode *inode)
 {
-	vd_note_gone(path, inode);
+	stream_note_gone(path, inode);
 	vs_unkeep(inode);
 }
 
-void vd_sync_stop(struct vd_path *path)
+void resync_stop(struct data_path *path)
 {
-	struct vd_sync *sync = path->resync->source;
+	struct resync_source *source = path->resync->source;
 	path->resync->source = NULL;
-	path->phase = VD_PHASE_NONE;
-	vp_unwait(path->pool, sync_wake, path);
-	vd_pace_stop(path);
-	if (!sync)
+	path->phase = RESYNC_NONE;
+	vp_unwait(path->pool, wake, path);
+	pace_stop(path);
+	if (!source)
 		return;
-	vs_map_free(sync->map);
-	for (uint32_t i = sync->timed; i < sync->files_len; i++)
-		leave_file(path, sync->files[i].inode);
-	vd_tree_read_free(&sync->tree);
-	free(sync->files);
-	free(sync);
+	vs_map_free(source->map);
+	for (uint32_t i = source->timed; i < source->files_len; i++)
+		leave_file(path, source->files[i].inode);
+	tree_read_free(&source->tree);
+	free(source->files);
+	free(source);
 }
 
 /* Data of a file was compared. There may be holes in what was read: never more than it has. */
-static uint64_t take_data(struct vd_sync_file *file, uint64_t bytes)
+static uint64_t take_data(struct resync_file *file, uint64_t bytes)
 {
 	bytes = bytes < file->data ? bytes : file->data;
 	file->data -= bytes;
 	return bytes;
 }
 
-static void count(struct vd_path *path, struct vd_op *batch)
+static void count(struct data_path *path, struct path_op *batch)
 {
-	struct vd_sync *sync = path->resync->source;
-	uint64_t bytes = take_data(&sync->files[sync->at], batch->length);
-	if (vd_batch_of(batch)->refused)
-		sync->refused += bytes;
+	struct resync_source *source = path->resync->source;
+	uint64_t bytes = take_data(&source->files[source->at], batch->length);
+	if (batch_of(batch)->refused)
+		source->refused += bytes;
 	else
-		vd_speed_add(path, &sync->speed, bytes);
+		speed_add(path, &source->speed, bytes);
 }
 
-static void count_repaired(struct vd_path *path, uint64_t bytes)
+static void count_repaired(struct data_path *path, uint64_t bytes)
 {
-	struct vd_sync *sync = path->resync->source;
-	bytes = bytes < sync->refused ? bytes : sync->refused;
-	sync->refused -= bytes;
+	struct resync_source *source = path->resync->source;
+	bytes = bytes < source->refused ? bytes : source->refused;
+	source->refused -= bytes;
 	if (bytes > 0)
-		vd_speed_add(path, &sync->speed, bytes);
+		speed_add(path, &source->speed, bytes);
 }
 
-void vd_sync_repaired(struct vd_op *batch)
+void resync_repaired(struct path_op *batch)
 {
 	if (batch->path->resync->source && batch->gen == batch->path->gen &&
-	    !vd_batch_of(batch)->refused)
+	    !batch_of(batch)->refused)
 		count_repaired(batch->path, batch->length);
 }
 
 /* It is the same on both hosts now, if the link was there until the end. */
-static void note_done(struct vd_path *path, struct vd_op *batch)
+static void note_done(struct data_path *path, struct path_op *batch)
 {
-	struct vd_sync *sync = path->resync->source;
+	struct resync_source *source = path->resync->source;
 	if (!path->connected || path->broken)
 		return;
-	sync->begun[vd_batch_of(batch)->number % VD_BATCHES_MOST].done = true;
-	while (sync->begun_first < sync->begun_next &&
-	       sync->begun[sync->begun_first % VD_BATCHES_MOST].done)
-		sync->begun_first++;
+	source->begun[batch_of(batch)->number % BATCHES_MOST].done = true;
+	while (source->begun_first < source->begun_next &&
+	       source->begun[source->begun_first % BATCHES_MOST].done)
+		source->begun_first++;
 }
 
 /* To ask takes a round trip, and a read there. */
-static bool surely_differs(const struct vd_sync *sync, const struct vs_inode *inode, uint64_t pos)
+static bool surely_differs(const struct resync_source *source, const struct vs_inode *inode,
+			   uint64_t pos)
 {
-	return sync->by_map && sync->map && vs_map_is_sure(sync->map, inode->ino, pos);
+	return source->by_map && source->map && vs_map_is_sure(source->map, inode->ino, pos);
 }
 
-static void batch_ended(struct vd_op *batch, bool data)
+static void batch_ended(struct path_op *batch, bool data)
 {
-	struct vd_path *path = batch->path;
-	struct vd_sync *sync = path->resync->source;
-	bool ours = batch->gen == path->gen && sync;
+	struct data_path *path = batch->path;
+	struct resync_source *source = path->resync->source;
+	bool ours = batch->gen == path->gen && source;
 	if (ours) {
 		if (data)
-			sync->far = vt_boottime_ns() - batch->started_ns > FAR_NS;
-		sync->batches--;
-		sync->bytes -= data ? batch->length : 0;
+			source->far = vt_boottime_ns() - batch->started_ns > FAR_NS;
+		source->batches--;
+		source->bytes -= data ? batch->length : 0;
 		note_done(path, batch);
 	}
-	if (ours && data && sync->at < sync->files_len &&
-	    sync->files[sync->at].inode == batch->inode)
+	if (ours && data && source->at < source->files_len &&
+	    source->files[source->at].inode == batch->inode)
 		count(path, batch);
-	vd_op_free(batch);
+	path_op_free(batch);
 	if (ours)
 		vr_again(path->ring); /* the idle hook goes on */
 }
 
-static void data_done(struct vd_op *batch)
+static void data_done(struct path_op *batch)
 {
 	batch_ended(batch, true);
 }
 
-static void hole_done(struct vd_op *batch)
+static void hole_done(struct path_op *batch)
 {
 	batch_ended(batch, false);
 }
 
 /* The last batches of the one before are counted in advance. */
-static void next_file(struct vd_path *path)
+static void next_file(struct data_path *path)
 {
-	struct vd_sync *sync = path->resync->source;
-	vd_speed_add(path, &sync->speed, take_data(&sync->files[sync->at], UINT64_MAX));
-	sync->at++;
-	sync->pos = 0;
+	struct resync_source *source = path->resync->source;
+	speed_add(path, &source->speed, take_data(&source->files[source->at], UINT64_MAX));
+	source->at++;
+	source->pos = 0;
 }
 
-static bool is_busy(const struct vd_path *path)
+static bool is_busy(const struct data_path *path)
 {
 	return path->guest_count > 0 || vt_boottime_ns() - path->guest_ns < BUSY_NS;
 }
 
-void vd_note_read(struct vd_heads *heads, uint64_t length, uint64_t took_ns)
+void heads_note_read(struct heads *heads, uint64_t length, uint64_t took_ns)
 {
 	if (length > LENGTH_BUSY) {
 		heads->long_left -= heads->long_left > 0;
@@ -166,172 +167,173 @@ void vd_note_read(struct vd_heads *heads, uint64_t length, uint64_t took_ns)
 	}
 	heads->slow = took_ns > SLOW_NS ? heads->slow + 1 : 0;
 	if (heads->slow == SLOW_READS)
-		*heads = (struct vd_heads){.long_left = LONG_READS};
+		*heads = (struct heads){.long_left = LONG_READS};
 }
 
-static void was_read(struct vd_op *batch)
+static void was_read(struct path_op *batch)
 {
-	struct vd_sync *sync = batch->path->resync->source;
-	if (batch->gen != batch->path->gen || !sync)
+	struct resync_source *source = batch->path->resync->source;
+	if (batch->gen != batch->path->gen || !source)
 		return;
-	sync->reads--;
-	vd_note_read(&sync->heads, batch->length, vt_boottime_ns() - batch->started_ns);
+	source->reads--;
+	heads_note_read(&source->heads, batch->length, vt_boottime_ns() - batch->started_ns);
 }
 
-static void touch(struct vd_sync_file *file)
+static void touch(struct resync_file *file)
 {
 	if (!file->touched)
-		file->spacious = vd_space_all(file->inode) > 0;
+		file->spacious = space_all(file->inode) > 0;
 	file->touched = true;
 }
 
 /* Starts one batch. False: not now. */
-static bool start_batch(struct vd_path *path)
+static bool start_batch(struct data_path *path)
 {
-	struct vd_sync *sync = path->resync->source;
-	struct vs_inode *inode = sync->files[sync->at].inode;
+	struct resync_source *source = path->resync->source;
+	struct vs_inode *inode = source->files[source->at].inode;
 	uint64_t end, length = 0;
-	if (!vd_named_next(path, inode, sync->pos, &sync->pos, &end)) {
+	if (!scope_next(path, inode, source->pos, &source->pos, &end)) {
 		next_file(path);
 		return true;
 	}
-	int plan = vd_plan_next(inode, sync->pos, end, &length);
+	int plan = batch_plan_next(inode, source->pos, end, &length);
 	if (plan < 0) /* the others can be copied meanwhile */
-		vd_unread(path, inode, sync->pos, VD_TO_END - sync->pos, plan);
-	if (plan <= VD_PLAN_END) {
+		repair_unread(path, inode, source->pos, REPAIR_TO_END - source->pos, plan);
+	if (plan <= PLAN_END) {
 		next_file(path);
 		return true;
 	}
-	if (plan == VD_PLAN_DATA && vd_pace_holds(path))
+	if (plan == PLAN_DATA && pace_holds(path))
 		return false;
-	if (plan == VD_PLAN_DATA && length > LENGTH_BUSY && is_busy(path) &&
-	    sync->heads.long_left == 0)
+	if (plan == PLAN_DATA && length > LENGTH_BUSY && is_busy(path) &&
+	    source->heads.long_left == 0)
 		length = LENGTH_BUSY;
-	struct vp_buf *buf = plan == VD_PLAN_DATA ? vp_get_for(path->pool, length, false) : NULL;
-	if (plan == VD_PLAN_DATA && !buf) {
-		sync->waiting = true;
-		vp_wait(path->pool, sync_wake, path);
+	struct vp_buf *buf = plan == PLAN_DATA ? vp_get_for(path->pool, length, false) : NULL;
+	if (plan == PLAN_DATA && !buf) {
+		source->waiting = true;
+		vp_wait(path->pool, wake, path);
 		return false;
 	}
-	struct vd_op *batch = vd_batch_new(path, inode, sync->pos, length,
-					   plan == VD_PLAN_DATA ? data_done : hole_done);
+	struct path_op *batch =
+	    batch_new(path, inode, source->pos, length, plan == PLAN_DATA ? data_done : hole_done);
 	if (!batch) {
 		vp_put(buf);
 		return false;
 	}
-	vd_batch_of(batch)->number = sync->begun_next++;
-	sync->begun[vd_batch_of(batch)->number % VD_BATCHES_MOST] =
-	    (struct vd_sync_place){.file = sync->at, .pos = sync->pos};
+	batch_of(batch)->number = source->begun_next++;
+	source->begun[batch_of(batch)->number % BATCHES_MOST] =
+	    (struct resync_place){.file = source->at, .pos = source->pos};
 	/* A file that grows meanwhile does so in the stream: what was its end is done with. */
-	sync->pos = (sync->pos + length + VD_GRAIN - 1) & ~(uint64_t)(VD_GRAIN - 1);
-	sync->batches++;
-	touch(&sync->files[sync->at]);
+	source->pos = (source->pos + length + PATH_GRAIN - 1) & ~(uint64_t)(PATH_GRAIN - 1);
+	source->batches++;
+	touch(&source->files[source->at]);
 	batch->buf = buf;
 	if (buf) {
 		batch->started_ns = vt_boottime_ns();
-		vd_batch_of(batch)->batch_read = was_read;
-		sync->reads++;
-		sync->bytes += length;
-		vd_batch_of(batch)->need =
-		    surely_differs(sync, inode, batch->offset) ? VD_NEED_ALL : 0;
-		vd_batch_hash(batch);
+		batch_of(batch)->batch_read = was_read;
+		source->reads++;
+		source->bytes += length;
+		batch_of(batch)->need =
+		    surely_differs(source, inode, batch->offset) ? BATCH_NEED_ALL : 0;
+		batch_hash(batch);
 	} else {
-		vd_batch_hole(batch);
+		batch_hole(batch);
 	}
 	return true;
 }
 
 /* Guests' operations that a lost stream left unanswered are now on both hosts. */
-static void carried_over(struct vd_path *path)
+static void carried_over(struct data_path *path)
 {
-	for (struct vd_op *op = path->oldest_op; op; op = op->list_next)
+	for (struct path_op *op = path->oldest_op; op; op = op->list_next)
 		if (op->life.peer == PEER_LOST)
-			vd_take(op, WRITE_RESYNCED);
+			path_take(op, WRITE_RESYNCED);
 }
 
-static void flush_acked(struct vd_op *op)
+static void flush_acked(struct path_op *op)
 {
-	struct vd_path *path = op->path;
-	bool good = op->gen == path->gen && !vd_is_lost(op);
+	struct data_path *path = op->path;
+	bool good = op->gen == path->gen && !path_is_lost(op);
 	if (good && op->peer_res < 0)
-		vd_broken(path, "the peer can't make its copy durable: %s",
-			  strerror(-op->peer_res));
-	vd_op_free(op);
+		path_broken(path, "the peer can't make its copy durable: %s",
+			    strerror(-op->peer_res));
+	path_op_free(op);
 	if (!good || path->broken || !path->resync->source)
 		return;
-	if (vd_repairing(path)) { /* something came up: again after it */
-		path->phase = VD_PHASE_COPY;
+	if (path_repairing(path)) { /* something came up: again after it */
+		path->phase = RESYNC_COPY;
 		return;
 	}
 	count_repaired(path, UINT64_MAX);
-	vd_speed_end(path, &path->resync->source->speed);
-	vd_sync_stop(path);
+	speed_end(path, &path->resync->source->speed);
+	resync_stop(path);
 	carried_over(path);
-	vd_defer(path, VD_EV_SYNC_DONE);
-	vd_finish_all(path);
+	path_defer(path, PATH_EVENT_RESYNCED);
+	path_finish_all(path);
 }
 
-static void finish_sync(struct vd_path *path)
+static void finish(struct data_path *path)
 {
-	struct vd_sync *sync = path->resync->source;
-	if (sync->batches > 0 || vd_repairing(path))
+	struct resync_source *source = path->resync->source;
+	if (source->batches > 0 || path_repairing(path))
 		return;
-	uint64_t until_ns = vt_boottime_ns() + VD_PIECE_NS;
-	for (; sync->timed < sync->files_len; sync->timed++) {
-		struct vs_inode *inode = sync->files[sync->timed].inode;
-		if (path->next_seq - path->oldest_seq >= VD_WINDOW_KEEP)
+	uint64_t until_ns = vt_boottime_ns() + PATH_PIECE_NS;
+	for (; source->timed < source->files_len; source->timed++) {
+		struct vs_inode *inode = source->files[source->timed].inode;
+		if (path->next_seq - path->oldest_seq >= PATH_WINDOW_KEEP)
 			return; /* acknowledgements make room */
 		if (vt_boottime_ns() >= until_ns) {
 			vr_again(path->ring);
 			return;
 		}
-		if (sync->files[sync->timed].touched)
-			vd_space_keep(path, inode);
+		if (source->files[source->timed].touched)
+			resync_preallocate(path, inode);
 		if (inode->opens == 0)
-			vd_note_times(path, inode);
+			stream_note_times(path, inode);
 		leave_file(path, inode);
 	}
-	if (vd_emit_plain(path, VF_FLUSH, 0, NULL, 0, flush_acked) == 0)
-		path->phase = VD_PHASE_FLUSH;
+	if (stream_emit_plain(path, VF_FLUSH, 0, NULL, 0, flush_acked) == 0)
+		path->phase = RESYNC_FLUSH;
 }
 
-static bool may_go_on(const struct vd_path *path)
+static bool may_go_on(const struct data_path *path)
 {
-	const struct vd_sync *sync = path->resync->source;
-	if (!sync || sync->waiting || path->broken || !path->connected)
+	const struct resync_source *source = path->resync->source;
+	if (!source || source->waiting || path->broken || !path->connected)
 		return false;
-	uint32_t most = !is_busy(path) ? VD_BATCHES_MOST : sync->far ? BATCHES_BUSY : 1;
-	return sync->batches < most && (sync->reads == 0 || most == VD_BATCHES_MOST) &&
-	       sync->bytes < BYTES_MAX && sync->begun_next - sync->begun_first < VD_BATCHES_MOST &&
-	       sync->at < sync->files_len && path->next_seq - path->oldest_seq < WINDOW_MAX &&
-	       (sync->batches < BATCHES_BUSY || vl_backlog(path->link) < BACKLOG_MAX);
+	uint32_t most = !is_busy(path) ? BATCHES_MOST : source->far ? BATCHES_BUSY : 1;
+	return source->batches < most && (source->reads == 0 || most == BATCHES_MOST) &&
+	       source->bytes < BYTES_MAX &&
+	       source->begun_next - source->begun_first < BATCHES_MOST &&
+	       source->at < source->files_len && path->next_seq - path->oldest_seq < WINDOW_MAX &&
+	       (source->batches < BATCHES_BUSY || vl_backlog(path->link) < BACKLOG_MAX);
 }
 
-void vd_sync_step(struct vd_path *path)
+void resync_step(struct data_path *path)
 {
-	struct vd_sync *sync = path->resync->source;
-	if (path->phase == VD_PHASE_TREE) {
-		vd_tree_read_step(path);
+	struct resync_source *source = path->resync->source;
+	if (path->phase == RESYNC_TREE) {
+		tree_read_step(path);
 		return;
 	}
-	if (path->phase == VD_PHASE_SUM) {
-		vd_named_sum(path);
+	if (path->phase == RESYNC_SUM) {
+		scope_sum(path);
 		return;
 	}
-	if (!sync || sync->stepping || path->phase != VD_PHASE_COPY || !path->connected ||
+	if (!source || source->stepping || path->phase != RESYNC_COPY || !path->connected ||
 	    path->broken)
 		return;
-	sync->stepping = true;
-	vd_repair_step(path); /* first: no stage begins until it has ended */
-	vd_stage_step(path);
-	uint64_t until_ns = vt_boottime_ns() + VD_PIECE_NS;
+	source->stepping = true;
+	repair_step(path); /* first: no stage begins until it has ended */
+	stage_step(path);
+	uint64_t until_ns = vt_boottime_ns() + PATH_PIECE_NS;
 	while (may_go_on(path) && start_batch(path))
 		if (vt_boottime_ns() >= until_ns) { /* many empty files */
 			vr_again(path->ring);
 			break;
 		}
-	sync->stepping = false;
-	if (sync->at >= sync->files_len)
-		finish_sync(path);
-	vd_pump(path);
+	source->stepping = false;
+	if (source->at >= source->files_len)
+		finish(path);
+	path_pump(path);
 }

@@ -13,45 +13,45 @@
 #define PIECE_NS 1000000u	   /* guests write in between */
 
 /* Goes out when the whole tree has been read. */
-struct vd_tree_frame {
-	struct vd_tree_frame *next;
+struct tree_frame {
+	struct tree_frame *next;
 	size_t len;
 	uint8_t payload[];
 };
 
-void vd_tree_read_free(struct vd_tree_read *tree)
+void tree_read_free(struct tree_read *tree)
 {
 	vs_walk_end(tree->walker);
 	free(tree->w.data);
 	while (tree->first) {
-		struct vd_tree_frame *frame = tree->first;
+		struct tree_frame *frame = tree->first;
 		tree->first = frame->next;
 		free(frame);
 	}
-	*tree = (struct vd_tree_read){0};
+	*tree = (struct tree_read){0};
 }
 
-static void plain_acked(struct vd_op *op)
+static void plain_acked(struct path_op *op)
 {
-	struct vd_path *path = op->path;
-	if (op->peer_res < 0 && !vd_is_lost(op))
-		vd_broken(path, "the peer can't take over the tree of files: %s",
-			  strerror(-op->peer_res));
-	vd_op_free(op);
+	struct data_path *path = op->path;
+	if (op->peer_res < 0 && !path_is_lost(op))
+		path_broken(path, "the peer can't take over the tree of files: %s",
+			    strerror(-op->peer_res));
+	path_op_free(op);
 }
 
-static int add_file(struct vd_sync *sync, struct vs_inode *inode, uint64_t data)
+static int add_file(struct resync_source *source, struct vs_inode *inode, uint64_t data)
 {
-	if (sync->files_len == sync->files_cap) {
-		uint32_t cap = sync->files_cap ? sync->files_cap * 2 : 64;
-		struct vd_sync_file *files = realloc(sync->files, cap * sizeof *files);
+	if (source->files_len == source->files_cap) {
+		uint32_t cap = source->files_cap ? source->files_cap * 2 : 64;
+		struct resync_file *files = realloc(source->files, cap * sizeof *files);
 		if (!files)
 			return -ENOMEM;
-		sync->files = files;
-		sync->files_cap = cap;
+		source->files = files;
+		source->files_cap = cap;
 	}
 	vs_keep(inode);
-	sync->files[sync->files_len++] = (struct vd_sync_file){.inode = inode, .data = data};
+	source->files[source->files_len++] = (struct resync_file){.inode = inode, .data = data};
 	return 0;
 }
 
@@ -62,18 +62,18 @@ static int put_xattrs(struct vt_wbuf *w, struct mo_entry *e, struct vs_inode *in
 	uint8_t value[MO_VALUE_MAX];
 	vs_proc_path(inode, path);
 	ssize_t n = listxattr(path, list, sizeof list);
-	if (n < 0 && vd_xattr_unread(errno))
+	if (n < 0 && path_xattr_unread(errno))
 		return -errno;
 	e->xattr_count = 0;
 	for (ssize_t at = 0; at < n; at += (ssize_t)strlen(list + at) + 1)
 		if (getxattr(path, list + at, NULL, 0) >= 0)
 			e->xattr_count++;
-		else if (vd_xattr_unread(errno))
+		else if (path_xattr_unread(errno))
 			return -errno;
 	mo_put_entry(w, e);
 	for (ssize_t at = 0; at < n; at += (ssize_t)strlen(list + at) + 1) {
 		ssize_t len = getxattr(path, list + at, value, sizeof value);
-		if (len < 0 && vd_xattr_unread(errno))
+		if (len < 0 && path_xattr_unread(errno))
 			return -errno;
 		if (len < 0)
 			continue;
@@ -109,11 +109,11 @@ static int put_entry(struct vt_wbuf *w, struct vs_inode *parent, const char *nam
 	return put_xattrs(w, &e, inode);
 }
 
-static int end_frame(struct vd_tree_read *tree)
+static int end_frame(struct tree_read *tree)
 {
 	if (tree->w.len == 0)
 		return 0;
-	struct vd_tree_frame *frame =
+	struct tree_frame *frame =
 	    ++tree->frames > TREE_FRAMES_MAX ? NULL : malloc(sizeof *frame + tree->w.len);
 	if (!frame)
 		return tree->frames > TREE_FRAMES_MAX ? -E2BIG : -ENOMEM;
@@ -129,8 +129,8 @@ static int end_frame(struct vd_tree_read *tree)
 static int visit(void *ctx, struct vs_inode *parent, const char *name, struct vs_inode *inode,
 		 const struct stat *st)
 {
-	struct vd_path *path = ctx;
-	struct vd_tree_read *tree = &path->resync->source->tree;
+	struct data_path *path = ctx;
+	struct tree_read *tree = &path->resync->source->tree;
 	bool link = inode->id != 0;
 	if (!link) {
 		vs_set_id(inode, path->next_id++);
@@ -156,20 +156,20 @@ static int visit(void *ctx, struct vs_inode *parent, const char *name, struct vs
 	return add_file(path->resync->source, inode, data);
 }
 
-static int tree_begin(struct vd_path *path)
+static int tree_begin(struct data_path *path)
 {
 	struct vs_inode *root = vs_root(path->store);
 	struct stat st;
 	path->resync->source = calloc(1, sizeof *path->resync->source);
 	if (!path->resync->source)
 		return -ENOMEM;
-	path->phase = VD_PHASE_TREE;
+	path->phase = RESYNC_TREE;
 	path->first_new = UINT64_MAX;
 	uint8_t *mem = malloc(TREE_FRAME_MAX);
 	if (!mem)
 		return -ENOMEM;
-	path->resync->source->by_map = path->resync->by_map && vd_changes_map(path);
-	struct vd_tree_read *tree = &path->resync->source->tree;
+	path->resync->source->by_map = path->resync->by_map && changes_map(path);
+	struct tree_read *tree = &path->resync->source->tree;
 	vt_wbuf_init(&tree->w, mem, TREE_FRAME_MAX);
 	tree->last = &tree->first;
 	int rc = vs_stat(root, &st);
@@ -178,69 +178,69 @@ static int tree_begin(struct vd_path *path)
 	return rc < 0 ? rc : vs_walk_begin(&tree->walker, path->store, visit, path);
 }
 
-/* The target has said what it names before this. */
-static void end_acked(struct vd_op *op)
+/* The target has said what is dirty there before this. */
+static void end_acked(struct path_op *op)
 {
-	struct vd_path *path = op->path;
-	bool good = op->gen == path->gen && !vd_is_lost(op) && op->peer_res >= 0;
+	struct data_path *path = op->path;
+	bool good = op->gen == path->gen && !path_is_lost(op) && op->peer_res >= 0;
 	plain_acked(op);
-	if (good && path->phase == VD_PHASE_NAMED)
-		vd_withhold_no_more(path);
+	if (good && path->phase == RESYNC_TAKING_OVER)
+		withheld_no_more(path);
 }
 
-static int send_tree(struct vd_path *path)
+static int send_tree(struct data_path *path)
 {
-	struct vd_tree_read *tree = &path->resync->source->tree;
+	struct tree_read *tree = &path->resync->source->tree;
 	int rc = end_frame(tree);
 	while (tree->first && rc >= 0) {
-		struct vd_tree_frame *f = tree->first;
-		rc = vd_emit_plain(path, VF_TREE, 0, f->payload, f->len, plain_acked);
+		struct tree_frame *f = tree->first;
+		rc = stream_emit_plain(path, VF_TREE, 0, f->payload, f->len, plain_acked);
 		tree->first = f->next;
 		free(f); /* the link has it now */
 	}
 	if (rc < 0)
 		return rc;
-	return vd_emit_plain(path, VF_TREE_END,
-			     path->resync->source->by_map ? vd_log_note(path) : 0, NULL, 0,
-			     end_acked);
+	return stream_emit_plain(path, VF_TREE_END,
+				 path->resync->source->by_map ? activity_log_note(path) : 0, NULL,
+				 0, end_acked);
 }
 
 /* The stream begins; guests go on. rc: what became of reading the tree. */
-static void tree_read(struct vd_path *path, int rc)
+static void tree_read(struct data_path *path, int rc)
 {
-	vd_stream_flows(path);
+	stream_flows(path);
 	if (rc >= 0)
 		rc = send_tree(path);
 	if (rc == -E2BIG) {
 		path->resync->too_large_ns =
 		    path->resync->too_large_ns ? path->resync->too_large_ns : vt_boottime_ns();
-		vd_broken(path, "too many files: their names and attributes take more than 1 GB. "
-				"Pack or delete some; they are counted every 10 minutes");
+		path_broken(path, "too many files: their names and attributes take more than 1 GB. "
+				  "Pack or delete some; they are counted every 10 minutes");
 		return;
 	}
 	if (rc < 0) {
-		vd_broken(path, "can't read the tree of the store: %s", strerror(-rc));
+		path_broken(path, "can't read the tree of the store: %s", strerror(-rc));
 		return;
 	}
-	vd_tree_read_free(&path->resync->source->tree);
+	tree_read_free(&path->resync->source->tree);
 	path->first_new = path->next_id;
-	path->phase = VD_PHASE_NAMED;
-	vd_pump(path);
+	path->phase = RESYNC_TAKING_OVER;
+	path_pump(path);
 }
 
-static bool link_lost(struct vd_path *path)
+static bool link_lost(struct data_path *path)
 {
 	if (vl_is_up(path->link))
 		return false;
-	vd_stream_call_off(path);
-	vd_sync_forget(path);
-	vd_pump(path);
+	stream_call_off(path);
+	resync_forget(path);
+	path_pump(path);
 	return true;
 }
 
-void vd_tree_read_step(struct vd_path *path)
+void tree_read_step(struct data_path *path)
 {
-	if (path->role != VD_STREAM_STARTING || link_lost(path))
+	if (path->role != STREAM_STARTING || link_lost(path))
 		return;
 	int rc = vs_walk_on(path->resync->source->tree.walker, vt_boottime_ns() + PIECE_NS);
 	if (rc > 0)
@@ -249,9 +249,9 @@ void vd_tree_read_step(struct vd_path *path)
 		tree_read(path, rc);
 }
 
-void vd_sync_try_tree(struct vd_path *path)
+void resync_try_tree(struct data_path *path)
 {
-	if (path->role != VD_STREAM_STARTING || path->running > 0 || path->resync->source ||
+	if (path->role != STREAM_STARTING || path->running > 0 || path->resync->source ||
 	    link_lost(path))
 		return;
 	path->resync->total_bytes = path->resync->done_bytes = path->resync->sent_bytes = 0;

@@ -51,7 +51,7 @@ struct cut {
 	bool at_once; /* its tail can't be freed before */
 };
 
-struct vd_tree {
+struct tree {
 	struct cut *cuts;
 	struct vs_walker *walker; /* looks for them */
 	struct extra *extras;	  /* what is in a directory before the directory */
@@ -61,7 +61,7 @@ struct vd_tree {
 	struct vt_hash named;
 };
 
-static void free_extra(struct vd_tree *t)
+static void free_extra(struct tree *t)
 {
 	struct extra *x = t->extras;
 	t->extras = x->next;
@@ -69,7 +69,7 @@ static void free_extra(struct vd_tree *t)
 	free(x);
 }
 
-static void free_cut(struct vd_tree *t)
+static void free_cut(struct tree *t)
 {
 	struct cut *c = t->cuts;
 	t->cuts = c->next;
@@ -77,18 +77,18 @@ static void free_cut(struct vd_tree *t)
 	free(c);
 }
 
-static struct vd_tree *new_tree(void)
+static struct tree *new_tree(void)
 {
-	struct vd_tree *t = calloc(1, sizeof *t);
+	struct tree *t = calloc(1, sizeof *t);
 	if (!t || vt_hash_init(&t->named, NAMED_BITS, NULL) == 0)
 		return t;
 	free(t);
 	return NULL;
 }
 
-void vd_target_free(struct vd_path *path)
+void tree_target_free(struct data_path *path)
 {
-	struct vd_tree *t = path->resync->tree;
+	struct tree *t = path->resync->tree;
 	path->resync->tree = NULL;
 	if (!t)
 		return;
@@ -109,7 +109,7 @@ void vd_target_free(struct vd_path *path)
 	free(t);
 }
 
-static bool is_named(struct vd_tree *t, uint64_t parent_ino, const char *name)
+static bool is_named(struct tree *t, uint64_t parent_ino, const char *name)
 {
 	VT_HASH_EACH (struct named, n, link, &t->named, vt_hash_with_text(parent_ino, name))
 		if (n->parent_ino == parent_ino && strcmp(n->name, name) == 0)
@@ -117,7 +117,7 @@ static bool is_named(struct vd_tree *t, uint64_t parent_ino, const char *name)
 	return false;
 }
 
-static struct named *new_named(struct vd_tree *t, size_t name_len)
+static struct named *new_named(struct tree *t, size_t name_len)
 {
 	const size_t align = _Alignof(struct named);
 	size_t size = (sizeof(struct named) + name_len + align - 1) / align * align;
@@ -134,7 +134,7 @@ static struct named *new_named(struct vd_tree *t, size_t name_len)
 	return (struct named *)(void *)(b->mem + b->used - size);
 }
 
-static int add_named(struct vd_tree *t, uint64_t parent_ino, const char *name)
+static int add_named(struct tree *t, uint64_t parent_ino, const char *name)
 {
 	size_t len = strlen(name) + 1;
 	struct named *n = new_named(t, len);
@@ -146,7 +146,7 @@ static int add_named(struct vd_tree *t, uint64_t parent_ino, const char *name)
 	return 0;
 }
 
-static int remember_times(struct vd_tree *t, struct vs_inode *dir, const struct mo_entry *e)
+static int remember_times(struct tree *t, struct vs_inode *dir, const struct mo_entry *e)
 {
 	if (t->dirs_len == t->dirs_cap) {
 		uint32_t cap = t->dirs_cap ? t->dirs_cap * 2 : 16;
@@ -199,7 +199,7 @@ static bool has_xattr(const struct mo_entry *e, const char *name)
 	return false;
 }
 
-static int sync_xattrs(struct vs_inode *inode, const struct mo_entry *e)
+static int take_xattrs(struct vs_inode *inode, const struct mo_entry *e)
 {
 	char path[VS_PROC_PATH], list[MO_VALUE_MAX];
 	vs_proc_path(inode, path);
@@ -213,7 +213,7 @@ static int sync_xattrs(struct vs_inode *inode, const struct mo_entry *e)
 	return set_xattrs(path, e);
 }
 
-static int cut_later(struct vd_tree *t, struct vs_inode *inode, const struct mo_op *op)
+static int cut_later(struct tree *t, struct vs_inode *inode, const struct mo_op *op)
 {
 	struct cut *c = calloc(1, sizeof *c);
 	if (!c)
@@ -227,7 +227,7 @@ static int cut_later(struct vd_tree *t, struct vs_inode *inode, const struct mo_
 	return 0;
 }
 
-static int sync_attrs(struct vd_path *path, struct vs_inode *inode, const struct mo_entry *e)
+static int take_attributes(struct data_path *path, struct vs_inode *inode, const struct mo_entry *e)
 {
 	uint64_t offset, length;
 	struct vs_inode *made;
@@ -250,11 +250,11 @@ static int sync_attrs(struct vd_path *path, struct vs_inode *inode, const struct
 		op.flags |= MO_SET_MODE;
 	if (S_ISREG(e->mode) && (uint64_t)st.st_size != e->size)
 		op.flags |= MO_SET_SIZE;
-	/* It was made just now. Or a power cut has left a new file that nobody had named yet: it
-	 * was empty, and the other host may have an older file's data under this name. */
+	/* It was made just now. Or a power cut has left a new file that nobody had marked dirty
+	 * yet: it was empty, and the other host may have an older file's data under this name. */
 	if (S_ISREG(e->mode) && (uint64_t)st.st_size < e->size)
-		vd_changes_differ(path, inode, (uint64_t)st.st_size,
-				  VS_MAP_TO_END - (uint64_t)st.st_size);
+		changes_differ(path, inode, (uint64_t)st.st_size,
+			       VS_MAP_TO_END - (uint64_t)st.st_size);
 	if (vs_is_protected(inode)) {
 		/* chattr +i: a base image that is the same on both hosts stays protected */
 		bool same = st.st_mtim.tv_sec == e->mtime.sec &&
@@ -263,8 +263,9 @@ static int sync_attrs(struct vd_path *path, struct vs_inode *inode, const struct
 			return 0;
 		vs_unprotect(inode);
 	}
-	rc = sync_xattrs(inode, e);
-	if (rc >= 0 && op.flags & MO_SET_SIZE && vd_tail_next(inode, e->size, &offset, &length)) {
+	rc = take_xattrs(inode, e);
+	if (rc >= 0 && op.flags & MO_SET_SIZE &&
+	    local_tail_next(inode, e->size, &offset, &length)) {
 		rc = cut_later(path->resync->tree, inode, &op);
 		op.flags &= ~(uint32_t)MO_SET_SIZE;
 	}
@@ -290,7 +291,7 @@ static bool usable(struct vs_inode *have, const struct mo_entry *e)
 	return !S_ISLNK(e->mode) || same_target(have, e->target);
 }
 
-static int make_entry(struct vd_path *path, struct vs_inode *parent, const struct mo_entry *e,
+static int make_entry(struct data_path *path, struct vs_inode *parent, const struct mo_entry *e,
 		      struct vs_inode **out)
 {
 	struct vs_inode *file = NULL;
@@ -312,7 +313,7 @@ static int make_entry(struct vd_path *path, struct vs_inode *parent, const struc
  * What can't become the entry's file loses its name. A directory, however much is in it, only gets
  * another one, which the source does not have: the end of the tree removes it in pieces.
  */
-static int make_way(struct vd_path *path, struct vs_inode *parent, const char *name,
+static int make_way(struct data_path *path, struct vs_inode *parent, const char *name,
 		    struct vs_inode *have)
 {
 	char aside[40];
@@ -327,7 +328,7 @@ static int make_way(struct vd_path *path, struct vs_inode *parent, const char *n
 	return vs_remove_tree(path->store, parent, name);
 }
 
-static int find_or_make(struct vd_path *path, struct vs_inode *parent, const struct mo_entry *e,
+static int find_or_make(struct data_path *path, struct vs_inode *parent, const struct mo_entry *e,
 			struct vs_inode **out)
 {
 	struct stat st;
@@ -343,7 +344,7 @@ static int find_or_make(struct vd_path *path, struct vs_inode *parent, const str
 	return make_entry(path, parent, e, out);
 }
 
-static int apply_entry(struct vd_path *path, const struct mo_entry *e)
+static int apply_entry(struct data_path *path, const struct mo_entry *e)
 {
 	struct vs_inode *inode, *parent;
 	int rc = 0;
@@ -363,7 +364,7 @@ static int apply_entry(struct vd_path *path, const struct mo_entry *e)
 		vs_set_id(inode, e->file);
 		if (e->file >= path->next_id)
 			path->next_id = e->file + 1;
-		rc = sync_attrs(path, inode, e);
+		rc = take_attributes(path, inode, e);
 	}
 	if (rc >= 0 && S_ISDIR(e->mode))
 		rc = remember_times(path->resync->tree, inode, e);
@@ -372,9 +373,9 @@ static int apply_entry(struct vd_path *path, const struct mo_entry *e)
 }
 
 /* op->rw_pos: how much of the frame has been applied. */
-static int tree_entries(struct vd_op *op, uint64_t until_ns)
+static int tree_entries(struct path_op *op, uint64_t until_ns)
 {
-	struct vd_path *path = op->path;
+	struct data_path *path = op->path;
 	struct vt_rbuf r;
 	struct mo_entry e;
 	if (!path->resync->tree)
@@ -395,13 +396,13 @@ static int tree_entries(struct vd_op *op, uint64_t until_ns)
 	return op->rw_pos < op->length;
 }
 
-/* ---- the end: what was not named is gone ---- */
+/* ---- the end: what the tree does not have is removed ---- */
 
 /* Collected first: removing below the walker's feet confuses it. */
 static int collect(void *ctx, struct vs_inode *parent, const char *name, struct vs_inode *inode,
 		   const struct stat *st)
 {
-	struct vd_tree *t = ctx;
+	struct tree *t = ctx;
 	(void)inode;
 	(void)st;
 	if (is_named(t, parent->ino, name))
@@ -428,35 +429,35 @@ static int set_times(struct vs_store *s, const struct dir_times *d)
 	return vs_exec(s, &op, NULL, NULL, d->dir, &made);
 }
 
-static void tail_freed(struct vd_op *op, int res)
+static void tail_freed(struct path_op *op, int res)
 {
-	struct vd_path *path = op->path;
+	struct data_path *path = op->path;
 	path->resync->cutting = false;
 	vs_dirty(op->inode, VS_DATA);
 	if (res < 0 && op->gen == path->gen)
 		path->resync->tree->cuts->at_once = true;
-	vd_op_free(op);
+	path_op_free(op);
 	vr_again(path->ring);
 }
 
 /* 0: all are as long as they should be; 1: it goes on later. */
-static int cut_files(struct vd_path *path)
+static int cut_files(struct data_path *path)
 {
-	struct vd_tree *t = path->resync->tree;
+	struct tree *t = path->resync->tree;
 	struct cut *c = t->cuts;
 	struct vs_inode *made;
 	uint64_t offset, length;
 	if (!c)
 		return 0;
-	bool due = !c->at_once && vd_tail_next(c->inode, c->op.size, &offset, &length);
-	struct vd_op *op = due ? vd_op_get(path) : NULL;
+	bool due = !c->at_once && local_tail_next(c->inode, c->op.size, &offset, &length);
+	struct path_op *op = due ? path_op_get(path) : NULL;
 	if (op) {
 		op->inode = vs_ref(c->inode);
 		op->offset = offset;
 		op->length = length;
 		op->zero_mode = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE;
 		path->resync->cutting = true;
-		vd_rw_zero(op, tail_freed);
+		local_zero(op, tail_freed);
 		return 1;
 	}
 	int rc = vs_exec(path->store, &c->op, NULL, NULL, c->inode, &made);
@@ -464,9 +465,9 @@ static int cut_files(struct vd_path *path)
 	return rc < 0 ? rc : 1;
 }
 
-static int tree_end(struct vd_path *path, uint64_t until_ns)
+static int tree_end(struct data_path *path, uint64_t until_ns)
 {
-	struct vd_tree *t = path->resync->tree;
+	struct tree *t = path->resync->tree;
 	if (!t)
 		return -EPROTO;
 	int rc = cut_files(path);
@@ -492,20 +493,20 @@ static int tree_end(struct vd_path *path, uint64_t until_ns)
 		path->undurable = false; /* each file that is left had its attributes set, and is
 					    flushed for that */
 	if (rc <= 0)
-		vd_target_free(path);
+		tree_target_free(path);
 	return rc;
 }
 
 /* ---- in pieces: a tree of many files takes longer than the other host may hear nothing of us
  * ---- */
 
-void vd_tree_step(struct vd_path *path)
+void tree_target_step(struct data_path *path)
 {
-	struct vd_op *op = path->resync->tree_op;
+	struct path_op *op = path->resync->tree_op;
 	/* Also if its stream has ended: the next one must not meet it. */
 	if (!op || path->resync->cutting)
 		return;
-	uint64_t until_ns = vt_boottime_ns() + VD_PIECE_NS;
+	uint64_t until_ns = vt_boottime_ns() + PATH_PIECE_NS;
 	int rc = 0; /* if its stream has ended */
 	if (op->gen == path->gen)
 		rc = op->frame == VF_TREE ? tree_entries(op, until_ns) : tree_end(path, until_ns);
@@ -515,9 +516,9 @@ void vd_tree_step(struct vd_path *path)
 	}
 	if (rc == 0 && op->gen == path->gen && op->frame == VF_TREE_END &&
 	    op->offset & VF_ASKS_NAMED)
-		vd_named_send(path, op->offset);
+		scope_send(path, op->offset);
 	if (rc < 0) /* what was not reached would be deleted at the tree's end */
-		vd_apply_halt(op);
+		stream_apply_halt(op);
 	path->resync->tree_op = NULL;
-	vd_apply_done(op, rc);
+	stream_apply_done(op, rc);
 }

@@ -12,7 +12,7 @@
 #include "path/space.h"
 #include "path/stream/internal.h"
 
-void vd_flush_acks(struct vd_path *path)
+void stream_send_acks(struct data_path *path)
 {
 	if (path->stream->ack_count == 0 || !path->connected)
 		return; /* frames may come a moment before we are told to resume */
@@ -22,12 +22,12 @@ void vd_flush_acks(struct vd_path *path)
 	vr_again(path->ring); /* the link's hook may have had its turn */
 }
 
-static void ack(struct vd_path *path, uint64_t seq, int32_t res)
+static void ack(struct data_path *path, uint64_t seq, int32_t res)
 {
 	struct vt_wbuf w;
-	if (path->stream->ack_count == VD_ACKS_MAX)
-		vd_flush_acks(path);
-	if (path->stream->ack_count == VD_ACKS_MAX)
+	if (path->stream->ack_count == STREAM_ACKS_MAX)
+		stream_send_acks(path);
+	if (path->stream->ack_count == STREAM_ACKS_MAX)
 		return; /* not connected: it will be asked for again */
 	vt_wbuf_init(&w, path->stream->acks + path->stream->ack_count * ACK_SIZE, ACK_SIZE);
 	vt_put_u64(&w, seq);
@@ -46,30 +46,30 @@ static bool disk_error(uint8_t frame, int res)
 {
 	/* What a flush had no space for was acknowledged before, and no later flush tells of it. */
 	if (frame == VF_FLUSH)
-		return res < 0 && res != -ESTALE && !vd_short(res);
+		return res < 0 && res != -ESTALE && !path_short(res);
 	if (is_data(frame))
-		return res < 0 && res != -ESTALE && !vd_refused(res);
+		return res < 0 && res != -ESTALE && !path_refused(res);
 	return res == -EIO || res == -EUCLEAN || res == -EROFS || res == -ENODEV;
 }
 
-void vd_set_memory(struct vd_path *path, void (*lacks)(void *ctx), void *ctx)
+void stream_set_memory(struct data_path *path, void (*lacks)(void *ctx), void *ctx)
 {
-	path->stream->in_memory = lacks && path->role == VD_STREAM_TARGET;
+	path->stream->in_memory = lacks && path->role == STREAM_TARGET;
 	if (lacks) /* else kept for those under way */
-		vd_on_lacks(path, lacks, ctx);
+		path_on_lacks(path, lacks, ctx);
 }
 
-bool vd_lacks(const struct vd_path *path)
+bool stream_lacks(const struct data_path *path)
 {
 	return path->stream->lacks;
 }
 
 /* What the disk may refuse although it is well is not promised: a copy that lacks a write which
  * both hosts refuse would be complete all the same. */
-static bool sure_to_fit(const struct vd_op *op)
+static bool sure_to_fit(const struct path_op *op)
 {
 	struct stat st;
-	return vd_has_room(op->path) && vs_stat(op->inode, &st) == 0 &&
+	return path_has_room(op->path) && vs_stat(op->inode, &st) == 0 &&
 	       op->offset + op->length <= (uint64_t)st.st_size;
 }
 
@@ -78,32 +78,32 @@ static bool sure_to_fit(const struct vd_op *op)
  * as whole. Or, if the guest was told ahead of us (mode async), nothing that comes after it is
  * done: what is missing then is the end of the stream, and nothing before it.
  */
-static void promise(struct vd_op *op)
+static void promise(struct path_op *op)
 {
-	struct vd_path *path = op->path;
+	struct data_path *path = op->path;
 	if (op->life.ahead == AHEAD_ALLOWED) {
-		vd_take(op, WRITE_PROMISED);
+		path_take(op, WRITE_PROMISED);
 		path->promised++;
 		return;
 	}
 	if (!path->stream->in_memory || op->frame != VF_WRITE || !S_ISREG(op->inode->mode) ||
 	    path->stream->lacks || path->disk_error || path->broken || !sure_to_fit(op))
 		return;
-	vd_take(op, WRITE_PROMISED);
+	path_take(op, WRITE_PROMISED);
 	path->promised++;
-	ack(path, op->seq, VD_IN_MEMORY);
+	ack(path, op->seq, STREAM_IN_MEMORY);
 }
 
-void vd_apply_halt(const struct vd_op *op)
+void stream_apply_halt(const struct path_op *op)
 {
 	op->path->stream->halted = op->gen;
 }
 
-static void promise_ends(struct vd_op *op, int res)
+static void promise_ends(struct path_op *op, int res)
 {
-	struct vd_path *path = op->path;
+	struct data_path *path = op->path;
 	/* A copy that is being made again compares the range after this write. */
-	bool made_again = path->role == VD_STREAM_TARGET && op->gen != path->gen;
+	bool made_again = path->role == STREAM_TARGET && op->gen != path->gen;
 	bool refused = op->frame == VF_ZERO && (res == -EOPNOTSUPP || res == -EINVAL);
 	if (res < 0 && op->life.ahead == AHEAD_ALLOWED && refused) {
 		/* by a file system that can't do it: the other host's is like it, or finds out */
@@ -116,64 +116,64 @@ static void promise_ends(struct vd_op *op, int res)
 			       "again. "
 			       "Check the disk",
 			       path->data_dir, strerror(-res));
-		vd_apply_halt(op);
+		stream_apply_halt(op);
 	} else if (res < 0 && !path->stream->lacks && !made_again) {
 		vt_log(VT_ERR, path->unit,
 		       "a write that this host had acknowledged failed in the store %s: %s. This "
 		       "copy is incomplete until everything has been copied again. Check the disk",
 		       path->data_dir, strerror(-res));
 		path->stream->lacks = true;
-		vd_defer(path, VD_EV_LACKS);
+		path_defer(path, PATH_EVENT_LACKS);
 	}
 	path->promised--;
-	vd_flush_begin(path);
+	path_flush_begin(path);
 }
 
-void vd_apply_done(struct vd_op *op, int res)
+void stream_apply_done(struct path_op *op, int res)
 {
-	struct vd_path *path = op->path;
+	struct data_path *path = op->path;
 	if (disk_error(op->frame, res))
-		vd_disk_failed(path, -res, "an operation of the peer");
-	vd_note_space(op, res);
+		path_disk_failed(path, -res, "an operation of the peer");
+	stream_note_space(op, res);
 	if (res < 0)
-		vd_changes_differ(path, op->inode, op->offset, op->length);
+		changes_differ(path, op->inode, op->offset, op->length);
 	if (op->life.promise == PROMISE_GIVEN)
 		promise_ends(op, res);
-	vd_unrange(op);
+	path_unrange(op);
 	if (op->gen == path->gen) {
 		int32_t result = res < 0 ? res : 0;
-		aw_applied(&path->stream->applied, op->seq, result);
+		applied_record(&path->stream->applied, op->seq, result);
 		ack(path, op->seq, result);
 	}
 	path->apply_count--;
-	vd_op_free(op);
-	vd_check_quiet(path);
-	vd_check_drained(path);
-	vd_pump(path);
+	path_op_free(op);
+	path_check_quiet(path);
+	path_check_drained(path);
+	path_pump(path);
 }
 
-static void apply_data(struct vd_op *op);
+static void apply_data(struct path_op *op);
 
-static void data_applied(struct vd_op *op, int res)
+static void data_applied(struct path_op *op, int res)
 {
 	if (op->frame == VF_ZERO)
-		vd_long_ends(op->path);
+		path_long_ends(op->path);
 	if (res == -EPERM && vs_unprotect(op->inode)) {
 		apply_data(op);
 		return;
 	}
 	vs_dirty(op->inode, VS_DATA);
-	vd_apply_done(op, res);
+	stream_apply_done(op, res);
 }
 
-static struct vs_inode *by_id(struct vd_path *path, uint64_t id)
+static struct vs_inode *by_id(struct data_path *path, uint64_t id)
 {
 	return id ? vs_by_id(path->store, id) : NULL;
 }
 
-static int apply_meta(struct vd_op *op)
+static int apply_meta(struct path_op *op)
 {
-	struct vd_path *path = op->path;
+	struct data_path *path = op->path;
 	struct mo_op *m = &op->meta;
 	int rc = mo_get_op(m, op->payload, op->length);
 	if (rc < 0)
@@ -203,32 +203,32 @@ static int apply_meta(struct vd_op *op)
 	return rc;
 }
 
-static void flush_applied(struct vd_op *op, int res)
+static void flush_applied(struct path_op *op, int res)
 {
 	op->path->running--;
-	vd_long_ends(op->path);
-	int result = vd_flush_result(op->path, res);
+	path_long_ends(op->path);
+	int result = path_flush_result(op->path, res);
 	if (result >= 0 && op->file && !op->path->stream->lacks) {
-		vd_stage_record(op, vd_apply_done);
+		stage_record(op, stream_apply_done);
 		return;
 	}
 	/* What the peer's guest was told of before is to be durable too. That it is missing says
 	 * nothing against this disk. */
-	vd_apply_done(op, result >= 0 && op->path->stream->lacks ? -ESTALE : result);
+	stream_apply_done(op, result >= 0 && op->path->stream->lacks ? -ESTALE : result);
 }
 
-/* Perhaps again: a new file is named before anything is written to it. */
-static void meta_applied(struct vd_op *op)
+/* Perhaps again: a new file is marked dirty before anything is written to it. */
+static void meta_applied(struct path_op *op)
 {
-	if (vd_changes_applied(op))
-		vd_apply_done(op, op->local_res);
+	if (changes_applied(op))
+		stream_apply_done(op, op->local_res);
 }
 
-static void apply_barrier(struct vd_op *op)
+static void apply_barrier(struct path_op *op)
 {
 	switch (op->frame) {
 	case VF_META:
-		if (!vd_changes_apply(op))
+		if (!changes_apply(op))
 			break;
 		op->local_res = apply_meta(op);
 		op->start = meta_applied;
@@ -239,55 +239,55 @@ static void apply_barrier(struct vd_op *op)
 		op->path->stream->resync_frame(op);
 		break;
 	default: /* VF_FLUSH */
-		if (vd_log_on_flush(op, vd_apply_done))
+		if (checkpoint_on_flush(op, stream_apply_done))
 			break;
 		op->path->running++;
-		vd_long_begins(op->path);
-		vd_sync_inodes(op, flush_applied);
+		path_long_begins(op->path);
+		path_flush_inodes(op, flush_applied);
 		break;
 	}
 }
 
 /* To punch it again would wait for all reads and writes of the file, and hold up the next ones. */
-static bool is_hole_already(const struct vd_op *op)
+static bool is_hole_already(const struct path_op *op)
 {
 	return op->zero_mode == (FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE) &&
-	       vd_space_none(op->inode, op->offset, op->length);
+	       space_none(op->inode, op->offset, op->length);
 }
 
-static void apply_data(struct vd_op *op)
+static void apply_data(struct path_op *op)
 {
 	switch (op->frame) {
 	case VF_ZERO:
-		vd_long_begins(op->path);
+		path_long_begins(op->path);
 		if (is_hole_already(op))
 			data_applied(op, 0);
 		else
-			vd_rw_zero(op, data_applied);
+			local_zero(op, data_applied);
 		break;
 	case VF_HASH:
 		op->path->stream->resync_frame(op);
 		break;
 	default:
 		if (op->length == 0)
-			vd_apply_done(op, 0);
+			stream_apply_done(op, 0);
 		else
-			vd_rw_write(op, data_applied);
+			local_write(op, data_applied);
 		break;
 	}
 }
 
-static void apply_start(struct vd_op *op)
+static void apply_start(struct path_op *op)
 {
-	struct vd_path *path = op->path;
+	struct data_path *path = op->path;
 	if (path->stream->halted && op->gen == path->stream->halted) {
-		vd_apply_done(op, -ESTALE);
+		stream_apply_done(op, -ESTALE);
 		return;
 	}
 	/* Its stream ended before its turn came. A flush keeps what is promised before and after it
 	 * in order. */
 	if (op->gen != path->gen && op->life.promise == PROMISE_NONE && op->frame != VF_FLUSH) {
-		vd_apply_done(op, 0);
+		stream_apply_done(op, 0);
 		return;
 	}
 	if (!is_data(op->frame)) {
@@ -299,13 +299,13 @@ static void apply_start(struct vd_op *op)
 		op->inode = inode ? vs_ref(inode) : NULL;
 	}
 	if (!op->inode || !S_ISREG(op->inode->mode))
-		vd_apply_done(op, -ESTALE);
-	else if (vd_changes_apply(op))
+		stream_apply_done(op, -ESTALE);
+	else if (changes_apply(op))
 		apply_data(op);
 }
 
 /* Takes type-specific fields out of the frame. 0 or -EBADMSG. */
-static int parse(struct vd_op *op, const struct vf_header *h)
+static int parse(struct path_op *op, const struct vf_header *h)
 {
 	const uint32_t modes = FALLOC_FL_KEEP_SIZE | FALLOC_FL_PUNCH_HOLE | FALLOC_FL_ZERO_RANGE;
 	struct vt_rbuf r;
@@ -318,39 +318,39 @@ static int parse(struct vd_op *op, const struct vf_header *h)
 		if (!vt_rbuf_done(&r) || ((op->zero_mode & ~modes) && !only_space))
 			return -EBADMSG;
 	} else if (h->type == VF_HASH) {
-		uint32_t grains = h->length / VD_HASH_SIZE;
-		if (h->length % VD_HASH_SIZE || grains == 0 || grains > VD_BATCH_GRAINS ||
-		    h->offset % VD_GRAIN)
+		uint32_t grains = h->length / PATH_HASH_SIZE;
+		if (h->length % PATH_HASH_SIZE || grains == 0 || grains > PATH_BATCH_GRAINS ||
+		    h->offset % PATH_GRAIN)
 			return -EBADMSG;
-		op->length = (uint64_t)grains * VD_GRAIN;
+		op->length = (uint64_t)grains * PATH_GRAIN;
 	}
 	if (h->offset > INT64_MAX || op->length > INT64_MAX - h->offset)
 		return -EBADMSG;
 	return 0;
 }
 
-static void queue(struct vd_op *op)
+static void queue(struct path_op *op)
 {
-	struct vd_path *path = op->path;
+	struct data_path *path = op->path;
 	struct vs_inode *inode = is_data(op->frame) ? by_id(path, op->file) : NULL;
 	op->start = apply_start;
 	path->apply_count++;
 	if (inode) {
 		op->inode = vs_ref(inode);
 		promise(op);
-		vd_wait_range(op, vd_key(inode), op->offset, op->length ? op->length : 1);
+		path_wait_range(op, path_key(inode), op->offset, op->length ? op->length : 1);
 	} else {
-		vd_wait_all(op); /* a barrier, or a file whose creation is still before us */
+		path_wait_all(op); /* a barrier, or a file whose creation is still before us */
 	}
-	vd_pump(path);
+	path_pump(path);
 }
 
-static void apply_new(struct vd_path *path, const struct vf_header *h, struct vp_buf *payload)
+static void apply_new(struct data_path *path, const struct vf_header *h, struct vp_buf *payload)
 {
-	struct vd_op *op = vd_op_get(path);
+	struct path_op *op = path_op_get(path);
 	if (!op) {
 		vp_put(payload);
-		vd_broken(path, "too many operations of the peer at once");
+		path_broken(path, "too many operations of the peer at once");
 		return;
 	}
 	op->frame = h->type;
@@ -358,37 +358,37 @@ static void apply_new(struct vd_path *path, const struct vf_header *h, struct vp
 	op->file = h->file;
 	op->offset = h->offset;
 	if ((h->type == VF_WRITE || h->type == VF_ZERO) && (h->flags & VF_TOLD))
-		vd_take(op, WRITE_AHEAD_HEARD);
+		path_take(op, WRITE_AHEAD_HEARD);
 	op->buf = payload;
 	op->payload = payload ? payload->data : NULL;
 	if (parse(op, h) < 0) {
-		vd_op_free(op);
-		vd_broken(path, "a frame of the peer is malformed (type %u)", h->type);
+		path_op_free(op);
+		path_broken(path, "a frame of the peer is malformed (type %u)", h->type);
 		return;
 	}
 	queue(op);
 }
 
-void vd_apply_frame(struct vd_path *path, const struct vf_header *h, struct vp_buf *payload)
+void stream_apply_frame(struct data_path *path, const struct vf_header *h, struct vp_buf *payload)
 {
 	int32_t result = 0;
-	if (path->role != VD_STREAM_TARGET || path->broken || h->type < VF_WRITE ||
+	if (path->role != STREAM_TARGET || path->broken || h->type < VF_WRITE ||
 	    h->type >= VF_NEED) {
 		vp_put(payload);
 		return;
 	}
-	switch (aw_receive(&path->stream->applied, h->seq, &result)) {
-	case AW_NEW:
+	switch (applied_receive(&path->stream->applied, h->seq, &result)) {
+	case APPLIED_NEW:
 		apply_new(path, h, payload);
 		return;
-	case AW_DONE:
+	case APPLIED_DONE:
 		ack(path, h->seq, result);
 		break;
-	case AW_PENDING:
+	case APPLIED_PENDING:
 		break;
-	case AW_BROKEN:
-		vd_broken(path, "frame %llu of the peer came out of order",
-			  (unsigned long long)h->seq);
+	case APPLIED_BROKEN:
+		path_broken(path, "frame %llu of the peer came out of order",
+			    (unsigned long long)h->seq);
 		break;
 	}
 	vp_put(payload);

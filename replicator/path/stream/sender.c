@@ -13,7 +13,7 @@
 #include "path/stream/internal.h"
 #include "path/withhold.h"
 
-static void send_frame(struct vd_op *op, uint8_t type, const void *payload, size_t length)
+static void send_frame(struct path_op *op, uint8_t type, const void *payload, size_t length)
 {
 	struct vf_header h = {.type = type,
 			      .length = (uint32_t)length,
@@ -27,7 +27,7 @@ static void send_frame(struct vd_op *op, uint8_t type, const void *payload, size
 	vl_send(op->path->link, &h, payload);
 }
 
-static void send_length(struct vd_op *op, uint64_t length)
+static void send_length(struct path_op *op, uint64_t length)
 {
 	uint8_t bytes[8];
 	struct vt_wbuf w;
@@ -36,16 +36,16 @@ static void send_length(struct vd_op *op, uint64_t length)
 	send_frame(op, VF_ZERO, bytes, w.len);
 }
 
-void vd_send(struct vd_op *op)
+void stream_send(struct path_op *op)
 {
-	struct vd_path *path = op->path;
+	struct data_path *path = op->path;
 	if (!path->connected)
 		return;
 	op->sent_ns = vt_boottime_ns();
 	struct vt_wbuf w;
 	switch (op->frame) {
 	case VF_ZERO:
-		send_length(op, vd_is_lost(op) ? 0 : op->length);
+		send_length(op, path_is_lost(op) ? 0 : op->length);
 		return;
 	case VF_META:
 		vt_wbuf_init(&w, path->stream->scratch, sizeof path->stream->scratch);
@@ -58,7 +58,7 @@ void vd_send(struct vd_op *op)
 		send_frame(op, op->frame, NULL, 0);
 		return;
 	case VF_COPY:
-		if (vd_is_lost(op)) { /* its bytes are gone; the range is copied anew */
+		if (path_is_lost(op)) { /* its bytes are gone; the range is copied anew */
 			send_length(op, 0);
 			return;
 		}
@@ -69,10 +69,10 @@ void vd_send(struct vd_op *op)
 	send_frame(op, op->frame, op->payload, op->length);
 }
 
-void vd_emit(struct vd_op *op)
+void stream_emit(struct path_op *op)
 {
-	struct vd_path *path = op->path;
-	if (vd_withhold(op) || !vd_stream_live(path))
+	struct data_path *path = op->path;
+	if (path_withhold(op) || !path_stream_live(path))
 		return;
 	if (op->inode && op->frame != VF_META && op->frame != VF_FLUSH) {
 		op->file = op->inode->id;
@@ -81,18 +81,18 @@ void vd_emit(struct vd_op *op)
 	}
 	op->seq = path->next_seq++;
 	op->gen = path->gen;
-	vd_take(op, vd_is_guest(op) ? WRITE_SENT : WRITE_OWN_SENT);
-	if (vd_lag_tells(op))
-		vd_take(op, WRITE_AHEAD_ALLOWED);
-	assert(!path->stream->window[op->seq % VD_WINDOW]);
-	path->stream->window[op->seq % VD_WINDOW] = op;
-	vd_send(op);
+	path_take(op, path_is_guest(op) ? WRITE_SENT : WRITE_OWN_SENT);
+	if (lag_tells(op))
+		path_take(op, WRITE_AHEAD_ALLOWED);
+	assert(!path->stream->window[op->seq % PATH_WINDOW]);
+	path->stream->window[op->seq % PATH_WINDOW] = op;
+	stream_send(op);
 }
 
-int vd_emit_plain(struct vd_path *path, uint8_t frame, uint64_t offset, const void *payload,
-		  size_t len, void (*acked)(struct vd_op *op))
+int stream_emit_plain(struct data_path *path, uint8_t frame, uint64_t offset, const void *payload,
+		      size_t len, void (*acked)(struct path_op *op))
 {
-	struct vd_op *op = vd_op_get(path);
+	struct path_op *op = path_op_get(path);
 	if (!op)
 		return -ENOMEM;
 	op->frame = frame;
@@ -100,168 +100,170 @@ int vd_emit_plain(struct vd_path *path, uint8_t frame, uint64_t offset, const vo
 	op->payload = payload;
 	op->length = len;
 	op->on_ack = acked;
-	vd_emit(op);
+	stream_emit(op);
 	op->payload = NULL;
 	if (op->seq)
 		return 0;
-	vd_op_free(op);
+	path_op_free(op);
 	return -EPIPE;
 }
 
-struct vd_op *vd_sent_op(const struct vd_path *path, uint64_t seq)
+struct path_op *stream_sent_op(const struct data_path *path, uint64_t seq)
 {
-	struct vd_op *op = path->stream->window[seq % VD_WINDOW];
+	struct path_op *op = path->stream->window[seq % PATH_WINDOW];
 	return op && op->seq == seq ? op : NULL;
 }
 
-void vd_sent_op_ends(struct vd_op *op)
+void stream_op_ends(struct path_op *op)
 {
-	struct vd_path *path = op->path;
+	struct data_path *path = op->path;
 	if (op->life.peer != PEER_SENT)
 		return;
 	/* Ended without the peer: its frame can't be sent again. */
-	path->stream->window[op->seq % VD_WINDOW] = NULL;
+	path->stream->window[op->seq % PATH_WINDOW] = NULL;
 	path->resumable = false;
 }
 
-static void advance(struct vd_path *path)
+static void advance(struct data_path *path)
 {
 	uint64_t was = path->oldest_seq;
 	while (path->oldest_seq < path->next_seq &&
-	       !path->stream->window[path->oldest_seq % VD_WINDOW])
+	       !path->stream->window[path->oldest_seq % PATH_WINDOW])
 		path->oldest_seq++;
-	struct vd_op *op = path->stream->window[path->oldest_seq % VD_WINDOW];
-	if (op && path->oldest_seq != was && (vd_lag_delays(op) || vd_sync_running(path)))
+	struct path_op *op = path->stream->window[path->oldest_seq % PATH_WINDOW];
+	if (op && path->oldest_seq != was && (lag_delays(op) || path_resyncing(path)))
 		op->sent_ns = vt_boottime_ns(); /* the peer begins with it only now, however long
 						   the tree before it took */
 }
 
-void vd_forget_window(struct vd_path *path)
+void stream_forget_window(struct data_path *path)
 {
-	for (uint32_t i = 0; i < VD_WINDOW; i++) {
-		struct vd_op *op = path->stream->window[i];
+	for (uint32_t i = 0; i < PATH_WINDOW; i++) {
+		struct path_op *op = path->stream->window[i];
 		path->stream->window[i] = NULL;
 		if (!op)
 			continue;
 		op->seq = 0;
-		vd_take(op, WRITE_STREAM_ENDED);
+		path_take(op, WRITE_STREAM_ENDED);
 		if (op->on_ack)
 			op->on_ack(op);
 	}
 	path->next_seq = 1;
 	path->oldest_seq = 1;
-	vd_set_ahead(path, false);
+	path_set_ahead(path, false);
 }
 
-static void guest_acked(struct vd_op *op)
+static void guest_acked(struct path_op *op)
 {
-	struct vd_path *path = op->path;
+	struct data_path *path = op->path;
 	bool data = op->frame == VF_WRITE || op->frame == VF_ZERO;
-	if (op->peer_res < 0 && !(vd_refused(op->peer_res) && data)) {
-		vd_take(op, WRITE_PEER_FAILS);
-		vd_broken(path, "the peer failed an operation: %s", strerror(-op->peer_res));
+	if (op->peer_res < 0 && !(path_refused(op->peer_res) && data)) {
+		path_take(op, WRITE_PEER_FAILS);
+		path_broken(path, "the peer failed an operation: %s", strerror(-op->peer_res));
 		return;
 	}
-	vd_try_finish(op);
+	path_try_finish(op);
 }
 
-static void on_ack(struct vd_path *path, uint64_t seq, int32_t res)
+static void on_ack(struct data_path *path, uint64_t seq, int32_t res)
 {
-	struct vd_op *op = vd_sent_op(path, seq);
+	struct path_op *op = stream_sent_op(path, seq);
 	if (!op) {
 		if (res < 0) /* the guest was answered with an error, and it is done here */
-			vd_broken(path, "the peer failed an operation that nobody waits for: %s",
-				  strerror(-res));
+			path_broken(path, "the peer failed an operation that nobody waits for: %s",
+				    strerror(-res));
 		return;
 	}
-	if (res == VD_IN_MEMORY) {
-		if (vd_is_guest(op) && op->frame == VF_WRITE) {
-			vd_take(op, WRITE_PROMISE_HEARD);
-			vd_try_finish(op);
+	if (res == STREAM_IN_MEMORY) {
+		if (path_is_guest(op) && op->frame == VF_WRITE) {
+			path_take(op, WRITE_PROMISE_HEARD);
+			path_try_finish(op);
 		}
 		return; /* it stays in the window: after a broken link it is sent again */
 	}
-	path->stream->window[seq % VD_WINDOW] = NULL;
-	vd_take(op, op->life.peer == PEER_DROPPED ? WRITE_DROPPED_CONFIRMED : WRITE_CONFIRMED);
+	path->stream->window[seq % PATH_WINDOW] = NULL;
+	path_take(op, op->life.peer == PEER_DROPPED ? WRITE_DROPPED_CONFIRMED : WRITE_CONFIRMED);
 	op->peer_res = res > 0 ? 0 : res;
-	vd_note_space(op, res);
+	stream_note_space(op, res);
 	if (op->on_ack)
 		op->on_ack(op);
 	else
 		guest_acked(op);
 }
 
-bool vd_on_acks(struct vd_path *path, const void *payload, uint32_t length)
+bool stream_on_acks(struct data_path *path, const void *payload, uint32_t length)
 {
 	struct vt_rbuf r;
 	vt_rbuf_init(&r, payload, length);
-	if (path->role != VD_STREAM_SOURCE || path->broken)
+	if (path->role != STREAM_SOURCE || path->broken)
 		return false;
 	while (vt_rbuf_left(&r) > 0) {
 		uint64_t seq = vt_get_u64(&r);
 		int32_t res = (int32_t)vt_get_u32(&r);
 		if (r.failed) {
-			vd_broken(path, "the peer sent a malformed acknowledgement");
+			path_broken(path, "the peer sent a malformed acknowledgement");
 			return false;
 		}
 		on_ack(path, seq, res);
 	}
 	advance(path);
-	vd_lag_shrank(path);
+	lag_shrank(path);
 	if (path->stream->unproven && length > 0) {
 		path->stream->unproven = false;
-		vd_defer(path, VD_EV_CARRIED);
+		path_defer(path, PATH_EVENT_CARRIED);
 	}
-	vd_pump(path);
+	path_pump(path);
 	return true;
 }
 
 #define TREE_FILE_NS 100000u /* ten times what it took where the disk was slow */
 
-void vd_check_peer(struct vd_path *path, uint64_t now_ns, uint64_t limit_ns)
+void stream_check_peer(struct data_path *path, uint64_t now_ns, uint64_t limit_ns)
 {
-	struct vd_op *op = NULL;
-	if (path->role != VD_STREAM_SOURCE || !path->connected || path->broken)
+	struct path_op *op = NULL;
+	if (path->role != STREAM_SOURCE || !path->connected || path->broken)
 		return;
 	for (uint64_t seq = path->oldest_seq; seq < path->next_seq && !op; seq++)
-		op = path->stream->window[seq % VD_WINDOW];
-	if (op && (op->frame == VF_FLUSH || op->frame == VF_ZERO) && limit_ns < VD_LONG_NS)
-		limit_ns = VD_LONG_NS;	    /* the peer watches its disk meanwhile: vd_check_disk */
+		op = path->stream->window[seq % PATH_WINDOW];
+	if (op && (op->frame == VF_FLUSH || op->frame == VF_ZERO) && limit_ns < PATH_LONG_NS)
+		limit_ns = PATH_LONG_NS; /* the peer watches its disk meanwhile: path_check_disk */
 	if (op && op->frame == VF_TREE_END) /* the target looks at each of its files for it */
 		limit_ns += path->next_id * TREE_FILE_NS;
 	if (op && now_ns > op->sent_ns && now_ns - op->sent_ns > limit_ns)
-		vd_broken(path, "the peer did not do an operation within %llu s; is its disk well?",
-			  (unsigned long long)(limit_ns / 1000000000u));
+		path_broken(path,
+			    "the peer did not do an operation within %llu s; is its disk well?",
+			    (unsigned long long)(limit_ns / 1000000000u));
 }
 
-static void note_acked(struct vd_op *op)
+static void note_acked(struct path_op *op)
 {
-	if (op->peer_res < 0 && !vd_is_lost(op))
-		vd_broken(op->path, "the peer failed an operation: %s", strerror(-op->peer_res));
-	vd_op_free(op);
+	if (op->peer_res < 0 && !path_is_lost(op))
+		path_broken(op->path, "the peer failed an operation: %s", strerror(-op->peer_res));
+	path_op_free(op);
 }
 
-void vd_note(struct vd_path *path, struct vs_inode *inode, const struct mo_op *meta)
+void stream_note(struct data_path *path, struct vs_inode *inode, const struct mo_op *meta)
 {
-	if (!vd_stream_live(path) || !vd_window_room(path, 0) || !inode->id)
+	if (!path_stream_live(path) || !path_window_room(path, 0) || !inode->id)
 		return;
-	struct vd_op *op = vd_op_get(path);
+	struct path_op *op = path_op_get(path);
 	if (!op)
 		return;
 	op->frame = VF_META;
 	op->meta = *meta;
 	op->meta.file = inode->id;
 	op->on_ack = note_acked;
-	vd_emit(op);
+	stream_emit(op);
 }
 
 /* Writes change times on each host at its own pace; when a file comes to rest they are made
  * equal. */
-void vd_note_times(struct vd_path *path, struct vs_inode *inode)
+void stream_note_times(struct data_path *path, struct vs_inode *inode)
 {
 	struct stat st;
 	/* With its writes, what a resync does for them sends their times. */
-	if (!inode->timed || !vd_stream_live(path) || vd_withholds(path) || vs_stat(inode, &st) < 0)
+	if (!inode->timed || !path_stream_live(path) || path_withholds(path) ||
+	    vs_stat(inode, &st) < 0)
 		return;
 	inode->timed = false;
 	struct mo_op meta = {
@@ -270,23 +272,23 @@ void vd_note_times(struct vd_path *path, struct vs_inode *inode)
 	    .atime = {.sec = st.st_atim.tv_sec, .nsec = (uint32_t)st.st_atim.tv_nsec},
 	    .mtime = {.sec = st.st_mtim.tv_sec, .nsec = (uint32_t)st.st_mtim.tv_nsec},
 	};
-	vd_note(path, inode, &meta);
+	stream_note(path, inode, &meta);
 }
 
-void vd_note_gone(struct vd_path *path, struct vs_inode *inode)
+void stream_note_gone(struct data_path *path, struct vs_inode *inode)
 {
 	struct stat st;
 	struct mo_op meta = {.kind = MO_FORGET};
 	if (vs_has_name(inode))
 		return;
 	bool last = inode->lookups == 0 && inode->refs + inode->kept == 1;
-	bool ours = path->role != VD_STREAM_TARGET || inode->id == 0;
+	bool ours = path->role != STREAM_TARGET || inode->id == 0;
 	if (!last || !ours || inode == vs_root(path->store) || vs_stat(inode, &st) < 0 ||
 	    st.st_nlink > 0)
 		return;
 	vs_clean(inode);
-	if (inode->id == 0 || !vd_stream_live(path) || !vd_window_room(path, 0))
+	if (inode->id == 0 || !path_stream_live(path) || !path_window_room(path, 0))
 		return;
-	vd_note(path, inode, &meta);
+	stream_note(path, inode, &meta);
 	vs_set_id(inode, 0);
 }

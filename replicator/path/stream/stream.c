@@ -7,7 +7,7 @@
 #define FULL_SHOWN_NS 5000000000u /* what lacks space is tried again each second */
 #define FULL_ANEW_NS 60000000000u /* after so long without a lack, the next one is logged */
 
-int vd_stream_open(struct vd_path *path, void (*resync_frame)(struct vd_op *op))
+int stream_open(struct data_path *path, void (*resync_frame)(struct path_op *op))
 {
 	path->stream = calloc(1, sizeof *path->stream);
 	if (!path->stream)
@@ -18,18 +18,18 @@ int vd_stream_open(struct vd_path *path, void (*resync_frame)(struct vd_op *op))
 	return 0;
 }
 
-void vd_stream_free(struct vd_path *path)
+void stream_free(struct data_path *path)
 {
 	free(path->stream);
 	path->stream = NULL;
 }
 
-void vd_set_link(struct vd_path *path, struct vl_link *link)
+void stream_set_link(struct data_path *path, struct vl_link *link)
 {
 	path->link = link;
 }
 
-void vd_stream_reset(struct vd_path *path)
+void stream_reset(struct data_path *path)
 {
 	path->gen++;
 	path->broken = false;
@@ -37,10 +37,10 @@ void vd_stream_reset(struct vd_path *path)
 	path->resumable = false;
 	path->stream->ack_count = 0;
 	path->stream->in_memory = false;
-	path->role = VD_STREAM_NONE;
+	path->role = STREAM_NONE;
 }
 
-void vd_stream_begin(struct vd_path *path, enum vd_stream role)
+void stream_begin(struct data_path *path, enum stream_role role)
 {
 	vs_clear_ids(path->store);
 	path->next_id = 1;
@@ -48,79 +48,79 @@ void vd_stream_begin(struct vd_path *path, enum vd_stream role)
 	 * its copy is what both go on with. */
 	path->stream->lacks = false;
 	path->role = role;
-	if (role != VD_STREAM_TARGET)
+	if (role != STREAM_TARGET)
 		return;
 	path->undurable = true; /* what the hashes find equal may only be in memory */
-	aw_reset(&path->stream->applied);
+	applied_reset(&path->stream->applied);
 	path->connected = true;
 }
 
-void vd_stream_flows(struct vd_path *path)
+void stream_flows(struct data_path *path)
 {
-	path->role = VD_STREAM_SOURCE;
+	path->role = STREAM_SOURCE;
 	path->connected = true;
 	path->resumable = true;
 }
 
-void vd_stream_call_off(struct vd_path *path)
+void stream_call_off(struct data_path *path)
 {
-	path->role = VD_STREAM_NONE;
+	path->role = STREAM_NONE;
 }
 
-void vd_stream_reverse(struct vd_path *path, enum vd_stream was, bool connected)
+void stream_reverse(struct data_path *path, enum stream_role was, bool connected)
 {
 	path->connected = connected;
-	if (was == VD_STREAM_TARGET) {
-		path->role = VD_STREAM_SOURCE;
+	if (was == STREAM_TARGET) {
+		path->role = STREAM_SOURCE;
 		path->resumable = true;
-	} else if (was == VD_STREAM_SOURCE) {
-		aw_reset(&path->stream->applied);
-		path->role = VD_STREAM_TARGET;
+	} else if (was == STREAM_SOURCE) {
+		applied_reset(&path->stream->applied);
+		path->role = STREAM_TARGET;
 	}
 }
 
 /* The guest's writes stay in the window, and hold.c holds them. */
-void vd_stream_disconnect(struct vd_path *path)
+void stream_disconnect(struct data_path *path)
 {
 	path->connected = false;
 	path->stream->ack_count = 0; /* asked for again by what is sent again */
-	if (vd_sync_running(path) || vd_repairing(path))
+	if (path_resyncing(path) || path_repairing(path))
 		path->resumable = false; /* these keep no buffers: a resync starts anew */
 	for (uint64_t seq = path->oldest_seq; seq < path->next_seq; seq++) {
-		struct vd_op *op = path->stream->window[seq % VD_WINDOW];
+		struct path_op *op = path->stream->window[seq % PATH_WINDOW];
 		if (op && op->on_ack)
-			vd_take(op, WRITE_LINK_DOWN);
+			path_take(op, WRITE_LINK_DOWN);
 	}
 }
 
-void vd_resume(struct vd_path *path)
+void stream_resume(struct data_path *path)
 {
 	if (!vl_is_up(path->link))
 		return; /* lost again meanwhile: we'll be asked once more */
-	if (path->role == VD_STREAM_TARGET) {
+	if (path->role == STREAM_TARGET) {
 		path->connected = !path->broken;
 		return;
 	}
-	if (path->role != VD_STREAM_SOURCE || path->broken || !path->resumable) {
-		vd_broken(path, "frames of the broken connection are no longer in memory");
+	if (path->role != STREAM_SOURCE || path->broken || !path->resumable) {
+		path_broken(path, "frames of the broken connection are no longer in memory");
 		/* if it was broken before, the core has passed that over */
-		vd_defer(path, VD_EV_BROKEN);
+		path_defer(path, PATH_EVENT_BROKEN);
 		return;
 	}
 	path->connected = true;
 	path->stream->unproven = path->oldest_seq < path->next_seq;
 	for (uint64_t seq = path->oldest_seq; seq < path->next_seq; seq++)
-		if (path->stream->window[seq % VD_WINDOW])
-			vd_send(path->stream->window[seq % VD_WINDOW]);
+		if (path->stream->window[seq % PATH_WINDOW])
+			stream_send(path->stream->window[seq % PATH_WINDOW]);
 	if (!path->stream->unproven)
-		vd_defer(path, VD_EV_CARRIED);
-	vd_pump(path);
+		path_defer(path, PATH_EVENT_CARRIED);
+	path_pump(path);
 }
 
-void vd_note_space(const struct vd_op *op, int res)
+void stream_note_space(const struct path_op *op, int res)
 {
-	struct vd_path *path = op->path;
-	if (!vd_no_space(res) || op->zero_mode & VF_IF_ROOM) /* that leaves some of it */
+	struct data_path *path = op->path;
+	if (!path_no_space(res) || op->zero_mode & VF_IF_ROOM) /* that leaves some of it */
 		return;
 	uint64_t now = vt_boottime_ns();
 	if (path->stream->full_ns == 0 || now - path->stream->full_ns > FULL_ANEW_NS)
@@ -128,11 +128,11 @@ void vd_note_space(const struct vd_op *op, int res)
 		       "%s has no space for the copy, which is incomplete until there is. Free "
 		       "some "
 		       "on the disk of its store",
-		       path->role == VD_STREAM_TARGET ? "this host" : "the other host");
+		       path->role == STREAM_TARGET ? "this host" : "the other host");
 	path->stream->full_ns = now;
 }
 
-bool vd_stream_lacks_space(const struct vd_path *path)
+bool stream_lacks_space(const struct data_path *path)
 {
 	return path->stream->full_ns && vt_boottime_ns() - path->stream->full_ns < FULL_SHOWN_NS;
 }

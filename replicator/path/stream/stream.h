@@ -6,26 +6,26 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-struct vd_path;
+struct data_path;
 struct vl_link;
 
-void vd_set_link(struct vd_path *path, struct vl_link *link);
+void stream_set_link(struct data_path *path, struct vl_link *link);
 /* The link is up again in the same pairing: the source sends again what was not acknowledged, the
  * target skips what it has applied and acknowledges it again. */
-void vd_resume(struct vd_path *path);
+void stream_resume(struct data_path *path);
 /* Breaks the stream if the peer has left its oldest frame unanswered for limit_ns: the link may be
  * well while its disk hangs (S7). To be called now and then, now_ns on CLOCK_BOOTTIME. */
-void vd_check_peer(struct vd_path *path, uint64_t now_ns, uint64_t limit_ns);
+void stream_check_peer(struct data_path *path, uint64_t now_ns, uint64_t limit_ns);
 /* Source, now and then: makes a checkpoint if one is due, or the activity log grows for ever. */
-void vd_changes_look(struct vd_path *path, uint64_t now_ns);
+void stream_checkpoint(struct data_path *path, uint64_t now_ns);
 /*
  * Target, until the stream begins anew or turns: a write is acknowledged when it is in memory here,
- * and again when it is written. vd_flush waits for all of these, whatever becomes of the stream.
+ * and again when it is written. path_flush waits for all of these, whatever becomes of the stream.
  * lacks(ctx), from the loop: one of them could not be written. NULL: none are acknowledged so any
  * more.
  */
-void vd_set_memory(struct vd_path *path, void (*lacks)(void *ctx), void *ctx);
-/* One of them could not be written since vd_target_start. */
-bool vd_lacks(const struct vd_path *path);
+void stream_set_memory(struct data_path *path, void (*lacks)(void *ctx), void *ctx);
+/* One of them could not be written since data_path_start_target. */
+bool stream_lacks(const struct data_path *path);
 
 #endif

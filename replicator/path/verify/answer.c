@@ -17,13 +17,13 @@
 
 #include <xxhash.h>
 
-#define LIST_MAX 512u		/* names in one answer */
-#define BYTES_AT (2 * VD_GRAIN) /* in the buffer: an answer with a grain's bytes */
+#define LIST_MAX 512u		  /* names in one answer */
+#define BYTES_AT (2 * PATH_GRAIN) /* in the buffer: an answer with a grain's bytes */
 
 struct asked {
 	uint8_t kind;
 	uint64_t token, value;
-	uint8_t hashes[VD_BATCH_GRAINS * VD_HASH_SIZE];
+	uint8_t hashes[PATH_BATCH_GRAINS * PATH_HASH_SIZE];
 	uint32_t rest_len; /* in op->payload */
 };
 
@@ -43,14 +43,14 @@ static int sum_xattrs(struct vs_inode *inode, uint64_t *sum)
 	*sum = 0;
 	vs_proc_path(inode, path);
 	ssize_t n = listxattr(path, list, sizeof list);
-	if (n < 0 && vd_xattr_unread(errno))
+	if (n < 0 && path_xattr_unread(errno))
 		return -errno;
 	for (ssize_t at = 0; at < n; at += (ssize_t)strlen(list + at) + 1) {
 		const char *name = list + at;
 		if (!is_mirrored(name))
 			continue;
 		ssize_t len = getxattr(path, name, value, sizeof value);
-		if (len < 0 && vd_xattr_unread(errno))
+		if (len < 0 && path_xattr_unread(errno))
 			return -errno;
 		if (len >= 0)
 			*sum += XXH3_64bits_withSeed(value, (size_t)len,
@@ -59,7 +59,7 @@ static int sum_xattrs(struct vs_inode *inode, uint64_t *sum)
 	return 0;
 }
 
-int vy_describe(struct vs_inode *inode, const struct stat *st, struct vy_entry *e)
+int verify_describe(struct vs_inode *inode, const struct stat *st, struct vy_entry *e)
 {
 	char target[MO_TARGET_MAX + 1];
 	e->absent = false;
@@ -80,10 +80,10 @@ int vy_describe(struct vs_inode *inode, const struct stat *st, struct vy_entry *
 
 /* ---- answers ---- */
 
-static void send_answer(struct vd_op *op, int error, uint64_t value, uint8_t *payload,
+static void send_answer(struct path_op *op, int error, uint64_t value, uint8_t *payload,
 			uint32_t rest_len)
 {
-	struct vd_path *path = op->path;
+	struct data_path *path = op->path;
 	const struct asked *a = op->ctx;
 	struct vt_wbuf w;
 	struct vf_header h = {.type = VF_FOUND,
@@ -97,57 +97,57 @@ static void send_answer(struct vd_op *op, int error, uint64_t value, uint8_t *pa
 	vy_put_head(&w, &(struct vy_msg){.token = a->token, .error = error, .value = value});
 	if (op->gen != path->gen || !path->connected)
 		return;
-	vd_flush_acks(path); /* of what came before: the source knows then what failed here */
+	stream_send_acks(path); /* of what came before: the source knows then what failed here */
 	vl_send(path->link, &h, payload);
 }
 
-static void end(struct vd_op *op)
+static void end(struct path_op *op)
 {
 	free(op->ctx);
 	op->ctx = NULL;
-	vd_unrange(op);
-	vd_op_free(op);
+	path_unrange(op);
+	path_op_free(op);
 }
 
-static void answer_error(struct vd_op *op, int error)
+static void answer_error(struct path_op *op, int error)
 {
 	uint8_t head[VY_HEAD];
 	send_answer(op, error, 0, head, 0);
 	end(op);
 }
 
-static void compare(struct vd_op *op, int res)
+static void compare(struct path_op *op, int res)
 {
-	struct vd_path *path = op->path;
+	struct data_path *path = op->path;
 	const struct asked *a = op->ctx;
-	uint8_t mine[VD_HASH_SIZE], *answer = op->buf->mem + VD_BATCH;
+	uint8_t mine[PATH_HASH_SIZE], *answer = op->buf->mem + PATH_BATCH;
 	uint64_t differ = 0;
 	uint32_t rest_len = 0;
 	if (res < 0) {
 		answer_error(op, res);
-		vd_pump(path);
+		path_pump(path);
 		return;
 	}
 	memset(op->buf->mem + res, 0, (size_t)op->length - (size_t)res);
-	for (uint64_t i = 0; i < op->length / VD_GRAIN; i++) {
-		vd_grain_hash(op->buf->mem + i * VD_GRAIN, mine);
-		if (memcmp(mine, a->hashes + i * VD_HASH_SIZE, VD_HASH_SIZE) != 0)
+	for (uint64_t i = 0; i < op->length / PATH_GRAIN; i++) {
+		batch_grain_hash(op->buf->mem + i * PATH_GRAIN, mine);
+		if (memcmp(mine, a->hashes + i * PATH_HASH_SIZE, PATH_HASH_SIZE) != 0)
 			differ |= 1ull << i;
 	}
 	if (a->kind == VY_BYTES && differ) {
 		answer = op->buf->mem + BYTES_AT;
-		memcpy(answer + VY_HEAD, op->buf->mem, VD_GRAIN);
-		rest_len = VD_GRAIN;
+		memcpy(answer + VY_HEAD, op->buf->mem, PATH_GRAIN);
+		rest_len = PATH_GRAIN;
 	}
 	send_answer(op, 0, differ, answer, rest_len);
 	end(op);
-	vd_pump(path);
+	path_pump(path);
 }
 
-static void find_data(struct vd_op *op)
+static void find_data(struct path_op *op)
 {
 	uint8_t head[VY_HEAD];
-	send_answer(op, 0, vd_next_data(op->inode, op->offset), head, 0);
+	send_answer(op, 0, space_next_data(op->inode, op->offset), head, 0);
 	end(op);
 }
 
@@ -160,7 +160,7 @@ static int judge(struct vs_inode *dir, const struct vy_entry *theirs)
 	bool self = strcmp(theirs->name, ".") == 0;
 	int rc = self ? vs_stat(dir, &st) : vs_lookup(dir->store, dir, theirs->name, &inode, &st);
 	if (rc == 0 && !theirs->absent) {
-		rc = vy_describe(self ? dir : inode, &st, &mine);
+		rc = verify_describe(self ? dir : inode, &st, &mine);
 		if (rc == 0)
 			rc = vy_differs(&mine, theirs);
 	} else if (rc == 0 || rc == -ENOENT) {
@@ -170,16 +170,16 @@ static int judge(struct vs_inode *dir, const struct vy_entry *theirs)
 	return rc;
 }
 
-static void compare_names(struct vd_op *op, struct vs_inode *dir)
+static void compare_names(struct path_op *op, struct vs_inode *dir)
 {
 	const struct asked *a = op->ctx;
-	uint8_t answer[VY_HEAD + VY_NAMES_MAX];
+	uint8_t answer[VY_HEAD + VERIFY_NAMES_MAX];
 	uint32_t count = 0;
 	struct vy_entry theirs;
 	struct vt_rbuf r;
 	vt_rbuf_init(&r, op->payload, a->rest_len);
 	while (vt_rbuf_left(&r) > 0) {
-		if (count == VY_NAMES_MAX || vy_get_entry(&theirs, &r) < 0) {
+		if (count == VERIFY_NAMES_MAX || vy_get_entry(&theirs, &r) < 0) {
 			answer_error(op, -EBADMSG);
 			return;
 		}
@@ -196,7 +196,7 @@ static void compare_names(struct vd_op *op, struct vs_inode *dir)
 
 /* As far as one answer has room. Where it goes on is the directory's own cookie, good for whoever
  * opens it. */
-static void list_names(struct vd_op *op, struct vs_inode *dir)
+static void list_names(struct path_op *op, struct vs_inode *dir)
 {
 	const struct asked *a = op->ctx;
 	uint8_t answer[VY_HEAD + LIST_MAX * 64u];
@@ -227,38 +227,38 @@ static void list_names(struct vd_op *op, struct vs_inode *dir)
 	end(op);
 }
 
-static void aside_done(struct vd_op *op, int res)
+static void aside_done(struct path_op *op, int res)
 {
-	struct vd_path *path = op->path;
+	struct data_path *path = op->path;
 	const struct asked *a = op->ctx;
 	uint8_t head[VY_HEAD];
 	send_answer(op, res, a->value, head, 0);
 	end(op);
-	vd_pump(path);
+	path_pump(path);
 }
 
-static void set_aside(struct vd_op *op)
+static void set_aside(struct path_op *op)
 {
 	const struct asked *a = op->ctx;
 	const struct vy_msg m = {.value = a->value, .rest = op->payload, .rest_len = a->rest_len};
-	int rc = vy_set_aside(op, &m, aside_done);
+	int rc = verify_set_aside(op, &m, aside_done);
 	if (rc < 0)
 		answer_error(op, rc);
 	else
-		vd_unrange(op); /* the guest's writes need not wait for its flushes */
+		path_unrange(op); /* the guest's writes need not wait for its flushes */
 }
 
 /* It needs no place in the stream: a repair is flushed before the source says so. */
-static void record_state(struct vd_op *op)
+static void record_state(struct path_op *op)
 {
-	const struct vd_events *events = &op->path->events;
+	const struct path_events *events = &op->path->events;
 	const struct asked *a = op->ctx;
 	answer_error(op, events->flawed(events->ctx, a->value == VY_FLAWED) ? 0 : -EAGAIN);
 }
 
 /* ---- questions ---- */
 
-static void start(struct vd_op *op)
+static void start(struct path_op *op)
 {
 	const struct asked *a = op->ctx;
 	struct vs_inode *inode = op->file ? vs_by_id(op->path->store, op->file) : NULL;
@@ -283,11 +283,11 @@ static void start(struct vd_op *op)
 	else if (a->kind == VY_ASIDE)
 		set_aside(op);
 	else
-		vd_rw_read(op, compare);
+		local_read(op, compare);
 }
 
 /* 0, or -EBADMSG: its lengths make no sense. */
-static int parse(struct vd_op *op, struct asked *a, const struct vf_header *h,
+static int parse(struct path_op *op, struct asked *a, const struct vf_header *h,
 		 const struct vp_buf *payload)
 {
 	struct vy_msg m;
@@ -298,17 +298,17 @@ static int parse(struct vd_op *op, struct asked *a, const struct vf_header *h,
 	op->offset = h->offset;
 	op->payload = m.rest;
 	a->rest_len = m.rest_len;
-	uint32_t grains = m.rest_len / VD_HASH_SIZE, most = VD_BATCH_GRAINS;
+	uint32_t grains = m.rest_len / PATH_HASH_SIZE, most = PATH_BATCH_GRAINS;
 	switch (h->flags) {
 	case VY_BYTES:
 		most = 1;
 		/* fall through */
 	case VY_GRAINS:
-		if (m.rest_len % VD_HASH_SIZE || grains == 0 || grains > most ||
-		    h->offset % VD_GRAIN)
+		if (m.rest_len % PATH_HASH_SIZE || grains == 0 || grains > most ||
+		    h->offset % PATH_GRAIN)
 			return -EBADMSG;
 		memcpy(a->hashes, m.rest, m.rest_len); /* the buffer is read into */
-		op->length = (uint64_t)grains * VD_GRAIN;
+		op->length = (uint64_t)grains * PATH_GRAIN;
 		break;
 	case VY_HOLE:
 		op->length = m.value;
@@ -330,18 +330,18 @@ static int parse(struct vd_op *op, struct asked *a, const struct vf_header *h,
 	return h->offset > INT64_MAX || op->length > INT64_MAX - h->offset ? -EBADMSG : 0;
 }
 
-void vy_asked(struct vd_path *path, const struct vf_header *h, struct vp_buf *payload)
+void verify_asked(struct data_path *path, const struct vf_header *h, struct vp_buf *payload)
 {
-	if (path->role != VD_STREAM_TARGET || path->broken) {
+	if (path->role != STREAM_TARGET || path->broken) {
 		vp_put(payload);
 		return;
 	}
-	struct vd_op *op = vd_op_get(path);
+	struct path_op *op = path_op_get(path);
 	struct asked *a = malloc(sizeof *a);
 	if (!op || !a) { /* the source asks no more after a while */
 		free(a);
 		if (op)
-			vd_op_free(op);
+			path_op_free(op);
 		vp_put(payload);
 		return;
 	}
@@ -349,7 +349,7 @@ void vy_asked(struct vd_path *path, const struct vf_header *h, struct vp_buf *pa
 	op->ctx = a;
 	if (parse(op, a, h, payload) < 0) {
 		end(op);
-		vd_broken(path, "a question of the peer is malformed (kind %u)", h->flags);
+		path_broken(path, "a question of the peer is malformed (kind %u)", h->flags);
 		return;
 	}
 	if (a->kind == VY_STATE) {
@@ -360,9 +360,9 @@ void vy_asked(struct vd_path *path, const struct vf_header *h, struct vp_buf *pa
 	struct vs_inode *inode = op->length ? vs_by_id(path->store, op->file) : NULL;
 	if (inode) {
 		op->inode = vs_ref(inode);
-		vd_wait_range(op, vd_key(inode), op->offset, op->length);
+		path_wait_range(op, path_key(inode), op->offset, op->length);
 	} else {
-		vd_wait_all(op);
+		path_wait_all(op);
 	}
-	vd_pump(path);
+	path_pump(path);
 }

@@ -50,7 +50,8 @@ static void unprotect(struct vs_inode *inode, const char *name)
 	}
 }
 
-int vy_set_aside(struct vd_op *op, const struct vy_msg *m, void (*done)(struct vd_op *op, int res))
+int verify_set_aside(struct path_op *op, const struct vy_msg *m,
+		     void (*done)(struct path_op *op, int res))
 {
 	char run[MO_NAME_MAX + 1], name[MO_NAME_MAX + 1], from[PATH_MAX], dir[PATH_MAX];
 	const char *below, *data = op->path->data_dir, *slash = strrchr(data, '/');
@@ -59,8 +60,10 @@ int vy_set_aside(struct vd_op *op, const struct vy_msg *m, void (*done)(struct v
 	int rc = find(op->inode, name, from, &below);
 	if (rc < 0)
 		return rc;
-	snprintf(dir, sizeof dir, "%.*s/" VD_REPLACED "/%s", (int)(slash - data), data, run);
+	snprintf(dir, sizeof dir, "%.*s/" VERIFY_REPLACED "/%s", (int)(slash - data), data, run);
 	unprotect(op->inode, name);
-	const struct vy_kept kept = {.dir = dir, .number = (uint32_t)m->value, .from = from};
-	return vy_keep(op, &kept, done, "all of %s, as this host had it", below);
+	const struct verify_replaced kept = {.dir = dir,
+					     .number = (uint32_t)m->value,
+					     .from = from};
+	return verify_save(op, &kept, done, "all of %s, as this host had it", below);
 }

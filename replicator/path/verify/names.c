@@ -15,11 +15,11 @@
 /* With these differences a resync would overwrite or cut what the target has under the name. */
 #define REPLACED (VY_OTHER | VY_SIZE | VY_TARGET)
 
-static bool open_dir(struct vy_job *job);
-static bool read_dir(struct vy_job *job);
-static bool ask_list(struct vy_job *job);
-static bool check_list(struct vy_job *job);
-static bool next_entry(struct vy_job *job);
+static bool open_dir(struct verify_job *job);
+static bool read_dir(struct verify_job *job);
+static bool ask_list(struct verify_job *job);
+static bool check_list(struct verify_job *job);
+static bool next_entry(struct verify_job *job);
 
 static int add(struct vs_inode ***list, uint32_t *len, uint32_t *cap, struct vs_inode *inode)
 {
@@ -36,14 +36,14 @@ static int add(struct vs_inode ***list, uint32_t *len, uint32_t *cap, struct vs_
 	return 0;
 }
 
-static void leave(struct vd_verify *v, struct vs_inode **at)
+static void leave(struct verify *v, struct vs_inode **at)
 {
-	vd_note_gone(v->path, *at);
+	stream_note_gone(v->path, *at);
 	vs_unkeep(*at);
 	*at = NULL;
 }
 
-static void forget_subject(struct vy_names *n)
+static void forget_subject(struct verify_names *n)
 {
 	if (n->subject)
 		leave(n->job.v, &n->subject);
@@ -51,9 +51,9 @@ static void forget_subject(struct vy_names *n)
 
 /* ---- the names that are here ---- */
 
-bool vy_names_begin(struct vy_job *job)
+bool verify_names_begin(struct verify_job *job)
 {
-	struct vy_names *n = (struct vy_names *)job;
+	struct verify_names *n = (struct verify_names *)job;
 	if (add(&n->dirs, &n->dirs_len, &n->dirs_cap, vs_root(job->v->path->store)) < 0)
 		return false;
 	job->next = open_dir;
@@ -67,7 +67,7 @@ static int by_place(const void *a, const void *b)
 }
 
 /* A file with several names is compared once. */
-static void begin_content(struct vd_verify *v)
+static void begin_content(struct verify *v)
 {
 	uint32_t kept = 0;
 	struct stat st;
@@ -86,13 +86,13 @@ static void begin_content(struct vd_verify *v)
 		vs_unkeep(v->files[i]);
 	}
 	v->files_len = kept;
-	for (unsigned i = 0; i < VY_JOBS; i++)
-		v->data[i].job.next = vy_data_take;
+	for (unsigned i = 0; i < VERIFY_JOBS; i++)
+		v->data[i].job.next = verify_data_take;
 }
 
-static void unread(struct vd_verify *v, struct vs_inode *dir, const char *name, int error)
+static void unread(struct verify *v, struct vs_inode *dir, const char *name, int error)
 {
-	struct vd_finding *f = vy_found(v, VD_F_UNREAD, vy_name(v, dir, name));
+	struct verify_finding *f = verify_found(v, FINDING_UNREAD, verify_name(v, dir, name));
 	if (f)
 		f->error = error;
 }
@@ -102,9 +102,9 @@ static bool is_gone(int rc)
 	return rc == -ENOENT || rc == -ESTALE;
 }
 
-static bool open_dir(struct vy_job *job)
+static bool open_dir(struct verify_job *job)
 {
-	struct vy_names *n = (struct vy_names *)job;
+	struct verify_names *n = (struct verify_names *)job;
 	if (n->at == n->dirs_len) {
 		job->next = NULL;
 		begin_content(job->v);
@@ -121,7 +121,7 @@ static bool open_dir(struct vy_job *job)
 		job->next = read_dir;
 		return true;
 	}
-	if (vd_short(fd))
+	if (path_short(fd))
 		return false;
 	if (!is_gone(fd))
 		unread(job->v, dir, "", fd);
@@ -142,15 +142,15 @@ static int look_up(struct vs_inode *dir, const char *name, struct vs_inode **ino
 }
 
 /* One name of the directory. 0 or negative errno: a shortage. */
-static int add_entry(struct vy_names *n, const char *name)
+static int add_entry(struct verify_names *n, const char *name)
 {
-	struct vd_verify *v = n->job.v;
+	struct verify *v = n->job.v;
 	struct vs_inode *dir = n->dirs[n->at], *inode;
 	struct vy_entry *e = &n->entry[n->count];
 	struct stat st;
 	int rc = look_up(dir, name, &inode, &st);
 	if (rc == 0) {
-		rc = vy_describe(inode, &st, e);
+		rc = verify_describe(inode, &st, e);
 		if (rc == 0) {
 			strcpy(e->name, name);
 			n->count++;
@@ -166,64 +166,64 @@ static int add_entry(struct vy_names *n, const char *name)
 		}
 		vs_unref(inode);
 	}
-	if (rc < 0 && !vd_short(rc) && !is_gone(rc))
+	if (rc < 0 && !path_short(rc) && !is_gone(rc))
 		unread(v, dir, name, rc);
-	return vd_short(rc) ? rc : 0;
+	return path_short(rc) ? rc : 0;
 }
 
-static void names_answered(struct vy_job *job, const struct vy_msg *m, struct vp_buf *payload)
+static void names_answered(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
 {
-	struct vy_names *n = (struct vy_names *)job;
+	struct verify_names *n = (struct verify_names *)job;
 	(void)payload;
-	vy_rest(job->v, job->asked_ns);
+	verify_rest(job->v, job->asked_ns);
 	job->v->peer_records |= m->value == VY_RECORDS;
 	if (m->error == 0 && m->rest_len == n->count)
 		memcpy(n->differs, m->rest, n->count);
 	else
 		memset(n->differs, VY_MISSING, n->count);
 	n->i = 0;
-	vy_go_on(job, next_entry);
+	verify_go_on(job, next_entry);
 }
 
 /* Whether entry[first] and those behind it are there, and the same. */
-static void ask_names(struct vy_names *n, const struct vy_entry *first, uint32_t count,
-		      vy_answered answered)
+static void ask_names(struct verify_names *n, const struct vy_entry *first, uint32_t count,
+		      verify_answered answered)
 {
-	uint8_t bytes[VY_NAMES_MAX * VY_ENTRY_MAX];
+	uint8_t bytes[VERIFY_NAMES_MAX * VY_ENTRY_MAX];
 	struct vt_wbuf w;
 	vt_wbuf_init(&w, bytes, sizeof bytes);
 	for (uint32_t i = 0; i < count; i++)
 		vy_put_entry(&w, &first[i]);
 	struct vy_msg question = {.rest = bytes, .rest_len = (uint32_t)w.len};
-	vy_ask(&n->job, n->dirs[n->at], 0, &question, VY_NAMES, answered);
+	verify_ask(&n->job, n->dirs[n->at], 0, &question, VY_NAMES, answered);
 }
 
-static bool ask_chunk(struct vy_job *job)
+static bool ask_chunk(struct verify_job *job)
 {
-	struct vy_names *n = (struct vy_names *)job;
-	if (vy_rests(job->v))
+	struct verify_names *n = (struct verify_names *)job;
+	if (verify_rests(job->v))
 		return false;
 	ask_names(n, n->entry, n->count, names_answered);
 	return job->busy;
 }
 
-static bool read_dir(struct vy_job *job)
+static bool read_dir(struct verify_job *job)
 {
-	struct vy_names *n = (struct vy_names *)job;
+	struct verify_names *n = (struct verify_names *)job;
 	struct dirent *e = NULL;
 	n->count = 0;
-	while (n->count < VY_NAMES_MAX && (errno = 0, e = readdir(n->dir))) {
+	while (n->count < VERIFY_NAMES_MAX && (errno = 0, e = readdir(n->dir))) {
 		bool self = strcmp(e->d_name, ".") == 0;
 		/* A directory's own attributes are compared where its name is; the top has none. */
 		if (strcmp(e->d_name, "..") == 0 || (self && n->at > 0))
 			continue;
 		int rc = add_entry(n, e->d_name);
 		if (rc < 0) {
-			vy_end(job->v, VD_VERIFY_ENDED, "this host: %s", strerror(-rc));
+			verify_end(job->v, VERIFY_ENDED, "this host: %s", strerror(-rc));
 			return false;
 		}
 	}
-	if (!e && n->count < VY_NAMES_MAX) {
+	if (!e && n->count < VERIFY_NAMES_MAX) {
 		if (errno && !is_gone(-errno))
 			unread(job->v, n->dirs[n->at], "", -errno);
 		closedir(n->dir);
@@ -238,13 +238,13 @@ static bool read_dir(struct vy_job *job)
 
 static uint32_t first_of(uint32_t len)
 {
-	return len > VY_NAMES_MAX ? len - VY_NAMES_MAX : 0;
+	return len > VERIFY_NAMES_MAX ? len - VERIFY_NAMES_MAX : 0;
 }
 
 /* What is below it differs as well, and needs no findings of its own. */
-static void leave_out(struct vd_verify *v, const struct vs_inode *inode)
+static void leave_out(struct verify *v, const struct vs_inode *inode)
 {
-	struct vy_names *n = &v->names;
+	struct verify_names *n = &v->names;
 	uint32_t end = first_of(n->dirs_len);
 	if (end <= n->at) /* that one is being read */
 		end = n->at + 1;
@@ -258,33 +258,33 @@ static void leave_out(struct vd_verify *v, const struct vs_inode *inode)
 			leave(v, &v->files[i - 1]);
 }
 
-static bool end_unread(struct vy_job *job)
+static bool end_unread(struct verify_job *job)
 {
-	vy_end(job->v, VD_VERIFY_ENDED, "%s cannot read its copy; check its disk", job->v->peer);
+	verify_end(job->v, VERIFY_ENDED, "%s cannot read its copy; check its disk", job->v->peer);
 	return false;
 }
 
-static void again_answered(struct vy_job *job, const struct vy_msg *m, struct vp_buf *payload)
+static void again_answered(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
 {
-	struct vy_names *n = (struct vy_names *)job;
-	struct vd_verify *v = job->v;
+	struct verify_names *n = (struct verify_names *)job;
+	struct verify *v = job->v;
 	uint8_t differs = m->error == 0 && m->rest_len == 1 ? m->rest[0] : VY_MISSING;
 	bool unreadable = m->error && !is_gone(m->error);
 	const char *name = n->entry[n->i].name;
 	(void)payload;
 	/* The stream would have ended without the unit's directory there. */
 	if (differs & (VY_MISSING | VY_OTHER) && strcmp(name, ".") == 0) {
-		vy_for_resync(job, &(struct vy_aside){.then = end_unread});
+		verify_for_resync(job, &(struct verify_aside){.then = end_unread});
 		return;
 	}
-	struct vy_aside aside = {.name = name, .then = next_entry};
+	struct verify_aside aside = {.name = name, .then = next_entry};
 	if (differs)
-		aside.finding =
-		    vy_found(v,
-			     unreadable		    ? VD_F_UNREADABLE
-			     : differs & VY_MISSING ? VD_F_MISSING
-						    : VD_F_ATTRIBUTES,
-			     vy_name(v, n->dirs[n->at], strcmp(name, ".") == 0 ? "" : name));
+		aside.finding = verify_found(v,
+					     unreadable		    ? FINDING_UNREADABLE
+					     : differs & VY_MISSING ? FINDING_MISSING
+								    : FINDING_ATTRIBUTES,
+					     verify_name(v, n->dirs[n->at],
+							 strcmp(name, ".") == 0 ? "" : name));
 	if (aside.finding) {
 		aside.finding->differs = differs;
 		aside.finding->error = unreadable ? m->error : 0;
@@ -296,22 +296,22 @@ static void again_answered(struct vy_job *job, const struct vy_msg *m, struct vp
 	forget_subject(n);
 	n->i++;
 	if (differs)
-		vy_for_resync(job, &aside);
+		verify_for_resync(job, &aside);
 	else
-		vy_go_on(job, next_entry);
+		verify_go_on(job, next_entry);
 }
 
 /* Nothing else runs here, and the question is a barrier there. */
-static void again_start(struct vd_op *op)
+static void again_start(struct path_op *op)
 {
-	struct vy_names *n = (struct vy_names *)vy_job_of(op);
+	struct verify_names *n = (struct verify_names *)verify_job_of(op);
 	struct vs_inode *inode;
 	struct stat st;
-	if (vy_runs(&n->job)) {
+	if (verify_runs(&n->job)) {
 		struct vy_entry *e = &n->entry[n->i];
 		int rc = look_up(n->dirs[n->at], e->name, &inode, &st);
 		if (rc == 0) {
-			rc = vy_describe(inode, &st, e);
+			rc = verify_describe(inode, &st, e);
 			forget_subject(n);
 			vs_keep(inode);
 			n->subject = inode;
@@ -324,59 +324,59 @@ static void again_start(struct vd_op *op)
 		if (rc < 0)
 			n->job.busy = false;
 	}
-	vy_op_end(op);
-	if (vy_runs(&n->job) && !n->job.busy)
-		vy_go_on(&n->job, next_entry);
+	verify_op_end(op);
+	if (verify_runs(&n->job) && !n->job.busy)
+		verify_go_on(&n->job, next_entry);
 }
 
-static bool next_entry(struct vy_job *job)
+static bool next_entry(struct verify_job *job)
 {
-	struct vy_names *n = (struct vy_names *)job;
+	struct verify_names *n = (struct verify_names *)job;
 	while (n->i < n->count && n->differs[n->i] == 0)
 		n->i++;
 	if (n->i == n->count) {
 		job->next = n->dir ? read_dir : ask_list;
 		return true;
 	}
-	struct vd_op *op = vy_op(job, n->dirs[n->at]);
+	struct path_op *op = verify_op(job, n->dirs[n->at]);
 	if (!op)
 		return false;
 	op->start = again_start;
-	vd_wait_all(op);
+	path_wait_all(op);
 	return true;
 }
 
 /* ---- the names that are there ---- */
 
-static void forget_list(struct vy_names *n)
+static void forget_list(struct verify_names *n)
 {
 	vp_put(n->list);
 	n->list = NULL;
 }
 
-static void list_answered(struct vy_job *job, const struct vy_msg *m, struct vp_buf *payload)
+static void list_answered(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
 {
-	struct vy_names *n = (struct vy_names *)job;
+	struct verify_names *n = (struct verify_names *)job;
 	forget_list(n);
 	n->list_next = m->error ? 0 : m->value;
 	n->list = vp_ref(payload);
 	vt_rbuf_init(&n->list_left, m->rest, m->error ? 0 : m->rest_len);
 	if (!m->error || is_gone(m->error)) {
-		vy_go_on(job, check_list);
+		verify_go_on(job, check_list);
 		return;
 	}
-	struct vd_finding *f =
-	    vy_found(job->v, VD_F_UNREADABLE, vy_name(job->v, n->dirs[n->at], ""));
+	struct verify_finding *f =
+	    verify_found(job->v, FINDING_UNREADABLE, verify_name(job->v, n->dirs[n->at], ""));
 	if (f)
 		f->error = m->error;
-	vy_for_resync(job, &(struct vy_aside){.then = check_list});
+	verify_for_resync(job, &(struct verify_aside){.then = check_list});
 }
 
-static bool ask_list(struct vy_job *job)
+static bool ask_list(struct verify_job *job)
 {
-	struct vy_names *n = (struct vy_names *)job;
+	struct verify_names *n = (struct verify_names *)job;
 	struct vy_msg question = {.value = n->list_next};
-	vy_ask(job, n->dirs[n->at], 0, &question, VY_LIST, list_answered);
+	verify_ask(job, n->dirs[n->at], 0, &question, VY_LIST, list_answered);
 	return job->busy;
 }
 
@@ -389,48 +389,48 @@ static bool is_absent(struct vs_inode *dir, const char *name)
 	return fstatat(vs_fd(dir), name, &st, AT_SYMLINK_NOFOLLOW) < 0 && errno == ENOENT;
 }
 
-static void extra_answered(struct vy_job *job, const struct vy_msg *m, struct vp_buf *payload)
+static void extra_answered(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
 {
-	struct vy_names *n = (struct vy_names *)job;
+	struct verify_names *n = (struct verify_names *)job;
 	(void)payload;
 	/* What can't be read there is there. */
 	if (m->error ? is_gone(m->error) : m->rest_len != 1 || !m->rest[0]) {
-		vy_go_on(job, check_list);
+		verify_go_on(job, check_list);
 		return;
 	}
-	struct vy_aside aside = {.inode = n->dirs[n->at],
-				 .name = n->extra.name,
-				 .then = check_list};
+	struct verify_aside aside = {.inode = n->dirs[n->at],
+				     .name = n->extra.name,
+				     .then = check_list};
 	aside.finding =
-	    vy_found(job->v, VD_F_EXTRA, vy_name(job->v, n->dirs[n->at], n->extra.name));
-	vy_for_resync(job, &aside);
+	    verify_found(job->v, FINDING_EXTRA, verify_name(job->v, n->dirs[n->at], n->extra.name));
+	verify_for_resync(job, &aside);
 }
 
-static void extra_start(struct vd_op *op)
+static void extra_start(struct path_op *op)
 {
-	struct vy_names *n = (struct vy_names *)vy_job_of(op);
-	bool absent = vy_runs(&n->job) && is_absent(n->dirs[n->at], n->extra.name);
+	struct verify_names *n = (struct verify_names *)verify_job_of(op);
+	bool absent = verify_runs(&n->job) && is_absent(n->dirs[n->at], n->extra.name);
 	if (absent)
 		ask_names(n, &n->extra, 1, extra_answered);
-	vy_op_end(op);
-	if (vy_runs(&n->job) && !absent)
-		vy_go_on(&n->job, check_list);
+	verify_op_end(op);
+	if (verify_runs(&n->job) && !absent)
+		verify_go_on(&n->job, check_list);
 }
 
-static bool ask_extra(struct vy_job *job)
+static bool ask_extra(struct verify_job *job)
 {
-	struct vy_names *n = (struct vy_names *)job;
-	struct vd_op *op = vy_op(job, n->dirs[n->at]);
+	struct verify_names *n = (struct verify_names *)job;
+	struct path_op *op = verify_op(job, n->dirs[n->at]);
 	if (!op)
 		return false;
 	op->start = extra_start;
-	vd_wait_all(op);
+	path_wait_all(op);
 	return true;
 }
 
-static bool check_list(struct vy_job *job)
+static bool check_list(struct verify_job *job)
 {
-	struct vy_names *n = (struct vy_names *)job;
+	struct verify_names *n = (struct verify_names *)job;
 	while (vt_rbuf_left(&n->list_left) > 0) {
 		n->extra = (struct vy_entry){.absent = true};
 		vt_get_str(&n->list_left, n->extra.name, sizeof n->extra.name);
@@ -450,9 +450,9 @@ static bool check_list(struct vy_job *job)
 	return true;
 }
 
-void vy_names_end(struct vd_verify *v)
+void verify_names_end(struct verify *v)
 {
-	struct vy_names *n = &v->names;
+	struct verify_names *n = &v->names;
 	forget_list(n);
 	forget_subject(n);
 	if (n->dir)

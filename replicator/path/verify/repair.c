@@ -12,24 +12,24 @@
 
 #define QUIET_NS 60000000000u
 
-static void ask_state(struct vy_job *job, enum vy_state state, vy_answered answered)
+static void ask_state(struct verify_job *job, enum vy_state state, verify_answered answered)
 {
 	struct vy_msg question = {.value = state};
-	vy_ask(job, vs_root(job->v->path->store), 0, &question, VY_STATE, answered);
+	verify_ask(job, vs_root(job->v->path->store), 0, &question, VY_STATE, answered);
 }
 
 /* ---- the copy is flawed ---- */
 
-static void flaw_answered(struct vy_job *job, const struct vy_msg *m, struct vp_buf *payload)
+static void flaw_answered(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
 {
 	(void)m, (void)payload;
 	job->v->told = true;
-	vy_go_on(job, job->then);
+	verify_go_on(job, job->then);
 }
 
-static bool tell_flaw(struct vy_job *job)
+static bool tell_flaw(struct verify_job *job)
 {
-	struct vd_verify *v = job->v;
+	struct verify *v = job->v;
 	if (v->told || !v->peer_records) {
 		job->next = job->then;
 		return true;
@@ -39,17 +39,17 @@ static bool tell_flaw(struct vy_job *job)
 	return job->busy;
 }
 
-void vy_flawed(struct vy_job *job, vy_next then)
+void verify_record_flaw(struct verify_job *job, verify_next then)
 {
 	job->then = then;
-	vy_go_on(job, tell_flaw);
+	verify_go_on(job, tell_flaw);
 }
 
 /* ---- left to a resync ---- */
 
-static void aside_answered(struct vy_job *job, const struct vy_msg *m, struct vp_buf *payload)
+static void aside_answered(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
 {
-	struct vd_finding *f = job->aside.finding;
+	struct verify_finding *f = job->aside.finding;
 	bool gone = m->error == -ENOENT || m->error == -ESTALE;
 	(void)payload;
 	job->v->set_aside |= m->error == 0;
@@ -58,12 +58,12 @@ static void aside_answered(struct vy_job *job, const struct vy_msg *m, struct vp
 		f->aside = (uint32_t)m->value;
 	else if (f && !gone)
 		f->error = m->error;
-	vy_go_on(job, job->aside.then);
+	verify_go_on(job, job->aside.then);
 }
 
-static bool ask_aside(struct vy_job *job)
+static bool ask_aside(struct verify_job *job)
 {
-	struct vd_verify *v = job->v;
+	struct verify *v = job->v;
 	uint8_t bytes[2 * (MO_NAME_MAX + 3)];
 	struct vt_wbuf w;
 	if (!v->peer_records) {
@@ -75,83 +75,84 @@ static bool ask_aside(struct vy_job *job)
 	vt_put_str(&w, strrchr(v->keep_dir, '/') + 1);
 	vt_put_str(&w, job->aside.name);
 	struct vy_msg question = {.value = ++v->asides, .rest = bytes, .rest_len = (uint32_t)w.len};
-	vy_ask(job, job->aside.inode, 0, &question, VY_ASIDE, aside_answered);
+	verify_ask(job, job->aside.inode, 0, &question, VY_ASIDE, aside_answered);
 	return job->busy;
 }
 
-void vy_for_resync(struct vy_job *job, const struct vy_aside *aside)
+void verify_for_resync(struct verify_job *job, const struct verify_aside *aside)
 {
 	job->v->resync = true;
 	job->aside = *aside;
-	vy_flawed(job, aside->inode ? ask_aside : aside->then);
+	verify_record_flaw(job, aside->inode ? ask_aside : aside->then);
 }
 
-void vy_repair_end(struct vd_verify *v)
+void verify_repair_end(struct verify *v)
 {
 	bool whole = !v->resync && !v->flawed && !v->repaired && v->repairing == 0;
 	/* If the stream has ended, a resync follows in any case. */
 	v->resyncs = !whole && (!v->unkept || v->gen != v->path->gen);
 	if (v->resyncs && v->gen == v->path->gen)
-		vd_broken(v->path,
-			  "the copy on %s differs, and a resynchronisation is to repair it",
-			  v->peer);
+		path_broken(v->path,
+			    "the copy on %s differs, and a resynchronisation is to repair it",
+			    v->peer);
 }
 
 /* ---- repaired in place ---- */
 
-static void flush_acked(struct vd_op *op)
+static void flush_acked(struct path_op *op)
 {
-	struct vy_job *job = vy_job_of(op);
+	struct verify_job *job = verify_job_of(op);
 	int res = op->peer_res;
-	bool lost = vd_is_lost(op);
-	vy_op_end(op);
-	if (!vy_runs(job))
+	bool lost = path_is_lost(op);
+	verify_op_end(op);
+	if (!verify_runs(job))
 		return;
 	job->v->repairing--;
 	job->v->repaired |= lost || res < 0;
 	if (!lost && res < 0)
-		vy_end(job->v, VD_VERIFY_ENDED, "%s cannot make the repaired data durable: %s",
-		       job->v->peer, strerror(-res));
+		verify_end(job->v, VERIFY_ENDED, "%s cannot make the repaired data durable: %s",
+			   job->v->peer, strerror(-res));
 	else
-		vy_go_on(job, job->next);
+		verify_go_on(job, job->next);
 }
 
-static bool flush_there(struct vy_job *job)
+static bool flush_there(struct verify_job *job)
 {
-	struct vd_op *op = vd_window_room(job->v->path, VD_WINDOW_KEEP) ? vy_op(job, NULL) : NULL;
+	struct path_op *op =
+	    path_window_room(job->v->path, PATH_WINDOW_KEEP) ? verify_op(job, NULL) : NULL;
 	if (!op)
 		return false;
 	op->frame = VF_FLUSH;
 	op->on_ack = flush_acked;
-	vd_emit(op);
+	stream_emit(op);
 	if (op->seq) {
 		job->v->repaired = false;
 		job->v->repairing++;
 		return true;
 	}
-	vy_op_end(op);
+	verify_op_end(op);
 	job->busy = false;
 	return false;
 }
 
-static void whole_answered(struct vy_job *job, const struct vy_msg *m, struct vp_buf *payload)
+static void whole_answered(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
 {
 	(void)m, (void)payload;
 	/* Another finding may have been told behind the question. */
 	job->v->flawed = job->v->repairing > 0 || job->v->resync;
-	vy_go_on(job, job->next);
+	verify_go_on(job, job->next);
 }
 
 /* What was repaired counts when it is durable. Where one range differs, the next ones often do. So
  * the target's record is taken back only at the end, or when nothing was found for a while. */
-static bool settle(struct vy_job *job)
+static bool settle(struct verify_job *job)
 {
-	struct vd_verify *v = job->v;
+	struct verify *v = job->v;
 	if (v->repairing > 0 || (!v->repaired && (v->resync || !v->flawed))) {
 		job->next = NULL;
 		return true;
 	}
-	if (!vy_content_done(v) && vt_boottime_ns() - v->repaired_ns < QUIET_NS)
+	if (!verify_content_done(v) && vt_boottime_ns() - v->repaired_ns < QUIET_NS)
 		return false;
 	if (v->repaired)
 		return flush_there(job);
@@ -160,7 +161,7 @@ static bool settle(struct vy_job *job)
 	return job->busy;
 }
 
-void vy_repair_done(struct vd_verify *v)
+void verify_repair_done(struct verify *v)
 {
 	v->repairing--;
 	v->repaired_ns = vt_boottime_ns();

@@ -20,7 +20,7 @@ enum { FD_BYTES, FD_LIST, FD_DIR, FD_PARENT, FD_STORE, FDS };
 
 struct keeping {
 	struct vr_op io; /* first */
-	struct vd_op *op;
+	struct path_op *op;
 	int fd[FDS], step; /* two writes, then an fsync of each */
 	const void *data[2];
 	uint32_t len[2];
@@ -40,7 +40,7 @@ static void next(struct keeping *k);
 static void io_done(struct vr_op *io, int res, bool more)
 {
 	struct keeping *k = (struct keeping *)io;
-	struct vd_op *op = k->op;
+	struct path_op *op = k->op;
 	(void)more;
 	if (res >= 0 && k->step < 2 && res != (int)k->len[k->step])
 		res = -ENOSPC; /* a part of it: the next write would say why */
@@ -66,7 +66,7 @@ static void next(struct keeping *k)
 	vr_attach(sqe, &k->io);
 }
 
-/* All that is written or synced, but FD_BYTES. 0 or negative errno. */
+/* All that is written or flushed, but FD_BYTES. 0 or negative errno. */
 static int open_all(struct keeping *k, const char *dir)
 {
 	const int look = O_RDONLY | O_DIRECTORY | O_CLOEXEC;
@@ -87,7 +87,7 @@ static int open_all(struct keeping *k, const char *dir)
 	return k->fd[FD_LIST] < 0 ? -errno : 0;
 }
 
-static int make_entry(struct keeping *k, const struct vy_kept *what)
+static int make_entry(struct keeping *k, const struct verify_replaced *what)
 {
 	char name[16];
 	snprintf(name, sizeof name, "%u", what->number);
@@ -113,8 +113,8 @@ static void end_line(struct keeping *k)
 	k->len[FD_LIST] = (uint32_t)n + 1;
 }
 
-int vy_keep(struct vd_op *op, const struct vy_kept *what, void (*done)(struct vd_op *op, int res),
-	    const char *fmt, ...)
+int verify_save(struct path_op *op, const struct verify_replaced *what,
+		void (*done)(struct path_op *op, int res), const char *fmt, ...)
 {
 	va_list ap;
 	struct keeping *k = calloc(1, sizeof *k);

@@ -15,13 +15,13 @@
 #define REST_MAX_NS 100000000u /* on a busy disk it took so long because of the others */
 #define ACTIVE_NS 50000000u    /* a guest that did something so long ago is active */
 #define ANSWER_S 120u	       /* for one question */
-#define QUESTION_MAX (VY_HEAD + VY_NAMES_MAX * VY_ENTRY_MAX)
+#define QUESTION_MAX (VY_HEAD + VERIFY_NAMES_MAX * VY_ENTRY_MAX)
 
 /* ---- operations and questions ---- */
 
-struct vd_op *vy_op(struct vy_job *job, struct vs_inode *inode)
+struct path_op *verify_op(struct verify_job *job, struct vs_inode *inode)
 {
-	struct vd_op *op = vd_op_get(job->v->path);
+	struct path_op *op = path_op_get(job->v->path);
 	if (!op)
 		return NULL;
 	op->inode = inode ? vs_ref(inode) : NULL;
@@ -31,26 +31,26 @@ struct vd_op *vy_op(struct vy_job *job, struct vs_inode *inode)
 	return op;
 }
 
-void vy_op_end(struct vd_op *op)
+void verify_op_end(struct path_op *op)
 {
-	vy_job_of(op)->v->ops--;
-	vd_unrange(op);
-	vd_op_free(op);
+	verify_job_of(op)->v->ops--;
+	path_unrange(op);
+	path_op_free(op);
 }
 
-static void step(struct vd_verify *v);
+static void step(struct verify *v);
 
-void vy_go_on(struct vy_job *job, vy_next next)
+void verify_go_on(struct verify_job *job, verify_next next)
 {
 	job->busy = false;
 	job->next = next;
 	step(job->v);
 }
 
-void vy_ask(struct vy_job *job, const struct vs_inode *file, uint64_t offset,
-	    const struct vy_msg *question, enum vy_kind kind, vy_answered answered)
+void verify_ask(struct verify_job *job, const struct vs_inode *file, uint64_t offset,
+		const struct vy_msg *question, enum vy_kind kind, verify_answered answered)
 {
-	struct vd_verify *v = job->v;
+	struct verify *v = job->v;
 	struct vy_msg m = *question;
 	uint8_t payload[QUESTION_MAX];
 	struct vt_wbuf w;
@@ -74,13 +74,14 @@ void vy_ask(struct vy_job *job, const struct vs_inode *file, uint64_t offset,
 	vl_send(v->path->link, &h, payload);
 }
 
-static struct vy_job *job_at(struct vd_verify *v, unsigned i)
+static struct verify_job *job_at(struct verify *v, unsigned i)
 {
 	return i == 0 ? &v->names.job : &v->data[i - 1].job;
 }
 
 /* An answer of an earlier run may still come. */
-static bool is_answer(const struct vy_job *job, const struct vf_header *h, const struct vy_msg *m)
+static bool is_answer(const struct verify_job *job, const struct vf_header *h,
+		      const struct vy_msg *m)
 {
 	const struct vf_header *q = &job->question;
 	return job->token != 0 && job->token == m->token && q->flags == h->flags &&
@@ -88,10 +89,10 @@ static bool is_answer(const struct vy_job *job, const struct vf_header *h, const
 }
 
 /* A shortage there says nothing about its copy: the job's step is done once more. */
-static bool is_short(struct vy_job *job, int error)
+static bool is_short(struct verify_job *job, int error)
 {
 	uint64_t now = vt_boottime_ns();
-	if (!vd_short(error) && error != -EAGAIN) {
+	if (!path_short(error) && error != -EAGAIN) {
 		job->short_ns = 0;
 		return false;
 	}
@@ -99,21 +100,21 @@ static bool is_short(struct vy_job *job, int error)
 		job->short_ns = now;
 	job->busy = false;
 	if (now - job->short_ns > ANSWER_S * 1000000000ull)
-		vy_end(job->v, VD_VERIFY_ENDED,
-		       "%s has lacked time, memory or open files for %u s: %s", job->v->peer,
-		       ANSWER_S, strerror(-error));
+		verify_end(job->v, VERIFY_ENDED,
+			   "%s has lacked time, memory or open files for %u s: %s", job->v->peer,
+			   ANSWER_S, strerror(-error));
 	return true;
 }
 
-static void answer(struct vd_verify *v, const struct vf_header *h, struct vp_buf *payload)
+static void answer(struct verify *v, const struct vf_header *h, struct vp_buf *payload)
 {
 	struct vy_msg m;
 	if (vy_get(&m, payload ? payload->data : NULL, h->length) < 0) {
-		vy_end(v, VD_VERIFY_ENDED, "%s sent an answer that is not understood", v->peer);
+		verify_end(v, VERIFY_ENDED, "%s sent an answer that is not understood", v->peer);
 		return;
 	}
-	for (unsigned i = 0; i <= VY_JOBS; i++) {
-		struct vy_job *job = job_at(v, i);
+	for (unsigned i = 0; i <= VERIFY_JOBS; i++) {
+		struct verify_job *job = job_at(v, i);
 		if (!is_answer(job, h, &m))
 			continue;
 		job->token = 0;
@@ -124,22 +125,22 @@ static void answer(struct vd_verify *v, const struct vf_header *h, struct vp_buf
 	}
 }
 
-void vd_verify_frame(struct vd_verify *v, struct vd_path *path, const struct vf_header *h,
-		     struct vp_buf *payload)
+void verify_frame(struct verify *v, struct data_path *path, const struct vf_header *h,
+		  struct vp_buf *payload)
 {
 	if (h->type == VF_CHECK) {
-		vy_asked(path, h, payload);
+		verify_asked(path, h, payload);
 		return;
 	}
-	if (v && v->state == VD_VERIFY_RUNS && v->gen == path->gen && !path->broken)
+	if (v && v->state == VERIFY_RUNS && v->gen == path->gen && !path->broken)
 		answer(v, h, payload);
 	vp_put(payload);
 }
 
-void vd_verify_cut(struct vd_verify *v)
+void verify_cut(struct verify *v)
 {
-	for (unsigned i = 0; v && i <= VY_JOBS; i++) {
-		struct vy_job *job = job_at(v, i);
+	for (unsigned i = 0; v && i <= VERIFY_JOBS; i++) {
+		struct verify_job *job = job_at(v, i);
 		if (job->token)
 			job->busy = false;
 		job->token = 0;
@@ -149,20 +150,20 @@ void vd_verify_cut(struct vd_verify *v)
 
 /* ---- whose turn it is ---- */
 
-static uint64_t guests(const struct vd_path *path)
+static uint64_t guests(const struct data_path *path)
 {
 	return path->writes + path->reads + path->flushes;
 }
 
 /* A range that is known to differ, and is being repaired, would be found. */
-static bool may_go_on(const struct vd_verify *v)
+static bool may_go_on(const struct verify *v)
 {
-	const struct vd_path *path = v->path;
-	return v->state == VD_VERIFY_RUNS && v->gen == path->gen && path->connected &&
-	       !path->broken && !vd_repairing(path);
+	const struct data_path *path = v->path;
+	return v->state == VERIFY_RUNS && v->gen == path->gen && path->connected && !path->broken &&
+	       !path_repairing(path);
 }
 
-static bool is_active(struct vd_verify *v, uint64_t now)
+static bool is_active(struct verify *v, uint64_t now)
 {
 	if (guests(v->path) != v->guests || v->path->guest_count > 0) {
 		v->guests = guests(v->path);
@@ -171,68 +172,68 @@ static bool is_active(struct vd_verify *v, uint64_t now)
 	return now - v->guests_ns < ACTIVE_NS;
 }
 
-void vy_rest(struct vd_verify *v, uint64_t began_ns)
+void verify_rest(struct verify *v, uint64_t began_ns)
 {
 	uint64_t now = vt_boottime_ns(), rest_ns = (now - began_ns) * REST;
 	if (is_active(v, now))
 		v->rest_ns = now + (rest_ns < REST_MAX_NS ? rest_ns : REST_MAX_NS);
 }
 
-bool vy_rests(const struct vd_verify *v)
+bool verify_rests(const struct verify *v)
 {
 	return vt_boottime_ns() < v->rest_ns;
 }
 
 /* Beside an active guest only one job takes further ranges; the others end what they have. */
-static bool has_turn(struct vd_verify *v, unsigned i, uint64_t now)
+static bool has_turn(struct verify *v, unsigned i, uint64_t now)
 {
-	const struct vy_job *job = job_at(v, i);
+	const struct verify_job *job = job_at(v, i);
 	return !job->busy && job->next &&
-	       (i <= 1 || job->next != vy_data_take || !is_active(v, now));
+	       (i <= 1 || job->next != verify_data_take || !is_active(v, now));
 }
 
-static bool is_done(struct vd_verify *v, const struct vy_job *job)
+static bool is_done(struct verify *v, const struct verify_job *job)
 {
-	bool none_left = job->next == vy_data_take && v->at == v->files_len;
+	bool none_left = job->next == verify_data_take && v->at == v->files_len;
 	return !job->busy && (!job->next || none_left);
 }
 
-bool vy_content_done(struct vd_verify *v)
+bool verify_content_done(struct verify *v)
 {
-	for (unsigned i = 0; i < VY_JOBS; i++)
+	for (unsigned i = 0; i < VERIFY_JOBS; i++)
 		if (!is_done(v, &v->data[i].job))
 			return false;
 	return true;
 }
 
-static void step(struct vd_verify *v)
+static void step(struct verify *v)
 {
-	if (v->stepping || v->state != VD_VERIFY_RUNS)
+	if (v->stepping || v->state != VERIFY_RUNS)
 		return;
 	v->stepping = true;
-	uint64_t now = vt_boottime_ns(), until = now + VD_PIECE_NS;
+	uint64_t now = vt_boottime_ns(), until = now + PATH_PIECE_NS;
 	bool more = true;
 	while (more && now < until) {
 		more = false;
-		for (unsigned i = 0; i <= VY_JOBS && may_go_on(v); i++)
+		for (unsigned i = 0; i <= VERIFY_JOBS && may_go_on(v); i++)
 			if (has_turn(v, i, now) && job_at(v, i)->next(job_at(v, i)))
 				more = true;
 		now = vt_boottime_ns();
 	}
 	v->stepping = false;
-	if (v->state == VD_VERIFY_RUNS && is_done(v, &v->names.job) && vy_content_done(v))
-		vy_end(v, VD_VERIFY_DONE, "%s", "");
-	if (v->state == VD_VERIFY_RUNS)
+	if (v->state == VERIFY_RUNS && is_done(v, &v->names.job) && verify_content_done(v))
+		verify_end(v, VERIFY_DONE, "%s", "");
+	if (v->state == VERIFY_RUNS)
 		vr_timer_arm(v->path->ring, &v->timer,
 			     more					      ? now
 			     : v->rest_ns > now && v->rest_ns - now < TICK_NS ? v->rest_ns
 									      : now + TICK_NS);
-	vd_pump(v->path);
+	path_pump(v->path);
 }
 
 /* The target drops a question that comes before its own stream goes on. So it is asked once more
  * before the run ends. */
-static bool is_silent(struct vy_job *job, uint64_t now)
+static bool is_silent(struct verify_job *job, uint64_t now)
 {
 	if (!job->token || now - job->asked_ns <= ANSWER_S * 1000000000ull)
 		return false;
@@ -246,40 +247,40 @@ static bool is_silent(struct vy_job *job, uint64_t now)
 
 static void tick(struct vr_timer *t)
 {
-	struct vd_verify *v = (struct vd_verify *)((char *)t - offsetof(struct vd_verify, timer));
+	struct verify *v = (struct verify *)((char *)t - offsetof(struct verify, timer));
 	uint64_t now = vt_boottime_ns();
 	if (v->gen != v->path->gen) {
-		vy_end(v, VD_VERIFY_ENDED, "the connection to %s ended, or the VM was moved",
-		       v->peer);
+		verify_end(v, VERIFY_ENDED, "the connection to %s ended, or the VM was moved",
+			   v->peer);
 		return;
 	}
-	for (unsigned i = 0; i <= VY_JOBS; i++)
+	for (unsigned i = 0; i <= VERIFY_JOBS; i++)
 		if (is_silent(job_at(v, i), now)) {
-			vy_end(v, VD_VERIFY_ENDED, "%s did not answer for %u s; check its disk",
-			       v->peer, 2 * ANSWER_S);
+			verify_end(v, VERIFY_ENDED, "%s did not answer for %u s; check its disk",
+				   v->peer, 2 * ANSWER_S);
 			return;
 		}
 	if (v->config.silence_ns && now - v->looked_ns > v->config.silence_ns)
-		vy_end(v, VD_VERIFY_ENDED, "%s", "the command that started it is gone");
+		verify_end(v, VERIFY_ENDED, "%s", "the command that started it is gone");
 	else
 		step(v);
 }
 
 /* ---- findings ---- */
 
-struct vd_finding *vy_found(struct vd_verify *v, enum vd_what what, char *name)
+struct verify_finding *verify_found(struct verify *v, enum verify_what what, char *name)
 {
-	if (!name || v->findings_len == VD_FINDINGS_MAX) {
+	if (!name || v->findings_len == VERIFY_FINDINGS_MAX) {
 		v->more++;
 		free(name);
 		return NULL;
 	}
-	struct vd_finding *f = &v->findings[v->findings_len++];
-	*f = (struct vd_finding){.what = what, .name = name};
+	struct verify_finding *f = &v->findings[v->findings_len++];
+	*f = (struct verify_finding){.what = what, .name = name};
 	return f;
 }
 
-char *vy_name(struct vd_verify *v, struct vs_inode *inode, const char *last)
+char *verify_name(struct verify *v, struct vs_inode *inode, const char *last)
 {
 	char link[VS_PROC_PATH], at[PATH_MAX], *name;
 	size_t top = strlen(v->path->data_dir);
@@ -295,24 +296,24 @@ char *vy_name(struct vd_verify *v, struct vs_inode *inode, const char *last)
 
 /* ---- begin and end ---- */
 
-void vy_end(struct vd_verify *v, enum vd_verify_state state, const char *fmt, ...)
+void verify_end(struct verify *v, enum verify_state state, const char *fmt, ...)
 {
 	va_list ap;
-	if (v->state != VD_VERIFY_RUNS)
+	if (v->state != VERIFY_RUNS)
 		return;
 	v->state = state;
 	va_start(ap, fmt);
 	vsnprintf(v->text, sizeof v->text, fmt, ap);
 	va_end(ap);
 	vr_timer_cancel(v->path->ring, &v->timer);
-	vy_repair_end(v);
-	vy_names_end(v);
-	for (unsigned i = 0; i < VY_JOBS; i++)
-		vy_data_end(&v->data[i]);
+	verify_repair_end(v);
+	verify_names_end(v);
+	for (unsigned i = 0; i < VERIFY_JOBS; i++)
+		verify_data_end(&v->data[i]);
 	for (uint32_t i = 0; i < v->files_len; i++) {
 		if (!v->files[i])
 			continue;
-		vd_note_gone(v->path, v->files[i]);
+		stream_note_gone(v->path, v->files[i]);
 		vs_unkeep(v->files[i]);
 	}
 	free(v->files);
@@ -320,10 +321,10 @@ void vy_end(struct vd_verify *v, enum vd_verify_state state, const char *fmt, ..
 	v->files_len = 0;
 }
 
-static int may_start(const struct vd_verify *v, const struct vd_path *path,
-		     const struct vd_verify_config *config, struct vt_fail *fail)
+static int may_start(const struct verify *v, const struct data_path *path,
+		     const struct verify_config *config, struct vt_fail *fail)
 {
-	if (v && v->state == VD_VERIFY_RUNS)
+	if (v && v->state == VERIFY_RUNS)
 		return vt_fail(fail, -EALREADY,
 			       "another `vmtwin verify` is already comparing this unit; wait until "
 			       "it ends");
@@ -331,8 +332,8 @@ static int may_start(const struct vd_verify *v, const struct vd_path *path,
 		return vt_fail(fail, -EBUSY,
 			       "the previous comparison is still ending; try again in a few "
 			       "seconds");
-	if (path->role != VD_STREAM_SOURCE || path->gate != VD_PAIR || !path->connected ||
-	    path->broken || vd_sync_running(path))
+	if (path->role != STREAM_SOURCE || path->policy != PATH_PAIR || !path->connected ||
+	    path->broken || path_resyncing(path))
 		return vt_fail(fail, -ENOTCONN,
 			       "%s is not connected or has no complete copy; wait until `vmtwin "
 			       "status` shows it green, then try again",
@@ -345,20 +346,20 @@ static int may_start(const struct vd_verify *v, const struct vd_path *path,
 	return 0;
 }
 
-int vd_verify_start(struct vd_verify **out, struct vd_path *path,
-		    const struct vd_verify_config *config, struct vt_fail *fail)
+int verify_start(struct verify **out, struct data_path *path, const struct verify_config *config,
+		 struct vt_fail *fail)
 {
 	int rc = may_start(*out, path, config, fail);
 	if (rc < 0)
 		return rc;
 	/* The last run has left a flaw, and could not begin the resync. */
-	bool flawed = vd_verify_flawed(*out);
-	vd_verify_free(*out);
-	struct vd_verify *v = *out = calloc(1, sizeof *v);
+	bool flawed = verify_flawed(*out);
+	verify_free(*out);
+	struct verify *v = *out = calloc(1, sizeof *v);
 	if (v)
-		v->findings = calloc(VD_FINDINGS_MAX, sizeof *v->findings);
+		v->findings = calloc(VERIFY_FINDINGS_MAX, sizeof *v->findings);
 	if (!v || !v->findings) {
-		vd_verify_free(v);
+		verify_free(v);
 		*out = NULL;
 		return vt_fail(fail, -ENOMEM, "out of memory");
 	}
@@ -368,23 +369,23 @@ int vd_verify_start(struct vd_verify **out, struct vd_path *path,
 	v->flawed = v->resync = flawed;
 	snprintf(v->keep_dir, sizeof v->keep_dir, "%s", config->keep_dir);
 	snprintf(v->peer, sizeof v->peer, "%s", config->peer);
-	v->state = VD_VERIFY_RUNS;
+	v->state = VERIFY_RUNS;
 	v->timer.fire = tick;
 	v->looked_ns = v->last_token = vt_boottime_ns(); /* above those of earlier runs */
-	for (unsigned i = 0; i <= VY_JOBS; i++)
+	for (unsigned i = 0; i <= VERIFY_JOBS; i++)
 		job_at(v, i)->v = v;
-	v->names.job.next = vy_names_begin;
+	v->names.job.next = verify_names_begin;
 	vr_timer_arm(path->ring, &v->timer, v->looked_ns);
 	return 0;
 }
 
-void vd_verify_stop(struct vd_verify *v, const char *why)
+void verify_stop(struct verify *v, const char *why)
 {
 	if (v)
-		vy_end(v, VD_VERIFY_ENDED, "%s", why);
+		verify_end(v, VERIFY_ENDED, "%s", why);
 }
 
-void vd_verify_free(struct vd_verify *v)
+void verify_free(struct verify *v)
 {
 	if (!v)
 		return;
@@ -394,31 +395,31 @@ void vd_verify_free(struct vd_verify *v)
 	free(v);
 }
 
-void vd_verify_look(struct vd_verify *v, struct vd_verify_look *out)
+void verify_look(struct verify *v, struct verify_look *out)
 {
-	*out = (struct vd_verify_look){.text = "", .keep_dir = "", .aside_dir = ""};
+	*out = (struct verify_look){.text = "", .keep_dir = "", .aside_dir = ""};
 	if (!v)
 		return;
 	v->looked_ns = vt_boottime_ns();
-	*out = (struct vd_verify_look){.state = v->state,
-				       .text = v->text,
-				       .keep_dir = v->kept ? v->keep_dir : "",
-				       .aside_dir = v->set_aside ? v->keep_dir : "",
-				       .flawed = v->flawed,
-				       .resyncs = v->resyncs,
-				       .total_bytes = v->total,
-				       .done_bytes = v->done,
-				       .names = v->names_seen,
-				       .findings = v->findings_len,
-				       .more = v->more};
+	*out = (struct verify_look){.state = v->state,
+				    .text = v->text,
+				    .keep_dir = v->kept ? v->keep_dir : "",
+				    .aside_dir = v->set_aside ? v->keep_dir : "",
+				    .flawed = v->flawed,
+				    .resyncs = v->resyncs,
+				    .total_bytes = v->total,
+				    .done_bytes = v->done,
+				    .names = v->names_seen,
+				    .findings = v->findings_len,
+				    .more = v->more};
 }
 
-bool vd_verify_flawed(const struct vd_verify *v)
+bool verify_flawed(const struct verify *v)
 {
 	return v && v->flawed && v->gen == v->path->gen;
 }
 
-const struct vd_finding *vd_verify_finding(const struct vd_verify *v, uint32_t i)
+const struct verify_finding *verify_finding(const struct verify *v, uint32_t i)
 {
 	return &v->findings[i];
 }

@@ -13,33 +13,34 @@
 #include "base/log.h"
 #include "link/link.h"
 
-struct vd_path;
-struct vd_verify;
+struct data_path;
+struct verify;
 
-#define VD_FINDINGS_MAX 1000u  /* that are listed; the others are counted, and left to a resync */
-#define VD_REPLACED "replaced" /* beside the data on both hosts: a directory for each run */
+#define VERIFY_FINDINGS_MAX \
+	1000u /* that are listed; the others are counted, and left to a resync */
+#define VERIFY_REPLACED "replaced" /* beside the data on both hosts: a directory for each run */
 
-struct vd_verify_config {
+struct verify_config {
 	const char
 	    *keep_dir;	  /* where the replaced bytes go, a new directory; its parent may be new */
 	const char *peer; /* the other host's name, for messages */
 	uint64_t silence_ns; /* ends if nobody looks at it for so long; 0: no limit */
 };
 
-enum vd_verify_state { VD_VERIFY_NONE, VD_VERIFY_RUNS, VD_VERIFY_DONE, VD_VERIFY_ENDED };
+enum verify_state { VERIFY_NONE, VERIFY_RUNS, VERIFY_DONE, VERIFY_ENDED };
 
-enum vd_what {
-	VD_F_CONTENT,
-	VD_F_UNREADABLE, /* there */
-	VD_F_UNREAD,	 /* here */
-	VD_F_MISSING,	 /* there */
-	VD_F_EXTRA,	 /* only there */
-	VD_F_ATTRIBUTES
+enum verify_what {
+	FINDING_CONTENT,
+	FINDING_UNREADABLE, /* there */
+	FINDING_UNREAD,	    /* here */
+	FINDING_MISSING,    /* there */
+	FINDING_EXTRA,	    /* only there */
+	FINDING_ATTRIBUTES
 };
 
-struct vd_finding {
+struct verify_finding {
 	char *name; /* below the unit's directory */
-	enum vd_what what;
+	enum verify_what what;
 	uint64_t from, to; /* bytes of the file: of content */
 	uint8_t differs;   /* enum vy_differs: of attributes */
 	int error;	   /* of unreadable ones, or why it could not be repaired */
@@ -48,8 +49,8 @@ struct vd_finding {
 	uint32_t aside; /* number under which the other host keeps what it had; 0: none */
 };
 
-struct vd_verify_look {
-	enum vd_verify_state state;
+struct verify_look {
+	enum verify_state state;
 	const char *text;      /* why it ended */
 	const char *keep_dir;  /* where replaced bytes are; "": there are none */
 	const char *aside_dir; /* the same on the other host, for whole files */
@@ -65,21 +66,21 @@ struct vd_verify_look {
  * fail says why it can't be done now: -EALREADY, -EBUSY, -ENOTCONN (no complete copy there),
  * -EPROTONOSUPPORT (the peer's release), -ENOMEM.
  */
-int vd_verify_start(struct vd_verify **v, struct vd_path *path,
-		    const struct vd_verify_config *config, struct vt_fail *fail);
+int verify_start(struct verify **v, struct data_path *path, const struct verify_config *config,
+		 struct vt_fail *fail);
 /* Ends it. To be called before link or data path are closed. v may be NULL in all of these. */
-void vd_verify_stop(struct vd_verify *v, const char *why);
+void verify_stop(struct verify *v, const char *why);
 /* The link went down: what was asked is asked again when the stream goes on. */
-void vd_verify_cut(struct vd_verify *v);
+void verify_cut(struct verify *v);
 /* Frames of type VF_CHECK (v is not used) and VF_FOUND. The payload is taken over. */
-void vd_verify_frame(struct vd_verify *v, struct vd_path *path, const struct vf_header *h,
-		     struct vp_buf *payload);
-void vd_verify_look(struct vd_verify *v, struct vd_verify_look *out);
+void verify_frame(struct verify *v, struct data_path *path, const struct vf_header *h,
+		  struct vp_buf *payload);
+void verify_look(struct verify *v, struct verify_look *out);
 /* The other host's copy is flawed, and this stream has not ended since. */
-bool vd_verify_flawed(const struct vd_verify *v);
-/* Number i of its findings, below vd_verify_look's count. */
-const struct vd_finding *vd_verify_finding(const struct vd_verify *v, uint32_t i);
+bool verify_flawed(const struct verify *v);
+/* Number i of its findings, below verify_look's count. */
+const struct verify_finding *verify_finding(const struct verify *v, uint32_t i);
 /* After the data path was closed. */
-void vd_verify_free(struct vd_verify *v);
+void verify_free(struct verify *v);
 
 #endif

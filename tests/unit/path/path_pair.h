@@ -15,12 +15,12 @@
 
 #include "store/map.h"
 
-#define GRAIN ((uint64_t)VD_GRAIN)
+#define GRAIN ((uint64_t)PATH_GRAIN)
 #define LIMIT_MS 100000
 
 struct side {
-	struct vd_path path;
-	struct vd_changes fileless; /* for a map that is in memory only; it has no stages */
+	struct data_path path;
+	struct changes fileless; /* for a map that is in memory only; it has no stages */
 	char home[40];
 	struct end *end;
 	bool synced, broken;
@@ -38,9 +38,9 @@ static struct side a = {.home = "/tmp/vmtwin-pair-a-XXXXXX"},
 static void fired(struct vr_timer *t)
 {
 	struct side *s = t == &a.path.pipeline->defer_timer ? &a : &b;
-	struct vd_path *path = &s->path;
-	s->synced |= path->pipeline->deferred & VD_EV_SYNC_DONE;
-	s->broken |= path->pipeline->deferred & VD_EV_BROKEN;
+	struct data_path *path = &s->path;
+	s->synced |= path->pipeline->deferred & PATH_EVENT_RESYNCED;
+	s->broken |= path->pipeline->deferred & PATH_EVENT_BROKEN;
 	path->pipeline->deferred = 0;
 }
 
@@ -49,15 +49,15 @@ static void arrived(struct end *e)
 	struct side *s = e == a.end ? &a : &b;
 	struct vp_buf *payload = e->held_len > 0 ? e->held[--e->held_len] : NULL;
 	if (e->h.type == VF_HASH)
-		s->hashed += e->h.length / VD_HASH_SIZE;
+		s->hashed += e->h.length / PATH_HASH_SIZE;
 	if (s->on_frame)
 		s->on_frame(&e->h);
-	vd_frame(&s->path, &e->h, payload);
+	data_path_frame(&s->path, &e->h, payload);
 }
 
 static int open_side(struct side *s, struct end *e)
 {
-	struct vd_path *path = &s->path;
+	struct data_path *path = &s->path;
 	s->end = e;
 	e->hold = true;
 	e->on_frame = arrived;
@@ -75,14 +75,14 @@ static void step(void)
 {
 	for (unsigned i = 0; i < 2; i++) {
 		struct side *s = i ? &b : &a;
-		vd_flush_acks(&s->path);
+		stream_send_acks(&s->path);
 		if (s->path.resync->source && s->path.changes == &s->fileless)
 			s->path.resync->source->stage.due_ns = UINT64_MAX;
 		if (s->tree_waits)
 			continue;
-		vd_tree_step(&s->path);
-		vd_flush_acks(&s->path);
-		vd_sync_step(&s->path);
+		tree_target_step(&s->path);
+		stream_send_acks(&s->path);
+		resync_step(&s->path);
 	}
 	pair_step(&pair);
 }
@@ -98,8 +98,8 @@ static void step(void)
 
 static void end_streams(void)
 {
-	vd_stream_end(&a.path);
-	vd_stream_end(&b.path);
+	data_path_end_stream(&a.path);
+	data_path_end_stream(&b.path);
 	STEPS_UNTIL(a.path.pipeline->ops_used == 0 && b.path.pipeline->ops_used == 0);
 }
 
@@ -109,8 +109,8 @@ static inline void break_link(void)
 	int c = pair.c.ups, l = pair.l.ups;
 	vl_disable(pair.c.link);
 	vl_disable(pair.l.link);
-	vd_link_down(&a.path);
-	vd_link_down(&b.path);
+	data_path_link_down(&a.path);
+	data_path_link_down(&b.path);
 	end_streams();
 	pair_enable(&pair);
 	STEPS_UNTIL(pair.c.ups > c && pair.l.ups > l);
@@ -120,9 +120,9 @@ static void start(bool by_map)
 {
 	a.synced = a.broken = false;
 	b.hashed = 0;
-	a.path.gate = VD_SOLO;
-	vd_target_start(&b.path);
-	vd_source_start(&a.path, by_map);
+	a.path.policy = PATH_SOLO;
+	data_path_start_target(&b.path);
+	data_path_start_source(&a.path, by_map);
 }
 
 static inline void resync(bool by_map)
@@ -147,7 +147,7 @@ static const char *name_of(const struct side *s, const char *file)
 
 static void fill(const struct side *s, const char *file, uint64_t grain, unsigned count, char with)
 {
-	static uint8_t bytes[VD_GRAIN];
+	static uint8_t bytes[PATH_GRAIN];
 	int fd = open(name_of(s, file), O_WRONLY | O_CREAT, 0600);
 	memset(bytes, with, sizeof bytes);
 	for (unsigned i = 0; i < count; i++)
@@ -181,7 +181,7 @@ static int setup(void **state)
 
 static void close_side(struct side *s)
 {
-	struct vd_path *path = &s->path;
+	struct data_path *path = &s->path;
 	vs_map_free(s->fileless.map);
 	path->closing = true;
 	unlink(name_of(s, "disk"));

@@ -20,7 +20,7 @@
 #define HOUR_NS 3600000000000u
 
 static char home[] = "/tmp/vmtwin-test-ahead-XXXXXX";
-static struct vd_path path;
+static struct data_path path;
 static struct vl_conn conn;
 static struct vl_link link_up = {.up = &conn};
 static struct vs_inode *file, *none;
@@ -67,7 +67,7 @@ static int teardown(void **state)
 	struct vs_inode *gone;
 	(void)state;
 	path.closing = true;
-	vd_stream_end(&path);
+	data_path_end_stream(&path);
 	vs_clean(file);
 	vs_unref(file);
 	if (vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &gone) < 0)
@@ -89,69 +89,69 @@ static void run_until(const uint32_t *count, uint32_t value)
 static int source(void **state)
 {
 	(void)state;
-	vd_stream_end(&path);
-	vd_stream_turn(&path);
-	path.role = VD_STREAM_SOURCE;
+	data_path_end_stream(&path);
+	data_path_turn_stream(&path);
+	path.role = STREAM_SOURCE;
 	path.resumable = true;
-	path.gate = VD_PAIR;
+	path.policy = PATH_PAIR;
 	path.pipeline->room_ns = UINT64_MAX; /* there is room, as the test says */
 	path.pipeline->room = true;
 	vs_set_id(file, 7);
 	answers = 0;
-	vd_limit_ahead(&path, ROOM, HOUR_NS);
-	vd_trust_ahead(&path, UINT64_MAX);
-	vd_set_ahead(&path, true);
+	path_limit_ahead(&path, ROOM, HOUR_NS);
+	path_trust_ahead(&path, UINT64_MAX);
+	path_set_ahead(&path, true);
 	return 0;
 }
 
 /* The other host is given up: what it lacks is for a resync. Nothing is left of it here. */
 static int alone(void **state)
 {
-	struct vd_ahead ahead;
+	struct path_ahead ahead;
 	(void)state;
-	vd_stream_end(&path);
-	vd_set_gate(&path, VD_SOLO);
+	data_path_end_stream(&path);
+	path_set_policy(&path, PATH_SOLO);
 	run_until(&path.guest_count, 0);
-	vd_look_ahead(&path, &ahead);
+	path_look_ahead(&path, &ahead);
 	return ahead.writes + (unsigned)path.pipeline->lag.ring.size + path.pipeline->early;
 }
 
-static void nothing_more(struct vd_op *op, int res)
+static void nothing_more(struct path_op *op, int res)
 {
-	vd_local_done(op, res);
+	path_local_done(op, res);
 }
 
-static void start(struct vd_op *op)
+static void start(struct path_op *op)
 {
-	vd_emit(op);
+	stream_emit(op);
 	if (op->frame == VF_FLUSH)
-		vd_sync_inodes(op, nothing_more);
+		path_flush_inodes(op, nothing_more);
 	else if (op->frame == VF_ZERO)
-		vd_rw_zero(op, nothing_more);
+		local_zero(op, nothing_more);
 	else
-		vd_rw_write(op, nothing_more);
+		local_write(op, nothing_more);
 }
 
-static struct vd_op *guest(uint8_t frame)
+static struct path_op *guest(uint8_t frame)
 {
-	struct vd_op *op = vd_op_get(&path);
+	struct path_op *op = path_op_get(&path);
 	op->inode = vs_ref(file);
 	op->frame = frame;
 	op->start = start;
-	vd_request_of(op)->reply = frame == VF_FLUSH ? VD_REPLY_ERR : VD_REPLY_WRITE;
+	front_request_of(op)->reply = frame == VF_FLUSH ? REPLY_ERR : REPLY_WRITE;
 	return op;
 }
 
 static void guest_write(unsigned block, uint8_t fill)
 {
-	struct vd_op *op = guest(VF_WRITE);
+	struct path_op *op = guest(VF_WRITE);
 	op->buf = vp_get(path.pool, false);
 	assert_non_null(op->buf);
 	memset(op->buf->mem, fill, SIZE);
 	op->payload = op->buf->mem;
 	op->offset = (uint64_t)block * SIZE;
 	op->length = SIZE;
-	vd_guest_submit(op);
+	path_guest_submit(op);
 }
 
 static void settle(void)
@@ -160,7 +160,7 @@ static void settle(void)
 	for (uint64_t until = vt_boottime_ns() + 60000000000ull;
 	     busy && vt_boottime_ns() < until;) {
 		busy = false;
-		for (const struct vd_op *op = path.oldest_op; op; op = op->list_next)
+		for (const struct path_op *op = path.oldest_op; op; op = op->list_next)
 			busy |= op->life.local != LOCAL_DONE;
 		if (busy)
 			assert_int_equal(vr_step(path.ring, until), 0);
@@ -175,7 +175,7 @@ static void acknowledge(uint64_t seq, int32_t result)
 	vt_wbuf_init(&w, ack, sizeof ack);
 	vt_put_u64(&w, seq);
 	vt_put_u32(&w, (uint32_t)result);
-	vd_on_acks(&path, ack, sizeof ack);
+	stream_on_acks(&path, ack, sizeof ack);
 }
 
 static void confirm(uint64_t seq)
@@ -186,24 +186,24 @@ static void confirm(uint64_t seq)
 static void told_when_done_here(void **state)
 {
 	unsigned before = vp_free_count(path.pool);
-	struct vd_ahead ahead;
+	struct path_ahead ahead;
 	(void)state;
 	guest_write(0, 'a');
 	guest_write(1, 'b');
 	settle();
 	assert_int_equal(answers, 2);
 	assert_int_equal(vp_free_count(path.pool), before); /* no large buffer is held */
-	vd_look_ahead(&path, &ahead);
+	path_look_ahead(&path, &ahead);
 	assert_int_equal(ahead.writes, 2);
 	assert_int_equal(ahead.bytes, 2 * (SIZE + 16));
 	for (uint64_t seq = 1; seq <= 2; seq++) { /* as it is sent again after a broken link */
-		const struct vd_op *op = path.stream->window[seq];
+		const struct path_op *op = path.stream->window[seq];
 		assert_int_equal(op->payload[0], seq == 1 ? 'a' : 'b');
 		assert_int_equal(op->payload[SIZE - 1], seq == 1 ? 'a' : 'b');
 	}
 	confirm(1);
 	confirm(2);
-	vd_look_ahead(&path, &ahead);
+	path_look_ahead(&path, &ahead);
 	assert_int_equal(ahead.writes + ahead.bytes, 0);
 }
 
@@ -225,7 +225,7 @@ static void bytes_are_bounded(void **state)
 static void time_is_bounded(void **state)
 {
 	(void)state;
-	vd_limit_ahead(&path, ROOM, 0);
+	path_limit_ahead(&path, ROOM, 0);
 	guest_write(0, 'd');
 	settle();
 	guest_write(1, 'e');
@@ -239,11 +239,11 @@ static void time_is_bounded(void **state)
 static void trust_is_bounded(void **state)
 {
 	(void)state;
-	vd_trust_ahead(&path, vt_boottime_ns());
+	path_trust_ahead(&path, vt_boottime_ns());
 	guest_write(0, 's');
 	settle();
 	assert_int_equal(answers, 0);
-	vd_trust_ahead(&path, vt_boottime_ns() + HOUR_NS);
+	path_trust_ahead(&path, vt_boottime_ns() + HOUR_NS);
 	assert_int_equal(answers, 1);
 }
 
@@ -256,7 +256,7 @@ static void wait_long(uint64_t seq)
 static bool late(void)
 {
 	uint64_t now = vt_boottime_ns();
-	vd_check_peer(&path, now, now / 2);
+	stream_check_peer(&path, now, now / 2);
 	return path.broken;
 }
 
@@ -268,7 +268,7 @@ static void late_from_its_turn_on(void **state)
 	guest_write(0, 't');
 	guest_write(1, 'u');
 	settle();
-	vd_note(&path, file, &mode);
+	stream_note(&path, file, &mode);
 	assert_int_equal(path.stream->window[3]->frame, VF_META);
 	path.connected = true;
 	wait_long(1);
@@ -282,17 +282,17 @@ static void late_from_its_turn_on(void **state)
 
 static void flush_is_durable_here(void **state)
 {
-	struct vd_ahead ahead;
+	struct path_ahead ahead;
 	(void)state;
 	guest_write(0, 'f');
 	settle();
-	vd_guest_submit(guest(VF_FLUSH));
+	path_guest_submit(guest(VF_FLUSH));
 	settle();
 	assert_int_equal(answers, 2);
 	assert_int_equal(path.stream->window[2]->frame,
 			 VF_FLUSH); /* in its place among the writes */
 	confirm(1);
-	vd_look_ahead(&path, &ahead);
+	path_look_ahead(&path, &ahead);
 	assert_int_equal(ahead.writes, 1); /* it is not durable there */
 	confirm(2);
 }
@@ -317,11 +317,11 @@ static void full_disks_wait(void **state)
 /* An image that grows has its new clusters zeroed first. */
 static void zeroes_too(void **state)
 {
-	struct vd_op *op = guest(VF_ZERO);
+	struct path_op *op = guest(VF_ZERO);
 	(void)state;
 	op->length = SIZE;
-	vd_request_of(op)->reply = VD_REPLY_ERR;
-	vd_guest_submit(op);
+	front_request_of(op)->reply = REPLY_ERR;
+	path_guest_submit(op);
 	settle();
 	assert_int_equal(answers, 1);
 	assert_int_equal(path.pipeline->lag.ring.used, 0);
@@ -330,18 +330,18 @@ static void zeroes_too(void **state)
 
 static void ends_in_order(void **state)
 {
-	struct vd_ahead ahead;
+	struct path_ahead ahead;
 	(void)state;
 	guest_write(0, 'i');
 	settle();
-	vd_set_ahead(&path, false);
+	path_set_ahead(&path, false);
 	guest_write(1, 'j');
 	settle();
 	assert_int_equal(answers, 1);
-	vd_look_ahead(&path, &ahead);
+	path_look_ahead(&path, &ahead);
 	assert_int_equal(ahead.writes, 1);
 	confirm(1);
-	vd_look_ahead(&path, &ahead);
+	path_look_ahead(&path, &ahead);
 	assert_int_equal(ahead.writes, 0);
 	assert_int_equal(path.pipeline->lag.ring.size, 0);
 	confirm(2);
@@ -351,8 +351,8 @@ static void ends_in_order(void **state)
 static void ends_with_its_stream(void **state)
 {
 	(void)state;
-	vd_stream_turn(&path);
-	path.role = VD_STREAM_SOURCE;
+	data_path_turn_stream(&path);
+	path.role = STREAM_SOURCE;
 	path.resumable = true;
 	vs_set_id(file, 7);
 	guest_write(0, 'k');
@@ -363,9 +363,9 @@ static void ends_with_its_stream(void **state)
 static void without_memory(void **state)
 {
 	(void)state;
-	vd_set_ahead(&path, false);
-	vd_limit_ahead(&path, 0, HOUR_NS);
-	vd_set_ahead(&path, true);
+	path_set_ahead(&path, false);
+	path_limit_ahead(&path, 0, HOUR_NS);
+	path_set_ahead(&path, true);
 	guest_write(0, 'l');
 	settle();
 	assert_int_equal(answers, 0);
@@ -374,15 +374,15 @@ static void without_memory(void **state)
 /* Mode semi keeps what the peer has only in memory, and so has a bound too. */
 static void bytes_in_memory_are_bounded(void **state)
 {
-	const uint64_t others = VD_EARLY_BYTES - SIZE;
+	const uint64_t others = PATH_EARLY_BYTES - SIZE;
 	(void)state;
-	vd_set_ahead(&path, false);
+	path_set_ahead(&path, false);
 	path.pipeline->early_bytes += others;
 	guest_write(0, 'm');
 	guest_write(1, 'm');
 	settle();
-	acknowledge(1, VD_IN_MEMORY);
-	acknowledge(2, VD_IN_MEMORY);
+	acknowledge(1, STREAM_IN_MEMORY);
+	acknowledge(2, STREAM_IN_MEMORY);
 	assert_int_equal(answers, 1);
 	confirm(1);
 	confirm(2);
@@ -394,14 +394,14 @@ static void bytes_in_memory_are_bounded(void **state)
 static void nothing_starts_while_the_link_is_full(void **state)
 {
 	(void)state;
-	vd_set_ahead(&path, false);
+	path_set_ahead(&path, false);
 	path.connected = true;
 	conn.tls.queued = 17u << 20;
 	guest_write(0, 'l');
 	conn.tls.queued = 0;
 	path.connected = false; /* this link can't send */
 	assert_int_equal(path.next_seq, 1);
-	vd_pump(&path);
+	path_pump(&path);
 	assert_int_equal(path.next_seq, 2);
 	settle();
 	confirm(1);
@@ -412,15 +412,15 @@ static void nothing_starts_while_the_link_is_full(void **state)
 static void held_while_frozen(void **state)
 {
 	(void)state;
-	vd_set_ahead(&path, false);
+	path_set_ahead(&path, false);
 	guest_write(0, 'w');
-	vd_set_gate(&path, VD_FROZEN);
+	path_set_policy(&path, PATH_FROZEN);
 	settle();
 	confirm(1);
 	guest_write(1, 'w');
 	assert_int_equal(answers, 0);
 	assert_int_equal(path.next_seq, 2);
-	vd_set_gate(&path, VD_PAIR);
+	path_set_policy(&path, PATH_PAIR);
 	assert_int_equal(answers, 1);
 	assert_int_equal(path.next_seq, 3);
 }
@@ -429,12 +429,12 @@ static void held_while_frozen(void **state)
 static void held_in_a_pair_if_its_stream_has_ended(void **state)
 {
 	(void)state;
-	vd_set_ahead(&path, false);
+	path_set_ahead(&path, false);
 	guest_write(0, 'x');
 	settle();
-	vd_stream_end(&path);
+	data_path_end_stream(&path);
 	assert_int_equal(answers, 0);
-	vd_set_gate(&path, VD_SOLO);
+	path_set_policy(&path, PATH_SOLO);
 	assert_int_equal(answers, 1);
 }
 
@@ -443,9 +443,9 @@ static void held_in_a_pair_if_its_stream_has_ended(void **state)
 static int target(void **state)
 {
 	(void)state;
-	vd_target_start(&path);
+	data_path_start_target(&path);
 	path.connected = false;
-	path.gate = VD_READONLY;
+	path.policy = PATH_READONLY;
 	path.stream->ack_count = 0;
 	vs_set_id(file, 7);
 	return 0;
@@ -462,7 +462,7 @@ static void receive(uint64_t seq, unsigned block, uint8_t fill)
 	struct vp_buf *buf = vp_get(path.pool, false);
 	buf->data = buf->mem;
 	memset(buf->data, fill, SIZE);
-	vd_apply_frame(&path, &h, buf);
+	stream_apply_frame(&path, &h, buf);
 }
 
 static int32_t result_of(unsigned at)
@@ -501,8 +501,8 @@ static void does_what_it_has_received(void **state)
 	receive(2, 0, 'n');
 	receive(3, 1, 'o');
 	assert_int_equal(path.stream->ack_count, 0); /* not before it is written */
-	vd_stream_end(&path);
-	vd_flush(&path, flushed, &flushing); /* as before it goes on alone */
+	data_path_end_stream(&path);
+	path_flush(&path, flushed, &flushing); /* as before it goes on alone */
 	run_until(&flushing, 0);
 	assert_int_equal(byte_at(0), 'n');
 	assert_int_equal(byte_at(1), 'o');
@@ -515,25 +515,25 @@ static void flushes_what_it_has_received(void **state)
 	const struct vf_header flush = {.type = VF_FLUSH, .seq = 2, .file = 7};
 	(void)state;
 	receive(1, 0, 'v');
-	vd_apply_frame(&path, &flush, NULL);
+	stream_apply_frame(&path, &flush, NULL);
 	assert_true(path.apply_count > 0);
-	vd_stream_end(&path);
+	data_path_end_stream(&path);
 	run_until(&path.apply_count, 0);
 	assert_int_equal(byte_at(0), 'v');
 	assert_null(vs_dirty_first(path.store, false));
 }
 
-static struct vd_op *failing(void)
+static struct path_op *failing(void)
 {
-	struct vd_op *op = vd_op_get(&path);
+	struct path_op *op = path_op_get(&path);
 	int32_t ignored;
 	op->frame = VF_WRITE;
 	op->seq = 1;
-	vd_take(op, WRITE_AHEAD_HEARD);
-	vd_take(op, WRITE_PROMISED);
+	path_take(op, WRITE_AHEAD_HEARD);
+	path_take(op, WRITE_PROMISED);
 	path.promised++;
 	path.apply_count++;
-	assert_int_equal(aw_receive(&path.stream->applied, 1, &ignored), AW_NEW);
+	assert_int_equal(applied_receive(&path.stream->applied, 1, &ignored), APPLIED_NEW);
 	return op;
 }
 
@@ -543,13 +543,13 @@ static void nothing_after_one_that_failed(void **state)
 	receive(1, 0, 'p');
 	run_until(&path.apply_count, 0);
 	target(state);
-	vd_apply_done(failing(), -ENOSPC);
+	stream_apply_done(failing(), -ENOSPC);
 	receive(2, 0, 'q');
 	run_until(&path.apply_count, 0);
 	assert_int_equal(result_of(0), -ENOSPC);
 	assert_int_equal(result_of(1), -ESTALE);
 	assert_int_equal(byte_at(0), 'p');
-	assert_false(vd_lacks(&path)); /* it is whole, up to there */
+	assert_false(stream_lacks(&path)); /* it is whole, up to there */
 	assert_int_equal(path.disk_error, 0);
 	target(state); /* all is compared */
 	receive(1, 0, 'r');

@@ -6,21 +6,21 @@
 
 #include "path/stream/applied.h"
 
-static struct aw_window w;
+static struct applied_window w;
 
-static enum aw_verdict receive(uint64_t seq)
+static enum applied_verdict receive(uint64_t seq)
 {
 	int32_t result = 99;
-	return aw_receive(&w, seq, &result);
+	return applied_receive(&w, seq, &result);
 }
 
 static void in_order(void **state)
 {
 	(void)state;
-	aw_reset(&w);
-	for (uint64_t seq = 1; seq <= 3 * AW_SIZE; seq++) {
-		assert_int_equal(receive(seq), AW_NEW);
-		aw_applied(&w, seq, 0);
+	applied_reset(&w);
+	for (uint64_t seq = 1; seq <= 3 * APPLIED_SIZE; seq++) {
+		assert_int_equal(receive(seq), APPLIED_NEW);
+		applied_record(&w, seq, 0);
 	}
 }
 
@@ -28,40 +28,40 @@ static void again(void **state)
 {
 	int32_t result = 0;
 	(void)state;
-	aw_reset(&w);
+	applied_reset(&w);
 	for (uint64_t seq = 1; seq <= 5; seq++)
-		assert_int_equal(receive(seq), AW_NEW);
-	aw_applied(&w, 4, -ENOSPC);
-	aw_applied(&w, 1, 0);
-	assert_int_equal(receive(2), AW_PENDING);
-	assert_int_equal(aw_receive(&w, 4, &result), AW_DONE);
+		assert_int_equal(receive(seq), APPLIED_NEW);
+	applied_record(&w, 4, -ENOSPC);
+	applied_record(&w, 1, 0);
+	assert_int_equal(receive(2), APPLIED_PENDING);
+	assert_int_equal(applied_receive(&w, 4, &result), APPLIED_DONE);
 	assert_int_equal(result, -ENOSPC);
-	assert_int_equal(aw_receive(&w, 1, &result), AW_DONE);
+	assert_int_equal(applied_receive(&w, 1, &result), APPLIED_DONE);
 	assert_int_equal(result, 0);
-	assert_int_equal(receive(6), AW_NEW);
+	assert_int_equal(receive(6), APPLIED_NEW);
 }
 
 static void gaps_break(void **state)
 {
 	(void)state;
-	aw_reset(&w);
-	assert_int_equal(receive(0), AW_BROKEN);
-	assert_int_equal(receive(2), AW_BROKEN);
-	assert_int_equal(receive(1), AW_NEW);
-	assert_int_equal(receive(3), AW_BROKEN);
-	assert_int_equal(receive(UINT64_MAX), AW_BROKEN);
+	applied_reset(&w);
+	assert_int_equal(receive(0), APPLIED_BROKEN);
+	assert_int_equal(receive(2), APPLIED_BROKEN);
+	assert_int_equal(receive(1), APPLIED_NEW);
+	assert_int_equal(receive(3), APPLIED_BROKEN);
+	assert_int_equal(receive(UINT64_MAX), APPLIED_BROKEN);
 }
 
 static void sender_ahead_of_its_window(void **state)
 {
 	(void)state;
-	aw_reset(&w);
-	for (uint64_t seq = 1; seq <= AW_SIZE; seq++)
-		assert_int_equal(receive(seq), AW_NEW);
-	assert_int_equal(receive(AW_SIZE + 1), AW_BROKEN);
-	aw_applied(&w, 1, 0);
-	assert_int_equal(receive(AW_SIZE + 1), AW_NEW);
-	assert_int_equal(receive(1), AW_BROKEN); /* left the window: its result is not known */
+	applied_reset(&w);
+	for (uint64_t seq = 1; seq <= APPLIED_SIZE; seq++)
+		assert_int_equal(receive(seq), APPLIED_NEW);
+	assert_int_equal(receive(APPLIED_SIZE + 1), APPLIED_BROKEN);
+	applied_record(&w, 1, 0);
+	assert_int_equal(receive(APPLIED_SIZE + 1), APPLIED_NEW);
+	assert_int_equal(receive(1), APPLIED_BROKEN); /* left the window: its result is not known */
 }
 
 int main(void)

@@ -326,11 +326,11 @@ static void names_of_the_target_stay(void **state)
 	fill(&a, "here", 0, 1, 'h');
 	fill(&b, "disk", 7, 1, 'b');
 	name(&b, "disk", 7, 1);
-	vd_limit_resync(&a.path, 1);
+	resync_limit(&a.path, 1);
 	start(true);
 	STEPS_UNTIL(a.path.resync->total_bytes > 0);
 	break_link();
-	vd_limit_resync(&a.path, 0);
+	resync_limit(&a.path, 0);
 	vs_map_free(b.path.changes->map);
 	b.path.changes->map = vs_map_new(1, 1, 200);
 	resync(true);

@@ -48,8 +48,8 @@ static bool on_disk(uint64_t from, uint64_t to)
 static void alone_a_write_waits_for_its_name(void **state)
 {
 	(void)state;
-	struct vd_op *op = new_op(VF_WRITE, file, 65536, 4096);
-	vd_guest_submit(op);
+	struct path_op *op = new_op(VF_WRITE, file, 65536, 4096);
+	path_guest_submit(op);
 	assert_int_equal(started, 0);
 	assert_false(on_disk(65536, 69632));
 	until_written();
@@ -57,7 +57,7 @@ static void alone_a_write_waits_for_its_name(void **state)
 	assert_true(on_disk(65536, 69632));
 	end(op);
 	op = new_op(VF_WRITE, file, 8192, 4096); /* what surrounds it is named as well */
-	vd_guest_submit(op);
+	path_guest_submit(op);
 	assert_int_equal(started, 2);
 	end(op);
 }
@@ -65,29 +65,29 @@ static void alone_a_write_waits_for_its_name(void **state)
 static void what_gets_a_name_is_named_as_a_whole(void **state)
 {
 	(void)state;
-	struct vd_op *op = new_meta((struct mo_op){.kind = MO_LINK, .name = "other"}, file);
-	vd_guest_submit(op);
+	struct path_op *op = new_meta((struct mo_op){.kind = MO_LINK, .name = "other"}, file);
+	path_guest_submit(op);
 	assert_int_equal(started, 0);
 	until_written();
 	assert_true(on_disk(0, VS_MAP_TO_END));
 	end(op);
 	struct vs_inode *second = make("second", S_IFREG | 0600);
 	op = new_meta((struct mo_op){.kind = MO_RENAME, .name = "second", .name2 = "third"}, NULL);
-	vd_guest_submit(op);
+	path_guest_submit(op);
 	assert_true(named(second, 0, VS_MAP_TO_END));
 	until_written();
 	end(op);
 	vs_unref(second);
 }
 
-static struct vd_op *create(const char *name)
+static struct path_op *create(const char *name)
 {
-	struct vd_op *op =
+	struct path_op *op =
 	    new_meta((struct mo_op){.kind = MO_CREATE, .name = name, .mode = S_IFREG}, NULL);
-	vd_guest_submit(op);
+	path_guest_submit(op);
 	op->made = make(name, S_IFREG | 0600);
-	vd_unrange(op);
-	vd_changes_made(op);
+	path_unrange(op);
+	changes_made(op);
 	op->life.guest = GUEST_GIVEN_UP;
 	return op;
 }
@@ -96,12 +96,12 @@ static struct vd_op *create(const char *name)
 static void new_files_are_answered_when_named(void **state)
 {
 	(void)state;
-	struct vd_op *first = create("first"), *second = create("second");
+	struct path_op *first = create("first"), *second = create("second");
 	assert_int_equal(started, 2);
-	assert_true(vd_changes_due(first) && vd_changes_due(second));
+	assert_true(changes_due(first) && changes_due(second));
 	assert_true(named(first->made, 0, VS_MAP_TO_END));
 	until_written();
-	assert_false(vd_changes_due(first) || vd_changes_due(second));
+	assert_false(changes_due(first) || changes_due(second));
 	end(first);
 	end(second);
 }
@@ -110,9 +110,9 @@ static void a_directory_takes_every_file_along(void **state)
 {
 	(void)state;
 	struct vs_inode *dir = make("dir", S_IFDIR | 0700);
-	struct vd_op *op =
+	struct path_op *op =
 	    new_meta((struct mo_op){.kind = MO_RENAME, .name = "dir", .name2 = "moved"}, NULL);
-	vd_guest_submit(op);
+	path_guest_submit(op);
 	assert_true(named(file, 0, VS_MAP_TO_END));
 	until_written();
 	end(op);
@@ -123,8 +123,8 @@ static void a_directory_takes_every_file_along(void **state)
 static void a_file_that_grows_is_named_from_its_end(void **state)
 {
 	(void)state;
-	struct vd_op *op = new_op(VF_WRITE, file, 1 << 20, 4096);
-	vd_guest_submit(op);
+	struct path_op *op = new_op(VF_WRITE, file, 1 << 20, 4096);
+	path_guest_submit(op);
 	assert_true(named(file, 0, (1 << 20) + 4096));
 	until_written();
 	end(op);
@@ -139,15 +139,15 @@ static void a_file_that_was_cut_grows_from_its_new_end(void **state)
 	(void)state;
 	snprintf(name, sizeof name, "%s/disk", data);
 	assert_int_equal(truncate(name, 8 << 20), 0);
-	struct vd_op *op = new_op(VF_WRITE, file, 6 << 20, 4096);
-	vd_guest_submit(op);
+	struct path_op *op = new_op(VF_WRITE, file, 6 << 20, 4096);
+	path_guest_submit(op);
 	assert_true(named(file, 6 << 20, (6 << 20) + 4096));
 	assert_false(named(file, 3 << 20, 4 << 20));
 	until_written();
 	end(op);
 	assert_int_equal(vs_exec(path.store, &cut, NULL, NULL, file, &made), 0);
 	op = new_op(VF_WRITE, file, 4 << 20, 4096);
-	vd_guest_submit(op);
+	path_guest_submit(op);
 	assert_true(named(file, 1 << 20, (4 << 20) + 4096));
 	assert_false(named(file, 0, 4096));
 	until_written();
@@ -160,10 +160,10 @@ static void what_is_cut_off_is_named(void **state)
 	(void)state;
 	snprintf(name, sizeof name, "%s/disk", data);
 	assert_int_equal(truncate(name, 8 << 20), 0);
-	struct vd_op *op =
+	struct path_op *op =
 	    new_meta((struct mo_op){.kind = MO_SETATTR, .flags = MO_SET_SIZE, .size = 1 << 20},
 		     file);
-	vd_guest_submit(op);
+	path_guest_submit(op);
 	assert_true(named(file, 1 << 20, VS_MAP_TO_END));
 	assert_false(named(file, 0, 4096));
 	until_written();
@@ -173,15 +173,15 @@ static void what_is_cut_off_is_named(void **state)
 /* In a pair: peer_res is 1 if the peer has not answered. */
 static bool ends_named(int local_res, int peer_res)
 {
-	vd_changes_begin(&path, SINCE);
-	path.gate = VD_PAIR;
-	struct vd_op *op = new_op(VF_WRITE, file, 0, 4096);
-	assert_true(vd_changes_before(op));
+	changes_begin(&path, SINCE);
+	path.policy = PATH_PAIR;
+	struct path_op *op = new_op(VF_WRITE, file, 0, 4096);
+	assert_true(changes_before(op));
 	op->life.local = LOCAL_DONE;
 	op->life.peer = peer_res != 1 ? PEER_CONFIRMED : PEER_SENT;
 	op->local_res = local_res;
 	op->peer_res = peer_res != 1 ? peer_res : 0;
-	vd_changes_end(op);
+	changes_end(op);
 	end(op);
 	return names_anything(file);
 }
@@ -202,17 +202,17 @@ static void going_alone_names_what_is_under_way(void **state)
 {
 	bool done = false;
 	(void)state;
-	path.gate = VD_PAIR;
-	path.role = VD_STREAM_SOURCE;
+	path.policy = PATH_PAIR;
+	path.role = STREAM_SOURCE;
 	path.resumable = true;
-	struct vd_op *op = new_op(VF_WRITE, file, 0, 4096);
-	vd_guest_submit(op);
+	struct path_op *op = new_op(VF_WRITE, file, 0, 4096);
+	path_guest_submit(op);
 	assert_int_equal(started, 1);
-	vd_changes_fold(&path, is_done, &done);
+	changes_fold(&path, is_done, &done);
 	assert_false(done);
 	until_written();
 	assert_true(done && on_disk(0, 4096));
-	path.role = VD_STREAM_NONE;
+	path.role = STREAM_NONE;
 	end(op);
 }
 
@@ -220,8 +220,8 @@ static void going_alone_names_what_is_under_way(void **state)
 static void the_target_names_what_failed(void **state)
 {
 	(void)state;
-	struct vd_op *op = new_op(VF_WRITE, file, 0, 4096);
-	vd_changes_differ(&path, op->inode, op->offset, op->length);
+	struct path_op *op = new_op(VF_WRITE, file, 0, 4096);
+	changes_differ(&path, op->inode, op->offset, op->length);
 	assert_true(named(file, 0, 4096));
 	end(op);
 }
@@ -230,25 +230,25 @@ static void the_target_names_what_failed(void **state)
 static void a_map_that_cannot_be_written_is_given_up(void **state)
 {
 	(void)state;
-	struct vd_op *op = new_op(VF_WRITE, file, 0, 4096);
-	vd_guest_submit(op);
+	struct path_op *op = new_op(VF_WRITE, file, 0, 4096);
+	path_guest_submit(op);
 	until_written();
 	assert_true(on_disk(0, 4096));
 	end(op);
 	/* The next block lies behind the largest file that is allowed now; a log is shorter. */
 	for (uint64_t i = 1; i < 4000; i++)
 		vs_map_add(path.changes->map, file->ino, i << 22, (i << 22) + 1);
-	vd_changes_write(&path);
+	changes_write(&path);
 	until_written();
 	signal(SIGXFSZ, SIG_IGN);
 	assert_int_equal(setrlimit(RLIMIT_FSIZE, &(struct rlimit){100000, RLIM_INFINITY}), 0);
 	op = new_op(VF_WRITE, file, 1ull << 40, 4096);
-	vd_guest_submit(op);
+	path_guest_submit(op);
 	until_written();
 	assert_int_equal(setrlimit(RLIMIT_FSIZE, &(struct rlimit){RLIM_INFINITY, RLIM_INFINITY}),
 			 0);
 	assert_int_equal(started, 2);
-	assert_false(vd_changes_kept(&path));
+	assert_false(changes_kept(&path));
 	assert_false(on_disk(0, 4096));
 	end(op);
 }
@@ -258,21 +258,21 @@ static void a_file_put_there_meanwhile_is_named(void **state)
 {
 	char command[400];
 	struct vt_fail fail = {0};
-	struct vd_changes *changes;
+	struct changes *changes;
 	bool done = false;
 	(void)state;
-	vd_changes_fold(&path, is_done, &done);
+	changes_fold(&path, is_done, &done);
 	until_written();
-	vd_changes_close(&path, true);
-	assert_int_equal(vd_changes_open(&changes, meta, data, &since, &fail), 0);
-	vd_changes_attach(&path, changes);
+	changes_close(&path, true);
+	assert_int_equal(changes_open(&changes, meta, data, &since, &fail), 0);
+	changes_attach(&path, changes);
 	assert_false(names_anything(file));
-	vd_changes_close(&path, true);
+	changes_close(&path, true);
 	snprintf(command, sizeof command, "cp %s/disk %s/other && mv %s/other %s/disk", data, data,
 		 data, data);
 	assert_int_equal(system(command), 0);
-	assert_int_equal(vd_changes_open(&changes, meta, data, &since, &fail), 0);
-	vd_changes_attach(&path, changes);
+	assert_int_equal(changes_open(&changes, meta, data, &since, &fail), 0);
+	changes_attach(&path, changes);
 	struct vs_inode *stranger;
 	struct stat st;
 	assert_int_equal(vs_lookup(path.store, vs_root(path.store), "disk", &stranger, &st), 0);
@@ -284,18 +284,18 @@ static void a_file_put_there_meanwhile_is_named(void **state)
 static void a_pair_has_no_file(void **state)
 {
 	(void)state;
-	struct vd_op *op = new_op(VF_WRITE, file, 0, 4096);
-	vd_guest_submit(op);
-	vd_changes_write(&path);
-	assert_true(vd_changes_writing(&path));
-	vd_changes_begin(&path, SINCE + 1);
-	path.gate = VD_PAIR;
-	path.role = VD_STREAM_SOURCE;
+	struct path_op *op = new_op(VF_WRITE, file, 0, 4096);
+	path_guest_submit(op);
+	changes_write(&path);
+	assert_true(changes_writing(&path));
+	changes_begin(&path, SINCE + 1);
+	path.policy = PATH_PAIR;
+	path.role = STREAM_SOURCE;
 	path.resumable = true;
 	until_written();
-	assert_true(vd_changes_kept(&path));
+	assert_true(changes_kept(&path));
 	assert_int_equal(vs_map_stored_to(path.changes->map), 0);
-	path.role = VD_STREAM_NONE;
+	path.role = STREAM_NONE;
 	end(op);
 }
 

@@ -39,7 +39,7 @@ static void mounts_where_sigchld_was_ignored(void **state)
 {
 	char top[] = "/tmp/vmtwin-front.XXXXXX", data[64], mnt[64], type[64];
 	struct vr_ring *ring;
-	struct vd_path *path = NULL;
+	struct data_path *path = NULL;
 	struct vt_fail fail = {0};
 	(void)state;
 	if (geteuid() != 0 || access("/dev/fuse", R_OK | W_OK) != 0 || unshare(CLONE_NEWNS) != 0 ||
@@ -54,10 +54,10 @@ static void mounts_where_sigchld_was_ignored(void **state)
 	assert_int_equal(mkdir(mnt, 0700), 0);
 	assert_int_equal(vr_open(&ring, 64), 0);
 	struct vp_pool *pool = vp_create(64);
-	struct vd_config config = {.unit = "front", .data_dir = data, .mount_dir = mnt};
-	struct vd_events events = {NULL, ignore, ignore_text, ignore_error, ignore, ignore, NULL};
+	struct data_path_config config = {.unit = "front", .data_dir = data, .mount_dir = mnt};
+	struct path_events events = {NULL, ignore, ignore_text, ignore_error, ignore, ignore, NULL};
 	signal(SIGCHLD, SIG_IGN);
-	int rc = vd_open(&path, ring, pool, &config, &events, &fail);
+	int rc = data_path_open(&path, ring, pool, &config, &events, &fail);
 	if (rc != 0)
 		fail_msg("%s", fail.text);
 	assert_int_equal(vt_mount_at(mnt, type, sizeof type, NULL), 1);
@@ -69,7 +69,7 @@ static void mounts_where_sigchld_was_ignored(void **state)
 	/* what libfuse needs, whatever version is here */
 	assert_int_equal(waitpid(pid, &status, 0), pid);
 	assert_int_equal(WEXITSTATUS(status), 7);
-	vd_close(path);
+	data_path_close(path);
 	vp_destroy(pool);
 	vr_close(ring);
 	assert_int_equal(umount2(top, MNT_DETACH), 0);

@@ -17,7 +17,7 @@
 #define SIZE 4096
 
 static char home[] = "/tmp/vmtwin-test-memory-XXXXXX";
-static struct vd_path path;
+static struct data_path path;
 static struct vl_conn conn;
 static struct vl_link link_up = {.up = &conn};
 static struct vs_inode *file, *none;
@@ -53,7 +53,7 @@ static int teardown(void **state)
 	struct vs_inode *gone;
 	(void)state;
 	path.closing = true;
-	vd_stream_end(&path);
+	data_path_end_stream(&path);
 	vs_clean(file);
 	vs_unref(file);
 	if (vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &gone) < 0)
@@ -65,7 +65,7 @@ static int teardown(void **state)
 static int target(void **state)
 {
 	(void)state;
-	vd_target_start(&path);
+	data_path_start_target(&path);
 	path.connected = false;
 	vs_set_id(file, 7);
 	path.stream->ack_count = 0;
@@ -75,7 +75,7 @@ static int target(void **state)
 	path.pipeline->room_ns = UINT64_MAX; /* there is room, as the test says */
 	path.pipeline->room = true;
 	lacking = 0;
-	vd_set_memory(&path, lacks, NULL);
+	stream_set_memory(&path, lacks, NULL);
 	return 0;
 }
 
@@ -85,7 +85,7 @@ static void receive(uint64_t seq, uint8_t fill)
 	struct vp_buf *buf = vp_get(path.pool, false);
 	buf->data = buf->mem;
 	memset(buf->data, fill, SIZE);
-	vd_apply_frame(&path, &h, buf);
+	stream_apply_frame(&path, &h, buf);
 }
 
 static void expect_ack(unsigned at, uint64_t seq, int32_t result)
@@ -121,11 +121,11 @@ static void acknowledged_twice(void **state)
 	(void)state;
 	receive(1, 'a');
 	assert_int_equal(path.stream->ack_count, 1);
-	expect_ack(0, 1, VD_IN_MEMORY);
+	expect_ack(0, 1, STREAM_IN_MEMORY);
 	run_while(&path.apply_count);
 	expect_ack(1, 1, 0);
 	assert_int_equal(first_byte(), 'a');
-	vd_set_memory(&path, NULL, NULL);
+	stream_set_memory(&path, NULL, NULL);
 	receive(2, 'b');
 	assert_int_equal(path.stream->ack_count, 2);
 	run_while(&path.apply_count);
@@ -146,8 +146,8 @@ static void outlives_its_stream(void **state)
 	receive(1, 'c');
 	receive(2, 'd');
 	assert_int_equal(path.promised, 2);
-	vd_stream_end(&path);
-	vd_flush(&path, flushed, &flushing);
+	data_path_end_stream(&path);
+	path_flush(&path, flushed, &flushing);
 	assert_int_equal(flushing, 1);
 	run_while(&flushing);
 	assert_int_equal(path.promised, 0);
@@ -158,19 +158,19 @@ static void outlives_its_stream(void **state)
 static void unpromised_ends_with_its_stream(void **state)
 {
 	(void)state;
-	vd_set_memory(&path, NULL, NULL);
+	stream_set_memory(&path, NULL, NULL);
 	receive(1, 'e');
 	receive(2, 'f');
-	vd_stream_end(&path);
+	data_path_end_stream(&path);
 	run_while(&path.apply_count);
 	assert_int_equal(first_byte(), 'e');
 }
 
-static struct vd_op *promised(void)
+static struct path_op *promised(void)
 {
-	struct vd_op *op = vd_op_get(&path);
+	struct path_op *op = path_op_get(&path);
 	op->frame = VF_WRITE;
-	vd_take(op, WRITE_PROMISED);
+	path_take(op, WRITE_PROMISED);
 	path.promised++;
 	path.apply_count++;
 	return op;
@@ -179,9 +179,9 @@ static struct vd_op *promised(void)
 /* Of an older stream. */
 static void fail_one(void)
 {
-	struct vd_op *op = promised();
+	struct path_op *op = promised();
 	op->gen--;
-	vd_apply_done(op, -ENOSPC);
+	stream_apply_done(op, -ENOSPC);
 }
 
 static void only_what_fits(void **state)
@@ -206,31 +206,31 @@ static void only_what_fits(void **state)
 /* Even if the error itself is harmless, and the next flush succeeds in the kernel. */
 static void failed_promise(void **state)
 {
-	struct vd_op *op;
+	struct path_op *op;
 	struct vf_header flush = {.type = VF_FLUSH, .seq = 3};
 	int32_t ignored;
 	(void)state;
 	receive(1, 'g');
-	assert_int_equal(aw_receive(&path.stream->applied, 2, &ignored), AW_NEW);
+	assert_int_equal(applied_receive(&path.stream->applied, 2, &ignored), APPLIED_NEW);
 	op = promised();
 	op->seq = 2;
-	vd_apply_done(op, -ENOSPC);
-	assert_true(vd_lacks(&path));
-	assert_true(path.pipeline->deferred & VD_EV_LACKS);
-	vd_apply_frame(&path, &flush, NULL);
+	stream_apply_done(op, -ENOSPC);
+	assert_true(stream_lacks(&path));
+	assert_true(path.pipeline->deferred & PATH_EVENT_LACKS);
+	stream_apply_frame(&path, &flush, NULL);
 	run_while(&path.apply_count);
 	assert_int_equal(path.stream->applied.result[3], -ESTALE);
 	assert_int_equal(path.disk_error, 0); /* a full disk is well */
-	vd_target_start(&path);		      /* all is compared */
-	assert_false(vd_lacks(&path));
+	data_path_start_target(&path);	      /* all is compared */
+	assert_false(stream_lacks(&path));
 	fail_one(); /* of the copy that is given up */
-	assert_false(vd_lacks(&path));
-	vd_stream_end(&path);
+	assert_false(stream_lacks(&path));
+	data_path_end_stream(&path);
 	fail_one();
-	assert_true(vd_lacks(&path));
-	vd_source_start(&path, false); /* by the operator's force */
-	assert_false(vd_lacks(&path));
-	vd_stream_end(&path);
+	assert_true(stream_lacks(&path));
+	data_path_start_source(&path, false); /* by the operator's force */
+	assert_false(stream_lacks(&path));
+	data_path_end_stream(&path);
 }
 
 int main(void)

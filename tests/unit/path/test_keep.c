@@ -15,18 +15,18 @@
 #define SIZE 65536
 #define PIECES 64
 
-static struct kp_ring ring;
+static struct lag_ring ring;
 
 static int setup(void **state)
 {
 	(void)state;
-	return kp_open(&ring, SIZE);
+	return lag_ring_open(&ring, SIZE);
 }
 
 static int teardown(void **state)
 {
 	(void)state;
-	kp_close(&ring);
+	lag_ring_close(&ring);
 	return ring.size != 0;
 }
 
@@ -34,18 +34,18 @@ static void full_and_empty_again(void **state)
 {
 	(void)state;
 	for (int round = 0; round < 3; round++) {
-		void *a = kp_take(&ring, SIZE / 2 - 16);
-		void *b = kp_take(&ring, SIZE / 2 - 16);
+		void *a = lag_ring_take(&ring, SIZE / 2 - 16);
+		void *b = lag_ring_take(&ring, SIZE / 2 - 16);
 		assert_non_null(a);
 		assert_non_null(b);
-		assert_null(kp_take(&ring, 1));
-		kp_give(&ring, b); /* behind a, which is the oldest */
-		assert_null(kp_take(&ring, 1));
-		kp_give(&ring, a);
+		assert_null(lag_ring_take(&ring, 1));
+		lag_ring_give(&ring, b); /* behind a, which is the oldest */
+		assert_null(lag_ring_take(&ring, 1));
+		lag_ring_give(&ring, a);
 		assert_int_equal(ring.used, 0);
-		void *whole = kp_take(&ring, SIZE - 16);
+		void *whole = lag_ring_take(&ring, SIZE - 16);
 		assert_non_null(whole);
-		kp_give(&ring, whole);
+		lag_ring_give(&ring, whole);
 	}
 }
 
@@ -53,15 +53,15 @@ static void full_and_empty_again(void **state)
 static void rest_is_passed_over(void **state)
 {
 	(void)state;
-	void *a = kp_take(&ring, SIZE / 2), *b = kp_take(&ring, SIZE / 4);
-	kp_give(&ring, a);
-	void *c = kp_take(&ring, SIZE / 4 + 64);
+	void *a = lag_ring_take(&ring, SIZE / 2), *b = lag_ring_take(&ring, SIZE / 4);
+	lag_ring_give(&ring, a);
+	void *c = lag_ring_take(&ring, SIZE / 4 + 64);
 	assert_ptr_equal(c, ring.mem + 16);
-	assert_null(kp_take(&ring, SIZE / 4));
-	kp_give(&ring, b);
-	assert_non_null(b = kp_take(&ring, SIZE / 2));
-	kp_give(&ring, c);
-	kp_give(&ring, b);
+	assert_null(lag_ring_take(&ring, SIZE / 4));
+	lag_ring_give(&ring, b);
+	assert_non_null(b = lag_ring_take(&ring, SIZE / 2));
+	lag_ring_give(&ring, c);
+	lag_ring_give(&ring, b);
 	assert_int_equal(ring.used, 0);
 }
 
@@ -74,7 +74,7 @@ static void check_and_give(struct piece *p)
 {
 	for (size_t i = 0; i < p->length; i++)
 		assert_int_equal(p->mem[i], p->fill);
-	kp_give(&ring, p->mem);
+	lag_ring_give(&ring, p->mem);
 	p->mem = NULL;
 }
 
@@ -92,7 +92,7 @@ static void any_order(void **state)
 		}
 		p->length = (size_t)(rand() % (rand() % 8 ? 600 : 9000));
 		p->fill = (uint8_t)i;
-		p->mem = kp_take(&ring, p->length);
+		p->mem = lag_ring_take(&ring, p->length);
 		refused += !p->mem;
 		taken += p->mem != NULL;
 		if (p->mem) {
@@ -112,7 +112,7 @@ static void any_order(void **state)
 static void not_lockable(void **state)
 {
 	const struct rlimit none = {0};
-	struct kp_ring other = {0};
+	struct lag_ring other = {0};
 	(void)state;
 #ifdef __SANITIZE_ADDRESS__
 	skip(); /* mlock() does nothing there */
@@ -123,7 +123,7 @@ static void not_lockable(void **state)
 	getrlimit(RLIMIT_MEMLOCK, &was);
 	const struct rlimit soft = {.rlim_cur = none.rlim_cur, .rlim_max = was.rlim_max};
 	setrlimit(RLIMIT_MEMLOCK, &soft);
-	assert_int_equal(kp_open(&other, SIZE), -ENOMEM);
+	assert_int_equal(lag_ring_open(&other, SIZE), -ENOMEM);
 	assert_int_equal(other.size, 0);
 	setrlimit(RLIMIT_MEMLOCK, &was);
 	if (getuid() == 0)

@@ -20,9 +20,9 @@
 #define WAIT_NS 10000000000ull
 
 static char home[64];
-static struct vd_path path;
+static struct data_path path;
 static struct vs_inode inode;
-static struct vd_op ops[WRITES];
+static struct path_op ops[WRITES];
 static off_t durable_at[WRITES]; /* of the old data, when that write might begin */
 static unsigned begun;
 static unsigned under_way; /* requests to the kernel, when the last batch began */
@@ -66,14 +66,14 @@ static const char *in_home(const char *name)
 static bool is_cached(unsigned grain)
 {
 	unsigned char page;
-	void *at = mmap(NULL, 1, PROT_READ, MAP_SHARED, inode.fd, (off_t)grain * VD_GRAIN);
+	void *at = mmap(NULL, 1, PROT_READ, MAP_SHARED, inode.fd, (off_t)grain * PATH_GRAIN);
 	assert_true(at != MAP_FAILED);
 	assert_int_equal(mincore(at, 1, &page), 0);
 	munmap(at, 1);
 	return page & 1;
 }
 
-static void write_begins(struct vd_op *op, int res)
+static void write_begins(struct path_op *op, int res)
 {
 	assert_int_equal(res, 0);
 	durable_at[op - ops] = durable;
@@ -82,12 +82,12 @@ static void write_begins(struct vd_op *op, int res)
 
 static void write_comes(unsigned i, uint8_t frame, unsigned grain)
 {
-	ops[i] = (struct vd_op){.path = &path,
-				.inode = &inode,
-				.frame = frame,
-				.offset = (uint64_t)grain * VD_GRAIN,
-				.length = VD_GRAIN};
-	assert_true(vd_old_first(&ops[i], false, write_begins));
+	ops[i] = (struct path_op){.path = &path,
+				  .inode = &inode,
+				  .frame = frame,
+				  .offset = (uint64_t)grain * PATH_GRAIN,
+				  .length = PATH_GRAIN};
+	assert_true(older_copy_saves(&ops[i], false, write_begins));
 }
 
 #define RUN_UNTIL(condition)                                                                 \
@@ -101,10 +101,10 @@ static void write_comes(unsigned i, uint8_t frame, unsigned grain)
 /* An image that is not in the cache; the flush for a first write does not end. */
 static int setup(void **state)
 {
-	static uint8_t bytes[GRAINS * VD_GRAIN];
+	static uint8_t bytes[GRAINS * PATH_GRAIN];
 	(void)state;
 	strcpy(home, "/var/tmp/vmtwin-test-keeper-XXXXXX");
-	path = (struct vd_path){.role = VD_STREAM_TARGET};
+	path = (struct data_path){.role = STREAM_TARGET};
 	assert_int_equal(path_begin(&path, home, 1), 0);
 	assert_int_equal(mkdir(in_home("before"), 0700), 0);
 	inode = (struct vs_inode){.mode = S_IFREG, .ino = 1};
@@ -115,7 +115,7 @@ static int setup(void **state)
 	assert_int_equal(posix_fadvise(inode.fd, 0, 0, POSIX_FADV_DONTNEED), 0);
 	begun = 0;
 	sem_init(&may_flush, 0, 1); /* for the new file's first mark */
-	vd_old_begin(&path, home);
+	older_copy_begin(&path, home);
 	durable = 0;
 	flushing = ended = false;
 	write_comes(0, VF_COPY, 10);
@@ -128,7 +128,7 @@ static int teardown(void **state)
 	(void)state;
 	for (unsigned i = 0; i < WRITES; i++)
 		sem_post(&may_flush);
-	vd_old_end(&path);
+	older_copy_end(&path);
 	RUN_UNTIL(vr_in_flight(path.ring) == 0);
 	close(inode.fd);
 	unlink(in_home("disk"));
@@ -152,11 +152,11 @@ static void copies_are_read_during_a_flush(void **state)
 /* Also if the keeper is ended while the kernel is asked to read. */
 static void writes_wait_for_their_old_bytes(void **state)
 {
-	const off_t record = OR_HEAD + VD_GRAIN, mark = OR_HEAD; /* one before each batch */
+	const off_t record = OR_HEAD + PATH_GRAIN, mark = OR_HEAD; /* one before each batch */
 	(void)state;
 	write_comes(1, VF_COPY, 30);
 	write_comes(2, VF_COPY, 50);
-	vd_old_end(&path);
+	older_copy_end(&path);
 	sem_post(&may_flush);
 	RUN_UNTIL(begun == 1);
 	sem_post(&may_flush);

@@ -17,9 +17,9 @@
 #define REGION ((uint64_t)LB_REGION)
 #define FILE_ID 5u
 
-static struct vd_log *log_of_path(void)
+static struct activity_log *log_of_path(void)
 {
-	return vd_changes_log(&path);
+	return changes_activity_log(&path);
 }
 
 /* What a worker that starts now would find. */
@@ -51,17 +51,17 @@ static bool on_disk(const struct vs_inode *inode, uint64_t start_at, uint64_t en
 static void begin_era(void)
 {
 	bool done = false;
-	vd_changes_log_begin(&path, SINCE + 1, is_done, &done);
+	changes_begin_with_activity_log(&path, SINCE + 1, is_done, &done);
 	UNTIL(done);
 }
 
-static void as(enum vd_stream stream)
+static void as(enum stream_role stream)
 {
-	path.gate = stream == VD_STREAM_SOURCE ? VD_PAIR : VD_READONLY;
+	path.policy = stream == STREAM_SOURCE ? PATH_PAIR : PATH_READONLY;
 	path.role = stream;
 	path.resumable = true;
 	path.gen = 1;
-	aw_reset(&path.stream->applied);
+	applied_reset(&path.stream->applied);
 }
 
 static int setup_pair(void **state)
@@ -70,24 +70,24 @@ static int setup_pair(void **state)
 		return -1;
 	path.pool = vp_create(8);
 	vs_set_id(file, FILE_ID);
-	as(VD_STREAM_SOURCE);
+	as(STREAM_SOURCE);
 	return path.pool ? ftruncate(vs_write_fd(file), 64 * (off_t)REGION) : -1;
 }
 
 /* What a test that failed has left. */
 static void end_all(void)
 {
-	for (struct vd_op *op = path.oldest_op; op; op = op->list_next)
+	for (struct path_op *op = path.oldest_op; op; op = op->list_next)
 		op->life.guest = GUEST_GIVEN_UP;
 	until_written();
-	vd_pump(&path);
+	path_pump(&path);
 	while (path.oldest_op)
-		vd_local_done(path.oldest_op, 0);
+		path_local_done(path.oldest_op, 0);
 }
 
 static int teardown_pair(void **state)
 {
-	vd_stream_end(&path);
+	data_path_end_stream(&path);
 	end_all();
 	UNTIL(path.pipeline->ops_used == 0);
 	vr_timer_cancel(path.ring, &path.pipeline->defer_timer);
@@ -96,10 +96,10 @@ static int teardown_pair(void **state)
 	return rc;
 }
 
-static struct vd_op *write_at(uint64_t offset)
+static struct path_op *write_at(uint64_t offset)
 {
-	struct vd_op *op = new_op(VF_WRITE, file, offset, 4096);
-	vd_guest_submit(op);
+	struct path_op *op = new_op(VF_WRITE, file, offset, 4096);
+	path_guest_submit(op);
 	return op;
 }
 
@@ -109,12 +109,12 @@ static void a_write_waits_for_its_region(void **state)
 	begin_era();
 	assert_false(on_disk(file, 0, 1));
 	assert_true(base_on_disk == SINCE + 1 && id_on_disk == lb_id_of(SINCE + 1));
-	struct vd_op *op = write_at(3 * REGION);
+	struct path_op *op = write_at(3 * REGION);
 	assert_int_equal(started, 0);
 	until_written();
 	assert_int_equal(started, 1);
 	assert_true(on_disk(file, 3 * REGION, 4 * REGION));
-	struct vd_op *second = write_at(4 * REGION - 4096);
+	struct path_op *second = write_at(4 * REGION - 4096);
 	assert_int_equal(started, 2);
 	end(op);
 	end(second);
@@ -125,11 +125,11 @@ static void what_is_under_way_is_named_from_the_beginning(void **state)
 {
 	bool done = false;
 	(void)state;
-	struct vd_op *op = write_at(7 * REGION);
+	struct path_op *op = write_at(7 * REGION);
 	assert_int_equal(started, 1);
-	vd_changes_log_begin(&path, SINCE + 1, is_done, &done);
+	changes_begin_with_activity_log(&path, SINCE + 1, is_done, &done);
 	assert_false(done);
-	struct vd_op *next = write_at(9 * REGION);
+	struct path_op *next = write_at(9 * REGION);
 	assert_int_equal(started, 1);
 	UNTIL(done);
 	until_written();
@@ -144,23 +144,23 @@ static void names_and_sizes_name_whole_files(void **state)
 {
 	(void)state;
 	begin_era();
-	struct vd_op *op =
+	struct path_op *op =
 	    new_meta((struct mo_op){.kind = MO_RENAME, .name = "disk", .name2 = "other"}, NULL);
-	vd_guest_submit(op);
+	path_guest_submit(op);
 	assert_int_equal(started, 0);
 	until_written();
 	assert_int_equal(started, 1);
 	assert_true(on_disk(file, 0, VS_MAP_TO_END));
 	end(op);
 	op = new_meta((struct mo_op){.kind = MO_CREATE, .name = "new", .mode = S_IFREG}, NULL);
-	vd_guest_submit(op);
+	path_guest_submit(op);
 	assert_int_equal(started, 2);
 	op->made = make("new", S_IFREG | 0600);
-	vd_unrange(op);
-	vd_changes_made(op);
-	assert_true(vd_changes_due(op));
+	path_unrange(op);
+	changes_made(op);
+	assert_true(changes_due(op));
 	until_written();
-	assert_false(vd_changes_due(op));
+	assert_false(changes_due(op));
 	assert_true(on_disk(op->made, 0, VS_MAP_TO_END));
 	end(op);
 }
@@ -182,19 +182,19 @@ static void receive(uint8_t type, uint64_t seq, uint64_t offset, uint32_t length
 	}
 	if (type == VF_FLUSH)
 		h.file = 0;
-	vd_frame(&path, &h, buf);
+	data_path_frame(&path, &h, buf);
 }
 
 static bool applied(uint64_t seq)
 {
-	return path.stream->applied.done[seq % AW_SIZE];
+	return path.stream->applied.done[seq % APPLIED_SIZE];
 }
 
 static int32_t result(uint64_t seq)
 {
-	bool *done = &path.stream->applied.done[seq % AW_SIZE];
+	bool *done = &path.stream->applied.done[seq % APPLIED_SIZE];
 	UNTIL(*done);
-	return path.stream->applied.result[seq % AW_SIZE];
+	return path.stream->applied.result[seq % APPLIED_SIZE];
 }
 
 static bool has_data(void)
@@ -207,11 +207,11 @@ static bool has_data(void)
 static void the_target_names_before_it_writes(void **state)
 {
 	(void)state;
-	as(VD_STREAM_TARGET);
+	as(STREAM_TARGET);
 	begin_era();
 	receive(VF_WRITE, 1, 0, 4096);
-	assert_true(vd_changes_writing(&path));
-	while (vd_changes_writing(&path)) {
+	assert_true(changes_writing(&path));
+	while (changes_writing(&path)) {
 		assert_false(has_data());
 		assert_int_equal(vr_step(path.ring, vt_boottime_ns() + 1000000000u), 0);
 	}
@@ -226,7 +226,7 @@ static void the_target_names_a_new_file_before_it_answers(void **state)
 	struct vt_wbuf w;
 	struct mo_op op = {.kind = MO_CREATE, .mode = S_IFREG | 0600, .name = "new", .file = 9};
 	(void)state;
-	as(VD_STREAM_TARGET);
+	as(STREAM_TARGET);
 	vs_set_id(vs_root(path.store), 1);
 	op.parent = 1;
 	begin_era();
@@ -236,7 +236,7 @@ static void the_target_names_a_new_file_before_it_answers(void **state)
 	struct vp_buf *buf = vp_get(path.pool, false);
 	buf->data = buf->mem;
 	memcpy(buf->mem, bytes, w.len);
-	vd_frame(&path, &h, buf);
+	data_path_frame(&path, &h, buf);
 	assert_non_null(vs_by_id(path.store, 9));
 	assert_false(applied(1));
 	assert_int_equal(result(1), 0);
@@ -252,7 +252,7 @@ static void answer(uint64_t seq, int32_t res)
 	vt_wbuf_init(&w, bytes, sizeof bytes);
 	vt_put_u64(&w, seq);
 	vt_put_u32(&w, (uint32_t)res);
-	vd_on_acks(&path, bytes, sizeof bytes);
+	stream_on_acks(&path, bytes, sizeof bytes);
 }
 
 static void step_until_sent(uint64_t next_seq)
@@ -261,16 +261,16 @@ static void step_until_sent(uint64_t next_seq)
 }
 
 /* The file is named in regions 1 and 2, and the log is as long as makes it begin anew. */
-static struct vd_op *long_log(void)
+static struct path_op *long_log(void)
 {
 	begin_era();
-	vd_log_touch(&path, file->ino, REGION, 3 * REGION);
-	vd_log_touch(&path, 0, 0, VS_MAP_TO_END);
-	vd_log_write(log_of_path());
+	activity_log_touch(&path, file->ino, REGION, 3 * REGION);
+	activity_log_touch(&path, 0, 0, VS_MAP_TO_END);
+	activity_log_write(log_of_path());
 	until_written();
 	assert_true(on_disk(file, REGION, 3 * REGION));
-	struct vd_op *op = write_at(REGION); /* under way in what follows */
-	vd_changes_look(&path, 20000000000u);
+	struct path_op *op = write_at(REGION); /* under way in what follows */
+	stream_checkpoint(&path, 20000000000u);
 	assert_int_equal(path.next_seq, 2);
 	assert_int_equal(path.stream->window[1]->offset, VF_MARKS_LOG);
 	return op;
@@ -279,7 +279,7 @@ static struct vd_op *long_log(void)
 static void a_checkpoint_of_the_source(void **state)
 {
 	(void)state;
-	struct vd_op *op = long_log();
+	struct path_op *op = long_log();
 	vs_map_add(path.changes->map, file->ino, 30 * REGION,
 		   31 * REGION); /* the peer refused it */
 	answer(1, 0);
@@ -290,7 +290,7 @@ static void a_checkpoint_of_the_source(void **state)
 	assert_true(id_on_disk == lb_id_of(SINCE + 1));
 	answer(2, 0);
 	/* The old file names it, but it is about to go. */
-	struct vd_op *next = write_at(2 * REGION + 8192);
+	struct path_op *next = write_at(2 * REGION + 8192);
 	assert_int_equal(started, 1);
 	until_written();
 	assert_int_equal(started, 2);
@@ -298,7 +298,7 @@ static void a_checkpoint_of_the_source(void **state)
 	assert_true(on_disk(file, 2 * REGION, 3 * REGION));
 	assert_true(on_disk(file, 30 * REGION, 31 * REGION));
 	assert_false(on_disk(file, 3 * REGION, 4 * REGION));
-	vd_changes_look(&path, 90000000000u);
+	stream_checkpoint(&path, 90000000000u);
 	assert_int_equal(path.next_seq, 3);
 	end(op);
 	end(next);
@@ -309,24 +309,24 @@ static void an_interrupted_checkpoint_keeps_the_log(void **state)
 {
 	(void)state;
 	for (unsigned at = 0; at < 3; at++) {
-		struct vd_op *op = long_log();
+		struct path_op *op = long_log();
 		if (at > 0)
 			answer(1, 0);
 		if (at > 1)
 			step_until_sent(3);
-		vd_stream_end(&path);
+		data_path_end_stream(&path);
 		until_written();
 		assert_true(on_disk(file, REGION, 3 * REGION));
 		assert_true(id_on_disk == lb_id_of(SINCE + 1));
 		end(op);
 		UNTIL(path.pipeline->ops_used == 0);
-		as(VD_STREAM_SOURCE);
+		as(STREAM_SOURCE);
 		path.gen = 10 + at;
 		if (at < 2)
 			continue;
 		/* It is made up for at once, however short the log is. */
-		vs_log_mark(log_of_path()->log);
-		vd_changes_look(&path, 21000000001u);
+		vs_log_mark(log_of_path()->regions);
+		stream_checkpoint(&path, 21000000001u);
 		assert_int_equal(path.next_seq, 2);
 	}
 }
@@ -335,27 +335,27 @@ static void an_interrupted_checkpoint_keeps_the_log(void **state)
 static void a_checkpoint_is_none_if_the_disk_has_failed(void **state)
 {
 	(void)state;
-	struct vd_op *op = long_log();
+	struct path_op *op = long_log();
 	answer(1, 0);
 	step_until_sent(3);
 	path.disk_error = EIO;
 	answer(2, 0);
 	until_written();
 	assert_true(on_disk(file, REGION, 3 * REGION) && id_on_disk == lb_id_of(SINCE + 1));
-	assert_false(vd_changes_kept(&path));
+	assert_false(changes_kept(&path));
 	end(op);
 }
 
 static void a_checkpoint_that_the_peer_refuses_ends_the_log(void **state)
 {
 	(void)state;
-	struct vd_op *op = long_log();
+	struct path_op *op = long_log();
 	answer(1, 0);
 	step_until_sent(3);
 	answer(2, -ESTALE);
 	assert_false(on_disk(file, REGION, 3 * REGION));
 	assert_int_equal(id_on_disk, 0);
-	struct vd_op *next = write_at(40 * REGION); /* the pair goes on */
+	struct path_op *next = write_at(40 * REGION); /* the pair goes on */
 	assert_int_equal(started, 2);
 	end(op);
 	end(next);
@@ -365,7 +365,7 @@ static void a_checkpoint_of_the_target(void **state)
 {
 	const uint64_t id = 4096;
 	(void)state;
-	as(VD_STREAM_TARGET);
+	as(STREAM_TARGET);
 	begin_era();
 	receive(VF_WRITE, 1, 0, 4096);
 	receive(VF_FLUSH, 2, VF_MARKS_LOG, 0);
@@ -382,7 +382,7 @@ static void a_checkpoint_of_the_target(void **state)
 	receive(VF_FLUSH, 5, 2, 0);
 	assert_int_equal(result(5), -ESTALE);
 	path.gen++;
-	aw_reset(&path.stream->applied);
+	applied_reset(&path.stream->applied);
 	receive(VF_FLUSH, 1, id + 4, 0);
 	assert_int_equal(result(1), -ESTALE);
 	assert_true(!on_disk(file, 0, 1) && id_on_disk == id);
@@ -400,9 +400,9 @@ static void without_space_the_pair_goes_on(void **state)
 			 0);
 	assert_false(on_disk(file, 0, 1));
 	assert_int_equal(id_on_disk, 0);
-	struct vd_op *op = write_at(0);
+	struct path_op *op = write_at(0);
 	assert_int_equal(started, 1);
-	assert_true(vd_changes_kept(&path));
+	assert_true(changes_kept(&path));
 	end(op);
 }
 
@@ -410,16 +410,16 @@ static bool starts_with(enum vc_standing standing, uint64_t base, uint64_t *from
 {
 	const struct vc_durable durable = {.standing = standing, .map_base = base};
 	struct vt_fail fail = {0};
-	struct vd_changes *again;
-	struct vd_path other = {.store = path.store};
-	int rc = vd_changes_open(&again, meta, data, &durable, &fail);
+	struct changes *again;
+	struct data_path other = {.store = path.store};
+	int rc = changes_open(&again, meta, data, &durable, &fail);
 	assert_non_null(again);
-	vd_changes_attach(&other, again);
+	changes_attach(&other, again);
 	*from = *to = 0;
 	if (rc == 0)
 		vs_map_next(other.changes->map, file->ino, 0, from, to);
-	assert_true(rc < 0 || vd_log_note(&other) == (lb_id_of(SINCE + 1) | 3));
-	vd_changes_free(&other);
+	assert_true(rc < 0 || activity_log_note(&other) == (lb_id_of(SINCE + 1) | 3));
+	changes_free(&other);
 	return rc == 0;
 }
 
@@ -428,7 +428,7 @@ static void after_a_crash_the_log_is_the_map(void **state)
 	uint64_t from, to;
 	(void)state;
 	begin_era();
-	struct vd_op *op = write_at(5 * REGION);
+	struct path_op *op = write_at(5 * REGION);
 	until_written();
 	assert_true(starts_with(VC_PAIRED, SINCE + 1, &from, &to));
 	assert_true(from == 5 * REGION && to == 6 * REGION);
@@ -451,22 +451,22 @@ static void a_resync_adds_the_log_if_a_map_needs_it(void **state)
 	const uint64_t id = lb_id_of(SINCE + 1);
 	(void)state;
 	begin_era();
-	struct vd_op *op = write_at(5 * REGION);
+	struct path_op *op = write_at(5 * REGION);
 	until_written();
-	assert_true(vd_log_note(&path) == (id | VF_ASKS_NAMED));
-	vd_log_exchange(&path, id | VF_ASKS_NAMED);
-	vd_log_exchange(&path, VF_ASKS_NAMED); /* an older release, or no log */
+	assert_true(activity_log_note(&path) == (id | VF_ASKS_NAMED));
+	activity_log_exchange(&path, id | VF_ASKS_NAMED);
+	activity_log_exchange(&path, VF_ASKS_NAMED); /* an older release, or no log */
 	assert_false(map_names(5 * REGION));
-	vd_log_exchange(&path, id | VF_ASKS_NAMED | VF_FROM_LOG);
+	activity_log_exchange(&path, id | VF_ASKS_NAMED | VF_FROM_LOG);
 	assert_true(map_names(5 * REGION));
 	assert_false(map_names(7 * REGION));
-	vd_log_exchange(&path, (id + 4) | VF_ASKS_NAMED | VF_FROM_LOG);
+	activity_log_exchange(&path, (id + 4) | VF_ASKS_NAMED | VF_FROM_LOG);
 	assert_true(map_names(7 * REGION));
-	vd_changes_begin(&path, SINCE + 2); /* with a host that keeps none */
-	assert_true(vd_log_note(&path) == VF_ASKS_NAMED);
+	changes_begin(&path, SINCE + 2); /* with a host that keeps none */
+	assert_true(activity_log_note(&path) == VF_ASKS_NAMED);
 	vs_map_take_log(path.changes->map);
-	assert_true(vd_log_note(&path) == (VF_ASKS_NAMED | VF_FROM_LOG));
-	vd_log_exchange(&path, 0);
+	assert_true(activity_log_note(&path) == (VF_ASKS_NAMED | VF_FROM_LOG));
+	activity_log_exchange(&path, 0);
 	assert_true(map_names(7 * REGION));
 	end(op);
 }

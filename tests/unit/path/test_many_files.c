@@ -19,14 +19,14 @@
 enum { FILES = 5000 }; /* no host makes so many in one piece of time */
 
 static char home[] = "/tmp/vmtwin-test-tree-XXXXXX";
-static struct vd_path path;
+static struct data_path path;
 static struct vl_conn conn;
 static struct vl_link link_up = {.up = &conn};
 
 static int setup(void **state)
 {
 	(void)state;
-	path.gate = VD_SOLO;
+	path.policy = PATH_SOLO;
 	path.link = &link_up;
 	return path_begin(&path, home, 4);
 }
@@ -34,14 +34,14 @@ static int setup(void **state)
 static int teardown(void **state)
 {
 	(void)state;
-	vd_stream_end(&path);
+	data_path_end_stream(&path);
 	return path_end_all(&path, home);
 }
 
 static void frame(uint64_t seq, uint8_t type, const struct vt_wbuf *w, struct vp_buf *buf)
 {
 	struct vf_header h = {.type = type, .seq = seq, .length = w ? (uint32_t)w->len : 0};
-	vd_apply_frame(&path, &h, buf);
+	stream_apply_frame(&path, &h, buf);
 }
 
 static void put(struct vt_wbuf *w, uint64_t file, uint32_t mode, const char *name)
@@ -58,7 +58,7 @@ static unsigned pieces(void)
 {
 	unsigned n = 0;
 	while (path.resync->tree_op) {
-		vd_tree_step(&path);
+		tree_target_step(&path);
 		n++;
 	}
 	return n;
@@ -92,12 +92,12 @@ static void target_takes_it_over(void **state)
 		put(&w, i + 2, S_IFREG | 0600, name);
 	}
 	assert_false(w.failed);
-	vd_target_start(&path);
+	data_path_start_target(&path);
 	path.connected = false; /* nobody hears what it answers */
 	frame(1, VF_TREE, &w, buf);
 	frame(2, VF_TREE_END, NULL, NULL);
 	assert_int_equal(names(), 1); /* its turn comes when the link has been served */
-	vd_tree_step(&path);
+	tree_target_step(&path);
 	assert_true(names() < FILES);
 	assert_true(path.undurable);
 	assert_true(pieces() > 1);
@@ -128,7 +128,7 @@ static void more_than_a_million_names(void **state)
 				 .target = ""};
 	uint64_t seq = 1;
 	(void)state;
-	vd_target_start(&path);
+	data_path_start_target(&path);
 	path.connected = false;
 	for (int n = 0; n < NAMES; n += IN_FRAME) {
 		struct vp_buf *buf = vp_get(path.pool, false);
@@ -172,7 +172,7 @@ static void file_in_place_of_a_directory(void **state)
 	vt_wbuf_init(&w, buf->data, VF_PAYLOAD_MAX);
 	put(&w, 1, S_IFDIR | 0700, "");
 	put(&w, 2, S_IFREG | 0600, "d");
-	vd_target_start(&path);
+	data_path_start_target(&path);
 	path.connected = false;
 	frame(1, VF_TREE, &w, buf);
 	pieces();
@@ -210,19 +210,19 @@ static void short_file_comes(void)
 	vt_wbuf_init(&w, buf->data, VF_PAYLOAD_MAX);
 	put(&w, 1, S_IFDIR | 0700, "");
 	mo_put_entry(&w, &e);
-	vd_target_start(&path);
+	data_path_start_target(&path);
 	path.connected = false;
 	frame(1, VF_TREE, &w, buf);
 	pieces();
 	frame(2, VF_TREE_END, NULL, NULL);
-	vd_tree_step(&path);
+	tree_target_step(&path);
 	assert_true(path.resync->cutting);
 }
 
 static void cutting_ends(void)
 {
 	for (uint64_t until = vt_boottime_ns() + 60000000000ull;
-	     path.resync->tree_op && vt_boottime_ns() < until; vd_tree_step(&path))
+	     path.resync->tree_op && vt_boottime_ns() < until; tree_target_step(&path))
 		if (path.resync->cutting)
 			assert_int_equal(vr_step(path.ring, until), 0);
 	assert_null(path.resync->tree_op);
@@ -237,8 +237,9 @@ static void large_file_becomes_short(void **state)
 	(void)state;
 	fill(fd);
 	short_file_comes();
-	vd_target_start(&path); /* the stream ends: the next one must not meet what is under way */
-	vd_tree_step(&path);
+	data_path_start_target(
+	    &path); /* the stream ends: the next one must not meet what is under way */
+	tree_target_step(&path);
 	assert_non_null(path.resync->tree_op);
 	cutting_ends();
 	assert_int_equal(fstat(fd, &st), 0);
@@ -265,11 +266,11 @@ static void target_begins_anew(void **state)
 	buf->data = buf->mem;
 	vt_wbuf_init(&w, buf->data, VF_PAYLOAD_MAX);
 	put(&w, 1, S_IFDIR | 0700, "");
-	vd_target_start(&path);
+	data_path_start_target(&path);
 	path.connected = false;
 	frame(1, VF_TREE, &w, buf);
 	frame(2, VF_TREE_END, NULL, NULL);
-	vd_target_start(&path);
+	data_path_start_target(&path);
 	pieces();
 	assert_int_equal(names(), FILES);
 	assert_int_equal(path.apply_count, 0);
@@ -278,13 +279,13 @@ static void target_begins_anew(void **state)
 static void source_reads_it(void **state)
 {
 	(void)state;
-	vd_source_start(&path, false);
-	assert_int_equal(path.role, VD_STREAM_STARTING);
-	vd_sync_step(&path);
-	assert_true(vd_sync_running(&path));
-	vd_link_down(&path);
-	assert_int_equal(path.role, VD_STREAM_NONE);
-	assert_false(vd_sync_running(&path));
+	data_path_start_source(&path, false);
+	assert_int_equal(path.role, STREAM_STARTING);
+	resync_step(&path);
+	assert_true(path_resyncing(&path));
+	data_path_link_down(&path);
+	assert_int_equal(path.role, STREAM_NONE);
+	assert_false(path_resyncing(&path));
 }
 
 static void ignore(struct vr_timer *t)
@@ -298,18 +299,18 @@ static void source_has_too_many_files(void **state)
 	(void)state;
 	path.pipeline->defer_timer.fire = ignore; /* would report it */
 	path.resync->too_large_ns = vt_boottime_ns();
-	vd_source_start(&path, false);
+	data_path_start_source(&path, false);
 	assert_true(path.broken);
 	assert_non_null(strstr(path.pipeline->broken_text, "too many files"));
-	assert_false(vd_sync_running(&path));
+	assert_false(path_resyncing(&path));
 	/* An hour ago: it may fit now. Before the machine's start it wraps around, as the
 	 * difference does. */
 	path.resync->too_large_ns -= 3600000000000u;
-	vd_source_start(&path, false);
+	data_path_start_source(&path, false);
 	assert_false(path.broken);
-	assert_true(vd_sync_running(&path));
+	assert_true(path_resyncing(&path));
 	assert_int_equal(path.resync->too_large_ns, 0);
-	vd_link_down(&path);
+	data_path_link_down(&path);
 }
 
 static void all_is_removed(void **state)
@@ -320,7 +321,7 @@ static void all_is_removed(void **state)
 	buf->data = buf->mem;
 	vt_wbuf_init(&w, buf->data, VF_PAYLOAD_MAX);
 	put(&w, 1, S_IFDIR | 0700, "");
-	vd_target_start(&path);
+	data_path_start_target(&path);
 	path.connected = false;
 	frame(1, VF_TREE, &w, buf);
 	frame(2, VF_TREE_END, NULL, NULL);
@@ -338,15 +339,15 @@ static void flush_for_the_store_hangs(void **state)
 	(void)state;
 	path.pipeline->defer_timer.fire = ignore; /* would report it */
 	assert_int_equal(vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &made), 0);
-	vd_flush_aside(&path, made);
-	vd_check_disk(&path, now + limit / 2, limit);
+	path_flush_aside(&path, made);
+	path_check_disk(&path, now + limit / 2, limit);
 	assert_int_equal(path.disk_error, 0);
-	vd_check_disk(&path, now + 10 * limit, limit);
+	path_check_disk(&path, now + 10 * limit, limit);
 	assert_int_equal(path.disk_error, ETIMEDOUT);
 	while (path.pipeline->asides > 0)
 		assert_int_equal(vr_step(path.ring, now + 2 * limit), 0);
 	path.disk_error = 0;
-	vd_check_disk(&path, now + 10 * limit, limit);
+	path_check_disk(&path, now + 10 * limit, limit);
 	assert_int_equal(path.disk_error, 0);
 	vs_unref(made);
 	op.kind = MO_UNLINK;
@@ -361,27 +362,27 @@ static void long_flush_of_the_peer(void **state)
 	(void)state;
 	path.pipeline->defer_timer.fire = ignore; /* would report it */
 	path.pipeline->answered_ns = 0;
-	vd_target_start(&path);
+	data_path_start_target(&path);
 	path.connected = false;
 	frame(1, VF_FLUSH, NULL, NULL);
-	uint64_t began = vd_long_since(&path);
+	uint64_t began = path_long_since(&path);
 	assert_true(began > 0);
-	vd_disk_answered(&path, began + 20 * s);
-	vd_check_disk(&path, began + 49 * s, limit);
+	path_disk_answered(&path, began + 20 * s);
+	path_check_disk(&path, began + 49 * s, limit);
 	assert_int_equal(path.disk_error, 0);
-	vd_check_disk(&path, began + 51 * s, limit);
+	path_check_disk(&path, began + 51 * s, limit);
 	assert_int_equal(path.disk_error, ETIMEDOUT);
 	assert_true(path.broken); /* the peer doesn't wait any more */
 	path.disk_error = 0;
-	vd_disk_answered(&path, began + 600 * s);
-	vd_check_disk(&path, began + 600 * s, limit);
+	path_disk_answered(&path, began + 600 * s);
+	path_check_disk(&path, began + 600 * s, limit);
 	assert_int_equal(path.disk_error, 0);
-	vd_check_disk(&path, began + 601 * s, limit); /* and yet it has an end */
+	path_check_disk(&path, began + 601 * s, limit); /* and yet it has an end */
 	assert_int_equal(path.disk_error, ETIMEDOUT);
 	path.disk_error = 0;
 	while (path.apply_count > 0)
 		assert_int_equal(vr_step(path.ring, vt_boottime_ns() + 60 * s), 0);
-	assert_int_equal(vd_long_since(&path), 0);
+	assert_int_equal(path_long_since(&path), 0);
 	path.pipeline->answered_ns = 0;
 }
 
@@ -391,7 +392,7 @@ static void flush_after_a_lost_write(void **state)
 {
 	uint64_t until = vt_boottime_ns() + 60000000000ull;
 	(void)state;
-	vd_target_start(&path);
+	data_path_start_target(&path);
 	path.connected = false;
 	path.disk_error = EIO;
 	frame(1, VF_FLUSH, NULL, NULL);
@@ -404,12 +405,12 @@ static void flush_after_a_lost_write(void **state)
 
 static void answer_frame(uint8_t type, int res)
 {
-	struct vd_op *op = vd_op_get(&path);
+	struct path_op *op = path_op_get(&path);
 	path.disk_error = 0;
 	path.apply_count++;
 	op->frame = type;
 	op->gen = path.gen - 1; /* of an older stream: nobody is answered */
-	vd_apply_done(op, res);
+	stream_apply_done(op, res);
 }
 
 /* With direct I/O a bad sector is not EIO. The secondary must say that its disk has failed, or the
@@ -418,7 +419,7 @@ static void bad_sector_of_the_target(void **state)
 {
 	(void)state;
 	path.pipeline->defer_timer.fire = ignore; /* would report it */
-	vd_target_start(&path);
+	data_path_start_target(&path);
 	path.connected = false;
 	answer_frame(VF_HASH, -ENODATA);
 	assert_int_equal(path.disk_error, ENODATA);
@@ -458,7 +459,7 @@ static void first_flush_of_many_files(void **state)
 		close(openat(dir, name, O_WRONLY | O_CREAT, 0600));
 	}
 	path.undurable = true;
-	vd_flush(&path, flushed, &res);
+	path_flush(&path, flushed, &res);
 	assert_false(path.undurable);
 	assert_int_equal(res, 1);
 	unsigned listed = 0;
@@ -485,13 +486,13 @@ static void no_memory_for_a_flush(void **state)
 	(void)state;
 	assert_int_equal(vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &made), 0);
 	vs_unref(made);
-	struct vd_op *had = path.pipeline->free_ops;
+	struct path_op *had = path.pipeline->free_ops;
 	uint32_t count = path.pipeline->op_count;
 	path.pipeline->free_ops = NULL;
-	path.pipeline->op_count = VD_OPS_MAX;
+	path.pipeline->op_count = PATH_OPS_MAX;
 	path.undurable = false;
-	vd_flush(&path, flushed, &res);
-	vd_disk_failed(&path, ENOMEM, "a read");
+	path_flush(&path, flushed, &res);
+	path_disk_failed(&path, ENOMEM, "a read");
 	assert_int_equal(res, 1); /* not done, and not given up */
 	assert_int_equal(path.disk_error, 0);
 	path.pipeline->free_ops = had;
@@ -516,8 +517,8 @@ static void no_descriptor_for_a_flush(void **state)
 	none = (struct rlimit){.rlim_cur = 3, .rlim_max = was.rlim_max};
 	setrlimit(RLIMIT_NOFILE, &none);
 	path.undurable = false;
-	vd_flush(&path, flushed, &res);
-	vd_disk_failed(&path, EMFILE, "a read");
+	path_flush(&path, flushed, &res);
+	path_disk_failed(&path, EMFILE, "a read");
 	setrlimit(RLIMIT_NOFILE, &was);
 	assert_int_equal(res, 1); /* not done, and not given up */
 	assert_int_equal(path.disk_error, 0);

@@ -12,21 +12,21 @@
 
 static void no_limit(void **state)
 {
-	struct vd_pace p = {0};
+	struct pace p = {0};
 	(void)state;
-	vd_pace_take(&p, 5, UINT32_MAX);
-	assert_int_equal(vd_pace_next_ns(&p), 0);
+	pace_take(&p, 5, UINT32_MAX);
+	assert_int_equal(pace_next_ns(&p), 0);
 }
 
 /* Never more in any span of time than the limit, and one piece. */
 static void keeps_the_limit(void **state)
 {
-	struct vd_pace p = {.mbps = 80}; /* 10 MB/s */
+	struct pace p = {.mbps = 80}; /* 10 MB/s */
 	uint64_t now = 3 * (uint64_t)S, piece = 1000000, taken = 0, began = now;
 	(void)state;
 	while (now < began + 20 * (uint64_t)S) {
-		if (vd_pace_next_ns(&p) <= now) {
-			vd_pace_take(&p, now, piece);
+		if (pace_next_ns(&p) <= now) {
+			pace_take(&p, now, piece);
 			taken += piece;
 		}
 		assert_true(taken <= (now - began) / 100 + piece);
@@ -38,28 +38,28 @@ static void keeps_the_limit(void **state)
 /* An idle minute is not made up for. */
 static void no_burst(void **state)
 {
-	struct vd_pace p = {.mbps = 8};
+	struct pace p = {.mbps = 8};
 	(void)state;
-	vd_pace_take(&p, S, 1000000);
-	assert_int_equal(vd_pace_next_ns(&p), 2 * (uint64_t)S);
-	vd_pace_take(&p, 60 * (uint64_t)S, 1000000);
-	assert_int_equal(vd_pace_next_ns(&p), 61 * (uint64_t)S);
-	vd_pace_take(&p, 60 * (uint64_t)S, 1000000);
-	assert_int_equal(vd_pace_next_ns(&p), 62 * (uint64_t)S);
+	pace_take(&p, S, 1000000);
+	assert_int_equal(pace_next_ns(&p), 2 * (uint64_t)S);
+	pace_take(&p, 60 * (uint64_t)S, 1000000);
+	assert_int_equal(pace_next_ns(&p), 61 * (uint64_t)S);
+	pace_take(&p, 60 * (uint64_t)S, 1000000);
+	assert_int_equal(pace_next_ns(&p), 62 * (uint64_t)S);
 }
 
 /* ---- the source of a resync, with a peer that answers nothing ---- */
 
 static char home[] = "/tmp/vmtwin-test-pace-XXXXXX";
-static struct vd_path path;
+static struct data_path path;
 static struct vl_conn conn;
 static struct vl_link link_up = {.up = &conn};
 
 static int setup(void **state)
 {
-	static const char bytes[VD_BATCH] = "x";
+	static const char bytes[PATH_BATCH] = "x";
 	(void)state;
-	path.gate = VD_SOLO;
+	path.policy = PATH_SOLO;
 	path.link = &link_up;
 	if (path_begin(&path, home, 16) < 0)
 		return -1;
@@ -80,7 +80,7 @@ static int teardown(void **state)
 	struct mo_op op = {.kind = MO_UNLINK, .name = "disk"};
 	(void)state;
 	path.closing = true;
-	vd_stream_end(&path);
+	data_path_end_stream(&path);
 	if (vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &gone) < 0)
 		return -1;
 	return path_end_all(&path, home);
@@ -91,7 +91,7 @@ static uint64_t frames_in_ms(long ms)
 {
 	uint64_t before = path.next_seq, until = vt_boottime_in_ms(ms);
 	while (vt_boottime_ns() < until) {
-		vd_sync_step(&path); /* as the idle hook does */
+		resync_step(&path); /* as the idle hook does */
 		assert_int_equal(vr_step(path.ring, until), 0);
 	}
 	return path.next_seq - before;
@@ -108,20 +108,20 @@ static void tree_is_taken(void)
 		vt_put_u32(&w, 0);
 	}
 	assert_false(w.failed);
-	vd_on_acks(&path, acks, (uint32_t)w.len);
+	stream_on_acks(&path, acks, (uint32_t)w.len);
 }
 
 static void resync_keeps_the_limit(void **state)
 {
 	(void)state;
-	vd_limit_resync(&path, 16); /* two pieces a second */
-	vd_source_start(&path, false);
-	while (path.role == VD_STREAM_STARTING)
-		vd_sync_step(&path);
+	resync_limit(&path, 16); /* two pieces a second */
+	data_path_start_source(&path, false);
+	while (path.role == STREAM_STARTING)
+		resync_step(&path);
 	tree_is_taken();
 	uint64_t sent = frames_in_ms(2000);
 	assert_in_range(sent, 2, 5);
-	vd_limit_resync(&path, 0); /* counts at once */
+	resync_limit(&path, 0); /* counts at once */
 	frames_in_ms(2000);
 	assert_true(path.next_seq >= 12);
 }
@@ -130,15 +130,15 @@ static void resync_keeps_the_limit(void **state)
 static void slow_read_is_no_slow_disk(void **state)
 {
 	const uint64_t slow_ns = 9000000;
-	struct vd_heads heads = {0};
+	struct heads heads = {0};
 	unsigned long_ones = 0;
 	(void)state;
 	for (int i = 0; i < 100; i++)
-		vd_note_read(&heads, VD_GRAIN, i % 2 ? slow_ns : 1);
+		heads_note_read(&heads, PATH_GRAIN, i % 2 ? slow_ns : 1);
 	assert_int_equal(heads.long_left, 0);
 	for (int i = 0; i < 720; i++) { /* a hard disk */
 		long_ones += heads.long_left > 0;
-		vd_note_read(&heads, heads.long_left ? VD_BATCH : VD_GRAIN, slow_ns);
+		heads_note_read(&heads, heads.long_left ? PATH_BATCH : PATH_GRAIN, slow_ns);
 	}
 	assert_in_range(long_ones, 600, 700);
 }

@@ -10,15 +10,15 @@
 #define OPS 64
 
 struct op {
-	struct rg_node node;
+	struct range_node node;
 	uint64_t file, start, length;
 	bool in, ready;
 };
 
 static struct op ops[OPS];
-static struct rg_table table;
+static struct range_table table;
 
-static void on_ready(void *ctx, struct rg_node *n)
+static void on_ready(void *ctx, struct range_node *n)
 {
 	(void)ctx;
 	struct op *op = (struct op *)((char *)n - offsetof(struct op, node));
@@ -30,8 +30,8 @@ static void add(int i, uint64_t file, uint64_t start, uint64_t length)
 {
 	struct op *op = &ops[i];
 	*op = (struct op){.file = file, .start = start, .length = length, .in = true};
-	int rc =
-	    file ? rg_add(&table, &op->node, file, start, length) : rg_add_all(&table, &op->node);
+	int rc = file ? range_add(&table, &op->node, file, start, length)
+		      : range_add_all(&table, &op->node);
 	assert_true(rc >= 0);
 	op->ready = rc == 0;
 }
@@ -39,20 +39,20 @@ static void add(int i, uint64_t file, uint64_t start, uint64_t length)
 static void end(int i)
 {
 	ops[i].in = false;
-	rg_remove(&table, &ops[i].node, on_ready, NULL);
+	range_remove(&table, &ops[i].node, on_ready, NULL);
 }
 
 static int setup(void **state)
 {
 	(void)state;
 	memset(ops, 0, sizeof ops);
-	return rg_init(&table, OPS);
+	return range_init(&table, OPS);
 }
 
 static int teardown(void **state)
 {
 	(void)state;
-	rg_free(&table);
+	range_free(&table);
 	return 0;
 }
 
@@ -120,7 +120,7 @@ static void ends_of_the_number_line(void **state)
 	(void)state;
 	add(0, 1, INT64_MAX - 10, 10);
 	add(1, 1, UINT64_MAX - 4096, 8192);
-	add(2, 1, 1, RG_WHOLE);
+	add(2, 1, 1, RANGE_WHOLE);
 	assert_true(ops[0].ready);
 	assert_true(ops[1].ready);
 	assert_int_equal(ops[2].node.blockers, 2);
@@ -131,33 +131,33 @@ static void ends_of_the_number_line(void **state)
 
 static void full(void **state)
 {
-	struct rg_node extra;
+	struct range_node extra;
 	(void)state;
 	for (int i = 0; i < OPS; i++)
 		add(i, 1, (uint64_t)i * 4096, 4096);
-	assert_int_equal(rg_add(&table, &extra, 1, 0, 1), -ENOSPC);
+	assert_int_equal(range_add(&table, &extra, 1, 0, 1), -ENOSPC);
 }
 
 /* It neither waits nor is waited for. */
 static void watch(void **state)
 {
-	struct rg_node before, after, beside, barred;
+	struct range_node before, after, beside, barred;
 	(void)state;
 	add(0, 1, 0, 4096);
-	assert_int_equal(rg_watch(&table, &before, 1, 0, 8192), 1);
+	assert_int_equal(range_watch(&table, &before, 1, 0, 8192), 1);
 	end(0);
-	assert_false(rg_unwatch(&table, &before)); /* it was there already */
-	assert_int_equal(rg_watch(&table, &after, 1, 0, 8192), 0);
-	assert_int_equal(rg_watch(&table, &beside, 1, 8192, 4096), 0);
-	assert_int_equal(rg_watch(&table, &barred, 1, 4096, 65536), 0);
+	assert_false(range_unwatch(&table, &before)); /* it was there already */
+	assert_int_equal(range_watch(&table, &after, 1, 0, 8192), 0);
+	assert_int_equal(range_watch(&table, &beside, 1, 8192, 4096), 0);
+	assert_int_equal(range_watch(&table, &barred, 1, 4096, 65536), 0);
 	add(1, 1, 4096, 512);
 	assert_true(ops[1].ready);
 	end(1);
-	assert_false(rg_unwatch(&table, &after));
-	assert_true(rg_unwatch(&table, &beside));
+	assert_false(range_unwatch(&table, &after));
+	assert_true(range_unwatch(&table, &beside));
 	add(2, 0, 0, 0);
 	assert_true(ops[2].ready);
-	assert_false(rg_unwatch(&table, &barred));
+	assert_false(range_unwatch(&table, &barred));
 	assert_int_equal(table.count, 1);
 }
 

@@ -3,11 +3,11 @@
  * meanwhile. */
 #include "tests/unit/path/path_pair.h"
 
-#define MUCH 100u		    /* grains, fewer than VD_EARLY_MAX */
-#define LATE (17 * VD_BATCH_GRAINS) /* not compared at once: there are enough before it */
+#define MUCH 100u		      /* grains, fewer than PATH_EARLY_MAX */
+#define LATE (17 * PATH_BATCH_GRAINS) /* not compared at once: there are enough before it */
 
-static uint8_t written[VD_GRAIN];
-static struct vd_op *slow;
+static uint8_t written[PATH_GRAIN];
+static struct path_op *slow;
 static bool done;
 static unsigned answered;
 
@@ -21,17 +21,17 @@ int fuse_reply_err(fuse_req_t req, int err)
 }
 
 /* The guest writes w to a grain of the disk. */
-static void begins(struct vd_op *op)
+static void begins(struct path_op *op)
 {
 	op->payload = written;
-	vd_emit(op);
+	stream_emit(op);
 	op->payload = NULL;
 	slow = op;
 }
 
 static void guest_writes(uint64_t grain)
 {
-	struct vd_op *op = vd_op_get(&a.path);
+	struct path_op *op = path_op_get(&a.path);
 	struct stat st;
 	memset(written, 'w', sizeof written);
 	assert_int_equal(vs_lookup(a.path.store, vs_root(a.path.store), "disk", &op->inode, &st),
@@ -40,13 +40,13 @@ static void guest_writes(uint64_t grain)
 	op->length = GRAIN;
 	op->frame = VF_WRITE;
 	op->start = begins;
-	vd_guest_submit(op);
+	path_guest_submit(op);
 }
 
 static void write_ends(void)
 {
 	fill(&a, "disk", slow->offset / GRAIN, 1, 'w');
-	vd_local_done(slow, GRAIN);
+	path_local_done(slow, GRAIN);
 	slow = NULL;
 }
 
@@ -64,14 +64,14 @@ static int begin(void **state)
 
 static void limit_begins(void)
 {
-	a.path.resync->pace = (struct vd_pace){.mbps = 8, .until_ns = FAR_NS};
+	a.path.resync->pace = (struct pace){.mbps = 8, .until_ns = FAR_NS};
 }
 
 /* The bytes that it has counted. */
 static uint64_t limit_ends(void)
 {
 	uint64_t bytes = (a.path.resync->pace.until_ns - FAR_NS) / 1000;
-	vd_limit_resync(&a.path, 0);
+	resync_limit(&a.path, 0);
 	return bytes;
 }
 
@@ -147,7 +147,7 @@ static void write_slowly(struct vf_header *h)
 {
 	if (h->type != VF_HASH)
 		return;
-	uint64_t end = h->offset + h->length / VD_HASH_SIZE * GRAIN;
+	uint64_t end = h->offset + h->length / PATH_HASH_SIZE * GRAIN;
 	if (!done)
 		guest_writes(LATE);
 	else if (slow && h->offset <= LATE * GRAIN && end > LATE * GRAIN)

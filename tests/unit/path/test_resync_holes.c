@@ -2,7 +2,7 @@
 /* Data and holes in a resync: how many frames they take, and what passes for a hole. */
 #include "tests/unit/path/path_pair.h"
 
-#define GRAINS (2 * VD_BATCH_GRAINS)
+#define GRAINS (2 * PATH_BATCH_GRAINS)
 
 static unsigned copies, zeroes;
 static uint64_t zeroed_file;
@@ -37,7 +37,7 @@ static void neighbours_are_one_frame(void **state)
 	(void)state;
 	fill(&a, "disk", 0, GRAINS, 'd');
 	resync(false);
-	assert_int_equal(copies, GRAINS / VD_BATCH_GRAINS);
+	assert_int_equal(copies, GRAINS / PATH_BATCH_GRAINS);
 	assert_int_equal(at(&b, "disk", GRAINS - 1), 'd');
 }
 
@@ -59,10 +59,10 @@ static void what_is_equal_or_zero_parts_them(void **state)
 /* The target has nothing but the last grain of a batch. */
 static void data_behind_a_hole_is_compared(void **state)
 {
-	const unsigned last = VD_BATCH_GRAINS - 1;
+	const unsigned last = PATH_BATCH_GRAINS - 1;
 	(void)state;
 	fill(&b, "disk", last, 1, 'b');
-	fill(&a, "disk", 0, VD_BATCH_GRAINS, 0);
+	fill(&a, "disk", 0, PATH_BATCH_GRAINS, 0);
 	fill(&a, "disk", 0, 1, 'a');
 	resync(false);
 	assert_int_equal(at(&b, "disk", 0), 'a');

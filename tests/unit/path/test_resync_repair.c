@@ -2,7 +2,7 @@
 /* What a resync sends again, as after a lack of space on the target. */
 #include "tests/unit/path/path_pair.h"
 
-#define LAST (3 * VD_BATCH_GRAINS - 1) /* grain of the disk */
+#define LAST (3 * PATH_BATCH_GRAINS - 1) /* grain of the disk */
 
 static bool failed;
 
@@ -12,7 +12,7 @@ static void target_lacks(uint64_t grain)
 	struct stat st;
 	assert_int_equal(vs_lookup(a.path.store, vs_root(a.path.store), "disk", &disk, &st), 0);
 	fill(&b, "disk", grain, 1, 'o');
-	vd_repair(&a.path, disk, grain * GRAIN, GRAIN);
+	repair_range(&a.path, disk, grain * GRAIN, GRAIN);
 	vs_unref(disk);
 }
 
@@ -43,7 +43,7 @@ static int begin(void **state)
 static int end(void **state)
 {
 	(void)state;
-	vd_limit_resync(&a.path, 0);
+	resync_limit(&a.path, 0);
 	end_streams();
 	return 0;
 }
@@ -93,7 +93,7 @@ static void stage_names_nothing_between(void **state)
 	uint64_t named = 0;
 	(void)state;
 	a.path.changes->map = vs_map_new(1, 1, 200);
-	vd_repair_name(&a.path);
+	repair_mark_dirty(&a.path);
 	vs_map_each(a.path.changes->map, add_up, &named);
 	vs_map_free(a.path.changes->map);
 	a.path.changes->map = NULL;
@@ -136,8 +136,7 @@ static void round_ends_at_a_failure(void **state)
 
 static void limit_holds_it(void)
 {
-	a.path.resync->pace =
-	    (struct vd_pace){.mbps = 1, .until_ns = vt_boottime_in_ms(2 * LIMIT_MS)};
+	a.path.resync->pace = (struct pace){.mbps = 1, .until_ns = vt_boottime_in_ms(2 * LIMIT_MS)};
 	STEPS_UNTIL(a.path.resync->repairs.held || a.synced);
 	assert_int_equal(b.hashed, 0);
 }
@@ -146,7 +145,7 @@ static void waits_for_the_limit(void **state)
 {
 	(void)state;
 	limit_holds_it();
-	vd_limit_resync(&a.path, 0);
+	resync_limit(&a.path, 0);
 	is_completed();
 }
 
@@ -154,9 +153,9 @@ static void stream_ends_while_it_waits(void **state)
 {
 	(void)state;
 	limit_holds_it();
-	vd_stream_end(&a.path);
-	bool repairing = vd_repairing(&a.path);
-	vd_repair_step(&a.path); /* so that a failure does not hold up the other tests */
+	data_path_end_stream(&a.path);
+	bool repairing = path_repairing(&a.path);
+	repair_step(&a.path); /* so that a failure does not hold up the other tests */
 	assert_false(repairing);
 }
 
@@ -165,24 +164,24 @@ static void limit_counts_only_in_a_resync(void **state)
 {
 	(void)state;
 	is_completed();
-	vd_limit_resync(&a.path, 1);
+	resync_limit(&a.path, 1);
 	target_lacks(1);
-	STEPS_UNTIL(!vd_repairing(&a.path));
+	STEPS_UNTIL(!path_repairing(&a.path));
 	assert_int_equal(at(&b, "disk", 1), 'd');
-	assert_int_equal(vd_pace_next_ns(&a.path.resync->pace), 0);
+	assert_int_equal(pace_next_ns(&a.path.resync->pace), 0);
 }
 
 static void no_eta_without_space(void **state)
 {
-	struct vd_speed speed = {.began_ns = vt_boottime_ns() - 5000000000u};
-	struct vd_progress p = {.total_bytes = 2 * VD_BATCH, .done_bytes = VD_BATCH};
+	struct speed speed = {.began_ns = vt_boottime_ns() - 5000000000u};
+	struct path_progress p = {.total_bytes = 2 * PATH_BATCH, .done_bytes = PATH_BATCH};
 	(void)state;
 	vt_rate_note(&speed.rate, speed.began_ns, 0);
 	vt_rate_note(&speed.rate, vt_boottime_ns(), p.done_bytes);
-	vd_speed_tell(&speed, &p);
+	speed_tell(&speed, &p);
 	assert_true(p.left_s > 0);
 	p.no_space = true;
-	vd_speed_tell(&speed, &p);
+	speed_tell(&speed, &p);
 	assert_int_equal(p.left_s, -1);
 }
 

@@ -19,12 +19,12 @@
 #define FILE_SIZE 16384
 
 static struct vr_ring *ring;
-static struct vd_path path;
+static struct data_path path;
 static struct vs_inode inode;
 static int answer;
 static bool answered;
 
-static void done(struct vd_op *op, int res)
+static void done(struct path_op *op, int res)
 {
 	(void)op;
 	answer = res;
@@ -58,15 +58,15 @@ static int setup(void **state)
 				  .align = 512,
 				  .mem_align = 1};
 	int rc = ring ? 0 : vr_open(&ring, 8);
-	path = (struct vd_path){.ring = ring};
-	return rc < 0 ? rc : vd_parts_open(&path);
+	path = (struct data_path){.ring = ring};
+	return rc < 0 ? rc : data_path_open_parts(&path);
 }
 
 static int teardown(void **state)
 {
 	(void)state;
-	vd_parts_stop(&path);
-	vd_parts_free(&path);
+	data_path_stop_parts(&path);
+	data_path_free_parts(&path);
 	close(inode.buffered_fd);
 	return 0;
 }
@@ -77,13 +77,13 @@ static void alignment_goes_during_a_read(void **state)
 {
 	static uint8_t mem[FILE_SIZE];
 	struct vp_buf buf = {.mem = mem};
-	struct vd_op op = {.path = &path,
-			   .inode = &inode,
-			   .buf = &buf,
-			   .offset = 700,
-			   .length = 1000};
+	struct path_op op = {.path = &path,
+			     .inode = &inode,
+			     .buf = &buf,
+			     .offset = 700,
+			     .length = 1000};
 	(void)state;
-	vd_rw_read(&op, done);
+	local_read(&op, done);
 	inode.align = 0;
 	run();
 	assert_int_equal(answer, 1000);
@@ -96,7 +96,7 @@ static void read_at_the_last_place(void **state)
 {
 	static uint8_t mem[FILE_SIZE];
 	struct vp_buf buf = {.mem = mem};
-	struct vd_op op = {.path = &path, .inode = &inode, .buf = &buf};
+	struct path_op op = {.path = &path, .inode = &inode, .buf = &buf};
 	(void)state;
 	inode.fd = inode.buffered_fd;
 	for (uint64_t length = 1; length <= 4096; length += 4095)
@@ -104,14 +104,14 @@ static void read_at_the_last_place(void **state)
 			op.offset = (uint64_t)INT64_MAX - back;
 			op.length = length;
 			answered = false;
-			vd_rw_read(&op, done);
+			local_read(&op, done);
 			if (!answered)
 				run();
 			assert_int_equal(answer, 0);
 			assert_non_null(op.payload);
 		}
-	path.gate = VD_PAIR;
-	vd_read_failed(&path, &inode, 0, 1, -EINVAL, "a read"); /* the request's own fault */
+	path.policy = PATH_PAIR;
+	path_read_failed(&path, &inode, 0, 1, -EINVAL, "a read"); /* the request's own fault */
 	assert_int_equal(path.disk_error, 0);
 }
 
@@ -120,21 +120,21 @@ static void ignore_timer(struct vr_timer *t)
 	(void)t;
 }
 
-static void batch_done(struct vd_op *batch)
+static void batch_done(struct path_op *batch)
 {
 	(void)batch;
 	answered = true;
 }
 
 /* A bad sector: read for the peer, as a resync reads all of them. */
-static void read_for_the_peer(enum vd_gate gate)
+static void read_for_the_peer(enum path_policy policy)
 {
 	struct vp_buf *buf = vp_get(path.pool, false);
-	struct vd_op batch = {.path = &path, .inode = &inode, .length = 4096, .buf = buf};
-	vd_batch_of(&batch)->batch_done = batch_done;
-	path.gate = gate;
+	struct path_op batch = {.path = &path, .inode = &inode, .length = 4096, .buf = buf};
+	batch_of(&batch)->batch_done = batch_done;
+	path.policy = policy;
 	answered = false;
-	vd_batch_hash(&batch);
+	batch_hash(&batch);
 	run();
 }
 
@@ -151,20 +151,20 @@ static void unreadable_place(void **state)
 	inode.fd = inode.buffered_fd;
 	inode.id = inode.lookups = 1; /* it isn't the store's to free */
 	path.pool = vp_create(2);
-	path.role = VD_STREAM_SOURCE;
+	path.role = STREAM_SOURCE;
 	path.connected = true;
 	path.pipeline->defer_timer.fire = ignore_timer;
-	read_for_the_peer(VD_SOLO);
+	read_for_the_peer(PATH_SOLO);
 	assert_int_equal(path.disk_error, 0);
-	assert_true(vd_target_lacks(&path)); /* the copy must not count as complete */
+	assert_true(resync_target_lacks(&path)); /* the copy must not count as complete */
 	assert_true(inode.repair_after_ns > vt_boottime_ns() + 60000000000ull);
 	assert_non_null(strstr(path.resync->repairs.unread_text,
 			       "at offset 0, length 4096: Bad file descriptor"));
-	vd_repair_forget(&path);
+	repair_forget(&path);
 	assert_string_equal(path.resync->repairs.unread_text, "");
-	read_for_the_peer(VD_PAIR);
+	read_for_the_peer(PATH_PAIR);
 	assert_int_equal(path.disk_error, EBADF);
-	vd_repair_forget(&path);
+	repair_forget(&path);
 	vp_destroy(path.pool);
 }
 
@@ -176,26 +176,26 @@ static void space_is_left(void **state)
 	assert_int_equal(fstatvfs(inode.buffered_fd, &fs), 0);
 	uint64_t left = (uint64_t)fs.f_blocks * fs.f_frsize / 20;
 	uint64_t free_bytes = (uint64_t)fs.f_bavail * fs.f_frsize;
-	left = left < 2 * VD_ROOM ? left : 2 * VD_ROOM;
+	left = left < 2 * PATH_ROOM ? left : 2 * PATH_ROOM;
 	if (left == 0 || free_bytes < 2 * left)
 		skip(); /* this machine's disk is full, or has no limit */
-	struct vd_op op = {.path = &path,
-			   .rw_fd = inode.buffered_fd,
-			   .zero_mode = FALLOC_FL_KEEP_SIZE};
+	struct path_op op = {.path = &path,
+			     .rw_fd = inode.buffered_fd,
+			     .zero_mode = FALLOC_FL_KEEP_SIZE};
 	op.length = free_bytes - left / 2;
-	assert_false(vd_space_lacks(&op)); /* a guest may have it */
+	assert_false(space_lacks(&op)); /* a guest may have it */
 	op.zero_mode |= VF_IF_ROOM;
-	assert_true(vd_space_lacks(&op));
+	assert_true(space_lacks(&op));
 	op.length = (free_bytes - left) / 3 * 2;
-	struct vd_op other = op;
-	assert_false(vd_space_lacks(&op));
-	assert_true(vd_space_lacks(&other)); /* they are allocated at the same time */
+	struct path_op other = op;
+	assert_false(space_lacks(&op));
+	assert_true(space_lacks(&other)); /* they are allocated at the same time */
 	path.pipeline->space_due = 0;
 
-	struct vd_op small = {.path = &path, .inode = &inode, .length = 2 * FILE_SIZE};
+	struct path_op small = {.path = &path, .inode = &inode, .length = 2 * FILE_SIZE};
 	small.zero_mode = op.zero_mode;
 	inode.fd = inode.buffered_fd;
-	vd_rw_zero(&small, done);
+	local_zero(&small, done);
 	assert_true(path.pipeline->space_due > 0);
 	run();
 	assert_int_equal(answer, 0);
@@ -205,16 +205,16 @@ static void space_is_left(void **state)
 /* The answer would come when the punching has ended, and the worker has only this thread. */
 static void nobody_asks_while_a_hole_is_punched(void **state)
 {
-	struct vd_op op = {.path = &path, .inode = &inode, .length = 1};
+	struct path_op op = {.path = &path, .inode = &inode, .length = 1};
 	const uint64_t beyond = 1u << 30;
 	(void)state;
 	op.zero_mode = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE;
 	inode.fd = inode.buffered_fd;
-	vd_rw_zero(&op, done);
-	assert_true(vd_next_data(&inode, beyond) == beyond);
-	assert_false(vd_space_none(&inode, beyond, 1));
+	local_zero(&op, done);
+	assert_true(space_next_data(&inode, beyond) == beyond);
+	assert_false(space_none(&inode, beyond, 1));
 	run();
-	assert_true(vd_next_data(&inode, beyond) == UINT64_MAX);
+	assert_true(space_next_data(&inode, beyond) == UINT64_MAX);
 }
 
 int main(void)

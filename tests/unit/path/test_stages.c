@@ -21,13 +21,13 @@ static bool worker_starts(struct side *s)
 {
 	const struct vc_durable durable = {.map_base = base,
 					   .standing = s == &a ? VC_SOLO : VC_SYNCING};
-	struct vd_changes *changes;
+	struct changes *changes;
 	struct vt_fail fail = {0};
 	char meta[64];
 	snprintf(meta, sizeof meta, "%s/%c", top, s == &a ? 'a' : 'b');
 	mkdir(meta, 0700);
-	int rc = vd_changes_open(&changes, meta, s->home, &durable, &fail);
-	vd_changes_attach(&s->path, changes);
+	int rc = changes_open(&changes, meta, s->home, &durable, &fail);
+	changes_attach(&s->path, changes);
 	return rc == 0;
 }
 
@@ -35,20 +35,20 @@ static bool worker_starts(struct side *s)
 static void crashes(struct side *s)
 {
 	s->path.connected = false;
-	STEPS_UNTIL(!vd_changes_writing(&s->path));
-	vd_changes_free(&s->path);
+	STEPS_UNTIL(!changes_writing(&s->path));
+	changes_free(&s->path);
 }
 
 static void lose_link(void)
 {
 	break_link();
-	STEPS_UNTIL(!vd_changes_writing(&a.path) && !vd_changes_writing(&b.path));
+	STEPS_UNTIL(!changes_writing(&a.path) && !changes_writing(&b.path));
 }
 
 static void stops(struct side *s)
 {
 	lose_link();
-	vd_changes_close(&s->path, true);
+	changes_close(&s->path, true);
 }
 
 static void is_done(void *ctx)
@@ -67,21 +67,21 @@ static void hold(bool held)
 static void resync_begins(bool by_map)
 {
 	bool here = false, there = false;
-	vd_changes_rebase(&b.path, base, base + 1, false, is_done, &there);
-	vd_changes_rebase(&a.path, base, base + 1, true, is_done, &here);
+	changes_rebase(&b.path, base, base + 1, false, is_done, &there);
+	changes_rebase(&a.path, base, base + 1, true, is_done, &here);
 	base++;
 	STEPS_UNTIL(here && there);
 	start(by_map);
 	STEPS_UNTIL(a.path.resync->source);
 	a.path.resync->source->stage.due_ns = UINT64_MAX;
 	hold(true);
-	STEPS_UNTIL(a.path.phase == VD_PHASE_COPY);
+	STEPS_UNTIL(a.path.phase == RESYNC_COPY);
 }
 
 static void copy_some(void)
 {
 	hold(false);
-	vd_sync_step(&a.path);
+	resync_step(&a.path);
 	hold(true);
 }
 
@@ -93,19 +93,19 @@ static void copy_until(uint64_t grains)
 	}
 }
 
-static void stage_until(enum vd_stage_step step_of_it)
+static void stage_until(enum stage_step step_of_it)
 {
-	struct vd_stage *stage = &a.path.resync->source->stage;
+	struct stage *stage = &a.path.resync->source->stage;
 	stage->due_ns = 1;
-	vd_stage_step(&a.path);
-	assert_int_equal(stage->step, VD_STAGE_NAMES);
+	stage_step(&a.path);
+	assert_int_equal(stage->step, STAGE_MARKS);
 	STEPS_UNTIL(stage->step == step_of_it);
 	stage->due_ns = UINT64_MAX;
 }
 
 static void stage(void)
 {
-	stage_until(VD_STAGE_NONE);
+	stage_until(STAGE_NONE);
 }
 
 static int begin(void **state)
@@ -123,8 +123,8 @@ static int end(void **state)
 {
 	(void)state;
 	lose_link();
-	vd_changes_free(&a.path);
-	vd_changes_free(&b.path);
+	changes_free(&a.path);
+	changes_free(&b.path);
 	unlink(name_of(&a, "other"));
 	return 0;
 }
@@ -239,7 +239,7 @@ static void target_crashes_before_a_stage(void **state)
 
 static void at_each_step(void **state)
 {
-	for (int step_of_it = VD_STAGE_NAMES; step_of_it <= VD_STAGE_RECORDS; step_of_it++)
+	for (int step_of_it = STAGE_MARKS; step_of_it <= STAGE_RECORDS; step_of_it++)
 		for (int who = 0; who < 2; who++) {
 			half_done();
 			stage_until(step_of_it);
@@ -253,13 +253,12 @@ static void at_each_step(void **state)
 /* The disk gets its time, and the stage gets no turn meanwhile. */
 static void settles(void)
 {
-	UNTIL(&pair, !vd_changes_writing(&a.path) && !a.path.resync->source->stage.flushes,
-	      LIMIT_MS);
+	UNTIL(&pair, !changes_writing(&a.path) && !a.path.resync->source->stage.flushes, LIMIT_MS);
 }
 
-static void gets_to(enum vd_stage_step step_of_it)
+static void gets_to(enum stage_step step_of_it)
 {
-	vd_stage_step(&a.path);
+	stage_step(&a.path);
 	assert_int_equal(a.path.resync->source->stage.step, step_of_it);
 }
 
@@ -267,19 +266,19 @@ static void each_step_is_durable_before_the_next(void **state)
 {
 	(void)state;
 	half_done();
-	struct vd_stage *stage = &a.path.resync->source->stage;
+	struct stage *stage = &a.path.resync->source->stage;
 	settles();
 	stage->due_ns = 1;
-	gets_to(VD_STAGE_NAMES);
+	gets_to(STAGE_MARKS);
 	settles();
 	stage->flushes = true; /* the data takes longer than the map */
-	gets_to(VD_STAGE_NAMES);
+	gets_to(STAGE_MARKS);
 	stage->flushes = false;
-	gets_to(VD_STAGE_OFFERS);
-	gets_to(VD_STAGE_OFFERS); /* the new id is not in the file yet */
+	gets_to(STAGE_OFFERS);
+	gets_to(STAGE_OFFERS); /* the new id is not in the file yet */
 	settles();
-	gets_to(VD_STAGE_ASKS);
-	STEPS_UNTIL(stage->step == VD_STAGE_NONE);
+	gets_to(STAGE_ASKS);
+	STEPS_UNTIL(stage->step == STAGE_NONE);
 }
 
 /* ---- older copies of a disk ---- */
@@ -287,11 +286,11 @@ static void each_step_is_durable_before_the_next(void **state)
 /* As a guest's write arrives. The source's map is left out: its disk will not know of it. */
 static void sent_unnamed(uint64_t grain)
 {
-	struct vd_op *op =
-	    vd_batch_new(&a.path, inode_of("disk"), grain * GRAIN, GRAIN, vd_op_free);
+	struct path_op *op =
+	    batch_new(&a.path, inode_of("disk"), grain * GRAIN, GRAIN, path_op_free);
 	fill(&a, "disk", grain, 1, 'w');
-	vd_batch_of(op)->need = 1;
-	vd_batch_copy(op);
+	batch_of(op)->need = 1;
+	batch_copy(op);
 	STEPS_UNTIL(a.path.pipeline->ops_used == 0);
 	assert_int_equal(at(&b, "disk", grain), 'w');
 	fill(&a, "disk", grain, 1, 'd');
@@ -340,13 +339,13 @@ static void writes_under_way(void **state)
 {
 	(void)state;
 	half_done();
-	struct vd_op write = {.path = &a.path,
-			      .frame = VF_WRITE,
-			      .inode = inode_of("disk"),
-			      .offset = 107 * GRAIN,
-			      .length = 1,
-			      .life = {.guest = GUEST_WAITING, .local = LOCAL_RUNNING},
-			      .named = vd_changes_turn(&a.path)};
+	struct path_op write = {.path = &a.path,
+				.frame = VF_WRITE,
+				.inode = inode_of("disk"),
+				.offset = 107 * GRAIN,
+				.length = 1,
+				.life = {.guest = GUEST_WAITING, .local = LOCAL_RUNNING},
+				.marked = changes_turn(&a.path)};
 	a.path.oldest_op = &write;
 	stage();
 	a.path.oldest_op = NULL;
@@ -360,7 +359,7 @@ static void waiting_repairs(void **state)
 {
 	(void)state;
 	half_done();
-	vd_repair(&a.path, inode_of("disk"), 107 * GRAIN, 1);
+	repair_range(&a.path, inode_of("disk"), 107 * GRAIN, 1);
 	vr_timer_cancel(a.path.ring, &a.path.resync->repairs.timer);
 	stage();
 	fill(&a, "disk", 107, 1, 'w');
@@ -400,8 +399,8 @@ static void no_stage_after_a_write_that_was_given_up(void **state)
 	resync_begins(false);
 	a.path.resumable = false;
 	a.path.resync->source->stage.due_ns = 1;
-	vd_stage_step(&a.path);
-	assert_int_equal(a.path.resync->source->stage.step, VD_STAGE_NONE);
+	stage_step(&a.path);
+	assert_int_equal(a.path.resync->source->stage.step, STAGE_NONE);
 }
 
 static void repair_runs(int more)
@@ -426,9 +425,9 @@ static void space_is_still_due(void **state)
 		    a.path.resync->source->batches == 0);
 	repair_runs(-1);
 	a.path.resync->source->stage.due_ns = 1;
-	vd_stage_step(&a.path);
+	stage_step(&a.path);
 	repair_runs(1);
-	STEPS_UNTIL(a.path.resync->source->stage.step == VD_STAGE_NONE);
+	STEPS_UNTIL(a.path.resync->source->stage.step == STAGE_NONE);
 	repair_runs(-1);
 	crash_and_start(&b);
 	assert_int_equal(stat(name_of(&b, "other"), &st), 0);
@@ -449,8 +448,8 @@ static void too_much_is_left(void **state)
 	STEPS_UNTIL(a.synced);
 	uint64_t ino = inode_of("other")->ino;
 	lose_link();
-	vd_changes_begin(&a.path, base);
-	vd_changes_begin(&b.path, base);
+	changes_begin(&a.path, base);
+	changes_begin(&b.path, base);
 	for (uint64_t i = 1; i <= spots; i++)
 		vs_map_add(a.path.changes->map, ino, 2 * i * GRAIN, 2 * i * GRAIN + 1);
 	resync_begins(true);

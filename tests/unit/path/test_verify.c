@@ -15,12 +15,12 @@
 #include "path/verify/internal.h"
 #include "wire/compare.h"
 
-#define SIZE (3u * VD_GRAIN)
+#define SIZE (3u * PATH_GRAIN)
 #define LIMIT_NS 60000000000u
 
 struct vl_link { /* one end; the other one is its peer */
 	struct vl_link *peer;
-	struct vd_path *path;
+	struct data_path *path;
 	struct letter *first, **last;
 	bool up;
 };
@@ -32,9 +32,9 @@ struct letter {
 };
 
 static char home[2][32];
-static struct vd_path here, there;
+static struct data_path here, there;
 static struct vl_link ends[2];
-static struct vd_verify *verify;
+static struct verify *verify;
 static struct vr_ring *ring;
 static unsigned runs;
 static bool flawed; /* as the target has recorded it */
@@ -109,9 +109,9 @@ static bool deliver(struct vl_link *link)
 	if (buf && l->h.type == VF_FOUND && l->h.flags == VY_NAMES && loses_names)
 		memset(buf->mem + VY_HEAD, VY_MISSING, l->h.length - VY_HEAD);
 	if (l->h.type == VF_CHECK || l->h.type == VF_FOUND)
-		vd_verify_frame(verify, link->path, &l->h, buf);
+		verify_frame(verify, link->path, &l->h, buf);
 	else
-		vd_frame(link->path, &l->h, buf);
+		data_path_frame(link->path, &l->h, buf);
 	free(l);
 	return true;
 }
@@ -138,7 +138,7 @@ static uint8_t byte_at(int i, off_t at, const uint8_t *new)
 	return byte;
 }
 
-static void open_path(struct vd_path *path, int i)
+static void open_path(struct data_path *path, int i)
 {
 	strcpy(home[i], "/tmp/vmtwin-verify-XXXXXX");
 	path->ring = ring;
@@ -152,7 +152,7 @@ static void open_path(struct vd_path *path, int i)
 }
 
 /* The disk's inode, as a resync leaves it: both hosts know it by the same id. */
-static struct vs_inode *disk(struct vd_path *path)
+static struct vs_inode *disk(struct data_path *path)
 {
 	struct vs_inode *inode;
 	struct stat st;
@@ -192,13 +192,13 @@ static int setup(void **state)
 	open_path(&there, 1);
 	vs_unref(disk(&here));
 	vs_unref(disk(&there));
-	here.role = VD_STREAM_SOURCE;
-	here.gate = VD_PAIR;
+	here.role = STREAM_SOURCE;
+	here.policy = PATH_PAIR;
 	here.resumable = true;
-	there.role = VD_STREAM_TARGET;
+	there.role = STREAM_TARGET;
 	there.events.flawed = record;
 	here.pipeline->defer_timer.fire = ignore;
-	aw_reset(&there.stream->applied);
+	applied_reset(&there.stream->applied);
 	return 0;
 }
 
@@ -206,8 +206,8 @@ static int teardown(void **state)
 {
 	char command[200];
 	(void)state;
-	vd_verify_stop(verify, "the test ends");
-	vd_verify_free(verify);
+	verify_stop(verify, "the test ends");
+	verify_free(verify);
 	snprintf(command, sizeof command, "rm -rf %s %s %s.replaced", home[0], home[1], home[0]);
 	return system(command); /* both names are mkdtemp's */
 }
@@ -218,36 +218,36 @@ static void round_of(bool later)
 	if (!later)
 		while (deliver(&ends[1]) || deliver(&ends[0]))
 			;
-	vd_flush_acks(&there);
+	stream_send_acks(&there);
 }
 
-static struct vd_verify_look run_to_end(void)
+static struct verify_look run_to_end(void)
 {
 	char dir[64];
 	struct vt_fail fail = {0};
-	struct vd_verify_look look;
+	struct verify_look look;
 	snprintf(dir, sizeof dir, "%s.replaced/%u", home[0], ++runs);
-	const struct vd_verify_config config = {.keep_dir = dir, .peer = "h2"};
-	assert_int_equal(vd_verify_start(&verify, &here, &config, &fail), 0);
+	const struct verify_config config = {.keep_dir = dir, .peer = "h2"};
+	assert_int_equal(verify_start(&verify, &here, &config, &fail), 0);
 	uint64_t until = vt_boottime_ns() + LIMIT_NS;
 	do {
 		round_of(false);
-		vd_verify_look(verify, &look);
-	} while (look.state == VD_VERIFY_RUNS && vt_boottime_ns() < until);
+		verify_look(verify, &look);
+	} while (look.state == VERIFY_RUNS && vt_boottime_ns() < until);
 	return look;
 }
 
-static struct vd_verify_look compare_both(void)
+static struct verify_look compare_both(void)
 {
-	struct vd_verify_look look = run_to_end();
-	assert_int_equal(look.state, VD_VERIFY_DONE);
+	struct verify_look look = run_to_end();
+	assert_int_equal(look.state, VERIFY_DONE);
 	return look;
 }
 
 static void equal(void **state)
 {
 	(void)state;
-	struct vd_verify_look look = compare_both();
+	struct verify_look look = compare_both();
 	assert_int_equal(look.findings, 0);
 	assert_true(look.done_bytes == SIZE && look.total_bytes == SIZE);
 	assert_int_equal(look.names, 2); /* the top and the disk */
@@ -255,15 +255,15 @@ static void equal(void **state)
 
 static void one_byte(void **state)
 {
-	const off_t at = VD_GRAIN + 77;
+	const off_t at = PATH_GRAIN + 77;
 	const uint8_t wrong = 9;
 	uint8_t kept = 0;
 	char name[64];
 	(void)state;
 	byte_at(1, at, &wrong);
 	assert_int_equal(compare_both().findings, 1);
-	const struct vd_finding *f = vd_verify_finding(verify, 0);
-	assert_int_equal(f->what, VD_F_CONTENT);
+	const struct verify_finding *f = verify_finding(verify, 0);
+	assert_int_equal(f->what, FINDING_CONTENT);
 	assert_string_equal(f->name, "disk");
 	assert_true(f->from == (uint64_t)at && f->to == (uint64_t)at + 1 && f->repaired);
 	assert_true(flaws == 1 && !flawed && !here.broken);
@@ -277,28 +277,28 @@ static void one_byte(void **state)
 }
 
 /* The peer may be the first of the two. */
-static void half_done(struct vd_op *op)
+static void half_done(struct path_op *op)
 {
 	if (--op->pending == 0)
-		vd_op_free(op);
+		path_op_free(op);
 }
 
-static void written(struct vd_op *op, int res)
+static void written(struct path_op *op, int res)
 {
-	struct vd_path *path = op->path;
+	struct data_path *path = op->path;
 	assert_true(res > 0);
-	vd_unrange(op);
+	path_unrange(op);
 	half_done(op);
-	vd_pump(path);
+	path_pump(path);
 }
 
-static void write_start(struct vd_op *op)
+static void write_start(struct path_op *op)
 {
-	vd_emit(op);
-	vd_rw_write(op, written);
+	stream_emit(op);
+	local_write(op, written);
 }
 
-static void write_acked(struct vd_op *op)
+static void write_acked(struct path_op *op)
 {
 	assert_int_equal(op->peer_res, 0);
 	half_done(op);
@@ -307,20 +307,20 @@ static void write_acked(struct vd_op *op)
 /* A write, as the pipeline does a guest's: its frame goes out when its local part begins. */
 static void write_byte(struct vs_inode *inode, uint8_t with)
 {
-	struct vd_op *op = vd_op_get(&here);
+	struct path_op *op = path_op_get(&here);
 	assert_non_null(op);
 	op->inode = vs_ref(inode);
 	op->buf = vp_get(here.pool, false);
 	assert_non_null(op->buf);
-	memset(op->buf->mem, with, RG_PAGE);
+	memset(op->buf->mem, with, RANGE_PAGE);
 	op->payload = op->buf->mem;
-	op->length = RG_PAGE;
+	op->length = RANGE_PAGE;
 	op->frame = VF_WRITE;
 	op->start = write_start;
 	op->on_ack = write_acked;
 	op->pending = 2;
-	vd_wait_range(op, vd_key(inode), 0, op->length);
-	vd_pump(&here);
+	path_wait_range(op, path_key(inode), 0, op->length);
+	path_pump(&here);
 }
 
 /* The same page is written all the time, and the target is always behind. */
@@ -328,20 +328,20 @@ static void writes_in_flight(void **state)
 {
 	struct vs_inode *inode = disk(&here);
 	struct vt_fail fail = {0};
-	struct vd_verify_look look;
-	const struct vd_verify_config config = {.keep_dir = "", .peer = "h2"};
+	struct verify_look look;
+	const struct verify_config config = {.keep_dir = "", .peer = "h2"};
 	uint64_t until = vt_boottime_ns() + LIMIT_NS;
 	(void)state;
 	for (int run = 0; run < 20; run++) {
-		assert_int_equal(vd_verify_start(&verify, &here, &config, &fail), 0);
+		assert_int_equal(verify_start(&verify, &here, &config, &fail), 0);
 		unsigned i = 0;
 		do {
 			if (here.next_seq - here.oldest_seq < 16 && here.pipeline->ops_used < 40)
 				write_byte(inode, (uint8_t)i);
 			round_of(i++ % 3 != 0);
-			vd_verify_look(verify, &look);
-		} while (look.state == VD_VERIFY_RUNS && vt_boottime_ns() < until);
-		assert_int_equal(look.state, VD_VERIFY_DONE);
+			verify_look(verify, &look);
+		} while (look.state == VERIFY_RUNS && vt_boottime_ns() < until);
+		assert_int_equal(look.state, VERIFY_DONE);
 		assert_int_equal(look.findings, 0);
 	}
 	while (here.next_seq != here.oldest_seq && vt_boottime_ns() < until)
@@ -353,11 +353,11 @@ static void writes_in_flight(void **state)
 static void broken_link(void **state)
 {
 	struct vt_fail fail = {0};
-	struct vd_verify_look look;
-	const struct vd_verify_config config = {.keep_dir = "", .peer = "h2"};
+	struct verify_look look;
+	const struct verify_config config = {.keep_dir = "", .peer = "h2"};
 	uint64_t until = vt_boottime_ns() + LIMIT_NS;
 	(void)state;
-	assert_int_equal(vd_verify_start(&verify, &here, &config, &fail), 0);
+	assert_int_equal(verify_start(&verify, &here, &config, &fail), 0);
 	while (!ends[1].first && vt_boottime_ns() < until)
 		round_of(true);
 	while (ends[1].first) { /* lost */
@@ -366,12 +366,12 @@ static void broken_link(void **state)
 		free(l);
 	}
 	ends[1].last = &ends[1].first;
-	vd_verify_cut(verify);
+	verify_cut(verify);
 	do {
 		round_of(false);
-		vd_verify_look(verify, &look);
-	} while (look.state == VD_VERIFY_RUNS && vt_boottime_ns() < until);
-	assert_int_equal(look.state, VD_VERIFY_DONE);
+		verify_look(verify, &look);
+	} while (look.state == VERIFY_RUNS && vt_boottime_ns() < until);
+	assert_int_equal(look.state, VERIFY_DONE);
 	assert_true(look.done_bytes == SIZE);
 }
 
@@ -380,9 +380,9 @@ static void unreadable_copy(void **state)
 {
 	(void)state;
 	loses_names = true;
-	struct vd_verify_look look = run_to_end();
+	struct verify_look look = run_to_end();
 	loses_names = false;
-	assert_int_equal(look.state, VD_VERIFY_ENDED);
+	assert_int_equal(look.state, VERIFY_ENDED);
 	assert_string_equal(look.text, "h2 cannot read its copy; check its disk");
 	resync_is_due();
 	assert_int_equal(compare_both().findings, 0);
@@ -414,22 +414,22 @@ static void start_run(void)
 	struct vt_fail fail = {0};
 	uint64_t until = vt_boottime_ns() + LIMIT_NS;
 	snprintf(dir, sizeof dir, "%s.replaced/%u", home[0], ++runs);
-	const struct vd_verify_config config = {.keep_dir = dir, .peer = "h2"};
+	const struct verify_config config = {.keep_dir = dir, .peer = "h2"};
 	int rc;
-	while ((rc = vd_verify_start(&verify, &here, &config, &fail)) == -EBUSY &&
+	while ((rc = verify_start(&verify, &here, &config, &fail)) == -EBUSY &&
 	       vt_boottime_ns() < until)
 		round_of(false);
 	assert_int_equal(rc, 0);
 }
 
-static struct vd_verify_look wait_for_end(void)
+static struct verify_look wait_for_end(void)
 {
-	struct vd_verify_look look;
+	struct verify_look look;
 	uint64_t until = vt_boottime_ns() + LIMIT_NS;
 	do {
 		round_of(false);
-		vd_verify_look(verify, &look);
-	} while (look.state == VD_VERIFY_RUNS && vt_boottime_ns() < until);
+		verify_look(verify, &look);
+	} while (look.state == VERIFY_RUNS && vt_boottime_ns() < until);
 	return look;
 }
 
@@ -441,7 +441,7 @@ static void answer_of_an_earlier_run(void **state)
 	start_run();
 	run_until(&ends[0], VF_FOUND, VY_GRAINS);
 	struct letter *late = take_letter(&ends[0]);
-	vd_verify_stop(verify, "");
+	verify_stop(verify, "");
 	byte_at(1, 5, &wrong);
 	start_run();
 	run_until(&ends[1], VF_CHECK, VY_GRAINS);
@@ -473,20 +473,20 @@ static void lost_question(void **state)
 	start_run();
 	run_until(&ends[1], VF_CHECK, VY_GRAINS);
 	free(take_letter(&ends[1]));
-	for (unsigned i = 0; i < VY_JOBS; i++)
+	for (unsigned i = 0; i < VERIFY_JOBS; i++)
 		verify->data[i].job.asked_ns -= 121000000000u;
-	assert_int_equal(wait_for_end().state, VD_VERIFY_DONE);
+	assert_int_equal(wait_for_end().state, VERIFY_DONE);
 	start_run();
 	for (int i = 0; i < 2; i++) { /* and if that is lost as well, it ends */
 		run_until(&ends[1], VF_CHECK, VY_GRAINS);
 		free(take_letter(&ends[1]));
-		for (unsigned k = 0; k < VY_JOBS; k++)
+		for (unsigned k = 0; k < VERIFY_JOBS; k++)
 			verify->data[k].job.asked_ns -= 121000000000u;
 	}
-	assert_int_equal(wait_for_end().state, VD_VERIFY_ENDED);
+	assert_int_equal(wait_for_end().state, VERIFY_ENDED);
 }
 
-static void hold(struct vd_op *op)
+static void hold(struct path_op *op)
 {
 	(void)op;
 }
@@ -495,21 +495,21 @@ static void hold(struct vd_op *op)
 static void slow_write(void **state)
 {
 	const uint8_t written = byte_at(0, 5, NULL) ^ 1;
-	struct vd_op *op = vd_op_get(&here);
+	struct path_op *op = path_op_get(&here);
 	(void)state;
 	op->inode = disk(&here);
 	op->start = hold;
-	vd_wait_range(op, vd_key(op->inode), 0, RG_PAGE);
+	path_wait_range(op, path_key(op->inode), 0, RANGE_PAGE);
 	byte_at(1, 5, &written);
 	start_run();
 	uint64_t until = vt_boottime_ns() + LIMIT_NS;
-	while (here.pipeline->ranges.count < 2 && verify->state == VD_VERIFY_RUNS &&
+	while (here.pipeline->ranges.count < 2 && verify->state == VERIFY_RUNS &&
 	       vt_boottime_ns() < until)
 		round_of(false); /* until the second look waits for it */
 	byte_at(0, 5, &written);
-	vd_unrange(op);
-	vd_op_free(op);
-	vd_pump(&here);
+	path_unrange(op);
+	path_op_free(op);
+	path_pump(&here);
 	assert_int_equal(wait_for_end().findings, 0);
 }
 
@@ -522,23 +522,23 @@ static void link_breaks_in_repair(void **state)
 	byte_at(1, 5, &wrong);
 	start_run();
 	run_until(&ends[0], VF_FOUND, VY_BYTES);
-	struct vd_op *op = vd_op_get(&here);
+	struct path_op *op = path_op_get(&here);
 	assert_non_null(op);
 	op->inode = vs_ref(inode);
 	op->start = hold;
-	vd_wait_range(op, vd_key(inode), 0, VD_GRAIN);
+	path_wait_range(op, path_key(inode), 0, PATH_GRAIN);
 	uint64_t until = vt_boottime_ns() + LIMIT_NS;
 	while (!verify->repaired && vt_boottime_ns() < until)
 		round_of(false);
 	here.connected = false;
-	vd_verify_cut(verify);
-	vd_unrange(op);
-	vd_op_free(op);
-	vd_pump(&here);
+	verify_cut(verify);
+	path_unrange(op);
+	path_op_free(op);
+	path_pump(&here);
 	round_of(false);
 	here.connected = true;
 	assert_int_equal(wait_for_end().findings, 1);
-	assert_true(vd_verify_finding(verify, 0)->repaired);
+	assert_true(verify_finding(verify, 0)->repaired);
 	assert_int_equal(byte_at(1, 5, NULL), right);
 	vs_unref(inode);
 }
@@ -548,10 +548,10 @@ static void several_flaws(void **state)
 {
 	const uint8_t wrong = 0xee;
 	(void)state;
-	for (off_t at = RG_PAGE; at < SIZE; at += VD_GRAIN)
+	for (off_t at = RANGE_PAGE; at < SIZE; at += PATH_GRAIN)
 		byte_at(1, at, &wrong);
 	flaws = 0;
-	assert_int_equal(compare_both().findings, SIZE / VD_GRAIN);
+	assert_int_equal(compare_both().findings, SIZE / PATH_GRAIN);
 	assert_true(flaws == 1 && !flawed);
 }
 
@@ -563,12 +563,12 @@ static void stopped_in_repair(void **state)
 	start_run();
 	run_until(&ends[0], VF_FOUND, VY_STATE);
 	assert_true(flawed && byte_at(1, 5, NULL) == wrong); /* the state comes first */
-	vd_verify_stop(verify, "");
+	verify_stop(verify, "");
 	resync_is_due();
 	byte_at(1, 5, &right);
 }
 
-static void make_sub(struct vd_path *path, int i)
+static void make_sub(struct data_path *path, int i)
 {
 	char name[64];
 	struct vs_inode *sub, *file;
@@ -598,8 +598,8 @@ static void unreadable_names(void **state)
 	assert_int_equal(compare_both().findings, 2);
 	fault.count = 0;
 	for (uint32_t i = 0; i < 2; i++) {
-		const struct vd_finding *f = vd_verify_finding(verify, i);
-		assert_int_equal(f->what, VD_F_UNREADABLE);
+		const struct verify_finding *f = verify_finding(verify, i);
+		assert_int_equal(f->what, FINDING_UNREADABLE);
 		assert_int_equal(f->error, -EIO);
 		assert_string_equal(f->name, i == 0 ? "sub/file" : "sub");
 	}
@@ -609,26 +609,26 @@ static void unreadable_names(void **state)
 static void refusals(void **state)
 {
 	struct vt_fail fail = {0};
-	const struct vd_verify_config config = {.keep_dir = "", .peer = "h2"};
+	const struct verify_config config = {.keep_dir = "", .peer = "h2"};
 	(void)state;
 	knows = false; /* of an older release: nothing is sent that would break its link */
-	assert_int_equal(vd_verify_start(&verify, &here, &config, &fail), -EPROTONOSUPPORT);
+	assert_int_equal(verify_start(&verify, &here, &config, &fail), -EPROTONOSUPPORT);
 	assert_non_null(strstr(fail.text, "h2 runs an older release"));
 	knows = true;
-	here.gate = VD_SOLO;
-	assert_int_equal(vd_verify_start(&verify, &here, &config, &fail), -ENOTCONN);
-	here.gate = VD_PAIR;
+	here.policy = PATH_SOLO;
+	assert_int_equal(verify_start(&verify, &here, &config, &fail), -ENOTCONN);
+	here.policy = PATH_PAIR;
 	assert_null(ends[1].first);
-	assert_int_equal(vd_verify_start(&verify, &here, &config, &fail), 0);
-	assert_int_equal(vd_verify_start(&verify, &here, &config, &fail), -EALREADY);
+	assert_int_equal(verify_start(&verify, &here, &config, &fail), 0);
+	assert_int_equal(verify_start(&verify, &here, &config, &fail), -EALREADY);
 	here.gen++; /* the stream has ended */
-	struct vd_verify_look look;
+	struct verify_look look;
 	uint64_t until = vt_boottime_ns() + LIMIT_NS;
 	do {
 		round_of(true);
-		vd_verify_look(verify, &look);
-	} while (look.state == VD_VERIFY_RUNS && vt_boottime_ns() < until);
-	assert_int_equal(look.state, VD_VERIFY_ENDED);
+		verify_look(verify, &look);
+	} while (look.state == VERIFY_RUNS && vt_boottime_ns() < until);
+	assert_int_equal(look.state, VERIFY_ENDED);
 	assert_string_equal(look.text, "the connection to h2 ended, or the VM was moved");
 }
 

@@ -7,7 +7,7 @@
 #include "tests/unit/path/path_pair.h"
 
 static struct fuse_lowlevel_ops ops;
-static struct vd_front front;
+static struct front front;
 static unsigned asked, answered;
 
 /* Instead of libfuse's: the guest's answer. */
@@ -107,9 +107,9 @@ static int begin(void **state)
 {
 	(void)state;
 	a.path.front = &front;
-	vd_front_read_ops(&ops);
-	vd_front_change_ops(&ops);
-	vd_front_name_ops(&ops);
+	front_read_ops(&ops);
+	front_change_ops(&ops);
+	front_name_ops(&ops);
 	fill(&a, "disk", 0, 8, 'd');
 	fill(&a, "other", 0, 8, 'o');
 	a.tree_waits = b.tree_waits = true;
@@ -120,7 +120,7 @@ static int begin(void **state)
 static void tree_is_read(void)
 {
 	a.tree_waits = false;
-	STEPS_UNTIL(a.path.role == VD_STREAM_SOURCE);
+	STEPS_UNTIL(a.path.role == STREAM_SOURCE);
 }
 
 static void ends(void)
@@ -140,7 +140,7 @@ static void while_the_source_reads(void **state)
 	guest(RESERVES, "disk", 20, 0);
 	guest(FLUSHES, "disk", 0, 0);
 	STEPS_UNTIL(answered == asked);
-	assert_int_equal(a.path.role, VD_STREAM_STARTING);
+	assert_int_equal(a.path.role, STREAM_STARTING);
 	tree_is_read();
 	ends();
 	assert_int_equal(at(&b, "disk", 1), 'x');
@@ -242,7 +242,7 @@ static void new_file_keeps_its_space(void **state)
 	STEPS_UNTIL(answered == asked);
 	ends();
 	assert_int_equal(stat(name_of(&b, "new"), &st), 0);
-	assert_true(st.st_size == 32 * VD_GRAIN && st.st_blocks * 512 >= st.st_size);
+	assert_true(st.st_size == 32 * PATH_GRAIN && st.st_blocks * 512 >= st.st_size);
 	end_streams();
 	unlink(name_of(&a, "new"));
 	unlink(name_of(&b, "new"));
@@ -260,20 +260,20 @@ static void the_vm_stops(void **state)
 	tree_is_read();
 	guest(WRITES, "disk", 500, 'e');
 	STEPS_UNTIL(answered == asked);
-	assert_true(vd_repairing(&a.path));
-	vd_set_gate(&a.path, VD_FAILED);
-	vd_drain(&a.path, drained, NULL);
+	assert_true(path_repairing(&a.path));
+	path_set_policy(&a.path, PATH_FAILED);
+	path_drain(&a.path, drained, NULL);
 	assert_false(a.path.broken);
 	a.path.pipeline->drain_done = NULL;
 	ends();
 	end_streams();
 }
 
-static struct vd_op *slow;
+static struct path_op *slow;
 
-static void slow_start(struct vd_op *op)
+static void slow_start(struct path_op *op)
 {
-	vd_emit(op);
+	stream_emit(op);
 	slow = op;
 }
 
@@ -282,15 +282,15 @@ static void compared_when_all_is_written(void **state)
 {
 	(void)state;
 	tree_is_read();
-	struct vd_op *op = vd_op_get(&a.path);
+	struct path_op *op = path_op_get(&a.path);
 	op->inode = find("disk");
 	op->offset = 3 * GRAIN;
 	op->length = GRAIN;
 	op->frame = VF_WRITE;
-	vd_request_of(op)->reply = VD_REPLY_WRITE;
+	front_request_of(op)->reply = REPLY_WRITE;
 	op->start = slow_start;
 	asked++;
-	vd_guest_submit(op);
+	path_guest_submit(op);
 	assert_ptr_equal(slow, op);
 	b.tree_waits = false;
 	STEPS_UNTIL(a.path.oldest_seq == a.path.next_seq);
@@ -299,7 +299,7 @@ static void compared_when_all_is_written(void **state)
 	assert_int_equal(at(&b, "disk", 5), 'm');
 	assert_int_equal(b.hashed, 0);
 	fill(&a, "disk", 3, 1, 's');
-	vd_local_done(slow, GRAIN);
+	path_local_done(slow, GRAIN);
 	ends();
 	assert_int_equal(at(&b, "disk", 3), 's');
 	end_streams();
@@ -311,8 +311,8 @@ static void link_breaks(void **state)
 	(void)state;
 	guest(WRITES, "disk", 40, 'l');
 	STEPS_UNTIL(answered == asked);
-	vd_link_down(&a.path);
-	assert_int_equal(a.path.role, VD_STREAM_NONE);
+	data_path_link_down(&a.path);
+	assert_int_equal(a.path.role, STREAM_NONE);
 	assert_null(a.path.resync->repairs.waiting);
 	guest(WRITES, "disk", 41, 'l');
 	STEPS_UNTIL(answered == asked);

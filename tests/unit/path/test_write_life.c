@@ -18,19 +18,19 @@ static unsigned life_count = 1;
 struct step {
 	struct write_life from, to;
 	enum write_transition transition;
-	enum vd_gate gate;
+	enum path_policy policy;
 };
 
 static void each_step(void (*check)(const struct step *step))
 {
 	for (unsigned i = 0; i < life_count; i++)
 		for (unsigned t = 0; t < WRITE_TRANSITION_COUNT; t++)
-			for (unsigned gate = VD_READONLY; gate <= VD_FAILED; gate++) {
-				struct step step = {lives[i], lives[i], t, gate};
+			for (unsigned policy = PATH_READONLY; policy <= PATH_FAILED; policy++) {
+				struct step step = {lives[i], lives[i], t, policy};
 				if (step.from.local == LOCAL_ENDED ||
-				    !write_allows(&step.from, t, gate))
+				    !write_allows(&step.from, t, policy))
 					continue;
-				write_take(&step.to, t, gate);
+				write_take(&step.to, t, policy);
 				check(&step);
 			}
 }
@@ -78,9 +78,9 @@ static void check_answer(const struct step *step)
 	if (step->to.guest == GUEST_GIVEN_UP)
 		return;
 	assert_int_equal(life->local, LOCAL_DONE);
-	if (step->gate == VD_SOLO)
+	if (step->policy == PATH_SOLO)
 		return;
-	assert_int_equal(step->gate, VD_PAIR);
+	assert_int_equal(step->policy, PATH_PAIR);
 	assert_int_not_equal(life->peer, PEER_LOST);
 	if (life->peer != PEER_SENT && life->peer != PEER_FAILED)
 		return;
@@ -101,7 +101,7 @@ static void check_local(const struct step *step)
 		return;
 	assert_true(step->to.local > step->from.local);
 	if (step->to.local == LOCAL_RUNNING)
-		assert_true(step->gate == VD_PAIR || step->gate == VD_SOLO);
+		assert_true(step->policy == PATH_PAIR || step->policy == PATH_SOLO);
 	if (step->to.local != LOCAL_ENDED)
 		return;
 	assert_int_not_equal(step->from.local, LOCAL_RUNNING); /* the kernel has its buffer */
@@ -123,7 +123,7 @@ static void illegal_transition_ends_the_process(void **state)
 	assert_true(child >= 0);
 	if (child == 0) {
 		setrlimit(RLIMIT_CORE, &(struct rlimit){0});
-		write_take(&life, WRITE_ANSWERED_BY_BOTH, VD_PAIR);
+		write_take(&life, WRITE_ANSWERED_BY_BOTH, PATH_PAIR);
 		_exit(0);
 	}
 	assert_int_equal(waitpid(child, &status, 0), child);

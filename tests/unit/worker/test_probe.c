@@ -12,8 +12,8 @@
 #define S 1000000000u
 
 static struct worker w;
-static struct vd_pipeline pipeline;
-static struct vd_path path = {.pipeline = &pipeline};
+static struct pipeline pipeline;
+static struct data_path path = {.pipeline = &pipeline};
 
 static bool asked_at(uint64_t now)
 {

@@ -11,32 +11,32 @@
 #include "path/ahead.h"
 
 static struct worker w;
-static struct vd_ahead lag;
+static struct path_ahead lag;
 static size_t limit_bytes;
 static uint64_t limit_ns, until_ns;
 static bool set;
 static enum vc_reason said;
 
-void vd_limit_ahead(struct vd_path *path, size_t bytes, uint64_t ns)
+void path_limit_ahead(struct data_path *path, size_t bytes, uint64_t ns)
 {
 	(void)path;
 	limit_bytes = bytes;
 	limit_ns = ns;
 }
 
-void vd_set_ahead(struct vd_path *path, bool on)
+void path_set_ahead(struct data_path *path, bool on)
 {
 	(void)path;
 	set = on;
 }
 
-void vd_trust_ahead(struct vd_path *path, uint64_t until)
+void path_trust_ahead(struct data_path *path, uint64_t until)
 {
 	(void)path;
 	until_ns = until;
 }
 
-void vd_look_ahead(const struct vd_path *path, struct vd_ahead *out)
+void path_look_ahead(const struct data_path *path, struct path_ahead *out)
 {
 	(void)path;
 	*out = lag;
@@ -53,7 +53,7 @@ void wk_reason_text(const struct worker *worker, enum vc_reason reason, char *ou
 static void pair(unsigned slot)
 {
 	memset(&w, 0, sizeof w);
-	lag = (struct vd_ahead){0};
+	lag = (struct path_ahead){0};
 	said = VC_R_NONE;
 	w.conf = (struct vt_unitconf){.mode = VT_ASYNC,
 				      .lag_max_mib = 16,
@@ -137,7 +137,7 @@ static void lag_counts_from_a_second_on(void **state)
 	struct wk_lag shown;
 	(void)state;
 	pair(0);
-	lag = (struct vd_ahead){.writes = 9, .bytes = 3 << 20, .ns = 999 * VT_NS_PER_MS};
+	lag = (struct path_ahead){.writes = 9, .bytes = 3 << 20, .ns = 999 * VT_NS_PER_MS};
 	wk_lag(&w, &shown);
 	assert_int_equal(shown.s + shown.bytes, 0);
 	lag.ns = 2500 * VT_NS_PER_MS;
