@@ -35,13 +35,13 @@ wrote 1 0
 check "backup: a full one" backup full
 wrote 2 1M
 check "backup: an incremental one" backup one full
-snap_vm monitor; expect "backup: monitor" 0
+snap_vm monitor; ended "backup: monitor" 0
 check "backup: ... saves the checkpoints" test -s "$snapdir/checkpoints/full.xml" -a -s "$snapdir/checkpoints/one.xml"
 snap_vm stop
 check "backup: both together are the VM's disk" restored full one
 snap_forgotten
 
-snap_vm start; expect "backup: start where libvirt has never known the VM" 0
+snap_vm start; ended "backup: start where libvirt has never known the VM" 0
 check "backup: ... it knows the checkpoints" knows "full one"
 wrote 3 2M
 check "backup: ... and an incremental one goes on from there" backup two one
@@ -56,13 +56,13 @@ snap_vm start
 check "backup: a snapshot beside the checkpoints" snap_virt snapshot-create-as snap mine
 snap_vm stop
 sed -i "s/^<!-- Saved by vmtwin on [^ ]*/<!-- Saved by vmtwin on another/" "$snapdir/snap.xml" "$snapdir"/{snapshots,checkpoints}/*.xml
-snap_vm start; expect "backup: start on a host where it ran before" 0
+snap_vm start; ended "backup: start on a host where it ran before" 0
 check "backup: ... it knows the snapshot" snapshots_are mine
 check "backup: ... and the checkpoints" knows "full one two"
 snap_virt destroy snap >/dev/null
 sed "/^<!-- Saved by vmtwin/,\$d; s/>mine</>by-hand</" "$snapdir/snapshots/mine.xml" >"$snapdir/snapshots/by-hand.xml"
 echo "<domainsnapshot" >"$snapdir/snapshots/broken.xml"
-snap_vm start; expect "backup: start with snapshots that a person put there" 0
+snap_vm start; ended "backup: start with snapshots that a person put there" 0
 check "backup: ... it knows them too" snapshots_are "by-hand mine"
 check "backup: ... and the unit's log names the one that it does not take" grep -q "broken.xml was not made known" "$story"
 rm "$snapdir/snapshots/broken.xml"
@@ -76,7 +76,7 @@ check "backup: one more, of which the image has no bitmap yet" backup three two
 snap_vm monitor
 kill -9 "$(cat /run/libvirt/qemu/snap.pid)"
 wait_for 10 snap_is_off
-snap_vm start; expect "backup: start after the VM died" 0
+snap_vm start; ended "backup: start after the VM died" 0
 check "backup: ... no checkpoint is left" knows ""
 check "backup: ... which the unit's log tells" grep -q "checkpoint three .* is deleted" "$story"
 wrote 5 4M
@@ -112,11 +112,11 @@ die
 mv "$work/scratch" "$scratch" # which libvirt deletes, unless its host fails too
 touch "$scratch" # written to last
 snap_forgotten
-snap_vm start; expect "backup: start on the other host after the VM died in the middle of it" 0
+snap_vm start; ended "backup: start on the other host after the VM died in the middle of it" 0
 check "backup: ... with the VM's image" writes_to "$snapdir/disk.qcow2"
 snap_vm stop
 touch -d '1 minute ago' "$scratch"
-snap_vm start; expect "backup: start, and that file is an old one" 0
+snap_vm start; ended "backup: start, and that file is an old one" 0
 check "backup: ... with the VM's image too" writes_to "$snapdir/disk.qcow2"
 
 # A test VM on a linked clone.
@@ -129,6 +129,6 @@ others_write; snap_vm monitor
 die
 others_write
 snap_forgotten
-snap_vm start; expect "backup: start on the other host while a test VM writes to a clone" 0
+snap_vm start; ended "backup: start on the other host while a test VM writes to a clone" 0
 check "backup: ... with the VM's image" writes_to "$snapdir/disk.qcow2"
 snap_vm stop

@@ -75,7 +75,7 @@ schema=$(find /usr/share/pcs /usr/lib/python3/dist-packages/pcs -name ocf-1.0.rn
 if [ -n "$schema" ]; then
 	check "fence: metadata fits the schema that pcs applies to fence agents" fence_schema "$schema"
 else
-	skip "fence: metadata fits the schema that pcs applies to fence agents" "pcs is not installed"
+	skip "fence: metadata fits the schema that pcs applies to fence agents: pcs is not installed"
 fi
 # That one is relaxed. The strict one is in Debian's fence-agents, a package of 100 MB with what it needs; what it asks for is below.
 schema=/usr/share/cluster/relaxng/metadata.rng
@@ -278,22 +278,21 @@ begin gone; run=$!
 forget
 wait_for 5 many_requests 2
 standin_kill
-sleep 1
-check "fence: vmtwind dies: the agent stays" alive "$run"
-check "fence: and says so" grep -q 'vmtwind does not run' "$work/out.gone"
+check "fence: vmtwind dies: the agent says so" wait_for 20 grep -q 'vmtwind does not run' "$work/out.gone"
+check "fence: and stays" alive "$run"
 standin_start
 check "fence: vmtwind is back: it goes on" wait_for 5 gone "$run"
 wait "$run"
 check "fence: and succeeds then" test $? = 0
 standin_kill
 begin later; run=$!
-sleep 1
+check "fence: no vmtwind yet: the agent says so" wait_for 20 grep -q 'vmtwind does not run' "$work/out.later"
 standin_start
 wait "$run"
 check "fence: vmtwind comes later" test $? = 0
 standin_kill
 "$agent_file" -o monitor >"$work/out.monitor" 2>&1 & run=$!
-sleep 1
+let_run 1
 standin_start
 wait "$run"
 check "fence: monitor waits for a vmtwind that is about to come" test $? = 0

@@ -3,7 +3,7 @@
 # The unit snap with a real QEMU guest (firmware only) under a libvirtd of its own. Fails if that can't be had.
 
 if ! command -v libvirtd >/dev/null || ! command -v qemu-system-x86_64 >/dev/null; then
-	skip "snapshot, definition: all checks" "libvirtd or qemu-system-x86_64 is not installed"
+	skip "snapshot, definition: all checks: libvirtd or qemu-system-x86_64 is not installed"
 	return 1
 fi
 

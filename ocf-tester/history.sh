@@ -18,7 +18,7 @@ has_tree() { diff <(printf '%s\n' "$@") <(tree); } # LINE...
 failover() {
 	snap_vm stop
 	snap_forgotten
-	snap_vm start; expect "history: start where libvirt has never known the VM" 0
+	snap_vm start; ended "history: start where libvirt has never known the VM" 0
 }
 
 snap_forgotten 2>/dev/null # what the part before left
@@ -30,7 +30,7 @@ check "history: another one" snap_virt snapshot-create-as snap y-second
 check "history: a third one" snap_virt snapshot-create-as snap "x <&> 'third'"
 check "history: ... which is deleted" snap_virt snapshot-delete snap "x <&> 'third'"
 check "history: one that is deleted later" snap_virt snapshot-create-as snap later
-snap_vm monitor; expect "history: monitor" 0
+snap_vm monitor; ended "history: monitor" 0
 check "history: ... saves them" test "$(cd "$kept" && echo ./*)" = "./current ./later.xml ./y-second.xml ./z-first.xml"
 check "history: ... readable for root alone" test "$(stat -c %a "$kept"/*.xml | sort -u)" = 600
 before=$(stat -c '%i %Y' "$kept"/*)
@@ -43,7 +43,7 @@ failover
 check "history: ... it knows all of them, and which is the current one" has_tree "${known[@]}"
 check "history: one of them is deleted there" snap_virt snapshot-delete snap later
 check "history: one can be reverted to" snap_virt snapshot-revert snap z-first
-snap_vm monitor; expect "history: monitor after that" 0
+snap_vm monitor; ended "history: monitor after that" 0
 check "history: ... only the others are kept" test "$(cd "$kept" && echo ./*.xml)" = "./y-second.xml ./z-first.xml"
 known=("z-first of " "y-second of z-first" "current: z-first")
 check "history: ... the tree" has_tree "${known[@]}"
@@ -53,7 +53,7 @@ snap_vm stop
 check "history: this libvirt has an old snapshot" snap_virt snapshot-create-as snap old
 sed -i "s/^<!-- Saved by vmtwin on [^ ]*/<!-- Saved by vmtwin on another/" "$snapdir/snap.xml" "$kept"/*.xml
 sed -i "s/<vcpu[^<]*</<vcpu>2</" "$snapdir/snap.xml"
-snap_vm start; expect "history: start after the VM was on another host" 0
+snap_vm start; ended "history: start after the VM was on another host" 0
 check "history: ... what the other host had is in force, though a person has edited the definition" has_tree "${known[@]}"
 check "history: ... and what it didn't know is kept" grep -q "<name>old<" "$kept/old.xml.forgotten"
 
@@ -61,14 +61,14 @@ check "history: ... and what it didn't know is kept" grep -q "<name>old<" "$kept
 snap_vm stop
 sed "/^<!-- Saved by vmtwin/,\$d; s/y-second/by-hand/" "$kept/y-second.xml" >"$kept/by-hand.xml"
 echo "<domainsnapshot" >"$kept/broken.xml"
-snap_vm start; expect "history: start with files of a person's" 0
+snap_vm start; ended "history: start with files of a person's" 0
 check "history: ... tells which one libvirt does not take" says "snapshots/broken.xml was not made known to libvirt: "
 check "history: ... and keeps it" grep -q domainsnapshot "$kept/broken.xml"
 check "history: ... and knows the other one" snap_virt snapshot-info snap by-hand
 for name in by-hand y-second z-first; do
 	check "history: $name is deleted" snap_virt snapshot-delete snap "$name"
 done
-snap_vm stop; expect "history: stop" 0
+snap_vm stop; ended "history: stop" 0
 check "history: ... nothing is left of them" test "$(cd "$kept" && echo ./*)" = "./broken.xml ./current ./old.xml.forgotten"
 failover
 check "history: ... there either" has_tree "current: "

@@ -5,7 +5,6 @@
 saved=$snapdir/snap.xml
 story=/var/log/vmtwin/snap.log
 told() { grep -q -- "$1" "$story" || { echo "no '$1' in:"; tail -5 "$story"; return 1; }; }
-not() { ! "$@"; }
 # As when its host loses power: nothing is saved any more.
 snap_end() { snap_virt destroy snap >/dev/null 2>&1; snap_vm stop; }
 on_host() { # NAME: the VM is off

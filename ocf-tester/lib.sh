@@ -1,40 +1,14 @@
 # shellcheck shell=bash disable=SC2154 # variables of run and lib.sh
 # SPDX-License-Identifier: GPL-2.0-or-later
-# Sourced by run: the sandbox, calls of the agents, results.
+# Sourced by run: the sandbox, calls of the agents, and how they ended.
 
-passed=0 failed=0 skipped=0
+# shellcheck source=SCRIPTDIR/../tests/lib/suite.sh
+. "$here/../tests/lib/suite.sh"
+
 agents=/usr/lib/ocf/resource.d/vmtwin
 work=/tmp/ocf-tester
 standin_dir=$work/standin
 declare rc=0 reason='' output='' took_ms=0
-
-pass() { passed=$((passed + 1)); echo "ok      $1"; }
-skip() { skipped=$((skipped + 1)); echo "skip    $1: $2"; }
-fail() {
-	failed=$((failed + 1))
-	echo "FAILED  $1"
-	[ -z "${2:-}" ] || printf '        %s\n' "${2//$'\n'/$'\n        '}"
-}
-# check NAME COMMAND...: passes if the command does
-check() {
-	local name=$1 out
-	shift
-	if out=$("$@" 2>&1); then pass "$name"; else fail "$name" "$* -> $?: $out"; fi
-}
-summary() {
-	echo "$passed passed, $failed failed, $skipped skipped"
-	[ "$failed" = 0 ]
-}
-
-# wait_for SECONDS COMMAND...: until the command succeeds
-wait_for() {
-	local end=$((SECONDS + $1))
-	shift
-	until "$@" >/dev/null 2>&1; do
-		[ "$SECONDS" -lt "$end" ] || return 1
-		sleep 0.05
-	done
-}
 
 # overlay DIR: changes below DIR go to the work directory
 overlay() {
@@ -88,9 +62,9 @@ agent() {
 	reason=$(sed -n 's/^ocf-exit-reason://p' <<<"$output")
 }
 
-# expect NAME RC [PATTERN [MS]]: the last call ended with RC, a reason that fits, within MS. Without a
+# ended NAME RC [PATTERN [MS]]: the last call ended with RC, a reason that fits, within MS. Without a
 # pattern: whatever failed (not 0, 7, 8) must have told a reason, whatever did not must not.
-expect() {
+ended() {
 	local name=$1 want=$2 pattern=${3:-} limit=${4:-120000} problem=''
 	[ "$rc" = "$want" ] || problem="exit code $rc instead of $want"
 	[ "$took_ms" -le "$limit" ] || problem+=" took $took_ms ms, limit $limit ms"

@@ -25,15 +25,15 @@ snap_vm start
 # The child's name sorts before its parent's.
 snap_virt snapshot-create-as snap z-first >/dev/null && snap_virt snapshot-create-as snap y-second >/dev/null
 mark_log
-snap_vm monitor; expect "libvirtd: monitor" 0
+snap_vm monitor; ended "libvirtd: monitor" 0
 check "libvirtd: ... leaves no error in its log, nor does the process between the monitors" no_errors
 for how in reset $([ "$long" = no ] || echo eof pipe); do
 	check "libvirtd: it ends at any request of a monitor ($how), and the VM is left alone" survives "$how"
 done
 mark_log
-snap_vm stop; expect "libvirtd: stop" 0
+snap_vm stop; ended "libvirtd: stop" 0
 snap_forgotten >/dev/null
-snap_vm monitor; expect "libvirtd: monitor of a VM that it does not know" 7 'not defined'
-snap_vm start; expect "libvirtd: start with snapshots" 0
+snap_vm monitor; ended "libvirtd: monitor of a VM that it does not know" 7 'not defined'
+snap_vm start; ended "libvirtd: start with snapshots" 0
 check "libvirtd: ... no error in its log from these either" no_errors
 snap_end

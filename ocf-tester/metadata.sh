@@ -24,15 +24,15 @@ for a in mirror vm; do
 	if [ -n "$schema" ]; then
 		check "$a: metadata fits the OCF 1.1 schema" xmllint --nonet --noout --relaxng "$schema" "$work/$a.xml"
 	else
-		skip "$a: metadata fits the OCF 1.1 schema" "pcs's ocf-1.1.rng is not installed"
+		skip "$a: metadata fits the OCF 1.1 schema: pcs's ocf-1.1.rng is not installed"
 	fi
 	check "$a: metadata needs no root" su nobody -s /bin/sh -c "$agents/$a meta-data >/dev/null"
 	check "$a: says OCF version 1.1" grep -q '^<version>1.1</version>$' "$work/$a.xml"
 	for action in start stop monitor meta-data validate-all reload-agent; do
 		check "$a: offers $action" grep -q "<action name=\"$action\" timeout=" "$work/$a.xml"
 	done
-	agent "$a" frobnicate; expect "$a: an unknown action is not implemented" 3
-	agent "$a" migrate_to; expect "$a: migrate_to is not implemented" 3
+	agent "$a" frobnicate; ended "$a: an unknown action is not implemented" 3
+	agent "$a" migrate_to; ended "$a: migrate_to is not implemented" 3
 
 	text=$(pcs resource describe "ocf:vmtwin:$a" --full 2>&1)
 	check "$a: pcs resource describe shows every parameter" \

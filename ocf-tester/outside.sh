@@ -16,7 +16,7 @@ two_refuses() { # WHAT DISK PATH: without a monitor since the change
 	check "outside: $1 is recorded at once" wait_for 10 is_recorded "$2" "$3"
 	snap_end
 	on_host two
-	snap_vm start; expect "outside: ... the other host refuses" 1 "disk $2.* $3.* only on one.*vmtwin force-start snap"
+	snap_vm start; ended "outside: ... the other host refuses" 1 "disk $2.* $3.* only on one.*vmtwin force-start snap"
 	check "outside: ... and its log says why" told "does not start: .*$3"
 }
 
@@ -25,12 +25,12 @@ running
 snap_virt snapshot-create-as snap backup --disk-only --no-metadata --diskspec "vda,file=$elsewhere/overlay" >/dev/null
 two_refuses "an overlay of the only disk" vda "$elsewhere/overlay"
 on_host one
-running; expect "outside: the host that has it starts the VM" 190 'disk vda is not mirrored'
+running; ended "outside: the host that has it starts the VM" 190 'disk vda is not mirrored'
 check "outside: ... with the overlay" writes_to "$elsewhere/overlay"
 check "outside: force-start leaves a VM that runs alone" force_says 1 'runs' --yes
 check "outside: blockcommit" snap_virt blockcommit snap vda --active --pivot
 check "outside: ... ends the record at once" wait_for 10 none_recorded
-snap_vm monitor; expect "outside: ... and the monitor's complaint" 0
+snap_vm monitor; ended "outside: ... and the monitor's complaint" 0
 
 qemu-img create -q -f qcow2 "$elsewhere/plugged" 1M
 snap_virt attach-disk snap "$elsewhere/plugged" vdb --subdriver qcow2 --live >/dev/null
@@ -45,11 +45,11 @@ check "outside: ... and has changed nothing" test "$(cat "$saved")" = "$before"
 check "outside: force-start --yes" force_says 0 'pcs resource cleanup snap' --yes
 check "outside: ... keeps the old definition" test "$(cat "$saved".before-force-*)" = "$before"
 check "outside: ... and is not needed twice" force_says 1 'not needed' --yes
-running; expect "outside: ... then the VM starts" 0
+running; ended "outside: ... then the VM starts" 0
 check "outside: ... from the unit's image" writes_to "$snapdir/disk.qcow2"
 snap_end
 on_host one
-snap_vm start; expect "outside: back on the first host" 0
+snap_vm start; ended "outside: back on the first host" 0
 check "outside: ... its copy is not used any more" writes_to "$snapdir/disk.qcow2"
 check "outside: ... but kept" test -s "$elsewhere/copy"
 snap_end
@@ -71,12 +71,12 @@ check "outside: force-start on the host that has the data is not needed" force_s
 rm "$elsewhere/transient"
 check "outside: ... unless that is lost" force_says 0 "$elsewhere/transient" --yes
 
-running; expect "outside: ... then the VM starts" 0
+running; ended "outside: ... then the VM starts" 0
 qemu-img create -q -f qcow2 -o "data_file=$elsewhere/data" "$snapdir/head" 1M
 snap_virt attach-disk snap "$snapdir/head" vdb --subdriver qcow2 --persistent >/dev/null
 two_refuses "an external data file" vdb "$elsewhere/data"
 check "outside: ... force-start leaves that disk out" force_says 0 'without this disk' --yes
-running; expect "outside: ... then the VM starts" 0
+running; ended "outside: ... then the VM starts" 0
 snap_end
 
 # Volumes: of a pool on the unit's directory, which is not active after a failover, and of another one.
@@ -93,11 +93,11 @@ done
 check "outside: a volume in the unit" attach_volume unit volume vdb
 check "outside: a shareable disk" snap_virt attach-disk snap "$elsewhere/shared" vdc --mode shareable --persistent
 check "outside: a read-only disk" snap_virt attach-disk snap "$elsewhere/constant" vdd --mode readonly --persistent
-snap_vm monitor; expect "outside: ... are no reason to complain" 0
+snap_vm monitor; ended "outside: ... are no reason to complain" 0
 snap_end
 on_host two
 snap_virt pool-destroy unit >/dev/null
-running; expect "outside: ... and the other host starts the VM" 0
+running; ended "outside: ... and the other host starts the VM" 0
 snap_end
 on_host one
 running

@@ -15,7 +15,7 @@ on_overlay() { # NAME: the VM runs
 	snap_vm monitor
 }
 starts_from() { # WHAT IMAGE
-	snap_vm start; expect "revert: start after $1" 0
+	snap_vm start; ended "revert: start after $1" 0
 	check "revert: ... from ${2##*/}" writes_to "$2"
 }
 
@@ -56,19 +56,19 @@ on_overlay fourth
 snap_vm stop
 on_host two
 edit "s/<vcpu[^<]*</<vcpu>3</" >/dev/null
-snap_vm start; expect "revert: a change of an old definition is refused" 6 'changed after the VM was stopped'
+snap_vm start; ended "revert: a change of an old definition is refused" 6 'changed after the VM was stopped'
 check "revert: ... it is given up as the reason says" follow_advice 'To give it up: ' '\. Then'
 starts_from "that" "$snapdir/disk.fourth"
 check "revert: ... and kept" grep -q '>3</vcpu>' "$saved.libvirt"
 snap_vm stop
 edit "s|disk.fourth|disk.mistyped|" >/dev/null
-snap_vm start; expect "revert: an image that is not there is refused" 6 'changed after the VM was stopped'
+snap_vm start; ended "revert: an image that is not there is refused" 6 'changed after the VM was stopped'
 edit "s|disk.mistyped|disk.fourth|" >/dev/null
 
 # A new file tells nothing of what the VM ran with.
 mkdir "$snapdir/unused" && mv "$snapdir"/disk.{first,second,third,unsaved} "$snapdir/unused"
 snap_virt dumpxml snap | sed "$older" >"$saved"
-snap_vm start; expect "revert: a new file that names the older image is refused" 6 'disk.fourth.*move it away'
+snap_vm start; ended "revert: a new file that names the older image is refused" 6 'disk.fourth.*move it away'
 check "revert: ... the command that it names" follow_advice 'move it away: ' '\. Then'
 starts_from "that" "$base"
 snap_end

@@ -5,7 +5,7 @@
 # shellcheck source=ocf-tester/guest.sh
 . "$here/guest.sh" || return 0
 if ! command -v swtpm_setup >/dev/null; then
-	skip "spare: all checks" "swtpm-tools is not installed"
+	skip "spare: all checks: swtpm-tools is not installed"
 	return 0
 fi
 # shellcheck source=ocf-tester/hosts.sh
@@ -16,7 +16,7 @@ set_variable() { printf '%s' "$1" | dd of="$nvram" conv=notrunc status=none; }
 has_its_own() { grep -qa its-own "$place/tpm2/${tpm##*/}" && grep -qa "$variable" "$nvram"; }
 comes_back() { # AFTER
 	snap_vm stop
-	snap_vm start; expect "spare: start after $1" 0
+	snap_vm start; ended "spare: start after $1" 0
 	check "spare: ... with its own TPM and NVRAM" has_its_own
 }
 
@@ -39,10 +39,10 @@ check "spare: ... and the log says so" told "$tpm.* restored"
 
 snap_end
 rm -r "$snapdir/tpm" "$snapdir/spare"
-snap_vm start; expect "spare: no start if the copy is gone too" 6 "$tpm.*vmtwin force-start snap"
+snap_vm start; ended "spare: no start if the copy is gone too" 6 "$tpm.*vmtwin force-start snap"
 check "spare: force-start" force_says 0 "$tpm" --yes
 [ "$long" = yes ] || return 0
-snap_vm start; expect "spare: ... then the VM starts" 0
+snap_vm start; ended "spare: ... then the VM starts" 0
 check "spare: ... with a new TPM" not grep -qa its-own "$tpm"
 snap_end
 

@@ -31,7 +31,7 @@ upstream() {
 upstream_setup() {
 	local a dtd=/usr/share/resource-agents/ra-api-1.dtd
 	if ! command -v ocf-tester >/dev/null || [ ! -r $dtd ]; then
-		skip "upstream ocf-tester" "it is not installed"
+		skip "upstream ocf-tester: it is not installed"
 		return 1
 	fi
 	extend_dtd $dtd >"$work/extended.dtd"

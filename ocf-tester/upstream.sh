@@ -12,6 +12,6 @@ if upstream_setup; then
 	if [ -n "${libvirtd_pid:-}" ] && alive "$libvirtd_pid"; then
 		upstream vm domain=vm1 unit=vm1 start_interval=1 stop_tries=1 stop_interval=1
 	else
-		skip "vm: upstream ocf-tester" "needs libvirtd, which the part vm starts"
+		skip "vm: upstream ocf-tester: needs libvirtd, which the part vm starts"
 	fi
 fi

@@ -85,18 +85,19 @@ make_tools() {
 
 # ---- what is recommended, and run ---------------------------------------------------------------------------------------------
 says() { said=$("$@" 2>&1 </dev/null); } # COMMAND...
+has_said() { grep -q -- "$1" <<<"$said" || { echo "$said"; return 1; }; } # PATTERN
 
 # advised FILE COMMAND [CODE]: $said recommends what COMMAND is in that source; it is run on a terminal where the unit's name is typed.
 advised() {
 	local command found='' out rc
-	printf '%s\t%s\n' "$1" "$2" >>"$work/advised"
+	printf '%s\t%s\n' "$1" "$2" >>"$VT_ADVISED"
 	while IFS= read -r command; do
 		found=yes
 		command=${command//NAME/test} # libvirt's own test driver has it
 		command=${command//\/root\//$work/}
 		out=$(PATH=$work/tools:$PATH typed vm1 timeout --foreground 60 bash -c "cd '$work' && $command")
 		rc=$?
-		printf '%3d s  %-18s %s: exit code %s\n' $((SECONDS - begun)) "$1" "$command" $rc
+		printf '       %-18s %s: exit code %s\n' "$1" "$command" $rc
 		# shellcheck disable=SC2053 # a pattern
 		if [[ $rc == ${3:-0} ]]; then pass; else fail "$1 recommends '$command': $out"; fi
 	done < <(FORM=$2 perl -ne 'BEGIN { $form = quotemeta $ENV{FORM}; $form =~ s/\\%[sP]/[^`\\n]+?/g; $form =~ s/UNIT/vm1/; $form =~ s/HOST/h1/ }
@@ -124,7 +125,7 @@ advice_of_create() {
 	chmod 700 "$fs/images"
 	says create --host h1
 	advised ctl/create.c "chmod o+x '%s'"
-	holds "QEMU's user gets to the directory" setpriv --reuid 64055 --regid 64055 --clear-groups test -x "$vm_dir"
+	check "QEMU's user gets to the directory" setpriv --reuid 64055 --regid 64055 --clear-groups test -x "$vm_dir"
 	says create --host h1
 	advised unit/create_check.c 'vmtwin status %s' "$any_state"
 	rm -rf "$fs/images/.vmtwin" # the disk was replaced
@@ -149,7 +150,7 @@ advice_of_create() {
 	rm "$vm_dir/vm1.xml"
 	says create --host h1 --domain test
 	advised ctl/create.c "(umask 077; virsh dumpxml --inactive --security-info '%s' >'%s/%s.xml')"
-	holds "the definition is saved" grep -q '<name>test</name>' "$data/test.xml"
+	check "the definition is saved" grep -q '<name>test</name>' "$data/test.xml"
 	expect 0 "was removed" destroy
 	says create --host h1 --domain $'My\xc2\xa0VM'
 	advised ctl/create.c 'vmtwin destroy %s --keep-data'
@@ -162,7 +163,7 @@ advice_of_create() {
 	ln "$vm_dir/disk.qcow2" "$fs/images/second-name"
 	says create --host h1
 	advised unit/tree.c "f='%s'; cp -a --sparse=always \"\$f\" \"\$f.copy\" && mv \"\$f.copy\" \"\$f\""
-	hold bash -c "exec sleep 60 <'$vm_dir/disk.qcow2'"
+	hold bash -c "exec sleep infinity <'$vm_dir/disk.qcow2'"
 	says create --host h1
 	advised unit/inuse.c 'virsh list'
 	advised unit/inuse.c 'virsh shutdown NAME'
@@ -173,7 +174,7 @@ advice_of_create() {
 		advised unit/inuse.c 'losetup -d /dev/%s'
 	else
 		skip "no loop device"
-		printf 'unit/inuse.c\tlosetup -d /dev/%%s\n' >>"$work/advised"
+		printf 'unit/inuse.c\tlosetup -d /dev/%%s\n' >>"$VT_ADVISED"
 	fi
 	chattr +i "$vm_dir"
 	says create --host h1
@@ -203,7 +204,7 @@ advice_of_cluster() {
 	local explain=("$vmtwin" explain vm1)
 	because() { # TEXT COMMAND: it says so, and no more after the command
 		says "${explain[@]}"
-		holds "explain says '$1': $said" grep -q -- "$1" <<<"$said"
+		check "explain says '$1'" has_said "$1"
 		advised pacemaker/verdict.c "$2"
 		says_no_more "$1" "${explain[@]}"
 	}
@@ -267,7 +268,7 @@ advice_of_cluster() {
 	cibadmin --create --scope constraints --xml-text '<rsc_colocation id="with-vip" rsc="vm1" with-rsc="vip" score="INFINITY"/>'
 	cibadmin --modify --scope status --xml-text "$(resource vip start | node 2 h2)"
 	says "${explain[@]}"
-	holds "explain names the address: $said" grep -q "together with vip, which is on h2" <<<"$said"
+	check "explain names the address" has_said "together with vip, which is on h2"
 	advised pacemaker/verdict.c 'vmtwin-config apply'
 	cluster promote monitor
 	crm_attribute --type crm_config --name priority-fencing-delay --update 2s
@@ -343,11 +344,11 @@ advice_of_force() {
 	says "${force[@]}"
 	advised ctl/force.c 'vmtwin explain %s'
 	printf 'rc=0\n' >"$replay_dir/force"
-	advice_of_force_start
+	force_start_advises
 }
 
 # ocf-tester runs the command itself, with a VM.
-advice_of_force_start() {
+force_start_advises() {
 	local form
 	for form in 'vmtwin status %s' 'vmtwin log %s' 'vmtwin log %s' 'pcs resource cleanup %s'; do
 		cluster promote failed
@@ -385,7 +386,7 @@ advice_of_discard() {
 	says "$vmtwin" discard-fork vm1 --delete nonsense
 	advised ctl/fork_kept.c 'vmtwin discard-fork %s --list'
 	mount --bind "$data" "$vm_dir"
-	hold bash -c "cd '$vm_dir' && exec sleep 60"
+	hold bash -c "cd '$vm_dir' && exec sleep infinity"
 	says "$vmtwin" discard-fork vm1 --yes
 	advised ctl/fork_make.c "fuser -vm '%s'"
 	let_go
@@ -433,7 +434,7 @@ advice_of_move() {
 	advised ctl/explain.c 'vmtwin move %s' 1 # refused as well
 	crm_resource --resource vm1 --move --node h2 >/dev/null
 	says "$vmtwin" explain vm1
-	holds "explain names what an earlier move left: $said" grep -q "ties it to h2" <<<"$said"
+	check "explain names what an earlier move left" has_said "ties it to h2"
 	advised ctl/explain.c 'pcs resource clear %s'
 	says_no_more "ties it to" "$vmtwin" explain vm1
 	says_source ctl/move.c 'vmtwin log %s'
@@ -501,7 +502,7 @@ advice_of_core() {
 	while IFS=$'\t' read -r file command text; do
 		case $done in
 		*"$file $command;"*) # it was run; that it is shown is enough
-			printf '%s\t%s\n' "$file" "$command" >>"$work/advised"
+			printf '%s\t%s\n' "$file" "$command" >>"$VT_ADVISED"
 			continue
 			;;
 		esac
@@ -541,32 +542,28 @@ advice_of_support() {
 	advised unit/apparmor.c 'systemctl reload apparmor'
 }
 
-test_advice() {
-	local begun=$SECONDS any_state='[012]' # status has shown what it knows
-	local units=/etc/vmtwin/units CIB_file=$work/cib.xml LIBVIRT_DEFAULT_URI=test:///default said='' name part
+# Without the tools, nobody can say which commands lack a case.
+skip_advice() { skip "$1"; echo skipped >>"$VT_ADVISED"; } # WHY
+
+with_advice() { # FUNCTION
+	local any_state='[012]' # status has shown what it knows
+	local units=/etc/vmtwin/units CIB_file=$work/cib.xml LIBVIRT_DEFAULT_URI=test:///default said='' name
 	export CIB_file LIBVIRT_DEFAULT_URI
 	for name in pcs crm_mon virsh script setpriv; do
-		command -v $name >/dev/null || { skip "advice: no $name"; return; }
+		command -v $name >/dev/null || { skip_advice "no $name"; return; }
 	done
-	[ -x "$build/vmtwin-config" ] || { skip "advice: vmtwin-config is not built"; return; }
-	if ! { cp -a /etc "$work/etc" && mount --bind "$work/etc" /etc; }; then
-		skip "no mounts"
+	[ -x "$build/vmtwin-config" ] || { skip_advice "vmtwin-config is not built"; return; }
+	if ! { mkdir -p /run/etc/{up,work} && mount -t overlay overlay -o lowerdir=/etc,upperdir=/run/etc/up,workdir=/run/etc/work /etc; }; then
+		skip_advice "no mounts"
 		return
 	fi
 	mkdir -p $units
-	: >"$work/advised"
 	make_tools
 	replay_start || return
 	status_of PRIM SECOND
 	facts
-	for part in ${VT_CTL_ADVICE:-create destroy cluster explain force discard move mode seed verify core support}; do
-		make_fork
-		cluster promote monitor
-		"advice_of_$part"
-	done
+	make_fork
+	cluster promote monitor
+	"$1"
 	replay_stop
-	umount /etc /usr/sbin/crm_resource
-	unset CIB_file LIBVIRT_DEFAULT_URI
-	[ -n "${VT_CTL_ADVICE:-}" ] || same "each recommended command is run here (add those that follow)" "" "$(comm -23 <(tests/ctl/recommended replicator/{ctl,unit,pacemaker}/*.[ch] replicator/ipc/ask_daemon.[ch] replicator/core/{advice,reason}.h |
-		sed 's/^replicator.//' | sort) <(sort "$work/advised"))"
 }

@@ -18,7 +18,7 @@ test_apparmor() {
 	same "the site's rule and the unit's" "2 1 1" "$(wc -l <"$rules") $(grep -c '^/site/' "$rules") $(grep -c '# vmtwin: unit vm1$' "$rules")"
 	# -Q: nothing goes to the kernel, which needs no AppArmor for it
 	read=$(apparmor_parser -Q -K -D rule-exprs "$profile" 2>&1) || fail "AppArmor's parser refuses the rules: $read"
-	holds "the rule means the directory itself" grep -qF "$fs/images/a \\[b\\]\\{c\\}\\*\\?\\\\ \"d\"/" <<<"$read"
+	check "the rule means the directory itself" grep -qF "$fs/images/a \\[b\\]\\{c\\}\\*\\?\\\\ \"d\"/" <<<"$read"
 	expect 0 "was removed from this host" "$vmtwin" destroy vm1 --keep-data
 	same "the site's rules" "$before" "$(cat "$rules")"
 	umount /etc

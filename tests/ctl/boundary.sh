@@ -53,6 +53,7 @@ test_false_vmtwind() {
 
 # Its socket is in a directory of root's alone, and the old one is of no use to others.
 descriptors_of() { find "/proc/$1/fd" -mindepth 1 | wc -l; }
+has_descriptors() { [ "$(descriptors_of "$1")" = "$2" ]; } # PID COUNT
 test_strangers() {
 	local fds
 	mkdir -p /run/vmtwin && chmod 777 /run/vmtwin
@@ -69,11 +70,10 @@ for s in all:
 print("connected", flush=True)
 time.sleep(300)' >"$work/strangers" &
 		holders+=($!)
-		for _ in {1..100}; do [ ! -s "$work/strangers" ] || break; sleep 0.1; done
+		wait_for 60 test -s "$work/strangers"
 		same "300 connections of a stranger" connected "$(cat "$work/strangers")"
-		sleep 0.2
-		same "... are none" "$fds" "$(descriptors_of "$MOCK_PID")"
 		quick 0 rc=0 "$build/tests/ctl-call" cmd=status
+		check "... are none" wait_for 20 has_descriptors "$MOCK_PID" "$fds"
 		rm /run/vmtwin/vmtwind.ctl
 		quick 0 rc=0 "$build/tests/ctl-call" cmd=status
 	fi

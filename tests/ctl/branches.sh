@@ -89,7 +89,7 @@ exported_files() {
 	expect 0 "was exported to $out/old.qcow2" discard --export "$branch/disk.qcow2" --output "$out/old.qcow2"
 	expect 0 "" cmp "$kept_data/disk.qcow2" "$out/old.qcow2"
 	same "owner, mode, size, time" "0:0 600 1073741824 $(date -d 2026-01-02T03:04:05Z +%s)" "$(stat -c '%u:%g %a %s %Y' "$out/old.qcow2")"
-	holds "an exported sparse file is sparse" [ "$(stat -c %b "$out/old.qcow2")" -le "$(stat -c %b "$kept_data/disk.qcow2")" ]
+	check "an exported sparse file is sparse" [ "$(stat -c %b "$out/old.qcow2")" -le "$(stat -c %b "$kept_data/disk.qcow2")" ]
 	rm "$out/old.qcow2"
 	expect 0 "was exported" discard --export "$branch/sub/sparse" --output "$out/sparse"
 	same "nothing but a hole" "1048576 0" "$(stat -c '%s %b' "$out/sparse")"
@@ -114,11 +114,9 @@ exported_files() {
 	refused 64 "need each other" discard --export "$branch/note"
 	refused 64 "--export can be combined" discard --export "$branch/note" --output "$out/new" --list
 	refused 64 "need --list" discard --brief
-	flock -F -n "$fs/images/.vmtwin/$branch/meta" sleep 60 &
-	holders+=($!)
-	sleep 0.2
+	hold flock -F -n "$fs/images/.vmtwin/$branch/meta" sleep infinity
 	export_refused "in use by a worker" "$branch/note" "$out/new"
-	kill "$!" && wait "$!" 2>/dev/null
+	let_go
 	head -c 9M /dev/urandom >"$kept_data/big"
 	mkdir -p "$work/small"
 	mount -t tmpfs -o size=1M small "$work/small"

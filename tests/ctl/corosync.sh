@@ -5,7 +5,7 @@
 # A corosync of one node, whose name has to be resolved, with files and sockets of its own.
 begin_corosync() {
 	local dir
-	ip link set lo up && ip addr add 10.99.0.1/24 dev lo || return 1
+	ip addr add 10.99.0.1/24 dev lo || return 1
 	for dir in /etc /run /dev/shm /var/lib/corosync; do mount -t tmpfs none "$dir" || return 1; done
 	mkdir -p /etc/corosync /run/lock
 	echo "10.99.0.1 alone" >/etc/hosts
@@ -25,15 +25,6 @@ begin_vmtwind() {
 
 shows() { "$vmtwin" status --json 2>/dev/null | grep -q "$1"; }
 
-# soon COMMAND...: within 15 s.
-soon() {
-	local end=$((SECONDS + 15))
-	until "$@"; do
-		[ $SECONDS -lt $end ] || return 1
-		sleep 0.1
-	done
-}
-
 has_ended() { ! kill -0 "$1" 2>/dev/null; }
 
 test_corosync() {
@@ -44,14 +35,14 @@ test_corosync() {
 	fi
 	begin_corosync || { skip "no mounts"; return; }
 	begin_vmtwind
-	holds "in the cluster, by a name" soon shows '"cluster": "joined", "node": "alone"'
+	check "in the cluster, by a name" wait_for 15 shows '"cluster": "joined", "node": "alone"'
 	kill -STOP "$corosync"
 	kill "$vmtwind"
-	holds "vmtwind ends while corosync hangs" soon has_ended "$vmtwind"
+	check "vmtwind ends while corosync hangs" wait_for 15 has_ended "$vmtwind"
 	begin_vmtwind
-	holds "the next one answers" soon shows '"cluster": "waiting"'
+	check "the next one answers" wait_for 15 shows '"cluster": "waiting"'
 	kill -CONT "$corosync"
-	holds "and joins when corosync answers again" soon shows '"cluster": "joined"'
+	check "and joins when corosync answers again" wait_for 15 shows '"cluster": "joined"'
 	kill "$vmtwind" && wait "$vmtwind" 2>/dev/null
 	kill -9 "$corosync" && wait "$corosync" 2>/dev/null
 	for dir in /etc /run /dev/shm /var/lib/corosync; do umount -l "$dir"; done

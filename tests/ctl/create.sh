@@ -2,12 +2,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # create and destroy: nothing in use is taken, what each host gets, what half-made states lead to. Sourced by run.sh.
 
-# hold COMMAND...: a process that must not survive the test; its pid is in $held
+# hold COMMAND...: it takes something and then becomes sleep, which holds that until let_go; its pid is in $held
 hold() {
 	"$@" &
 	held=$!
 	holders+=("$held")
-	sleep 0.2
+	wait_for 60 grep -qx sleep "/proc/$held/comm" || fail "$*: it holds nothing"
 }
 let_go() {
 	kill -9 "$held" 2>/dev/null
@@ -16,14 +16,14 @@ let_go() {
 
 test_in_use() {
 	new_vm
-	hold bash -c "exec sleep 60 <'$vm_dir/disk.qcow2'"
+	hold bash -c "exec sleep infinity <'$vm_dir/disk.qcow2'"
 	refused 1 "process $held (sleep) has open: $vm_dir/disk.qcow2" create --host h1
 	let_go
-	hold bash -c "cd '$vm_dir/sub' && exec sleep 60"
+	hold bash -c "cd '$vm_dir/sub' && exec sleep infinity"
 	refused 1 "process $held (sleep) has its working directory there" create --host h1
 	let_go
 	mkdir "$work/other"
-	hold unshare --mount bash -c "mount --bind '$vm_dir' '$work/other' && exec sleep 60 <'$work/other/disk.qcow2'"
+	hold unshare --mount bash -c "mount --bind '$vm_dir' '$work/other' && exec sleep infinity <'$work/other/disk.qcow2'"
 	refused 1 "process $held (sleep) has open" create --host h1
 	let_go
 	truncate -s 1M "$vm_dir/raw"
@@ -95,11 +95,9 @@ test_second_host() {
 	mkdir "$vm_dir/y"
 	refused 1 "contains files, although the VM's files are in" destroy
 	rmdir "$vm_dir/y"
-	flock -F -n "$fs/images/.vmtwin/vm1/meta" sleep 60 &
-	holders+=($!)
-	sleep 0.2
+	hold flock -F -n "$fs/images/.vmtwin/vm1/meta" sleep infinity
 	refused 1 "a worker of this unit is still running" destroy --force
-	kill "$!" && wait "$!" 2>/dev/null
+	let_go
 	expect 0 "was removed" destroy --force
 	mkdir "$fs/big"
 	rmdir "$vm_dir/x" "$vm_dir"

@@ -59,21 +59,17 @@ refused_discards() {
 	printf 'rc=-110\ntext=unit vm1: stop took too long\n' >"$replay_dir/stop"
 	refused 1 "cannot be stopped on this host: unit vm1: stop took too long; nothing was changed" discard --yes
 	printf 'rc=0\n' >"$replay_dir/stop"
-	flock -F -n "$fs/images/.vmtwin/vm1/meta" sleep 60 &
-	holders+=($!)
-	sleep 0.2
+	hold flock -F -n "$fs/images/.vmtwin/vm1/meta" sleep infinity
 	forget_asked
 	refused 1 "a worker of this unit is still running" discard --yes
 	same "a unit that was stopped is started again" "explain stop start" "$(asked)"
-	kill "$!" && wait "$!" 2>/dev/null
+	let_go
 	mount --bind "$fs/images/.vmtwin/vm1" "$fs/images/.vmtwin/vm1"
 	refused 1 "is a mount point" discard --yes
 	umount "$fs/images/.vmtwin/vm1"
-	flock -F -n "$units" sleep 60 &
-	holders+=($!)
-	sleep 0.2
+	hold flock -F -n "$units" sleep infinity
 	refused 1 "another vmtwin command is running" discard --yes
-	kill "$!" && wait "$!" 2>/dev/null
+	let_go
 	head -c 30M /dev/zero >"$data/big" && sync -f "$data"
 	refused 1 "free some space, or add --even-so; nothing was changed" discard --yes
 	rm "$data/big"
@@ -102,11 +98,9 @@ kept_branches() {
 	mount --bind "$units" "$fs/images/.vmtwin/$name/data/sub"
 	same "what is mounted in it is no part of it" 0 "$(discard --list | grep -c sub/vm1.conf)"
 	umount "$fs/images/.vmtwin/$name/data/sub"
-	flock -F -n "$fs/images/.vmtwin/$name/meta" sleep 60 &
-	holders+=($!)
-	sleep 0.2
+	hold flock -F -n "$fs/images/.vmtwin/$name/meta" sleep infinity
 	refused 1 "in use by a worker" discard --delete "$name" --yes
-	kill "$!" && wait "$!" 2>/dev/null
+	let_go
 	if killed unlink 2 "$vmtwin" discard-fork vm1 --unit-dir "$units" --delete "$name" --yes; then
 		expect 0 "its deletion was interrupted" discard --list
 		name=$name.deleting
@@ -188,7 +182,9 @@ test_discard() {
 	prepare_fork
 	refused 1 "vmtwind does not run on this host" discard --yes
 	expect 0 "branch is given up" discard --yes --even-so
-	command -v strace >/dev/null || { skip "discard-fork killed at each step: no strace"; return; }
+}
+
+test_discard_killed() {
 	replay_start || return
 	at_each_step prepare_fork killed_in_discard "$vmtwin" discard-fork vm1 --unit-dir "$units" --yes
 	replay_stop

@@ -29,6 +29,7 @@ made() {
 # at_each_step PREPARE CHECK COMMAND...: for each step: PREPARE, COMMAND killed there, CHECK
 at_each_step() {
 	local step n kills=0
+	command -v strace >/dev/null || { skip "killed at each step: no strace"; return; }
 	for step in "${steps[@]}"; do
 		for ((n = 1; n < step_max; n++)); do
 			"$1"
@@ -75,22 +76,24 @@ killed_with_older() {
 	same "incomplete copy after kill at $1" half "$(cat "$fs"/images/.vmtwin/vm1/data.old-*/disk.qcow2)"
 }
 
-test_killed() {
-	command -v strace >/dev/null || { skip "killed at each step: no strace"; return; }
+create_h1=("$vmtwin" create vm1 --unit-dir "$units" --directory "$vm_dir" --hosts "h1,h2" --good-host h1 --host h1)
+destroy_vm1=("$vmtwin" destroy vm1 --unit-dir "$units" --keep-data)
+
+test_killed_create() { at_each_step new_vm killed_on_good_host "${create_h1[@]}"; }
+test_killed_create_on_other_host() { at_each_step prepare_other_host killed_on_other_host "${create_h1[@]}" --host h2; }
+test_killed_destroy() { at_each_step prepare_unit killed_in_destroy "${destroy_vm1[@]}"; }
+test_killed_destroy_with_older() { at_each_step prepare_older killed_with_older "${destroy_vm1[@]}" --force; }
+
+test_killed_at_any_time() {
 	local n
-	create_h1=("$vmtwin" create vm1 --unit-dir "$units" --directory "$vm_dir" --hosts "h1,h2"
-		--good-host h1 --host h1)
-	at_each_step new_vm killed_on_good_host "${create_h1[@]}"
-	at_each_step prepare_other_host killed_on_other_host "${create_h1[@]}" --host h2
-	at_each_step prepare_unit killed_in_destroy "$vmtwin" destroy vm1 --unit-dir "$units" --keep-data
-	at_each_step prepare_older killed_with_older "$vmtwin" destroy vm1 --unit-dir "$units" --keep-data --force
-	for ((n = 1; n < 12; n++)); do # at any time, not only at a step
+	for ((n = 1; n < 12; n++)); do
 		new_vm
 		"${create_h1[@]}" >/dev/null &
-		sleep "0.00$((RANDOM % 10))"
+		let_run "0.00$((RANDOM % 10))"
 		kill -9 $! 2>/dev/null
 		wait $! 2>/dev/null
 		whole || fail "create killed at some time: the disk is not whole"
 		made h1
+		same "disk after a kill at some time" disk "$(cat "$data/disk.qcow2")"
 	done
 }

@@ -1,27 +1,39 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 # The command vmtwin: what it refuses, that a refusal changes nothing, that it may be killed anywhere,
-# and what status shows. Needs root; works in a mount and network namespace of its own.
-# usage: tests/ctl/run.sh [BUILD]
+# and what status shows. Needs root. Each test has namespaces of its own, and VT_JOBS of them (4) run side by side.
+# usage: tests/ctl/run.sh [BUILD [TEST...]]; TEST is a function test_TEST, or advice_PART for advice_of_PART in advice.sh
+# VT_QUICK=yes leaves out what takes longest: the commands that are killed at each step, and those that messages recommend.
 set -u
 cd "$(dirname "$0")/../.." || exit 1
+# shellcheck source=tests/lib/suite.sh
+. tests/lib/suite.sh
+
 if [ "${1:-}" != --inside ]; then
 	[ "$(id -u)" = 0 ] || { echo "tests/ctl/run.sh needs root" >&2; exit 1; }
 	build=$(realpath "${1:-build}")
-	inside() { VT_CTL_TESTS=$1 timeout 2400 unshare --mount --net --propagation private "$0" --inside "$build"; }
-	if [ -n "${VT_CTL_TESTS:-}" ]; then
-		inside "$VT_CTL_TESTS"
-		exit
+	VT_RESULTS=$(mktemp) && VT_ADVISED=$(mktemp) || exit 1
+	export VT_ADVISED
+	trap 'rm -f "$VT_RESULTS" "$VT_ADVISED"' EXIT
+	# shellcheck disable=SC2317 # called by side_by_side
+	inside() { timeout -k 10 1200 unshare --mount --net --pid --mount-proc --fork --kill-child tests/ctl/run.sh --inside "$build" "$1"; }
+	all_tests() { sed -n 's/^advice_of_\([a-z_]*\)() .*/advice_\1/p; s/^test_\([a-z_]*\)() .*/\1/p' tests/ctl/*.sh; }
+	if [ $# -gt 1 ]; then
+		side_by_side "${VT_JOBS:-4}" inside "${@:2}"
+	elif [ "${VT_QUICK:-no}" = yes ]; then
+		mapfile -t tests < <(all_tests | grep -v '^advice_\|killed')
+		side_by_side "${VT_JOBS:-4}" inside "${tests[@]}"
+	else
+		mapfile -t tests < <(all_tests)
+		side_by_side "${VT_JOBS:-4}" inside "${tests[@]}"
+		grep -qx skipped "$VT_ADVISED" || check "each recommended command is run in advice.sh" not grep . <(comm -23 \
+			<(tests/ctl/recommended replicator/{ctl,unit,pacemaker}/*.[ch] replicator/ipc/ask_daemon.[ch] replicator/core/{advice,reason}.h |
+				sed 's/^replicator.//' | sort) <(sort "$VT_ADVISED"))
 	fi
-	# The commands that messages recommend start a cluster's tools dozens of times, and have a time of their own.
-	{ inside ""; inside advice; } | awk '{ print; fflush() } /^[0-9]+ passed, [0-9]+ failed, [0-9]+ skipped$/ { runs++; p += $1; f += $3; s += $5 }
-		END { f += 2 - runs; printf "both: %d passed, %d failed, %d skipped\n", p, f, s; exit f != 0 }'
+	summary
 	exit
 fi
-build=$2
-# shellcheck source=tests/lib/suite.sh
-. tests/lib/suite.sh
-only=${VT_CTL_TESTS:-} # some of the tests
+build=$2 VT_TEST=$3
 vmtwin=$build/vmtwin
 work=$(mktemp -d /tmp/vmtwin-ctl-XXXXXX)
 holders=()
@@ -40,7 +52,9 @@ trap cleanup EXIT
 # All that could change: names, types, owners, modes, sizes, link targets, contents, attributes.
 snapshot() {
 	find "$fs" -printf '%P %y %u %g %m %s %l %n\n' | grep -v '^lost+found' | sort
-	find "$fs" -type f -exec sha256sum {} + | sort
+	find "$fs" -type f -size -50M -exec cksum {} + | sort
+	# What is larger than the file system is sparse, and tar does not read holes.
+	find "$fs" -type f -size +49M -print0 | sort -z | tar --create --sparse --mtime=@0 --absolute-names --null --files-from=- | cksum
 	find "$fs" -type d -exec lsattr -d {} + 2>/dev/null | awk '{print substr($1, 1, 6), $2}' | sort
 }
 
@@ -62,11 +76,12 @@ same() { # same NAME EXPECTED FOUND
 
 byte_at() { od -An -tu1 -j "$2" -N 1 "$1" | tr -d ' '; }
 
+ip link set lo up
 mount -t tmpfs -o mode=755 run /run || exit 1 # where vmtwind's sockets are
 fs=$work/fs
 mkdir "$fs"
-truncate -s 48M "$work/img"
-if ! { mkfs.ext4 -q "$work/img" && mount -o loop "$work/img" "$fs"; } 2>/dev/null; then
+truncate -s 48M /run/image # in memory: the tests flush thousands of times
+if ! { mkfs.ext4 -q /run/image && mount -o loop /run/image "$fs"; } 2>/dev/null; then
 	skip "no loop device: on a directory instead of a file system of its own"
 fi
 vm_dir=$fs/images/vm1
@@ -119,9 +134,10 @@ destroy() { "$vmtwin" destroy vm1 --unit-dir "$units" --keep-data "$@"; }
 # shellcheck source=tests/ctl/advice.sh
 . tests/ctl/advice.sh
 
-for t in ${only:-usage bad_input from_file in_use good_host definition second_host destroy_older strange_states apparmor killed status status_names status_vm mode move status_silent false_vmtwind strangers strangers_message releases no_dump corosync log force discard branches verify replaced seed seed_copies seed_kept_copies seed_killed support}; do
-	before=$failed
-	"test_$t"
-	[ "$failed" = "$before" ] || echo "in test_$t"
-done
-verdict
+case $VT_TEST in
+advice_*) test=(with_advice "advice_of_${VT_TEST#advice_}") ;;
+*) test=("test_$VT_TEST") ;;
+esac
+if declare -F "${test[-1]}" >/dev/null; then "${test[@]}"; else fail "there is no such test"; fi
+read -ra stat </proc/$$/stat
+echo "$VT_TEST: $(recorded passed) checks in $SECONDS s, $(((stat[13] + stat[14] + stat[15] + stat[16]) / 100)) s of a processor"

@@ -6,7 +6,6 @@ replay_dir=$work/daemon
 
 replay_start() {
 	rm -rf "$replay_dir" && mkdir "$replay_dir"
-	ip link set lo up 2>/dev/null
 	coproc DAEMON { exec "$build/tests/ctl-replay" "$replay_dir"; }
 	holders+=("$DAEMON_PID")
 	read -r -t 10 _ <&"${DAEMON[0]}" || { fail "ctl-replay does not start"; return 1; }
@@ -14,6 +13,7 @@ replay_start() {
 }
 replay_stop() { kill "$DAEMON_PID" && wait "$DAEMON_PID" 2>/dev/null; }
 asked() { sed -n 's/^cmd=\([a-z-]*\) .*/\1/p' "$replay_dir/log" 2>/dev/null | xargs; }
+was_asked() { [[ $(asked) == *"$1"* ]]; } # COMMAND
 forget_asked() { rm -f "$replay_dir/log"; }
 
 # facts KEY=VALUE...: what explain answers, with what it says else.
@@ -25,9 +25,13 @@ facts() {
 
 # typed TEXT COMMAND...: the command on a terminal where TEXT is typed, and its exit code
 typed() {
-	local text=$1 out
+	local text=$1 out keyboard
 	shift
-	out=$(script -qc "$(printf '%q ' "$@"); echo \"exit \$?\"" /dev/null < <(echo "$text"; sleep 0.3))
+	# The input stays open: at its end, script would wait up to 2 s for a command that reads nothing.
+	mkfifo "$work/keyboard" && exec {keyboard}<>"$work/keyboard" && rm "$work/keyboard" || return 1
+	echo "$text" >&"$keyboard"
+	out=$(script -qc "$(printf '%q ' "$@"); echo \"exit \$?\"" /dev/null <&"$keyboard")
+	exec {keyboard}<&-
 	echo "$out"
 	out=${out##*exit }
 	return "${out%%[!0-9]*}"

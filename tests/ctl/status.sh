@@ -253,8 +253,7 @@ for s in all:
 print("full", flush=True)
 time.sleep(300)' >"$dir/full" &
 		holders+=($!)
-		for _ in {1..100}; do [ ! -s "$dir/full" ] || break; sleep 0.1; done
-		holds "its queue is full" test -s "$dir/full"
+		check "its queue is full" wait_for 60 test -s "$dir/full"
 	fi
 	begun=$(date +%s)
 	expect 4 "vmtwind did not answer within 5000 ms" "$vmtwin" status
@@ -286,19 +285,11 @@ test_log() {
 	"$vmtwin" log vm2 -f >"$work/followed" &
 	holders+=($!)
 	echo first >>"$dir/vm2.log"
-	wait_for first
+	check "log -f shows the first line" wait_for 60 grep -q first "$work/followed"
 	mv "$dir/vm2.log" "$dir/vm2.log.1" && echo second >"$dir/vm2.log"
-	wait_for second
+	check "log -f shows the second line" wait_for 60 grep -q second "$work/followed"
 	kill $! && wait $! 2>/dev/null
 	umount /var/log
-}
-
-wait_for() { # until TEXT is in the followed output
-	for ((i = 0; i < 50; i++)); do
-		grep -q "$1" "$work/followed" && { pass; return; }
-		sleep 0.1
-	done
-	fail "log -f did not show '$1'"
 }
 
 # What the worker makes of it: tests/unit/core/test_core_mode.c, and the lab's modes.

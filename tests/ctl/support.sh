@@ -97,7 +97,7 @@ test_support() {
 	TEXT
 	rm -f "$out"
 	"$vmtwin" support vm1 --unit-dir "$units" --local --output "$out" >/dev/null 2>&1 &
-	for ((i = 0; i < 50; i++)); do [ -e "$work/slow" ] && break; sleep 0.1; done
+	wait_for 60 test -e "$work/slow" || fail "support does not ask crm_mon"
 	kill $!
 	wait $! 2>/dev/null
 	same "interrupted, it leaves nothing" "" "$(find "$work" -maxdepth 1 -name out.tar.gz -o -maxdepth 1 -name '.vmtwin-support-*')"

@@ -27,7 +27,7 @@ next_steps() {
 }
 
 test_verify() {
-	local verify=("$vmtwin" verify vm1) pid i
+	local verify=("$vmtwin" verify vm1) pid
 	new_vm
 	ip link set lo up 2>/dev/null
 	expect 3 "systemctl start vmtwind" "${verify[@]}"
@@ -72,9 +72,9 @@ test_verify() {
 	forget_asked
 	"${verify[@]}" >"$work/stopped" 2>&1 &
 	pid=$!
-	for ((i = 0; i < 100; i++)); do [[ "$(asked)" != *look* ]] || break; sleep 0.1; done
+	wait_for 60 was_asked verify-look
 	kill -TERM $pid
-	for ((i = 0; i < 100; i++)); do [[ "$(asked)" != *stop* ]] || break; sleep 0.1; done
+	wait_for 60 was_asked verify-stop
 	compared state=ended 'why=it was stopped' done=4000000000
 	wait $pid
 	same "the exit code after a signal" 1 $?

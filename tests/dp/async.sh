@@ -23,7 +23,7 @@ test_async_waits_for_nothing_there() {
 	[ $((SECONDS - begun)) -lt 20 ] || { fsfreeze -u "$SB"; fail "they waited for the other disk" || return; }
 	write c 16 800 & # more than 2 MiB
 	many=$!
-	sleep 2
+	let_run 2
 	kill -0 $many 2>/dev/null || { fsfreeze -u "$SB"; fail "there is no bound" || return; }
 	fsfreeze -u "$SB"
 	wait $many || fail "the writes did not go on" || return
@@ -47,7 +47,7 @@ test_async_link_drops_under_load() {
 	mix "$MA" 17 $((SECS * 2)) &
 	mix_pid=$!
 	for ((i = 0; i < SECS; i++)); do
-		sleep 1
+		let_run 1
 		must link drop && must wait up 10 || return
 	done
 	wait $mix_pid || fail "the mix failed: $(tail -n 2 "$WORK/mix")" || return
@@ -55,18 +55,21 @@ test_async_link_drops_under_load() {
 	compare
 }
 
+has_block() { dd if="$1/f" bs=4096 skip="$2" count=1 iflag=direct status=none | grep -qa a; } # STORE BLOCK: it was written
+
 # The primary ends in the midst of its writes. What the other host has is all up to some moment, and nothing later.
 test_async_leaves_a_tail() {
 	async_up 16 60000 || return
-	local writer there
-	for ((there = 0; there < 900; there++)); do write a "$there" || break; done &
+	local writer there writes
+	writes=$(short_or_long 400 900)
+	for ((there = 0; there < writes; there++)); do write a "$there" || break; done &
 	writer=$!
-	sleep 1
+	wait_for 60 has_block "$SB" 10 || fail "nothing reaches the other host" || return
 	must link down || return
 	wait $writer
-	[ "$(byte "$SA" 899)" = a ] || fail "the guest waits for the link" || return
+	[ "$(byte "$SA" $((writes - 1)))" = a ] || fail "the guest waits for the link" || return
 	must end && must flush b || return
 	there=$(tr -d '\0' <"$SB/f" | wc -c)
-	[ "$there" -gt 0 ] && [ "$there" -lt $((900 * 4096)) ] || fail "$((there / 4096)) of 900 writes are there" || return
+	[ "$there" -gt 0 ] && [ "$there" -lt $((writes * 4096)) ] || fail "$((there / 4096)) of $writes writes are there" || return
 	cmp -n "$there" "$SA/f" "$SB/f" || fail "something in the middle is missing"
 }

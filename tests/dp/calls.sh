@@ -29,7 +29,7 @@ if [ $# = 0 ] || ! [[ $rounds =~ ^[1-9][0-9]*$ ]]; then
 fi
 . tests/dp/lib.sh
 . tests/dp/older.sh
-TEST=calls
+VT_TEST=calls
 trap 'workers_end; cleanup' EXIT
 readonly events=raw_syscalls:sys_enter,syscalls:sys_enter_sendmsg,sched:sched_switch,task-clock
 # NAME:FIO-WORDS

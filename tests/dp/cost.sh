@@ -5,7 +5,7 @@
 #
 #	tests/dp/cost.sh [--rounds N] [--only WORD] BUILD [BUILD...]
 #
-# BUILD holds tests/dp-pair. Needs root, FUSE and fio. docs/PERFORMANCE.md has results.
+# BUILD holds tests/dp-pair. Needs root, FUSE and fio.
 set -u
 cd "$(dirname "$0")/../.." || exit 1
 if [ -z "${VMTWIN_DP_NET:-}" ]; then
@@ -27,7 +27,7 @@ if [ $# = 0 ] || ! [[ $rounds =~ ^[1-9][0-9]*$ ]]; then
 fi
 . tests/dp/lib.sh
 trap cleanup EXIT
-TEST=cost
+VT_TEST=cost
 readonly file_mib=256
 # NAME:OPERATIONS:KIB:FIO-WORDS
 readonly workloads="write-4k-QD1:4000:4:--rw=randwrite --iodepth=1
@@ -63,4 +63,4 @@ for ((round = 1; round <= rounds; round++)); do
 		pair_stop
 	done
 done
-[ "$FAILED" = 0 ]
+[ "$(recorded failed)" = 0 ]

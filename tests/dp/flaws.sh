@@ -5,15 +5,17 @@
 data() { echo "$(store "$1")/data"; }
 states_of_b() { grep '^status b' "$WORK/out" | tail -n +"$1" | cut -d ' ' -f 3,4 | uniq | paste -sd ,; } # from this one on
 
+verification_has_ended() { # or the worker does not answer; sets said
+	said='no answer'
+	answered a verify-look rc=0 || return 0
+	said=$(grep '^reply a verify-look' "$WORK/out" | tail -n 1)
+	[[ $said != *state=running* ]]
+}
+
 verified() { # PATTERN: of the last reply, which is then in $said
-	local i
 	mark=$(($(grep -c '^status b' "$WORK/out") + 1))
 	answered a verify rc=0 || return
-	for ((i = 0; i < 600; i++)); do
-		answered a verify-look rc=0 || return
-		said=$(grep '^reply a verify-look' "$WORK/out" | tail -n 1)
-		[[ $said = *state=running* ]] || break
-	done
+	wait_for 300 verification_has_ended
 	[[ $said =~ $1 ]] || fail "the comparison does not end with '$1': $said"
 }
 

@@ -2,6 +2,9 @@
 # shellcheck shell=bash
 # Two data paths under test: starts dp-pair on fresh directories, talks to it line by line.
 
+# shellcheck source=tests/lib/suite.sh
+. tests/lib/suite.sh
+
 WORK=${WORK:-$(mktemp -d "${DP_DIR:-/var/tmp}/vmtwin-dp.XXXXXX")} # DP_DIR: on a file system with direct I/O
 BUILD=${BUILD:-build}
 PORT=${PORT:-7811}
@@ -9,25 +12,23 @@ SA=$WORK/sa MA=$WORK/ma SB=$WORK/sb MB=$WORK/mb
 PAIR_PID=
 LOOPS=()
 PAIR_MORE=() # further arguments of dp-pair
-FAILED=0
-PASSED=0
-SKIPPED=0
+DRIVES=$WORK # where the images of loop devices lie
 
 say() { printf '%s\n' "$*"; }
 
-fail() {
-	say "FAILED $TEST: $*"
-	[ -f "$WORK/out" ] && tail -n 20 "$WORK/out" | sed 's/^/    /'
-	[ -s "$WORK/err" ] && tail -n 20 "$WORK/err" | sed 's/^/    /'
-	FAILED=$((FAILED + 1))
+after_failure() {
+	tail -q -n 20 "$WORK/out" "$WORK/err" 2>/dev/null | sed 's/^/         | /'
 	pair_stop
-	return 1
 }
 
-skip() { # WHY
-	say "skipped $TEST: $*"
-	SKIPPED=$((SKIPPED + 1))
-	return 1
+has_ended() { ! kill -0 "$1" 2>/dev/null; } # PID
+
+# FILE becomes a link to an empty image.
+new_drive() { # FILE MIB
+	local image=${1#"$WORK"/}
+	image=$DRIVES/drive-${image//\//-}
+	rm -f "$image"
+	truncate -s "${2}M" "$image" && ln -sf "$image" "$1"
 }
 
 # Empty stores and mount directories.
@@ -51,7 +52,7 @@ stores() {
 }
 
 small_fs() { # DIR MIB
-	truncate -s "${2}M" "$1.img"
+	new_drive "$1.img" "$2"
 	mkfs.ext4 -qF -m 0 "$1.img"
 	mount -o loop "$1.img" "$1"
 	rmdir "$1/lost+found"
@@ -60,15 +61,9 @@ small_fs() { # DIR MIB
 
 # What was not flushed is gone. The kernel may hold the files of a killed process a moment longer, for its io_uring.
 cut_and_mount() { xfs_io -x -c shutdown "$2" && mount_again "$@"; } # IMAGE DIR
-mount_again() {
-	local i
-	for ((i = 0; i < 100; i++)); do
-		umount "$2" && break
-		sleep 0.1
-	done
-	[ "$i" -lt 100 ] && mount -o loop "$1" "$2"
-}
+mount_again() { wait_for 30 umount "$2" && mount -o loop "$1" "$2"; }
 
+pair_is_ready() { grep -q '^ready' "$WORK/out"; }
 pair_start() {
 	rm -f "$WORK/in"
 	mkfifo "$WORK/in"
@@ -76,53 +71,44 @@ pair_start() {
 	"$BUILD/tests/dp-pair" "$SA" "$MA" "$SB" "$MB" "$PORT" "${PAIR_MORE[@]}" <"$WORK/in" >"$WORK/out" 2>"$WORK/err" &
 	PAIR_PID=$!
 	exec 9>"$WORK/in"
-	ANSWERS=0
-	local i
-	for ((i = 0; i < 100; i++)); do
-		grep -q '^ready' "$WORK/out" && return 0
-		kill -0 "$PAIR_PID" 2>/dev/null || break
-		sleep 0.05
-	done
-	fail "dp-pair doesn't start: $(cat "$WORK/err")"
+	wait_for 60 or_pair_ended pair_is_ready
+	pair_is_ready || fail "dp-pair doesn't start"
 }
+or_pair_ended() { "$@" || has_ended "$PAIR_PID"; }
 
 pair_stop() {
-	[ -n "$PAIR_PID" ] || return 0
+	local pid=$PAIR_PID
+	[ -n "$pid" ] || return 0
+	PAIR_PID=
 	echo quit >&9 2>/dev/null || true
 	exec 9>&-
-	local i
-	for ((i = 0; i < 300; i++)); do
-		kill -0 "$PAIR_PID" 2>/dev/null || break
-		sleep 0.1
-	done
-	kill -9 "$PAIR_PID" 2>/dev/null && say "dp-pair did not end by itself" && FAILED=$((FAILED + 1))
-	wait "$PAIR_PID" 2>/dev/null || {
-		say "dp-pair ended with an error:"
-		tail -n 30 "$WORK/err"
-		FAILED=$((FAILED + 1))
-	}
-	PAIR_PID=
+	wait_for 60 has_ended "$pid" || { kill -9 "$pid"; fail "dp-pair did not end by itself"; }
+	wait "$pid" 2>/dev/null || fail "dp-pair ended with an error"
 	umount -l "$MA" "$MB" 2>/dev/null || true
 }
 
 # Sends a line, waits for its answer (ANSWER_S seconds at most).
 cmd() {
-	local i n
+	local answers before
+	read_answers
+	before=${#answers[@]}
 	echo "$*" >&9
-	for ((i = 0; i < ${ANSWER_S:-60} * 20; i++)); do
-		n=$(grep -c '^ok\|^fail' "$WORK/out")
-		if [ "$n" -gt "$ANSWERS" ]; then
-			ANSWERS=$n
-			grep '^ok\|^fail' "$WORK/out" | tail -n 1 | grep -q '^ok' && return 0
-			return 1
-		fi
-		kill -0 "$PAIR_PID" 2>/dev/null || return 1
-		sleep 0.05
-	done
-	return 1
+	wait_for "${ANSWER_S:-120}" or_pair_ended has_more_answers "$before"
+	has_more_answers "$before" && [ "${answers[before]}" = ok ]
 }
+read_answers() { # sets answers, and starts no program
+	local word
+	answers=()
+	while read -r word _; do
+		[[ $word != ok && $word != fail ]] || answers+=("$word")
+	done <"$WORK/out"
+}
+has_more_answers() { read_answers && [ ${#answers[@]} -gt "$1" ]; }
 
-must() { cmd "$@" || { fail "'$*' was not done" || return 1; }; }
+must() { cmd "$@" || fail "'$*' was not done"; }
+
+holds_a_request() { cmd stat a && awk '/^stat a/ { held = $10 } END { exit !held }' "$WORK/out"; }
+write_is_held() { wait_for 15 holds_a_request || fail "the write is not held"; }
 
 # From nothing to a pair with a as the source.
 pair_up() {
@@ -172,20 +158,6 @@ compare() {
 		fail "not sparse: $a KiB here, $b KiB there"
 		return 1
 	}
-}
-
-run_test() {
-	TEST=$1
-	local before=$((FAILED + SKIPPED)) start=$SECONDS
-	fresh
-	PAIR_MORE=()
-	declare -F "$1" >/dev/null || fail "there is no such test"
-	"$1" || true
-	pair_stop
-	if [ $((FAILED + SKIPPED)) = "$before" ]; then
-		PASSED=$((PASSED + 1))
-		say "ok $TEST ($((SECONDS - start)) s)"
-	fi
 }
 
 cleanup() {

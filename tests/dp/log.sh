@@ -79,13 +79,13 @@ test_log_names_what_was_written() {
 test_log_random() {
 	local SA=$WORK/host-a/data SB=$WORK/host-b/data round source=a era=1000 seed=${SEED:-1} how mix_pid M target
 	hosts && seed_store "$SA" && pair_start && pair_up && must era $era log || return
-	for ((round = 1; round <= ${ROUNDS:-8}; round++)); do
+	for ((round = 1; round <= ${ROUNDS:-$(short_or_long 6 8)}; round++)); do
 		M=$MA target=b
 		[ $source = a ] || M=$MB target=a
 		[ $((round % 2)) = 0 ] || must memory $target on || return
 		mix "$M" $((seed * 100 + round)) 5 &
 		mix_pid=$!
-		sleep "$((round % 3)).$((round * 37 % 10))"
+		let_run "$((round % 3)).$((round * 37 % 10))"
 		how=$(((round + seed) % 6))
 		case $how in
 		4) echo "die b" >&9 ;; # the other one ends in order
@@ -110,16 +110,20 @@ test_log_random() {
 	done
 }
 
+id_of_log() { od -An -tu8 -j16 -N8 "$WORK/host-$1/meta/log"; } # HOST: of its last checkpoint (docs/DISK-FORMAT.md)
+logs_are_newer() { [ "$(id_of_log a)" != "$1" ] && [ "$(id_of_log b)" = "$(id_of_log a)" ]; } # ID
+
 # b's disk is put back to what it was earlier in the same pair era. Its log has the same id, so a's log names what is missing; or it is
 # from before a checkpoint, and everything is compared.
 test_log_of_an_older_disk() {
-	local SA=$WORK/host-a/data SB=$WORK/host-b/data era=1000 turn bytes
+	local SA=$WORK/host-a/data SB=$WORK/host-b/data era=1000 turn bytes log_id
 	hosts && disk_of "$SA" 100 && pair_start && pair_up && must era $era log || return
 	for turn in same-log before-a-checkpoint; do
 		write_regions "$MA" 3 || return
 		fsfreeze -f "$WORK/host-b" && cp --sparse=always "$WORK/host-b.img" "$WORK/older" && fsfreeze -u "$WORK/host-b" || return
 		if [ $turn = before-a-checkpoint ]; then
-			mkdir "$MA/dir" && mv "$MA/dir" "$MA/dir2" && must checkpoint a && sleep 2 || return # names everything: it is due
+			mkdir "$MA/dir" && mv "$MA/dir" "$MA/dir2" && log_id=$(id_of_log a) && must checkpoint a || return # names everything: it is due
+			wait_for 60 logs_are_newer "$log_id" || fail "no checkpoint is made" || return
 		fi
 		write_regions "$MA" 8 || return
 		echo "die b" >&9
@@ -150,14 +154,8 @@ host_loses_power() { # HOST
 
 last_compared() { sed -n 's/.*resynchronisation: \([0-9]*\)\.[0-9] MiB are to be compared.*/\1/p' "$WORK/err" | tail -n 1; }
 
-same_stores() {
-	local i
-	for ((i = 0; i < 20; i++)); do # the last write may be on its way
-		[ "$(sum "$(store a)/data")" = "$(sum "$(store b)/data")" ] && return
-		sleep 0.5
-	done
-	fail "the copies differ"
-}
+stores_are_equal() { [ "$(sum "$(store a)/data")" = "$(sum "$(store b)/data")" ]; }
+same_stores() { wait_for 30 stores_are_equal || fail "the copies differ"; } # the last write may be on its way
 
 # The VM is on $1. Its own host or the other one ends, and is there again.
 workers_crash() { # PRIMARY SECONDARY HOW
@@ -191,11 +189,11 @@ log_of_workers() {
 		[ "$mib" -ge 4 ] && [ "$mib" -le 8 ] || fail "$how: one region of 4 MiB was written" || return
 		same_stores || return
 	done
-	for how in kill-secondary cut-secondary kill-primary cut-primary; do
+	for how in $(short_or_long "" "kill-secondary kill-primary") cut-secondary cut-primary; do
 		mix "$(mounted $vm)" 7 4 &
 		mix_pid=$!
-		sleep 1.5
-		workers_crash $vm $other $how || fail "$how under load" || return
+		let_run 1.5
+		workers_crash $vm $other "$how" || fail "$how under load" || return
 		wait $mix_pid 2>/dev/null
 		case $how in *primary) t=$vm vm=$other other=$t ;; esac
 		same_stores || fail "$how under load" || return

@@ -27,11 +27,11 @@ test_maps_random() {
 	seed_store "$SA"
 	all=$(du -sB1 "$SA" | cut -f1)
 	mkdir "$SA/twin" "$WORK/plain" && pair_start && pair_up && must era 1000 || return
-	for ((round = 1; round <= ${ROUNDS:-20}; round++)); do
+	for ((round = 1; round <= ${ROUNDS:-$(short_or_long 10 20)}; round++)); do
 		ops=$((1 << round % 10))
 		twin_runs $((seed * 1000 + round)) $((ops * 4)) &
 		twin=$!
-		sleep "0.0$((round * 37 % 10))"
+		let_run "0.0$((round * 37 % 10))"
 		part && wait $twin && twin_runs $((seed * 2000 + round)) $ops || fail "seed $seed, round $round" || return
 		twin_runs $((seed * 3000 + round)) $ops &
 		twin=$!

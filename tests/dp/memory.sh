@@ -12,7 +12,7 @@ most_mib() {
 			now=$(resident_mib $host)
 			[ "${now:-0}" -le "$most" ] || most=$now
 		done
-		sleep 0.1
+		let_run 0.1
 	done
 	echo "$most"
 }

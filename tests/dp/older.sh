@@ -6,10 +6,10 @@
 host() { echo "$WORK/w/$1"; }
 store() { echo "$WORK/w/$1/fs/.vmtwin/vm1"; }
 mounted() { echo "$WORK/w/$1/fs/vm1"; }
-sum() { (cd "$1" && find . -type f -print0 | sort -z | xargs -0 sha256sum | sha256sum); } # names and content
+sum() { (cd "$1" && find . -type f -print0 | sort -z | xargs -0 cksum | sha256sum); } # names and content
 
 worker() { # start|kill HOST
-	local dir i
+	local dir
 	dir=$(host "$2")
 	if [ "$1" = start ]; then
 		"${PROGRAMS[$2]:-$BUILD}/vmtwin-worker" --conf-dir "$dir/units" --run-dir "$dir/run" --log-dir "$dir/log" vm1 2>>"$WORK/err" 9>&- &
@@ -19,12 +19,10 @@ worker() { # start|kill HOST
 	kill -9 "${WORKERS[$2]}"
 	wait "${WORKERS[$2]}" 2>/dev/null
 	umount -l "$(mounted "$2")"
-	for ((i = 0; i < 300; i++)); do # nobody must take what it showed for the word of its successor
-		[[ $(grep -E "^(status|ended) $2" "$WORK/out" | tail -n 1) = status* ]] || return 0
-		sleep 0.1
-	done
-	fail "the end of $2 is not noticed"
+	# Nobody must take what it showed for the word of its successor.
+	wait_for 60 end_is_noticed "$2" || fail "the end of $2 is not noticed"
 }
+end_is_noticed() { [[ $(grep -E "^(status|ended) $1" "$WORK/out" | tail -n 1) != status* ]]; } # HOST
 declare -A WORKERS PROGRAMS # of each host: its pid; the directory with its programs, if not BUILD
 
 shown() { # HOST PATTERN: it is what the host shows now. SHOWN_S: how long it may take
@@ -45,14 +43,12 @@ shown() { # HOST PATTERN: it is what the host shows now. SHOWN_S: how long it ma
 }
 tell() { echo "$*" >&9; }
 replies() { grep -c "^reply $1 $2 " "$WORK/out"; } # HOST CMD
+has_replied() { [ "$(replies "$1" "$2")" -gt "$3" ]; } # HOST CMD BEFORE
 answered() { # HOST CMD PATTERN: in the reply to this request, not to an earlier one
-	local i before
+	local before
 	before=$(replies "$1" "$2")
 	tell ask "$1" "$2"
-	for ((i = 0; i < 300; i++)); do
-		[ "$(replies "$1" "$2")" -le "$before" ] || break
-		sleep 0.1
-	done
+	wait_for 60 has_replied "$1" "$2" "$before"
 	grep "^reply $1 $2 " "$WORK/out" | tail -n +$((before + 1)) | grep -q -- "$3" || fail "$1 does not answer '$3' to $2"
 }
 
@@ -68,7 +64,7 @@ workers_end() {
 		umount -l "$(host $n)/fs" 2>/dev/null
 	done
 	umount /etc/corosync 2>/dev/null
-	rm -rf "$WORK/w" "$WORK/held"
+	rm -rf "$WORK/w" "$WORK/held" {"$WORK","$DRIVES"}/drive-w-*
 }
 
 one_image() { dd if=/dev/urandom of="$1/disk" bs=1M count=24 status=none; } # DIRECTORY
@@ -76,8 +72,8 @@ with_reflinks() { mkfs.xfs -q "$1"; }
 without_reflinks() { mkfs.ext4 -qF -b 4096 -m 0 "$1"; }
 with_btrfs() { mkfs.btrfs -q "$1" >/dev/null; }
 has_btrfs() {
-	{ grep -qw btrfs /proc/filesystems || modinfo btrfs; } >/dev/null 2>&1 || skip "this kernel has no btrfs" || return
-	command -v mkfs.btrfs >/dev/null || skip "no mkfs.btrfs"
+	{ grep -qw btrfs /proc/filesystems || modinfo btrfs; } >/dev/null 2>&1 || { skip "this kernel has no btrfs"; return 1; }
+	command -v mkfs.btrfs >/dev/null || { skip "no mkfs.btrfs"; return 1; }
 }
 
 # A unit on both hosts, whose workers are not started yet. [LINE...]: of its file. MKFS: who makes the file systems; FS_MIB: size of each
@@ -91,7 +87,7 @@ workers_made() {
 	for n in a b; do
 		dir=$(host $n)
 		mkdir -p "$dir"/{run,fs,units,log}
-		truncate -s "${FS_MIB:-400}M" "$dir/img"
+		new_drive "$dir/img" "${FS_MIB:-400}"
 		if ! "${MKFS:-with_reflinks}" "$dir/img" || ! mount -o loop "$dir/img" "$dir/fs"; then
 			fail "no file system"
 			return
@@ -136,13 +132,9 @@ away_and_changed() {
 }
 overwritten_in_part() {
 	shown b "SECOND orange older=[0-9]" || return
-	local i
-	for ((i = 0; i < 300; i++)); do # it is neither old nor new
-		[ -e "$(store b)/data/new" ] && [ "$old" != "$(sum "$(store b)/data")" ] && return
-		sleep 0.1
-	done
-	fail "the resync does not begin"
+	wait_for 60 is_neither_old_nor_new || fail "the resync does not begin"
 }
+is_neither_old_nor_new() { [ -e "$(store b)/data/new" ] && [ "$old" != "$(sum "$(store b)/data")" ]; }
 resync_begins() { away_and_changed && worker start b && overwritten_in_part; }
 source_is_lost() {
 	worker kill a
@@ -152,14 +144,10 @@ source_is_lost() {
 keeps_old() { [ "${MKFS:-}" = without_reflinks ] || [ "$old" = "$(sum "$(store b)/before/data")" ] || fail "the older copy has changed"; }
 leave_free() { fallocate -l $(($(df --output=avail -B1 "$(store b)" | tail -n 1) - $1)) "$(host b)/fs/full"; } # BYTES
 in_store() { (cd "$(store b)" && printf '%s\n' * | paste -sd ' '); }
-tidied() { # nothing is left but the unit's own
-	local i
-	for ((i = 0; i < 100; i++)); do
-		[ "$(in_store)" = "data meta" ] && return
-		sleep 0.1
-	done
-	fail "left in the store: $(in_store)"
-}
+is_tidy() { [ "$(in_store)" = "data meta" ]; } # nothing is left but the unit's own
+tidied() { wait_for 60 is_tidy || fail "left in the store: $(in_store)"; }
+undo_file_kib() { du -k --apparent-size "$(store b)/before/old.0" | cut -f1; }
+undo_file_exceeds() { [ "$(undo_file_kib)" -gt "$1" ]; } # KIB
 returns_to_older_copy() {
 	source_is_lost
 	shown b "WAIT red older=[0-9]" && answered b force rc=0 && shown b "WAIT orange older=-" && answered b promote rc=0 && shown b "ALONE green" || return
@@ -183,14 +171,13 @@ older_copy_is_used() {
 test_older_copy_is_used() { older_copy_is_used; workers_end; }
 test_older_copy_is_used_without_reflinks() { MKFS=without_reflinks older_copy_is_used; workers_end; }
 
+needs_its_undo_file() { undo_file_exceeds 512 && [ "$old" != "$(sum "$(store b)/before/data")" ]; }
+
 # What it needs to return there is damaged: force says so and touches nothing. Its advice leads to the incomplete copy.
 older_copy_is_damaged() {
-	local half i
+	local half
 	MKFS=without_reflinks workers_up && resync_begins || return
-	for ((i = 0; i < 300; i++)); do
-		[ -n "$(find "$(store b)/before/old.0" -size +512k)" ] && [ "$old" != "$(sum "$(store b)/before/data")" ] && break
-		sleep 0.1
-	done
+	wait_for 60 needs_its_undo_file
 	source_is_lost
 	shown b "WAIT red older=[0-9]" || return
 	dd if=/dev/zero of="$(store b)/before/old.0" bs=512 count=1 conv=notrunc status=none
@@ -324,12 +311,14 @@ older_copy_has_no_room() {
 }
 test_older_copy_has_no_room() { MKFS=without_reflinks older_copy_has_no_room; workers_end; }
 
+# One question may fall between two pauses.
+explain_tells_of_failures() { answered a explain rc=0 && grep -q "^reply a explain .* of b has failed" "$WORK/out"; }
+
 # The same, but the unit's file insists: each resync fails at its beginning. The source says why, and does not try all the time.
 older_copy_waits_for_room() {
 	workers_up "undo = required" && returns_without_room || return
 	shown a "ALONE green .* of b has failed [4-9] times: .*No space left" && shown b "WAIT red older=[0-9]* waiting for a to begin" || return
-	answered a explain rc=0 && sleep 1 || return # twice: one may fall between two pauses
-	answered a explain rc=0 && grep -q "^reply a explain .* of b has failed" "$WORK/out" || fail "explain does not say it" || return
+	wait_for 30 explain_tells_of_failures || fail "explain does not say it" || return
 	[ "$(grep -c 'resynchronising b from' "$WORK/err")" -lt 15 ] || fail "it is tried too often" || return
 	rm "$(host b)/fs/full"
 	SHOWN_S=120 shown b "SECOND green" && same_data
@@ -357,7 +346,7 @@ older_copy_in_a_file() {
 	worker kill b # and begins anew
 	worker start b
 	shown b "SECOND orange older=[0-9]" || return
-	sleep 2
+	let_run 2
 	leave_free 15000000
 	# The resync may compare equal files for minutes before it overwrites something: their order is the file system's. So the VM
 	# overwrites what is not kept yet, as much as lies between two looks at the free space.
@@ -366,43 +355,33 @@ older_copy_in_a_file() {
 	rm "$(host b)/fs/full"
 	shown b "SECOND orange older=[0-9]* resynchronising" || return
 	truncate -s 15M "$(mounted a)/disk" || fail "the VM is hindered" || return
-	sleep 2
+	let_run 2
 	returns_to_older_copy
 }
 test_older_copy_in_a_file() { older_copy_in_a_file; workers_end; }
 
 # Whoever makes or deletes copies on b waits until lock_ends, or for ten minutes.
 store_is_locked() {
-	local i
-	flock -o "$(store b)" timeout 600 sh -c "touch '$WORK/held'; while [ -e '$WORK/held' ]; do sleep 0.1; done" 9>&- &
+	# shellcheck disable=SC2016 # expanded there
+	flock -o "$(store b)" bash -c '. tests/lib/wait.sh; touch "$1"; wait_for 600 test ! -e "$1"' - "$WORK/held" 9>&- &
 	LOCK_PID=$!
-	for ((i = 0; i < 300; i++)); do [ -e "$WORK/held" ] && return; sleep 0.1; done
-	fail "the store is not locked"
+	wait_for 60 test -e "$WORK/held" || fail "the store is not locked"
 }
 lock_ends() { rm "$WORK/held"; wait "$LOCK_PID" || fail "the lock has ended too early"; }
-job_waits() { # WORD: of the process that is started for it, then in $job
-	local i
-	for ((i = 0; i < 300; i++)); do
-		job=$(pgrep -P "${WORKERS[b]}" -f -- "--older-copy .* $1 ") && return
-		sleep 0.1
-	done
-	fail "b does not begin to $1"
-}
+job_runs() { job=$(pgrep -P "${WORKERS[b]}" -f -- "--older-copy .* $1 "); }
+job_waits() { wait_for 60 job_runs "$1" || fail "b does not begin to $1"; } # WORD: of the process that is started for it, then in $job
 
 # Sharing the blocks takes too long, as with millions of extents: the process gets its alarm, and leaves half of a copy.
 older_copy_is_too_slow() {
-	local job i
+	local job
 	workers_up "undo = required" && tidied && away_and_changed && store_is_locked || return
 	worker start b
 	job_waits keep || return
 	cp -a --reflink=always "$(store b)/data" "$(store b)/before.new" && kill -ALRM "$job" || fail "no half of a copy is left" || return
 	lock_ends && overwritten_in_part || return
 	grep -q 'no reflinks for the older copy of the data: it took too long' "$WORK/err" || fail "the log does not say it" || return
-	for ((i = 0; i < 300; i++)); do # more than a record for the small file
-		[ -n "$(find "$(store b)/before/old.0" -size +256k)" ] && break
-		sleep 0.1
-	done
-	[ "$i" -lt 300 ] || fail "nothing of the image is kept in a file" || return
+	# More than a record for the small file.
+	wait_for 60 undo_file_exceeds 256 || fail "nothing of the image is kept in a file" || return
 	returns_to_older_copy
 }
 test_older_copy_is_too_slow() { older_copy_is_too_slow; workers_end; }
@@ -458,15 +437,12 @@ resync_ends_while_deleting() {
 	shown b "SECOND green"
 }
 
+has_undo_file_open() { [ -n "$(find "/proc/${WORKERS[b]}/fd" -lname '*/before/old.*')" ]; }
+
 # No write must wait for that copy, or fail for its lack of space.
 older_copy_ends_while_deleting() {
-	local i
 	resync_ends_while_deleting || return
-	for ((i = 0; i < 100; i++)); do
-		[ -n "$(find "/proc/${WORKERS[b]}/fd" -lname '*/before/old.*')" ] || break
-		sleep 0.1
-	done
-	[ "$i" -lt 100 ] || fail "old bytes are still kept" || return
+	wait_for 30 not has_undo_file_open || fail "old bytes are still kept" || return
 	lock_ends && same_data
 }
 test_older_copy_ends_while_deleting() { older_copy_ends_while_deleting; workers_end; }

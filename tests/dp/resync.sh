@@ -4,8 +4,8 @@
 # may use the machine. `make soak-resync` takes the large sizes. Sourced by run.sh.
 
 link_bytes() { awk '/lo:/ { sub(/.*:/, ""); print $1 }' /proc/net/dev; }	     # both ways, with all headers
+link_exceeds() { [ "$(link_bytes)" -ge "$1" ]; } # BYTES
 read_bytes() { awk '/^read_bytes/ { print $2 }' "/proc/${WORKERS[$1]}/io"; } # HOST: from the disk, by its worker
-now_ms() { echo $((${EPOCHREALTIME/[.,]/} / 1000)); }
 ratio() { awk -v a="$1" -v b="$2" 'BEGIN { printf "%.2f", a / (b ? b : 1) }'; }
 median() { printf '%s\n' "$@" | sort -n | awk '{ v[NR] = $1 } END { printf "%.2f", (v[int((NR + 1) / 2)] + v[int(NR / 2) + 1]) / 2 }'; }
 mib_of() { echo $(($1 / 1048576)); }
@@ -33,7 +33,7 @@ real_disks() {
 
 # With room for MIB of data and for what is kept of it. They have no cache from the start: else the machine may be busy freeing gibibytes of
 # it just while a resync is timed.
-on_real_disks() { FS_MIB=$(($1 * 2 + 700)) DISKS=real_disks "$2"; } # MIB workers_made|workers_up
+on_real_disks() { FS_MIB=$(($1 * 2 + 700)) DRIVES=$WORK DISKS=real_disks "$2"; } # MIB workers_made|workers_up
 
 # Host b leaves in order, so both know what changes from now on.
 leaves() {
@@ -124,16 +124,17 @@ logged_regions() {
 	for n in a b; do od -An -v -tu4 -w512 -j512 "$(store $n)/meta/log"; done |
 		awk '{ for (i = 5; i < 125; i += 3) if ($i || $(i + 1)) named[$(i + 2)] } END { for (r in named) n++; print n + 0 }'
 }
+logs_name() { [ "$(logged_regions)" -ge "$1" ]; } # REGIONS
 
 # The VM's host loses its power while the guest writes at random, and returns when the other one has the VM. MIB
 after_a_power_cut() {
-	local IMAGE_MIB=${MIB:-192} FILL=full_image guest logged reads began ms on_a on_b i
+	local IMAGE_MIB=${MIB:-192} FILL=full_image guest logged reads began ms on_a on_b
 	local regions=$(((IMAGE_MIB + 23) / 24)) # of 4 MiB: at least a sixth of the image
 	on_real_disks "$IMAGE_MIB" workers_up || return
 	fio --name=g --filename="$(mounted a)/disk" --rw=randwrite --bs=4k --ioengine=libaio --iodepth=8 --direct=1 --randrepeat=0 \
 		--rate_iops=$((IMAGE_MIB / 48)) --runtime=120 --time_based >"$WORK/fio" 2>&1 &
 	guest=$!
-	for ((i = 0; i < 600 && $(logged_regions) < regions; i++)); do sleep 0.1; done
+	wait_for 100 logs_name "$regions"
 	worker kill a
 	wait $guest
 	disk_loses_power a && real_disks || return
@@ -185,11 +186,12 @@ test_resync_first() { first_sync; workers_end; }
 
 # The operator mistypes the limit during a resync, and corrects it.
 limit_is_mistyped() {
-	local i said="vm1.conf:[0-9]*: resync_max_mbps = '1M': .*; resync_max_mbps stays 4;"
+	local read_ms=5000 # READ_NS in resync_limit.c
+	local said="vm1.conf:[0-9]*: resync_max_mbps = '1M': .*; resync_max_mbps stays 4;"
 	workers_up && resync_begins || return
 	sed -i 's/^resync_max_mbps.*/resync_max_mbps = 1M/' "$(host a)/units/vm1.conf"
-	for ((i = 0; i < 300 && $(grep -c "$said" "$WORK/err") == 0; i++)); do sleep 0.1; done
-	sleep 6 # it reads the file again
+	wait_for 60 grep -q "$said" "$WORK/err"
+	outlast $((read_ms + 1000)) # it reads the file again
 	sed -i /resync_max/d "$(host a)/units/vm1.conf"
 	shown b "SECOND green" || return
 	[ "$(grep -c "$said" "$WORK/err")" = 1 ] || fail "the error is not logged once"
@@ -202,7 +204,7 @@ target_is_full() {
 	workers_up "undo = required" && leaves && guest_rewrites 128 && leave_free 2000000 || return
 	link=$(link_bytes) reads=$(read_bytes a) began=$SECONDS
 	worker start b
-	shown b "has no space" && sleep 3 && truncate -s -48M "$(host b)/fs/full" || return # some tries in vain
+	shown b "has no space" && outlast $((3 * retry_ms)) && truncate -s -48M "$(host b)/fs/full" || return # some tries in vain
 	shown b "SECOND green" || return
 	sent=$(mib_of $(($(link_bytes) - link))) reads=$(mib_of $(($(read_bytes a) - reads))) most=$((2 * 8 + SECONDS - began))
 	say "8 MiB changed, and the target was full at first: $sent MiB sent, $reads MiB read"
@@ -214,15 +216,14 @@ test_resync_target_is_full() { target_is_full; workers_end; }
 
 # Until it was noticed.
 link_is_cut() {
-	local i
 	ip link set lo down
-	for ((i = 0; i < 300 && $(grep -c 'data link to . lost' "$WORK/err") == 0; i++)); do sleep 0.1; done
+	wait_for 60 grep -q 'data link to . lost' "$WORK/err"
 	ip link set lo up
 }
 
 # Half of an image was written while b was away. In the middle of the resync one of the two, or the link, is lost and returns.
 interrupted() { # source|target|link
-	local IMAGE_MIB=${MIB:-64} FILL=full_image dirty link sent limit on_a i
+	local IMAGE_MIB=${MIB:-64} FILL=full_image dirty link sent limit on_a
 	dirty=$((IMAGE_MIB * 524288))
 	on_real_disks "$IMAGE_MIB" workers_up && leaves && guest_writes --rw=write --io_size=$dirty || return
 	limit=$((IMAGE_MIB / 4)) # it takes 16 seconds at least: some stages
@@ -230,7 +231,7 @@ interrupted() { # source|target|link
 	link=$(link_bytes)
 	: >"$WORK/err"
 	worker start b
-	for ((i = 0; i < 60000 && $(link_bytes) - link < dirty / 2; i++)); do sleep 0.01; done
+	wait_for 900 link_exceeds $((link + dirty / 2))
 	wait_for_a_stage || return
 	case $1 in
 	source)
@@ -267,17 +268,14 @@ scribble() { # SEED
 		1) mv "$dir/f$((RANDOM % 3))" "$dir/f$((RANDOM % 3))" ;;
 		2) truncate -s $((RANDOM * 9)) "$dir/f$((RANDOM % 3))" ;;
 		esac
-		sleep 0.03
+		let_run 0.03
 	done 2>/dev/null
 }
 
 stage_of() { od -An -td8 -j50 -N8 "$(store b)/meta/maps"; } # its id, in the head of b's map
 
-wait_for_a_stage() { # [ID]: another one than this
-	local i
-	for ((i = 0; i < 900 && $(stage_of) == ${1:-0}; i++)); do sleep 0.1; done
-	[ $(($(stage_of))) != $((${1:-0})) ] || fail "no stage was reached in 90 s"
-}
+has_another_stage() { [ $(($(stage_of))) != $(($1)) ]; } # ID
+wait_for_a_stage() { wait_for 120 has_another_stage "${1:-0}" || fail "no stage was reached in 120 s"; } # [ID]: another one than this
 
 # One resync beside a guest, and again and again a worker or the power of one host ends. ROUNDS, SEED
 interrupted_again_and_again() {
@@ -290,7 +288,7 @@ interrupted_again_and_again() {
 		scribble $round &
 		guest=$!
 		wait_for_a_stage "$last" || { touch "$WORK/enough"; return 1; }
-		sleep "0.$((round * 37 % 10))"
+		let_run "0.$((round * 37 % 10))"
 		who=a
 		[ $((round % 2)) = 0 ] || who=b
 		touch "$WORK/enough"

@@ -2,20 +2,44 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # The data path from end to end, on this machine: two stores, two mounts, two links over loopback.
 # Needs root and FUSE. Usage: tests/dp/run.sh [TEST...]; BUILD and SECS (length of the mixes) count.
+# Each test has a network and mounts of its own, and VT_JOBS of them (3) run side by side. Loop devices lie in memory.
+# VT_SOAK=yes is the long form: one test after the other, all on the machine's disk, with more rounds.
 set -u
 cd "$(dirname "$0")/../.." || exit 1
 if [ "$(id -u)" != 0 ] || ! [ -c /dev/fuse ]; then
 	echo "dp: needs root and /dev/fuse"
 	exit 77
 fi
-# A network and mounts of its own: two runs at once don't meet on a port.
-if [ -z "${VMTWIN_DP_NET:-}" ]; then
-	VMTWIN_DP_NET=own exec unshare --net --mount bash tests/dp/run.sh "$@"
+VT_SOAK=${VT_SOAK:-no}
+if [ "${1:-}" != --inside ]; then
+	# shellcheck source=tests/lib/suite.sh
+	. tests/lib/suite.sh
+	VT_RESULTS=$(mktemp) || exit 1
+	trap 'rm -f "$VT_RESULTS"' EXIT
+	inside() { unshare --net --mount bash tests/dp/run.sh --inside "$1"; }
+	tests=("$@") jobs=3
+	[ $# != 0 ] || mapfile -t tests < <(grep -ho '^test_[a-z_0-9]*' tests/dp/*.sh | sort)
+	[ "$VT_SOAK" = no ] || jobs=1
+	if [ ${#tests[@]} = 1 ]; then # it may take hours: what it says is shown at once
+		VT_RESULTS=$VT_RESULTS inside "$1" || [ "$(recorded failed)" != 0 ] || fail "$1: it ended badly"
+	else
+		side_by_side "${VT_JOBS:-$jobs}" inside "${tests[@]}"
+	fi
+	summary
+	exit
 fi
+VT_TEST=$2
 ip link set lo up
 . tests/dp/lib.sh
 trap cleanup EXIT
 SECS=${SECS:-5}
+if [ "$VT_SOAK" = no ]; then
+	DRIVES=$WORK/memory
+	mkdir "$DRIVES" && mount -t tmpfs drives "$DRIVES" || exit 1
+	LOOPS+=("$DRIVES")
+fi
+
+readonly retry_ms=1000 # VD_RETRY_NS: between tries of what failed for lack of space
 
 mix() { # DIR SEED SECONDS
 	timeout $((${3} + 60)) "$BUILD/tests/fs-mix" "$1" "$2" "$3" 6 >>"$WORK/mix" 2>&1
@@ -67,7 +91,7 @@ test_sync_empty_target_under_load() {
 	pair_start && must link up && must wait up 10 && must gate a solo || return
 	mix "$MA" 3 $((SECS * 2)) &
 	local mix_pid=$!
-	sleep 1
+	let_run 1
 	must sync a && must wait synced 60 && must gate a pair || return
 	wait $mix_pid || fail "the mix failed: $(tail -n 2 "$WORK/mix")" || return
 	compare
@@ -113,7 +137,7 @@ test_link_drops_under_load() {
 	mix "$MA" 5 $((SECS * 2)) &
 	local mix_pid=$! i
 	for ((i = 0; i < 5; i++)); do
-		sleep 1
+		let_run 1
 		must link drop && must wait up 10 || return
 	done
 	wait $mix_pid || fail "the mix failed: $(tail -n 2 "$WORK/mix")" || return
@@ -126,9 +150,9 @@ test_link_lost_then_solo_then_resync() {
 	pair_start && pair_up || return
 	mix "$MA" 6 $((SECS * 3)) &
 	local mix_pid=$!
-	sleep 1
-	must link down && must gate a frozen && sleep 1 && must gate a solo && must end || return
-	sleep 1
+	let_run 1
+	must link down && must gate a frozen && let_run 1 && must gate a solo && must end || return
+	let_run 1
 	must link up && must wait up 10 && must sync a && must wait synced 60 && must gate a pair || return
 	wait $mix_pid || fail "the mix failed: $(tail -n 2 "$WORK/mix")" || return
 	compare
@@ -147,7 +171,7 @@ test_frozen_reads_and_failed() {
 	must gate a frozen || return
 	timeout 20 dd if=/dev/zero of="$MA/f" bs=4096 count=1 conv=notrunc oflag=direct 2>"$WORK/dd" &
 	local dd_pid=$!
-	sleep 0.5
+	write_is_held || return
 	[ "$(timeout 5 cat "$MA/f")" = old ] || fail "a read while frozen fails" || return
 	must gate a failed || return
 	wait $dd_pid && { fail "the held write succeeded" || return; }
@@ -236,28 +260,31 @@ test_repair_survives_link_drops() {
 	for ((i = 0; i < 12; i++)); do
 		must link drop && must wait up 10 || return
 		grep -q broken "$WORK/out" && break
-		sleep 0.9$i
+		let_run 0.9$i
 	done
 	if grep -q broken "$WORK/out"; then # as the core goes on: a resync
 		must end && rm "$MA"/pad* && must link down && must link up && must wait up 10 && must sync a && must wait synced 60 &&
 			must gate a pair || return
 	else
-		rm "$MA"/pad* && sleep 4 && must gate a pair || return
+		rm "$MA"/pad* && wait_for 60 cmp "$SA/f" "$SB/f" # else compare tells
+		must gate a pair || return
 	fi
 	compare
 }
 
 test_peer_disk_hangs() {
+	local limit_ms=500
 	stores 60 60
 	pair_start && pair_up || return
-	echo x >"$MA/f" && must check a 500 || return
+	echo x >"$MA/f" && must check a $limit_ms || return
 	fsfreeze -f "$SB" || return
 	timeout 60 dd if=/dev/zero of="$MA/f" bs=4096 count=1 conv=notrunc oflag=direct 2>"$WORK/dd" &
 	local dd_pid=$!
-	sleep 1
+	wait_for 15 holds_a_request
+	outlast $((2 * limit_ms))
 	cmd check a 30000
 	grep -q broken "$WORK/out" && { fsfreeze -u "$SB"; fail "given up too early" || return; }
-	cmd check a 500 && cmd wait broken 5 && cmd gate a frozen && cmd gate a solo && cmd end
+	cmd check a $limit_ms && cmd wait broken 5 && cmd gate a frozen && cmd gate a solo && cmd end
 	wait $dd_pid
 	local rc=$?
 	fsfreeze -u "$SB"
@@ -265,20 +292,21 @@ test_peer_disk_hangs() {
 }
 
 test_own_disk_hangs() {
+	local limit_ms=500
 	stores 60 60
 	pair_start && pair_up || return
 	echo x >"$MA/f" && must gate a frozen || return
 	timeout 60 dd if=/dev/zero of="$MA/f" bs=4096 count=1 conv=notrunc oflag=direct 2>"$WORK/dd" &
 	local dd_pid=$!
-	sleep 1
-	must check a 500 || return # held is not hung
+	write_is_held && outlast $((2 * limit_ms)) || return
+	must check a $limit_ms || return # held is not hung
 	grep -q 'event a disk' "$WORK/out" && { fail "a held write was taken for a hung disk" || return; }
 	fsfreeze -f "$SA" || return
 	cmd gate a pair
-	sleep 1
+	outlast $((2 * limit_ms))
 	cmd check a 30000
 	grep -q 'event a disk' "$WORK/out" && { fsfreeze -u "$SA"; fail "given up too early" || return; }
-	cmd check a 500 && cmd gate a failed
+	cmd check a $limit_ms && cmd gate a failed
 	wait $dd_pid && fail "the write that hung succeeded"
 	fsfreeze -u "$SA"
 	grep -q 'Input/output error' "$WORK/dd" || fail "the write ended otherwise: $(cat "$WORK/dd")" || return
@@ -305,7 +333,7 @@ test_limit_of_the_file_system() {
 	timeout 20 dd if=/dev/zero of="$MA/f" bs=4096 seek=4294967295 count=1 conv=notrunc oflag=direct 2>"$WORK/dd" &&
 		{ fail "a write beyond the last block succeeded" || return; }
 	grep -q 'File too large' "$WORK/dd" || fail "wrong error: $(cat "$WORK/dd")" || return
-	sleep 1.5 # what only one could do is repaired each second
+	outlast $((retry_ms * 3 / 2)) # what only one could do would be repaired
 	grep -q 'broken' "$WORK/out" && { fail "the stream broke" || return; }
 	echo y >>"$MA/f"
 	compare
@@ -355,7 +383,7 @@ free_fragmented() { # COMMAND
 		--output-format=terse --terse-version=3 --output="$WORK/lat" >"$WORK/fio" 2>&1 &
 	local fio_pid=$! longest_ms extents
 	extents=$(filefrag -v "$SA/f" | grep -c '^ *[0-9]*: ')
-	sleep 2
+	let_run 2
 	"$@" "$MA/f" || fail "$*" || return
 	wait $fio_pid || fail "fio: $(cat "$WORK/fio" "$WORK/lat")" || return
 	longest_ms=$(awk -F';' '/^3;/ { printf "%d", $80 / 1000 }' "$WORK/lat")
@@ -411,7 +439,7 @@ test_first_flush() {
 	fio --name=w --filename="$MA/w" --size=4M --rw=randwrite --bs=4k --ioengine=libaio --direct=1 --runtime=4 --time_based \
 		--output-format=terse --terse-version=3 --output="$WORK/lat" >"$WORK/fio" 2>&1 &
 	local fio_pid=$!
-	sleep 1
+	let_run 1
 	began=$(date +%s%N)
 	must flush a || return
 	say "first flush of $files files: $((($(date +%s%N) - began) / 1000000)) ms"
@@ -433,7 +461,7 @@ test_like_a_plain_directory() {
 	${CC:-cc} -std=gnu11 -O2 -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 -o "$twin" tests/dp/fs-twin.c || fail "fs-twin can't be built" || return
 	mkdir -p "$WORK/plain"
 	pair_start && pair_up || return
-	"$twin" "$MA" "$WORK/plain" "${SEED:-1}" "${OPS:-200000}" >"$WORK/twin" || fail "seed ${SEED:-1}: $(cat "$WORK/twin")" || return
+	"$twin" "$MA" "$WORK/plain" "${SEED:-1}" "${OPS:-$(short_or_long 30000 200000)}" >"$WORK/twin" || fail "seed ${SEED:-1}: $(cat "$WORK/twin")" || return
 	grep -q 'event . disk\|broken' "$WORK/out" && { fail "a disk failed, or the stream broke" || return; }
 	compare && same_files "$SA" "$WORK/plain" && say "seed ${SEED:-1}: $(cat "$WORK/twin")"
 }
@@ -472,11 +500,11 @@ test_mount_left_behind() {
 test_close_while_open() {
 	pair_start && must gate a solo || return
 	sleep 60 >"$MA/held" &
-	local holder=$! i
-	for ((i = 0; i < 50; i++)); do [ -e "$MA/held" ] && break; sleep 0.1; done
+	local holder=$!
+	wait_for 30 grep -qx sleep "/proc/$holder/comm" || fail "the file is not opened" || return
 	must gate a frozen || return
 	timeout 20 dd if=/dev/zero of="$MA/held" bs=4096 count=1 conv=notrunc oflag=direct 2>/dev/null &
-	sleep 0.3
+	write_is_held
 	pair_stop
 	kill $holder 2>/dev/null
 	mountpoint -q "$MA" && fail "still mounted"
@@ -499,10 +527,8 @@ test_close_while_open() {
 # shellcheck source=tests/dp/flaws.sh
 . tests/dp/flaws.sh
 
-all=$(declare -F | awk '/ test_/ { print $3 }')
-# shellcheck disable=SC2086,SC2048
-for t in ${*:-$all}; do
-	run_test "$t"
-done
-say "data path: $PASSED passed, $FAILED failed, $SKIPPED skipped"
-[ "$FAILED" = 0 ]
+fresh
+declare -F "$VT_TEST" >/dev/null || fail "there is no such test" || exit
+"$VT_TEST"
+pair_stop
+[ -s "$VT_RESULTS" ] || pass "$SECONDS s"

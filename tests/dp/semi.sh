@@ -26,7 +26,7 @@ test_semi_waits_for_no_disk_there() {
 	flush=$!
 	write c 16 800 &
 	many=$!
-	sleep 2
+	let_run 2
 	kill -0 $flush 2>/dev/null || { fsfreeze -u "$SB"; fail "a flush did not wait for the other disk" || return; }
 	kill -0 $many 2>/dev/null || { fsfreeze -u "$SB"; fail "there is no limit to what the other disk lacks" || return; }
 	timeout 20 dd if="$MA/f" of=/dev/null bs=4096 count=8 iflag=direct status=none ||
@@ -56,7 +56,7 @@ test_semi_link_drops_under_load() {
 	mix "$MA" 14 $((SECS * 2)) &
 	mix_pid=$!
 	for ((i = 0; i < SECS; i++)); do
-		sleep 1
+		let_run 1
 		must link drop && must wait up 10 || return
 	done
 	wait $mix_pid || fail "the mix failed: $(tail -n 2 "$WORK/mix")" || return

@@ -97,7 +97,7 @@ test_resync_limit() {
 	must link down && must gate a solo && must end && must limit a 1 && must link up && must wait up 10 || return
 	began=${EPOCHREALTIME/[.,]/}
 	must sync a || return
-	sleep 1
+	let_run 1
 	must limit a 0 && must wait synced 60 || return # it counts at once, not after the 160 s of the old limit
 	took_ms=$(((${EPOCHREALTIME/[.,]/} - began) / 1000))
 	[ $took_ms -lt 20000 ] || fail "a limit that was taken away still counts: $took_ms ms" || return

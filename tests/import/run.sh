@@ -157,4 +157,4 @@ test_check
 test_output
 test_usage
 test_limits
-verdict
+summary

@@ -5,7 +5,9 @@
 both_off() { lab list | grep "^$lab_name " | grep -q 'host1=off host2=off'; }
 
 need "vm1 is ready" vm1_ready
-for order in "primary secondary" "secondary primary"; do
+orders=("secondary primary")
+[ "$VT_SOAK" = no ] || orders+=("primary secondary")
+for order in "${orders[@]}"; do
 	primary=$(vm_host) || exit
 	second=$(other "$primary")
 	[ "${order%% *}" = primary ] && hosts="$primary $second" || hosts="$second $primary"

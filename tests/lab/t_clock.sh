@@ -20,7 +20,7 @@ jump() { # HOST SECONDS
 	starts=$(boots)
 	set_clock "$1" "$2"
 	check "$1's clock jumps to $2 s: it does" wait_for 5 clock_is_off "$1" "$2"
-	sleep 32 # a lease and more
+	outlast $((lease_ms + 2000))
 	check "$1 $2 s: the VM goes on" goes_on 20
 	check "$1 $2 s: PRIM and SECOND green" becomes_green || exit
 	check "$1 $2 s: the VM never stopped" test "$starts $primary" = "$(boots) $(vm_host)"

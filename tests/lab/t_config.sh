@@ -59,7 +59,7 @@ check "a preferred host: $(verdict)" nothing_lost
 set_key prefer none
 starts=$(boots)
 check "none any more" says 0 "Done" apply
-sleep 5
+check "none any more: the cluster is at rest" on host1 timeout 120 crm_resource --wait
 check "none any more: the VM stays" starts_as
 check "none any more: on $second" vm_runs_on "$second"
 

@@ -35,7 +35,8 @@ fill "$primary"
 check "$primary is full: the VM is paused" wait_for 60 vm_is "$primary" paused
 began=$(now_ms)
 check "$primary is full: a write through the mount hears it" says fail 'No space left' write_mount "$primary" 64
-sleep 15 # for a monitor that sees it
+check "a monitor that sees it finds no failure" agent "$primary" vm vm1 monitor
+check "the cluster is at rest" on "$second" timeout 120 crm_resource --wait
 check "... and stays there" vm_is "$primary" paused
 empty "$primary"
 freed=$(now_ms)

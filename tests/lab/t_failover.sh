@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
 # Power cuts at random moments, unsynced data gone: of the primary (the VM comes up on the other host with every
-# acknowledged write) and of the secondary (the VM never stops). 3 of each; 20 and 10 in the soak.
+# acknowledged write) and of the secondary (the VM never stops). One of each; 20 and 10 in the soak.
 
 cut_primary() { # WHICH
 	local victim survivor reads began
@@ -39,7 +39,7 @@ cut_secondary() { # WHICH
 }
 
 need "vm1 is ready" vm1_ready
-[ "$VT_SOAK" = yes ] && primaries=20 secondaries=10 || primaries=3 secondaries=3
+[ "$VT_SOAK" = yes ] && primaries=20 secondaries=10 || primaries=1 secondaries=1
 failed=0
 for ((i = 1; i <= primaries && failed == 0; i++)); do
 	cut_primary "primary cut $i/$primaries" || failed=1

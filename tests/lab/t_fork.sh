@@ -118,6 +118,8 @@ monitors() { # HOST FILE: exit codes of vm1's monitor as long as FILE is there
 	done
 }
 
+has_more_lines() { [ "$(wc -l <"$1")" -gt "$2" ]; } # FILE COUNT
+
 # Of vm1, which Pacemaker runs: nobody's monitor may notice that the worker was away for a moment.
 discard_unnoticed() {
 	local second starts codes
@@ -126,9 +128,9 @@ discard_unnoticed() {
 	check "a healthy copy is given up only --even-so" says 1 'no fork was seen' on "$second" vmtwin discard-fork vm1 --yes
 	codes=$(mktemp)
 	monitors "$second" "$codes" &
-	sleep 1
+	wait_for 60 test -s "$codes"
 	check "discard-fork --even-so on $second" says 0 'is given up' on "$second" vmtwin discard-fork vm1 --yes --even-so
-	wait_for 30 test -s "$codes" # on a busy machine one takes longer than the command
+	check "the monitor that ran meanwhile has ended" wait_for 60 has_more_lines "$codes" "$(wc -l <"$codes")"
 	check "no monitor meanwhile saw it stopped" says 0 '^0$' sh -c 'sort -u "$1" | xargs' - "$codes"
 	rm "$codes"
 	wait
@@ -160,12 +162,12 @@ is_quorate() { quiet_on "$1" corosync-quorumtool -s | grep -q '^Quorate: *Yes'; 
 
 # Nothing is acknowledged by the primary alone, so that the oracle may judge what the forced copy holds.
 lost_for_good() {
-	local primary second reads
+	local primary second reads since
 	primary=$(vm_host) || return 1
-	second=$(other "$primary")
+	second=$(other "$primary") since=$(now_ms)
 	lab fence-mode "$lab_name" fail
 	check "$second loses power, nobody can be fenced" lab power-cut "$lab_name" "$second"
-	sleep 3
+	check "$primary notices" wait_for 60 has_said "$primary" "$since" "$said_frozen"
 	check "$primary loses power for good" lab power-cut "$lab_name" "$primary"
 	reads=$(founds)
 	check "$second boots" lab boot "$lab_name" "$second"

@@ -11,7 +11,7 @@ check "maintenance mode" maintenance true
 primary=$(vm_host) || exit
 pid=$(worker_pid "$primary")
 check "maintenance: the worker on $primary, the primary, hangs" on "$primary" kill -STOP "$pid"
-sleep "$past_all_s"
+outlast $((past_all_s * 1000))
 check "maintenance: it goes on after $past_all_s s" on "$primary" kill -CONT "$pid"
 check "end of maintenance" maintenance false
 check "the VM goes on" goes_on 30 $((start_limit_s + 30)) || { tell_state; exit; }

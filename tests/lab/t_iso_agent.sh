@@ -6,9 +6,13 @@
 # fence_vmtwin's own bad days: asked for itself, for nobody, for a healthy member; killed midway, called twice; for a host whose
 # vmtwind is dead while its VM runs.
 
+# Whoever came back lately is not ordered to end (VC_RETURN_GRACE_MS).
+readonly return_grace_ms=20000
+outlast_return_grace() { outlast $((return_grace_ms + 1000)); }
+
 agent_pid() { quiet_on "$1" pgrep -o -x fence_vmtwin; }
 # One that waits, not a monitor, which is over at once.
-agent_waits() { local pid; pid=$(agent_pid "$1") && [ -n "$pid" ] && sleep 2 && [ "$(agent_pid "$1")" = "$pid" ]; } # HOST
+agent_waits() { local pid; pid=$(agent_pid "$1") && [ -n "$pid" ] && let_run 2 && [ "$(agent_pid "$1")" = "$pid" ]; } # HOST
 resets_of() { grep -c "request sysrq.* reset $1\$" "$world/power.log"; }
 cut_off() { lab cut "$lab_name" all "$1"; }
 times_done() { note "iso: $*"; }
@@ -20,14 +24,14 @@ stack_back() { # HOST
 	for tries in 1 2 3 4 5 6; do
 		lab service "$lab_name" "$1" start corosync
 		lab service "$lab_name" "$1" start pacemaker
-		wait_for 12 both_online "$(other "$1")" && sleep 3 && both_online "$(other "$1")" && return
+		wait_for 12 both_online "$(other "$1")" && let_run 3 && both_online "$(other "$1")" && return
 	done
 	note "the cluster on $1 is not back ($tries tries)"
 }
 
 # Pacemaker is asked by the administrator to fence the healthy primary.
 healthy_member() {
-	sleep 21 # whoever came back less than 20 s ago is not ordered to end
+	outlast_return_grace
 	local what="order to a healthy primary" primary second before reads began
 	primary=$(vm_host) || exit
 	second=$(other "$primary")
@@ -57,7 +61,7 @@ ordered_off() {
 	check "$what: $primary is off" wait_for 10 not is_on "$primary"
 	check "$what: the VM reads back on $second" read_back $((reads + 1)) 90 || exit
 	took=$(($(now_ms) - began))
-	sleep 11 # one that was reset is back by then
+	outlast $(($(token_ms) * 22 / 10 + 4500)) # one that was reset is back by then: post_ms in lib/keeper.sh
 	check "$what: it stays off" not is_on "$primary"
 	check "$what: its status is off" says 2 "" on "$second" fence_vmtwin -o status -n "$primary"
 	began=$(now_ms)
@@ -66,12 +70,12 @@ ordered_off() {
 	check "$what: the VM stayed on $second" test "$(vm_host)" = "$second"
 	check "$what: $(verdict)" nothing_lost
 	iso_times "$what" - "$took" "$(($(now_ms) - began))"
-	sleep 21
+	outlast_return_grace
 }
 
 # A resource that does not stop: the commonest reason to fence a member.
 failed_stop() {
-	sleep 21
+	outlast_return_grace
 	local what="failed stop on the primary" primary second before reads began
 	primary=$(vm_host) || exit
 	second=$(other "$primary")
@@ -104,7 +108,7 @@ killed_midway() {
 		check "$what: it runs ($n)" wait_for 60 agent_waits "$second" || break
 		pid=$(agent_pid "$second")
 		check "$what: killed ($n)" on "$second" kill -KILL "$pid"
-		sleep 1
+		wait_for 10 not alive "$second" "$pid"
 	done
 	check "$what: the VM reads back on $second all the same" read_back $((reads + 1)) $(($(wait_s) * 2 + takeover_more_s)) || exit
 	mended "$what"
@@ -116,7 +120,7 @@ called_twice() {
 	primary=$(vm_host) || exit
 	second=$(other "$primary")
 	lab cut "$lab_name" all "$second"
-	sleep 5
+	let_run 5
 	on "$primary" timeout 200 fence_vmtwin -o reboot -n "$second" >/dev/null 2>&1 &
 	pids=$!
 	check "$what: one of them" on "$primary" timeout 200 fence_vmtwin -o off -n "$second"
@@ -154,12 +158,12 @@ vmtwind_dead() { # HOST
 	check "$what: $(verdict)" nothing_lost
 	iso_times "$what" - "$took" "$(($(now_ms) - began))"
 	tidy
-	sleep 21
+	outlast_return_grace
 }
 
 # It is in the group and says nothing: as silent as one that is dead. When it wakes up it finds the order.
 vmtwind_hangs() { # HOST
-	sleep 21 # whoever came back less than 20 s ago is not ordered to end
+	outlast_return_grace
 	local what="vmtwind hangs on $1, its VM runs" second began reads pid
 	second=$(other "$1")
 	reads=$(founds)
@@ -173,7 +177,7 @@ vmtwind_hangs() { # HOST
 	watch_vm_end
 	check "$what: the VM reads back on $second" read_back $((reads + 1)) 120 || exit
 	on "$1" kill -CONT "$pid"
-	sleep 3
+	let_run 3
 	check "$what: it wakes up: no VM there" qemu_gone "$1"
 	stack_back "$1"
 	check "$what: PRIM and SECOND green" becomes_green 180 || exit
@@ -190,10 +194,10 @@ came_back() {
 	before="$(resets_of host1) $(resets_of host2) $(boots)"
 	lab cut "$lab_name" all "$second"
 	check "$what: the fencing has begun" wait_for 60 agent_waits "$primary" || exit
-	sleep 2
+	let_run 2
 	lab mend "$lab_name" all
 	check "$what: PRIM and SECOND green" becomes_green || exit
-	sleep 25
+	outlast $(($(wait_s) * 1000)) # the fencing would have been confirmed
 	check "$what: nobody was reset, the VM never stopped" test "$before" = "$(resets_of host1) $(resets_of host2) $(boots)"
 	check "$what: PRIM and SECOND stay green" is_green
 	check "$what: $(verdict)" nothing_lost

@@ -7,6 +7,7 @@
 # (a stand-in here; tests/watchdog has the real one) when they hang. Not when corosync is shut down in order.
 
 conf=/etc/vmtwin/vmtwind.conf
+watchdog_s=3
 shim=/usr/lib/vmtwin-softdog.so
 resets_of() { grep -c "request sysrq.* reset $1\$" "$world/power.log"; }
 bites_of() { grep -c "watchdog of $1 bites" "$world/power.log"; }
@@ -33,7 +34,7 @@ watchdogs() {
 			power_log "watchdog of $host bites after $age ms"
 			power_cycle "$host"
 		done
-		sleep 0.2
+		let_run 0.2
 	done
 }
 
@@ -68,11 +69,11 @@ second=$(other "$primary")
 before="$(resets_of host1) $(resets_of host2)"
 check "Pacemaker on $second stops" lab service "$lab_name" "$second" stop pacemaker
 check "corosync is shut down" on "$second" corosync-cfgtool -H --force
-sleep $((lease_ms / 1000 + 3))
+outlast $((lease_ms + 3000))
 check "nobody is reset for that" test "$before" = "$(resets_of host1) $(resets_of host2)"
 check "it is told" says 0 "shut down in order" tail -n 20 "$lab_dir/hosts/$second/log/vmtwind.out"
 lab service "$lab_name" "$second" start corosync
-sleep 2
+check "corosync is back" wait_for 60 quorate "$second"
 lab service "$lab_name" "$second" start pacemaker
 check "PRIM and SECOND green" becomes_green || exit
 
@@ -83,9 +84,9 @@ check "it is still armed" on "$second" test -s /run/vmtwin/vmtwind.proof
 check "standby of $second" on host1 timeout 60 pcs node standby "$second"
 check "$second runs no unit" wait_for 60 eval '! on "$second" pgrep -x vmtwin-worker'
 check "vmtwind there is stopped" lab service "$lab_name" "$second" stop vmtwind
-sleep $((lease_ms / 1000 + 2))
+outlast $((lease_ms + 2000))
 check "and started" lab service "$lab_name" "$second" start vmtwind
-sleep 7
+outlast "$lease_ms"
 check "it is not reset for that" test "$before" = "$(resets_of host1) $(resets_of host2)"
 check "end of standby" on host1 timeout 60 pcs node unstandby "$second"
 check "PRIM and SECOND green" becomes_green || exit
@@ -95,10 +96,10 @@ if [ "$VT_SOAK" = yes ]; then
 	watchdogs &
 	watchdogs_pid=$!
 	trap 'kill $watchdogs_pid' EXIT
-	check "a watchdog on both" configure "self_fence = yes\nwatchdog = /dev/watchdog\nwatchdog_timeout_s = 3\n" || { tell_state; exit; }
+	check "a watchdog on both" configure "self_fence = yes\nwatchdog = /dev/watchdog\nwatchdog_timeout_s = $watchdog_s\n" || { tell_state; exit; }
 	check "it is armed" wait_for 20 test -s "$world/watchdog.$primary"
-	check "and fed" eval 'sleep 6; test -s "$world/watchdog.$primary"'
-	check "vmtwind restarted: it goes on" eval 'anew $primary; sleep 8; test $(bites_of $primary) = 0'
+	check "and fed" eval 'outlast $((watchdog_s * 2000)); test -s "$world/watchdog.$primary"'
+	check "vmtwind restarted: it goes on" eval 'anew $primary; outlast $((watchdog_s * 3000)); test $(bites_of $primary) = 0'
 	reads=$(founds)
 	check "all of $primary hangs" signal_host "$primary" STOP
 	began=$(now_ms)
@@ -108,7 +109,7 @@ if [ "$VT_SOAK" = yes ]; then
 	check "PRIM and SECOND green" becomes_green 180
 	check "$(verdict)" nothing_lost
 	primary=$(vm_host) || exit
-	check "the watchdog is taken out of the file: disarmed, nobody is reset" eval 'configure "self_fence = yes\n"; sleep 8; test ! -e "$world/watchdog.host1" && test ! -e "$world/watchdog.host2" && test "$(vm_host)" = "$primary"'
+	check "the watchdog is taken out of the file: disarmed, nobody is reset" eval 'configure "self_fence = yes\n"; outlast $((watchdog_s * 3000)); test ! -e "$world/watchdog.host1" && test ! -e "$world/watchdog.host2" && test "$(vm_host)" = "$primary"'
 	kill $watchdogs_pid
 	trap - EXIT
 	for host in host1 host2; do on $host rm -f /etc/ld.so.preload; done

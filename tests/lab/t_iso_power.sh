@@ -3,6 +3,9 @@
 # One network, power fencing. The network breaks between the hosts: both are quorate (two_node), both want to shoot, one does: the
 # one that runs the VM has a head start (priority-fencing-delay). Nobody is shot twice, and never both.
 
+readonly head_start_ms=2000 # priority-fencing-delay in first-cluster.pcs
+decides_without_quorum() { quiet_on "$1" timeout 15 crm_mon -1 | grep -q "Current DC: $1 .*WITHOUT quorum"; }
+
 one_is_shot() { # PRIMARY
 	local what="power fencing, primary $1" second before boots began took
 	second=$(other "$1")
@@ -15,7 +18,7 @@ one_is_shot() { # PRIMARY
 	check "$what: it acknowledges" goes_on 20
 	took=$(($(now_ms) - began))
 	check "$what: one shot, at $second" test "$(($(shots) - before)) $(tail -n 20 "$world/power.log" | grep -c "power-off $second for-$1")" = "1 1"
-	sleep 8 # back up, and still cut off: it must not shoot
+	check "$what: $second is back, still cut off, and its cluster has decided" wait_for 120 decides_without_quorum "$second"
 	check "$what: still one" test $(($(shots) - before)) = 1
 	check "$what: the VM never stopped" test "$boots" = "$(boots)"
 	mended "$what"
@@ -31,7 +34,7 @@ both_shoot() {
 	boots=$(boots)
 	lab cut "$lab_name" all
 	check "$what: somebody is shot" wait_for 90 shot_more_than "$before"
-	sleep 5
+	outlast $((head_start_ms + 3000)) # a second shot would have come
 	lab mend "$lab_name" all
 	check "$what: PRIM and SECOND green" becomes_green 180 || exit
 	check "$what: one, never both" test $(($(shots) - before)) = 1

@@ -24,7 +24,7 @@ hung() { # HOST
 	fi
 	check "$what: it acknowledges" goes_on 20
 	took=$(($(now_ms) - began))
-	while [ $(($(now_ms) - began)) -lt $((hang_s * 1000)) ]; do sleep 1; done
+	outlast $((began + hang_s * 1000 - $(now_ms)))
 	began=$(now_ms)
 	check "$what: they go on" signal_host "$1" CONT
 	check "$what: its VM ends" wait_for 40 qemu_gone "$1"

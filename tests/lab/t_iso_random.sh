@@ -17,9 +17,9 @@ stamps=$(mktemp)
 # moves (iso_vote).
 cut_primary() { # HOST KIND SECONDS
 	case $2 in
-	0) lab cut "$lab_name" all "$1-to-$(other "$1")" && sleep "$3" ;;
-	1) drop_ports "$cluster_ports" "$1" && sleep "$3" ;;
-	2) drop_ports "$data_ports" "$1" && sleep "$3" ;; # longer, and it would go ALONE by consent: no handover
+	0) lab cut "$lab_name" all "$1-to-$(other "$1")" && let_run "$3" ;;
+	1) drop_ports "$cluster_ports" "$1" && let_run "$3" ;;
+	2) drop_ports "$data_ports" "$1" && let_run "$3" ;; # longer, and it would go ALONE by consent: no handover
 	esac
 	lab cut "$lab_name" all "$1"
 }
@@ -40,15 +40,14 @@ round() { # SECONDS KIND SECONDS: until the cut; its kind (cut_primary)
 	: >"$stamps"
 	oracle --stamp "$stamps" "$console" &
 	stamp_pid=$!
-	sleep "$1"
+	let_run "$1"
 	cut_primary "$primary" "$2" "$3"
 	if ! wait_for $(($(wait_s) + takeover_more_s)) eval '[ "$(founds)" -gt '"$reads"' ] || alone "$primary"'; then
 		tell_state
 		kill $stamp_pid
 		return 1
 	fi
-	goes_on 20 || { kill $stamp_pid; return 1; }
-	sleep 1 # long enough for one that is late
+	goes_on 40 || { kill $stamp_pid; return 1; } # long enough for one that is late
 	kill $stamp_pid
 	wait $stamp_pid 2>/dev/null
 	if [ "$(boots)" -gt "$starts" ]; then

@@ -3,6 +3,8 @@
 # Two networks. One of them breaks, whole or one way: nobody is fenced, the VM goes on where it is. Both break at once: as with
 # one network, one side is shot.
 
+readonly link_timeout_ms=5000 # the default
+
 ring_of_link() { quiet_on "$1" ss -Htn state established | awk '/:7790/ { print $3; exit }' | sed -E 's/10\.[0-9]+\.1([01])\..*/\1/'; }
 
 # ring_cut RING WHAT: that ring alone.
@@ -14,7 +16,7 @@ ring_cut() {
 	began=$(now_ms)
 	lab cut "$lab_name" "$1" "$2"
 	check "$what: the VM goes on" goes_on 40 60 || { tell_state; exit; }
-	sleep 8 # what knet and the data link notice late
+	outlast $((link_timeout_ms + 3000)) # what knet and the data link notice late
 	check "$what: it still does" goes_on 40 60 || { tell_state; exit; }
 	stall_end
 	check "$what: both are members" quorate host1

@@ -33,7 +33,9 @@ check "PRIM and SECOND are mirrored" becomes_mirrored 180 || exit
 tidy
 
 check "both unit files allow it" allow yes
-sleep 6 # vmtwind reads them every 5 s; after ten refusals Pacemaker gives up asking
+for host in host1 host2; do # before Pacemaker is told: after ten refusals it gives up asking
+	check "vmtwind on $host has read that" wait_for 60 on "$host" fence_vmtwin -o monitor
+done
 check "cleaned up" on host1 timeout 60 pcs stonith cleanup twin
 check "now the device starts" wait_for 60 twin_runs || { tell_state; exit; }
 check "the check warns of a fork" says 0 "warning.*fork" on host1 vmtwin-config check --no-host

@@ -7,6 +7,7 @@
 
 qnetd() { lab service "$lab_name" witness "$1" qnetd; }
 device_votes() { quiet_on "$1" corosync-quorumtool -s | grep -Eq 'Qdevice *$|A,V,'; }
+has_two_votes() { quiet_on "$1" corosync-quorumtool -s | grep -Eq '^Total votes: +2'; }
 cut_off() { lab cut "$lab_name" all "$1"; }
 
 # Nobody has two votes of three: no side goes on, and nothing is lost by that but time.
@@ -14,7 +15,7 @@ dead_before() { # CUT...
 	local what="qnetd dead before, cut: $*" began reads
 	reads=$(founds)
 	check "$what: qnetd ends" qnetd stop
-	sleep 5
+	check "$what: its vote is gone" wait_for 60 eval 'has_two_votes host1 && has_two_votes host2'
 	check "$what: the VM goes on" goes_on 20
 	began=$(now_ms)
 	lab cut "$lab_name" all "$@"
@@ -65,7 +66,7 @@ moves() { # PRIMARY
 	quorate host1 || voter=host2
 	other=$(other $voter)
 	check "$what: $voter has it" quorate $voter
-	sleep 3
+	let_run 3
 	lab cut "$lab_name" all $voter
 	check "$what: $voter loses it" wait_for 90 not quorate $voter || exit
 	check "$what: $other gets it" wait_for 90 quorate "$other" || exit

@@ -46,9 +46,9 @@ flaps() {
 	lab cut "$lab_name" all "$loser"
 	until=$((SECONDS + $(wait_s) + 15))
 	while [ $SECONDS -lt $until ]; do
-		sleep 2
+		let_run 2
 		lab cut "$lab_name" all witness
-		sleep 4.5
+		let_run 4.5
 		lab mend "$lab_name" all witness # this cable alone: the host that is cut off gets no moment with the witness
 	done
 	check "$what: the VM was not started" test "$reads" = "$(founds)"

@@ -68,7 +68,7 @@ hang_whole() {
 	lab fence-mode "$lab_name" lie
 	check "all of $primary hangs" signal_host "$primary" STOP
 	check "the VM reads back on $second" read_back $((reads + 1)) 90 || exit
-	sleep $((lease_ms / 1000 + 3)) # past every limit there is
+	outlast $((lease_ms + 3000)) # past every limit there is
 	check "it goes on" goes_on 20
 	check "all of $primary goes on" signal_host "$primary" CONT
 	lab fence-mode "$lab_name" normal

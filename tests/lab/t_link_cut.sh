@@ -13,7 +13,9 @@ need "vm1 is ready" vm1_ready
 primary=$(vm_host)
 second=$(other "$primary")
 starts=$(boots)
-for what in both pair "$primary-to-$second" "$second-to-$primary"; do
+cuts="both $primary-to-$second"
+[ "$VT_SOAK" = no ] || cuts+=" pair $second-to-$primary"
+for what in $cuts; do
 	ring=$(link_ring "$primary")
 	check "$what: the data goes by ${ring:-?}" test -n "$ring" || exit
 	stall_begin

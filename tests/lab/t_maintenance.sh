@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
-# Maintenance: corosync and Pacemaker are stopped for longer than a lease, on either host and on both; vmtwind is away for a
-# minute on either. The VM never stops, and is mirrored, because the other host promises not to take it. Then the data link breaks:
+# Maintenance: corosync and Pacemaker are stopped for longer than a lease, on either host and on both; vmtwind is away for as
+# long on either. The VM never stops, and is mirrored, because the other host promises not to take it. Then the data link breaks:
 # for a moment, which is made up for; and for good, which ends the VM before the other host takes it.
+
+readonly past_lease_s=$((lease_ms / 1000 + 5))
 
 each() { # VERB SERVICE... : on $hosts
 	local verb=$1 host service
@@ -34,7 +36,7 @@ without_cluster() { # WHAT HOST...
 	shift
 	hosts=$*
 	check "$what: cluster stopped" each stop pacemaker corosync
-	keeps "$what" 45
+	keeps "$what" "$past_all_s"
 	[ "$what" != both ] || short_break
 	check "$what: cluster started" each start corosync pacemaker
 	check "$what: mirrored, and not green only because of the maintenance" wait_for "$green_limit_s" is_maintained || tell_state || exit
@@ -46,7 +48,7 @@ short_break() {
 	check "the data link breaks: writes are held" wait_for 15 explains "$primary" '^state: PRIM orange'
 	mend_ports
 	check "... it is back: the VM goes on" goes_on 20 30
-	keeps "after that" 35
+	keeps "after that" "$past_lease_s"
 }
 
 need "vm1 is ready" vm1_ready
@@ -54,16 +56,16 @@ tidy
 primary=$(vm_host) secondary=$(other "$(vm_host)")
 starts=$(boots)
 need "maintenance mode" maintenance true
-without_cluster secondary "$secondary"
+[ "$VT_SOAK" = no ] || without_cluster secondary "$secondary"
 without_cluster primary "$primary"
 without_cluster both host1 host2
 check "maintenance is over" maintenance false
 check "PRIM and SECOND green" becomes_green || exit
 
-for hosts in "$primary" "$secondary"; do
+for hosts in $(short_or_long "$secondary" "$primary $secondary"); do # the primary follows below
 	[ "$hosts" = "$primary" ] && who=primary || who=secondary
 	check "$who: vmtwind stopped" each stop vmtwind
-	keeps "$who without vmtwind" 60
+	keeps "$who without vmtwind" "$(short_or_long "$past_lease_s" $((lease_ms / 500)))"
 	check "$who: vmtwind started" each start vmtwind
 	check "$who: PRIM and SECOND green" becomes_green || exit
 	check "$who: the VM never stopped" test "$starts $primary" = "$(boots) $(vm_host)" || exit
@@ -71,7 +73,7 @@ done
 
 hosts=$primary
 check "the primary's vmtwind is stopped" each stop vmtwind
-keeps "primary without vmtwind" 35
+keeps "primary without vmtwind" "$past_lease_s"
 watch_vm "$primary"
 began=$(now_ms)
 drop_ports "$data_ports"

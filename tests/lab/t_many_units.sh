@@ -54,7 +54,7 @@ measure() { # HOST
 	local before after kib percent judged
 	read -r before _ < <(taken "$1")
 	judged=$(judge_ms "$1")
-	sleep $watched_s
+	let_run $watched_s
 	note "$1: readiness has used $(($(judge_ms "$1") - judged)) ms of a processor in $watched_s s"
 	read -r after kib < <(taken "$1")
 	percent=$(awk "BEGIN { printf \"%.2f\", ($after - $before) * 100 / $(getconf CLK_TCK) / $watched_s }")

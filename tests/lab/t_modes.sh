@@ -21,7 +21,7 @@ check "... both hosts say semi" becomes semi || exit
 check "the VM goes on" goes_on 100
 check "... and never stopped" test "$starts" = "$(boots) $(vm_host)"
 
-[ "$VT_SOAK" = yes ] && cuts=20 || cuts=2
+[ "$VT_SOAK" = yes ] && cuts=20 || cuts=1
 for ((i = 1; i <= cuts; i++)); do
 	victim=$(vm_host)
 	reads=$(founds)

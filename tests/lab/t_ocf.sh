@@ -16,15 +16,15 @@ check "demote by hand" agent "$host" mirror vm1 demote
 check "stop by hand" agent "$host" mirror vm1 stop
 mkdir -p "$build/lab-logs"
 # The tree may be where a host has something of its own (/tmp): the hosts get a copy.
-cp -r "$repo/ocf-tester" "$world/"
+(cd "$repo" && cp -r --parents ocf-tester tests/lib "$world/")
 out=$(on "$host" timeout 400 /run/world/ocf-tester/in-host vm1 vm1 2>&1)
 rc=$?
 echo "$out" >"$build/lab-logs/ocf-tester.txt"
 while read -r verb what; do
 	case $verb in
-	ok | passed) echo "ok     ocf: $what"; record passed ;;
-	FAILED | failed) echo "FAILED ocf: $what"; record failed ;;
-	skip | skipped) skip "$what" ;;
+	ok) pass "$what" ;;
+	FAILED) fail "$what" ;;
+	skip) skip "$what" ;;
 	esac
 done <<<"$out"
 check "in-host ends well (build/lab-logs/ocf-tester.txt)" test $rc = 0

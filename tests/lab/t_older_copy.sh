@@ -19,7 +19,7 @@ check "and somebody else" on "$primary" dd if=/dev/urandom of="$vm_dir/extra" bs
 check "end of standby" on host1 timeout 60 pcs node unstandby "$second"
 check "$second is overwritten, and shows its older copy" wait_for 60 keeps_older "$second" || exit
 check "the VM goes on" goes_on 20
-sleep 5
+let_run 5
 reads=$(founds)
 check "$primary loses power for good" lab power-cut "$lab_name" "$primary"
 check "$second is not usable, and shows its older copy" wait_for 90 state_is "$second" "WAIT red" || { tell_state; exit; }

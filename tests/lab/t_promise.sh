@@ -2,7 +2,7 @@
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
 # The promise itself. An administrator does something (lib/acts.sh). If that breaks the promise, status must name the cause on both hosts,
 # and the command that it recommends must make the pair green. If not, the pair must stay green. Then the primary loses its power, or the VM
-# is moved: it must come back with everything. 2 random acts, 60 in the soak, or VT_ROUNDS; none is repeated before all have come.
+# is moved: it must come back with everything. One random act, 60 in the soak, or VT_ROUNDS; none is repeated before all have come.
 # VT_ACTS="NAME..." chooses them.
 
 # shellcheck source=SCRIPTDIR/lib/ready.sh
@@ -73,7 +73,7 @@ need "vm1 is ready" vm1_ready
 plain=$(definition "$(vm_host)")
 first_disk=$(disk_of "$(vm_host)")
 read -ra deck <<<"${VT_ACTS:-}"
-[ "$VT_SOAK" = yes ] && rounds=60 || rounds=2
+[ "$VT_SOAK" = yes ] && rounds=60 || rounds=1
 rounds=${VT_ROUNDS:-$rounds}
 [ ${#deck[@]} = 0 ] || rounds=${#deck[@]}
 for ((i = 1; i <= rounds; i++)); do

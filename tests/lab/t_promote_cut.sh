@@ -34,7 +34,7 @@ move_and_cut() { # WHEN VICTIM
 	promote) check "$what: $from is demoted" wait_fast 60 log_holds "$from" "$mark" "$said_demoted" ;;
 	esac
 	ms=$((RANDOM % 800))
-	sleep "0.$(printf %03d $ms)"
+	let_run "0.$(printf %03d $ms)"
 	check "$what: power cut of $victim" lab power-cut "$lab_name" "$victim"
 	wait $!
 	clear_move >/dev/null 2>&1

@@ -145,7 +145,7 @@ round() { # NUMBER OPERATION END RANDOM SECONDS
 	reads=$(founds)
 	"do_$2" "$host" "$1" "$4" || { echo "$2 on $host failed"; return 1; }
 	goes_on 10 || return 1
-	sleep "$5"
+	let_run "$5"
 	# A power cut comes when the change is saved; that must be long before the next monitor.
 	[ "$3" != cut ] || wait_for 4 all_saved "$host" || { echo "not saved after 4 s:"; all_saved "$host"; return 1; }
 	want=$(definition "$host")

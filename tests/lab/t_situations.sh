@@ -37,8 +37,8 @@ begin() { # WHAT: the VM runs, and has done so for a moment
 	since=$(date -u +%Y-%m-%dT%H:%M:%S)
 }
 
-# expect HOST TOLD CAUSE LOG: sets $command to what explain names.
-expect() {
+# is_explained HOST TOLD CAUSE LOG: sets $command to what explain names.
+is_explained() {
 	local line word colour code
 	read -r word colour code <<<"$2"
 	check "$what: $2, $3" wait_for 90 is_told "$1" "$2" "$3" || { tell "$1"; exit; }
@@ -81,13 +81,13 @@ pcs() { on host1 timeout 60 pcs "$@"; }
 disabled() {
 	begin "the VM is disabled"
 	check "$what" pcs resource disable vm1
-	expect "$secondary" "off orange 1" "vm1 is disabled" "the cluster stops the VM"
+	is_explained "$secondary" "off orange 1" "vm1 is disabled" "the cluster stops the VM"
 	returns "$secondary"
 }
 paused() {
 	begin "paused by a user"
 	check "$what" on "$primary" virsh -q suspend vm1
-	expect "$primary" "paused orange 1" "paused by a user" "the VM is paused by a user"
+	is_explained "$primary" "paused orange 1" "paused by a user" "the VM is paused by a user"
 	check "$what: \`$command\`" enter "$primary"
 	check "$what: ... and the VM goes on" goes_on 5 || exit
 	check "$what: ... which status says" wait_for 40 is_green_again "$secondary"
@@ -98,7 +98,7 @@ unmanaged() {
 	begin "unmanaged, and shut down by virsh"
 	check "$what" pcs resource unmanage vm1
 	check "$what: virsh shutdown" on "$primary" virsh -q shutdown vm1
-	expect "$secondary" "off red 2" "vm1 is not managed" "the VM is off: its guest shut down"
+	is_explained "$secondary" "off red 2" "vm1 is not managed" "the VM is off: its guest shut down"
 	returns "$secondary"
 }
 damaged() {
@@ -110,7 +110,7 @@ damaged() {
 	check "$what" in_dir 'cp vm1.xml good.xml && : >vm1.xml'
 	since=$(date -u +%Y-%m-%dT%H:%M:%S)
 	pcs resource enable vm1 >/dev/null
-	expect host1 "off red 2" "start of vm1 failed on host[12]: .*vm1.xml" "the VM does not start: .*$vm_dir/vm1.xml"
+	is_explained host1 "off red 2" "start of vm1 failed on host[12]: .*vm1.xml" "the VM does not start: .*$vm_dir/vm1.xml"
 	check "$what: it is repaired" in_dir 'cat good.xml >vm1.xml && rm good.xml'
 	returns host1
 }
@@ -120,27 +120,27 @@ damaged() {
 mirror_disabled() {
 	begin "the mirror is disabled"
 	check "$what" pcs resource disable vm1-mirror-clone
-	expect "$secondary" "off orange 2" "vm1-mirror-clone is disabled" "the cluster stops the VM"
+	is_explained "$secondary" "off orange 2" "vm1-mirror-clone is disabled" "the cluster stops the VM"
 	returns "$secondary"
 }
 banned() {
 	begin "banned from both hosts"
 	check "$what: one" pcs resource ban vm1 "$secondary"
 	check "$what: the other" pcs resource ban vm1 "$primary"
-	expect "$primary" "off orange 1" "vm1 is banned from host[12]" "the cluster stops the VM"
+	is_explained "$primary" "off orange 1" "vm1 is banned from host[12]" "the cluster stops the VM"
 	returns "$primary"
 }
 standby() {
 	begin "both hosts are in standby"
 	check "$what" pcs node standby --all
-	expect "$secondary" "off orange 2" "host1 is in standby, host2 is in standby" "the cluster stops the VM"
+	is_explained "$secondary" "off orange 2" "host1 is in standby, host2 is in standby" "the cluster stops the VM"
 	returns "$secondary"
 }
 stay_off() {
 	begin "shut down from inside, stay_off"
 	check "$what: set" pcs resource update vm1 on_guest_shutdown=stay_off
 	check "$what: virsh shutdown" on "$primary" virsh -q shutdown vm1
-	expect "$secondary" "off orange 1" "vm1 is disabled" "the guest has shut down, and the VM stays off"
+	is_explained "$secondary" "off orange 1" "vm1 is disabled" "the guest has shut down, and the VM stays off"
 	returns "$secondary"
 	check "$what: unset" pcs resource update vm1 on_guest_shutdown=
 }
@@ -150,7 +150,7 @@ missing() {
 	check "$what: the VM stops" wait_for 60 is_off
 	check "$what" in_dir 'mv vm1.qcow2 elsewhere'
 	pcs resource enable vm1 >/dev/null
-	expect host1 "off red 2" "start of vm1 failed on host[12]: .*vm1.qcow2'" "the VM does not start: .*vm1.qcow2.*No such file"
+	is_explained host1 "off red 2" "start of vm1 failed on host[12]: .*vm1.qcow2'" "the VM does not start: .*vm1.qcow2.*No such file"
 	check "$what: it is put back" in_dir 'mv elsewhere vm1.qcow2'
 	returns host1
 }
@@ -161,7 +161,7 @@ failed_often() {
 	check "$what: it runs on $secondary" read_back $((starts + 1)) 120 || exit
 	starts=$(boots)
 	check "$what: on $secondary" on "$secondary" virsh -q destroy vm1
-	expect "$primary" "off red 2" "monitor of vm1 failed on host[12]: domain vm1 is" "the VM is .*the cluster starts it again"
+	is_explained "$primary" "off red 2" "monitor of vm1 failed on host[12]: domain vm1 is" "the VM is .*the cluster starts it again"
 	returns "$primary"
 	check "$what: as before" pcs resource meta vm1 migration-threshold=3
 }
@@ -169,14 +169,14 @@ constraint() {
 	begin "kept off by a constraint, other host off"
 	for service in pacemaker corosync; do lab service "$lab_name" "$secondary" stop "$service"; done
 	check "$what" on "$primary" timeout 60 pcs constraint location vm1 avoids "$primary"
-	expect "$primary" "off red 2" "a constraint keeps vm1 off $primary" "the cluster stops the VM"
+	is_explained "$primary" "off red 2" "a constraint keeps vm1 off $primary" "the cluster stops the VM"
 	returns "$primary"
 	for service in corosync pacemaker; do lab service "$lab_name" "$secondary" start "$service"; done
 }
 all_stopped() {
 	begin "all resources are stopped"
 	check "$what" pcs property set stop-all-resources=true
-	expect "$secondary" "off orange 2" "stop-all-resources" "the cluster stops the VM"
+	is_explained "$secondary" "off orange 2" "stop-all-resources" "the cluster stops the VM"
 	returns "$secondary"
 }
 without_pacemaker() {
@@ -186,10 +186,10 @@ without_pacemaker() {
 	check "$what: the VM runs, and is not protected" wait_for 75 is_unprotected "$primary"
 	check "$what: it ends" on "$primary" virsh -q destroy vm1
 	check "$what: the log has it soon" wait_for 40 logged "$since" "the cluster has not started it again"
-	expect "$primary" "off red 2" "Pacemaker does not answer on this host" "the cluster has not started it again"
+	is_explained "$primary" "off red 2" "Pacemaker does not answer on this host" "the cluster has not started it again"
 	check "$what: \`$command\`" enter "$primary"
 	what="then the maintenance mode"
-	expect "$primary" "off red 2" "maintenance mode" "."
+	is_explained "$primary" "off red 2" "maintenance mode" "."
 	returns "$primary"
 }
 unfenced() {
@@ -197,7 +197,7 @@ unfenced() {
 	lab fence-mode "$lab_name" fail
 	check "$what" lab power-cut "$lab_name" "$primary"
 	check "$what: once it has been tried" wait_for 60 says 0 "of $primary failed" on "$secondary" timeout 60 pcs stonith history
-	expect "$secondary" "? red 2" "$primary may still run it, and must be fenced first" "$primary left the cluster"
+	is_explained "$secondary" "? red 2" "$primary may still run it, and must be fenced first" "$primary left the cluster"
 	check "$what: \`$command\` shows it" says 0 "of $primary failed" enter "$secondary"
 	lab fence-mode "$lab_name" normal
 	comes_back
@@ -207,7 +207,7 @@ full() {
 	begin "paused, as the disk is full"
 	check "$what: in an overlay each write needs space" on "$primary" timeout 60 virsh -q snapshot-create-as vm1 full --disk-only --atomic
 	on "$primary" bash -c 'fallocate -l "$(($(stat -f -c "%a * %S" /run/disk) - 65536))" /srv/ballast; dd if=/dev/zero of=/srv/ballast2 bs=4k 2>/dev/null; sync -f /srv'
-	expect "$secondary" "paused orange 1" "free some space for $vm_dir" "the VM is paused"
+	is_explained "$secondary" "paused orange 1" "free some space for $vm_dir" "the VM is paused"
 	on "$primary" rm -f /srv/ballast /srv/ballast2
 	check "$what: with space again it goes on" goes_on 20
 	check "$what: blockcommit" on "$primary" timeout 60 virsh -q blockcommit vm1 vda --active --pivot --wait
@@ -231,7 +231,7 @@ manual() {
 	begin "$what"
 	check "$what" lab power-cut "$lab_name" "$primary"
 	check "$what: the log of $secondary" wait_for 60 shows "$secondary" 'failover = manual.*run `vmtwin force-primary vm1`'
-	expect "$secondary" "off red 2" "has not promoted the mirror" "$primary left the cluster"
+	is_explained "$secondary" "off red 2" "has not promoted the mirror" "$primary left the cluster"
 	for host in host1 host2; do
 		wait_for 60 is_on "$host"
 		wait_for 60 quiet_on "$host" bash -c "sed -i '/^failover/d' /etc/vmtwin/units/vm1.conf && sync -f /etc/vmtwin/units/vm1.conf"

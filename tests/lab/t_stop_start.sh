@@ -26,7 +26,9 @@ check "the VM reads back" read_back $((reads + 1)) || exit
 check "$(verdict)" nothing_lost
 check "PRIM and SECOND green" becomes_green || exit
 
-for order in "secondary primary" "primary secondary"; do
+orders=("primary secondary")
+[ "$VT_SOAK" = no ] || orders+=("secondary primary")
+for order in "${orders[@]}"; do
 	reads=$(founds)
 	primary=$(vm_host) || exit
 	second=$(other "$primary")

@@ -27,7 +27,9 @@ check "PRIM and SECOND green" becomes_green
 check "it runs on $to" test "$(vm_host)" = "$to"
 check "no resync was needed" test "$before" = "$(resyncs host1) $(resyncs host2)"
 
-for way in "vmtwin move vm1" "vmtwin move vm1 $to"; do
+ways=("vmtwin move vm1")
+[ "$VT_SOAK" = no ] || ways+=("vmtwin move vm1 $to") # t_tpm.sh names the host too
+for way in "${ways[@]}"; do
 	reads=$(founds)
 	goal=$(other "$(vm_host)")
 	# shellcheck disable=SC2086 # words
@@ -39,6 +41,7 @@ for way in "vmtwin move vm1" "vmtwin move vm1 $to"; do
 done
 check "it stays there" vm_runs_on "$goal"
 check "$(verdict)" nothing_lost
+to=$goal from=$(other "$goal")
 
 # What people type first.
 constraints=$(quiet_on host1 cibadmin -Q --scope constraints)

@@ -23,7 +23,7 @@ check "the copies are the same again" says 0 "both copies are the same" "${verif
 check "the replaced byte is kept" says 0 "offset 1234567, length 1 of extra, as $second had them" "${verify[@]}" --list
 "${verify[@]}" >"$world/verify" 2>&1 &
 pid=$!
-sleep 0.5
+let_run 0.5
 on "$second" kill -9 "$(worker_pid "$second")"
 wait $pid
 rc=$?

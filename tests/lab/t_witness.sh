@@ -35,7 +35,7 @@ second=$(other "$primary")
 lab cut "$lab_name" all witness
 check "witness gone: told on $primary" wait_for 10 fact "$primary" not-reached
 check "witness gone: told in words" says 0 "witness of this host: not reached for [0-9]+ s" on "$primary" vmtwin status
-sleep $((lease_ms / 1000 + 5))
+outlast $((lease_ms + 5000))
 check "witness gone: the VM goes on" goes_on 20
 check "witness gone: PRIM and SECOND stay" explains "$second" '^state: SECOND green'
 check "witness gone: but they are not ready" wait_for 75 shows "$primary" "PRIM  *orange .*its witness is not reached"
@@ -66,7 +66,7 @@ check "cut off: within the lease" test "$down_ms" -le "$lease_ms"
 check "cut off: its held writes have failed" has_said "$primary" "$began" "$said_failed"
 note "cut to held writes failed $(took "$primary" "$began" "$said_failed") ms, to VM down $down_ms ms"
 check "cut off: $second does not start it: the fencing fails" not vm_runs_on "$second"
-sleep 12
+outlast $((began + lease_ms + 3000 - $(now_ms)))
 check "cut off: past the lease $second holds its token" says 0 'token: held' on "$second" vmtwin explain vm1
 reads=$(founds)
 lab fence-mode "$lab_name" normal

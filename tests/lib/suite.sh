@@ -1,34 +1,98 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash
-# What the suites written in shell share: to count what holds and what does not. To be sourced; a suite's last command is verdict.
-passed=0 failed=0 skipped=0
-pass() { passed=$((passed + 1)); }
-fail() { failed=$((failed + 1)); echo "FAILED: $*"; }
-skip() { skipped=$((skipped + 1)); echo "skipped: $*"; }
+# What all suites written in shell share: checks, and their count (tests/README.md). To be sourced; a suite's last command is summary.
+#
+# VT_TEST, if set, names the test in each line. VT_RESULTS, if set, is a file in which the processes of one suite count together.
 
-not() { ! "$@"; }
-holds() { # NAME COMMAND...
-	local name=$1
-	shift
-	if "$@"; then pass; else fail "$name"; fi
+# shellcheck source=SCRIPTDIR/wait.sh
+. "${BASH_SOURCE[0]%/*}/wait.sh"
+
+# ---- counting ----------------------------------------------------------------------------------------------------
+
+declare -gA results_here=([passed]=0 [failed]=0 [skipped]=0)
+
+record() { # passed|failed|skipped
+	if [ -n "${VT_RESULTS:-}" ]; then echo "$1" >>"$VT_RESULTS"; else results_here[$1]=$((${results_here[$1]} + 1)); fi
+}
+recorded() { # passed|failed|skipped: how many
+	if [ -n "${VT_RESULTS:-}" ]; then grep -c "^$1$" "$VT_RESULTS"; else echo "${results_here[$1]}"; fi
 }
 
-# That exit code, and TEXT in what is printed.
-expect() { # CODE TEXT COMMAND...
+pass() { # [WHAT]
+	[ $# = 0 ] || echo "ok     ${VT_TEST:+$VT_TEST: }$1"
+	record passed
+}
+skip() { # WHY
+	echo "skip   ${VT_TEST:+$VT_TEST: }$*"
+	record skipped
+}
+# tests/check shows the lines behind a bar. A suite that has more to tell or to stop defines after_failure.
+fail() { # WHAT [DETAILS]
+	echo "FAILED ${VT_TEST:+$VT_TEST: }$1"
+	[ -z "${2:-}" ] || printf '         | %s\n' "${2//$'\n'/$'\n         | '}"
+	record failed
+	! declare -F after_failure >/dev/null || after_failure
+	return 1
+}
+
+summary() {
+	echo "$(recorded passed) passed, $(recorded failed) failed, $(recorded skipped) skipped"
+	[ "$(recorded failed)" = 0 ]
+}
+
+# ---- checks ------------------------------------------------------------------------------------------------------
+
+# check WHAT COMMAND...: COMMAND succeeds. It runs in a subshell, and what it prints is shown if it fails.
+check() {
+	local what=$1 out
+	shift
+	if out=$("$@" 2>&1); then pass "$what"; else fail "$what" "${out:-$*}"; fi
+}
+
+# expect CODE TEXT COMMAND...: COMMAND ends with that exit code, and TEXT is in what it prints.
+expect() {
 	local code=$1 text=$2 out rc
 	shift 2
 	out=$("$@" 2>&1 </dev/null)
 	rc=$?
 	if [ "$rc" != "$code" ]; then
-		fail "$*: exit code $rc instead of $code: $out"
+		fail "$*: exit code $rc instead of $code" "$out"
 	elif [[ $out != *"$text"* ]]; then
-		fail "$*: said '$out', expected '$text'"
+		fail "$*: does not say '$text'" "$out"
 	else
 		pass
 	fi
 }
 
-verdict() {
-	echo "$passed passed, $failed failed, $skipped skipped"
-	[ "$failed" = 0 ]
+# ---- short and long form -----------------------------------------------------------------------------------------
+
+short_or_long() { if [ "${VT_SOAK:-no}" = no ]; then echo "$1"; else echo "$2"; fi; } # IN-CHECK IN-SOAK
+
+# ---- tests side by side ------------------------------------------------------------------------------------------
+
+# side_by_side JOBS RUNNER TEST...: `RUNNER TEST` for each, JOBS at a time and in this order. The output of each is shown when it ends.
+# Needs VT_RESULTS.
+side_by_side() {
+	local jobs=$1 runner=$2 test
+	shift 2
+	for test; do
+		while [ "$(jobs -rp | wc -l)" -ge "$jobs" ]; do wait -n; done
+		run_apart "$runner" "$test" &
+	done
+	wait
+}
+
+# A test that ends badly, or counts nothing, has failed, even if it did not say so.
+run_apart() { # RUNNER TEST
+	local all=$VT_RESULTS VT_TEST=$2 output
+	local -x VT_RESULTS
+	if ! VT_RESULTS=$(mktemp) || ! output=$(mktemp); then
+		echo failed >>"$all"
+		return
+	fi
+	"$1" "$2" >"$output" 2>&1 </dev/null || [ "$(recorded failed)" != 0 ] || fail "it ended badly, or was not over in time" >>"$output"
+	[ -s "$VT_RESULTS" ] || fail "it has checked nothing" >>"$output"
+	cat "$output"
+	cat "$VT_RESULTS" >>"$all"
+	rm -f "$output" "$VT_RESULTS"
 }

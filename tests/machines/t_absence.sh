@@ -7,7 +7,7 @@ readonly away_limit_s=300 # vmtwind(8), WHILE VMTWIND IS AWAY
 stopped() { # HOST WHO SECONDS
 	scenario "$2: vmtwind stopped for $3 s"
 	need "$scenario: it stops" type_line "$1" "systemctl stop vmtwind"
-	sleep "$3"
+	let_run "$3"
 	need "$scenario: it starts" type_line "$1" "systemctl start vmtwind"
 	settled
 	check "$scenario: the VM never stopped" same_vm
@@ -38,6 +38,6 @@ back "$primary"
 check "$scenario: the guest shut down in order, and was started once" orderly_move
 
 gone "$(other "$(vm_host)")" secondary
-sleep "$away_limit_s"
+outlast $((away_limit_s * 1000))
 back "$secondary"
 check "$scenario: the VM never stopped" same_vm

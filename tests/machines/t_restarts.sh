@@ -29,7 +29,7 @@ stopped() { # HOST WHO SERVICE SECONDS
 	[ "$3" != corosync ] || start="corosync pacemaker"
 	scenario "$2: $3 stopped for $4 s"
 	need "$scenario: it stops" type_line "$1" "systemctl stop $3"
-	sleep "$4"
+	let_run "$4"
 	need "$scenario: it starts" type_line "$1" "systemctl start $start"
 	settled
 	moved_or_not "$3"

@@ -23,7 +23,7 @@ unit_files power
 set_key vm1 fence.host1 "fence_ipmilan ip=10.0.0.101 username=jürgen-ß€🐧"
 live
 says "not ASCII" 0 "Done." apply
-holds "not ASCII: in the CIB" grep -q 'name="username" value="jürgen-ß€🐧"' "$cib"
+check "not ASCII: in the CIB" grep -q 'name="username" value="jürgen-ß€🐧"' "$cib"
 says "not ASCII, again" 0 "Nothing to change." apply
 
 # ---- over what pcs and crm have made --------------------------------------------------------------------------------
@@ -47,11 +47,11 @@ differs_by "a preferred host" "+ location vm1-mirror-clone as Promoted: 1000 whe
 set_key vm1 prefer none
 set_key vm1 require_ping "10.0.0.9 10.0.0.8"
 says "none, but a ping" 0 "Done." apply vm1
-holds "none, but a ping: it goes" said_line "- location vm1-mirror-clone as Promoted: 1000 where"
-holds "none, but a ping: it comes" said_line "+ clone vm1-ping-clone: of vm1-ping"
+check "none, but a ping: it goes" said_line "- location vm1-mirror-clone as Promoted: 1000 where"
+check "none, but a ping: it comes" said_line "+ clone vm1-ping-clone: of vm1-ping"
 sed -i '/^require_ping/d' "$units/vm1.conf"
 says "no ping any more" 0 "Done." apply vm1
-holds "no ping any more" said_line "- clone vm1-ping-clone: of vm1-ping"
+check "no ping any more" said_line "- clone vm1-ping-clone: of vm1-ping"
 says "and nothing else of the unit" 0 "Nothing to change." apply
 
 # What others set stays.
@@ -68,7 +68,7 @@ set_key vm1 restarts 7
 says "beside what the operator set" 0 "Done." apply
 differs_by "beside what the operator set" "+ primitive vm1: meta migration-threshold=8" "- primitive vm1: meta migration-threshold=3"
 for kept in 'name="target-role" value="Stopped"' 'name="is-managed" value="false"' 'id="cli-prefer-vm1-mirror-clone"' 'id="web"'; do
-	holds "it stays: $kept" grep -q "$kept" "$cib"
+	check "it stays: $kept" grep -q "$kept" "$cib"
 done
 
 # ---- the unit file of one host is older -------------------------------------------------------------------------------
@@ -98,7 +98,7 @@ says "a file that was changed since" 0 "Done." on host1 apply
 sed -i 's/description="vmtwin-config apply[^"]*"/description="the shop"/' "$cib"
 old_file
 says "a description of the administrator's" 0 "Done." on host2 apply
-holds "a description of the administrator's stays" grep -q 'id="vm1-mirror-clone" description="the shop"\|description="the shop" id="vm1-mirror-clone"' "$cib"
+check "a description of the administrator's stays" grep -q 'id="vm1-mirror-clone" description="the shop"\|description="the shop" id="vm1-mirror-clone"' "$cib"
 
 # ---- refused -------------------------------------------------------------------------------------------------------
 keep
@@ -162,7 +162,7 @@ add resources '<clone id="vm1-ping-clone"><primitive id="vm1-ping" class="ocf" p
 keep
 says "an administrator's ping: apply" 0 "Nothing to change." apply
 says "an administrator's ping: remove" 0 "- clone vm1-mirror-clone: of vm1-mirror" removes --dry-run vm1
-holds "an administrator's ping stays" not said_line vm1-ping
+check "an administrator's ping stays" not said_line vm1-ping
 set_key vm1 require_ping 10.0.0.9
 says "an administrator's ping where one is wanted" 1 "vm1-ping, but the cluster has a primitive of this name that vmtwin-config did not make" apply
 untouched "an administrator's ping"
@@ -186,7 +186,7 @@ pair() { echo "<nvpair id=\"$1-${2%=*}\" name=\"${2%=*}\" value=\"${2#*=}\"/>"; 
 property_set() { echo "<cluster_property_set id=\"$1\">$(pair "$1" "$2")</cluster_property_set>"; }
 properties stonith-enabled=true stonith-enabled=false
 says "fencing is off in one of two sets" 0 "+ property stonith-enabled=true" apply
-holds "fencing is on in both" not grep -q 'stonith-enabled" value="false"' "$cib"
+check "fencing is on in both" not grep -q 'stonith-enabled" value="false"' "$cib"
 keep
 says "it is said that fencing is on" 0 "Nothing to change." apply
 untouched "it is said that fencing is on"
@@ -194,7 +194,7 @@ live
 apply >/dev/null
 properties stonith-timeout=90s fencing-enabled=false
 says "fencing is off by its newer name" 0 "+ property fencing-enabled=true" apply
-holds "fencing is on by that name" grep -q 'name="fencing-enabled" value="true"' "$cib"
+check "fencing is on by that name" grep -q 'name="fencing-enabled" value="true"' "$cib"
 # A newer crm_verify warns of an older name where the newer one is not set, and ends with 78.
 cat >"$work/bin-verify" <<'X'
 #!/bin/sh
@@ -216,8 +216,8 @@ apply >/dev/null
 properties stonith-timeout=90s stonith-enabled=true
 set_key vm1 stop_tries 8
 says "a newer Pacemaker, and older names" 0 "Done." apply
-holds "the older names stay" grep -q 'name="stonith-timeout" value="90s"' "$cib"
-holds "and no others come" not grep -q 'name="fencing-' "$cib"
+check "the older names stay" grep -q 'name="stonith-timeout" value="90s"' "$cib"
+check "and no others come" not grep -q 'name="fencing-' "$cib"
 mv /usr/sbin/crm_verify.real /usr/sbin/crm_verify
 sed -i '/^stop_tries/d' "$units/vm1.conf"
 cat >"$work/bin-diff" <<'X'
@@ -236,7 +236,7 @@ keep
 says "half a difference" 1 "the changes can't be written to a file" apply
 untouched "half a difference"
 mv /usr/sbin/crm_diff.real /usr/sbin/crm_diff
-holds "the CIB was there before" test -n "$live_before"
+check "the CIB was there before" test -n "$live_before"
 # Somebody else changes something between the look and the change.
 cat >"$work/bin-verify" <<'X'
 #!/bin/sh
@@ -258,17 +258,17 @@ sed -i "s|<meta_attributes id=\"vm1-meta_attributes\">|$(ruled meta_attributes n
 	s|<instance_attributes id=\"vm1-mirror-instance_attributes\">|&|" "$cib"
 keep
 says "a ruled set: nothing to change" 0 "Nothing to change." apply
-holds "a ruled set: told" said_line "vm1: priority=10 is intended, but set night gives it priority=0 while its rule holds"
+check "a ruled set: told" said_line "vm1: priority=10 is intended, but set night gives it priority=0 while its rule holds"
 untouched "a ruled set"
 set_key vm1 restarts 7
 says "beside a ruled set" 0 "Done." apply
 differs_by "beside a ruled set" "+ primitive vm1: meta migration-threshold=8" "- primitive vm1: meta migration-threshold=3"
-holds "the ruled set stays" grep -q 'id="night-priority" name="priority" value="0"' "$cib"
-holds "check tells it too" said_line "set night: values that depend on a rule are not checked here"
+check "the ruled set stays" grep -q 'id="night-priority" name="priority" value="0"' "$cib"
+check "check tells it too" said_line "set night: values that depend on a rule are not checked here"
 sed -i "s|<cluster_property_set |$(ruled cluster_property_set at-night stonith-enabled false)&|" "$cib"
 keep
 says "fencing is off at night" 1 "stonith-enabled" apply
-holds "fencing is off at night: told" said_line "properties: fencing should be on, but set at-night gives them stonith-enabled=false while its rule holds"
+check "fencing is off at night: told" said_line "properties: fencing should be on, but set at-night gives them stonith-enabled=false while its rule holds"
 untouched "fencing is off at night"
 
 # ---- ids that something else has ------------------------------------------------------------------------------------
@@ -281,11 +281,11 @@ says "somebody has changed scores" 0 "Done." apply
 differs_by "somebody has changed scores" \
 	"+ colocation vm1 as Started with vm1-mirror-clone as Promoted: INFINITY" "- colocation vm1 as Started with vm1-mirror-clone as Promoted: 500" \
 	"+ order promote vm1-mirror-clone then start vm1: Mandatory" "- order promote vm1-mirror-clone then start vm1: Optional"
-holds "somebody has changed scores: ids" once
+check "somebody has changed scores: ids" once
 sed -i '/<rsc_location id="location-power-host1-host1--INFINITY"/s|score="-INFINITY"|score="-100"|' "$cib"
 says "of a device" 0 "Done." apply
 differs_by "of a device" "+ location power-host1 as Started: -INFINITY on host1" "- location power-host1 as Started: -100 on host1"
-holds "of a device: ids" once
+check "of a device: ids" once
 sed -i '/<rsc_order id="order-vm1-mirror-clone-/s|first="vm1-mirror-clone" first-action="promote" then="vm1"|first="mail-mirror-clone" first-action="promote" then="vm1"|' "$cib"
 keep
 says "an id of ours for something else" 1 "belongs to a rsc_order of mail-mirror-clone and vm1" apply
@@ -324,30 +324,30 @@ apply >/dev/null
 sed -i "s|<node id=\"2\" uname=\"host2\"/>|&$third|; s|</status>|$(online 3)&|" "$cib"
 says "a third host" 0 "Done." apply
 for rsc in vm1-mirror-clone vm1 vm1-ping-clone mail-mirror-clone mail; do
-	holds "a third host: $rsc" said_line "+ location $rsc as Started: -INFINITY where #uname ne host2 and #uname ne host1 resource-discovery=never"
+	check "a third host: $rsc" said_line "+ location $rsc as Started: -INFINITY where #uname ne host2 and #uname ne host1 resource-discovery=never"
 done
 says "a third host, again" 0 "Nothing to change." apply
 CIB_file=$cib crm_simulate --simulate --live-check >"$work/simulated" 2>&1
-holds "a third host: something is started" grep -q "vm1-mirror.*start on host1\|start.*vm1-mirror.*host1" "$work/simulated"
-holds "a third host: not even looked at" not grep -q "\(vm1\|mail\).* on host3" "$work/simulated"
+check "a third host: something is started" grep -q "vm1-mirror.*start on host1\|start.*vm1-mirror.*host1" "$work/simulated"
+check "a third host: not even looked at" not grep -q "\(vm1\|mail\).* on host3" "$work/simulated"
 sed -i "s|$third||; s|$(online 3)||" "$cib"
 sed -i '/<node id="3"/d; /<node_state id="3"/d' "$cib"
 says "the third host is gone" 0 "Done." apply
-holds "the third host is gone" said_line "- location vm1 as Started: -INFINITY where #uname ne host2"
+check "the third host is gone" said_line "- location vm1 as Started: -INFINITY where #uname ne host2"
 add resources '<primitive id="far" class="ocf" provider="pacemaker" type="remote"><operations><op id="far-m" name="monitor" interval="10s" timeout="20s"/></operations></primitive>'
 says "a remote host" 0 "+ location vm1 as Started: -INFINITY where #uname ne host2" apply
 
 in_force witness
 sed -i "s|<node id=\"2\" uname=\"host2\"/>|&$third|; s|</status>|$(online 3)&|" "$cib"
 says "a third host and fence_vmtwin" 0 "+ location twin as Started: -INFINITY where #uname ne host1 and #uname ne host2 resource-discovery=never" apply
-holds "a third host: the check knows that rule" not said_line "which this check"
+check "a third host: the check knows that rule" not said_line "which this check"
 says "a third host and fence_vmtwin, again" 0 "Nothing to change." apply
 CIB_file=$cib crm_simulate --simulate --live-check >"$work/simulated" 2>&1
-holds "fence_vmtwin is started" grep -q "twin.*host[12]" "$work/simulated"
-holds "not on the third host" not grep -q "twin.*host3" "$work/simulated"
+check "fence_vmtwin is started" grep -q "twin.*host[12]" "$work/simulated"
+check "not on the third host" not grep -q "twin.*host3" "$work/simulated"
 sed -i '/<node id="3"/d; /<node_state id="3"/d' "$cib"
 says "one unit, without the third host" 0 "- location vm1 as Started" apply vm1
-holds "the device is not this unit's" not said_line "location twin"
+check "the device is not this unit's" not said_line "location twin"
 says "without the third host" 0 "- location twin as Started: -INFINITY where #uname ne host1 and #uname ne host2" apply
 says "without the third host, again" 0 "Nothing to change." apply
 
@@ -356,28 +356,28 @@ unit_files two-units
 set_key vm1 fence.host2 "$(sed -n 's/^fence.host2 = //p' "$units/vm1.conf") pcmk_delay_base=2s"
 live
 says "a delay against the second host" 0 "+ primitive power-host2: param pcmk_delay_base=2s" apply
-holds "a delay against the second host: no other one" not said_line "power-host1: param pcmk_delay_base"
+check "a delay against the second host: no other one" not said_line "power-host1: param pcmk_delay_base"
 
 # ---- corosync is slower than the unit files say ------------------------------------------------------------------------
 unit_files witness
 sed -i 's/token: 5000/token: 12000/' "$work/corosync"
 live
 says "a slow token" 0 "Done." apply
-holds "a slow token: the device has time" said_line "+ primitive twin: param pcmk_reboot_timeout=80s"
+check "a slow token: the device has time" said_line "+ primitive twin: param pcmk_reboot_timeout=80s"
 says "a slow token, again" 0 "Nothing to change." apply
 unit_files qdevice
 sed -i 's/^\t\tmodel: net/&\n\t\ttimeout: 20000\n\t\tsync_timeout: 60000/' "$work/corosync"
 live
 says "a slow device" 0 "Done." apply
-holds "a slow device: the fencing has time" said_line "+ primitive twin: param pcmk_off_timeout=110s"
-holds "a slow device: so has the promotion" said_line "+ primitive vm1-mirror: op promote, timeout 130000 ms"
-holds "a slow device: nobody warns of the promotion" not said_line "promote timeout"
+check "a slow device: the fencing has time" said_line "+ primitive twin: param pcmk_off_timeout=110s"
+check "a slow device: so has the promotion" said_line "+ primitive vm1-mirror: op promote, timeout 130000 ms"
+check "a slow device: nobody warns of the promotion" not said_line "promote timeout"
 says "a slow device, again" 0 "Nothing to change." apply
 unit_files qdevice
 set_key vm1 lease_ms 45000
 live
 says "a long lease" 0 "Done." apply
-holds "a long lease: nobody warns of the promotion" not said_line "promote timeout"
+check "a long lease: nobody warns of the promotion" not said_line "promote timeout"
 
 # The short row of docs/FENCING.md.
 unit_files qdevice
@@ -394,13 +394,13 @@ says "short times, but outdating" 1 "set link_timeout_ms and outdate_timeout_ms 
 # ---- a monitor that an operator has switched off, addresses of both kinds ------------------------------------------------
 in_force two-units
 sed -i '/<op id="vm1-monitor-/s|/>| enabled="false"/>|' "$cib"
-holds "a monitor is off" grep -q 'vm1-monitor.*enabled="false"' "$cib"
+check "a monitor is off" grep -q 'vm1-monitor.*enabled="false"' "$cib"
 keep
 says "a monitor is off: apply" 0 "Nothing to change." apply
 untouched "a monitor is off: apply"
 set_key vm1 start_tries 9
 says "a monitor is off: something else" 0 "Done." apply
-holds "a monitor is off still" grep -q 'vm1-monitor.*enabled="false"' "$cib"
+check "a monitor is off still" grep -q 'vm1-monitor.*enabled="false"' "$cib"
 set_key vm1 require_ping "10.0.0.9 2001:db8::1"
 says "pings of both kinds" 0 "+ primitive vm1-ping: param use_fping=0" apply
 
@@ -412,7 +412,7 @@ running() { # RESOURCE CLASS PROVIDER TYPE, on host1
 }
 runs() { sed -i "s|<node_state id=\"1\"\([^>]*\)/>|<node_state id=\"1\"\1>$(running "$@")</node_state>|" "$cib"; }
 runs vm1 ocf vmtwin vm
-holds "a VM that runs" grep -q 'lrm_resource id="vm1"' "$cib"
+check "a VM that runs" grep -q 'lrm_resource id="vm1"' "$cib"
 keep
 says "remove of what runs, tried" 0 "- primitive vm1: ocf:vmtwin:vm" removes --dry-run vm1
 untouched "remove of what runs, tried"
@@ -425,7 +425,7 @@ says "a ping that runs is not wanted any more" 0 "Done." apply
 in_force two-units
 keep
 says "remove, tried" 0 "- clone vm1-mirror-clone: of vm1-mirror" removes --dry-run vm1
-holds "remove, tried: nothing of another unit" not said_line " mail-mirror"
+check "remove, tried: nothing of another unit" not said_line " mail-mirror"
 untouched "remove, tried"
 says "remove of nothing" 2 "the cluster has no resource of unit 'vm7'" removes vm7
 says "remove without a name" 2 "exactly one unit must be given" removes
@@ -442,8 +442,8 @@ esac
 X
 mv /usr/sbin/crm_resource /usr/sbin/crm_resource.real && install -m 755 "$work/bin-resource" /usr/sbin/crm_resource
 says "hosts called Master" 0 "on Master1: vmtwin destroy vm1" removes vm1
-holds "hosts called Master: the secondary goes first" grep -q -- "vm1-mirror-clone --ban --node Master2" "$work/calls"
-holds "hosts called Master: the primary stays" not grep -q -- "--ban --node Master1" "$work/calls"
+check "hosts called Master: the secondary goes first" grep -q -- "vm1-mirror-clone --ban --node Master2" "$work/calls"
+check "hosts called Master: the primary stays" not grep -q -- "--ban --node Master1" "$work/calls"
 in_force two-units
 keep
 mv /usr/sbin/crm_simulate /usr/sbin/crm_simulate.real

@@ -36,7 +36,7 @@ accepted() { # NAME MODULE HOST...: $work/res, on each of the hosts
 	local name=$1 module=$2 place=0 said
 	shift 2
 	if [ -e /proc/drbd ]; then # a real module: drbdadm goes by that
-		skipped=$((skipped + 1))
+		skip "this kernel has DRBD's module"
 		return 1
 	fi
 	for host in "$@"; do
@@ -266,7 +266,7 @@ systemctl_enable() { # UNIT...: as systemctl makes the links; no systemd runs he
 }
 truncate -s 32M "$work/volume"
 if [ -e /proc/drbd ] || ! volume=$(losetup -f --show "$work/volume" 2>/dev/null); then
-	skipped=$((skipped + 1))
+	skip "check on a host with DRBD: this kernel has its module, or no loop device"
 else
 	checked_host "$volume"
 	losetup -d "$volume"

@@ -68,8 +68,8 @@ for name in $arrangements; do
 	$normal "$cib" >"$work/theirs"
 	says "$name: check" 0 "the VM stays off when" checks
 	says "$name: apply" 0 "Done." apply
-	holds "$name: apply takes nothing away" test -z "$(comm -13 <($normal "$cib" | sort) <(sort "$work/theirs"))"
-	holds "$name: nor does it warn" not said_line warning
+	check "$name: apply takes nothing away" test -z "$(comm -13 <($normal "$cib" | sort) <(sort "$work/theirs"))"
+	check "$name: nor does it warn" not said_line warning
 	says "$name: apply again" 0 "Nothing to change." apply
 	cp "$cib" "$work/applied.xml"
 	for host in 1 2; do # the only copy that may be used
@@ -87,8 +87,8 @@ done
 afresh
 group svc vip vm1 app
 says "by hand: check" 0 "pcs constraint colocation add svc with Promoted vm1-mirror-clone" checks
-holds "by hand: its command" recommended "stays off when"
-holds "by hand: check is content" is_quiet
+check "by hand: its command" recommended "stays off when"
+check "by hand: check is content" is_quiet
 says "by hand: so is apply" 0 "Nothing to change." apply
 
 afresh
@@ -116,12 +116,12 @@ running_group
 pcs -f "$cib" resource group remove svc vm1
 says "the VM has left the group" 0 "- colocation svc as Started with vm1-mirror-clone as Promoted" apply
 running_group
-holds "the group can be dissolved" pcs -f "$cib" resource ungroup svc
+check "the group can be dissolved" pcs -f "$cib" resource ungroup svc
 
 afresh
 group svc vm1 app
 with vip vm1
-holds "what follows the VM: check" is_quiet
+check "what follows the VM: check" is_quiet
 says "what follows the VM needs nothing" 0 "Nothing to change." apply
 
 # ---- what only the administrator can decide ----------------------------------------------------------------------------------
@@ -131,8 +131,8 @@ leaves_off() { # NAME TEXT: on host2, until the command of check is typed
 	all_on "$1" none vm1
 	cp "$work/snag.xml" "$cib"
 	says "$1: check" 0 "$2" checks
-	holds "$1: its command" recommended "$2"
-	holds "$1: check is content" is_quiet
+	check "$1: its command" recommended "$2"
+	check "$1: check is content" is_quiet
 	settle --node-fail host1
 	all_on "$1: corrected" host2 vm1
 }
@@ -148,8 +148,8 @@ leaves_off "two VMs are kept apart" "constraint vm1-with-mail keeps vm1 apart fr
 running_group
 after vip vm1
 says "a circle: check" 0 "constraint vip-after-vm1 closes a circle" checks
-holds "a circle: its command" recommended "closes a circle"
-holds "a circle: check is content" is_quiet
+check "a circle: its command" recommended "closes a circle"
+check "a circle: check is content" is_quiet
 
 # ---- remove ------------------------------------------------------------------------------------------------------------------
 # Nothing runs in a file; the real stop: tests/lab/t_config.sh.
@@ -162,11 +162,11 @@ mv /usr/sbin/crm_resource /usr/sbin/crm_resource.real && install -m 755 "$work/b
 removed() { # NAME LINE...: of what is left
 	local line
 	says "remove, $1" 0 "has been removed" removes vm1
-	holds "remove, $1: no reference is left" not grep -q vm1 "$cib"
-	holds "remove, $1: Pacemaker is content" crm_verify --xml-file "$cib"
+	check "remove, $1: no reference is left" not grep -q vm1 "$cib"
+	check "remove, $1: Pacemaker is content" crm_verify --xml-file "$cib"
 	$normal "$cib" >"$work/left"
 	for line in "primitive vip: ocf" "primitive app: ocf" "primitive mail: ocf" "${@:2}"; do
-		holds "remove, $1: $line" grep -qF "$line" "$work/left"
+		check "remove, $1: $line" grep -qF "$line" "$work/left"
 	done
 }
 afresh
@@ -186,6 +186,6 @@ sets rsc_order pair ":vip" ":vm1"
 tag all vip vm1
 apply >/dev/null
 removed "sets and a tag" "with resource_set together-1 (vip app)" "with resource_set one-by-one-1 (vip app)" "tag all: of vip"
-holds "remove, sets and a tag: shown" said_line "- tag all: of vm1"
-holds "remove, sets and a tag: an order of one is none" not grep -q '"pair"' "$cib"
+check "remove, sets and a tag: shown" said_line "- tag all: of vm1"
+check "remove, sets and a tag: an order of one is none" not grep -q '"pair"' "$cib"
 mv /usr/sbin/crm_resource.real /usr/sbin/crm_resource

@@ -32,4 +32,4 @@ for dir in "$here"/../import/cases/*/; do
 	done
 done
 node_names=(host1 host2)
-holds "13 imported configurations at least were gone through" test "${#gone_through[@]}" -ge 13
+check "13 imported configurations at least were gone through" test "${#gone_through[@]}" -ge 13

@@ -195,4 +195,4 @@ for part in apply values groups; do
 	# shellcheck source=/dev/null
 	! wanted $part || . "$here/$part.sh"
 done
-verdict
+summary

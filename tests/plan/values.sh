@@ -14,7 +14,7 @@ own_fencing() { # [PARAMETER-OF-HOST1 PARAMETER-OF-HOST2]
 own_fencing
 cp "$cib" "$work/fenced.xml"
 says "own fencing" 0 "+ property priority-fencing-delay=2s" apply
-holds "own fencing: the devices stay" not said_line "primitive power-"
+check "own fencing: the devices stay" not said_line "primitive power-"
 says "own fencing, again" 0 "Nothing to change." apply
 cp "$work/fenced.xml" "$cib"
 says "own fencing, the unit by name" 0 "+ property priority-fencing-delay=2s" apply vm1
@@ -23,10 +23,10 @@ pcs -f "$cib" property set stonith-enabled=false
 says "own fencing that is switched off stays so" 1 "stonith-enabled = false" apply
 own_fencing pcmk_delay_base=3s pcmk_delay_base=3s
 says "the same delay against both" 0 "+ property priority-fencing-delay=6s" apply
-holds "the same delay against both: no warning" not said_line warning
+check "the same delay against both: no warning" not said_line warning
 own_fencing pcmk_delay_base=3s
 says "a delay against one" 0 "Done." apply
-holds "a delay against one is enough" not said_line priority-fencing-delay
+check "a delay against one is enough" not said_line priority-fencing-delay
 
 # ---- require_ping --------------------------------------------------------------------------------------------------
 generates() { { $config generate cib --unit-dir "$units" >/dev/null; } 2>&1; }
@@ -39,7 +39,7 @@ done
 for value in none gateway gate_way.example.org. 3com 192.168.001.001 fe80::1%lo "no1 2001:db8::1"; do
 	set_key vm1 require_ping "$value"
 	says "require_ping = $value" 0 - generates
-	holds "require_ping = $value: nothing is said" test -z "$said"
+	check "require_ping = $value: nothing is said" test -z "$said"
 done
 keep
 set_key vm1 require_ping "10.0.0.9 192.0.2.256"
@@ -59,13 +59,13 @@ done
 untouched "what failed its trial"
 set_key vm1 require_ping "203.0.113.1 gateway"
 says "one of two answers" 0 "Done." apply
-holds "one of two answers: the other one is named" said_line "203.0.113.1 does not answer"
+check "one of two answers: the other one is named" said_line "203.0.113.1 does not answer"
 # What is in force stays, and holds up no other change.
 sed -i 's/value="203.0.113.1 gateway"/value="203.0.113.1 192.0.2.256"/' "$cib"
 set_key vm1 require_ping "203.0.113.1 192.0.2.256"
 set_key vm1 restarts 7
 says "in force already" 0 "Done." apply
-holds "in force already: a warning" said_line "203.0.113.1 does not answer"
+check "in force already: a warning" said_line "203.0.113.1 does not answer"
 
 # ---- witnesses: without their answer, a host that loses the other one ends its VMs ------------------------------------
 unit_files witness
@@ -98,7 +98,7 @@ arrives() { # TOOL
 	$config generate "${1/cibadmin/cib}" --unit-dir "$units" >"$work/quoted.${1/cibadmin/cib}"
 	"by_$1" quoted "$file" >"$work/said" 2>&1 || fail "quoted, $1: $(cat "$work/said")"
 	for i in "${!meant[@]}"; do
-		holds "quoted, $1: $i=${meant[$i]}" test "${meant[$i]}" = \
+		check "quoted, $1: $i=${meant[$i]}" test "${meant[$i]}" = \
 			"$(xmllint --xpath "string(//primitive[@id='power-host1']//nvpair[@name='$i']/@value)" "$file")"
 	done
 }

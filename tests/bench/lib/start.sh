@@ -12,8 +12,8 @@ readonly file_mib=512
 
 say() { echo "bench: $*" >&2; }
 die() { say "$*"; exit 1; }
-# shellcheck source=SCRIPTDIR/../../lab/lib/wait.sh
-. "$repo/tests/lab/lib/wait.sh"
+# shellcheck source=SCRIPTDIR/../../lib/wait.sh
+. "$repo/tests/lib/wait.sh"
 
 # One second is for a look at whether all of it works.
 check_times() {

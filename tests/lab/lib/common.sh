@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034,SC2154 # lab_* variables are shared between the parts
-# Shared by all parts of the lab: names, locks, waits, process identity.
+# Shared by all parts of the lab: names, locks, process identity.
+
+# shellcheck source=SCRIPTDIR/../../lib/wait.sh
+. "$lab_home/../lib/wait.sh"
 
 lab_base=${VMTWIN_LAB_DIR:-/var/tmp/vmtwin-lab}
 readonly kill_limit_s=15 boot_limit_s=30 lock_limit_s=90 up_limit_s=60
@@ -53,16 +56,6 @@ is_alive() {
 # A pause without a process of its own.
 exec {pause_fd}<> <(:)
 pause() { read -r -t "$1" -u "$pause_fd" _ || :; }
-
-# wait_for SECONDS CMD...: until CMD succeeds, asked every 0.1 s; 1 when the time is up.
-wait_for() {
-	local deadline=$((${EPOCHREALTIME/[.,]/} + $1 * 1000000))
-	shift
-	until "$@"; do
-		[ "${EPOCHREALTIME/[.,]/}" -lt "$deadline" ] || return 1
-		pause 0.1
-	done
-}
 
 # with_lock DIR CMD...: the directory itself is the lock, so that none is left behind. Daemons started by CMD must
 # close descriptor 9.

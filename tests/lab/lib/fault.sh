@@ -67,7 +67,7 @@ is_new_pid() { local pid; pid=$(service_pid "$1" "$2") && [ -n "$pid" ] && [ "$p
 
 # ---- hangs -------------------------------------------------------------------------------------------------------------
 
-readonly past_all_s=45 # the lease, the agents' monitors, the link, fencing
+readonly past_all_s=$((lease_ms / 1000 + 15)) # the lease, the agents' monitors, the link, fencing
 
 alive() { quiet_on "$1" kill -0 "$2"; } # HOST PID
 # What Pacemaker counts against RESOURCE on HOST; 0 also when the host was restarted meanwhile.
@@ -76,7 +76,7 @@ failcount() { quiet_on "$(other "$1")" timeout 15 crm_failcount -q -G -r "$2" -N
 # hang HOST WHO WHAT PID: it stops, goes on when all limits are over (if nobody has killed it), and the VM is there.
 hang() {
 	check "$2: $3 on $1 hangs" on "$1" kill -STOP "$4" || exit
-	sleep "$past_all_s"
+	outlast $((past_all_s * 1000))
 	if is_on "$1" && alive "$1" "$4"; then
 		check "$2: $3 goes on after $past_all_s s" on "$1" kill -CONT "$4"
 	else
@@ -123,8 +123,6 @@ new_console() { domain_is_off && : >"$console"; }
 # shows HOST PATTERN: vmtwin status there has such a line.
 shows() { quiet_on "$1" timeout 15 vmtwin status vm1 | grep -qE -- "$2"; }
 explains() { quiet_on "$1" timeout 15 vmtwin explain vm1 | grep -qE -- "$2"; }
-
-now_ms() { echo $((${EPOCHREALTIME/[.,]/} / 1000)); }
 
 # said_at HOST SINCE_MS TEXT: when a line with TEXT came first since then, in the unit's story or vmtwind's log.
 said_at() {

@@ -22,7 +22,7 @@ qemu_gone() { ! qemu_of "$1" >/dev/null; }
 # watch_vm HOST: writes to $down_file when its QEMU ended.
 watch_vm() {
 	down_file=$(mktemp)
-	(while ! qemu_gone "$1"; do sleep 0.1; done; now_ms >"$down_file") &
+	(wait_for 7200 qemu_gone "$1" && now_ms >"$down_file") &
 	down_pid=$!
 }
 watch_vm_end() {
@@ -42,15 +42,16 @@ in_time() { # MS LIMIT_MS
 	fi
 }
 
+token_ms() { sed -n "s/^lab_token=//p" "$lab_dir/conf" | tr -dc 0-9 | grep . || echo 3000; }
+
 # What fence_vmtwin waits for, in seconds, and what a takeover may take beside it.
 wait_s() {
-	local token device=0
-	token=$(sed -n "s/^lab_token=//p" "$lab_dir/conf" | tr -dc 0-9)
+	local device=0
 	if grep -q "^lab_qdevice=yes" "$lab_dir/conf"; then
 		device=$(sed -n "s/^lab_device_ms=//p" "$lab_dir/conf" | tr -dc 0-9)
 		device=${device:-30000}
 	fi
-	echo $(((lease_ms + ${token:-3000} * 22 / 10 + device + lease_ms / 500 + 1000) / 1000 + 1))
+	echo $(((lease_ms + $(token_ms) * 22 / 10 + device + lease_ms / 500 + 1000) / 1000 + 1))
 }
 readonly takeover_more_s=75
 

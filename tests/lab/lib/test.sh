@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2119,SC2120 # variables are the tests'; bash -c gets its own
-# What the lab's tests share: the lab they run in, the unit vm1 with its VM, waits with a limit, checks that count.
+# What the lab's tests share: the lab they run in, the unit vm1 with its VM, and what they ask of both.
 #
 # Environment, set by run: VT_LAB (the lab's name), VT_TEST (the test's), VT_RESULTS (file that counts checks),
 # VT_BUILD (the build directory), VT_SOAK (yes: long), VT_SEED (of the random moments), VT_WATCH (what lib/watch.sh saw),
@@ -16,14 +16,15 @@ console=$world/console/vm1.log
 guest=$build/guest
 vm_dir=/var/lib/libvirt/images/vm1
 store=/var/lib/libvirt/images/.vmtwin/vm1
+lease_ms=${VT_LEASE_MS:-30000}
 if [ "${VT_GUEST:-small}" = debian ]; then
 	readonly guest_image=debian.qcow2 green_limit_s=180 start_limit_s=300 boot_limit_s=240
 else
 	readonly guest_image=vm1.qcow2 green_limit_s=120 start_limit_s=120 boot_limit_s=90
 fi
 
-# shellcheck source=SCRIPTDIR/wait.sh
-. "$test_home/lib/wait.sh"
+# shellcheck source=SCRIPTDIR/../../lib/suite.sh
+. "$repo/tests/lib/suite.sh"
 # shellcheck source=SCRIPTDIR/fault.sh
 . "$test_home/lib/fault.sh"
 # shellcheck source=SCRIPTDIR/iso.sh
@@ -35,36 +36,14 @@ lab() { "$test_home/lab" "$@"; }
 on() { lab run "$lab_name" "$@"; } # HOST CMD...
 quiet_on() { on "$@" 2>/dev/null </dev/null; }
 oracle() { "$guest/oracle" "$@"; }
-not() { ! "$@"; }
 other() { [ "$1" = host1 ] && echo host2 || echo host1; }
 
 # ---- checks ------------------------------------------------------------------------------------------------------
 
 note() { echo "       $VT_TEST: $*"; }
-record() { echo "$1" >>"$VT_RESULTS"; }
-
-# check WHAT CMD...: one line and one count. What the command prints is shown if it fails.
-check() {
-	local what=$1 out
-	shift
-	if out=$("$@" 2>&1); then
-		echo "ok     $VT_TEST: $what"
-		record passed
-		return 0
-	fi
-	echo "FAILED $VT_TEST: $what"
-	[ -z "$out" ] || printf '         | %s\n' "${out//$'\n'/$'\n         | '}"
-	record failed
-	return 1
-}
 
 # need: a check without which the test can't go on.
 need() { check "$@" || exit 1; }
-
-skip() { # WHY
-	echo "skip   $VT_TEST: $*"
-	record skipped
-}
 
 # says EXIT TEXT CMD...: CMD ends with this code (or "fail": any but 0) and its output holds TEXT.
 says() {
@@ -139,7 +118,7 @@ vm_host() {
 			vm_runs_on "$host" && at=$at$host
 		done
 		[ -z "$at" ] || break
-		[ "$tries" = 5 ] || sleep 1
+		[ "$tries" = 5 ] || let_run 1
 	done
 	[ "$at" = host1 ] || [ "$at" = host2 ] || {
 		echo "the VM runs on '${at:-no host}'" >&2
@@ -178,7 +157,7 @@ store_sums() {
 stores_equal() { diff <(store_sums host1) <(store_sums host2); }
 
 # A random moment: up to SECONDS, from the seed that was told.
-random_pause() { sleep "$((RANDOM % $1)).$((RANDOM % 10))"; }
+random_pause() { let_run "$((RANDOM % $1)).$((RANDOM % 10))"; }
 
 # agent HOST NAME UNIT ACTION [MS [VARIABLE=VALUE...]]: calls the agent by hand, as Pacemaker would.
 agent() {
@@ -234,7 +213,6 @@ if [ "${VT_FENCING:-}" = vmtwin ]; then
 else
 	readonly cluster_files="lab-fencing.pcs first-cluster.pcs"
 fi
-lease_ms=${VT_LEASE_MS:-30000}
 
 # A VM in its directory on host1, as a user of plain libvirt has one.
 put_vm() {

@@ -24,7 +24,7 @@ watch_hosts() {
 			before=$last last=no
 		fi
 		host=$(other "$host")
-		sleep 0.3
+		let_run 0.3
 	done
 }
 

@@ -31,7 +31,7 @@ power_request() { # FROM ID ACTION HOST
 		power_answer "$1" "$2" "ok off"
 		[ "$3" = reboot ] || return
 		# A machine tests itself before it boots: longer than the cluster takes to notice that it was gone.
-		sleep "$firmware_s"
+		let_run "$firmware_s"
 		machine_boot "$4"
 		;;
 	*) power_answer "$1" "$2" "fail unknown action" ;;

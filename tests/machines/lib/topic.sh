@@ -8,11 +8,11 @@ scenario='' scenario_began='' scenario_line=0 console_line=0 power_line=0 starts
 
 topic_run() { # NAME
 	local failed_before rc=0
-	failed_before=$(grep -c '^failed$' "$VT_RESULTS")
+	failed_before=$(recorded failed)
 	# shellcheck disable=SC2016 # expanded there
 	VT_TEST="$VT_RELEASE $1" timeout -k 10 "$topic_limit_s" bash -c '. "$1/lib/session.sh"; . "$1/t_$2.sh"' - "$machines_home" "$1" || rc=$?
-	[ "$(grep -c '^failed$' "$VT_RESULTS")" = "$failed_before" ] || return 1
-	[ $rc = 0 ] || { echo "FAILED $1: it ended with $rc"; record failed; return 1; }
+	[ "$(recorded failed)" = "$failed_before" ] || return 1
+	[ $rc = 0 ] || fail "$1: it ended with $rc"
 }
 
 # scenario NAME; then what happens to the pair; then settled. Sets primary and secondary as they are before it.
