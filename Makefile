@@ -327,7 +327,7 @@ SHELL_FILES = $(call linted,$(shell grep -rIlE '^.!/bin/(ba)?sh|^. shellcheck sh
 LINT_SRC := $(call sources,$(PRODUCT) ocf-tester tests)
 LINT_HEADERS := $(call headers,$(PRODUCT) tests)
 .PHONY: lint lint-changed lint-shell lint-width lint-layers lint-cppcheck lint-tidy lint-warnings
-lint: lint-shell lint-width lint-cppcheck lint-tidy lint-warnings
+lint: lint-shell lint-width lint-layers lint-cppcheck lint-tidy lint-warnings
 lint-changed: compiled
 	@$(MAKE) --no-print-directory lint LINT_ONLY="Makefile $$(tests/changed $(BUILD) | xargs)"
 lint-shell:
@@ -387,11 +387,14 @@ check-valgrind: $(UNIT_TESTS)
 	@tests/unit/run --valgrind $(VALGRIND_TESTS)
 
 # ---- documents written from the code ------------------------------------------------------------------
+# tests/tools/page-NAME.c prints docs/NAME.md.
+PAGES := $(patsubst $(BUILD)/tests/page-%,%,$(filter $(BUILD)/tests/page-%,$(TOOLS)))
 .PHONY: docs check-docs
-docs: $(BUILD)/tests/state-machine
-	$< >docs/STATE-MACHINE.md
-check-docs: $(BUILD)/tests/state-machine
-	@$< | diff -u docs/STATE-MACHINE.md - || { echo "FAILED docs/STATE-MACHINE.md is not what the code says: make docs"; false; }
+docs: $(PAGES:%=$(BUILD)/tests/page-%)
+	for page in $(PAGES); do $(BUILD)/tests/page-$$page >docs/$${page^^}.md || exit 1; done
+check-docs: $(PAGES:%=$(BUILD)/tests/page-%)
+	@for page in $(PAGES); do $(BUILD)/tests/page-$$page | diff -u docs/$${page^^}.md - || \
+		{ echo "FAILED docs/$${page^^}.md is not what the code says: make docs"; exit 1; }; done
 
 # ---- everything ------------------------------------------------------------------------------------------
 # A+B: side by side; A,B: one after the other; @A: when nobody else wants a processor.
@@ -401,8 +404,8 @@ CHECK_PARTS ?= docs,bench,config,import,unit+san \
 SOAK_PARTS ?= valgrind,mutants,model,fuzz+packages,lab-xfs,lab-self,plan,dp \
 	soak-lab+soak-ocf,soak-isolation+soak-machines,soak-drbd+@soak-lint,soak-model,soak-sim soak-dp soak-resync
 # Less than these parts do when they are asked for by name.
-QUICK_SIZES ?= SIM_SEEDS=2000
-CHECK_SIZES ?= SIM_SEEDS=8000 FUZZ_SECONDS=5 OPS=60000 MODEL_OPTIONS=--brief VMTWIN_PLAN_SHORT=1
+QUICK_SIZES ?= SIM_SEEDS=2000 VT_QUICK=yes
+CHECK_SIZES ?= SIM_SEEDS=8000 FUZZ_SECONDS=5 MODEL_OPTIONS=--brief VMTWIN_PLAN_SHORT=1
 .PHONY: deps demo compiled check-quick check soak check-fuzz check-programs
 compiled: all $(UNIT_TESTS) $(TOOLS) $(BUILD)/tests/sim $(BUILD)/tests/model
 check-programs: compiled $(BUILD)/watchdog-guest lab-tree lab-tools guest

@@ -83,7 +83,7 @@ static void make_fresh(struct vm_kept *f)
 }
 
 /* What a person wrote is kept beside the file. 0 or negative errno. */
-static int keep_old(const struct vm_kept *f, int at, const char **told)
+static int keep_older(const struct vm_kept *f, int at, const char **told)
 {
 	char kept[NAME_MAX + sizeof VM_REPLACED];
 	*told = "";
@@ -97,7 +97,7 @@ static int keep_old(const struct vm_kept *f, int at, const char **told)
 static void save(struct vm_kept *f, int at, const char *text)
 {
 	const char *kept, *config = f->vm->config;
-	int rc = text ? keep_old(f, at, &kept) : -ENOMEM;
+	int rc = text ? keep_older(f, at, &kept) : -ENOMEM;
 	if (rc == 0)
 		rc = vt_replace_file(at, vm_file_name(config), text, strlen(text));
 	if (rc != 0)

@@ -134,15 +134,15 @@ static int go_on(struct adopt *a, const struct args *g, const char *host, struct
 			       "the adoption was interrupted; to finish it, run the same command "
 			       "without --dry-run");
 	/* no worker may serve the files meanwhile */
-	struct mf_file lock = {.fd = {-1, -1}, .lock_fd = -1};
+	struct metafile lock = {.fd = {-1, -1}, .lock_fd = -1};
 	struct vc_durable standing;
 	int damaged;
 	rc = fill_host(a, host, fail);
 	if (rc == 0)
-		rc = mf_file_open(&lock, a->job.meta, &standing, &damaged, fail);
+		rc = metafile_open(&lock, a->job.meta, &standing, &damaged, fail);
 	if (rc == 0)
 		rc = ad_recover(a, fail);
-	mf_file_close(&lock);
+	metafile_close(&lock);
 	return rc;
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * All keys of a unit's file; vmtwin-unit(5) says what they mean. A row has the key's name, its field,
- * its syntax (enum vt_conf_kind) and then members of struct vt_key (base/key.h).
+ * All keys of a unit's file; vmtwin-unit(5) says what they mean. A row has the key's name, its
+ * field, its syntax (enum vt_conf_kind) and then members of struct vt_key (base/key.h).
  *
  *   UNIT_KEY  Every program checks it. The field is in struct vt_unitconf, functions are in
  *             base/unitconf.c. A new one is not always_written: older releases refuse the key.

@@ -93,7 +93,7 @@ void vc_init(struct vc_state *s, const struct vc_config *config, const struct vc
 	s->d = *durable;
 	s->phase = VC_APART;
 	s->role = VC_SECONDARY;
-	s->gate = VC_G_READONLY;
+	s->policy = VC_POLICY_READONLY;
 	s->maps_given_up = !(config->keeps_maps && config->has_map) && s->d.map_base;
 	if (s->maps_given_up)
 		s->d.map_base = 0;

@@ -31,7 +31,13 @@ enum vc_phase {
 	VC_PHASES
 };
 
-enum vc_gate { VC_G_READONLY, VC_G_PAIR, VC_G_SOLO, VC_G_FROZEN, VC_G_FAILED };
+enum vc_policy {
+	VC_POLICY_READONLY,
+	VC_POLICY_PAIR,
+	VC_POLICY_SOLO,
+	VC_POLICY_FROZEN,
+	VC_POLICY_FAILED
+};
 
 /* What a resync compares: everything, or what either host's activity log and dirty map name. */
 enum vc_scope { VC_SCOPE_ALL, VC_SCOPE_MAPS };
@@ -124,11 +130,11 @@ enum vc_action_type {
 	VC_A_LINK_ENABLE, /* in this pairing, with the peer's incarnation and port */
 	VC_A_LINK_DISABLE,
 	VC_A_LINK_SEND, /* msg */
-	VC_A_GATE,	/* gate */
+	VC_A_POLICY,	/* policy */
 	VC_A_DRAIN,	/* begin to; VC_E_DRAINED tells the end */
 	VC_A_FOLD, /* the map names what is under way too, and its file is durable: see above */
 	VC_A_SOURCE_START, /* scope: what is compared */
-	VC_A_TARGET_START, /* keep_old: before a grain is overwritten, its old content is kept */
+	VC_A_TARGET_START, /* keep_older: before a grain is overwritten, its old content is kept */
 	VC_A_RESUME,	   /* send again what is not acknowledged */
 	VC_A_STREAM_END,   /* forget the stream */
 	VC_A_STREAM_TURN,  /* the other end sends from now on */
@@ -155,9 +161,9 @@ struct vc_action {
 			uint64_t pairing, peer_incarnation;
 			uint16_t peer_port;
 		} link;
-		enum vc_gate gate;
+		enum vc_policy policy;
 		enum vc_scope scope;
-		bool keep_old;
+		bool keep_older;
 		enum vt_mode mode;
 		struct {
 			enum vc_event_type request; /* PROMOTE and what follows it */
@@ -239,7 +245,7 @@ struct vc_state {
 
 	enum vc_phase phase;
 	enum vc_role role;
-	enum vc_gate gate;
+	enum vc_policy policy;
 	bool link_up;
 	bool sender;	  /* we are the sending end of the stream */
 	bool sync_done;	  /* SOURCE: all sent, but the lease was not proven yet */

@@ -81,7 +81,7 @@ void fail_writes(struct step *x, enum vc_reason why)
 		story(x, why);
 	s->failed = true;
 	s->forgot = true; /* what was answered with an error is not sent again */
-	take_unless_there(x, VC_T_GATE_FAILED);
+	take_unless_there(x, VC_T_POLICY_FAILED);
 }
 
 void vm_down(struct step *x)
@@ -143,7 +143,7 @@ void go_solo(struct step *x, enum vc_transition by, enum vc_reason why)
 	if (tail)
 		story(x, VC_R_TAIL_LEFT);
 	if (s->role == VC_PRIMARY && !s->failed)
-		take_unless_there(x, VC_T_GATE_SOLO);
+		take_unless_there(x, VC_T_POLICY_SOLO);
 }
 
 static bool may_consent(const struct vc_state *s, uint64_t pairing)

@@ -30,7 +30,7 @@ void story(struct step *x, enum vc_reason reason);
 uint64_t draw(struct step *x);
 unsigned peer_slot(const struct vc_state *s);
 
-/* ---- transition.c: the only way to another phase, standing, role, gate or certainty */
+/* ---- transition.c: the only way to another phase, standing, role, policy or certainty */
 /* Asserts that the table allows it from here. */
 void take(struct step *x, enum vc_transition t);
 /* The same, but nothing if the state is the row's already. */

@@ -146,15 +146,15 @@ void mode_received(struct step *x, enum vc_msg_type answer)
 static void record_mode(struct step *x)
 {
 	struct vc_state *s = x->s;
-	bool begins = s->pair_mode == VT_ASYNC, open = s->gate == VC_G_PAIR;
+	bool begins = s->pair_mode == VT_ASYNC, open = s->policy == VC_POLICY_PAIR;
 	if (begins && open)
-		take(x, VC_T_GATE_FROZEN);
+		take(x, VC_T_POLICY_FROZEN);
 	if (begins)
 		act(x, VC_A_FLUSH);
 	mode_note_memory(s);
 	act_persist(x);
 	if (begins && open)
-		take(x, VC_T_GATE_PAIR);
+		take(x, VC_T_POLICY_PAIR);
 }
 
 void mode_agreed(struct step *x, uint64_t agreed)

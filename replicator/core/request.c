@@ -79,7 +79,7 @@ static void pursue_promote(struct step *x)
 		return;
 	} else if (s->d.standing == VC_SOLO) {
 		give_up_maps(x);
-		take(x, VC_T_GATE_SOLO);
+		take(x, VC_T_POLICY_SOLO);
 		request_promoted(x, VC_T_PROMOTED_ALONE, VC_R_PROMOTED_SOLO);
 	} else if (x->now >= s->promote_until_ns) {
 		if (s->role == VC_PROMOTING)
@@ -115,7 +115,7 @@ static void begin_demote(struct step *x)
 		return;
 	/* The VM is stopped by now; if writes are still held they are nobody's, and failing them is
 	 * what lets everybody else go on (TRAPS 19). */
-	if (s->gate == VC_G_FROZEN || s->failed)
+	if (s->policy == VC_POLICY_FROZEN || s->failed)
 		fail_writes(x, VC_R_FAILED_HELD);
 	take(x, VC_T_DEMOTION_BEGUN);
 	uint64_t drain_ms = owes_tail(s)	      ? VC_DRAIN_AHEAD_MS
@@ -135,7 +135,7 @@ void request_on_drained(struct step *x)
 	if (mode_ahead(s) && s->forgot)
 		session_apart(x);
 	act(x, VC_A_FLUSH);
-	take_unless_there(x, VC_T_GATE_CLOSED);
+	take_unless_there(x, VC_T_POLICY_CLOSED);
 	take(x, VC_T_DEMOTION_DONE);
 	s->failed = s->vm_down_due = false;
 	story(x, VC_R_DEMOTED);
@@ -228,7 +228,7 @@ void request_pursue(struct step *x)
 {
 	struct vc_state *s = x->s;
 	if (s->role == VC_DEMOTING && !s->failed &&
-	    (s->gate == VC_G_FROZEN || drains_in_vain(s) || x->now >= s->drain_until_ns))
+	    (s->policy == VC_POLICY_FROZEN || drains_in_vain(s) || x->now >= s->drain_until_ns))
 		fail_writes(x, VC_R_FAILED_HELD);
 	if (s->want_promote)
 		pursue_promote(x);
@@ -288,7 +288,7 @@ void request_on(struct step *x)
 		break;
 	default: /* FAIL_HELD */
 		s->fail_until_ns = x->now + VC_FAIL_HELD_MS * VT_NS_PER_MS;
-		if (s->role == VC_PRIMARY && s->gate == VC_G_FROZEN)
+		if (s->role == VC_PRIMARY && s->policy == VC_POLICY_FROZEN)
 			fail_writes(x, VC_R_FAILED_HELD);
 		act_reply(x, VC_E_FAIL_HELD, 0, VC_R_NONE);
 		break;

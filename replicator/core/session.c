@@ -29,7 +29,7 @@ void session_apart(struct step *x)
 	if (s->role == VC_PROMOTING)
 		take(x, VC_T_PROMOTION_GIVEN_UP);
 	if (s->role == VC_PRIMARY && s->d.standing == VC_PAIRED && !s->failed)
-		take_unless_there(x, VC_T_GATE_FROZEN);
+		take_unless_there(x, VC_T_POLICY_FROZEN);
 	/* A new hello, so that both agree anew. */
 	memset(&s->mine, 0, sizeof s->mine);
 	s->mine_delivered = false;
@@ -69,7 +69,7 @@ static void enter_insync(struct step *x, enum vc_transition by)
 	if (!x->s->unproven)
 		x->s->lost_since_ns = 0;
 	if (x->s->role == VC_PRIMARY && !x->s->failed)
-		take_unless_there(x, VC_T_GATE_PAIR);
+		take_unless_there(x, VC_T_POLICY_PAIR);
 }
 
 static void begin_target(struct step *x)
@@ -96,7 +96,7 @@ static void begin_target(struct step *x)
 		drop_map(x);
 	s->d.map_base = s->config.keeps_maps ? s->pairing : 0;
 	act_persist(x); /* before the first overwrite */
-	act(x, VC_A_TARGET_START)->u.keep_old = s->d.undo != 0;
+	act(x, VC_A_TARGET_START)->u.keep_older = s->d.undo != 0;
 	s->forgot = false; /* of this stream */
 	act_link_msg(x, VC_M_READY);
 	take(x, VC_T_LINKED_TARGET);
@@ -131,15 +131,15 @@ void session_on_link_down(struct step *x)
 		take(x, VC_T_LINK_LOST);
 		if (s->role == VC_PROMOTING)
 			take(x, VC_T_PROMOTION_GIVEN_UP);
-		/* Async: the bound on the lag holds writes, not the gate, as long as all is kept
+		/* Async: the bound on the lag holds writes, not the policy, as long as all is kept
 		 * and the peer can't go alone. */
 		if (s->role == VC_PRIMARY && !s->failed &&
 		    !(s->pair_mode == VT_ASYNC && s->certain))
-			take_unless_there(x, VC_T_GATE_FROZEN);
-		story(x, s->gate == VC_G_FROZEN ? VC_R_LINK_LOST : VC_R_LINK_DOWN);
+			take_unless_there(x, VC_T_POLICY_FROZEN);
+		story(x, s->policy == VC_POLICY_FROZEN ? VC_R_LINK_LOST : VC_R_LINK_DOWN);
 	} else if (s->phase != VC_APART && s->phase != VC_LOST) {
 		session_apart(x);
-		story(x, s->gate == VC_G_FROZEN ? VC_R_LINK_LOST : VC_R_LINK_DOWN);
+		story(x, s->policy == VC_POLICY_FROZEN ? VC_R_LINK_LOST : VC_R_LINK_DOWN);
 	}
 }
 
@@ -180,7 +180,7 @@ static void on_ready(struct step *x)
 	if (tail)
 		story(x, VC_R_TAIL_LEFT);
 	if (s->role == VC_PRIMARY && !s->failed)
-		take_unless_there(x, VC_T_GATE_SOLO);
+		take_unless_there(x, VC_T_POLICY_SOLO);
 	act(x, VC_A_SOURCE_START)->u.scope = s->scope;
 	s->forgot = false; /* of this stream */
 	take(x, VC_T_TARGET_READY);
@@ -206,7 +206,7 @@ static void finish_source(struct step *x)
 	/* What were acknowledged now would be lost if this host's cache went while the target does
 	 * not know yet that its copy is whole. */
 	if (s->role == VC_PRIMARY && !s->failed)
-		take_unless_there(x, VC_T_GATE_FROZEN);
+		take_unless_there(x, VC_T_POLICY_FROZEN);
 	act(x, VC_A_FLUSH);
 	act_persist(x);
 	act_link_log(x, VC_M_PAIR);
@@ -288,7 +288,7 @@ static void on_era_ok(struct step *x, uint64_t mode)
 	mode_agreed(x, mode);
 	s->promised_until_ns = 0; /* the peer has no VM any more that needs it */
 	confirm_era(x);
-	take(x, VC_T_GATE_PAIR);
+	take(x, VC_T_POLICY_PAIR);
 	request_promoted(x, VC_T_PROMOTION_GRANTED, VC_R_PROMOTED_PAIR);
 }
 
@@ -376,8 +376,8 @@ void session_on_stream_broken(struct step *x)
 void session_pursue(struct step *x)
 {
 	struct vc_state *s = x->s;
-	/* While writes are drained (for a bounded time) the gate may stay open: not into a pair
-	 * era. */
+	/* While writes are drained (for a bounded time) they may still be acknowledged: not into a
+	 * pair era. */
 	if (s->phase == VC_SOURCE && s->sync_done && s->role != VC_DEMOTING &&
 	    lease_valid(s, x->now) && s->peer_master == s->pair_master)
 		finish_source(x);

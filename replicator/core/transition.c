@@ -18,7 +18,7 @@ const struct vc_transition_row vc_transitions[VC_T_COUNT] = {
 /* NOLINTEND(bugprone-macro-parentheses) */
 
 const char *const vc_machine_names[VC_MACHINES] = {
-    "phase", "standing", "role", "gate", "certainty",
+    "phase", "standing", "role", "policy", "certainty",
 };
 
 enum { STATES_MAX = 8 };
@@ -31,7 +31,7 @@ static const char *const state_names[VC_MACHINES][STATES_MAX] = {
 			[VC_PAIRED] = "paired",
 			[VC_SOLO] = "solo"},
     [VC_OF_ROLE] = {"SECONDARY", "PROMOTING", "PRIMARY", "DEMOTING"},
-    [VC_OF_GATE] = {"READONLY", "PAIR", "SOLO", "FROZEN", "FAILED"},
+    [VC_OF_POLICY] = {"READONLY", "PAIR", "SOLO", "FROZEN", "FAILED"},
     [VC_OF_CERTAINTY] = {"uncertain", "certain"},
 };
 
@@ -49,8 +49,8 @@ unsigned vc_machine_state(const struct vc_state *s, enum vc_machine machine)
 		return s->d.standing;
 	case VC_OF_ROLE:
 		return s->role;
-	case VC_OF_GATE:
-		return s->gate;
+	case VC_OF_POLICY:
+		return s->policy;
 	case VC_OF_CERTAINTY:
 	case VC_MACHINES:
 		break;
@@ -71,9 +71,9 @@ static void enter(struct step *x, enum vc_machine machine, unsigned to)
 	case VC_OF_ROLE:
 		s->role = (enum vc_role)to;
 		break;
-	case VC_OF_GATE:
-		s->gate = (enum vc_gate)to;
-		act(x, VC_A_GATE)->u.gate = s->gate;
+	case VC_OF_POLICY:
+		s->policy = (enum vc_policy)to;
+		act(x, VC_A_POLICY)->u.policy = s->policy;
 		break;
 	case VC_OF_CERTAINTY:
 	case VC_MACHINES:

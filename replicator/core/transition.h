@@ -18,7 +18,7 @@ enum vc_machine {
 	VC_OF_PHASE,	 /* enum vc_phase: where the two hosts stand with each other */
 	VC_OF_STANDING,	 /* enum vc_standing, durable */
 	VC_OF_ROLE,	 /* enum vc_role */
-	VC_OF_GATE,	 /* enum vc_gate: what becomes of guest writes */
+	VC_OF_POLICY,	 /* enum vc_policy: what becomes of guest writes */
 	VC_OF_CERTAINTY, /* enum vc_certainty */
 	VC_MACHINES
 };
@@ -85,16 +85,16 @@ enum vc_machine {
 	  "writes in flight are drained, with a limit")                                           \
 	X(DEMOTION_DONE, ROLE, F(DEMOTING), SECONDARY, "nothing is in flight or held any more")   \
                                                                                                   \
-	X(GATE_PAIR, GATE, F(G_READONLY) | F(G_FROZEN), G_PAIR,                                   \
+	X(POLICY_PAIR, POLICY, F(POLICY_READONLY) | F(POLICY_FROZEN), POLICY_PAIR,                \
 	  "a write is acknowledged when both hosts have it")                                      \
-	X(GATE_SOLO, GATE, F(G_READONLY) | F(G_FROZEN), G_SOLO,                                   \
+	X(POLICY_SOLO, POLICY, F(POLICY_READONLY) | F(POLICY_FROZEN), POLICY_SOLO,                \
 	  "a write is acknowledged when this host has it; the solo era is durable (S5)")          \
-	X(GATE_FROZEN, GATE, F(G_PAIR) | F(G_SOLO), G_FROZEN,                                     \
+	X(POLICY_FROZEN, POLICY, F(POLICY_PAIR) | F(POLICY_SOLO), POLICY_FROZEN,                  \
 	  "writes are held, neither acknowledged nor failed: the peer is lost, or a resync ends") \
-	X(GATE_FAILED, GATE, F(G_PAIR) | F(G_SOLO) | F(G_FROZEN), G_FAILED,                       \
-	  "writes are answered with EIO until this host is demoted")                              \
-	X(GATE_CLOSED, GATE, F(G_PAIR) | F(G_SOLO) | F(G_FAILED), G_READONLY,                     \
-	  "demoted; what was held is failed first")                                               \
+	X(POLICY_FAILED, POLICY, F(POLICY_PAIR) | F(POLICY_SOLO) | F(POLICY_FROZEN),              \
+	  POLICY_FAILED, "writes are answered with EIO until this host is demoted")               \
+	X(POLICY_CLOSED, POLICY, F(POLICY_PAIR) | F(POLICY_SOLO) | F(POLICY_FAILED),              \
+	  POLICY_READONLY, "demoted; what was held is failed first")                              \
                                                                                                   \
 	X(CERTAIN_AS_SOURCE, CERTAINTY, F(UNCERTAIN), CERTAIN,                                    \
 	  "the pair era is recorded, quorum is proven")                                           \

@@ -34,7 +34,7 @@ static struct vc_view look_primary(const struct vc_state *s, uint64_t now)
 		v.reason = s->disk_failed	   ? VC_R_DISK_FAILED
 			   : lease_is_over(s, now) ? VC_R_LEASE_END
 						   : VC_R_FAILED_HELD;
-	} else if (s->gate == VC_G_FROZEN && s->phase != VC_SRC_END) {
+	} else if (s->policy == VC_POLICY_FROZEN && s->phase != VC_SRC_END) {
 		v.show = VC_SHOW_PRIM;
 		v.colour = VC_ORANGE;
 		v.reason = s->quorate ? VC_R_NO_EVIDENCE : VC_R_NO_QUORUM;

@@ -27,7 +27,7 @@
 static void tell_record(const char *unit)
 {
 	struct vt_unitconf conf;
-	struct mf_record rec;
+	struct meta_record rec;
 	time_t when;
 	if (vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) == 0 &&
 	    cr_read(conf.store, &rec, &when) == 0) {

@@ -191,7 +191,7 @@ static int each_file(struct compare *c, const char *dir,
 
 static void tell_live(const struct fk_job *j)
 {
-	struct mf_record rec;
+	struct meta_record rec;
 	time_t when;
 	printf("  compared with the live copy, %s. If its VM runs, its files change meanwhile.\n"
 	       "  Ranges are given as OFFSET+LENGTH in bytes:\n",

@@ -129,7 +129,7 @@ enum copy { COMPLETE, INCOMPLETE, HAS_OLDER, UNKNOWN };
 
 static enum copy copy_in(const char *store, struct vs_older *older)
 {
-	struct mf_record rec;
+	struct meta_record rec;
 	time_t when;
 	if (cr_read(store, &rec, &when) != 0)
 		return UNKNOWN;
@@ -165,7 +165,7 @@ static void print_kept(const struct fk_job *j, const char *path, const char *nam
 {
 	char size[32] = "?";
 	uint64_t bytes;
-	struct mf_record rec;
+	struct meta_record rec;
 	time_t when;
 	if (fk_tree_bytes(path, &bytes) == 0)
 		fk_size_text(size, sizeof size, bytes);

@@ -29,25 +29,25 @@ static int fill_paths(struct fk_job *j, struct vt_fail *fail)
 /* True if the metadata there says that its host has never held anything, or there is none. */
 static bool is_blank(const char *meta)
 {
-	struct mf_file file;
+	struct metafile file;
 	struct vc_durable d;
 	int damaged;
 	if (dir_kind(meta) == DIR_ABSENT)
 		return true;
-	if (mf_file_open(&file, meta, &d, &damaged, NULL) < 0)
+	if (metafile_open(&file, meta, &d, &damaged, NULL) < 0)
 		return false; /* not readable: never take it for nothing */
-	mf_file_close(&file);
+	metafile_close(&file);
 	return d.log.count == 0 && d.standing == VC_SYNCING;
 }
 
 bool fk_fork_recorded(const struct fk_job *j)
 {
-	struct mf_file file;
+	struct metafile file;
 	struct vc_durable d;
 	int damaged;
-	if (mf_file_open(&file, j->meta, &d, &damaged, NULL) < 0)
+	if (metafile_open(&file, j->meta, &d, &damaged, NULL) < 0)
 		return false;
-	mf_file_close(&file);
+	metafile_close(&file);
 	return d.fork;
 }
 
@@ -101,7 +101,7 @@ static int make_fresh_meta(const struct fk_job *j, struct vt_fail *fail)
 		rc = dir_make(meta_new, 0700);
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot create %s: %s", meta_new, strerror(-rc));
-	rc = mf_file_create(meta_new, &first, fail);
+	rc = metafile_create(meta_new, &first, fail);
 	if (rc < 0)
 		return rc;
 	rc = dir_move(meta_new, meta, false);
@@ -158,11 +158,11 @@ static int check_still(const struct fk_job *j, struct vt_fail *fail)
 
 int fk_exchange(struct fk_job *j, struct vt_fail *fail)
 {
-	struct mf_file lock;
+	struct metafile lock;
 	struct vc_durable d;
 	char parent[DIR_PATH_MAX];
 	int damaged;
-	int rc = mf_file_open(&lock, j->meta, &d, &damaged, fail);
+	int rc = metafile_open(&lock, j->meta, &d, &damaged, fail);
 	if (rc < 0 && rc != -EBADMSG) /* a branch whose metadata is damaged may go as well */
 		return rc;
 	dir_parent(parent, j->conf.store);
@@ -181,7 +181,7 @@ int fk_exchange(struct fk_job *j, struct vt_fail *fail)
 				"disk",
 				j->conf.store, strerror(-rc));
 	}
-	mf_file_close(&lock);
+	metafile_close(&lock);
 	return rc;
 }
 

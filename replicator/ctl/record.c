@@ -20,7 +20,7 @@ static void print_time(FILE *out, time_t when)
 		fputs(text, out);
 }
 
-static void print_record(FILE *out, const struct mf_record *rec)
+static void print_record(FILE *out, const struct meta_record *rec)
 {
 	const struct vc_durable *d = &rec->durable;
 	fprintf(out, "  generation %llu\n  standing %s\n  lease %u ms\n  fork known %d\n  unit id ",
@@ -42,10 +42,10 @@ static void print_record(FILE *out, const struct mf_record *rec)
 	}
 }
 
-/* One slot's record: 0, a mf_decode error, or negative errno. */
-static int read_slot(const char *store, int slot, char *path, struct mf_record *rec, time_t *when)
+/* One slot's record: 0, a meta_decode error, or negative errno. */
+static int read_slot(const char *store, int slot, char *path, struct meta_record *rec, time_t *when)
 {
-	uint8_t bytes[MF_SLOT_SIZE];
+	uint8_t bytes[META_SLOT_SIZE];
 	struct stat st = {0};
 	if (dir_join(path, store, slot == 0 ? "meta/slot0" : "meta/slot1") < 0)
 		return -ENAMETOOLONG;
@@ -53,16 +53,16 @@ static int read_slot(const char *store, int slot, char *path, struct mf_record *
 	if (fd < 0)
 		return -errno;
 	ssize_t n = fstat(fd, &st) < 0 ? -1 : pread(fd, bytes, sizeof bytes, 0);
-	int rc = n < 0 ? -errno : n == (ssize_t)sizeof bytes ? mf_decode(rec, bytes) : -EBADMSG;
+	int rc = n < 0 ? -errno : n == (ssize_t)sizeof bytes ? meta_decode(rec, bytes) : -EBADMSG;
 	close(fd);
 	*when = st.st_mtim.tv_sec;
 	return rc;
 }
 
-int cr_read(const char *store, struct mf_record *out, time_t *when)
+int cr_read(const char *store, struct meta_record *out, time_t *when)
 {
 	char path[DIR_PATH_MAX];
-	struct mf_record rec[2] = {0};
+	struct meta_record rec[2] = {0};
 	time_t at[2] = {0};
 	int rc[2];
 	for (int i = 0; i < 2; i++)
@@ -81,7 +81,7 @@ int cr_read(const char *store, struct mf_record *out, time_t *when)
 static void print_slot(FILE *out, const char *store, int slot)
 {
 	char path[DIR_PATH_MAX];
-	struct mf_record rec = {0};
+	struct meta_record rec = {0};
 	time_t when = 0;
 	int rc = read_slot(store, slot, path, &rec, &when);
 	fprintf(out, "%s, written ", slot_names[slot]);
@@ -104,7 +104,7 @@ void cr_print_slots(FILE *out, const char *store)
 	print_slot(out, store, 1);
 }
 
-void cr_print_line(FILE *out, const struct mf_record *rec, time_t when)
+void cr_print_line(FILE *out, const struct meta_record *rec, time_t when)
 {
 	static const char *const meaning[] = {
 	    [VC_SYNCING] = "incomplete or empty",

@@ -8,12 +8,12 @@
 
 #include "wire/meta.h"
 
-/* The record that counts, and when it was written. 0 or negative errno (mf_decode's, or of the
+/* The record that counts, and when it was written. 0 or negative errno (meta_decode's, or of the
  * files). A worker may be writing: then it may be the one before. */
-int cr_read(const char *store, struct mf_record *out, time_t *when);
+int cr_read(const char *store, struct meta_record *out, time_t *when);
 /* Both slots as text, whatever is wrong with them. */
 void cr_print_slots(FILE *out, const char *store);
 /* "solo (it holds writes that the other host lacks), last era 7, recorded 2026-..." in one line. */
-void cr_print_line(FILE *out, const struct mf_record *rec, time_t when);
+void cr_print_line(FILE *out, const struct meta_record *rec, time_t when);
 
 #endif

@@ -43,7 +43,7 @@ static int check_standing(struct cs_job *j, struct vt_fail *fail)
 {
 	struct vt_kv facts;
 	struct vt_fail why = {0};
-	struct mf_file lock;
+	struct metafile lock;
 	struct vc_durable d;
 	int damaged, rc = daemon_ask("explain", j->conf.name, NULL, 0, ANSWER_MS, &facts, &why);
 	j->started = rc == 0;
@@ -53,10 +53,10 @@ static int check_standing(struct cs_job *j, struct vt_fail *fail)
 			   : refuse_usable(j, daemon_word(&facts, "standing"), fail);
 	if (rc != -ENOENT && rc != -ECONNREFUSED)
 		return vt_fail(fail, rc, "%s; nothing was changed", why.text);
-	rc = mf_file_open(&lock, j->meta, &d, &damaged, fail);
+	rc = metafile_open(&lock, j->meta, &d, &damaged, fail);
 	if (rc < 0)
 		return rc;
-	mf_file_close(&lock);
+	metafile_close(&lock);
 	return d.standing == VC_SYNCING ? 0 : refuse_usable(j, "recorded as complete", fail);
 }
 

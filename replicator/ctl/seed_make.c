@@ -135,12 +135,12 @@ static int put_aside(struct cs_job *j, struct vt_fail *fail)
 }
 
 /* No map of changes speaks of the brought copy. The older one stays until the resync has ended. */
-static int forget_maps(struct mf_file *meta, struct vc_durable *d, struct vt_fail *fail)
+static int forget_maps(struct metafile *meta, struct vc_durable *d, struct vt_fail *fail)
 {
 	if (d->map_base == 0)
 		return 0;
 	d->map_base = 0;
-	int rc = mf_file_store(meta, d);
+	int rc = metafile_store(meta, d);
 	return rc < 0 ? vt_fail(fail, rc, "cannot write the unit's metadata: %s", strerror(-rc))
 		      : 0;
 }
@@ -161,9 +161,9 @@ static int check_unused(struct cs_job *j, struct vt_fail *fail)
 
 int cs_accept(struct cs_job *j, struct vt_fail *fail)
 {
-	struct mf_file meta;
+	struct metafile meta;
 	struct vc_durable d;
-	int damaged, rc = mf_file_open(&meta, j->meta, &d, &damaged, fail);
+	int damaged, rc = metafile_open(&meta, j->meta, &d, &damaged, fail);
 	if (rc < 0)
 		return rc;
 	if (d.standing != VC_SYNCING)
@@ -186,6 +186,6 @@ int cs_accept(struct cs_job *j, struct vt_fail *fail)
 	if (rc == 0)
 		(void)rmdir(j->fresh); /* empty */
 	(void)rmdir(j->empty);
-	mf_file_close(&meta);
+	metafile_close(&meta);
 	return rc;
 }

@@ -26,7 +26,7 @@ static void add_unit(struct vt_kv *reply, unsigned n, const char *unit, int limi
 {
 	struct vt_kv said;
 	struct vt_fail fail = {0};
-	struct ch_names names;
+	struct ch_names names = {0};
 	int rc = limit_ms > 0 ? worker_ask(unit, "monitor", limit_ms, &said, &fail) : -ETIMEDOUT;
 	add(reply, n, "name", unit);
 	ch_find(unit, "", &names);

@@ -71,7 +71,7 @@ static int read_state(int dir, const char *name, struct state *s)
 }
 
 /* The file has both names until the new one takes its place. */
-static int keep_old(int dir, const char *name)
+static int keep_older(int dir, const char *name)
 {
 	char kept[NAME_MAX + sizeof VT_TPM_REPLACED];
 	snprintf(kept, sizeof kept, "%s" VT_TPM_REPLACED, name);
@@ -95,7 +95,7 @@ int vt_tpm_copy_file(int from, int to, const char *name, enum vt_tpm_old mode)
 		rc = read_state(from, name, &new);
 	bool wanted = rc == 0 && new.len > 0 && !same_state(&old, &new);
 	if (wanted && there != -ENOENT && mode == VT_TPM_KEPT)
-		rc = keep_old(to, name);
+		rc = keep_older(to, name);
 	if (wanted && rc == 0)
 		rc = vt_replace_file(to, name, new.bytes, new.len);
 	free(new.bytes);

@@ -71,7 +71,7 @@ static void flush_cqe(struct vr_op *io, int res, bool more)
 {
 	struct path_op *child = (struct path_op *)io, *op = child->owner;
 	(void)more;
-	vs_sync_end(child->inode, child->dirt, res >= 0);
+	vs_flush_end(child->inode, child->dirt, res >= 0);
 	first_error(op,
 		    res == -ENOMEM ? -EIO : res); /* a write was lost for it, and it is told once */
 	path_op_free(child);
@@ -88,7 +88,7 @@ static void flush_one(struct path_op *op, struct vs_inode *inode, bool datasync)
 	}
 	child->owner = op;
 	child->inode = vs_ref(inode);
-	child->dirt = vs_sync_begin(inode);
+	child->dirt = vs_flush_begin(inode);
 	op->pending++;
 	struct io_uring_sqe *sqe = vr_sqe(op->path->ring);
 	bool only_data = datasync && !(child->dirt & VS_META);

@@ -19,7 +19,7 @@ struct job {
 static void *work(void *arg)
 {
 	struct job *job = arg;
-	int res = vs_sync_whole(job->store);
+	int res = vs_flush_whole(job->store);
 	ssize_t ignored = write(job->answer, &res, sizeof res);
 	(void)ignored;
 	close(job->store);

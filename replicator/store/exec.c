@@ -139,13 +139,13 @@ static struct timespec time_or_omit(struct mo_time t, bool set)
 	return ts;
 }
 
-void vs_set_keeper(struct vs_store *store, void *ctx, vs_shrink shrink)
+void vs_set_older_owner(struct vs_store *store, void *ctx, vs_shrink shrink)
 {
 	store->keeper = ctx;
 	store->shrink = shrink;
 }
 
-void *vs_keeper(const struct vs_store *store)
+void *vs_older_owner(const struct vs_store *store)
 {
 	return store->keeper;
 }

@@ -34,7 +34,7 @@ struct vs_store {
 	int mount_fd;
 	struct vs_inode *root;
 	dev_t dev;
-	int whole_fd; /* told of write errors since it was opened: see vs_sync_whole */
+	int whole_fd; /* told of write errors since it was opened: see vs_flush_whole */
 	struct vs_inode *dirty_files, *dirty_dirs;
 	uint32_t listed; /* in these two */
 	uint64_t names;	 /* there were when the store was opened */

@@ -10,17 +10,17 @@
 
 static const char *const slot_name[2] = {"slot0", "slot1"};
 
-static int write_slot(int fd, const struct mf_record *rec)
+static int write_slot(int fd, const struct meta_record *rec)
 {
-	uint8_t bytes[MF_SLOT_SIZE];
-	mf_encode(rec, bytes);
+	uint8_t bytes[META_SLOT_SIZE];
+	meta_encode(rec, bytes);
 	ssize_t n = pwrite(fd, bytes, sizeof bytes, 0);
 	if (n != (ssize_t)sizeof bytes)
 		return n < 0 ? -errno : -EIO;
 	return fdatasync(fd) < 0 ? -errno : 0;
 }
 
-static int create_slot(int dir, const char *name, const struct mf_record *rec)
+static int create_slot(int dir, const char *name, const struct meta_record *rec)
 {
 	int fd = openat(dir, name, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	if (fd < 0)
@@ -32,14 +32,14 @@ static int create_slot(int dir, const char *name, const struct mf_record *rec)
 	return res;
 }
 
-int mf_file_create(const char *meta_dir, const struct vc_durable *first, struct vt_fail *fail)
+int metafile_create(const char *meta_dir, const struct vc_durable *first, struct vt_fail *fail)
 {
 	int dir = open(meta_dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (dir < 0)
 		return vt_fail(fail, -errno, "cannot open %s: %s", meta_dir, strerror(errno));
 	int res = 0;
 	for (int i = 0; i < 2 && res == 0; i++) {
-		struct mf_record rec = {.generation = (uint64_t)i + 1, .durable = *first};
+		struct meta_record rec = {.generation = (uint64_t)i + 1, .durable = *first};
 		res = create_slot(dir, slot_name[i], &rec);
 	}
 	if (res == 0 && fsync(dir) < 0)
@@ -50,10 +50,10 @@ int mf_file_create(const char *meta_dir, const struct vc_durable *first, struct 
 	return res;
 }
 
-/* 0, or the error of the disk. *decoded: what mf_decode says of it. */
-static int read_slot(int fd, struct mf_record *rec, int *decoded)
+/* 0, or the error of the disk. *decoded: what meta_decode says of it. */
+static int read_slot(int fd, struct meta_record *rec, int *decoded)
 {
-	uint8_t bytes[MF_SLOT_SIZE];
+	uint8_t bytes[META_SLOT_SIZE];
 	ssize_t n = pread(fd, bytes, sizeof bytes, 0);
 	if (n < 0)
 		return -errno;
@@ -61,11 +61,11 @@ static int read_slot(int fd, struct mf_record *rec, int *decoded)
 	 * here is acted upon, so no power cut may bring an older record back (S5). */
 	if (fdatasync(fd) < 0)
 		return -errno;
-	*decoded = n == (ssize_t)sizeof bytes ? mf_decode(rec, bytes) : -EBADMSG;
+	*decoded = n == (ssize_t)sizeof bytes ? meta_decode(rec, bytes) : -EBADMSG;
 	return 0;
 }
 
-static int open_slots(struct mf_file *file, const char *meta_dir, struct vt_fail *fail)
+static int open_slots(struct metafile *file, const char *meta_dir, struct vt_fail *fail)
 {
 	file->lock_fd = open(meta_dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (file->lock_fd < 0)
@@ -86,10 +86,10 @@ static int open_slots(struct mf_file *file, const char *meta_dir, struct vt_fail
 	return 0;
 }
 
-static int choose_slot(struct mf_file *file, const char *meta_dir, struct vc_durable *out,
+static int choose_slot(struct metafile *file, const char *meta_dir, struct vc_durable *out,
 		       int *damaged, struct vt_fail *fail)
 {
-	struct mf_record rec[2] = {0};
+	struct meta_record rec[2] = {0};
 	int res[2] = {0};
 	for (int i = 0; i < 2; i++) {
 		/* It may be whole, and the newer one: the other must not count instead. */
@@ -102,7 +102,7 @@ static int choose_slot(struct mf_file *file, const char *meta_dir, struct vc_dur
 				       meta_dir, slot_name[i], strerror(-rc), meta_dir,
 				       slot_name[i]);
 	}
-	int slot = mf_choose(rec, res, damaged);
+	int slot = meta_choose(rec, res, damaged);
 	if (slot == -EPROTONOSUPPORT)
 		return vt_fail(fail, slot,
 			       "%s/%s was written by another version of vmtwin; install the "
@@ -119,50 +119,50 @@ static int choose_slot(struct mf_file *file, const char *meta_dir, struct vc_dur
 	return 0;
 }
 
-int mf_file_open(struct mf_file *file, const char *meta_dir, struct vc_durable *out, int *damaged,
-		 struct vt_fail *fail)
+int metafile_open(struct metafile *file, const char *meta_dir, struct vc_durable *out, int *damaged,
+		  struct vt_fail *fail)
 {
-	*file = (struct mf_file){.fd = {-1, -1}, .lock_fd = -1};
+	*file = (struct metafile){.fd = {-1, -1}, .lock_fd = -1};
 	int res = open_slots(file, meta_dir, fail);
 	if (res == 0)
 		res = choose_slot(file, meta_dir, out, damaged, fail);
 	if (res < 0)
-		mf_file_close(file);
+		metafile_close(file);
 	return res;
 }
 
-void mf_file_prepare(const struct mf_file *file, const struct vc_durable *durable, uint8_t *bytes)
+void metafile_prepare(const struct metafile *file, const struct vc_durable *durable, uint8_t *bytes)
 {
-	struct mf_record rec = {.generation = file->generation + 1, .durable = *durable};
-	mf_encode(&rec, bytes);
+	struct meta_record rec = {.generation = file->generation + 1, .durable = *durable};
+	meta_encode(&rec, bytes);
 }
 
-int mf_file_next_fd(const struct mf_file *file)
+int metafile_next_fd(const struct metafile *file)
 {
 	return file->fd[1 - file->current];
 }
 
-void mf_file_stored(struct mf_file *file)
+void metafile_stored(struct metafile *file)
 {
 	file->current = 1 - file->current;
 	file->generation++;
 }
 
-int mf_file_store(struct mf_file *file, const struct vc_durable *durable)
+int metafile_store(struct metafile *file, const struct vc_durable *durable)
 {
-	struct mf_record rec = {.generation = file->generation + 1, .durable = *durable};
-	int res = write_slot(mf_file_next_fd(file), &rec);
+	struct meta_record rec = {.generation = file->generation + 1, .durable = *durable};
+	int res = write_slot(metafile_next_fd(file), &rec);
 	if (res == 0)
-		mf_file_stored(file);
+		metafile_stored(file);
 	return res;
 }
 
-void mf_file_close(struct mf_file *file)
+void metafile_close(struct metafile *file)
 {
 	for (int i = 0; i < 2; i++)
 		if (file->fd[i] >= 0)
 			close(file->fd[i]);
 	if (file->lock_fd >= 0)
 		close(file->lock_fd);
-	*file = (struct mf_file){.fd = {-1, -1}, .lock_fd = -1};
+	*file = (struct metafile){.fd = {-1, -1}, .lock_fd = -1};
 }

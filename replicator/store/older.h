@@ -15,7 +15,7 @@
 struct vs_older {
 	uint64_t era;	      /* number of its last one */
 	int64_t last_write_s; /* of the VM, by the clock of people */
-	bool linked;	      /* it has the same files: what they contained is in store/old.h */
+	bool linked;	      /* it has the same files: what they contained is in store/undo.h */
 };
 
 enum vs_older_place {

@@ -220,7 +220,7 @@ struct vs_inode *vs_dirty_first(struct vs_store *s, bool dirs)
 	return *dirty_list(s, dirs);
 }
 
-uint8_t vs_sync_begin(struct vs_inode *inode)
+uint8_t vs_flush_begin(struct vs_inode *inode)
 {
 	uint8_t dirt = inode->dirt;
 	inode->dirt = 0;
@@ -278,7 +278,7 @@ int vs_whole_fd(const struct vs_store *s)
 	return fd < 0 ? -errno : fd;
 }
 
-void vs_sync_end(struct vs_inode *inode, uint8_t dirt, bool ok)
+void vs_flush_end(struct vs_inode *inode, uint8_t dirt, bool ok)
 {
 	assert(inode->syncing > 0);
 	inode->syncing--;

@@ -66,8 +66,8 @@ void vs_close(struct vs_store *store);
 void vs_on_end(struct vs_store *store, void (*end)(void *ctx, int fd), void *ctx);
 /*
  * Too many descriptors are open, and inode keeps its own until its data is durable: flush has that
- * done, soon or at once, by vs_sync_begin and vs_sync_end. NULL: it stays open until somebody asks
- * for a flush.
+ * done, soon or at once, by vs_flush_begin and vs_flush_end. NULL: it stays open until somebody
+ * asks for a flush.
  */
 void vs_on_crowd(struct vs_store *store, void (*flush)(void *ctx, struct vs_inode *inode),
 		 void *ctx);
@@ -140,8 +140,8 @@ void vs_release_data(struct vs_inode *inode);
 /* Asked before a file is made shorter: 0, or the error for which it must not be. ctx: whose it is.
  */
 typedef int (*vs_shrink)(void *ctx, struct vs_inode *inode, uint64_t size, uint64_t old_size);
-void vs_set_keeper(struct vs_store *store, void *ctx, vs_shrink shrink);
-void *vs_keeper(const struct vs_store *store); /* ctx; NULL: there is none */
+void vs_set_older_owner(struct vs_store *store, void *ctx, vs_shrink shrink);
+void *vs_older_owner(const struct vs_store *store); /* ctx; NULL: there is none */
 
 /* Marks what a later flush must make durable. Keeps the inode alive. */
 void vs_dirty(struct vs_inode *inode, uint8_t dirt);
@@ -157,17 +157,17 @@ int vs_dirty_tree(struct vs_store *s);
 bool vs_whole_due(const struct vs_store *s);
 void vs_whole_begin(struct vs_store *s);
 void vs_whole_end(struct vs_store *s, bool ok);
-/* A descriptor for vs_sync_whole, to be closed; < 0: errno. */
+/* A descriptor for vs_flush_whole, to be closed; < 0: errno. */
 int vs_whole_fd(const struct vs_store *s);
 /* Waits for the disk, perhaps for long: to be called in a thread of its own. 0 or negative errno.
  */
-int vs_sync_whole(int fd);
+int vs_flush_whole(int fd);
 /* The first of the dirty directories, or of all else that is dirty. */
 struct vs_inode *vs_dirty_first(struct vs_store *s, bool dirs);
 /* A flush of inode begins: returns its dirt and clears it; the inode stays in the list, syncing. */
-uint8_t vs_sync_begin(struct vs_inode *inode);
+uint8_t vs_flush_begin(struct vs_inode *inode);
 /* It ended; dirt is what begin returned. On failure it is dirty again. */
-void vs_sync_end(struct vs_inode *inode, uint8_t dirt, bool ok);
+void vs_flush_end(struct vs_inode *inode, uint8_t dirt, bool ok);
 
 /*
  * Walks the tree, parents before children; names come in no order. visit's negative result ends the

@@ -83,7 +83,7 @@ static int sync_below(int at, const char *name, bool one)
  * start: then each of ours is asked. XFS does not empty the disk's cache if it has nothing to write
  * itself, but it does for the fsync of a file.
  */
-int vs_sync_whole(int fd)
+int vs_flush_whole(int fd)
 {
 	bool whole = syncfs(fd) == 0;
 	int rc = sync_below(fd, ".", whole);

@@ -220,18 +220,18 @@ enum found_meta { META_NONE, META_GOOD, META_OTHER, META_USED };
 /* What an earlier run left, told by its first record, which only a worker changes. */
 static int look_at_meta(const struct create_job *job, enum found_meta *out, struct vt_fail *fail)
 {
-	struct mf_file file;
+	struct metafile file;
 	struct vc_durable d;
 	int damaged;
 	int kind = dir_kind(job->meta);
 	*out = META_NONE;
 	if (kind == DIR_ABSENT)
 		return 0;
-	int rc = mf_file_open(&file, job->meta, &d, &damaged, fail);
+	int rc = metafile_open(&file, job->meta, &d, &damaged, fail);
 	if (rc < 0)
 		return rc;
 	uint64_t generation = file.generation;
-	mf_file_close(&file);
+	metafile_close(&file);
 	*out = META_USED;
 	if (generation != 2 || d.lease_ms != 0)
 		return 0;

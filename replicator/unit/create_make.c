@@ -80,7 +80,7 @@ int create_make_meta(const struct create_job *job, struct vt_fail *fail)
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot create %s: %s", job->meta_new, strerror(-rc));
 	create_first_record(job, &first);
-	rc = mf_file_create(job->meta_new, &first, fail);
+	rc = metafile_create(job->meta_new, &first, fail);
 	if (rc < 0)
 		return rc;
 	rc = dir_move(job->meta_new, job->meta, false);

@@ -57,7 +57,7 @@ static int check(struct destroy_job *j, struct vt_fail *fail)
 	strcpy(j->files, dir_kind(j->data) == DIR_ABSENT ? dir : j->data);
 	if (dir_kind(j->meta) == DIR_ABSENT)
 		return 0; /* an earlier run got further */
-	rc = mf_file_open(&j->lock, j->meta, &d, &damaged, fail);
+	rc = metafile_open(&j->lock, j->meta, &d, &damaged, fail);
 	if (rc == -EBADMSG && j->force)
 		rc =
 		    0; /* damaged metadata is no reason to keep the files from a user who insists */
@@ -145,7 +145,7 @@ int destroy_unit(struct destroy_job *j, const char *unit, struct vt_fail *fail)
 	int rc = vt_unitconf_load(&j->conf, j->unit_dir, unit, fail);
 	if (rc < 0)
 		return rc;
-	j->lock = (struct mf_file){.fd = {-1, -1}, .lock_fd = -1};
+	j->lock = (struct metafile){.fd = {-1, -1}, .lock_fd = -1};
 	snprintf(j->file, sizeof j->file, "%s/%s.conf", j->unit_dir, unit);
 	rc = check(j, fail);
 	if (rc == 0 && j->before)
@@ -162,6 +162,6 @@ int destroy_unit(struct destroy_job *j, const char *unit, struct vt_fail *fail)
 		rc = keep_meta(j, fail);
 	if (rc == 0)
 		rc = remove_unit_file(j, fail);
-	mf_file_close(&j->lock);
+	metafile_close(&j->lock);
 	return rc;
 }

@@ -20,7 +20,7 @@ struct destroy_job {
 	/* old: where the metadata is kept */
 	char meta[DIR_PATH_MAX], old[DIR_PATH_MAX], data[DIR_PATH_MAX];
 	char file[DIR_PATH_MAX + VT_UNIT_NAME_MAX];
-	struct mf_file lock;	  /* held: no worker can start */
+	struct metafile lock;	  /* held: no worker can start */
 	char files[DIR_PATH_MAX]; /* what is given back, before anything is changed */
 	/* destroy_copy.c: of a host that was being resynchronised */
 	int place;	      /* enum vs_older_place of the older copy, or why it can't be used */

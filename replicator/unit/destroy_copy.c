@@ -12,7 +12,7 @@
 
 #include "core/eralog.h"
 #include "unit/destroy.h"
-#include "store/old.h"
+#include "store/undo.h"
 
 #define OLDER "older"
 #define INCOMPLETE "incomplete"
@@ -121,7 +121,7 @@ int destroy_take_copy(const struct destroy_job *j, struct vt_fail *fail)
 {
 	int rc = 0;
 	if (j->exchanges && j->older && j->kept.linked)
-		rc = vs_old_restore(j->conf.store, fail);
+		rc = vs_undo_restore(j->conf.store, fail);
 	return rc == 0 && j->exchanges ? vs_older_exchange(j->conf.store, fail) : rc;
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Bytes of the log of eras. They are part of the messages between the hosts and of the file on
- * disk: a change needs a new VX_VERSION and a new MF_FORMAT.
+ * disk: a change needs a new VX_VERSION and a new META_FORMAT.
  */
 #ifndef VMTWIN_WIRE_ERAS_H
 #define VMTWIN_WIRE_ERAS_H

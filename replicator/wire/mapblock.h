@@ -27,7 +27,7 @@ struct mb_head {
 	uint64_t since[2]; /* the last two moments since which every difference is named: map_base
 			    * in the metadata is one of them */
 	uint32_t blocks;   /* of records, behind the head */
-	bool from_log;	   /* it was made of the activity log (wire/logblock.h) */
+	bool from_log;	   /* it was made of the activity log (wire/activity_block.h) */
 	/* crashed: a resync is running, so that is true for who reads this file */
 	struct vc_stage_note stage;
 };

@@ -12,7 +12,7 @@
 
 static const char magic[8] = {'v', 'm', 't', 'w', 'm', 'e', 't', 'a'};
 #define LEASE_MAX_MS 600000 /* as base/unitconf.c */
-#define CHECKSUM_AT (MF_SLOT_SIZE - 8)
+#define CHECKSUM_AT (META_SLOT_SIZE - 8)
 
 static void put_durable(struct vt_wbuf *w, const struct vc_durable *d)
 {
@@ -26,13 +26,13 @@ static void put_durable(struct vt_wbuf *w, const struct vc_durable *d)
 	vx_put_log(w, &d->log);
 }
 
-void mf_encode(const struct mf_record *rec, uint8_t *out)
+void meta_encode(const struct meta_record *rec, uint8_t *out)
 {
 	struct vt_wbuf w;
-	memset(out, 0, MF_SLOT_SIZE);
+	memset(out, 0, META_SLOT_SIZE);
 	vt_wbuf_init(&w, out, CHECKSUM_AT);
 	vt_put_bytes(&w, magic, sizeof magic);
-	vt_put_u32(&w, MF_FORMAT);
+	vt_put_u32(&w, META_FORMAT);
 	vt_put_u64(&w, rec->generation);
 	put_durable(&w, &rec->durable);
 	vt_wbuf_init(&w, out + CHECKSUM_AT, 8);
@@ -56,12 +56,12 @@ static bool get_durable(struct vt_rbuf *r, struct vc_durable *d)
 	return !r->failed;
 }
 
-int mf_decode(struct mf_record *rec, const uint8_t *in)
+int meta_decode(struct meta_record *rec, const uint8_t *in)
 {
-	static const uint8_t zero[MF_SLOT_SIZE];
+	static const uint8_t zero[META_SLOT_SIZE];
 	struct vt_rbuf r;
 	uint8_t found[sizeof magic];
-	if (memcmp(in, zero, MF_SLOT_SIZE) == 0)
+	if (memcmp(in, zero, META_SLOT_SIZE) == 0)
 		return -ENODATA;
 	vt_rbuf_init(&r, in + CHECKSUM_AT, 8);
 	if (vt_get_u64(&r) != XXH3_64bits(in, CHECKSUM_AT))
@@ -71,13 +71,13 @@ int mf_decode(struct mf_record *rec, const uint8_t *in)
 	vt_get_bytes(&r, found, sizeof found);
 	if (memcmp(found, magic, sizeof magic) != 0)
 		return -EBADMSG;
-	if (vt_get_u32(&r) != MF_FORMAT)
+	if (vt_get_u32(&r) != META_FORMAT)
 		return -EPROTONOSUPPORT;
 	rec->generation = vt_get_u64(&r);
 	return get_durable(&r, &rec->durable) ? 0 : -EBADMSG;
 }
 
-int mf_choose(const struct mf_record rec[2], const int res[2], int *damaged)
+int meta_choose(const struct meta_record rec[2], const int res[2], int *damaged)
 {
 	uint64_t a = rec[0].generation, b = rec[1].generation;
 	/* Written in turn, two whole slots are one generation apart; otherwise a write that the
@@ -91,7 +91,7 @@ int mf_choose(const struct mf_record rec[2], const int res[2], int *damaged)
 	return res[0] < 0 || (res[1] == 0 && rec[1].generation > rec[0].generation);
 }
 
-void mf_distrust(struct vc_durable *durable)
+void meta_distrust(struct vc_durable *durable)
 {
 	if (durable->standing == VC_SOLO)
 		durable->standing = VC_OUTDATED;

@@ -112,8 +112,8 @@ write_is_held() { wait_for 15 holds_a_request || fail "the write is not held"; }
 
 # From nothing to a pair with a as the source.
 pair_up() {
-	must link up && must wait up 10 && must gate a solo && must sync a &&
-		must wait synced "${SYNC_S:-60}" && must gate a pair
+	must link up && must wait up 10 && must policy a solo && must sync a &&
+		must wait synced "${SYNC_S:-60}" && must policy a pair
 }
 
 # Everything that has to be equal on both hosts, as text.

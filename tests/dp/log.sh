@@ -36,8 +36,8 @@ power_cut() { # HOST...
 # The two meet again, and go by maps if they can.
 meet() { # SINCE SOURCE NEW_ERA
 	PAIR_MORE[2]=$1
-	pair_start && must link up && must wait up 10 && must gate "$2" solo && must sync "$2" maps && must wait synced 60 &&
-		must gate "$2" frozen && must era "$3" log && must gate "$2" pair
+	pair_start && must link up && must wait up 10 && must policy "$2" solo && must sync "$2" maps && must wait synced 60 &&
+		must policy "$2" frozen && must era "$3" log && must policy "$2" pair
 }
 
 settle() { must drain a && must drain b && must flush a && must flush b; }

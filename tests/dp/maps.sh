@@ -8,11 +8,11 @@ with_maps() { # SINCE
 }
 
 # The link breaks in the middle of it, and a goes on alone.
-part() { must link down && must end && must flush a && must fold a && must gate a solo; }
+part() { must link down && must end && must flush a && must fold a && must policy a solo; }
 
 # Back in a pair, as the decision core does it. ID: the new era.
 join() { must link up && must wait up 10 && resync "$1"; }
-resync() { must sync a maps && must wait synced 60 && must gate a frozen && must era "$1" && must gate a pair; }
+resync() { must sync a maps && must wait synced 60 && must policy a frozen && must era "$1" && must policy a pair; }
 
 build_twin() {
 	TWIN=$WORK/fs-twin
@@ -63,7 +63,7 @@ test_maps_outlive_the_process() {
 	with_maps 1000 && pair_start && join 1100 && bytes=$(compared) || return
 	[ "$bytes" = 0 ] || fail "after an orderly stop, $bytes bytes were compared" || return
 	pair_stop
-	with_maps 1100 && pair_start && must flush a && must fold a && must gate a solo || return
+	with_maps 1100 && pair_start && must flush a && must fold a && must policy a solo || return
 	dd if=/dev/urandom of="$MA/dense" bs=64k seek=70 count=1 conv=notrunc oflag=direct status=none
 	mv "$MA/hard" "$MA/moved" && echo new >"$MA/new" && rm "$MA/soft" && truncate -s 100M "$MA/sparse" || return
 	kill -9 "$PAIR_PID"

@@ -44,7 +44,7 @@ both_lose_power() {
 	done
 }
 
-alone() { must gate a solo; }
+alone() { must policy a solo; }
 in_mode_sync() { pair_up; }
 in_mode_semi() { pair_up && must memory b on; }
 in_mode_async() { pair_up && must ahead a 16 60000; }

@@ -62,7 +62,7 @@ seed_store() { # DIR: something of every kind
 }
 
 test_solo_mix() {
-	pair_start && must gate a solo || return
+	pair_start && must policy a solo || return
 	mix "$MA" 1 "$SECS" || fail "the mix failed: $(tail -n 2 "$WORK/mix")" || return
 	diff <(cd "$MA" && find . | sort) <(cd "$SA" && find . | sort) >/dev/null || fail "names differ"
 	must drain a && must flush a
@@ -88,11 +88,11 @@ test_pair_mix() {
 
 test_sync_empty_target_under_load() {
 	seed_store "$SA"
-	pair_start && must link up && must wait up 10 && must gate a solo || return
+	pair_start && must link up && must wait up 10 && must policy a solo || return
 	mix "$MA" 3 $((SECS * 2)) &
 	local mix_pid=$!
 	let_run 1
-	must sync a && must wait synced 60 && must gate a pair || return
+	must sync a && must wait synced 60 && must policy a pair || return
 	wait $mix_pid || fail "the mix failed: $(tail -n 2 "$WORK/mix")" || return
 	compare
 }
@@ -110,10 +110,10 @@ test_sync_diverged_target_under_load() {
 	ln "$SB/dense" "$SB/hard"
 	ln "$SB/dense" "$SB/extra"
 	setfattr -n trusted.z -v 9 "$SB/dense"
-	pair_start && must link up && must wait up 10 && must gate a solo || return
+	pair_start && must link up && must wait up 10 && must policy a solo || return
 	mix "$MA" 4 $((SECS * 2)) &
 	local mix_pid=$!
-	must sync a && must wait synced 60 && must gate a pair || return
+	must sync a && must wait synced 60 && must policy a pair || return
 	wait $mix_pid || fail "the mix failed: $(tail -n 2 "$WORK/mix")" || return
 	compare
 }
@@ -121,14 +121,14 @@ test_sync_diverged_target_under_load() {
 test_sync_stale_target_sends_little() {
 	seed_store "$SA"
 	pair_start && pair_up && compare || return
-	must link down && must gate a solo && must end || return
+	must link down && must policy a solo && must end || return
 	dd if=/dev/urandom of="$MA/dense" bs=64k seek=3 count=1 conv=notrunc oflag=direct status=none
 	must link up && must wait up 10 && must sync a && must wait synced 30 || return
 	must stat a
 	local sent
 	sent=$(grep '^stat' "$WORK/out" | tail -n 1 | awk '{ print $8 }')
 	[ "$sent" -le 65536 ] || fail "sent $sent bytes for 65536 changed" || return
-	must gate a pair && compare
+	must policy a pair && compare
 }
 
 test_link_drops_under_load() {
@@ -151,29 +151,29 @@ test_link_lost_then_solo_then_resync() {
 	mix "$MA" 6 $((SECS * 3)) &
 	local mix_pid=$!
 	let_run 1
-	must link down && must gate a frozen && let_run 1 && must gate a solo && must end || return
+	must link down && must policy a frozen && let_run 1 && must policy a solo && must end || return
 	let_run 1
-	must link up && must wait up 10 && must sync a && must wait synced 60 && must gate a pair || return
+	must link up && must wait up 10 && must sync a && must wait synced 60 && must policy a pair || return
 	wait $mix_pid || fail "the mix failed: $(tail -n 2 "$WORK/mix")" || return
 	compare
 }
 
 test_link_lost_while_syncing() {
 	dd if=/dev/urandom of="$SA/big" bs=1M count=400 status=none
-	pair_start && must link up && must wait up 10 && must gate a solo && must sync a || return
+	pair_start && must link up && must wait up 10 && must policy a solo && must sync a || return
 	must link drop && must wait broken 10 && must wait up 10 || return
-	must end && must sync a && must wait synced 60 && must gate a pair && compare
+	must end && must sync a && must wait synced 60 && must policy a pair && compare
 }
 
 test_frozen_reads_and_failed() {
-	pair_start && must gate a solo || return
+	pair_start && must policy a solo || return
 	echo old >"$MA/f"
-	must gate a frozen || return
+	must policy a frozen || return
 	timeout 20 dd if=/dev/zero of="$MA/f" bs=4096 count=1 conv=notrunc oflag=direct 2>"$WORK/dd" &
 	local dd_pid=$!
 	write_is_held || return
 	[ "$(timeout 5 cat "$MA/f")" = old ] || fail "a read while frozen fails" || return
-	must gate a failed || return
+	must policy a failed || return
 	wait $dd_pid && { fail "the held write succeeded" || return; }
 	grep -q 'Input/output error' "$WORK/dd" || fail "the held write ended otherwise: $(cat "$WORK/dd")" || return
 	must drain a
@@ -181,19 +181,19 @@ test_frozen_reads_and_failed() {
 
 # What other accounts may do; tests/dp/kernel does the same on Debian's own kernel.
 test_rights() {
-	pair_start && must gate a solo || return
+	pair_start && must policy a solo || return
 	"$BUILD/tests/dp-rights" "$MA" >"$WORK/rights" || fail "$(grep FAILED "$WORK/rights")"
 }
 
 # Whoever may write in the directory must not be able to keep the unit from starting again.
 test_too_deep() {
-	pair_start && must gate a solo || return
+	pair_start && must policy a solo || return
 	mkdir -p "$MA/$(printf 'd/%.0s' {1..64})" "$MA/e/f" || fail "64 directories inside each other are refused" || return
 	(cd "$MA/$(printf 'd/%.0s' {1..64})" && mkdir more) 2>"$WORK/e" && { fail "one more was made" || return; }
 	grep -q 'File name too long' "$WORK/e" || fail "wrong error: $(cat "$WORK/e")" || return
 	mv "$MA/e" "$MA/$(printf 'd/%.0s' {1..63})" 2>"$WORK/e" && { fail "two were moved there" || return; }
 	pair_stop
-	pair_start && must gate a solo
+	pair_start && must policy a solo
 }
 
 test_secondary_is_readonly() {
@@ -208,8 +208,8 @@ test_hand_over() {
 	seed_store "$SA"
 	pair_start && pair_up || return
 	mix "$MA" 7 "$SECS" || fail "the mix failed" || return
-	must gate a frozen && must gate a solo && must gate a pair && must drain a || return
-	must gate a readonly && must turn && must gate b pair || return
+	must policy a frozen && must policy a solo && must policy a pair && must drain a || return
+	must policy a readonly && must turn && must policy b pair || return
 	mix "$MB" 8 "$SECS" || fail "the second mix failed: $(tail -n 2 "$WORK/mix")" || return
 	must drain b && compare
 }
@@ -220,20 +220,20 @@ test_peer_disk_full() {
 	pair_start && pair_up || return
 	timeout 60 dd if=/dev/urandom of="$MA/f" bs=1M count=100 oflag=direct 2>"$WORK/dd" &
 	local dd_pid=$!
-	must wait broken 30 && must gate a frozen && must gate a solo && must end || return
+	must wait broken 30 && must policy a frozen && must policy a solo && must end || return
 	wait $dd_pid || fail "the writer heard of it: $(cat "$WORK/dd")" || return
 	must link down && must link up && must wait up 10 && must sync a || return
 	cmd wait synced 4 && { fail "synced to a full disk" || return; }
 	must stat a && awk '/^stat a/ { left = $4 - $6 } END { exit left <= 0 }' "$WORK/out" || fail "what was refused counts as done" || return
 	rm "$MA/f"
-	must wait synced 30 && must gate a pair || return
+	must wait synced 30 && must policy a pair || return
 	dd if=/dev/urandom of="$MA/g" bs=1M count=20 oflag=direct status=none || fail "no space after rm" || return
 	compare
 }
 
 # A peer that has everything, but is no member of a pair yet; then a file whose end only a can write.
 fill_peer() {
-	pair_start && must link up && must wait up 10 && must gate a solo && must sync a && must wait synced 60 || return
+	pair_start && must link up && must wait up 10 && must policy a solo && must sync a && must wait synced 60 || return
 	local i
 	for ((i = 0; i < 20; i++)); do
 		dd if=/dev/urandom of="$MA/pad$i" bs=1M count=1 oflag=direct status=none
@@ -248,7 +248,7 @@ fill_peer() {
 test_drain_ends_with_full_peer() {
 	stores 200 60
 	fill_peer || return
-	must gate a failed || return
+	must policy a failed || return
 	ANSWER_S=10 must drain a || return
 	grep -q 'event a broken' "$WORK/out" || fail "the difference was forgotten"
 }
@@ -264,10 +264,10 @@ test_repair_survives_link_drops() {
 	done
 	if grep -q broken "$WORK/out"; then # as the core goes on: a resync
 		must end && rm "$MA"/pad* && must link down && must link up && must wait up 10 && must sync a && must wait synced 60 &&
-			must gate a pair || return
+			must policy a pair || return
 	else
 		rm "$MA"/pad* && wait_for 60 cmp "$SA/f" "$SB/f" # else compare tells
-		must gate a pair || return
+		must policy a pair || return
 	fi
 	compare
 }
@@ -284,7 +284,7 @@ test_peer_disk_hangs() {
 	outlast $((2 * limit_ms))
 	cmd check a 30000
 	grep -q broken "$WORK/out" && { fsfreeze -u "$SB"; fail "given up too early" || return; }
-	cmd check a $limit_ms && cmd wait broken 5 && cmd gate a frozen && cmd gate a solo && cmd end
+	cmd check a $limit_ms && cmd wait broken 5 && cmd policy a frozen && cmd policy a solo && cmd end
 	wait $dd_pid
 	local rc=$?
 	fsfreeze -u "$SB"
@@ -295,18 +295,18 @@ test_own_disk_hangs() {
 	local limit_ms=500
 	stores 60 60
 	pair_start && pair_up || return
-	echo x >"$MA/f" && must gate a frozen || return
+	echo x >"$MA/f" && must policy a frozen || return
 	timeout 60 dd if=/dev/zero of="$MA/f" bs=4096 count=1 conv=notrunc oflag=direct 2>"$WORK/dd" &
 	local dd_pid=$!
 	write_is_held && outlast $((2 * limit_ms)) || return
 	must check a $limit_ms || return # held is not hung
 	grep -q 'event a disk' "$WORK/out" && { fail "a held write was taken for a hung disk" || return; }
 	fsfreeze -f "$SA" || return
-	cmd gate a pair
+	cmd policy a pair
 	outlast $((2 * limit_ms))
 	cmd check a 30000
 	grep -q 'event a disk' "$WORK/out" && { fsfreeze -u "$SA"; fail "given up too early" || return; }
-	cmd check a $limit_ms && cmd gate a failed
+	cmd check a $limit_ms && cmd policy a failed
 	wait $dd_pid && fail "the write that hung succeeded"
 	fsfreeze -u "$SA"
 	grep -q 'Input/output error' "$WORK/dd" || fail "the write ended otherwise: $(cat "$WORK/dd")" || return
@@ -342,11 +342,11 @@ test_limit_of_the_file_system() {
 test_sync_to_full_disk() {
 	stores 200 60
 	dd if=/dev/urandom of="$SA/big" bs=1M count=80 status=none
-	pair_start && must link up && must wait up 10 && must gate a solo && must sync a || return
+	pair_start && must link up && must wait up 10 && must policy a solo && must sync a || return
 	cmd wait synced 4 && { fail "synced to a full disk" || return; }
 	must stat a && awk '/^stat a/ { left = $4 - $6 } END { exit left <= 0 }' "$WORK/out" || fail "what was refused counts as done" || return
 	rm "$MA/big"
-	must wait synced 30 && must gate a pair && compare
+	must wait synced 30 && must policy a pair && compare
 }
 
 test_qemu() {
@@ -435,7 +435,7 @@ test_first_flush() {
 	local files=${FILES:-20000} longest_ms began
 	stores $((200 + files / 16)) 60
 	mkdir "$SA/d" && (cd "$SA/d" && seq "$files" | split -l 1 -a 5 -) || fail "no files" || return
-	pair_start && must gate a solo || return
+	pair_start && must policy a solo || return
 	fio --name=w --filename="$MA/w" --size=4M --rw=randwrite --bs=4k --ioengine=libaio --direct=1 --runtime=4 --time_based \
 		--output-format=terse --terse-version=3 --output="$WORK/lat" >"$WORK/fio" 2>&1 &
 	local fio_pid=$!
@@ -493,16 +493,16 @@ test_mount_left_behind() {
 	kill -9 "$PAIR_PID"
 	wait "$PAIR_PID" 2>/dev/null
 	PAIR_PID=
-	pair_start && must gate a solo || return
+	pair_start && must policy a solo || return
 	echo x >"$MA/x" || fail "a dead mount stops the next start"
 }
 
 test_close_while_open() {
-	pair_start && must gate a solo || return
+	pair_start && must policy a solo || return
 	sleep 60 >"$MA/held" &
 	local holder=$!
 	wait_for 30 grep -qx sleep "/proc/$holder/comm" || fail "the file is not opened" || return
-	must gate a frozen || return
+	must policy a frozen || return
 	timeout 20 dd if=/dev/zero of="$MA/held" bs=4096 count=1 conv=notrunc oflag=direct 2>/dev/null &
 	write_is_held
 	pair_stop

@@ -67,7 +67,7 @@ test_semi_link_drops_under_load() {
 test_semi_hand_over() {
 	semi_up || return
 	mix "$MA" 15 "$SECS" || fail "the mix failed: $(tail -n 2 "$WORK/mix")" || return
-	must drain a && must gate a readonly && must flush b && must turn && must gate b pair && must memory a on || return
+	must drain a && must policy a readonly && must flush b && must turn && must policy b pair && must memory a on || return
 	mix "$MB" 16 "$SECS" || fail "the mix after it failed: $(tail -n 2 "$WORK/mix")" || return
 	must drain b && must flush a && must flush b && same_files "$SA" "$SB"
 }

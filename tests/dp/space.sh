@@ -88,18 +88,18 @@ test_resync_limit() {
 	dd if=/dev/urandom of="$SA/dense" bs=1M count=20 status=none
 	sync -f "$SA"
 	local began took_ms
-	pair_start && must link up && must wait up 10 && must gate a solo && must limit a 40 || return
+	pair_start && must link up && must wait up 10 && must policy a solo && must limit a 40 || return
 	began=${EPOCHREALTIME/[.,]/}
 	must sync a && must wait synced 60 || return
 	took_ms=$(((${EPOCHREALTIME/[.,]/} - began) / 1000))
 	[ $took_ms -ge 3900 ] || fail "20 MiB took $took_ms ms, and the limit is 5 MB/s" || return
 	[ $took_ms -lt 20000 ] || fail "20 MiB took $took_ms ms" || return
-	must link down && must gate a solo && must end && must limit a 1 && must link up && must wait up 10 || return
+	must link down && must policy a solo && must end && must limit a 1 && must link up && must wait up 10 || return
 	began=${EPOCHREALTIME/[.,]/}
 	must sync a || return
 	let_run 1
 	must limit a 0 && must wait synced 60 || return # it counts at once, not after the 160 s of the old limit
 	took_ms=$(((${EPOCHREALTIME/[.,]/} - began) / 1000))
 	[ $took_ms -lt 20000 ] || fail "a limit that was taken away still counts: $took_ms ms" || return
-	must gate a pair && compare
+	must policy a pair && compare
 }

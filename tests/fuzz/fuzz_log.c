@@ -3,51 +3,51 @@
  * behind them. What it names must be named again by the next file. */
 #include "tests/fuzz/fuzz.h"
 
-#include "store/log.h"
-#include "wire/logblock.h"
+#include "store/activity.h"
+#include "wire/activity_block.h"
 
-#define SIZE ((1 + VS_LOG_BLOCKS) * SC_SIZE)
+#define SIZE ((1 + VS_ACTIVITY_BLOCKS) * SC_SIZE)
 #define ID 4u
 
 static void name(void *next, uint64_t file, uint64_t start, uint64_t end)
 {
-	require(start < end && start % LB_REGION == 0);
+	require(start < end && start % ACTIVITY_REGION == 0);
 	require(file != 0 || (start == 0 && end == VS_MAP_TO_END));
-	vs_log_touch(next, file, start, end);
+	vs_activity_touch(next, file, start, end);
 }
 
 static void is_there(void *log, uint64_t file, uint64_t start, uint64_t end)
 {
-	require(vs_log_touch(log, file, start, end));
+	require(vs_activity_touch(log, file, start, end));
 }
 
 /* Of a file that was read. */
-static void write_again(struct vs_log *log)
+static void write_again(struct vs_activity *log)
 {
-	struct vs_log *next = vs_log_new(), *again = vs_log_new();
+	struct vs_activity *next = vs_activity_new(), *again = vs_activity_new();
 	uint64_t offset;
 	size_t len;
 	if (next && again) {
-		vs_log_each(log, name, next);
-		vs_log_renew(next, 0, vs_log_base(log), vs_log_id(log));
-		const uint8_t *file = vs_log_gather(next, &len, &offset);
+		vs_activity_each(log, name, next);
+		vs_activity_renew(next, 0, vs_activity_base(log), vs_activity_id(log));
+		const uint8_t *file = vs_activity_gather(next, &len, &offset);
 		require(offset == 0 && len == SIZE);
-		require(vs_log_load(again, file, len, 0, NULL) == 0);
-		vs_log_each(log, is_there, again);
+		require(vs_activity_load(again, file, len, 0, NULL) == 0);
+		vs_activity_each(log, is_there, again);
 	}
-	vs_log_free(next);
-	vs_log_free(again);
+	vs_activity_free(next);
+	vs_activity_free(again);
 }
 
 static void check(const uint8_t *bytes, size_t size)
 {
-	static struct vs_log *log; /* it is large, and empty after an error */
+	static struct vs_activity *log; /* it is large, and empty after an error */
 	if (!log)
-		log = vs_log_new();
-	if (!log || vs_log_load(log, bytes, size, 0, NULL) < 0)
+		log = vs_activity_new();
+	if (!log || vs_activity_load(log, bytes, size, 0, NULL) < 0)
 		return;
 	write_again(log);
-	vs_log_free(log);
+	vs_activity_free(log);
 	log = NULL;
 }
 
@@ -55,17 +55,17 @@ static void check(const uint8_t *bytes, size_t size)
 static void check_blocks(const uint8_t *data, size_t size)
 {
 	uint8_t in[SC_SIZE] = {0}, out[SC_SIZE];
-	struct lb_block block;
-	struct lb_head head;
+	struct activity_block block;
+	struct activity_head head;
 	memcpy(in, data, size < SC_ROOM ? size : SC_ROOM);
 	sc_seal(in);
-	if (lb_get_block(&block, in) == 0) {
-		lb_put_block(&block, out);
+	if (activity_get_block(&block, in) == 0) {
+		activity_put_block(&block, out);
 		require(memcmp(in, out, SC_SIZE) == 0);
 	}
-	if (lb_get_head(&head, in) == 0) {
-		require(lb_id_ok(head.id) && head.blocks > 0);
-		lb_put_head(&head, out);
+	if (activity_get_head(&head, in) == 0) {
+		require(activity_id_ok(head.id) && head.blocks > 0);
+		activity_put_head(&head, out);
 		require(memcmp(in, out, SC_SIZE) == 0);
 	}
 }
@@ -74,27 +74,27 @@ static void check_blocks(const uint8_t *data, size_t size)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	static uint8_t file[SIZE];
-	const struct lb_head head = {.id = ID, .blocks = VS_LOG_BLOCKS};
-	struct lb_block block = {.id = ID, .number = 1};
+	const struct activity_head head = {.id = ID, .blocks = VS_ACTIVITY_BLOCKS};
+	struct activity_block block = {.id = ID, .number = 1};
 	struct vt_rbuf r;
 	check_blocks(data, size);
 	check(data, size);
 	if (size % 8 != 0) /* the rest takes long */
 		return 0;
 	if (file[0] == 0) {
-		lb_put_head(&head, file);
-		for (block.number = 2; block.number <= VS_LOG_BLOCKS; block.number++)
-			lb_put_block(&block, file + (size_t)block.number * SC_SIZE);
+		activity_put_head(&head, file);
+		for (block.number = 2; block.number <= VS_ACTIVITY_BLOCKS; block.number++)
+			activity_put_block(&block, file + (size_t)block.number * SC_SIZE);
 		block.number = 1;
 	}
 	vt_rbuf_init(&r, data, size);
-	for (unsigned i = 0; i < LB_RECORDS && vt_rbuf_left(&r) >= 4; i++) {
+	for (unsigned i = 0; i < ACTIVITY_RECORDS && vt_rbuf_left(&r) >= 4; i++) {
 		block.record[i].file = vt_get_u16(&r);
 		block.record[i].number = vt_get_u16(&r);
 		if (block.record[i].number == UINT16_MAX)
-			block.record[i].number = LB_WHOLE;
+			block.record[i].number = ACTIVITY_WHOLE;
 	}
-	lb_put_block(&block, file + SC_SIZE);
+	activity_put_block(&block, file + SC_SIZE);
 	check(file, sizeof file);
 	return 0;
 }

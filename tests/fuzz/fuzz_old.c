@@ -2,8 +2,8 @@
 /* A file of old bytes: anything; and what is no record between two marks, which is damage. */
 #include "tests/fuzz/fuzz.h"
 
-#include "store/old_read.c"   // NOLINT(bugprone-suspicious-include): not among the pure files
-#include "store/old_record.c" // NOLINT(bugprone-suspicious-include)
+#include "store/undo_read.c"   // NOLINT(bugprone-suspicious-include): not among the pure files
+#include "store/undo_record.c" // NOLINT(bugprone-suspicious-include)
 
 struct file {
 	const uint8_t *bytes;
@@ -23,7 +23,7 @@ static ssize_t read_file(void *ctx, uint8_t *out, size_t length, uint64_t at)
 /* *whole: every byte belonged to a record. */
 static int read_to_end(const uint8_t *bytes, size_t size, bool *whole)
 {
-	static struct or_reader r;
+	static struct undo_reader r;
 	static struct file f;
 	int rc;
 	f = (struct file){bytes, size};
@@ -31,9 +31,9 @@ static int read_to_end(const uint8_t *bytes, size_t size, bool *whole)
 	r.ctx = &f;
 	r.at = 0;
 	r.marked = false;
-	while ((rc = or_next(&r)) == OR_GRAIN)
-		require(r.at <= size && r.head.stored <= VS_OLD_GRAIN);
-	require(rc == OR_END || rc == OR_DAMAGED);
+	while ((rc = undo_next(&r)) == UNDO_GRAIN)
+		require(r.at <= size && r.head.stored <= VS_UNDO_GRAIN);
+	require(rc == UNDO_END || rc == UNDO_DAMAGED);
 	*whole = r.at == size;
 	return rc;
 }
@@ -41,13 +41,13 @@ static int read_to_end(const uint8_t *bytes, size_t size, bool *whole)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	bool whole;
-	uint8_t *marked = malloc(size + 2 * OR_HEAD);
+	uint8_t *marked = malloc(size + 2 * UNDO_HEAD);
 	require(marked != NULL);
 	read_to_end(data, size, &whole);
-	or_encode_mark(marked, 0);
-	memcpy(marked + OR_HEAD, data, size);
-	or_encode_mark(marked + OR_HEAD + size, OR_HEAD + size);
-	require(read_to_end(marked, size + 2 * OR_HEAD, &whole) == OR_DAMAGED || whole);
+	undo_encode_mark(marked, 0);
+	memcpy(marked + UNDO_HEAD, data, size);
+	undo_encode_mark(marked + UNDO_HEAD + size, UNDO_HEAD + size);
+	require(read_to_end(marked, size + 2 * UNDO_HEAD, &whole) == UNDO_DAMAGED || whole);
 	free(marked);
 	return 0;
 }

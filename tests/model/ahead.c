@@ -36,7 +36,7 @@ bool m_disk_ahead(const struct m_host *me)
 
 bool m_may_tell_ahead(const struct m_host *me)
 {
-	return me->s.worker && me->s.ahead && me->s.gate == VC_G_PAIR &&
+	return me->s.worker && me->s.ahead && me->s.policy == VC_POLICY_PAIR &&
 	       M_NOW < vc_ahead_until(&me->core);
 }
 

@@ -96,7 +96,7 @@ void m_maps_write(struct m_world *w, unsigned h, unsigned cell)
 {
 	struct m_host *me = &w->host[h];
 	m_maps_touch(w, h, cell);
-	if (has_map(w, h) && (me->s.gate != VC_G_PAIR || me->disk.standing == VC_SOLO))
+	if (has_map(w, h) && (me->s.policy != VC_POLICY_PAIR || me->disk.standing == VC_SOLO))
 		me->s.dirty |= (uint8_t)(1u << cell);
 }
 

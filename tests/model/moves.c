@@ -211,7 +211,8 @@ static void list_guest(struct list *l, unsigned h)
 {
 	const struct m_shell *me = &l->w->host[h].s;
 	const struct m_budget *b = &l->w->env.left;
-	bool open = me->gate == VC_G_SOLO || (me->gate == VC_G_PAIR && me->stream == M_SOURCE);
+	bool open = me->policy == VC_POLICY_SOLO ||
+		    (me->policy == VC_POLICY_PAIR && me->stream == M_SOURCE);
 	if (me->worker && open && me->pending == 0xff && left(l, b->writes) &&
 	    l->w->env.next_write < M_WRITES)
 		add(l, M_WRITE_IT, h, 0);

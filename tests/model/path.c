@@ -50,14 +50,14 @@ static const char *era_not_durable(const struct m_world *w, unsigned h, bool pai
 static void acknowledge(struct m_world *w, unsigned h, unsigned write)
 {
 	struct m_host *me = &w->host[h];
-	const char *rule = era_not_durable(w, h, me->s.gate == VC_G_PAIR);
+	const char *rule = era_not_durable(w, h, me->s.policy == VC_POLICY_PAIR);
 	if (rule)
 		m_violate(w, rule);
 	if ((m_promised(w, h) & ~me->s.cache) && !w->env.excepted)
 		m_violate(w, "S1: acknowledges on a copy that lacks an acknowledged write");
 	uint8_t cell = (uint8_t)(1u << write);
 	w->env.hold[h] |= cell;
-	if (me->s.gate == VC_G_PAIR && !(me->s.lead & cell))
+	if (me->s.policy == VC_POLICY_PAIR && !(me->s.lead & cell))
 		w->env.hold[1 - h] |= cell;
 	if (m_disk_ahead(me))
 		me->s.loose |= cell;
@@ -68,9 +68,9 @@ void m_settle_pending(struct m_world *w, unsigned h, bool peer_has_it)
 	struct m_shell *me = &w->host[h].s;
 	if (me->pending == NO_WRITE)
 		return;
-	bool alone = me->gate == VC_G_SOLO && !stream_runs(w, h);
+	bool alone = me->policy == VC_POLICY_SOLO && !stream_runs(w, h);
 	me->acked |= peer_has_it;
-	bool together = me->acked && (me->gate == VC_G_PAIR || me->gate == VC_G_SOLO);
+	bool together = me->acked && (me->policy == VC_POLICY_PAIR || me->policy == VC_POLICY_SOLO);
 	bool ahead =
 	    !alone && !together && !me->early && me->pending_seq && m_may_tell_ahead(&w->host[h]);
 	if (!alone && !together && !ahead)
@@ -124,11 +124,11 @@ void m_guest_write(struct m_world *w, unsigned h)
 	m_settle_pending(w, h, false);
 }
 
-void m_set_gate(struct m_world *w, unsigned h, enum vc_gate gate)
+void m_set_policy(struct m_world *w, unsigned h, enum vc_policy policy)
 {
 	struct m_host *me = &w->host[h];
-	me->s.gate = (uint8_t)gate;
-	if (gate == VC_G_FAILED || gate == VC_G_READONLY) {
+	me->s.policy = (uint8_t)policy;
+	if (policy == VC_POLICY_FAILED || policy == VC_POLICY_READONLY) {
 		m_maps_under_way(w, h);
 		me->s.resumable &= me->s.pending == NO_WRITE || !me->s.pending_seq;
 		me->s.resumable &= !me->s.early;
@@ -137,13 +137,13 @@ void m_set_gate(struct m_world *w, unsigned h, enum vc_gate gate)
 		me->s.pending = NO_WRITE; /* answered with an error, though it may be on the disk */
 	}
 	m_settle_pending(w, h, false);
-	if (gate != VC_G_SOLO && gate != VC_G_PAIR)
+	if (policy != VC_POLICY_SOLO && policy != VC_POLICY_PAIR)
 		return;
 	if (me->disk.standing != VC_SOLO && me->disk.standing != VC_PAIRED)
 		m_violate(w, "S8: writes are let through on an outdated or incomplete copy");
-	if (gate == VC_G_SOLO && me->disk.standing != VC_SOLO)
+	if (policy == VC_POLICY_SOLO && me->disk.standing != VC_SOLO)
 		m_violate(w, "S5: goes alone before its solo era is durable");
-	if (gate == VC_G_SOLO && (m_promised(w, h) & ~me->s.cache) && !w->env.excepted)
+	if (policy == VC_POLICY_SOLO && (m_promised(w, h) & ~me->s.cache) && !w->env.excepted)
 		m_violate(w, "S1: goes alone on a copy that lacks an acknowledged write");
 }
 
@@ -406,10 +406,10 @@ static bool acknowledges(const struct m_world *w, unsigned h)
 	const struct m_shell *me = &w->host[h].s, *peer = &w->host[1 - h].s;
 	if (!me->worker)
 		return false;
-	if (me->gate == VC_G_SOLO || m_may_tell_ahead(&w->host[h]))
+	if (me->policy == VC_POLICY_SOLO || m_may_tell_ahead(&w->host[h]))
 		return true;
-	return me->gate == VC_G_PAIR && me->stream == M_SOURCE && me->flowing && peer->worker &&
-	       peer->flowing && peer->stream == M_TARGET && w->env.connected;
+	return me->policy == VC_POLICY_PAIR && me->stream == M_SOURCE && me->flowing &&
+	       peer->worker && peer->flowing && peer->stream == M_TARGET && w->env.connected;
 }
 
 static bool idle(const struct m_host *me)

@@ -76,7 +76,7 @@ static bool alone(struct m_world *w)
 	m_fenced(w, 0);
 	m_tell_fence(w, 0);
 	m_settle(w);
-	if (w->host[0].core.gate != VC_G_SOLO)
+	if (w->host[0].core.policy != VC_POLICY_SOLO)
 		return false;
 	m_guest_write(w, 0);
 	m_settle(w);
@@ -90,7 +90,7 @@ static bool left(struct m_world *w)
 		return false;
 	m_step_type(w, 1, VC_E_STOP);
 	m_settle(w);
-	if (w->host[1].s.worker || w->host[0].core.gate != VC_G_SOLO)
+	if (w->host[1].s.worker || w->host[0].core.policy != VC_POLICY_SOLO)
 		return false;
 	m_guest_write(w, 0);
 	m_settle(w);
@@ -136,7 +136,7 @@ static bool maintenance(struct m_world *w)
 	m_kill_master(w, 0);
 	m_kill_master(w, 1);
 	m_settle(w);
-	return w->host[0].core.gate == VC_G_PAIR && w->host[1].core.phase == VC_INSYNC;
+	return w->host[0].core.policy == VC_POLICY_PAIR && w->host[1].core.phase == VC_INSYNC;
 }
 
 /* Both secondary in sync, the last writer was the first. */

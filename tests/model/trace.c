@@ -186,7 +186,7 @@ void m_name(const struct m_world *w, m_move move, char *out, size_t cap)
 void m_print_host(const struct m_world *w, unsigned h, FILE *out)
 {
 	static const char *const roles[] = {"secondary", "promoting", "primary", "demoting"};
-	static const char *const gates[] = {"readonly", "pair", "solo", "frozen", "failed"};
+	static const char *const policies[] = {"readonly", "pair", "solo", "frozen", "failed"};
 	static const char *const standings[] = {"?", "syncing", "outdated", "paired", "solo"};
 	const struct m_host *me = &w->host[h];
 	const struct vc_state *s = &me->core;
@@ -196,11 +196,11 @@ void m_print_host(const struct m_world *w, unsigned h, FILE *out)
 	else if (!me->s.worker)
 		fprintf(out, "no worker");
 	else
-		fprintf(out, "%s %s gate %s%s%s%s%s%s%s%s",
+		fprintf(out, "%s %s policy %s%s%s%s%s%s%s%s",
 			vc_machine_state_name(VC_OF_PHASE, s->phase), roles[s->role],
-			gates[me->s.gate], s->failed ? " failed" : "", s->certain ? " certain" : "",
-			s->lease_end_ns > M_NOW ? "" : " no-lease", me->s.waiting ? " waits" : "",
-			s->quorate ? "" : " no-quorum",
+			policies[me->s.policy], s->failed ? " failed" : "",
+			s->certain ? " certain" : "", s->lease_end_ns > M_NOW ? "" : " no-lease",
+			me->s.waiting ? " waits" : "", s->quorate ? "" : " no-quorum",
 			s->promise_end_ns > M_NOW ? " has-word" : "",
 			s->promised_until_ns > M_NOW ? " gave-word" : "");
 	fprintf(out, "; disk: %s, %u eras, cells %x/%x%s", standings[me->disk.standing],

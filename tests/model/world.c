@@ -156,7 +156,7 @@ void m_start_worker(struct m_world *w, unsigned h)
 	    .fenced_at = me->s.fenced_at,
 	    .unfenced_at = me->s.unfenced_at,
 	    .failed_at = me->s.failed_at,
-	    .gate = VC_G_READONLY,
+	    .policy = VC_POLICY_READONLY,
 	    .lease = me->s.lease,
 	    .pending = 0xff,
 	    .lost = me->s.lost,
@@ -182,7 +182,7 @@ static void end_worker(struct m_world *w, unsigned h, bool clean)
 	m_maps_end(w, h, clean);
 	me->s.worker = false;
 	me->s.pending = 0xff;
-	me->s.gate = VC_G_READONLY;
+	me->s.policy = VC_POLICY_READONLY;
 	me->s.stream = M_NONE;
 	m_link_disable(w, h);
 	me->s.waiting = me->s.broken = me->s.draining = me->s.vm_down = me->s.acked = false;
@@ -374,8 +374,8 @@ static void perform(struct m_world *w, unsigned h, const struct vc_action *a)
 		m_check_told(w, h, &a->u.msg);
 		m_link_send(w, h, &a->u.msg);
 		break;
-	case VC_A_GATE:
-		m_set_gate(w, h, a->u.gate);
+	case VC_A_POLICY:
+		m_set_policy(w, h, a->u.policy);
 		break;
 	case VC_A_DRAIN:
 		me->s.draining = true;
@@ -435,7 +435,7 @@ static bool seen_outside(const struct vc_action *a)
 {
 	return takes_time(a) || a->type == VC_A_CPG_SEND || a->type == VC_A_LINK_SEND ||
 	       a->type == VC_A_TARGET_START || a->type == VC_A_LINK_ENABLE ||
-	       a->type == VC_A_GATE || (a->type == VC_A_FOLD && m_maps_kept);
+	       a->type == VC_A_POLICY || (a->type == VC_A_FOLD && m_maps_kept);
 }
 
 /* After which numbers of actions an end of worker or power differs from one before or after all. */
@@ -447,7 +447,7 @@ static void note_cuts(struct m_world *w, const struct vc_out *out)
 		if (seen_outside(&out->action[i]))
 			last = i;
 	for (unsigned i = 0; i < out->count; i++) {
-		if (i < last && seen_outside(&out->action[i]) && out->action[i].type != VC_A_GATE)
+		if (i < last && seen_outside(&out->action[i]) && out->action[i].type != VC_A_POLICY)
 			w->cuts |= 1u << (i + 1);
 		if (takes_time(&out->action[i]) && i + 1 < out->count)
 			w->slow |= 1u << i;

@@ -52,8 +52,8 @@ struct m_shell {
 	bool link_enabled, draining, resumable, flowing;
 	bool waiting, broken, vm_down, acked;	     /* acked: the peer has the pending write */
 	uint8_t cache, durable, pending_seq, stream; /* cells; pending_seq 0: not in the stream */
-	uint8_t next_seq, applied_seq, gate,
-	    lease;	 /* gate as carried out; lease: parts of it that
+	uint8_t next_seq, applied_seq, policy,
+	    lease;	 /* policy as carried out; lease: parts of it that
 			  * the newest proof sent by this host still has */
 	uint8_t pending; /* write waiting for the peer, 0xff: none */
 	uint8_t heard_n, in_n, ev_n, acts_n;
@@ -193,7 +193,7 @@ uint64_t m_id(struct m_world *w);
 /* ---- path.c: data path, link, acknowledgements and what they promise */
 void m_guest_write(struct m_world *w, unsigned h);
 void m_settle_pending(struct m_world *w, unsigned h, bool peer_has_it);
-void m_set_gate(struct m_world *w, unsigned h, enum vc_gate gate);
+void m_set_policy(struct m_world *w, unsigned h, enum vc_policy policy);
 void m_begin_stream(struct m_world *w, unsigned h, enum m_stream stream);
 void m_resume(struct m_world *w, unsigned h);
 void m_begin_target(struct m_world *w, unsigned h);

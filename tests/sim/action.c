@@ -22,13 +22,13 @@ static void note_reply(struct world *w, unsigned h, const struct vc_action *a)
 	}
 }
 
-static void on_gate(struct world *w, unsigned h, enum vc_gate gate)
+static void on_policy(struct world *w, unsigned h, enum vc_policy policy)
 {
 	static const char *const name[] = {"READONLY", "PAIR", "SOLO", "FROZEN", "FAILED"};
-	sim_say(w, h, "gate", name[gate]);
-	sim_check_gate(w, h, gate);
-	w->host[h].gate = gate;
-	if (gate == VC_G_FAILED || gate == VC_G_READONLY)
+	sim_say(w, h, "policy", name[policy]);
+	sim_check_policy(w, h, policy);
+	w->host[h].policy = policy;
+	if (policy == VC_POLICY_FAILED || policy == VC_POLICY_READONLY)
 		sim_fail_requests(w, h);
 	sim_settle_requests(w, h);
 }
@@ -51,7 +51,7 @@ static void on_stream(struct world *w, unsigned h, const struct vc_action *a)
 		me->flowing = me->conn != 0;
 		break;
 	case VC_A_TARGET_START:
-		sim_stream_target(w, h, a->u.keep_old);
+		sim_stream_target(w, h, a->u.keep_older);
 		break;
 	case VC_A_STREAM_END:
 		me->flowing = false;
@@ -139,8 +139,8 @@ void sim_perform(struct world *w, unsigned h, const struct vc_action *a)
 	case VC_A_LINK_SEND:
 		on_link(w, h, a);
 		break;
-	case VC_A_GATE:
-		on_gate(w, h, a->u.gate);
+	case VC_A_POLICY:
+		on_policy(w, h, a->u.policy);
 		break;
 	case VC_A_DRAIN:
 		me->draining = true;

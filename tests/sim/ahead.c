@@ -28,7 +28,7 @@ bool sim_disk_ahead(const struct host *me)
 bool sim_tells_ahead(const struct world *w, unsigned h, const struct request *r)
 {
 	const struct host *me = &w->host[h];
-	return me->ahead && me->gate == VC_G_PAIR && r->seq && !r->peer_has_it &&
+	return me->ahead && me->policy == VC_POLICY_PAIR && r->seq && !r->peer_has_it &&
 	       me->early_count < SIM_AHEAD && sim_clock(w, h) < vc_ahead_until(&me->core);
 }
 

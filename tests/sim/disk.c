@@ -39,8 +39,8 @@ bool sim_includes(const struct cells *all, const struct cells *some)
 
 static void encode_next(struct host *me, const struct vc_durable *durable)
 {
-	struct mf_record rec = {.generation = me->generation + 1, .durable = *durable};
-	mf_encode(&rec, me->slot[1 - me->slot_current]);
+	struct meta_record rec = {.generation = me->generation + 1, .durable = *durable};
+	meta_encode(&rec, me->slot[1 - me->slot_current]);
 }
 
 static void took_turn(struct host *me, const struct vc_durable *durable)
@@ -63,13 +63,13 @@ static void note_forced(struct world *w, unsigned h, const struct vc_durable *du
 void sim_persist(struct world *w, unsigned h, const struct vc_durable *durable)
 {
 	struct host *me = &w->host[h];
-	struct mf_record back;
+	struct meta_record back;
 	int next = 1 - me->slot_current;
 	encode_next(me, durable);
-	if (mf_decode(&back, me->slot[next]) < 0 ||
+	if (meta_decode(&back, me->slot[next]) < 0 ||
 	    !sim_same(&back.durable, durable, sizeof *durable))
 		sim_violation(w, h, "a metadata record decodes to something else");
-	memcpy(me->slot_durable[next], me->slot[next], MF_SLOT_SIZE);
+	memcpy(me->slot_durable[next], me->slot[next], META_SLOT_SIZE);
 	if (me->disk.standing == VC_SYNCING && durable->standing == VC_PAIRED)
 		for (unsigned i = 0; i < SIM_WRITES / 64; i++) /* it answers for all from here on */
 			me->must.bit[i] |= w->acked_by[h].bit[i] & me->cache.bit[i];
@@ -98,14 +98,14 @@ void sim_disk_format(struct world *w, unsigned h, const struct vc_durable *first
 bool sim_disk_open(struct world *w, unsigned h, struct vc_durable *out)
 {
 	struct host *me = &w->host[h];
-	struct mf_record rec[2];
+	struct meta_record rec[2];
 	int res[2], damaged;
 	if (!sim_same(&me->disk, &me->disk_read, sizeof me->disk))
 		sim_persist(w, h, &me->disk);
 	for (int i = 0; i < 2; i++)
-		res[i] = mf_decode(&rec[i], me->slot[i]);
-	memcpy(me->slot_durable, me->slot, sizeof me->slot); /* as mf_file_open does */
-	int slot = mf_choose(rec, res, &damaged);
+		res[i] = meta_decode(&rec[i], me->slot[i]);
+	memcpy(me->slot_durable, me->slot, sizeof me->slot); /* as metafile_open does */
+	int slot = meta_choose(rec, res, &damaged);
 	if (slot < 0) {
 		sim_violation(w, h, "no valid metadata slot is left");
 		return false;
@@ -117,7 +117,7 @@ bool sim_disk_open(struct world *w, unsigned h, struct vc_durable *out)
 	if (damaged) {
 		sim_say(w, h, "one metadata slot is damaged", "");
 		w->n.torn++;
-		mf_distrust(out);
+		meta_distrust(out);
 	}
 	return true;
 }
@@ -125,7 +125,7 @@ bool sim_disk_open(struct world *w, unsigned h, struct vc_durable *out)
 static void lose_slots(struct world *w, struct host *me)
 {
 	for (unsigned i = 0; i < 2; i++)
-		for (unsigned at = 0; at < MF_SLOT_SIZE; at += SECTOR)
+		for (unsigned at = 0; at < META_SLOT_SIZE; at += SECTOR)
 			if (memcmp(me->slot[i] + at, me->slot_durable[i] + at, SECTOR) != 0 &&
 			    world_random(w, 2))
 				memcpy(me->slot_durable[i] + at, me->slot[i] + at, SECTOR);
@@ -238,11 +238,11 @@ static void give_up(struct world *w, unsigned h)
 bool sim_disk_put_back(struct world *w, unsigned h)
 {
 	struct host *me = &w->host[h], *peer = &w->host[1 - h];
-	struct mf_record rec[2];
+	struct meta_record rec[2];
 	int res[2], damaged;
 	for (int i = 0; i < 2; i++)
-		res[i] = mf_decode(&rec[i], me->copy_slot[i]);
-	int slot = mf_choose(rec, res, &damaged);
+		res[i] = meta_decode(&rec[i], me->copy_slot[i]);
+	int slot = meta_choose(rec, res, &damaged);
 	if (me->powered || !me->has_copy || w->n.rolled_back || slot < 0 ||
 	    peer->disk.log.count == 0)
 		return false;

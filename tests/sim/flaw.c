@@ -12,7 +12,7 @@ bool sim_flaw_found(struct world *w, unsigned h)
 {
 	struct host *me = &w->host[h];
 	if (!is_idle(w, h) || me->stream != SIM_TARGET || !me->flowing ||
-	    me->core.phase != VC_INSYNC || w->host[1 - h].gate != VC_G_PAIR)
+	    me->core.phase != VC_INSYNC || w->host[1 - h].policy != VC_POLICY_PAIR)
 		return false;
 	/* Such a copy is never the source, so it answers for nothing that the other host loses. */
 	for (unsigned i = 0; i < SIM_WRITES / 64; i++)
@@ -51,7 +51,8 @@ void sim_flaw_check(struct world *w, unsigned h)
 void sim_flaw_action(struct world *w, unsigned h, const struct vc_action *a)
 {
 	struct host *me = &w->host[h];
-	bool opens = a->type == VC_A_GATE && (a->u.gate == VC_G_PAIR || a->u.gate == VC_G_SOLO);
+	bool opens = a->type == VC_A_POLICY &&
+		     (a->u.policy == VC_POLICY_PAIR || a->u.policy == VC_POLICY_SOLO);
 	if (a->type == VC_A_PERSIST)
 		me->flawed_pair = me->core.flawed;
 	if (me->flaw != SIM_FLAW_TOLD && a->type == VC_A_TARGET_START)

@@ -1,29 +1,29 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The activity log of each host (core/activity.h) with the product's own table (store/log.h), as
- * the data path uses it. Eight cells are a region. In a pair each region is on the disk before it
- * is touched. Regions leave the log at a checkpoint only: a flush on both hosts, then a new log
+ * The activity log of each host (core/activity.h) with the product's own table (store/activity.h),
+ * as the data path uses it. Eight cells are a region. In a pair each region is on the disk before
+ * it is touched. Regions leave the log at a checkpoint only: a flush on both hosts, then a new log
  * under a new id, first there, then here.
  */
-#include "store/log.h"
+#include "store/activity.h"
 #include "tests/sim/world.h"
-#include "wire/logblock.h"
+#include "wire/activity_block.h"
 
-#define CELL (LB_REGION / 8)
+#define CELL (ACTIVITY_REGION / 8)
 #define FILE_INO 1
 
-static struct vs_log *table[2]; /* of the one world that there is */
+static struct vs_activity *table[2]; /* of the one world that there is */
 
 /* In some lives regions lie side by side, so that the next ones are named ahead. */
 static uint64_t place_of(const struct world *w, unsigned n)
 {
-	return (uint64_t)(n / 8) * (w->logs_far ? 16 : 1) * LB_REGION + n % 8 * CELL;
+	return (uint64_t)(n / 8) * (w->logs_far ? 16 : 1) * ACTIVITY_REGION + n % 8 * CELL;
 }
 
 static bool touch(const struct world *w, unsigned h, unsigned n)
 {
 	uint64_t at = place_of(w, n);
-	return vs_log_touch(table[h], FILE_INO, at, at + CELL);
+	return vs_activity_touch(table[h], FILE_INO, at, at + CELL);
 }
 
 static void touch_all(const struct world *w, unsigned h, const struct cells *cells)
@@ -55,9 +55,10 @@ static void write_table(struct world *w, unsigned h)
 	struct naming to = {w, &me->log_next.named};
 	uint64_t offset;
 	size_t len;
-	vs_log_gather(table[h], &len, &offset);
-	me->log_next = (struct sim_log){.base = vs_log_base(table[h]), .id = vs_log_id(table[h])};
-	vs_log_each(table[h], name, &to);
+	vs_activity_gather(table[h], &len, &offset);
+	me->log_next =
+	    (struct sim_log){.base = vs_activity_base(table[h]), .id = vs_activity_id(table[h])};
+	vs_activity_each(table[h], name, &to);
 	me->log_writing = true;
 }
 
@@ -66,7 +67,7 @@ void sim_log_land(struct world *w, unsigned h)
 	struct host *me = &w->host[h];
 	if (!me->log_writing)
 		return;
-	vs_log_stored(table[h]);
+	vs_activity_stored(table[h]);
 	me->log_file = me->log_next;
 	me->log_id = me->log_file.id;
 	me->log_writing = false;
@@ -76,7 +77,7 @@ void sim_log_land(struct world *w, unsigned h)
 static void renew(struct world *w, unsigned h, uint64_t base, uint64_t id)
 {
 	sim_log_land(w, h);
-	vs_log_renew(table[h], 0, base, id);
+	vs_activity_renew(table[h], 0, base, id);
 	touch_all(w, h, &w->host[h].map);
 	write_table(w, h);
 }
@@ -89,8 +90,8 @@ void sim_log_open(struct world *w, unsigned h, const struct vc_durable *disk)
 	me->log_id = me->keeps_log && counts ? me->log_file.id : 0;
 	me->log_writing = me->checkpoint = false;
 	memset(&me->landed, 0, sizeof me->landed);
-	vs_log_free(table[h]);
-	table[h] = vs_log_new();
+	vs_activity_free(table[h]);
+	table[h] = vs_activity_new();
 }
 
 /* ---- what is touched ---- */
@@ -106,7 +107,7 @@ void sim_log_touch(struct world *w, unsigned h, unsigned n)
 {
 	while (!touch(w, h, n) && is_open(&w->host[h])) {
 		sim_log_land(w, h);
-		if (vs_log_is_behind(table[h]))
+		if (vs_activity_is_behind(table[h]))
 			write_table(w, h);
 	}
 }
@@ -114,7 +115,7 @@ void sim_log_touch(struct world *w, unsigned h, unsigned n)
 static void new_epoch(struct world *w, unsigned h)
 {
 	struct cells open = sim_under_way(&w->host[h]);
-	vs_log_mark(table[h]);
+	vs_activity_mark(table[h]);
 	touch_all(w, h, &open);
 	touch_all(w, h, &w->host[h].landed);
 }
@@ -131,7 +132,7 @@ void sim_log_begin(struct world *w, unsigned h, uint64_t base)
 	bool keeps = me->keeps_log && w->host[1 - h].keeps_log;
 	me->checkpoint = me->from_log = false;
 	if (keeps)
-		renew(w, h, base, lb_id_of(base));
+		renew(w, h, base, activity_id_of(base));
 	sim_log_land(w, h);
 	me->log_id = keeps ? me->log_file.id : 0;
 }
@@ -141,8 +142,8 @@ void sim_log_begin(struct world *w, unsigned h, uint64_t base)
 bool sim_log_due(struct world *w, unsigned h)
 {
 	struct host *me = &w->host[h];
-	if (!me->log_id || !sim_stream_runs(w, h) || me->gate != VC_G_PAIR || me->checkpoint ||
-	    me->log_writing || world_random(w, 2))
+	if (!me->log_id || !sim_stream_runs(w, h) || me->policy != VC_POLICY_PAIR ||
+	    me->checkpoint || me->log_writing || world_random(w, 2))
 		return false;
 	new_epoch(w, h);
 	me->checkpoint = true;
@@ -155,7 +156,7 @@ uint64_t sim_log_answered(struct world *w, unsigned h, const struct request *r)
 	bool goes_on = r->peer_has_it && !r->ahead && me->checkpoint && sim_stream_runs(w, h) &&
 		       sim_stands_paired(me);
 	if (goes_on && r->log == SIM_LOG_BEGINS)
-		return lb_id_of(world_random(w, 0));
+		return activity_id_of(world_random(w, 0));
 	me->checkpoint = false;
 	if (!goes_on)
 		return 0;

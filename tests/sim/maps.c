@@ -92,7 +92,7 @@ void sim_maps_write(struct world *w, unsigned h, unsigned n)
 	struct host *me = &w->host[h];
 	struct cells one = {0};
 	sim_add(&one, n);
-	if (me->gate != VC_G_PAIR || me->disk.standing == VC_SOLO)
+	if (me->policy != VC_POLICY_PAIR || me->disk.standing == VC_SOLO)
 		name(me, &one);
 	sim_log_touch(w, h, n);
 }
@@ -130,7 +130,7 @@ bool sim_maps_half(struct world *w, unsigned h)
 	unsigned from = w->host[0].stream == SIM_SOURCE ? 0 : 1;
 	struct host *me = &w->host[h];
 	if (w->host[0].core.phase != VC_INSYNC || w->host[1].core.phase != VC_INSYNC ||
-	    !sim_stream_runs(w, from) || w->host[from].gate != VC_G_PAIR ||
+	    !sim_stream_runs(w, from) || w->host[from].policy != VC_POLICY_PAIR ||
 	    w->next_write == SIM_WRITES)
 		return false;
 	unsigned n = w->next_write++;

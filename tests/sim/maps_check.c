@@ -119,11 +119,11 @@ void sim_maps_check(struct world *w)
 void sim_maps_remember(struct world *w, unsigned h)
 {
 	struct host *me = &w->host[h];
-	struct mf_record rec[2];
+	struct meta_record rec[2];
 	int res[2], damaged;
 	for (int i = 0; i < 2; i++)
-		res[i] = mf_decode(&rec[i], me->slot_durable[i]);
-	int slot = mf_choose(rec, res, &damaged);
+		res[i] = meta_decode(&rec[i], me->slot_durable[i]);
+	int slot = meta_choose(rec, res, &damaged);
 	if (slot < 0 || damaged) {
 		me->older.disk.map_base = 0;
 		return;

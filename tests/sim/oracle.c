@@ -62,7 +62,7 @@ static void check_era(struct world *w, unsigned h, const struct request *r, bool
 static void acknowledge_flush(struct world *w, unsigned h, const struct request *r)
 {
 	for (unsigned k = 0; k < 2; k++) {
-		if (k != h && w->branched && w->host[h].gate == VC_G_SOLO)
+		if (k != h && w->branched && w->host[h].policy == VC_POLICY_SOLO)
 			continue;
 		for (unsigned i = 0; i < SIM_WRITES / 64; i++)
 			w->flushed_by[k].bit[i] |= r->covers.bit[i];
@@ -83,7 +83,7 @@ void sim_acknowledge(struct world *w, unsigned h, const struct request *r)
 	if (!late && !sim_includes(&me->cache, &w->acked_by[h]))
 		sim_violation(w, h,
 			      "S1: a host acknowledges on a copy that lacks an acknowledged write");
-	if (!late && w->host[1 - h].gate == VC_G_SOLO && !w->branched)
+	if (!late && w->host[1 - h].policy == VC_POLICY_SOLO && !w->branched)
 		sim_violation(w, h, "S6: acknowledged while the other host goes alone");
 	check_era(w, h, r, late);
 	if (r->flush) {
@@ -114,33 +114,33 @@ void sim_acknowledge(struct world *w, unsigned h, const struct request *r)
 static bool starts_a_fork(const struct host *me)
 {
 	const struct vc_era *last = vc_eralog_last(&me->disk.log);
-	return me->gate == VC_G_READONLY && me->disk.fork &&
+	return me->policy == VC_POLICY_READONLY && me->disk.fork &&
 	       !(last && (last->flags & VC_ERA_FORCED));
 }
 
-void sim_check_gate(struct world *w, unsigned h, enum vc_gate gate)
+void sim_check_policy(struct world *w, unsigned h, enum vc_policy policy)
 {
 	const struct host *me = &w->host[h], *peer = &w->host[1 - h];
-	if (gate != VC_G_SOLO && gate != VC_G_PAIR)
+	if (policy != VC_POLICY_SOLO && policy != VC_POLICY_PAIR)
 		return;
-	if (gate == VC_G_SOLO) {
+	if (policy == VC_POLICY_SOLO) {
 		sim_tail_left(w, h);
 		sim_unflushed_left(w, h);
 	}
-	/* Behind the gate PAIR nothing is acknowledged without the other: it may have gone on
+	/* Under the policy PAIR nothing is acknowledged without the other: it may have gone on
 	 * unheard. */
-	bool late = gate == VC_G_PAIR && peer->disk.standing == VC_SOLO;
+	bool late = policy == VC_POLICY_PAIR && peer->disk.standing == VC_SOLO;
 	if (!late && !sim_includes(&me->cache, &w->acked_by[h]))
 		sim_violation(w, h,
 			      "S1: a host opens for writes on a copy that lacks an acknowledged "
 			      "one");
 	if (me->disk.standing == VC_OUTDATED || me->disk.standing == VC_SYNCING)
 		sim_violation(w, h, "S8: a host opens for writes on a stale or incomplete copy");
-	if (gate == VC_G_SOLO)
+	if (policy == VC_POLICY_SOLO)
 		sim_maps_check_fold(w, h);
 	if (starts_a_fork(me))
 		sim_violation(w, h, "S9: a branch of a fork that was seen starts by itself");
-	if (gate == VC_G_SOLO && peer->gate == VC_G_SOLO && !w->branched)
+	if (policy == VC_POLICY_SOLO && peer->policy == VC_POLICY_SOLO && !w->branched)
 		sim_violation(w, h, "S6: both hosts go alone");
 }
 

@@ -35,9 +35,9 @@ void sim_settle_requests(struct world *w, unsigned h)
 {
 	struct host *me = &w->host[h];
 	for (unsigned i = 0; i < me->req_count;) {
-		bool alone = me->gate == VC_G_SOLO && !sim_stream_runs(w, h);
-		bool together =
-		    me->req[i].peer_has_it && (me->gate == VC_G_PAIR || me->gate == VC_G_SOLO);
+		bool alone = me->policy == VC_POLICY_SOLO && !sim_stream_runs(w, h);
+		bool together = me->req[i].peer_has_it &&
+				(me->policy == VC_POLICY_PAIR || me->policy == VC_POLICY_SOLO);
 		me->req[i].ahead = sim_tells_ahead(w, h, &me->req[i]);
 		if (alone || together || me->req[i].ahead)
 			answer(w, h, i);
@@ -51,11 +51,11 @@ void sim_fail_requests(struct world *w, unsigned h)
 	struct host *me = &w->host[h];
 	sim_maps_under_way(w, h);
 	me->resumable &= me->early_count == 0;
-	me->failed_by_core |= me->early_count && me->gate == VC_G_FAILED;
+	me->failed_by_core |= me->early_count && me->policy == VC_POLICY_FAILED;
 	me->early_count = 0;
 	for (unsigned i = 0; i < me->req_count; i++) {
 		me->resumable &= me->req[i].seq == 0;
-		me->failed_by_core |= me->req[i].seq && me->gate == VC_G_FAILED;
+		me->failed_by_core |= me->req[i].seq && me->policy == VC_POLICY_FAILED;
 	}
 	me->req_count = 0; /* answered with an error, though it may be on the disk */
 }
@@ -73,7 +73,8 @@ static void send_request(struct world *w, unsigned h, const struct request *r)
 static bool open_for_requests(const struct world *w, unsigned h)
 {
 	const struct host *me = &w->host[h];
-	bool open = me->gate == VC_G_SOLO || (me->gate == VC_G_PAIR && me->stream == SIM_SOURCE);
+	bool open = me->policy == VC_POLICY_SOLO ||
+		    (me->policy == VC_POLICY_PAIR && me->stream == SIM_SOURCE);
 	return me->worker && open && me->req_count < SIM_INFLIGHT && !sim_stopped(w, h);
 }
 
@@ -134,7 +135,7 @@ void sim_stream_begin(struct world *w, unsigned h, enum stream stream)
 	sim_settle_requests(w, h);
 }
 
-void sim_stream_target(struct world *w, unsigned h, bool keep_old)
+void sim_stream_target(struct world *w, unsigned h, bool keep_older)
 {
 	struct host *me = &w->host[h];
 	sim_memory_write(w, h);
@@ -143,7 +144,7 @@ void sim_stream_target(struct world *w, unsigned h, bool keep_old)
 	sim_unflushed_left(w, 1 - h);
 	memset(&me->lead, 0, sizeof me->lead);
 	sim_check_target(w, h);
-	if (keep_old && !(me->has_old && me->old_of == me->disk.undo)) {
+	if (keep_older && !(me->has_old && me->old_of == me->disk.undo)) {
 		me->old = me->cache;
 		me->old_of = me->disk.undo;
 		me->has_old = true;

@@ -68,7 +68,7 @@ void world_start_worker(struct world *w, unsigned h)
 	me->ahead = false;
 	me->flowing = me->draining = me->waiting = me->overrun = false;
 	me->in_count = me->heard_count = me->event_count = me->acts.count = me->act_at = 0;
-	me->gate = VC_G_READONLY;
+	me->policy = VC_POLICY_READONLY;
 	me->strike_in = 0;
 	me->asked_promote = me->asked_demote = me->asked_stop = false;
 	vc_init(&me->core, &config, &first);
@@ -89,7 +89,7 @@ void sim_end_worker(struct world *w, unsigned h)
 	sim_memory_lose(w, h);
 	me->req_count = me->early_count = 0;
 	me->stream = SIM_NONE;
-	me->gate = VC_G_READONLY;
+	me->policy = VC_POLICY_READONLY;
 	me->stopped_until = me->suspended_until;
 	sim_link_disable(w, h);
 }

@@ -136,7 +136,7 @@ struct host {
 
 	/* metadata: two slots, as read and as left by a power cut; disk is what a start would
 	 * read */
-	uint8_t slot[2][MF_SLOT_SIZE], slot_durable[2][MF_SLOT_SIZE];
+	uint8_t slot[2][META_SLOT_SIZE], slot_durable[2][META_SLOT_SIZE];
 	int slot_current;
 	uint64_t generation;
 	struct vc_durable disk,
@@ -201,7 +201,7 @@ struct host {
 	uint64_t suspended_until;
 	unsigned strike_in; /* actions until worker or host end; 0: not due */
 	bool strike_power;
-	enum vc_gate gate; /* as carried out, which may be later than decided */
+	enum vc_policy policy; /* as carried out, which may be later than decided */
 
 	struct request req[SIM_INFLIGHT];
 	unsigned req_count;
@@ -229,7 +229,7 @@ struct host {
 	/* an old copy of this host's disk, to be put back */
 	bool has_copy;
 	struct cells copy_store;
-	uint8_t copy_slot[2][MF_SLOT_SIZE];
+	uint8_t copy_slot[2][META_SLOT_SIZE];
 	struct sim_map_file copy_map;
 	struct sim_log copy_log;
 
@@ -402,7 +402,7 @@ bool sim_resync_drained(struct world *w, unsigned source);
 void sim_resync_part(struct world *w, unsigned source);
 bool sim_stream_runs(const struct world *w, unsigned h);
 void sim_stream_begin(struct world *w, unsigned h, enum stream stream);
-void sim_stream_target(struct world *w, unsigned h, bool keep_old);
+void sim_stream_target(struct world *w, unsigned h, bool keep_older);
 void sim_stream_resume(struct world *w, unsigned h);
 void sim_stream_take(struct world *w, unsigned h, const struct link_item *item);
 /* What host h has acknowledged in memory is written; one of them fails; its worker has ended. */
@@ -536,7 +536,7 @@ void sim_check(struct world *w);
 /* Host h is about to open or close for writes. */
 /* After a step: nobody breaks the word that keeps the other's VM running. */
 void sim_check_alone(struct world *w, unsigned h);
-void sim_check_gate(struct world *w, unsigned h, enum vc_gate gate);
+void sim_check_policy(struct world *w, unsigned h, enum vc_policy policy);
 void sim_check_target(struct world *w, unsigned h);
 /*
  * The ring is mended or cut after a false fencing. Within its lease the victim may use a token that

@@ -10,7 +10,7 @@
  * With the last three, both keep a map of changes in these directories, and what lies there counts
  * if it does so since SINCE.
  *
- *   gate NODE readonly|pair|solo|frozen|failed
+ *   policy NODE readonly|pair|solo|frozen|failed
  *   sync NODE [maps]    resync with NODE as the source; answered when it's started. maps: both use
  *                      their maps, from now on under another id
  *   era ID [log]       both hold the same: new maps since ID, and perhaps activity logs
@@ -248,7 +248,7 @@ static void flush_done(void *ctx, int res)
 	next_line(ctx);
 }
 
-static const char *do_gate(struct node *n, const char *arg)
+static const char *do_policy(struct node *n, const char *arg)
 {
 	static const char *const names[] = {"readonly", "pair", "solo", "frozen", "failed"};
 	for (int i = 0; i < 5; i++) {
@@ -257,7 +257,7 @@ static const char *do_gate(struct node *n, const char *arg)
 			return NULL;
 		}
 	}
-	return "no such gate";
+	return "no such policy";
 }
 
 static void nothing(void *ctx)
@@ -429,8 +429,8 @@ static void command(struct pair *p)
 	p->busy = true;
 	sscanf(p->line, "%255s %255s %255s %255s", words[0], words[1], words[2], words[3]);
 	struct node *n = &p->node[words[1][0] == 'b'];
-	if (strcmp(words[0], "gate") == 0) {
-		why = do_gate(n, words[2]);
+	if (strcmp(words[0], "policy") == 0) {
+		why = do_policy(n, words[2]);
 	} else if (strcmp(words[0], "sync") == 0) {
 		do_sync(p, n, strcmp(words[2], "maps") == 0);
 	} else if (strcmp(words[0], "era") == 0) {

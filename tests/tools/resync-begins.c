@@ -39,7 +39,7 @@ int main(int argc, char **argv)
 {
 	struct vt_fail fail = {0};
 	struct vc_durable d;
-	struct mf_file meta;
+	struct metafile meta;
 	char path[4096];
 	int damaged;
 	if (argc != 3)
@@ -49,11 +49,11 @@ int main(int argc, char **argv)
 	if (strcmp(argv[2], "links") == 0 && vs_older_keep(argv[1], ERA, true, &fail) < 0)
 		return told(&fail);
 	snprintf(path, sizeof path, "%s/meta", argv[1]);
-	if (mf_file_open(&meta, path, &d, &damaged, &fail) < 0)
+	if (metafile_open(&meta, path, &d, &damaged, &fail) < 0)
 		return told(&fail);
 	d.standing = VC_SYNCING;
 	d.undo = ERA;
-	int rc = mf_file_store(&meta, &d);
-	mf_file_close(&meta);
+	int rc = metafile_store(&meta, &d);
+	metafile_close(&meta);
 	return rc < 0;
 }

@@ -2,7 +2,7 @@
 /*
  * Drives the core: events in, actions out, in order. A persist or flush takes a while; until it is
  * done the following actions and events wait, all but proofs of quorum, and the data path goes on
- * behind its gate.
+ * under its policy.
  */
 #include "daemon/worker/worker.h"
 
@@ -33,7 +33,7 @@ static void on_synced(struct vr_op *op, int res, bool more)
 	if (res < 0)
 		wk_die(w, "unit %s: its metadata in %s cannot be made durable: %s. Check the disk",
 		       w->conf.name, w->paths.meta, strerror(-res));
-	mf_file_stored(&w->meta);
+	metafile_stored(&w->meta);
 	if (w->gives_up)
 		wk_die(w,
 		       "unit %s: a write that this host had acknowledged could not be written, so "
@@ -47,11 +47,11 @@ static void on_written(struct vr_op *op, int res, bool more)
 {
 	struct worker *w = (struct worker *)((char *)op - offsetof(struct worker, write_op));
 	(void)more;
-	if (res != MF_SLOT_SIZE)
+	if (res != META_SLOT_SIZE)
 		wk_die(w, "unit %s: its metadata in %s cannot be written: %s. Check the disk",
 		       w->conf.name, w->paths.meta, res < 0 ? strerror(-res) : "short write");
 	struct io_uring_sqe *sqe = vr_sqe(w->ring);
-	io_uring_prep_fsync(sqe, mf_file_next_fd(&w->meta), IORING_FSYNC_DATASYNC);
+	io_uring_prep_fsync(sqe, metafile_next_fd(&w->meta), IORING_FSYNC_DATASYNC);
 	w->sync_op.done = on_synced;
 	vr_attach(sqe, &w->sync_op);
 }
@@ -61,9 +61,9 @@ static void write_slot(void *ctx)
 	struct worker *w = ctx;
 	if (!changes_kept(w->path))
 		w->last.map_base = 0;
-	mf_file_prepare(&w->meta, &w->last, w->slot_bytes);
+	metafile_prepare(&w->meta, &w->last, w->slot_bytes);
 	struct io_uring_sqe *sqe = vr_sqe(w->ring);
-	io_uring_prep_write(sqe, mf_file_next_fd(&w->meta), w->slot_bytes, MF_SLOT_SIZE, 0);
+	io_uring_prep_write(sqe, metafile_next_fd(&w->meta), w->slot_bytes, META_SLOT_SIZE, 0);
 	w->write_op.done = on_written;
 	vr_attach(sqe, &w->write_op);
 }
@@ -125,18 +125,18 @@ static void on_drained(void *ctx)
 
 /* ---- the other actions ----------------------------------------------------------------------- */
 
-static enum path_policy policy_of(enum vc_gate gate)
+static enum path_policy policy_of(enum vc_policy policy)
 {
-	switch (gate) {
-	case VC_G_READONLY:
+	switch (policy) {
+	case VC_POLICY_READONLY:
 		return PATH_READONLY;
-	case VC_G_PAIR:
+	case VC_POLICY_PAIR:
 		return PATH_PAIR;
-	case VC_G_SOLO:
+	case VC_POLICY_SOLO:
 		return PATH_SOLO;
-	case VC_G_FROZEN:
+	case VC_POLICY_FROZEN:
 		return PATH_FROZEN;
-	case VC_G_FAILED:
+	case VC_POLICY_FAILED:
 		break;
 	}
 	return PATH_FAILED;
@@ -249,8 +249,8 @@ static bool perform(struct worker *w, const struct vc_action *a)
 		if (still_whole(w, &a->u.msg) && !wk_pause_holds(w, &a->u.msg, vt_boottime_ns()))
 			send_link(w, &a->u.msg);
 		break;
-	case VC_A_GATE:
-		path_set_policy(w->path, policy_of(a->u.gate));
+	case VC_A_POLICY:
+		path_set_policy(w->path, policy_of(a->u.policy));
 		break;
 	case VC_A_DRAIN:
 		path_drain(w->path, on_drained, w);

@@ -97,11 +97,11 @@ static bool open_metadata(struct worker *w)
 {
 	struct vt_fail fail = {0};
 	int damaged = 0;
-	if (mf_file_open(&w->meta, w->paths.meta, &w->first, &damaged, &fail) < 0)
+	if (metafile_open(&w->meta, w->paths.meta, &w->first, &damaged, &fail) < 0)
 		wk_die(w, "unit %s: %s", w->conf.name, fail.text);
 	if (!damaged)
 		return false;
-	mf_distrust(&w->first);
+	meta_distrust(&w->first);
 	vt_log(VT_WARN, w->conf.name,
 	       "one metadata slot in %s was damaged, or a write to it was lost; the newest whole "
 	       "one is used, and the other is written anew at the next change. This host waits for "
@@ -310,7 +310,7 @@ int main(int argc, char **argv)
 	vl_close(w.link);
 	older_copy_end(w.path);
 	data_path_close(w.path);
-	mf_file_close(&w.meta);
+	metafile_close(&w.meta);
 	unlink(w.paths.sock);
 	unlink(w.paths.ask);
 	vt_log(VT_NOTICE, w.conf.name, "worker ends");

@@ -36,7 +36,7 @@ void wk_probe(struct worker *w, uint64_t now)
 		return;
 	w->probe.asked_ns = now;
 	if (!w->probe.block)
-		w->probe.block = aligned_alloc(MF_SLOT_SIZE, MF_SLOT_SIZE);
+		w->probe.block = aligned_alloc(META_SLOT_SIZE, META_SLOT_SIZE);
 	/* The slot that nobody is writing. Without direct I/O there is no answer, and long work has
 	 * no more time than other work. */
 	snprintf(path, sizeof path, "/proc/self/fd/%d", w->meta.fd[w->meta.current]);
@@ -44,7 +44,7 @@ void wk_probe(struct worker *w, uint64_t now)
 	if (w->probe.fd < 0)
 		return;
 	struct io_uring_sqe *sqe = vr_sqe(w->ring);
-	io_uring_prep_read(sqe, w->probe.fd, w->probe.block, MF_SLOT_SIZE, 0);
+	io_uring_prep_read(sqe, w->probe.fd, w->probe.block, META_SLOT_SIZE, 0);
 	w->probe.op.done = on_probed;
 	w->probe.asked = true;
 	vr_attach(sqe, &w->probe.op);

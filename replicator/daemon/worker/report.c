@@ -213,7 +213,7 @@ static void add_progress(const struct worker *w, struct vt_kv *kv, uint64_t now)
 	struct path_progress p;
 	data_path_progress(w->path, &p);
 	/* Else what is in flight at this moment would be shown as held until the next report. */
-	bool frozen = w->core.gate == VC_G_FROZEN && w->core.phase != VC_SRC_END;
+	bool frozen = w->core.policy == VC_POLICY_FROZEN && w->core.phase != VC_SRC_END;
 	if (frozen)
 		vt_kv_add(kv, "held", "%llu", (unsigned long long)p.held);
 	if (frozen && p.oldest_ns)
@@ -282,7 +282,7 @@ void wk_report(struct worker *w)
 	bool syncing = w->core.phase == VC_SOURCE || w->core.phase == VC_TARGET;
 	struct wk_lag lag;
 	wk_lag(w, &lag);
-	bool busy = syncing || w->core.gate == VC_G_FROZEN || lag.s > 0;
+	bool busy = syncing || w->core.policy == VC_POLICY_FROZEN || lag.s > 0;
 	bool due =
 	    busy != w->shown_busy || (busy && now - w->shown_ns >= WK_REPORT_MS * VT_NS_PER_MS);
 	int ring = vl_ring(w->link);

@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "daemon/worker/undo.h"
-#include "store/old.h"
+#include "store/undo.h"
 
 /* ioprio_set(2) has no wrapper */
 #define IO_OF_PROCESS 1
@@ -55,7 +55,7 @@ int wk_undo_job(int argc, char **argv)
 		rc = vs_older_keep(store, strtoull(argv[4], NULL, 10), strcmp(what, "link") == 0,
 				   &fail);
 	} else if (strcmp(what, "restore") == 0) {
-		rc = vs_old_restore(store, &fail);
+		rc = vs_undo_restore(store, &fail);
 	} else {
 		others_first();
 		rc = vs_older_drop(store, strcmp(what, "drop") == 0, &fail);

@@ -116,7 +116,7 @@ struct worker {
 	bool opened;	      /* attached once: core, mount and link are there */
 	uint64_t started_ns;
 
-	struct mf_file meta;
+	struct metafile meta;
 	struct vc_durable first; /* as read at the start */
 	struct vc_durable last;	 /* as written last */
 	uint64_t map_base;	 /* as the core wanted it last */
@@ -125,7 +125,7 @@ struct worker {
 	bool gives_up;	 /* word of that is being left on the disk; then the process ends */
 	struct vr_op write_op, sync_op;
 	struct wk_probe probe;
-	uint8_t slot_bytes[MF_SLOT_SIZE];
+	uint8_t slot_bytes[META_SLOT_SIZE];
 
 	struct wk_undo undo;
 	struct wk_pause pause;

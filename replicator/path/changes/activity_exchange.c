@@ -8,7 +8,7 @@ static struct vc_log_note mine(const struct data_path *path)
 {
 	const struct activity_log *l = changes_activity_log(path);
 	return (struct vc_log_note){
-	    .id = l && l->open ? vs_log_id(l->regions) : 0,
+	    .id = l && l->open ? vs_activity_id(l->regions) : 0,
 	    .from_log = changes_map(path) && vs_map_is_from_log(changes_map(path)),
 	};
 }
@@ -35,7 +35,7 @@ void activity_log_exchange(struct data_path *path, uint64_t word)
 	case VC_LOGS_NOT_NEEDED:
 		break;
 	case VC_LOGS_BOTH:
-		vs_log_each(changes_activity_log(path)->regions, mark_too, changes_map(path));
+		vs_activity_each(changes_activity_log(path)->regions, mark_too, changes_map(path));
 		break;
 	case VC_LOGS_DIFFER:
 		vt_log(VT_INFO, path->unit,

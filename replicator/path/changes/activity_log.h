@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The activity log of the data path (store/log.h; the rules are in docs/RESYNC.md, "The activity
- * log"). While the two hosts are a pair, each of them marks dirty on its disk what it is about to
- * change. activity_log.c has the file and who waits for it, checkpoint.c lets it begin anew,
- * activity_exchange.c uses it in a resync. For the files of changes/ only.
+ * The activity log of the data path (store/activity.h; the rules are in docs/RESYNC.md, "The
+ * activity log"). While the two hosts are a pair, each of them marks dirty on its disk what it is
+ * about to change. activity_log.c has the file and who waits for it, checkpoint.c lets it begin
+ * anew, activity_exchange.c uses it in a resync. For the files of changes/ only.
  */
 #ifndef VMTWIN_PATH_CHANGES_ACTIVITY_LOG_H
 #define VMTWIN_PATH_CHANGES_ACTIVITY_LOG_H
 
 #include "path/pipeline.h"
-#include "store/log.h"
+#include "store/activity.h"
 
 /* What this host knows of the last checkpoint. */
 struct checkpoint {
@@ -25,7 +25,7 @@ struct activity_log {
 	const char *meta_dir; /* the owner's, as the next one */
 	int dir;
 	uint64_t place;
-	struct vs_log *regions;
+	struct vs_activity *regions;
 	int fd;	    /* of the file; -1: there is none */
 	bool open;  /* it covers all that this host has changed since the checkpoint */
 	bool marks; /* the two are a pair: nothing may be changed unmarked */

@@ -8,7 +8,7 @@
 
 #include "path/changes/internal.h"
 #include "path/changes/activity_log.h"
-#include "wire/logblock.h"
+#include "wire/activity_block.h"
 
 /* Between two of them. Whoever touches more than an activity log holds marks everything dirty
  * meanwhile, and waits for nothing. So the next one comes late if it is long again soon. */
@@ -32,13 +32,14 @@ bool checkpoint_begin(struct data_path *path, uint64_t now_ns)
 	struct checkpoint *cp = &l->checkpoint;
 	/* The guest writes everywhere, and would wait for each region again and again. */
 	cp->in_vain |=
-	    cp->began_ns && vs_log_is_long(l->regions) && now_ns - cp->began_ns < BUSY_NS;
+	    cp->began_ns && vs_activity_is_long(l->regions) && now_ns - cp->began_ns < BUSY_NS;
 	uint64_t apart_ns = cp->unfinished ? UNFINISHED_NS : cp->in_vain ? IN_VAIN_NS : APART_NS;
-	if (!(cp->unfinished || vs_log_is_long(l->regions)) || now_ns - cp->began_ns < apart_ns)
+	if (!(cp->unfinished || vs_activity_is_long(l->regions)) ||
+	    now_ns - cp->began_ns < apart_ns)
 		return false;
 	cp->began_ns = now_ns;
 	cp->gen = path->gen;
-	vs_log_mark(l->regions);
+	vs_activity_mark(l->regions);
 	changes_touch_all(path);
 	return true;
 }
@@ -60,7 +61,7 @@ void checkpoint_answered(struct data_path *path, uint64_t id, int res)
 		activity_log_give_up(l, 0, "the other host keeps none");
 		return;
 	}
-	l->next.base = vs_log_base(l->regions);
+	l->next.base = vs_activity_base(l->regions);
 	l->next.id = id;
 	activity_log_write(l);
 }
@@ -77,20 +78,20 @@ bool checkpoint_on_flush(struct path_op *op, void (*done)(struct path_op *op, in
 	if (op->offset == VF_MARKS_LOG) {
 		if (l && l->marks) {
 			l->checkpoint.gen = op->gen;
-			vs_log_mark(l->regions);
+			vs_activity_mark(l->regions);
 			changes_touch_all(path);
 		}
 		return false;
 	}
 	if (!l || !is_current(l) || op->gen != path->gen || path->disk_error ||
-	    !lb_id_ok(op->offset)) {
+	    !activity_id_ok(op->offset)) {
 		done(op, -ESTALE);
 		return true;
 	}
 	op->rw_done = done;
 	l->checkpoint.asked = op;
 	l->checkpoint.unfinished = true; /* as far as this host knows */
-	l->next.base = vs_log_base(l->regions);
+	l->next.base = vs_activity_base(l->regions);
 	l->next.id = op->offset;
 	activity_log_write(l);
 	return true;
@@ -106,5 +107,5 @@ void checkpoint_stored(struct activity_log *l, bool good)
 		op->rw_done(op, good ? 0 : -ESTALE);
 	else if (good)
 		l->checkpoint.unfinished = false;
-	l->checkpoint.in_vain = good && vs_log_is_long(l->regions);
+	l->checkpoint.in_vain = good && vs_activity_is_long(l->regions);
 }

@@ -9,7 +9,7 @@
 
 #include "path/changes/internal.h"
 #include "path/changes/activity_log.h"
-#include "store/logfile.h"
+#include "store/activity_file.h"
 #include "store/mapfile.h"
 
 struct activity_log *changes_activity_log(const struct data_path *path)
@@ -333,7 +333,7 @@ void changes_close(struct data_path *path, bool whole)
 		       "compares everything",
 		       c->meta_dir, strerror(-rc));
 	/* On a disk that has failed, more may be wrong than what was changed lately. */
-	if (!whole && (vs_log_remove(c->meta_dir, &fail) < 0 ||
+	if (!whole && (vs_activity_remove(c->meta_dir, &fail) < 0 ||
 		       (c->stages.receives && vs_map_remove(c->meta_dir, &fail) < 0)))
 		vt_log(VT_WARN, path->unit, "%s", fail.text);
 	changes_free(path);

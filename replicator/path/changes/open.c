@@ -36,12 +36,12 @@ static void mark_logged(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
 static bool take_activity_log(struct changes *c, const struct vc_durable *durable)
 {
 	if (!c->activity_log || !c->activity_log->open ||
-	    !vc_log_becomes_map(vs_log_base(c->activity_log->regions), durable))
+	    !vc_log_becomes_map(vs_activity_base(c->activity_log->regions), durable))
 		return false;
 	c->map = vs_map_new(c->place, durable->map_base, c->records);
 	if (!c->map)
 		return false;
-	vs_log_each(c->activity_log->regions, mark_logged, c->map);
+	vs_activity_each(c->activity_log->regions, mark_logged, c->map);
 	vs_map_take_log(c->map);
 	return true;
 }

@@ -15,7 +15,7 @@
 #include <unistd.h>
 
 #include "path/pipeline.h"
-#include "store/old.h"
+#include "store/undo.h"
 
 #define BATCH_FIRST 64u /* operations that a batch has room for at first */
 
@@ -27,13 +27,13 @@ struct waiter {
 struct batch {
 	uint32_t count, cap;
 	struct waiter *waiter;
-	struct vs_old_range *range;
+	struct vs_undo_range *range;
 };
 
 struct older_copy {
 	struct vr_op io; /* first: the ring gives it back */
 	struct data_path *path;
-	struct vs_old *old;
+	struct vs_undo *old;
 	struct batch batch[2]; /* one is being filled while the thread has the other */
 	unsigned filling;
 	struct vr_op ahead; /* for all requests to read ahead */
@@ -51,7 +51,7 @@ static void free_older_copy(struct older_copy *k)
 		free(k->batch[i].waiter);
 		free(k->batch[i].range);
 	}
-	vs_old_close(k->old);
+	vs_undo_close(k->old);
 	free(k);
 }
 
@@ -64,7 +64,7 @@ static int make_room(struct batch *b)
 	if (!waiter)
 		return -ENOMEM;
 	b->waiter = waiter;
-	struct vs_old_range *range = realloc(b->range, cap * sizeof *range);
+	struct vs_undo_range *range = realloc(b->range, cap * sizeof *range);
 	if (!range)
 		return -ENOMEM;
 	b->range = range;
@@ -77,7 +77,7 @@ static void *work(void *arg)
 	struct older_copy *k = arg;
 	struct batch *b = &k->batch[1 - k->filling];
 	int answer = k->ends[1];
-	vs_old_keep(k->old, b->range, b->count);
+	vs_undo_keep(k->old, b->range, b->count);
 	ssize_t ignored = write(answer, "", 1); /* k may be gone after it */
 	(void)ignored;
 	close(answer);
@@ -121,10 +121,10 @@ static void asked(struct vr_op *io, int res, bool more)
 }
 
 /* Through the ring, because it blocks if the disk's queue is full. */
-static void read_ahead(struct older_copy *k, const struct vs_old_range *r)
+static void read_ahead(struct older_copy *k, const struct vs_undo_range *r)
 {
 	uint64_t offset;
-	uint32_t length = vs_old_ahead(r, &offset);
+	uint32_t length = vs_undo_ahead(r, &offset);
 	if (length == 0)
 		return;
 	struct io_uring_sqe *sqe = vr_sqe(k->path->ring);
@@ -174,13 +174,13 @@ static int open_file(struct vs_inode *inode)
 
 static struct older_copy *older_copy_of(const struct data_path *path)
 {
-	return path->role == STREAM_TARGET ? vs_keeper(path->store) : NULL;
+	return path->role == STREAM_TARGET ? vs_older_owner(path->store) : NULL;
 }
 
 bool older_copy_saves(struct path_op *op, bool zeroes, void (*again)(struct path_op *op, int res))
 {
 	struct older_copy *k = older_copy_of(op->path);
-	if (!k || op->length == 0 || vs_old_has(k->old, op->inode->ino, op->offset, op->length))
+	if (!k || op->length == 0 || vs_undo_has(k->old, op->inode->ino, op->offset, op->length))
 		return false;
 	struct batch *b = &k->batch[k->filling];
 	int fd = make_room(b);
@@ -191,11 +191,11 @@ bool older_copy_saves(struct path_op *op, bool zeroes, void (*again)(struct path
 		return true;
 	}
 	b->waiter[b->count] = (struct waiter){.op = op, .again = again};
-	b->range[b->count++] = (struct vs_old_range){.inode = op->inode->ino,
-						     .offset = op->offset,
-						     .length = op->length,
-						     .fd = fd,
-						     .zeroes = zeroes};
+	b->range[b->count++] = (struct vs_undo_range){.inode = op->inode->ino,
+						      .offset = op->offset,
+						      .length = op->length,
+						      .fd = fd,
+						      .zeroes = zeroes};
 	/* Not for the guest's writes: they often go where all is kept already. */
 	if (k->busy && op->frame == VF_COPY)
 		read_ahead(k, &b->range[b->count - 1]);
@@ -207,40 +207,40 @@ bool older_copy_saves(struct path_op *op, bool zeroes, void (*again)(struct path
 static int shrinks(void *ctx, struct vs_inode *inode, uint64_t size, uint64_t old_size)
 {
 	struct older_copy *k = ctx;
-	struct vs_old_range r = {.inode = inode->ino,
-				 .offset = size,
-				 .length = old_size - size,
-				 .zeroes = true};
-	if (!older_copy_of(k->path) || vs_old_has(k->old, r.inode, r.offset, r.length))
+	struct vs_undo_range r = {.inode = inode->ino,
+				  .offset = size,
+				  .length = old_size - size,
+				  .zeroes = true};
+	if (!older_copy_of(k->path) || vs_undo_has(k->old, r.inode, r.offset, r.length))
 		return 0;
 	r.fd = open_file(inode);
 	if (r.fd < 0)
 		return r.fd;
-	vs_old_keep(k->old, &r, 1);
+	vs_undo_keep(k->old, &r, 1);
 	return r.res;
 }
 
 void older_copy_begin(struct data_path *path, const char *store)
 {
-	if (vs_keeper(path->store))
+	if (vs_older_owner(path->store))
 		return;
 	struct older_copy *k = calloc(1, sizeof *k);
-	int rc = k ? vs_old_open(&k->old, store) : -ENOMEM;
+	int rc = k ? vs_undo_open(&k->old, store) : -ENOMEM;
 	if (rc < 0) {
 		free(k);
 		path_broken(path, "the older copy in %s cannot be kept: %s", store, strerror(-rc));
 		return;
 	}
 	k->path = path;
-	vs_set_keeper(path->store, k, shrinks);
+	vs_set_older_owner(path->store, k, shrinks);
 }
 
 void older_copy_end(struct data_path *path)
 {
-	struct older_copy *k = vs_keeper(path->store);
+	struct older_copy *k = vs_older_owner(path->store);
 	if (!k)
 		return;
-	vs_set_keeper(path->store, NULL, NULL);
+	vs_set_older_owner(path->store, NULL, NULL);
 	k->ending = true;
 	go_on(k);
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* On the target of a resync: what is overwritten is kept before (store/old.h). */
+/* On the target of a resync: what is overwritten is kept before (store/undo.h). */
 #ifndef VMTWIN_PATH_RESYNC_OLDER_COPY_H
 #define VMTWIN_PATH_RESYNC_OLDER_COPY_H
 

@@ -3,7 +3,7 @@
  */
 #include "path/changes/marks.h"
 #include "path/stream/internal.h"
-#include "wire/logblock.h"
+#include "wire/activity_block.h"
 
 static void installed_there(struct path_op *op)
 {
@@ -23,7 +23,7 @@ static void flushed(struct data_path *path, bool good)
 	steps->failed |= !good || !checkpoint_counts(path);
 	if (--steps->pending > 0 || steps->failed)
 		return;
-	steps->id = lb_id_of(vt_random_u64());
+	steps->id = activity_id_of(vt_random_u64());
 	checkpoint_ask(path);
 	steps->pending = 1;
 	if (stream_emit_plain(path, VF_FLUSH, steps->id, NULL, 0, installed_there) < 0)

@@ -32,12 +32,12 @@ static void lost_link_holds_nothing(void **state)
 	world_cut_link(&w);
 	world_settle(&w);
 	assert_int_equal(w.host[0].core.phase, VC_LOST);
-	assert_int_equal(w.host[0].gate, VC_G_PAIR);
+	assert_int_equal(w.host[0].policy, VC_POLICY_PAIR);
 	assert_int_equal(look(0).colour, VC_ORANGE);
 	assert_int_equal(look(0).reason, VC_R_NOT_CONNECTED);
 }
 
-/* Beyond the bound writes wait behind an open gate. The VM that is to be ended by force must not
+/* Beyond the bound writes wait under the policy PAIR. The VM that is to be ended by force must not
  * hang in them (TRAPS 19). */
 static void lost_link_fails_writes_on_request(void **state)
 {
@@ -48,7 +48,7 @@ static void lost_link_fails_writes_on_request(void **state)
 		world_guest_write(&w, 0);
 	assert_int_equal(w.host[0].req_count, 1);
 	world_event_type(&w, 0, VC_E_FAIL_HELD);
-	assert_int_equal(w.host[0].gate, VC_G_FAILED);
+	assert_int_equal(w.host[0].policy, VC_POLICY_FAILED);
 	assert_int_equal(w.host[0].req_count, 0);
 }
 
@@ -60,7 +60,7 @@ static void lost_link_holds_writes_of_the_uncertain(void **state)
 	world_settle(&w);
 	world_cut_link(&w);
 	world_settle(&w);
-	assert_int_equal(w.host[0].gate, VC_G_FROZEN);
+	assert_int_equal(w.host[0].policy, VC_POLICY_FROZEN);
 }
 
 /* The writer dies: what it had acknowledged and not sent is not here, and the log says so. Back
@@ -420,7 +420,7 @@ static void slept_through_its_lease(void **state)
 	(void)state;
 	world_cut_link(&w);
 	world_settle(&w);
-	assert_int_equal(w.host[0].gate, VC_G_PAIR);
+	assert_int_equal(w.host[0].policy, VC_POLICY_PAIR);
 	world_guest_write(&w, 0);
 	assert_int_equal(w.host[0].early_count, 1);
 	w.now = w.now + SIM_LEASE_LONG_MS * VT_NS_PER_MS;

@@ -7,7 +7,7 @@ static void link_stays_down_peer_steps_back(void **state)
 	(void)state;
 	world_cut_link(&w);
 	settle(3000);
-	assert_int_equal(w.host[0].core.gate, VC_G_SOLO);
+	assert_int_equal(w.host[0].core.policy, VC_POLICY_SOLO);
 	assert_int_equal(w.host[1].core.d.standing, VC_OUTDATED);
 	assert_int_equal(promote(1, 300), -EPERM);
 	w.link_net_up = true;
@@ -23,7 +23,7 @@ static void consent_has_rules(void **state)
 	uint64_t pairing = w.host[0].core.pairing;
 	ask_to_outdate(0, pairing);
 	assert_int_equal(w.host[0].disk.standing, VC_PAIRED);
-	assert_int_equal(w.host[0].core.gate, VC_G_PAIR);
+	assert_int_equal(w.host[0].core.policy, VC_POLICY_PAIR);
 	ask_to_outdate(1, pairing + 1);
 	assert_int_equal(w.host[1].disk.standing, VC_PAIRED);
 	world_event_type(&w, 1, VC_E_STOP);
@@ -97,7 +97,7 @@ static void unasked_consent_counts_in_sync_only(void **state)
 	world_event_type(&w, 0, VC_E_DISK_FAILED);
 	settle(500);
 	assert_int_equal(w.host[1].disk.standing, VC_PAIRED);
-	assert_int_equal(w.host[1].gate, VC_G_READONLY);
+	assert_int_equal(w.host[1].policy, VC_POLICY_READONLY);
 }
 
 /* Both want to go on: who hears its own request first refuses the other's, so that one of them
@@ -115,7 +115,9 @@ static void crossed_requests_leave_one(void **state)
 	}
 	settle(4000);
 	assert_int_equal((w.host[0].promote_rc == 0) + (w.host[1].promote_rc == 0), 1);
-	assert_int_equal((w.host[0].gate == VC_G_SOLO) + (w.host[1].gate == VC_G_SOLO), 1);
+	assert_int_equal((w.host[0].policy == VC_POLICY_SOLO) +
+			     (w.host[1].policy == VC_POLICY_SOLO),
+			 1);
 }
 
 /* A request that nobody answered, in the pairing before, is no reason to refuse the other's in this

@@ -38,7 +38,7 @@ static void power_cut_in_one_branch(void **state)
 	settle(500);
 	assert_false(sim_includes(&w.host[0].cache, &w.host[1].cache));
 	assert_int_equal(promote(0, 500), 0);
-	assert_int_equal(w.host[0].gate, VC_G_SOLO);
+	assert_int_equal(w.host[0].policy, VC_POLICY_SOLO);
 	assert_null(w.violation);
 }
 

@@ -37,10 +37,10 @@ static void secondary_dies_primary_freezes_until_fenced(void **state)
 	(void)state;
 	world_power_off(&w, 1);
 	settle(3000);
-	assert_int_equal(w.host[0].core.gate, VC_G_FROZEN);
+	assert_int_equal(w.host[0].core.policy, VC_POLICY_FROZEN);
 	world_fence(&w, 0);
 	settle(300);
-	assert_int_equal(w.host[0].core.gate, VC_G_SOLO);
+	assert_int_equal(w.host[0].core.policy, VC_POLICY_SOLO);
 }
 
 static void no_quorum_ends_with_the_lease(void **state)
@@ -52,11 +52,11 @@ static void no_quorum_ends_with_the_lease(void **state)
 	struct vc_event e = {.type = VC_E_QUORUM};
 	world_event(&w, 0, &e);
 	settle(15000);
-	assert_int_equal(w.host[0].core.gate, VC_G_FROZEN); /* held, not failed */
+	assert_int_equal(w.host[0].core.policy, VC_POLICY_FROZEN); /* held, not failed */
 	assert_true(w.host[0].core.certain);
 	/* the longer lease of the two; by its end the VM is down */
 	settle(SIM_LEASE_LONG_MS - 15000 - 2500);
-	assert_int_equal(w.host[0].core.gate, VC_G_FAILED);
+	assert_int_equal(w.host[0].core.policy, VC_POLICY_FAILED);
 	assert_false(w.host[0].core.certain);
 	assert_int_equal(look(0).show, VC_SHOW_PRIM); /* not ALONE: it does not go on */
 	assert_int_equal(look(0).reason, VC_R_LEASE_END);
@@ -95,7 +95,7 @@ static void shorter_lease_binds_at_once(void **state)
 	struct vc_event e = {.type = VC_E_QUORUM};
 	world_event(&w, 0, &e);
 	settle(SIM_LEASE_LONG_MS + 2000);
-	assert_int_equal(w.host[0].core.gate, VC_G_FAILED);
+	assert_int_equal(w.host[0].core.policy, VC_POLICY_FAILED);
 	assert_false(w.host[0].core.certain);
 }
 
@@ -136,7 +136,7 @@ static void isolated_host_has_nobody_shot(void **state)
 	world_event(&w, 0, &gone);
 	settle(12000);
 	assert_false(w.fence_wanted[1]);
-	assert_int_equal(w.host[0].core.gate, VC_G_FROZEN);
+	assert_int_equal(w.host[0].core.policy, VC_POLICY_FROZEN);
 	/* The quorum service says that it is still a member: its daemon hangs. */
 	quorum.u.quorum.quorate = quorum.u.quorum.peer_member = true;
 	world_event(&w, 0, &quorum);
@@ -154,11 +154,11 @@ static void no_token_and_no_link_but_a_peer(void **state)
 	settle(1000);
 	world_start_master(&w, 0);
 	settle(5000);
-	assert_int_equal(w.host[0].core.gate, VC_G_SOLO);
+	assert_int_equal(w.host[0].core.policy, VC_POLICY_SOLO);
 	assert_int_equal(w.host[1].disk.standing, VC_OUTDATED);
 	w.link_net_up = true;
 	settle(3000);
-	assert_int_equal(w.host[0].core.gate, VC_G_PAIR);
+	assert_int_equal(w.host[0].core.policy, VC_POLICY_PAIR);
 }
 
 /* Falsely fenced without quorum, and the ring mended before the lease is over: the other may have
@@ -181,7 +181,7 @@ static void end_after_a_split_proves_nothing(void **state)
 		hear_all(0);
 	}
 	assert_int_equal(w.host[0].disk.standing, VC_PAIRED);
-	assert_int_equal(w.host[0].gate, VC_G_FROZEN);
+	assert_int_equal(w.host[0].policy, VC_POLICY_FROZEN);
 }
 
 /* A proof that was under way when quorum went proves nothing: silence, and late words, are not
@@ -268,7 +268,7 @@ static void flush_longer_than_the_lease(void **state)
 	assert_true(w.host[0].waiting);
 	assert_true(world_disk_done(&w, 0));
 	settle(1000);
-	assert_int_equal(w.host[0].core.gate, VC_G_PAIR);
+	assert_int_equal(w.host[0].core.policy, VC_POLICY_PAIR);
 	assert_true(w.host[0].core.certain);
 	assert_false(w.host[0].core.vm_down_due);
 }
@@ -284,7 +284,7 @@ static void flush_with_a_gap_in_the_proofs(void **state)
 	w.host[0].quorate = true;
 	flush_goes_on(2000);
 	assert_true(world_disk_done(&w, 0));
-	assert_int_equal(w.host[0].core.gate, VC_G_FAILED);
+	assert_int_equal(w.host[0].core.policy, VC_POLICY_FAILED);
 	assert_true(w.host[0].core.vm_down_due);
 }
 

@@ -8,10 +8,10 @@ static void link_lost_and_back_is_only_a_stall(void **state)
 	unsigned syncs = w.insyncs;
 	world_cut_link(&w);
 	settle(500);
-	assert_int_equal(w.host[0].core.gate, VC_G_FROZEN);
+	assert_int_equal(w.host[0].core.policy, VC_POLICY_FROZEN);
 	w.link_net_up = true;
 	settle(500);
-	assert_int_equal(w.host[0].core.gate, VC_G_PAIR);
+	assert_int_equal(w.host[0].core.policy, VC_POLICY_PAIR);
 	assert_int_equal(w.insyncs, syncs); /* no resync */
 }
 
@@ -82,7 +82,7 @@ static void many_hand_overs(void **state)
 	world_power_off(&w, 0);
 	world_fence(&w, 1);
 	settle(500);
-	assert_int_equal(w.host[1].core.gate, VC_G_SOLO);
+	assert_int_equal(w.host[1].core.policy, VC_POLICY_SOLO);
 	world_power_on(&w, 0);
 	settle(3000);
 	assert_int_equal(w.host[0].core.phase, VC_INSYNC);
@@ -116,11 +116,11 @@ static void end_of_resync_holds_writes(void **state)
 	assert_int_equal(w.host[0].core.phase, VC_SRC_END);
 	unsigned before = w.acked_count;
 	world_guest_write(&w, 0);
-	assert_int_equal(w.host[0].gate, VC_G_FROZEN);
+	assert_int_equal(w.host[0].policy, VC_POLICY_FROZEN);
 	assert_int_equal(w.acked_count, before);
 	world_settle(&w);
 	assert_int_equal(w.host[0].core.phase, VC_INSYNC);
-	assert_int_equal(w.host[0].gate, VC_G_PAIR);
+	assert_int_equal(w.host[0].policy, VC_POLICY_PAIR);
 }
 
 /* A resync does not end while writes in flight are drained: in the pair era nothing is acknowledged
@@ -304,7 +304,7 @@ static void resume_is_offered_until_heard(void **state)
 	assert_int_equal(w.host[1].core.phase, VC_LINKING);
 	assert_true(w.host[1].core.pairing == pairing);
 	settle(300);
-	assert_int_equal(w.host[0].gate, VC_G_PAIR);
+	assert_int_equal(w.host[0].policy, VC_POLICY_PAIR);
 	assert_int_equal(w.insyncs, syncs);
 }
 
@@ -363,7 +363,7 @@ static void given_up_at_the_end_of_a_resync(void **state)
 	world_guest_write(&w, 0);
 	assert_int_equal(w.host[0].req_count, 1);
 	world_resync_done(&w, 0); /* the acknowledgement is under way */
-	assert_int_equal(w.host[0].gate, VC_G_FROZEN);
+	assert_int_equal(w.host[0].policy, VC_POLICY_FROZEN);
 	world_event_type(&w, 0, VC_E_DEMOTE);
 	settle(100);
 	assert_int_equal(w.host[0].demote_rc, 0);

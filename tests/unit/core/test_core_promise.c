@@ -28,7 +28,7 @@ static void no_cluster_for_ten_leases(void **state)
 		settle(SIM_LEASE_LONG_MS);
 		assert_true(goes_on());
 	}
-	assert_int_equal(w.host[0].gate, VC_G_PAIR);
+	assert_int_equal(w.host[0].policy, VC_POLICY_PAIR);
 	assert_int_equal(w.solos, 0);
 	assert_int_equal(w.insyncs, syncs);
 	world_start_master(&w, 0); /* alone for a while */
@@ -49,7 +49,7 @@ static void one_host_without_cluster(void **state)
 		world_kill_master(&w, h);
 		settle(3 * SIM_LEASE_LONG_MS);
 		assert_true(goes_on());
-		assert_int_equal(w.host[0].gate, VC_G_PAIR);
+		assert_int_equal(w.host[0].policy, VC_POLICY_PAIR);
 		assert_int_equal(w.solos, 0);
 		/* it can't take over */
 		assert_int_equal(look(1).colour, h == 1 ? VC_ORANGE : VC_GREEN);
@@ -92,10 +92,10 @@ static void short_break_of_the_link(void **state)
 	world_cut_link(&w);
 	world_guest_write(&w, 0);
 	settle(SIM_LEASE_LONG_MS / 3);
-	assert_int_equal(w.host[0].gate, VC_G_FROZEN);
+	assert_int_equal(w.host[0].policy, VC_POLICY_FROZEN);
 	w.link_net_up = true;
 	settle(500);
-	assert_int_equal(w.host[0].gate, VC_G_PAIR);
+	assert_int_equal(w.host[0].policy, VC_POLICY_PAIR);
 	assert_int_equal(w.acked_count, 2);
 	assert_int_equal(w.insyncs, syncs);
 	settle(3 * SIM_LEASE_LONG_MS);
@@ -126,7 +126,7 @@ static void link_lost_for_good(void **state)
 	world_cut_link(&w);
 	settle(200);
 	assert_int_equal(promote(1, 1000), 1);
-	while (w.host[0].gate != VC_G_FAILED) {
+	while (w.host[0].policy != VC_POLICY_FAILED) {
 		assert_true(w.host[1].core.d.standing == VC_PAIRED);
 		settle(100);
 	}
@@ -134,7 +134,7 @@ static void link_lost_for_good(void **state)
 	assert_true(w.host[1].core.d.standing == VC_PAIRED);
 	settle(SIM_LEASE_LONG_MS / 5);
 	assert_int_equal(promote(1, 1000), 0);
-	assert_int_equal(w.host[1].gate, VC_G_SOLO);
+	assert_int_equal(w.host[1].policy, VC_POLICY_SOLO);
 }
 
 /* Fencing by waiting waits for the end of leases: the peer's must not be made longer. */
@@ -149,7 +149,7 @@ static void no_word_to_who_is_fenced(void **state)
 	fence.u.fence.record = w.host[1].core.fence.record;
 	world_event(&w, 1, &fence);
 	settle(SIM_LEASE_LONG_MS);
-	assert_int_equal(w.host[0].gate, VC_G_FAILED);
+	assert_int_equal(w.host[0].policy, VC_POLICY_FAILED);
 }
 
 /* The other host runs a release that knows nothing of promises. */
@@ -159,7 +159,7 @@ static void older_peer(void **state)
 	w.host[0].core.peer_promises = false;
 	world_kill_master(&w, 0);
 	settle(SIM_LEASE_LONG_MS);
-	assert_int_equal(w.host[0].gate, VC_G_FAILED);
+	assert_int_equal(w.host[0].policy, VC_POLICY_FAILED);
 	assert_true(w.host[0].core.vm_down_due);
 }
 

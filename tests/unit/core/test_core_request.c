@@ -26,13 +26,13 @@ static void held_writes_are_failed_on_request(void **state)
 	settle(300);
 	world_guest_write(&w, 0);
 	world_event_type(&w, 0, VC_E_FAIL_HELD);
-	assert_int_equal(w.host[0].core.gate, VC_G_FAILED);
+	assert_int_equal(w.host[0].core.policy, VC_POLICY_FAILED);
 	world_fence(&w, 0);
 	settle(300);
-	assert_int_equal(w.host[0].core.gate, VC_G_FAILED); /* until demoted */
+	assert_int_equal(w.host[0].core.policy, VC_POLICY_FAILED); /* until demoted */
 	world_event_type(&w, 0, VC_E_DEMOTE);
 	settle(300);
-	assert_int_equal(w.host[0].core.gate, VC_G_READONLY);
+	assert_int_equal(w.host[0].core.policy, VC_POLICY_READONLY);
 }
 
 static void disk_fails_while_promoting(void **state)
@@ -44,7 +44,7 @@ static void disk_fails_while_promoting(void **state)
 	world_event_type(&w, 1, VC_E_DISK_FAILED);
 	settle(500);
 	assert_int_equal(w.host[1].core.role, VC_SECONDARY);
-	assert_int_equal(w.host[1].gate, VC_G_READONLY);
+	assert_int_equal(w.host[1].policy, VC_POLICY_READONLY);
 	assert_int_equal(promote(0, 3000), 0);
 }
 
@@ -69,7 +69,7 @@ static void vm_down_outlives_the_master(void **state)
 	world_kill_master(&w, 0);
 	world_cut_link(&w);
 	settle(SIM_LEASE_LONG_MS + 1000);
-	assert_int_equal(w.host[0].core.gate, VC_G_FAILED);
+	assert_int_equal(w.host[0].core.policy, VC_POLICY_FAILED);
 	world_event_type(&w, 0, VC_E_ATTACHED);
 	assert_int_equal(actions_of(0, VC_A_VM_DOWN), 1);
 	world_event_type(&w, 0, VC_E_DEMOTE);
@@ -89,7 +89,7 @@ static void leave_heard_too_late(void **state)
 	w.now += (SIM_LEASE_LONG_MS + 1000) * VT_NS_PER_MS;
 	hear_all(0);
 	assert_int_equal(w.host[0].disk.standing, VC_PAIRED);
-	assert_int_equal(w.host[0].gate, VC_G_FAILED);
+	assert_int_equal(w.host[0].policy, VC_POLICY_FAILED);
 }
 
 int main(void)

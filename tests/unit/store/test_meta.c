@@ -24,10 +24,10 @@ static void round_trip(void **state)
 {
 	(void)state;
 	for (unsigned eras = 0; eras <= VC_ERAS; eras += 16) {
-		struct mf_record in = {.generation = 5, .durable = sample(eras)}, out;
-		uint8_t bytes[MF_SLOT_SIZE];
-		mf_encode(&in, bytes);
-		assert_int_equal(mf_decode(&out, bytes), 0);
+		struct meta_record in = {.generation = 5, .durable = sample(eras)}, out;
+		uint8_t bytes[META_SLOT_SIZE];
+		meta_encode(&in, bytes);
+		assert_int_equal(meta_decode(&out, bytes), 0);
 		assert_memory_equal(&out, &in, sizeof in);
 	}
 }
@@ -36,12 +36,12 @@ static void round_trip(void **state)
 static void corrupt_any_bit(void **state)
 {
 	(void)state;
-	struct mf_record in = {.generation = 5, .durable = sample(20)}, out;
-	uint8_t bytes[MF_SLOT_SIZE];
-	mf_encode(&in, bytes);
-	for (unsigned bit = 0; bit < MF_SLOT_SIZE * 8; bit++) {
+	struct meta_record in = {.generation = 5, .durable = sample(20)}, out;
+	uint8_t bytes[META_SLOT_SIZE];
+	meta_encode(&in, bytes);
+	for (unsigned bit = 0; bit < META_SLOT_SIZE * 8; bit++) {
 		bytes[bit / 8] ^= (uint8_t)(1u << bit % 8);
-		assert_int_equal(mf_decode(&out, bytes), -EBADMSG);
+		assert_int_equal(meta_decode(&out, bytes), -EBADMSG);
 		bytes[bit / 8] ^= (uint8_t)(1u << bit % 8);
 	}
 }
@@ -49,16 +49,16 @@ static void corrupt_any_bit(void **state)
 static void corrupt_torn(void **state)
 {
 	(void)state;
-	struct mf_record old = {.generation = 4, .durable = sample(3)};
-	struct mf_record new = {.generation = 6, .durable = sample(40)}, out;
-	uint8_t a[MF_SLOT_SIZE], b[MF_SLOT_SIZE];
-	mf_encode(&old, a);
-	mf_encode(&new, b);
+	struct meta_record old = {.generation = 4, .durable = sample(3)};
+	struct meta_record new = {.generation = 6, .durable = sample(40)}, out;
+	uint8_t a[META_SLOT_SIZE], b[META_SLOT_SIZE];
+	meta_encode(&old, a);
+	meta_encode(&new, b);
 	for (unsigned sectors = 1; sectors < 8; sectors++) {
-		uint8_t torn[MF_SLOT_SIZE];
+		uint8_t torn[META_SLOT_SIZE];
 		memcpy(torn, a, sizeof torn);
 		memcpy(torn, b, sectors * 512);
-		assert_int_equal(mf_decode(&out, torn), -EBADMSG);
+		assert_int_equal(meta_decode(&out, torn), -EBADMSG);
 	}
 }
 
@@ -96,93 +96,93 @@ static int teardown(void **state)
 static void slots_take_turns(void **state)
 {
 	struct vc_durable d = sample(1), out;
-	struct mf_file file;
+	struct metafile file;
 	int damaged;
 	(void)state;
-	assert_int_equal(mf_file_create(dir, &d, NULL), 0);
-	assert_int_equal(mf_file_create(dir, &d, NULL), -EEXIST);
+	assert_int_equal(metafile_create(dir, &d, NULL), 0);
+	assert_int_equal(metafile_create(dir, &d, NULL), -EEXIST);
 	for (unsigned i = 2; i < 6; i++) {
-		assert_int_equal(mf_file_open(&file, dir, &out, &damaged, NULL), 0);
+		assert_int_equal(metafile_open(&file, dir, &out, &damaged, NULL), 0);
 		assert_int_equal(damaged, 0);
 		d = sample(i);
-		assert_int_equal(mf_file_store(&file, &d), 0);
-		mf_file_close(&file);
-		assert_int_equal(mf_file_open(&file, dir, &out, &damaged, NULL), 0);
+		assert_int_equal(metafile_store(&file, &d), 0);
+		metafile_close(&file);
+		assert_int_equal(metafile_open(&file, dir, &out, &damaged, NULL), 0);
 		assert_int_equal(out.log.count, i);
-		mf_file_close(&file);
+		metafile_close(&file);
 	}
 }
 
 static void second_daemon_is_refused(void **state)
 {
 	struct vc_durable d = sample(1), out;
-	struct mf_file first, second;
+	struct metafile first, second;
 	struct vt_fail fail = {0};
 	int damaged;
 	(void)state;
-	assert_int_equal(mf_file_create(dir, &d, NULL), 0);
-	assert_int_equal(mf_file_open(&first, dir, &out, &damaged, NULL), 0);
-	assert_int_equal(mf_file_open(&second, dir, &out, &damaged, &fail), -EBUSY);
+	assert_int_equal(metafile_create(dir, &d, NULL), 0);
+	assert_int_equal(metafile_open(&first, dir, &out, &damaged, NULL), 0);
+	assert_int_equal(metafile_open(&second, dir, &out, &damaged, &fail), -EBUSY);
 	assert_non_null(strstr(fail.text, "still running"));
-	mf_file_close(&first);
+	metafile_close(&first);
 }
 
 static void damaged_slot_falls_back(void **state)
 {
 	struct vc_durable one = sample(1), two = sample(2), out;
-	struct mf_file file;
+	struct metafile file;
 	int damaged;
 	(void)state;
-	assert_int_equal(mf_file_create(dir, &one, NULL), 0);
-	assert_int_equal(mf_file_open(&file, dir, &out, &damaged, NULL), 0);
-	assert_int_equal(mf_file_store(&file, &two), 0);
+	assert_int_equal(metafile_create(dir, &one, NULL), 0);
+	assert_int_equal(metafile_open(&file, dir, &out, &damaged, NULL), 0);
+	assert_int_equal(metafile_store(&file, &two), 0);
 	int newest = file.current;
-	mf_file_close(&file);
+	metafile_close(&file);
 	overwrite(newest ? "slot1" : "slot0", 100, 0x5a);
-	assert_int_equal(mf_file_open(&file, dir, &out, &damaged, NULL), 0);
+	assert_int_equal(metafile_open(&file, dir, &out, &damaged, NULL), 0);
 	assert_int_equal(damaged, 1);
 	assert_int_equal(out.log.count, 1);
 	/* the next store heals the damaged one, not the only good one */
-	assert_int_equal(mf_file_store(&file, &two), 0);
+	assert_int_equal(metafile_store(&file, &two), 0);
 	assert_int_equal(file.current, newest);
-	mf_file_close(&file);
+	metafile_close(&file);
 }
 
 /* A disk that confirms a write and loses it: the slots do not follow each other any more. */
 static void lost_write_is_noticed(void **state)
 {
 	struct vc_durable solo = sample(2), out;
-	struct mf_file file;
-	uint8_t before[MF_SLOT_SIZE];
+	struct metafile file;
+	uint8_t before[META_SLOT_SIZE];
 	int damaged;
 	(void)state;
 	solo.standing = VC_SOLO;
-	assert_int_equal(mf_file_create(dir, &solo, NULL), 0);
-	assert_int_equal(mf_file_open(&file, dir, &out, &damaged, NULL), 0);
+	assert_int_equal(metafile_create(dir, &solo, NULL), 0);
+	assert_int_equal(metafile_open(&file, dir, &out, &damaged, NULL), 0);
 	int lost = 1 - file.current;
 	assert_int_equal(pread(file.fd[lost], before, sizeof before, 0), sizeof before);
-	assert_int_equal(mf_file_store(&file, &solo), 0);
+	assert_int_equal(metafile_store(&file, &solo), 0);
 	assert_int_equal(pwrite(file.fd[lost], before, sizeof before, 0), sizeof before);
-	assert_int_equal(mf_file_store(&file, &solo), 0);
-	mf_file_close(&file);
-	assert_int_equal(mf_file_open(&file, dir, &out, &damaged, NULL), 0);
+	assert_int_equal(metafile_store(&file, &solo), 0);
+	metafile_close(&file);
+	assert_int_equal(metafile_open(&file, dir, &out, &damaged, NULL), 0);
 	assert_int_equal(damaged, 1);
-	mf_distrust(&out);
+	meta_distrust(&out);
 	assert_int_equal(out.standing, VC_OUTDATED);
-	mf_file_close(&file);
+	metafile_close(&file);
 }
 
 static void both_damaged_is_refused(void **state)
 {
 	struct vc_durable d = sample(1), out;
-	struct mf_file file;
+	struct metafile file;
 	struct vt_fail fail = {0};
 	int damaged;
 	(void)state;
-	assert_int_equal(mf_file_create(dir, &d, NULL), 0);
+	assert_int_equal(metafile_create(dir, &d, NULL), 0);
 	overwrite("slot0", 100, 0x5a);
 	overwrite("slot1", 100, 0x5a);
-	assert_int_equal(mf_file_open(&file, dir, &out, &damaged, &fail), -EBADMSG);
+	assert_int_equal(metafile_open(&file, dir, &out, &damaged, &fail), -EBADMSG);
 	assert_non_null(strstr(fail.text, "nothing was touched"));
 }
 
@@ -202,20 +202,20 @@ ssize_t pread(int fd, void *buf, size_t length, off_t at)
 static void failed_read_is_no_damage(void **state)
 {
 	struct vc_durable one = sample(1), two = sample(2), out;
-	struct mf_file file;
+	struct metafile file;
 	struct vt_fail fail = {0};
 	int damaged;
 	(void)state;
-	assert_int_equal(mf_file_create(dir, &one, NULL), 0);
-	assert_int_equal(mf_file_open(&file, dir, &out, &damaged, NULL), 0);
-	assert_int_equal(mf_file_store(&file, &two), 0);
-	mf_file_close(&file);
+	assert_int_equal(metafile_create(dir, &one, NULL), 0);
+	assert_int_equal(metafile_open(&file, dir, &out, &damaged, NULL), 0);
+	assert_int_equal(metafile_store(&file, &two), 0);
+	metafile_close(&file);
 	unreadable_slots = 1;
-	assert_int_equal(mf_file_open(&file, dir, &out, &damaged, &fail), -EIO);
+	assert_int_equal(metafile_open(&file, dir, &out, &damaged, &fail), -EIO);
 	assert_non_null(strstr(fail.text, "slot0 cannot be read"));
-	assert_int_equal(mf_file_open(&file, dir, &out, &damaged, NULL), 0);
+	assert_int_equal(metafile_open(&file, dir, &out, &damaged, NULL), 0);
 	assert_int_equal(out.log.count, 2);
-	mf_file_close(&file);
+	metafile_close(&file);
 }
 
 int main(void)

@@ -19,8 +19,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "store/old.h"
-#include "store/old_record.h"
+#include "store/undo.h"
+#include "store/undo_record.h"
 #include "store/older.h"
 
 #define ERA 7
@@ -361,35 +361,35 @@ static void subvolume_leads_back(void **state)
 
 /* ---- where blocks can't be shared ------------------------------------------------------------ */
 
-static void keep_before(struct vs_old *old, const char *name, uint64_t offset, uint64_t length,
+static void keep_before(struct vs_undo *old, const char *name, uint64_t offset, uint64_t length,
 			bool zeroes)
 {
 	char path[128];
 	struct stat st;
 	snprintf(path, sizeof path, "%s/data/%s", store, name);
-	struct vs_old_range r = {.offset = offset,
-				 .length = length,
-				 .fd = open(path, O_RDONLY),
-				 .zeroes = zeroes,
-				 .res = 1};
+	struct vs_undo_range r = {.offset = offset,
+				  .length = length,
+				  .fd = open(path, O_RDONLY),
+				  .zeroes = zeroes,
+				  .res = 1};
 	assert_int_equal(fstat(r.fd, &st), 0);
 	r.inode = st.st_ino;
-	vs_old_keep(old, &r, 1);
+	vs_undo_keep(old, &r, 1);
 	assert_int_equal(r.res, 0);
-	assert_true(zeroes || vs_old_has(old, r.inode, offset, length));
+	assert_true(zeroes || vs_undo_has(old, r.inode, offset, length));
 }
 
 /* What a resync does, in two goes: what the first one left is not what was there before. */
 static void overwritten_with_links(void)
 {
-	struct vs_old *old;
+	struct vs_undo *old;
 	fill();
 	assert_int_equal(run("echo base >fs/data/image; cp -a fs/data/image fs/was; chattr +i "
 			     "fs/data/image"),
 			 0);
 	assert_int_equal(vs_older_keep(store, ERA, true, NULL), 0);
 	for (int go = 0; go < 2; go++) {
-		assert_int_equal(vs_old_open(&old, store), 0);
+		assert_int_equal(vs_undo_open(&old, store), 0);
 		keep_before(old, "disk", 64 * 1024 * 101 + 77, 100000, false);
 		assert_int_equal(run("dd if=/dev/urandom of=fs/data/disk bs=1 seek=6619213 "
 				     "count=100000 conv=notrunc status=none"),
@@ -400,18 +400,18 @@ static void overwritten_with_links(void)
 		assert_int_equal(run("echo x | dd of=fs/data/disk seek=10 bs=1 conv=notrunc "
 				     "status=none"),
 				 0);
-		vs_old_close(old);
+		vs_undo_close(old);
 	}
-	assert_int_equal(vs_old_open(&old, store), 0);
+	assert_int_equal(vs_undo_open(&old, store), 0);
 	keep_before(old, "disk", 64 * 1024 * 104 + 5, 1 << 20, true);
 	assert_int_equal(run("truncate -s 6815749 fs/data/disk; chmod 600 fs/data/disk; chown 5:6 "
 			     "fs/data/disk; setfattr -x trusted.a fs/data/disk; setfattr -n "
 			     "trusted.z -v 1 fs/data/disk"),
 			 0);
 	/* Where there was a hole, there is something when it has its old length again. */
-	keep_before(old, "disk", 10, 108 * VS_OLD_GRAIN - 10, true);
+	keep_before(old, "disk", 10, 108 * VS_UNDO_GRAIN - 10, true);
 	assert_int_equal(run("truncate -s 10 fs/data/disk"), 0);
-	keep_before(old, "disk", 60 * VS_OLD_GRAIN + 7, 48 * VS_OLD_GRAIN - 7, false);
+	keep_before(old, "disk", 60 * VS_UNDO_GRAIN + 7, 48 * VS_UNDO_GRAIN - 7, false);
 	assert_int_equal(run("dd if=/dev/urandom of=fs/data/disk bs=64k seek=60 count=48 "
 			     "conv=notrunc status=none"),
 			 0);
@@ -420,12 +420,12 @@ static void overwritten_with_links(void)
 	assert_int_equal(run("echo yyy >fs/data/dir/odd; rm -r fs/data/soft fs/data/dir; echo new "
 			     ">fs/data/dir; sync -f fs"),
 			 0);
-	vs_old_close(old);
+	vs_undo_close(old);
 }
 
 static int restore(void)
 {
-	return vs_old_restore(store, NULL);
+	return vs_undo_restore(store, NULL);
 }
 
 static void judge_restored(void)
@@ -455,19 +455,19 @@ static void links_lead_back(void **state)
 /* The file became shorter, and then longer again, where it had a hole. */
 static void hole_behind_the_end_leads_back(void **state)
 {
-	struct vs_old *old;
+	struct vs_undo *old;
 	(void)state;
 	need_xfs();
 	fill();
 	assert_int_equal(vs_older_keep(store, ERA, true, NULL), 0);
-	assert_int_equal(vs_old_open(&old, store), 0);
+	assert_int_equal(vs_undo_open(&old, store), 0);
 	keep_before(old, "disk", 64 * 1024 * 50, 64 * 1024 * 58, true);
 	assert_int_equal(run("truncate -s 3276800 fs/data/disk"), 0);
 	keep_before(old, "disk", 64 * 1024 * 60, 65536, false);
 	assert_int_equal(run("dd if=/dev/urandom of=fs/data/disk bs=64k seek=60 count=1 "
 			     "conv=notrunc status=none"),
 			 0);
-	vs_old_close(old);
+	vs_undo_close(old);
 	assert_int_equal(restore(), 0);
 	assert_int_equal(exchange(), 0);
 	assert_int_equal(drop(), 0);
@@ -477,7 +477,7 @@ static void hole_behind_the_end_leads_back(void **state)
 /* Nothing is overwritten for a record that is not whole, nor for those behind it. */
 static void torn_record_ends_a_file(void **state)
 {
-	static uint8_t record[OR_HEAD + VS_OLD_GRAIN];
+	static uint8_t record[UNDO_HEAD + VS_UNDO_GRAIN];
 	char path[128];
 	struct stat st;
 	(void)state;
@@ -485,10 +485,10 @@ static void torn_record_ends_a_file(void **state)
 	overwritten_with_links();
 	snprintf(path, sizeof path, "%s/data/disk", store);
 	assert_int_equal(stat(path, &st), 0);
-	memset(record + OR_HEAD, 7, VS_OLD_GRAIN);
-	size_t size = or_encode(record, st.st_ino, 60 * VS_OLD_GRAIN, VS_OLD_GRAIN);
+	memset(record + UNDO_HEAD, 7, VS_UNDO_GRAIN);
+	size_t size = undo_encode(record, st.st_ino, 60 * VS_UNDO_GRAIN, VS_UNDO_GRAIN);
 	memset(record + size - 512, 0, 512); /* a sector that was not written */
-	snprintf(path, sizeof path, "%s/" OR_NAME, store, 3u);
+	snprintf(path, sizeof path, "%s/" UNDO_NAME, store, 3u);
 	int fd = open(path, O_WRONLY | O_CREAT | O_EXCL, 0600);
 	assert_int_equal(write(fd, record, size), size);
 	close(fd);
@@ -500,13 +500,13 @@ static void torn_record_ends_a_file(void **state)
 /* Eight grains are kept, in two batches, and then overwritten. `half` is what `data` is then. */
 static void eight_grains_overwritten(void)
 {
-	struct vs_old *old;
+	struct vs_undo *old;
 	fill();
 	assert_int_equal(vs_older_keep(store, ERA, true, NULL), 0);
-	assert_int_equal(vs_old_open(&old, store), 0);
-	keep_before(old, "disk", 99 * VS_OLD_GRAIN, 4 * VS_OLD_GRAIN, false);
-	keep_before(old, "disk", 103 * VS_OLD_GRAIN, 4 * VS_OLD_GRAIN, false);
-	vs_old_close(old);
+	assert_int_equal(vs_undo_open(&old, store), 0);
+	keep_before(old, "disk", 99 * VS_UNDO_GRAIN, 4 * VS_UNDO_GRAIN, false);
+	keep_before(old, "disk", 103 * VS_UNDO_GRAIN, 4 * VS_UNDO_GRAIN, false);
+	vs_undo_close(old);
 	assert_int_equal(run("dd if=/dev/urandom of=fs/data/disk bs=64k seek=99 count=8 "
 			     "conv=notrunc status=none; cp -a fs/data/disk fs/half; cp "
 			     "fs/before/old.0 fs/whole"),
@@ -516,7 +516,7 @@ static void eight_grains_overwritten(void)
 static void is_refused(int error, const char *words)
 {
 	struct vt_fail fail = {0};
-	assert_int_equal(vs_old_restore(store, &fail), error);
+	assert_int_equal(vs_undo_restore(store, &fail), error);
 	assert_non_null(strstr(fail.text, words));
 	assert_int_equal(run("cmp fs/data/disk fs/half"), 0); /* nothing was touched */
 }
@@ -535,12 +535,12 @@ static void zero_out(size_t at, size_t length)
 			 0);
 }
 
-#define RECORD (OR_HEAD + VS_OLD_GRAIN)
+#define RECORD (UNDO_HEAD + VS_UNDO_GRAIN)
 
 static void damage_is_no_torn_end(void **state)
 {
 	/* the first head, content, a head in the middle, the very last record */
-	const size_t places[] = {0, 2 * RECORD + 999, 5 * RECORD + 2 * OR_HEAD, 8 * RECORD - 999};
+	const size_t places[] = {0, 2 * RECORD + 999, 5 * RECORD + 2 * UNDO_HEAD, 8 * RECORD - 999};
 	(void)state;
 	need_xfs();
 	eight_grains_overwritten();
@@ -564,7 +564,7 @@ static void damage_without_marks(void **state)
 	eight_grains_overwritten();
 	assert_int_equal(run("cd fs; for at in %u %u; do tail -c +$((at + 1)) before/old.0 | head "
 			     "-c %u; done >whole",
-			     OR_HEAD, 4 * RECORD + 2 * OR_HEAD, 4 * RECORD),
+			     UNDO_HEAD, 4 * RECORD + 2 * UNDO_HEAD, 4 * RECORD),
 			 0);
 	zero_out(2 * RECORD + 999, 16);
 	is_refused(-EBADMSG, "old.0 is damaged");
@@ -581,7 +581,7 @@ static void torn_batch_has_holes(void **state)
 	zero_out(5 * RECORD, 4096);
 	assert_int_equal(run("truncate -s -%u fs/before/old.0; dd if=fs/was/disk of=fs/data/disk "
 			     "bs=64k skip=103 seek=103 count=4 conv=notrunc status=none",
-			     OR_HEAD),
+			     UNDO_HEAD),
 			 0);
 	is_restored();
 }
@@ -630,10 +630,10 @@ int posix_fadvise(int fd, off_t offset, off_t len, int advise)
 	char path[128];
 	struct stat st;
 	(void)fd;
-	snprintf(path, sizeof path, "%s/" OR_NAME, store, 0u);
-	if (advise == POSIX_FADV_WILLNEED && stat(path, &st) == 0 && st.st_size <= 3 * OR_HEAD)
-		for (off_t at = offset; at < offset + len; at += VS_OLD_GRAIN)
-			asked_in_time |= 1ull << at / VS_OLD_GRAIN % 64;
+	snprintf(path, sizeof path, "%s/" UNDO_NAME, store, 0u);
+	if (advise == POSIX_FADV_WILLNEED && stat(path, &st) == 0 && st.st_size <= 3 * UNDO_HEAD)
+		for (off_t at = offset; at < offset + len; at += VS_UNDO_GRAIN)
+			asked_in_time |= 1ull << at / VS_UNDO_GRAIN % 64;
 	return 0;
 }
 
@@ -642,13 +642,13 @@ int posix_fadvise(int fd, off_t offset, off_t len, int advise)
 static void scattered_grains_are_read_at_once(void **state)
 {
 	char path[128];
-	struct vs_old *old;
-	struct vs_old_range r[] = {
-	    {.offset = 64 * 1024 * 3, .length = VS_OLD_GRAIN},
+	struct vs_undo *old;
+	struct vs_undo_range r[] = {
+	    {.offset = 64 * 1024 * 3, .length = VS_UNDO_GRAIN},
 	    {.offset = 64 * 1024 * 9 - 1, .length = 2},
 	    {.offset = 64 * 1024 * 20, .length = 1 << 20},
-	    {.offset = 64 * 1024 * 40, .length = VS_OLD_GRAIN, .zeroes = true},
-	    {.offset = 64 * 1024 * 50, .length = VS_OLD_GRAIN},
+	    {.offset = 64 * 1024 * 40, .length = VS_UNDO_GRAIN, .zeroes = true},
+	    {.offset = 64 * 1024 * 50, .length = VS_UNDO_GRAIN},
 	    {.offset = 64 * 1024 * 12 + 5, .length = 1},
 	};
 	const uint32_t count = sizeof r / sizeof *r;
@@ -656,15 +656,15 @@ static void scattered_grains_are_read_at_once(void **state)
 	need_xfs();
 	fill();
 	assert_int_equal(vs_older_keep(store, ERA, true, NULL), 0);
-	assert_int_equal(vs_old_open(&old, store), 0);
+	assert_int_equal(vs_undo_open(&old, store), 0);
 	snprintf(path, sizeof path, "%s/data/disk", store);
 	for (uint32_t i = 0; i < count; i++)
 		r[i].fd = open(path, O_RDONLY);
-	vs_old_keep(old, &r[4], 1);
+	vs_undo_keep(old, &r[4], 1);
 	r[4].fd = open(path, O_RDONLY);
 	asked_in_time = 0;
-	vs_old_keep(old, r, count);
-	vs_old_close(old);
+	vs_undo_keep(old, r, count);
+	vs_undo_close(old);
 	for (uint32_t i = 0; i < count; i++)
 		assert_int_equal(r[i].res, 0);
 	assert_int_equal(asked_in_time, 1 << 3 | 1 << 8 | 1 << 9 | 1 << 12);

@@ -195,7 +195,7 @@ static unsigned flushed;
 static void flush(void *ctx, struct vs_inode *inode)
 {
 	(void)ctx;
-	vs_sync_end(inode, vs_sync_begin(inode), vs_data_fd(inode) >= 0);
+	vs_flush_end(inode, vs_flush_begin(inode), vs_data_fd(inode) >= 0);
 	flushed++;
 }
 

@@ -24,7 +24,7 @@ static bool asked_at(uint64_t now)
 
 static void long_work_is_watched(void **state)
 {
-	static const char slot[MF_SLOT_SIZE];
+	static const char slot[META_SLOT_SIZE];
 	char name[] = "vmtwin-test-probe-XXXXXX"; /* here: /tmp may be no disk */
 	uint64_t now = vt_boottime_ns(), until = now + 60ull * S;
 	(void)state;

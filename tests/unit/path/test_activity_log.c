@@ -10,11 +10,11 @@
 #include <sys/resource.h>
 
 #include "path/changes/activity_log.h"
-#include "store/logfile.h"
+#include "store/activity_file.h"
 #include "store/placed.h"
-#include "wire/logblock.h"
+#include "wire/activity_block.h"
 
-#define REGION ((uint64_t)LB_REGION)
+#define REGION ((uint64_t)ACTIVITY_REGION)
 #define FILE_ID 5u
 
 static struct activity_log *log_of_path(void)
@@ -28,15 +28,15 @@ static bool on_disk(const struct vs_inode *inode, uint64_t start_at, uint64_t en
 {
 	struct vt_fail fail = {0};
 	uint64_t place;
-	struct vs_log *log = vs_log_new();
+	struct vs_activity *log = vs_activity_new();
 	assert_int_equal(vs_place_of(data, &place), 0);
-	int fd = vs_log_open(log, meta, place, &fail);
-	bool yes = fd >= 0 && vs_log_touch(log, inode->ino, start_at, end_at);
-	id_on_disk = fd >= 0 ? vs_log_id(log) : 0;
-	base_on_disk = fd >= 0 ? vs_log_base(log) : 0;
+	int fd = vs_activity_open(log, meta, place, &fail);
+	bool yes = fd >= 0 && vs_activity_touch(log, inode->ino, start_at, end_at);
+	id_on_disk = fd >= 0 ? vs_activity_id(log) : 0;
+	base_on_disk = fd >= 0 ? vs_activity_base(log) : 0;
 	if (fd >= 0)
 		close(fd);
-	vs_log_free(log);
+	vs_activity_free(log);
 	return yes;
 }
 
@@ -108,7 +108,7 @@ static void a_write_waits_for_its_region(void **state)
 	(void)state;
 	begin_era();
 	assert_false(on_disk(file, 0, 1));
-	assert_true(base_on_disk == SINCE + 1 && id_on_disk == lb_id_of(SINCE + 1));
+	assert_true(base_on_disk == SINCE + 1 && id_on_disk == activity_id_of(SINCE + 1));
 	struct path_op *op = write_at(3 * REGION);
 	assert_int_equal(started, 0);
 	until_written();
@@ -285,9 +285,9 @@ static void a_checkpoint_of_the_source(void **state)
 	answer(1, 0);
 	step_until_sent(3); /* when it is flushed here too */
 	uint64_t id = path.stream->window[2]->offset;
-	assert_true(lb_id_ok(id));
+	assert_true(activity_id_ok(id));
 	assert_true(on_disk(file, 2 * REGION, 3 * REGION));
-	assert_true(id_on_disk == lb_id_of(SINCE + 1));
+	assert_true(id_on_disk == activity_id_of(SINCE + 1));
 	answer(2, 0);
 	/* The old file names it, but it is about to go. */
 	struct path_op *next = write_at(2 * REGION + 8192);
@@ -317,7 +317,7 @@ static void an_interrupted_checkpoint_keeps_the_log(void **state)
 		data_path_end_stream(&path);
 		until_written();
 		assert_true(on_disk(file, REGION, 3 * REGION));
-		assert_true(id_on_disk == lb_id_of(SINCE + 1));
+		assert_true(id_on_disk == activity_id_of(SINCE + 1));
 		end(op);
 		UNTIL(path.pipeline->ops_used == 0);
 		as(STREAM_SOURCE);
@@ -325,7 +325,7 @@ static void an_interrupted_checkpoint_keeps_the_log(void **state)
 		if (at < 2)
 			continue;
 		/* It is made up for at once, however short the log is. */
-		vs_log_mark(log_of_path()->regions);
+		vs_activity_mark(log_of_path()->regions);
 		stream_checkpoint(&path, 21000000001u);
 		assert_int_equal(path.next_seq, 2);
 	}
@@ -341,7 +341,7 @@ static void a_checkpoint_is_none_if_the_disk_has_failed(void **state)
 	path.disk_error = EIO;
 	answer(2, 0);
 	until_written();
-	assert_true(on_disk(file, REGION, 3 * REGION) && id_on_disk == lb_id_of(SINCE + 1));
+	assert_true(on_disk(file, REGION, 3 * REGION) && id_on_disk == activity_id_of(SINCE + 1));
 	assert_false(changes_kept(&path));
 	end(op);
 }
@@ -418,7 +418,7 @@ static bool starts_with(enum vc_standing standing, uint64_t base, uint64_t *from
 	*from = *to = 0;
 	if (rc == 0)
 		vs_map_next(other.changes->map, file->ino, 0, from, to);
-	assert_true(rc < 0 || activity_log_note(&other) == (lb_id_of(SINCE + 1) | 3));
+	assert_true(rc < 0 || activity_log_note(&other) == (activity_id_of(SINCE + 1) | 3));
 	changes_free(&other);
 	return rc == 0;
 }
@@ -448,7 +448,7 @@ static bool map_names(uint64_t start_at)
 /* The peer says: its log's id, and whether its map was made from the log. */
 static void a_resync_adds_the_log_if_a_map_needs_it(void **state)
 {
-	const uint64_t id = lb_id_of(SINCE + 1);
+	const uint64_t id = activity_id_of(SINCE + 1);
 	(void)state;
 	begin_era();
 	struct path_op *op = write_at(5 * REGION);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The way back to the old bytes (store/old.h): content, then sizes, then attributes. */
+/* The way back to the old bytes (store/undo.h): content, then sizes, then attributes. */
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -10,8 +10,8 @@
 #include <unistd.h>
 
 #include "store/clone.h"
-#include "store/old.h"
-#include "store/old_read.h"
+#include "store/undo.h"
+#include "store/undo_read.h"
 
 struct restorer {
 	int before, files,
@@ -19,9 +19,9 @@ struct restorer {
 	unsigned olds;	/* files of old bytes */
 	uint64_t inode; /* of fd */
 	int fd;		/* the file written to last; -1: none */
-	struct or_table done;
+	struct undo_table done;
 	struct vt_fail *fail;
-	struct or_reader in;
+	struct undo_reader in;
 };
 
 static int failed(struct vt_fail *fail, const char *what)
@@ -109,23 +109,23 @@ static int open_file(struct restorer *r, uint64_t inode)
 }
 
 /* The first record of a grain has what was there before the resync. */
-static int put_back(struct restorer *r, const struct or_head *h)
+static int put_back(struct restorer *r, const struct undo_head *h)
 {
 	const int hole = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE;
-	if (or_table_has(&r->done, h->inode, h->offset / VS_OLD_GRAIN))
+	if (undo_table_has(&r->done, h->inode, h->offset / VS_UNDO_GRAIN))
 		return 0;
 	int rc = open_file(r, h->inode);
 	if (rc == -ENOENT) /* made during the resync */
 		return 0;
 	if (rc == 0 && h->stored > 0 &&
-	    pwrite(r->fd, r->in.record + OR_HEAD, h->stored, (off_t)h->offset) !=
+	    pwrite(r->fd, r->in.record + UNDO_HEAD, h->stored, (off_t)h->offset) !=
 		(ssize_t)h->stored)
 		rc = errno ? -errno : -ENOSPC;
 	/* the rest was a hole, or behind the end */
-	if (rc == 0 && h->stored < VS_OLD_GRAIN &&
-	    fallocate(r->fd, hole, (off_t)(h->offset + h->stored), VS_OLD_GRAIN - h->stored) < 0)
+	if (rc == 0 && h->stored < VS_UNDO_GRAIN &&
+	    fallocate(r->fd, hole, (off_t)(h->offset + h->stored), VS_UNDO_GRAIN - h->stored) < 0)
 		rc = -errno;
-	return rc < 0 ? rc : or_table_add(&r->done, h->inode, h->offset / VS_OLD_GRAIN);
+	return rc < 0 ? rc : undo_table_add(&r->done, h->inode, h->offset / VS_UNDO_GRAIN);
 }
 
 static ssize_t read_at(void *ctx, uint8_t *out, size_t length, uint64_t at)
@@ -145,15 +145,15 @@ static ssize_t read_at(void *ctx, uint8_t *out, size_t length, uint64_t at)
 static int read_old(struct restorer *r, int fd, const char *name, bool writes)
 {
 	int found;
-	r->in = (struct or_reader){.read = read_at, .ctx = &fd};
-	while ((found = or_next(&r->in)) == OR_GRAIN) {
+	r->in = (struct undo_reader){.read = read_at, .ctx = &fd};
+	while ((found = undo_next(&r->in)) == UNDO_GRAIN) {
 		errno = 0;
 		int rc = writes ? put_back(r, &r->in.head) : 0;
 		if (rc < 0)
 			return vt_fail(r->fail, rc, "cannot restore the old content: %s",
 				       strerror(-rc));
 	}
-	if (found == OR_DAMAGED)
+	if (found == UNDO_DAMAGED)
 		return vt_fail(r->fail, -EBADMSG, "%s is damaged at byte %llu", name,
 			       (unsigned long long)r->in.at);
 	if (found < 0) /* a file system's own checksum is no verdict of ours */
@@ -168,7 +168,7 @@ static int read_olds(struct restorer *r, const char *store, bool writes)
 	char path[4096];
 	int rc = 0;
 	for (unsigned i = 0; rc == 0 && i < r->olds; i++) {
-		snprintf(path, sizeof path, "%s/" OR_NAME, store, i);
+		snprintf(path, sizeof path, "%s/" UNDO_NAME, store, i);
 		int fd = open(path, O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
 		if (fd < 0)
 			return errno == ENOENT ? vt_fail(r->fail, -EBADMSG, "%s is missing", path)
@@ -199,7 +199,7 @@ static int open_dir(const char *store, const char *name, struct vt_fail *fail)
 	return fd < 0 ? failed(fail, path) : fd;
 }
 
-int vs_old_restore(const char *store, struct vt_fail *fail)
+int vs_undo_restore(const char *store, struct vt_fail *fail)
 {
 	struct restorer *r = calloc(1, sizeof *r);
 	if (!r)
@@ -226,7 +226,7 @@ int vs_old_restore(const char *store, struct vt_fail *fail)
 		close(r->files);
 	if (r->twins >= 0)
 		close(r->twins);
-	or_table_free(&r->done);
+	undo_table_free(&r->done);
 	free(r);
 	return rc;
 }

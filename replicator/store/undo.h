@@ -4,44 +4,44 @@
  * its names are links to the files of `data`, and what these contained is appended to a file before
  * it is overwritten (docs/DISK-FORMAT.md). Blocking calls.
  */
-#ifndef VMTWIN_STORE_OLD_H
-#define VMTWIN_STORE_OLD_H
+#ifndef VMTWIN_STORE_UNDO_H
+#define VMTWIN_STORE_UNDO_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
 #include "base/log.h"
 
-#define VS_OLD_GRAIN 65536u
+#define VS_UNDO_GRAIN 65536u
 
-struct vs_old;
+struct vs_undo;
 
 /* For the older copy in store, which is complete. A new file each time: what an earlier process has
  * kept counts first. 0 or negative errno. */
-int vs_old_open(struct vs_old **old, const char *store);
-void vs_old_close(struct vs_old *old); /* NULL is fine */
-/* Is all of this kept already? False also while another thread is in vs_old_keep. */
-bool vs_old_has(struct vs_old *old, uint64_t inode, uint64_t offset, uint64_t length);
+int vs_undo_open(struct vs_undo **old, const char *store);
+void vs_undo_close(struct vs_undo *old); /* NULL is fine */
+/* Is all of this kept already? False also while another thread is in vs_undo_keep. */
+bool vs_undo_has(struct vs_undo *old, uint64_t inode, uint64_t offset, uint64_t length);
 
-struct vs_old_range {
+struct vs_undo_range {
 	uint64_t inode, offset, length;
 	int fd;	     /* of the file, for reading; closed */
 	bool zeroes; /* it is overwritten by zeroes: what is a hole may stay one */
 	int res;
 };
 /* How many bytes are worth reading ahead for this range, from *offset; 0: none. */
-uint32_t vs_old_ahead(const struct vs_old_range *range, uint64_t *offset);
+uint32_t vs_undo_ahead(const struct vs_undo_range *range, uint64_t *offset);
 /*
  * Keeps what these ranges contain, durably, before it returns: they may be overwritten then if res
  * is 0. -ENOSPC: there is no space for it, so they must not be. Any thread.
  */
-void vs_old_keep(struct vs_old *old, struct vs_old_range *ranges, uint32_t count);
+void vs_undo_keep(struct vs_undo *old, struct vs_undo_range *ranges, uint32_t count);
 /*
  * Gives the files of the older copy in the store the content and the attributes that they had. May
  * take long, and may be repeated if it was interrupted. Nobody may use the files. Durable on
  * return. All that was kept is read before anything is written. -EBADMSG: some of it is damaged or
  * missing, and nothing was changed.
  */
-int vs_old_restore(const char *store, struct vt_fail *fail);
+int vs_undo_restore(const char *store, struct vt_fail *fail);
 
 #endif

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "wire/logblock.h"
+#include "wire/activity_block.h"
 
 #include <errno.h>
 #include <string.h>
 
 static const char magic[8] = {'v', 'm', 't', 'w', 'a', 'l', 'o', 'g'};
 
-void lb_put_head(const struct lb_head *head, uint8_t *out)
+void activity_put_head(const struct activity_head *head, uint8_t *out)
 {
 	struct vt_wbuf w;
 	sc_begin(&w, out);
 	vt_put_bytes(&w, magic, sizeof magic);
-	vt_put_u32(&w, LB_FORMAT);
+	vt_put_u32(&w, ACTIVITY_FORMAT);
 	vt_put_u32(&w, head->blocks);
 	vt_put_u64(&w, head->id);
 	vt_put_u64(&w, head->place);
@@ -19,7 +19,7 @@ void lb_put_head(const struct lb_head *head, uint8_t *out)
 	sc_seal(out);
 }
 
-int lb_get_head(struct lb_head *head, const uint8_t *in)
+int activity_get_head(struct activity_head *head, const uint8_t *in)
 {
 	struct vt_rbuf r;
 	uint8_t found[sizeof magic];
@@ -28,31 +28,32 @@ int lb_get_head(struct lb_head *head, const uint8_t *in)
 	vt_get_bytes(&r, found, sizeof found);
 	if (memcmp(found, magic, sizeof magic) != 0)
 		return -EBADMSG;
-	if (vt_get_u32(&r) != LB_FORMAT)
+	if (vt_get_u32(&r) != ACTIVITY_FORMAT)
 		return -EPROTONOSUPPORT;
 	head->blocks = vt_get_u32(&r);
 	head->id = vt_get_u64(&r);
 	head->place = vt_get_u64(&r);
 	head->base = vt_get_u64(&r);
-	bool sane = head->blocks > 0 && head->blocks <= LB_BLOCKS_MAX && lb_id_ok(head->id);
+	bool sane =
+	    head->blocks > 0 && head->blocks <= ACTIVITY_BLOCKS_MAX && activity_id_ok(head->id);
 	return sane && sc_ends(&r) ? 0 : -EBADMSG;
 }
 
-void lb_put_block(const struct lb_block *block, uint8_t *out)
+void activity_put_block(const struct activity_block *block, uint8_t *out)
 {
 	struct vt_wbuf w;
 	sc_begin(&w, out);
 	vt_put_u64(&w, block->id);
 	vt_put_u32(&w, block->number);
 	vt_put_u32(&w, 0);
-	for (unsigned i = 0; i < LB_RECORDS; i++) {
+	for (unsigned i = 0; i < ACTIVITY_RECORDS; i++) {
 		vt_put_u64(&w, block->record[i].file);
 		vt_put_u32(&w, block->record[i].number);
 	}
 	sc_seal(out);
 }
 
-int lb_get_block(struct lb_block *block, const uint8_t *in)
+int activity_get_block(struct activity_block *block, const uint8_t *in)
 {
 	struct vt_rbuf r;
 	if (!sc_open(&r, in))
@@ -60,11 +61,12 @@ int lb_get_block(struct lb_block *block, const uint8_t *in)
 	block->id = vt_get_u64(&r);
 	block->number = vt_get_u32(&r);
 	bool sane = vt_get_u32(&r) == 0;
-	for (unsigned i = 0; i < LB_RECORDS; i++) {
-		struct lb_record *rec = &block->record[i];
+	for (unsigned i = 0; i < ACTIVITY_RECORDS; i++) {
+		struct activity_record *rec = &block->record[i];
 		rec->file = vt_get_u64(&r);
 		rec->number = vt_get_u32(&r);
-		sane = sane && (rec->file != 0 || rec->number == 0 || rec->number == LB_WHOLE);
+		sane =
+		    sane && (rec->file != 0 || rec->number == 0 || rec->number == ACTIVITY_WHOLE);
 	}
 	return sane && sc_ends(&r) ? 0 : -EBADMSG;
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "store/logfile.h"
+#include "store/activity_file.h"
 
 #include <stdlib.h>
 #include <unistd.h>
@@ -11,11 +11,12 @@ static const struct vs_placed file = {
     .name = "log",
     .new_name = "log.new",
     .what = "activity log",
-    .most = (1 + VS_LOG_BLOCKS) * SC_SIZE,
+    .most = (1 + VS_ACTIVITY_BLOCKS) * SC_SIZE,
     .again = true,
 };
 
-int vs_log_open(struct vs_log *log, const char *meta_dir, uint64_t place, struct vt_fail *fail)
+int vs_activity_open(struct vs_activity *log, const char *meta_dir, uint64_t place,
+		     struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
 	uint8_t *bytes;
@@ -23,7 +24,7 @@ int vs_log_open(struct vs_log *log, const char *meta_dir, uint64_t place, struct
 	int fd = vs_placed_open(&file, meta_dir, &place, &bytes, &size, fail);
 	if (fd < 0)
 		return fd;
-	int rc = vs_log_load(log, bytes, size, place, &why);
+	int rc = vs_activity_load(log, bytes, size, place, &why);
 	free(bytes);
 	if (rc == 0)
 		return fd;
@@ -32,17 +33,17 @@ int vs_log_open(struct vs_log *log, const char *meta_dir, uint64_t place, struct
 		       why.text);
 }
 
-int vs_log_make(int meta_dir, uint64_t *place)
+int vs_activity_make(int meta_dir, uint64_t *place)
 {
 	return vs_placed_make(&file, meta_dir, place);
 }
 
-int vs_log_name(int meta_dir)
+int vs_activity_name(int meta_dir)
 {
 	return vs_placed_name(&file, meta_dir);
 }
 
-int vs_log_remove(const char *meta_dir, struct vt_fail *fail)
+int vs_activity_remove(const char *meta_dir, struct vt_fail *fail)
 {
 	return vs_placed_remove(&file, meta_dir, fail);
 }

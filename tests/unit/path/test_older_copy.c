@@ -13,7 +13,7 @@
 
 #include "base/log.h"
 #include "path/resync/older_copy.h"
-#include "store/old_record.h"
+#include "store/undo_record.h"
 
 #define GRAINS 64u
 #define WRITES 3u
@@ -152,7 +152,7 @@ static void copies_are_read_during_a_flush(void **state)
 /* Also if the keeper is ended while the kernel is asked to read. */
 static void writes_wait_for_their_old_bytes(void **state)
 {
-	const off_t record = OR_HEAD + PATH_GRAIN, mark = OR_HEAD; /* one before each batch */
+	const off_t record = UNDO_HEAD + PATH_GRAIN, mark = UNDO_HEAD; /* one before each batch */
 	(void)state;
 	write_comes(1, VF_COPY, 30);
 	write_comes(2, VF_COPY, 50);

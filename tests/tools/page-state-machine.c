@@ -10,7 +10,7 @@ static const char *const machine_texts[VC_MACHINES] = {
     [VC_OF_STANDING] =
 	"What this host's copy is worth. Durable, recorded before anything that depends on it.",
     [VC_OF_ROLE] = "What Pacemaker asked for. In memory only; begins as SECONDARY.",
-    [VC_OF_GATE] = "What becomes of the guest's writes. In memory only; begins as READONLY.",
+    [VC_OF_POLICY] = "What becomes of the guest's writes. In memory only; begins as READONLY.",
     [VC_OF_CERTAINTY] = "Certain: no other host can have gone on alone without this one knowing. "
 			"Never on disk; begins as uncertain.",
 };

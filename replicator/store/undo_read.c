@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "store/old_read.h"
+#include "store/undo_read.h"
 
 #include <string.h>
 
 /* 1: an intact record begins there; 0: none does; or the error of a read. */
-static int read_record(struct or_reader *r, uint64_t at)
+static int read_record(struct undo_reader *r, uint64_t at)
 {
-	ssize_t n = r->read(r->ctx, r->record, OR_HEAD, at);
-	if (n != OR_HEAD || !or_decode(&r->head, r->record))
+	ssize_t n = r->read(r->ctx, r->record, UNDO_HEAD, at);
+	if (n != UNDO_HEAD || !undo_decode(&r->head, r->record))
 		return n < 0 ? (int)n : 0;
-	n = r->read(r->ctx, r->record + OR_HEAD, r->head.stored, at + OR_HEAD);
+	n = r->read(r->ctx, r->record + UNDO_HEAD, r->head.stored, at + UNDO_HEAD);
 	if (n != (ssize_t)r->head.stored)
 		return n < 0 ? (int)n : 0;
-	return or_intact(&r->head, r->record + OR_HEAD);
+	return undo_intact(&r->head, r->record + UNDO_HEAD);
 }
 
 /*
@@ -20,37 +20,37 @@ static int read_record(struct or_reader *r, uint64_t at)
  * prove nothing, since a disk writes those of one batch in any order. But a file of an older
  * release has no marks, and a refusal is better than a wrong image.
  */
-static int judge_rest(struct or_reader *r)
+static int judge_rest(struct undo_reader *r)
 {
-	const size_t magic = strlen(OR_MAGIC);
+	const size_t magic = strlen(UNDO_MAGIC);
 	for (uint64_t from = r->at + 1;; from += sizeof r->window - magic + 1) {
 		ssize_t n = r->read(r->ctx, r->window, sizeof r->window, from);
 		if (n < 0)
 			return (int)n;
 		const uint8_t *hit = r->window, *end = r->window + n;
-		for (; (hit = memmem(hit, (size_t)(end - hit), OR_MAGIC, magic)); hit++) {
+		for (; (hit = memmem(hit, (size_t)(end - hit), UNDO_MAGIC, magic)); hit++) {
 			uint64_t at = from + (uint64_t)(hit - r->window);
 			int rc = read_record(r, at);
 			if (rc < 0)
 				return rc;
-			if (rc > 0 && (!r->marked || or_is_mark(&r->head, at)))
-				return OR_DAMAGED;
+			if (rc > 0 && (!r->marked || undo_is_mark(&r->head, at)))
+				return UNDO_DAMAGED;
 		}
 		if ((size_t)n < sizeof r->window)
-			return OR_END;
+			return UNDO_END;
 	}
 }
 
-int or_next(struct or_reader *r)
+int undo_next(struct undo_reader *r)
 {
 	for (;;) {
 		int rc = read_record(r, r->at);
 		if (rc <= 0)
 			return rc < 0 ? rc : judge_rest(r);
-		bool mark = or_is_mark(&r->head, r->at);
-		r->at += OR_HEAD + r->head.stored;
+		bool mark = undo_is_mark(&r->head, r->at);
+		r->at += UNDO_HEAD + r->head.stored;
 		if (!mark)
-			return OR_GRAIN;
+			return UNDO_GRAIN;
 		r->marked = true;
 	}
 }

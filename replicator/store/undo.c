@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "store/old.h"
+#include "store/undo.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -11,43 +11,43 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-#include "store/old_record.h"
+#include "store/undo_record.h"
 #include "store/room.h"
 
-#define SPARE 64		 /* grains between two looks at the free space */
-#define SHORT (4 * VS_OLD_GRAIN) /* the longest range that is read ahead */
+#define SPARE 64		  /* grains between two looks at the free space */
+#define SHORT (4 * VS_UNDO_GRAIN) /* the longest range that is read ahead */
 
-struct vs_old {
+struct vs_undo {
 	pthread_mutex_t lock; /* held from the first byte until all are durable */
 	int fd;
 	uint64_t end;
 	unsigned looked;
 	int failed; /* what is kept may not be durable: nothing may be overwritten any more */
-	struct or_table kept;
-	uint8_t buf[OR_HEAD + VS_OLD_GRAIN];
+	struct undo_table kept;
+	uint8_t buf[UNDO_HEAD + VS_UNDO_GRAIN];
 };
 
 /* All before it is durable. 0 or negative errno. */
-static int mark(struct vs_old *old)
+static int mark(struct vs_undo *old)
 {
-	or_encode_mark(old->buf, old->end);
-	ssize_t n = pwrite(old->fd, old->buf, OR_HEAD, (off_t)old->end);
-	if (n != OR_HEAD)
+	undo_encode_mark(old->buf, old->end);
+	ssize_t n = pwrite(old->fd, old->buf, UNDO_HEAD, (off_t)old->end);
+	if (n != UNDO_HEAD)
 		return n < 0 ? -errno : -ENOSPC;
-	old->end += OR_HEAD;
+	old->end += UNDO_HEAD;
 	return 0;
 }
 
-int vs_old_open(struct vs_old **out, const char *store)
+int vs_undo_open(struct vs_undo **out, const char *store)
 {
 	char path[4096];
-	struct vs_old *old = calloc(1, sizeof *old);
+	struct vs_undo *old = calloc(1, sizeof *old);
 	if (!old)
 		return -ENOMEM;
 	pthread_mutex_init(&old->lock, NULL);
 	old->fd = -1;
-	for (unsigned i = 0; old->fd < 0 && i < OR_FILES_MAX; i++) {
-		snprintf(path, sizeof path, "%s/" OR_NAME, store, i);
+	for (unsigned i = 0; old->fd < 0 && i < UNDO_FILES_MAX; i++) {
+		snprintf(path, sizeof path, "%s/" UNDO_NAME, store, i);
 		old->fd = open(path, O_RDWR | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600);
 		if (old->fd < 0 && errno != EEXIST)
 			break;
@@ -64,44 +64,44 @@ int vs_old_open(struct vs_old **out, const char *store)
 			close(dir);
 	}
 	if (rc < 0) {
-		vs_old_close(old);
+		vs_undo_close(old);
 		return rc;
 	}
 	*out = old;
 	return 0;
 }
 
-void vs_old_close(struct vs_old *old)
+void vs_undo_close(struct vs_undo *old)
 {
 	if (!old)
 		return;
 	if (old->fd >= 0)
 		close(old->fd);
-	or_table_free(&old->kept);
+	undo_table_free(&old->kept);
 	pthread_mutex_destroy(&old->lock);
 	free(old);
 }
 
-bool vs_old_has(struct vs_old *old, uint64_t inode, uint64_t offset, uint64_t length)
+bool vs_undo_has(struct vs_undo *old, uint64_t inode, uint64_t offset, uint64_t length)
 {
-	uint64_t grain = offset / VS_OLD_GRAIN, end = (offset + length - 1) / VS_OLD_GRAIN;
+	uint64_t grain = offset / VS_UNDO_GRAIN, end = (offset + length - 1) / VS_UNDO_GRAIN;
 	if (pthread_mutex_trylock(&old->lock) != 0)
 		return false;
 	bool all = old->failed == 0;
 	while (all && grain <= end)
-		all = or_table_has(&old->kept, inode, grain++);
+		all = undo_table_has(&old->kept, inode, grain++);
 	pthread_mutex_unlock(&old->lock);
 	return all;
 }
 
-static int append(struct vs_old *old, uint64_t inode, uint64_t offset, uint32_t length)
+static int append(struct vs_undo *old, uint64_t inode, uint64_t offset, uint32_t length)
 {
 	struct statvfs fs;
 	if (old->looked++ % SPARE == 0 && fstatvfs(old->fd, &fs) == 0 && vs_room_lacks(&fs)) {
 		old->looked = 0;
 		return -ENOSPC;
 	}
-	size_t size = or_encode(old->buf, inode, offset, length);
+	size_t size = undo_encode(old->buf, inode, offset, length);
 	ssize_t n = pwrite(old->fd, old->buf, size, (off_t)old->end);
 	if (n != (ssize_t)size)
 		return n < 0 ? -errno : -ENOSPC;
@@ -111,26 +111,26 @@ static int append(struct vs_old *old, uint64_t inode, uint64_t offset, uint32_t 
 
 /* Behind the end of the file there is nothing. That is kept, too: the file may have been longer,
  * and had a hole there. */
-static int keep_grain(struct vs_old *old, const struct vs_old_range *r, uint64_t offset)
+static int keep_grain(struct vs_undo *old, const struct vs_undo_range *r, uint64_t offset)
 {
-	ssize_t n = pread(r->fd, old->buf + OR_HEAD, VS_OLD_GRAIN, (off_t)offset);
+	ssize_t n = pread(r->fd, old->buf + UNDO_HEAD, VS_UNDO_GRAIN, (off_t)offset);
 	if (n < 0)
 		return -errno;
 	int rc = append(old, r->inode, offset, (uint32_t)n);
-	return rc < 0 ? rc : or_table_add(&old->kept, r->inode, offset / VS_OLD_GRAIN);
+	return rc < 0 ? rc : undo_table_add(&old->kept, r->inode, offset / VS_UNDO_GRAIN);
 }
 
-static int keep_range(struct vs_old *old, const struct vs_old_range *r)
+static int keep_range(struct vs_undo *old, const struct vs_undo_range *r)
 {
 	uint64_t end = r->offset + r->length;
 	int rc = 0;
-	for (uint64_t at = r->offset - r->offset % VS_OLD_GRAIN; rc == 0 && at < end;
-	     at += VS_OLD_GRAIN) {
+	for (uint64_t at = r->offset - r->offset % VS_UNDO_GRAIN; rc == 0 && at < end;
+	     at += VS_UNDO_GRAIN) {
 		off_t data = r->zeroes ? lseek(r->fd, (off_t)at, SEEK_DATA) : (off_t)at;
 		if (data < 0)
 			return errno == ENXIO ? 0 : -errno; /* holes to the end */
-		at = (uint64_t)data - (uint64_t)data % VS_OLD_GRAIN;
-		if (at < end && !or_table_has(&old->kept, r->inode, at / VS_OLD_GRAIN))
+		at = (uint64_t)data - (uint64_t)data % VS_UNDO_GRAIN;
+		if (at < end && !undo_table_has(&old->kept, r->inode, at / VS_UNDO_GRAIN))
 			rc = keep_grain(old, r, at);
 	}
 	return rc;
@@ -138,24 +138,24 @@ static int keep_range(struct vs_old *old, const struct vs_old_range *r)
 
 /* In a long range the kernel reads ahead by itself, and more cheaply. Not for zeroes: preallocated
  * space counts as data once it is in the cache. */
-uint32_t vs_old_ahead(const struct vs_old_range *r, uint64_t *offset)
+uint32_t vs_undo_ahead(const struct vs_undo_range *r, uint64_t *offset)
 {
-	uint64_t end = (r->offset + r->length + VS_OLD_GRAIN - 1) / VS_OLD_GRAIN * VS_OLD_GRAIN;
-	*offset = r->offset - r->offset % VS_OLD_GRAIN;
+	uint64_t end = (r->offset + r->length + VS_UNDO_GRAIN - 1) / VS_UNDO_GRAIN * VS_UNDO_GRAIN;
+	*offset = r->offset - r->offset % VS_UNDO_GRAIN;
 	return r->length > SHORT || r->zeroes ? 0 : (uint32_t)(end - *offset);
 }
 
 /* The disk gets all scattered reads at once, not each after the answer to the one before. */
-static void read_ahead(const struct vs_old *old, const struct vs_old_range *r)
+static void read_ahead(const struct vs_undo *old, const struct vs_undo_range *r)
 {
 	uint64_t first;
-	uint32_t length = vs_old_ahead(r, &first);
-	for (uint64_t at = first; at < first + length; at += VS_OLD_GRAIN)
-		if (!or_table_has(&old->kept, r->inode, at / VS_OLD_GRAIN))
-			(void)posix_fadvise(r->fd, (off_t)at, VS_OLD_GRAIN, POSIX_FADV_WILLNEED);
+	uint32_t length = vs_undo_ahead(r, &first);
+	for (uint64_t at = first; at < first + length; at += VS_UNDO_GRAIN)
+		if (!undo_table_has(&old->kept, r->inode, at / VS_UNDO_GRAIN))
+			(void)posix_fadvise(r->fd, (off_t)at, VS_UNDO_GRAIN, POSIX_FADV_WILLNEED);
 }
 
-void vs_old_keep(struct vs_old *old, struct vs_old_range *ranges, uint32_t count)
+void vs_undo_keep(struct vs_undo *old, struct vs_undo_range *ranges, uint32_t count)
 {
 	pthread_mutex_lock(&old->lock);
 	uint64_t end = old->end;
