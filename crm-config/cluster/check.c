@@ -3,7 +3,7 @@
 #include "crm-config/cluster/check.h"
 
 #include "base/timing.h"
-#include "crm-config/cluster/internal.h"
+#include "crm-config/cluster/parts.h"
 
 static uint32_t longest_lease_ms(const struct cf_facts *f, bool drbd)
 {

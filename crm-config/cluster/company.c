@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The administrator's groups and constraints around a VM: those that would leave it off. Nothing is
  * unsafe then, so these are warnings, and vmtwin-config apply works meanwhile. */
-#include "crm-config/cluster/internal.h"
+#include "crm-config/cluster/parts.h"
 
 static void say_snag(const struct cf_snag *s, const struct cf_resource *vm,
 		     const struct vt_unitconf *u, struct cf_findings *out)

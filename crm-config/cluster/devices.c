@@ -6,7 +6,7 @@
 #include <strings.h>
 
 #include "base/timing.h"
-#include "crm-config/cluster/internal.h"
+#include "crm-config/cluster/parts.h"
 
 #define LEASE_MIN_MS 5000 /* vmtwin-unit(5) */
 

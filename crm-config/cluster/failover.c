@@ -4,7 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "crm-config/cluster/internal.h"
+#include "crm-config/cluster/parts.h"
 
 static const struct {
 	const char *what, *undo;

@@ -4,7 +4,7 @@
 #include <strings.h>
 
 #include "base/timing.h"
-#include "crm-config/cluster/internal.h"
+#include "crm-config/cluster/parts.h"
 
 static bool level_has(const struct cf_level *l, const char *device)
 {

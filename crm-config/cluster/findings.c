@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "crm-config/cluster/internal.h"
+#include "crm-config/cluster/parts.h"
 
 const char *cf_seconds(uint64_t ms, char out[CF_SECONDS_TEXT])
 {

@@ -5,7 +5,7 @@
 
 #include "base/timing.h"
 #include "core/core.h"
-#include "crm-config/cluster/internal.h"
+#include "crm-config/cluster/parts.h"
 
 /* qdevice sends 0.8 of its timeout as the heartbeat's interval, and qnetd gives up after 1.5 of
  * that (corosync-qnetd(8), dpd_interval_coefficient): so long a dead host's last word may keep

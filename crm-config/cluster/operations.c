@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "core/core.h"
-#include "crm-config/cluster/internal.h"
+#include "crm-config/cluster/parts.h"
 
 #define OCF_LONG_MS 150000 /* ra/ocf/ocf.h */
 #define VM_HELD_MS 5000	   /* FAIL_HELD_MS of ra/vm/stop.c */

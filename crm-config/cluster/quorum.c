@@ -5,7 +5,7 @@
 #include <strings.h>
 
 #include "base/address.h"
-#include "crm-config/cluster/internal.h"
+#include "crm-config/cluster/parts.h"
 
 #define TOKEN_SHORT_MS 1000
 #define TOKEN_LONG_MS 10000

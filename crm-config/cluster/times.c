@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "crm-config/cluster/internal.h"
+#include "crm-config/cluster/parts.h"
 #include "crm-config/model/model.h"
 
 static void describe(const struct cf_model *m, struct cf_corosync *c)

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 
 const char *hc_here(const struct hc_judge *j)
 {

@@ -7,7 +7,7 @@
 
 #include "base/paths.h"
 #include "crm-config/emit/emit.h"
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 
 #define MIB (1024 * 1024)
 

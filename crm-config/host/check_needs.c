@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "domain/tpm.h"
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 
 #define GONE "it is missing or different on the other host"
 #define COPY "copy it there and enter the new path in "

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 
 #define LATENCY_MAX_US 2000
 #define SPEED_MIN_MBIT 1000

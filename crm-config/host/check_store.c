@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 
 #define FREE_MIN_PERCENT 10
 #define FLUSH_SLOW_US 20000

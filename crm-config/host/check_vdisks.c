@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 
 /* What is written past the page cache of one host alone, is on the other one. */
 static bool check_cache(const struct hc_judge *j, const struct vt_unitconf *u,

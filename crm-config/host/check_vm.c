@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/paths.h"
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 
 static void check_machine(const struct hc_judge *j, const struct vt_unitconf *u,
 			  const struct hc_domain *d)

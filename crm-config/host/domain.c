@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/xml.h"
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 
 static void take_disk(struct hc_domain *d, const xmlNode *n)
 {

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/mountinfo.h"
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 
 #define BLANKS " \t\r"
 #define LINE_BYTES 1024

@@ -22,7 +22,7 @@
 #include "base/pidfd.h"
 #include "base/spawn.h"
 #include "base/version.h"
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 
 #define ASK_LIMIT_MS 2000   /* names, the cluster's daemons */
 #define PATHS_LIMIT_MS 5500 /* alone, so that nothing disturbs what they measure */

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 #include "ipc/client.h"
 
 #define ANSWER_MS 1500

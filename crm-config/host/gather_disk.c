@@ -15,7 +15,7 @@
 #include <unistd.h>
 
 #include "base/conffile.h"
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 
 #define BLOCK 4096
 #define MOUNTS_MAX (1u << 20)

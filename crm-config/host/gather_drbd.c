@@ -18,7 +18,7 @@
 #include "base/conffile.h"
 #include "base/spawn.h"
 #include "crm-config/emit/emit.h"
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 
 #define AGENT "/usr/lib/ocf/resource.d/linbit/drbd"
 #define DRBDADM "/usr/sbin/drbdadm"

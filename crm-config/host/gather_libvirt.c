@@ -12,7 +12,7 @@
 
 #include "domain/volume.h"
 #include "base/xml.h"
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 
 #define URI "qemu:///system"
 #define UNASKED (-2)	/* as a count; -1: libvirt could not tell */

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 
 #define PAGES_DIR "/sys/kernel/mm/hugepages"
 #define PAGES_PREFIX "hugepages-"

@@ -13,7 +13,7 @@
 
 #include "domain/volume.h"
 #include "base/xml.h"
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 
 #define NET_DIR "/sys/class/net"
 #define USB_DIR "/sys/bus/usb/devices"

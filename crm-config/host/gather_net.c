@@ -13,7 +13,7 @@
 #include <unistd.h>
 
 #include "base/conffile.h"
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 #include "system/nodes.h"
 
 #define PORT_LIMIT_MS 500

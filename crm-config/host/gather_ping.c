@@ -11,7 +11,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 
 #define PACKET_MAX 65536
 #define INTERVAL_MS 10

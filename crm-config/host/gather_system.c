@@ -17,7 +17,7 @@
 
 #include "base/conffile.h"
 #include "base/spawn.h"
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 
 #define PROGRAM_LIMIT_MS 1500
 #define FUSE_DEVICE makedev(10, 229) /* of the kernel's list of devices */

@@ -7,7 +7,7 @@
 #include "base/conffile.h"
 #include "base/trust.h"
 #include "base/xml.h"
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 #include "domain/spare.h"
 
 /* Of a mirrored unit in the store itself, since the mounted directory may not be there now. */

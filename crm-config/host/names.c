@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 
 static bool listed(const char *list, const char *word)
 {

@@ -6,7 +6,7 @@
 
 #include "domain/tpm.h"
 #include "base/xml.h"
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 
 #define NVRAM_DIR "/var/lib/libvirt/qemu/nvram" /* where libvirt puts it if the XML doesn't say */
 

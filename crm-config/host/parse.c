@@ -7,7 +7,7 @@
 
 #include "base/dir.h"
 #include "base/mountinfo.h"
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 
 #define CHAINS_MAX 256
 #define CHAIN_NAME_MAX 64

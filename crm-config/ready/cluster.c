@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "crm-config/cluster/internal.h"
+#include "crm-config/cluster/parts.h"
 #include "pacemaker/forecast.h"
 #include "pacemaker/verdict.h"
 

@@ -7,7 +7,7 @@
 #include "base/conffile.h"
 #include "base/xml.h"
 #include "crm-config/cib/read.h"
-#include "crm-config/cluster/internal.h"
+#include "crm-config/cluster/parts.h"
 #include "crm-config/ready/cluster.h"
 #include "crm-config/ready/judge.h"
 #include "ipc/ask_daemon.h"

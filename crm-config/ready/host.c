@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 #include "crm-config/ready/judge.h"
 
 /* Large, and mostly never touched. */

@@ -2,7 +2,7 @@
 /* libvirt's XML, a domain's and of its capabilities: any bytes. */
 #include "tests/fuzz/fuzz.h"
 
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 
 static void read_domain(const char *text)
 {

@@ -6,7 +6,7 @@
 
 #include "tests/unit/unit.h"
 
-#include "crm-config/host/internal.h"
+#include "crm-config/host/parts.h"
 
 extern struct cf_corosync corosync;
 extern struct vt_hostconf hostconf;

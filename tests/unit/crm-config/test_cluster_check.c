@@ -5,7 +5,7 @@
 
 #include <stdio.h>
 
-#include "crm-config/cluster/internal.h"
+#include "crm-config/cluster/parts.h"
 #include "crm-config/cluster/check.h"
 
 static struct cf_corosync corosync;

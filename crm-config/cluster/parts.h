@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What the parts of the verdict share: findings, sums, and what several of them ask of the
  * facts. */
-#ifndef VMTWIN_CRM_CONFIG_CLUSTER_INTERNAL_H
-#define VMTWIN_CRM_CONFIG_CLUSTER_INTERNAL_H
+#ifndef VMTWIN_CRM_CONFIG_CLUSTER_PARTS_H
+#define VMTWIN_CRM_CONFIG_CLUSTER_PARTS_H
 
 #include "crm-config/cluster/check.h"
 

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What the parts of the check share. */
-#ifndef VMTWIN_CRM_CONFIG_HOST_INTERNAL_H
-#define VMTWIN_CRM_CONFIG_HOST_INTERNAL_H
+#ifndef VMTWIN_CRM_CONFIG_HOST_PARTS_H
+#define VMTWIN_CRM_CONFIG_HOST_PARTS_H
 
 #include <netinet/in.h>
 #include <sys/socket.h>
 
 #include "domain/image.h"
-#include "crm-config/cluster/internal.h"
+#include "crm-config/cluster/parts.h"
 #include "crm-config/model/model.h"
 #include "crm-config/host/host.h"
 
