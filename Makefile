@@ -244,7 +244,7 @@ uninstall-man:
 
 # ---- the lab: two hosts on this machine -------------------------------------------------------------
 TREE := $(BUILD)/tree
-.PHONY: lab-tree guest lab-tools check-lab check-iso check-iso-device check-iso-plain check-lab-self check-lab-xfs soak-cuts soak-lab soak-drbd soak-isolation soak-iso-random soak-iso-scenarios
+.PHONY: lab-tree guest lab-tools check-lab check-lab-1 check-lab-2 check-iso check-iso-device check-iso-plain check-lab-self check-lab-xfs soak-cuts soak-lab soak-drbd soak-isolation soak-iso-random soak-iso-scenarios
 # Made anew only if something is newer: labs side by side copy it.
 lab-tree: $(TREE).made
 $(TREE).made: $(PROGRAMS) $(MAN) packaging/vmtwind.service $(addprefix packaging/,$(SYSTEMD_FILES)) Makefile
@@ -272,6 +272,8 @@ $(LAB_TOOLS)/%.so: tests/lab/%.c
 lab-tools: $(LAB_TOOLS)/worker-core $(LAB_TOOLS)/worker-link $(LAB_TOOLS)/vmtwind-group $(LAB_TOOLS)/clockshift.so $(LAB_TOOLS)/softdog.so
 check-lab: lab-tree guest
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run $(LAB_TESTS)
+check-lab-1 check-lab-2: check-lab-%: lab-tree guest
+	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --half $*
 # Isolation in two halves, which run side by side: with a quorum device, and without.
 ISO_DEVICE := iso_qdevice iso_vote iso_agent iso_other iso_random
 ISO_PLAIN := iso_power iso_rings iso_witness iso_unfenced
@@ -400,7 +402,7 @@ check-docs: $(PAGES:%=$(BUILD)/tests/page-%)
 # A+B: side by side; A,B: one after the other; @A: when nobody else wants a processor.
 QUICK_PARTS ?= ctl+docs,unit,config,import+sim,lint-changed
 CHECK_PARTS ?= docs,bench,config,import,unit+san \
-	lab,kernel,watchdog+plan,dp,fuzz,iso-plain+ctl,machines,ocf,ocf-images,iso-device+@sim,model,mutants-changed,lint
+	lab-1,iso-plain,ocf-images+lab-2,iso-device,ocf+dp,ctl,machines,plan,kernel,watchdog+@lint,sim,model,fuzz,mutants-changed
 SOAK_PARTS ?= valgrind,mutants,model,fuzz+packages,lab-xfs,lab-self,plan,dp \
 	soak-lab+soak-ocf,soak-isolation+soak-machines,soak-drbd+@soak-lint,soak-model,soak-sim soak-dp soak-resync
 # Less than these parts do when they are asked for by name.
