@@ -181,12 +181,13 @@ check-ocf-images: $(OCF_NEEDS)
 
 # ---- simulation of the decision core (docs/SIMULATION.md) -------------------------------------------
 SIM_SEEDS ?= 20000
+SOAK_SEEDS ?= 1000000
 .PHONY: check-sim
 check-sim: $(BUILD)/tests/sim
 	$(BUILD)/tests/sim --async --seeds $(SIM_SEEDS) --coverage
 .PHONY: soak-sim
 soak-sim: compiled
-	$(BUILD)/tests/sim --async --seeds 1000000
+	$(BUILD)/tests/sim --async --seeds $(SOAK_SEEDS)
 	BUILD=$(BUILD) tests/mutants/run sim
 
 # ---- the model: exhaustive exploration of the decision core ---------------------------------------
@@ -273,7 +274,7 @@ lab-tools: $(LAB_TOOLS)/worker-core $(LAB_TOOLS)/worker-link $(LAB_TOOLS)/vmtwin
 check-lab: lab-tree guest
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run $(LAB_TESTS)
 check-lab-1 check-lab-2: check-lab-%: lab-tree guest
-	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --half $*
+	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --part $*
 # Isolation in two halves, which run side by side: with a quorum device, and without.
 ISO_DEVICE := iso_qdevice iso_vote iso_agent iso_other iso_random
 ISO_PLAIN := iso_power iso_rings iso_witness iso_unfenced
@@ -303,6 +304,8 @@ soak-drbd: lab-tree guest $(BUILD)/vmtwin-config
 	@tests/drbd/run $(abspath $(BUILD))
 soak-lab: lab-tree guest lab-tools
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak $(LAB_TESTS)
+soak-lab-%: lab-tree guest lab-tools
+	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak --part $*
 
 # ---- two machines with systemd and packages (tests/machines) -------------------------------------------
 .PHONY: check-machines soak-machines
@@ -367,9 +370,12 @@ lint-warnings: compiled
 .PHONY: check-dp
 check-dp: $(TOOLS) $(BUILD)/vmtwin $(BUILD)/vmtwin-worker
 	BUILD=$(BUILD) tests/dp/run.sh
-.PHONY: soak-dp
+SOAK_OPS ?= 5000000
+.PHONY: soak-dp soak-dp-suite
+soak-dp-suite: $(TOOLS) $(BUILD)/vmtwin $(BUILD)/vmtwin-worker
+	VT_SOAK=yes BUILD=$(BUILD) tests/dp/run.sh
 soak-dp: $(TOOLS)
-	export BUILD=$(BUILD) OPS=5000000; \
+	export BUILD=$(BUILD) OPS=$(SOAK_OPS); \
 	SEED=1 tests/dp/run.sh test_like_a_plain_directory & other=$$!; \
 	SEED=2 tests/dp/run.sh test_like_a_plain_directory; rc=$$?; wait $$other && exit $$rc
 .PHONY: soak-resync
@@ -403,11 +409,13 @@ check-docs: $(PAGES:%=$(BUILD)/tests/page-%)
 QUICK_PARTS ?= ctl+docs,unit,config,import+sim,lint-changed
 CHECK_PARTS ?= docs,bench,config,import,unit+san \
 	lab-1,iso-plain,ocf-images+lab-2,iso-device,ocf+dp,ctl,machines,plan,kernel,watchdog+@lint,sim,model,fuzz,mutants-changed
-SOAK_PARTS ?= valgrind,mutants,model,fuzz+packages,lab-xfs,lab-self,plan,dp \
-	soak-lab+soak-ocf,soak-isolation+soak-machines,soak-drbd+@soak-lint,soak-model,soak-sim soak-dp soak-resync
+SOAK_PARTS ?= soak-lab-1,soak-lab-4,lab-xfs+soak-lab-2,lab-self,soak-ocf+soak-iso-scenarios+@valgrind,mutants,model,fuzz,soak-sim \
+	soak-lab-3+soak-lab-5,packages,plan+soak-iso-random,soak-dp-suite+@soak-model,soak-lint,soak-dp \
+	soak-machines soak-drbd soak-resync
 # Less than these parts do when they are asked for by name.
 QUICK_SIZES ?= SIM_SEEDS=2000 VT_QUICK=yes
 CHECK_SIZES ?= SIM_SEEDS=8000 FUZZ_SECONDS=5 MODEL_OPTIONS=--brief VMTWIN_PLAN_SHORT=1
+SOAK_SIZES ?= SOAK_SEEDS=50000 SOAK_SCOPE_S=30 SOAK_OPS=500000 VT_ROUNDS=32
 .PHONY: deps demo compiled check-quick check soak check-fuzz check-programs
 compiled: all $(UNIT_TESTS) $(TOOLS) $(BUILD)/tests/sim $(BUILD)/tests/model
 check-programs: compiled $(BUILD)/watchdog-guest lab-tree lab-tools guest
@@ -426,7 +434,7 @@ check:
 	@MAKE='$(MAKE)' $(CHECK_SIZES) tests/check $(BUILD) check-programs $(CHECK_PARTS)
 soak:
 	@packaging/deps check
-	@MAKE='$(MAKE)' tests/check --continue $(BUILD) check-programs $(SOAK_PARTS)
+	@MAKE='$(MAKE)' $(SOAK_SIZES) tests/check --continue $(BUILD) check-programs $(SOAK_PARTS)
 check-fuzz: fuzz
 
 # ---- benchmarks, each in one run with what it is compared with (tests/bench/README.md) ---------------

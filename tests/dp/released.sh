@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # variables of lib.sh
 # SPDX-License-Identifier: GPL-2.0-or-later
-# Resyncs with workers of the first release, on a unit that it has made (older.sh, resync.sh). RELEASED: where its programs are;
+# Pairs with a worker of an earlier release, on a unit that it has made (older.sh, resync.sh). RELEASED: where its programs are;
 # tests/dp/large builds them. Sourced by run.sh.
 
 # Host b returns after a hundredth of the image was rewritten, and everything is compared. WHO: for the line that tells the time
@@ -37,3 +37,18 @@ hosts_are_updated() { # MIB
 	leaves && guest_rewrites "$dirty" && resync_of $((dirty * 65536)) 2 && same_data
 }
 resync_with_the_first_release() { hosts_are_updated; workers_end; }
+
+# The second release keeps maps of changes and an activity log, so a resync sends only what was written.
+mirrors_and_resyncs() { # PROGRAMS-OF-THE-PRIMARY PROGRAMS-OF-THE-SECONDARY
+	local IMAGE_MIB=${MIB:-96} FILL=full_image dirty RATIOS=()
+	local -A PROGRAMS=([a]=$1 [b]=$2)
+	dirty=$(hundredth)
+	on_real_disks "$IMAGE_MIB" workers_up || return
+	guest_rewrites "$dirty" && echo new >"$(mounted a)/made" && mv "$(mounted a)"/{made,renamed} && same_data || return
+	leaves && guest_rewrites "$dirty" && resync_of $((dirty * 65536)) 2 && same_data || return
+	guest_rewrites "$dirty" && same_data
+}
+pair_with_the_second_release() {
+	mirrors_and_resyncs "$RELEASED" "$BUILD" && workers_end && mirrors_and_resyncs "$BUILD" "$RELEASED"
+	workers_end
+}
