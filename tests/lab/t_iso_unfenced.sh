@@ -11,7 +11,7 @@ twin_refused() { twin_state | grep -q "twin start on host. returned 'error'"; }
 allow() { # VALUE
 	local host
 	for host in host1 host2; do
-		on "$host" bash -c 'sed -i /^allow_unfenced/d "$1" && echo "allow_unfenced = $2" >>"$1"' _ /etc/vmtwin/units/vm1.conf "$1" || return 1
+		on "$host" bash -c 'sed -i /^allow_unfenced/d "$1" && echo "allow_unfenced = $2" >>"$1" && sync "$1"' _ /etc/vmtwin/units/vm1.conf "$1" || return 1
 	done
 }
 

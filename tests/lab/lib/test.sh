@@ -245,5 +245,7 @@ vm1_ready() {
 	lab mend "$lab_name" all
 	mend_ports
 	lab fence-mode "$lab_name" normal
-	becomes_well && vm_host && goes_on 10
+	becomes_well && vm_host && goes_on 10 && configuration_is_durable
 }
+# What sed or mv has just written is empty after a power cut.
+configuration_is_durable() { on host1 sync -f /etc/vmtwin /usr/libexec/vmtwin && on host2 sync -f /etc/vmtwin /usr/libexec/vmtwin; }
