@@ -53,10 +53,12 @@ static inline void *vt_hash_entry_or_null(struct vt_hash_link *link, size_t offs
 }
 
 /* A loop with `type *entry` over all entries with this hash, and a few others. */
+/* NOLINTBEGIN(bugprone-macro-parentheses): a declaration */
 #define VT_HASH_EACH(type, entry, member, table, hash)                                      \
 	for (type *entry =                                                                  \
 		 vt_hash_entry_or_null(vt_hash_chain(table, hash), offsetof(type, member)); \
 	     entry; entry = vt_hash_entry_or_null(entry->member.next, offsetof(type, member)))
+/* NOLINTEND(bugprone-macro-parentheses) */
 
 /* The hash of a key of several parts: that of the parts so far, and one more. */
 static inline uint64_t vt_hash_with(uint64_t hash, uint64_t part)
