@@ -386,8 +386,8 @@ check-kernel: $(BUILD)/tests/dp-pair $(BUILD)/tests/dp-rights guest
 	@tests/dp/kernel $(BUILD)
 
 # ---- unit tests once more, with sanitizers and under valgrind --------------------------------------------
-# Not those that use io_uring: valgrind does not see what the kernel writes there.
-VALGRIND_TESTS := $(filter $(foreach folder,base core wire stonith crm-config,$(BUILD)/tests/unit/$(folder)/%),$(UNIT_TESTS))
+# Not those that use io_uring or a pidfd: valgrind does not see what the kernel writes there, and Debian 12's lacks pidfd_open().
+VALGRIND_TESTS := $(filter $(foreach folder,base core wire stonith crm-config,$(BUILD)/tests/unit/$(folder)/%),$(filter-out %/test_spawn,$(UNIT_TESTS)))
 .PHONY: check-san check-valgrind
 check-san:
 	@$(MAKE) --no-print-directory SAN=1 BUILD=$(BUILD)/asan check-unit
@@ -405,13 +405,13 @@ check-docs: $(PAGES:%=$(BUILD)/tests/page-%)
 		{ echo "FAILED docs/$${page^^}.md is not what the code says: make docs"; exit 1; }; done
 
 # ---- everything ------------------------------------------------------------------------------------------
-# A+B: side by side; A,B: one after the other; @A: when nobody else wants a processor.
+# A+B: side by side; A,B: one after the other; @A: when nobody else wants a processor, so A must have no time limits.
 QUICK_PARTS ?= ctl+docs,unit,config,import+sim,lint-changed
 CHECK_PARTS ?= docs,bench,config,import,unit+san \
-	lab-1,iso-plain,ocf-images+lab-2,iso-device,ocf+dp,ctl,machines,plan,kernel,watchdog+@lint,sim,model,fuzz,mutants-changed
-SOAK_PARTS ?= soak-lab-1,soak-lab-4,lab-xfs+soak-lab-2,lab-self,soak-ocf+soak-iso-scenarios+@valgrind,mutants,model,fuzz,soak-sim \
-	soak-lab-3+soak-lab-5,packages,plan+soak-iso-random,soak-dp-suite+@soak-model,soak-lint,soak-dp \
-	soak-machines soak-drbd soak-resync
+	lab-1,iso-plain,ocf+lab-2,iso-device,ocf-images+dp,ctl,machines,plan,kernel,watchdog,fuzz,mutants-changed+@lint,sim,model
+SOAK_PARTS ?= soak-lab-1,soak-lab-4,lab-xfs+soak-lab-2,soak-lab-5+soak-lab-3+@soak-lint,model \
+	soak-iso-scenarios+soak-iso-random,lab-self,soak-ocf+valgrind,fuzz,mutants,soak-sim,soak-model \
+	soak-machines+packages,plan,soak-dp-suite,soak-dp soak-drbd soak-resync
 # Less than these parts do when they are asked for by name.
 QUICK_SIZES ?= SIM_SEEDS=2000 VT_QUICK=yes
 CHECK_SIZES ?= SIM_SEEDS=8000 FUZZ_SECONDS=5 MODEL_OPTIONS=--brief VMTWIN_PLAN_SHORT=1

@@ -80,7 +80,7 @@ static void check_mirror_ends(const struct cf_facts *f, const struct cf_resource
 		cf_sum_add(&s, "leave", VC_LEAVE_MS);
 		cf_sum_end(&s);
 		op_text(f, r, names[i], given[i], what, sizeof what);
-		if ((uint64_t)ms * 6 / 10 < s.ms) /* STOP_SHARE of ra/mirror/main.c */
+		if ((uint64_t)ms * 6 / 10 < s.ms) /* WORKER_SHARE of ra/mirror/stop.c */
 			cf_say(out, CF_WARNING,
 			       "%s, but six tenths of it must cover %s; if the %s fails, its host "
 			       "is fenced: `pcs resource update %s op %s timeout=60s`",

@@ -252,7 +252,7 @@ void path_flush(struct data_path *path, void (*done)(void *ctx, int res), void *
 	path->pipeline->core_flushes = true;
 	op->flush_done = done;
 	op->ctx = ctx;
-	if (path->promised > 0)
+	if (path->owed > 0)
 		path_queue_push(&path->pipeline->held_flushes, op);
 	else
 		path_flush_inodes(op, flushed);
@@ -260,7 +260,7 @@ void path_flush(struct data_path *path, void (*done)(void *ctx, int res), void *
 
 void path_flush_begin(struct data_path *path)
 {
-	struct path_op *next, *op = path->promised == 0 ? path->pipeline->held_flushes.head : NULL;
+	struct path_op *next, *op = path->owed == 0 ? path->pipeline->held_flushes.head : NULL;
 	if (!op)
 		return;
 	path->pipeline->held_flushes.head = NULL;

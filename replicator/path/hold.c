@@ -3,7 +3,8 @@
  * When a guest's write is held: before it starts, and before it is answered. If the link is lost,
  * the core sets the policy PATH_FROZEN, under which no write does either. The write stays in the
  * stream's window meanwhile, and path_set_policy looks at each one again when the link is back or
- * the core has decided. docs/WRITE.md has the states.
+ * the core has decided. In mode async the policy stays PATH_PAIR at first, and lag.c holds writes
+ * at the bound. docs/WRITE.md has the states.
  */
 #include <string.h>
 
@@ -91,7 +92,7 @@ static bool counts_early(struct path_op *op, enum write_transition *how)
 	if (op->local_res < 0 || path->policy != PATH_PAIR)
 		return false;
 	bool room = pipeline->early < PATH_EARLY_MAX && pipeline->early_bytes < PATH_EARLY_BYTES;
-	bool in_memory = op->life.promise == PROMISE_GIVEN && room;
+	bool in_memory = op->life.owed == OWED_YES && room;
 	*how = in_memory ? WRITE_ANSWERED_SEMI : WRITE_ANSWERED_ASYNC;
 	return in_memory || lag_keeps(op);
 }

@@ -48,7 +48,7 @@ struct pipeline {
 	uint64_t space_due; /* sum of those of the running operations */
 
 	/* flush.c, flush_store.c */
-	struct path_queue held_flushes;		/* the core's, waiting for what is promised */
+	struct path_queue held_flushes;		/* the core's, waiting for what is owed */
 	struct path_op *whole_now, *whole_next; /* flushes of the whole store: under way; to come */
 	struct path_op core_flush; /* for path_flush: it must not fail for lack of memory */
 	bool core_flushes;

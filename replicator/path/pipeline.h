@@ -181,7 +181,7 @@ struct data_path {
 	uint64_t next_seq, oldest_seq;
 	uint64_t next_id;     /* of a file; whoever gives a file its id counts on */
 	uint32_t apply_count; /* operations of the peer */
-	uint32_t promised;    /* of them, those that are written whatever becomes of the stream */
+	uint32_t owed;	      /* of them, those that are written whatever becomes of the stream */
 
 	/* fuse/ */
 	struct front *front;
@@ -369,7 +369,7 @@ void path_flush_inodes(struct path_op *op, void (*done)(struct path_op *op, int 
 int path_flush_result(const struct data_path *path, int res);
 /* Makes one inode durable because the store wants to close it (vs_on_crowd). */
 void path_flush_aside(void *path, struct vs_inode *inode);
-/* If nothing is promised any more, the flushes of path_flush begin that have waited for that. */
+/* If nothing is owed any more, the flushes of path_flush begin that have waited for that. */
 void path_flush_begin(struct data_path *path);
 
 #endif

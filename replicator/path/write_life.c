@@ -45,8 +45,8 @@ void write_take(struct write_life *life, enum write_transition transition, enum 
 	if (!write_allows(life, transition, policy)) {
 		vt_log(VT_ERR, NULL,
 		       "internal error: a write cannot take %s (guest %u, local %u, peer %u, "
-		       "promise %u, ahead %u, policy %u). The worker ends. Please report this",
-		       row->name, life->guest, life->local, life->peer, life->promise, life->ahead,
+		       "owed %u, ahead %u, policy %u). The worker ends. Please report this",
+		       row->name, life->guest, life->local, life->peer, life->owed, life->ahead,
 		       policy);
 		abort();
 	}

@@ -36,9 +36,9 @@
 	X(PEER, FAILED, "the peer's failure has broken the stream")                                \
 	X(PEER, LOST, "it is not known whether the peer has it")                                   \
 	X(PEER, RESYNCED, "a resync has brought it to the peer")
-#define WRITE_PROMISE_STATES(X)                                       \
-	X(PROMISE, NONE, "the target may drop it if the stream ends") \
-	X(PROMISE, GIVEN, "the target writes it whatever becomes of the stream")
+#define WRITE_OWED_STATES(X)                                     \
+	X(OWED, NO, "the target may drop it if the stream ends") \
+	X(OWED, YES, "the target writes it whatever becomes of the stream")
 #define WRITE_AHEAD_STATES(X)                           \
 	X(AHEAD, NO, "mode async does not apply to it") \
 	X(AHEAD, ALLOWED, "mode async: the guest may be answered before the peer has it")
@@ -47,7 +47,7 @@
 enum write_guest { WRITE_GUEST_STATES(WRITE_X) };
 enum write_local { WRITE_LOCAL_STATES(WRITE_X) };
 enum write_peer { WRITE_PEER_STATES(WRITE_X) };
-enum write_promise { WRITE_PROMISE_STATES(WRITE_X) };
+enum write_owed { WRITE_OWED_STATES(WRITE_X) };
 enum write_ahead { WRITE_AHEAD_STATES(WRITE_X) };
 #undef WRITE_X
 
@@ -55,7 +55,7 @@ enum write_part {
 	WRITE_GUEST,
 	WRITE_LOCAL,
 	WRITE_PEER,
-	WRITE_PROMISE,
+	WRITE_OWED,
 	WRITE_AHEAD,
 	WRITE_PARTS,
 	WRITE_POLICY =
@@ -65,7 +65,7 @@ enum write_part {
 struct write_life {
 	union {
 		struct {
-			uint8_t guest, local, peer, promise, ahead;
+			uint8_t guest, local, peer, owed, ahead;
 		};
 		uint8_t part[WRITE_PARTS];
 	};
@@ -78,7 +78,7 @@ struct write_life {
  */
 #define WRITE_TRANSITIONS(X)                                                                       \
 	X(SUBMITTED, GUEST, WAITING,                                                               \
-	  IS(GUEST, NONE) | IS(PEER, UNSENT) | IS(PROMISE, NONE) | IS(AHEAD, NO),                  \
+	  IS(GUEST, NONE) | IS(PEER, UNSENT) | IS(OWED, NO) | IS(AHEAD, NO),                       \
 	  "the kernel hands over the guest's request")                                             \
 	X(STARTED, LOCAL, RUNNING,                                                                 \
 	  IS(GUEST, WAITING) | IS(LOCAL, WAITING) | UNDER(PAIR) | UNDER(SOLO),                     \
@@ -87,8 +87,7 @@ struct write_life {
                                                                                                    \
 	X(SENT, PEER, SENT, IS(GUEST, WAITING) | IS(LOCAL, RUNNING) | IS(PEER, UNSENT),            \
 	  "it starts while the stream is live; the order of starts is that of the stream")         \
-	X(OWN_SENT, PEER, SENT,                                                                    \
-	  IS(GUEST, NONE) | IS(PEER, UNSENT) | IS(PROMISE, NONE) | IS(AHEAD, NO),                  \
+	X(OWN_SENT, PEER, SENT, IS(GUEST, NONE) | IS(PEER, UNSENT) | IS(OWED, NO) | IS(AHEAD, NO), \
 	  "a resync, a repair, a verification or a checkpoint sends a frame of its own")           \
 	X(WITHHELD, PEER, WITHHELD,                                                                \
 	  IS(GUEST, WAITING) | IS(LOCAL, RUNNING) | IS(PEER, UNSENT) | UNDER(SOLO),                \
@@ -103,21 +102,21 @@ struct write_life {
 	  "the link is lost; only a guest's write is sure to keep its bytes")                      \
 	X(DROPPED_CONFIRMED, PEER, LOST, IS(PEER, DROPPED),                                        \
 	  "after a resume, the peer acknowledges what was sent in its place")                      \
-	X(STREAM_ENDED, PEER, LOST, IS(PEER, SENT) | IS(PEER, DROPPED),                            \
-	  "the stream ends before the acknowledgement")                                            \
+	X(STREAM_ENDED, PEER, LOST, IS(PEER, SENT) | IS(PEER, DROPPED) | IS(PEER, FAILED),         \
+	  "the stream ends, and the peer has not confirmed it")                                    \
 	X(RESYNCED, PEER, RESYNCED, IS(LOCAL, RUNNING) | IS(LOCAL, DONE) | IS(PEER, LOST),         \
 	  "a resync is complete")                                                                  \
                                                                                                    \
-	X(PROMISED, PROMISE, GIVEN, IS(GUEST, NONE) | IS(PEER, UNSENT) | IS(PROMISE, NONE),        \
+	X(OWED_HERE, OWED, YES, IS(GUEST, NONE) | IS(PEER, UNSENT) | IS(OWED, NO),                 \
 	  "target: it is acknowledged in memory (mode semi), or its guest may have had an answer " \
 	  "(async)")                                                                               \
-	X(PROMISE_HEARD, PROMISE, GIVEN, IS(LOCAL, RUNNING) | IS(LOCAL, DONE) | IS(PEER, SENT),    \
+	X(OWED_HEARD, OWED, YES, IS(LOCAL, RUNNING) | IS(LOCAL, DONE) | IS(PEER, SENT),            \
 	  "source: the peer has acknowledged it in memory")                                        \
 	X(AHEAD_ALLOWED, AHEAD, ALLOWED,                                                           \
 	  IS(GUEST, WAITING) | IS(LOCAL, RUNNING) | IS(PEER, SENT) | IS(AHEAD, NO) | UNDER(PAIR),  \
 	  "source: it is sent in mode async, and this disk has room")                              \
 	X(AHEAD_HEARD, AHEAD, ALLOWED,                                                             \
-	  IS(GUEST, NONE) | IS(PEER, UNSENT) | IS(PROMISE, NONE) | IS(AHEAD, NO),                  \
+	  IS(GUEST, NONE) | IS(PEER, UNSENT) | IS(OWED, NO) | IS(AHEAD, NO),                       \
 	  "target: its frame says so")                                                             \
                                                                                                    \
 	X(ANSWERED_BY_BOTH, GUEST, ANSWERED,                                                       \
@@ -137,7 +136,7 @@ struct write_life {
 	  "it need not wait behind the tree or the copies of a resync, within a bound")            \
 	X(ANSWERED_SEMI, GUEST, ANSWERED_EARLY,                                                    \
 	  IS(GUEST, WAITING) | IS(LOCAL, DONE) | IS(PEER, SENT) | IS(PEER, FAILED) |               \
-	      IS(PROMISE, GIVEN) | UNDER(PAIR),                                                    \
+	      IS(OWED, YES) | UNDER(PAIR),                                                         \
 	  "mode semi: the peer has it in memory, within a bound")                                  \
 	X(ANSWERED_ASYNC, GUEST, ANSWERED_EARLY,                                                   \
 	  IS(GUEST, WAITING) | IS(LOCAL, DONE) | IS(PEER, SENT) | IS(PEER, FAILED) |               \

@@ -38,9 +38,9 @@ enum vf_type {
 	 * sequence numbers. Only for a peer that said VF_COMPARES */
 	VF_CHECK,
 	VF_FOUND,
-	/* resync by maps: what the target's map names (wire/named.h), before it acknowledges
-	 * VF_TREE_END. No sequence number. Only for a source that asks */
-	VF_NAMED,
+	/* resync by maps: what is dirty in the target's map (wire/dirty_range.h), before it
+	 * acknowledges VF_TREE_END. No sequence number. Only for a source that asks */
+	VF_DIRTY,
 	VF_TYPES
 };
 
@@ -54,17 +54,17 @@ enum vf_type {
 /* flags of VF_ZERO: FALLOC_FL_*, or with FALLOC_FL_KEEP_SIZE this one. Only for a peer that said
  * VF_COMPARES: */
 #define VF_IF_ROOM 0x80 /* the range gets its space only if enough remains for others */
-/* flags of VF_NAMED: */
-#define VF_NAMED_ALL 1 /* that was the last one */
-/* offset of VF_TREE_END and of VF_NAMED: the id of the speaker's activity log or 0, and in its
+/* flags of VF_DIRTY: */
+#define VF_DIRTY_ALL 1 /* that was the last one */
+/* offset of VF_TREE_END and of VF_DIRTY: the id of the speaker's activity log or 0, and in its
  * lowest bits: */
-#define VF_ASKS_NAMED 1 /* the speaker wants VF_NAMED, or sends it */
+#define VF_ASKS_NAMED 1 /* the speaker wants VF_DIRTY, or sends it */
 #define VF_FROM_LOG 2	/* its map of changes was made from the log */
 /* offset of VF_FLUSH, only for a peer that said VF_LOGS: the checkpoint of this id is complete, and
  * the log begins anew. Or: */
 #define VF_MARKS_LOG 1 /* a checkpoint begins with this flush */
 /* file of VF_FLUSH: if not 0, the id of a stage of the resync, which the target records after the
- * flush. file of VF_NAMED: the id of its last one, and in the lowest bit: */
+ * flush. file of VF_DIRTY: the id of its last one, and in the lowest bit: */
 #define VF_CRASHED 1 /* it has forgotten what it received since */
 /* flags of VF_WRITE and VF_ZERO: the guest may have been told already. The peer does it although
  * the stream ends, or nothing that comes after it. Only in mode async, which older releases don't

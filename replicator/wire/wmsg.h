@@ -3,7 +3,7 @@
  * Between master and worker on one host: SOCK_SEQPACKET, /run/vmtwin/UNIT.sock, listened on by the
  * worker (mode 0600), one master at a time: a new connection replaces the old one, so that workers
  * outlive their master and attach to the next. One message a packet: type u8, then fields in the
- * order of the struct. The order of MW_GROUP and MW_CPG is CPG's total order and is never changed.
+ * order of the struct. The order of VW_GROUP and VW_CPG is CPG's total order and is never changed.
  *
  * The worker listens at /run/vmtwin/UNIT.ask as well, for the agents while vmtwind is away: one
  * VW_REQUEST a connection, one VW_REPLY. Nobody's place is taken by that.

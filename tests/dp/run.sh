@@ -39,7 +39,7 @@ if [ "$VT_SOAK" = no ]; then
 	LOOPS+=("$DRIVES")
 fi
 
-readonly retry_ms=1000 # VD_RETRY_NS: between tries of what failed for lack of space
+readonly retry_ms=1000 # RETRY_NS of path/resync/repair.c: between tries of what failed for lack of space
 
 mix() { # DIR SEED SECONDS
 	timeout $((${3} + 60)) "$BUILD/tests/fs-mix" "$1" "$2" "$3" 6 >>"$WORK/mix" 2>&1
@@ -466,7 +466,7 @@ test_like_a_plain_directory() {
 	compare && same_files "$SA" "$WORK/plain" && say "seed ${SEED:-1}: $(cat "$WORK/twin")"
 }
 
-# Both are needed (fuse_front.c): Debian 13 has them.
+# Both are needed (path/fuse/mount.c): Debian 13 has them.
 can_map() { printf '%s\n' 6.9 "$(uname -r)" | sort -CV && printf '%s\n' 3.17 "${FUSE_VERSION:-$(pkg-config --modversion fuse3)}" | sort -CV; }
 
 # As vmtwin-unit(5) says: a file here can be shared memory on Debian 13, and can not on Debian 12.

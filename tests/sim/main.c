@@ -156,6 +156,10 @@ int main(int argc, char **argv)
 		run_seed(&setup, NULL, &t);
 	print_total(&t);
 	unsigned missing = coverage ? sim_cover_report(stdout, true) : 0;
+	if (missing) {
+		printf("FAILED %u transitions were never taken: too few lives?\n", missing);
+		t.failed++;
+	}
 	printf("%lu passed, %lu failed, 0 skipped\n", t.passed, t.failed);
-	return t.failed || missing ? 1 : 0;
+	return t.failed ? 1 : 0;
 }

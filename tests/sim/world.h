@@ -100,7 +100,7 @@ enum sim_stage_step {
 	SIM_STAGE_FORGETS
 };
 
-/* In a worker's memory, beside its map of changes (path/changes/stage.h). */
+/* In a worker's memory, beside its map of changes (path/changes/stage.c). */
 struct sim_stages {
 	struct vc_stage_note head; /* as the map's file is written next */
 	bool forgets, receives;

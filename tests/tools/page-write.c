@@ -18,7 +18,7 @@ static const struct {
     [WRITE_GUEST] = {"guest", "What the guest has been told.", {WRITE_GUEST_STATES(X)}},
     [WRITE_LOCAL] = {"local", "How far this host is with it.", {WRITE_LOCAL_STATES(X)}},
     [WRITE_PEER] = {"peer", "What the source knows of it on the peer.", {WRITE_PEER_STATES(X)}},
-    [WRITE_PROMISE] = {"promise", "Both hosts use it.", {WRITE_PROMISE_STATES(X)}},
+    [WRITE_OWED] = {"owed", "Both hosts use it.", {WRITE_OWED_STATES(X)}},
     [WRITE_AHEAD] = {"ahead", "Both hosts use it.", {WRITE_AHEAD_STATES(X)}},
     [WRITE_POLICY] =
 	{"policy",

@@ -28,7 +28,7 @@ struct data_path_config {
 int data_path_open(struct data_path **path, struct vr_ring *ring, struct vp_pool *pool,
 		   const struct data_path_config *config, const struct path_events *events,
 		   struct vt_fail *fail);
-/* A frame of type VF_ACK, VF_WRITE..VF_NEED or VF_NAMED. The payload is taken over. */
+/* A frame of type VF_ACK, VF_WRITE..VF_NEED or VF_DIRTY. The payload is taken over. */
 void data_path_frame(struct data_path *path, const struct vf_header *h, struct vp_buf *payload);
 /* Begin a resync as its source (new stream from sequence 1; tree, then content that differs; guest
  * writes take part from the start) or as its target (forgets file ids; expects a tree).

@@ -66,7 +66,7 @@ void data_path_frame(struct data_path *path, const struct vf_header *h, struct v
 	case VF_NEED:
 		resync_on_need(path, h, data);
 		break;
-	case VF_NAMED:
+	case VF_DIRTY:
 		resync_on_dirty(path, h, data);
 		break;
 	default:

@@ -82,9 +82,9 @@ void activity_log_wait(struct path_op *op)
 bool activity_log_touch(struct data_path *path, uint64_t ino, uint64_t start, uint64_t end)
 {
 	struct activity_log *l = changes_activity_log(path);
-	/* When the pair has ended, what this host has promised to write still belongs to it (mode
+	/* When the pair has ended, what this host owes still belongs to it (mode
 	 * semi). */
-	if (!l || !l->open || (!l->marks && path->promised == 0))
+	if (!l || !l->open || (!l->marks && path->owed == 0))
 		return true;
 	return vs_activity_touch(l->regions, ino, start, end) || !l->marks;
 }
@@ -157,7 +157,7 @@ static void end_round(struct activity_log *l, int res)
 		activity_log_write(l);
 }
 
-static void on_named(struct vr_op *io, int res, bool more)
+static void on_renamed(struct vr_op *io, int res, bool more)
 {
 	(void)more;
 	end_round(activity_log_of(io), res);
@@ -182,7 +182,7 @@ static void on_written(struct vr_op *io, int res, bool more)
 	}
 	struct io_uring_sqe *sqe = vr_sqe(l->path->ring);
 	io_uring_prep_fsync(sqe, l->dir, 0);
-	l->io.done = on_named;
+	l->io.done = on_renamed;
 	vr_attach(sqe, &l->io);
 }
 

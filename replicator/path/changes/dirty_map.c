@@ -138,7 +138,7 @@ static bool goes_on(struct changes *c, int res)
 	return false;
 }
 
-static void on_named(struct vr_op *io, int res, bool more)
+static void on_renamed(struct vr_op *io, int res, bool more)
 {
 	struct changes *c = changes_of(io);
 	(void)more;
@@ -163,9 +163,9 @@ static void on_flushed(struct vr_op *io, int res, bool more)
 	if (res >= 0 && c->is_new && !c->left)
 		res = vs_map_name(c->dir);
 	if (res >= 0 && c->is_new && !c->left)
-		flush_fd(c, c->dir, on_named);
+		flush_fd(c, c->dir, on_renamed);
 	else
-		on_named(io, res, more);
+		on_renamed(io, res, more);
 }
 
 static void on_written(struct vr_op *io, int res, bool more)

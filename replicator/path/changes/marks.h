@@ -54,7 +54,7 @@ bool checkpoint_on_flush(struct path_op *op, void (*done)(struct path_op *op, in
 
 /* ---- activity_exchange.c ---- */
 
-/* The offset of VF_TREE_END and VF_NAMED. */
+/* The offset of VF_TREE_END and VF_DIRTY. */
 uint64_t activity_log_note(const struct data_path *path);
 /* The same of the other host: adds to the map of changes what the activity log has, or everything.
  */
@@ -72,7 +72,7 @@ void stage_recorded(struct data_path *path);
 /* Target: the flush of a stage is done. done is called when the stage is recorded, or with -ESTALE
  * if there is no space for that. */
 void stage_record(struct path_op *flush, void (*done)(struct path_op *op, int res));
-/* Target: adds what it has received to its map. The result is the `file` of VF_NAMED. */
+/* Target: adds what it has received to its map. The result is the `file` of VF_DIRTY. */
 uint64_t stage_note(struct data_path *path);
 
 #endif

@@ -16,7 +16,7 @@
 #define UNREAD_AGAIN_NS 600000000000u
 #define RETRY_NS 1000000000u  /* between tries of what failed for lack of space */
 #define FAILED_RECORDS 65536u /* regions of 4 MiB; with more, everything counts as failed */
-#define NAMED_MOST 65536u     /* separate ranges of a stage: the guest waits meanwhile */
+#define RANGES_MOST 65536u    /* separate ranges of a stage: the guest waits meanwhile */
 
 static void arm(struct data_path *path);
 
@@ -127,7 +127,7 @@ static void mark_all(struct data_path *path, const struct vs_inode *list)
 		for (uint64_t start = list->repair_start, end; start < list->repair_end;
 		     start = end) {
 			end = list->repair_end;
-			if (ranges++ >= NAMED_MOST || first_failed(path, list, &start, &end))
+			if (ranges++ >= RANGES_MOST || first_failed(path, list, &start, &end))
 				changes_differ(path, list, start, end - start);
 		}
 	}

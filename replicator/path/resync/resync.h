@@ -32,7 +32,7 @@ void resync_forget(struct data_path *path);
 /* A guest's operation is done here; it ends. If the target lacks it, it is repaired. */
 void withheld_done(struct path_op *op);
 void repair_if_unequal(struct path_op *op);
-/* Source: the target's frames VF_NEED and VF_NAMED. */
+/* Source: the target's frames VF_NEED and VF_DIRTY. */
 void resync_on_need(struct data_path *path, const struct vf_header *h, const void *payload);
 void resync_on_dirty(struct data_path *path, const struct vf_header *h, const void *payload);
 /* Target: does a VF_TREE, VF_TREE_END or VF_HASH. */

@@ -11,10 +11,10 @@
 #include "path/resync/internal.h"
 #include "store/map.h"
 #include "wire/mapblock.h"
-#include "wire/named.h"
+#include "wire/dirty_range.h"
 
 static_assert(MB_GRAIN % PATH_GRAIN == 0, "a dirty range begins and ends with a grain");
-static_assert(VS_MAP_TO_END == VN_TO_END, "the same on the wire");
+static_assert(VS_MAP_TO_END == DIRTY_RANGE_TO_END, "the same on the wire");
 
 /* ---- the target ---- */
 
@@ -23,7 +23,7 @@ static_assert(VS_MAP_TO_END == VN_TO_END, "the same on the wire");
 
 struct list {
 	struct vs_store *store;
-	struct vn_range *range;
+	struct dirty_range *range;
 	uint32_t len;
 	uint64_t gap; /* what lies so near to each other becomes one */
 	bool all, full;
@@ -31,7 +31,7 @@ struct list {
 
 static bool join(struct list *l, uint64_t id, uint64_t start, uint64_t end)
 {
-	struct vn_range *last = l->len > 0 ? &l->range[l->len - 1] : NULL;
+	struct dirty_range *last = l->len > 0 ? &l->range[l->len - 1] : NULL;
 	if (!last || last->file != id || start < last->start ||
 	    (start > last->end && start - last->end > l->gap))
 		return false;
@@ -49,7 +49,7 @@ static void add(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
 	l->full = l->len == RANGES_MAX;
 	if (!l->full)
 		l->range[l->len++] =
-		    (struct vn_range){.file = inode->id, .start = start, .end = end};
+		    (struct dirty_range){.file = inode->id, .start = start, .end = end};
 }
 
 static void collect(struct data_path *path, struct list *l)
@@ -70,21 +70,21 @@ static void collect(struct data_path *path, struct list *l)
 
 void scope_send(struct data_path *path, uint64_t their_note)
 {
-	const struct vn_range everything = {.end = VN_TO_END};
+	const struct dirty_range everything = {.end = DIRTY_RANGE_TO_END};
 	const uint64_t note = activity_log_note(path), stage = stage_note(path);
 	struct list l = {.store = path->store};
 	uint8_t payload[MO_OP_MAX];
 	struct vt_wbuf w;
 	activity_log_exchange(path, their_note);
 	collect(path, &l);
-	const struct vn_range *range = l.all ? &everything : l.range;
+	const struct dirty_range *range = l.all ? &everything : l.range;
 	uint32_t at = 0, len = l.all ? 1 : l.len;
 	do {
 		vt_wbuf_init(&w, payload, sizeof payload);
-		for (; at < len && w.len + VN_SIZE <= w.cap; at++)
-			vn_put(&w, &range[at]);
-		struct vf_header h = {.type = VF_NAMED,
-				      .flags = at == len ? VF_NAMED_ALL : 0,
+		for (; at < len && w.len + DIRTY_RANGE_SIZE <= w.cap; at++)
+			dirty_range_put(&w, &range[at]);
+		struct vf_header h = {.type = VF_DIRTY,
+				      .flags = at == len ? VF_DIRTY_ALL : 0,
 				      .length = (uint32_t)w.len,
 				      .file = stage,
 				      .offset = note};
@@ -97,7 +97,7 @@ void scope_send(struct data_path *path, uint64_t their_note)
 /* ---- the source ---- */
 
 /* False: it means nothing. */
-static bool take(struct data_path *path, const struct vn_range *range)
+static bool take(struct data_path *path, const struct dirty_range *range)
 {
 	if (range->file == 0) {
 		vs_map_all(changes_map(path));
@@ -112,7 +112,7 @@ static bool take(struct data_path *path, const struct vn_range *range)
 void resync_on_dirty(struct data_path *path, const struct vf_header *h, const void *payload)
 {
 	struct resync_source *source = path->resync->source;
-	struct vn_range range;
+	struct dirty_range range;
 	struct vt_rbuf r;
 	if (path->role != STREAM_SOURCE || path->broken ||
 	    (path->phase != RESYNC_TAKING_OVER && path->phase != RESYNC_TAKEN_OVER) ||
@@ -121,8 +121,8 @@ void resync_on_dirty(struct data_path *path, const struct vf_header *h, const vo
 	source->list_bad |= source->list_ended || !changes_map(path);
 	vt_rbuf_init(&r, payload, h->length);
 	while (!source->list_bad && vt_rbuf_left(&r) > 0)
-		source->list_bad = vn_get(&range, &r) < 0 || !take(path, &range);
-	if (!(h->flags & VF_NAMED_ALL))
+		source->list_bad = dirty_range_get(&range, &r) < 0 || !take(path, &range);
+	if (!(h->flags & VF_DIRTY_ALL))
 		return;
 	activity_log_exchange(path, h->offset);
 	stage_exchange(path, h->file);

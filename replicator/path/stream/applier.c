@@ -64,7 +64,7 @@ bool stream_lacks(const struct data_path *path)
 	return path->stream->lacks;
 }
 
-/* What the disk may refuse although it is well is not promised: a copy that lacks a write which
+/* What the disk may refuse although it is well is not owed: a copy that lacks a write which
  * both hosts refuse would be complete all the same. */
 static bool sure_to_fit(const struct path_op *op)
 {
@@ -78,19 +78,19 @@ static bool sure_to_fit(const struct path_op *op)
  * as whole. Or, if the guest was told ahead of us (mode async), nothing that comes after it is
  * done: what is missing then is the end of the stream, and nothing before it.
  */
-static void promise(struct path_op *op)
+static void owed(struct path_op *op)
 {
 	struct data_path *path = op->path;
 	if (op->life.ahead == AHEAD_ALLOWED) {
-		path_take(op, WRITE_PROMISED);
-		path->promised++;
+		path_take(op, WRITE_OWED_HERE);
+		path->owed++;
 		return;
 	}
 	if (!path->stream->in_memory || op->frame != VF_WRITE || !S_ISREG(op->inode->mode) ||
 	    path->stream->lacks || path->disk_error || path->broken || !sure_to_fit(op))
 		return;
-	path_take(op, WRITE_PROMISED);
-	path->promised++;
+	path_take(op, WRITE_OWED_HERE);
+	path->owed++;
 	ack(path, op->seq, STREAM_IN_MEMORY);
 }
 
@@ -99,7 +99,7 @@ void stream_apply_halt(const struct path_op *op)
 	op->path->stream->halted = op->gen;
 }
 
-static void promise_ends(struct path_op *op, int res)
+static void owed_ends(struct path_op *op, int res)
 {
 	struct data_path *path = op->path;
 	/* A copy that is being made again compares the range after this write. */
@@ -125,7 +125,7 @@ static void promise_ends(struct path_op *op, int res)
 		path->stream->lacks = true;
 		path_defer(path, PATH_EVENT_LACKS);
 	}
-	path->promised--;
+	path->owed--;
 	path_flush_begin(path);
 }
 
@@ -137,8 +137,8 @@ void stream_apply_done(struct path_op *op, int res)
 	stream_note_space(op, res);
 	if (res < 0)
 		changes_differ(path, op->inode, op->offset, op->length);
-	if (op->life.promise == PROMISE_GIVEN)
-		promise_ends(op, res);
+	if (op->life.owed == OWED_YES)
+		owed_ends(op, res);
 	path_unrange(op);
 	if (op->gen == path->gen) {
 		int32_t result = res < 0 ? res : 0;
@@ -284,9 +284,9 @@ static void apply_start(struct path_op *op)
 		stream_apply_done(op, -ESTALE);
 		return;
 	}
-	/* Its stream ended before its turn came. A flush keeps what is promised before and after it
+	/* Its stream ended before its turn came. A flush keeps what is owed before and after it
 	 * in order. */
-	if (op->gen != path->gen && op->life.promise == PROMISE_NONE && op->frame != VF_FLUSH) {
+	if (op->gen != path->gen && op->life.owed == OWED_NO && op->frame != VF_FLUSH) {
 		stream_apply_done(op, 0);
 		return;
 	}
@@ -337,7 +337,7 @@ static void queue(struct path_op *op)
 	path->apply_count++;
 	if (inode) {
 		op->inode = vs_ref(inode);
-		promise(op);
+		owed(op);
 		path_wait_range(op, path_key(inode), op->offset, op->length ? op->length : 1);
 	} else {
 		path_wait_all(op); /* a barrier, or a file whose creation is still before us */

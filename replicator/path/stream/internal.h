@@ -36,7 +36,7 @@ struct stream {
 	uint8_t acks[STREAM_ACKS_MAX * ACK_SIZE];
 	uint32_t ack_count;
 	bool in_memory; /* see stream_set_memory */
-	bool lacks;	/* a promised write failed */
+	bool lacks;	/* an owed write failed */
 	/* Of this stream the tree failed, or a write that the guest was told of; what comes after
 	 * it is not done. 0: of none. */
 	uint64_t halted;

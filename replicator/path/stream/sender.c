@@ -148,6 +148,10 @@ void stream_forget_window(struct data_path *path)
 		if (op->on_ack)
 			op->on_ack(op);
 	}
+	/* These have left the window, and must not wait for the next stream's acknowledgements. */
+	for (struct path_op *op = path->oldest_op; op; op = op->list_next)
+		if (op->life.peer == PEER_FAILED)
+			path_take(op, WRITE_STREAM_ENDED);
 	path->next_seq = 1;
 	path->oldest_seq = 1;
 	path_set_ahead(path, false);
@@ -176,7 +180,7 @@ static void on_ack(struct data_path *path, uint64_t seq, int32_t res)
 	}
 	if (res == STREAM_IN_MEMORY) {
 		if (path_is_guest(op) && op->frame == VF_WRITE) {
-			path_take(op, WRITE_PROMISE_HEARD);
+			path_take(op, WRITE_OWED_HEARD);
 			path_try_finish(op);
 		}
 		return; /* it stays in the window: after a broken link it is sent again */

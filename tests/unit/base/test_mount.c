@@ -30,7 +30,7 @@ static int setup(void **state)
 	if (!mkdtemp(dir))
 		return -1;
 	may_mount = geteuid() == 0 && unshare(CLONE_NEWNS) == 0 &&
-		    mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) == 0;
+		    mount("", "/", "", MS_REC | MS_PRIVATE, NULL) == 0;
 	return 0;
 }
 

@@ -438,6 +438,25 @@ static void held_in_a_pair_if_its_stream_has_ended(void **state)
 	assert_int_equal(answers, 1);
 }
 
+/* It is still held when the next stream runs, as it is while its mark in the map is not durable. */
+static void failed_on_the_peer_ends_with_its_stream(void **state)
+{
+	(void)state;
+	path_set_ahead(&path, false);
+	guest_write(0, 'x');
+	settle();
+	acknowledge(1, -EIO);
+	path_set_policy(&path, PATH_FROZEN);
+	data_path_end_stream(&path);
+	path.role = STREAM_SOURCE;
+	path.connected = true;
+	assert_int_equal(answers, 0);
+	path_set_policy(&path, PATH_SOLO);
+	path.connected = false;
+	assert_int_equal(answers, 1);
+	assert_int_equal(path.guest_count, 0);
+}
+
 /* ---- the target ----------------------------------------------------------------------------- */
 
 static int target(void **state)
@@ -530,8 +549,8 @@ static struct path_op *failing(void)
 	op->frame = VF_WRITE;
 	op->seq = 1;
 	path_take(op, WRITE_AHEAD_HEARD);
-	path_take(op, WRITE_PROMISED);
-	path.promised++;
+	path_take(op, WRITE_OWED_HERE);
+	path.owed++;
 	path.apply_count++;
 	assert_int_equal(applied_receive(&path.stream->applied, 1, &ignored), APPLIED_NEW);
 	return op;
@@ -578,6 +597,7 @@ int main(void)
 	    SOURCE(nothing_starts_while_the_link_is_full),
 	    SOURCE(held_while_frozen),
 	    SOURCE(held_in_a_pair_if_its_stream_has_ended),
+	    SOURCE(failed_on_the_peer_ends_with_its_stream),
 	    TARGET(does_what_it_has_received),
 	    TARGET(flushes_what_it_has_received),
 	    TARGET(nothing_after_one_that_failed),

@@ -6,7 +6,7 @@
  */
 #include "tests/unit/path/path_pair.h"
 
-#include "wire/named.h"
+#include "wire/dirty_range.h"
 
 #define DISK_GRAINS 64u
 
@@ -248,13 +248,13 @@ static void target_of_an_older_release(void **state)
 
 static void is_cut(struct vf_header *h)
 {
-	if (h->type == VF_NAMED)
+	if (h->type == VF_DIRTY)
 		h->length--;
 }
 
 static void is_not_the_end(struct vf_header *h)
 {
-	if (h->type == VF_NAMED)
+	if (h->type == VF_DIRTY)
 		h->flags = 0;
 }
 

@@ -145,17 +145,17 @@ static void outlives_its_stream(void **state)
 	(void)state;
 	receive(1, 'c');
 	receive(2, 'd');
-	assert_int_equal(path.promised, 2);
+	assert_int_equal(path.owed, 2);
 	data_path_end_stream(&path);
 	path_flush(&path, flushed, &flushing);
 	assert_int_equal(flushing, 1);
 	run_while(&flushing);
-	assert_int_equal(path.promised, 0);
+	assert_int_equal(path.owed, 0);
 	assert_int_equal(first_byte(), 'd');
 }
 
-/* The same without a promise: nobody counts on what had not begun. */
-static void unpromised_ends_with_its_stream(void **state)
+/* The same if nothing is owed: nobody counts on what had not begun. */
+static void what_is_not_owed_ends_with_its_stream(void **state)
 {
 	(void)state;
 	stream_set_memory(&path, NULL, NULL);
@@ -166,12 +166,12 @@ static void unpromised_ends_with_its_stream(void **state)
 	assert_int_equal(first_byte(), 'e');
 }
 
-static struct path_op *promised(void)
+static struct path_op *owed(void)
 {
 	struct path_op *op = path_op_get(&path);
 	op->frame = VF_WRITE;
-	path_take(op, WRITE_PROMISED);
-	path.promised++;
+	path_take(op, WRITE_OWED_HERE);
+	path.owed++;
 	path.apply_count++;
 	return op;
 }
@@ -179,7 +179,7 @@ static struct path_op *promised(void)
 /* Of an older stream. */
 static void fail_one(void)
 {
-	struct path_op *op = promised();
+	struct path_op *op = owed();
 	op->gen--;
 	stream_apply_done(op, -ENOSPC);
 }
@@ -189,22 +189,22 @@ static void only_what_fits(void **state)
 	(void)state;
 	path.pipeline->room = false; /* both disks may be full */
 	receive(1, 'h');
-	assert_int_equal(path.promised, 0);
+	assert_int_equal(path.owed, 0);
 	path.pipeline->room = true;
 	vs_set_id(file, 7);
 	struct mo_op cut = {.kind = MO_SETATTR, .flags = MO_SET_SIZE, .size = SIZE - 1};
 	run_while(&path.apply_count);
 	assert_int_equal(vs_exec(path.store, &cut, NULL, NULL, file, &none), 0);
 	receive(2, 'i'); /* a longer file may be more than is allowed */
-	assert_int_equal(path.promised, 0);
+	assert_int_equal(path.owed, 0);
 	run_while(&path.apply_count);
 	receive(3, 'j');
-	assert_int_equal(path.promised, 1);
+	assert_int_equal(path.owed, 1);
 	run_while(&path.apply_count);
 }
 
 /* Even if the error itself is harmless, and the next flush succeeds in the kernel. */
-static void failed_promise(void **state)
+static void failed_although_owed(void **state)
 {
 	struct path_op *op;
 	struct vf_header flush = {.type = VF_FLUSH, .seq = 3};
@@ -212,7 +212,7 @@ static void failed_promise(void **state)
 	(void)state;
 	receive(1, 'g');
 	assert_int_equal(applied_receive(&path.stream->applied, 2, &ignored), APPLIED_NEW);
-	op = promised();
+	op = owed();
 	op->seq = 2;
 	stream_apply_done(op, -ENOSPC);
 	assert_true(stream_lacks(&path));
@@ -239,8 +239,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    TARGET(acknowledged_twice),
 	    TARGET(outlives_its_stream),
-	    TARGET(unpromised_ends_with_its_stream),
-	    TARGET(failed_promise),
+	    TARGET(what_is_not_owed_ends_with_its_stream),
+	    TARGET(failed_although_owed),
 	    TARGET(only_what_fits),
 	};
 	return cmocka_run_group_tests(tests, setup, teardown);

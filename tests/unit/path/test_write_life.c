@@ -84,7 +84,7 @@ static void check_answer(const struct step *step)
 	assert_int_not_equal(life->peer, PEER_LOST);
 	if (life->peer != PEER_SENT && life->peer != PEER_FAILED)
 		return;
-	assert_true(life->promise == PROMISE_GIVEN || life->ahead == AHEAD_ALLOWED);
+	assert_true(life->owed == OWED_YES || life->ahead == AHEAD_ALLOWED);
 	assert_int_equal(step->to.guest, GUEST_ANSWERED_EARLY);
 }
 

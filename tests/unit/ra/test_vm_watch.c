@@ -31,7 +31,8 @@ static struct vm vm = {.domain = "vm1",
 		       .states = {.count = 1, .path = {DIRECTORY "/tpm/state"}}};
 static pid_t qemu;
 
-/* ---- what vm_watch.c uses -------------------------------------------------------------------- */
+/* ---- what ra/vm/watch.c uses --------------------------------------------------------------------
+ */
 
 void vm_follow(struct vm *v, virDomainPtr dom, int limit_ms)
 {
