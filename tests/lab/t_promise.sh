@@ -4,6 +4,7 @@
 # and the command that it recommends must make the pair green. If not, the pair must stay green. Then the primary loses its power, or the VM
 # is moved: it must come back with everything. One random act, 60 in the soak, or VT_ROUNDS; none is repeated before all have come.
 # VT_ACTS="NAME..." chooses them.
+# Afterwards: a new lab, because some acts give the VM's image another name.
 
 # shellcheck source=SCRIPTDIR/lib/ready.sh
 . "$test_home/lib/ready.sh"

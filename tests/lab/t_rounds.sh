@@ -3,6 +3,7 @@
 # What people and backup tools do to a VM, then a restart, a move or a power cut, at random: nothing that was acknowledged is lost, and
 # the VM starts with libvirt's last persistent definition, its snapshots and its checkpoints. The VM is as virt-install writes one.
 # VT_ROUNDS: how often (200 in the soak, else 4).
+# Afterwards: a new lab, because the VM's image has another name.
 
 # shellcheck source=SCRIPTDIR/lib/domain.sh
 . "$test_home/lib/domain.sh"
@@ -174,8 +175,6 @@ becomes() {
 
 need "vm1 is ready" vm1_ready
 host=$(vm_host)
-plain=$(definition "$host")
-echo "$plain" >"$world/guest/plain.xml"
 "$test_home/../guest/mkxml" --installed vm1 "$(cat "$guest/type")" "$(disk_of "$host")" /run/world/console/vm1.log >"$world/guest/installed.xml"
 need "a second disk and a CD" on "$host" bash -c 'qemu-img create -q -f qcow2 "$1/data.qcow2" 64M && truncate -s 1M "$1/install.iso"' - "$vm_dir"
 need "the VM is as virt-install writes it" becomes /run/world/guest/installed.xml
@@ -186,15 +185,3 @@ for ((n = 1; n <= rounds; n++)); do
 	check "round $n of $rounds: $operation ($draw), $end after $pause s" round "$n" "$operation" "$end" "$draw" "$pause" || exit
 done
 check "$(verdict)" nothing_lost
-
-# The next test has the VM that it knows, in one image.
-host=$(vm_host)
-! has_base "$host" || check "one image again" virsh_on "$host" blockcommit vm1 vda --active --wait --pivot
-image=$(disk_of "$host")
-sed -i "s|<source file='$vm_dir/[^']*'|<source file='$image'|" "$world/guest/plain.xml"
-for name in $(snapshots_on "$host"); do
-	virsh_on "$host" snapshot-delete vm1 "$name" --metadata >/dev/null
-done
-check "the test's own VM again" becomes /run/world/guest/plain.xml
-check "PRIM and SECOND green" becomes_green
-check "what is not used is deleted" delete_unused "$(vm_host)"
