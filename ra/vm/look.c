@@ -149,8 +149,7 @@ void vm_tell(const struct vm *vm, const char *level, const char *fmt, ...)
 time_t vm_story_time(const struct vm *vm)
 {
 	char path[sizeof VT_LOG_DIR + VT_UNIT_NAME_MAX + 8];
-	struct stat st;
-	return story_path(vm, path, sizeof path) && stat(path, &st) == 0 ? st.st_mtime : 0;
+	return story_path(vm, path, sizeof path) ? vt_story_time(path, "the VM is ") : 0;
 }
 
 /* No space is all that is wrong with its disks. QEMU has to answer this, and can't while one of its

@@ -85,7 +85,9 @@ void vm_story(const struct vm *vm, const char *fmt, ...) __attribute__((format(p
 /* The same, and for Pacemaker's log too. */
 void vm_tell(const struct vm *vm, const char *level, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
-time_t vm_story_time(const struct vm *vm); /* of the last line */
+/* Of the last line that tells the VM's state. Other lines come at any time, of readiness for
+ * example. */
+time_t vm_story_time(const struct vm *vm);
 
 /* The actions' bodies, run under guard_run. arg is struct vm. */
 enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg);
