@@ -25,7 +25,11 @@ static void put_stay(FILE *out, const struct sv_unit *unit, const struct sv_host
 		     const struct sv_host *left)
 {
 	bool runs = is(unit->vm.word, "running") || is(unit->vm.word, "paused");
-	if (!is_primary(left) || !runs) {
+	if (!is_primary(left) && runs && is(gone->state, "unknown")) {
+		fprintf(out,
+			"it is not known what becomes of %s, because %s does not tell its state",
+			unit->name, gone->name);
+	} else if (!is_primary(left) || !runs) {
 		fprintf(out, "that changes nothing for %s, which does not run there", unit->name);
 	} else if (is(left->state, "ALONE")) {
 		fprintf(out, "%s keeps running on %s alone", unit->name, left->name);

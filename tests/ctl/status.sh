@@ -118,6 +118,8 @@ status_of_readiness() { # REPLY
 	expect 1 '"colour": "orange", "host": "host2", "text": "vda is outside", "command": "bring it"' "$vmtwin" status --json
 	expect 0 "vm1 can't run on host1 with all its data: vda is outside; run \`bring it\` on host2." "$vmtwin" explain vm1
 	expect 1 "could not be started on host1: not ready: vda is outside" "$vmtwin" move vm1
+	sed 's/peer.state=PRIM/peer.state=unknown/; /peer.colour=/d' <<<"$before" >"$reply"
+	expect 0 "If host2 fails now, it is not known what becomes of vm1" "$vmtwin" explain vm1
 	with unit0.peer.stop_s=830
 	expect 1 "stopping  the guest has 830 s left to shut down" "$vmtwin" status
 	with

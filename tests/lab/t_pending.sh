@@ -6,15 +6,30 @@
 shows_pending() { quiet_on host1 crm_mon -1 | grep -q "Node $secondary: pending"; }
 stopped_there() { state_is "$secondary" STOP; }
 
+record() { on host1 cibadmin --modify --scope status --xml-text "<node_state id=\"${secondary#host}\" expected=\"$1\"/>"; }
+told() { quiet_on "$secondary" grep -c "in the state 'pending'" /var/log/vmtwind.out; }
+
+# CORRECTOR: vmtwind, or pacemaker, which writes the record anew when corosync tells it of the quorum, and starts nothing because of that.
+pending_until() { # CORRECTOR
+	local told_before
+	told_before=$(told)
+	check "$1: $secondary is put on standby" on host1 pcs node standby "$secondary"
+	check "$1: its unit stops" wait_for 60 stopped_there
+	check "$1: a late record of it is written" record down
+	check "$1: standby ends" on host1 pcs node unstandby "$secondary"
+	wait_for 5 shows_pending && note "Pacemaker shows $secondary as pending"
+	if [ "$1" = pacemaker ]; then
+		outlast 12000 # MA_PENDING_INTERVAL_MS: vmtwind has looked once
+		check "$1: the record is written anew" record member
+	fi
+	check "$1: the unit starts there by itself: PRIM and SECOND green" becomes_green 90
+	check "$1: vmtwind's log tells of it" test "$(told)" -gt "$told_before"
+}
+
 need "vm1 is ready" vm1_ready
 secondary=$(other "$(vm_host)")
 before="$(boots) $(shots) $(vm_host)"
-check "$secondary is put on standby" on host1 pcs node standby "$secondary"
-check "its unit stops" wait_for 60 stopped_there
-check "a late record of it is written" on host1 cibadmin --modify --scope status --xml-text "<node_state id=\"${secondary#host}\" expected=\"down\"/>"
-check "standby ends" on host1 pcs node unstandby "$secondary"
-wait_for 5 shows_pending && note "Pacemaker shows $secondary as pending"
-check "the unit starts there by itself: PRIM and SECOND green" becomes_green 90
-check "vmtwind's log tells of it" on "$secondary" grep -q "in the state 'pending'" /var/log/vmtwind.out
+pending_until vmtwind
+[ "$VT_SOAK" = no ] || pending_until pacemaker
 check "the VM never stopped, nobody was fenced" test "$before" = "$(boots) $(shots) $(vm_host)"
 check "$(verdict)" nothing_lost

@@ -18,7 +18,7 @@ swap() {
 # By whichever host finds it out: of the data link, the one that listens.
 one_says() { has_said host1 "$1" "$2" || has_said host2 "$1" "$2"; } # SINCE_MS TEXT
 
-other_version() { # WHAT PROGRAM FILE WORDS
+other_version() { # WHAT PROGRAM FILE WORDS STATE-OF-THE-PRIMARY
 	local starts began
 	primary=$(vm_host) || exit
 	second=$(other "$primary")
@@ -30,7 +30,7 @@ other_version() { # WHAT PROGRAM FILE WORDS
 		tell_state
 	}
 	check "$1: the VM goes on" goes_on 50 90
-	check "$1: $primary is ALONE" wait_for 60 state_is "$primary" "ALONE green" || tell_state
+	check "$1: $primary is $5" wait_for 60 state_is "$primary" "$5 green" || tell_state
 	check "$1: $second's copy is not used" not shows "$second" "$second +(PRIM|ALONE)"
 	check "$1: with equal releases again" swap "$2" "$build/tree$2"
 	tidy
@@ -41,7 +41,8 @@ other_version() { # WHAT PROGRAM FILE WORDS
 
 need "vm1 is ready" vm1_ready
 worker=/usr/libexec/vmtwin/vmtwin-worker
-other_version "the core's messages" $worker worker-core "another version of vmtwin; install the same"
-other_version "the data link" $worker worker-link "speaks version .* install the same"
-other_version "the group" /usr/sbin/vmtwind vmtwind-group "another version"
+other_version "the core's messages" $worker worker-core "another version of vmtwin; install the same" ALONE
+other_version "the data link" $worker worker-link "speaks version .* install the same" ALONE
+# The workers are of one release: they go on mirroring, as they do while vmtwind is away.
+other_version "the group" /usr/sbin/vmtwind vmtwind-group "another version" PRIM
 check "PRIM and SECOND green" becomes_green

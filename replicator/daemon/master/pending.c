@@ -4,7 +4,8 @@
  * the same time. If the one that had it fenced is late, "expected to be down" stays in the CIB:
  * crm_mon shows the host as "pending", nothing is started on it, and nothing ever corrects that.
  * Its units have one copy then. So while a unit is not started here, this looks for such a record,
- * and puts right one that lasts.
+ * and puts right one that lasts. If the controller happens to write it anew, it does not decide
+ * anew what runs where, and has to be asked to.
  */
 #include "daemon/master/master.h"
 
@@ -60,7 +61,7 @@ static bool touch(struct ma_master *m)
 static void on_corrected(struct ma_master *m, void *arg, int result)
 {
 	(void)arg;
-	m->pending_looks = 0;
+	m->pending_looks = result == 0 ? 0 : 1; /* if it is gone by now, the next look tells */
 	if (result == 0) {
 		vt_log(VT_WARN, NULL,
 		       "Pacemaker kept this host in the state 'pending' after the network was "
@@ -83,6 +84,12 @@ static void on_corrected(struct ma_master *m, void *arg, int result)
 static void on_looked(struct ma_master *m, void *arg, int result)
 {
 	(void)arg;
+	if (result != 0 && m->pending_looks > 0) {
+		vt_log(VT_NOTICE, NULL,
+		       "Pacemaker had this host in the state 'pending' for a while; it is asked to "
+		       "start what is due here");
+		m->pending_touch = MA_TOUCH_MAKE;
+	}
 	m->pending_looks = result == 0 ? m->pending_looks + 1 : 0;
 	if (result != 0)
 		m->pending_failures = 0;
