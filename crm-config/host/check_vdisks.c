@@ -98,6 +98,10 @@ static void say_not_mirrored(const struct hc_judge *j, const struct vt_unitconf 
 		   u->domain, d->source, u->directory, todo,
 		   d->file ? ""
 			   : "; if both hosts reach this very device, add <shareable/> instead");
+	if (d->here == HC_NO && !d->optional && !d->in_use)
+		cf_say(j->out, CF_ERROR,
+		       "disk %s of domain %s: %s is not on %s: the VM can't start there; %s",
+		       d->target, u->domain, d->source, hc_here(j), todo);
 }
 
 static void check_vdisk(const struct hc_judge *j, const struct vt_unitconf *u,

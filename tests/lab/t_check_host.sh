@@ -104,7 +104,8 @@ put_service() { on "$host" bash -c ': >/etc/systemd/system/vmtwind.service'; }
 
 autostart_on() { on "$host" virsh -q autostart vm2; }
 autostart_off() { on "$host" virsh -q autostart --disable vm2; }
-redefine() { on "$host" bash -c 'sed "$1" "$2/data/vm2.xml" >/run/vm2.xml && virsh -q define /run/vm2.xml' - "$1" "$store2"; }
+# The unit's definition counts, not what libvirt on this host remembers.
+redefine() { on "$host" bash -c 'sed "$1" /run/world/vm2.xml >"$2/data/vm2.xml"' - "$1" "$store2"; }
 break_cache() { redefine "s/cache='none' io='native'/cache='writeback'/"; }
 break_place() { redefine "s|$dir2/disk|/srv/elsewhere|"; }
 copy_place() { on "$host" touch /srv/elsewhere && break_place; }
@@ -143,7 +144,7 @@ make_vm2() {
 	for h in "$host" "$peer"; do
 		on "$h" vmtwin create vm2 --directory "$dir2" --hosts host1,host2 --good-host "$host" --port 7791 || return 1
 	done
-	mend_domain
+	on "$host" virsh -q define /run/world/vm2.xml
 }
 remove_vm2() {
 	local h
@@ -202,7 +203,7 @@ broken "libvirt-guests started at boot" warning "service libvirt-guests is start
 broken "vmtwind not installed" error "service vmtwind is not installed" take_service put_service
 broken "autostart on" error "autostart of domain vm2 is on" autostart_on autostart_off
 broken "a cached disk" error "disk vda of domain vm2: cache='writeback'" break_cache mend_domain
-broken "a disk elsewhere" warning "/srv/elsewhere is not in /srv/vm2 and not mirrored" copy_place mend_place
+broken "a disk elsewhere" warning "disk vda of domain vm2 is not mirrored: /srv/elsewhere is not in /srv/vm2" copy_place mend_place
 broken "a disk that isn't there" error "disk vda of domain vm2: /srv/elsewhere is not on this host" break_place mend_domain
 broken "NVRAM elsewhere" warning "NVRAM of domain vm2: /srv/vars is not in /srv/vm2 and not mirrored" break_nvram mend_domain
 broken "a bridge that isn't there" error "bridge of domain vm2: br-nowhere is not on this host" break_bridge mend_domain
@@ -211,7 +212,7 @@ broken "a definition with a shell's prompt" error "definition of domain vm2: $di
 broken "the disk nearly full" warning "store of unit vm2: only [0-9]* % of" fill_disk mend_disk
 broken "corosync's crypto off" warning "corosync's messages are not signed" crypto_off mend_corosync_conf
 broken "corosync.conf differs" error "corosync.conf: not the same on $peer" crypto_off mend_corosync_conf --peer-facts "$facts"
-broken "another version there" error "version of vmtwin: .* here, 0.0.9 on $peer" other_version same_facts --peer-facts "$facts"
+broken "another version there" warning "version of vmtwin: .* here, 0.0.9 on $peer" other_version same_facts --peer-facts "$facts"
 broken "an older QEMU there" error "machine type of domain vm2 = .*does not have" other_qemu same_facts --peer-facts "$facts"
 broken "another clock there" warning "clock: $peer's is" other_clock same_facts --peer-facts "$facts"
 broken "another unit file there" error "unit file of vm2: not the same on $peer, in port" other_unit mend_unit --peer-facts "$facts"

@@ -84,14 +84,15 @@ failed_stop() {
 	check "$what: a resource that will not stop" on host1 timeout 60 pcs resource create stubborn ocf:heartbeat:Dummy op stop interval=0s timeout=20s
 	check "$what: it belongs on $primary" on host1 timeout 60 pcs constraint location stubborn prefers "$primary"
 	wait_for 30 eval 'on host1 crm_mon -1 | grep -q "stubborn.*Started $primary"'
-	on "$primary" bash -c 'for f in /usr/lib/ocf/resource.d/heartbeat/Dummy; do cp $f /run/lab/Dummy; sed "s/^dummy_stop() {/dummy_stop() { return 1/" /run/lab/Dummy >$f; done'
+	# Until the host's reset.
+	on "$primary" bash -c 'sed "s/^dummy_stop() {/& return 1/" "$1" >/run/lab/Dummy && chmod +x /run/lab/Dummy && mount --bind /run/lab/Dummy "$1"' - \
+		/usr/lib/ocf/resource.d/heartbeat/Dummy
 	on host1 timeout 60 pcs resource disable stubborn &
 	check "$what: $primary resets itself" wait_for 90 eval '[ "$(resets_of "$primary")" -gt '"$before"' ]' || { tell_state; exit; }
 	wait
 	check "$what: the VM reads back on $second" read_back $((reads + 1)) 90 || exit
 	stack_back "$primary" # it was back so soon that its Pacemaker still heard of the fencing
 	check "$what: PRIM and SECOND green" becomes_green 180 || exit
-	on "$primary" bash -c 'cp /run/lab/Dummy /usr/lib/ocf/resource.d/heartbeat/Dummy 2>/dev/null || sed -i "s/^dummy_stop() { return 1/dummy_stop() {/" /usr/lib/ocf/resource.d/heartbeat/Dummy'
 	on host1 timeout 60 pcs resource delete stubborn --force >/dev/null 2>&1
 	check "$what: $(verdict)" nothing_lost
 	tidy

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh; bash -c gets its own variables
 # Fifty units beside vm1, all mirrored, none written to: what vmtwin's own processes take of a host.
+# Afterwards: a new lab, because Pacemaker remembers the units.
 
 readonly units=50 watched_s=60
 readonly call=$build/tests/ctl-call
@@ -71,5 +72,4 @@ check "all are mirrored and ready" wait_for 120 paired || { quiet_on host1 vmtwi
 measure host1
 measure host2
 for host in host1 host2; do check "$host: they stop" units_told "$host" stop; done
-check "the cluster forgets them" on host1 cibadmin --delete-all --force --xpath "//resources/*[starts-with(@id, 'u')]"
 check "PRIM and SECOND green" becomes_green

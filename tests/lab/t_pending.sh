@@ -6,7 +6,7 @@
 shows_pending() { quiet_on host1 crm_mon -1 | grep -q "Node $secondary: pending"; }
 stopped_there() { state_is "$secondary" STOP; }
 
-record() { on host1 cibadmin --modify --scope status --xml-text "<node_state id=\"${secondary#host}\" expected=\"$1\"/>"; }
+expected_as() { on host1 cibadmin --modify --scope status --xml-text "<node_state id=\"${secondary#host}\" expected=\"$1\"/>"; }
 told() { quiet_on "$secondary" grep -c "in the state 'pending'" /var/log/vmtwind.out; }
 
 # CORRECTOR: vmtwind, or pacemaker, which writes the record anew when corosync tells it of the quorum, and starts nothing because of that.
@@ -15,12 +15,12 @@ pending_until() { # CORRECTOR
 	told_before=$(told)
 	check "$1: $secondary is put on standby" on host1 pcs node standby "$secondary"
 	check "$1: its unit stops" wait_for 60 stopped_there
-	check "$1: a late record of it is written" record down
+	check "$1: a late record of it is written" expected_as down
 	check "$1: standby ends" on host1 pcs node unstandby "$secondary"
 	wait_for 5 shows_pending && note "Pacemaker shows $secondary as pending"
 	if [ "$1" = pacemaker ]; then
 		outlast 12000 # MA_PENDING_INTERVAL_MS: vmtwind has looked once
-		check "$1: the record is written anew" record member
+		check "$1: the record is written anew" expected_as member
 	fi
 	check "$1: the unit starts there by itself: PRIM and SECOND green" becomes_green 90
 	check "$1: vmtwind's log tells of it" test "$(told)" -gt "$told_before"

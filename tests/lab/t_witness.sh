@@ -80,11 +80,11 @@ check "mended: PRIM and SECOND green" becomes_green 180
 # What can't be understood counts as one that doesn't answer, and is told.
 on host1 bash -c "echo 'witness = router' >$conf"
 lab service "$lab_name" host1 stop vmtwind && lab service "$lab_name" host1 start vmtwind
-check "bad file: vmtwind runs and says so" wait_for 20 says 0 "witness of this host: $conf:1: 'router' is not a witness" on host1 vmtwin status
-check "bad file: the units serve" becomes_green
+check "bad file: vmtwind runs and says so" wait_for 20 says 1 "witness of this host: $conf:1: 'router' is not a witness" on host1 vmtwin status
+check "bad file: the unit is mirrored" becomes_mirrored
 on host1 bash -c "echo 'witness = ${witness%.3}.2' >$conf"
 lab service "$lab_name" host1 stop vmtwind && lab service "$lab_name" host1 start vmtwind
-check "the other host as witness: refused" wait_for 20 says 0 "is host2 itself, a host of the cluster" on host1 vmtwin status
+check "the other host as witness: refused" wait_for 20 says 1 "is host2 itself, a host of the cluster" on host1 vmtwin status
 check "no file again" configure ""
 check "no witness, nothing told" on host1 bash -c 'words=$(vmtwin status --json) && ! grep \"witness <<<"$words"'
 check "PRIM and SECOND green" becomes_green

@@ -85,7 +85,7 @@ static void expect(enum vt_ready_state state, enum vt_ready_cause cause, const c
 				   .out = &found,
 				   .ready = &ready};
 	ready = (struct vt_ready){.state = VT_READY_YES};
-	found.count = 0;
+	found.count = found.errors = 0;
 	hc_check_domain(&j, 0, d);
 	if (ready.state != state || !strstr(ready.text, expand(words)))
 		fail_msg("%s: %s", vt_ready_word(ready.state), ready.text);
@@ -141,8 +141,10 @@ static void the_other_host_recommends_nothing_for_data(void **state)
 	(void)state;
 	define(DISK("@/out", ""), NULL);
 	expect(VT_READY_NO, VT_READY_DATA, "is not mirrored", "");
+	unsigned errors = found.errors;
 	define(DISK("@/gone", ""), NULL);
 	expect(VT_READY_NO, VT_READY_DATA, "is not mirrored", "");
+	assert_int_equal(found.errors, errors + 1); /* vmtwin-config check fails */
 	define(DISK("@/vm1/gone", ""), NULL);
 	expect(VT_READY_NO, VT_READY_HOST, "@/vm1/gone is not in the unit's store on host1", "");
 }
