@@ -3,26 +3,30 @@
 # Watches, during every test, that never two hosts acknowledge writes (S6). Sourced by test.sh; run starts it.
 #
 # Each host is asked in turn. Two answers can't be had at one moment; but a host that may acknowledge before and after
-# the other one was found to may have done so at that moment too. Besides, the oracle convicts two guests at once: both write
+# the other one was found to, and says that it has since the same time, could do so at that moment too. Besides, the oracle convicts two guests at once: both write
 # numbers to one console. VT_WATCH is the file of what was seen, a line each: "single HOST", "double MS"; after watch_anew its
 # first line is "anew MS".
 
 # The worker's own answer, not what vmtwind heard from it last.
-may_acknowledge() { quiet_on "$1" timeout 5 vmtwin explain vm1 | grep -qE 'state: (PRIM green|ALONE (green|orange))'; }
+acknowledges_since() { # HOST: prints the time; nothing if it may not acknowledge
+	quiet_on "$1" timeout 5 vmtwin explain vm1 |
+		awk '/state: (PRIM green|ALONE (green|orange))/ { may = 1 } /^since / { since = $2 } END { if (may) print since ? since : "ever" }'
+}
+
+may_acknowledge() { [ -n "$(acknowledges_since "$1")" ]; }
 
 watch_hosts() {
-	local host=host1 before='' last='' life='' may
+	local host=host1 before='' last='' life='' since
 	while :; do
-		[ -d "$lab_dir/hosts/$host" ] && may_acknowledge "$host" && may=yes || may=no
+		since=''
+		[ ! -d "$lab_dir/hosts/$host" ] || since=$(acknowledges_since "$host")
 		# What was seen before watch_anew, or asked before it, is over.
-		[ "$life" = "$(watch_life)" ] || { life=$(watch_life) before='' last='' may=no; }
-		if [ $may = yes ]; then
+		[ "$life" = "$(watch_life)" ] || { life=$(watch_life) before='' last='' since=''; }
+		if [ -n "$since" ]; then
 			echo "single $host" >>"$VT_WATCH"
-			[ "$before,$last" != "yes,yes" ] || echo "double $(now_ms)" >>"$VT_WATCH"
-			before=$last last=yes
-		else
-			before=$last last=no
+			[ -z "$last" ] || [ "$before" != "$since" ] || echo "double $(now_ms)" >>"$VT_WATCH"
 		fi
+		before=$last last=$since
 		host=$(other "$host")
 		let_run 0.3
 	done
