@@ -56,6 +56,7 @@ signal_host() { # HOST SIGNAL
 		# shellcheck disable=SC2046 # words
 		kill "-$2" $(find /proc/[0-9]*/ns/pid -maxdepth 0 -lname "${ns//[\[\]]/?}" 2>/dev/null | cut -d/ -f3 | grep -vx "$init") 2>/dev/null
 	done
+	[ "$2" != CONT ] || pkill -CONT -f "^nsenter -t $init " # it has stopped with the command that it ran there
 	:
 }
 

@@ -79,6 +79,8 @@ host_power_off() { # HOST REASON
 		timeout 5 nsenter -t "$pid" -m xfs_io -x -c shutdown /run/disk 2>/dev/null ||
 			say "$1's disk could not be shut down: unsynced data may survive this cut"
 		kill -KILL "$pid"
+		# nsenter stops when its child does, as on a host that hangs. The host's pid 1 can't end before it has collected that child.
+		pkill -CONT -f "^nsenter -t $pid "
 		power_log "power-off $1 $2"
 	fi
 	if [ -s "$dir/namespaces" ] && ! wait_for "$kill_limit_s" host_has_no_process "$1"; then
