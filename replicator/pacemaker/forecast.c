@@ -73,10 +73,23 @@ static void move(xmlNode *constraints, const char *rsc, const char *role, const 
 	set(n, "score", "INFINITY");
 }
 
+/* What --node-fail does. With that option, Pacemaker 3.0.0 leaves the result out of its XML. */
+static void fail(xmlNode *node)
+{
+	if (!node) /* it has never joined, so nothing runs there */
+		return;
+	set(node, "in_ccm", "false");
+	set(node, "crmd", "online");
+	set(node, "join", "member");
+	set(node, "expected", "member");
+}
+
 static void change(xmlNode *cib, const struct pacemaker_view *now, const struct forecast_event *e)
 {
-	xmlNode *node = child_with(vt_xml_child(cib, "status"), "uname", e->host),
+	xmlNode *status = vt_xml_child(cib, "status"), *node = child_with(status, "uname", e->host),
 		*constraints = vt_xml_child(vt_xml_child(cib, "configuration"), "constraints");
+	if (e->failed)
+		fail(child_with(status, "uname", e->failed));
 	for (const struct pacemaker_resource *r = now->resource; r < now->resource + now->resources;
 	     r++)
 		if (r->kind == PACEMAKER_MIRROR)
@@ -89,22 +102,14 @@ static void change(xmlNode *cib, const struct pacemaker_view *now, const struct 
 }
 
 /* The CIB has passwords: it is passed in memory, and the simulator's own copy is kept in /run. */
-static bool simulate(xmlDoc *doc, const char *failed, char *answer)
+static bool simulate(xmlDoc *doc, char *answer)
 {
 	static const char shadow[] = "CIB_shadow_dir=" VT_RUN_DIR;
 	char path[64];
 	int fd = memfd_create("cib", MFD_CLOEXEC);
 	snprintf(path, sizeof path, "/proc/%d/fd/%d", (int)getpid(), fd);
-	const char *const argv[] = {ENV,
-				    shadow,
-				    CRM_SIMULATE,
-				    "--simulate",
-				    "--output-as=xml",
-				    "--xml-file",
-				    path,
-				    failed ? "--node-fail" : NULL,
-				    failed,
-				    NULL};
+	const char *const argv[] =
+	    {ENV, shadow, CRM_SIMULATE, "--simulate", "--output-as=xml", "--xml-file", path, NULL};
 	bool done = fd >= 0 && xmlSaveFile(path, doc) > 0 &&
 		    vt_run((char *const *)argv, ANSWER_MS, answer, VT_XML_MAX) == 0;
 	if (fd >= 0)
@@ -120,7 +125,7 @@ struct pacemaker_view *forecast_make(const char *cib, const struct pacemaker_vie
 	struct pacemaker_view *then = malloc(sizeof *then);
 	if (doc)
 		change(xmlDocGetRootElement(doc), now, e);
-	if (!doc || !answer || !then || !simulate(doc, e->failed, answer) ||
+	if (!doc || !answer || !then || !simulate(doc, answer) ||
 	    pacemaker_parse_forecast(then, answer) != 0) {
 		free(then);
 		then = NULL;
