@@ -102,6 +102,7 @@ enum ocf_code guard_run(struct ocf_run *run, unsigned share, guard_fn fn, void *
 	if (note == MAP_FAILED)
 		return ocf_fail(OCF_ERR_GENERIC, "no memory: %s", strerror(errno));
 	guard_doing(note, "starting");
+	note->if_stuck = OCF_ERR_GENERIC;
 	fflush(NULL);
 	vt_keep_children();
 	pid_t pid = fork();
@@ -122,7 +123,7 @@ enum ocf_code guard_run(struct ocf_run *run, unsigned share, guard_fn fn, void *
 		memcpy(doing, note->text, sizeof doing);
 		doing[sizeof doing - 1] = '\0';
 		code =
-		    ocf_fail(OCF_ERR_GENERIC,
+		    ocf_fail(note->if_stuck,
 			     "not finished within %llu ms while %s: libvirt or the mirror does not "
 			     "answer; see systemctl status libvirtd virtqemud, and vmtwin status",
 			     (unsigned long long)((vt_boottime_ns() - run->started_ns) /

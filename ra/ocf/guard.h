@@ -13,7 +13,8 @@ struct guard_note {
 	char text[200];
 	_Atomic uint64_t answer_by_ns; /* CLOCK_BOOTTIME; 0: by the end of the action */
 	_Atomic bool decided;
-	_Atomic enum ocf_code code; /* once it is decided */
+	_Atomic enum ocf_code code;	/* once it is decided */
+	_Atomic enum ocf_code if_stuck; /* the result if the child does not end in time */
 };
 
 typedef enum ocf_code (*guard_fn)(struct ocf_run *run, struct guard_note *note, void *arg);
@@ -30,7 +31,7 @@ void guard_alive(struct guard_note *note, int limit_ms);
 void guard_decided(struct guard_note *note, enum ocf_code code);
 /*
  * Runs fn in a child until `share` percent of the action's time limit. Its code; or OCF_ERR_GENERIC
- * with the reason told if it did not end (it is killed) or crashed.
+ * with the reason told if it crashed or did not end (it is killed, and may have set if_stuck).
  */
 enum ocf_code guard_run(struct ocf_run *run, unsigned share, guard_fn fn, void *arg);
 

@@ -282,6 +282,7 @@ enum vm_seen vm_look(struct vm *vm, virDomainPtr *dom, const char **note, struct
 		return VM_UNKNOWN;
 	}
 	enum vm_seen seen = vm_state(*dom, note, fail);
+	vm->note->if_stuck = OCF_ERR_GENERIC; /* libvirt has answered */
 	if (seen == VM_UNKNOWN || seen == VM_NONE) {
 		virDomainFree(*dom);
 		*dom = NULL;

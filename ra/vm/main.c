@@ -278,6 +278,10 @@ static enum ocf_code look(struct vm *vm)
 	struct vt_fail fail = {.code = 0};
 	const char *what;
 	virDomainPtr dom;
+	/* libvirtd may take half a minute to end, and requests wait meanwhile. That says nothing
+	 * against the VM, and a stop would need libvirtd too. */
+	if (vm_is_local_qemu(vm) && qemu_proc_find(vm->domain) > 0)
+		vm->note->if_stuck = run->probe ? OCF_SUCCESS : OCF_DEGRADED;
 	int rc = vm_connect(vm, &fail);
 	enum vm_seen seen = rc == 0 ? vm_look_closely(vm, &dom, &what, &fail) : VM_UNKNOWN;
 	if (seen != VM_UNKNOWN && vm_is_active(seen))
@@ -515,7 +519,8 @@ static const struct ocf_agent agent = {
 	"the VM is off.\n\n"
 	"Monitor distinguishes a running VM from one that is off, crashed, or paused on an I/O "
 	"error. A VM that is paused by a user, or because its disk is full, is not restarted: "
-	"Pacemaker shows it as degraded, with the reason.\n\n"
+	"Pacemaker shows it as degraded, with the reason. So is a VM whose QEMU runs while libvirt "
+	"does not answer.\n\n"
 	"Colocate the VM with the promoted instance of its mirror, and start it after the "
 	"promotion:\n"
 	"pcs resource create vm1 ocf:vmtwin:vm domain=vm1 unit=vm1\n"

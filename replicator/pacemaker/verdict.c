@@ -381,7 +381,7 @@ static void judge_active(const struct question *q, struct vm_verdict *out)
 {
 	const struct pacemaker_resource *r = q->r;
 	const struct pacemaker_failure *degraded = degraded_on(q->v, r);
-	bool paused = degraded && !strstr(degraded->reason, " is not mirrored");
+	bool paused = degraded && strncmp(degraded->reason, "domain ", 7) == 0;
 	snprintf(out->host, sizeof out->host, "%s", r->node);
 	for (unsigned i = 0; i < q->v->nodes; i++)
 		if (strcmp(q->v->node[i].name, r->node) == 0 && q->v->node[i].unclean) {

@@ -14,7 +14,7 @@ primary=$(vm_host)
 check "maintenance mode" maintenance true
 pid=$(quiet_on "$primary" cat /run/lab/libvirtd.pid)
 check "libvirtd is stopped in its tracks" on "$primary" kill -STOP "$pid"
-check "monitor: an error with its reason, in time" within 12 says 1 'libvirt' by_hand monitor 10000
+check "monitor: degraded, with its reason, in time" within 12 says 190 'libvirt' by_hand monitor 10000
 check "stop: an error with its reason, in time" within 16 says 1 'libvirt' by_hand stop 15000
 check "the VM goes on meanwhile" goes_on 20
 check "libvirtd goes on" on "$primary" kill -CONT "$pid"

@@ -153,10 +153,14 @@ static void test_paused(void **state)
 	   "running", VT_GREEN, "", "");
 }
 
-/* A disk that was added outside of the unit's directory. */
-static void test_not_mirrored(void **state)
+/* libvirtd hangs; a disk was added outside of the unit's directory. */
+static void test_degraded_but_running(void **state)
 {
 	(void)state;
+	is(RUNS("host1", .failures =
+			     "<failure op_key='vm1_monitor_10000' node='host1' exitcode='190' "
+			     "exitreason='not finished within 29103 ms while connecting'/>"),
+	   "running", VT_ORANGE, "not finished within", "");
 	is(RUNS("host1", .failures =
 			     "<failure op_key='vm1_monitor_10000' node='host1' exitcode='190' "
 			     "exitreason='disk vdb is not mirrored; the command'/>"),
@@ -173,7 +177,8 @@ static void test_not_mirrored(void **state)
 static void test_resumed(void **state)
 {
 	static const char paused[] =
-	    "<failure op_key='vm1_monitor_10000' node='host1' exitcode='190' exitreason='paused'/>";
+	    "<failure op_key='vm1_monitor_10000' node='host1' exitcode='190' "
+	    "exitreason='domain vm1 is paused'/>";
 	static const char later[] =
 	    GOOD("Fri Dec 18 17:59:59 2026") BAD("Fri Dec 18 18:00:01 2026");
 	static const char before[] =
@@ -356,13 +361,20 @@ static void test_unknown(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-	    cmocka_unit_test(test_there),	 cmocka_unit_test(test_paused),
-	    cmocka_unit_test(test_not_mirrored), cmocka_unit_test(test_resumed),
-	    cmocka_unit_test(test_switched_off), cmocka_unit_test(test_kept_off),
-	    cmocka_unit_test(test_history),	 cmocka_unit_test(test_mirror),
-	    cmocka_unit_test(test_nowhere_else), cmocka_unit_test(test_all_hosts),
-	    cmocka_unit_test(test_threshold),	 cmocka_unit_test(test_reason),
-	    cmocka_unit_test(test_unknown),	 cmocka_unit_test(test_under_way),
+	    cmocka_unit_test(test_there),
+	    cmocka_unit_test(test_paused),
+	    cmocka_unit_test(test_degraded_but_running),
+	    cmocka_unit_test(test_resumed),
+	    cmocka_unit_test(test_switched_off),
+	    cmocka_unit_test(test_kept_off),
+	    cmocka_unit_test(test_history),
+	    cmocka_unit_test(test_mirror),
+	    cmocka_unit_test(test_nowhere_else),
+	    cmocka_unit_test(test_all_hosts),
+	    cmocka_unit_test(test_threshold),
+	    cmocka_unit_test(test_reason),
+	    cmocka_unit_test(test_unknown),
+	    cmocka_unit_test(test_under_way),
 	    cmocka_unit_test(test_tied),
 	};
 	int rc = cmocka_run_group_tests(tests, NULL, NULL);
