@@ -2,7 +2,7 @@
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
 # libvirt stops answering: the agent says so in time, never "stopped"; the VM doesn't notice.
 
-by_hand() { agent "$primary" vm vm1 "$1" "$2" OCF_RESKEY_stop_tries=1 OCF_RESKEY_stop_interval=1; }
+by_hand() { agent "$primary" vm vm1 "$1" "$2" OCF_RESKEY_stop_tries=1 OCF_RESKEY_stop_interval=1 OCF_RESKEY_CRM_meta_interval=10000; }
 within() { # SECONDS CMD...
 	local end=$((SECONDS + $1))
 	shift
