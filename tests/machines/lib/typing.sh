@@ -27,8 +27,9 @@ answers() { # COMMAND
 	esac
 }
 
+# The longest is the installation on Debian 13, whose fence agents bring the clouds' Python libraries: a quarter of an hour on a busy machine.
 type_line() { # HOST COMMAND
-	answers "$2" | timeout 900 bash -c '. "$1/lib/session.sh"; host "$2" "$3"' - "$machines_home" "$1" "$2"
+	answers "$2" | timeout 2400 bash -c '. "$1/lib/session.sh"; host "$2" "$3"' - "$machines_home" "$1" "$2"
 }
 
 # type_step STEP HOSTS LINE: on both hosts side by side, as somebody with two terminals does.
