@@ -110,12 +110,14 @@ void hc_look_at_domain(struct hc_libvirt *l, const struct vt_unitconf *u, const 
 	char *file = read_file(path, d);
 	d->source = file ? HC_S_FILE : HC_S_NONE;
 	bool saved_here = file && take_record(u, file, persistent, d);
+	const char *xml = file;
 	if (persistent && (!file || saved_here)) {
+		xml = persistent;
 		d->disks = d->needs = 0;
 		d->source = hc_domain_parse(d, persistent, &fail) == 0 ? HC_S_LIBVIRT : HC_S_NONE;
 	}
-	if (d->source != HC_S_NONE)
-		look_at(l, u, d->source == HC_S_FILE ? file : persistent, false, d);
+	if (xml && d->source != HC_S_NONE)
+		look_at(l, u, xml, false, d);
 	if (live && !u->drbd)
 		look_at(l, u, live, true, d);
 	free(file);
