@@ -24,10 +24,13 @@ static uint8_t bit(unsigned h)
 struct m_before m_before_step(const struct m_world *w, unsigned h)
 {
 	const struct m_host *me = &w->host[h];
+	/* The lease's timer has yet to tell the core, which closes the link before anything else.
+	 */
+	bool closing = me->core.certain && me->core.lease_end_ns <= M_NOW;
 	return (struct m_before){
 	    .certain = me->core.certain,
 	    .forgot = me->core.forgot,
-	    .mirrors = w->env.connected && me->s.flowing,
+	    .mirrors = w->env.connected && me->s.flowing && !closing,
 	};
 }
 
