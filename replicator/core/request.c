@@ -27,7 +27,7 @@ void request_promoted(struct step *x, enum vc_transition by, enum vc_reason why)
 static void promote_in_pair(struct step *x)
 {
 	struct vc_state *s = x->s;
-	if (s->role == VC_PROMOTING)
+	if (s->role == VC_PROMOTING || s->era_asked)
 		return;
 	/* In sync the two logs differ by the last era at most, and the peer takes over this one. */
 	if (s->d.log.count > VC_ERAS - 8)
@@ -42,6 +42,7 @@ static void promote_in_pair(struct step *x)
 	act_persist(x);
 	act_link_log(x, VC_M_ERA);
 	mode_say(x);
+	s->era_asked = true;
 	take(x, VC_T_PROMOTION_ASKED);
 }
 

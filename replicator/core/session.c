@@ -24,7 +24,7 @@ void session_apart(struct step *x)
 		act(x, VC_A_STREAM_END);
 		s->forgot = true;
 	}
-	s->link_up = s->sync_done = false;
+	s->link_up = s->sync_done = s->era_asked = false;
 	take(x, VC_T_PARTED);
 	if (s->role == VC_PROMOTING)
 		take(x, VC_T_PROMOTION_GIVEN_UP);
@@ -126,7 +126,7 @@ void session_on_link_up(struct step *x)
 void session_on_link_down(struct step *x)
 {
 	struct vc_state *s = x->s;
-	s->link_up = false;
+	s->link_up = s->era_asked = false;
 	if (s->phase == VC_INSYNC && !s->forgot && !peer_said_anew(s)) {
 		take(x, VC_T_LINK_LOST);
 		if (s->role == VC_PROMOTING)
@@ -248,7 +248,9 @@ static void on_era(struct step *x, const struct vc_msg *msg)
 	struct vc_state *s = x->s;
 	const struct vc_eralog *log = &msg->u.log;
 	const struct vc_era *last = vc_eralog_last(log);
-	if (s->phase != VC_INSYNC || s->role != VC_SECONDARY || !last ||
+	/* If two requests crossed and both were granted, each host would drop the era that it began
+	 * and the other one has: both disks would look rolled back. */
+	if (s->phase != VC_INSYNC || s->role != VC_SECONDARY || s->era_asked || !last ||
 	    last->members != both_members || last->writer != peer_slot(s) ||
 	    vc_eralog_compare(&s->d.log, log) != VC_SAME) {
 		act_link_msg(x, VC_M_ERA_NO);
@@ -321,6 +323,8 @@ void session_on_link_msg(struct step *x, const struct vc_msg *msg)
 	struct vc_state *s = x->s;
 	if (!s->link_up || msg->pairing != s->pairing)
 		return; /* of another pairing: counts for nothing (TRAPS 10) */
+	if (msg->type == VC_M_ERA_OK || msg->type == VC_M_ERA_NO)
+		s->era_asked = false;
 	switch (msg->type) {
 	case VC_M_GO:
 		if (s->phase == VC_LINKING && !s->resuming && !s->sender)

@@ -48,6 +48,30 @@ static void disk_fails_while_promoting(void **state)
 	assert_int_equal(promote(0, 3000), 0);
 }
 
+/* Each host asks for the hand-over and gives up before the other one has heard of it. */
+static void crossed_hand_overs(void **state)
+{
+	(void)state;
+	world_event_type(&w, 0, VC_E_DEMOTE);
+	settle(200);
+	assert_int_equal(promote(1, 500), 0);
+	world_event_type(&w, 1, VC_E_DEMOTE);
+	settle(200);
+	for (unsigned h = 0; h < 2; h++) {
+		world_event_type(&w, h, VC_E_PROMOTE);
+		assert_int_equal(w.host[h].core.role, VC_PROMOTING);
+		world_event_type(&w, h, VC_E_DEMOTE);
+	}
+	while (world_deliver_link(&w, 0) || world_deliver_link(&w, 1))
+		;
+	for (unsigned h = 0; h < 2; h++) {
+		assert_false(
+		    vc_eralog_rolled_back(&w.host[h].disk.log, &w.host[1 - h].disk.log, h));
+		assert_int_equal(w.host[h].core.phase, VC_INSYNC);
+	}
+	assert_int_equal(promote(0, 500), 0);
+}
+
 /* Nobody is there to go on: then leaving does not make the only copy outdated
  * (docs/PROTOCOL.md). */
 static void leaving_nobody(void **state)
@@ -98,6 +122,7 @@ int main(void)
 	    STORY(last_to_leave_starts_alone),	STORY(held_writes_are_failed_on_request),
 	    STORY(disk_fails_while_promoting),	STORY(leaving_nobody),
 	    STORY(vm_down_outlives_the_master), STORY(leave_heard_too_late),
+	    STORY(crossed_hand_overs),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
