@@ -48,6 +48,14 @@ static void check_alone(struct m_world *w, unsigned h, enum vc_transition by, bo
 		m_violate(w, "S6: goes alone by what it heard of a host that is alone");
 }
 
+/* Its last era is the operator's, or will be: a promotion that has waited follows the force in the
+ * same step, after its record. */
+static bool is_forced(const struct m_host *me)
+{
+	const struct vc_era *last = vc_eralog_last(&me->disk.log);
+	return me->s.forcing || (last && (last->flags & VC_ERA_FORCED));
+}
+
 static void check_taken(struct m_world *w, unsigned h, const struct m_before *b,
 			enum vc_transition t)
 {
@@ -72,12 +80,10 @@ static void check_taken(struct m_world *w, unsigned h, const struct m_before *b,
 			m_violate(w, "S8: forced while the other is connected");
 		me->s.forcing = true;
 		break;
-	case VC_T_PROMOTED_ALONE: {
-		const struct vc_era *last = vc_eralog_last(&me->disk.log);
-		if (me->disk.fork && !(last && (last->flags & VC_ERA_FORCED)))
+	case VC_T_PROMOTED_ALONE:
+		if (me->disk.fork && !is_forced(me))
 			m_violate(w, "S9: a branch of a fork starts by itself");
 		break;
-	}
 	default:
 		break;
 	}
@@ -171,9 +177,9 @@ bool m_check_record(struct m_world *w, unsigned h, const struct vc_durable *d)
 	if (me->disk.standing != VC_SYNCING && d->standing == VC_SYNCING && me->disk.log.count &&
 	    went_on(&me->disk.log, &peer->disk.log))
 		m_violate(w, "S9: a branch of its own is given up");
-	/* One copy again, if the source has not been put back in the meantime. */
+	/* One copy again, if the source has not been put back or forced in the meantime. */
 	if (me->disk.standing == VC_SYNCING && d->standing == VC_PAIRED &&
-	    has(&peer->disk.log, vc_eralog_last(&d->log)))
+	    has(&peer->disk.log, vc_eralog_last(&d->log)) && !is_forced(peer))
 		memset(&w->env.split, 0, sizeof w->env.split);
 	return true;
 }

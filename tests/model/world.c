@@ -334,8 +334,10 @@ static void persist(struct m_world *w, unsigned h, const struct vc_durable *d)
 		m_violate(w, "S6: goes alone though the other goes on by its word not to");
 	if (me->disk.standing != VC_SOLO && d->standing == VC_SOLO)
 		m_check_fold(w, h);
+	/* A complete copy again, but for what the source has written since it was forced. */
 	if (me->disk.standing == VC_SYNCING && d->standing == VC_PAIRED)
-		w->env.hold[h] = m_acked(w); /* a complete copy again */
+		w->env.hold[h] =
+		    m_acked(w) & (w->env.split.forced >> (1 - h) & 1 ? me->s.cache : 0xff);
 	m_ahead_record(w, h, d);
 	m_maps_record(w, h, d);
 	m_copy_durable(&me->disk, d);
