@@ -24,6 +24,7 @@ is_alone() { [[ "$(state_of host1)" == "ALONE green"* ]]; }
 
 [ "$(vm_host)" = host1 ] || need "the VM moves to host1" type_line host1 "vmtwin move vm1 host1"
 need "PRIM and SECOND green" becomes_green 300
+need "the VM writes" goes_on 10 120 # or its start after the move would count as one of the scenario
 scenario "lost host replaced"
 need "$scenario: host2 and its disk are gone" lose_host2
 need "$scenario: host1 goes on alone" wait_for 120 is_alone
