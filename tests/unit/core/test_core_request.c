@@ -72,6 +72,21 @@ static void crossed_hand_overs(void **state)
 	assert_int_equal(promote(0, 500), 0);
 }
 
+/* The answer to the first request would be taken for that to the second. */
+static void one_hand_over_at_a_time(void **state)
+{
+	(void)state;
+	world_event_type(&w, 0, VC_E_DEMOTE);
+	settle(200);
+	world_event_type(&w, 1, VC_E_PROMOTE);
+	assert_int_equal(w.host[1].core.role, VC_PROMOTING);
+	world_event_type(&w, 1, VC_E_DEMOTE);
+	world_event_type(&w, 1, VC_E_PROMOTE);
+	assert_int_equal(w.host[1].core.role, VC_SECONDARY);
+	settle(3000);
+	assert_int_equal(w.host[1].core.role, VC_PRIMARY);
+}
+
 /* Nobody is there to go on: then leaving does not make the only copy outdated
  * (docs/PROTOCOL.md). */
 static void leaving_nobody(void **state)
@@ -122,7 +137,7 @@ int main(void)
 	    STORY(last_to_leave_starts_alone),	STORY(held_writes_are_failed_on_request),
 	    STORY(disk_fails_while_promoting),	STORY(leaving_nobody),
 	    STORY(vm_down_outlives_the_master), STORY(leave_heard_too_late),
-	    STORY(crossed_hand_overs),
+	    STORY(crossed_hand_overs),		STORY(one_hand_over_at_a_time),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
