@@ -23,6 +23,7 @@ struct child_plan {
 	int stdout_fd; /* -1: inherited */
 	int stderr_fd; /* -1: inherited */
 	int report_fd; /* takes errno if exec fails; closed by exec */
+	bool silent;
 	bool new_session;
 	bool new_group; /* so that a timeout reaches its children too */
 };
@@ -54,6 +55,8 @@ static void child_exec(const struct child_plan *plan)
 {
 	int null_fd = open("/dev/null", O_RDWR | O_CLOEXEC);
 	if (null_fd < 0 || dup2(null_fd, STDIN_FILENO) < 0)
+		return;
+	if (plan->silent && (dup2(null_fd, STDOUT_FILENO) < 0 || dup2(null_fd, STDERR_FILENO) < 0))
 		return;
 	if (plan->stdout_fd >= 0 && dup2(plan->stdout_fd, STDOUT_FILENO) < 0)
 		return;
@@ -111,14 +114,15 @@ static pid_t spawn(struct child_plan *plan)
 	return code != 0 ? -code : pid;
 }
 
-pid_t vt_spawn(char *const argv[], int keep_fd, int new_session)
+pid_t vt_spawn(char *const argv[], int keep_fd, unsigned flags)
 {
 	struct child_plan plan = {
 	    .argv = argv,
 	    .keep_fd = keep_fd,
 	    .stdout_fd = -1,
 	    .stderr_fd = -1,
-	    .new_session = new_session != 0,
+	    .silent = flags & VT_SPAWN_SILENT,
+	    .new_session = flags & VT_SPAWN_DETACHED,
 	};
 	return spawn(&plan);
 }

@@ -12,12 +12,15 @@
  * below call it; call it ahead of any other way to start a process that is waited for.
  */
 void vt_keep_children(void);
+enum {
+	VT_SPAWN_DETACHED = 1, /* in a session of its own */
+	VT_SPAWN_SILENT = 2,   /* its output and its errors are dropped */
+};
 /*
  * Starts argv[0] (an absolute path) with stdin from /dev/null, stdout and stderr inherited, all
- * other descriptors closed except keep_fd (-1: none). new_session detaches it from us (setsid).
- * Returns the pid or negative errno.
+ * other descriptors closed except keep_fd (-1: none). Returns the pid or negative errno.
  */
-pid_t vt_spawn(char *const argv[], int keep_fd, int new_session);
+pid_t vt_spawn(char *const argv[], int keep_fd, unsigned flags);
 /*
  * Runs argv to its end, at most timeout_ms, then kills it. Its standard output goes to out (cut at
  * cap-1, terminated) unless out is NULL. Returns its exit code, -ETIMEDOUT, or negative errno

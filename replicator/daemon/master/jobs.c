@@ -28,15 +28,15 @@ static void on_overdue(void *data)
 	kill(-job->pid, SIGKILL);
 }
 
-int ma_job_start(struct ma_master *m, char *const argv[], unsigned timeout_ms, ma_job_done done,
-		 void *arg)
+static int start(struct ma_master *m, char *const argv[], unsigned flags, unsigned timeout_ms,
+		 ma_job_done done, void *arg)
 {
 	if (m->job_count == MA_JOBS_MAX)
 		return -EBUSY;
 	struct ma_job *job = calloc(1, sizeof *job);
 	if (!job)
 		return -ENOMEM;
-	pid_t pid = vt_spawn(argv, -1, 1);
+	pid_t pid = vt_spawn(argv, -1, VT_SPAWN_DETACHED | flags);
 	if (pid < 0) {
 		free(job);
 		return pid;
@@ -50,6 +50,18 @@ int ma_job_start(struct ma_master *m, char *const argv[], unsigned timeout_ms, m
 	m->job_count++;
 	ma_timer(m, &job->timer, timeout_ms, job, on_overdue);
 	return 0;
+}
+
+int ma_job_start(struct ma_master *m, char *const argv[], unsigned timeout_ms, ma_job_done done,
+		 void *arg)
+{
+	return start(m, argv, 0, timeout_ms, done, arg);
+}
+
+int ma_job_ask(struct ma_master *m, char *const argv[], unsigned timeout_ms, ma_job_done done,
+	       void *arg)
+{
+	return start(m, argv, VT_SPAWN_SILENT, timeout_ms, done, arg);
 }
 
 static int result_of(const struct ma_job *job, int status)

@@ -392,6 +392,9 @@ void ma_queue_clear(struct ma_queue *q);
 /* jobs.c */
 int ma_job_start(struct ma_master *m, char *const argv[], unsigned timeout_ms, ma_job_done done,
 		 void *arg);
+/* The same for a question that the exit code answers: "no" is no error for the log. */
+int ma_job_ask(struct ma_master *m, char *const argv[], unsigned timeout_ms, ma_job_done done,
+	       void *arg);
 void ma_reap(struct ma_master *m); /* after SIGCHLD */
 
 /* cluster.c */

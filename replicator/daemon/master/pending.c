@@ -29,8 +29,10 @@ static int run(struct ma_master *m, bool correct, ma_job_done done)
 	snprintf(text, sizeof text, "<node_state id=\"%u\" expected=\"member\"/>", m->self_node);
 	const char *query[] = {CIBADMIN, "--query", "--xpath", record, NULL};
 	const char *modify[] = {CIBADMIN, "--modify", "--xpath", record, "--xml-text", text, NULL};
-	return ma_job_start(m, (char *const *)(uintptr_t)(correct ? modify : query),
-			    MA_PUBLISH_TIMEOUT_MS, done, NULL);
+	if (correct)
+		return ma_job_start(m, (char *const *)(uintptr_t)modify, MA_PUBLISH_TIMEOUT_MS,
+				    done, NULL);
+	return ma_job_ask(m, (char *const *)(uintptr_t)query, MA_PUBLISH_TIMEOUT_MS, done, NULL);
 }
 
 static void on_touched(struct ma_master *m, void *arg, int result)

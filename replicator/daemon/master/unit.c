@@ -277,7 +277,7 @@ static int spawn_worker(struct ma_unit *unit, struct vt_fail *fail)
 	argv[n] = NULL;
 	remove_run_file(unit, "sock");
 	remove_run_file(unit, "error");
-	pid_t pid = vt_spawn(argv, -1, 1);
+	pid_t pid = vt_spawn(argv, -1, VT_SPAWN_DETACHED);
 	if (pid < 0)
 		return vt_fail(fail, pid, "unit %s: the worker %s can't be started: %s", unit->name,
 			       m->worker_path, strerror(-pid));

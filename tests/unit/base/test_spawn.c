@@ -123,6 +123,19 @@ static void only_keep_fd_is_inherited(void **state)
 	close(other);
 }
 
+static void a_silent_child_writes_nowhere(void **state)
+{
+	char *argv[] = {(char *)"/bin/sh", (char *)"-c",
+			(char *)"test /proc/$$/fd/1 -ef /dev/null -a /proc/$$/fd/2 -ef /dev/null",
+			NULL};
+	int status = 1;
+	(void)state;
+	pid_t pid = vt_spawn(argv, -1, VT_SPAWN_SILENT);
+	assert_true(pid > 0);
+	assert_int_equal(waitpid(pid, &status, 0), pid);
+	assert_int_equal(status, 0);
+}
+
 static void new_session_and_signals_reset(void **state)
 {
 	int status = 0;
@@ -133,7 +146,7 @@ static void new_session_and_signals_reset(void **state)
 	sigaddset(&block, SIGTERM);
 	sigprocmask(SIG_BLOCK, &block, NULL);
 	signal(SIGTERM, SIG_IGN);
-	pid_t pid = vt_spawn(argv, -1, 1);
+	pid_t pid = vt_spawn(argv, -1, VT_SPAWN_DETACHED);
 	signal(SIGTERM, SIG_DFL);
 	sigprocmask(SIG_UNBLOCK, &block, NULL);
 	assert_true(pid > 0);
@@ -192,6 +205,7 @@ int main(void)
 	    cmocka_unit_test(errors_of_exec),
 	    cmocka_unit_test(no_shell_between),
 	    cmocka_unit_test(only_keep_fd_is_inherited),
+	    cmocka_unit_test(a_silent_child_writes_nowhere),
 	    cmocka_unit_test(new_session_and_signals_reset),
 	    cmocka_unit_test(results_where_sigchld_was_ignored),
 	    cmocka_unit_test(a_handler_of_sigchld_stays),
