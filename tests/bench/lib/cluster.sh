@@ -13,17 +13,6 @@ fill() { # HOST FILE
 	on "$1" bash -c 'mkdir -p "$(dirname "$1")" && head -c "${2}M" /dev/urandom >"$1" && sync "$1"' - "$2" "$file_mib"
 }
 
-# host1 has the unit, host2 its whole copy.
-in_step() { # UNIT...
-	local unit table host
-	for unit; do
-		for host in host1 host2; do
-			table=$(quiet_on "$host" timeout 15 vmtwin status "$unit") || return 1
-			grep -q 'host1 .*PRIM  *green' <<<"$table" && grep -q 'host2 .*SECOND  *green' <<<"$table" || return 1
-		done
-	done
-}
-
 create_unit() { # MODE PORT
 	local host
 	unit_with_mode "$1" "$2" >"$lab_dir/world/$1.conf"
@@ -52,5 +41,5 @@ cluster_up() { # MODE...
 	wait_for $((setup_limit_s * $#)) in_step "$@" && return
 	for mode; do on host1 vmtwin status "$mode" >&2; done
 	"$lab" logs "$name" "$out/logs"
-	die "the units are not PRIM green on host1 and SECOND green on host2 in $((setup_limit_s * $#)) s: see $out/logs"
+	die "the units are not PRIM on host1 and SECOND on host2 in $((setup_limit_s * $#)) s: see $out/logs"
 }

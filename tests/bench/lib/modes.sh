@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2154 # tree is lib/start.sh's
-# vmtwin's modes are those that a unit's file may name: the product itself is asked.
+# A unit for each mode. vmtwin's modes are those that a unit's file may name: the product itself is asked.
 
 readonly images=/var/lib/libvirt/images
 
@@ -16,4 +16,13 @@ known_modes() {
 		! "$tree/usr/sbin/vmtwin-config" generate corosync --unit-dir "$dir" >/dev/null 2>&1 || echo "$mode"
 	done
 	rm -r "$dir"
+}
+
+# host1 has the unit, host2 its whole copy. Colours do not tell: a unit without a VM is never green.
+in_step() { # UNIT...
+	local unit
+	for unit; do
+		[ "$(on host1 timeout 60 vmtwin status --json "$unit" 2>/dev/null |
+			jq -r '.units[].hosts[] | select(.uptodate) | .state' | xargs)" = "PRIM SECOND" ] || return 1
+	done
 }
