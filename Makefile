@@ -411,7 +411,7 @@ CHECK_PARTS ?= docs,bench,config,import,unit+san \
 	lab-1,iso-plain,ocf+lab-2,iso-device,ocf-images+dp,ctl,machines,plan,kernel,watchdog,fuzz,mutants-changed+@lint,sim,model
 SOAK_PARTS ?= soak-lab-1,soak-lab-4,lab-xfs+soak-lab-2,soak-lab-5+soak-lab-3+@soak-lint,model \
 	soak-iso-scenarios+soak-iso-random,lab-self,soak-ocf+valgrind,fuzz,mutants,soak-sim,soak-model \
-	soak-machines+packages,plan,soak-dp-suite,soak-dp soak-drbd soak-resync
+	soak-machines+packages,plan,soak-dp-suite,soak-dp soak-drbd soak-resync soak-bench
 # Less than these parts do when they are asked for by name.
 QUICK_SIZES ?= SIM_SEEDS=2000 VT_QUICK=yes
 CHECK_SIZES ?= SIM_SEEDS=8000 FUZZ_SECONDS=5 MODEL_OPTIONS=--brief VMTWIN_PLAN_SHORT=1
@@ -455,5 +455,9 @@ bench-floor:
 	@BUILD=$(BUILD) tests/bench/floor
 bench-drbd: lab-tree guest $(BUILD)/vmtwin-config
 	@VT_BUILD=$(abspath $(BUILD)) tests/bench/drbd
+# Not for their figures: that they still work.
+.PHONY: soak-bench
+soak-bench:
+	@for bench in bench bench-guest bench-floor bench-drbd; do $(MAKE) --no-print-directory $$bench BENCH_SECONDS=1 || exit 1; done
 check-bench:
 	@tests/bench/check
