@@ -52,8 +52,9 @@ UNIT_SRC := $(wildcard tests/unit/*/test_*.c)
 LIB := $(BUILD)/libvmtwin.a
 # For tests: the programs without their main(), and what unit tests share.
 TEST_LIB := $(BUILD)/libvmtwin-tests.a
-PROGRAMS := $(addprefix $(BUILD)/,vmtwind vmtwin-worker vmtwin-fencewatch vmtwin-witness vmtwin-vmdown vmtwin vmtwin-adopt \
-	ra/mirror ra/vm vmtwin-config vmtwin-ready fence_vmtwin)
+# Those that only other programs run.
+HELPERS := $(addprefix vmtwin-,worker fencewatch witness vmdown ready errands adopt jobs)
+PROGRAMS := $(addprefix $(BUILD)/,vmtwind vmtwin vmtwin-config fence_vmtwin ra/mirror ra/vm $(HELPERS))
 UNIT_TESTS := $(patsubst %.c,$(BUILD)/%,$(UNIT_SRC))
 TOOLS := $(patsubst tests/tools/%.c,$(BUILD)/tests/%,$(wildcard tests/tools/*.c))
 
@@ -99,6 +100,8 @@ $(BUILD)/vmtwin-worker: $(call objects_in,replicator/daemon/worker)
 $(BUILD)/vmtwin-fencewatch: $(call objects_in,replicator/daemon/fencewatch)
 $(BUILD)/vmtwin-witness: $(call objects_in,replicator/daemon/witness)
 $(BUILD)/vmtwin-vmdown: $(call objects_in,replicator/daemon/vmdown)
+$(BUILD)/vmtwin-errands: $(call objects_in,replicator/daemon/errands)
+$(BUILD)/vmtwin-jobs: $(call objects_in,replicator/jobs)
 $(BUILD)/vmtwin: $(call objects_in,replicator/ctl)
 $(BUILD)/vmtwin-adopt: $(call objects_in,replicator/adopt)
 $(BUILD)/vmtwin-config: $(call objects_in,crm-config)
@@ -129,9 +132,7 @@ install: all
 	install -d $(DESTDIR)$(PREFIX)/sbin $(DESTDIR)$(PREFIX)/libexec/vmtwin \
 		$(DESTDIR)$(PREFIX)/lib/ocf/resource.d/vmtwin $(DESTDIR)/etc/vmtwin/units
 	install -m 755 $(BUILD)/vmtwind $(BUILD)/vmtwin $(BUILD)/vmtwin-config $(BUILD)/fence_vmtwin $(DESTDIR)$(PREFIX)/sbin/
-	install -m 755 $(BUILD)/vmtwin-worker $(BUILD)/vmtwin-fencewatch $(BUILD)/vmtwin-witness $(BUILD)/vmtwin-vmdown $(BUILD)/vmtwin-adopt \
-		$(BUILD)/vmtwin-ready $(DESTDIR)$(PREFIX)/libexec/vmtwin/
-	install -m 755 packaging/may-remove $(DESTDIR)$(PREFIX)/libexec/vmtwin/
+	install -m 755 $(HELPERS:%=$(BUILD)/%) packaging/may-remove $(DESTDIR)$(PREFIX)/libexec/vmtwin/
 	install -d $(DESTDIR)$(UNITDIR) $(DESTDIR)$(COMPLETIONS)
 	install -m 644 packaging/vmtwind.service $(DESTDIR)$(UNITDIR)/
 	for file in $(SYSTEMD_FILES); do install -D -m 644 packaging/$$file $(DESTDIR)$(PREFIX)/lib/systemd/system/$$file || exit 1; done
@@ -141,8 +142,8 @@ install: all
 	install -m 755 $(BUILD)/ra/mirror $(BUILD)/ra/vm $(DESTDIR)$(PREFIX)/lib/ocf/resource.d/vmtwin/
 uninstall:
 	$(if $(DESTDIR),,@packaging/may-remove)
-	rm -f $(addprefix $(DESTDIR)$(PREFIX)/,sbin/vmtwind sbin/vmtwin sbin/vmtwin-config sbin/fence_vmtwin libexec/vmtwin/vmtwin-worker \
-		libexec/vmtwin/vmtwin-fencewatch libexec/vmtwin/vmtwin-witness libexec/vmtwin/vmtwin-vmdown libexec/vmtwin/vmtwin-adopt libexec/vmtwin/vmtwin-ready libexec/vmtwin/may-remove lib/ocf/resource.d/vmtwin/mirror lib/ocf/resource.d/vmtwin/vm) \
+	rm -f $(addprefix $(DESTDIR)$(PREFIX)/,sbin/vmtwind sbin/vmtwin sbin/vmtwin-config sbin/fence_vmtwin \
+		$(HELPERS:%=libexec/vmtwin/%) libexec/vmtwin/may-remove lib/ocf/resource.d/vmtwin/mirror lib/ocf/resource.d/vmtwin/vm) \
 		$(DESTDIR)/etc/needrestart/conf.d/vmtwin.conf $(DESTDIR)$(UNITDIR)/vmtwind.service $(DESTDIR)$(COMPLETIONS)/vmtwin $(DESTDIR)$(COMPLETIONS)/vmtwin-config \
 		$(addprefix $(DESTDIR)$(PREFIX)/lib/systemd/system/,$(SYSTEMD_FILES))
 
@@ -217,7 +218,7 @@ fuzz:
 MAN := $(patsubst docs/man/%.scd,$(BUILD)/man/%,$(wildcard docs/man/*.scd)) \
 	$(patsubst $(BUILD)/ra/%,$(BUILD)/man/ocf_vmtwin_%.7,$(filter $(BUILD)/ra/%,$(PROGRAMS)))
 .PHONY: check-ctl check-config check-plan check-import man install-man uninstall-man
-check-ctl: $(BUILD)/vmtwin $(BUILD)/vmtwind $(BUILD)/vmtwin-worker $(BUILD)/fence_vmtwin $(BUILD)/ra/mirror $(BUILD)/tests/ctl-replay $(BUILD)/tests/ctl-call $(BUILD)/tests/resync-begins
+check-ctl: $(BUILD)/vmtwin $(BUILD)/vmtwin-jobs $(BUILD)/vmtwind $(BUILD)/vmtwin-worker $(BUILD)/fence_vmtwin $(BUILD)/ra/mirror $(BUILD)/tests/ctl-replay $(BUILD)/tests/ctl-call $(BUILD)/tests/resync-begins
 	tests/ctl/run.sh $(BUILD)
 check-config: $(BUILD)/vmtwin-config
 	tests/config/run.sh $(abspath $(BUILD))

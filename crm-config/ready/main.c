@@ -31,6 +31,7 @@
 #include "base/pidfd.h"
 #include "base/spawn.h"
 #include "crm-config/ready/judge.h"
+#include "crm-config/ready/lacks.h"
 #include "unit/tree.h"
 
 #define POLL_MS 1000
@@ -307,6 +308,8 @@ int main(int argc, char **argv)
 						"pcs cluster start", VT_READY_CLUSTER},
 				   [HOST] = {rd_judge_host, sign_host, "libvirt or a disk",
 					     "systemctl restart libvirtd", VT_READY_HOST}}};
+	if (argc == 6 && strcmp(argv[1], "--lacks") == 0)
+		return rd_print_lacks(argv[2], argv[3], argv[4], argv[5]);
 	if (argc != 5 || strcmp(argv[1], "--fd") != 0) {
 		fputs("vmtwin-ready is started by vmtwind; `vmtwin status` shows what it finds\n",
 		      stderr);

@@ -22,7 +22,7 @@ digit. For *vmtwin-config*(8) it must start with a letter.
 
 # APPLYING A CHANGE
 
-Make the change on both hosts. The next step depends on the key:
+*vmtwin set* changes a key on both hosts and in the cluster. If you edit the file yourself, do so on both hosts. The next step depends on the key:
 
 *resync\_max\_mbps*, *allow\_unfenced*
 	None. The change applies within 5 s.

@@ -6,6 +6,14 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 
 # SYNOPSIS
 
+*vmtwin protect* _VM_ | --all [--dry-run] [options]++
+*vmtwin unprotect* _UNIT_ [--dry-run]++
+*vmtwin start* | *stop* | *restart* _UNIT_++
+*vmtwin set* _UNIT_ _KEY_=_VALUE_... [--dry-run] [--restart]++
+*vmtwin standby* [_HOST_] [--dry-run]++
+*vmtwin unstandby* [_HOST_]++
+*vmtwin check* [options] [_UNIT_...]++
+*vmtwin help* [_COMMAND_]++
 *vmtwin create* _UNIT_ --directory _DIR_ --hosts _A_,_B_ --good-host _A_ [options]++
 *vmtwin adopt* _VM_ [--dry-run] [options]++
 *vmtwin status* [_UNIT_] [--json] [--watch]++
@@ -30,6 +38,52 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 
 A unit is one virtual machine whose directory is mirrored to a second host, write by write. *vmtwin* creates units, shows their state,
 and turns them back into ordinary VMs. Pacemaker starts and stops the VM, and decides where it runs.
+
+# JOBS
+
+These commands do a whole job on both hosts, and wait until it is done. They show progress as a bar on a terminal, and as lines in a
+pipe. If one was interrupted, run it again. *protect*, *unprotect* and *set* change nothing if the other host is away, or has a release
+without these commands. OPERATIONS.md in /usr/share/doc/vmtwin has examples.
+
+*protect* _VM_
+	Run it on the host that has the VM. It checks whether both hosts could run the VM, and whether the cluster would be safe. If not,
+	it says why and changes nothing. Otherwise it creates the unit on the other host, shuts the VM down, does what *adopt* and
+	*vmtwin-config apply* do, and waits until both hosts are green. The guest has 20 minutes to shut down, and is never ended by force.
+
+	*--all*
+		Every VM of this host, one after the other. One that fails does not stop the others.
+
+	*--to* _HOST_
+		The other host. Default: the cluster's other node, if it has two.
+
+	*--dry-run*, *--unit* _NAME_, *--directory* _DIR_, *--port* _N_
+		As for *adopt*.
+
+*unprotect* _UNIT_
+	Does what *vmtwin-config remove* does, then *release* on the host with the newest copy and *destroy* on the other one. The VM is
+	off afterwards. No file of the VM is deleted; the command prints how to delete the outdated copy.
+
+*start*, *stop*, *restart* _UNIT_
+	Set the *target-role* of the VM's resource, and wait. *start* also clears the VM's earlier failures. If nothing has changed for
+	30 seconds and Pacemaker has nothing left to do, the command fails with the reason that *status* shows.
+
+*set* _UNIT_ _KEY_=_VALUE_...
+	Changes keys of *vmtwin-unit*(5) in the unit's file on both hosts, and runs *vmtwin-config apply*. Comments stay. _KEY_= takes the
+	key out, so that its default counts. The command says which keys do not count at once. It is refused if the two files would still
+	differ, and for the keys that say where the VM is: *directory*, *hosts*, *store*, *domain*, *port*, *storage* and those of DRBD.
+
+	*--restart*
+		Proceed even if Pacemaker restarts or moves the VM for the change.
+
+*standby* [_HOST_]
+	Puts the host into Pacemaker's standby, and waits until nothing runs there and its VMs run on their other hosts. It is refused if
+	a VM's other host is not ready or not up to date, or if the VM has *failover* = manual. Default: this host.
+
+*unstandby* [_HOST_]
+	Ends the standby, and waits until the host's units are green.
+
+*check*
+	The same as *vmtwin-config check*, with its options and exit codes.
 
 # COMMANDS
 
@@ -68,6 +122,9 @@ and turns them back into ordinary VMs. Pacemaker starts and stops the VM, and de
 
 	*--host* _NAME_
 		The name of this host, one of the two. Default: its host name.
+
+	*--dry-run*
+		Only checks whether the unit can be created.
 
 	*--unit-dir* _DIR_
 		Directory of the unit files. Default: /etc/vmtwin/units. For tests.

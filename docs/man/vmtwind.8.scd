@@ -18,6 +18,8 @@ resynchronised, its attribute vmtwin.resync-_UNIT_ has the progress: "40%, ETA 1
 change makes Pacemaker schedule anew, so it is renewed only at each 10 % or after 5 minutes; *vmtwin status* is up to the second.
 While the other host is a second or more behind (mode async), vmtwin.lag-_UNIT_ says how far: 1s, 2s, 4s and so on.
 
+Its helper *vmtwin-errands* does what *vmtwin protect*, *unprotect* and *set* on either host ask of this one, and logs each request.
+
 Its helper *vmtwin-ready* judges all the time whether this host could run each unit's VM. If not, the host is orange, in *vmtwin status*
 and in the node attribute. That changes no score.
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwin adopt: makes a unit of a VM that libvirt knows. */
 #include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,6 +10,7 @@
 #include <unistd.h>
 
 #include "base/paths.h"
+#include "base/replace.h"
 #include "adopt/plan.h"
 #include "unit/apparmor.h"
 #include "unit/command.h"
@@ -20,6 +22,7 @@
 
 struct args {
 	const char *domain, *unit, *directory, *port, *host, *unit_dir;
+	const char *plan_into; /* for vmtwin protect */
 	char hosts[2 * VT_HOST_NAME_MAX + 8];
 	bool dry_run;
 };
@@ -34,6 +37,7 @@ static int read_args(const struct vt_command *cmd, int argc, char **argv, struct
 						 {"port", &a->port, NULL},
 						 {"host", &a->host, NULL},
 						 {"unit-dir", &a->unit_dir, NULL},
+						 {"plan-into", &a->plan_into, &a->dry_run},
 						 {0}};
 	int c = vt_options(cmd, argc, argv, options);
 	snprintf(a->hosts, sizeof a->hosts, "%s", hosts);
@@ -155,13 +159,25 @@ static int begin(struct adopt *a, struct args *g, const char *host, struct vt_fa
 		rc = fill_host(a, host, fail);
 	if (rc == 0 && ad_plan_paths(a) < 0)
 		rc = vt_fail(fail, -ENAMETOOLONG, "the path %s is too long", a->job.conf.directory);
-	if (rc == 0 && g->dry_run && access(a->list, F_OK) == 0)
+	if (rc == 0 && g->dry_run && !g->plan_into && access(a->list, F_OK) == 0)
 		rc = vt_fail(fail, -EINPROGRESS,
 			     "an earlier run was interrupted; the same command without --dry-run "
 			     "undoes it and starts again");
 	if (rc == 0 && !g->dry_run)
 		rc = ad_recover(a, fail);
 	return rc == 0 ? ad_plan(a, fail) : rc;
+}
+
+/* The unit's file and the new definition, for the other host to look at. */
+static int save_plan(const struct adopt *a, const char *directory, struct vt_fail *fail)
+{
+	int dir = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	int rc = dir < 0 ? -errno : vt_replace_file(dir, "definition", a->xml, strlen(a->xml));
+	if (dir >= 0)
+		close(dir);
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot write into %s: %s", directory, strerror(-rc));
+	return vt_unitconf_save(&a->job.conf, NULL, directory, fail);
 }
 
 /* 0: adopted, or the plan is printed. */
@@ -178,7 +194,9 @@ static int adopt(struct adopt *a, struct args *g, const char *host, struct vt_fa
 		rc = exists ? go_on(a, g, host, fail) : begin(a, g, host, fail);
 	if (rc == 0)
 		ad_plan_print(a);
-	if (rc == 0 && g->dry_run)
+	if (rc == 0 && g->plan_into)
+		rc = save_plan(a, g->plan_into, fail);
+	else if (rc == 0 && g->dry_run)
 		printf("nothing was changed (--dry-run)\n");
 	else if (rc == 0)
 		rc = ad_make(a, fail);
@@ -214,6 +232,7 @@ static int run_adopt(const struct vt_command *cmd, int argc, char **argv)
 	if (!a)
 		return vt_command_error(cmd, EX_FAILED, "out of memory");
 	a->job = (struct create_job){.unit_dir = g.unit_dir, .good = true, .adopting = true};
+	a->vm.only_planned = g.plan_into != NULL;
 	uname(&names);
 	umask(0022);
 	int rc = adopt(a, &g, g.host ? g.host : names.nodename, &fail);
@@ -242,6 +261,9 @@ const struct vt_command adopt_command = {
 	    "  --unit NAME       the unit's name (default: the VM's)\n"
 	    "  --port N          TCP port of the mirror (default: the first free one from 7790)\n"
 	    "  --host NAME       which of the two this host is (default: its host name)\n"
+	    "  --plan-into DIR   for vmtwin protect: like --dry-run, also while the VM runs; saves "
+	    "the\n"
+	    "                    unit file and the new definition in DIR\n"
 	    "  --unit-dir DIR    where unit files are (default: " VT_UNIT_DIR ")\n\n"
 	    "Exit codes: 0 adopted, 1 refused or failed, 64 usage.\n",
     .run = run_adopt,

@@ -40,6 +40,7 @@ int ad_files_add(struct ad_files *all, const char *from, const char *to);
 const struct ad_file *ad_files_find(const struct ad_files *all, const char *from);
 
 struct ad_vm {
+	bool only_planned; /* given: it may still run, and xml has no passwords */
 	const char *uri;
 	virConnectPtr conn;
 	virDomainPtr dom;

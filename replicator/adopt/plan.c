@@ -340,7 +340,7 @@ static int plan_files(struct planner *p)
 		rc = ad_vm_alone(&p->a->vm, &p->a->files, p->fail);
 	if (rc == 0)
 		rc = check_snapshots(p);
-	if (rc == 0)
+	if (rc == 0 && !p->a->vm.only_planned)
 		rc = check_in_use(p);
 	return rc == 0 ? check_space(p) : rc;
 }

@@ -59,7 +59,7 @@ int ad_vm_open(struct ad_vm *vm, const char *uri, const char *domain, struct vt_
 		return vt_fail(fail, -EINVAL,
 			       "the VM is transient, which means that libvirt forgets it when it "
 			       "stops; define it first: virsh define FILE.xml");
-	int rc = ad_vm_is_off(vm, fail);
+	int rc = vm->only_planned ? 0 : ad_vm_is_off(vm, fail);
 	if (rc != 0)
 		return rc;
 	if (virDomainHasManagedSaveImage(vm->dom, 0) == 1)
@@ -68,7 +68,8 @@ int ad_vm_open(struct ad_vm *vm, const char *uri, const char *domain, struct vt_
 			       "moved; start the VM and shut it down, or delete the saved memory: "
 			       "virsh managedsave-remove %s",
 			       domain);
-	vm->xml = virDomainGetXMLDesc(vm->dom, INACTIVE);
+	vm->xml =
+	    virDomainGetXMLDesc(vm->dom, vm->only_planned ? VIR_DOMAIN_XML_INACTIVE : INACTIVE);
 	if (!vm->xml || virDomainGetAutostart(vm->dom, &vm->autostart) != 0)
 		return libvirt_fail(fail, "libvirt does not return the VM's definition");
 	return 0;

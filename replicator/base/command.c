@@ -11,7 +11,7 @@
 #include "base/version.h"
 
 #define OPTIONS_MAX 16 /* of one command */
-#define COMMANDS_MAX 16
+#define COMMANDS_MAX 32
 #define FIRST_LONG 256 /* beyond all letters */
 
 static const struct vt_program *running; /* this process's */
@@ -135,6 +135,11 @@ int vt_program_run(const struct vt_program *program, int argc, char **argv)
 		fprintf(stderr, "%s: no command was given; see %s --help\n", program->name,
 			program->name);
 		return program->bad_usage;
+	}
+	static char help[] = "--help";
+	if (argc == 3 && strcmp(argv[1], "help") == 0) {
+		argv[1] = argv[2];
+		argv[2] = help;
 	}
 	const char *word = argv[1];
 	if (strcmp(word, "--help") == 0 || strcmp(word, "-h") == 0 || strcmp(word, "help") == 0)

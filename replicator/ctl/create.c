@@ -22,6 +22,7 @@
 struct args {
 	char directory[DIR_PATH_MAX], hosts[2 * VT_HOST_NAME_MAX + 8], store[DIR_PATH_MAX];
 	const char *good_host, *domain, *port, *host, *unit_dir, *from;
+	bool dry_run;
 };
 
 /* Without slashes at the end, as the shell's completion leaves them. Cut: too long for a path. */
@@ -53,6 +54,7 @@ static int read_args(const struct vt_command *cmd, int argc, char **argv, struct
 						 {"port", &a->port, NULL},
 						 {"host", &a->host, NULL},
 						 {"unit-dir", &a->unit_dir, NULL},
+						 {"dry-run", NULL, &a->dry_run},
 						 {0}};
 	int c = vt_options(cmd, argc, argv, options);
 	take_path(a->directory, directory);
@@ -304,7 +306,10 @@ static int run_create(const struct vt_command *cmd, int argc, char **argv)
 		return vt_command_error(cmd, EX_FAILED, "%s: run this as root; nothing was changed",
 					unit);
 	umask(0022);
-	int rc = create(&job, &fail);
+	int rc = a.dry_run ? create_check(&job, &fail) : create(&job, &fail);
+	if (rc == 0 && a.dry_run)
+		printf("unit %s can be created on %s; nothing was changed (--dry-run)\n", unit,
+		       job.host);
 	tree_free(&job.tree);
 	return rc < 0 ? vt_command_error(cmd, EX_FAILED, "%s: %s", unit, fail.text) : EX_DONE;
 }
@@ -329,6 +334,7 @@ const struct vt_command ctl_create = {
 	    "  --domain NAME     the libvirt domain (default: UNIT)\n"
 	    "  --port N          TCP port of the mirror; each unit needs its own (default: 7790)\n"
 	    "  --host NAME       the name of this host, one of the two (default: its host name)\n"
+	    "  --dry-run         only check whether the unit can be created\n"
 	    "  --unit-dir DIR    directory of the unit files (default: " VT_UNIT_DIR ")\n\n"
 	    "Exit codes: 0 created, 1 refused or failed, 64 wrong usage.\n",
     .run = run_create,

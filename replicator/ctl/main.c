@@ -2,11 +2,11 @@
 /* vmtwin, the operator's command. */
 #include "ctl/cmd.h"
 
-static const struct vt_command *const commands[] = {&ctl_create,      &ctl_adopt,   &ctl_status,
-						    &ctl_explain,     &ctl_log,	    &ctl_move,
-						    &ctl_seed,	      &ctl_verify,  &ctl_force,
-						    &ctl_force_start, &ctl_discard, &ctl_mode,
-						    &ctl_support,     &ctl_release, &ctl_destroy};
+static const struct vt_command *const commands[] =
+    {&ctl_protect, &ctl_status,	   &ctl_explain, &ctl_log,	   &ctl_check,	 &ctl_start,
+     &ctl_stop,	   &ctl_restart,   &ctl_move,	 &ctl_set,	   &ctl_standby, &ctl_unstandby,
+     &ctl_verify,  &ctl_unprotect, &ctl_force,	 &ctl_force_start, &ctl_discard, &ctl_support,
+     &ctl_seed,	   &ctl_mode,	   &ctl_adopt,	 &ctl_create,	   &ctl_release, &ctl_destroy};
 
 int main(int argc, char **argv)
 {
@@ -14,8 +14,7 @@ int main(int argc, char **argv)
 	    .name = "vmtwin",
 	    .purpose =
 		"Manages units: virtual machines whose directory is mirrored between two hosts.\n",
-	    .hint = "\nPacemaker starts and stops the VMs: `pcs resource enable UNIT`, `pcs "
-		    "resource disable UNIT`\n",
+	    .hint = "",
 	    .bad_usage = EX_BAD_USAGE,
 	    .commands = commands,
 	    .count = sizeof commands / sizeof commands[0],

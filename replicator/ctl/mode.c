@@ -8,7 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/modefile.h"
+#include "base/unitfile.h"
 #include "base/paths.h"
 #include "base/unitconf.h"
 #include "ctl/ask.h"
@@ -105,7 +105,7 @@ static int run_mode(const struct vt_command *cmd, int argc, char **argv)
 	if (geteuid() != 0)
 		return vt_command_error(cmd, EX_FAILED, "%s: run this as root; nothing was changed",
 					unit);
-	if (vt_modefile_set(VT_UNIT_DIR, unit, mode, &fail) < 0)
+	if (vt_unitfile_set_mode(VT_UNIT_DIR, unit, mode, &fail) < 0)
 		return vt_command_error(cmd, EX_FAILED, "%s; nothing was changed", fail.text);
 	return tell(cmd, unit, mode);
 }

@@ -154,7 +154,7 @@ static int show(const struct vt_command *cmd, const char *unit, const struct sv_
 	else if (list->count > 0)
 		sv_print_table(stdout, list, isatty(STDOUT_FILENO));
 	else
-		puts("no units on this host; to create one, see `vmtwin create --help`");
+		puts("no units on this host; to make one, see `vmtwin protect --help`");
 	return sv_exit_code(list);
 }
 

@@ -305,16 +305,12 @@ advice_of_explain() {
 	advised ctl/status.c 'vmtwin status' "$any_state"
 	printf 'rc=0\n' >"$replay_dir/status"
 	says "$vmtwin" status
-	advised ctl/status.c 'vmtwin create --help'
+	advised ctl/status.c 'vmtwin protect --help'
 	status_of PRIM SECOND
 	says "$vmtwin" log
 	advised unit/command.c 'vmtwin %s --help'
 	says "$vmtwin" log a b
 	advised unit/command.c 'vmtwin %s --help'
-	says "$vmtwin" --help
-	said=${said//UNIT/vm1}
-	advised ctl/main.c 'pcs resource disable UNIT'
-	advised ctl/main.c 'pcs resource enable UNIT'
 }
 
 status_of() { # STATE STATE: of h1 and h2, both up to date

@@ -8,6 +8,14 @@ test_usage() {
 	expect 64 "did you mean 'status'" "$vmtwin" statsu
 	expect 64 "see vmtwin --help" "$vmtwin"
 	expect 0 "Usage: vmtwin COMMAND" "$vmtwin" --help
+	for c in status protect unprotect start stop restart set standby unstandby; do
+		expect 0 "Usage: vmtwin $c" "$vmtwin" help $c
+	done
+	expect 64 "name one VM" "$vmtwin" protect vm1 --all
+	expect 64 "'mode' is not KEY=VALUE" "$vmtwin" set vm1 mode
+	expect 64 "does not change it" "$vmtwin" set vm1 directory=/srv
+	expect 64 "one host at a time" "$vmtwin" standby h1 h2
+	expect 3 "vmtwind" "$vmtwin" start vm1
 	expect 0 "vmtwin 0" "$vmtwin" --version
 	for c in create status explain log force-primary force-start discard-fork support destroy; do
 		expect 0 "Usage: vmtwin $c" "$vmtwin" $c --help

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Short-lived children, each with a time limit after which it is killed. */
+#include "daemon/master/errands.h"
 #include "daemon/master/ready.h"
 
 #include <errno.h>
@@ -91,7 +92,8 @@ void ma_reap(struct ma_master *m)
 {
 	int status;
 	for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
-		if (end_job(m, pid, status) || ma_ready_child_ended(m, pid))
+		if (end_job(m, pid, status) || ma_ready_child_ended(m, pid) ||
+		    ma_errands_child_ended(m, pid))
 			continue;
 		if (pid == m->watcher.helper.pid) {
 			ma_fence_child_ended(m, status);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwind: arguments, the lock that makes it one a host, signals, the loop. */
+#include "daemon/master/errands.h"
 #include "daemon/master/ready.h"
 
 #include <errno.h>
@@ -227,6 +228,7 @@ static int run(struct ma_master *m)
 	ma_guard_start(m);
 	ma_cluster_start(m);
 	ma_pending_start(m);
+	ma_errands_start(m);
 	if (!m->closing)
 		qb_loop_run(m->loop);
 	/* Corosync's connections end with the process: taking leave would wait until there is a

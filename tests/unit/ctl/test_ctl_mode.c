@@ -6,7 +6,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/modefile.h"
+#include "base/unitfile.h"
 #include "ctl/cmd.h"
 #include "ipc/ask_worker.h"
 #include "tests/unit/unit.h"
@@ -33,7 +33,7 @@ uid_t geteuid(void)
 	return 0;
 }
 
-int vt_modefile_set(const char *dir, const char *unit, enum vt_mode mode, struct vt_fail *fail)
+int vt_unitfile_set_mode(const char *dir, const char *unit, enum vt_mode mode, struct vt_fail *fail)
 {
 	(void)dir, (void)unit, (void)mode, (void)fail;
 	return 1;

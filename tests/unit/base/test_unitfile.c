@@ -10,7 +10,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/modefile.h"
+#include "base/unitfile.h"
 
 #define BEFORE "# ours\ndirectory = /vm/vm1 # its images\nhosts = b a\n"
 
@@ -72,15 +72,15 @@ static void changes_its_line_only(void **state)
 		const char *after = files[i].after;
 		bool same = after && strcmp(files[i].before, after) == 0;
 		put(files[i].before);
-		int rc = vt_modefile_set(dir, "vm1", VT_SEMI, &fail);
+		int rc = vt_unitfile_set_mode(dir, "vm1", VT_SEMI, &fail);
 		assert_int_equal(rc, !after ? -EINVAL : same ? 0 : 1);
 		expect_text(after ? after : files[i].before);
 	}
 	put(BEFORE "mode = semi\n");
-	assert_int_equal(vt_modefile_set(dir, "vm1", VT_SYNC, NULL), 1);
+	assert_int_equal(vt_unitfile_set_mode(dir, "vm1", VT_SYNC, NULL), 1);
 	expect_text(BEFORE "mode = sync\n");
 	put(BEFORE); /* the default, which the other host's file may name */
-	assert_int_equal(vt_modefile_set(dir, "vm1", VT_SYNC, NULL), 1);
+	assert_int_equal(vt_unitfile_set_mode(dir, "vm1", VT_SYNC, NULL), 1);
 	expect_text(BEFORE "mode = sync\n");
 }
 
@@ -89,7 +89,7 @@ static int set_at_last(const char *unit, enum vt_mode mode)
 {
 	int rc;
 	do
-		rc = vt_modefile_set(dir, unit, mode, NULL);
+		rc = vt_unitfile_set_mode(dir, unit, mode, NULL);
 	while (rc == -EBUSY);
 	return rc;
 }
@@ -121,9 +121,26 @@ static void says_what_is_wrong(void **state)
 {
 	struct vt_fail fail = {0};
 	(void)state;
-	assert_int_equal(vt_modefile_set(dir, "vm2", VT_SEMI, &fail), -ENOENT);
+	assert_int_equal(vt_unitfile_set_mode(dir, "vm2", VT_SEMI, &fail), -ENOENT);
 	assert_non_null(strstr(fail.text, "no unit 'vm2'"));
-	assert_int_equal(vt_modefile_set(dir, "../vm1", VT_SEMI, &fail), -EINVAL);
+	assert_int_equal(vt_unitfile_set_mode(dir, "../vm1", VT_SEMI, &fail), -EINVAL);
+}
+
+static void several_keys_or_none(void **state)
+{
+	char key[VT_UNITFILE_KEY_MAX];
+	(void)state;
+	put(BEFORE "undo = off\r\nrestarts = 3");
+	assert_int_equal(vt_unitfile_set(dir, "vm1", "restarts=5\nundo=\nprefer = a\n", NULL), 1);
+	expect_text(BEFORE "restarts = 5\nprefer = a\n");
+	assert_int_equal(vt_unitfile_set(dir, "vm1", "restarts=6\nlease_ms=1\n", NULL), -EINVAL);
+	assert_int_equal(vt_unitfile_set(dir, "vm1", "restarts=6\rundo=off\n", NULL), -EINVAL);
+	expect_text(BEFORE "restarts = 5\nprefer = a\n");
+	assert_int_equal(vt_unitfile_check_changes("mode=semi\n store =/etc\n", NULL), -EINVAL);
+	assert_int_equal(vt_unitfile_check_changes("mode\n", NULL), -EINVAL);
+	assert_false(vt_unitfile_differ(BEFORE "store = /a\n", "# theirs\n" BEFORE, key));
+	assert_true(vt_unitfile_differ(BEFORE, BEFORE "undo = off\n", key));
+	assert_string_equal(key, "undo");
 }
 
 int main(void)
@@ -131,6 +148,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(changes_its_line_only),
 	    cmocka_unit_test(two_at_once),
+	    cmocka_unit_test(several_keys_or_none),
 	    cmocka_unit_test(says_what_is_wrong),
 	};
 	return cmocka_run_group_tests(tests, setup, teardown);

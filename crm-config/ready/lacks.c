@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What this host lacks for a VM that is no unit yet. Its disks will come, so they are not judged.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/xml.h"
+#include "crm-config/host/parts.h"
+#include "crm-config/ready/lacks.h"
+
+struct work {
+	struct vt_unitconf unit;
+	struct hc_host host;
+	struct hc_domain domain;
+	struct cf_findings findings;
+	char text[VT_XML_MAX];
+};
+
+static int gather(struct work *w, struct vt_fail *fail)
+{
+	char trouble[200] = "there is no memory";
+	struct hc_libvirt *libvirt = hc_libvirt_open(trouble, sizeof trouble);
+	xmlDoc *doc = vt_xml_read(w->text);
+	const xmlNode *element = hc_domain_element(doc);
+	int rc = libvirt && !trouble[0] ? hc_domain_parse(&w->domain, w->text, fail)
+					: vt_fail(fail, -1, "libvirt does not answer: %s", trouble);
+	if (rc == 0 && element) {
+		w->domain.source = HC_S_FILE;
+		hc_libvirt_needs(libvirt, element, &w->domain);
+		hc_look_at_needs(&w->unit, &w->domain);
+		hc_look_at_memory(&w->host.vms.memory);
+		w->domain.disks = 0;
+	}
+	xmlFreeDoc(doc);
+	if (libvirt)
+		hc_libvirt_close(libvirt);
+	return rc;
+}
+
+static int judge(struct work *w)
+{
+	struct vt_ready ready = {.state = VT_READY_UNTOLD}; /* then findings name the host */
+	const struct cf_facts facts = {.unit = &w->unit, .units = 1, .named = 1};
+	const struct hc_peer peer = {.facts = NULL};
+	const struct hc_judge j = {.f = &facts,
+				   .host = &w->host,
+				   .peer = &peer,
+				   .out = &w->findings,
+				   .ready = &ready};
+	hc_check_domain(&j, 0, &w->domain);
+	for (unsigned i = 0; i < w->findings.count; i++)
+		if (w->findings.list[i].severity == CF_ERROR)
+			puts(w->findings.list[i].text);
+	return w->findings.errors > 0;
+}
+
+int rd_print_lacks(const char *host, const char *unit, const char *file, const char *definition)
+{
+	struct vt_fail fail = {.text = "a file is missing, or there is no memory"};
+	struct work *w = calloc(1, sizeof *w);
+	bool known = w && vt_conf_read(file, w->text, sizeof w->text, &fail) == 0 &&
+		     vt_unitconf_parse(&w->unit, unit, w->text, file, &fail) == 0 &&
+		     vt_conf_read(definition, w->text, sizeof w->text, &fail) == 0 &&
+		     gather(w, &fail) == 0;
+	if (known)
+		snprintf(w->host.own.host, sizeof w->host.own.host, "%s", host);
+	else
+		puts(fail.text);
+	int code = known ? judge(w) : 1;
+	free(w);
+	return code;
+}

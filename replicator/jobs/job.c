@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What all jobs need: the cluster, other programs, errands. */
+#include <errno.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include "base/paths.h"
+#include "base/spawn.h"
+#include "ipc/client.h"
+#include "jobs/jobs.h"
+
+#define ANSWER_MS 5000
+#define SAID_MAX (256u << 10)
+#define LINE_MAX_BYTES 8192
+#define ASK_TRIES 3 /* Pacemaker answers late while it is busy */
+
+int job_fail(const struct job *job, const char *fmt, ...)
+{
+	char why[LINE_MAX_BYTES];
+	va_list ap;
+	va_start(ap, fmt);
+	vsnprintf(why, sizeof why, fmt, ap);
+	va_end(ap);
+	bool told = strcasestr(why, "nothing was changed");
+	return vt_command_error(job->cmd, EX_FAILED, "%s: %s%s", job->subject, why,
+				job->changed ? ". When that is corrected, the same command "
+					       "finishes the job"
+				: told	     ? ""
+					     : "; nothing was changed");
+}
+
+void job_say(const struct job *job, const char *fmt, ...)
+{
+	char line[LINE_MAX_BYTES];
+	va_list ap;
+	va_start(ap, fmt);
+	vsnprintf(line, sizeof line, fmt, ap);
+	va_end(ap);
+	vt_plain(line);
+	printf("%s: %s\n", job->subject, line);
+}
+
+/* ---- the cluster ----------------------------------------------------------------------------- */
+
+bool job_look(struct job *job)
+{
+	struct pacemaker_view *view = NULL;
+	for (int i = 0; i < ASK_TRIES && !view; i++)
+		view = pacemaker_ask();
+	if (!view)
+		return false;
+	free(job->view);
+	job->view = view;
+	return true;
+}
+
+static int find_self(struct job *job)
+{
+	struct vt_kv request, reply;
+	struct vt_fail fail = {0};
+	vt_kv_init(&request);
+	vt_kv_add(&request, "cmd", "status");
+	int rc = vt_ctl_call(&request, &reply, ANSWER_MS, &fail);
+	if (rc < 0)
+		return vt_command_error(job->cmd, rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER,
+					"%s", fail.text);
+	const char *node = vt_kv_get(&reply, "node");
+	snprintf(job->self, sizeof job->self, "%s", node ? node : "");
+	return EX_DONE;
+}
+
+int job_begin(struct job *job)
+{
+	job->said = calloc(1, SAID_MAX);
+	if (!job->said)
+		return job_fail(job, "out of memory");
+	if (geteuid() != 0)
+		return job_fail(job, "run this as root");
+	int code = find_self(job);
+	if (code != EX_DONE)
+		return code;
+	if (!job->self[0] || !job_look(job))
+		return job_fail(job, "the cluster does not run on this host; run `pcs cluster "
+				     "start`");
+	if (!job->view->coordinator || !job->view->quorate)
+		return job_fail(job, "the cluster is still starting, or has no quorum on this "
+				     "host; see `pcs status`");
+	if (job->view->maintenance)
+		return job_fail(job, "the cluster is in maintenance mode; run `pcs property set "
+				     "maintenance-mode=false`");
+	return EX_DONE;
+}
+
+int job_end(struct job *job, int code)
+{
+	free(job->view);
+	free(job->said);
+	return code;
+}
+
+const struct pacemaker_node *job_node(const struct job *job, const char *host)
+{
+	for (unsigned i = 0; i < job->view->nodes; i++)
+		if (strcmp(job->view->node[i].name, host) == 0)
+			return &job->view->node[i];
+	return NULL;
+}
+
+int job_need_online(const struct job *job, const char *host)
+{
+	const struct pacemaker_node *node = job_node(job, host);
+	if (!node)
+		return job_fail(job, "the cluster has no host %s; `crm_node -l` lists its hosts",
+				host);
+	if (!node->online || node->unclean)
+		return job_fail(job,
+				"%s is needed for this, but is not in the cluster now; switch it "
+				"on, or run `pcs cluster start` there",
+				host);
+	return EX_DONE;
+}
+
+const char *job_other_node(const struct job *job)
+{
+	const struct pacemaker_view *v = job->view;
+	return v->nodes == 2 ? v->node[strcmp(v->node[0].name, job->self) == 0].name : NULL;
+}
+
+const char *job_other_host(const struct vt_unitconf *conf, const char *host)
+{
+	return conf->hosts[strcmp(conf->hosts[0], host) == 0];
+}
+
+int job_find_vm(const struct job *job, const char *unit, struct vt_unitconf *conf,
+		const struct pacemaker_resource **vm)
+{
+	struct vt_fail fail = {0};
+	int rc = vt_unitconf_load(conf, VT_UNIT_DIR, unit, &fail);
+	if (rc == -ENOENT)
+		return vt_command_error(job->cmd, EX_NO_ANSWER,
+					"no unit '%s' on this host; `vmtwin status` lists the "
+					"units",
+					unit);
+	if (rc < 0)
+		return job_fail(job, "%s", fail.text);
+	*vm = vm_find(job->view, unit, conf->domain);
+	if (!*vm)
+		return job_fail(job, "the cluster does not have this VM; run `vmtwin protect %s`",
+				unit);
+	if (!(*vm)->managed)
+		return job_fail(job,
+				"the cluster does not manage the VM at present; see `pcs status`");
+	return EX_DONE;
+}
+
+/* ---- other programs -------------------------------------------------------------------------- */
+
+static void cut_newlines(char *text)
+{
+	for (size_t len = strlen(text); len > 0 && text[len - 1] == '\n'; len--)
+		text[len - 1] = '\0';
+}
+
+int job_try(struct job *job, int timeout_ms, const char *const argv[])
+{
+	int fd = memfd_create("said", MFD_CLOEXEC);
+	int rc = fd < 0 ? -errno : vt_run_to((char *const *)argv, timeout_ms, fd, fd);
+	ssize_t len = fd < 0 ? 0 : pread(fd, job->said, SAID_MAX - 1, 0);
+	job->said[len > 0 ? len : 0] = '\0';
+	if (fd >= 0)
+		close(fd);
+	if (rc < 0)
+		snprintf(job->said, SAID_MAX, "%s: %s", argv[0], strerror(-rc));
+	return rc;
+}
+
+int job_run(struct job *job, int timeout_ms, const char *const argv[])
+{
+	if (job_try(job, timeout_ms, argv) == 0)
+		return EX_DONE;
+	cut_newlines(job->said);
+	/* The reason comes last. */
+	size_t len = strlen(job->said), most = LINE_MAX_BYTES / 2;
+	return job_fail(job, "%s%s", strchr(job->said, '\n') ? "a step failed:\n" : "",
+			job->said + (len > most ? len - most : 0));
+}
+
+int job_try_errand(struct job *job, const struct errand *errand)
+{
+	struct vt_fail fail = {0};
+	char *output;
+	int code = errand_ask(errand, &output, &fail);
+	snprintf(job->said, SAID_MAX, "%s", output ? output : "");
+	free(output);
+	if (code < 0)
+		job_fail(job, "%s", fail.text);
+	return code < 0 ? -1 : code;
+}
+
+int job_errand(struct job *job, const struct errand *errand)
+{
+	int code = job_try_errand(job, errand);
+	if (code <= 0)
+		return code == 0 ? EX_DONE : EX_FAILED;
+	cut_newlines(job->said);
+	return job_fail(job, "on %s: %s", errand->host, job->said);
+}

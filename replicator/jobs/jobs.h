@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * vmtwin-jobs: the commands that do a whole job, typed on either host. They run the commands for
+ * single steps, on the other host as errands, and keep no state: each looks at what is there, so it
+ * finishes a run that was killed.
+ *
+ *   job.c    the cluster, other programs, errands    watch.c  waiting for a unit, with progress
+ *   draft.c  unit files as they would be             the others: the commands of their names
+ */
+#ifndef VMTWIN_JOBS_JOBS_H
+#define VMTWIN_JOBS_JOBS_H
+
+#include "base/unitconf.h"
+#include "errand/ask.h"
+#include "pacemaker/ask.h"
+#include "unit/command.h"
+
+#define VMTWIN "/usr/sbin/vmtwin"
+#define VMTWIN_CONFIG "/usr/sbin/vmtwin-config"
+#define CRM_RESOURCE "/usr/sbin/crm_resource"
+#define JOB_CALL_MS 120000	      /* of a program that waits for no guest */
+#define JOB_GUEST_MS (20 * 60 * 1000) /* as long as a guest may take to shut down */
+#define JOB_LOOK_MS 1000
+
+#define ARGV(...) ((const char *const[]){__VA_ARGS__, NULL})
+
+/* Functions that return int return an exit code, and have told what is wrong. */
+struct job {
+	const struct vt_command *cmd;
+	const char *subject;		 /* the unit or host that messages are about */
+	bool changed;			 /* something: a failure leaves the job half done */
+	char self[VT_HOST_NAME_MAX + 1]; /* this host */
+	struct pacemaker_view *view;	 /* as it was last asked */
+	char *said;			 /* by the last program or errand; never NULL after one */
+};
+
+/* ---- job.c ---- */
+
+/* For root, in a cluster that works. job_end follows in any case. */
+int job_begin(struct job *job);
+int job_end(struct job *job, int code);
+/* Asks Pacemaker again. False: it does not answer, and the view stays. */
+bool job_look(struct job *job);
+/* Says why, and whether anything was changed. Returns EX_FAILED. */
+int job_fail(const struct job *job, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+/* Prints a line about the subject. */
+void job_say(const struct job *job, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+/* Runs a program; its output and errors go to job->said. Its exit code, or negative errno. */
+int job_try(struct job *job, int timeout_ms, const char *const argv[]);
+/* The same; a failure is told. */
+int job_run(struct job *job, int timeout_ms, const char *const argv[]);
+/* The same two for an errand. One that is not answered is told in any case: -1. */
+int job_try_errand(struct job *job, const struct errand *errand);
+int job_errand(struct job *job, const struct errand *errand);
+
+const struct pacemaker_node *job_node(const struct job *job, const char *host);
+int job_need_online(const struct job *job, const char *host);
+/* The other one of the cluster's two nodes; NULL: there are not two. */
+const char *job_other_node(const struct job *job);
+const char *job_other_host(const struct vt_unitconf *conf, const char *host);
+/* Reads the unit's file on this host, and finds its VM in job->view, which the cluster manages. */
+int job_find_vm(const struct job *job, const char *unit, struct vt_unitconf *conf,
+		const struct pacemaker_resource **vm);
+
+/* ---- watch.c ---- */
+
+enum job_goal {
+	JOB_RUNS,
+	JOB_OFF,
+	JOB_GREEN, /* on both hosts */
+};
+/* Waits for as long as something moves, and shows it. */
+int job_wait(struct job *job, const char *unit, enum job_goal goal);
+/* Refuses unless the VM would start on the other host now. */
+int job_need_spare(struct job *job, const char *unit, const char *host);
+
+/* ---- draft.c ---- */
+
+/* A directory with this host's unit files but the one of that unit. */
+struct draft {
+	char dir[64], file[160]; /* file: where the unit's belongs */
+};
+int draft_begin(const struct job *job, struct draft *draft, const char *unit);
+/* What `vmtwin-config apply` would do with these files goes to job->said. */
+int draft_try(struct job *job, const struct draft *draft, const char *unit);
+void draft_end(const struct draft *draft);
+
+extern const struct vt_command protect_command, unprotect_command, start_command, stop_command,
+    restart_command, set_command, standby_command, unstandby_command;
+
+#endif

@@ -1,0 +1,332 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * vmtwin protect. The other host gets its empty copy first, while the VM still runs. From then on
+ * that host is not needed: if it fails, the VM is adopted and started here all the same.
+ */
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/dir.h"
+#include "base/paths.h"
+#include "jobs/jobs.h"
+#include "unit/dirs.h"
+#include "wire/errand.h"
+
+#define VIRSH(...) ARGV("/usr/bin/virsh", "--connect", "qemu:///system", "--quiet", __VA_ARGS__)
+#define ASK_AGAIN_LOOKS 5	    /* a guest that is booting misses the request to shut down */
+#define ADOPT_MS (24 * 3600 * 1000) /* it may copy images from another file system */
+
+struct protect {
+	struct job job; /* its subject is the VM */
+	bool dry_run;
+	const char *unit, *peer, *directory, *port; /* options; NULL: the default */
+	char hosts[2 * VT_HOST_NAME_MAX + 2];
+	struct vt_unitconf conf;
+	char file[VT_CONF_FILE_MAX], definition[ERRAND_TEXT_MAX];
+};
+
+/* With one more option, unless that is NULL. */
+static int adopt(struct protect *p, const char *option, const char *value)
+{
+	const char *argv[20] = {VMTWIN,	  "adopt",     "--unit",  p->unit,
+				"--host", p->job.self, "--hosts", p->hosts};
+	const char *const more[][2] = {{"--directory", p->directory},
+				       {"--port", p->port},
+				       {option, value}};
+	size_t count = 8;
+	for (size_t i = 0; i < sizeof more / sizeof more[0]; i++)
+		if (more[i][1]) {
+			argv[count++] = more[i][0];
+			argv[count++] = more[i][1];
+		}
+	argv[count++] = "--";
+	argv[count] = p->job.subject;
+	return job_run(&p->job, ADOPT_MS, argv);
+}
+
+static int ask_peer(struct protect *p, const char *what)
+{
+	return job_errand(&p->job,
+			  &(struct errand){p->peer, what, p->unit, p->file, p->definition});
+}
+
+/* ---- a VM that is no unit yet ---------------------------------------------------------------- */
+
+static int read_plan(struct protect *p, const struct draft *draft)
+{
+	char path[sizeof draft->dir + 16];
+	struct vt_fail fail = {.text = "adopt has saved no plan"};
+	snprintf(path, sizeof path, "%s/definition", draft->dir);
+	if (vt_conf_read(draft->file, p->file, sizeof p->file, &fail) < 0 ||
+	    vt_conf_read(path, p->definition, sizeof p->definition, &fail) < 0)
+		return job_fail(&p->job, "%s", fail.text);
+	return EX_DONE;
+}
+
+/* Says all that is in the way, not only the first thing. */
+static int find_lacks(struct protect *p, const struct draft *draft)
+{
+	struct job *job = &p->job;
+	const struct errand checks[] = {{p->peer, "try-create", p->unit, p->file, NULL},
+					{p->peer, "lacks", p->unit, p->file, p->definition},
+					{job->self, "lacks", p->unit, p->file, p->definition}};
+	bool lacks = job->view->fencing && job->view->fence_devices == 0;
+	if (lacks)
+		fputs("  the cluster has no fence device, and starts nothing without one: see "
+		      "README, Fencing\n",
+		      stderr);
+	for (const struct errand *e = checks; e < checks + sizeof checks / sizeof *e; e++) {
+		int code = job_try_errand(job, e);
+		if (code < 0)
+			return EX_FAILED;
+		vt_plain(job->said);
+		for (char *rest = job->said, *line; code > 0 && (line = strsep(&rest, "\n"));)
+			if (line[0])
+				fprintf(stderr, "  on %s: %s\n", e->host, line);
+		lacks |= code > 0;
+	}
+	if (lacks)
+		return job_fail(job, "it cannot be protected yet, for the reasons above");
+	return draft_try(job, draft, p->unit);
+}
+
+static int plan(struct protect *p)
+{
+	struct draft draft = {.dir = ""};
+	int code = draft_begin(&p->job, &draft, p->unit);
+	if (code == EX_DONE)
+		code = adopt(p, "--plan-into", draft.dir);
+	if (code == EX_DONE) {
+		fputs(p->job.said, stdout);
+		code = read_plan(p, &draft);
+	}
+	if (code == EX_DONE)
+		code = find_lacks(p, &draft);
+	draft_end(&draft);
+	return code;
+}
+
+/* By its number: the words of domstate are translated. */
+static bool runs(struct job *job)
+{
+	return job_try(job, JOB_CALL_MS, VIRSH("domid", "--domain", job->subject)) != 0 ||
+	       job->said[0] != '-';
+}
+
+/* Never by force: the guest may be installing updates. */
+static int shut_down(struct job *job)
+{
+	uint64_t end_ns = vt_boottime_in_ms(JOB_GUEST_MS);
+	job_say(job, "shutting it down; the cluster starts it again");
+	for (unsigned looks = 0; runs(job); looks++) {
+		if (vt_boottime_ns() > end_ns)
+			return job_fail(job,
+					"the guest does not shut down; shut it down from inside");
+		if (looks % ASK_AGAIN_LOOKS == 0)
+			job_try(job, JOB_CALL_MS, VIRSH("shutdown", "--domain", job->subject));
+		poll(NULL, 0, JOB_LOOK_MS);
+	}
+	return EX_DONE;
+}
+
+static bool is_unit(const char *unit)
+{
+	char path[DIR_PATH_MAX];
+	snprintf(path, sizeof path, VT_UNIT_DIR "/%s.conf", unit);
+	return access(path, F_OK) == 0;
+}
+
+static int make_unit(struct protect *p)
+{
+	struct job *job = &p->job;
+	if (!p->peer)
+		p->peer = job_other_node(job);
+	if (!p->peer || strcmp(p->peer, job->self) == 0)
+		return job_fail(job, "name the other host with --to HOST");
+	snprintf(p->hosts, sizeof p->hosts, "%s,%s", job->self, p->peer);
+	if (job_need_online(job, p->peer) != EX_DONE || plan(p) != EX_DONE)
+		return EX_FAILED;
+	bool ran = runs(job);
+	if (p->dry_run) {
+		printf("  %s has all that the VM needs, and gets a copy\n"
+		       "  the cluster starts the VM%s\n",
+		       p->peer, ran ? ", after it has been shut down" : "");
+		return EX_DONE;
+	}
+	job->changed = true;
+	if (ask_peer(p, "create") != EX_DONE || (ran && shut_down(job) != EX_DONE))
+		return EX_FAILED;
+	int code = adopt(p, NULL, NULL);
+	if (code != EX_DONE && ran && !is_unit(p->unit) &&
+	    job_try(job, JOB_CALL_MS, VIRSH("start", "--domain", job->subject)) == 0)
+		job_say(job, "runs again as before, and is not protected");
+	return code;
+}
+
+/* ---- one that is: after an interrupted run, adopt or create ---------------------------------- */
+
+static bool store_has(const struct protect *p, const char *name, int kind)
+{
+	char path[DIR_PATH_MAX];
+	return dir_join(path, p->conf.store, name) == 0 && dir_kind(path) == kind;
+}
+
+static int complete_unit(struct protect *p)
+{
+	struct job *job = &p->job;
+	char path[DIR_PATH_MAX];
+	struct vt_fail fail = {0};
+	p->peer = job_other_host(&p->conf, job->self);
+	snprintf(p->hosts, sizeof p->hosts, "%s,%s", job->self, p->peer);
+	if (!store_has(p, "data", DIR_FILLED))
+		return job_fail(job, "this host has none of its files yet; run this on %s",
+				p->peer);
+	snprintf(path, sizeof path, VT_UNIT_DIR "/%s.conf", p->unit);
+	if (vt_conf_read(path, p->file, sizeof p->file, &fail) < 0)
+		return job_fail(job, "%s", fail.text);
+	if (job_need_online(job, p->peer) != EX_DONE)
+		return EX_FAILED;
+	int there = job_try_errand(job, &(struct errand){p->peer, "file", p->unit, NULL, NULL});
+	if (there != EX_DONE && there != EX_NO_ANSWER)
+		return there < 0 ? EX_FAILED : job_fail(job, "on %s: %s", p->peer, job->said);
+	if (there != EX_DONE && ask_peer(p, p->dry_run ? "try-create" : "create") != EX_DONE)
+		return EX_FAILED;
+	job_say(job, "is a unit already, and is given to the cluster");
+	job->changed = !p->dry_run;
+	return job->changed && store_has(p, "adopting", DIR_OTHER) ? adopt(p, NULL, NULL) : EX_DONE;
+}
+
+/* ---- the job --------------------------------------------------------------------------------- */
+
+/* Until the cluster has the VM. */
+static int protect(struct protect *p)
+{
+	struct job *job = &p->job;
+	struct vt_fail fail = {0};
+	if (!vt_unit_name_ok(p->unit))
+		return job_fail(job, "that cannot be a unit's name (small letters, digits, '.', "
+				     "'_', '-'); give one with --unit");
+	bool exists = is_unit(p->unit);
+	if (exists && vt_unitconf_load(&p->conf, VT_UNIT_DIR, p->unit, &fail) < 0)
+		return job_fail(job, "%s", fail.text);
+	if (exists && vm_find(job->view, p->unit, p->conf.domain)) {
+		job_say(job, "the cluster has it already");
+		return EX_DONE;
+	}
+	if (exists)
+		job->subject = p->conf.domain;
+	int code = exists ? complete_unit(p) : make_unit(p);
+	if (code != EX_DONE || p->dry_run)
+		return code;
+	return job_run(job, JOB_CALL_MS, ARGV(VMTWIN_CONFIG, "apply", p->unit));
+}
+
+static int protect_one(struct protect *p)
+{
+	int code = protect(p);
+	if (code == EX_DONE && p->dry_run)
+		puts("nothing was changed (--dry-run)");
+	if (code != EX_DONE || p->dry_run)
+		return code;
+	code = job_wait(&p->job, p->unit, JOB_GREEN);
+	if (code == EX_DONE)
+		job_say(&p->job, "is protected: both hosts are green");
+	return code;
+}
+
+/* The unit that has this domain, or else the domain's own name. */
+static void name_unit(const char *domain, char out[VT_UNIT_NAME_MAX + 2])
+{
+	struct vt_unitconf conf;
+	char **names = NULL;
+	int count = vt_unit_files(VT_UNIT_DIR, &names);
+	snprintf(out, VT_UNIT_NAME_MAX + 2, "%s", domain);
+	for (int i = 0; i < count; i++)
+		if (vt_unitconf_load(&conf, VT_UNIT_DIR, names[i], NULL) == 0 &&
+		    strcmp(conf.domain, domain) == 0)
+			snprintf(out, VT_UNIT_NAME_MAX + 2, "%s", conf.name);
+	if (count >= 0)
+		vt_unit_files_free(names, count);
+}
+
+static int protect_domain(struct protect *p, const char *domain, const char *given_unit)
+{
+	char unit[VT_UNIT_NAME_MAX + 2];
+	const char *peer = p->peer;
+	name_unit(domain, unit);
+	p->job.subject = domain;
+	p->job.changed = false;
+	p->unit = given_unit ? given_unit : unit;
+	int code = protect_one(p);
+	p->unit = NULL;
+	p->peer = peer;
+	return code;
+}
+
+/* One that fails does not keep the others unprotected. */
+static int protect_all(struct protect *p)
+{
+	int code = job_run(&p->job, JOB_CALL_MS, VIRSH("list", "--all", "--persistent", "--name"));
+	char *list = code == EX_DONE ? strdup(p->job.said) : NULL, *rest = NULL;
+	if (!list)
+		return EX_FAILED;
+	char *domain = strtok_r(list, "\n", &rest);
+	if (!domain)
+		code = job_fail(&p->job, "libvirt has no VM on this host");
+	for (; domain; domain = strtok_r(NULL, "\n", &rest))
+		if (protect_domain(p, domain, NULL) != EX_DONE)
+			code = EX_FAILED;
+	free(list);
+	return code;
+}
+
+static int run(const struct vt_command *cmd, int argc, char **argv)
+{
+	static struct protect p; /* large */
+	const char *unit = NULL;
+	bool all = false, of_one = false;
+	const struct vt_option_into options[] = {{"all", NULL, &all},
+						 {"dry-run", NULL, &p.dry_run},
+						 {"to", &p.peer, NULL},
+						 {"unit", &unit, &of_one},
+						 {"directory", &p.directory, &of_one},
+						 {"port", &p.port, &of_one},
+						 {0}};
+	int c = vt_options(cmd, argc, argv, options);
+	if (c != VT_OPTION_END)
+		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
+	if (argc - optind != !all || (all && of_one))
+		return vt_command_error(cmd, EX_BAD_USAGE,
+					"name one VM, or give --all without options for a single "
+					"VM; `virsh list --all` lists the VMs");
+	p.job = (struct job){.cmd = cmd, .subject = all ? "all VMs" : argv[optind]};
+	int code = job_begin(&p.job);
+	if (code == EX_DONE)
+		code = all ? protect_all(&p) : protect_domain(&p, argv[optind], unit);
+	return job_end(&p.job, code);
+}
+
+const struct vt_command protect_command = {
+    .name = "protect",
+    .summary = "",
+    .help =
+	"Usage: vmtwin protect VM [--dry-run] [--to HOST] [--unit NAME] [--directory DIR]\n"
+	"                         [--port N]\n"
+	"       vmtwin protect --all [--dry-run] [--to HOST]\n\n"
+	"Run it on the host that has the VM. It checks both hosts, shuts the VM down, moves its\n"
+	"images into a directory of their own, has the cluster start it, and waits until the\n"
+	"other host has a copy. If a host lacks something, it says so and changes nothing. If\n"
+	"it was interrupted, run it again.\n\n"
+	"  --all             every VM of this host, one after the other\n"
+	"  --dry-run         check and print the plan, change nothing\n"
+	"  --to HOST         the other host, in a cluster of more than two\n"
+	"  --unit NAME       the unit's name (default: the VM's)\n"
+	"  --directory DIR   the VM's directory (default: named after the unit, beside the\n"
+	"                    first image)\n"
+	"  --port N          TCP port of the mirror (default: the first free one from 7790)\n\n"
+	"Exit codes: 0 green, 1 refused or failed, 3 vmtwind does not run, 64 wrong usage.\n",
+    .run = run,
+};

@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vmtwin set: the change is judged on a draft, written on both hosts, and then applied. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/paths.h"
+#include "base/unitfile.h"
+#include "jobs/jobs.h"
+
+struct set {
+	struct job job; /* its subject is the unit */
+	bool dry_run, restart;
+	const char *hosts[2]; /* the other one first: its release may refuse what this one takes */
+	char changes[VT_CONF_FILE_MAX];
+	char file[2][VT_CONF_FILE_MAX]; /* of these hosts, afterwards */
+};
+
+/* What else a key needs before it counts. NULL: nothing. */
+static const char *later(const char *key, size_t len)
+{
+	static const struct {
+		const char *keys, *needs;
+	} rows[] = {
+	    {" link_timeout_ms lease_ms outdate_timeout_ms failover undo lag_max_mib lag_max_s "
+	     "start_after ",
+	     "counts on a host when the unit starts there again: `vmtwin standby`, then `vmtwin "
+	     "unstandby`, on one host after the other"},
+	    {" cluster token_ms witness witness_need ring0 ring1 ring2 ring3 ring4 ring5 ring6 "
+	     "ring7 ",
+	     "is not written into corosync.conf or vmtwind.conf by this command; see "
+	     "`vmtwin-config generate --help`"},
+	};
+	char word[VT_UNITFILE_KEY_MAX];
+	snprintf(word, sizeof word, " %.*s ", (int)len, key);
+	for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
+		if (strstr(rows[i].keys, word))
+			return rows[i].needs;
+	return NULL;
+}
+
+static void tell_later(const struct set *s)
+{
+	for (const char *line = s->changes; *line; line += strcspn(line, "\n") + 1) {
+		size_t len = strcspn(line, " =");
+		const char *needs = later(line, len);
+		if (needs)
+			job_say(&s->job, "%.*s %s", (int)len, line, needs);
+	}
+}
+
+static int edit_files(struct set *s)
+{
+	struct job *job = &s->job;
+	char key[VT_UNITFILE_KEY_MAX], path[sizeof VT_UNIT_DIR + VT_UNIT_NAME_MAX + 8];
+	struct vt_fail fail = {0};
+	snprintf(path, sizeof path, VT_UNIT_DIR "/%s.conf", job->subject);
+	for (int i = 0; i < 2; i++) {
+		int code = job_errand(job, &(struct errand){s->hosts[i], "file", job->subject, NULL,
+							    NULL});
+		if (code != EX_DONE)
+			return code;
+		snprintf(s->file[i], sizeof s->file[i], "%s", job->said);
+		if (vt_unitfile_edit(s->file[i], job->subject, path, s->changes, &fail) < 0)
+			return job_fail(job, "%s", fail.text);
+	}
+	if (vt_unitfile_differ(s->file[0], s->file[1], key))
+		return job_fail(job,
+				"the hosts' unit files differ in %s; say which value you want by "
+				"adding %s=VALUE to this command",
+				key, key);
+	return EX_DONE;
+}
+
+/* The first line of apply's forecast that takes a running VM down; NULL: there is none. */
+static const char *find_interruption(const char *said)
+{
+	const char *plan = strstr(said, "Pacemaker will do this:");
+	for (const char *line = plan; line; line = strchr(line + 1, '\n')) {
+		const char *verb = line + strspn(line, "\n *");
+		for (const char *const *v = ARGV("Restart ", "Move ", "Stop "); *v; v++)
+			if (strncmp(verb, *v, strlen(*v)) == 0)
+				return verb;
+	}
+	return NULL;
+}
+
+static int try_draft(struct set *s)
+{
+	struct job *job = &s->job;
+	struct draft draft = {.dir = ""};
+	int code = draft_begin(job, &draft, job->subject);
+	FILE *out = code == EX_DONE ? fopen(draft.file, "wxe") : NULL;
+	bool written = out && fputs(s->file[1], out) >= 0;
+	if ((out && fclose(out) != 0) || (code == EX_DONE && !written))
+		code = job_fail(job, "cannot write %s", draft.file);
+	if (code == EX_DONE)
+		code = draft_try(job, &draft, job->subject);
+	draft_end(&draft);
+	const char *line = code == EX_DONE ? find_interruption(job->said) : NULL;
+	if (line && !s->restart && !s->dry_run)
+		return job_fail(job,
+				"Pacemaker would interrupt a resource for this (%.*s); to allow "
+				"that, add --restart",
+				(int)strcspn(line, "\n"), line);
+	return code;
+}
+
+static int set(struct set *s)
+{
+	struct job *job = &s->job;
+	const char *unit = job->subject;
+	const struct pacemaker_resource *vm;
+	struct vt_unitconf conf;
+	int code = job_find_vm(job, unit, &conf, &vm);
+	if (code != EX_DONE)
+		return code;
+	if (conf.drbd)
+		return job_fail(job, "it is on DRBD; edit its file on both hosts, see DRBD.md");
+	s->hosts[0] = job_other_host(&conf, job->self);
+	s->hosts[1] = job->self;
+	if (job_need_online(job, s->hosts[0]) != EX_DONE || edit_files(s) != EX_DONE ||
+	    try_draft(s) != EX_DONE)
+		return EX_FAILED;
+	if (s->dry_run) {
+		tell_later(s);
+		fputs(job->said, stdout);
+		return EX_DONE;
+	}
+	job->changed = true;
+	for (int i = 0; i < 2 && code == EX_DONE; i++)
+		code =
+		    job_errand(job, &(struct errand){s->hosts[i], "set", unit, NULL, s->changes});
+	if (code == EX_DONE)
+		code = job_run(job, JOB_CALL_MS, ARGV(VMTWIN_CONFIG, "apply", unit));
+	if (code != EX_DONE)
+		return code;
+	job_say(job, "set on %s and %s, and in the cluster", conf.hosts[0], conf.hosts[1]);
+	tell_later(s);
+	return EX_DONE;
+}
+
+static int read_changes(struct set *s, int count, char **words)
+{
+	struct vt_fail fail = {0};
+	size_t len = 0;
+	for (int i = 0; i < count && len < sizeof s->changes; i++) {
+		if (!words[i][0] || strchr(words[i], '\n'))
+			return vt_command_error(s->job.cmd, EX_BAD_USAGE,
+						"each setting is one line of KEY=VALUE");
+		len +=
+		    (size_t)snprintf(s->changes + len, sizeof s->changes - len, "%s\n", words[i]);
+	}
+	if (len >= sizeof s->changes)
+		return vt_command_error(s->job.cmd, EX_BAD_USAGE, "the settings are too long");
+	if (vt_unitfile_check_changes(s->changes, &fail) < 0)
+		return vt_command_error(s->job.cmd, EX_BAD_USAGE, "%s", fail.text);
+	return EX_DONE;
+}
+
+static int run(const struct vt_command *cmd, int argc, char **argv)
+{
+	static struct set s; /* large */
+	const struct vt_option_into options[] = {{"dry-run", NULL, &s.dry_run},
+						 {"restart", NULL, &s.restart},
+						 {0}};
+	int c = vt_options(cmd, argc, argv, options);
+	if (c != VT_OPTION_END)
+		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
+	if (argc - optind < 2)
+		return vt_command_error(cmd, EX_BAD_USAGE,
+					"a unit and KEY=VALUE are needed; see `vmtwin set --help`");
+	s.job =
+	    (struct job){.cmd = cmd, .subject = command_unit_argument(cmd, optind + 1, argv, 0)};
+	if (!s.job.subject || read_changes(&s, argc - optind - 1, argv + optind + 1) != EX_DONE)
+		return EX_BAD_USAGE;
+	int code = job_begin(&s.job);
+	return job_end(&s.job, code == EX_DONE ? set(&s) : code);
+}
+
+const struct vt_command set_command = {
+    .name = "set",
+    .summary = "",
+    .help = "Usage: vmtwin set UNIT KEY=VALUE... [--dry-run] [--restart]\n\n"
+	    "Changes keys of vmtwin-unit(5) in the unit's file on both hosts, and in the cluster.\n"
+	    "KEY= returns to the default. If a key does not count at once, the command says so.\n\n"
+	    "  --dry-run   show what would change in the cluster, change nothing\n"
+	    "  --restart   also if Pacemaker restarts or moves the VM for it\n\n"
+	    "Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 4 no such unit, 64\n"
+	    "wrong usage.\n",
+    .run = run,
+};

@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vmtwin standby and unstandby: Pacemaker's standby, but only if no VM stays off because of it. */
+#include <errno.h>
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/dir.h"
+#include "base/paths.h"
+#include "jobs/jobs.h"
+
+#define CRM_ATTRIBUTE "/usr/sbin/crm_attribute"
+
+struct standby {
+	struct job job; /* its subject is the host */
+	bool dry_run;
+	int count;
+	char **units;
+	bool *awaited; /* for each of them */
+};
+
+static int set_standby(struct job *job, const char *how)
+{
+	int code = job_run(job, JOB_CALL_MS,
+			   ARGV(CRM_ATTRIBUTE, "--node", job->subject, "--name", "standby",
+				"--lifetime", "forever", how));
+	job->changed = true;
+	return code;
+}
+
+static int need_place(struct job *job, const struct vt_unitconf *conf,
+		      const struct pacemaker_resource *vm)
+{
+	const char *other = job_other_host(conf, job->subject);
+	const struct pacemaker_node *node = job_node(job, other);
+	if (!node || !node->online || node->standby || node->maintenance)
+		return job_fail(job,
+				"%s has no other place: %s is offline, or in standby or "
+				"maintenance itself",
+				conf->name, other);
+	if (!vm->managed)
+		return job_fail(job, "the cluster does not manage %s at present; see `pcs status`",
+				conf->name);
+	if (conf->manual_failover)
+		return job_fail(job, "%s has failover = manual; first run `vmtwin move %s`",
+				conf->name, conf->name);
+	return conf->drbd ? EX_DONE : job_need_spare(job, conf->name, other);
+}
+
+/* Finds the VMs that have to run elsewhere afterwards. After an interrupted run, these are also the
+ * ones that are on their way. */
+static int find_movers(struct standby *s, bool begun)
+{
+	struct job *job = &s->job;
+	struct vt_unitconf conf;
+	struct vt_fail fail = {0};
+	for (int i = 0; i < s->count; i++) {
+		if (vt_unitconf_load(&conf, VT_UNIT_DIR, s->units[i], &fail) < 0)
+			return job_fail(job, "%s", fail.text);
+		const struct pacemaker_resource *vm = vm_find(job->view, conf.name, conf.domain);
+		if (!vm || vm->disabled || (!begun && strcmp(vm->node, job->subject) != 0))
+			continue;
+		int code = begun ? EX_DONE : need_place(job, &conf, vm);
+		if (code != EX_DONE)
+			return code;
+		if (!begun)
+			job_say(job, "%s moves to %s, by a shutdown and a start", conf.name,
+				job_other_host(&conf, job->subject));
+		s->awaited[i] = !conf.drbd;
+	}
+	return EX_DONE;
+}
+
+static const char *still_there(const struct job *job)
+{
+	for (unsigned i = 0; i < job->view->resources; i++)
+		if (strcmp(job->view->resource[i].node, job->subject) == 0)
+			return job->view->resource[i].id;
+	return NULL;
+}
+
+static int wait_until_empty(struct job *job)
+{
+	uint64_t end_ns = vt_boottime_in_ms(JOB_GUEST_MS);
+	while (still_there(job) && vt_boottime_ns() < end_ns) {
+		poll(NULL, 0, JOB_LOOK_MS);
+		job_look(job);
+	}
+	const char *left = still_there(job);
+	return left ? job_fail(job, "%s does not stop there; see `pcs status`", left) : EX_DONE;
+}
+
+static int enter(struct standby *s, const struct pacemaker_node *node)
+{
+	struct job *job = &s->job;
+	int code = find_movers(s, node->standby);
+	if (code == EX_DONE && s->dry_run)
+		puts("nothing was changed (--dry-run)");
+	if (code != EX_DONE || s->dry_run)
+		return code;
+	code = set_standby(job, "--update=on");
+	if (code == EX_DONE)
+		code = wait_until_empty(job);
+	for (int i = 0; i < s->count && code == EX_DONE; i++)
+		if (s->awaited[i])
+			code = job_wait(job, s->units[i], JOB_RUNS);
+	if (code == EX_DONE)
+		job_say(job,
+			"is in standby, and may be rebooted or switched off. The VMs have one copy "
+			"until you run `vmtwin unstandby %s`",
+			job->subject);
+	else if (job->changed)
+		job_say(job, "is in standby; to take that back, run `vmtwin unstandby %s`",
+			job->subject);
+	return code;
+}
+
+/* The cluster is to mirror it to this host. */
+static bool comes_back(const struct job *job, const char *unit)
+{
+	char mirror[VT_UNIT_NAME_MAX + 16];
+	struct vt_unitconf conf;
+	snprintf(mirror, sizeof mirror, "%s-mirror", unit);
+	if (vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) < 0 ||
+	    vt_unitconf_slot(&conf, job->subject) < 0)
+		return false;
+	for (unsigned i = 0; i < job->view->resources; i++)
+		if (strcmp(job->view->resource[i].id, mirror) == 0)
+			return !job->view->resource[i].disabled;
+	return false;
+}
+
+static int leave(struct standby *s)
+{
+	struct job *job = &s->job;
+	int code = set_standby(job, "--delete");
+	if (code != EX_DONE)
+		return code;
+	for (int i = 0; i < s->count; i++)
+		if (comes_back(job, s->units[i]) &&
+		    job_wait(job, s->units[i], JOB_GREEN) != EX_DONE)
+			code = EX_FAILED;
+	if (code == EX_DONE)
+		job_say(job, "is in service, and all units are green");
+	return code;
+}
+
+static int change(struct standby *s)
+{
+	struct job *job = &s->job;
+	int code = job_need_online(job, job->subject);
+	const struct pacemaker_node *node = job_node(job, job->subject);
+	if (code != EX_DONE || !node)
+		return code;
+	if (node->maintenance)
+		return job_fail(job, "it is in maintenance mode; run `pcs node unmaintenance %s`",
+				node->name);
+	s->count = vt_unit_files(VT_UNIT_DIR, &s->units);
+	if (s->count < 0)
+		return job_fail(job, "cannot read " VT_UNIT_DIR ": %s", strerror(-s->count));
+	s->awaited = calloc((size_t)s->count + 1, sizeof *s->awaited);
+	if (!s->awaited)
+		code = job_fail(job, "out of memory");
+	else
+		code = job->cmd == &standby_command ? enter(s, node) : leave(s);
+	free(s->awaited);
+	vt_unit_files_free(s->units, s->count);
+	return code;
+}
+
+static int run(const struct vt_command *cmd, int argc, char **argv)
+{
+	struct standby s = {.job = {.cmd = cmd, .subject = "this host"}};
+	const struct vt_option_into options[] = {{"dry-run", NULL, &s.dry_run}, {0}};
+	int c = vt_options(cmd, argc, argv, cmd == &standby_command ? options : options + 1);
+	if (c != VT_OPTION_END)
+		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
+	if (argc - optind > 1)
+		return vt_command_error(cmd, EX_BAD_USAGE, "one host at a time: '%s' is too many",
+					argv[optind + 1]);
+	int code = job_begin(&s.job);
+	s.job.subject = optind < argc ? argv[optind] : s.job.self;
+	return job_end(&s.job, code == EX_DONE ? change(&s) : code);
+}
+
+const struct vt_command standby_command = {
+    .name = "standby",
+    .summary = "",
+    .help =
+	"Usage: vmtwin standby [HOST] [--dry-run]\n\n"
+	"Moves all VMs off HOST (default: this host), each by a shutdown and a start, and waits\n"
+	"until HOST may be rebooted. It is refused if a VM could not run on its other host.\n"
+	"HOST stays in standby, also after a reboot, until you run vmtwin unstandby.\n\n"
+	"  --dry-run   show which VMs would move, change nothing\n\n"
+	"Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 64 wrong usage.\n",
+    .run = run,
+};
+const struct vt_command unstandby_command = {
+    .name = "unstandby",
+    .summary = "",
+    .help = "Usage: vmtwin unstandby [HOST]\n\n"
+	    "Takes HOST (default: this host) into service again, and waits until it has caught up\n"
+	    "and all units are green.\n\n"
+	    "Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 64 wrong usage.\n",
+    .run = run,
+};

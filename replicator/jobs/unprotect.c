@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * vmtwin unprotect: out of the cluster, then back to libvirt on the host with the newest copy, and
+ * only then the end of the unit on the other host. No file of the VM is deleted.
+ */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/paths.h"
+#include "jobs/jobs.h"
+
+struct side {
+	char host[VT_HOST_NAME_MAX + 1];
+	bool has_unit;
+	struct vt_unitconf conf;
+};
+
+struct unprotect {
+	struct job job; /* its subject is the unit */
+	bool dry_run;
+	struct side side[2]; /* the one that should keep the VM first */
+};
+
+static int ask(struct unprotect *u, const struct side *side, const char *what)
+{
+	return job_errand(&u->job, &(struct errand){side->host, what, u->job.subject, NULL, NULL});
+}
+
+/* A line for root's shell: each name is one word there, whatever is in it. */
+static void print_command(const char *command, const char *const names[])
+{
+	printf("    %s", command);
+	for (; *names; names++) {
+		fputs(" '", stdout);
+		for (const char *at = *names; *at; at++)
+			if (*at == '\'')
+				fputs("'\\''", stdout);
+			else
+				putchar(*at);
+		putchar('\'');
+	}
+	putchar('\n');
+}
+
+static int look_at(struct unprotect *u, struct side *side, const char *host)
+{
+	struct job *job = &u->job;
+	struct vt_fail fail = {0};
+	snprintf(side->host, sizeof side->host, "%s", host);
+	if (job_need_online(job, host) != EX_DONE)
+		return EX_FAILED;
+	int code = job_try_errand(job, &(struct errand){host, "file", job->subject, NULL, NULL});
+	side->has_unit = code == EX_DONE;
+	if (code == EX_NO_ANSWER)
+		return EX_DONE;
+	if (code != EX_DONE)
+		return code < 0 ? EX_FAILED : job_fail(job, "on %s: %s", host, job->said);
+	if (vt_unitconf_parse(&side->conf, job->subject, job->said, host, &fail) < 0)
+		return job_fail(job, "%s", fail.text);
+	if (side->conf.drbd)
+		return job_fail(job, "it is on DRBD; run `vmtwin-config remove %s`", job->subject);
+	return EX_DONE;
+}
+
+static int look_at_both(struct unprotect *u)
+{
+	struct job *job = &u->job;
+	struct side *here = &u->side[0], *there = &u->side[1];
+	if (look_at(u, here, job->self) != EX_DONE)
+		return EX_FAILED;
+	const char *peer =
+	    here->has_unit ? job_other_host(&here->conf, job->self) : job_other_node(job);
+	if (peer && look_at(u, there, peer) != EX_DONE)
+		return EX_FAILED;
+	if (!here->has_unit && !there->has_unit)
+		return vt_command_error(job->cmd, EX_NO_ANSWER,
+					"no unit '%s' on %s host; `vmtwin status` lists the units",
+					job->subject, peer ? "either" : "this");
+	return EX_DONE;
+}
+
+static void swap_sides(struct unprotect *u)
+{
+	const struct side first = u->side[0];
+	u->side[0] = u->side[1];
+	u->side[1] = first;
+}
+
+/* Puts the host that has the VM first. False: the cluster has nothing of the unit. */
+static bool find_in_cluster(struct unprotect *u)
+{
+	const struct pacemaker_view *v = u->job.view;
+	char mirror[VT_UNIT_NAME_MAX + 16];
+	bool found = false;
+	snprintf(mirror, sizeof mirror, "%s-mirror", u->job.subject);
+	for (const struct pacemaker_resource *r = v->resource; r < v->resource + v->resources;
+	     r++) {
+		bool is_mirror = strcmp(r->id, mirror) == 0;
+		found |=
+		    is_mirror || (r->kind == PACEMAKER_VM && strcmp(r->id, u->job.subject) == 0);
+		if (is_mirror && r->promoted && strcmp(r->node, u->side[1].host) == 0)
+			swap_sides(u);
+	}
+	return found;
+}
+
+/* release refuses a copy that may be old. 1: the first side's is not; 0: none; -1: told. */
+static int find_newest(struct unprotect *u)
+{
+	for (int tries = 0; tries < 2; tries++, swap_sides(u)) {
+		const struct errand try = {u->side[0].host, "try-release", u->job.subject, NULL,
+					   NULL};
+		int code = u->side[0].has_unit ? job_try_errand(&u->job, &try) : EX_FAILED;
+		if (code <= 0)
+			return code < 0 ? -1 : 1;
+	}
+	return 0;
+}
+
+static int give_back(struct unprotect *u)
+{
+	struct side *keeper = &u->side[0];
+	int found = find_newest(u);
+	if (found < 0)
+		return EX_FAILED;
+	/* With one side left, an earlier run has given the VM back already. */
+	if (found == 0 && !(u->side[0].has_unit && u->side[1].has_unit))
+		return EX_DONE;
+	if (ask(u, keeper, "release") != EX_DONE)
+		return EX_FAILED;
+	keeper->has_unit = false;
+	job_say(&u->job,
+		"is an ordinary VM on %s now, with its files in %s. It is off; to start it, now "
+		"and "
+		"with the host, run there:",
+		keeper->host, keeper->conf.directory);
+	print_command("virsh start", ARGV(keeper->conf.domain));
+	print_command("virsh autostart", ARGV(keeper->conf.domain));
+	return EX_DONE;
+}
+
+static int end_unit(struct unprotect *u, const struct side *side)
+{
+	if (ask(u, side, "destroy") != EX_DONE)
+		return EX_FAILED;
+	job_say(&u->job,
+		"%s still has a copy that may be old; do not start that. When you have seen the VM "
+		"run on %s, delete the copy, and its definition if it has one, on %s:",
+		side->host, job_other_host(&side->conf, side->host), side->host);
+	print_command("rm -r", ARGV(side->conf.directory, side->conf.store));
+	print_command("virsh undefine --nvram", ARGV(side->conf.domain));
+	return EX_DONE;
+}
+
+static int unprotect(struct unprotect *u)
+{
+	struct job *job = &u->job;
+	int code = look_at_both(u);
+	if (code != EX_DONE)
+		return code;
+	bool in_cluster = find_in_cluster(u);
+	if (in_cluster &&
+	    job_run(job, JOB_CALL_MS, ARGV(VMTWIN_CONFIG, "remove", "--dry-run", job->subject)) !=
+		EX_DONE)
+		return EX_FAILED;
+	if (in_cluster)
+		job_say(job, "is shut down and taken out of the cluster; it stays on %s",
+			u->side[0].host);
+	if (u->dry_run) {
+		puts("nothing was changed (--dry-run)");
+		return EX_DONE;
+	}
+	job->changed = true;
+	if (in_cluster)
+		code = job_run(job, 2 * JOB_GUEST_MS, ARGV(VMTWIN_CONFIG, "remove", job->subject));
+	if (code == EX_DONE)
+		code = give_back(u);
+	for (int i = 0; i < 2 && code == EX_DONE; i++)
+		if (u->side[i].has_unit)
+			code = end_unit(u, &u->side[i]);
+	return code;
+}
+
+static int run(const struct vt_command *cmd, int argc, char **argv)
+{
+	struct unprotect u = {.job.cmd = cmd};
+	const struct vt_option_into options[] = {{"dry-run", NULL, &u.dry_run}, {0}};
+	int c = vt_options(cmd, argc, argv, options);
+	if (c != VT_OPTION_END)
+		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
+	u.job.subject = command_unit_argument(cmd, argc, argv, 0);
+	if (!u.job.subject)
+		return EX_BAD_USAGE;
+	int code = job_begin(&u.job);
+	return job_end(&u.job, code == EX_DONE ? unprotect(&u) : code);
+}
+
+const struct vt_command unprotect_command = {
+    .name = "unprotect",
+    .summary = "",
+    .help = "Usage: vmtwin unprotect UNIT [--dry-run]\n\n"
+	    "Shuts the VM down, takes it out of the cluster, and leaves an ordinary libvirt VM on\n"
+	    "the host that ran it. No file of the VM is deleted: the command says what remains on\n"
+	    "the other host, and how to delete that. If it was interrupted, run it again.\n\n"
+	    "  --dry-run   check, and change nothing\n\n"
+	    "Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 4 no such unit, 64\n"
+	    "wrong usage.\n",
+    .run = run,
+};

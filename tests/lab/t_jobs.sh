@@ -1,0 +1,87 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Afterwards: a new lab
+# The commands that do a whole job, mostly typed on the host that does not have the VM, while the guest's oracle watches.
+
+file=/etc/vmtwin/units/vm1.conf helper=/usr/libexec/vmtwin/vmtwin-errands
+job() { on "$1" timeout 300 vmtwin "${@:2}" </dev/null; } # HOST WORD...
+all_of_it() {
+	local host
+	for host in host1 host2; do
+		quiet_on "$host" bash -c 'cat /etc/vmtwin/units/*; ls -A /var/lib/libvirt/images /var/lib/libvirt/images/.vmtwin'
+	done
+	quiet_on host1 cibadmin -Q --scope configuration
+	boots
+}
+refuses() { # TEXT HOST WORD...: and changes nothing
+	local before
+	before=$(all_of_it)
+	says fail "$1" job "${@:2}" && diff <(echo "$before") <(all_of_it)
+}
+both_have() { on host1 grep -qx "$1" $file && on host2 grep -qx "$1" $file; } # LINE
+resumes() { # WHAT: the guest has started since reads was set
+	check "$1: the guest reads back" read_back $((reads + 1))
+	check "$1: $(verdict)" nothing_lost
+	reads=$(founds)
+}
+# A release without errands, or a vmtwind that is away, looks like this.
+deafen() { on "$1" bash -c 'mv "$1" "$1.away" && kill "$(pgrep -ox vmtwin-errands)"' - $helper; }
+
+need "vm1 is ready" vm1_ready
+first=$(vm_host) second=$(other "$first") reads=$(founds)
+
+check "stop waits" says 0 "vm1: off" job "$second" stop vm1
+check "stop: it is off" not vm_runs_on "$first"
+check "start waits" says 0 "vm1: running on $first" job "$second" start vm1
+resumes start
+
+check "set" says 0 "lease_ms counts on a host when" job "$second" set vm1 mode=semi restarts=4 lease_ms=31000
+check "set: both files" both_have "restarts = 4"
+check "set: the cluster" says 0 "Nothing to change" on "$first" vmtwin-config apply
+check "set: the mode counts at once" wait_for 30 says 0 "mode semi" job "$first" status vm1
+check "set: back to the default" job "$first" set vm1 mode=sync restarts= lease_ms=30000
+check "set: the key is gone" not on "$second" grep -q restarts $file
+check "set: a wrong key" refuses "did you mean 'restarts'" "$first" set vm1 restart=3
+check "set: a wrong value" refuses "1 to 1000" "$first" set vm1 restarts=0
+check "set: a move needs --restart" refuses "add --restart" "$first" set vm1 prefer="$second"
+on "$second" bash -c 'echo "start_tries = 7" >>"$1"' - $file
+check "set: files that differ" refuses "differ in start_tries" "$first" set vm1 restarts=3
+check "set: that is corrected" job "$first" set vm1 start_tries=
+check "set: the VM ran all the time" test "$(founds)" = "$reads"
+
+check "standby of the VM's host" says 0 "vm1: running on $second" job "$second" standby "$first"
+check "standby: nothing runs there" not on "$first" pgrep -x 'vmtwin-worker|qemu-system-x86'
+check "standby of the last host" refuses "vm1 has no other place" "$first" standby "$second"
+check "unstandby waits for green" job "$first" unstandby
+check "unstandby: green" is_green
+resumes standby
+first=$second second=$(other "$first")
+
+check "unprotect --dry-run" says 0 "it stays on $first" job "$second" unprotect vm1 --dry-run
+said=$(job "$second" unprotect vm1 2>&1)
+need "unprotect" test $? = 0 -a -n "$said"
+check "unprotect: what remains is deleted as it says" on "$second" bash -c "$(grep '^    rm ' <<<"$said")"
+quiet_on "$second" virsh -q undefine vm1
+check "unprotect: no unit is left" says 4 "on either host" job "$first" unprotect vm1
+need "unprotect: libvirt starts the VM" on "$first" virsh start vm1
+resumes unprotect
+
+on "$first" virsh -q attach-interface vm1 bridge br-none --config
+check "protect: what the other host lacks" refuses "on $second: .*br-none" "$first" protect vm1
+on "$first" virsh -q detach-interface vm1 bridge --config
+check "protect --dry-run" says 0 "after it has been shut down" job "$first" protect vm1 --dry-run
+if [ "$VT_SOAK" = yes ]; then
+	need "$second takes no errands" deafen "$second"
+	check "protect: an older release" refuses "older release" "$first" protect vm1
+	on "$second" mv $helper.away $helper
+fi
+# Killed when the other host has its part, which is before the VM is touched.
+on "$first" bash -c 'vmtwin protect vm1 >/tmp/said 2>&1 & until grep -q "shutting it down" /tmp/said || ! kill -0 $!; do sleep 0.05; done; kill -9 $!' 2>/dev/null
+check "protect, killed: $second has the unit" on "$second" test -e $file
+check "protect: not from the host without files" says 1 "run this on $first" job "$second" protect vm1
+need "protect: the same command finishes" says 0 "is protected" job "$first" protect --all
+check "protect: green" is_green
+check "protect again" says 0 "has it already" job "$second" protect vm1
+resumes protect
+check "restart" says 0 "running on $first" job "$second" restart vm1
+resumes restart
