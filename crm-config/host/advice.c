@@ -13,7 +13,7 @@ const char *hc_here(const struct hc_judge *j)
 
 const char *hc_other_host(const struct hc_judge *j, const struct vt_unitconf *u)
 {
-	return u->hosts[vt_unitconf_slot(u, j->host->own.host) == 0 ? 1 : 0];
+	return vt_unitconf_peer(u, j->host->own.host);
 }
 
 /* Data outside of the unit may be there on purpose: to the check that is a warning. */

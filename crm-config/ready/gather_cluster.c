@@ -120,8 +120,7 @@ static int find_out(const struct rd_site *site, struct work *w, struct vt_fail *
 
 static const char *peer_of(const struct rd_site *site, unsigned unit)
 {
-	const struct vt_unitconf *u = &site->unit[unit];
-	return u->hosts[vt_unitconf_slot(u, site->self) == 0 ? 1 : 0];
+	return vt_unitconf_peer(&site->unit[unit], site->self);
 }
 
 /* All units that have this peer, from the first of them on. */

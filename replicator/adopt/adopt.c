@@ -108,7 +108,7 @@ static void print_next(const struct adopt *a, bool recovered)
 {
 	const struct vt_unitconf *c = &a->job.conf;
 	struct vt_fail why = {0};
-	const char *other = c->hosts[strcmp(c->hosts[0], a->job.host) == 0 ? 1 : 0];
+	const char *other = vt_unitconf_peer(c, a->job.host);
 	printf("%s is adopted%s as unit %s; from now on the cluster starts it\n", c->domain,
 	       recovered ? " (by an earlier run that was interrupted afterwards)" : "", c->name);
 	if (strcmp(a->job.unit_dir, VT_UNIT_DIR) == 0 &&

@@ -440,3 +440,8 @@ int vt_unitconf_slot(const struct vt_unitconf *conf, const char *host)
 		return 0;
 	return strcmp(host, conf->hosts[1 - first]) == 0 ? 1 : -ENOENT;
 }
+
+const char *vt_unitconf_peer(const struct vt_unitconf *conf, const char *host)
+{
+	return conf->hosts[strcmp(conf->hosts[0], host) == 0 ? 1 : 0];
+}

@@ -85,5 +85,7 @@ int vt_unitconf_save(const struct vt_unitconf *conf, const char *text, const cha
  * (strcmp), whatever the order in the file. -ENOENT: host is neither of the two.
  */
 int vt_unitconf_slot(const struct vt_unitconf *conf, const char *host);
+/* The name of the other one of the two. A slot is no index into hosts. */
+const char *vt_unitconf_peer(const struct vt_unitconf *conf, const char *host);
 
 #endif

@@ -216,7 +216,7 @@ static void tell_odd_blanks(const struct vt_unitconf *c)
 static void print_done(const struct create_job *job, bool immutable)
 {
 	const struct vt_unitconf *c = &job->conf;
-	const char *other = c->hosts[strcmp(c->hosts[0], job->host) == 0 ? 1 : 0];
+	const char *other = vt_unitconf_peer(c, job->host);
 	struct vt_fail doubt;
 	printf("unit %s was created on %s%s\n", c->name, job->host,
 	       job->resumed ? " (an interrupted run was continued)" : "");

@@ -130,11 +130,6 @@ const char *job_other_node(const struct job *job)
 	return v->nodes == 2 ? v->node[strcmp(v->node[0].name, job->self) == 0].name : NULL;
 }
 
-const char *job_other_host(const struct vt_unitconf *conf, const char *host)
-{
-	return conf->hosts[strcmp(conf->hosts[0], host) == 0];
-}
-
 int job_find_vm(const struct job *job, const char *unit, struct vt_unitconf *conf,
 		const struct pacemaker_resource **vm)
 {

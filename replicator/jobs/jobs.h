@@ -57,7 +57,6 @@ const struct pacemaker_node *job_node(const struct job *job, const char *host);
 int job_need_online(const struct job *job, const char *host);
 /* The other one of the cluster's two nodes; NULL: there are not two. */
 const char *job_other_node(const struct job *job);
-const char *job_other_host(const struct vt_unitconf *conf, const char *host);
 /* Reads the unit's file on this host, and finds its VM in job->view, which the cluster manages. */
 int job_find_vm(const struct job *job, const char *unit, struct vt_unitconf *conf,
 		const struct pacemaker_resource **vm);

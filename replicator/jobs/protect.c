@@ -146,8 +146,14 @@ static int make_unit(struct protect *p)
 		p->peer = job_other_node(job);
 	if (!p->peer || strcmp(p->peer, job->self) == 0)
 		return job_fail(job, "name the other host with --to HOST");
-	snprintf(p->hosts, sizeof p->hosts, "%s,%s", job->self, p->peer);
-	if (job_need_online(job, p->peer) != EX_DONE || plan(p) != EX_DONE)
+	if (job_need_online(job, p->peer) != EX_DONE)
+		return EX_FAILED;
+	/* In the cluster's order, so that all units agree on it: the keys ring0 and so on follow
+	 * it. */
+	bool first = job_node(job, job->self) < job_node(job, p->peer);
+	snprintf(p->hosts, sizeof p->hosts, "%s,%s", first ? job->self : p->peer,
+		 first ? p->peer : job->self);
+	if (plan(p) != EX_DONE)
 		return EX_FAILED;
 	bool ran = runs(job);
 	if (p->dry_run) {
@@ -179,7 +185,7 @@ static int complete_unit(struct protect *p)
 	struct job *job = &p->job;
 	char path[DIR_PATH_MAX];
 	struct vt_fail fail = {0};
-	p->peer = job_other_host(&p->conf, job->self);
+	p->peer = vt_unitconf_peer(&p->conf, job->self);
 	snprintf(p->hosts, sizeof p->hosts, "%s,%s", job->self, p->peer);
 	if (!store_has(p, "data", DIR_FILLED))
 		return job_fail(job, "this host has none of its files yet; run this on %s",

@@ -117,7 +117,7 @@ static int set(struct set *s)
 		return code;
 	if (conf.drbd)
 		return job_fail(job, "it is on DRBD; edit its file on both hosts, see DRBD.md");
-	s->hosts[0] = job_other_host(&conf, job->self);
+	s->hosts[0] = vt_unitconf_peer(&conf, job->self);
 	s->hosts[1] = job->self;
 	if (job_need_online(job, s->hosts[0]) != EX_DONE || edit_files(s) != EX_DONE ||
 	    try_draft(s) != EX_DONE)

@@ -32,7 +32,7 @@ static int set_standby(struct job *job, const char *how)
 static int need_place(struct job *job, const struct vt_unitconf *conf,
 		      const struct pacemaker_resource *vm)
 {
-	const char *other = job_other_host(conf, job->subject);
+	const char *other = vt_unitconf_peer(conf, job->subject);
 	const struct pacemaker_node *node = job_node(job, other);
 	if (!node || !node->online || node->standby || node->maintenance)
 		return job_fail(job,
@@ -66,7 +66,7 @@ static int find_movers(struct standby *s, bool begun)
 			return code;
 		if (!begun)
 			job_say(job, "%s moves to %s, by a shutdown and a start", conf.name,
-				job_other_host(&conf, job->subject));
+				vt_unitconf_peer(&conf, job->subject));
 		s->awaited[i] = !conf.drbd;
 	}
 	return EX_DONE;

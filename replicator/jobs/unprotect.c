@@ -69,7 +69,7 @@ static int look_at_both(struct unprotect *u)
 	if (look_at(u, here, job->self) != EX_DONE)
 		return EX_FAILED;
 	const char *peer =
-	    here->has_unit ? job_other_host(&here->conf, job->self) : job_other_node(job);
+	    here->has_unit ? vt_unitconf_peer(&here->conf, job->self) : job_other_node(job);
 	if (peer && look_at(u, there, peer) != EX_DONE)
 		return EX_FAILED;
 	if (!here->has_unit && !there->has_unit)
@@ -146,7 +146,7 @@ static int end_unit(struct unprotect *u, const struct side *side)
 	job_say(&u->job,
 		"%s still has a copy that may be old; do not start that. When you have seen the VM "
 		"run on %s, delete the copy, and its definition if it has one, on %s:",
-		side->host, job_other_host(&side->conf, side->host), side->host);
+		side->host, vt_unitconf_peer(&side->conf, side->host), side->host);
 	print_command("rm -r", ARGV(side->conf.directory, side->conf.store));
 	print_command("virsh undefine --nvram", ARGV(side->conf.domain));
 	return EX_DONE;

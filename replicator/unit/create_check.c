@@ -260,7 +260,7 @@ static int check_resume(struct create_job *job, enum found_meta meta, struct vt_
 			       "%s exists without metadata, so vmtwin did not create it; find out "
 			       "who uses it, and move %s away",
 			       data, job->conf.store);
-	const char *other = job->conf.hosts[strcmp(job->conf.hosts[0], job->host) == 0 ? 1 : 0];
+	const char *other = vt_unitconf_peer(&job->conf, job->host);
 	if (meta == META_GOOD && !job->good)
 		return vt_fail(fail, -EEXIST,
 			       "an earlier create with --good-host %s was interrupted, and the "

@@ -83,5 +83,7 @@ need "protect: the same command finishes" says 0 "is protected" job "$first" pro
 check "protect: green" is_green
 check "protect again" says 0 "has it already" job "$second" protect vm1
 resumes protect
+for host in host1 host2; do on "$host" sed -i 's/^hosts = .*/hosts = host2 host1/' $file; done
 check "restart" says 0 "running on $first" job "$second" restart vm1
 resumes restart
+check "green with the hosts in the other order" becomes_green

@@ -78,7 +78,7 @@ static bool is_created(const struct task *t)
 static int run_create(const struct task *t, const char *option)
 {
 	struct input file = {.fd = -1};
-	const char *other = t->conf.hosts[strcmp(t->conf.hosts[0], t->host) == 0];
+	const char *other = vt_unitconf_peer(&t->conf, t->host);
 	const char *const argv[] = {VMTWIN,    "create", t->conf.name, "--from",
 				    file.path, "--host", t->host,      "--good-host",
 				    other,     option,	 NULL};
@@ -104,8 +104,9 @@ static int try_create(struct task *t)
 static int lacks(struct task *t)
 {
 	struct input file = {.fd = -1}, xml = {.fd = -1};
-	const char *const argv[] = {VT_READY_PATH, "--lacks", t->host, t->conf.name,
-				    file.path,	   xml.path,  NULL};
+	const char *const judge = VT_READY_PATH;
+	const char *const argv[] = {judge,     "--lacks", t->host, t->conf.name,
+				    file.path, xml.path,  NULL};
 	int code = input_open(&file, t->request->file) && input_open(&xml, t->request->text)
 		       ? run(t, argv)
 		       : refuse(t, EX_FAILED, "out of memory");
@@ -158,7 +159,7 @@ static bool is_of_pair(struct errands_host *self, uint32_t sender, const struct 
 {
 	if (vt_unitconf_slot(conf, self->name) < 0)
 		return false;
-	const char *other = conf->hosts[strcmp(conf->hosts[0], self->name) == 0];
+	const char *other = vt_unitconf_peer(conf, self->name);
 	const struct vt_node *peer = vt_nodes_call(&self->nodes, self->node, self->name, other);
 	return sender == self->node || (peer && peer->id == sender);
 }

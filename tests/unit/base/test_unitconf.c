@@ -294,6 +294,8 @@ static void test_slot_goes_by_name(void **state)
 	assert_int_equal(vt_unitconf_slot(&c, "a"), 0);
 	assert_int_equal(vt_unitconf_slot(&c, "b"), 1);
 	assert_int_equal(vt_unitconf_slot(&c, "c"), -ENOENT);
+	assert_string_equal(vt_unitconf_peer(&c, "a"), "b");
+	assert_string_equal(vt_unitconf_peer(&c, "b"), "a");
 	assert_int_equal(vt_unitconf_parse(&c, "vm1", "directory = /d\nhosts = a b\n", "f", NULL),
 			 0);
 	assert_int_equal(vt_unitconf_slot(&c, "a"), 0);
