@@ -7,7 +7,7 @@ readonly password=Twin-of-a-host
 # "STEP HOST COMMAND" for each line of README's steps, or of another page that is written so; HOST is both, host1 or host2.
 readme_steps() { # [PAGE]
 	awk '/^\*\*[0-9]\. / { step = substr($0, 3, 1); host = $0 ~ /\(both/ ? "both" : $0 ~ /\(host2/ ? "host2" : "host1" }
-		/^## / { step = 0 }
+		/^## |^\*\*[0-9]\. Try it/ { step = 0 }
 		/^    / && step && step <= 6 { sub(/^ +/, ""); where = / # both/ ? "both" : / # host2$/ ? "host2" : host
 			sub(/   +#.*/, ""); sub(/ +# both.*/, ""); print step, where, $0 }' "${1:-$repo/README.md}"
 }
