@@ -138,13 +138,14 @@ install: all
 	for file in $(SYSTEMD_FILES); do install -D -m 644 packaging/$$file $(DESTDIR)$(PREFIX)/lib/systemd/system/$$file || exit 1; done
 	install -m 644 packaging/bash-completion/vmtwin $(DESTDIR)$(COMPLETIONS)/
 	install -D -m 644 packaging/needrestart.conf $(DESTDIR)/etc/needrestart/conf.d/vmtwin.conf
+	install -D -m 644 packaging/logrotate $(DESTDIR)/etc/logrotate.d/vmtwin
 	ln -sf vmtwin $(DESTDIR)$(COMPLETIONS)/vmtwin-config
 	install -m 755 $(BUILD)/ra/mirror $(BUILD)/ra/vm $(DESTDIR)$(PREFIX)/lib/ocf/resource.d/vmtwin/
 uninstall:
 	$(if $(DESTDIR),,@packaging/may-remove)
 	rm -f $(addprefix $(DESTDIR)$(PREFIX)/,sbin/vmtwind sbin/vmtwin sbin/vmtwin-config sbin/fence_vmtwin \
 		$(HELPERS:%=libexec/vmtwin/%) libexec/vmtwin/may-remove lib/ocf/resource.d/vmtwin/mirror lib/ocf/resource.d/vmtwin/vm) \
-		$(DESTDIR)/etc/needrestart/conf.d/vmtwin.conf $(DESTDIR)$(UNITDIR)/vmtwind.service $(DESTDIR)$(COMPLETIONS)/vmtwin $(DESTDIR)$(COMPLETIONS)/vmtwin-config \
+		$(DESTDIR)/etc/needrestart/conf.d/vmtwin.conf $(DESTDIR)/etc/logrotate.d/vmtwin $(DESTDIR)$(UNITDIR)/vmtwind.service $(DESTDIR)$(COMPLETIONS)/vmtwin $(DESTDIR)$(COMPLETIONS)/vmtwin-config \
 		$(addprefix $(DESTDIR)$(PREFIX)/lib/systemd/system/,$(SYSTEMD_FILES))
 
 clean:

@@ -142,8 +142,8 @@ static void look_at_corosync(struct apply *a)
 
 static int follow(struct apply *a, struct vt_fail *fail)
 {
-	char id[CF_UNITS_MAX][VT_UNIT_NAME_MAX + 32];
-	const char *copies[CF_UNITS_MAX + 1] = {NULL};
+	char id[VT_UNITS_MAX][VT_UNIT_NAME_MAX + 32];
+	const char *copies[VT_UNITS_MAX + 1] = {NULL};
 	for (unsigned i = 0, count = 0; i < a->m.units; i++) {
 		const struct vt_unitconf *u = &a->m.unit[i].conf;
 		snprintf(id[i], sizeof id[i], "%s-%s-clone", u->name, u->drbd ? "drbd" : "mirror");

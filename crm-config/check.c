@@ -21,7 +21,6 @@
 #define COROSYNC_CONF "/etc/corosync/corosync.conf"
 #define CIBADMIN "/usr/sbin/cibadmin"
 #define CIBADMIN_LIMIT_MS 20000
-#define UNITS_MAX 256
 
 /* All that is read. Large: on the heap. */
 struct input {
@@ -33,7 +32,7 @@ struct input {
 	struct cf_corosync corosync;
 	struct cf_cib cib;
 	struct vt_hostconf host;
-	struct vt_unitconf unit[UNITS_MAX];
+	struct vt_unitconf unit[VT_UNITS_MAX];
 	unsigned units, named; /* the named ones come first */
 	struct hc_facts peer_told;
 	int64_t peer_told_ms; /* this host's clock then */
@@ -125,8 +124,8 @@ static bool have_unit(const struct input *in, const char *name)
 
 static int add_unit(struct input *in, const char *name, struct vt_fail *fail)
 {
-	if (in->units == UNITS_MAX)
-		return vt_fail(fail, -EINVAL, "more than %d units", UNITS_MAX);
+	if (in->units == VT_UNITS_MAX)
+		return vt_fail(fail, -EINVAL, "more than %d units", VT_UNITS_MAX);
 	int rc = vt_unitconf_load(&in->unit[in->units], in->unit_dir, name, fail);
 	if (rc == -ENOENT)
 		return vt_fail(fail, rc, "no unit '%s' in %s", name, in->unit_dir);

@@ -58,7 +58,7 @@ static int print_drbd(const struct request *q, const struct cf_model *m,
 		      const struct cf_wanted *wanted)
 {
 	struct vt_fail fail = {0};
-	const struct cf_unit *unit[CF_UNITS_MAX];
+	const struct cf_unit *unit[VT_UNITS_MAX];
 	unsigned units = 0;
 	for (unsigned i = 0; i < m->units; i++) {
 		if (!wanted->unit[i] || (wanted->site && !m->unit[i].conf.drbd))

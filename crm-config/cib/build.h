@@ -21,8 +21,8 @@
 
 struct cf_wanted {
 	bool site;		  /* fence devices, levels, properties */
-	bool unit[CF_UNITS_MAX];  /* by place in the model */
-	bool there[CF_UNITS_MAX]; /* the cluster has it already */
+	bool unit[VT_UNITS_MAX];  /* by place in the model */
+	bool there[VT_UNITS_MAX]; /* the cluster has it already */
 	bool others;		  /* the cluster has more hosts than the two: units keep off them */
 	/* What is known of the cluster that runs. */
 	/* what corosync works with, if that is slower than the unit files say; NULL: not known */

@@ -12,7 +12,7 @@
 
 unsigned hc_units(const struct cf_facts *f)
 {
-	return f->named < HC_UNITS_MAX ? f->named : HC_UNITS_MAX;
+	return f->named < VT_UNITS_MAX ? f->named : VT_UNITS_MAX;
 }
 
 static const struct need {
@@ -421,7 +421,7 @@ static void check_parts(const struct hc_judge *j)
 	if (h->more_units)
 		cf_say(j->out, CF_WARNING,
 		       "more than %d units: the rest was not checked; give single units",
-		       HC_UNITS_MAX);
+		       VT_UNITS_MAX);
 	if (h->more_paths)
 		cf_say(j->out, CF_WARNING,
 		       "more than %d paths to other hosts: the rest was not checked; use --peer "

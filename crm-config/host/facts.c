@@ -59,7 +59,7 @@ struct hc_unit_facts *hc_facts_unit(struct hc_facts *facts, const char *name)
 struct hc_unit_facts *hc_facts_add_unit(struct hc_facts *facts, const char *name)
 {
 	struct hc_unit_facts *u = hc_facts_unit(facts, name);
-	if (u || facts->units == HC_UNITS_MAX || !vt_unit_name_ok(name))
+	if (u || facts->units == VT_UNITS_MAX || !vt_unit_name_ok(name))
 		return u;
 	u = &facts->unit[facts->units++];
 	memset(u, 0, sizeof *u);

@@ -19,7 +19,6 @@
 
 #include "base/unitconf.h"
 
-#define HC_UNITS_MAX 64
 #define HC_VERSION_MAX 64
 #define HC_CPU_MAX 128
 #define HC_MACHINE_MAX 64
@@ -69,7 +68,7 @@ struct hc_facts {
 	bool has_clock, synchronised;
 	int64_t clock_ms; /* wall clock when the facts were told, since 1970 */
 	unsigned units;
-	struct hc_unit_facts unit[HC_UNITS_MAX];
+	struct hc_unit_facts unit[VT_UNITS_MAX];
 };
 
 /* The program's name for people and in keys: "pacemaker". */

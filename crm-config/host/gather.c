@@ -27,7 +27,7 @@
 #define ASK_LIMIT_MS 2000   /* names, the cluster's daemons */
 #define PATHS_LIMIT_MS 5500 /* alone, so that nothing disturbs what they measure */
 #define REST_LIMIT_MS 7000
-#define PARTS_MAX (HC_PATHS_MAX + HC_UNITS_MAX + 9)
+#define PARTS_MAX (HC_PATHS_MAX + VT_UNITS_MAX + 9)
 
 struct part {
 	void (*run)(const struct hc_ask *a, unsigned number);
@@ -282,7 +282,7 @@ struct hc_host *hc_gather(const struct cf_facts *f, const struct hc_wish *wish,
 	else if (f->corosync->node_count == 0)
 		gethostname(h->own.host, sizeof h->own.host - 1);
 	snprintf(h->peer, sizeof h->peer, "%s", wish->peer ? wish->peer : "");
-	h->more_units = f->named > HC_UNITS_MAX;
+	h->more_units = f->named > VT_UNITS_MAX;
 	snprintf(h->own.version[HC_VMTWIN], HC_VERSION_MAX, "%s", VT_VERSION);
 	plan(&a, own);
 	fflush(stdout);

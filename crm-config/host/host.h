@@ -66,10 +66,10 @@ struct hc_cluster {
 	enum hc_truth corosync, vmtwind; /* they answer */
 	char vmtwind_trouble[256];	 /* why vmtwind doesn't */
 	char node[VT_HOST_NAME_MAX + 1]; /* own name by vmtwind; "": unknown */
-	uint8_t link_up[HC_UNITS_MAX];	 /* enum hc_truth: the unit's data link is up */
+	uint8_t link_up[VT_UNITS_MAX];	 /* enum hc_truth: the unit's data link is up */
 	/* the same: its worker here knows promises (docs/PROTOCOL.md) */
-	uint8_t promises[HC_UNITS_MAX];
-	uint8_t peer_promises[HC_UNITS_MAX]; /* and that on the other host */
+	uint8_t promises[VT_UNITS_MAX];
+	uint8_t peer_promises[VT_UNITS_MAX]; /* and that on the other host */
 };
 
 struct hc_name {
@@ -103,7 +103,7 @@ struct hc_path {
 	 * did */
 	int mtu_passed;
 	enum hc_truth link;	    /* corosync's own word: connected */
-	uint8_t port[HC_UNITS_MAX]; /* enum hc_port, of the unit's data port there */
+	uint8_t port[VT_UNITS_MAX]; /* enum hc_port, of the unit's data port there */
 };
 
 enum hc_cache { HC_CACHE_UNKNOWN, HC_CACHE_NONE, HC_CACHE_VOLATILE };
@@ -233,7 +233,7 @@ struct hc_vms {
 	struct hc_memory memory;
 	char trouble[256]; /* why libvirt can't be asked; "": it can */
 	bool asked;	   /* what is late is the files that domains need, not libvirt */
-	struct hc_domain domain[HC_UNITS_MAX];
+	struct hc_domain domain[VT_UNITS_MAX];
 };
 
 /* ---- DRBD: looked at only where a unit is on it ---- */
@@ -290,10 +290,10 @@ struct hc_host {
 	unsigned paths;
 	struct hc_path path[HC_PATHS_MAX];
 	/* each by the unit's number in cf_facts, as the arrays above */
-	struct hc_disk disk[HC_UNITS_MAX];
+	struct hc_disk disk[VT_UNITS_MAX];
 	struct hc_vms vms;
 	struct hc_drbd drbd;
-	struct hc_volume volume[HC_UNITS_MAX];
+	struct hc_volume volume[VT_UNITS_MAX];
 };
 
 /* The other host's facts, and when they were told by this host's clock. */

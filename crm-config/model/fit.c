@@ -144,7 +144,7 @@ static int start_after_fits(const struct cf_model *m, const struct cf_unit *u, s
  * or behind one. */
 static int starts_fit(const struct cf_model *m, struct vt_fail *fail)
 {
-	bool started[CF_UNITS_MAX] = {false};
+	bool started[VT_UNITS_MAX] = {false};
 	const struct cf_unit *waits = NULL;
 	for (unsigned i = 0; i < m->units; i++)
 		if (start_after_fits(m, &m->unit[i], fail) < 0)

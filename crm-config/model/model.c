@@ -109,8 +109,8 @@ int cf_model_add(struct cf_model_reader *r, const char *name, const char *text, 
 		 struct vt_fail *fail)
 {
 	struct cf_model *m = r->m;
-	if (m->units == CF_UNITS_MAX)
-		return vt_fail(fail, -EINVAL, "more than %d units", CF_UNITS_MAX);
+	if (m->units == VT_UNITS_MAX)
+		return vt_fail(fail, -EINVAL, "more than %d units", VT_UNITS_MAX);
 	r->unit = &m->unit[m->units];
 	*r->unit = (struct cf_unit){.prefer = -1};
 	cf_keys_preset_unit(r);

@@ -13,7 +13,6 @@
 #include "base/timing.h"
 #include "base/unitconf.h"
 
-#define CF_UNITS_MAX 64
 #define CF_HOSTS 2
 #define CF_RINGS_MAX 8
 #define CF_ADDRESS_MAX 64
@@ -67,7 +66,7 @@ struct cf_unit {
 struct cf_model {
 	struct cf_site site;
 	unsigned units;
-	struct cf_unit unit[CF_UNITS_MAX];
+	struct cf_unit unit[VT_UNITS_MAX];
 };
 
 /*

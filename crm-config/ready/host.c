@@ -11,7 +11,7 @@
 struct work {
 	struct hc_host host;
 	struct cf_findings findings;
-	struct hc_domain domain[RD_UNITS_MAX];
+	struct hc_domain domain[VT_UNITS_MAX];
 };
 
 static void judge(const struct rd_site *site, struct work *w, struct hc_libvirt *libvirt,

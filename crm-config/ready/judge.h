@@ -14,7 +14,6 @@
 #include "base/ready.h"
 #include "base/unitconf.h"
 
-#define RD_UNITS_MAX 128 /* as vmtwind runs */
 #define RD_COROSYNC_CONF "/etc/corosync/corosync.conf"
 
 /* What the parts judge, and what they find out beside their verdicts. Shared with the children. */
@@ -22,12 +21,12 @@ struct rd_site {
 	char self[VT_HOST_NAME_MAX + 1];
 	const char *host_conf;
 	unsigned units;
-	struct vt_unitconf unit[RD_UNITS_MAX];
+	struct vt_unitconf unit[VT_UNITS_MAX];
 	/* What the cluster's part finds out about each VM's resource, for the host's part. */
 	struct rd_resource {
 		char config[VT_PATH_MAX]; /* the definition that it names; "": the default */
 		bool disabled;		  /* it will not come, and needs no memory */
-	} resource[RD_UNITS_MAX];
+	} resource[VT_UNITS_MAX];
 };
 
 /* Each part fills a verdict for each unit. False: it could not find out, and fail says why;

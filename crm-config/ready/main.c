@@ -49,7 +49,7 @@ enum { CLUSTER, HOST, PARTS }; /* in this order: the host needs rd_site.resource
 struct answer {
 	bool done;
 	struct vt_fail fail;
-	struct vt_ready verdict[RD_UNITS_MAX];
+	struct vt_ready verdict[VT_UNITS_MAX];
 };
 
 struct part {
@@ -58,7 +58,7 @@ struct part {
 	const char *who, *command;		      /* if it does not answer */
 	enum vt_ready_cause cause;
 	uint64_t signature, due_ns, rest_ns, failing_ns;
-	struct vt_ready verdict[RD_UNITS_MAX];
+	struct vt_ready verdict[VT_UNITS_MAX];
 };
 
 struct judge {
@@ -165,7 +165,7 @@ static void read_units(struct judge *j, char **names, int count)
 	memcpy(old->unit, site->unit, site->units * sizeof *site->unit);
 	old->units = site->units;
 	site->units = 0;
-	for (int i = 0; i < count && site->units < RD_UNITS_MAX; i++) {
+	for (int i = 0; i < count && site->units < VT_UNITS_MAX; i++) {
 		struct vt_unitconf *u = &site->unit[site->units];
 		int before = find_unit(old, names[i]);
 		bool read = vt_unitconf_load(u, j->unit_dir, names[i], NULL) == 0;

@@ -488,7 +488,7 @@ missed. If it did, a fork is reported.
 	The unit file, see *vmtwin-unit*(5).
 
 /var/log/vmtwin/_UNIT_.log
-	The unit's log, as *vmtwin log* prints it.
+	The unit's log, as *vmtwin log* prints it. logrotate starts a new one after 4 MiB and keeps five: /etc/logrotate.d/vmtwin.
 
 _PARENT_/.vmtwin/_UNIT_/
 	The store, beside the VM's directory.

@@ -15,6 +15,7 @@
 #include "base/log.h"
 #include "base/mode.h"
 
+#define VT_UNITS_MAX 128 /* on one host */
 #define VT_UNIT_NAME_MAX 63
 #define VT_HOST_NAME_MAX 255
 #define VT_PATH_MAX 1024

@@ -18,8 +18,9 @@
 #define BLOCK 65536
 #define FOLLOW_MS 300 /* between looks at a file that is followed */
 
-/* The offset where the last `lines` lines of fd begin, or negative errno. */
-static off_t tail_offset(int fd, off_t size, unsigned long lines)
+/* The offset where the last *lines lines of fd begin, or negative errno. *lines becomes the number
+ * that the file lacks. */
+static off_t tail_offset(int fd, off_t size, unsigned long *lines)
 {
 	char block[BLOCK];
 	off_t end = size;
@@ -31,12 +32,13 @@ static off_t tail_offset(int fd, off_t size, unsigned long lines)
 			return n < 0 ? -errno : -EIO;
 		while (n > 0) {
 			n--;
-			if (block[n] == '\n' && !last && lines-- == 1)
+			if (block[n] == '\n' && !last && --*lines == 0)
 				return from + n + 1;
 			last = false;
 		}
 		end = from;
 	}
+	*lines -= size > 0;
 	return 0;
 }
 
@@ -85,6 +87,21 @@ static int follow(const char *path, int fd, off_t at)
 	}
 }
 
+/* The lines before the log was rotated last. That file is not compressed yet. */
+static void show_rotated(const char *path, unsigned long lines)
+{
+	char older[sizeof VT_LOG_DIR + VT_UNIT_NAME_MAX + 16];
+	struct stat st;
+	snprintf(older, sizeof older, "%s.1", path);
+	int fd = open(older, O_RDONLY | O_CLOEXEC);
+	if (fd < 0)
+		return;
+	off_t at = fstat(fd, &st) < 0 ? -1 : tail_offset(fd, st.st_size, &lines);
+	if (at >= 0)
+		copy_out(fd, &at);
+	close(fd);
+}
+
 static int show(const struct vt_command *cmd, const char *unit, unsigned long lines, bool on)
 {
 	char path[sizeof VT_LOG_DIR + VT_UNIT_NAME_MAX + 8];
@@ -102,7 +119,9 @@ static int show(const struct vt_command *cmd, const char *unit, unsigned long li
 					errno == EACCES ? "; run this as root" : "");
 	off_t at = fstat(fd, &st) < 0 ? -errno : 0;
 	if (at == 0)
-		at = lines == 0 ? st.st_size : tail_offset(fd, st.st_size, lines);
+		at = lines == 0 ? st.st_size : tail_offset(fd, st.st_size, &lines);
+	if (at == 0 && lines > 0)
+		show_rotated(path, lines);
 	int rc = at < 0 ? (int)at : on ? follow(path, fd, at) : copy_out(fd, &at);
 	if (!on || at < 0)
 		close(fd);

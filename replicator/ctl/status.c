@@ -18,7 +18,7 @@
 #include "pacemaker/verdict.h"
 
 #define ANSWER_MS 5000
-#define PAGES_MAX SV_UNITS_MAX
+#define PAGES_MAX VT_UNITS_MAX
 #define WATCH_S 2
 
 /* Nobody else to ask: the workers know at least this host's part. */

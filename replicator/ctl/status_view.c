@@ -108,7 +108,7 @@ unsigned sv_add_page(struct sv_list *list, const struct vt_kv *reply, unsigned f
 	unsigned index = from;
 	if (from == 0)
 		list->facts = reply;
-	for (; list->count < SV_UNITS_MAX && field(reply, index, false, "name"); index++) {
+	for (; list->count < VT_UNITS_MAX && field(reply, index, false, "name"); index++) {
 		struct sv_unit *unit = &list->unit[list->count];
 		*unit = (struct sv_unit){
 		    .name = text_field(reply, index, false, "name"),

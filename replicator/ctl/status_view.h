@@ -11,8 +11,7 @@
 #include "base/kv.h"
 #include "base/progress.h"
 #include "base/ready.h"
-
-#define SV_UNITS_MAX 256 /* units shown; vmtwind runs no more */
+#include "base/unitconf.h"
 
 /* What one host says of a unit. Strings point into the reply; "" where it says nothing. */
 struct sv_host {
@@ -49,7 +48,7 @@ struct sv_unit {
 struct sv_list {
 	const struct vt_kv *facts; /* the first page: what concerns no unit is taken from it */
 	unsigned count;
-	struct sv_unit unit[SV_UNITS_MAX];
+	struct sv_unit unit[VT_UNITS_MAX];
 };
 
 /*

@@ -46,7 +46,11 @@ int create_check_others(const struct create_job *job, struct vt_fail *fail)
 		return n == -ENOENT
 			   ? 0
 			   : vt_fail(fail, n, "cannot read %s: %s", job->unit_dir, strerror(-n));
-	int rc = 0;
+	int rc = n < VT_UNITS_MAX
+		     ? 0
+		     : vt_fail(fail, -ENOSPC,
+			       "this host has %d units already, and cannot have more than %d", n,
+			       VT_UNITS_MAX);
 	for (int i = 0; i < n && rc == 0; i++) {
 		if (!vt_unit_name_ok(names[i]))
 			continue;

@@ -20,7 +20,7 @@ static void check_texts(const struct hc_facts *f)
 	require(memchr(f->version[HC_DRBD], '\0', HC_VERSION_MAX) &&
 		memchr(f->version[HC_DRBD_UTILS], '\0', HC_VERSION_MAX));
 	require(memchr(f->vmtwind_conf, '\0', HC_DIGEST_MAX) &&
-		memchr(f->corosync_conf, '\0', HC_HASH_MAX) && f->units <= HC_UNITS_MAX);
+		memchr(f->corosync_conf, '\0', HC_HASH_MAX) && f->units <= VT_UNITS_MAX);
 	for (unsigned i = 0; i < f->units; i++) {
 		require(vt_unit_name_ok(f->unit[i].name) &&
 			memchr(f->unit[i].digest, '\0', HC_DIGEST_MAX));

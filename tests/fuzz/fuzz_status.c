@@ -48,7 +48,7 @@ static void show(const struct vt_kv *reply)
 {
 	static struct sv_list list;
 	list = (struct sv_list){.count = 0};
-	require(sv_add_page(&list, reply, 0, "") == list.count && list.count <= SV_UNITS_MAX);
+	require(sv_add_page(&list, reply, 0, "") == list.count && list.count <= VT_UNITS_MAX);
 	int code = sv_exit_code(&list);
 	require(code == EX_DONE || code == EX_ORANGE || code == EX_RED);
 	free(shown(&list, false));

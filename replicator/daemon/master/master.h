@@ -54,7 +54,6 @@
 
 /* Limits, each with what happens at it. */
 enum {
-	MA_UNITS_MAX = 128,	     /* further units are refused */
 	MA_REQUESTS_MAX = 64,	     /* further requests are answered -EBUSY */
 	MA_JOBS_MAX = 64,	     /* further jobs fail with -EBUSY; callers try again */
 	MA_GROUP_QUEUE_MAX = 256,    /* messages CPG does not take: the master ends */
@@ -413,7 +412,7 @@ bool ma_is_member(const struct ma_master *m, uint32_t node);
 
 /* unit.c */
 struct ma_unit *ma_unit_find(struct ma_master *m, const char *name);
-/* The unit's entry, made if need be. NULL: MA_UNITS_MAX, or out of memory. */
+/* The unit's entry, made if need be. NULL: VT_UNITS_MAX, or out of memory. */
 struct ma_unit *ma_unit_get(struct ma_master *m, const char *name);
 void ma_units_scan(struct ma_master *m);       /* at start: workers that outlived a master */
 void ma_units_configured(struct ma_master *m); /* each unit with a file has an entry */

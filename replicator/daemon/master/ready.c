@@ -42,7 +42,7 @@ struct ma_readiness {
 	uint64_t heard_ns, start_ns;
 	qb_loop_timer_handle timer;
 	unsigned entries;
-	struct entry entry[MA_UNITS_MAX];
+	struct entry entry[VT_UNITS_MAX];
 };
 
 /* Units are never removed, so there is room for each. */

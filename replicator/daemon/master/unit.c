@@ -88,7 +88,7 @@ struct ma_unit *ma_unit_get(struct ma_master *m, const char *name)
 		at = &(*at)->next;
 	if (*at && strcmp((*at)->name, name) == 0)
 		return *at;
-	if (m->unit_count == MA_UNITS_MAX)
+	if (m->unit_count == VT_UNITS_MAX)
 		return NULL;
 	struct ma_unit *unit = calloc(1, sizeof *unit);
 	if (!unit)

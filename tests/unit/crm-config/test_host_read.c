@@ -70,10 +70,10 @@ static void test_facts_full(void **state)
 	size_t len = 0;
 	(void)state;
 	len += (size_t)snprintf(told, sizeof told, "facts = 1\nhost = a\n");
-	for (int i = 0; i < HC_UNITS_MAX; i++)
+	for (int i = 0; i < VT_UNITS_MAX; i++)
 		len += (size_t)snprintf(told + len, sizeof told - len, "unit.vm%d = a:1\n", i);
 	assert_int_equal(hc_facts_parse(&f, told, "f", &fail), 0);
-	assert_int_equal(f.units, HC_UNITS_MAX);
+	assert_int_equal(f.units, VT_UNITS_MAX);
 	snprintf(told + len, sizeof told - len, "unit.one-more = a:1\n");
 	assert_int_equal(hc_facts_parse(&f, told, "f", &fail), -EINVAL);
 }

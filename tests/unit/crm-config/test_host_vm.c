@@ -29,7 +29,7 @@ static void test_file_systems(void **state)
 	only(CF_ERROR, "host2 has 61440 MiB of data");
 	well(state);
 	host.more_units = true;
-	only(CF_WARNING, "more than 64 units");
+	only(CF_WARNING, "more than 128 units");
 }
 
 static void test_files(void **state)
