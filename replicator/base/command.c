@@ -128,6 +128,14 @@ static int unknown_command(const char *word)
 	return running->bad_usage;
 }
 
+static const struct vt_command *find_command(const char *word)
+{
+	for (size_t i = 0; i < running->count; i++)
+		if (strcmp(word, running->commands[i]->name) == 0)
+			return running->commands[i];
+	return NULL;
+}
+
 int vt_program_run(const struct vt_program *program, int argc, char **argv)
 {
 	running = program;
@@ -137,7 +145,7 @@ int vt_program_run(const struct vt_program *program, int argc, char **argv)
 		return program->bad_usage;
 	}
 	static char help[] = "--help";
-	if (argc == 3 && strcmp(argv[1], "help") == 0) {
+	if (argc == 3 && strcmp(argv[1], "help") == 0 && find_command(argv[2])) {
 		argv[1] = argv[2];
 		argv[2] = help;
 	}
@@ -148,8 +156,6 @@ int vt_program_run(const struct vt_program *program, int argc, char **argv)
 		printf("%s %s\n", program->name, VT_VERSION);
 		return 0;
 	}
-	for (size_t i = 0; i < program->count; i++)
-		if (strcmp(word, program->commands[i]->name) == 0)
-			return program->commands[i]->run(program->commands[i], argc - 1, argv + 1);
-	return unknown_command(word);
+	const struct vt_command *cmd = find_command(word);
+	return cmd ? cmd->run(cmd, argc - 1, argv + 1) : unknown_command(word);
 }

@@ -12,6 +12,7 @@ test_usage() {
 		expect 0 "Usage: vmtwin $c" "$vmtwin" help $c
 	done
 	expect 0 "Usage: vmtwin-config check" "$vmtwin" help check
+	expect 0 "Usage: vmtwin COMMAND" "$vmtwin" help frob
 	expect 64 "name one VM" "$vmtwin" protect vm1 --all
 	expect 64 "'mode' is not KEY=VALUE" "$vmtwin" set vm1 mode
 	expect 64 "does not change it" "$vmtwin" set vm1 directory=/srv

@@ -76,7 +76,8 @@ if [ "$VT_SOAK" = yes ]; then
 	on "$second" mv $helper.away $helper
 fi
 # Killed when the other host has its part, which is before the VM is touched.
-on "$first" bash -c 'vmtwin protect vm1 >/tmp/said 2>&1 & until grep -q "shutting it down" /tmp/said || ! kill -0 $!; do sleep 0.05; done; kill -9 $!' 2>/dev/null
+check "protect is killed when it shuts the VM down" on "$first" bash -c 'exec 3< <(exec vmtwin protect vm1 2>&1)
+	timeout 300 grep -q "shutting it down" <&3; seen=$?; kill -9 $!; exit $seen'
 check "protect, killed: $second has the unit" on "$second" test -e $file
 check "protect: not from the host without files" says 1 "run this on $first" job "$second" protect vm1
 need "protect: the same command finishes" says 0 "is protected" job "$first" protect --all
