@@ -61,7 +61,7 @@ struct vp_pool;
 int vl_open(struct vl_link **link, struct vr_ring *ring, struct vp_pool *pool,
 	    const struct vl_config *config, const struct vl_events *events, struct vt_fail *fail);
 /*
- * The unit's id was learnt from the peer: identity and key of connections to come. Only while the
+ * Another id of the unit, or another key, for the connections to come. Only while the
  * link is disabled. 0 or -ENOMEM.
  */
 int vl_set_unit(struct vl_link *link, const uint8_t unit_id[16], const uint8_t key[32]);

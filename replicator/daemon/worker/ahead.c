@@ -66,6 +66,19 @@ void wk_mode_words(const struct worker *w, enum vt_mode used, char *out, size_t 
 		wk_reason_text(w, vc_stricter_reason(w->conf.mode), out, cap);
 }
 
+void wk_loss_words(const struct worker *w, char *out, size_t cap)
+{
+	const struct vc_era *last = vc_eralog_last(&w->core.d.log);
+	if (last && (last->flags & VC_ERA_FORCED))
+		snprintf(out, cap, "this copy is used by force: what only %s has is missing here",
+			 w->who.peer_name);
+	else if (lacks_tail(w))
+		wk_mode_words(w, VT_ASYNC, out, cap);
+	else
+		snprintf(out, cap, "nothing is lost: this copy has every write that %s",
+			 w->was_paired ? "was acknowledged to the VM" : "the guest had flushed");
+}
+
 void wk_lag_words(const struct worker *w, char *out, size_t cap)
 {
 	struct path_ahead ahead;

@@ -173,15 +173,22 @@ static bool still_whole(struct worker *w, const struct vc_msg *msg)
 	return false;
 }
 
-/* A new, empty host learnt the unit's id from its peer: another key. */
-static void learn_unit(struct worker *w)
+/* For each pairing, on both hosts: the cluster may have a new key, and a peer that was restarted
+ * has only that. And a new, empty host has just learnt the unit's id. */
+static void renew_key(struct worker *w)
 {
 	struct vt_fail fail = {0};
 	uint8_t key[32];
+	bool learnt = memcmp(w->link_unit, w->core.d.unit_id, sizeof w->link_unit) != 0;
 	memcpy(w->link_unit, w->core.d.unit_id, sizeof w->link_unit);
-	vl_disable(w->link);
-	if (vl_derive_key(key, VT_AUTHKEY, w->link_unit, &fail) < 0)
+	int rc = vl_derive_key(key, VT_AUTHKEY, w->link_unit, &fail);
+	if (rc < 0 && learnt)
 		wk_die(w, "unit %s: %s", w->conf.name, fail.text);
+	if (rc < 0) {
+		vt_log(VT_WARN, w->conf.name, "the data link keeps its key: %s", fail.text);
+		return;
+	}
+	vl_disable(w->link);
 	if (vl_set_unit(w->link, w->link_unit, key) < 0)
 		wk_die(w, "unit %s: out of memory for the data link's key", w->conf.name);
 	explicit_bzero(key, sizeof key);
@@ -189,8 +196,10 @@ static void learn_unit(struct worker *w)
 
 static void enable_link(struct worker *w, const struct vc_action *a)
 {
-	if (memcmp(w->link_unit, w->core.d.unit_id, sizeof w->link_unit) != 0)
-		learn_unit(w);
+	if (a->u.link.pairing != w->link_pairing ||
+	    memcmp(w->link_unit, w->core.d.unit_id, sizeof w->link_unit) != 0)
+		renew_key(w);
+	w->link_pairing = a->u.link.pairing;
 	vl_set_peer(w->link, w->who.at.rings, w->who.at.peer, a->u.link.peer_port);
 	vl_enable(w->link, a->u.link.pairing, w->core.config.incarnation,
 		  a->u.link.peer_incarnation);

@@ -39,12 +39,22 @@ void wk_reason_text(const struct worker *w, enum vc_reason reason, char *out, si
 	free(named);
 }
 
+static void tell(const struct worker *w, const char *text)
+{
+	vt_log(VT_NOTICE, w->conf.name, "%s", text);
+	vt_story_add(w->paths.story, text);
+}
+
 void wk_story(struct worker *w, enum vc_reason reason)
 {
 	char text[400];
 	wk_reason_text(w, reason, text, sizeof text);
-	vt_log(VT_NOTICE, w->conf.name, "%s", text);
-	vt_story_add(w->paths.story, text);
+	tell(w, text);
+	w->was_paired |= reason == VC_R_PAIRED;
+	if (reason != VC_R_PROMOTED_SOLO)
+		return;
+	wk_loss_words(w, text, sizeof text);
+	tell(w, text);
 }
 
 /* ---- replies --------------------------------------------------------------------------------- */

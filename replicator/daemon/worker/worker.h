@@ -109,6 +109,7 @@ struct worker {
 	struct verify *verify; /* the last one, running or not; NULL: none */
 	int64_t verify_s;      /* the time that names it */
 	uint8_t link_unit[16]; /* the unit id the link's key was made for */
+	uint64_t link_pairing; /* for which its key was read */
 
 	struct wk_master master;
 	struct wk_ask ask;
@@ -122,6 +123,7 @@ struct worker {
 	uint64_t map_base;	 /* as the core wanted it last */
 	struct changes *changes; /* until the data path is open */
 	bool incomplete; /* the disk says so of this copy, since it began to lack something */
+	bool was_paired; /* since this worker began, so this host has not crashed since */
 	bool gives_up;	 /* word of that is being left on the disk; then the process ends */
 	struct vr_op write_op, sync_op;
 	struct wk_probe probe;
@@ -221,6 +223,8 @@ void wk_lag(const struct worker *w, struct wk_lag *out);
 /* For `status`: what may be missing here after a failover; or why the mode in use is stricter than
  * the file's. "": nothing to say. */
 void wk_mode_words(const struct worker *w, enum vt_mode used, char *out, size_t cap);
+/* For the log, when it is promoted alone: whether anything is lost. */
+void wk_loss_words(const struct worker *w, char *out, size_t cap);
 /* For `explain`: how far the other host is behind, and what a failover would cost or has cost. */
 void wk_lag_words(const struct worker *w, char *out, size_t cap);
 
