@@ -17,6 +17,15 @@ enum vc_fence_why vc_fence_setup(const struct vc_fence_facts *f)
 	return VC_WHYS;
 }
 
+/* All units of a cluster have the same two hosts. Of a stranger that never spoke nothing is known.
+ */
+uint32_t vc_fence_lease_ms(const struct vc_lease_facts *f)
+{
+	if (!f->told && !f->of_pair)
+		return VC_LEASE_MAX_MS;
+	return f->longest_ms ? f->longest_ms : VC_LEASE_DEFAULT_MS;
+}
+
 /* It hears us, and can end itself. */
 static struct vc_fence_verdict by_order(const struct vc_fence_facts *f, uint64_t now)
 {

@@ -92,10 +92,13 @@ static uint32_t longer(uint32_t a, uint32_t b)
 void ma_fencing_lease(struct ma_master *m, uint32_t id, uint32_t lease_ms)
 {
 	const struct vt_node *node = vt_nodes_by_id(&m->nodes, id);
-	if (node) /* the longest that it ever told: an older one may not have run out */
-		seen_of(m, node)->lease_ms =
-		    longer(seen_of(m, node)->lease_ms,
-			   lease_ms < MA_LEASE_MAX_MS ? lease_ms : MA_LEASE_MAX_MS);
+	if (!node)
+		return;
+	/* The longest that it ever told: an older one may not have run out. */
+	struct ma_seen *seen = seen_of(m, node);
+	seen->lease_ms =
+	    longer(seen->lease_ms, lease_ms < VC_LEASE_MAX_MS ? lease_ms : VC_LEASE_MAX_MS);
+	seen->told_lease = true;
 }
 
 static void add_unit(struct ma_leases *l, struct ma_unit *unit)
@@ -108,11 +111,14 @@ static void add_unit(struct ma_leases *l, struct ma_unit *unit)
 	if (rc == -ENOENT && !runs)
 		return; /* somebody only asked for it */
 	l->units++;
-	if (agreed > 0 && agreed <= MA_LEASE_MAX_MS)
+	if (agreed > 0 && agreed <= VC_LEASE_MAX_MS)
 		l->longest_ms = longer(l->longest_ms, (uint32_t)agreed);
 	if (rc == 0) {
 		l->longest_ms = longer(l->longest_ms, conf.lease_ms);
 		l->allow_unfenced &= conf.allow_unfenced;
+		if (vt_unitconf_slot(&conf, unit->m->self_name) >= 0)
+			snprintf(l->peer, sizeof l->peer, "%s",
+				 vt_unitconf_peer(&conf, unit->m->self_name));
 		return;
 	}
 	l->allow_unfenced = false;
@@ -130,11 +136,6 @@ static void read_leases(struct ma_master *m)
 	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
 		add_unit(&l, unit);
 	l.allow_unfenced &= l.units > 0;
-	if (l.units == 0) { /* what the other host may have is not known here */
-		l.known = false;
-		snprintf(l.trouble, sizeof l.trouble, "no unit is configured on this host (%s)",
-			 m->unit_dir);
-	}
 	m->leases = l;
 }
 
@@ -178,22 +179,33 @@ static void refresh_timing(struct ma_master *m, uint64_t now)
 	m->timing = t;
 }
 
+/* node NULL: of the other host of the pair. */
+static uint32_t lease_of(struct ma_master *m, const struct ma_leases *own,
+			 const struct vt_node *node)
+{
+	struct vc_lease_facts f = {.longest_ms = own->longest_ms,
+				   .told = node && seen_of(m, node)->told_lease,
+				   .of_pair = !node || (own->units > 0 &&
+							(m->nodes.count == 2 ||
+							 strcmp(node->name, own->peer) == 0))};
+	for (unsigned i = 0; i < m->nodes.count; i++)
+		if (m->nodes.node[i].id != m->self_node)
+			f.longest_ms = longer(f.longest_ms, m->seen[i].lease_ms);
+	return vc_fence_lease_ms(&f);
+}
+
 /* Where the set-up is the question, and the node does not matter: node NULL. */
 static void gather(struct ma_master *m, const struct vt_node *node, struct vc_fence_facts *f)
 {
 	uint64_t now = vt_boottime_ns();
 	const struct ma_leases *leases = ma_leases(m);
-	uint32_t told_ms = node ? seen_of(m, node)->lease_ms : 0;
-	if (node && told_ms == 0 && m->nodes.count > 2)
-		told_ms = MA_LEASE_MAX_MS; /* with two, the other's units are ours; of more, nobody
-					      knows: the longest there can be */
 	refresh_timing(m, now);
 	*f = (struct vc_fence_facts){
 	    .third_vote = !m->timing.two_node,
 	    .witness = m->witness.conf.count > 0 || m->witness.trouble[0],
 	    .allow_unfenced = leases->allow_unfenced,
 	    .lease_known = leases->known,
-	    .wait_ms = vt_timing_fence_ms(&m->timing, longer(leases->longest_ms, told_ms)),
+	    .wait_ms = vt_timing_fence_ms(&m->timing, lease_of(m, leases, node)),
 	    .quorate_ns = vc_vote_since(&m->vote, now),
 	    .witness_ns = ma_witness_since(m),
 	};

@@ -88,7 +88,6 @@ enum {
 	MA_FENCE_PEER_TIMEOUT_S = 60,
 	MA_FENCE_EXTRA_MS = 30000,  /* after its timeout, stonith_admin is killed */
 	MA_FENCE_REQUESTS_MAX = 16, /* fencings asked for at once */
-	MA_LEASE_MAX_MS = 600000,   /* as vmtwin-unit(5) */
 	MA_LEASES_MS = 5000,	    /* unit files are read again after that */
 	MA_FENCE_FORGET_MS = 5000,  /* not asked for that long: nobody waits for it */
 	MA_END_UNITS_MS = 1500,	    /* for units to die; then the host is reset all the same */
@@ -251,7 +250,8 @@ struct ma_seen { /* what has become of a node; times are CLOCK_BOOTTIME, 0: not 
 	enum vc_order order; /* ours */
 	uint64_t order_ns, order_id;
 	uint64_t ended_ns; /* when it left, having obeyed it */
-	uint32_t lease_ms; /* the longest of its units, as it has told; 0: never */
+	uint32_t lease_ms; /* the longest of its units, as it has told */
+	bool told_lease;
 };
 
 struct ma_fence_request { /* of fence_vmtwin */
@@ -264,9 +264,10 @@ struct ma_fence_request { /* of fence_vmtwin */
 struct ma_leases { /* of all units that are configured here */
 	unsigned units;
 	uint32_t longest_ms;
-	bool known;	     /* of each */
-	bool allow_unfenced; /* each does */
-	char trouble[600];   /* why not known */
+	char peer[VT_HOST_NAME_MAX + 1]; /* their other host; "": not known */
+	bool known;			 /* of each */
+	bool allow_unfenced;		 /* each does */
+	char trouble[600];		 /* why not known */
 };
 
 struct ma_end { /* of this host */

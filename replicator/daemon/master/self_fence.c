@@ -15,7 +15,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#define LEASE_OTHERWISE_MS 30000 /* no unit file can be read */
 /* In the run directory. */
 #define PROOF "proof" /* the last one: also a host whose corosync is dead has to end */
 /* the armed one: whoever comes after us has to feed it, or to disarm it */
@@ -31,7 +30,7 @@ static bool is_armed(const struct ma_master *m)
 static uint64_t own_ns(struct ma_master *m)
 {
 	uint32_t lease_ms = ma_leases(m)->longest_ms;
-	return vt_timing_own_ms(lease_ms ? lease_ms : LEASE_OTHERWISE_MS) * VT_NS_PER_MS;
+	return vt_timing_own_ms(lease_ms ? lease_ms : VC_LEASE_DEFAULT_MS) * VT_NS_PER_MS;
 }
 
 static struct vc_guard facts(struct ma_master *m)

@@ -294,9 +294,23 @@ static void the_sums(void **state)
 	assert_int_equal(vt_timing_own_ms(30000), 27000);
 }
 
+static void a_lease_is_the_longest_unless_it_is_known(void **state)
+{
+	(void)state;
+	assert_int_equal(vc_fence_lease_ms(
+			     &(struct vc_lease_facts){.longest_ms = 8000, .of_pair = true}),
+			 8000);
+	assert_int_equal(vc_fence_lease_ms(
+			     &(struct vc_lease_facts){.longest_ms = 8000, .told = true}),
+			 8000);
+	assert_int_equal(vc_fence_lease_ms(&(struct vc_lease_facts){.told = true}), 30000);
+	assert_int_equal(vc_fence_lease_ms(&(struct vc_lease_facts){.longest_ms = 8000}), 600000);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(a_lease_is_the_longest_unless_it_is_known),
 	    cmocka_unit_test(silence_and_own_vote),
 	    cmocka_unit_test(witness_without_a_break),
 	    cmocka_unit_test(setup),
