@@ -12,7 +12,7 @@ DESTDIR ?=
 SAN ?=
 CC := gcc
 
-PKGS := fuse3 liburing gnutls libqb libcpg libquorum libcmap libcfg libvotequorum libcorosync_common libvirt libxxhash libxml-2.0 json-c
+PKGS := fuse3 liburing gnutls libqb libcpg libquorum libcmap libcfg libvotequorum libcorosync_common libvirt libvirt-qemu libxxhash libxml-2.0 json-c
 system_includes = $(patsubst -I%,-isystem %,$(shell pkg-config --cflags $(1) 2>/dev/null))
 WARN := -Wall -Wextra -Wshadow -Wstrict-prototypes -Wmissing-prototypes -Wpointer-arith \
 	-Wwrite-strings -Wvla -Wformat=2 -Wundef -Wimplicit-fallthrough -Wnull-dereference
@@ -272,7 +272,7 @@ $(eval $(call other_version,vmtwind-group,replicator/daemon/master,VG_VERSION))
 $(LAB_TOOLS)/%.so: tests/lab/%.c
 	@mkdir -p $(@D)
 	$(Q)$(CC) -std=gnu11 -O2 $(WARN) -D_GNU_SOURCE -shared -fPIC -o $@ $< -ldl
-lab-tools: $(LAB_TOOLS)/worker-core $(LAB_TOOLS)/worker-link $(LAB_TOOLS)/vmtwind-group $(LAB_TOOLS)/clockshift.so $(LAB_TOOLS)/softdog.so
+lab-tools: $(LAB_TOOLS)/worker-core $(LAB_TOOLS)/worker-link $(LAB_TOOLS)/vmtwind-group $(LAB_TOOLS)/clockshift.so $(LAB_TOOLS)/softdog.so $(LAB_TOOLS)/step.so
 check-lab: lab-tree guest
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run $(LAB_TESTS)
 check-lab-1 check-lab-2: check-lab-%: lab-tree guest

@@ -231,7 +231,7 @@ static int write_pair(void *ctx, unsigned line, const char *key, const char *val
 static int look_at_file(struct apply *a, const char *unit, struct cf_applied *file,
 			struct vt_fail *fail)
 {
-	char path[VT_PATH_MAX + VT_UNIT_NAME_MAX + 8], hash[HC_HASH_MAX];
+	char path[VT_PATH_MAX + VT_UNIT_NAME_MAX + 8], hash[VT_HASH_MAX];
 	char *said = NULL;
 	size_t size;
 	struct stat st;
@@ -249,7 +249,7 @@ static int look_at_file(struct apply *a, const char *unit, struct cf_applied *fi
 	if (out && fclose(out) != 0 && rc == 0)
 		rc = vt_fail(fail, -ENOMEM, "out of memory; nothing was changed");
 	if (rc == 0) {
-		hc_digest_text(said, hash);
+		vt_digest_text(said, hash);
 		snprintf(file->hash, sizeof file->hash, "%.8s", hash);
 	}
 	free(said);

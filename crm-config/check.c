@@ -10,6 +10,7 @@
 
 #include "base/conffile.h"
 #include "base/dir.h"
+#include "base/json.h"
 #include "base/paths.h"
 #include "base/spawn.h"
 #include "crm-config/cluster/check.h"
@@ -28,7 +29,7 @@ struct input {
 	const char *corosync_path, *cib_path, *host_path, *unit_dir;
 	const char *peer, *peer_facts; /* NULL: not given */
 	/* described: a file takes the place of the running cluster */
-	bool facts_only, want_host, no_host, described;
+	bool facts_only, want_host, no_host, described, json;
 	struct cf_corosync corosync;
 	struct cf_cib cib;
 	struct vt_hostconf host;
@@ -48,7 +49,7 @@ static const char help[] =
     "Usage: vmtwin-config check [--corosync-conf FILE] [--cib FILE]\n"
     "                           [--host-conf FILE] [--unit-dir DIR]\n"
     "                           [--host | --no-host] [--peer HOST]\n"
-    "                           [--peer-facts FILE] [UNIT...]\n"
+    "                           [--peer-facts FILE] [--json] [UNIT...]\n"
     "       vmtwin-config check --facts\n\n"
     "Calculates whether the times of leases, fencing, quorum and operations fit\n"
     "together, shows each sum, and reports what is unsafe. Also checks this host and\n"
@@ -63,6 +64,7 @@ static const char help[] =
     "                        --corosync-conf\n"
     "  --host                check this host even then\n"
     "  --peer HOST           check the connection to this host only\n"
+    "  --json                for programs\n"
     "  --facts               only print this host's facts, which the other host can\n"
     "                        compare with its own\n"
     "  --peer-facts FILE     compare with these facts of the other host; - stands for\n"
@@ -147,8 +149,8 @@ static int add_all_units(struct input *in, struct vt_fail *fail)
 	vt_unit_files_free(names, n);
 	if (rc == 0 && in->units == 0)
 		rc = vt_fail(fail, -ENOENT,
-			     "no unit in %s, so there is nothing to check; create one with `vmtwin "
-			     "create`",
+			     "no unit in %s, so there is nothing to check; make one with `vmtwin "
+			     "protect VM`",
 			     in->unit_dir);
 	return rc;
 }
@@ -182,18 +184,37 @@ static int read_units(struct input *in, int count, char **names, struct vt_fail 
 	return rc;
 }
 
-static int print(const struct cf_findings *found)
+static const char *const severity[] =
+    {[CF_OK] = "ok", [CF_WARNING] = "warning", [CF_ERROR] = "error"};
+
+static void print_json(const struct cf_findings *found)
 {
-	static const char *const word[] =
-	    {[CF_OK] = "ok", [CF_WARNING] = "warning", [CF_ERROR] = "error"};
+	struct json_object *document = vt_json_begin(), *list = vt_json_array(document, "findings");
+	for (unsigned i = 0; i < found->count; i++) {
+		struct json_object *to = vt_json_element(list);
+		vt_json_text(to, "severity", severity[found->list[i].severity]);
+		vt_json_text(to, "text", found->list[i].text);
+	}
+	vt_json_number(document, "errors", found->errors);
+	vt_json_number(document, "warnings", found->warnings);
+	vt_json_end(document, stdout);
+}
+
+static void print_text(const struct cf_findings *found)
+{
 	for (unsigned i = 0; i < found->count; i++)
-		printf("%-8s %s\n", word[found->list[i].severity], found->list[i].text);
+		printf("%-8s %s\n", severity[found->list[i].severity], found->list[i].text);
 	if (found->count == CF_FINDINGS_MAX)
 		printf("%-8s more findings than can be shown; correct these first, or check single "
 		       "units\n",
 		       "warning");
 	printf("%u errors, %u warnings\n", found->errors, found->warnings);
-	return found->errors ? CF_EXIT_REFUSED : CF_EXIT_OK;
+}
+
+static int print(const struct input *in)
+{
+	(in->json ? print_json : print_text)(&in->findings);
+	return in->findings.errors ? CF_EXIT_REFUSED : CF_EXIT_OK;
 }
 
 /* ---- this host ------------------------------------------------------------------------------- */
@@ -311,9 +332,9 @@ static int check(const struct vt_command *cmd, struct input *in, int count, char
 	if (host && check_host(in, &host_fail) < 0)
 		return vt_command_error(cmd, CF_EXIT_BAD, "%s", host_fail.text);
 	if (rc == 0)
-		return print(&in->findings);
+		return print(in);
 	if (in->findings.count > 0)
-		print(&in->findings);
+		print(in);
 	return vt_command_error(cmd, CF_EXIT_BAD, "%s", fail.text);
 }
 
@@ -323,10 +344,10 @@ static int run_options(const struct vt_command *cmd, struct input *in, int argc,
 		return vt_command_error(cmd, CF_EXIT_BAD,
 					"--no-host contradicts --host, --peer, --peer-facts and "
 					"--facts");
-	if (in->facts_only && (in->peer_facts || optind < argc))
+	if (in->facts_only && (in->peer_facts || in->json || optind < argc))
 		return vt_command_error(cmd, CF_EXIT_BAD,
 					"--facts prints the facts of the whole host: it can't be "
-					"combined with UNIT or --peer-facts");
+					"combined with UNIT or --peer-facts, and has no --json");
 	return in->facts_only ? print_facts(cmd, in) : check(cmd, in, argc - optind, argv + optind);
 }
 
@@ -347,6 +368,7 @@ static int run_check(const struct vt_command *cmd, int argc, char **argv)
 						 {"peer-facts", &in->peer_facts, &in->want_host},
 						 {"facts", NULL, &in->facts_only},
 						 {"host", NULL, &in->want_host},
+						 {"json", NULL, &in->json},
 						 {"no-host", NULL, &in->no_host},
 						 {0}};
 	int c = vt_options(cmd, argc, argv, options);

@@ -389,6 +389,11 @@ static void vm(xmlNode *resources, const struct cf_unit *u)
 		param(n, "config", VT_DOMAIN_DIR "/%s.xml", u->conf.name);
 		param(n, "domain", "%s", u->conf.domain);
 	}
+	if (u->guest_check != CF_GUEST_OFF)
+		param(n, "guest_check", "%s",
+		      u->guest_check == CF_GUEST_AGENT ? "agent" : "watchdog");
+	if (u->guest_timeout_s != 120)
+		param(n, "guest_timeout", "%u", u->guest_timeout_s);
 	if (u->stay_off)
 		param(n, "on_guest_shutdown", "stay_off");
 	if (u->start_delay_s) {

@@ -98,21 +98,21 @@ uint32_t cf_device_base_ms(const struct cf_device *d, const char *host)
 	uint32_t ms = 0;
 	size_t len = 0;
 	if (!strpbrk(d->delay_base, ":="))
-		return cf_time_parse(d->delay_base, &ms) ? ms : 0;
+		return vt_time_parse(d->delay_base, &ms) ? ms : 0;
 	const char *value = map_value(d->delay_base, host, &len);
-	return value && cf_time_parse_part(value, len, &ms) ? ms : 0;
+	return value && vt_time_parse_part(value, len, &ms) ? ms : 0;
 }
 
 bool cf_delay_base_ok(const char *text)
 {
 	uint32_t ms = 0;
 	if (!strpbrk(text, ":="))
-		return cf_time_parse(text, &ms);
+		return vt_time_parse(text, &ms);
 	while (*text) {
 		text += strspn(text, "; \t\n");
 		size_t part = strcspn(text, "; \t\n"), name = strcspn(text, ":=");
 		if (part > 0 &&
-		    (name >= part || !cf_time_parse_part(text + name + 1, part - name - 1, &ms)))
+		    (name >= part || !vt_time_parse_part(text + name + 1, part - name - 1, &ms)))
 			return false;
 		text += part;
 	}

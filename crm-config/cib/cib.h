@@ -10,7 +10,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "crm-config/model/duration.h"
+#include "base/duration.h"
 
 #define CF_CIB_BYTES_MAX (8u << 20)
 #define CF_ID_MAX 128

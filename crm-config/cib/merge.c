@@ -126,8 +126,8 @@ static bool is_longer_delay(const xmlNode *has, const xmlNode *wanted)
 {
 	uint32_t has_ms, wanted_ms;
 	return strcmp(vt_xml_attr(wanted, "name"), "priority-fencing-delay") == 0 &&
-	       cf_time_parse(vt_xml_attr(has, "value"), &has_ms) &&
-	       cf_time_parse(vt_xml_attr(wanted, "value"), &wanted_ms) && has_ms > wanted_ms;
+	       vt_time_parse(vt_xml_attr(has, "value"), &has_ms) &&
+	       vt_time_parse(vt_xml_attr(wanted, "value"), &wanted_ms) && has_ms > wanted_ms;
 }
 
 /* Wherever it is given without a rule: which of several sets counts does not matter then. False:

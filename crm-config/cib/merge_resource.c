@@ -162,7 +162,7 @@ static bool merge_pairs(xmlNode *rsc, const xmlNode *wanted, const char *kind)
 static uint32_t interval_ms(const xmlNode *op)
 {
 	uint32_t ms = 0;
-	return cf_time_parse(vt_xml_attr(op, "interval"), &ms) ? ms : 0;
+	return vt_time_parse(vt_xml_attr(op, "interval"), &ms) ? ms : 0;
 }
 
 /* The one that does the same thing at the same times. */

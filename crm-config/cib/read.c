@@ -76,7 +76,7 @@ static const char *value_of(const struct reader *r, const xmlNode *prim, const c
 static uint32_t time_or(struct reader *r, const char *text, uint32_t fallback, const char *what)
 {
 	uint32_t ms = fallback;
-	if (text && text[0] && !cf_time_parse(text, &ms)) {
+	if (text && text[0] && !vt_time_parse(text, &ms)) {
 		char where[96];
 		snprintf(where, sizeof where, "not a time (of %s):", what);
 		refuse(r, where, text);

@@ -56,7 +56,7 @@ static void check_nodes(const struct cf_facts *f, struct cf_findings *out)
 		if (n->standby && is_host(f, n->name))
 			cf_say(out, CF_WARNING,
 			       "standby = on for %s: no VM starts there when the other host is "
-			       "lost; `pcs node unstandby %s`",
+			       "lost; `vmtwin unstandby %s`",
 			       n->name, n->name);
 		if (n->maintenance && is_host(f, n->name))
 			cf_say(out, CF_WARNING,
@@ -115,7 +115,7 @@ static void check_applied(const struct cf_facts *f, struct cf_findings *out)
 		if (!is_applied(f->cib, f->unit[i].name))
 			cf_say(out, CF_WARNING,
 			       "unit %s is not applied yet: the cluster has no resources for it "
-			       "and does not start its VM; `vmtwin-config apply %s`",
+			       "and does not start its VM; `vmtwin protect %s`",
 			       f->unit[i].name, f->unit[i].name);
 }
 

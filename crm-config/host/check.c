@@ -286,7 +286,7 @@ void hc_check_security(const struct hc_judge *j)
 
 /* ---- the same on both hosts ------------------------------------------------------------------ */
 
-/* Takes a key out of what hc_digest_differ() lists. */
+/* Takes a key out of what vt_digest_differ() lists. */
 static bool take_out(char *keys, const char *key)
 {
 	for (char *at = keys; *at;) {
@@ -354,7 +354,7 @@ static void compare_unit(const struct hc_judge *j, const struct hc_unit_facts *o
 		cf_say(j->out, CF_ERROR,
 		       "unit file of %s: %s has none; copy /etc/vmtwin/units/%s.conf there",
 		       own->name, facts->host, own->name);
-	else if (hc_digest_differ(own->digest, other->digest, keys, sizeof keys) == 0)
+	else if (vt_digest_differ(own->digest, other->digest, keys, sizeof keys) == 0)
 		cf_say(j->out, CF_OK, "unit file of %s: the same on %s", own->name, facts->host);
 	else
 		compare_keys(j, own->name, keys);
@@ -375,7 +375,7 @@ void hc_check_same(const struct hc_judge *j)
 		       "corosync.conf: not the same on %s; `pcs cluster sync`, then `pcs cluster "
 		       "reload corosync`",
 		       other->host);
-	if (hc_digest_differ(own->vmtwind_conf, other->vmtwind_conf, keys, sizeof keys) > 0)
+	if (vt_digest_differ(own->vmtwind_conf, other->vmtwind_conf, keys, sizeof keys) > 0)
 		cf_say(j->out, CF_WARNING,
 		       "vmtwind.conf: not the same on %s, in %s; both hosts should reset "
 		       "themselves in the same cases and ask the same witnesses",

@@ -115,7 +115,7 @@ static bool check_uname(const struct hc_judge *j)
 /* ---- a unit's file --------------------------------------------------------------------------- */
 
 static void hash_of(const struct hc_judge *j, const struct cf_unit *u, enum cf_drbd module,
-		    char out[HC_HASH_MAX])
+		    char out[VT_HASH_MAX])
 {
 	char *text = NULL;
 	size_t size = 0;
@@ -125,7 +125,7 @@ static void hash_of(const struct hc_judge *j, const struct cf_unit *u, enum cf_d
 		return;
 	cf_emit_drbd(to, &j->f->model->site, u, module);
 	if (fclose(to) == 0)
-		hc_digest_text(text, out);
+		vt_digest_text(text, out);
 	free(text);
 }
 
@@ -133,7 +133,7 @@ static void hash_of(const struct hc_judge *j, const struct cf_unit *u, enum cf_d
 static enum cf_drbd file_is_for(const struct hc_judge *j, const struct cf_unit *u,
 				const struct hc_volume *v)
 {
-	char hash[HC_HASH_MAX];
+	char hash[VT_HASH_MAX];
 	for (int m = CF_DRBD_8_4; m <= CF_DRBD_9; m++) {
 		hash_of(j, u, m, hash);
 		if (hash[0] && strcmp(hash, v->res) == 0)

@@ -55,24 +55,10 @@ static bool check_missing(const struct hc_judge *j, const struct vt_unitconf *u,
 	return missing;
 }
 
-/* A name that sed takes as it is. */
-static bool is_plain(const char *path)
+static const char *import_disk(const struct vt_unitconf *u, const struct hc_vdisk *d,
+			       char out[VT_READY_TEXT])
 {
-	static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
-				    "0123456789/._+-";
-	return !path[strspn(path, plain)];
-}
-
-/* The VM does not use the file yet: the unit gets a copy, and the definition names that. */
-static const char *copy_in(const struct vt_unitconf *u, const struct hc_vdisk *d,
-			   char out[VT_READY_TEXT])
-{
-	if (!d->file || d->here != HC_YES || !is_plain(d->source) || !is_plain(d->spare))
-		return "";
-	return hc_command(out,
-			  "cp -n --sparse=always %s %s && virsh dumpxml --inactive --security-info "
-			  "%s | sed \"s|'%s'|'%s'|\" | virsh define /dev/stdin",
-			  d->source, d->spare, u->domain, d->source, d->spare);
+	return hc_command(out, "vmtwin import-disk %s %s", u->name, d->target);
 }
 
 /* Only the host that has the VM knows what is safe: the disk may be in use there. */
@@ -81,17 +67,11 @@ static void say_not_mirrored(const struct hc_judge *j, const struct vt_unitconf 
 {
 	char command[VT_READY_TEXT];
 	const char *todo = "bring it into the unit on the host that has the VM", *help = "";
-	if (d->in_use && d->base[0]) {
-		todo = "merge it back into the unit as soon as no backup reads the older image";
-		help =
-		    hc_command(command, "virsh blockcommit %s %s --base %s --active --pivot --wait",
-			       u->domain, d->target, d->base);
-	} else if (d->in_use) {
+	if (d->in_use || (domain->running && d->here == HC_YES)) {
 		todo = "it can be copied into the unit while the VM runs";
-		help = hc_block_copy(u, d, command);
+		help = import_disk(u, d, command);
 	} else if (domain->running) {
-		todo = "copy it into the unit and enter the new path, or remove the disk";
-		help = copy_in(u, d, command);
+		todo = "remove the disk";
 	}
 	hc_unready(j, VT_READY_NO, VT_READY_DATA, help,
 		   "disk %s of domain %s is not mirrored: %.300s is not in %.200s; %s%s", d->target,
@@ -115,13 +95,7 @@ static void check_vdisk(const struct hc_judge *j, const struct vt_unitconf *u,
 		return;
 	else if (d->only_live)
 		hc_unready(j, VT_READY_DOUBT, VT_READY_DATA,
-			   d->place == VT_IN_UNIT
-			       ? hc_command(command,
-					    "virsh attach-disk %s %s %s --subdriver %s --cache "
-					    "none --config",
-					    u->domain, d->source, d->target,
-					    d->format[0] ? d->format : "raw")
-			       : "",
+			   d->place == VT_IN_UNIT ? import_disk(u, d, command) : "",
 			   "disk %s of domain %s is not in its definition: the VM would come back "
 			   "without it",
 			   d->target, u->domain);

@@ -102,6 +102,11 @@ static bool check_definition(const struct hc_judge *j, const struct vt_unitconf 
 			   "from it; correct it on the host that has the unit's files, or save "
 			   "libvirt's there: `virsh dumpxml --inactive --security-info %s`",
 			   u->domain, definition, d->trouble, u->domain);
+	else if (d->unfilled && !j->ready)
+		cf_say(j->out, CF_WARNING,
+		       "domain %s cannot be checked yet: the first copy from %s brings its "
+		       "definition; see `vmtwin status %s`",
+		       u->domain, hc_other_host(j, u), u->name);
 	else if (d->trouble[0] && !u->drbd) /* on DRBD that is reported with the volume */
 		hc_unready(j, j->ready ? VT_READY_NO : VT_READY_DOUBT, VT_READY_HOST, "",
 			   "domain %s: %s can't be read (%s), and the VM is started from that "
@@ -110,6 +115,24 @@ static bool check_definition(const struct hc_judge *j, const struct vt_unitconf 
 			   "--inactive --security-info %s`",
 			   u->domain, definition, d->trouble, u->domain);
 	return d->source != HC_S_NONE;
+}
+
+/* To undefine a VM is nothing to recommend without a look at it. */
+static void check_namesake(const struct hc_judge *j, const struct vt_unitconf *u, const char *other)
+{
+	char command[VT_READY_TEXT];
+	if (strcmp(other, u->domain) == 0)
+		hc_unready(j, VT_READY_NO, VT_READY_HOST,
+			   hc_command(command, "virsh domrename %s %s-old", other, other),
+			   "domain %s can't be defined on %s: libvirt there has another VM of that "
+			   "name",
+			   u->domain, hc_here(j));
+	else
+		hc_unready(j, VT_READY_NO, VT_READY_HOST, "",
+			   "domain %s can't be defined on %s: its uuid is that of %s there, which "
+			   "has other disks; give that a new uuid, or if nobody needs it: `%s`",
+			   u->domain, hc_here(j), other,
+			   hc_command(command, "virsh undefine %s --keep-nvram --keep-tpm", other));
 }
 
 void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_domain *d)
@@ -134,6 +157,8 @@ void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_
 			   u->domain, hc_here(j));
 	if (d->refused[0])
 		hc_unready(j, VT_READY_NO, VT_READY_DATA, "", "%s", d->refused);
+	if (d->namesake[0])
+		check_namesake(j, u, d->namesake);
 	if (d->unfit[0])
 		hc_unready(j, VT_READY_NO, VT_READY_HOST, "",
 			   "domain %s can't start on %s: %s; install the same QEMU and firmware on "

@@ -17,15 +17,14 @@
 #include <stdint.h>
 #include <stdio.h>
 
+#include "base/digest.h"
 #include "base/unitconf.h"
 
 #define HC_VERSION_MAX 64
 #define HC_CPU_MAX 128
 #define HC_MACHINE_MAX 64
 #define HC_MACHINES_MAX 3584 /* bytes: a line of the facts is shorter than 4096 */
-#define HC_DIGEST_MAX 1536
 #define HC_LIST_MAX 2048
-#define HC_HASH_MAX 16
 #define HC_FACTS_BYTES_MAX (256u << 10)
 
 enum hc_program {
@@ -43,13 +42,13 @@ enum hc_program {
 
 struct hc_unit_facts {
 	char name[VT_UNIT_NAME_MAX + 1];
-	char digest[HC_DIGEST_MAX];   /* of its file */
+	char digest[VT_DIGEST_MAX];   /* of its file */
 	char machine[HC_MACHINE_MAX]; /* machine type of its domain; "": not known */
 	bool has_data;
 	uint64_t data_bytes; /* that its files take up here */
 	bool has_disk;
 	uint64_t disk_bytes; /* of drbd_disk */
-	char definition[HC_HASH_MAX];
+	char definition[VT_HASH_MAX];
 };
 
 struct hc_facts {
@@ -63,8 +62,8 @@ struct hc_facts {
 	/* network interfaces; libvirt's networks that are active; programs that VMs may need: the
 	 * same, "none" for none */
 	char interfaces[HC_LIST_MAX], networks[HC_LIST_MAX], programs[HC_LIST_MAX];
-	char corosync_conf[HC_HASH_MAX];
-	char vmtwind_conf[HC_DIGEST_MAX];
+	char corosync_conf[VT_HASH_MAX];
+	char vmtwind_conf[VT_DIGEST_MAX];
 	bool has_clock, synchronised;
 	int64_t clock_ms; /* wall clock when the facts were told, since 1970 */
 	unsigned units;
@@ -83,19 +82,5 @@ int hc_facts_parse(struct hc_facts *facts, const char *text, const char *source,
 		   struct vt_fail *fail);
 /* Prints what hc_facts_parse reads; what is not known is left out. 0, or -EIO: out refused it. */
 int hc_facts_print(const struct hc_facts *facts, FILE *out);
-
-/*
- * The digest of a text of "key = value" lines, into out: "key:hash" words in the order of their
- * first coming. Neither comments nor blanks nor the order of lines change a word. Left out:
- * `store`, which may be another one on each host, and fence.*, which may hold passwords. 0, or
- * -EINVAL (fail: what is wrong), -ENAMETOOLONG.
- */
-int hc_digest_conf(const char *text, const char *path, char out[HC_DIGEST_MAX],
-		   struct vt_fail *fail);
-/* A hash of a text's lines, without comments, empty lines and blanks around. */
-void hc_digest_text(const char *text, char out[HC_HASH_MAX]);
-/* The keys whose words differ or are in one digest alone, separated by ", ", into out (cut at cap).
- * Their number. */
-unsigned hc_digest_differ(const char *a, const char *b, char *out, size_t cap);
 
 #endif

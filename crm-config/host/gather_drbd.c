@@ -117,13 +117,13 @@ static void ask_drbdadm(struct hc_volume *v, const char *unit)
 }
 
 /* errno of reading it; 0, and its hash. */
-static int hash_file(const char *path, size_t cap, char out[HC_HASH_MAX])
+static int hash_file(const char *path, size_t cap, char out[VT_HASH_MAX])
 {
 	char *text = malloc(cap);
 	struct vt_fail fail = {.code = 0};
 	int rc = text ? vt_conf_read(path, text, cap, &fail) : -ENOMEM;
 	if (rc == 0)
-		hc_digest_text(text, out);
+		vt_digest_text(text, out);
 	free(text);
 	return -rc;
 }
@@ -132,7 +132,7 @@ static void look_at_files(const struct hc_ask *a, struct hc_volume *v, const str
 {
 	char path[HC_DEFINITION_MAX];
 	struct hc_unit_facts *told = hc_facts_unit(&a->host->own, u->name);
-	char hash[HC_HASH_MAX];
+	char hash[VT_HASH_MAX];
 	v->definition_error =
 	    hash_file(hc_definition(u, path), XML_BYTES_MAX, told ? told->definition : hash);
 	snprintf(path, FILE_MAX, RES_DIR "/%s.res", u->name);

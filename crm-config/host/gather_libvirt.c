@@ -10,6 +10,7 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
+#include "domain/same_vm.h"
 #include "domain/volume.h"
 #include "base/xml.h"
 #include "crm-config/host/parts.h"
@@ -315,10 +316,28 @@ static void ask_qemu(struct hc_libvirt *l, const xmlNode *dom, struct hc_domain 
 		ask_cpu(l, &m, vt_xml_child(dom, "cpu"), d);
 }
 
-void hc_libvirt_needs(struct hc_libvirt *l, const xmlNode *dom, struct hc_domain *d)
+/* The agent replaces an older definition of the VM, but never another VM's. */
+static void find_namesake(const struct hc_libvirt *l, const struct vt_unitconf *u,
+			  const xmlNode *dom, struct hc_domain *d)
+{
+	const char *uuid = vt_xml_text(vt_xml_child(dom, "uuid"));
+	for (int i = 0; i < l->domains; i++) {
+		char theirs[VIR_UUID_STRING_BUFLEN] = "";
+		const char *name = virDomainGetName(l->domain[i]);
+		virDomainGetUUIDString(l->domain[i], theirs);
+		bool same_name = strcmp(name, u->domain) == 0,
+		     same_uuid = strcasecmp(theirs, uuid) == 0;
+		if (same_name != same_uuid && !vm_is_same(l->domain[i], dom, u->directory))
+			vt_xml_copy(d->namesake, sizeof d->namesake, name);
+	}
+}
+
+void hc_libvirt_needs(struct hc_libvirt *l, const struct vt_unitconf *u, const xmlNode *dom,
+		      struct hc_domain *d)
 {
 	if (!l->conn)
 		return;
+	find_namesake(l, u, dom, d);
 	for (struct hc_need *n = d->need; n < d->need + d->needs; n++) {
 		if (n->kind == HC_N_NETWORK)
 			ask_network(l, d, n);

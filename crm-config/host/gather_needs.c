@@ -149,7 +149,6 @@ struct places {
 	bool has_store; /* that it is missing is reported of the store */
 	struct hc_domain *d;
 	bool live;
-	struct hc_vdisk *disk; /* whose layers are visited; NULL: it has no entry */
 };
 
 static void find_places(const struct vt_unitconf *u, struct places *p)
@@ -215,7 +214,7 @@ static void choose_spare(const struct places *p, struct hc_vdisk *v)
 
 static void take_top(struct places *p, const struct vt_layer *l)
 {
-	struct hc_vdisk *v = p->disk = disk_of(p, l);
+	struct hc_vdisk *v = disk_of(p, l);
 	if (!v)
 		return;
 	vt_xml_copy(v->source, sizeof v->source, source_of(l));
@@ -233,8 +232,6 @@ static void take_top(struct places *p, const struct vt_layer *l)
 static void take_lower(struct places *p, const struct vt_layer *l)
 {
 	bool in_unit = l->place == VT_IN_UNIT;
-	if (in_unit && !l->data_file && p->disk && !p->disk->base[0])
-		vt_xml_copy(p->disk->base, sizeof p->disk->base, l->name);
 	if (in_unit && (p->live || is_here(p, l) != HC_NO))
 		return;
 	struct hc_need *n =

@@ -200,9 +200,9 @@ void hc_ask_system(const struct hc_ask *a, unsigned number)
 	look_at_filters(s);
 }
 
-static void digest_of(const char *path, char *text, size_t cap, char out[HC_DIGEST_MAX])
+static void digest_of(const char *path, char *text, size_t cap, char out[VT_DIGEST_MAX])
 {
-	if (!read_text(path, text, cap) || hc_digest_conf(text, path, out, NULL) < 0)
+	if (!read_text(path, text, cap) || vt_digest_conf(text, path, out, NULL) < 0)
 		out[0] = '\0';
 }
 
@@ -214,7 +214,7 @@ void hc_ask_digests(const struct hc_ask *a)
 	if (!text)
 		return;
 	if (read_text(a->corosync_path, text, VT_CONF_FILE_MAX))
-		hc_digest_text(text, own->corosync_conf);
+		vt_digest_text(text, own->corosync_conf);
 	digest_of(a->host_path, text, VT_CONF_FILE_MAX, own->vmtwind_conf);
 	for (unsigned i = 0; i < hc_units(a->f); i++) {
 		struct hc_unit_facts *u = hc_facts_add_unit(own, a->f->unit[i].name);

@@ -96,7 +96,7 @@ static void look_at(struct hc_libvirt *l, const struct vt_unitconf *u, const cha
 	if (dom)
 		hc_look_at_disks(u, hc_libvirt_connection(l), dom, live, d);
 	if (dom && !live)
-		hc_libvirt_needs(l, dom, d);
+		hc_libvirt_needs(l, u, dom, d);
 	xmlFreeDoc(doc);
 }
 
@@ -109,6 +109,7 @@ void hc_look_at_domain(struct hc_libvirt *l, const struct vt_unitconf *u, const 
 	hc_libvirt_domain(l, u->domain, d, &persistent, &live);
 	char *file = read_file(path, d);
 	d->source = file ? HC_S_FILE : HC_S_NONE;
+	d->unfilled = !u->drbd && !persistent && access(path, F_OK) != 0 && errno == ENOENT;
 	bool saved_here = file && take_record(u, file, persistent, d);
 	const char *xml = file;
 	if (persistent && (!file || saved_here)) {

@@ -136,9 +136,7 @@ struct hc_vdisk {
 	bool in_use;	/* the VM runs here, with this source */
 	bool only_live; /* the definition has no disk of that target */
 	enum vt_place place;
-	enum hc_truth here; /* this host has the source */
-	/* the newest of its backing files that is in the unit; "": none */
-	char base[VT_PATH_MAX];
+	enum hc_truth here;	 /* this host has the source */
 	char spare[VT_PATH_MAX]; /* a name in the unit that no file has, for a copy */
 };
 
@@ -199,6 +197,7 @@ struct hc_domain {
 	enum hc_source source;
 	enum hc_truth autostart;
 	char trouble[256]; /* why the file that the VM is started from can't be read */
+	bool unfilled;	   /* it is missing, and libvirt does not know the VM: it never was here */
 	bool spoilt;	   /* it is there, but it is no definition */
 	bool doubted;	   /* others than root can change the file that the VM is started from */
 	char machine[HC_MACHINE_MAX], cpu_mode[HC_TYPE_MAX];
@@ -206,7 +205,8 @@ struct hc_domain {
 	bool unanswered;   /* libvirt could not tell whether it has all that is needed */
 	bool unsaved;	   /* libvirt's definition was changed while the VM is off */
 	char refused[500]; /* data is missing, by the record in the saved definition; "": none is */
-	char unfit[400];   /* why QEMU here can't run that machine or CPU; "": it can */
+	char namesake[128]; /* another VM in libvirt that has its name or its uuid; "": none */
+	char unfit[400];    /* why QEMU here can't run that machine or CPU; "": it can */
 	uint64_t memory_kib;
 	/* of the huge pages that the memory is in; 0: it is not; HC_PAGE_DEFAULT */
 	uint64_t page_kib;
@@ -264,7 +264,7 @@ enum hc_meta { HC_META_UNKNOWN, HC_META_NONE, HC_META_8, HC_META_9 };
 struct hc_volume {
 	enum hc_told told;
 	int res_error;	       /* errno of reading /etc/drbd.d/UNIT.res */
-	char res[HC_HASH_MAX]; /* hc_digest_text of it */
+	char res[VT_HASH_MAX]; /* vt_digest_text of it */
 	char refused[200];     /* what drbdadm says to it; "": it takes it, or was not asked */
 	enum hc_truth boot;    /* drbd@UNIT is started at boot */
 	int definition_error;  /* errno of reading its domain's XML */

@@ -102,7 +102,8 @@ void hc_libvirt_domain(struct hc_libvirt *l, const char *name, struct hc_domain 
 		       char **persistent, char **live);
 /* Networks, secrets, filters and pools of the domain, and its machine and CPU. */
 struct _xmlNode;
-void hc_libvirt_needs(struct hc_libvirt *l, const struct _xmlNode *dom, struct hc_domain *d);
+void hc_libvirt_needs(struct hc_libvirt *l, const struct vt_unitconf *u, const struct _xmlNode *dom,
+		      struct hc_domain *d);
 /* Versions, CPU, machine types and networks, as the other host compares them. */
 void hc_libvirt_facts(struct hc_libvirt *l, struct hc_facts *own);
 

@@ -11,7 +11,7 @@
 #include "base/address.h"
 #include "base/key.h"
 #include "base/witness.h"
-#include "crm-config/model/duration.h"
+#include "base/duration.h"
 
 #define DEVICE_PREFIX "qdevice:"
 #define RESTART_WINDOW_MAX_H 720
@@ -184,7 +184,7 @@ static int read_window(void *reader, const char *key, const char *value)
 	unsigned long hours = digits > 0 && digits < 4 && strcmp(value + digits, "h") == 0
 				  ? strtoul(value, NULL, 10)
 				  : 0;
-	if ((!cf_time_parse(value, &ms) || ms < 60000 || strchr(value, '.')) &&
+	if ((!vt_time_parse(value, &ms) || ms < 60000 || strchr(value, '.')) &&
 	    (hours < 1 || hours > RESTART_WINDOW_MAX_H))
 		return bad(r, key, value, "must be a time from 1min to 720h");
 	r->unit->restart_window_s = hours ? (uint32_t)hours * 3600 : ms / 1000;

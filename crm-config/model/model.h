@@ -49,6 +49,8 @@ struct cf_site {
 	bool allow_unfenced;
 };
 
+enum cf_guest_check { CF_GUEST_OFF, CF_GUEST_AGENT, CF_GUEST_WATCHDOG };
+
 struct cf_unit {
 	struct vt_unitconf conf;
 	int prefer; /* 0, 1: that host of the site; -1: none */
@@ -57,8 +59,10 @@ struct cf_unit {
 	uint32_t restart_window_s;
 	uint32_t start_delay_s; /* after the VMs of conf.start_after */
 	uint32_t start_tries, start_interval_s, stop_interval_s;
-	uint32_t stop_tries;		      /* 0: as many as the operation's timeout allows */
-	bool stay_off;			      /* once its guest has shut down */
+	uint32_t stop_tries; /* 0: as many as the operation's timeout allows */
+	bool stay_off;	     /* once its guest has shut down */
+	enum cf_guest_check guest_check;
+	uint32_t guest_timeout_s;
 	char ping[CF_VALUE_MAX];	      /* addresses, separated by spaces; "": none */
 	char drbd_device[32], drbd_disk[128]; /* DRBD takes 127 bytes */
 };

@@ -30,7 +30,7 @@ static void check_configuration(const struct rd_cluster *c, struct vt_ready *out
 	cf_check_devices(c->facts, found);
 	cf_check_quorum(c->facts, found);
 	for (const struct cf_finding *f = found->list; f < found->list + found->count; f++) {
-		char command[CF_TEXT_MAX] = "vmtwin-config check";
+		char command[CF_TEXT_MAX] = "vmtwin check";
 		const char *last = strstr(f->text, "; `");
 		int len = (int)strlen(f->text);
 		if (f->severity != CF_ERROR)
@@ -149,7 +149,7 @@ void rd_check_place(const struct rd_cluster *c, const struct vt_unitconf *u, str
 	struct vm_cause cause;
 	const struct pacemaker_resource *vm = vm_find(c->now, u->name, u->domain);
 	out->manual = u->manual_failover;
-	snprintf(command, sizeof command, "vmtwin-config apply %s", u->name);
+	snprintf(command, sizeof command, "vmtwin protect %s", u->name);
 	if (!vm) {
 		vt_ready_note(out, VT_READY_NO, VT_READY_PLACE, command,
 			      "the cluster has no resource for the VM, and does not start it");

@@ -27,7 +27,7 @@ static int gather(struct work *w, struct vt_fail *fail)
 					: vt_fail(fail, -1, "libvirt does not answer: %s", trouble);
 	if (rc == 0 && element) {
 		w->domain.source = HC_S_FILE;
-		hc_libvirt_needs(libvirt, element, &w->domain);
+		hc_libvirt_needs(libvirt, &w->unit, element, &w->domain);
 		hc_look_at_needs(&w->unit, &w->domain);
 		hc_look_at_memory(&w->host.vms.memory);
 		w->domain.disks = 0;
@@ -36,6 +36,20 @@ static int gather(struct work *w, struct vt_fail *fail)
 	if (libvirt)
 		hc_libvirt_close(libvirt);
 	return rc;
+}
+
+/* Prints the commands of virsh that they need, for `vmtwin protect` to run. */
+static void pass_networks(struct hc_domain *d)
+{
+	for (struct hc_need *n = d->need; n < d->need + d->needs; n++) {
+		if (n->kind != HC_N_NETWORK || n->here != HC_YES)
+			continue;
+		if (n->active == HC_NO)
+			printf("net-start %s\n", n->name);
+		if (n->at_boot == HC_NO)
+			printf("net-autostart %s\n", n->name);
+		n->active = n->at_boot = HC_YES;
+	}
 }
 
 static int judge(struct work *w)
@@ -48,6 +62,7 @@ static int judge(struct work *w)
 				   .peer = &peer,
 				   .out = &w->findings,
 				   .ready = &ready};
+	pass_networks(&w->domain);
 	hc_check_domain(&j, 0, &w->domain);
 	for (unsigned i = 0; i < w->findings.count; i++)
 		if (w->findings.list[i].severity == CF_ERROR)

@@ -6,10 +6,11 @@
  * them.
  *
  * vmtwind sends: round (a number), host, and users (1: look who else uses the units' files). It
- * gets a packet for each unit after each round, and at least every minute: round, unit, users, and
- * the keys of base/ready.h.
+ * gets a packet for each unit after each round, and at least every minute: round, unit, users, file
+ * (its digest), and the keys of base/ready.h.
  */
 #include <errno.h>
+#include <fcntl.h>
 #include <net/if.h>
 #include <poll.h>
 #include <signal.h>
@@ -27,6 +28,7 @@
 #include <xxhash.h>
 
 #include "base/clock.h"
+#include "base/digest.h"
 #include "base/dir.h"
 #include "base/pidfd.h"
 #include "base/spawn.h"
@@ -71,6 +73,15 @@ struct judge {
 	struct part part[PARTS];
 };
 
+static void add_digest(const struct judge *j, const char *unit, struct vt_kv *kv)
+{
+	char path[2 * VT_PATH_MAX], text[VT_CONF_FILE_MAX], digest[VT_DIGEST_MAX];
+	snprintf(path, sizeof path, "%s/%s.conf", j->unit_dir, unit);
+	if (vt_conf_read(path, text, sizeof text, NULL) == 0 &&
+	    vt_digest_conf(text, path, digest, NULL) == 0)
+		vt_kv_add(kv, "file", "%s", digest);
+}
+
 /* users NULL: that was not asked. */
 static void send_verdict(const struct judge *j, const char *unit, const struct vt_ready *verdict,
 			 const char *users)
@@ -81,6 +92,7 @@ static void send_verdict(const struct judge *j, const char *unit, const struct v
 	vt_kv_add(&kv, "unit", "%s", unit);
 	if (users)
 		vt_kv_add(&kv, "users", "%s", users);
+	add_digest(j, unit, &kv);
 	vt_ready_put(verdict, &kv);
 	if (send(j->fd, kv.bytes, kv.len, MSG_NOSIGNAL) < 0)
 		exit(0);
@@ -209,6 +221,8 @@ static void ask_child(const struct judge *j, const struct part *p, struct answer
 	if (pid == 0) {
 		prctl(PR_SET_PDEATHSIG, SIGKILL);
 		close(j->fd);
+		/* Pacemaker's tools would complain every few seconds while it is stopped. */
+		dup2(open("/dev/null", O_WRONLY | O_CLOEXEC), STDERR_FILENO);
 		a->done = p->judge(j->site, a->verdict, &a->fail);
 		_exit(0);
 	}
@@ -225,7 +239,7 @@ static void ask_child(const struct judge *j, const struct part *p, struct answer
 static bool take_answer(struct part *p, unsigned units, const struct answer *a)
 {
 	uint64_t now = vt_boottime_ns();
-	const char *command = a->fail.code == -EHOSTDOWN ? p->command : "vmtwin-config check";
+	const char *command = a->fail.code == -EHOSTDOWN ? p->command : "vmtwin check";
 	bool well = a->done;
 	p->failing_ns = a->done ? 0 : p->failing_ns ? p->failing_ns : now;
 	if (!a->done && p->verdict[0].state != VT_READY_UNTOLD &&

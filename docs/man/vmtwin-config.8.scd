@@ -10,7 +10,7 @@ vmtwin-config - create and check the configuration of a cluster that mirrors vir
 *vmtwin-config generate* pcs|crm|cib|corosync|vmtwind|drbd [--drbd 8.4|9] [--unit-dir _DIR_] [_UNIT_...]++
 *vmtwin-config apply* [--dry-run] [--force] [--unit-dir _DIR_] [--corosync-conf _FILE_] [--host-conf _FILE_] [_UNIT_...]++
 *vmtwin-config remove* [--dry-run] _UNIT_++
-*vmtwin-config check* [--corosync-conf _FILE_] [--cib _FILE_] [--host-conf _FILE_] [--unit-dir _DIR_] [--host|--no-host] [--peer _HOST_] [--peer-facts _FILE_] [_UNIT_...]++
+*vmtwin-config check* [--corosync-conf _FILE_] [--cib _FILE_] [--host-conf _FILE_] [--unit-dir _DIR_] [--host|--no-host] [--peer _HOST_] [--peer-facts _FILE_] [--json] [_UNIT_...]++
 *vmtwin-config check --facts*
 
 # DESCRIPTION
@@ -134,7 +134,7 @@ If the cluster already contains other settings, *apply* treats them like this:
 	so those hosts do not need vmtwin. When the cluster has two hosts again, the next *apply* removes these constraints. After you
 	add a host, run *apply* again.
 
-	*generate* is for two hosts. You configure the fencing of the other hosts yourself. *check* takes into account that each
+	*generate* is for two hosts. You configure the fencing of the other hosts yourself (FENCING.md). *check* takes into account that each
 	additional host makes corosync's token longer. If you want a third host only for its vote, use a quorum device instead.
 
 ## remove
@@ -177,6 +177,9 @@ longest lease of all units counts in both cases, because fencing waits for it.
 *--facts*
 	Prints only what the other host needs for a comparison, as lines _key_ = _value_. Configuration is not printed itself, only a
 	digest for each key.
+
+*--json*
+	For programs: see CONTROL.md in /usr/share/doc/vmtwin.
 
 *--peer-facts* _FILE_
 	Compares this host with the other host's facts. -: reads them from standard input. Implies *--host*.

@@ -28,7 +28,7 @@ digit. For *vmtwin-config*(8) it must start with a letter.
 	None. The change applies within 5 s.
 
 *mode*
-	Do not edit the file, but run *vmtwin mode*. The VM keeps running.
+	Do not edit the file, but run *vmtwin set* or *vmtwin mode*. The VM keeps running.
 
 The KEYS FOR THE CLUSTER
 	Run *vmtwin-config apply* on one host. It first shows whether Pacemaker will restart the VM; *--dry-run* only shows that. It does not
@@ -296,13 +296,26 @@ them, they must be the same there.
 	The guest gets no time if its disk no longer works, and only 15 s if another VM is down and waits for this stop. Planned starts
 	and moves of other VMs wait until the guest is off.
 
-	So set fewer tries for a guest that ignores the request, and if the hosts' UPS lasts less than 15 minutes:
-	*stop_tries* = 24 gives the guest 2 minutes. To end a VM at once that is shutting down: *virsh destroy* _DOMAIN_.
+	So set fewer tries for a guest that ignores the request: *stop_tries* = 24 gives it 2 minutes. *vmtwin shutdown* has a limit of its
+	own. To end a VM at once that is shutting down: *virsh destroy* _DOMAIN_.
 
 *on_guest_shutdown*
 	restart: a VM that was shut down from inside is started again, and that counts as a failure. stay_off: it stays off until you
-	run *pcs resource enable* _UNIT_. *virsh shutdown* and a SIGTERM to its QEMU process count as a shutdown from inside too,
+	run *vmtwin start* _UNIT_. *virsh shutdown* and a SIGTERM to its QEMU process count as a shutdown from inside too,
 	because libvirt does not distinguish them. Default: restart.
+
+*guest_check*, *guest_timeout*
+	How a guest is found that hangs while its QEMU runs. The VM is then restarted, which counts as a failure. Default: off.
+
+	agent: the cluster pings QEMU's guest agent every 10 seconds. The guest hangs if the agent is connected, but has not answered for
+	*guest_timeout* seconds (10 to 3600, default 120). An agent that is not connected is not judged, so a guest may boot, reboot and
+	install updates for any time, and one that hangs then is not found. Time does not count while the VM is paused, while the mirror
+	holds its writes, or while libvirt waits for another command of the agent. libvirt marks the domain as tainted by
+	"custom-ga-command", which has no effect.
+
+	watchdog: from its next start the VM gets a watchdog device (i6300esb), unless it has one. The saved definition stays as it is. A
+	program in the guest must feed it, for example systemd with RuntimeWatchdogSec=120. Make that time longer than *lease_ms*: the
+	guest may stall for so long when the other host fails. Windows has no driver for this device.
 
 *require_ping*
 	Up to 18 addresses, separated by spaces. Names are possible too, but need a name server. The VM runs only on a host from which

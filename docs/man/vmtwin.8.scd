@@ -11,14 +11,17 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin start* | *stop* | *restart* _UNIT_++
 *vmtwin set* _UNIT_ _KEY_=_VALUE_... [--dry-run] [--restart]++
 *vmtwin standby* [_HOST_] [--dry-run]++
-*vmtwin unstandby* [_HOST_]++
+*vmtwin unstandby* [_HOST_...]++
+*vmtwin add-disk* _UNIT_ _SIZE_++
+*vmtwin import-disk* _UNIT_ _DISK_++
+*vmtwin shutdown* --site [--within _TIME_] [--dry-run]++
 *vmtwin check* [options] [_UNIT_...]++
 *vmtwin help* [_COMMAND_]++
 *vmtwin create* _UNIT_ --directory _DIR_ --hosts _A_,_B_ --good-host _A_ [options]++
 *vmtwin adopt* _VM_ [--dry-run] [options]++
 *vmtwin status* [_UNIT_] [--json] [--watch]++
-*vmtwin explain* _UNIT_++
-*vmtwin log* _UNIT_ [-n _LINES_] [-f]++
+*vmtwin explain* _UNIT_ [--json]++
+*vmtwin log* _UNIT_ [-n _LINES_] [-f] [--local] [--json]++
 *vmtwin move* _UNIT_ [_HOST_]++
 *vmtwin mode* _UNIT_ sync|semi|async++
 *vmtwin verify* _UNIT_ [--repair] [--json]++
@@ -41,20 +44,21 @@ and turns them back into ordinary VMs. Pacemaker starts and stops the VM, and de
 
 # JOBS
 
-These commands do a whole job on both hosts, and wait until it is done. They show progress as a bar on a terminal, and as lines in a
-pipe. If one was interrupted, run it again. *protect*, *unprotect* and *set* change nothing if the other host is away, or has a release
-without these commands. OPERATIONS.md in /usr/share/doc/vmtwin has examples.
+These commands do a whole job, typed on either host, and wait until it is done. They show progress as a bar on a terminal, and as lines in
+a pipe. If one was interrupted, run it again: it first waits for a step that is still running. A job that needs the other host changes
+nothing if that is away, or has a release without these commands. OPERATIONS.md in /usr/share/doc/vmtwin has examples.
 
 *protect* _VM_
-	Run it on the host that has the VM. It checks whether both hosts could run the VM, and whether the cluster would be safe. If not,
-	it says why and changes nothing. Otherwise it creates the unit on the other host, shuts the VM down, does what *adopt* and
-	*vmtwin-config apply* do, and waits until both hosts are green. The guest has 20 minutes to shut down, and is never ended by force.
+	Checks whether both hosts could run the VM, and whether the cluster would be safe. If not, it says why and changes nothing.
+	Otherwise it starts the networks of libvirt that the VM uses on both hosts and sets their autostart, creates the unit on the other
+	host, shuts the VM down, does what *adopt* and *vmtwin-config apply* do, and waits until both hosts are green. The guest has 20
+	minutes to shut down, and is never ended by force. If libvirt on this host has no VM of that name, the other host's is meant.
 
 	*--all*
 		Every VM of this host, one after the other. One that fails does not stop the others.
 
 	*--to* _HOST_
-		The other host. Default: the cluster's other node, if it has two.
+		The other host. Default: that of the other units, or the cluster's other node if it has two.
 
 	*--dry-run*, *--unit* _NAME_, *--directory* _DIR_, *--port* _N_
 		As for *adopt*.
@@ -65,7 +69,8 @@ without these commands. OPERATIONS.md in /usr/share/doc/vmtwin has examples.
 
 *start*, *stop*, *restart* _UNIT_
 	Set the *target-role* of the VM's resource, and wait. *start* also clears the VM's earlier failures. If nothing has changed for
-	30 seconds and Pacemaker has nothing left to do, the command fails with the reason that *status* shows.
+	30 seconds and Pacemaker has nothing left to do, the command fails with the reason that *status* shows. So it does if the
+	VM or a resynchronisation has begun anew ten times.
 
 *set* _UNIT_ _KEY_=_VALUE_...
 	Changes keys of *vmtwin-unit*(5) in the unit's file on both hosts, and runs *vmtwin-config apply*. Comments stay. _KEY_= takes the
@@ -79,8 +84,26 @@ without these commands. OPERATIONS.md in /usr/share/doc/vmtwin has examples.
 	Puts the host into Pacemaker's standby, and waits until nothing runs there and its VMs run on their other hosts. It is refused if
 	a VM's other host is not ready or not up to date, or if the VM has *failover* = manual. Default: this host.
 
-*unstandby* [_HOST_]
-	Ends the standby, and waits until the host's units are green.
+*unstandby* [_HOST_...]
+	Ends the standby, and waits until the host's units are green. A host that is rebooting gets 10 minutes to return.
+
+*add-disk* _UNIT_ _SIZE_
+	Gives the running VM an empty qcow2 image in the unit's directory, on the bus of its first disk. _SIZE_ is a whole number with M, G
+	or T, up to 64T. If the disk cannot be plugged in, it is only added to the definition, and the command says so. Each run adds one.
+
+*import-disk* _UNIT_ _DISK_
+	Copies the disk, such as vdb, into the unit's directory while the VM runs, switches the VM to the copy, and enters it in the
+	definition with cache='none'. Of an overlay on one of the unit's images only the overlay is copied. No existing image is changed or
+	deleted. After Ctrl-C QEMU goes on copying, and the same command finishes the job.
+
+*shutdown* --site
+	For a UPS. Puts both hosts into a standby that ends when they are off, asks all their guests to shut down, also those that are no
+	units, and powers both hosts off. Nothing has to be typed when they are on again. Ctrl-C does not take it back. If the other host
+	is not in the cluster, or the cluster does not run, only this host is shut down. Other nodes of the cluster stay on.
+
+	*--within* _TIME_
+		From 1min to 24h. Default: 5min. The guests get that time less one minute, but at least half of it, and are then ended by
+		force. Five seconds before the end a host that is still on is powered off without waiting for its services.
 
 *check*
 	The same as *vmtwin-config check*, with its options and exit codes.
@@ -133,8 +156,8 @@ without these commands. OPERATIONS.md in /usr/share/doc/vmtwin has examples.
 	Makes a unit from an existing libvirt VM. Run it on the host that has the VM, while the VM is shut down. The command first
 	prints its plan: which images it moves into the VM's own directory, what it changes in the definition (paths, *cache='none'*,
 	NVRAM), that it switches autostart off, and the unit file. Files on the same file system are moved by a rename, so this takes no
-	time and no space. Other files and the state of an emulated TPM are copied, and the old file is kept. At the end the command prints
-	what to run on the other host.
+	time and no space. Other files and the state of an emulated TPM are copied, and the old file is kept. *protect* does the rest
+	afterwards; the command also prints the steps by hand.
 
 	If a step fails, the earlier steps are undone. If the command is killed, run it again to finish. Until then one of two things is
 	true. Either the VM still belongs to libvirt and its data is untouched, but its autostart may be off. Or the VM already belongs
@@ -187,17 +210,27 @@ without these commands. OPERATIONS.md in /usr/share/doc/vmtwin has examples.
 	The column VM shows whether the VM runs. If the VM should run but does not, its host is red. The reason and the command that
 	helps follow. While the cluster stops the VM, the time that its guest has left is shown.
 
+	A line below the table names the keys in which the hosts' unit files differ. That changes no colour.
+
 *explain* _UNIT_
 	First says, in one sentence for each host, what becomes of the VM if that host fails now, and after what time.
 
 	Then it shows whether this host's data may be used, why, which rule decides it, and since when. It also shows what would change
 	this, and what *force-primary* on this host would lose. The facts behind the answer follow. If the unit or its VM does not run, the
 	command also shows why the cluster does not start it (disabled, banned, no quorum, no fencing, a failed start, a resource that it
-	is tied to), and the command that helps.
+	is tied to), and the command that helps. *--json* is for programs: see CONTROL.md in /usr/share/doc/vmtwin.
 
 *log* _UNIT_
-	Prints what happened to the unit and its VM on this host: starts, stops, crashes and restarts, with their reasons, and each
-	change of either host's readiness. It prints the last 50 lines, or the number given with *-n*. With *-f* it waits for new lines.
+	Prints what happened to the unit and its VM on both hosts: starts, stops, crashes and restarts with their reasons, each change of
+	readiness, and after a failover whether anything was lost. Each line has its time in UTC and its host. The order is by time, so the
+	hosts' clocks should agree. It prints the last 50 lines, or the number given with *-n*; of the other host at most 256 KiB. With
+	*-f* it waits for new lines. If the other host does not answer, the command says so and prints this host's lines.
+
+	*--local*
+		Only this host's lines, as time and text.
+
+	*--json*
+		For programs.
 
 *move* _UNIT_ [_HOST_]
 	Shuts the VM down and starts it on _HOST_. Default: the other host. The command returns when the VM runs there. Resources that
@@ -212,7 +245,7 @@ without these commands. OPERATIONS.md in /usr/share/doc/vmtwin has examples.
 
 *mode* _UNIT_ sync|semi|async
 	Changes when a write of the VM is acknowledged (*vmtwin-unit*(5), *mode*). The command writes the mode into the unit's file on
-	this host. Run it on both hosts: the stricter of the two modes counts. No restart is needed. To leave mode async, the command waits
+	this host; *set* changes both. While the files differ, the stricter of the two modes counts. No restart is needed. To leave mode async, the command waits
 	until the other host has received everything. *vmtwin status* shows "mode semi" or "mode async" while both hosts use it; while
 	they are apart, it shows what the host's own file says. In mode async it also shows how far the other host is behind, if that is
 	a second or more, and after a failover how much may be missing.

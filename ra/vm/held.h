@@ -12,5 +12,7 @@
  * call for longer than VM_HELD_MAX_MS, so nobody can rely on its going on by itself.
  */
 bool vm_held_long(const struct vm *vm, bool held);
+/* The same for any state, whose name is that of a file: milliseconds since it was first told. */
+uint64_t vm_lasted_ms(const struct vm *vm, const char *state, bool is);
 
 #endif

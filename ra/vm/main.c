@@ -8,10 +8,12 @@
 #include <string.h>
 
 #include "base/paths.h"
+#include "base/site_down.h"
 #include "base/spawn.h"
 #include "domain/qemu_proc.h"
 #include "domain/file.h"
 #include "ra/vm/follow.h"
+#include "ra/vm/guest_check.h"
 #include "ra/vm/order.h"
 #include "ra/vm/shutdown.h"
 #include "ra/vm/unit.h"
@@ -186,7 +188,7 @@ static enum ocf_code vm_init_numbers(struct vm *vm)
 				"parameter on_guest_shutdown is \"%s\", it must be restart "
 				"or " STAY_OFF,
 				shutdown);
-	return code;
+	return code == OCF_SUCCESS ? vm_guest_check_valid(vm->run) : code;
 }
 
 /* A stop must not fail for a number that can't be read: the host would be fenced for a typing
@@ -229,8 +231,8 @@ static bool disable(const struct vm *vm)
 	if (rc == 0)
 		vm_story(vm,
 			 "the guest has shut down, and the VM stays off (on_guest_shutdown); to "
-			 "start it: pcs resource enable %s",
-			 vm->run->instance);
+			 "start it: vmtwin start %s",
+			 vm->unit);
 	else
 		ocf_log(vm->run, "warning",
 			"domain %s was shut down by its guest and should stay off, but "
@@ -286,6 +288,11 @@ static enum ocf_code look(struct vm *vm)
 	enum vm_seen seen = rc == 0 ? vm_look_closely(vm, &dom, &what, &fail) : VM_UNKNOWN;
 	if (seen != VM_UNKNOWN && vm_is_active(seen))
 		keep_unit(vm);
+	if (vm_guest_hangs(vm, seen == VM_RUNNING && !run->probe ? dom : NULL, &fail)) {
+		vm_story(vm, "the VM is hanging: %s; the cluster stops it and starts it again",
+			 fail.text);
+		return ocf_fail(OCF_ERR_GENERIC, "domain %s hangs: %s", vm->domain, fail.text);
+	}
 	switch (seen) {
 	case VM_FULL:
 		return run->probe ? OCF_SUCCESS : monitor_full(vm, dom, what);
@@ -300,7 +307,7 @@ static enum ocf_code look(struct vm *vm)
 	case VM_OFF:
 		if (run->probe)
 			return OCF_NOT_RUNNING;
-		if (seen == VM_OFF && vm_has_shut_down(dom) &&
+		if (seen == VM_OFF && vm_has_shut_down(dom) && !vt_site_goes_down() &&
 		    strcmp(ocf_param(run, "on_guest_shutdown"), STAY_OFF) == 0 && disable(vm))
 			return OCF_SUCCESS; /* no failure: Pacemaker stops it now */
 		vm_story(vm,
@@ -488,6 +495,23 @@ static const struct ocf_param params[] = {
      .longdesc = "What happens when the guest shuts itself down. restart: the VM is started again, "
 		 "which counts as a failure. stay_off: the resource is disabled, as by pcs "
 		 "resource disable, and the VM stays off until the resource is enabled."},
+    {.name = "guest_check",
+     .type = "string",
+     .fallback = "off",
+     .reloadable = true,
+     .shortdesc = "How a guest that hangs is found",
+     .longdesc =
+	 "How a guest that hangs is found, so that it is restarted. off: not at all. agent: "
+	 "each monitor pings QEMU's guest agent, while that is connected. watchdog: the VM "
+	 "is started with a watchdog device, which the guest has to feed."},
+    {.name = "guest_timeout",
+     .type = "integer",
+     .fallback = "120",
+     .reloadable = true,
+     .shortdesc = "Seconds that the guest agent may be silent",
+     .longdesc =
+	 "With guest_check=agent: the guest hangs if its agent has not answered for so many "
+	 "seconds, 1 to 3600."},
     {.name = NULL},
 };
 

@@ -6,56 +6,20 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "domain/image.h"
 #include "base/xml.h"
 #include "domain/file.h"
+#include "domain/same_vm.h"
 
 /* An older libvirt refuses this flag, so the namesake stays. Without it the TPM state would go. */
 #if !LIBVIR_CHECK_VERSION(8, 9, 0)
 #define VIR_DOMAIN_UNDEFINE_KEEP_TPM (1 << 6)
 #endif
 
-/* ---- is it the same VM? ---------------------------------------------------------------------- */
-
-static const xmlNode *first_disk(const xmlDoc *doc)
-{
-	const xmlNode *dom = doc ? xmlDocGetRootElement((xmlDoc *)doc) : NULL;
-	return vt_xml_child(vt_xml_child(dom, "devices"), "disk");
-}
-
-/* Its file, device, volume or name. */
-static const char *source_of(const xmlNode *disk)
-{
-	static const char *const attrs[] = {"file", "dev", "volume", "name"};
-	const xmlNode *source = vt_xml_child(disk, "source");
-	const char *found = "";
-	for (size_t i = 0; i < sizeof attrs / sizeof attrs[0] && !found[0]; i++)
-		found = vt_xml_attr(source, attrs[i]);
-	return vt_xml_child(disk, "readonly") ? "" : found;
-}
-
-static bool has_source(const xmlNode *disks, const char *source)
-{
-	for (const xmlNode *n = disks; n; n = n->next)
-		if (vt_xml_is(n, "disk") && strcmp(source_of(n), source) == 0)
-			return true;
-	return false;
-}
-
-/* One of its disks is one of the unit's: it is in the unit's directory, or xml has it too. */
 static bool is_same_vm(const struct vm *vm, virDomainPtr other, const char *xml)
 {
-	char *text = virDomainGetXMLDesc(other, VIR_DOMAIN_XML_INACTIVE);
-	xmlDoc *theirs = text ? vt_xml_read(text) : NULL, *ours = vt_xml_read(xml);
-	bool same = false;
-	for (const xmlNode *n = first_disk(theirs); n && !same; n = n->next) {
-		const char *source = vt_xml_is(n, "disk") ? source_of(n) : "";
-		same = source[0] && ((vm->directory[0] && vt_path_inside(source, vm->directory)) ||
-				     has_source(first_disk(ours), source));
-	}
-	xmlFreeDoc(theirs);
-	xmlFreeDoc(ours);
-	free(text);
+	xmlDoc *doc = vt_xml_read(xml);
+	bool same = vm_is_same(other, doc ? xmlDocGetRootElement(doc) : NULL, vm->directory);
+	xmlFreeDoc(doc);
 	return same;
 }
 

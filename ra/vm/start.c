@@ -13,6 +13,7 @@
 #include "ra/vm/choose.h"
 #include "domain/disks.h"
 #include "domain/file.h"
+#include "ra/vm/guest_check.h"
 #include "ra/vm/history.h"
 #include "ra/vm/namesake.h"
 #include "ra/vm/pause.h"
@@ -166,7 +167,7 @@ static enum vm_seen wait_running(struct vm *vm, virDomainPtr dom, int limit_ms, 
 }
 
 /* For this start only: libvirt's persistent definition, which the unit has too, stays as it is. */
-static int create_without_media(struct vm *vm, const char *xml, const struct vm_changes *missing)
+static int create_changed(struct vm *vm, const char *xml, const struct vm_changes *missing)
 {
 	virDomainPtr dom = virDomainCreateXML(vm->conn, xml, 0);
 	for (unsigned i = 0; dom && i < missing->count; i++)
@@ -184,18 +185,18 @@ static int create_without_media(struct vm *vm, const char *xml, const struct vm_
 /* Without a managed save even if one came up just now, where the driver knows of such. */
 static int create_fresh(struct vm *vm, virDomainPtr dom)
 {
-	struct vm_changes missing;
+	struct vm_changes missing = {.count = 0};
 	char *xml = virDomainGetXMLDesc(dom, VM_INACTIVE);
 	char *without = xml ? vm_disks_without_media(xml, &missing) : NULL;
-	free(xml);
-	if (without) {
-		int done = create_without_media(vm, without, &missing);
-		free(without);
-		return done;
-	}
-	int rc = virDomainCreateWithFlags(dom, VIR_DOMAIN_START_FORCE_BOOT);
-	if (rc != 0 && virGetLastErrorCode() == VIR_ERR_INVALID_ARG)
+	char *watched = xml ? vm_guest_check_prepare(vm, without ? without : xml) : NULL;
+	const char *changed = watched ? watched : without;
+	int rc = changed ? create_changed(vm, changed, &missing)
+			 : virDomainCreateWithFlags(dom, VIR_DOMAIN_START_FORCE_BOOT);
+	if (!changed && rc != 0 && virGetLastErrorCode() == VIR_ERR_INVALID_ARG)
 		rc = virDomainCreate(dom);
+	free(xml);
+	free(without);
+	free(watched);
 	return rc;
 }
 

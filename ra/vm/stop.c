@@ -14,6 +14,7 @@
 #include "domain/qemu_proc.h"
 #include "ra/vm/disk_gone.h"
 #include "ra/vm/follow.h"
+#include "ra/vm/guest_check.h"
 #include "ra/vm/shutdown.h"
 #include "ra/vm/tpm.h"
 #include "ra/ocf/worker.h"
@@ -120,14 +121,17 @@ static bool disk_is_gone(const struct vm *vm, struct vt_fail *fail)
 	return disk != VM_DISK_WORKS;
 }
 
-/* Another VM is down until this stop ends. Most guests that obey have ended after LEAST_MS. */
+/* This VM or another one is down until this stop ends. Most guests that obey have ended after
+ * LEAST_MS. */
 static bool is_hurried(const struct vm *vm, int shown, struct vt_fail *fail)
 {
 	char why[VT_HURRY_TEXT];
-	if (!vt_agent_hurried(shown, why) ||
+	bool hung = vm_guest_has_hung(vm);
+	if ((!hung && !vt_agent_hurried(shown, why)) ||
 	    vt_boottime_ns() - vm->run->started_ns < LEAST_MS * VT_NS_PER_MS)
 		return false;
-	vt_fail(fail, -ECANCELED, "its guest can't be given more time: %s", why);
+	vt_fail(fail, -ECANCELED, "its guest can't be given more time: %s",
+		hung ? "it hangs" : why);
 	return true;
 }
 

@@ -115,7 +115,9 @@ static void print_next(const struct adopt *a, bool recovered)
 	    apparmor_allow(c->name, c->directory, &why) < 0)
 		printf("  note: AppArmor may keep libvirt from reading this VM's snapshots: %s\n",
 		       why.text);
-	printf("  on %s, type: vmtwin create %s --directory '%s' --hosts %s,%s --good-host %s "
+	printf("  next: vmtwin protect %s\n", c->name);
+	printf("  or by hand: on %s, type: vmtwin create %s --directory '%s' --hosts %s,%s "
+	       "--good-host %s "
 	       "--port %u",
 	       other, c->name, c->directory, c->hosts[0], c->hosts[1], a->job.host, c->port);
 	if (strcmp(c->domain, c->name) != 0)

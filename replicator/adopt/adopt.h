@@ -55,6 +55,8 @@ void ad_vm_close(struct ad_vm *vm);
 int ad_vm_alone(const struct ad_vm *vm, const struct ad_files *files, struct vt_fail *fail);
 int ad_vm_is_off(const struct ad_vm *vm, struct vt_fail *fail);
 int ad_vm_autostart(const struct ad_vm *vm, bool on, struct vt_fail *fail);
+/* libvirt's pools list the files as they are now. */
+void ad_vm_refresh_pools(const struct ad_vm *vm);
 /* Replaces the domain's definition. */
 int ad_vm_define(struct ad_vm *vm, const char *xml, struct vt_fail *fail);
 

@@ -327,6 +327,8 @@ static int finish(struct adopt *a, struct vt_fail *fail)
 		rc = take_tpm(a, fail);
 	if (rc == 0)
 		rc = create_make_directory(&a->job, &a->immutable, fail);
+	if (rc == 0)
+		ad_vm_refresh_pools(&a->vm);
 	if (rc == 0 && unlink(a->list) < 0)
 		rc = vt_fail(fail, -errno, "cannot remove %s: %s", a->list, strerror(errno));
 	size_t n = strlen(fail->text);

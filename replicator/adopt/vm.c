@@ -102,6 +102,20 @@ int ad_vm_define(struct ad_vm *vm, const char *xml, struct vt_fail *fail)
 	return 0;
 }
 
+void ad_vm_refresh_pools(const struct ad_vm *vm)
+{
+	virStoragePoolPtr *all = NULL;
+	int n = virConnectListAllStoragePools(vm->conn, &all,
+					      VIR_CONNECT_LIST_STORAGE_POOLS_ACTIVE |
+						  VIR_CONNECT_LIST_STORAGE_POOLS_DIR |
+						  VIR_CONNECT_LIST_STORAGE_POOLS_FS);
+	for (int i = 0; i < n; i++) {
+		virStoragePoolRefresh(all[i], 0);
+		virStoragePoolFree(all[i]);
+	}
+	free(all);
+}
+
 /* ---- do others use its files ----------------------------------------------------------------- */
 
 /* The image and those below it. One of ours: -EBUSY. */

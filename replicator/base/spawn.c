@@ -222,14 +222,33 @@ int vt_run(char *const argv[], int timeout_ms, char *out, size_t cap)
 	return rc;
 }
 
-int vt_run_to(char *const argv[], int timeout_ms, int out_fd, int error_fd)
+static int run_to(char *const argv[], int timeout_ms, int out_fd, int error_fd, int keep_fd)
 {
 	uint64_t deadline_ns = vt_boottime_in_ms(timeout_ms);
 	struct child_plan plan = {.argv = argv,
-				  .keep_fd = -1,
+				  .keep_fd = keep_fd,
 				  .stdout_fd = out_fd,
 				  .stderr_fd = error_fd,
 				  .new_group = true};
 	pid_t pid = spawn(&plan);
 	return pid > 0 ? finish(pid, -1, NULL, 0, deadline_ns) : pid;
+}
+
+int vt_run_to(char *const argv[], int timeout_ms, int out_fd, int error_fd)
+{
+	return run_to(argv, timeout_ms, out_fd, error_fd, -1);
+}
+
+int vt_run_holding(char *const argv[], int timeout_ms, int out_fd, int held_fd)
+{
+	return run_to(argv, timeout_ms, out_fd, out_fd, held_fd);
+}
+
+pid_t vt_spawn_to(char *const argv[], int out_fd)
+{
+	return spawn(&(struct child_plan){.argv = argv,
+					  .keep_fd = -1,
+					  .stdout_fd = out_fd,
+					  .stderr_fd = out_fd,
+					  .new_session = true});
 }

@@ -29,5 +29,10 @@ pid_t vt_spawn(char *const argv[], int keep_fd, unsigned flags);
 int vt_run(char *const argv[], int timeout_ms, char *out, size_t cap);
 /* The same with its standard output going to out_fd and its errors to error_fd (-1: inherited). */
 int vt_run_to(char *const argv[], int timeout_ms, int out_fd, int error_fd);
+/* The same with both going to out_fd. The child has held_fd too, a lock that is to last as long as
+ * its work, also if this process is killed. */
+int vt_run_holding(char *const argv[], int timeout_ms, int out_fd, int held_fd);
+/* As vt_spawn, detached, with its output and its errors going to out_fd. */
+pid_t vt_spawn_to(char *const argv[], int out_fd);
 
 #endif

@@ -58,6 +58,11 @@ VM_KEY("stop_tries", stop_tries, WORDS, VT_KEY_NUMBER(1, 60))
 VM_KEY("stop_interval", stop_interval_s, WORDS, VT_KEY_NUMBER(1, 300), .preset = "5")
 VM_KEY("on_guest_shutdown", stay_off, WORDS,
        VT_KEY_CHOICE("must be restart or stay_off", "restart", "stay_off"), .preset = "restart")
+VM_KEY("guest_check", guest_check, WORDS,
+       VT_KEY_CHOICE("must be off, agent or watchdog", [CF_GUEST_OFF] = "off",
+		     [CF_GUEST_AGENT] = "agent", [CF_GUEST_WATCHDOG] = "watchdog"),
+       .preset = "off")
+VM_KEY("guest_timeout", guest_timeout_s, WORDS, VT_KEY_NUMBER(10, 3600), .preset = "120")
 VM_KEY("require_ping", ping, LIST, .read = read_ping)
 VM_KEY("storage", conf.drbd, WORDS, VT_KEY_CHOICE("must be vmtwin or drbd", "vmtwin", "drbd"))
 VM_KEY("drbd_device", drbd_device, WORDS, VT_KEY_TEXT(drbd_device_fault))

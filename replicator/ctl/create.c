@@ -251,11 +251,8 @@ static void print_done(const struct create_job *job, bool immutable)
 		printf("  note: the VM cannot be started yet: %s; before you run this, check that "
 		       "nobody has changed the definition\n",
 		       doubt.text);
-	printf("  next: unless %s has the unit already, as it has after adopt, run the same "
-	       "command "
-	       "there; then create the cluster's resources unless they exist, see vmtwin(8), "
-	       "EXAMPLES\n",
-	       other);
+	printf("  next: `vmtwin protect %s` does the rest, also on %s if that lacks the unit\n",
+	       c->name, other);
 }
 
 /* The unit is made in any case. */

@@ -45,8 +45,9 @@ static int by_config(const struct vt_command *cmd, int argc, char **argv)
 	return run_program("vmtwin-config", cmd, argc, argv);
 }
 
-#define COMMAND(word, program, text) \
-	const struct vt_command ctl_##word = {.name = #word, .summary = (text), .run = (program)}
+#define NAMED(id, word, program, text) \
+	const struct vt_command ctl_##id = {.name = (word), .summary = (text), .run = (program)}
+#define COMMAND(word, program, text) NAMED(word, #word, program, text)
 
 COMMAND(adopt, by_adopt, "a step of protect: make a unit from a VM that libvirt knows");
 COMMAND(release, by_adopt, "undo adopt: give a unit's VM back to libvirt");
@@ -58,4 +59,8 @@ COMMAND(restart, by_jobs, "shut a VM down and start it again");
 COMMAND(set, by_jobs, "change a unit's settings on both hosts");
 COMMAND(standby, by_jobs, "move all VMs off a host, so that you can work on it");
 COMMAND(unstandby, by_jobs, "take that host into service again");
+COMMAND(shutdown, by_jobs, "shut all guests down, and power both hosts off");
+COMMAND(log, by_jobs, "what happened to the unit on both hosts, when and why");
+NAMED(add_disk, "add-disk", by_jobs, "give a VM another disk");
+NAMED(import_disk, "import-disk", by_jobs, "bring a disk that is not mirrored into the unit");
 COMMAND(check, by_config, "check times, fencing, quorum and this host");

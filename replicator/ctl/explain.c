@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/json.h"
 #include "base/paths.h"
 #include "base/unitconf.h"
 #include "ipc/client.h"
@@ -24,29 +25,29 @@
 #define WORKER_MS 3000
 
 /* Nobody to ask: what the disk says of this host's copy, on standard output. */
-static void tell_record(const char *unit)
+static void tell_record(FILE *out, const char *unit)
 {
 	struct vt_unitconf conf;
 	struct meta_record rec;
 	time_t when;
 	if (vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) == 0 &&
 	    cr_read(conf.store, &rec, &when) == 0) {
-		fputs("stored on this host: ", stdout);
-		cr_print_line(stdout, &rec, when);
+		fputs("stored on this host: ", out);
+		cr_print_line(out, &rec, when);
 	}
 }
 
 /* The worker's words, with the names in its commands. */
-static void tell_text(const char *unit, const struct vt_kv *reply, const char *text)
+static void tell_text(FILE *out, const char *unit, const struct vt_kv *reply, const char *text)
 {
 	const char *host = vt_kv_get(reply, "host");
 	char *named = vt_with_names(text, unit, host ? host : "");
-	puts(named ? named : text);
+	fprintf(out, "%s\n", named ? named : text);
 	free(named);
 }
 
 /* Vmtwind does not answer: the worker does, if there is one. */
-static void tell_without(const char *unit)
+static void tell_without(FILE *out, const char *unit)
 {
 	struct vt_kv reply;
 	struct vt_fail fail = {0};
@@ -54,38 +55,41 @@ static void tell_without(const char *unit)
 			       ? vt_kv_get(&reply, "text")
 			       : NULL;
 	if (text)
-		tell_text(unit, &reply, text);
+		tell_text(out, unit, &reply, text);
 	else
-		tell_record(unit);
+		tell_record(out, unit);
 }
 
-static void tell_cause(const char *what, const struct vm_cause *cause)
+static void tell_cause(FILE *out, const char *what, const struct vm_cause *cause)
 {
 	const char *command = cause->command;
-	printf("%s: %s%s%s%s\n", what, cause->text, command[0] ? "; run `" : "", command,
-	       command[0] ? "`" : "");
+	fprintf(out, "%s: %s%s%s%s\n", what, cause->text, command[0] ? "; run `" : "", command,
+		command[0] ? "`" : "");
 }
 
 /* What a wish to move it would meet. */
-static void tell_move(const char *unit)
+static void tell_move(FILE *out, const char *unit)
 {
 	char mirror[VT_UNIT_NAME_MAX + 16], host[PACEMAKER_NAME_MAX];
 	snprintf(mirror, sizeof mirror, "%s-mirror-clone", unit);
 	for (const char *const *rsc = (const char *const[]){unit, mirror, NULL}; *rsc; rsc++) {
 		if (!pacemaker_ask_tied(*rsc, host))
 			continue;
-		printf("the VM: running; an earlier move ties it to %s, so that it goes back there "
-		       "whenever that host can have it; run `pcs resource clear %s`\n",
-		       host, *rsc);
+		fprintf(out,
+			"the VM: running; an earlier move ties it to %s, so that it goes back "
+			"there "
+			"whenever that host can have it; run `pcs resource clear %s`\n",
+			host, *rsc);
 		return;
 	}
-	printf("the VM: running; to move it to the other host, run `vmtwin move %s` (pcs, which "
-	       "can't foresee the mirror's new scores, refuses to move it)\n",
-	       unit);
+	fprintf(out,
+		"the VM: running; to move it to the other host, run `vmtwin move %s` (pcs, which "
+		"can't foresee the mirror's new scores, refuses to move it)\n",
+		unit);
 }
 
 /* view NULL: Pacemaker does not answer. */
-static void tell_vm(const struct pacemaker_view *view, const char *unit)
+static void tell_vm(FILE *out, const struct pacemaker_view *view, const char *unit)
 {
 	struct vt_unitconf conf;
 	struct vt_kv status;
@@ -103,21 +107,20 @@ static void tell_vm(const struct pacemaker_view *view, const char *unit)
 	if (strstr(v.cause.command, " explain "))
 		v.cause.command[0] = '\0'; /* this is it */
 	if (v.cause.text[0])
-		tell_cause(what, &v.cause);
+		tell_cause(out, what, &v.cause);
 	else if (view && strcmp(v.word, "running") == 0)
-		tell_move(unit);
+		tell_move(out, unit);
 }
 
 /* The unit's mirror isn't started on this host: Pacemaker knows why. */
-static int tell_not_started(const struct vt_command *cmd, const struct pacemaker_view *view,
-			    const char *unit, const char *text)
+static int tell_not_started(FILE *out, const struct vt_command *cmd,
+			    const struct pacemaker_view *view, const char *unit, const char *text)
 {
-	char mirror[VT_UNIT_NAME_MAX + 16];
 	struct ch_names names;
 	struct vt_kv status;
 	struct vm_cause cause;
 	struct vt_unitconf conf;
-	tell_record(unit);
+	tell_record(out, unit);
 	if (vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) == -ENOENT)
 		return vt_command_error(cmd, EX_NO_ANSWER,
 					"no unit '%s' on this host; to list its units, run `vmtwin "
@@ -128,17 +131,16 @@ static int tell_not_started(const struct vt_command *cmd, const struct pacemaker
 					"%s; Pacemaker does not answer on this host; run `pcs "
 					"cluster start`",
 					text ? text : unit);
-	snprintf(mirror, sizeof mirror, "%s-mirror", unit);
 	bool known = daemon_ask("status", unit, NULL, 0, ANSWER_MS, &status, NULL) == 0;
 	ch_find(unit, known ? daemon_word(&status, "node") : "", &names);
-	vm_mirror_cause(view, mirror, names.own, &cause);
-	tell_vm(view, unit);
+	vm_mirror_cause(view, unit, names.own, &cause);
+	tell_vm(out, view, unit);
 	return vt_command_error(cmd, EX_NO_ANSWER, "%s: %s; run `%s`", text ? text : unit,
 				cause.text, cause.command);
 }
 
 /* The question that matters most comes first. */
-static void tell_outlook(const struct pacemaker_view *view, const char *unit)
+static void tell_outlook(FILE *out, const struct pacemaker_view *view, const char *unit)
 {
 	static struct sv_list list; /* large */
 	struct vt_kv status;
@@ -152,12 +154,13 @@ static void tell_outlook(const struct pacemaker_view *view, const char *unit)
 	if (view || vm_judge_alone(u->host[0].state, u->domain, &v))
 		u->vm.word = v.word;
 	int first = strcmp(daemon_word(&status, "unit0.peer.role"), "primary") == 0;
-	co_print(stdout, u, first);
-	co_print(stdout, u, !first);
+	co_print(out, u, first);
+	co_print(out, u, !first);
 }
 
 /* What vmtwind or the worker behind it answers. */
-static int tell_answer(const struct vt_command *cmd, const char *unit, const struct vt_kv *reply)
+static int tell_answer(FILE *out, const struct vt_command *cmd, const char *unit,
+		       const struct vt_kv *reply)
 {
 	const char *text = vt_kv_get(reply, "text");
 	long refused = vt_kv_long(reply, "rc", -EBADMSG);
@@ -167,49 +170,85 @@ static int tell_answer(const struct vt_command *cmd, const char *unit, const str
 	struct pacemaker_view *view = pacemaker_ask();
 	int rc = EX_DONE;
 	if (refused == -ENOENT) {
-		rc = tell_not_started(cmd, view, unit, text);
+		rc = tell_not_started(out, cmd, view, unit, text);
 	} else {
-		tell_outlook(view, unit);
-		tell_text(unit, reply, text && *text ? text : "vmtwind gave no explanation");
-		tell_vm(view, unit);
+		tell_outlook(out, view, unit);
+		tell_text(out, unit, reply, text && *text ? text : "vmtwind gave no explanation");
+		tell_vm(out, view, unit);
 	}
 	free(view);
 	return rc;
 }
 
+static int explain(FILE *out, const struct vt_command *cmd, const char *unit, struct vt_kv *reply)
+{
+	struct vt_kv request;
+	struct vt_fail fail = {0};
+	vt_kv_init(&request);
+	vt_kv_add(&request, "cmd", "explain");
+	vt_kv_add(&request, "unit", "%s", unit);
+	int rc = vt_ctl_call(&request, reply, ANSWER_MS, &fail);
+	if (rc == 0)
+		return tell_answer(out, cmd, unit, reply);
+	vt_kv_init(reply);
+	tell_without(out, unit);
+	return vt_command_error(cmd, rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER, "%s: %s",
+				unit, fail.text);
+}
+
+/* The same text, and the worker's facts behind it (docs/CONTROL.md). */
+static int explain_as_json(const struct vt_command *cmd, const char *unit)
+{
+	static const char *const facts[] = {"host", "peer",   "role",	  "state", "usable",
+					    "rule", "reason", "standing", "since", "loses"};
+	struct vt_kv reply;
+	char *text = NULL;
+	size_t len;
+	FILE *out = open_memstream(&text, &len);
+	if (!out)
+		return vt_command_error(cmd, EX_NO_ANSWER, "out of memory");
+	int code = explain(out, cmd, unit, &reply);
+	fclose(out);
+	struct json_object *document = vt_json_begin();
+	vt_json_text(document, "unit", unit);
+	for (size_t i = 0; i < sizeof facts / sizeof facts[0]; i++) {
+		const char *value = daemon_word(&reply, facts[i]);
+		char *named = vt_with_names(value, unit, daemon_word(&reply, "host"));
+		vt_json_text_or_null(document, facts[i], named ? named : value);
+		free(named);
+	}
+	vt_json_bool(document, "fork", vt_kv_long(&reply, "fork", 0) == 1);
+	vt_json_text(document, "text", text ? text : "");
+	vt_json_end(document, stdout);
+	free(text);
+	return code;
+}
+
 static int run_explain(const struct vt_command *cmd, int argc, char **argv)
 {
-	const struct vt_option_into none[] = {{0}};
-	struct vt_kv request, reply;
-	struct vt_fail fail = {0};
-	int c = vt_options(cmd, argc, argv, none);
+	bool json = false;
+	const struct vt_option_into options[] = {{"json", NULL, &json}, {0}};
+	struct vt_kv reply;
+	int c = vt_options(cmd, argc, argv, options);
 	if (c != VT_OPTION_END)
 		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
 	const char *unit = command_unit_argument(cmd, argc, argv, 0);
 	if (!unit)
 		return EX_BAD_USAGE;
-	vt_kv_init(&request);
-	vt_kv_add(&request, "cmd", "explain");
-	vt_kv_add(&request, "unit", "%s", unit);
-	int rc = vt_ctl_call(&request, &reply, ANSWER_MS, &fail);
-	if (rc < 0)
-		tell_without(unit);
-	if (rc < 0)
-		return vt_command_error(cmd, rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER,
-					"%s: %s", unit, fail.text);
-	return tell_answer(cmd, unit, &reply);
+	return json ? explain_as_json(cmd, unit) : explain(stdout, cmd, unit, &reply);
 }
 
 const struct vt_command ctl_explain = {
     .name = "explain",
     .summary = "why the unit is in its state on this host, and what it waits for",
     .help =
-	"Usage: vmtwin explain UNIT\n\n"
+	"Usage: vmtwin explain UNIT [--json]\n\n"
 	"First says, for each host, what becomes of the VM if that host fails now. Then it\n"
 	"shows whether this host's data may be used, why, which rule decides it, and since\n"
 	"when. It also shows what would change this, and what force-primary on this host would\n"
 	"lose. The facts follow. If the unit or its VM does not run, it shows why the cluster\n"
 	"does not start it, and the command that helps.\n\n"
+	"  --json   for programs\n\n"
 	"Exit codes: 0 printed, 3 vmtwind does not run, 4 unit not started or no answer, 64\n"
 	"wrong usage.\n",
     .run = run_explain,

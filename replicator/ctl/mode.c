@@ -115,7 +115,8 @@ const struct vt_command ctl_mode = {
     .summary = "choose when a write is acknowledged: sync, semi or async",
     .help =
 	"Usage: vmtwin mode UNIT sync|semi|async\n\n"
-	"Run it on both hosts; the VM continues. sync: a write is acknowledged when both hosts\n"
+	"Changes this host's file; 'vmtwin set UNIT mode=MODE' changes both. The VM continues.\n"
+	"sync: a write is acknowledged when both hosts\n"
 	"have written it. semi: when this host has written it and the other one has received\n"
 	"it. A flush waits for both disks in these two modes. async: a write or a flush is\n"
 	"acknowledged when this host has done it. If this host fails, its last writes may be\n"

@@ -191,11 +191,13 @@ static int choose(struct move *m, const struct vt_kv *status, const char *wish)
 		return refuse(m, text, "");
 	}
 	if (strcmp(m->prefer, m->from) == 0) {
+		char command[VT_UNIT_NAME_MAX + VT_HOST_NAME_MAX + 64];
+		snprintf(command, sizeof command, "vmtwin set %s prefer=%s --restart", m->unit,
+			 m->to);
 		snprintf(text, sizeof text,
-			 "its unit file has prefer = %s, so the VM would move back at once; set "
-			 "prefer = %s in the file on both hosts",
-			 m->from, m->to);
-		return refuse(m, text, "vmtwin-config apply");
+			 "its unit file has prefer = %s, so the VM would move back at once",
+			 m->from);
+		return refuse(m, text, command);
 	}
 	return check_ready(m, status, to);
 }

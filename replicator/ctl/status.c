@@ -89,13 +89,11 @@ static int ask_all(const struct vt_command *cmd, const char *unit, struct pages 
  * not run, its own cause comes first. */
 static void judge_stopped(const struct pacemaker_view *view, struct sv_unit *unit)
 {
-	char mirror[VT_UNIT_NAME_MAX + 16];
 	struct vm_cause cause;
-	snprintf(mirror, sizeof mirror, "%s-mirror", unit->name);
 	for (struct sv_host *h = unit->host; h < unit->host + 2; h++)
 		if ((strcmp(h->state, "STOP") == 0 || strcmp(h->state, "unknown") == 0) &&
 		    h->name[0] && !h->text[0] && !unit->vm.text[0] &&
-		    vm_mirror_cause(view, mirror, h->name, &cause))
+		    vm_mirror_cause(view, unit->name, h->name, &cause))
 			vt_ready_note(&h->ready, VT_READY_NO, VT_READY_PLACE, cause.command, "%s",
 				      cause.text);
 }

@@ -4,121 +4,115 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "ctl/json.h"
+#include "base/json.h"
 #include "ctl/status_view.h"
-
-static void add_text_or_null(struct json_object *to, const char *key, const char *text)
-{
-	if (text[0])
-		ctl_json_text(to, key, text);
-	else
-		ctl_json_null(to, key);
-}
 
 /* A negative number is not known, and is left out. */
 static void add_known(struct json_object *to, const char *key, long number)
 {
 	if (number >= 0)
-		ctl_json_number(to, key, (uint64_t)number);
+		vt_json_number(to, key, (uint64_t)number);
 }
 
 static void add_ready(struct json_object *host, const struct vt_ready *r)
 {
 	if (r->state == VT_READY_UNTOLD)
 		return;
-	struct json_object *to = ctl_json_object(host, "ready");
-	add_text_or_null(to, "state", vt_ready_word(r->state));
-	add_text_or_null(to, "text", r->text);
-	add_text_or_null(to, "command", r->command);
+	struct json_object *to = vt_json_object(host, "ready");
+	vt_json_text_or_null(to, "state", vt_ready_word(r->state));
+	vt_json_text_or_null(to, "text", r->text);
+	vt_json_text_or_null(to, "command", r->command);
 	add_known(to, "takeover_s", r->takeover_s > 0 ? r->takeover_s : -1);
 }
 
 static void add_host(struct json_object *hosts, const struct sv_unit *unit, int host)
 {
 	const struct sv_host *h = &unit->host[host];
-	struct json_object *to = ctl_json_element(hosts);
+	struct json_object *to = vt_json_element(hosts);
 	char *text = vt_with_names(h->text, unit->name, h->name);
-	ctl_json_text(to, "host", h->name);
-	ctl_json_bool(to, "local", host == 0);
-	add_text_or_null(to, "state", h->state);
-	ctl_json_text(to, "colour", sv_colour_name(sv_colour_shown(unit, host)));
+	vt_json_text(to, "host", h->name);
+	vt_json_bool(to, "local", host == 0);
+	vt_json_text_or_null(to, "state", h->state);
+	vt_json_text(to, "colour", sv_colour_name(sv_colour_shown(unit, host)));
 	if (h->uptodate < 0)
-		ctl_json_null(to, "uptodate");
+		vt_json_null(to, "uptodate");
 	else
-		ctl_json_bool(to, "uptodate", h->uptodate > 0);
+		vt_json_bool(to, "uptodate", h->uptodate > 0);
 	add_known(to, "progress", h->resync.percent);
 	add_known(to, "eta_s", h->resync.eta_s);
 	if (h->resync.total_bytes > 0) {
-		ctl_json_number(to, "total_bytes", h->resync.total_bytes);
-		ctl_json_number(to, "done_bytes", h->resync.done_bytes);
-		ctl_json_number(to, "bytes_per_s", h->resync.bytes_per_s);
+		vt_json_number(to, "total_bytes", h->resync.total_bytes);
+		vt_json_number(to, "done_bytes", h->resync.done_bytes);
+		vt_json_number(to, "bytes_per_s", h->resync.bytes_per_s);
 	}
 	if (h->older_copy > 0)
-		ctl_json_number(to, "older_copy", h->older_copy);
+		vt_json_number(to, "older_copy", h->older_copy);
 	add_known(to, "held", h->held);
 	add_known(to, "ring", h->ring);
 	add_known(to, "lag_s", h->lag_s);
 	if (h->lag_s >= 0)
-		ctl_json_number(to, "lag_bytes", h->lag_bytes);
-	add_text_or_null(to, "mode", h->mode);
-	ctl_json_text(to, "text", text ? text : h->text);
+		vt_json_number(to, "lag_bytes", h->lag_bytes);
+	vt_json_text_or_null(to, "mode", h->mode);
+	vt_json_text(to, "text", text ? text : h->text);
 	free(text);
 	add_ready(to, &h->ready);
 }
 
 static void add_vm(struct json_object *unit, const struct sv_vm *vm)
 {
-	struct json_object *to = ctl_json_object(unit, "vm");
-	add_text_or_null(to, "state", vm->word);
-	add_text_or_null(to, "host", vm->host);
-	add_text_or_null(to, "colour", sv_colour_name(vm->colour));
-	add_text_or_null(to, "text", vm->text);
-	add_text_or_null(to, "command", vm->command);
+	struct json_object *to = vt_json_object(unit, "vm");
+	vt_json_text_or_null(to, "state", vm->word);
+	vt_json_text_or_null(to, "host", vm->host);
+	vt_json_text_or_null(to, "colour", sv_colour_name(vm->colour));
+	vt_json_text_or_null(to, "text", vm->text);
+	vt_json_text_or_null(to, "command", vm->command);
 	add_known(to, "stop_s", vm->stop_s);
 }
 
 static void add_health(struct json_object *json, const struct sv_unit *unit)
 {
 	const struct sv_health h = sv_health_of(unit);
-	struct json_object *to = ctl_json_object(json, "health");
+	struct json_object *to = vt_json_object(json, "health");
 	char *text = vt_with_names(h.text, unit->name, h.host);
-	add_text_or_null(to, "colour", sv_colour_name(h.colour));
-	add_text_or_null(to, "host", h.host);
-	add_text_or_null(to, "text", text ? text : h.text);
-	add_text_or_null(to, "command", h.command);
+	vt_json_text_or_null(to, "colour", sv_colour_name(h.colour));
+	vt_json_text_or_null(to, "host", h.host);
+	vt_json_text_or_null(to, "text", text ? text : h.text);
+	vt_json_text_or_null(to, "command", h.command);
 	free(text);
 }
 
 static void add_unit(struct json_object *units, const struct sv_unit *unit)
 {
-	struct json_object *to = ctl_json_element(units);
-	ctl_json_text(to, "unit", unit->name);
-	struct json_object *hosts = ctl_json_array(to, "hosts");
+	struct json_object *to = vt_json_element(units);
+	vt_json_text(to, "unit", unit->name);
+	struct json_object *hosts = vt_json_array(to, "hosts");
 	add_host(hosts, unit, 0);
 	add_host(hosts, unit, 1);
 	add_vm(to, &unit->vm);
 	add_health(to, unit);
+	if (unit->differ[0])
+		vt_json_text(to, "files_differ", unit->differ);
 }
 
 static void add_facts(struct json_object *document, const struct vt_kv *reply)
 {
-	struct json_object *to = ctl_json_object(document, "facts");
+	struct json_object *to = vt_json_object(document, "facts");
 	const char *key, *value;
 	for (size_t pos = 0; vt_kv_next(reply, &pos, &key, &value);) {
 		if (strcmp(key, "rc") == 0 || strcmp(key, "text") == 0 ||
 		    strcmp(key, "next") == 0 || strcmp(key, "units") == 0 ||
 		    (strncmp(key, "unit", 4) == 0 && key[4] >= '0' && key[4] <= '9'))
 			continue;
-		ctl_json_text(to, key, value);
+		vt_json_text(to, key, value);
 	}
 }
 
 void sv_print_json(FILE *out, const struct sv_list *list)
 {
-	struct json_object *document = ctl_json_begin();
-	struct json_object *units = ctl_json_array(document, "units");
+	struct json_object *document = vt_json_begin();
+	struct json_object *units = vt_json_array(document, "units");
 	for (unsigned i = 0; i < list->count; i++)
 		add_unit(units, &list->unit[i]);
 	add_facts(document, list->facts);
-	ctl_json_end(document, out);
+	vt_json_end(document, out);
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "base/digest.h"
 #include "base/text.h"
 #include "ctl/cmd.h"
 
@@ -118,6 +119,10 @@ unsigned sv_add_page(struct sv_list *list, const struct vt_kv *reply, unsigned f
 			continue;
 		fill_host(reply, index, false, &unit->host[0]);
 		fill_host(reply, index, true, &unit->host[1]);
+		const char *own = field(reply, index, false, "file"),
+			   *other = field(reply, index, true, "file");
+		if (own && other)
+			vt_digest_differ(own, other, unit->differ, sizeof unit->differ);
 		give_progress(&unit->host[0], &unit->host[1]);
 		give_progress(&unit->host[1], &unit->host[0]);
 		end_progress(&unit->host[0]);
@@ -147,6 +152,12 @@ void sv_take_vm(struct sv_unit *unit, const struct sv_vm *vm)
 					  .colour = known ? vm->colour : VT_ORANGE,
 					  .stop_s = h->stop_s};
 	}
+}
+
+/* JSON has "?" for it. */
+static const char *vm_word_shown(const char *word)
+{
+	return strcmp(word, "?") == 0 ? "unknown" : word;
 }
 
 /* ---- colours --------------------------------------------------------------------------------- */
@@ -207,7 +218,8 @@ struct sv_health sv_health_of(const struct sv_unit *unit)
 		     unit->host[1].ready.cause > unit->host[0].ready.cause);
 	bool runs = strcmp(vm->word, "running") == 0;
 	if (!runs && vm->colour != VT_UNKNOWN)
-		consider(&h, vm->colour, vm->host, vm->text[0] ? vm->text : vm->word, vm->command);
+		consider(&h, vm->colour, vm->host, vm->text[0] ? vm->text : vm_word_shown(vm->word),
+			 vm->command);
 	for (const struct sv_host *host = unit->host; host < unit->host + 2; host++) {
 		const char *text = host->colour == VT_UNKNOWN ? silent : host->state;
 		if (host->text[0] || host->ready.text[0])
@@ -305,7 +317,7 @@ static void put_vm(FILE *out, const struct sv_unit *unit)
 						  unit->host[1].ready.state == VT_READY_NO)))
 		return;
 	fputs("  VM: ", out);
-	put_plain(out, vm->word);
+	put_plain(out, vm_word_shown(vm->word));
 	fputs(": ", out);
 	put_plain(out, vm->text);
 	if (vm->command[0]) {
@@ -328,17 +340,32 @@ static void print_rows(FILE *out, const struct sv_unit *unit, int unit_width, in
 		enum vt_colour shown = sv_colour_shown(unit, i);
 		bool colour = ansi && shown != VT_UNKNOWN;
 		put_column(out, i == 0 ? unit->name : "", unit_width);
-		put_column(out, h->name[0] ? h->name : "?", host_width);
-		put_column(out, h->state[0] ? h->state : "?", 7);
+		put_column(out, h->name[0] ? h->name : "-", host_width);
+		put_column(out, h->state[0] ? h->state : "unknown", 7);
 		fprintf(out, "%s%-7s%s  %-12s  %-8s", colour ? escape[shown] : "",
 			colour_name[shown], colour ? "\033[0m" : "", uptodate,
-			vm && vm->word[0] ? vm->word : "-");
+			vm && vm->word[0] ? vm_word_shown(vm->word) : "-");
 		put_details(out, unit->name, h);
 		put_ready(out, unit, i);
 		if (vm)
 			put_vm(out, unit);
 		fputc('\n', out);
 	}
+}
+
+static void print_differ(FILE *out, const struct sv_unit *unit)
+{
+	char line[sizeof unit->differ * 2 + 256], change[sizeof unit->differ + 8];
+	if (!unit->differ[0])
+		return;
+	snprintf(change, sizeof change, "%.*s=VALUE", (int)strcspn(unit->differ, ","),
+		 unit->differ);
+	snprintf(line, sizeof line,
+		 "%s: the hosts' unit files differ in %s; to make them equal, run `vmtwin set %s "
+		 "%s`",
+		 unit->name, unit->differ, unit->name, change);
+	put_plain(out, line);
+	fputc('\n', out);
 }
 
 /* Only if it is not as it should be. */
@@ -365,5 +392,7 @@ void sv_print_table(FILE *out, const struct sv_list *list, bool ansi)
 		host_width, "HOST");
 	for (unsigned i = 0; i < list->count; i++)
 		print_rows(out, &list->unit[i], unit_width, host_width, ansi);
+	for (unsigned i = 0; i < list->count; i++)
+		print_differ(out, &list->unit[i]);
 	print_witness(out, list->facts);
 }

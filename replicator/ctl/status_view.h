@@ -41,6 +41,7 @@ struct sv_vm {
 
 struct sv_unit {
 	const char *name, *domain;
+	char differ[128]; /* keys that the two unit files do not have alike, as in base/digest.h */
 	struct sv_vm vm;
 	struct sv_host host[2]; /* this host, the other one */
 };

@@ -7,7 +7,7 @@
 
 #include "base/log.h"
 #include "ctl/ask.h"
-#include "ctl/json.h"
+#include "base/json.h"
 
 static const char *value(const struct vt_kv *page, long i, const char *name)
 {
@@ -22,22 +22,22 @@ static const char *value(const struct vt_kv *page, long i, const char *name)
 static void add_text(struct json_object *to, const char *key, const char *text)
 {
 	if (text[0])
-		ctl_json_text(to, key, text);
+		vt_json_text(to, key, text);
 }
 
 static void add_number(struct json_object *to, const char *key, const char *digits)
 {
 	if (digits[0] && digits[strspn(digits, "0123456789")] == '\0')
-		ctl_json_number(to, key, strtoull(digits, NULL, 10));
+		vt_json_number(to, key, strtoull(digits, NULL, 10));
 }
 
 static void add_result(struct json_object *to, const char *unit, const struct vt_kv *end)
 {
-	ctl_json_text(to, "unit", unit);
+	vt_json_text(to, "unit", unit);
 	add_text(to, "host", daemon_word(end, "host"));
 	add_text(to, "peer", daemon_word(end, "peer"));
-	ctl_json_bool(to, "complete", strcmp(daemon_word(end, "state"), "done") == 0);
-	ctl_json_bool(to, "repair", vt_kv_long(end, "repair", 0));
+	vt_json_bool(to, "complete", strcmp(daemon_word(end, "state"), "done") == 0);
+	vt_json_bool(to, "repair", vt_kv_long(end, "repair", 0));
 	add_text(to, "text", daemon_word(end, "why"));
 	add_number(to, "bytes", daemon_word(end, "bytes"));
 	add_number(to, "compared", daemon_word(end, "done"));
@@ -45,13 +45,13 @@ static void add_result(struct json_object *to, const char *unit, const struct vt
 	add_number(to, "found", daemon_word(end, "found"));
 	add_text(to, "kept_in", daemon_word(end, "kept-in"));
 	add_text(to, "aside_in", daemon_word(end, "aside-in"));
-	ctl_json_bool(to, "resync", vt_kv_long(end, "resync", 0));
+	vt_json_bool(to, "resync", vt_kv_long(end, "resync", 0));
 }
 
 static void add_difference(struct json_object *differences, const struct vt_kv *page, long i)
 {
-	struct json_object *to = ctl_json_element(differences);
-	ctl_json_text(to, "file", value(page, i, "file"));
+	struct json_object *to = vt_json_element(differences);
+	vt_json_text(to, "file", value(page, i, "file"));
 	add_text(to, "kind", value(page, i, "kind"));
 	add_number(to, "from", value(page, i, "from"));
 	add_number(to, "to", value(page, i, "to"));
@@ -59,7 +59,7 @@ static void add_difference(struct json_object *differences, const struct vt_kv *
 	add_number(to, "kept", value(page, i, "kept"));
 	add_number(to, "aside", value(page, i, "aside"));
 	add_text(to, "error", value(page, i, "error"));
-	ctl_json_bool(to, "repaired", value(page, i, "repaired")[0] == '1');
+	vt_json_bool(to, "repaired", value(page, i, "repaired")[0] == '1');
 }
 
 /* ---- text ---- */
@@ -213,13 +213,13 @@ static void note_kind(struct cv_seen *seen, const struct vt_kv *page, long i)
 
 void cv_begin(struct cv_report *report, const char *unit, const struct vt_kv *end, bool json)
 {
-	*report = (struct cv_report){.json = json ? ctl_json_begin() : NULL};
+	*report = (struct cv_report){.json = json ? vt_json_begin() : NULL};
 	if (!json) {
 		tell_result(unit, end);
 		return;
 	}
 	add_result(report->json, unit, end);
-	report->differences = ctl_json_array(report->json, "differences");
+	report->differences = vt_json_array(report->json, "differences");
 }
 
 void cv_difference(struct cv_report *report, const struct vt_kv *page, long i)
@@ -234,7 +234,7 @@ void cv_difference(struct cv_report *report, const struct vt_kv *page, long i)
 void cv_end(struct cv_report *report, const char *unit, const struct vt_kv *end)
 {
 	if (report->json)
-		ctl_json_end(report->json, stdout);
+		vt_json_end(report->json, stdout);
 	else
 		tell_next(unit, end, &report->seen);
 }

@@ -42,9 +42,9 @@ static void on_left(void *ctx, uint64_t member)
 	a->gone |= member == a->server;
 }
 
-static int get_ticket(struct asking *a, struct vt_fail *fail)
+static int get_ticket(struct asking *a, int patience_ms, struct vt_fail *fail)
 {
-	uint64_t end_ns = vt_boottime_in_ms(TICKET_MS);
+	uint64_t end_ns = vt_boottime_in_ms(patience_ms > 0 ? patience_ms : TICKET_MS);
 	int rc = 0;
 	while (rc == 0 && !a->server && vt_boottime_ns() < end_ns) {
 		uint64_t again_ns = vt_boottime_in_ms(CALL_AGAIN_MS);
@@ -82,7 +82,8 @@ int errand_ask(const struct errand *errand, char **output, struct vt_fail *fail)
 	snprintf(a.msg.host, sizeof a.msg.host, "%s", errand->host);
 	snprintf(a.msg.what, sizeof a.msg.what, "%s", errand->what);
 	snprintf(a.msg.unit, sizeof a.msg.unit, "%s", errand->unit);
-	int rc = errand_group_join(&a.group, fail) < 0 ? -ENOTCONN : get_ticket(&a, fail);
+	int rc = errand_group_join(&a.group, fail) < 0 ? -ENOTCONN
+						       : get_ticket(&a, errand->patience_ms, fail);
 	a.msg.kind = ERRAND_REQUEST;
 	a.msg.file = errand->file;
 	a.msg.text = errand->text;

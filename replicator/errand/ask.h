@@ -8,8 +8,9 @@
 #define ERRAND_LIMIT_MS 120000 /* of one program that an errand runs */
 
 struct errand {
-	const char *host, *what, *unit;
-	const char *file, *text; /* as that errand needs them, or NULL */
+	const char *host, *what, *unit; /* unit "": it is about the host */
+	const char *file, *text;	/* as that errand needs them, or NULL */
+	int patience_ms;		/* until the host has to take it on; 0: the default */
 };
 
 /*

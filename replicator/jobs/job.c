@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What all jobs need: the cluster, other programs, errands. */
 #include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include "base/dir.h"
 #include "base/paths.h"
 #include "base/spawn.h"
 #include "ipc/client.h"
@@ -16,6 +20,7 @@
 #define ANSWER_MS 5000
 #define SAID_MAX (256u << 10)
 #define LINE_MAX_BYTES 8192
+#define STARTING_LOOKS 60
 #define ASK_TRIES 3 /* Pacemaker answers late while it is busy */
 
 int job_fail(const struct job *job, const char *fmt, ...)
@@ -58,34 +63,53 @@ bool job_look(struct job *job)
 	return true;
 }
 
-static int find_self(struct job *job)
+static int find_self(struct job *job, struct vt_fail *fail)
 {
 	struct vt_kv request, reply;
-	struct vt_fail fail = {0};
 	vt_kv_init(&request);
 	vt_kv_add(&request, "cmd", "status");
-	int rc = vt_ctl_call(&request, &reply, ANSWER_MS, &fail);
-	if (rc < 0)
-		return vt_command_error(job->cmd, rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER,
-					"%s", fail.text);
-	const char *node = vt_kv_get(&reply, "node");
+	int rc = vt_ctl_call(&request, &reply, ANSWER_MS, fail);
+	const char *node = rc < 0 ? NULL : vt_kv_get(&reply, "node");
 	snprintf(job->self, sizeof job->self, "%s", node ? node : "");
+	return rc;
+}
+
+static int prepare(struct job *job)
+{
+	job->said = calloc(1, SAID_MAX);
+	if (!job->said)
+		return job_fail(job, "out of memory");
+	return geteuid() == 0 ? EX_DONE : job_fail(job, "run this as root");
+}
+
+int job_begin_anyhow(struct job *job)
+{
+	struct vt_fail ignored = {0};
+	if (prepare(job) != EX_DONE)
+		return EX_FAILED;
+	find_self(job, &ignored);
+	job_look(job);
 	return EX_DONE;
 }
 
 int job_begin(struct job *job)
 {
-	job->said = calloc(1, SAID_MAX);
-	if (!job->said)
-		return job_fail(job, "out of memory");
-	if (geteuid() != 0)
-		return job_fail(job, "run this as root");
-	int code = find_self(job);
-	if (code != EX_DONE)
-		return code;
+	struct vt_fail fail = {0};
+	if (prepare(job) != EX_DONE)
+		return EX_FAILED;
+	int rc = find_self(job, &fail);
+	if (rc < 0)
+		return vt_command_error(job->cmd, rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER,
+					"%s", fail.text);
 	if (!job->self[0] || !job_look(job))
 		return job_fail(job, "the cluster does not run on this host; run `pcs cluster "
 				     "start`");
+	for (int i = 0; i < STARTING_LOOKS && !job->view->coordinator; i++) {
+		if (i == 0)
+			job_say(job, "waiting for the cluster, which is starting");
+		poll(NULL, 0, JOB_LOOK_MS);
+		job_look(job);
+	}
 	if (!job->view->coordinator || !job->view->quorate)
 		return job_fail(job, "the cluster is still starting, or has no quorum on this "
 				     "host; see `pcs status`");
@@ -95,8 +119,33 @@ int job_begin(struct job *job)
 	return EX_DONE;
 }
 
+int job_lock(struct job *job, const char *unit)
+{
+	char path[sizeof VT_RUN_DIR + VT_UNIT_NAME_MAX + 16];
+	snprintf(path, sizeof path, VT_RUN_DIR "/%s.job", unit ? unit : "");
+	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
+	if (fd < 0)
+		return job_fail(job, "cannot open %s: %s", path, strerror(errno));
+	job->lock = fd;
+	if (flock(fd, LOCK_EX | LOCK_NB) == 0)
+		return EX_DONE;
+	job_say(job, "waiting for another vmtwin command on %s to end", job->self);
+	if (flock(fd, LOCK_EX) < 0)
+		return job_fail(job, "cannot lock %s: %s", path, strerror(errno));
+	job_look(job);
+	return EX_DONE;
+}
+
+void job_unlock(struct job *job)
+{
+	if (job->lock > 0)
+		close(job->lock);
+	job->lock = 0;
+}
+
 int job_end(struct job *job, int code)
 {
+	job_unlock(job);
 	free(job->view);
 	free(job->said);
 	return code;
@@ -124,10 +173,41 @@ int job_need_online(const struct job *job, const char *host)
 	return EX_DONE;
 }
 
-const char *job_other_node(const struct job *job)
+bool job_any_unit(struct vt_unitconf *conf)
+{
+	char **names = NULL;
+	int count = vt_unit_files(VT_UNIT_DIR, &names);
+	bool found = false;
+	for (int i = 0; i < count && !found; i++)
+		found = vt_unitconf_load(conf, VT_UNIT_DIR, names[i], NULL) == 0;
+	if (count >= 0)
+		vt_unit_files_free(names, count);
+	return found;
+}
+
+const char *job_other_node(struct job *job)
 {
 	const struct pacemaker_view *v = job->view;
-	return v->nodes == 2 ? v->node[strcmp(v->node[0].name, job->self) == 0].name : NULL;
+	struct vt_unitconf conf;
+	const char *other = NULL;
+	if (job_any_unit(&conf) && vt_unitconf_slot(&conf, job->self) >= 0)
+		other = vt_unitconf_peer(&conf, job->self);
+	else if (v && v->nodes == 2)
+		other = v->node[strcmp(v->node[0].name, job->self) == 0].name;
+	snprintf(job->other, sizeof job->other, "%s", other ? other : "");
+	return other ? job->other : NULL;
+}
+
+bool job_has_mirror(const struct job *job, const char *unit, bool *disabled)
+{
+	char mirror[VT_UNIT_NAME_MAX + 16];
+	snprintf(mirror, sizeof mirror, "%s-mirror", unit);
+	for (unsigned i = 0; i < job->view->resources; i++)
+		if (strcmp(job->view->resource[i].id, mirror) == 0) {
+			*disabled = job->view->resource[i].disabled;
+			return true;
+		}
+	return false;
 }
 
 int job_find_vm(const struct job *job, const char *unit, struct vt_unitconf *conf,
@@ -163,13 +243,16 @@ static void cut_newlines(char *text)
 int job_try(struct job *job, int timeout_ms, const char *const argv[])
 {
 	int fd = memfd_create("said", MFD_CLOEXEC);
-	int rc = fd < 0 ? -errno : vt_run_to((char *const *)argv, timeout_ms, fd, fd);
+	int rc = fd < 0 ? -errno
+			: vt_run_holding((char *const *)argv, timeout_ms, fd,
+					 job->lock > 0 ? job->lock : -1);
 	ssize_t len = fd < 0 ? 0 : pread(fd, job->said, SAID_MAX - 1, 0);
 	job->said[len > 0 ? len : 0] = '\0';
 	if (fd >= 0)
 		close(fd);
 	if (rc < 0)
-		snprintf(job->said, SAID_MAX, "%s: %s", argv[0], strerror(-rc));
+		snprintf(job->said, SAID_MAX, "%s: %s", argv[0],
+			 rc == -ECHILD ? "it was killed" : strerror(-rc));
 	return rc;
 }
 

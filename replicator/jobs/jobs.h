@@ -5,11 +5,13 @@
  * finishes a run that was killed.
  *
  *   job.c    the cluster, other programs, errands    watch.c  waiting for a unit, with progress
- *   draft.c  unit files as they would be             the others: the commands of their names
+ *   draft.c  unit files as they would be             relay.c  a job that runs on the other host
+ *   disks.c  the disks of a VM that runs here        the others: the commands of their names
  */
 #ifndef VMTWIN_JOBS_JOBS_H
 #define VMTWIN_JOBS_JOBS_H
 
+#include "base/progress.h"
 #include "base/unitconf.h"
 #include "errand/ask.h"
 #include "pacemaker/ask.h"
@@ -18,20 +20,26 @@
 #define VMTWIN "/usr/sbin/vmtwin"
 #define VMTWIN_CONFIG "/usr/sbin/vmtwin-config"
 #define CRM_RESOURCE "/usr/sbin/crm_resource"
+#define CRM_ATTRIBUTE "/usr/sbin/crm_attribute"
+#define LIBVIRT_URI "qemu:///system"
 #define JOB_CALL_MS 120000	      /* of a program that waits for no guest */
 #define JOB_GUEST_MS (20 * 60 * 1000) /* as long as a guest may take to shut down */
 #define JOB_LOOK_MS 1000
 
 #define ARGV(...) ((const char *const[]){__VA_ARGS__, NULL})
+#define VIRSH(...) ARGV("/usr/bin/virsh", "--connect", LIBVIRT_URI, "--quiet", __VA_ARGS__)
+#define ERRAND(...) (&(const struct errand){.host = __VA_ARGS__})
 
 /* Functions that return int return an exit code, and have told what is wrong. */
 struct job {
 	const struct vt_command *cmd;
-	const char *subject;		 /* the unit or host that messages are about */
-	bool changed;			 /* something: a failure leaves the job half done */
-	char self[VT_HOST_NAME_MAX + 1]; /* this host */
-	struct pacemaker_view *view;	 /* as it was last asked */
-	char *said;			 /* by the last program or errand; never NULL after one */
+	const char *subject;		  /* the unit or host that messages are about */
+	bool changed;			  /* something: a failure leaves the job half done */
+	char self[VT_HOST_NAME_MAX + 1];  /* this host */
+	char other[VT_HOST_NAME_MAX + 1]; /* see job_other_node */
+	struct pacemaker_view *view;	  /* as it was last asked */
+	char *said;			  /* by the last program or errand; never NULL after one */
+	int lock;			  /* 0: none is held */
 };
 
 /* ---- job.c ---- */
@@ -39,6 +47,13 @@ struct job {
 /* For root, in a cluster that works. job_end follows in any case. */
 int job_begin(struct job *job);
 int job_end(struct job *job, int code);
+/* The same, whatever state the cluster is in: self may be "", and view NULL. */
+int job_begin_anyhow(struct job *job);
+/* Waits for the other jobs on this host that change that unit, or (NULL) any unit's settings. The
+ * programs that a job runs keep its lock, so what a killed job has left running is waited for too.
+ */
+int job_lock(struct job *job, const char *unit);
+void job_unlock(struct job *job);
 /* Asks Pacemaker again. False: it does not answer, and the view stays. */
 bool job_look(struct job *job);
 /* Says why, and whether anything was changed. Returns EX_FAILED. */
@@ -55,8 +70,11 @@ int job_errand(struct job *job, const struct errand *errand);
 
 const struct pacemaker_node *job_node(const struct job *job, const char *host);
 int job_need_online(const struct job *job, const char *host);
-/* The other one of the cluster's two nodes; NULL: there are not two. */
-const char *job_other_node(const struct job *job);
+/* Reads one of this host's units. All have the same two hosts. */
+bool job_any_unit(struct vt_unitconf *conf);
+/* The other host of this host's units, or else of the cluster's two; NULL: not known. */
+const char *job_other_node(struct job *job);
+bool job_has_mirror(const struct job *job, const char *unit, bool *disabled);
 /* Reads the unit's file on this host, and finds its VM in job->view, which the cluster manages. */
 int job_find_vm(const struct job *job, const char *unit, struct vt_unitconf *conf,
 		const struct pacemaker_resource **vm);
@@ -73,6 +91,24 @@ int job_wait(struct job *job, const char *unit, enum job_goal goal);
 /* Refuses unless the VM would start on the other host now. */
 int job_need_spare(struct job *job, const char *unit, const char *host);
 
+/* Shows how far a copy is: a bar on a terminal, else a line for each tenth. */
+struct job_bar {
+	bool shown;
+	long tenth; /* that was printed last, plus 1 */
+};
+void job_bar_show(struct job_bar *bar, const char *subject, const struct vt_progress *now);
+/* Before anything else is printed. */
+void job_bar_end(struct job_bar *bar);
+
+/* ---- relay.c ---- */
+
+/* This job runs for a command on the other host. */
+bool job_is_asked(void);
+/* Starts `vmtwin WORDS` on that host. job->said has its id. */
+int job_start_on(struct job *job, const char *host, const char *const words[]);
+/* The same; prints its output as it comes, and returns its exit code. */
+int job_relay(struct job *job, const char *host, const char *const words[]);
+
 /* ---- draft.c ---- */
 
 /* A directory with this host's unit files but the one of that unit. */
@@ -85,6 +121,7 @@ int draft_try(struct job *job, const struct draft *draft, const char *unit);
 void draft_end(const struct draft *draft);
 
 extern const struct vt_command protect_command, unprotect_command, start_command, stop_command,
-    restart_command, set_command, standby_command, unstandby_command;
+    restart_command, set_command, standby_command, unstandby_command, log_command, add_disk_command,
+    import_disk_command, shutdown_command;
 
 #endif

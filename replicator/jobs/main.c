@@ -3,10 +3,12 @@
 
 #include "jobs/jobs.h"
 
-static const struct vt_command *const commands[] = {&protect_command, &unprotect_command,
-						    &start_command,   &stop_command,
-						    &restart_command, &set_command,
-						    &standby_command, &unstandby_command};
+static const struct vt_command *const commands[] = {&protect_command,	  &unprotect_command,
+						    &start_command,	  &stop_command,
+						    &restart_command,	  &set_command,
+						    &standby_command,	  &unstandby_command,
+						    &log_command,	  &add_disk_command,
+						    &import_disk_command, &shutdown_command};
 
 int main(int argc, char **argv)
 {

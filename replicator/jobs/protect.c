@@ -15,8 +15,8 @@
 #include "unit/dirs.h"
 #include "wire/errand.h"
 
-#define VIRSH(...) ARGV("/usr/bin/virsh", "--connect", "qemu:///system", "--quiet", __VA_ARGS__)
 #define ASK_AGAIN_LOOKS 5	    /* a guest that is booting misses the request to shut down */
+#define NETWORK_STEPS_MAX 4096	    /* bytes */
 #define ADOPT_MS (24 * 3600 * 1000) /* it may copy images from another file system */
 
 struct protect {
@@ -26,31 +26,50 @@ struct protect {
 	char hosts[2 * VT_HOST_NAME_MAX + 2];
 	struct vt_unitconf conf;
 	char file[VT_CONF_FILE_MAX], definition[ERRAND_TEXT_MAX];
+	char network_steps[NETWORK_STEPS_MAX]; /* lines of "HOST ERRAND NETWORK" */
 };
 
-/* With one more option, unless that is NULL. */
-static int adopt(struct protect *p, const char *option, const char *value)
+#define WORDS_MAX 20
+
+/* Ends a command with these options, unless their values are NULL, and the VM's name. */
+static void add_words(const struct protect *p, const char *words[WORDS_MAX], const char *option,
+		      const char *value)
 {
-	const char *argv[20] = {VMTWIN,	  "adopt",     "--unit",  p->unit,
-				"--host", p->job.self, "--hosts", p->hosts};
-	const char *const more[][2] = {{"--directory", p->directory},
+	const char *const more[][2] = {{"--unit", p->unit},
+				       {"--directory", p->directory},
 				       {"--port", p->port},
 				       {option, value}};
-	size_t count = 8;
+	while (*words)
+		words++;
 	for (size_t i = 0; i < sizeof more / sizeof more[0]; i++)
 		if (more[i][1]) {
-			argv[count++] = more[i][0];
-			argv[count++] = more[i][1];
+			*words++ = more[i][0];
+			*words++ = more[i][1];
 		}
-	argv[count++] = "--";
-	argv[count] = p->job.subject;
+	words[0] = "--";
+	words[1] = p->job.subject;
+}
+
+static int adopt(struct protect *p, const char *plan_into)
+{
+	const char *argv[WORDS_MAX] = {VMTWIN, "adopt", "--host", p->job.self, "--hosts", p->hosts};
+	add_words(p, argv, "--plan-into", plan_into);
 	return job_run(&p->job, ADOPT_MS, argv);
+}
+
+/* The VM is on that host, if anywhere. It does all but the waiting. */
+static int relay(struct protect *p, const char *host)
+{
+	const char *words[WORDS_MAX] = {"protect", p->dry_run ? "--dry-run" : NULL};
+	add_words(p, words, "--to", p->job.self);
+	job_unlock(&p->job);
+	job_say(&p->job, "is not on %s; asking %s", p->job.self, host);
+	return job_relay(&p->job, host, words);
 }
 
 static int ask_peer(struct protect *p, const char *what)
 {
-	return job_errand(&p->job,
-			  &(struct errand){p->peer, what, p->unit, p->file, p->definition});
+	return job_errand(&p->job, ERRAND(p->peer, what, p->unit, p->file, p->definition));
 }
 
 /* ---- a VM that is no unit yet ---------------------------------------------------------------- */
@@ -66,13 +85,41 @@ static int read_plan(struct protect *p, const struct draft *draft)
 	return EX_DONE;
 }
 
+/* A network that is defined but off, as Debian leaves `default`, is no lack: it gets a step. */
+static void take_lacks(struct protect *p, const char *host, bool failed)
+{
+	for (char *rest = p->job.said, *line; (line = strsep(&rest, "\n"));) {
+		size_t len = strlen(p->network_steps);
+		vt_plain(line);
+		if (strncmp(line, "net-", 4) == 0)
+			snprintf(p->network_steps + len, NETWORK_STEPS_MAX - len, "%s %s\n", host,
+				 line);
+		else if (failed && line[0])
+			fprintf(stderr, "  on %s: %s\n", host, line);
+	}
+}
+
+static int start_networks(struct protect *p)
+{
+	for (char *rest = p->network_steps, *line; (line = strsep(&rest, "\n")) && rest;) {
+		const char *host = strsep(&line, " "), *what = strsep(&line, " ");
+		printf("  on %s: virsh %s %s\n", host, what, line);
+		if (!p->dry_run &&
+		    job_errand(&p->job, ERRAND(host, what, p->unit, p->file, line)) != EX_DONE)
+			return EX_FAILED;
+	}
+	return EX_DONE;
+}
+
 /* Says all that is in the way, not only the first thing. */
 static int find_lacks(struct protect *p, const struct draft *draft)
 {
 	struct job *job = &p->job;
-	const struct errand checks[] = {{p->peer, "try-create", p->unit, p->file, NULL},
-					{p->peer, "lacks", p->unit, p->file, p->definition},
-					{job->self, "lacks", p->unit, p->file, p->definition}};
+	const struct errand checks[] =
+	    {{.host = p->peer, "try-create", p->unit, p->file},
+	     {.host = p->peer, "lacks", p->unit, p->file, p->definition},
+	     {.host = job->self, "lacks", p->unit, p->file, p->definition}};
+	p->network_steps[0] = '\0';
 	bool lacks = job->view->fencing && job->view->fence_devices == 0;
 	if (lacks)
 		fputs("  the cluster has no fence device, and starts nothing without one: see "
@@ -82,10 +129,7 @@ static int find_lacks(struct protect *p, const struct draft *draft)
 		int code = job_try_errand(job, e);
 		if (code < 0)
 			return EX_FAILED;
-		vt_plain(job->said);
-		for (char *rest = job->said, *line; code > 0 && (line = strsep(&rest, "\n"));)
-			if (line[0])
-				fprintf(stderr, "  on %s: %s\n", e->host, line);
+		take_lacks(p, e->host, code > 0);
 		lacks |= code > 0;
 	}
 	if (lacks)
@@ -98,7 +142,7 @@ static int plan(struct protect *p)
 	struct draft draft = {.dir = ""};
 	int code = draft_begin(&p->job, &draft, p->unit);
 	if (code == EX_DONE)
-		code = adopt(p, "--plan-into", draft.dir);
+		code = adopt(p, draft.dir);
 	if (code == EX_DONE) {
 		fputs(p->job.said, stdout);
 		code = read_plan(p, &draft);
@@ -139,6 +183,18 @@ static bool is_unit(const char *unit)
 	return access(path, F_OK) == 0;
 }
 
+/* libvirt answers, and does not know it. */
+static bool is_elsewhere(struct job *job)
+{
+	return job_try(job, JOB_CALL_MS, VIRSH("domid", "--domain", job->subject)) != 0 &&
+	       job_try(job, JOB_CALL_MS, VIRSH("uri")) == 0;
+}
+
+static int apply(struct protect *p)
+{
+	return job_run(&p->job, JOB_CALL_MS, ARGV(VMTWIN_CONFIG, "apply", p->unit));
+}
+
 static int make_unit(struct protect *p)
 {
 	struct job *job = &p->job;
@@ -148,6 +204,8 @@ static int make_unit(struct protect *p)
 		return job_fail(job, "name the other host with --to HOST");
 	if (job_need_online(job, p->peer) != EX_DONE)
 		return EX_FAILED;
+	if (!job_is_asked() && is_elsewhere(job))
+		return relay(p, p->peer);
 	/* In the cluster's order, so that all units agree on it: the keys ring0 and so on follow
 	 * it. */
 	bool first = job_node(job, job->self) < job_node(job, p->peer);
@@ -156,20 +214,22 @@ static int make_unit(struct protect *p)
 	if (plan(p) != EX_DONE)
 		return EX_FAILED;
 	bool ran = runs(job);
+	job->changed = !p->dry_run;
+	if (start_networks(p) != EX_DONE)
+		return EX_FAILED;
 	if (p->dry_run) {
 		printf("  %s has all that the VM needs, and gets a copy\n"
 		       "  the cluster starts the VM%s\n",
 		       p->peer, ran ? ", after it has been shut down" : "");
 		return EX_DONE;
 	}
-	job->changed = true;
 	if (ask_peer(p, "create") != EX_DONE || (ran && shut_down(job) != EX_DONE))
 		return EX_FAILED;
-	int code = adopt(p, NULL, NULL);
+	int code = adopt(p, NULL);
 	if (code != EX_DONE && ran && !is_unit(p->unit) &&
 	    job_try(job, JOB_CALL_MS, VIRSH("start", "--domain", job->subject)) == 0)
 		job_say(job, "runs again as before, and is not protected");
-	return code;
+	return code == EX_DONE ? apply(p) : code;
 }
 
 /* ---- one that is: after an interrupted run, adopt or create ---------------------------------- */
@@ -188,21 +248,24 @@ static int complete_unit(struct protect *p)
 	p->peer = vt_unitconf_peer(&p->conf, job->self);
 	snprintf(p->hosts, sizeof p->hosts, "%s,%s", job->self, p->peer);
 	if (!store_has(p, "data", DIR_FILLED))
-		return job_fail(job, "this host has none of its files yet; run this on %s",
-				p->peer);
+		return job_is_asked() ? job_fail(job, "neither host has any of its files")
+				      : relay(p, p->peer);
 	snprintf(path, sizeof path, VT_UNIT_DIR "/%s.conf", p->unit);
 	if (vt_conf_read(path, p->file, sizeof p->file, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
 	if (job_need_online(job, p->peer) != EX_DONE)
 		return EX_FAILED;
-	int there = job_try_errand(job, &(struct errand){p->peer, "file", p->unit, NULL, NULL});
+	int there = job_try_errand(job, ERRAND(p->peer, "file", p->unit));
 	if (there != EX_DONE && there != EX_NO_ANSWER)
 		return there < 0 ? EX_FAILED : job_fail(job, "on %s: %s", p->peer, job->said);
 	if (there != EX_DONE && ask_peer(p, p->dry_run ? "try-create" : "create") != EX_DONE)
 		return EX_FAILED;
 	job_say(job, "is a unit already, and is given to the cluster");
 	job->changed = !p->dry_run;
-	return job->changed && store_has(p, "adopting", DIR_OTHER) ? adopt(p, NULL, NULL) : EX_DONE;
+	if (p->dry_run)
+		return EX_DONE;
+	int code = store_has(p, "adopting", DIR_OTHER) ? adopt(p, NULL) : EX_DONE;
+	return code == EX_DONE ? apply(p) : code;
 }
 
 /* ---- the job --------------------------------------------------------------------------------- */
@@ -218,25 +281,32 @@ static int protect(struct protect *p)
 	bool exists = is_unit(p->unit);
 	if (exists && vt_unitconf_load(&p->conf, VT_UNIT_DIR, p->unit, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
-	if (exists && vm_find(job->view, p->unit, p->conf.domain)) {
+	if (exists && vm_find(job->view, p->unit, p->conf.domain) &&
+	    (p->conf.drbd || job_has_mirror(job, p->unit, &(bool){false}))) {
 		job_say(job, "the cluster has it already");
 		return EX_DONE;
 	}
+	if (exists && p->conf.drbd)
+		return p->dry_run ? EX_DONE : apply(p);
 	if (exists)
 		job->subject = p->conf.domain;
-	int code = exists ? complete_unit(p) : make_unit(p);
-	if (code != EX_DONE || p->dry_run)
-		return code;
-	return job_run(job, JOB_CALL_MS, ARGV(VMTWIN_CONFIG, "apply", p->unit));
+	return exists ? complete_unit(p) : make_unit(p);
 }
 
 static int protect_one(struct protect *p)
 {
-	int code = protect(p);
-	if (code == EX_DONE && p->dry_run)
-		puts("nothing was changed (--dry-run)");
-	if (code != EX_DONE || p->dry_run)
+	int code = job_lock(&p->job, NULL);
+	if (code == EX_DONE)
+		code = protect(p);
+	job_unlock(&p->job);
+	if (code != EX_DONE || job_is_asked())
 		return code;
+	if (p->dry_run) {
+		puts("nothing was changed (--dry-run)");
+		return EX_DONE;
+	}
+	if (p->conf.drbd) /* its mirror has no colours */
+		return job_wait(&p->job, p->unit, JOB_RUNS);
 	code = job_wait(&p->job, p->unit, JOB_GREEN);
 	if (code == EX_DONE)
 		job_say(&p->job, "is protected: both hosts are green");
@@ -264,7 +334,7 @@ static int protect_domain(struct protect *p, const char *domain, const char *giv
 	const char *peer = p->peer;
 	name_unit(domain, unit);
 	p->job.subject = domain;
-	p->job.changed = false;
+	p->job.changed = p->conf.drbd = false;
 	p->unit = given_unit ? given_unit : unit;
 	int code = protect_one(p);
 	p->unit = NULL;
@@ -322,10 +392,11 @@ const struct vt_command protect_command = {
 	"Usage: vmtwin protect VM [--dry-run] [--to HOST] [--unit NAME] [--directory DIR]\n"
 	"                         [--port N]\n"
 	"       vmtwin protect --all [--dry-run] [--to HOST]\n\n"
-	"Run it on the host that has the VM. It checks both hosts, shuts the VM down, moves its\n"
-	"images into a directory of their own, has the cluster start it, and waits until the\n"
-	"other host has a copy. If a host lacks something, it says so and changes nothing. If\n"
-	"it was interrupted, run it again.\n\n"
+	"Checks both hosts, shuts the VM down, moves its images into a directory of their own, "
+	"has\n"
+	"the cluster start it, and waits until the other host has a copy. If a host lacks\n"
+	"something, it says so and changes nothing. It starts libvirt's networks that the VM uses\n"
+	"on both hosts. If it was interrupted, run it again.\n\n"
 	"  --all             every VM of this host, one after the other\n"
 	"  --dry-run         check and print the plan, change nothing\n"
 	"  --to HOST         the other host, in a cluster of more than two\n"

@@ -26,6 +26,8 @@ static const char *later(const char *key, size_t len)
 	     "start_after ",
 	     "counts on a host when the unit starts there again: `vmtwin standby`, then `vmtwin "
 	     "unstandby`, on one host after the other"},
+	    {" guest_check ", "= watchdog counts from the VM's next start; = agent counts at once, "
+			      "if the guest runs QEMU's guest agent"},
 	    {" cluster token_ms witness witness_need ring0 ring1 ring2 ring3 ring4 ring5 ring6 "
 	     "ring7 ",
 	     "is not written into corosync.conf or vmtwind.conf by this command; see "
@@ -56,8 +58,7 @@ static int edit_files(struct set *s)
 	struct vt_fail fail = {0};
 	snprintf(path, sizeof path, VT_UNIT_DIR "/%s.conf", job->subject);
 	for (int i = 0; i < 2; i++) {
-		int code = job_errand(job, &(struct errand){s->hosts[i], "file", job->subject, NULL,
-							    NULL});
+		int code = job_errand(job, ERRAND(s->hosts[i], "file", job->subject));
 		if (code != EX_DONE)
 			return code;
 		snprintf(s->file[i], sizeof s->file[i], "%s", job->said);
@@ -112,7 +113,9 @@ static int set(struct set *s)
 	const char *unit = job->subject;
 	const struct pacemaker_resource *vm;
 	struct vt_unitconf conf;
-	int code = job_find_vm(job, unit, &conf, &vm);
+	int code = job_lock(job, NULL);
+	if (code == EX_DONE)
+		code = job_find_vm(job, unit, &conf, &vm);
 	if (code != EX_DONE)
 		return code;
 	if (conf.drbd)
@@ -129,8 +132,7 @@ static int set(struct set *s)
 	}
 	job->changed = true;
 	for (int i = 0; i < 2 && code == EX_DONE; i++)
-		code =
-		    job_errand(job, &(struct errand){s->hosts[i], "set", unit, NULL, s->changes});
+		code = job_errand(job, ERRAND(s->hosts[i], "set", unit, NULL, s->changes));
 	if (code == EX_DONE)
 		code = job_run(job, JOB_CALL_MS, ARGV(VMTWIN_CONFIG, "apply", unit));
 	if (code != EX_DONE)

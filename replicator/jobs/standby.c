@@ -10,21 +10,22 @@
 #include "base/paths.h"
 #include "jobs/jobs.h"
 
-#define CRM_ATTRIBUTE "/usr/sbin/crm_attribute"
+#define BOOT_MS (10 * 60 * 1000)
 
 struct standby {
 	struct job job; /* its subject is the host */
 	bool dry_run;
+	char **hosts; /* NULL ends them */
 	int count;
 	char **units;
 	bool *awaited; /* for each of them */
 };
 
-static int set_standby(struct job *job, const char *how)
+static int set_standby(struct job *job, const char *lifetime, const char *how)
 {
 	int code = job_run(job, JOB_CALL_MS,
 			   ARGV(CRM_ATTRIBUTE, "--node", job->subject, "--name", "standby",
-				"--lifetime", "forever", how));
+				"--lifetime", lifetime, how));
 	job->changed = true;
 	return code;
 }
@@ -99,7 +100,7 @@ static int enter(struct standby *s, const struct pacemaker_node *node)
 		puts("nothing was changed (--dry-run)");
 	if (code != EX_DONE || s->dry_run)
 		return code;
-	code = set_standby(job, "--update=on");
+	code = set_standby(job, "forever", "--update=on");
 	if (code == EX_DONE)
 		code = wait_until_empty(job);
 	for (int i = 0; i < s->count && code == EX_DONE; i++)
@@ -119,23 +120,46 @@ static int enter(struct standby *s, const struct pacemaker_node *node)
 /* The cluster is to mirror it to this host. */
 static bool comes_back(const struct job *job, const char *unit)
 {
-	char mirror[VT_UNIT_NAME_MAX + 16];
 	struct vt_unitconf conf;
-	snprintf(mirror, sizeof mirror, "%s-mirror", unit);
-	if (vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) < 0 ||
-	    vt_unitconf_slot(&conf, job->subject) < 0)
+	bool disabled = false;
+	return vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) == 0 &&
+	       vt_unitconf_slot(&conf, job->subject) >= 0 && job_has_mirror(job, unit, &disabled) &&
+	       !disabled;
+}
+
+/* `vmtwin shutdown` sets a standby that ends with the host's next start. */
+static int end_standby(struct standby *s)
+{
+	struct job *job = &s->job;
+	int code = EX_DONE;
+	for (char **host = s->hosts; *host && code == EX_DONE; host++) {
+		job->subject = *host;
+		code = set_standby(job, "forever", "--delete");
+		if (code == EX_DONE)
+			code = set_standby(job, "reboot", "--delete");
+	}
+	return code;
+}
+
+/* Then nothing can turn green. */
+static bool stays_alone(struct standby *s)
+{
+	struct vt_unitconf conf;
+	if (!job_any_unit(&conf))
 		return false;
-	for (unsigned i = 0; i < job->view->resources; i++)
-		if (strcmp(job->view->resource[i].id, mirror) == 0)
-			return !job->view->resource[i].disabled;
-	return false;
+	const struct pacemaker_node *other =
+	    job_node(&s->job, vt_unitconf_peer(&conf, s->job.subject));
+	if (!other || (other->online && (!other->standby || s->hosts[1])))
+		return false;
+	job_say(&s->job, "is in service, but %s is not; see `vmtwin status`", other->name);
+	return true;
 }
 
 static int leave(struct standby *s)
 {
 	struct job *job = &s->job;
-	int code = set_standby(job, "--delete");
-	if (code != EX_DONE)
+	int code = end_standby(s);
+	if (code != EX_DONE || stays_alone(s))
 		return code;
 	for (int i = 0; i < s->count; i++)
 		if (comes_back(job, s->units[i]) &&
@@ -146,16 +170,41 @@ static int leave(struct standby *s)
 	return code;
 }
 
+static void wait_for_boot(struct job *job, const char *host)
+{
+	uint64_t end_ns = vt_boottime_in_ms(BOOT_MS);
+	const struct pacemaker_node *node = job_node(job, host);
+	if (node && !node->online)
+		job_say(job, "is not in the cluster; waiting for it to boot");
+	while (node && !node->online && vt_boottime_ns() < end_ns) {
+		poll(NULL, 0, JOB_LOOK_MS);
+		job_look(job);
+		node = job_node(job, host);
+	}
+}
+
+static int need_host(struct job *job, const char *host)
+{
+	job->subject = host;
+	if (job->cmd == &unstandby_command)
+		wait_for_boot(job, host);
+	int code = job_need_online(job, host);
+	const struct pacemaker_node *node = job_node(job, host);
+	if (code == EX_DONE && node && node->maintenance)
+		return job_fail(job, "it is in maintenance mode; run `pcs node unmaintenance %s`",
+				host);
+	return code;
+}
+
 static int change(struct standby *s)
 {
 	struct job *job = &s->job;
-	int code = job_need_online(job, job->subject);
+	int code = EX_DONE;
+	for (char **host = s->hosts; *host && code == EX_DONE; host++)
+		code = need_host(job, *host);
 	const struct pacemaker_node *node = job_node(job, job->subject);
 	if (code != EX_DONE || !node)
 		return code;
-	if (node->maintenance)
-		return job_fail(job, "it is in maintenance mode; run `pcs node unmaintenance %s`",
-				node->name);
 	s->count = vt_unit_files(VT_UNIT_DIR, &s->units);
 	if (s->count < 0)
 		return job_fail(job, "cannot read " VT_UNIT_DIR ": %s", strerror(-s->count));
@@ -173,14 +222,15 @@ static int run(const struct vt_command *cmd, int argc, char **argv)
 {
 	struct standby s = {.job = {.cmd = cmd, .subject = "this host"}};
 	const struct vt_option_into options[] = {{"dry-run", NULL, &s.dry_run}, {0}};
+	char *self[] = {s.job.self, NULL};
 	int c = vt_options(cmd, argc, argv, cmd == &standby_command ? options : options + 1);
 	if (c != VT_OPTION_END)
 		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	if (argc - optind > 1)
+	if (cmd == &standby_command && argc - optind > 1)
 		return vt_command_error(cmd, EX_BAD_USAGE, "one host at a time: '%s' is too many",
 					argv[optind + 1]);
+	s.hosts = optind < argc ? argv + optind : self;
 	int code = job_begin(&s.job);
-	s.job.subject = optind < argc ? argv[optind] : s.job.self;
 	return job_end(&s.job, code == EX_DONE ? change(&s) : code);
 }
 
@@ -199,9 +249,9 @@ const struct vt_command standby_command = {
 const struct vt_command unstandby_command = {
     .name = "unstandby",
     .summary = "",
-    .help = "Usage: vmtwin unstandby [HOST]\n\n"
+    .help = "Usage: vmtwin unstandby [HOST...]\n\n"
 	    "Takes HOST (default: this host) into service again, and waits until it has caught up\n"
-	    "and all units are green.\n\n"
+	    "and all units are green. A host that is rebooting gets 10 minutes to return.\n\n"
 	    "Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 64 wrong usage.\n",
     .run = run,
 };

@@ -44,8 +44,6 @@ static int run(const struct vt_command *cmd, int argc, char **argv)
 	int code = job_begin(&job);
 	if (code == EX_DONE)
 		code = job_find_vm(&job, job.subject, &conf, &vm);
-	if (code == EX_DONE && conf.drbd)
-		code = job_fail(&job, "it is on DRBD; use `pcs resource enable` and `disable`");
 	if (code == EX_DONE && vm && cmd != &start_command)
 		code = stop(&job, vm);
 	if (code == EX_DONE && vm && cmd != &stop_command)

@@ -23,7 +23,7 @@ struct unprotect {
 
 static int ask(struct unprotect *u, const struct side *side, const char *what)
 {
-	return job_errand(&u->job, &(struct errand){side->host, what, u->job.subject, NULL, NULL});
+	return job_errand(&u->job, ERRAND(side->host, what, u->job.subject));
 }
 
 /* A line for root's shell: each name is one word there, whatever is in it. */
@@ -49,7 +49,7 @@ static int look_at(struct unprotect *u, struct side *side, const char *host)
 	snprintf(side->host, sizeof side->host, "%s", host);
 	if (job_need_online(job, host) != EX_DONE)
 		return EX_FAILED;
-	int code = job_try_errand(job, &(struct errand){host, "file", job->subject, NULL, NULL});
+	int code = job_try_errand(job, ERRAND(host, "file", job->subject));
 	side->has_unit = code == EX_DONE;
 	if (code == EX_NO_ANSWER)
 		return EX_DONE;
@@ -108,9 +108,8 @@ static bool find_in_cluster(struct unprotect *u)
 static int find_newest(struct unprotect *u)
 {
 	for (int tries = 0; tries < 2; tries++, swap_sides(u)) {
-		const struct errand try = {u->side[0].host, "try-release", u->job.subject, NULL,
-					   NULL};
-		int code = u->side[0].has_unit ? job_try_errand(&u->job, &try) : EX_FAILED;
+		const struct errand *try = ERRAND(u->side[0].host, "try-release", u->job.subject);
+		int code = u->side[0].has_unit ? job_try_errand(&u->job, try) : EX_FAILED;
 		if (code <= 0)
 			return code < 0 ? -1 : 1;
 	}
@@ -119,43 +118,45 @@ static int find_newest(struct unprotect *u)
 
 static int give_back(struct unprotect *u)
 {
-	struct side *keeper = &u->side[0];
 	int found = find_newest(u);
 	if (found < 0)
 		return EX_FAILED;
 	/* With one side left, an earlier run has given the VM back already. */
-	if (found == 0 && !(u->side[0].has_unit && u->side[1].has_unit))
-		return EX_DONE;
-	if (ask(u, keeper, "release") != EX_DONE)
+	bool done = found == 0 && !(u->side[0].has_unit && u->side[1].has_unit);
+	if (done && u->side[0].has_unit)
+		swap_sides(u);
+	struct side *keeper = &u->side[0];
+	const struct vt_unitconf *conf = &u->side[done].conf;
+	if (!done && ask(u, keeper, "release") != EX_DONE)
 		return EX_FAILED;
 	keeper->has_unit = false;
 	job_say(&u->job,
 		"is an ordinary VM on %s now, with its files in %s. It is off; to start it, now "
-		"and "
-		"with the host, run there:",
-		keeper->host, keeper->conf.directory);
-	print_command("virsh start", ARGV(keeper->conf.domain));
-	print_command("virsh autostart", ARGV(keeper->conf.domain));
+		"and with the host, run there:",
+		keeper->host, conf->directory);
+	print_command("virsh start", ARGV(conf->domain));
+	print_command("virsh autostart", ARGV(conf->domain));
 	return EX_DONE;
 }
 
+/* It tells first: afterwards no run would know these paths. */
 static int end_unit(struct unprotect *u, const struct side *side)
 {
-	if (ask(u, side, "destroy") != EX_DONE)
-		return EX_FAILED;
 	job_say(&u->job,
-		"%s still has a copy that may be old; do not start that. When you have seen the VM "
+		"%s keeps a copy that may be old; do not start that. When you have seen the VM "
 		"run on %s, delete the copy, and its definition if it has one, on %s:",
 		side->host, vt_unitconf_peer(&side->conf, side->host), side->host);
 	print_command("rm -r", ARGV(side->conf.directory, side->conf.store));
 	print_command("virsh undefine --nvram", ARGV(side->conf.domain));
-	return EX_DONE;
+	return ask(u, side, "destroy");
 }
 
 static int unprotect(struct unprotect *u)
 {
 	struct job *job = &u->job;
-	int code = look_at_both(u);
+	int code = job_lock(job, NULL);
+	if (code == EX_DONE)
+		code = look_at_both(u);
 	if (code != EX_DONE)
 		return code;
 	bool in_cluster = find_in_cluster(u);

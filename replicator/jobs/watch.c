@@ -8,7 +8,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/progress.h"
 #include "base/spawn.h"
 #include "jobs/jobs.h"
 
@@ -16,6 +15,7 @@
 #define STATUS_MAX 65536
 /* Without any change while Pacemaker has nothing to do. More than start_after may wait. */
 #define PATIENCE_MS 30000
+#define SETBACKS_MAX 10
 #define BAR 20
 #define LINE_MAX_BYTES 2048
 
@@ -79,21 +79,38 @@ static bool is_reached(struct json_object *status, enum job_goal goal)
 	       is(status, "/hosts/1/colour", "green");
 }
 
-struct watch {
-	const char *unit;
-	bool terminal, bar_shown;
-	char state[VT_HOST_NAME_MAX + 32];
-	struct vt_progress resync;
-	uint64_t news_ns;
-};
-
-static void end_bar(struct watch *w)
+void job_bar_end(struct job_bar *bar)
 {
-	if (w->bar_shown)
+	if (bar->shown)
 		fputs("\r\033[K", stdout);
-	w->bar_shown = false;
+	bar->shown = false;
 	fflush(stdout);
 }
+
+void job_bar_show(struct job_bar *bar, const char *subject, const struct vt_progress *now)
+{
+	char words[VT_PROGRESS_TEXT];
+	job_bar_end(bar);
+	long tenth = vt_progress_runs(now) ? now->percent / 10 + 1 : 0;
+	int done = (int)now->percent * BAR / 100;
+	bar->shown = tenth > 0 && isatty(STDOUT_FILENO) == 1;
+	if (bar->shown)
+		printf("%s: [%.*s%*s] %s", subject, done, "####################", BAR - done, "",
+		       vt_progress_text(now, words));
+	else if (tenth > 0 && tenth != bar->tenth)
+		printf("%s: copying, %s\n", subject, vt_progress_text(now, words));
+	bar->tenth = tenth;
+	fflush(stdout);
+}
+
+struct watch {
+	const char *unit;
+	struct job_bar bar;
+	char state[VT_HOST_NAME_MAX + 32];
+	struct vt_progress resync;
+	unsigned setbacks; /* a resync has begun again, or the VM has stopped running, so often */
+	uint64_t news_ns;
+};
 
 static void show_vm(struct watch *w, struct json_object *status)
 {
@@ -101,35 +118,25 @@ static void show_vm(struct watch *w, struct json_object *status)
 	bool placed = !is(status, "/vm/state", "off") && !is(status, "/vm/host", "");
 	snprintf(state, sizeof state, "%s%s%s", text_at(status, "/vm/state"), placed ? " on " : "",
 		 placed ? text_at(status, "/vm/host") : "");
-	if (!state[0] || state[0] == '?' || strcmp(state, w->state) == 0)
+	if (!state[0] || is(status, "/vm/state", "?") || strcmp(state, w->state) == 0)
 		return;
-	end_bar(w);
+	job_bar_end(&w->bar);
+	w->setbacks += strcmp(state, "off") == 0;
 	memcpy(w->state, state, sizeof state);
 	vt_plain(state);
 	printf("%s: %s\n", w->unit, state);
 	w->news_ns = vt_boottime_ns();
 }
 
-/* A bar on a terminal; else a line for each tenth. */
 static void show_resync(struct watch *w, struct json_object *status)
 {
 	const struct vt_progress now = progress_of(status), before = w->resync;
-	char words[VT_PROGRESS_TEXT];
 	w->resync = now;
 	if (now.percent == before.percent && now.done_bytes == before.done_bytes)
 		return;
+	w->setbacks += now.percent < before.percent;
 	w->news_ns = vt_boottime_ns();
-	end_bar(w);
-	if (!vt_progress_runs(&now))
-		return;
-	int done = (int)now.percent * BAR / 100;
-	if (w->terminal)
-		printf("%s: [%.*s%*s] %s", w->unit, done, "####################", BAR - done, "",
-		       vt_progress_text(&now, words));
-	else if (before.percent < 0 || now.percent / 10 != before.percent / 10)
-		printf("%s: copying, %s\n", w->unit, vt_progress_text(&now, words));
-	w->bar_shown = w->terminal;
-	fflush(stdout);
+	job_bar_show(&w->bar, w->unit, &now);
 }
 
 static bool is_stuck(struct job *job, const struct watch *w)
@@ -167,10 +174,7 @@ static int give_up(const struct job *job, const struct watch *w, struct json_obj
 
 int job_wait(struct job *job, const char *unit, enum job_goal goal)
 {
-	struct watch w = {.unit = unit,
-			  .terminal = isatty(STDOUT_FILENO) == 1,
-			  .resync = VT_PROGRESS_NONE,
-			  .news_ns = vt_boottime_ns()};
+	struct watch w = {.unit = unit, .resync = VT_PROGRESS_NONE, .news_ns = vt_boottime_ns()};
 	for (int code = -1;; poll(NULL, 0, JOB_LOOK_MS)) {
 		/* Before the look, so that the look has the result of what Pacemaker was doing. */
 		bool stuck = is_stuck(job, &w);
@@ -180,10 +184,10 @@ int job_wait(struct job *job, const char *unit, enum job_goal goal)
 		if (goal == JOB_GREEN)
 			show_resync(&w, status);
 		if (is_reached(status, goal)) {
-			end_bar(&w);
+			job_bar_end(&w.bar);
 			code = EX_DONE;
-		} else if (stuck && w.news_ns == news_ns) {
-			end_bar(&w);
+		} else if ((stuck && w.news_ns == news_ns) || w.setbacks > SETBACKS_MAX) {
+			job_bar_end(&w.bar);
 			code = give_up(job, &w, status, goal);
 		}
 		json_object_put(status);

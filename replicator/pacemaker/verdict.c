@@ -12,7 +12,8 @@ struct question {
 	const struct pacemaker_view *v;
 	const struct pacemaker_resource *r;
 	const char *host;
-	bool promoted; /* the mirror is to be promoted, not only started */
+	const char *unit; /* whose VM it is; NULL: it is another resource */
+	bool promoted;	  /* the mirror is to be promoted, not only started */
 };
 
 static bool because(struct vm_cause *c, bool wanted, const char *command, const char *fmt, ...)
@@ -69,7 +70,9 @@ static bool by_operator(const struct question *q, struct vm_cause *c)
 {
 	char text[PACEMAKER_NAME_MAX + 64];
 	return q->r->disabled &&
-	       because(c, true, command(text, "pcs resource enable", name_of(q->r)),
+	       because(c, true,
+		       q->unit ? command(text, "vmtwin start", q->unit)
+			       : command(text, "pcs resource enable", name_of(q->r)),
 		       "%s is disabled", name_of(q->r));
 }
 
@@ -143,7 +146,7 @@ static bool by_standby(const struct question *q, const struct pacemaker_node *aw
 			 n->name);
 	}
 	return names[0] &&
-	       because(c, true, command(all, "pcs node unstandby", names), "%s%s%s%s", text,
+	       because(c, true, command(all, "vmtwin unstandby", names), "%s%s%s%s", text,
 		       away ? ", " : "", away ? away->name : "", away ? " is offline" : "");
 }
 
@@ -411,11 +414,11 @@ void vm_judge(const struct pacemaker_view *v, const char *unit, const char *doma
 	      struct vm_verdict *out)
 {
 	char mirror_id[PACEMAKER_NAME_MAX + 8], text[PACEMAKER_NAME_MAX + 64];
-	struct question q = {.v = v, .r = vm_find(v, unit, domain), .host = ""};
+	struct question q = {.v = v, .r = vm_find(v, unit, domain), .host = "", .unit = unit};
 	memset(out, 0, sizeof *out);
 	say(out, "?", VT_UNKNOWN);
 	if (!q.r) {
-		because(&out->cause, false, command(text, "vmtwin-config apply", unit),
+		because(&out->cause, false, command(text, "vmtwin protect", unit),
 			"the cluster has no resource %s for the VM", unit);
 		return;
 	}
@@ -451,7 +454,7 @@ void vm_host_cause(const struct pacemaker_view *v, const char *unit,
 	char mirror[PACEMAKER_NAME_MAX + 8];
 	const struct pacemaker_resource *apart = NULL;
 	snprintf(mirror, sizeof mirror, "%s-mirror", unit);
-	const struct question q = {.v = v, .r = vm, .host = host},
+	const struct question q = {.v = v, .r = vm, .host = host, .unit = unit},
 			      copy = {.v = v,
 				      .r = find_mirror(v, mirror),
 				      .host = host,
@@ -463,14 +466,16 @@ void vm_host_cause(const struct pacemaker_view *v, const char *unit,
 			host);
 }
 
-bool vm_mirror_cause(const struct pacemaker_view *v, const char *mirror, const char *host,
+bool vm_mirror_cause(const struct pacemaker_view *v, const char *unit, const char *host,
 		     struct vm_cause *out)
 {
+	char mirror[PACEMAKER_NAME_MAX + 8], text[PACEMAKER_NAME_MAX + 64];
+	snprintf(mirror, sizeof mirror, "%s-mirror", unit);
 	const struct question q = {.v = v, .r = find_mirror(v, mirror), .host = host};
 	memset(out, 0, sizeof *out);
 	if (!q.r)
-		return because(out, false, "vmtwin-config apply", "the cluster has no resource %s",
-			       mirror);
+		return because(out, false, command(text, "vmtwin protect", unit),
+			       "the cluster has no resource %s", mirror);
 	if (find_cause(&q, out))
 		return true;
 	because(out, false, "crm_mon -1rf",

@@ -29,7 +29,7 @@ void vm_judge(const struct pacemaker_view *v, const char *unit, const char *doma
 void vm_host_cause(const struct pacemaker_view *v, const char *unit,
 		   const struct pacemaker_resource *vm, const char *host, struct vm_cause *out);
 /* Why the unit's mirror isn't started on that host. False: no reason is known, as out says. */
-bool vm_mirror_cause(const struct pacemaker_view *v, const char *mirror, const char *host,
+bool vm_mirror_cause(const struct pacemaker_view *v, const char *unit, const char *host,
 		     struct vm_cause *out);
 
 #endif

@@ -59,6 +59,6 @@ int errand_decode(struct errand_msg *msg, const void *packet, size_t len)
 	vt_get_str(&r, msg->unit, sizeof msg->unit);
 	msg->file = get_text(&r);
 	msg->text = get_text(&r);
-	bool named = kind != ERRAND_REQUEST || vt_unit_name_ok(msg->unit);
+	bool named = !msg->unit[0] || vt_unit_name_ok(msg->unit);
 	return vt_rbuf_done(&r) && named ? 0 : -EBADMSG;
 }

@@ -14,6 +14,11 @@
 #define ERRAND_TEXT_MAX (256u << 10) /* bytes of a text, its NUL included */
 #define ERRAND_PACKET_MAX (2 * ERRAND_TEXT_MAX + 1024)
 
+/* In the place of an exit code: the job that the errand "follow" asks about is still running. */
+#define ERRAND_GOES_ON 255
+/* Set for a job that the errand "begin" has started. */
+#define ERRAND_ASKED "VMTWIN_ERRAND"
+
 enum errand_kind {
 	ERRAND_CALL = 1, /* a command looks for a host */
 	ERRAND_TICKET,	 /* that host allows one request */
@@ -36,7 +41,7 @@ struct errand_msg {
 
 /* Encodes into out[ERRAND_PACKET_MAX]; returns the length in bytes, or -EMSGSIZE. */
 int errand_encode(const struct errand_msg *msg, uint8_t *out);
-/* 0; -EPROTONOSUPPORT: another version; -EBADMSG. A request names a valid unit. */
+/* 0; -EPROTONOSUPPORT: another version; -EBADMSG. A unit's name is valid, or "". */
 int errand_decode(struct errand_msg *msg, const void *packet, size_t len);
 
 #endif

@@ -52,7 +52,17 @@ cluster() { # MIRROR VM: the last operation of each on h1; on h2 the mirror is n
 make_tools() {
 	local name
 	mkdir -p "$work/tools"
-	for name in vmtwin vmtwin-config; do ln -sf "$build/$name" "$work/tools/$name"; done
+	ln -sf "$build/vmtwin-config" "$work/tools/"
+	# A job does its step, and then waits in vain. Those that need the other host are left to the lab's jobs.
+	cat >"$work/tools/vmtwin" <<-END
+		#!/bin/bash
+		case \$1 in
+		start | unstandby) timeout 6 $build/vmtwin "\$@" || [ \$? = 124 ] ;;
+		protect) [ "\$2" = --help ] && exec $build/vmtwin "\$@" || exec $build/vmtwin-config apply "\$2" ;;
+		set) $build/vmtwin "\$@" --dry-run; [ \$? != 64 ] ;;
+		*) exec $build/vmtwin "\$@" ;;
+		esac
+	END
 	cat >"$work/tools/pcs" <<-'END'
 		#!/bin/bash
 		[ "$*" != "stonith list" ] || exec /usr/sbin/pcs stonith list --nodesc
@@ -78,7 +88,7 @@ make_tools() {
 	# In a file nothing happens that could be waited for.
 	cp /usr/sbin/crm_resource "$work/crm_resource"
 	# shellcheck disable=SC2016 # expanded there
-	printf '#!/bin/sh\n[ "$1" != --wait ] || exit 0\n[ "$2$5" != "vm1-mirror-clone--move" ] || exit 1\nexec %s "$@"\n' "$work/crm_resource" >"$work/tools/crm_resource"
+	printf '#!/bin/sh\ncase $1 in --wait | --cleanup) exit 0 ;; esac\n[ "$2$5" != "vm1-mirror-clone--move" ] || exit 1\nexec %s "$@"\n' "$work/crm_resource" >"$work/tools/crm_resource"
 	chmod 755 "$work"/tools/*
 	mount --bind "$work/tools/crm_resource" /usr/sbin/crm_resource
 }
@@ -125,6 +135,7 @@ advice_of_create() {
 	chmod 700 "$fs/images"
 	says create --host h1
 	advised ctl/create.c "chmod o+x '%s'"
+	advised ctl/create.c 'vmtwin protect %s' '[012]' # this cluster has the VM already
 	check "QEMU's user gets to the directory" setpriv --reuid 64055 --regid 64055 --clear-groups test -x "$vm_dir"
 	says create --host h1
 	advised unit/create_check.c 'vmtwin status %s' "$any_state"
@@ -217,14 +228,18 @@ advice_of_cluster() {
 	crm_attribute --type crm_config --name stop-all-resources --update true
 	because "are stopped" 'pcs property set stop-all-resources=false'
 	set_meta vm1 target-role Stopped
-	because "is disabled" 'pcs resource enable'
+	because "is disabled" 'vmtwin start'
+	cluster stop stop
+	pcs -f "$CIB_file" resource disable vm1-mirror-clone
+	because "vm1-mirror-clone is disabled" 'pcs resource enable'
+	cluster promote monitor
 	crm_attribute --type crm_config --name maintenance-mode --update true
 	because "in maintenance mode" 'pcs property set maintenance-mode=false'
 	set_meta vm1 is-managed false
 	because "is not managed" 'pcs resource manage'
 	crm_standby --node h1 --update on
 	crm_standby --node h2 --update on
-	because "h2 is in standby" 'pcs node unstandby'
+	because "h2 is in standby" 'vmtwin unstandby'
 	crm_attribute --node h1 --name maintenance --update on
 	crm_attribute --node h2 --name maintenance --update on
 	because "h2 is in maintenance" 'pcs node unmaintenance'
@@ -262,7 +277,7 @@ advice_of_cluster() {
 	complete_conf
 	crm_attribute --type crm_config --name priority-fencing-delay --update 2s
 	cibadmin --delete --xpath "//primitive[@id='vm1']"
-	because "has no resource vm1" 'vmtwin-config apply'
+	because "has no resource vm1" 'vmtwin protect'
 	cluster promote monitor
 	cibadmin --create --scope resources --xml-text '<primitive id="vip" class="ocf" provider="vmtwin" type="vip"/>'
 	cibadmin --create --scope constraints --xml-text '<rsc_colocation id="with-vip" rsc="vm1" with-rsc="vip" score="INFINITY"/>'
@@ -275,7 +290,7 @@ advice_of_cluster() {
 	sed -i 's|<rsc_order .*/>||; s|<rsc_colocation .*/>||' "$CIB_file"
 	cibadmin --delete --xpath "//clone"
 	printf 'rc=-2\ntext=unit vm1 is not started on this host\n' >"$replay_dir/explain"
-	look 'vmtwin-config apply'
+	look 'vmtwin protect'
 	cluster promote monitor
 	look 'crm_mon -1rf'
 	facts
@@ -306,6 +321,11 @@ advice_of_explain() {
 	printf 'rc=0\n' >"$replay_dir/status"
 	says "$vmtwin" status
 	advised ctl/status.c 'vmtwin protect --help'
+	status_of PRIM SECOND
+	printf '%s\n' 'unit0.file=mode:1 undo:2' 'unit0.peer.file=mode:1 undo:3' >>"$replay_dir/status"
+	says "$vmtwin" status
+	said=${said/undo=VALUE/undo=off}
+	advised ctl/status_view.c 'vmtwin set %s %s'
 	status_of PRIM SECOND
 	says "$vmtwin" log
 	advised unit/command.c 'vmtwin %s --help'
@@ -409,8 +429,7 @@ advice_of_move() {
 	status_of PRIM SECOND
 	echo "prefer = h1" >>"$units/vm1.conf"
 	says "${move[@]}"
-	sed -i 's/^prefer = h1/prefer = h2/' "$units/vm1.conf"
-	advised ctl/move.c 'vmtwin-config apply'
+	advised ctl/move.c 'vmtwin set %s prefer=%s --restart'
 	sed -i '/^prefer/d' "$units/vm1.conf"
 	says "${move[@]}" # the stand-in for crm_resource refuses it
 	advised ctl/move.c 'pcs resource clear %s'

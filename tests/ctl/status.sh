@@ -154,7 +154,7 @@ test_status_vm() {
 	expect 0 "host1  SECOND   green    uptodate      -" "$vmtwin" status
 	status_of_readiness "$dir/status"
 	answer 'active="false" target_role="Stopped"/>' ""
-	expect 1 "host2  PRIM     green    uptodate      off       VM: off: vm1 is disabled; run \`pcs resource enable vm1\`" "$vmtwin" status
+	expect 1 "host2  PRIM     green    uptodate      off       VM: off: vm1 is disabled; run \`vmtwin start vm1\`" "$vmtwin" status
 	local no_image
 	no_image='<failure op_key="vm1_start_0" node="host1" exitcode="1" exitreason="no image"/><failure op_key="vm1_start_0" node="host2" exitcode="1" exitreason="no image"/>'
 	answer 'active="false"/>' "$no_image"

@@ -19,13 +19,13 @@ static void check_texts(const struct hc_facts *f)
 		memchr(f->machines, '\0', sizeof f->machines));
 	require(memchr(f->version[HC_DRBD], '\0', HC_VERSION_MAX) &&
 		memchr(f->version[HC_DRBD_UTILS], '\0', HC_VERSION_MAX));
-	require(memchr(f->vmtwind_conf, '\0', HC_DIGEST_MAX) &&
-		memchr(f->corosync_conf, '\0', HC_HASH_MAX) && f->units <= VT_UNITS_MAX);
+	require(memchr(f->vmtwind_conf, '\0', VT_DIGEST_MAX) &&
+		memchr(f->corosync_conf, '\0', VT_HASH_MAX) && f->units <= VT_UNITS_MAX);
 	for (unsigned i = 0; i < f->units; i++) {
 		require(vt_unit_name_ok(f->unit[i].name) &&
-			memchr(f->unit[i].digest, '\0', HC_DIGEST_MAX));
+			memchr(f->unit[i].digest, '\0', VT_DIGEST_MAX));
 		require(memchr(f->unit[i].machine, '\0', HC_MACHINE_MAX) &&
-			memchr(f->unit[i].definition, '\0', HC_HASH_MAX));
+			memchr(f->unit[i].definition, '\0', VT_HASH_MAX));
 	}
 }
 
@@ -50,17 +50,17 @@ static void read_facts(const char *text)
 
 static void read_digest(const char *text)
 {
-	char digest[HC_DIGEST_MAX], keys[64], hash[HC_HASH_MAX];
+	char digest[VT_DIGEST_MAX], keys[64], hash[VT_HASH_MAX];
 	struct vt_fail fail = {.code = 0};
-	int rc = hc_digest_conf(text, "fuzz", digest, &fail);
+	int rc = vt_digest_conf(text, "fuzz", digest, &fail);
 	require(rc == 0 || rc == -EINVAL || rc == -ENAMETOOLONG);
 	require(memchr(digest, '\0', sizeof digest) != NULL);
 	if (rc == 0)
-		require(hc_digest_differ(digest, digest, keys, sizeof keys) == 0);
-	(void)hc_digest_differ(digest, text, keys, sizeof keys);
-	(void)hc_digest_differ(text, digest, keys, sizeof keys);
+		require(vt_digest_differ(digest, digest, keys, sizeof keys) == 0);
+	(void)vt_digest_differ(digest, text, keys, sizeof keys);
+	(void)vt_digest_differ(text, digest, keys, sizeof keys);
 	require(memchr(keys, '\0', sizeof keys) != NULL);
-	hc_digest_text(text, hash);
+	vt_digest_text(text, hash);
 	require(strlen(hash) == 8);
 }
 

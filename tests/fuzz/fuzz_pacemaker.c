@@ -50,7 +50,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	check_view(&v);
 	vm_judge(&v, "vm1", "win", &verdict);
 	check_verdict(&verdict);
-	vm_mirror_cause(&v, "vm1-mirror", "host1", &cause);
+	vm_mirror_cause(&v, "vm1", "host1", &cause);
 	require(cause.text[0] && cause.command[0]);
 	if (vm_find(&v, "vm1", "win")) {
 		vm_host_cause(&v, "vm1", vm_find(&v, "vm1", "win"), "host2", &cause);

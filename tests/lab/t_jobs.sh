@@ -45,9 +45,24 @@ check "set: a wrong key" refuses "did you mean 'restarts'" "$first" set vm1 rest
 check "set: a wrong value" refuses "1 to 1000" "$first" set vm1 restarts=0
 check "set: a move needs --restart" refuses "add --restart" "$first" set vm1 prefer="$second"
 on "$second" bash -c 'echo "start_tries = 7" >>"$1"' - $file
+check "status shows that they differ" wait_for 30 shows "$first" "unit files differ in start_tries"
 check "set: files that differ" refuses "differ in start_tries" "$first" set vm1 restarts=3
 check "set: that is corrected" job "$first" set vm1 start_tries=
-check "set: the VM ran all the time" test "$(founds)" = "$reads"
+check "status shows it no more" wait_for 30 not shows "$first" "unit files differ"
+
+elsewhere=/var/lib/libvirt/images/extra.img
+check "add-disk: a size without a unit" says 64 "no size" job "$second" add-disk vm1 100
+check "add-disk" says 0 "new disk vdb of 1G" job "$second" add-disk vm1 1G
+check "add-disk: the guest has it" says 0 "Capacity: *1073741824" on "$first" virsh domblkinfo vm1 vdb
+check "add-disk: so has $second" wait_for 30 on "$second" grep -q vm1-vdb.qcow2 "$store/data/vm1.xml"
+need "a disk from elsewhere" on "$first" bash -c 'head -c 8M /dev/urandom >"$1" && virsh -q attach-disk vm1 "$1" vdc --persistent' - $elsewhere
+check "import-disk: status names it" wait_for 60 shows "$second" "vmtwin import-disk vm1 vdc"
+check "import-disk: a wrong name" says 1 "no disk 'vdx'" job "$second" import-disk vm1 vdx
+check "import-disk" says 0 "vdc is in the unit now" job "$second" import-disk vm1 vdc
+check "import-disk again" says 0 "in the unit already" job "$first" import-disk vm1 vdc
+check "import-disk: $second has its bytes" test "$(quiet_on "$first" sha256sum $elsewhere | cut -c-64)" = "$(quiet_on "$second" sha256sum "$store/data/extra.img" | cut -c-64)"
+check "import-disk: green" becomes_green
+check "the VM ran all the time" test "$(founds)" = "$reads"
 
 check "standby of the VM's host" says 0 "vm1: running on $second" job "$second" standby "$first"
 check "standby: nothing runs there" not on "$first" pgrep -x 'vmtwin-worker|qemu-system-x86'
@@ -56,6 +71,12 @@ check "unstandby waits for green" job "$first" unstandby
 check "unstandby: green" is_green
 resumes standby
 first=$second second=$(other "$first")
+said=$(job "$second" log vm1 -n 500)
+check "log: both hosts" test "$(grep -F "the VM is started" <<<"$said" | cut -d' ' -f2 | sort -u | xargs)" = "[host1] [host2]"
+check "log: in the order of time" sort -c -s -k1,1 <<<"$said"
+check "log --json" test "$(job "$second" log vm1 -n 500 --json | jq -r '[.lines[].host] | unique | join(" ")')" = "host1 host2"
+check "explain --json" test "$(job "$first" explain vm1 --json | jq -r .role)" = primary
+check "check --json" test "$(job "$first" check --json | jq '.findings | length')" -gt 10
 
 check "unprotect --dry-run" says 0 "it stays on $first" job "$second" unprotect vm1 --dry-run
 said=$(job "$second" unprotect vm1 2>&1)
@@ -69,7 +90,10 @@ resumes unprotect
 on "$first" virsh -q attach-interface vm1 bridge br-none --config
 check "protect: what the other host lacks" refuses "on $second: .*br-none" "$first" protect vm1
 on "$first" virsh -q detach-interface vm1 bridge --config
-check "protect --dry-run" says 0 "after it has been shut down" job "$first" protect vm1 --dry-run
+on "$second" virsh -q define /dev/stdin <<<"<domain type='qemu'><name>vm1</name><memory>32768</memory><os><type>hvm</type></os></domain>"
+check "protect: another VM of that name" refuses "on $second: .*virsh domrename vm1 vm1-old" "$first" protect vm1
+on "$second" virsh -q undefine vm1
+check "protect --dry-run" says 0 "after it has been shut down" job "$second" protect vm1 --dry-run
 if [ "$VT_SOAK" = yes ]; then
 	need "$second takes no errands" deafen "$second"
 	check "protect: an older release" refuses "older release" "$first" protect vm1
@@ -79,10 +103,9 @@ fi
 check "protect is killed when it shuts the VM down" on "$first" bash -c 'exec 3< <(exec vmtwin protect vm1 2>&1)
 	timeout 300 grep -q "shutting it down" <&3; seen=$?; kill -9 $!; exit $seen'
 check "protect, killed: $second has the unit" on "$second" test -e $file
-check "protect: not from the host without files" says 1 "run this on $first" job "$second" protect vm1
-need "protect: the same command finishes" says 0 "is protected" job "$first" protect --all
+need "protect: the same command finishes, also on the other host" says 0 "is protected" job "$second" protect vm1
 check "protect: green" is_green
-check "protect again" says 0 "has it already" job "$second" protect vm1
+check "protect again" says 0 "has it already" job "$first" protect --all
 resumes protect
 for host in host1 host2; do on "$host" sed -i 's/^hosts = .*/hosts = host2 host1/' $file; done
 check "restart" says 0 "running on $first" job "$second" restart vm1

@@ -8,7 +8,7 @@
 # shellcheck source=SCRIPTDIR/lib/domain.sh
 . "$test_home/lib/domain.sh"
 base=$vm_dir/vm1.qcow2 overlay=${vm_dir%/*}/during-backup.qcow2
-refusals() { quiet_on "$to" vmtwin log vm1 | grep -c "does not start: .*$overlay.* only on $host"; }
+refusals() { quiet_on "$to" vmtwin log vm1 --local | grep -c "does not start: .*$overlay.* only on $host"; }
 has_refused() { [ "$(refusals)" -gt "$refused" ]; }
 expect_refusal() { reads=$(founds) refused=$(refusals); }
 is_refused() { # WHAT
@@ -32,7 +32,7 @@ need "$to has a file of that name" on "$to" qemu-img create -q -f qcow2 -F qcow2
 check "the VM writes to it" disk_is "$host" "$overlay"
 check "it goes on" goes_on 100
 check "status says that the disk is not mirrored" wait_for 25 shows "$host" 'not mirrored'
-check "so does the log" says 0 "vda.*not mirrored" on "$host" vmtwin log vm1
+check "so does the log" says 0 "vda.*not mirrored" on "$host" vmtwin log vm1 --local
 
 expect_refusal
 check "a move by pcs" on "$host" timeout 60 pcs resource move-with-constraint vm1-mirror-clone "$to" --promoted
@@ -68,5 +68,5 @@ new_console
 check "the VM is enabled" on host1 timeout 60 pcs resource enable vm1
 check "it reads back" read_back 1 || exit
 check "it runs from the image that was entered" disk_is "$host" "$base"
-check "the log names the overlay that was given up" says 0 "vm1.update is not used any more" on "$host" vmtwin log vm1
+check "the log names the overlay that was given up" says 0 "vm1.update is not used any more" on "$host" vmtwin log vm1 --local
 check "the overlay is deleted" on "$host" rm "$vm_dir/vm1.update"

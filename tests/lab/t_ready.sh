@@ -6,7 +6,7 @@
 . "$test_home/lib/ready.sh"
 
 move_says() { says "$2" "$3" on "$1" timeout 200 vmtwin move vm1; } # HOST EXIT TEXT
-logged() { wait_for 10 says 0 "$2" on "$1" vmtwin log vm1; } # HOST TEXT
+logged() { wait_for 10 says 0 "$2" on "$1" vmtwin log vm1 --local; } # HOST TEXT
 attribute_is() { quiet_on "$1" attrd_updater --query --name vmtwin-vm1 --node "$1" | grep -q "$2"; } # HOST TEXT
 
 # libvirt on the secondary still has the definition from when the VM ran there. The unit's counts.

@@ -16,10 +16,10 @@ for host in host1 host2; do
 	check "its JSON has a PRIM and a SECOND" says 0 '^PRIM SECOND$' on "$host" bash -c 		'vmtwin status --json | jq -r "[.units[0].hosts[].state] | sort | join(\" \")"'
 	check "... and no progress of the resync that is done" says 0 '^false$' on "$host" bash -c 'vmtwin status --json | jq "[.units[0].hosts[] | has(\"progress\") or has(\"eta_s\")] | any"'
 	check "... and a VM that runs on $primary" says 0 "^running $primary$" on "$host" bash -c 'vmtwin status --json | jq -r ".units[0].vm | [.state, .host] | join(\" \")"'
-	check "vmtwin log on $host tells the story" says 0 '.' on "$host" vmtwin log vm1
+	check "vmtwin log on $host tells the story" says 0 '.' on "$host" vmtwin log vm1 --local
 	check "vmtwin explain on $host" says 0 'standing on disk: paired' on "$host" vmtwin explain vm1
 done
-check "the log on $primary has the VM's start" says 0 'the VM is started' on "$primary" vmtwin log vm1
+check "the log on $primary has the VM's start" says 0 'the VM is started' on "$primary" vmtwin log vm1 --local
 check "the VM is paused" on "$primary" timeout 20 virsh -q suspend vm1
 check "status says so" wait_for 40 says 1 'paused by a user; to continue: virsh resume vm1' on "$second" vmtwin status vm1
 check "the VM goes on" on "$primary" timeout 20 virsh -q resume vm1

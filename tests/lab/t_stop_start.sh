@@ -14,7 +14,7 @@ reads=$(founds)
 check "disable the VM" on host1 timeout 60 pcs resource disable vm1 --wait=50
 check "it has stopped" is_stopped
 check "PRIM and SECOND stay green" wait_for 30 both_green
-check "status says that the VM is off, and how to start it" says 1 "pcs resource enable vm1" on host1 timeout 15 vmtwin status vm1
+check "status says that the VM is off, and how to start it" says 1 "vmtwin start vm1" on host1 timeout 15 vmtwin status vm1
 check "so does explain" says 0 "the VM: off: vm1 is disabled" on host1 timeout 15 vmtwin explain vm1
 check "both hosts hold the same bytes" stores_equal
 check "disable the mirror" on host1 timeout 60 pcs resource disable vm1-mirror-clone

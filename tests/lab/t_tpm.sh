@@ -38,7 +38,7 @@ if [ "$VT_SOAK" = yes ]; then
 	reads=$(founds)
 	check "destroy and undefine" virsh_on "$host" 'destroy vm1; undefine vm1 --snapshots-metadata'
 	comes_back "undefine" "$host"
-	check "the log says that the state was restored" says 0 "$state was missing" on "$host" vmtwin log vm1
+	check "the log says that the state was restored" says 0 "$state was missing" on "$host" vmtwin log vm1 --local
 	check "the failure is cleaned up" on "$host" timeout 60 pcs resource cleanup vm1
 	check "PRIM and SECOND green" becomes_green || exit
 fi

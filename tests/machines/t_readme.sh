@@ -2,20 +2,12 @@
 # shellcheck shell=bash disable=SC2154 # sourced after lib/session.sh
 # README's first cluster, every step, on machines that know nothing of it, with a VM from virt-install and Debian's defaults.
 
-# host2 could not start the VM yet.
-lacks_network() {
-	check "protect names the inactive network and the command" says 1 "on host2: .*virsh net-start default" host host1 "vmtwin protect vm1"
-	check "and leaves the VM alone" vm_runs_on host1
-	check "and host2" not on host2 test -e /etc/vmtwin/units/vm1.conf
-}
-
 typed=0 began=$SECONDS
 while read -r -u 4 step where command; do
 	# README's reader has a VM already; libvirt comes with step 1.
 	if [ "$step" = 2 ] && ! quiet_on host1 virsh domid vm1 >/dev/null; then
 		need "a VM from virt-install runs on host1" vm_install
 	fi
-	[ "$command" != "virsh net-start default" ] || lacks_network
 	type_step "$step" "$where" "$command" || exit 1
 	typed=$((typed + $(hosts_of "$where" | wc -w)))
 done 4< <(readme_steps | own_words)

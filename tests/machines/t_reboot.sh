@@ -2,15 +2,6 @@
 # shellcheck shell=bash disable=SC2154 # sourced after lib/session.sh
 # Either host is rebooted or switched off by its own command. The VM is shut down in order, and runs on the other host.
 
-# The command's own connection ends with the machine.
-goes_off() { # HOST LINE
-	local init
-	init=$(machine_init "$1") || return 1
-	host "$1" "$2"
-	wait_for "$shutdown_limit_s" not test -e "/proc/$init" || { echo "$1 is still on: $(tail -n 5 "$lab_dir/$1.console")"; return 1; }
-}
-readonly shutdown_limit_s=600
-
 shutdown_of() { # HOST WHO COMMAND
 	scenario "$3 of the $2"
 	need "$scenario: it goes off" goes_off "$1" "systemctl $3"

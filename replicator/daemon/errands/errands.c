@@ -8,8 +8,10 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include "base/dir.h"
 #include "base/paths.h"
 #include "base/spawn.h"
+#include "base/story_read.h"
 #include "base/unitfile.h"
 #include "errand/ask.h"
 #include "ipc/ask_worker.h"
@@ -17,11 +19,14 @@
 #include "unit/dirs.h"
 
 #define VMTWIN "/usr/sbin/vmtwin"
+#define VIRSH "/usr/bin/virsh", "--connect", "qemu:///system", "--quiet"
 #define WORKER_MS 5000
+#define LOG_LINES_MAX 10000
+#define LOG_BYTES_MAX (ERRAND_TEXT_MAX - 128)
 
 struct task {
 	const struct errand_msg *request;
-	const char *host;
+	struct errands_host *self;
 	FILE *out;
 	struct vt_unitconf conf;
 	char file[VT_CONF_FILE_MAX]; /* the unit's on this host; "": there is none */
@@ -78,9 +83,9 @@ static bool is_created(const struct task *t)
 static int run_create(const struct task *t, const char *option)
 {
 	struct input file = {.fd = -1};
-	const char *other = vt_unitconf_peer(&t->conf, t->host);
-	const char *const argv[] = {VMTWIN,    "create", t->conf.name, "--from",
-				    file.path, "--host", t->host,      "--good-host",
+	const char *other = vt_unitconf_peer(&t->conf, t->self->name);
+	const char *const argv[] = {VMTWIN,    "create", t->conf.name,	"--from",
+				    file.path, "--host", t->self->name, "--good-host",
 				    other,     option,	 NULL};
 	if (is_created(t))
 		return EX_DONE;
@@ -105,7 +110,7 @@ static int lacks(struct task *t)
 {
 	struct input file = {.fd = -1}, xml = {.fd = -1};
 	const char *const judge = VT_READY_PATH;
-	const char *const argv[] = {judge,     "--lacks", t->host, t->conf.name,
+	const char *const argv[] = {judge,     "--lacks", t->self->name, t->conf.name,
 				    file.path, xml.path,  NULL};
 	int code = input_open(&file, t->request->file) && input_open(&xml, t->request->text)
 		       ? run(t, argv)
@@ -121,7 +126,7 @@ static int set(struct task *t)
 	struct vt_fail fail = {0};
 	struct vt_kv reply;
 	if (vt_unitfile_check_changes(t->request->text, &fail) < 0 ||
-	    vt_unitfile_set(VT_UNIT_DIR, t->conf.name, t->request->text, &fail) < 0)
+	    vt_unitfile_set(t->self->unit_dir, t->conf.name, t->request->text, &fail) < 0)
 		return refuse(t, EX_FAILED, fail.text);
 	int rc = worker_ask(t->conf.name, "mode", WORKER_MS, &reply, &fail);
 	return rc == 0 || rc == -ECONNREFUSED ? EX_DONE : refuse(t, EX_FAILED, fail.text);
@@ -144,14 +149,81 @@ static int destroy(struct task *t)
 					    "--force", NULL});
 }
 
+/* The request's text is the name of one of libvirt's networks. */
+static int start_network(struct task *t)
+{
+	const char *name = t->request->text;
+	return run(t, (const char *const[]){VIRSH, "net-start", "--network", name, NULL});
+}
+
+static int keep_network(struct task *t)
+{
+	const char *name = t->request->text;
+	return run(t, (const char *const[]){VIRSH, "net-autostart", "--network", name, NULL});
+}
+
+/* The request's text is "LINES INODE OFFSET". Prints "INODE OFFSET CUT", then the lines. */
+static int show_log(struct task *t)
+{
+	struct vt_story_mark mark;
+	unsigned long lines;
+	char *text = NULL;
+	size_t len = 0;
+	if (sscanf(t->request->text, "%lu %llu %llu", &lines, &mark.inode, &mark.offset) != 3)
+		return refuse(t, EX_FAILED, "the request is not understood");
+	FILE *all = open_memstream(&text, &len);
+	int rc = all ? vt_story_read(t->conf.name, lines < LOG_LINES_MAX ? lines : LOG_LINES_MAX,
+				     &mark, all)
+		     : -ENOMEM;
+	if (all && fclose(all) != 0)
+		rc = -ENOMEM;
+	if (rc == 0 || rc == -ENOENT) {
+		/* So many lines are longer than a reply, so either limit shows here. */
+		bool cut = len > LOG_BYTES_MAX;
+		const char *from =
+		    cut ? memchr(text + len - LOG_BYTES_MAX, '\n', LOG_BYTES_MAX) : NULL;
+		fprintf(t->out, "%llu %llu %d\n%s", mark.inode, mark.offset, cut,
+			from ? from + 1 : text);
+	}
+	free(text);
+	return rc == 0 || rc == -ENOENT ? EX_DONE : refuse(t, EX_FAILED, strerror(-rc));
+}
+
+static int begin(struct task *t)
+{
+	return relay_begin(&t->self->relays, t->request->text, t->out);
+}
+
+static int follow(struct task *t)
+{
+	return relay_follow(&t->self->relays, t->request->text, t->out);
+}
+
+enum subject {
+	UNIT,
+	NEW_UNIT, /* the request has its file */
+	HOST,
+};
+
 static const struct errand_row {
 	const char *what;
 	int (*run)(struct task *t);
-	bool new_unit; /* the request has the unit's file */
+	enum subject subject;
+	bool logged; /* it changes something */
 } errands[] = {
-    {"file", show_file, false},	 {"lacks", lacks, true},      {"try-create", try_create, true},
-    {"create", create, true},	 {"set", set, false},	      {"try-release", try_release, false},
-    {"release", release, false}, {"destroy", destroy, false},
+    {"file", show_file, UNIT, false},
+    {"log", show_log, UNIT, false},
+    {"lacks", lacks, NEW_UNIT, false},
+    {"net-start", start_network, NEW_UNIT, true},
+    {"net-autostart", keep_network, NEW_UNIT, true},
+    {"try-create", try_create, NEW_UNIT, false},
+    {"create", create, NEW_UNIT, true},
+    {"set", set, UNIT, true},
+    {"try-release", try_release, UNIT, false},
+    {"release", release, UNIT, true},
+    {"destroy", destroy, UNIT, true},
+    {"begin", begin, HOST, true},
+    {"follow", follow, HOST, false},
 };
 
 /* This host is one of the unit's two, and so is the sender. */
@@ -164,15 +236,29 @@ static bool is_of_pair(struct errands_host *self, uint32_t sender, const struct 
 	return sender == self->node || (peer && peer->id == sender);
 }
 
+/* The sender shares a unit with this host. One without units is of no pair yet. */
+static bool is_of_any_pair(struct task *t, uint32_t sender)
+{
+	char **names = NULL;
+	int count = vt_unit_files(t->self->unit_dir, &names);
+	bool found = count == 0 || sender == t->self->node;
+	for (int i = 0; i < count && !found; i++)
+		found = vt_unitconf_load(&t->conf, t->self->unit_dir, names[i], NULL) == 0 &&
+			is_of_pair(t->self, sender, &t->conf);
+	if (count >= 0)
+		vt_unit_files_free(names, count);
+	return found;
+}
+
 /* An exit code, or -1: go on. */
 static int read_unit(struct task *t, bool new_unit)
 {
-	char path[sizeof VT_UNIT_DIR + VT_UNIT_NAME_MAX + 8];
+	char path[DIR_PATH_MAX];
 	struct vt_fail fail = {0};
 	const char *unit = t->request->unit;
-	snprintf(path, sizeof path, VT_UNIT_DIR "/%s.conf", unit);
+	snprintf(path, sizeof path, "%s/%s.conf", t->self->unit_dir, unit);
 	int rc = vt_conf_read(path, t->file, sizeof t->file, &fail);
-	if (rc == -ENOENT && !new_unit)
+	if (!unit[0] || (rc == -ENOENT && !new_unit))
 		return refuse(t, EX_NO_ANSWER, "there is no such unit");
 	if (rc == -ENOENT)
 		t->file[0] = '\0';
@@ -182,19 +268,29 @@ static int read_unit(struct task *t, bool new_unit)
 	return rc < 0 ? refuse(t, EX_FAILED, fail.text) : -1;
 }
 
+static int run_row(struct task *t, const struct errand_row *e, uint32_t sender)
+{
+	int code = e->subject == HOST ? -1 : read_unit(t, e->subject == NEW_UNIT);
+	if (code >= 0)
+		return code;
+	if (e->subject == HOST ? !is_of_any_pair(t, sender)
+			       : !is_of_pair(t->self, sender, &t->conf))
+		return refuse(t, EX_FAILED, "only the unit's two hosts may ask for this");
+	return e->run(t);
+}
+
 int errands_run(struct errands_host *self, uint32_t sender, const struct errand_msg *request,
 		FILE *out)
 {
-	struct task t = {.request = request, .host = self->name, .out = out};
+	struct task t = {.request = request, .self = self, .out = out};
 	for (const struct errand_row *e = errands; e < errands + sizeof errands / sizeof *e; e++) {
 		if (strcmp(e->what, request->what) != 0)
 			continue;
-		int code = read_unit(&t, e->new_unit);
-		if (code >= 0)
-			return code;
-		if (!is_of_pair(self, sender, &t.conf))
-			return refuse(&t, EX_FAILED, "only the unit's two hosts may ask for this");
-		return e->run(&t);
+		int code = run_row(&t, e, sender);
+		if (e->logged)
+			vt_log(VT_INFO, request->unit[0] ? request->unit : NULL,
+			       "errand '%s' for node %u: exit code %d", e->what, sender, code);
+		return code;
 	}
 	return refuse(&t, EX_FAILED, "its release cannot do this; upgrade vmtwin there");
 }

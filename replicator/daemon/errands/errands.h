@@ -8,13 +8,15 @@
 
 #include <stdio.h>
 
+#include "daemon/errands/relay.h"
 #include "wire/errand.h"
 #include "wire/nodelist.h"
 
 struct errands_host {
-	const char *name;
+	const char *name, *unit_dir;
 	uint32_t node;
 	struct vt_nodes nodes; /* of the cluster */
+	struct relays relays;
 };
 
 /* Runs a request that came from that node, and prints to out, which is a file. Its exit code. */

@@ -6,6 +6,7 @@
 #include <sys/mman.h>
 #include <sys/prctl.h>
 
+#include "base/paths.h"
 #include "daemon/errands/errands.h"
 #include "errand/group.h"
 #include "errand/seal.h"
@@ -51,8 +52,6 @@ static void on_message(void *ctx, uint64_t sender, const struct errand_msg *msg)
 		answer.kind = ERRAND_REPLY;
 		answer.code = (uint8_t)run(s, (uint32_t)(sender >> 32), msg);
 		answer.text = s->output;
-		vt_log(VT_INFO, msg->unit, "errand '%s' for node %u: exit code %u", msg->what,
-		       (unsigned)(sender >> 32), answer.code);
 	} else {
 		return;
 	}
@@ -71,6 +70,7 @@ int main(int argc, char **argv)
 	}
 	prctl(PR_SET_PDEATHSIG, SIGKILL);
 	s.self.name = argv[3];
+	s.self.unit_dir = VT_UNIT_DIR;
 	/* That corosync is away, vmtwind logs. */
 	if (errand_group_join(&s.group, &fail) < 0)
 		return EX_FAILED;

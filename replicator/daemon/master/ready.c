@@ -6,6 +6,7 @@
 #include <string.h>
 #include <sys/socket.h>
 
+#include "base/digest.h"
 #include "base/ready.h"
 #include "base/stopping.h"
 #include "base/story.h"
@@ -30,6 +31,7 @@ struct entry {
 	uint64_t since_ns;
 	struct vt_ready verdict;
 	char users[512];
+	char file[VT_DIGEST_MAX]; /* the digest of the unit's file; "": not known */
 	struct request own, peers;
 	long stop_s;
 	struct vt_ready logged[2]; /* of this host, of the other one */
@@ -70,7 +72,7 @@ static struct vt_ready shown(const struct entry *e)
 	if (!e->state[0] || is_judged(e))
 		return e->state[0] ? e->verdict : r;
 	bool late = vt_boottime_ns() - e->since_ns > FIRST_MS * VT_NS_PER_MS;
-	vt_ready_note(&r, VT_READY_DOUBT, VT_READY_HOST, late ? "vmtwin-config check" : "",
+	vt_ready_note(&r, VT_READY_DOUBT, VT_READY_HOST, late ? "vmtwin check" : "",
 		      late ? "vmtwin-ready on %s gives no verdict" : VT_READY_CHECKING " %s",
 		      e->unit->m->self_name);
 	return r;
@@ -96,6 +98,9 @@ void ma_ready_put(const struct ma_unit *unit, struct vt_kv *kv)
 		vt_kv_add(kv, "ready-answered", "%ld", e->peers.number);
 	if (e->users[0])
 		vt_kv_add(kv, "ready-users", "%s", e->users);
+	/* It must leave room for what matters more. */
+	if (e->file[0] && kv->len + strlen(e->file) < VG_STATUS_MAX / 2)
+		vt_kv_add(kv, "file", "%s", e->file);
 }
 
 /* That a host is ready is news only after it was not. */
@@ -145,14 +150,16 @@ static void send_round(struct ma_master *m)
 static void take_verdict(struct ma_unit *unit, const struct vt_kv *kv)
 {
 	struct entry *e = entry_of(unit);
-	const char *users = vt_kv_get(kv, "users");
+	const char *users = vt_kv_get(kv, "users"), *file = vt_kv_get(kv, "file");
+	bool edited = strcmp(e->file, file ? file : "") != 0;
+	snprintf(e->file, sizeof e->file, "%s", file ? file : "");
 	struct vt_ready before = shown(e);
 	vt_ready_take(&e->verdict, kv, "");
 	e->round = vt_kv_long(kv, "round", 0);
 	if (users)
 		snprintf(e->users, sizeof e->users, "%s", users);
 	struct vt_ready now = shown(e);
-	if (users || !vt_ready_same(&before, &now))
+	if (users || edited || !vt_ready_same(&before, &now))
 		announce(unit);
 	log_change(unit, unit->m->self_name, &now, &e->logged[0]);
 }

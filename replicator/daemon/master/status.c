@@ -67,10 +67,12 @@ static void add_peer_words(struct vt_kv *kv, unsigned n, const struct ma_unit *u
 	add(kv, n, "peer.", "state", "unknown");
 	if (!unit->has_peer_status)
 		return;
-	snprintf(text, sizeof text,
-		 "its vmtwind has been silent for %llu s; look at it there: systemctl status "
-		 "vmtwind",
-		 (unsigned long long)((now - heard_ns) / 1000000000u));
+	snprintf(text, sizeof text, "silent for %llu s: %s",
+		 (unsigned long long)((now - heard_ns) / 1000000000u),
+		 node && ma_is_member(m, node->id)
+		     ? "it has lost its power or its network; or else see there: systemctl status "
+		       "vmtwind"
+		     : "it is off or cut off, or the cluster does not run there");
 	add(kv, n, "peer.", "text", text);
 }
 

@@ -5,11 +5,12 @@
 up_options() {
 	local option
 	lab_fs=ext4 lab_token='' lab_device_ms='' lab_qdevice=no lab_witness=no lab_owner=$PPID lab_autoboot=yes lab_wait=yes
-	lab_kvm=yes lab_destdir=''
+	lab_kvm=yes lab_destdir='' lab_third=no
 	while [ $# -gt 0 ]; do
 		case $1 in
 		--qdevice) lab_qdevice=yes ;;
 		--witness) lab_witness=yes ;;
+		--third) lab_witness=yes lab_third=yes ;;
 		--no-autoboot) lab_autoboot=no ;;
 		--no-wait) lab_wait=no ;;
 		--no-kvm) lab_kvm=no ;;
@@ -42,7 +43,7 @@ write_conf() {
 	[ "$lab_qdevice$lab_witness" = nono ] || lab_hosts="$lab_hosts witness"
 	echo "$lab_instance" >"$lab_dir/instance"
 	echo "normal 0" >"$lab_dir/fence-mode"
-	for name in instance hosts fs net token device_ms qdevice owner owner_start autoboot kvm; do
+	for name in instance hosts fs net token device_ms qdevice third owner owner_start autoboot kvm; do
 		declare -n value="lab_$name"
 		printf 'lab_%s=%q\n' "$name" "$value"
 	done >"$lab_dir/conf"

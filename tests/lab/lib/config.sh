@@ -3,7 +3,8 @@
 # Configuration of the hosts, written outside and copied to a host's disk when it boots for the first time.
 
 corosync_conf() {
-	local host ring
+	local host ring nodes="host1 host2"
+	[ "$lab_third" = no ] || nodes=$lab_hosts
 	cat <<-TEXT
 		totem {
 		    version: 2
@@ -22,7 +23,7 @@ corosync_conf() {
 		}
 		nodelist {
 	TEXT
-	for host in host1 host2; do
+	for host in $nodes; do
 		printf '    node {\n\tname: %s\n\tnodeid: %s\n' "$host" "$(host_number "$host")"
 		for ring in 0 1; do
 			printf '\tring%s_addr: %s\n' $ring "$(host_addr "$host" $ring)"
@@ -44,7 +45,7 @@ ${lab_device_ms:+	        timeout: $lab_device_ms
 			        }
 			    }
 		TEXT
-	else
+	elif [ "$lab_third" = no ]; then
 		echo "    two_node: 1"
 	fi
 	echo "}"

@@ -101,7 +101,7 @@ is_mirrored() { explains host1 '^state: (PRIM|SECOND) green' && explains host2 '
 becomes_mirrored() { wait_for "${1:-$green_limit_s}" is_mirrored || tell_state; }
 # Without a quorum device fence_vmtwin can't work, and nothing is green, until the test has seen to that.
 becomes_well() {
-	if [ "${VT_FENCING:-}" = vmtwin ] && ! quiet_on host1 grep -q 'device {' /etc/corosync/corosync.conf; then
+	if [ "${VT_FENCING:-}" = vmtwin ] && ! quiet_on host1 grep -qE 'device \{|name: witness' /etc/corosync/corosync.conf; then
 		becomes_mirrored
 	else
 		becomes_green

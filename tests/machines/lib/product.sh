@@ -14,6 +14,18 @@ readonly released=4d5b3be
 # What Debian installs with libvirt by recommendation, and its network `default` can't start without.
 readonly default_network_packages="dnsmasq-base iptables"
 
+# What docs/OPERATIONS.md speaks of. The programs for a UPS exclude each other.
+readonly operations_packages="ovmf swtpm-tools virtnbdbackup"
+readonly ups_packages=("nut-server nut-client" apcupsd)
+
+operations_download() { # RELEASE
+	local packages
+	for packages in "$operations_packages" "${ups_packages[@]}"; do
+		# shellcheck disable=SC2086 # words
+		tree_download "$1" $packages
+	done
+}
+
 product_make() { # RELEASE
 	local to date
 	to=$(product_deb "$1")

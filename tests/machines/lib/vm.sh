@@ -8,18 +8,37 @@ VT_GUEST_WORDS=vmtwin.rate=5
 # There is no AppArmor in a container.
 libvirt_in_container() { host "$1" 'echo "security_driver = \"none\"" >>/etc/libvirt/qemu.conf && systemctl restart libvirtd'; } # HOST
 
-# By virt-install with its defaults: the image in libvirt's own directory, no cache mode, the network `default`. The rest is what
-# the test guest needs: its kernel, and a console that outlives hosts.
+# What the test guest needs of virt-install: its kernel, and a console that outlives hosts. As words for a shell.
+guest_options() { # NAME
+	echo "--virt-type $(cat "$guest/type") --serial file,path=/run/world/console/$1.log --xml ./devices/serial/source/@append=on" \
+		"--xml ./devices/serial/source/seclabel/@model=dac --xml ./devices/serial/source/seclabel/@relabel=no" \
+		"--boot 'kernel=/run/world/guest/vmlinuz,initrd=/run/world/guest/initrd,kernel_args=console=ttyS0 quiet loglevel=1 panic=0 no_timer_check $VT_GUEST_WORDS'"
+}
+image_put() { cp "$guest/vm1.qcow2" "$lab_dir/host1/var/lib/libvirt/images/$1.qcow2"; } # NAME
+
+# of NAME COMMAND...: a word about the guest's oracle, for another VM than vm1.
+of() {
+	local console=$world/console/$1.log
+	"${@:2}"
+}
+host_of() { # NAME
+	local host
+	for host in host1 host2; do
+		[ "$(quiet_on "$host" timeout 10 virsh -q domstate "$1")" != running ] || { echo "$host"; return; }
+	done
+	return 1
+}
+
+# By virt-install with its defaults: the image in libvirt's own directory, no cache mode, the network `default`.
+vm_make() { # NAME OPTION...
+	image_put "$1" &&
+		host host1 "timeout 300 virt-install --name $1 --memory 192 --vcpus 1 --osinfo debian11 --import --disk /var/lib/libvirt/images/$1.qcow2 \
+			--autostart --noautoconsole $(guest_options "$1") ${*:2}" && of "$1" read_back 1 300
+}
+
 vm_install() {
-	local image=/var/lib/libvirt/images/vm1.qcow2
-	libvirt_in_container host1 && libvirt_in_container host2 && type_line host1 "apt-get install virtinst" || return 1
-	mkdir -p "$world/guest" && cp "$guest/vmlinuz" "$guest/initrd" "$world/guest/" && cp "$guest/vm1.qcow2" "$lab_dir/host1$image" || return 1
-	on host1 virsh net-start default &&
-		on host1 timeout 120 virt-install --name vm1 --memory 192 --vcpus 1 --osinfo debian11 --import --disk "$image" --autostart --noautoconsole \
-			--virt-type "$(cat "$guest/type")" --serial file,path=/run/world/console/vm1.log --xml ./devices/serial/source/@append=on \
-			--xml ./devices/serial/source/seclabel/@model=dac --xml ./devices/serial/source/seclabel/@relabel=no \
-			--boot "kernel=/run/world/guest/vmlinuz,initrd=/run/world/guest/initrd,kernel_args=console=ttyS0 quiet loglevel=1 panic=0 no_timer_check $VT_GUEST_WORDS" &&
-		read_back 1 120
+	libvirt_in_container host1 && libvirt_in_container host2 && type_line host1 "apt-get install virtinst" &&
+		mkdir -p "$world/guest" && cp "$guest/vmlinuz" "$guest/initrd" "$world/guest/" && on host1 virsh net-start default && vm_make vm1
 }
 
 # As the first release's README wants it: in a directory of its own, with cache='none'.

@@ -156,11 +156,11 @@ static void test_times(void **state)
 	uint32_t ms = 0;
 	(void)state;
 	for (size_t i = 0; i < sizeof good / sizeof good[0]; i++) {
-		assert_true(cf_time_parse(good[i].text, &ms));
+		assert_true(vt_time_parse(good[i].text, &ms));
 		assert_int_equal(ms, good[i].ms);
 	}
 	for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++)
-		assert_false(cf_time_parse(bad[i], &ms));
+		assert_false(vt_time_parse(bad[i], &ms));
 	assert_true(cf_list_has("host1, host2;host3", "HOST2"));
 	assert_false(cf_list_has("host10 host2", "host1"));
 	assert_false(cf_list_has("host1", ""));
@@ -713,7 +713,7 @@ static void test_applied(void **state)
 	(void)state;
 	bare = true;
 	assert_int_equal(says(CF_WARNING, "unit vm1 is not applied yet"), 1);
-	assert_int_equal(says(CF_WARNING, "`vmtwin-config apply vm1`"), 1);
+	assert_int_equal(says(CF_WARNING, "`vmtwin protect vm1`"), 1);
 	assert_int_equal(found.errors, 0);
 	cib.resources = 1;
 	cib.resource[0] = (struct cf_resource){.id = "m", .unit = "vm1", .stop_ms = 120000};

@@ -41,7 +41,7 @@ static void file_for(enum cf_drbd module)
 	assert_non_null(to);
 	cf_emit_drbd(to, &model_here.site, &model_here.unit[0], module);
 	fclose(to);
-	hc_digest_text(written, volume->res);
+	vt_digest_text(written, volume->res);
 	free(written);
 }
 

@@ -80,27 +80,27 @@ static void test_facts_full(void **state)
 
 static void test_digest(void **state)
 {
-	char a[HC_DIGEST_MAX], b[HC_DIGEST_MAX], keys[64], hash[HC_HASH_MAX], again[HC_HASH_MAX];
+	char a[VT_DIGEST_MAX], b[VT_DIGEST_MAX], keys[64], hash[VT_HASH_MAX], again[VT_HASH_MAX];
 	struct vt_fail fail = {.code = 0};
 	(void)state;
-	assert_int_equal(hc_digest_conf("port = 1\nlease_ms = 2\nstore = /a\nfence.host1 = "
+	assert_int_equal(vt_digest_conf("port = 1\nlease_ms = 2\nstore = /a\nfence.host1 = "
 					"secret\n",
 					"f", a, &fail),
 			 0);
 	assert_null(strstr(a, "store"));
 	assert_null(strstr(a, "fence"));
-	assert_int_equal(hc_digest_conf("# a comment\n  lease_ms=2\n\nport =  1  \nstore = /b\n",
+	assert_int_equal(vt_digest_conf("# a comment\n  lease_ms=2\n\nport =  1  \nstore = /b\n",
 					"f", b, &fail),
 			 0);
-	assert_int_equal(hc_digest_differ(a, b, keys, sizeof keys), 0);
-	assert_int_equal(hc_digest_conf("port = 2\nmode = sync\n", "f", b, &fail), 0);
-	assert_int_equal(hc_digest_differ(a, b, keys, sizeof keys), 3);
+	assert_int_equal(vt_digest_differ(a, b, keys, sizeof keys), 0);
+	assert_int_equal(vt_digest_conf("port = 2\nmode = sync\n", "f", b, &fail), 0);
+	assert_int_equal(vt_digest_differ(a, b, keys, sizeof keys), 3);
 	assert_string_equal(keys, "port, lease_ms, mode");
-	assert_int_equal(hc_digest_conf("a:b = 1\n", "f", b, &fail), -EINVAL);
-	hc_digest_text("totem {\n  token: 1\n}\n", hash);
-	hc_digest_text("# new\n\ntotem {\ntoken: 1  \r\n}", again);
+	assert_int_equal(vt_digest_conf("a:b = 1\n", "f", b, &fail), -EINVAL);
+	vt_digest_text("totem {\n  token: 1\n}\n", hash);
+	vt_digest_text("# new\n\ntotem {\ntoken: 1  \r\n}", again);
 	assert_string_equal(hash, again);
-	hc_digest_text("totem {\n  token: 2\n}\n", again);
+	vt_digest_text("totem {\n  token: 2\n}\n", again);
 	assert_string_not_equal(hash, again);
 }
 

@@ -105,11 +105,9 @@ static void data_outside_and_what_brings_it_in(void **state)
 	expect_ready();
 	define(DISK("@/vm1/a", ""), DISK("@/out", BELOW("@/vm1/a")));
 	expect(VT_READY_NO, VT_READY_DATA, "disk vda of domain vm1 is not mirrored: @/out",
-	       "virsh blockcommit vm1 vda --base @/vm1/a --active --pivot --wait");
+	       "vmtwin import-disk vm1 vda");
 	define(DISK("@/out", ""), DISK("@/out", ""));
-	expect(VT_READY_NO, VT_READY_DATA, "is not mirrored",
-	       "virsh blockcopy vm1 vda --dest @/vm1/out-2 --format qcow2 --transient-job --wait "
-	       "--pivot");
+	expect(VT_READY_NO, VT_READY_DATA, "is not mirrored", "vmtwin import-disk vm1 vda");
 	define(DISK("@/vm1/on-out", ""), DISK("@/vm1/on-out", ""));
 	expect(VT_READY_NO, VT_READY_DATA, "backing file of disk vda",
 	       "virsh blockpull vm1 vda --wait");
@@ -125,7 +123,7 @@ static void the_running_vm_has_more_than_its_definition(void **state)
 	(void)state;
 	define("", DISK("@/vm1/a", ""));
 	expect(VT_READY_DOUBT, VT_READY_DATA, "would come back without it",
-	       "virsh attach-disk vm1 @/vm1/a vda --subdriver qcow2 --cache none --config");
+	       "vmtwin import-disk vm1 vda");
 	define(DISK("@/vm1/gone", ""), DISK("@/vm1/gone", ""));
 	expect(VT_READY_NO, VT_READY_DATA, "do not stop the VM",
 	       "virsh blockcopy vm1 vda --dest @/vm1/gone --format qcow2 --transient-job --wait "

@@ -123,7 +123,7 @@ static void errors_of_the_check_count(void **state)
 	expect(VT_READY_NO, "stonith-enabled = false", "pcs property set stonith-enabled=true");
 	cib.stonith_enabled = true;
 	cib.devices = 0;
-	expect(VT_READY_NO, "0 in use", "vmtwin-config check");
+	expect(VT_READY_NO, "0 in use", "vmtwin check");
 }
 
 static void quorum_after_the_loss(void **state)
@@ -159,7 +159,7 @@ static void the_scheduler_decides_and_the_cause_is_found(void **state)
 		  "id='vm1'/></resource_set></rsc_order></constraints></configuration></cib>");
 	expect(VT_READY_NO, "it needs vip, but vip is disabled", "pcs resource enable vip");
 	runs(MIRROR, "", "/>");
-	expect(VT_READY_NO, "no resource for the VM", "vmtwin-config apply vm1");
+	expect(VT_READY_NO, "no resource for the VM", "vmtwin protect vm1");
 	runs(WELL, "", "/>");
 	cluster.then = NULL;
 	expect(VT_READY_DOUBT, "can't tell", "crm_simulate --live-check --simulate");

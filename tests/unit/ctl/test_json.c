@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* File names and messages may hold any bytes; what is printed is JSON all the same. */
-#include "ctl/json.h"
+#include "base/json.h"
 
 #include <stdlib.h>
 
@@ -14,7 +14,7 @@ static void prints(struct json_object *document, const char *expected)
 	size_t size;
 	FILE *out = open_memstream(&text, &size);
 	assert_non_null(out);
-	ctl_json_end(document, out);
+	vt_json_end(document, out);
 	fclose(out);
 	assert_string_equal(text, expected);
 	free(text);
@@ -22,11 +22,11 @@ static void prints(struct json_object *document, const char *expected)
 
 static void members_keep_their_order(void **state)
 {
-	struct json_object *document = ctl_json_begin();
+	struct json_object *document = vt_json_begin();
 	(void)state;
-	ctl_json_number(document, "z", UINT64_MAX);
-	ctl_json_bool(ctl_json_element(ctl_json_array(document, "a")), "yes", true);
-	ctl_json_null(ctl_json_object(document, "m"), "none");
+	vt_json_number(document, "z", UINT64_MAX);
+	vt_json_bool(vt_json_element(vt_json_array(document, "a")), "yes", true);
+	vt_json_null(vt_json_object(document, "m"), "none");
 	prints(document, "{ \"z\": 18446744073709551615, \"a\": [ { \"yes\": true } ], "
 			 "\"m\": { \"none\": null } }\n");
 }
@@ -45,8 +45,8 @@ static void any_bytes_give_one_line_of_utf8(void **state)
 	char expected[128];
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-		struct json_object *document = ctl_json_begin();
-		ctl_json_text(document, cases[i][0], cases[i][0]);
+		struct json_object *document = vt_json_begin();
+		vt_json_text(document, cases[i][0], cases[i][0]);
 		snprintf(expected, sizeof expected, "{ \"%s\": \"%s\" }\n", cases[i][1],
 			 cases[i][1]);
 		prints(document, expected);

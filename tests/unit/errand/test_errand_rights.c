@@ -3,6 +3,8 @@
 #include "tests/unit/unit.h"
 
 #include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
 
 #include "daemon/errands/errands.h"
 #include "errand/seal.h"
@@ -37,16 +39,20 @@ static void a_ticket_counts_once(void **state)
 	assert_true(errand_ticket_take(&tickets, second));
 }
 
+static char unit_dir[] = "/tmp/vmtwin-errands-XXXXXX";
+
+/* For an errand about the host, hosts is its text. */
 static bool is_refused(uint32_t sender, const char *what, const char *hosts, const char *why)
 {
 	static struct errands_host self = {.name = "a",
+					   .unit_dir = unit_dir,
 					   .node = 1,
 					   .nodes = {.count = 3,
 						     .node = {{.id = 1, .name = "a"},
 							      {.id = 2, .name = "b"},
 							      {.id = 3, .name = "c"}}}};
 	char file[128], said[512] = "";
-	struct errand_msg request = {.unit = "no-such-unit", .file = file, .text = ""};
+	struct errand_msg request = {.unit = "no-such-unit", .file = file, .text = hosts};
 	snprintf(file, sizeof file, "directory = /no/such/directory\nhosts = %s\n", hosts);
 	snprintf(request.what, sizeof request.what, "%s", what);
 	FILE *out = tmpfile();
@@ -66,12 +72,34 @@ static void only_the_pair_and_only_the_list(void **state)
 	assert_true(is_refused(2, "sh", "a b", "cannot do this"));
 }
 
+static void a_job_is_begun_only_for_the_pair_and_from_the_list(void **state)
+{
+	char path[sizeof unit_dir + 16];
+	(void)state;
+	assert_non_null(mkdtemp(unit_dir));
+	assert_true(is_refused(3, "begin", "force-primary\nvm1", "cannot do this"));
+	snprintf(path, sizeof path, "%s/vm1.conf", unit_dir);
+	FILE *file = fopen(path, "we");
+	assert_non_null(file);
+	fputs("directory = /no/such/directory\nhosts = a b\n", file);
+	fclose(file);
+	bool third =
+	    is_refused(3, "begin", "", "two hosts") && is_refused(3, "follow", "1 0", "two hosts");
+	bool peer = is_refused(2, "begin", "", "cannot do this") &&
+		    is_refused(2, "follow", "1 0", "not known");
+	unlink(path);
+	rmdir(unit_dir);
+	assert_true(third);
+	assert_true(peer);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_seal_needs_the_key_and_binds_each_bit),
 	    cmocka_unit_test(a_ticket_counts_once),
 	    cmocka_unit_test(only_the_pair_and_only_the_list),
+	    cmocka_unit_test(a_job_is_begun_only_for_the_pair_and_from_the_list),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

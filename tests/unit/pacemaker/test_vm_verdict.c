@@ -198,14 +198,14 @@ static void test_switched_off(void **state)
 {
 	(void)state;
 	is(OFF(.vm = "managed='true' target_role='Stopped'"), "off", VT_ORANGE, "vm1 is disabled",
-	   "pcs resource enable vm1");
+	   "vmtwin start vm1");
 	is(OFF(.clone = "managed='true' target_role='Stopped'", .promoted_on = ""), "off",
 	   VT_ORANGE, "vm1-mirror-clone is disabled", "pcs resource enable vm1-mirror-clone");
 	is(OFF(.options = "stonith-enabled='true' stop-all-resources='true'"), "off", VT_ORANGE,
 	   "stop-all-resources", "pcs property set stop-all-resources=false");
 	is(OFF(.host1 = "online='true' standby='true'", .host2 = "online='false'",
 	       .promoted_on = ""),
-	   "off", VT_ORANGE, "host1 is in standby, host2 is offline", "pcs node unstandby host1");
+	   "off", VT_ORANGE, "host1 is in standby, host2 is offline", "vmtwin unstandby host1");
 }
 
 static void test_kept_off(void **state)
@@ -293,10 +293,10 @@ static void test_all_hosts(void **state)
 	is(OFF(.host1 = "online='true' standby='true'", .host2 = "online='true' standby='true'",
 	       .promoted_on = ""),
 	   "off", VT_ORANGE, "host1 is in standby, host2 is in standby",
-	   "pcs node unstandby host1 host2");
+	   "vmtwin unstandby host1 host2");
 	/* the other one's copy is older */
 	is(OFF(.host1 = "online='true' standby='true'", .promoted_on = ""), "off", VT_ORANGE,
-	   "host1 is in standby", "pcs node unstandby host1");
+	   "host1 is in standby", "vmtwin unstandby host1");
 	is(OFF(.bans = KEPT_OFF("host1"), .host2 = "online='false'"), "off", VT_RED,
 	   "a constraint keeps vm1 off host1", "pcs constraint delete location-vm1-host1");
 	is(OFF(.bans = KEPT_OFF("host1") BAN("host2")), "off", VT_ORANGE, "banned from host2",
@@ -334,13 +334,13 @@ static void test_mirror(void **state)
 	struct vm_cause cause;
 	(void)state;
 	judge(OFF(.host2 = "online='true' standby='true'"));
-	vm_mirror_cause(view, "vm1-mirror", "host2", &cause);
-	assert_string_equal(cause.command, "pcs node unstandby host2");
-	vm_mirror_cause(view, "vm1-mirror", "host1", &cause);
+	vm_mirror_cause(view, "vm1", "host2", &cause);
+	assert_string_equal(cause.command, "vmtwin unstandby host2");
+	vm_mirror_cause(view, "vm1", "host1", &cause);
 	assert_non_null(strstr(cause.text, "no reason is known"));
-	vm_mirror_cause(view, "vm2-mirror", "host1", &cause);
+	vm_mirror_cause(view, "vm2", "host1", &cause);
 	assert_non_null(strstr(cause.text, "no resource vm2-mirror"));
-	assert_string_equal(cause.command, "vmtwin-config apply");
+	assert_string_equal(cause.command, "vmtwin protect vm2");
 }
 
 static void test_unknown(void **state)
@@ -353,7 +353,7 @@ static void test_unknown(void **state)
 	judge(RUNS("host1"));
 	vm_judge(view, "vm2", "win", &verdict);
 	assert_int_equal(verdict.colour, VT_UNKNOWN);
-	assert_string_equal(verdict.cause.command, "vmtwin-config apply vm2");
+	assert_string_equal(verdict.cause.command, "vmtwin protect vm2");
 	vm_judge(view, "unit", "vm1", &verdict); /* a resource with the domain's name */
 	assert_string_equal(verdict.word, "running");
 }

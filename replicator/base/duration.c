@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "crm-config/model/duration.h"
+#include "base/duration.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -25,7 +25,7 @@ static uint32_t unit_ms(const char *unit)
 	return 0;
 }
 
-bool cf_time_parse_part(const char *text, size_t len, uint32_t *ms)
+bool vt_time_parse_part(const char *text, size_t len, uint32_t *ms)
 {
 	char copy[32];
 	if (len == 0 || len >= sizeof copy)
@@ -47,7 +47,7 @@ bool cf_time_parse_part(const char *text, size_t len, uint32_t *ms)
 	return unit_ms(unit) != 0 && value <= TIME_MAX_MS;
 }
 
-bool cf_time_parse(const char *text, uint32_t *ms)
+bool vt_time_parse(const char *text, uint32_t *ms)
 {
-	return cf_time_parse_part(text, strlen(text), ms);
+	return vt_time_parse_part(text, strlen(text), ms);
 }

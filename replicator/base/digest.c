@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Digests of configuration: enough to name what differs, not enough to read it. */
+#include "base/digest.h"
+
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "base/unitconf.h"
-#include "crm-config/host/facts.h"
 
 #define FNV_BASIS 2166136261u
 #define FNV_PRIME 16777619u
@@ -27,21 +28,21 @@ static int take(void *ctx, unsigned line, const char *key, const char *value, st
 		return 0;
 	if (strpbrk(key, ": \t"))
 		return vt_fail(fail, -EINVAL, "line %u: '%.64s' can't be a key", line, key);
-	int n = snprintf(out + len, HC_DIGEST_MAX - len, "%s%s:%08x", len ? " " : "", key,
+	int n = snprintf(out + len, VT_DIGEST_MAX - len, "%s%s:%08x", len ? " " : "", key,
 			 hash(FNV_BASIS, value, strlen(value)));
-	if (n >= (int)(HC_DIGEST_MAX - len))
+	if (n >= (int)(VT_DIGEST_MAX - len))
 		return vt_fail(fail, -ENAMETOOLONG, "line %u: too many keys", line);
 	return 0;
 }
 
-int hc_digest_conf(const char *text, const char *path, char out[HC_DIGEST_MAX],
+int vt_digest_conf(const char *text, const char *path, char out[VT_DIGEST_MAX],
 		   struct vt_fail *fail)
 {
 	out[0] = '\0';
 	return vt_unitconf_pairs(text, path, take, out, fail);
 }
 
-void hc_digest_text(const char *text, char out[HC_HASH_MAX])
+void vt_digest_text(const char *text, char out[VT_HASH_MAX])
 {
 	uint32_t h = FNV_BASIS;
 	while (*text) {
@@ -54,7 +55,7 @@ void hc_digest_text(const char *text, char out[HC_HASH_MAX])
 			end--;
 		h = hash(hash(h, s, (size_t)(end - s)), "\n", 1);
 	}
-	snprintf(out, HC_HASH_MAX, "%08x", h);
+	snprintf(out, VT_HASH_MAX, "%08x", h);
 }
 
 /* The next word of a digest; false at its end. */
@@ -94,7 +95,7 @@ static void name_key(const char *word, size_t len, char *out, size_t cap)
 	snprintf(out + used, cap - used, "%s%.*s", used ? ", " : "", (int)key_len(word, len), word);
 }
 
-unsigned hc_digest_differ(const char *a, const char *b, char *out, size_t cap)
+unsigned vt_digest_differ(const char *a, const char *b, char *out, size_t cap)
 {
 	const char *at = a, *word;
 	size_t len;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Times as Pacemaker writes them. */
-#ifndef VMTWIN_CRM_CONFIG_MODEL_DURATION_H
-#define VMTWIN_CRM_CONFIG_MODEL_DURATION_H
+#ifndef VMTWIN_BASE_DURATION_H
+#define VMTWIN_BASE_DURATION_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -9,8 +9,8 @@
 
 /* As Pacemaker reads a time: "60", "60s", "120.5s", "500ms", "2minutes", "1h". In milliseconds.
  * False: not a time, or more than 24 h. */
-bool cf_time_parse(const char *text, uint32_t *ms);
+bool vt_time_parse(const char *text, uint32_t *ms);
 /* The same for the first len bytes. */
-bool cf_time_parse_part(const char *text, size_t len, uint32_t *ms);
+bool vt_time_parse_part(const char *text, size_t len, uint32_t *ms);
 
 #endif

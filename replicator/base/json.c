@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ctl/json.h"
+#include "base/json.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/text.h"
-#include "ctl/cmd.h"
 
 #define REPLACEMENT "\xef\xbf\xbd" /* U+FFFD */
 
@@ -14,7 +13,7 @@ static void need_memory(bool got)
 	if (got)
 		return;
 	fputs("vmtwin: out of memory\n", stderr);
-	exit(EX_FAILED);
+	exit(EXIT_FAILURE);
 }
 
 /* json-c passes any bytes on, but JSON is UTF-8 (RFC 8259). To be freed. */
@@ -47,14 +46,14 @@ static struct json_object *add(struct json_object *object, const char *key,
 	return made;
 }
 
-struct json_object *ctl_json_begin(void)
+struct json_object *vt_json_begin(void)
 {
 	struct json_object *object = json_object_new_object();
 	need_memory(object);
 	return object;
 }
 
-void ctl_json_end(struct json_object *document, FILE *out)
+void vt_json_end(struct json_object *document, FILE *out)
 {
 	const char *text =
 	    json_object_to_json_string_ext(document, JSON_C_TO_STRING_SPACED |
@@ -64,41 +63,49 @@ void ctl_json_end(struct json_object *document, FILE *out)
 	json_object_put(document);
 }
 
-struct json_object *ctl_json_object(struct json_object *object, const char *key)
+struct json_object *vt_json_object(struct json_object *object, const char *key)
 {
 	return add(object, key, json_object_new_object());
 }
 
-struct json_object *ctl_json_array(struct json_object *object, const char *key)
+struct json_object *vt_json_array(struct json_object *object, const char *key)
 {
 	return add(object, key, json_object_new_array());
 }
 
-struct json_object *ctl_json_element(struct json_object *array)
+struct json_object *vt_json_element(struct json_object *array)
 {
-	struct json_object *element = ctl_json_begin();
+	struct json_object *element = vt_json_begin();
 	need_memory(json_object_array_add(array, element) == 0);
 	return element;
 }
 
-void ctl_json_text(struct json_object *object, const char *key, const char *text)
+void vt_json_text(struct json_object *object, const char *key, const char *text)
 {
 	char *valid = as_utf8(text);
 	add(object, key, json_object_new_string(valid));
 	free(valid);
 }
 
-void ctl_json_number(struct json_object *object, const char *key, uint64_t number)
+void vt_json_text_or_null(struct json_object *object, const char *key, const char *text)
+{
+	if (text[0])
+		vt_json_text(object, key, text);
+	else
+		vt_json_null(object, key);
+}
+
+void vt_json_number(struct json_object *object, const char *key, uint64_t number)
 {
 	add(object, key, json_object_new_uint64(number));
 }
 
-void ctl_json_bool(struct json_object *object, const char *key, bool value)
+void vt_json_bool(struct json_object *object, const char *key, bool value)
 {
 	add(object, key, json_object_new_boolean(value));
 }
 
-void ctl_json_null(struct json_object *object, const char *key)
+void vt_json_null(struct json_object *object, const char *key)
 {
 	put(object, key, NULL);
 }

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "daemon/errands/relay.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/paths.h"
+#include "base/spawn.h"
+#include "unit/command.h"
+#include "wire/errand.h"
+
+#define WORDS_MAX 16
+#define PIECE 32768 /* bytes of output in one reply */
+
+static bool is_relayed(const char *command)
+{
+	static const char *const jobs[] = {"protect", "add-disk", "import-disk", "shutdown"};
+	for (size_t i = 0; command && i < sizeof jobs / sizeof jobs[0]; i++)
+		if (strcmp(command, jobs[i]) == 0)
+			return true;
+	return false;
+}
+
+static void reap(struct relay *r)
+{
+	int status = 0;
+	if (!r->pid || waitpid(r->pid, &status, WNOHANG) == 0)
+		return;
+	r->pid = 0;
+	r->code = WIFEXITED(status) ? WEXITSTATUS(status) : EX_FAILED;
+	if (!WIFEXITED(status))
+		dprintf(r->output, "it was killed; run the same command again\n");
+}
+
+/* Of those that do not run, the one that was not asked about for the longest time. */
+static struct relay *find_free(struct relays *all)
+{
+	struct relay *found = NULL;
+	for (struct relay *r = all->relay; r < all->relay + RELAYS_MAX; r++) {
+		reap(r);
+		if (!r->pid && (!found || r->asked_ns < found->asked_ns))
+			found = r;
+	}
+	return found;
+}
+
+static int start(struct relay *r, char *const argv[])
+{
+	int output = memfd_create("job", MFD_CLOEXEC);
+	if (output < 0)
+		return -errno;
+	setenv(ERRAND_ASKED, "1", 1);
+	pid_t pid = vt_spawn_to(argv, output);
+	if (pid < 0) {
+		close(output);
+		return pid;
+	}
+	if (r->id)
+		close(r->output);
+	*r = (struct relay){.id = vt_random_u64() | 1,
+			    .pid = pid,
+			    .output = output,
+			    .asked_ns = vt_boottime_ns()};
+	return 0;
+}
+
+int relay_begin(struct relays *all, const char *words, FILE *out)
+{
+	char *argv[WORDS_MAX + 2] = {(char *)VT_LIBEXEC_DIR "/vmtwin-jobs"}, *copy = strdup(words);
+	char *rest = copy;
+	for (int i = 1; i <= WORDS_MAX && rest; i++)
+		argv[i] = strsep(&rest, "\n");
+	struct relay *r = find_free(all);
+	int rc = rest || !is_relayed(argv[1]) ? -ENOTSUP : r ? start(r, argv) : -EBUSY;
+	free(copy);
+	if (rc == 0)
+		fprintf(out, "%" PRIu64 "\n", r->id);
+	else if (rc == -ENOTSUP)
+		fputs("its release cannot do this; upgrade vmtwin there\n", out);
+	else
+		fprintf(out, "the command cannot be started: %s\n", strerror(-rc));
+	return rc == 0 ? EX_DONE : EX_FAILED;
+}
+
+int relay_follow(struct relays *all, const char *request, FILE *out)
+{
+	char piece[PIECE], *end;
+	uint64_t id = strtoull(request, &end, 10);
+	for (struct relay *r = all->relay; id && r < all->relay + RELAYS_MAX; r++) {
+		if (r->id != id)
+			continue;
+		reap(r); /* first: then all of its output is there */
+		r->asked_ns = vt_boottime_ns();
+		ssize_t n = pread(r->output, piece, sizeof piece, (off_t)strtoll(end, NULL, 10));
+		fwrite(piece, 1, n > 0 ? (size_t)n : 0, out);
+		return r->pid || n == PIECE ? ERRAND_GOES_ON : r->code;
+	}
+	fputs("vmtwind was restarted on the other host, so the result is not known; see `vmtwin "
+	      "status`, then run the same command again\n",
+	      out);
+	return EX_FAILED;
+}

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vmtwin add-disk: an empty image in the unit, on the bus that the guest has a driver for. */
+#include <libvirt/virterror.h>
+#include <stdlib.h>
+#include <strings.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "domain/outside.h"
+#include "jobs/disks.h"
+
+#define SIZE_MAX_MIB (64ull << 20)
+
+/* In MiB, as in qemu-img. 0: it is no size. A bare number is none: bytes are never meant. */
+static unsigned long long size_mib(const char *text)
+{
+	static const char units[] = "MGT";
+	size_t digits = strspn(text, "0123456789");
+	const char *rest = text + digits, *unit = rest[0] ? strchr(units, rest[0] & ~0x20) : NULL;
+	if (digits == 0 || digits > 8 || !unit || !unit[0] ||
+	    (rest[1] && strcasecmp(rest + 1, "B") != 0 && strcasecmp(rest + 1, "iB") != 0))
+		return 0;
+	unsigned long long mib = strtoull(text, NULL, 10) << 10 * (unit - units);
+	return mib <= SIZE_MAX_MIB ? mib : 0;
+}
+
+static bool is_size(const struct vt_command *cmd, const char *text)
+{
+	if (size_mib(text) > 0)
+		return true;
+	vt_command_error(cmd, 0,
+			 "'%s' is no size; give a whole number with M, G or T, as in 100G, up to "
+			 "64T",
+			 text);
+	return false;
+}
+
+static const char *first_bus(const struct disks *d)
+{
+	const xmlNode *devices = vt_xml_child(xmlDocGetRootElement(d->live), "devices");
+	for (const xmlNode *n = devices ? devices->children : NULL; n; n = n->next)
+		if (vt_xml_is(n, "disk") && strcmp(vt_xml_attr(n, "device"), "disk") == 0)
+			return vt_xml_attr(vt_xml_child(n, "target"), "bus");
+	return "virtio";
+}
+
+static bool find_target(const struct disks *d, const char *bus, char target[4])
+{
+	snprintf(target, 4, "%cda",
+		 strcmp(bus, "virtio") == 0 ? 'v'
+		 : strcmp(bus, "ide") == 0  ? 'h'
+					    : 's');
+	for (; target[2] <= 'z'; target[2]++)
+		if (!vm_outside_find(d->live, target) && !vm_outside_find(d->defined, target))
+			return true;
+	return false;
+}
+
+/* To be freed. */
+static char *describe(const char *path, const char *target, const char *bus)
+{
+	xmlChar *file = xmlEncodeSpecialChars(NULL, (const xmlChar *)path);
+	char *xml = NULL;
+	if (file && asprintf(&xml,
+			     "<disk type='file' device='disk'><driver name='qemu' type='qcow2' "
+			     "cache='none' discard='unmap'/><source file=\"%s\"/><target dev='%s' "
+			     "bus='%s'/></disk>",
+			     file, target, bus) < 0)
+		xml = NULL;
+	xmlFree(file);
+	return xml;
+}
+
+/* SATA and IDE cannot be plugged in, and a machine may have no free slot. */
+static int attach(struct disks *d, const char *xml, const char *path, const char *target)
+{
+	struct vt_fail why = {0};
+	if (virDomainAttachDeviceFlags(d->dom, xml,
+				       VIR_DOMAIN_AFFECT_LIVE | VIR_DOMAIN_AFFECT_CONFIG) < 0) {
+		vt_fail(&why, -1, "%s", virGetLastErrorMessage());
+		if (virDomainAttachDeviceFlags(d->dom, xml, VIR_DOMAIN_AFFECT_CONFIG) < 0)
+			return disks_fail(d, "add the disk");
+	}
+	job_say(&d->job,
+		"has the new disk %s of %s, in %s. It takes space on both hosts as the guest fills "
+		"it",
+		target, d->argument, path);
+	if (why.code)
+		job_say(&d->job,
+			"the guest sees it after `vmtwin restart %s`, because it cannot be plugged "
+			"in: %s",
+			d->conf.name, why.text);
+	return EX_DONE;
+}
+
+/* If libvirt's answer was lost, the VM may have the image all the same. */
+static void drop_unused(struct disks *d, const char *path, const char *target)
+{
+	if (disks_look(d) == EX_DONE && !vm_outside_find(d->live, target) &&
+	    !vm_outside_find(d->defined, target))
+		unlink(path);
+}
+
+static int add(struct disks *d)
+{
+	char target[4], name[VT_UNIT_NAME_MAX + 16], path[VT_PATH_MAX], size[32];
+	const char *bus = first_bus(d);
+	if (!find_target(d, bus, target))
+		return job_fail(&d->job, "it has 26 disks on the bus %s already", bus);
+	snprintf(name, sizeof name, "%s-%s.qcow2", d->conf.name, target);
+	snprintf(size, sizeof size, "%lluM", size_mib(d->argument));
+	if (disks_new_path(d, name, path) != EX_DONE)
+		return EX_FAILED;
+	char *xml = describe(path, target, bus);
+	umask(0077);
+	int code = xml ? job_run(&d->job, JOB_CALL_MS,
+				 ARGV(QEMU_IMG, "create", "-q", "-f", "qcow2", path, size))
+		       : job_fail(&d->job, "out of memory");
+	if (code == EX_DONE)
+		code = attach(d, xml, path, target);
+	if (code != EX_DONE)
+		drop_unused(d, path, target);
+	free(xml);
+	return code;
+}
+
+static int run(const struct vt_command *cmd, int argc, char **argv)
+{
+	return disks_run(cmd, argc, argv, is_size, add);
+}
+
+const struct vt_command add_disk_command = {
+    .name = "add-disk",
+    .summary = "",
+    .help =
+	"Usage: vmtwin add-disk UNIT SIZE\n\n"
+	"Gives the running VM an empty disk of SIZE, such as 500M, 100G or 2T. It is a qcow2 "
+	"image\n"
+	"in the unit's directory, on the same bus as the VM's first disk. If the disk cannot be\n"
+	"plugged in while the VM runs, the command says so, and the guest gets it at its next "
+	"start.\n\n" DISKS_EXIT_CODES,
+    .run = run,
+};

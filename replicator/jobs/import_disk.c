@@ -1,0 +1,244 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * vmtwin import-disk: QEMU copies the disk into the unit and switches to the copy. No image that is
+ * there is written to, so a backup that still reads one is not harmed.
+ */
+#include <errno.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "domain/layers.h"
+#include "domain/outside.h"
+#include "domain/volume.h"
+#include "jobs/disks.h"
+#include "unit/dirs.h"
+
+#define LOOK_MS 500
+#define CONVERT_MS (24 * 3600 * 1000)
+
+/* What one of the VM's definitions says of the disk. */
+struct disk {
+	const char *target;
+	bool found, lasting;
+	bool outside, outside_below; /* its top image is; any other of its files is */
+	bool has_backing;
+	char source[VT_PATH_MAX], format[16];
+	char copy[VT_PATH_MAX]; /* in the unit, that an interrupted run is still making */
+};
+
+static void take_layer(const struct vt_layer *l, void *ctx)
+{
+	struct disk *disk = ctx;
+	if (strcmp(l->target, disk->target) != 0)
+		return;
+	if (l->copy) {
+		if (l->place == VT_IN_UNIT)
+			vt_xml_copy(disk->copy, sizeof disk->copy, l->name);
+	} else if (l->depth > 0 || l->data_file) {
+		disk->has_backing |= l->depth > 0;
+		disk->outside_below |= l->place != VT_IN_UNIT;
+	} else {
+		disk->found = true;
+		disk->lasting = l->lasting;
+		disk->outside = l->place != VT_IN_UNIT;
+		vt_xml_copy(disk->source, sizeof disk->source, l->path[0] ? l->path : l->name);
+		vt_xml_copy(disk->format, sizeof disk->format, l->format[0] ? l->format : "raw");
+	}
+}
+
+static void find(const struct disks *d, xmlDoc *doc, struct disk *disk)
+{
+	const struct vt_disks walk = {.directory = d->conf.directory,
+				      .at = d->conf.directory,
+				      .volume = vt_volume_path,
+				      .libvirt = d->conn,
+				      .visit = take_layer,
+				      .ctx = disk};
+	*disk = (struct disk){.target = d->argument};
+	vt_layers_walk(&walk, xmlDocGetRootElement(doc));
+}
+
+static bool is_inside(const struct disk *disk)
+{
+	return !disk->outside && !disk->outside_below;
+}
+
+static int name_copy(const struct disks *d, struct disk *disk)
+{
+	const char *slash = strrchr(disk->source, '/');
+	return disks_new_path(d, slash ? slash + 1 : disk->target, disk->copy);
+}
+
+/* ---- a disk that the guest uses -------------------------------------------------------------- */
+
+static int begin_copy(struct disks *d, struct disk *disk)
+{
+	char *xml = NULL;
+	if (name_copy(d, disk) != EX_DONE)
+		return EX_FAILED;
+	xmlChar *file = xmlEncodeSpecialChars(NULL, (const xmlChar *)disk->copy);
+	int len =
+	    file ? asprintf(&xml,
+			    "<disk type='file'><driver type='%s'/><source file=\"%s\"/></disk>",
+			    disk->format, file)
+		 : -1;
+	xmlFree(file);
+	if (len < 0)
+		return job_fail(&d->job, "out of memory");
+	/* What a backup's overlay is based on is in the unit already. */
+	unsigned shallow =
+	    disk->has_backing && !disk->outside_below ? VIR_DOMAIN_BLOCK_COPY_SHALLOW : 0;
+	int rc = virDomainBlockCopy(d->dom, disk->target, xml, NULL, 0,
+				    VIR_DOMAIN_BLOCK_COPY_TRANSIENT_JOB | shallow);
+	free(xml);
+	return rc == 0 ? EX_DONE : disks_fail(d, "copy the disk");
+}
+
+static bool is_ready(const struct disks *d)
+{
+	const xmlNode *mirror = vt_xml_child(vm_outside_find(d->live, d->argument), "mirror");
+	return strcmp(vt_xml_attr(mirror, "ready"), "yes") == 0;
+}
+
+static int wait_for_copy(struct disks *d, const struct disk *disk)
+{
+	struct job_bar bar = {.shown = false};
+	virDomainBlockJobInfo info;
+	int rc;
+	while ((rc = virDomainGetBlockJobInfo(d->dom, disk->target, &info, 0)) == 1) {
+		if (info.cur == info.end && (disks_look(d) != EX_DONE || is_ready(d)))
+			break;
+		const struct vt_progress now = {.percent = info.end
+							       ? (long)(info.cur * 100 / info.end)
+							       : 0,
+						.eta_s = -1,
+						.total_bytes = info.end,
+						.done_bytes = info.cur};
+		job_bar_show(&bar, d->job.subject, &now);
+		poll(NULL, 0, LOOK_MS);
+	}
+	job_bar_end(&bar);
+	if (rc == 0)
+		return job_fail(&d->job,
+				"the copy has ended early, and the VM still uses %s. Is the file "
+				"system full? See /var/log/libvirt/qemu/%s.log, and delete %s",
+				disk->source, d->conf.domain, disk->copy);
+	return rc < 0 ? disks_fail(d, "report on the copy") : EX_DONE;
+}
+
+static int copy_live(struct disks *d, struct disk *disk)
+{
+	if (!disk->copy[0] && begin_copy(d, disk) != EX_DONE)
+		return EX_FAILED;
+	d->job.changed = true;
+	job_say(&d->job, "copying disk %s to %s, while the VM runs", disk->target, disk->copy);
+	if (wait_for_copy(d, disk) != EX_DONE)
+		return EX_FAILED;
+	if (virDomainBlockJobAbort(d->dom, disk->target, VIR_DOMAIN_BLOCK_JOB_ABORT_PIVOT) < 0)
+		return disks_fail(d, "switch to the copy");
+	return disks_look(d);
+}
+
+/* ---- a disk that the guest gets at its next start -------------------------------------------- */
+
+static int copy_idle(struct disks *d, struct disk *disk)
+{
+	char temp[VT_PATH_MAX + 80];
+	if (name_copy(d, disk) != EX_DONE)
+		return EX_FAILED;
+	snprintf(temp, sizeof temp, "%s/.import-%.63s", d->conf.directory, disk->target);
+	job_say(&d->job, "copying disk %s to %s", disk->target, disk->copy);
+	umask(0077);
+	int code = job_run(&d->job, CONVERT_MS,
+			   ARGV(QEMU_IMG, "convert", "-t", "none", "-f", disk->format, "-O",
+				disk->format, disk->source, temp));
+	int rc = code == EX_DONE ? dir_move(temp, disk->copy, false) : 0;
+	if (rc < 0)
+		code = job_fail(&d->job, "cannot rename %s: %s", temp, strerror(-rc));
+	if (code != EX_DONE)
+		unlink(temp);
+	return code == EX_DONE ? disks_look(d) : code;
+}
+
+/* ---- the definition -------------------------------------------------------------------------- */
+
+/* libvirt's switch to the copy changes only some definitions, and never the cache. copied: NULL if
+ * the image stays. */
+static int redefine(struct disks *d, const struct disk *copied)
+{
+	xmlNode *node = vm_outside_find(d->defined, d->argument);
+	if (!node) {
+		xmlNode *devices = vt_xml_child(xmlDocGetRootElement(d->defined), "devices");
+		node = xmlAddChild(devices, xmlDocCopyNode(vm_outside_find(d->live, d->argument),
+							   d->defined, 1));
+	}
+	if (node && copied)
+		vm_disks_set_image(node, copied->copy, copied->format);
+	xmlNode *driver = vt_xml_child(node, "driver");
+	if (driver && strcmp(vt_xml_attr(driver, "cache"), "directsync") != 0)
+		xmlSetProp(driver, (const xmlChar *)"cache", (const xmlChar *)"none");
+	char *xml = node ? vm_disks_print(d->defined) : NULL;
+	virDomainPtr dom = xml ? virDomainDefineXML(d->conn, xml) : NULL;
+	free(xml);
+	if (!dom)
+		return disks_fail(d, "accept the new definition");
+	virDomainFree(dom);
+	return EX_DONE;
+}
+
+static int import(struct disks *d)
+{
+	struct disk live, defined, *disk = &live;
+	find(d, d->live, &live);
+	find(d, d->defined, &defined);
+	if (!live.found)
+		disk = &defined;
+	if (!disk->found)
+		return job_fail(&d->job,
+				"it has no disk '%s' with an image; `virsh domblklist %s` on %s "
+				"lists its disks",
+				disk->target, d->conf.domain, d->job.self);
+	if (!disk->lasting)
+		return job_fail(&d->job,
+				"%s is a CD, or read-only, shareable or transient, so it needs no "
+				"mirror; keep "
+				"it on both hosts",
+				disk->target);
+	bool same = !defined.found || strcmp(defined.source, disk->source) == 0;
+	if (!same && !is_inside(&defined))
+		return job_fail(&d->job,
+				"disk %s is %s now, but would be %s from the next start; say which "
+				"one you want "
+				"with `virsh edit %s` on %s",
+				disk->target, live.source, defined.source, d->conf.domain,
+				d->job.self);
+	bool copies = !is_inside(disk);
+	int code = !copies ? EX_DONE : live.found ? copy_live(d, disk) : copy_idle(d, disk);
+	if (code == EX_DONE)
+		code = redefine(d, copies && same ? disk : NULL);
+	if (code == EX_DONE && copies)
+		job_say(&d->job, "disk %s is in the unit now. The VM no longer uses %s on %s",
+			disk->target, disk->source, d->job.self);
+	else if (code == EX_DONE)
+		job_say(&d->job, "disk %s is in the unit already", disk->target);
+	return code;
+}
+
+static int run(const struct vt_command *cmd, int argc, char **argv)
+{
+	return disks_run(cmd, argc, argv, NULL, import);
+}
+
+const struct vt_command import_disk_command = {
+    .name = "import-disk",
+    .summary = "",
+    .help =
+	"Usage: vmtwin import-disk UNIT DISK\n\n"
+	"Copies a disk that is outside of the unit's directory into it, while the VM runs, and\n"
+	"has the VM use the copy. DISK is its name in `vmtwin status`, such as vdb. The old image\n"
+	"is neither changed nor deleted. If the command was interrupted, run it "
+	"again.\n\n" DISKS_EXIT_CODES,
+    .run = run,
+};

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* A job that has to run on the other host: daemon/errands/relay.h is that side. */
+#include <inttypes.h>
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "jobs/jobs.h"
+#include "wire/errand.h"
+
+#define WORDS_BYTES_MAX 4096
+#define FOLLOW_MS 500
+
+bool job_is_asked(void)
+{
+	return getenv(ERRAND_ASKED) != NULL;
+}
+
+int job_start_on(struct job *job, const char *host, const char *const words[])
+{
+	char text[WORDS_BYTES_MAX];
+	size_t len = 0;
+	for (const char *const *word = words; *word; word++) {
+		len +=
+		    (size_t)snprintf(text + len, sizeof text - len, "%s%s", len ? "\n" : "", *word);
+		if (len >= sizeof text || strchr(*word, '\n'))
+			return job_fail(job, "an argument is too long, or has several lines");
+	}
+	return job_errand(job, ERRAND(host, "begin", "", .text = text));
+}
+
+/* Errors begin with the program's name, and the lines after one belong to it. */
+static void pass_on(char *text, bool *errors)
+{
+	for (char *line; (line = strsep(&text, "\n")) && (text || line[0]);) {
+		vt_plain(line);
+		*errors |= strncmp(line, "vmtwin ", 7) == 0;
+		fprintf(*errors ? stderr : stdout, "%s%s", line, text ? "\n" : "");
+	}
+}
+
+int job_relay(struct job *job, const char *host, const char *const words[])
+{
+	char request[64];
+	bool errors = false;
+	if (job_need_online(job, host) != EX_DONE || job_start_on(job, host, words) != EX_DONE)
+		return EX_FAILED;
+	uint64_t id = strtoull(job->said, NULL, 10);
+	job->changed = true;
+	for (size_t offset = 0;; poll(NULL, 0, FOLLOW_MS)) {
+		snprintf(request, sizeof request, "%" PRIu64 " %zu", id, offset);
+		int code = job_try_errand(job, ERRAND(host, "follow", "", .text = request));
+		offset += strlen(job->said);
+		pass_on(job->said, &errors);
+		if (code != ERRAND_GOES_ON)
+			return code < 0 ? EX_FAILED : code;
+	}
+}

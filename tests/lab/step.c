@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Preloaded into a job of vmtwin: interrupts it at its step number VT_STEP. A step is a program or
+ * an errand that is not known to only look. Its name is written to VT_STEP_FILE. With VT_STEP_KILL
+ * the job is killed as soon as the step is under way; otherwise it waits before the step until that
+ * file is gone.
+ */
+#include <dlfcn.h>
+#include <errno.h>
+#include <signal.h>
+#include <stdbool.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/uio.h>
+#include <unistd.h>
+
+#define REQUEST 3  /* wire/errand.h */
+#define HOST_AT 19 /* in its packet; a name is its length, two bytes, and then its bytes */
+
+/* Shared with the job's children, until they run their programs. */
+static struct job {
+	pid_t pid;
+	long steps;
+	char last[512];
+} * job;
+
+__attribute__((constructor)) static void begin(void)
+{
+	if (strcmp(program_invocation_short_name, "vmtwin-jobs") != 0)
+		return;
+	job = mmap(NULL, sizeof *job, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	job->pid = getpid();
+}
+
+static bool only_looks(const char *step)
+{
+	static const char *const words[] = {"crm_mon ", " --query ",   " status ",	" domid ",
+					    " uri ",	" --dry-run ", " --plan-into ", " --wait ",
+					    " file ",	" lacks ",     " try-"};
+	for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+		if (strstr(step, words[i]))
+			return true;
+	return false;
+}
+
+/* True: the job is to be killed. */
+static bool take(const char *step)
+{
+	const char *number = getenv("VT_STEP"), *file = getenv("VT_STEP_FILE");
+	if (!job || !number || !file || only_looks(step) || strcmp(step, job->last) == 0)
+		return false;
+	snprintf(job->last, sizeof job->last, "%s", step);
+	FILE *out = ++job->steps == strtol(number, NULL, 10) ? fopen(file, "we") : NULL;
+	if (!out)
+		return false;
+	fputs(step, out);
+	fclose(out);
+	while (!getenv("VT_STEP_KILL") && access(file, F_OK) == 0)
+		usleep(20000);
+	return getenv("VT_STEP_KILL");
+}
+
+int execv(const char *path, char *const argv[])
+{
+	char step[sizeof job->last] = "";
+	for (size_t i = 0, len = 0; argv[i] && len < sizeof step; i++)
+		len += (size_t)snprintf(step + len, sizeof step - len, "%s ", argv[i]);
+	if (take(step))
+		kill(job->pid, SIGKILL);
+	return execve(path, argv, environ);
+}
+
+int cpg_mcast_joined(uint64_t handle, int guarantee, const struct iovec *parts, unsigned count);
+int cpg_mcast_joined(uint64_t handle, int guarantee, const struct iovec *parts, unsigned count)
+{
+	int (*real)(uint64_t, int, const struct iovec *, unsigned);
+	*(void **)&real = dlsym(RTLD_NEXT, "cpg_mcast_joined");
+	const char *packet = parts->iov_base, *host = packet + HOST_AT, *what = host + 2 + host[0];
+	char step[sizeof job->last];
+	snprintf(step, sizeof step, "errand %.*s on %.*s", what[0], what + 2, host[0], host + 2);
+	bool kills = packet[1] == REQUEST && take(step);
+	int rc = real(handle, guarantee, parts, count);
+	if (kills)
+		kill(job->pid, SIGKILL);
+	return rc;
+}

@@ -1,0 +1,206 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2016,SC2034,SC2154,SC2317 # sourced after lib/session.sh; hooks are called by their names
+# README's "Try it", and then docs/OPERATIONS.md from top to bottom: each command as it stands there. A section may have a hook before_NAME
+# and after_NAME, where NAME is its heading in small letters with underscores. After each section all VMs write, and have lost nothing.
+# vm2 has UEFI and a TPM. VT_FROM=NAME begins with that section.
+
+readonly images=/var/lib/libvirt/images
+vms=vm1
+declare -A ran_on
+
+# "SECTION BLOCK LINE" for each command of a page.
+blocks() { # PAGE
+	awk '/^## |^\*\*[0-9]\. / { section = tolower($0); sub(/^[^a-z]*/, "", section); sub(/\*\*.*/, "", section); gsub(/[^a-z]+/, "_", section); block = 0 }
+		/^    / { block += !inside; inside = 1; sub(/^ +/, ""); print section, block, $0; next }
+		{ inside = 0 }' "$1"
+}
+
+# A line without a comment is typed on the host that does not have its VM.
+hosts_for() { # LINE
+	local name
+	name=$(grep -oE 'vm[0-9]|erp' <<<"$1" | head -n1)
+	case $1 in
+	*"# both" | *"on both hosts") echo both ;;
+	*"# host"[12]) echo "${1##*# }" ;;
+	*"# where"*) echo "${ran_on[$name]}" ;;
+	*) other "${ran_on[${name:-vm1}]:-host1}" ;;
+	esac
+}
+
+# Smaller, faster, and the test guest; a log that is followed is left after a while.
+own_line() { # LINE
+	local line
+	read -r line <<<"${1%% # *}"
+	line=${line//--memory 2048/--memory 192 $(guest_options vm3)}
+	line=${line//--within 5min/--within ${within_s}s}
+	[[ $line != "vmtwin log"*" -f"* ]] || line="timeout 5 $line | grep -F '[host1]'"
+	echo "$line"
+}
+
+find_vms() {
+	local name
+	for name in $vms; do ran_on[$name]=$(host_of "$name" || echo "${ran_on[$name]}"); done
+}
+
+type_block() { # PAGE SECTION BLOCK
+	local line
+	while read -r -u 5 _ _ line; do
+		find_vms
+		case $line in
+		reboot*) need "$2: $line" goes_off "$(hosts_for "$line")" reboot ;;
+		*) type_step "$2" "$(hosts_for "$line")" "$(own_line "$line")" || exit 1 ;;
+		esac
+	done 5< <(blocks "$1" | grep "^$2 $3 ")
+}
+
+# A renamed VM keeps its console.
+all_are_well() { # WHAT
+	local name
+	need "$1: all are green" wait_for 300 all_green
+	for name in $vms; do
+		need "$1: $name writes" of "${name/erp/vm2}" goes_on 5 300
+		need "$1: $name: $(of "${name/erp/vm2}" verdict)" of "${name/erp/vm2}" nothing_lost
+	done
+}
+
+# ---- what the sections need, and what they have to bring about -----------------------------------------------------------------
+
+tpm_certificate() { # HOST VM: of its endorsement key, which swtpm makes once
+	on "$1" bash -c 'grep -m1 -aoP "[0-9]{12}Z" /var/lib/libvirt/swtpm/"$(virsh -q domuuid "$1")"/tpm2/tpm2-00.permall | head -n1' - "$2"
+}
+has_its_tpm() { test "$(tpm_certificate "$(host_of "$1")" "$1")" = "$(cat "$lab_dir/tpm")"; } # VM
+
+before_protect_a_vm() {
+	type_step packages both "apt-get install $operations_packages" || exit 1
+	need "a VM with UEFI and a TPM" vm_make vm2 --memory 256 --boot uefi,firmware.feature0.name=secure-boot,firmware.feature0.enabled=no --tpm default
+	tpm_certificate host1 vm2 >"$lab_dir/tpm"
+	need "its TPM has a certificate" test -s "$lab_dir/tpm"
+	vms="vm1 vm2"
+}
+after_protect_a_vm() {
+	check "vm2 has its TPM" has_its_tpm vm2
+	check "libvirt's pool lists no image that has moved" not grep -w vm2.qcow2 <<<"$(on host1 bash -c 'virsh pool-list --name | xargs -n1 virsh vol-list')"
+}
+
+before_a_new_vm() { image_put vm3 && vms="vm1 vm2 vm3" ran_on[vm3]=host1; }
+
+block_add_a_disk_2() {
+	need "a disk as virt-manager adds it" host "${ran_on[vm1]}" "qemu-img create -f qcow2 $images/more.qcow2 1G &&
+		virsh attach-disk vm1 $images/more.qcow2 vdc --subdriver qcow2 --persistent"
+	check "status names the command" wait_for 90 shows host1 "vmtwin import-disk vm1 vdc"
+	type_block "$@"
+}
+after_a_larger_disk() { check "it has 200 GiB" says 0 "Capacity: *$((200 << 30))" on "${ran_on[vm1]}" virsh domblkinfo vm1 vdb; }
+after_update_both_hosts() { check "vm2 has its TPM" has_its_tpm vm2; }
+
+# vm3 ignores the request from now on.
+before_the_ups_runs_out() {
+	stubborn=vm3
+	find_vms
+	need "vm3 becomes stubborn" host "${ran_on[vm3]}" "EDITOR=\"sed -i s/panic=0/'& vmtwin.ignore_button=1'/\" virsh edit vm3 && vmtwin restart vm3"
+	[ "${ran_on[vm1]}" != "${ran_on[vm2]}" ] || need "the VMs are on both hosts" type_line host1 "vmtwin move vm2"
+	need "vm2 stays off if its guest shuts down" type_line host1 "vmtwin set vm2 on_guest_shutdown=stay_off"
+	all_are_well "before the shutdown"
+}
+on_both() { host host1 "$1" & host host2 "$1"; wait; } # LINE
+block_the_ups_runs_out_1() {
+	site_goes_down "shutdown --site" host1 "$vms" host host2 "$(own_line "$(blocks "$1" | sed -n "s/^$2 1 //p")")"
+}
+block_the_ups_runs_out_2() {
+	type_step NUT both "apt-get install ${ups_packages[0]} && cd /etc/nut && echo MODE=standalone >nut.conf && echo 'ups.status: OL' >ups.dev &&
+		printf '[ups]\\ndriver = dummy-ups\\nport = ups.dev\\n' >ups.conf && printf '[mon]\\npassword = test\\nupsmon primary\\n' >upsd.users &&
+		echo 'MONITOR ups@127.0.0.1 1 mon test primary' >>upsmon.conf && sed -i 's/^FINALDELAY.*/FINALDELAY 0/; /^POWERDOWNFLAG/d' upsmon.conf &&
+		systemctl restart nut-server" || exit 1
+	type_block "$@"
+	let_run 10 # upsmon logs in
+	site_goes_down "NUT on both hosts" host2 "$vms" on_both "upsmon -c fsd"
+}
+block_the_ups_runs_out_3() {
+	type_step apcupsd both "apt-get purge ${ups_packages[0]} && apt-get install ${ups_packages[1]}" || exit 1
+	type_block "$@"
+	site_goes_down apcupsd host1 "$vms" host host1 "/etc/apcupsd/apccontrol doshutdown"
+}
+after_the_ups_runs_out() {
+	find_vms
+	need "vm3 obeys again" host "${ran_on[vm3]}" "EDITOR='sed -i s/vmtwin.ignore_button=1//' virsh edit vm3 && virsh destroy vm3"
+	need "the cluster starts it" of vm3 read_back $(($(of vm3 founds) + 1)) 300
+	type_line host1 "pcs resource cleanup" >/dev/null
+}
+
+last_write() { awk '$1 == "ACK" && $2 > most { most = $2 } END { print most }' "$world/console/$1.log"; } # VM: its number
+before_backup_and_restore() { mkdir -p "$world/backup" && type_step share both "ln -sfn /run/world/backup /backup"; }
+block_backup_and_restore_1() {
+	type_block "$@"
+	need "vm3 moves" type_line host1 "vmtwin move vm3"
+	all_are_well moved
+	type_block "$@"
+	check "that backup is incremental" compgen -G "$world/backup/vm3/vda.inc.*"
+	need "vm3's host dies" machine_kill "${ran_on[vm3]}"
+	need "it is back" wait_for 120 machine_is_up "${ran_on[vm3]}"
+	all_are_well "after the failover"
+	type_block "$@"
+	check "that one begins a new series" not compgen -G "$world/backup/vm3/vda.inc.*"
+	backed_up=$(last_write vm3)
+	type_block "$@"
+	need "vm3 writes on" of vm3 goes_on 50 120
+}
+# The oracle has to miss what was written since the backup, and no more.
+after_backup_and_restore() {
+	local lost written
+	need "vm3 has started" wait_for 300 not of vm3 nothing_lost
+	lost=$(of vm3 lost) written=$(last_write vm3)
+	check "it lacks the $lost writes since the backup" test "$lost" -ge 50 -a "$lost" -le $((written - backed_up))
+	need "vm3 is stopped" type_line host1 "vmtwin stop vm3"
+	: >"$world/console/vm3.log"
+	need "and started" type_line host1 "vmtwin start vm3"
+}
+
+block_rename_a_vm_1() {
+	local spare
+	find_vms
+	spare=$(other "${ran_on[vm2]}") ran_on[erp]=${ran_on[vm2]}
+	type_block "$@"
+	vms="vm1 erp vm3"
+	check "the old copy is deleted" host "$spare" "rm -r $images/vm2 $images/.vmtwin/vm2"
+	need "it starts on the other host" type_line host1 "vmtwin move erp"
+	check "with its TPM" has_its_tpm erp
+}
+
+# The secondary's worker is restarted, and the primary's is not.
+after_a_new_cluster_key() {
+	local name
+	find_vms
+	for name in $vms; do [ "${ran_on[$name]}" = host1 ] || need "$name moves" type_line host1 "vmtwin move $name host1"; done
+	need "they pair with the new key" type_line host1 "vmtwin standby host2 && vmtwin unstandby host2"
+}
+
+after_give_a_vm_back_or_delete_it() {
+	need "libvirt starts vm3" on "${ran_on[vm3]}" virsh start vm3
+	need "vm3 writes" of vm3 goes_on 5 300
+	check "vm3: $(of vm3 verdict)" of vm3 nothing_lost
+	# The topics that follow know vm1 alone.
+	need "vm3 is ended" on "${ran_on[vm3]}" virsh destroy vm3
+	need "erp is given back" type_line host1 "vmtwin unprotect erp && vmtwin set vm1 guest_check="
+	vms=vm1
+}
+
+# ---- the pages --------------------------------------------------------------------------------------------------------------------
+
+hook() { ! declare -F "$1" >/dev/null || "$@"; }
+type_section() { # PAGE SECTION
+	local block
+	hook "before_$2"
+	for block in $(blocks "$1" | awk -v section="$2" '$1 == section { print $2 }' | uniq); do
+		if declare -F "block_$2_$block" >/dev/null; then "block_$2_$block" "$1" "$2" "$block"; else type_block "$1" "$2" "$block"; fi
+	done
+	hook "after_$2"
+	all_are_well "$2"
+}
+
+from=${VT_FROM:-}
+[ -n "$from" ] || type_section "$repo/README.md" try_it
+[ -z "$from" ] || vms=$(on host1 ls /etc/vmtwin/units | sed 's/.conf$//' | xargs)
+for section in $(blocks "$repo/docs/OPERATIONS.md" | cut -d' ' -f1 | uniq); do
+	[ "$section" != "$from" ] || from=''
+	[ -n "$from" ] || type_section "$repo/docs/OPERATIONS.md" "$section"
+done

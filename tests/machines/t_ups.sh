@@ -1,0 +1,6 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2154 # sourced after lib/session.sh
+# The site is shut down with its one VM. t_operations.sh has three, and real programs for a UPS.
+
+spare=$(other "$(vm_host)")
+site_goes_down "vmtwin shutdown --site" "$spare" vm1 host "$spare" "vmtwin shutdown --site --within ${within_s}s"
