@@ -413,12 +413,12 @@ CHECK_PARTS ?= docs,bench,config,import,unit+san \
 	lab-1,iso-plain,ocf+lab-2,iso-device,ocf-images+dp,ctl,machines,plan,kernel,watchdog,fuzz,mutants-changed+@lint,sim,model
 SOAK_PARTS ?= soak-lab-1,soak-lab-4,lab-xfs+soak-lab-2,soak-lab-5+soak-lab-3+@soak-lint,model \
 	soak-iso-scenarios+soak-iso-random,lab-self,soak-ocf+valgrind,fuzz,mutants,soak-sim,soak-model \
-	soak-machines+packages,plan,soak-dp-suite,soak-dp soak-drbd soak-resync soak-bench
+	soak-machines+packages,plan,soak-dp-suite,soak-dp soak-drbd soak-resync soak-bench soak-demo
 # Less than these parts do when they are asked for by name.
 QUICK_SIZES ?= SIM_SEEDS=2000 VT_QUICK=yes
 CHECK_SIZES ?= SIM_SEEDS=8000 FUZZ_SECONDS=5 MODEL_OPTIONS=--brief VMTWIN_PLAN_SHORT=1
 SOAK_SIZES ?= SOAK_SEEDS=50000 SOAK_SCOPE_S=30 SOAK_OPS=500000 VT_ROUNDS=32
-.PHONY: deps demo compiled check-quick check soak check-fuzz check-programs
+.PHONY: deps demo soak-demo compiled check-quick check soak check-fuzz check-programs
 compiled: all $(UNIT_TESTS) $(TOOLS) $(BUILD)/tests/sim $(BUILD)/tests/model
 check-programs: compiled $(BUILD)/watchdog-guest lab-tree lab-tools guest
 # deps may bring pkg-config and the libraries' flags, which are asked for when the makefile is read: a new make after it.
@@ -428,6 +428,7 @@ demo:
 	@packaging/deps lab
 	@$(MAKE) --no-print-directory -s -j2 lab-tree guest
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/demo $(TREE)
+soak-demo: demo
 check-quick:
 	@packaging/deps check
 	@MAKE='$(MAKE)' $(QUICK_SIZES) tests/check $(BUILD) compiled $(QUICK_PARTS)

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/xml.h"
 #include "crm-config/host/parts.h"
@@ -17,6 +18,38 @@ struct work {
 	char text[VT_XML_MAX];
 };
 
+static const char *own_image(const xmlNode *domain)
+{
+	const xmlNode *devices = vt_xml_child(domain, "devices");
+	for (const xmlNode *n = devices ? devices->children : NULL; n; n = n->next) {
+		const char *file = vt_xml_attr(vt_xml_child(n, "source"), "file");
+		if (vt_xml_is(n, "disk") && !vt_xml_child(n, "readonly") && access(file, F_OK) == 0)
+			return file;
+	}
+	return NULL;
+}
+
+/* On the VM's host that is as it should be. On the other one it may be the newer of the two. */
+static void tell_twin(struct hc_libvirt *libvirt, struct work *w)
+{
+	char *persistent, *live;
+	hc_libvirt_domain(libvirt, w->unit.domain, &w->domain, &persistent, &live);
+	xmlDoc *doc = persistent ? vt_xml_read(persistent) : NULL;
+	const char *image = own_image(hc_domain_element(doc));
+	if (live)
+		printf(
+		    "twin a VM of this name runs there; run this command there, or shut it down\n");
+	else if (image)
+		printf("twin it has a VM of this name too, with its own image %s; rename or "
+		       "undefine the one that is older\n",
+		       image);
+	w->domain.autostart = HC_UNKNOWN; /* adopt switches it off */
+	w->domain.running = false;
+	xmlFreeDoc(doc);
+	free(persistent);
+	free(live);
+}
+
 static int gather(struct work *w, struct vt_fail *fail)
 {
 	char trouble[200] = "there is no memory";
@@ -28,6 +61,7 @@ static int gather(struct work *w, struct vt_fail *fail)
 	if (rc == 0 && element) {
 		w->domain.source = HC_S_FILE;
 		hc_libvirt_needs(libvirt, &w->unit, element, &w->domain);
+		tell_twin(libvirt, w);
 		hc_look_at_needs(&w->unit, &w->domain);
 		hc_look_at_memory(&w->host.vms.memory);
 		w->domain.disks = 0;

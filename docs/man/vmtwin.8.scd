@@ -89,12 +89,14 @@ nothing if that is away, or has a release without these commands. OPERATIONS.md 
 
 *add-disk* _UNIT_ _SIZE_
 	Gives the running VM an empty qcow2 image in the unit's directory, on the bus of its first disk. _SIZE_ is a whole number with M, G
-	or T, up to 64T. If the disk cannot be plugged in, it is only added to the definition, and the command says so. Each run adds one.
+	or T, up to 64T. If the disk cannot be plugged in, it is only added to the definition, and the command says so.
+	While the VM has such a disk of that size to which nothing was written, no other one is added.
 
 *import-disk* _UNIT_ _DISK_
 	Copies the disk, such as vdb, into the unit's directory while the VM runs, switches the VM to the copy, and enters it in the
 	definition with cache='none'. Of an overlay on one of the unit's images only the overlay is copied. No existing image is changed or
-	deleted. After Ctrl-C QEMU goes on copying, and the same command finishes the job.
+	deleted. After Ctrl-C QEMU goes on copying, and the same command finishes the job. It is refused while another block job runs on
+	the disk, and for an image with internal snapshots.
 
 *shutdown* --site
 	For a UPS. Puts both hosts into a standby that ends when they are off, asks all their guests to shut down, also those that are no
@@ -103,7 +105,7 @@ nothing if that is away, or has a release without these commands. OPERATIONS.md 
 
 	*--within* _TIME_
 		From 1min to 24h. Default: 5min. The guests get that time less one minute, but at least half of it, and are then ended by
-		force. Five seconds before the end a host that is still on is powered off without waiting for its services.
+		force. Ten seconds before the end a host that is still on is powered off without waiting for its services.
 
 *check*
 	The same as *vmtwin-config check*, with its options and exit codes.

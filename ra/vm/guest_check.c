@@ -116,8 +116,11 @@ static _Atomic enum {
 
 static void *ping(void *dom)
 {
+	uint64_t least_ns = vt_boottime_in_ms((PING_S - 1) * 1000);
 	char *answer = virDomainQemuAgentCommand(dom, "{\"execute\":\"guest-ping\"}", PING_S, 0);
-	bool silent = !answer && virGetLastErrorCode() == VIR_ERR_AGENT_UNRESPONSIVE;
+	/* libvirt says the same at once if it has given up its connection to the agent. */
+	bool silent = !answer && virGetLastErrorCode() == VIR_ERR_AGENT_UNRESPONSIVE &&
+		      vt_boottime_ns() >= least_ns;
 	free(answer);
 	virDomainFree(dom);
 	ping_result = silent ? SILENT : ANSWERED;

@@ -17,13 +17,13 @@ enum vc_fence_why vc_fence_setup(const struct vc_fence_facts *f)
 	return VC_WHYS;
 }
 
-/* All units of a cluster have the same two hosts. Of a stranger that never spoke nothing is known.
- */
-uint32_t vc_fence_lease_ms(const struct vc_lease_facts *f)
+/* Only the other host of a unit can take its VM over. That one has the same lease, and is this host
+ * or has told it. */
+uint32_t vc_fence_lease_ms(uint32_t longest_ms, bool told)
 {
-	if (!f->told && !f->of_pair)
-		return VC_LEASE_MAX_MS;
-	return f->longest_ms ? f->longest_ms : VC_LEASE_DEFAULT_MS;
+	if (longest_ms == 0)
+		return told ? VC_LEASE_DEFAULT_MS : VC_LEASE_MAX_MS;
+	return longest_ms;
 }
 
 /* It hears us, and can end itself. */

@@ -136,16 +136,11 @@ struct vc_fence_verdict {
 	uint64_t left_ns; /* waiting for silence: at least so long yet, if nothing breaks */
 };
 
-/* What this host knows of another one's leases, in milliseconds. */
-struct vc_lease_facts {
-	uint32_t longest_ms; /* that this host has, or any node has told; 0: none */
-	bool told;	     /* that one has told its own, even if it has no units */
-	bool of_pair;	     /* it is the other host of this host's units */
-};
 #define VC_LEASE_MAX_MS 600000	  /* as vmtwin-unit(5) */
 #define VC_LEASE_DEFAULT_MS 30000 /* by which a host without units arms its watchdog */
-/* How long its leases may last. */
-uint32_t vc_fence_lease_ms(const struct vc_lease_facts *f);
+/* How long another host's leases may last. longest_ms: that this host has, or any node has told; 0:
+ * none. told: that host has told its own, even if it has no units. */
+uint32_t vc_fence_lease_ms(uint32_t longest_ms, bool told);
 
 struct vc_fence_verdict vc_fence_verdict(const struct vc_fence_facts *f, uint64_t now_ns);
 /* The set-up alone: VC_WHYS, or why no request could ever succeed. */

@@ -61,9 +61,9 @@ static int get_ticket(struct asking *a, int patience_ms, struct vt_fail *fail)
 	return rc == 0 && a->server ? 0 : -ENOTCONN;
 }
 
-static int get_reply(struct asking *a, struct vt_fail *fail)
+static int get_reply(struct asking *a, int patience_ms, struct vt_fail *fail)
 {
-	uint64_t end_ns = vt_boottime_in_ms(REPLY_MS);
+	uint64_t end_ns = vt_boottime_in_ms(patience_ms > 0 ? patience_ms : REPLY_MS);
 	int rc = errand_group_send(&a->group, &a->msg, fail);
 	while (rc == 0 && !a->output && !a->gone && vt_boottime_ns() < end_ns)
 		rc = errand_group_listen(&a->group, vt_ms_until(end_ns), fail);
@@ -88,7 +88,7 @@ int errand_ask(const struct errand *errand, char **output, struct vt_fail *fail)
 	a.msg.file = errand->file;
 	a.msg.text = errand->text;
 	if (rc == 0)
-		rc = get_reply(&a, fail);
+		rc = get_reply(&a, errand->patience_ms, fail);
 	errand_group_leave(&a.group);
 	*output = a.output;
 	return rc;

@@ -10,7 +10,7 @@
 struct errand {
 	const char *host, *what, *unit; /* unit "": it is about the host */
 	const char *file, *text;	/* as that errand needs them, or NULL */
-	int patience_ms;		/* until the host has to take it on; 0: the default */
+	int patience_ms; /* for the host to take it on, and again for its reply; 0: the defaults */
 };
 
 /*

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwin add-disk: an empty image in the unit, on the bus that the guest has a driver for. */
+#include <endian.h>
+#include <fcntl.h>
 #include <libvirt/virterror.h>
 #include <stdlib.h>
 #include <strings.h>
@@ -9,6 +11,7 @@
 #include "domain/outside.h"
 #include "jobs/disks.h"
 
+#define QCOW2_SIZE_AT 24
 #define SIZE_MAX_MIB (64ull << 20)
 
 /* In MiB, as in qemu-img. 0: it is no size. A bare number is none: bytes are never meant. */
@@ -101,10 +104,53 @@ static void drop_unused(struct disks *d, const char *path, const char *target)
 		unlink(path);
 }
 
+/* A qcow2 image of this size to which nothing was written: its header, tables and nothing else. */
+static bool is_untouched(const char *path, unsigned long long mib)
+{
+	const unsigned long long cluster = 65536, table = (mib / 512 * 8 / cluster + 1) * cluster;
+	uint64_t size = 0;
+	struct stat st;
+	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+	bool untouched = fd >= 0 && fstat(fd, &st) == 0 &&
+			 (unsigned long long)st.st_size <= 3 * cluster + table &&
+			 pread(fd, &size, sizeof size, QCOW2_SIZE_AT) == sizeof size &&
+			 be64toh(size) == mib << 20;
+	if (fd >= 0)
+		close(fd);
+	return untouched;
+}
+
+static bool is_ours(const struct disks *d, const char *path)
+{
+	size_t len = strlen(d->conf.directory), name = strlen(d->conf.name);
+	return strncmp(path, d->conf.directory, len) == 0 && path[len] == '/' &&
+	       strncmp(path + len + 1, d->conf.name, name) == 0 && path[len + 1 + name] == '-';
+}
+
+/* The command may be typed again because its end was not seen. */
+static const char *find_earlier(const struct disks *d)
+{
+	const xmlNode *devices = vt_xml_child(xmlDocGetRootElement(d->defined), "devices");
+	for (const xmlNode *n = devices ? devices->children : NULL; n; n = n->next) {
+		const char *path = vt_xml_attr(vt_xml_child(n, "source"), "file");
+		if (vt_xml_is(n, "disk") && is_ours(d, path) &&
+		    is_untouched(path, size_mib(d->argument)))
+			return vt_xml_attr(vt_xml_child(n, "target"), "dev");
+	}
+	return NULL;
+}
+
 static int add(struct disks *d)
 {
 	char target[4], name[VT_UNIT_NAME_MAX + 16], path[VT_PATH_MAX], size[32];
-	const char *bus = first_bus(d);
+	const char *bus = first_bus(d), *earlier = find_earlier(d);
+	if (earlier) {
+		job_say(&d->job,
+			"has an empty disk of %s already: %s. To add another one, let the guest "
+			"partition that first",
+			d->argument, earlier);
+		return EX_DONE;
+	}
 	if (!find_target(d, bus, target))
 		return job_fail(&d->job, "it has 26 disks on the bus %s already", bus);
 	snprintf(name, sizeof name, "%s-%s.qcow2", d->conf.name, target);

@@ -122,9 +122,10 @@ static int wait_for_copy(struct disks *d, const struct disk *disk)
 	job_bar_end(&bar);
 	if (rc == 0)
 		return job_fail(&d->job,
-				"the copy has ended early, and the VM still uses %s. Is the file "
-				"system full? See /var/log/libvirt/qemu/%s.log, and delete %s",
-				disk->source, d->conf.domain, disk->copy);
+				"the copy has ended early. Is the file system full? See "
+				"/var/log/libvirt/qemu/%s.log on %s. "
+				"`virsh domblklist %s` shows whether the VM uses %s",
+				d->conf.domain, d->job.self, d->conf.domain, disk->copy);
 	return rc < 0 ? disks_fail(d, "report on the copy") : EX_DONE;
 }
 
@@ -188,6 +189,33 @@ static int redefine(struct disks *d, const struct disk *copied)
 	return EX_DONE;
 }
 
+/* Only a copy into the unit is taken for an earlier run's: a backup's commit has a <mirror> too. */
+static int refuse_other_job(struct disks *d, const struct disk *live)
+{
+	virDomainBlockJobInfo info;
+	if (!live->found || virDomainGetBlockJobInfo(d->dom, live->target, &info, 0) != 1 ||
+	    (info.type == VIR_DOMAIN_BLOCK_JOB_TYPE_COPY && live->copy[0]))
+		return EX_DONE;
+	return job_fail(&d->job,
+			"another program, perhaps a backup, is at work on disk %s; wait until "
+			"`virsh blockjob %s %s` on %s shows no job",
+			live->target, d->conf.domain, live->target, d->job.self);
+}
+
+/* A copy has only the present content. */
+static int refuse_snapshots(struct disks *d, const struct disk *disk)
+{
+	if (disk->source[0] != '/' ||
+	    job_try(&d->job, JOB_CALL_MS, ARGV(QEMU_IMG, "snapshot", "-l", "-U", disk->source)) !=
+		0 ||
+	    !d->job.said[0])
+		return EX_DONE;
+	return job_fail(&d->job,
+			"%s holds snapshots, which a copy would lack; delete them first (`virsh "
+			"snapshot-list %s` on %s)",
+			disk->source, d->conf.domain, d->job.self);
+}
+
 static int import(struct disks *d)
 {
 	struct disk live, defined, *disk = &live;
@@ -215,6 +243,9 @@ static int import(struct disks *d)
 				disk->target, live.source, defined.source, d->conf.domain,
 				d->job.self);
 	bool copies = !is_inside(disk);
+	if (refuse_other_job(d, &live) != EX_DONE ||
+	    (copies && strcmp(disk->format, "qcow2") == 0 && refuse_snapshots(d, disk) != EX_DONE))
+		return EX_FAILED;
 	int code = !copies ? EX_DONE : live.found ? copy_live(d, disk) : copy_idle(d, disk);
 	if (code == EX_DONE)
 		code = redefine(d, copies && same ? disk : NULL);

@@ -88,7 +88,6 @@ int job_begin_anyhow(struct job *job)
 	if (prepare(job) != EX_DONE)
 		return EX_FAILED;
 	find_self(job, &ignored);
-	job_look(job);
 	return EX_DONE;
 }
 
@@ -130,8 +129,13 @@ int job_lock(struct job *job, const char *unit)
 	if (flock(fd, LOCK_EX | LOCK_NB) == 0)
 		return EX_DONE;
 	job_say(job, "waiting for another vmtwin command on %s to end", job->self);
-	if (flock(fd, LOCK_EX) < 0)
-		return job_fail(job, "cannot lock %s: %s", path, strerror(errno));
+	for (uint64_t end_ns = vt_boottime_in_ms(JOB_GUEST_MS); flock(fd, LOCK_EX | LOCK_NB) < 0;
+	     poll(NULL, 0, JOB_LOOK_MS))
+		if (vt_boottime_ns() > end_ns)
+			return job_fail(job,
+					"that command is still running; `pgrep -a vmtwin` on %s "
+					"shows it",
+					job->self);
 	job_look(job);
 	return EX_DONE;
 }

@@ -39,7 +39,8 @@ struct job {
 	char other[VT_HOST_NAME_MAX + 1]; /* see job_other_node */
 	struct pacemaker_view *view;	  /* as it was last asked */
 	char *said;			  /* by the last program or errand; never NULL after one */
-	int lock;			  /* 0: none is held */
+	uint64_t booting_ns; /* until then the subject, a host, may be away for a reboot */
+	int lock;	     /* 0: none is held */
 };
 
 /* ---- job.c ---- */
@@ -47,7 +48,7 @@ struct job {
 /* For root, in a cluster that works. job_end follows in any case. */
 int job_begin(struct job *job);
 int job_end(struct job *job, int code);
-/* The same, whatever state the cluster is in: self may be "", and view NULL. */
+/* The same, whatever state the cluster is in: self may be "", and Pacemaker is not asked. */
 int job_begin_anyhow(struct job *job);
 /* Waits for the other jobs on this host that change that unit, or (NULL) any unit's settings. The
  * programs that a job runs keep its lock, so what a killed job has left running is waited for too.
@@ -104,9 +105,7 @@ void job_bar_end(struct job_bar *bar);
 
 /* This job runs for a command on the other host. */
 bool job_is_asked(void);
-/* Starts `vmtwin WORDS` on that host. job->said has its id. */
-int job_start_on(struct job *job, const char *host, const char *const words[]);
-/* The same; prints its output as it comes, and returns its exit code. */
+/* Runs `vmtwin WORDS` on that host, prints its output as it comes, and returns its exit code. */
 int job_relay(struct job *job, const char *host, const char *const words[]);
 
 /* ---- draft.c ---- */

@@ -2,15 +2,22 @@
 /* vmtwin log: the unit's story, as both hosts have written it. */
 #include <errno.h>
 #include <poll.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
 #include "base/json.h"
 #include "base/paths.h"
+#include "base/pidfd.h"
+#include "base/spawn.h"
 #include "base/story_read.h"
 #include "ipc/ask_daemon.h"
 #include "jobs/jobs.h"
+#include "wire/errand.h"
 
 #define LINES_MAX 1000000
 #define FOLLOW_MS 300	 /* between looks at this host's file */
@@ -60,6 +67,39 @@ static bool find_hosts(struct log *l)
 	return strcmp(daemon_word(&status, "unit0.peer.member"), "yes") == 0;
 }
 
+/* In a child: corosync may hang, and this host's lines are to be printed then too. */
+static int ask_apart(const struct errand *errand, char **output, struct vt_fail *fail)
+{
+	struct reply {
+		int code;
+		struct vt_fail fail;
+		char text[ERRAND_TEXT_MAX];
+	} *r = mmap(NULL, sizeof *r, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	if (r == MAP_FAILED)
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	r->code = vt_fail(&r->fail, -ETIMEDOUT, "corosync on this host does not answer");
+	vt_keep_children();
+	pid_t pid = fork();
+	if (pid == 0) {
+		int code = errand_ask(errand, output, &r->fail);
+		snprintf(r->text, sizeof r->text, "%s", *output ? *output : "");
+		r->code = code;
+		_exit(0);
+	}
+	struct pollfd end = {.fd = pid > 0 ? vt_pidfd_open(pid) : -1, .events = POLLIN};
+	if (pid > 0 && poll(&end, 1, 3 * PATIENCE_MS) != 1)
+		kill(pid, SIGKILL);
+	if (pid > 0)
+		waitpid(pid, NULL, 0);
+	if (end.fd >= 0)
+		close(end.fd);
+	*fail = r->fail;
+	*output = strdup(r->text);
+	int code = *output ? r->code : vt_fail(fail, -ENOMEM, "out of memory");
+	munmap(r, sizeof *r);
+	return code;
+}
+
 /* The reply begins with a line: the new mark, and whether the oldest lines did not fit. */
 static bool ask_there(struct log *l, struct vt_fail *fail)
 {
@@ -68,7 +108,7 @@ static bool ask_there(struct log *l, struct vt_fail *fail)
 	int cut = 0;
 	snprintf(request, sizeof request, "%lu %llu %llu", l->lines, s->mark.inode, s->mark.offset);
 	const struct errand errand = {s->host, "log", l->unit, NULL, request, PATIENCE_MS};
-	int code = errand_ask(&errand, &s->text, fail);
+	int code = ask_apart(&errand, &s->text, fail);
 	if (code > 0)
 		vt_fail(fail, -EIO, "on %s: %.*s", s->host, (int)strcspn(s->text, "\n"), s->text);
 	if (code != 0 ||

@@ -86,17 +86,22 @@ static int read_plan(struct protect *p, const struct draft *draft)
 }
 
 /* A network that is defined but off, as Debian leaves `default`, is no lack: it gets a step. */
-static void take_lacks(struct protect *p, const char *host, bool failed)
+static bool take_lacks(struct protect *p, const char *host, bool failed)
 {
+	bool lacks = failed;
 	for (char *rest = p->job.said, *line; (line = strsep(&rest, "\n"));) {
 		size_t len = strlen(p->network_steps);
+		bool twin = strncmp(line, "twin ", 5) == 0;
 		vt_plain(line);
-		if (strncmp(line, "net-", 4) == 0)
+		if (strncmp(line, "net-", 4) == 0) {
 			snprintf(p->network_steps + len, NETWORK_STEPS_MAX - len, "%s %s\n", host,
 				 line);
-		else if (failed && line[0])
-			fprintf(stderr, "  on %s: %s\n", host, line);
+		} else if (twin ? host == p->peer : failed && line[0]) {
+			fprintf(stderr, "  on %s: %s\n", host, line + (twin ? 5 : 0));
+			lacks = true;
+		}
 	}
+	return lacks;
 }
 
 static int start_networks(struct protect *p)
@@ -129,8 +134,7 @@ static int find_lacks(struct protect *p, const struct draft *draft)
 		int code = job_try_errand(job, e);
 		if (code < 0)
 			return EX_FAILED;
-		take_lacks(p, e->host, code > 0);
-		lacks |= code > 0;
+		lacks |= take_lacks(p, e->host, code > 0);
 	}
 	if (lacks)
 		return job_fail(job, "it cannot be protected yet, for the reasons above");

@@ -17,7 +17,7 @@ bool job_is_asked(void)
 	return getenv(ERRAND_ASKED) != NULL;
 }
 
-int job_start_on(struct job *job, const char *host, const char *const words[])
+static int start_on(struct job *job, const char *host, const char *const words[])
 {
 	char text[WORDS_BYTES_MAX];
 	size_t len = 0;
@@ -44,7 +44,7 @@ int job_relay(struct job *job, const char *host, const char *const words[])
 {
 	char request[64];
 	bool errors = false;
-	if (job_need_online(job, host) != EX_DONE || job_start_on(job, host, words) != EX_DONE)
+	if (job_need_online(job, host) != EX_DONE || start_on(job, host, words) != EX_DONE)
 		return EX_FAILED;
 	uint64_t id = strtoull(job->said, NULL, 10);
 	job->changed = true;

@@ -20,22 +20,26 @@
 #include "base/site_down.h"
 #include "base/spawn.h"
 #include "base/story.h"
+#include "ipc/ask_daemon.h"
 #include "jobs/jobs.h"
+#include "jobs/power_off.h"
+#include "wire/errand.h"
 
 #define ATTRD_UPDATER "/usr/sbin/attrd_updater"
+#define CRM_NODE "/usr/sbin/crm_node"
 #define SYSTEMCTL "/usr/bin/systemctl"
 #define WITHIN "5min"
 #define WITHIN_MIN_MS 60000
 #define HOSTS_MS 60000 /* of that time the guests do not get this, or one half */
-#define FORCE_MS 5000  /* before its end the host is switched off, whatever still runs */
 #define CALL_MS 5000   /* of another program: a libvirt that hangs must not use up the time */
 #define STANDBY_MS 8000
+#define NOTICE_MS 10000 /* until Pacemaker knows that a host has died */
 #define ASK_AGAIN_MS 5000
 #define GUESTS_MAX (2 * VT_UNITS_MAX)
 
 struct guest {
 	char name[256];
-	bool runs, forced;
+	bool runs, pressed, forced; /* pressed: its power button, while its agent is being asked */
 	pid_t virsh; /* that is still asking it: with a guest agent that takes up to a minute */
 	uint64_t ask_ns;
 };
@@ -43,6 +47,7 @@ struct guest {
 struct site {
 	struct job job;
 	const char *other; /* NULL: it is not in the cluster */
+	bool held;	   /* the standby is set */
 	uint64_t guests_end_ns, cluster_end_ns, end_ns;
 	unsigned guests;
 	struct guest guest[GUESTS_MAX];
@@ -56,20 +61,35 @@ static bool is_idle(const struct job *job, const char *host)
 	return !node || !node->online || node->standby;
 }
 
+/* False: Pacemaker does not answer. vmtwind may be away all the same. */
+static bool look(struct site *s)
+{
+	struct job *job = &s->job;
+	if (!job_look(job))
+		return false;
+	if (!job->self[0] && job_try(job, CALL_MS, ARGV(CRM_NODE, "--name")) == 0)
+		snprintf(job->self, sizeof job->self, "%.*s", (int)strcspn(job->said, "\n"),
+			 job->said);
+	const char *other = job_other_node(job);
+	const struct pacemaker_node *node = other ? job_node(job, other) : NULL;
+	s->other = node && node->online && !node->unclean ? other : NULL;
+	return job->self[0];
+}
+
 /* In one update, which the delay brings about: else VMs would begin to move to the second host. */
 static void hold_cluster(struct site *s)
 {
 	struct job *job = &s->job;
 	uint64_t end_ns = vt_boottime_in_ms(STANDBY_MS);
-	if (!job->view || !job->self[0])
-		return;
+	s->held = true;
 	job_try(job, CALL_MS,
 		ARGV(ATTRD_UPDATER, "--name", "standby", "--update-delay", "--delay", "2"));
 	for (const char *const *host = ARGV(job->self, s->other); *host; host++)
-		job_try(job, CALL_MS,
-			ARGV(ATTRD_UPDATER, "--name", "standby", "--update", "on", "--node",
-			     *host));
-	while (!(is_idle(job, job->self) && is_idle(job, s->other)) && vt_boottime_ns() < end_ns) {
+		s->held &= job_try(job, CALL_MS,
+				   ARGV(ATTRD_UPDATER, "--name", "standby", "--update", "on",
+					"--node", *host)) == 0;
+	while (s->held && !(is_idle(job, job->self) && is_idle(job, s->other)) &&
+	       vt_boottime_ns() < end_ns) {
 		poll(NULL, 0, JOB_LOOK_MS / 2);
 		job_look(job);
 	}
@@ -78,9 +98,11 @@ static void hold_cluster(struct site *s)
 /* On either host: the first one that is off may have the UPS cut the power of both. */
 static bool cluster_is_busy(struct site *s)
 {
-	struct job *job = &s->job;
-	if (!job->view || !job_look(job))
+	const struct job *job = &s->job;
+	if (!look(s))
 		return false;
+	if (!s->held)
+		hold_cluster(s);
 	for (unsigned i = 0; i < job->view->resources; i++) {
 		const struct pacemaker_resource *r = &job->view->resource[i];
 		const struct pacemaker_node *node = job_node(job, r->node);
@@ -91,9 +113,11 @@ static bool cluster_is_busy(struct site *s)
 	return false;
 }
 
-/* To the log of the unit that has this domain, or (NULL) of each unit. */
+/* To the log of each unit; or of the one whose domain is about to be destroyed. Its held writes are
+ * answered then, or libvirt would hang for all VMs. */
 static void tell_units(const char *domain, const char *text)
 {
+	struct vt_kv reply;
 	char **names = NULL, path[sizeof VT_LOG_DIR + VT_UNIT_NAME_MAX + 8];
 	struct vt_unitconf conf;
 	int count = vt_unit_files(VT_UNIT_DIR, &names);
@@ -103,6 +127,8 @@ static void tell_units(const char *domain, const char *text)
 			continue;
 		snprintf(path, sizeof path, VT_LOG_DIR "/%s.log", conf.name);
 		vt_story_add_new(path, text);
+		if (domain)
+			daemon_ask("fail-held", conf.name, NULL, 0, JOB_LOOK_MS, &reply, NULL);
 	}
 	if (count >= 0)
 		vt_unit_files_free(names, count);
@@ -121,6 +147,11 @@ static struct guest *guest_of(struct site *s, const char *name)
 	return &s->guest[s->guests++];
 }
 
+static pid_t run_virsh(const char *const argv[])
+{
+	return vt_spawn((char *const *)argv, -1, VT_SPAWN_SILENT);
+}
+
 static void ask(struct site *s, struct guest *g)
 {
 	bool late = vt_boottime_ns() >= s->guests_end_ns;
@@ -131,12 +162,17 @@ static void ask(struct site *s, struct guest *g)
 		tell_units(g->name,
 			   "the VM is stopped by force: the time of vmtwin shutdown is over");
 		g->forced = true;
-	} else if (g->virsh > 0 || vt_boottime_ns() < g->ask_ns) {
+		run_virsh(VIRSH("destroy", "--domain", g->name));
+	} else if (vt_boottime_ns() < g->ask_ns) {
 		return;
+	} else if (g->virsh <= 0) {
+		if (g->ask_ns == 0) /* one that is paused hears nothing */
+			run_virsh(VIRSH("resume", "--domain", g->name));
+		g->virsh = run_virsh(VIRSH(late ? "destroy" : "shutdown", "--domain", g->name));
+	} else if (!g->pressed) {
+		g->pressed = true;
+		run_virsh(VIRSH("shutdown", "--mode", "acpi", "--domain", g->name));
 	}
-	g->virsh =
-	    vt_spawn((char *const *)VIRSH(late ? "destroy" : "shutdown", "--domain", g->name), -1,
-		     VT_SPAWN_SILENT);
 	g->ask_ns = vt_boottime_in_ms(ASK_AGAIN_MS);
 }
 
@@ -171,12 +207,10 @@ static int power_off(struct site *s)
 	job_say(job, "powers off; when both hosts are on again, the VMs start by themselves");
 	int rc = job_try(job, CALL_MS,
 			 ARGV(SYSTEMCTL, "poweroff", "--no-block", "--check-inhibitors=no"));
-	/* systemd leaves vmtwind's children until the very end, and waits for minutes if any
-	 * service hangs. One --force would wait for that too; with two the disks are only flushed.
-	 */
+	/* systemd leaves vmtwind's children until the very end. */
 	if (job_is_asked()) {
-		poll(NULL, 0, vt_ms_until(s->end_ns - FORCE_MS * VT_NS_PER_MS));
-		rc = job_try(job, CALL_MS, ARGV(SYSTEMCTL, "poweroff", "--force", "--force"));
+		poll(NULL, 0, vt_ms_until(s->end_ns - POWER_OFF_MS * VT_NS_PER_MS));
+		return job_fail(job, "it does not power off: %s", strerror(-power_off_now()));
 	}
 	if (rc == 0 || rc == -ECHILD)
 		return EX_DONE;
@@ -191,55 +225,78 @@ static int do_part(struct site *s)
 {
 	vt_site_down_begin();
 	tell_units(NULL, "the site is shut down (vmtwin shutdown --site)");
-	hold_cluster(s);
-	while ((ask_guests(s) || cluster_is_busy(s)) && vt_boottime_ns() < s->cluster_end_ns)
-		poll(NULL, 0, JOB_LOOK_MS);
-	return power_off(s);
+	for (;; poll(NULL, 0, JOB_LOOK_MS)) {
+		bool busy = cluster_is_busy(s); /* first: else it would start the guests again */
+		if (!(ask_guests(s) || busy) || vt_boottime_ns() >= s->cluster_end_ns)
+			return power_off(s);
+	}
 }
 
-/* The part of this host is started twice: this command may be killed, by the shutdown too. */
-static int start_parts(struct site *s)
+static bool start_part(struct site *s, const char *host, struct vt_fail *fail)
 {
-	struct job *job = &s->job;
-	char left[32];
-	for (int i = 0; i < 2; i++) {
-		const char *host = i == 0 ? s->other : job->self;
-		int left_ms = vt_ms_until(s->end_ns);
-		snprintf(left, sizeof left, "%dms", left_ms);
-		if (host && job->view && job->self[0] &&
-		    job_start_on(job, host, ARGV("shutdown", "--site", "--within", left)) !=
-			EX_DONE &&
-		    i == 0)
-			return EX_FAILED;
-		job->changed = true;
-	}
+	char words[64], *said;
+	snprintf(words, sizeof words, "shutdown\n--site\n--within\n%dms", vt_ms_until(s->end_ns));
+	int code = errand_ask(ERRAND(host, "begin", "", NULL, words, CALL_MS), &said, fail);
+	if (code > 0)
+		vt_fail(fail, -EIO, "on %s: %.*s", host, (int)strcspn(said, "\n"), said);
+	free(said);
+	return code == 0;
+}
+
+/* A host that does not answer may just have lost its power. Then this one goes on alone. */
+static int start_other_part(struct site *s)
+{
+	struct vt_fail fail = {0};
+	if (!s->other || start_part(s, s->other, &fail))
+		return EX_DONE;
+	for (uint64_t end_ns = vt_boottime_in_ms(NOTICE_MS); s->other && vt_boottime_ns() < end_ns;
+	     look(s))
+		poll(NULL, 0, JOB_LOOK_MS);
+	if (s->other && !start_part(s, s->other, &fail))
+		return job_fail(&s->job, "%s", fail.text);
 	return EX_DONE;
+}
+
+/* Beside this command, which may be killed, by the shutdown too. */
+static void start_own_part(struct site *s)
+{
+	char left[32];
+	struct vt_fail ignored = {0};
+	if (s->job.view && start_part(s, s->job.self, &ignored))
+		return;
+	snprintf(left, sizeof left, "%dms", vt_ms_until(s->end_ns));
+	setenv(ERRAND_ASKED, "1", 1);
+	vt_spawn((char *const *)ARGV(VMTWIN, "shutdown", "--site", "--within", left), -1,
+		 VT_SPAWN_DETACHED | VT_SPAWN_SILENT);
+	unsetenv(ERRAND_ASKED);
 }
 
 static int shut_down(struct site *s, bool dry_run)
 {
 	struct job *job = &s->job;
 	struct vt_unitconf conf;
-	if (!job_is_asked() && !job_any_unit(&conf))
-		return job_fail(job, "it has no units; run this on a host that has some, or "
-				     "`systemctl poweroff`");
-	const char *other = job->view && job->self[0] ? job_other_node(job) : NULL;
-	const struct pacemaker_node *node = other ? job_node(job, other) : NULL;
-	s->other = node && node->online && !node->unclean ? other : NULL;
 	if (job_is_asked())
 		return do_part(s);
-	job_say(job, "the guests get %d s, side by side; then %s%s",
+	if (!job_any_unit(&conf))
+		return job_fail(job, "it has no units; run this on a host that has some, or "
+				     "`systemctl poweroff`");
+	look(s);
+	int code = !dry_run   ? start_other_part(s)
+		   : s->other ? job_errand(job, ERRAND(s->other, "file", conf.name))
+			      : EX_DONE;
+	if (code != EX_DONE)
+		return code;
+	job_say(job, "the guests get %d s, side by side; then %s",
 		(vt_ms_until(s->guests_end_ns) + 500) / 1000,
-		s->other ? "both hosts power off" : "this host powers off",
-		s->other ? ""
-			 : ". The cluster does not reach the other one: if it is on, run this "
-			   "there too");
-	if (!dry_run)
-		return start_parts(s) == EX_DONE ? do_part(s) : EX_FAILED;
-	int code = s->other ? job_errand(job, ERRAND(s->other, "file", conf.name)) : EX_DONE;
-	if (code == EX_DONE)
+		s->other ? "both hosts power off"
+			 : "this host powers off. The cluster does not reach the other one: if it "
+			   "is on, run this there too");
+	if (dry_run) {
 		puts("nothing was changed (--dry-run)");
-	return code;
+		return EX_DONE;
+	}
+	start_own_part(s);
+	return do_part(s);
 }
 
 static int run(const struct vt_command *cmd, int argc, char **argv)

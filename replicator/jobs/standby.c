@@ -135,7 +135,8 @@ static int end_standby(struct standby *s)
 	for (char **host = s->hosts; *host && code == EX_DONE; host++) {
 		job->subject = *host;
 		code = set_standby(job, "forever", "--delete");
-		if (code == EX_DONE)
+		const struct pacemaker_node *node = job_node(job, *host);
+		if (code == EX_DONE && node && node->online)
 			code = set_standby(job, "reboot", "--delete");
 	}
 	return code;
@@ -161,6 +162,7 @@ static int leave(struct standby *s)
 	int code = end_standby(s);
 	if (code != EX_DONE || stays_alone(s))
 		return code;
+	job->booting_ns = vt_boottime_in_ms(BOOT_MS);
 	for (int i = 0; i < s->count; i++)
 		if (comes_back(job, s->units[i]) &&
 		    job_wait(job, s->units[i], JOB_GREEN) != EX_DONE)
@@ -170,30 +172,14 @@ static int leave(struct standby *s)
 	return code;
 }
 
-static void wait_for_boot(struct job *job, const char *host)
-{
-	uint64_t end_ns = vt_boottime_in_ms(BOOT_MS);
-	const struct pacemaker_node *node = job_node(job, host);
-	if (node && !node->online)
-		job_say(job, "is not in the cluster; waiting for it to boot");
-	while (node && !node->online && vt_boottime_ns() < end_ns) {
-		poll(NULL, 0, JOB_LOOK_MS);
-		job_look(job);
-		node = job_node(job, host);
-	}
-}
-
 static int need_host(struct job *job, const char *host)
 {
-	job->subject = host;
-	if (job->cmd == &unstandby_command)
-		wait_for_boot(job, host);
-	int code = job_need_online(job, host);
 	const struct pacemaker_node *node = job_node(job, host);
-	if (code == EX_DONE && node && node->maintenance)
+	job->subject = host;
+	if (node && node->maintenance)
 		return job_fail(job, "it is in maintenance mode; run `pcs node unmaintenance %s`",
 				host);
-	return code;
+	return node && job->cmd == &unstandby_command ? EX_DONE : job_need_online(job, host);
 }
 
 static int change(struct standby *s)

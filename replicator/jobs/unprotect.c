@@ -13,6 +13,7 @@ struct side {
 	char host[VT_HOST_NAME_MAX + 1];
 	bool has_unit;
 	struct vt_unitconf conf;
+	char file[VT_CONF_FILE_MAX];
 };
 
 struct unprotect {
@@ -57,6 +58,7 @@ static int look_at(struct unprotect *u, struct side *side, const char *host)
 		return code < 0 ? EX_FAILED : job_fail(job, "on %s: %s", host, job->said);
 	if (vt_unitconf_parse(&side->conf, job->subject, job->said, host, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
+	snprintf(side->file, sizeof side->file, "%s", job->said);
 	if (side->conf.drbd)
 		return job_fail(job, "it is on DRBD; run `vmtwin-config remove %s`", job->subject);
 	return EX_DONE;
@@ -116,24 +118,40 @@ static int find_newest(struct unprotect *u)
 	return 0;
 }
 
+/* One side has the unit. An earlier run has given the VM back on the other one, or it never left.
+ */
+static bool is_leftover(struct unprotect *u)
+{
+	struct job *job = &u->job;
+	if (u->side[0].has_unit)
+		swap_sides(u);
+	const struct side *keeper = &u->side[0], *left = &u->side[1];
+	bool known = keeper->host[0] &&
+		     job_try_errand(job, ERRAND(left->host, "copy", job->subject)) == EX_DONE;
+	if (known && strcmp(job->said, "nothing\n") == 0)
+		return true;
+	if (known && strcmp(job->said, "old\n") == 0 &&
+	    job_try_errand(job, ERRAND(keeper->host, "has-files", job->subject, left->file)) ==
+		EX_DONE)
+		return true;
+	swap_sides(u); /* release says what is wrong */
+	return false;
+}
+
 static int give_back(struct unprotect *u)
 {
 	int found = find_newest(u);
 	if (found < 0)
 		return EX_FAILED;
-	/* With one side left, an earlier run has given the VM back already. */
-	bool done = found == 0 && !(u->side[0].has_unit && u->side[1].has_unit);
-	if (done && u->side[0].has_unit)
-		swap_sides(u);
+	bool done = found == 0 && !(u->side[0].has_unit && u->side[1].has_unit) && is_leftover(u);
 	struct side *keeper = &u->side[0];
 	const struct vt_unitconf *conf = &u->side[done].conf;
 	if (!done && ask(u, keeper, "release") != EX_DONE)
 		return EX_FAILED;
 	keeper->has_unit = false;
 	job_say(&u->job,
-		"is an ordinary VM on %s now, with its files in %s. It is off; to start it, now "
-		"and with the host, run there:",
-		keeper->host, conf->directory);
+		"is an ordinary VM on %s now. To start it, now and with the host, run there:",
+		keeper->host);
 	print_command("virsh start", ARGV(conf->domain));
 	print_command("virsh autostart", ARGV(conf->domain));
 	return EX_DONE;

@@ -106,6 +106,7 @@ void job_bar_show(struct job_bar *bar, const char *subject, const struct vt_prog
 struct watch {
 	const char *unit;
 	struct job_bar bar;
+	bool away;
 	char state[VT_HOST_NAME_MAX + 32];
 	struct vt_progress resync;
 	unsigned setbacks; /* a resync has begun again, or the VM has stopped running, so often */
@@ -139,8 +140,22 @@ static void show_resync(struct watch *w, struct json_object *status)
 	job_bar_show(&w->bar, w->unit, &now);
 }
 
-static bool is_stuck(struct job *job, const struct watch *w)
+static bool is_booting(struct job *job, struct watch *w)
 {
+	const struct pacemaker_node *node = vt_boottime_ns() < job->booting_ns && job_look(job)
+						? job_node(job, job->subject)
+						: NULL;
+	bool away = node && !node->online;
+	if (away && !w->away)
+		job_say(job, "is not in the cluster; waiting for it to boot");
+	w->away = away;
+	return away;
+}
+
+static bool is_stuck(struct job *job, struct watch *w)
+{
+	if (is_booting(job, w))
+		w->news_ns = vt_boottime_ns();
 	uint64_t quiet_ms = (vt_boottime_ns() - w->news_ns) / VT_NS_PER_MS;
 	if (quiet_ms < PATIENCE_MS)
 		return false;

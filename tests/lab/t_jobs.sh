@@ -53,6 +53,7 @@ check "status shows it no more" wait_for 30 not shows "$first" "unit files diffe
 elsewhere=/var/lib/libvirt/images/extra.img
 check "add-disk: a size without a unit" says 64 "no size" job "$second" add-disk vm1 100
 check "add-disk" says 0 "new disk vdb of 1G" job "$second" add-disk vm1 1G
+check "add-disk again" says 0 "already: vdb" job "$first" add-disk vm1 1G
 check "add-disk: the guest has it" says 0 "Capacity: *1073741824" on "$first" virsh domblkinfo vm1 vdb
 check "add-disk: so has $second" wait_for 30 on "$second" grep -q vm1-vdb.qcow2 "$store/data/vm1.xml"
 need "a disk from elsewhere" on "$first" bash -c 'head -c 8M /dev/urandom >"$1" && virsh -q attach-disk vm1 "$1" vdc --persistent' - $elsewhere
@@ -61,6 +62,12 @@ check "import-disk: a wrong name" says 1 "no disk 'vdx'" job "$second" import-di
 check "import-disk" says 0 "vdc is in the unit now" job "$second" import-disk vm1 vdc
 check "import-disk again" says 0 "in the unit already" job "$first" import-disk vm1 vdc
 check "import-disk: $second has its bytes" test "$(quiet_on "$first" sha256sum $elsewhere | cut -c-64)" = "$(quiet_on "$second" sha256sum "$store/data/extra.img" | cut -c-64)"
+need "a backup's overlay" on "$first" virsh -q snapshot-create-as vm1 --disk-only --no-metadata --diskspec "vda,file=$elsewhere.a" \
+	--diskspec vdb,snapshot=no --diskspec vdc,snapshot=no
+need "it is being merged" on "$first" virsh -q blockcommit vm1 vda --active
+check "import-disk leaves that job alone" says 1 "another program" job "$first" import-disk vm1 vda
+on "$first" virsh -q blockjob vm1 vda --abort
+check "import-disk of the overlay" job "$first" import-disk vm1 vda
 check "import-disk: green" becomes_green
 check "the VM ran all the time" test "$(founds)" = "$reads"
 
@@ -92,6 +99,9 @@ check "protect: what the other host lacks" refuses "on $second: .*br-none" "$fir
 on "$first" virsh -q detach-interface vm1 bridge --config
 on "$second" virsh -q define /dev/stdin <<<"<domain type='qemu'><name>vm1</name><memory>32768</memory><os><type>hvm</type></os></domain>"
 check "protect: another VM of that name" refuses "on $second: .*virsh domrename vm1 vm1-old" "$first" protect vm1
+on "$second" virsh -q start vm1
+check "protect: one that runs there" refuses "on $second: a VM of this name runs" "$first" protect vm1
+on "$second" virsh -q destroy vm1
 on "$second" virsh -q undefine vm1
 check "protect --dry-run" says 0 "after it has been shut down" job "$second" protect vm1 --dry-run
 if [ "$VT_SOAK" = yes ]; then

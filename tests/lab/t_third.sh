@@ -29,6 +29,10 @@ starts=$(boots)
 check "the third node dies" lab power-cut "$lab_name" witness
 check "it is fenced in time" wait_for $limit_s is_fenced host1 witness
 check "the VM never stopped" test "$(boots)" = "$starts"
+reads=$(founds)
+check "the others lose power too" cut_both
+for host in host1 host2; do check "$host boots" lab boot "$lab_name" $host; done
+need "the VM starts in time without the third node" read_back $((reads + 1)) $limit_s
 returns "third node" witness
 
 primary=$(vm_host) second=$(other "$primary") reads=$(founds)

@@ -8,13 +8,6 @@ readonly images=/var/lib/libvirt/images
 vms=vm1
 declare -A ran_on
 
-# "SECTION BLOCK LINE" for each command of a page.
-blocks() { # PAGE
-	awk '/^## |^\*\*[0-9]\. / { section = tolower($0); sub(/^[^a-z]*/, "", section); sub(/\*\*.*/, "", section); gsub(/[^a-z]+/, "_", section); block = 0 }
-		/^    / { block += !inside; inside = 1; sub(/^ +/, ""); print section, block, $0; next }
-		{ inside = 0 }' "$1"
-}
-
 # A line without a comment is typed on the host that does not have its VM.
 hosts_for() { # LINE
 	local name
@@ -79,7 +72,8 @@ before_protect_a_vm() {
 }
 after_protect_a_vm() {
 	check "vm2 has its TPM" has_its_tpm vm2
-	check "libvirt's pool lists no image that has moved" not grep -w vm2.qcow2 <<<"$(on host1 bash -c 'virsh pool-list --name | xargs -n1 virsh vol-list')"
+	check "libvirt's pool lists the directory, not the image that has moved" \
+		test "$(host host1 'virsh pool-list --name | xargs -n1 virsh -q vol-list' | awk '$1 ~ /^vm2/ { print $1 }')" = vm2
 }
 
 before_a_new_vm() { image_put vm3 && vms="vm1 vm2 vm3" ran_on[vm3]=host1; }

@@ -15,6 +15,7 @@
 #include "base/unitfile.h"
 #include "errand/ask.h"
 #include "ipc/ask_worker.h"
+#include "store/metafile.h"
 #include "unit/command.h"
 #include "unit/dirs.h"
 
@@ -51,9 +52,9 @@ static void input_close(const struct input *in)
 		close(in->fd);
 }
 
-static int refuse(const struct task *t, int code, const char *why)
+static int answer(const struct task *t, int code, const char *line)
 {
-	fprintf(t->out, "%s\n", why);
+	fprintf(t->out, "%s\n", line);
 	return code;
 }
 
@@ -90,7 +91,7 @@ static int run_create(const struct task *t, const char *option)
 	if (is_created(t))
 		return EX_DONE;
 	int code = input_open(&file, t->request->file) ? run(t, argv)
-						       : refuse(t, EX_FAILED, "out of memory");
+						       : answer(t, EX_FAILED, "out of memory");
 	input_close(&file);
 	return code;
 }
@@ -114,7 +115,7 @@ static int lacks(struct task *t)
 				    file.path, xml.path,  NULL};
 	int code = input_open(&file, t->request->file) && input_open(&xml, t->request->text)
 		       ? run(t, argv)
-		       : refuse(t, EX_FAILED, "out of memory");
+		       : answer(t, EX_FAILED, "out of memory");
 	input_close(&file);
 	input_close(&xml);
 	return code;
@@ -127,9 +128,9 @@ static int set(struct task *t)
 	struct vt_kv reply;
 	if (vt_unitfile_check_changes(t->request->text, &fail) < 0 ||
 	    vt_unitfile_set(t->self->unit_dir, t->conf.name, t->request->text, &fail) < 0)
-		return refuse(t, EX_FAILED, fail.text);
+		return answer(t, EX_FAILED, fail.text);
 	int rc = worker_ask(t->conf.name, "mode", WORKER_MS, &reply, &fail);
-	return rc == 0 || rc == -ECONNREFUSED ? EX_DONE : refuse(t, EX_FAILED, fail.text);
+	return rc == 0 || rc == -ECONNREFUSED ? EX_DONE : answer(t, EX_FAILED, fail.text);
 }
 
 static int try_release(struct task *t)
@@ -140,6 +141,32 @@ static int try_release(struct task *t)
 static int release(struct task *t)
 {
 	return run(t, (const char *const[]){VMTWIN, "release", t->conf.name, NULL});
+}
+
+/* Prints what the store holds: "nothing", "old" or "newest". */
+static int show_copy(struct task *t)
+{
+	char data[DIR_PATH_MAX], meta[DIR_PATH_MAX];
+	struct metafile lock = {.fd = {-1, -1}, .lock_fd = -1};
+	struct vc_durable d;
+	struct vt_fail fail = {.text = "the store's path is too long"};
+	int damaged;
+	if (dir_join(data, t->conf.store, "data") < 0 || dir_join(meta, t->conf.store, "meta") < 0)
+		return answer(t, EX_FAILED, fail.text);
+	if (dir_kind(data) == DIR_EMPTY || dir_kind(data) == DIR_ABSENT)
+		return answer(t, EX_DONE, "nothing");
+	int rc = metafile_open(&lock, meta, &d, &damaged, &fail);
+	metafile_close(&lock);
+	if (rc < 0)
+		return answer(t, EX_FAILED, fail.text);
+	return answer(t, EX_DONE,
+		      d.standing == VC_SOLO || d.standing == VC_PAIRED ? "newest" : "old");
+}
+
+/* As `release` leaves them. */
+static int has_files(struct task *t)
+{
+	return !t->file[0] && dir_kind(t->conf.directory) == DIR_FILLED ? EX_DONE : EX_FAILED;
 }
 
 /* Refused while the unit runs here. The files stay. */
@@ -170,7 +197,7 @@ static int show_log(struct task *t)
 	char *text = NULL;
 	size_t len = 0;
 	if (sscanf(t->request->text, "%lu %llu %llu", &lines, &mark.inode, &mark.offset) != 3)
-		return refuse(t, EX_FAILED, "the request is not understood");
+		return answer(t, EX_FAILED, "the request is not understood");
 	FILE *all = open_memstream(&text, &len);
 	int rc = all ? vt_story_read(t->conf.name, lines < LOG_LINES_MAX ? lines : LOG_LINES_MAX,
 				     &mark, all)
@@ -186,7 +213,7 @@ static int show_log(struct task *t)
 			from ? from + 1 : text);
 	}
 	free(text);
-	return rc == 0 || rc == -ENOENT ? EX_DONE : refuse(t, EX_FAILED, strerror(-rc));
+	return rc == 0 || rc == -ENOENT ? EX_DONE : answer(t, EX_FAILED, strerror(-rc));
 }
 
 static int begin(struct task *t)
@@ -219,6 +246,8 @@ static const struct errand_row {
     {"try-create", try_create, NEW_UNIT, false},
     {"create", create, NEW_UNIT, true},
     {"set", set, UNIT, true},
+    {"copy", show_copy, UNIT, false},
+    {"has-files", has_files, NEW_UNIT, false},
     {"try-release", try_release, UNIT, false},
     {"release", release, UNIT, true},
     {"destroy", destroy, UNIT, true},
@@ -236,15 +265,19 @@ static bool is_of_pair(struct errands_host *self, uint32_t sender, const struct 
 	return sender == self->node || (peer && peer->id == sender);
 }
 
-/* The sender shares a unit with this host. One without units is of no pair yet. */
+/* The sender shares a unit with this host. One without units is of no pair yet, and takes part in
+ * making its first. */
 static bool is_of_any_pair(struct task *t, uint32_t sender)
 {
+	struct vt_unitconf conf;
 	char **names = NULL;
 	int count = vt_unit_files(t->self->unit_dir, &names);
-	bool found = count == 0 || sender == t->self->node;
+	bool first = strcmp(t->request->what, "begin") != 0 ||
+		     strncmp(t->request->text, "protect\n", 8) == 0;
+	bool found = (count == 0 && first) || sender == t->self->node;
 	for (int i = 0; i < count && !found; i++)
-		found = vt_unitconf_load(&t->conf, t->self->unit_dir, names[i], NULL) == 0 &&
-			is_of_pair(t->self, sender, &t->conf);
+		found = vt_unitconf_load(&conf, t->self->unit_dir, names[i], NULL) == 0 &&
+			is_of_pair(t->self, sender, &conf);
 	if (count >= 0)
 		vt_unit_files_free(names, count);
 	return found;
@@ -259,13 +292,13 @@ static int read_unit(struct task *t, bool new_unit)
 	snprintf(path, sizeof path, "%s/%s.conf", t->self->unit_dir, unit);
 	int rc = vt_conf_read(path, t->file, sizeof t->file, &fail);
 	if (!unit[0] || (rc == -ENOENT && !new_unit))
-		return refuse(t, EX_NO_ANSWER, "there is no such unit");
+		return answer(t, EX_NO_ANSWER, "there is no such unit");
 	if (rc == -ENOENT)
 		t->file[0] = '\0';
 	if (rc == 0 || rc == -ENOENT)
 		rc = vt_unitconf_parse(&t->conf, unit, new_unit ? t->request->file : t->file, path,
 				       &fail);
-	return rc < 0 ? refuse(t, EX_FAILED, fail.text) : -1;
+	return rc < 0 ? answer(t, EX_FAILED, fail.text) : -1;
 }
 
 static int run_row(struct task *t, const struct errand_row *e, uint32_t sender)
@@ -273,9 +306,9 @@ static int run_row(struct task *t, const struct errand_row *e, uint32_t sender)
 	int code = e->subject == HOST ? -1 : read_unit(t, e->subject == NEW_UNIT);
 	if (code >= 0)
 		return code;
-	if (e->subject == HOST ? !is_of_any_pair(t, sender)
-			       : !is_of_pair(t->self, sender, &t->conf))
-		return refuse(t, EX_FAILED, "only the unit's two hosts may ask for this");
+	if ((e->subject != HOST && !is_of_pair(t->self, sender, &t->conf)) ||
+	    (e->subject != UNIT && !is_of_any_pair(t, sender)))
+		return answer(t, EX_FAILED, "only the unit's two hosts may ask for this");
 	return e->run(t);
 }
 
@@ -292,5 +325,5 @@ int errands_run(struct errands_host *self, uint32_t sender, const struct errand_
 			       "errand '%s' for node %u: exit code %d", e->what, sender, code);
 		return code;
 	}
-	return refuse(&t, EX_FAILED, "its release cannot do this; upgrade vmtwin there");
+	return answer(&t, EX_FAILED, "its release cannot do this; upgrade vmtwin there");
 }

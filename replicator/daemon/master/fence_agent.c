@@ -116,9 +116,6 @@ static void add_unit(struct ma_leases *l, struct ma_unit *unit)
 	if (rc == 0) {
 		l->longest_ms = longer(l->longest_ms, conf.lease_ms);
 		l->allow_unfenced &= conf.allow_unfenced;
-		if (vt_unitconf_slot(&conf, unit->m->self_name) >= 0)
-			snprintf(l->peer, sizeof l->peer, "%s",
-				 vt_unitconf_peer(&conf, unit->m->self_name));
 		return;
 	}
 	l->allow_unfenced = false;
@@ -179,19 +176,14 @@ static void refresh_timing(struct ma_master *m, uint64_t now)
 	m->timing = t;
 }
 
-/* node NULL: of the other host of the pair. */
 static uint32_t lease_of(struct ma_master *m, const struct ma_leases *own,
 			 const struct vt_node *node)
 {
-	struct vc_lease_facts f = {.longest_ms = own->longest_ms,
-				   .told = node && seen_of(m, node)->told_lease,
-				   .of_pair = !node || (own->units > 0 &&
-							(m->nodes.count == 2 ||
-							 strcmp(node->name, own->peer) == 0))};
+	uint32_t longest_ms = own->longest_ms;
 	for (unsigned i = 0; i < m->nodes.count; i++)
 		if (m->nodes.node[i].id != m->self_node)
-			f.longest_ms = longer(f.longest_ms, m->seen[i].lease_ms);
-	return vc_fence_lease_ms(&f);
+			longest_ms = longer(longest_ms, m->seen[i].lease_ms);
+	return vc_fence_lease_ms(longest_ms, !node || seen_of(m, node)->told_lease);
 }
 
 /* Where the set-up is the question, and the node does not matter: node NULL. */

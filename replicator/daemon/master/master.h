@@ -264,10 +264,9 @@ struct ma_fence_request { /* of fence_vmtwin */
 struct ma_leases { /* of all units that are configured here */
 	unsigned units;
 	uint32_t longest_ms;
-	char peer[VT_HOST_NAME_MAX + 1]; /* their other host; "": not known */
-	bool known;			 /* of each */
-	bool allow_unfenced;		 /* each does */
-	char trouble[600];		 /* why not known */
+	bool known;	     /* of each */
+	bool allow_unfenced; /* each does */
+	char trouble[600];   /* why not known */
 };
 
 struct ma_end { /* of this host */

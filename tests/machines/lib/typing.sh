@@ -11,6 +11,13 @@ readme_steps() { # [PAGE]
 		/^    / && step && step <= 6 { sub(/^ +/, ""); where = / # both/ ? "both" : / # host2$/ ? "host2" : host
 			sub(/   +#.*/, ""); sub(/ +# both.*/, ""); print step, where, $0 }' "${1:-$repo/README.md}"
 }
+# "SECTION BLOCK LINE" for each command of a page.
+blocks() { # PAGE
+	awk '/^## |^\*\*[0-9]\. / { section = tolower($0); sub(/^[^a-z]*/, "", section); sub(/\*\*.*/, "", section); gsub(/[^a-z]+/, "_", section); block = 0 }
+		/^    / { block += !inside; inside = 1; sub(/^ +/, ""); print section, block, $0; next }
+		{ inside = 0 }' "$1"
+}
+
 hosts_of() { [ "$1" = both ] && echo host1 host2 || echo "$1"; }
 
 # What a user puts in the place of README's words: the own power switch for IPMI. Recommendations are off in a machine

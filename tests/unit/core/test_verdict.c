@@ -297,14 +297,9 @@ static void the_sums(void **state)
 static void a_lease_is_the_longest_unless_it_is_known(void **state)
 {
 	(void)state;
-	assert_int_equal(vc_fence_lease_ms(
-			     &(struct vc_lease_facts){.longest_ms = 8000, .of_pair = true}),
-			 8000);
-	assert_int_equal(vc_fence_lease_ms(
-			     &(struct vc_lease_facts){.longest_ms = 8000, .told = true}),
-			 8000);
-	assert_int_equal(vc_fence_lease_ms(&(struct vc_lease_facts){.told = true}), 30000);
-	assert_int_equal(vc_fence_lease_ms(&(struct vc_lease_facts){.longest_ms = 8000}), 600000);
+	assert_int_equal(vc_fence_lease_ms(8000, false), 8000);
+	assert_int_equal(vc_fence_lease_ms(0, true), 30000);
+	assert_int_equal(vc_fence_lease_ms(0, false), 600000);
 }
 
 int main(void)

@@ -76,19 +76,18 @@ static void a_job_is_begun_only_for_the_pair_and_from_the_list(void **state)
 {
 	char path[sizeof unit_dir + 16];
 	(void)state;
-	assert_non_null(mkdtemp(unit_dir));
-	assert_true(is_refused(3, "begin", "force-primary\nvm1", "cannot do this"));
+	assert_true(is_refused(3, "begin", "shutdown\n--help", "two hosts"));
 	snprintf(path, sizeof path, "%s/vm1.conf", unit_dir);
 	FILE *file = fopen(path, "we");
 	assert_non_null(file);
 	fputs("directory = /no/such/directory\nhosts = a b\n", file);
 	fclose(file);
-	bool third =
-	    is_refused(3, "begin", "", "two hosts") && is_refused(3, "follow", "1 0", "two hosts");
-	bool peer = is_refused(2, "begin", "", "cannot do this") &&
+	bool third = is_refused(3, "try-create", "a c", "two hosts") &&
+		     is_refused(3, "begin", "", "two hosts") &&
+		     is_refused(3, "follow", "1 0", "two hosts");
+	bool peer = is_refused(2, "begin", "force-primary\n--help", "cannot do this") &&
 		    is_refused(2, "follow", "1 0", "not known");
 	unlink(path);
-	rmdir(unit_dir);
 	assert_true(third);
 	assert_true(peer);
 }
@@ -101,5 +100,7 @@ int main(void)
 	    cmocka_unit_test(only_the_pair_and_only_the_list),
 	    cmocka_unit_test(a_job_is_begun_only_for_the_pair_and_from_the_list),
 	};
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	int failed = mkdtemp(unit_dir) ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+	rmdir(unit_dir);
+	return failed;
 }

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "jobs/power_off.h"
+
+#include <errno.h>
+#include <glob.h>
+#include <poll.h>
+#include <sys/reboot.h>
+#include <unistd.h>
+
+#include "base/spawn.h"
+
+/* What systemd runs last. NUT and apcupsd tell the UPS from there to cut the power, and only then
+ * does the host start again when power returns. */
+#define HOOKS "/usr/lib/systemd/system-shutdown/*"
+#define SYNC "/bin/sync"
+#define SYNC_MS 3000
+#define HOOKS_MS 4000
+
+int power_off_now(void)
+{
+	glob_t hooks = {.gl_pathc = 0};
+	vt_run((char *const[]){(char *)SYNC, NULL}, SYNC_MS, NULL, 0);
+	glob(HOOKS, 0, NULL, &hooks);
+	for (size_t i = 0; i < hooks.gl_pathc; i++)
+		vt_spawn((char *const[]){hooks.gl_pathv[i], (char *)"poweroff", NULL}, -1,
+			 VT_SPAWN_SILENT);
+	poll(NULL, 0, hooks.gl_pathc > 0 ? HOOKS_MS : 0);
+	globfree(&hooks);
+	reboot(RB_POWER_OFF);
+	return -errno;
+}
