@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "base/xml.h"
@@ -36,13 +38,15 @@ static void tell_twin(struct hc_libvirt *libvirt, struct work *w)
 	hc_libvirt_domain(libvirt, w->unit.domain, &w->domain, &persistent, &live);
 	xmlDoc *doc = persistent ? vt_xml_read(persistent) : NULL;
 	const char *image = own_image(hc_domain_element(doc));
+	struct stat st;
+	struct tm tm;
+	char when[32];
 	if (live)
-		printf(
-		    "twin a VM of this name runs there; run this command there, or shut it down\n");
-	else if (image)
-		printf("twin it has a VM of this name too, with its own image %s; rename or "
-		       "undefine the one that is older\n",
-		       image);
+		puts("twin a VM of this name runs there");
+	else if (image && stat(image, &st) == 0 &&
+		 strftime(when, sizeof when, "%F %T UTC", gmtime_r(&st.st_mtime, &tm)))
+		printf("twin a VM of this name is off there; %s was last written %s\n", image,
+		       when);
 	w->domain.autostart = HC_UNKNOWN; /* adopt switches it off */
 	w->domain.running = false;
 	xmlFreeDoc(doc);

@@ -54,8 +54,10 @@ static int get_ticket(struct asking *a, int patience_ms, struct vt_fail *fail)
 	}
 	if (rc == 0 && !a->server)
 		vt_fail(fail, -ENOTCONN,
-			"%s does not answer: vmtwind does not run there, is busy with another "
-			"command, or is of an older release; see `systemctl status vmtwind` and "
+			"%s does not answer: it has just failed, or its vmtwind is stopped, busy "
+			"with another "
+			"command, or of an older release; if it is on, see `systemctl status "
+			"vmtwind` and "
 			"`vmtwind --version` there",
 			a->msg.host);
 	return rc == 0 && a->server ? 0 : -ENOTCONN;

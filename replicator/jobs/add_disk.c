@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <strings.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
 
 #include "domain/outside.h"
@@ -88,6 +89,12 @@ static int attach(struct disks *d, const char *xml, const char *path, const char
 		"has the new disk %s of %s, in %s. It takes space on both hosts as the guest fills "
 		"it",
 		target, d->argument, path);
+	struct statvfs fs;
+	if (statvfs(d->conf.directory, &fs) == 0 &&
+	    fs.f_bavail * fs.f_frsize >> 20 < size_mib(d->argument))
+		job_say(&d->job,
+			"warning: %s has only %llu GiB free; the VM is paused when that is used up",
+			d->job.self, (unsigned long long)(fs.f_bavail * fs.f_frsize >> 30));
 	if (why.code)
 		job_say(&d->job,
 			"the guest sees it after `vmtwin restart %s`, because it cannot be plugged "

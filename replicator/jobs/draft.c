@@ -42,8 +42,14 @@ int draft_begin(const struct job *job, struct draft *draft, const char *unit)
 
 int draft_try(struct job *job, const struct draft *draft, const char *unit)
 {
-	return job_run(job, JOB_CALL_MS,
-		       ARGV(VMTWIN_CONFIG, "apply", "--dry-run", "--unit-dir", draft->dir, unit));
+	if (job_try(job, JOB_CALL_MS,
+		    ARGV(VMTWIN_CONFIG, "apply", "--dry-run", "--unit-dir", draft->dir, unit)) == 0)
+		return EX_DONE;
+	/* The directory is gone when the message is read. */
+	size_t len = strlen(draft->dir);
+	for (char *at; (at = strstr(job->said, draft->dir)) && at[len] == '/';)
+		memmove(at, at + len + 1, strlen(at + len + 1) + 1);
+	return job_fail_with_said(job);
 }
 
 void draft_end(const struct draft *draft)

@@ -3,12 +3,14 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
+#include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
 #include <sys/mman.h>
+#include <sys/uio.h>
 #include <unistd.h>
 
 #include "base/dir.h"
@@ -47,6 +49,25 @@ void job_say(const struct job *job, const char *fmt, ...)
 	va_end(ap);
 	vt_plain(line);
 	printf("%s: %s\n", job->subject, line);
+}
+
+static const char *volatile if_interrupted;
+
+static void on_interrupt(int signal_number)
+{
+	const struct iovec parts[] = {{(char *)"\ninterrupted: ", 14},
+				      {(char *)if_interrupted, strlen(if_interrupted)},
+				      {(char *)"\n", 1}};
+	ssize_t ignored = writev(STDERR_FILENO, parts, 3);
+	(void)ignored;
+	signal(signal_number, SIG_DFL);
+	raise(signal_number);
+}
+
+void job_if_interrupted(const char *text)
+{
+	if_interrupted = text;
+	signal(SIGINT, on_interrupt);
 }
 
 /* ---- the cluster ----------------------------------------------------------------------------- */
@@ -96,6 +117,8 @@ int job_begin(struct job *job)
 	struct vt_fail fail = {0};
 	if (prepare(job) != EX_DONE)
 		return EX_FAILED;
+	job_if_interrupted("a step that has begun goes on, and the job may be half done; the same "
+			   "command finishes it");
 	int rc = find_self(job, &fail);
 	if (rc < 0)
 		return vt_command_error(job->cmd, rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER,
@@ -110,8 +133,8 @@ int job_begin(struct job *job)
 		job_look(job);
 	}
 	if (!job->view->coordinator || !job->view->quorate)
-		return job_fail(job, "the cluster is still starting, or has no quorum on this "
-				     "host; see `pcs status`");
+		return job_fail(job, "the cluster has no quorum on this host; if the other host is "
+				     "off, switch it on");
 	if (job->view->maintenance)
 		return job_fail(job, "the cluster is in maintenance mode; run `pcs property set "
 				     "maintenance-mode=false`");
@@ -260,15 +283,25 @@ int job_try(struct job *job, int timeout_ms, const char *const argv[])
 	return rc;
 }
 
-int job_run(struct job *job, int timeout_ms, const char *const argv[])
+int job_fail_with_said(struct job *job)
 {
-	if (job_try(job, timeout_ms, argv) == 0)
-		return EX_DONE;
+	static const char *const programs[] = {"vmtwin-config apply: ", "vmtwin adopt: "};
 	cut_newlines(job->said);
 	/* The reason comes last. */
 	size_t len = strlen(job->said), most = LINE_MAX_BYTES / 2;
-	return job_fail(job, "%s%s", strchr(job->said, '\n') ? "a step failed:\n" : "",
-			job->said + (len > most ? len - most : 0));
+	const char *why = job->said + (len > most ? len - most : 0);
+	for (size_t i = 0; i < sizeof programs / sizeof programs[0]; i++)
+		if (strncmp(why, programs[i], strlen(programs[i])) == 0)
+			why += strlen(programs[i]);
+	len = strlen(job->subject);
+	if (strncmp(why, job->subject, len) == 0 && strncmp(why + len, ": ", 2) == 0)
+		why += len + 2;
+	return job_fail(job, "%s%s", strchr(why, '\n') ? "a step failed:\n" : "", why);
+}
+
+int job_run(struct job *job, int timeout_ms, const char *const argv[])
+{
+	return job_try(job, timeout_ms, argv) == 0 ? EX_DONE : job_fail_with_said(job);
 }
 
 int job_try_errand(struct job *job, const struct errand *errand)

@@ -25,6 +25,7 @@
 #define JOB_CALL_MS 120000	      /* of a program that waits for no guest */
 #define JOB_GUEST_MS (20 * 60 * 1000) /* as long as a guest may take to shut down */
 #define JOB_LOOK_MS 1000
+#define JOB_SLOW_LOOKS 20 /* after so many a guest that is shutting down is called slow */
 
 #define ARGV(...) ((const char *const[]){__VA_ARGS__, NULL})
 #define VIRSH(...) ARGV("/usr/bin/virsh", "--connect", LIBVIRT_URI, "--quiet", __VA_ARGS__)
@@ -59,11 +60,15 @@ void job_unlock(struct job *job);
 bool job_look(struct job *job);
 /* Says why, and whether anything was changed. Returns EX_FAILED. */
 int job_fail(const struct job *job, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+/* What Ctrl-C says from now on. The text must last. */
+void job_if_interrupted(const char *text);
 /* Prints a line about the subject. */
 void job_say(const struct job *job, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /* Runs a program; its output and errors go to job->said. Its exit code, or negative errno. */
 int job_try(struct job *job, int timeout_ms, const char *const argv[]);
-/* The same; a failure is told. */
+/* Tells job->said as the reason. Returns EX_FAILED. */
+int job_fail_with_said(struct job *job);
+/* job_try; a failure is told. */
 int job_run(struct job *job, int timeout_ms, const char *const argv[]);
 /* The same two for an errand. One that is not answered is told in any case: -1. */
 int job_try_errand(struct job *job, const struct errand *errand);
@@ -89,6 +94,8 @@ enum job_goal {
 };
 /* Waits for as long as something moves, and shows it. */
 int job_wait(struct job *job, const char *unit, enum job_goal goal);
+/* Says how to end a guest that is slow. */
+void job_tell_slow(const char *unit, const char *host);
 /* Refuses unless the VM would start on the other host now. */
 int job_need_spare(struct job *job, const char *unit, const char *host);
 

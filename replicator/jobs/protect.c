@@ -22,6 +22,7 @@
 struct protect {
 	struct job job; /* its subject is the VM */
 	bool dry_run;
+	bool twins;				    /* both hosts have a VM of this name */
 	const char *unit, *peer, *directory, *port; /* options; NULL: the default */
 	char hosts[2 * VT_HOST_NAME_MAX + 2];
 	struct vt_unitconf conf;
@@ -96,8 +97,9 @@ static bool take_lacks(struct protect *p, const char *host, bool failed)
 		if (strncmp(line, "net-", 4) == 0) {
 			snprintf(p->network_steps + len, NETWORK_STEPS_MAX - len, "%s %s\n", host,
 				 line);
-		} else if (twin ? host == p->peer : failed && line[0]) {
+		} else if (twin ? host == p->peer || p->twins : failed && line[0]) {
 			fprintf(stderr, "  on %s: %s\n", host, line + (twin ? 5 : 0));
+			p->twins |= twin;
 			lacks = true;
 		}
 	}
@@ -125,6 +127,7 @@ static int find_lacks(struct protect *p, const struct draft *draft)
 	     {.host = p->peer, "lacks", p->unit, p->file, p->definition},
 	     {.host = job->self, "lacks", p->unit, p->file, p->definition}};
 	p->network_steps[0] = '\0';
+	p->twins = false;
 	bool lacks = job->view->fencing && job->view->fence_devices == 0;
 	if (lacks)
 		fputs("  the cluster has no fence device, and starts nothing without one: see "
@@ -136,6 +139,12 @@ static int find_lacks(struct protect *p, const struct draft *draft)
 			return EX_FAILED;
 		lacks |= take_lacks(p, e->host, code > 0);
 	}
+	if (p->twins)
+		return job_fail(job,
+				"both hosts have it. Keep the one that runs or was written last. "
+				"On the other host, move its files away, "
+				"and run `virsh undefine %s --keep-nvram --keep-tpm`",
+				job->subject);
 	if (lacks)
 		return job_fail(job, "it cannot be protected yet, for the reasons above");
 	return draft_try(job, draft, p->unit);
@@ -173,6 +182,11 @@ static int shut_down(struct job *job)
 		if (vt_boottime_ns() > end_ns)
 			return job_fail(job,
 					"the guest does not shut down; shut it down from inside");
+		if (looks == JOB_SLOW_LOOKS)
+			job_say(job,
+				"its guest has %d minutes for that; to end it at once, run on %s: "
+				"virsh destroy '%s'",
+				JOB_GUEST_MS / 60000, job->self, job->subject);
 		if (looks % ASK_AGAIN_LOOKS == 0)
 			job_try(job, JOB_CALL_MS, VIRSH("shutdown", "--domain", job->subject));
 		poll(NULL, 0, JOB_LOOK_MS);
@@ -206,10 +220,12 @@ static int make_unit(struct protect *p)
 		p->peer = job_other_node(job);
 	if (!p->peer || strcmp(p->peer, job->self) == 0)
 		return job_fail(job, "name the other host with --to HOST");
+	if (is_elsewhere(job))
+		return job_is_asked() ? job_fail(job, "neither host has a VM of this name; `virsh "
+						      "list --all` lists a host's VMs")
+				      : relay(p, p->peer);
 	if (job_need_online(job, p->peer) != EX_DONE)
 		return EX_FAILED;
-	if (!job_is_asked() && is_elsewhere(job))
-		return relay(p, p->peer);
 	/* In the cluster's order, so that all units agree on it: the keys ring0 and so on follow
 	 * it. */
 	bool first = job_node(job, job->self) < job_node(job, p->peer);
@@ -288,7 +304,7 @@ static int protect(struct protect *p)
 	if (exists && vm_find(job->view, p->unit, p->conf.domain) &&
 	    (p->conf.drbd || job_has_mirror(job, p->unit, &(bool){false}))) {
 		job_say(job, "the cluster has it already");
-		return EX_DONE;
+		return job_need_online(job, vt_unitconf_peer(&p->conf, job->self));
 	}
 	if (exists && p->conf.drbd)
 		return p->dry_run ? EX_DONE : apply(p);

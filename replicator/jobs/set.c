@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwin set: the change is judged on a draft, written on both hosts, and then applied. */
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,6 +12,7 @@
 struct set {
 	struct job job; /* its subject is the unit */
 	bool dry_run, restart;
+	const char *const *words; /* of the command */
 	const char *hosts[2]; /* the other one first: its release may refuse what this one takes */
 	char changes[VT_CONF_FILE_MAX];
 	char file[2][VT_CONF_FILE_MAX]; /* of these hosts, afterwards */
@@ -26,8 +28,6 @@ static const char *later(const char *key, size_t len)
 	     "start_after ",
 	     "counts on a host when the unit starts there again: `vmtwin standby`, then `vmtwin "
 	     "unstandby`, on one host after the other"},
-	    {" guest_check ", "= watchdog counts from the VM's next start; = agent counts at once, "
-			      "if the guest runs QEMU's guest agent"},
 	    {" cluster token_ms witness witness_need ring0 ring1 ring2 ring3 ring4 ring5 ring6 "
 	     "ring7 ",
 	     "is not written into corosync.conf or vmtwind.conf by this command; see "
@@ -43,6 +43,12 @@ static const char *later(const char *key, size_t len)
 
 static void tell_later(const struct set *s)
 {
+	if (strstr(s->changes, "guest_check=watchdog\n"))
+		job_say(&s->job, "the VM gets a watchdog device at its next start; a program in "
+				 "the guest must feed that");
+	if (strstr(s->changes, "guest_check=agent\n"))
+		job_say(&s->job, "guest_check works only while the guest runs QEMU's guest agent; "
+				 "`virsh guestinfo` shows whether it does");
 	for (const char *line = s->changes; *line; line += strcspn(line, "\n") + 1) {
 		size_t len = strcspn(line, " =");
 		const char *needs = later(line, len);
@@ -99,11 +105,15 @@ static int try_draft(struct set *s)
 		code = draft_try(job, &draft, job->subject);
 	draft_end(&draft);
 	const char *line = code == EX_DONE ? find_interruption(job->said) : NULL;
-	if (line && !s->restart && !s->dry_run)
+	if (line && !s->restart && !s->dry_run) {
+		int verb = (int)strcspn(line, " ");
+		const char *name = line + verb + strspn(line + verb, " ");
 		return job_fail(job,
-				"Pacemaker would interrupt a resource for this (%.*s); to allow "
-				"that, add --restart",
-				(int)strcspn(line, "\n"), line);
+				"Pacemaker would %c%.*s %.*s for this; to allow that, add "
+				"--restart",
+				tolower((unsigned char)line[0]), verb - 1, line + 1,
+				(int)strcspn(name, " \t\n"), name);
+	}
 	return code;
 }
 
@@ -113,17 +123,18 @@ static int set(struct set *s)
 	const char *unit = job->subject;
 	const struct pacemaker_resource *vm;
 	struct vt_unitconf conf;
-	int code = job_lock(job, NULL);
-	if (code == EX_DONE)
-		code = job_find_vm(job, unit, &conf, &vm);
+	int code = job_find_vm(job, unit, &conf, &vm);
 	if (code != EX_DONE)
 		return code;
 	if (conf.drbd)
 		return job_fail(job, "it is on DRBD; edit its file on both hosts, see DRBD.md");
 	s->hosts[0] = vt_unitconf_peer(&conf, job->self);
 	s->hosts[1] = job->self;
-	if (job_need_online(job, s->hosts[0]) != EX_DONE || edit_files(s) != EX_DONE ||
-	    try_draft(s) != EX_DONE)
+	/* Always on the same host, whose lock puts two of these commands in order. */
+	if (!job_is_asked() && vt_unitconf_slot(&conf, job->self) == 1)
+		return job_relay(job, s->hosts[0], s->words);
+	if (job_lock(job, NULL) != EX_DONE || job_need_online(job, s->hosts[0]) != EX_DONE ||
+	    edit_files(s) != EX_DONE || try_draft(s) != EX_DONE)
 		return EX_FAILED;
 	if (s->dry_run) {
 		tell_later(s);
@@ -176,6 +187,7 @@ static int run(const struct vt_command *cmd, int argc, char **argv)
 	    (struct job){.cmd = cmd, .subject = command_unit_argument(cmd, optind + 1, argv, 0)};
 	if (!s.job.subject || read_changes(&s, argc - optind - 1, argv + optind + 1) != EX_DONE)
 		return EX_BAD_USAGE;
+	s.words = (const char *const *)argv;
 	int code = job_begin(&s.job);
 	return job_end(&s.job, code == EX_DONE ? set(&s) : code);
 }

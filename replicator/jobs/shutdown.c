@@ -214,11 +214,17 @@ static int power_off(struct site *s)
 	}
 	if (rc == 0 || rc == -ECHILD)
 		return EX_DONE;
+	struct vt_fail why = {0};
+	vt_fail(&why, -EIO, "%.*s", (int)strcspn(job->said, "\n"), job->said);
+	/* Another part was faster. */
+	for (int i = 0; i < CALL_MS / JOB_LOOK_MS; i++, poll(NULL, 0, JOB_LOOK_MS))
+		if (job_try(job, CALL_MS, ARGV(SYSTEMCTL, "is-system-running")) == -ECHILD ||
+		    strstr(job->said, "stopping"))
+			return EX_DONE;
 	return vt_command_error(job->cmd, EX_FAILED,
-				"%s does not power off: %.*s; switch it off, or run `vmtwin "
-				"unstandby %s %s` to start the VMs again",
-				job->subject, (int)strcspn(job->said, "\n"), job->said, job->self,
-				s->other ? s->other : "");
+				"%s: systemd does not power off (%s); it is switched off by force "
+				"in %d s",
+				job->subject, why.text, vt_ms_until(s->end_ns) / 1000);
 }
 
 static int do_part(struct site *s)
@@ -296,6 +302,7 @@ static int shut_down(struct site *s, bool dry_run)
 		return EX_DONE;
 	}
 	start_own_part(s);
+	job_if_interrupted("the shutdown goes on");
 	return do_part(s);
 }
 

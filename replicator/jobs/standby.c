@@ -84,7 +84,12 @@ static const char *still_there(const struct job *job)
 static int wait_until_empty(struct job *job)
 {
 	uint64_t end_ns = vt_boottime_in_ms(JOB_GUEST_MS);
-	while (still_there(job) && vt_boottime_ns() < end_ns) {
+	for (unsigned looks = 0; still_there(job) && vt_boottime_ns() < end_ns; looks++) {
+		for (unsigned i = 0; looks == JOB_SLOW_LOOKS && i < job->view->resources; i++) {
+			const struct pacemaker_resource *r = &job->view->resource[i];
+			if (r->kind == PACEMAKER_VM && strcmp(r->node, job->subject) == 0)
+				job_tell_slow(r->id, r->node);
+		}
 		poll(NULL, 0, JOB_LOOK_MS);
 		job_look(job);
 	}
@@ -152,7 +157,8 @@ static bool stays_alone(struct standby *s)
 	    job_node(&s->job, vt_unitconf_peer(&conf, s->job.subject));
 	if (!other || (other->online && (!other->standby || s->hosts[1])))
 		return false;
-	job_say(&s->job, "is in service, but %s is not; see `vmtwin status`", other->name);
+	job_say(&s->job, "is in service, but %s is %s `vmtwin unstandby %s`", other->name,
+		other->online ? "in standby; run" : "off; switch it on, and run", other->name);
 	return true;
 }
 

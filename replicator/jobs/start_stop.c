@@ -44,6 +44,8 @@ static int run(const struct vt_command *cmd, int argc, char **argv)
 	int code = job_begin(&job);
 	if (code == EX_DONE)
 		code = job_find_vm(&job, job.subject, &conf, &vm);
+	if (cmd == &restart_command)
+		job_if_interrupted("the VM may stay off now; run `vmtwin start` for it");
 	if (code == EX_DONE && vm && cmd != &start_command)
 		code = stop(&job, vm);
 	if (code == EX_DONE && vm && cmd != &stop_command)

@@ -11,7 +11,7 @@
 
 struct side {
 	char host[VT_HOST_NAME_MAX + 1];
-	bool has_unit;
+	bool has_unit, empty; /* empty: protect did not get further than this */
 	struct vt_unitconf conf;
 	char file[VT_CONF_FILE_MAX];
 };
@@ -125,10 +125,11 @@ static bool is_leftover(struct unprotect *u)
 	struct job *job = &u->job;
 	if (u->side[0].has_unit)
 		swap_sides(u);
-	const struct side *keeper = &u->side[0], *left = &u->side[1];
+	struct side *keeper = &u->side[0], *left = &u->side[1];
 	bool known = keeper->host[0] &&
 		     job_try_errand(job, ERRAND(left->host, "copy", job->subject)) == EX_DONE;
-	if (known && strcmp(job->said, "nothing\n") == 0)
+	left->empty = known && strcmp(job->said, "nothing\n") == 0;
+	if (left->empty)
 		return true;
 	if (known && strcmp(job->said, "old\n") == 0 &&
 	    job_try_errand(job, ERRAND(keeper->host, "has-files", job->subject, left->file)) ==
@@ -149,6 +150,8 @@ static int give_back(struct unprotect *u)
 	if (!done && ask(u, keeper, "release") != EX_DONE)
 		return EX_FAILED;
 	keeper->has_unit = false;
+	if (u->side[1].empty)
+		return EX_DONE;
 	job_say(&u->job,
 		"is an ordinary VM on %s now. To start it, now and with the host, run there:",
 		keeper->host);
@@ -160,6 +163,11 @@ static int give_back(struct unprotect *u)
 /* It tells first: afterwards no run would know these paths. */
 static int end_unit(struct unprotect *u, const struct side *side)
 {
+	if (side->empty) {
+		job_say(&u->job, "was never protected; its empty unit on %s is removed",
+			side->host);
+		return ask(u, side, "destroy");
+	}
 	job_say(&u->job,
 		"%s keeps a copy that may be old; do not start that. When you have seen the VM "
 		"run on %s, delete the copy, and its definition if it has one, on %s:",
@@ -183,7 +191,9 @@ static int unprotect(struct unprotect *u)
 		EX_DONE)
 		return EX_FAILED;
 	if (in_cluster)
-		job_say(job, "is shut down and taken out of the cluster; it stays on %s",
+		job_say(job,
+			"is shut down, for as long as its guest needs, and taken out of the "
+			"cluster; it stays on %s",
 			u->side[0].host);
 	if (u->dry_run) {
 		puts("nothing was changed (--dry-run)");

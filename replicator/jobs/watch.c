@@ -8,6 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/paths.h"
 #include "base/spawn.h"
 #include "jobs/jobs.h"
 
@@ -107,6 +108,7 @@ struct watch {
 	const char *unit;
 	struct job_bar bar;
 	bool away;
+	unsigned stop_looks;
 	char state[VT_HOST_NAME_MAX + 32];
 	struct vt_progress resync;
 	unsigned setbacks; /* a resync has begun again, or the VM has stopped running, so often */
@@ -127,6 +129,27 @@ static void show_vm(struct watch *w, struct json_object *status)
 	vt_plain(state);
 	printf("%s: %s\n", w->unit, state);
 	w->news_ns = vt_boottime_ns();
+}
+
+void job_tell_slow(const char *unit, const char *host)
+{
+	struct vt_unitconf conf;
+	if (vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) == 0)
+		printf("%s: its guest has not shut down yet; `vmtwin status` shows its time. To "
+		       "end it at once, run on %s: virsh destroy '%s'\n",
+		       unit, host, conf.domain);
+}
+
+/* As long as the guest has time, nothing is stuck. */
+static void show_stop(struct watch *w, struct json_object *status)
+{
+	if (number_at(status, "/vm/stop_s", 0) <= 0) {
+		w->stop_looks = 0;
+		return;
+	}
+	w->news_ns = vt_boottime_ns();
+	if (++w->stop_looks == JOB_SLOW_LOOKS)
+		job_tell_slow(w->unit, text_at(status, "/vm/host"));
 }
 
 static void show_resync(struct watch *w, struct json_object *status)
@@ -196,6 +219,7 @@ int job_wait(struct job *job, const char *unit, enum job_goal goal)
 		uint64_t news_ns = w.news_ns;
 		struct json_object *status = ask_status(unit);
 		show_vm(&w, status);
+		show_stop(&w, status);
 		if (goal == JOB_GREEN)
 			show_resync(&w, status);
 		if (is_reached(status, goal)) {

@@ -78,9 +78,9 @@ static bool by_operator(const struct question *q, struct vm_cause *c)
 
 static bool by_quorum(const struct question *q, struct vm_cause *c)
 {
-	return !q->v->quorate &&
-	       because(c, false, "corosync-quorumtool -s",
-		       "no quorum: this host reaches neither the other host nor a quorum device");
+	return !q->v->quorate && because(c, false, "corosync-quorumtool -s",
+					 "no quorum: this host reaches neither the other host nor "
+					 "a quorum device; if that host is off, switch it on");
 }
 
 static bool by_fencing(const struct question *q, struct vm_cause *c)
@@ -171,7 +171,8 @@ static bool by_nodes(const struct question *q, struct vm_cause *c)
 	if (idle)
 		return tell_maintenance(idle, c);
 	return away && because(c, false, command(text, "pcs cluster start", away->name),
-			       "the cluster does not run on %s", away->name);
+			       "the cluster does not run on %s; if that host is off, switch it on",
+			       away->name);
 }
 
 static const struct pacemaker_ban *ban_on(const struct question *q, const struct pacemaker_node *n)

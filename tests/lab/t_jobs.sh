@@ -41,6 +41,11 @@ check "set: the cluster" says 0 "Nothing to change" on "$first" vmtwin-config ap
 check "set: the mode counts at once" wait_for 30 says 0 "mode semi" job "$first" status vm1
 check "set: back to the default" job "$first" set vm1 mode=sync restarts= lease_ms=30000
 check "set: the key is gone" not on "$second" grep -q restarts $file
+job host1 set vm1 restarts=5 >/dev/null &
+check "set: on both hosts at once" job host2 set vm1 restarts=6
+wait $!
+check "set: the other one too" test $? = 0
+check "set: one of them counts everywhere" eval 'both_have "restarts = 5" || both_have "restarts = 6"'
 check "set: a wrong key" refuses "did you mean 'restarts'" "$first" set vm1 restart=3
 check "set: a wrong value" refuses "1 to 1000" "$first" set vm1 restarts=0
 check "set: a move needs --restart" refuses "add --restart" "$first" set vm1 prefer="$second"

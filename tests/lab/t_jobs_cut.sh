@@ -46,7 +46,7 @@ runs_with_all() {
 
 round() {
 	local value=$((RANDOM % 900 + 10)) keeper
-	interrupted set vm1 restarts=$value
+	first=host1 second=host2 interrupted set vm1 restarts=$value # on host2 it would be one step
 	check "$what: both files" eval 'on host1 grep -qx "restarts = $value" $file && on host2 grep -qx "restarts = $value" $file'
 	check "$what: the cluster" says 0 "Nothing to change" on "$first" vmtwin-config apply
 	need "$what: green" becomes_green 180

@@ -47,5 +47,5 @@ check "the third node has no vmtwind" lab service "$lab_name" witness stop vmtwi
 check "the secondary dies" lab power-cut "$lab_name" "$second"
 check "vmtwind on $primary starts anew" on "$primary" kill -KILL "$(service_pid "$primary" vmtwind)"
 need "it is fenced in time" wait_for $limit_s is_fenced "$primary" "$second"
-check "the VM goes on" goes_on 20 90
 returns secondary "$second"
+check "the VM goes on" goes_on 20 90

@@ -14,12 +14,12 @@
 #include "unit/command.h"
 #include "wire/errand.h"
 
-#define WORDS_MAX 16
+#define WORDS_MAX 64
 #define PIECE 32768 /* bytes of output in one reply */
 
 static bool is_relayed(const char *command)
 {
-	static const char *const jobs[] = {"protect", "add-disk", "import-disk", "shutdown"};
+	static const char *const jobs[] = {"protect", "set", "add-disk", "import-disk", "shutdown"};
 	for (size_t i = 0; command && i < sizeof jobs / sizeof jobs[0]; i++)
 		if (strcmp(command, jobs[i]) == 0)
 			return true;
