@@ -310,7 +310,12 @@ program /usr/sbin/crm_resource <<-END
 END
 echo 0 >"$work/crm_resource.rc"
 obeys validate-all on_guest_shutdown=off; ended "vm: on_guest_shutdown=off is refused" 6 'must be restart or stay_off'
+obeys validate-all guest_check=yes; ended "vm: guest_check=yes is refused" 6 'must be off, agent or watchdog'
+obeys monitor guest_check=agent guest_timeout=1; ended "vm: a guest without an agent does not hang" 0
 virsh -q -c "$test_uri" shutdown test >/dev/null
+mkdir -p /run/vmtwin && exec {site_down}>/run/vmtwin/site-down && flock --shared "$site_down"
+obeys monitor on_guest_shutdown=stay_off; ended "vm: shut down with the site, stay_off: it is not disabled" 7 'its guest shut down'
+exec {site_down}>&-
 obeys monitor; ended "vm: shut down from inside: it is to be started again" 7 'its guest shut down'
 obeys monitor on_guest_shutdown=stay_off; ended "vm: shut down from inside, stay_off: no failure" 0
 check "vm: ... the resource is disabled" grep -q 'resource rsc1 --meta --set-parameter target-role --parameter-value Stopped' "$work/crm_resource.log"

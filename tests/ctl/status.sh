@@ -285,6 +285,8 @@ test_log() {
 	seq 6 7 >"$dir/vm3.log"
 	same "across a rotation" "5 6 7" "$("$vmtwin" log vm3 -n 3 | xargs)"
 	same "just not across it" "6 7" "$("$vmtwin" log vm3 -n 2 | xargs)"
+	printf '2026-01-31T03:00:00.000Z "a" <b> \033[0m \xff\n' >"$dir/vm5.log"
+	same "as JSON" '2026-01-31T03:00:00.000Z|"a" <b> ?[0m '$'\xef\xbf\xbd' "$("$vmtwin" log vm5 --json | jq -r '.lines[] | .time + "|" + .text')"
 	seq 1 1000000 >"$dir/vm4.log"
 	chmod 755 "$dir"
 	install -m 644 packaging/logrotate "$work/logrotate"
@@ -297,8 +299,9 @@ test_log() {
 	holders+=($!)
 	echo first >>"$dir/vm2.log"
 	check "log -f shows the first line" wait_for 60 grep -q first "$work/followed"
-	mv "$dir/vm2.log" "$dir/vm2.log.1" && echo second >"$dir/vm2.log"
+	echo last >>"$dir/vm2.log" && mv "$dir/vm2.log" "$dir/vm2.log.1" && echo second >"$dir/vm2.log"
 	check "log -f shows the second line" wait_for 60 grep -q second "$work/followed"
+	same "and misses none at a rotation" "first last second" "$(xargs <"$work/followed")"
 	kill $! && wait $! 2>/dev/null
 	umount /var/log
 }
