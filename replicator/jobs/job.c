@@ -10,7 +10,6 @@
 #include <string.h>
 #include <sys/file.h>
 #include <sys/mman.h>
-#include <sys/uio.h>
 #include <unistd.h>
 
 #include "base/dir.h"
@@ -55,10 +54,11 @@ static const char *volatile if_interrupted;
 
 static void on_interrupt(int signal_number)
 {
-	const struct iovec parts[] = {{(char *)"\ninterrupted: ", 14},
-				      {(char *)if_interrupted, strlen(if_interrupted)},
-				      {(char *)"\n", 1}};
-	ssize_t ignored = writev(STDERR_FILENO, parts, 3);
+	static const char word[] = "\ninterrupted: ";
+	const char *text = if_interrupted;
+	bool ignored = write(STDERR_FILENO, word, sizeof word - 1) > 0 &&
+		       write(STDERR_FILENO, text, strlen(text)) > 0 &&
+		       write(STDERR_FILENO, "\n", 1) > 0;
 	(void)ignored;
 	signal(signal_number, SIG_DFL);
 	raise(signal_number);

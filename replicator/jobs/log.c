@@ -108,14 +108,20 @@ static bool ask_there(struct log *l, struct vt_fail *fail)
 	int cut = 0;
 	snprintf(request, sizeof request, "%lu %llu %llu", l->lines, s->mark.inode, s->mark.offset);
 	const struct errand errand = {s->host, "log", l->unit, NULL, request, PATIENCE_MS};
-	int code = ask_apart(&errand, &s->text, fail);
-	if (code > 0)
-		vt_fail(fail, -EIO, "on %s: %.*s", s->host, (int)strcspn(s->text, "\n"), s->text);
-	if (code != 0 ||
-	    sscanf(s->text, "%llu %llu %d", &s->mark.inode, &s->mark.offset, &cut) != 3)
+	struct vt_story_mark mark;
+	char *text = NULL;
+	int code = ask_apart(&errand, &text, fail);
+	if (code > 0 && text)
+		vt_fail(fail, -EIO, "on %s: %.*s", s->host, (int)strcspn(text, "\n"), text);
+	if (code != 0 || !text ||
+	    sscanf(text, "%llu %llu %d", &mark.inode, &mark.offset, &cut) != 3) {
+		free(text);
 		return false;
-	s->next = s->text;
-	strsep(&s->next, "\n");
+	}
+	s->mark = mark;
+	s->text = text;
+	s->next = strchrnul(text, '\n');
+	s->next += *s->next == '\n';
 	if (cut)
 		vt_command_error(l->cmd, 0, "the older lines of %s are left out; run this there",
 				 s->host);
