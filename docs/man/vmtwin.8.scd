@@ -384,18 +384,20 @@ nothing if that is away, or has a release without these commands. OPERATIONS.md 
 	Collects information for a support ticket in one compressed tar archive, and prints its name. The archive contains these files
 	in vmtwin-support-_UNIT_-_DATE_/_HOST_/: MANIFEST (the source of each file), story.log, vmtwind.journal, unit.conf, status.json,
 	explain.txt, kept-forks.txt, eras.txt (the unit's metadata in readable form), store.txt, files.txt, corosync.conf, quorum.txt,
-	links.txt, vmtwind.conf, crm_mon.txt, cib.xml, versions.txt, os-release.
+	links.txt, vmtwind.conf, crm_mon.txt, cib.xml, domain.xml, versions.txt, os-release, and the lines about this VM from the logs of
+	other programs: pacemaker.log, libvirt.log, qemu.log.
 
-	Comments and values that may be secret are removed from corosync.conf, the CIB, the unit files and vmtwind.conf. Keys are never
-	read. Only root can read the archive. Look through it before you send it.
+	Comments and values that may be secret are removed from corosync.conf, the CIB, the unit files and vmtwind.conf. The VM's
+	definition lacks passwords, descriptions, metadata, SMBIOS data and command lines. Keys are never read.
+	Only root can read the archive. Look through it before you send it.
 
 	*--output* _FILE_
 		The archive's name. The file must not exist. *-* means standard output. Default: vmtwin-support-_UNIT_-_DATE_.tar.gz in
 		the current directory.
 
 	*--local*
-		Collects only this host's part. Without this option the other host's part is fetched by ssh, if root can log in there
-		without a password. If not, the command prints what to run there, and makes the archive without that part.
+		Collects only this host's part. Without this option the other host's part is fetched through the cluster, or else by
+		ssh if root can log in there without a password. If neither works, the command prints what to run there, and makes the archive without that part.
 
 	*--peer-archive* _FILE_
 		The other host's part, made there with *--local*.

@@ -143,38 +143,55 @@ static int unpack_peer(const struct sp_job *j, const char *archive, struct vt_fa
 	return 0;
 }
 
-/* By ssh, if root may do so without being asked anything; else why not. */
-static int fetch_peer(const struct sp_job *j, struct vt_fail *fail)
+/* The program's output becomes the file. Its exit code, or negative errno. */
+static int run_into_file(const char *const argv[], const char *path)
 {
-	char ssh[DIR_PATH_MAX], archive[DIR_PATH_MAX];
-	if (sp_find_program("ssh", ssh) < 0)
-		return vt_fail(fail, -ENOENT, "the program ssh is missing");
-	if (dir_join(archive, j->work, "peer.tar.gz") < 0)
-		return vt_fail(fail, -ENAMETOOLONG, "the path %s is too long", j->work);
-	char *argv[] = {ssh,
-			(char *)(uintptr_t) "-o",
-			(char *)(uintptr_t) "BatchMode=yes",
-			(char *)(uintptr_t) "-o",
-			(char *)(uintptr_t) "ConnectTimeout=10",
-			(char *)(uintptr_t) "--",
-			(char *)(uintptr_t)j->peer,
-			(char *)(uintptr_t) "vmtwin",
-			(char *)(uintptr_t) "support",
-			(char *)(uintptr_t)j->unit,
-			(char *)(uintptr_t) "--local",
-			(char *)(uintptr_t) "--output",
-			(char *)(uintptr_t) "-",
-			NULL};
-	int fd = open(archive, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+	int fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
 	if (fd < 0)
-		return vt_fail(fail, -errno, "cannot write %s: %s", archive, strerror(errno));
+		return -errno;
 	int null = open("/dev/null", O_WRONLY | O_CLOEXEC);
-	int rc = vt_run_to(argv, FETCH_MS, fd, null);
+	int rc = vt_run_to((char *const *)argv, FETCH_MS, fd, null);
 	close(null);
 	close(fd);
-	rc = rc == 0 ? unpack_peer(j, archive, fail)
-		     : vt_fail(fail, -EIO, "fetching it by ssh from %s (unit %s) failed: %s %d",
-			       j->peer, j->unit, rc < 0 ? "error" : "exit code", rc);
+	return rc;
+}
+
+static bool fetch_by_cluster(const struct sp_job *j, const char *archive)
+{
+	char text[DIR_PATH_MAX];
+	const char *const jobs = VT_LIBEXEC_DIR "/vmtwin-jobs";
+	if (dir_join(text, j->work, "peer.base64") < 0)
+		return false;
+	bool fetched =
+	    run_into_file((const char *const[]){jobs, "peer-archive", j->unit, NULL}, text) == 0 &&
+	    run_into_file((const char *const[]){"/usr/bin/base64", "--decode", text, NULL},
+			  archive) == 0;
+	unlink(text);
+	return fetched;
+}
+
+/* If root may log in without being asked anything. It works while the cluster does not. */
+static int fetch_by_ssh(const struct sp_job *j, const char *archive, struct vt_fail *fail)
+{
+	char ssh[DIR_PATH_MAX];
+	int rc = sp_find_program("ssh", ssh);
+	const char *const argv[] =
+	    {ssh,      "-o",	  "BatchMode=yes", "-o",      "ConnectTimeout=10", "--", j->peer,
+	     "vmtwin", "support", j->unit,	   "--local", "--output",	   "-",	 NULL};
+	if (rc == 0)
+		rc = run_into_file(argv, archive);
+	return rc == 0 ? 0
+		       : vt_fail(fail, -EIO, "it answers neither through the cluster nor by ssh");
+}
+
+static int fetch_peer(const struct sp_job *j, struct vt_fail *fail)
+{
+	char archive[DIR_PATH_MAX];
+	if (dir_join(archive, j->work, "peer.tar.gz") < 0)
+		return vt_fail(fail, -ENAMETOOLONG, "the path %s is too long", j->work);
+	int rc = fetch_by_cluster(j, archive) ? 0 : fetch_by_ssh(j, archive, fail);
+	if (rc == 0)
+		rc = unpack_peer(j, archive, fail);
 	unlink(archive);
 	return rc;
 }
@@ -335,8 +352,8 @@ const struct vt_command ctl_support = {
 	"Usage: vmtwin support UNIT [--output FILE] [--local | --peer-archive FILE]\n\n"
 	"Collects logs, states, versions and configuration of the unit and its cluster in a\n"
 	"compressed tar archive, without keys and passwords. The other host's part is fetched\n"
-	"by ssh if root can log in there without a password. If not, the command prints what to\n"
-	"run there.\n\n"
+	"through the cluster, or else by ssh. If neither works, the command prints what to run\n"
+	"there.\n\n"
 	"  --output FILE         default: vmtwin-support-UNIT-DATE.tar.gz; - for standard\n"
 	"                        output\n"
 	"  --local               only this host's part\n"

@@ -20,9 +20,12 @@
 #include "base/version.h"
 #include "ctl/record.h"
 #include "ctl/support.h"
+#include "ctl/support_vm.h"
 
 #define RUN_MS 20000	    /* of one program */
 #define TEXT_MAX (16 << 20) /* bytes of a file or output that is taken apart in memory */
+#define LIBVIRT_LOG "/var/log/libvirt/libvirtd.log"
+#define PACEMAKER_LOG "/var/log/pacemaker/pacemaker.log"
 #define JOURNAL_LINES "50000"
 
 int sp_find_program(const char *name, char *out)
@@ -231,6 +234,54 @@ static void take_log(struct sp_job *j)
 		note(j, "vmtwind.journal", "not taken: systemd does not run here");
 }
 
+/* Of the end of a log, the lines that keeps() wants for that name. */
+static int take_lines(struct sp_job *j, const char *path, const char *name,
+		      bool (*keeps)(const char *, const char *), const char *of)
+{
+	char *line = NULL;
+	size_t cap = 0;
+	struct stat st;
+	FILE *in = stat(path, &st) == 0 && S_ISREG(st.st_mode) ? fopen(path, "re") : NULL;
+	FILE *out = in ? begin(j, name) : NULL;
+	note(j, name, out ? "%s; only the lines about this VM" : "not taken: %s", path);
+	if (out && st.st_size > SP_LOG_MAX && fseeko(in, -SP_LOG_MAX, SEEK_END) == 0 &&
+	    getline(&line, &cap, in) < 0)
+		clearerr(in); /* that line has no beginning */
+	while (out && getline(&line, &cap, in) > 0)
+		if (keeps(line, of))
+			fputs(line, out);
+	free(line);
+	if (in)
+		fclose(in);
+	return out ? finish(out) : 0;
+}
+
+/* With systemd, libvirt logs to the journal unless it was told otherwise. */
+static int take_libvirt_log(struct sp_job *j)
+{
+	static const char *const query[] = {"journalctl",  "-u",	"libvirtd",
+					    "-u",	   "virtqemud", "-n",
+					    JOURNAL_LINES, "-o",	"short-iso-precise"};
+	char raw[DIR_PATH_MAX];
+	if (access(LIBVIRT_LOG, F_OK) == 0 || dir_join(raw, j->work, "libvirt.raw") < 0)
+		return take_lines(j, LIBVIRT_LOG, "libvirt.log", sp_keeps_libvirt, j->conf.domain);
+	run_into(raw, query, sizeof query / sizeof query[0]);
+	int rc = take_lines(j, raw, "libvirt.log", sp_keeps_libvirt, j->conf.domain);
+	unlink(raw);
+	return rc;
+}
+
+static int take_vm(struct sp_job *j)
+{
+	char path[DIR_PATH_MAX + sizeof j->conf.domain + 32];
+	snprintf(path, sizeof path, "%s/data/%s.xml", j->conf.store, j->conf.domain);
+	int rc = take_blanked(j, path, "domain.xml", path, sp_blank_domain);
+	snprintf(path, sizeof path, "/var/log/libvirt/qemu/%s.log", j->conf.domain);
+	if (rc == 0)
+		rc = take_lines(j, path, "qemu.log", sp_keeps_qemu, j->conf.domain);
+	return rc == 0 ? take_libvirt_log(j) : rc;
+}
+
 /* ---- what is made here
  * ---------------------------------------------------------------------------- */
 
@@ -359,6 +410,10 @@ int sp_collect(struct sp_job *j, struct vt_fail *fail)
 		rc = take_eras(j);
 	if (rc == 0 && j->have_conf)
 		rc = take_store(j);
+	if (rc == 0 && j->have_conf)
+		rc = take_vm(j);
+	if (rc == 0)
+		rc = take_lines(j, PACEMAKER_LOG, "pacemaker.log", sp_keeps_pacemaker, j->unit);
 	if (!j->have_conf)
 		note(j, "eras.txt", "not taken: %s", j->conf_error);
 	if (rc == 0)

@@ -8,7 +8,8 @@ static const struct vt_command *const commands[] = {&protect_command,	  &unprote
 						    &restart_command,	  &set_command,
 						    &standby_command,	  &unstandby_command,
 						    &log_command,	  &add_disk_command,
-						    &import_disk_command, &shutdown_command};
+						    &import_disk_command, &shutdown_command,
+						    &peer_archive_command};
 
 int main(int argc, char **argv)
 {

@@ -48,10 +48,11 @@ int job_relay(struct job *job, const char *host, const char *const words[])
 		return EX_FAILED;
 	uint64_t id = strtoull(job->said, NULL, 10);
 	job->changed = true;
-	for (size_t offset = 0;; poll(NULL, 0, FOLLOW_MS)) {
+	for (size_t offset = 0, len = 0;; poll(NULL, 0, len > 0 ? 0 : FOLLOW_MS)) {
 		snprintf(request, sizeof request, "%" PRIu64 " %zu", id, offset);
 		int code = job_try_errand(job, ERRAND(host, "follow", "", .text = request));
-		offset += strlen(job->said);
+		len = strlen(job->said);
+		offset += len;
 		pass_on(job->said, &errors);
 		if (code != ERRAND_GOES_ON)
 			return code < 0 ? EX_FAILED : code;

@@ -34,8 +34,8 @@ support_refused() {
 }
 
 test_support() {
-	local secrets='s3cret-pw-1|s3cret-key-2|s3cret-login-3|s3cret-comment-4' out=$work/out.tar.gz fakes=()
-	local own="MANIFEST|cib.xml|corosync.conf|crm_mon.txt|eras.txt|explain.txt|files.txt|kept-forks.txt|os-release|status.json|store.txt|story.log|unit.conf|versions.txt"
+	local secrets='s3cret-pw-1|s3cret-key-2|s3cret-login-3|s3cret-comment-4' out=$work/out.tar.gz fakes=() name
+	local own="MANIFEST|cib.xml|corosync.conf|crm_mon.txt|domain.xml|pacemaker.log|qemu.log|libvirt.log|eras.txt|explain.txt|files.txt|kept-forks.txt|os-release|status.json|store.txt|story.log|unit.conf|versions.txt"
 	new_vm
 	create --host h1 >/dev/null
 	echo "fence.h2 = fence_ipmilan ip=10.0.0.2 password=s3cret-pw-1" >>"$units/vm1.conf" # refused elsewhere, but somebody may have typed it
@@ -47,6 +47,13 @@ test_support() {
 	printf 'totem {\n  # s3cret-comment-4\n  token: 1000\n  key: s3cret-key-2\n}\n' >/etc/corosync/corosync.conf
 	echo s3cret-key-2 >/etc/corosync/authkey
 	echo "the story" >/var/log/vmtwin/vm1.log
+	mkdir -p /var/log/pacemaker /var/log/libvirt/qemu
+	printf '%s\n' 'pacemaker-based [1] info: ++ <nvpair id="vm1" name="password" value="s3cret-pw-1"/>' 'pacemaker-execd [2] info: vm1 s3cret-pw-1' \
+		'pacemaker-fenced [3] warning: stderr: s3cret-pw-1' 'pacemaker-controld [4] notice: start of vm1 helps' >/var/log/pacemaker/pacemaker.log
+	printf '%s\n' '1: debug : vm1 s3cret-key-2' '2: error : domain vm1 helps' '3: error : other s3cret-key-2' >/var/log/libvirt/libvirtd.log
+	printf '%s\n' '2026-01-31 starting up helps' '-append s3cret-login-3 \' '-fw_cfg s3cret-login-3' >/var/log/libvirt/qemu/vm1.log
+	echo "<domain><name>helps</name><!-- s3cret-comment-4 --><os><cmdline>s3cret-login-3</cmdline></os><sysinfo><entry>s3cret-key-2</entry></sysinfo>
+		<devices><graphics passwd='s3cret-pw-1'/></devices></domain>" >"$data/vm1.xml"
 	fake cibadmin <<-'TEXT'
 		echo '<cib><nvpair id="a" name="passwd" value="s3cret-pw-1"/><nvpair id="b" name="ip" value="10.9.8.7"/>'
 		echo '<nvpair id="c" name="url" value="https://u:s3cret-login-3@h/"/><!-- s3cret-comment-4 --></cib>'
@@ -72,6 +79,7 @@ test_support() {
 	same "no secrets" "" "$(tar -xzOf "$out" | grep -aoE "$secrets" | sort -u)"
 	same "what helps stays" "1 1 1 1" "$(member "$out" cib.xml | grep -c 10.9.8.7) $(member "$out" corosync.conf |
 		grep -c 'token: 1000') $(member "$out" story.log | grep -c 'the story') $(member "$out" crm_mon.txt | grep -c -- -1rfA)"
+	for name in domain.xml pacemaker.log qemu.log libvirt.log; do same "what helps in $name" 1 "$(member "$out" $name | grep -c helps)"; done
 	same "eras are decoded" "2" "$(member "$out" eras.txt | grep -c 'standing solo')"
 	same "the unit's state" "PRIM" "$(member "$out" status.json | grep -o PRIM)"
 	rm "$out"

@@ -146,7 +146,9 @@ support_archive() {
 	rm -f "$world/support.tar.gz"
 	check "a password in the CIB" on $host pcs stonith update power-host1 passwd=lab-s3cret --force
 	check "support" says 0 'support.tar.gz' on $host vmtwin support vm1 --output "$archive"
-	check "both hosts' part, or what to type" says 0 '/host2/|NOT-COLLECTED-host2' tar -tzf "$world/support.tar.gz"
+	check "the other host's part, without ssh" says 0 'vm1' tar -xzOf "$world/support.tar.gz" --wildcards '*/host2/pacemaker.log'
+	check "the definition" says 0 '<name>vm1' tar -xzOf "$world/support.tar.gz" --wildcards '*/host2/domain.xml'
+	check "QEMU's log" says 0 'starting up' tar -xzOf "$world/support.tar.gz" --wildcards '*/qemu.log'
 	check "states, eras, configuration are in it" says 0 'CIB|<cib' tar -xzOf "$world/support.tar.gz" --wildcards '*/host1/cib.xml'
 	check "the story" says 0 'both hosts hold the same' tar -xzOf "$world/support.tar.gz" --wildcards '*/host1/story.log'
 	check "explain" says 0 'force-primary here would lose' tar -xzOf "$world/support.tar.gz" --wildcards '*/host1/explain.txt'
