@@ -256,7 +256,7 @@ static int take_lines(struct sp_job *j, const char *path, const char *name,
 	return out ? finish(out) : 0;
 }
 
-/* With systemd, libvirt logs to the journal unless it was told otherwise. */
+/* libvirt logs to the journal, unless its configuration names a file. */
 static int take_libvirt_log(struct sp_job *j)
 {
 	static const char *const query[] = {"journalctl",  "-u",	"libvirtd",

@@ -38,7 +38,7 @@ struct log {
 	bool follow, json, local;
 	struct side here, there;
 	uint64_t ask_ns; /* when the other host is due */
-	bool away;	 /* it is, and that was told */
+	bool away;	 /* the other host is, and a message has said so */
 };
 
 /* ---- reading --------------------------------------------------------------------------------- */
