@@ -26,6 +26,15 @@ operations_download() { # RELEASE
 	done
 }
 
+# What docs/MONITORING.md speaks of: on the pair, and on the site's third machine.
+readonly watched_packages="msmtp-mta prometheus-node-exporter cockpit-ws cockpit-bridge cockpit-system cockpit-machines sudo"
+readonly office_packages="postfix nginx-light prometheus curl"
+
+monitoring_download() { # RELEASE
+	# shellcheck disable=SC2086 # words
+	tree_download "$1" $watched_packages && tree_download "$1" $office_packages
+}
+
 product_make() { # RELEASE
 	local to date
 	to=$(product_deb "$1")
