@@ -12,7 +12,7 @@
 #include "base/unitconf.h"
 #include "base/text.h"
 #include "ctl/ask.h"
-#include "ctl/status_view.h"
+#include "status/view.h"
 
 #define ANSWER_MS 10000
 #define FORCE_MS 40000

@@ -4,139 +4,26 @@
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 #include <unistd.h>
 
-#include "base/unitconf.h"
-#include "ipc/client.h"
-#include "ctl/ask.h"
 #include "ctl/cmd.h"
-#include "ctl/hosts.h"
-#include "ctl/status_alone.h"
-#include "ctl/status_view.h"
 #include "pacemaker/ask.h"
-#include "pacemaker/verdict.h"
+#include "status/look.h"
 
-#define ANSWER_MS 5000
-#define PAGES_MAX VT_UNITS_MAX
 #define WATCH_S 2
 
 /* Nobody else to ask: the workers know at least this host's part. */
-static void show_without(const char *unit, bool json)
+static void show_without(struct sv_look *look, const char *unit, bool json)
 {
-	struct vt_kv reply;
-	static struct sv_list list; /* large */
-	list.count = 0;
-	if (sa_ask_workers(&reply, unit) == 0 || sv_add_page(&list, &reply, 0, unit) == 0)
+	sv_look_at_workers(look, unit);
+	if (look->list.count == 0)
 		return;
 	if (json) {
-		sv_print_json(stdout, &list);
+		sv_print_json(stdout, &look->list);
 		return;
 	}
 	puts("vmtwind does not answer. This is what the units' workers on this host report:");
-	sv_print_table(stdout, &list, isatty(STDOUT_FILENO));
-}
-
-static int ask(const struct vt_command *cmd, const char *unit, long from, struct vt_kv *reply)
-{
-	struct vt_kv request;
-	struct vt_fail fail = {0};
-	vt_kv_init(&request);
-	vt_kv_add(&request, "cmd", "status");
-	if (unit[0])
-		vt_kv_add(&request, "unit", "%s", unit);
-	if (from > 0)
-		vt_kv_add(&request, "from", "%ld", from);
-	int rc = vt_ctl_call(&request, reply, ANSWER_MS, &fail);
-	if (rc < 0)
-		return vt_command_error(cmd, rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER,
-					"%s", fail.text);
-	if (vt_kv_long(reply, "rc", 0) != 0) {
-		const char *text = vt_kv_get(reply, "text");
-		return vt_command_error(cmd, EX_NO_ANSWER, "%s", text ? text : DAEMON_NO_REASON);
-	}
-	return EX_DONE;
-}
-
-/* The replies that a list points into; freed by run_status. */
-struct pages {
-	unsigned count;
-	struct vt_kv *page[PAGES_MAX];
-};
-
-static int ask_all(const struct vt_command *cmd, const char *unit, struct pages *pages,
-		   struct sv_list *list)
-{
-	long from = 0;
-	while (pages->count < PAGES_MAX) {
-		struct vt_kv *reply = malloc(sizeof *reply);
-		if (!reply)
-			return vt_command_error(cmd, EX_NO_ANSWER, "out of memory");
-		pages->page[pages->count++] = reply;
-		int rc = ask(cmd, unit, from, reply);
-		if (rc != EX_DONE)
-			return rc;
-		sv_add_page(list, reply, (unsigned)from, unit);
-		long next = vt_kv_long(reply, "next", 0);
-		if (next <= from)
-			return EX_DONE;
-		from = next;
-	}
-	return EX_DONE;
-}
-
-/* A host on which the unit does not run judges nothing; Pacemaker may know why. While the VM does
- * not run, its own cause comes first. */
-static void judge_stopped(const struct pacemaker_view *view, struct sv_unit *unit)
-{
-	struct vm_cause cause;
-	for (struct sv_host *h = unit->host; h < unit->host + 2; h++)
-		if ((strcmp(h->state, "STOP") == 0 || strcmp(h->state, "unknown") == 0) &&
-		    h->name[0] && !h->text[0] && !unit->vm.text[0] &&
-		    vm_mirror_cause(view, unit->name, h->name, &cause))
-			vt_ready_note(&h->ready, VT_READY_NO, VT_READY_PLACE, cause.command, "%s",
-				      cause.text);
-}
-
-/* The VMs' part, as Pacemaker on this host says it. The verdicts are pointed into; to be freed. */
-static struct vm_verdict *judge_vms(struct sv_list *list)
-{
-	struct pacemaker_view *view = list->count > 0 ? pacemaker_ask() : NULL;
-	struct vm_verdict *verdicts = calloc(list->count + 1, sizeof *verdicts);
-	for (unsigned i = 0; verdicts && i < list->count; i++) {
-		struct sv_unit *unit = &list->unit[i];
-		struct vm_verdict *v = &verdicts[i];
-		if (view)
-			vm_judge(view, unit->name, unit->domain, v);
-		else if (!vm_judge_alone(unit->host[0].state, unit->domain, v))
-			continue;
-		sv_take_vm(unit, &(struct sv_vm){.word = v->word,
-						 .host = v->host,
-						 .text = v->cause.text,
-						 .command = v->cause.command,
-						 .colour = v->colour});
-		if (view)
-			judge_stopped(view, unit);
-	}
-	free(view);
-	return verdicts;
-}
-
-/* Without corosync vmtwind doesn't know its own host's name, and so not which one the other is. The
- * names are pointed into; to be freed. */
-static struct ch_names *name_hosts(struct sv_list *list)
-{
-	struct ch_names *names = calloc(list->count + 1, sizeof *names);
-	for (unsigned i = 0; names && i < list->count; i++) {
-		struct sv_unit *unit = &list->unit[i];
-		if (unit->host[0].name[0])
-			continue;
-		ch_find(unit->name, "", &names[i]);
-		unit->host[0].name = names[i].own;
-		if (names[i].peer[0])
-			unit->host[1].name = names[i].peer;
-	}
-	return names;
+	sv_print_table(stdout, &look->list, isatty(STDOUT_FILENO));
 }
 
 static int show(const struct vt_command *cmd, const char *unit, const struct sv_list *list,
@@ -158,21 +45,19 @@ static int show(const struct vt_command *cmd, const char *unit, const struct sv_
 
 static int look(const struct vt_command *cmd, const char *unit, bool json)
 {
-	static struct sv_list list; /* large */
-	struct pages pages = {0};
-	list.count = 0;
-	int rc = ask_all(cmd, unit, &pages, &list);
-	struct vm_verdict *verdicts = rc == EX_DONE ? judge_vms(&list) : NULL;
-	struct ch_names *names = rc == EX_DONE ? name_hosts(&list) : NULL;
-	if (rc == EX_DONE)
-		rc = show(cmd, unit, &list, json);
-	else if (list.count == 0 && pages.count > 0 && pages.page[0]->len == 0)
-		show_without(unit, json);
-	free(verdicts);
-	free(names);
-	for (unsigned i = 0; i < pages.count; i++)
-		free(pages.page[i]);
-	return rc;
+	static struct sv_look seen;
+	struct vt_fail fail = {0};
+	int rc = sv_look_at_mirrors(&seen, unit, &fail);
+	if (rc < 0) {
+		vt_command_error(cmd, 0, "%s", fail.text);
+		if (rc != -EREMOTEIO)
+			show_without(&seen, unit, json);
+		return rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER;
+	}
+	struct pacemaker_view *view = seen.list.count > 0 ? pacemaker_ask() : NULL;
+	sv_look_at_vms(&seen, view);
+	free(view);
+	return show(cmd, unit, &seen.list, json);
 }
 
 /* Until Ctrl-C, or until nobody reads it any more. */

@@ -325,7 +325,7 @@ advice_of_explain() {
 	printf '%s\n' 'unit0.file=mode:1 undo:2' 'unit0.peer.file=mode:1 undo:3' >>"$replay_dir/status"
 	says "$vmtwin" status
 	said=${said/undo=VALUE/undo=off}
-	advised ctl/status_view.c 'vmtwin set %s %s'
+	advised status/view.c 'vmtwin set %s %s'
 	status_of PRIM SECOND
 	says "$vmtwin" log
 	advised unit/command.c 'vmtwin %s --help'
@@ -442,7 +442,7 @@ advice_of_move() {
 	printf '%s\n' unit0.peer.ready=yes unit0.peer.ready-manual=1 >>"$replay_dir/status"
 	facts
 	says "$vmtwin" explain vm1
-	advised ctl/outlook.c 'vmtwin force-primary %s' '[01]' # the other host is not lost yet
+	advised status/outlook.c 'vmtwin force-primary %s' '[01]' # the other host is not lost yet
 	status_of PRIM SECOND
 	facts
 	says "$vmtwin" explain vm1

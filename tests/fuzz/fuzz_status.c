@@ -9,7 +9,7 @@
 
 #include "base/text.h"
 #include "ctl/cmd.h"
-#include "ctl/status_view.h"
+#include "status/view.h"
 #include "wire/ctl.h"
 
 static char *shown(const struct sv_list *list, bool json)

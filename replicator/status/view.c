@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ctl/status_view.h"
+#include "status/view.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -7,7 +7,7 @@
 
 #include "base/digest.h"
 #include "base/text.h"
-#include "ctl/cmd.h"
+#include "unit/command.h"
 
 static const char *const colour_name[] =
     {[VT_GREEN] = "green", [VT_ORANGE] = "orange", [VT_RED] = "red", [VT_UNKNOWN] = "unknown"};

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What this host and the other one are called in the cluster, also while corosync doesn't run. */
-#ifndef VMTWIN_CTL_HOSTS_H
-#define VMTWIN_CTL_HOSTS_H
+#ifndef VMTWIN_STATUS_HOSTS_H
+#define VMTWIN_STATUS_HOSTS_H
 
 #include "base/unitconf.h"
 

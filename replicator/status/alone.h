@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What can be learnt of the units without vmtwind: from their workers, which outlive it. */
-#ifndef VMTWIN_CTL_STATUS_ALONE_H
-#define VMTWIN_CTL_STATUS_ALONE_H
+#ifndef VMTWIN_STATUS_ALONE_H
+#define VMTWIN_STATUS_ALONE_H
 
 #include "base/kv.h"
 

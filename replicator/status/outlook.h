@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What would become of a unit's VM if one of its hosts failed now, in one sentence. Pure. */
-#ifndef VMTWIN_CTL_OUTLOOK_H
-#define VMTWIN_CTL_OUTLOOK_H
+#ifndef VMTWIN_STATUS_OUTLOOK_H
+#define VMTWIN_STATUS_OUTLOOK_H
 
-#include "ctl/status_view.h"
+#include "status/view.h"
 
 /* failing: 0 or 1, as in unit->host. A line; nothing if the hosts are not known. */
 void co_print(FILE *out, const struct sv_unit *unit, int failing);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ctl/outlook.h"
+#include "status/outlook.h"
 
 #include <string.h>
 

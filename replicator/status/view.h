@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The reply to `status` taken apart, as a table for people and as JSON for programs. */
-#ifndef VMTWIN_CTL_STATUS_VIEW_H
-#define VMTWIN_CTL_STATUS_VIEW_H
+#ifndef VMTWIN_STATUS_VIEW_H
+#define VMTWIN_STATUS_VIEW_H
 
 #include <stdbool.h>
 #include <stdint.h>

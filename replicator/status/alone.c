@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ctl/status_alone.h"
+#include "status/alone.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -8,8 +8,8 @@
 #include "base/dir.h"
 #include "base/paths.h"
 #include "base/unitconf.h"
-#include "ctl/ask.h"
-#include "ctl/hosts.h"
+#include "ipc/ask_daemon.h"
+#include "status/hosts.h"
 #include "ipc/ask_worker.h"
 
 enum { WORKER_MS = 1000, ALL_MS = 4000 };

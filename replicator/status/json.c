@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 #include "base/json.h"
-#include "ctl/status_view.h"
+#include "status/view.h"
 
 /* A negative number is not known, and is left out. */
 static void add_known(struct json_object *to, const char *key, long number)

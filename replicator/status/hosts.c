@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ctl/hosts.h"
+#include "status/hosts.h"
 
 #include <stdio.h>
 #include <string.h>

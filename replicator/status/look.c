@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "status/look.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include "ipc/ask_daemon.h"
+#include "ipc/client.h"
+#include "pacemaker/ask.h"
+#include "status/alone.h"
+
+#define ANSWER_MS 5000
+
+static int ask(const char *unit, long from, struct vt_kv *reply, struct vt_fail *fail)
+{
+	struct vt_kv request;
+	vt_kv_init(&request);
+	vt_kv_add(&request, "cmd", "status");
+	if (unit[0])
+		vt_kv_add(&request, "unit", "%s", unit);
+	if (from > 0)
+		vt_kv_add(&request, "from", "%ld", from);
+	int rc = vt_ctl_call(&request, reply, ANSWER_MS, fail);
+	if (rc < 0 || vt_kv_long(reply, "rc", 0) == 0)
+		return rc;
+	const char *text = vt_kv_get(reply, "text");
+	return vt_fail(fail, -EREMOTEIO, "%s", text ? text : DAEMON_NO_REASON);
+}
+
+/* Without corosync vmtwind doesn't know its own host's name, and so not which one the other is. */
+static void name_hosts(struct sv_look *look)
+{
+	for (unsigned i = 0; i < look->list.count; i++) {
+		struct sv_unit *unit = &look->list.unit[i];
+		if (unit->host[0].name[0])
+			continue;
+		ch_find(unit->name, "", &look->names[i]);
+		unit->host[0].name = look->names[i].own;
+		if (look->names[i].peer[0])
+			unit->host[1].name = look->names[i].peer;
+	}
+}
+
+int sv_look_at_mirrors(struct sv_look *look, const char *unit, struct vt_fail *fail)
+{
+	long from = 0;
+	look->list.count = 0;
+	for (struct vt_kv *reply = look->page; reply < look->page + VT_UNITS_MAX; reply++) {
+		int rc = ask(unit, from, reply, fail);
+		if (rc < 0)
+			return rc;
+		sv_add_page(&look->list, reply, (unsigned)from, unit);
+		long next = vt_kv_long(reply, "next", 0);
+		if (next <= from)
+			break;
+		from = next;
+	}
+	name_hosts(look);
+	return 0;
+}
+
+void sv_look_at_workers(struct sv_look *look, const char *unit)
+{
+	look->list.count = 0;
+	sa_ask_workers(look->page, unit);
+	sv_add_page(&look->list, look->page, 0, unit);
+}
+
+/* A host on which the unit does not run judges nothing; Pacemaker may know why. While the VM does
+ * not run, its own cause comes first. */
+static void judge_stopped(const struct pacemaker_view *view, struct sv_unit *unit)
+{
+	struct vm_cause cause;
+	for (struct sv_host *h = unit->host; h < unit->host + 2; h++)
+		if ((strcmp(h->state, "STOP") == 0 || strcmp(h->state, "unknown") == 0) &&
+		    h->name[0] && !h->text[0] && !unit->vm.text[0] &&
+		    vm_mirror_cause(view, unit->name, h->name, &cause))
+			vt_ready_note(&h->ready, VT_READY_NO, VT_READY_PLACE, cause.command, "%s",
+				      cause.text);
+}
+
+void sv_look_at_vms(struct sv_look *look, const struct pacemaker_view *view)
+{
+	for (unsigned i = 0; i < look->list.count; i++) {
+		struct sv_unit *unit = &look->list.unit[i];
+		struct vm_verdict *v = &look->verdict[i];
+		if (view)
+			vm_judge(view, unit->name, unit->domain, v);
+		else if (!vm_judge_alone(unit->host[0].state, unit->domain, v))
+			continue;
+		sv_take_vm(unit, &(struct sv_vm){.word = v->word,
+						 .host = v->host,
+						 .text = v->cause.text,
+						 .command = v->cause.command,
+						 .colour = v->colour});
+		if (view)
+			judge_stopped(view, unit);
+	}
+}

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* One look at the units: what vmtwind says of both hosts, and Pacemaker of the VMs. */
+#ifndef VMTWIN_STATUS_LOOK_H
+#define VMTWIN_STATUS_LOOK_H
+
+#include "pacemaker/verdict.h"
+#include "status/hosts.h"
+#include "status/view.h"
+
+/* Large: not for the stack. The list points into the rest. */
+struct sv_look {
+	struct sv_list list;
+	struct vt_kv page[VT_UNITS_MAX];
+	struct vm_verdict verdict[VT_UNITS_MAX];
+	struct ch_names names[VT_UNITS_MAX];
+};
+
+/* Asks vmtwind about one unit or ("") all. 0; as vt_ctl_call; or -EREMOTEIO: it has refused. */
+int sv_look_at_mirrors(struct sv_look *look, const char *unit, struct vt_fail *fail);
+/* In its place: this host's part, as its workers know it. */
+void sv_look_at_workers(struct sv_look *look, const char *unit);
+/* Adds the VMs' part. view NULL: Pacemaker does not answer. */
+void sv_look_at_vms(struct sv_look *look, const struct pacemaker_view *view);
+
+#endif
