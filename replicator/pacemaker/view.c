@@ -212,6 +212,7 @@ static void read_failures(struct pacemaker_view *v, const xmlNode *failures, con
 		long code = strtol(vt_xml_attr(n, "exitcode"), NULL, 10);
 		read_key(f, vt_xml_attr(n, "op_key"));
 		COPY(f->node, n, "node");
+		COPY(f->when, n, "last-rc-change");
 		read_reason(f, n);
 		f->degraded = code == DEGRADED || code == DEGRADED + 1;
 		f->forgiven = is_forgiven(f, nodes);

@@ -35,6 +35,7 @@ struct pacemaker_resource {
 
 struct pacemaker_failure {
 	char rsc[PACEMAKER_NAME_MAX], node[PACEMAKER_NAME_MAX], task[32], reason[512];
+	char when[40]; /* in Pacemaker's words */
 	bool degraded; /* it runs all the same */
 	bool forgiven; /* too few yet to keep it off that host */
 };

@@ -19,6 +19,11 @@ enum path_policy {
 	PATH_FAILED, /* everything that changes gets EIO at once */
 };
 
+/* Of the operations that were answered: their bytes, and the time that they took. */
+struct path_sums {
+	uint64_t read_bytes, read_ns, write_bytes, write_ns, flush_ns;
+};
+
 struct path_progress {
 	/* of the running resync: data to be compared, compared, sent; holes don't count */
 	uint64_t total_bytes, done_bytes, sent_bytes;
@@ -27,7 +32,8 @@ struct path_progress {
 	uint64_t held;	      /* operations held or waiting for the peer */
 	uint64_t oldest_ns;   /* BOOTTIME of the oldest unanswered changing operation, 0: none */
 	uint64_t writes, reads, flushes; /* answered since start */
-	bool no_space;			 /* the target of the stream has none for what comes */
+	struct path_sums sums;
+	bool no_space;	    /* the target of the stream has none for what comes */
 	const char *unread; /* what can't be read here, so that the target lacks it; "": nothing */
 };
 

@@ -186,6 +186,7 @@ struct data_path {
 	/* fuse/ */
 	struct front *front;
 	uint64_t writes, reads, flushes; /* answered */
+	struct path_sums sums;
 
 	/* resync/ */
 	struct resync *resync;

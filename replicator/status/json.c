@@ -107,12 +107,17 @@ static void add_facts(struct json_object *document, const struct vt_kv *reply)
 	}
 }
 
-void sv_print_json(FILE *out, const struct sv_list *list)
+struct json_object *sv_json(const struct sv_list *list)
 {
 	struct json_object *document = vt_json_begin();
 	struct json_object *units = vt_json_array(document, "units");
 	for (unsigned i = 0; i < list->count; i++)
 		add_unit(units, &list->unit[i]);
 	add_facts(document, list->facts);
-	vt_json_end(document, out);
+	return document;
+}
+
+void sv_print_json(FILE *out, const struct sv_list *list)
+{
+	vt_json_end(sv_json(list), out);
 }

@@ -8,11 +8,6 @@ static bool is(const char *word, const char *a)
 	return strcmp(word, a) == 0;
 }
 
-static bool is_primary(const struct sv_host *h)
-{
-	return is(h->state, "PRIM") || is(h->state, "ALONE");
-}
-
 static void put_cause(FILE *out, const struct sv_host *h)
 {
 	fprintf(out, ": %s", h->ready.text);
@@ -25,11 +20,11 @@ static void put_stay(FILE *out, const struct sv_unit *unit, const struct sv_host
 		     const struct sv_host *left)
 {
 	bool runs = is(unit->vm.word, "running") || is(unit->vm.word, "paused");
-	if (!is_primary(left) && runs && is(gone->state, "unknown")) {
+	if (!sv_is_primary(left) && runs && is(gone->state, "unknown")) {
 		fprintf(out,
 			"it is not known what becomes of %s, because %s does not tell its state",
 			unit->name, gone->name);
-	} else if (!is_primary(left) || !runs) {
+	} else if (!sv_is_primary(left) || !runs) {
 		fprintf(out, "that changes nothing for %s, which does not run there", unit->name);
 	} else if (is(left->state, "ALONE")) {
 		fprintf(out, "%s keeps running on %s alone", unit->name, left->name);
@@ -94,7 +89,7 @@ void co_print(FILE *out, const struct sv_unit *unit, int failing)
 	if (!gone->name[0] || !left->name[0])
 		return;
 	fprintf(out, "If %s fails now, ", gone->name);
-	if (is_primary(gone))
+	if (sv_is_primary(gone))
 		put_takeover(out, unit, gone, left);
 	else
 		put_stay(out, unit, gone, left);

@@ -81,6 +81,9 @@ static void fill_host(const struct vt_kv *reply, unsigned index, bool peer, stru
 	h->lag_bytes = bytes_field(reply, index, peer, "lag_bytes");
 	h->older_copy = bytes_field(reply, index, peer, "older_copy");
 	h->ring = number_field(reply, index, peer, "ring");
+	h->gone = strcmp(text_field(reply, index, peer, "member"), "no") == 0;
+	h->silent_s = number_field(reply, index, peer, "silent_s");
+	h->fenced = text_field(reply, index, peer, "fenced");
 	h->stop_s = number_field(reply, index, peer, "stop_s");
 	snprintf(prefix, sizeof prefix, "unit%u.%s", index, peer ? "peer." : "");
 	vt_ready_take(&h->ready, reply, prefix);
@@ -152,6 +155,11 @@ void sv_take_vm(struct sv_unit *unit, const struct sv_vm *vm)
 					  .colour = known ? vm->colour : VT_ORANGE,
 					  .stop_s = h->stop_s};
 	}
+}
+
+bool sv_is_primary(const struct sv_host *h)
+{
+	return strcmp(h->state, "PRIM") == 0 || strcmp(h->state, "ALONE") == 0;
 }
 
 /* JSON has "?" for it. */

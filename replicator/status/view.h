@@ -8,6 +8,7 @@
 #include <stdio.h>
 
 #include "base/colour.h"
+#include "base/json.h"
 #include "base/kv.h"
 #include "base/progress.h"
 #include "base/ready.h"
@@ -28,6 +29,11 @@ struct sv_host {
 	long held;  /* writes held, -1: not told */
 	long lag_s; /* mode async: the other host is so far behind, -1: not told */
 	uint64_t lag_bytes;
+	/* Of the other host: it is not in the membership; seconds since it was heard, -1: it is
+	 * heard; a word that changes with each fencing of it. */
+	bool gone;
+	long silent_s;
+	const char *fenced;
 	long ring; /* corosync's ring that the data link uses, -1: none, or not told */
 };
 
@@ -60,6 +66,7 @@ unsigned sv_add_page(struct sv_list *list, const struct vt_kv *reply, unsigned f
 		     const char *only);
 /* Takes what Pacemaker says of the VM, unless a host knows of a stop that is under way. */
 void sv_take_vm(struct sv_unit *unit, const struct sv_vm *vm);
+bool sv_is_primary(const struct sv_host *h);
 /* The colour that is shown for a host: that of its mirror, its readiness and its VM together. */
 enum vt_colour sv_colour_shown(const struct sv_unit *unit, int host);
 const char *sv_colour_name(enum vt_colour colour);
@@ -74,6 +81,7 @@ struct sv_health sv_health_of(const struct sv_unit *unit);
 int sv_exit_code(const struct sv_list *list);
 void sv_print_table(FILE *out, const struct sv_list *list, bool ansi);
 /* {"units": [...], "facts": {...}} */
+struct json_object *sv_json(const struct sv_list *list);
 void sv_print_json(FILE *out, const struct sv_list *list);
 
 #endif

@@ -58,7 +58,7 @@ static void add_peer_words(struct vt_kv *kv, unsigned n, const struct ma_unit *u
 {
 	const struct ma_master *m = unit->m;
 	uint64_t heard_ns = node ? m->heard_ns[node - m->nodes.node] : 0, now = vt_boottime_ns();
-	char text[160];
+	char text[160], seconds[24];
 	if (unit->has_peer_status &&
 	    (!m->quorate || now - heard_ns < MA_PEER_SILENCE_MS * VT_NS_PER_MS)) {
 		add_all(kv, n, "peer.", &unit->peer_status);
@@ -67,8 +67,10 @@ static void add_peer_words(struct vt_kv *kv, unsigned n, const struct ma_unit *u
 	add(kv, n, "peer.", "state", "unknown");
 	if (!unit->has_peer_status)
 		return;
-	snprintf(text, sizeof text, "silent for %llu s: %s",
-		 (unsigned long long)((now - heard_ns) / 1000000000u),
+	snprintf(seconds, sizeof seconds, "%llu",
+		 (unsigned long long)((now - heard_ns) / 1000000000u));
+	add(kv, n, "peer.", "silent_s", seconds);
+	snprintf(text, sizeof text, "silent for %s s: %s", seconds,
 		 node && ma_is_member(m, node->id)
 		     ? "it has lost its power or its network; or else see there: systemctl status "
 		       "vmtwind"
@@ -85,6 +87,11 @@ static void add_peer(struct vt_kv *kv, unsigned n, const struct ma_unit *unit, c
 	add(kv, n, "peer.", "member", m->ready && node && ma_is_member(m, node->id) ? "yes" : "no");
 	if (m->watcher.snap.known)
 		add(kv, n, "peer.", "fencing", fence && fence->pending ? "pending" : "none");
+	if (fence && fence->record) {
+		char record[24];
+		snprintf(record, sizeof record, "%llx", (unsigned long long)fence->record);
+		add(kv, n, "peer.", "fenced", record);
+	}
 	add_peer_words(kv, n, unit, node);
 }
 

@@ -17,7 +17,8 @@ enum { SLOT_BITS = 4, TURN_MASK = 0x7ffffff };
 
 /* What is asked here changes nothing that only a master can decide: promotion and force need the
  * cluster. */
-static const char *const allowed[] = {"monitor", "explain", "demote", "stop", "fail-held", "mode"};
+static const char *const allowed[] = {"monitor",   "explain", "demote", "stop",
+				      "fail-held", "mode",    "figures"};
 
 static uint32_t id_of(const struct worker *w, const struct wk_asker *a)
 {

@@ -120,6 +120,13 @@ static void fact_words(struct worker *w, const struct vc_view *v, uint64_t now, 
 		 (unsigned long long)answered);
 }
 
+bool wk_knows_fork(const struct worker *w)
+{
+	const struct vc_state *s = &w->core;
+	return s->d.fork || s->verdict == VC_R_DIVERGED || s->verdict == VC_R_UNRELATED ||
+	       s->verdict == VC_R_ROLLED_BACK;
+}
+
 /* For programs: short words, no sentences but the three that are shown again. */
 static void add_keys(struct worker *w, struct vt_kv *kv, const struct vc_view *v,
 		     const struct vc_advice *a, uint64_t now)
@@ -139,9 +146,7 @@ static void add_keys(struct worker *w, struct vt_kv *kv, const struct vc_view *v
 	vt_kv_add(kv, "reason", "%s", vc_reason_name(v->reason));
 	vt_kv_add(kv, "standing", "%s", vc_machine_state_name(VC_OF_STANDING, s->d.standing));
 	vt_kv_add(kv, "since", "%s", w->since_text);
-	vt_kv_add(kv, "fork", "%d",
-		  s->d.fork || s->verdict == VC_R_DIVERGED || s->verdict == VC_R_UNRELATED ||
-		      s->verdict == VC_R_ROLLED_BACK);
+	vt_kv_add(kv, "fork", "%d", wk_knows_fork(w));
 	vt_kv_add(kv, "force-rc", "%d", rc);
 	if (rc != 0)
 		vt_kv_add(kv, "force-text", "%s", text);

@@ -51,10 +51,14 @@ void wk_story(struct worker *w, enum vc_reason reason)
 	wk_reason_text(w, reason, text, sizeof text);
 	tell(w, text);
 	w->was_paired |= reason == VC_R_PAIRED;
-	if (reason != VC_R_PROMOTED_SOLO)
+	if (reason != VC_R_PROMOTED_SOLO && reason != VC_R_PROMOTED_PAIR)
 		return;
-	wk_loss_words(w, text, sizeof text);
-	tell(w, text);
+	/* In mode async a pair may have agreed on a copy that lacks the last writes. */
+	w->figures.loss[0] = '\0';
+	if (reason == VC_R_PROMOTED_SOLO || w->core.pair_mode != VT_ASYNC)
+		wk_loss_words(w, w->figures.loss, sizeof w->figures.loss);
+	if (reason == VC_R_PROMOTED_SOLO)
+		tell(w, w->figures.loss);
 }
 
 /* ---- replies --------------------------------------------------------------------------------- */
@@ -199,6 +203,8 @@ void wk_request(struct worker *w, uint32_t id, const struct vt_kv *request)
 		answer_monitor(w, id);
 	} else if (strcmp(cmd, "explain") == 0) {
 		wk_answer_explain(w, id);
+	} else if (strcmp(cmd, "figures") == 0) {
+		wk_answer_figures(w, id);
 	} else if (strcmp(cmd, "promote") == 0) {
 		ask_core(w, id, VC_E_PROMOTE);
 	} else if (strcmp(cmd, "demote") == 0) {
@@ -218,12 +224,18 @@ void wk_request(struct worker *w, uint32_t id, const struct vt_kv *request)
 
 /* ---- state for everybody --------------------------------------------------------------------- */
 
+/* At the end of a resync writes are held for a moment, which is no news. */
+bool wk_is_frozen(const struct worker *w)
+{
+	return w->core.policy == VC_POLICY_FROZEN && w->core.phase != VC_SRC_END;
+}
+
 static void add_progress(const struct worker *w, struct vt_kv *kv, uint64_t now)
 {
 	struct path_progress p;
 	data_path_progress(w->path, &p);
 	/* Else what is in flight at this moment would be shown as held until the next report. */
-	bool frozen = w->core.policy == VC_POLICY_FROZEN && w->core.phase != VC_SRC_END;
+	bool frozen = wk_is_frozen(w);
 	if (frozen)
 		vt_kv_add(kv, "held", "%llu", (unsigned long long)p.held);
 	if (frozen && p.oldest_ns)
@@ -287,6 +299,7 @@ void wk_report(struct worker *w)
 	struct vc_view v = vc_look(&w->core, now);
 	wk_resync_limit(w, now);
 	note_since(w, &v);
+	wk_figures_follow(w, now);
 	if (!wk_master_there(w))
 		return;
 	bool syncing = w->core.phase == VC_SOURCE || w->core.phase == VC_TARGET;

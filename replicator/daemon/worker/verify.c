@@ -49,6 +49,7 @@ static void start(struct worker *w, struct verify **v, uint32_t id)
 	replaced_dir(w, dir, sizeof dir);
 	int rc = verify_start(v, w->path, &config, &fail);
 	if (rc == 0) {
+		w->figures.verifying = true;
 		vt_log(VT_NOTICE, w->conf.name, "comparing with the copy on %s", w->who.peer_name);
 		wk_reply(w, id, 0, NULL);
 		return;

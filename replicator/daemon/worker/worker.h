@@ -8,6 +8,7 @@
 
 #include "base/unitconf.h"
 #include "core/core.h"
+#include "daemon/worker/figures.h"
 #include "daemon/worker/pause.h"
 #include "daemon/worker/undo.h"
 #include "path/assembly/data_path.h"
@@ -131,6 +132,7 @@ struct worker {
 
 	struct wk_undo undo;
 	struct wk_pause pause;
+	struct wk_figures figures;
 	struct vc_state core;
 	struct wk_actions actions;
 	struct vc_event events[WK_EVENTS];
@@ -207,6 +209,7 @@ void wk_story(struct worker *w, enum vc_reason reason);
 void wk_reason_text(const struct worker *w, enum vc_reason reason, char *out, size_t cap);
 extern const char *const wk_show_names[], *const wk_colour_names[]; /* by enum vc_show, vc_colour */
 const char *wk_role_name(const struct worker *w);
+bool wk_is_frozen(const struct worker *w);
 /* Publishes what is shown if it changed, or if progress is due. */
 void wk_report(struct worker *w);
 /* While this host is the source of a resync: applies the limit in the unit's file, also a new one.
@@ -236,6 +239,7 @@ void wk_vm_down_reap(struct worker *w);
 /* explain.c */
 /* What the core would answer to a force now. */
 int wk_try_force(struct worker *w, uint64_t now, enum vc_reason *why);
+bool wk_knows_fork(const struct worker *w);
 void wk_answer_explain(struct worker *w, uint32_t id);
 
 #endif

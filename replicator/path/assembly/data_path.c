@@ -92,7 +92,8 @@ void data_path_progress(const struct data_path *path, struct path_progress *out)
 {
 	*out = (struct path_progress){.writes = path->writes,
 				      .reads = path->reads,
-				      .flushes = path->flushes};
+				      .flushes = path->flushes,
+				      .sums = path->sums};
 	path_held_progress(path, out);
 	resync_progress(path, out);
 }

@@ -128,6 +128,8 @@ static void read_done(struct path_op *op, int res)
 	} else {
 		fuse_reply_buf(front_request_of(op)->req, (const char *)op->payload, (size_t)res);
 		path->reads++;
+		path->sums.read_bytes += (uint64_t)res;
+		path->sums.read_ns += vt_boottime_ns() - op->arrival_ns;
 	}
 	path_op_free(op);
 }
@@ -147,6 +149,7 @@ static void ll_read(fuse_req_t req, fuse_ino_t ino, size_t size, off_t off,
 	op->offset = (uint64_t)off;
 	op->length = size;
 	op->buf = front_buffer(path, size);
+	op->arrival_ns = vt_boottime_ns();
 	local_read(op, read_done);
 }
 

@@ -81,6 +81,15 @@ static void tail_freed(struct path_op *cut, int error);
 static void flushed(struct path_op *change, int error);
 static void make_durable(struct path_op *write);
 
+/* A write that must be durable comes here twice: when it is written, and when it is flushed. */
+static void count_time(const struct path_op *op)
+{
+	struct path_sums *sums = &op->path->sums;
+	if (op->frame == VF_WRITE || op->frame == VF_FLUSH)
+		*(op->frame == VF_WRITE ? &sums->write_ns : &sums->flush_ns) +=
+		    vt_boottime_ns() - op->arrival_ns;
+}
+
 void front_answer(struct path_op *op, int error)
 {
 	if (front_request_of(op)->reply == REPLY_TAIL) {
@@ -91,6 +100,8 @@ void front_answer(struct path_op *op, int error)
 		flushed(op->owner, error);
 		return;
 	}
+	if (error == 0 && op->arrival_ns)
+		count_time(op);
 	if (front_request_of(op)->reply == REPLY_DURABLE && error == 0) {
 		make_durable(op);
 		return;
@@ -109,6 +120,7 @@ void front_answer(struct path_op *op, int error)
 	switch (front_request_of(op)->reply) {
 	case REPLY_WRITE:
 		op->path->writes++;
+		op->path->sums.write_bytes += op->length;
 		op->path->flushes += op->frame == VF_FLUSH;
 		fuse_reply_write(front_request_of(op)->req, op->length);
 		break;
