@@ -12,7 +12,7 @@ DESTDIR ?=
 SAN ?=
 CC := gcc
 
-PKGS := fuse3 liburing gnutls libqb libcpg libquorum libcmap libcfg libvotequorum libcorosync_common libvirt libvirt-qemu libxxhash libxml-2.0 json-c
+PKGS := fuse3 liburing gnutls libqb libcpg libquorum libcmap libcfg libvotequorum libcorosync_common libvirt libvirt-qemu libxxhash libxml-2.0 json-c libcurl
 system_includes = $(patsubst -I%,-isystem %,$(shell pkg-config --cflags $(1) 2>/dev/null))
 WARN := -Wall -Wextra -Wshadow -Wstrict-prototypes -Wmissing-prototypes -Wpointer-arith \
 	-Wwrite-strings -Wvla -Wformat=2 -Wundef -Wimplicit-fallthrough -Wnull-dereference
@@ -53,7 +53,7 @@ LIB := $(BUILD)/libvmtwin.a
 # For tests: the programs without their main(), and what unit tests share.
 TEST_LIB := $(BUILD)/libvmtwin-tests.a
 # Those that only other programs run.
-HELPERS := $(addprefix vmtwin-,worker fencewatch witness vmdown ready errands adopt jobs)
+HELPERS := $(addprefix vmtwin-,worker fencewatch witness vmdown ready errands adopt jobs watch alert)
 PROGRAMS := $(addprefix $(BUILD)/,vmtwind vmtwin vmtwin-config fence_vmtwin ra/mirror ra/vm $(HELPERS))
 UNIT_TESTS := $(patsubst %.c,$(BUILD)/%,$(UNIT_SRC))
 TOOLS := $(patsubst tests/tools/%.c,$(BUILD)/tests/%,$(wildcard tests/tools/*.c))
@@ -65,6 +65,7 @@ help:
 	@echo 'all          build everything into $(BUILD)/'
 	@echo 'deps         install what build and tests need (apt), without starting services'
 	@echo 'demo         two hosts, a real VM, a power cut, nothing lost: about three minutes'
+	@echo 'demo-console the web console of these two hosts, in your browser'
 	@echo 'check-quick  while you work: unit tests, a short simulation, the commands, lint of what changed'
 	@echo 'check        all tests in their short form; CHECK_PARTS="unit ctl": only these'
 	@echo 'soak         all long forms, and the tests of the tests; continues where it was stopped; SOAK_PARTS: only these'
@@ -101,6 +102,8 @@ $(BUILD)/vmtwin-fencewatch: $(call objects_in,replicator/daemon/fencewatch)
 $(BUILD)/vmtwin-witness: $(call objects_in,replicator/daemon/witness)
 $(BUILD)/vmtwin-vmdown: $(call objects_in,replicator/daemon/vmdown)
 $(BUILD)/vmtwin-errands: $(call objects_in,replicator/daemon/errands)
+$(BUILD)/vmtwin-watch: $(call objects_in,replicator/daemon/watch)
+$(BUILD)/vmtwin-alert: $(call objects_in,replicator/alert)
 $(BUILD)/vmtwin-jobs: $(call objects_in,replicator/jobs)
 $(BUILD)/vmtwin: $(call objects_in,replicator/ctl)
 $(BUILD)/vmtwin-adopt: $(call objects_in,replicator/adopt)
@@ -124,9 +127,12 @@ $(UNIT_TESTS): private OWN_LIBS := -lcmocka
 
 # ---- install ------------------------------------------------------------------------------------
 COMPLETIONS := $(PREFIX)/share/bash-completion/completions
-# Beside vmtwind.service: the first two order the services that a VM needs. The timer is not enabled by installing it.
+# Beside vmtwind.service: the first two order the services that a VM needs. The timers are not enabled by installing them.
 SYSTEMD_FILES := resource-agents-deps.target.d/vmtwin.conf virt-guest-shutdown.target.d/vmtwin.conf \
-	vmtwin-verify@.service vmtwin-verify@.timer
+	vmtwin-verify@.service vmtwin-verify@.timer vmtwin-metrics.service vmtwin-metrics.timer
+SERVICES := vmtwind.service vmtwin-watch.service
+MONITORING := $(addprefix packaging/monitoring/,prometheus-rules.yml grafana-dashboard.json)
+CONSOLE := $(addprefix console/,index.html manifest.json console.css) $(wildcard console/*.js)
 .PHONY: install uninstall
 install: all
 	install -d $(DESTDIR)$(PREFIX)/sbin $(DESTDIR)$(PREFIX)/libexec/vmtwin \
@@ -134,7 +140,10 @@ install: all
 	install -m 755 $(BUILD)/vmtwind $(BUILD)/vmtwin $(BUILD)/vmtwin-config $(BUILD)/fence_vmtwin $(DESTDIR)$(PREFIX)/sbin/
 	install -m 755 $(HELPERS:%=$(BUILD)/%) packaging/may-remove $(DESTDIR)$(PREFIX)/libexec/vmtwin/
 	install -d $(DESTDIR)$(UNITDIR) $(DESTDIR)$(COMPLETIONS)
-	install -m 644 packaging/vmtwind.service $(DESTDIR)$(UNITDIR)/
+	install -m 644 $(SERVICES:%=packaging/%) $(DESTDIR)$(UNITDIR)/
+	install -D -m 644 packaging/sysusers.conf $(DESTDIR)$(PREFIX)/lib/sysusers.d/vmtwin.conf
+	install -D -m 644 -t $(DESTDIR)$(PREFIX)/share/vmtwin $(MONITORING)
+	install -D -m 644 -t $(DESTDIR)$(PREFIX)/share/cockpit/vmtwin $(CONSOLE)
 	for file in $(SYSTEMD_FILES); do install -D -m 644 packaging/$$file $(DESTDIR)$(PREFIX)/lib/systemd/system/$$file || exit 1; done
 	install -m 644 packaging/bash-completion/vmtwin $(DESTDIR)$(COMPLETIONS)/
 	install -D -m 644 packaging/needrestart.conf $(DESTDIR)/etc/needrestart/conf.d/vmtwin.conf
@@ -145,8 +154,9 @@ uninstall:
 	$(if $(DESTDIR),,@packaging/may-remove)
 	rm -f $(addprefix $(DESTDIR)$(PREFIX)/,sbin/vmtwind sbin/vmtwin sbin/vmtwin-config sbin/fence_vmtwin \
 		$(HELPERS:%=libexec/vmtwin/%) libexec/vmtwin/may-remove lib/ocf/resource.d/vmtwin/mirror lib/ocf/resource.d/vmtwin/vm) \
-		$(DESTDIR)/etc/needrestart/conf.d/vmtwin.conf $(DESTDIR)/etc/logrotate.d/vmtwin $(DESTDIR)$(UNITDIR)/vmtwind.service $(DESTDIR)$(COMPLETIONS)/vmtwin $(DESTDIR)$(COMPLETIONS)/vmtwin-config \
-		$(addprefix $(DESTDIR)$(PREFIX)/lib/systemd/system/,$(SYSTEMD_FILES))
+		$(DESTDIR)/etc/needrestart/conf.d/vmtwin.conf $(DESTDIR)/etc/logrotate.d/vmtwin $(SERVICES:%=$(DESTDIR)$(UNITDIR)/%) $(DESTDIR)$(COMPLETIONS)/vmtwin $(DESTDIR)$(COMPLETIONS)/vmtwin-config \
+		$(addprefix $(DESTDIR)$(PREFIX)/lib/systemd/system/,$(SYSTEMD_FILES)) $(DESTDIR)$(PREFIX)/lib/sysusers.d/vmtwin.conf
+	rm -rf $(DESTDIR)$(PREFIX)/share/vmtwin $(DESTDIR)$(PREFIX)/share/cockpit/vmtwin
 
 clean:
 	rm -rf $(BUILD)
@@ -219,7 +229,7 @@ fuzz:
 MAN := $(patsubst docs/man/%.scd,$(BUILD)/man/%,$(wildcard docs/man/*.scd)) \
 	$(patsubst $(BUILD)/ra/%,$(BUILD)/man/ocf_vmtwin_%.7,$(filter $(BUILD)/ra/%,$(PROGRAMS)))
 .PHONY: check-ctl check-config check-plan check-import man install-man uninstall-man
-check-ctl: $(BUILD)/vmtwin $(BUILD)/vmtwin-config $(BUILD)/vmtwin-jobs $(BUILD)/vmtwind $(BUILD)/vmtwin-worker $(BUILD)/fence_vmtwin $(BUILD)/ra/mirror $(BUILD)/tests/ctl-replay $(BUILD)/tests/ctl-call $(BUILD)/tests/resync-begins
+check-ctl: $(BUILD)/vmtwin $(BUILD)/vmtwin-alert $(BUILD)/vmtwin-watch $(BUILD)/vmtwin-config $(BUILD)/vmtwin-jobs $(BUILD)/vmtwind $(BUILD)/vmtwin-worker $(BUILD)/fence_vmtwin $(BUILD)/ra/mirror $(BUILD)/tests/ctl-replay $(BUILD)/tests/ctl-call $(BUILD)/tests/resync-begins
 	tests/ctl/run.sh $(BUILD)
 check-config: $(BUILD)/vmtwin-config
 	tests/config/run.sh $(abspath $(BUILD))
@@ -250,7 +260,7 @@ TREE := $(BUILD)/tree
 .PHONY: lab-tree guest lab-tools check-lab check-lab-1 check-lab-2 check-iso check-iso-device check-iso-plain check-lab-self check-lab-xfs soak-cuts soak-lab soak-drbd soak-isolation soak-iso-random soak-iso-scenarios
 # Made anew only if something is newer: labs side by side copy it.
 lab-tree: $(TREE).made
-$(TREE).made: $(PROGRAMS) $(MAN) packaging/vmtwind.service $(addprefix packaging/,$(SYSTEMD_FILES)) Makefile
+$(TREE).made: $(PROGRAMS) $(MAN) $(addprefix packaging/,$(SERVICES) $(SYSTEMD_FILES)) $(CONSOLE) Makefile
 	@$(MAKE) --no-print-directory -s install DESTDIR=$(TREE)
 	@touch $@
 guest: $(BUILD)/guest/type
@@ -309,15 +319,22 @@ soak-lab: lab-tree guest lab-tools
 soak-lab-%: lab-tree guest lab-tools
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak --part $*
 
+# ---- the console's tools: a browser's driver, axe, tsc and ESLint. No package needs them -----------------
+NODE_TOOLS := $(BUILD)/npm/installed
+$(NODE_TOOLS): tests/console/package.json tests/console/package-lock.json
+	@mkdir -p $(@D) && cp $^ $(@D)
+	@cd $(@D) && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error
+	@touch $@
+
 # ---- two machines with systemd and packages (tests/machines) -------------------------------------------
 .PHONY: check-machines soak-machines
 check-machines: guest
 	@packaging/deps machines
-	@$(MAKE) --no-print-directory deb
+	@$(MAKE) --no-print-directory deb $(NODE_TOOLS)
 	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run
 soak-machines: guest
 	@packaging/deps machines
-	@$(MAKE) --no-print-directory deb
+	@$(MAKE) --no-print-directory deb $(NODE_TOOLS)
 	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak --release bookworm --release trixie
 
 # ---- the watchdog on a real kernel ------------------------------------------------------------------
@@ -327,19 +344,22 @@ $(BUILD)/watchdog-guest: $(call objects_in,tests/watchdog) $(LIB)
 check-watchdog: $(BUILD)/watchdog-guest guest
 	@tests/watchdog/run $(BUILD)
 
-# ---- lint: all shell, all C ---------------------------------------------------------------------------
+# ---- lint: shell, C, JavaScript----------------------------------------------------------------------
 # LINT_ONLY: the slow linters read only these files.
 linted = $(if $(LINT_ONLY),$(filter $(LINT_ONLY),$(1)),$(1))
 SHELL_FILES = $(call linted,$(shell grep -rIlE '^.!/bin/(ba)?sh|^. shellcheck shell=' packaging tests ocf-tester crm-config .ci))
 LINT_SRC := $(call sources,$(PRODUCT) ocf-tester tests)
 LINT_HEADERS := $(call headers,$(PRODUCT) tests)
-.PHONY: lint lint-changed lint-shell lint-width lint-layers lint-cppcheck lint-tidy lint-warnings
-lint: lint-shell lint-width lint-layers lint-cppcheck lint-tidy lint-warnings
+.PHONY: lint lint-changed lint-js lint-shell lint-width lint-layers lint-cppcheck lint-tidy lint-warnings
+lint: lint-js lint-shell lint-width lint-layers lint-cppcheck lint-tidy lint-warnings
 lint-changed: compiled
 	@$(MAKE) --no-print-directory lint LINT_ONLY="Makefile $$(tests/changed $(BUILD) | xargs)"
 lint-shell:
 	@echo $(SHELL_FILES) | xargs -r shellcheck -x -P SCRIPTDIR
 	@shellcheck -s sh tests/guest/init.in
+lint-js: $(NODE_TOOLS)
+	@$(BUILD)/npm/node_modules/.bin/tsc --project console
+	@VT_BUILD=$(abspath $(BUILD)) $(BUILD)/npm/node_modules/.bin/eslint --config tests/console/eslint.config.js console tests/console
 lint-layers: $(call obj,$(PRODUCT_SRC))
 	@tests/lint/layers-test
 	@tests/lint/layers docs/ARCHITECTURE.md $(BUILD)/obj $(PRODUCT_SRC) $(call headers,$(PRODUCT))
@@ -418,9 +438,9 @@ SOAK_PARTS ?= soak-lab-1,soak-lab-4,lab-xfs+soak-lab-2,soak-lab-5+soak-lab-3+@so
 QUICK_SIZES ?= SIM_SEEDS=2000 VT_QUICK=yes
 CHECK_SIZES ?= SIM_SEEDS=8000 FUZZ_SECONDS=5 MODEL_OPTIONS=--brief VMTWIN_PLAN_SHORT=1
 SOAK_SIZES ?= SOAK_SEEDS=50000 SOAK_SCOPE_S=30 SOAK_OPS=500000 VT_ROUNDS=32
-.PHONY: deps demo soak-demo compiled check-quick check soak check-fuzz check-programs
+.PHONY: deps demo demo-console soak-demo compiled check-quick check soak check-fuzz check-programs
 compiled: all $(UNIT_TESTS) $(TOOLS) $(BUILD)/tests/sim $(BUILD)/tests/model
-check-programs: compiled $(BUILD)/watchdog-guest lab-tree lab-tools guest
+check-programs: compiled $(NODE_TOOLS) $(BUILD)/watchdog-guest lab-tree lab-tools guest
 # deps may bring pkg-config and the libraries' flags, which are asked for when the makefile is read: a new make after it.
 deps:
 	@packaging/deps check
@@ -428,6 +448,10 @@ demo:
 	@packaging/deps lab
 	@$(MAKE) --no-print-directory -s -j2 lab-tree guest
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/demo $(TREE)
+demo-console:
+	@packaging/deps console
+	@$(MAKE) --no-print-directory -s -j2 lab-tree guest
+	@VT_BUILD=$(abspath $(BUILD)) tests/lab/demo --console $(TREE)
 soak-demo: demo
 check-quick:
 	@packaging/deps check

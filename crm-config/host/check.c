@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/paths.h"
 #include "crm-config/host/parts.h"
 
 #define CLOCK_APART_MS 5000
@@ -403,6 +404,27 @@ void hc_check_crypto(const struct hc_judge *j)
 		       hash ? "encrypted" : "signed");
 }
 
+static void check_alerts(const struct hc_judge *j)
+{
+	const struct hc_system *s = &j->host->system;
+	if (s->alert_error[0])
+		cf_say(j->out, CF_WARNING, "alerts: %s", s->alert_error);
+	else if (s->alerts == HC_NO)
+		cf_say(j->out, CF_WARNING,
+		       "alerts: this host would tell nobody of a failover or a lost copy; write "
+		       "'alert = mailto:ADDRESS' into " VT_ALERT_CONF
+		       ", then run `vmtwin alert --test`");
+	else if (s->sendmail == HC_NO)
+		cf_say(j->out, CF_WARNING,
+		       "alerts: this host has no sendmail; `apt-get install msmtp-mta`");
+	else if (s->watched == HC_NO)
+		cf_say(j->out, CF_WARNING,
+		       "alerts: none is sent, because vmtwin-watch does not run; `systemctl "
+		       "restart vmtwin-watch`");
+	else if (s->alerts == HC_YES)
+		cf_say(j->out, CF_OK, "alerts: somebody is told");
+}
+
 static void check_parts(const struct hc_judge *j)
 {
 	const struct hc_host *h = j->host;
@@ -437,6 +459,7 @@ void hc_check(const struct cf_facts *f, const struct hc_host *host, const struct
 	hc_check_programs(&j);
 	hc_check_clock(&j);
 	hc_check_boot(&j);
+	check_alerts(&j);
 	hc_check_security(&j);
 	hc_check_names(&j);
 	hc_check_paths(&j);

@@ -15,6 +15,9 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
+#include "base/alertconf.h"
+#include "base/paths.h"
+#include "base/state.h"
 #include "base/conffile.h"
 #include "base/spawn.h"
 #include "crm-config/host/parts.h"
@@ -74,6 +77,22 @@ static void look_at_watchdog(const struct hc_ask *a)
 		a->host->system.watchdog_error = errno;
 	else if (!S_ISCHR(st.st_mode))
 		a->host->system.watchdog_error = ENODEV;
+}
+
+static void look_at_alerts(struct hc_system *s)
+{
+	struct vt_alertconf conf;
+	struct vt_fail fail = {0};
+	s->watched = vt_state_is_kept() ? HC_YES : HC_NO;
+	if (vt_alertconf_load(&conf, VT_ALERT_CONF, &fail) < 0) {
+		if (fail.code != -EACCES)
+			snprintf(s->alert_error, sizeof s->alert_error, "%s", fail.text);
+		return;
+	}
+	s->alerts = conf.targets > 0 ? HC_YES : HC_NO;
+	for (unsigned i = 0; i < conf.targets; i++)
+		if (conf.target[i].kind == VT_TARGET_MAIL)
+			s->sendmail = access(VT_SENDMAIL, F_OK) == 0 ? HC_YES : HC_NO;
 }
 
 /* ---- services at boot: by the links that `systemctl enable` makes, since systemd itself may not
@@ -194,6 +213,7 @@ void hc_ask_system(const struct hc_ask *a, unsigned number)
 	look_at_uring(s);
 	look_at_clock(s);
 	look_at_watchdog(a);
+	look_at_alerts(&a->host->system);
 	look_at_services(s);
 	look_at_security(s);
 	look_at_versions(&a->host->own);

@@ -55,7 +55,10 @@ struct hc_system {
 	enum hc_truth selinux, selinux_fuse; /* it enforces; it lets VMs use FUSE */
 	enum hc_truth apparmor;		     /* it confines */
 	char apparmor_local[4096];	     /* what the site added to virt-aa-helper's profile */
-	enum hc_truth firewalld;	     /* it runs */
+	/* alert.conf has a target; there is a sendmail if one needs it; vmtwin-watch runs */
+	enum hc_truth alerts, sendmail, watched;
+	char alert_error[512];
+	enum hc_truth firewalld; /* it runs */
 	/* nftables' rules for incoming packets drop or reject something */
 	enum hc_truth nft_filters;
 };

@@ -20,6 +20,10 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin create* _UNIT_ --directory _DIR_ --hosts _A_,_B_ --good-host _A_ [options]++
 *vmtwin adopt* _VM_ [--dry-run] [options]++
 *vmtwin status* [_UNIT_] [--json] [--watch]++
+*vmtwin status* [_UNIT_] --nagios++
+*vmtwin metrics* [--output _FILE_]++
+*vmtwin alert* --test++
+*vmtwin on* _HOST_ _COMMAND_ _UNIT_ [--yes]++
 *vmtwin explain* _UNIT_ [--json]++
 *vmtwin log* _UNIT_ [-n _LINES_] [-f] [--local] [--json]++
 *vmtwin move* _UNIT_ [_HOST_]++
@@ -213,6 +217,23 @@ nothing if that is away, or has a release without these commands. OPERATIONS.md 
 	helps follow. While the cluster stops the VM, the time that its guest has left is shown.
 
 	A line below the table names the keys in which the hosts' unit files differ. That changes no colour.
+
+*status* [_UNIT_] *--nagios*
+	One line with performance data, as a plug-in of Nagios, Icinga and the like. Any account may run it. The exit code is 0 if all
+	units are green; 1 if one is orange or space runs out; 2 if one is red or vmtwind does not answer; 3 if there is no such unit,
+	the state is old, or the usage is wrong.
+
+*metrics* [*--output* _FILE_]
+	Prints this host's metrics in Prometheus's text format, or replaces _FILE_ with them in one step. Any account may run it. The
+	timer *vmtwin-metrics.timer* does that every 15 seconds for the textfile collector of node_exporter.
+
+*alert --test*
+	Sends a test message to each target of *vmtwin-alert.conf*(5), and one heartbeat, in the same way as real ones. It fails if one
+	could not be sent, or if nobody would be told.
+
+*on* _HOST_ _COMMAND_ _UNIT_ [*--yes*]
+	Runs *explain*, *verify*, *force-primary* or *discard-fork* on _HOST_, through the cluster. The last two need *--yes*, and no
+	other option is possible. Ctrl-C does not stop the command on the other host.
 
 *explain* _UNIT_
 	First says, in one sentence for each host, what becomes of the VM if that host fails now, and after what time.
@@ -535,6 +556,6 @@ _PARENT_/.vmtwin/_UNIT_.fork-_DATE_-_TIME_/
 
 # SEE ALSO
 
-*vmtwind*(8), *vmtwin-config*(8), *vmtwin-unit*(5), *pcs*(8), *crm_mon*(8)
+*vmtwind*(8), *vmtwin-config*(8), *vmtwin-unit*(5), *vmtwin-alert.conf*(5), *pcs*(8), *crm_mon*(8)
 
 TROUBLESHOOTING.md and GLOSSARY.md in /usr/share/doc/vmtwin.

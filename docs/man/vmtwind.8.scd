@@ -140,4 +140,4 @@ unit file has keys for the addresses (*ring0* and others in *vmtwin-unit*(5)), c
 
 # SEE ALSO
 
-*vmtwin*(8), *vmtwin-unit*(5), *vmtwind.conf*(5), *corosync*(8)
+*vmtwin*(8), *vmtwin-unit*(5), *vmtwind.conf*(5), *vmtwin-watch*(8), *corosync*(8)

@@ -10,6 +10,7 @@
 
 #include "base/conffile.h"
 #include "base/nearest.h"
+#include "base/paths.h"
 #include "base/timing.h"
 
 enum key { K_WITNESS, K_NEED, K_SELF_FENCE, K_WATCHDOG, K_WATCHDOG_S, KEYS };
@@ -94,6 +95,11 @@ static int set_key(struct vt_hostconf *c, enum key k, const char *value, struct 
 static int unknown_key(const struct parser *p, unsigned line, const char *key, struct vt_fail *fail)
 {
 	const char *near = vt_nearest(key, key_name, KEYS);
+	if (strcmp(key, "alert") == 0 || strcmp(key, "heartbeat") == 0)
+		return vt_fail(fail, -EINVAL,
+			       "%s:%u: move the line with '%s' to " VT_ALERT_CONF
+			       " (vmtwin-alert.conf(5))",
+			       p->path, line, key);
 	if (near)
 		return vt_fail(fail, -EINVAL,
 			       "%s:%u: unknown key '%.64s'; did you mean '%s'? (vmtwind.conf(5))",

@@ -53,13 +53,18 @@ struct json_object *vt_json_begin(void)
 	return object;
 }
 
-void vt_json_end(struct json_object *document, FILE *out)
+const char *vt_json_line(struct json_object *document)
 {
 	const char *text =
 	    json_object_to_json_string_ext(document, JSON_C_TO_STRING_SPACED |
 							 JSON_C_TO_STRING_NOSLASHESCAPE);
 	need_memory(text);
-	fprintf(out, "%s\n", text);
+	return text;
+}
+
+void vt_json_end(struct json_object *document, FILE *out)
+{
+	fprintf(out, "%s\n", vt_json_line(document));
 	json_object_put(document);
 }
 
@@ -73,11 +78,27 @@ struct json_object *vt_json_array(struct json_object *object, const char *key)
 	return add(object, key, json_object_new_array());
 }
 
+static struct json_object *append(struct json_object *array, struct json_object *made)
+{
+	need_memory(made && json_object_array_add(array, made) == 0);
+	return made;
+}
+
 struct json_object *vt_json_element(struct json_object *array)
 {
-	struct json_object *element = vt_json_begin();
-	need_memory(json_object_array_add(array, element) == 0);
-	return element;
+	return append(array, vt_json_begin());
+}
+
+void vt_json_append_text(struct json_object *array, const char *text)
+{
+	char *valid = as_utf8(text);
+	append(array, json_object_new_string(valid));
+	free(valid);
+}
+
+void vt_json_append_number(struct json_object *array, uint64_t number)
+{
+	append(array, json_object_new_uint64(number));
 }
 
 void vt_json_text(struct json_object *object, const char *key, const char *text)
@@ -98,6 +119,13 @@ void vt_json_text_or_null(struct json_object *object, const char *key, const cha
 void vt_json_number(struct json_object *object, const char *key, uint64_t number)
 {
 	add(object, key, json_object_new_uint64(number));
+}
+
+void vt_json_id(struct json_object *object, const char *key, uint64_t id)
+{
+	char digits[17];
+	snprintf(digits, sizeof digits, "%016llx", (unsigned long long)id);
+	vt_json_text(object, key, digits);
 }
 
 void vt_json_bool(struct json_object *object, const char *key, bool value)

@@ -10,6 +10,12 @@
 #define VT_HOST_CONF VT_CONF_DIR "/vmtwind.conf" /* the host's: vmtwind.conf(5) */
 #define VT_RUN_DIR "/run/vmtwin"		 /* NAME.sock, NAME.pid of each worker; root only */
 #define VT_LOG_DIR "/var/log/vmtwin"		 /* NAME.log: the unit's story */
+#define VT_ALERT_CONF VT_CONF_DIR "/alert.conf"	 /* vmtwin-alert.conf(5) */
+/* What everybody may read: docs/STATE.md. */
+#define VT_STATE_DIR "/run/vmtwin-watch"
+#define VT_STATE_FILE "state.json"
+#define VT_EVENTS_DIR "/var/lib/vmtwin"
+#define VT_EVENTS_FILE "events.json"
 #define VT_LIBEXEC_DIR "/usr/libexec/vmtwin"
 #define VT_WORKER_PATH VT_LIBEXEC_DIR "/vmtwin-worker"
 #define VT_FENCEWATCH_PATH VT_LIBEXEC_DIR "/vmtwin-fencewatch"

@@ -3,7 +3,10 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stdbool.h>
 #include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 static int write_all(int fd, const char *bytes, size_t len)
@@ -18,12 +21,14 @@ static int write_all(int fd, const char *bytes, size_t len)
 	return fsync(fd) < 0 ? -errno : 0;
 }
 
-int vt_replace_file(int dir, const char *name, const void *bytes, size_t len)
+static int replace(int dir, const char *name, const void *bytes, size_t len, bool public)
 {
 	static const char temp[] = ".vmtwin.new";
 	unlinkat(dir, temp, 0); /* of an earlier attempt that was killed */
 	int fd = openat(dir, temp, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	int rc = fd < 0 ? -errno : write_all(fd, bytes, len);
+	if (rc == 0 && public && fchmod(fd, 0644) < 0)
+		rc = -errno;
 	if (fd >= 0 && close(fd) < 0 && rc == 0)
 		rc = -errno;
 	if (rc == 0 && renameat(dir, temp, dir, name) < 0)
@@ -32,5 +37,20 @@ int vt_replace_file(int dir, const char *name, const void *bytes, size_t len)
 		rc = -errno;
 	if (rc != 0 && fd >= 0)
 		unlinkat(dir, temp, 0);
+	return rc;
+}
+
+int vt_replace_file(int dir, const char *name, const void *bytes, size_t len)
+{
+	return replace(dir, name, bytes, len, false);
+}
+
+int vt_publish_file(const char *dir, const char *name, const char *text)
+{
+	int fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (fd < 0)
+		return -errno;
+	int rc = replace(fd, name, text, strlen(text), true);
+	close(fd);
 	return rc;
 }

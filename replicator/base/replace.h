@@ -9,5 +9,7 @@
  * root may read it, because there may be passwords in it. 0 or negative errno.
  */
 int vt_replace_file(int dir, const char *name, const void *bytes, size_t len);
+/* The same for a text that everybody may read. */
+int vt_publish_file(const char *dir, const char *name, const char *text);
 
 #endif

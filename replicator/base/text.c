@@ -205,3 +205,21 @@ char *vt_with_names(const char *text, const char *unit, const char *host)
 	}
 	return fclose(out) == 0 ? filled : NULL;
 }
+
+void vt_text_line(char *out, size_t cap, const char *text)
+{
+	size_t len = 0;
+	while (*text) {
+		size_t n = vt_text_bytes(text), step = n ? n : 1;
+		if (len + step >= cap)
+			break;
+		memcpy(out + len, text, step);
+		if (n == 0)
+			out[len] = '?';
+		else if ((unsigned char)*text < ' ' || *text == 0x7f)
+			out[len] = ' ';
+		len += step;
+		text += step;
+	}
+	out[len] = '\0';
+}

@@ -31,6 +31,10 @@ int vt_text_check(const char *text, const char *path, unsigned line, struct vt_f
  * lines, it would hide all that follows. */
 int vt_text_check_comment(const char *text, const char *path, unsigned line, struct vt_fail *fail);
 
+/* Copies text as one line of UTF-8: a control character becomes a blank, another byte that does not
+ * belong there a question mark. What does not fit is cut off between two characters. */
+void vt_text_line(char *out, size_t cap, const char *text);
+
 /*
  * text with names in its commands: in `backticks`, UNIT and HOST (core/reason.h) become unit and
  * host, if they are known. To be freed; NULL: out of memory.

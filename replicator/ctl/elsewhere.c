@@ -40,6 +40,11 @@ static int by_jobs(const struct vt_command *cmd, int argc, char **argv)
 	return run_program("vmtwin-jobs", cmd, argc, argv);
 }
 
+static int by_alert(const struct vt_command *cmd, int argc, char **argv)
+{
+	return run_program("vmtwin-alert", cmd, argc, argv);
+}
+
 static int by_config(const struct vt_command *cmd, int argc, char **argv)
 {
 	return run_program("vmtwin-config", cmd, argc, argv);
@@ -64,3 +69,5 @@ COMMAND(log, by_jobs, "what happened to the unit on both hosts, when and why");
 NAMED(add_disk, "add-disk", by_jobs, "give a VM another disk");
 NAMED(import_disk, "import-disk", by_jobs, "bring a disk that is not mirrored into the unit");
 COMMAND(check, by_config, "check times, fencing, quorum and this host");
+COMMAND(alert, by_alert, "send a test message to those who are told of trouble");
+COMMAND(on, by_jobs, "run explain, verify or a decision on the other host");

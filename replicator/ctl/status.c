@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "ctl/cmd.h"
+#include "ctl/nagios.h"
 #include "pacemaker/ask.h"
 #include "status/look.h"
 
@@ -78,17 +79,22 @@ static int run_status(const struct vt_command *cmd, int argc, char **argv)
 {
 	static const struct option longs[] = {{"json", no_argument, NULL, 'j'},
 					      {"watch", no_argument, NULL, 'w'},
+					      {"nagios", no_argument, NULL, 'n'},
 					      {"help", no_argument, NULL, 'h'},
 					      {0}};
-	bool json = false, again = false;
+	bool json = false, again = false, nagios = false, bad = false;
 	int c;
 	while ((c = vt_option(cmd, argc, argv, ":jwh", longs)) != VT_OPTION_END) {
-		if (c < 0)
-			return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
+		if (c == VT_OPTION_HELP)
+			return bad ? EX_BAD_USAGE : EX_DONE;
 		json = json || c == 'j';
 		again = again || c == 'w';
+		nagios = nagios || c == 'n';
+		bad = bad || c < 0;
 	}
-	const char *unit = command_unit_argument(cmd, argc, argv, 1);
+	const char *unit = bad ? NULL : command_unit_argument(cmd, argc, argv, 1);
+	if (nagios)
+		return !unit || json || again ? nagios_bad_usage() : nagios_check(unit);
 	if (!unit)
 		return EX_BAD_USAGE;
 	return again ? watch(cmd, unit, json) : look(cmd, unit, json);
@@ -98,9 +104,12 @@ const struct vt_command ctl_status = {
     .name = "status",
     .summary = "show the state of all units, or of one, on both hosts",
     .help =
-	"Usage: vmtwin status [UNIT] [--json] [--watch]\n\n"
+	"Usage: vmtwin status [UNIT] [--json] [--watch]\n"
+	"       vmtwin status [UNIT] --nagios\n\n"
 	"  -j, --json   for programs\n"
-	"  -w, --watch  show it every 2 s, until Ctrl-C\n\n"
+	"  -w, --watch  show it every 2 s, until Ctrl-C\n"
+	"  --nagios     as a monitoring plug-in, for any account: one line, and exit code\n"
+	"               0 OK, 1 WARNING, 2 CRITICAL or 3 UNKNOWN\n\n"
 	"States: PRIM    has the VM and mirrors it     ALONE  has the VM, without a mirror\n"
 	"        SECOND  receives the mirror           WAIT   has no VM and receives no mirror\n"
 	"        STOP    the unit does not run here\n"

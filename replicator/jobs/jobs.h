@@ -128,6 +128,6 @@ void draft_end(const struct draft *draft);
 
 extern const struct vt_command protect_command, unprotect_command, start_command, stop_command,
     restart_command, set_command, standby_command, unstandby_command, log_command, add_disk_command,
-    import_disk_command, shutdown_command, peer_archive_command;
+    import_disk_command, shutdown_command, peer_archive_command, on_command;
 
 #endif

@@ -3,13 +3,13 @@
 
 #include "jobs/jobs.h"
 
-static const struct vt_command *const commands[] = {&protect_command,	  &unprotect_command,
-						    &start_command,	  &stop_command,
-						    &restart_command,	  &set_command,
-						    &standby_command,	  &unstandby_command,
-						    &log_command,	  &add_disk_command,
-						    &import_disk_command, &shutdown_command,
-						    &peer_archive_command};
+static const struct vt_command *const commands[] = {&protect_command,	   &unprotect_command,
+						    &start_command,	   &stop_command,
+						    &restart_command,	   &set_command,
+						    &standby_command,	   &unstandby_command,
+						    &log_command,	   &add_disk_command,
+						    &import_disk_command,  &shutdown_command,
+						    &peer_archive_command, &on_command};
 
 int main(int argc, char **argv)
 {

@@ -45,7 +45,8 @@ int sv_look_at_mirrors(struct sv_look *look, const char *unit, struct vt_fail *f
 {
 	long from = 0;
 	look->list.count = 0;
-	for (struct vt_kv *reply = look->page; reply < look->page + VT_UNITS_MAX; reply++) {
+	for (look->pages = 0; look->pages < VT_UNITS_MAX;) {
+		struct vt_kv *reply = &look->page[look->pages++];
 		int rc = ask(unit, from, reply, fail);
 		if (rc < 0)
 			return rc;
@@ -62,6 +63,7 @@ int sv_look_at_mirrors(struct sv_look *look, const char *unit, struct vt_fail *f
 void sv_look_at_workers(struct sv_look *look, const char *unit)
 {
 	look->list.count = 0;
+	look->pages = 1;
 	sa_ask_workers(look->page, unit);
 	sv_add_page(&look->list, look->page, 0, unit);
 }

@@ -10,6 +10,7 @@
 /* Large: not for the stack. The list points into the rest. */
 struct sv_look {
 	struct sv_list list;
+	unsigned pages;
 	struct vt_kv page[VT_UNITS_MAX];
 	struct vm_verdict verdict[VT_UNITS_MAX];
 	struct ch_names names[VT_UNITS_MAX];

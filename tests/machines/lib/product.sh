@@ -42,12 +42,12 @@ product_make() { # RELEASE
 	rm -rf "$to"
 	mkdir -p "$to"
 	if is_own "$1"; then
-		cp "$build"/deb/vmtwin_*.deb "$to/" || die "no package: make deb"
+		cp "$build"/deb/*vmtwin_*.deb "$to/" || die "no package: make deb"
 	else
 		say "building the package for Debian $1"
 		build_in "$1" "$repo" "SOURCE_DATE_EPOCH=$date packaging/deb \"\$BUILT\"" "$to" ||
 			die "no package for Debian $1: see $machines_base/builders/log"
-		mv "$to"/deb/vmtwin_*.deb "$to/"
+		mv "$to"/deb/*vmtwin_*.deb "$to/"
 		rm -rf "$to/deb"
 	fi
 	# shellcheck disable=SC2046,SC2086 # words

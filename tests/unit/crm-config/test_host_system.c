@@ -116,6 +116,19 @@ static void test_boot(void **state)
 	host.system.boot[HC_S_GUESTS] = HC_BOOT_ON;
 	only(CF_WARNING, "systemctl disable --now libvirt-guests");
 	well(state);
+	host.system.alerts = HC_NO;
+	only(CF_WARNING, "would tell nobody");
+	well(state);
+	host.system.sendmail = HC_NO;
+	only(CF_WARNING, "no sendmail");
+	well(state);
+	host.system.watched = HC_NO;
+	only(CF_WARNING, "systemctl restart vmtwin-watch");
+	well(state);
+	snprintf(host.system.alert_error, sizeof host.system.alert_error,
+		 "alert.conf:2: unknown key");
+	only(CF_WARNING, "alert.conf:2: unknown key");
+	well(state);
 	host.system.watchdog_error = ENODEV;
 	only(CF_ERROR, "watchdog = /dev/watchdog of vmtwind.conf: no watchdog device");
 	well(state);

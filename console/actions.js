@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+// The actions. Each is one command of vmtwin that a person could type, and Cockpit decides who may run it.
+import { openDialog } from "./dialog.js";
+import { h } from "./dom.js";
+import { byHost, primaryOf, site } from "./site.js";
+
+/**
+ * @typedef {object} Action
+ * @property {string} label of its button
+ * @property {string} subject the unit, VM or host
+ * @property {string} text what it does
+ * @property {(value: string) => string[]} argv the words after "vmtwin"
+ * @property {{ label: string, value: string, choices?: [string, string][] }} [field] its value goes to argv
+ * @property {(value: string) => string[]} [consult] a command whose output is to be read first
+ * @property {boolean} [grave] the subject's name must be typed
+ * @property {string} [download] the name of the file that takes its output
+ * @property {boolean} [disabled]
+ */
+
+/** @param {Action} action */
+export function button(action) {
+	const name = `${action.label}: ${action.subject}`;
+	return site.admin && h(action.grave ? "button.grave" : "button", {
+		id: `action-${encodeURIComponent(name)}`,
+		type: "button",
+		"aria-label": name,
+		disabled: action.disabled,
+		onclick: () => openDialog(action),
+	}, action.label);
+}
+
+/** @param {Unit} unit @param {string | undefined} host @param {string[]} argv */
+function on(unit, host, argv) {
+	return !host || host === unit.hosts[0].host ? argv : ["on", host, ...argv];
+}
+
+/** @param {string} vm @param {Host} host @returns {Action} */
+export function protect(vm, host) {
+	const suggested = vm.toLowerCase().replace(/[^a-z0-9._-]+/g, "-").replace(/^[^a-z]+|-+$/g, "").slice(0, 63);
+	return {
+		label: "Protect",
+		subject: vm,
+		text: `The VM is shut down on ${host.host}, its images are moved into a directory of their own, and the cluster starts it again. ` +
+			"Then it is copied to the other host. If a host lacks something, nothing is changed.",
+		field: { label: "Name of its unit", value: suggested },
+		argv: unit => ["protect", ...unit === vm ? [] : ["--unit", unit], ...vm.startsWith("-") ? ["--"] : [], vm],
+	};
+}
+
+/** @param {Host} host @returns {Action} */
+export function standby({ host, standby: idle }) {
+	return {
+		label: idle ? "Unstandby" : "Standby",
+		subject: host,
+		text: idle
+			? `${host} is taken into service again, and catches up. The VMs stay where they are, unless they prefer ${host}.`
+			: `Each VM on ${host} is shut down, and started on the other host. Then you may work on ${host}. Meanwhile there is one copy.`,
+		argv: () => [idle ? "unstandby" : "standby", host],
+	};
+}
+
+/** @param {Unit} unit @returns {Action[]} */
+export function everyday(unit) {
+	const subject = unit.unit;
+	const primary = primaryOf(unit);
+	const spare = unit.hosts.find(mirror => mirror !== primary)?.host ?? "";
+	const off = unit.vm.state === "off";
+	return [{
+		label: "Start", subject, disabled: unit.vm.state === "running",
+		text: "The cluster starts the VM. Earlier failures are forgotten.",
+		argv: () => ["start", subject],
+	}, {
+		label: "Stop", subject, disabled: off && unit.vm.colour !== "red",
+		text: "The guest is shut down, and stays off until you start it. Its files are still mirrored.",
+		argv: () => ["stop", subject],
+	}, {
+		label: "Move", subject, disabled: off || !primary,
+		text: `The guest is shut down, and started on ${spare}. This is refused if ${spare} could not run it.`,
+		argv: () => ["move", subject, spare],
+	}, {
+		label: "Change mode", subject,
+		text: "The mode says when a write is acknowledged to the guest. The VM keeps running.",
+		field: { label: "Mode", value: primary?.mode ?? "sync", choices: [
+			["sync", "sync: when both hosts have written it"],
+			["semi", "semi: when one host has written it, and the other one has received it"],
+			["async", "async: when one host has written it. A failover may lose the last writes"],
+		] },
+		argv: mode => ["set", subject, `mode=${mode}`],
+	}, {
+		label: "Verify", subject, disabled: !primary,
+		text: `Both copies are compared while the VM runs. Differences are repaired on ${spare}.`,
+		argv: () => on(unit, primary?.host, ["verify", subject]),
+	}, {
+		label: "Support archive", subject, download: `vmtwin-support-${subject}.tar.gz`,
+		text: "Logs, states and configuration of both hosts are collected and downloaded, without keys and passwords.",
+		argv: () => ["support", subject, "--output", "-"],
+	}];
+}
+
+/** @param {Unit} unit @returns {Action[]} */
+export function decisions(unit) {
+	const subject = unit.unit;
+	const primary = primaryOf(unit);
+	const hosts = byHost(unit.hosts).filter(mirror => mirror !== primary && mirror.colour !== "unknown").map(mirror => mirror.host);
+	// Of two, none is chosen for the operator.
+	const choice = (/** @type {string} */ label) => ({
+		label, value: hosts.length === 1 ? hosts[0] : "", choices: hosts.map(host => /** @type {[string, string]} */ ([host, host])),
+	});
+	const consult = (/** @type {string} */ host) => on(unit, host, ["explain", subject]);
+	return [{
+		label: "Force primary", subject, grave: true, consult, disabled: Boolean(primary) || hosts.length === 0,
+		text: "The VM runs from this host's copy, although the other host may have newer data. Make sure that the VM does not run there.",
+		field: choice("Use the copy on"),
+		argv: host => on(unit, host, ["force-primary", subject, "--yes"]),
+	}, {
+		label: "Decide the fork", subject, grave: true, consult, disabled: !unit.hosts.some(mirror => mirror.figures?.fork),
+		text: "One host gives up its version, and gets a copy of the other one. What it gives up is kept on its disk until you delete it." +
+			(primary ? ` The version on ${primary.host} is in use. To give that one up, follow vmtwin(8), DECISIONS.` : ""),
+		field: choice("Give up the version on"),
+		argv: host => on(unit, host, ["discard-fork", subject, "--yes"]),
+	}];
+}

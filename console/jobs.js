@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Running vmtwin. The page has no other way to change anything.
+
+const VMTWIN = "/usr/sbin/vmtwin";
+const REFRESH_MS = 10000;
+
+/**
+ * @typedef {object} Job
+ * @property {string} title
+ * @property {string[]} argv
+ * @property {string} output
+ * @property {"running" | "done" | "failed"} state
+ */
+
+/** Those that run, or whose end has not been looked at. @type {Set<Job>} */
+export const jobs = new Set();
+
+/** Tells the page that it has something new to show. */
+export function changed() {
+	window.dispatchEvent(new Event("vmtwin-changed"));
+}
+
+/** @param {Job} job @param {string} name */
+async function download(job, name) {
+	/** @type {Uint8Array} */
+	const content = await cockpit.spawn([VMTWIN, ...job.argv], { superuser: "require", err: "message", binary: true });
+	const link = document.createElement("a");
+	link.href = URL.createObjectURL(new Blob([content], { type: "application/gzip" }));
+	link.download = name;
+	link.click();
+	job.output = `Downloaded as ${name}. Look through it before you send it.`;
+}
+
+/** @param {Job} job */
+function stream(job) {
+	const process = cockpit.spawn([VMTWIN, ...job.argv], { superuser: "require", err: "out" });
+	process.stream(output => {
+		job.output += output;
+		changed();
+	});
+	return process;
+}
+
+/** @param {string} title @param {string[]} argv @param {string} [file] that takes the output */
+export function startJob(title, argv, file) {
+	/** @type {Job} */
+	const job = { title, argv, output: "", state: "running" };
+	jobs.add(job);
+	(file ? download(job, file) : stream(job)).then(() => {
+		job.state = "done";
+	}, error => {
+		job.state = "failed";
+		if (error.problem || !job.output)
+			job.output += error.message;
+	}).then(changed);
+	return job;
+}
+
+/** @type {Map<string, { text: string, version: string, due: number }>} */
+const outputs = new Map();
+
+/**
+ * What a command that only reads has printed. It runs again when the version changes, and now and then.
+ * @param {string[]} argv @param {string} version
+ */
+export function outputOf(argv, version) {
+	const known = outputs.get(argv.join()) ?? { text: "…", version, due: 0 };
+	outputs.set(argv.join(), known);
+	if (known.due === Infinity || (known.version === version && performance.now() < known.due))
+		return known.text;
+	/** @type {Job} */
+	const job = { title: "", argv, output: "", state: "running" };
+	Object.assign(known, { version, due: Infinity });
+	const take = (/** @type {string} */ text) => {
+		Object.assign(known, { text: text.trimEnd(), due: performance.now() + REFRESH_MS });
+		changed();
+	};
+	stream(job).then(() => take(job.output), error => take(job.output || error.message));
+	return known.text;
+}

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+// The first view: are we safe?
+import { button, protect, standby } from "./actions.js";
+import { badge, card, h, prose } from "./dom.js";
+import { banner, causeOf, eventList, liveNote, mirrorBadge, resyncOf, staleBanner, verdictOf, vmWords } from "./parts.js";
+import { byHost, isParked, primaryOf, site } from "./site.js";
+import { bytes, duration, some } from "./words.js";
+
+const EVENTS_SHOWN = 6;
+const WORST_FIRST = ["red", "orange", "unknown", "green"];
+
+/** @param {Unit[]} units */
+function names(units) {
+	const shown = units.slice(0, 3).map(unit => unit.unit).join(", ");
+	return units.length > 3 ? `${shown} and ${units.length - 3} more` : shown;
+}
+
+/** @param {State} state */
+function siteBanner(state) {
+	const active = state.units.filter(unit => !isParked(unit));
+	const down = active.filter(unit => unit.vm.colour === "red");
+	const unsafe = active.filter(unit => unit.health.colour !== "green");
+	const parked = state.units.length - active.length;
+	const rest = parked > 0 ? ` ${some(parked, "VM")} ${parked === 1 ? "is" : "are"} stopped on purpose.` : "";
+	if (state.units.length === 0)
+		return banner("unknown", "No VM is protected yet", ["Protect one below, and it is mirrored to the other host."]);
+	if (down.length > 0)
+		return banner("red", `${some(down.length, "VM")} down`, [`${names(down)} should be running.${rest}`]);
+	if (unsafe.length > 0)
+		return banner(unsafe.some(unit => unit.health.colour === "red") ? "red" : "orange", "Not safe",
+			[`${names(unsafe)} may not survive the loss of a host.${rest}`]);
+	if (active.length === 0)
+		return banner("unknown", "No VM runs", [`Both hosts have all data.${rest}`]);
+	const who = active.length === 1 ? active[0].unit : `all ${active.length} running VMs`;
+	return banner("green", "Safe", [`If a host fails now, ${who} will run on the other one.${rest}`]);
+}
+
+/** @param {Host} host @param {State} state */
+function hostBadge(host, state) {
+	if (host.vmtwind === false)
+		return badge("red", "vmtwind is away");
+	if (host.standby)
+		return badge("orange", "Standby");
+	if (!host.heard && state.units.every(unit => unit.hosts[1].colour === "unknown"))
+		return badge("red", "Does not answer");
+	return state.maintenance ? badge("orange", "Maintenance") : badge("green", "In service");
+}
+
+/** @param {Host} host */
+function alertWords({ alerts }) {
+	if (!alerts)
+		return ["Not known"];
+	if (alerts.misconfigured || alerts.failing > 0)
+		return prose(`${alerts.failing > 0 ? "Cannot be sent" : "Their file has an error"}: run \`vmtwin alert --test\``);
+	return alerts.targets > 0 ? [`Sent to ${some(alerts.targets, "target")}`] : prose("Nobody is told: see `/etc/vmtwin/alert.conf`");
+}
+
+/** @param {Host} host @param {State} state */
+function hostCard(host, state) {
+	const running = state.units.filter(unit => unit.vm.state === "running" && unit.vm.host === host.host);
+	const stores = state.units.flatMap(unit => unit.hosts.find(mirror => mirror.host === host.host)?.figures ?? []);
+	const fullest = stores.sort((a, b) => a.free_bytes / a.size_bytes - b.free_bytes / b.size_bytes)[0];
+	const short = state.alarms.some(alarm => alarm.cause === "space" && alarm.host === host.host);
+	const space = fullest ? `${bytes(fullest.free_bytes)} of ${bytes(fullest.size_bytes)}` : "Not known";
+	return h("section.card", { "aria-label": host.host },
+		h("div.title", {}, h("h2", {}, host.host, host.local && h("span.note", {}, " this host")), hostBadge(host, state),
+			state.units.length > 0 && button(standby(host))),
+		h("dl", {},
+			h("dt", {}, "Runs"), h("dd", {}, some(running.length, "mirrored VM")),
+			h("dt", {}, "Free space"), h("dd", {}, short ? badge("orange", space) : space),
+			h("dt", {}, "Alerts"), h("dd", {}, alertWords(host))));
+}
+
+/** @param {Unit} unit */
+function takeoverWords(unit) {
+	const spare = unit.hosts.find(mirror => mirror !== primaryOf(unit));
+	const seconds = spare?.ready?.takeover_s;
+	const manual = primaryOf(unit)?.outlook?.includes("failover = manual");
+	const when = manual ? " when you say so" : seconds ? ` after about ${duration(seconds)}` : "";
+	return `Would start on ${spare?.host}${when}.${spare?.mode === "async" ? " Mode async: its last writes may be lost." : ""}`;
+}
+
+/** @param {Unit} unit */
+function unitRow(unit) {
+	const { colour, word } = verdictOf(unit);
+	const why = colour === "green" ? [takeoverWords(unit)] : isParked(unit) ? ["Both hosts have its data."] : causeOf(unit);
+	return h("tr", {},
+		h("th", { scope: "row" }, h("a", { id: `unit-${unit.unit}`, href: `#/${encodeURIComponent(unit.unit)}` }, unit.unit)),
+		h("td.vm", {}, vmWords(unit)),
+		byHost(unit.hosts).map(mirror => h("td.mirror", {}, h("span.narrow.note", { "aria-hidden": "true" }, mirror.host), mirrorBadge(mirror))),
+		h("td.verdict", {}, badge(colour, word)),
+		h("td.why", {}, h("p", {}, why), resyncOf(unit)));
+}
+
+/** @param {State} state */
+function unitTable(state) {
+	const rank = (/** @type {Unit} */ unit) => WORST_FIRST.indexOf(verdictOf(unit).colour);
+	const units = [...state.units].sort((a, b) => rank(a) - rank(b) || a.unit.localeCompare(b.unit, "en", { numeric: true }));
+	const columns = ["Name", "VM", ...byHost(units[0].hosts).map(mirror => mirror.host), "Failover", "Details"];
+	return card("Virtual machines", h("table", {},
+		h("thead", {}, h("tr", {}, columns.map(column => h("th", { scope: "col" }, column)))),
+		h("tbody", {}, units.map(unitRow))));
+}
+
+/** @param {State} state */
+function unprotectedCard(state) {
+	const rows = byHost(state.hosts).flatMap(host => (host.unprotected ?? []).map(vm =>
+		h("li", {}, h("span", {}, h("strong", {}, vm), h("span.note", {}, ` on ${host.host} only`)), button(protect(vm, host)))));
+	return rows.length > 0 && card("Not protected", h("ul.rows", {}, rows));
+}
+
+/** @param {State} state */
+export function overview(state) {
+	const events = [...site.events].sort((a, b) => Number(Boolean(a.ended)) - Number(Boolean(b.ended)));
+	return [
+		h("div.title", {}, h("h1", { id: "top", tabindex: -1 }, "Mirrored virtual machines"), liveNote()),
+		staleBanner() || siteBanner(state),
+		h("div.columns", {}, byHost(state.hosts).map(host => hostCard(host, state))),
+		state.units.length > 0 && unitTable(state),
+		unprotectedCard(state),
+		card("Recent events", eventList(events.slice(0, EVENTS_SHOWN))),
+	];
+}

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+// What the overview and a unit's page both show.
+import { badge, h, prose, sign } from "./dom.js";
+import { isParked, site, staleness } from "./site.js";
+import { bytes, capital, date, duration } from "./words.js";
+
+/** @param {Colour} colour @param {string} headline @param {import("./dom.js").Child[]} details */
+export function banner(colour, headline, details) {
+	return h(`div.banner.${colour}`, {}, sign(colour), h("div", {}, h("p.headline", { role: "status" }, headline), h("p", {}, details)));
+}
+
+/** It stands in the place of any verdict: old green is no green. */
+export function staleBanner() {
+	const stale = staleness();
+	return stale && banner("unknown", "Not known", prose(
+		`${stale.who} on this host has not answered${stale.age ? ` for ${duration(stale.age)}` : ""}, so what follows may be out of date. ` +
+		`If this page is still connected, run \`systemctl restart ${stale.who}\`.`));
+}
+
+export function liveNote() {
+	return h("p.note.live", {}, staleness() ? "Not live" : "Live", !site.admin && " · You can only look. For actions, turn on administrative access.");
+}
+
+/** @param {Mirror} mirror */
+export function mirrorBadge(mirror) {
+	const element = badge(mirror.colour, mirror.state ?? "unknown");
+	element.append(h("span.spoken", {}, mirror.colour === "unknown" ? "" : `, ${mirror.colour}`));
+	return element;
+}
+
+/** @param {Unit} unit */
+export function vmWords(unit) {
+	const { state, host } = unit.vm;
+	if (!state || state === "?")
+		return "State not known";
+	return capital(state) + (host && state !== "off" ? ` on ${host}` : "");
+}
+
+/** Could it fail over? @param {Unit} unit @returns {{ colour: Colour, word: string }} */
+export function verdictOf(unit) {
+	if (unit.health.colour === "green")
+		return { colour: "green", word: "Safe" };
+	if (isParked(unit))
+		return { colour: "unknown", word: "Stopped" };
+	if (unit.vm.colour === "red")
+		return { colour: "red", word: "Down" };
+	if (unit.hosts.some(mirror => mirror.figures?.fork))
+		return { colour: "red", word: "Fork" };
+	if (unit.copies < 2)
+		return { colour: unit.health.colour, word: unit.copies === 1 ? "One copy" : "No current copy" };
+	const changing = ["starting", "stopping", "paused"].includes(unit.vm.state ?? "");
+	return { colour: unit.health.colour, word: changing ? capital(unit.vm.state ?? "") : "Not ready" };
+}
+
+/** Why it is not safe, and what helps. @param {Unit} unit */
+export function causeOf(unit) {
+	const { host, text, command } = unit.health;
+	if (!text || text === unit.vm.state)
+		return [];
+	return prose(`${host && !text.includes(host) ? `${host}: ` : ""}${text}.${command ? ` Run \`${command}\`${host ? ` on ${host}` : ""}.` : ""}`);
+}
+
+/** @param {Unit} unit */
+export function resyncOf(unit) {
+	const target = unit.hosts.find(mirror => mirror.progress !== undefined);
+	if (!target)
+		return null;
+	const facts = [
+		`Resync ${target.progress}%`,
+		target.total_bytes && `${bytes(target.done_bytes ?? 0)} of ${bytes(target.total_bytes)}`,
+		target.bytes_per_s && `${bytes(target.bytes_per_s)}/s`,
+		target.eta_s !== undefined && `ETA ${duration(target.eta_s)}`,
+	];
+	return h("div.resync", {},
+		h("progress", { max: 100, value: target.progress, "aria-label": `Resync of ${unit.unit} to ${target.host}` }),
+		h("span.note", {}, facts.filter(Boolean).join(" · ")));
+}
+
+/** @param {SiteEvent[]} events */
+export function eventList(events) {
+	if (events.length === 0)
+		return h("p.note", {}, "Nothing has happened yet.");
+	return h("ul.events", {}, events.map(event => h("li", {},
+		h("span.note", {}, date(event.began)),
+		h("span", {}, event.ended ? badge("unknown", event.alarm ? "Over" : "Note") : badge("orange", "Alarm")),
+		h("div", {}, h("p", {}, prose(event.text)),
+			event.end_text && event.ended ? h("p.note", {}, `${date(event.ended)}: ${event.end_text}`) : null))));
+}

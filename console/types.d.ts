@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+// What the page reads (docs/STATE.md), and what it uses of Cockpit.
+
+type Colour = "green" | "orange" | "red" | "unknown";
+
+interface Figures {
+	fork: number;
+	free_bytes: number;
+	size_bytes: number;
+}
+
+interface Mirror {
+	host: string;
+	local: boolean;
+	state: string | null;
+	colour: Colour;
+	uptodate: boolean | null;
+	mode: string | null;
+	text: string;
+	outlook?: string | null;
+	progress?: number;
+	eta_s?: number;
+	total_bytes?: number;
+	done_bytes?: number;
+	bytes_per_s?: number;
+	ready?: { state: string; text: string | null; command: string | null; takeover_s?: number };
+	figures?: Figures;
+}
+
+interface Finding {
+	colour: Colour;
+	host: string | null;
+	text: string | null;
+	command: string | null;
+}
+
+interface Unit {
+	unit: string;
+	domain: string | null;
+	hosts: [Mirror, Mirror];
+	vm: Finding & { state: string | null; stop_s?: number };
+	health: Finding;
+	copies: number;
+	last_verify: number | null;
+	last_verify_differed: boolean;
+	recent: { step_s: number; write_bytes_per_s: number[]; lag_s: number[] };
+}
+
+interface Host {
+	host: string;
+	local: boolean;
+	standby: boolean;
+	heard: boolean;
+	vmtwind?: boolean;
+	alerts?: { targets: number; failing: number; waiting: number; misconfigured: boolean };
+	unprotected?: string[];
+}
+
+interface SiteEvent {
+	id: string;
+	cause: string;
+	alarm: boolean;
+	unit: string | null;
+	host: string | null;
+	began: number;
+	raised: number;
+	ended: number | null;
+	text: string;
+	end_text: string | null;
+	steps: Record<string, number>;
+}
+
+interface State {
+	time: number;
+	written: number;
+	maintenance: boolean;
+	hosts: Host[];
+	units: Unit[];
+	alarms: SiteEvent[];
+}
+
+interface CockpitProcess<T> extends Promise<T> {
+	stream(take: (output: T) => void): void;
+}
+
+declare const cockpit: {
+	file(path: string, options: { syntax: JSON }): { watch(take: (content: any) => void): void };
+	spawn<T = string>(argv: string[], options: { superuser?: "require"; err?: "out" | "message"; binary?: boolean }): CockpitProcess<T>;
+	dbus(name: null, options: { bus: "internal" }): {
+		proxy(type: string, path: string): EventTarget & { Current?: string; wait(done: () => void): void };
+	};
+	location: { path: string[] };
+	manifests: Record<string, object>;
+	jump(path: string): void;
+	addEventListener(type: "locationchanged", listener: () => void): void;
+};

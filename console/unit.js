@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+// One unit's page.
+import { button, decisions, everyday } from "./actions.js";
+import { chart } from "./chart.js";
+import { card, h, prose } from "./dom.js";
+import { outputOf } from "./jobs.js";
+import { banner, causeOf, eventList, liveNote, mirrorBadge, resyncOf, staleBanner, verdictOf, vmWords } from "./parts.js";
+import { byHost, primaryOf, site } from "./site.js";
+import { bytes, capital, clock, date } from "./words.js";
+
+const EVENTS_SHOWN = 5;
+const LOG_LINES = "40";
+
+/** cockpit-machines shows only the VMs of its own host. @param {Unit} unit */
+function consoleLink(unit) {
+	const mirror = unit.hosts.find(candidate => candidate.host === unit.vm.host);
+	const path = `/machines#/vm?name=${encodeURIComponent(unit.domain ?? unit.unit)}&connection=system`;
+	if (!mirror || unit.vm.state === "off" || !cockpit.manifests.machines)
+		return null;
+	if (mirror.local) {
+		return h("a", { id: "console", href: path, onclick: event => {
+			event.preventDefault();
+			cockpit.jump(path);
+		} }, "Open the VM's console");
+	}
+	const url = new URL(path, location.origin);
+	url.hostname = mirror.host;
+	return h("a", { id: "console", href: url.href, target: "_blank", rel: "noopener" }, `Open the VM's console on ${mirror.host}`);
+}
+
+/** @param {Mirror} mirror */
+function mirrorRow(mirror) {
+	const data = mirror.uptodate === null ? "" : mirror.uptodate ? "up to date" : "not up to date";
+	const trouble = mirror.text || mirror.ready?.text;
+	return h("li", {}, h("div", {},
+		h("p.title", {}, h("strong", {}, mirror.host), mirrorBadge(mirror), h("span.note", {}, data)),
+		trouble && h("p", {}, prose(`${capital(trouble)}.`)),
+		mirror.outlook && h("p", {}, prose(mirror.outlook))));
+}
+
+/** @param {Unit} unit */
+function mirrorCard(unit) {
+	const verified = unit.last_verify ? `${date(unit.last_verify)}: ${unit.last_verify_differed ? "they differed" : "equal"}` : "Never";
+	return card("Mirror", h("ul.rows", {}, byHost(unit.hosts).map(mirrorRow)), resyncOf(unit),
+		h("dl", {},
+			h("dt", {}, "Mode"), h("dd", {}, (primaryOf(unit) ?? unit.hosts[0]).mode ?? "Not known"),
+			h("dt", {}, "Copies compared"), h("dd", {}, verified)));
+}
+
+/** @param {Unit} unit */
+function chartCard({ recent }) {
+	return card("Activity",
+		chart("Writes", recent.write_bytes_per_s, recent.step_s, value => `${bytes(value)}/s`),
+		chart("Lag of the other host", recent.lag_s, recent.step_s, value => `${value} s`));
+}
+
+/** @param {Unit} unit */
+function failoverCard(unit) {
+	const event = site.events.find(candidate => candidate.unit === unit.unit && candidate.cause === "failover");
+	if (!event)
+		return card("Last failover", h("p.note", {}, "None is recorded."));
+	const to = unit.hosts.find(mirror => mirror.host !== event.host)?.host;
+	/** @type {Record<string, string>} */
+	const words = {
+		silent: `${event.host} is heard for the last time`,
+		left: `${event.host} has left the cluster`,
+		failed: `Pacemaker reports a failure on ${event.host}`,
+		fenced: `${event.host} is fenced`,
+		promoted: `${to} takes the data over`,
+		running: `${unit.unit} is started on ${to}`,
+	};
+	const steps = Object.entries(event.steps).sort((a, b) => a[1] - b[1]);
+	return card("Last failover", h("p.note", {}, date(event.began)),
+		h("ol.timeline", {}, steps.map(([step, time]) =>
+			h("li", {}, h("strong", {}, `${time - event.began} s`), h("span", {}, words[step] ?? step), h("span.note", {}, clock(time))))));
+}
+
+/** Only root may ask for these. @param {string} title @param {string[]} argv @param {Unit} unit */
+function outputCard(title, argv, unit) {
+	if (!site.admin)
+		return card(title, h("p.note", {}, "This needs administrative access."));
+	const version = [unit.vm.state, ...unit.hosts.map(mirror => `${mirror.state} ${mirror.colour} ${mirror.mode}`)].join();
+	return card(title, h("p.note", {}, h("code", {}, ["vmtwin", ...argv].join(" "))),
+		h(argv[0] === "log" ? "div.scroll" : "div.scroll.start", { tabindex: 0, role: "group", "aria-label": `Output of ${argv[0]}` }, h("pre", {}, outputOf(argv, version))));
+}
+
+/** @param {Unit} unit */
+function decisionCard(unit) {
+	return card("Decisions",
+		h("p", {}, "vmtwin never chooses between two versions of your data, and never uses a copy that may be old. You decide that here."),
+		h("div.buttons", {}, decisions(unit).map(button)));
+}
+
+/** @param {State} state @param {string} name */
+export function unitPage(state, name) {
+	const unit = state.units.find(candidate => candidate.unit === name);
+	const back = h("nav", { "aria-label": "Breadcrumb" }, h("a", { id: "back", href: "#/" }, "Mirrored virtual machines"), ` › ${name}`);
+	const title = h("div.title", {}, h("h1", { id: "top", tabindex: -1 }, name), liveNote());
+	if (!unit)
+		return [back, title, h("p", {}, "This host has no such unit.")];
+	const { colour, word } = verdictOf(unit);
+	return [
+		back,
+		title,
+		staleBanner() || banner(colour, word, [`${vmWords(unit)}. `, ...causeOf(unit)]),
+		h("div.buttons", {}, everyday(unit).map(button), consoleLink(unit)),
+		h("div.columns", {}, mirrorCard(unit), chartCard(unit), failoverCard(unit),
+			card("Events", eventList(site.events.filter(event => event.unit === name).slice(0, EVENTS_SHOWN)))),
+		outputCard("Explanation", ["explain", name], unit),
+		outputCard("Log", ["log", name, "-n", LOG_LINES], unit),
+		site.admin && decisionCard(unit),
+	];
+}

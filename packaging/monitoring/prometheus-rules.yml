@@ -1,0 +1,86 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Alert rules for the metrics of `vmtwin metrics`. Name this file under rule_files in prometheus.yml.
+groups:
+  - name: vmtwin
+    rules:
+      - alert: VmtwinAway
+        expr: vmtwin_up == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "vmtwind or vmtwin-watch does not answer on {{ $labels.host }}"
+      - alert: VmtwinMetricsOld
+        expr: time() - node_textfile_mtime_seconds{file=~".*vmtwin.prom"} > 120
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "vmtwin's metrics on {{ $labels.instance }} are old; see systemctl status vmtwin-metrics"
+      - alert: VmtwinVmDown
+        expr: min by (pair, unit) (vmtwin_vm_health) == 2
+        for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.unit }} on {{ $labels.pair }} should run, and does not"
+      - alert: VmtwinVmPaused
+        expr: max by (pair, unit) (vmtwin_vm_state{state="paused"}) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.unit }} on {{ $labels.pair }} is paused"
+      - alert: VmtwinWritesHeld
+        expr: rate(vmtwin_frozen_seconds_total[2m]) > 0.9
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.unit }} cannot write on {{ $labels.host }}"
+      - alert: VmtwinFork
+        expr: max by (pair, unit) (vmtwin_unit_fork) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "The hosts {{ $labels.pair }} have different versions of {{ $labels.unit }}"
+      - alert: VmtwinFailover
+        expr: time() - max by (pair, unit) (vmtwin_last_failover_timestamp_seconds) < 1800
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.unit }} on {{ $labels.pair }} has failed over"
+      - alert: VmtwinOneCopy
+        expr: max by (pair, unit) (vmtwin_unit_copies) < 2 unless on (pair) vmtwin_planned_work == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.unit }} on {{ $labels.pair }} lacks its second copy"
+      - alert: VmtwinPlannedWorkForgotten
+        expr: max by (pair) (vmtwin_planned_work) == 1
+        for: 1d
+        labels: {severity: warning}
+        annotations:
+          summary: "A host of {{ $labels.pair }} has been in standby or maintenance for a day"
+      - alert: VmtwinNotReady
+        expr: vmtwin_unit_ready == 0 unless on (pair) vmtwin_planned_work == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.host }} is not ready to run {{ $labels.unit }}; see vmtwin status"
+      - alert: VmtwinResyncStalled
+        expr: vmtwin_resync_remaining_bytes > 0 and changes(vmtwin_resync_remaining_bytes[3m]) == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The resync of {{ $labels.unit }} to {{ $labels.host }} does not advance"
+      - alert: VmtwinCopiesDiffered
+        expr: max by (pair, unit) (vmtwin_last_verify_differed) == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "The last comparison of {{ $labels.unit }} on {{ $labels.pair }} found differences; check the disks, and compare again"
+      - alert: VmtwinSpaceLow
+        expr: min by (pair, host) (vmtwin_store_free_bytes / vmtwin_store_size_bytes) < 0.1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Less than 10% are free for the VMs on {{ $labels.host }}"
+      - alert: VmtwinAlertsNotSent
+        expr: vmtwin_alert_targets_failing > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.host }} cannot send its own alerts; run vmtwin alert --test there"

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "alarm/delivery.h"
+
+#include <errno.h>
+#include <signal.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/paths.h"
+#include "base/spawn.h"
+#include "base/text.h"
+
+#define HELPER VT_LIBEXEC_DIR "/vmtwin-alert"
+
+int al_delivery_start(struct al_delivery *d, const struct vt_target *target, const char *from,
+		      struct json_object *message, struct vt_fail *fail)
+{
+	char number[16];
+	char *const argv[] = {(char *)HELPER, (char *)"--fd", number, NULL};
+	struct json_object *order = vt_json_begin();
+	vt_json_number(order, "kind", target->kind);
+	vt_json_text(order, "to", target->text);
+	vt_json_text(order, "from", from);
+	json_object_object_add(order, "message", message);
+	int fd = memfd_create("delivery", MFD_CLOEXEC);
+	snprintf(number, sizeof number, "%d", fd);
+	pid_t pid = fd < 0 || dprintf(fd, "%s", vt_json_line(order)) < 0
+			? -errno
+			: vt_spawn(argv, fd, VT_SPAWN_DETACHED);
+	json_object_put(order);
+	if (pid < 0 && fd >= 0)
+		close(fd);
+	if (pid < 0)
+		return vt_fail(fail, pid, HELPER " cannot be started: %s", strerror(-pid));
+	*d = (struct al_delivery){.pid = pid,
+				  .fd = fd,
+				  .end_ns = vt_boottime_in_ms(AL_DELIVERY_S * 1000L)};
+	return 0;
+}
+
+/* If the helper died before it had taken its order, that is still there. */
+static int tell_failure(const struct al_delivery *d, int status, struct vt_fail *fail)
+{
+	char said[400] = "", line[sizeof said];
+	ssize_t len = pread(d->fd, said, sizeof said - 1, 0);
+	while (len > 0 && said[len - 1] == '\n')
+		said[--len] = '\0';
+	vt_text_line(line, sizeof line, strncmp(said, "{ \"kind\"", 8) == 0 ? "" : said);
+	if (vt_ms_until(d->end_ns) == 0)
+		return vt_fail(fail, -ETIMEDOUT, "no answer within %d s", AL_DELIVERY_S);
+	if (line[0])
+		return vt_fail(fail, -EIO, "%s", line);
+	return WIFEXITED(status) ? vt_fail(fail, -EIO, "exit code %d", WEXITSTATUS(status))
+				 : vt_fail(fail, -EIO, "killed by signal %d", WTERMSIG(status));
+}
+
+int al_delivery_poll(struct al_delivery *d, struct vt_fail *fail)
+{
+	int status = -1;
+	if (waitpid(d->pid, &status, WNOHANG) == 0) {
+		if (vt_ms_until(d->end_ns) == 0)
+			kill(-d->pid, SIGKILL);
+		return -EINPROGRESS;
+	}
+	int rc = status == 0 ? 0 : tell_failure(d, status, fail);
+	close(d->fd);
+	d->pid = 0;
+	return rc;
+}

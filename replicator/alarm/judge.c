@@ -1,0 +1,234 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "alarm/internal.h"
+
+#include <stdio.h>
+
+#define XXH_INLINE_ALL
+#include <xxhash.h>
+
+#define PLANNED_MAX_S 86400 /* a standby that was forgotten is no planned work */
+#define FLAP_WINDOW_S 3600
+#define FLAP_FACTOR 4
+#define LOOK_MAX_S 10 /* a longer gap between two looks proves nothing */
+
+struct round {
+	struct al_judge *j;
+	const struct al_site *site;
+	struct al_history *history;
+	int64_t elapsed_s;
+};
+
+static struct al_case case_of(const struct round *r, struct al_memory *memory,
+			      const struct sv_unit *unit)
+{
+	return (struct al_case){.site = r->site,
+				.history = r->history,
+				.memory = memory,
+				.unit = unit,
+				.host = memory == &r->j->host[1]};
+}
+
+static void record(struct round *r, struct al_case *c)
+{
+	struct al_event *e = &c->event;
+	e->id = XXH3_64bits_withSeed(&r->j->made, sizeof r->j->made, r->site->random) | 1;
+	r->j->made++;
+	e->raised = r->site->now;
+	e->ended = e->cause < AL_ALARMS ? 0 : e->raised;
+	snprintf(e->unit, sizeof e->unit, "%s", c->memory->unit);
+	al_merge(r->history, e);
+}
+
+/* The trouble with fencing is the site's; another one without a unit is one host's. */
+static bool is_about(const struct al_event *e, enum al_cause cause, const struct al_case *c)
+{
+	return e->cause == cause && al_is(e->unit, c->memory->unit) &&
+	       (c->unit || cause == AL_FENCING || al_is(e->host, c->site->host[c->host]));
+}
+
+/* What keeps coming back must stay away longer each time, so it is told once. */
+static int64_t calm_needed_s(const struct round *r, enum al_cause cause, const struct al_case *c)
+{
+	int64_t calm_s = al_delay_s(r->site, AL_CALM);
+	for (const struct al_event *e = r->history->event;
+	     e < r->history->event + r->history->count; e++)
+		if (is_about(e, cause, c) && e->ended &&
+		    r->site->now - e->ended < FLAP_WINDOW_S + calm_s &&
+		    calm_s * FLAP_FACTOR <= FLAP_WINDOW_S)
+			calm_s *= FLAP_FACTOR;
+	return calm_s;
+}
+
+static bool is_open(const struct round *r, enum al_cause cause, const struct al_case *c)
+{
+	for (const struct al_event *e = r->history->event;
+	     e < r->history->event + r->history->count; e++)
+		if (!e->ended && is_about(e, cause, c))
+			return true;
+	return false;
+}
+
+static void holds(struct round *r, enum al_cause cause, struct al_case *c)
+{
+	struct al_timer *t = &c->memory->timer[cause];
+	int64_t elapsed_s = t->began ? r->elapsed_s : 0;
+	*t = (struct al_timer){.began = t->began ? t->began : r->site->now,
+			       .held_s = t->held_s + elapsed_s,
+			       .counted_s = c->excused ? 0 : t->counted_s + elapsed_s};
+	bool due = (!c->excused && t->counted_s >= al_delay_s(r->site, c->delay)) ||
+		   t->held_s >= PLANNED_MAX_S;
+	if (!due || c->covered || !r->site->judges || is_open(r, cause, c))
+		return;
+	c->event.cause = cause;
+	c->event.began = t->began;
+	record(r, c);
+}
+
+static void is_over(struct round *r, enum al_cause cause, struct al_case *c)
+{
+	struct al_timer *t = &c->memory->timer[cause];
+	t->calm_s += r->elapsed_s;
+	if (t->calm_s >= al_delay_s(r->site, AL_CALM))
+		*t = (struct al_timer){.calm_s = t->calm_s};
+	if (!r->site->judges || !is_open(r, cause, c) || t->calm_s < calm_needed_s(r, cause, c))
+		return;
+	for (struct al_event *e = r->history->event; e < r->history->event + r->history->count; e++)
+		/* A failover that left two copies is told first, too. */
+		if (!e->ended && is_about(e, cause, c) &&
+		    (r->site->now < e->raised ||
+		     r->site->now - e->raised >= al_delay_s(r->site, AL_CALM)))
+			al_end(r->history, e, r->site->now, c->event.text);
+}
+
+static void judge_cause(struct round *r, enum al_cause cause, struct al_memory *memory,
+			const struct sv_unit *unit)
+{
+	struct al_case c = case_of(r, memory, unit);
+	int64_t began = memory->timer[cause].began;
+	al_time_text(began ? began : r->site->now, r->site->now, c.since);
+	enum al_answer answer = al_ask(cause, &c);
+	if (answer == AL_YES)
+		holds(r, cause, &c);
+	else if (answer == AL_NO)
+		is_over(r, cause, &c);
+	else
+		memory->timer[cause].calm_s = 0;
+}
+
+/* The worker tells its last one for as long as it runs. */
+static void follow_verify(struct round *r, struct al_memory *memory, const struct sv_unit *unit)
+{
+	const struct al_figures *f = al_figures_of(r->site->news[0], unit->name);
+	if (!f || !f->value[VT_VERIFY_TIME])
+		return;
+	struct al_case c = case_of(r, memory, unit);
+	struct al_event *e = &c.event;
+	unsigned long long found = f->value[VT_VERIFY_FOUND];
+	e->cause = found ? AL_DIFFERENCES : AL_VERIFIED;
+	e->began = (int64_t)f->value[VT_VERIFY_TIME];
+	const struct al_event *last = al_last(r->history, e->cause, unit->name, NULL);
+	if (last && last->began >= e->began)
+		return;
+	snprintf(e->host, sizeof e->host, "%s", unit->host[1].name);
+	al_say(e, "The comparison of %s that ended at %s found ", unit->name,
+	       al_time_text(e->began, r->site->now, c.since));
+	if (found)
+		al_say(e,
+		       "%llu difference%s between the copies on %s and %s. vmtwin repairs the copy "
+		       "on %s. Check the disks and the memory of both hosts.",
+		       found, found == 1 ? "" : "s", unit->host[0].name, e->host, e->host);
+	else
+		al_say(e, "both copies equal.");
+	record(r, &c);
+}
+
+static bool has_unit(const struct sv_list *list, const char *name)
+{
+	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
+		if (al_is(u->name, name))
+			return true;
+	return false;
+}
+
+static void forget_removed(struct round *r)
+{
+	struct al_judge *j = r->j;
+	char text[VT_UNIT_NAME_MAX + 32];
+	for (unsigned i = j->units; i > 0; i--)
+		if (!has_unit(r->site->list, j->unit[i - 1].unit))
+			j->unit[i - 1] = j->unit[--j->units];
+	for (struct al_event *e = r->history->event; e < r->history->event + r->history->count;
+	     e++) {
+		if (e->ended || !e->unit[0] || !r->site->judges || has_unit(r->site->list, e->unit))
+			continue;
+		snprintf(text, sizeof text, "%s is no longer protected.", e->unit);
+		al_end(r->history, e, r->site->now, text);
+	}
+}
+
+/* There is room: those of removed units are gone. */
+static struct al_memory *memory_of(struct al_judge *j, const char *unit)
+{
+	for (struct al_memory *m = j->unit; m < j->unit + j->units; m++)
+		if (al_is(m->unit, unit))
+			return m;
+	struct al_memory *m = &j->unit[j->units++];
+	*m = (struct al_memory){.excused = true};
+	snprintf(m->unit, sizeof m->unit, "%s", unit);
+	return m;
+}
+
+static void judge_units(struct round *r)
+{
+	const struct sv_list *list = r->site->list;
+	forget_removed(r);
+	al_follow_fencing(r->j, r->site);
+	r->j->looked = true;
+	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++) {
+		struct al_case c = case_of(r, memory_of(r->j, u->name), u);
+		if (al_follow_trip(r->j, &c))
+			record(r, &c);
+		follow_verify(r, c.memory, u);
+		for (enum al_cause cause = 0; cause < AL_FENCING; cause++)
+			judge_cause(r, cause, c.memory, u);
+	}
+	judge_cause(r, AL_FENCING, &r->j->host[0], NULL);
+}
+
+/* A target that is new hears of what is open, and not of the past. */
+static void address(struct round *r)
+{
+	for (struct al_event *e = r->history->event; e < r->history->event + r->history->count; e++)
+		for (int i = 0; i < 2 && !e->ended && r->site->news[i]; i++)
+			for (unsigned t = 0; t < r->site->news[i]->targets; t++)
+				al_mark(r->history, e, r->site->news[i]->target[t].target,
+					AL_UNTOLD);
+}
+
+void al_judge(struct al_judge *j, const struct al_site *site, struct al_history *h)
+{
+	struct round r = {.j = j,
+			  .site = site,
+			  .history = h,
+			  .elapsed_s = site->clock_s - j->clock_s};
+	if (r.elapsed_s > LOOK_MAX_S)
+		r.elapsed_s = LOOK_MAX_S;
+	j->clock_s = site->clock_s;
+	if (site->news[0]->vmtwind && site->joined)
+		judge_units(&r);
+	for (int i = 0; i < 2; i++) {
+		judge_cause(&r, AL_SPACE, &j->host[i], NULL);
+		judge_cause(&r, AL_AWAY, &j->host[i], NULL);
+	}
+	address(&r);
+	al_trim(h);
+}
+
+bool al_unsettled(const struct al_judge *j, const struct al_site *site)
+{
+	for (const struct al_memory *m = j->unit; m < j->unit + j->units; m++)
+		if (al_trip_lost(&m->trip) &&
+		    site->clock_s - m->trip.began_s < al_delay_s(site, AL_TAKEOVER))
+			return true;
+	return false;
+}

@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * From looks at the site to events: which trouble has lasted long enough to be an alarm, and which
+ * has been over for long enough. docs/MONITORING.md has the rules. Pure.
+ *
+ *   causes.c  does a cause hold now, and in which words     trip.c  a VM's way to the other host
+ *   judge.c   for how long; raising and ending events
+ */
+#ifndef VMTWIN_ALARM_JUDGE_H
+#define VMTWIN_ALARM_JUDGE_H
+
+#include "alarm/history.h"
+#include "alarm/news.h"
+#include "pacemaker/view.h"
+#include "status/view.h"
+
+/* One look. Of two hosts, this one comes first. */
+struct al_site {
+	int64_t now;	 /* since 1970 */
+	int64_t clock_s; /* of a clock that nobody sets */
+	long patience_s;
+	const char *host[2];
+	const struct al_news *news[2];	   /* the second NULL: that host is not heard */
+	const struct sv_list *list;	   /* means nothing unless news[0]->vmtwind */
+	const struct pacemaker_view *view; /* NULL: Pacemaker does not answer */
+	bool joined, quorate;		   /* vmtwind is in the cluster; that has quorum */
+	bool standby[2], maintenance;	   /* as Pacemaker said last */
+	bool judges;			   /* else only what happens on this host is recorded */
+	uint64_t random;
+};
+
+struct al_timer {
+	int64_t began;	   /* 0: the cause has not held lately */
+	int64_t held_s;	   /* so long it has held */
+	int64_t counted_s; /* so much of that was no planned work */
+	int64_t calm_s;	   /* so long it has not */
+};
+
+/* Where the VM ran last, and what has happened since. */
+struct al_trip {
+	bool known; /* it has run, and was not stopped on purpose since */
+	int from;
+	bool stepped_down; /* that host was seen without the VM's mirror, in the cluster */
+	int64_t began_s;   /* by clock_s; 0: it still runs there */
+	int64_t step[AL_STEPS];
+};
+
+struct al_memory {
+	char unit[VT_UNIT_NAME_MAX + 1];
+	struct al_timer timer[AL_ALARMS];
+	struct al_trip trip;
+	bool excused; /* the second copy is missing because of planned work, or was never seen */
+	uint64_t done_bytes;
+	uint64_t failure;	  /* what stands for Pacemaker's last failure of the unit */
+	int64_t failed, failed_s; /* when that changed, by both clocks */
+};
+
+/* Large. All zero at first. */
+struct al_judge {
+	int64_t clock_s; /* of the last look */
+	uint64_t made;	 /* events */
+	char record[24]; /* of the other host's last fencing */
+	int64_t fenced, fenced_s;
+	bool looked; /* at the units */
+	struct al_memory host[2];
+	unsigned units;
+	struct al_memory unit[VT_UNITS_MAX];
+};
+
+/* To be called about once a second. */
+void al_judge(struct al_judge *j, const struct al_site *site, struct al_history *h);
+/* A VM is on its way from a lost host: what is told now would be told again for it. */
+bool al_unsettled(const struct al_judge *j, const struct al_site *site);
+/* Copies that are up to date, as far as it is known. */
+unsigned al_copies(const struct sv_unit *unit);
+bool al_planned(const struct al_site *site);
+
+#endif

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vmtwin alert --test: a message to each target, in the way that an alarm takes. */
+#include "alert/alert.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <unistd.h>
+
+#include "alarm/delivery.h"
+#include "base/paths.h"
+#include "base/state.h"
+#include "base/unitconf.h"
+#include "unit/command.h"
+
+#define LOOK_MS 20
+
+static struct json_object *test_message(void)
+{
+	char host[VT_HOST_NAME_MAX + 1] = "", subject[sizeof host + 32], body[2 * sizeof host],
+				     text[4 * sizeof host];
+	struct json_object *message = vt_json_begin();
+	gethostname(host, sizeof host - 1);
+	snprintf(subject, sizeof subject, "vmtwin test from %s", host);
+	snprintf(body, sizeof body, "This is a test. Alarms from %s will reach you in this way.\n",
+		 host);
+	snprintf(text, sizeof text, "%s\n\n%s", subject, body);
+	vt_json_id(message, "id", vt_random_u64());
+	vt_json_text(message, "kind", "test");
+	vt_json_text(message, "host", host);
+	vt_json_text(message, "subject", subject);
+	vt_json_text(message, "body", body);
+	vt_json_text(message, "text", text);
+	vt_json_array(message, "events");
+	return message;
+}
+
+static bool try_target(const struct vt_command *cmd, const struct vt_target *target,
+		       const char *from, struct json_object *message)
+{
+	struct al_delivery delivery;
+	struct vt_fail fail = {0};
+	const char *what = message ? "the test" : "the heartbeat";
+	if (al_delivery_start(&delivery, target, from, message, &fail) == 0)
+		while (al_delivery_poll(&delivery, &fail) == -EINPROGRESS)
+			poll(NULL, 0, LOOK_MS);
+	if (fail.code)
+		vt_command_error(cmd, EX_FAILED, "cannot send %s to %s: %s", what, target->shown,
+				 fail.text);
+	else if (target->kind == VT_TARGET_MAIL)
+		printf("sendmail has accepted %s for %s; make sure that it arrives\n", what,
+		       target->shown);
+	else
+		printf("sent %s to %s\n", what, target->shown);
+	return !fail.code;
+}
+
+static int test(const struct vt_command *cmd)
+{
+	struct vt_alertconf conf;
+	struct vt_fail fail = {0};
+	bool well = true;
+	if (geteuid() != 0)
+		return vt_command_error(cmd, EX_FAILED, "run this as root; nothing was sent");
+	if (vt_alertconf_load(&conf, VT_ALERT_CONF, &fail) < 0)
+		return vt_command_error(cmd, EX_FAILED, "%s; nothing was sent", fail.text);
+	for (unsigned i = 0; i < conf.targets; i++)
+		well = try_target(cmd, &conf.target[i], conf.from, test_message()) && well;
+	if (conf.heartbeat.text[0])
+		well = try_target(cmd, &conf.heartbeat, "", NULL) && well;
+	if (conf.targets == 0)
+		return vt_command_error(cmd, EX_FAILED,
+					"nobody is told of trouble; write a line such as 'alert = "
+					"mailto:ops@example.org' into " VT_ALERT_CONF
+					" on both hosts");
+	if (!vt_state_is_kept())
+		return vt_command_error(cmd, EX_FAILED,
+					"no alarm would be sent, because vmtwin-watch does not "
+					"run; run `systemctl restart vmtwin-watch`");
+	return well ? EX_DONE : EX_FAILED;
+}
+
+static int run(const struct vt_command *cmd, int argc, char **argv)
+{
+	bool wanted = false;
+	const struct vt_option_into options[] = {{"test", NULL, &wanted}, {0}};
+	int c = vt_options(cmd, argc, argv, options);
+	if (c != VT_OPTION_END)
+		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
+	if (!wanted || optind < argc)
+		return vt_command_error(cmd, EX_BAD_USAGE,
+					"to send a test message, run `vmtwin alert --test`");
+	return test(cmd);
+}
+
+const struct vt_command alert_command = {
+    .name = "alert",
+    .summary = "",
+    .help =
+	"Usage: vmtwin alert --test\n\n"
+	"Sends a test message from this host to everybody in " VT_ALERT_CONF ", and one\n"
+	"heartbeat. Run it on both hosts. One line in that file is enough:\n\n"
+	"  alert = mailto:ops@example.org\n\n"
+	"vmtwin-alert.conf(5) also explains webhooks and commands.\n\n"
+	"Exit codes: 0 all were sent, 1 one was not, or nobody would be told, 64 wrong usage.\n",
+    .run = run,
+};
