@@ -228,8 +228,8 @@ static void take_cluster(struct sp_job *j)
 static void take_log(struct sp_job *j)
 {
 	if (access("/run/systemd/system", F_OK) == 0)
-		TAKE(j, "vmtwind.journal", "journalctl", "-u", "vmtwind", "-n", JOURNAL_LINES,
-		     "--no-pager", "-o", "short-iso-precise");
+		TAKE(j, "vmtwind.journal", "journalctl", "-u", "vmtwind", "-u", "vmtwin-watch",
+		     "-n", JOURNAL_LINES, "--no-pager", "-o", "short-iso-precise");
 	else
 		note(j, "vmtwind.journal", "not taken: systemd does not run here");
 }
@@ -400,6 +400,8 @@ int sp_collect(struct sp_job *j, struct vt_fail *fail)
 		rc = take_blanked(j, VT_HOST_CONF, "vmtwind.conf", VT_HOST_CONF, vt_blank_unit);
 	if (rc == 0 && access("/var/log/vmtwind.out", F_OK) == 0)
 		rc = take_file(j, "/var/log/vmtwind.out", "vmtwind.log");
+	if (rc == 0 && access(VT_EVENTS_DIR "/" VT_EVENTS_FILE, F_OK) == 0)
+		rc = take_file(j, VT_EVENTS_DIR "/" VT_EVENTS_FILE, VT_EVENTS_FILE);
 	take_log(j);
 	take_own(j);
 	take_cluster(j);

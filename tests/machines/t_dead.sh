@@ -11,6 +11,5 @@ dies() { # HOST WHO
 
 dies "$(vm_host)" primary
 check "$scenario: the VM runs on $secondary" vm_runs_on "$secondary"
-[ "$VT_SOAK" = yes ] || exit 0
 dies "$(other "$(vm_host)")" secondary
 check "$scenario: the VM never stopped" same_vm

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Somebody at the console, in Chromium. Reads a step from each line of its input, with tabs between the words, and answers with one
+// line: "ok" and what there is to tell, or "failed" and why. tests/machines/lib/page.sh is the other side.
+import { execFileSync } from "node:child_process";
+import { createInterface } from "node:readline";
+import { tool } from "./tools.js";
+
+const PATIENCE_MS = 120000;
+const JOB_MS = 600000;
+const WIDTHS = [1400, 390];
+const HEIGHT = 900;
+
+const browser = await tool("playwright-core").chromium.launch({
+	executablePath: execFileSync("sh", ["-c", "command -v chromium"], { encoding: "utf8" }).trim(),
+	args: ["--no-proxy-server", `--host-resolver-rules=${process.env.VT_RESOLVE ?? ""}`],
+});
+let page, frame, errors;
+
+async function enter(url) {
+	await page.goto(url);
+	const element = await page.waitForSelector("iframe[name$='/vmtwin'][data-loaded]");
+	frame = await element.contentFrame();
+	await frame.waitForSelector(".banner");
+	await frame.evaluate(() => { window.neverReloaded = true; });
+}
+
+async function newPage() {
+	await page?.context().close();
+	page = await (await browser.newContext({ ignoreHTTPSErrors: true, viewport: { width: WIDTHS[0], height: HEIGHT } })).newPage();
+	page.setDefaultTimeout(PATIENCE_MS);
+	errors = [];
+	page.on("pageerror", error => error.stack?.includes("/vmtwin/") && errors.push(error.message));
+	page.on("console", message => message.type() === "error" && message.location().url.includes("/vmtwin/") && errors.push(message.text()));
+}
+
+// As a person without a mouse does it.
+async function press(locator) {
+	await locator.and(frame.locator(":enabled, a")).focus();
+	await page.keyboard.press("Enter");
+}
+
+async function axe() {
+	await frame.evaluate(tool("axe-core").source);
+	const { violations } = await frame.evaluate(() => window.axe.run(document));
+	const serious = violations.filter(({ impact }) => impact === "serious" || impact === "critical");
+	if (serious.length > 0)
+		throw new Error(serious.map(({ id, nodes }) => `${id}: ${nodes[0].html} ${nodes[0].failureSummary}`).join("; "));
+}
+
+async function look(name, width, colorScheme) {
+	await page.emulateMedia({ colorScheme });
+	await page.setViewportSize({ width, height: HEIGHT });
+	await frame.waitForFunction(dark => document.documentElement.classList.contains("dark") === dark, colorScheme === "dark");
+	await frame.waitForFunction(most => window.innerWidth <= most, width);
+	await axe();
+	const beyond = await frame.evaluate(() => ({
+		width: document.documentElement.scrollWidth - window.innerWidth,
+		height: document.querySelector("dialog").open ? 0 : document.documentElement.scrollHeight - window.innerHeight,
+	}));
+	if (beyond.width > 0)
+		throw new Error(`${name} is ${beyond.width} pixels wider than ${width}`);
+	await page.setViewportSize({ width, height: HEIGHT + beyond.height });
+	await page.screenshot({ path: `${name}-${width}-${colorScheme}.png`, animations: "disabled" });
+}
+
+const steps = {
+	// Administrative access is asked for in any case: Cockpit must be the one that refuses it.
+	async login(url, user, password) {
+		await newPage();
+		await page.goto(url);
+		await page.evaluate(name => localStorage.setItem(`superuser:${name}`, "any"), user);
+		await page.fill("#login-user-input", user);
+		await page.fill("#login-password-input", password);
+		await page.click("#login-button");
+		await page.waitForSelector("iframe");
+		await enter(url);
+	},
+	async visit(url) {
+		await newPage();
+		await enter(url);
+	},
+	open: name => press(frame.getByRole("link", { name, exact: true })),
+	sees: (selector, pattern) => frame.locator(selector).filter({ hasText: new RegExp(pattern) }).first().waitFor({ timeout: JOB_MS }),
+	count: selector => frame.locator(selector).count(),
+	text: selector => frame.locator(selector).first().innerText(),
+	link: selector => frame.locator(selector).getAttribute("href"),
+	ask: label => frame.getByRole("button", { name: label, exact: true }).click(),
+	askByKey: label => press(frame.getByRole("button", { name: label, exact: true })),
+	choose: value => frame.locator(`dialog input[value="${value}"]`).check(),
+	type: text => frame.locator("dialog input[type=text]").fill(text),
+	async run() {
+		await press(frame.locator("#run"));
+		await steps.sees("#result", "Done|Failed");
+		return frame.locator("dialog").innerText();
+	},
+	async download(path) {
+		const [file] = await Promise.all([page.waitForEvent("download"), steps.run()]);
+		await file.saveAs(path);
+	},
+	close: () => page.keyboard.press("Escape"),
+	async follow(selector, pattern) {
+		await frame.locator(selector).click();
+		await page.frameLocator("iframe[name$='/machines']").getByText(new RegExp(pattern)).first().waitFor();
+		await page.goBack();
+	},
+	// Around the page, as an account could in its browser's tools.
+	spawn: (superuser, ...argv) => frame.evaluate(([words, options]) => window.cockpit.spawn(words, options).then(
+		output => `succeeded ${output}`, error => `refused ${error.problem ?? error.message}`), [argv, { superuser, err: "message" }]),
+	// Wide and narrow, light and dark: axe finds nothing serious, nothing sticks out, and a picture is taken.
+	async looks(name) {
+		for (const width of WIDTHS) {
+			for (const colorScheme of ["light", "dark"])
+				await look(name, width, colorScheme);
+		}
+		await page.emulateMedia({ colorScheme: "light" });
+		await page.setViewportSize({ width: WIDTHS[0], height: HEIGHT });
+	},
+	async unharmed() {
+		if (errors.length > 0 || !await frame.evaluate(() => window.neverReloaded))
+			throw new Error(errors.join("; ") || "the page was reloaded");
+	},
+};
+
+for await (const line of createInterface({ input: process.stdin })) {
+	const [step, ...words] = line.split("\t");
+	const answer = await steps[step](...words).then(
+		result => `ok ${["string", "number"].includes(typeof result) ? result : ""}`,
+		async error => `failed ${error.message} ${await frame?.locator("body").innerText({ timeout: 1000 }).catch(() => "") ?? ""}`);
+	process.stdout.write(`${answer.replace(/\s+/g, " ").trim()}\n`);
+}
+await browser.close();
