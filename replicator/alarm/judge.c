@@ -2,6 +2,7 @@
 #include "alarm/internal.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 
 #define XXH_INLINE_ALL
 #include <xxhash.h>
@@ -47,13 +48,12 @@ static bool is_about(const struct al_event *e, enum al_cause cause, const struct
 }
 
 /* What keeps coming back must stay away longer each time, so it is told once. */
-static int64_t calm_needed_s(const struct round *r, enum al_cause cause, const struct al_case *c)
+static int64_t calm_needed_s(const struct round *r, const struct al_event *open,
+			     const struct al_case *c)
 {
 	int64_t calm_s = al_delay_s(r->site, AL_CALM);
-	for (const struct al_event *e = r->history->event;
-	     e < r->history->event + r->history->count; e++)
-		if (is_about(e, cause, c) && e->ended &&
-		    r->site->now - e->ended < FLAP_WINDOW_S + calm_s &&
+	for (const struct al_event *e = r->history->event; e < open; e++)
+		if (is_about(e, open->cause, c) && open->raised - e->raised < FLAP_WINDOW_S &&
 		    calm_s * FLAP_FACTOR <= FLAP_WINDOW_S)
 			calm_s *= FLAP_FACTOR;
 	return calm_s;
@@ -90,14 +90,15 @@ static void is_over(struct round *r, enum al_cause cause, struct al_case *c)
 	t->calm_s += r->elapsed_s;
 	if (t->calm_s >= al_delay_s(r->site, AL_CALM))
 		*t = (struct al_timer){.calm_s = t->calm_s};
-	if (!r->site->judges || !is_open(r, cause, c) || t->calm_s < calm_needed_s(r, cause, c))
-		return;
-	for (struct al_event *e = r->history->event; e < r->history->event + r->history->count; e++)
-		/* A failover that left two copies is told first, too. */
-		if (!e->ended && is_about(e, cause, c) &&
-		    (r->site->now < e->raised ||
-		     r->site->now - e->raised >= al_delay_s(r->site, AL_CALM)))
+	for (struct al_event *e = r->history->event;
+	     r->site->judges && e < r->history->event + r->history->count; e++) {
+		if (e->ended || !is_about(e, cause, c))
+			continue;
+		/* A failover may leave two copies, so that it has been calm since before. */
+		int64_t needed_s = calm_needed_s(r, e, c);
+		if (t->calm_s >= needed_s && llabs(r->site->now - e->raised) >= needed_s)
 			al_end(r->history, e, r->site->now, c->event.text);
+	}
 }
 
 static void judge_cause(struct round *r, enum al_cause cause, struct al_memory *memory,

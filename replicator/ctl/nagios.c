@@ -35,7 +35,9 @@ static int print_line(int code, const char *text, const struct tally *t)
 
 int nagios_bad_usage(void)
 {
-	return print_line(NAGIOS_UNKNOWN, "wrong usage; it is: vmtwin status [UNIT] --nagios",
+	return print_line(NAGIOS_UNKNOWN,
+			  "wrong usage: --nagios goes with one unit or none, and with no other "
+			  "option",
 			  NULL);
 }
 

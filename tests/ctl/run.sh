@@ -131,6 +131,8 @@ destroy() { "$vmtwin" destroy vm1 --unit-dir "$units" --keep-data "$@"; }
 . tests/ctl/verify.sh
 # shellcheck source=tests/ctl/support.sh
 . tests/ctl/support.sh
+# shellcheck source=tests/ctl/watch.sh
+. tests/ctl/watch.sh
 # shellcheck source=tests/ctl/advice.sh
 . tests/ctl/advice.sh
 

@@ -3,13 +3,13 @@
 # docs/MONITORING.md, typed. Then the VM's host dies: one mail, the page follows, Prometheus knows, and the all-clear comes.
 
 set_up() {
-	local section line host
+	local section line host office
 	for host in host1 host2; do check "$host: check says that nobody is told" says 0 'would tell nobody' on "$host" vmtwin check; done
 	check "the office's servers" office_make &
+	office=$!
 	type_step packages both "apt-get install $watched_packages" || exit 1
-	wait $! || exit 1
-	type_step "a webhook and a heartbeat" both "umask 077; printf '%s\n' 'alert = http://web.example.org/hooks/$hook_token' \
-		'heartbeat = http://web.example.org/ping' >/etc/vmtwin/alert.conf" || exit 1
+	wait "$office" || exit 1
+	type_step "a webhook and a heartbeat" both "umask 077; printf '%s\n' 'alert = http://web.example.org/hooks/$hook_token' 'heartbeat = http://web.example.org/ping' >/etc/vmtwin/alert.conf" || exit 1
 	while read -r -u 5 section _ line; do
 		type_step "$section" both "${line%%  *# both}" || exit 1
 	done 5< <(blocks "$repo/docs/MONITORING.md")
@@ -22,7 +22,7 @@ secrets_seen() { # HOST
 		grep "$hook_token"
 }
 
-[ -e "$lab_dir/host3" ] || set_up
+set_up
 browser_start
 scenario "dead primary, watched"
 check "Prometheus has the writes" wait_for 120 prometheus_has 'vmtwin_operations_total{unit="vm1",operation="write"} > 0'

@@ -47,3 +47,10 @@ vm_put() {
 		host host1 "cd $vm_dir && virsh define vm1.xml && rm vm1.xml && virsh autostart vm1 && virsh start vm1" && read_back 1 120
 }
 vm_is_off() { [ "$(quiet_on "$1" timeout 10 virsh -q domstate vm1)" = "shut off" ]; } # HOST
+
+# One without a system, which costs no processor time. It ignores a shutdown, so its unit needs a short time for that.
+idle_vm_make() { # NAME DIRECTORY
+	host host1 "qemu-img create -q -f raw '$2/idle.raw' 64M && dd if=/dev/urandom of='$2/idle.raw' bs=1M count=4 seek=1 conv=notrunc status=none &&
+		virt-install --name '$1' --memory 32 --osinfo generic --virt-type $(cat "$guest/type") --import --disk '$2/idle.raw' \
+			--graphics none --noautoconsole --print-xml >idle.xml && virsh define idle.xml"
+}

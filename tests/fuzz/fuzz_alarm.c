@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* alert.conf, and what the other host's vmtwin-watch says, against any bytes. Whatever is taken can
+ * be told, and stays the same when it is passed on. */
+#include "tests/fuzz/fuzz.h"
+
+#include "alarm/message.h"
+#include "alarm/news.h"
+#include "base/json_read.h"
+
+static void as_conf(const char *text)
+{
+	struct vt_alertconf conf = {.targets = 0};
+	struct vt_fail fail = {0};
+	if (vt_alertconf_parse(&conf, text, "fuzz", &fail) < 0)
+		require(fail.text[0] && conf.targets == 0);
+	require(conf.targets <= VT_TARGETS_MAX);
+	for (const struct vt_target *t = conf.target; t < conf.target + conf.targets; t++)
+		require(t->kind != VT_TARGET_MAIL ||
+			(t->text[0] != '-' && !strpbrk(t->text, "\r\n ,|/<>")));
+}
+
+static void as_message(const char *text, size_t size)
+{
+	static struct al_history history, again;
+	static struct al_news news;
+	static struct al_message due;
+	struct json_object *message = vt_json_parse(text, size), *out = vt_json_begin(),
+			   *events = vt_json_array(out, "events");
+	history.count = again.count = 0;
+	al_news_take(&news, vt_json_get(message, "news"));
+	al_news_put(&news, out);
+	al_events_take(&history, vt_json_get(message, "events"));
+	al_trim(&history);
+	for (unsigned i = 0; i < history.count; i++)
+		al_event_put(&history.event[i], vt_json_element(events));
+	al_events_take(&again, events);
+	require(al_digest(&again) == al_digest(&history));
+	if (al_message_due(&due, &history, 1, 1800000000)) {
+		struct json_object *told =
+		    al_message_json(&due, &history, (const char *const[]){"a", "b"}, 1800000000);
+		require(!strpbrk(vt_json_get_text(told, "subject"), "\r\n"));
+		json_object_put(told);
+	}
+	json_object_put(out);
+	json_object_put(message);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+	char *text = calloc(1, size + 1);
+	require(text != NULL);
+	memcpy(text, data, size);
+	as_conf(text);
+	as_message(text, size);
+	free(text);
+	return 0;
+}

@@ -1,0 +1,462 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What people are told, and when: a site is played second by second, as host2 sees it. */
+#include "tests/unit/unit.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <time.h>
+
+#include "alarm/judge.h"
+#include "alarm/message.h"
+#include "base/json_read.h"
+
+#define TARGET 7
+#define MINUTE 60
+#define HOUR 3600
+enum { HERE, THERE };
+
+static struct al_site site;
+static struct al_judge judge;
+static struct al_history history;
+static struct al_news news[2];
+static struct sv_list list;
+static struct pacemaker_view view;
+static char names[VT_UNITS_MAX][8];
+static bool server_down;
+static unsigned mails, mails_read;
+static char mail[64][16384];
+
+static void set_mirror(struct sv_host *h, const char *state, int uptodate)
+{
+	bool well = uptodate == 1 && strcmp(state, "unknown") != 0;
+	*h = (struct sv_host){.name = h->name,
+			      .fenced = h->fenced,
+			      .state = state,
+			      .uptodate = uptodate,
+			      .text = "",
+			      .mode = "sync",
+			      .colour = well ? VT_GREEN : VT_ORANGE,
+			      .ready.state = well ? VT_READY_YES : VT_READY_UNTOLD,
+			      .resync = VT_PROGRESS_NONE,
+			      .held = -1,
+			      .silent_s = -1,
+			      .stop_s = -1};
+}
+
+static void set_vm(struct sv_unit *u, const char *word, int host, enum vt_colour colour)
+{
+	u->vm = (struct sv_vm){.word = word,
+			       .host = u->host[host].name,
+			       .text = "",
+			       .command = "",
+			       .colour = colour};
+}
+
+static void runs_on(struct sv_unit *u, int host)
+{
+	set_mirror(&u->host[host], "PRIM", 1);
+	set_mirror(&u->host[!host], "SECOND", 1);
+	set_vm(u, "running", host, VT_GREEN);
+}
+
+static void deliver(void)
+{
+	static struct al_message m;
+	if (server_down || al_unsettled(&judge, &site) ||
+	    !al_message_due(&m, &history, TARGET, site.now))
+		return;
+	struct json_object *json = al_message_json(&m, &history, site.host, site.now);
+	assert_true(mails < sizeof mail / sizeof *mail);
+	snprintf(mail[mails++], sizeof *mail, "%s", vt_json_get_text(json, "text"));
+	json_object_put(json);
+	al_message_delivered(&m, &history);
+}
+
+static void pass(long seconds)
+{
+	for (; seconds > 0; seconds--) {
+		site.now++;
+		site.clock_s++;
+		al_judge(&judge, &site, &history);
+		deliver();
+	}
+}
+
+static void nothing_told(void)
+{
+	if (mails_read < mails)
+		fail_msg("not expected: %s", mail[mails_read]);
+}
+
+static void last_has(const char *words)
+{
+	if (!strstr(mail[mails_read - 1], words))
+		fail_msg("no '%s' in: %s", words, mail[mails_read - 1]);
+}
+
+static void told(const char *words)
+{
+	assert_true(mails_read < mails);
+	mails_read++;
+	last_has(words);
+}
+
+static void told_only(const char *words)
+{
+	told(words);
+	nothing_told();
+}
+
+/* All run on host1. */
+static void begin(unsigned units)
+{
+	memset(&judge, 0, sizeof judge);
+	memset(&view, 0, sizeof view);
+	memset(news, 0, sizeof news);
+	history.count = mails = mails_read = 0;
+	server_down = false;
+	site = (struct al_site){.now = 1800000000,
+				.clock_s = 1000,
+				.patience_s = VT_PATIENCE_S,
+				.host = {"host2", "host1"},
+				.news = {&news[HERE], &news[THERE]},
+				.list = &list,
+				.view = &view,
+				.joined = true,
+				.quorate = true,
+				.judges = true};
+	list.count = view.resources = units;
+	for (int h = 0; h < 2; h++) {
+		snprintf(news[h].host, sizeof news[h].host, "%s", site.host[h]);
+		news[h].vmtwind = true;
+		news[h].units = units;
+	}
+	news[HERE].target[news[HERE].targets++].target = TARGET;
+	for (unsigned i = 0; i < units; i++) {
+		snprintf(names[i], sizeof names[i], "vm%u", i + 1);
+		list.unit[i] = (struct sv_unit){.name = names[i],
+						.domain = names[i],
+						.host = {{.name = "host2", .fenced = ""},
+							 {.name = "host1", .fenced = ""}}};
+		runs_on(&list.unit[i], THERE);
+		view.resource[i].kind = PACEMAKER_VM;
+		strcpy(view.resource[i].id, names[i]);
+		for (int h = 0; h < 2; h++) {
+			news[h].unit[i] =
+			    (struct al_figures){.value =
+						    {[VT_FREE_BYTES] = 50, [VT_SIZE_BYTES] = 100},
+						.loss = "nothing is lost"};
+			strcpy(news[h].unit[i].unit, names[i]);
+		}
+	}
+	pass(10);
+}
+
+static void host1_is_gone(struct sv_unit *u)
+{
+	set_mirror(&u->host[THERE], "unknown", -1);
+	u->host[THERE].gone = true;
+	u->host[THERE].silent_s = 6;
+}
+
+/* Until it is fenced. */
+static void host1_dies(void)
+{
+	site.news[THERE] = NULL;
+	for (struct sv_unit *u = list.unit; u < list.unit + list.count; u++) {
+		if (sv_is_primary(&u->host[THERE]))
+			set_vm(u, "?", THERE, VT_RED);
+		host1_is_gone(u);
+	}
+	pass(4);
+	for (struct sv_unit *u = list.unit; u < list.unit + list.count; u++) {
+		u->host[THERE].fenced = "f1";
+		set_mirror(&u->host[HERE], "ALONE", 1);
+		if (u->vm.colour == VT_RED)
+			set_vm(u, "off", HERE, VT_RED);
+	}
+	pass(1);
+}
+
+/* The other copy, of a VM that runs on host1. */
+static void loses_copy(struct sv_unit *u)
+{
+	set_mirror(&u->host[THERE], "ALONE", 1);
+	set_mirror(&u->host[HERE], "STOP", -1);
+}
+
+static void resyncs(struct sv_unit *u, long seconds, uint64_t bytes_per_s)
+{
+	set_mirror(&u->host[THERE], "PRIM", 1);
+	set_mirror(&u->host[HERE], "SECOND", 0);
+	u->host[HERE].resync.percent = 10;
+	for (; seconds > 0; seconds--) {
+		u->host[HERE].resync.done_bytes += bytes_per_s;
+		pass(1);
+	}
+}
+
+static void a_failover_in_words(void **state)
+{
+	(void)state;
+	begin(1);
+	host1_dies();
+	set_vm(list.unit, "running", HERE, VT_GREEN);
+	pass(10);
+	told_only(
+	    "vmtwin ALARM on host1/host2: failover (vm1)\n\nvm1 has been running on host2 since "
+	    "08:00:16 UTC, because host1 stopped "
+	    "answering and was fenced. Nothing is lost. Until host1 is back there is one copy.\n");
+	const int64_t *step = history.event[0].step;
+	assert_int_equal(step[AL_LEFT] - step[AL_SILENT], 6);
+	assert_int_equal(step[AL_FENCED] - step[AL_SILENT], 10);
+	assert_int_equal(step[AL_RUNNING] - step[AL_SILENT], 11);
+}
+
+/* Eight VMs start one after the other, two were here before, and all catch up one after the other.
+ */
+static void a_dead_host_is_one_message(void **state)
+{
+	(void)state;
+	begin(10);
+	runs_on(&list.unit[8], HERE);
+	runs_on(&list.unit[9], HERE);
+	pass(MINUTE);
+	host1_dies();
+	for (unsigned i = 0; i < 8; i++) {
+		pass(15);
+		set_vm(&list.unit[i], "running", HERE, VT_GREEN);
+	}
+	pass(HOUR);
+	told_only(" and 5 more), one copy only (vm");
+	for (unsigned i = 0; i < 10; i++) {
+		nothing_told();
+		runs_on(&list.unit[i], HERE);
+		pass(2 * MINUTE);
+	}
+	told_only("vmtwin all clear");
+	last_has("vm10 has two");
+}
+
+static void a_move_is_only_recorded(void **state)
+{
+	(void)state;
+	begin(1);
+	view.failure[view.failures++] =
+	    (struct pacemaker_failure){.rsc = "vm1", .node = "host1", .when = "last week"};
+	list.unit[0].host[THERE].fenced = "last week";
+	pass(HOUR);
+	set_vm(list.unit, "off", THERE, VT_RED);
+	set_mirror(&list.unit[0].host[THERE], "STOP", -1);
+	pass(5);
+	host1_is_gone(list.unit); /* it is rebooted, in order */
+	set_mirror(&list.unit[0].host[HERE], "ALONE", 1);
+	pass(5);
+	set_vm(list.unit, "running", HERE, VT_GREEN);
+	pass(3 * MINUTE);
+	runs_on(list.unit, HERE);
+	pass(HOUR);
+	nothing_told();
+	assert_int_equal(history.count, 1);
+	assert_string_equal(history.event[0].text, "vm1 was moved from host1 to host2.");
+}
+
+static void a_failure_is_no_move(void **state)
+{
+	(void)state;
+	begin(1);
+	view.failure[view.failures++] = (struct pacemaker_failure){.rsc = "vm1",
+								   .node = "host1",
+								   .task = "start",
+								   .reason = "no image",
+								   .when = "now"};
+	set_vm(list.unit, "off", THERE, VT_RED);
+	pass(10);
+	runs_on(list.unit, HERE);
+	pass(2 * MINUTE);
+	told("because the start of vm1 failed on host1: no image. Nothing is lost.\n");
+	told_only("all clear");
+}
+
+static void one_copy_after_five_minutes(void **state)
+{
+	(void)state;
+	begin(1);
+	loses_copy(list.unit);
+	pass(5 * MINUTE);
+	nothing_told();
+	pass(HOUR);
+	told_only("vm1 has had only one up-to-date copy since 08:00:11 UTC, on host1");
+	set_mirror(&list.unit[0].host[THERE], "unknown", -1);
+	pass(HOUR);
+	nothing_told(); /* not knowing is no all-clear */
+	runs_on(list.unit, THERE);
+	pass(MINUTE);
+	told_only("vm1 has two up-to-date copies again");
+}
+
+static void standby_and_its_resync_are_planned(void **state)
+{
+	(void)state;
+	begin(1);
+	site.standby[HERE] = true;
+	loses_copy(list.unit);
+	pass(8 * HOUR);
+	site.standby[HERE] = false;
+	resyncs(list.unit, 2 * HOUR, 1000);
+	runs_on(list.unit, THERE);
+	pass(HOUR);
+	nothing_told();
+	resyncs(list.unit, 6 * MINUTE, 1000); /* nobody has planned this one */
+	told_only("one copy only");
+}
+
+static void a_forgotten_standby(void **state)
+{
+	(void)state;
+	begin(1);
+	site.standby[HERE] = true;
+	loses_copy(list.unit);
+	pass(25 * HOUR);
+	told_only("one up-to-date copy since 2027-01-15 08:00:11 UTC");
+}
+
+static void the_only_host_in_service_dies(void **state)
+{
+	(void)state;
+	begin(1);
+	site.standby[HERE] = true;
+	loses_copy(list.unit);
+	pass(HOUR);
+	host1_is_gone(list.unit);
+	set_vm(list.unit, "off", HERE, VT_ORANGE);
+	pass(4 * MINUTE);
+	told_only("VM down (vm1)");
+	view.resource[0].disabled = true;
+	pass(MINUTE);
+	told_only("vm1 has been stopped on purpose");
+}
+
+static void a_resync_stalls(void **state)
+{
+	(void)state;
+	begin(1);
+	resyncs(list.unit, HOUR, 0);
+	told_only("resync does not advance (vm1)");
+	list.count = 0;
+	pass(MINUTE);
+	told_only("vm1 is no longer protected");
+}
+
+static void flapping_is_damped(void **state)
+{
+	(void)state;
+	begin(1);
+	for (int i = 0; i < 100; i++) {
+		set_vm(list.unit, "paused", THERE, VT_ORANGE);
+		pass(2 * MINUTE);
+		runs_on(list.unit, THERE);
+		pass(MINUTE);
+	}
+	assert_int_equal(mails, 3);
+	pass(HOUR);
+	mails_read = mails - 1;
+	told_only("all clear");
+}
+
+static void late_messages_keep_their_order(void **state)
+{
+	(void)state;
+	begin(1);
+	server_down = true;
+	news[THERE].vmtwind = false;
+	pass(2 * MINUTE);
+	news[THERE].vmtwind = true;
+	pass(HOUR);
+	server_down = false;
+	pass(MINUTE);
+	told("ALARM on host1/host2: vmtwind away (host1)");
+	last_has("This message is late");
+	told_only("vmtwind on host1 works again");
+}
+
+static void space_has_two_limits(void **state)
+{
+	(void)state;
+	begin(3);
+	for (int i = 0; i < 10; i++) {
+		news[THERE].unit[1].value[VT_FREE_BYTES] = i % 2 ? 11 : 9;
+		pass(HOUR);
+	}
+	told_only("space runs out (host1)");
+	news[THERE].unit[1].value[VT_FREE_BYTES] = 12;
+	pass(MINUTE);
+	told_only("host1 has enough space again");
+}
+
+static void fencing_is_one_trouble_of_the_site(void **state)
+{
+	(void)state;
+	begin(3);
+	for (int h = 0; h < 2; h++) {
+		for (unsigned i = 0; i < 3; i++)
+			list.unit[i].host[h].ready =
+			    (struct vt_ready){VT_READY_NO, VT_READY_CLUSTER, .dependent = true,
+					      .text = "no witness"};
+		pass(HOUR);
+	}
+	told_only("fencing or witness (host2)");
+}
+
+static void a_comparison_is_told_once(void **state)
+{
+	(void)state;
+	begin(1);
+	news[HERE].unit[0].value[VT_VERIFY_TIME] = (uint64_t)site.now;
+	pass(HOUR);
+	nothing_told();
+	news[HERE].unit[0].value[VT_VERIFY_TIME] = (uint64_t)site.now;
+	news[HERE].unit[0].value[VT_VERIFY_FOUND] = 2;
+	pass(HOUR);
+	told("found 2 differences");
+	told_only("all clear");
+	assert_int_equal(history.count, 2);
+}
+
+/* It is told by the other one, unless it happens here. */
+static void only_one_host_judges(void **state)
+{
+	(void)state;
+	begin(2);
+	site.judges = false;
+	news[HERE].unit[1].value[VT_FORK] = 1;
+	pass(HOUR);
+	nothing_told();
+	site.judges = true;
+	pass(10);
+	told_only("fork (vm2)");
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(a_failover_in_words),
+	    cmocka_unit_test(a_dead_host_is_one_message),
+	    cmocka_unit_test(a_move_is_only_recorded),
+	    cmocka_unit_test(a_failure_is_no_move),
+	    cmocka_unit_test(one_copy_after_five_minutes),
+	    cmocka_unit_test(standby_and_its_resync_are_planned),
+	    cmocka_unit_test(a_forgotten_standby),
+	    cmocka_unit_test(the_only_host_in_service_dies),
+	    cmocka_unit_test(a_resync_stalls),
+	    cmocka_unit_test(flapping_is_damped),
+	    cmocka_unit_test(late_messages_keep_their_order),
+	    cmocka_unit_test(space_has_two_limits),
+	    cmocka_unit_test(fencing_is_one_trouble_of_the_site),
+	    cmocka_unit_test(a_comparison_is_told_once),
+	    cmocka_unit_test(only_one_host_judges),
+	};
+	setenv("TZ", "UTC", 1);
+	tzset();
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
