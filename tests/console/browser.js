@@ -50,8 +50,8 @@ async function axe() {
 async function look(name, width, colorScheme) {
 	await page.emulateMedia({ colorScheme });
 	await page.setViewportSize({ width, height: HEIGHT });
-	await frame.waitForFunction(dark => document.documentElement.classList.contains("dark") === dark, colorScheme === "dark");
-	await frame.waitForFunction(most => window.innerWidth <= most, width);
+	await frame.waitForSelector(colorScheme === "dark" ? "html.dark" : "html:not(.dark)");
+	await frame.evaluate(() => new Promise(done => window.requestAnimationFrame(() => window.requestAnimationFrame(done))));
 	await axe();
 	const beyond = await frame.evaluate(() => ({
 		width: document.documentElement.scrollWidth - window.innerWidth,
@@ -72,7 +72,7 @@ const steps = {
 		await page.fill("#login-user-input", user);
 		await page.fill("#login-password-input", password);
 		await page.click("#login-button");
-		await page.waitForSelector("iframe");
+		await page.waitForSelector("iframe", { state: "attached" });
 		await enter(url);
 	},
 	async visit(url) {
@@ -104,8 +104,13 @@ const steps = {
 		await page.goBack();
 	},
 	// Around the page, as an account could in its browser's tools.
-	spawn: (superuser, ...argv) => frame.evaluate(([words, options]) => window.cockpit.spawn(words, options).then(
-		output => `succeeded ${output}`, error => `refused ${error.problem ?? error.message}`), [argv, { superuser, err: "message" }]),
+	spawn: (superuser, ...argv) => frame.evaluate(async ([words, options]) => {
+		try {
+			return `succeeded ${await window.cockpit.spawn(words, options)}`;
+		} catch (error) {
+			return `refused ${error.problem ?? error.message}`;
+		}
+	}, [argv, { superuser, err: "message" }]),
 	// Wide and narrow, light and dark: axe finds nothing serious, nothing sticks out, and a picture is taken.
 	async looks(name) {
 		for (const width of WIDTHS) {

@@ -22,7 +22,7 @@ secrets_seen() { # HOST
 		grep "$hook_token"
 }
 
-set_up
+quiet_on host1 id admin >/dev/null || set_up
 browser_start
 scenario "dead primary, watched"
 check "Prometheus has the writes" wait_for 120 prometheus_has 'vmtwin_operations_total{unit="vm1",operation="write"} > 0'

@@ -9,7 +9,7 @@ office_configure() {
 	mkdir -p -m 1777 "$world/office"
 	echo 'ops: /run/world/office/mail/' >>"$root/etc/aliases"
 	# nginx logs a request's body only if it passes it on.
-	cat >"$root/etc/nginx/sites-enabled/default" <<-END
+	cat >"$root/etc/nginx/sites-available/default" <<-END
 		log_format body escape=none \$request_body;
 		server {
 			listen 80;
