@@ -29,12 +29,11 @@ struct sv_host {
 	long held;  /* writes held, -1: not told */
 	long lag_s; /* mode async: the other host is so far behind, -1: not told */
 	uint64_t lag_bytes;
-	/* Of the other host: it is not in the membership; seconds since it was heard, -1: it is
-	 * heard; a word that changes with each fencing of it. */
-	bool gone;
-	long silent_s;
-	const char *fenced;
-	long ring; /* corosync's ring that the data link uses, -1: none, or not told */
+	/* Of the other host only: */
+	bool gone;	    /* it is not in the membership */
+	long silent_s;	    /* then: since it was heard last, -1: not told */
+	const char *fenced; /* changes each time it is fenced */
+	long ring;	    /* corosync's ring that the data link uses, -1: none, or not told */
 };
 
 /* The unit's VM, as Pacemaker says. word "": not asked. */

@@ -100,7 +100,13 @@ const steps = {
 	close: () => page.keyboard.press("Escape"),
 	async follow(selector, pattern) {
 		await frame.locator(selector).click();
-		await page.frameLocator("iframe[name$='/machines']").getByText(new RegExp(pattern)).first().waitFor();
+		const machines = page.frameLocator("iframe[name$='/machines']");
+		const wanted = machines.getByText(new RegExp(pattern)).first();
+		const withoutKvm = machines.getByRole("button", { name: "Ignore" });
+		await wanted.or(withoutKvm).waitFor();
+		if (await withoutKvm.isVisible())
+			await withoutKvm.click();
+		await wanted.waitFor();
 		await page.goBack();
 	},
 	// Around the page, as an account could in its browser's tools.

@@ -33,9 +33,9 @@ units_configured() {
 	on host1 cibadmin --modify --allow-create --scope resources --xml-text "<resources>$xml</resources>" &&
 		on host1 timeout 300 crm_resource --wait
 }
-# Milliseconds that the judge of readiness has used, with the programs that it has run.
-judge_ms() { # HOST
-	echo $((($(on "$1" bash -c 'sed "s/.*) //" "/proc/$(pgrep -ox vmtwin-ready)/stat"' | cut -d" " -f12-15 | tr " " +)) * 1000 / $(getconf CLK_TCK)))
+# Milliseconds that a program has used, with the programs that it has run.
+used_ms() { # HOST PROGRAM
+	echo $((($(on "$1" bash -c 'sed "s/.*) //" "/proc/$(pgrep -ox "$1")/stat"' - "$2" | cut -d" " -f12-15 | tr " " +)) * 1000 / $(getconf CLK_TCK)))
 }
 paired() { [ "$(quiet_on host1 vmtwin status | grep -c ' SECOND  *green')" = $((units + 1)) ]; }
 
@@ -52,11 +52,14 @@ taken() { # HOST
 		echo $ticks $kib'
 }
 measure() { # HOST
-	local before after kib percent judged
+	local before after kib percent program
+	local -A used
 	read -r before _ < <(taken "$1")
-	judged=$(judge_ms "$1")
+	for program in $programs; do used[$program]=$(used_ms "$1" "$program"); done
 	let_run $watched_s
-	note "$1: readiness has used $(($(judge_ms "$1") - judged)) ms of a processor in $watched_s s"
+	for program in $programs; do
+		note "$1: $program has used $(($(used_ms "$1" "$program") - used[$program])) ms of a processor in $watched_s s"
+	done
 	read -r after kib < <(taken "$1")
 	percent=$(awk "BEGIN { printf \"%.2f\", ($after - $before) * 100 / $(getconf CLK_TCK) / $watched_s }")
 	note "$1: $units idle units take $percent % of a processor and $((kib / 1024)) MiB"
@@ -69,7 +72,14 @@ for host in host1 host2; do check "$host: they start" units_told "$host" start |
 check "host1 is their primary" units_told host1 promote || exit
 check "the cluster knows them" units_configured || exit
 check "all are mirrored and ready" wait_for 120 paired || { quiet_on host1 vmtwin status | head; exit; }
+programs="vmtwin-ready vmtwind"
 measure host1
 measure host2
+check "vmtwin-watch starts" watch_begins
+let_run 120 # it asks Pacemaker more often at first
+programs="vmtwin-watch vmtwind"
+measure host1
+check "it has them all" says 0 "^VMTWIN .* units=$((units + 1));" on host1 bash -c 'vmtwin status --nagios || :'
+note "state.json has $(on host1 stat -c %s /run/vmtwin-watch/state.json) bytes; vmtwin metrics takes $(on host1 bash -c 'TIMEFORMAT=%U+%S; time vmtwin metrics >/dev/null' 2>&1) s"
 for host in host1 host2; do check "$host: they stop" units_told "$host" stop; done
 check "PRIM and SECOND green" becomes_green

@@ -48,7 +48,7 @@ settled
 check "$scenario: it was fenced" not nobody_fenced
 check "the page says safe again" page sees .headline '^Safe$'
 check "vm1's page" page open vm1
-check "it has the failover's timeline" page sees .timeline "$primary has left the cluster.*$primary is fenced.*vm1 is started on $secondary"
+check "it has the failover's timeline" page sees .timeline "$primary is heard for the last time.*$primary has left the cluster.*$primary is fenced.*vm1 is started on $secondary"
 check "what explain says" page sees pre "If $secondary fails now, vm1 starts on $primary"
 check "and the log" page sees pre 'promoted alone'
 looks_well unit

@@ -58,7 +58,7 @@ static void add_peer_words(struct vt_kv *kv, unsigned n, const struct ma_unit *u
 {
 	const struct ma_master *m = unit->m;
 	uint64_t heard_ns = node ? m->heard_ns[node - m->nodes.node] : 0, now = vt_boottime_ns();
-	char text[160], seconds[24];
+	char text[160];
 	if (unit->has_peer_status &&
 	    (!m->quorate || now - heard_ns < MA_PEER_SILENCE_MS * VT_NS_PER_MS)) {
 		add_all(kv, n, "peer.", &unit->peer_status);
@@ -67,10 +67,8 @@ static void add_peer_words(struct vt_kv *kv, unsigned n, const struct ma_unit *u
 	add(kv, n, "peer.", "state", "unknown");
 	if (!unit->has_peer_status)
 		return;
-	snprintf(seconds, sizeof seconds, "%llu",
-		 (unsigned long long)((now - heard_ns) / 1000000000u));
-	add(kv, n, "peer.", "silent_s", seconds);
-	snprintf(text, sizeof text, "silent for %s s: %s", seconds,
+	snprintf(text, sizeof text, "silent for %llu s: %s",
+		 (unsigned long long)((now - heard_ns) / 1000000000u),
 		 node && ma_is_member(m, node->id)
 		     ? "it has lost its power or its network; or else see there: systemctl status "
 		       "vmtwind"
@@ -83,14 +81,21 @@ static void add_peer(struct vt_kv *kv, unsigned n, const struct ma_unit *unit, c
 	const struct ma_master *m = unit->m;
 	const struct vt_node *node = vt_nodes_by_name(&m->nodes, peer);
 	const struct vt_fence_node *fence = vt_fence_find(&m->watcher.snap, peer);
+	bool member = m->ready && node && ma_is_member(m, node->id);
+	uint64_t heard_ns = node ? m->heard_ns[node - m->nodes.node] : 0;
+	char number[24];
 	add(kv, n, "peer.", "host", peer);
-	add(kv, n, "peer.", "member", m->ready && node && ma_is_member(m, node->id) ? "yes" : "no");
+	add(kv, n, "peer.", "member", member ? "yes" : "no");
+	if (!member && heard_ns) {
+		snprintf(number, sizeof number, "%llu",
+			 (unsigned long long)((vt_boottime_ns() - heard_ns) / 1000000000u));
+		add(kv, n, "peer.", "silent_s", number);
+	}
 	if (m->watcher.snap.known)
 		add(kv, n, "peer.", "fencing", fence && fence->pending ? "pending" : "none");
 	if (fence && fence->record) {
-		char record[24];
-		snprintf(record, sizeof record, "%llx", (unsigned long long)fence->record);
-		add(kv, n, "peer.", "fenced", record);
+		snprintf(number, sizeof number, "%llx", (unsigned long long)fence->record);
+		add(kv, n, "peer.", "fenced", number);
 	}
 	add_peer_words(kv, n, unit, node);
 }

@@ -168,6 +168,15 @@ agent() {
 		OCF_RESKEY_CRM_meta_timeout="$ms" "$@" "/usr/lib/ocf/resource.d/vmtwin/$name" "$action"
 }
 
+# From now on vmtwin-watch runs on both hosts, also after a boot. Other tests do without its load.
+watch_begins() {
+	local host
+	touch "$world/watched"
+	for host in host1 host2; do
+		on "$host" bash -c 'setsid /usr/libexec/vmtwin/vmtwin-watch >>/var/log/vmtwin-watch.out 2>&1 </dev/null &' || return 1
+	done
+}
+
 maintenance() { on host1 timeout 60 pcs property set maintenance-mode="$1"; }
 
 # nothing_left NAMESPACES: no process in them, no mount, loop device, network link or directory of the lab.
