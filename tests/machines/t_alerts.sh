@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced after lib/session.sh
 # Each alarm by its real cause: it comes once, and its all-clear follows. It needs the topics watch and console before it, which have the
-# failover of one VM and the fork. vm2 is console's.
+# failover of one VM and the fork. The unit vm2 is console's.
 
 readonly patience_s=100 small=/srv/small
 
@@ -34,7 +34,7 @@ away() {
 not_ready() {
 	begin "not ready"
 	need "a network is stopped" on "$secondary" virsh net-destroy default
-	alarms 'not ready \(vm[12], vm[12]\)' "Run on $secondary: virsh net-start default"
+	alarms 'not ready \(vm[12], vm[12]\)' "Run on $secondary: virsh net-start default" 'domain <img src=x onerror=alert\(1\)> "&'
 	need "it is started" on "$secondary" virsh net-start default
 	ends 'ready to run vm1' 'ready to run vm2'
 }
@@ -85,7 +85,7 @@ down() {
 differences() {
 	local good
 	begin differences
-	good=$(host_of vm2)
+	good=$(host_of "$markup")
 	need "the other copy is damaged" on "$(other "$good")" bash -c \
 		'dd if=/dev/urandom of="$(echo /var/lib/libvirt/images/.vmtwin/vm2/data/*.raw)" bs=4k count=1 seek=300 conv=notrunc,fsync'
 	check "verify finds it" says 2 differ on "$good" vmtwin verify vm2
@@ -146,7 +146,7 @@ across_a_reboot() {
 	local host
 	begin "across a reboot"
 	need "the mail server is down" mail_server stop
-	need "vm2 is paused" on "$(host_of vm2)" virsh suspend vm2
+	need "vm2 is paused" on "$(host_of "$markup")" virsh suspend "$markup"
 	need "both have tried to send" wait_for 300 could_not_send host1
 	need "both die" eval 'machine_kill host1 && machine_kill host2'
 	need "the mail server is back" mail_server start
@@ -181,4 +181,4 @@ check "the webhook got as many alarms" diff <(subjects_by_mail | grep -c ALARM) 
 [ -z "${VT_PARTS:-}" ] || exit 0
 # The topics that follow know vm1 alone.
 need "vm2 is given back" type_line host1 "vmtwin unprotect vm2"
-type_step "as before" both "virsh undefine vm2; virsh undefine vm3; rm -rf /var/lib/libvirt/images/{,.vmtwin/}vm2*; sed -i /^patience_s/d /etc/vmtwin/alert.conf"
+type_step "as before" both "virsh undefine '$markup'; virsh undefine vm3; rm -rf /var/lib/libvirt/images/{,.vmtwin/}vm2*; sed -i /^patience_s/d /etc/vmtwin/alert.conf"

@@ -3,7 +3,6 @@
 # Every action of the console, by clicks, and pictures of every view in $pictures. It needs the topic watch before it.
 # The page is always that of the host on which a command has to go to the other one, if it can.
 
-readonly markup='<img src=x onerror=alert(1)> "&'
 readonly state_file=/run/vmtwin-watch/state.json
 
 everyday_actions() {
@@ -42,11 +41,11 @@ protect_by_click() {
 	need "a VM with markup in its name" idle_vm_make "$markup" /var/lib/libvirt/images
 	need "login" page_login host2 admin
 	check "its name is text" page sees li '<img src=x onerror=alert\(1\)> "& on host1 only'
-	check "protect: its dialog" eval 'page ask "Protect: $markup" && page type odd'
-	check "protect refuses such a name, and the page says why" says 0 'Failed.*<img' eval 'page run && page close'
+	check "protect: its dialog" eval 'page ask "Protect: $markup" && page type vm1'
+	check "a refusal, and the page says why" says 0 'Failed.*vmtwin protect: ' eval 'page run && page close'
+	check "protect: with another name" eval 'page ask "Protect: $markup" && page type vm2'
+	need "protect" dialog_runs "vmtwin protect --unit vm2 '$markup'"
 	check "none of it became an element" says 0 '^0$' page count img
-	need "it is renamed" on host1 virsh domrename "$markup" vm2
-	need "protect" clicks "Protect: vm2" "vmtwin protect vm2"
 	need "it is stopped quickly" type_line host1 "vmtwin set vm2 stop_tries=1 stop_interval=1"
 	told_once "all of this was planned work"
 }

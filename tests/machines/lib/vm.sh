@@ -48,6 +48,9 @@ vm_put() {
 }
 vm_is_off() { [ "$(quiet_on "$1" timeout 10 virsh -q domstate vm1)" = "shut off" ]; } # HOST
 
+# The name in libvirt of the unit vm2, in the topics console and alerts.
+readonly markup='<img src=x onerror=alert(1)> "&'
+
 # One without a system, which costs no processor time. It ignores a shutdown, so its unit needs a short time for that.
 idle_vm_make() { # NAME DIRECTORY
 	host host1 "qemu-img create -q -f raw '$2/idle.raw' 64M && dd if=/dev/urandom of='$2/idle.raw' bs=1M count=4 seek=1 conv=notrunc status=none &&
