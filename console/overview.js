@@ -32,7 +32,7 @@ function siteBanner(state) {
 	if (active.length === 0)
 		return banner("unknown", "No VM runs", [`Both hosts have all data.${rest}`]);
 	const who = active.length === 1 ? active[0].unit : `all ${active.length} running VMs`;
-	return banner("green", "Safe", [`If a host fails now, ${who} will run on the other one.${rest}`]);
+	return banner("green", "Safe", [`If a host fails now, ${who} can run on the other one.${rest}`]);
 }
 
 /** @param {Host} host @param {State} state */

@@ -86,9 +86,10 @@ function outputCard(title, argv, unit) {
 
 /** @param {Unit} unit */
 function decisionCard(unit) {
-	return card("Decisions",
+	const open = decisions(unit).filter(action => !action.disabled);
+	return site.admin && open.length > 0 && card("Decisions",
 		h("p", {}, "vmtwin never chooses between two versions of your data, and never uses a copy that may be old. You decide that here."),
-		h("div.buttons", {}, decisions(unit).map(button)));
+		h("div.buttons", {}, open.map(button)));
 }
 
 /** @param {State} state @param {string} name */
@@ -99,15 +100,16 @@ export function unitPage(state, name) {
 	if (!unit)
 		return [back, title, h("p", {}, "This host has no such unit.")];
 	const { colour, word } = verdictOf(unit);
+	const decision = decisionCard(unit);
 	return [
 		back,
 		title,
 		staleBanner() || banner(colour, word, [`${vmWords(unit)}. `, ...causeOf(unit)]),
 		h("div.buttons", {}, everyday(unit).map(button), consoleLink(unit)),
+		h("div", { hidden: !decision }, decision),
 		h("div.columns", {}, mirrorCard(unit), chartCard(unit), failoverCard(unit),
 			card("Events", eventList(site.events.filter(event => event.unit === name).slice(0, EVENTS_SHOWN)))),
 		outputCard("Explanation", ["explain", name], unit),
 		outputCard("Log", ["log", name, "-n", LOG_LINES], unit),
-		site.admin && decisionCard(unit),
 	];
 }

@@ -191,6 +191,9 @@ type_section() { # PAGE SECTION
 	all_are_well "$2"
 }
 
+alarms_raised() { on host1 cat /var/lib/vmtwin/events.json | jq -r --argjson since "$day_began" '.events[] | select(.alarm and .raised >= $since) | .text'; }
+
+day_began=$(date +%s)
 from=${VT_FROM:-}
 [ -n "$from" ] || type_section "$repo/README.md" try_it
 [ -z "$from" ] || vms=$(on host1 ls /etc/vmtwin/units | sed 's/.conf$//' | xargs)
@@ -198,3 +201,4 @@ for section in $(blocks "$repo/docs/OPERATIONS.md" | cut -d' ' -f1 | uniq); do
 	[ "$section" != "$from" ] || from=''
 	[ -n "$from" ] || type_section "$repo/docs/OPERATIONS.md" "$section"
 done
+check "this day's planned work has raised no alarm" diff /dev/null <(alarms_raised || echo "no history")
