@@ -102,13 +102,14 @@ export function decisions(unit) {
 	const subject = unit.unit;
 	const primary = primaryOf(unit);
 	const hosts = byHost(unit.hosts).filter(mirror => mirror !== primary && mirror.colour !== "unknown").map(mirror => mirror.host);
+	const runs = unit.vm.state === "running" || unit.vm.state === "paused";
 	// Of two, none is chosen for the operator.
 	const choice = (/** @type {string} */ label) => ({
 		label, value: hosts.length === 1 ? hosts[0] : "", choices: hosts.map(host => /** @type {[string, string]} */ ([host, host])),
 	});
 	const consult = (/** @type {string} */ host) => on(unit, host, ["explain", subject]);
 	return [{
-		label: "Force primary", subject, grave: true, consult, disabled: Boolean(primary) || hosts.length === 0,
+		label: "Force primary", subject, grave: true, consult, disabled: Boolean(primary) || runs || hosts.length === 0,
 		text: "The VM runs from this host's copy, although the other host may have newer data. Make sure that the VM does not run there.",
 		field: choice("Use the copy on"),
 		argv: host => on(unit, host, ["force-primary", subject, "--yes"]),

@@ -39,6 +39,10 @@ function siteBanner(state) {
 function hostBadge(host, state) {
 	if (host.vmtwind === false)
 		return badge("red", "vmtwind is away");
+	if (host.pacemaker === false && state.units.length > 0)
+		return badge("red", "Not in the cluster");
+	if (!host.heard && !state.hosts[0].pacemaker)
+		return badge("unknown", "Not known");
 	if (host.standby)
 		return badge("orange", "Standby");
 	if (!host.heard && state.units.every(unit => unit.hosts[1].colour === "unknown"))

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // What the overview and a unit's page both show.
 import { badge, h, prose, sign } from "./dom.js";
-import { isParked, site, staleness } from "./site.js";
+import { isParked, primaryOf, site, staleness } from "./site.js";
 import { bytes, capital, date, duration } from "./words.js";
 
 /** @param {Colour} colour @param {string} headline @param {import("./dom.js").Child[]} details */
@@ -46,6 +46,8 @@ export function verdictOf(unit) {
 		return { colour: "red", word: "Down" };
 	if (unit.hosts.some(mirror => mirror.figures?.fork))
 		return { colour: "red", word: "Fork" };
+	if (unit.vm.state === "?" || (unit.copies < 2 && !primaryOf(unit) && unit.hosts[1].colour === "unknown"))
+		return { colour: unit.health.colour, word: "Not known" };
 	if (unit.copies < 2)
 		return { colour: unit.health.colour, word: unit.copies === 1 ? "One copy" : "No current copy" };
 	const changing = ["starting", "stopping", "paused"].includes(unit.vm.state ?? "");

@@ -52,6 +52,7 @@ interface Host {
 	standby: boolean;
 	heard: boolean;
 	vmtwind?: boolean;
+	pacemaker?: boolean;
 	alerts?: { targets: number; failing: number; waiting: number; misconfigured: boolean };
 	unprotected?: string[];
 }

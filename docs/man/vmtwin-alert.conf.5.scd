@@ -37,7 +37,7 @@ takes more than 45 seconds, is repeated until it succeeds, by both hosts in turn
 	The sender's address of mails. Default: what sendmail chooses.
 
 *heartbeat*
-	A URL that is fetched every minute while vmtwind runs on this host and has quorum. Let a service outside of the site raise an
+	A URL that is fetched every minute while vmtwind and Pacemaker run on this host, with quorum. Let a service outside of the site raise an
 	alarm when the requests stop: a site without power or network cannot send any itself.
 
 *patience_s*

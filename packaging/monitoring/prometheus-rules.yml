@@ -44,19 +44,19 @@ groups:
         annotations:
           summary: "{{ $labels.unit }} on {{ $labels.pair }} has failed over"
       - alert: VmtwinOneCopy
-        expr: max by (pair, unit) (vmtwin_unit_copies) < 2 unless on (pair) vmtwin_planned_work == 1
+        expr: max by (pair, unit) (vmtwin_unit_copies) < 2 unless on (pair, unit) min by (pair, unit) (vmtwin_unit_planned) == 1
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.unit }} on {{ $labels.pair }} lacks its second copy"
       - alert: VmtwinPlannedWorkForgotten
-        expr: max by (pair) (vmtwin_planned_work) == 1
+        expr: max by (pair) (vmtwin_unit_planned) == 1
         for: 1d
         labels: {severity: warning}
         annotations:
-          summary: "A host of {{ $labels.pair }} has been in standby or maintenance for a day"
+          summary: "Standby, maintenance or a first copy on {{ $labels.pair }} has lasted for a day"
       - alert: VmtwinNotReady
-        expr: vmtwin_unit_ready == 0 unless on (pair) vmtwin_planned_work == 1
+        expr: vmtwin_unit_ready == 0 unless on (pair, unit) min by (pair, unit) (vmtwin_unit_planned) == 1
         for: 5m
         labels: {severity: warning}
         annotations:

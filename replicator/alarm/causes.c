@@ -116,21 +116,29 @@ static enum al_answer runs_again(struct al_case *c)
 	return c->event.text[0] ? AL_NO : AL_UNKNOWN;
 }
 
+/* In maintenance the cluster may be stopped under a running VM, whose mirror then goes on. Beside a
+ * host in standby the VM is off "on purpose", also if its own host has died. */
+static bool is_down_by_plan(const struct al_case *c)
+{
+	const struct sv_unit *u = c->unit;
+	if (c->site->maintenance)
+		return !al_trip_lost(&c->memory->trip) || al_is(u->host[0].state, "SECOND");
+	return u->vm.colour != VT_RED && (!u->host[1].gone || c->site->standby[1]);
+}
+
 static enum al_answer down(struct al_case *c)
 {
 	const struct sv_unit *u = c->unit;
 	const struct al_trip *trip = &c->memory->trip;
-	/* Beside a host in standby the VM is off "on purpose", also if its own host has died. */
 	bool lost = al_trip_lost(trip);
-	if (al_disabled(c->site, u) ||
-	    (u->vm.colour != VT_RED && !(lost && al_is(u->vm.word, "off"))))
+	if (al_disabled(c->site, u) || (u->vm.colour != VT_RED && !al_is(u->vm.word, "off")))
 		return runs_again(c);
-	/* After a boot it may wait for the other host, or for other VMs. */
-	blame(c, lost ? u->host[trip->from].name : u->vm.host, u->vm.command,
-	      !trip->known ? AL_SLOW
-	      : lost	   ? AL_TAKEOVER
-			   : AL_QUICK);
-	c->excused = c->site->maintenance;
+	/* Unless it has failed, it may wait for the other host after a boot, or for other VMs. */
+	blame(c, u->host[1].gone || !u->vm.host[0] ? u->host[0].name : u->vm.host, u->vm.command,
+	      lost		      ? AL_TAKEOVER
+	      : trip->step[AL_FAILED] ? AL_QUICK
+				      : AL_SLOW);
+	c->excused = is_down_by_plan(c);
 	if (!c->site->quorate || al_is(u->vm.word, "?"))
 		al_say(&c->event, "%s has not known since %s whether %s runs", u->host[0].name,
 		       c->since, u->name);
@@ -158,7 +166,8 @@ static enum al_answer paused(struct al_case *c)
 		say_why(c, h);
 		return AL_YES;
 	}
-	return runs_again(c);
+	bool seen = sv_is_primary(&u->host[0]) || sv_is_primary(&u->host[1]);
+	return seen || al_disabled(c->site, u) ? runs_again(c) : AL_UNKNOWN;
 }
 
 /* ---- its data -------------------------------------------------------------------------------- */
@@ -235,12 +244,14 @@ static enum al_answer one_copy(struct al_case *c)
 	const struct sv_unit *u = c->unit;
 	int good = sv_is_primary(&u->host[0]) ? 0 : 1;
 	const struct sv_host *lacking = &u->host[!good];
+	c->memory->planned = false;
 	if (is_mirrored(u))
 		c->memory->excused = false;
 	if (!lacks_copy(&u->host[good], lacking))
 		return two_copies(c);
 	c->memory->excused = c->memory->excused || al_planned(c->site);
 	c->excused = al_planned(c->site) || (c->memory->excused && target_of(u));
+	c->memory->planned = c->excused;
 	c->covered = is_open(c, AL_FAILOVER) || is_open(c, AL_FORK) || is_open(c, AL_DIFFERENCES) ||
 		     is_open(c, AL_STALL);
 	blame(c, lacking->name, lacking->ready.command,
@@ -263,7 +274,8 @@ static enum al_answer not_ready(struct al_case *c)
 		if (h->colour == VT_GREEN && h->ready.state <= VT_READY_YES)
 			continue;
 		answer = AL_UNKNOWN;
-		if (h->colour == VT_GREEN && h->ready.cause == VT_READY_CLUSTER)
+		if (h->colour == VT_GREEN && h->ready.cause == VT_READY_CLUSTER &&
+		    h->ready.dependent)
 			continue; /* AL_FENCING */
 		blame(c, h->name, h->ready.command, AL_SLOW);
 		c->excused = al_planned(c->site);
@@ -325,9 +337,13 @@ static enum al_answer space(struct al_case *c)
 		if (free_percent(f) < free_percent(fullest))
 			fullest = f;
 	if (free_percent(fullest) >= SPACE_WELL_PERCENT) {
+		if (!al_figures_of(news, c->memory->fullest) &&
+		    sv_has_unit(c->site->list, c->memory->fullest))
+			return AL_UNKNOWN; /* its worker has stopped, perhaps for that reason */
 		al_say(&c->event, "%s has enough space again.", news->host);
 		return AL_NO;
 	}
+	memcpy(c->memory->fullest, fullest->unit, sizeof fullest->unit);
 	blame(c, news->host, "df -h", AL_QUICK);
 	al_say(&c->event,
 	       "Space runs out on %s: %.1f of %.1f GiB (%.0f%%) are free on the file system that "
@@ -337,28 +353,38 @@ static enum al_answer space(struct al_case *c)
 	return free_percent(fullest) < SPACE_LOW_PERCENT ? AL_YES : AL_UNKNOWN;
 }
 
+static enum al_answer is_away(struct al_case *c, const char *who, const char *command,
+			      enum al_delay delay, const char *so)
+{
+	const char *host = c->site->host[c->host];
+	blame(c, host, command, delay);
+	c->excused = c->site->standby[c->host] || c->site->maintenance;
+	al_say(&c->event, "%s on %s has not answered since %s. Without it, %s.", who, host,
+	       c->since, so);
+	return AL_YES;
+}
+
+/* While Pacemaker answers on one host, the units show what its absence on the other one means. */
 static enum al_answer away(struct al_case *c)
 {
-	const struct al_news *news = c->site->news[c->host];
+	const struct al_site *site = c->site;
+	const struct al_news *news = site->news[c->host];
+	bool units = site->list->count > 0;
+	if (!news && site->met && site->joined && units && !site->list->unit[0].host[1].gone)
+		return is_away(c, "vmtwin-watch", "systemctl restart vmtwin-watch", AL_SLOW,
+			       "a failover to that host is not told");
 	if (!news)
 		return AL_UNKNOWN;
-	if (news->vmtwind && (c->host == 1 || c->site->joined)) {
-		al_say(&c->event, "vmtwind on %s works again.", news->host);
+	if (!news->vmtwind)
+		return is_away(c, "vmtwind", "systemctl restart vmtwind", AL_QUICK,
+			       "that host cannot take a VM over");
+	if (news->pacemaker || !units) {
+		al_say(&c->event, "vmtwin and the cluster work again on %s.", news->host);
 		return AL_NO;
 	}
-	c->excused = c->site->standby[c->host] || c->site->maintenance;
-	if (news->vmtwind) {
-		blame(c, news->host, "pcs cluster start", AL_SLOW);
-		al_say(&c->event, "vmtwind on %s has been waiting for the cluster since %s.",
-		       news->host, c->since);
-		return AL_YES;
-	}
-	blame(c, news->host, "systemctl restart vmtwind", AL_QUICK);
-	al_say(&c->event,
-	       "vmtwind on %s has not answered since %s. Without it, that host cannot take a VM "
-	       "over.",
-	       news->host, c->since);
-	return AL_YES;
+	if (c->host == 1 || (site->news[1] && site->news[1]->pacemaker))
+		return AL_UNKNOWN;
+	return is_away(c, "Pacemaker", "pcs cluster start", AL_SLOW, "no VM is started or watched");
 }
 
 enum al_answer al_ask(enum al_cause cause, struct al_case *c)

@@ -19,8 +19,9 @@ const struct al_cause_names al_cause[AL_CAUSES] = {
     [AL_NOT_READY] = {"not-ready", "not ready"},
     [AL_FENCING] = {"fencing", "fencing or witness"},
     [AL_SPACE] = {"space", "space runs out"},
-    [AL_AWAY] = {"away", "vmtwind away"},
+    [AL_AWAY] = {"away", "service away"},
     [AL_MOVE] = {"move", "moved"},
+    [AL_RESTART] = {"restart", "restarted"},
     [AL_VERIFIED] = {"verified", "verified"},
 };
 

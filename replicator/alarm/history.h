@@ -32,6 +32,7 @@ enum al_cause {
 	AL_AWAY,
 	AL_ALARMS, /* what follows is only recorded */
 	AL_MOVE = AL_ALARMS,
+	AL_RESTART,
 	AL_VERIFIED,
 	AL_CAUSES
 };

@@ -45,11 +45,12 @@ enum al_answer al_ask(enum al_cause cause, struct al_case *c);
 void al_say(struct al_event *e, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /* Local time with its zone; with the date unless that is today's. Returns out. */
 const char *al_time_text(int64_t time, int64_t now, char out[AL_TIME_TEXT]);
+bool al_planned(const struct al_site *site);
 bool al_disabled(const struct al_site *site, const struct sv_unit *unit);
 
 /* trip.c */
 void al_follow_fencing(struct al_judge *j, const struct al_site *site);
-/* True: the VM has arrived on this host, and c->event says how. */
+/* True: the VM has been started on this host, and c->event says how. */
 bool al_follow_trip(const struct al_judge *j, struct al_case *c);
 /* The host that had the VM is gone without having handed it over. */
 bool al_trip_lost(const struct al_trip *trip);

@@ -143,24 +143,17 @@ static void follow_verify(struct round *r, struct al_memory *memory, const struc
 	record(r, &c);
 }
 
-static bool has_unit(const struct sv_list *list, const char *name)
-{
-	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
-		if (al_is(u->name, name))
-			return true;
-	return false;
-}
-
 static void forget_removed(struct round *r)
 {
 	struct al_judge *j = r->j;
 	char text[VT_UNIT_NAME_MAX + 32];
 	for (unsigned i = j->units; i > 0; i--)
-		if (!has_unit(r->site->list, j->unit[i - 1].unit))
+		if (!sv_has_unit(r->site->list, j->unit[i - 1].unit))
 			j->unit[i - 1] = j->unit[--j->units];
 	for (struct al_event *e = r->history->event; e < r->history->event + r->history->count;
 	     e++) {
-		if (e->ended || !e->unit[0] || !r->site->judges || has_unit(r->site->list, e->unit))
+		if (e->ended || !e->unit[0] || !r->site->judges ||
+		    sv_has_unit(r->site->list, e->unit))
 			continue;
 		snprintf(text, sizeof text, "%s is no longer protected.", e->unit);
 		al_end(r->history, e, r->site->now, text);
@@ -196,14 +189,30 @@ static void judge_units(struct round *r)
 	judge_cause(r, AL_FENCING, &r->j->host[0], NULL);
 }
 
+/* It waits only for targets that have been replaced, perhaps because they were wrong. */
+static bool is_stranded(const struct al_site *site, const struct al_event *e)
+{
+	bool waits = false;
+	for (const struct al_mark *m = e->mark; m < e->mark + e->marks; m++) {
+		if (m->told != AL_UNTOLD || al_turn_of(site->news[0], m->target) ||
+		    al_turn_of(site->news[1], m->target))
+			return false;
+		waits = true;
+	}
+	return waits;
+}
+
 /* A target that is new hears of what is open, and not of the past. */
 static void address(struct round *r)
 {
-	for (struct al_event *e = r->history->event; e < r->history->event + r->history->count; e++)
-		for (int i = 0; i < 2 && !e->ended && r->site->news[i]; i++)
+	for (struct al_event *e = r->history->event; e < r->history->event + r->history->count;
+	     e++) {
+		bool wanted = !e->ended || is_stranded(r->site, e);
+		for (int i = 0; i < 2 && wanted && r->site->news[i]; i++)
 			for (unsigned t = 0; t < r->site->news[i]->targets; t++)
 				al_mark(r->history, e, r->site->news[i]->target[t].target,
 					AL_UNTOLD);
+	}
 }
 
 void al_judge(struct al_judge *j, const struct al_site *site, struct al_history *h)
@@ -232,4 +241,12 @@ bool al_unsettled(const struct al_judge *j, const struct al_site *site)
 		    site->clock_s - m->trip.began_s < al_delay_s(site, AL_TAKEOVER))
 			return true;
 	return false;
+}
+
+bool al_is_planned(const struct al_judge *j, const struct al_site *site, const char *unit)
+{
+	for (const struct al_memory *m = j->unit; m < j->unit + j->units; m++)
+		if (al_is(m->unit, unit) && m->planned)
+			return true;
+	return al_planned(site);
 }

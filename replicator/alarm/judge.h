@@ -24,8 +24,9 @@ struct al_site {
 	const struct sv_list *list;	   /* means nothing unless news[0]->vmtwind */
 	const struct pacemaker_view *view; /* NULL: Pacemaker does not answer */
 	bool joined, quorate;		   /* vmtwind is in the cluster; that has quorum */
-	bool standby[2], maintenance;	   /* as Pacemaker said last */
-	bool judges;			   /* else only what happens on this host is recorded */
+	bool met; /* the other host has been heard at some time: its release has vmtwin-watch */
+	bool standby[2], maintenance; /* as Pacemaker said last */
+	bool judges;		      /* else only what happens on this host is recorded */
 	uint64_t random;
 };
 
@@ -50,6 +51,8 @@ struct al_memory {
 	struct al_timer timer[AL_ALARMS];
 	struct al_trip trip;
 	bool excused; /* the second copy is missing because of planned work, or was never seen */
+	bool planned; /* so it is no trouble now */
+	char fullest[VT_UNIT_NAME_MAX + 1]; /* of a host: the unit whose space ran out */
 	uint64_t done_bytes;
 	uint64_t failure;	  /* what stands for Pacemaker's last failure of the unit */
 	int64_t failed, failed_s; /* when that changed, by both clocks */
@@ -73,6 +76,7 @@ void al_judge(struct al_judge *j, const struct al_site *site, struct al_history 
 bool al_unsettled(const struct al_judge *j, const struct al_site *site);
 /* Copies that are up to date, as far as it is known. */
 unsigned al_copies(const struct sv_unit *unit);
-bool al_planned(const struct al_site *site);
+/* Planned work explains it if the unit lacks a copy, or a host is not ready. */
+bool al_is_planned(const struct al_judge *j, const struct al_site *site, const char *unit);
 
 #endif

@@ -30,13 +30,20 @@ static enum al_cause family_of(const struct al_event *e)
 	return e->cause == AL_ONE_COPY ? AL_FAILOVER : e->cause;
 }
 
-/* Ten VMs of a returning host catch up one after the other, and get one all-clear. */
-static bool waits_for_sibling(const struct al_history *h, const struct al_event *e, int64_t now)
+/* Ten VMs of a returning host catch up one after the other, and get one all-clear. And the last
+ * word must not be an all-clear while the same trouble is back. */
+static bool must_wait(const struct al_history *h, const struct al_event *e, int64_t now)
 {
-	for (const struct al_event *o = h->event; o < h->event + h->count; o++)
-		if (!o->ended && family_of(o) == family_of(e) && al_is(o->host, e->host) &&
-		    !al_is(o->unit, e->unit) && llabs(o->raised - e->raised) <= SIBLING_S)
-			return llabs(now - e->ended) < SIBLING_WAIT_S;
+	for (const struct al_event *o = h->event; o < h->event + h->count; o++) {
+		if (o->ended || family_of(o) != family_of(e))
+			continue;
+		bool same_host = al_is(o->host, e->host);
+		if (al_is(o->unit, e->unit) && (e->unit[0] || same_host || e->cause == AL_FENCING))
+			return true;
+		if (same_host && llabs(o->raised - e->raised) <= SIBLING_S &&
+		    llabs(now - e->ended) < SIBLING_WAIT_S)
+			return true;
+	}
 	return false;
 }
 
@@ -47,7 +54,7 @@ static bool gather(struct al_message *m, const struct al_history *h, int64_t now
 	m->count = 0;
 	for (const struct al_event *e = h->event; e < h->event + h->count; e++) {
 		if (!is_due(e, m->target, m->tells) ||
-		    (m->tells == AL_TOLD_END && waits_for_sibling(h, e, now)))
+		    (m->tells == AL_TOLD_END && must_wait(h, e, now)))
 			continue;
 		int64_t age_s = llabs(now - (m->tells == AL_TOLD_END ? e->ended : e->raised));
 		fresh = fresh || age_s < GATHER_S;
@@ -114,8 +121,8 @@ static void put_event(FILE *out, const struct letter *l, const struct al_event *
 	al_time_text(e->began, l->now, began);
 	al_time_text(e->ended, l->now, ended);
 	if (!l->alarm)
-		fprintf(out, "%s This ends the alarm \"%s\", which began at %s.\n", e->end_text,
-			al_cause[e->cause].headline, began);
+		fprintf(out, "%s This ends the alarm \"%s\", which lasted from %s to %s.\n",
+			e->end_text, al_cause[e->cause].headline, began, ended);
 	else if (e->ended)
 		fprintf(out,
 			"%s\nThis message is late: the alarm ended at %s. Its all-clear follows.\n",

@@ -125,9 +125,22 @@ static void tell_arrival(struct al_case *c)
 	say_cause(c);
 	if (figures && figures->loss[0])
 		al_say(e, " %c%s.", toupper((unsigned char)figures->loss[0]), figures->loss + 1);
+	else
+		al_say(e, " To see whether its last writes are missing, run `vmtwin log %s`.",
+		       u->name);
 	if (al_copies(u) < 2)
 		al_say(e, " Until %s %s there is one copy.", e->host,
 		       u->host[1].gone ? "is back" : "has caught up");
+}
+
+static void tell_restart(struct al_case *c)
+{
+	struct al_event *e = &c->event;
+	e->cause = AL_RESTART;
+	e->began = c->memory->trip.step[AL_FAILED];
+	snprintf(e->host, sizeof e->host, "%s", c->unit->host[0].name);
+	al_say(e, "%s runs on %s again, after ", c->unit->name, e->host);
+	say_cause(c);
 }
 
 /* Pacemaker's word may be some seconds old: the mirror must agree. -1: nowhere for certain. */
@@ -146,11 +159,14 @@ bool al_follow_trip(const struct al_judge *j, struct al_case *c)
 	struct al_trip *trip = &c->memory->trip;
 	int host = host_of_vm(c->unit);
 	bool arrived = trip->known && trip->from == 1 && host == 0;
+	bool restarted = trip->known && trip->from == 0 && host == 0 && trip->step[AL_FAILED];
 	follow_failures(c, trip->known);
 	if (trip->known && host != trip->from)
 		note_steps(j, c);
 	if (arrived)
 		tell_arrival(c);
+	if (restarted)
+		tell_restart(c);
 	if (host >= 0) {
 		bool elsewhere = !trip->known || host != trip->from;
 		*trip = (struct al_trip){.known = true, .from = host};
@@ -161,5 +177,5 @@ bool al_follow_trip(const struct al_judge *j, struct al_case *c)
 	} else if (al_disabled(c->site, c->unit)) {
 		*trip = (struct al_trip){.known = false};
 	}
-	return arrived;
+	return arrived || restarted;
 }

@@ -142,6 +142,9 @@ static const struct family {
      readiness, .keys = NAMES("ready")},
     {"unit_copies", "Copies that this host knows to be up to date.", of_unit,
      .keys = NAMES("copies")},
+    {"unit_planned",
+     "1 during standby or maintenance, and during the resync after that or after protect.", of_unit,
+     .keys = NAMES("planned")},
     {"unit_fork", "1 if this host knows of a fork.", of_figures, .keys = NAMES("fork")},
     {"vm_state", "1 for the state of the VM, on whichever host.", is_vm_state,
      NAMES("running", "starting", "stopping", "paused", "off"), .label = "state"},
@@ -229,10 +232,6 @@ static void put_all(FILE *out, const struct json_object *state)
 		value_of(state, "time"));
 	if (!fresh)
 		return;
-	put_one(&p, "planned_work", "1 while a host is in standby or maintenance.",
-		vt_json_get_bool(state, "maintenance") ||
-		    vt_json_get_bool(host_of(state, 0), "standby") ||
-		    vt_json_get_bool(host_of(state, 1), "standby"));
 	put_one(&p, "alert_targets_failing",
 		"Targets of alert.conf that this host could not send a waiting message to.",
 		value_of(vt_json_get(host_of(state, 0), "alerts"), "failing"));

@@ -290,6 +290,15 @@ static int complete_unit(struct protect *p)
 
 /* ---- the job --------------------------------------------------------------------------------- */
 
+/* A unit's name stands for its VM, unless a VM has that name. */
+static bool means_other_vm(struct protect *p)
+{
+	const char *vm = p->job.subject;
+	return strcmp(vm, p->conf.domain) != 0 &&
+	       (strcmp(vm, p->unit) != 0 ||
+		job_try(&p->job, JOB_CALL_MS, VIRSH("domstate", "--domain", vm)) == 0);
+}
+
 /* Until the cluster has the VM. */
 static int protect(struct protect *p)
 {
@@ -301,6 +310,10 @@ static int protect(struct protect *p)
 	bool exists = is_unit(p->unit);
 	if (exists && vt_unitconf_load(&p->conf, VT_UNIT_DIR, p->unit, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
+	if (exists && means_other_vm(p))
+		return job_fail(job,
+				"the unit %s has another VM, %s; give another name with --unit",
+				p->unit, p->conf.domain);
 	if (exists && vm_find(job->view, p->unit, p->conf.domain) &&
 	    (p->conf.drbd || job_has_mirror(job, p->unit, &(bool){false}))) {
 		job_say(job, "the cluster has it already");

@@ -157,6 +157,14 @@ void sv_take_vm(struct sv_unit *unit, const struct sv_vm *vm)
 	}
 }
 
+bool sv_has_unit(const struct sv_list *list, const char *name)
+{
+	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
+		if (strcmp(u->name, name) == 0)
+			return true;
+	return false;
+}
+
 bool sv_is_primary(const struct sv_host *h)
 {
 	return strcmp(h->state, "PRIM") == 0 || strcmp(h->state, "ALONE") == 0;

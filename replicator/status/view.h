@@ -65,6 +65,7 @@ unsigned sv_add_page(struct sv_list *list, const struct vt_kv *reply, unsigned f
 		     const char *only);
 /* Takes what Pacemaker says of the VM, unless a host knows of a stop that is under way. */
 void sv_take_vm(struct sv_unit *unit, const struct sv_vm *vm);
+bool sv_has_unit(const struct sv_list *list, const char *name);
 bool sv_is_primary(const struct sv_host *h);
 /* The colour that is shown for a host: that of its mirror, its readiness and its VM together. */
 enum vt_colour sv_colour_shown(const struct sv_unit *unit, int host);

@@ -36,7 +36,7 @@ tests:
     input_series:
       - {series: 'vmtwin_unit_copies{pair="a/b",unit="vm1",host="a"}', values: 1x1500}
       - {series: 'vmtwin_unit_ready{pair="a/b",unit="vm1",host="b"}', values: 0x1500}
-      - {series: 'vmtwin_planned_work{pair="a/b",host="a"}', values: 1x1500}
+      - {series: 'vmtwin_unit_planned{pair="a/b",unit="vm1",host="a"}', values: 1x1500}
     promql_expr_test:
       - expr: sum by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 23h

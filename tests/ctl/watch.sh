@@ -18,7 +18,7 @@ private_system() {
 state() {
 	jq -n --argjson age "$1" '{time: (now - $age | floor), written: (now | floor), alarms: [],
 		hosts: [{host: "h2", alerts: {failing: 0}}, {host: "h1"}],
-		units: [{unit: "vm1", copies: 2, last_failover: 1800000001, health: {colour: "green"}, vm: {state: "running", colour: "green"},
+		units: [{unit: "vm1", copies: 2, planned: false, last_failover: 1800000001, health: {colour: "green"}, vm: {state: "running", colour: "green"},
 			hosts: [{state: "PRIM", uptodate: true, lag_s: 1, lag_bytes: 2, ready: {state: "yes"}, figures: {fork: 0, writes: 3,
 				write_bytes: 123456789012, write_us: 1500, frozen_ms: 2500, free_bytes: 1, size_bytes: 2}}], last_verify: 5,
 			last_verify_differed: false}]} | '"$2" >/run/vmtwin-watch/state.json

@@ -120,6 +120,7 @@ check "protect is killed when it shuts the VM down" on "$first" bash -c 'exec 3<
 check "protect, killed: $second has the unit" on "$second" test -e $file
 need "protect: the same command finishes, also on the other host" says 0 "is protected" job "$second" protect vm1
 check "protect: green" is_green
+check "protect: another VM with this unit's name" says 1 "has another VM, vm1" job "$first" protect vm9 --unit vm1
 check "protect again" says 0 "has it already" job "$first" protect --all
 resumes protect
 for host in host1 host2; do on "$host" sed -i 's/^hosts = .*/hosts = host2 host1/' $file; done

@@ -24,11 +24,11 @@ paused() {
 away() {
 	begin "vmtwind away"
 	need "it is stopped" on "$secondary" systemctl stop vmtwind
-	alarms "vmtwind away \($secondary\)" 'systemctl restart vmtwind'
+	alarms "service away \($secondary\)" 'systemctl restart vmtwind'
 	check "the plug-in says so" wait_for 30 says 2 'CRITICAL - vmtwind does not answer' on "$secondary" vmtwin status --nagios
 	check "and Prometheus" wait_for 60 prometheus_has "vmtwin_up{host=\"$secondary\"} == 0"
 	need "the command of the mail" on "$secondary" systemctl restart vmtwind
-	ends "vmtwind on $secondary works again"
+	ends "work again on $secondary"
 }
 
 not_ready() {
@@ -101,7 +101,7 @@ space_and_stall() {
 	need "host2's runs full" host host2 "fallocate -l \$((\$(stat -f -c '%a * %S' $small) - 3000000)) $small/filler"
 	alarms 'space runs out \(host2\)' 'file system that has vm3'
 	check "the plug-in warns" says 1 'WARNING.*Space runs out on host2' on host1 vmtwin status vm1 --nagios
-	need "host2 misses some writes" host host1 "pcs resource ban vm3-mirror-clone host2 --wait && head -c 40M /dev/urandom >$small/vm3/more"
+	need "host2 misses some writes" host host1 "pcs resource ban vm3-mirror-clone host2 && crm_resource --wait && head -c 40M /dev/urandom >$small/vm3/more"
 	what=stall began_ms=$(now_ms)
 	need "it returns" on host1 pcs resource clear vm3-mirror-clone host2
 	alarms 'resync does not advance \(vm3\)' 'no space'

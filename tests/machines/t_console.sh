@@ -50,7 +50,7 @@ protect_by_click() {
 	told_once "all of this was planned work"
 }
 
-mirror() { on host1 pcs resource "$1" vm2-mirror-clone "$2" --wait; } # ban|clear HOST
+mirror() { host host1 "pcs resource $1 vm2-mirror-clone $2 && crm_resource --wait"; } # ban|clear HOST
 decides() { # BUTTON COMMAND
 	page ask "$1" && page choose "$(cut -d" " -f3 <<<"$2")" && page sees 'dialog .scroll' "May this host's data be used" && page type vm || return 1
 	[ "$(page count '#run:disabled')" = 1 ] || { echo "it can be run without the unit's name"; return 1; }

@@ -17,9 +17,10 @@ set_up() {
 	type_step accounts both "useradd -m -G sudo admin && useradd -m guest && printf '%s:$password\n' admin guest | chpasswd" || exit 1
 }
 
-secrets_seen() { # HOST
-	on "$1" bash -c 'cat /run/vmtwin-watch/state.json /var/lib/vmtwin/events.json; journalctl -u vmtwin-watch; vmtwin metrics; vmtwin check' |
-		grep "$hook_token"
+keeps_secret() { # HOST
+	local all
+	all=$(on "$1" bash -c 'cat /run/vmtwin-watch/state.json /var/lib/vmtwin/events.json; journalctl -u vmtwin-watch; vmtwin metrics; vmtwin check')
+	[[ $all = *"the URL at web.example.org"* ]] && ! grep "$hook_token" <<<"$all"
 }
 
 quiet_on host1 id admin >/dev/null || set_up
@@ -67,4 +68,4 @@ all_clear failover 'failover \(vm1\)' 'vm1 has two up-to-date copies again'
 told_once failover
 check "the webhook got the same" diff <(subjects_by_mail | sort) <(subjects_by_hook | sort)
 check "heartbeats beyond the two tests" test "$(wc -l <"$world/office/heartbeats")" -gt 2
-for host in host1 host2; do check "$host: the webhook's token is in no state, log or output" not secrets_seen "$host"; done
+for host in host1 host2; do check "$host: the webhook's token is in no state, log or output" keeps_secret "$host"; done

@@ -140,6 +140,11 @@ static void ask_pacemaker(struct watch *w)
 
 static void follow_pacemaker(struct watch *w, bool stirred)
 {
+	static const struct sv_vm unseen = {.word = "?",
+					    .host = "",
+					    .text = "Pacemaker does not answer on this host",
+					    .command = "pcs cluster start",
+					    .colour = VT_ORANGE};
 	struct wa_observer *o = &w->observer;
 	uint64_t now = vt_boottime_ns();
 	if (stirred)
@@ -148,6 +153,8 @@ static void follow_pacemaker(struct watch *w, bool stirred)
 		ask_pacemaker(w);
 	if (o->view)
 		sv_look_at_vms(&o->look, o->view);
+	for (unsigned i = 0; !o->view && i < o->look.list.count; i++)
+		sv_take_vm(&o->look.list.unit[i], &unseen);
 	w->site.view = o->view;
 	w->news[0].pacemaker = o->view != NULL;
 }

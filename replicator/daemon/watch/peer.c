@@ -43,6 +43,7 @@ static void take_news(struct watch *w, uint64_t sender, const struct json_object
 	p->heard_s = w->site.clock_s;
 	al_news_take(&w->news[1], news);
 	w->site.news[1] = &w->news[1];
+	w->site.met = true;
 }
 
 static void on_message(void *ctx, uint64_t sender, const void *data, size_t len)
@@ -161,7 +162,7 @@ static uint64_t sign_news(const struct al_news *n)
 void wa_peer_tell(struct watch *w)
 {
 	struct wa_peer *p = &w->peer;
-	if (!p->cpg || !tell_events(w))
+	if (!p->cpg || !w->site.host[1][0] || !tell_events(w))
 		return;
 	w->news[0].digest = al_digest(&w->history);
 	uint64_t signature = sign_news(&w->news[0]);

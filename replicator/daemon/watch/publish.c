@@ -55,14 +55,6 @@ static bool write_events(struct watch *w)
 
 /* ---- the recent figures ---------------------------------------------------------------------- */
 
-static bool is_wanted(const struct sv_list *list, const struct wa_series *s)
-{
-	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
-		if (strcmp(u->name, s->unit) == 0)
-			return true;
-	return false;
-}
-
 /* There are as many as units can be. */
 static struct wa_series *series_of(struct watch *w, const char *unit)
 {
@@ -70,7 +62,7 @@ static struct wa_series *series_of(struct watch *w, const char *unit)
 	for (s = all; s < all + VT_UNITS_MAX; s++)
 		if (strcmp(s->unit, unit) == 0)
 			return s;
-	for (s = all; s < all + VT_UNITS_MAX - 1 && is_wanted(w->site.list, s); s++)
+	for (s = all; s < all + VT_UNITS_MAX - 1 && sv_has_unit(w->site.list, s->unit); s++)
 		;
 	*s = (struct wa_series){.points = 0};
 	snprintf(s->unit, sizeof s->unit, "%s", unit);
@@ -130,6 +122,7 @@ static void add_to_unit(struct watch *w, const struct sv_unit *unit, struct json
 	bool differed = different && (!equal || different->began >= equal->began);
 	vt_json_text_or_null(to, "domain", unit->domain);
 	vt_json_number(to, "copies", al_copies(unit));
+	vt_json_bool(to, "planned", al_is_planned(&w->judge, &w->site, unit->name));
 	put_time(to, "last_failover", al_last(&w->history, AL_FAILOVER, unit->name, NULL));
 	put_time(to, "last_verify", differed ? different : equal);
 	vt_json_bool(to, "last_verify_differed", differed);
@@ -168,6 +161,7 @@ static void put_host(const struct watch *w, int i, struct json_object *to)
 	if (!news)
 		return;
 	vt_json_bool(to, "vmtwind", news->vmtwind);
+	vt_json_bool(to, "pacemaker", news->pacemaker);
 	put_alerts(w, news, vt_json_object(to, "alerts"));
 	struct json_object *vms = vt_json_array(to, "unprotected");
 	for (unsigned v = 0; v < news->vms; v++)

@@ -128,7 +128,7 @@ static void begin(unsigned units)
 	list.count = view.resources = units;
 	for (int h = 0; h < 2; h++) {
 		snprintf(news[h].host, sizeof news[h].host, "%s", site.host[h]);
-		news[h].vmtwind = true;
+		news[h].vmtwind = news[h].pacemaker = true;
 		news[h].units = units;
 	}
 	news[HERE].target[news[HERE].targets++].target = TARGET;
@@ -375,9 +375,9 @@ static void late_messages_keep_their_order(void **state)
 	pass(HOUR);
 	server_down = false;
 	pass(MINUTE);
-	told("ALARM on host1/host2: vmtwind away (host1)");
+	told("ALARM on host1/host2: service away (host1)");
 	last_has("This message is late");
-	told_only("vmtwind on host1 works again");
+	told_only("work again on host1");
 }
 
 static void space_has_two_limits(void **state)
@@ -389,6 +389,10 @@ static void space_has_two_limits(void **state)
 		pass(HOUR);
 	}
 	told_only("space runs out (host1)");
+	news[THERE].units = 1;
+	pass(HOUR);
+	nothing_told(); /* the worker on the full file system has stopped */
+	news[THERE].units = 3;
 	news[THERE].unit[1].value[VT_FREE_BYTES] = 12;
 	pass(MINUTE);
 	told_only("host1 has enough space again");
@@ -423,6 +427,114 @@ static void a_comparison_is_told_once(void **state)
 	assert_int_equal(history.count, 2);
 }
 
+static void a_host_dies_in_maintenance(void **state)
+{
+	(void)state;
+	begin(1);
+	site.maintenance = true;
+	host1_is_gone(list.unit);
+	set_vm(list.unit, "off", HERE, VT_RED);
+	pass(HOUR);
+	nothing_told(); /* only its cluster is stopped: the mirror goes on */
+	set_mirror(&list.unit[0].host[HERE], "WAIT", 0);
+	pass(4 * MINUTE);
+	told_only("VM down (vm1)");
+}
+
+static void the_wrong_host_is_switched_off(void **state)
+{
+	(void)state;
+	begin(1);
+	site.standby[HERE] = true;
+	set_mirror(&list.unit[0].host[HERE], "STOP", -1);
+	set_mirror(&list.unit[0].host[THERE], "STOP", -1);
+	set_vm(list.unit, "off", HERE, VT_ORANGE);
+	pass(10);
+	host1_is_gone(list.unit);
+	pass(6 * MINUTE);
+	told_only("VM down (vm1)");
+}
+
+static void services_are_away(void **state)
+{
+	(void)state;
+	begin(1);
+	site.view = NULL;
+	news[HERE].pacemaker = news[THERE].pacemaker = false;
+	set_vm(list.unit, "?", THERE, VT_ORANGE);
+	pass(HOUR);
+	told_only("Pacemaker on host2 has not answered");
+	site.met = true;
+	site.news[THERE] = NULL;
+	pass(HOUR);
+	told_only("vmtwin-watch on host1 has not answered");
+}
+
+static void readiness_cannot_be_checked(void **state)
+{
+	(void)state;
+	begin(1);
+	list.unit[0].host[HERE].ready =
+	    (struct vt_ready){VT_READY_DOUBT, VT_READY_CLUSTER, .text = "no answer"};
+	pass(HOUR);
+	told_only("vm1 may not survive");
+}
+
+static void no_all_clear_while_it_is_back(void **state)
+{
+	(void)state;
+	begin(1);
+	server_down = true;
+	for (int i = 0; i < 3; i++) {
+		set_vm(list.unit, i == 1 ? "running" : "paused", THERE, VT_ORANGE);
+		pass(2 * HOUR);
+	}
+	server_down = false;
+	pass(HOUR);
+	told_only("ALARM");
+	set_vm(list.unit, "running", THERE, VT_GREEN);
+	set_mirror(&list.unit[0].host[THERE], "unknown", -1);
+	pass(4 * MINUTE);
+	nothing_told(); /* its writes may still be held */
+}
+
+static void a_corrected_target_gets_what_waits(void **state)
+{
+	(void)state;
+	begin(1);
+	news[HERE].target[0].target = TARGET + 1;
+	set_vm(list.unit, "paused", THERE, VT_ORANGE);
+	pass(HOUR);
+	runs_on(list.unit, THERE);
+	pass(HOUR);
+	nothing_told();
+	news[HERE].target[0].target = TARGET;
+	pass(MINUTE);
+	told("This message is late");
+	told_only("all clear");
+}
+
+static void a_restart_is_only_recorded(void **state)
+{
+	(void)state;
+	begin(1);
+	runs_on(list.unit, HERE);
+	pass(MINUTE);
+	view.failure[view.failures++] = (struct pacemaker_failure){.rsc = "vm1",
+								   .node = "host2",
+								   .task = "monitor",
+								   .reason = "gone",
+								   .when = "now"};
+	set_vm(list.unit, "off", HERE, VT_RED);
+	pass(10);
+	runs_on(list.unit, HERE);
+	pass(HOUR);
+	nothing_told();
+	assert_int_equal(history.count, 2);
+	assert_string_equal(history.event[1].text, "vm1 runs on host2 again, after the monitor of "
+						   "vm1 failed on host2: gone.");
+}
+
 /* It is told by the other one, unless it happens here. */
 static void only_one_host_judges(void **state)
 {
@@ -454,6 +566,13 @@ int main(void)
 	    cmocka_unit_test(space_has_two_limits),
 	    cmocka_unit_test(fencing_is_one_trouble_of_the_site),
 	    cmocka_unit_test(a_comparison_is_told_once),
+	    cmocka_unit_test(a_host_dies_in_maintenance),
+	    cmocka_unit_test(the_wrong_host_is_switched_off),
+	    cmocka_unit_test(services_are_away),
+	    cmocka_unit_test(readiness_cannot_be_checked),
+	    cmocka_unit_test(no_all_clear_while_it_is_back),
+	    cmocka_unit_test(a_corrected_target_gets_what_waits),
+	    cmocka_unit_test(a_restart_is_only_recorded),
 	    cmocka_unit_test(only_one_host_judges),
 	};
 	setenv("TZ", "UTC", 1);
