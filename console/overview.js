@@ -26,9 +26,10 @@ function siteBanner(state) {
 		return banner("unknown", "No VM is protected yet", ["Protect one below, and it is mirrored to the other host."]);
 	if (down.length > 0)
 		return banner("red", `${some(down.length, "VM")} down`, [`${names(down)} should be running.${rest}`]);
+	const idle = state.hosts.filter(host => host.standby).map(host => ` ${host.host} is in standby.`).join("");
 	if (unsafe.length > 0)
-		return banner(unsafe.some(unit => unit.health.colour === "red") ? "red" : "orange", "Not safe",
-			[`${names(unsafe)} may not survive the loss of a host.${rest}`]);
+		return banner(unsafe.some(unit => unit.health.colour === "red" && !unit.planned) ? "red" : "orange", "Not safe",
+			[`${names(unsafe)} may not survive the loss of a host.${idle}${rest}`]);
 	if (active.length === 0)
 		return banner("unknown", "No VM runs", [`Both hosts have all data.${rest}`]);
 	const who = active.length === 1 ? active[0].unit : `all ${active.length} running VMs`;

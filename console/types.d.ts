@@ -41,6 +41,7 @@ interface Unit {
 	vm: Finding & { state: string | null; stop_s?: number };
 	health: Finding;
 	copies: number;
+	planned: boolean;
 	last_verify: number | null;
 	last_verify_differed: boolean;
 	recent: { step_s: number; write_bytes_per_s: number[]; lag_s: number[] };

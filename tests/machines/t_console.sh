@@ -93,7 +93,9 @@ thirty() {
 
 many_and_old() {
 	local keeper
+	need "vm1 runs on host1" type_line host1 "vmtwin move vm1 host1"
 	need "login" page_login host1 admin
+	need "it is safe" page sees .headline '^Safe$'
 	need "vmtwin-watch is stopped" on host1 systemctl stop vmtwin-watch
 	check "the page says that its data is old" page sees .banner 'Not knownvmtwin-watch on this host has not answered'
 	looks_well old
