@@ -15,7 +15,7 @@
 #define VM_ABSENT_GRACE_MS 5000 /* libvirt's daemon is restarted, by an upgrade for example */
 
 #define VM_DEFINITIONS_DIR "/etc/libvirt/qemu" /* NAME.xml */
-#define VM_STATUS_DIR "/run/libvirt/qemu"      /* NAME.pid, NAME.xml of each domain that runs */
+#define VM_STATUS_DIR "/run/libvirt/qemu"      /* NAME.xml of each domain that runs */
 #define VM_DISK_NAME 64
 
 struct vm {

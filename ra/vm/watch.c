@@ -296,13 +296,14 @@ static void run(struct vm *vm, int pidfd, int lock)
 
 void vm_watch(struct vm *vm)
 {
-	char path[sizeof VM_STATUS_DIR + sizeof vm->domain + 8];
+	char path[QEMU_PID_FILE_MAX];
 	pid_t qemu = vm_is_local_qemu(vm) ? qemu_proc_find(vm->domain) : 0;
 	int pidfd = qemu > 0 ? vt_pidfd_open(qemu) : -1;
 	if (pidfd < 0)
 		return;
-	int n = snprintf(path, sizeof path, VM_STATUS_DIR "/%s.pid", vm->domain);
-	int lock = n < (int)sizeof path ? open(path, O_RDONLY | O_CLOEXEC) : -1;
+	int lock = qemu_proc_pid_file(vm->domain, path, sizeof path)
+		       ? open(path, O_RDONLY | O_CLOEXEC)
+		       : -1;
 	/* libvirt makes this file anew at each start: one process for each life of the VM. */
 	if (lock >= 0 && flock(lock, LOCK_EX | LOCK_NB) == 0) {
 		fflush(NULL);

@@ -77,7 +77,7 @@ static void say_why(struct al_case *c, const struct sv_host *h)
 {
 	char *text = vt_with_names(h->text[0] ? h->text : h->ready.text, c->unit->name, h->name);
 	if (text && text[0])
-		al_say(&c->event, " %s: %s.", h->name, text);
+		al_say(&c->event, " On %s: %s.", h->name, text);
 	free(text);
 }
 

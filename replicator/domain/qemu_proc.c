@@ -70,11 +70,24 @@ static int is_qemu_of(pid_t pid, const char *domain)
 	return len < 0 && len != -ENOENT && len != -ESRCH ? (int)len : rc;
 }
 
+bool qemu_proc_pid_file(const char *domain, char *out, size_t cap)
+{
+	static const char special[] = "&<>\"'";
+	static const char *const entity[] = {"&amp;", "&lt;", "&gt;", "&quot;", "&apos;"};
+	size_t len = (size_t)snprintf(out, cap, PID_DIR "/");
+	for (const char *c = domain; *c && len < cap; c++) {
+		const char *found = strchr(special, *c);
+		len += (size_t)snprintf(out + len, cap - len, "%s",
+					found ? entity[found - special] : (char[]){*c, '\0'});
+	}
+	return !strchr(domain, '/') && len < cap &&
+	       (size_t)snprintf(out + len, cap - len, ".pid") < cap - len;
+}
+
 pid_t qemu_proc_find(const char *domain)
 {
-	char path[512], text[32];
-	if (strchr(domain, '/') ||
-	    snprintf(path, sizeof path, "%s/%s.pid", PID_DIR, domain) >= (int)sizeof path)
+	char path[QEMU_PID_FILE_MAX], text[32];
+	if (!qemu_proc_pid_file(domain, path, sizeof path))
 		return -EINVAL;
 	ssize_t n = read_file(path, text, sizeof text);
 	if (n == -ENOENT)

@@ -14,6 +14,10 @@
 /* Is this the command line of domain's QEMU? len bytes and a zero behind them; each argument ends
  * with a zero. */
 bool qemu_proc_names(const char *cmdline, size_t len, const char *domain);
+#define QEMU_PID_FILE_MAX 512
+/* Where libvirt keeps its pid: it escapes the name as if for XML. False: there can be no such file.
+ */
+bool qemu_proc_pid_file(const char *domain, char *out, size_t cap);
 /* The pid of domain's living QEMU, 0: there is none, negative errno: can't be told. */
 pid_t qemu_proc_find(const char *domain);
 /*

@@ -6,7 +6,7 @@ readonly hook_token=s3cret-token
 
 office_configure() {
 	local root=$lab_dir/host3
-	mkdir -p -m 1777 "$world/office"
+	install -d -m 1777 "$world/office"
 	echo 'ops: /run/world/office/mail/' >>"$root/etc/aliases"
 	# nginx logs a request's body only if it passes it on.
 	cat >"$root/etc/nginx/sites-available/default" <<-END

@@ -38,11 +38,22 @@ static void other_arguments_name_nobody(void **state)
 	IS_NOT("vm1", "qemu\0-fw_cfg\0guest=vm1\0-name\0guest=vm2,debug-threads=on\0");
 }
 
+static void the_pid_file_has_entities(void **state)
+{
+	char path[64];
+	(void)state;
+	assert_true(qemu_proc_pid_file("R&D <Bob's> \"", path, sizeof path));
+	assert_string_equal(path, "/run/libvirt/qemu/R&amp;D &lt;Bob&apos;s&gt; &quot;.pid");
+	assert_false(qemu_proc_pid_file("&&&&&&&&&", path, sizeof path));
+	assert_false(qemu_proc_pid_file("../x", path, sizeof path));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(as_libvirt_writes_it),
 	    cmocka_unit_test(commas_are_doubled),
+	    cmocka_unit_test(the_pid_file_has_entities),
 	    cmocka_unit_test(other_arguments_name_nobody),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -65,6 +65,11 @@ bool vm_is_local_qemu(const struct vm *v)
 	return v == &vm;
 }
 
+bool qemu_proc_pid_file(const char *domain, char *out, size_t cap)
+{
+	return snprintf(out, cap, VM_STATUS_DIR "/%s.pid", domain) < (int)cap;
+}
+
 pid_t qemu_proc_find(const char *domain)
 {
 	return strcmp(domain, "vm1") == 0 ? qemu : 0;
