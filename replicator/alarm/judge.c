@@ -47,11 +47,14 @@ static bool is_about(const struct al_event *e, enum al_cause cause, const struct
 	       (c->unit || cause == AL_FENCING || al_is(e->host, c->site->host[c->host]));
 }
 
-/* What keeps coming back must stay away longer each time, so it is told once. */
+/* What keeps coming back must stay away longer each time, so it is told once. Each failover and
+ * each comparison is told anyway. */
 static int64_t calm_needed_s(const struct round *r, const struct al_event *open,
 			     const struct al_case *c)
 {
 	int64_t calm_s = al_delay_s(r->site, AL_CALM);
+	if (open->cause == AL_FAILOVER || open->cause == AL_DIFFERENCES)
+		return calm_s;
 	for (const struct al_event *e = r->history->event; e < open; e++)
 		if (is_about(e, open->cause, c) && open->raised - e->raised < FLAP_WINDOW_S &&
 		    calm_s * FLAP_FACTOR <= FLAP_WINDOW_S)

@@ -43,7 +43,7 @@ bool al_sends(const struct al_news *own, const struct al_news *other, uint32_t t
 	const struct al_turn *ours = al_turn_of(own, target), *theirs = al_turn_of(other, target);
 	if (!ours || (other && other->busy))
 		return false;
-	return !theirs ||
+	return !other || !theirs ||
 	       (ours->turn != theirs->turn ? ours->turn < theirs->turn : is_older(own, other));
 }
 

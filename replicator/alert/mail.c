@@ -14,7 +14,7 @@
 static void put_header(FILE *out, const char *before, const char *text, const char *after)
 {
 	fputs(before, out);
-	for (size_t i = 0; text[i] && i < HEADER_MAX; i++) {
+	for (size_t i = 0; i < HEADER_MAX && text[i]; i++) {
 		unsigned char c = (unsigned char)text[i];
 		fputc(c < ' ' || c > '~' || c == '=' ? '_' : c, out);
 	}

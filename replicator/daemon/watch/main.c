@@ -15,6 +15,7 @@
 #include "base/spawn.h"
 
 #define TICK_MS 1000
+#define DELIVERY_LOOK_MS 10
 #define STUCK_S \
 	90 /* in a call of corosync, or on a disk: then it ends, and systemd starts it again */
 
@@ -45,6 +46,19 @@ static void tick(struct watch *w)
 	wa_publish(w);
 }
 
+/* If this host died before the other one has heard of a delivery, that would be repeated. */
+static void rest(struct watch *w)
+{
+	uint64_t end_ns = vt_boottime_in_ms(TICK_MS);
+	w->measured = false;
+	for (bool sending = w->news[0].busy; sending && vt_ms_until(end_ns) > 0;) {
+		wa_peer_listen(w, vt_boottime_in_ms(DELIVERY_LOOK_MS));
+		sending = wa_post_follow(w);
+		wa_peer_tell(w);
+	}
+	wa_peer_listen(w, end_ns);
+}
+
 int main(int argc, char **argv)
 {
 	static struct watch w = {.post.conf.patience_s = VT_PATIENCE_S};
@@ -68,6 +82,6 @@ int main(int argc, char **argv)
 	for (;;) {
 		alarm(STUCK_S);
 		tick(&w);
-		wa_peer_listen(&w, vt_boottime_in_ms(TICK_MS));
+		rest(&w);
 	}
 }

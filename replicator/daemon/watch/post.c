@@ -113,6 +113,14 @@ static void tend_heartbeat(struct watch *w)
 		c->next_s = w->site.clock_s + w->site.patience_s / HEARTBEATS;
 }
 
+bool wa_post_follow(struct watch *w)
+{
+	for (unsigned i = 0; i < w->post.conf.targets; i++)
+		if (w->post.courier[i].delivery.pid)
+			tend_target(w, i);
+	return is_sending(&w->post);
+}
+
 void wa_post(struct watch *w)
 {
 	for (unsigned i = 0; i < w->post.conf.targets; i++)

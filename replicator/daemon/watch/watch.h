@@ -98,6 +98,8 @@ void wa_peer_listen(struct watch *w, uint64_t end_ns);
 /* post.c */
 void wa_post_configure(struct watch *w);
 void wa_post(struct watch *w);
+/* Only takes the results of messages. True: one is still under way. */
+bool wa_post_follow(struct watch *w);
 
 /* publish.c */
 void wa_history_load(struct watch *w);

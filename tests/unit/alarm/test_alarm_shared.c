@@ -81,12 +81,8 @@ static void what_is_needed_stays(void **state)
 
 static void meet(void)
 {
-	a = (struct al_news){.host = "a",
-			     .started = 5,
-			     .vmtwind = true,
-			     .pacemaker = true,
-			     .targets = 1,
-			     .target = {{.target = 9}}};
+	a = (struct al_news){.host = "a", .started = 5, .vmtwind = true, .pacemaker = true};
+	a.target[a.targets++].target = 9;
 	b = a;
 	b.host[0] = 'b';
 }
