@@ -348,6 +348,17 @@ static void a_resync_stalls(void **state)
 	told_only("vm1 is no longer protected");
 }
 
+static void writes_are_held(void **state)
+{
+	(void)state;
+	begin(1);
+	list.unit[0].host[THERE].held = 3;
+	list.unit[0].host[THERE].text = "no quorum; run `vmtwin explain UNIT`";
+	pass(4 * MINUTE);
+	told_only("vm1 has not been able to write since 08:00:11 UTC. On host1: no quorum; run "
+		  "`vmtwin explain vm1`.");
+}
+
 static void flapping_is_damped(void **state)
 {
 	(void)state;
@@ -561,6 +572,7 @@ int main(void)
 	    cmocka_unit_test(a_forgotten_standby),
 	    cmocka_unit_test(the_only_host_in_service_dies),
 	    cmocka_unit_test(a_resync_stalls),
+	    cmocka_unit_test(writes_are_held),
 	    cmocka_unit_test(flapping_is_damped),
 	    cmocka_unit_test(late_messages_keep_their_order),
 	    cmocka_unit_test(space_has_two_limits),
