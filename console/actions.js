@@ -101,7 +101,7 @@ export function everyday(unit) {
 export function decisions(unit) {
 	const subject = unit.unit;
 	const primary = primaryOf(unit);
-	const hosts = byHost(unit.hosts).filter(mirror => mirror !== primary && mirror.colour !== "unknown").map(mirror => mirror.host);
+	const hosts = byHost(unit.hosts).filter(mirror => mirror !== primary && mirror.colour !== "unknown" && mirror.state !== "STOP").map(mirror => mirror.host);
 	const runs = unit.vm.state === "running" || unit.vm.state === "paused";
 	// Of two, none is chosen for the operator.
 	const choice = (/** @type {string} */ label) => ({

@@ -32,7 +32,7 @@ function siteBanner(state) {
 			[`${names(unsafe)} may not survive the loss of a host.${idle}${rest}`]);
 	if (active.length === 0)
 		return banner("unknown", "No VM runs", [`Both hosts have all data.${rest}`]);
-	const who = active.length === 1 ? active[0].unit : `all ${active.length} running VMs`;
+	const who = active.length === 1 ? active[0].unit : `each of the ${active.length} running VMs`;
 	return banner("green", "Safe", [`If a host fails now, ${who} can run on the other one.${rest}`]);
 }
 
@@ -71,7 +71,7 @@ function hostCard(host, state) {
 		h("div.title", {}, h("h2", {}, host.host, host.local && h("span.note", {}, " this host")), hostBadge(host, state),
 			state.units.length > 0 && button(standby(host))),
 		h("dl", {},
-			h("dt", {}, "Runs"), h("dd", {}, some(running.length, "mirrored VM")),
+			h("dt", {}, "Runs"), h("dd", {}, state.hosts[0].pacemaker ? some(running.length, "mirrored VM") : "Not known"),
 			h("dt", {}, "Free space"), h("dd", {}, short ? badge("orange", space) : space),
 			h("dt", {}, "Alerts"), h("dd", {}, alertWords(host))));
 }

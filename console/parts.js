@@ -12,6 +12,10 @@ export function banner(colour, headline, details) {
 /** It stands in the place of any verdict: old green is no green. */
 export function staleBanner() {
 	const stale = staleness();
+	if (!stale && site.state?.units.length && !site.state.hosts[0].pacemaker) {
+		return banner("unknown", "Not known", prose("The cluster does not answer on this host, so this page cannot see the VMs. " +
+			"Look at the other host's console, or run `pcs cluster start` here."));
+	}
 	return stale && banner("unknown", "Not known", prose(
 		`${stale.who} on this host has not answered${stale.age ? ` for ${duration(stale.age)}` : ""}, so what follows may be out of date. ` +
 		`If this page is still connected, run \`systemctl restart ${stale.who}\`.`));
@@ -57,9 +61,11 @@ export function verdictOf(unit) {
 /** Why it is not safe, and what helps. @param {Unit} unit */
 export function causeOf(unit) {
 	const { host, text, command } = unit.health;
-	if (!text || text === unit.vm.state)
+	if (!text || text === unit.vm.state || isParked(unit))
 		return [];
-	return prose(`${host && !text.includes(host) ? `${host}: ` : ""}${text}.${command ? ` Run \`${command}\`${host ? ` on ${host}` : ""}.` : ""}`);
+	const named = !host || text.includes(host);
+	const cause = named ? text.replace(/^the /, "The ") : `On ${host}: ${text}`;
+	return prose(`${cause}.${command ? ` Run \`${command}\`${host ? ` on ${host}` : ""}.` : ""}`);
 }
 
 /** @param {Unit} unit */
@@ -78,13 +84,21 @@ export function resyncOf(unit) {
 		h("span.note", {}, facts.filter(Boolean).join(" · ")));
 }
 
+/** Its all-clear waits, in case the trouble comes back. @param {SiteEvent} event */
+function eventBadge(event) {
+	if (event.ended)
+		return badge("unknown", event.alarm ? "Over" : "Note");
+	const well = site.state?.units.some(unit => unit.unit === event.unit && unit.health.colour === "green");
+	return well ? badge("unknown", "Ending") : badge("orange", "Alarm");
+}
+
 /** @param {SiteEvent[]} events */
 export function eventList(events) {
 	if (events.length === 0)
 		return h("p.note", {}, "Nothing has happened yet.");
 	return h("ul.events", {}, events.map(event => h("li", {},
 		h("span.note", {}, date(event.began)),
-		h("span", {}, event.ended ? badge("unknown", event.alarm ? "Over" : "Note") : badge("orange", "Alarm")),
+		h("span", {}, eventBadge(event)),
 		h("div", {}, h("p", {}, prose(event.text)),
 			event.end_text && event.ended ? h("p.note", {}, `${date(event.ended)}: ${event.end_text}`) : null))));
 }

@@ -408,7 +408,9 @@ static void check_alerts(const struct hc_judge *j)
 {
 	const struct hc_system *s = &j->host->system;
 	if (s->alert_error[0])
-		cf_say(j->out, CF_WARNING, "alerts: %s", s->alert_error);
+		cf_say(j->out, CF_WARNING,
+		       "alerts: %s; until that is corrected, this host may tell nobody",
+		       s->alert_error);
 	else if (s->alerts == HC_NO)
 		cf_say(j->out, CF_WARNING,
 		       "alerts: this host would tell nobody of a failover or a lost copy; write "
@@ -422,7 +424,8 @@ static void check_alerts(const struct hc_judge *j)
 		       "alerts: none is sent, because vmtwin-watch does not run; `systemctl "
 		       "restart vmtwin-watch`");
 	else if (s->alerts == HC_YES)
-		cf_say(j->out, CF_OK, "alerts: somebody is told");
+		cf_say(j->out, CF_OK,
+		       "alerts: this host has a target; to try it, run `vmtwin alert --test`");
 }
 
 static void check_parts(const struct hc_judge *j)

@@ -220,7 +220,7 @@ nothing if that is away, or has a release without these commands. OPERATIONS.md 
 
 *status* [_UNIT_] *--nagios*
 	One line with performance data, as a plug-in of Nagios, Icinga and the like. Any account may run it. The exit code is 0 if all
-	units are green; 1 if one is orange or space runs out; 2 if one is red or vmtwind does not answer; 3 if there is no such unit,
+	units are green; 1 if one is orange, space runs out or alerts cannot be sent; 2 if one is red or vmtwind does not answer; 3 if there is no such unit,
 	the state is old, or the usage is wrong.
 
 *metrics* [*--output* _FILE_]

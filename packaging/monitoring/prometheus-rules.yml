@@ -79,7 +79,7 @@ groups:
         annotations:
           summary: "Less than 10% are free for the VMs on {{ $labels.host }}"
       - alert: VmtwinAlertsNotSent
-        expr: vmtwin_alert_targets_failing > 0
+        expr: vmtwin_alert_targets_failing > 0 or vmtwin_alert_conf_error == 1
         for: 15m
         labels: {severity: warning}
         annotations:

@@ -91,6 +91,7 @@ static void is_over(struct round *r, enum al_cause cause, struct al_case *c)
 {
 	struct al_timer *t = &c->memory->timer[cause];
 	t->calm_s += r->elapsed_s;
+	int64_t calm_since = r->site->now - t->calm_s;
 	if (t->calm_s >= al_delay_s(r->site, AL_CALM))
 		*t = (struct al_timer){.calm_s = t->calm_s};
 	for (struct al_event *e = r->history->event;
@@ -100,7 +101,8 @@ static void is_over(struct round *r, enum al_cause cause, struct al_case *c)
 		/* A failover may leave two copies, so that it has been calm since before. */
 		int64_t needed_s = calm_needed_s(r, e, c);
 		if (t->calm_s >= needed_s && llabs(r->site->now - e->raised) >= needed_s)
-			al_end(r->history, e, r->site->now, c->event.text);
+			al_end(r->history, e, calm_since > e->raised ? calm_since : e->raised,
+			       c->event.text);
 	}
 }
 

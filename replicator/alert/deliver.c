@@ -55,8 +55,10 @@ static int run_with(FILE *input, const char *const argv[])
 	if (error == ENOENT && strcmp(argv[0], VT_SENDMAIL) == 0)
 		return refuse(VT_SENDMAIL " is missing",
 			      "install a mail program, such as msmtp-mta");
-	return refuse(argv[0],
-		      error == EACCES ? "the account " ACCOUNT " may not run it" : strerror(error));
+	return refuse(argv[0], error == EACCES ? "the account " ACCOUNT
+						 " may not run it, or reach it; put it into "
+						 "/usr/local/bin, with mode 755"
+					       : strerror(error));
 }
 
 static int by_mail(const char *to, const char *from, const struct json_object *message)

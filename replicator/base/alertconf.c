@@ -65,7 +65,8 @@ static int take_target(struct vt_target *t, const char *value, struct vt_fail *f
 		value += strlen(MAILTO) + strspn(value + strlen(MAILTO), " ");
 		if (!is_address(value))
 			return vt_fail(fail, -EINVAL,
-				       "'%.64s' is not one mail address; write one line for each: "
+				       "'%.64s' is not a bare mail address; write one line for "
+				       "each, without a name: "
 				       "alert = mailto:ops@example.org",
 				       value);
 		t->kind = VT_TARGET_MAIL;

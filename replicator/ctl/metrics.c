@@ -235,6 +235,8 @@ static void put_all(FILE *out, const struct json_object *state)
 	put_one(&p, "alert_targets_failing",
 		"Targets of alert.conf that this host could not send a waiting message to.",
 		value_of(vt_json_get(host_of(state, 0), "alerts"), "failing"));
+	put_one(&p, "alert_conf_error", "1 if alert.conf has an error on this host.",
+		value_of(vt_json_get(host_of(state, 0), "alerts"), "misconfigured"));
 	put_alarms(&p);
 	for (const struct family *f = families; f < families + sizeof families / sizeof *f; f++)
 		put_family(&p, f);

@@ -264,6 +264,7 @@ struct watch {
 	bool left;     /* the host where it was */
 	unsigned idle; /* looks in a row that found it off */
 	bool given_up; /* Pacemaker will not start it there */
+	bool stopped;  /* by another command, meanwhile */
 };
 
 /* Prints each change. */
@@ -276,6 +277,8 @@ static void look(const struct move *m, struct watch *w)
 	bool off = strcmp(w->v.word, "off") == 0;
 	w->left = w->left || off || strcmp(w->v.word, "starting") == 0;
 	w->idle = off ? w->idle + 1 : 0;
+	const struct pacemaker_resource *vm = view ? vm_find(view, m->unit, m->domain) : NULL;
+	w->stopped = off && vm && vm->disabled;
 	if (view && off && w->idle % IDLE_LOOKS == 0) {
 		char *cib = pacemaker_ask_cib();
 		w->given_up = w->given_up || would_run(m, cib, view) == 0;
@@ -302,7 +305,8 @@ static bool wait_until_there(const struct move *m, struct watch *w)
 		bool there = strcmp(w->v.host, m->to) == 0;
 		if (there && runs(w))
 			return true;
-		bool over = w->given_up || (w->left && runs(w)) || vt_boottime_ns() >= end_ns;
+		bool over =
+		    w->given_up || w->stopped || (w->left && runs(w)) || vt_boottime_ns() >= end_ns;
 		if (!there) /* else the score is that of a promoted mirror */
 			allow(m, !over);
 		if (over)
@@ -313,7 +317,7 @@ static bool wait_until_there(const struct move *m, struct watch *w)
 /* The constraints are gone, so the VM may return. */
 static int tell_failure(const struct move *m, struct watch *w)
 {
-	uint64_t end_ns = vt_boottime_in_ms(w->given_up ? RETURN_MS : 0);
+	uint64_t end_ns = vt_boottime_in_ms(w->given_up && !w->stopped ? RETURN_MS : 0);
 	for (; !runs(w) && vt_boottime_ns() < end_ns; poll(NULL, 0, LOOK_MS))
 		look(m, w);
 	if (runs(w) && w->left)

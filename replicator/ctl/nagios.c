@@ -69,6 +69,25 @@ static void count_alarm(struct tally *t, const struct json_object *alarm)
 	vt_fail(&t->worst, 0, "%s", vt_json_get_text(alarm, "text"));
 }
 
+/* What is wrong with a host's services says more than what that does to its units. */
+static void count_host(struct tally *t, const struct json_object *host)
+{
+	const struct json_object *alerts = vt_json_get(host, "alerts");
+	const char *name = vt_json_get_text(host, "host");
+	if (!vt_json_get_bool(host, "heard"))
+		return;
+	if (!vt_json_get_bool(host, "vmtwind"))
+		vt_fail(&t->worst, 0, "vmtwind on %s does not answer", name);
+	else if (!vt_json_get_bool(host, "pacemaker"))
+		vt_fail(&t->worst, 0, "Pacemaker on %s does not answer", name);
+	else if (t->code == NAGIOS_OK && (vt_json_get_bool(alerts, "misconfigured") ||
+					  vt_json_get_number(alerts, "failing")))
+		vt_fail(&t->worst, 0, "%s cannot send its alerts", name);
+	else
+		return;
+	t->code = t->code == NAGIOS_OK ? NAGIOS_WARNING : t->code;
+}
+
 static int judge(const struct json_object *state, const char *only)
 {
 	const struct json_object *units = vt_json_get(state, "units"),
@@ -83,6 +102,8 @@ static int judge(const struct json_object *state, const char *only)
 		if (!only[0] || !unit[0] || strcmp(unit, only) == 0)
 			count_alarm(&t, vt_json_at(alarms, i));
 	}
+	for (size_t i = 0; i < vt_json_count(vt_json_get(state, "hosts")); i++)
+		count_host(&t, vt_json_at(vt_json_get(state, "hosts"), i));
 	if (t.units == 0) {
 		snprintf(text, sizeof text, "no unit %s%son this host", only, only[0] ? " " : "");
 		return print_line(NAGIOS_UNKNOWN, text, NULL);

@@ -51,7 +51,7 @@ static int look(const struct vt_command *cmd, const char *unit, bool json)
 	int rc = sv_look_at_mirrors(&seen, unit, &fail);
 	if (rc < 0) {
 		vt_command_error(cmd, 0, "%s", fail.text);
-		if (rc != -EREMOTEIO)
+		if (rc != -EREMOTEIO && rc != -EACCES)
 			show_without(&seen, unit, json);
 		return rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER;
 	}

@@ -40,7 +40,11 @@ static int run(const struct vt_command *cmd, int argc, char **argv)
 		fputs(cmd->help, stdout);
 		return EX_DONE;
 	}
-	if (argc < 2 || !is_allowed(argc - 2, argv + 2))
+	if (argc < 4)
+		return vt_command_error(cmd, EX_BAD_USAGE,
+					"name a host, a command and a unit; see `vmtwin on "
+					"--help`");
+	if (!is_allowed(argc - 2, argv + 2))
 		return vt_command_error(cmd, EX_BAD_USAGE,
 					"this cannot be run on another host; for what can, see "
 					"`vmtwin on --help`");

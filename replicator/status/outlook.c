@@ -20,7 +20,7 @@ static void put_stay(FILE *out, const struct sv_unit *unit, const struct sv_host
 		     const struct sv_host *left)
 {
 	bool runs = is(unit->vm.word, "running") || is(unit->vm.word, "paused");
-	if (!sv_is_primary(left) && runs && is(gone->state, "unknown")) {
+	if (!sv_is_primary(left) && !is(unit->vm.word, "off") && is(gone->state, "unknown")) {
 		fprintf(out,
 			"it is not known what becomes of %s, because %s does not tell its state",
 			unit->name, gone->name);

@@ -17,7 +17,7 @@ private_system() {
 # state AGE JQ: a green unit, changed by that filter.
 state() {
 	jq -n --argjson age "$1" '{time: (now - $age | floor), written: (now | floor), alarms: [],
-		hosts: [{host: "h2", alerts: {failing: 0}}, {host: "h1"}],
+		hosts: [{host: "h2", alerts: {failing: 0, misconfigured: false}}, {host: "h1"}],
 		units: [{unit: "vm1", copies: 2, planned: false, last_failover: 1800000001, health: {colour: "green"}, vm: {state: "running", colour: "green"},
 			hosts: [{state: "PRIM", uptodate: true, lag_s: 1, lag_bytes: 2, ready: {state: "yes"}, figures: {fork: 0, writes: 3,
 				write_bytes: 123456789012, write_us: 1500, frozen_ms: 2500, free_bytes: 1, size_bytes: 2}}], last_verify: 5,
@@ -58,6 +58,10 @@ test_nagios() {
 	state 0 '.units += [.units[0] | .unit = "vm2" | .health = {colour: "orange", host: "h1", text: "a | b\nc"}]'
 	expect 1 'VMTWIN WARNING - 1 of 2 green; vm2 on h1: a / b c | units=2' anybody status --nagios
 	expect 0 'VMTWIN OK' anybody status --nagios vm1
+	state 0 '.hosts[1] += {heard: true, vmtwind: false}'
+	expect 1 'vmtwind on h1 does not answer' anybody status --nagios
+	state 0 '.hosts[0] += {heard: true, vmtwind: true, pacemaker: true, alerts: {misconfigured: true}}'
+	expect 1 'h2 cannot send its alerts' anybody status --nagios
 	state 0 '.units[0].health.colour = "red"'
 	expect 2 'VMTWIN CRITICAL' anybody status --nagios
 	state 31 .
@@ -86,7 +90,7 @@ test_alert() {
 	check "sendmail's arguments" grep -x -- '-i -f twin@example.org -- ops@example.org ' /run/sent/sendmail
 	check "a command has no shell" grep -x 'me; now test' /run/sent/page
 	chmod 700 /usr/sbin/page
-	expect 1 'may not run it' "$vmtwin" alert --test
+	expect 1 '/usr/local/bin' "$vmtwin" alert --test
 	alerts 'alert = http://user:s3cret@127.0.0.1:1/s3cret'
 	expect 1 'the URL at 127.0.0.1:1: ' "$vmtwin" alert --test
 	for line in 'alert = http://user:s3cret@127.0.0.1:1/s3cret' 'http://127.0.0.1/s3cret' 'http://127.0.0.1/s3cret?a=b' 'alert = htp://x/s3cret'; do

@@ -25,7 +25,9 @@ everyday_actions() {
 	check "move" clicks "Move: vm1" "vmtwin move vm1 $secondary"
 	check "the page follows" page sees .banner "Running on $secondary"
 	check "the link opens the VM in cockpit-machines" page follow '#console' '^Overview$'
-	check "stop" clicks "Stop: vm1" "vmtwin stop vm1"
+	check "a job goes on when its dialog is closed" eval 'page ask "Move: vm1" && page ask Move && page close && page sees .jobs Running'
+	check "stop, in the middle of it" clicks "Stop: vm1" "vmtwin stop vm1"
+	check "the move ends" page sees .jobs 'Failed|Done'
 	check "the page says so" page sees .headline '^Stopped$'
 	check "start" clicks "Start: vm1" "vmtwin start vm1"
 	check "the overview" page open "Mirrored virtual machines"

@@ -293,6 +293,7 @@ static void one_copy_after_five_minutes(void **state)
 	runs_on(list.unit, THERE);
 	pass(MINUTE);
 	told_only("vm1 has two up-to-date copies again");
+	last_has("lasted from 08:00:11 UTC to 10:05:10 UTC");
 }
 
 static void standby_and_its_resync_are_planned(void **state)
