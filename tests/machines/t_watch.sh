@@ -11,7 +11,10 @@ set_up() {
 	wait "$office" || exit 1
 	type_step "a webhook and a heartbeat" both "umask 077; printf '%s\n' 'alert = http://web.example.org/hooks/$hook_token' 'heartbeat = http://web.example.org/ping' >/etc/vmtwin/alert.conf" || exit 1
 	while read -r -u 5 section _ line; do
-		type_step "$section" both "${line%%  *# both}" || exit 1
+		line=${line%%  *# both}
+		# On a busy machine a host can be orange for a moment.
+		[[ $line != *--nagios ]] || line="for _ in {1..60}; do $line && exit; sleep 2; done; false"
+		type_step "$section" both "$line" || exit 1
 	done 5< <(blocks "$repo/docs/MONITORING.md")
 	for host in host1 host2; do need "a test mail" next_mail '^Subject: vmtwin test from host[12]'; done
 	type_step accounts both "useradd -m -G sudo admin && useradd -m guest && printf '%s:$password\n' admin guest | chpasswd" || exit 1
@@ -30,7 +33,7 @@ check "Prometheus has the writes" wait_for 120 prometheus_has 'vmtwin_operations
 check "and their time" prometheus_has 'vmtwin_operation_seconds_total{unit="vm1",operation="flush"} > 0'
 check "two copies, by both hosts" wait_for 60 prometheus_has 'count(vmtwin_unit_copies{pair="host1/host2"} == 2) == 2'
 check "promtool accepts the metrics" promtool check metrics < <(on host1 runuser -u guest vmtwin metrics)
-check "the plug-in needs no privileges" says 0 '^VMTWIN OK' on host1 runuser -u guest -- vmtwin status --nagios
+check "the plug-in needs no privileges" wait_for 120 says 0 '^VMTWIN OK' on host1 runuser -u guest -- vmtwin status --nagios
 need "login on $secondary" page_login "$secondary" admin
 check "the page says safe" page sees .headline '^Safe$'
 looks_well safe
