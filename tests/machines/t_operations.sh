@@ -56,6 +56,12 @@ all_are_well() { # WHAT
 	done
 }
 
+# Since $day_began. Both hosts have the same history.
+no_alarm() {
+	on host1 cat /var/lib/vmtwin/events.json |
+		jq -e --argjson since "$day_began" '[.events[] | select(.alarm and .raised >= $since) | .text] | debug | length == 0'
+}
+
 # ---- what the sections need, and what they have to bring about -----------------------------------------------------------------
 
 tpm_certificate() { # HOST VM: of its endorsement key, which swtpm makes once
@@ -129,9 +135,12 @@ block_backup_and_restore_1() {
 	all_are_well moved
 	type_block "$@"
 	check "that backup is incremental" compgen -G "$world/backup/vm3/vda.inc.*"
+	check "the planned work until now has raised no alarm" no_alarm
 	need "vm3's host dies" machine_kill "${ran_on[vm3]}"
 	need "it is back" wait_for 120 machine_is_up "${ran_on[vm3]}"
 	all_are_well "after the failover"
+	check "that was an alarm" says fail 'vm3 has been running on' no_alarm
+	day_began=$(($(date +%s) + 1))
 	type_block "$@"
 	check "that one begins a new series" not compgen -G "$world/backup/vm3/vda.inc.*"
 	backed_up=$(last_write vm3)
@@ -191,8 +200,6 @@ type_section() { # PAGE SECTION
 	all_are_well "$2"
 }
 
-alarms_raised() { on host1 cat /var/lib/vmtwin/events.json | jq -r --argjson since "$day_began" '.events[] | select(.alarm and .raised >= $since) | .text'; }
-
 day_began=$(date +%s)
 from=${VT_FROM:-}
 [ -n "$from" ] || type_section "$repo/README.md" try_it
@@ -201,4 +208,4 @@ for section in $(blocks "$repo/docs/OPERATIONS.md" | cut -d' ' -f1 | uniq); do
 	[ "$section" != "$from" ] || from=''
 	[ -n "$from" ] || type_section "$repo/docs/OPERATIONS.md" "$section"
 done
-check "this day's planned work has raised no alarm" diff /dev/null <(alarms_raised || echo "no history")
+check "the planned work since then has raised no alarm" no_alarm
