@@ -252,8 +252,8 @@ static enum al_answer one_copy(struct al_case *c)
 	c->memory->excused = c->memory->excused || al_planned(c->site);
 	c->excused = al_planned(c->site) || (c->memory->excused && target_of(u));
 	c->memory->planned = c->excused;
-	c->covered = is_open(c, AL_FAILOVER) || is_open(c, AL_FORK) || is_open(c, AL_DIFFERENCES) ||
-		     is_open(c, AL_STALL);
+	c->covered = al_trip_lost(&c->memory->trip) || is_open(c, AL_FAILOVER) ||
+		     is_open(c, AL_FORK) || is_open(c, AL_DIFFERENCES) || is_open(c, AL_STALL);
 	blame(c, lacking->name, lacking->ready.command,
 	      has_just_failed(c, lacking->name) ? AL_AT_ONCE : AL_SLOW);
 	al_say(&c->event,

@@ -229,6 +229,7 @@ static void a_dead_host_is_one_message(void **state)
 	}
 	pass(HOUR);
 	told_only(" and 5 more), one copy only (vm");
+	assert_int_equal(history.count, 2 + 10); /* the two moves, and one event for each VM */
 	for (unsigned i = 0; i < 10; i++) {
 		nothing_told();
 		runs_on(&list.unit[i], HERE);
