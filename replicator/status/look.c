@@ -2,7 +2,11 @@
 #include "status/look.h"
 
 #include <errno.h>
+#include <stddef.h>
 #include <string.h>
+
+#define XXH_INLINE_ALL
+#include <xxhash.h>
 
 #include "ipc/ask_daemon.h"
 #include "ipc/client.h"
@@ -41,29 +45,37 @@ static void name_hosts(struct sv_look *look)
 	}
 }
 
+/* Taking the pages apart costs more than asking for them, and they are mostly the same as before.
+ */
 int sv_look_at_mirrors(struct sv_look *look, const char *unit, struct vt_fail *fail)
 {
-	long from = 0;
-	look->list.count = 0;
-	for (look->pages = 0; look->pages < VT_UNITS_MAX;) {
-		struct vt_kv *reply = &look->page[look->pages++];
-		int rc = ask(unit, from, reply, fail);
+	long from[VT_UNITS_MAX + 1] = {0};
+	uint64_t before = look->signature, signature = 0;
+	unsigned pages = 0;
+	look->list.count = look->signature = 0;
+	do {
+		struct vt_kv *reply = &look->page[pages];
+		int rc = ask(unit, from[pages], reply, fail);
 		if (rc < 0)
 			return rc;
-		sv_add_page(&look->list, reply, (unsigned)from, unit);
-		long next = vt_kv_long(reply, "next", 0);
-		if (next <= from)
-			break;
-		from = next;
+		signature = XXH3_64bits_withSeed(reply->bytes, reply->len, signature) | 1;
+		from[++pages] = vt_kv_long(reply, "next", 0);
+	} while (pages < VT_UNITS_MAX && from[pages] > from[pages - 1]);
+	if (signature != before) {
+		look->told.count = 0;
+		for (unsigned i = 0; i < pages; i++)
+			sv_add_page(&look->told, &look->page[i], (unsigned)from[i], unit);
 	}
+	look->signature = signature;
+	memcpy(&look->list, &look->told,
+	       offsetof(struct sv_list, unit) + look->told.count * sizeof *look->told.unit);
 	name_hosts(look);
 	return 0;
 }
 
 void sv_look_at_workers(struct sv_look *look, const char *unit)
 {
-	look->list.count = 0;
-	look->pages = 1;
+	look->list.count = look->signature = 0;
 	sa_ask_workers(look->page, unit);
 	sv_add_page(&look->list, look->page, 0, unit);
 }

@@ -7,10 +7,11 @@
 #include "status/hosts.h"
 #include "status/view.h"
 
-/* Large: not for the stack. The list points into the rest. */
+/* Large, and all zero at first. The list points into the rest. */
 struct sv_look {
 	struct sv_list list;
-	unsigned pages;
+	struct sv_list told; /* without the VMs' part */
+	uint64_t signature;  /* of the pages; 0: they are not vmtwind's */
 	struct vt_kv page[VT_UNITS_MAX];
 	struct vm_verdict verdict[VT_UNITS_MAX];
 	struct ch_names names[VT_UNITS_MAX];

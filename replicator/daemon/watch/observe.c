@@ -77,14 +77,11 @@ static void learn_names(struct watch *w)
 static void ask_daemon(struct watch *w)
 {
 	struct wa_observer *o = &w->observer;
+	uint64_t before = o->look.signature;
 	bool answers = sv_look_at_mirrors(&o->look, "", NULL) == 0;
-	uint64_t words = answers;
 	if (!answers)
 		sv_look_at_workers(&o->look, "");
-	for (unsigned i = 0; i < o->look.pages; i++)
-		words = XXH3_64bits_withSeed(o->look.page[i].bytes, o->look.page[i].len, words);
-	w->changed = w->changed || words != o->words;
-	o->words = words;
+	w->changed = w->changed || o->look.signature != before;
 	w->news[0].vmtwind = answers;
 	w->site.joined = answers && strcmp(daemon_word(o->look.page, "cluster"), "joined") == 0;
 	w->site.quorate = answers && strcmp(daemon_word(o->look.page, "quorate"), "yes") == 0;

@@ -26,7 +26,6 @@ struct wa_observer {
 	char host[2][VT_HOST_NAME_MAX + 1];
 	int64_t answered;     /* when vmtwind did so last */
 	uint64_t signature;   /* of what makes Pacemaker worth asking */
-	uint64_t words;	      /* the same of all that vmtwind has said */
 	long view_pause_s;    /* grows while nothing stirs */
 	unsigned view_misses; /* in a row */
 	uint64_t view_due_ns, view_rest_ns, measured_ns;
