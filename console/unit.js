@@ -98,7 +98,7 @@ export function unitPage(state, name) {
 	const back = h("nav", { "aria-label": "Breadcrumb" }, h("a", { id: "back", href: "#/" }, "Mirrored virtual machines"), ` › ${name}`);
 	const title = h("div.title", {}, h("h1", { id: "top", tabindex: -1 }, name), liveNote());
 	if (!unit)
-		return [back, title, h("p", {}, "This host has no such unit.")];
+		return [back, title, banner("unknown", "No such unit", ["This host has no unit of that name. The overview lists its units."])];
 	const { colour, word } = verdictOf(unit);
 	const decision = decisionCard(unit);
 	return [

@@ -2,7 +2,7 @@ vmtwin-alert.conf(5)
 
 # NAME
 
-vmtwin-alert.conf - who is told when a mirrored VM is in trouble
+vmtwin-alert.conf - where vmtwin sends its alerts
 
 # DESCRIPTION
 

@@ -286,7 +286,7 @@ measure the disk, it creates a file without a name beside each store. That file 
 - The clock is synchronised.
 - corosync, pacemaker and vmtwind start at boot, and libvirt-guests does not.
 - The watchdog of *vmtwind.conf*(5) exists.
-- Somebody is told of trouble: *vmtwin-alert.conf*(5) has a target, and *vmtwin-watch*(8) runs.
+- Alerts are set up: *vmtwin-alert.conf*(5) has a target, and *vmtwin-watch*(8) runs.
 
 *Names*
 

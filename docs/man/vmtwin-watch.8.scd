@@ -25,7 +25,7 @@ MONITORING.md in /usr/share/doc/vmtwin lists the alarms. STATE.md describes the 
 	The history, with the messages that wait to be sent.
 
 /etc/vmtwin/alert.conf
-	Who is told.
+	Where alerts are sent.
 
 # SEE ALSO
 

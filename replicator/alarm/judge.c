@@ -47,8 +47,8 @@ static bool is_about(const struct al_event *e, enum al_cause cause, const struct
 	       (c->unit || cause == AL_FENCING || al_is(e->host, c->site->host[c->host]));
 }
 
-/* What keeps coming back must stay away longer each time, so it is told once. Each failover and
- * each comparison is told anyway. */
+/* A cause that keeps returning needs a longer calm each time, so it stays one alarm. Failovers and
+ * differences are reported each time, so waiting would only delay their all-clear. */
 static int64_t calm_needed_s(const struct round *r, const struct al_event *open,
 			     const struct al_case *c)
 {

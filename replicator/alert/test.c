@@ -69,7 +69,7 @@ static int test(const struct vt_command *cmd)
 		well = try_target(cmd, &conf.heartbeat, "", NULL) && well;
 	if (conf.targets == 0)
 		return vt_command_error(cmd, EX_FAILED,
-					"nobody is told of trouble; write a line such as 'alert = "
+					"no alerts are set up; write a line such as 'alert = "
 					"mailto:ops@example.org' into " VT_ALERT_CONF
 					" on both hosts");
 	if (!vt_state_is_kept())

@@ -69,5 +69,5 @@ COMMAND(log, by_jobs, "what happened to the unit on both hosts, when and why");
 NAMED(add_disk, "add-disk", by_jobs, "give a VM another disk");
 NAMED(import_disk, "import-disk", by_jobs, "bring a disk that is not mirrored into the unit");
 COMMAND(check, by_config, "check times, fencing, quorum and this host");
-COMMAND(alert, by_alert, "send a test message to those who are told of trouble");
+COMMAND(alert, by_alert, "send a test alert");
 COMMAND(on, by_jobs, "run explain, verify or a decision on the other host");

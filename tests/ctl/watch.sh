@@ -79,7 +79,7 @@ recorder() { # PATH
 test_alert() {
 	private_system || { skip "no overlay file system"; return; }
 	state 0 .
-	expect 1 'nobody is told' "$vmtwin" alert --test
+	expect 1 'no alerts are set up' "$vmtwin" alert --test
 	expect 64 'vmtwin alert --test' "$vmtwin" alert
 	alerts 'alert = mailto:ops@example.org  # nights' 'from = twin@example.org' 'alert = /usr/sbin/page me;  now'
 	expect 1 'run this as root' anybody alert --test

@@ -2,6 +2,8 @@
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced after lib/session.sh
 # docs/MONITORING.md, typed. Then the VM's host dies: one mail, the page follows, Prometheus knows, and the all-clear comes.
 
+both_ok() { on host1 vmtwin status --nagios && on host2 vmtwin status --nagios; }
+
 set_up() {
 	local section line host office
 	for host in host1 host2; do check "$host: check says that nobody is told" says 0 'would tell nobody' on "$host" vmtwin check; done
@@ -12,8 +14,7 @@ set_up() {
 	type_step "a webhook and a heartbeat" both "umask 077; printf '%s\n' 'alert = http://web.example.org/hooks/$hook_token' 'heartbeat = http://web.example.org/ping' >/etc/vmtwin/alert.conf" || exit 1
 	while read -r -u 5 section _ line; do
 		line=${line%%  *# both}
-		# On a busy machine a host can be orange for a moment.
-		[[ $line != *--nagios ]] || line="for _ in {1..60}; do $line && exit; sleep 2; done; false"
+		[[ $line != *--nagios ]] || need "the plug-in has its state" wait_for 120 both_ok
 		type_step "$section" both "$line" || exit 1
 	done 5< <(blocks "$repo/docs/MONITORING.md")
 	for host in host1 host2; do need "a test mail" next_mail '^Subject: vmtwin test from host[12]'; done

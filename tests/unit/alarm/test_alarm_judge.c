@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What people are told, and when: a site is played second by second, as host2 sees it. */
+/* Which alerts are sent, and when: a site is played second by second, as host2 sees it. */
 #include "tests/unit/unit.h"
 
 #include <stdio.h>
