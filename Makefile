@@ -64,7 +64,7 @@ all: $(PROGRAMS)
 help:
 	@echo 'all          build everything into $(BUILD)/'
 	@echo 'deps         install what build and tests need (apt), without starting services'
-	@echo 'demo         two hosts, a real VM, a power cut, nothing lost: about three minutes'
+	@echo 'demo         two hosts, a real VM, a live move, a power cut, nothing lost: about three minutes'
 	@echo 'demo-console the web console of these two hosts, in your browser'
 	@echo 'check-quick  while you work: unit tests, a short simulation, the commands, lint of what changed'
 	@echo 'check        all tests in their short form; CHECK_PARTS="unit ctl": only these'

@@ -54,7 +54,7 @@ export function standby({ host, standby: idle }) {
 		subject: host,
 		text: idle
 			? `${host} is taken into service again, and catches up. The VMs stay where they are, unless they prefer ${host}.`
-			: `Each VM on ${host} is shut down, and started on the other host. Then you may work on ${host}. Meanwhile there is one copy.`,
+			: `Each VM on ${host} moves to the other host, live if it can. Then you may work on ${host}. Meanwhile there is one copy.`,
 		argv: () => [idle ? "unstandby" : "standby", host],
 	};
 }
@@ -65,6 +65,7 @@ export function everyday(unit) {
 	const primary = primaryOf(unit);
 	const spare = unit.hosts.find(mirror => mirror !== primary)?.host ?? "";
 	const off = unit.vm.state === "off";
+	const why = unit.vm.live_text ? `, because ${unit.vm.live_text}` : "";
 	return [{
 		label: "Start", subject, disabled: unit.vm.state === "running",
 		text: "The cluster starts the VM. Earlier failures are forgotten.",
@@ -75,8 +76,10 @@ export function everyday(unit) {
 		argv: () => ["stop", subject],
 	}, {
 		label: "Move", subject, disabled: off || !primary,
-		text: `The guest is shut down, and started on ${spare}. This is refused if ${spare} could not run it.`,
-		argv: () => ["move", subject, spare],
+		text: unit.vm.live
+			? `The VM moves to ${spare}, and its guest keeps running. If that fails, it stays where it is.`
+			: `The guest is shut down, and started on ${spare}${why}. This is refused if ${spare} could not run it.`,
+		argv: () => ["move", subject, spare, ...(unit.vm.live ? ["--live"] : [])],
 	}, {
 		label: "Change mode", subject,
 		text: "The mode says when a write is acknowledged to the guest. The VM keeps running.",

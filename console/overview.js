@@ -2,7 +2,7 @@
 // The first view: are we safe?
 import { button, protect, standby } from "./actions.js";
 import { badge, card, h, prose } from "./dom.js";
-import { banner, causeOf, eventList, liveNote, mirrorBadge, resyncOf, staleBanner, verdictOf, vmWords } from "./parts.js";
+import { banner, causeOf, eventList, liveNote, mirrorBadge, progressOf, staleBanner, verdictOf, vmWords } from "./parts.js";
 import { byHost, isParked, primaryOf, site } from "./site.js";
 import { bytes, duration, some } from "./words.js";
 
@@ -94,7 +94,7 @@ function unitRow(unit) {
 		h("td.vm", {}, vmWords(unit)),
 		byHost(unit.hosts).map(mirror => h("td.mirror", {}, h("span.narrow.note", { "aria-hidden": "true" }, mirror.host), mirrorBadge(mirror))),
 		h("td.verdict", {}, badge(colour, word)),
-		h("td.why", {}, h("p", {}, why), resyncOf(unit)));
+		h("td.why", {}, h("p", {}, why), progressOf(unit)));
 }
 
 /** @param {State} state */

@@ -68,19 +68,21 @@ export function causeOf(unit) {
 	return prose(`${cause}.${command ? ` Run \`${command}\`${host ? ` on ${host}` : ""}.` : ""}`);
 }
 
-/** @param {Unit} unit */
-export function resyncOf(unit) {
-	const target = unit.hosts.find(mirror => mirror.progress !== undefined);
+/** Of a resync, or of the memory in a live move. @param {Unit} unit */
+export function progressOf(unit) {
+	const behind = unit.hosts.find(mirror => mirror.progress !== undefined);
+	const target = behind ?? unit.vm.move;
 	if (!target)
 		return null;
+	const label = behind ? `Resync of ${unit.unit} to ${behind.host}` : `Live move of ${unit.unit}`;
 	const facts = [
-		`Resync ${target.progress}%`,
+		`${behind ? "Resync" : "Moving"} ${target.progress}%`,
 		target.total_bytes && `${bytes(target.done_bytes ?? 0)} of ${bytes(target.total_bytes)}`,
 		target.bytes_per_s && `${bytes(target.bytes_per_s)}/s`,
 		target.eta_s !== undefined && `ETA ${duration(target.eta_s)}`,
 	];
 	return h("div.resync", {},
-		h("progress", { max: 100, value: target.progress, "aria-label": `Resync of ${unit.unit} to ${target.host}` }),
+		h("progress", { max: 100, value: target.progress, "aria-label": label }),
 		h("span.note", {}, facts.filter(Boolean).join(" · ")));
 }
 

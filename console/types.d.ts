@@ -34,11 +34,13 @@ interface Finding {
 	command: string | null;
 }
 
+type Progress = Pick<Mirror, "progress" | "eta_s" | "total_bytes" | "done_bytes" | "bytes_per_s">;
+
 interface Unit {
 	unit: string;
 	domain: string | null;
 	hosts: [Mirror, Mirror];
-	vm: Finding & { state: string | null; stop_s?: number };
+	vm: Finding & { state: string | null; stop_s?: number; live?: boolean; live_text?: string; move?: Progress };
 	health: Finding;
 	copies: number;
 	planned: boolean;

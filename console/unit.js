@@ -4,7 +4,7 @@ import { button, decisions, everyday } from "./actions.js";
 import { chart } from "./chart.js";
 import { card, h, prose } from "./dom.js";
 import { outputOf } from "./jobs.js";
-import { banner, causeOf, eventList, liveNote, mirrorBadge, resyncOf, staleBanner, verdictOf, vmWords } from "./parts.js";
+import { banner, causeOf, eventList, liveNote, mirrorBadge, progressOf, staleBanner, verdictOf, vmWords } from "./parts.js";
 import { byHost, primaryOf, site } from "./site.js";
 import { bytes, capital, clock, date } from "./words.js";
 
@@ -41,7 +41,7 @@ function mirrorRow(mirror) {
 /** @param {Unit} unit */
 function mirrorCard(unit) {
 	const verified = unit.last_verify ? `${date(unit.last_verify)}: ${unit.last_verify_differed ? "they differed" : "equal"}` : "Never";
-	return card("Mirror", h("ul.rows", {}, byHost(unit.hosts).map(mirrorRow)), resyncOf(unit),
+	return card("Mirror", h("ul.rows", {}, byHost(unit.hosts).map(mirrorRow)), progressOf(unit),
 		h("dl", {},
 			h("dt", {}, "Mode"), h("dd", {}, (primaryOf(unit) ?? unit.hosts[0]).mode ?? "Not known"),
 			h("dt", {}, "Copies compared"), h("dd", {}, verified)));

@@ -13,6 +13,7 @@
 #include "crm-config/cmd.h"
 #include "crm-config/model/corosync_conf.h"
 #include "crm-config/cib/applied.h"
+#include "crm-config/cib/bind.h"
 #include "crm-config/cib/live.h"
 #include "crm-config/cib/merge.h"
 #include "crm-config/cib/normal.h"
@@ -23,14 +24,17 @@
 #include "crm-config/host/facts.h"
 #include "crm-config/cib/selection.h"
 #include "crm-config/trial.h"
+#include "errand/ask.h"
 
 #define COROSYNC_CONF "/etc/corosync/corosync.conf"
 #define CHECK_LIMIT_MS 60000
+#define ERRAND_MS 5000
+#define OLDER "vmtwind on %s is of an older release, or does not run"
 #define TEXT_MAX_BYTES 65536
 
 /* clang-format off */
 static const char help[] =
-    "Usage: vmtwin-config apply [--dry-run] [--force] [--unit-dir DIR]\n"
+    "Usage: vmtwin-config apply [--dry-run] [--force] [--live] [--unit-dir DIR]\n"
     "                           [--corosync-conf FILE] [--host-conf FILE] [UNIT...]\n\n"
     "Changes the running cluster's resources, constraints, fencing and properties to\n"
     "match the unit files (vmtwin-unit(5)). Settings that match already, and all that\n"
@@ -42,6 +46,8 @@ static const char help[] =
     "running VM off.\n\n"
     "  --dry-run             show the changes, but make none\n"
     "  --force               also if the other host has applied a newer unit file\n"
+    "  --live                let VMs move live that an older release has configured;\n"
+    "                        they keep running\n"
     "  --unit-dir DIR        default " VT_UNIT_DIR "\n"
     "  --corosync-conf FILE  for the check; default " COROSYNC_CONF "\n"
     "  --host-conf FILE      for the check; default " VT_HOST_CONF "\n\n"
@@ -51,7 +57,7 @@ static const char help[] =
 
 struct apply {
 	const struct vt_command *cmd;
-	bool dry_run, force;
+	bool dry_run, force, live;
 	const char *unit_dir, *corosync_conf, *host_conf;
 	struct cf_model m;
 	struct cf_wanted wanted;
@@ -151,6 +157,68 @@ static int follow(struct apply *a, struct vt_fail *fail)
 			copies[count++] = id[i];
 	}
 	return cf_follow(a->after, copies, fail);
+}
+
+/* The cluster has that host now. */
+static bool is_online(const struct apply *a, const char *host)
+{
+	const xmlNode *status = vt_xml_child(xmlDocGetRootElement(a->before), "status");
+	for (const xmlNode *n = status ? status->children : NULL; n; n = n->next)
+		if (vt_xml_is(n, "node_state") && strcmp(vt_xml_attr(n, "uname"), host) == 0)
+			return strcmp(vt_xml_attr(n, "join"), "member") == 0;
+	return false;
+}
+
+static bool can_move(const char *host)
+{
+	struct vt_fail fail = {0};
+	char *said;
+	const struct errand errand = {host, "can-move", "", .patience_ms = ERRAND_MS};
+	int code = errand_ask(&errand, &said, &fail);
+	free(said);
+	return code == 0;
+}
+
+/* Pacemaker would ban the VM from a host whose agent lacks migrate_from. NULL: none is known. */
+static const char *find_older_host(const struct apply *a)
+{
+	const char *host[] = {a->m.site.host[0], a->m.site.host[1]};
+	if (!is_online(a, host[0]) || !is_online(a, host[1]))
+		return NULL;
+	bool first = can_move(host[0]), second = can_move(host[1]);
+	/* Neither: vmtwind may not be started yet, in a new cluster. */
+	return first == second && (first || !a->live) ? NULL : host[first];
+}
+
+/* A VM stays as it is configured, unless --live is given. */
+static int look_at_moves(struct apply *a, struct vt_fail *fail)
+{
+	const xmlNode *resources = cf_section(a->before, "resources");
+	const char *older = NULL;
+	bool asked = false;
+	for (unsigned i = 0; i < a->m.units; i++) {
+		const struct vt_unitconf *u = &a->m.unit[i].conf;
+		const xmlNode *vm = cf_resource_of_id(resources, u->name);
+		if (!a->wanted.unit[i] || u->drbd || cf_may_migrate(vm))
+			continue;
+		if (!asked && (!vm || a->live)) {
+			older = find_older_host(a);
+			asked = true;
+		}
+		if (older && a->live)
+			return vt_fail(fail, -EPERM,
+				       OLDER
+				       "; upgrade it and start it there first; nothing was changed",
+				       older);
+		a->wanted.restarts[i] = vm ? !a->live : older != NULL;
+		if (older && !vm)
+			printf("%s will move only by a shutdown and a start: " OLDER
+			       ". Later, run: vmtwin-config apply --live\n",
+			       u->name, older);
+	}
+	a->wanted.one_move = !cf_pair_find(cf_section(a->before, "crm_config"),
+					   "cluster_property_set", "migration-limit");
+	return 0;
 }
 
 static int merge(struct apply *a, struct vt_fail *fail)
@@ -372,7 +440,7 @@ static int change(struct apply *a)
 	a->wanted.twin = uses_twin(&a->cib);
 	look_at_corosync(a);
 	fflush(stdout);
-	if (merge(a, &fail) < 0 || try_values(a, &fail) < 0)
+	if (look_at_moves(a, &fail) < 0 || merge(a, &fail) < 0 || try_values(a, &fail) < 0)
 		return refuse(a, fail.text);
 	unsigned changes = show_difference(a);
 	if (changes == 0)
@@ -420,6 +488,7 @@ static int run_apply(const struct vt_command *cmd, int argc, char **argv)
 	a->host_conf = VT_HOST_CONF;
 	const struct vt_option_into options[] = {{"dry-run", NULL, &a->dry_run},
 						 {"force", NULL, &a->force},
+						 {"live", NULL, &a->live},
 						 {"unit-dir", &a->unit_dir, NULL},
 						 {"corosync-conf", &a->corosync_conf, NULL},
 						 {"host-conf", &a->host_conf, NULL},

@@ -32,7 +32,8 @@ for a in mirror vm; do
 		check "$a: offers $action" grep -q "<action name=\"$action\" timeout=" "$work/$a.xml"
 	done
 	agent "$a" frobnicate; ended "$a: an unknown action is not implemented" 3
-	agent "$a" migrate_to; ended "$a: migrate_to is not implemented" 3
+	agent "$a" migrate_to
+	if [ "$a" = vm ]; then ended "vm: migrate_to needs a unit" 6; else ended "$a: migrate_to is not implemented" 3; fi
 
 	text=$(pcs resource describe "ocf:vmtwin:$a" --full 2>&1)
 	check "$a: pcs resource describe shows every parameter" \

@@ -5,6 +5,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "crm-config/cib/nvset.h"
+
 static bool in_sets(const xmlNode *constraint, const struct cf_resource *r)
 {
 	for (const xmlNode *set = constraint->children; set; set = set->next)
@@ -50,6 +52,22 @@ static bool starts_after(const xmlNode *n, const struct cf_resource *vm,
 	       strcmp(vt_xml_attr(n, "then-action"), "start") == 0 && is_mandatory(n);
 }
 
+static bool stops_before(const xmlNode *n, const struct cf_resource *vm,
+			 const struct cf_resource *copy)
+{
+	if (starts_after(n, vm, copy))
+		return cf_truth(vt_xml_attr(n, "symmetrical"), true);
+	return cf_resource_is(vm, vt_xml_attr(n, "first")) &&
+	       strcmp(vt_xml_attr(n, "first-action"), "stop") == 0 &&
+	       cf_resource_is(copy, vt_xml_attr(n, "then")) &&
+	       strcmp(vt_xml_attr(n, "then-action"), "demote") == 0;
+}
+
+bool cf_may_migrate(const xmlNode *primitive)
+{
+	return cf_truth(cf_pair_value(primitive, "meta_attributes", "allow-migrate"), false);
+}
+
 /* A VM on DRBD doesn't name its unit to the agent, but has its name. */
 static const struct cf_resource *copy_of(const struct cf_cib *cib, const struct cf_resource *vm)
 {
@@ -76,6 +94,8 @@ void cf_cib_bind(struct cf_cib *cib, const xmlNode *constraints)
 					(keeps_together(n, vm, copy) || binds_in_sets(n, vm, copy));
 			vm->after |= vt_xml_is(n, "rsc_order") &&
 				     (starts_after(n, vm, copy) || binds_in_sets(n, vm, copy));
+			vm->before |= vt_xml_is(n, "rsc_order") &&
+				      (stops_before(n, vm, copy) || binds_in_sets(n, vm, copy));
 		}
 	}
 }

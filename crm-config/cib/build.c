@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/moving.h"
 #include "base/paths.h"
 #include "core/core.h"
 #include "crm-config/cib/cib.h"
@@ -20,7 +21,12 @@
 /* More than a promoted copy's score (1000), less what a copy in sync has (600), and the VM's
  * stickiness: it moves back. Only while that host's copy is in sync. */
 #define PREFER_SCORE "1000"
+#define PREFER_SCORE_LIVE "5000" /* Pacemaker 2 counts the stickiness several times */
 #define PREFER_LEAST "600"
+#define STICKINESS "100"
+/* More than those two scores differ: `pcs resource move` refuses if the VM would return by the
+ * scores from before the move. */
+#define STICKINESS_LIVE "450"
 
 /* ---- elements -------------------------------------------------------------------------------- */
 
@@ -353,8 +359,8 @@ static uint32_t promote_s(const struct cf_model *m, const struct cf_wanted *want
 	return ms < PROMOTE_MS ? PROMOTE_MS / 1000 : step_s((uint32_t)ms);
 }
 
-static void copies(xmlNode *resources, const struct copier *c, const char *unit, const char *id,
-		   const char *promote)
+static xmlNode *copies(xmlNode *resources, const struct copier *c, const char *unit, const char *id,
+		       const char *promote)
 {
 	xmlNode *clone = clone_of(resources, id, true);
 	xmlNode *n = first_in(clone, primitive(clone, id, "ocf", c->provider, c->type));
@@ -364,6 +370,7 @@ static void copies(xmlNode *resources, const struct copier *c, const char *unit,
 	for (const struct op *op = c->op; op < c->op + sizeof c->op / sizeof c->op[0] && op->name;
 	     op++)
 		operation(n, op->name, op->interval, op->timeout ? op->timeout : promote, op->role);
+	return clone;
 }
 
 /* Tries that are given need so long; a guest that installs updates gets what a cluster's shutdown
@@ -376,14 +383,18 @@ static uint32_t stop_timeout_s(const struct cf_unit *u)
 	return asked_s > 25 ? asked_s + 95 : 120;
 }
 
-static void vm(xmlNode *resources, const struct cf_unit *u)
+static void vm(xmlNode *resources, const struct cf_unit *u, bool live)
 {
-	char start[24], stop[24];
+	char start[24], stop[24], leave[24], arrive[24];
 	/* What the tries take at least, and what libvirt and QEMU need beside them (ocf:vmtwin:vm's
 	 * own advice for the defaults). */
 	uint32_t start_s = u->start_tries * u->start_interval_s;
-	seconds(start, sizeof start, (start_s > 25 ? start_s + 65 : 90) + u->start_delay_s);
+	start_s = (start_s > 25 ? start_s + 65 : 90) + u->start_delay_s;
+	seconds(start, sizeof start, start_s);
 	seconds(stop, sizeof stop, stop_timeout_s(u));
+	/* A VM that can't move live is shut down by the one, and started by the other. */
+	seconds(leave, sizeof leave, stop_timeout_s(u) + VT_MOVE_COPY_S);
+	seconds(arrive, sizeof arrive, start_s + PROMOTE_MS / 1000);
 	xmlNode *n = primitive(resources, u->conf.name, "ocf", "vmtwin", "vm");
 	if (u->conf.drbd) {
 		param(n, "config", VT_DOMAIN_DIR "/%s.xml", u->conf.name);
@@ -410,11 +421,17 @@ static void vm(xmlNode *resources, const struct cf_unit *u)
 		param(n, "stop_tries", "%u", u->stop_tries);
 	if (!u->conf.drbd)
 		param(n, "unit", "%s", u->conf.name);
+	if (live)
+		meta(n, "allow-migrate", "true");
 	meta(n, "failure-timeout", "%s", u->restart_window);
 	/* the failure that moves it is one more */
 	meta(n, "migration-threshold", "%u", u->restarts + 1);
 	meta(n, "priority", "10");
-	meta(n, "resource-stickiness", "100");
+	meta(n, "resource-stickiness", "%s", live ? STICKINESS_LIVE : STICKINESS);
+	if (live) {
+		operation(n, "migrate_from", "0s", arrive, NULL);
+		operation(n, "migrate_to", "0s", leave, NULL);
+	}
 	operation(n, "monitor", "10s", "30s", NULL);
 	operation(n, "reload-agent", "0s", "20s", NULL);
 	operation(n, "start", "0s", start, NULL);
@@ -430,12 +447,37 @@ static void together(xmlNode *constraints, const char *vm_id, const char *clone)
 	set(n, "with-rsc", "%s", clone);
 	set(n, "with-rsc-role", "Promoted");
 	set(n, "score", "INFINITY");
-	n = add(constraints, "rsc_order");
-	set(n, "id", "order-%s-%s-mandatory", clone, vm_id);
-	set(n, "first", "%s", clone);
-	set(n, "first-action", "promote");
-	set(n, "then", "%s", vm_id);
-	set(n, "then-action", "start");
+}
+
+static xmlNode *order(xmlNode *constraints, const char *id, const char *first_action,
+		      const char *first, const char *then_action, const char *then)
+{
+	xmlNode *n = add(constraints, "rsc_order");
+	set(n, "id", "order-%s-%s-%s", first, then, id);
+	set(n, "first", "%s", first);
+	set(n, "first-action", "%s", first_action);
+	set(n, "then", "%s", then);
+	set(n, "then-action", "%s", then_action);
+	return n;
+}
+
+static void one_way(xmlNode *order_, const char *kind)
+{
+	set(order_, "kind", "%s", kind);
+	set(order_, "symmetrical", "false");
+}
+
+/*
+ * Pacemaker migrates nothing whose stop a demotion implies. So a VM that moves live has the two
+ * directions of "promote, then start" one by one.
+ */
+static void in_order(xmlNode *constraints, const char *vm_id, const char *clone, bool live)
+{
+	xmlNode *after = order(constraints, "mandatory", "promote", clone, "start", vm_id);
+	if (!live)
+		return;
+	one_way(after, "Mandatory");
+	one_way(order(constraints, "mandatory", "stop", vm_id, "demote", clone), "Mandatory");
 }
 
 static xmlNode *rule(xmlNode *constraints, const char *clone, const char *what, const char *score)
@@ -451,10 +493,10 @@ static xmlNode *rule(xmlNode *constraints, const char *clone, const char *what, 
 }
 
 static void prefers(xmlNode *constraints, const struct cf_site *site, const struct cf_unit *u,
-		    const char *rsc, const char *clone)
+		    const char *rsc, const char *clone, bool live)
 {
 	char score[VT_UNIT_NAME_MAX + 32];
-	xmlNode *r = rule(constraints, clone, "prefer", PREFER_SCORE);
+	xmlNode *r = rule(constraints, clone, "prefer", live ? PREFER_SCORE_LIVE : PREFER_SCORE);
 	snprintf(score, sizeof score, "master-%s", rsc);
 	set(r, "boolean-op", "and");
 	expression(r, 0, "#uname", "eq", NULL, site->host[u->prefer]);
@@ -503,6 +545,12 @@ static void keep_off_others(xmlNode *constraints, const struct cf_site *site,
 	only_on(constraints, site, id);
 }
 
+static bool moves_live(const struct cf_model *m, const struct cf_wanted *wanted,
+		       const struct cf_unit *u)
+{
+	return !u->conf.drbd && !wanted->restarts[u - m->unit];
+}
+
 static void build_unit(xmlNode *resources, xmlNode *constraints, const struct cf_model *m,
 		       const struct cf_wanted *wanted, const struct cf_unit *u)
 {
@@ -514,11 +562,17 @@ static void build_unit(xmlNode *resources, xmlNode *constraints, const struct cf
 	else
 		snprintf(id, sizeof id, CF_MIRROR, u->conf.name);
 	snprintf(clone, sizeof clone, CF_CLONE, id);
-	copies(resources, u->conf.drbd ? &drbd : &mirror, u->conf.name, id, promote);
-	vm(resources, u);
+	xmlNode *both =
+	    copies(resources, u->conf.drbd ? &drbd : &mirror, u->conf.name, id, promote);
+	bool live = moves_live(m, wanted, u);
+	/* Else the orders hold for migrate_to too, which would then wait for its own end. */
+	if (live)
+		meta(both, "clone-min", "1");
+	vm(resources, u, live);
 	together(constraints, u->conf.name, clone);
+	in_order(constraints, u->conf.name, clone, live);
 	if (u->prefer >= 0)
-		prefers(constraints, site, u, id, clone);
+		prefers(constraints, site, u, id, clone, live);
 	if (u->ping[0])
 		pings(resources, constraints, u, clone);
 	if (wanted->others)
@@ -538,14 +592,8 @@ static void start_in_order(xmlNode *constraints, const struct cf_model *m,
 			if (!both || (!wanted->unit[i] && !wanted->unit[k]) ||
 			    !cf_unit_starts_after(&m->unit[i], first))
 				continue;
-			xmlNode *n = add(constraints, "rsc_order");
-			set(n, "id", CF_START_AFTER, first, then);
-			set(n, "first", "%s", first);
-			set(n, "first-action", "start");
-			set(n, "then", "%s", then);
-			set(n, "then-action", "start");
-			set(n, "kind", "Optional");
-			set(n, "symmetrical", "false");
+			one_way(order(constraints, "start_after", "start", first, "start", then),
+				"Optional");
 		}
 }
 
@@ -582,9 +630,14 @@ xmlDoc *cf_cib_build(const struct cf_model *m, const struct cf_wanted *wanted)
 		build_site(config, resources, constraints, topology, m, wanted);
 	else if (wanted->delay_s)
 		delay_only(config, wanted->delay_s);
+	bool live = false;
 	for (unsigned i = 0; i < m->units; i++)
-		if (wanted->unit[i])
+		if (wanted->unit[i]) {
 			build_unit(resources, constraints, m, wanted, &m->unit[i]);
+			live |= moves_live(m, wanted, &m->unit[i]);
+		}
+	if (live && wanted->one_move)
+		property(config, "migration-limit", "1");
 	start_in_order(constraints, m, wanted);
 	if (!topology->children) {
 		xmlUnlinkNode(topology);

@@ -23,7 +23,10 @@ struct cf_wanted {
 	bool site;		  /* fence devices, levels, properties */
 	bool unit[VT_UNITS_MAX];  /* by place in the model */
 	bool there[VT_UNITS_MAX]; /* the cluster has it already */
-	bool others;		  /* the cluster has more hosts than the two: units keep off them */
+	/* its VM moves only by a shutdown and a start, as older releases configure it */
+	bool restarts[VT_UNITS_MAX];
+	bool one_move; /* migration-limit is set: the cluster has none of its own */
+	bool others;   /* the cluster has more hosts than the two: units keep off them */
 	/* What is known of the cluster that runs. */
 	/* what corosync works with, if that is slower than the unit files say; NULL: not known */
 	const struct vt_cluster_timing *timing;

@@ -78,8 +78,9 @@ struct cf_resource {
 	int priority;
 	char requires[CF_ID_MAX]; /* "": not given, then fencing */
 	char copy[CF_ID_MAX];	  /* of a VM: the clone of its unit's copies; "": not there */
-	/* constraints keep it where that one is promoted; start it after the promotion */
-	bool together, after;
+	/* constraints keep it where that one is promoted; start it after the promotion; stop it
+	 * before the demotion */
+	bool together, after, before;
 	/* "": not given, then op_default_on_fail */
 	char stop_on_fail[CF_ID_MAX], demote_on_fail[CF_ID_MAX];
 };

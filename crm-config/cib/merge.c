@@ -41,7 +41,8 @@ static bool is_ours(const xmlNode *n, const char *const *owned)
 		const char *first = vt_xml_attr(n, "first"), *then = vt_xml_attr(n, "then");
 		snprintf(id, sizeof id, CF_START_AFTER, first, then);
 		return cf_is_among(owned, then) &&
-		       ((cf_is_among(owned, first) && is_copier_of(first, then)) ||
+		       ((cf_is_among(owned, first) &&
+			 (is_copier_of(first, then) || is_copier_of(then, first))) ||
 			strcmp(id, vt_xml_attr(n, "id")) == 0);
 	}
 	if (!vt_xml_is(n, "rsc_location") || !cf_is_among(owned, rsc))
@@ -177,7 +178,8 @@ static bool merge_properties(xmlDoc *current, const xmlNode *wanted)
 	xmlNode *config = section(current, "crm_config");
 	if (!want)
 		return true;
-	switch_fencing_on(config);
+	if (cf_pair(want, "no-quorum-policy") || cf_pair(want, "priority-fencing-delay"))
+		switch_fencing_on(config);
 	if (!plain_properties(config) && !cf_merge_append(config, want))
 		return false;
 	for (const xmlNode *n = want->children; n; n = n->next)

@@ -21,7 +21,7 @@ static int mark(const struct cf_model *m, struct cf_wanted *wanted, const char *
 int cf_select(struct cf_model *m, struct cf_wanted *wanted, const char *dir, int count,
 	      char *const *names, struct vt_fail *fail)
 {
-	*wanted = (struct cf_wanted){.site = count == 0};
+	*wanted = (struct cf_wanted){.site = count == 0, .one_move = count == 0};
 	int rc = cf_model_load(m, dir, fail);
 	for (int i = 0; i < count && rc == 0; i++)
 		rc = mark(m, wanted, dir, names[i], fail);

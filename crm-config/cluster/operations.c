@@ -212,6 +212,12 @@ static void check_bound(const struct cf_resource *vm, struct cf_findings *out)
 		       "could start before its copy may be used; `pcs constraint order promote %s "
 		       "then start %s`",
 		       vm->id, vm->copy, vm->copy, vm->id);
+	else if (vm->copy[0] && !vm->before)
+		cf_say(out, CF_WARNING,
+		       "%s and %s: no order stops the VM before the demotion: its guest could lose "
+		       "its disk while it shuts down; `pcs constraint order stop %s then demote %s "
+		       "symmetrical=false`",
+		       vm->id, vm->copy, vm->id, vm->copy);
 }
 
 static void check_resource(const struct cf_facts *f, const struct cf_resource *r,

@@ -6,6 +6,7 @@
 
 #include "base/conffile.h"
 #include "base/xml.h"
+#include "crm-config/cib/bind.h"
 #include "crm-config/cib/read.h"
 #include "crm-config/cluster/parts.h"
 #include "crm-config/ready/cluster.h"
@@ -52,9 +53,11 @@ static void take_configs(const xmlNode *parent, struct rd_site *site)
 		bool vm = strcmp(vt_xml_attr(n, "provider"), "vmtwin") == 0 &&
 			  strcmp(vt_xml_attr(n, "type"), "vm") == 0;
 		for (unsigned i = 0; vm && i < site->units; i++)
-			if (strcmp(parameter(n, "unit"), site->unit[i].name) == 0)
+			if (strcmp(parameter(n, "unit"), site->unit[i].name) == 0) {
 				vt_xml_copy(site->resource[i].config, VT_PATH_MAX,
 					    parameter(n, "config"));
+				site->resource[i].migrates = cf_may_migrate(n);
+			}
 	}
 }
 

@@ -26,6 +26,7 @@ struct rd_site {
 	struct rd_resource {
 		char config[VT_PATH_MAX]; /* the definition that it names; "": the default */
 		bool disabled;		  /* it will not come, and needs no memory */
+		bool migrates;		  /* Pacemaker may move it live */
 	} resource[VT_UNITS_MAX];
 };
 

@@ -8,7 +8,7 @@ vmtwin-config - create and check the configuration of a cluster that mirrors vir
 
 *vmtwin-config import* _USERCONFIG_ [_CLUSTER_] [--hosts _A_,_B_] [--unit _NAME_] [--port _N_] [--output _FILE_]++
 *vmtwin-config generate* pcs|crm|cib|corosync|vmtwind|drbd [--drbd 8.4|9] [--unit-dir _DIR_] [_UNIT_...]++
-*vmtwin-config apply* [--dry-run] [--force] [--unit-dir _DIR_] [--corosync-conf _FILE_] [--host-conf _FILE_] [_UNIT_...]++
+*vmtwin-config apply* [--dry-run] [--force] [--live] [--unit-dir _DIR_] [--corosync-conf _FILE_] [--host-conf _FILE_] [_UNIT_...]++
 *vmtwin-config remove* [--dry-run] _UNIT_++
 *vmtwin-config check* [--corosync-conf _FILE_] [--cib _FILE_] [--host-conf _FILE_] [--unit-dir _DIR_] [--host|--no-host] [--peer _HOST_] [--peer-facts _FILE_] [--json] [_UNIT_...]++
 *vmtwin-config check --facts*
@@ -75,6 +75,9 @@ moment, *apply* sets priority-fencing-delay: 2 s, or twice the devices' own dela
 Both hosts need the same unit files. *apply* notes in the cluster which host has applied which file, in the description of the clone
 UNIT-mirror. If the other host has applied another file after this host's file was last changed, *apply* refuses, because it would undo
 what was set there. Copy the newer file, or use *--force* if this host's file is right.
+
+A new unit gets the configuration with which its VM can move live, unless the other host has an older release. A unit without
+allow-migrate stays so. *--live* converts it, while its VM keeps running. *apply* sets migration-limit to 1 if the cluster has none.
 
 *apply* does not change these things:
 

@@ -116,7 +116,7 @@ All other keys
 	Write the same *lag\_max\_mib* and *lag\_max\_s* on both hosts.
 
 *port*
-	TCP port of the unit's data link, 1 to 65535. Each unit needs its own port. Default: 7790.
+	TCP port of the unit's data link and of its live moves, on both hosts, 1 to 65535. Each unit needs its own port. Default: 7790.
 
 *link_timeout_ms*
 	If nothing arrives on the data link for this time, the link counts as broken. 1000 to 60000. Default: 5000.
@@ -268,7 +268,7 @@ them, they must be the same there.
 	strips must be switched off to stop the host.
 
 *prefer*
-	The host on which the VM should run when both hosts can run it. After a resynchronisation the VM moves back there, by a restart.
+	The host on which the VM should run when both hosts can run it. After a resynchronisation the VM moves back there, live if it can.
 	none: the VM stays where it is. Default: none.
 
 *restarts*, *restart_window*

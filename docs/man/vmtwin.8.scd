@@ -10,7 +10,7 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin unprotect* _UNIT_ [--dry-run]++
 *vmtwin start* | *stop* | *restart* _UNIT_++
 *vmtwin set* _UNIT_ _KEY_=_VALUE_... [--dry-run] [--restart]++
-*vmtwin standby* [_HOST_] [--dry-run]++
+*vmtwin standby* [_HOST_] [--live | --restart] [--dry-run]++
 *vmtwin unstandby* [_HOST_...]++
 *vmtwin add-disk* _UNIT_ _SIZE_++
 *vmtwin import-disk* _UNIT_ _DISK_++
@@ -26,7 +26,7 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin on* _HOST_ _COMMAND_ _UNIT_ [--yes]++
 *vmtwin explain* _UNIT_ [--json]++
 *vmtwin log* _UNIT_ [-n _LINES_] [-f] [--local] [--json]++
-*vmtwin move* _UNIT_ [_HOST_]++
+*vmtwin move* _UNIT_ [_HOST_] [--live | --restart | --cancel]++
 *vmtwin mode* _UNIT_ sync|semi|async++
 *vmtwin verify* _UNIT_ [--repair] [--json]++
 *vmtwin verify* _UNIT_ --list | --delete _NAME_ [--yes]++
@@ -85,8 +85,9 @@ nothing if that is away, or has a release without these commands. OPERATIONS.md 
 		Proceed even if Pacemaker restarts or moves the VM for the change.
 
 *standby* [_HOST_]
-	Puts the host into Pacemaker's standby, and waits until nothing runs there and its VMs run on their other hosts. It is refused if
-	a VM's other host is not ready or not up to date, or if the VM has *failover* = manual. Default: this host.
+	Moves the host's VMs one after the other, as *move* does, and puts the host into Pacemaker's standby. It waits until nothing runs
+	there. It is refused if a VM's other host is not ready or not up to date, or if the VM has *failover* = manual. If a live move
+	fails, the host stays in service. Default: this host. *--live* and *--restart* are as for *move*.
 
 *unstandby* [_HOST_...]
 	Ends the standby, and waits until the host's units are green. A host that is rebooting gets 10 minutes to return.
@@ -256,15 +257,26 @@ nothing if that is away, or has a release without these commands. OPERATIONS.md 
 		For programs.
 
 *move* _UNIT_ [_HOST_]
-	Shuts the VM down and starts it on _HOST_. Default: the other host. The command returns when the VM runs there. Resources that
-	are in a group with the VM, or colocated with it, go along.
+	Moves the VM to _HOST_. Default: the other host. Its guest keeps running if that is possible; *status* says beforehand if not, and
+	why. Otherwise it is shut down and started. A live move that fails, or that Ctrl-C cancels, leaves the guest running where it was.
+	The command returns when the VM runs there. Resources that are in a group with the VM, or colocated with it, go along. MOVES.md in
+	/usr/share/doc/vmtwin has the details.
 
 	The move is refused, and nothing is changed, if that host's copy is not up to date, if that host lacks something that the VM needs,
 	if a disk is not mirrored, if the cluster would not start the VM there, or if another VM or process has a file of the unit open. If
 	the start fails all the same, the VM returns to its host, and the exit code is 1.
 
-	*pcs resource move* _UNIT_ is refused by pcs, which changes nothing then. It checks whether the VM would stay there, and cannot
-	know that the mirror's scores change with the move.
+	*--live*
+		Refuse if the VM cannot move live.
+
+	*--restart*
+		Move it by a shutdown and a start.
+
+	*--cancel*
+		Cancel the live move that another *move* or *standby* has begun. One that Pacemaker has begun cannot be cancelled.
+
+	*pcs resource move* _UNIT_ moves the VM live too. For a unit that an older release has configured, pcs refuses it and changes
+	nothing: it checks whether the VM would stay there, and cannot know that the mirror's scores change with the move.
 
 *mode* _UNIT_ sync|semi|async
 	Changes when a write of the VM is acknowledged (*vmtwin-unit*(5), *mode*). The command writes the mode into the unit's file on

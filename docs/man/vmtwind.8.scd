@@ -40,7 +40,7 @@ in *vmtwin-unit*(5)). Otherwise, the time without *vmtwind* decides what happens
 	longer, use *systemctl disable --now vmtwind*. A secondary on this host is not promoted until *vmtwind* is back.
 
 *2 minutes*
-	A VM that runs on this host is shut down and started on the other host, if that host holds the same data and its own *vmtwind*
+	A VM that runs on this host moves to the other host, if that host holds the same data and its own *vmtwind*
 	runs. Otherwise the VM stays where it is. *crm_mon* shows the reason among the failed actions.
 
 *5 minutes*

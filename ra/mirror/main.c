@@ -20,6 +20,8 @@
 #include "ra/mirror/service.h"
 #include "ra/ocf/worker.h"
 
+#define END_VM_SHARE 60 /* percent of the time limit of demote */
+
 enum ocf_code mirror_init(struct mirror *m, const struct ocf_run *run, bool need_conf)
 {
 	struct vt_fail fail = {.code = 0};
@@ -173,6 +175,7 @@ static enum ocf_code mirror_demote(struct ocf_run *run)
 	enum ocf_code code = mirror_init(&m, run, false);
 	if (code != OCF_SUCCESS)
 		return code;
+	mirror_end_vm(&m, END_VM_SHARE);
 	int rc = demote(&m, &fail);
 	if (rc == 0)
 		return OCF_SUCCESS;

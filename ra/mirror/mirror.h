@@ -33,6 +33,10 @@ enum ocf_code mirror_told(const struct mirror *m, enum ocf_code code, const stru
 /* 1: a mount of ours is at the unit's directory, 0: none (or the directory is unknown). */
 int mirror_mounted(const struct mirror *m);
 
+/* Before a demotion or stop, until `share` percent of the time limit. Pacemaker may not have
+ * stopped a VM that can migrate: it has not noticed yet what a failure or a move means for it. */
+void mirror_end_vm(const struct mirror *m, unsigned share);
+
 enum ocf_code mirror_monitor(struct ocf_run *run);
 enum ocf_code mirror_stop(struct ocf_run *run);
 

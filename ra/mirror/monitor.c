@@ -8,8 +8,10 @@
 
 #include <errno.h>
 #include <poll.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "base/moving.h"
 #include "base/paths.h"
 #include "ra/mirror/score.h"
 #include "ra/mirror/service.h"
@@ -138,22 +140,20 @@ static enum ocf_code by_looks(const struct mirror *m, const struct vt_fail *why)
 	return OCF_NOT_RUNNING;
 }
 
-enum ocf_code mirror_monitor(struct ocf_run *run)
+static enum ocf_code look(const struct mirror *m)
 {
-	struct mirror m;
+	const struct ocf_run *run = m->run;
 	struct vt_kv reply;
-	enum ocf_code code = mirror_init(&m, run, false);
-	if (code != OCF_SUCCESS)
-		return code;
+	enum ocf_code code;
 	for (unsigned share = TURN_SHARE;; share = ASK_SHARE) {
 		struct vt_fail why = {.code = 0};
-		int rc = mirror_ask(&m, "monitor", share, &reply, &why);
+		int rc = mirror_ask(m, "monitor", share, &reply, &why);
 		const char *role = rc == 0 ? vt_kv_get(&reply, "role") : NULL;
 		bool unknown = rc == -ENOENT || (role && strcmp(role, "stopped") == 0);
 		if (rc == 0 && !unknown)
-			return with_mount(&m, answer(&m, &reply));
-		if (unknown && worker_alive(m.unit) == 0)
-			return vt_kv_long(&reply, "failed", 0) != 0 ? answer(&m, &reply)
+			return with_mount(m, answer(m, &reply));
+		if (unknown && worker_alive(m->unit) == 0)
+			return vt_kv_long(&reply, "failed", 0) != 0 ? answer(m, &reply)
 								    : OCF_NOT_RUNNING;
 		if (unknown)
 			vt_fail(&why, -ENOENT,
@@ -161,14 +161,66 @@ enum ocf_code mirror_monitor(struct ocf_run *run)
 				"unit it can be started again");
 		/* One that vmtwind never finds (its pid file is gone) must be started anew, however
 		 * well it is. */
-		if (!unknown && by_worker(&m, &why, &code))
+		if (!unknown && by_worker(m, &why, &code))
 			return code;
 		/* A worker that can't be asked, being started or of an older release: vmtwind may
 		 * be back in time. */
-		bool wait = (unknown || rc == -ECONNREFUSED) && worker_alive(m.unit) != 0 &&
+		bool wait = (unknown || rc == -ECONNREFUSED) && worker_alive(m->unit) != 0 &&
 			    ocf_ms_left(run, WORK_SHARE) > AGAIN_PAUSE_MS;
 		if (!wait)
-			return by_looks(&m, &why);
+			return by_looks(m, &why);
 		poll(NULL, 0, AGAIN_PAUSE_MS);
 	}
+}
+
+/* ---- moves ----------------------------------------------------------------------------------- */
+
+static bool is_under_way(const struct mirror *m)
+{
+	struct vt_kv reply;
+	struct vt_fail fail = {.code = 0};
+	if (vt_moving_is_held(m->unit, NULL) ||
+	    worker_ask(m->unit, "monitor", WORKER_MS, &reply, &fail) != 0)
+		return true;
+	const char *move = vt_kv_get(&reply, "move");
+	return (move && strcmp(move, "none") != 0) || vt_kv_long(&reply, "move-left", 0) == 1;
+}
+
+/* A recurring monitor of the instance that Pacemaker takes for promoted. */
+static bool is_of_promoted(void)
+{
+	const char *role = getenv("OCF_RESKEY_CRM_meta_role");
+	return role && (strcmp(role, "Promoted") == 0 || strcmp(role, "Master") == 0);
+}
+
+/* The role goes with the VM, and Pacemaker demotes and promotes later. Until then it hears what it
+ * expects: it would take the other role for a failure, and stop the mirror under the VM. */
+static enum ocf_code as_expected(const struct mirror *m, enum ocf_code code, bool was_under_way)
+{
+	bool promoted = is_of_promoted();
+	enum ocf_code expected = promoted ? OCF_RUNNING_PROMOTED : OCF_SUCCESS;
+	if (code == expected && !was_under_way && !is_under_way(m)) {
+		if (!promoted) /* what a receiver that was killed has left */
+			mirror_end_vm(m, WORK_SHARE);
+		vt_moving_forget(m->unit);
+	}
+	if (code == OCF_DEGRADED || code == OCF_DEGRADED_PROMOTED)
+		return promoted ? OCF_DEGRADED_PROMOTED : OCF_DEGRADED;
+	return is_good(code) ? expected : code;
+}
+
+enum ocf_code mirror_monitor(struct ocf_run *run)
+{
+	struct mirror m;
+	enum ocf_code code = mirror_init(&m, run, false);
+	if (code != OCF_SUCCESS)
+		return code;
+	bool was_under_way = vt_moving_age_s(m.unit) < 0 || is_under_way(&m);
+	code = look(&m);
+	/* Pacemaker would restart the mirror under a VM that may migrate, unless that has to go. */
+	bool failed = code == OCF_FAILED_PROMOTED || code == OCF_ERR_GENERIC;
+	if (failed && is_of_promoted() && score_vm_may_migrate(run))
+		score_withdraw(run);
+	bool recurs = !run->probe && getenv("OCF_RESKEY_CRM_meta_on_node"); /* else: by hand */
+	return !recurs || vt_moving_age_s(m.unit) < 0 ? code : as_expected(&m, code, was_under_way);
 }

@@ -9,6 +9,7 @@
 #include "base/unitconf.h"
 
 #define CRM_ATTRIBUTE "/usr/sbin/crm_attribute"
+#define CRM_RESOURCE "/usr/sbin/crm_resource"
 #define ATTRD_UPDATER "/usr/sbin/attrd_updater"
 #define CALL_MS 2000  /* Pacemaker may be ending just now */
 #define CALL_SHARE 95 /* percent of the action's time limit: nothing is asked after that */
@@ -54,6 +55,15 @@ bool score_there(const struct ocf_run *run, const char *node)
 		return false;
 	long score = strtol(text, &end, 10);
 	return end != text && score >= 0;
+}
+
+bool score_vm_may_migrate(const struct ocf_run *run)
+{
+	char text[32] = "";
+	/* Not from the environment: that of a monitor is as old as its first run. */
+	const char *argv[] = {CRM_RESOURCE, "--quiet",	       "--resource", run->instance,
+			      "--meta",	    "--get-parameter", "clone-min",  NULL};
+	return call(run, argv, text, sizeof text) == 0 && text[0] == '1';
 }
 
 void score_stopped(const struct ocf_run *run, const char *unit)

@@ -14,5 +14,8 @@ bool score_withdraw(const struct ocf_run *run);
 bool score_there(const struct ocf_run *run, const char *node);
 /* The unit does not run here any more: its score goes, and crm_mon -A shows it as stopped. */
 void score_stopped(const struct ocf_run *run, const char *unit);
+/* The clone has clone-min, as vmtwin-config sets it for such a VM. A demotion that Pacemaker plans
+ * then does not imply that it stops the VM. */
+bool score_vm_may_migrate(const struct ocf_run *run);
 
 #endif

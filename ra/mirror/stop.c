@@ -5,14 +5,19 @@
  * nothing of the unit is left.
  */
 #include <errno.h>
+#include <stdio.h>
 
 #include "base/mount.h"
+#include "base/moving.h"
 #include "base/paths.h"
+#include "base/spawn.h"
+#include "domain/qemu_proc.h"
 #include "ra/mirror/mirror.h"
 #include "ra/mirror/score.h"
 #include "ra/ocf/worker.h"
 
 /* Shares of the action's time limit, in percent. */
+#define VM_SHARE 25	 /* stop of a VM that still runs */
 #define VMTWIND_SHARE 35 /* stop by vmtwind */
 #define WORKER_SHARE 60	 /* by the worker; the rest is for stopping without them */
 #define KILL_SHARE 75	 /* end of the wait for the killed worker */
@@ -80,6 +85,20 @@ static void stop_by_worker(const struct mirror *m, struct vt_fail *fail)
 		worker_wait_gone(m->unit, ocf_ms_left(m->run, WORKER_SHARE));
 }
 
+void mirror_end_vm(const struct mirror *m, unsigned share)
+{
+	char limit[64];
+	const char *argv[] = {"/usr/bin/env", limit, VT_VM_AGENT_PATH, "stop", NULL};
+	if (!m->have_conf || qemu_proc_find(m->conf.domain) <= 0 ||
+	    vt_moving_is_held(m->unit, NULL) || !score_vm_may_migrate(m->run))
+		return;
+	int limit_ms = ocf_ms_left(m->run, share);
+	ocf_log(m->run, "warning", "stopping domain %s: it has no disk here any more",
+		m->conf.domain);
+	snprintf(limit, sizeof limit, "OCF_RESKEY_CRM_meta_timeout=%d", limit_ms);
+	vt_run((char *const *)(uintptr_t)argv, limit_ms, NULL, 0);
+}
+
 enum ocf_code mirror_stop(struct ocf_run *run)
 {
 	struct mirror m;
@@ -94,6 +113,8 @@ enum ocf_code mirror_stop(struct ocf_run *run)
 	enum ocf_code code = mirror_init(&m, run, false);
 	if (code != OCF_SUCCESS)
 		return code;
+	mirror_end_vm(&m, VM_SHARE);
+	vt_moving_forget(m.unit);
 	int rc = mirror_ask(&m, "stop", VMTWIND_SHARE, &reply, &fail);
 	if ((rc == 0 || rc == -ENOENT || rc == -ECONNREFUSED) && verify_gone(&m, &left) == 0)
 		return OCF_SUCCESS;

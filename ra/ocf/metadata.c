@@ -77,7 +77,8 @@ void ocf_print_metadata(const struct ocf_agent *agent)
 		put_param(p);
 	printf("</parameters>\n<actions>\n");
 	for (const struct ocf_action *a = agent->actions; a->name; a++)
-		put_action(a);
+		if (!a->own)
+			put_action(a);
 	printf("<action name=\"meta-data\" timeout=\"5s\"/>\n"
 	       "</actions>\n</resource-agent>\n");
 }

@@ -150,7 +150,7 @@ static int usage(const struct ocf_agent *agent, int code)
 {
 	fprintf(code ? stderr : stdout, "usage: %s {", agent->name);
 	for (const struct ocf_action *a = agent->actions; a->name; a++)
-		if (a->fn)
+		if (a->fn && !a->own)
 			fprintf(code ? stderr : stdout, "%s|", a->name);
 	fprintf(code ? stderr : stdout,
 		"meta-data|usage}\n"

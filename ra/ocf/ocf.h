@@ -47,6 +47,7 @@ struct ocf_action {
 	unsigned interval_s; /* 0: none */
 	const char *role;    /* NULL: none */
 	ocf_action_fn fn;    /* NULL: metadata only; the action's first entry has it */
+	bool own;	     /* vmtwin's programs call it: it is not in the metadata */
 };
 
 struct ocf_agent {

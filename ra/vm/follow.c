@@ -25,6 +25,7 @@
 #include "domain/file.h"
 #include "ra/vm/history.h"
 #include "domain/spare.h"
+#include "ra/vm/settle.h"
 #include "ra/vm/states.h"
 #include "ra/vm/tpm.h"
 #include "ra/vm/unmirrored.h"
@@ -36,6 +37,7 @@ struct reports {
 	struct vm_report definition, tpm, history[VM_KINDS];
 	char unmirrored[VM_DISK_NAME];
 	struct vm_states states;
+	enum vm_followed followed;
 };
 
 void vm_report(struct vm_report *r, const char *level, const char *fmt, ...)
@@ -84,10 +86,14 @@ static void save(const struct vm *vm, struct vm_kept *kept, struct reports *repo
 	const struct vm_told told = {.xml = xml, .live = live, .backup = backup};
 	const struct vm_saved *saved = vm_definition_save(kept, at, &told);
 	vm_unmirrored_tell(vm, live, saved, reports->unmirrored);
-	vm_history_save(vm, backup + strlen(backup) + 1, end, reports->history);
+	bool all = vm_history_save(vm, backup + strlen(backup) + 1, end, reports->history);
 	vm_tpm_save(vm, live, &reports->tpm);
 	vm_spare_list(live, vm->directory, &reports->states);
 	vm_states_keep(vm, &reports->states);
+	reports->followed = all ? VM_SAVED : VM_UNSAVED;
+	for (int i = 0; i < VM_KINDS; i++)
+		if (reports->history[i].level && strcmp(reports->history[i].level, "warning") == 0)
+			reports->followed = VM_UNSAVED;
 }
 
 static void run_child(const struct vm *vm, struct reports *reports, int fd)
@@ -96,6 +102,10 @@ static void run_child(const struct vm *vm, struct reports *reports, int fd)
 	prctl(PR_SET_PDEATHSIG, SIGKILL);
 	for (int i = 0; null >= 0 && i < 3; i++)
 		dup2(null, i); /* it must not keep the action's output open */
+	if (vm_is_unsettled(vm)) {
+		reports->followed = VM_UNSETTLED;
+		_exit(0);
+	}
 	struct vm_kept *kept = vm_definition_look(vm, &reports->definition);
 	if (!kept || send(fd, "", 1, MSG_NOSIGNAL) != 1)
 		_exit(1);
@@ -223,6 +233,7 @@ void vm_follow(struct vm *vm, virDomainPtr dom, int limit_ms)
 		follow_in_child(vm, dom, reports, vt_ms_until(end_ns));
 		memcpy(vm->unmirrored, reports->unmirrored, sizeof vm->unmirrored);
 		vm->states = reports->states;
+		vm->followed = reports->followed;
 		munmap(reports, sizeof *reports);
 	}
 	vm_watch_done(turn);

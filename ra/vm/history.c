@@ -208,7 +208,7 @@ void vm_history_send(virDomainPtr dom, int fd)
 		;
 }
 
-void vm_history_save(const struct vm *vm, const char *texts, const char *end,
+bool vm_history_save(const struct vm *vm, const char *texts, const char *end,
 		     struct vm_report reports[VM_KINDS])
 {
 	for (int i = 0; i < VM_KINDS && texts; i++) {
@@ -217,6 +217,7 @@ void vm_history_save(const struct vm *vm, const char *texts, const char *end,
 			save(vm, vm_kinds[i]->directory, texts, &reports[i]);
 		texts = next;
 	}
+	return texts != NULL;
 }
 
 bool vm_history_forget(const struct vm *vm, const char *directory, const char *name, char *xml)

@@ -32,8 +32,8 @@ struct dirent;
 
 /* libvirt's side of saving. */
 void vm_history_send(virDomainPtr dom, int fd);
-/* The files' side: what was sent lies between texts and end. */
-void vm_history_save(const struct vm *vm, const char *texts, const char *end,
+/* The files' side: what was sent lies between texts and end. False: it was not all. */
+bool vm_history_save(const struct vm *vm, const char *texts, const char *end,
 		     struct vm_report reports[VM_KINDS]);
 
 /*

@@ -4,7 +4,6 @@
 #include <libvirt/virterror.h>
 #include <poll.h>
 #include <pthread.h>
-#include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -56,7 +55,6 @@ int vm_connect(struct vm *vm, struct vt_fail *fail)
 {
 	guard_doing(vm->note, "connecting to libvirt at %s", vm->uri);
 	virSetErrorFunc(NULL, quiet);
-	signal(SIGPIPE, SIG_IGN); /* libvirtd may end between two requests */
 	vm->dom = NULL;
 	vm->conn = virConnectOpen(vm->uri);
 	if (vm->conn)
@@ -181,6 +179,9 @@ static enum vm_seen paused(int reason, const char **note)
 	case VIR_DOMAIN_PAUSED_POSTCOPY_FAILED:
 		*note = "paused after a failed migration";
 		return VM_BROKEN;
+	case VIR_DOMAIN_PAUSED_MIGRATION:
+		*note = "paused by a live move that has not ended in order";
+		return VM_BROKEN;
 	case VIR_DOMAIN_PAUSED_USER:
 		*note = "paused by a user";
 		return VM_PAUSED;
@@ -229,6 +230,13 @@ bool vm_has_io_error(virDomainPtr dom)
 	int state = 0, reason = 0;
 	return virDomainGetState(dom, &state, &reason, 0) == 0 && state == VIR_DOMAIN_PAUSED &&
 	       reason == VIR_DOMAIN_PAUSED_IOERROR;
+}
+
+bool vm_is_stranded(virDomainPtr dom)
+{
+	int state = 0, reason = 0;
+	return virDomainGetState(dom, &state, &reason, 0) == 0 && state == VIR_DOMAIN_PAUSED &&
+	       (reason == VIR_DOMAIN_PAUSED_MIGRATION || reason == PAUSED_API_ERROR);
 }
 
 bool vm_has_shut_down(virDomainPtr dom)

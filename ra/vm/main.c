@@ -3,339 +3,21 @@
 #include "ra/vm/vm.h"
 
 #include <errno.h>
-#include <stdio.h>
+#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/paths.h"
-#include "base/site_down.h"
-#include "base/spawn.h"
-#include "domain/qemu_proc.h"
+#include "base/moving.h"
 #include "domain/file.h"
-#include "ra/vm/follow.h"
-#include "ra/vm/guest_check.h"
+#include "domain/qemu_proc.h"
+#include "ra/vm/moves.h"
 #include "ra/vm/order.h"
-#include "ra/vm/shutdown.h"
-#include "ra/vm/unit.h"
-
-/* percent of the time limit at which monitor leaves the definition for the next time */
-#define FOLLOW_SHARE 50
-#define DISABLE_SHARE 80 /* ... at which it gives up disabling the resource */
-#define CRM_RESOURCE "/usr/sbin/crm_resource"
-#define STAY_OFF "stay_off"
-#define GUARD_SHARE 97 /* percent of the time limit after which a hung libvirt is given up */
-
-static void set_paths(struct vm *vm, const char *directory)
-{
-	const char *config = ocf_param(vm->run, "config");
-	if (config)
-		snprintf(vm->config, sizeof vm->config, "%s", config);
-	else if (directory)
-		snprintf(vm->config, sizeof vm->config, "%s/%s.xml", directory, vm->domain);
-	if (directory) {
-		snprintf(vm->directory, sizeof vm->directory, "%s", directory);
-		snprintf(vm->history_dir, sizeof vm->history_dir, "%s", directory);
-	} else if (vm->config[0]) {
-		const char *slash = strrchr(vm->config, '/');
-		snprintf(vm->history_dir, sizeof vm->history_dir, "%.*s",
-			 slash ? (int)(slash - vm->config) : 0, vm->config);
-	}
-}
-
-/* What the parameters are read for. */
-enum purpose {
-	TO_CHECK, /* the unit's file has to be right */
-	TO_START,
-	TO_LOOK, /* the VM may run: it is the one that was started, whatever the file says now */
-	TO_STOP,
-};
-
-static bool is_same(const struct vm_unit *a, const struct vm_unit *b)
-{
-	return strcmp(a->domain, b->domain) == 0 && strcmp(a->directory, b->directory) == 0;
-}
-
-static enum ocf_code read_unit(const struct vm *vm, enum purpose purpose, struct vm_unit *u,
-			       struct vt_fail *fail)
-{
-	struct vm_unit kept;
-	const char *domain = ocf_param(vm->run, "domain");
-	enum ocf_code code = vm_unit_read(vm->unit, u, fail);
-	if (domain)
-		snprintf(u->domain, sizeof u->domain, "%s", domain);
-	if (code == OCF_SUCCESS && u->fault[0] && purpose == TO_CHECK)
-		return OCF_ERR_ARGS;
-	if (purpose < TO_LOOK || !vm_unit_recall(vm->unit, &kept))
-		return code;
-	if (code == OCF_SUCCESS && !u->fault[0]) {
-		if (is_same(&kept, u) || !vm_is_local_qemu(vm) || qemu_proc_find(kept.domain) == 0)
-			return code;
-		vt_fail(fail, -ESTALE,
-			"%s/%s.conf names another domain or directory than the VM was started "
-			"with; that counts from its next start",
-			VT_UNIT_DIR, vm->unit);
-	}
-	*u = kept;
-	snprintf(u->fault, sizeof u->fault, "%s", fail->text);
-	return OCF_SUCCESS;
-}
-
-static enum ocf_code set_domain(struct vm *vm, const char *domain, struct vt_fail *fail)
-{
-	if (strlen(domain) >= sizeof vm->domain || strchr(domain, '/')) {
-		vt_fail(fail, -EINVAL, "\"%s\" can't be a domain's name", domain);
-		return OCF_ERR_CONFIGURED;
-	}
-	snprintf(vm->domain, sizeof vm->domain, "%s", domain);
-	return OCF_SUCCESS;
-}
-
-/*
- * What stop and monitor need is little: the domain's name. Files may be unreadable.
- * OCF_ERR_CONFIGURED: with these parameters no VM can have been started.
- */
-static enum ocf_code read_params(struct vm *vm, enum purpose purpose, struct vt_fail *fail)
-{
-	struct vm_unit u = {.domain = ""};
-	struct vt_fail why = {.code = 0};
-	const char *domain = ocf_param(vm->run, "domain");
-	enum ocf_code code = OCF_ERR_CONFIGURED;
-	vt_fail(&why, -EINVAL, "neither parameter config nor parameter unit is set");
-	if (vm->unit)
-		code = read_unit(vm, purpose, &u, &why);
-	if (!domain && !vm->unit)
-		vt_fail(fail, -EINVAL,
-			"parameter domain is missing: name the libvirt domain "
-			"(or, with parameter unit, it is the one of the unit's file)");
-	else if (vm->unit && code == OCF_ERR_CONFIGURED && (!domain || purpose < TO_LOOK))
-		*fail = why;
-	else if (!domain && code != OCF_SUCCESS)
-		vt_fail(fail, why.code,
-			"parameter domain is not set, and the unit's file does not give it: %s",
-			why.text);
-	if (fail->code != 0)
-		return code;
-	if (code == OCF_ERR_CONFIGURED)
-		vm->unit = NULL; /* there is none of that name */
-	snprintf(vm->conf_problem, sizeof vm->conf_problem, "%s",
-		 code == OCF_SUCCESS ? u.fault : why.text);
-	enum ocf_code named = set_domain(vm, domain ? domain : u.domain, fail);
-	if (named == OCF_SUCCESS)
-		set_paths(vm, code == OCF_SUCCESS ? u.directory : NULL);
-	if (u.store[0])
-		snprintf(vm->files, sizeof vm->files, "%s/data", u.store);
-	return named;
-}
-
-static enum ocf_code vm_init(struct vm *vm, struct ocf_run *run, enum purpose purpose)
-{
-	struct vt_fail fail = {.code = 0};
-	*vm = (struct vm){.run = run, .unit = ocf_param(run, "unit"), .uri = ocf_param(run, "uri")};
-	enum ocf_code code = read_params(vm, purpose, &fail);
-	if (code == OCF_ERR_CONFIGURED && purpose == TO_STOP) {
-		ocf_log(run, "warning", "nothing to stop, since this can't have been started: %s",
-			fail.text);
-		return OCF_NOT_RUNNING;
-	}
-	if (code != OCF_SUCCESS)
-		return ocf_fail(code, "%s", fail.text);
-	if (vm->config[0] && vm->config[0] != '/' && purpose <= TO_START)
-		return ocf_fail(OCF_ERR_CONFIGURED,
-				"parameter config must be an absolute path, not %s", vm->config);
-	return OCF_SUCCESS;
-}
-
-/* Notes what the next monitor and stop need. An error in the unit's file is logged once. */
-static void keep_unit(const struct vm *vm)
-{
-	struct vm_unit u = {.domain = ""}, kept;
-	if (!vm->unit || !vm->directory[0])
-		return;
-	snprintf(u.domain, sizeof u.domain, "%s", vm->domain);
-	snprintf(u.directory, sizeof u.directory, "%.*s", VT_PATH_MAX - 1, vm->directory);
-	snprintf(u.fault, sizeof u.fault, "%s", vm->conf_problem);
-	bool known = vm_unit_recall(vm->unit, &kept), told = strcmp(kept.fault, u.fault) == 0;
-	if (u.fault[0] && !told) {
-		vm_story(vm, "the VM does not depend on it, but correct the unit's file: %s",
-			 u.fault);
-		ocf_log(vm->run, "warning", "domain %s does not depend on it, but: %s", vm->domain,
-			u.fault);
-	}
-	int rc = known && told && is_same(&kept, &u) ? 0 : vm_unit_keep(vm->unit, &u);
-	if (rc != 0)
-		ocf_log(vm->run, "warning",
-			"can't write " VT_RUN_DIR "/%s.vm: %s; without the unit's file the VM "
-			"could not be stopped",
-			vm->unit, strerror(-rc));
-}
-
-static enum ocf_code vm_init_numbers(struct vm *vm)
-{
-	enum ocf_code code = ocf_param_int(vm->run, "start_tries", 1, 1000, &vm->start_tries);
-	if (code == OCF_SUCCESS)
-		code = ocf_param_int(vm->run, "start_interval", 1, 600, &vm->start_interval);
-	if (code == OCF_SUCCESS)
-		code = ocf_param_int(vm->run, "start_delay", 0, 600, &vm->start_delay);
-	vm->stop_tries = 0;
-	if (code == OCF_SUCCESS && ocf_param(vm->run, "stop_tries"))
-		code = ocf_param_int(vm->run, "stop_tries", 1, 1000, &vm->stop_tries);
-	if (code == OCF_SUCCESS)
-		code = ocf_param_int(vm->run, "stop_interval", 1, 600, &vm->stop_interval);
-	const char *shutdown = ocf_param(vm->run, "on_guest_shutdown");
-	if (code == OCF_SUCCESS && strcmp(shutdown, "restart") != 0 &&
-	    strcmp(shutdown, STAY_OFF) != 0)
-		return ocf_fail(OCF_ERR_CONFIGURED,
-				"parameter on_guest_shutdown is \"%s\", it must be restart "
-				"or " STAY_OFF,
-				shutdown);
-	return code == OCF_SUCCESS ? vm_guest_check_valid(vm->run) : code;
-}
-
-/* A stop must not fail for a number that can't be read: the host would be fenced for a typing
- * error. */
-static void default_numbers(struct vm *vm)
-{
-	ocf_log(vm->run, "warning",
-		"asking the guest to shut down every 5 s, as long as the operation's timeout "
-		"allows");
-	vm->start_tries = vm->start_interval = vm->stop_interval = 5;
-	vm->stop_tries = 0;
-}
-
-/* libvirt does not run, or has just ended: what can be told from the process alone. */
-static enum ocf_code monitor_process(const struct vm *vm, const struct vt_fail *why)
-{
-	pid_t pid = vm_is_local_qemu(vm) ? qemu_proc_find(vm->domain) : -ENOTSUP;
-	if (pid == 0)
-		return OCF_NOT_RUNNING;
-	if (pid < 0)
-		return ocf_fail(OCF_ERR_GENERIC, "can't find out whether domain %s is running: %s",
-				vm->domain, why->text);
-	ocf_log(vm->run, "warning",
-		"domain %s is running (process %d), but its state is unknown: %s", vm->domain,
-		(int)pid, why->text);
-	return OCF_SUCCESS;
-}
-
-/* As `pcs resource disable` does it: whoever wants the VM back enables it, on any host and after
- * any restart. */
-static bool disable(const struct vm *vm)
-{
-	char said[512] = "";
-	const char *argv[] =
-	    {CRM_RESOURCE,  "--resource",	 vm->run->instance, "--meta", "--set-parameter",
-	     "target-role", "--parameter-value", "Stopped",	    NULL};
-	guard_doing(vm->note, "disabling the resource %s", vm->run->instance);
-	int rc =
-	    vt_run((char *const *)argv, ocf_ms_left(vm->run, DISABLE_SHARE), said, sizeof said);
-	if (rc == 0)
-		vm_story(vm,
-			 "the guest has shut down, and the VM stays off (on_guest_shutdown); to "
-			 "start it: vmtwin start %s",
-			 vm->unit);
-	else
-		ocf_log(vm->run, "warning",
-			"domain %s was shut down by its guest and should stay off, but "
-			"crm_resource can't disable %s (%d, see above): it is started again",
-			vm->domain, vm->run->instance, rc);
-	return rc == 0;
-}
-
-/* Nothing is restarted for a disk that is not mirrored, but Pacemaker and `vmtwin status` show
- * it. */
-static enum ocf_code monitor_running(struct vm *vm, virDomainPtr dom)
-{
-	vm_follow(vm, dom, ocf_ms_left(vm->run, FOLLOW_SHARE));
-	if (!vm->unmirrored[0])
-		return OCF_SUCCESS;
-	return ocf_fail(OCF_DEGRADED,
-			"disk %s is not mirrored; the command that helps is in: vmtwin log %s",
-			vm->unmirrored, vm->unit);
-}
-
-/* Somebody wants it so: nothing is restarted, but Pacemaker and `vmtwin status` show it. */
-static enum ocf_code monitor_paused(struct vm *vm, virDomainPtr dom, const char *what)
-{
-	if (vm->run->probe)
-		return OCF_SUCCESS;
-	vm_story(vm, "the VM is %s", what);
-	vm_follow(vm, dom, ocf_ms_left(vm->run, FOLLOW_SHARE));
-	return ocf_fail(OCF_DEGRADED, "domain %s is %s; to continue: virsh %s %s", vm->domain, what,
-			vm_is_asleep(dom) ? "dompmwakeup" : "resume", vm->domain);
-}
-
-/* QEMU tries the write again when the VM goes on, and pauses it again if there is still no
- * space. */
-static enum ocf_code monitor_full(struct vm *vm, virDomainPtr dom, const char *what)
-{
-	vm_story(vm, "the VM is %s", what);
-	virDomainResume(dom);
-	return ocf_fail(OCF_DEGRADED, "domain %s is %s; free some space for %s", vm->domain, what,
-			vm->directory[0] ? vm->directory : "its disks");
-}
-
-static enum ocf_code look(struct vm *vm)
-{
-	const struct ocf_run *run = vm->run;
-	struct vt_fail fail = {.code = 0};
-	const char *what;
-	virDomainPtr dom;
-	/* libvirtd may take half a minute to end, and requests wait meanwhile. That says nothing
-	 * against the VM, and a stop would need libvirtd too. */
-	if (vm_is_local_qemu(vm) && qemu_proc_find(vm->domain) > 0)
-		vm->note->if_stuck = run->probe ? OCF_SUCCESS : OCF_DEGRADED;
-	int rc = vm_connect(vm, &fail);
-	enum vm_seen seen = rc == 0 ? vm_look_closely(vm, &dom, &what, &fail) : VM_UNKNOWN;
-	if (seen != VM_UNKNOWN && vm_is_active(seen))
-		keep_unit(vm);
-	if (vm_guest_hangs(vm, seen == VM_RUNNING && !run->probe ? dom : NULL, &fail)) {
-		vm_story(vm, "the VM is hanging: %s; the cluster stops it and starts it again",
-			 fail.text);
-		return ocf_fail(OCF_ERR_GENERIC, "domain %s hangs: %s", vm->domain, fail.text);
-	}
-	switch (seen) {
-	case VM_FULL:
-		return run->probe ? OCF_SUCCESS : monitor_full(vm, dom, what);
-	case VM_RUNNING:
-	case VM_HELD:
-		if (seen != VM_RUNNING)
-			ocf_log(run, "notice", "domain %s is %s", vm->domain, what);
-		return run->probe ? OCF_SUCCESS : monitor_running(vm, dom);
-	case VM_PAUSED:
-		return monitor_paused(vm, dom, what);
-	case VM_NONE:
-	case VM_OFF:
-		if (run->probe)
-			return OCF_NOT_RUNNING;
-		if (seen == VM_OFF && vm_has_shut_down(dom) && !vt_site_goes_down() &&
-		    strcmp(ocf_param(run, "on_guest_shutdown"), STAY_OFF) == 0 && disable(vm))
-			return OCF_SUCCESS; /* no failure: Pacemaker stops it now */
-		vm_story(vm,
-			 "the VM is %s; the cluster starts it again, unless its resource is "
-			 "disabled or not managed",
-			 what);
-		return ocf_fail(OCF_NOT_RUNNING, "domain %s is %s", vm->domain, what);
-	case VM_BROKEN:
-		vm_story(vm, "the VM is %s; the cluster stops it and starts it again", what);
-		return ocf_fail(OCF_ERR_GENERIC, "domain %s is %s", vm->domain, what);
-	case VM_UNKNOWN:
-		break;
-	}
-	return monitor_process(vm, &fail);
-}
-
-static enum ocf_code monitor(struct ocf_run *run, struct guard_note *note, void *arg)
-{
-	struct vm *vm = arg;
-	vm->run = run;
-	vm->note = note;
-	return vm_disconnect(vm, look(vm));
-}
+#include "ra/vm/params.h"
 
 /* Pacemaker keeps the first 128 characters of a reason, the unit's log has all of it. */
 static enum ocf_code start(struct ocf_run *run, struct guard_note *note, void *arg)
 {
-	keep_unit(arg);
+	vm_keep_unit(arg);
 	enum ocf_code code = vm_start(run, note, arg);
 	bool told = strstr(ocf_reason(), " does not start: "); /* what libvirt said */
 	if (code != OCF_SUCCESS && !told)
@@ -343,21 +25,20 @@ static enum ocf_code start(struct ocf_run *run, struct guard_note *note, void *a
 	return vm_disconnect(arg, code);
 }
 
-static enum ocf_code stop(struct ocf_run *run, struct guard_note *note, void *arg)
-{
-	return vm_disconnect(arg, vm_stop(run, note, arg));
-}
-
+/* Also migrate_from: a VM that has not arrived running is started. */
 static enum ocf_code run_start(struct ocf_run *run)
 {
 	struct vm vm;
+	bool arrives = strcmp(run->action, "migrate_from") == 0;
 	enum ocf_code code = vm_init(&vm, run, TO_START);
 	if (code == OCF_SUCCESS)
 		code = vm_init_numbers(&vm);
-	if (code == OCF_SUCCESS && ocf_param(run, "start_after"))
+	if (code == OCF_SUCCESS)
+		code = vm_take_role(&vm, arrives);
+	if (code == OCF_SUCCESS && ocf_param(run, "start_after") && qemu_proc_find(vm.domain) <= 0)
 		vm_order_wait(&vm, ocf_param(run, "start_after"), vm.start_delay);
 	if (code == OCF_SUCCESS)
-		code = guard_run(run, GUARD_SHARE, start, &vm);
+		code = guard_run(run, VM_GUARD_SHARE, start, &vm);
 	if (code != OCF_SUCCESS && ocf_reason()[0]) /* start() tells what it refuses itself */
 		vm_story(&vm, "the VM does not start: %s", ocf_reason());
 	return code;
@@ -369,19 +50,17 @@ static enum ocf_code run_stop(struct ocf_run *run)
 	enum ocf_code code = vm_init(&vm, run, TO_STOP);
 	if (code != OCF_SUCCESS)
 		return code == OCF_NOT_RUNNING ? OCF_SUCCESS : code;
-	if (vm.unit && vm.conf_problem[0])
-		ocf_log(run, "warning", "domain %s is stopped all the same, but: %s", vm.domain,
-			vm.conf_problem);
-	if (vm_init_numbers(&vm) != OCF_SUCCESS)
-		default_numbers(&vm);
-	return guard_run(run, GUARD_SHARE, stop, &vm);
+	vt_moving_take_wish(vm.unit);
+	if (vt_moving_age_s(vm.unit) >= 0)
+		vm_end_move(&vm);
+	return vm_stop(&vm);
 }
 
 static enum ocf_code run_monitor(struct ocf_run *run)
 {
 	struct vm vm;
 	enum ocf_code code = vm_init(&vm, run, TO_LOOK);
-	return code == OCF_SUCCESS ? guard_run(run, GUARD_SHARE, monitor, &vm) : code;
+	return code == OCF_SUCCESS ? guard_run(run, VM_GUARD_SHARE, vm_monitor, &vm) : code;
 }
 
 static enum ocf_code run_validate(struct ocf_run *run)
@@ -519,6 +198,10 @@ static const struct ocf_action actions[] = {
     {.name = "start", .timeout_s = 90, .fn = run_start},
     {.name = "stop", .timeout_s = 900, .fn = run_stop},
     {.name = "monitor", .timeout_s = 30, .interval_s = 10, .fn = run_monitor},
+    {.name = "migrate_to", .timeout_s = 900 + VT_MOVE_COPY_S, .fn = vm_run_migrate_to},
+    {.name = "migrate_from", .timeout_s = 180, .fn = run_start},
+    {.name = "move", .timeout_s = 3600, .fn = vm_run_move, .own = true},
+    {.name = "receive", .timeout_s = 3600, .fn = vm_run_receive, .own = true},
     {.name = "reload-agent", .timeout_s = 20, .fn = run_reload},
     {.name = "validate-all", .timeout_s = 20, .fn = run_validate},
     {.name = NULL},
@@ -545,6 +228,9 @@ static const struct ocf_agent agent = {
 	"error. A VM that is paused by a user, or because its disk is full, is not restarted: "
 	"Pacemaker shows it as degraded, with the reason. So is a VM whose QEMU runs while libvirt "
 	"does not answer.\n\n"
+	"With allow-migrate, a VM that Pacemaker moves keeps running. If that is not possible, "
+	"migrate_to shuts it down, and migrate_from starts it. This needs the constraints that "
+	"vmtwin-config creates. Without allow-migrate, these are enough.\n\n"
 	"Colocate the VM with the promoted instance of its mirror, and start it after the "
 	"promotion:\n"
 	"pcs resource create vm1 ocf:vmtwin:vm domain=vm1 unit=vm1\n"
@@ -556,5 +242,6 @@ static const struct ocf_agent agent = {
 
 int main(int argc, char **argv)
 {
+	signal(SIGPIPE, SIG_IGN); /* libvirtd or the other host may end between two requests */
 	return ocf_main(&agent, argc, argv);
 }

@@ -18,6 +18,7 @@
 #include "ra/vm/namesake.h"
 #include "ra/vm/pause.h"
 #include "ra/vm/refuse.h"
+#include "ra/vm/settle.h"
 #include "ra/vm/states.h"
 #include "ra/vm/tpm.h"
 #include "ra/vm/volumes.h"
@@ -28,8 +29,9 @@
  * (EXIT_SHARE) */
 #define START_SHARE 85
 
-static virDomainPtr define_xml(struct vm *vm, const char *xml, struct vt_fail *fail)
+virDomainPtr vm_define(struct vm *vm, const char *xml, struct vt_fail *fail)
 {
+	vm_volumes_prepare(vm, xml);
 	guard_doing(vm->note, "defining domain %s from %s", vm->domain, vm->config);
 	virDomainPtr dom = virDomainDefineXML(vm->conn, xml);
 	if (dom)
@@ -99,8 +101,7 @@ static virDomainPtr define(struct vm *vm, virDomainPtr known, struct vm_saved *s
 		free(xml);
 		return NULL;
 	}
-	vm_volumes_prepare(vm, xml);
-	virDomainPtr dom = define_xml(vm, xml, &fail);
+	virDomainPtr dom = vm_define(vm, xml, &fail);
 	free(xml);
 	if (!dom) {
 		*code = ocf_fail(OCF_ERR_GENERIC, "libvirt does not accept %s: %s", vm->config,
@@ -126,30 +127,6 @@ static bool is_stale(virDomainPtr known, const struct vm_saved *saved)
 	char host[VT_HOST_NAME_MAX + 1];
 	vm_saved_host(host);
 	return !known || strcmp(saved->host, host) != 0;
-}
-
-/* Only the cluster starts the VM, and never from a memory image older than its disks. */
-static enum ocf_code prepare(struct vm *vm, virDomainPtr dom, bool stale)
-{
-	guard_doing(vm->note, "preparing domain %s", vm->domain);
-	if (virDomainSetAutostart(dom, 0) != 0 && virGetLastErrorCode() != VIR_ERR_NO_SUPPORT)
-		return ocf_fail(OCF_ERR_GENERIC,
-				"can't switch off autostart of domain %s: %s; on a "
-				"restart libvirt could start it outside the cluster",
-				vm->domain, virGetLastErrorMessage());
-	if (virDomainHasManagedSaveImage(dom, 0) == 1) {
-		ocf_log(vm->run, "notice",
-			"deleting the saved memory (managedsave) of domain %s, because its disks "
-			"may have changed since then",
-			vm->domain);
-		if (virDomainManagedSaveRemove(dom, 0) != 0)
-			return ocf_fail(OCF_ERR_GENERIC,
-					"can't delete the saved memory (managedsave) of domain %s: "
-					"%s",
-					vm->domain, virGetLastErrorMessage());
-	}
-	vm_history_restore(vm, dom, stale);
-	return OCF_SUCCESS;
 }
 
 /* Until the domain runs, at most limit_ms. */
@@ -246,6 +223,7 @@ enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg)
 	if (vm_connect_patiently(vm, &fail) != 0)
 		return ocf_fail(OCF_ERR_GENERIC, "can't start domain %s: %s", vm->domain,
 				fail.text);
+	vm_end_stranded(vm);
 	enum vm_seen seen = vm_look_closely(vm, &dom, &what, &fail);
 	if (seen == VM_UNKNOWN)
 		return ocf_fail(OCF_ERR_GENERIC, "can't start domain %s: %s", vm->domain,
@@ -253,8 +231,10 @@ enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg)
 	if (seen == VM_BROKEN)
 		return ocf_fail(OCF_ERR_GENERIC, "domain %s is active but %s; stop it first",
 				vm->domain, what);
-	if (seen == VM_RUNNING || seen == VM_PAUSED || seen == VM_HELD || seen == VM_FULL)
+	if (seen == VM_RUNNING || seen == VM_PAUSED || seen == VM_HELD || seen == VM_FULL) {
+		vm_settle(vm, dom);
 		return OCF_SUCCESS;
+	}
 	enum ocf_code renamed = OCF_SUCCESS;
 	virDomainPtr known = seen == VM_NONE ? vm_rename_back(vm, &renamed) : dom;
 	if (renamed != OCF_SUCCESS)
@@ -268,7 +248,7 @@ enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg)
 	vm->dom = dom;
 	if (!dom)
 		return code;
-	code = prepare(vm, dom, stale);
+	code = vm_prepare(vm, dom, stale);
 	if (code == OCF_SUCCESS)
 		code = vm_tpm_bind(vm, dom);
 	if (code != OCF_SUCCESS)

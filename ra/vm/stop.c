@@ -15,6 +15,7 @@
 #include "ra/vm/disk_gone.h"
 #include "ra/vm/follow.h"
 #include "ra/vm/guest_check.h"
+#include "ra/vm/params.h"
 #include "ra/vm/shutdown.h"
 #include "ra/vm/tpm.h"
 #include "ra/ocf/worker.h"
@@ -266,7 +267,7 @@ static enum ocf_code try_stop(struct vm *vm, int shown, bool *again)
 			fail.text[0] ? "; " : "", fail.text);
 }
 
-enum ocf_code vm_stop(struct ocf_run *run, struct guard_note *note, void *arg)
+static enum ocf_code stop(struct ocf_run *run, struct guard_note *note, void *arg)
 {
 	struct vm *vm = arg;
 	enum ocf_code code;
@@ -280,5 +281,15 @@ enum ocf_code vm_stop(struct ocf_run *run, struct guard_note *note, void *arg)
 	vt_stop_end(vm->unit, shown);
 	if (code == OCF_SUCCESS)
 		vm_tpm_unbind(vm);
-	return code;
+	return vm_disconnect(vm, code);
+}
+
+enum ocf_code vm_stop(struct vm *vm)
+{
+	if (vm->unit && vm->conf_problem[0])
+		ocf_log(vm->run, "warning", "domain %s is stopped all the same, but: %s",
+			vm->domain, vm->conf_problem);
+	if (vm_init_numbers(vm) != OCF_SUCCESS)
+		vm_default_numbers(vm);
+	return guard_run(vm->run, VM_GUARD_SHARE, stop, vm);
 }

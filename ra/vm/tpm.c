@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/mount.h"
 #include "domain/tpm.h"
 #include "base/xml.h"
 
@@ -18,16 +19,29 @@ bool vm_tpm_is_libvirts(const char *xml)
 	return yes;
 }
 
+static bool has_libvirts(virDomainPtr dom, unsigned flags, char uuid[VIR_UUID_STRING_BUFLEN])
+{
+	char *xml = virDomainGetXMLDesc(dom, flags);
+	bool has = xml && vm_tpm_is_libvirts(xml) && virDomainGetUUIDString(dom, uuid) == 0;
+	free(xml);
+	return has;
+}
+
+bool vm_tpm_is_elsewhere(virDomainPtr dom)
+{
+	char uuid[VIR_UUID_STRING_BUFLEN], place[VT_PATH_MAX];
+	/* The other host binds what the definition has. */
+	return has_libvirts(dom, 0, uuid) &&
+	       (!has_libvirts(dom, VIR_DOMAIN_XML_INACTIVE, uuid) ||
+		vt_tpm_place(place, uuid) < 0 || vt_mount_at(place, NULL, 0, NULL) != 1);
+}
+
 enum ocf_code vm_tpm_bind(struct vm *vm, virDomainPtr dom)
 {
 	char uuid[VIR_UUID_STRING_BUFLEN] = "";
 	struct vt_fail fail = {.code = 0};
-	if (!vm->directory[0] || !vm_is_local_qemu(vm))
-		return OCF_SUCCESS;
-	char *xml = virDomainGetXMLDesc(dom, VIR_DOMAIN_XML_INACTIVE);
-	bool ours = xml && vm_tpm_is_libvirts(xml) && virDomainGetUUIDString(dom, uuid) == 0;
-	free(xml);
-	if (!ours)
+	if (!vm->directory[0] || !vm_is_local_qemu(vm) ||
+	    !has_libvirts(dom, VIR_DOMAIN_XML_INACTIVE, uuid))
 		return OCF_SUCCESS;
 	guard_doing(vm->note, "binding the state of the TPM in %s", vm->directory);
 	int rc = vt_tpm_bind(vm->domain, uuid, vm->directory, &fail);

@@ -7,6 +7,8 @@
 
 /* The domain has an emulated TPM, and libvirt chooses where its state is. */
 bool vm_tpm_is_libvirts(const char *xml);
+/* The VM runs with a TPM whose state the other host would not find in the unit. */
+bool vm_tpm_is_elsewhere(virDomainPtr dom);
 /* Before the domain starts. Not OCF_SUCCESS: it would find another TPM; the reason is told. */
 enum ocf_code vm_tpm_bind(struct vm *vm, virDomainPtr dom);
 /* The VM runs, or has just ended, and its state is not bound: the unit gets a copy. xml: what it

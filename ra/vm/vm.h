@@ -8,6 +8,7 @@
 
 #include "ra/ocf/guard.h"
 #include "ra/ocf/ocf.h"
+#include "domain/live.h"
 #include "domain/saved.h"
 
 /* the persistent definition, with its passwords */
@@ -15,8 +16,15 @@
 #define VM_ABSENT_GRACE_MS 5000 /* libvirt's daemon is restarted, by an upgrade for example */
 
 #define VM_DEFINITIONS_DIR "/etc/libvirt/qemu" /* NAME.xml */
-#define VM_STATUS_DIR "/run/libvirt/qemu"      /* NAME.xml of each domain that runs */
+#define VM_CRM_RESOURCE "/usr/sbin/crm_resource"
+#define VM_GUARD_SHARE 97 /* percent of the time limit after which a hung libvirt is given up */
 #define VM_DISK_NAME 64
+
+enum vm_followed {
+	VM_UNSAVED, /* something could not be saved, or not in time */
+	VM_SAVED,
+	VM_UNSETTLED, /* nothing is saved: see ra/vm/settle.h */
+};
 
 struct vm {
 	struct ocf_run *run;
@@ -32,6 +40,7 @@ struct vm {
 	char conf_problem[512];	       /* why config is unknown */
 	char unmirrored[VM_DISK_NAME]; /* a disk that is not, as vm_follow() saw; "": none */
 	struct vm_states states;       /* as vm_follow() saw */
+	enum vm_followed followed;     /* by vm_follow() */
 	bool starting;		       /* the VM is off, and about to run */
 	long start_tries, start_interval, start_delay, stop_interval;
 	long stop_tries; /* 0: as many as the operation's timeout allows */
@@ -74,6 +83,8 @@ enum vm_seen vm_state(virDomainPtr dom, const char **note, struct vt_fail *fail)
 bool vm_is_asleep(virDomainPtr dom);
 /* Paused by QEMU, since a disk failed or has no space. */
 bool vm_has_io_error(virDomainPtr dom);
+/* Paused by a live move: after that move it must not go on, for its disks may be newer. */
+bool vm_is_stranded(virDomainPtr dom);
 /* Off because its guest shut down. */
 bool vm_has_shut_down(virDomainPtr dom);
 /* Fills fail with libvirt's last error; returns -EIO. */
@@ -89,9 +100,14 @@ void vm_tell(const struct vm *vm, const char *level, const char *fmt, ...)
  * example. */
 time_t vm_story_time(const struct vm *vm);
 
+/* Defines the domain from xml, in the place of another one of its name. NULL with fail. */
+virDomainPtr vm_define(struct vm *vm, const char *xml, struct vt_fail *fail);
+
 /* The actions' bodies, run under guard_run. arg is struct vm. */
 enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg);
-enum ocf_code vm_stop(struct ocf_run *run, struct guard_note *note, void *arg);
+enum ocf_code vm_monitor(struct ocf_run *run, struct guard_note *note, void *arg);
+/* This one calls guard_run itself. */
+enum ocf_code vm_stop(struct vm *vm);
 
 /* Where all files of the unit's directory are looked at: in its store, if that is what is mounted.
  * Through the mount each file costs requests to the worker: with very many of them the VM would not

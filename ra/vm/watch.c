@@ -18,6 +18,7 @@
 #include "base/pidfd.h"
 #include "domain/file.h"
 #include "ra/vm/follow.h"
+#include "ra/vm/settle.h"
 #include "ra/vm/states.h"
 #include "domain/qemu_proc.h"
 
@@ -234,7 +235,7 @@ static void keep_last_states(const struct vm *vm)
 		return;
 	alarm(2 * FOLLOW_MS / 1000);
 	int turn = vm_watch_turn(vm, FOLLOW_MS);
-	if (vm_directory_is_here(vm->directory))
+	if (vm_directory_is_here(vm->directory) && !vm_is_unsettled(vm))
 		vm_states_keep(vm, &vm->states);
 	vm_watch_done(turn);
 	alarm(0);

@@ -40,6 +40,8 @@ void vt_ready_merge(struct vt_ready *r, const struct vt_ready *other)
 	vt_ready_note(r, other->state, other->cause, other->command, "%s", other->text);
 	r->dependent = r->dependent || other->dependent;
 	r->manual = r->manual || other->manual;
+	if (other->live.cpu[0])
+		r->live = other->live;
 	if (other->takeover_s > r->takeover_s)
 		r->takeover_s = other->takeover_s;
 }
@@ -48,7 +50,9 @@ bool vt_ready_same(const struct vt_ready *a, const struct vt_ready *b)
 {
 	return a->state == b->state && a->cause == b->cause && a->dependent == b->dependent &&
 	       a->manual == b->manual && a->takeover_s == b->takeover_s &&
-	       strcmp(a->text, b->text) == 0 && strcmp(a->command, b->command) == 0;
+	       strcmp(a->text, b->text) == 0 && strcmp(a->command, b->command) == 0 &&
+	       strcmp(a->live.obstacle, b->live.obstacle) == 0 &&
+	       strcmp(a->live.cpu, b->live.cpu) == 0 && a->live.own_cpu == b->live.own_cpu;
 }
 
 const char *vt_ready_word(enum vt_ready_state state)
@@ -74,6 +78,12 @@ void vt_ready_put(const struct vt_ready *r, struct vt_kv *kv)
 	vt_kv_add(kv, "ready-takeover_s", "%ld", r->takeover_s);
 	if (r->manual)
 		vt_kv_add(kv, "ready-manual", "1");
+	if (r->live.cpu[0])
+		vt_kv_add(kv, "ready-cpu", "%s", r->live.cpu);
+	if (r->live.own_cpu)
+		vt_kv_add(kv, "ready-own-cpu", "1");
+	if (r->live.obstacle[0])
+		vt_kv_add(kv, "ready-no-live", "%s", r->live.obstacle);
 	if (r->state == VT_READY_YES)
 		return;
 	vt_kv_add(kv, "ready-cause", "%s", causes[r->cause]);
@@ -108,6 +118,9 @@ void vt_ready_take(struct vt_ready *r, const struct vt_kv *kv, const char *prefi
 		      value_of(kv, prefix, "-command"), "%s", value_of(kv, prefix, "-text"));
 	r->dependent = value_of(kv, prefix, "-dependent")[0] == '1';
 	r->manual = value_of(kv, prefix, "-manual")[0] == '1';
+	r->live.own_cpu = value_of(kv, prefix, "-own-cpu")[0] == '1';
+	snprintf(r->live.cpu, sizeof r->live.cpu, "%s", value_of(kv, prefix, "-cpu"));
+	snprintf(r->live.obstacle, sizeof r->live.obstacle, "%s", value_of(kv, prefix, "-no-live"));
 	snprintf(key, sizeof key, "%sready-takeover_s", prefix);
 	r->takeover_s = vt_kv_long(kv, key, 0);
 }

@@ -28,6 +28,13 @@ enum vt_ready_cause {
 	VT_READY_DATA,	  /* some of the VM's data is not in the unit */
 };
 
+/* For a live move, which is no part of the verdict. */
+struct vt_ready_live {
+	char obstacle[160]; /* "it has ..."; "": this host sees none */
+	char cpu[96];	    /* the kind of this host's processor; "": not judged */
+	bool own_cpu;	    /* the VM runs here, and needs the same kind on the other host */
+};
+
 struct vt_ready {
 	enum vt_ready_state state;
 	enum vt_ready_cause cause;
@@ -36,6 +43,7 @@ struct vt_ready {
 	long takeover_s; /* from the other host's end to the VM's start here; 0: not known */
 	char text[VT_READY_TEXT];    /* names the host: it is shown on both */
 	char command[VT_READY_TEXT]; /* helps if typed on the host that judges; "": none does */
+	struct vt_ready_live live;
 };
 
 /* Takes the finding unless one that matters as much is there. A command that is too long is left

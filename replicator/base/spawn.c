@@ -7,6 +7,7 @@
 #include <linux/close_range.h>
 #include <poll.h>
 #include <signal.h>
+#include <stdio.h>
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
@@ -251,4 +252,16 @@ pid_t vt_spawn_to(char *const argv[], int out_fd)
 					  .stdout_fd = out_fd,
 					  .stderr_fd = out_fd,
 					  .new_session = true});
+}
+
+int vt_run_along(char *const argv[])
+{
+	int status = 0;
+	fflush(NULL);
+	sighandler_t before = signal(SIGINT, SIG_IGN);
+	pid_t pid = vt_spawn(argv, -1, 0);
+	while (pid > 0 && waitpid(pid, &status, 0) < 0 && errno == EINTR)
+		;
+	signal(SIGINT, before);
+	return pid < 0 ? pid : WIFEXITED(status) ? WEXITSTATUS(status) : -ECHILD;
 }

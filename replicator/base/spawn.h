@@ -32,6 +32,8 @@ int vt_run_to(char *const argv[], int timeout_ms, int out_fd, int error_fd);
 /* The same with both going to out_fd. The child has held_fd too, a lock that is to last as long as
  * its work, also if this process is killed. */
 int vt_run_holding(char *const argv[], int timeout_ms, int out_fd, int held_fd);
+/* Runs argv to its end, as a shell would: Ctrl-C is the child's business. Returns as vt_run. */
+int vt_run_along(char *const argv[]);
 /* As vt_spawn, detached, with its output and its errors going to out_fd. */
 pid_t vt_spawn_to(char *const argv[], int out_fd);
 

@@ -236,3 +236,30 @@ int vt_unitfile_set_mode(const char *dir, const char *unit, enum vt_mode mode, s
 	snprintf(changes, sizeof changes, "mode=%s", vt_mode_name(mode));
 	return vt_unitfile_set(dir, unit, changes, fail);
 }
+
+struct sought {
+	const char *key;
+	char *out;
+	size_t cap;
+};
+
+static int take_sought(void *ctx, unsigned line, const char *key, const char *value,
+		       struct vt_fail *fail)
+{
+	const struct sought *s = ctx;
+	(void)line;
+	(void)fail;
+	if (strcmp(key, s->key) == 0)
+		snprintf(s->out, s->cap, "%s", value);
+	return 0;
+}
+
+void vt_unitfile_value(const char *dir, const char *unit, const char *key, char *out, size_t cap)
+{
+	char path[VT_PATH_MAX + VT_UNIT_NAME_MAX + 8], *text = malloc(VT_CONF_FILE_MAX);
+	out[0] = '\0';
+	snprintf(path, sizeof path, "%s/%s.conf", dir, unit);
+	if (text && vt_conf_read(path, text, VT_CONF_FILE_MAX, NULL) == 0)
+		vt_unitconf_pairs(text, path, take_sought, &(struct sought){key, out, cap}, NULL);
+	free(text);
+}

@@ -27,5 +27,7 @@ int vt_unitfile_set_mode(const char *dir, const char *unit, enum vt_mode mode,
 /* Finds a key that two valid files do not have alike, other than the store, which is each host's
  * own. False: there is none. */
 bool vt_unitfile_differ(const char *a, const char *b, char key[VT_UNITFILE_KEY_MAX]);
+/* The value of a key that only vmtwin-config takes from the unit's file; "": it has none. */
+void vt_unitfile_value(const char *dir, const char *unit, const char *key, char *out, size_t cap);
 
 #endif

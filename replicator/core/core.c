@@ -287,6 +287,18 @@ static void dispatch(struct step *x)
 	case VC_E_DRAINED:
 		request_on_drained(x);
 		break;
+	case VC_E_MOVE:
+		move_on_request(x);
+		break;
+	case VC_E_MOVE_END:
+		move_end(x);
+		break;
+	case VC_E_CLOSED:
+		move_on_closed(x);
+		break;
+	case VC_E_OPEN:
+		move_on_open(x);
+		break;
 	case VC_E_PROMOTE:
 	case VC_E_DEMOTE:
 	case VC_E_STOP:
@@ -314,4 +326,5 @@ void vc_step(struct vc_state *s, const struct vc_event *e, struct vc_out *out)
 	promise_pursue(&x);
 	mode_pursue(&x);
 	handshake_pursue(&x);
+	move_pursue(&x);
 }

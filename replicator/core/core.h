@@ -73,14 +73,26 @@ enum vc_event_type {
 	VC_E_UNDO,     /* the operator's: go back to the copy from before the resync */
 	VC_E_FLAWED,   /* the peer's verification has found that this copy differs */
 	VC_E_REPAIRED, /* and has repaired all of that, durably */
+	VC_E_MOVE,     /* a request: a live move from here begins, or is still under way */
+	VC_E_MOVE_END, /* it is over, however it went */
+	VC_E_CLOSED,   /* the last file that was open for writing is closed */
+	VC_E_OPEN,     /* the VM's open for writing waits for VC_A_OPEN */
+};
+
+/* How this host's programs use the unit. */
+struct vc_use {
+	uint32_t changes; /* counts their operations that change something */
+	bool writers;	  /* one of them has a file open for writing */
+	bool ahead;	  /* async: something was acknowledged that the peer has not confirmed */
 };
 
 enum vc_departure { VC_JOINED, VC_LEFT_CLEAN, VC_LEFT_PROCDOWN, VC_LEFT_NODEDOWN };
 
 struct vc_event {
 	enum vc_event_type type;
-	uint64_t now_ns; /* CLOCK_BOOTTIME */
-	uint64_t rnd;	 /* fresh random bits, not 0 */
+	uint64_t now_ns;   /* CLOCK_BOOTTIME */
+	uint64_t rnd;	   /* fresh random bits, not 0 */
+	struct vc_use use; /* as now_ns: when the core gets the event, not when it happened */
 	union {
 		struct {
 			bool quorate, peer_member;
@@ -94,19 +106,21 @@ struct vc_event {
 			bool own;
 			uint64_t sender; /* the sending master */
 			struct vc_msg msg;
-		} msg;			    /* MSG, LINK_MSG (own and sender unused) */
-		uint64_t sent_ns;	    /* PROOF */
-		struct {		    /* LINK_UP: the peer's release knows ... */
-			bool peer_promises; /* ASK and PROMISE */
-			bool peer_modes;    /* VC_MODE_NEWS */
+		} msg;			      /* MSG, LINK_MSG (own and sender unused) */
+		uint64_t sent_ns;	      /* PROOF */
+		struct {		      /* LINK_UP: the peer's release knows ... */
+			bool peer_promises;   /* ASK and PROMISE */
+			bool peer_modes;      /* VC_MODE_NEWS */
+			bool peer_hands_over; /* MOVE, WANT, GIVE and REFUSE */
 		};
 		struct {
 			uint64_t read_ns, record;
 			bool known, pending;
 		} fence;
 		enum vt_mode mode; /* MODE */
-		/* TICK: the guest was told of something that the peer has not confirmed (async) */
-		bool ahead;
+		bool take;	   /* PROMOTE: the VM's agent asks, not the cluster manager */
+		uint64_t move;	   /* MOVE: its id; 0: a new one */
+		uint32_t changes;  /* CLOSED: use.changes at that moment */
 	} u;
 };
 
@@ -147,6 +161,8 @@ enum vc_action_type {
 	VC_A_VM_DOWN,
 	VC_A_UNDO_BACK, /* put the kept grains back and make them dirty, durably */
 	VC_A_UNDO_DROP, /* forget them */
+	VC_A_RECEIVE,	/* a VM is about to move here: start what receives it */
+	VC_A_OPEN,	/* granted: the answer to the opens that wait */
 	VC_A_REPLY,	/* to request: rc, reason */
 	VC_A_STORY,	/* reason: a line for the unit's log */
 	VC_A_EXIT,
@@ -163,7 +179,7 @@ struct vc_action {
 		} link;
 		enum vc_policy policy;
 		enum vc_scope scope;
-		bool keep_older;
+		bool keep_older, granted;
 		enum vt_mode mode;
 		struct {
 			enum vc_event_type request; /* PROMOTE and what follows it */
@@ -204,6 +220,20 @@ struct vc_config {
 
 /* What the gate of docs/PROTOCOL.md has reached. */
 enum vc_stage { VC_S_EVIDENCE, VC_S_ROUNDTRIP };
+
+/* A live move (move.c). Times of 0 mean: nothing waits. */
+struct vc_move {
+	uint64_t id;		  /* 0: none */
+	uint64_t until_ns;	  /* source: it ends then, unless it is asked for again */
+	uint64_t open_until_ns;	  /* an open for writing waits here */
+	uint64_t wanted_until_ns; /* one waits on the peer */
+	uint32_t changes;	  /* use.changes when both QEMUs had the same memory */
+	enum vc_move_stage stage;
+	bool from_here;
+	bool asked;	  /* WANT was sent for the open that waits */
+	bool giving;	  /* this demotion is because the peer wants the role */
+	bool unannounced; /* the cluster manager has asked for no role since it began */
+};
 
 struct vc_state {
 	struct vc_config config;
@@ -266,6 +296,9 @@ struct vc_state {
 	/* secondary: it doesn't go alone before, whatever the evidence */
 	uint64_t promised_until_ns;
 
+	bool peer_hands_over;
+	struct vc_move move;
+
 	/* Evidence about the incarnation of the pairing. */
 	bool consent, procdown;
 	bool split; /* the peer's node left and nothing was heard of its worker since: it may have
@@ -324,6 +357,12 @@ bool vc_may_lack(const struct vc_state *s);
 /* Why the pair's mode is stricter than the one that this host's file says. */
 enum vc_reason vc_stricter_reason(enum vt_mode wanted);
 
+/* In a live move: nothing may be changed or opened for writing here, whatever the policy still is.
+ */
+bool vc_shuts_out_writers(const struct vc_state *s);
+/* A live move has taken the role to the peer, and the cluster manager has not followed yet. */
+bool vc_has_left(const struct vc_state *s);
+
 /* The state in the operators' words and the promotion score (docs/PROTOCOL.md). */
 struct vc_view vc_look(const struct vc_state *s, uint64_t now_ns);
 
@@ -342,6 +381,12 @@ struct vc_view vc_look(const struct vc_state *s, uint64_t now_ns);
 #define VC_FENCE_AGAIN_MS 60000
 /* A primary without proofs asks its secondary so often. */
 #define VC_ASK_MS 1000
+/* A live move ends so long after its agent has last asked for it. */
+#define VC_MOVE_MS 15000
+/* An open waits so long for the role: at the destination, where the guest is paused meanwhile; at
+ * the source, where it would be restarted otherwise. */
+#define VC_HAND_OVER_MS 5000
+#define VC_WAY_BACK_MS 20000
 /* How long a FAIL_HELD request covers freezes that are noticed after it. */
 #define VC_FAIL_HELD_MS 20000
 

@@ -124,12 +124,28 @@ bool mode_on_msg(struct step *x, const struct vc_msg *msg);
 /* This host's file says another mode. */
 void mode_on_file(struct step *x);
 void mode_pursue(struct step *x);
+/* A live move has ended: async goes on, if the VM is still here. */
+void mode_go_on(struct step *x);
+
+/* ---- move.c: the role follows the open for writing */
+void move_on_request(struct step *x);
+void move_on_closed(struct step *x);
+void move_on_open(struct step *x);
+void move_on_msg(struct step *x, const struct vc_msg *msg);
+/* The cluster manager asks for a promotion or demotion, which overrules a move. */
+void move_on_role_request(struct step *x);
+/* On both hosts. Opens that wait fail. */
+void move_end(struct step *x);
+void move_pursue(struct step *x);
 
 /* ---- request.c: promote, demote, stop */
 void request_on(struct step *x);
 void request_on_drained(struct step *x);
 void request_on_leave(struct step *x, bool own, uint64_t pairing);
 void request_pursue(struct step *x);
+/* In sync and connected: a new pair era with us as its writer, durable on both first (S5). */
+void request_ask_era(struct step *x);
+void request_begin_demote(struct step *x);
 void request_promoted(struct step *x, enum vc_transition by, enum vc_reason why);
 /* The operator's requests: operator.c. */
 void operator_force(struct step *x);

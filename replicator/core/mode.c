@@ -101,7 +101,7 @@ static void tell_difference(struct step *x)
 /* Sender: its guest is told ahead of the peer, as both disks say. */
 static void go_ahead(struct step *x)
 {
-	if (x->s->pair_mode == VT_ASYNC && x->s->sender)
+	if (x->s->pair_mode == VT_ASYNC && x->s->sender && x->s->move.stage == VC_MOVE_NONE)
 		act(x, VC_A_MODE)->u.mode = VT_ASYNC;
 }
 
@@ -183,6 +183,13 @@ static bool in_use(const struct vc_state *s)
 	return s->phase == VC_INSYNC && s->link_up;
 }
 
+void mode_go_on(struct step *x)
+{
+	const struct vc_state *s = x->s;
+	if (in_use(s) && s->role == VC_PRIMARY && !s->failed && !s->mode_open && !s->mode_closing)
+		go_ahead(x);
+}
+
 /*
  * The pair era goes on; the secondary records with it in which memory it holds what it has. Its
  * answer may end mode async, and its disk says so first: by then it must have everything.
@@ -238,7 +245,8 @@ void mode_pursue(struct step *x)
 {
 	struct vc_state *s = x->s;
 	if (s->mode_closing) {
-		if (in_use(s) && s->role == VC_PRIMARY && x->e->type == VC_E_TICK && !x->e->u.ahead)
+		if (in_use(s) && s->role == VC_PRIMARY && x->e->type == VC_E_TICK &&
+		    !x->e->use.ahead)
 			ask(x);
 		return;
 	}

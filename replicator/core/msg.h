@@ -26,6 +26,11 @@ enum vc_msg_type {
 	VC_M_ASK,
 	/* secondary: I don't go alone for the length of the lease (request: of the ASK) */
 	VC_M_PROMISE,
+	/* a live move (request: its id) */
+	VC_M_MOVE,   /* source: it begins */
+	VC_M_WANT,   /* an open for writing waits here; id 0: a promotion does, outside of a move */
+	VC_M_GIVE,   /* I am secondary, and nothing was written here since the pause began */
+	VC_M_REFUSE, /* it is over here */
 };
 
 /* ERA_NO's request: nothing is refused, the speaker's file says another mode. */

@@ -137,7 +137,11 @@
 		  "The verification on %P does that; if it has ended, start it there again")       \
 	X(FLAW_REPAIRED, "the differences in this copy were repaired; it can take over again")     \
 	X(FLAW_STAYS, "this copy differs from that on %P; a resynchronisation compares "           \
-		      "everything and repairs it")
+		      "everything and repairs it")                                                 \
+	X(MOVE_NO_WRITER, "the VM has no file of the unit open for writing on this host")          \
+	X(MOVE_APART, "the copy on %P is not up to date, or the data link is down")                \
+	X(MOVE_OLD_PEER, "the unit's worker on %P is of an older release")                         \
+	X(MOVE_OVER, "the data link was lost meanwhile, or %P has given the move up")
 
 enum vc_reason {
 #define VC_X(name, text) VC_R_##name,

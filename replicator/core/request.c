@@ -23,8 +23,7 @@ void request_promoted(struct step *x, enum vc_transition by, enum vc_reason why)
 	x->s->want_promote = false;
 }
 
-/* In sync and connected: a new pair era with us as its writer, durable on both first (S5). */
-static void promote_in_pair(struct step *x)
+void request_ask_era(struct step *x)
 {
 	struct vc_state *s = x->s;
 	if (s->role == VC_PROMOTING || s->era_asked)
@@ -88,7 +87,7 @@ static void pursue_promote(struct step *x)
 		request_refuse_promote(x, -EAGAIN, waiting_for(s));
 	} else if (s->phase == VC_INSYNC && s->link_up && x->now < s->lease_end_ns) {
 		/* without a lease the link would be closed for it, under a primary that is well */
-		promote_in_pair(x);
+		request_ask_era(x);
 	}
 }
 
@@ -109,7 +108,7 @@ static bool drains_in_vain(const struct vc_state *s)
 	return s->phase != VC_INSYNC && !may_resume;
 }
 
-static void begin_demote(struct step *x)
+void request_begin_demote(struct step *x)
 {
 	struct vc_state *s = x->s;
 	if (s->role == VC_DEMOTING)
@@ -183,7 +182,7 @@ static void pursue_stop(struct step *x)
 		if (s->role == VC_PROMOTING)
 			take(x, VC_T_PROMOTION_GIVEN_UP);
 		else
-			begin_demote(x);
+			request_begin_demote(x);
 	} else if (s->leave_sent) {
 		if (x->now >= s->leave_until_ns || !s->attached)
 			finish_stop(x); /* unanswered: our standing stays as it is */
@@ -264,7 +263,7 @@ static void on_demote(struct step *x)
 		return;
 	}
 	s->want_demote = true;
-	begin_demote(x);
+	request_begin_demote(x);
 }
 
 void request_on(struct step *x)
@@ -272,9 +271,11 @@ void request_on(struct step *x)
 	struct vc_state *s = x->s;
 	switch (x->e->type) {
 	case VC_E_PROMOTE:
+		move_on_role_request(x);
 		on_promote(x);
 		break;
 	case VC_E_DEMOTE:
+		move_on_role_request(x);
 		on_demote(x);
 		break;
 	case VC_E_STOP:
@@ -288,6 +289,7 @@ void request_on(struct step *x)
 		operator_undo(x);
 		break;
 	default: /* FAIL_HELD */
+		move_end(x);
 		s->fail_until_ns = x->now + VC_FAIL_HELD_MS * VT_NS_PER_MS;
 		if (s->role == VC_PRIMARY && s->policy == VC_POLICY_FROZEN)
 			fail_writes(x, VC_R_FAILED_HELD);

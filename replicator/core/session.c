@@ -109,6 +109,7 @@ void session_on_link_up(struct step *x)
 	s->link_up = true;
 	s->peer_promises = x->e->u.peer_promises;
 	s->peer_modes = x->e->u.peer_modes;
+	s->peer_hands_over = x->e->u.peer_hands_over;
 	if (s->phase == VC_LOST || (s->phase == VC_LINKING && s->resuming)) {
 		act_link_msg(x, VC_M_RESUME);
 		x->out->action[x->out->count - 1].u.msg.request =
@@ -362,6 +363,12 @@ void session_on_link_msg(struct step *x, const struct vc_msg *msg)
 	case VC_M_ASK:
 	case VC_M_PROMISE:
 		promise_on_msg(x, msg);
+		break;
+	case VC_M_MOVE:
+	case VC_M_WANT:
+	case VC_M_GIVE:
+	case VC_M_REFUSE:
+		move_on_msg(x, msg);
 		break;
 	default:
 		break; /* a CPG message has no business here */

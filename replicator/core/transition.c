@@ -18,7 +18,7 @@ const struct vc_transition_row vc_transitions[VC_T_COUNT] = {
 /* NOLINTEND(bugprone-macro-parentheses) */
 
 const char *const vc_machine_names[VC_MACHINES] = {
-    "phase", "standing", "role", "policy", "certainty",
+    "phase", "standing", "role", "policy", "certainty", "move",
 };
 
 enum { STATES_MAX = 8 };
@@ -33,6 +33,7 @@ static const char *const state_names[VC_MACHINES][STATES_MAX] = {
     [VC_OF_ROLE] = {"SECONDARY", "PROMOTING", "PRIMARY", "DEMOTING"},
     [VC_OF_POLICY] = {"READONLY", "PAIR", "SOLO", "FROZEN", "FAILED"},
     [VC_OF_CERTAINTY] = {"uncertain", "certain"},
+    [VC_OF_MOVE] = {"NONE", "COPYING", "PAUSED", "DECIDED"},
 };
 
 const char *vc_machine_state_name(enum vc_machine machine, unsigned state)
@@ -51,6 +52,8 @@ unsigned vc_machine_state(const struct vc_state *s, enum vc_machine machine)
 		return s->role;
 	case VC_OF_POLICY:
 		return s->policy;
+	case VC_OF_MOVE:
+		return s->move.stage;
 	case VC_OF_CERTAINTY:
 	case VC_MACHINES:
 		break;
@@ -74,6 +77,9 @@ static void enter(struct step *x, enum vc_machine machine, unsigned to)
 	case VC_OF_POLICY:
 		s->policy = (enum vc_policy)to;
 		act(x, VC_A_POLICY)->u.policy = s->policy;
+		break;
+	case VC_OF_MOVE:
+		s->move.stage = (enum vc_move_stage)to;
 		break;
 	case VC_OF_CERTAINTY:
 	case VC_MACHINES:

@@ -9,7 +9,8 @@ enum {
 	SCORE_TOKEN = 100,
 	SCORE_SOLO = 500,
 	SCORE_INSYNC = 600,
-	SCORE_PRIMARY = 1000
+	SCORE_PRIMARY = 1000,
+	SCORE_ARRIVED = 10000 /* more than stickiness and prefer together */
 };
 
 /* Its lease is over: writes were failed, and it may not know whether the other host goes on. */
@@ -107,7 +108,7 @@ static enum vc_reason why_not(const struct vc_state *s, enum vc_reason standing)
 	return s->phase == VC_LINKING ? VC_R_NOT_CONNECTED : standing;
 }
 
-struct vc_view vc_look(const struct vc_state *s, uint64_t now_ns)
+static struct vc_view look(const struct vc_state *s, uint64_t now_ns)
 {
 	if (s->exited)
 		return (struct vc_view){.show = VC_SHOW_STOP, .score = SCORE_NONE};
@@ -144,5 +145,17 @@ struct vc_view vc_look(const struct vc_state *s, uint64_t now_ns)
 		v.score = SCORE_NONE;
 		v.reason = VC_R_DISK_FAILED;
 	}
+	return v;
+}
+
+/* The cluster manager follows a live move by the scores, and only when it is over. */
+struct vc_view vc_look(const struct vc_state *s, uint64_t now_ns)
+{
+	struct vc_view v = look(s, now_ns);
+	bool moves = s->move.stage != VC_MOVE_NONE;
+	if (moves && s->move.from_here)
+		v.score = SCORE_PRIMARY;
+	else if (v.score == SCORE_PRIMARY && s->move.unannounced && !s->move.from_here)
+		v.score = moves ? SCORE_INSYNC : SCORE_ARRIVED;
 	return v;
 }

@@ -19,6 +19,7 @@
 #include "status/view.h"
 #include "pacemaker/ask.h"
 #include "pacemaker/verdict.h"
+#include "status/live.h"
 #include "ipc/ask_worker.h"
 
 #define ANSWER_MS 5000
@@ -82,10 +83,17 @@ static void tell_move(FILE *out, const char *unit)
 			host, *rsc);
 		return;
 	}
-	fprintf(out,
-		"the VM: running; to move it to the other host, run `vmtwin move %s` (pcs, which "
-		"can't foresee the mirror's new scores, refuses to move it)\n",
-		unit);
+	struct vt_kv status;
+	char why[SV_LIVE_TEXT] = "";
+	enum sv_live live = daemon_ask("status", unit, NULL, 0, ANSWER_MS, &status, NULL) == 0
+				? sv_live_of(&status, why)
+				: SV_LIVE_UNKNOWN;
+	vt_plain(why);
+	fprintf(out, "the VM: running; to move it to the other host, run `vmtwin move %s`\n", unit);
+	if (live == SV_LIVE_YES)
+		fputs("a move: live, the guest keeps running\n", out);
+	else if (live == SV_LIVE_NO)
+		fprintf(out, "a move: by a shutdown and a start, because %s\n", why);
 }
 
 /* view NULL: Pacemaker does not answer. */

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * vmtwin move: the VM goes to the other host, by a shutdown and a start. What moves is the
- * promotion of its mirror, which the VM follows, by a constraint that is taken back at the end;
- * should this command be killed, Pacemaker forgets it by itself.
+ * vmtwin move: the VM goes to the other host. If it can, it moves live first (jobs/live.c). What
+ * Pacemaker moves is the promotion of its mirror, which the VM follows, by a constraint that is
+ * taken back at the end; should this command be killed, Pacemaker forgets it by itself.
  */
 #include <errno.h>
 #include <poll.h>
@@ -14,14 +14,16 @@
 #include "base/paths.h"
 #include "base/ready.h"
 #include "base/spawn.h"
-#include "base/unitconf.h"
+#include "base/unitfile.h"
 #include "ctl/ask.h"
 #include "pacemaker/forecast.h"
 #include "pacemaker/ask.h"
 #include "pacemaker/verdict.h"
+#include "status/live.h"
 
 #define CRM_RESOURCE "/usr/sbin/crm_resource"
 #define CRM_ATTRIBUTE "/usr/sbin/crm_attribute"
+#define JOBS VT_LIBEXEC_DIR "/vmtwin-jobs"
 #define CALL_MS 20000
 #define STATUS_MS 5000
 #define LOOK_MS 1000
@@ -40,7 +42,9 @@ struct move {
 	char vm[PACEMAKER_NAME_MAX]; /* its resource */
 	bool with_vm;		     /* that gets a constraint too: others have to follow it */
 	char prefer[VT_HOST_NAME_MAX + 1];
-	bool manual; /* failover = manual */
+	bool manual;		    /* failover = manual */
+	bool live, restart, cancel; /* options */
+	bool arrived;		    /* it has moved live, and Pacemaker has only to follow */
 };
 
 static int refuse(const struct move *m, const char *why, const char *command)
@@ -49,27 +53,13 @@ static int refuse(const struct move *m, const char *why, const char *command)
 				why, command[0] ? "; run `" : "", command, command[0] ? "`" : "");
 }
 
-static int take_wish(void *ctx, unsigned line, const char *key, const char *value,
-		     struct vt_fail *fail)
-{
-	struct move *m = ctx;
-	(void)line;
-	(void)fail;
-	if (strcmp(key, "prefer") == 0)
-		snprintf(m->prefer, sizeof m->prefer, "%s", value);
-	if (strcmp(key, "failover") == 0)
-		m->manual = strcasecmp(value, "manual") == 0;
-	return 0;
-}
-
 /* A host that the unit's file prefers takes the VM back as soon as it can. */
 static void read_wishes(struct move *m)
 {
-	char path[sizeof VT_UNIT_DIR + VT_UNIT_NAME_MAX + 8], *text = malloc(VT_CONF_FILE_MAX);
-	snprintf(path, sizeof path, "%s/%s.conf", VT_UNIT_DIR, m->unit);
-	if (text && vt_conf_read(path, text, VT_CONF_FILE_MAX, NULL) == 0)
-		vt_unitconf_pairs(text, path, take_wish, m, NULL);
-	free(text);
+	char failover[16];
+	vt_unitfile_value(VT_UNIT_DIR, m->unit, "prefer", m->prefer, sizeof m->prefer);
+	vt_unitfile_value(VT_UNIT_DIR, m->unit, "failover", failover, sizeof failover);
+	m->manual = strcasecmp(failover, "manual") == 0;
 }
 
 /* ---- may it go there ------------------------------------------------------------------------- */
@@ -192,8 +182,7 @@ static int choose(struct move *m, const struct vt_kv *status, const char *wish)
 	}
 	if (strcmp(m->prefer, m->from) == 0) {
 		char command[VT_UNIT_NAME_MAX + VT_HOST_NAME_MAX + 64];
-		snprintf(command, sizeof command, "vmtwin set %s prefer=%s --restart", m->unit,
-			 m->to);
+		snprintf(command, sizeof command, "vmtwin set %s prefer=%s", m->unit, m->to);
 		snprintf(text, sizeof text,
 			 "its unit file has prefer = %s, so the VM would move back at once",
 			 m->from);
@@ -215,7 +204,7 @@ static int constrain_one(const struct move *m, const char *rsc, bool clear)
 				   m->to,	 "--clear",    NULL};
 	const char *const *argv = clear ? end : rsc == m->clone ? promote : start;
 	int rc = vt_run((char *const *)argv, CALL_MS, said, sizeof said);
-	if (rc == 0)
+	if (rc == 0 || (m->arrived && !clear)) /* it may have followed already */
 		return EX_DONE;
 	return vt_command_error(m->cmd, EX_FAILED,
 				"%s: the cluster did not %s (exit code %d)%s%s; run "
@@ -254,17 +243,18 @@ static void allow(const struct move *m, bool yes)
 				    m->to,
 				    yes ? "--update=" FORECAST_SCORE : "--delete",
 				    NULL};
-	if (m->manual)
+	if (m->manual && !m->arrived)
 		vt_run((char *const *)argv, CALL_MS, NULL, 0);
 }
 
 struct watch {
 	struct vm_verdict v;
 	char shown[PACEMAKER_NAME_MAX + 32];
-	bool left;     /* the host where it was */
-	unsigned idle; /* looks in a row that found it off */
-	bool given_up; /* Pacemaker will not start it there */
-	bool stopped;  /* by another command, meanwhile */
+	bool left;	 /* the host where it was */
+	unsigned idle;	 /* looks in a row that found it off */
+	bool given_up;	 /* Pacemaker will not start it there */
+	bool unpromoted; /* the mirror, there: after a live move its promotion comes last */
+	bool stopped;	 /* by another command, meanwhile */
 };
 
 /* Prints each change. */
@@ -279,6 +269,11 @@ static void look(const struct move *m, struct watch *w)
 	w->idle = off ? w->idle + 1 : 0;
 	const struct pacemaker_resource *vm = view ? vm_find(view, m->unit, m->domain) : NULL;
 	w->stopped = off && vm && vm->disabled;
+	for (unsigned i = 0; view && i < view->resources; i++) {
+		const struct pacemaker_resource *r = &view->resource[i];
+		if (strcmp(r->id, m->mirror) == 0 && strcmp(r->node, m->to) == 0)
+			w->unpromoted = !r->promoted;
+	}
 	if (view && off && w->idle % IDLE_LOOKS == 0) {
 		char *cib = pacemaker_ask_cib();
 		w->given_up = w->given_up || would_run(m, cib, view) == 0;
@@ -286,6 +281,8 @@ static void look(const struct move *m, struct watch *w)
 	}
 	free(view);
 	snprintf(now, sizeof now, "%s%s%s", w->v.word, w->v.host[0] ? " on " : "", w->v.host);
+	if (m->arrived && (w->unpromoted || strcmp(w->v.host, m->to) != 0))
+		return; /* Pacemaker's steps, while the guest runs */
 	if (strcmp(now, w->shown) != 0 && printf("%s: %s\n", m->unit, now) > 0)
 		fflush(stdout);
 	memcpy(w->shown, now, sizeof now);
@@ -293,20 +290,20 @@ static void look(const struct move *m, struct watch *w)
 
 static bool runs(const struct watch *w)
 {
-	return strcmp(w->v.word, "running") == 0;
+	return strcmp(w->v.word, "running") == 0 || strcmp(w->v.word, "paused") == 0;
 }
 
 /* True: it runs there. */
 static bool wait_until_there(const struct move *m, struct watch *w)
 {
 	uint64_t end_ns = vt_boottime_in_ms(LIMIT_MS);
-	for (;; poll(NULL, 0, LOOK_MS)) {
+	for (;; poll(NULL, 0, m->arrived ? LOOK_MS / 4 : LOOK_MS)) {
 		look(m, w);
 		bool there = strcmp(w->v.host, m->to) == 0;
-		if (there && runs(w))
+		if (there && runs(w) && !w->unpromoted)
 			return true;
-		bool over =
-		    w->given_up || w->stopped || (w->left && runs(w)) || vt_boottime_ns() >= end_ns;
+		bool back = !there && w->left && runs(w);
+		bool over = w->given_up || w->stopped || back || vt_boottime_ns() >= end_ns;
 		if (!there) /* else the score is that of a promoted mirror */
 			allow(m, !over);
 		if (over)
@@ -334,6 +331,48 @@ static int tell_failure(const struct move *m, struct watch *w)
 				w->v.cause.text, m->unit);
 }
 
+static int on_its_host(const struct move *m, const char *step)
+{
+	const char *const argv[] = {(JOBS), "live", step, m->unit, m->from, m->vm, NULL};
+	int rc = vt_run_along((char *const *)argv);
+	if (rc == -ECHILD)
+		return vt_command_error(m->cmd, EX_FAILED,
+					"%s: interrupted; the move may go on, see `vmtwin status "
+					"%s`",
+					m->unit, m->unit);
+	return rc >= 0
+		   ? rc
+		   : vt_command_error(m->cmd, EX_FAILED, "cannot run " JOBS ": %s", strerror(-rc));
+}
+
+/* An exit code, or -1: Pacemaker is to go on. */
+static int try_live(struct move *m, const struct vt_kv *status)
+{
+	char why[SV_LIVE_TEXT];
+	int rc = EX_NOT_LIVE;
+	bool able =
+	    vt_kv_get(status, "unit0.hands_over") && vt_kv_get(status, "unit0.peer.hands_over");
+	if (m->restart && able)
+		return on_its_host(m, "restart") == EX_DONE ? -1 : EX_FAILED;
+	if (m->restart)
+		return -1;
+	if (sv_live_of(status, why) == SV_LIVE_NO) {
+		vt_plain(why);
+		printf("%s: it cannot move live: %s\n", m->unit, why);
+	} else {
+		printf("%s: moving live from %s to %s; Ctrl-C cancels\n", m->unit, m->from, m->to);
+		rc = on_its_host(m, "move");
+	}
+	m->arrived = rc == EX_DONE;
+	if (rc != EX_NOT_LIVE)
+		return m->arrived ? -1 : EX_FAILED;
+	fflush(stdout);
+	if (m->live)
+		return refuse(m, "--live is given, so it is not shut down", "");
+	printf("%s: moving by a shutdown and a start\n", m->unit);
+	return -1;
+}
+
 /* An exit code, or -1: go on. */
 static int prepare(struct move *m, const struct vt_kv *status, struct pacemaker_view *view,
 		   const char *wish)
@@ -354,6 +393,8 @@ static int prepare(struct move *m, const struct vt_kv *status, struct pacemaker_
 			      manage);
 	snprintf(m->from, sizeof m->from, "%s", v.host);
 	snprintf(m->vm, sizeof m->vm, "%s", vm_find(view, m->unit, m->domain)->id);
+	if (m->cancel)
+		return on_its_host(m, "cancel") == EX_DONE ? EX_DONE : EX_FAILED;
 	read_wishes(m);
 	int rc = choose(m, status, wish);
 	return rc >= 0 ? rc : check_cluster(m, view);
@@ -364,7 +405,8 @@ static int move(struct move *m, const char *wish)
 	struct vt_kv status;
 	struct vt_fail fail = {0};
 	struct watch w = {.v.word = ""};
-	int rc = ask_status(m, &status, &fail);
+	int rc = m->cancel ? daemon_ask("status", m->unit, NULL, 0, STATUS_MS, &status, &fail)
+			   : ask_status(m, &status, &fail);
 	if (rc != 0)
 		return vt_command_error(m->cmd, ask_exit_code(rc), "%s: %s", m->unit, fail.text);
 	struct pacemaker_view *view = pacemaker_ask();
@@ -372,9 +414,11 @@ static int move(struct move *m, const char *wish)
 		return refuse(m, "Pacemaker does not answer on this host", "pcs cluster start");
 	rc = prepare(m, &status, view, wish);
 	free(view);
-	if (rc >= 0)
+	if (rc >= 0 || (rc = try_live(m, &status)) >= 0)
 		return rc;
 	rc = constrain(m, false);
+	if (rc != EX_DONE && m->restart)
+		on_its_host(m, "interrupt");
 	if (rc != EX_DONE)
 		return rc;
 	bool there = wait_until_there(m, &w);
@@ -384,15 +428,22 @@ static int move(struct move *m, const char *wish)
 
 static int run_move(const struct vt_command *cmd, int argc, char **argv)
 {
-	const struct vt_option_into none[] = {{0}};
-	int c = vt_options(cmd, argc, argv, none);
+	struct move m = {.cmd = cmd};
+	const struct vt_option_into options[] = {{"live", NULL, &m.live},
+						 {"restart", NULL, &m.restart},
+						 {"cancel", NULL, &m.cancel},
+						 {0}};
+	int c = vt_options(cmd, argc, argv, options);
 	if (c != VT_OPTION_END)
 		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
 	const char *wish = argc - optind == 2 ? argv[optind + 1] : NULL;
 	const char *unit = command_unit_argument(cmd, wish ? argc - 1 : argc, argv, 0);
 	if (!unit)
 		return EX_BAD_USAGE;
-	struct move m = {.cmd = cmd, .unit = unit};
+	if (m.live + m.restart + m.cancel > 1)
+		return vt_command_error(cmd, EX_BAD_USAGE,
+					"give only one of --live, --restart and --cancel");
+	m.unit = unit;
 	snprintf(m.mirror, sizeof m.mirror, "%s-mirror", unit);
 	snprintf(m.clone, sizeof m.clone, "%s-mirror-clone", unit);
 	return move(&m, wish);
@@ -400,14 +451,18 @@ static int run_move(const struct vt_command *cmd, int argc, char **argv)
 
 const struct vt_command ctl_move = {
     .name = "move",
-    .summary = "shut the VM down and start it on the other host",
+    .summary = "move the VM to the other host, live if it can",
     .help =
-	"Usage: vmtwin move UNIT [HOST]\n\n"
-	"Shuts the VM down and starts it on HOST (default: the other host). The command returns\n"
-	"when the VM runs there. What is in a group with the VM, or tied to it, goes along.\n"
-	"The move is refused, and nothing is changed, if that host's copy is not up to date, if "
-	"it\n"
-	"is not ready to run the VM, or if another VM or process has the unit's files open.\n\n"
+	"Usage: vmtwin move UNIT [HOST] [--live | --restart | --cancel]\n\n"
+	"Moves the VM to HOST (default: the other host), and returns when it runs there. Its\n"
+	"guest keeps running if that is possible (see vmtwin status); else it is shut down and\n"
+	"started again. A live move that fails, or that Ctrl-C cancels, leaves the guest running\n"
+	"where it was. What is in a group with the VM, or tied to it, goes along.\n"
+	"The move is refused, and nothing is changed, if that host's copy is not up to date, if\n"
+	"it is not ready to run the VM, or if another VM or process has the unit's files open.\n\n"
+	"  --live      refuse if the VM cannot move live\n"
+	"  --restart   move it by a shutdown and a start\n"
+	"  --cancel    cancel the live move that another vmtwin command has begun\n\n"
 	"Exit codes: 0 it runs there, 1 refused or failed, 3 vmtwind does not run, 4 no such\n"
 	"unit or no answer, 64 wrong usage.\n",
     .run = run_move,

@@ -7,9 +7,10 @@
 #include "base/log.h"
 
 /*
- * cmd is monitor, explain, figures, demote, stop, fail-held or mode (its unit's file says another
- * one). The reply's rc, with the text in fail. -ECONNREFUSED: there is no worker, or it is of a
- * release that can't be asked. -ETIMEDOUT: it does not answer within limit_ms.
+ * cmd is monitor, explain, figures, demote, stop, fail-held, mode (its unit's file says another
+ * one), or one of a live move. The reply's rc, with the text in fail.
+ * -ECONNREFUSED: there is no worker, or it is of a release that can't be asked. -ETIMEDOUT: it does
+ * not answer within limit_ms.
  */
 int worker_ask(const char *unit, const char *cmd, int limit_ms, struct vt_kv *reply,
 	       struct vt_fail *fail);

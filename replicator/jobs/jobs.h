@@ -15,6 +15,7 @@
 #include "base/unitconf.h"
 #include "errand/ask.h"
 #include "pacemaker/ask.h"
+#include "status/live.h"
 #include "unit/command.h"
 
 #define VMTWIN "/usr/sbin/vmtwin"
@@ -114,6 +115,21 @@ void job_bar_end(struct job_bar *bar);
 bool job_is_asked(void);
 /* Runs `vmtwin WORDS` on that host, prints its output as it comes, and returns its exit code. */
 int job_relay(struct job *job, const char *host, const char *const words[]);
+/* The same in steps. Following prints what has come, and returns -1 while the job goes on. */
+struct job_relay {
+	const char *host;
+	uint64_t id;
+	size_t offset;
+	bool errors;
+};
+int job_relay_begin(struct job *job, struct job_relay *r, const char *host,
+		    const char *const words[]);
+int job_relay_follow(struct job *job, struct job_relay *r, struct job_bar *bar);
+
+/* ---- live.c ---- */
+
+/* What readiness says. */
+enum sv_live job_moves_live(const char *unit, char why[SV_LIVE_TEXT]);
 
 /* ---- draft.c ---- */
 
@@ -128,6 +144,6 @@ void draft_end(const struct draft *draft);
 
 extern const struct vt_command protect_command, unprotect_command, start_command, stop_command,
     restart_command, set_command, standby_command, unstandby_command, log_command, add_disk_command,
-    import_disk_command, shutdown_command, peer_archive_command, on_command;
+    import_disk_command, shutdown_command, peer_archive_command, on_command, live_command;
 
 #endif

@@ -9,7 +9,8 @@ static const struct vt_command *const commands[] = {&protect_command,	   &unprot
 						    &standby_command,	   &unstandby_command,
 						    &log_command,	   &add_disk_command,
 						    &import_disk_command,  &shutdown_command,
-						    &peer_archive_command, &on_command};
+						    &peer_archive_command, &on_command,
+						    &live_command};
 
 int main(int argc, char **argv)
 {

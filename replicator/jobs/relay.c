@@ -40,21 +40,38 @@ static void pass_on(char *text, bool *errors)
 	}
 }
 
-int job_relay(struct job *job, const char *host, const char *const words[])
+int job_relay_begin(struct job *job, struct job_relay *r, const char *host,
+		    const char *const words[])
 {
-	char request[64];
-	bool errors = false;
 	if (job_need_online(job, host) != EX_DONE || start_on(job, host, words) != EX_DONE)
 		return EX_FAILED;
-	uint64_t id = strtoull(job->said, NULL, 10);
+	*r = (struct job_relay){.host = host, .id = strtoull(job->said, NULL, 10)};
+	return EX_DONE;
+}
+
+int job_relay_follow(struct job *job, struct job_relay *r, struct job_bar *bar)
+{
+	char request[64];
+	snprintf(request, sizeof request, "%" PRIu64 " %zu", r->id, r->offset);
+	int code = job_try_errand(job, ERRAND(r->host, "follow", "", .text = request));
+	r->offset += strlen(job->said);
+	if (bar && job->said[0])
+		job_bar_end(bar);
+	pass_on(job->said, &r->errors);
+	return code < 0 ? EX_FAILED : code == ERRAND_GOES_ON ? -1 : code;
+}
+
+int job_relay(struct job *job, const char *host, const char *const words[])
+{
+	struct job_relay r;
+	if (job_relay_begin(job, &r, host, words) != EX_DONE)
+		return EX_FAILED;
 	job->changed = true;
-	for (size_t offset = 0, len = 0;; poll(NULL, 0, len > 0 ? 0 : FOLLOW_MS)) {
-		snprintf(request, sizeof request, "%" PRIu64 " %zu", id, offset);
-		int code = job_try_errand(job, ERRAND(host, "follow", "", .text = request));
-		len = strlen(job->said);
-		offset += len;
-		pass_on(job->said, &errors);
-		if (code != ERRAND_GOES_ON)
-			return code < 0 ? EX_FAILED : code;
+	for (;;) {
+		size_t before = r.offset;
+		int code = job_relay_follow(job, &r, NULL);
+		if (code >= 0)
+			return code;
+		poll(NULL, 0, r.offset > before ? 0 : FOLLOW_MS);
 	}
 }

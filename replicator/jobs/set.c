@@ -80,12 +80,14 @@ static int edit_files(struct set *s)
 }
 
 /* The first line of apply's forecast that takes a running VM down; NULL: there is none. */
-static const char *find_interruption(const char *said)
+static const char *find_interruption(const char *said, const char *unit)
 {
+	char why[SV_LIVE_TEXT];
+	const char *migrate = job_moves_live(unit, why) == SV_LIVE_YES ? NULL : "Migrate ";
 	const char *plan = strstr(said, "Pacemaker will do this:");
 	for (const char *line = plan; line; line = strchr(line + 1, '\n')) {
 		const char *verb = line + strspn(line, "\n *");
-		for (const char *const *v = ARGV("Restart ", "Move ", "Stop "); *v; v++)
+		for (const char *const *v = ARGV("Restart ", "Move ", "Stop ", migrate); *v; v++)
 			if (strncmp(verb, *v, strlen(*v)) == 0)
 				return verb;
 	}
@@ -104,7 +106,7 @@ static int try_draft(struct set *s)
 	if (code == EX_DONE)
 		code = draft_try(job, &draft, job->subject);
 	draft_end(&draft);
-	const char *line = code == EX_DONE ? find_interruption(job->said) : NULL;
+	const char *line = code == EX_DONE ? find_interruption(job->said, job->subject) : NULL;
 	if (line && !s->restart && !s->dry_run) {
 		int verb = (int)strcspn(line, " ");
 		const char *name = line + verb + strspn(line + verb, " ");

@@ -8,17 +8,26 @@
 
 #include "base/dir.h"
 #include "base/paths.h"
+#include "base/spawn.h"
+#include "base/unitfile.h"
 #include "jobs/jobs.h"
 
 #define BOOT_MS (10 * 60 * 1000)
 
+struct mover {
+	char to[VT_HOST_NAME_MAX + 1];
+	bool awaited;
+	bool ahead; /* it moves before the standby begins, so that a failure leaves it running */
+	bool wish;  /* Pacemaker moves it, and has to know of --restart */
+};
+
 struct standby {
 	struct job job; /* its subject is the host */
-	bool dry_run;
+	bool dry_run, live, restart;
 	char **hosts; /* NULL ends them */
 	int count;
 	char **units;
-	bool *awaited; /* for each of them */
+	struct mover *mover; /* for each of them */
 };
 
 static int set_standby(struct job *job, const char *lifetime, const char *how)
@@ -49,6 +58,55 @@ static int need_place(struct job *job, const struct vt_unitconf *conf,
 	return conf->drbd ? EX_DONE : job_need_spare(job, conf->name, other);
 }
 
+static int choose_way(struct standby *s, const struct vt_unitconf *conf, struct mover *m)
+{
+	struct job *job = &s->job;
+	char why[SV_LIVE_TEXT] = "it is on DRBD", prefer[VT_HOST_NAME_MAX + 1];
+	const char *other = vt_unitconf_peer(conf, job->subject);
+	bool can = !conf->drbd && job_moves_live(conf->name, why) != SV_LIVE_NO;
+	if (s->live && !can)
+		return job_fail(job, "%s cannot move live: %s", conf->name, why);
+	vt_unitfile_value(VT_UNIT_DIR, conf->name, "prefer", prefer, sizeof prefer);
+	/* Else it would come back at once. */
+	m->ahead = can && strcmp(prefer, job->subject) != 0;
+	if (s->live && !m->ahead)
+		return job_fail(
+		    job,
+		    "%s prefers this host, so only Pacemaker can move it, and that shuts it "
+		    "down if the live move fails; leave out --live, or run `vmtwin set %s "
+		    "prefer=none`",
+		    conf->name, conf->name);
+	snprintf(m->to, sizeof m->to, "%s", other);
+	m->wish = can && !m->ahead && s->restart;
+	if (can && !s->restart)
+		job_say(job, "%s moves to %s, live", conf->name, other);
+	else
+		job_say(job, "%s moves to %s, by a shutdown and a start%s%s", conf->name, other,
+			why[0] ? ": " : "", why);
+	return EX_DONE;
+}
+
+static int move_ahead(struct standby *s)
+{
+	struct job *job = &s->job;
+	const char *way = s->live ? "--live" : s->restart ? "--restart" : NULL;
+	for (int i = 0; i < s->count; i++) {
+		const char *unit = s->units[i];
+		if (s->mover[i].wish &&
+		    job_relay(job, job->subject,
+			      ARGV("live", "restart", unit, job->subject, "-")) != 0)
+			return EX_FAILED;
+		if (s->mover[i].ahead &&
+		    vt_run_along((char *const *)ARGV(VMTWIN, "move", unit, s->mover[i].to, way)) !=
+			EX_DONE)
+			return vt_command_error(job->cmd, EX_FAILED,
+						"%s is not in standby, because %s has not moved",
+						job->subject, unit);
+	}
+	job_look(job);
+	return EX_DONE;
+}
+
 /* Finds the VMs that have to run elsewhere afterwards. After an interrupted run, these are also the
  * ones that are on their way. */
 static int find_movers(struct standby *s, bool begun)
@@ -63,12 +121,11 @@ static int find_movers(struct standby *s, bool begun)
 		if (!vm || vm->disabled || (!begun && strcmp(vm->node, job->subject) != 0))
 			continue;
 		int code = begun ? EX_DONE : need_place(job, &conf, vm);
+		if (code == EX_DONE && !begun)
+			code = choose_way(s, &conf, &s->mover[i]);
 		if (code != EX_DONE)
 			return code;
-		if (!begun)
-			job_say(job, "%s moves to %s, by a shutdown and a start", conf.name,
-				vt_unitconf_peer(&conf, job->subject));
-		s->awaited[i] = !conf.drbd;
+		s->mover[i].awaited = !conf.drbd;
 	}
 	return EX_DONE;
 }
@@ -105,11 +162,13 @@ static int enter(struct standby *s, const struct pacemaker_node *node)
 		puts("nothing was changed (--dry-run)");
 	if (code != EX_DONE || s->dry_run)
 		return code;
+	if (move_ahead(s) != EX_DONE)
+		return EX_FAILED;
 	code = set_standby(job, "forever", "--update=on");
 	if (code == EX_DONE)
 		code = wait_until_empty(job);
 	for (int i = 0; i < s->count && code == EX_DONE; i++)
-		if (s->awaited[i])
+		if (s->mover[i].awaited)
 			code = job_wait(job, s->units[i], JOB_RUNS);
 	if (code == EX_DONE)
 		job_say(job,
@@ -200,12 +259,12 @@ static int change(struct standby *s)
 	s->count = vt_unit_files(VT_UNIT_DIR, &s->units);
 	if (s->count < 0)
 		return job_fail(job, "cannot read " VT_UNIT_DIR ": %s", strerror(-s->count));
-	s->awaited = calloc((size_t)s->count + 1, sizeof *s->awaited);
-	if (!s->awaited)
+	s->mover = calloc((size_t)s->count + 1, sizeof *s->mover);
+	if (!s->mover)
 		code = job_fail(job, "out of memory");
 	else
 		code = job->cmd == &standby_command ? enter(s, node) : leave(s);
-	free(s->awaited);
+	free(s->mover);
 	vt_unit_files_free(s->units, s->count);
 	return code;
 }
@@ -213,14 +272,19 @@ static int change(struct standby *s)
 static int run(const struct vt_command *cmd, int argc, char **argv)
 {
 	struct standby s = {.job = {.cmd = cmd, .subject = "this host"}};
-	const struct vt_option_into options[] = {{"dry-run", NULL, &s.dry_run}, {0}};
+	const struct vt_option_into options[] = {{"dry-run", NULL, &s.dry_run},
+						 {"live", NULL, &s.live},
+						 {"restart", NULL, &s.restart},
+						 {0}};
 	char *self[] = {s.job.self, NULL};
-	int c = vt_options(cmd, argc, argv, cmd == &standby_command ? options : options + 1);
+	int c = vt_options(cmd, argc, argv, cmd == &standby_command ? options : options + 3);
 	if (c != VT_OPTION_END)
 		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
 	if (cmd == &standby_command && argc - optind > 1)
 		return vt_command_error(cmd, EX_BAD_USAGE, "one host at a time: '%s' is too many",
 					argv[optind + 1]);
+	if (s.live && s.restart)
+		return vt_command_error(cmd, EX_BAD_USAGE, "give --live or --restart, not both");
 	s.hosts = optind < argc ? argv + optind : self;
 	int code = job_begin(&s.job);
 	return job_end(&s.job, code == EX_DONE ? change(&s) : code);
@@ -230,10 +294,13 @@ const struct vt_command standby_command = {
     .name = "standby",
     .summary = "",
     .help =
-	"Usage: vmtwin standby [HOST] [--dry-run]\n\n"
-	"Moves all VMs off HOST (default: this host), each by a shutdown and a start, and waits\n"
-	"until HOST may be rebooted. It is refused if a VM could not run on its other host.\n"
+	"Usage: vmtwin standby [HOST] [--live | --restart] [--dry-run]\n\n"
+	"Moves all VMs off HOST (default: this host), one after the other, and waits until HOST\n"
+	"may be rebooted. A VM moves live if it can, else by a shutdown and a start. The command\n"
+	"is refused if a VM could not run on its other host.\n"
 	"HOST stays in standby, also after a reboot, until you run vmtwin unstandby.\n\n"
+	"  --live      refuse if a VM cannot move live\n"
+	"  --restart   move each VM by a shutdown and a start\n"
 	"  --dry-run   show which VMs would move, change nothing\n\n"
 	"Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 64 wrong usage.\n",
     .run = run,

@@ -17,8 +17,7 @@
 #define PORT_FREE_TRIES 100
 #define PORT_FREE_US 20000
 
-/* Numbers only: names would mean waiting for a name server. Length, or -EINVAL. */
-static int parse_addr(const char *text, uint16_t port, struct sockaddr_storage *out)
+int vl_parse_addr(const char *text, uint16_t port, struct sockaddr_storage *out)
 {
 	char service[8];
 	struct addrinfo *found;
@@ -36,7 +35,7 @@ static int parse_addr(const char *text, uint16_t port, struct sockaddr_storage *
 bool vl_is_address(const char *text)
 {
 	struct sockaddr_storage addr;
-	return text[0] && parse_addr(text, 0, &addr) > 0;
+	return text[0] && vl_parse_addr(text, 0, &addr) > 0;
 }
 
 static void addr_text(const struct sockaddr_storage *addr, char out[INET6_ADDRSTRLEN + 1])
@@ -147,7 +146,7 @@ static int bind_socket(const struct vl_link *link, const char *text, bool patien
 		       struct vt_fail *fail)
 {
 	struct sockaddr_storage addr;
-	int len = parse_addr(text, link->config.port, &addr);
+	int len = vl_parse_addr(text, link->config.port, &addr);
 	assert(len > 0); /* the caller has looked */
 	int fd = try_bind(link, text, &addr, (socklen_t)len, fail);
 	for (int i = 0; patient && fd == -EADDRINUSE && i < PORT_FREE_TRIES; i++) {
@@ -276,7 +275,7 @@ void vl_connect(struct vl_link *link, int ring, bool spare)
 {
 	struct sockaddr_storage addr;
 	const char *text = link->config.peer_addr[ring];
-	int len = parse_addr(text, link->config.peer_port, &addr);
+	int len = vl_parse_addr(text, link->config.peer_port, &addr);
 	int fd = len < 0 ? len : socket(addr.ss_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
 	if (fd < 0) {
 		vl_note(link, VL_NOTE_LOCAL, VT_WARN, "cannot connect to the peer at %s: %s", text,
@@ -461,6 +460,7 @@ void vl_on_hello(struct vl_conn *c)
 	c->peer_moves = c->h.flags & VF_CAN_MOVE;
 	c->peer_promises = c->h.flags & VF_PROMISES;
 	c->peer_compares = c->h.flags & VF_COMPARES;
+	c->peer_hands_over = c->h.flags & VF_HANDS_OVER;
 	c->peer_logs = c->h.flags & VF_LOGS;
 	c->sealed = c->h.flags & link->abilities & VF_SEALED;
 	if (!link->config.connector)

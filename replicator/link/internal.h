@@ -87,10 +87,11 @@ struct vl_conn {
 	bool peer_promises; /* and VF_PROMISES */
 	bool peer_compares; /* and VF_COMPARES */
 	bool peer_logs;	    /* and VF_LOGS */
-	bool sealed;	    /* both said VF_SEALED */
-	bool spare;	    /* made to take over */
-	bool held;	    /* only pings are read: the old connection's frames come first */
-	bool stopped;	    /* a frame waits for that, and nothing is received */
+	bool peer_hands_over;
+	bool sealed;  /* both said VF_SEALED */
+	bool spare;   /* made to take over */
+	bool held;    /* only pings are read: the old connection's frames come first */
+	bool stopped; /* a frame waits for that, and nothing is received */
 	bool sent_last, got_last;
 	uint64_t since_ns; /* spare since */
 };
@@ -166,6 +167,8 @@ void vl_relisten(struct vr_timer *timer);
 void vl_listen_stop(struct vl_link *link);
 bool vl_listen_reap(struct vl_link *link); /* true: none is left */
 void vl_try(struct vr_timer *timer);
+/* Numbers only: names would mean waiting for a name server. Length, or -EINVAL. */
+int vl_parse_addr(const char *text, uint16_t port, struct sockaddr_storage *out);
 bool vl_is_address(const char *text);
 void vl_connect(struct vl_link *link, int ring, bool spare);
 bool vl_identity_ok(void *ctx, const char *identity);

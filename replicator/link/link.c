@@ -120,7 +120,7 @@ int vl_open(struct vl_link **out, struct vr_ring *ring, struct vp_pool *pool,
 	link->look.fire = vl_move_look;
 	link->look_ns = VL_LOOK_NS;
 	link->good_ns = link->good_first_ns = VL_GOOD_NS;
-	link->abilities = VF_CAN_MOVE | VF_PROMISES | VF_SEALED |
+	link->abilities = VF_CAN_MOVE | VF_PROMISES | VF_SEALED | VF_HANDS_OVER |
 			  (config->compares ? VF_COMPARES : 0) | (config->logs ? VF_LOGS : 0);
 	link->ring = ring;
 	link->pool = pool;
@@ -215,6 +215,11 @@ bool vl_peer_promises(const struct vl_link *link)
 bool vl_peer_compares(const struct vl_link *link)
 {
 	return link->up && link->up->peer_compares;
+}
+
+bool vl_peer_hands_over(const struct vl_link *link)
+{
+	return link->up && link->up->peer_hands_over;
 }
 
 bool vl_peer_logs(const struct vl_link *link)

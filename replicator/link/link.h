@@ -85,6 +85,8 @@ bool vl_is_up(const struct vl_link *link);
 bool vl_peer_promises(const struct vl_link *link);
 /* The worker at the other end answers VF_CHECK. */
 bool vl_peer_compares(const struct vl_link *link);
+/* Its core knows the messages of a live move. */
+bool vl_peer_hands_over(const struct vl_link *link);
 /* It keeps an activity log (VF_LOGS). */
 bool vl_peer_logs(const struct vl_link *link);
 /*

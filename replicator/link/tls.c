@@ -94,13 +94,12 @@ static ssize_t push(gnutls_transport_ptr_t ptr, const void *data, size_t n)
 
 /* ---- session ---- */
 
-int tl_open(struct tl_session *s, const struct tl_creds *creds)
+int tl_open_plain(struct tl_session *s, const struct tl_creds *creds)
 {
 	unsigned flags = GNUTLS_NONBLOCK | GNUTLS_NO_TICKETS | GNUTLS_NO_AUTO_SEND_TICKET |
 			 (creds->server ? GNUTLS_SERVER : GNUTLS_CLIENT);
 	s->creds = creds;
-	s->in = malloc(TL_IN_SIZE);
-	if (!s->in || gnutls_init(&s->gnutls, flags))
+	if (gnutls_init(&s->gnutls, flags))
 		return -ENOMEM;
 	int rc = gnutls_priority_set_direct(s->gnutls, PRIORITY, NULL);
 	if (!rc && creds->server) {
@@ -109,14 +108,20 @@ int tl_open(struct tl_session *s, const struct tl_creds *creds)
 	} else if (!rc) {
 		rc = gnutls_credentials_set(s->gnutls, GNUTLS_CRD_PSK, creds->client_creds);
 	}
-	if (rc)
-		return -ENOMEM;
 	gnutls_session_set_ptr(s->gnutls, s);
+	gnutls_handshake_set_timeout(s->gnutls, GNUTLS_INDEFINITE_TIMEOUT); /* the owner's timer */
+	return rc ? -ENOMEM : 0;
+}
+
+int tl_open(struct tl_session *s, const struct tl_creds *creds)
+{
+	s->in = malloc(TL_IN_SIZE);
+	if (!s->in || tl_open_plain(s, creds) < 0)
+		return -ENOMEM;
 	gnutls_transport_set_ptr(s->gnutls, s);
 	gnutls_transport_set_pull_function(s->gnutls, pull);
 	gnutls_transport_set_pull_timeout_function(s->gnutls, pull_ready);
 	gnutls_transport_set_push_function(s->gnutls, push);
-	gnutls_handshake_set_timeout(s->gnutls, GNUTLS_INDEFINITE_TIMEOUT); /* the link's timer */
 	return 0;
 }
 

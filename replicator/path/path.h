@@ -19,6 +19,12 @@ enum path_policy {
 	PATH_FAILED, /* everything that changes gets EIO at once */
 };
 
+/* A live move of the VM, as the decision core sees it. */
+struct path_move {
+	bool under_way; /* the VM's opens for writing wait for the role; owners stay as they are */
+	bool shut;	/* nothing is changed or opened for writing, whatever the policy */
+};
+
 /* Of the operations that were answered: their bytes, and the time that they took. */
 struct path_sums {
 	uint64_t read_bytes, read_ns, write_bytes, write_ns, flush_ns;
@@ -55,6 +61,10 @@ struct path_events {
 	/* Target, from within verify_frame: this copy differs from the source's, or does not any
 	 * more. True: that is on the disk; else it is called again. NULL: nobody records it. */
 	bool (*flawed)(void *ctx, bool flawed);
+	/* In a live move, from within the request: the last writer has closed its files; an open
+	 * waits for front_answer_opens. */
+	void (*closed)(void *ctx);
+	void (*open_waits)(void *ctx);
 };
 
 /*

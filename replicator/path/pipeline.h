@@ -187,6 +187,7 @@ struct data_path {
 	struct front *front;
 	uint64_t writes, reads, flushes; /* answered */
 	struct path_sums sums;
+	struct path_move move;
 
 	/* resync/ */
 	struct resync *resync;

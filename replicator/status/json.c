@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 #include "base/json.h"
-#include "status/view.h"
+#include "status/live.h"
 
 /* A negative number is not known, and is left out. */
 static void add_known(struct json_object *to, const char *key, long number)
@@ -58,15 +58,37 @@ static void add_host(struct json_object *hosts, const struct sv_unit *unit, int 
 	add_ready(to, &h->ready);
 }
 
-static void add_vm(struct json_object *unit, const struct sv_vm *vm)
+static void add_move(struct json_object *vm, const struct sv_unit *unit)
 {
-	struct json_object *to = vt_json_object(unit, "vm");
+	char why[SV_LIVE_TEXT];
+	enum sv_live live = sv_live_shown(unit, why);
+	if (live != SV_LIVE_UNKNOWN)
+		vt_json_bool(vm, "live", live == SV_LIVE_YES);
+	if (live == SV_LIVE_NO)
+		vt_json_text(vm, "live_text", why);
+	const struct vt_progress *memory =
+	    &unit->host[!vt_progress_runs(&unit->host[0].memory)].memory;
+	if (!vt_progress_runs(memory))
+		return;
+	struct json_object *to = vt_json_object(vm, "move");
+	add_known(to, "progress", memory->percent);
+	add_known(to, "eta_s", memory->eta_s);
+	vt_json_number(to, "total_bytes", memory->total_bytes);
+	vt_json_number(to, "done_bytes", memory->done_bytes);
+	vt_json_number(to, "bytes_per_s", memory->bytes_per_s);
+}
+
+static void add_vm(struct json_object *json, const struct sv_unit *unit)
+{
+	const struct sv_vm *vm = &unit->vm;
+	struct json_object *to = vt_json_object(json, "vm");
 	vt_json_text_or_null(to, "state", vm->word);
 	vt_json_text_or_null(to, "host", vm->host);
 	vt_json_text_or_null(to, "colour", sv_colour_name(vm->colour));
 	vt_json_text_or_null(to, "text", vm->text);
 	vt_json_text_or_null(to, "command", vm->command);
 	add_known(to, "stop_s", vm->stop_s);
+	add_move(to, unit);
 }
 
 static void add_health(struct json_object *json, const struct sv_unit *unit)
@@ -88,7 +110,7 @@ static void add_unit(struct json_object *units, const struct sv_unit *unit)
 	struct json_object *hosts = vt_json_array(to, "hosts");
 	add_host(hosts, unit, 0);
 	add_host(hosts, unit, 1);
-	add_vm(to, &unit->vm);
+	add_vm(to, unit);
 	add_health(to, unit);
 	if (unit->differ[0])
 		vt_json_text(to, "files_differ", unit->differ);

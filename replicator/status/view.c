@@ -5,6 +5,8 @@
 #include <string.h>
 #include <time.h>
 
+#include "base/moving.h"
+#include "status/live.h"
 #include "base/digest.h"
 #include "base/text.h"
 #include "unit/command.h"
@@ -87,6 +89,8 @@ static void fill_host(const struct vt_kv *reply, unsigned index, bool peer, stru
 	h->stop_s = number_field(reply, index, peer, "stop_s");
 	snprintf(prefix, sizeof prefix, "unit%u.%s", index, peer ? "peer." : "");
 	vt_ready_take(&h->ready, reply, prefix);
+	h->memory = vt_moving_take(reply, prefix);
+	h->hands_over = number_field(reply, index, peer, "hands_over") == 1;
 }
 
 /* How far a resync is, its source knows; it is shown with the host that is not up to date. */
@@ -343,6 +347,18 @@ static void put_vm(FILE *out, const struct sv_unit *unit)
 	}
 }
 
+static void put_move(FILE *out, const struct sv_unit *unit, int host)
+{
+	const struct sv_host *h = &unit->host[host];
+	char words[VT_PROGRESS_TEXT], why[SV_LIVE_TEXT];
+	if (vt_progress_runs(&h->memory)) {
+		fprintf(out, "  moving live: %s", vt_progress_text(&h->memory, words));
+	} else if (sv_is_primary(h) && sv_live_shown(unit, why) == SV_LIVE_NO) {
+		fputs("  no live move: ", out);
+		put_plain(out, why);
+	}
+}
+
 static void print_rows(FILE *out, const struct sv_unit *unit, int unit_width, int host_width,
 		       bool ansi)
 {
@@ -365,6 +381,7 @@ static void print_rows(FILE *out, const struct sv_unit *unit, int unit_width, in
 		put_ready(out, unit, i);
 		if (vm)
 			put_vm(out, unit);
+		put_move(out, unit, i);
 		fputc('\n', out);
 	}
 }

@@ -23,6 +23,8 @@ struct sv_host {
 	long stop_s;  /* that the guest has left in a stop; -1: none is under way */
 	int uptodate; /* 1, 0, -1: not told */
 	struct vt_progress resync;
+	struct vt_progress memory; /* of the VM, while that moves away live */
+	bool hands_over;	   /* the worker knows live moves */
 	/* of a host that is resynchronised: the VM's last write in the copy from before, in seconds
 	 * since 1970; 0: none is kept */
 	uint64_t older_copy;

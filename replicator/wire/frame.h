@@ -51,6 +51,7 @@ enum vf_type {
 #define VF_COMPARES 8 /* the speaker answers VF_CHECK */
 #define VF_SEALED 16  /* the speaker leaves payloads to TLS: checksums cover headers only */
 #define VF_LOGS 32 /* the speaker keeps an activity log, and knows the next offsets of VF_FLUSH */
+#define VF_HANDS_OVER 64 /* the speaker's core knows MOVE, WANT, GIVE and REFUSE */
 /* flags of VF_ZERO: FALLOC_FL_*, or with FALLOC_FL_KEEP_SIZE this one. Only for a peer that said
  * VF_COMPARES: */
 #define VF_IF_ROOM 0x80 /* the range gets its space only if enough remains for others */

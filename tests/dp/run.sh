@@ -526,6 +526,8 @@ test_close_while_open() {
 . tests/dp/replace.sh
 # shellcheck source=tests/dp/flaws.sh
 . tests/dp/flaws.sh
+# shellcheck source=tests/dp/move.sh
+. tests/dp/move.sh
 
 fresh
 declare -F "$VT_TEST" >/dev/null || fail "there is no such test" || exit

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* libvirt's XML, a domain's and of its capabilities: any bytes. */
+/* libvirt's XML, of a domain, its status and capabilities: any bytes. */
 #include "tests/fuzz/fuzz.h"
 
 #include "crm-config/host/parts.h"
+#include "domain/live.h"
 
 static void read_domain(const char *text)
 {
@@ -44,6 +45,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	char *text = text_of(data, size);
 	read_domain(text);
 	read_capabilities(text);
+	struct vm_live live;
+	require(vm_live_judge(text, &live) || !live.own_cpu);
 	free(text);
 	return 0;
 }

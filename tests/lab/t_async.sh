@@ -71,7 +71,9 @@ done
 
 before=$(missing)
 reads=$(founds)
-check "vmtwin move vm1" on host1 timeout 120 vmtwin move vm1
+check "a live move" on host1 timeout 120 vmtwin move vm1 --live
+check "... green" becomes_green
+check "a move by a shutdown" on host1 timeout 120 vmtwin move vm1 --restart
 check "... the VM reads back" read_back $((reads + 1)) || exit
 check "... and nothing is missing" test "$(missing)" = "$before"
 check "... PRIM and SECOND green" becomes_green || exit

@@ -41,7 +41,8 @@ check "tried: Pacemaker would not stop the VM" not grep -qiE '(stop|move|restart
 check "tried: nothing was changed" unchanged
 applied
 check "two keys change two things" only "+ primitive vm1: meta migration-threshold=5" "- primitive vm1: meta migration-threshold=3" \
-	"+ primitive vm1: op stop, timeout 130000 ms" "- primitive vm1: op stop, timeout 900000 ms" "+ primitive vm1: param stop_tries=7"
+	"+ primitive vm1: op stop, timeout 130000 ms" "- primitive vm1: op stop, timeout 900000 ms" "+ primitive vm1: param stop_tries=7" \
+	"+ primitive vm1: op migrate_to, timeout 730000 ms" "- primitive vm1: op migrate_to, timeout 1500000 ms"
 cib=$(cib_of)
 check "again: nothing to change" says 0 "Nothing to change" apply
 check "again: nothing was changed" unchanged
@@ -49,10 +50,11 @@ check "the VM goes on" goes_on 20
 check "the VM was not started anew" starts_as
 check "PRIM and SECOND green" becomes_green
 
-reads=$(founds)
 set_key prefer "$second"
 applied
-check "a preferred host: the VM moves there" read_back $((reads + 1)) 120
+check "a preferred host: the VM moves there" wait_for 120 vm_runs_on "$second"
+check "a preferred host: it was not started anew" starts_as
+check "a preferred host: the cluster is at rest" on host1 timeout 120 crm_resource --wait
 check "a preferred host: PRIM and SECOND green" becomes_green
 check "a preferred host: it runs there" test "$(vm_host)" = "$second"
 check "a preferred host: $(verdict)" nothing_lost

@@ -48,7 +48,7 @@ check "set: the other one too" test $? = 0
 check "set: one of them counts everywhere" eval 'both_have "restarts = 5" || both_have "restarts = 6"'
 check "set: a wrong key" refuses "did you mean 'restarts'" "$first" set vm1 restart=3
 check "set: a wrong value" refuses "1 to 1000" "$first" set vm1 restarts=0
-check "set: a move needs --restart" refuses "add --restart" "$first" set vm1 prefer="$second"
+check "set: a move would be live" says 0 "Migrate +vm1" job "$first" set vm1 prefer="$second" --dry-run
 on "$second" bash -c 'echo "start_tries = 7" >>"$1"' - $file
 check "status shows that they differ" wait_for 30 shows "$first" "unit files differ in start_tries"
 check "set: files that differ" refuses "differ in start_tries" "$first" set vm1 restarts=3
@@ -70,13 +70,15 @@ check "import-disk: $second has its bytes" test "$(quiet_on "$first" sha256sum $
 need "a backup's overlay" on "$first" virsh -q snapshot-create-as vm1 --disk-only --no-metadata --diskspec "vda,file=$elsewhere.a" \
 	--diskspec vdb,snapshot=no --diskspec vdc,snapshot=no
 need "it is being merged" on "$first" virsh -q blockcommit vm1 vda --active
+check "status says that it cannot move live" wait_for 20 shows "$first" "no live move: a block job"
+check "set: then a move needs --restart" refuses "add --restart" "$first" set vm1 prefer="$second"
 check "import-disk leaves that job alone" says 1 "another program" job "$first" import-disk vm1 vda
 on "$first" virsh -q blockjob vm1 vda --abort
 check "import-disk of the overlay" job "$first" import-disk vm1 vda
 check "import-disk: green" becomes_green
 check "the VM ran all the time" test "$(founds)" = "$reads"
 
-check "standby of the VM's host" says 0 "vm1: running on $second" job "$second" standby "$first"
+check "standby of the VM's host" says 0 "vm1: running on $second" job "$second" standby "$first" --restart
 check "standby: nothing runs there" not on "$first" pgrep -x 'vmtwin-worker|qemu-system-x86'
 check "standby of the last host" refuses "vm1 has no other place" "$first" standby "$second"
 check "unstandby waits for green" job "$first" unstandby

@@ -47,7 +47,7 @@ disturb() { # WHICH
 	check "$1: the guest writes" goes_on 10 || return
 	reads=$(founds)
 	if [ $((RANDOM % 2)) = 0 ]; then
-		check "$1: move" on "$second" timeout 200 vmtwin move vm1 || return
+		check "$1: move" on "$second" timeout 200 vmtwin move vm1 --restart || return
 	else
 		predicted=$(quiet_on "$host" vmtwin explain vm1 | sed -n "s/^If $host fails now, vm1 starts on $second after about \([0-9]*\) s, and no .*/\1/p")
 		check "$1: explain promises the takeover" test -n "$predicted" || return

@@ -28,7 +28,7 @@ move_and_cut() { # WHEN VICTIM
 	halted=$(halts)
 	mark=$(size_of_log "$from")
 	[ "$2" = from ] && victim=$from || victim=$to
-	on "$to" timeout 60 pcs resource move vm1-mirror-clone "$to" --promoted >/dev/null 2>&1 &
+	on "$to" timeout 60 vmtwin move vm1 --restart >/dev/null 2>&1 &
 	case $1 in
 	demote) check "$what: the VM has shut down" wait_fast 60 halted_more_than "$halted" ;;
 	promote) check "$what: $from is demoted" wait_fast 60 log_holds "$from" "$mark" "$said_demoted" ;;

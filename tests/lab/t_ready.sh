@@ -5,7 +5,7 @@
 # shellcheck source=SCRIPTDIR/lib/ready.sh
 . "$test_home/lib/ready.sh"
 
-move_says() { says "$2" "$3" on "$1" timeout 200 vmtwin move vm1; } # HOST EXIT TEXT
+move_says() { says "$2" "$3" on "$1" timeout 200 vmtwin move vm1 "${@:4}"; } # HOST EXIT TEXT [OPTION]
 logged() { wait_for 10 says 0 "$2" on "$1" vmtwin log vm1 --local; } # HOST TEXT
 attribute_is() { quiet_on "$1" attrd_updater --query --name vmtwin-vm1 --node "$1" | grep -q "$2"; } # HOST TEXT
 
@@ -57,7 +57,7 @@ start_fails() {
 	need "a file on $host alone" on "$host" touch /srv/more.cfg
 	need "QEMU is told to read it" redefine "$host" "s|</domain>|$options&|"
 	need "the unit has that" wait_for 40 is_saved "$host"
-	check "the move fails, and says so" move_says "$host" 1 "could not be started on $second, and runs on $host again" &
+	check "the move fails, and says so" move_says "$host" 1 "could not be started on $second, and runs on $host again" --restart &
 	mover=$!
 	check "meanwhile the VM is shown as starting" wait_for 60 shows "$host" "$second .* starting"
 	wait "$mover"

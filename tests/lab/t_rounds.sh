@@ -113,7 +113,12 @@ delete_unused() {
 # ---- a round ------------------------------------------------------------------------------------------------------------
 
 end_restart() { restart; }
-end_move() { on "$1" timeout 120 vmtwin move vm1; }
+# Live if it can; the restart there shows that all has arrived.
+end_move() {
+	local said
+	said=$(on "$1" timeout 120 vmtwin move vm1 2>&1) || { echo "$said"; return 1; }
+	[[ $said != *"moved live"* ]] || { goes_on 10 && restart; }
+}
 end_cut() { lab power-cut "$lab_name" "$1"; }
 
 # What libvirt knows of the past; siblings come in any order.

@@ -21,7 +21,7 @@ arrange() {
 	app_role "$1" Started && wait_for 120 app_runs && wait_for "$green_limit_s" app_green && settled "$1" || return 1
 	if ! app_runs_on "$1"; then
 		forget_app_story "$(other "$1")"
-		on "$1" timeout 300 vmtwin move app "$1" &
+		on "$1" timeout 300 vmtwin move app "$1" --restart &
 		wait_for 60 app_said "$(other "$1")" 'the cluster stops the VM' && on "$(other "$1")" virsh -q destroy app && wait $! || return 1
 	fi
 	becomes_green && vm1_to "$2" && wait_for "$green_limit_s" app_green && settled "$1" && forget_app_story "$1"

@@ -24,11 +24,11 @@ check "restart of the VM" restart
 comes_back "restart"
 check "with the overlay" disk_is "$(vm_host)" "$vm_dir/vm1.one"
 
-reads=$(founds)
 need "another snapshot" snapshot "$host" two
 check "it goes on" goes_on 50
 check "move to $to" on host1 timeout 60 pcs resource move-with-constraint vm1-mirror-clone "$to" --promoted
-comes_back "move"
+need "move: it runs there" wait_for "$start_limit_s" vm_runs_on "$to"
+check "move: the cluster is at rest" on host1 timeout 120 crm_resource --wait
 need "the move's constraint is cleared" on host1 timeout 60 pcs resource clear vm1-mirror-clone
 check "with the second overlay on $to" disk_is "$to" "$vm_dir/vm1.two"
 check "libvirt on $to knows both snapshots" snapshots_are "$to" "one two"

@@ -1,6 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
 # Hand-over while both hosts are up: by moving the promoted role (no resync: both stay in step) and by standby.
+# The unit is configured as older releases did it, so the VM is shut down and started; at the end it is converted.
+
+# shellcheck source=SCRIPTDIR/lib/live.sh
+. "$test_home/lib/live.sh"
 
 move_to() { on host1 timeout "$start_limit_s" pcs resource move vm1-mirror-clone "$1" --promoted; }
 clear_move() { on host1 timeout 60 pcs resource clear vm1-mirror-clone; }
@@ -15,6 +19,8 @@ in_order() {
 }
 
 need "vm1 is ready" vm1_ready
+need "it is configured as by an older release" configure_as_released
+check "apply leaves that alone" says 0 "Nothing to change" on host1 timeout 120 vmtwin-config apply vm1
 from=$(vm_host)
 to=$(other "$from")
 reads=$(founds)
@@ -33,7 +39,7 @@ for way in "${ways[@]}"; do
 	reads=$(founds)
 	goal=$(other "$(vm_host)")
 	# shellcheck disable=SC2086 # words
-	check "$way" on host1 timeout "$start_limit_s" $way
+	check "$way" says 0 "cannot move live: .*vmtwin-config apply --live" on host1 timeout "$start_limit_s" $way
 	check "$way: the VM reads back" read_back $((reads + 1)) || exit
 	check "$way: it runs on $goal" vm_runs_on "$goal"
 	check "$way: PRIM and SECOND green" becomes_green || exit
@@ -59,3 +65,6 @@ check "$(verdict)" nothing_lost
 check "end of standby" on host1 timeout 60 pcs node unstandby "$to"
 check "$to is back as SECOND green" becomes_green
 check "it still runs on $from" test "$(vm_host)" = "$from"
+
+check "it is converted while it runs" keeps_running "$from" on host1 timeout 120 vmtwin-config apply vm1 --live
+check "... and can move live" wait_for 20 explains "$from" '^a move: live'

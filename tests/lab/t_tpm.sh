@@ -43,9 +43,9 @@ if [ "$VT_SOAK" = yes ]; then
 	check "PRIM and SECOND green" becomes_green || exit
 fi
 
-reads=$(founds)
-check "move to $to" on "$host" timeout 120 vmtwin move vm1 "$to"
-comes_back "move" "$to"
+check "live move to $to" on "$host" timeout 120 vmtwin move vm1 "$to" --live
+check "live move: it has its TPM" has_its_tpm "$to" || exit
+check "live move: it goes on" goes_on 20
 check "$host has its own place again" not quiet_on "$host" mountpoint -q "$place"
 check "PRIM and SECOND green" becomes_green || exit
 

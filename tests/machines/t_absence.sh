@@ -33,9 +33,8 @@ gone "$(vm_host)" primary
 since=$SECONDS
 need "$scenario: the VM runs on $secondary" wait_for "$away_limit_s" vm_runs_on "$secondary"
 note "$scenario: it runs there $((SECONDS - since)) s after vmtwind went"
-check "$scenario: it reads back everything" read_back $((starts + 1))
 back "$primary"
-check "$scenario: the guest shut down in order, and was started once" orderly_move
+check "$scenario: the VM moved live" live_move
 
 gone "$(other "$(vm_host)")" secondary
 outlast $((away_limit_s * 1000))

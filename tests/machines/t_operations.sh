@@ -64,9 +64,6 @@ no_alarm() {
 
 # ---- what the sections need, and what they have to bring about -----------------------------------------------------------------
 
-tpm_certificate() { # HOST VM: of its endorsement key, which swtpm makes once
-	on "$1" bash -c 'grep -m1 -aoP "[0-9]{12}Z" /var/lib/libvirt/swtpm/"$(virsh -q domuuid "$1")"/tpm2/tpm2-00.permall | head -n1' - "$2"
-}
 has_its_tpm() { test "$(tpm_certificate "$(host_of "$1")" "$1")" = "$(cat "$lab_dir/tpm")"; } # VM
 
 before_protect_a_vm() {

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2154 # sourced after lib/session.sh
-# Either host is rebooted or switched off by its own command. The VM is shut down in order, and runs on the other host.
+# Either host is rebooted or switched off by its own command. The VM moves to the other host, live.
 
 shutdown_of() { # HOST WHO COMMAND
 	scenario "$3 of the $2"
@@ -9,7 +9,7 @@ shutdown_of() { # HOST WHO COMMAND
 	need "$scenario: it is on again" machine_boot "$1"
 	settled
 	if [ "$2" = primary ]; then
-		check "$scenario: the guest shut down in order, and was started once" orderly_move
+		check "$scenario: the VM moved live" live_move
 	else
 		check "$scenario: the VM never stopped" same_vm
 	fi

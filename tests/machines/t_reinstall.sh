@@ -12,7 +12,7 @@ reinstalled() { # HOST WHO PACKAGES
 for packages in "./vmtwin_*.deb" "libvirt-daemon libvirt-daemon-system" pacemaker corosync; do
 	reinstalled "$(vm_host)" primary "$packages"
 	case $packages in
-	pacemaker | corosync) check "$scenario: the guest shut down in order, and was started once" orderly_move ;;
+	pacemaker | corosync) check "$scenario: the VM moved live" live_move ;;
 	*) check "$scenario: the VM never stopped" same_vm ;;
 	esac
 	reinstalled "$(other "$(vm_host)")" secondary "$packages"

@@ -5,10 +5,10 @@
 
 readonly every_service="corosync pacemaker libvirtd vmtwind"
 
-# Pacemaker, which ends with corosync, gives the VM to the other host: in order. The rest leaves it alone.
+# Pacemaker, which ends with corosync, gives the VM to the other host: live. The rest leaves it alone.
 moved_or_not() { # SERVICES
 	if [ "$who" = primary ] && [[ "$1" =~ corosync|pacemaker ]]; then
-		check "$scenario: the guest shut down in order, and was started once" orderly_move
+		check "$scenario: the VM moved live" live_move
 	else
 		check "$scenario: the VM never stopped" same_vm
 	fi

@@ -82,6 +82,10 @@ static size_t msg_size(const struct vc_msg *m)
 	case VC_M_RESUME:
 	case VC_M_ASK:
 	case VC_M_PROMISE:
+	case VC_M_MOVE:
+	case VC_M_WANT:
+	case VC_M_GIVE:
+	case VC_M_REFUSE:
 		return offsetof(struct vc_msg, u);
 	}
 	return sizeof *m;

@@ -190,7 +190,7 @@ static const char *documented(const struct m_world *w)
 bool m_heal(struct m_world *w, const char **why)
 {
 	*why = NULL;
-	w->env.net_up = true;
+	w->env.net_up = w->env.disturbed = true;
 	for (unsigned h = 0; h < 2; h++) {
 		if (w->env.due[h]) /* the fencing that succeeded is told at last */
 			m_fenced(w, 1 - h);

@@ -213,11 +213,30 @@ static void list_guest(struct list *l, unsigned h)
 	const struct m_budget *b = &l->w->env.left;
 	bool open = me->policy == VC_POLICY_SOLO ||
 		    (me->policy == VC_POLICY_PAIR && me->stream == M_SOURCE);
-	if (me->worker && open && me->pending == 0xff && left(l, b->writes) &&
-	    l->w->env.next_write < M_WRITES)
+	if (me->worker && open && me->vm == M_VM_RUNS && me->pending == 0xff &&
+	    left(l, b->writes) && l->w->env.next_write < M_WRITES)
 		add(l, M_WRITE_IT, h, 0);
 	if (me->powered && me->cache != me->durable && left(l, b->flushes))
 		add(l, M_FLUSH_IT, h, 0);
+}
+
+/* libvirt resumes either QEMU at any time, also both: it may have lost its connection. */
+static void list_vm(struct list *l, unsigned h)
+{
+	const struct m_host *me = &l->w->host[h];
+	if (!m_vm_moves || !me->s.worker || me->s.waiting)
+		return;
+	bool runs = m_vm_use(me).writers;
+	if (runs && left(l, l->w->env.left.moves))
+		add(l, M_VM_MOVE, h, 0);
+	if (runs && l->w->host[1 - h].s.vm == M_VM_RECEIVES && me->s.pending == 0xff)
+		add(l, M_VM_PAUSE, h, 0);
+	if (me->s.vm == M_VM_PAUSED)
+		add(l, M_VM_OPEN, h, 0);
+	if ((runs || me->s.vm == M_VM_PAUSED) && fault(l, M_VM_KILL))
+		add(l, M_VM_KILL, h, 0);
+	if (me->core.move.from_here && me->core.move.stage != VC_MOVE_NONE)
+		add(l, M_VM_DONE, h, 0);
 }
 
 /* The manager of a quorate side promotes where it knows of no other primary, and by scores. With
@@ -295,6 +314,7 @@ unsigned m_moves(const struct m_world *w, const struct m_scope *scope, bool any,
 	for (unsigned h = 0; h < 2; h++) {
 		list_loss(&l, h);
 		list_guest(&l, h);
+		list_vm(&l, h);
 		list_manager(&l, h);
 		list_faults(&l, h);
 	}
@@ -363,6 +383,9 @@ static void pay(struct m_world *w, m_move move, const struct m_scope *scope)
 		break;
 	case M_PUT_BY:
 		spend(&b->copies);
+		break;
+	case M_VM_MOVE:
+		spend(&b->moves);
 		break;
 	case M_FENCE_WAIT:
 		break;
@@ -514,6 +537,7 @@ static void do_one(struct m_world *w, m_move move, const struct m_scope *scope)
 	    [M_FAIL_HELD] = VC_E_FAIL_HELD,
 	    [M_DISK_FAILS] = VC_E_DISK_FAILED,
 	    [M_CARRIED] = VC_E_CARRIED,
+	    [M_VM_DONE] = VC_E_MOVE_END,
 	};
 	switch (m_type(move)) {
 	case M_HEAR:
@@ -557,6 +581,18 @@ static void do_one(struct m_world *w, m_move move, const struct m_scope *scope)
 		if (m_force(w, h))
 			spend(&w->env.left.forces);
 		break;
+	case M_VM_MOVE:
+		m_vm_begin_move(w, h);
+		break;
+	case M_VM_PAUSE:
+		m_vm_pause(w, h);
+		break;
+	case M_VM_OPEN:
+		m_vm_open(w, h);
+		break;
+	case M_VM_KILL:
+		m_vm_end(w, h);
+		break;
 	case M_PUT_BY:
 		m_put_by(w, h);
 		break;
@@ -572,6 +608,7 @@ static void do_one(struct m_world *w, m_move move, const struct m_scope *scope)
 	case M_FAIL_HELD:
 	case M_DISK_FAILS:
 	case M_CARRIED:
+	case M_VM_DONE:
 		if (m_type(move) == M_DISK_FAILS && me->s.memory) {
 			m_memory_lose(w, h);
 			m_step_type(w, h, VC_E_LACKS);
@@ -586,11 +623,23 @@ static void do_one(struct m_world *w, m_move move, const struct m_scope *scope)
 	}
 }
 
+/* After this a move may cost the guest its life. */
+static bool disturbs(const struct m_world *w, m_move move, const struct m_scope *scope)
+{
+	enum m_move_type t = m_type(move);
+	bool paused = w->host[0].s.vm >= M_VM_PAUSED || w->host[1].s.vm >= M_VM_PAUSED;
+	bool way_back = m_arg(move) != M_T_OPEN || w->host[m_host(move)].core.move.from_here;
+	return scope->faults >> t & 1 || (w->cut_how && w->cut_how != M_CUT_SLOW) ||
+	       t == M_PROMOTE || t == M_DEMOTE || t == M_STOP || (t == M_TIMER && way_back) ||
+	       (t == M_VM_DONE && paused);
+}
+
 void m_do(struct m_world *w, m_move move, const struct m_scope *scope)
 {
 	w->cut_how = move >> 20 & 0xf;
 	w->cut_after = move >> 24;
 	w->cuts = w->slow = 0;
+	w->env.disturbed |= m_vm_moves && disturbs(w, move, scope);
 	pay(w, move, scope);
 	do_one(w, move, scope);
 	w->cut_how = M_CUT_NONE;

@@ -53,6 +53,11 @@ enum m_move_type {
 	M_PART,	    /* what the resync named is on the target, but not known to be durable */
 	M_UNFENCE,  /* this host's fencer switches the other on */
 	M_CARRIED,  /* the link has carried what was held when it came back */
+	M_VM_MOVE,  /* a live move from this host begins */
+	M_VM_PAUSE, /* its QEMU has sent the guest's memory, and closes its files */
+	M_VM_OPEN,  /* its QEMU is to go on */
+	M_VM_KILL,
+	M_VM_DONE, /* the agent ends the move */
 	M_MOVE_TYPES
 };
 

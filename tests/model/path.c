@@ -114,6 +114,7 @@ void m_guest_write(struct m_world *w, unsigned h)
 {
 	struct m_shell *me = &w->host[h].s;
 	me->pending = w->env.next_write++;
+	m_vm_writes(w, h);
 	m_maps_write(w, h, me->pending);
 	me->cache |= (uint8_t)(1u << me->pending);
 	me->pending_seq = 0;
@@ -128,6 +129,9 @@ void m_set_policy(struct m_world *w, unsigned h, enum vc_policy policy)
 {
 	struct m_host *me = &w->host[h];
 	me->s.policy = (uint8_t)policy;
+	if (policy == VC_POLICY_READONLY && me->s.vm_opened && !w->env.disturbed)
+		m_violate(w, "the role is given away under a running guest");
+	me->s.vm_opened &= policy != VC_POLICY_READONLY;
 	if (policy == VC_POLICY_FAILED || policy == VC_POLICY_READONLY) {
 		m_maps_under_way(w, h);
 		me->s.resumable &= me->s.pending == NO_WRITE || !me->s.pending_seq;
@@ -367,7 +371,7 @@ static void decide(struct m_world *w, unsigned h, const struct m_item *item)
 		e.u.msg.msg = item->msg;
 	} else {
 		e.type = item->what == M_UP ? VC_E_LINK_UP : VC_E_LINK_DOWN;
-		e.u.peer_promises = e.u.peer_modes = item->what == M_UP;
+		e.u.peer_promises = e.u.peer_modes = e.u.peer_hands_over = item->what == M_UP;
 	}
 	m_step(w, h, &e);
 }
@@ -437,6 +441,7 @@ void m_check(struct m_world *w)
 	if (acknowledges(w, 0) && acknowledges(w, 1) && !w->env.excepted && !w->env.split.apart)
 		m_violate(w, "S6: both hosts acknowledge writes");
 	check_ends(w);
+	m_vm_check(w);
 	for (unsigned h = 0; h < 2; h++) {
 		const struct vc_state *s = &w->host[h].core;
 		if (!w->host[h].s.worker)

@@ -43,6 +43,12 @@ static uint64_t outdate_wait_ns(const struct vc_state *s)
 	return (VC_RECONNECT_MS + s->config.outdate_timeout_ms) * MS;
 }
 
+/* Of a wait for which 0 means that there is none. */
+static uint64_t deadline(uint64_t until_ns)
+{
+	return until_ns > M_NOW ? RUNNING : until_ns != 0;
+}
+
 void m_normalise(struct vc_state *s)
 {
 	s->lease_end_ns = part_end(parts_left(s->lease_end_ns));
@@ -73,6 +79,9 @@ void m_normalise(struct vc_state *s)
 	s->drain_until_ns = s->role == VC_DEMOTING && s->drain_until_ns > M_NOW ? RUNNING : 0;
 	s->leave_until_ns = s->leave_sent && s->leave_until_ns > M_NOW ? RUNNING : 0;
 	s->fail_until_ns = s->fail_until_ns > M_NOW ? RUNNING : 0;
+	s->move.until_ns = deadline(s->move.until_ns);
+	s->move.open_until_ns = deadline(s->move.open_until_ns);
+	s->move.wanted_until_ns = deadline(s->move.wanted_until_ns);
 }
 
 bool m_timer_runs(const struct vc_state *s, enum m_timer t)
@@ -89,6 +98,12 @@ bool m_timer_runs(const struct vc_state *s, enum m_timer t)
 		return s->leave_until_ns > M_NOW;
 	case M_T_FAIL:
 		return s->fail_until_ns > M_NOW;
+	case M_T_MOVE:
+		return s->move.until_ns > M_NOW;
+	case M_T_OPEN:
+		return s->move.open_until_ns > M_NOW;
+	case M_T_WANTED:
+		return s->move.wanted_until_ns > M_NOW;
 	case M_T_FENCE:
 		return s->fence_asked_ns != 0;
 	case M_TIMERS:
@@ -116,6 +131,15 @@ void m_timer_end(struct vc_state *s, enum m_timer t)
 		break;
 	case M_T_FAIL:
 		s->fail_until_ns = 0;
+		break;
+	case M_T_MOVE:
+		s->move.until_ns = 1;
+		break;
+	case M_T_OPEN:
+		s->move.open_until_ns = 1;
+		break;
+	case M_T_WANTED:
+		s->move.wanted_until_ns = 1;
 		break;
 	case M_T_FENCE:
 		s->fence_asked_ns = 0;

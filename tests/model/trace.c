@@ -101,6 +101,11 @@ static const char *const move_names[M_MOVE_TYPES] = {
     [M_PUT_BACK] = "its disk is replaced by the copy put by",
     [M_PART] = "has sent what the resync named; the second time: a stage is reached",
     [M_UNFENCE] = "unfences the other",
+    [M_VM_MOVE] = "begins a live move",
+    [M_VM_PAUSE] = "its QEMU has sent the memory, and closes its files",
+    [M_VM_OPEN] = "its QEMU opens its files for writing",
+    [M_VM_KILL] = "its QEMU is killed",
+    [M_VM_DONE] = "its agent ends the move",
 };
 
 static const char *const event_names[] = {
@@ -113,11 +118,12 @@ static const char *msg_name(enum vc_msg_type t)
 {
 	static const char *const group[] = {"?",       "HELLO", "OUTDATE", "OUTDATED",
 					    "REFUSED", "LEAVE", "PING"};
-	static const char *const link[] = {"GO",  "READY",  "PAIR",   "PAIRED",
-					   "ERA", "ERA_OK", "ERA_NO", "RESUME"};
+	static const char *const link[] = {"GO",     "READY",  "PAIR",	 "PAIRED", "ERA",
+					   "ERA_OK", "ERA_NO", "RESUME", "ASK",	   "PROMISE",
+					   "MOVE",   "WANT",   "GIVE",	 "REFUSE"};
 	if (t < 7)
 		return group[t];
-	return t >= VC_M_GO && t <= VC_M_RESUME ? link[t - VC_M_GO] : "?";
+	return t >= VC_M_GO && t <= VC_M_REFUSE ? link[t - VC_M_GO] : "?";
 }
 
 static void name_heard(const struct vc_event *e, char *out, size_t cap)
@@ -150,8 +156,14 @@ static void name_item(const struct m_item *i, char *out, size_t cap)
 				      : msg_name(i->msg.type));
 }
 
-static const char *const timers[] = {"for the link or the other's answer", "of the promotion",
-				     "of the drain", "of the leave", "of fail-held"};
+static const char *const timers[] = {"for the link or the other's answer",
+				     "of the promotion",
+				     "of the drain",
+				     "of the leave",
+				     "of fail-held",
+				     "of the move",
+				     "of its open",
+				     "of the other's open"};
 static const char *const quora[] = {"nobody keeps quorum", "host1 keeps quorum",
 				    "host2 keeps quorum", "both keep quorum"};
 
@@ -187,6 +199,7 @@ void m_print_host(const struct m_world *w, unsigned h, FILE *out)
 {
 	static const char *const roles[] = {"secondary", "promoting", "primary", "demoting"};
 	static const char *const policies[] = {"readonly", "pair", "solo", "frozen", "failed"};
+	static const char *const qemus[] = {"as its role", "receives", "paused", "opens", "gone"};
 	static const char *const standings[] = {"?", "syncing", "outdated", "paired", "solo"};
 	const struct m_host *me = &w->host[h];
 	const struct vc_state *s = &me->core;
@@ -210,6 +223,9 @@ void m_print_host(const struct m_world *w, unsigned h, FILE *out)
 		fprintf(out, ", log %x dirty %x", me->s.log, me->s.dirty);
 	if (m_mode == VT_ASYNC)
 		fprintf(out, ", ahead %x early %x", me->s.lead, me->s.early);
+	if (m_vm_moves && me->s.worker)
+		fprintf(out, ", move %s, QEMU %s", vc_machine_state_name(VC_OF_MOVE, s->move.stage),
+			qemus[me->s.vm]);
 	fprintf(out, "\n");
 }
 
@@ -238,6 +254,7 @@ void m_begin(const struct m_scope *scope, struct m_world *w)
 	m_lease_parts = scope->lease_parts;
 	m_maps_kept = scope->maps;
 	m_mode = scope->mode;
+	m_vm_moves = scope->check.moves > 0;
 	m_world_init(w);
 	if (!scope->start(w) || w->broken || w->beyond) {
 		fprintf(stderr, "model: the start of scope %s is not reached: %s\n", scope->name,

@@ -190,7 +190,9 @@ static void end_worker(struct m_world *w, unsigned h, bool clean)
 	m_forget_early(&me->s);
 	me->s.heard_n = me->s.acts_n = 0;
 	me->s.link_pairing = me->s.link_peer = 0;
-	me->s.named = 0;
+	me->s.vm = M_VM_RUNS; /* its files are dead: the next one is a new one */
+	me->s.vm_stale = me->s.vm_opened = false;
+	me->s.named = me->s.changes = 0;
 	me->s.part = false;
 	me->s.next_seq = me->s.applied_seq = me->s.pending_seq = 0;
 }
@@ -420,6 +422,12 @@ static void perform(struct m_world *w, unsigned h, const struct vc_action *a)
 	case VC_A_FOLD:
 		m_maps_fold(w, h);
 		break;
+	case VC_A_OPEN:
+		m_vm_opened(w, h, a->u.granted);
+		break;
+	case VC_A_RECEIVE:
+		m_vm_receive(w, h);
+		break;
 	case VC_A_UNDO_BACK: /* kept grains are not modelled */
 	case VC_A_UNDO_DROP:
 	case VC_A_REPLY:
@@ -519,6 +527,7 @@ void m_step(struct m_world *w, unsigned h, struct vc_event *e)
 	enum vc_role role = me->core.role;
 	e->now_ns = M_NOW;
 	e->rnd = m_id(w);
+	e->use = m_vm_use(me);
 	struct m_before before = m_before_step(w, h);
 	vc_step(&me->core, e, &out);
 	m_check_step(w, h, before, &out);
@@ -544,8 +553,10 @@ void m_step_type(struct m_world *w, unsigned h, enum vc_event_type type)
 	struct vc_event e;
 	memset(&e, 0, sizeof e);
 	e.type = type;
-	if (type == VC_E_TICK)
-		e.u.ahead = w->host[h].s.early != 0;
+	if (type == VC_E_PROMOTE) {
+		e.u.take = m_vm_moves;
+		m_vm_start(w, h);
+	}
 	m_step(w, h, &e);
 }
 

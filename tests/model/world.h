@@ -42,6 +42,9 @@ enum m_log { M_LOG_NONE, M_LOG_ON_DISK, M_LOG_IN_MEMORY };
 /* Copied: all are on the target, but perhaps not durable. */
 enum m_part { M_NOT_COPIED, M_COPIED, M_STAGE_REACHED };
 
+/* RUNS: if this host is primary. RECEIVES: it waits for the guest's memory. */
+enum m_vm { M_VM_RUNS, M_VM_RECEIVES, M_VM_PAUSED, M_VM_OPENING, M_VM_GONE };
+
 enum m_stream { M_NONE, M_SOURCE, M_TARGET };
 
 /* Hashed and copied as it is: no pointers, ids in words of their own, no hole. */
@@ -81,7 +84,12 @@ struct m_shell {
 	uint8_t lead;		  /* cells told of that the peer has never had */
 	uint8_t loose;		  /* cells acknowledged here since the disk says async */
 	bool forgets;		  /* it has crashed in a resync (core/stage.h) */
-	uint8_t spare[6];
+	/* A live move (vm.c). */
+	uint8_t vm;	/* enum m_vm */
+	bool vm_stale;	/* the other host has written since this QEMU was paused */
+	bool vm_opened; /* it runs by an open after that pause */
+	uint8_t changes;
+	uint8_t spare[2];
 };
 
 struct m_host {
@@ -102,7 +110,8 @@ struct m_budget {
 	uint8_t holds; /* in an ordered scope: how often something is late */
 	uint8_t fences, forces;
 	uint8_t copies; /* of a disk, to be put back later */
-	uint8_t spare[3];
+	uint8_t moves;	/* of the VM */
+	uint8_t spare[2];
 };
 
 /* What goes on by itself, in this order, where nothing is late. */
@@ -133,7 +142,8 @@ struct m_env {
 	uint8_t hold[2]; /* acknowledged writes that this host is to hold; a promise while one is */
 	uint16_t held;	 /* bits of enum m_channel */
 	bool lied;	 /* a success without effect; an exception once the ring is cut */
-	uint8_t next_write, spare[4];
+	bool disturbed;	 /* by a fault or a request, or a wait of a move has ended */
+	uint8_t next_write, spare[3];
 	struct m_branches split;
 };
 
@@ -250,6 +260,19 @@ void m_copy_part(struct m_world *w, unsigned source);
 void m_copy_all(struct m_world *w, unsigned source);
 void m_check_fold(struct m_world *w, unsigned h);
 
+/* ---- vm.c */
+extern bool m_vm_moves; /* in this scope */
+struct vc_use m_vm_use(const struct m_host *me);
+void m_vm_writes(struct m_world *w, unsigned h);
+void m_vm_begin_move(struct m_world *w, unsigned h);
+void m_vm_receive(struct m_world *w, unsigned h);
+void m_vm_pause(struct m_world *w, unsigned h); /* its memory has gone to the other host */
+void m_vm_open(struct m_world *w, unsigned h);
+void m_vm_opened(struct m_world *w, unsigned h, bool granted);
+void m_vm_end(struct m_world *w, unsigned h);
+void m_vm_start(struct m_world *w, unsigned h); /* anew, for a promotion */
+void m_vm_check(struct m_world *w);
+
 /* ---- fencer.c */
 void m_fenced(struct m_world *w, unsigned by); /* the other, or so it is told */
 void m_unfenced(struct m_world *w, unsigned by);
@@ -287,7 +310,18 @@ void m_stopped(struct m_world *w, unsigned h);
 /* ---- time.c */
 extern unsigned m_lease_parts; /* 1, or 2 where late proofs matter */
 void m_normalise(struct vc_state *s);
-enum m_timer { M_T_GATE, M_T_PROMOTE, M_T_DRAIN, M_T_LEAVE, M_T_FAIL, M_T_FENCE, M_TIMERS };
+enum m_timer {
+	M_T_GATE,
+	M_T_PROMOTE,
+	M_T_DRAIN,
+	M_T_LEAVE,
+	M_T_FAIL,
+	M_T_MOVE,
+	M_T_OPEN,
+	M_T_WANTED,
+	M_T_FENCE,
+	M_TIMERS
+};
 bool m_timer_runs(const struct vc_state *s, enum m_timer t);
 void m_timer_end(struct vc_state *s, enum m_timer t);
 /* A part of the lease passes on host h; its core has not noticed yet. */

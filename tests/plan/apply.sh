@@ -40,14 +40,15 @@ done
 in_force two-units
 set_key vm1 stop_tries 9
 says "one parameter" 0 "Done." apply
-differs_by "one parameter" "+ primitive vm1: op stop, timeout 140000 ms" "+ primitive vm1: param stop_tries=9" "- primitive vm1: op stop, timeout 900000 ms"
+differs_by "one parameter" "+ primitive vm1: op stop, timeout 140000 ms" "+ primitive vm1: param stop_tries=9" "- primitive vm1: op stop, timeout 900000 ms" \
+	"+ primitive vm1: op migrate_to, timeout 740000 ms" "- primitive vm1: op migrate_to, timeout 1500000 ms"
 set_key vm1 prefer host1
 says "a preferred host" 0 "Done." apply vm1
-differs_by "a preferred host" "+ location vm1-mirror-clone as Promoted: 1000 where #uname eq host1 and master-vm1-mirror gte number 600"
+differs_by "a preferred host" "+ location vm1-mirror-clone as Promoted: 5000 where #uname eq host1 and master-vm1-mirror gte number 600"
 set_key vm1 prefer none
 set_key vm1 require_ping "10.0.0.9 10.0.0.8"
 says "none, but a ping" 0 "Done." apply vm1
-check "none, but a ping: it goes" said_line "- location vm1-mirror-clone as Promoted: 1000 where"
+check "none, but a ping: it goes" said_line "- location vm1-mirror-clone as Promoted: 5000 where"
 check "none, but a ping: it comes" said_line "+ clone vm1-ping-clone: of vm1-ping"
 sed -i '/^require_ping/d' "$units/vm1.conf"
 says "no ping any more" 0 "Done." apply vm1
@@ -276,11 +277,11 @@ once() { # every id of the configuration is there once
 	[ -z "$(sed '/<status/,$d' "$cib" | grep -o ' id="[^"]*"' | sort | uniq -d)" ]
 }
 in_force two-units
-sed -i '/<rsc_colocation id="colocation-vm1-/s|score="INFINITY"|score="500"|; /<rsc_order id="order-vm1-mirror-clone-/s|/>| kind="Optional"/>|' "$cib"
+sed -i '/<rsc_colocation id="colocation-vm1-/s|score="INFINITY"|score="500"|; /<rsc_order id="order-vm1-mirror-clone-/s|kind="Mandatory"|kind="Optional"|' "$cib"
 says "somebody has changed scores" 0 "Done." apply
 differs_by "somebody has changed scores" \
 	"+ colocation vm1 as Started with vm1-mirror-clone as Promoted: INFINITY" "- colocation vm1 as Started with vm1-mirror-clone as Promoted: 500" \
-	"+ order promote vm1-mirror-clone then start vm1: Mandatory" "- order promote vm1-mirror-clone then start vm1: Optional"
+	"+ order promote vm1-mirror-clone then start vm1: Mandatory not symmetrical" "- order promote vm1-mirror-clone then start vm1: Optional not symmetrical"
 check "somebody has changed scores: ids" once
 sed -i '/<rsc_location id="location-power-host1-host1--INFINITY"/s|score="-INFINITY"|score="-100"|' "$cib"
 says "of a device" 0 "Done." apply

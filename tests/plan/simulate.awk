@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # What must hold in each transition, whatever its scenario. Read by simulate.sh.
 # usage: awk -v quorum=0|1 -f simulate.awk SAID GRAPH: what crm_simulate -S -A said, and its graph (--save-dotfile).
+# -v under_vm=1: the mirror may end while the VM runs.
 #
 # "Before" is meant as the graph has it: B can't begin until A is through. That A was carried out first in a simulation may be
 # chance. Prints what is wrong; a pseudo action on a fenced host is an action here as well: it's how Pacemaker concludes from
@@ -68,7 +69,7 @@ function begins(action, host,    peer) {
 }
 # The VM goes first, and what a dead host's actions stand for is known from its fencing only.
 function ends(action, host) {
-	if (action !~ /^vm1_/ && host in runs)
+	if (action !~ /^vm1_/ && host in runs && !under_vm)
 		ordered("vm1_stop_0 " host, action)
 	if (fencing(host) != "")
 		ordered(fencing(host), action)

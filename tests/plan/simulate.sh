@@ -95,7 +95,7 @@ fencing() { # who is fenced, by what and when
 }
 safety() {
 	local said
-	if said=$(awk -v quorum="$has_quorum" -f "$here/simulate.awk" "$simu/said" "$simu/graph.dot"); then
+	if said=$(awk -v quorum="$has_quorum" -v under_vm="${under_vm:-0}" -f "$here/simulate.awk" "$simu/said" "$simu/graph.dot"); then
 		pass
 	else
 		fail "$moment: $said"
@@ -123,8 +123,11 @@ wants() { # TEXT...: actions, in that order. "!TEXT": it's not among them
 		if [ -n "$at" ]; then pass; line=$at; else fail "$moment: no '$text' there"; fi
 	done
 }
+migrates() { # FROM TO: the agents move the role with the VM, and Pacemaker follows
+	wants "vm1  *migrate_to on $1" "vm1  *migrate_from on $2" "vm1  *stop on $1" "demote on $1" "promote on $2" "!vm1  *start on" "!Fencing"
+}
 vm_untouched() { # but it's looked whether it runs
-	wants "!(Start|Stop|Move|Recover|Restart)  *vm1 " "!vm1  *(start|stop) on" "!vm1_stop" "!promote on" "!demote on"
+	wants "!(Start|Stop|Move|Migrate|Recover|Restart)  *vm1 " "!vm1  *(start|stop) on" "!vm1_stop" "!promote on" "!demote on"
 }
 nothing() {
 	if ! sed "1,/^Executing/d" "$simu/transition" | grep -q "\*"; then
@@ -212,7 +215,7 @@ losses() {
 	score host1 600
 	happens primary-in-sync
 	if [ "$case" = levels ]; then # prefer
-		wants "vm1  *stop on host2" "demote on host2" "promote on host1" "vm1  *start on host1" "!Fencing"
+		migrates host2 host1
 		score host2 600
 		leaves host1 host1
 	else
@@ -304,19 +307,20 @@ failures() {
 	standby host1
 	run --op-fail vm1-mirror_demote_0@host1=1
 	happens mirror-does-not-demote
-	wants "vm1-mirror.* stop on host1" "promote on host2" "vm1  *start on host2" "!Fencing"
+	wants "vm1-mirror.* stop on host1" "promote on host2" "!vm1  *(start|stop) on" "!Fencing" # it has migrated before
 	leaves host2 host2
 
 	running
 	standby host1
 	run --op-fail vm1-mirror_stop_0@host1=1
 	happens mirror-does-not-stop
-	wants "Fencing host1" "promote on host2" "vm1  *start on host2"
+	wants "Fencing host1" "promote on host2" "!vm1  *(start|stop) on"
 	leaves host2 host2
 
+	# With its score. The mirror's agent has to end the VM then, and so it withdraws the score if it can.
 	running
-	happens mirror-fails --op-inject vm1-mirror_monitor_11000@host1=9
-	wants "vm1  *stop on host1" "demote on host1" "vm1-mirror.* stop on host1" "!Fencing"
+	under_vm=1 happens mirror-fails --op-inject vm1-mirror_monitor_11000@host1=9
+	wants "demote on host1" "vm1-mirror.* stop on host1" "!vm1  *stop on" "!Fencing"
 
 	# Pacemaker would restart the VM before it has looked at the mirror again.
 	running
@@ -328,7 +332,7 @@ failures() {
 	running
 	score host1 none # its own fault
 	happens mirror-fails-for-good --op-inject vm1-mirror_monitor_11000@host1=9
-	wants "${moves[@]}"
+	migrates host1 host2 # by a shutdown
 	leaves host2 host2
 
 	running
@@ -342,7 +346,7 @@ wishes() {
 	running
 	standby host1
 	happens primary-standby
-	wants "vm1  *stop on host1" "demote on host1" "promote on host2" "vm1  *start on host2" "!Fencing"
+	migrates host1 host2
 	leaves host2 host2
 	running
 	standby host2
@@ -357,18 +361,17 @@ wishes() {
 	wants "vm1  *stop on host1" "!promote on" "!vm1  *start on" "!Fencing"
 }
 
-# Before pcs moves a resource it looks, with the scores of now, whether that would stay there without the constraint. The VM would go
-# back with the mirror, so `pcs resource move vm1 host2` refuses, and vmtwin explain names what to type. After a real move the scores are
-# the other way round.
+# Before pcs moves a resource it looks, with the scores of now, whether that would stay there without the constraint. Its stickiness
+# sees to that. After a real move the scores are the other way round.
 moves() {
 	running
 	CIB_file=$state crm_resource --resource vm1 --move --node host2
 	happens vm-moved
-	wants "vm1  *stop on host1" "demote on host1" "promote on host2" "vm1  *start on host2" "!Fencing"
+	migrates host1 host2
 	cp "$state" "$simu/moved"
 	CIB_file=$state crm_resource --resource vm1 --clear >/dev/null
 	happens vm-moved-old-scores
-	wants "promote on host1" "vm1  *start on host1"
+	nothing
 	cp "$simu/moved" "$state"
 	CIB_file=$state crm_resource --resource vm1 --clear >/dev/null
 	score host1 600
@@ -400,7 +403,7 @@ pinged() { # require_ping
 	running
 	answers host1 0
 	happens ping-lost
-	wants "vm1  *stop on host1" "demote on host1" "promote on host2" "vm1  *start on host2" "!Fencing"
+	migrates host1 host2
 	score host1 600
 	leaves host2 host2
 	running

@@ -180,6 +180,12 @@ void sim_perform(struct world *w, unsigned h, const struct vc_action *a)
 	case VC_A_FOLD:
 		sim_maps_fold(w, h);
 		break;
+	case VC_A_RECEIVE:
+		sim_vm_becomes(me, SIM_VM_RECEIVES);
+		break;
+	case VC_A_OPEN:
+		sim_vm_opened(w, h, a->u.granted);
+		break;
 	default: /* the VM's end changes nothing here */
 		break;
 	}

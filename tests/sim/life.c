@@ -43,6 +43,7 @@ void sim_begin(struct world *w, uint64_t seed, FILE *trace)
 	w->async_too = seed % 3 == 2 && (w->class == SIM_PLAIN || w->class == SIM_WILD_CLOCKS);
 	w->verifies = seed % 5 == 4 && w->class == SIM_PLAIN;
 	w->modes_change = seed % 3 == 1;
+	w->moves = seed % 7 == 3;
 	for (unsigned h = 0; h < 2; h++) {
 		w->host[h].drift_ppm = drift(w);
 		w->host[h].wall_off_ns = (int64_t)dice(w, 1000000000000) - 500000000000;
@@ -265,6 +266,8 @@ struct sim_op sim_choose(struct world *w)
 		return edit_mode(w, h);
 	if (w->verifies && dice(w, 30) == 0)
 		return op_of(w, dice(w, 2) ? SIM_OP_FLAW : SIM_OP_FLAW_REPAIRED, h, 0);
+	if (w->moves && dice(w, 6) == 0)
+		return op_of(w, SIM_OP_MOVE, h, 0);
 	if (w->keeps_logs && dice(w, 300) == 0)
 		return op_of(w, SIM_OP_HALF, h, 0);
 	if (w->host[h].early_count > 0 && dice(w, 16) == 0) /* the other host lacks something */

@@ -250,7 +250,9 @@ static void came_up(struct world *w, unsigned h, const struct link_item *up)
 	me->link_silent_ms = 0;
 	world_event(w, h,
 		    &(struct vc_event){.type = VC_E_LINK_UP,
-				       .u = {.peer_promises = true, .peer_modes = true}});
+				       .u = {.peer_promises = true,
+					     .peer_modes = true,
+					     .peer_hands_over = true}});
 }
 
 /* ---- delivery ------------------------------------------------------------------------------- */

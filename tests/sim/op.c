@@ -405,6 +405,8 @@ static bool do_any(struct world *w, const struct sim_op *op)
 		return sim_is_primary(w, h) && request(w, h, VC_E_DEMOTE);
 	case SIM_OP_STOP:
 		return stop(w, h);
+	case SIM_OP_MOVE:
+		return sim_vm_step(w, h);
 	case SIM_OP_FORCE:
 		return w->class == SIM_FORCING && request(w, h, VC_E_FORCE);
 	case SIM_OP_UNDO:

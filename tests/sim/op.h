@@ -26,6 +26,7 @@
 	X(PROMOTE, 0, "host%h is asked to promote")                                         \
 	X(DEMOTE, 0, "host%h is asked to demote")                                           \
 	X(STOP, 0, "host%h is asked to stop")                                               \
+	X(MOVE, 0, "host%h takes its next step in a live move")                             \
 	X(FORCE, 1, "the operator forces host%h")                                           \
 	X(UNDO, 0, "the operator undoes host%h's resync")                                   \
 	X(FAIL_HELD, 1, "host%h is asked to fail held writes")                              \

@@ -91,8 +91,9 @@ static void begin_request(struct world *w, unsigned h, struct request r)
 
 void world_guest_write(struct world *w, unsigned h)
 {
-	if (!open_for_requests(w, h) || w->next_write == SIM_WRITES)
+	if (!open_for_requests(w, h) || w->next_write == SIM_WRITES || w->host[h].vm != SIM_VM_RUNS)
 		return;
+	sim_vm_writes(w, h);
 	struct request r = {.write = w->next_write++};
 	sim_maps_write(w, h, r.write);
 	sim_add(&w->host[h].cache, r.write);

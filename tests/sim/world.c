@@ -86,6 +86,7 @@ void sim_end_worker(struct world *w, unsigned h)
 	if (me->waiting && a->type == VC_A_PERSIST)
 		sim_persist_cut(w, h, &a->u.durable);
 	me->worker = me->flawed_pair = false;
+	sim_vm_becomes(me, SIM_VM_RUNS); /* its files are dead: the next one is a new one */
 	sim_memory_lose(w, h);
 	me->req_count = me->early_count = 0;
 	me->stream = SIM_NONE;
@@ -182,6 +183,11 @@ static void step(struct world *w, unsigned h)
 	me->event_count--;
 	e->now_ns = sim_clock(w, h);
 	e->rnd = world_random(w, 0) | 1;
+	e->use = sim_vm_use(me);
+	if (e->type == VC_E_PROMOTE) /* the agent ends what is left of a move */
+		sim_vm_becomes(me, SIM_VM_RUNS);
+	if (e->type == VC_E_PROMOTE && w->moves)
+		e->u.take = true;
 	me->act_at = 0;
 	uint64_t pairing = me->core.pairing;
 	vc_step(&me->core, e, &me->acts);
@@ -304,7 +310,7 @@ static void pass_at(struct world *w, unsigned h, uint64_t ms)
 	}
 	if (!sim_stopped(w, h) && world_random(w, 2))
 		sim_memory_write(w, h);
-	struct vc_event tick = {.type = VC_E_TICK, .u.ahead = me->early_count > 0};
+	struct vc_event tick = {.type = VC_E_TICK};
 	if (!me->waiting && !sim_stopped(w, h))
 		world_event(w, h, &tick);
 	sim_link_pass(w, h, ms);

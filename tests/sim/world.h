@@ -113,6 +113,9 @@ struct sim_stages {
 
 enum sim_flaw { SIM_NO_FLAW, SIM_FLAW_FOUND, SIM_FLAW_TOLD /* the verification was answered */ };
 
+/* RUNS: if this host is primary. RECEIVES: it waits for the guest's memory. */
+enum sim_vm { SIM_VM_RUNS, SIM_VM_RECEIVES, SIM_VM_PAUSED, SIM_VM_OPENING, SIM_VM_GONE };
+
 struct host {
 	struct vc_state core;
 	bool powered, worker, master;
@@ -179,6 +182,10 @@ struct host {
 	bool tail_due;	    /* it goes on without some of them: its next era is to say so */
 	struct cells must,
 	    at_risk; /* acknowledged writes that it must hold; what a power cut could take */
+
+	enum sim_vm vm;
+	bool vm_stale; /* the other host has written since this QEMU was paused */
+	uint32_t changes;
 
 	/* the data link's end */
 	bool link_enabled;
@@ -254,7 +261,7 @@ enum sim_class { SIM_PLAIN, SIM_WILD_CLOCKS, SIM_FORKING, SIM_FORCING, SIM_ROLLB
 struct sim_counts {
 	uint64_t events, faults, promotions, solos, insyncs, acked, flushed, forced;
 	uint64_t torn, stale_frames, half_open, rolled_back, forks, by_maps, ahead, tails;
-	uint64_t by_logs, checkpoints, stages;
+	uint64_t by_logs, checkpoints, stages, moved;
 };
 
 struct world {
@@ -293,6 +300,7 @@ struct world {
 	bool modes_change; /* now and then a unit's file is edited */
 	bool async_too;	   /* also to async */
 	bool verifies;	   /* and finds flaws */
+	bool moves;	   /* the VM, live */
 	unsigned script_at;
 	FILE *trace;
 	const char *violation;
@@ -440,6 +448,15 @@ bool sim_flaw_repaired(struct world *w, unsigned h);
 void sim_flaw_check(struct world *w, unsigned h);
 /* Before it is carried out. */
 void sim_flaw_action(struct world *w, unsigned h, const struct vc_action *a);
+
+/* ---- vm.c ----------------------------------------------------------------------------------- */
+
+struct vc_use sim_vm_use(const struct host *me);
+void sim_vm_becomes(struct host *me, enum sim_vm vm);
+void sim_vm_writes(struct world *w, unsigned h);
+void sim_vm_opened(struct world *w, unsigned h, bool granted);
+/* The next thing that host h's QEMU or agent does in a move. */
+bool sim_vm_step(struct world *w, unsigned h);
 
 /* ---- stage.c -------------------------------------------------------------------------------- */
 

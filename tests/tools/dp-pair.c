@@ -544,7 +544,12 @@ static void open_node(struct pair *p, int i, char **dirs, uint16_t port, char **
 	struct data_path_config dc = {.unit = name, .data_dir = dirs[0], .mount_dir = dirs[1]};
 	if (metas)
 		dc.changes = open_changes(n, dirs[0], metas[i], metas[2]);
-	struct path_events de = {n, on_sync_done, on_broken, on_disk, on_gone, on_carried, NULL};
+	struct path_events de = {.ctx = n,
+				 .resync_done = on_sync_done,
+				 .stream_broken = on_broken,
+				 .disk_failed = on_disk,
+				 .mount_gone = on_gone,
+				 .carried = on_carried};
 	struct vl_config lc = {.unit = "dp-pair",
 			       .port = (uint16_t)(port + i),
 			       .peer_port = (uint16_t)(port + 1 - i),

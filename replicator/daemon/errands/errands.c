@@ -216,6 +216,13 @@ static int show_log(struct task *t)
 	return rc == 0 || rc == -ENOENT ? EX_DONE : answer(t, EX_FAILED, strerror(-rc));
 }
 
+/* Older releases do not know this errand. */
+static int can_move(struct task *t)
+{
+	(void)t;
+	return EX_DONE;
+}
+
 static int begin(struct task *t)
 {
 	return relay_begin(&t->self->relays, t->request->text, t->out);
@@ -251,6 +258,7 @@ static const struct errand_row {
     {"try-release", try_release, UNIT, false},
     {"release", release, UNIT, true},
     {"destroy", destroy, UNIT, true},
+    {"can-move", can_move, HOST, false},
     {"begin", begin, HOST, true},
     {"follow", follow, HOST, false},
 };

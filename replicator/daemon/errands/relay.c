@@ -20,7 +20,7 @@
 static bool is_relayed(const char *command)
 {
 	static const char *const jobs[] = {"protect",  "set",	       "add-disk", "import-disk",
-					   "shutdown", "peer-archive", "on"};
+					   "shutdown", "peer-archive", "on",	   "live"};
 	for (size_t i = 0; command && i < sizeof jobs / sizeof jobs[0]; i++)
 		if (strcmp(command, jobs[i]) == 0)
 			return true;

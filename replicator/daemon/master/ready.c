@@ -7,6 +7,7 @@
 #include <sys/socket.h>
 
 #include "base/digest.h"
+#include "base/moving.h"
 #include "base/ready.h"
 #include "base/stopping.h"
 #include "base/story.h"
@@ -34,6 +35,7 @@ struct entry {
 	char file[VT_DIGEST_MAX]; /* the digest of the unit's file; "": not known */
 	struct request own, peers;
 	long stop_s;
+	struct vt_progress memory; /* of a VM that moves away live */
 	struct vt_ready logged[2]; /* of this host, of the other one */
 };
 
@@ -54,7 +56,8 @@ static struct entry *entry_of(const struct ma_unit *unit)
 	for (unsigned i = 0; i < r->entries; i++)
 		if (r->entry[i].unit == unit)
 			return &r->entry[i];
-	r->entry[r->entries] = (struct entry){.unit = unit, .stop_s = -1};
+	r->entry[r->entries] =
+	    (struct entry){.unit = unit, .stop_s = -1, .memory = VT_PROGRESS_NONE};
 	return &r->entry[r->entries++];
 }
 
@@ -90,6 +93,8 @@ void ma_ready_put(const struct ma_unit *unit, struct vt_kv *kv)
 	vt_ready_put(&r, kv);
 	if (e->stop_s >= 0)
 		vt_kv_add(kv, "stop_s", "%ld", e->stop_s);
+	if (vt_progress_runs(&e->memory))
+		vt_moving_put(&e->memory, kv);
 	if (e->own.number) {
 		vt_kv_add(kv, "ready-asked", "%ld", e->own.number);
 		vt_kv_add(kv, "ready-fresh", "%d", e->round >= e->own.round);
@@ -279,6 +284,9 @@ static void follow_unit(struct ma_unit *unit)
 	bool news =
 	    stop_s != e->stop_s || (now.command[0] && strcmp(now.text, e->logged[0].text) != 0);
 	e->stop_s = stop_s;
+	news |= vt_progress_runs(&e->memory);
+	vt_moving_is_held(unit->name, &e->memory);
+	news |= vt_progress_runs(&e->memory);
 	log_change(unit, unit->m->self_name, &now, &e->logged[0]);
 	if (news)
 		ma_send_status(unit);

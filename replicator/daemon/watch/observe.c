@@ -51,8 +51,9 @@ static uint64_t sign_states(const struct watch *w)
 	for (const struct sv_unit *u = w->site.list->unit;
 	     u < w->site.list->unit + w->site.list->count; u++)
 		for (const struct sv_host *h = u->host; h < u->host + 2; h++) {
-			const int facts[] = {h->colour, h->uptodate, h->ready.state, h->gone,
-					     h->stop_s >= 0};
+			const int facts[] = {h->colour,	     h->uptodate,
+					     h->ready.state, h->gone,
+					     h->stop_s >= 0, vt_progress_runs(&h->memory)};
 			sum = XXH3_64bits_withSeed(facts, sizeof facts,
 						   sign_text(h->state, sign_text(h->fenced, sum)));
 		}

@@ -17,8 +17,9 @@ enum { SLOT_BITS = 4, TURN_MASK = 0x7ffffff };
 
 /* What is asked here changes nothing that only a master can decide: promotion and force need the
  * cluster. */
-static const char *const allowed[] = {"monitor",   "explain", "demote", "stop",
-				      "fail-held", "mode",    "figures"};
+static const char *const allowed[] = {"monitor",   "explain",	"demote",    "stop",
+				      "fail-held", "mode",	"figures",   "move-begin",
+				      "move-on",   "move-park", "move-take", "move-end"};
 
 static uint32_t id_of(const struct worker *w, const struct wk_asker *a)
 {

@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "base/paths.h"
+#include "path/fuse/open.h"
 #include "path/verify/verify.h"
 #include "wire/coremsg.h"
 
@@ -304,6 +305,12 @@ static bool perform(struct worker *w, const struct vc_action *a)
 	case VC_A_VM_DOWN:
 		wk_vm_down(w);
 		break;
+	case VC_A_RECEIVE:
+		wk_move_receive(w);
+		break;
+	case VC_A_OPEN:
+		front_answer_opens(w->path, a->u.granted);
+		break;
 	case VC_A_REPLY:
 		wk_reply_core(w, a->u.reply.request, a->u.reply.rc, a->u.reply.reason);
 		break;
@@ -342,7 +349,9 @@ static void run(struct worker *w)
 		w->event_count--;
 		acts->at = 0;
 		e->now_ns = vt_boottime_ns();
+		e->use = wk_use(w);
 		vc_step(&w->core, e, &acts->out);
+		wk_move_follow(w);
 	}
 	w->stepping = false;
 }
@@ -388,7 +397,7 @@ void wk_event_type(struct worker *w, enum vc_event_type type)
 static uint64_t next_tick(const struct worker *w, uint64_t now)
 {
 	bool calm = w->core.phase == VC_INSYNC && w->core.link_up && !w->core.failed &&
-		    w->conf.lease_ms >= 100 * WK_CALM_TICK_MS;
+		    w->core.move.stage == VC_MOVE_NONE && w->conf.lease_ms >= 100 * WK_CALM_TICK_MS;
 	return now + (calm ? WK_CALM_TICK_MS : WK_TICK_MS) * VT_NS_PER_MS;
 }
 
@@ -412,10 +421,10 @@ static void on_tick(struct vr_timer *t)
 	const struct vc_msg *go = wk_pause_ends(w, now);
 	if (go)
 		send_link(w, go);
-	struct vc_event tick = {.type = VC_E_TICK, .u.ahead = wk_is_ahead(w)};
 	if (!w->actions.waiting && w->event_count == 0)
-		wk_event(w, &tick);
+		wk_event_type(w, VC_E_TICK);
 	wk_vm_down_reap(w);
+	wk_move_reap(w);
 	if (w->core.vm_down_due)
 		/* until it is demoted: libvirt may have been starting it just then */
 		wk_vm_down(w);
@@ -435,6 +444,7 @@ static void on_link_up(void *ctx)
 	struct vc_event e = {.type = VC_E_LINK_UP};
 	e.u.peer_promises = vl_peer_promises(w->link);
 	e.u.peer_modes = vl_peer_compares(w->link); /* no release has only one of them */
+	e.u.peer_hands_over = vl_peer_hands_over(w->link);
 	w->link_note[0] = '\0';
 	wk_event(w, &e);
 }
@@ -584,5 +594,7 @@ struct path_events wk_path_events(struct worker *w)
 	    .stream_broken = on_stream_broken,
 	    .disk_failed = on_disk_failed,
 	    .mount_gone = on_mount_gone,
+	    .closed = wk_move_closed,
+	    .open_waits = wk_move_open_waits,
 	};
 }

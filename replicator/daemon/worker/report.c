@@ -93,6 +93,8 @@ static uint32_t *slot_of(struct worker *w, enum vc_event_type request)
 	case VC_E_FORCE:
 	case VC_E_UNDO:
 		return &w->force_id;
+	case VC_E_MOVE:
+		return &w->move_id;
 	default:
 		return &w->fail_id;
 	}
@@ -117,21 +119,26 @@ void wk_reply_core(struct worker *w, enum vc_event_type request, int rc, enum vc
 
 void wk_forget_master(struct worker *w)
 {
-	uint32_t *const waiting[] = {&w->promote_id, &w->demote_id, &w->stop_id, &w->fail_id,
-				     &w->force_id};
+	uint32_t *const waiting[] = {&w->promote_id, &w->demote_id, &w->stop_id,
+				     &w->fail_id,    &w->force_id,  &w->move_id};
 	for (size_t i = 0; i < sizeof waiting / sizeof waiting[0]; i++)
 		if (!(*waiting[i] & WK_ASKED_HERE))
 			*waiting[i] = 0;
 }
 
-static void ask_core(struct worker *w, uint32_t id, enum vc_event_type request)
+void wk_ask_core(struct worker *w, uint32_t id, struct vc_event *request)
 {
-	uint32_t *waiting = slot_of(w, request);
+	uint32_t *waiting = slot_of(w, request->type);
 	if (*waiting)
 		wk_reply(w, *waiting, -EBUSY,
 			 "the same request was made again; that one is answered");
 	*waiting = id;
-	wk_event_type(w, request);
+	wk_event(w, request);
+}
+
+static void ask_core(struct worker *w, uint32_t id, enum vc_event_type request)
+{
+	wk_ask_core(w, id, &(struct vc_event){.type = request});
 }
 
 const char *wk_role_name(const struct worker *w)
@@ -159,6 +166,7 @@ static void answer_monitor(struct worker *w, uint32_t id)
 	vt_kv_add(kv, "peer", "%s", w->who.peer_name);
 	vt_kv_add(kv, "spare", "%d",
 		  w->core.phase == VC_INSYNC && w->core.link_up && !wk_verify_flawed(w));
+	wk_move_put(w, kv);
 	wk_send_reply(w);
 }
 
@@ -206,7 +214,8 @@ void wk_request(struct worker *w, uint32_t id, const struct vt_kv *request)
 	} else if (strcmp(cmd, "figures") == 0) {
 		wk_answer_figures(w, id);
 	} else if (strcmp(cmd, "promote") == 0) {
-		ask_core(w, id, VC_E_PROMOTE);
+		bool take = vt_kv_long(request, "take", 0) != 0;
+		wk_ask_core(w, id, &(struct vc_event){.type = VC_E_PROMOTE, .u.take = take});
 	} else if (strcmp(cmd, "demote") == 0) {
 		ask_core(w, id, VC_E_DEMOTE);
 	} else if (strcmp(cmd, "stop") == 0) {
@@ -217,7 +226,8 @@ void wk_request(struct worker *w, uint32_t id, const struct vt_kv *request)
 		take_mode(w, id);
 	} else if (strcmp(cmd, "force") == 0) {
 		ask_core(w, id, wk_undo_request(w));
-	} else if (!wk_answer_verify(w, &w->verify, id, cmd, request)) {
+	} else if (!wk_answer_move(w, id, cmd) &&
+		   !wk_answer_verify(w, &w->verify, id, cmd, request)) {
 		wk_reply(w, id, -ENOSYS, "this request is not known");
 	}
 }
@@ -327,8 +337,9 @@ void wk_report(struct worker *w)
 	    w->core.d.lease_ms > w->core.pair_lease_ms ? w->core.d.lease_ms : w->core.pair_lease_ms;
 	vt_kv_add(kv, "lease_ms", "%u",
 		  agreed_ms > w->conf.lease_ms ? agreed_ms : w->conf.lease_ms);
-	/* workers outlive an upgrade: those of the first release don't say this */
+	/* workers outlive an upgrade: those of older releases don't say these */
 	vt_kv_add(kv, "promises", "1");
+	vt_kv_add(kv, "hands_over", "1");
 	if (ring >= 0)
 		vt_kv_add(kv, "ring", "%d", ring);
 	cause_text(w, text, sizeof text);

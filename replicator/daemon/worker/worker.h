@@ -9,6 +9,7 @@
 #include "base/unitconf.h"
 #include "core/core.h"
 #include "daemon/worker/figures.h"
+#include "daemon/worker/move.h"
 #include "daemon/worker/pause.h"
 #include "daemon/worker/undo.h"
 #include "path/assembly/data_path.h"
@@ -140,7 +141,7 @@ struct worker {
 	bool stepping;
 
 	/* control requests not answered yet, by the core's event type; 0: none */
-	uint32_t promote_id, demote_id, stop_id, fail_id, force_id;
+	uint32_t promote_id, demote_id, stop_id, fail_id, force_id, move_id;
 	struct vr_timer tick;
 	struct vc_view shown;
 	/* what the data link last complained of; "": of nothing since it was up */
@@ -158,7 +159,9 @@ struct worker {
 	const char *vmdown_path;
 	uint64_t vm_down_ns; /* when that was started last; 0: never */
 	pid_t vm_down_pid;   /* its process; 0: none that is to be waited for */
-	bool ending;	     /* the core has left; the ring is being stopped */
+	pid_t receiver_pid;  /* of a VM that moves here, until that has detached itself */
+	struct wk_hand_over hand_over;
+	bool ending; /* the core has left; the ring is being stopped */
 };
 
 /* main.c */
@@ -198,6 +201,8 @@ struct path_events wk_path_events(struct worker *w);
 
 /* report.c */
 void wk_request(struct worker *w, uint32_t id, const struct vt_kv *request);
+/* The core's VC_A_REPLY answers it. */
+void wk_ask_core(struct worker *w, uint32_t id, struct vc_event *request);
 /* What a master that is gone has asked is not answered: its successor counts its requests anew. */
 void wk_forget_master(struct worker *w);
 /* The reply being made, with rc in it; wk_send_reply() sends it. */

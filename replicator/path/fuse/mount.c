@@ -20,6 +20,7 @@
 #include "base/mount.h"
 #include "base/spawn.h"
 #include "path/fuse/internal.h"
+#include "path/fuse/open.h"
 
 #define MAX_WRITE (1u << 20)
 #define MAX_BACKGROUND 512u
@@ -248,6 +249,7 @@ static int mount_session(struct data_path *path, struct vt_fail *fail)
 	char *argv[] = {name, flag, options, NULL};
 	struct fuse_args args = FUSE_ARGS_INIT(3, argv);
 	struct fuse_lowlevel_ops ops = {.init = op_init};
+	front_open_ops(&ops);
 	front_read_ops(&ops);
 	front_change_ops(&ops);
 	front_name_ops(&ops);
@@ -301,6 +303,8 @@ void front_close(struct data_path *path)
 	if (!front->mounted)
 		return;
 	front->mounted = false;
+	front_answer_opens(path, false);
+	front_forget_owners(front);
 	vr_timer_cancel(path->ring, &front->more);
 	vp_unwait(path->pool, resume, path);
 	/* Busy: abort, so that nobody hangs in it, and detach. */

@@ -55,7 +55,7 @@ static void meta_start(struct path_op *op)
 
 static struct path_op *meta_new(fuse_req_t req, enum front_reply reply, enum mo_kind kind)
 {
-	struct path_op *op = front_new_op(req, reply);
+	struct path_op *op = front_new_change(req, reply);
 	if (!op)
 		return NULL;
 	op->buf = vp_ref(op->path->front->current);
@@ -98,10 +98,8 @@ static void create(fuse_req_t req, fuse_ino_t parent, const char *name, mode_t m
 	path_guest_submit(op);
 }
 
-static void ll_create(fuse_req_t req, fuse_ino_t parent, const char *name, mode_t mode,
-		      struct fuse_file_info *fi)
+void front_create_file(fuse_req_t req, fuse_ino_t parent, const char *name, mode_t mode)
 {
-	(void)fi;
 	create(req, parent, name, (mode & 07777) | S_IFREG, NULL, REPLY_CREATE);
 }
 
@@ -216,12 +214,16 @@ static void ll_setattr(fuse_req_t req, fuse_ino_t ino, struct stat *attr, int va
 	struct stat st;
 	(void)fi;
 	fill_setattr(&m, attr, valid);
+	struct front *front = front_path_of(req)->front;
+	int rc = front_change_owner(front, inode, &m);
+	if (rc >= 0 && m.flags == 0)
+		rc = front_stat(front, inode, &st);
+	if (rc < 0) {
+		fuse_reply_err(req, -rc);
+		return;
+	}
 	if (m.flags == 0) {
-		int rc = vs_stat(inode, &st);
-		if (rc < 0)
-			fuse_reply_err(req, -rc);
-		else
-			fuse_reply_attr(req, &st, 0);
+		fuse_reply_attr(req, &st, 0);
 		return;
 	}
 	struct path_op *op = meta_new(req, REPLY_ATTR, MO_SETATTR);
@@ -233,10 +235,14 @@ static void ll_setattr(fuse_req_t req, fuse_ino_t ino, struct stat *attr, int va
 }
 
 /* Debian 12's kernel lets everybody change any file's security.* but for file capabilities. */
-static bool xattr_refused(fuse_req_t req, const char *name)
+static bool xattr_answered(fuse_req_t req, const char *name)
 {
 	if (front_xattr_refused(req, name))
 		return true;
+	if (front_path_of(req)->move.under_way && strncmp(name, "trusted.libvirt.", 16) == 0) {
+		fuse_reply_err(req, 0); /* it counts there who uses the file, which stays one VM */
+		return true;
+	}
 	if (strncmp(name, "security.", 9) != 0 || fuse_req_ctx(req)->uid == 0)
 		return false;
 	fuse_reply_err(req, EPERM);
@@ -247,7 +253,7 @@ static void ll_setxattr(fuse_req_t req, fuse_ino_t ino, const char *name, const 
 			size_t size, int flags)
 {
 	size_t len = strlen(name);
-	if (xattr_refused(req, name))
+	if (xattr_answered(req, name))
 		return;
 	if (size > MO_VALUE_MAX || len == 0 || len > MO_NAME_MAX) {
 		fuse_reply_err(req, size > MO_VALUE_MAX ? E2BIG : ERANGE);
@@ -268,7 +274,7 @@ static void ll_removexattr(fuse_req_t req, fuse_ino_t ino, const char *name)
 {
 	size_t len = strlen(name);
 	struct path_op *op = NULL;
-	if (xattr_refused(req, name))
+	if (xattr_answered(req, name))
 		return;
 	if (len == 0 || len > MO_NAME_MAX)
 		fuse_reply_err(req, ERANGE);
@@ -283,7 +289,6 @@ static void ll_removexattr(fuse_req_t req, fuse_ino_t ino, const char *name)
 
 void front_name_ops(struct fuse_lowlevel_ops *ops)
 {
-	ops->create = ll_create;
 	ops->mknod = ll_mknod;
 	ops->mkdir = ll_mkdir;
 	ops->symlink = ll_symlink;

@@ -8,7 +8,6 @@
 #include <sys/statvfs.h>
 #include <sys/xattr.h>
 #include <unistd.h>
-#include <linux/fuse.h>
 
 #include "path/fuse/internal.h"
 #include "path/stream/frames.h"
@@ -26,6 +25,7 @@ static void ll_lookup(fuse_req_t req, fuse_ino_t parent, const char *name)
 		return;
 	}
 	e.ino = (fuse_ino_t)inode;
+	front_show_owner(path->front, inode, &e.attr);
 	inode->lookups++;
 	if (fuse_reply_entry(req, &e) != 0)
 		inode->lookups--;
@@ -60,7 +60,7 @@ static void ll_getattr(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi
 {
 	struct stat st;
 	(void)fi;
-	int rc = vs_stat(front_inode_of(req, ino), &st);
+	int rc = front_stat(front_path_of(req)->front, front_inode_of(req, ino), &st);
 	if (rc < 0)
 		fuse_reply_err(req, -rc);
 	else
@@ -77,46 +77,6 @@ static void ll_readlink(fuse_req_t req, fuse_ino_t ino)
 	}
 	target[n] = 0;
 	fuse_reply_readlink(req, target);
-}
-
-/* Answered by hand: libfuse's own reply can't say that writes may run in parallel. */
-static void open_reply(fuse_req_t req, struct vs_inode *inode)
-{
-	struct fuse_open_out out = {.open_flags = FOPEN_DIRECT_IO | FOPEN_PARALLEL_DIRECT_WRITES};
-	inode->opens++;
-	if (fuse_reply_buf(req, (const char *)&out, sizeof out) != 0)
-		inode->opens--;
-}
-
-static void ll_open(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi)
-{
-	struct data_path *path = front_path_of(req);
-	struct vs_inode *inode = front_inode_of(req, ino);
-	bool writes = (fi->flags & O_ACCMODE) != O_RDONLY;
-	int fd = writes && path->policy != PATH_READONLY ? vs_write_fd(inode) : vs_data_fd(inode);
-	if (writes && path->policy == PATH_READONLY) {
-		fuse_reply_err(req, EROFS);
-	} else if (fd < 0) {
-		fuse_reply_err(req, -fd);
-	} else {
-		if (inode->opens == 0)
-			local_uncache(path, inode);
-		open_reply(req, inode);
-	}
-}
-
-static void ll_release(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi)
-{
-	struct data_path *path = front_path_of(req);
-	struct vs_inode *inode = front_inode_of(req, ino);
-	(void)fi;
-	if (inode->opens > 0)
-		inode->opens--;
-	if (inode->opens == 0) {
-		stream_note_times(path, inode);
-		vs_release_data(inode);
-	}
-	fuse_reply_err(req, 0);
 }
 
 static void read_done(struct path_op *op, int res)
@@ -314,8 +274,6 @@ void front_read_ops(struct fuse_lowlevel_ops *ops)
 	ops->forget_multi = ll_forget_multi;
 	ops->getattr = ll_getattr;
 	ops->readlink = ll_readlink;
-	ops->open = ll_open;
-	ops->release = ll_release;
 	ops->read = ll_read;
 	ops->opendir = ll_opendir;
 	ops->readdir = ll_readdir;

@@ -4,17 +4,16 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <string.h>
-#include <linux/fuse.h>
 
 #include "path/fuse/internal.h"
 #include "path/stream/frames.h"
 
-struct path_op *front_new_op(fuse_req_t req, enum front_reply reply)
+static struct path_op *new_op(fuse_req_t req, enum front_reply reply)
 {
 	struct data_path *path = front_path_of(req);
 	struct path_op *op = NULL;
 	int err = ENOMEM;
-	if (path->policy == PATH_READONLY)
+	if (!front_is_writable(path))
 		err = EROFS;
 	else if (path->policy == PATH_FAILED)
 		err = EIO;
@@ -26,6 +25,14 @@ struct path_op *front_new_op(fuse_req_t req, enum front_reply reply)
 	}
 	front_request_of(op)->req = req;
 	front_request_of(op)->reply = reply;
+	return op;
+}
+
+struct path_op *front_new_change(fuse_req_t req, enum front_reply reply)
+{
+	struct path_op *op = new_op(req, reply);
+	if (op)
+		front_count_change(req);
 	return op;
 }
 
@@ -60,13 +67,11 @@ static void answer_create(struct path_op *op, struct vs_inode *inode, const stru
 		      "the kernel expects the two without a gap");
 	out.entry.nodeid = (uint64_t)(uintptr_t)inode;
 	fill_attr(&out.entry.attr, st);
-	out.open.open_flags = FOPEN_DIRECT_IO | FOPEN_PARALLEL_DIRECT_WRITES;
-	inode->opens++;
+	out.open = front_open_out(front_request_of(op)->req, true);
+	if (fuse_reply_buf(front_request_of(op)->req, (const char *)&out, sizeof out) != 0)
+		return;
 	inode->lookups++;
-	if (fuse_reply_buf(front_request_of(op)->req, (const char *)&out, sizeof out) != 0) {
-		inode->opens--;
-		inode->lookups--;
-	}
+	front_opened(op->path, inode, &out.open);
 }
 
 static void answer_entry(struct path_op *op, struct vs_inode *inode, const struct stat *st)
@@ -112,7 +117,7 @@ void front_answer(struct path_op *op, int error)
 			  front_request_of(op)->reply == REPLY_CREATE ||
 			  front_request_of(op)->reply == REPLY_ATTR;
 	if (error == 0 && wants_stat)
-		error = about ? -vs_stat(about, &st) : EIO;
+		error = about ? -front_stat(op->path->front, about, &st) : EIO;
 	if (error != 0) {
 		fuse_reply_err(front_request_of(op)->req, error);
 		return;
@@ -158,31 +163,36 @@ static void write_start(struct path_op *op)
 	local_write(op, data_done);
 }
 
-static void ll_write(fuse_req_t req, fuse_ino_t ino, const char *data, size_t size, off_t off,
-		     struct fuse_file_info *fi)
+static void write_file(const struct front_call *call)
 {
-	struct data_path *path = front_path_of(req);
+	struct data_path *path = front_path_of(call->req);
+	size_t size = (size_t)call->length;
 	/* RWF_DSYNC counts as well: QEMU has it for a guest without a write cache. */
-	bool durable = fi->flags & O_DSYNC;
-	if (size > VF_PAYLOAD_MAX || off < 0 || size > (uint64_t)(INT64_MAX - off)) {
-		fuse_reply_err(req, EINVAL);
-		return;
-	}
 	struct path_op *op =
-	    size > 0 ? front_new_op(req, durable ? REPLY_DURABLE : REPLY_WRITE) : NULL;
-	if (!op) {
-		if (size == 0)
-			fuse_reply_write(req, 0);
+	    front_new_change(call->req, call->mode & O_DSYNC ? REPLY_DURABLE : REPLY_WRITE);
+	if (!op)
 		return;
-	}
-	op->inode = vs_ref(front_inode_of(req, ino));
-	op->offset = (uint64_t)off;
+	op->inode = vs_ref(front_inode_of(call->req, call->ino));
+	op->offset = (uint64_t)call->offset;
 	op->length = size;
 	op->buf = front_buffer(path, size);
-	op->payload = op->buf == path->front->current ? data : memcpy(op->buf->mem, data, size);
+	op->payload =
+	    op->buf == path->front->current ? call->bytes : memcpy(op->buf->mem, call->bytes, size);
 	op->frame = VF_WRITE;
 	op->start = write_start;
 	path_guest_submit(op);
+}
+
+static void ll_write(fuse_req_t req, fuse_ino_t ino, const char *data, size_t size, off_t off,
+		     struct fuse_file_info *fi)
+{
+	const struct front_call call = {write_file, req, ino, data, off, (off_t)size, fi->flags};
+	if (size > VF_PAYLOAD_MAX || off < 0 || size > (uint64_t)(INT64_MAX - off))
+		fuse_reply_err(req, EINVAL);
+	else if (size == 0)
+		fuse_reply_write(req, 0);
+	else
+		front_change_through(fi->fh, &call);
 }
 
 static void zero_start(struct path_op *op)
@@ -191,25 +201,29 @@ static void zero_start(struct path_op *op)
 	local_zero(op, data_done);
 }
 
+static void allocate(const struct front_call *call)
+{
+	struct path_op *op = front_new_change(call->req, REPLY_ERR);
+	if (!op)
+		return;
+	op->inode = vs_ref(front_inode_of(call->req, call->ino));
+	op->offset = (uint64_t)call->offset;
+	op->length = (uint64_t)call->length;
+	op->zero_mode = (uint32_t)call->mode;
+	op->frame = VF_ZERO;
+	op->start = zero_start;
+	path_guest_submit(op);
+}
+
 static void ll_fallocate(fuse_req_t req, fuse_ino_t ino, int mode, off_t off, off_t length,
 			 struct fuse_file_info *fi)
 {
 	const int known = FALLOC_FL_KEEP_SIZE | FALLOC_FL_PUNCH_HOLE | FALLOC_FL_ZERO_RANGE;
-	(void)fi;
-	if ((mode & ~known) || off < 0 || length <= 0 || length > INT64_MAX - off) {
+	const struct front_call call = {allocate, req, ino, NULL, off, length, mode};
+	if ((mode & ~known) || off < 0 || length <= 0 || length > INT64_MAX - off)
 		fuse_reply_err(req, mode & ~known ? EOPNOTSUPP : EINVAL);
-		return;
-	}
-	struct path_op *op = front_new_op(req, REPLY_ERR);
-	if (!op)
-		return;
-	op->inode = vs_ref(front_inode_of(req, ino));
-	op->offset = (uint64_t)off;
-	op->length = (uint64_t)length;
-	op->zero_mode = (uint32_t)mode;
-	op->frame = VF_ZERO;
-	op->start = zero_start;
-	path_guest_submit(op);
+	else
+		front_change_through(fi->fh, &call);
 }
 
 void front_cut(struct path_op *cut)
@@ -266,7 +280,7 @@ static void fsync_start(struct path_op *op)
 /* The kernel asks for no flush of its own after such a write, so one comes before the answer. */
 static void make_durable(struct path_op *write)
 {
-	struct path_op *op = front_new_op(front_request_of(write)->req, REPLY_WRITE);
+	struct path_op *op = new_op(front_request_of(write)->req, REPLY_WRITE);
 	if (!op)
 		return;
 	op->inode = vs_ref(write->inode);
@@ -310,11 +324,11 @@ static void ll_fsync(fuse_req_t req, fuse_ino_t ino, int datasync, struct fuse_f
 {
 	struct data_path *path = front_path_of(req);
 	(void)fi;
-	if (path->policy == PATH_READONLY) { /* nothing of this reader's could be lost */
+	if (!front_is_writable(path)) { /* nothing of this reader's could be lost */
 		fuse_reply_err(req, 0);
 		return;
 	}
-	struct path_op *op = front_new_op(req, REPLY_ERR);
+	struct path_op *op = new_op(req, REPLY_ERR);
 	if (!op)
 		return;
 	op->inode = vs_ref(front_inode_of(req, ino));

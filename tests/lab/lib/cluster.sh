@@ -58,6 +58,7 @@ make_lab() {
 	mkdir -p "$lab_dir/net" "$lab_dir/world/console" "$lab_dir/tools/usr/sbin" "$lab_dir/product/usr" "$lab_dir/product/etc"
 	chmod 1777 "$lab_dir/world/console"
 	mkfifo -m 600 "$lab_dir/bell"
+	install -D -m 755 "$lab_home/../guest/emulator" "$lab_dir/tools/usr/local/bin/qemu-system-x86_64"
 	install -m 755 "$lab_home/fence_lab" "$lab_dir/tools/usr/sbin/fence_lab"
 	if [ -n "$lab_destdir" ]; then
 		cp -a "$lab_destdir/usr/." "$lab_dir/product/usr/"

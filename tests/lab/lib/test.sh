@@ -16,6 +16,7 @@ console=$world/console/vm1.log
 guest=$build/guest
 vm_dir=/var/lib/libvirt/images/vm1
 store=/var/lib/libvirt/images/.vmtwin/vm1
+export VT_EMULATOR=/usr/local/bin/qemu-system-x86_64 # tests/guest/emulator
 lease_ms=${VT_LEASE_MS:-30000}
 if [ "${VT_GUEST:-small}" = debian ]; then
 	readonly guest_image=debian.qcow2 green_limit_s=180 start_limit_s=300 boot_limit_s=240

@@ -62,6 +62,10 @@ guest_said() { tail -n +$((console_line + 1)) "$console" | tr -d '\r' | grep -oE
 orderly_move() {
 	[ "$(guest_said)" = "SHUTDOWN HALT BOOT" ] || { echo "the guest's log: $(guest_said)"; return 1; }
 }
+# It runs on the other host, and its guest has noticed nothing.
+live_move() {
+	[ "$(guest_said) $(vm_host)" = " $secondary" ] || { echo "it runs on $(vm_host); the guest's log: $(guest_said)"; return 1; }
+}
 nobody_fenced() { ! tail -n +$((power_line + 1)) "$world/power.log" | grep -E 'request .*: (off|reboot) '; }
 
 keep_logs() { # DIRECTORY

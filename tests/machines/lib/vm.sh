@@ -5,8 +5,11 @@
 # Writes a second: enough to see a stall, few enough for an emulated guest on a busy machine.
 VT_GUEST_WORDS=vmtwin.rate=5
 
-# There is no AppArmor in a container.
-libvirt_in_container() { host "$1" 'echo "security_driver = \"none\"" >>/etc/libvirt/qemu.conf && systemctl restart libvirtd'; } # HOST
+# There is no AppArmor in a container, and maybe no KVM.
+libvirt_in_container() { # HOST
+	install -m 755 "$repo/tests/guest/emulator" "$lab_dir/$1$VT_EMULATOR" &&
+		host "$1" 'echo "security_driver = \"none\"" >>/etc/libvirt/qemu.conf && systemctl restart libvirtd'
+}
 
 # What the test guest needs of virt-install: its kernel, and a console that outlives hosts. As words for a shell.
 guest_options() { # NAME
@@ -34,6 +37,10 @@ vm_make() { # NAME OPTION...
 	image_put "$1" &&
 		host host1 "timeout 300 virt-install --name $1 --memory 192 --vcpus 1 --osinfo debian11 --import --disk /var/lib/libvirt/images/$1.qcow2 \
 			--autostart --noautoconsole $(guest_options "$1") ${*:2}" && of "$1" read_back 1 300
+}
+
+tpm_certificate() { # HOST VM: of its endorsement key, which swtpm makes once
+	on "$1" bash -c 'grep -m1 -aoP "[0-9]{12}Z" /var/lib/libvirt/swtpm/"$(virsh -q domuuid "$1")"/tpm2/tpm2-00.permall | head -n1' - "$2"
 }
 
 vm_install() {

@@ -694,6 +694,8 @@ static void test_bound(void **state)
 					       .copy = "c",
 					       .together = true,
 					       .after = true};
+	assert_int_equal(says(CF_WARNING, "v and c: no order stops the VM"), 1);
+	cib.resource[0].before = true;
 	assert_true(clean());
 	cib.resource[0].after = false;
 	assert_int_equal(says(CF_ERROR, "v and c: no order"), 1);

@@ -55,7 +55,11 @@ static void mounts_where_sigchld_was_ignored(void **state)
 	assert_int_equal(vr_open(&ring, 64), 0);
 	struct vp_pool *pool = vp_create(64);
 	struct data_path_config config = {.unit = "front", .data_dir = data, .mount_dir = mnt};
-	struct path_events events = {NULL, ignore, ignore_text, ignore_error, ignore, ignore, NULL};
+	struct path_events events = {.resync_done = ignore,
+				     .stream_broken = ignore_text,
+				     .disk_failed = ignore_error,
+				     .mount_gone = ignore,
+				     .carried = ignore};
 	signal(SIGCHLD, SIG_IGN);
 	int rc = data_path_open(&path, ring, pool, &config, &events, &fail);
 	if (rc != 0)

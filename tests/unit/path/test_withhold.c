@@ -107,6 +107,8 @@ static int begin(void **state)
 {
 	(void)state;
 	a.path.front = &front;
+	front.path = &a.path;
+	front_open_ops(&ops);
 	front_read_ops(&ops);
 	front_change_ops(&ops);
 	front_name_ops(&ops);

@@ -113,14 +113,16 @@ static enum vm_seen wake(void)
 
 static void what_goes_on_by_itself_is_held(void **state)
 {
-	static const int passing[] = {VIR_DOMAIN_PAUSED_MIGRATION, VIR_DOMAIN_PAUSED_SAVE,
-				      VIR_DOMAIN_PAUSED_DUMP, VIR_DOMAIN_PAUSED_SNAPSHOT, 99};
+	static const int passing[] = {VIR_DOMAIN_PAUSED_SAVE, VIR_DOMAIN_PAUSED_DUMP,
+				      VIR_DOMAIN_PAUSED_SNAPSHOT, 99};
 	if (!*state)
 		skip();
 	for (size_t i = 0; i < sizeof passing / sizeof passing[0]; i++) {
 		pause_for(passing[i]);
 		assert_int_equal(look(), VM_HELD);
 	}
+	pause_for(VIR_DOMAIN_PAUSED_MIGRATION); /* it must not be resumed */
+	assert_int_equal(look(), VM_BROKEN);
 	pause_for(API_ERROR);
 	assert_int_equal(look(), VM_PAUSED);
 	pause_for(VIR_DOMAIN_PAUSED_USER);

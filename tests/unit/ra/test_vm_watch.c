@@ -11,6 +11,7 @@
 #include <sys/wait.h>
 
 #define TELL_MS 1000
+#include "ra/vm/settle.h"
 #include "ra/vm/watch.c" /* NOLINT(bugprone-suspicious-include): its limits are static */
 #include "tests/unit/unit.h"
 
@@ -43,6 +44,12 @@ void vm_follow(struct vm *v, virDomainPtr dom, int limit_ms)
 	followed->count++;
 	vm_watch_done(turn);
 	vm_watch(v);
+}
+
+bool vm_is_unsettled(const struct vm *v)
+{
+	(void)v;
+	return false;
 }
 
 void vm_story(const struct vm *v, const char *fmt, ...)

@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The steps of vmtwin move that are done on the VM's host, typed on either. The VM's agent does the
+ * move, without Pacemaker: that would restart the VM after a move that fails or is cancelled.
+ */
+#include <errno.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/moving.h"
+#include "base/paths.h"
+#include "base/stopping.h"
+#include "ipc/ask_daemon.h"
+#include "jobs/jobs.h"
+
+#define STATUS_MS 5000
+#define LOOK_MS 250
+#define AGENT_MS (61 * 60 * 1000) /* it gives up before */
+#define AGENT_CANNOT 3		  /* OCF_ERR_UNIMPLEMENTED */
+#define REASON "ocf-exit-reason:"
+
+enum sv_live job_moves_live(const char *unit, char why[SV_LIVE_TEXT])
+{
+	struct vt_kv status;
+	why[0] = '\0';
+	return daemon_ask("status", unit, NULL, 0, STATUS_MS, &status, NULL) == 0
+		   ? sv_live_of(&status, why)
+		   : SV_LIVE_UNKNOWN;
+}
+
+/* ---- on the VM's host ------------------------------------------------------------------------ */
+
+/* The rest of the last line with these words; NULL: there is none. */
+static const char *last_with(char *said, const char *words)
+{
+	char *found = NULL;
+	for (char *at = said; (at = strstr(at, words)); at++)
+		found = at + strlen(words);
+	if (found)
+		found[strcspn(found, "\n")] = '\0';
+	return found;
+}
+
+static int move(struct job *job, const char *rsc)
+{
+	const char *unit = job->subject;
+	if (job_lock(job, ".move") != EX_DONE) /* one at a time */
+		return EX_FAILED;
+	setenv("OCF_RESKEY_unit", unit, 1);
+	setenv("OCF_RESOURCE_INSTANCE", rsc, 1);
+	int code = job_try(job, AGENT_MS, ARGV(VT_VM_AGENT_PATH, "move"));
+	const char *said = last_with(job->said, code == 0 ? ": the VM is " : REASON);
+	if (code == 0 && said)
+		job_say(job, "%s", said);
+	if (code == 0)
+		return EX_DONE;
+	if (code == AGENT_CANNOT && said) {
+		job_say(job, "it cannot move live: %s", said);
+		return EX_NOT_LIVE;
+	}
+	return vt_command_error(job->cmd, EX_FAILED,
+				"%s was not moved: %s; see `vmtwin status %s`. To move it by a "
+				"shutdown and a start, run `vmtwin move %s --restart`",
+				unit, said ? said : job->said, unit, unit);
+}
+
+static int cancel(struct job *job, bool quietly)
+{
+	vt_moving_take_wish(job->subject);
+	bool pacemakers = vt_agent_waits(VT_RUN_DIR, job->subject);
+	if ((!pacemakers && vt_moving_cancel(job->subject)) || quietly)
+		return EX_DONE;
+	return job_fail(job, "%s",
+			pacemakers
+			    ? "the cluster is moving or stopping it, and cannot take that back"
+			    : "no live move is under way");
+}
+
+static int do_here(struct job *job, const char *step, const char *rsc)
+{
+	if (strcmp(step, "move") == 0)
+		return move(job, rsc);
+	if (strcmp(step, "restart") != 0)
+		return cancel(job, strcmp(step, "interrupt") == 0);
+	int rc = vt_moving_wish_restart(job->subject);
+	return rc == 0 ? EX_DONE
+		       : job_fail(job, "cannot write in " VT_RUN_DIR ": %s", strerror(-rc));
+}
+
+/* ---- where it is typed ----------------------------------------------------------------------- */
+
+static volatile sig_atomic_t interrupted;
+
+static void on_interrupt(int signal_number)
+{
+	interrupted = 1;
+	signal(signal_number, SIG_DFL);
+}
+
+static void show_memory(const struct job *job, const char *host, struct job_bar *bar)
+{
+	struct vt_kv status;
+	if (daemon_ask("status", job->subject, NULL, 0, STATUS_MS, &status, NULL) != 0)
+		return;
+	struct vt_progress memory =
+	    vt_moving_take(&status, strcmp(host, job->self) == 0 ? "unit0." : "unit0.peer.");
+	job_bar_show(bar, job->subject, &memory);
+}
+
+static int watch_move(struct job *job, const char *host, const char *const words[])
+{
+	struct job_relay relay;
+	struct job_bar bar = {.shown = false};
+	signal(SIGINT, on_interrupt);
+	int code = job_relay_begin(job, &relay, host, words);
+	if (code != EX_DONE)
+		return code;
+	job->changed = true;
+	for (bool said = false; (code = job_relay_follow(job, &relay, &bar)) < 0;
+	     poll(NULL, 0, LOOK_MS)) {
+		if (!interrupted) {
+			show_memory(job, host, &bar);
+			continue;
+		}
+		job_bar_end(&bar);
+		if (!said)
+			job_say(job, "cancelling");
+		said = true;
+		/* Again and again: the move may not have begun yet. */
+		job_relay(job, host, ARGV("live", "interrupt", job->subject, host, "-"));
+	}
+	job_bar_end(&bar);
+	if (interrupted && code == EX_NOT_LIVE)
+		return vt_command_error(job->cmd, EX_FAILED, "%s was not moved: it was cancelled",
+					job->subject);
+	return code;
+}
+
+static int run(const struct vt_command *own, int argc, char **argv)
+{
+	static const struct vt_command typed = {.name = "move"};
+	if (argc != 5 || !vt_unit_name_ok(argv[2]))
+		return vt_command_error(own, EX_BAD_USAGE, "%s", own->help);
+	struct job job = {.cmd = &typed, .subject = argv[2]};
+	const char *const *words = (const char *const *)argv;
+	int code = job_begin_anyhow(&job);
+	if (code != EX_DONE || job_is_asked())
+		return job_end(&job, code == EX_DONE ? do_here(&job, argv[1], argv[4]) : code);
+	if (!job_look(&job))
+		code = job_fail(&job, "Pacemaker does not answer on this host");
+	else if (strcmp(argv[1], "move") == 0)
+		code = watch_move(&job, argv[3], words);
+	else
+		code = job_relay(&job, argv[3], words);
+	return job_end(&job, code);
+}
+
+const struct vt_command live_command = {
+    .name = "live",
+    .summary = "",
+    .help = "vmtwin move runs this: live move|cancel|restart UNIT HOST RESOURCE\n",
+    .run = run,
+};

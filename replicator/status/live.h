@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Whether a unit's VM would move live, from what both hosts say. */
+#ifndef VMTWIN_STATUS_LIVE_H
+#define VMTWIN_STATUS_LIVE_H
+
+#include "status/view.h"
+
+#define SV_LIVE_TEXT 640
+
+enum sv_live {
+	SV_LIVE_UNKNOWN, /* a copy is not up to date, or a host has not judged */
+	SV_LIVE_YES,
+	SV_LIVE_NO,
+};
+
+/* From the reply to a status of one unit. why is "" unless the answer is no. */
+enum sv_live sv_live_of(const struct vt_kv *status, char why[SV_LIVE_TEXT]);
+/* The same as a part of readiness, which is shown only while this host has judged it. */
+enum sv_live sv_live_shown(const struct sv_unit *unit, char why[SV_LIVE_TEXT]);
+
+#endif

@@ -1,0 +1,43 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2015,SC2016,SC2154 # lib/test.sh's; bash -c gets its own
+# What the tests of live moves share.
+
+# shellcheck source=SCRIPTDIR/domain.sh
+. "$test_home/lib/domain.sh"
+
+is_quiet() { on host1 timeout 120 crm_resource --wait || on host2 timeout 120 crm_resource --wait; }
+failures() { quiet_on host1 timeout 15 crm_mon -1 --failcounts | grep -o '[^ ]* migration-threshold.* fail-count=[0-9]*'; }
+is_copying() { quiet_on "$1" vmtwin status vm1 | grep -q 'moving live: [0-9]*%'; }
+# MiB/s of the next moves from HOST. libvirt forgets it when the VM stops there.
+set_speed() { virsh_on "$1" migrate-setspeed vm1 "$2"; }
+
+# Two QEMUs that go on from the same memory would acknowledge the same numbers.
+no_number_twice() { ! tr -d '\r' <"$console" | grep -aE '^ACK [0-9]+ [0-9a-f]+ ok$' | sort | uniq -d | grep -m3 .; }
+
+has_one_qemu() { [ "$({ quiet_on host1 pgrep -f 'guest=vm1,'; quiet_on host2 pgrep -f 'guest=vm1,'; } | wc -l)" = 1 ]; }
+
+# keeps_running HOST CMD...: afterwards the VM runs on HOST, its guest was not restarted, and Pacemaker has counted no new failure.
+keeps_running() {
+	local goal=$1 starts failed
+	starts=$(boots) failed=$(failures)
+	"${@:2}" && wait_for "$start_limit_s" vm_runs_on "$goal" && is_quiet && goes_on 10 || { tell_state; return 1; }
+	[ "$(boots)" = "$starts" ] || { echo "the guest was restarted"; tell_state; return 1; }
+	[ "$(vm_host)" = "$goal" ] || return 1
+	[ "$failed" = "$(failures)" ] || { failures; return 1; }
+}
+
+configure_as_released() {
+	on host1 bash -ec 'cd /run; pcs cluster cib cib.xml; cp cib.xml before.xml
+		CIB_file=cib.xml cibadmin --delete-all --force --xpath "//rsc_order[contains(@id, \"vm1-mirror-clone\")] | //op[starts-with(@id, \"vm1-migrate_\")]"
+		pcs -f cib.xml constraint order promote vm1-mirror-clone then start vm1
+		pcs -f cib.xml resource meta vm1 allow-migrate= resource-stickiness=100
+		pcs -f cib.xml resource meta vm1-mirror-clone clone-min=
+		pcs cluster cib-push cib.xml diff-against=before.xml' && is_quiet && wait_for 20 shows host1 'no live move'
+}
+
+# figures WHAT PATTERN: median and worst of the milliseconds that follow PATTERN in both hosts' logs of the unit.
+figures() {
+	local host
+	for host in host1 host2; do quiet_on "$host" sed -n "s/.*$2 \([0-9]*\) ms.*/\1/p" /var/log/vmtwin/vm1.log; done | sort -n |
+		awk -v what="$1" '{ ms[NR] = $1 } END { print what ": median " ms[int((NR + 1) / 2)] " ms, worst " ms[NR] " ms, of " NR }'
+}

@@ -1,0 +1,74 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2015,SC2016,SC2154 # sourced by run after lib/test.sh
+# Live moves by each command, cancelled, and refused. t_live_faults.sh has the faults, t_switchover.sh the moves by a shutdown.
+
+# shellcheck source=SCRIPTDIR/lib/live.sh
+. "$test_home/lib/live.sh"
+
+# cancelled HOST CMD...: a slow move that was typed on HOST is ended by CMD.
+cancelled() {
+	local out typed
+	out=$(mktemp)
+	set_speed "$from" 2 || return 1
+	# A shell lets what runs in the background ignore Ctrl-C.
+	on "$1" env --default-signal=INT setsid -w vmtwin move vm1 >"$out" 2>&1 &
+	typed=$!
+	wait_for 30 is_copying "$1" && "${@:2}" || { cat "$out"; return 1; }
+	! wait "$typed" && grep -q 'was not moved: it was cancelled' "$out" || { cat "$out"; return 1; }
+	rm "$out"
+	set_speed "$from" 1000 && has_one_qemu
+}
+paused_on_the_way() {
+	set_speed "$from" 2 || return 1
+	on "$to" vmtwin move vm1 --live &
+	wait_for 30 is_copying "$from" && virsh_on "$from" suspend vm1 && set_speed "$from" 1000 && wait $! &&
+		says 0 paused virsh_on "$to" domstate vm1 && virsh_on "$to" resume vm1 && becomes_green && on "$to" vmtwin move vm1 --live
+}
+press_ctrl_c() { on "$1" bash -c 'kill -INT -- "-$(pgrep -fx "vmtwin move vm1")"'; }
+
+need "vm1 is ready" vm1_ready
+from=$(vm_host)
+to=$(other "$from")
+check "explain says beforehand that it moves live" wait_for 20 explains "$to" '^a move: live'
+check "a snapshot" virsh_on "$from" snapshot-create-as vm1 before --description 'of the memory too'
+
+need "vmtwin move, typed on the other host" keeps_running "$to" \
+	says 0 'moved live to .*paused for [0-9]+ ms' on "$to" timeout "$start_limit_s" vmtwin move vm1 --live
+check "... libvirt there knows the snapshot" snapshots_are "$to" before
+check "... the definition is saved" wait_for 15 is_saved "$to"
+check "... no constraint is left" not grep -q 'id="cli-' <<<"$(quiet_on host1 cibadmin -Q --scope constraints)"
+need "PRIM and SECOND green" becomes_green
+need "pcs resource move" keeps_running "$from" on host1 timeout "$start_limit_s" pcs resource move vm1 "$from"
+need "PRIM and SECOND green" becomes_green
+
+check "Ctrl-C leaves it where it was" keeps_running "$from" cancelled "$to" press_ctrl_c "$to"
+check "... with its snapshot" snapshots_are "$from" before
+[ "$VT_SOAK" = no ] || check "so does --cancel" keeps_running "$from" cancelled "$from" on "$to" vmtwin move vm1 --cancel
+[ "$VT_SOAK" = no ] || check "a guest that is paused on the way arrives so" keeps_running "$from" paused_on_the_way
+check "--cancel without a move says so" says 1 'no live move is under way' on "$to" vmtwin move vm1 --cancel
+check "the snapshot is deleted" virsh_on "$from" snapshot-delete vm1 before
+
+on "$from" bash -c 'echo "$1" >/run/backup.xml' - \
+	"<domainbackup mode='pull'><server transport='tcp' name='127.0.0.1' port='10809'/></domainbackup>"
+check "a backup begins" virsh_on "$from" backup-begin vm1 /run/backup.xml
+check "status says what that means" wait_for 20 shows "$to" 'no live move: a backup of it is running'
+check "--live is refused" keeps_running "$from" says 1 'cannot move live: a backup' on "$to" vmtwin move vm1 --live
+check "... also for a standby" says 1 'vm1 cannot move live: a backup.*nothing was changed' on "$to" vmtwin standby "$from" --live
+check "the backup ends" virsh_on "$from" domjobabort vm1
+
+need "pcs node standby" keeps_running "$to" on host1 timeout 60 pcs node standby "$from"
+check "vmtwin unstandby" on "$to" timeout "$green_limit_s" vmtwin unstandby "$from"
+if [ "$VT_SOAK" = yes ]; then
+	need "vmtwin standby" keeps_running "$from" says 0 "vm1 moves to $from, live" on "$to" timeout "$start_limit_s" vmtwin standby
+	check "vmtwin unstandby" on "$to" timeout "$green_limit_s" vmtwin unstandby "$to"
+	need "the cluster is stopped on its host" keeps_running "$to" lab service "$lab_name" "$from" stop pacemaker
+	lab service "$lab_name" "$from" start pacemaker
+fi
+need "PRIM and SECOND green" becomes_green
+
+reads=$(founds) failed=$(failures)
+check "--restart" on "$to" timeout "$start_limit_s" vmtwin move vm1 --restart
+check "... the guest reads everything back" read_back $((reads + 1))
+check "... no failure is counted" test "$failed" = "$(failures)"
+check "$(verdict)" nothing_lost
+check "no number was acknowledged twice" no_number_twice

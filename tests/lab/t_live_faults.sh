@@ -1,0 +1,86 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2015,SC2016,SC2154 # sourced by run after lib/test.sh
+# Live moves under the guest's writes, every third with a fault: at a random moment of the copy, or when the guest is paused for
+# the hand-over. VT_MOVES: how many (200 in the soak, else 3). VT_FAULT and VT_VICTIM choose one kind of fault.
+
+# shellcheck source=SCRIPTDIR/lib/live.sh
+. "$test_home/lib/live.sh"
+moves=${VT_MOVES:-$(short_or_long 3 200)}
+# By their command lines. The agent has several processes on each host: one of them is taken.
+readonly victims=(qemu-system-x86_64 libvirtd vmtwin-worker vmtwind vmtwin-errands vmtwin/vm vmtwin/vm pacemaker-execd corosync)
+readonly faults=(link link kill kill kill kill cut cancel)
+
+# ---- faults: HOST, and a random number ---------------------------------------------------------------------------------------
+
+fault_link() { drop_ports "$data_ports" && let_run $((2 + $2 % 12)) && mend_ports; }
+fault_cut() { lab power-cut "$lab_name" "$1"; }
+fault_cancel() { quiet_on "$1" timeout 30 vmtwin move vm1 --cancel || :; } # it may be too late
+fault_kill() {
+	on "$1" bash -c 'kill -9 "$(pgrep -f "^([^ ]*/)?$1( |$)" | shuf -n1)" 2>/dev/null || :' - "$victim"
+}
+
+moves_begun() { quiet_on "$1" grep -c 'the VM is moving live' /var/log/vmtwin/vm1.log; }
+has_begun() { [ "$(moves_begun "$1")" != "$2" ]; }
+
+# ---- a move ------------------------------------------------------------------------------------------------------------------
+
+by_vmtwin() { on "$2" timeout 300 vmtwin move vm1 --live; } # TO, TYPED-ON
+by_pacemaker() { on "$2" timeout 60 crm_resource --move --resource vm1 --node "$1"; }
+unconstrain() { on host1 timeout 60 crm_resource --clear --resource vm1; }
+
+has_come_to_rest() { is_green && has_one_qemu && vm_host && on host1 timeout 20 crm_resource --wait; }
+
+# with_fault FROM WAY TYPED-ON MOMENT FAULT HOST NUMBER
+with_fault() {
+	local from=$1 begun typed paused=''
+	begun=$(moves_begun "$from")
+	if [ "$4" = pause ]; then
+		quiet_on "$from" virsh event vm1 lifecycle --timeout 30 >/dev/null &
+		paused=$!
+	fi
+	"by_$2" "$(other "$from")" "$3" &
+	typed=$!
+	if [ -n "$paused" ]; then
+		wait "$paused"
+	else
+		wait_for 60 has_begun "$from" "$begun" && let_run "$4" || return 1
+	fi
+	"fault_$5" "$6" "$7" || return 1
+	wait "$typed"
+	wait_for 300 has_come_to_rest && goes_on 20 "$start_limit_s" || { tell_state; return 1; }
+	nothing_lost && no_number_twice
+}
+
+# Three failures in a day keep the VM off a host.
+forget_failures() { unconstrain && quiet_on host1 timeout 60 crm_resource --cleanup && is_quiet && goes_on 20 90 && becomes_green; }
+
+need "vm1 is ready" vm1_ready
+need "no failure is counted" forget_failures
+restarts=0
+for ((n = 1; n <= moves; n++)); do
+	from=$(vm_host) || exit
+	to=$(other "$from") typed=host$((RANDOM % 2 + 1)) way=vmtwin starts=$(boots)
+	[ $((RANDOM % 3)) != 0 ] || way=pacemaker
+	if [ $((n % 3)) != 2 ]; then
+		need "move $n of $moves: to $to by $way" keeps_running "$to" "by_$way" "$to" "$typed"
+		[ $way = vmtwin ] || unconstrain >/dev/null
+		need "move $n: green" becomes_green
+		continue
+	fi
+	fault=${VT_FAULT:-${faults[RANDOM % ${#faults[@]}]}} host=host$((RANDOM % 2 + 1)) moment=pause
+	victim=${VT_VICTIM:-${victims[RANDOM % ${#victims[@]}]}}
+	[ $((RANDOM % 2)) = 0 ] || moment=$((RANDOM % 2)).$((RANDOM % 10))
+	[ "$fault" != cancel ] || way=vmtwin
+	what=$fault
+	[ "$fault" != kill ] || what="kill of $victim"
+	need "move $n of $moves: to $to by $way; at $moment: $what on $host" with_fault "$from" $way "$typed" "$moment" "$fault" "$host" $RANDOM
+	[ "$fault" != cancel ] || check "move $n: the guest was not restarted" test "$starts" = "$(boots)"
+	[ "$starts" = "$(boots)" ] || restarts=$((restarts + 1))
+	need "move $n: failures are forgotten" forget_failures
+done
+reads=$(founds)
+check "a restart reads everything back" restart && read_back $((reads + 1))
+check "$(verdict)" nothing_lost
+note "$restarts of $(((moves + 1) / 3)) faults restarted the guest"
+note "$(figures "the guest's pause" 'was paused for')"
+note "$(figures "of that, the mirror" 'it waited')"

@@ -1,0 +1,46 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# One host has the second release, which knows no live move. Then it is upgraded.
+# Afterwards: a new lab, because programs were replaced.
+
+# shellcheck source=SCRIPTDIR/lib/live.sh
+. "$test_home/lib/live.sh"
+readonly release=bafb9f5
+readonly old=$build/tree-$release
+
+old_made() {
+	[ ! -d "$old" ] || return 0
+	rm -rf "$old.source" && mkdir -p "$old.source" && git -c "safe.directory=$repo" -C "$repo" archive $release | tar -x -C "$old.source" &&
+		make -s -j2 -C "$old.source" install DESTDIR="$old.source/tree" && mv "$old.source/tree" "$old" && rm -r "$old.source"
+}
+
+# installed TREE: the secondary has its programs, and a worker of them.
+installed() {
+	on "$from" timeout 60 pcs node standby "$to" --wait=50 &&
+		tar -c -C "$1" usr/sbin usr/libexec usr/lib/ocf | on "$to" tar -x --keep-directory-symlink --no-overwrite-dir -C / &&
+		lab service "$lab_name" "$to" stop vmtwind && lab service "$lab_name" "$to" start vmtwind &&
+		on "$from" timeout 60 pcs node unstandby "$to" && becomes_green
+}
+
+git -c "safe.directory=$repo" -C "$repo" cat-file -e $release 2>/dev/null || { skip "this clone has no commit $release"; exit 0; }
+need "commit $release is built" old_made
+need "vm1 is ready" vm1_ready
+from=$(vm_host)
+to=$(other "$from")
+why="the unit's worker on $to is of an older release"
+need "the unit is configured as by that release" configure_as_released
+need "$to has that release" installed "$old"
+check "status says why no move is live" wait_for 20 shows "$from" "no live move: $why"
+check "the unit is not converted" says 1 "$to is of an older release" on "$from" timeout 120 vmtwin-config apply --live
+for goal in "$to" "$from"; do
+	reads=$(founds)
+	need "a move to $goal says why it is not live" says 0 "cannot move live: $why" on "$from" timeout "$start_limit_s" vmtwin move vm1
+	need "... the VM reads back" read_back $((reads + 1))
+	check "... on $goal" vm_runs_on "$goal"
+	need "... PRIM and SECOND green" becomes_green
+done
+
+need "$to is upgraded" installed "$build/tree"
+check "the unit is converted" keeps_running "$from" on "$from" timeout 120 vmtwin-config apply vm1 --live
+check "it moves live" keeps_running "$to" on "$from" timeout "$start_limit_s" vmtwin move vm1 --live
+check "$(verdict)" nothing_lost

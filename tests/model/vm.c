@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The two QEMUs of a live move, and the rule that they need: one that is paused goes on only with
+ * the disk that belongs to its memory (S12). Outside of a move a guest runs on every primary.
+ */
+#include <string.h>
+
+#include "tests/model/world.h"
+
+bool m_vm_moves;
+
+static bool is_paused(const struct m_shell *me)
+{
+	return me->vm == M_VM_PAUSED || me->vm == M_VM_OPENING;
+}
+
+struct vc_use m_vm_use(const struct m_host *me)
+{
+	return (struct vc_use){
+	    .changes = me->s.changes,
+	    .writers = m_vm_moves && me->s.vm == M_VM_RUNS && me->s.policy != VC_POLICY_READONLY,
+	    .ahead = me->s.early != 0,
+	};
+}
+
+void m_vm_writes(struct m_world *w, unsigned h)
+{
+	w->host[h].s.changes += m_vm_moves;
+	w->host[1 - h].s.vm_stale |= is_paused(&w->host[1 - h].s);
+}
+
+static void become(struct m_shell *me, enum m_vm vm)
+{
+	me->vm = (uint8_t)vm;
+	me->vm_stale = me->vm_opened = false;
+}
+
+/* The connection of an earlier move ends, and with it the QEMU that waited there. */
+void m_vm_begin_move(struct m_world *w, unsigned h)
+{
+	struct m_shell *peer = &w->host[1 - h].s;
+	if (peer->vm != M_VM_OPENING)
+		become(peer, M_VM_RUNS);
+	m_step_type(w, h, VC_E_MOVE);
+}
+
+void m_vm_receive(struct m_world *w, unsigned h)
+{
+	become(&w->host[h].s, M_VM_RECEIVES);
+}
+
+static void closed(struct m_world *w, unsigned h)
+{
+	struct vc_event e;
+	memset(&e, 0, sizeof e);
+	e.type = VC_E_CLOSED;
+	e.u.changes = w->host[h].s.changes;
+	if (w->host[h].s.worker && !w->host[h].s.waiting)
+		m_step(w, h, &e);
+}
+
+void m_vm_pause(struct m_world *w, unsigned h)
+{
+	become(&w->host[h].s, M_VM_PAUSED);
+	become(&w->host[1 - h].s, M_VM_PAUSED);
+	closed(w, h);
+}
+
+void m_vm_end(struct m_world *w, unsigned h)
+{
+	bool wrote = m_vm_use(&w->host[h]).writers;
+	become(&w->host[h].s, M_VM_GONE);
+	if (wrote)
+		closed(w, h);
+}
+
+void m_vm_start(struct m_world *w, unsigned h)
+{
+	become(&w->host[h].s, M_VM_RUNS);
+}
+
+void m_vm_opened(struct m_world *w, unsigned h, bool granted)
+{
+	struct m_host *me = &w->host[h];
+	const struct m_host *peer = &w->host[1 - h];
+	if (me->s.vm != M_VM_OPENING)
+		return;
+	if (granted && me->s.vm_stale)
+		m_violate(w, "S12: a QEMU goes on whose memory is older than the disk");
+	if (granted && me->s.policy == VC_POLICY_READONLY)
+		m_violate(w, "an open for writing is granted without the role");
+	if (granted && peer->s.worker && peer->s.vm == M_VM_RUNS && peer->s.vm_opened)
+		m_violate(w, "S6: both QEMUs of a move go on");
+	if (granted && (m_acked(w) & ~me->s.cache))
+		m_violate(w, "S1: a QEMU goes on with a copy that lacks an acknowledged write");
+	become(&me->s, granted ? M_VM_RUNS : M_VM_GONE);
+	me->s.vm_opened = granted;
+}
+
+/* As the worker's mount does it. */
+void m_vm_open(struct m_world *w, unsigned h)
+{
+	struct m_host *me = &w->host[h];
+	bool writable = me->s.policy != VC_POLICY_READONLY && !vc_shuts_out_writers(&me->core);
+	me->s.vm = M_VM_OPENING;
+	if (writable || me->core.move.stage == VC_MOVE_NONE)
+		m_vm_opened(w, h, writable);
+	else
+		m_step_type(w, h, VC_E_OPEN);
+}
+
+/* Without a fault, and with time enough, one of the two goes on. */
+void m_vm_check(struct m_world *w)
+{
+	if (m_vm_moves && !w->env.disturbed && w->host[0].s.vm == M_VM_GONE &&
+	    w->host[1].s.vm == M_VM_GONE)
+		m_violate(w, "a move without a fault has ended both QEMUs");
+}
