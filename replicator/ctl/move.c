@@ -182,7 +182,8 @@ static int choose(struct move *m, const struct vt_kv *status, const char *wish)
 	}
 	if (strcmp(m->prefer, m->from) == 0) {
 		char command[VT_UNIT_NAME_MAX + VT_HOST_NAME_MAX + 64];
-		snprintf(command, sizeof command, "vmtwin set %s prefer=%s", m->unit, m->to);
+		snprintf(command, sizeof command, "vmtwin set %s prefer=%s --restart", m->unit,
+			 m->to);
 		snprintf(text, sizeof text,
 			 "its unit file has prefer = %s, so the VM would move back at once",
 			 m->from);

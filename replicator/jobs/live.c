@@ -69,7 +69,8 @@ static int move(struct job *job, const char *rsc)
 
 static int cancel(struct job *job, bool quietly)
 {
-	vt_moving_take_wish(job->subject);
+	if (quietly)
+		vt_moving_take_wish(job->subject);
 	bool pacemakers = vt_agent_waits(VT_RUN_DIR, job->subject);
 	if ((!pacemakers && vt_moving_cancel(job->subject)) || quietly)
 		return EX_DONE;

@@ -2,8 +2,8 @@
 /*
  * Opening and closing files. In a live move the role follows these (core/move.c): QEMU closes most
  * images at the source, and opens them again for writing at the destination. Others it has open for
- * writing on both hosts all the time: raw ones and NVRAM, since libvirt 10. These are parked, and
- * count as closed, and the first write to one waits for the role.
+ * writing on both hosts all the time: raw ones and NVRAM, with Debian 13's libvirt. These are
+ * parked, and count as closed, and the first write to one waits for the role.
  */
 #include "path/fuse/open.h"
 
