@@ -458,6 +458,8 @@ advice_of_move() {
 	umount /var/log
 	says_source ctl/move.c 'vmtwin explain %s'
 	advised ctl/move.c 'vmtwin explain %s'
+	says_source ctl/move.c 'vmtwin status %s'
+	advised ctl/move.c 'vmtwin status %s' "$any_state"
 }
 
 advice_of_mode() {
