@@ -137,7 +137,7 @@ static void manage(struct m_world *w, unsigned h)
 		 vc_look(s, M_NOW).score >= 0 &&
 		 !(peer->s.worker && peer->core.role != VC_SECONDARY) &&
 		 !(peer->s.worker && vc_look(&peer->core, M_NOW).score > vc_look(s, M_NOW).score))
-		m_step_type(w, h, VC_E_PROMOTE);
+		m_vm_start(w, h, false);
 }
 
 /* The eras of a after the last one that b has too; all of a if none. Written anew: the core's may
@@ -225,7 +225,7 @@ bool m_heal(struct m_world *w, const char **why)
 
 bool m_promote(struct m_world *w, unsigned h)
 {
-	m_step_type(w, h, VC_E_PROMOTE);
+	m_vm_start(w, h, false);
 	m_settle(w);
 	return w->host[h].core.role == VC_PRIMARY && !w->broken;
 }

@@ -233,8 +233,12 @@ static void list_vm(struct list *l, unsigned h)
 		add(l, M_VM_PAUSE, h, 0);
 	if (me->s.vm == M_VM_PAUSED)
 		add(l, M_VM_OPEN, h, 0);
+	if (me->s.vm == M_VM_REFUSED && me->core.move.stage != VC_MOVE_NONE && fault(l, M_VM_AGAIN))
+		add(l, M_VM_AGAIN, h, 0);
 	if ((runs || me->s.vm == M_VM_PAUSED) && fault(l, M_VM_KILL))
 		add(l, M_VM_KILL, h, 0);
+	if (m_may_overtake(me))
+		add(l, M_OVERTAKE, h, 0);
 	if (me->core.move.from_here && me->core.move.stage != VC_MOVE_NONE)
 		add(l, M_VM_DONE, h, 0);
 }
@@ -531,7 +535,6 @@ static void do_one(struct m_world *w, m_move move, const struct m_scope *scope)
 	    [M_TICK] = VC_E_TICK,
 	    [M_DRAINED] = VC_E_DRAINED,
 	    [M_BROKEN] = VC_E_STREAM_BROKEN,
-	    [M_PROMOTE] = VC_E_PROMOTE,
 	    [M_DEMOTE] = VC_E_DEMOTE,
 	    [M_STOP] = VC_E_STOP,
 	    [M_FAIL_HELD] = VC_E_FAIL_HELD,
@@ -587,11 +590,18 @@ static void do_one(struct m_world *w, m_move move, const struct m_scope *scope)
 	case M_VM_PAUSE:
 		m_vm_pause(w, h);
 		break;
+	case M_PROMOTE:
+		m_vm_start(w, h, m_vm_moves);
+		break;
 	case M_VM_OPEN:
+	case M_VM_AGAIN:
 		m_vm_open(w, h);
 		break;
 	case M_VM_KILL:
 		m_vm_end(w, h);
+		break;
+	case M_OVERTAKE:
+		m_overtake(me);
 		break;
 	case M_PUT_BY:
 		m_put_by(w, h);
@@ -602,7 +612,6 @@ static void do_one(struct m_world *w, m_move move, const struct m_scope *scope)
 	case M_TICK:
 	case M_DRAINED:
 	case M_BROKEN:
-	case M_PROMOTE:
 	case M_DEMOTE:
 	case M_STOP:
 	case M_FAIL_HELD:

@@ -57,7 +57,9 @@ enum m_move_type {
 	M_VM_PAUSE, /* its QEMU has sent the guest's memory, and closes its files */
 	M_VM_OPEN,  /* its QEMU is to go on */
 	M_VM_KILL,
-	M_VM_DONE, /* the agent ends the move */
+	M_VM_DONE,  /* the agent ends the move */
+	M_VM_AGAIN, /* its QEMU was refused, and opens once more */
+	M_OVERTAKE, /* MOVE is read while the write before it still waits for the disk */
 	M_MOVE_TYPES
 };
 
@@ -76,6 +78,7 @@ struct m_scope {
 	bool any_promote;  /* promotions are asked for whatever the scores are */
 	bool maps;	   /* activity log and dirty map are kept */
 	enum vt_mode mode; /* of the pair */
+	bool older_peer;   /* each host takes the other for a release without live moves */
 	bool lies;	   /* named exceptions are allowed (S6) */
 	bool large;	   /* with --brief, nothing is late in it */
 	struct m_budget check, soak;

@@ -31,6 +31,8 @@ struct m_before m_before_step(const struct m_world *w, unsigned h)
 	    .certain = me->core.certain,
 	    .forgot = me->core.forgot,
 	    .mirrors = w->env.connected && me->s.flowing && !closing,
+	    .role = me->core.role,
+	    .move = me->core.move,
 	};
 }
 

@@ -339,6 +339,19 @@ void m_lose(struct m_world *w, unsigned h)
 	take_out(w->host[h].in, &w->host[h].s.in_n, (unsigned)down_at(&w->host[h]) - 1);
 }
 
+bool m_may_overtake(const struct m_host *me)
+{
+	return me->s.in_n >= 2 && me->in[0].what == M_WRITE && me->in[1].what == M_MESSAGE &&
+	       me->in[1].msg.type == VC_M_MOVE;
+}
+
+void m_overtake(struct m_host *me)
+{
+	struct m_item write = me->in[0];
+	me->in[0] = me->in[1];
+	me->in[1] = write;
+}
+
 static void take_write(struct m_world *w, unsigned h, const struct m_item *item)
 {
 	struct m_shell *me = &w->host[h].s, *peer = &w->host[1 - h].s;
@@ -371,7 +384,8 @@ static void decide(struct m_world *w, unsigned h, const struct m_item *item)
 		e.u.msg.msg = item->msg;
 	} else {
 		e.type = item->what == M_UP ? VC_E_LINK_UP : VC_E_LINK_DOWN;
-		e.u.peer_promises = e.u.peer_modes = e.u.peer_hands_over = item->what == M_UP;
+		e.u.peer_promises = e.u.peer_modes = item->what == M_UP;
+		e.u.peer_hands_over = item->what == M_UP && !m_older_peer;
 	}
 	m_step(w, h, &e);
 }

@@ -106,6 +106,8 @@ static const char *const move_names[M_MOVE_TYPES] = {
     [M_VM_OPEN] = "its QEMU opens its files for writing",
     [M_VM_KILL] = "its QEMU is killed",
     [M_VM_DONE] = "its agent ends the move",
+    [M_VM_AGAIN] = "its QEMU opens its files once more",
+    [M_OVERTAKE] = "gets to MOVE before it has written what came before",
 };
 
 static const char *const event_names[] = {
@@ -199,7 +201,8 @@ void m_print_host(const struct m_world *w, unsigned h, FILE *out)
 {
 	static const char *const roles[] = {"secondary", "promoting", "primary", "demoting"};
 	static const char *const policies[] = {"readonly", "pair", "solo", "frozen", "failed"};
-	static const char *const qemus[] = {"as its role", "receives", "paused", "opens", "gone"};
+	static const char *const qemus[] = {"as its role", "receives", "paused",
+					    "opens",	   "refused",  "gone"};
 	static const char *const standings[] = {"?", "syncing", "outdated", "paired", "solo"};
 	const struct m_host *me = &w->host[h];
 	const struct vc_state *s = &me->core;
@@ -254,6 +257,7 @@ void m_begin(const struct m_scope *scope, struct m_world *w)
 	m_lease_parts = scope->lease_parts;
 	m_maps_kept = scope->maps;
 	m_mode = scope->mode;
+	m_older_peer = scope->older_peer;
 	m_vm_moves = scope->check.moves > 0;
 	m_world_init(w);
 	if (!scope->start(w) || w->broken || w->beyond) {

@@ -7,11 +7,11 @@
 
 #include "tests/model/world.h"
 
-bool m_vm_moves;
+bool m_vm_moves, m_older_peer;
 
 static bool is_paused(const struct m_shell *me)
 {
-	return me->vm == M_VM_PAUSED || me->vm == M_VM_OPENING;
+	return me->vm == M_VM_PAUSED || me->vm == M_VM_OPENING || me->vm == M_VM_REFUSED;
 }
 
 struct vc_use m_vm_use(const struct m_host *me)
@@ -41,12 +41,14 @@ void m_vm_begin_move(struct m_world *w, unsigned h)
 	struct m_shell *peer = &w->host[1 - h].s;
 	if (peer->vm != M_VM_OPENING)
 		become(peer, M_VM_RUNS);
+	w->host[h].s.managed = false;
 	m_step_type(w, h, VC_E_MOVE);
 }
 
 void m_vm_receive(struct m_world *w, unsigned h)
 {
 	become(&w->host[h].s, M_VM_RECEIVES);
+	w->host[h].s.managed = false;
 }
 
 static void closed(struct m_world *w, unsigned h)
@@ -74,9 +76,15 @@ void m_vm_end(struct m_world *w, unsigned h)
 		closed(w, h);
 }
 
-void m_vm_start(struct m_world *w, unsigned h)
+void m_vm_start(struct m_world *w, unsigned h, bool take)
 {
+	struct vc_event e;
+	memset(&e, 0, sizeof e);
+	e.type = VC_E_PROMOTE;
+	e.u.take = take;
 	become(&w->host[h].s, M_VM_RUNS);
+	w->host[h].s.managed = m_vm_moves && !take;
+	m_step(w, h, &e);
 }
 
 void m_vm_opened(struct m_world *w, unsigned h, bool granted)
@@ -93,18 +101,21 @@ void m_vm_opened(struct m_world *w, unsigned h, bool granted)
 		m_violate(w, "S6: both QEMUs of a move go on");
 	if (granted && (m_acked(w) & ~me->s.cache))
 		m_violate(w, "S1: a QEMU goes on with a copy that lacks an acknowledged write");
-	become(&me->s, granted ? M_VM_RUNS : M_VM_GONE);
+	if (granted)
+		become(&me->s, M_VM_RUNS);
+	else
+		me->s.vm = M_VM_REFUSED;
 	me->s.vm_opened = granted;
 }
 
-/* As the worker's mount does it. */
+/* As the worker's mount does it. The move may be over by the time that the core hears of it. */
 void m_vm_open(struct m_world *w, unsigned h)
 {
 	struct m_host *me = &w->host[h];
 	bool writable = me->s.policy != VC_POLICY_READONLY && !vc_shuts_out_writers(&me->core);
 	me->s.vm = M_VM_OPENING;
-	if (writable || me->core.move.stage == VC_MOVE_NONE)
-		m_vm_opened(w, h, writable);
+	if (writable)
+		m_vm_opened(w, h, true);
 	else
 		m_step_type(w, h, VC_E_OPEN);
 }
@@ -112,7 +123,7 @@ void m_vm_open(struct m_world *w, unsigned h)
 /* Without a fault, and with time enough, one of the two goes on. */
 void m_vm_check(struct m_world *w)
 {
-	if (m_vm_moves && !w->env.disturbed && w->host[0].s.vm == M_VM_GONE &&
-	    w->host[1].s.vm == M_VM_GONE)
+	if (m_vm_moves && !w->env.disturbed && w->host[0].s.vm >= M_VM_REFUSED &&
+	    w->host[1].s.vm >= M_VM_REFUSED)
 		m_violate(w, "a move without a fault has ended both QEMUs");
 }

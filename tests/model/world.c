@@ -191,7 +191,7 @@ static void end_worker(struct m_world *w, unsigned h, bool clean)
 	me->s.heard_n = me->s.acts_n = 0;
 	me->s.link_pairing = me->s.link_peer = 0;
 	me->s.vm = M_VM_RUNS; /* its files are dead: the next one is a new one */
-	me->s.vm_stale = me->s.vm_opened = false;
+	me->s.vm_stale = me->s.vm_opened = me->s.managed = false;
 	me->s.named = me->s.changes = 0;
 	me->s.part = false;
 	me->s.next_seq = me->s.applied_seq = me->s.pending_seq = 0;
@@ -531,6 +531,8 @@ void m_step(struct m_world *w, unsigned h, struct vc_event *e)
 	struct m_before before = m_before_step(w, h);
 	vc_step(&me->core, e, &out);
 	m_check_step(w, h, before, &out);
+	if (m_vm_moves)
+		m_check_hand_over(w, h, &before, e, &out);
 	if (e->type == VC_E_GROUP &&
 	    e->u.group.how == VC_JOINED) /* what was read before is older */
 		for (unsigned i = 0; i < me->s.heard_n; i++)
@@ -553,10 +555,6 @@ void m_step_type(struct m_world *w, unsigned h, enum vc_event_type type)
 	struct vc_event e;
 	memset(&e, 0, sizeof e);
 	e.type = type;
-	if (type == VC_E_PROMOTE) {
-		e.u.take = m_vm_moves;
-		m_vm_start(w, h);
-	}
 	m_step(w, h, &e);
 }
 

@@ -42,8 +42,9 @@ enum m_log { M_LOG_NONE, M_LOG_ON_DISK, M_LOG_IN_MEMORY };
 /* Copied: all are on the target, but perhaps not durable. */
 enum m_part { M_NOT_COPIED, M_COPIED, M_STAGE_REACHED };
 
-/* RUNS: if this host is primary. RECEIVES: it waits for the guest's memory. */
-enum m_vm { M_VM_RUNS, M_VM_RECEIVES, M_VM_PAUSED, M_VM_OPENING, M_VM_GONE };
+/* RUNS: if this host is primary. RECEIVES: it waits for the guest's memory. REFUSED: its open was;
+ * it is as good as gone, but may try again. */
+enum m_vm { M_VM_RUNS, M_VM_RECEIVES, M_VM_PAUSED, M_VM_OPENING, M_VM_REFUSED, M_VM_GONE };
 
 enum m_stream { M_NONE, M_SOURCE, M_TARGET };
 
@@ -89,7 +90,8 @@ struct m_shell {
 	bool vm_stale;	/* the other host has written since this QEMU was paused */
 	bool vm_opened; /* it runs by an open after that pause */
 	uint8_t changes;
-	uint8_t spare[2];
+	bool managed; /* the cluster manager has asked for its role, and no move has begun since */
+	uint8_t spare;
 };
 
 struct m_host {
@@ -215,6 +217,9 @@ void m_connect(struct m_world *w);
 void m_take_link(struct m_world *w, unsigned h); /* the next item */
 bool m_may_lose(const struct m_world *w, unsigned h);
 void m_lose(struct m_world *w, unsigned h); /* the last thing under way before the link's end */
+/* The core's messages are outside the stream. That matters for MOVE: nothing drains before it. */
+bool m_may_overtake(const struct m_host *me);
+void m_overtake(struct m_host *me);
 bool m_may_resync(const struct m_world *w, unsigned source);
 /* The data path has something to tell: what was held at a resume has arrived, or nothing was
  * held. */
@@ -261,7 +266,7 @@ void m_copy_all(struct m_world *w, unsigned source);
 void m_check_fold(struct m_world *w, unsigned h);
 
 /* ---- vm.c */
-extern bool m_vm_moves; /* in this scope */
+extern bool m_vm_moves, m_older_peer; /* in this scope */
 struct vc_use m_vm_use(const struct m_host *me);
 void m_vm_writes(struct m_world *w, unsigned h);
 void m_vm_begin_move(struct m_world *w, unsigned h);
@@ -270,7 +275,8 @@ void m_vm_pause(struct m_world *w, unsigned h); /* its memory has gone to the ot
 void m_vm_open(struct m_world *w, unsigned h);
 void m_vm_opened(struct m_world *w, unsigned h, bool granted);
 void m_vm_end(struct m_world *w, unsigned h);
-void m_vm_start(struct m_world *w, unsigned h); /* anew, for a promotion */
+/* A promotion, after which the VM starts anew. take: its agent asks, not the cluster manager. */
+void m_vm_start(struct m_world *w, unsigned h, bool take);
 void m_vm_check(struct m_world *w);
 
 /* ---- fencer.c */
@@ -288,6 +294,8 @@ void m_check(struct m_world *w);
  * step */
 struct m_before {
 	bool certain, forgot, mirrors;
+	enum vc_role role;
+	struct vc_move move;
 };
 /* What host h has to hold to acknowledge, or to go alone. */
 uint8_t m_promised(const struct m_world *w, unsigned h);
@@ -306,6 +314,10 @@ void m_both_lost(struct m_world *w, unsigned h); /* h has lost power, or what wa
 void m_put_by(struct m_world *w, unsigned h);	 /* a copy of its disk */
 void m_put_back(struct m_world *w, unsigned h);
 void m_stopped(struct m_world *w, unsigned h);
+
+/* ---- hand_over.c: as m_check_step */
+void m_check_hand_over(struct m_world *w, unsigned h, const struct m_before *b,
+		       const struct vc_event *e, const struct vc_out *out);
 
 /* ---- time.c */
 extern unsigned m_lease_parts; /* 1, or 2 where late proofs matter */

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What docs/PROTOCOL.md says of each step of a live move's hand-over. vm.c has the outcome. */
+#include "tests/model/world.h"
+
+static bool says(const struct vc_out *out, enum vc_msg_type type)
+{
+	for (unsigned i = 0; i < out->count; i++)
+		if (out->action[i].type == VC_A_LINK_SEND && out->action[i].u.msg.type == type)
+			return true;
+	return false;
+}
+
+static bool is_over(uint64_t until_ns)
+{
+	return until_ns && until_ns <= M_NOW;
+}
+
+static void check_giver(struct m_world *w, unsigned h, const struct m_before *b,
+			const struct vc_event *e, const struct vc_out *out)
+{
+	const struct m_host *me = &w->host[h];
+	bool unbidden = b->role == VC_PRIMARY && me->core.role != VC_PRIMARY &&
+			e->type != VC_E_DEMOTE && !me->core.want_stop;
+	if (unbidden && e->use.writers)
+		m_violate(w, "a primary steps down under its VM");
+	if (unbidden && e->use.ahead)
+		m_violate(w, "a primary steps down before the other host has every write");
+	if (unbidden && me->s.managed)
+		m_violate(w, "a primary gives up the role that it has from the cluster manager");
+	if (says(out, VC_M_GIVE) && b->move.from_here && b->move.open_until_ns)
+		m_violate(w, "both QEMUs wait, and the source does not win");
+}
+
+static void check_taker(struct m_world *w, unsigned h, const struct m_before *b,
+			const struct vc_event *e, const struct vc_out *out)
+{
+	const struct vc_state *s = &w->host[h].core;
+	if (b->role != VC_SECONDARY)
+		return;
+	if (e->type == VC_E_LINK_MSG && e->u.msg.msg.type == VC_M_GIVE && says(out, VC_M_ERA) &&
+	    !b->move.open_until_ns)
+		m_violate(w, "the role is taken, and no open waits for it");
+	if (!b->move.open_until_ns && s->move.open_until_ns && !says(out, VC_M_WANT))
+		m_violate(w, "an open waits for the role, and nobody asks for it");
+	if (e->type == VC_E_PROMOTE && s->move.stage != VC_MOVE_NONE)
+		m_violate(w, "a move goes on beside a promotion");
+}
+
+static void check_deadlines(struct m_world *w, const struct vc_move *was, const struct vc_move *m)
+{
+	if (is_over(m->open_until_ns))
+		m_violate(w, "S7: an open waits beyond its deadline");
+	/* The step that answers an open leaves the rest to the next one. */
+	if (!was->open_until_ns && (is_over(m->until_ns) || is_over(m->wanted_until_ns)))
+		m_violate(w, "S7: a move, or the other host's wish, outlives its deadline");
+}
+
+void m_check_hand_over(struct m_world *w, unsigned h, const struct m_before *b,
+		       const struct vc_event *e, const struct vc_out *out)
+{
+	const struct vc_state *s = &w->host[h].core, *peer = &w->host[1 - h].core;
+	check_giver(w, h, b, e, out);
+	check_taker(w, h, b, e, out);
+	if (e->type == VC_E_TICK)
+		check_deadlines(w, &b->move, &s->move);
+	if (s->move.id && s->move.id == peer->move.id && s->move.from_here &&
+	    vc_look(s, M_NOW).score <= vc_look(peer, M_NOW).score)
+		m_violate(w, "the scores change sides before the move is over");
+	if (m_older_peer && (says(out, VC_M_MOVE) || says(out, VC_M_WANT)))
+		m_violate(w, "a message of a move goes to a release that does not know it");
+}
