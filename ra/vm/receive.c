@@ -20,14 +20,14 @@
 #include "ra/vm/shutdown.h"
 #include "ra/vm/tpm.h"
 
-#define BEGIN_MS                                                                               \
-	8000	   /* for the end of an earlier move's agent, and for the source's first words \
-		    */
+/* For the end of an earlier move's agent, and for the source's first words. */
+#define BEGIN_MS 8000
 #define HANG_S 120 /* of libvirt or the mount: then this process ends, and with it the lock */
 #define KILL_MS 5000
 #define ASK_MS 1000
 #define LOOK_MS 50
-#define CLAIM_S 60 /* for Pacemaker to follow; then it is made to look */
+#define CLAIM_S 60	/* for Pacemaker to follow; then it is made to look, */
+#define CLAIM_TRIES 600 /* once a second. A Pacemaker that starts later looks by itself */
 
 struct arrival {
 	struct vm *vm;
@@ -191,6 +191,13 @@ static void wait_for_pacemaker(const struct arrival *a)
 		if (waited_s >= CLAIM_S &&
 		    vt_run((char *const *)argv, CLAIM_S * 1000, NULL, 0) == 0)
 			return;
+		if (waited_s == CLAIM_S + CLAIM_TRIES) {
+			vm_story(a->vm,
+				 "the cluster does not answer; if it runs and does not know that "
+				 "the VM is here, run `pcs resource refresh %s`",
+				 rsc);
+			return;
+		}
 		sleep(1);
 	}
 }

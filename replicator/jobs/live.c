@@ -72,7 +72,11 @@ static int cancel(struct job *job, bool quietly)
 	if (quietly)
 		vt_moving_take_wish(job->subject);
 	bool pacemakers = vt_agent_waits(VT_RUN_DIR, job->subject);
-	if ((!pacemakers && vt_moving_cancel(job->subject)) || quietly)
+	bool cancelled = !pacemakers && vt_moving_cancel(job->subject);
+	if (cancelled && !quietly)
+		job_say(job, "the move is being cancelled; `vmtwin status %s` shows where it runs",
+			job->subject);
+	if (cancelled || quietly)
 		return EX_DONE;
 	return job_fail(job, "%s",
 			pacemakers
@@ -162,6 +166,6 @@ static int run(const struct vt_command *own, int argc, char **argv)
 const struct vt_command live_command = {
     .name = "live",
     .summary = "",
-    .help = "vmtwin move runs this: live move|cancel|restart UNIT HOST RESOURCE\n",
+    .help = "vmtwin move runs this: live move|cancel|interrupt|restart UNIT HOST RESOURCE\n",
     .run = run,
 };

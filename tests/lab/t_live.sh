@@ -43,7 +43,7 @@ need "PRIM and SECOND green" becomes_green
 
 check "Ctrl-C leaves it where it was" keeps_running "$from" cancelled "$to" press_ctrl_c "$to"
 check "... with its snapshot" snapshots_are "$from" before
-[ "$VT_SOAK" = no ] || check "so does --cancel" keeps_running "$from" cancelled "$from" on "$to" vmtwin move vm1 --cancel
+[ "$VT_SOAK" = no ] || check "so does --cancel" keeps_running "$from" cancelled "$from" says 0 'being cancelled' on "$to" vmtwin move vm1 --cancel
 [ "$VT_SOAK" = no ] || check "a guest that is paused on the way arrives so" keeps_running "$from" paused_on_the_way
 check "--cancel without a move says so" says 1 'no live move is under way' on "$to" vmtwin move vm1 --cancel
 check "the snapshot is deleted" virsh_on "$from" snapshot-delete vm1 before

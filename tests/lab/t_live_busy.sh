@@ -1,0 +1,27 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2015,SC2016,SC2154 # sourced by run after lib/test.sh
+# A guest whose memory does not converge: it is slowed down, the move is given up, and it runs on at its own speed.
+
+# shellcheck source=SCRIPTDIR/lib/live.sh
+. "$test_home/lib/live.sh"
+
+# What is left of its memory has to be sent within that pause.
+set_pause() { virsh_on "$from" migrate-setmaxdowntime vm1 "$1"; } # MS
+is_slowed() { virsh_on "$from" domjobinfo vm1 | grep -q 'Auto converge throttle: *[1-9]'; }
+given_up() {
+	says 1 'was not moved: its guest changes its memory faster .*--restart' on "$to" timeout 600 vmtwin move vm1 &
+	wait_for 120 is_slowed && wait $!
+}
+
+need "vm1 is ready" vm1_ready
+from=$(vm_host)
+to=$(other "$from")
+need "a slow network" set_speed "$from" 2
+need "a short pause" set_pause 1
+check "it is slowed down, given up, and stays" keeps_running "$from" given_up
+check "one QEMU is left" has_one_qemu
+need "a fast network" set_speed "$from" 1000
+need "the usual pause" set_pause 300
+need "PRIM and SECOND green" becomes_green
+check "now it moves" keeps_running "$to" on "$to" timeout "$start_limit_s" vmtwin move vm1 --live
+check "$(verdict)" nothing_lost
