@@ -45,8 +45,9 @@ static int check_vm(struct vm *vm, struct vm_live *live, struct vt_fail *fail)
 		return fail->code = -EIO;
 	if (vt_stop_left_s(vm->unit) >= 0)
 		return vt_fail(fail, -EBUSY, "the cluster is stopping it");
+	/* No reason for vmtwin move to shut it down: it would have refused a moment later. */
 	if (seen != VM_RUNNING || !vm_live_look(vm->domain, live))
-		return vt_fail(fail, -ENOTSUP, "it is %s", what);
+		return vt_fail(fail, -EBUSY, "it is %s", what);
 	if (live->obstacle)
 		return vt_fail(fail, -ENOTSUP, "%s", live->obstacle);
 	if (vm_tpm_is_elsewhere(dom))

@@ -229,7 +229,7 @@ static int look(struct migration *m, struct vt_fail *why)
 	if (f.round > ROUNDS_MAX && is_long_ago(m->begun_ns))
 		return vt_fail(why, -EIO,
 			       "its guest changes its memory faster than the network carries it, "
-			       "although it was slowed down");
+			       "although it was slowed down; is `virsh migrate-getspeed` a limit?");
 	if (is_long_ago(m->progress_ns))
 		return vt_fail(why, -EIO, "no memory was sent for %d s", PATIENCE_MS / 1000);
 	if (is_long_ago(m->hurried_ns))

@@ -16,6 +16,7 @@
 #include "base/unitconf.h"
 
 #define MOVING "moving"
+#define CLAIM "claim"
 #define RESTART "restart"
 #define WISH_S 600
 
@@ -41,11 +42,11 @@ static bool lock(int fd)
 	return fcntl(fd, F_OFD_SETLK, &all) == 0 && fstat(fd, &st) == 0 && st.st_nlink > 0;
 }
 
-static int open_if_held(const char *unit)
+static int open_if_held(const char *unit, const char *kind)
 {
 	char path[PATH_MAX];
 	struct flock any = {.l_type = F_RDLCK, .l_whence = SEEK_SET};
-	int fd = open_file(unit, MOVING, O_RDWR, path);
+	int fd = open_file(unit, kind, O_RDWR, path);
 	if (fd < 0 || (fcntl(fd, F_OFD_GETLK, &any) == 0 && any.l_type != F_UNLCK))
 		return fd;
 	close(fd);
@@ -63,17 +64,27 @@ static long age_s(const char *unit, const char *kind, char path[PATH_MAX])
 	return age;
 }
 
-int vt_moving_begin(const char *unit)
+static int hold(const char *unit, const char *kind)
 {
 	char path[PATH_MAX];
 	const struct content none = {.memory = VT_PROGRESS_NONE};
-	int fd = open_file(unit, MOVING, O_RDWR | O_CREAT, path);
+	int fd = open_file(unit, kind, O_RDWR | O_CREAT, path);
 	if (fd < 0)
 		return fd;
 	int rc = !lock(fd) ? -EBUSY : pwrite(fd, &none, sizeof none, 0) < 0 ? -errno : fd;
 	if (rc < 0)
 		close(fd);
 	return rc;
+}
+
+int vt_moving_begin(const char *unit)
+{
+	return hold(unit, MOVING);
+}
+
+int vt_moving_claim(const char *unit)
+{
+	return vt_moving_is_held(unit, NULL) ? -EBUSY : hold(unit, CLAIM);
 }
 
 void vt_moving_show(int handle, const struct vt_progress *memory)
@@ -90,7 +101,7 @@ bool vt_moving_is_cancelled(int handle)
 
 bool vt_moving_is_held(const char *unit, struct vt_progress *memory)
 {
-	int fd = open_if_held(unit);
+	int fd = open_if_held(unit, MOVING);
 	if (memory && (fd < 0 || pread(fd, memory, sizeof *memory, 0) != sizeof *memory))
 		*memory = VT_PROGRESS_NONE;
 	if (fd >= 0)
@@ -98,14 +109,24 @@ bool vt_moving_is_held(const char *unit, struct vt_progress *memory)
 	return fd >= 0;
 }
 
-bool vt_moving_cancel(const char *unit)
+static bool cancel(const char *unit, const char *kind)
 {
-	int fd = open_if_held(unit);
+	int fd = open_if_held(unit, kind);
 	if (fd < 0)
 		return false;
 	bool asked = pwrite(fd, "1", 1, offsetof(struct content, cancelled)) == 1;
 	close(fd);
 	return asked;
+}
+
+bool vt_moving_cancel(const char *unit)
+{
+	return cancel(unit, MOVING);
+}
+
+bool vt_moving_cancel_claim(const char *unit)
+{
+	return cancel(unit, CLAIM);
 }
 
 long vt_moving_age_s(const char *unit)

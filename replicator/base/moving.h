@@ -18,6 +18,12 @@ int vt_moving_begin(const char *unit);
 void vt_moving_show(int handle, const struct vt_progress *memory);
 bool vt_moving_is_cancelled(int handle);
 
+/* For a command, which may have to wait for other VMs before it runs the agent: such a handle too.
+ * -EBUSY: another command or an agent has one. */
+int vt_moving_claim(const char *unit);
+/* Asks that command to give up. False: there is none. */
+bool vt_moving_cancel_claim(const char *unit);
+
 /* An agent is at work. memory may be NULL; its percent is -1 where none is sent. */
 bool vt_moving_is_held(const char *unit, struct vt_progress *memory);
 /* Asks that agent to give up. False: there is none. */

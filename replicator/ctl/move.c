@@ -150,8 +150,10 @@ static int check_cluster(struct move *m, struct pacemaker_view *view)
 }
 
 /* Chooses the host. An exit code, or -1: go on. */
-static int choose(struct move *m, const struct vt_kv *status, const char *wish)
+static int choose(struct move *m, const struct vt_kv *status, const struct pacemaker_view *view,
+		  const char *wish)
 {
+	struct vm_cause cause;
 	const char *hosts[] = {daemon_word(status, "unit0.host"),
 			       daemon_word(status, "unit0.peer.host")};
 	char text[VT_HOST_NAME_MAX * 3 + 64];
@@ -174,6 +176,8 @@ static int choose(struct move *m, const struct vt_kv *status, const char *wish)
 	const char *state = daemon_word(status, to ? "unit0.peer.state" : "unit0.state"),
 		   *uptodate = daemon_word(status, to ? "unit0.peer.uptodate" : "unit0.uptodate");
 	if (strcmp(state, "SECOND") != 0 || strcmp(uptodate, "1") != 0) {
+		if (vm_mirror_cause(view, m->unit, m->to, &cause))
+			return refuse(m, cause.text, cause.command);
 		snprintf(text, sizeof text,
 			 "the copy on %s is not up to date; the VM can move when `vmtwin status` "
 			 "shows that host as SECOND and green",
@@ -397,7 +401,7 @@ static int prepare(struct move *m, const struct vt_kv *status, struct pacemaker_
 	if (m->cancel)
 		return on_its_host(m, "cancel") == EX_DONE ? EX_DONE : EX_FAILED;
 	read_wishes(m);
-	int rc = choose(m, status, wish);
+	int rc = choose(m, status, view, wish);
 	return rc >= 0 ? rc : check_cluster(m, view);
 }
 

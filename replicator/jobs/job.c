@@ -141,26 +141,36 @@ int job_begin(struct job *job)
 	return EX_DONE;
 }
 
-int job_lock(struct job *job, const char *unit)
+int job_try_lock(struct job *job, const char *unit)
 {
 	char path[sizeof VT_RUN_DIR + VT_UNIT_NAME_MAX + 16];
 	snprintf(path, sizeof path, VT_RUN_DIR "/%s.job", unit ? unit : "");
 	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
 	if (fd < 0)
 		return job_fail(job, "cannot open %s: %s", path, strerror(errno));
+	if (flock(fd, LOCK_EX | LOCK_NB) < 0) {
+		close(fd);
+		return -1;
+	}
 	job->lock = fd;
-	if (flock(fd, LOCK_EX | LOCK_NB) == 0)
-		return EX_DONE;
+	return EX_DONE;
+}
+
+int job_lock(struct job *job, const char *unit)
+{
+	int code = job_try_lock(job, unit);
+	if (code >= 0)
+		return code;
 	job_say(job, "waiting for another vmtwin command on %s to end", job->self);
-	for (uint64_t end_ns = vt_boottime_in_ms(JOB_GUEST_MS); flock(fd, LOCK_EX | LOCK_NB) < 0;
-	     poll(NULL, 0, JOB_LOOK_MS))
+	for (uint64_t end_ns = vt_boottime_in_ms(JOB_GUEST_MS);
+	     (code = job_try_lock(job, unit)) < 0; poll(NULL, 0, JOB_LOOK_MS))
 		if (vt_boottime_ns() > end_ns)
 			return job_fail(job,
 					"that command is still running; `pgrep -a vmtwin` on %s "
 					"shows it",
 					job->self);
 	job_look(job);
-	return EX_DONE;
+	return code;
 }
 
 void job_unlock(struct job *job)

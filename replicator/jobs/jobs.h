@@ -56,6 +56,8 @@ int job_begin_anyhow(struct job *job);
  * programs that a job runs keep its lock, so what a killed job has left running is waited for too.
  */
 int job_lock(struct job *job, const char *unit);
+/* The same without waiting. -1: another job has the lock. */
+int job_try_lock(struct job *job, const char *unit);
 void job_unlock(struct job *job);
 /* Asks Pacemaker again. False: it does not answer, and the view stays. */
 bool job_look(struct job *job);
@@ -128,6 +130,7 @@ int job_relay_follow(struct job *job, struct job_relay *r, struct job_bar *bar);
 
 /* ---- live.c ---- */
 
+bool job_is_moving(const char *unit); /* its memory is being sent */
 /* What readiness says. */
 enum sv_live job_moves_live(const char *unit, char why[SV_LIVE_TEXT]);
 

@@ -31,6 +31,14 @@ enum sv_live job_moves_live(const char *unit, char why[SV_LIVE_TEXT])
 		   : SV_LIVE_UNKNOWN;
 }
 
+bool job_is_moving(const char *unit)
+{
+	struct vt_kv status;
+	return daemon_ask("status", unit, NULL, 0, STATUS_MS, &status, NULL) == 0 &&
+	       (vt_kv_get(&status, "unit0.move_percent") ||
+		vt_kv_get(&status, "unit0.peer.move_percent"));
+}
+
 /* ---- on the VM's host ------------------------------------------------------------------------ */
 
 /* The rest of the last line with these words; NULL: there is none. */
@@ -44,10 +52,27 @@ static const char *last_with(char *said, const char *words)
 	return found;
 }
 
-static int move(struct job *job, const char *rsc)
+static int tell_cancelled(const struct job *job)
+{
+	return vt_command_error(job->cmd, EX_FAILED, "%s was not moved: it was cancelled",
+				job->subject);
+}
+
+/* One VM at a time. */
+static int wait_for_turn(struct job *job, int claim)
+{
+	int code = job_try_lock(job, ".move");
+	if (code < 0)
+		job_say(job, "waiting for another VM to leave %s", job->self);
+	for (; code < 0 && !vt_moving_is_cancelled(claim); code = job_try_lock(job, ".move"))
+		poll(NULL, 0, LOOK_MS);
+	return vt_moving_is_cancelled(claim) ? tell_cancelled(job) : code;
+}
+
+static int move(struct job *job, const char *rsc, int claim)
 {
 	const char *unit = job->subject;
-	if (job_lock(job, ".move") != EX_DONE) /* one at a time */
+	if (wait_for_turn(job, claim) != EX_DONE)
 		return EX_FAILED;
 	setenv("OCF_RESKEY_unit", unit, 1);
 	setenv("OCF_RESOURCE_INSTANCE", rsc, 1);
@@ -57,6 +82,8 @@ static int move(struct job *job, const char *rsc)
 		job_say(job, "%s", said);
 	if (code == 0)
 		return EX_DONE;
+	if (vt_moving_is_cancelled(claim))
+		return tell_cancelled(job);
 	if (code == AGENT_CANNOT && said) {
 		job_say(job, "it cannot move live: %s", said);
 		return EX_NOT_LIVE;
@@ -72,7 +99,8 @@ static int cancel(struct job *job, bool quietly)
 	if (quietly)
 		vt_moving_take_wish(job->subject);
 	bool pacemakers = vt_agent_waits(VT_RUN_DIR, job->subject);
-	bool cancelled = !pacemakers && vt_moving_cancel(job->subject);
+	bool cancelled = !pacemakers && vt_moving_cancel_claim(job->subject);
+	cancelled |= !pacemakers && vt_moving_cancel(job->subject);
 	if (cancelled && !quietly)
 		job_say(job, "the move is being cancelled; `vmtwin status %s` shows where it runs",
 			job->subject);
@@ -86,11 +114,19 @@ static int cancel(struct job *job, bool quietly)
 
 static int do_here(struct job *job, const char *step, const char *rsc)
 {
-	if (strcmp(step, "move") == 0)
-		return move(job, rsc);
-	if (strcmp(step, "restart") != 0)
+	bool moves = strcmp(step, "move") == 0;
+	if (!moves && strcmp(step, "restart") != 0)
 		return cancel(job, strcmp(step, "interrupt") == 0);
-	int rc = vt_moving_wish_restart(job->subject);
+	int rc = vt_moving_claim(job->subject); /* until this process ends */
+	if (rc == -EBUSY)
+		return job_fail(job,
+				"another move of it is under way; wait for that, or run `vmtwin "
+				"move %s --cancel`",
+				job->subject);
+	if (rc >= 0 && moves)
+		return move(job, rsc, rc);
+	if (rc >= 0)
+		rc = vt_moving_wish_restart(job->subject);
 	return rc == 0 ? EX_DONE
 		       : job_fail(job, "cannot write in " VT_RUN_DIR ": %s", strerror(-rc));
 }
@@ -139,8 +175,7 @@ static int watch_move(struct job *job, const char *host, const char *const words
 	}
 	job_bar_end(&bar);
 	if (interrupted && code == EX_NOT_LIVE)
-		return vt_command_error(job->cmd, EX_FAILED, "%s was not moved: it was cancelled",
-					job->subject);
+		return tell_cancelled(job);
 	return code;
 }
 

@@ -118,6 +118,11 @@ static int find_movers(struct standby *s, bool begun)
 		if (vt_unitconf_load(&conf, VT_UNIT_DIR, s->units[i], &fail) < 0)
 			return job_fail(job, "%s", fail.text);
 		const struct pacemaker_resource *vm = vm_find(job->view, conf.name, conf.domain);
+		if (!begun && job_is_moving(conf.name))
+			return job_fail(job,
+					"%s is moving; wait for that, or run `vmtwin move %s "
+					"--cancel`",
+					conf.name, conf.name);
 		if (!vm || vm->disabled || (!begun && strcmp(vm->node, job->subject) != 0))
 			continue;
 		int code = begun ? EX_DONE : need_place(job, &conf, vm);

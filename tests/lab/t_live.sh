@@ -18,11 +18,21 @@ cancelled() {
 	rm "$out"
 	set_speed "$from" 1000 && has_one_qemu
 }
+# To libvirt that pause is a part of the migration.
 paused_on_the_way() {
 	set_speed "$from" 2 || return 1
 	on "$to" vmtwin move vm1 --live &
 	wait_for 30 is_copying "$from" && virsh_on "$from" suspend vm1 && set_speed "$from" 1000 && wait $! &&
-		says 0 paused virsh_on "$to" domstate vm1 && virsh_on "$to" resume vm1 && becomes_green && on "$to" vmtwin move vm1 --live
+		says 0 running virsh_on "$to" domstate vm1 && becomes_green && on "$to" vmtwin move vm1 --live &&
+		set_speed "$from" 1000 # the first limit is back
+}
+# Each is refused, and leaves the move alone.
+others_meddle() {
+	says 1 'another move of it is under way' on "$from" vmtwin move vm1 && says 1 'another move' on "$to" vmtwin move vm1 --restart &&
+		says 1 'vm1 is moving' on "$to" vmtwin standby && press_ctrl_c "$to"
+}
+moved_when_paused() {
+	virsh_on "$from" suspend vm1 && says 1 'paused' on "$to" vmtwin move vm1 && virsh_on "$from" resume vm1 && becomes_green
 }
 press_ctrl_c() { on "$1" bash -c 'kill -INT -- "-$(pgrep -fx "vmtwin move vm1")"'; }
 
@@ -41,10 +51,11 @@ need "PRIM and SECOND green" becomes_green
 need "pcs resource move" keeps_running "$from" on host1 timeout "$start_limit_s" pcs resource move vm1 "$from"
 need "PRIM and SECOND green" becomes_green
 
-check "Ctrl-C leaves it where it was" keeps_running "$from" cancelled "$to" press_ctrl_c "$to"
+check "other commands are refused meanwhile; Ctrl-C leaves it where it was" keeps_running "$from" cancelled "$to" others_meddle
 check "... with its snapshot" snapshots_are "$from" before
 [ "$VT_SOAK" = no ] || check "so does --cancel" keeps_running "$from" cancelled "$from" says 0 'being cancelled' on "$to" vmtwin move vm1 --cancel
-[ "$VT_SOAK" = no ] || check "a guest that is paused on the way arrives so" keeps_running "$from" paused_on_the_way
+[ "$VT_SOAK" = no ] || check "a guest that is paused on the way runs again there" keeps_running "$from" paused_on_the_way
+[ "$VT_SOAK" = no ] || check "a guest that was paused a moment ago is not shut down" keeps_running "$from" moved_when_paused
 check "--cancel without a move says so" says 1 'no live move is under way' on "$to" vmtwin move vm1 --cancel
 check "the snapshot is deleted" virsh_on "$from" snapshot-delete vm1 before
 
@@ -57,6 +68,7 @@ check "... also for a standby" says 1 'vm1 cannot move live: a backup.*nothing w
 check "the backup ends" virsh_on "$from" domjobabort vm1
 
 need "pcs node standby" keeps_running "$to" on host1 timeout 60 pcs node standby "$from"
+check "a move there names what helps" says 1 "vmtwin unstandby $from" on "$to" vmtwin move vm1
 check "vmtwin unstandby" on "$to" timeout "$green_limit_s" vmtwin unstandby "$from"
 if [ "$VT_SOAK" = yes ]; then
 	need "vmtwin standby" keeps_running "$from" says 0 "vm1 moves to $from, live" on "$to" timeout "$start_limit_s" vmtwin standby

@@ -8,7 +8,7 @@
 is_quiet() { on host1 timeout 120 crm_resource --wait || on host2 timeout 120 crm_resource --wait; }
 failures() { quiet_on host1 timeout 15 crm_mon -1 --failcounts | grep -o '[^ ]* migration-threshold.* fail-count=[0-9]*'; }
 is_copying() { quiet_on "$1" vmtwin status vm1 | grep -q 'moving live: [0-9]*%'; }
-# MiB/s of the next moves from HOST. libvirt forgets it when the VM stops there.
+# MiB/s of the next moves from HOST.
 set_speed() { virsh_on "$1" migrate-setspeed vm1 "$2"; }
 
 # Two QEMUs that go on from the same memory would acknowledge the same numbers.
