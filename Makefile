@@ -300,6 +300,10 @@ soak-isolation: lab-tree guest lab-tools
 	@$(MAKE) --no-print-directory -j2 soak-iso-random soak-iso-scenarios
 soak-iso-random: lab-tree guest lab-tools
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak --token 3000 iso_random
+# With timing = fast.
+.PHONY: soak-iso-fast
+soak-iso-fast: lab-tree guest lab-tools
+	@VT_BUILD=$(abspath $(BUILD)) VT_SHORT_LEASE=yes tests/lab/run --soak iso_random iso_busy
 soak-iso-scenarios: lab-tree guest lab-tools
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak --token 3000 $(filter-out iso_random,$(ISO_DEVICE) $(ISO_PLAIN))
 check-lab-self: guest
@@ -433,7 +437,7 @@ CHECK_PARTS ?= docs,bench,config,import,unit+san \
 	lab-1,iso-plain,ocf+lab-2,iso-device,ocf-images+dp,ctl,machines,plan,kernel,watchdog,fuzz,mutants-changed+@lint,sim,model
 SOAK_PARTS ?= soak-lab-1,soak-lab-4,lab-xfs+soak-lab-2,soak-lab-5+soak-lab-3+@soak-lint,model \
 	soak-iso-scenarios+soak-iso-random,lab-self,soak-ocf+valgrind,fuzz,mutants,soak-sim,soak-model \
-	soak-machines+packages,plan,soak-dp-suite,soak-dp soak-drbd soak-resync soak-bench soak-demo
+	soak-iso-fast soak-machines+packages,plan,soak-dp-suite,soak-dp soak-drbd soak-resync soak-bench soak-demo
 # Less than these parts do when they are asked for by name.
 QUICK_SIZES ?= SIM_SEEDS=2000 VT_QUICK=yes
 CHECK_SIZES ?= SIM_SEEDS=8000 FUZZ_SECONDS=5 MODEL_OPTIONS=--brief VMTWIN_PLAN_SHORT=1

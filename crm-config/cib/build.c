@@ -8,6 +8,7 @@
 #include "base/moving.h"
 #include "base/paths.h"
 #include "core/core.h"
+#include "core/verdict.h"
 #include "crm-config/cib/cib.h"
 
 #define ID_MAX 384
@@ -199,9 +200,12 @@ static void power(xmlNode *resources, xmlNode *constraints, const struct cf_mode
 static uint32_t twin_ms(const struct cf_model *m, const struct cf_wanted *wanted)
 {
 	struct vt_cluster_timing t = cf_model_timing(m);
-	uint32_t ms = vt_timing_fence_ms(&t, m->site.longest_lease_ms);
-	uint32_t real_ms =
-	    wanted->timing ? vt_timing_fence_ms(wanted->timing, m->site.longest_lease_ms) : 0;
+	uint32_t lease_ms = m->site.longest_lease_ms;
+	/* Units that were started before timing = fast still have their lease. */
+	if (m->site.fast && lease_ms < VC_LEASE_DEFAULT_MS)
+		lease_ms = VC_LEASE_DEFAULT_MS;
+	uint32_t ms = vt_timing_fence_ms(&t, lease_ms);
+	uint32_t real_ms = wanted->timing ? vt_timing_fence_ms(wanted->timing, lease_ms) : 0;
 	return real_ms > ms ? real_ms : ms;
 }
 

@@ -6,6 +6,7 @@
 #include "base/timing.h"
 #include "core/core.h"
 #include "crm-config/cluster/parts.h"
+#include "crm-config/model/model.h"
 
 /* qdevice sends 0.8 of its timeout as the heartbeat's interval, and qnetd gives up after 1.5 of
  * that (corosync-qnetd(8), dpd_interval_coefficient): so long a dead host's last word may keep
@@ -52,6 +53,29 @@ static uint64_t lease_for_s(uint64_t own_ms)
 	return (own_ms * 10 + 8999) / 9000;
 }
 
+/* corosync's share of `timing = fast`, which no command of vmtwin changes. */
+static bool lacks_fast_times(const struct cf_facts *f, const struct vt_unitconf *u,
+			     enum cf_severity severity, struct cf_findings *out)
+{
+	const struct cf_corosync *c = f->corosync;
+	uint32_t token_ms = f->model ? f->model->site.token_ms : VT_FAST_TOKEN_MS;
+	bool token = c->token_ms > token_ms;
+	bool device = c->device && (c->device_timeout_ms > VT_FAST_DEVICE_MS ||
+				    c->device_sync_ms > VT_FAST_DEVICE_MS);
+	if (token)
+		cf_say(out, severity,
+		       "timing of unit %s = fast, but corosync's token is %u ms; run `pcs cluster "
+		       "config update totem token=%u`",
+		       u->name, c->token_ms, token_ms);
+	if (device)
+		cf_say(out, severity,
+		       "timing of unit %s = fast, but the quorum device has timeout %u ms and "
+		       "sync_timeout %u ms; set both to %d, as docs/FENCING.md says under \"A "
+		       "faster takeover\"",
+		       u->name, c->device_timeout_ms, c->device_sync_ms, VT_FAST_DEVICE_MS);
+	return token || device;
+}
+
 static void check_lease(const struct cf_facts *f, const struct vt_unitconf *u,
 			struct cf_findings *out)
 {
@@ -64,6 +88,8 @@ static void check_lease(const struct cf_facts *f, const struct vt_unitconf *u,
 	pause_sum(&t, &s);
 	if (t.device)
 		hang_sum(f->corosync, &t, &hang);
+	if (u->fast && lacks_fast_times(f, u, own < s.ms ? CF_ERROR : CF_WARNING, out))
+		return;
 	if (own < s.ms)
 		cf_say(out, CF_ERROR,
 		       "lease_ms of unit %s = %s s, of which the host uses nine tenths, %s s, but "

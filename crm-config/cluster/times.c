@@ -34,7 +34,11 @@ int cf_model_times_fit(const struct cf_model *m, const struct cf_unit *u, struct
 {
 	struct cf_corosync *c = calloc(1, sizeof *c);
 	struct cf_findings *found = calloc(1, sizeof *found);
-	struct cf_facts facts = {.corosync = c, .unit = &u->conf, .units = 1, .named = 1};
+	struct cf_facts facts = {.corosync = c,
+				 .unit = &u->conf,
+				 .units = 1,
+				 .named = 1,
+				 .model = m};
 	int rc = -ENOMEM;
 	if (c && found) {
 		describe(m, c);

@@ -30,12 +30,16 @@ static void put_nodes(FILE *out, const struct cf_site *site)
 
 static void put_quorum(FILE *out, const struct cf_site *site)
 {
+	char times[64] = "";
 	fputs("\nquorum {\n\tprovider: corosync_votequorum\n", out);
+	if (site->fast)
+		snprintf(times, sizeof times, "\t\ttimeout: %d\n\t\tsync_timeout: %d\n",
+			 VT_FAST_DEVICE_MS, VT_FAST_DEVICE_MS);
 	if (site->device_host[0])
 		fprintf(out,
-			"\tdevice {\n\t\tmodel: net\n\t\tvotes: 1\n\t\tnet {\n\t\t\talgorithm: "
+			"\tdevice {\n\t\tmodel: net\n\t\tvotes: 1\n%s\t\tnet {\n\t\t\talgorithm: "
 			"ffsplit\n\t\t\thost: %s\n\t\t}\n\t}\n",
-			site->device_host);
+			times, site->device_host);
 	else
 		fputs("\t# A host alone has quorum; after both were off it waits for the other "
 		      "one.\n\ttwo_node: 1\n",

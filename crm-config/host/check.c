@@ -7,6 +7,8 @@
 #include <string.h>
 
 #include "base/paths.h"
+#include "base/progress.h"
+#include "base/timing.h"
 #include "crm-config/host/parts.h"
 
 #define CLOCK_APART_MS 5000
@@ -74,6 +76,31 @@ static void check_vmtwind(const struct hc_judge *j)
 		       running, own);
 	else
 		cf_say(j->out, CF_OK, "vmtwind is running in the installed version %s", running);
+}
+
+/* Half of the token leaves room for a day that is worse than those observed. */
+static void check_delays(const struct hc_judge *j)
+{
+	const struct hc_cluster *c = &j->host->cluster;
+	const long limit_ms = VT_FAST_TOKEN_MS / 2;
+	char within[VT_DURATION_TEXT];
+	bool fast = false;
+	if (c->told != HC_TOLD || c->delays_within_s <= 0)
+		return;
+	for (unsigned i = 0; i < hc_units(j->f); i++)
+		fast |= j->f->unit[i].fast;
+	const char *fault = c->host_delay_ms >= limit_ms ? "this host is too busy"
+			    : c->ring_delay_ms >= limit_ms
+				? "the network is too slow, or the other host too busy,"
+				: NULL;
+	cf_say(j->out, fast && fault ? CF_WARNING : CF_OK,
+	       "delays within %s: vmtwind was late by up to %ld ms, a message through corosync "
+	       "took up to %ld ms; %s for timing = fast (below %ld ms)%s",
+	       vt_duration_text(c->delays_within_s, within), c->host_delay_ms, c->ring_delay_ms,
+	       fault ? fault : "that is enough", limit_ms,
+	       fast && fault ? ", so a healthy host may be fenced; remove the cause, or return to "
+			       "timing = normal (docs/FENCING.md)"
+			     : "");
 }
 
 /* Workers outlive an upgrade. Without promises on both sides a VM ends with its lease when the
@@ -159,6 +186,7 @@ void hc_check_programs(const struct hc_judge *j)
 	if (mirror)
 		check_vmtwind(j);
 	check_corosync(j);
+	check_delays(j);
 	check_workers(j);
 	compare_versions(j);
 	if (mirror && j->host->system.told == HC_TOLD)
@@ -315,14 +343,15 @@ static void compare_keys(const struct hc_judge *j, const char *unit, char *keys)
 	if (keys[0])
 		cf_say(j->out, CF_ERROR, "unit file of %s: not the same on %s, in %s; %s", unit,
 		       peer, keys,
-		       mode || limit || undo || lag
+		       mode || limit || undo || lag || strstr(keys, "timing") ||
+			       strstr(keys, "compress")
 			   ? "correct that with an editor where it is wrong"
 			   : "copy the right one to the other host");
 	if (mode)
 		cf_say(j->out, CF_WARNING,
 		       "unit file of %s: `mode` is different on %s, so the unit works in the "
 		       "stricter one. Run the same command on both hosts: `vmtwin mode %s sync`, "
-		       "or the same with semi or async",
+		       "or the same with another mode",
 		       unit, peer, unit);
 	if (limit)
 		cf_say(j->out, CF_WARNING,

@@ -69,7 +69,9 @@ struct hc_cluster {
 	enum hc_truth corosync, vmtwind; /* they answer */
 	char vmtwind_trouble[256];	 /* why vmtwind doesn't */
 	char node[VT_HOST_NAME_MAX + 1]; /* own name by vmtwind; "": unknown */
-	uint8_t link_up[VT_UNITS_MAX];	 /* enum hc_truth: the unit's data link is up */
+	/* The longest that vmtwind has observed within that time; 0 s: it does not say. */
+	long host_delay_ms, ring_delay_ms, delays_within_s;
+	uint8_t link_up[VT_UNITS_MAX]; /* enum hc_truth: the unit's data link is up */
 	/* the same: its worker here knows promises (docs/PROTOCOL.md) */
 	uint8_t promises[VT_UNITS_MAX];
 	uint8_t peer_promises[VT_UNITS_MAX]; /* and that on the other host */

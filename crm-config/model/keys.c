@@ -298,6 +298,13 @@ void cf_keys_preset_unit(struct cf_model_reader *r)
 	preset(r, false);
 }
 
+void cf_keys_hasten_site(struct cf_site *site)
+{
+	for (const struct row *row = rows; row < rows + ROWS; row++)
+		if (row->of_site)
+			vt_key_hasten(&row->key, site);
+}
+
 /* The value as it would be with the hosts in the first unit's order. */
 static void in_order(const struct cf_model_reader *r, const char *key, const char *value, char *out,
 		     size_t cap)

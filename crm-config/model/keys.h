@@ -27,6 +27,7 @@ struct cf_model_reader {
 
 /* The defaults: of the site once, of r->unit before its file is read. */
 void cf_keys_preset_site(struct cf_model_reader *r);
+void cf_keys_hasten_site(struct cf_site *site); /* timing = fast */
 void cf_keys_preset_unit(struct cf_model_reader *r);
 /* Takes the values that only vmtwin-config checks from the file of r->unit. 0, or -EINVAL and
  * r->fail says why. */

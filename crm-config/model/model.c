@@ -130,6 +130,7 @@ int cf_model_add(struct cf_model_reader *r, const char *name, const char *text, 
 	if (rc < 0)
 		return rc;
 	m->units++;
+	m->site.fast |= r->unit->conf.fast;
 	m->site.allow_unfenced &= r->unit->conf.allow_unfenced;
 	if (r->unit->conf.lease_ms > m->site.longest_lease_ms)
 		m->site.longest_lease_ms = r->unit->conf.lease_ms;
@@ -142,6 +143,8 @@ int cf_model_end(struct cf_model_reader *r, struct vt_fail *fail)
 	free(r);
 	if (m->units == 0)
 		return vt_fail(fail, -ENOENT, "there is no unit");
+	if (m->site.fast)
+		cf_keys_hasten_site(&m->site);
 	if (m->site.witness_all && !m->site.witness[0])
 		return vt_fail(fail, -EINVAL,
 			       "witness_need = all, but no witness that answers a ping or a "
@@ -203,7 +206,7 @@ struct vt_cluster_timing cf_model_timing(const struct cf_model *m)
 	    .consensus_ms = m->site.token_ms * 12 / 10,
 	    .two_node = !device,
 	    .device = device,
-	    .device_timeout_ms = VT_DEVICE_TIMEOUT_DEFAULT_MS,
-	    .device_sync_ms = VT_DEVICE_SYNC_DEFAULT_MS,
+	    .device_timeout_ms = m->site.fast ? VT_FAST_DEVICE_MS : VT_DEVICE_TIMEOUT_DEFAULT_MS,
+	    .device_sync_ms = m->site.fast ? VT_FAST_DEVICE_MS : VT_DEVICE_SYNC_DEFAULT_MS,
 	};
 }

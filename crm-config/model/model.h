@@ -38,6 +38,7 @@ struct cf_site {
 	char host[CF_HOSTS][VT_HOST_NAME_MAX + 1];
 	unsigned rings;
 	char ring[CF_RINGS_MAX][CF_HOSTS][CF_ADDRESS_MAX];
+	bool fast; /* a unit has timing = fast, so corosync's times must be short */
 	uint32_t token_ms;
 	char device_host[VT_HOST_NAME_MAX + 1]; /* the quorum device; "": none */
 	char witness[CF_VALUE_MAX];		/* as in vmtwind.conf(5); "": none */

@@ -282,6 +282,8 @@ measure the disk, it creates a file without a name beside each store. That file 
 - The versions of Pacemaker (2.1 at least), corosync (3.1), libvirt (7.0), QEMU (5.2) and the kernel (5.10) are new enough.
 - FUSE and io_uring work.
 - The running vmtwind is the installed one.
+- The longest delays of this host and of corosync's network, as vmtwind has observed them in the last day or two, are short enough for
+  *timing = fast*. This is a warning only if a unit has that.
 - No unit on either host still runs in a worker of commit 4d5b3be: see UPGRADING.md in /usr/share/doc/vmtwin.
 
 *Clock and services*

@@ -69,6 +69,13 @@ static bool is_default(const struct vt_key *key, const char *field)
 	       get_number(key, field) == preset;
 }
 
+void vt_key_hasten(const struct vt_key *key, void *holder)
+{
+	char *field = (char *)holder + key->offset;
+	if (key->fast && is_default(key, field))
+		put_number(key, field, key->fast);
+}
+
 int vt_key_write(const struct vt_key *key, const void *holder, FILE *out)
 {
 	const char *field = (const char *)holder + key->offset;

@@ -25,6 +25,7 @@ struct vt_key {
 	size_t offset, size; /* of its field */
 	/* The default, as it would stand in a file. NULL: the field stays as it is. */
 	const char *preset;
+	uint32_t fast;	     /* of a time: what `timing = fast` makes of the default; 0: nothing */
 	bool always_written; /* else only if it differs from the default */
 
 	enum vt_key_kind kind;
@@ -48,6 +49,8 @@ struct vt_key {
 
 /* Puts value into the key's field of holder. NULL, or why it is refused. Not for VT_KEY_IS_OWN. */
 const char *vt_key_store(const struct vt_key *key, void *holder, const char *value);
+/* `timing = fast`. Also if the default stands in the file, where vmtwin create has put it. */
+void vt_key_hasten(const struct vt_key *key, void *holder);
 /* Writes the key's line, if it is due. 0; -EINVAL: no quotes can hold the text. */
 int vt_key_write(const struct vt_key *key, const void *holder, FILE *out);
 

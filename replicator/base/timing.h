@@ -29,6 +29,12 @@ struct vt_cluster_timing {
 #define VT_TOKEN_DEFAULT_MS 3000
 #define VT_DEVICE_TIMEOUT_DEFAULT_MS 10000
 #define VT_DEVICE_SYNC_DEFAULT_MS 30000
+/* What `timing = fast` has in their place, and in that of a unit's defaults. */
+#define VT_FAST_TOKEN_MS 1000
+#define VT_FAST_DEVICE_MS 2000
+#define VT_FAST_LEASE_MS 8000
+#define VT_FAST_LINK_MS 2000
+#define VT_FAST_OUTDATE_MS 3000
 /* Between two proofs of quorum. */
 #define VT_PROOF_INTERVAL_MS 1000
 /* A watchdog bites this long after vmtwind fed it last, unless the host's file says otherwise. */

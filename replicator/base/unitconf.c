@@ -15,6 +15,7 @@
 #include "base/key.h"
 #include "base/nearest.h"
 #include "base/text.h"
+#include "base/timing.h"
 
 #define NO_LINE 0xffffffffu /* a value that comes from an option, not from a line */
 #define WHERE_MAX (VT_PATH_MAX + 96)
@@ -177,6 +178,12 @@ static size_t row_of(const char *key)
 	return row;
 }
 
+bool vt_unitconf_is_hastened(const char *key, const char *value)
+{
+	size_t row = row_of(key);
+	return row < KEYS && keys[row].fast && strcmp(value, keys[row].preset) == 0;
+}
+
 static enum vt_conf_kind kind_of(const char *key)
 {
 	size_t row = row_of(key);
@@ -293,6 +300,8 @@ static int fill_defaults(struct parser *p)
 			       where(p, store_line ? store_line : directory_line, at, sizeof at));
 	if (!p->seen[row_of("domain")])
 		snprintf(c->domain, sizeof c->domain, "%s", c->name);
+	for (size_t row = 0; c->fast && row < KEYS; row++)
+		vt_key_hasten(&keys[row], c);
 	return 0;
 }
 

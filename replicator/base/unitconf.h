@@ -34,6 +34,7 @@ struct vt_unitconf {
 	char hosts[2][VT_HOST_NAME_MAX + 1];
 	enum vt_mode mode;
 	uint16_t port;			 /* of the data link */
+	bool fast;			 /* timing = fast: the next three are as it makes them */
 	uint32_t link_timeout_ms;	 /* silence after which the data link is given up */
 	uint32_t lease_ms;		 /* how long this host may trust its last proof of quorum */
 	uint32_t outdate_timeout_ms;	 /* for the answer to OUTDATE; then fencing is requested */
@@ -53,6 +54,8 @@ int vt_unit_name_ok(const char *name);
 bool vt_host_name_ok(const char *name, size_t len);
 /* True if key, as it stands in a file, is the one of that row: "fence.host1" of "fence.HOST". */
 bool vt_unitconf_key_is(const char *key, const char *row_name);
+/* A line with this key and value says the opposite of what `timing = fast` does to it. */
+bool vt_unitconf_is_hastened(const char *key, const char *value);
 /*
  * Reads the unit's file from dir (normally VT_UNIT_DIR) into conf. Unknown keys, repeated keys, bad
  * values, missing keys: -EINVAL with file, line, what is wrong and, for an unknown key, the nearest

@@ -109,6 +109,27 @@ int vt_unitfile_check_changes(const char *changes, struct vt_fail *fail)
 	return each_change(changes, check_key, NULL, fail);
 }
 
+static int find_hastened(void *ctx, unsigned line, const char *key, const char *value,
+			 struct vt_fail *fail)
+{
+	(void)line, (void)fail;
+	if (vt_unitconf_is_hastened(key, value))
+		snprintf(ctx, VT_UNITFILE_KEY_MAX, "%s", key);
+	return 0;
+}
+
+/* They would mislead who reads the file. */
+static int remove_hastened(char *text, struct vt_fail *fail)
+{
+	for (;;) {
+		char key[VT_UNITFILE_KEY_MAX] = "";
+		vt_unitconf_pairs(text, "", find_hastened, key, NULL);
+		int rc = key[0] ? edit_key(text, key, "", fail) : 0;
+		if (rc < 0 || !key[0])
+			return rc;
+	}
+}
+
 int vt_unitfile_edit(char *text, const char *unit, const char *path, const char *changes,
 		     struct vt_fail *fail)
 {
@@ -116,7 +137,9 @@ int vt_unitfile_edit(char *text, const char *unit, const char *path, const char 
 	int rc = vt_unitconf_parse(&conf, unit, text, path, fail);
 	if (rc == 0)
 		rc = each_change(changes, edit_key, text, fail);
-	return rc == 0 ? vt_unitconf_parse(&conf, unit, text, path, fail) : rc;
+	if (rc == 0)
+		rc = vt_unitconf_parse(&conf, unit, text, path, fail);
+	return rc == 0 && conf.fast ? remove_hastened(text, fail) : rc;
 }
 
 struct comparison {

@@ -22,12 +22,14 @@ UNIT_KEY("mode", mode, WORDS,
 		       [VT_SYNC] = "sync", [VT_SEMI] = "semi", [VT_ASYNC] = "async"),
 	 .preset = "sync", .always_written = true)
 UNIT_KEY("port", port, WORDS, VT_KEY_NUMBER(1, 65535), .preset = "7790", .always_written = true)
+UNIT_KEY("timing", fast, WORDS,
+	 VT_KEY_CHOICE("must be normal or fast", "normal", "fast"), .preset = "normal")
 UNIT_KEY("link_timeout_ms", link_timeout_ms, WORDS, VT_KEY_NUMBER(1000, 60000),
-	 .preset = "5000", .always_written = true)
+	 .preset = "5000", .fast = VT_FAST_LINK_MS, .always_written = true)
 UNIT_KEY("lease_ms", lease_ms, WORDS, VT_KEY_NUMBER(5000, 600000),
-	 .preset = "30000", .always_written = true)
+	 .preset = "30000", .fast = VT_FAST_LEASE_MS, .always_written = true)
 UNIT_KEY("outdate_timeout_ms", outdate_timeout_ms, WORDS, VT_KEY_NUMBER(1000, 60000),
-	 .preset = "5000", .always_written = true)
+	 .preset = "5000", .fast = VT_FAST_OUTDATE_MS, .always_written = true)
 UNIT_KEY("allow_unfenced", allow_unfenced, WORDS,
 	 VT_KEY_CHOICE("must be yes or no", "no", "yes"), .preset = "no")
 UNIT_KEY("failover", manual_failover, WORDS,
@@ -42,7 +44,7 @@ UNIT_KEY("lag_max_s", lag_max_s, WORDS, VT_KEY_NUMBER(1, 20), .preset = "5")
 
 SITE_KEY("cluster", cluster, WORDS, VT_KEY_TEXT(cluster_fault), .preset = "vmtwin")
 SITE_KEY("token_ms", token_ms, WORDS, VT_KEY_NUMBER(1000, 30000),
-	 .preset = TEXT_OF(VT_TOKEN_DEFAULT_MS))
+	 .preset = TEXT_OF(VT_TOKEN_DEFAULT_MS), .fast = VT_FAST_TOKEN_MS)
 SITE_KEY("witness", witness, LIST, .read = read_witness)
 SITE_KEY("witness_need", witness_all, WORDS,
 	 VT_KEY_CHOICE("must be any or all", "any", "all"), .preset = "any")

@@ -26,6 +26,13 @@ uint32_t vc_fence_lease_ms(uint32_t longest_ms, bool told)
 	return longest_ms;
 }
 
+void vc_lease_told(struct vc_told_lease *l, uint32_t lease_ms, uint64_t now)
+{
+	if (lease_ms >= l->ms || now - l->told_ns > 2ull * l->ms * VT_NS_PER_MS)
+		*l = (struct vc_told_lease){lease_ms < VC_LEASE_MAX_MS ? lease_ms : VC_LEASE_MAX_MS,
+					    now};
+}
+
 /* It hears us, and can end itself. */
 static struct vc_fence_verdict by_order(const struct vc_fence_facts *f, uint64_t now)
 {

@@ -48,6 +48,15 @@ struct vc_fence_facts {
 	uint64_t order_ns;
 };
 
+/* The longest lease of another host's units, by its proofs. */
+struct vc_told_lease {
+	uint32_t ms;
+	uint64_t told_ns; /* last; 0: it has told none */
+};
+
+/* A shorter one counts when the one before has certainly run out. */
+void vc_lease_told(struct vc_told_lease *l, uint32_t lease_ms, uint64_t now_ns);
+
 /* What has become of another host, as its going is told. */
 struct vc_seen {
 	uint64_t member_ns; /* a member since */

@@ -24,7 +24,8 @@ static const char *later(const char *key, size_t len)
 	static const struct {
 		const char *keys, *needs;
 	} rows[] = {
-	    {" link_timeout_ms lease_ms outdate_timeout_ms failover undo lag_max_mib lag_max_s "
+	    {" timing link_timeout_ms lease_ms outdate_timeout_ms failover undo lag_max_mib "
+	     "lag_max_s "
 	     "start_after ",
 	     "counts on a host when the unit starts there again: `vmtwin standby`, then `vmtwin "
 	     "unstandby`, on one host after the other"},

@@ -94,6 +94,7 @@ static void on_quorum(void *ctx, bool quorate, const uint32_t *node, unsigned no
 		m->breaks++; /* proofs under way are void (S6) */
 	if (m->quorum_told && m->quorate != quorate)
 		vt_log(VT_NOTICE, NULL, "quorum %s", quorate ? "gained" : "lost");
+	m->membership_ns = vt_boottime_ns();
 	m->quorum_told = true;
 	m->quorate = quorate;
 	m->member_nodes = 0;
@@ -170,6 +171,23 @@ static void note_odd(struct ma_master *m, uint64_t sender, int rc)
 		   : "damaged");
 }
 
+/* Every message waits for a new membership. That says nothing about the network's speed. */
+static void note_ring_delay(struct ma_master *m, uint64_t sent_ns)
+{
+	uint64_t now = vt_boottime_ns();
+	if (sent_ns > m->membership_ns)
+		vt_delays_note(&m->ring_delays, now, now - sent_ns);
+}
+
+static void note_host_delay(struct ma_master *m)
+{
+	uint64_t now = vt_boottime_ns();
+	if (m->proof_due_ns)
+		vt_delays_note(&m->host_delays, now,
+			       now > m->proof_due_ns ? now - m->proof_due_ns : 0);
+	m->proof_due_ns = now + VT_PROOF_INTERVAL_MS * VT_NS_PER_MS;
+}
+
 static void on_message(void *ctx, uint64_t sender, const void *data, size_t len)
 {
 	struct ma_master *m = ctx;
@@ -194,6 +212,7 @@ static void on_message(void *ctx, uint64_t sender, const void *data, size_t len)
 		ma_fencing_lease(m, (uint32_t)(sender >> 32), msg.u.proof.lease_ms);
 		if (sender == m->self && msg.u.proof.nonce == m->nonce && m->quorate &&
 		    msg.u.proof.breaks == m->breaks) {
+			note_ring_delay(m, msg.u.proof.sent_ns);
 			ma_tell_proof(m, msg.u.proof.sent_ns);
 			ma_guard_proof(m, msg.u.proof.sent_ns);
 			ma_fencing_proof(m, msg.u.proof.sent_ns);
@@ -240,6 +259,7 @@ static void on_change(void *ctx, uint64_t member, enum vt_cpg_change how)
 	struct ma_master *m = ctx;
 	if (!ma_refresh_quorum(m))
 		return;
+	m->membership_ns = vt_boottime_ns();
 	note_member(m, member, how == VT_CPG_JOINED);
 	if (member == m->self) {
 		if (how != VT_CPG_JOINED)
@@ -341,6 +361,7 @@ static void on_proof_due(void *data)
 	m->proof_timer = 0;
 	if (m->closing || !m->cpg)
 		return;
+	note_host_delay(m);
 	ma_timer(m, &m->proof_timer, VT_PROOF_INTERVAL_MS, m, on_proof_due);
 	if (!m->ready || !ma_refresh_quorum(m) || !m->quorate)
 		return;
@@ -371,6 +392,7 @@ static void on_alarm(int signal_number)
 static int open_all(struct ma_master *m, struct vt_fail *fail)
 {
 	static const struct vt_cpg_ops ops = {.message = on_message, .change = on_change};
+	m->proof_due_ns = 0; /* none was due while corosync was away */
 	int rc = ma_nodes_take(m, fail);
 	if (rc == 0)
 		rc = vt_totem_load(&m->timing, fail);

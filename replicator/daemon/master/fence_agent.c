@@ -92,13 +92,8 @@ static uint32_t longer(uint32_t a, uint32_t b)
 void ma_fencing_lease(struct ma_master *m, uint32_t id, uint32_t lease_ms)
 {
 	const struct vt_node *node = vt_nodes_by_id(&m->nodes, id);
-	if (!node)
-		return;
-	/* The longest that it ever told: an older one may not have run out. */
-	struct ma_seen *seen = seen_of(m, node);
-	seen->lease_ms =
-	    longer(seen->lease_ms, lease_ms < VC_LEASE_MAX_MS ? lease_ms : VC_LEASE_MAX_MS);
-	seen->told_lease = true;
+	if (node)
+		vc_lease_told(&seen_of(m, node)->lease, lease_ms, vt_boottime_ns());
 }
 
 static void add_unit(struct ma_leases *l, struct ma_unit *unit)
@@ -182,8 +177,8 @@ static uint32_t lease_of(struct ma_master *m, const struct ma_leases *own,
 	uint32_t longest_ms = own->longest_ms;
 	for (unsigned i = 0; i < m->nodes.count; i++)
 		if (m->nodes.node[i].id != m->self_node)
-			longest_ms = longer(longest_ms, m->seen[i].lease_ms);
-	return vc_fence_lease_ms(longest_ms, !node || seen_of(m, node)->told_lease);
+			longest_ms = longer(longest_ms, m->seen[i].lease.ms);
+	return vc_fence_lease_ms(longest_ms, !node || seen_of(m, node)->lease.told_ns);
 }
 
 /* Where the set-up is the question, and the node does not matter: node NULL. */

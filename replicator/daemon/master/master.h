@@ -39,6 +39,7 @@
 #include "base/progress.h"
 #include "base/unitconf.h"
 #include "base/hostconf.h"
+#include "base/delays.h"
 #include "base/timing.h"
 #include "core/fence_history.h"
 #include "core/guard.h"
@@ -250,8 +251,7 @@ struct ma_seen { /* what has become of a node; times are CLOCK_BOOTTIME, 0: not 
 	enum vc_order order; /* ours */
 	uint64_t order_ns, order_id;
 	uint64_t ended_ns; /* when it left, having obeyed it */
-	uint32_t lease_ms; /* the longest of its units, as it has told */
-	bool told_lease;
+	struct vc_told_lease lease;
 };
 
 struct ma_fence_request { /* of fence_vmtwin */
@@ -367,6 +367,9 @@ struct ma_master {
 	struct ma_readiness *readiness;
 	struct vt_hostconf host;
 	struct vt_cluster_timing timing;
+	/* For vmtwin check: how late a proof is sent, and how long it takes to come back. */
+	struct vt_delays host_delays, ring_delays;
+	uint64_t proof_due_ns, membership_ns;
 	struct ma_seen seen[VT_NODES_MAX]; /* by place in nodes */
 	struct vc_vote vote;
 	struct ma_leases leases;

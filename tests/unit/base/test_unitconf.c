@@ -406,6 +406,13 @@ static void test_keys_of_the_cluster(void **state)
 					   "f", &fail),
 			 0);
 	assert_true(c.mode == VT_ASYNC && c.lag_max_mib == 64 && c.lag_max_s == 2);
+	assert_int_equal(vt_unitconf_parse(&c, "vm1",
+					   GOOD "lease_ms = 30000\ntiming = "
+						"fast\noutdate_timeout_ms = 2500\n",
+					   "f", &fail),
+			 0);
+	assert_true(c.lease_ms == 8000 && c.link_timeout_ms == 2000 &&
+		    c.outdate_timeout_ms == 2500);
 	assert_int_equal(vt_unitconf_parse(&c, "vm1", GOOD "storage = drbd\n", "f", &fail), 0);
 	assert_true(c.drbd);
 	assert_int_equal(vt_unitconf_parse(&c, "vm1", GOOD "start_after = dc, sql\n", "f", &fail),

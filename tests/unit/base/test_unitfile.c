@@ -136,6 +136,9 @@ static void several_keys_or_none(void **state)
 	assert_int_equal(vt_unitfile_set(dir, "vm1", "restarts=6\nlease_ms=1\n", NULL), -EINVAL);
 	assert_int_equal(vt_unitfile_set(dir, "vm1", "restarts=6\rundo=off\n", NULL), -EINVAL);
 	expect_text(BEFORE "restarts = 5\nprefer = a\n");
+	put(BEFORE "lease_ms = 30000\nlink_timeout_ms = 1500\noutdate_timeout_ms = 5000\n");
+	assert_int_equal(vt_unitfile_set(dir, "vm1", "timing=fast\n", NULL), 1);
+	expect_text(BEFORE "link_timeout_ms = 1500\ntiming = fast\n");
 	assert_int_equal(vt_unitfile_check_changes("mode=semi\n store =/etc\n", NULL), -EINVAL);
 	assert_int_equal(vt_unitfile_check_changes("mode\n", NULL), -EINVAL);
 	assert_false(vt_unitfile_differ(BEFORE "store = /a\n", "# theirs\n" BEFORE, key));

@@ -302,10 +302,26 @@ static void a_lease_is_the_longest_unless_it_is_known(void **state)
 	assert_int_equal(vc_fence_lease_ms(0, false), 600000);
 }
 
+static void a_shorter_lease_counts_when_the_longer_one_is_over(void **state)
+{
+	const uint64_t second = 1000000000u;
+	struct vc_told_lease l = {0};
+	(void)state;
+	vc_lease_told(&l, 30000, 100 * second);
+	vc_lease_told(&l, 30000, 200 * second);
+	vc_lease_told(&l, 8000, 260 * second);
+	assert_int_equal(l.ms, 30000);
+	vc_lease_told(&l, 8000, 261 * second);
+	assert_int_equal(l.ms, 8000);
+	vc_lease_told(&l, UINT32_MAX, 262 * second);
+	assert_int_equal(l.ms, 600000);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_lease_is_the_longest_unless_it_is_known),
+	    cmocka_unit_test(a_shorter_lease_counts_when_the_longer_one_is_over),
 	    cmocka_unit_test(silence_and_own_vote),
 	    cmocka_unit_test(witness_without_a_break),
 	    cmocka_unit_test(setup),

@@ -57,6 +57,23 @@ static void test_daemons(void **state)
 	only(CF_WARNING, "much of it can be checked only by root");
 }
 
+static void test_delays(void **state)
+{
+	host.cluster.delays_within_s = 7200;
+	host.cluster.host_delay_ms = host.cluster.ring_delay_ms = 499;
+	unit[0].fast = true;
+	judge();
+	assert_true(has_ok("that is enough for timing = fast"));
+	host.cluster.ring_delay_ms = 500;
+	only(CF_WARNING, "took up to 500 ms; the network is too slow");
+	host.cluster.host_delay_ms = 900;
+	only(CF_WARNING, "this host is too busy for timing = fast");
+	unit[0].fast = false;
+	judge();
+	assert_true(has_ok("this host is too busy for timing = fast"));
+	well(state);
+}
+
 static void test_workers(void **state)
 {
 	host.cluster.promises[0] = HC_NO;
@@ -160,8 +177,8 @@ static void test_security(void **state)
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
-	    CASE(test_versions), CASE(test_daemons), CASE(test_workers),  CASE(test_kernel),
-	    CASE(test_clock),	 CASE(test_boot),    CASE(test_security),
+	    CASE(test_versions), CASE(test_daemons), CASE(test_delays), CASE(test_workers),
+	    CASE(test_kernel),	 CASE(test_clock),   CASE(test_boot),	CASE(test_security),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,0 +1,26 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Lab: --qdevice
+# Fencing: vmtwin
+# Lease: short
+# With timing = fast, a busy host is not taken for a failed one. VT_MINUTES: how long (60 in the soak, else 1).
+
+memberships() { on host1 grep -c 'A new membership' /var/log/corosync/corosync.log; }
+checked() { on host1 timeout 120 vmtwin check | grep -E "$1"; }
+
+need "vm1 is ready" vm1_ready
+need "its timing is fast" on host1 grep -qx 'timing = fast' /etc/vmtwin/units/vm1.conf
+minutes=${VT_MINUTES:-$(short_or_long 1 60)} loops=()
+before="$(boots) $(vm_host) $(memberships)"
+for _ in 1 2; do
+	timeout $((minutes * 60)) sh -c 'while :; do :; done' &
+	loops+=($!)
+done
+wait "${loops[@]}"
+check "$minutes minutes beside two busy loops: no restart, move or new membership" test "$before" = "$(boots) $(vm_host) $(memberships)"
+check "PRIM and SECOND green" becomes_green
+check "it writes" goes_on
+check "$(verdict)" nothing_lost
+note "$(checked ' delays ')"
+check "a vmtwind is held up for 2 s" on host1 bash -c 'pid=$(cat /run/lab/vmtwind.pid); kill -STOP "$pid"; sleep 2; kill -CONT "$pid"'
+check "... check says so" wait_for 20 checked '^warning +delays .*too busy'
