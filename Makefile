@@ -311,7 +311,7 @@ check-lab-self: guest
 check-lab-xfs: lab-tree guest
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --fs xfs failover both_off
 soak-cuts: lab-tree guest
-	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak failover modes async
+	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak failover modes flush async
 .PHONY: soak-promise
 soak-promise: lab-tree guest
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak promise

@@ -86,6 +86,7 @@ export function everyday(unit) {
 		field: { label: "Mode", value: primary?.mode ?? "sync", choices: [
 			["sync", "sync: when both hosts have written it"],
 			["semi", "semi: when one host has written it, and the other one has received it"],
+			["flush", "flush: when one host has written it. The guest's flush waits for both, and nothing flushed is lost"],
 			["async", "async: when one host has written it. A failover may lose the last writes"],
 		] },
 		argv: mode => ["set", subject, `mode=${mode}`],

@@ -48,8 +48,10 @@ static void put_head(FILE *out, const struct cf_site *site, const struct cf_unit
 		u->conf.name, u->drbd_device, u->drbd_disk);
 }
 
-/* A write is acknowledged: by both disks, by the peer's memory, or by this host's disk alone. */
-static const char protocol[] = {[VT_SYNC] = 'C', [VT_SEMI] = 'B', [VT_ASYNC] = 'A'};
+/* A write is acknowledged: by both disks, by the peer's memory, or by this host's disk alone.
+ * DRBD has nothing like flush. */
+static const char protocol[] =
+    {[VT_SYNC] = 'C', [VT_SEMI] = 'B', [VT_ASYNC] = 'A', [VT_FLUSH] = 'C'};
 
 static void put_options(FILE *out)
 {

@@ -81,14 +81,21 @@ All other keys
 
 *mode*
 	When a write of the VM is acknowledged. sync: when both hosts have written it. semi: when this host has written it and the other
-	one has received it; writes then do not wait for the other host's disk. async: when this host has written it. Default: sync.
+	one has received it; writes then do not wait for the other host's disk. flush and async: when this host has written it. Default:
+	sync.
 
-	In modes sync and semi, a flush (fsync) waits until everything before it is durable on both disks. In mode sync, writes since the
+	Except in mode async, a flush (fsync) waits until everything before it is durable on both disks. In mode sync, writes since the
 	last flush can be lost only if both hosts lose power. In mode semi they can also be lost if the VM's host loses power, and at the
 	same moment the other host's worker ends or its disk fails.
 
 	In mode semi, writes that make a file longer, and all writes while the other host's store has less than 1 GiB free, are acknowledged
 	as with sync. So preallocate raw images, or let qcow2 images grow once.
+
+	Mode flush saves one of the two round trips that a commit takes, and all waiting for writes that are not flushed. After a failover
+	the guest finds everything that it has flushed, as on any disk with a write cache. It may lack writes since its last flush. Only
+	files that are written with O\_DIRECT are treated so: disks with cache='none'. NVRAM, the TPM's state and other files are mirrored as
+	in mode sync, and a write with O\_DSYNC is acknowledged when both disks have it. Do not use this mode for a guest whose flushes are
+	switched off.
 
 	Mode async is for a slow link or a distant host. A flush is acknowledged when everything before it is durable on this host. The
 	other host receives all writes and flushes in the same order, and is behind by *lag\_max\_mib* and *lag\_max\_s* at most. Beyond
@@ -100,17 +107,17 @@ All other keys
 	part of that time. Otherwise the last writes may be missing, as after a failure of the host. While the store on the VM's host has
 	less than 1 GiB free, everything waits for the other host.
 
-	If the two hosts' files differ, the stricter mode is used.
+	If the two hosts' files differ, the stricter mode is used; sync, if one of them says flush.
 
 *lag\_max\_mib*
-	Mode async: how many MiB may be acknowledged to the VM and not yet written by the other host, 4 to 256. The host that has the VM
+	Modes flush and async: how many MiB may be acknowledged to the VM and not yet written by the other host, 4 to 256. The host that has the VM
 	locks that much memory, and may need the same again for what the link has not sent. Apart from that, at most 2048 writes and
 	flushes are ahead. Default: 16.
 
 	Choose no more than the link carries within half of *lease\_ms*: 10 Mbit/s carry 1.2 MiB a second.
 
 *lag\_max\_s*
-	Mode async: how many seconds of the VM's writes may be missing after a failover. When the oldest write that the other host has not
+	Modes flush and async: how many seconds of the VM's writes may be missing after a failover. When the oldest write that the other host has not
 	confirmed is older, the VM waits. 1 to 20, and at most half of *lease\_ms*. Default: 5.
 
 	Write the same *lag\_max\_mib* and *lag\_max\_s* on both hosts.

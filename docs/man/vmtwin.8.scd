@@ -27,7 +27,7 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin explain* _UNIT_ [--json]++
 *vmtwin log* _UNIT_ [-n _LINES_] [-f] [--local] [--json]++
 *vmtwin move* _UNIT_ [_HOST_] [--live | --restart | --cancel]++
-*vmtwin mode* _UNIT_ sync|semi|async++
+*vmtwin mode* _UNIT_ sync|semi|flush|async++
 *vmtwin verify* _UNIT_ [--repair] [--json]++
 *vmtwin verify* _UNIT_ --list | --delete _NAME_ [--yes]++
 *vmtwin seed* _UNIT_ _DIRECTORY_ [--move]++
@@ -278,11 +278,11 @@ nothing if that is away, or has a release without these commands. OPERATIONS.md 
 	*pcs resource move* _UNIT_ moves the VM live too. For a unit that an older release has configured, pcs refuses it and changes
 	nothing: it checks whether the VM would stay there, and cannot know that the mirror's scores change with the move.
 
-*mode* _UNIT_ sync|semi|async
+*mode* _UNIT_ sync|semi|flush|async
 	Changes when a write of the VM is acknowledged (*vmtwin-unit*(5), *mode*). The command writes the mode into the unit's file on
-	this host; *set* changes both. While the files differ, the stricter of the two modes counts. No restart is needed. To leave mode async, the command waits
-	until the other host has received everything. *vmtwin status* shows "mode semi" or "mode async" while both hosts use it; while
-	they are apart, it shows what the host's own file says. In mode async it also shows how far the other host is behind, if that is
+	this host; *set* changes both. While the files differ, the stricter of the two modes counts. No restart is needed. To leave mode flush or async, the command waits
+	until the other host has received everything. *vmtwin status* shows a mode other than sync while both hosts use it; while
+	they are apart, it shows what the host's own file says. In modes flush and async it also shows how far the other host is behind, if that is
 	a second or more, and after a failover how much may be missing.
 
 *verify* _UNIT_

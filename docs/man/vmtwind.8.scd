@@ -16,7 +16,7 @@ unit that Pacemaker starts, and passes the workers' messages to the other host. 
 promotion scores and the node attribute vmtwin-_UNIT_, which *crm_mon -A* shows. While a host is
 resynchronised, its attribute vmtwin.resync-_UNIT_ has the progress: "40%, ETA 12 min, 4.0 of 10.0 GiB, 8.5 MiB/s". Each
 change makes Pacemaker schedule anew, so it is renewed only at each 10 % or after 5 minutes; *vmtwin status* is up to the second.
-While the other host is a second or more behind (mode async), vmtwin.lag-_UNIT_ says how far: 1s, 2s, 4s and so on.
+While the other host is a second or more behind (modes flush and async), vmtwin.lag-_UNIT_ says how far: 1s, 2s, 4s and so on.
 
 Its helper *vmtwin-errands* does what *vmtwin protect*, *unprotect* and *set* on either host ask of this one, and logs each request.
 

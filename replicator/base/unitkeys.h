@@ -18,8 +18,7 @@ UNIT_KEY("hosts", hosts, LIST, .read = read_hosts, .write = write_hosts, .always
 UNIT_KEY("store", store, TEXT, VT_KEY_TEXT(path_fault), .always_written = true)
 UNIT_KEY("domain", domain, TEXT, VT_KEY_TEXT(domain_fault), .always_written = true)
 UNIT_KEY("mode", mode, WORDS,
-	 VT_KEY_CHOICE("unknown mode; known: sync, semi, async",
-		       [VT_SYNC] = "sync", [VT_SEMI] = "semi", [VT_ASYNC] = "async"),
+	 VT_KEY_CHOICE("unknown mode; known: sync, semi, flush, async", VT_MODE_NAMES),
 	 .preset = "sync", .always_written = true)
 UNIT_KEY("port", port, WORDS, VT_KEY_NUMBER(1, 65535), .preset = "7790", .always_written = true)
 UNIT_KEY("timing", fast, WORDS,

@@ -13,6 +13,7 @@
 #define VMTWIN_CORE_CORE_H
 
 #include "base/timing.h"
+#include "core/ahead.h"
 #include "core/msg.h"
 #include "core/reason.h"
 #include "core/transition.h"
@@ -153,8 +154,8 @@ enum vc_action_type {
 	VC_A_STREAM_END,   /* forget the stream */
 	VC_A_STREAM_TURN,  /* the other end sends from now on */
 	/* mode, until the stream ends or turns. Receiver, semi: a write is acknowledged when it is
-	   in memory. Sender, async: the guest is told ahead of the peer, until vc_ahead_until at
-	   the latest. A new stream begins in sync */
+	   in memory. Sender, async or flush: the guest is told ahead of the peer, until
+	   vc_ahead_until at the latest. A new stream begins in sync */
 	VC_A_MODE,
 	VC_A_ASK_FENCE, /* a VC_E_FENCE read after now */
 	VC_A_FENCE_PEER,
@@ -349,7 +350,7 @@ struct vc_view {
 	enum vc_reason reason; /* why not promotable or not green; NONE */
 };
 
-/* Mode async, on the shell's clock: until when the guest may be told ahead of the peer. A shell
+/* On the shell's clock: until when the guest may be told ahead of the peer. A shell
  * that was stopped must not find out by an event that comes later. */
 uint64_t vc_ahead_until(const struct vc_state *s);
 /* The other host wrote last, and may have acknowledged more than this one has. */

@@ -106,6 +106,8 @@ void mode_note_memory(struct vc_state *s);
 bool mode_memory_survived(const struct vc_state *s);
 /* The disk says: the last writer may have acknowledged more than the other host has (async). */
 bool mode_ahead(const struct vc_state *s);
+/* The stream may hold writes that are acknowledged already. A planned move has to bring them. */
+bool mode_has_tail(const struct vc_state *s);
 /* All that was acknowledged in memory is on the disk now, and no more will be. */
 void mode_written(struct step *x);
 /* A pair era begins from here: in the mode that our file says, until the peer has answered. */

@@ -3,7 +3,8 @@
  * Which mode a pair works in: the stricter one of what the two unit files say. It is agreed with
  * each pair era, and anew when a file changes. Semi: only the host that receives may acknowledge a
  * write that is still in its memory, and only once its disk says that this memory counts. Async:
- * the writer's guest is told ahead of the other host, once both disks say so.
+ * the writer's guest is told ahead of the other host, once both disks say so. Flush: the
+ * same for writes that it will flush. No disk needs to say that, for nothing is owed after a crash.
  */
 #include <string.h>
 
@@ -11,14 +12,17 @@
 #include "core/internal.h"
 
 /* PAIR, ERA: what the speaker's file says; PAIRED, ERA_OK: what is agreed. A release that knows
- * only sync says 0; one that does not know async takes that for sync. */
+ * only sync says 0; one that does not know a mode takes it for sync. */
 static enum vt_mode known(uint64_t mode)
 {
-	return mode <= VT_ASYNC ? (enum vt_mode)mode : VT_SYNC;
+	return mode < VT_MODES ? (enum vt_mode)mode : VT_SYNC;
 }
 
 static enum vt_mode stricter(const struct vc_state *s, uint64_t theirs)
 {
+	/* An older release never says flush, and would take it for sync as an answer. */
+	if ((known(theirs) == VT_FLUSH) != (s->config.mode == VT_FLUSH))
+		return VT_SYNC;
 	return known(theirs) < s->config.mode ? known(theirs) : s->config.mode;
 }
 
@@ -41,13 +45,15 @@ bool vc_may_lack(const struct vc_state *s)
 uint64_t vc_ahead_until(const struct vc_state *s)
 {
 	uint64_t lease_ns = s->certain ? s->lease_end_ns : 0;
-	if (s->pair_mode != VT_ASYNC)
+	if (!vc_lags(s->pair_mode))
 		return 0;
 	return lease_ns > s->promise_end_ns ? lease_ns : s->promise_end_ns;
 }
 
 enum vc_reason vc_stricter_reason(enum vt_mode wanted)
 {
+	if (wanted == VT_FLUSH)
+		return VC_R_MODE_NOT_FLUSH;
 	return wanted == VT_ASYNC ? VC_R_MODE_NOT_ASYNC : VC_R_MODE_STRICTER;
 }
 
@@ -63,6 +69,11 @@ bool mode_ahead(const struct vc_state *s)
 	uint8_t ahead[8];
 	memset(ahead, VC_BOOT_AHEAD, sizeof ahead);
 	return memcmp(s->d.boot_id + 8, ahead, sizeof ahead) == 0;
+}
+
+bool mode_has_tail(const struct vc_state *s)
+{
+	return mode_ahead(s) || s->pair_mode == VT_FLUSH;
 }
 
 bool mode_memory_survived(const struct vc_state *s)
@@ -98,11 +109,11 @@ static void tell_difference(struct step *x)
 		story(x, vc_stricter_reason(x->s->config.mode));
 }
 
-/* Sender: its guest is told ahead of the peer, as both disks say. */
+/* Sender: its guest is told ahead of the peer. */
 static void go_ahead(struct step *x)
 {
-	if (x->s->pair_mode == VT_ASYNC && x->s->sender && x->s->move.stage == VC_MOVE_NONE)
-		act(x, VC_A_MODE)->u.mode = VT_ASYNC;
+	if (vc_lags(x->s->pair_mode) && x->s->sender && x->s->move.stage == VC_MOVE_NONE)
+		act(x, VC_A_MODE)->u.mode = x->s->pair_mode;
 }
 
 void mode_wish(struct vc_state *s)
@@ -172,7 +183,7 @@ void mode_resumed(struct step *x)
 {
 	/* An answer may have been lost, and the peer's disk says already that nothing is missing.
 	 */
-	if (x->s->mode_open && x->s->pair_mode == VT_ASYNC)
+	if (x->s->mode_open && vc_lags(x->s->pair_mode))
 		x->s->pair_mode = VT_SYNC;
 	x->s->mode_asked = x->s->mode_open = x->s->mode_closing = false;
 	go_ahead(x);
@@ -197,7 +208,7 @@ void mode_go_on(struct step *x)
 static void ask(struct step *x)
 {
 	struct vc_state *s = x->s;
-	s->mode_closing = s->pair_mode == VT_ASYNC && !s->mode_closing;
+	s->mode_closing = vc_lags(s->pair_mode) && !s->mode_closing;
 	if (s->mode_closing) {
 		act(x, VC_A_MODE)->u.mode = VT_SYNC;
 		return;

@@ -85,8 +85,8 @@ void move_on_request(struct step *x)
 		move_end(x); /* one whose agent was killed */
 		begin(x, VC_T_MOVE_BEGUN, draw(x));
 		say(x, VC_M_MOVE, s->move.id);
-		/* Async: the peer catches up during the copy, not during the guest's pause. */
-		if (s->pair_mode == VT_ASYNC)
+		/* The peer catches up during the copy, not during the guest's pause. */
+		if (vc_lags(s->pair_mode))
 			act(x, VC_A_MODE)->u.mode = VT_SYNC;
 	}
 	if (why == VC_R_NONE)

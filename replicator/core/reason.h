@@ -111,6 +111,10 @@
 	  "the unit's file on %P does not say mode = async, or %P runs a release that "            \
 	  "does not know it, so the unit works in a stricter mode. Upgrade %P first if its "       \
 	  "release is older, then run `vmtwin mode UNIT async` there")                             \
+	X(MODE_NOT_FLUSH,                                                                          \
+	  "the unit's file on %P does not say mode = flush, or %P runs a release that "            \
+	  "does not know it, so the unit works in mode sync. Upgrade %P first if its "             \
+	  "release is older, then run `vmtwin mode UNIT flush` there")                             \
 	X(LACKS_WRITE,                                                                             \
 	  "this host could not write what it had already acknowledged to %P (mode semi), "         \
 	  "so its copy is incomplete; the log names the cause. It is copied from %P again. "       \

@@ -94,7 +94,7 @@ static void pursue_promote(struct step *x)
 /* Async: the peer may lack acknowledged writes, and gets them only from this stream. */
 static bool owes_tail(const struct vc_state *s)
 {
-	return mode_ahead(s) && s->d.standing == VC_PAIRED;
+	return mode_has_tail(s) && s->d.standing == VC_PAIRED;
 }
 
 /* Nothing more of what is drained will be confirmed. A link that is only away comes back within the
@@ -132,7 +132,7 @@ void request_on_drained(struct step *x)
 		return;
 	/* Async: what was given up was acknowledged. This host pairs anew and brings it over,
 	 * before it leaves or hands over as if all were sent. */
-	if (mode_ahead(s) && s->forgot)
+	if (mode_has_tail(s) && s->forgot)
 		session_apart(x);
 	act(x, VC_A_FLUSH);
 	take_unless_there(x, VC_T_POLICY_CLOSED);
@@ -192,7 +192,7 @@ static void pursue_stop(struct step *x)
 			act(x, VC_A_MODE)->u.mode = VT_SYNC;
 		/* Async: it would wait for all that comes in meanwhile. The one after the link's
 		 * end does not, and the peer has everything. */
-		if (!mode_ahead(s))
+		if (!mode_has_tail(s))
 			act(x, VC_A_FLUSH);
 		act_cpg(x, VC_M_LEAVE, s->pairing, 0);
 		s->leave_sent = true;

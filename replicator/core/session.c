@@ -132,10 +132,9 @@ void session_on_link_down(struct step *x)
 		take(x, VC_T_LINK_LOST);
 		if (s->role == VC_PROMOTING)
 			take(x, VC_T_PROMOTION_GIVEN_UP);
-		/* Async: the bound on the lag holds writes, not the policy, as long as all is kept
-		 * and the peer can't go alone. */
-		if (s->role == VC_PRIMARY && !s->failed &&
-		    !(s->pair_mode == VT_ASYNC && s->certain))
+		/* Async, flush: the bound on the lag holds writes, not the policy, as long as all
+		 * is kept and the peer can't go alone. */
+		if (s->role == VC_PRIMARY && !s->failed && !(vc_lags(s->pair_mode) && s->certain))
 			take_unless_there(x, VC_T_POLICY_FROZEN);
 		story(x, s->policy == VC_POLICY_FROZEN ? VC_R_LINK_LOST : VC_R_LINK_DOWN);
 	} else if (s->phase != VC_APART && s->phase != VC_LOST) {

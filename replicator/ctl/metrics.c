@@ -152,7 +152,7 @@ static const struct family {
      "0 the VM runs. 1 it is in transition, paused or off on purpose. 2 it should run, and does "
      "not.",
      colour_of, .keys = NAMES("vm")},
-    {"lag_seconds", "Mode async: how far the other host is behind.", of_host,
+    {"lag_seconds", "Modes async and flush: how far the other host is behind.", of_host,
      .keys = NAMES("lag_s")},
     {"lag_bytes", "Mode async: what the other host has not confirmed.", of_host,
      .keys = NAMES("lag_bytes")},

@@ -14,9 +14,16 @@
 #include "ctl/ask.h"
 #include "ipc/ask_worker.h"
 
-/* Mode async ends when the other host has everything: after lag_max_s, and some time for the rest.
+/* Modes async and flush end when the other host has everything: after lag_max_s, and some time for
+ * the rest.
  */
 enum { WORKER_MS = 5000, AGREE_MS = 5000, BEHIND_MS = 25000, AGAIN_MS = 100 };
+
+static bool lags(const struct vt_kv *reply)
+{
+	const char *mode = daemon_word(reply, "mode");
+	return strcmp(mode, "async") == 0 || strcmp(mode, "flush") == 0;
+}
 
 /* The worker reads its file again, and is asked until the two hosts have agreed. */
 static int ask(const char *unit, enum vt_mode mode, struct vt_kv *reply, struct vt_fail *fail)
@@ -26,7 +33,7 @@ static int ask(const char *unit, enum vt_mode mode, struct vt_kv *reply, struct 
 		int rc = worker_ask(unit, "mode", WORKER_MS, reply, fail);
 		bool open = strcmp(daemon_word(reply, "connected"), "1") == 0 &&
 			    strcmp(daemon_word(reply, "mode"), vt_mode_name(mode)) != 0;
-		if (rc == 0 && strcmp(daemon_word(reply, "mode"), "async") == 0)
+		if (rc == 0 && lags(reply))
 			end_ns = behind_ns;
 		if (rc != 0 || !open || vt_boottime_ns() >= end_ns)
 			return rc;
@@ -63,10 +70,10 @@ static int tell(const struct vt_command *cmd, const char *unit, enum vt_mode mod
 		       unit, name);
 	else if (in_use)
 		printf("unit %s: works in mode %s from now on\n", unit, name);
-	else if (strcmp(daemon_word(&reply, "mode"), "async") == 0)
+	else if (lags(&reply))
 		printf("unit %s: mode = %s is in its file on this host. The unit works in mode "
-		       "async until %s has received everything; `vmtwin status` shows the mode\n",
-		       unit, name, peer);
+		       "%s until %s has received everything; `vmtwin status` shows the mode\n",
+		       unit, name, daemon_word(&reply, "mode"), peer);
 	else
 		printf("unit %s: mode = %s is in its file on this host. The unit works in mode %s "
 		       "until %s has the same\n",
@@ -94,13 +101,13 @@ static int run_mode(const struct vt_command *cmd, int argc, char **argv)
 	const char *unit = command_unit_argument(cmd, word[0] ? argc - 1 : argc, argv, 0);
 	if (!unit)
 		return EX_BAD_USAGE;
-	enum vt_mode mode = strcmp(word, "semi") == 0	 ? VT_SEMI
-			    : strcmp(word, "async") == 0 ? VT_ASYNC
-							 : VT_SYNC;
-	if (strcmp(word, vt_mode_name(mode)) != 0)
+	enum vt_mode mode = VT_SYNC;
+	while (mode < VT_MODES && strcmp(word, vt_mode_name(mode)) != 0)
+		mode++;
+	if (mode == VT_MODES)
 		return vt_command_error(cmd, EX_BAD_USAGE,
 					"the mode is missing or not known: `vmtwin "
-					"mode %s sync`, or the same with semi or async",
+					"mode %s sync`, or the same with semi, flush or async",
 					unit);
 	if (geteuid() != 0)
 		return vt_command_error(cmd, EX_FAILED, "%s: run this as root; nothing was changed",
@@ -112,20 +119,22 @@ static int run_mode(const struct vt_command *cmd, int argc, char **argv)
 
 const struct vt_command ctl_mode = {
     .name = "mode",
-    .summary = "choose when a write is acknowledged: sync, semi or async",
+    .summary = "choose when a write is acknowledged: sync, semi, flush or async",
     .help =
-	"Usage: vmtwin mode UNIT sync|semi|async\n\n"
+	"Usage: vmtwin mode UNIT sync|semi|flush|async\n\n"
 	"Changes this host's file; 'vmtwin set UNIT mode=MODE' changes both. The VM continues.\n"
-	"sync: a write is acknowledged when both hosts\n"
-	"have written it. semi: when this host has written it and the other one has received\n"
-	"it. A flush waits for both disks in these two modes. async: a write or a flush is\n"
-	"acknowledged when this host has done it. If this host fails, its last writes may be\n"
-	"missing on the other one, up to lag_max_mib and lag_max_s in the unit's file. While the\n"
-	"two hosts' files differ, the stricter mode counts.\n\n"
+	"A write is acknowledged:\n\n"
+	"  sync    when both hosts have written it\n"
+	"  semi    when this host has written it and the other one has received it\n"
+	"  flush   when this host has written it; nothing that the guest has flushed is lost\n"
+	"  async   the same, and so is a flush. If this host fails, its last writes may be\n"
+	"          missing on the other one, up to lag_max_mib and lag_max_s in the unit's file\n\n"
+	"Except in mode async, a flush waits for both disks. While the two hosts' files differ,\n"
+	"the stricter mode counts; sync, if one of them says flush.\n\n"
 	"An older release refuses a unit file with a mode or a key that it does not know, and\n"
 	"may stop a running VM. Never write them into the file on a host with such a release.\n"
 	"Before a downgrade, run this command with sync on both hosts, and remove the keys\n"
-	"resync_max_mbps, undo, lag_max_mib and lag_max_s.\n\n"
+	"that UPGRADING.md lists.\n\n"
 	"Exit codes: 0 done, 1 refused, 4 the worker did not answer, 64 wrong usage.\n",
     .run = run_mode,
 };

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Mode async, for who drives the data path: the guest is answered ahead of the peer. A write, or a
- * flush, is acknowledged when this host has done it.
+ * Modes async and flush, for who drives the data path: the guest is answered ahead of the peer.
+ * What core/ahead.h allows is acknowledged when this host has done it.
  */
 #ifndef VMTWIN_PATH_AHEAD_H
 #define VMTWIN_PATH_AHEAD_H
@@ -9,6 +9,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+
+#include "base/mode.h"
 
 struct data_path;
 
@@ -21,11 +23,12 @@ struct path_ahead {
 /* How far ahead the guest may be told, from the next path_set_ahead on. */
 void path_limit_ahead(struct data_path *path, size_t bytes, uint64_t ns);
 /*
- * Source, policy PATH_PAIR: on: from now on, until the stream ends or turns. off: each operation
- * waits for the peer again; what was answered before stays in flight until path_look_ahead shows
- * none. If the memory for it can't be had, that is logged, and nothing is told ahead.
+ * Source, policy PATH_PAIR: from now on, until the stream ends or turns. In other modes each
+ * operation waits for the peer again; what was answered before stays in flight until
+ * path_look_ahead shows none. If the memory for it can't be had, that is logged, and nothing is
+ * told ahead.
  */
-void path_set_ahead(struct data_path *path, bool on);
+void path_set_ahead(struct data_path *path, enum vt_mode mode);
 /*
  * Until when, on CLOCK_BOOTTIME, the peer is known not to go on alone: only so long the guest is
  * told ahead. A process that was stopped, or slept with its host, finds out before anything else.

@@ -75,9 +75,9 @@ static bool peer_falls_behind(struct path_op *op)
 }
 
 /*
- * Mode semi: both hosts have it, the other one in memory. Mode async: this one has it. And during a
- * resync this one is alone, so nobody waits until the target has taken over the tree, or for the
- * copies that were sent before.
+ * Mode semi: both hosts have it, the other one in memory. Modes async and flush: this one has it.
+ * And during a resync this one is alone, so nobody waits until the target has taken over the tree,
+ * or for the copies that were sent before.
  */
 static bool counts_early(struct path_op *op, enum write_transition *how)
 {
@@ -93,7 +93,7 @@ static bool counts_early(struct path_op *op, enum write_transition *how)
 		return false;
 	bool room = pipeline->early < PATH_EARLY_MAX && pipeline->early_bytes < PATH_EARLY_BYTES;
 	bool in_memory = op->life.owed == OWED_YES && room;
-	*how = in_memory ? WRITE_ANSWERED_SEMI : WRITE_ANSWERED_ASYNC;
+	*how = in_memory ? WRITE_ANSWERED_SEMI : WRITE_ANSWERED_AHEAD;
 	return in_memory || lag_keeps(op);
 }
 

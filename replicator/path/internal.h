@@ -17,6 +17,7 @@
 #define PATH_ROOM (1ull << 30)
 
 struct lag {
+	enum vt_mode mode;
 	size_t max_bytes;
 	uint64_t max_ns;
 	uint64_t until_ns; /* path_trust_ahead */

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/ahead.h"
 #include "path/internal.h"
 
 void path_limit_ahead(struct data_path *path, size_t bytes, uint64_t ns)
@@ -22,17 +23,18 @@ static void close_if_idle(struct data_path *path)
 		lag_ring_close(&path->pipeline->lag.ring);
 }
 
-void path_set_ahead(struct data_path *path, bool on)
+void path_set_ahead(struct data_path *path, enum vt_mode mode)
 {
 	struct lag *lag = &path->pipeline->lag;
-	lag->stream = on && path->role == STREAM_SOURCE ? path->gen : 0;
+	lag->mode = mode;
+	lag->stream = vc_lags(mode) && path->role == STREAM_SOURCE ? path->gen : 0;
 	if (lag->stream && lag->ring.size == 0 && lag_ring_open(&lag->ring, lag->max_bytes) < 0) {
 		lag->stream = 0;
 		vt_log(VT_WARN, path->unit,
-		       "%zu MiB of memory for mode async cannot be had and locked, so each write "
+		       "%zu MiB of memory for mode %s cannot be had and locked, so each write "
 		       "waits for the other host. Lower `lag_max_mib` in the unit's file, or free "
 		       "memory; then restart the unit",
-		       lag->max_bytes >> 20);
+		       lag->max_bytes >> 20, vt_mode_name(mode));
 	}
 	close_if_idle(path);
 }
@@ -41,6 +43,11 @@ bool lag_tells(const struct path_op *op)
 {
 	const struct data_path *path = op->path;
 	if (!lag_is_on(path) || !path_is_guest(op) || path->policy != PATH_PAIR)
+		return false;
+	enum vc_operation kind = op->frame == VF_FLUSH ? VC_FLUSH
+				 : op->of_disk	       ? VC_DISK_WRITE
+						       : VC_OTHER_WRITE;
+	if (!vc_goes_ahead(path->pipeline->lag.mode, kind))
 		return false;
 	/* What both disks may refuse alike is no reason to copy everything again: it waits. */
 	return op->frame == VF_FLUSH || ((op->frame == VF_WRITE || op->frame == VF_ZERO) &&

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Mode async: the guest is answered when this host has done it, ahead of the peer. How far ahead is
- * bounded in bytes and in seconds, and by the stream's window; beyond that it waits for the peer.
- * The frames went out in order and stay in the window until the peer has applied them, so a broken
- * link costs nothing that a resume does not bring.
+ * Modes async and flush: the guest is answered when this host has done it, ahead of the peer. How
+ * far ahead is bounded in bytes and in seconds, and by the stream's window; beyond that it waits
+ * for the peer. The frames went out in order and stay in the window until the peer has applied
+ * them, so a broken link costs nothing that a resume does not bring.
  */
 #ifndef VMTWIN_PATH_LAG_H
 #define VMTWIN_PATH_LAG_H

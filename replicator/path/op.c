@@ -92,7 +92,7 @@ void pipeline_free(struct data_path *path)
 	if (!pipeline)
 		return;
 	range_free(&pipeline->ranges);
-	path_set_ahead(path, false);
+	path_set_ahead(path, VT_SYNC);
 	for (uint32_t i = 0; i < pipeline->slab_count; i++)
 		free(pipeline->slabs[i]);
 	free(pipeline->slabs);

@@ -6,7 +6,8 @@
  *   pipeline.c    order, start and end of an operation (S3)   op.c        the list of free ones
  *   hold.c        when a write is held, and when answered     local_io.c  reads and writes
  *   write_life.h  the states of a write, as one table         flush.c     making things durable
- *   lag.c         mode async                                  disk.c      is this host's disk well?
+ *   lag.c         modes async, flush                           disk.c      is this host's disk
+ * well?
  *
  * The folders, of which each calls only the pipeline and those that come before it here:
  *
@@ -69,6 +70,7 @@ struct path_op {
 	struct vs_inode *inode, *parent, *parent2, *made; /* referenced */
 	uint64_t offset, length;
 	uint32_t zero_mode; /* FALLOC_FL_*, VF_IF_ROOM */
+	bool of_disk;	    /* a guest will flush it: VC_DISK_WRITE */
 	bool cuts_tail;	    /* a hole that is a part of a truncation: see local_tail_next */
 	uint64_t space_due; /* VF_IF_ROOM: bytes that it takes from the disk */
 	struct vp_buf *buf; /* referenced; payload and names lie in it */

@@ -39,9 +39,9 @@
 #define WRITE_OWED_STATES(X)                                     \
 	X(OWED, NO, "the target may drop it if the stream ends") \
 	X(OWED, YES, "the target writes it whatever becomes of the stream")
-#define WRITE_AHEAD_STATES(X)                           \
-	X(AHEAD, NO, "mode async does not apply to it") \
-	X(AHEAD, ALLOWED, "mode async: the guest may be answered before the peer has it")
+#define WRITE_AHEAD_STATES(X)                 \
+	X(AHEAD, NO, "it waits for the peer") \
+	X(AHEAD, ALLOWED, "modes async and flush: the guest may be answered before the peer has it")
 
 #define WRITE_X(part, state, text) part##_##state,
 enum write_guest { WRITE_GUEST_STATES(WRITE_X) };
@@ -109,12 +109,13 @@ struct write_life {
                                                                                                    \
 	X(OWED_HERE, OWED, YES, IS(GUEST, NONE) | IS(PEER, UNSENT) | IS(OWED, NO),                 \
 	  "target: it is acknowledged in memory (mode semi), or its guest may have had an answer " \
-	  "(async)")                                                                               \
+	  "(async, flush)")                                                                        \
 	X(OWED_HEARD, OWED, YES, IS(LOCAL, RUNNING) | IS(LOCAL, DONE) | IS(PEER, SENT),            \
 	  "source: the peer has acknowledged it in memory")                                        \
 	X(AHEAD_ALLOWED, AHEAD, ALLOWED,                                                           \
 	  IS(GUEST, WAITING) | IS(LOCAL, RUNNING) | IS(PEER, SENT) | IS(AHEAD, NO) | UNDER(PAIR),  \
-	  "source: it is sent in mode async, and this disk has room")                              \
+	  "source: it is sent in mode async, or is a disk's write in mode flush; this disk has "   \
+	  "room")                                                                                  \
 	X(AHEAD_HEARD, AHEAD, ALLOWED,                                                             \
 	  IS(GUEST, NONE) | IS(PEER, UNSENT) | IS(OWED, NO) | IS(AHEAD, NO),                       \
 	  "target: its frame says so")                                                             \
@@ -138,10 +139,10 @@ struct write_life {
 	  IS(GUEST, WAITING) | IS(LOCAL, DONE) | IS(PEER, SENT) | IS(PEER, FAILED) |               \
 	      IS(OWED, YES) | UNDER(PAIR),                                                         \
 	  "mode semi: the peer has it in memory, within a bound")                                  \
-	X(ANSWERED_ASYNC, GUEST, ANSWERED_EARLY,                                                   \
+	X(ANSWERED_AHEAD, GUEST, ANSWERED_EARLY,                                                   \
 	  IS(GUEST, WAITING) | IS(LOCAL, DONE) | IS(PEER, SENT) | IS(PEER, FAILED) |               \
 	      IS(AHEAD, ALLOWED) | UNDER(PAIR),                                                    \
-	  "mode async: the lag is within its bounds, and the lease lasts")                         \
+	  "the lag is within its bounds, and the lease lasts (S1F in mode flush)")                 \
 	X(GIVEN_UP, GUEST, GIVEN_UP, IS(GUEST, WAITING) | UNDER(FAILED) | UNDER(READONLY),         \
 	  "this host may not write any more")                                                      \
                                                                                                    \

@@ -51,8 +51,9 @@ static void put_start(FILE *out, const struct sv_unit *unit, const struct sv_hos
 			left->ready.takeover_s);
 	else
 		fprintf(out, "%s starts on %s", unit->name, left->name);
-	fputs(is(gone->mode, "async") ? ", and its last writes may be lost (mode async)"
-				      : ", and no acknowledged write is lost",
+	fputs(is(gone->mode, "async")	? ", and its last writes may be lost (mode async)"
+	      : is(gone->mode, "flush") ? ", and nothing is lost that its guest has flushed"
+					: ", and no acknowledged write is lost",
 	      out);
 }
 

@@ -298,7 +298,8 @@ static void put_details(FILE *out, const char *unit, const struct sv_host *h)
 		fprintf(out, "  older copy kept, %s old",
 			vt_duration_text(age > 0 ? (long)age : 0, words));
 	}
-	if (strcmp(h->mode, "semi") == 0 || strcmp(h->mode, "async") == 0)
+	if (strcmp(h->mode, "semi") == 0 || strcmp(h->mode, "flush") == 0 ||
+	    strcmp(h->mode, "async") == 0)
 		fprintf(out, "  mode %s", h->mode);
 	if (h->lag_s > 0)
 		fprintf(out, ", %.1f MiB from %ld s not confirmed",

@@ -35,6 +35,7 @@ struct vs_inode {
 	uint64_t id;	  /* session's id, 0: none */
 	uint64_t lookups; /* held by the kernel's FUSE client */
 	bool reopens; /* in a live move, QEMU has opened it for reading: for writing, that waits */
+	bool is_disk; /* its last write had O_DIRECT */
 	uint32_t opens;	  /* open by the FUSE client */
 	uint32_t refs;	  /* held by operations, which may be using its data descriptors */
 	uint32_t kept;	  /* held by lists of files */

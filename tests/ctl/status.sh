@@ -315,7 +315,7 @@ test_mode() {
 	was=$(cat $file)
 	expect 64 "which unit?" "$vmtwin" mode
 	# shellcheck disable=SC2016 # a command in the message
-	expect 64 'vmtwin mode vm1 sync`, or the same with semi or async' "$vmtwin" mode vm1
+	expect 64 'vmtwin mode vm1 sync`, or the same with semi, flush or async' "$vmtwin" mode vm1
 	expect 64 "not known" "$vmtwin" mode vm1 fast
 	expect 1 "no unit 'vm2'" "$vmtwin" mode vm2 semi
 	same "nothing was changed" "$was" "$(cat $file)"

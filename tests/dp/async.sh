@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2154 # variables of lib.sh
-# Mode async: the guest is answered by this host alone, up to a bound. Sourced by lib.sh; what it calls is there when it runs.
+# Modes async and flush: the guest is answered by this host alone, up to a bound. Sourced by lib.sh; what it calls is there when it runs.
 
 # async_up MIB MS: with a file of 4 MiB, and the room that such acknowledgements need.
 async_up() {
@@ -39,6 +39,24 @@ test_async_link_away() {
 	must link up && must wait up 10 && compare || return
 	grep -q 'broken' "$WORK/out" && { fail "the stream broke" || return; }
 	[ "$(byte "$SB" 349)$(byte "$SB" 0)" = bc ] || fail "what was written meanwhile is missing"
+}
+
+# waits_for_the_link WHAT DD-OPTION...
+waits_for_the_link() {
+	local writer
+	must link down || return
+	dd if=/dev/urandom of="$MA/f" bs=4k count=1 status=none "${@:2}" &
+	writer=$!
+	write_is_held && ! has_ended $writer || fail "$1 does not wait for the other host" || return
+	must link up && must wait up 10 && wait $writer
+}
+test_flush_waits_for_what_is_not_cached() {
+	async_up 16 60000 && must cache a 16 60000 && must link down || return
+	timeout 60 dd if=/dev/urandom of="$MA/f" bs=4k count=100 oflag=direct conv=notrunc status=none &&
+		timeout 60 xfs_io -d -c 'fpunch 64k 64k' "$MA/f" || fail "a disk's write waits for the link" || return
+	must link up && must wait up 10 || return
+	waits_for_the_link "a flush" oflag=direct conv=notrunc,fdatasync && waits_for_the_link O_DSYNC oflag=direct,dsync conv=notrunc &&
+		waits_for_the_link "a write without O_DIRECT" conv=notrunc && compare
 }
 
 test_async_link_drops_under_load() {

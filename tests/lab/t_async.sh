@@ -10,12 +10,6 @@ stamped=$(mktemp)
 stamping=$!
 trap 'kill $stamping 2>/dev/null; rm -f "$stamped"' EXIT
 
-mode_is() { # MODE: both hosts say so
-	local both
-	both=$(quiet_on host1 timeout 15 vmtwin status vm1 --json | jq -r '[.units[0].hosts[].mode] | join(" ")')
-	[ "$both" = "$1 $1" ] || { echo "the modes are: $both"; return 1; }
-}
-becomes() { wait_for 40 mode_is "$1" >/dev/null || mode_is "$1"; }
 # lag_max_s, and a second for the guest's console.
 tail_only() { oracle --tail 6 "$stamped"; }
 missing() { tail_only | sed -n 's/^missing at the end, as allowed: //p'; }
@@ -25,7 +19,7 @@ need "vm1 is ready" vm1_ready
 starts="$(boots) $(vm_host)"
 check "async in one file: it stays in sync" says 0 "until host2 has the same" on host1 vmtwin mode vm1 async
 check "... and in the other one" says 0 "works in mode async" on host2 vmtwin mode vm1 async
-check "... both hosts say async" becomes async || exit
+check "... both hosts say async" mode_becomes async || exit
 check "the VM goes on" goes_on 100
 check "... and never stopped" test "$starts" = "$(boots) $(vm_host)"
 check "explain says what a failure would cost" tells "$(other "$(vm_host)")" 'may be missing here: at most 16 MiB, from 5 s' explain vm1
@@ -65,7 +59,7 @@ for ((i = 1; i <= cuts; i++)); do
 	check "async, cut $i/$cuts: the log says so" tells "$(other "$victim")" 'may have acknowledged writes that it had not sent' log vm1
 	check "async, cut $i/$cuts: explain, too" tells "$(other "$victim")" 'the last writes before it may be missing' explain vm1
 	check "async, cut $i/$cuts: $victim is back as SECOND green" becomes_green || exit
-	check "async, cut $i/$cuts: both hosts say async again" becomes async || exit
+	check "async, cut $i/$cuts: both hosts say async again" mode_becomes async || exit
 done
 [ "$VT_SOAK" = no ] || check "something was missing" test "$(missing)" -gt 0
 
@@ -80,7 +74,7 @@ check "... PRIM and SECOND green" becomes_green || exit
 
 check "sync in one file counts" says 0 "works in mode sync" on host2 vmtwin mode vm1 sync
 check "sync in the other one" says 0 "works in mode sync" on host1 vmtwin mode vm1 sync
-check "... both hosts say sync" becomes sync
+check "... both hosts say sync" mode_becomes sync
 [ "$VT_SOAK" = yes ] || exit 0
 victim=$(vm_host)
 reads=$(founds)

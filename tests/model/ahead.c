@@ -2,7 +2,8 @@
 /*
  * Mode async: the guest is told of a write ahead of the other host. Where the unit goes on without
  * the writer, such a write may be missing: only the last one, and the solo era says so. One write
- * may be ahead here: that is the bound on the lag.
+ * may be ahead here: that is the bound on the lag. In mode flush no disk and no era says anything
+ * of it, but no write may be missing that an answered flush has covered.
  */
 #include <string.h>
 
@@ -15,7 +16,7 @@ void m_set_mode(struct m_world *w, unsigned h, enum vt_mode mode)
 {
 	struct m_shell *me = &w->host[h].s;
 	me->semi = mode == VT_SEMI;
-	me->ahead = mode == VT_ASYNC && me->stream == M_SOURCE;
+	me->ahead = vc_lags(mode) && me->stream == M_SOURCE;
 	m_settle_pending(w, h, false);
 }
 
@@ -47,7 +48,7 @@ void m_told_ahead(struct m_world *w, unsigned h, unsigned write)
 	me->s.early = (uint8_t)(1u << write);
 	me->s.early_seq = me->s.pending_seq;
 	me->s.lead |= me->s.early & (uint8_t)~peer->s.cache;
-	if (!m_disk_ahead(me) || !m_disk_ahead(peer))
+	if (m_mode == VT_ASYNC && (!m_disk_ahead(me) || !m_disk_ahead(peer)))
 		m_violate(w, "async: acknowledged ahead of the other host, and not both disks say "
 			     "that this may be");
 }
@@ -63,6 +64,32 @@ bool m_confirm_early(struct m_shell *me, const struct m_item *item)
 		return false;
 	m_forget_early(me);
 	return true;
+}
+
+static bool peer_flushes(const struct m_world *w, unsigned h)
+{
+	const struct m_shell *me = &w->host[h].s, *peer = &w->host[1 - h].s;
+	return me->stream == M_SOURCE && me->flowing && w->env.connected && peer->worker &&
+	       peer->flowing && m_drained(me);
+}
+
+bool m_may_commit(const struct m_world *w, unsigned h)
+{
+	const struct m_host *me = &w->host[h];
+	if (m_mode != VT_FLUSH || !me->s.worker || !(w->env.hold[h] & ~w->env.committed))
+		return false;
+	if (me->s.policy == VC_POLICY_SOLO && me->s.stream == M_NONE)
+		return true;
+	return (me->s.policy == VC_POLICY_PAIR && peer_flushes(w, h)) ||
+	       (m_may_tell_ahead(me) && vc_goes_ahead(m_mode, VC_FLUSH));
+}
+
+void m_commit(struct m_world *w, unsigned h)
+{
+	w->host[h].s.durable = w->host[h].s.cache;
+	if (peer_flushes(w, h))
+		w->host[1 - h].s.durable = w->host[1 - h].s.cache;
+	w->env.committed |= w->env.hold[h];
 }
 
 /* Host h has written it: from here on it answers for it too. */
@@ -100,7 +127,9 @@ static void goes_on(struct m_world *w, unsigned h)
 		m_violate(w, "async: more is missing than the bound");
 	if (missing && me->s.cache > missing) /* cells are written in the order of their numbers */
 		m_violate(w, "async: a write is missing, and a later one is not");
-	me->s.tail_due |= missing != 0;
+	if (w->env.committed & ~me->s.cache)
+		m_violate(w, "S1F: the unit goes on without a write that its guest has flushed");
+	me->s.tail_due |= missing && m_mode == VT_ASYNC;
 	give_up(w, missing);
 	w->host[1 - h].s.lead = 0;
 	if (m_disk_ahead(me))
@@ -118,12 +147,13 @@ void m_ahead_record(struct m_world *w, unsigned h, const struct vc_durable *d)
 	struct m_host *me = &w->host[h];
 	if (me->disk.standing == VC_SYNCING && d->standing == VC_PAIRED)
 		w->host[1 - h].s.lead = 0; /* the resync has brought it */
-	if (me->disk.standing == VC_PAIRED && d->standing == VC_PAIRED && !says_ahead(d) &&
+	bool marked = m_mode == VT_ASYNC && me->disk.standing == VC_PAIRED;
+	if (marked && d->standing == VC_PAIRED && !says_ahead(d) &&
 	    (missing_at(w, 0) || missing_at(w, 1)))
 		m_violate(w, "async: writes are missing, and the disk does not say any more that "
 			     "this may be");
-	if (me->disk.standing == VC_PAIRED && d->standing == VC_SYNCING &&
-	    w->host[1 - h].disk.standing != VC_SOLO && missing_at(w, 1 - h))
+	if (marked && d->standing == VC_SYNCING && w->host[1 - h].disk.standing != VC_SOLO &&
+	    missing_at(w, 1 - h))
 		m_violate(w, "async: the last writer gives up its copy, and nobody went on alone");
 	if (me->disk.standing == VC_SOLO || d->standing != VC_SOLO)
 		return;

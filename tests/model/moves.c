@@ -218,6 +218,8 @@ static void list_guest(struct list *l, unsigned h)
 		add(l, M_WRITE_IT, h, 0);
 	if (me->powered && me->cache != me->durable && left(l, b->flushes))
 		add(l, M_FLUSH_IT, h, 0);
+	if (m_may_commit(l->w, h) && left(l, b->flushes))
+		add(l, M_COMMIT, h, 0);
 }
 
 /* libvirt resumes either QEMU at any time, also both: it may have lost its connection. */
@@ -355,6 +357,7 @@ static void pay(struct m_world *w, m_move move, const struct m_scope *scope)
 		spend(&b->writes);
 		break;
 	case M_FLUSH_IT:
+	case M_COMMIT:
 		spend(&b->flushes);
 		break;
 	case M_PROMOTE:
@@ -599,6 +602,9 @@ static void do_one(struct m_world *w, m_move move, const struct m_scope *scope)
 		break;
 	case M_VM_KILL:
 		m_vm_end(w, h);
+		break;
+	case M_COMMIT:
+		m_commit(w, h);
 		break;
 	case M_OVERTAKE:
 		m_overtake(me);

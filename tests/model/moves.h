@@ -60,6 +60,7 @@ enum m_move_type {
 	M_VM_DONE,  /* the agent ends the move */
 	M_VM_AGAIN, /* its QEMU was refused, and opens once more */
 	M_OVERTAKE, /* MOVE is read while the write before it still waits for the disk */
+	M_COMMIT,   /* a flush of its guest is answered */
 	M_MOVE_TYPES
 };
 

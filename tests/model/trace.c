@@ -107,6 +107,7 @@ static const char *const move_names[M_MOVE_TYPES] = {
     [M_VM_KILL] = "its QEMU is killed",
     [M_VM_DONE] = "its agent ends the move",
     [M_VM_AGAIN] = "its QEMU opens its files once more",
+    [M_COMMIT] = "answers a flush of its guest",
     [M_OVERTAKE] = "gets to MOVE before it has written what came before",
 };
 
@@ -224,7 +225,7 @@ void m_print_host(const struct m_world *w, unsigned h, FILE *out)
 		me->s.in_group ? "" : ", no master");
 	if (m_maps_kept)
 		fprintf(out, ", log %x dirty %x", me->s.log, me->s.dirty);
-	if (m_mode == VT_ASYNC)
+	if (vc_lags(m_mode))
 		fprintf(out, ", ahead %x early %x", me->s.lead, me->s.early);
 	if (m_vm_moves && me->s.worker)
 		fprintf(out, ", move %s, QEMU %s", vc_machine_state_name(VC_OF_MOVE, s->move.stage),

@@ -145,7 +145,8 @@ struct m_env {
 	uint16_t held;	 /* bits of enum m_channel */
 	bool lied;	 /* a success without effect; an exception once the ring is cut */
 	bool disturbed;	 /* by a fault or a request, or a wait of a move has ended */
-	uint8_t next_write, spare[3];
+	uint8_t committed; /* mode flush: cells that an answered flush has covered */
+	uint8_t next_write, spare[2];
 	struct m_branches split;
 };
 
@@ -237,6 +238,9 @@ void m_set_mode(struct m_world *w, unsigned h, enum vt_mode mode);
 bool m_disk_ahead(const struct m_host *me);	/* its record says so */
 bool m_may_tell_ahead(const struct m_host *me); /* as far as the core allows it */
 void m_told_ahead(struct m_world *w, unsigned h, unsigned write);
+/* Mode flush: a flush of the guest could be answered now; it is. */
+bool m_may_commit(const struct m_world *w, unsigned h);
+void m_commit(struct m_world *w, unsigned h);
 void m_forget_early(struct m_shell *me);
 bool m_confirm_early(struct m_shell *me, const struct m_item *item); /* false: another write */
 void m_caught_up(struct m_world *w, unsigned h, unsigned write);

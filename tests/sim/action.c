@@ -128,7 +128,7 @@ void sim_perform(struct world *w, unsigned h, const struct vc_action *a)
 		break;
 	case VC_A_MODE:
 		me->semi = a->u.mode == VT_SEMI;
-		me->ahead = a->u.mode == VT_ASYNC && me->stream == SIM_SOURCE;
+		me->ahead = me->stream == SIM_SOURCE ? a->u.mode : VT_SYNC;
 		sim_settle_requests(w, h);
 		break;
 	case VC_A_CPG_SEND:

@@ -2,7 +2,7 @@
 /*
  * Mode async: the guest is told ahead of the other host. What it was told so may be missing where
  * the unit goes on without this host: only the end, no more than the bound, and the log of eras
- * says so.
+ * says so. In mode flush nothing says so, and only what the guest has not flushed may be missing.
  */
 #include <string.h>
 
@@ -25,11 +25,21 @@ bool sim_disk_ahead(const struct host *me)
 	return true;
 }
 
+/* Every fifth write stands for NVRAM. */
+static bool is_of_disk(unsigned write)
+{
+	return write % 5 != 0;
+}
+
 bool sim_tells_ahead(const struct world *w, unsigned h, const struct request *r)
 {
 	const struct host *me = &w->host[h];
-	return me->ahead && me->policy == VC_POLICY_PAIR && r->seq && !r->peer_has_it &&
-	       me->early_count < SIM_AHEAD && sim_clock(w, h) < vc_ahead_until(&me->core);
+	enum vc_operation kind = r->flush		? VC_FLUSH
+				 : is_of_disk(r->write) ? VC_DISK_WRITE
+							: VC_OTHER_WRITE;
+	return vc_goes_ahead(me->ahead, kind) && me->policy == VC_POLICY_PAIR && r->seq &&
+	       !r->peer_has_it && me->early_count < SIM_AHEAD &&
+	       sim_clock(w, h) < vc_ahead_until(&me->core);
 }
 
 void sim_told(struct world *w, unsigned h, const struct request *r)
@@ -39,7 +49,11 @@ void sim_told(struct world *w, unsigned h, const struct request *r)
 	w->n.ahead++;
 	if (!r->flush)
 		sim_add(&me->lead, r->write);
-	if (!sim_disk_ahead(me) || !sim_disk_ahead(&w->host[1 - h]))
+	if (me->ahead == VT_FLUSH && !r->flush && is_of_disk(r->write)) {
+		sim_add(&me->cached, r->write);
+		sim_add(&w->host[1 - h].at_risk, r->write); /* until a flush (S1F) */
+	}
+	if (me->ahead == VT_ASYNC && (!sim_disk_ahead(me) || !sim_disk_ahead(&w->host[1 - h])))
 		sim_violation(w, h,
 			      "async: acknowledged ahead of the other host, and not both disks say "
 			      "that this may be");
@@ -109,6 +123,14 @@ static struct cells missing_at(const struct world *w, unsigned h)
 	return missing;
 }
 
+/* Of those, what is more than a write cache may lose. */
+static bool is_loss(const struct world *w, unsigned h, struct cells missing)
+{
+	for (unsigned i = 0; i < WORDS; i++)
+		missing.bit[i] &= ~w->host[1 - h].cached.bit[i] | w->flushed_by[h].bit[i];
+	return !empty(&missing);
+}
+
 void sim_tail_left(struct world *w, unsigned h)
 {
 	struct host *me = &w->host[h], *writer = &w->host[1 - h];
@@ -124,8 +146,15 @@ void sim_tail_left(struct world *w, unsigned h)
 	if (count(&missing) > SIM_AHEAD && !w->branched)
 		sim_violation(w, h, "async: more is missing than the bound");
 	sim_say(w, h, "goes on without the other host's last writes", "");
+	bool loss = is_loss(w, h, missing);
+	if (loss && !sim_disk_ahead(me) && !w->branched)
+		sim_violation(w, h,
+			      "S1F: the unit goes on without a write that was flushed, or is not a "
+			      "disk's");
 	give_up(w, &missing);
 	w->n.tails++;
+	if (!loss)
+		return;
 	if (me->disk.standing == VC_SOLO)
 		check_mark(w, h, &me->disk);
 	else
@@ -137,7 +166,7 @@ void sim_tail_marked(struct world *w, unsigned h, const struct vc_durable *durab
 {
 	struct cells missing = missing_at(w, h);
 	if (durable->standing == VC_PAIRED && durable->boot_id[15] != VC_BOOT_AHEAD &&
-	    w->host[h].disk.standing == VC_PAIRED && !empty(&missing) && !w->branched)
+	    w->host[h].disk.standing == VC_PAIRED && is_loss(w, h, missing) && !w->branched)
 		sim_violation(w, h,
 			      "async: writes are missing, and the disk does not say any more that "
 			      "this may be");

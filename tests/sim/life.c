@@ -40,6 +40,7 @@ void sim_begin(struct world *w, uint64_t seed, FILE *trace)
 	w->keeps_logs = dice(w, 4);
 	w->logs_far = dice(w, 4);
 	w->maps_come_and_go = dice(w, 4) == 0;
+	w->lagging = seed / 3 % 2 ? VT_ASYNC : VT_FLUSH;
 	w->async_too = seed % 3 == 2 && (w->class == SIM_PLAIN || w->class == SIM_WILD_CLOCKS);
 	w->verifies = seed % 5 == 4 && w->class == SIM_PLAIN;
 	w->modes_change = seed % 3 == 1;
@@ -245,11 +246,11 @@ static bool forking(struct world *w, struct sim_op *op)
 	return true;
 }
 
-/* Mostly semi on both, or async. */
+/* Mostly semi on both, or async, or flush. */
 static struct sim_op edit_mode(struct world *w, unsigned h)
 {
 	if (w->async_too)
-		return op_of(w, SIM_OP_MODE, h, dice(w, 4) ? VT_ASYNC : dice(w, 2));
+		return op_of(w, SIM_OP_MODE, h, dice(w, 4) ? w->lagging : dice(w, VT_MODES));
 	if (dice(w, 4) == 0)
 		return op_of(w, SIM_OP_WRITE_FAILED, h, 0);
 	return op_of(w, SIM_OP_MODE, h, dice(w, 8) ? VT_SEMI : VT_SYNC);

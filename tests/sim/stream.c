@@ -125,7 +125,8 @@ void sim_stream_begin(struct world *w, unsigned h, enum stream stream)
 	me->stream = stream;
 	me->checkpoint = false;
 	me->next_seq = me->applied_seq = 1;
-	me->semi = me->ahead = false;
+	me->semi = false;
+	me->ahead = VT_SYNC;
 	me->early_count = 0;
 	me->resumable = true;
 	me->failed_by_core = false;

@@ -65,7 +65,7 @@ void world_start_worker(struct world *w, unsigned h)
 	me->conn = 0;
 	me->req_count = me->early_count = 0;
 	me->stream = SIM_NONE;
-	me->ahead = false;
+	me->ahead = VT_SYNC;
 	me->flowing = me->draining = me->waiting = me->overrun = false;
 	me->in_count = me->heard_count = me->event_count = me->acts.count = me->act_at = 0;
 	me->policy = VC_POLICY_READONLY;

@@ -174,7 +174,8 @@ struct host {
 	bool map_lost;			 /* no start finds the file */
 	struct cells named;		 /* of a resync: what is compared */
 	struct cells alone;		 /* acknowledged by it alone since the last resync began */
-	bool ahead;			 /* its guest is told ahead of the other host */
+	enum vt_mode ahead;		 /* by which its guest is told ahead of the other host */
+	struct cells cached;		 /* of lead: told in mode flush */
 	struct request early[SIM_AHEAD]; /* so, and not confirmed yet */
 	unsigned early_count;
 	struct cells loose; /* acknowledged while its disk said async */
@@ -297,10 +298,11 @@ struct world {
 	bool keeps_undo, keeps_maps, keeps_logs, logs_far;
 	/* a worker may be told to keep none, and the next one to keep them again */
 	bool maps_come_and_go;
-	bool modes_change; /* now and then a unit's file is edited */
-	bool async_too;	   /* also to async */
-	bool verifies;	   /* and finds flaws */
-	bool moves;	   /* the VM, live */
+	bool modes_change;    /* now and then a unit's file is edited */
+	bool async_too;	      /* also to async and flush, */
+	enum vt_mode lagging; /* mostly to this one */
+	bool verifies;	      /* and finds flaws */
+	bool moves;	      /* the VM, live */
 	unsigned script_at;
 	FILE *trace;
 	const char *violation;
@@ -422,7 +424,8 @@ void sim_settle_requests(struct world *w, unsigned h);
 /* Answers all requests with an error. */
 void sim_fail_requests(struct world *w, unsigned h);
 
-/* ---- ahead.c: mode async -------------------------------------------------------------------- */
+/* ---- ahead.c: modes async and flush
+ * -------------------------------------------------------------- */
 
 /* Its disk says that the last writer may have acknowledged more than the other host has. */
 bool sim_disk_ahead(const struct host *me);

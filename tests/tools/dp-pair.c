@@ -22,6 +22,7 @@
  *   link up|down|drop  drop: down and at once up again, resumed when up
  *   memory NODE on|off what NODE receives is acknowledged in memory (mode semi)
  *   ahead NODE MIB MS  its guest is told ahead of the other (mode async), so far at most; 0: not
+ *   cache NODE MIB MS  the same in mode flush
  *   turn, end          the stream's hand-over and end, on both
  *   check NODE MS      breaks the stream if the peer has not answered for that long
  *   verify NODE compare DIR   answered when it has ended; what differs is printed as "found
@@ -307,12 +308,12 @@ static void do_sync(struct pair *p, struct node *source, bool by_map)
 	data_path_start_source(source->path, by_map);
 }
 
-static void set_ahead(struct node *n, size_t mib, uint64_t ms)
+static void set_ahead(struct node *n, enum vt_mode mode, size_t mib, uint64_t ms)
 {
 	n->ahead = mib > 0;
 	path_limit_ahead(n->path, mib << 20, ms * 1000000u);
 	path_trust_ahead(n->path, UINT64_MAX);
-	path_set_ahead(n->path, n->ahead);
+	path_set_ahead(n->path, n->ahead ? mode : VT_SYNC);
 }
 
 static void do_stat(struct node *n)
@@ -449,8 +450,9 @@ static void command(struct pair *p)
 		return;
 	} else if (strcmp(words[0], "memory") == 0) {
 		stream_set_memory(n->path, strcmp(words[2], "on") == 0 ? on_lacks : NULL, n);
-	} else if (strcmp(words[0], "ahead") == 0) {
-		set_ahead(n, strtoull(words[2], NULL, 10), strtoull(words[3], NULL, 10));
+	} else if (strcmp(words[0], "ahead") == 0 || strcmp(words[0], "cache") == 0) {
+		set_ahead(n, words[0][0] == 'a' ? VT_ASYNC : VT_FLUSH, strtoull(words[2], NULL, 10),
+			  strtoull(words[3], NULL, 10));
 	} else if (strcmp(words[0], "drain") == 0) {
 		path_drain(n->path, done_ctx, p);
 		return;

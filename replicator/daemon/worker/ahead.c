@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Mode async: what core and data path have to know of each other, and what status shows. */
+/* Modes async and flush: what core and data path have to know of each other, and what status shows.
+ */
 #include "daemon/worker/worker.h"
 
 #include <stdio.h>
@@ -15,11 +16,11 @@ static unsigned limit_s(const struct worker *w)
 	return w->conf.lag_max_s < most_s ? w->conf.lag_max_s : most_s;
 }
 
-void wk_set_ahead(struct worker *w, bool on)
+void wk_set_ahead(struct worker *w, enum vt_mode mode)
 {
 	path_limit_ahead(w->path, (size_t)w->conf.lag_max_mib << 20,
 			 limit_s(w) * 1000u * VT_NS_PER_MS);
-	path_set_ahead(w->path, on);
+	path_set_ahead(w->path, mode);
 }
 
 void wk_trust_ahead(struct worker *w)
@@ -62,7 +63,7 @@ void wk_mode_words(const struct worker *w, enum vt_mode used, char *out, size_t 
 			 "the last writes of %s may be missing here (mode async): at most %u MiB, "
 			 "from %u s",
 			 w->who.peer_name, w->conf.lag_max_mib, limit_s(w));
-	else if (used < w->conf.mode) /* a laxer one is about to end */
+	else if (used < w->conf.mode && used != VT_ASYNC) /* a laxer one is about to end */
 		wk_reason_text(w, vc_stricter_reason(w->conf.mode), out, cap);
 }
 
@@ -76,7 +77,9 @@ void wk_loss_words(const struct worker *w, char *out, size_t cap)
 		wk_mode_words(w, VT_ASYNC, out, cap);
 	else
 		snprintf(out, cap, "nothing is lost: this copy has every write that %s",
-			 w->was_paired ? "was acknowledged to the VM" : "the guest had flushed");
+			 w->was_paired && w->core.pair_mode != VT_FLUSH
+			     ? "was acknowledged to the VM"
+			     : "the guest had flushed");
 }
 
 void wk_lag_words(const struct worker *w, char *out, size_t cap)
@@ -94,12 +97,13 @@ void wk_lag_words(const struct worker *w, char *out, size_t cap)
 			 "be missing here: at most %u MiB, from %u s\n",
 			 peer, peer, w->conf.lag_max_mib, limit_s(w));
 	} else if (w->core.role != VC_SECONDARY && w->core.d.standing == VC_PAIRED &&
-		   w->core.pair_mode == VT_ASYNC) {
+		   vc_lags(w->core.pair_mode)) {
 		path_look_ahead(w->path, &ahead);
 		snprintf(out, cap,
-			 "mode async: %u writes and flushes, %.1f MiB, are acknowledged and not "
+			 "mode %s: %u operations, %.1f MiB, are acknowledged and not "
 			 "confirmed by %s, the oldest for %llu ms. At most %u MiB and %u s\n",
-			 ahead.writes, (double)ahead.bytes / (1 << 20), peer,
+			 vt_mode_name(w->core.pair_mode), ahead.writes,
+			 (double)ahead.bytes / (1 << 20), peer,
 			 (unsigned long long)(ahead.ns / VT_NS_PER_MS), w->conf.lag_max_mib,
 			 limit_s(w));
 	}

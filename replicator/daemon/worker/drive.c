@@ -293,7 +293,7 @@ static bool perform(struct worker *w, const struct vc_action *a)
 		break;
 	case VC_A_MODE:
 		stream_set_memory(w->path, a->u.mode == VT_SEMI ? on_lacks : NULL, w);
-		wk_set_ahead(w, a->u.mode == VT_ASYNC);
+		wk_set_ahead(w, a->u.mode);
 		break;
 	case VC_A_ASK_FENCE:
 		w->master.out.type = VW_ASK_FENCE_STATE;

@@ -347,7 +347,7 @@ void wk_report(struct worker *w)
 		vt_kv_add(kv, "text", "%s", text);
 	if (wk_undo_usable(w))
 		vt_kv_add(kv, "older_copy", "%lld", (long long)w->undo.older.last_write_s);
-	if (mode == VT_ASYNC && w->core.role != VC_SECONDARY) {
+	if (vc_lags(mode) && w->core.role != VC_SECONDARY) {
 		vt_kv_add(kv, "lag_s", "%u", lag.s);
 		vt_kv_add(kv, "lag_bytes", "%llu", (unsigned long long)lag.bytes);
 	}

@@ -221,8 +221,8 @@ void wk_report(struct worker *w);
  */
 void wk_resync_limit(struct worker *w, uint64_t now);
 
-/* ahead.c: mode async */
-void wk_set_ahead(struct worker *w, bool on);
+/* ahead.c: modes async and flush */
+void wk_set_ahead(struct worker *w, enum vt_mode mode);
 /* After each decision: until when the guest may be told ahead of the other host. */
 void wk_trust_ahead(struct worker *w);
 /* The guest was told of something that the other host has not confirmed. */

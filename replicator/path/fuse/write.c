@@ -178,6 +178,8 @@ static void write_file(const struct front_call *call)
 	op->buf = front_buffer(path, size);
 	op->payload =
 	    op->buf == path->front->current ? call->bytes : memcpy(op->buf->mem, call->bytes, size);
+	/* With O_DSYNC too: the answer waits for the flush that follows it at once. */
+	op->of_disk = op->inode->is_disk = call->mode & O_DIRECT;
 	op->frame = VF_WRITE;
 	op->start = write_start;
 	path_guest_submit(op);
@@ -210,6 +212,7 @@ static void allocate(const struct front_call *call)
 	op->offset = (uint64_t)call->offset;
 	op->length = (uint64_t)call->length;
 	op->zero_mode = (uint32_t)call->mode;
+	op->of_disk = op->inode->is_disk; /* this request does not have the flags of its open */
 	op->frame = VF_ZERO;
 	op->start = zero_start;
 	path_guest_submit(op);

@@ -154,7 +154,7 @@ void stream_forget_window(struct data_path *path)
 			path_take(op, WRITE_STREAM_ENDED);
 	path->next_seq = 1;
 	path->oldest_seq = 1;
-	path_set_ahead(path, false);
+	path_set_ahead(path, VT_SYNC);
 }
 
 static void guest_acked(struct path_op *op)

@@ -109,6 +109,13 @@ becomes_well() {
 	fi
 }
 
+mode_is() { # MODE: both hosts say so
+	local both
+	both=$(quiet_on host1 timeout 15 vmtwin status vm1 --json | jq -r '[.units[0].hosts[].mode] | join(" ")')
+	[ "$both" = "$1 $1" ] || { echo "the modes are: $both"; return 1; }
+}
+mode_becomes() { wait_for 40 mode_is "$1" >/dev/null || mode_is "$1"; }
+
 vm_runs_on() { [ "$(quiet_on "$1" timeout 10 virsh -q domstate vm1 | head -n1)" = running ]; }
 
 # The host whose VM runs; fails unless it is exactly one. A libvirtd that has just gone on after a hang gets a moment to answer.

@@ -168,7 +168,7 @@ static const struct {
     {GOOD "lease_ms = 4999\n", "f:3: lease_ms = '4999': must be a whole number from 5000"},
     {GOOD "link_timeout_ms = 60001\n", "f:3: link_timeout_ms = '60001': must be a whole number"},
     {GOOD "outdate_timeout_ms = 0\n", "f:3: outdate_timeout_ms = '0': must be a whole number"},
-    {GOOD "mode = fast\n", "f:3: mode = 'fast': unknown mode; known: sync, semi, async"},
+    {GOOD "mode = fast\n", "f:3: mode = 'fast': unknown mode; known: sync, semi, flush, async"},
     {GOOD "lag_max_mib = 3\n", "f:3: lag_max_mib = '3': must be a whole number from 4 to 256"},
     {GOOD "lag_max_s = 21\n", "f:3: lag_max_s = '21': must be a whole number from 1 to 20"},
     {GOOD "domain = a/b\n", "f:3: domain = 'a/b': a domain's name has no '/'"},

@@ -250,7 +250,7 @@ static void expect_mode(enum vt_mode mode)
 	}
 	assert_int_equal(vc_may_lack(&w.host[1].core), mode == VT_ASYNC);
 	assert_false(vc_may_lack(&w.host[0].core)); /* it wrote last */
-	assert_int_equal(w.host[0].ahead, mode == VT_ASYNC);
+	assert_int_equal(w.host[0].ahead, vc_lags(mode) ? mode : VT_SYNC);
 	assert_int_equal(w.host[1].semi, mode == VT_SEMI);
 }
 
@@ -429,6 +429,24 @@ static void slept_through_its_lease(void **state)
 	assert_int_equal(w.host[0].req_count, 1);
 }
 
+/* An older release may say async, and knows no flush. */
+static void flush_needs_both_files_and_marks_nothing(void **state)
+{
+	(void)state;
+	edit(0, VT_FLUSH);
+	expect_mode(VT_SYNC);
+	edit(1, VT_FLUSH);
+	expect_mode(VT_FLUSH);
+	edit(0, VT_SEMI);
+	expect_mode(VT_SYNC);
+	edit(0, VT_FLUSH);
+	world_power_off(&w, 0);
+	world_fence(&w, 1);
+	settle(300);
+	assert_int_equal(promote(1, 300), 0);
+	assert_false(tail_marked(1));
+}
+
 int main(void)
 {
 #define ASYNC(f) cmocka_unit_test_setup(f, async_pair)
@@ -456,6 +474,7 @@ int main(void)
 	    ASYNC(begins_flushed),
 	    ASYNC(new_writer_has_flushed),
 	    ASYNC(stops_under_load),
+	    ASYNC(flush_needs_both_files_and_marks_nothing),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

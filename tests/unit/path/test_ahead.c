@@ -100,7 +100,7 @@ static int source(void **state)
 	answers = 0;
 	path_limit_ahead(&path, ROOM, HOUR_NS);
 	path_trust_ahead(&path, UINT64_MAX);
-	path_set_ahead(&path, true);
+	path_set_ahead(&path, VT_ASYNC);
 	return 0;
 }
 
@@ -142,7 +142,7 @@ static struct path_op *guest(uint8_t frame)
 	return op;
 }
 
-static void guest_write(unsigned block, uint8_t fill)
+static void write_to(bool disk, unsigned block, uint8_t fill)
 {
 	struct path_op *op = guest(VF_WRITE);
 	op->buf = vp_get(path.pool, false);
@@ -151,7 +151,13 @@ static void guest_write(unsigned block, uint8_t fill)
 	op->payload = op->buf->mem;
 	op->offset = (uint64_t)block * SIZE;
 	op->length = SIZE;
+	op->of_disk = disk;
 	path_guest_submit(op);
+}
+
+static void guest_write(unsigned block, uint8_t fill)
+{
+	write_to(false, block, fill);
 }
 
 static void settle(void)
@@ -205,6 +211,23 @@ static void told_when_done_here(void **state)
 	confirm(2);
 	path_look_ahead(&path, &ahead);
 	assert_int_equal(ahead.writes + ahead.bytes, 0);
+}
+
+static void in_mode_flush_only_writes_of_disks_are_told(void **state)
+{
+	(void)state;
+	path_set_ahead(&path, VT_FLUSH);
+	write_to(true, 0, 'a');
+	path_guest_submit(guest(VF_FLUSH));
+	write_to(false, 1, 'n');
+	settle();
+	assert_int_equal(answers, 1);
+	confirm(1);
+	assert_int_equal(answers, 1);
+	confirm(2);
+	assert_int_equal(answers, 2);
+	confirm(3);
+	assert_int_equal(answers, 3);
 }
 
 /* Who waits is answered as soon as there is room, not only when it is confirmed itself. */
@@ -334,7 +357,7 @@ static void ends_in_order(void **state)
 	(void)state;
 	guest_write(0, 'i');
 	settle();
-	path_set_ahead(&path, false);
+	path_set_ahead(&path, VT_SYNC);
 	guest_write(1, 'j');
 	settle();
 	assert_int_equal(answers, 1);
@@ -363,9 +386,9 @@ static void ends_with_its_stream(void **state)
 static void without_memory(void **state)
 {
 	(void)state;
-	path_set_ahead(&path, false);
+	path_set_ahead(&path, VT_SYNC);
 	path_limit_ahead(&path, 0, HOUR_NS);
-	path_set_ahead(&path, true);
+	path_set_ahead(&path, VT_ASYNC);
 	guest_write(0, 'l');
 	settle();
 	assert_int_equal(answers, 0);
@@ -376,7 +399,7 @@ static void bytes_in_memory_are_bounded(void **state)
 {
 	const uint64_t others = PATH_EARLY_BYTES - SIZE;
 	(void)state;
-	path_set_ahead(&path, false);
+	path_set_ahead(&path, VT_SYNC);
 	path.pipeline->early_bytes += others;
 	guest_write(0, 'm');
 	guest_write(1, 'm');
@@ -394,7 +417,7 @@ static void bytes_in_memory_are_bounded(void **state)
 static void nothing_starts_while_the_link_is_full(void **state)
 {
 	(void)state;
-	path_set_ahead(&path, false);
+	path_set_ahead(&path, VT_SYNC);
 	path.connected = true;
 	conn.tls.queued = 17u << 20;
 	guest_write(0, 'l');
@@ -412,7 +435,7 @@ static void nothing_starts_while_the_link_is_full(void **state)
 static void held_while_frozen(void **state)
 {
 	(void)state;
-	path_set_ahead(&path, false);
+	path_set_ahead(&path, VT_SYNC);
 	guest_write(0, 'w');
 	path_set_policy(&path, PATH_FROZEN);
 	settle();
@@ -429,7 +452,7 @@ static void held_while_frozen(void **state)
 static void held_in_a_pair_if_its_stream_has_ended(void **state)
 {
 	(void)state;
-	path_set_ahead(&path, false);
+	path_set_ahead(&path, VT_SYNC);
 	guest_write(0, 'x');
 	settle();
 	data_path_end_stream(&path);
@@ -442,7 +465,7 @@ static void held_in_a_pair_if_its_stream_has_ended(void **state)
 static void failed_on_the_peer_ends_with_its_stream(void **state)
 {
 	(void)state;
-	path_set_ahead(&path, false);
+	path_set_ahead(&path, VT_SYNC);
 	guest_write(0, 'x');
 	settle();
 	acknowledge(1, -EIO);
@@ -583,6 +606,7 @@ int main(void)
 #define TARGET(f) cmocka_unit_test_setup(f, target)
 	const struct CMUnitTest tests[] = {
 	    SOURCE(told_when_done_here),
+	    SOURCE(in_mode_flush_only_writes_of_disks_are_told),
 	    SOURCE(bytes_are_bounded),
 	    SOURCE(time_is_bounded),
 	    SOURCE(trust_is_bounded),

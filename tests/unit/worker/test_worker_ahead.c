@@ -24,10 +24,10 @@ void path_limit_ahead(struct data_path *path, size_t bytes, uint64_t ns)
 	limit_ns = ns;
 }
 
-void path_set_ahead(struct data_path *path, bool on)
+void path_set_ahead(struct data_path *path, enum vt_mode mode)
 {
 	(void)path;
-	set = on;
+	set = vc_lags(mode);
 }
 
 void path_trust_ahead(struct data_path *path, uint64_t until)
@@ -88,15 +88,15 @@ static void half_a_lease_is_the_most(void **state)
 {
 	(void)state;
 	pair(0);
-	wk_set_ahead(&w, true);
+	wk_set_ahead(&w, VT_ASYNC);
 	assert_true(set);
 	assert_int_equal(limit_bytes, 16 << 20);
 	assert_int_equal(limit_ns, 5000 * VT_NS_PER_MS);
 	w.conf.lag_max_s = 20;
-	wk_set_ahead(&w, true);
+	wk_set_ahead(&w, VT_ASYNC);
 	assert_int_equal(limit_ns, 15000 * VT_NS_PER_MS);
 	w.conf.lease_ms = 10000;
-	wk_set_ahead(&w, false);
+	wk_set_ahead(&w, VT_SYNC);
 	assert_false(set);
 	assert_int_equal(limit_ns, 5000 * VT_NS_PER_MS);
 	expect_explained("At most 16 MiB and 5 s");
@@ -144,7 +144,7 @@ static void lag_counts_from_a_second_on(void **state)
 	wk_lag(&w, &shown);
 	assert_int_equal(shown.s, 2);
 	assert_int_equal(shown.bytes, 3 << 20);
-	expect_explained("9 writes and flushes, 3.0 MiB, are acknowledged and not confirmed by "
+	expect_explained("9 operations, 3.0 MiB, are acknowledged and not confirmed by "
 			 "host2, the oldest for 2500 ms");
 }
 
