@@ -27,8 +27,8 @@ digit. For *vmtwin-config*(8) it must start with a letter.
 *resync\_max\_mbps*, *allow\_unfenced*
 	None. The change applies within 5 s.
 
-*mode*
-	Do not edit the file, but run *vmtwin set* or *vmtwin mode*. The VM keeps running.
+*mode*, *compress*
+	Do not edit the file, but run *vmtwin set*. The VM keeps running.
 
 The KEYS FOR THE CLUSTER
 	Run *vmtwin-config apply* on one host. It first shows whether Pacemaker will restart the VM; *--dry-run* only shows that. It does not
@@ -121,6 +121,11 @@ All other keys
 	confirmed is older, the VM waits. 1 to 20, and at most half of *lease\_ms*. Default: 5.
 
 	Write the same *lag\_max\_mib* and *lag\_max\_s* on both hosts.
+
+*compress*
+	auto: while the network is what writes or a resynchronisation wait for, they are compressed: by LZ4 below about 1.6 Gbit/s, by
+	zstd below about 320 Mbit/s. Data that does not shrink is sent as it is. Writes of zeroes are sent without their bytes, on any
+	network. off: neither is done; see SECURITY.md in /usr/share/doc/vmtwin. The host that has the VM decides. Default: auto.
 
 *port*
 	TCP port of the unit's data link and of its live moves, on both hosts, 1 to 65535. Each unit needs its own port. Default: 7790.

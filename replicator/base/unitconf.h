@@ -40,6 +40,7 @@ struct vt_unitconf {
 	uint32_t outdate_timeout_ms;	 /* for the answer to OUTDATE; then fencing is requested */
 	bool allow_unfenced;		 /* fence_vmtwin needs neither quorum nor a witness */
 	bool manual_failover;		 /* only the operator promotes a secondary */
+	bool compress;			 /* auto: while the link is the limit */
 	uint32_t resync_max_mbps;	 /* 0: no limit */
 	uint32_t lag_max_mib, lag_max_s; /* mode async: how far the peer may be behind */
 	enum vt_undo undo;

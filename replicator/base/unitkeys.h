@@ -34,6 +34,8 @@ UNIT_KEY("allow_unfenced", allow_unfenced, WORDS,
 UNIT_KEY("failover", manual_failover, WORDS,
 	 VT_KEY_CHOICE("must be auto or manual", "auto", "manual"), .preset = "auto")
 UNIT_KEY("resync_max_mbps", resync_max_mbps, WORDS, VT_KEY_NUMBER(0, 1000000), .preset = "0")
+UNIT_KEY("compress", compress, WORDS,
+	 VT_KEY_CHOICE("must be auto or off", "off", "auto"), .preset = "auto")
 UNIT_KEY("undo", undo, WORDS,
 	 VT_KEY_CHOICE("must be auto, required or off", [VT_UNDO_AUTO] = "auto",
 		       [VT_UNDO_REQUIRED] = "required", [VT_UNDO_OFF] = "off"),

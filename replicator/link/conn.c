@@ -109,6 +109,7 @@ bool vl_conn_reap(struct vl_conn *c)
 		return false;
 	close(c->fd);
 	tl_close(&c->tls);
+	free(c->packed);
 	free(c);
 	return true;
 }
@@ -162,6 +163,11 @@ static void on_connect(struct vr_op *op, int res, bool more)
 
 /* ---- frames out ---- */
 
+static size_t bytes_after(const struct vf_header *h)
+{
+	return h->codec == PACK_NONE ? h->length : h->packed;
+}
+
 static void send_failed(struct vl_conn *c, int error)
 {
 	if (error != EPIPE && error != ECONNRESET)
@@ -196,7 +202,7 @@ void vl_conn_send(struct vl_conn *c, struct vf_header *h, const void *payload)
 	uint8_t header[VF_HEADER_SIZE];
 	vf_encode(h, c->sealed ? NULL : payload, header);
 	tl_write(&c->tls, header, sizeof header);
-	for (size_t left = h->length; left > 0;) {
+	for (size_t left = bytes_after(h); left > 0;) {
 		size_t room = SEND_PIECE - c->tls.staged; /* ends with a full record */
 		size_t part = left < room ? left : room;
 		tl_write(&c->tls, from, part);
@@ -296,6 +302,16 @@ static int choose_dest(struct vl_conn *c)
 	return 0;
 }
 
+static int unpack(struct vl_conn *c)
+{
+	int rc =
+	    pack_expand(&c->link->packer, c->h.codec, c->packed, c->h.packed, c->dest, c->h.length);
+	if (rc < 0)
+		vl_conn_fail(c, "a frame from the peer at %s cannot be unpacked: %s", c->who,
+			     strerror(-rc));
+	return rc;
+}
+
 static int deliver(struct vl_conn *c)
 {
 	struct vl_link *link = c->link;
@@ -309,6 +325,8 @@ static int deliver(struct vl_conn *c)
 			     c->who, h.type, (unsigned long long)h.seq);
 		return -EPROTO;
 	}
+	if (h.codec != PACK_NONE && unpack(c) < 0)
+		return -EPROTO;
 	c->header_got = c->got = 0;
 	c->dest = NULL;
 	c->payload = NULL;
@@ -357,9 +375,14 @@ static int take(struct vl_conn *c)
 		if (rc < 0)
 			return rc;
 	}
-	if (c->got < c->h.length) {
-		rc = read_part(c, c->dest, &c->got, c->h.length);
-		if (rc < 0 || c->got < c->h.length)
+	if (c->h.packed > 0 && !c->packed && !(c->packed = malloc(VF_PAYLOAD_MAX))) {
+		vl_conn_fail(c, "out of memory for a frame from the peer at %s", c->who);
+		return -EPROTO;
+	}
+	size_t size = bytes_after(&c->h);
+	if (c->got < size) {
+		rc = read_part(c, c->h.packed > 0 ? c->packed : c->dest, &c->got, size);
+		if (rc < 0 || c->got < size)
 			return rc;
 	}
 	return deliver(c);

@@ -461,6 +461,7 @@ void vl_on_hello(struct vl_conn *c)
 	c->peer_promises = c->h.flags & VF_PROMISES;
 	c->peer_compares = c->h.flags & VF_COMPARES;
 	c->peer_hands_over = c->h.flags & VF_HANDS_OVER;
+	c->peer_unpacks = c->h.flags & VF_UNPACKS;
 	c->peer_logs = c->h.flags & VF_LOGS;
 	c->sealed = c->h.flags & link->abilities & VF_SEALED;
 	if (!link->config.connector)

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Private to the link: link.c (the interface, up and down), conn.c (one connection: TLS, frames,
- * time), connect.c (making connections: listen, connect, hello), move.c (to a better ring).
+ * time), connect.c (making connections: listen, connect, hello), move.c (to a better ring),
+ * squeeze.c (when to compress).
  *
  * A connection that fails turns CONN_DEAD at once, wherever that is noticed, and is freed by the
  * idle hook when its operations have ended; `down` is called from there too. So callbacks may do
@@ -17,6 +18,7 @@
 #include <sys/socket.h>
 
 #include "system/pool.h"
+#include "link/squeeze.h"
 #include "link/tls.h"
 #include "wire/hello.h"
 
@@ -79,6 +81,8 @@ struct vl_conn {
 	struct vf_header h;
 	uint8_t *dest; /* small or payload's data; NULL: not chosen yet */
 	struct vp_buf *payload;
+	uint8_t *packed; /* VF_PAYLOAD_MAX bytes, from the first packed payload on */
+	struct squeeze squeeze;
 	uint8_t small[VH_MAX];
 	bool starved; /* no buffer: nothing is received until the pool has one */
 	bool refused; /* why it is refused was told already */
@@ -87,7 +91,7 @@ struct vl_conn {
 	bool peer_promises; /* and VF_PROMISES */
 	bool peer_compares; /* and VF_COMPARES */
 	bool peer_logs;	    /* and VF_LOGS */
-	bool peer_hands_over;
+	bool peer_hands_over, peer_unpacks;
 	bool sealed;  /* both said VF_SEALED */
 	bool spare;   /* made to take over */
 	bool held;    /* only pings are read: the old connection's frames come first */
@@ -116,6 +120,7 @@ struct vl_link {
 	struct vl_events events;
 	char unit[VT_UNIT_NAME_MAX + 1];
 	struct tl_creds creds;
+	struct packer packer;
 	bool enabled, closing;
 	uint8_t abilities; /* flags of our hello */
 	uint64_t pairing, self, peer;

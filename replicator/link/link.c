@@ -120,7 +120,7 @@ int vl_open(struct vl_link **out, struct vr_ring *ring, struct vp_pool *pool,
 	link->look.fire = vl_move_look;
 	link->look_ns = VL_LOOK_NS;
 	link->good_ns = link->good_first_ns = VL_GOOD_NS;
-	link->abilities = VF_CAN_MOVE | VF_PROMISES | VF_SEALED | VF_HANDS_OVER |
+	link->abilities = VF_CAN_MOVE | VF_PROMISES | VF_SEALED | VF_HANDS_OVER | VF_UNPACKS |
 			  (config->compares ? VF_COMPARES : 0) | (config->logs ? VF_LOGS : 0);
 	link->ring = ring;
 	link->pool = pool;
@@ -202,6 +202,11 @@ void vl_disable(struct vl_link *link)
 	link->good_ns = good_ns; /* no ring is to blame for this */
 }
 
+void vl_set_packing(struct vl_link *link, bool packs)
+{
+	link->config.packs = packs;
+}
+
 bool vl_is_up(const struct vl_link *link)
 {
 	return link->up != NULL;
@@ -222,16 +227,42 @@ bool vl_peer_hands_over(const struct vl_link *link)
 	return link->up && link->up->peer_hands_over;
 }
 
+bool vl_peer_unpacks(const struct vl_link *link)
+{
+	return link->up && link->up->peer_unpacks;
+}
+
 bool vl_peer_logs(const struct vl_link *link)
 {
 	return link->up && link->up->peer_logs;
 }
 
+static void send_packed(struct vl_conn *c, struct vf_header h, const void *payload)
+{
+	struct packer *packer = &c->link->packer;
+	uint64_t now = vt_boottime_ns();
+	h.codec =
+	    pack_is_zeroes(payload, h.length) ? PACK_ZEROES : squeeze_choose(&c->squeeze, now);
+	if (h.codec > PACK_ZEROES) {
+		h.packed = (uint32_t)pack_shrink(packer, h.codec, payload, h.length);
+		squeeze_tried(&c->squeeze, h.packed > 0);
+		h.codec = h.packed > 0 ? h.codec : PACK_NONE;
+	}
+	vl_conn_send(c, &h, h.packed > 0 ? packer->packed : payload);
+	squeeze_watch(&c->squeeze, c->fd, now);
+}
+
 void vl_send(struct vl_link *link, struct vf_header *h, const void *payload)
 {
-	if (!link->up)
+	struct vl_conn *c = link->up;
+	bool bulk =
+	    h->length > 0 && (h->type == VF_WRITE || h->type == VF_COPY || h->type == VF_TREE);
+	if (!c)
 		return;
-	vl_conn_send(link->up, h, payload);
+	if (bulk && link->config.packs && c->peer_unpacks && c->sealed)
+		send_packed(c, *h, payload);
+	else
+		vl_conn_send(c, h, payload);
 	vr_again(link->ring); /* in case our idle hook was called already in this round */
 }
 
@@ -263,6 +294,7 @@ void vl_close(struct vl_link *link)
 	}
 	if (!vl_listen_reap(link) || link->conns)
 		return; /* the kernel may still write into it: leaked on purpose */
+	pack_free(&link->packer);
 	tl_creds_free(&link->creds);
 	free(link);
 }

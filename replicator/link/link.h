@@ -33,6 +33,7 @@ struct vl_config {
 	/* silence after which the link is down; pings go at a fifth of it */
 	uint32_t timeout_ms;
 	bool compares; /* the owner answers VF_CHECK: the peer is told */
+	bool packs;    /* see vl_set_packing */
 	bool logs;     /* the owner keeps an activity log: the same */
 };
 
@@ -80,6 +81,8 @@ void vl_set_peer(struct vl_link *link, uint8_t rings, char addr[][VW_ADDR_MAX], 
 void vl_enable(struct vl_link *link, uint64_t pairing, uint64_t self, uint64_t peer);
 /* Ends the connection and tries no more. No `down` is called for it. */
 void vl_disable(struct vl_link *link);
+/* Whether data is compressed while the network is the limit, and zeroes are left out. */
+void vl_set_packing(struct vl_link *link, bool packs);
 bool vl_is_up(const struct vl_link *link);
 /* The core at the other end of the link that is up knows ASK and PROMISE (core/msg.h). */
 bool vl_peer_promises(const struct vl_link *link);
@@ -87,6 +90,8 @@ bool vl_peer_promises(const struct vl_link *link);
 bool vl_peer_compares(const struct vl_link *link);
 /* Its core knows the messages of a live move. */
 bool vl_peer_hands_over(const struct vl_link *link);
+/* It said VF_UNPACKS. */
+bool vl_peer_unpacks(const struct vl_link *link);
 /* It keeps an activity log (VF_LOGS). */
 bool vl_peer_logs(const struct vl_link *link);
 /*

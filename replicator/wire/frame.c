@@ -9,16 +9,18 @@
 #include <xxhash.h>
 
 #include "base/buf.h"
+#include "wire/pack.h"
 
 /*
  * Bytes: 0 magic u16, 2 type u8, 3 flags u8, 4 length u32, 8 seq u64, 16 file u64, 24 offset u64,
- * 32 checksum u64, 40 reserved (zero) 16.
+ * 32 checksum u64, 40 packed u32, 44 codec u8, 45 reserved (zero) 11.
  */
 #define MAGIC 0x7476
 #define CHECKSUM_AT 32
-#define RESERVED 16
+#define PACKING 5
+#define RESERVED 11
 
-static_assert(CHECKSUM_AT + 8 + RESERVED == VF_HEADER_SIZE, "layout of the header");
+static_assert(CHECKSUM_AT + 8 + PACKING + RESERVED == VF_HEADER_SIZE, "layout of the header");
 
 static uint64_t checksum(const uint8_t *in, const void *payload, uint32_t length)
 {
@@ -27,7 +29,7 @@ static uint64_t checksum(const uint8_t *in, const void *payload, uint32_t length
 	XXH3_64bits_reset(&state);
 	XXH3_64bits_update(&state, in, CHECKSUM_AT);
 	XXH3_64bits_update(&state, zero, sizeof zero);
-	XXH3_64bits_update(&state, in + CHECKSUM_AT + 8, RESERVED);
+	XXH3_64bits_update(&state, in + CHECKSUM_AT + 8, PACKING + RESERVED);
 	if (payload && length > 0)
 		XXH3_64bits_update(&state, payload, length);
 	return XXH3_64bits_digest(&state);
@@ -47,6 +49,8 @@ void vf_encode(struct vf_header *h, const void *payload, uint8_t *out)
 	vt_put_u64(&w, h->file);
 	vt_put_u64(&w, h->offset);
 	vt_put_u64(&w, 0);
+	vt_put_u32(&w, h->packed);
+	vt_put_u8(&w, h->codec);
 	vt_put_bytes(&w, reserved, sizeof reserved);
 	h->checksum = checksum(out, payload, h->length);
 	vt_wbuf_init(&w, out + CHECKSUM_AT, 8);
@@ -66,12 +70,17 @@ int vf_decode(struct vf_header *h, const uint8_t *in)
 	h->file = vt_get_u64(&r);
 	h->offset = vt_get_u64(&r);
 	h->checksum = vt_get_u64(&r);
+	h->packed = vt_get_u32(&r);
+	h->codec = vt_get_u8(&r);
 	const uint8_t *rest = vt_get_ref(&r, RESERVED);
 	if (!vt_rbuf_done(&r) || magic != MAGIC || memcmp(rest, reserved, RESERVED) != 0)
 		return -EBADMSG;
 	if (h->type == 0 || h->type >= VF_TYPES || h->length > VF_PAYLOAD_MAX)
 		return -EBADMSG;
-	return 0;
+	if (h->codec == PACK_NONE)
+		return h->packed == 0 ? 0 : -EBADMSG;
+	bool fits = h->packed < h->length && (h->packed == 0) == (h->codec == PACK_ZEROES);
+	return fits && h->codec < PACK_CODECS && h->type >= VF_WRITE ? 0 : -EBADMSG;
 }
 
 int vf_verify(const struct vf_header *h, const uint8_t *in, const void *payload)

@@ -52,6 +52,9 @@ enum vf_type {
 #define VF_SEALED 16  /* the speaker leaves payloads to TLS: checksums cover headers only */
 #define VF_LOGS 32 /* the speaker keeps an activity log, and knows the next offsets of VF_FLUSH */
 #define VF_HANDS_OVER 64 /* the speaker's core knows MOVE, WANT, GIVE and REFUSE */
+#define VF_UNPACKS 128	 /* the speaker takes packed payloads, and VF_RENAMES */
+/* offset of VF_TREE: */
+#define VF_RENAMES 1 /* its payload is a list of renames (wire/renames.h); before all entries */
 /* flags of VF_ZERO: FALLOC_FL_*, or with FALLOC_FL_KEEP_SIZE this one. Only for a peer that said
  * VF_COMPARES: */
 #define VF_IF_ROOM 0x80 /* the range gets its space only if enough remains for others */
@@ -82,12 +85,15 @@ struct vf_header {
 	uint64_t file;	   /* session's id of the file, 0 for none */
 	uint64_t offset;   /* bytes */
 	uint64_t checksum; /* XXH3-64 of the header with this field 0, perhaps the payload */
+	/* Between the two links only, and to a peer that said VF_UNPACKS: */
+	uint8_t codec;	 /* enum pack_codec */
+	uint32_t packed; /* unless that is PACK_NONE: so many bytes follow, fewer than `length` */
 };
 
 /* Encodes h into out[VF_HEADER_SIZE], computing the checksum over header and payload[h->length].
  * payload NULL: of the header alone. */
 void vf_encode(struct vf_header *h, const void *payload, uint8_t *out);
-/* 0, or -EBADMSG: unknown type, length out of bounds, reserved bytes not zero. Checksum: see
+/* 0, or -EBADMSG: unknown type, lengths out of bounds, reserved bytes not zero. Checksum: see
  * below. */
 int vf_decode(struct vf_header *h, const uint8_t *in);
 /* 0, or -EBADMSG if the checksum of in (the encoded header) and payload is wrong; payload NULL: of

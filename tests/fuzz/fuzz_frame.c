@@ -15,9 +15,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	if (rc < 0)
 		return 0;
 	require(h.type > 0 && h.type < VF_TYPES && h.length <= VF_PAYLOAD_MAX);
+	require(h.packed == 0 || h.packed < h.length);
 	const uint8_t *payload = data + VF_HEADER_SIZE;
 	if (h.length > size - VF_HEADER_SIZE)
 		h.length = (uint32_t)(size - VF_HEADER_SIZE); /* what a cut connection leaves */
+	h.packed = h.codec = 0;
 	rc = vf_verify(&h, data, payload);
 	require(rc == 0 || rc == -EBADMSG);
 	vf_encode(&h, payload, wire);

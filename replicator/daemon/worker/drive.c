@@ -516,6 +516,7 @@ void wk_link_open(struct worker *w)
 	    .timeout_ms = w->conf.link_timeout_ms,
 	    .compares = true,
 	    .logs = true,
+	    .packs = w->conf.compress,
 	};
 	struct vl_events events = {
 	    .ctx = w,

@@ -177,7 +177,7 @@ static enum vt_mode mode_of(const struct worker *w)
 	return paired ? w->core.pair_mode : w->conf.mode;
 }
 
-/* The unit's file was changed. Only the mode can change while a worker runs. */
+/* The unit's file was changed. Its mode and compress count at once. */
 static void take_mode(struct worker *w, uint32_t id)
 {
 	struct vt_unitconf conf;
@@ -186,6 +186,9 @@ static void take_mode(struct worker *w, uint32_t id)
 		wk_reply(w, id, -EINVAL, fail.text);
 		return;
 	}
+	w->conf.compress = conf.compress;
+	if (w->link)
+		vl_set_packing(w->link, conf.compress);
 	if (conf.mode != w->conf.mode) {
 		struct vc_event e = {.type = VC_E_MODE, .u.mode = conf.mode};
 		w->conf.mode = conf.mode;

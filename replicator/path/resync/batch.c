@@ -14,20 +14,16 @@
 
 #include "path/resync/internal.h"
 #include "path/space.h"
+#include "wire/pack.h"
 
 #define BLOCK 4096u /* zeroes are found in this size */
 #define RUNS_MAX 6u /* frames a grain is cut into around its zeroes */
-
-static bool is_zero(const uint8_t *p, size_t len)
-{
-	return p[0] == 0 && memcmp(p, p + 1, len - 1) == 0;
-}
 
 void batch_grain_hash(const uint8_t *grain, uint8_t out[PATH_HASH_SIZE])
 {
 	XXH128_canonical_t canonical;
 	static_assert(sizeof canonical == PATH_HASH_SIZE, "a hash on the wire");
-	if (is_zero(grain, PATH_GRAIN)) {
+	if (pack_is_zeroes(grain, PATH_GRAIN)) {
 		memset(out, 0, PATH_HASH_SIZE); /* stands for zeroes and holes */
 		return;
 	}
@@ -213,7 +209,7 @@ static size_t run_length(const uint8_t *p, size_t len, bool *zero)
 	size_t n = 0;
 	while (n < len) {
 		size_t step = len - n < BLOCK ? len - n : BLOCK;
-		bool z = is_zero(p + n, step);
+		bool z = pack_is_zeroes(p + n, step);
 		if (n == 0)
 			*zero = z;
 		else if (z != *zero)

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "link/squeeze.h"
+
+#include <linux/tcp.h> /* the C library's struct tcp_info lacks the sums */
+#include <netinet/in.h>
+#include <sys/socket.h>
+
+#include "base/clock.h"
+
+#define SAMPLE_NS (20 * VT_NS_PER_MS)
+#define BUSY_LEAST_US 40000 /* TCP counts in ticks of up to 10 ms */
+/* Compression ends the waiting that has switched it on, so it stays on for a while. */
+#define HOLD_NS (1000 * VT_NS_PER_MS)
+/* In MB/s. Each codec must take in what the network carries of its output, on one processor. */
+#define ZSTD_BELOW 40
+#define LZ4_BELOW 200
+#define MISSES_FREE 4 /* a system's files have compressed ones among them */
+#define SKIP_MAX 32
+
+void squeeze_note(struct squeeze *s, const struct squeeze_sample *sample, uint64_t now_ns)
+{
+	uint64_t busy_us = sample->busy_us - s->last.busy_us;
+	if (sample->waits)
+		s->waited_ns = now_ns;
+	if (busy_us < BUSY_LEAST_US)
+		return;
+	uint64_t rate = (sample->acked_bytes - s->last.acked_bytes) / busy_us;
+	bool peer_is_slow = (sample->peer_full_us - s->last.peer_full_us) * 2 > busy_us;
+	s->codec = peer_is_slow || rate >= LZ4_BELOW ? PACK_NONE
+		   : rate >= ZSTD_BELOW		     ? PACK_LZ4
+						     : PACK_ZSTD;
+	s->last = *sample;
+}
+
+void squeeze_watch(struct squeeze *s, int fd, uint64_t now_ns)
+{
+	struct tcp_info info;
+	socklen_t length = sizeof info;
+	if (now_ns - s->sampled_ns < SAMPLE_NS)
+		return;
+	s->sampled_ns = now_ns;
+	if (getsockopt(fd, IPPROTO_TCP, TCP_INFO, &info, &length) < 0 ||
+	    length < offsetof(struct tcp_info, tcpi_sndbuf_limited))
+		return;
+	const struct squeeze_sample sample = {info.tcpi_bytes_acked, info.tcpi_busy_time,
+					      info.tcpi_rwnd_limited, info.tcpi_notsent_bytes > 0};
+	squeeze_note(s, &sample, now_ns);
+}
+
+enum pack_codec squeeze_choose(struct squeeze *s, uint64_t now_ns)
+{
+	if (!s->waited_ns || now_ns - s->waited_ns > HOLD_NS || s->codec == PACK_NONE)
+		return PACK_NONE;
+	if (s->skip == 0)
+		return s->codec;
+	s->skip--;
+	return PACK_NONE;
+}
+
+void squeeze_tried(struct squeeze *s, bool shrank)
+{
+	s->misses = shrank ? 0 : s->misses + (s->misses < MISSES_FREE + SKIP_MAX);
+	s->skip = s->misses > MISSES_FREE ? s->misses - MISSES_FREE : 0;
+}

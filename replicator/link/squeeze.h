@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * When payloads are compressed: while frames wait for the network, not for the peer or for a
+ * processor. The slower the network, the stronger the codec. Private to the link.
+ */
+#ifndef VMTWIN_LINK_SQUEEZE_H
+#define VMTWIN_LINK_SQUEEZE_H
+
+#include "wire/pack.h"
+
+/* What TCP says of a connection. The sums count from its beginning. */
+struct squeeze_sample {
+	uint64_t acked_bytes;
+	uint64_t busy_us;      /* with data that is not acknowledged */
+	uint64_t peer_full_us; /* of that, the peer had no room for more */
+	bool waits;	       /* some bytes have not left yet */
+};
+
+/* All zero at first. */
+struct squeeze {
+	struct squeeze_sample last;
+	uint64_t sampled_ns, waited_ns;
+	enum pack_codec codec; /* that suits the network's speed */
+	unsigned misses,
+	    skip; /* payloads in a row that did not shrink; those not to be tried now */
+};
+
+/* After a payload was sent on fd. It asks TCP now and then. */
+void squeeze_watch(struct squeeze *s, int fd, uint64_t now_ns);
+void squeeze_note(struct squeeze *s, const struct squeeze_sample *sample, uint64_t now_ns);
+/* For the next payload. Unless that is PACK_NONE, squeeze_tried follows. */
+enum pack_codec squeeze_choose(struct squeeze *s, uint64_t now_ns);
+void squeeze_tried(struct squeeze *s, bool shrank);
+
+#endif
