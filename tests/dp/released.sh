@@ -52,3 +52,19 @@ pair_with_the_second_release() {
 	mirrors_and_resyncs "$RELEASED" "$BUILD" && workers_end && mirrors_and_resyncs "$BUILD" "$RELEASED"
 	workers_end
 }
+
+# It knows no mode flush, whichever host it is and whatever its own file says.
+flush_stays_sync() { # HOST: the new one
+	local IMAGE_MIB=16 FILL=full_image n
+	local -A PROGRAMS=([a]=$RELEASED [b]=$RELEASED) mode=([a]=async [b]=async)
+	PROGRAMS[$1]=$BUILD mode[$1]=flush
+	on_real_disks "$IMAGE_MIB" workers_up || return
+	for n in a b; do
+		sed -i -e "\$a mode = ${mode[$n]}" -e '/^mode/d' "$(host $n)/units/vm1.conf" && answered $n mode rc=0 || return
+	done
+	guest_rewrites 64 && answered a mode mode=sync && answered b mode mode=sync && same_data
+}
+flush_with_the_second_release() {
+	flush_stays_sync a && workers_end && flush_stays_sync b
+	workers_end
+}

@@ -520,6 +520,8 @@ test_close_while_open() {
 . tests/dp/resync.sh
 # shellcheck source=tests/dp/released.sh
 . tests/dp/released.sh
+# shellcheck source=tests/dp/squeeze.sh
+. tests/dp/squeeze.sh
 # shellcheck source=tests/dp/memory.sh
 . tests/dp/memory.sh
 # shellcheck source=tests/dp/replace.sh

@@ -10,6 +10,7 @@
 static void written(struct path_op *op)
 {
 	changes_made(op);
+	renames_note(op);
 	withheld_done(op);
 }
 

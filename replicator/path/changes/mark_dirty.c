@@ -43,9 +43,11 @@ static uint64_t mark_file(const struct change *c, const struct vs_inode *inode)
 {
 	if (inode && S_ISDIR(inode->mode))
 		return mark_range(c->path, c->in, 0, 0, VS_MAP_TO_END);
-	return inode && S_ISREG(inode->mode)
-		   ? mark_range(c->path, c->in, inode->ino, 0, VS_MAP_TO_END)
-		   : 0;
+	if (!inode || !S_ISREG(inode->mode))
+		return 0;
+	if (c->in == MAP && c->op->kind != MO_CREATE) /* the peer has it under another name */
+		return vs_map_add_unsure(changes_map(c->path), inode->ino, 0, VS_MAP_TO_END);
+	return mark_range(c->path, c->in, inode->ino, 0, VS_MAP_TO_END);
 }
 
 /* Before a renaming and after it, the file has one of the two names. */

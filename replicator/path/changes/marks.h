@@ -38,6 +38,14 @@ bool changes_applied(struct path_op *op);
 void changes_differ(struct data_path *path, const struct vs_inode *inode, uint64_t offset,
 		    uint64_t length);
 
+/* ---- renames.c ---- */
+
+/* A guest's operation is done here. */
+void renames_note(const struct path_op *op);
+/* Fills out[RENAMES_MAX] with the list; its length. */
+size_t renames_read(const struct data_path *path, uint8_t *out);
+void renames_forget(const struct data_path *path);
+
 /* ---- checkpoint.c; stream/checkpoint.c has the source's messages ---- */
 
 /* Source. True: one was due and has begun; both hosts are to flush now. */

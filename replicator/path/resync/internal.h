@@ -210,4 +210,11 @@ void repair_mark_dirty(struct data_path *path); /* what waits for one */
 void repair_unread(struct data_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length,
 		   int res);
 
+/* ---- renamed.c ---- */
+
+/* Source, before the tree. 0 or negative errno. */
+int renamed_send(struct data_path *path);
+/* Target: that frame. 1: it goes on later. */
+int renamed_repeat(struct path_op *op, uint64_t until_ns);
+
 #endif

@@ -192,6 +192,8 @@ static int send_tree(struct data_path *path)
 {
 	struct tree_read *tree = &path->resync->source->tree;
 	int rc = end_frame(tree);
+	if (rc >= 0)
+		rc = renamed_send(path);
 	while (tree->first && rc >= 0) {
 		struct tree_frame *f = tree->first;
 		rc = stream_emit_plain(path, VF_TREE, 0, f->payload, f->len, plain_acked);

@@ -508,7 +508,9 @@ void tree_target_step(struct data_path *path)
 		return;
 	uint64_t until_ns = vt_boottime_ns() + PATH_PIECE_NS;
 	int rc = 0; /* if its stream has ended */
-	if (op->gen == path->gen)
+	if (op->gen == path->gen && op->frame == VF_TREE && op->offset == VF_RENAMES)
+		rc = renamed_repeat(op, until_ns);
+	else if (op->gen == path->gen)
 		rc = op->frame == VF_TREE ? tree_entries(op, until_ns) : tree_end(path, until_ns);
 	if (rc > 0) {
 		vr_again(path->ring); /* the idle hook goes on */

@@ -70,6 +70,12 @@ size_t vl_backlog(const struct vl_link *link)
 	return 0;
 }
 
+bool vl_peer_unpacks(const struct vl_link *link)
+{
+	(void)link;
+	return false;
+}
+
 bool vl_peer_compares(const struct vl_link *link)
 {
 	return link->up && knows;

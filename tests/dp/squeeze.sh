@@ -1,0 +1,66 @@
+# shellcheck shell=bash disable=SC2034,SC2154 # variables of lib.sh
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Two real workers send no more than they have to: compression, zeroes, renamed images. Sourced by run.sh.
+
+link_at() { tc qdisc replace dev lo root tbf rate "$1mbit" burst 256k latency 50ms; } # MBIT
+compress_is() { sed -i -e "\$a compress = $1" -e '/^compress/d' "$(host a)/units/vm1.conf" && answered a mode rc=0; } # auto|off
+
+# costs WHAT LEAST MOST COMMAND...: KiB on the link
+costs() {
+	local before sent
+	before=$(link_bytes)
+	"${@:4}" || fail "$1 failed" || return
+	sent=$((($(link_bytes) - before) / 1024))
+	say "$1: $sent KiB"
+	[ "$sent" -ge "$2" ] || fail "$1: only $sent KiB were sent" || return
+	[ "$sent" -le "$3" ] || fail "$1: $sent KiB were sent"
+}
+put_16_mib() { dd if="$1" of="$(mounted a)/disk" bs=1M count=16 oflag=direct conv=notrunc,fsync status=none; } # FILE
+b_returns() { worker start b && shown b "SECOND green"; }
+
+compresses() {
+	local IMAGE_MIB=32 FILL=full_image
+	seq 3000000 >"$WORK/text"
+	on_real_disks "$IMAGE_MIB" workers_up || return
+	costs zeroes 0 256 put_16_mib /dev/zero || return
+	link_at 50 && costs "text on a slow link" 0 8192 put_16_mib "$WORK/text" && same_data || return
+	leaves && put_16_mib /dev/urandom && tac "$WORK/text" >"$WORK/other" && put_16_mib "$WORK/other" || return
+	costs "its resync" 0 14336 b_returns && same_data || return
+	link_at 200 && compress_is off && costs "with compress = off" 16384 20480 put_16_mib "$WORK/text" && same_data
+}
+test_compression_when_the_link_is_slow() { compresses; workers_end; }
+
+# Random writes of data that shrinks and random operations, while the link's speed and the key change. RELEASED: host b has these programs.
+stays_equal() {
+	local IMAGE_MIB=32 FILL=full_image loads step
+	local -A PROGRAMS=([a]=$BUILD [b]=${RELEASED:-$BUILD})
+	on_real_disks "$IMAGE_MIB" workers_up && mkdir "$(mounted a)/mix" || return
+	guest_writes --rw=randwrite --bsrange=4k-1m --buffer_compress_percentage=70 --refill_buffers --time_based --runtime=16 &
+	loads=$!
+	mix "$(mounted a)/mix" 23 16 &
+	loads="$loads $!"
+	for step in "link_at 100" "link_at 800" "compress_is off" "link_at 100" "compress_is auto" "link_at 100000"; do
+		$step && let_run 2 || fail "$step" || return
+	done
+	for step in $loads; do wait "$step" || fail "a load failed" || return; done
+	! grep 'cannot be unpacked' "$WORK/err" || fail "the link broke" || return
+	same_data
+}
+test_equal_with_compression_on_and_off() { stays_equal; workers_end; }
+
+# renamed WHAT LINE: typed in the unit's directory while b is away. Then the image is written to.
+renamed() {
+	leaves && (cd "$(mounted a)" && eval "$2") || fail "$1" || return
+	costs "$1" 0 $((IMAGE_MIB * 1024 / 100)) b_returns && same_data
+}
+sends_nothing_twice() {
+	local IMAGE_MIB=${MIB:-64} FILL=full_image
+	on_real_disks "$IMAGE_MIB" workers_up || return
+	renamed "renamed" 'mv disk disk2' &&
+		renamed "moved into new directories, written and grown" 'mkdir -p x/y && mv disk2 x/y/disk && echo more >>x/y/disk' &&
+		renamed "its directory renamed" 'mv x z' &&
+		renamed "a new file in its place" 'mv z/y/disk base && echo new >z/y/disk' &&
+		renamed "swapped" 'mv base t && mv z/y/disk base && mv t z/y/disk' &&
+		renamed "a second name" 'ln z/y/disk z/y/again'
+}
+test_renamed_image_is_not_sent() { sends_nothing_twice; workers_end; }
