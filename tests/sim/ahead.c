@@ -49,7 +49,9 @@ void sim_told(struct world *w, unsigned h, const struct request *r)
 	w->n.ahead++;
 	if (!r->flush)
 		sim_add(&me->lead, r->write);
-	if (me->ahead == VT_FLUSH && !r->flush && is_of_disk(r->write)) {
+	if (me->ahead == VT_FLUSH && !r->flush) {
+		if (!is_of_disk(r->write))
+			sim_violation(w, h, "S1F: a write that nobody flushes goes ahead");
 		sim_add(&me->cached, r->write);
 		sim_add(&w->host[1 - h].at_risk, r->write); /* until a flush (S1F) */
 	}
@@ -148,9 +150,7 @@ void sim_tail_left(struct world *w, unsigned h)
 	sim_say(w, h, "goes on without the other host's last writes", "");
 	bool loss = is_loss(w, h, missing);
 	if (loss && !sim_disk_ahead(me) && !w->branched)
-		sim_violation(w, h,
-			      "S1F: the unit goes on without a write that was flushed, or is not a "
-			      "disk's");
+		sim_violation(w, h, "S1F: the unit goes on without a write that was flushed");
 	give_up(w, &missing);
 	w->n.tails++;
 	if (!loss)

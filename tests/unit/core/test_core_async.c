@@ -447,6 +447,15 @@ static void flush_needs_both_files_and_marks_nothing(void **state)
 	assert_false(tail_marked(1));
 }
 
+static void demotion_waits_in_mode_flush_too(void **state)
+{
+	edit(0, VT_FLUSH);
+	edit(1, VT_FLUSH);
+	world_guest_write(&w, 0); /* the first one stands for NVRAM, and would be held */
+	world_settle(&w);
+	demotion_waits_for_the_link(state);
+}
+
 int main(void)
 {
 #define ASYNC(f) cmocka_unit_test_setup(f, async_pair)
@@ -474,6 +483,7 @@ int main(void)
 	    ASYNC(begins_flushed),
 	    ASYNC(new_writer_has_flushed),
 	    ASYNC(stops_under_load),
+	    ASYNC(demotion_waits_in_mode_flush_too),
 	    ASYNC(flush_needs_both_files_and_marks_nothing),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
