@@ -71,7 +71,7 @@ help:
 	@echo 'soak         all long forms, and the tests of the tests; continues where it was stopped; SOAK_PARTS: only these'
 	@echo 'Their parts (tests/README.md):'
 	@sed -nE 's/^((check|soak|lint)(-[a-z]+)+|lint|fuzz):.*/\1/p' Makefile | sort -u | xargs | fold -sw 110 | sed 's/^/    /'
-	@echo 'bench        vmtwin beside raw disks, QEMU and GlusterFS; BENCH_SECONDS=1: one short round'
+	@echo 'bench        vmtwin beside raw disks, QEMU and GlusterFS, on four links; BENCH_SECONDS=1: one short round'
 	@echo 'bench-guest  what a VM gets of it: fio in the test guest'
 	@echo 'bench-floor  vmtwin beside a FUSE server that does nothing: what belongs to the kernel'
 	@echo 'bench-drbd   vmtwin beside DRBD, in two machines of QEMU; BENCH_SECONDS=1: one short round'
@@ -473,7 +473,7 @@ check-fuzz: fuzz
 .PHONY: bench bench-guest check-bench
 bench:
 	@packaging/deps bench
-	@$(MAKE) --no-print-directory -s -j2 lab-tree $(BUILD)/tests/link-bench $(BUILD)/tests/link-delay
+	@$(MAKE) --no-print-directory -s -j2 lab-tree $(BUILD)/tests/link-bench $(BUILD)/tests/slow-link
 	@VT_BUILD=$(abspath $(BUILD)) tests/bench/run
 bench-guest:
 	@packaging/deps bench
@@ -484,7 +484,7 @@ bench-floor:
 	@packaging/deps bench
 	@$(MAKE) --no-print-directory -s -j2 all $(BUILD)/tests/worker-pair $(BUILD)/tests/fuse-floor
 	@BUILD=$(BUILD) tests/bench/floor
-bench-drbd: lab-tree guest $(BUILD)/vmtwin-config
+bench-drbd: lab-tree guest $(BUILD)/vmtwin-config $(BUILD)/tests/slow-link
 	@VT_BUILD=$(abspath $(BUILD)) tests/bench/drbd
 # Not for their figures: that they still work.
 .PHONY: soak-bench

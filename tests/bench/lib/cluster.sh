@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # bash -c gets its own variables; others are run's
-# The two hosts, and one unit for each mode that the product knows. Sourced by run and guest.
+# The two hosts, and their units. Sourced by run and guest.
 
 readonly file=/srv/bench.raw setup_limit_s=120
 lab_dir=${VMTWIN_LAB_DIR:-/var/tmp/vmtwin-lab}/$name
@@ -13,9 +13,9 @@ fill() { # HOST FILE
 	on "$1" bash -c 'mkdir -p "$(dirname "$1")" && head -c "${2}M" /dev/urandom >"$1" && sync "$1"' - "$2" "$file_mib"
 }
 
-create_unit() { # MODE PORT
+create_unit() { # UNIT PORT
 	local host
-	unit_with_mode "$1" "$2" >"$lab_dir/world/$1.conf"
+	unit_conf "$1" "$2" >"$lab_dir/world/$1.conf"
 	fill host1 "$images/$1/disk.raw" || die "can't make the disk of unit $1"
 	for host in host1 host2; do
 		on "$host" vmtwin create "$1" --from "/run/world/$1.conf" --good-host host1 >>"$out/setup.log" 2>&1 ||
@@ -25,8 +25,8 @@ create_unit() { # MODE PORT
 		clone-max=2 clone-node-max=1 notify=true interleave=true >>"$out/setup.log" 2>&1 || die "no mirror: see $out/setup.log"
 }
 
-cluster_up() { # MODE...
-	local host mode port=7790
+cluster_up() { # UNIT...
+	local host unit port=7790
 	# shellcheck disable=SC2086 # a word or none
 	"$lab" up "$name" --fs "$fs" --token 3000 --destdir "$tree" --owner $$ $no_kvm || die "the two hosts don't come up"
 	on host1 pcs property set stonith-enabled=true || die "pcs property failed"
@@ -34,12 +34,12 @@ cluster_up() { # MODE...
 		fill "$host" "$file" || die "can't make $file on $host"
 		on host1 pcs stonith create "power-$host" fence_lab port="$host" pcmk_host_list="$host" || die "no fencing"
 	done
-	for mode; do
-		create_unit "$mode" $port
+	for unit; do
+		create_unit "$unit" $port
 		port=$((port + 1))
 	done
 	wait_for $((setup_limit_s * $#)) in_step "$@" && return
-	for mode; do on host1 vmtwin status "$mode" >&2; done
+	for unit; do on host1 vmtwin status "$unit" >&2; done
 	"$lab" logs "$name" "$out/logs"
 	die "the units are not PRIM on host1 and SECOND on host2 in $((setup_limit_s * $#)) s: see $out/logs"
 }

@@ -1,12 +1,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # bash -c gets its own variables; others are run's
-# One measurement: fio's figures, and the CPU that the mirror's own processes take on each host.
+# One measurement: a workload's figures, and the CPU that the mirror's own processes take on each host.
 
 # Of fio's JSON: operations and KiB per second, median and 99th percentile in us. With a flush after each write the operation is both,
 # and so their percentiles are added.
 readonly fio_figures='.jobs[0] | select(.error == 0) | (if .read.total_ios > 0 then .read else .write end) as $io
 	| def us($p): (($io.lat_ns.percentile[$p] // 0) + (.sync.lat_ns.percentile[$p] // 0)) / 1000;
-	"\($io.iops | floor) \($io.bw) \(us("50.000000")) \(us("99.000000"))"'
+	"\(($io.iops * 10 | round) / 10) \($io.bw) \(us("50.000000")) \(us("99.000000"))"'
 
 readonly fio_options=(--time_based --runtime="$seconds" --randrepeat=0 --lat_percentiles=1 --clat_percentiles=0
 	--percentile_list=50:99 --output-format=json)
@@ -16,7 +16,7 @@ fio_on() { # HOST FILE-OPTION DEPTH OPTION...
 	shift 3
 	[[ $target = --uri=* ]] && engine=--ioengine=nbd
 	on "$host" timeout -k 5 $((seconds + 30)) fio --name=b "$engine" "$target" --size="${file_mib}m" --direct=1 --iodepth="$depth" \
-		"${fio_options[@]}" "$@" 2>>"$out/fio.log" | sed -n '/^{/,$p' | jq -er "$fio_figures" 2>>"$out/fio.log"
+		"${fio_options[@]}" "$@" 2>>"$out/errors.log" | sed -n '/^{/,$p' | jq -er "$fio_figures" 2>>"$out/errors.log"
 }
 
 # The slower of the two counts: a mirror is as fast as its slower side.
@@ -28,19 +28,13 @@ fio_on_both() { # DEPTH OPTION...
 # utime + stime of a host's processes of these names, in ticks.
 ticks() { # HOST NAME...
 	on "$1" bash -c 'for p in $(pidof "$@"); do s=$(<"/proc/$p/stat"); s=${s##*) }; set -- $s; echo $((${12} + ${13})); done' - "${@:2}" \
-		2>>"$out/fio.log" | awk '{ sum += $1 } END { print sum + 0 }'
+		2>>"$out/errors.log" | awk '{ sum += $1 } END { print sum + 0 }'
 }
 
-# What was left to be written, or to be sent to the other host, is not the next one's: waits until the mirrors rest, at most 10 s.
-settle() { # NAME...
-	local before=-1000 now tries
+# What was left to be sent to the other host, or to be written, is not the next one's.
+settle() {
+	wait_for 10 link_rests 100
 	timeout 60 sync -f "$lab_dir"
-	for ((tries = 0; tries < 50; tries++)); do
-		now=$(($(ticks host1 "$@") + $(ticks host2 "$@")))
-		[ $((now - before)) -gt 1 ] || return 0
-		before=$now
-		sleep 0.2
-	done
 }
 
 mirrors() { # KIND; its processes
@@ -58,22 +52,34 @@ fio_with() { # KIND DEPTH OPTION...
 	case $kind in
 	raw) fio_on host1 "--filename=$file" "$@" ;;
 	dual) fio_on_both "$@" ;;
-	qemu) fio_on host1 "--uri=nbd+unix:///disk?socket=/run/bench.nbd" "${@/--fdatasync/--fsync}" ;; # NBD has one kind of flush
+	qemu) fio_on host1 "--uri=$nbd_uri" "${@/--fdatasync/--fsync}" ;; # NBD has one kind of flush
 	gluster) fio_on host1 "--filename=$gluster/disk.raw" "$@" ;;
 	*) fio_on host1 "--filename=$images/$kind/disk.raw" "$@" ;;
 	esac
 }
 
+# Prints "IOPS KIB/S P50 P99", and then the seconds of the work if the mirror did nothing else meanwhile.
+carry_out() { # KIND DEPTH WORD...
+	local figures
+	case $3 in
+	large) large_writes "$1" "$2" "$4" ;;
+	first) first_sync "first-$1" "$4" ;;
+	pgbench) pgbench_on "$1" "$2" ;;
+	*) figures=$(fio_with "$@") && echo "$figures $seconds" ;;
+	esac
+}
+
 # Prints "IOPS KIB/S P50 P99 CPU1 CPU2": us, and us of CPU for one operation on each host.
-measure() { # KIND DEPTH OPTION...
+measure() { # KIND DEPTH WORD...
 	local figures before1 before2 used1 used2 names
 	read -ra names < <(mirrors "$1")
-	settle vmtwin-worker "${names[@]}"
+	settle
 	before1=$(ticks host1 "${names[@]}") before2=$(ticks host2 "${names[@]}")
-	figures=$(fio_with "$@") || return 1
-	[ ${#names[@]} -gt 0 ] || { echo "$figures - -"; return; }
+	figures=$(carry_out "$@") || return 1
 	used1=$(($(ticks host1 "${names[@]}") - before1)) used2=$(($(ticks host2 "${names[@]}") - before2))
-	awk -v figures="$figures" -v seconds="$seconds" -v one=$used1 -v two=$used2 -v hz="$(getconf CLK_TCK)" 'BEGIN {
-		split(figures, f, " "); us = 1e6 / hz / (f[1] * seconds)
-		printf "%s %.2f %.2f\n", figures, one * us, two * us }'
+	# A host that has gone on alone is fast, but it is no mirror.
+	[ "${names[*]}" != vmtwin-worker ] || in_step "$1" || { echo "unit $1 is not mirrored" >>"$out/errors.log"; return 1; }
+	awk -v mirror="${names[*]}" -v one=$used1 -v two=$used2 -v hz="$(getconf CLK_TCK)" '{
+		us = mirror == "" || $1 * $5 == 0 ? 0 : 1e6 / hz / ($1 * $5)
+		print $1, $2, $3, $4, us ? one * us : "-", us ? two * us : "-" }' <<<"$figures"
 }

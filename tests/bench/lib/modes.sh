@@ -4,19 +4,26 @@
 
 readonly images=/var/lib/libvirt/images
 
-unit_with_mode() { # MODE PORT
-	printf 'directory = %s\nhosts = host1 host2\nport = %s\nmode = %s\n' "$images/$1" "$2" "$1"
+# A unit is named after its mode, or "uncompressed". With "first-" before that, it is the one whose first sync is timed.
+unit_conf() { # UNIT PORT
+	printf 'directory = %s\nhosts = host1 host2\nport = %s\n' "$images/$1" "$2"
+	case ${1#first-} in
+	uncompressed) echo "compress = off" ;;
+	*) echo "mode = ${1#first-}" ;;
+	esac
 }
 
-known_modes() {
-	local mode dir
+known_units() { # UNIT...
+	local unit dir
 	dir=$(mktemp -d) || return 1
-	for mode in sync semi async; do
-		{ unit_with_mode "$mode" 7790; echo "ring0 = 10.0.0.1 10.0.0.2"; } >"$dir/bench.conf"
-		! "$tree/usr/sbin/vmtwin-config" generate corosync --unit-dir "$dir" >/dev/null 2>&1 || echo "$mode"
+	for unit; do
+		{ unit_conf "$unit" 7790; echo "ring0 = 10.0.0.1 10.0.0.2"; } >"$dir/bench.conf"
+		! "$tree/usr/sbin/vmtwin-config" generate corosync --unit-dir "$dir" >/dev/null 2>&1 || echo "$unit"
 	done
 	rm -r "$dir"
 }
+
+known_modes() { known_units sync flush semi async; }
 
 # host1 has the unit, host2 its whole copy. Colours do not tell: a unit without a VM is never green.
 in_step() { # UNIT...

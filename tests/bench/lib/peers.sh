@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2016,SC2154 # bash -c gets its own variables; others are run's
+# shellcheck shell=bash disable=SC2016,SC2034,SC2154 # bash -c gets its own variables; others are run's
 # What others offer, on the same hosts and disks. Each function prints nothing, or why that peer is left out.
 
-readonly nbd_port=10809 gluster=/srv/gluster
+readonly nbd_port=10809 nbd_uri='nbd+unix:///disk?socket=/run/bench.nbd' gluster=/srv/gluster
 
 qemu_up() {
 	local node="driver=file,node-name=file,filename=$file,cache.direct=on,aio=io_uring" qmp

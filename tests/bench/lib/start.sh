@@ -8,7 +8,8 @@ lab=$repo/tests/lab/lab
 name=bench-$$
 tree=$build/tree
 seconds=${BENCH_SECONDS:-5} rounds=${BENCH_ROUNDS:-} fs=ext4 no_kvm=--no-kvm
-readonly file_mib=512
+readonly file_mib=256
+readonly workloads=$here/workloads
 
 say() { echo "bench: $*" >&2; }
 die() { say "$*"; exit 1; }
@@ -30,6 +31,12 @@ need_files() { # TARGET FILE...
 	for path; do
 		[ -e "$path" ] || die "no $path: make $target"
 	done
+}
+
+# "NAME DEPTH OPTION..." of fio's workloads at a site.
+fio_workloads() { # SITE
+	awk -v site="$1" '$1 == "workload" { line = $4 ~ /^--/ ? substr($0, length($1) + 2) : "" }
+		line != "" && $1 == "on" && $2 == site { print line }' "$workloads"
 }
 
 # Everything goes with the hosts, whatever ends this.

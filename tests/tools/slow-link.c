@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * A slow network between two taps, for kernels without netem: what arrives on A leaves on B after
- * the delay, and what arrives on B leaves on A at once. So the delay is what a round trip gains.
+ * A slow network between two taps, for kernels without netem. What arrives on A takes its time on a
+ * wire of the given rate, and leaves on B after the delay. What arrives on B leaves on A at once.
+ * So the delay is what a round trip gains. tbf could limit the rate too, but it lets a burst pass
+ * in no time, and a commit is such a burst.
  *
- *   link-delay TAP_A TAP_B MICROSECONDS
+ *   slow-link TAP_A TAP_B MBIT_PER_S MICROSECONDS
  *
  * Makes both taps, prints "ready", and ends with its parent or with one of the taps. Segments pass
- * as large as the sender's kernel made them, so a fast link stays fast. What does not fit into the
- * queue is dropped, as a switch does.
+ * as large as the sender's kernel made them, which saves processor time; so nearly all of the rate
+ * is payload. What would wait too long for the wire is dropped, as a switch does.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -29,8 +31,9 @@
 #define PACKET_MAX (66u << 10) /* a whole TCP segment of 64 KiB with all headers */
 #define QUEUE_MAX 4096u	       /* packets under way */
 #define QUEUE_BYTES_MAX (64u << 20)
-#define BURST_MAX 64 /* packets of one side before the other one is looked at */
-#define DELAY_MAX_US 10000000ul
+#define BURST_MAX 64	      /* packets of one side before the other one is looked at */
+#define WAIT_MAX_NS 50000000u /* for the wire */
+#define NUMBER_MAX 10000000ul
 
 struct packet {
 	uint64_t due_ns;
@@ -42,6 +45,8 @@ struct queue {
 	struct packet packet[QUEUE_MAX];
 	uint32_t first, count;
 	size_t bytes;
+	uint64_t mbit_per_s, delay_ns;
+	uint64_t wire_free_ns; /* when the last packet is on the wire */
 };
 
 static uint64_t now_ns(void)
@@ -53,7 +58,7 @@ static uint64_t now_ns(void)
 
 static int fail(const char *what, const char *name)
 {
-	fprintf(stderr, "link-delay: %s %s: %s\n", what, name, strerror(errno));
+	fprintf(stderr, "slow-link: %s %s: %s\n", what, name, strerror(errno));
 	return -1;
 }
 
@@ -88,28 +93,33 @@ static bool pass_at_once(int from, int to)
 	return true;
 }
 
-static void put(struct queue *q, const uint8_t *data, size_t length, uint64_t due_ns)
+static void put(struct queue *q, const uint8_t *data, size_t length)
 {
-	if (q->count == QUEUE_MAX || q->bytes + length > QUEUE_BYTES_MAX)
+	uint64_t now = now_ns(), begin_ns = q->wire_free_ns > now ? q->wire_free_ns : now;
+	if (q->count == QUEUE_MAX || q->bytes + length > QUEUE_BYTES_MAX ||
+	    begin_ns - now > WAIT_MAX_NS)
 		return;
 	uint8_t *copy = malloc(length);
 	if (!copy)
 		return;
 	memcpy(copy, data, length);
+	q->wire_free_ns = begin_ns + length * 8000 / q->mbit_per_s;
 	q->packet[(q->first + q->count) % QUEUE_MAX] =
-	    (struct packet){.due_ns = due_ns, .length = length, .data = copy};
+	    (struct packet){.due_ns = q->wire_free_ns + q->delay_ns,
+			    .length = length,
+			    .data = copy};
 	q->count++;
 	q->bytes += length;
 }
 
-static bool take_in(struct queue *q, int from, uint64_t delay_ns)
+static bool take_in(struct queue *q, int from)
 {
 	static uint8_t data[PACKET_MAX];
 	for (int i = 0; i < BURST_MAX; i++) {
 		ssize_t n = read(from, data, sizeof data);
 		if (n < 0)
 			return errno == EAGAIN || errno == EINTR;
-		put(q, data, (size_t)n, now_ns() + delay_ns);
+		put(q, data, (size_t)n);
 	}
 	return true;
 }
@@ -141,14 +151,24 @@ static void wait_for_work(const struct queue *q, struct pollfd tap[2])
 	ppoll(tap, 2, q->count > 0 ? &left : NULL, NULL);
 }
 
+/* 0: it is not a number within the limit. */
+static uint64_t number(const char *text)
+{
+	char *end;
+	unsigned long n = strtoul(text, &end, 10);
+	return *end || n > NUMBER_MAX ? 0 : n;
+}
+
 int main(int argc, char **argv)
 {
 	static struct queue queue;
-	char *end = NULL;
-	unsigned long delay_us = argc == 4 ? strtoul(argv[3], &end, 10) : 0;
-	if (!end || end == argv[3] || *end || delay_us > DELAY_MAX_US) {
-		fprintf(stderr, "usage: link-delay TAP_A TAP_B MICROSECONDS (at most %lu)\n",
-			DELAY_MAX_US);
+	if (argc == 5) {
+		queue.mbit_per_s = number(argv[3]);
+		queue.delay_ns = number(argv[4]) * 1000;
+	}
+	if (queue.mbit_per_s == 0 || queue.delay_ns == 0) {
+		fprintf(stderr, "usage: slow-link TAP_A TAP_B MBIT_PER_S MICROSECONDS (1 to %lu)\n",
+			NUMBER_MAX);
 		return 2;
 	}
 	prctl(PR_SET_PDEATHSIG, SIGTERM);
@@ -161,9 +181,9 @@ int main(int argc, char **argv)
 	}
 	puts("ready");
 	fflush(stdout);
-	while (take_in(&queue, tap[0].fd, delay_us * 1000) && pass_at_once(tap[1].fd, tap[0].fd) &&
+	while (take_in(&queue, tap[0].fd) && pass_at_once(tap[1].fd, tap[0].fd) &&
 	       send_due(&queue, tap[1].fd))
 		wait_for_work(&queue, tap);
-	fprintf(stderr, "link-delay: a tap is gone\n");
+	fprintf(stderr, "slow-link: a tap is gone\n");
 	return 1;
 }
