@@ -157,7 +157,8 @@ void cf_check_leases(const struct cf_facts *f, struct cf_findings *out)
 		if (u->lease_ms != longest)
 			cf_say(out, CF_WARNING,
 			       "lease_ms of unit %s = %s s, but the longest of all units is %s s, "
-			       "and fencing waits for that one; set the same value in all units",
-			       u->name, cf_seconds(u->lease_ms, a), cf_seconds(longest, b));
+			       "and fencing waits for that one; set the same value in all units%s",
+			       u->name, cf_seconds(u->lease_ms, a), cf_seconds(longest, b),
+			       u->fast ? ", by timing = fast" : "");
 	}
 }

@@ -83,21 +83,25 @@ static void check_delays(const struct hc_judge *j)
 {
 	const struct hc_cluster *c = &j->host->cluster;
 	const long limit_ms = VT_FAST_TOKEN_MS / 2;
-	char within[VT_DURATION_TEXT];
+	char within[VT_DURATION_TEXT], lost[128] = "";
 	bool fast = false;
 	if (c->told != HC_TOLD || c->delays_within_s <= 0)
 		return;
 	for (unsigned i = 0; i < hc_units(j->f); i++)
 		fast |= j->f->unit[i].fast;
+	if (c->nodes_lost > 0)
+		snprintf(lost, sizeof lost,
+			 ", not counting %ld losses of the other host (see corosync's log)",
+			 c->nodes_lost);
 	const char *fault = c->host_delay_ms >= limit_ms ? "this host is too busy"
 			    : c->ring_delay_ms >= limit_ms
 				? "the network is too slow, or the other host too busy,"
 				: NULL;
 	cf_say(j->out, fast && fault ? CF_WARNING : CF_OK,
 	       "delays within %s: vmtwind was late by up to %ld ms, a message through corosync "
-	       "took up to %ld ms; %s for timing = fast (below %ld ms)%s",
+	       "took up to %ld ms%s; %s for timing = fast (below %ld ms)%s",
 	       vt_duration_text(c->delays_within_s, within), c->host_delay_ms, c->ring_delay_ms,
-	       fault ? fault : "that is enough", limit_ms,
+	       lost, fault ? fault : "that is enough", limit_ms,
 	       fast && fault ? ", so a healthy host may be fenced; remove the cause, or return to "
 			       "timing = normal (docs/FENCING.md)"
 			     : "");
@@ -350,7 +354,8 @@ static void compare_keys(const struct hc_judge *j, const char *unit, char *keys)
 	if (mode)
 		cf_say(j->out, CF_WARNING,
 		       "unit file of %s: `mode` is different on %s, so the unit works in the "
-		       "stricter one. Run the same command on both hosts: `vmtwin mode %s sync`, "
+		       "stricter one, or in sync. Run the same command on both hosts: `vmtwin mode "
+		       "%s sync`, "
 		       "or the same with another mode",
 		       unit, peer, unit);
 	if (limit)

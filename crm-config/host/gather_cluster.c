@@ -66,6 +66,7 @@ static long take_status(const struct hc_ask *a, long from, struct vt_kv *reply)
 	snprintf(a->host->own.version[HC_VMTWIND], HC_VERSION_MAX, "%s", version ? version : "");
 	c->host_delay_ms = vt_kv_long(reply, "delay-host-ms", 0);
 	c->ring_delay_ms = vt_kv_long(reply, "delay-ring-ms", 0);
+	c->nodes_lost = vt_kv_long(reply, "nodes-lost", 0);
 	c->delays_within_s = vt_kv_long(reply, "delay-within-s", 0);
 	long units = vt_kv_long(reply, "units", 0);
 	for (long i = from; i < from + units; i++)

@@ -130,6 +130,17 @@ static int remove_hastened(char *text, struct vt_fail *fail)
 	}
 }
 
+static int refuse_hastened(void *ctx, const char *key, const char *value, struct vt_fail *fail)
+{
+	(void)ctx;
+	if (!vt_unitconf_is_hastened(key, value))
+		return 0;
+	return vt_fail(fail, -EINVAL,
+		       "%s = %s is the default, which timing = fast replaces; give another value, "
+		       "or add timing=normal",
+		       key, value);
+}
+
 int vt_unitfile_edit(char *text, const char *unit, const char *path, const char *changes,
 		     struct vt_fail *fail)
 {
@@ -139,6 +150,8 @@ int vt_unitfile_edit(char *text, const char *unit, const char *path, const char 
 		rc = each_change(changes, edit_key, text, fail);
 	if (rc == 0)
 		rc = vt_unitconf_parse(&conf, unit, text, path, fail);
+	if (rc == 0 && conf.fast)
+		rc = each_change(changes, refuse_hastened, NULL, fail);
 	return rc == 0 && conf.fast ? remove_hastened(text, fail) : rc;
 }
 

@@ -27,3 +27,9 @@ bool vc_guard_overdue(const struct vc_guard *g, uint64_t now)
 {
 	return g->proof_ns && now - g->proof_ns + g->watchdog_ns >= g->own_ns;
 }
+
+uint32_t vc_guard_lease_ms(uint32_t lease_ms, uint32_t watchdog_ms)
+{
+	uint32_t fits_ms = (watchdog_ms * 20 + 8) / 9;
+	return lease_ms && fits_ms > lease_ms ? fits_ms : lease_ms;
+}

@@ -154,7 +154,7 @@ static const struct family {
      colour_of, .keys = NAMES("vm")},
     {"lag_seconds", "Modes async and flush: how far the other host is behind.", of_host,
      .keys = NAMES("lag_s")},
-    {"lag_bytes", "Mode async: what the other host has not confirmed.", of_host,
+    {"lag_bytes", "Modes async and flush: what the other host has not confirmed.", of_host,
      .keys = NAMES("lag_bytes")},
     {"resync_remaining_bytes", "What the resync of this host still has to compare.", resync_left,
      .keys = NAMES("total_bytes")},

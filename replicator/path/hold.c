@@ -112,6 +112,8 @@ bool hold_may_answer(struct path_op *op, enum write_transition *how)
 	}
 	if (op->life.peer == PEER_LOST || is_unconfirmed(op))
 		return false; /* its stream ended; the next resync carries it over (S1) */
+	if (op->frame == VF_FLUSH && path->broken)
+		return false; /* the peer may have refused what was answered before it (S1F) */
 	bool both = op->life.peer == PEER_CONFIRMED || op->life.peer == PEER_RESYNCED;
 	*how = both ? WRITE_ANSWERED_BY_BOTH : WRITE_ANSWERED_UNSENT;
 	return true;

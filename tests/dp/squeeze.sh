@@ -5,6 +5,8 @@
 link_at() { tc qdisc replace dev lo root tbf rate "$1mbit" burst 256k latency 50ms; } # MBIT
 compress_is() { sed -i -e "\$a compress = $1" -e '/^compress/d' "$(host a)/units/vm1.conf" && answered a mode rc=0; } # auto|off
 
+written_bytes() { awk '/^write_bytes/ { print $2 }' "/proc/${WORKERS[$1]}/io"; } # HOST: to the disk, by its worker
+
 # costs WHAT LEAST MOST COMMAND...: KiB on the link
 costs() {
 	local before sent
@@ -32,9 +34,10 @@ test_compression_when_the_link_is_slow() { compresses; workers_end; }
 
 # Random writes of data that shrinks and random operations, while the link's speed and the key change. RELEASED: host b has these programs.
 stays_equal() {
-	local IMAGE_MIB=32 FILL=full_image loads step
+	local IMAGE_MIB=32 FILL=full_image loads step sent written
 	local -A PROGRAMS=([a]=$BUILD [b]=${RELEASED:-$BUILD})
 	on_real_disks "$IMAGE_MIB" workers_up && mkdir "$(mounted a)/mix" || return
+	sent=$(link_bytes) written=$(written_bytes b)
 	guest_writes --rw=randwrite --bsrange=4k-1m --buffer_compress_percentage=70 --refill_buffers --time_based --runtime=16 &
 	loads=$!
 	mix "$(mounted a)/mix" 23 16 &
@@ -43,7 +46,10 @@ stays_equal() {
 		$step && let_run 2 || fail "$step" || return
 	done
 	for step in $loads; do wait "$step" || fail "a load failed" || return; done
-	! grep 'cannot be unpacked' "$WORK/err" || fail "the link broke" || return
+	! grep -E 'data link to .* is lost' "$WORK/err" || fail "the link broke" || return
+	sent=$(($(link_bytes) - sent))
+	say "sent $(ratio "$sent" $(($(written_bytes b) - written))) times what was written"
+	[ -n "${RELEASED:-}" ] || [ "$sent" -lt $(($(written_bytes b) - written)) ] || fail "nothing was compressed" || return
 	same_data
 }
 test_equal_with_compression_on_and_off() { stays_equal; workers_end; }

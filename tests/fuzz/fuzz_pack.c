@@ -23,6 +23,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	require(n < size);
 	require(n == 0 || (pack_expand(&packer, codec, packer.packed, n, back, size) == 0 &&
 			   memcmp(back, data, size) == 0));
+	if (n > 0) { /* random bytes never get past the first checks of a decoder */
+		packer.packed[length % n] ^= data[size - 1];
+		rc = pack_expand(&packer, codec, packer.packed, data[0] & 2 ? length % n : n, back,
+				 size);
+		require(rc == 0 || rc == -EBADMSG);
+	}
 	free(out);
 	free(back);
 	return 0;

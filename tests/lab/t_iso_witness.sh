@@ -5,20 +5,6 @@
 # Lease: short
 # One network, plain two_node, and a witness that answers pings: both hosts are always quorate, only the witness tells them apart.
 
-witness="ping:10.$(sed -n "s/^lab_net=//p" "$lab_dir/conf").10.3"
-conf=/etc/vmtwin/vmtwind.conf
-
-configure() {
-	local host
-	for host in host1 host2; do
-		on "$host" bash -c 'echo "witness = $1" >"$2"' _ "$witness" $conf || return 1
-		lab service "$lab_name" "$host" stop vmtwind && lab service "$lab_name" "$host" start vmtwind || return 1
-		becomes_mirrored || return 1
-	done
-	on host1 timeout 60 pcs stonith cleanup twin
-	wait_for 60 device_runs && becomes_green
-}
-device_runs() { quiet_on host1 timeout 15 crm_mon -1 | grep -q 'twin.*Started'; }
 device_refused() { quiet_on host1 timeout 15 crm_mon -1 | grep -q "twin start on host. returned 'error'"; }
 fact() { quiet_on "$1" timeout 15 vmtwin status --json | grep -q "\"witness\": *\"$2\""; } # HOST WORD
 cut_off() { lab cut "$lab_name" all "$1"; }
@@ -63,7 +49,7 @@ flaps() {
 
 need "vm1 is ready" vm1_ready
 check "without a witness the device does not start" wait_for 60 device_refused
-check "both get a witness" configure || { tell_state; exit; }
+check "both get a witness" witness_is_configured || { tell_state; exit; }
 check "both reach it" wait_for 10 eval 'fact host1 reached && fact host2 reached'
 primary=$(vm_host)
 loses "witness, primary cut off" "$primary" cut_off "$primary"

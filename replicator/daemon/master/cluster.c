@@ -269,6 +269,7 @@ static void on_change(void *ctx, uint64_t member, enum vt_cpg_change how)
 	const struct vt_node *node = vt_nodes_by_id(&m->nodes, (uint32_t)(member >> 32));
 	vt_log(VT_NOTICE, NULL, "vmtwind at %s (pid %u) %s", name_of(node),
 	       (unsigned)(member & UINT32_MAX), text[how]);
+	m->losses += how == VT_CPG_NODEDOWN;
 	ma_fencing_group(m, (uint32_t)(member >> 32), how);
 	ma_tell_group(m, member, told[how]);
 	if (how != VT_CPG_JOINED)
@@ -367,7 +368,8 @@ static void on_proof_due(void *data)
 		return;
 	msg.u.proof.nonce = m->nonce;
 	msg.u.proof.breaks = m->breaks;
-	msg.u.proof.lease_ms = m->leases.longest_ms;
+	msg.u.proof.lease_ms =
+	    vc_guard_lease_ms(m->leases.longest_ms, m->guard.fd >= 0 ? m->guard.watchdog_ms : 0);
 	msg.u.proof.sent_ns = vt_boottime_ns(); /* before sending: the lease is timed from here */
 	int len = vg_encode(&msg, packet);
 	int rc = vt_cpg_send(m->cpg, packet, (size_t)len);

@@ -370,6 +370,7 @@ struct ma_master {
 	/* For vmtwin check: how late a proof is sent, and how long it takes to come back. */
 	struct vt_delays host_delays, ring_delays;
 	uint64_t proof_due_ns, membership_ns;
+	unsigned losses; /* of another node: a stall that long is no delay any more */
 	struct ma_seen seen[VT_NODES_MAX]; /* by place in nodes */
 	struct vc_vote vote;
 	struct ma_leases leases;

@@ -151,6 +151,7 @@ static void add_master(const struct ma_master *m, struct vt_kv *reply)
 	vt_kv_add(reply, "masters", "%u", m->group_size);
 	vt_kv_add(reply, "delay-host-ms", "%u", vt_delays_worst_ms(&m->host_delays));
 	vt_kv_add(reply, "delay-ring-ms", "%u", vt_delays_worst_ms(&m->ring_delays));
+	vt_kv_add(reply, "nodes-lost", "%u", m->losses);
 	if (m->ring_delays.since_ns)
 		vt_kv_add(reply, "delay-within-s", "%llu",
 			  (unsigned long long)((vt_boottime_ns() - m->ring_delays.since_ns) /

@@ -75,6 +75,18 @@ vm_on() { # HOST
 	becomes_green && goes_on 10
 }
 
+twin_runs() { quiet_on host1 timeout 15 crm_mon -1 | grep -q 'twin.*Started'; }
+witness_is_configured() {
+	local host
+	for host in host1 host2; do
+		on "$host" bash -c 'echo "witness = $1" >/etc/vmtwin/vmtwind.conf' _ "ping:10.$(sed -n "s/^lab_net=//p" "$lab_dir/conf").10.3" || return 1
+		lab service "$lab_name" "$host" stop vmtwind && lab service "$lab_name" "$host" start vmtwind || return 1
+		becomes_mirrored || return 1
+	done
+	on host1 timeout 60 pcs stonith cleanup twin
+	wait_for 60 twin_runs && becomes_green
+}
+
 iso_times() { note "iso: $1: vm-down $2 takeover $3 green $4"; }
 
 # mended SCENARIO: after the repair, by itself. Sets green_ms.

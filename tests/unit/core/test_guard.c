@@ -78,6 +78,8 @@ static void another_life(void **state)
 static void a_watchdog_that_fits(void **state)
 {
 	(void)state;
+	assert_int_equal(vc_guard_lease_ms(8000, 3000), 8000);
+	assert_int_equal(vc_guard_lease_ms(8000, 10000), 22223);
 	assert_true(vc_guard_watchdog_fits(S(10), S(27)));
 	assert_true(vc_guard_watchdog_fits(S(10), S(20)));
 	assert_false(vc_guard_watchdog_fits(S(10), S(20) - 1));

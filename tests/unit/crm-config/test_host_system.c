@@ -68,6 +68,8 @@ static void test_delays(void **state)
 	only(CF_WARNING, "took up to 500 ms; the network is too slow");
 	host.cluster.host_delay_ms = 900;
 	only(CF_WARNING, "this host is too busy for timing = fast");
+	host.cluster.nodes_lost = 2;
+	only(CF_WARNING, "not counting 2 losses of the other host");
 	unit[0].fast = false;
 	judge();
 	assert_true(has_ok("this host is too busy for timing = fast"));

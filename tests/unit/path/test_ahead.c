@@ -230,6 +230,28 @@ static void in_mode_flush_only_writes_of_disks_are_told(void **state)
 	assert_int_equal(answers, 3);
 }
 
+static void a_flush_does_not_cover_what_the_peer_refused(void **state)
+{
+	struct path_op *hole = guest(VF_ZERO);
+	uint8_t acks[24];
+	struct vt_wbuf w;
+	(void)state;
+	path_set_ahead(&path, VT_FLUSH);
+	hole->of_disk = true;
+	hole->length = SIZE;
+	hole->zero_mode = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE;
+	path_guest_submit(hole);
+	path_guest_submit(guest(VF_FLUSH));
+	settle();
+	vt_wbuf_init(&w, acks, sizeof acks);
+	vt_put_u64(&w, 1);
+	vt_put_u32(&w, (uint32_t)-EOPNOTSUPP);
+	vt_put_u64(&w, 2);
+	vt_put_u32(&w, 0);
+	stream_on_acks(&path, acks, sizeof acks);
+	assert_int_equal(answers, 1);
+}
+
 /* Who waits is answered as soon as there is room, not only when it is confirmed itself. */
 static void bytes_are_bounded(void **state)
 {
@@ -606,6 +628,7 @@ int main(void)
 #define TARGET(f) cmocka_unit_test_setup(f, target)
 	const struct CMUnitTest tests[] = {
 	    SOURCE(told_when_done_here),
+	    SOURCE(a_flush_does_not_cover_what_the_peer_refused),
 	    SOURCE(in_mode_flush_only_writes_of_disks_are_told),
 	    SOURCE(bytes_are_bounded),
 	    SOURCE(time_is_bounded),
