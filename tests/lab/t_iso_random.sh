@@ -24,6 +24,12 @@ cut_primary() { # HOST KIND SECONDS
 	lab cut "$lab_name" all "$1"
 }
 
+# On a busy machine the second cut may come after corosync has noticed the first. Then the secondary may have lost the vote, and stopped.
+came_late() {
+	awk -v limit_ms=$(($(token_ms) * 2)) '{ before = at; at = $1; was_mended = mended; mended = $2 == "mend" }
+		END { exit was_mended || (at - before) * 1000 < limit_ms }' "$world/power.log"
+}
+
 # handover: the last one in $stamps; sets gap. An older guest's acknowledgement after it is a fault, and so is a log without any.
 handover() {
 	local said
@@ -33,7 +39,7 @@ handover() {
 }
 
 round() { # SECONDS KIND SECONDS: until the cut; its kind (cut_primary)
-	local primary reads starts gap
+	local primary reads starts gap late=no
 	primary=$(vm_host) || return 1
 	reads=$(founds)
 	starts=$(boots)
@@ -42,7 +48,13 @@ round() { # SECONDS KIND SECONDS: until the cut; its kind (cut_primary)
 	stamp_pid=$!
 	let_run "$1"
 	cut_primary "$primary" "$2" "$3"
-	if ! wait_for $(($(wait_s) + takeover_more_s)) eval '[ "$(founds)" -gt '"$reads"' ] || alone "$primary"'; then
+	if came_late; then
+		late=yes
+		let_run "$(wait_s)"
+		lab mend "$lab_name" all
+		mend_ports
+	fi
+	if ! wait_for $(($(wait_s) + takeover_more_s)) eval '[ "$(founds)" -gt '"$reads"' ] || alone "$primary" || { [ $late = yes ] && is_green; }'; then
 		tell_state
 		kill $stamp_pid
 		return 1

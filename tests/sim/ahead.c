@@ -165,8 +165,10 @@ void sim_tail_left(struct world *w, unsigned h)
 void sim_tail_marked(struct world *w, unsigned h, const struct vc_durable *durable)
 {
 	struct cells missing = missing_at(w, h);
+	for (unsigned i = 0; i < WORDS; i++)
+		missing.bit[i] &= ~w->host[1 - h].cached.bit[i];
 	if (durable->standing == VC_PAIRED && durable->boot_id[15] != VC_BOOT_AHEAD &&
-	    w->host[h].disk.standing == VC_PAIRED && is_loss(w, h, missing) && !w->branched)
+	    w->host[h].disk.standing == VC_PAIRED && !empty(&missing) && !w->branched)
 		sim_violation(w, h,
 			      "async: writes are missing, and the disk does not say any more that "
 			      "this may be");
