@@ -452,7 +452,7 @@ static int change(struct apply *a)
 	/* A unit file that has changed may have made unsafe what stays as it is. */
 	int code = changes ? put_into_force(a, &c)
 			   : look_at_sums(a, &c,
-					  "the cluster's present configuration is unsafe (see the "
+					  "with these unit files the cluster is unsafe (see the "
 					  "errors of vmtwin-config check above)");
 	cf_change_end(&c);
 	return code;

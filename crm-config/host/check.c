@@ -114,6 +114,12 @@ static void check_workers(const struct hc_judge *j)
 	const struct hc_cluster *c = &j->host->cluster;
 	for (unsigned i = 0; c->told == HC_TOLD && i < hc_units(j->f); i++) {
 		bool here = c->promises[i] == HC_NO, there = c->peer_promises[i] == HC_NO;
+		if (c->lease_ms[i] && c->lease_ms[i] != j->f->unit[i].lease_ms)
+			cf_say(j->out, CF_WARNING,
+			       "unit %s still runs with a lease of %u ms, and its file makes that "
+			       "%u ms; run `vmtwin standby`, then `vmtwin unstandby`, on one host "
+			       "after the other",
+			       j->f->unit[i].name, c->lease_ms[i], j->f->unit[i].lease_ms);
 		if (here || there)
 			cf_say(j->out, CF_WARNING,
 			       "unit %s still runs in the worker of an older release on %s: its VM "

@@ -37,6 +37,8 @@ static void take_unit(const struct hc_ask *a, const struct vt_kv *reply, long nu
 	for (unsigned i = 0; i < hc_units(a->f); i++) {
 		if (strcmp(a->f->unit[i].name, name) != 0)
 			continue;
+		const char *lease = word_of(reply, number, "lease_ms");
+		c->lease_ms[i] = lease ? (uint32_t)strtoul(lease, NULL, 10) : 0;
 		c->link_up[i] = pair ? HC_YES : HC_NO;
 		c->promises[i] =
 		    promises(word_of(reply, number, "role"), word_of(reply, number, "promises"));

@@ -71,8 +71,9 @@ struct hc_cluster {
 	char node[VT_HOST_NAME_MAX + 1]; /* own name by vmtwind; "": unknown */
 	/* The longest that vmtwind has observed within that time; 0 s: it does not say. */
 	long host_delay_ms, ring_delay_ms, delays_within_s;
-	long nodes_lost;	       /* since its start */
-	uint8_t link_up[VT_UNITS_MAX]; /* enum hc_truth: the unit's data link is up */
+	long nodes_lost;		 /* since its start */
+	uint32_t lease_ms[VT_UNITS_MAX]; /* in force; 0: the unit does not run here */
+	uint8_t link_up[VT_UNITS_MAX];	 /* enum hc_truth: the unit's data link is up */
 	/* the same: its worker here knows promises (docs/PROTOCOL.md) */
 	uint8_t promises[VT_UNITS_MAX];
 	uint8_t peer_promises[VT_UNITS_MAX]; /* and that on the other host */

@@ -128,7 +128,7 @@ static long takeover_s(const struct rd_cluster *c, const struct cf_device *d)
 			    (d->delay_max_ms > base_ms ? (base_ms + d->delay_max_ms) / 2 : base_ms);
 	uint64_t fence_ms = delay_ms + SWITCH_MS;
 	if (d->vmtwin) /* its wait has begun by itself */
-		fence_ms = vt_timing_fence_ms(&t, cf_longest_lease_ms(f));
+		fence_ms = c->twin_ms ? c->twin_ms : vt_timing_fence_ms(&t, cf_longest_lease_ms(f));
 	return (long)((t.token_ms + t.consensus_ms + fence_ms + START_MS + 500) / 1000);
 }
 

@@ -16,6 +16,7 @@ struct rd_cluster {
 	unsigned votes_left, quorum;
 	const char *witness_trouble; /* "": they answer, or there are none */
 	const char *twin_trouble;    /* why fence_vmtwin could not work here; "": it could */
+	uint32_t twin_ms; /* what it would wait, by the leases in force; 0: go by the files */
 };
 
 /* Could this host go on if the peer died? The same for all units of these two hosts. Pure. */

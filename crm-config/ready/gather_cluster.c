@@ -27,6 +27,7 @@ struct work {
 	char *cib_text;
 	struct vt_kv status;
 	struct vt_fail twin;
+	uint32_t twin_ms;
 	char conf[CONF_MAX];
 };
 
@@ -116,8 +117,10 @@ static int find_out(const struct rd_site *site, struct work *w, struct vt_fail *
 	if (rc == 0)
 		rc = daemon_ask("status", site->unit[0].name, NULL, 0, ANSWER_MS, &w->status, fail);
 	if (rc == 0 && cf_uses_vmtwin(&w->facts) &&
-	    daemon_ask("fence-ready", "", NULL, 0, ANSWER_MS, &reply, &w->twin) == 0)
+	    daemon_ask("fence-ready", "", NULL, 0, ANSWER_MS, &reply, &w->twin) == 0) {
 		w->twin.text[0] = '\0';
+		w->twin_ms = (uint32_t)vt_kv_long(&reply, "need_ms", 0);
+	}
 	return rc;
 }
 
@@ -142,6 +145,7 @@ static void judge_pair(const struct rd_site *site, const struct work *w, unsigne
 				   ? "not reached"
 				   : daemon_word(&w->status, "witness-text"),
 	    .twin_trouble = w->twin.text,
+	    .twin_ms = w->twin_ms,
 	};
 	struct pacemaker_view *then =
 	    forecast_make(w->cib_text, w->now,

@@ -118,7 +118,8 @@ All other keys
 
 *lag\_max\_s*
 	Modes flush and async: how many seconds of the VM's writes may be missing after a failover. When the oldest write that the other host has not
-	confirmed is older, the VM waits. 1 to 20, and at most half of *lease\_ms*. Default: 5.
+	confirmed is older, the VM waits. 1 to 20; more than half of *lease\_ms* counts as that half, so as 4 with *timing = fast*.
+	Default: 5.
 
 	Write the same *lag\_max\_mib* and *lag\_max\_s* on both hosts.
 

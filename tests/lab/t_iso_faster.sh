@@ -22,6 +22,7 @@ check "the key is refused at first" says 1 'pcs cluster config update totem toke
 need "the token is changed" token_is_changed
 need "the key is set" says 0 'timing counts on a host when the unit starts' on host1 timeout 120 vmtwin set vm1 timing=fast
 need "host2's worker is restarted" restarts_workers host2
+check "check says that the old lease is in force" eval 'on host2 timeout 120 vmtwin check | grep "still runs with a lease of 30000"'
 need "host1's worker is restarted" restarts_workers host1
 check "the guest has kept running" test "$starts" = "$(boots)"
 outlast $((2 * lease_ms + 10000)) # until each host has forgotten the other's old lease

@@ -355,6 +355,10 @@ void wk_report(struct worker *w)
 		vt_kv_add(kv, "lag_bytes", "%llu", (unsigned long long)lag.bytes);
 	}
 	add_progress(w, kv, now);
+	if (w->shown_valid && mode != w->shown_mode && w->core.phase == VC_INSYNC) {
+		snprintf(text, sizeof text, "the unit works in mode %s now", vt_mode_name(mode));
+		tell(w, text);
+	}
 	w->shown = v;
 	w->shown_ring = ring;
 	w->shown_mode = mode;

@@ -78,6 +78,9 @@ static void test_delays(void **state)
 
 static void test_workers(void **state)
 {
+	host.cluster.lease_ms[0] = 8000;
+	only(CF_WARNING, "unit vm1 still runs with a lease of 8000 ms");
+	well(state);
 	host.cluster.promises[0] = HC_NO;
 	host.cluster.peer_promises[0] = HC_YES;
 	only(CF_WARNING, "unit vm1 still runs in the worker of an older release on this host");
