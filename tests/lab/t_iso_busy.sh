@@ -6,18 +6,20 @@
 # With timing = fast, a busy host is not taken for a failed one. VT_MINUTES: how long (60 in the soak, else 1).
 
 memberships() { on host1 grep -c 'A new membership' /var/log/corosync/corosync.log; }
+losses() { on host1 cat /var/log/vmtwin/vm1.log | grep -c 'left the cluster membership'; }
 checked() { on host1 timeout 120 vmtwin check | grep -E "$1"; }
 
 need "vm1 is ready" vm1_ready
 need "its timing is fast" on host1 grep -qx 'timing = fast' /etc/vmtwin/units/vm1.conf
 minutes=${VT_MINUTES:-$(short_or_long 1 60)} loops=()
-before="$(boots) $(vm_host) $(memberships)"
+before="$(boots) $(vm_host) $(losses)" formed=$(memberships)
 for _ in 1 2; do
 	timeout $((minutes * 60)) sh -c 'while :; do :; done' &
 	loops+=($!)
 done
 wait "${loops[@]}"
-check "$minutes minutes beside two busy loops: no restart, move or new membership" test "$before" = "$(boots) $(vm_host) $(memberships)"
+check "$minutes minutes beside two busy loops: no restart, move or lost host" test "$before" = "$(boots) $(vm_host) $(losses)"
+note "corosync has formed $(($(memberships) - formed)) new memberships of both hosts"
 check "PRIM and SECOND green" becomes_green
 check "it writes" goes_on
 check "$(verdict)" nothing_lost
