@@ -76,6 +76,7 @@ first_sync() { # UNIT DATA
 	wait_for 30 not link_rests 100 && wait_for 120 link_rests 300
 	wait_for 120 resync_ended_after "$1" "$asked" || { echo "the first sync of $1 does not end" >>"$out/errors.log"; return 1; }
 	on host2 bash -c 'rm -r "$1".fork-*' - "$images/.vmtwin/$1"
+	on host1 truncate -s 0 "$image" # with less than 1 GiB free, no mode goes ahead
 	per_second "$(data_mib)" $((ended - began))
 }
 
