@@ -27,6 +27,7 @@ struct vl_conn *vl_conn_new(struct vl_link *link, int fd, int ring, const char *
 		return NULL;
 	}
 	c->timer.fire = on_timer;
+	c->squeeze = SQUEEZE_NEW;
 	c->link = link;
 	c->fd = fd;
 	c->ring = ring;
@@ -411,6 +412,8 @@ void vl_conn_pump(struct vl_conn *c)
 	if (c->state == CONN_DEAD)
 		return;
 	c->heard_ns = vt_boottime_ns();
+	if (c->squeeze.sampled_ns) /* a resync queues seconds of data at once, and then none */
+		squeeze_watch(&c->squeeze, c->fd, c->heard_ns);
 	if (!c->starved && !c->stopped && !c->recv.busy)
 		arm_recv(c);
 }

@@ -17,18 +17,27 @@
 #define MISSES_FREE 4 /* a system's files have compressed ones among them */
 #define SKIP_MAX 32
 
+static bool has_waited(const struct squeeze *s, uint64_t now_ns)
+{
+	return s->waited_ns && now_ns - s->waited_ns <= HOLD_NS;
+}
+
 void squeeze_note(struct squeeze *s, const struct squeeze_sample *sample, uint64_t now_ns)
 {
-	uint64_t busy_us = sample->busy_us - s->last.busy_us;
+	if (!has_waited(s, now_ns)) /* an idle link looks slow: it waits for delayed ACKs */
+		s->last = *sample;
 	if (sample->waits)
 		s->waited_ns = now_ns;
+	uint64_t busy_us = sample->busy_us - s->last.busy_us;
 	if (busy_us < BUSY_LEAST_US)
 		return;
 	uint64_t rate = (sample->acked_bytes - s->last.acked_bytes) / busy_us;
 	bool peer_is_slow = (sample->peer_full_us - s->last.peer_full_us) * 2 > busy_us;
-	s->codec = peer_is_slow || rate >= LZ4_BELOW ? PACK_NONE
-		   : rate >= ZSTD_BELOW		     ? PACK_LZ4
-						     : PACK_ZSTD;
+	enum pack_codec suits = peer_is_slow || rate >= LZ4_BELOW ? PACK_NONE
+				: rate >= ZSTD_BELOW		  ? PACK_LZ4
+								  : PACK_ZSTD;
+	s->codec = suits < s->suited ? suits : s->suited; /* one slow moment is no slow network */
+	s->suited = suits;
 	s->last = *sample;
 }
 
@@ -49,7 +58,7 @@ void squeeze_watch(struct squeeze *s, int fd, uint64_t now_ns)
 
 enum pack_codec squeeze_choose(struct squeeze *s, uint64_t now_ns)
 {
-	if (!s->waited_ns || now_ns - s->waited_ns > HOLD_NS || s->codec == PACK_NONE)
+	if (!has_waited(s, now_ns) || s->codec == PACK_NONE)
 		return PACK_NONE;
 	if (s->skip == 0)
 		return s->codec;

@@ -16,16 +16,19 @@ struct squeeze_sample {
 	bool waits;	       /* some bytes have not left yet */
 };
 
-/* All zero at first. */
 struct squeeze {
 	struct squeeze_sample last;
 	uint64_t sampled_ns, waited_ns;
-	enum pack_codec codec; /* that suits the network's speed */
+	enum pack_codec codec;	/* that suits the network's speed */
+	enum pack_codec suited; /* to its last measurement alone */
 	unsigned misses,
 	    skip; /* payloads in a row that did not shrink; those not to be tried now */
 };
 
-/* After a payload was sent on fd. It asks TCP now and then. */
+/* A resync fills a new connection's queue before anything can be measured. */
+#define SQUEEZE_NEW ((struct squeeze){.codec = PACK_LZ4, .suited = PACK_ZSTD})
+
+/* After a payload was sent on fd, or an answer has come. It asks TCP now and then. */
 void squeeze_watch(struct squeeze *s, int fd, uint64_t now_ns);
 void squeeze_note(struct squeeze *s, const struct squeeze_sample *sample, uint64_t now_ns);
 /* For the next payload. Unless that is PACK_NONE, squeeze_tried follows. */

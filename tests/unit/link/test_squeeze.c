@@ -12,9 +12,12 @@
 static enum pack_codec after(unsigned mbit, unsigned peer_full_percent, bool waits)
 {
 	struct squeeze s = {0};
-	const struct squeeze_sample second = {mbit * 125000ull, 1000000,
-					      peer_full_percent * 10000ull, waits};
-	squeeze_note(&s, &second, NOW);
+	for (uint64_t n = 1; n <= 3; n++) {
+		const struct squeeze_sample seconds = {n * mbit * 125000, n * 1000000,
+						       n * peer_full_percent * 10000, waits};
+		assert_int_equal(squeeze_choose(&s, NOW), PACK_NONE); /* before two measurements */
+		squeeze_note(&s, &seconds, NOW);
+	}
 	assert_int_equal(squeeze_choose(&s, NOW + 1001 * VT_NS_PER_MS), PACK_NONE);
 	return squeeze_choose(&s, NOW);
 }
