@@ -413,7 +413,7 @@ void vl_conn_pump(struct vl_conn *c)
 		return;
 	c->heard_ns = vt_boottime_ns();
 	if (c->squeeze.sampled_ns) /* a resync queues seconds of data at once, and then none */
-		squeeze_watch(&c->squeeze, c->fd, c->heard_ns);
+		squeeze_watch(&c->squeeze, c->fd, 0, c->heard_ns);
 	if (!c->starved && !c->stopped && !c->recv.busy)
 		arm_recv(c);
 }

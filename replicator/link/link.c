@@ -249,7 +249,7 @@ static void send_packed(struct vl_conn *c, struct vf_header h, const void *paylo
 		h.codec = h.packed > 0 ? h.codec : PACK_NONE;
 	}
 	vl_conn_send(c, &h, h.packed > 0 ? packer->packed : payload);
-	squeeze_watch(&c->squeeze, c->fd, now);
+	squeeze_watch(&c->squeeze, c->fd, h.length, now);
 }
 
 void vl_send(struct vl_link *link, struct vf_header *h, const void *payload)

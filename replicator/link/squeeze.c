@@ -8,7 +8,8 @@
 #include "base/clock.h"
 
 #define SAMPLE_NS (20 * VT_NS_PER_MS)
-#define BUSY_LEAST_US 40000 /* TCP counts in ticks of up to 10 ms */
+#define SAMPLE_BYTES (256u << 10) /* a burst of large frames is over within that time */
+#define BUSY_LEAST_US 40000	  /* TCP counts in ticks of up to 10 ms */
 /* Compression ends the waiting that has switched it on, so it stays on for a while. */
 #define HOLD_NS (1000 * VT_NS_PER_MS)
 /* In MB/s. Each codec must take in what the network carries of its output, on one processor. */
@@ -41,11 +42,11 @@ void squeeze_note(struct squeeze *s, const struct squeeze_sample *sample, uint64
 	s->last = *sample;
 }
 
-void squeeze_watch(struct squeeze *s, int fd, uint64_t now_ns)
+void squeeze_watch(struct squeeze *s, int fd, size_t sent, uint64_t now_ns)
 {
 	struct tcp_info info;
 	socklen_t length = sizeof info;
-	if (now_ns - s->sampled_ns < SAMPLE_NS)
+	if (now_ns - s->sampled_ns < SAMPLE_NS && sent < SAMPLE_BYTES)
 		return;
 	s->sampled_ns = now_ns;
 	if (getsockopt(fd, IPPROTO_TCP, TCP_INFO, &info, &length) < 0 ||

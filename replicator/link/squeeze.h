@@ -28,8 +28,8 @@ struct squeeze {
 /* A resync fills a new connection's queue before anything can be measured. */
 #define SQUEEZE_NEW ((struct squeeze){.codec = PACK_LZ4, .suited = PACK_ZSTD})
 
-/* After a payload was sent on fd, or an answer has come. It asks TCP now and then. */
-void squeeze_watch(struct squeeze *s, int fd, uint64_t now_ns);
+/* After so many bytes were sent on fd, or an answer has come. It asks TCP now and then. */
+void squeeze_watch(struct squeeze *s, int fd, size_t sent, uint64_t now_ns);
 void squeeze_note(struct squeeze *s, const struct squeeze_sample *sample, uint64_t now_ns);
 /* For the next payload. Unless that is PACK_NONE, squeeze_tried follows. */
 enum pack_codec squeeze_choose(struct squeeze *s, uint64_t now_ns);

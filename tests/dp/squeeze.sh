@@ -27,7 +27,7 @@ compresses() {
 	costs zeroes 0 256 put_16_mib /dev/zero || return
 	link_at 50 && costs "text on a slow link" 0 8192 put_16_mib "$WORK/text" && same_data || return
 	leaves && put_16_mib /dev/urandom && tac "$WORK/text" >"$WORK/other" && put_16_mib "$WORK/other" || return
-	costs "its resync" 0 14336 b_returns && same_data || return
+	costs "its resync" 0 12288 b_returns && same_data || return
 	link_at 200 && compress_is off && costs "with compress = off" 16384 20480 put_16_mib "$WORK/text" && same_data
 }
 test_compression_when_the_link_is_slow() { compresses; workers_end; }
