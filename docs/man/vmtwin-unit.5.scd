@@ -132,7 +132,7 @@ All other keys
 	TCP port of the unit's data link and of its live moves, on both hosts, 1 to 65535. Each unit needs its own port. Default: 7790.
 
 *timing*
-	fast: a takeover by *fence_vmtwin*(8) takes about 20 s instead of 50 to 80 s. It sets *lease_ms* to 8000, *link_timeout_ms* to
+	fast: a takeover by *fence_vmtwin*(8) takes 20 to 25 s instead of 50 to 80 s. It sets *lease_ms* to 8000, *link_timeout_ms* to
 	2000, *outdate_timeout_ms* to 3000, *token_ms* to 1000, and both timeouts of a quorum device to 2000. A key that has another
 	value than its default keeps it. Set it in all units, and only where hosts and network never stall for a second: *vmtwin check*
 	shows the delays. FENCING.md in /usr/share/doc/vmtwin has the steps for a running cluster. Default: normal.
