@@ -199,6 +199,8 @@ test_move() {
 		cat >"$dir/answer" <<-END
 			<pacemaker-result><summary><current_dc present="true" with_quorum="true"/><cluster_options stonith-enabled="true"/></summary>
 			<nodes><node name="host1" online="true"/><node name="host2" online="true"/></nodes><resources>
+			<resource id="fence" resource_agent="stonith:fence_ipmilan" managed="true"/>
+			<resource id="vm1-mirror" resource_agent="ocf:vmtwin:mirror" role="Promoted" managed="true" active="true"><node name="$1"/></resource>
 			<resource id="vm1" resource_agent="ocf:vmtwin:vm" managed="true" active="true"><node name="$1"/></resource></resources></pacemaker-result>
 		END
 	}
@@ -207,6 +209,9 @@ test_move() {
 	has_vm host1
 	expect 64 "" "$vmtwin" move
 	expect 1 "the copy on host2 is not up to date" "$vmtwin" move vm1
+	sed -i '/id="vm1-mirror"/d' "$dir/answer"
+	expect 1 "the cluster has no resource vm1-mirror" "$vmtwin" move vm1
+	has_vm host1
 	expect 1 "host3 is not one of the unit's hosts, which are host1 and host2" "$vmtwin" move vm1 host3
 	expect 0 "vm1 already runs on host1" "$vmtwin" move vm1 host1
 	same "refused: nothing is asked of the cluster" "" "$(cat "$dir/asked")"
