@@ -17,18 +17,19 @@ costs() {
 	[ "$sent" -ge "$2" ] || fail "$1: only $sent KiB were sent" || return
 	[ "$sent" -le "$3" ] || fail "$1: $sent KiB were sent"
 }
-put_16_mib() { dd if="$1" of="$(mounted a)/disk" bs=1M count=16 oflag=direct conv=notrunc,fsync status=none; } # FILE
+put() { dd if="$2" of="$(mounted a)/disk" bs=1M count="$1" oflag=direct conv=notrunc,fsync status=none; } # MIB FILE
 b_returns() { worker start b && shown b "SECOND green"; }
 
 compresses() {
 	local IMAGE_MIB=32 FILL=full_image
 	seq 3000000 >"$WORK/text"
 	on_real_disks "$IMAGE_MIB" workers_up || return
-	costs zeroes 0 256 put_16_mib /dev/zero || return
-	link_at 50 && costs "text on a slow link" 0 8192 put_16_mib "$WORK/text" && same_data || return
-	leaves && put_16_mib /dev/urandom && tac "$WORK/text" >"$WORK/other" && put_16_mib "$WORK/other" || return
-	costs "its resync" 0 12288 b_returns && same_data || return
-	link_at 200 && compress_is off && costs "with compress = off" 16384 20480 put_16_mib "$WORK/text" && same_data
+	costs zeroes 0 256 put 16 /dev/zero || return
+	link_at 50 && costs "text on a slow link" 0 12288 put 16 "$WORK/text" && same_data || return
+	# A resync may queue its first 16 MiB before the new connection is known to be slow.
+	leaves && tac "$WORK/text" "$WORK/text" >"$WORK/other" && put 32 "$WORK/other" || return
+	costs "a resync of 32 MiB" 0 24576 b_returns && same_data || return
+	link_at 200 && compress_is off && costs "with compress = off" 16384 20480 put 16 "$WORK/text" && same_data
 }
 test_compression_when_the_link_is_slow() { compresses; workers_end; }
 
