@@ -70,6 +70,9 @@ static void acknowledge_flush(struct world *w, unsigned h, const struct request 
 	for (unsigned k = 0; k < 2; k++)
 		for (unsigned i = 0; i < SIM_WRITES / 64 && (k == h || r->peer_has_it); i++)
 			w->host[k].at_risk.bit[i] &= ~r->covers.bit[i];
+	/* Also for what the former writer had acknowledged ahead of it. */
+	for (unsigned i = 0; i < SIM_WRITES / 64; i++)
+		w->host[h].must.bit[i] |= r->covers.bit[i] & w->host[1 - h].lead.bit[i];
 	w->n.flushed++;
 }
 
