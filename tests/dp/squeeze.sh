@@ -25,7 +25,7 @@ compresses() {
 	seq 3000000 >"$WORK/text"
 	on_real_disks "$IMAGE_MIB" workers_up || return
 	costs zeroes 0 256 put 16 /dev/zero || return
-	link_at 50 && costs "text on a slow link" 0 12288 put 16 "$WORK/text" && same_data || return
+	link_at 50 && costs "text on a slow link" 0 8192 put 16 "$WORK/text" && same_data || return
 	# A resync may queue its first 16 MiB before the new connection is known to be slow.
 	leaves && tac "$WORK/text" "$WORK/text" >"$WORK/other" && put 32 "$WORK/other" || return
 	costs "a resync of 32 MiB" 0 24576 b_returns && same_data || return
