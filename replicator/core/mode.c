@@ -3,8 +3,9 @@
  * Which mode a pair works in: the stricter one of what the two unit files say. It is agreed with
  * each pair era, and anew when a file changes. Semi: only the host that receives may acknowledge a
  * write that is still in its memory, and only once its disk says that this memory counts. Async:
- * the writer's guest is told ahead of the other host, once both disks say so. Flush: the
- * same for writes that it will flush. No disk needs to say that, for nothing is owed after a crash.
+ * a write is acknowledged before the other host has it, once both disks record the mode. Flush:
+ * the same, but only for writes that the guest will flush. No disk needs to record that mode,
+ * because a guest relies on no unflushed write after a crash.
  */
 #include <string.h>
 
@@ -109,7 +110,7 @@ static void tell_difference(struct step *x)
 		story(x, vc_stricter_reason(x->s->config.mode));
 }
 
-/* Sender: its guest is told ahead of the peer. */
+/* Sender: acknowledges writes before the peer has them. */
 static void go_ahead(struct step *x)
 {
 	if (vc_lags(x->s->pair_mode) && x->s->sender && x->s->move.stage == VC_MOVE_NONE)
