@@ -54,10 +54,16 @@ static bool is_good(enum ocf_code code)
 	return code == OCF_SUCCESS || code == OCF_RUNNING_PROMOTED;
 }
 
-/* A lazily unmounted directory still serves who has files of it open, and nobody else. */
-static enum ocf_code with_mount(const struct mirror *m, enum ocf_code code)
+static bool lacks_mount(const struct mirror *m, const struct vt_kv *reply)
 {
-	if (!is_good(code) || !m->have_conf || mirror_mounted(m) != 0)
+	return m->have_conf && vt_kv_long(reply, "restarting", 0) == 0 && mirror_mounted(m) == 0;
+}
+
+/* A lazily unmounted directory still serves who has files of it open, and nobody else. */
+static enum ocf_code with_mount(const struct mirror *m, const struct vt_kv *reply, bool lacking)
+{
+	enum ocf_code code = answer(m, reply);
+	if (!is_good(code) || !lacking)
 		return code;
 	return ocf_fail(code == OCF_SUCCESS ? OCF_ERR_GENERIC : OCF_FAILED_PROMOTED,
 			"unit %s: %s is no longer mounted, because somebody unmounted it. A "
@@ -120,7 +126,7 @@ static bool by_worker(const struct mirror *m, struct vt_fail *why, enum ocf_code
 		*code = ocf_fail(OCF_ERR_GENERIC, "%s (%s)", fail.text, why->text);
 		return true;
 	}
-	*code = with_mount(m, answer(m, &reply));
+	*code = with_mount(m, &reply, lacks_mount(m, &reply));
 	if (is_good(*code))
 		*code = alone(m, *code, &reply, why);
 	return true;
@@ -145,13 +151,19 @@ static enum ocf_code look(const struct mirror *m)
 	const struct ocf_run *run = m->run;
 	struct vt_kv reply;
 	enum ocf_code code;
+	bool lacked = false;
 	for (unsigned share = TURN_SHARE;; share = ASK_SHARE) {
 		struct vt_fail why = {.code = 0};
 		int rc = mirror_ask(m, "monitor", share, &reply, &why);
 		const char *role = rc == 0 ? vt_kv_get(&reply, "role") : NULL;
 		bool unknown = rc == -ENOENT || (role && strcmp(role, "stopped") == 0);
-		if (rc == 0 && !unknown)
-			return with_mount(m, answer(m, &reply));
+		if (rc == 0 && !unknown) {
+			bool lacking = lacks_mount(m, &reply);
+			if (!lacking || lacked)
+				return with_mount(m, &reply, lacking);
+			lacked = true; /* it may have been unmounted on purpose since the answer */
+			continue;
+		}
 		if (unknown && worker_alive(m->unit) == 0)
 			return vt_kv_long(&reply, "failed", 0) != 0 ? answer(m, &reply)
 								    : OCF_NOT_RUNNING;

@@ -18,9 +18,8 @@
 #define ANSWER_MS 10000
 #define STOP_MS 45000
 #define START_MS 45000
-#define RESTART_MS                                                                            \
-	60000 /* until then vmtwind has Pacemaker's questions wait; then it starts the worker \
-		 itself */
+/* Until then vmtwind hides the stop from Pacemaker; then it starts the worker itself. */
+#define RESTART_MS 60000
 
 struct args {
 	bool even_so, yes, list, brief, ranges;

@@ -82,12 +82,24 @@ killed_discard() {
 }
 branches2() { quiet_on host2 bash -c 'cat /srv/.vmtwin/*/data/branch | sort | xargs'; }
 
+# late_monitor FILE: a monitor on host2 that has vmtwind's answer once FILE is written there, and looks at the mount 5 s later.
+late_monitor() {
+	agent host2 mirror vm2 monitor 60000 strace -o "$1" -P /proc/self/mountinfo -e trace=openat -e inject=openat:delay_enter=5s:when=1
+}
+
 # The command dies with the unit stopped, the stores exchanged, the branch not named; a monitor of that time sees nothing.
 crash_points() {
-	local at name monitor
+	local at name monitor trace
 	for at in "renameat2 2" "fsync 14" "renameat2 3"; do
+		trace=/run/monitor-${at/ /-}
+		late_monitor "$trace" >/dev/null 2>&1 &
+		monitor=$!
+		check "a monitor has its answer" wait_for 30 quiet_on host2 test -s "$trace"
 		# shellcheck disable=SC2086 # two words
 		check "discard-fork is killed at $at" killed_discard $at || continue
+		wait $monitor
+		check "that monitor does not miss the mount" test $? = 0
+		check "nor does one that ends before the command is repeated" agent host2 mirror vm2 monitor 20000
 		agent host2 mirror vm2 monitor 20000 >/dev/null 2>&1 &
 		monitor=$!
 		check "repeated, it completes" says 0 'going on from an earlier run' on host2 vmtwin discard-fork vm2 --yes

@@ -45,15 +45,18 @@ static void finish(struct ma_request *request, int rc, const char *text)
 	remove_request(request);
 }
 
-static void reply_stopped(struct vt_ipcs_conn *conn)
+/* In place of a worker: none is there, or only for a moment none. */
+static void reply_role(struct vt_ipcs_conn *conn, bool restarting)
 {
 	struct vt_kv kv;
 	if (!conn)
 		return;
 	vt_kv_init(&kv);
 	vt_kv_add(&kv, "rc", "0");
-	vt_kv_add(&kv, "role", "stopped");
+	vt_kv_add(&kv, "role", "%s", restarting ? "secondary" : "stopped");
 	vt_kv_add(&kv, "failed", "0");
+	if (restarting)
+		vt_kv_add(&kv, "restarting", "1");
 	vt_ipcs_reply(conn, &kv);
 }
 
@@ -95,12 +98,58 @@ static void send_request(struct ma_request *request)
 	ma_worker_send(request->unit, &msg);
 }
 
+static unsigned limit_ms(const char *cmd, const struct vt_kv *kv)
+{
+	long ms = vt_kv_long(kv, "timeout_ms", MA_REQUEST_TIMEOUT_MS);
+	if (ms < 1 || ms > 600000)
+		ms = MA_REQUEST_TIMEOUT_MS;
+	if (strcmp(cmd, "monitor") == 0 && ms > MA_MONITOR_TIMEOUT_MS)
+		ms = MA_MONITOR_TIMEOUT_MS;
+	return (unsigned)(ms > 2 * REPLY_RESERVE_MS ? ms - REPLY_RESERVE_MS : ms);
+}
+
+static void add_request(struct ma_unit *unit, struct vt_ipcs_conn *conn, const char *cmd,
+			const struct vt_kv *kv)
+{
+	struct ma_master *m = unit->m;
+	struct ma_request *r = m->request_count < MA_REQUESTS_MAX ? calloc(1, sizeof *r) : NULL;
+	if (!r) {
+		reply_to(conn, -EBUSY, "vmtwind has too many unanswered requests; try again later");
+		return;
+	}
+	r->m = m;
+	r->unit = unit;
+	r->conn = conn;
+	r->id = ++m->next_request_id;
+	snprintf(r->cmd, sizeof r->cmd, "%s", cmd);
+	r->kv = *kv;
+	struct ma_request **at = &m->requests;
+	while (*at)
+		at = &(*at)->next;
+	*at = r; /* in the order of their coming */
+	m->request_count++;
+	ma_timer(m, &r->timer, limit_ms(cmd, kv), r, on_overdue);
+	if (unit->state == MA_GREETED)
+		ma_attach(unit); /* refused before? perhaps its file was corrected */
+	else
+		ma_control_pump(unit);
+}
+
 /*
- * A command stops the worker for a moment and starts it again (vmtwin discard-fork). Pacemaker is
- * not to notice: a monitor or start that comes meanwhile waits for the new worker. A stop of
- * Pacemaker's own ends this, and if the command is gone the worker is started when its time is
- * over.
+ * A command stops a secondary's worker for a moment and starts it again (vmtwin discard-fork).
+ * Pacemaker is not to notice: a start that comes meanwhile waits for the new worker, and a monitor,
+ * whose time may be shorter than that moment, is answered here. A stop of Pacemaker's own ends
+ * this, and if the command is gone the worker is started when its time is over.
  */
+static bool is_restarting(const struct ma_unit *unit)
+{
+	for (const struct ma_request *r = unit->m->requests; r; r = r->next)
+		if (r->unit == unit &&
+		    (vt_kv_get(&r->kv, "restart_ms") || vt_kv_get(&r->kv, "restart")))
+			return true; /* the old worker is ending, or the new one starting */
+	return unit->restarting;
+}
+
 static void end_restart(struct ma_unit *unit)
 {
 	unit->restarting = false;
@@ -111,13 +160,20 @@ static void on_restart_overdue(void *data)
 {
 	struct ma_unit *unit = data;
 	struct vt_fail fail = {0};
+	struct vt_kv start;
 	unit->restart_timer = 0;
 	unit->restarting = false;
 	vt_log(VT_WARN, unit->name,
 	       "the command that stopped the unit has not started it again; "
 	       "starting it");
-	if (ma_unit_start(unit, NULL, &fail) < 0)
+	if (ma_unit_start(unit, NULL, &fail) < 0) {
 		ma_control_refuse(unit, -EIO, fail.text);
+		return;
+	}
+	vt_kv_init(&start);
+	vt_kv_add(&start, "cmd", "start");
+	vt_kv_add(&start, "restart", "1");
+	add_request(unit, NULL, "start", &start);
 }
 
 static void begin_restart(struct ma_unit *unit, const struct vt_kv *stop)
@@ -169,7 +225,7 @@ static void finish_gone(struct ma_request *r, const char *text)
 		return;
 	}
 	if (strcmp(r->cmd, "monitor") == 0 && r->unit->state == MA_DOWN) {
-		reply_stopped(r->conn);
+		reply_role(r->conn, false);
 		remove_request(r);
 		return;
 	}
@@ -208,43 +264,6 @@ static bool command_ok(const char *cmd)
 	return n >= 1 && n <= 15 && strspn(cmd, "abcdefghijklmnopqrstuvwxyz-") == n;
 }
 
-static unsigned limit_ms(const char *cmd, const struct vt_kv *kv)
-{
-	long ms = vt_kv_long(kv, "timeout_ms", MA_REQUEST_TIMEOUT_MS);
-	if (ms < 1 || ms > 600000)
-		ms = MA_REQUEST_TIMEOUT_MS;
-	if (strcmp(cmd, "monitor") == 0 && ms > MA_MONITOR_TIMEOUT_MS)
-		ms = MA_MONITOR_TIMEOUT_MS;
-	return (unsigned)(ms > 2 * REPLY_RESERVE_MS ? ms - REPLY_RESERVE_MS : ms);
-}
-
-static void add_request(struct ma_unit *unit, struct vt_ipcs_conn *conn, const char *cmd,
-			const struct vt_kv *kv)
-{
-	struct ma_master *m = unit->m;
-	struct ma_request *r = m->request_count < MA_REQUESTS_MAX ? calloc(1, sizeof *r) : NULL;
-	if (!r) {
-		reply_to(conn, -EBUSY, "vmtwind has too many unanswered requests; try again later");
-		return;
-	}
-	r->m = m;
-	r->unit = unit;
-	r->conn = conn;
-	r->id = ++m->next_request_id;
-	snprintf(r->cmd, sizeof r->cmd, "%s", cmd);
-	r->kv = *kv;
-	struct ma_request **at = &m->requests;
-	while (*at)
-		at = &(*at)->next;
-	*at = r; /* in the order of their coming */
-	m->request_count++;
-	ma_timer(m, &r->timer, limit_ms(cmd, kv), r, on_overdue);
-	if (unit->state == MA_GREETED)
-		ma_attach(unit); /* refused before? perhaps its file was corrected */
-	else
-		ma_control_pump(unit);
-}
-
 /* A unit without a worker. True: the request is answered. */
 static bool answer_down(struct ma_unit *unit, struct vt_ipcs_conn *conn, const char *cmd)
 {
@@ -252,8 +271,6 @@ static bool answer_down(struct ma_unit *unit, struct vt_ipcs_conn *conn, const c
 	if (strcmp(cmd, "stop") == 0)
 		end_restart(unit);
 	if (unit->state != MA_DOWN)
-		return false;
-	if (unit->restarting && strcmp(cmd, "monitor") == 0)
 		return false;
 	if (ma_unit_alive(unit)) { /* started by somebody else, or an old one: find out */
 		struct vt_fail fail = {0};
@@ -263,7 +280,7 @@ static bool answer_down(struct ma_unit *unit, struct vt_ipcs_conn *conn, const c
 		return true;
 	}
 	if (strcmp(cmd, "monitor") == 0 || strcmp(cmd, "stop") == 0) {
-		reply_stopped(conn);
+		reply_role(conn, false);
 		return true;
 	}
 	snprintf(text, sizeof text, "unit %s is not started on this host", unit->name);
@@ -316,6 +333,10 @@ static void on_request(void *ctx, struct vt_ipcs_conn *conn, const struct vt_kv 
 	if (m->end.under_way && strcmp(cmd, "start") == 0) {
 		reply_to(conn, -ECANCELED,
 			 "this host is ending itself: it was ordered to, or its lease is over");
+		return;
+	}
+	if (strcmp(cmd, "monitor") == 0 && is_restarting(unit)) {
+		reply_role(conn, true);
 		return;
 	}
 	if (strcmp(cmd, "start") == 0 && vt_kv_get(kv, "restart")) {
