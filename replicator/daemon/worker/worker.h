@@ -196,6 +196,8 @@ void wk_event_type(struct worker *w, enum vc_event_type type);
 /* The action that was waited for is done: the next one. */
 void wk_action_done(struct worker *w);
 void wk_tick_start(struct worker *w);
+
+/* events.c */
 void wk_link_open(struct worker *w);
 struct path_events wk_path_events(struct worker *w);
 
