@@ -87,6 +87,9 @@ struct m_scope {
 
 /* All moves of this state, at most M_MOVES. any: also those whose budget is used up. */
 unsigned m_moves(const struct m_world *w, const struct m_scope *scope, bool any, m_move *out);
+/* Proofs come back to this host: its lease ends only if something is stalled for as long. */
+bool m_renews(const struct m_world *w, unsigned h);
+bool m_lease_full(const struct m_host *me);
 /* Does it. The result is in w, with w->broken and w->beyond. */
 void m_do(struct m_world *w, m_move move, const struct m_scope *scope);
 /* In words, before it is done. */

@@ -24,8 +24,7 @@ static uint8_t bit(unsigned h)
 struct m_before m_before_step(const struct m_world *w, unsigned h)
 {
 	const struct m_host *me = &w->host[h];
-	/* The lease's timer has yet to tell the core, which closes the link before anything else.
-	 */
+	/* The lease's timer has yet to tell the core, which closes the link first. */
 	bool closing = me->core.certain && me->core.lease_end_ns <= M_NOW;
 	return (struct m_before){
 	    .certain = me->core.certain,

@@ -177,19 +177,14 @@ static inline uint8_t m_acked(const struct m_world *w)
 	return w->env.hold[0] | w->env.hold[1];
 }
 
-/* ---- world.c: hosts, group, disk, the core's actions */
+/* ---- world.c: hosts, group, what masters tell */
 void m_world_init(struct m_world *w);
-/* One event to the core of host h, and its actions. */
-void m_step(struct m_world *w, unsigned h, struct vc_event *e);
-void m_step_type(struct m_world *w, unsigned h, enum vc_event_type type);
-void m_disk_done(struct m_world *w, unsigned h);
-void m_hear(struct m_world *w, unsigned h); /* the next of what the master told */
-/* Place of what m_hear takes: the first, or, while the disk is waited for, a proof that counts. Not
- * below heard_n: there is none. */
-unsigned m_heard_next(const struct m_host *me);
 void m_tell(struct m_world *w, unsigned h, const struct vc_event *e);
 void m_tell_quorum(struct m_world *w, unsigned h);
 void m_tell_fence(struct m_world *w, unsigned h);
+bool m_fence_unread(const struct m_host *me);
+void m_multicast(struct m_world *w, unsigned h, const struct vc_msg *msg);
+void m_end_worker(struct m_world *w, unsigned h, bool clean);
 void m_kill_worker(struct m_world *w, unsigned h);
 void m_start_worker(struct m_world *w, unsigned h);
 void m_kill_master(struct m_world *w, unsigned h);
@@ -202,6 +197,16 @@ void m_mend_ring(struct m_world *w);
 void m_violate(struct m_world *w, const char *rule);
 bool m_in_group(const struct m_world *w, unsigned h);
 uint64_t m_id(struct m_world *w);
+
+/* ---- shell.c: the core's events and actions */
+/* One event to the core of host h, and its actions. */
+void m_step(struct m_world *w, unsigned h, struct vc_event *e);
+void m_step_type(struct m_world *w, unsigned h, enum vc_event_type type);
+void m_disk_done(struct m_world *w, unsigned h);
+void m_hear(struct m_world *w, unsigned h); /* the next of what the master told */
+/* Place of what m_hear takes: the first, or, while the disk is waited for, a proof that counts. Not
+ * below heard_n: there is none. */
+unsigned m_heard_next(const struct m_host *me);
 
 /* ---- path.c: data path, link, acknowledgements and what they promise */
 void m_guest_write(struct m_world *w, unsigned h);
