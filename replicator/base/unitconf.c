@@ -181,6 +181,8 @@ static size_t row_of(const char *key)
 bool vt_unitconf_is_hastened(const char *key, const char *value)
 {
 	size_t row = row_of(key);
+	if (strcmp(key, "token_ms") == 0) /* of the site: keys[] has only its name */
+		return strtol(value, NULL, 10) == VT_TOKEN_DEFAULT_MS;
 	return row < KEYS && keys[row].fast && strcmp(value, keys[row].preset) == 0;
 }
 

@@ -139,6 +139,7 @@ static void several_keys_or_none(void **state)
 	put(BEFORE "lease_ms = 30000\nlink_timeout_ms = 1500\noutdate_timeout_ms = 5000\n");
 	assert_int_equal(vt_unitfile_set(dir, "vm1", "timing=fast\n", NULL), 1);
 	assert_int_equal(vt_unitfile_set(dir, "vm1", "lease_ms=30000\n", NULL), -EINVAL);
+	assert_int_equal(vt_unitfile_set(dir, "vm1", "token_ms=3000\n", NULL), -EINVAL);
 	expect_text(BEFORE "link_timeout_ms = 1500\ntiming = fast\n");
 	assert_int_equal(vt_unitfile_check_changes("mode=semi\n store =/etc\n", NULL), -EINVAL);
 	assert_int_equal(vt_unitfile_check_changes("mode\n", NULL), -EINVAL);
