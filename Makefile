@@ -303,7 +303,7 @@ soak-iso-random: lab-tree guest lab-tools
 # With timing = fast.
 .PHONY: soak-iso-fast
 soak-iso-fast: lab-tree guest lab-tools
-	@VT_BUILD=$(abspath $(BUILD)) VT_SHORT_LEASE=yes tests/lab/run --soak iso_random iso_busy iso_faster
+	@VT_BUILD=$(abspath $(BUILD)) VT_SHORT_LEASE=yes tests/lab/run --soak iso_random iso_busy iso_faster iso_faster_device
 soak-iso-scenarios: lab-tree guest lab-tools
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak --token 3000 $(filter-out iso_random,$(ISO_DEVICE) $(ISO_PLAIN))
 check-lab-self: guest

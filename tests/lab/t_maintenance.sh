@@ -6,16 +6,6 @@
 
 readonly past_lease_s=$((lease_ms / 1000 + 5))
 
-each() { # VERB SERVICE... : on $hosts
-	local verb=$1 host service
-	shift
-	for host in $hosts; do
-		for service in "$@"; do
-			lab service "$lab_name" "$host" "$verb" "$service" || return 1
-		done
-	done
-}
-
 # keeps WHAT SECONDS: the guest goes on all the time, the secondary is written to.
 keeps() {
 	local what=$1 end=$(($(now_ms) + $2 * 1000))

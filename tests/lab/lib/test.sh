@@ -185,6 +185,16 @@ watch_begins() {
 	done
 }
 
+each() { # VERB SERVICE... : on $hosts
+	local verb=$1 host service
+	shift
+	for host in $hosts; do
+		for service in "$@"; do
+			lab service "$lab_name" "$host" "$verb" "$service" || return 1
+		done
+	done
+}
+
 maintenance() { on host1 timeout 60 pcs property set maintenance-mode="$1"; }
 
 # nothing_left NAMESPACES: no process in them, no mount, loop device, network link or directory of the lab.

@@ -1,0 +1,29 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
+# Lab: --qdevice --token 3000
+# Fencing: vmtwin
+# Afterwards: a new lab, because its times were changed.
+# From the default times to timing = fast, with a quorum device: for its times the cluster is stopped under the VM.
+
+# shellcheck source=SCRIPTDIR/lib/faster.sh
+. "$test_home/lib/faster.sh"
+
+# What `pcs quorum device update` does where pcsd runs.
+device_is_changed() {
+	local host
+	for host in host1 host2; do
+		on "$host" pcs quorum device update timeout=2000 sync_timeout=2000 --corosync_conf /etc/corosync/corosync.conf || return 1
+	done
+}
+
+need "vm1 is ready" vm1_ready
+starts=$(boots) hosts="host1 host2"
+check "the key is refused at first" says 1 'set both to 2000, as docs/FENCING.md' on host1 timeout 120 vmtwin set vm1 timing=fast
+need "maintenance mode" maintenance true
+need "the cluster is stopped" each stop pacemaker qdevice corosync
+need "the device's times are changed" device_is_changed
+check "the guest goes on" goes_on
+need "the cluster is started" each start corosync qdevice pacemaker
+need "maintenance mode ends" wait_for 90 maintenance false
+need "PRIM and SECOND green" becomes_green
+goes_faster "quorum device"
