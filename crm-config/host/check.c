@@ -361,8 +361,7 @@ static void compare_keys(const struct hc_judge *j, const char *unit, char *keys)
 		cf_say(j->out, CF_WARNING,
 		       "unit file of %s: `mode` is different on %s, so the unit works in the "
 		       "stricter one, or in sync. Run the same command on both hosts: `vmtwin mode "
-		       "%s sync`, "
-		       "or the same with another mode",
+		       "%s sync`, or the same with another mode",
 		       unit, peer, unit);
 	if (limit)
 		cf_say(j->out, CF_WARNING,

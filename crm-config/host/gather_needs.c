@@ -268,9 +268,9 @@ void hc_look_at_needs(const struct vt_unitconf *u, struct hc_domain *d)
 	struct places p = {.d = d};
 	find_places(u, &p);
 	for (struct hc_need *n = d->need; n < d->need + d->needs; n++) {
+		/* found with its disk; libvirt's, though its name may be a path */
 		if (n->of[0] || n->kind == HC_N_SECRET)
-			continue; /* found with its disk; libvirt's, though its name may be a path
-				   */
+			continue;
 		if (n->name[0] != '/') {
 			look_at(d, n);
 			continue;

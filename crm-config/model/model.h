@@ -16,9 +16,8 @@
 #define CF_HOSTS 2
 #define CF_RINGS_MAX 8
 #define CF_ADDRESS_MAX 64
-#define CF_FENCE_LEVELS                                                          \
-	2 /* power, and power asked if that fails; fence_vmtwin comes after them \
-	   */
+/* Power, and power asked if that fails. fence_vmtwin comes after them. */
+#define CF_FENCE_LEVELS 2
 #define CF_OPTIONS_MAX 24
 #define CF_VALUE_MAX 512
 

@@ -130,8 +130,7 @@ static enum choice choose(const struct vm *vm, const struct vm_saved *saved, con
 	/* -1 also after a return to an older copy of the unit */
 	int images = vm_disks_in_unit(xml, vm->directory, vm->directory);
 	if (!vm->directory[0] || (images <= 0 && !same_uuid(xml, text)))
-		return THE_FILE; /* nothing is saved for this VM, or that is another one of its name
-				  */
+		return THE_FILE; /* nothing is saved for this VM, or it is a namesake */
 	bool since_stop = saved->off && vm_time_before(time_of(vm->config), time_of_libvirts(vm));
 	bool meant = since_stop || vm_saved_is_older(saved, text, host, xml);
 	if (meant && was_here && left == saved->sum && images >= 0)

@@ -8,8 +8,8 @@
 #define VT_DELAYS_DAY_NS (86400 * 1000000000ull)
 
 struct vt_delays {
-	uint64_t since_ns,
-	    day_ns; /* when the first of the two days began, and this one; 0: never */
+	uint64_t since_ns; /* when the first of the two days began; 0: never */
+	uint64_t day_ns;   /* when this one did */
 	uint32_t today_ms, yesterday_ms;
 };
 

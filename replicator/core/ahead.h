@@ -8,8 +8,7 @@
 #include "base/mode.h"
 
 enum vc_operation {
-	VC_DISK_WRITE,	/* with O_DIRECT: its guest has a write cache, and flushes what it relies on
-			 */
+	VC_DISK_WRITE,	/* with O_DIRECT: its guest flushes what it relies on */
 	VC_OTHER_WRITE, /* NVRAM, the TPM's state, the definition: nobody flushes them */
 	VC_FLUSH,
 	VC_OPERATIONS

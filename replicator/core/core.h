@@ -278,11 +278,10 @@ struct vc_state {
 	enum vc_role role;
 	enum vc_policy policy;
 	bool link_up;
-	bool era_asked; /* a hand-over, on this connection: not answered yet, even if given up since
-			 */
-	bool sender;	/* we are the sending end of the stream */
-	bool sync_done; /* SOURCE: all sent, but the lease was not proven yet */
-	bool failed;	/* primary whose writes fail (lease end, FAIL_HELD, disk) until demoted */
+	bool era_asked;	  /* a hand-over on this connection is unanswered, even if given up since */
+	bool sender;	  /* we are the sending end of the stream */
+	bool sync_done;	  /* SOURCE: all sent, but the lease was not proven yet */
+	bool failed;	  /* primary whose writes fail (lease end, FAIL_HELD, disk) until demoted */
 	bool vm_down_due; /* VM_DOWN was said, and nobody has demoted us since */
 	bool disk_failed;
 	bool flawed; /* it stands paired and receives, but its disk says syncing (flaw.c) */

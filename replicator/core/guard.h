@@ -39,8 +39,7 @@ bool vc_guard_watchdog_fits(uint64_t watchdog_ns, uint64_t own_ns);
  * them. */
 bool vc_guard_overdue(const struct vc_guard *g, uint64_t now_ns);
 
-/* The lease that others must wait for: a watchdog stays armed when the units' lease gets shorter.
- */
+/* The lease that others must wait for. A watchdog keeps its time when the lease gets shorter. */
 uint32_t vc_guard_lease_ms(uint32_t lease_ms, uint32_t watchdog_ms);
 
 #endif

@@ -182,8 +182,7 @@ void mode_agreed(struct step *x, uint64_t agreed)
 
 void mode_resumed(struct step *x)
 {
-	/* An answer may have been lost, and the peer's disk says already that nothing is missing.
-	 */
+	/* An answer may have been lost, and the peer's disk already says that it has all. */
 	if (x->s->mode_open && vc_lags(x->s->pair_mode))
 		x->s->pair_mode = VT_SYNC;
 	x->s->mode_asked = x->s->mode_open = x->s->mode_closing = false;
@@ -238,8 +237,7 @@ bool mode_on_msg(struct step *x, const struct vc_msg *msg)
 	}
 	if (!s->mode_open || s->phase != VC_INSYNC)
 		return false;
-	/* The link keeps the order: this belongs to the question, not to a hand-over begun since.
-	 */
+	/* The link keeps the order: this belongs to the question, not to a later hand-over. */
 	if (msg->type == VC_M_ERA_OK)
 		mode_agreed(x, msg->request);
 	else

@@ -11,9 +11,8 @@
 
 #include "base/mode.h"
 
-#define VC_ERAS                                                                          \
-	64 /* eras kept in a log; trimmed when both hosts agree, never past a common era \
-	    */
+/* Eras kept in a log. It is trimmed when both hosts agree, never past a common era. */
+#define VC_ERAS 64
 
 /* The two hosts: slot 0 is the one whose name sorts first (strcmp): see vt_unitconf_slot. */
 enum { VC_SLOTS = 2 };

@@ -51,8 +51,7 @@ static struct vc_view look_primary(const struct vc_state *s, uint64_t now)
 		v.uptodate = false;
 		v.reason = s->fork != VC_R_NONE ? s->fork : VC_R_DIVERGED;
 	} else if (s->phase == VC_INSYNC && !s->certain && s->attached && s->peer_master) {
-		/* vmtwind was restarted. It has no token: if the peer died now, writes were held.
-		 */
+		/* A restarted vmtwind has no token: if the peer died, writes would be held. */
 		v.colour = VC_ORANGE;
 		v.reason = VC_R_NEEDS_PEER;
 	}

@@ -14,9 +14,7 @@
 #include "ctl/ask.h"
 #include "ipc/ask_worker.h"
 
-/* Modes async and flush end when the other host has everything: after lag_max_s, and some time for
- * the rest.
- */
+/* Modes async and flush end when the other host has everything: a little after lag_max_s. */
 enum { WORKER_MS = 5000, AGREE_MS = 5000, BEHIND_MS = 25000, AGAIN_MS = 100 };
 
 static bool lags(const struct vt_kv *reply)

@@ -12,8 +12,7 @@ struct recording {
 	struct vm_saved *fresh;
 	bool live;
 	const struct _xmlNode *disk;
-	/* The last layer above on this host alone, if that may be a template that both hosts have.
-	 */
+	/* The last layer above on this host alone, if it may be a template on both hosts. */
 	char unsure[VT_PATH_MAX];
 	bool has_old_image; /* the one that was recorded is still in the chain */
 };

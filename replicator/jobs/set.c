@@ -25,8 +25,7 @@ static const char *later(const char *key, size_t len)
 		const char *keys, *needs;
 	} rows[] = {
 	    {" timing link_timeout_ms lease_ms outdate_timeout_ms failover undo lag_max_mib "
-	     "lag_max_s "
-	     "start_after ",
+	     "lag_max_s start_after ",
 	     "counts on a host when the unit starts there again: `vmtwin standby`, then `vmtwin "
 	     "unstandby`, on one host after the other"},
 	    {" cluster token_ms witness witness_need ring0 ring1 ring2 ring3 ring4 ring5 ring6 "

@@ -21,8 +21,8 @@ struct squeeze {
 	uint64_t sampled_ns, waited_ns;
 	enum pack_codec codec;	/* that suits the network's speed */
 	enum pack_codec suited; /* to its last measurement alone */
-	unsigned misses,
-	    skip; /* payloads in a row that did not shrink; those not to be tried now */
+	unsigned misses;	/* payloads in a row that did not shrink */
+	unsigned skip;		/* so many are not tried now */
 };
 
 /* A resync fills a new connection's queue before anything can be measured. */

@@ -37,8 +37,7 @@ struct pipeline {
 	/* pipeline.c */
 	struct range_table ranges;
 	struct path_op *newest_op;
-	/* They overlap no earlier operation: those of the guest, which hold.c may hold; the others.
-	 */
+	/* They overlap no earlier operation: the guest's, which hold.c may hold; the others. */
 	struct path_queue held, ready;
 	bool pumping;
 	uint32_t early; /* operations that are GUEST_ANSWERED_EARLY */

@@ -6,8 +6,7 @@
  *   pipeline.c    order, start and end of an operation (S3)   op.c        the list of free ones
  *   hold.c        when a write is held, and when answered     local_io.c  reads and writes
  *   write_life.h  the states of a write, as one table         flush.c     making things durable
- *   lag.c         modes async, flush                           disk.c      is this host's disk
- * well?
+ *   lag.c         modes async and flush                       disk.c      is this host's disk well?
  *
  * The folders, of which each calls only the pipeline and those that come before it here:
  *
@@ -39,9 +38,8 @@
 #define PATH_OPS_MAX 16384    /* operations of all kinds; FUSE itself stops at a few hundred */
 #define PATH_WINDOW 4096u     /* frames that the stream may have unacknowledged */
 #define PATH_WINDOW_KEEP 2048 /* of them, left by guests to resync and repair */
-#define PATH_PIECE_NS                                                               \
-	10000000u /* long work on many files leaves the thread to others after that \
-		   */
+/* Long work on many files leaves the thread to others after that. */
+#define PATH_PIECE_NS 10000000u
 /* Content is compared by the hashes of grains, a batch of them at a time. */
 #define PATH_GRAIN 65536u
 #define PATH_BATCH_GRAINS 16u
@@ -108,8 +106,7 @@ struct path_queue {
 
 /* What the pipeline reports to the folders. assembly/parts.c says who hears what. */
 struct path_hooks {
-	/* A guest's operation is about to start. False: not yet; it comes back by path_wait_none.
-	 */
+	/* A guest's operation is about to start. False: later, by path_wait_none. */
 	bool (*starts)(struct path_op *op);
 	/* Its range is about to be overwritten, whoever made it. True: it has to wait for
 	 * again(op, 0), or with a negative errno if it must not go on. */
@@ -136,8 +133,7 @@ enum stream_role { STREAM_NONE, STREAM_STARTING, STREAM_SOURCE, STREAM_TARGET };
 enum resync_phase {
 	RESYNC_NONE,
 	RESYNC_TREE,	    /* it reads the tree of names */
-	RESYNC_TAKING_OVER, /* the target takes the tree over, and perhaps says what is dirty there
-			     */
+	RESYNC_TAKING_OVER, /* the target takes the tree over, and may say what is dirty */
 	RESYNC_TAKEN_OVER,  /* it has; writes that were withheld from it are still under way */
 	RESYNC_SUM,	    /* how much is to be compared */
 	RESYNC_COPY,
@@ -165,8 +161,7 @@ struct data_path {
 	    running; /* changing operations whose local I/O is under way; stream/ adds flushes */
 	uint32_t withheld; /* of these, what the target is not told of: see withhold.h */
 	int disk_error;
-	/* What was written before our start may not be durable. A target of a resync sets it too.
-	 */
+	/* What was written before our start may not be durable. A resync's target sets it too. */
 	bool undurable;
 
 	/* changes/ */

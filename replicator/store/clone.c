@@ -15,9 +15,8 @@
 
 #include "store/store.h"
 
-#define LINKS                                                                              \
-	"links" /* beside the copy while it is made: a name for each file that has several \
-		 */
+/* Beside the copy while it is made: a name for each file that has several. */
+#define LINKS "links"
 #define PATH_CAP (VS_PROC_PATH + NAME_MAX + 2)
 #define XATTRS_MAX 65536 /* the kernel's limit for a list of names, and for a value */
 

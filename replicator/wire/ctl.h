@@ -12,9 +12,8 @@
 
 #include "base/kv.h"
 
-#define VT_CTL_MSG_MAX                                                                      \
-	16384		/* bytes of a message, header included; qb_ipcs_enforce_buffer_size \
-			 */
+/* Bytes of a message, header included; qb_ipcs_enforce_buffer_size. */
+#define VT_CTL_MSG_MAX 16384
 #define VT_CTL_MSG_ID 1 /* the only message id */
 
 /*

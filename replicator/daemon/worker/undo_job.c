@@ -47,8 +47,7 @@ int wk_undo_job(int argc, char **argv)
 	const char *unit = argv[1], *what = argv[2], *store = argv[3];
 	prctl(PR_SET_PDEATHSIG, SIGKILL, 0, 0, 0);
 	if (getppid() != (pid_t)strtol(argv[0], NULL, 10))
-		return WK_JOB_FAILED; /* the worker has died before that, and the next one may run
-				       */
+		return WK_JOB_FAILED; /* the worker is dead already, and the next may run */
 	prctl(PR_SET_NAME, "vmtwin-copy", 0, 0, 0); /* the agents look for workers by their name */
 	if (argc == 5) {
 		alarm(WK_JOB_KEEP_S);
