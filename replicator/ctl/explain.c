@@ -72,6 +72,15 @@ static void tell_cause(FILE *out, const char *what, const struct vm_cause *cause
 static void tell_move(FILE *out, const char *unit)
 {
 	char mirror[VT_UNIT_NAME_MAX + 16], host[PACEMAKER_NAME_MAX];
+	struct vt_kv status;
+	bool told = daemon_ask("status", unit, NULL, 0, ANSWER_MS, &status, NULL) == 0;
+	if (told && sv_is_moving(&status)) {
+		fprintf(out,
+			"the VM: running, and moving live to the other host; to see the progress, "
+			"run `vmtwin status %s`\n",
+			unit);
+		return;
+	}
 	snprintf(mirror, sizeof mirror, "%s-mirror-clone", unit);
 	for (const char *const *rsc = (const char *const[]){unit, mirror, NULL}; *rsc; rsc++) {
 		if (!pacemaker_ask_tied(*rsc, host))
@@ -83,11 +92,8 @@ static void tell_move(FILE *out, const char *unit)
 			host, *rsc);
 		return;
 	}
-	struct vt_kv status;
 	char why[SV_LIVE_TEXT] = "";
-	enum sv_live live = daemon_ask("status", unit, NULL, 0, ANSWER_MS, &status, NULL) == 0
-				? sv_live_of(&status, why)
-				: SV_LIVE_UNKNOWN;
+	enum sv_live live = told ? sv_live_of(&status, why) : SV_LIVE_UNKNOWN;
 	vt_plain(why);
 	fprintf(out, "the VM: running; to move it to the other host, run `vmtwin move %s`\n", unit);
 	if (live == SV_LIVE_YES)

@@ -35,8 +35,7 @@ bool job_is_moving(const char *unit)
 {
 	struct vt_kv status;
 	return daemon_ask("status", unit, NULL, 0, STATUS_MS, &status, NULL) == 0 &&
-	       (vt_kv_get(&status, "unit0.move_percent") ||
-		vt_kv_get(&status, "unit0.peer.move_percent"));
+	       sv_is_moving(&status);
 }
 
 /* ---- on the VM's host ------------------------------------------------------------------------ */

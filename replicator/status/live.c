@@ -32,6 +32,12 @@ enum sv_live sv_live_shown(const struct sv_unit *unit, char why[SV_LIVE_TEXT])
 	return unit->host[0].ready.live.cpu[0] ? judge(unit, why) : SV_LIVE_UNKNOWN;
 }
 
+bool sv_is_moving(const struct vt_kv *status)
+{
+	return vt_kv_get(status, "unit0.move_percent") ||
+	       vt_kv_get(status, "unit0.peer.move_percent");
+}
+
 enum sv_live sv_live_of(const struct vt_kv *status, char why[SV_LIVE_TEXT])
 {
 	struct sv_list *list = calloc(1, sizeof *list);
