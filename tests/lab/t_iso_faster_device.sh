@@ -20,10 +20,10 @@ need "vm1 is ready" vm1_ready
 starts=$(boots) hosts="host1 host2"
 check "the key is refused at first" says 1 'set both to 2000, as docs/FENCING.md' on host1 timeout 120 vmtwin set vm1 timing=fast
 need "maintenance mode" maintenance true
-need "the cluster is stopped" each stop pacemaker qdevice corosync
+need "the cluster is stopped" each "$hosts" stop pacemaker qdevice corosync
 need "the device's times are changed" device_is_changed
 check "the guest goes on" goes_on
-need "the cluster is started" each start corosync qdevice pacemaker
+need "the cluster is started" each "$hosts" start corosync qdevice pacemaker
 need "maintenance mode ends" wait_for 90 maintenance false
 need "PRIM and SECOND green" becomes_green
 goes_faster "quorum device"

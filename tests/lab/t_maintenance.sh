@@ -25,10 +25,10 @@ without_cluster() { # WHAT HOST...
 	local what=$1
 	shift
 	hosts=$*
-	check "$what: cluster stopped" each stop pacemaker corosync
+	check "$what: cluster stopped" each "$hosts" stop pacemaker corosync
 	keeps "$what" "$past_all_s"
 	[ "$what" != both ] || short_break
-	check "$what: cluster started" each start corosync pacemaker
+	check "$what: cluster started" each "$hosts" start corosync pacemaker
 	check "$what: mirrored, and not green only because of the maintenance" wait_for "$green_limit_s" is_maintained || tell_state || exit
 	check "$what: the VM never stopped" test "$starts $primary" = "$(boots) $(vm_host)" || exit
 }
@@ -54,15 +54,15 @@ check "PRIM and SECOND green" becomes_green || exit
 
 for hosts in $(short_or_long "$secondary" "$primary $secondary"); do # the primary follows below
 	[ "$hosts" = "$primary" ] && who=primary || who=secondary
-	check "$who: vmtwind stopped" each stop vmtwind
+	check "$who: vmtwind stopped" each "$hosts" stop vmtwind
 	keeps "$who without vmtwind" "$(short_or_long "$past_lease_s" $((lease_ms / 500)))"
-	check "$who: vmtwind started" each start vmtwind
+	check "$who: vmtwind started" each "$hosts" start vmtwind
 	check "$who: PRIM and SECOND green" becomes_green || exit
 	check "$who: the VM never stopped" test "$starts $primary" = "$(boots) $(vm_host)" || exit
 done
 
 hosts=$primary
-check "the primary's vmtwind is stopped" each stop vmtwind
+check "the primary's vmtwind is stopped" each "$hosts" stop vmtwind
 keeps "primary without vmtwind" "$past_lease_s"
 watch_vm "$primary"
 began=$(now_ms)
@@ -75,7 +75,7 @@ check "... and goes on" goes_on 20
 check "... it runs there" vm_runs_on "$secondary"
 note "it reads there $((($(now_ms) - began) / 1000)) s after the link broke"
 mend_ports
-check "vmtwind is back" each start vmtwind
+check "vmtwind is back" each "$hosts" start vmtwind
 tidy
 check "PRIM and SECOND green" becomes_green
 check "$(verdict)" nothing_lost

@@ -51,17 +51,10 @@ is_explained() {
 # enter HOST: the command, as a user types it there. Hosts of the lab have no systemd for pcs to start a cluster with.
 enter() {
 	case $command in
-	"pcs cluster start"*) each start corosync pacemaker ;;
+	"pcs cluster start"*) each "host1 host2" start corosync pacemaker ;;
 	"") echo "no command is named" && return 1 ;;
 	*) on "$1" timeout 60 bash -c "$command" ;;
 	esac
-}
-each() { # VERB SERVICE... on both hosts
-	local verb=$1 host service
-	shift
-	for host in host1 host2; do
-		for service; do lab service "$lab_name" "$host" "$verb" "$service" || return 1; done
-	done
 }
 returns() { # HOST: the command is typed, and the VM is there again
 	check "$what: \`$command\`" enter "$1"
@@ -182,7 +175,7 @@ all_stopped() {
 without_pacemaker() {
 	begin "Pacemaker stopped in maintenance"
 	check "$what: maintenance mode" maintenance true
-	check "$what" each stop pacemaker
+	check "$what" each "host1 host2" stop pacemaker
 	check "$what: the VM runs, and is not protected" wait_for 75 is_unprotected "$primary"
 	check "$what: it ends" on "$primary" virsh -q destroy vm1
 	check "$what: the log has it soon" wait_for 40 logged "$since" "the cluster has not started it again"

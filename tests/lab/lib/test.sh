@@ -185,9 +185,9 @@ watch_begins() {
 	done
 }
 
-each() { # VERB SERVICE... : on $hosts
-	local verb=$1 host service
-	shift
+each() { # HOSTS VERB SERVICE...
+	local hosts=$1 verb=$2 host service
+	shift 2
 	for host in $hosts; do
 		for service in "$@"; do
 			lab service "$lab_name" "$host" "$verb" "$service" || return 1
