@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <inttypes.h>
 #include <limits.h>
+#include <poll.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,6 +13,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/clock.h"
 #include "base/paths.h"
 #include "base/unitconf.h"
 
@@ -19,6 +21,8 @@
 #define CLAIM "claim"
 #define RESTART "restart"
 #define WISH_S 600
+#define TIDY_MS 20000 /* for an agent that tidies up after the last move */
+#define LOOK_MS 50
 
 struct content {
 	struct vt_progress memory;
@@ -84,7 +88,17 @@ int vt_moving_begin(const char *unit)
 
 int vt_moving_claim(const char *unit)
 {
-	return vt_moving_is_held(unit, NULL) ? -EBUSY : hold(unit, CLAIM);
+	struct vt_progress memory;
+	uint64_t end_ns = vt_boottime_in_ms(TIDY_MS);
+	int claim = hold(unit, CLAIM);
+	while (claim >= 0 && vt_moving_is_held(unit, &memory)) {
+		if (memory.percent >= 0 || vt_boottime_ns() >= end_ns) {
+			close(claim);
+			return -EBUSY;
+		}
+		poll(NULL, 0, LOOK_MS);
+	}
+	return claim;
 }
 
 void vt_moving_show(int handle, const struct vt_progress *memory)

@@ -34,6 +34,18 @@ others_meddle() {
 moved_when_paused() {
 	virsh_on "$from" suspend vm1 && says 1 'paused' on "$to" vmtwin move vm1 && virsh_on "$from" resume vm1 && becomes_green
 }
+# HOST CMD...: the move's lock is held there, as by a monitor that tidies up, until a second after the command has begun to wait.
+beside_a_monitor() {
+	on "$1" python3 -c 'import fcntl, os, time
+lock = open("/run/vmtwin/vm1.moving", "w")
+fcntl.lockf(lock, fcntl.LOCK_EX)
+open("/run/monitor-holds", "w")
+end = time.time() + 60
+while not os.path.exists("/run/vmtwin/vm1.claim") and time.time() < end:
+    time.sleep(0.1)
+time.sleep(1)' &
+	wait_for 30 quiet_on "$1" test -e /run/monitor-holds && "${@:2}" && wait $!
+}
 press_ctrl_c() { on "$1" bash -c 'kill -INT -- "-$(pgrep -fx "vmtwin move vm1")"'; }
 
 need "vm1 is ready" vm1_ready
@@ -42,7 +54,7 @@ to=$(other "$from")
 check "explain says beforehand that it moves live" wait_for 20 explains "$to" '^a move: live'
 check "a snapshot" virsh_on "$from" snapshot-create-as vm1 before --description 'of the memory too'
 
-need "vmtwin move, typed on the other host" keeps_running "$to" \
+need "vmtwin move, typed on the other host" keeps_running "$to" beside_a_monitor "$from" \
 	says 0 'moved live to .*paused for [0-9]+ ms' on "$to" timeout "$start_limit_s" vmtwin move vm1 --live
 check "... libvirt there knows the snapshot" snapshots_are "$to" before
 check "... the definition is saved" wait_for 15 is_saved "$to"
