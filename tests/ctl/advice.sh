@@ -448,6 +448,11 @@ advice_of_move() {
 	says "$vmtwin" explain vm1
 	advised ctl/explain.c 'vmtwin move %s' 1 # refused as well
 	crm_resource --resource vm1 --move --node h2 >/dev/null
+	echo unit0.move_percent=30 >>"$replay_dir/status"
+	says "$vmtwin" explain vm1
+	check "explain leaves the constraint of a running move alone" not has_said "ties it to h2"
+	advised ctl/explain.c 'vmtwin status %s' "$any_state"
+	status_of PRIM SECOND
 	says "$vmtwin" explain vm1
 	check "explain names what an earlier move left" has_said "ties it to h2"
 	advised ctl/explain.c 'pcs resource clear %s'
