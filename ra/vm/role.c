@@ -41,6 +41,7 @@ int vm_role_tunnel(const struct vt_kv *seen, struct vl_tunnel *tunnel, struct vt
 	    .id = word(seen, "move-id"),
 	    .self = word(seen, "move-self"),
 	    .peer = word(seen, "move-peer"),
+	    .others = word(seen, "move-others"),
 	    .port = (uint16_t)vt_kv_long(seen, "move-port", 0),
 	    .listens = vm_role_says(seen, "move-listens", "1"),
 	};

@@ -6,6 +6,7 @@
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <poll.h>
+#include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -76,11 +77,32 @@ static int connect_once(const struct vl_tunnel_config *c, uint64_t end_ns)
 	return error ? -error : fd;
 }
 
-static int accept_once(int listener, uint64_t end_ns)
+/* How many listen, or negative errno. Another ring may be down, and lack its address. */
+static int listen_all(const struct vl_tunnel_config *c, struct pollfd listener[VW_RINGS])
 {
-	if (!wait_for(listener, POLLIN, end_ns))
+	char address[VW_ADDR_MAX];
+	int count = 1, fd = new_socket(c->self, c->port);
+	if (fd < 0)
+		return fd;
+	listener[0] = (struct pollfd){.fd = fd, .events = POLLIN};
+	for (const char *at = c->others; at && *at == ' ' && count < VW_RINGS;) {
+		size_t length = strcspn(++at, " ");
+		snprintf(address, sizeof address, "%.*s", (int)length, at);
+		at += length;
+		fd = new_socket(address, c->port);
+		if (fd >= 0)
+			listener[count++] = (struct pollfd){.fd = fd, .events = POLLIN};
+	}
+	return count;
+}
+
+static int accept_once(struct pollfd *listener, int count, uint64_t end_ns)
+{
+	if (poll(listener, (nfds_t)count, vt_ms_until(end_ns)) < 1)
 		return -ETIMEDOUT;
-	int fd = accept4(listener, NULL, NULL, SOCK_CLOEXEC | SOCK_NONBLOCK);
+	while (--count > 0 && !listener->revents)
+		listener++;
+	int fd = accept4(listener->fd, NULL, NULL, SOCK_CLOEXEC | SOCK_NONBLOCK);
 	return fd < 0 ? -errno : fd;
 }
 
@@ -156,16 +178,17 @@ int vl_tunnel_open(struct vl_tunnel *t, const struct vl_tunnel_config *c, int li
 	int rc = make_key(t, c, fail);
 	if (rc < 0)
 		return rc;
-	int listener = c->listens ? new_socket(c->self, c->port) : 0;
-	if (listener < 0)
-		return vt_fail(fail, listener, "can't listen at %s, port %u: %s", c->self, c->port,
-			       strerror(-listener));
+	struct pollfd listener[VW_RINGS] = {{.fd = -1}};
+	int count = c->listens ? listen_all(c, listener) : 0;
+	if (count < 0)
+		return vt_fail(fail, count, "can't listen at %s, port %u: %s", c->self, c->port,
+			       strerror(-count));
 	do {
-		t->fd = c->listens ? accept_once(listener, end_ns) : connect_once(c, end_ns);
+		t->fd = c->listens ? accept_once(listener, count, end_ns) : connect_once(c, end_ns);
 		rc = t->fd < 0 ? t->fd : shake_hands(t);
 	} while (rc < 0 && poll(NULL, 0, AGAIN_MS) == 0 && vt_boottime_ns() < end_ns);
-	if (c->listens)
-		close(listener);
+	for (int i = 0; i < count; i++)
+		close(listener[i].fd);
 	if (rc < 0)
 		return vt_fail(fail, rc,
 			       "no connection from %s to %s, TCP port %u, for the VM's memory: %s; "

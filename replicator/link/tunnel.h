@@ -14,6 +14,9 @@ struct vl_tunnel_config {
 	const char *authkey;	 /* corosync's file */
 	const char *id;		 /* of the move: 16 hexadecimal digits */
 	const char *self, *peer; /* addresses in numbers */
+	/* This host's addresses on other rings, each after a space, or NULL. It listens there too:
+	 * the data link may change its ring between the two hosts' looks at it. */
+	const char *others;
 	uint16_t port;
 	bool listens;
 };

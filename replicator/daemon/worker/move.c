@@ -98,9 +98,16 @@ bool wk_answer_move(struct worker *w, uint32_t id, const char *cmd)
 static void put_tunnel(const struct worker *w, struct vt_kv *kv, int ring)
 {
 	bool listens = w->core.config.slot == 0;
+	char others[VW_RINGS * VW_ADDR_MAX] = "";
+	size_t n = 0;
+	for (int i = 0; i < w->who.at.rings && n < sizeof others; i++)
+		if (i != ring)
+			n += (size_t)snprintf(others + n, sizeof others - n, " %s",
+					      w->who.at.self[i]);
 	vt_kv_add(kv, "move-id", "%016" PRIx64, w->core.move.id);
 	vt_kv_add(kv, "move-listens", "%d", listens);
 	vt_kv_add(kv, "move-self", "%s", w->who.at.self[ring]);
+	vt_kv_add(kv, "move-others", "%s", others);
 	vt_kv_add(kv, "move-peer", "%s", w->who.at.peer[ring]);
 	vt_kv_add(kv, "move-port", "%u", w->conf.port);
 }

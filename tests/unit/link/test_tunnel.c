@@ -117,10 +117,25 @@ static void only_its_own_move_gets_through_and_all_of_it(void **state)
 	assert_int_equal(status, 0);
 }
 
+/* The first of the other addresses is none. */
+static void the_other_host_may_come_on_another_ring(void **state)
+{
+	struct vl_tunnel t;
+	(void)state;
+	config.self = "127.0.0.2";
+	config.others = " x 127.0.0.3 127.0.0.1";
+	pid_t other = echo();
+	int rc = open_end(&t, false, ID, LIMIT_MS);
+	vl_tunnel_close(&t);
+	assert_int_equal(waitpid(other, NULL, 0), other);
+	assert_int_equal(rc, 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(only_its_own_move_gets_through_and_all_of_it),
+	    cmocka_unit_test(the_other_host_may_come_on_another_ring),
 	};
 	return cmocka_run_group_tests(tests, set_up, NULL);
 }
