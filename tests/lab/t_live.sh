@@ -36,6 +36,7 @@ moved_when_paused() {
 }
 # HOST CMD...: the move's lock is held there, as by a monitor that tidies up, until a second after the command has begun to wait.
 beside_a_monitor() {
+	on "$1" rm -f /run/vmtwin/vm1.claim /run/monitor-holds # of an earlier test
 	on "$1" python3 -c 'import fcntl, os, time
 lock = open("/run/vmtwin/vm1.moving", "w")
 fcntl.lockf(lock, fcntl.LOCK_EX)
