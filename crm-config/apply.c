@@ -43,7 +43,7 @@ static const char help[] =
     "units. It can be repeated at any time.\n\n"
     "A configuration that `vmtwin-config check` finds unsafe is refused. So is a new\n"
     "require_ping or witness that does not answer, and a change that would leave a\n"
-    "running VM off.\n\n"
+    "running VM off, or for which Pacemaker's plan is unknown.\n\n"
     "  --dry-run             show the changes, but make none\n"
     "  --force               also if the other host has applied a newer unit file\n"
     "  --live                let VMs move live that an older release has configured;\n"
@@ -367,20 +367,29 @@ static int try_values(const struct apply *a, struct vt_fail *fail)
 	return rc;
 }
 
-/* Shows what Pacemaker will do. */
+static int unknown_plan(struct vt_fail *fail)
+{
+	return vt_fail(fail, -EIO,
+		       "it is unknown whether Pacemaker would stop a VM for these changes, because "
+		       "crm_simulate gave no plan; to see why, run: crm_simulate --live-check "
+		       "--simulate; nothing was changed");
+}
+
+/* Shows what Pacemaker will do. The present plan can only excuse a stop, so a change that repairs
+ * a configuration without a plan is accepted. */
 static int try_plan(struct apply *a, const struct cf_change *c, struct vt_fail *fail)
 {
 	int rc = 0;
-	if (!cf_change_simulate(c->after, a->text, sizeof a->text)) {
-		printf("What Pacemaker will do is unknown, because crm_simulate failed.\n");
-		return 0;
-	}
+	if (!cf_change_simulate(c->after, a->text, sizeof a->text))
+		return unknown_plan(fail);
 	printf("Pacemaker will do this:\n%s", a->text[0] ? a->text : "  nothing\n");
-	if (!a->text[0] || !cf_change_simulate(c->before, a->plan_before, sizeof a->plan_before))
+	if (!a->text[0])
 		return 0;
+	bool known = cf_change_simulate(c->before, a->plan_before, sizeof a->plan_before);
 	for (unsigned i = 0; i < a->m.units && rc == 0; i++)
-		rc = cf_try_plan(a->plan_before, a->text, a->m.unit[i].conf.name, fail);
-	return rc;
+		rc =
+		    cf_try_plan(known ? a->plan_before : "", a->text, a->m.unit[i].conf.name, fail);
+	return rc < 0 && !known ? unknown_plan(fail) : rc;
 }
 
 static int put_into_force(struct apply *a, const struct cf_change *c)

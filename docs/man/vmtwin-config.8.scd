@@ -64,7 +64,8 @@ tested first, also with *--dry-run*:
 
 - Each address of *require_ping* is pinged. At least one must answer that is not an address of the two hosts.
 - If *fence_vmtwin*(8) is used, the witnesses of *vmtwind.conf*(5) must answer.
-- Pacemaker's plan for the change must not stop a VM without starting it again.
+- Pacemaker's plan for the change must not stop a VM without starting it again. If *crm_simulate*(8) gives no plan, the change is
+  refused.
 
 A new value that fails is refused. For a value that is in force already there is a warning. These tests run on this host only, so
 run *apply --dry-run* on the other host first if its network differs.

@@ -89,8 +89,26 @@ set_key vm1 require_ping 10.0.0.9
 keep
 says "Pacemaker would stop the VM" 1 "would stop the VM vm1" apply
 untouched "Pacemaker would stop the VM"
+with_simulator() { # SCRIPT COMMAND...: crm_simulate begins with that script
+	local rc
+	mv /usr/sbin/crm_simulate "$work/crm_simulate"
+	printf '#!/bin/bash\n%s\nexec %s "$@"\n' "$1" "$work/crm_simulate" >/usr/sbin/crm_simulate && chmod 755 /usr/sbin/crm_simulate
+	"${@:2}"
+	rc=$?
+	mv "$work/crm_simulate" /usr/sbin/crm_simulate
+	return $rc
+}
+# shellcheck disable=SC2016 # for that script
+no_present_plan='[[ $* != */before* ]] || exit 1'
+for script in 'exit 1' 'exit 0' 'kill -KILL $$' "$no_present_plan"; do
+	says "no plan ($script)" 1 "crm_simulate gave no plan" with_simulator "$script" apply
+	untouched "no plan ($script)"
+done
+says "no plan, as vmtwin set and protect try it" 1 "crm_simulate gave no plan" with_simulator 'exit 1' apply --dry-run vm1
 CIB_file=$cib crm_resource --resource vm1 --meta --set-parameter target-role --parameter-value Stopped >/dev/null
 says "it is being stopped anyway" 0 "Done." apply
+live
+says "a change that stops nothing needs no present plan" 0 "Done." with_simulator "$no_present_plan" apply
 
 # ---- quoted fence parameters -------------------------------------------------------------------------------------------
 arrives() { # TOOL
