@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "base/log.h"
+#include "base/torn.h"
 
 #define LINE_MAX_BYTES 1024
 
@@ -35,8 +36,9 @@ static bool read_tail(const char *path, char *tail, size_t cap)
 	if (fd < 0)
 		return false;
 	off_t from = fstat(fd, &st) == 0 && st.st_size > (off_t)cap ? st.st_size - (off_t)cap : 0;
-	ssize_t n = pread(fd, tail, cap, from);
+	ssize_t got = pread(fd, tail, cap, from);
 	close(fd);
+	size_t n = got > 0 ? vt_torn_repair(tail, (size_t)got, &(bool){false}) : 0;
 	if (n < 2 || tail[n - 1] != '\n')
 		return false;
 	tail[n - 1] = '\0';

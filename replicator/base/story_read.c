@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "base/paths.h"
+#include "base/torn.h"
 #include "base/unitconf.h"
 
 #define BLOCK 65536
@@ -34,7 +35,7 @@ static off_t tail_offset(int fd, off_t size, unsigned long *lines)
 {
 	char block[BLOCK];
 	off_t end = size;
-	bool last = true; /* the newline that ends the file does not begin a line */
+	bool text_follows = false; /* no line begins at the file's end, or with a NUL byte */
 	while (end > 0) {
 		off_t from = end > BLOCK ? end - BLOCK : 0;
 		ssize_t n = pread(fd, block, (size_t)(end - from), from);
@@ -42,13 +43,13 @@ static off_t tail_offset(int fd, off_t size, unsigned long *lines)
 			return n < 0 ? -errno : -EIO;
 		while (n > 0) {
 			n--;
-			if (block[n] == '\n' && !last && --*lines == 0)
+			if ((block[n] == '\n' || !block[n]) && text_follows && --*lines == 0)
 				return from + n + 1;
-			last = false;
+			text_follows = block[n] != '\0';
 		}
 		end = from;
 	}
-	*lines -= size > 0;
+	*lines -= text_follows;
 	return 0;
 }
 
@@ -56,11 +57,13 @@ static off_t tail_offset(int fd, off_t size, unsigned long *lines)
 static off_t copy_out(int fd, off_t at, FILE *out)
 {
 	char block[BLOCK];
+	bool in_line = false;
 	while (at >= 0) {
 		ssize_t n = pread(fd, block, sizeof block, at);
 		if (n <= 0)
 			return n < 0 ? -errno : at;
-		if (fwrite(block, 1, (size_t)n, out) != (size_t)n)
+		size_t len = vt_torn_repair(block, (size_t)n, &in_line);
+		if (fwrite(block, 1, len, out) != len)
 			return -EPIPE;
 		at += n;
 	}

@@ -12,7 +12,7 @@ struct vt_story_mark {
 
 /*
  * Prints what follows the mark, or at first the last lines, also from before the last rotation.
- * Moves the mark. 0 or negative errno.
+ * It prints no NUL byte (base/torn.h). Moves the mark. 0 or negative errno.
  */
 int vt_story_read(const char *unit, unsigned long lines, struct vt_story_mark *mark, FILE *out);
 

@@ -17,6 +17,7 @@
 #include "base/mountinfo.h"
 #include "base/paths.h"
 #include "base/spawn.h"
+#include "base/torn.h"
 #include "base/version.h"
 #include "ctl/record.h"
 #include "ctl/support.h"
@@ -245,9 +246,9 @@ static int take_lines(struct sp_job *j, const char *path, const char *name,
 	FILE *out = in ? begin(j, name) : NULL;
 	note(j, name, out ? "%s; only the lines about this VM" : "not taken: %s", path);
 	if (out && st.st_size > SP_LOG_MAX && fseeko(in, -SP_LOG_MAX, SEEK_END) == 0 &&
-	    getline(&line, &cap, in) < 0)
+	    !vt_torn_line(&line, &cap, in))
 		clearerr(in); /* that line has no beginning */
-	while (out && getline(&line, &cap, in) > 0)
+	while (out && vt_torn_line(&line, &cap, in))
 		if (keeps(line, of))
 			fputs(line, out);
 	free(line);

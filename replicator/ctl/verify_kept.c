@@ -4,15 +4,15 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "base/torn.h"
 #include "base/unitconf.h"
 #include "ctl/ask.h"
 #include "unit/dirs.h"
 #include "ctl/verify.h"
-
-#define LINE_MAX_BYTES 4400 /* of a list: a path and what is said of it */
 
 static bool name_ok(const char *name)
 {
@@ -41,18 +41,20 @@ static int find_dir(const struct vt_command *cmd, const char *unit, const struct
 
 static void print_list(const char *dir)
 {
-	char path[DIR_PATH_MAX], line[LINE_MAX_BYTES];
+	char path[DIR_PATH_MAX], *line = NULL;
+	size_t cap = 0;
 	FILE *f = dir_join(path, dir, "list") < 0 ? NULL : fopen(path, "re");
 	if (!f) {
 		printf("  its list cannot be read: %s\n", strerror(errno));
 		return;
 	}
-	while (fgets(line, sizeof line, f)) {
+	while (vt_torn_line(&line, &cap, f)) {
 		vt_plain(line);
 		printf("  %s", line);
 	}
 	if (ferror(f))
 		printf("  the rest of its list cannot be read: %s\n", strerror(errno));
+	free(line);
 	fclose(f);
 }
 

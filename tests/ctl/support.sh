@@ -50,7 +50,8 @@ test_support() {
 	mkdir -p /var/log/pacemaker /var/log/libvirt/qemu
 	printf '%s\n' 'pacemaker-based [1] info: ++ <nvpair id="vm1" name="password" value="s3cret-pw-1"/>' 'pacemaker-execd [2] info: vm1 s3cret-pw-1' \
 		'pacemaker-fenced [3] warning: stderr: s3cret-pw-1' 'pacemaker-controld [4] notice: start of vm1 helps' >/var/log/pacemaker/pacemaker.log
-	printf '%s\n' '1: debug : vm1 s3cret-key-2' '2: error : domain vm1 helps' '3: error : other s3cret-key-2' >/var/log/libvirt/libvirtd.log
+	# Power cuts have torn these lines.
+	printf '%s\0\0' '1: debug : vm1 s3cret-key-2' '2: error : domain vm1 helps' '3: error : other s3cret-key-2' >/var/log/libvirt/libvirtd.log
 	printf '%s\n' '2026-01-31 starting up helps' "-append s3cret-login-3 \\" '-fw_cfg s3cret-login-3' >/var/log/libvirt/qemu/vm1.log
 	echo "<domain><name>helps</name><!-- s3cret-comment-4 --><os><cmdline>s3cret-login-3</cmdline></os><sysinfo><entry>s3cret-key-2</entry></sysinfo>
 		<devices><graphics passwd='s3cret-pw-1'/></devices></domain>" >"$data/vm1.xml"

@@ -89,7 +89,7 @@ test_replaced() {
 	create --host h1 >/dev/null || { fail "no unit"; return; }
 	expect 0 "no replaced bytes of vm1 are kept" "${verify[@]}" --list
 	mkdir -p "$dir/20260131-030000" "$dir/other"
-	echo '1: offset 0, length 1 of disk.raw, as h2 had them' >"$dir/20260131-030000/list"
+	printf '\0\0%s\n' '1: offset 0, length 1 of disk.raw, as h2 had them' >"$dir/20260131-030000/list"
 	printf x >"$dir/20260131-030000/1"
 	expect 0 "1: offset 0, length 1 of disk.raw, as h2 had them" "${verify[@]}" --list
 	refused 1 "there are no replaced bytes named 'other'" "${verify[@]}" --delete other --yes

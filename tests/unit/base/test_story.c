@@ -52,11 +52,22 @@ static void the_last_line_is_not_repeated(void **state)
 	assert_true(vt_story_time(path, "one") > 120);
 }
 
+static void lines_after_a_power_cut_count(void **state)
+{
+	(void)state;
+	begin_with("1970-01-01T00:01:00.000Z one\n1970-01-01T00:02:00.000Z tw");
+	assert_int_equal(truncate(path, 300), 0);
+	assert_int_equal(vt_story_time(path, "one"), 60);
+	vt_story_add(path, "three");
+	assert_true(vt_story_time(path, "three") > 120);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(other_lines_do_not_count),
 	    cmocka_unit_test(the_last_line_is_not_repeated),
+	    cmocka_unit_test(lines_after_a_power_cut_count),
 	};
 	return cmocka_run_group_tests(tests, setup, teardown);
 }
