@@ -111,6 +111,9 @@ refuses "an image that another VM's is based on" "also used by the VM 'clone'"
 snap_virt undefine clone --keep-nvram >/dev/null
 new_win file "file='$pool/win.qcow2'" '<shareable/>' raw
 refuses "a disk for several VMs" 'shareable'
+qemu-img create -q -f qcow2 "$work/base.qcow2" 16M
+new_win file "file='$pool/win.qcow2'" "<backingStore type='file'><format type='qcow2'/><source file='$work/base.qcow2'/></backingStore>"
+refuses "a backing file that only the definition names" 'then remove <backingStore>'
 new_win block "dev='/dev/vg/win'"
 refuses "a block device" 'qemu-img convert -O qcow2 /dev/vg/win FILE'
 new_win

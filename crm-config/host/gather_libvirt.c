@@ -321,13 +321,15 @@ static void find_namesake(const struct hc_libvirt *l, const struct vt_unitconf *
 			  const xmlNode *dom, struct hc_domain *d)
 {
 	const char *uuid = vt_xml_text(vt_xml_child(dom, "uuid"));
+	char at[VT_PATH_MAX + 8];
+	snprintf(at, sizeof at, "%s/data", u->store);
 	for (int i = 0; i < l->domains; i++) {
 		char theirs[VIR_UUID_STRING_BUFLEN] = "";
 		const char *name = virDomainGetName(l->domain[i]);
 		virDomainGetUUIDString(l->domain[i], theirs);
 		bool same_name = strcmp(name, u->domain) == 0,
 		     same_uuid = strcasecmp(theirs, uuid) == 0;
-		if (same_name != same_uuid && !vm_is_same(l->domain[i], dom, u->directory))
+		if (same_name != same_uuid && !vm_is_same(l->domain[i], dom, u->directory, at))
 			vt_xml_copy(d->namesake, sizeof d->namesake, name);
 	}
 }

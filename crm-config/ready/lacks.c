@@ -6,11 +6,11 @@
 #include <string.h>
 #include <sys/stat.h>
 #include <time.h>
-#include <unistd.h>
 
 #include "base/xml.h"
 #include "crm-config/host/parts.h"
 #include "crm-config/ready/lacks.h"
+#include "domain/volume.h"
 
 struct work {
 	struct vt_unitconf unit;
@@ -20,15 +20,11 @@ struct work {
 	char text[VT_XML_MAX];
 };
 
-static const char *own_image(const xmlNode *domain)
+static void take_own_image(const struct vt_layer *l, void *ctx)
 {
-	const xmlNode *devices = vt_xml_child(domain, "devices");
-	for (const xmlNode *n = devices ? devices->children : NULL; n; n = n->next) {
-		const char *file = vt_xml_attr(vt_xml_child(n, "source"), "file");
-		if (vt_xml_is(n, "disk") && !vt_xml_child(n, "readonly") && access(file, F_OK) == 0)
-			return file;
-	}
-	return NULL;
+	char *image = ctx;
+	if (!image[0] && vt_layer_is_top(l) && !vt_xml_child(l->disk, "readonly") && l->error == 0)
+		memcpy(image, l->path, sizeof l->path);
 }
 
 /* On the VM's host that is as it should be. On the other one it may be the newer of the two. */
@@ -37,13 +33,15 @@ static void tell_twin(struct hc_libvirt *libvirt, struct work *w)
 	char *persistent, *live;
 	hc_libvirt_domain(libvirt, w->unit.domain, &w->domain, &persistent, &live);
 	xmlDoc *doc = persistent ? vt_xml_read(persistent) : NULL;
-	const char *image = own_image(hc_domain_element(doc));
+	char image[VT_PATH_MAX] = "";
+	vt_layers_visit(vt_volume_walk(hc_libvirt_connection(libvirt), "", ""),
+			hc_domain_element(doc), take_own_image, image);
 	struct stat st;
 	struct tm tm;
 	char when[32];
 	if (live)
 		puts("twin a VM of this name runs there");
-	else if (image && stat(image, &st) == 0 &&
+	else if (image[0] && stat(image, &st) == 0 &&
 		 strftime(when, sizeof when, "%F %T UTC", gmtime_r(&st.st_mtime, &tm)))
 		printf("twin a VM of this name is off there; %s was last written %s\n", image,
 		       when);

@@ -13,6 +13,7 @@
 #include "ra/vm/definition.h"
 #include "domain/disks.h"
 #include "domain/file.h"
+#include "domain/volume.h"
 #include "ra/vm/refuse.h"
 
 #define LIBVIRTS ".libvirt" /* after the file's name: a change in libvirt that was not used */
@@ -128,7 +129,8 @@ static enum choice choose(const struct vm *vm, const struct vm_saved *saved, con
 	if (!xml || strcmp(xml, text) == 0 || (was_here && vm_saved_sum(xml) == left))
 		return THE_FILE;
 	/* -1 also after a return to an older copy of the unit */
-	int images = vm_disks_in_unit(xml, vm->directory, vm->directory);
+	int images =
+	    vm_disks_in_unit(xml, vt_volume_walk(vm->conn, vm->directory, vm_files_at(vm)));
 	if (!vm->directory[0] || (images <= 0 && !same_uuid(xml, text)))
 		return THE_FILE; /* nothing is saved for this VM, or it is a namesake */
 	bool since_stop = saved->off && vm_time_before(time_of(vm->config), time_of_libvirts(vm));

@@ -18,7 +18,8 @@
 static bool is_same_vm(const struct vm *vm, virDomainPtr other, const char *xml)
 {
 	xmlDoc *doc = vt_xml_read(xml);
-	bool same = vm_is_same(other, doc ? xmlDocGetRootElement(doc) : NULL, vm->directory);
+	bool same = vm_is_same(other, doc ? xmlDocGetRootElement(doc) : NULL, vm->directory,
+			       vm_files_at(vm));
 	xmlFreeDoc(doc);
 	return same;
 }

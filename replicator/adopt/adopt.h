@@ -37,7 +37,6 @@ struct ad_files {
 
 /* 0 or -ENOMEM, -E2BIG, -ENAMETOOLONG; the entry is the last one. */
 int ad_files_add(struct ad_files *all, const char *from, const char *to);
-const struct ad_file *ad_files_find(const struct ad_files *all, const char *from);
 
 struct ad_vm {
 	bool only_planned; /* given: it may still run, and xml has no passwords */
@@ -60,7 +59,7 @@ void ad_vm_refresh_pools(const struct ad_vm *vm);
 /* Replaces the domain's definition. */
 int ad_vm_define(struct ad_vm *vm, const char *xml, struct vt_fail *fail);
 
-/* ---- the definition, pure ---- */
+/* ---- the definition ---- */
 
 #define AD_NVRAM "nvram"
 #define AD_LOADER "loader" /* firmware that keeps the guest's variables in its own file */
@@ -81,7 +80,8 @@ int ad_xml_sources(const char *xml, const char *name, struct ad_sources *out, st
 typedef void (*ad_note)(void *ctx, const char *text);
 /* Notes what the VM only reads, CDs for example, and has outside of the directory: the other host
  * needs that too, and does not get it. */
-void ad_xml_left_behind(const char *xml, const char *directory, ad_note note, void *ctx);
+void ad_xml_left_behind(virConnectPtr conn, const char *xml, const char *directory, ad_note note,
+			void *ctx);
 /*
  * The definition with other paths (paths->source[i].path becomes to[i]) and with cache='none' for
  * the disks that are written to; to be freed. NULL: no memory. note gets what changes, and may be

@@ -39,14 +39,6 @@ int ad_files_add(struct ad_files *all, const char *from, const char *to)
 	return 0;
 }
 
-const struct ad_file *ad_files_find(const struct ad_files *all, const char *from)
-{
-	for (unsigned i = 0; i < all->count; i++)
-		if (strcmp(all->file[i].from, from) == 0)
-			return &all->file[i];
-	return NULL;
-}
-
 /* Complete or not at all, durable, for root alone. */
 static int write_file(const char *path, const char *text, struct vt_fail *fail)
 {

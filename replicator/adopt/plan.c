@@ -14,7 +14,9 @@
 
 #include "domain/image.h"
 #include "base/text.h"
+#include "base/xml.h"
 #include "domain/tpm.h"
+#include "domain/volume.h"
 
 struct planner {
 	struct adopt *a;
@@ -160,37 +162,60 @@ static int add_directory(struct planner *p)
 	return rc;
 }
 
-/* The images below this one must come along, under the names that it gives them. */
-static int check_backing(struct planner *p, const struct ad_source *s, const char *path,
-			 bool in_place)
+struct chain {
+	const struct planner *p;
+	const char *disk;
+	struct vt_layer above;
+	int rc;
+};
+
+static int check_layer(const struct chain *c, const struct vt_layer *l)
 {
-	char name[VT_PATH_MAX] = "", below[VT_PATH_MAX];
-	struct vt_image head = {.len = 0};
-	int fd = open(path, O_RDONLY | O_NOCTTY | O_NONBLOCK | O_CLOEXEC);
-	int rc = fd < 0 ? -errno : vt_image_read(fd, &head, name);
-	if (fd >= 0)
-		close(fd);
-	if (rc < 0)
-		return vt_fail(p->fail, rc, "disk %s: cannot read %s: %s", s->what, path,
-			       strerror(-rc));
-	if (rc > 0 && head.data_file)
+	const struct planner *p = c->p;
+	const char *above = c->above.path, *domain = virDomainGetName(p->a->vm.dom);
+	if (l->data_file)
 		return vt_fail(p->fail, -ENOTSUP,
 			       "disk %s: %s keeps its data in another file; convert both into one: "
 			       "qemu-img convert -O qcow2 %s FILE, then enter FILE with virsh edit "
 			       "%s",
-			       s->what, path, path, virDomainGetName(p->a->vm.dom));
-	if (rc == 0 || head.len == 0)
-		return 0;
-	bool inside =
-	    vt_path_beside(path, name, below) && vt_path_inside(below, p->a->job.conf.directory);
-	if (in_place && inside)
-		return strcmp(below, path) == 0 ? 0 : check_backing(p, s, below, true);
-	return vt_fail(p->fail, -ENOTSUP,
-		       "disk %s: %s is based on %s, which is not in the VM's directory %s; make "
-		       "the image independent, which copies the data it needs: qemu-img rebase -f "
-		       "qcow2 -b '' %s",
-		       s->what, path, name[0] ? name : "an image whose path can't be read",
-		       p->a->job.conf.directory, path);
+			       c->disk, above, above, domain);
+	if (l->depth > 0 && (c->above.place != VT_IN_UNIT || l->place != VT_IN_UNIT))
+		return vt_fail(
+		    p->fail, -ENOTSUP,
+		    "disk %s: %s is based on %s, which is not in the VM's directory %s; make "
+		    "the image independent, which copies the data it needs: qemu-img rebase -f "
+		    "qcow2 -b '' %s%s",
+		    c->disk, above, l->name, p->a->job.conf.directory, above,
+		    vt_xml_child(l->disk, "backingStore")
+			? "; then remove <backingStore> with virsh edit"
+			: "");
+	if (l->error != 0)
+		return vt_fail(p->fail, -l->error, "disk %s: cannot read %s: %s", c->disk, l->path,
+			       strerror(l->error));
+	return 0;
+}
+
+static void visit_layer(const struct vt_layer *l, void *ctx)
+{
+	struct chain *c = ctx;
+	if (c->rc != 0 || strcmp(l->target, c->disk) != 0)
+		return;
+	c->rc = check_layer(c, l);
+	c->above = *l;
+}
+
+/* The images below the disk's own must come along, under the names that they have. */
+static int check_backing(const struct planner *p, const char *disk)
+{
+	const char *directory = p->a->job.conf.directory;
+	struct chain c = {.p = p, .disk = disk};
+	xmlDoc *doc = vt_xml_read(p->a->vm.xml);
+	if (!doc)
+		return vt_fail(p->fail, -ENOMEM, "out of memory");
+	vt_layers_visit(vt_volume_walk(p->a->vm.conn, directory, directory),
+			xmlDocGetRootElement(doc), visit_layer, &c);
+	xmlFreeDoc(doc);
+	return c.rc;
 }
 
 static int add_outside(struct planner *p, const struct ad_source *s, const char *real,
@@ -253,7 +278,7 @@ static int add_file(struct planner *p, unsigned i)
 			     s->what, s->path);
 	bool inside = vt_path_inside(real, directory);
 	if (rc == 0 && !nvram)
-		rc = check_backing(p, s, real, inside);
+		rc = check_backing(p, s->what);
 	if (rc == 0 && inside)
 		snprintf(p->to[i], VT_PATH_MAX, "%.*s", VT_PATH_MAX - 1, real);
 	else if (rc == 0)
@@ -360,7 +385,8 @@ static int make_plan(struct planner *p)
 	FILE *out = open_memstream(&a->changes, &len);
 	if (out) {
 		a->xml = ad_xml_rewrite(a->vm.xml, &p->sources, p->to, note_change, out);
-		ad_xml_left_behind(a->vm.xml, a->job.conf.directory, note_left_behind, out);
+		ad_xml_left_behind(a->vm.conn, a->vm.xml, a->job.conf.directory, note_left_behind,
+				   out);
 		fclose(out);
 	}
 	return a->xml ? 0 : vt_fail(p->fail, -ENOMEM, "out of memory");

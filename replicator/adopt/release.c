@@ -14,6 +14,7 @@
 #include "pacemaker/ask.h"
 #include "domain/disks.h"
 #include "domain/file.h"
+#include "domain/volume.h"
 
 #define URI "qemu:///system"
 #define DRY_RUN 1
@@ -63,16 +64,17 @@ static int check_cluster(const struct destroy_job *j, struct vt_fail *fail)
 
 /* Changed here by virsh edit, say, since the unit's was saved: the rule by which the cluster would
  * start the VM too (ra/vm/definition.c). */
-static bool is_changed(const struct destroy_job *j, const char *files, const char *known,
+static bool is_changed(const struct destroy_job *j, const char *files, const struct ad_vm *vm,
 		       const char *text)
 {
 	char host[VT_HOST_NAME_MAX + 1];
 	struct vm_saved saved;
 	vm_saved_host(host);
 	vm_saved_parse(text, &saved);
-	bool older = vm_saved_is_older(&saved, text, host, known);
+	bool older = vm_saved_is_older(&saved, text, host, vm->xml);
 	vm_saved_free(&saved);
-	return older && vm_disks_are_there(known, j->conf.directory, files);
+	return older &&
+	       vm_disks_in_unit(vm->xml, vt_volume_walk(vm->conn, j->conf.directory, files)) > 0;
 }
 
 /* libvirt learns the VM as the unit has it; one without a saved definition, or with an older one,
@@ -84,7 +86,7 @@ static int define(const struct destroy_job *j, const char *files, const char *xm
 	int rc = ad_vm_open(&vm, URI, j->conf.domain, fail);
 	if (rc == -ENOENT && xml[0])
 		rc = 0;
-	r->changed = rc == 0 && vm.xml && is_changed(j, files, vm.xml, xml);
+	r->changed = rc == 0 && vm.xml && is_changed(j, files, &vm, xml);
 	if (rc == 0 && !r->dry_run && xml[0] && !r->changed)
 		rc = ad_vm_define(&vm, xml, fail);
 	ad_vm_close(&vm);

@@ -1,19 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* libvirt's side of an adoption: the domain, and whether others use its files. */
 #include <errno.h>
-#include <fcntl.h>
 #include <libvirt/virterror.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
-#include "domain/image.h"
+#include "domain/volume.h"
 #include "base/xml.h"
 #include "adopt/adopt.h"
 
-#define CHAIN_MAX 64 /* images below one another */
 #define INACTIVE (VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE)
 
 static void quiet(void *data, virErrorPtr err)
@@ -118,48 +115,77 @@ void ad_vm_refresh_pools(const struct ad_vm *vm)
 
 /* ---- do others use its files ----------------------------------------------------------------- */
 
-/* The image and those below it. One of ours: -EBUSY. */
-static int look_at_chain(const struct ad_files *files, const char *path, const char *other,
-			 struct vt_fail *fail)
+struct other {
+	virDomainPtr dom;
+	const struct ad_files *files;
+	char top[VT_PATH_MAX]; /* the image of the disk that is being visited */
+	struct vt_fail *fail;
+	int rc;
+};
+
+/* By its inode: a bind mount gives a file a second path. */
+static const struct ad_file *find_file(const struct ad_files *files, const char *path)
 {
-	char at[VT_PATH_MAX], name[VT_PATH_MAX], below[VT_PATH_MAX];
-	struct vt_image head;
-	snprintf(at, sizeof at, "%.*s", VT_PATH_MAX - 1, path);
-	for (int i = 0; i < CHAIN_MAX; i++) {
-		char *real = realpath(at, NULL);
-		const struct ad_file *f = real ? ad_files_find(files, real) : NULL;
-		free(real);
-		if (f)
-			return vt_fail(fail, -EBUSY,
-				       "%s is also used by the VM '%s'; give each VM its own copy: "
-				       "qemu-img convert -O qcow2 %s FILE, then virsh edit %s",
-				       f->from, other, f->from, other);
-		int fd = open(at, O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
-		int rc = fd < 0 ? 0 : vt_image_read(fd, &head, name);
-		if (fd >= 0)
-			close(fd);
-		if (rc <= 0 || !name[0] || !vt_path_beside(at, name, below))
-			return 0;
-		memcpy(at, below, sizeof at);
-	}
-	return 0;
+	struct stat theirs, ours;
+	if (stat(path, &theirs) != 0)
+		return NULL;
+	for (unsigned i = 0; i < files->count; i++)
+		if (lstat(files->file[i].from, &ours) == 0 && ours.st_dev == theirs.st_dev &&
+		    ours.st_ino == theirs.st_ino)
+			return &files->file[i];
+	return NULL;
 }
 
-static int look_at_domain(const struct ad_files *files, virDomainPtr dom, struct vt_fail *fail)
+/* The advice copies the top image: a copy of the base would lack what a clone has written. */
+static void look_at_layer(const struct vt_layer *l, void *ctx)
 {
-	char *xml = virDomainGetXMLDesc(dom, VIR_DOMAIN_XML_INACTIVE);
+	struct other *o = ctx;
+	const char *name = virDomainGetName(o->dom);
+	if (o->rc != 0)
+		return;
+	if (vt_layer_is_top(l))
+		vt_xml_copy(o->top, sizeof o->top, l->path[0] ? l->path : l->name);
+	const struct ad_file *f = find_file(o->files, l->path);
+	if (f)
+		o->rc =
+		    vt_fail(o->fail, -EBUSY,
+			    "%s is also used by the VM '%s', for its disk %s; while that VM is "
+			    "off, give it its own copy: qemu-img convert -O qcow2 %s FILE, then "
+			    "enter FILE with virsh edit %s",
+			    f->from, name, l->target, o->top, name);
+	else if (l->pool[0] && virConnectNumOfStoragePools(virDomainGetConnect(o->dom)) < 0)
+		o->rc = vt_fail(o->fail, -EIO,
+				"it is unknown which images the VM '%s' uses, because libvirt does "
+				"not list its storage pools; to see why: virsh pool-list",
+				name);
+}
+
+static void look_at_xml(struct other *o, unsigned flags)
+{
+	char *xml = virDomainGetXMLDesc(o->dom, flags);
+	bool gone = !xml && virGetLastErrorCode() == VIR_ERR_NO_DOMAIN;
 	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
-	const xmlNode *devices = vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "devices");
-	int rc = 0;
-	for (const xmlNode *n = devices ? devices->children : NULL; n && rc == 0; n = n->next) {
-		const char *file =
-		    vt_xml_is(n, "disk") ? vt_xml_attr(vt_xml_child(n, "source"), "file") : "";
-		if (file[0])
-			rc = look_at_chain(files, file, virDomainGetName(dom), fail);
-	}
+	const char *name = virDomainGetName(o->dom);
+	if (doc)
+		vt_layers_visit(vt_volume_walk(virDomainGetConnect(o->dom), "", ""),
+				xmlDocGetRootElement(doc), look_at_layer, o);
+	else if (!gone)
+		o->rc = vt_fail(o->fail, -EIO,
+				"it is unknown which images the VM '%s' uses, because its "
+				"definition can't be read; to see why: virsh dumpxml %s",
+				name, name);
 	xmlFreeDoc(doc);
 	free(xml);
-	return rc;
+}
+
+/* What it would start with, and what it runs with. */
+static int look_at_domain(const struct ad_files *files, virDomainPtr dom, struct vt_fail *fail)
+{
+	struct other o = {.dom = dom, .files = files, .fail = fail};
+	look_at_xml(&o, VIR_DOMAIN_XML_INACTIVE);
+	if (o.rc == 0 && virDomainIsActive(dom) != 0)
+		look_at_xml(&o, 0);
+	return o.rc;
 }
 
 int ad_vm_alone(const struct ad_vm *vm, const struct ad_files *files, struct vt_fail *fail)

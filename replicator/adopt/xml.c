@@ -5,7 +5,8 @@
 #include <stdarg.h>
 #include <stdlib.h>
 
-#include "domain/image.h"
+#include "domain/cache.h"
+#include "domain/volume.h"
 #include "base/xml.h"
 #include "adopt/adopt.h"
 
@@ -144,21 +145,28 @@ int ad_xml_sources(const char *xml, const char *name, struct ad_sources *out, st
 	return rc;
 }
 
-void ad_xml_left_behind(const char *xml, const char *directory, ad_note note, void *ctx)
+struct listener {
+	ad_note note;
+	void *ctx;
+};
+
+static void tell_left_behind(const struct vt_layer *l, void *ctx)
+{
+	const struct listener *to = ctx;
+	const char *device = vt_xml_attr(l->disk, "device");
+	bool ejected = strcmp(device, "cdrom") == 0 || strcmp(device, "floppy") == 0;
+	if (!is_written(l->disk) && l->path[0] && l->place != VT_IN_UNIT)
+		say(to->note, to->ctx, "%s; put it on the other host too, or %s",
+		    l->pool[0] ? l->path : l->name,
+		    ejected ? "eject it" : "take the disk out of the VM");
+}
+
+void ad_xml_left_behind(virConnectPtr conn, const char *xml, const char *directory, ad_note note,
+			void *ctx)
 {
 	xmlDoc *doc = vt_xml_read(xml);
-	const xmlNode *devices = vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "devices");
-	for (const xmlNode *n = devices ? devices->children : NULL; n; n = n->next) {
-		const xmlNode *source =
-		    vt_xml_is(n, "disk") && !is_written(n) ? vt_xml_child(n, "source") : NULL;
-		const char *file = vt_xml_attr(source, "file")[0] ? vt_xml_attr(source, "file")
-								  : vt_xml_attr(source, "dev"),
-			   *device = vt_xml_attr(n, "device");
-		bool ejected = strcmp(device, "cdrom") == 0 || strcmp(device, "floppy") == 0;
-		if (file[0] && !vt_path_inside(file, directory))
-			say(note, ctx, "%s; put it on the other host too, or %s", file,
-			    ejected ? "eject it" : "take the disk out of the VM");
-	}
+	vt_layers_visit(vt_volume_walk(conn, directory, directory), xmlDocGetRootElement(doc),
+			tell_left_behind, &(struct listener){note, ctx});
 	xmlFreeDoc(doc);
 }
 
@@ -190,7 +198,7 @@ static void rewrite_disk(xmlNode *disk, ad_note note, void *ctx)
 	const char *what = vt_xml_attr(vt_xml_child(disk, "target"), "dev");
 	xmlNode *driver = vt_xml_child(disk, "driver");
 	const char *cache = vt_xml_attr(driver, "cache");
-	if (strcmp(cache, "none") == 0 || strcmp(cache, "directsync") == 0)
+	if (vm_cache_of(cache) == VM_CACHE_DIRECT)
 		return;
 	say(note, ctx, "%s: cache='none' instead of %s%s%s", what,
 	    cache[0] ? "'" : "libvirt's default", cache, cache[0] ? "'" : "");

@@ -292,27 +292,20 @@ void vm_disks_sources(const char *xml, struct vm_sources *out)
 	xmlFreeDoc(doc);
 }
 
-int vm_disks_in_unit(const char *xml, const char *directory, const char *at)
+static void count_in_unit(const struct vt_layer *l, void *ctx)
 {
-	struct vm_sources s = {.count = 0};
-	char root[VT_PATH_MAX], file[2 * VT_PATH_MAX];
-	int found = 0;
-	vm_disks_sources(xml, &s);
-	vm_real_path(directory, root);
-	for (unsigned i = 0; i < s.count && i < VM_SOURCES_MAX; i++) {
-		if (!vt_path_inside(s.path[i], root))
-			continue;
-		snprintf(file, sizeof file, "%s%s", at, s.path[i] + strlen(root));
-		if (access(file, F_OK) != 0)
-			return -1;
-		found++;
-	}
-	return found;
+	int *found = ctx;
+	if (*found >= 0 && vt_layer_is_top(l) && is_hard_disk(l->disk) && l->place == VT_IN_UNIT)
+		*found = l->error == 0 ? *found + 1 : -1;
 }
 
-bool vm_disks_are_there(const char *xml, const char *directory, const char *at)
+int vm_disks_in_unit(const char *xml, struct vt_disks walk)
 {
-	return vm_disks_in_unit(xml, directory, at) > 0;
+	int found = 0;
+	xmlDoc *doc = vt_xml_read(xml);
+	vt_layers_visit(walk, xmlDocGetRootElement(doc), count_in_unit, &found);
+	xmlFreeDoc(doc);
+	return found;
 }
 
 void vm_disks_backup(const char *xml, const char *directory, struct vm_sources *out)

@@ -4,6 +4,7 @@
 #ifndef VMTWIN_DOMAIN_DISKS_H
 #define VMTWIN_DOMAIN_DISKS_H
 
+#include "domain/layers.h"
 #include "domain/saved.h"
 
 #define VM_CHANGES_MAX 16
@@ -63,11 +64,8 @@ void vm_disks_sources(const char *xml, struct vm_sources *out);
 /* Adds the files in the directory that a backup job writes to. xml: virsh backup-dumpxml; "": there
  * is none. */
 void vm_disks_backup(const char *xml, const char *directory, struct vm_sources *out);
-/* How many images it names in the unit's directory; -1: one of them is not there. at: where the
- * directory's files are now. */
-int vm_disks_in_unit(const char *xml, const char *directory, const char *at);
-/* All are there, and there are some. */
-bool vm_disks_are_there(const char *xml, const char *directory, const char *at);
+/* How many images it names in the unit's directory; -1: one of them is not there. */
+int vm_disks_in_unit(const char *xml, struct vt_disks walk);
 /*
  * The overlays of the used images that are none of these themselves: the VM has done with them, or
  * they are others'. Into saved; sorted by path. backup: as vm_disks_backup finds them; before: what

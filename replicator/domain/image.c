@@ -108,13 +108,13 @@ int vt_image_read(int fd, struct vt_image *out, char name[VT_PATH_MAX])
 	name[0] = '\0';
 	if (fstat(fd, &st) != 0)
 		return -errno;
-	if (!S_ISREG(st.st_mode))
+	if (!S_ISREG(st.st_mode) && !S_ISBLK(st.st_mode))
 		return 0;
 	if (pread(fd, head, sizeof head, 0) < 0)
 		return -errno;
 	if (!vt_image_parse(head, out))
 		return 0;
-	if (out->offset >= (uint64_t)st.st_size ||
+	if (out->offset > INT64_MAX ||
 	    pread(fd, name, out->len, (off_t)out->offset) != (ssize_t)out->len)
 		out->len = 0;
 	name[out->len] = '\0';

@@ -105,8 +105,10 @@ static void take_file(const struct vt_disks *w, const char *name, struct step *s
 	char file[FILE_MAX];
 	vt_xml_copy(s->base, sizeof s->base, name);
 	locate(w, name, &s->layer, file);
-	/* The head of a raw image is the guest's own data. */
-	if (s->layer.error != 0 || strcmp(s->layer.format, "qcow2") != 0)
+	/* The head of a raw image is the guest's own data. An older image does not record the
+	 * format of its backing file, which QEMU then finds out by the head. */
+	bool probed = s->layer.depth > 0 && !s->layer.format[0];
+	if (s->layer.error != 0 || (!probed && strcmp(s->layer.format, "qcow2") != 0))
 		return;
 	int fd = open(file, O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
 	int rc = fd < 0 ? -errno : vt_image_names(fd, &s->names);
@@ -236,4 +238,17 @@ void vt_layers_walk(const struct vt_disks *w, const xmlNode *domain)
 	for (const xmlNode *n = devices ? devices->children : NULL; n; n = n->next)
 		if (vt_xml_is(n, "disk"))
 			walk_disk(w, n);
+}
+
+void vt_layers_visit(struct vt_disks w, const xmlNode *domain,
+		     void (*visit)(const struct vt_layer *layer, void *ctx), void *ctx)
+{
+	w.visit = visit;
+	w.ctx = ctx;
+	vt_layers_walk(&w, domain);
+}
+
+bool vt_layer_is_top(const struct vt_layer *layer)
+{
+	return layer->depth == 0 && !layer->data_file && !layer->copy;
 }

@@ -48,6 +48,11 @@ struct vt_disks {
 
 /* Visits all layers of all disks of a <domain>, each disk from the top down. */
 void vt_layers_walk(const struct vt_disks *w, const struct _xmlNode *domain);
+/* The same, with this visit and ctx instead of w's. */
+void vt_layers_visit(struct vt_disks w, const struct _xmlNode *domain,
+		     void (*visit)(const struct vt_layer *layer, void *ctx), void *ctx);
+/* The image that the disk itself names: no backing file, data file or copy. */
+bool vt_layer_is_top(const struct vt_layer *layer);
 /* Fills path, place and error for the file or device that layer->name names. */
 void vt_layers_locate(const struct vt_disks *w, struct vt_layer *layer);
 

@@ -4,44 +4,55 @@
 #include <stdlib.h>
 
 #include "base/xml.h"
-#include "domain/image.h"
+#include "domain/volume.h"
 
-static const xmlNode *first_disk(const xmlNode *domain)
+struct comparison {
+	struct vt_disks walk;
+	const xmlNode *ours;
+	const struct vt_layer *theirs;
+	bool same;
+};
+
+/* Different VMs may have a CD or a backing file in common. A source without a name goes by its
+ * disk's type. */
+static bool tells_vms_apart(const struct vt_layer *l)
 {
-	return vt_xml_child(vt_xml_child(domain, "devices"), "disk");
+	return vt_layer_is_top(l) && !vt_xml_child(l->disk, "readonly") &&
+	       strcmp(l->name, vt_xml_attr(l->disk, "type")) != 0;
 }
 
-/* Its file, device, volume or name. */
-static const char *source_of(const xmlNode *disk)
+static bool is_same_image(const struct vt_layer *a, const struct vt_layer *b)
 {
-	static const char *const attrs[] = {"file", "dev", "volume", "name"};
-	const xmlNode *source = vt_xml_child(disk, "source");
-	const char *found = "";
-	for (size_t i = 0; i < sizeof attrs / sizeof attrs[0] && !found[0]; i++)
-		found = vt_xml_attr(source, attrs[i]);
-	return vt_xml_child(disk, "readonly") ? "" : found;
+	if (a->path[0] || b->path[0])
+		return strcmp(a->path, b->path) == 0;
+	return strcmp(a->pool, b->pool) == 0 && strcmp(a->name, b->name) == 0;
 }
 
-static bool has_source(const xmlNode *disks, const char *source)
+static void visit_ours(const struct vt_layer *l, void *ctx)
 {
-	for (const xmlNode *n = disks; n; n = n->next)
-		if (vt_xml_is(n, "disk") && strcmp(source_of(n), source) == 0)
-			return true;
-	return false;
+	struct comparison *c = ctx;
+	c->same |= tells_vms_apart(l) && is_same_image(l, c->theirs);
 }
 
-bool vm_is_same(virDomainPtr other, const xmlNode *domain, const char *directory)
+static void visit_theirs(const struct vt_layer *l, void *ctx)
 {
+	struct comparison *c = ctx;
+	if (c->same || !tells_vms_apart(l))
+		return;
+	c->theirs = l;
+	c->same = l->place == VT_IN_UNIT;
+	if (!c->same)
+		vt_layers_visit(c->walk, c->ours, visit_ours, c);
+}
+
+bool vm_is_same(virDomainPtr other, const xmlNode *domain, const char *directory, const char *at)
+{
+	struct comparison c = {.walk = vt_volume_walk(virDomainGetConnect(other), directory, at),
+			       .ours = domain};
 	char *text = virDomainGetXMLDesc(other, VIR_DOMAIN_XML_INACTIVE);
 	xmlDoc *theirs = text ? vt_xml_read(text) : NULL;
-	bool same = false;
-	for (const xmlNode *n = first_disk(theirs ? xmlDocGetRootElement(theirs) : NULL);
-	     n && !same; n = n->next) {
-		const char *source = vt_xml_is(n, "disk") ? source_of(n) : "";
-		same = source[0] && ((directory[0] && vt_path_inside(source, directory)) ||
-				     has_source(first_disk(domain), source));
-	}
+	vt_layers_visit(c.walk, xmlDocGetRootElement(theirs), visit_theirs, &c);
 	xmlFreeDoc(theirs);
 	free(text);
-	return same;
+	return c.same;
 }

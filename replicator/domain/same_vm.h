@@ -8,7 +8,9 @@
 
 struct _xmlNode;
 
-/* One of its disks is in the unit's directory ("": none), or the VM's <domain> has it too. */
-bool vm_is_same(virDomainPtr other, const struct _xmlNode *domain, const char *directory);
+/* One of its disks is in the unit's directory ("": none), or the VM's <domain> has it too.
+ * at: as in struct vt_disks. */
+bool vm_is_same(virDomainPtr other, const struct _xmlNode *domain, const char *directory,
+		const char *at);
 
 #endif

@@ -47,3 +47,11 @@ bool vt_volume_path(void *libvirt, const char *pool, const char *volume, char ou
 		virStoragePoolFree(found);
 	return told;
 }
+
+struct vt_disks vt_volume_walk(virConnectPtr conn, const char *directory, const char *at)
+{
+	return (struct vt_disks){.directory = directory,
+				 .at = at,
+				 .volume = vt_volume_path,
+				 .libvirt = conn};
+}

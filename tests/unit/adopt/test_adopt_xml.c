@@ -148,6 +148,7 @@ static void names_what_is_left_behind(void **state)
 	char notes[1000] = "";
 	(void)state;
 	ad_xml_left_behind(
+	    NULL,
 	    DOMAIN(">",
 		   DISK("file", "file='/a/1'", "") DISK("file", "file='/b/ro'", "<readonly/>")
 		       DISK("file", "file='/vm/ro'",

@@ -7,28 +7,11 @@
 
 #include "domain/layers.h"
 #include "base/xml.h"
+#include "tests/unit/scratch.h"
 
 #define QCOW2 "<driver type='qcow2'/>"
 
-/* The unit's directory "unit" is empty, as on a host where it is not mounted. */
-static char top[] = "/tmp/vmtwin-disks-XXXXXX";
 static char seen[4096];
-
-/* "@" stands for top. */
-static const char *expand(const char *text)
-{
-	static char out[4096];
-	size_t n = 0;
-	for (; *text; text++)
-		n += (size_t)(*text == '@' ? sprintf(out + n, "%s", top)
-					   : sprintf(out + n, "%c", *text));
-	return out;
-}
-
-static void shell(const char *command)
-{
-	assert_int_equal(system(expand(command)), 0); /* NOLINT(cert-env33-c) */
-}
 
 static void note(const struct vt_layer *l, void *ctx)
 {
@@ -65,26 +48,20 @@ static void expect(const char *disk, const char *layers)
 	assert_string_equal(seen, expand(layers));
 }
 
+/* The unit's directory "unit" is empty, as on a host where it is not mounted. */
 static int make_images(void **state)
 {
 	(void)state;
-	assert_non_null(mkdtemp(top));
-	shell("set -e; cd @; mkdir unit store out; c='qemu-img create -q -f qcow2'; "
-	      "$c -o data_file=@/out/data.raw out/base.qcow2 1M; "
-	      "$c -b @/out/base.qcow2 -F qcow2 store/middle.qcow2; "
-	      "$c -b middle.qcow2 -F qcow2 store/top.qcow2; "
-	      "$c -b top.qcow2 -F raw store/on-raw.qcow2; "
-	      "$c -u -b loop.qcow2 -F qcow2 store/other.qcow2 1M; mv store/other.qcow2 "
-	      "store/loop.qcow2; "
-	      "ln -s ../out/base.qcow2 store/leaves; ln -s unit/top.qcow2 enters; ln -s circle "
-	      "circle");
-	return 0;
-}
-
-static int remove_images(void **state)
-{
-	(void)state;
-	shell("rm -r @");
+	scratch_make(
+	    "mkdir unit store out; "
+	    "$c -o data_file=@/out/data.raw out/base.qcow2 1M; "
+	    "$c -b @/out/base.qcow2 -F qcow2 store/middle.qcow2; "
+	    "$c -b middle.qcow2 -F qcow2 store/top.qcow2; "
+	    "$c -b top.qcow2 -F raw store/on-raw.qcow2; "
+	    "$c -u -b loop.qcow2 -F qcow2 store/other.qcow2 1M; mv store/other.qcow2 "
+	    "store/loop.qcow2; "
+	    "ln -s ../out/base.qcow2 store/leaves; ln -s unit/top.qcow2 enters; ln -s circle "
+	    "circle");
 	return 0;
 }
 
@@ -103,6 +80,14 @@ static void the_head_of_a_raw_image_is_the_guests(void **state)
 	       "0 unit @/unit/top.qcow2;");
 	expect("<disk>" QCOW2 "<source file='@/unit/on-raw.qcow2'/></disk>",
 	       "0 unit @/unit/on-raw.qcow2;1 unit @/unit/top.qcow2;");
+}
+
+static void a_backing_file_without_a_format_is_probed(void **state)
+{
+	(void)state;
+	expect("<disk><source file='@/unit/top.qcow2'/><backingStore>"
+	       "<source file='@/out/base.qcow2'/></backingStore></disk>",
+	       "0 unit @/unit/top.qcow2;1 local @/out/base.qcow2;1 local data @/out/data.raw;");
 }
 
 static void the_xml_wins(void **state)
@@ -167,10 +152,11 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(heads_name_what_the_xml_does_not),
 	    cmocka_unit_test(the_head_of_a_raw_image_is_the_guests),
+	    cmocka_unit_test(a_backing_file_without_a_format_is_probed),
 	    cmocka_unit_test(the_xml_wins),
 	    cmocka_unit_test(links_and_dots_lead_in_and_out),
 	    cmocka_unit_test(every_form_of_source),
 	    cmocka_unit_test(a_chain_in_a_circle_ends),
 	};
-	return cmocka_run_group_tests(tests, make_images, remove_images);
+	return cmocka_run_group_tests(tests, make_images, scratch_remove);
 }
