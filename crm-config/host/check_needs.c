@@ -179,6 +179,11 @@ static const struct kind_row {
 			.by_edit = true},
 };
 
+bool hc_need_has_data(enum hc_need_kind kind)
+{
+	return rows[kind].data;
+}
+
 struct subject {
 	const struct hc_judge *j;
 	const struct vt_unitconf *u;
@@ -242,6 +247,17 @@ static void say_lost(const struct subject *s, const struct hc_need *n)
 		   n->name, row->by_hand ? "is not in " : "",
 		   row->by_hand ? s->u->directory : row->why,
 		   help[0] ? "it can be brought in while the VM runs" : row->todo);
+}
+
+/* There is no command: only a person knows which of the data is to be kept. */
+static void check_live_need(const struct subject *s, const struct hc_need *n)
+{
+	char what[400];
+	if (is_lost_data(s, n))
+		hc_unready(s->j, VT_READY_NO, VT_READY_DATA, "",
+			   "%s is not mirrored: unlike its definition, the running VM writes to "
+			   "%.200s; save what the guest needs of it, then run `vmtwin restart %s`",
+			   subject_text(s, n, what, sizeof what), n->name, s->u->name);
 }
 
 static void check_alone(const struct subject *s, const struct hc_need *n)
@@ -400,7 +416,10 @@ void hc_check_needs(const struct hc_judge *j, const struct vt_unitconf *u,
 		 u->drbd ? ", and in " : " on the host that has the VM",
 		 u->drbd ? hc_definition(u, definition) : "");
 	for (unsigned i = 0; i < d->needs; i++)
-		check_need(&s, &d->need[i]);
+		if (d->need[i].only_live)
+			check_live_need(&s, &d->need[i]);
+		else
+			check_need(&s, &d->need[i]);
 	if (d->more_needs)
 		hc_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
 			   "domain %s needs more than %d things of the host: the rest was not "

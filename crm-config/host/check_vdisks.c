@@ -4,18 +4,20 @@
 #include <string.h>
 
 #include "crm-config/host/parts.h"
+#include "domain/cache.h"
 
 /* What is written past the page cache of one host alone, is on the other one. */
 static bool check_cache(const struct hc_judge *j, const struct vt_unitconf *u,
 			const struct hc_vdisk *d)
 {
 	char definition[HC_DEFINITION_MAX];
-	bool safe = strcmp(d->cache, "none") == 0 || strcmp(d->cache, "directsync") == 0;
-	if (d->writable && j->ready && strcmp(d->cache, "unsafe") == 0)
+	bool safe = vm_cache_of(d->cache) == VM_CACHE_DIRECT;
+	if (d->writable && j->ready && vm_cache_of(d->cache) == VM_CACHE_UNSAFE)
 		vt_ready_note(j->ready, VT_READY_NO, VT_READY_PLACE, "",
 			      "disk %s of domain %s has cache='unsafe', which ignores the guest's "
-			      "flushes; set cache='none' (`virsh edit %s`)",
-			      d->target, u->domain, u->domain);
+			      "flushes; set cache='none' (`virsh edit %s`), then restart a VM that "
+			      "runs with it (`vmtwin restart %s`)",
+			      d->target, u->domain, u->domain, u->name);
 	if (d->writable && !safe)
 		cf_say(j->out, CF_ERROR,
 		       "disk %s of domain %s: cache='%s': data that is only in this host's memory "
@@ -109,6 +111,54 @@ static void check_vdisk(const struct hc_judge *j, const struct vt_unitconf *u,
 		       d->target, u->domain, d->cache);
 }
 
+/* A disk that the VM might not get back after a restart; NULL: there is none. */
+static const struct hc_vdisk *find_loose_disk(const struct hc_domain *domain)
+{
+	for (const struct hc_vdisk *d = domain->disk; d < domain->disk + domain->disks; d++)
+		if (d->in_use && d->lasting &&
+		    (d->only_live || d->place == VT_LOCAL || d->here == HC_NO))
+			return d;
+	return NULL;
+}
+
+/* Then check_cache() reports it, and a restart alone would not help. */
+static bool is_defined_so(const struct hc_domain *domain, const struct hc_vdisk *live)
+{
+	for (const struct hc_vdisk *d = domain->disk; d < domain->disk + domain->disks; d++)
+		if (d->writable && strcmp(d->target, live->target) == 0 &&
+		    vm_cache_of(d->cache) >= vm_cache_of(live->cache))
+			return true;
+	return false;
+}
+
+/* QEMU keeps a disk's mode until the VM is restarted, also across a copy or a live move. */
+static void check_live_cache(const struct hc_judge *j, const struct vt_unitconf *u,
+			     const struct hc_domain *domain)
+{
+	const struct hc_vdisk *d = &domain->cached, *loose = find_loose_disk(domain);
+	char command[VT_READY_TEXT] = "", first[HC_TYPE_MAX + 64] = "";
+	if (!d->writable || is_defined_so(domain, d))
+		return;
+	if (loose)
+		snprintf(first, sizeof first,
+			 "; before that, disk %s must be in the unit and the definition",
+			 loose->target);
+	if (!loose)
+		hc_command(command, "vmtwin restart %s", u->name);
+	else if (loose->here != HC_NO)
+		import_disk(u, loose, command);
+	if (vm_cache_of(d->cache) == VM_CACHE_UNSAFE)
+		hc_unready(j, VT_READY_NO, VT_READY_PLACE, command,
+			   "disk %s of domain %s still runs with cache='unsafe', which ignores the "
+			   "guest's flushes, until the VM is restarted%s",
+			   d->target, u->domain, first);
+	else
+		cf_say(j->out, CF_WARNING,
+		       "disk %s of domain %s still runs with cache='%s', which keeps data in this "
+		       "host's memory, until the VM is restarted (`vmtwin restart %s`)%s",
+		       d->target, u->domain, d->cache[0] ? d->cache : "default", u->name, first);
+}
+
 /* True: it is the unit's device. */
 static bool check_drbd_vdisk(const struct hc_judge *j, const struct vt_unitconf *u,
 			     const struct hc_vdisk *d, const char *device)
@@ -155,6 +205,7 @@ void hc_check_vdisks(const struct hc_judge *j, unsigned number, const struct hc_
 		check_drbd_vdisks(j, drbd, d);
 	for (unsigned i = 0; !u->drbd && i < d->disks; i++)
 		check_vdisk(j, u, d, &d->disk[i]);
+	check_live_cache(j, u, d);
 	if (d->more_disks)
 		hc_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
 			   "domain %s has more than %d disks: the rest was not checked", u->domain,

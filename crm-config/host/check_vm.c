@@ -164,6 +164,11 @@ void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_
 			   "domain %s can't start on %s: %s; install the same QEMU and firmware on "
 			   "both hosts, or choose what both have (`virsh edit %s`)",
 			   u->domain, hc_here(j), d->unfit, u->domain);
+	if (d->live_unknown)
+		hc_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
+			   "domain %s: it is unknown which disks it runs with on %s; see `virsh "
+			   "dumpxml %s`",
+			   u->domain, hc_here(j), u->domain);
 	if (d->unanswered)
 		hc_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
 			   "domain %s: libvirt on %s does not list its networks, secrets, filters "

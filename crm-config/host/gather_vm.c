@@ -119,6 +119,8 @@ void hc_look_at_domain(struct hc_libvirt *l, const struct vt_unitconf *u, const 
 	}
 	if (xml && d->source != HC_S_NONE)
 		look_at(l, u, xml, false, d);
+	if (d->running)
+		hc_domain_add_live(d, live);
 	if (live && !u->drbd)
 		look_at(l, u, live, true, d);
 	free(file);

@@ -192,6 +192,7 @@ struct hc_need {
 	enum hc_truth active, at_boot;
 	enum vt_place place;	/* of a file */
 	bool passing;		/* nothing that the guest writes is kept there */
+	bool only_live;		/* the running VM writes there; by its definition it would not */
 	bool directory;		/* a pool that is only that: building it formats nothing */
 	char of[HC_TYPE_MAX];	/* the disk that it is of */
 	char uuid[HC_UUID_MAX]; /* of a secret that this host has */
@@ -209,6 +210,7 @@ struct hc_domain {
 	bool doubted;	   /* others than root can change the file that the VM is started from */
 	char machine[HC_MACHINE_MAX], cpu_mode[HC_TYPE_MAX];
 	bool running;	   /* on this host */
+	bool live_unknown; /* what it runs with could not be read */
 	bool unanswered;   /* libvirt could not tell whether it has all that is needed */
 	bool unsaved;	   /* libvirt's definition was changed while the VM is off */
 	char refused[500]; /* data is missing, by the record in the saved definition; "": none is */
@@ -220,6 +222,8 @@ struct hc_domain {
 	unsigned disks;
 	bool more_disks; /* than the table holds */
 	struct hc_vdisk disk[HC_DISKS_MAX];
+	/* The running VM's disk with the worst cache mode; not writable: all bypass the cache. */
+	struct hc_vdisk cached;
 	unsigned needs;
 	bool more_needs;
 	struct hc_need need[HC_NEEDS_MAX];

@@ -166,6 +166,10 @@ int hc_domain_parse(struct hc_domain *d, const char *xml, struct vt_fail *fail);
  * disk, or "". NULL: it was not added. */
 struct hc_need *hc_need_add(struct hc_domain *d, enum hc_need_kind kind, const char *of,
 			    const char *name);
+/* The guest keeps data in such a thing. */
+bool hc_need_has_data(enum hc_need_kind kind);
+/* Adds what the running VM risks, whatever its definition says. xml NULL: libvirt gave none. */
+void hc_domain_add_live(struct hc_domain *d, const char *xml);
 /* The domain's element: what it needs beside its disks. */
 void hc_needs_take(struct hc_domain *d, const struct _xmlNode *dom);
 /* The <domain> of a document, which may be that of a snapshot; NULL: none. */

@@ -322,7 +322,8 @@ measure the disk, it creates a file without a name beside each store. That file 
 *VMs*
 
 - libvirt answers.
-- For each unit, autostart of its domain is off. Its disks are in the unit's directory and have cache='none' or 'directsync'.
+- For each unit, autostart of its domain is off. Its disks are in the unit's directory and have cache='none' or 'directsync',
+  both in the definition and in the running VM.
 
 A domain also needs other things beside its disks:
 

@@ -101,7 +101,7 @@ nothing if that is away, or has a release without these commands. OPERATIONS.md 
 	Copies the disk, such as vdb, into the unit's directory while the VM runs, switches the VM to the copy, and enters it in the
 	definition with cache='none'. Of an overlay on one of the unit's images only the overlay is copied. No existing image is changed or
 	deleted. After Ctrl-C QEMU goes on copying, and the same command finishes the job. It is refused while another block job runs on
-	the disk, and for an image with internal snapshots.
+	the disk, and for an image with internal snapshots. The running VM keeps the disk's old cache mode until *vmtwin restart*.
 
 *shutdown* --site
 	For a UPS. Puts both hosts into a standby that ends when they are off, asks all their guests to shut down, also those that are no
@@ -171,7 +171,8 @@ nothing if that is away, or has a release without these commands. OPERATIONS.md 
 	to the unit.
 
 	The command refuses a VM that is running. It also refuses disks that are block devices, that are shared with another VM, or that
-	are based on an image outside the VM's directory. In each case it prints the command that helps.
+	are based on an image outside the VM's directory. In each case it prints the command that helps. An image is shared if a disk
+	of another VM on this host names it or is based on it, as a linked clone is: as a file or as a volume, whether that VM runs or not.
 
 	*--dry-run*
 		Prints the plan and changes nothing.

@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "domain/cache.h"
 #include "domain/layers.h"
 #include "domain/outside.h"
 #include "domain/volume.h"
@@ -50,14 +51,9 @@ static void take_layer(const struct vt_layer *l, void *ctx)
 
 static void find(const struct disks *d, xmlDoc *doc, struct disk *disk)
 {
-	const struct vt_disks walk = {.directory = d->conf.directory,
-				      .at = d->conf.directory,
-				      .volume = vt_volume_path,
-				      .libvirt = d->conn,
-				      .visit = take_layer,
-				      .ctx = disk};
 	*disk = (struct disk){.target = d->argument};
-	vt_layers_walk(&walk, xmlDocGetRootElement(doc));
+	vt_layers_visit(vt_volume_walk(d->conn, d->conf.directory, d->conf.directory),
+			xmlDocGetRootElement(doc), take_layer, disk);
 }
 
 static bool is_inside(const struct disk *disk)
@@ -178,7 +174,7 @@ static int redefine(struct disks *d, const struct disk *copied)
 	if (node && copied)
 		vm_disks_set_image(node, copied->copy, copied->format);
 	xmlNode *driver = vt_xml_child(node, "driver");
-	if (driver && strcmp(vt_xml_attr(driver, "cache"), "directsync") != 0)
+	if (driver && vm_cache_of(vt_xml_attr(driver, "cache")) != VM_CACHE_DIRECT)
 		xmlSetProp(driver, (const xmlChar *)"cache", (const xmlChar *)"none");
 	char *xml = node ? vm_disks_print(d->defined) : NULL;
 	virDomainPtr dom = xml ? virDomainDefineXML(d->conn, xml) : NULL;
@@ -187,6 +183,16 @@ static int redefine(struct disks *d, const struct disk *copied)
 		return disks_fail(d, "accept the new definition");
 	virDomainFree(dom);
 	return EX_DONE;
+}
+
+static void tell_cache(struct disks *d)
+{
+	const xmlNode *driver = vt_xml_child(vm_outside_find(d->live, d->argument), "driver");
+	const char *cache = vt_xml_attr(driver, "cache");
+	if (driver && vm_cache_of(cache) != VM_CACHE_DIRECT)
+		job_say(&d->job,
+			"disk %s keeps cache='%s' until the VM is restarted: vmtwin restart %s",
+			d->argument, cache[0] ? cache : "default", d->conf.name);
 }
 
 /* Only a copy into the unit is taken for an earlier run's: a backup's commit has a <mirror> too. */
@@ -254,6 +260,8 @@ static int import(struct disks *d)
 			disk->target, disk->source, d->job.self);
 	else if (code == EX_DONE)
 		job_say(&d->job, "disk %s is in the unit already", disk->target);
+	if (code == EX_DONE)
+		tell_cache(d);
 	return code;
 }
 

@@ -5,47 +5,28 @@
 #include <stdlib.h>
 
 #include "base/xml.h"
+#include "tests/unit/scratch.h"
 
-#define DISK(file, more)                                                                      \
-	"<disk type='file'><driver type='qcow2' cache='none'/><source file='" file "'/>" more \
-	"<target dev='vda'/></disk>"
+#define CACHED(target, file, mode, more)                                                          \
+	"<disk type='file'><driver type='qcow2' cache='" mode "'/><source file='" file "'/>" more \
+	"<target dev='" target "'/></disk>"
+#define DISK(file, more) CACHED("vda", file, "none", more)
+#define SHARE(dir, more) "<filesystem type='mount'><source dir='" dir "'/>" more "</filesystem>"
+#define NVDIMM(file) "<memory model='nvdimm'><source><path>" file "</path></source></memory>"
 #define BELOW(file) \
 	"<backingStore type='file'><format type='qcow2'/><source file='" file "'/></backingStore>"
 
-static char top[] = "/tmp/vmtwin-ready-XXXXXX";
 static struct hc_domain *const d = &host.vms.domain[0];
 static struct vt_ready ready;
-
-/* "@" stands for top. */
-static const char *expand(const char *text)
-{
-	static char out[4096];
-	size_t n = 0;
-	for (out[0] = '\0'; *text; text++)
-		n += (size_t)(*text == '@' ? sprintf(out + n, "%s", top)
-					   : sprintf(out + n, "%c", *text));
-	return out;
-}
-
-static int shell(const char *command)
-{
-	return system(expand(command)); /* NOLINT(cert-env33-c) */
-}
 
 static int make_files(void **state)
 {
 	(void)state;
-	return !mkdtemp(top) ||
-	       shell("set -e; cd @; mkdir -p vm1 store/data; c='qemu-img create -q -f qcow2'; "
+	scratch_make("mkdir -p vm1 store/data; "
 		     "$c out 1M; $c store/data/out 1M; $c store/data/a 1M; "
 		     "$c -b @/out -F qcow2 store/data/on-out; $c -o data_file=@/raw "
 		     "store/data/split 1M");
-}
-
-static int remove_files(void **state)
-{
-	(void)state;
-	return shell("rm -r @");
+	return 0;
 }
 
 static void look(const char *devices, bool live)
@@ -57,6 +38,8 @@ static void look(const char *devices, bool live)
 		 expand(devices));
 	if (!live)
 		assert_int_equal(hc_domain_parse(d, xml, &fail), 0);
+	else
+		hc_domain_add_live(d, xml);
 	xmlDoc *doc = vt_xml_read(xml);
 	hc_look_at_disks(&unit[0], NULL, xmlDocGetRootElement(doc), live, d);
 	xmlFreeDoc(doc);
@@ -131,6 +114,50 @@ static void the_running_vm_has_more_than_its_definition(void **state)
 	define(DISK("@/vm1/a", ""), NULL);
 	text(d->disk[0].cache, "unsafe");
 	expect(VT_READY_NO, VT_READY_PLACE, "ignores the guest's flushes", "");
+}
+
+static void the_cache_of_the_running_vm_counts(void **state)
+{
+	static const char unsafe[] = CACHED("vda", "@/vm1/a", "unsafe", "");
+	(void)state;
+	define(unsafe, unsafe);
+	expect(VT_READY_NO, VT_READY_PLACE, "(`virsh edit vm1`), then restart", "");
+	assert_int_equal(found.errors, 1);
+	define(DISK("@/vm1/a", ""), unsafe);
+	expect(VT_READY_NO, VT_READY_PLACE, "still runs with cache='unsafe'", "vmtwin restart vm1");
+	define(CACHED("vda", "@/vm1/out", "writeback", ""), unsafe);
+	expect(VT_READY_NO, VT_READY_PLACE, "still runs with cache='unsafe'", "vmtwin restart vm1");
+	define(DISK("@/vm1/a", ""), CACHED("vda", "@/vm1/a", "unsafe", "<readonly/>"));
+	expect_ready();
+	found.warnings = 0;
+	define(DISK("@/vm1/a", ""), CACHED("vda", "@/vm1/a", "writeback", ""));
+	expect_ready();
+	assert_int_equal(found.warnings, 1);
+}
+
+static void no_restart_is_advised_that_loses_a_disk(void **state)
+{
+	(void)state;
+	define(DISK("@/vm1/a", ""),
+	       CACHED("vda", "@/vm1/a", "unsafe", "") CACHED("vdb", "@/vm1/out", "writeback", ""));
+	expect(VT_READY_NO, VT_READY_PLACE, "before that, disk vdb", "vmtwin import-disk vm1 vdb");
+}
+
+static void other_data_of_the_running_vm_counts(void **state)
+{
+	(void)state;
+	define("", SHARE("@", ""));
+	expect(VT_READY_NO, VT_READY_DATA, "the running VM writes to @;", "");
+	define(SHARE("@", "<readonly/>"), SHARE("@", ""));
+	expect(VT_READY_NO, VT_READY_DATA, "the running VM writes to @;", "");
+	define(NVDIMM("@/vm1/out"), NVDIMM("@/out"));
+	expect(VT_READY_NO, VT_READY_DATA, "the running VM writes to @/out;", "");
+	define("", "<tpm><backend type='passthrough'/></tpm>");
+	expect(VT_READY_NO, VT_READY_DATA, "the running VM writes to /dev/tpm0;", "");
+	define("", SHARE("@", "<readonly/>") NVDIMM("@/vm1/out"));
+	expect_ready();
+	hc_domain_add_live(d, NULL);
+	expect(VT_READY_DOUBT, VT_READY_HOST, "unknown which disks it runs with", "");
 }
 
 /* Whatever it has by that name is older, so it is never told to fetch the file. */
@@ -228,6 +255,9 @@ int main(void)
 	    CASE(the_machine_and_the_definition),
 	    CASE(a_verdict_travels_unchanged),
 	    CASE(the_running_vm_has_more_than_its_definition),
+	    CASE(the_cache_of_the_running_vm_counts),
+	    CASE(no_restart_is_advised_that_loses_a_disk),
+	    CASE(other_data_of_the_running_vm_counts),
 	};
-	return cmocka_run_group_tests(tests, make_files, remove_files);
+	return cmocka_run_group_tests(tests, make_files, scratch_remove);
 }
