@@ -33,7 +33,12 @@ function siteBanner(state) {
 	if (active.length === 0)
 		return banner("unknown", "No VM runs", [`Both hosts have all data.${rest}`]);
 	const who = active.length === 1 ? active[0].unit : `each of the ${active.length} running VMs`;
-	return banner("green", "Safe", [`If a host fails now, ${who} can run on the other one.${rest}`]);
+	const promise = `If a host fails now, ${who} can run on the other one.${rest}`;
+	if (active.some(unit => unit.hosts.some(mirror => mirror.ready?.bmc_only))) {
+		return banner("green", "Safe, unless a host loses its power", prose(`${promise} But a host without power cannot be fenced, because ` +
+			"its BMC is off too. The VMs then stand still until a person comes. To change that, run `vmtwin setup` on both hosts."));
+	}
+	return banner("green", "Safe", [promise]);
 }
 
 /** @param {Host} host @param {State} state */

@@ -23,7 +23,7 @@ interface Mirror {
 	total_bytes?: number;
 	done_bytes?: number;
 	bytes_per_s?: number;
-	ready?: { state: string; text: string | null; command: string | null; takeover_s?: number };
+	ready?: { state: string; text: string | null; command: string | null; takeover_s?: number; bmc_only?: boolean };
 	figures?: Figures;
 }
 

@@ -22,8 +22,7 @@ bool cf_has_levels(const struct cf_cib *cib, const char *host)
 	return false;
 }
 
-/* Pacemaker would use it against that host. */
-static bool used_against(const struct cf_facts *f, const struct cf_device *d, const char *host)
+bool cf_used_against(const struct cf_facts *f, const struct cf_device *d, const char *host)
 {
 	if (d->disabled || !cf_device_covers(d, host))
 		return false;
@@ -40,8 +39,8 @@ static bool used_against(const struct cf_facts *f, const struct cf_device *d, co
 bool cf_device_used(const struct cf_facts *f, const struct cf_device *d)
 {
 	for (unsigned i = 0; i < f->units; i++)
-		if (used_against(f, d, f->unit[i].hosts[0]) ||
-		    used_against(f, d, f->unit[i].hosts[1]))
+		if (cf_used_against(f, d, f->unit[i].hosts[0]) ||
+		    cf_used_against(f, d, f->unit[i].hosts[1]))
 			return true;
 	return false;
 }
@@ -70,7 +69,7 @@ static bool can_fence(const struct cf_facts *f, const char *victim, const char *
 {
 	for (unsigned i = 0; i < f->cib->devices; i++) {
 		const struct cf_device *d = &f->cib->device[i];
-		if (used_against(f, d, victim) && cf_device_allowed(f->cib, d, by))
+		if (cf_used_against(f, d, victim) && cf_device_allowed(f->cib, d, by))
 			return true;
 	}
 	return false;
@@ -234,7 +233,7 @@ static void check_sbd(const struct cf_facts *f, struct cf_findings *out)
 		       timeout);
 }
 
-static const struct cf_device *device_of(const struct cf_cib *c, const char *id)
+const struct cf_device *cf_device_named(const struct cf_cib *c, const char *id)
 {
 	for (unsigned i = 0; i < c->devices; i++)
 		if (strcmp(c->device[i].id, id) == 0)
@@ -248,7 +247,7 @@ static void check_levels(const struct cf_facts *f, struct cf_findings *out)
 		const struct cf_level *l = &f->cib->level[i];
 		bool twin = false, other = false;
 		for (unsigned k = 0; k < l->count; k++) {
-			const struct cf_device *d = device_of(f->cib, l->device[k]);
+			const struct cf_device *d = cf_device_named(f->cib, l->device[k]);
 			if (!d || d->disabled)
 				cf_say(out, CF_ERROR,
 				       "fencing level %u of %s contains %s, which %s: the level "
@@ -274,7 +273,8 @@ static const struct cf_device *first_against(const struct cf_facts *f, const cha
 					     bool vmtwin)
 {
 	for (unsigned i = 0; i < f->cib->devices; i++)
-		if (f->cib->device[i].vmtwin == vmtwin && used_against(f, &f->cib->device[i], host))
+		if (f->cib->device[i].vmtwin == vmtwin &&
+		    cf_used_against(f, &f->cib->device[i], host))
 			return &f->cib->device[i];
 	return NULL;
 }
@@ -317,7 +317,7 @@ static void power_delay(const struct cf_facts *f, const char *victim, uint32_t *
 	*any = false;
 	for (unsigned i = 0; i < f->cib->devices; i++) {
 		const struct cf_device *d = &f->cib->device[i];
-		if (d->vmtwin || !used_against(f, d, victim))
+		if (d->vmtwin || !cf_used_against(f, d, victim))
 			continue;
 		uint32_t b = cf_device_base_ms(d, victim);
 		if (d->delay_max_ms && b > d->delay_max_ms)
@@ -444,6 +444,7 @@ void cf_check_fencing(const struct cf_facts *f, struct cf_findings *out)
 	check_sides(f, out);
 	check_levels(f, out);
 	check_orders(f, out);
+	cf_check_power_loss(f, out);
 	for (unsigned i = 0; i < f->cib->devices; i++)
 		if (!f->cib->device[i].disabled && pretends(f->cib->device[i].agent))
 			cf_say(out, CF_ERROR,

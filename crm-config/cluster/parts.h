@@ -31,6 +31,14 @@ uint32_t cf_longest_lease_ms(const struct cf_facts *f);
 bool cf_all_unfenced(const struct cf_facts *f);
 /* A device that Pacemaker uses: on, and, where its hosts have a topology, in it. */
 bool cf_device_used(const struct cf_facts *f, const struct cf_device *d);
+/* Pacemaker would use it against that host. */
+bool cf_used_against(const struct cf_facts *f, const struct cf_device *d, const char *host);
+/* NULL: there is none. */
+const struct cf_device *cf_device_named(const struct cf_cib *c, const char *id);
+/* It has no power when its host has none, as a BMC. */
+bool cf_dies_with_host(const struct cf_device *d);
+/* The host can be fenced, but only with such a device. */
+bool cf_bmc_only(const struct cf_facts *f, const char *host);
 bool cf_uses_vmtwin(const struct cf_facts *f);
 /* Some level is for the host. */
 bool cf_has_levels(const struct cf_cib *cib, const char *host);
@@ -43,6 +51,7 @@ void cf_fence_sum(const struct cf_facts *f, struct cf_sum *s);
 void cf_check_quorum(const struct cf_facts *f, struct cf_findings *out);
 void cf_check_witness(const struct cf_facts *f, struct cf_findings *out);
 void cf_check_fencing(const struct cf_facts *f, struct cf_findings *out);
+void cf_check_power_loss(const struct cf_facts *f, struct cf_findings *out);
 void cf_check_devices(const struct cf_facts *f, struct cf_findings *out);
 void cf_check_leases(const struct cf_facts *f, struct cf_findings *out);
 /* self_fence and watchdog of vmtwind.conf. Checks of the host itself: crm-config/host/. */

@@ -14,10 +14,8 @@
 
 static bool is_online(const struct pacemaker_view *v, const char *host)
 {
-	for (unsigned i = 0; i < v->nodes; i++)
-		if (strcmp(v->node[i].name, host) == 0)
-			return v->node[i].online;
-	return false;
+	const struct pacemaker_node *n = pacemaker_node(v, host);
+	return n && n->online;
 }
 
 /* The check's own errors. Its texts have their commands in them. */
@@ -58,7 +56,13 @@ static const struct pacemaker_failure *failure_of(const struct pacemaker_view *v
 	return found;
 }
 
-/* The device that would fence the peer, a power switch first; NULL: none works. */
+static int rank(const struct cf_device *d)
+{
+	return cf_dies_with_host(d) ? 0 : d->vmtwin ? 1 : 2;
+}
+
+/* The device that would fence the peer. A power strip comes first, and a BMC last, because it may
+ * have no power then. NULL: none works. */
 static const struct cf_device *check_devices(const struct rd_cluster *c, struct vt_ready *out)
 {
 	const struct cf_cib *cib = c->facts->cib;
@@ -86,7 +90,7 @@ static const struct cf_device *check_devices(const struct rd_cluster *c, struct 
 				      "(%s); "
 				      "repair the device first",
 				      c->self, c->peer, f->task, d->id, f->node, f->reason);
-		else if (!best || (best->vmtwin && !d->vmtwin))
+		else if (!best || rank(d) > rank(best))
 			best = d;
 	}
 	if (!best)
@@ -118,27 +122,51 @@ static void check_votes(const struct rd_cluster *c, struct vt_ready *out)
 			      c->peer, c->self, c->votes_left, c->quorum);
 }
 
+static uint64_t delay_ms(const struct cf_device *d, const char *host)
+{
+	uint64_t base_ms = cf_device_base_ms(d, host);
+	return d->delay_max_ms > base_ms ? (base_ms + d->delay_max_ms) / 2 : base_ms;
+}
+
+/* For how long Pacemaker tries BMCs that have no power. */
+static uint64_t in_vain_ms(const struct rd_cluster *c)
+{
+	const struct cf_cib *cib = c->facts->cib;
+	uint64_t ms = 0;
+	for (const struct cf_device *d = cib->device; d < cib->device + cib->devices; d++)
+		if (cf_dies_with_host(d) && cf_used_against(c->facts, d, c->peer))
+			ms += delay_ms(d, c->peer) +
+			      (d->reboot_ms ? d->reboot_ms : cib->stonith_timeout_ms);
+	return ms;
+}
+
 /* The dead host has the VM, and so the higher priority: its fencing is delayed. */
 static long takeover_s(const struct rd_cluster *c, const struct cf_device *d)
 {
 	const struct cf_facts *f = c->facts;
 	struct vt_cluster_timing t = cf_corosync_timing(f->corosync);
-	uint32_t base_ms = cf_device_base_ms(d, c->peer);
-	uint64_t delay_ms = (uint64_t)f->cib->priority_delay_ms + d->delay_ms +
-			    (d->delay_max_ms > base_ms ? (base_ms + d->delay_max_ms) / 2 : base_ms);
-	uint64_t fence_ms = delay_ms + SWITCH_MS;
-	if (d->vmtwin) /* its wait has begun by itself */
+	uint64_t asked_ms = f->cib->priority_delay_ms + (cf_dies_with_host(d) ? 0 : in_vain_ms(c)) +
+			    delay_ms(d, c->peer) + d->delay_ms;
+	uint64_t fence_ms = asked_ms + SWITCH_MS;
+	if (d->vmtwin) { /* its wait begins with the loss, and runs while a BMC is tried */
 		fence_ms = c->twin_ms ? c->twin_ms : vt_timing_fence_ms(&t, cf_longest_lease_ms(f));
+		fence_ms = asked_ms > fence_ms ? asked_ms : fence_ms;
+	}
 	return (long)((t.token_ms + t.consensus_ms + fence_ms + START_MS + 500) / 1000);
 }
 
 void rd_check_survival(const struct rd_cluster *c, struct vt_ready *out)
 {
-	if (!is_online(c->now, c->peer))
+	const struct pacemaker_node *peer = pacemaker_node(c->now, c->peer);
+	struct vt_ready found = {.state = VT_READY_UNTOLD};
+	out->bmc_only = cf_bmc_only(c->facts, c->peer);
+	if (!peer || (!peer->online && !peer->unclean))
 		return; /* it has happened */
-	check_votes(c, out);
-	const struct cf_device *device = check_devices(c, out);
-	check_configuration(c, out);
+	check_votes(c, &found);
+	const struct cf_device *device = check_devices(c, &found);
+	check_configuration(c, &found);
+	if (peer->online) /* else it is happening, and only the time is of use */
+		vt_ready_merge(out, &found);
 	if (device)
 		out->takeover_s = takeover_s(c, device);
 }

@@ -208,6 +208,7 @@ error    pcmk_reboot_timeout of twin = 60 s (stonith-timeout), but fencing
 - No device only pretends to fence. This can be caused by its agent, or by a pcmk_reboot_action or pcmk_off_action that switches nothing
   off.
 - If a host has both power devices and *fence_vmtwin*(8), levels define which one is used first.
+- A host can be fenced when it has no power. With its BMC alone it cannot, which is a warning.
 - For each *fence_vmtwin* device, pcmk_reboot_timeout and pcmk_off_timeout (or stonith-timeout) are long enough. They must cover the
   time that fencing needs, the device's delay, pcmk_delay_base or pcmk_delay_max, and 5 s. Both are checked, because Pacemaker turns a
   reboot by several devices into off and on. priority-fencing-delay comes before the device's time and is not part of the sum.

@@ -11,6 +11,11 @@
 #define VT_READY_TEXT 768
 /* So begins the doubt that lasts for a moment after a start: it is not logged. */
 #define VT_READY_CHECKING "vmtwin is still checking"
+/* What a site is told whose fencing needs the power of the host that is to be fenced. */
+#define VT_BMC_RISK                                                                               \
+	"fencing by BMC alone: a host that loses its power cannot be fenced, because its BMC is " \
+	"off too. The VMs then stand still until a person runs `vmtwin lost` for that host"
+#define VT_BMC_NOTE VT_BMC_RISK ". To change that, run `vmtwin setup` on both hosts"
 
 /* Worse ones last. */
 enum vt_ready_state {
@@ -40,6 +45,7 @@ struct vt_ready {
 	enum vt_ready_cause cause;
 	bool dependent;	 /* there is a VT_READY_CLUSTER cause, even if another one is shown */
 	bool manual;	 /* failover = manual */
+	bool bmc_only;	 /* this host could not fence the other one if that had no power */
 	long takeover_s; /* from the other host's end to the VM's start here; 0: not known */
 	char text[VT_READY_TEXT];    /* names the host: it is shown on both */
 	char command[VT_READY_TEXT]; /* helps if typed on the host that judges; "": none does */

@@ -170,6 +170,7 @@ static void tell_outlook(FILE *out, const struct pacemaker_view *view, const cha
 	int first = strcmp(daemon_word(&status, "unit0.peer.role"), "primary") == 0;
 	co_print(out, u, first);
 	co_print(out, u, !first);
+	sv_print_bmc_note(out, &list);
 }
 
 /* What vmtwind or the worker behind it answers. */

@@ -190,10 +190,7 @@ int job_end(struct job *job, int code)
 
 const struct pacemaker_node *job_node(const struct job *job, const char *host)
 {
-	for (unsigned i = 0; i < job->view->nodes; i++)
-		if (strcmp(job->view->node[i].name, host) == 0)
-			return &job->view->node[i];
-	return NULL;
+	return pacemaker_node(job->view, host);
 }
 
 int job_need_online(const struct job *job, const char *host)

@@ -97,6 +97,8 @@ enum job_goal {
 };
 /* Waits for as long as something moves, and shows it. */
 int job_wait(struct job *job, const char *unit, enum job_goal goal);
+/* Says so if the site has BMCs alone. */
+void job_tell_bmc_only(const char *unit);
 /* Says how to end a guest that is slow. */
 void job_tell_slow(const char *unit, const char *host);
 /* Refuses unless the VM would start on the other host now. */

@@ -341,9 +341,11 @@ static int protect_one(struct protect *p)
 	if (p->conf.drbd) /* its mirror has no colours */
 		return job_wait(&p->job, p->unit, JOB_RUNS);
 	code = job_wait(&p->job, p->unit, JOB_GREEN);
-	if (code == EX_DONE)
-		job_say(&p->job, "is protected: both hosts are green");
-	return code;
+	if (code != EX_DONE)
+		return code;
+	job_tell_bmc_only(p->unit);
+	job_say(&p->job, "is protected: both hosts are green");
+	return EX_DONE;
 }
 
 /* The unit that has this domain, or else the domain's own name. */

@@ -140,6 +140,15 @@ void job_tell_slow(const char *unit, const char *host)
 		       unit, host, conf.domain);
 }
 
+void job_tell_bmc_only(const char *unit)
+{
+	struct json_object *status = ask_status(unit);
+	if (is(status, "/hosts/0/ready/bmc_only", "true") ||
+	    is(status, "/hosts/1/ready/bmc_only", "true"))
+		puts(VT_BMC_NOTE);
+	json_object_put(status);
+}
+
 /* As long as the guest has time, nothing is stuck. */
 static void show_stop(struct watch *w, struct json_object *status)
 {

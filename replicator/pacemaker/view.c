@@ -313,3 +313,11 @@ void pacemaker_parse_ties(struct pacemaker_view *v, const char *cib)
 	}
 	xmlFreeDoc(doc);
 }
+
+const struct pacemaker_node *pacemaker_node(const struct pacemaker_view *v, const char *name)
+{
+	for (unsigned i = 0; i < v->nodes; i++)
+		if (strcmp(v->node[i].name, name) == 0)
+			return &v->node[i];
+	return NULL;
+}

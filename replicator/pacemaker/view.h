@@ -73,5 +73,7 @@ int pacemaker_parse(struct pacemaker_view *v, const char *xml);
 int pacemaker_parse_forecast(struct pacemaker_view *v, const char *xml);
 /* Adds the ties of a CIB's mandatory constraints. Those of groups are there already. */
 void pacemaker_parse_ties(struct pacemaker_view *v, const char *cib);
+/* NULL: the cluster has no such node. */
+const struct pacemaker_node *pacemaker_node(const struct pacemaker_view *v, const char *name);
 
 #endif

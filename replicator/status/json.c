@@ -22,6 +22,8 @@ static void add_ready(struct json_object *host, const struct vt_ready *r)
 	vt_json_text_or_null(to, "state", vt_ready_word(r->state));
 	vt_json_text_or_null(to, "text", r->text);
 	vt_json_text_or_null(to, "command", r->command);
+	if (r->bmc_only)
+		vt_json_bool(to, "bmc_only", true);
 	add_known(to, "takeover_s", r->takeover_s > 0 ? r->takeover_s : -1);
 }
 

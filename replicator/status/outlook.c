@@ -55,6 +55,9 @@ static void put_start(FILE *out, const struct sv_unit *unit, const struct sv_hos
 	      : is(gone->mode, "flush") ? ", and nothing is lost that its guest has flushed"
 					: ", and no acknowledged write is lost",
 	      out);
+	if (left->ready.bmc_only)
+		fprintf(out, ". But if %s loses its power, %s stays down until a person comes",
+			gone->name, unit->name);
 }
 
 static void put_takeover(FILE *out, const struct sv_unit *unit, const struct sv_host *gone,

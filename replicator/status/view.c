@@ -414,6 +414,16 @@ static void print_witness(FILE *out, const struct vt_kv *facts)
 	fputc('\n', out);
 }
 
+void sv_print_bmc_note(FILE *out, const struct sv_list *list)
+{
+	bool bmc_only = false;
+	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
+		bmc_only |=
+		    !u->host[1].gone && (u->host[0].ready.bmc_only || u->host[1].ready.bmc_only);
+	if (bmc_only)
+		fputs(VT_BMC_NOTE "\n", out);
+}
+
 void sv_print_table(FILE *out, const struct sv_list *list, bool ansi)
 {
 	int unit_width = 4, host_width = 4;
@@ -429,4 +439,5 @@ void sv_print_table(FILE *out, const struct sv_list *list, bool ansi)
 	for (unsigned i = 0; i < list->count; i++)
 		print_differ(out, &list->unit[i]);
 	print_witness(out, list->facts);
+	sv_print_bmc_note(out, list);
 }

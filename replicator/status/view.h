@@ -82,6 +82,8 @@ struct sv_health sv_health_of(const struct sv_unit *unit);
 /* The exit code: the worst of all hosts (EX_DONE, EX_ORANGE, EX_RED). */
 int sv_exit_code(const struct sv_list *list);
 void sv_print_table(FILE *out, const struct sv_list *list, bool ansi);
+/* A line if the site has BMCs alone, while both hosts are there to change that. */
+void sv_print_bmc_note(FILE *out, const struct sv_list *list);
 /* {"units": [...], "facts": {...}} */
 struct json_object *sv_json(const struct sv_list *list);
 void sv_print_json(FILE *out, const struct sv_list *list);

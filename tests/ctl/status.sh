@@ -107,6 +107,12 @@ status_of_readiness() { # REPLY
 	with unit0.ready=yes unit0.ready-takeover_s=12 unit0.peer.ready=yes
 	expect 0 "If host2 fails now, vm1 starts on host1 after about 12 s, and no acknowledged write is lost." "$vmtwin" explain vm1
 	expect 0 '"colour": "green", "host": null, "text": null, "command": null' "$vmtwin" status --json
+	same "a site whose fencing outlives a host is told nothing" "" "$("$vmtwin" status | grep BMC)"
+	with unit0.ready=yes unit0.ready-bmc-only=1 unit0.peer.ready=yes
+	expect 0 "run \`vmtwin setup\` on both hosts" "$vmtwin" status
+	expect 0 "run \`vmtwin setup\` on both hosts" "$vmtwin" explain vm1
+	expect 0 "But if host2 loses its power, vm1 stays down until a person comes." "$vmtwin" explain vm1
+	expect 0 '"bmc_only": true' "$vmtwin" status --json
 	with unit0.ready=yes unit0.ready-manual=1 unit0.peer.mode=async
 	expect 0 "there (failover = manual), and its last writes may be lost" "$vmtwin" explain vm1
 	with unit0.ready=doubt "unit0.ready-text=memory is tight" unit0.peer.ready=yes

@@ -33,7 +33,7 @@ tag() { # ID RESOURCE...
 	sed -i "s|</configuration>|<tags><tag id=\"$1\">$(printf '<obj_ref id="%s"/>' "${@:2}")</tag></tags>&|" "$cib"
 }
 
-two_units() { unit_files two-units && sed -i '/^lease_ms/d; /^start_after/d; /^start_delay/d' "$units"/*.conf; }
+two_units() { unit_files two-units && sed -i '/^lease_ms/d; /^start_after/d; /^start_delay/d; s/fence_ipmilan/fence_apc_snmp/' "$units"/*.conf; }
 two_units
 live
 apply >/dev/null

@@ -8,8 +8,8 @@ own_fencing() { # [PARAMETER-OF-HOST1 PARAMETER-OF-HOST2]
 	unit_files power
 	sed -i '/^fence/d' "$units/vm1.conf"
 	live
-	pcs -f "$cib" stonith create power-host1 fence_ipmilan ip=10.0.0.101 pcmk_host_list=host1 ${1:+"$1"}
-	pcs -f "$cib" stonith create power-host2 fence_ipmilan ip=10.0.0.102 pcmk_host_list=host2 ${2:+"$2"}
+	pcs -f "$cib" stonith create power-host1 fence_apc_snmp ip=10.0.0.101 pcmk_host_list=host1 ${1:+"$1"}
+	pcs -f "$cib" stonith create power-host2 fence_apc_snmp ip=10.0.0.102 pcmk_host_list=host2 ${2:+"$2"}
 }
 own_fencing
 cp "$cib" "$work/fenced.xml"

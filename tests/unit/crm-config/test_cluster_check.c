@@ -113,7 +113,7 @@ static void two_node(void)
 static void add_power(const char *victim)
 {
 	struct cf_device *d = &cib.device[cib.devices++];
-	*d = (struct cf_device){.agent = "fence_ipmilan", .monitored = true};
+	*d = (struct cf_device){.agent = "fence_apc_snmp", .monitored = true};
 	snprintf(d->id, sizeof d->id, "power-%s", victim);
 	snprintf(d->hosts, sizeof d->hosts, "%s", victim);
 }

@@ -116,6 +116,40 @@ static void fencing_has_to_work(void **state)
 	expect(VT_READY_NO, "could not fence host1", "pcs stonith cleanup power");
 }
 
+static void a_bmc_dies_with_its_host(void **state)
+{
+	(void)state;
+	expect(VT_READY_YES, "", "");
+	assert_true(ready.bmc_only);
+	add_twin();
+	expect(VT_READY_YES, "", "");
+	assert_false(ready.bmc_only);
+	cib.level[cib.levels++] = (struct cf_level){1, "host1", 2, {"power", "twin"}};
+	cib.level[cib.levels++] = (struct cf_level){2, "host2", 1, {"twin"}};
+	expect(VT_READY_YES, "", "");
+	assert_true(ready.bmc_only);
+	cib.level[cib.levels++] = (struct cf_level){2, "host1", 1, {"twin"}};
+	expect(VT_READY_YES, "", "");
+	assert_false(ready.bmc_only);
+}
+
+/* 8.6 s are for noticing the loss, and for the start. */
+static void the_time_is_that_of_a_pulled_plug(void **state)
+{
+	(void)state;
+	add_twin();
+	cluster.twin_ms = 13000;
+	expect(VT_READY_YES, "", "");
+	assert_int_equal(ready.takeover_s, 69);
+	cib.device[0].reboot_ms = 10000;
+	expect(VT_READY_YES, "", "");
+	assert_int_equal(ready.takeover_s, 22);
+	cib.device[1] = (struct cf_device){.id = "strip", .agent = "fence_apc", .hosts = "host1"};
+	now.node[0] = (struct pacemaker_node){.name = "host1", .unclean = true};
+	expect(VT_READY_YES, "", "");
+	assert_int_equal(ready.takeover_s, 21);
+}
+
 static void errors_of_the_check_count(void **state)
 {
 	(void)state;
@@ -176,6 +210,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test_setup(fencing_has_to_work, well),
+	    cmocka_unit_test_setup(a_bmc_dies_with_its_host, well),
+	    cmocka_unit_test_setup(the_time_is_that_of_a_pulled_plug, well),
 	    cmocka_unit_test_setup(errors_of_the_check_count, well),
 	    cmocka_unit_test_setup(quorum_after_the_loss, well),
 	    cmocka_unit_test_setup(the_scheduler_decides_and_the_cause_is_found, well),

@@ -13,7 +13,7 @@
       <node id="2" uname="host2"/>
     </nodes>
     <resources>
-      <primitive id="power-host1" class="stonith" type="fence_ipmilan">
+      <primitive id="power-host1" class="stonith" type="fence_apc_snmp">
         <instance_attributes id="power-host1-instance_attributes">
           <nvpair id="power-host1-instance_attributes-ip" name="ip" value="10.0.0.101"/>
           <nvpair id="power-host1-instance_attributes-username" name="username" value="admin"/>
@@ -25,7 +25,7 @@
           <op id="power-host1-monitor-interval-60s" name="monitor" interval="60s"/>
         </operations>
       </primitive>
-      <primitive id="power-host2" class="stonith" type="fence_ipmilan">
+      <primitive id="power-host2" class="stonith" type="fence_apc_snmp">
         <instance_attributes id="power-host2-instance_attributes">
           <nvpair id="power-host2-instance_attributes-ip" name="ip" value="10.0.0.102"/>
           <nvpair id="power-host2-instance_attributes-username" name="username" value="admin"/>

@@ -12,7 +12,7 @@
       <node id="2" uname="host2"/>
     </nodes>
     <resources>
-      <primitive id="power-host1" class="stonith" type="fence_ipmilan">
+      <primitive id="power-host1" class="stonith" type="fence_apc_snmp">
         <instance_attributes id="power-host1-a">
           <nvpair id="power-host1-hosts" name="pcmk_host_list" value="host1"/>
           <nvpair id="power-host1-ip" name="ip" value="10.0.0.101"/>
@@ -21,7 +21,7 @@
           <op id="power-host1-monitor" name="monitor" interval="60s"/>
         </operations>
       </primitive>
-      <primitive id="power-host2" class="stonith" type="fence_ipmilan">
+      <primitive id="power-host2" class="stonith" type="fence_apc_snmp">
         <instance_attributes id="power-host2-a">
           <nvpair id="power-host2-hosts" name="pcmk_host_list" value="host2"/>
           <nvpair id="power-host2-ip" name="ip" value="10.0.0.102"/>

@@ -1,1 +1,1 @@
-/id="power-host1"/s/fence_ipmilan/fence_dummy/
+/id="power-host1"/s/fence_apc_snmp/fence_dummy/

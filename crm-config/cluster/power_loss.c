@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Can a host still be fenced when its plug is pulled? */
+#include <string.h>
+#include <strings.h>
+
+#include "base/ready.h"
+#include "crm-config/cluster/parts.h"
+
+/* By how the agent's name begins. An agent that is not known gets the benefit of the doubt. */
+bool cf_dies_with_host(const struct cf_device *d)
+{
+	static const char *const agents[] = {"fence_ipmi",    "fence_redfish",	"fence_ilo",
+					     "fence_idrac",   "fence_drac",	"fence_imm",
+					     "fence_irmc",    "fence_amt",	"fence_alom",
+					     "fence_rsa",     "fence_rsb",	"fence_kdump",
+					     "external/ipmi", "external/riloe", "external/drac",
+					     "ipmilan"};
+	for (size_t i = 0; i < sizeof agents / sizeof agents[0]; i++)
+		if (strncmp(d->agent, agents[i], strlen(agents[i])) == 0)
+			return true;
+	return false;
+}
+
+/* All devices of a level must succeed. */
+static bool level_survives(const struct cf_facts *f, const struct cf_level *l, const char *host)
+{
+	for (unsigned i = 0; i < l->count; i++) {
+		const struct cf_device *d = cf_device_named(f->cib, l->device[i]);
+		if (!d || cf_dies_with_host(d) || !cf_used_against(f, d, host))
+			return false;
+	}
+	return !l->target[0] || strcasecmp(l->target, host) == 0;
+}
+
+bool cf_bmc_only(const struct cf_facts *f, const char *host)
+{
+	const struct cf_cib *cib = f->cib;
+	bool bmc = false, survives = cib->watchdog_timeout_ms != 0; /* sbd */
+	for (const struct cf_device *d = cib->device; d < cib->device + cib->devices; d++) {
+		if (!cf_used_against(f, d, host))
+			continue;
+		bmc |= cf_dies_with_host(d);
+		survives |= !cf_dies_with_host(d) && !cf_has_levels(cib, host);
+	}
+	for (unsigned i = 0; i < cib->levels; i++)
+		survives |= level_survives(f, &cib->level[i], host);
+	return bmc && !survives;
+}
+
+void cf_check_power_loss(const struct cf_facts *f, struct cf_findings *out)
+{
+	bool bmc_only = false, drbd = false;
+	for (const struct vt_unitconf *u = f->unit; u < f->unit + f->units; u++) {
+		bmc_only |= cf_bmc_only(f, u->hosts[0]) || cf_bmc_only(f, u->hosts[1]);
+		drbd |= u->drbd;
+	}
+	if (bmc_only)
+		cf_say(out, CF_WARNING, "%s",
+		       drbd ? VT_BMC_RISK ". With DRBD, only a switchable power strip as a second "
+					  "fencing level changes that"
+			    : VT_BMC_NOTE);
+}

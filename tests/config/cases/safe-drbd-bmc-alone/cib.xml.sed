@@ -1,0 +1,1 @@
+s/fence_apc_snmp/fence_ipmilan/
