@@ -2,7 +2,7 @@
 // The first view: are we safe?
 import { button, protect, standby } from "./actions.js";
 import { badge, card, h, prose } from "./dom.js";
-import { banner, causeOf, eventList, liveNote, mirrorBadge, progressOf, staleBanner, verdictOf, vmWords } from "./parts.js";
+import { banner, causeOf, eventList, isHeld, liveNote, mirrorBadge, progressOf, staleBanner, verdictOf, vmWords } from "./parts.js";
 import { byHost, isParked, primaryOf, site } from "./site.js";
 import { bytes, duration, some } from "./words.js";
 
@@ -24,8 +24,13 @@ function siteBanner(state) {
 	const rest = parked > 0 ? ` ${some(parked, "VM")} ${parked === 1 ? "is" : "are"} stopped on purpose.` : "";
 	if (state.units.length === 0)
 		return banner("unknown", "No VM is protected yet", ["Protect one below, and it is mirrored to the other host."]);
+	const waiting = active.find(unit => unit.vm.waits);
+	const why = waiting ? [" ", ...causeOf(waiting)] : [];
 	if (down.length > 0)
-		return banner("red", `${some(down.length, "VM")} down`, [`${names(down)} should be running.${rest}`]);
+		return banner("red", `${some(down.length, "VM")} down`, [`${names(down)} should be running.${rest}`, ...why]);
+	const held = active.filter(isHeld);
+	if (held.length > 0)
+		return banner("red", `${some(held.length, "VM")} cannot write`, why);
 	const idle = state.hosts.filter(host => host.standby).map(host => ` ${host.host} is in standby.`).join("");
 	if (unsafe.length > 0)
 		return banner(unsafe.some(unit => unit.health.colour === "red" && !unit.planned) ? "red" : "orange", "Not safe",
@@ -49,9 +54,13 @@ function hostBadge(host, state) {
 		return badge("red", "Not in the cluster");
 	if (!host.heard && !state.hosts[0].pacemaker)
 		return badge("unknown", "Not known");
+	if (!host.local && state.units.some(unit => unit.vm.waits === "fencing-failed"))
+		return badge("red", "Fencing failed");
+	if (!host.local && state.units.some(unit => unit.vm.waits === "fencing"))
+		return badge("red", "Being fenced");
 	if (host.standby)
 		return badge("orange", "Standby");
-	if (!host.heard && state.units.every(unit => unit.hosts[1].colour === "unknown"))
+	if (!host.heard && state.units.every(unit => (unit.hosts[1].state ?? "unknown") === "unknown"))
 		return badge("red", "Does not answer");
 	return state.maintenance ? badge("orange", "Maintenance") : badge("green", "In service");
 }

@@ -32,12 +32,17 @@ export function mirrorBadge(mirror) {
 	return element;
 }
 
+/** Its writes wait for a host that is missing. @param {Unit} unit */
+export function isHeld(unit) {
+	return Boolean(unit.vm.waits) && unit.hosts[0].held !== undefined;
+}
+
 /** @param {Unit} unit */
 export function vmWords(unit) {
 	const { state, host } = unit.vm;
 	if (!state || state === "?")
 		return "State not known";
-	return capital(state) + (host && state !== "off" ? ` on ${host}` : "");
+	return (isHeld(unit) ? "Cannot write" : capital(state)) + (host && state !== "off" ? ` on ${host}` : "");
 }
 
 /** Could it fail over? @param {Unit} unit @returns {{ colour: Colour, word: string }} */

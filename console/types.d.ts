@@ -18,6 +18,7 @@ interface Mirror {
 	mode: string | null;
 	text: string;
 	outlook?: string | null;
+	held?: number;
 	progress?: number;
 	eta_s?: number;
 	total_bytes?: number;
@@ -40,7 +41,7 @@ interface Unit {
 	unit: string;
 	domain: string | null;
 	hosts: [Mirror, Mirror];
-	vm: Finding & { state: string | null; stop_s?: number; live?: boolean; live_text?: string; move?: Progress };
+	vm: Finding & { state: string | null; waits?: string; stop_s?: number; live?: boolean; live_text?: string; move?: Progress };
 	health: Finding;
 	copies: number;
 	planned: boolean;

@@ -31,6 +31,7 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin verify* _UNIT_ [--repair] [--json]++
 *vmtwin verify* _UNIT_ --list | --delete _NAME_ [--yes]++
 *vmtwin seed* _UNIT_ _DIRECTORY_ [--move]++
+*vmtwin lost* _HOST_ [--yes] [--dry-run]++
 *vmtwin force-primary* _UNIT_ [--yes]++
 *vmtwin force-start* _UNIT_ [--yes]++
 *vmtwin discard-fork* _UNIT_ [--yes] [--even-so]++
@@ -358,6 +359,19 @@ nothing if that is away, or has a release without these commands. OPERATIONS.md 
 		recognised: take them out first. The directory is copied all the same if it is on another file system, or beside a unit's
 		store, where branches of forks are kept.
 
+*lost* _HOST_
+	Goes on without _HOST_, which you know to be off. The command shows what each VM would lose, and asks you to type the host's
+	name. Without a terminal it is refused unless *--yes* is given. *--dry-run* only shows. It then confirms the fencing to
+	Pacemaker, gives this host quorum, does what *force-primary* does for each unit that needs it, and waits until the VMs run. That
+	includes units with failover = manual. A fencing that Pacemaker has begun is waited for. The command can be repeated.
+
+	It is refused while _HOST_ is a member of the cluster, has a data link, or answers a ping, ssh or pcsd at one of its cluster
+	addresses. It is also refused if the quorum device answers but withholds its vote, and without quorum if a third node is missing
+	too. A host that is cut off completely looks like one that is off: only you can tell them apart.
+
+	A copy that is incomplete or known to be damaged is not forced, unless there is an older copy to return to; the exit code is
+	then 1. A VM whose writes are held goes on without a restart, unless vmtwind was restarted meanwhile.
+
 *force-primary* _UNIT_
 	Makes this host use its data although it may not be the newest. The command shows what may be lost, and asks you to type the
 	unit's name. Without a terminal it is refused unless *--yes* is given. The host then runs the unit alone and is marked as
@@ -533,16 +547,14 @@ run *vmtwin create* again.
 
 ## The other host is lost for good
 
-This host waits for the other one. The last writes that the other host acknowledged may be missing here. *force-primary* shows which
+This host waits for the other one. The last writes that the other host acknowledged may be missing here. *lost* shows which
 data may be missing, and asks before it continues. Make sure that the other host is really off: if it still runs the VM, both hosts will
 write.
 
-	pcs quorum unblock++
-pcs stonith confirm _HOST_++
-vmtwin force-primary _UNIT_
+	vmtwin lost _HOST_
 
-The first command is needed only if this host has no quorum, because it was started while the other one was off. The second command is
-needed only if the fencing of the other host has not succeeded: *pcs status* then shows that host as UNCLEAN.
+Its single steps are *pcs stonith confirm* _HOST_, *pcs quorum unblock* and *vmtwin force-primary* _UNIT_. If a quorum device is away too,
+it lowers corosync's expected votes to 1. They rise again when the votes return.
 
 If this host was being resynchronised when the other one was lost, *vmtwin status* shows whether it has kept an older copy, and how old
 that is. *force-primary* returns to it. Without an older copy, the VM will probably not start from this host's data.

@@ -66,6 +66,18 @@ after the other: *systemctl restart vmtwind*.
 	The watchdog resets the host when it was not fed for this number of seconds, 3 to 60. It must not be more than 45 % of the longest
 	lease. Default: 10.
 
+*start_alone_after_s*
+	Without a third vote, a host that boots has no quorum before it has seen the other one. It stops waiting after this number of
+	seconds, 10 to 1800, if it went on alone in every unit before, knows of no fork, and reaches its witnesses if it has any.
+	Pacemaker then fences the other host, which may reset it or switch it on, and starts the VMs. *never*: it waits for that host, or
+	for *vmtwin lost*. Default: 180.
+
+	A host that is switched off within an hour of such a start, without a shutdown, does not start alone again, so two hosts cannot
+	keep fencing each other. The file /var/lib/vmtwin/started-alone records that, until the hosts meet.
+
+	A host cannot know that the other one was forced while it was off. If it then boots alone, it starts from its own data, which
+	makes a fork. Both branches are kept.
+
 # EXAMPLE
 
 ```

@@ -126,6 +126,12 @@ static bool is_down_by_plan(const struct al_case *c)
 	return u->vm.colour != VT_RED && (!u->host[1].gone || c->site->standby[1]);
 }
 
+/* A takeover gets its time, unless it has come to a halt. */
+static enum al_delay takeover_delay(const struct sv_unit *u)
+{
+	return u->vm.wait == SV_WAIT_FAILED ? AL_QUICK : AL_TAKEOVER;
+}
+
 static enum al_answer down(struct al_case *c)
 {
 	const struct sv_unit *u = c->unit;
@@ -135,7 +141,7 @@ static enum al_answer down(struct al_case *c)
 		return runs_again(c);
 	/* Unless it has failed, it may wait for the other host after a boot, or for other VMs. */
 	blame(c, u->host[1].gone || !u->vm.host[0] ? u->host[0].name : u->vm.host, u->vm.command,
-	      lost		      ? AL_TAKEOVER
+	      lost		      ? takeover_delay(u)
 	      : trip->step[AL_FAILED] ? AL_QUICK
 				      : AL_SLOW);
 	c->excused = is_down_by_plan(c);
@@ -160,10 +166,12 @@ static enum al_answer paused(struct al_case *c)
 	for (const struct sv_host *h = u->host; h < u->host + 2; h++) {
 		if (!sv_is_primary(h) || h->held < 0 || al_disabled(c->site, u))
 			continue;
-		blame(c, h->name, "", AL_TAKEOVER);
+		blame(c, h->name, u->vm.wait ? u->vm.command : "", takeover_delay(u));
 		advise_explain(c);
-		al_say(&c->event, "%s has not been able to write since %s.", u->name, c->since);
-		say_why(c, h);
+		al_say(&c->event, "%s has not been able to write since %s%s%s.", u->name, c->since,
+		       u->vm.wait ? ": " : "", u->vm.wait ? u->vm.text : "");
+		if (!u->vm.wait)
+			say_why(c, h);
 		return AL_YES;
 	}
 	bool seen = sv_is_primary(&u->host[0]) || sv_is_primary(&u->host[1]);

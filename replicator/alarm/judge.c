@@ -241,6 +241,9 @@ void al_judge(struct al_judge *j, const struct al_site *site, struct al_history 
 
 bool al_unsettled(const struct al_judge *j, const struct al_site *site)
 {
+	for (unsigned i = 0; i < site->list->count; i++)
+		if (site->list->unit[i].vm.wait == SV_WAIT_FAILED)
+			return false;
 	for (const struct al_memory *m = j->unit; m < j->unit + j->units; m++)
 		if (al_trip_lost(&m->trip) &&
 		    site->clock_s - m->trip.began_s < al_delay_s(site, AL_TAKEOVER))

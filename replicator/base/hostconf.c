@@ -13,7 +13,7 @@
 #include "base/paths.h"
 #include "base/timing.h"
 
-enum key { K_WITNESS, K_NEED, K_SELF_FENCE, K_WATCHDOG, K_WATCHDOG_S, KEYS };
+enum key { K_WITNESS, K_NEED, K_SELF_FENCE, K_WATCHDOG, K_WATCHDOG_S, K_START_ALONE, KEYS };
 
 static const char *const key_name[KEYS] = {
     [K_WITNESS] = "witness",
@@ -21,7 +21,11 @@ static const char *const key_name[KEYS] = {
     [K_SELF_FENCE] = "self_fence",
     [K_WATCHDOG] = "watchdog",
     [K_WATCHDOG_S] = "watchdog_timeout_s",
+    [K_START_ALONE] = "start_alone_after_s",
 };
+
+static const struct vt_hostconf defaults = {.watchdog_ms = VT_WATCHDOG_DEFAULT_MS,
+					    .start_alone_s = VT_START_ALONE_S};
 
 static enum vt_conf_kind kind_of(const char *key)
 {
@@ -61,15 +65,33 @@ static int set_watchdog(struct vt_hostconf *c, const char *value, struct vt_fail
 	return 0;
 }
 
-static int set_watchdog_s(struct vt_hostconf *c, const char *value, struct vt_fail *fail)
+/* 0: it is no number of up to four digits. */
+static uint32_t seconds_of(const char *value)
 {
 	size_t n = strlen(value);
-	unsigned long s = n <= 3 && strspn(value, "0123456789") == n ? strtoul(value, NULL, 10) : 0;
+	return n <= 4 && strspn(value, "0123456789") == n ? (uint32_t)strtoul(value, NULL, 10) : 0;
+}
+
+static int set_start_alone(struct vt_hostconf *c, const char *value, struct vt_fail *fail)
+{
+	c->start_alone_s = seconds_of(value);
+	if (strcasecmp(value, "never") == 0 ||
+	    (c->start_alone_s >= VT_START_ALONE_MIN_S && c->start_alone_s <= VT_START_ALONE_MAX_S))
+		return 0;
+	return vt_fail(fail, -EINVAL,
+		       "start_alone_after_s = '%.64s': must be 'never', or a whole number from %d "
+		       "to %d",
+		       value, VT_START_ALONE_MIN_S, VT_START_ALONE_MAX_S);
+}
+
+static int set_watchdog_s(struct vt_hostconf *c, const char *value, struct vt_fail *fail)
+{
+	uint32_t s = seconds_of(value);
 	if (s < VT_WATCHDOG_MIN_S || s > VT_WATCHDOG_MAX_S)
 		return vt_fail(fail, -EINVAL,
 			       "watchdog_timeout_s = '%.64s': must be a whole number from %d to %d",
 			       value, VT_WATCHDOG_MIN_S, VT_WATCHDOG_MAX_S);
-	c->watchdog_ms = (uint32_t)s * 1000;
+	c->watchdog_ms = s * 1000;
 	return 0;
 }
 
@@ -86,6 +108,8 @@ static int set_key(struct vt_hostconf *c, enum key k, const char *value, struct 
 		return set_watchdog(c, value, fail);
 	case K_WATCHDOG_S:
 		return set_watchdog_s(c, value, fail);
+	case K_START_ALONE:
+		return set_start_alone(c, value, fail);
 	case KEYS:
 		break;
 	}
@@ -106,7 +130,7 @@ static int unknown_key(const struct parser *p, unsigned line, const char *key, s
 			       p->path, line, key, near);
 	return vt_fail(fail, -EINVAL,
 		       "%s:%u: unknown key '%.64s'; known: witness, witness_need, self_fence, "
-		       "watchdog, watchdog_timeout_s (vmtwind.conf(5))",
+		       "watchdog, watchdog_timeout_s, start_alone_after_s (vmtwind.conf(5))",
 		       p->path, line, key);
 }
 
@@ -146,20 +170,20 @@ int vt_hostconf_parse(struct vt_hostconf *conf, const char *text, const char *pa
 		      struct vt_fail *fail)
 {
 	struct parser p = {.conf = conf, .path = path};
-	*conf = (struct vt_hostconf){.watchdog_ms = VT_WATCHDOG_DEFAULT_MS};
+	*conf = defaults;
 	int rc = vt_conf_parse(text, path, kind_of, take_pair, &p, fail);
 	if (rc == 0)
 		rc = check_pair(&p, K_NEED, K_WITNESS, "witness", fail);
 	if (rc == 0)
 		rc = check_pair(&p, K_WATCHDOG_S, K_WATCHDOG, "watchdog", fail);
 	if (rc < 0)
-		*conf = (struct vt_hostconf){.watchdog_ms = VT_WATCHDOG_DEFAULT_MS};
+		*conf = defaults;
 	return rc;
 }
 
 int vt_hostconf_load(struct vt_hostconf *conf, const char *path, struct vt_fail *fail)
 {
-	*conf = (struct vt_hostconf){.watchdog_ms = VT_WATCHDOG_DEFAULT_MS};
+	*conf = defaults;
 	char *text = malloc(VT_CONF_FILE_MAX);
 	if (!text)
 		return vt_fail(fail, -ENOMEM, "out of memory reading %s", path);

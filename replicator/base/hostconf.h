@@ -12,6 +12,9 @@
 #define VT_WATCHDOG_PATH_MAX 128
 #define VT_WATCHDOG_MIN_S 3
 #define VT_WATCHDOG_MAX_S 60
+#define VT_START_ALONE_S 180
+#define VT_START_ALONE_MIN_S 10
+#define VT_START_ALONE_MAX_S 1800
 
 struct vt_hostconf {
 	struct vt_witness_conf witness;
@@ -19,6 +22,7 @@ struct vt_hostconf {
 	bool self_fence;
 	char watchdog[VT_WATCHDOG_PATH_MAX]; /* device that does it if the host hangs; "": none */
 	uint32_t watchdog_ms;		     /* fed for the last time so long ago, it bites */
+	uint32_t start_alone_s;		     /* core/survivor.h; 0: never */
 };
 
 /* Unknown and repeated keys, bad values: -EINVAL, fail says file, line and what is wrong, and conf

@@ -23,6 +23,7 @@
 #define VT_VMDOWN_PATH VT_LIBEXEC_DIR "/vmtwin-vmdown"
 #define VT_READY_PATH VT_LIBEXEC_DIR "/vmtwin-ready"
 #define VT_VM_AGENT_PATH "/usr/lib/ocf/resource.d/vmtwin/vm"
+#define VT_CMAPCTL "/usr/sbin/corosync-cmapctl"
 #define VT_AUTHKEY "/etc/corosync/authkey"
 #define VT_CTL_SOCKET "vmtwind.ctl" /* in VT_RUN_DIR: the master's, for agents and commands */
 /* the same for releases that don't know that one: a libqb IPC service */

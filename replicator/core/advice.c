@@ -74,6 +74,8 @@ static enum vc_rule rule_of(const struct vc_state *s, uint64_t now)
 		return VC_RULE_STOPPED;
 	if (s->disk_failed)
 		return VC_RULE_DISK;
+	if (s->role == VC_PRIMARY && s->policy == VC_POLICY_FROZEN && gate_needed(s))
+		return VC_RULE_HELD;
 	if (s->role == VC_PRIMARY || s->role == VC_DEMOTING)
 		return s->failed ? VC_RULE_FAILED : s->d.fork ? VC_RULE_USED_FORK : VC_RULE_USED;
 	if (s->flawed)

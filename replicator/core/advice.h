@@ -19,6 +19,10 @@ enum vc_answer { VC_NO, VC_YES, VC_LATER /* yes, once the gate is passed */ };
 #define VC_RULES(X)                                                                                \
 	X(USED, YES, "primary", "it is in use: this host is primary", "nothing needs to change",   \
 	  LOSS_NONE)                                                                               \
+	X(HELD, YES, "primary", "it is in use: this host is primary. But its writes wait for %P",  \
+	  "the return of %P, its consent, or its fencing. If none of these comes, make sure that " \
+	  "%P is off, and run `vmtwin lost %P`",                                                   \
+	  LOSS_NONE)                                                                               \
 	X(USED_FORK, YES, "primary",                                                               \
 	  "it is in use: this host is primary. It is one branch of a fork: %P has another",        \
 	  "run `vmtwin discard-fork UNIT` on the host whose data you give up", LOSS_NONE)          \
@@ -42,19 +46,21 @@ enum vc_answer { VC_NO, VC_YES, VC_LATER /* yes, once the gate is passed */ };
 	X(GATE, LATER, "gate 1-3",                                                                 \
 	  "this host was in sync when it lost %P, but %P has not agreed, is not known to have "    \
 	  "ended the unit's process, and has not been fenced",                                     \
-	  "the return of %P, or its fencing (`crm_mon -1` shows it)", LOSS_CUT_OFF)                \
+	  "the return of %P, or its fencing. If that fails, make sure that %P is off, and run "    \
+	  "`vmtwin lost %P`",                                                                      \
+	  LOSS_CUT_OFF)                                                                            \
 	X(UNCERTAIN, NO, "certainty",                                                              \
 	  "this host restarted, left the cluster, or had no quorum for the length of its lease "   \
 	  "since it was last up to date: it is not known whether %P went on alone in the "         \
 	  "meantime",                                                                              \
 	  "the return of %P: the copies are compared, and this host copies what it missed. If %P " \
-	  "is lost for good, run `vmtwin force-primary UNIT`",                                     \
+	  "is lost for good, run `vmtwin lost %P`",                                                \
 	  LOSS_UNCERTAIN)                                                                          \
 	X(OUTDATED, NO, "standing outdated",                                                       \
 	  "%P went on alone, or may have done so, and has writes that this host lacks (recorded "  \
 	  "%T)",                                                                                   \
 	  "the return of %P: this host then copies the data by itself. If %P is lost for good, "   \
-	  "run `vmtwin force-primary UNIT`",                                                       \
+	  "run `vmtwin lost %P`",                                                                  \
 	  LOSS_OUTDATED)                                                                           \
 	X(SYNCING, NO, "standing syncing",                                                         \
 	  "this copy is incomplete: its resynchronisation from %P, recorded %T, has not ended",    \

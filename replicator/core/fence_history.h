@@ -101,5 +101,7 @@ int vt_fence_apply(const struct vt_fence_live *live, struct vt_fence_snapshot *s
  */
 int vt_fence_format(const struct vt_fence_snapshot *snap, char *out, size_t cap);
 int vt_fence_parse(struct vt_fence_snapshot *snap, const char *line, size_t len);
+/* With a node's name and a newline, a line of its own: a fencing of it has just failed. */
+#define VT_FENCE_FAILED "failed "
 
 #endif

@@ -40,9 +40,9 @@
 	X(SYNCING, "this copy is incomplete, because its resynchronisation from %P has not "       \
 		   "ended. It continues by itself when %P is running and the data link works")     \
 	X(UNCERTAIN, "it is not known whether %P went on alone in the meantime. Start %P; if "     \
-		     "it is lost for good, run `vmtwin force-primary UNIT`")                       \
+		     "it is lost for good, run `vmtwin lost %P`")                                  \
 	X(NO_EVIDENCE, "%P cannot be reached and is not known to be dead: waiting for fencing "    \
-		       "to succeed (`crm_mon -1` shows it), or for %P to answer")                  \
+		       "to succeed, or for %P to answer")                                          \
 	X(NO_QUORUM, "no quorum: this host must not decide alone")                                 \
 	X(NOT_CONNECTED, "waiting for the data link to %P; to see what prevents it, run "          \
 			 "`vmtwin explain UNIT`")                                                  \

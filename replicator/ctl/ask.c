@@ -22,25 +22,30 @@ int ask_exit_code(int rc)
 	}
 }
 
-int ask_confirmation(const struct vt_command *cmd, const char *unit, bool yes)
+int ask_for_name(const struct vt_command *cmd, const char *kind, const char *name, bool yes)
 {
-	char line[128];
+	char line[512];
 	if (yes)
 		return EX_DONE;
 	if (!isatty(STDIN_FILENO))
 		return vt_command_error(cmd, EX_FAILED,
 					"%s: to confirm, run this on a terminal and type the "
-					"unit's name, or add --yes; nothing was changed",
-					unit);
+					"%s's name, or add --yes; nothing was changed",
+					name, kind);
 	fflush(stdout);
-	fprintf(stderr,
-		"Type the unit's name (%s) to continue, or anything else to cancel: ", unit);
+	fprintf(stderr, "Type the %s's name (%s) to continue, or anything else to cancel: ", kind,
+		name);
 	if (!fgets(line, sizeof line, stdin))
 		line[0] = '\0';
 	line[strcspn(line, "\r\n")] = '\0';
-	if (strcmp(line, unit) == 0)
+	if (strcmp(line, name) == 0)
 		return EX_DONE;
 	return vt_command_error(cmd, EX_FAILED,
-				"'%s' is not the unit's name (%s); nothing was changed", line,
-				unit);
+				"'%s' is not the %s's name (%s); nothing was changed", line, kind,
+				name);
+}
+
+int ask_confirmation(const struct vt_command *cmd, const char *unit, bool yes)
+{
+	return ask_for_name(cmd, "unit", unit, yes);
 }

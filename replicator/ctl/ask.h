@@ -16,5 +16,7 @@ int ask_exit_code(int rc);
  * told: nothing may have been changed before.
  */
 int ask_confirmation(const struct vt_command *cmd, const char *unit, bool yes);
+/* The same for the name of another kind of thing, such as "host". */
+int ask_for_name(const struct vt_command *cmd, const char *kind, const char *name, bool yes);
 
 #endif

@@ -15,11 +15,12 @@
 #include "ctl/cmd.h"
 #include "status/hosts.h"
 #include "status/outlook.h"
-#include "ctl/record.h"
+#include "unit/record.h"
 #include "status/view.h"
 #include "pacemaker/ask.h"
 #include "pacemaker/verdict.h"
 #include "status/live.h"
+#include "status/look.h"
 #include "ipc/ask_worker.h"
 
 #define ANSWER_MS 5000
@@ -102,28 +103,32 @@ static void tell_move(FILE *out, const char *unit)
 		fprintf(out, "a move: by a shutdown and a start, because %s\n", why);
 }
 
-/* view NULL: Pacemaker does not answer. */
-static void tell_vm(FILE *out, const struct pacemaker_view *view, const char *unit)
+/* As status sees it. view NULL: Pacemaker does not answer. NULL: vmtwind does not tell. */
+static struct sv_look *look_at(const struct pacemaker_view *view, const char *unit)
 {
-	struct vt_unitconf conf;
-	struct vt_kv status;
-	struct vm_verdict v;
+	static struct sv_look look; /* large */
+	if (sv_look_at_mirrors(&look, unit, NULL) != 0 || look.list.count == 0)
+		return NULL;
+	sv_look_at_vms(&look, view);
+	return &look;
+}
+
+static void tell_vm(FILE *out, const struct pacemaker_view *view, struct sv_look *look)
+{
 	char what[64];
-	const char *domain =
-	    vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) == 0 ? conf.domain : unit;
-	if (view)
-		vm_judge(view, unit, domain, &v);
-	else if (daemon_ask("status", unit, NULL, 0, ANSWER_MS, &status, NULL) != 0 ||
-		 !vm_judge_alone(daemon_word(&status, "unit0.state"), domain, &v))
+	if (!look || !look->list.unit->vm.word[0])
 		return;
-	snprintf(what, sizeof what, "the VM: %s",
-		 strcmp(v.word, "?") == 0 ? "state unknown" : v.word);
-	if (strstr(v.cause.command, " explain "))
-		v.cause.command[0] = '\0'; /* this is it */
-	if (v.cause.text[0])
-		tell_cause(out, what, &v.cause);
-	else if (view && strcmp(v.word, "running") == 0)
-		tell_move(out, unit);
+	const struct sv_unit *u = look->list.unit;
+	struct vm_verdict *v = look->verdict;
+	snprintf(what, sizeof what, "the VM: %s%s",
+		 strcmp(v->word, "?") == 0 ? "state unknown" : v->word,
+		 u->vm.wait && u->host[0].held >= 0 ? ", but its writes wait" : "");
+	if (v->cause.wait == VM_WAIT_PROMOTION && !u->vm.wait)
+		v->cause.command[0] = '\0'; /* this is it */
+	if (v->cause.text[0])
+		tell_cause(out, what, &v->cause);
+	else if (view && strcmp(v->word, "running") == 0 && !u->host[1].gone)
+		tell_move(out, u->name);
 }
 
 /* The unit's mirror isn't started on this host: Pacemaker knows why. */
@@ -148,29 +153,20 @@ static int tell_not_started(FILE *out, const struct vt_command *cmd,
 	bool known = daemon_ask("status", unit, NULL, 0, ANSWER_MS, &status, NULL) == 0;
 	ch_find(unit, known ? daemon_word(&status, "node") : "", &names);
 	vm_mirror_cause(view, unit, names.own, &cause);
-	tell_vm(out, view, unit);
+	tell_vm(out, view, look_at(view, unit));
 	return vt_command_error(cmd, EX_NO_ANSWER, "%s: %s; run `%s`", text ? text : unit,
 				cause.text, cause.command);
 }
 
 /* The question that matters most comes first. */
-static void tell_outlook(FILE *out, const struct pacemaker_view *view, const char *unit)
+static void tell_outlook(FILE *out, const struct sv_look *look)
 {
-	static struct sv_list list; /* large */
-	struct vt_kv status;
-	struct vm_verdict v;
-	if (daemon_ask("status", unit, NULL, 0, ANSWER_MS, &status, NULL) != 0 ||
-	    sv_add_page(&list, &status, 0, unit) == 0 || list.count == 0)
+	if (!look)
 		return;
-	struct sv_unit *u = list.unit;
-	if (view)
-		vm_judge(view, unit, u->domain, &v);
-	if (view || vm_judge_alone(u->host[0].state, u->domain, &v))
-		u->vm.word = v.word;
-	int first = strcmp(daemon_word(&status, "unit0.peer.role"), "primary") == 0;
-	co_print(out, u, first);
-	co_print(out, u, !first);
-	sv_print_bmc_note(out, &list);
+	int first = strcmp(daemon_word(look->page, "unit0.peer.role"), "primary") == 0;
+	co_print(out, look->list.unit, first);
+	co_print(out, look->list.unit, !first);
+	sv_print_bmc_note(out, &look->list);
 }
 
 /* What vmtwind or the worker behind it answers. */
@@ -187,9 +183,10 @@ static int tell_answer(FILE *out, const struct vt_command *cmd, const char *unit
 	if (refused == -ENOENT) {
 		rc = tell_not_started(out, cmd, view, unit, text);
 	} else {
-		tell_outlook(out, view, unit);
+		struct sv_look *look = look_at(view, unit);
+		tell_outlook(out, look);
 		tell_text(out, unit, reply, text && *text ? text : "vmtwind gave no explanation");
-		tell_vm(out, view, unit);
+		tell_vm(out, view, look);
 	}
 	free(view);
 	return rc;

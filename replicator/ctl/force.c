@@ -77,7 +77,7 @@ static void tell_next(const char *unit, const struct vt_kv *facts)
 	if (vt_kv_long(facts, "peer-member", 0) == 0)
 		printf("  if it does not, Pacemaker waits for the fencing of %s (`pcs status` "
 		       "shows it as UNCLEAN). If %s is lost for good, make sure that it is really "
-		       "off, then run `pcs stonith confirm %s`\n",
+		       "off, then run `vmtwin lost %s`\n",
 		       peer, peer, peer);
 	printf("  if `vmtwin explain %s` reports a fork when %s is back, run `vmtwin discard-fork "
 	       "%s` on %s\n",

@@ -11,7 +11,7 @@
 #include "ctl/beneath.h"
 #include "ctl/differ.h"
 #include "ctl/fork.h"
-#include "ctl/record.h"
+#include "unit/record.h"
 
 #define RANGES_SHOWN 8 /* of a file, unless all are asked for */
 

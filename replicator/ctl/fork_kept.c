@@ -12,7 +12,7 @@
 
 #include "base/mount.h"
 #include "ctl/fork.h"
-#include "ctl/record.h"
+#include "unit/record.h"
 #include "store/older.h"
 
 static const char deleting[] = ".deleting";

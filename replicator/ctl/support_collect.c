@@ -19,7 +19,7 @@
 #include "base/spawn.h"
 #include "base/torn.h"
 #include "base/version.h"
-#include "ctl/record.h"
+#include "unit/record.h"
 #include "ctl/support.h"
 #include "ctl/support_vm.h"
 

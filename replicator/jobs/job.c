@@ -132,7 +132,10 @@ int job_begin(struct job *job)
 		poll(NULL, 0, JOB_LOOK_MS);
 		job_look(job);
 	}
-	if (!job->view->coordinator || !job->view->quorate)
+	struct vm_cause cause;
+	if (job->view->coordinator && !job->view->quorate && vm_cluster_waits(job->view, &cause))
+		return job_fail(job, "%s; run `%s`", cause.text, cause.command);
+	if (!job->view->coordinator)
 		return job_fail(job, "the cluster has no quorum on this host; if the other host is "
 				     "off, switch it on");
 	if (job->view->maintenance)

@@ -214,7 +214,9 @@ static int give_up(const struct job *job, const struct watch *w, struct json_obj
 					     [JOB_GREEN] = "is not green"};
 	char line[LINE_MAX_BYTES];
 	struct json_object *why =
-	    json_object_object_get(status, goal == JOB_GREEN ? "health" : "vm");
+	    json_object_object_get(status, goal == JOB_GREEN || !is(status, "/vm/waits", "")
+					       ? "health"
+					       : "vm");
 	return vt_command_error(job->cmd, EX_FAILED, "%s %s: %s", w->unit, missed[goal],
 				reason(why, text_at(why, "/host"), line));
 }
@@ -234,7 +236,8 @@ int job_wait(struct job *job, const char *unit, enum job_goal goal)
 		if (is_reached(status, goal)) {
 			job_bar_end(&w.bar);
 			code = EX_DONE;
-		} else if ((stuck && w.news_ns == news_ns) || w.setbacks > SETBACKS_MAX) {
+		} else if ((stuck && w.news_ns == news_ns) || w.setbacks > SETBACKS_MAX ||
+			   is(status, "/vm/waits", "fencing-failed")) {
 			job_bar_end(&w.bar);
 			code = give_up(job, &w, status, goal);
 		}

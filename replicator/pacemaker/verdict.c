@@ -26,6 +26,7 @@ static bool because(struct vm_cause *c, bool wanted, const char *command, const 
 	va_end(ap);
 	snprintf(c->command, sizeof c->command, "%s", command);
 	c->wanted = wanted;
+	c->wait = VM_WAIT_OTHER;
 	return true;
 }
 
@@ -76,22 +77,49 @@ static bool by_operator(const struct question *q, struct vm_cause *c)
 		       "%s is disabled", name_of(q->r));
 }
 
-static bool by_quorum(const struct question *q, struct vm_cause *c)
+/* One that is unclean comes first. NULL: all are there. */
+static const struct pacemaker_node *missing_node(const struct pacemaker_view *v)
 {
-	return !q->v->quorate && because(c, false, "corosync-quorumtool -s",
-					 "no quorum: this host reaches neither the other host nor "
-					 "a quorum device; if that host is off, switch it on");
+	const struct pacemaker_node *found = NULL;
+	for (const struct pacemaker_node *n = v->node; n < v->node + v->nodes; n++) {
+		if (n->unclean)
+			return n;
+		if (!n->online)
+			found = n;
+	}
+	return found;
 }
 
-static bool by_fencing(const struct question *q, struct vm_cause *c)
+bool vm_cluster_waits(const struct pacemaker_view *v, struct vm_cause *out)
 {
-	const struct pacemaker_view *v = q->v;
-	for (unsigned i = 0; i < v->nodes; i++)
-		if (v->node[i].unclean)
-			return because(c, false, "pcs stonith history",
-				       "%s may still run it, and must be fenced first",
-				       v->node[i].name);
-	return false;
+	char text[PACEMAKER_NAME_MAX + 64];
+	const struct pacemaker_node *n = missing_node(v);
+	if (v->quorate && !(n && n->unclean))
+		return false;
+	if (!n)
+		return because(out, false, "corosync-quorumtool -s",
+			       "no quorum: the hosts have too few votes");
+	if (n->online)
+		return because(out, false, "pcs stonith history",
+			       "%s has failed, and must be fenced first", n->name);
+	command(text, "vmtwin lost", n->name);
+	if (v->quorate)
+		because(out, false, text,
+			"%s does not answer, and must be fenced first. If that does not happen, "
+			"make sure that it is off",
+			n->name);
+	else
+		because(out, false, text,
+			"no quorum without %s: switch it on, or repair the network. Only if it is "
+			"lost, make sure that it is off",
+			n->name);
+	out->wait = v->quorate ? VM_WAIT_FENCING : VM_WAIT_QUORUM;
+	return true;
+}
+
+static bool by_loss(const struct question *q, struct vm_cause *c)
+{
+	return vm_cluster_waits(q->v, c);
 }
 
 /* The last one: hosts may also be fenced by their watchdogs alone, which is no resource. */
@@ -252,11 +280,9 @@ static bool by_block(const struct question *q, struct vm_cause *c)
 static bool find_cause(const struct question *q, struct vm_cause *c)
 {
 	static bool (*const causes[])(const struct question *,
-				      struct vm_cause *) = {by_cluster,	    by_operator,
-							    by_quorum,	    by_fencing,
-							    by_maintenance, by_block,
-							    by_nodes,	    by_history,
-							    by_no_device};
+				      struct vm_cause *) = {by_cluster,	    by_operator, by_loss,
+							    by_maintenance, by_block,	 by_nodes,
+							    by_history,	    by_no_device};
 	for (size_t i = 0; i < sizeof causes / sizeof causes[0]; i++)
 		if (causes[i](q, c))
 			return true;
@@ -390,7 +416,7 @@ static void judge_active(const struct question *q, struct vm_verdict *out)
 	for (unsigned i = 0; i < q->v->nodes; i++)
 		if (strcmp(q->v->node[i].name, r->node) == 0 && q->v->node[i].unclean) {
 			say(out, "?", VT_RED);
-			by_fencing(q, &out->cause);
+			by_loss(q, &out->cause);
 			return;
 		}
 	if (strcmp(r->pending, "Starting") == 0)
@@ -440,12 +466,14 @@ void vm_judge(const struct pacemaker_view *v, const char *unit, const char *doma
 	const struct question there = {.v = v, .r = q.r, .host = out->host};
 	bool found = find_cause(&q, &out->cause) || by_company(&there, unit, &out->cause);
 	if (!found && copy.r && !copy.r->promoted && !find_cause(&copy, &out->cause) &&
-	    !by_standby(&copy, NULL, &out->cause))
+	    !by_standby(&copy, NULL, &out->cause)) {
 		because(&out->cause, false, command(text, "vmtwin explain", unit),
 			"the cluster has not promoted the mirror on any host");
-	else if (!found && !out->cause.text[0])
+		out->cause.wait = VM_WAIT_PROMOTION;
+	} else if (!found && !out->cause.text[0]) {
 		because(&out->cause, false, "crm_mon -1rf",
 			"no reason is known; the cluster will probably start it soon");
+	}
 	say(out, "off", out->cause.wanted ? VT_ORANGE : VT_RED);
 }
 

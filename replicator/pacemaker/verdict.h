@@ -6,11 +6,15 @@
 #include "base/colour.h"
 #include "pacemaker/view.h"
 
+/* The causes that the loss of a host can have. */
+enum vm_wait { VM_WAIT_OTHER, VM_WAIT_QUORUM, VM_WAIT_FENCING, VM_WAIT_PROMOTION };
+
 /* The cause that keeps a resource from running, the first that has to go, and the command that
  * helps. "": none is known. */
 struct vm_cause {
 	char text[768], command[PACEMAKER_NAME_MAX + 64];
 	bool wanted; /* an operator has switched it off */
+	enum vm_wait wait;
 };
 
 struct vm_verdict {
@@ -25,6 +29,9 @@ const struct pacemaker_resource *vm_find(const struct pacemaker_view *v, const c
 					 const char *domain);
 void vm_judge(const struct pacemaker_view *v, const char *unit, const char *domain,
 	      struct vm_verdict *out);
+/* The whole cluster waits, for quorum or for a fencing. False: it does not, and out is unchanged.
+ */
+bool vm_cluster_waits(const struct pacemaker_view *v, struct vm_cause *out);
 /* Why Pacemaker would not start the VM on that host, as a forecast has shown. */
 void vm_host_cause(const struct pacemaker_view *v, const char *unit,
 		   const struct pacemaker_resource *vm, const char *host, struct vm_cause *out);

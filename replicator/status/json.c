@@ -82,6 +82,10 @@ static void add_move(struct json_object *vm, const struct sv_unit *unit)
 
 static void add_vm(struct json_object *json, const struct sv_unit *unit)
 {
+	static const char *const waits[] = {[SV_WAIT_BOOT] = "boot",
+					    [SV_WAIT_FENCING] = "fencing",
+					    [SV_WAIT_FAILED] = "fencing-failed",
+					    [SV_WAIT_PERSON] = "person"};
 	const struct sv_vm *vm = &unit->vm;
 	struct json_object *to = vt_json_object(json, "vm");
 	vt_json_text_or_null(to, "state", vm->word);
@@ -90,6 +94,8 @@ static void add_vm(struct json_object *json, const struct sv_unit *unit)
 	vt_json_text_or_null(to, "text", vm->text);
 	vt_json_text_or_null(to, "command", vm->command);
 	add_known(to, "stop_s", vm->stop_s);
+	if (vm->wait)
+		vt_json_text(to, "waits", waits[vm->wait]);
 	add_move(to, unit);
 }
 

@@ -12,6 +12,7 @@
 #include "ipc/client.h"
 #include "pacemaker/ask.h"
 #include "status/alone.h"
+#include "status/missing.h"
 
 #define ANSWER_MS 5000
 
@@ -88,7 +89,8 @@ static void judge_stopped(const struct pacemaker_view *view, struct sv_unit *uni
 	for (struct sv_host *h = unit->host; h < unit->host + 2; h++)
 		if ((strcmp(h->state, "STOP") == 0 || strcmp(h->state, "unknown") == 0) &&
 		    h->name[0] && !h->text[0] && !unit->vm.text[0] &&
-		    vm_mirror_cause(view, unit->name, h->name, &cause))
+		    vm_mirror_cause(view, unit->name, h->name, &cause) &&
+		    cause.wait == VM_WAIT_OTHER)
 			vt_ready_note(&h->ready, VT_READY_NO, VT_READY_PLACE, cause.command, "%s",
 				      cause.text);
 }
@@ -102,11 +104,13 @@ void sv_look_at_vms(struct sv_look *look, const struct pacemaker_view *view)
 			vm_judge(view, unit->name, unit->domain, v);
 		else if (!vm_judge_alone(unit->host[0].state, unit->domain, v))
 			continue;
+		enum sv_wait wait = view ? sv_judge_missing(unit, view, v) : SV_WAIT_NONE;
 		sv_take_vm(unit, &(struct sv_vm){.word = v->word,
 						 .host = v->host,
 						 .text = v->cause.text,
 						 .command = v->cause.command,
-						 .colour = v->colour});
+						 .colour = v->colour,
+						 .wait = wait});
 		if (view)
 			judge_stopped(view, unit);
 	}

@@ -5,7 +5,8 @@
 
 #include "status/view.h"
 
-/* failing: 0 or 1, as in unit->host. A line; nothing if the hosts are not known. */
+/* failing: 0 or 1, as in unit->host. A line; nothing if the hosts are not known, or one has just
+ * failed. */
 void co_print(FILE *out, const struct sv_unit *unit, int failing);
 
 #endif

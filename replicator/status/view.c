@@ -86,6 +86,10 @@ static void fill_host(const struct vt_kv *reply, unsigned index, bool peer, stru
 	h->gone = strcmp(text_field(reply, index, peer, "member"), "no") == 0;
 	h->silent_s = number_field(reply, index, peer, "silent_s");
 	h->fenced = text_field(reply, index, peer, "fenced");
+	h->fencing = strcmp(text_field(reply, index, peer, "fencing"), "pending") == 0;
+	h->fence_failed = number_field(reply, index, peer, "fence-failed") == 1;
+	h->fence_left_s = number_field(reply, index, peer, "fence-left_s");
+	h->awaited_s = number_field(reply, index, peer, "awaited_s");
 	h->stop_s = number_field(reply, index, peer, "stop_s");
 	snprintf(prefix, sizeof prefix, "unit%u.%s", index, peer ? "peer." : "");
 	vt_ready_take(&h->ready, reply, prefix);
@@ -253,6 +257,8 @@ struct sv_health sv_health_of(const struct sv_unit *unit)
 	}
 	if (runs)
 		consider(&h, vm->colour, vm->host, vm->text, vm->command);
+	if (vm->wait) /* it is the cause of all the rest */
+		h = (struct sv_health){h.colour, unit->host[0].name, vm->text, vm->command};
 	return h;
 }
 
@@ -333,9 +339,9 @@ static void put_vm(FILE *out, const struct sv_unit *unit)
 	const struct sv_vm *vm = &unit->vm;
 	if (vm->stop_s > 0)
 		fprintf(out, "  the guest has %ld s left to shut down", vm->stop_s);
-	if (!vm->text[0] ||
-	    (strcmp(vm->word, "running") == 0 && (unit->host[0].ready.state == VT_READY_NO ||
-						  unit->host[1].ready.state == VT_READY_NO)))
+	if (!vm->text[0] || (!vm->wait && strcmp(vm->word, "running") == 0 &&
+			     (unit->host[0].ready.state == VT_READY_NO ||
+			      unit->host[1].ready.state == VT_READY_NO)))
 		return;
 	fputs("  VM: ", out);
 	put_plain(out, vm_word_shown(vm->word));
@@ -344,7 +350,8 @@ static void put_vm(FILE *out, const struct sv_unit *unit)
 	if (vm->command[0]) {
 		fputs("; run `", out);
 		put_plain(out, vm->command);
-		fputc('`', out);
+		fputs(vm->wait ? "` on " : "`", out);
+		put_plain(out, vm->wait ? unit->host[0].name : "");
 	}
 }
 

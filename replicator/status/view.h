@@ -32,10 +32,22 @@ struct sv_host {
 	long lag_s; /* mode async: the other host is so far behind, -1: not told */
 	uint64_t lag_bytes;
 	/* Of the other host only: */
-	bool gone;	    /* it is not in the membership */
-	long silent_s;	    /* then: since it was heard last, -1: not told */
-	const char *fenced; /* changes each time it is fenced */
-	long ring;	    /* corosync's ring that the data link uses, -1: none, or not told */
+	bool gone;		    /* it is not in the membership */
+	long silent_s;		    /* then: since it was heard last, -1: not told */
+	const char *fenced;	    /* changes each time it is fenced */
+	bool fencing, fence_failed; /* one is under way; one has failed since it left */
+	long fence_left_s;	    /* that fence_vmtwin still waits, -1: not told */
+	long awaited_s;		    /* until this host starts without it, -1: it does not */
+	long ring; /* corosync's ring that the data link uses, -1: none, or not told */
+};
+
+/* How the VM waits because the other host is missing. */
+enum sv_wait {
+	SV_WAIT_NONE,
+	SV_WAIT_BOOT, /* for a while; then this host starts alone */
+	SV_WAIT_FENCING,
+	SV_WAIT_FAILED, /* its fencing has failed */
+	SV_WAIT_PERSON, /* for its return, or for a person's word */
 };
 
 /* The unit's VM, as Pacemaker says. word "": not asked. */
@@ -43,7 +55,8 @@ struct sv_vm {
 	const char *word, *host;    /* running, ...; that has it, "": none */
 	const char *text, *command; /* why it does not run, and what helps; "": nothing to say */
 	enum vt_colour colour;
-	long stop_s; /* as in struct sv_host */
+	long stop_s;	   /* as in struct sv_host */
+	enum sv_wait wait; /* then text and command are about that, and for this host */
 };
 
 struct sv_unit {

@@ -48,6 +48,8 @@ cluster() { # MIRROR VM: the last operation of each on h1; on h2 the mirror is n
 	[ $# != 0 ] || sed -i 's/in_ccm="true" crmd="online" join="member" expected="member"/in_ccm="false" crmd="offline" join="down" expected="down"/' "$CIB_file"
 }
 
+loses_h2() { sed -i '/uname="h2"/s/in_ccm="true" crmd="online" join="member"/in_ccm="false" crmd="offline" join="down"/' "$CIB_file"; }
+
 # Tools in front of the real ones. pcs works on the file; what it does to a running cluster only is done to the file's status.
 make_tools() {
 	local name
@@ -59,6 +61,7 @@ make_tools() {
 		case \$1 in
 		start | unstandby) timeout 6 $build/vmtwin "\$@" || [ \$? = 124 ] ;;
 		protect) [ "\$2" = --help ] && exec $build/vmtwin "\$@" || exec $build/vmtwin-config apply "\$2" ;;
+		lost) exec $build/vmtwin "\$@" --dry-run ;;
 		set) $build/vmtwin "\$@" --dry-run; [ \$? != 64 ] ;;
 		*) exec $build/vmtwin "\$@" ;;
 		esac
@@ -75,7 +78,6 @@ make_tools() {
 		"resource cleanup "*) crm_resource --resource "$3" --locate && cibadmin --delete --xpath "//lrm_rsc_op[@rc-code='1']" ;;
 		"resource restart "*) crm_resource --resource "$3" --locate ;;
 		"cluster start"*) sed -i 's/crmd="offline"/crmd="online"/; s/join="down"/join="member"/' "$CIB_file" ;;
-		"stonith confirm "*) grep -q "uname=\"$3\"" "$CIB_file" ;;
 		"stonith history" | status) ;;
 		*) exit 1 ;;
 		esac
@@ -262,7 +264,10 @@ advice_of_cluster() {
 	sed -i 's/have-quorum="1"/have-quorum="0"/' "$CIB_file"
 	look 'corosync-quorumtool -s'
 	cluster promote monitor
-	sed -i '/uname="h2"/s/crmd="online" join="member"/crmd="offline" join="down"/; /uname="h2"/s/in_ccm="true"/in_ccm="false"/' "$CIB_file"
+	loses_h2
+	look 'vmtwin lost'
+	cluster promote monitor
+	sed -i 's|<nvpair id="score-2"|<nvpair id="end-2" name="terminate" value="true"/>&|' "$CIB_file"
 	look 'pcs stonith history'
 	cluster promote monitor
 	sed -i '/class="stonith"/d' "$CIB_file"
@@ -353,7 +358,7 @@ advice_of_force() {
 	facts fork=1
 	says "${force[@]}"
 	advised ctl/force.c 'pcs status'
-	advised ctl/force.c 'pcs stonith confirm %s'
+	advised ctl/force.c 'vmtwin lost %s'
 	advised ctl/force.c 'vmtwin explain %s'
 	advised ctl/force.c 'vmtwin discard-fork %s' # on the other host
 	printf 'rc=-110\ntext=no answer\n' >"$replay_dir/force"

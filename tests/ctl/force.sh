@@ -36,10 +36,10 @@ test_force() {
 		skip "no script(1) to type on a terminal"
 	fi
 	expect 0 "This may lose: all that h2 has acknowledged since it went on alone." "${force[@]}" --yes
-	expect 0 "pcs stonith confirm h2" "${force[@]}" --yes
+	expect 0 "vmtwin lost h2" "${force[@]}" --yes
 	expect 0 "make sure that it is off" "${force[@]}" --yes
 	facts peer-member=1
-	same "a host that is there is not to be confirmed off" "" "$("${force[@]}" --yes | grep confirm)"
+	same "a host that is there is not to be confirmed off" "" "$("${force[@]}" --yes | grep "vmtwin lost")"
 	printf 'rc=-16\ntext=unit vm1: h2 has the VM\n' >"$replay_dir/force"
 	expect 1 "refused: unit vm1: h2 has the VM" "${force[@]}" --yes
 	expect 1 "run this as root" setpriv --reuid 65534 --clear-groups "${force[@]}" --yes

@@ -121,6 +121,8 @@ destroy() { "$vmtwin" destroy vm1 --unit-dir "$units" --keep-data "$@"; }
 . tests/ctl/boundary.sh
 # shellcheck source=tests/ctl/force.sh
 . tests/ctl/force.sh
+# shellcheck source=tests/ctl/lost.sh
+. tests/ctl/lost.sh
 # shellcheck source=tests/ctl/discard.sh
 . tests/ctl/discard.sh
 # shellcheck source=tests/ctl/branches.sh

@@ -190,9 +190,10 @@ unfenced() {
 	lab fence-mode "$lab_name" fail
 	check "$what" lab power-cut "$lab_name" "$primary"
 	check "$what: once it has been tried" wait_for 60 says 0 "of $primary failed" on "$secondary" timeout 60 pcs stonith history
-	is_explained "$secondary" "? red 2" "$primary may still run it, and must be fenced first" "$primary left the cluster"
-	check "$what: \`$command\` shows it" says 0 "of $primary failed" enter "$secondary"
+	is_explained "$secondary" "? red 2" "the fencing of $primary has failed" "the fencing of $primary has failed"
+	check "$what: \`$command\` helps" says 0 "vm1: running on $secondary" on "$secondary" timeout 200 bash -c "$command --yes"
 	lab fence-mode "$lab_name" normal
+	is_on "$primary" || lab boot "$lab_name" "$primary"
 	comes_back
 }
 full() {

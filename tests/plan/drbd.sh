@@ -86,7 +86,7 @@ done
 for case in drbd drbd-rings; do
 	says "$case: sums" 0 "0 errors, 1 warnings" "$config" check --corosync-conf "$work/$case.corosync" --cib "$work/$case.cib" \
 		--host-conf "$work/$case.vmtwind" --unit-dir "$here/cases/$case/units"
-	check "$case: that one is about its BMCs" said_line "fencing by BMC alone"
+	check "$case: that one is about its BMCs" grep -q "fencing by BMC alone" <<<"$said"
 	if [[ $said == *"lease"* || $said == *"link_timeout"* ]]; then fail "$case: sums of vmtwin's: $said"; else pass; fi
 done
 

@@ -13,6 +13,7 @@
 #include <poll.h>
 #include <signal.h>
 #include <stdbool.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -89,6 +90,8 @@ static struct vt_fence_live live;
 static void on_fence(stonith_t *st, stonith_event_t *event)
 {
 	(void)st;
+	if (event && event->result != 0 && event->target)
+		dprintf(STDOUT_FILENO, VT_FENCE_FAILED "%.*s\n", VT_HOST_NAME_MAX, event->target);
 	if (event && event->result == 0 && vt_fence_heard(&live, event->target, event->action) < 0)
 		vt_log(VT_ERR, NULL,
 		       "the fencing of %s can't be kept in mind: more than %d nodes were fenced",

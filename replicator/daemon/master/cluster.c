@@ -103,6 +103,7 @@ static void on_quorum(void *ctx, bool quorate, const uint32_t *node, unsigned no
 	ma_fencing_quorum(m);
 	ma_stall_quorum(m);
 	ma_tell_quorum(m);
+	ma_missing_follow(m);
 }
 
 static void peer_status(struct ma_master *m, uint64_t sender, const struct vg_msg *msg)

@@ -296,23 +296,29 @@ static bool peer_has_vm(const struct ma_unit *unit)
 	return role && strcmp(role, "primary") == 0;
 }
 
+/* The requests that need no worker. False: it is none of them. */
+static bool answer_own(struct ma_master *m, struct vt_ipcs_conn *conn, const char *cmd,
+		       const struct vt_kv *kv)
+{
+	struct vt_kv reply;
+	if (strcmp(cmd, "status") == 0)
+		ma_status_reply(m, kv, &reply);
+	else if (strcmp(cmd, "node") == 0)
+		ma_node_reply(m, kv, &reply);
+	else if (!ma_fencing_request(m, cmd, kv, &reply))
+		return false;
+	vt_ipcs_reply(conn, &reply);
+	return true;
+}
+
 static void on_request(void *ctx, struct vt_ipcs_conn *conn, const struct vt_kv *kv)
 {
 	struct ma_master *m = ctx;
 	struct vt_fail fail = {0};
 	const char *cmd = vt_kv_get(kv, "cmd");
 	const char *name = vt_kv_get(kv, "unit");
-	if (cmd && strcmp(cmd, "status") == 0) {
-		struct vt_kv reply;
-		ma_status_reply(m, kv, &reply);
-		vt_ipcs_reply(conn, &reply);
+	if (cmd && answer_own(m, conn, cmd, kv))
 		return;
-	}
-	struct vt_kv fencing;
-	if (cmd && ma_fencing_request(m, cmd, kv, &fencing)) {
-		vt_ipcs_reply(conn, &fencing);
-		return;
-	}
 	if (!cmd || !command_ok(cmd)) {
 		reply_to(conn, -EINVAL,
 			 "vmtwind does not know this request; are the agents or the "

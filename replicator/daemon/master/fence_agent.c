@@ -440,6 +440,8 @@ static void on_fence(struct ma_master *m, const struct vt_kv *request, struct vt
 	if (v.state == VC_FENCE_ORDER)
 		send_order(m, node, id, off);
 	answer(m, name, &f, &v, reply);
+	if (node)
+		ma_missing_waits(m, node, v.left_ns);
 	if (r && (v.state == VC_FENCE_DONE || v.state == VC_FENCE_REFUSED) && !r->told) {
 		vt_log(VT_WARN, NULL, "fencing of %s %s: %s", name,
 		       v.state == VC_FENCE_DONE ? "is confirmed" : "is refused",

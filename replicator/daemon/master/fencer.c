@@ -70,6 +70,7 @@ static void take_line(struct ma_master *m, const char *line, size_t len)
 	expect_line(m);
 	ma_stall_fenced(m); /* before a worker can become primary by it */
 	ma_tell_fence(m);
+	ma_missing_follow(m);
 	if (!was_known && snap->known)
 		ma_publish_all(m); /* Pacemaker came back */
 }
@@ -81,8 +82,13 @@ static int32_t on_watcher(int32_t fd, int32_t events, void *data)
 	(void)fd;
 	(void)events;
 	ssize_t n = ma_helper_receive(m, &m->watcher.helper, line, sizeof line);
-	if (n > 0)
+	size_t word = strlen(VT_FENCE_FAILED);
+	if (n > (ssize_t)word && memcmp(line, VT_FENCE_FAILED, word) == 0) {
+		line[n - 1] = '\0';
+		ma_missing_failed(m, line + word);
+	} else if (n > 0) {
 		take_line(m, line, (size_t)n);
+	}
 	return 0;
 }
 

@@ -150,8 +150,9 @@ static int parse(struct ma_master *m, int argc, char **argv)
 	    {"version", no_argument, NULL, 'V'},
 	    {"sysrq", required_argument, NULL, 's'},
 	    {"fd", required_argument, NULL, 'F'},
-	    {"tell-nodes", no_argument, NULL, 't'},
-	    {0}, /* tell_nodes.c */
+	    {"tell-nodes", no_argument, NULL, 't'},  /* tell_nodes.c */
+	    {"tell-newest", no_argument, NULL, 'N'}, /* survivor.c */
+	    {0},
 	};
 	enum vt_level level = VT_INFO;
 	for (int c; (c = getopt_long(argc, argv, "", options, NULL)) != -1;) {
@@ -187,6 +188,9 @@ static int parse(struct ma_master *m, int argc, char **argv)
 			break;
 		case 't':
 			m->tells_nodes = true;
+			break;
+		case 'N':
+			m->tells_newest = true;
 			break;
 		case 'V':
 			puts("vmtwind " VT_VERSION);
@@ -228,6 +232,7 @@ static int run(struct ma_master *m)
 	ma_guard_start(m);
 	ma_cluster_start(m);
 	ma_pending_start(m);
+	ma_survivor_start(m);
 	ma_errands_start(m);
 	if (!m->closing)
 		qb_loop_run(m->loop);
@@ -235,6 +240,7 @@ static int run(struct ma_master *m)
 	 * ring. */
 	ma_fence_stop(m);
 	ma_guard_stop(m);
+	ma_survivor_stop(m);
 	ma_witness_stop(m);
 	ma_ready_stop(m);
 	ma_nodes_stop(m);
@@ -265,6 +271,8 @@ int main(int argc, char **argv)
 		return rc;
 	if (m.tells_nodes)
 		return ma_tell_nodes(m.tell_fd);
+	if (m.tells_newest)
+		return ma_tell_newest(m.unit_dir);
 	if (geteuid() != 0) {
 		vt_log(VT_ERR, NULL, "must run as root");
 		return 1;

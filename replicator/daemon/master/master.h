@@ -14,6 +14,8 @@
  *   publish.c  promotion scores and node attributes
  *   order.c    whose first score waits for other units (start_after)
  *   fencer.c   the fencing watcher, and asking for fencing
+ *   missing.c  how the fencing of a host that has left is going, for people
+ *   survivor.c when a host that boots alone stops waiting for the other one
  *   stall.c    what must not wait while Pacemaker waits for a slow action
  *   witness.c  the host's witnesses
  *   ready.c    what the judge of readiness says of each unit (ready.h)
@@ -303,6 +305,21 @@ struct ma_absence {	   /* of a node */
 	bool told;
 };
 
+struct ma_missing {	    /* a node, since it has left or was fenced last */
+	uint64_t record;    /* of its last fencing */
+	bool begun, failed; /* its fencing */
+	bool fenced;
+	uint64_t due_ns; /* when fence_vmtwin will confirm it; 0: not known */
+};
+
+struct ma_survivor {
+	uint64_t waits_ns;	     /* for the other host, since; 0: not so */
+	uint64_t quorate_ns;	     /* the same for having quorum */
+	bool looked, newest, struck; /* core/survivor.h */
+	bool unmarked;
+	qb_loop_timer_handle timer;
+};
+
 struct ma_stall {
 	struct ma_absence absence[VT_NODES_MAX]; /* by place in nodes */
 	bool looking;				 /* a program runs, for the look that began at */
@@ -321,7 +338,8 @@ struct ma_master {
 	qb_loop_t *loop;
 	const char *run_dir, *unit_dir, *host_conf, *worker_path, *watcher_path, *witness_path,
 	    *vmdown_path, *sysrq_path;
-	bool tells_nodes; /* this process is the helper: tell_nodes.c */
+	bool tells_nodes;  /* this process is the helper: tell_nodes.c */
+	bool tells_newest; /* the same: survivor.c */
 	int tell_fd;
 	int lock_fd;
 	int exit_code;
@@ -361,6 +379,8 @@ struct ma_master {
 	qb_loop_timer_handle pending_timer;
 
 	struct ma_stall stall;
+	struct ma_missing missing[VT_NODES_MAX]; /* by place in nodes */
+	struct ma_survivor survivor;
 	struct ma_watcher watcher;
 	struct ma_witness witness;
 	struct ma_teller teller;
@@ -489,6 +509,27 @@ void ma_helper_ended(struct ma_master *m, struct ma_helper *h); /* its pid has b
 /* stall.c */
 void ma_stall_quorum(struct ma_master *m); /* quorum or membership has been told */
 void ma_stall_fenced(struct ma_master *m); /* the watcher has spoken */
+
+/* missing.c */
+/* To the log, and to the story of each unit that has this host. */
+void ma_tell_units(struct ma_master *m, const char *node, const char *fmt, ...)
+    __attribute__((format(printf, 3, 4)));
+/* Reads the files of units that were never started, which may name a node that corosync does not.
+ */
+void ma_units_know(struct ma_master *m);
+void ma_missing_follow(struct ma_master *m); /* the membership, or the watcher's word, is new */
+void ma_missing_failed(struct ma_master *m, const char *name);
+/* fence_vmtwin waits so much longer for it; 0: that is not known */
+void ma_missing_waits(struct ma_master *m, const struct vt_node *node, uint64_t left_ns);
+void ma_missing_put(const struct ma_master *m, const struct vt_node *node, struct vt_kv *kv);
+/* The reply to the request `node`. */
+void ma_node_reply(struct ma_master *m, const struct vt_kv *request, struct vt_kv *reply);
+
+/* survivor.c */
+void ma_survivor_start(struct ma_master *m);
+void ma_survivor_stop(struct ma_master *m);
+long ma_survivor_left_s(const struct ma_master *m); /* -1: it does not start alone */
+int ma_tell_newest(const char *unit_dir); /* the helper's exit code: 0 if all copies are */
 
 /* fencer.c */
 struct ma_fence_order {

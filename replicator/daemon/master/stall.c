@@ -19,7 +19,6 @@
 
 #include "base/next_steps.h"
 #include "base/stopping.h"
-#include "base/story.h"
 
 #define CRMADMIN "/usr/sbin/crmadmin"
 #define CRM_SIMULATE "/usr/sbin/crm_simulate"
@@ -95,35 +94,21 @@ static void on_fenced(struct ma_master *m, void *arg, int result)
 	ma_fence_ask(m);
 }
 
-static void tell_units(const struct ma_master *m, const char *node, const char *text)
-{
-	char path[sizeof VT_LOG_DIR + VT_UNIT_NAME_MAX + 8];
-	for (const struct ma_unit *unit = m->units; unit; unit = unit->next) {
-		if (strcmp(unit->peer_name, node) != 0)
-			continue;
-		snprintf(path, sizeof path, "%s/%s.log", VT_LOG_DIR, unit->name);
-		vt_story_add_new(path, text);
-	}
-}
-
 /* The tolerance: a fencing since the host left, by whomever, is not repeated. */
 static void ask_fencing(struct ma_master *m, struct ma_absence *a, const struct vt_next_fencing *f)
 {
-	char text[400];
 	const struct ma_fence_order order = {
 	    .node = f->node,
 	    .off = f->off,
 	    .timeout_s = f->timeout_s,
 	    .tolerance_s = (unsigned)(age_ms(a->since_ns) / 1000) + 1,
 	};
-	snprintf(text, sizeof text,
-		 "%s has left the cluster, and Pacemaker still waits for another action: vmtwind "
-		 "asks for the fencing",
-		 f->node);
-	vt_log(VT_WARN, NULL, "%s", text);
 	a->next_ns = vt_boottime_in_ms(AGAIN_MS);
 	m->stall.asking = ma_fence_run(m, &order, on_fenced, a) == 0;
-	tell_units(m, f->node, text);
+	ma_tell_units(m, f->node,
+		      "%s has left the cluster, and Pacemaker still waits for another action: "
+		      "vmtwind asks for the fencing",
+		      f->node);
 }
 
 /*

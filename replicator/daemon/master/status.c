@@ -97,6 +97,12 @@ static void add_peer(struct vt_kv *kv, unsigned n, const struct ma_unit *unit, c
 		snprintf(number, sizeof number, "%llx", (unsigned long long)fence->record);
 		add(kv, n, "peer.", "fenced", number);
 	}
+	if (node && !member) {
+		struct vt_kv missing;
+		vt_kv_init(&missing);
+		ma_missing_put(m, node, &missing);
+		add_all(kv, n, "peer.", &missing);
+	}
 	add_peer_words(kv, n, unit, node);
 }
 

@@ -146,6 +146,7 @@ static void add_keys(struct worker *w, struct vt_kv *kv, const struct vc_view *v
 	vt_kv_add(kv, "reason", "%s", vc_reason_name(v->reason));
 	vt_kv_add(kv, "standing", "%s", vc_machine_state_name(VC_OF_STANDING, s->d.standing));
 	vt_kv_add(kv, "since", "%s", w->since_text);
+	vt_kv_add(kv, "token", "%d", s->certain);
 	vt_kv_add(kv, "fork", "%d", wk_knows_fork(w));
 	vt_kv_add(kv, "force-rc", "%d", rc);
 	if (rc != 0)

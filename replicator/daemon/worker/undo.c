@@ -504,9 +504,9 @@ void wk_undo_tell(const struct worker *w, char *changes, char *loses, size_t cap
 	snprintf(changes, cap,
 		 "the end of the resynchronisation, which continues by itself when %s is "
 		 "available. "
-		 "If %s is lost for good, run `vmtwin force-primary UNIT`: it returns to the copy "
+		 "If %s is lost for good, run `vmtwin lost %s`: it returns to the copy "
 		 "from before the resynchronisation",
-		 w->who.peer_name, w->who.peer_name);
+		 w->who.peer_name, w->who.peer_name, w->who.peer_name);
 	snprintf(loses, cap,
 		 "all that the VM has written since %s, %ld h %ld min ago. This host's copy is "
 		 "incomplete, so it returns to the one from before the resynchronisation, which is "

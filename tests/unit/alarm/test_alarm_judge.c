@@ -196,6 +196,31 @@ static void resyncs(struct sv_unit *u, long seconds, uint64_t bytes_per_s)
 	}
 }
 
+static void a_failed_fencing_is_told_early(void **state)
+{
+	(void)state;
+	for (int host = HERE; host <= THERE; host++) {
+		struct sv_unit *u = list.unit;
+		begin(1);
+		runs_on(u, host);
+		pass(10);
+		site.news[THERE] = NULL;
+		host1_is_gone(u);
+		if (host == THERE)
+			set_vm(u, "?", THERE, VT_RED);
+		else
+			u->host[HERE].held = 1;
+		u->vm.wait = SV_WAIT_FENCING;
+		pass(90);
+		nothing_told();
+		u->vm.wait = SV_WAIT_FAILED;
+		u->vm.text = "the fencing has failed";
+		u->vm.command = "vmtwin lost host1";
+		pass(15);
+		told_only(": the fencing has failed.\nRun on host2:\n    vmtwin lost host1\n");
+	}
+}
+
 static void a_failover_in_words(void **state)
 {
 	(void)state;
@@ -566,6 +591,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_failover_in_words),
+	    cmocka_unit_test(a_failed_fencing_is_told_early),
 	    cmocka_unit_test(a_dead_host_is_one_message),
 	    cmocka_unit_test(a_move_is_only_recorded),
 	    cmocka_unit_test(a_failure_is_no_move),

@@ -80,6 +80,17 @@ static void the_gate(void **state)
 	assert_int_equal(rule(1), VC_RULE_USED);
 }
 
+static void held_writes(void **state)
+{
+	(void)state;
+	world_power_off(&w, 1);
+	settle(500);
+	assert_int_equal(rule(0), VC_RULE_HELD);
+	world_fence(&w, 0);
+	settle(300);
+	assert_int_equal(rule(0), VC_RULE_USED);
+}
+
 static void both_off_one_back(void **state)
 {
 	(void)state;
@@ -191,6 +202,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test_setup(in_step, prim_second),
 	    cmocka_unit_test_setup(the_gate, prim_second),
+	    cmocka_unit_test_setup(held_writes, prim_second),
 	    cmocka_unit_test_setup(both_off_one_back, prim_second),
 	    cmocka_unit_test_setup(standings, prim_second),
 	    cmocka_unit_test(first_contact_and_cuts),

@@ -215,7 +215,11 @@ static void test_kept_off(void **state)
 	   "corosync-quorumtool -s");
 	is(OFF(.dc = "present='false'"), "off", VT_RED, "is starting", "crm_mon -1");
 	is(OFF(.host1 = "online='false' unclean='true'", .promoted_on = ""), "off", VT_RED,
-	   "host1 may still run it", "pcs stonith history");
+	   "host1 does not answer, and must be fenced first", "vmtwin lost host1");
+	is(OFF(.host1 = "online='true' unclean='true'"), "off", VT_RED, "host1 has failed",
+	   "pcs stonith history");
+	is(OFF(.dc = "present='true' with_quorum='false'", .host2 = "online='false'"), "off",
+	   VT_RED, "no quorum without host2", "vmtwin lost host2");
 	is(OFF(.devices = ""), "off", VT_RED, "no fence device", "pcs stonith list");
 	is(OFF(.options = "stonith-enabled='true' maintenance-mode='true'"), "off", VT_RED,
 	   "maintenance mode", "pcs property set maintenance-mode=false");
@@ -258,7 +262,7 @@ static void test_history(void **state)
 			    "exitreason='libvirt hangs'/>"),
 	   "?", VT_RED, "stop of vm1 failed on host1: libvirt hangs", "pcs resource cleanup vm1");
 	is(RUNS("host1", .host1 = "online='false' unclean='true'"), "?", VT_RED,
-	   "host1 may still run it", "pcs stonith history");
+	   "host1 does not answer, and must be fenced first", "vmtwin lost host1");
 }
 
 /* It runs, and nobody would notice before its host is lost. */

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ctl/record.h"
+#include "unit/record.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -59,7 +59,7 @@ static int read_slot(const char *store, int slot, char *path, struct meta_record
 	return rc;
 }
 
-int cr_read(const char *store, struct meta_record *out, time_t *when)
+static int read_both(const char *store, struct meta_record *out, time_t *when, int *damaged)
 {
 	char path[DIR_PATH_MAX];
 	struct meta_record rec[2] = {0};
@@ -72,10 +72,28 @@ int cr_read(const char *store, struct meta_record *out, time_t *when)
 			return rc[i];
 	if (rc[0] != 0 && rc[1] != 0)
 		return rc[0];
-	int best = rc[0] != 0 || (rc[1] == 0 && rec[1].generation > rec[0].generation) ? 1 : 0;
+	int best = meta_choose(rec, rc, damaged);
+	if (best < 0)
+		return best;
 	*out = rec[best];
 	*when = at[best];
 	return 0;
+}
+
+int cr_read(const char *store, struct meta_record *out, time_t *when)
+{
+	int damaged;
+	return read_both(store, out, when, &damaged);
+}
+
+int cr_read_as_worker(const char *store, struct vc_durable *out, time_t *when)
+{
+	struct meta_record rec = {0};
+	int damaged = 0, rc = read_both(store, &rec, when, &damaged);
+	*out = rec.durable;
+	if (damaged)
+		meta_distrust(out);
+	return rc;
 }
 
 static void print_slot(FILE *out, const char *store, int slot)

@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ctl/lost.h"
+
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/clock.h"
+#include "base/paths.h"
+#include "base/story.h"
+#include "pacemaker/ask.h"
+
+#define STARTING_LOOKS 60
+#define PATIENCE_MS 90000 /* while nothing is under way */
+#define LIMIT_MS (30 * 60 * 1000)
+
+struct lost {
+	const char *host;
+	struct sv_look look;
+	bool answers, coordinator; /* Pacemaker, at the last look */
+	unsigned units;
+	struct lost_unit unit[VT_UNITS_MAX];
+};
+
+static int look(struct lost *l)
+{
+	struct vt_fail fail = {0};
+	int rc = sv_look_at_mirrors(&l->look, "", &fail);
+	if (rc < 0)
+		return vt_command_error(&ctl_lost, ask_exit_code(rc), "%s", fail.text);
+	struct pacemaker_view *view = pacemaker_ask();
+	l->answers = view != NULL;
+	l->coordinator = view && view->coordinator;
+	if (view)
+		sv_look_at_vms(&l->look, view);
+	free(view);
+	return EX_DONE;
+}
+
+/* Only a coordinator records a fencing. */
+static int check(struct lost *l)
+{
+	int code = look(l);
+	for (int i = 0; code == EX_DONE && !l->coordinator && i < (l->answers ? STARTING_LOOKS : 1);
+	     i++) {
+		if (i == 0)
+			puts("waiting for the cluster on this host");
+		poll(NULL, 0, LOST_LOOK_MS);
+		code = look(l);
+	}
+	if (code == EX_DONE && !l->coordinator)
+		return vt_command_error(&ctl_lost, EX_FAILED,
+					"the cluster does not run on this host; run `pcs cluster "
+					"start`; nothing was changed");
+	return code == EX_DONE ? lost_check_silent(l->host, &l->look.list) : code;
+}
+
+static void plan(struct lost *l)
+{
+	const struct sv_list *list = &l->look.list;
+	printf("%s does not answer. Without it:\n\n", l->host);
+	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
+		if (strcmp(u->host[1].name, l->host) == 0)
+			l->unit[l->units++] = lost_plan_unit(u);
+	printf("\nMake sure that %s is off. If it is only cut off, both hosts will run the same "
+	       "VMs, and\nyou will have to give up what one of them writes.\n\n",
+	       l->host);
+}
+
+static void record(const struct lost *l)
+{
+	char path[sizeof VT_LOG_DIR + VT_UNIT_NAME_MAX + 8], text[VT_HOST_NAME_MAX + 64];
+	snprintf(text, sizeof text, "the operator says that %s is off", l->host);
+	for (const struct lost_unit *u = l->unit; u < l->unit + l->units; u++) {
+		snprintf(path, sizeof path, VT_LOG_DIR "/%.*s.log", VT_UNIT_NAME_MAX, u->name);
+		vt_story_add(path, text);
+	}
+}
+
+/* True: the cluster is at work for it. It also waits for a fencing that it had begun. */
+static bool follow(struct lost *l, struct lost_unit *u)
+{
+	for (unsigned i = 0; u->code < 0 && i < l->look.list.count; i++) {
+		const struct sv_unit *unit = &l->look.list.unit[i];
+		if (strcmp(unit->name, u->name) != 0)
+			continue;
+		if (!unit->host[1].gone)
+			u->code = vt_command_error(&ctl_lost, EX_FAILED,
+						   "%s: %s is back, so nothing more is forced",
+						   u->name, l->host);
+		else
+			lost_follow_unit(u, unit, &l->look.verdict[i].cause);
+		return u->code >= 0 || unit->host[1].fencing ||
+		       strcmp(unit->vm.word, "starting") == 0 ||
+		       strcmp(unit->vm.word, "stopping") == 0;
+	}
+	return false;
+}
+
+static int bring_back(struct lost *l)
+{
+	uint64_t quiet_ns = vt_boottime_in_ms(PATIENCE_MS), end_ns = vt_boottime_in_ms(LIMIT_MS);
+	int code = EX_DONE;
+	while (vt_ms_until(quiet_ns) > 0 && vt_ms_until(end_ns) > 0 && look(l) == EX_DONE) {
+		bool open = false;
+		for (struct lost_unit *u = l->unit; u < l->unit + l->units; u++) {
+			if (follow(l, u))
+				quiet_ns = vt_boottime_in_ms(PATIENCE_MS);
+			open |= u->code < 0;
+		}
+		if (!open)
+			break;
+		poll(NULL, 0, LOST_LOOK_MS);
+	}
+	for (const struct lost_unit *u = l->unit; u < l->unit + l->units; u++) {
+		if (u->code < 0)
+			vt_command_error(&ctl_lost, 0,
+					 "%s does not run yet; `vmtwin explain %s` says why. When "
+					 "that is corrected, the same command finishes the job",
+					 u->name, u->name);
+		if (u->code != EX_DONE)
+			code = EX_FAILED;
+	}
+	return code;
+}
+
+static int go_on_without(struct lost *l, bool yes, bool dry_run)
+{
+	int code = check(l);
+	if (code != EX_DONE)
+		return code;
+	plan(l);
+	if (dry_run) {
+		puts("nothing was changed (--dry-run)");
+		return EX_DONE;
+	}
+	code = ask_for_name(&ctl_lost, "host", l->host, yes);
+	if (code == EX_DONE && !yes) /* it may have booted while the question was open */
+		code = check(l);
+	if (code != EX_DONE)
+		return code;
+	record(l);
+	code = lost_tell_cluster(l->host);
+	return code == EX_DONE ? bring_back(l) : code;
+}
+
+static int run_lost(const struct vt_command *cmd, int argc, char **argv)
+{
+	static struct lost l; /* large */
+	bool yes = false, dry_run = false;
+	const struct vt_option_into options[] = {{"yes", NULL, &yes},
+						 {"dry-run", NULL, &dry_run},
+						 {0}};
+	int c = vt_options(cmd, argc, argv, options);
+	if (c != VT_OPTION_END)
+		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
+	if (optind + 1 != argc || !vt_host_name_ok(argv[optind], strlen(argv[optind])))
+		return vt_command_error(cmd, EX_BAD_USAGE,
+					"name the one host that is lost; `crm_node -l` lists the "
+					"hosts");
+	if (geteuid() != 0)
+		return vt_command_error(cmd, EX_FAILED, "run this as root; nothing was changed");
+	l.host = argv[optind];
+	setvbuf(stdout, NULL, _IOLBF, 0);
+	return go_on_without(&l, yes, dry_run);
+}
+
+const struct vt_command ctl_lost = {
+    .name = "lost",
+    .summary = "the other host is off: go on without it",
+    .help = "Usage: vmtwin lost HOST [--yes] [--dry-run]\n\n"
+	    "Run it on the host that is left, after you have made sure that HOST is off. It shows\n"
+	    "what each VM would lose, and asks for the host's name. Then it confirms the fencing,\n"
+	    "gives this host quorum, forces the copies that need it, and waits until the VMs run.\n"
+	    "It refuses while HOST answers. When HOST returns, it joins by itself.\n\n"
+	    "  --yes      do not ask; for scripts\n"
+	    "  --dry-run  only show what each VM would lose\n\n"
+	    "Exit codes: 0 done, 1 refused, not confirmed, or a VM stays down, 3 vmtwind does not\n"
+	    "run, 4 no such host or no answer, 64 wrong usage.\n",
+    .run = run_lost,
+};

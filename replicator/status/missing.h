@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* A VM that waits because the other host is missing: does that end by itself, and when? Pure. */
+#ifndef VMTWIN_STATUS_MISSING_H
+#define VMTWIN_STATUS_MISSING_H
+
+#include "pacemaker/verdict.h"
+#include "status/view.h"
+
+/* Adds what vmtwind knows to the cause in Pacemaker's verdict. */
+enum sv_wait sv_judge_missing(const struct sv_unit *unit, const struct pacemaker_view *view,
+			      struct vm_verdict *v);
+
+#endif
