@@ -2,27 +2,13 @@
 /* As pcs commands: each line is one, to be typed on one host. */
 #include <string.h>
 
+#include "base/shell.h"
 #include "crm-config/emit/emit.h"
-
-/* A word of a shell command: nothing in it is special. */
-static void put_word(FILE *out, const char *text)
-{
-	static const char plain[] =
-	    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-.,:=/@%+";
-	if (text[0] && strspn(text, plain) == strlen(text)) {
-		fputs(text, out);
-		return;
-	}
-	fputc('\'', out);
-	for (; *text; text++)
-		fputs(*text == '\'' ? "'\\''" : (char[]){*text, '\0'}, out);
-	fputc('\'', out);
-}
 
 static void put_pair(FILE *out, const char *name, const char *value)
 {
 	fprintf(out, " %s=", name);
-	put_word(out, value);
+	vt_shell_word(out, value);
 }
 
 /* promotable is a command there. */
@@ -91,11 +77,11 @@ static void put_rule(FILE *out, const xmlNode *location)
 		if (!vt_xml_is(n, "expression"))
 			continue;
 		fprintf(out, "%s ", first ? "" : " and");
-		put_word(out, vt_xml_attr(n, "attribute"));
+		vt_shell_word(out, vt_xml_attr(n, "attribute"));
 		fprintf(out, " %s ", vt_xml_attr(n, "operation"));
 		if (vt_xml_attr(n, "type")[0])
 			fprintf(out, "%s ", vt_xml_attr(n, "type"));
-		put_word(out, vt_xml_attr(n, "value"));
+		vt_shell_word(out, vt_xml_attr(n, "value"));
 		first = false;
 	}
 	fputc('\n', out);

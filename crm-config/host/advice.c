@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/shell.h"
 #include "crm-config/host/parts.h"
 
 const char *hc_here(const struct hc_judge *j)
@@ -31,23 +32,6 @@ void hc_unready(const struct hc_judge *j, enum vt_ready_state state, enum vt_rea
 		vt_ready_note(j->ready, state, cause, command, "%s", text);
 }
 
-static void put_word(FILE *out, const char *word)
-{
-	static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
-				    "0123456789/._+-:=,@";
-	if (word[0] && !word[strspn(word, plain)]) {
-		fputs(word, out);
-		return;
-	}
-	fputc('\'', out);
-	for (; *word; word++)
-		if (*word == '\'')
-			fputs("'\\''", out);
-		else
-			fputc(*word, out);
-	fputc('\'', out);
-}
-
 const char *hc_command(char out[VT_READY_TEXT], const char *fmt, ...)
 {
 	va_list ap;
@@ -57,7 +41,7 @@ const char *hc_command(char out[VT_READY_TEXT], const char *fmt, ...)
 		if (*fmt != '%')
 			fputc(*fmt, text);
 		else if (*++fmt == 's')
-			put_word(text, va_arg(ap, const char *));
+			vt_shell_word(text, va_arg(ap, const char *));
 	}
 	va_end(ap);
 	bool fits = text && ftell(text) < VT_READY_TEXT - 1;
