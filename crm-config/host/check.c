@@ -265,7 +265,7 @@ void hc_check_boot(const struct hc_judge *j)
 	if (s->told != HC_TOLD)
 		return;
 	check_started(j);
-	if (s->boot[HC_S_GUESTS] == HC_BOOT_ON)
+	if (s->boot[HC_S_GUESTS] == HC_BOOT_ON && !s->guests_only_stop)
 		cf_say(j->out, CF_WARNING,
 		       "service libvirt-guests is started at boot: it suspends and starts VMs "
 		       "without asking the cluster; `systemctl disable --now libvirt-guests`");

@@ -134,6 +134,21 @@ bool hc_wanted_at_boot(const char *name)
 	return found;
 }
 
+/* Its script sets the defaults, and then reads the administrator's file. */
+static bool guests_have(const char *variable, const char *value)
+{
+	static const char *const files[] = {"/usr/lib/libvirt/libvirt-guests.sh",
+					    "/usr/libexec/libvirt-guests.sh",
+					    "/etc/default/libvirt-guests",
+					    "/etc/sysconfig/libvirt-guests"};
+	static char text[VT_CONF_FILE_MAX];
+	bool has = false;
+	for (size_t i = 0; i < sizeof files / sizeof files[0]; i++)
+		if (read_text(files[i], text, sizeof text))
+			has = hc_script_sets(text, variable, value, has);
+	return has;
+}
+
 static void look_at_services(struct hc_system *s)
 {
 	static const char *const names[HC_SERVICES] = {"corosync", "pacemaker", "vmtwind",
@@ -145,6 +160,8 @@ static void look_at_services(struct hc_system *s)
 			     : hc_wanted_at_boot(name) ? HC_BOOT_ON
 						       : HC_BOOT_OFF;
 	}
+	s->guests_only_stop =
+	    guests_have("ON_BOOT", "ignore") && guests_have("ON_SHUTDOWN", "shutdown");
 }
 
 /* ---- security modules, packet filters -------------------------------------------------------- */

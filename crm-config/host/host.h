@@ -50,6 +50,7 @@ struct hc_system {
 	int uring_error;	    /* errno of io_uring_setup; 0: it works */
 	enum hc_truth synchronised; /* the clock, by the kernel's word */
 	enum hc_boot boot[HC_SERVICES];
+	bool guests_only_stop; /* libvirt-guests neither saves nor starts VMs, as on Debian */
 	/* errno of looking at the configured watchdog; ENODEV: no character device */
 	int watchdog_error;
 	enum hc_truth selinux, selinux_fuse; /* it enforces; it lets VMs use FUSE */

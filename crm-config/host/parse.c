@@ -177,3 +177,19 @@ bool hc_nft_filters(const char *ruleset)
 	}
 	return false;
 }
+
+bool hc_script_sets(const char *text, const char *variable, const char *value, bool before)
+{
+	size_t len = strlen(variable);
+	for (const char *at = text; *at; at += strcspn(at, "\n")) {
+		at += strspn(at, " \t\n");
+		if (strncmp(at, "export ", 7) == 0)
+			at += 7;
+		if (strncmp(at, variable, len) != 0 || at[len] != '=')
+			continue;
+		at += len + 1 + strspn(at + len + 1, "\"'");
+		before = strcspn(at, "\"' \t\n;") == strlen(value) &&
+			 strncmp(at, value, strlen(value)) == 0;
+	}
+	return before;
+}

@@ -204,5 +204,7 @@ uint32_t hc_median(uint32_t *values, unsigned count);
 /* The version in "Pacemaker 2.1.5-1" or "version '3.1.7'": from the first digit on. "": there is
  * none. */
 void hc_version_of(const char *text, char out[HC_VERSION_MAX]);
+/* The last line of a shell script that sets the variable gives it this value; before: none does. */
+bool hc_script_sets(const char *text, const char *variable, const char *value, bool before);
 
 #endif

@@ -4,6 +4,8 @@
 
 #include <errno.h>
 
+#include "crm-config/host/parts.h"
+
 static void test_versions(void **state)
 {
 	static const struct {
@@ -127,6 +129,16 @@ static void test_clock(void **state)
 	only(CF_WARNING, "clock: host2's is 5 s ahead of this host's");
 }
 
+static void test_script(void **state)
+{
+	(void)state;
+	assert_true(hc_script_sets("A=1\nON_BOOT=\"ignore\"\n", "ON_BOOT", "ignore", false));
+	assert_true(hc_script_sets("#ON_BOOT=start\n\n", "ON_BOOT", "ignore", true));
+	assert_false(
+	    hc_script_sets("ON_BOOT=ignore\n export ON_BOOT=start", "ON_BOOT", "ignore", true));
+	assert_false(hc_script_sets("ON_BOOT=", "ON_BOOT", "ignore", true));
+}
+
 static void test_boot(void **state)
 {
 	host.system.boot[HC_S_PACEMAKER] = HC_BOOT_OFF;
@@ -137,7 +149,7 @@ static void test_boot(void **state)
 	well(state);
 	host.system.boot[HC_S_GUESTS] = HC_BOOT_ON;
 	only(CF_WARNING, "systemctl disable --now libvirt-guests");
-	well(state);
+	host.system.guests_only_stop = true;
 	host.system.alerts = HC_NO;
 	only(CF_WARNING, "would tell nobody");
 	well(state);
@@ -182,8 +194,9 @@ static void test_security(void **state)
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
-	    CASE(test_versions), CASE(test_daemons), CASE(test_delays), CASE(test_workers),
-	    CASE(test_kernel),	 CASE(test_clock),   CASE(test_boot),	CASE(test_security),
+	    CASE(test_versions), CASE(test_daemons), CASE(test_delays),
+	    CASE(test_workers),	 CASE(test_kernel),  CASE(test_clock),
+	    CASE(test_boot),	 CASE(test_script),  CASE(test_security),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
