@@ -14,6 +14,7 @@
 #include "crm-config/model/corosync_conf.h"
 #include "crm-config/cib/applied.h"
 #include "crm-config/cib/bind.h"
+#include "crm-config/cib/fall_back.h"
 #include "crm-config/cib/live.h"
 #include "crm-config/cib/merge.h"
 #include "crm-config/cib/normal.h"
@@ -35,7 +36,8 @@
 /* clang-format off */
 static const char help[] =
     "Usage: vmtwin-config apply [--dry-run] [--force] [--live] [--unit-dir DIR]\n"
-    "                           [--corosync-conf FILE] [--host-conf FILE] [UNIT...]\n\n"
+    "                           [--corosync-conf FILE] [--host-conf FILE]\n"
+    "                           [--site-conf FILE] [--site | UNIT...]\n\n"
     "Changes the running cluster's resources, constraints, fencing and properties to\n"
     "match the unit files (vmtwin-unit(5)). Settings that match already, and all that\n"
     "does not belong to vmtwin, stay unchanged. The command first shows what it\n"
@@ -48,7 +50,9 @@ static const char help[] =
     "  --force               also if the other host has applied a newer unit file\n"
     "  --live                let VMs move live that an older release has configured;\n"
     "                        they keep running\n"
+    "  --site                only fencing and properties, and no unit's resources\n"
     "  --unit-dir DIR        default " VT_UNIT_DIR "\n"
+    "  --site-conf FILE      default " VT_SITE_CONF "; with --unit-dir: none\n"
     "  --corosync-conf FILE  for the check; default " COROSYNC_CONF "\n"
     "  --host-conf FILE      for the check; default " VT_HOST_CONF "\n\n"
     "Exit codes: 0 done, or nothing to do; 1 refused, nothing was changed; 2 wrong\n"
@@ -57,8 +61,8 @@ static const char help[] =
 
 struct apply {
 	const struct vt_command *cmd;
-	bool dry_run, force, live;
-	const char *unit_dir, *corosync_conf, *host_conf;
+	bool dry_run, force, live, site_only;
+	const char *unit_dir, *site_conf, *corosync_conf, *host_conf;
 	struct cf_model m;
 	struct cf_wanted wanted;
 	struct cf_corosync corosync;
@@ -139,9 +143,11 @@ static void look_at_corosync(struct apply *a)
 	}
 	a->timing = cf_corosync_timing(&a->corosync);
 	a->wanted.timing = &a->timing;
+	struct vt_unitconf pair = {0};
+	memcpy(pair.hosts, a->m.site.host, sizeof pair.hosts);
 	const struct cf_facts facts = {.corosync = &a->corosync,
 				       .cib = &a->cib,
-				       .unit = &a->m.unit[0].conf,
+				       .unit = &pair,
 				       .units = 1};
 	a->wanted.delay_s = cf_missing_delay_s(&facts);
 }
@@ -239,6 +245,8 @@ static int merge(struct apply *a, struct vt_fail *fail)
 		rc = vt_fail(fail, -ENOMEM, "out of memory; nothing was changed");
 	if (rc == 0)
 		rc = cf_merge(a->after, wanted, owned.id, fail);
+	if (rc == 0 && a->wanted.site)
+		rc = cf_fall_back(a->after, &a->m, fail);
 	if (rc == 0)
 		rc = follow(a, fail);
 	if (rc == 0)
@@ -260,10 +268,19 @@ static unsigned show_difference(const struct apply *a)
 /* The sums, for the configuration as it would be. */
 static int look_at_sums(struct apply *a, const struct cf_change *c, const char *verdict)
 {
-	const char *const argv[] =
-	    {"/proc/self/exe",	"check",	  "--cib",	 c->after,
-	     "--corosync-conf", a->corosync_conf, "--host-conf", a->host_conf,
-	     "--unit-dir",	a->unit_dir,	  NULL};
+	const char *const argv[] = {"/proc/self/exe",
+				    "check",
+				    "--cib",
+				    c->after,
+				    "--corosync-conf",
+				    a->corosync_conf,
+				    "--host-conf",
+				    a->host_conf,
+				    "--unit-dir",
+				    a->unit_dir,
+				    a->site_conf ? "--site-conf" : NULL,
+				    a->site_conf,
+				    NULL};
 	int rc = vt_run((char *const *)(uintptr_t)argv, CHECK_LIMIT_MS, a->text, sizeof a->text);
 	fflush(stdout);
 	for (const char *line = a->text; rc == 0 && line; line = strchr(line, '\n')) {
@@ -470,8 +487,12 @@ static int change(struct apply *a)
 static int apply(struct apply *a, int count, char **names)
 {
 	struct vt_fail fail = {0};
-	if (cf_select(&a->m, &a->wanted, a->unit_dir, count, names, &fail) < 0)
+	if (a->site_only && count > 0)
+		return vt_command_error(a->cmd, CF_EXIT_BAD, "give --site or units, not both");
+	if (cf_select(&a->m, &a->wanted, a->site_conf, a->unit_dir, count, names, &fail) < 0)
 		return vt_command_error(a->cmd, CF_EXIT_BAD, "%s", fail.text);
+	if (a->site_only)
+		memset(a->wanted.unit, 0, sizeof a->wanted.unit);
 	a->before = cf_live_read(&fail);
 	if (!a->before || cf_cib_read(&a->cib, a->before, "the live CIB", &fail) < 0) {
 		xmlFreeDoc(a->before);
@@ -500,6 +521,8 @@ static int run_apply(const struct vt_command *cmd, int argc, char **argv)
 						 {"live", NULL, &a->live},
 						 {"unit-dir", &a->unit_dir, NULL},
 						 {"corosync-conf", &a->corosync_conf, NULL},
+						 {"site", NULL, &a->site_only},
+						 {"site-conf", &a->site_conf, NULL},
 						 {"host-conf", &a->host_conf, NULL},
 						 {0}};
 	int c = vt_options(cmd, argc, argv, options);

@@ -26,7 +26,7 @@
 /* All that is read. Large: on the heap. */
 struct input {
 	/* cib_path NULL: the live one */
-	const char *corosync_path, *cib_path, *host_path, *unit_dir;
+	const char *corosync_path, *cib_path, *host_path, *unit_dir, *site_path;
 	const char *peer, *peer_facts; /* NULL: not given */
 	/* described: a file takes the place of the running cluster */
 	bool facts_only, want_host, no_host, described, json;
@@ -34,7 +34,8 @@ struct input {
 	struct cf_cib cib;
 	struct vt_hostconf host;
 	struct vt_unitconf unit[VT_UNITS_MAX];
-	unsigned units, named; /* the named ones come first */
+	struct vt_unitconf site; /* what a new unit would have */
+	unsigned units, named;	 /* the named ones come first */
 	struct hc_facts peer_told;
 	int64_t peer_told_ms; /* this host's clock then */
 	struct cf_model model;
@@ -47,7 +48,7 @@ struct input {
 /* clang-format off */
 static const char help[] =
     "Usage: vmtwin-config check [--corosync-conf FILE] [--cib FILE]\n"
-    "                           [--host-conf FILE] [--unit-dir DIR]\n"
+    "                           [--host-conf FILE] [--unit-dir DIR] [--site-conf FILE]\n"
     "                           [--host | --no-host] [--peer HOST]\n"
     "                           [--peer-facts FILE] [--json] [UNIT...]\n"
     "       vmtwin-config check --facts\n\n"
@@ -60,6 +61,7 @@ static const char help[] =
     "  --cib FILE            output of `cibadmin -Q`; default: the running cluster's\n"
     "  --host-conf FILE      default " VT_HOST_CONF "\n"
     "  --unit-dir DIR        default " VT_UNIT_DIR "\n"
+    "  --site-conf FILE      default " VT_SITE_CONF "; with --unit-dir: none\n"
     "  --no-host             only the sums; this is the default with --cib and\n"
     "                        --corosync-conf\n"
     "  --host                check this host even then\n"
@@ -147,7 +149,12 @@ static int add_all_units(struct input *in, struct vt_fail *fail)
 		if (!have_unit(in, names[i]))
 			rc = add_unit(in, names[i], fail);
 	vt_unit_files_free(names, n);
-	if (rc == 0 && in->units == 0)
+	if (rc < 0)
+		return rc;
+	rc = in->site_path ? vt_unitconf_load_site(&in->site, in->site_path, fail) : -ENOENT;
+	if (rc == -ENOENT && in->units > 0)
+		return 0;
+	if (rc == -ENOENT)
 		rc = vt_fail(fail, -ENOENT,
 			     "no unit in %s, so there is nothing to check; make one with `vmtwin "
 			     "protect VM`",
@@ -163,7 +170,7 @@ static void read_model(struct input *in)
 	bool drbd = false;
 	for (unsigned i = 0; i < in->units; i++)
 		drbd |= in->unit[i].drbd;
-	in->has_model = drbd && cf_model_load(&in->model, in->unit_dir, &fail) == 0;
+	in->has_model = drbd && cf_model_load(&in->model, in->site_path, in->unit_dir, &fail) == 0;
 	if (drbd && !in->has_model)
 		snprintf(in->model_trouble, sizeof in->model_trouble, "%s", fail.text);
 }
@@ -325,6 +332,10 @@ static int check(const struct vt_command *cmd, struct input *in, int count, char
 		return vt_command_error(cmd, CF_EXIT_BAD, "%s", fail.text);
 	int rc = read_cluster(in, count, names, &fail);
 	struct cf_facts facts = facts_of(in);
+	if (in->units == 0) { /* the cluster is judged as it would be for its first unit */
+		facts.unit = &in->site;
+		facts.units = 1;
+	}
 	if (rc == 0)
 		cf_check(&facts, &in->findings);
 	/* without a cluster that runs the host is looked at all the same: it may tell why */
@@ -364,6 +375,7 @@ static int run_check(const struct vt_command *cmd, int argc, char **argv)
 						 {"cib", &in->cib_path, &in->described},
 						 {"host-conf", &in->host_path, NULL},
 						 {"unit-dir", &in->unit_dir, NULL},
+						 {"site-conf", &in->site_path, NULL},
 						 {"peer", &in->peer, NULL},
 						 {"peer-facts", &in->peer_facts, &in->want_host},
 						 {"facts", NULL, &in->facts_only},
@@ -373,6 +385,7 @@ static int run_check(const struct vt_command *cmd, int argc, char **argv)
 						 {0}};
 	int c = vt_options(cmd, argc, argv, options);
 	int code = c == VT_OPTION_HELP ? CF_EXIT_OK : CF_EXIT_BAD;
+	in->site_path = cf_site_path(in->site_path, in->unit_dir);
 	if (c == VT_OPTION_END)
 		code = run_options(cmd, in, argc, argv);
 	free(in);

@@ -15,7 +15,8 @@
 
 /* clang-format off */
 static const char help[] =
-    "Usage: vmtwin-config generate FORMAT [--unit-dir DIR] [UNIT...]\n\n"
+    "Usage: vmtwin-config generate FORMAT [--unit-dir DIR] [--site-conf FILE]\n"
+    "                              [UNIT...]\n\n"
     "Prints the cluster's configuration that the unit files describe\n"
     "(vmtwin-unit(5)). Nothing is changed. With UNIT: the resources of these units.\n"
     "Without: those of all units, and the hosts' fencing and properties.\n\n"
@@ -27,6 +28,7 @@ static const char help[] =
     "  vmtwind   /etc/vmtwin/vmtwind.conf: the witnesses\n"
     "  drbd      /etc/drbd.d/UNIT.res, of units with storage = drbd only\n\n"
     "  --unit-dir DIR        default " VT_UNIT_DIR "\n"
+    "  --site-conf FILE      default " VT_SITE_CONF "; with --unit-dir: none\n"
     "  --drbd 8.4|9          DRBD's module on the hosts; default: 8.4 (the kernel's\n"
     "                        own) with one ring, 9 with several\n\n"
     "Exit codes: 0 printed; 1 the hosts can't be fenced, times do not fit together,\n"
@@ -36,7 +38,7 @@ static const char help[] =
 
 struct request {
 	const struct vt_command *cmd;
-	const char *format, *unit_dir;
+	const char *format, *unit_dir, *site_conf;
 	enum cf_drbd module;
 };
 
@@ -166,7 +168,7 @@ static int generate(const struct request *q, int count, char **names)
 	int code = CF_EXIT_BAD;
 	if (!m)
 		return vt_command_error(q->cmd, CF_EXIT_BAD, "out of memory");
-	if (cf_select(m, &wanted, q->unit_dir, count, names, &fail) < 0)
+	if (cf_select(m, &wanted, q->site_conf, q->unit_dir, count, names, &fail) < 0)
 		vt_command_error(q->cmd, CF_EXIT_BAD, "%s", fail.text);
 	else
 		code = print(q, m, &wanted);
@@ -188,6 +190,7 @@ static int run_generate(const struct vt_command *cmd, int argc, char **argv)
 	struct request q = {.cmd = cmd, .unit_dir = VT_UNIT_DIR, .module = CF_DRBD_BY_RINGS};
 	const char *module = NULL;
 	const struct vt_option_into options[] = {{"unit-dir", &q.unit_dir, NULL},
+						 {"site-conf", &q.site_conf, NULL},
 						 {"drbd", &module, NULL},
 						 {0}};
 	int c = vt_options(cmd, argc, argv, options);

@@ -10,6 +10,7 @@
 #include "crm-config/cib/build_site.h"
 #include "crm-config/cib/cib.h"
 #include "crm-config/cib/element.h"
+#include "crm-config/cib/fall_back.h"
 
 #define PROMOTE_MS 90000 /* at least */
 /* More than a promoted copy's score (1000), less what a copy in sync has (600), and the VM's
@@ -386,6 +387,10 @@ xmlDoc *cf_cib_build(const struct cf_model *m, const struct cf_wanted *wanted)
 	if (!topology->children) {
 		xmlUnlinkNode(topology);
 		xmlFreeNode(topology);
+	}
+	if (wanted->site && cf_fall_back(doc, m, NULL) < 0) {
+		xmlFreeDoc(doc);
+		return NULL;
 	}
 	return doc;
 }

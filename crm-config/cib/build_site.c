@@ -40,10 +40,10 @@ static bool delay_is_given(const struct cf_site *site)
 }
 
 /* Both hosts may have VMs, and weigh the same then: priority-fencing-delay decides nothing. One of
- * the two is shot later in any case. */
+ * the two is shot later in any case. A site's file is applied before its units are known. */
 static bool may_weigh_the_same(const struct cf_model *m)
 {
-	return m->units > 1 && !m->site.device_host[0];
+	return (m->units > 1 || m->site.has_file) && !m->site.device_host[0];
 }
 
 static void power(xmlNode *resources, xmlNode *constraints, const struct cf_model *m, int level,
@@ -92,15 +92,6 @@ static void twin(xmlNode *resources, const struct cf_model *m, const struct cf_w
 	el_operation(n, "monitor", "60s", NULL, NULL);
 }
 
-static void level(xmlNode *topology, const char *host, unsigned index, const char *device)
-{
-	xmlNode *n = el_add(topology, "fencing-level");
-	el_set(n, "id", "fl-%s-%u", host, index);
-	el_set(n, "target", "%s", host);
-	el_set(n, "index", "%u", index);
-	el_set(n, "devices", "%s", device);
-}
-
 /* In their order; where there is one device only, the order needs no saying. */
 static void levels(xmlNode *topology, const struct cf_model *m, int host)
 {
@@ -114,10 +105,10 @@ static void levels(xmlNode *topology, const struct cf_model *m, int host)
 		if (!site->power[l][host].agent[0])
 			continue;
 		power_id(site, l, host, id, sizeof id);
-		level(topology, site->host[host], index++, id);
+		el_level(topology, site->host[host], index++, id);
 	}
 	if (last)
-		level(topology, site->host[host], index, CF_TWIN);
+		el_level(topology, site->host[host], index, CF_TWIN);
 }
 
 /* That fencing is on needs no saying: it is Pacemaker's default, and newer ones warn of the name

@@ -107,3 +107,12 @@ void el_only_on(xmlNode *constraints, const struct cf_site *site, const char *rs
 	for (unsigned host = 0; host < CF_HOSTS; host++)
 		el_expression(r, host, "#uname", "ne", NULL, site->host[host]);
 }
+
+void el_level(xmlNode *topology, const char *host, unsigned index, const char *device)
+{
+	xmlNode *n = el_add(topology, "fencing-level");
+	el_set(n, "id", "fl-%s-%u", host, index);
+	el_set(n, "target", "%s", host);
+	el_set(n, "index", "%u", index);
+	el_set(n, "devices", "%s", device);
+}

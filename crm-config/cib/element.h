@@ -26,5 +26,6 @@ void el_expression(xmlNode *in, unsigned number, const char *attribute, const ch
 		   const char *type, const char *value);
 /* The resource is not even looked for on other hosts, which need no vmtwin. */
 void el_only_on(xmlNode *constraints, const struct cf_site *site, const char *rsc);
+void el_level(xmlNode *topology, const char *host, unsigned index, const char *device);
 
 #endif

@@ -52,6 +52,7 @@ static const struct {
 	const char *section, *key;
 	size_t value, cap;
 } words[] = {
+    {"totem", "cluster_name", AT(name), CF_NAME_MAX},
     {"totem", "crypto_cipher", AT(cipher), CF_WORD_MAX},
     {"totem", "crypto_hash", AT(hash), CF_WORD_MAX},
     {"totem", "secauth", AT(secauth), CF_WORD_MAX},

@@ -26,6 +26,7 @@ struct cf_node {
 };
 
 struct cf_corosync {
+	char name[CF_NAME_MAX];			 /* of the cluster */
 	uint32_t token_ms, token_coefficient_ms; /* as configured */
 	/* what corosync works with: token_coefficient added from the third node on */
 	uint32_t real_token_ms;

@@ -8,6 +8,7 @@
 
 #include "base/conffile.h"
 #include "base/dir.h"
+#include "base/paths.h"
 #include "crm-config/model/keys.h"
 
 #define VM_MONITOR_S 10 /* of cib/build.c */
@@ -25,10 +26,10 @@ static int same_hosts(struct cf_model_reader *r)
 	    (strcmp(host[0], site->host[0]) == 0 && strcmp(host[1], site->host[1]) == 0))
 		return 0;
 	return vt_fail(r->fail, -EINVAL,
-		       "%s: its hosts are %s and %s, those of unit %s are %s and %s: all units of "
+		       "%s: its hosts are %s and %s, those of %s%s are %s and %s: all units of "
 		       "a cluster must have the same two hosts",
-		       r->path, host[0], host[1], r->m->unit[0].conf.name, site->host[0],
-		       site->host[1]);
+		       r->path, host[0], host[1], site->has_file ? "the site's file" : "unit ",
+		       site->has_file ? "" : r->m->unit[0].conf.name, site->host[0], site->host[1]);
 }
 
 static int differs_from_others(struct cf_model_reader *r)
@@ -141,8 +142,9 @@ int cf_model_end(struct cf_model_reader *r, struct vt_fail *fail)
 {
 	struct cf_model *m = r->m;
 	free(r);
-	if (m->units == 0)
+	if (m->units == 0 && !m->site.has_file)
 		return vt_fail(fail, -ENOENT, "there is no unit");
+	m->site.allow_unfenced &= m->units > 0;
 	if (m->site.fast)
 		cf_keys_hasten_site(&m->site);
 	if (m->site.witness_all && !m->site.witness[0])
@@ -179,16 +181,36 @@ static int add_all(struct cf_model_reader *r, const char *dir, char *text, struc
 	for (int i = 0; i < n && rc == 0; i++)
 		rc = add_file(r, dir, names[i], text, fail);
 	vt_unit_files_free(names, n);
-	if (rc == 0 && n == 0)
+	if (rc == 0 && n == 0 && !r->m->site.has_file)
 		rc = vt_fail(fail, -ENOENT, "no unit in %s: create one (vmtwin-unit(5))", dir);
 	return rc;
 }
 
-int cf_model_load(struct cf_model *m, const char *dir, struct vt_fail *fail)
+static int add_site(struct cf_model_reader *r, const char *text, const char *path,
+		    struct vt_fail *fail)
+{
+	struct cf_site *site = &r->m->site;
+	struct vt_unitconf conf;
+	int rc = vt_unitconf_parse_site(&conf, text, path, fail);
+	if (rc < 0)
+		return rc;
+	memcpy(site->host, conf.hosts, sizeof site->host);
+	site->has_file = true;
+	site->fast = conf.fast;
+	site->longest_lease_ms = conf.lease_ms;
+	r->path = path;
+	r->fail = fail;
+	return cf_keys_read(r, text);
+}
+
+int cf_model_load_with(struct cf_model *m, const char *site_text, const char *site_path,
+		       const char *dir, struct vt_fail *fail)
 {
 	struct cf_model_reader *r = cf_model_begin(m);
 	char *text = malloc(VT_CONF_FILE_MAX);
 	int rc = r && text ? 0 : vt_fail(fail, -ENOMEM, "out of memory");
+	if (rc == 0 && site_text)
+		rc = add_site(r, site_text, site_path, fail);
 	if (rc == 0)
 		rc = add_all(r, dir, text, fail);
 	free(text);
@@ -196,6 +218,20 @@ int cf_model_load(struct cf_model *m, const char *dir, struct vt_fail *fail)
 		return cf_model_end(r, fail);
 	free(r);
 	return rc;
+}
+
+int cf_model_load(struct cf_model *m, const char *site_path, const char *dir, struct vt_fail *fail)
+{
+	char text[VT_CONF_FILE_MAX];
+	int rc = site_path ? vt_conf_read(site_path, text, sizeof text, fail) : -ENOENT;
+	if (rc < 0 && rc != -ENOENT)
+		return rc;
+	return cf_model_load_with(m, rc == 0 ? text : NULL, site_path, dir, fail);
+}
+
+const char *cf_site_path(const char *given, const char *dir)
+{
+	return given ? given : strcmp(dir, VT_UNIT_DIR) == 0 ? VT_SITE_CONF : NULL;
 }
 
 struct vt_cluster_timing cf_model_timing(const struct cf_model *m)

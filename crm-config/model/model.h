@@ -33,11 +33,12 @@ struct cf_power {
 };
 
 struct cf_site {
+	bool has_file; /* vmtwin-site.conf(5) */
 	char cluster[64];
 	char host[CF_HOSTS][VT_HOST_NAME_MAX + 1];
 	unsigned rings;
 	char ring[CF_RINGS_MAX][CF_HOSTS][CF_ADDRESS_MAX];
-	bool fast; /* a unit has timing = fast, so corosync's times must be short */
+	bool fast; /* a file has timing = fast, so corosync's times must be short */
 	uint32_t token_ms;
 	char device_host[VT_HOST_NAME_MAX + 1]; /* the quorum device; "": none */
 	char witness[CF_VALUE_MAX];		/* as in vmtwind.conf(5); "": none */
@@ -74,12 +75,19 @@ struct cf_model {
 };
 
 /*
- * Reads all unit files of dir. Large: give it memory of the heap. What a file says that is wrong,
- * or that contradicts another one: negative errno, and fail names file, line and what to do.
+ * Reads the site's file, unless site_path is NULL or names none, and all unit files of dir. Without
+ * the first, there must be a unit. Large: give it memory of the heap. What a file says that is
+ * wrong, or that contradicts another one: negative errno, and fail names file, line and what to do.
  * Nothing is configured twice: units must differ in directory, domain and port. Whether it can be
  * fenced: cf_model_can_fence.
  */
-int cf_model_load(struct cf_model *m, const char *dir, struct vt_fail *fail);
+int cf_model_load(struct cf_model *m, const char *site_path, const char *dir, struct vt_fail *fail);
+/* The same with site_text in the place of that file; NULL: there is none. */
+int cf_model_load_with(struct cf_model *m, const char *site_text, const char *site_path,
+		       const char *dir, struct vt_fail *fail);
+/* The site's file that goes with unit files: the given one, or this host's for this host's units.
+ */
+const char *cf_site_path(const char *given, const char *dir);
 /* Every host can be fenced, or every unit accepts a fork. Else -EPERM, and fail says what to
  * add. */
 int cf_model_can_fence(const struct cf_model *m, struct vt_fail *fail);

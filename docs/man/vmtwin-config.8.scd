@@ -7,10 +7,10 @@ vmtwin-config - create and check the configuration of a cluster that mirrors vir
 # SYNOPSIS
 
 *vmtwin-config import* _USERCONFIG_ [_CLUSTER_] [--hosts _A_,_B_] [--unit _NAME_] [--port _N_] [--output _FILE_]++
-*vmtwin-config generate* pcs|crm|cib|corosync|vmtwind|drbd [--drbd 8.4|9] [--unit-dir _DIR_] [_UNIT_...]++
-*vmtwin-config apply* [--dry-run] [--force] [--live] [--unit-dir _DIR_] [--corosync-conf _FILE_] [--host-conf _FILE_] [_UNIT_...]++
+*vmtwin-config generate* pcs|crm|cib|corosync|vmtwind|drbd [--drbd 8.4|9] [--unit-dir _DIR_] [--site-conf _FILE_] [_UNIT_...]++
+*vmtwin-config apply* [--dry-run] [--force] [--live] [--unit-dir _DIR_] [--site-conf _FILE_] [--corosync-conf _FILE_] [--host-conf _FILE_] [--site | _UNIT_...]++
 *vmtwin-config remove* [--dry-run] _UNIT_++
-*vmtwin-config check* [--corosync-conf _FILE_] [--cib _FILE_] [--host-conf _FILE_] [--unit-dir _DIR_] [--host|--no-host] [--peer _HOST_] [--peer-facts _FILE_] [--json] [_UNIT_...]++
+*vmtwin-config check* [--corosync-conf _FILE_] [--cib _FILE_] [--host-conf _FILE_] [--unit-dir _DIR_] [--site-conf _FILE_] [--host|--no-host] [--peer _HOST_] [--peer-facts _FILE_] [--json] [_UNIT_...]++
 *vmtwin-config check --facts*
 
 # DESCRIPTION
@@ -35,7 +35,8 @@ changes nothing.
 
 # FROM UNIT FILES TO A CLUSTER
 
-The unit files (*vmtwin-unit*(5)) contain everything that is needed. You do not have to write clones and constraints.
+The unit files (*vmtwin-unit*(5)) and the site's file (*vmtwin-site.conf*(5)) contain everything that is needed. You do not have to write
+clones and constraints. With *--unit-dir*, a site's file is read only if *--site-conf* names it.
 
 ## generate
 
@@ -57,7 +58,7 @@ quotation mark. The format *crm* is refused for such values.
 
 *apply* changes the configuration of the running cluster. Run it on one host, after *vmtwin create* on both hosts. It first shows each
 difference, and what Pacemaker will do about it. Then it changes all differences in one step, and nothing else. If you run it again,
-there is nothing to change. A VM is restarted only if a change concerns it.
+there is nothing to change. A VM is restarted only if a change concerns it. *--site* changes only fencing and properties.
 
 Before anything is changed, *crm_verify*(8) and *check* examine the result. An unsafe result is refused. Settings that could stop a VM are
 tested first, also with *--dry-run*:
@@ -291,7 +292,7 @@ measure the disk, it creates a file without a name beside each store. That file 
 *Clock and services*
 
 - The clock is synchronised.
-- corosync, pacemaker and vmtwind start at boot, and libvirt-guests does not.
+- corosync, pacemaker and vmtwind start at boot. libvirt-guests does not, or it only shuts VMs down, as Debian sets it.
 - The watchdog of *vmtwind.conf*(5) exists.
 - Alerts are set up: *vmtwin-alert.conf*(5) has a target, and *vmtwin-watch*(8) runs.
 

@@ -132,10 +132,11 @@ All other keys
 	TCP port of the unit's data link and of its live moves, on both hosts, 1 to 65535. Each unit needs its own port. Default: 7790.
 
 *timing*
-	fast: a takeover by *fence_vmtwin*(8) takes 20 to 25 s instead of 50 to 80 s. It sets *lease_ms* to 8000, *link_timeout_ms* to
+	fast: a takeover by *fence_vmtwin*(8) takes about a third of the time. It sets *lease_ms* to 8000, *link_timeout_ms* to
 	2000, *outdate_timeout_ms* to 3000, *token_ms* to 1000, and both timeouts of a quorum device to 2000. A key that has another
 	value than its default keeps it. Set it in all units, and only where hosts and network never stall for a second: *vmtwin check*
-	shows the delays. FENCING.md in /usr/share/doc/vmtwin has the steps for a running cluster. Default: normal.
+	shows the delays. FENCING.md in /usr/share/doc/vmtwin has the steps for a running cluster. Default: normal;
+	*vmtwin protect* writes the value of *vmtwin-site.conf*(5).
 
 *link_timeout_ms*
 	If nothing arrives on the data link for this time, the link counts as broken. 1000 to 60000. Default: 5000.
@@ -245,46 +246,8 @@ example by a takeover. Use *virsh blockpull* instead.
 
 # KEYS FOR THE CLUSTER
 
-*vmtwin-config*(8) creates the cluster's configuration from these keys. vmtwind reads only *start_after*, when the unit starts. Keys
-marked with \* describe the hosts. For all units of the same two hosts it is enough to have them in one unit file. If several files have
-them, they must be the same there.
-
-*cluster* \*
-	The cluster's name, at most 15 letters, digits, '-' and '\_'. Default: vmtwin.
-
-*ring0* ... *ring7* \*
-	The two hosts' addresses in one network, both IPv4 or both IPv6, in the order of *hosts*. The data uses the ring with the lowest
-	number that works, so give the network made for it the lowest number. After a failure the data returns to that ring when it has
-	worked for 10 seconds. The wait is longer, up to 10 minutes, if the ring keeps failing. The VM does not notice. At least ring0
-	is needed for corosync.conf.
-
-*token_ms* \*
-	corosync's token timeout, 1000 to 30000: a host that is silent for this time counts as gone. Default: 3000.
-
-*witness* \*
-	What shows which host is cut off when the two do not hear each other. *qdevice:*_HOST_ is a quorum device on the machine _HOST_
-	(recommended). A list of *ping:*_ADDRESS_ and *tcp:*_ADDRESS_*:*_PORT_ is also possible, see *vmtwind.conf*(5), or none. With a
-	witness, *fence_vmtwin*(8) is configured: alone, or after *fence.*_HOST_. Default: none.
-
-*witness_need* \*
-	any: one of the addresses must answer. all: every address must answer. Default: any.
-
-*fence.*_HOST_ \*
-	How that host is switched off: an agent and its options, as in *pcs stonith create*. Example: fence_ipmilan ip=10.0.0.101
-	username=admin password_script=/etc/vmtwin/ipmi-host1 lanplus=1. Separate the options with spaces. A value that contains a space
-	must be in quotes (plug="Outlet 3"). A ',' or ';' after a value is ignored. Within quotes each character is kept, except that a tab
-	becomes a space.
-
-	A password itself is refused, because everybody on the hosts could read it in the CIB. A cluster without any way to fence is
-	refused, unless all units have *allow_unfenced*.
-
-	An agent for management boards (fence_ipmilan, fence_idrac, fence_ilo and similar ones, fence_imm, fence_redfish) needs the
-	board's address, and each host needs a different one. If there is a pcmk_host_list or pcmk_host_map, the host must be in it.
-	With several units, the first host is fenced 2 s later (pcmk_delay_base), unless an option of any device already sets a delay.
-
-*fence2.*_HOST_ \*
-	The same for a second device, used when the first one fails. Do not use it for the power strip of a second power supply: both
-	strips must be switched off to stop the host.
+*vmtwin-config*(8) creates the cluster's configuration from these keys. vmtwind reads only *start_after*, when the unit starts. The keys
+of *vmtwin-site.conf*(5), which describe the hosts, may stand in a unit file too.
 
 *prefer*
 	The host on which the VM should run when both hosts can run it. After a resynchronisation the VM moves back there, live if it can.
@@ -333,7 +296,7 @@ them, they must be the same there.
 	"custom-ga-command", which has no effect.
 
 	watchdog: from its next start the VM gets a watchdog device (i6300esb), unless it has one. The saved definition stays as it is. A
-	program in the guest must feed it, for example systemd with RuntimeWatchdogSec=120. Make that time longer than *lease_ms*: the
+	program in the guest must feed it, for example systemd with RuntimeWatchdogSec=120. Make that time longer than a fencing takes: the
 	guest may stall for so long when the other host fails. Windows has no driver for this device.
 
 *require_ping*

@@ -64,8 +64,14 @@ static int find_hosts(struct args *a, struct vt_fail *fail)
 static int build_conf(struct adopt *a, const struct args *g, const char *directory,
 		      const char *port, struct vt_fail *fail)
 {
-	struct vt_unitconf_value values[4];
+	struct vt_unitconf_value values[5];
+	struct vt_unitconf site;
 	size_t n = 0;
+	int rc = vt_unitconf_load_site(&site, VT_SITE_CONF, fail);
+	if (rc < 0 && rc != -ENOENT)
+		return rc;
+	if (rc == 0 && site.fast)
+		values[n++] = (struct vt_unitconf_value){"timing", "fast"};
 	values[n++] = (struct vt_unitconf_value){"directory", directory};
 	values[n++] = (struct vt_unitconf_value){"hosts", g->hosts};
 	if (strcmp(g->domain, g->unit) != 0)

@@ -76,6 +76,11 @@ void vt_key_hasten(const struct vt_key *key, void *holder)
 		put_number(key, field, key->fast);
 }
 
+bool vt_key_is_hastened(const struct vt_key *key, const void *holder)
+{
+	return key->fast && get_number(key, (const char *)holder + key->offset) == key->fast;
+}
+
 int vt_key_write(const struct vt_key *key, const void *holder, FILE *out)
 {
 	const char *field = (const char *)holder + key->offset;

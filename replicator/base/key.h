@@ -26,6 +26,7 @@ struct vt_key {
 	/* The default, as it would stand in a file. NULL: the field stays as it is. */
 	const char *preset;
 	uint32_t fast;	     /* of a time: what `timing = fast` makes of the default; 0: nothing */
+	bool of_site;	     /* it may stand in the site's file too */
 	bool always_written; /* else only if it differs from the default */
 
 	enum vt_key_kind kind;
@@ -51,6 +52,8 @@ struct vt_key {
 const char *vt_key_store(const struct vt_key *key, void *holder, const char *value);
 /* `timing = fast`. Also if the default stands in the file, where vmtwin create has put it. */
 void vt_key_hasten(const struct vt_key *key, void *holder);
+/* The field has what vt_key_hasten makes of the default. */
+bool vt_key_is_hastened(const struct vt_key *key, const void *holder);
 /* Writes the key's line, if it is due. 0; -EINVAL: no quotes can hold the text. */
 int vt_key_write(const struct vt_key *key, const void *holder, FILE *out);
 

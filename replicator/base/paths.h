@@ -8,9 +8,11 @@
 /* NAME.xml, where the VM's directory can't hold it: on DRBD */
 #define VT_DOMAIN_DIR VT_CONF_DIR "/domains"
 #define VT_HOST_CONF VT_CONF_DIR "/vmtwind.conf" /* the host's: vmtwind.conf(5) */
-#define VT_RUN_DIR "/run/vmtwin"		 /* NAME.sock, NAME.pid of each worker; root only */
-#define VT_LOG_DIR "/var/log/vmtwin"		 /* NAME.log: the unit's story */
-#define VT_ALERT_CONF VT_CONF_DIR "/alert.conf"	 /* vmtwin-alert.conf(5) */
+#define VT_SITE_NAME "site"
+#define VT_SITE_CONF VT_CONF_DIR "/" VT_SITE_NAME ".conf" /* vmtwin-site.conf(5) */
+#define VT_RUN_DIR "/run/vmtwin"		/* NAME.sock, NAME.pid of each worker; root only */
+#define VT_LOG_DIR "/var/log/vmtwin"		/* NAME.log: the unit's story */
+#define VT_ALERT_CONF VT_CONF_DIR "/alert.conf" /* vmtwin-alert.conf(5) */
 /* What everybody may read: docs/STATE.md. */
 #define VT_STATE_DIR "/run/vmtwin-watch"
 #define VT_STATE_FILE "state.json"
@@ -22,6 +24,7 @@
 #define VT_WITNESS_PATH VT_LIBEXEC_DIR "/vmtwin-witness"
 #define VT_VMDOWN_PATH VT_LIBEXEC_DIR "/vmtwin-vmdown"
 #define VT_READY_PATH VT_LIBEXEC_DIR "/vmtwin-ready"
+#define VT_SETUP_PATH VT_LIBEXEC_DIR "/vmtwin-setup"
 #define VT_VM_AGENT_PATH "/usr/lib/ocf/resource.d/vmtwin/vm"
 #define VT_CMAPCTL "/usr/sbin/corosync-cmapctl"
 #define VT_AUTHKEY "/etc/corosync/authkey"

@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -21,13 +20,13 @@ static int write_all(int fd, const char *bytes, size_t len)
 	return fsync(fd) < 0 ? -errno : 0;
 }
 
-static int replace(int dir, const char *name, const void *bytes, size_t len, bool public)
+static int replace(int dir, const char *name, const void *bytes, size_t len, mode_t mode)
 {
 	static const char temp[] = ".vmtwin.new";
 	unlinkat(dir, temp, 0); /* of an earlier attempt that was killed */
 	int fd = openat(dir, temp, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	int rc = fd < 0 ? -errno : write_all(fd, bytes, len);
-	if (rc == 0 && public && fchmod(fd, 0644) < 0)
+	if (rc == 0 && mode != 0600 && fchmod(fd, mode) < 0)
 		rc = -errno;
 	if (fd >= 0 && close(fd) < 0 && rc == 0)
 		rc = -errno;
@@ -42,15 +41,20 @@ static int replace(int dir, const char *name, const void *bytes, size_t len, boo
 
 int vt_replace_file(int dir, const char *name, const void *bytes, size_t len)
 {
-	return replace(dir, name, bytes, len, false);
+	return replace(dir, name, bytes, len, 0600);
 }
 
-int vt_publish_file(const char *dir, const char *name, const char *text)
+int vt_put_file(const char *dir, const char *name, const char *text, mode_t mode)
 {
 	int fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (fd < 0)
 		return -errno;
-	int rc = replace(fd, name, text, strlen(text), true);
+	int rc = replace(fd, name, text, strlen(text), mode);
 	close(fd);
 	return rc;
+}
+
+int vt_publish_file(const char *dir, const char *name, const char *text)
+{
+	return vt_put_file(dir, name, text, 0644);
 }

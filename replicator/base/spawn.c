@@ -21,6 +21,7 @@
 struct child_plan {
 	char *const *argv;
 	int keep_fd;   /* -1: none */
+	int stdin_fd;  /* 0: /dev/null */
 	int stdout_fd; /* -1: inherited */
 	int stderr_fd; /* -1: inherited */
 	int report_fd; /* takes errno if exec fails; closed by exec */
@@ -55,7 +56,7 @@ static void reset_signals(void)
 static void child_exec(const struct child_plan *plan)
 {
 	int null_fd = open("/dev/null", O_RDWR | O_CLOEXEC);
-	if (null_fd < 0 || dup2(null_fd, STDIN_FILENO) < 0)
+	if (null_fd < 0 || dup2(plan->stdin_fd > 0 ? plan->stdin_fd : null_fd, STDIN_FILENO) < 0)
 		return;
 	if (plan->silent && (dup2(null_fd, STDOUT_FILENO) < 0 || dup2(null_fd, STDERR_FILENO) < 0))
 		return;
@@ -189,8 +190,8 @@ static int finish(pid_t pid, int pipe_fd, char *out, size_t cap, uint64_t deadli
 	int pidfd = vt_pidfd_open(pid);
 	int rc = pidfd < 0 ? -errno : wait_end(pidfd, pipe_fd, out, cap, deadline_ns);
 	struct pollfd p = {.fd = pidfd, .events = POLLIN};
-	if (rc != 0)
-		kill(-pid, SIGKILL);
+	if (rc != 0 && kill(-pid, SIGKILL) < 0)
+		kill(pid, SIGKILL); /* it has no group of its own */
 	/* Stuck in the kernel (a disk that hangs) it does not even die: left to init (S7). */
 	bool over = rc == 0 || pidfd < 0 || poll(&p, 1, KILLED_MS) == 1;
 	int end = over ? reap(pid) : 0;
@@ -223,26 +224,29 @@ int vt_run(char *const argv[], int timeout_ms, char *out, size_t cap)
 	return rc;
 }
 
-static int run_to(char *const argv[], int timeout_ms, int out_fd, int error_fd, int keep_fd)
+int vt_run_with(char *const argv[], int timeout_ms, const struct vt_run_files *files)
 {
 	uint64_t deadline_ns = vt_boottime_in_ms(timeout_ms);
 	struct child_plan plan = {.argv = argv,
-				  .keep_fd = keep_fd,
-				  .stdout_fd = out_fd,
-				  .stderr_fd = error_fd,
-				  .new_group = true};
+				  .keep_fd = files->held,
+				  .stdin_fd = files->input,
+				  .stdout_fd = files->output,
+				  .stderr_fd = files->errors,
+				  .new_group = !files->terminal};
 	pid_t pid = spawn(&plan);
 	return pid > 0 ? finish(pid, -1, NULL, 0, deadline_ns) : pid;
 }
 
 int vt_run_to(char *const argv[], int timeout_ms, int out_fd, int error_fd)
 {
-	return run_to(argv, timeout_ms, out_fd, error_fd, -1);
+	const struct vt_run_files files = {.output = out_fd, .errors = error_fd};
+	return vt_run_with(argv, timeout_ms, &files);
 }
 
 int vt_run_holding(char *const argv[], int timeout_ms, int out_fd, int held_fd)
 {
-	return run_to(argv, timeout_ms, out_fd, out_fd, held_fd);
+	const struct vt_run_files files = {.output = out_fd, .errors = out_fd, .held = held_fd};
+	return vt_run_with(argv, timeout_ms, &files);
 }
 
 pid_t vt_spawn_to(char *const argv[], int out_fd)

@@ -3,8 +3,11 @@
 #ifndef VMTWIN_BASE_SPAWN_H
 #define VMTWIN_BASE_SPAWN_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <sys/types.h>
+
+#define ARGV(...) ((const char *const[]){__VA_ARGS__, NULL})
 
 /*
  * Ended children wait for waitpid from now on. A program whose starter ignored or blocked SIGCHLD
@@ -32,6 +35,13 @@ int vt_run_to(char *const argv[], int timeout_ms, int out_fd, int error_fd);
 /* The same with both going to out_fd. The child has held_fd too, a lock that is to last as long as
  * its work, also if this process is killed. */
 int vt_run_holding(char *const argv[], int timeout_ms, int out_fd, int held_fd);
+/* The same with all that can be chosen. */
+struct vt_run_files {
+	int input, held;    /* 0: none */
+	int output, errors; /* -1: inherited */
+	bool terminal;	    /* the child may ask on the terminal, and gets its Ctrl-C */
+};
+int vt_run_with(char *const argv[], int timeout_ms, const struct vt_run_files *files);
 /* Runs argv to its end, as a shell would: Ctrl-C is the child's business. Returns as vt_run. */
 int vt_run_along(char *const argv[]);
 /* As vt_spawn, detached, with its output and its errors going to out_fd. */

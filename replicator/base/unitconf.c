@@ -14,6 +14,7 @@
 #include "base/dir.h"
 #include "base/key.h"
 #include "base/nearest.h"
+#include "base/paths.h"
 #include "base/text.h"
 #include "base/timing.h"
 
@@ -35,7 +36,7 @@ static const struct vt_key keys[] = {
 	 .any_case = true,                        \
 	 __VA_ARGS__},
 #define VM_KEY(key, field, form, ...) {.name = (key), .syntax = VT_CONF_##form},
-#define SITE_KEY VM_KEY
+#define SITE_KEY(key, field, form, ...) {.name = (key), .syntax = VT_CONF_##form, .of_site = true},
 #include "base/unitkeys.h"
 };
 #define KEYS (sizeof keys / sizeof keys[0])
@@ -269,6 +270,20 @@ static int take_pair(void *ctx, unsigned line, const char *key, const char *valu
 	return set_pair(p, key, value);
 }
 
+static int need_hosts(const struct parser *p)
+{
+	if (p->seen[row_of("hosts")])
+		return 0;
+	return vt_fail(p->fail, -EINVAL,
+		       "%s: 'hosts' is missing; add a line such as: hosts = host1 host2", p->path);
+}
+
+static void hasten(struct vt_unitconf *conf)
+{
+	for (size_t row = 0; conf->fast && row < KEYS; row++)
+		vt_key_hasten(&keys[row], conf);
+}
+
 /* Those that depend on other keys. */
 static int fill_defaults(struct parser *p)
 {
@@ -281,10 +296,8 @@ static int fill_defaults(struct parser *p)
 			       "%s: 'directory' is missing; add a line such as: "
 			       "directory = /var/lib/libvirt/images/%s",
 			       p->path, c->name);
-	if (!p->seen[row_of("hosts")])
-		return vt_fail(p->fail, -EINVAL,
-			       "%s: 'hosts' is missing; add a line such as: hosts = host1 host2",
-			       p->path);
+	if (need_hosts(p) < 0)
+		return -EINVAL;
 	if (!store_line) {
 		size_t parent = (size_t)(strrchr(c->directory, '/') - c->directory);
 		int n = snprintf(c->store, sizeof c->store, "%.*s/.vmtwin/%s", (int)parent,
@@ -302,8 +315,7 @@ static int fill_defaults(struct parser *p)
 			       where(p, store_line ? store_line : directory_line, at, sizeof at));
 	if (!p->seen[row_of("domain")])
 		snprintf(c->domain, sizeof c->domain, "%s", c->name);
-	for (size_t row = 0; c->fast && row < KEYS; row++)
-		vt_key_hasten(&keys[row], c);
+	hasten(c);
 	return 0;
 }
 
@@ -334,6 +346,37 @@ int vt_unitconf_parse(struct vt_unitconf *conf, const char *name, const char *te
 	if (rc < 0)
 		return rc;
 	return fill_defaults(&p);
+}
+
+static int take_site_pair(void *ctx, unsigned line, const char *key, const char *value,
+			  struct vt_fail *fail)
+{
+	const struct parser *p = ctx;
+	size_t row = row_of(key);
+	if (row < KEYS && !keys[row].of_site)
+		return vt_fail(fail, -EINVAL,
+			       "%s:%u: '%s' is a setting of one unit; remove the line, and use "
+			       "`vmtwin set`",
+			       p->path, line, key);
+	return take_pair(ctx, line, key, value, fail);
+}
+
+int vt_unitconf_parse_site(struct vt_unitconf *conf, const char *text, const char *path,
+			   struct vt_fail *fail)
+{
+	struct parser p = {.conf = conf, .path = path, .fail = fail};
+	int rc = begin(&p, VT_SITE_NAME);
+	if (rc == 0)
+		rc = vt_unitconf_pairs(text, path, take_site_pair, &p, fail);
+	hasten(conf);
+	return rc < 0 ? rc : need_hosts(&p);
+}
+
+int vt_unitconf_load_site(struct vt_unitconf *conf, const char *path, struct vt_fail *fail)
+{
+	char text[VT_CONF_FILE_MAX];
+	int rc = vt_conf_read(path, text, sizeof text, fail);
+	return rc < 0 ? rc : vt_unitconf_parse_site(conf, text, path, fail);
 }
 
 int vt_unitconf_build(struct vt_unitconf *conf, const char *name,
@@ -404,7 +447,7 @@ static int write_conf(int fd, const struct vt_unitconf *conf)
 	fprintf(out, "# vmtwin unit %s, the same on both hosts; the keys: vmtwin-unit(5)\n",
 		conf->name);
 	for (size_t row = 0; row < KEYS && rc == 0; row++)
-		if (has_field(&keys[row]))
+		if (has_field(&keys[row]) && !(conf->fast && vt_key_is_hastened(&keys[row], conf)))
 			rc = vt_key_write(&keys[row], conf, out);
 	bool failed = ferror(out);
 	if (fclose(out) != 0 || failed || !text)

@@ -67,6 +67,10 @@ int vt_unitconf_load(struct vt_unitconf *conf, const char *dir, const char *name
 /* The same from text in memory (path is only for messages). */
 int vt_unitconf_parse(struct vt_unitconf *conf, const char *name, const char *text,
 		      const char *path, struct vt_fail *fail);
+/* The same two for the site's file. conf gets what a new unit would have: hosts and times. */
+int vt_unitconf_load_site(struct vt_unitconf *conf, const char *path, struct vt_fail *fail);
+int vt_unitconf_parse_site(struct vt_unitconf *conf, const char *text, const char *path,
+			   struct vt_fail *fail);
 /* The pairs of a unit's file, as vt_conf_parse, with what each value means: all who read such files
  * do it by this. */
 int vt_unitconf_pairs(const char *text, const char *path, vt_conf_pair pair, void *ctx,

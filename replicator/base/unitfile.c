@@ -66,6 +66,13 @@ static int edit_key(void *ctx, const char *key, const char *value, struct vt_fai
 				      : vt_fail(fail, -EINVAL, "the unit's file would be too long");
 }
 
+int vt_unitfile_put(char *text, const char *key, const char *value, struct vt_fail *fail)
+{
+	if (vt_text_look(value, NULL) != VT_TEXT_OK || strpbrk(value, "\r\n"))
+		return vt_fail(fail, -EINVAL, "the value of %s is not one line of text", key);
+	return edit_key(text, key, value, fail);
+}
+
 typedef int (*take_change)(void *ctx, const char *key, const char *value, struct vt_fail *fail);
 
 static int each_change(const char *changes, take_change take, void *ctx, struct vt_fail *fail)

@@ -17,8 +17,10 @@ int vt_unitfile_check_changes(const char *changes, struct vt_fail *fail);
  * after, else negative errno with fail. path: for messages. */
 int vt_unitfile_edit(char *text, const char *unit, const char *path, const char *changes,
 		     struct vt_fail *fail);
-/* The same for the file in dir: complete or not at all, and durable. 1: changed, 0: it says so
- * already; or negative errno with fail. */
+/* One change of such a text, or of another file with that syntax. Its meaning is not checked. */
+int vt_unitfile_put(char *text, const char *key, const char *value, struct vt_fail *fail);
+/* vt_unitfile_edit for the file in dir: complete or not at all, and durable. 1: changed, 0: it says
+ * so already; or negative errno with fail. */
 int vt_unitfile_set(const char *dir, const char *unit, const char *changes, struct vt_fail *fail);
 int vt_unitfile_set_mode(const char *dir, const char *unit, enum vt_mode mode,
 			 struct vt_fail *fail);

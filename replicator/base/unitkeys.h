@@ -8,13 +8,14 @@
  *   VM_KEY    Only vmtwin-config checks its value. The field is in struct cf_unit, functions are in
  *             crm-config/model/keys.c.
  *   SITE_KEY  The same, but it is about the hosts, so all files must agree. The field is in struct
- *             cf_site.
+ *             cf_site. Its place is the site's file, vmtwin-site.conf(5).
  *
  * Those two files define the three macros and include this one, so it has no include guard.
  */
 /* clang-format off */
 UNIT_KEY("directory", directory, TEXT, VT_KEY_TEXT(path_fault), .always_written = true)
-UNIT_KEY("hosts", hosts, LIST, .read = read_hosts, .write = write_hosts, .always_written = true)
+UNIT_KEY("hosts", hosts, LIST, .read = read_hosts, .write = write_hosts, .always_written = true,
+	 .of_site = true)
 UNIT_KEY("store", store, TEXT, VT_KEY_TEXT(path_fault), .always_written = true)
 UNIT_KEY("domain", domain, TEXT, VT_KEY_TEXT(domain_fault), .always_written = true)
 UNIT_KEY("mode", mode, WORDS,
@@ -22,7 +23,8 @@ UNIT_KEY("mode", mode, WORDS,
 	 .preset = "sync", .always_written = true)
 UNIT_KEY("port", port, WORDS, VT_KEY_NUMBER(1, 65535), .preset = "7790", .always_written = true)
 UNIT_KEY("timing", fast, WORDS,
-	 VT_KEY_CHOICE("must be normal or fast", "normal", "fast"), .preset = "normal")
+	 VT_KEY_CHOICE("must be normal or fast", "normal", "fast"), .preset = "normal",
+	 .of_site = true)
 UNIT_KEY("link_timeout_ms", link_timeout_ms, WORDS, VT_KEY_NUMBER(1000, 60000),
 	 .preset = "5000", .fast = VT_FAST_LINK_MS, .always_written = true)
 UNIT_KEY("lease_ms", lease_ms, WORDS, VT_KEY_NUMBER(5000, 600000),

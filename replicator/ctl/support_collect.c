@@ -399,6 +399,8 @@ int sp_collect(struct sp_job *j, struct vt_fail *fail)
 		rc = take_blanked(j, path, "unit.conf", path, vt_blank_unit);
 	if (rc == 0 && access(VT_HOST_CONF, F_OK) == 0)
 		rc = take_blanked(j, VT_HOST_CONF, "vmtwind.conf", VT_HOST_CONF, vt_blank_unit);
+	if (rc == 0 && access(VT_SITE_CONF, F_OK) == 0)
+		rc = take_blanked(j, VT_SITE_CONF, "site.conf", VT_SITE_CONF, vt_blank_unit);
 	if (rc == 0 && access("/var/log/vmtwind.out", F_OK) == 0)
 		rc = take_file(j, "/var/log/vmtwind.out", "vmtwind.log");
 	if (rc == 0 && access(VT_EVENTS_DIR "/" VT_EVENTS_FILE, F_OK) == 0)

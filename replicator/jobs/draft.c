@@ -43,7 +43,8 @@ int draft_begin(const struct job *job, struct draft *draft, const char *unit)
 int draft_try(struct job *job, const struct draft *draft, const char *unit)
 {
 	if (job_try(job, JOB_CALL_MS,
-		    ARGV(VMTWIN_CONFIG, "apply", "--dry-run", "--unit-dir", draft->dir, unit)) == 0)
+		    ARGV(VMTWIN_CONFIG, "apply", "--dry-run", "--site-conf", VT_SITE_CONF,
+			 "--unit-dir", draft->dir, unit)) == 0)
 		return EX_DONE;
 	/* The directory is gone when the message is read. */
 	size_t len = strlen(draft->dir);

@@ -12,6 +12,7 @@
 #define VMTWIN_JOBS_JOBS_H
 
 #include "base/progress.h"
+#include "base/spawn.h"
 #include "base/unitconf.h"
 #include "errand/ask.h"
 #include "pacemaker/ask.h"
@@ -28,7 +29,6 @@
 #define JOB_LOOK_MS 1000
 #define JOB_SLOW_LOOKS 20 /* after so many a guest that is shutting down is called slow */
 
-#define ARGV(...) ((const char *const[]){__VA_ARGS__, NULL})
 #define VIRSH(...) ARGV("/usr/bin/virsh", "--connect", LIBVIRT_URI, "--quiet", __VA_ARGS__)
 #define ERRAND(...) (&(const struct errand){.host = __VA_ARGS__})
 
