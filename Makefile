@@ -53,7 +53,7 @@ LIB := $(BUILD)/libvmtwin.a
 # For tests: the programs without their main(), and what unit tests share.
 TEST_LIB := $(BUILD)/libvmtwin-tests.a
 # Those that only other programs run.
-HELPERS := $(addprefix vmtwin-,worker fencewatch witness vmdown ready errands adopt jobs watch alert)
+HELPERS := $(addprefix vmtwin-,worker fencewatch witness vmdown ready errands adopt jobs setup watch alert)
 PROGRAMS := $(addprefix $(BUILD)/,vmtwind vmtwin vmtwin-config fence_vmtwin ra/mirror ra/vm $(HELPERS))
 UNIT_TESTS := $(patsubst %.c,$(BUILD)/%,$(UNIT_SRC))
 TOOLS := $(patsubst tests/tools/%.c,$(BUILD)/tests/%,$(wildcard tests/tools/*.c))
@@ -108,6 +108,7 @@ $(BUILD)/vmtwin-jobs: $(call objects_in,replicator/jobs)
 $(BUILD)/vmtwin: $(call objects_in,replicator/ctl)
 $(BUILD)/vmtwin-adopt: $(call objects_in,replicator/adopt)
 $(BUILD)/vmtwin-config: $(call objects_in,crm-config)
+$(BUILD)/vmtwin-setup: $(call objects_in,crm-config/setup)
 $(BUILD)/vmtwin-ready: $(call objects_in,crm-config/ready)
 $(BUILD)/ra/mirror: $(call objects_in,ra/mirror)
 $(BUILD)/ra/vm: $(call objects_in,ra/vm)
@@ -229,7 +230,7 @@ fuzz:
 MAN := $(patsubst docs/man/%.scd,$(BUILD)/man/%,$(wildcard docs/man/*.scd)) \
 	$(patsubst $(BUILD)/ra/%,$(BUILD)/man/ocf_vmtwin_%.7,$(filter $(BUILD)/ra/%,$(PROGRAMS)))
 .PHONY: check-ctl check-config check-plan check-import man install-man uninstall-man
-check-ctl: $(BUILD)/vmtwin $(BUILD)/vmtwin-alert $(BUILD)/vmtwin-watch $(BUILD)/vmtwin-config $(BUILD)/vmtwin-jobs $(BUILD)/vmtwind $(BUILD)/vmtwin-worker $(BUILD)/fence_vmtwin $(BUILD)/ra/mirror $(BUILD)/tests/ctl-replay $(BUILD)/tests/ctl-call $(BUILD)/tests/resync-begins
+check-ctl: $(BUILD)/vmtwin $(BUILD)/vmtwin-setup $(BUILD)/vmtwin-alert $(BUILD)/vmtwin-watch $(BUILD)/vmtwin-config $(BUILD)/vmtwin-jobs $(BUILD)/vmtwind $(BUILD)/vmtwin-worker $(BUILD)/fence_vmtwin $(BUILD)/ra/mirror $(BUILD)/tests/ctl-replay $(BUILD)/tests/ctl-call $(BUILD)/tests/resync-begins
 	tests/ctl/run.sh $(BUILD)
 check-config: $(BUILD)/vmtwin-config
 	tests/config/run.sh $(abspath $(BUILD))
@@ -340,6 +341,7 @@ soak-machines: guest
 	@packaging/deps machines
 	@$(MAKE) --no-print-directory deb $(NODE_TOOLS)
 	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak --release bookworm --release trixie
+	@for topic in setup grow; do VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak --release bookworm --release trixie $$topic || exit 1; done
 
 # ---- the watchdog on a real kernel ------------------------------------------------------------------
 .PHONY: check-watchdog

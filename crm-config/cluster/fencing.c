@@ -165,8 +165,7 @@ static void check_sides(const struct cf_facts *f, struct cf_findings *out)
 				       "votes it has alone = 1, witnesses = 0: neither side of a "
 				       "split knows that it is cut off, so fence_vmtwin refuses "
 				       "(unit %s does not have allow_unfenced); add a quorum "
-				       "device (`pcs quorum device add model net host=THIRD "
-				       "algorithm=ffsplit`) or a witness in vmtwind.conf",
+				       "device or a witness: `vmtwin setup` on both hosts",
 				       f->unit[i].name);
 		return;
 	}

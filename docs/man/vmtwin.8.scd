@@ -6,6 +6,7 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 
 # SYNOPSIS
 
+*vmtwin setup* [_HOST1_ _HOST2_] [options]++
 *vmtwin protect* _VM_ | --all [--dry-run] [options]++
 *vmtwin unprotect* _UNIT_ [--dry-run]++
 *vmtwin start* | *stop* | *restart* _UNIT_++
@@ -46,6 +47,40 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 
 A unit is one virtual machine whose directory is mirrored to a second host, write by write. *vmtwin* creates units, shows their state,
 and turns them back into ordinary VMs. Pacemaker starts and stops the VM, and decides where it runs.
+
+# CLUSTER AND FENCING
+
+*setup* [_HOST1_ _HOST2_]
+	Makes the cluster, its third vote and its fencing, adds what an existing cluster lacks, or lets a blank host join. Type it on both
+	hosts. On a terminal it asks for what the options leave open. It exits with 0 when this host's part is done. SETUP.md in
+	/usr/share/doc/vmtwin explains the choices.
+
+	*--quorum-device* _MACHINE_ | *--witness* _ADDRESS_ | *--bmc-alone*
+		The third vote: a machine with corosync-qnetd and ssh, an address that answers a ping, or none.
+
+	*--ssh-user* _NAME_
+		An account that may use sudo on that machine, or on the host that a blank one joins. Default: root.
+
+	*--bmc* _HOST_=_ADDRESS_, *--bmc-user* _NAME_, *--bmc-password-file* [_HOST_=]_FILE_
+		A host's BMC, and the login there. The password is the file's first line.
+
+	*--bmc-agent* _AGENT_, *--bmc-option* _NAME_=_VALUE_
+		The fence agent, and further options for it. An empty value removes an option. Default: fence_ipmilan with lanplus=1.
+
+	*--password-file* _FILE_
+		The password that the account hacluster gets. It is needed only while pcs cannot use both hosts.
+
+	*--cluster* _NAME_, *--ring* _ADDRESS_,_ADDRESS_
+		The name of a new cluster, and its networks before that of the hosts' names.
+
+	*--timing* fast|normal
+		See *vmtwin-unit*(5). Default: fast, or what an existing cluster has.
+
+	*--test-fencing*, *--no-test-fencing*
+		Reboots the other host by a fencing at the end, or does not offer that. No VM may run there.
+
+	*--dry-run*, *--yes*
+		Only checks and prints the plan; or asks for nothing but passwords.
 
 # JOBS
 
@@ -581,6 +616,6 @@ _PARENT_/.vmtwin/_UNIT_.fork-_DATE_-_TIME_/
 
 # SEE ALSO
 
-*vmtwind*(8), *vmtwin-config*(8), *vmtwin-unit*(5), *vmtwin-alert.conf*(5), *pcs*(8), *crm_mon*(8)
+*vmtwind*(8), *vmtwin-config*(8), *vmtwin-unit*(5), *vmtwin-site.conf*(5), *vmtwin-alert.conf*(5), *pcs*(8), *crm_mon*(8)
 
 TROUBLESHOOTING.md and GLOSSARY.md in /usr/share/doc/vmtwin.

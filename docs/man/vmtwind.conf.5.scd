@@ -28,7 +28,7 @@ witness:
 
 They would answer even on a host that is cut off.
 
-The file should be the same on both hosts. Each line is _key_ = _value_, in UTF-8. Empty lines and lines starting with # are ignored.
+*vmtwin setup --witness* writes that key. The file should be the same on both hosts. Each line is _key_ = _value_, in UTF-8. Empty lines and lines starting with # are ignored.
 Errors are logged and shown by *vmtwin status*; the witness then counts as unreachable. After a change restart vmtwind, on one host
 after the other: *systemctl restart vmtwind*.
 

@@ -50,10 +50,16 @@ static int by_config(const struct vt_command *cmd, int argc, char **argv)
 	return run_program("vmtwin-config", cmd, argc, argv);
 }
 
+static int by_setup(const struct vt_command *cmd, int argc, char **argv)
+{
+	return run_program("vmtwin-setup", cmd, argc, argv);
+}
+
 #define NAMED(id, word, program, text) \
 	const struct vt_command ctl_##id = {.name = (word), .summary = (text), .run = (program)}
 #define COMMAND(word, program, text) NAMED(word, #word, program, text)
 
+COMMAND(setup, by_setup, "make the cluster and its fencing, or add what they lack");
 COMMAND(adopt, by_adopt, "a step of protect: make a unit from a VM that libvirt knows");
 COMMAND(release, by_adopt, "undo adopt: give a unit's VM back to libvirt");
 COMMAND(protect, by_jobs, "mirror a VM to the other host, and let the cluster run it");

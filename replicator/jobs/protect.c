@@ -130,8 +130,8 @@ static int find_lacks(struct protect *p, const struct draft *draft)
 	p->twins = false;
 	bool lacks = job->view->fencing && job->view->fence_devices == 0;
 	if (lacks)
-		fputs("  the cluster has no fence device, and starts nothing without one: see "
-		      "README, Fencing\n",
+		fputs("  the cluster has no fence device, and starts nothing without one: run "
+		      "`vmtwin setup` on both hosts\n",
 		      stderr);
 	for (const struct errand *e = checks; e < checks + sizeof checks / sizeof *e; e++) {
 		int code = job_try_errand(job, e);

@@ -10,9 +10,9 @@
 
 # bmc_start DIRECTORY ADDRESS PASSWORD COMMAND...: returns when the BMC listens on port 623 of ADDRESS, which the caller has configured.
 # Its chassis runs `COMMAND... status|on|off`; status succeeds if the host is on. COMMAND is a program, and the BMC answers nobody until it
-# has ended. PASSWORD has at most 16 characters, and no quote or backslash. DIRECTORY/log has each "on" and "off", and what COMMAND printed.
+# has ended. PASSWORD has at most 16 characters, and no blank, quote or backslash. DIRECTORY/log has each "on" and "off", and what COMMAND printed.
 bmc_start() {
-	local directory address=$2 password=$3
+	local directory address=$2 secret=$3
 	mkdir -p "$1" && directory=$(realpath "$1") && bmc_stop "$directory" || return 1
 	shift 3
 	printf '%s\n' "$(declare -f bmc_chassis)" "power() { ${*@Q} \"\$1\" </dev/null >&2; }" 'bmc_chassis "$@"' >"$directory/chassis"
@@ -27,7 +27,7 @@ bmc_start() {
 		guid $(md5sum <<<"$address" | cut -c1-32)
 		endlan
 		chassis_control "bash $directory/chassis"
-		user 2 true "admin" "$password" admin 10 md5
+		user 2 true "admin" "$secret" admin 10 md5
 	TEXT
 	(
 		ipmi_sim -n -p -c "$directory/lan.conf" -f "$directory/commands" -s "$directory" </dev/null >>"$directory/log" 2>&1 &

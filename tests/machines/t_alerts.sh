@@ -41,9 +41,9 @@ not_ready() {
 
 fence_device() {
 	begin "fence device"
-	need "the switch cannot be reached" on host1 umount /run/lab/bell
+	need "a BMC cannot be reached" bmc_off host2
 	alarms 'fencing or witness' 'could not fence host2'
-	need "it can again" on host1 bash -c 'mount --bind /run/world/bell /run/lab/bell && pcs stonith cleanup power-host2'
+	need "it can again" bmc_on host2
 	ends 'could go on without the other'
 }
 

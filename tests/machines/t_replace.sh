@@ -2,22 +2,13 @@
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced after lib/session.sh
 # host2 is lost with its disk. docs/REPLACE-HOST.md is typed on a new machine, while the VM runs on host1.
 
-# No sshd in the machines: their disks are directories here.
-copy_from_host1() { # WORDS of an scp line
-	local from=${*: -2:1} to=${*: -1}
-	[[ $from = host1:/etc/* ]] && cp -r "$lab_dir/host1/${from#host1:}" "$lab_dir/host2$to"
-}
-
-lose_host2() { # whoever switches it on again finds nothing to boot
-	machine_kill host2 && mv "$lab_dir/host2" "$lab_dir/host2.lost"
-}
-booted_in_vain() { tail -n +$((power_line + 1)) "$world/power.log" | grep -q ' boot host2$' && machine_is_off host2; }
+lose_host2() { plug_pull host2 && mv "$lab_dir/host2" "$lab_dir/host2.lost"; }
 # The lost one may have got other addresses since it was installed: the new one has them, as the page says.
-new_host2() { # systemd-nspawn may leave some empty directories of that boot
-	machine_kill host2 && rm -rf "${lab_dir:?}/host2" && machine_make "$VT_RELEASE" host2 || return
+new_host2() {
+	machine_make "$VT_RELEASE" host2 || return
 	local file
 	for file in etc/hosts etc/systemd/network/10-host0.network; do cp "$lab_dir/host2.lost/$file" "$lab_dir/host2/$file" || return; done
-	machine_boot host2
+	plug_in host2
 }
 shows_state() { wait_for 60 eval 'host host1 "vmtwin status" | grep -qw '"$1"; }
 is_alone() { [[ "$(state_of host1)" == "ALONE green"* ]]; }
@@ -28,25 +19,22 @@ need "the VM writes" goes_on 10 120 # or its start after the move would count as
 scenario "lost host replaced"
 need "$scenario: host2 and its disk are gone" lose_host2
 need "$scenario: host1 goes on alone" wait_for 120 is_alone
-need "$scenario: the power switch has tried to boot it" wait_for 60 booted_in_vain
+need "host1 has ssh" ssh_install host1
 need "$scenario: a new machine with its name" new_host2
 typed=0
 while read -r -u 4 step where command; do
 	typed=$((typed + 1))
-	if [[ $command = scp* ]]; then
-		# shellcheck disable=SC2086 # words
-		need "$step, $where: $command" copy_from_host1 $command
-	elif [[ $command = "vmtwin status" ]]; then # orange is no success
+	if [[ $command = "vmtwin status" ]]; then # orange is no success
 		need "$step, $where: $command" shows_state "$([ "$step" = 1 ] && echo ALONE || echo SECOND)"
 	else
-		[[ $command != vmtwin-config* ]] || need "$scenario: host2 becomes green" becomes_green "$settle_limit_s"
+		[[ $command != "vmtwin check" ]] || need "$scenario: host2 becomes green" becomes_green "$settle_limit_s"
 		type_step "$step" "$where" "$command" || exit 1
 	fi
 	[[ $command = apt-get* ]] || continue
 	need "libvirt works in a container" libvirt_in_container host2
 	need "the network that the VM uses" host host2 "virsh net-start default && virsh net-autostart default"
 done 4< <(readme_steps "$repo/docs/REPLACE-HOST.md" | own_words)
-check "$scenario: all lines of the page were found" test "$typed" = 12
+check "$scenario: all lines of the page were found" test "$typed" = 5
 settled
 check "$scenario: the VM never stopped" same_vm
 need "$scenario: the VM moves to the new machine" type_line host1 "vmtwin move vm1 host2"

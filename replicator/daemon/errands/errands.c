@@ -223,6 +223,12 @@ static int can_move(struct task *t)
 	return EX_DONE;
 }
 
+static int for_setup(struct task *t)
+{
+	const char *const program = VT_SETUP_PATH;
+	return run(t, ARGV(program, "--errand", t->request->what));
+}
+
 static int begin(struct task *t)
 {
 	return relay_begin(&t->self->relays, t->request->text, t->out);
@@ -237,6 +243,7 @@ enum subject {
 	UNIT,
 	NEW_UNIT, /* the request has its file */
 	HOST,
+	SITE, /* the site's file names who may ask */
 };
 
 static const struct errand_row {
@@ -259,6 +266,10 @@ static const struct errand_row {
     {"release", release, UNIT, true},
     {"destroy", destroy, UNIT, true},
     {"can-move", can_move, HOST, false},
+    {"setup-meet", for_setup, SITE, false},
+    {"setup-boot", for_setup, SITE, false},
+    {"setup-idle", for_setup, SITE, false},
+    {"setup-off", for_setup, SITE, true},
     {"begin", begin, HOST, true},
     {"follow", follow, HOST, false},
 };
@@ -309,8 +320,20 @@ static int read_unit(struct task *t, bool new_unit)
 	return rc < 0 ? answer(t, EX_FAILED, fail.text) : -1;
 }
 
+static int run_for_site(struct task *t, const struct errand_row *e, uint32_t sender)
+{
+	struct vt_fail fail = {.text = "vmtwin setup has not run there"};
+	if (vt_unitconf_load_site(&t->conf, t->self->site_conf, &fail) < 0)
+		return answer(t, EX_FAILED, fail.text);
+	if (!is_of_pair(t->self, sender, &t->conf))
+		return answer(t, EX_FAILED, "only the site's two hosts may ask for this");
+	return e->run(t);
+}
+
 static int run_row(struct task *t, const struct errand_row *e, uint32_t sender)
 {
+	if (e->subject == SITE)
+		return run_for_site(t, e, sender);
 	int code = e->subject == HOST ? -1 : read_unit(t, e->subject == NEW_UNIT);
 	if (code >= 0)
 		return code;

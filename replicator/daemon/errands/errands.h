@@ -13,7 +13,7 @@
 #include "wire/nodelist.h"
 
 struct errands_host {
-	const char *name, *unit_dir;
+	const char *name, *unit_dir, *site_conf;
 	uint32_t node;
 	struct vt_nodes nodes; /* of the cluster */
 	struct relays relays;

@@ -70,6 +70,7 @@ int main(int argc, char **argv)
 	}
 	prctl(PR_SET_PDEATHSIG, SIGKILL);
 	s.self.name = argv[3];
+	s.self.site_conf = VT_SITE_CONF;
 	s.self.unit_dir = VT_UNIT_DIR;
 	/* That corosync is away, vmtwind logs. */
 	if (errand_group_join(&s.group, &fail) < 0)

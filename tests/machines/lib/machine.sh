@@ -19,17 +19,17 @@ machine_configure() { # HOST
 	rm -f "$root/var/lib/dbus/machine-id"
 	{
 		echo "127.0.0.1 localhost"
-		for other in host1 host2; do echo "$network.$(number_of "$other") $other"; done
+		echo "127.0.1.1 $1"
+		for other in host1 host2 host3; do [ "$other" = "$1" ] || echo "$network.$(number_of "$other") $other"; done
 	} >"$root/etc/hosts"
 	printf '[Match]\nName=host0\n[Network]\nAddress=%s/24\n' "$network.$(number_of "$1")" >"$root/etc/systemd/network/10-host0.network"
 	mkdir -p "$root/etc/systemd/system/multi-user.target.wants"
 	ln -sf /lib/systemd/system/systemd-networkd.service "$root/etc/systemd/system/multi-user.target.wants/"
-	install -m 755 "$test_home/fence_lab" "$root/usr/sbin/fence_lab"
 	cp "$(product_deb "$VT_RELEASE")"/*.deb "$root/root/"
 }
 
 machine_make() { # RELEASE HOST
-	tree_copy "$1" "$lab_dir/$2" && machine_configure "$2" && mkdir -p "$lab_dir/power/$2"
+	tree_copy "$1" "$lab_dir/$2" && machine_configure "$2"
 }
 
 # ---- power ---------------------------------------------------------------------------------------------------------------------
@@ -50,13 +50,14 @@ machine_run() { # HOST
 	export SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1
 	exec systemd-nspawn --quiet -D "$lab_dir/$1" --boot --register=no --keep-unit "--machine=$1" --network-bridge=br0 --capability=all \
 		--drop-capability=CAP_SYS_TIME,CAP_SYS_MODULE --bind=/dev/fuse --bind=/dev/net/tun \
-		"--bind=$world:/run/world" "--bind=$lab_dir/bell:/run/lab/bell" "--bind=$lab_dir/power/$1:/run/power" \
-		--console=pipe >>"$lab_dir/$1.console" 2>&1 </dev/null
+		"--bind=$world:/run/world" --console=pipe >>"$lab_dir/$1.console" 2>&1 </dev/null
 }
 
 # From switching on to off: a machine that reboots by itself is started again.
-machine_supply() { # HOST
+machine_supply() { # HOST SECONDS-OF-SELF-TEST ID
 	local rc=133
+	let_run "$2"
+	[ "$(cat "$lab_dir/$1.pid")" = "testing $3" ] || return 0
 	while [ $rc = 133 ]; do
 		power_log "boot $1"
 		machine_run "$1" &
@@ -73,21 +74,26 @@ machine_is_up() { on "$1" systemctl is-active --quiet multi-user.target; }
 # Pid of its init; fails if it is off.
 machine_init() { # HOST
 	local nspawn
-	nspawn=$(cat "$lab_dir/$1.pid" 2>/dev/null) && pgrep -P "$nspawn" -x systemd
+	nspawn=$(cat "$lab_dir/$1.pid" 2>/dev/null) && [[ $nspawn != testing* ]] && pgrep -P "$nspawn" -x systemd
+}
+
+machine_switch_on() { # HOST SECONDS-OF-SELF-TEST
+	local id=$SRANDOM
+	machine_is_off "$1" || return 0
+	echo "testing $id" >"$lab_dir/$1.pid"
+	setsid bash -c '. "$1/lib/session.sh"; machine_supply "${@:2}"' - "$machines_home" "$1" "$2" "$id" >>"$lab_dir/power.err" 2>&1 </dev/null &
 }
 
 machine_boot() { # HOST
-	if machine_is_off "$1"; then
-		echo 0 >"$lab_dir/$1.pid"
-		setsid bash -c '. "$1/lib/session.sh"; machine_supply "$2"' - "$machines_home" "$1" >>"$lab_dir/power.err" 2>&1 </dev/null &
-	fi
+	machine_switch_on "$1" 0
 	wait_for "$boot_limit_s" machine_is_up "$1" || { echo "$1 isn't up in $boot_limit_s s: $(tail -n 3 "$lab_dir/$1.console")"; return 1; }
 }
 
-# Dead at once, with all that runs in it, and off until machine_boot.
+# Dead at once, with all that runs in it, and off until machine_boot. Its BMC lives on; see plug_pull.
 machine_kill() { # HOST
 	local init
 	power_log "power-off $1"
+	! grep -qs ^testing "$lab_dir/$1.pid" || rm -f "$lab_dir/$1.pid"
 	init=$(machine_init "$1") || return 0
 	kill -KILL "$init" && wait_for 30 machine_is_off "$1"
 }

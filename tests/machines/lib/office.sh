@@ -29,9 +29,8 @@ office_configure() {
 
 office_make() {
 	local host
-	[ ! -e "$lab_dir/host3" ] || return 0
-	machine_make "$VT_RELEASE" host3 && machine_boot host3 || return 1
-	for host in host1 host2 host3; do echo "$network.3 host3 mail.example.org web.example.org" >>"$lab_dir/$host/etc/hosts"; done
+	[ ! -e "$world/office" ] || return 0
+	for host in host1 host2 host3; do echo "$network.3 mail.example.org web.example.org" >>"$lab_dir/$host/etc/hosts"; done
 	type_line host3 "DEBIAN_FRONTEND=noninteractive apt-get -y install $office_packages" && office_configure &&
 		host host3 "postconf mydestination=example.org inet_interfaces=all smtpd_peername_lookup=no && newaliases &&
 			systemctl restart postfix nginx prometheus"

@@ -2,9 +2,16 @@
 # shellcheck shell=bash disable=SC2016,SC2154 # expanded by other shells; common.sh's
 # The product as machines get it: built here, for their release.
 
-# A field of the package that lists others: their names, the first of alternatives.
+# A field of the package that lists others: their names, of alternatives the first that the release has.
 product_names() { # RELEASE FIELD
-	dpkg-deb -f "$(product_deb "$1")"/vmtwin_*.deb "$2" | sed 's/([^)]*)//g; s/|[^,]*//g; s/,/ /g' | tr -s ' \n' ' '
+	local choices name
+	dpkg-deb -f "$(product_deb "$1")"/vmtwin_*.deb "$2" | sed 's/([^)]*)//g' | tr ',|' '\n ' | while read -r -a choices; do
+		for name in "${choices[@]}"; do
+			[ ${#choices[@]} = 1 ] || tree_has "$1" "$name" || continue
+			printf '%s ' "$name"
+			break
+		done
+	done
 }
 
 product_deb() { echo "$machines_base/product/$1"; } # RELEASE: the directory where its package lies
@@ -13,6 +20,9 @@ released_dir() { echo "$machines_base/released/$1"; } # RELEASE: what `make inst
 readonly released=4d5b3be
 # What Debian installs with libvirt by recommendation, and its network `default` can't start without.
 readonly default_network_packages="dnsmasq-base iptables"
+
+# What README wants of the third machine.
+readonly third_packages="corosync-qnetd openssh-server sudo"
 
 # What docs/OPERATIONS.md speaks of. The programs for a UPS exclude each other.
 readonly operations_packages="ovmf swtpm-tools virtnbdbackup"
@@ -51,7 +61,7 @@ product_make() { # RELEASE
 		rm -rf "$to/deb"
 	fi
 	# shellcheck disable=SC2046,SC2086 # words
-	tree_download "$1" "$to"/vmtwin_*.deb $(product_names "$1" Recommends) $default_network_packages virtinst
+	tree_download "$1" "$to"/vmtwin_*.deb $(product_names "$1" Recommends) $default_network_packages virtinst $third_packages
 }
 
 released_commit() { git -c "safe.directory=$repo" -C "$repo" rev-parse -q --verify "$released^{commit}" 2>/dev/null; }

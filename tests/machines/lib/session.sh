@@ -7,7 +7,9 @@
 export VMTWIN_LAB_DIR=$machines_base
 # shellcheck source=SCRIPTDIR/../../lab/lib/test.sh
 . "$machines_home/../lab/lib/test.sh"
-for part in tree product machine power typing measure vm topic site office page; do
+# shellcheck source=SCRIPTDIR/../../lib/bmc.sh
+. "$machines_home/../lib/bmc.sh"
+for part in tree product machine power typing measure vm topic setup site office page; do
 	# shellcheck source=/dev/null
 	. "$machines_home/lib/$part.sh"
 done

@@ -37,8 +37,8 @@ site_goes_down() {
 		[ "$name" = "${stubborn:-}" ] || check "$what: $name shut down in order" test "$(of "$name" last_words)" = "SHUTDOWN HALT"
 	done
 	check "$what: nobody was fenced" nobody_fenced
-	need "$what: $first boots" machine_boot "$first"
-	let_run "$(short_or_long 0 30)"
+	machine_switch_on "$first" 0
+	let_run "$(short_or_long 0 60)"
 	need "$what: then the other one" machine_boot "$(other "$first")"
 	for name in $vms; do
 		check "$what: $name reads back" of "$name" read_back $((reads[$name] + 1)) 400
@@ -46,5 +46,6 @@ site_goes_down() {
 	done
 	settled
 	check "$what: all are green" wait_for 300 all_green
-	check "$what: nobody was fenced for it" nobody_fenced
+	# With the device's vote the first host does not wait for long: it fences the other one, which switches that on.
+	check "$what: no host that was on was fenced for it" nobody_fenced "$(short_or_long '' "$first")"
 }

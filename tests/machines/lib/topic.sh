@@ -66,7 +66,7 @@ orderly_move() {
 live_move() {
 	[ "$(guest_said) $(vm_host)" = " $secondary" ] || { echo "it runs on $(vm_host); the guest's log: $(guest_said)"; return 1; }
 }
-nobody_fenced() { ! tail -n +$((power_line + 1)) "$world/power.log" | grep -E 'request .*: (off|reboot) '; }
+nobody_fenced() { ! tail -n +$((power_line + 1)) "$world/power.log" | grep -E "BMC: (on|off) ${1:-}"; } # [HOST]
 
 keep_logs() { # DIRECTORY
 	local name

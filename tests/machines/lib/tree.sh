@@ -51,6 +51,8 @@ tree_apt() { # RELEASE ARGUMENT...
 		-o APT::Install-Recommends=false "${@:2}"
 }
 
+tree_has() { grep -qx "Package: $2" <(/usr/lib/apt/apt-helper cat-file "$(tree_dir "$1")"/var/lib/apt/lists/*_Packages*); } # RELEASE PACKAGE
+
 # Downloads what `apt-get install PACKAGE...` needs in a machine: a name, or a .deb file. Without the network if it is there already.
 tree_download() { # RELEASE PACKAGE...
 	local log=$machines_base/debs/$1.log

@@ -20,10 +20,12 @@ blocks() { # PAGE
 
 hosts_of() { [ "$1" = both ] && echo host1 host2 || echo "$1"; }
 
-# What a user puts in the place of README's words: the own power switch for IPMI. Recommendations are off in a machine
+# What a user puts in the place of README's words: these BMCs. Recommendations are off in a machine
 # (tree.sh), so the package's own are named, and those of libvirt that its default network needs.
 own_words() {
-	sed -e "s/ \.\/vmtwin_\*\.deb\$/& $(product_names "$VT_RELEASE" Recommends) $default_network_packages/" -e 's/fence_ipmilan ip=[^ ]* username=[^ ]* password=[^ ]* lanplus=1 pcmk_host_list=\(host.\)/fence_lab port=\1 pcmk_host_list=\1/'
+	sed -e "s/ \.\/vmtwin_\*\.deb\$/& $(product_names "$VT_RELEASE" Recommends) $default_network_packages/" \
+		-e "s/ip=10.0.0.10\(.\) /ip=$network.10\1 cipher=3 /" -e "s/password=\.\.\./password='$bmc_password'/" \
+		-e 's/^2 both vmtwin setup .*/& --bmc-option cipher=3/'
 }
 
 # What a user answers when asked.
@@ -34,8 +36,9 @@ answers() { # COMMAND
 	esac
 }
 
-# The longest is the installation on Debian 13, whose fence agents bring the clouds' Python libraries: a quarter of an hour on a busy machine.
+# The longest is the installation: a quarter of an hour on a busy machine.
 type_line() { # HOST COMMAND
+	[[ $2 != "vmtwin setup"* || $2 = *--yes* ]] || { setup_dialogue "$@"; return; }
 	answers "$2" | timeout 2400 bash -c '. "$1/lib/session.sh"; host "$2" "$3"' - "$machines_home" "$1" "$2"
 }
 

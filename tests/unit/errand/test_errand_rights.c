@@ -40,12 +40,14 @@ static void a_ticket_counts_once(void **state)
 }
 
 static char unit_dir[] = "/tmp/vmtwin-errands-XXXXXX";
+static char site_conf[sizeof unit_dir + 16];
 
 /* For an errand about the host, hosts is its text. */
 static bool is_refused(uint32_t sender, const char *what, const char *hosts, const char *why)
 {
 	static struct errands_host self = {.name = "a",
 					   .unit_dir = unit_dir,
+					   .site_conf = site_conf,
 					   .node = 1,
 					   .nodes = {.count = 3,
 						     .node = {{.id = 1, .name = "a"},
@@ -92,6 +94,22 @@ static void a_job_is_begun_only_for_the_pair_and_from_the_list(void **state)
 	assert_true(peer);
 }
 
+static void setup_is_answered_only_for_the_sites_hosts(void **state)
+{
+	(void)state;
+	snprintf(site_conf, sizeof site_conf, "%s/site", unit_dir);
+	assert_true(is_refused(2, "setup-boot", "", "has not run"));
+	FILE *file = fopen(site_conf, "we");
+	assert_non_null(file);
+	fputs("hosts = a b\n", file);
+	fclose(file);
+	bool third = is_refused(3, "setup-boot", "", "two hosts");
+	bool peer = is_refused(2, "setup-boot", "", "two hosts");
+	unlink(site_conf);
+	assert_true(third);
+	assert_false(peer);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -99,6 +117,7 @@ int main(void)
 	    cmocka_unit_test(a_ticket_counts_once),
 	    cmocka_unit_test(only_the_pair_and_only_the_list),
 	    cmocka_unit_test(a_job_is_begun_only_for_the_pair_and_from_the_list),
+	    cmocka_unit_test(setup_is_answered_only_for_the_sites_hosts),
 	};
 	int failed = mkdtemp(unit_dir) ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
 	rmdir(unit_dir);
