@@ -589,7 +589,7 @@ write.
 	vmtwin lost _HOST_
 
 Its single steps are *pcs stonith confirm* _HOST_, *pcs quorum unblock* and *vmtwin force-primary* _UNIT_. If a quorum device is away too,
-it lowers corosync's expected votes to 1. They rise again when the votes return.
+corosync counts only this host's vote, until the other host is back or corosync is restarted.
 
 If this host was being resynchronised when the other one was lost, *vmtwin status* shows whether it has kept an older copy, and how old
 that is. *force-primary* returns to it. Without an older copy, the VM will probably not start from this host's data.

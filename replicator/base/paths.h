@@ -27,6 +27,8 @@
 #define VT_SETUP_PATH VT_LIBEXEC_DIR "/vmtwin-setup"
 #define VT_VM_AGENT_PATH "/usr/lib/ocf/resource.d/vmtwin/vm"
 #define VT_CMAPCTL "/usr/sbin/corosync-cmapctl"
+/* `vmtwin lost` has taken the quorum device's vote out of the count; vmtwind puts it back */
+#define VT_VOTE_ASIDE VT_RUN_DIR "/vmtwind.vote-aside"
 #define VT_AUTHKEY "/etc/corosync/authkey"
 #define VT_CTL_SOCKET "vmtwind.ctl" /* in VT_RUN_DIR: the master's, for agents and commands */
 /* the same for releases that don't know that one: a libqb IPC service */

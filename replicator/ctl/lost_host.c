@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwin lost: does that host still answer? And fencing and quorum without it. */
 #include <errno.h>
+#include <fcntl.h>
 #include <poll.h>
 #include <string.h>
 #include <unistd.h>
@@ -130,6 +131,18 @@ static bool run(char *const argv[])
 	return vt_run(argv, PROGRAM_MS, said, sizeof said) == 0;
 }
 
+/* Corosync expects at least the votes of its members and its device, even of one that is away. */
+static bool count_alone(const char *host)
+{
+	struct vt_kv node;
+	if (ask_node(host, &node) != 0 || vt_kv_long(&node, "device", 0) == 0)
+		return run(ARGV(QUORUMTOOL, "-e", "1"));
+	int fd = open(VT_VOTE_ASIDE, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
+	return fd >= 0 && close(fd) == 0 &&
+	       run(ARGV(VT_CMAPCTL, "-s", "quorum.device.votes", "u32", "0")) &&
+	       run(ARGV(QUORUMTOOL, "-e", "1"));
+}
+
 /* The fencing comes first: with quorum, Pacemaker would begin one of its own and wait for that. */
 int lost_tell_cluster(const char *host)
 {
@@ -141,11 +154,9 @@ int lost_tell_cluster(const char *host)
 	printf("%s: counts as fenced\n", host);
 	if (gets_quorum(host, 0))
 		return EX_DONE;
-	/* The second is for a quorum device that is away too. Corosync raises the number again with
-	 * each vote that returns. */
 	if (!(run(ARGV(VT_CMAPCTL, "-s", "quorum.cancel_wait_for_all", "u8", "1")) &&
 	      gets_quorum(host, QUORUM_LOOKS)) &&
-	    !(run(ARGV(QUORUMTOOL, "-e", "1")) && gets_quorum(host, QUORUM_LOOKS)))
+	    !(count_alone(host) && gets_quorum(host, QUORUM_LOOKS)))
 		return vt_command_error(&ctl_lost, EX_FAILED,
 					"corosync gives this host no quorum without %s; see "
 					"`corosync-quorumtool -s`, and try again",

@@ -10,7 +10,7 @@ replay_start() {
 	holders+=("$DAEMON_PID")
 	read -r -t 10 _ <&"${DAEMON[0]}" || { fail "ctl-replay does not start"; return 1; }
 	printf 'rc=0\n' | tee "$replay_dir/start" "$replay_dir/stop" >"$replay_dir/force"
-	node_is
+	node_is member=0
 }
 node_is() { printf '%s\n' "$@" rc=0 self=h1 member=0 quorate=1 missing=1 >"$replay_dir/node"; } # KEY=VALUE...: of h2
 replay_stop() { kill "$DAEMON_PID" && wait "$DAEMON_PID" 2>/dev/null; }

@@ -15,7 +15,7 @@ add_bmcs() {
 		on host1 bash -c 'pcs stonith level add 1 "$1" "power-$1" && pcs stonith level add 2 "$1" twin' - $host || return 1
 	done
 }
-has_three_votes() { quiet_on "$1" corosync-quorumtool -s | grep -q '^Expected votes: *3'; }
+has_three_votes() { quiet_on "$1" corosync-quorumtool -s | grep -q '^Total votes: *3'; }
 
 need "BMCs are level 1" add_bmcs
 need "vm1 is ready" vm1_ready
@@ -47,5 +47,10 @@ check "the VM reads back" read_back $((reads + 1))
 lab mend "$lab_name" all
 returns host2
 check "vm1 is ready" vm1_ready
-check "all votes count again" wait_for 60 has_three_votes host1
+for host in host1 host2; do
+	check "$host counts all votes again" wait_for 60 has_three_votes $host
+done
+lab fence-mode "$lab_name" fail
+need "host1 dies with its BMC" dies host1
+check "host2 takes over by itself" read_back $((reads + 2)) 180
 check "$(verdict)" nothing_lost

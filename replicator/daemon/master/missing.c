@@ -107,6 +107,7 @@ void ma_node_reply(struct ma_master *m, const struct vt_kv *request, struct vt_k
 	vt_kv_add(reply, "self", "%s", m->self_name);
 	vt_kv_add(reply, "member", "%d", ma_is_member(m, node->id));
 	vt_kv_add(reply, "quorate", "%d", m->quorate);
+	vt_kv_add(reply, "device", "%d", m->timing.device);
 	vt_kv_add(reply, "missing", "%u", m->nodes.count - m->member_nodes);
 	for (unsigned ring = 0; ring < node->rings; ring++)
 		if (node->ip[ring][0])

@@ -164,6 +164,22 @@ static void unmark(struct ma_survivor *s)
 	s->unmarked = true;
 }
 
+static void on_vote_back(struct ma_master *m, void *arg, int result)
+{
+	(void)arg;
+	if (result == 0 && unlink(VT_VOTE_ASIDE) == 0)
+		vt_log(VT_NOTICE, NULL, "%s is back: the quorum device's vote counts again",
+		       peer_name(m));
+}
+
+/* Both hosts together have quorum with or without it. */
+static void put_vote_back(struct ma_master *m)
+{
+	const char *argv[] = {VT_CMAPCTL, "-s", "quorum.device.votes", "u32", "1", NULL};
+	if (m->member_nodes > 1 && access(VT_VOTE_ASIDE, F_OK) == 0)
+		ma_job_start(m, (char *const *)(uintptr_t)argv, PROGRAM_MS, on_vote_back, NULL);
+}
+
 /* A helper reads the stores, whose disks may hang: early, for people, and again to decide. */
 static void on_tick(void *data)
 {
@@ -177,6 +193,7 @@ static void on_tick(void *data)
 	vc_seen_since(&s->quorate_ns, m->quorate, vt_boottime_ns());
 	if (m->member_nodes > 1 || (s->quorate_ns && age_s(s->quorate_ns) >= MARK_S))
 		unmark(s);
+	put_vote_back(m);
 	bool due = lasts && (!s->looked || ma_survivor_left_s(m) == 0);
 	if (!due || ma_job_ask(m, (char *const *)(uintptr_t)argv, PROGRAM_MS, on_looked, NULL) < 0)
 		ma_survivor_start(m);
