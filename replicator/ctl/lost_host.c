@@ -20,8 +20,6 @@
 #define PROBE_MS 1500
 #define QUORUM_LOOKS 5
 
-#define ARGV(...) ((char *const *)(const char *const[]){__VA_ARGS__, NULL})
-
 static int ask_node(const char *host, struct vt_kv *node)
 {
 	struct vt_kv request;
@@ -52,7 +50,8 @@ static bool reaches_quorum_device(void)
 {
 	char said[4096] = "";
 	return access(QDEVICE_SOCKET, F_OK) == 0 &&
-	       vt_run(ARGV(QDEVICE_TOOL, "-s"), LOST_ANSWER_MS, said, sizeof said) == 0 &&
+	       vt_run((char *const *)ARGV(QDEVICE_TOOL, "-s"), LOST_ANSWER_MS, said, sizeof said) ==
+		   0 &&
 	       strstr(said, "\tConnected\n");
 }
 
@@ -125,10 +124,10 @@ static bool gets_quorum(const char *host, int looks)
 	return true;
 }
 
-static bool run(char *const argv[])
+static bool run(const char *const argv[])
 {
 	char said[256];
-	return vt_run(argv, PROGRAM_MS, said, sizeof said) == 0;
+	return vt_run((char *const *)argv, PROGRAM_MS, said, sizeof said) == 0;
 }
 
 /* Corosync expects at least the votes of its members and its device, even of one that is away. */

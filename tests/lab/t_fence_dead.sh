@@ -25,7 +25,8 @@ for who in secondary primary $(short_or_long "" restart); do
 	case $who in
 	primary) check "$who: start does not wait in vain" says 1 "vmtwin lost $dead. on $left" on "$left" timeout 60 vmtwin start vm1 ;;
 	restart)
-		need "$who: vmtwind is killed" lab service "$lab_name" "$left" kill vmtwind
+		need "$who: vmtwind is stopped" each "$left" stop vmtwind
+		need "$who: and started" each "$left" start vmtwind
 		need "$who: the next one has no token" soon_tells "$left" explain "token: none"
 		need "$who: it names the way out too" soon_tells "$left" status "vmtwin lost $dead"
 		loss="is restarted"
