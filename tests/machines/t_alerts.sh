@@ -171,7 +171,6 @@ dead_host() {
 	need "as before" type_line host1 "vmtwin set vm1 mode=sync && pcs property set stonith-action="
 }
 
-ln -f "$lab_dir/bell" "$world/bell"
 type_step "less patience" both "sed -i /^patience_s/d /etc/vmtwin/alert.conf; echo 'patience_s = $patience_s' >>/etc/vmtwin/alert.conf" || exit 1
 for part in ${VT_PARTS:-paused away not_ready fence_device witness down differences space_and_stall one_copy_without_mail_server \
 	sender_dies across_a_reboot dead_host}; do
