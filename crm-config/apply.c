@@ -27,7 +27,6 @@
 #include "crm-config/trial.h"
 #include "errand/ask.h"
 
-#define COROSYNC_CONF "/etc/corosync/corosync.conf"
 #define CHECK_LIMIT_MS 60000
 #define ERRAND_MS 5000
 #define OLDER "vmtwind on %s is of an older release, or does not run"
@@ -53,7 +52,7 @@ static const char help[] =
     "  --site                only fencing and properties, and no unit's resources\n"
     "  --unit-dir DIR        default " VT_UNIT_DIR "\n"
     "  --site-conf FILE      default " VT_SITE_CONF "; with --unit-dir: none\n"
-    "  --corosync-conf FILE  for the check; default " COROSYNC_CONF "\n"
+    "  --corosync-conf FILE  for the check; default " VT_COROSYNC_CONF "\n"
     "  --host-conf FILE      for the check; default " VT_HOST_CONF "\n\n"
     "Exit codes: 0 done, or nothing to do; 1 refused, nothing was changed; 2 wrong\n"
     "usage, or an input can't be read.\n";
@@ -514,7 +513,7 @@ static int run_apply(const struct vt_command *cmd, int argc, char **argv)
 		return vt_command_error(cmd, CF_EXIT_BAD, "out of memory");
 	a->cmd = cmd;
 	a->unit_dir = VT_UNIT_DIR;
-	a->corosync_conf = COROSYNC_CONF;
+	a->corosync_conf = VT_COROSYNC_CONF;
 	a->host_conf = VT_HOST_CONF;
 	const struct vt_option_into options[] = {{"dry-run", NULL, &a->dry_run},
 						 {"force", NULL, &a->force},

@@ -19,7 +19,6 @@
 #include "crm-config/model/model.h"
 #include "crm-config/host/gather.h"
 
-#define COROSYNC_CONF "/etc/corosync/corosync.conf"
 #define CIBADMIN "/usr/sbin/cibadmin"
 #define CIBADMIN_LIMIT_MS 20000
 
@@ -57,7 +56,7 @@ static const char help[] =
     "its connection to the other one: versions, clock, names, rings, disks, VMs,\n"
     "services. Nothing is changed. With UNIT: only the findings about these units and\n"
     "about the whole cluster.\n\n"
-    "  --corosync-conf FILE  default " COROSYNC_CONF "\n"
+    "  --corosync-conf FILE  default " VT_COROSYNC_CONF "\n"
     "  --cib FILE            output of `cibadmin -Q`; default: the running cluster's\n"
     "  --host-conf FILE      default " VT_HOST_CONF "\n"
     "  --unit-dir DIR        default " VT_UNIT_DIR "\n"
@@ -367,7 +366,7 @@ static int run_check(const struct vt_command *cmd, int argc, char **argv)
 	struct input *in = calloc(1, sizeof *in);
 	if (!in)
 		return vt_command_error(cmd, CF_EXIT_BAD, "out of memory");
-	in->corosync_path = COROSYNC_CONF;
+	in->corosync_path = VT_COROSYNC_CONF;
 	in->host_path = VT_HOST_CONF;
 	in->unit_dir = VT_UNIT_DIR;
 	const struct vt_option_into options[] = {{"corosync-conf", &in->corosync_path,

@@ -3,12 +3,9 @@
 #include <strings.h>
 
 #include "base/address.h"
-#include "base/hostconf.h"
 #include "base/unitfile.h"
 #include "crm-config/setup/setup.h"
 #include "system/probe.h"
-
-#define WITNESS_MS 3000
 
 static int put(struct setup *s, const char *key, const char *value)
 {
@@ -170,7 +167,7 @@ static int choose_witness(struct setup *s)
 				  "the witness %s is one of the two hosts; use a third machine, "
 				  "such as the router",
 				  value);
-	if (!vt_probe(&w, 1, WITNESS_MS))
+	if (!vt_probe(&w, 1, SETUP_WITNESS_MS))
 		return setup_fail(s,
 				  "the witness %s does not answer; give an address that both hosts "
 				  "reach",
@@ -186,9 +183,9 @@ static int choose_vote(struct setup *s)
 		return choose_witness(s);
 	if (!s->wish.bmc_alone || (!s->model.site.device_host[0] && !s->model.site.witness[0]))
 		return 0;
-	if (s->here == SETUP_PAIR)
+	if (s->here == SETUP_PAIR || s->model.site.witness[0])
 		return setup_fail(s, "the site has a third vote, and this command removes nothing; "
-				     "leave --bmc-alone out");
+				     "see \"Changes\" in docs/SETUP.md");
 	return put(s, "witness", "");
 }
 
@@ -197,12 +194,11 @@ static int choose_vote(struct setup *s)
 static int check_fencing(struct setup *s)
 {
 	const struct cf_site *site = &s->model.site;
-	struct vt_hostconf conf;
 	bool power = has_power(s, s->self) && has_power(s, s->peer);
-	if (vt_hostconf_load(&conf, VT_HOST_CONF, &s->fail) < 0)
+	if (vt_hostconf_load(&s->host_conf, VT_HOST_CONF, &s->fail) < 0)
 		return -EINVAL;
-	if (cf_model_fences_itself(&s->model) && s->cib.others > 0 && !conf.self_fence &&
-	    !conf.watchdog[0])
+	if (cf_model_fences_itself(&s->model) && s->cib.others > 0 && !s->host_conf.self_fence &&
+	    !s->host_conf.watchdog[0])
 		return setup_fail(s,
 				  "the cluster also runs %s, which a host that is cut off would "
 				  "not stop in time; first write `self_fence = yes` "

@@ -8,6 +8,7 @@
 
 #define PERSON_MS (15 * 60 * 1000) /* until somebody has typed the command on the other host */
 #define START_MS (5 * 60 * 1000)
+#define APPLY(...) ARGV("/usr/sbin/vmtwin-config", "apply", __VA_ARGS__)
 #define ADDR_WORD_MAX (HC_ADDR_MAX + 8)
 
 static int wait_for_person(struct setup *s, int (*done)(struct setup *s))
@@ -70,7 +71,7 @@ int setup_found_cluster(struct setup *s)
 		return setup_fail(s,
 				  "%s has the cluster already, which this host must join instead",
 				  s->peer);
-	int rc = s->there == SETUP_PAIR ? setup_write(s, COROSYNC_CONF, s->peer_corosync, 0644)
+	int rc = s->there == SETUP_PAIR ? setup_write(s, VT_COROSYNC_CONF, s->peer_corosync, 0644)
 					: run_cluster_setup(s);
 	s->here = SETUP_PAIR;
 	return rc < 0 ? rc : setup_read_corosync(s);
@@ -146,19 +147,42 @@ int setup_answer_meeting(struct setup *s)
 	return 0;
 }
 
+/* Never a longer one: workers may still run with a lease that is too short for it. */
 bool setup_token_is_due(struct setup *s)
 {
 	const struct cf_site *site = &s->model.site;
-	return s->here == SETUP_PAIR && s->wish.timing &&
-	       (site->fast ? s->corosync.token_ms > site->token_ms
-			   : s->corosync.token_ms < site->token_ms);
+	return s->wish.timing && site->fast && s->corosync.token_ms > site->token_ms;
+}
+
+/* In that file, or (NULL) in the running cluster. */
+static int set_token(struct setup *s, const char *file)
+{
+	char token[32];
+	snprintf(token, sizeof token, "token=%u", s->model.site.token_ms);
+	return setup_run(s, NULL,
+			 PCS("cluster", "config", "update", "totem", token,
+			     file ? "--corosync_conf" : NULL, file));
 }
 
 int setup_set_token(struct setup *s)
 {
-	char token[32];
-	snprintf(token, sizeof token, "token=%u", s->model.site.token_ms);
-	return setup_run(s, NULL, PCS("cluster", "config", "update", "totem", token));
+	return set_token(s, NULL);
+}
+
+int setup_preview(struct setup *s)
+{
+	static const char corosync[] = SETUP_DRAFT, site[] = SETUP_SCRATCH "/site.conf",
+			  host[] = SETUP_SCRATCH "/vmtwind.conf";
+	if (!s->running || s->cib.devices + s->cib.resources + s->cib.others == 0)
+		return 0;
+	if (setup_write(s, site, s->site, 0600) < 0 || setup_write_host_conf(s, host) < 0 ||
+	    setup_device_draft(s) < 0 || (setup_token_is_due(s) && set_token(s, corosync) < 0) ||
+	    setup_run(s, NULL,
+		      APPLY("--site", "--dry-run", "--site-conf", site, "--host-conf", host,
+			    "--corosync-conf", corosync)) < 0)
+		return -EINVAL;
+	printf("\nA trial on a copy of the cluster's configuration:\n%s", s->said);
+	return 0;
 }
 
 static int devices_run(struct setup *s)
@@ -183,7 +207,7 @@ static int devices_run(struct setup *s)
 
 int setup_apply(struct setup *s)
 {
-	if (setup_run(s, NULL, ARGV("/usr/sbin/vmtwin-config", "apply", "--site")) < 0)
+	if (setup_run(s, NULL, APPLY("--site")) < 0)
 		return -EIO;
 	return setup_wait(s, START_MS, devices_run);
 }

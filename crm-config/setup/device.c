@@ -116,23 +116,31 @@ int setup_certificate_install(struct setup *s)
 	return has_label(s, WAITING_DB LABEL) ? move(s, WAITING_DB, DB) : 0;
 }
 
-int setup_device_add(struct setup *s)
+int setup_device_draft(struct setup *s)
 {
-	static const char draft[] = SETUP_SCRATCH "/corosync.conf";
+	static const char draft[] = SETUP_DRAFT;
 	char text[VT_CONF_FILE_MAX], host[VT_HOST_NAME_MAX + 8], timeout[32], sync_timeout[32];
 	struct vt_cluster_timing t = cf_model_timing(&s->model);
 	snprintf(host, sizeof host, "host=%s", s->model.site.device_host);
 	snprintf(timeout, sizeof timeout, "timeout=%u", t.device_timeout_ms);
 	snprintf(sync_timeout, sizeof sync_timeout, "sync_timeout=%u", t.device_sync_ms);
-	if (setup_certificate_install(s) < 0 ||
-	    vt_conf_read(COROSYNC_CONF, text, sizeof text, &s->fail) < 0 ||
-	    setup_write(s, draft, text, 0600) < 0 ||
-	    setup_run(s, NULL,
-		      PCS("--corosync_conf", draft, "quorum", "device", "add", timeout,
-			  sync_timeout, "model", "net", host, "algorithm=ffsplit")) < 0 ||
-	    vt_conf_read(draft, text, sizeof text, &s->fail) < 0)
+	if (vt_conf_read(VT_COROSYNC_CONF, text, sizeof text, &s->fail) < 0 ||
+	    setup_write(s, draft, text, 0600) < 0)
 		return -EIO;
-	return setup_write(s, COROSYNC_CONF, text, 0644);
+	if (!setup_device_is_due(s))
+		return 0;
+	return setup_run(s, NULL,
+			 PCS("--corosync_conf", draft, "quorum", "device", "add", timeout,
+			     sync_timeout, "model", "net", host, "algorithm=ffsplit"));
+}
+
+int setup_device_add(struct setup *s)
+{
+	char text[VT_CONF_FILE_MAX];
+	if (setup_certificate_install(s) < 0 || setup_device_draft(s) < 0 ||
+	    vt_conf_read(SETUP_DRAFT, text, sizeof text, &s->fail) < 0)
+		return -EIO;
+	return setup_write(s, VT_COROSYNC_CONF, text, 0644);
 }
 
 static int both_have_vote(struct setup *s)

@@ -26,9 +26,10 @@ static int has_no_units(struct setup *s)
 	int count = vt_unit_files(VT_UNIT_DIR, &names), rc = 0;
 	if (count > 0 && !setup_exists(SETUP_JOINING))
 		rc = setup_fail(s,
-				"this host is not blank: it has the unit %s; `vmtwin destroy %s "
-				"--keep-data --force` removes that and keeps its files",
-				names[0], names[0]);
+				"this host is not blank: it has the unit %s. If `vmtwin status` on "
+				"%s shows that VM running there, `vmtwin destroy %s --keep-data "
+				"--force` removes it here",
+				names[0], s->peer, names[0]);
 	if (count >= 0)
 		vt_unit_files_free(names, count);
 	return rc;
@@ -37,7 +38,7 @@ static int has_no_units(struct setup *s)
 static int fits_place(struct setup *s)
 {
 	static struct cf_corosync conf; /* large */
-	const char *path = SETUP_SCRATCH COROSYNC_CONF;
+	const char *path = SETUP_SCRATCH VT_COROSYNC_CONF;
 	if (vt_conf_read(path, s->peer_corosync, sizeof s->peer_corosync, NULL) < 0)
 		return setup_fail(s,
 				  "%s has no cluster any more; remove " SETUP_JOINING
@@ -108,7 +109,7 @@ int setup_join_files(struct setup *s)
 	if (setup_run(s, NULL,
 		      ARGV(TAR, "-x", "-f", archive, "-C", "/", "--exclude=etc/vmtwin/units",
 			   "--exclude=etc/corosync/corosync.conf")) < 0 ||
-	    setup_flush(s) < 0 || setup_write(s, COROSYNC_CONF, s->peer_corosync, 0644) < 0)
+	    setup_flush(s) < 0 || setup_write(s, VT_COROSYNC_CONF, s->peer_corosync, 0644) < 0)
 		return -EIO;
 	return setup_run(s, NULL, SYSTEMCTL("restart", "vmtwind", "vmtwin-watch"));
 }

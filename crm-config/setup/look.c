@@ -16,10 +16,10 @@ int setup_read_corosync(struct setup *s)
 {
 	char text[VT_CONF_FILE_MAX];
 	memset(&s->corosync, 0, sizeof s->corosync);
-	int rc = vt_conf_read(COROSYNC_CONF, text, sizeof text, &s->fail);
+	int rc = vt_conf_read(VT_COROSYNC_CONF, text, sizeof text, &s->fail);
 	if (rc == -ENOENT)
-		return vt_fail(&s->fail, rc, COROSYNC_CONF " does not exist");
-	return rc < 0 ? rc : cf_corosync_parse(&s->corosync, text, COROSYNC_CONF, &s->fail);
+		return vt_fail(&s->fail, rc, VT_COROSYNC_CONF " does not exist");
+	return rc < 0 ? rc : cf_corosync_parse(&s->corosync, text, VT_COROSYNC_CONF, &s->fail);
 }
 
 /* A cluster that is stopped has its resources on the disk. */
@@ -152,12 +152,17 @@ int setup_look_here(struct setup *s)
 		return -EINVAL;
 	unsigned resources = s->cib.devices + s->cib.resources + s->cib.others;
 	s->here = setup_judge_cluster(rc == 0 ? &s->corosync : NULL, resources, s->self, s->peer);
+	if (s->here == SETUP_FOREIGN && s->corosync.node_count > 1)
+		return setup_fail(s,
+				  "this host's cluster does not have both %s and %s; give the "
+				  "names that `crm_node -l` lists, or none",
+				  s->host[0], s->host[1]);
 	if (s->here == SETUP_FOREIGN)
 		return setup_fail(s,
-				  "this host has a cluster with %u hosts and %u resources, which "
-				  "is not that of %s and %s; see `pcs config`. If you no longer "
-				  "need it, remove it yourself: `pcs cluster destroy`",
-				  s->corosync.node_count, resources, s->host[0], s->host[1]);
+				  "this host has a cluster of its own, with %u resources; see `pcs "
+				  "config`. If nothing needs it, remove it yourself: `pcs cluster "
+				  "destroy`",
+				  resources);
 	if (s->here != SETUP_PAIR) {
 		memset(&s->corosync, 0, sizeof s->corosync);
 		s->running = false;
@@ -196,10 +201,29 @@ static int get_password(struct setup *s)
 	return strcmp(again, s->password) == 0 ? 0 : setup_fail(s, "the two passwords differ");
 }
 
+/* A wrong name is not repeated: somebody may have given the password in its place. */
+static int find_files(struct setup *s)
+{
+	const struct setup_list *files = &s->wish.bmc_password_file;
+	if (s->wish.password_file && !setup_exists(s->wish.password_file))
+		return setup_fail(s, "--password-file names no file; write the password into one");
+	for (unsigned i = 0; i < files->count; i++) {
+		const struct setup_list one = {1, {files->item[i]}};
+		const char *own = setup_for_host(&one, s->self),
+			   *other = setup_for_host(&one, s->peer);
+		if (!setup_exists(own ? own : other ? other : files->item[i]))
+			return setup_fail(s,
+					  "--bmc-password-file names no file; write the password "
+					  "into one, and give FILE, %s=FILE or %s=FILE",
+					  s->host[0], s->host[1]);
+	}
+	return 0;
+}
+
 int setup_look(struct setup *s)
 {
 	if (setup_need_program(s, PCS_PATH, "pcs") < 0 || setup_look_here(s) < 0 ||
-	    find_addresses(s) < 0)
+	    find_files(s) < 0 || find_addresses(s) < 0)
 		return -EINVAL;
 	for (int i = 0; i < CF_HOSTS; i++)
 		if (setup_need_port(s, s->address[i], PCSD_PORT,

@@ -21,6 +21,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/hostconf.h"
 #include "base/paths.h"
 #include "base/spawn.h"
 #include "crm-config/cib/cib.h"
@@ -30,11 +31,12 @@
 #include "unit/command.h"
 
 #define COROSYNC_DIR "/etc/corosync"
-#define COROSYNC_CONF COROSYNC_DIR "/corosync.conf"
 #define CIB_FILE "/var/lib/pacemaker/cib/cib.xml"
 #define SETUP_SCRATCH VT_RUN_DIR "/setup"
+#define SETUP_DRAFT SETUP_SCRATCH "/corosync.conf"
 #define SETUP_JOINING VT_CONF_DIR "/.joining" /* exists until a join is complete */
 #define SETUP_CALL_MS (10 * 60 * 1000)
+#define SETUP_WITNESS_MS 3000
 #define SETUP_LINE_MAX 256
 #define SETUP_LIST_MAX 16
 
@@ -74,6 +76,7 @@ struct setup {
 	enum setup_found here, there;
 	struct cf_corosync corosync; /* empty unless here is SETUP_PAIR */
 	struct cf_cib cib;
+	struct vt_hostconf host_conf;
 	bool running;	 /* Pacemaker answers */
 	bool authorised; /* pcs may use both hosts */
 	char peer_corosync[VT_CONF_FILE_MAX];
@@ -154,6 +157,8 @@ int setup_look(struct setup *s);
 int setup_choose(struct setup *s);
 void setup_tell_site(const struct setup *s);
 void setup_tell_next(const struct setup *s);
+/* This host's vmtwind.conf with the site's witness. */
+int setup_write_host_conf(struct setup *s, const char *path);
 int setup_take_steps(struct setup *s);
 
 /* ---- bmc.c ---- */
@@ -174,6 +179,7 @@ int setup_device_check(struct setup *s);
 bool setup_certificate_is_due(struct setup *s);
 int setup_certificate_fetch(struct setup *s);
 int setup_certificate_install(struct setup *s);
+int setup_device_draft(struct setup *s); /* into SETUP_DRAFT, if it is due */
 int setup_device_add(struct setup *s);
 int setup_device_start(struct setup *s);
 
@@ -187,6 +193,8 @@ int setup_meet_peer(struct setup *s);
 int setup_answer_meeting(struct setup *s); /* the errand */
 bool setup_token_is_due(struct setup *s);
 int setup_set_token(struct setup *s);
+/* Shows what setup_apply would change in a running cluster, or why it would refuse. */
+int setup_preview(struct setup *s);
 int setup_apply(struct setup *s);
 
 /* ---- join.c ---- */

@@ -48,13 +48,20 @@ static bool witness_is_due(struct setup *s)
 		(s->wish.witness && !setup_file_is(VT_SITE_CONF, s->site)));
 }
 
-static int write_witness(struct setup *s)
+int setup_write_host_conf(struct setup *s, const char *path)
 {
 	char text[VT_CONF_FILE_MAX] = "";
+	const char *witness = s->model.site.witness;
 	int rc = vt_conf_read(VT_HOST_CONF, text, sizeof text, &s->fail);
 	if ((rc < 0 && rc != -ENOENT) ||
-	    vt_unitfile_put(text, "witness", s->model.site.witness, &s->fail) < 0 ||
-	    setup_write(s, VT_HOST_CONF, text, 0644) < 0)
+	    (witness[0] && vt_unitfile_put(text, "witness", witness, &s->fail) < 0))
+		return -EIO;
+	return setup_write(s, path, text, 0644);
+}
+
+static int write_witness(struct setup *s)
+{
+	if (setup_write_host_conf(s, VT_HOST_CONF) < 0)
 		return -EIO;
 	return setup_run(s, NULL, SYSTEMCTL("restart", "vmtwind"));
 }
@@ -136,10 +143,10 @@ static const struct step {
     {LEADS, "make the cluster", has_no_cluster, setup_found_cluster},
     {LEADS, "start the cluster on both hosts", start_is_due, setup_start_cluster},
     {LEADS, "compare the settings with the other host's", NULL, setup_meet_peer},
-    {LEADS, "change corosync's token", setup_token_is_due, setup_set_token},
+    {LEADS, "shorten corosync's token", setup_token_is_due, setup_set_token},
     {LEADS, "add the quorum device", setup_device_is_due, setup_device_add},
     {LEADS, "make sure that both hosts have its vote", has_device, setup_device_start},
-    {LEADS, "add the fence devices and levels that are missing", NULL, setup_apply},
+    {LEADS, "configure the fence devices and their levels", NULL, setup_apply},
 };
 #define STEPS (sizeof steps / sizeof steps[0])
 
@@ -198,11 +205,14 @@ int setup_take_steps(struct setup *s)
 	bool leads =
 	    s->me == 0 || (due == 0 && s->running && s->cib.devices > 0 && !setup_device_is_due(s));
 	setup_tell_site(s);
+	if (setup_preview(s) < 0)
+		return -EINVAL;
 	int rc = take(s, leads ? due | plan(s, LEADS) : due);
 	if (rc < 0 || s->wish.dry_run)
 		return rc;
 	if (!leads) {
-		printf("%s is prepared. The same command on %s does the rest:\n", s->self, s->peer);
+		printf("%s is prepared. The same command on %s does the rest%s:\n", s->self,
+		       s->peer, s->wish.test ? ", and reboots this host" : "");
 		setup_print_command(s);
 		return 0;
 	}

@@ -44,12 +44,8 @@ int setup_secret(struct setup *s, const char *file, const char *option, const ch
 	char text[4 * SETUP_LINE_MAX];
 	const char *secret = text;
 	if (file) {
-		/* Its name is not repeated: somebody may have given the password in its place. */
-		if (vt_conf_read(file, text, sizeof text, NULL) < 0)
-			return setup_fail(s,
-					  "%s must name a short text file that has the password of "
-					  "%s in its first line",
-					  option, what);
+		if (vt_conf_read(file, text, sizeof text, &s->fail) < 0)
+			return -EINVAL;
 		if (strncmp(text, VT_CONF_MARK, strlen(VT_CONF_MARK)) == 0)
 			secret += strlen(VT_CONF_MARK);
 	} else if (isatty(STDIN_FILENO)) {

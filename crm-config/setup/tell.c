@@ -45,6 +45,14 @@ void setup_tell_next(const struct setup *s)
 	const struct cf_model *m = &s->model;
 	printf("\nCluster and fencing are set up.%s\n",
 	       m->units ? "" : " `vmtwin protect VM` gives it a VM.");
+	/* Not before both hosts have the device's vote, so no step of this host can do it. */
+	if (m->site.device_host[0] && s->host_conf.witness.count > 0)
+		puts("A takeover still needs the witness too. Remove its line from " VT_HOST_CONF
+		     ",\nand run `systemctl restart vmtwind`, on one host after the other.");
+	if (s->wish.timing && strcmp(s->wish.timing, "normal") == 0 &&
+	    s->corosync.token_ms <= VT_FAST_TOKEN_MS)
+		puts("Only new units get the long times. For corosync and the present units, "
+		     "see\n\"A faster takeover\" in docs/FENCING.md.");
 	for (const struct cf_unit *u = m->unit; m->site.fast && u < m->unit + m->units; u++)
 		if (!u->conf.fast && !u->conf.drbd)
 			printf("%s still has the long times: `vmtwin set %s timing=fast`\n",

@@ -8,6 +8,7 @@
 
 #include "core/verdict.h"
 #include "crm-config/setup/setup.h"
+#include "system/probe.h"
 
 #define OFF_MS (4 * 60 * 1000)
 #define BOOT_MS (20 * 60 * 1000) /* a server tests its memory first */
@@ -67,10 +68,24 @@ static bool has_power_device(const struct setup *s)
 	return setup_bmc_of(s, s->peer)->agent[0];
 }
 
+/* Until the site's file is applied again, that device is for no host. */
+static void disarm(struct setup *s, const char *host)
+{
+	char id[VT_HOST_NAME_MAX + 8];
+	snprintf(id, sizeof id, "power-%s", host);
+	int rc = setup_run(s, NULL,
+			   ARGV("/usr/sbin/crm_resource", "--resource", id, "--set-parameter",
+				"pcmk_host_list", "--parameter-value", "wrong-bmc"));
+	printf("%s: the fence device %s %s\n", s->self, id,
+	       rc == 0 ? "is not used until it is corrected" : "is STILL in use");
+}
+
 static int tell_swapped(struct setup *s)
 {
 	const char *own = cf_power_option(setup_bmc_of(s, s->self), "ip");
 	const char *other = cf_power_option(setup_bmc_of(s, s->peer), "ip");
+	disarm(s, s->self);
+	disarm(s, s->peer);
 	bool on = setup_bmc_do(s, s->self, "on") == SETUP_ON;
 	return setup_fail(s,
 			  "the BMCs are swapped: the one at %s belongs to %s, so a fencing would "
@@ -102,6 +117,7 @@ static int prove_bmc(struct setup *s)
 	int rc = setup_wait(s, OFF_MS, bmc_has_noticed);
 	if (rc != -EAGAIN)
 		return rc;
+	disarm(s, s->peer);
 	return setup_fail(s,
 			  "%s was shut down, but the BMC at %s has not shown that it is its own. "
 			  "If the host is off, that address is wrong: switch it on, and run on "
@@ -116,6 +132,18 @@ static int has_booted(struct setup *s)
 	return setup_both_are_online(s);
 }
 
+static int fence(struct setup *s)
+{
+	if (setup_run(s, NULL, ARGV(VT_STONITH_ADMIN, "--reboot", s->peer)) == 0 &&
+	    !(has_bmc(s) && setup_bmc_do(s, s->peer, "status") == SETUP_OFF))
+		return 0;
+	return setup_fail(s,
+			  "the fencing has not booted %s; switch it on if it is off. `journalctl "
+			  "-t pacemaker-fenced` says why. A BMC's account needs the right to "
+			  "switch, and a slow BMC needs --bmc-option pcmk_reboot_timeout=40s",
+			  s->peer);
+}
+
 static int test(struct setup *s)
 {
 	if (has_bmc(s) && prove_bmc(s) < 0)
@@ -125,13 +153,10 @@ static int test(struct setup *s)
 		poll(NULL, 0, VC_RETURN_GRACE_MS);
 	if (!has_bmc(s) && setup_errand(s, "setup-idle") != 0)
 		return setup_fail(s, "%s was not fenced: %s", s->peer, s->said);
-	if (setup_run(s, NULL, ARGV("/usr/sbin/stonith_admin", "--reboot", s->peer)) < 0 ||
-	    (has_bmc(s) && setup_bmc_do(s, s->peer, "status") == SETUP_OFF))
-		return setup_fail(s,
-				  "the fencing has not booted %s; switch it on if it is off. "
-				  "`journalctl -t pacemaker-fenced` says why; the account in a BMC "
-				  "needs the right to switch",
-				  s->peer);
+	/* A BMC only switches on at first. It shows that it switches off while the host tests
+	 * itself. */
+	if (fence(s) < 0 || (has_bmc(s) && fence(s) < 0))
+		return -EIO;
 	if (setup_wait(s, BOOT_MS, has_booted) < 0)
 		return setup_fail(s,
 				  "%s was fenced, but is not back in the cluster with a new boot "
@@ -145,6 +170,12 @@ static int test(struct setup *s)
 
 static int may_test(struct setup *s)
 {
+	const struct vt_witness_conf *w = &s->host_conf.witness;
+	if (!s->wish.witness && w->count > 0 &&
+	    !vt_witness_reached(w, vt_probe(w->witness, w->count, SETUP_WITNESS_MS)))
+		return setup_fail(s,
+				  "the fencing cannot be tested now: this host needs its witness "
+				  "while it is alone, and that does not answer; see " VT_HOST_CONF);
 	if (!has_bmc(s) && has_power_device(s) && runs_no_vm(s) < 0)
 		return setup_fail(s, "the fencing cannot be tested while VMs run on this host, "
 				     "which a wrong device would switch off; shut them down, or "

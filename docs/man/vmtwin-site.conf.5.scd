@@ -34,7 +34,8 @@ such as pcmk_reboot_timeout=40s for a slow BMC.
 	is needed for corosync.conf.
 
 *token_ms*
-	corosync's token timeout, 1000 to 30000: a host that is silent for this time counts as gone. Default: 3000.
+	corosync's token timeout, 1000 to 30000: a host that is silent for this time counts as gone. Default: 3000, or 1000
+	with *timing* = fast.
 
 *witness*
 	What shows which host is cut off when the two do not hear each other. *qdevice:*_HOST_ is a quorum device on the machine _HOST_

@@ -12,7 +12,6 @@
 #include "ipc/client.h"
 #include "system/probe.h"
 
-#define STONITH_ADMIN "/usr/sbin/stonith_admin"
 #define QUORUMTOOL "/usr/sbin/corosync-quorumtool"
 #define QDEVICE_TOOL "/usr/sbin/corosync-qdevice-tool"
 #define QDEVICE_SOCKET "/run/corosync-qdevice/corosync-qdevice.sock"
@@ -145,7 +144,7 @@ static bool count_alone(const char *host)
 /* The fencing comes first: with quorum, Pacemaker would begin one of its own and wait for that. */
 int lost_tell_cluster(const char *host)
 {
-	if (!run(ARGV(STONITH_ADMIN, "--confirm", host)))
+	if (!run(ARGV(VT_STONITH_ADMIN, "--confirm", host)))
 		return vt_command_error(&ctl_lost, EX_FAILED,
 					"Pacemaker's fencer has not accepted that %s is off; see "
 					"`pcs status`, and try again",

@@ -53,9 +53,9 @@ check "the risk of BMCs alone is said" says 0 "RISK: a BMC loses power" host hos
 check "and that of a witness" says 0 "RISK: a witness cannot choose" host host1 "$setup --witness $network.254 --dry-run"
 
 need "Debian's cluster gets a resource" host host1 "pcs resource create mine ocf:pacemaker:Dummy"
-refuses "has a cluster with 1 hosts and 1 resources" "$setup --quorum-device host3"
+refuses "a cluster of its own, with 1 resources" "$setup --quorum-device host3"
 need "it is stopped" on host1 systemctl stop pacemaker
-refuses "has a cluster with 1 hosts and 1 resources" "$setup --quorum-device host3"
+refuses "a cluster of its own, with 1 resources" "$setup --quorum-device host3"
 need "it is started" on host1 systemctl start pacemaker
 need "the resource is deleted" wait_for 60 on host1 cibadmin --delete --xpath '//primitive'
 
@@ -73,6 +73,8 @@ type_step "$scenario" both "vmtwin setup $(bmcs host2 host1) $login --yes" || ex
 check "$scenario: no test where a VM runs" says 1 "the VM vm1 runs there" host "$secondary" "vmtwin setup --test-fencing --yes"
 said=$(host "$primary" "vmtwin setup --test-fencing --yes" 2>&1)
 need "$scenario: the test finds them" says 0 "the BMCs are swapped" echo "$said"
+need "$scenario: level 2 is left" says 0 "^twin$" on "$primary" stonith_admin --list "$secondary"
+check "$scenario: the wrong BMC is out of use" not says 0 power- on "$primary" stonith_admin --list "$secondary"
 settled
 type_step "$scenario" both "$(sed -n 's/.*run on both hosts: `\(.*\)`.*/\1/p' <<<"$said") --yes" || exit 1
 need "$scenario: after its advice the test passes" says 0 "The fencing of $secondary works" host "$primary" "vmtwin setup --test-fencing --yes"
