@@ -56,6 +56,15 @@ static const struct pacemaker_failure *failure_of(const struct pacemaker_view *v
 	return found;
 }
 
+/* Pacemaker forgets a failure before it tries a device again, and a dead BMC takes long to fail. */
+static bool is_being_tried(const struct pacemaker_view *v, const struct cf_device *d)
+{
+	for (const struct pacemaker_resource *r = v->resource; r < v->resource + v->resources; r++)
+		if (strcmp(r->id, d->id) == 0 && strcmp(r->pending, "Starting") == 0)
+			return cf_dies_with_host(d);
+	return false;
+}
+
 static int rank(const struct cf_device *d)
 {
 	return cf_dies_with_host(d) ? 0 : d->vmtwin ? 1 : 2;
@@ -90,10 +99,15 @@ static const struct cf_device *check_devices(const struct rd_cluster *c, struct 
 				      "(%s); "
 				      "repair the device first",
 				      c->self, c->peer, f->task, d->id, f->node, f->reason);
+		else if (is_being_tried(c->now, d))
+			vt_ready_note(&broken, VT_READY_NO, VT_READY_CLUSTER, "",
+				      "%s could not fence %s: the device %s has not answered yet",
+				      c->self, c->peer, d->id);
 		else if (!best || rank(d) > rank(best))
 			best = d;
 	}
-	if (!best)
+	/* A site that has more than BMCs promises to survive a pulled plug. */
+	if (!best || (cf_dies_with_host(best) && !cf_bmc_only(c->facts, c->peer)))
 		vt_ready_merge(out, &broken);
 	return best;
 }

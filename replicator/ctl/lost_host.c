@@ -10,6 +10,7 @@
 #include "base/spawn.h"
 #include "ctl/lost.h"
 #include "ipc/client.h"
+#include "system/names.h"
 #include "system/probe.h"
 
 #define QUORUMTOOL "/usr/sbin/corosync-quorumtool"
@@ -65,6 +66,10 @@ static int still_answers(const char *host, const char *how, const char *where)
 static int check_networks(const char *host, const struct vt_kv *node, const struct sv_list *list)
 {
 	const char *key, *address;
+	char named[VT_WITNESS_TEXT];
+	/* The cluster's only ring may be a direct cable. */
+	if (vt_names_getaddrinfo(host, VT_FOUR_SIX, named, sizeof named) == 0 && answers_at(named))
+		return still_answers(host, "it answers at ", named);
 	for (size_t pos = 0; vt_kv_next(node, &pos, &key, &address);)
 		if (strcmp(key, "address") == 0 && answers_at(address))
 			return still_answers(host, "it answers at ", address);

@@ -58,6 +58,9 @@ lost_refuses() {
 	ip link set lo up && ip address add 192.0.2.2/32 dev lo # the test has a network namespace of its own
 	node_is address=192.0.2.1 address=192.0.2.2
 	expect 1 "h2 is not off: it answers at 192.0.2.2" "${lost[@]}"
+	node_is address=192.0.2.1
+	expect 1 "h2 is not off: it answers at 192.0.2.2" unshare --mount bash -c \
+		'echo "192.0.2.2 h2" >"$0" && mount --bind "$0" /etc/hosts && exec "$@"' "$work/hosts" "${lost[@]}"
 	node_is && without_h2 ring=0
 	expect 1 "on the data link of vm1" "${lost[@]}"
 	check "nothing was confirmed" test ! -e "$work/confirmed"

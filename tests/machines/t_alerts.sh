@@ -39,11 +39,21 @@ not_ready() {
 	ends 'ready to run vm1' 'ready to run vm2'
 }
 
+quorum_device() {
+	begin "quorum device"
+	need "it is stopped" on host3 systemctl stop corosync-qnetd
+	alarms 'fencing or witness' 'the quorum device gives no vote'
+	need "it is started" on host3 systemctl start corosync-qnetd
+	ends 'could go on without the other'
+}
+
+# A BMC alone would not survive a pulled plug.
 fence_device() {
 	begin "fence device"
-	need "a BMC cannot be reached" bmc_off host2
-	alarms 'fencing or witness' 'could not fence host2'
-	need "it can again" bmc_on host2
+	need "level 2 cannot run" on host1 mount --bind /bin/false /usr/sbin/fence_vmtwin
+	need "on either host" on host2 mount --bind /bin/false /usr/sbin/fence_vmtwin
+	alarms 'fencing or witness' 'could not fence host'
+	type_step "it can again" both "umount /usr/sbin/fence_vmtwin" || exit 1
 	ends 'could go on without the other'
 }
 
@@ -172,7 +182,7 @@ dead_host() {
 }
 
 type_step "less patience" both "sed -i /^patience_s/d /etc/vmtwin/alert.conf; echo 'patience_s = $patience_s' >>/etc/vmtwin/alert.conf" || exit 1
-for part in ${VT_PARTS:-paused away not_ready fence_device witness down differences space_and_stall one_copy_without_mail_server \
+for part in ${VT_PARTS:-paused away not_ready quorum_device fence_device witness down differences space_and_stall one_copy_without_mail_server \
 	sender_dies across_a_reboot dead_host}; do
 	"$part"
 done

@@ -133,6 +133,18 @@ static void a_bmc_dies_with_its_host(void **state)
 	assert_false(ready.bmc_only);
 }
 
+static void a_bmc_hides_no_trouble(void **state)
+{
+	(void)state;
+	runs(POWER "role='Starting' pending='Starting' " ON("host2") VM ON("host1") MIRROR, "",
+	     ON("host2"));
+	expect(VT_READY_NO, "the device power has not answered yet", "");
+	runs(WELL, "", ON("host2"));
+	add_twin();
+	cluster.twin_trouble = "a lease is not known";
+	expect(VT_READY_NO, "could not fence host1: a lease is not known", "");
+}
+
 /* 8.6 s are for noticing the loss, and for the start. */
 static void the_time_is_that_of_a_pulled_plug(void **state)
 {
@@ -211,6 +223,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test_setup(fencing_has_to_work, well),
 	    cmocka_unit_test_setup(a_bmc_dies_with_its_host, well),
+	    cmocka_unit_test_setup(a_bmc_hides_no_trouble, well),
 	    cmocka_unit_test_setup(the_time_is_that_of_a_pulled_plug, well),
 	    cmocka_unit_test_setup(errors_of_the_check_count, well),
 	    cmocka_unit_test_setup(quorum_after_the_loss, well),
