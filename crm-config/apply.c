@@ -248,8 +248,10 @@ static int merge(struct apply *a, struct vt_fail *fail)
 		rc = cf_fall_back(a->after, &a->m, fail);
 	if (rc == 0)
 		rc = follow(a, fail);
-	if (rc == 0)
+	if (rc == 0) {
+		cf_keep_disarmed(a->before, a->after);
 		cf_tell_ruled(stderr, a->after, wanted);
+	}
 	cf_owned_free(&owned);
 	xmlFreeDoc(wanted);
 	return rc;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "crm-config/cib/build.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -388,7 +389,8 @@ xmlDoc *cf_cib_build(const struct cf_model *m, const struct cf_wanted *wanted)
 		xmlUnlinkNode(topology);
 		xmlFreeNode(topology);
 	}
-	if (wanted->site && cf_fall_back(doc, m, NULL) < 0) {
+	/* Of a wrong value the caller hears when it checks the result. */
+	if (wanted->site && cf_fall_back(doc, m, NULL) == -ENOMEM) {
 		xmlFreeDoc(doc);
 		return NULL;
 	}

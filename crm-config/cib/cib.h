@@ -34,6 +34,9 @@
 /* Pacemaker's, when the CIB names none: it doesn't take the agent's */
 #define CF_OP_TIMEOUT_DEFAULT_MS 20000
 
+/* The pcmk_host_list of a device that has failed the test of vmtwin setup. */
+#define CF_WRONG_BMC "wrong-bmc"
+
 struct cf_device {
 	char id[CF_ID_MAX], agent[CF_ID_MAX];
 	bool vmtwin;   /* the agent is fence_vmtwin */

@@ -107,3 +107,19 @@ int cf_fall_back(xmlDoc *doc, const struct cf_model *m, struct vt_fail *fail)
 	free(cib);
 	return rc;
 }
+
+void cf_keep_disarmed(const xmlDoc *before, xmlDoc *after)
+{
+	static const char kind[] = "instance_attributes";
+	const xmlNode *resources = cf_section(before, "resources");
+	for (const xmlNode *was = resources ? resources->children : NULL; was; was = was->next) {
+		if (strcmp(cf_pair_value(was, kind, "pcmk_host_list"), CF_WRONG_BMC) != 0)
+			continue;
+		const xmlNode *is =
+		    cf_resource_of_id(cf_section(after, "resources"), vt_xml_attr(was, "id"));
+		xmlNode *hosts = cf_pair(vt_xml_child(is, kind), "pcmk_host_list");
+		if (hosts &&
+		    strcmp(cf_pair_value(was, kind, "ip"), cf_pair_value(is, kind, "ip")) == 0)
+			xmlSetProp(hosts, (const xmlChar *)"value", (const xmlChar *)CF_WRONG_BMC);
+	}
+}

@@ -12,5 +12,7 @@
  * get one short try. Values and levels that are there stay. 0, or negative errno with fail.
  */
 int cf_fall_back(xmlDoc *doc, const struct cf_model *m, struct vt_fail *fail);
+/* A device that has CF_WRONG_BMC in before keeps that in after, unless it gets another address. */
+void cf_keep_disarmed(const xmlDoc *before, xmlDoc *after);
 
 #endif

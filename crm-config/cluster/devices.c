@@ -167,6 +167,11 @@ void cf_check_devices(const struct cf_facts *f, struct cf_findings *out)
 	for (unsigned i = 0; i < f->cib->devices; i++) {
 		const struct cf_device *d = &f->cib->device[i];
 		bool used = cf_device_used(f, d);
+		if (strcmp(d->hosts, CF_WRONG_BMC) == 0)
+			cf_say(out, CF_WARNING,
+			       "fence device %s is not used, because its BMC has failed the test "
+			       "of vmtwin setup; on both hosts: `vmtwin setup --bmc HOST=ADDRESS`",
+			       d->id);
 		if (used)
 			check_actions(d, out);
 		if (!d->vmtwin || d->disabled)

@@ -6,6 +6,7 @@
  */
 #include "base/secret.h"
 #include "base/unitfile.h"
+#include "base/xml.h"
 #include "crm-config/setup/setup.h"
 
 #define BMC_DIR VT_CONF_DIR "/bmc"
@@ -230,6 +231,28 @@ enum setup_power setup_bmc_do(struct setup *s, const char *host, const char *act
 	return run_agent(s, setup_bmc_of(s, host), action);
 }
 
+/* An agent ignores an option that it does not know. */
+static int knows_options(struct setup *s, const char *agent, const struct cf_power *p)
+{
+	xmlDoc *doc = setup_try(s, NULL, ARGV(agent, "-o", "metadata")) == 0
+			  ? vt_xml_read(strchrnul(s->said, '<'))
+			  : NULL;
+	const xmlNode *known = doc ? vt_xml_child(xmlDocGetRootElement(doc), "parameters") : NULL;
+	int rc = 0;
+	for (const struct cf_option *o = p->option; known && o < p->option + p->options; o++) {
+		const xmlNode *n = known->children;
+		while (n && strcmp(vt_xml_attr(n, "name"), o->name) != 0)
+			n = n->next;
+		if (!n && strncmp(o->name, "pcmk_", 5) != 0)
+			rc = setup_fail(s,
+					"%s has no option '%s'; `pcs stonith describe %s` lists "
+					"its options",
+					p->agent, o->name, p->agent);
+	}
+	xmlFreeDoc(doc);
+	return rc;
+}
+
 /* With files of its own, so that a wrong password replaces no right one. They cannot be in /run,
  * where Debian lets no script run. */
 static int try_peers_bmc(struct setup *s)
@@ -240,7 +263,7 @@ static int try_peers_bmc(struct setup *s)
 	snprintf(path, sizeof path, "/usr/sbin/%s", p.agent);
 	if (setup_need_program(s, path, "of that fence agent") < 0 ||
 	    (uses_ipmitool(&p) && setup_need_program(s, IPMITOOL, "ipmitool") < 0) ||
-	    store_in(s, dir) < 0)
+	    knows_options(s, path, &p) < 0 || store_in(s, dir) < 0)
 		return -EINVAL;
 	set(&p, script_option(&p), files_of(s, dir, s->peer).script);
 	enum setup_power power = run_agent(s, &p, "status");

@@ -11,6 +11,7 @@
 #include "system/names.h"
 
 #define FIRST_MIRROR_PORT 7790
+#define PCSD_START_MS 60000
 
 int setup_read_corosync(struct setup *s)
 {
@@ -220,16 +221,24 @@ static int find_files(struct setup *s)
 	return 0;
 }
 
+static int both_have_pcsd(struct setup *s)
+{
+	for (int i = 0; i < CF_HOSTS; i++)
+		if (setup_need_port(s, s->address[i], PCSD_PORT,
+				    "pcs must be installed there, and its service must run: "
+				    "`systemctl enable --now pcsd`") < 0)
+			return -EAGAIN;
+	return 0;
+}
+
 int setup_look(struct setup *s)
 {
 	if (setup_need_program(s, PCS_PATH, "pcs") < 0 || setup_look_here(s) < 0 ||
 	    find_files(s) < 0 || find_addresses(s) < 0)
 		return -EINVAL;
-	for (int i = 0; i < CF_HOSTS; i++)
-		if (setup_need_port(s, s->address[i], PCSD_PORT,
-				    "install vmtwin and pcs there, and run `systemctl enable --now "
-				    "pcsd`") < 0)
-			return -EINVAL;
+	/* On a host that has just booted, pcsd is the last to start. */
+	if (setup_wait(s, s->here == SETUP_PAIR ? PCSD_START_MS : 0, both_have_pcsd) < 0)
+		return -EINVAL;
 	name_cluster(s);
 	if ((s->here == SETUP_PAIR ? fits_cluster(s) : find_rings(s)) < 0)
 		return -EINVAL;

@@ -68,16 +68,21 @@ static bool has_power_device(const struct setup *s)
 	return setup_bmc_of(s, s->peer)->agent[0];
 }
 
-/* Until the site's file is applied again, that device is for no host. */
-static void disarm(struct setup *s, const char *host)
+static int use_device(struct setup *s, const char *of, const char *against)
 {
 	char id[VT_HOST_NAME_MAX + 8];
-	snprintf(id, sizeof id, "power-%s", host);
-	int rc = setup_run(s, NULL,
-			   ARGV("/usr/sbin/crm_resource", "--resource", id, "--set-parameter",
-				"pcmk_host_list", "--parameter-value", "wrong-bmc"));
-	printf("%s: the fence device %s %s\n", s->self, id,
-	       rc == 0 ? "is not used until it is corrected" : "is STILL in use");
+	snprintf(id, sizeof id, "power-%s", of);
+	return setup_run(s, NULL,
+			 ARGV("/usr/sbin/crm_resource", "--resource", id, "--set-parameter",
+			      "pcmk_host_list", "--parameter-value", against));
+}
+
+/* Until it gets another address, or passes this test. */
+static void disarm(struct setup *s, const char *host)
+{
+	printf("%s: the fence device of %s %s\n", s->self, host,
+	       use_device(s, host, CF_WRONG_BMC) == 0 ? "is not used until it is corrected"
+						      : "is STILL in use");
 }
 
 static int tell_swapped(struct setup *s)
@@ -101,7 +106,7 @@ static int bmc_has_noticed(struct setup *s)
 	enum setup_wiring wiring = setup_judge_bmcs(stopped, setup_bmc_do(s, s->self, "status"));
 	if (wiring == SETUP_UNPROVEN)
 		return vt_fail(&s->fail, -EAGAIN, "%s is shutting down", s->peer);
-	return wiring == SETUP_SWAPPED ? tell_swapped(s) : 0;
+	return wiring == SETUP_SWAPPED ? tell_swapped(s) : use_device(s, s->peer, s->peer);
 }
 
 static int prove_bmc(struct setup *s)

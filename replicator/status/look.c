@@ -81,6 +81,17 @@ void sv_look_at_workers(struct sv_look *look, const char *unit)
 	sv_add_page(&look->list, look->page, 0, unit);
 }
 
+/* A host's own command is shown as one to be typed there, and one that is gone may be off. */
+static void note_cause(struct sv_host *h, const struct vm_cause *cause, const char *here)
+{
+	if (h->gone && cause->command[0])
+		vt_ready_note(&h->ready, VT_READY_NO, VT_READY_PLACE, "", "%s; run `%s` on %s",
+			      cause->text, cause->command, here);
+	else
+		vt_ready_note(&h->ready, VT_READY_NO, VT_READY_PLACE, cause->command, "%s",
+			      cause->text);
+}
+
 /* A host on which the unit does not run judges nothing; Pacemaker may know why. While the VM does
  * not run, its own cause comes first. */
 static void judge_stopped(const struct pacemaker_view *view, struct sv_unit *unit)
@@ -91,8 +102,7 @@ static void judge_stopped(const struct pacemaker_view *view, struct sv_unit *uni
 		    h->name[0] && !h->text[0] && !unit->vm.text[0] &&
 		    vm_mirror_cause(view, unit->name, h->name, &cause) &&
 		    cause.wait == VM_WAIT_OTHER)
-			vt_ready_note(&h->ready, VT_READY_NO, VT_READY_PLACE, cause.command, "%s",
-				      cause.text);
+			note_cause(h, &cause, unit->host[0].name);
 }
 
 void sv_look_at_vms(struct sv_look *look, const struct pacemaker_view *view)

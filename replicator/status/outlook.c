@@ -90,7 +90,7 @@ static void put_takeover(FILE *out, const struct sv_unit *unit, const struct sv_
 void co_print(FILE *out, const struct sv_unit *unit, int failing)
 {
 	const struct sv_host *gone = &unit->host[failing], *left = &unit->host[!failing];
-	if (!gone->name[0] || !left->name[0] || unit->vm.wait)
+	if (!gone->name[0] || !left->name[0] || gone->gone || unit->vm.wait)
 		return;
 	fprintf(out, "If %s fails now, ", gone->name);
 	if (sv_is_primary(gone))

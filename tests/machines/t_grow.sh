@@ -12,7 +12,7 @@ done
 while read -r -u 4 step where command; do
 	type_step "$step" "$where" "$command" || exit 1
 done 4< <(readme_steps "$repo/docs/BY-HAND.md" | own_words | grep '^[12] ')
-need "the VM is protected" type_line host1 "vmtwin protect vm1"
+need "the VM is protected, with a word about the BMCs" says 0 "vmtwin setup" type_line host1 "vmtwin protect vm1"
 need "it reads its disk" read_back 2 120
 check "status names the cure" wait_for 90 says 0 "vmtwin setup" on host1 vmtwin status
 

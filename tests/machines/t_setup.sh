@@ -48,6 +48,7 @@ refuses "does not answer" "$setup --witness $network.99"
 refuses "loses power together with its host" "$setup $(bmcs host1 host2) $login"
 refuses "both switch the machine" "$setup $(bmcs host1 host1) $login --bmc-alone"
 refuses "refuses the login" "$setup $(bmcs host1 host2) ${login% *} password --bmc-alone"
+refuses "has no option .chiper" "$setup $(bmcs host1 host2) $login --bmc-alone --bmc-option chiper=3"
 refuses "not confirmed" "${setup% --yes} --quorum-device host3"
 check "the risk of BMCs alone is said" says 0 "RISK: a BMC loses power" host host1 "$setup $(bmcs host1 host2) $login --bmc-alone --dry-run"
 check "and that of a witness" says 0 "RISK: a witness cannot choose" host host1 "$setup --witness $network.254 --dry-run"
@@ -73,6 +74,7 @@ type_step "$scenario" both "vmtwin setup $(bmcs host2 host1) $login --yes" || ex
 check "$scenario: no test where a VM runs" says 1 "the VM vm1 runs there" host "$secondary" "vmtwin setup --test-fencing --yes"
 said=$(host "$primary" "vmtwin setup --test-fencing --yes" 2>&1)
 need "$scenario: the test finds them" says 0 "the BMCs are swapped" echo "$said"
+check "$scenario: apply warns of them" says 0 "has failed the test" on "$primary" vmtwin-config apply
 need "$scenario: level 2 is left" says 0 "^twin$" on "$primary" stonith_admin --list "$secondary"
 check "$scenario: the wrong BMC is out of use" not says 0 power- on "$primary" stonith_admin --list "$secondary"
 settled

@@ -89,6 +89,8 @@ loses_power() { # primary|secondary [SITE]
 	fi
 	need "$scenario: the VM writes while that host is off" goes_on 20 "$settle_limit_s"
 	[ "$1" = primary ] || check "$scenario: the VM never stopped" same_vm
+	check "$scenario: nothing is to be typed on the dead host" not says 0 "\` on $dead|If $dead fails" \
+		host "$(other "$dead")" "vmtwin status; vmtwin explain vm1; :"
 	# Until Pacemaker has given the dead BMC's device up.
 	outlast "$(short_or_long 0 110000)"
 	need "$scenario: power returns" plug_in "$dead"

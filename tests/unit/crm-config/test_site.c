@@ -144,6 +144,28 @@ static void the_last_resort_keeps_its_time(void **state)
 	assert_string_equal(value("bmc", "failure-timeout"), "60s");
 }
 
+#define ONE_BMC(hosts, ip)                                                              \
+	"<cib><configuration><resources>" DEVICE("bmc", "fence_ipmilan", hosts,         \
+						 "<nvpair id='ip' name='ip' value='" ip \
+						 "'/>") "</resources></configuration></cib>"
+
+static const char *hosts_after(const char *after)
+{
+	xmlDoc *before = cf_tree_parse(ONE_BMC(CF_WRONG_BMC, "192.0.2.1"), "test", NULL);
+	xmlFreeDoc(doc);
+	doc = cf_tree_parse(after, "test", NULL);
+	cf_keep_disarmed(before, doc);
+	xmlFreeDoc(before);
+	return value("bmc", "pcmk_host_list");
+}
+
+static void a_wrong_bmc_needs_another_address(void **state)
+{
+	(void)state;
+	assert_string_equal(hosts_after(ONE_BMC("a", "192.0.2.1")), CF_WRONG_BMC);
+	assert_string_equal(hosts_after(ONE_BMC("a", "192.0.2.2")), "a");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -151,6 +173,7 @@ int main(void)
 	    cmocka_unit_test_teardown(a_fast_unit_can_become_a_normal_one, tidy),
 	    cmocka_unit_test_teardown(twin_comes_last_and_the_others_get_a_short_try, tidy),
 	    cmocka_unit_test_teardown(the_last_resort_keeps_its_time, tidy),
+	    cmocka_unit_test_teardown(a_wrong_bmc_needs_another_address, tidy),
 	};
 	int failed = mkdtemp(dir) ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
 	rmdir(dir);
