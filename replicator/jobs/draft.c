@@ -42,9 +42,10 @@ int draft_begin(const struct job *job, struct draft *draft, const char *unit)
 
 int draft_try(struct job *job, const struct draft *draft, const char *unit)
 {
+	const char *const site = VT_SITE_CONF;
 	if (job_try(job, JOB_CALL_MS,
-		    ARGV(VMTWIN_CONFIG, "apply", "--dry-run", "--site-conf", VT_SITE_CONF,
-			 "--unit-dir", draft->dir, unit)) == 0)
+		    ARGV(VMTWIN_CONFIG, "apply", "--dry-run", "--site-conf", site, "--unit-dir",
+			 draft->dir, unit)) == 0)
 		return EX_DONE;
 	/* The directory is gone when the message is read. */
 	size_t len = strlen(draft->dir);
