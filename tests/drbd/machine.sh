@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2154 # lab_dir and others are lib/test.sh's
-# Two machines of QEMU: disks, cables, the power switch, commands. Sourced by run, in a network and pid namespace of its own.
+# Two machines of QEMU: disks, the power switch, commands. Sourced by run, in a network and pid namespace of its own.
 #
-# What of the machine's files they see is read only; what they change lies on a disk of theirs. A power cut ends QEMU at once: what the
-# guest's kernel had not given to its disks is gone.
+# What of the machine's files they see is read only; what they change lies on a disk of theirs.
+
+# shellcheck source=SCRIPTDIR/../lib/qemu.sh
+. "$repo/tests/lib/qemu.sh"
 
 tree=$lab_dir/tree
 accel=tcg
@@ -81,17 +83,6 @@ make_disks() { # HOST
 	truncate -s 2G "$lab_dir/$1.root" && mkfs.ext4 -q -F "$lab_dir/$1.root" && truncate -s "${data_mib}M" "$lab_dir/$1.data"
 }
 
-make_cables() {
-	local ring host
-	ip link set lo up
-	for ring in 0 1; do
-		ip link add "br$ring" type bridge forward_delay 0 stp_state 0 mcast_snooping 0 && ip link set "br$ring" up || return 1
-		for host in host1 host2; do
-			ip tuntap add dev "${host}r$ring" mode tap && ip link set "${host}r$ring" master "br$ring" up || return 1
-		done
-	done
-}
-
 make_machines() {
 	local host
 	rm -rf --one-file-system "$lab_dir"
@@ -108,14 +99,11 @@ make_machines() {
 		make_etc "$host" || die "can't make $host's configuration"
 		make_disks "$host" || die "can't make $host's disks"
 	done
-	make_cables || die "can't lay the cables"
+	make_cables 0 1 || die "can't lay the cables"
 	power_switch &
 }
 
 # ---- power ----------------------------------------------------------------------------------------------------------
-
-is_on() { [ -s "$lab_dir/$1.pid" ] && kill -0 "$(cat "$lab_dir/$1.pid")" 2>/dev/null; }
-power_log() { echo "${EPOCHREALTIME%???} $*" >>"$world/power.log"; }
 
 # share HOST TAG CACHE COMMAND...: by a process that ends with the machine.
 share() {
@@ -140,32 +128,17 @@ share_machine() { # OPTION...
 }
 
 power_on() { # HOST
-	local host=$1 tag ring options=''
+	local host=$1 tag options=''
 	! is_on "$host" || return 0
 	share "$host" machine always share_machine && share "$host" tree always share_directory "$tree" &&
 		share "$host" world none share_directory "$world" || return 1
 	for tag in machine tree world; do
 		options="$options -chardev socket,id=$tag,path=$lab_dir/$host.$tag.socket -device vhost-user-fs-pci,chardev=$tag,tag=$tag"
 	done
-	for ring in 0 1; do
-		options="$options -netdev tap,id=n$ring,ifname=${host}r$ring,script=no,downscript=no
-			-device virtio-net-pci,netdev=n$ring,mac=52:54:00:00:0$ring:0${host#host}"
-	done
-	power_log "on $host"
 	# shellcheck disable=SC2086 # words
-	qemu-system-x86_64 -accel $accel -cpu max -smp 2 -m 3072 -object memory-backend-memfd,id=mem,size=3072M,share=on -numa node,memdev=mem \
-		-nodefaults -display none -no-reboot -kernel "$guest/vmlinuz" -initrd "$lab_dir/initrd" \
-		-append "console=ttyS0 quiet panic=-1 no_timer_check vmtwin.host=$host" -serial "file:$world/log/$host.console" -device virtio-rng-pci \
-		-drive "file=$lab_dir/$host.root,if=virtio,format=raw" -drive "file=$lab_dir/$host.data,if=virtio,format=raw" \
-		$options >>"$lab_dir/$host.qemu.log" 2>&1 </dev/null &
-	echo $! >"$lab_dir/$host.pid"
-	disown
-}
-
-power_off() { # HOST
-	! is_on "$1" || kill -KILL "$(cat "$lab_dir/$1.pid")"
-	power_log "off $1"
-	wait_for 10 not is_on "$1"
+	qemu_start "$host" "panic=-1 vmtwin.host=$host" -no-reboot -kernel "$guest/vmlinuz" -initrd "$lab_dir/initrd" \
+		-accel $accel -cpu max -smp 2 -m 3072 -object memory-backend-memfd,id=mem,size=3072M,share=on -numa node,memdev=mem \
+		-drive "file=$lab_dir/$host.root,if=virtio,format=raw" -drive "file=$lab_dir/$host.data,if=virtio,format=raw" $options
 }
 
 # The one fence_lab asks. It alone switches machines, so it alone is the parent of their processes.
@@ -207,8 +180,6 @@ switch() {
 	reply=$(cat "$world/power/hand/$id.answer")
 	[[ $reply == ok* ]] || { echo "$reply"; return 1; }
 }
-
-cable() { ip link set "$2r$1" "$3"; } # RING HOST up|down
 
 # ---- commands -------------------------------------------------------------------------------------------------------
 
