@@ -343,6 +343,13 @@ soak-machines: guest
 	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak --release bookworm --release trixie
 	@for topic in setup grow; do VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak --release bookworm --release trixie $$topic || exit 1; done
 
+# ---- two hosts with their own kernel, AppArmor and BMCs (tests/hardware) -----------------------------
+.PHONY: soak-hardware
+soak-hardware: guest
+	@packaging/deps machines
+	@$(MAKE) --no-print-directory deb
+	@VT_BUILD=$(abspath $(BUILD)) tests/hardware/run
+
 # ---- the watchdog on a real kernel ------------------------------------------------------------------
 .PHONY: check-watchdog
 $(BUILD)/watchdog-guest: $(call objects_in,tests/watchdog) $(LIB)
@@ -439,7 +446,7 @@ CHECK_PARTS ?= docs,bench,config,import,unit+san \
 	lab-1,iso-plain,ocf+lab-2,iso-device,ocf-images+dp,ctl,machines,plan,kernel,watchdog,fuzz,mutants-changed+@lint,sim,model
 SOAK_PARTS ?= soak-lab-1,soak-lab-4,lab-xfs+soak-lab-2,soak-lab-5+soak-lab-3+@soak-lint,model \
 	soak-iso-scenarios+soak-iso-random,lab-self,soak-ocf+valgrind,fuzz,mutants,soak-sim,soak-model \
-	soak-iso-fast soak-machines+packages,plan,soak-dp-suite,soak-dp soak-drbd soak-resync soak-bench soak-demo
+	soak-iso-fast soak-machines+packages,plan,soak-dp-suite,soak-dp soak-hardware soak-drbd soak-resync soak-bench soak-demo
 # Less than these parts do when they are asked for by name.
 QUICK_SIZES ?= SIM_SEEDS=2000 VT_QUICK=yes
 CHECK_SIZES ?= SIM_SEEDS=8000 FUZZ_SECONDS=5 MODEL_OPTIONS=--brief VMTWIN_PLAN_SHORT=1

@@ -1,0 +1,101 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2016,SC2154 # expanded on the hosts; bed.sh's
+# What is done with the bed: install, setup, protect; then the plug of each host is pulled.
+
+# By the hosts' clocks.
+readonly boot_s=300 act_s=300
+
+# A service that has failed, such as corosync-qdevice before there is a quorum device, does not matter here.
+has_booted() { [[ $(on "$1" systemctl is-system-running --wait) =~ ^(running|degraded)$ ]]; } # HOST
+boot() { plug "$1" && { within $boot_s has_booted "$1" || ! tail "$world/log/$1.console" "$lab_dir/$1.qemu.log"; }; } # HOST
+typed() { on "$@" 2>&1 | tee -a "$world/log/$1.typed"; } # HOST COMMAND...
+turns_green() { within $act_s is_green || tell_state; }
+writes() { goes_on 5 $((act_s * slowdown)); }
+starts() { read_back "$1" $((act_s * slowdown)); } # COUNT
+
+keep_logs() { # HOST
+	quiet_on "$1" journalctl -o short-precise >"$world/log/$1.journal"
+	quiet_on "$1" tar -c -C /var/log vmtwin pacemaker corosync pcsd libvirt >"$world/log/$1.tar"
+}
+
+# ---- what the user types --------------------------------------------------------------------------------------------
+
+install_package() { # HOST
+	cat "$(product_deb "$release")"/vmtwin_*.deb | put "$1" vmtwin.deb &&
+		typed "$1" env DEBIAN_FRONTEND=noninteractive apt-get -q -y install ./vmtwin.deb
+}
+
+vm_make() {
+	local disk=$lab_dir/vm1
+	as --32 -o "$disk.o" "$here/guest.s" && ld -m elf_i386 -Ttext 0x7c00 --oformat binary -o "$disk.raw" "$disk.o" &&
+		truncate -s 32M "$disk.raw" && qemu-img convert -f raw -O qcow2 "$disk.raw" "$disk.qcow2" &&
+		put host1 /var/lib/libvirt/images/vm1.qcow2 <"$disk.qcow2" && put host1 vm1.xml <"$here/vm1.xml" &&
+		on host1 virsh 'define vm1.xml; start vm1' && starts 1 && writes
+}
+
+setup() { # HOST
+	put "$1" bmc-password <<<"$bmc_password" && put "$1" password <<<bed-cluster-secret &&
+		typed "$1" vmtwin setup host1 host2 --quorum-device host3 --bmc "host1=$(bmc_address host1)" --bmc "host2=$(bmc_address host2)" \
+			--bmc-user admin --bmc-option cipher=3 --bmc-password-file bmc-password --password-file password --no-test-fencing --yes
+}
+
+# ---- what is asked of the hosts -------------------------------------------------------------------------------------
+
+is_confined() { says 0 '^libvirt-.* \(enforce\)' on "$1" bash -c 'cat "/proc/$(</run/libvirt/qemu/vm1.pid)/attr/current"'; } # HOST
+
+# In this boot. The profiles that were loaded prove that AppArmor's messages arrive in the journal.
+nothing_denied() { # HOST
+	local said
+	said=$(on "$1" journalctl -q -b -o cat --grep 'apparmor=' _TRANSPORT=audit _TRANSPORT=kernel)
+	grep -q profile_load <<<"$said" || { echo "AppArmor says nothing in $1's journal"; return 1; }
+	! grep DENIED <<<"$said"
+}
+
+# log_goes_on ASKED HOST: there are lines that HOST has written since it booted.
+log_goes_on() {
+	local booted lines
+	booted=$(on "$2" uptime --since) && lines=$(on "$1" vmtwin log vm1 -n 500) || return 1
+	awk -v host="[$2]" -v booted="${booted/ /T}" '/^[0-9]/ && $1 > booted && $2 == host { found = 1 } END { exit !found }' <<<"$lines" ||
+		{ echo "$2 booted at $booted; $1 shows: $(tail <<<"$lines")"; return 1; }
+}
+
+# ---- the order of things --------------------------------------------------------------------------------------------
+
+# pull_plug ROLE HOST STARTS: the VM must start so many times because of it.
+pull_plug() {
+	local what="the $1's plug" dead=$2 survivor reads switched
+	survivor=$(other "$dead") reads=$(($(founds) + $3)) switched=$(wc -l <"$world/power.log")
+	check "$what: AppArmor has denied nothing on $dead" nothing_denied "$dead"
+	stall_begin
+	need "$what: the VM writes before" writes
+	need "$what: $dead and its BMC lose power" unplug "$dead"
+	need "$what: the VM has read its disk" starts $reads
+	need "$what: the VM writes again" writes
+	stall_end
+	note "$what: the VM did not write for $((stall_ms / slowdown / 1000)) s by the hosts' clocks"
+	check "$what: AppArmor confines the VM on $survivor" is_confined "$survivor"
+	need "$what: $dead boots again" boot "$dead"
+	need "$what: both hosts are green" turns_green
+	check "$what: $(verdict)" nothing_lost
+	check "$what: the VM was not started needlessly" test "$(boots)" = $reads
+	check "$what: no other power was cut" diff <(tail -n +$((switched + 1)) "$world/power.log" | cut -d' ' -f2-) <(printf "%s $dead\n" off on)
+	check "$what: vmtwin log shows $dead's lines after the cut" both log_goes_on "$dead"
+}
+
+steps() {
+	need "the bed is made" bed_make
+	need "host3 runs corosync-qnetd and sshd" host3_start
+	need "both hosts boot" both boot
+	note "Debian $release, Linux $(on host1 uname -r); the hosts' clocks run $slowdown times slower"
+	need "a VM writes on host1" vm_make
+	need "the package is installed" both install_package
+	need "vmtwin setup" both setup
+	need "vmtwin protect" typed host1 vmtwin protect vm1
+	need "the protected VM reads its disk" starts 2
+	need "both hosts are green" turns_green
+	need "AppArmor confines the VM on host1" is_confined host1
+	# In this order the takeover reads back what the VM wrote while the secondary was away, too.
+	pull_plug secondary host2 0
+	pull_plug primary host1 1
+	check "AppArmor has denied nothing" both nothing_denied
+}
