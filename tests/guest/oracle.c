@@ -43,6 +43,9 @@
 #define MAX_REPORTS 20 /* faults told in full; all are counted */
 #define TAG_CHARS 8    /* of a boot's id, in each of its acknowledgements */
 
+/* The id of each boot of tests/hardware/guest.s, which has no file system to check. */
+#define BARE_TAG "sector"
+
 /* One incarnation of the guest. */
 struct boot {
 	char tag[TAG_CHARS + 1];
@@ -62,7 +65,7 @@ struct judge {
 	uint64_t tail;	   /* missing for that reason */
 	struct told *told; /* acknowledgements since the last read-back */
 	size_t told_count, told_room;
-	unsigned int boots, founds, fsck_clean, faults, errors;
+	unsigned int boots, founds, fsck_due, fsck_clean, faults, errors;
 	uint64_t acks, acked; /* how many; the highest since the last read-back */
 	uint64_t judged;      /* highest acknowledged before the last read-back */
 	uint64_t found, lost;
@@ -188,6 +191,8 @@ static void on_ack(struct judge *j, uint64_t n, const char *tag)
 static void on_found(struct judge *j, uint64_t count, uint64_t last)
 {
 	j->founds++;
+	if (j->boots == 0 || strcmp(j->list[j->boots - 1].tag, BARE_TAG) != 0)
+		j->fsck_due++;
 	j->judged = j->acked;
 	j->may_ack = true;
 	if (last > j->acked && j->boots > 1)
@@ -390,8 +395,9 @@ static int judge(const char *path, unsigned int expect_boots, double tail_s, boo
 		tell_handovers(&j);
 	if (j.founds < expect_boots)
 		fault(&j, "fewer read-backs than expected", j.founds, expect_boots);
-	if (j.fsck_clean < j.founds)
-		fault(&j, "a read-back without a clean file system check", j.fsck_clean, j.founds);
+	if (j.fsck_clean < j.fsck_due)
+		fault(&j, "a read-back without a clean file system check", j.fsck_clean,
+		      j.fsck_due);
 	printf("boots %u, read-backs %u, acknowledgements %" PRIu64
 	       ", faults %u, guest errors %u\n",
 	       j.boots, j.founds, j.acks, j.faults, j.errors);
