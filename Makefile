@@ -46,7 +46,7 @@ objects_in = $(call obj,$(wildcard $(1)/*.c))
 # A folder with a main.c is a program. All other folders are the library, of which a program takes what it lacks.
 PRODUCT := replicator ra stonith crm-config
 PRODUCT_SRC := $(call sources,$(PRODUCT))
-PROGRAM_SRC := $(wildcard $(patsubst %/main.c,%/*.c,$(filter %/main.c,$(PRODUCT_SRC))))
+PROGRAM_SRC := $(wildcard $(patsubst %/main.c,%/*.c,$(filter %/main.c,$(PRODUCT_SRC))) ra/vm/*/*.c)
 UNIT_SRC := $(wildcard tests/unit/*/test_*.c)
 
 LIB := $(BUILD)/libvmtwin.a
@@ -111,7 +111,7 @@ $(BUILD)/vmtwin-config: $(call objects_in,crm-config)
 $(BUILD)/vmtwin-setup: $(call objects_in,crm-config/setup)
 $(BUILD)/vmtwin-ready: $(call objects_in,crm-config/ready)
 $(BUILD)/ra/mirror: $(call objects_in,ra/mirror)
-$(BUILD)/ra/vm: $(call objects_in,ra/vm)
+$(BUILD)/ra/vm: $(call obj,$(call sources,ra/vm))
 $(BUILD)/fence_vmtwin: $(call objects_in,stonith)
 $(BUILD)/tests/sim: $(call objects_in,tests/sim)
 $(BUILD)/tests/model: $(call objects_in,tests/model)

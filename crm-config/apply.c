@@ -7,9 +7,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/conffile.h"
+#include "base/conf/conffile.h"
 #include "base/paths.h"
-#include "base/spawn.h"
+#include "base/os/spawn.h"
 #include "crm-config/cmd.h"
 #include "crm-config/model/corosync_conf.h"
 #include "crm-config/cib/applied.h"

@@ -8,11 +8,11 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/conffile.h"
-#include "base/dir.h"
-#include "base/json.h"
+#include "base/conf/conffile.h"
+#include "base/os/dir.h"
+#include "base/text/json.h"
 #include "base/paths.h"
-#include "base/spawn.h"
+#include "base/os/spawn.h"
 #include "crm-config/cluster/check.h"
 #include "crm-config/cib/read.h"
 #include "crm-config/cmd.h"

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/nearest.h"
+#include "base/text/nearest.h"
 #include "base/paths.h"
 #include "crm-config/cluster/check.h"
 #include "crm-config/cmd.h"

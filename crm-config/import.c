@@ -9,7 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/conffile.h"
+#include "base/conf/conffile.h"
 #include "crm-config/cmd.h"
 #include "crm-config/safekit/map.h"
 

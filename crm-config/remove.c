@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/paths.h"
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 #include "crm-config/cib/build.h"
 #include "crm-config/cmd.h"
 #include "crm-config/cib/live.h"

@@ -9,8 +9,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/address.h"
-#include "base/spawn.h"
+#include "base/os/address.h"
+#include "base/os/spawn.h"
 #include "system/probe.h"
 
 #define PING "/bin/ping"

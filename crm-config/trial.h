@@ -7,7 +7,7 @@
 #ifndef VMTWIN_CRM_CONFIG_TRIAL_H
 #define VMTWIN_CRM_CONFIG_TRIAL_H
 
-#include "base/witness.h"
+#include "base/conf/witness.h"
 #include "crm-config/model/corosync_conf.h"
 #include "crm-config/model/model.h"
 

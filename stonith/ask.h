@@ -6,7 +6,7 @@
 
 #include <stdint.h>
 
-#include "base/kv.h"
+#include "base/data/kv.h"
 #include "base/log.h"
 
 enum fa_state {

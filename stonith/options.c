@@ -7,8 +7,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/conffile.h"
-#include "base/nearest.h"
+#include "base/conf/conffile.h"
+#include "base/text/nearest.h"
 
 enum key {
 	K_ACTION,

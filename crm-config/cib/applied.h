@@ -9,7 +9,7 @@
 
 #include <time.h>
 
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 #include "crm-config/cib/tree.h"
 
 #define CF_APPLIED_HASH_MAX 9

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/moving.h"
+#include "base/report/moving.h"
 #include "base/paths.h"
 #include "core/core.h"
 #include "crm-config/cib/build_site.h"

@@ -10,7 +10,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/duration.h"
+#include "base/conf/duration.h"
 
 #define CF_CIB_BYTES_MAX (8u << 20)
 #define CF_ID_MAX 128

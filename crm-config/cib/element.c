@@ -4,7 +4,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-#include "base/xml.h"
+#include "base/text/xml.h"
 
 xmlNode *el_add(xmlNode *parent, const char *name)
 {

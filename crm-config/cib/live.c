@@ -8,7 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/spawn.h"
+#include "base/os/spawn.h"
 #include "crm-config/cib/cib.h"
 #include "crm-config/cib/normal.h"
 #include "crm-config/cib/nvset.h"

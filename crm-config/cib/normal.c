@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "crm-config/cib/cib.h"
-#include "base/secret.h"
+#include "base/conf/secret.h"
 
 #define LINE_MAX_BYTES 2048
 

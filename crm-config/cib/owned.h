@@ -4,7 +4,7 @@
 #ifndef VMTWIN_CRM_CONFIG_CIB_OWNED_H
 #define VMTWIN_CRM_CONFIG_CIB_OWNED_H
 
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 #include "crm-config/cib/tree.h"
 
 #define CF_OWNED_PER_UNIT 7

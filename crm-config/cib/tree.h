@@ -4,7 +4,7 @@
 #define VMTWIN_CRM_CONFIG_CIB_TREE_H
 
 #include "base/log.h"
-#include "base/xml.h"
+#include "base/text/xml.h"
 #include "crm-config/cib/cib.h"
 
 /* By libxml2: no network, no DTD, no entities; at most CF_CIB_BYTES_MAX. source: for messages.

@@ -2,7 +2,7 @@
 /* All checks of a cluster, and what several of them ask of the facts. */
 #include "crm-config/cluster/check.h"
 
-#include "base/timing.h"
+#include "base/conf/timing.h"
 #include "crm-config/cluster/parts.h"
 
 static uint32_t longest_lease_ms(const struct cf_facts *f, bool drbd)
@@ -28,7 +28,7 @@ bool cf_all_unfenced(const struct cf_facts *f)
 	return f->units > 0;
 }
 
-/* The notice's terms, base/timing.h. */
+/* The notice's terms, base/conf/timing.h. */
 static void add_notice(const struct vt_cluster_timing *t, struct cf_sum *s)
 {
 	cf_sum_add(s, "token", t->token_ms);

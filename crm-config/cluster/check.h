@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The check's verdict: a cluster's facts in, findings out, each with its sum. Pure. Times:
- * base/timing.h; reasons: docs/FENCING.md.
+ * base/conf/timing.h; reasons: docs/FENCING.md.
  */
 #ifndef VMTWIN_CRM_CONFIG_CLUSTER_CHECK_H
 #define VMTWIN_CRM_CONFIG_CLUSTER_CHECK_H
 
-#include "base/hostconf.h"
-#include "base/unitconf.h"
+#include "base/conf/hostconf.h"
+#include "base/conf/unitconf.h"
 #include "crm-config/cib/cib.h"
 #include "crm-config/model/corosync_conf.h"
 

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/timing.h"
+#include "base/conf/timing.h"
 #include "crm-config/cluster/parts.h"
 
 #define LEASE_MIN_MS 5000 /* vmtwin-unit(5) */

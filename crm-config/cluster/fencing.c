@@ -3,7 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/timing.h"
+#include "base/conf/timing.h"
 #include "crm-config/cluster/parts.h"
 
 static bool level_has(const struct cf_level *l, const char *device)

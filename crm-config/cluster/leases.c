@@ -3,7 +3,7 @@
  * it. */
 #include <string.h>
 
-#include "base/timing.h"
+#include "base/conf/timing.h"
 #include "core/core.h"
 #include "crm-config/cluster/parts.h"
 #include "crm-config/model/model.h"

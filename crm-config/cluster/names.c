@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Names in unit files that may not be what they look like. */
-#include "base/text.h"
+#include "base/text/text.h"
 #include "crm-config/cluster/parts.h"
 
 void cf_check_names(const struct cf_facts *f, struct cf_findings *out)

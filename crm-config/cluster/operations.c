@@ -8,7 +8,7 @@
 #include "crm-config/cluster/parts.h"
 
 #define OCF_LONG_MS 150000 /* ra/ocf/ocf.h */
-#define VM_HELD_MS 5000	   /* FAIL_HELD_MS of ra/vm/stop.c */
+#define VM_HELD_MS 5000	   /* FAIL_HELD_MS of ra/vm/stop/stop.c */
 #define VM_STOP_ADVISED_MS 120000
 #define DRBD_STOP_ADVISED_MS 100000
 
@@ -100,8 +100,8 @@ static void check_drbd_stop(const struct cf_facts *f, const struct cf_resource *
 		       what, r->id);
 }
 
-/* What the vm agent keeps for itself (ra/vm/stop.c): a fifth of the timeout to end the VM by force,
- * and for writes that are held. */
+/* What the vm agent keeps for itself (ra/vm/stop/stop.c): a fifth of the timeout to end the VM by
+ * force, and for writes that are held. */
 static uint32_t kept_ms(uint32_t stop_ms)
 {
 	uint32_t force_ms = (stop_ms < OCF_LONG_MS ? stop_ms : OCF_LONG_MS) / 5,

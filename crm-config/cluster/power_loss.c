@@ -3,7 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/ready.h"
+#include "base/report/ready.h"
 #include "crm-config/cluster/parts.h"
 
 /* By how the agent's name begins. An agent that is not known gets the benefit of the doubt. */

@@ -4,7 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/address.h"
+#include "base/os/address.h"
 #include "crm-config/cluster/parts.h"
 
 #define TOKEN_SHORT_MS 1000

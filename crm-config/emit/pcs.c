@@ -2,7 +2,7 @@
 /* As pcs commands: each line is one, to be typed on one host. */
 #include <string.h>
 
-#include "base/shell.h"
+#include "base/text/shell.h"
 #include "crm-config/emit/emit.h"
 
 static void put_pair(FILE *out, const char *name, const char *value)

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/shell.h"
+#include "base/text/shell.h"
 #include "crm-config/host/parts.h"
 
 const char *hc_here(const struct hc_judge *j)

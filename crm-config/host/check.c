@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "base/paths.h"
-#include "base/progress.h"
-#include "base/timing.h"
+#include "base/report/progress.h"
+#include "base/conf/timing.h"
 #include "crm-config/host/parts.h"
 
 #define CLOCK_APART_MS 5000

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/xml.h"
+#include "base/text/xml.h"
 #include "crm-config/host/parts.h"
 
 static void take_disk(struct hc_domain *d, const xmlNode *n)

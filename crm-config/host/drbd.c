@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/mountinfo.h"
+#include "base/os/mountinfo.h"
 #include "crm-config/host/parts.h"
 
 #define BLANKS " \t\r"

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/conffile.h"
+#include "base/conf/conffile.h"
 
 #define FORMAT "1"
 #define NUMBER_DIGITS 18

@@ -17,8 +17,8 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "base/digest.h"
-#include "base/unitconf.h"
+#include "base/conf/digest.h"
+#include "base/conf/unitconf.h"
 
 #define HC_VERSION_MAX 64
 #define HC_CPU_MAX 128

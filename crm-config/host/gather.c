@@ -19,8 +19,8 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/pidfd.h"
-#include "base/spawn.h"
+#include "base/os/pidfd.h"
+#include "base/os/spawn.h"
 #include "base/version.h"
 #include "crm-config/host/parts.h"
 

@@ -14,7 +14,7 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-#include "base/conffile.h"
+#include "base/conf/conffile.h"
 #include "crm-config/host/parts.h"
 
 #define BLOCK 4096

@@ -15,8 +15,8 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
-#include "base/conffile.h"
-#include "base/spawn.h"
+#include "base/conf/conffile.h"
+#include "base/os/spawn.h"
 #include "crm-config/emit/emit.h"
 #include "crm-config/host/parts.h"
 

@@ -12,7 +12,7 @@
 
 #include "domain/same_vm.h"
 #include "domain/volume.h"
-#include "base/xml.h"
+#include "base/text/xml.h"
 #include "crm-config/host/parts.h"
 
 #define URI "qemu:///system"

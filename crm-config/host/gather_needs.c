@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #include "domain/volume.h"
-#include "base/xml.h"
+#include "base/text/xml.h"
 #include "crm-config/host/parts.h"
 
 #define NET_DIR "/sys/class/net"

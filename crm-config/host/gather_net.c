@@ -12,7 +12,7 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
-#include "base/conffile.h"
+#include "base/conf/conffile.h"
 #include "crm-config/host/parts.h"
 #include "system/nodes.h"
 

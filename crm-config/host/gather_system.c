@@ -15,11 +15,11 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
-#include "base/alertconf.h"
+#include "base/conf/alertconf.h"
 #include "base/paths.h"
-#include "base/state.h"
-#include "base/conffile.h"
-#include "base/spawn.h"
+#include "base/report/state.h"
+#include "base/conf/conffile.h"
+#include "base/os/spawn.h"
 #include "crm-config/host/parts.h"
 
 #define PROGRAM_LIMIT_MS 1500

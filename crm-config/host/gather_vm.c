@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/conffile.h"
-#include "base/trust.h"
-#include "base/xml.h"
+#include "base/conf/conffile.h"
+#include "base/conf/trust.h"
+#include "base/text/xml.h"
 #include "crm-config/host/parts.h"
 #include "domain/spare.h"
 

@@ -9,7 +9,7 @@
 #define VMTWIN_CRM_CONFIG_HOST_HOST_H
 
 #include "domain/layers.h"
-#include "base/ready.h"
+#include "base/report/ready.h"
 #include "crm-config/cluster/check.h"
 #include "crm-config/host/facts.h"
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "domain/tpm.h"
-#include "base/xml.h"
+#include "base/text/xml.h"
 #include "crm-config/host/parts.h"
 
 #define NVRAM_DIR "/var/lib/libvirt/qemu/nvram" /* where libvirt puts it if the XML doesn't say */

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/dir.h"
-#include "base/mountinfo.h"
+#include "base/os/dir.h"
+#include "base/os/mountinfo.h"
 #include "crm-config/host/parts.h"
 
 #define CHAINS_MAX 256

@@ -9,7 +9,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/text.h"
+#include "base/text/text.h"
 
 #define LINE_MAX_BYTES 1024
 #define DEPTH_MAX 8

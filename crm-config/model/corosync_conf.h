@@ -11,7 +11,7 @@
 #include <stdint.h>
 
 #include "base/log.h"
-#include "base/timing.h"
+#include "base/conf/timing.h"
 
 #define CF_NODES_MAX 16
 #define CF_LINKS_MAX 8 /* ring0_addr to ring7_addr */

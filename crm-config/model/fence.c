@@ -7,8 +7,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/address.h"
-#include "base/secret.h"
+#include "base/os/address.h"
+#include "base/conf/secret.h"
 #include "crm-config/model/model.h"
 
 #define NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-"

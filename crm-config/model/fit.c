@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/address.h"
-#include "base/witness.h"
+#include "base/os/address.h"
+#include "base/conf/witness.h"
 #include "crm-config/model/model.h"
 
 #define BLANKS " \t"

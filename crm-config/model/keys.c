@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The values of VM_KEY and SITE_KEY in base/unitkeys.h. */
+/* The values of VM_KEY and SITE_KEY in base/conf/unitkeys.h. */
 #include "crm-config/model/keys.h"
 
 #include <assert.h>
@@ -8,10 +8,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/address.h"
-#include "base/key.h"
-#include "base/witness.h"
-#include "base/duration.h"
+#include "base/os/address.h"
+#include "base/conf/key.h"
+#include "base/conf/witness.h"
+#include "base/conf/duration.h"
 
 #define DEVICE_PREFIX "qdevice:"
 #define RESTART_WINDOW_MAX_H 720
@@ -242,7 +242,7 @@ static const char *drbd_disk_fault(const char *text)
 	return fault;
 }
 
-/* base/unitconf.c has stored it, cut short if need be. */
+/* base/conf/unitconf.c has stored it, cut short if need be. */
 static int check_start_after(void *reader, const char *key, const char *value)
 {
 	struct cf_model_reader *r = reader;
@@ -264,7 +264,7 @@ static const struct row {
 	{false, {.name = (key), VT_KEY_FIELD(struct cf_unit, field), __VA_ARGS__}},
 #define SITE_KEY(key, field, form, ...) \
 	{true, {.name = (key), VT_KEY_FIELD(struct cf_site, field), __VA_ARGS__}},
-#include "base/unitkeys.h"
+#include "base/conf/unitkeys.h"
 };
 #define ROWS (sizeof rows / sizeof rows[0])
 

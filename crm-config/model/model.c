@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/conffile.h"
-#include "base/dir.h"
+#include "base/conf/conffile.h"
+#include "base/os/dir.h"
 #include "base/paths.h"
 #include "crm-config/model/keys.h"
 

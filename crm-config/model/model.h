@@ -10,8 +10,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/timing.h"
-#include "base/unitconf.h"
+#include "base/conf/timing.h"
+#include "base/conf/unitconf.h"
 
 #define CF_HOSTS 2
 #define CF_RINGS_MAX 8

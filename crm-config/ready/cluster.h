@@ -3,7 +3,7 @@
 #ifndef VMTWIN_CRM_CONFIG_READY_CLUSTER_H
 #define VMTWIN_CRM_CONFIG_READY_CLUSTER_H
 
-#include "base/ready.h"
+#include "base/report/ready.h"
 #include "crm-config/cluster/check.h"
 #include "pacemaker/view.h"
 

@@ -4,8 +4,8 @@
 #include <errno.h>
 #include <stdlib.h>
 
-#include "base/conffile.h"
-#include "base/xml.h"
+#include "base/conf/conffile.h"
+#include "base/text/xml.h"
 #include "crm-config/cib/bind.h"
 #include "crm-config/cib/read.h"
 #include "crm-config/cluster/parts.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * vmtwin-ready: judges for each unit whether this host could run its VM (base/ready.h), with the
- * code of `vmtwin-config check`, and tells vmtwind. It changes nothing.
+ * vmtwin-ready: judges for each unit whether this host could run its VM (base/report/ready.h), with
+ * the code of `vmtwin-config check`, and tells vmtwind. It changes nothing.
  *
  *   main.c     when to judge; each part runs in a child, because libvirt or a disk may hang
  *   host.c     the part that looks at the VM's definition and at this host
@@ -11,8 +11,8 @@
 #ifndef VMTWIN_CRM_CONFIG_READY_JUDGE_H
 #define VMTWIN_CRM_CONFIG_READY_JUDGE_H
 
-#include "base/ready.h"
-#include "base/unitconf.h"
+#include "base/report/ready.h"
+#include "base/conf/unitconf.h"
 
 #define RD_COROSYNC_CONF "/etc/corosync/corosync.conf"
 

@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <time.h>
 
-#include "base/xml.h"
+#include "base/text/xml.h"
 #include "crm-config/host/parts.h"
 #include "crm-config/ready/lacks.h"
 #include "domain/volume.h"

@@ -7,7 +7,7 @@
  *
  * vmtwind sends: round (a number), host, and users (1: look who else uses the units' files). It
  * gets a packet for each unit after each round, and at least every minute: round, unit, users, file
- * (its digest), and the keys of base/ready.h.
+ * (its digest), and the keys of base/report/ready.h.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -27,11 +27,11 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
-#include "base/clock.h"
-#include "base/digest.h"
-#include "base/dir.h"
-#include "base/pidfd.h"
-#include "base/spawn.h"
+#include "base/os/clock.h"
+#include "base/conf/digest.h"
+#include "base/os/dir.h"
+#include "base/os/pidfd.h"
+#include "base/os/spawn.h"
 #include "crm-config/ready/judge.h"
 #include "crm-config/ready/lacks.h"
 #include "unit/tree.h"

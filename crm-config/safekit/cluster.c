@@ -4,7 +4,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "base/address.h"
+#include "base/os/address.h"
 #include "crm-config/safekit/internal.h"
 
 static bool is(const struct sk_elem *e, const char *name)

@@ -7,7 +7,7 @@
 #ifndef VMTWIN_CRM_CONFIG_SAFEKIT_MAP_H
 #define VMTWIN_CRM_CONFIG_SAFEKIT_MAP_H
 
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 #include "crm-config/safekit/safekit.h"
 
 /* What the administrator says. */

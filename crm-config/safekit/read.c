@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/text.h"
+#include "base/text/text.h"
 
 #define XINCLUDE "http://www.w3.org/2001/XInclude"
 /* of an attribute in startElementNs: name, prefix, namespace, begin, end */

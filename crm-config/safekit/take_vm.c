@@ -3,8 +3,8 @@
  * <check>. */
 #include <string.h>
 
-#include "base/dir.h"
-#include "base/witness.h"
+#include "base/os/dir.h"
+#include "base/conf/witness.h"
 #include "crm-config/safekit/internal.h"
 
 #define SNAPSHOTS "/var/lib/libvirt/qemu/snapshot"

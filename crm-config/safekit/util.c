@@ -4,7 +4,7 @@
 #include <stdarg.h>
 #include <string.h>
 
-#include "base/secret.h"
+#include "base/conf/secret.h"
 #include "crm-config/safekit/internal.h"
 
 #define TIME_MAX_MS (3650ull * 24 * 3600 * 1000)

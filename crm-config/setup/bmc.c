@@ -4,9 +4,9 @@
  * reads it. fence_ipmilan would put a password on ipmitool's command line, so it gets none, and
  * that script in the place of ipmitool.
  */
-#include "base/secret.h"
-#include "base/unitfile.h"
-#include "base/xml.h"
+#include "base/conf/secret.h"
+#include "base/conf/unitfile.h"
+#include "base/text/xml.h"
 #include "crm-config/setup/setup.h"
 
 #define BMC_DIR VT_CONF_DIR "/bmc"

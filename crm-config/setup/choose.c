@@ -2,8 +2,8 @@
 /* From what is there, the options and the answers to the site's file. */
 #include <strings.h>
 
-#include "base/address.h"
-#include "base/unitfile.h"
+#include "base/os/address.h"
+#include "base/conf/unitfile.h"
 #include "crm-config/setup/setup.h"
 #include "system/probe.h"
 

@@ -2,7 +2,7 @@
 /* The steps that concern both hosts. */
 #include <stdlib.h>
 
-#include "base/unitfile.h"
+#include "base/conf/unitfile.h"
 #include "crm-config/setup/setup.h"
 #include "pacemaker/ask.h"
 

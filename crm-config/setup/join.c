@@ -3,7 +3,7 @@
  * the living host, whose copy of each unit is the good one. */
 #include <unistd.h>
 
-#include "base/dir.h"
+#include "base/os/dir.h"
 #include "crm-config/setup/setup.h"
 
 #define TAR "/bin/tar"

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <strings.h>
 
-#include "base/address.h"
-#include "base/digest.h"
+#include "base/os/address.h"
+#include "base/conf/digest.h"
 #include "crm-config/cib/read.h"
 #include "crm-config/setup/setup.h"
 #include "pacemaker/ask.h"

@@ -7,7 +7,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "base/replace.h"
+#include "base/os/replace.h"
 #include "crm-config/setup/setup.h"
 #include "errand/ask.h"
 #include "unit/dirs.h"

@@ -21,9 +21,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/hostconf.h"
+#include "base/conf/hostconf.h"
 #include "base/paths.h"
-#include "base/spawn.h"
+#include "base/os/spawn.h"
 #include "crm-config/cib/cib.h"
 #include "crm-config/host/host.h"
 #include "crm-config/model/model.h"

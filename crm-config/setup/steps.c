@@ -2,7 +2,7 @@
 /* The plan: which steps there are, when each is due, and those that change only this host. */
 #include <stdlib.h>
 
-#include "base/unitfile.h"
+#include "base/conf/unitfile.h"
 #include "crm-config/setup/setup.h"
 
 #define HOSTS_FILE "/etc/hosts"

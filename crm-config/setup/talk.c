@@ -5,7 +5,7 @@
 #include <strings.h>
 #include <unistd.h>
 
-#include "base/text.h"
+#include "base/text/text.h"
 #include "crm-config/setup/setup.h"
 
 bool setup_may_ask(const struct setup *s)

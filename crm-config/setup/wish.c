@@ -2,7 +2,7 @@
 /* The command line: read, and written again for the other host. */
 #include <strings.h>
 
-#include "base/shell.h"
+#include "base/text/shell.h"
 #include "crm-config/setup/setup.h"
 
 #define FIRST_OPTION 256 /* beyond getopt's characters */

@@ -13,7 +13,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/mount.h"
+#include "base/os/mount.h"
 #include "base/paths.h"
 #include "ipc/client.h"
 #include "ra/mirror/score.h"

@@ -3,7 +3,7 @@
 #ifndef VMTWIN_RA_MIRROR_MIRROR_H
 #define VMTWIN_RA_MIRROR_MIRROR_H
 
-#include "base/kv.h"
+#include "base/data/kv.h"
 #include "ra/ocf/ocf.h"
 
 /* Shares of the action's time limit, in percent. */

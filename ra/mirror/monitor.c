@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/moving.h"
+#include "base/report/moving.h"
 #include "base/paths.h"
 #include "ra/mirror/score.h"
 #include "ra/mirror/service.h"

@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "base/spawn.h"
-#include "base/unitconf.h"
+#include "base/os/spawn.h"
+#include "base/conf/unitconf.h"
 
 #define CRM_ATTRIBUTE "/usr/sbin/crm_attribute"
 #define CRM_RESOURCE "/usr/sbin/crm_resource"

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/spawn.h"
+#include "base/os/spawn.h"
 
 #define SYSTEMD_RUNS "/run/systemd/system" /* sd_booted(3) */
 #define SYSTEMCTL "/usr/bin/systemctl"

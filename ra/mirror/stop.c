@@ -7,10 +7,10 @@
 #include <errno.h>
 #include <stdio.h>
 
-#include "base/mount.h"
-#include "base/moving.h"
+#include "base/os/mount.h"
+#include "base/report/moving.h"
 #include "base/paths.h"
-#include "base/spawn.h"
+#include "base/os/spawn.h"
 #include "domain/qemu_proc.h"
 #include "ra/mirror/mirror.h"
 #include "ra/mirror/score.h"

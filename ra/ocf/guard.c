@@ -12,8 +12,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/pidfd.h"
-#include "base/spawn.h"
+#include "base/os/pidfd.h"
+#include "base/os/spawn.h"
 
 #define EXIT_MS 600   /* to tell the reason and end, on a busy machine; */
 #define EXIT_SHARE 90 /* ... of a short limit no more than the rest of this, in percent */

@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 
 enum ocf_code {
 	OCF_SUCCESS = 0,

@@ -15,7 +15,7 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "base/pidfd.h"
+#include "base/os/pidfd.h"
 #include "ra/ocf/ocf.h"
 
 #define POLL_MS 50

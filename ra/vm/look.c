@@ -12,10 +12,10 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
-#include "base/kernel.h"
+#include "base/os/kernel.h"
 #include "base/paths.h"
-#include "base/story.h"
-#include "ra/vm/held.h"
+#include "base/report/story.h"
+#include "ra/vm/monitor/held.h"
 
 #define RETRY_PAUSE_MS 250
 #define KEEPALIVE_INTERVAL_S 3

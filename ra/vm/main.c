@@ -7,11 +7,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/moving.h"
+#include "base/report/moving.h"
 #include "domain/file.h"
 #include "domain/qemu_proc.h"
-#include "ra/vm/moves.h"
-#include "ra/vm/order.h"
+#include "ra/vm/move/moves.h"
+#include "ra/vm/start/order.h"
 #include "ra/vm/params.h"
 
 /* Pacemaker keeps the first 128 characters of a reason, the unit's log has all of it. */

@@ -7,7 +7,7 @@
 
 #include "base/paths.h"
 #include "domain/qemu_proc.h"
-#include "ra/vm/guest_check.h"
+#include "ra/vm/monitor/guest_check.h"
 #include "ra/vm/unit.h"
 
 static void set_paths(struct vm *vm, const char *directory)

@@ -9,7 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/nearest.h"
+#include "base/text/nearest.h"
 #include "base/paths.h"
 
 #define KEPT_PATH (sizeof VT_RUN_DIR + VT_UNIT_NAME_MAX + 16)

@@ -23,7 +23,7 @@
 enum vm_followed {
 	VM_UNSAVED, /* something could not be saved, or not in time */
 	VM_SAVED,
-	VM_UNSETTLED, /* nothing is saved: see ra/vm/settle.h */
+	VM_UNSETTLED, /* nothing is saved: see ra/vm/definition/settle.h */
 };
 
 struct vm {

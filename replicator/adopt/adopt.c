@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "base/replace.h"
+#include "base/os/replace.h"
 #include "adopt/plan.h"
 #include "unit/apparmor.h"
 #include "unit/command.h"

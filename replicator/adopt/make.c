@@ -8,8 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/replace.h"
-#include "base/spawn.h"
+#include "base/os/replace.h"
+#include "base/os/spawn.h"
 #include "domain/tpm.h"
 #include "adopt/adopt.h"
 #include "domain/disks.h"

@@ -13,8 +13,8 @@
 #include <unistd.h>
 
 #include "domain/image.h"
-#include "base/text.h"
-#include "base/xml.h"
+#include "base/text/text.h"
+#include "base/text/xml.h"
 #include "domain/tpm.h"
 #include "domain/volume.h"
 

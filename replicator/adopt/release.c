@@ -63,7 +63,7 @@ static int check_cluster(const struct destroy_job *j, struct vt_fail *fail)
 }
 
 /* Changed here by virsh edit, say, since the unit's was saved: the rule by which the cluster would
- * start the VM too (ra/vm/definition.c). */
+ * start the VM too (ra/vm/definition/definition.c). */
 static bool is_changed(const struct destroy_job *j, const char *files, const struct ad_vm *vm,
 		       const char *text)
 {

@@ -8,7 +8,7 @@
 #include <sys/stat.h>
 
 #include "domain/volume.h"
-#include "base/xml.h"
+#include "base/text/xml.h"
 #include "adopt/adopt.h"
 
 #define INACTIVE (VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE)

@@ -7,7 +7,7 @@
 
 #include "domain/cache.h"
 #include "domain/volume.h"
-#include "base/xml.h"
+#include "base/text/xml.h"
 #include "adopt/adopt.h"
 
 /* where libvirt puts it if the definition names no place */

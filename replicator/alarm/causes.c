@@ -6,7 +6,7 @@
 #include <time.h>
 
 #include "alarm/internal.h"
-#include "base/text.h"
+#include "base/text/text.h"
 #include "pacemaker/verdict.h"
 
 /* Of a file system; the second is higher, so that the alarm does not come and go. */

@@ -9,8 +9,8 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "base/spawn.h"
-#include "base/text.h"
+#include "base/os/spawn.h"
+#include "base/text/text.h"
 
 #define HELPER VT_LIBEXEC_DIR "/vmtwin-alert"
 

@@ -8,8 +8,8 @@
 
 #include <sys/types.h>
 
-#include "base/alertconf.h"
-#include "base/json.h"
+#include "base/conf/alertconf.h"
+#include "base/text/json.h"
 
 #define AL_DELIVERY_S 45 /* then it is killed, and has failed */
 

@@ -6,7 +6,7 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
-#include "base/text.h"
+#include "base/text/text.h"
 
 const struct al_cause_names al_cause[AL_CAUSES] = {
     [AL_FAILOVER] = {"failover", "failover"},

@@ -10,8 +10,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/json.h"
-#include "base/unitconf.h"
+#include "base/text/json.h"
+#include "base/conf/unitconf.h"
 
 #define AL_FORMAT 1
 #define AL_RECENT 200	   /* events that are kept although nothing depends on them */

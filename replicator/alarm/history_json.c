@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "alarm/history.h"
-#include "base/json_read.h"
-#include "base/text.h"
+#include "base/text/json_read.h"
+#include "base/text/text.h"
 
 #define TAKE(e, from, member) \
 	vt_text_line((e)->member, sizeof(e)->member, vt_json_get_text(from, #member))

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "base/json_read.h"
-#include "base/text.h"
+#include "base/text/json_read.h"
+#include "base/text/text.h"
 
 const struct al_figures *al_figures_of(const struct al_news *news, const char *unit)
 {

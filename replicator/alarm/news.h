@@ -6,10 +6,10 @@
 #ifndef VMTWIN_ALARM_NEWS_H
 #define VMTWIN_ALARM_NEWS_H
 
-#include "base/alertconf.h"
-#include "base/figures.h"
-#include "base/json.h"
-#include "base/unitconf.h"
+#include "base/conf/alertconf.h"
+#include "base/report/figures.h"
+#include "base/text/json.h"
+#include "base/conf/unitconf.h"
 
 #define AL_VMS_MAX 256 /* further ones are not listed */
 #define AL_VM_TEXT 256

@@ -9,7 +9,7 @@
 #include <stdio.h>
 
 #include "base/command.h"
-#include "base/json.h"
+#include "base/text/json.h"
 
 /* deliver.c: takes the order that fd has. Returns the exit code, unless another program takes over.
  */

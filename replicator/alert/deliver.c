@@ -13,7 +13,7 @@
 #include <unistd.h>
 
 #include "alarm/delivery.h"
-#include "base/json_read.h"
+#include "base/text/json_read.h"
 #include "base/version.h"
 
 #define ACCOUNT "vmtwin"

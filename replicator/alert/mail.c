@@ -5,7 +5,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "base/json_read.h"
+#include "base/text/json_read.h"
 
 #define WIDTH 76
 #define HEADER_MAX 400

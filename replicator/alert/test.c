@@ -8,8 +8,8 @@
 
 #include "alarm/delivery.h"
 #include "base/paths.h"
-#include "base/state.h"
-#include "base/unitconf.h"
+#include "base/report/state.h"
+#include "base/conf/unitconf.h"
 #include "unit/command.h"
 
 #define LOOK_MS 20

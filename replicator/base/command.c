@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/log.h"
-#include "base/nearest.h"
+#include "base/text/nearest.h"
 #include "base/version.h"
 
 #define OPTIONS_MAX 16 /* of one command */

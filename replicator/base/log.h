@@ -9,7 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/clock.h"
+#include "base/os/clock.h"
 
 enum vt_level { VT_ERR = 3, VT_WARN = 4, VT_NOTICE = 5, VT_INFO = 6, VT_DEBUG = 7 };
 

@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 
 #define VT_NEXT_ID 128
 #define VT_NEXT_MAX_S 86400 /* longer times count as this */

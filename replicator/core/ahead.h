@@ -5,7 +5,7 @@
 
 #include <stdbool.h>
 
-#include "base/mode.h"
+#include "base/conf/mode.h"
 
 enum vc_operation {
 	VC_DISK_WRITE,	/* with O_DIRECT: its guest flushes what it relies on */

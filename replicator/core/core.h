@@ -12,7 +12,7 @@
 #ifndef VMTWIN_CORE_CORE_H
 #define VMTWIN_CORE_CORE_H
 
-#include "base/timing.h"
+#include "base/conf/timing.h"
 #include "core/ahead.h"
 #include "core/msg.h"
 #include "core/reason.h"

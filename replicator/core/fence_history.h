@@ -12,7 +12,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 
 #define VT_FENCE_NODES 64	/* nodes told apart; more: -E2BIG */
 #define VT_FENCE_LINE_MAX 24576 /* bytes of one snapshot as text */

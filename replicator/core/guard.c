@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "core/guard.h"
 
-#include "base/timing.h"
+#include "base/conf/timing.h"
 
 unsigned vc_guard(const struct vc_guard *g, uint64_t now)
 {

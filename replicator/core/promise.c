@@ -4,7 +4,7 @@
  * stopped, on either host) asks its secondary over the data link, and goes on for as long as that
  * has promised not to go alone. No token comes with it: the primary can't go alone either.
  */
-#include "base/timing.h"
+#include "base/conf/timing.h"
 #include "core/internal.h"
 
 /* The secondary's clock counts from later on, and longer: the primary ends its VM within that. */

@@ -3,7 +3,7 @@
  * Why the core did, or does not, something: one list for the unit's log, for agents' exit reasons
  * and for `vmtwin explain`. Each text says what is so and what helps. %P stands for the peer's
  * name. In a command, UNIT stands for the unit and HOST for the host that says it: whoever
- * shows the text puts the names in (base/text.h).
+ * shows the text puts the names in (base/text/text.h).
  */
 #ifndef VMTWIN_CORE_REASON_H
 #define VMTWIN_CORE_REASON_H

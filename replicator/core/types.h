@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/mode.h"
+#include "base/conf/mode.h"
 
 /* Eras kept in a log. It is trimmed when both hosts agree, never past a common era. */
 #define VC_ERAS 64

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "core/verdict.h"
 
-#include "base/timing.h"
+#include "base/conf/timing.h"
 
 static struct vc_fence_verdict say(enum vc_fence_state state, enum vc_fence_why why)
 {

@@ -9,11 +9,11 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-#include "base/conffile.h"
+#include "base/conf/conffile.h"
 #include "base/paths.h"
-#include "base/secret.h"
-#include "base/text.h"
-#include "base/trust.h"
+#include "base/conf/secret.h"
+#include "base/text/text.h"
+#include "base/conf/trust.h"
 #include "unit/apparmor.h"
 #include "ctl/cmd.h"
 #include "ctl/create_define.h"

@@ -8,7 +8,7 @@
 #include <strings.h>
 #include <unistd.h>
 
-#include "base/spawn.h"
+#include "base/os/spawn.h"
 
 #define VIRSH "/usr/bin/virsh"
 #define VIRSH_MS 20000

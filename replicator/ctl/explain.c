@@ -6,11 +6,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/json.h"
+#include "base/text/json.h"
 #include "base/paths.h"
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 #include "ipc/client.h"
-#include "base/text.h"
+#include "base/text/text.h"
 #include "ctl/ask.h"
 #include "ctl/cmd.h"
 #include "status/hosts.h"

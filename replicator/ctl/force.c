@@ -9,8 +9,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/unitconf.h"
-#include "base/text.h"
+#include "base/conf/unitconf.h"
+#include "base/text/text.h"
 #include "ctl/ask.h"
 #include "status/view.h"
 

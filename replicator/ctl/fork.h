@@ -24,7 +24,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 #include "unit/dirs.h"
 
 struct fk_job {

@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/mount.h"
+#include "base/os/mount.h"
 #include "ctl/fork.h"
 #include "unit/record.h"
 #include "store/older.h"

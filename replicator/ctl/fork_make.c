@@ -8,7 +8,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/mount.h"
+#include "base/os/mount.h"
 #include "ctl/fork.h"
 #include "store/metafile.h"
 

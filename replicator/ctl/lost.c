@@ -6,9 +6,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/clock.h"
+#include "base/os/clock.h"
 #include "base/paths.h"
-#include "base/story.h"
+#include "base/report/story.h"
 #include "pacemaker/ask.h"
 
 #define STARTING_LOOKS 60

@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "base/spawn.h"
+#include "base/os/spawn.h"
 #include "ctl/lost.h"
 #include "ipc/client.h"
 #include "system/names.h"

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/replace.h"
-#include "base/state.h"
+#include "base/os/replace.h"
+#include "base/report/state.h"
 #include "ctl/cmd.h"
 
 #define NAMES(...) ((const char *const[]){__VA_ARGS__, NULL})

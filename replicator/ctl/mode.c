@@ -8,9 +8,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/unitfile.h"
+#include "base/conf/unitfile.h"
 #include "base/paths.h"
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 #include "ctl/ask.h"
 #include "ipc/ask_worker.h"
 

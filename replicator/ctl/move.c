@@ -12,9 +12,9 @@
 #include <strings.h>
 
 #include "base/paths.h"
-#include "base/ready.h"
-#include "base/spawn.h"
-#include "base/unitfile.h"
+#include "base/report/ready.h"
+#include "base/os/spawn.h"
+#include "base/conf/unitfile.h"
 #include "ctl/ask.h"
 #include "pacemaker/forecast.h"
 #include "pacemaker/ask.h"

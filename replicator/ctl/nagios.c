@@ -4,8 +4,8 @@
 #include <errno.h>
 #include <string.h>
 
-#include "base/state.h"
-#include "base/text.h"
+#include "base/report/state.h"
+#include "base/text/text.h"
 
 #define TEXT_MAX 600 /* NRPE passes on 1024 bytes */
 

@@ -19,7 +19,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 #include "unit/dirs.h"
 #include "unit/tree.h"
 #include "store/metafile.h"

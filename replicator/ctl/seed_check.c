@@ -10,7 +10,7 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-#include "base/dir.h"
+#include "base/os/dir.h"
 #include "ctl/ask.h"
 #include "ctl/fork.h"
 #include "ctl/seed.h"
@@ -97,7 +97,7 @@ static int check_others(struct cs_job *j, struct vt_fail *fail)
 	return rc;
 }
 
-/* Neither the VM's definition nor what its agent keeps of its past (ra/vm/history.h). */
+/* Neither the VM's definition nor what its agent keeps of its past (ra/vm/history/history.h). */
 static bool is_other_xml(const struct cs_job *j, const FTSENT *e)
 {
 	const char *dot = strrchr(e->fts_name, '.');

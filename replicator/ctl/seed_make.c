@@ -9,7 +9,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/spawn.h"
+#include "base/os/spawn.h"
 #include "ctl/fork.h"
 #include "ctl/seed.h"
 #include "ctl/work.h"

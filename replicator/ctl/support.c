@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "base/spawn.h"
+#include "base/os/spawn.h"
 #include "ctl/ask.h"
 
 #define ANSWER_MS 5000

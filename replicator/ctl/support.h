@@ -10,7 +10,7 @@
 #include <stddef.h>
 #include <stdio.h>
 
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 #include "unit/dirs.h"
 
 #define SP_LOG_MAX (16 << 20) /* bytes kept of the end of a log */

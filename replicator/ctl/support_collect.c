@@ -13,11 +13,11 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/blank.h"
-#include "base/mountinfo.h"
+#include "base/conf/blank.h"
+#include "base/os/mountinfo.h"
 #include "base/paths.h"
-#include "base/spawn.h"
-#include "base/torn.h"
+#include "base/os/spawn.h"
+#include "base/os/torn.h"
 #include "base/version.h"
 #include "unit/record.h"
 #include "ctl/support.h"

@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "base/xml.h"
+#include "base/text/xml.h"
 
 static bool is_free_text(const xmlNode *n)
 {

@@ -5,7 +5,7 @@
 
 #include <stdbool.h>
 
-#include "base/kv.h"
+#include "base/data/kv.h"
 #include "ctl/cmd.h"
 
 enum { EX_DIFFERENT = 2, EX_ELSEWHERE = 5 };

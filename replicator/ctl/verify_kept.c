@@ -8,8 +8,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/torn.h"
-#include "base/unitconf.h"
+#include "base/os/torn.h"
+#include "base/conf/unitconf.h"
 #include "ctl/ask.h"
 #include "unit/dirs.h"
 #include "ctl/verify.h"

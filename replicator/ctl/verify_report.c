@@ -7,7 +7,7 @@
 
 #include "base/log.h"
 #include "ctl/ask.h"
-#include "base/json.h"
+#include "base/text/json.h"
 
 static const char *value(const struct vt_kv *page, long i, const char *name)
 {

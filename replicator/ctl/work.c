@@ -8,7 +8,7 @@
 
 #include <linux/ioprio.h>
 
-#include "base/clock.h"
+#include "base/os/clock.h"
 
 #define SHOW_NS (500 * VT_NS_PER_MS)
 #define RATE_NS (2000 * VT_NS_PER_MS) /* before, a rate says nothing */

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/xml.h"
+#include "base/text/xml.h"
 
 struct fitting {
 	const char *directory, *at; /* without symbolic links */

@@ -10,9 +10,9 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
-#include "base/kernel.h"
-#include "base/trust.h"
-#include "base/unitconf.h"
+#include "base/os/kernel.h"
+#include "base/conf/trust.h"
+#include "base/conf/unitconf.h"
 
 char *vm_read_file(const char *path, struct vt_fail *doubt, struct vt_fail *fail)
 {

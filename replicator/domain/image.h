@@ -7,7 +7,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 
 #define VT_IMAGE_HEAD 80 /* bytes of a file that are looked at */
 

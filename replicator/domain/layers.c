@@ -7,7 +7,7 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
-#include "base/xml.h"
+#include "base/text/xml.h"
 
 #define LINKS_MAX 40 /* symbolic links in one path, as in Linux */
 #define FILE_MAX (2 * VT_PATH_MAX)

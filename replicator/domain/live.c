@@ -4,7 +4,7 @@
 #include <limits.h>
 #include <stdlib.h>
 
-#include "base/xml.h"
+#include "base/text/xml.h"
 #include "domain/file.h"
 
 static bool is(const xmlNode *n, const char *attribute, const char *value)

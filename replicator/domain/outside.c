@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "domain/layers.h"
-#include "base/xml.h"
+#include "base/text/xml.h"
 
 /* The layers of one disk come from the top down. */
 struct recording {

@@ -11,7 +11,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/pidfd.h"
+#include "base/os/pidfd.h"
 
 #define PID_DIR "/run/libvirt/qemu"
 #define CMDLINE_MAX 65536

@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "base/xml.h"
+#include "base/text/xml.h"
 #include "domain/volume.h"
 
 struct comparison {

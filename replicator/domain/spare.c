@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "domain/tpm.h"
-#include "base/xml.h"
+#include "base/text/xml.h"
 #include "domain/file.h"
 
 /* In the unit's tpm/. libvirt deletes it with the state, so the next state there is another TPM's.

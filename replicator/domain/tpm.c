@@ -13,9 +13,9 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
-#include "base/mount.h"
+#include "base/os/mount.h"
 #include "base/paths.h"
-#include "base/replace.h"
+#include "base/os/replace.h"
 
 #define STATE_END ".permall" /* what outlives a shutdown; other files belong to a running TPM */
 #define STATE_MAX (16u << 20)

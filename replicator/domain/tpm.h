@@ -11,7 +11,7 @@
 #include <sys/types.h>
 
 #include "base/log.h"
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 
 #define VT_TPM_DIR "tpm"
 #define VT_TPM_LIBVIRT "/var/lib/libvirt/swtpm"

@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "base/xml.h"
+#include "base/text/xml.h"
 
 virStoragePoolPtr vt_pool_find(virConnectPtr conn, const char *name, bool *known)
 {

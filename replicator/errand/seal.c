@@ -3,7 +3,7 @@
 
 #include <gnutls/crypto.h>
 
-#include "base/buf.h"
+#include "base/data/buf.h"
 #include "base/log.h"
 
 static bool compute(const uint8_t *key, uint32_t node, const uint8_t *packet, size_t len,

@@ -4,7 +4,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
-#include "base/text.h"
+#include "base/text/text.h"
 #include "ipc/client.h"
 
 int daemon_ask(const char *verb, const char *unit, const char *key, long value, int timeout_ms,

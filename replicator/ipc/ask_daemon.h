@@ -3,7 +3,7 @@
 #ifndef VMTWIN_IPC_ASK_DAEMON_H
 #define VMTWIN_IPC_ASK_DAEMON_H
 
-#include "base/kv.h"
+#include "base/data/kv.h"
 #include "base/log.h"
 
 #define DAEMON_NO_REASON "vmtwind refused this and gave no reason; its log: `journalctl -u vmtwind`"

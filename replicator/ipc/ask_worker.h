@@ -3,7 +3,7 @@
 #ifndef VMTWIN_IPC_ASK_WORKER_H
 #define VMTWIN_IPC_ASK_WORKER_H
 
-#include "base/kv.h"
+#include "base/data/kv.h"
 #include "base/log.h"
 
 /*

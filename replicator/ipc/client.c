@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "base/peer.h"
+#include "base/os/peer.h"
 #include "ipc/client_int.h"
 #include "wire/ctl.h"
 

@@ -31,7 +31,7 @@
 #ifndef VMTWIN_IPC_CLIENT_H
 #define VMTWIN_IPC_CLIENT_H
 
-#include "base/kv.h"
+#include "base/data/kv.h"
 #include "base/log.h"
 
 /*

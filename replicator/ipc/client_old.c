@@ -17,7 +17,7 @@
 
 #include "base/log.h"
 #include "base/paths.h"
-#include "base/peer.h"
+#include "base/os/peer.h"
 #include "ipc/client_int.h"
 #include "wire/ctl.h"
 

@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "base/peer.h"
+#include "base/os/peer.h"
 #include "wire/ctl.h"
 
 #define CONNS_MAX 512 /* more of them wait until one ends */

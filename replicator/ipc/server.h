@@ -7,7 +7,7 @@
 #ifndef VMTWIN_IPC_SERVER_H
 #define VMTWIN_IPC_SERVER_H
 
-#include "base/kv.h"
+#include "base/data/kv.h"
 #include "base/log.h"
 
 struct vt_ipcs;	     /* the service */

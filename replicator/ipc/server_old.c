@@ -10,7 +10,7 @@
 #include <sys/socket.h>
 
 #include "base/paths.h"
-#include "base/peer.h"
+#include "base/os/peer.h"
 #include "ipc/server_int.h"
 #include "wire/ctl.h"
 

@@ -6,7 +6,7 @@
 
 #include <libvirt/libvirt.h>
 
-#include "base/xml.h"
+#include "base/text/xml.h"
 #include "jobs/jobs.h"
 
 #define QEMU_IMG "/usr/bin/qemu-img"

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/dir.h"
+#include "base/os/dir.h"
 #include "base/paths.h"
 #include "jobs/jobs.h"
 #include "unit/dirs.h"

@@ -12,9 +12,9 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "base/dir.h"
+#include "base/os/dir.h"
 #include "base/paths.h"
-#include "base/spawn.h"
+#include "base/os/spawn.h"
 #include "ipc/client.h"
 #include "jobs/jobs.h"
 

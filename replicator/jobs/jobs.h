@@ -11,9 +11,9 @@
 #ifndef VMTWIN_JOBS_JOBS_H
 #define VMTWIN_JOBS_JOBS_H
 
-#include "base/progress.h"
-#include "base/spawn.h"
-#include "base/unitconf.h"
+#include "base/report/progress.h"
+#include "base/os/spawn.h"
+#include "base/conf/unitconf.h"
 #include "errand/ask.h"
 #include "pacemaker/ask.h"
 #include "status/live.h"

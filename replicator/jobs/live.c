@@ -10,9 +10,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/moving.h"
+#include "base/report/moving.h"
 #include "base/paths.h"
-#include "base/stopping.h"
+#include "base/report/stopping.h"
 #include "ipc/ask_daemon.h"
 #include "jobs/jobs.h"
 

@@ -10,11 +10,11 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/json.h"
+#include "base/text/json.h"
 #include "base/paths.h"
-#include "base/pidfd.h"
-#include "base/spawn.h"
-#include "base/story_read.h"
+#include "base/os/pidfd.h"
+#include "base/os/spawn.h"
+#include "base/report/story_read.h"
 #include "ipc/ask_daemon.h"
 #include "jobs/jobs.h"
 #include "wire/errand.h"

@@ -4,7 +4,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "base/spawn.h"
+#include "base/os/spawn.h"
 #include "jobs/jobs.h"
 
 #define BASE64 "/usr/bin/base64"

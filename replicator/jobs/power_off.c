@@ -7,7 +7,7 @@
 #include <sys/reboot.h>
 #include <unistd.h>
 
-#include "base/spawn.h"
+#include "base/os/spawn.h"
 
 /* What systemd runs last. NUT and apcupsd tell the UPS from there to cut the power, and only then
  * does the host start again when power returns. */

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/paths.h"
-#include "base/unitfile.h"
+#include "base/conf/unitfile.h"
 #include "jobs/jobs.h"
 
 struct set {

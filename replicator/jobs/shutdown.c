@@ -14,12 +14,12 @@
 #include <string.h>
 #include <sys/wait.h>
 
-#include "base/dir.h"
-#include "base/duration.h"
+#include "base/os/dir.h"
+#include "base/conf/duration.h"
 #include "base/paths.h"
-#include "base/site_down.h"
-#include "base/spawn.h"
-#include "base/story.h"
+#include "base/report/site_down.h"
+#include "base/os/spawn.h"
+#include "base/report/story.h"
 #include "ipc/ask_daemon.h"
 #include "jobs/jobs.h"
 #include "jobs/power_off.h"

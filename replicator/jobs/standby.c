@@ -6,10 +6,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/dir.h"
+#include "base/os/dir.h"
 #include "base/paths.h"
-#include "base/spawn.h"
-#include "base/unitfile.h"
+#include "base/os/spawn.h"
+#include "base/conf/unitfile.h"
 #include "jobs/jobs.h"
 
 #define BOOT_MS (10 * 60 * 1000)

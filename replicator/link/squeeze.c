@@ -5,7 +5,7 @@
 #include <netinet/in.h>
 #include <sys/socket.h>
 
-#include "base/clock.h"
+#include "base/os/clock.h"
 
 #define SAMPLE_NS (20 * VT_NS_PER_MS)
 #define SAMPLE_BYTES (256u << 10) /* a burst of large frames is over within that time */

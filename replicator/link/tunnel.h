@@ -6,7 +6,7 @@
 #ifndef VMTWIN_LINK_TUNNEL_H
 #define VMTWIN_LINK_TUNNEL_H
 
-#include "base/kv.h"
+#include "base/data/kv.h"
 #include "base/log.h"
 #include "link/tls.h"
 

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/spawn.h"
-#include "base/xml.h"
+#include "base/os/spawn.h"
+#include "base/text/xml.h"
 #include "domain/qemu_proc.h"
 
 #define CRM_MON "/usr/sbin/crm_mon"

@@ -6,8 +6,8 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "base/spawn.h"
-#include "base/xml.h"
+#include "base/os/spawn.h"
+#include "base/text/xml.h"
 
 #define CRM_SIMULATE "/usr/sbin/crm_simulate"
 #define ENV "/usr/bin/env"

@@ -3,7 +3,7 @@
 #ifndef VMTWIN_PACEMAKER_VERDICT_H
 #define VMTWIN_PACEMAKER_VERDICT_H
 
-#include "base/colour.h"
+#include "base/report/colour.h"
 #include "pacemaker/view.h"
 
 /* The causes that the loss of a host can have. */

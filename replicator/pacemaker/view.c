@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <time.h>
 
-#include "base/xml.h"
+#include "base/text/xml.h"
 
 #define DEGRADED 190 /* OCF_DEGRADED; the next one is that of a promoted resource */
 #define DEPTH_MAX 8

@@ -10,7 +10,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/mode.h"
+#include "base/conf/mode.h"
 
 struct data_path;
 

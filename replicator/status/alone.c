@@ -5,9 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/dir.h"
+#include "base/os/dir.h"
 #include "base/paths.h"
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 #include "ipc/ask_daemon.h"
 #include "status/hosts.h"
 #include "ipc/ask_worker.h"

@@ -3,7 +3,7 @@
 #ifndef VMTWIN_STATUS_ALONE_H
 #define VMTWIN_STATUS_ALONE_H
 
-#include "base/kv.h"
+#include "base/data/kv.h"
 
 /*
  * Fills reply as vmtwind's own to `status`, of the units that are configured here (only: of that

@@ -3,7 +3,7 @@
 #ifndef VMTWIN_STATUS_HOSTS_H
 #define VMTWIN_STATUS_HOSTS_H
 
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 
 struct ch_names {
 	char own[VT_HOST_NAME_MAX + 1], peer[VT_HOST_NAME_MAX + 1]; /* "": not known */

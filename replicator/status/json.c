@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/text.h"
-#include "base/json.h"
+#include "base/text/text.h"
+#include "base/text/json.h"
 #include "status/live.h"
 
 /* A negative number is not known, and is left out. */

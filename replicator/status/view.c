@@ -5,10 +5,10 @@
 #include <string.h>
 #include <time.h>
 
-#include "base/moving.h"
+#include "base/report/moving.h"
 #include "status/live.h"
-#include "base/digest.h"
-#include "base/text.h"
+#include "base/conf/digest.h"
+#include "base/text/text.h"
 #include "unit/command.h"
 
 static const char *const colour_name[] =

@@ -7,12 +7,12 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "base/colour.h"
-#include "base/json.h"
-#include "base/kv.h"
-#include "base/progress.h"
-#include "base/ready.h"
-#include "base/unitconf.h"
+#include "base/report/colour.h"
+#include "base/text/json.h"
+#include "base/data/kv.h"
+#include "base/report/progress.h"
+#include "base/report/ready.h"
+#include "base/conf/unitconf.h"
 
 /* What one host says of a unit. Strings point into the reply; "" where it says nothing. */
 struct sv_host {
@@ -61,7 +61,8 @@ struct sv_vm {
 
 struct sv_unit {
 	const char *name, *domain;
-	char differ[128]; /* keys that the two unit files do not have alike, as in base/digest.h */
+	char differ[128]; /* keys that the two unit files do not have alike, as in
+			     base/conf/digest.h */
 	struct sv_vm vm;
 	struct sv_host host[2]; /* this host, the other one */
 };

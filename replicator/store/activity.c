@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/hash.h"
+#include "base/data/hash.h"
 #include "wire/activity_block.h"
 
 #define TABLE_BITS 13 /* two regions in a chain when it is full */

@@ -10,7 +10,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/dir.h"
+#include "base/os/dir.h"
 #include "store/clone.h"
 
 /* Freed at once, and the pause after it. To free many extents holds up who writes meanwhile. */

@@ -5,7 +5,7 @@
 
 #include <assert.h>
 
-#include "base/hash.h"
+#include "base/data/hash.h"
 #include "store/map.h"
 #include "wire/mapblock.h"
 

@@ -12,7 +12,7 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
-#include "base/buf.h"
+#include "base/data/buf.h"
 
 /* Of something that keeps its inode; within is added to it. */
 static int place_of(int dir, const char *name, uint64_t within, uint64_t *place)

@@ -12,7 +12,7 @@
 #include <stdint.h>
 #include <sys/stat.h>
 
-#include "base/hash.h"
+#include "base/data/hash.h"
 #include "base/log.h"
 #include "wire/metaop.h"
 

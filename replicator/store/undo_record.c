@@ -8,7 +8,7 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
-#include "base/buf.h"
+#include "base/data/buf.h"
 #include "store/undo.h"
 
 #define MAGIC 0x646c6f7774776d76u /* UNDO_MAGIC */

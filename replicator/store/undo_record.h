@@ -7,7 +7,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/hash.h"
+#include "base/data/hash.h"
 
 #define UNDO_HEAD 40u
 #define UNDO_MAGIC "vmwtwold"

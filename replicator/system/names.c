@@ -12,7 +12,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 #include "wire/wmsg.h"
 
 struct name {

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <sys/mman.h>
 
-#include "base/kernel.h"
+#include "base/os/kernel.h"
 
 /* The users of one pool are few and fixed: FUSE front, link, resync reader, and room for tests. */
 #define WAITERS_MAX 16

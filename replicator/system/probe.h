@@ -4,7 +4,7 @@
 #ifndef VMTWIN_SYSTEM_PROBE_H
 #define VMTWIN_SYSTEM_PROBE_H
 
-#include "base/witness.h"
+#include "base/conf/witness.h"
 
 /*
  * One round: asks all at once and waits until all have answered, timeout_ms at the most. A bit for

@@ -4,7 +4,7 @@
 #define VMTWIN_SYSTEM_TOTEM_H
 
 #include "base/log.h"
-#include "base/timing.h"
+#include "base/conf/timing.h"
 
 /* May block as long as corosync does: guard it. 0; -EAGAIN: corosync does not answer. What it does
  * not tell is its default. */

@@ -10,8 +10,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/conffile.h"
-#include "base/spawn.h"
+#include "base/conf/conffile.h"
+#include "base/os/spawn.h"
 #include "unit/dirs.h"
 
 #define PROFILE "usr.lib.libvirt.virt-aa-helper"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "unit/command.h"
 
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 
 const char *command_one_argument(const struct vt_command *cmd, int argc, char **argv, int optional)
 {

@@ -15,7 +15,7 @@
 
 #include <stdbool.h>
 
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 #include "core/types.h"
 #include "unit/dirs.h"
 #include "unit/tree.h"

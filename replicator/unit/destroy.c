@@ -7,9 +7,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/mount.h"
+#include "base/os/mount.h"
 #include "domain/tpm.h"
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 #include "domain/spare.h"
 #include "store/metafile.h"
 

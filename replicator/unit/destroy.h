@@ -3,7 +3,7 @@
 #ifndef VMTWIN_UNIT_DESTROY_H
 #define VMTWIN_UNIT_DESTROY_H
 
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 #include "unit/dirs.h"
 #include "store/metafile.h"
 #include "store/older.h"

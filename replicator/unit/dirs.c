@@ -12,8 +12,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/dir.h"
-#include "base/mountinfo.h"
+#include "base/os/dir.h"
+#include "base/os/mountinfo.h"
 
 int dir_join(char *out, const char *dir, const char *name)
 {

@@ -40,7 +40,7 @@ int dir_make(const char *path, mode_t mode);
 int dir_copy_owner(const char *path, const char *like);
 /*
  * The mode that a unit's directory at path needs, or 0 if it is fine as it is: root's, so that
- * nobody else can put a definition there that root starts (base/trust.h), and open enough for
+ * nobody else can put a definition there that root starts (base/conf/trust.h), and open enough for
  * QEMU's user to reach the images.
  */
 mode_t dir_unit_mode(const char *path);

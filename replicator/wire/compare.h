@@ -7,7 +7,7 @@
 #ifndef VMTWIN_WIRE_COMPARE_H
 #define VMTWIN_WIRE_COMPARE_H
 
-#include "base/buf.h"
+#include "base/data/buf.h"
 #include "wire/metaop.h"
 
 enum vy_kind {

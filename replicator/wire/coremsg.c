@@ -4,7 +4,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "base/buf.h"
+#include "base/data/buf.h"
 #include "wire/eras.h"
 
 enum { H_CERTAIN = 1, H_SURVIVED = 2 };

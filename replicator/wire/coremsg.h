@@ -11,8 +11,8 @@
 #ifndef VX_VERSION /* tests build a program of another one */
 #define VX_VERSION 2
 #endif
-/* What a unit's file may name (base/unitconf.c): a longer one would hold the peer's writes without
- * end (S7). */
+/* What a unit's file may name (base/conf/unitconf.c): a longer one would hold the peer's writes
+ * without end (S7). */
 #define VX_LEASE_MIN_MS 5000
 #define VX_LEASE_MAX_MS 600000
 #define VX_MAX 4096 /* bytes of an encoded message */

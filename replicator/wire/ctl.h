@@ -10,7 +10,7 @@
 #include <stddef.h>
 #include <sys/types.h>
 
-#include "base/kv.h"
+#include "base/data/kv.h"
 
 /* Bytes of a message, header included; qb_ipcs_enforce_buffer_size. */
 #define VT_CTL_MSG_MAX 16384

@@ -6,7 +6,7 @@
 #ifndef VMTWIN_WIRE_DIRTY_RANGE_H
 #define VMTWIN_WIRE_DIRTY_RANGE_H
 
-#include "base/buf.h"
+#include "base/data/buf.h"
 
 #define DIRTY_RANGE_SIZE 24u /* bytes of one */
 #define DIRTY_RANGE_TO_END UINT64_MAX

@@ -6,7 +6,7 @@
 #ifndef VMTWIN_WIRE_ERAS_H
 #define VMTWIN_WIRE_ERAS_H
 
-#include "base/buf.h"
+#include "base/data/buf.h"
 #include "core/msg.h"
 
 void vx_put_log(struct vt_wbuf *w, const struct vc_eralog *log);

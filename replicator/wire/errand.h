@@ -9,7 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 
 #define ERRAND_TEXT_MAX (256u << 10) /* bytes of a text, its NUL included */
 #define ERRAND_PACKET_MAX (2 * ERRAND_TEXT_MAX + 1024)

@@ -8,7 +8,7 @@
 #define XXH_STATIC_LINKING_ONLY /* the state lives on the stack; its layout is fixed since 0.8 */
 #include <xxhash.h>
 
-#include "base/buf.h"
+#include "base/data/buf.h"
 #include "wire/pack.h"
 
 /*

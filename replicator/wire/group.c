@@ -3,7 +3,7 @@
 
 #include <errno.h>
 
-#include "base/buf.h"
+#include "base/data/buf.h"
 
 static bool of_unit(enum vg_kind kind)
 {

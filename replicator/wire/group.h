@@ -10,8 +10,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/kv.h"
-#include "base/unitconf.h"
+#include "base/data/kv.h"
+#include "base/conf/unitconf.h"
 #include "wire/wmsg.h"
 
 #ifndef VG_VERSION /* tests build a program of another one */

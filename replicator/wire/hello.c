@@ -4,7 +4,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "base/buf.h"
+#include "base/data/buf.h"
 #include "wire/frame.h"
 
 int vh_encode(const struct vh_hello *hello, uint8_t *out)

@@ -10,7 +10,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 
 #define VH_MAX 256 /* bytes of an encoded hello */
 

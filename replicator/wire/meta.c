@@ -7,11 +7,11 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
-#include "base/buf.h"
+#include "base/data/buf.h"
 #include "wire/eras.h"
 
 static const char magic[8] = {'v', 'm', 't', 'w', 'm', 'e', 't', 'a'};
-#define LEASE_MAX_MS 600000 /* as base/unitconf.c */
+#define LEASE_MAX_MS 600000 /* as base/conf/unitconf.c */
 #define CHECKSUM_AT (META_SLOT_SIZE - 8)
 
 static void put_durable(struct vt_wbuf *w, const struct vc_durable *d)

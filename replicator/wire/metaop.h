@@ -7,7 +7,7 @@
 #ifndef VMTWIN_WIRE_METAOP_H
 #define VMTWIN_WIRE_METAOP_H
 
-#include "base/buf.h"
+#include "base/data/buf.h"
 
 #define MO_NAME_MAX 255	    /* bytes of a file's or an attribute's name */
 #define MO_TARGET_MAX 4095  /* bytes of a symlink's target */

@@ -10,7 +10,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 #include "wire/wmsg.h"
 
 #define VT_NODES_MAX 64

@@ -8,7 +8,7 @@
 
 #include <stdbool.h>
 
-#include "base/buf.h"
+#include "base/data/buf.h"
 
 #define RENAMES_MAX 32768 /* bytes of a list */
 

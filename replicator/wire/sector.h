@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/buf.h"
+#include "base/data/buf.h"
 
 #define SC_SIZE 512u
 #define SC_ROOM (SC_SIZE - 8u) /* for what it says */

@@ -3,7 +3,7 @@
 
 #include <errno.h>
 
-#include "base/buf.h"
+#include "base/data/buf.h"
 
 static void put_kv(struct vt_wbuf *w, const struct vt_kv *kv)
 {

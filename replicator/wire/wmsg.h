@@ -14,8 +14,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/kv.h"
-#include "base/unitconf.h"
+#include "base/data/kv.h"
+#include "base/conf/unitconf.h"
 
 #define VW_PACKET_MAX 16384
 #define VW_ASK_SUFFIX "ask"

@@ -5,7 +5,7 @@
 
 #include "alarm/message.h"
 #include "alarm/news.h"
-#include "base/json_read.h"
+#include "base/text/json_read.h"
 
 static void as_conf(const char *text)
 {

@@ -2,7 +2,7 @@
 /* Blanking of configuration: any bytes are survived, and a password is never let through. */
 #include "tests/fuzz/fuzz.h"
 
-#include "base/blank.h"
+#include "base/conf/blank.h"
 
 static char text[8192];
 static char *out;

@@ -2,7 +2,7 @@
 /* Key/value sets, as such and in the frame of the control socket. */
 #include "tests/fuzz/fuzz.h"
 
-#include "base/kv.h"
+#include "base/data/kv.h"
 #include "wire/ctl.h"
 
 static struct vt_kv kv, again;

@@ -5,7 +5,7 @@
 
 #include <xxhash.h>
 
-#include "base/buf.h"
+#include "base/data/buf.h"
 #include "store/map.h"
 #include "wire/mapblock.h"
 

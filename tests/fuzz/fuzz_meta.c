@@ -4,7 +4,7 @@
 
 #include <xxhash.h>
 
-#include "base/buf.h"
+#include "base/data/buf.h"
 #include "wire/meta.h"
 
 static void check(const uint8_t *slot)

@@ -7,7 +7,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-#include "base/text.h"
+#include "base/text/text.h"
 #include "ctl/cmd.h"
 #include "status/view.h"
 #include "wire/ctl.h"

@@ -2,7 +2,7 @@
 /* The unit file's parser against any bytes: never crashes; what it accepts obeys its promises. */
 #include "tests/fuzz/fuzz.h"
 
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

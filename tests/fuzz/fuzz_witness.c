@@ -3,7 +3,7 @@
  * chooses. */
 #include "tests/fuzz/fuzz.h"
 
-#include "base/hostconf.h"
+#include "base/conf/hostconf.h"
 
 static void the_file(const char *text)
 {

@@ -8,7 +8,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "base/timing.h"
+#include "base/conf/timing.h"
 #include "tests/sim/world.h"
 
 #define MS VT_NS_PER_MS

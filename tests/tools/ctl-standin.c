@@ -46,9 +46,9 @@
 
 #include <qb/qbloop.h>
 
-#include "base/mount.h"
+#include "base/os/mount.h"
 #include "base/paths.h"
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 #include "ipc/server.h"
 #include "wire/wmsg.h"
 

@@ -17,7 +17,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/buf.h"
+#include "base/data/buf.h"
 #include "link/link.h"
 #include "system/pool.h"
 

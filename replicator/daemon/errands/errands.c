@@ -8,11 +8,11 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "base/dir.h"
+#include "base/os/dir.h"
 #include "base/paths.h"
-#include "base/spawn.h"
-#include "base/story_read.h"
-#include "base/unitfile.h"
+#include "base/os/spawn.h"
+#include "base/report/story_read.h"
+#include "base/conf/unitfile.h"
 #include "errand/ask.h"
 #include "ipc/ask_worker.h"
 #include "store/metafile.h"

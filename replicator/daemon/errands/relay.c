@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "base/spawn.h"
+#include "base/os/spawn.h"
 #include "unit/command.h"
 #include "wire/errand.h"
 

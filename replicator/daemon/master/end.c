@@ -18,8 +18,8 @@
 #include <sys/reboot.h>
 #include <unistd.h>
 
-#include "base/pidfd.h"
-#include "base/spawn.h"
+#include "base/os/pidfd.h"
+#include "base/os/spawn.h"
 
 /* ---- the end --------------------------------------------------------------------------------- */
 

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <sys/wait.h>
 
-#include "base/spawn.h"
+#include "base/os/spawn.h"
 
 struct ma_job {
 	struct ma_job *next;

@@ -14,7 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/spawn.h"
+#include "base/os/spawn.h"
 #include "base/version.h"
 
 void ma_timer(struct ma_master *m, qb_loop_timer_handle *timer, unsigned ms, void *data,

@@ -35,14 +35,14 @@
 
 #include <qb/qbloop.h>
 
-#include "base/kv.h"
+#include "base/data/kv.h"
 #include "base/log.h"
 #include "base/paths.h"
-#include "base/progress.h"
-#include "base/unitconf.h"
-#include "base/hostconf.h"
-#include "base/delays.h"
-#include "base/timing.h"
+#include "base/report/progress.h"
+#include "base/conf/unitconf.h"
+#include "base/conf/hostconf.h"
+#include "base/data/delays.h"
+#include "base/conf/timing.h"
 #include "core/fence_history.h"
 #include "core/guard.h"
 #include "core/verdict.h"

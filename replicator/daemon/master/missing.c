@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/story.h"
+#include "base/report/story.h"
 
 void ma_tell_units(struct ma_master *m, const char *node, const char *fmt, ...)
 {

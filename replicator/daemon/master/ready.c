@@ -6,11 +6,11 @@
 #include <string.h>
 #include <sys/socket.h>
 
-#include "base/digest.h"
-#include "base/moving.h"
-#include "base/ready.h"
-#include "base/stopping.h"
-#include "base/story.h"
+#include "base/conf/digest.h"
+#include "base/report/moving.h"
+#include "base/report/ready.h"
+#include "base/report/stopping.h"
+#include "base/report/story.h"
 
 #define TICK_MS 500
 #define RESTART_MS 2000

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Readiness (base/ready.h) in the master: it runs the judge, vmtwin-ready, keeps its verdicts,
- * shows them in status, passes them to the other host, and logs their changes. The seconds that a
- * guest has left in a stop go the same way.
+ * Readiness (base/report/ready.h) in the master: it runs the judge, vmtwin-ready, keeps its
+ * verdicts, shows them in status, passes them to the other host, and logs their changes. The
+ * seconds that a guest has left in a stop go the same way.
  */
 #ifndef VMTWIN_MASTER_READY_H
 #define VMTWIN_MASTER_READY_H

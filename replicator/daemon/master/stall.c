@@ -18,7 +18,7 @@
 #include <string.h>
 
 #include "base/next_steps.h"
-#include "base/stopping.h"
+#include "base/report/stopping.h"
 
 #define CRMADMIN "/usr/sbin/crmadmin"
 #define CRM_SIMULATE "/usr/sbin/crm_simulate"

@@ -6,10 +6,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/dir.h"
+#include "base/os/dir.h"
 #include "base/version.h"
 
-#define KEY_MAX 31	/* bytes of a key, see base/kv.h */
+#define KEY_MAX 31	/* bytes of a key, see base/data/kv.h */
 #define NEXT_RESERVE 64 /* bytes kept for the keys after the last unit */
 
 /* Makes entries for the units that are configured but were never started here. */

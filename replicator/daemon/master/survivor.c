@@ -14,7 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/dir.h"
+#include "base/os/dir.h"
 #include "core/survivor.h"
 #include "unit/record.h"
 

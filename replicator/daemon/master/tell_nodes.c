@@ -16,7 +16,7 @@
 #include <sys/prctl.h>
 #include <sys/socket.h>
 
-#include "base/address.h"
+#include "base/os/address.h"
 #include "system/names.h"
 
 enum {

@@ -18,7 +18,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/spawn.h"
+#include "base/os/spawn.h"
 
 #define RUN_PATH_MAX 512
 

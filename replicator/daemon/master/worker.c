@@ -14,7 +14,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#include "base/pidfd.h"
+#include "base/os/pidfd.h"
 
 static int32_t on_socket(int32_t fd, int32_t events, void *data);
 static void on_seek(void *data);

@@ -18,9 +18,9 @@
 #include <libvirt/virterror.h>
 
 #include "base/log.h"
-#include "base/pidfd.h"
-#include "base/spawn.h"
-#include "base/unitconf.h"
+#include "base/os/pidfd.h"
+#include "base/os/spawn.h"
+#include "base/conf/unitconf.h"
 #include "domain/qemu_proc.h"
 
 enum { LIMIT_MAX_MS = 60000, KILL_LIMIT_MS = 5000, NOT_RUNNING = 3 };

@@ -11,8 +11,8 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "base/site_down.h"
-#include "base/spawn.h"
+#include "base/report/site_down.h"
+#include "base/os/spawn.h"
 
 #define TICK_MS 1000
 #define DELIVERY_LOOK_MS 10

@@ -15,7 +15,7 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
-#include "base/text.h"
+#include "base/text/text.h"
 #include "ipc/ask_daemon.h"
 #include "ipc/ask_worker.h"
 #include "pacemaker/ask.h"

@@ -13,7 +13,7 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
-#include "base/json_read.h"
+#include "base/text/json_read.h"
 
 #define GROUP "vmtwin-watch"
 #define EVENTS_AT_ONCE 16

@@ -4,7 +4,7 @@
 
 #include <errno.h>
 
-#include "base/json_read.h"
+#include "base/text/json_read.h"
 #include "base/paths.h"
 
 #define RETRY_S 5    /* after the first failure; it doubles, up to the heartbeat's interval */

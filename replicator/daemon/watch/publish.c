@@ -6,9 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/json_read.h"
+#include "base/text/json_read.h"
 #include "base/paths.h"
-#include "base/replace.h"
+#include "base/os/replace.h"
 #include "status/outlook.h"
 
 #define EVENTS_PATH VT_EVENTS_DIR "/" VT_EVENTS_FILE

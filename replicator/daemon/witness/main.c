@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * vmtwin-witness: asks the host's witnesses once a second and says who answered, a line a round
- * (base/witness.h). A process of its own: asking waits.
+ * (base/conf/witness.h). A process of its own: asking waits.
  *
  *   vmtwin-witness --fd N WITNESS...     N: the socket to vmtwind; WITNESS: as in vmtwind.conf(5)
  *

@@ -4,7 +4,7 @@
 #include <sys/statvfs.h>
 #include <time.h>
 
-#include "base/figures.h"
+#include "base/report/figures.h"
 #include "daemon/worker/verify.h"
 
 #define NS_PER_US 1000

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The worker's answer to `figures` (base/figures.h). No decision depends on any of it. */
+/* The worker's answer to `figures` (base/report/figures.h). No decision depends on any of it. */
 #ifndef VMTWIN_DAEMON_WORKER_FIGURES_H
 #define VMTWIN_DAEMON_WORKER_FIGURES_H
 

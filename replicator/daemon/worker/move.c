@@ -7,7 +7,7 @@
 #include <sys/wait.h>
 
 #include "base/paths.h"
-#include "base/spawn.h"
+#include "base/os/spawn.h"
 #include "daemon/worker/worker.h"
 #include "path/fuse/open.h"
 

@@ -3,7 +3,7 @@
 #ifndef VMTWIN_DAEMON_WORKER_MOVE_H
 #define VMTWIN_DAEMON_WORKER_MOVE_H
 
-#include "base/kv.h"
+#include "base/data/kv.h"
 #include "core/core.h"
 
 struct worker;

@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/story.h"
-#include "base/text.h"
+#include "base/report/story.h"
+#include "base/text/text.h"
 #include "core/advice.h"
 #include "daemon/worker/verify.h"
 

@@ -11,7 +11,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/spawn.h"
+#include "base/os/spawn.h"
 #include "core/eralog.h"
 #include "daemon/worker/worker.h"
 #include "path/resync/older_copy.h"

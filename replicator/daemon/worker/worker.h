@@ -6,7 +6,7 @@
 #ifndef VMTWIN_DAEMON_WORKER_H
 #define VMTWIN_DAEMON_WORKER_H
 
-#include "base/unitconf.h"
+#include "base/conf/unitconf.h"
 #include "core/core.h"
 #include "daemon/worker/figures.h"
 #include "daemon/worker/move.h"

@@ -17,8 +17,8 @@
 #include <unistd.h>
 #include <linux/fs.h>
 
-#include "base/mount.h"
-#include "base/spawn.h"
+#include "base/os/mount.h"
+#include "base/os/spawn.h"
 #include "path/fuse/internal.h"
 #include "path/fuse/open.h"
 

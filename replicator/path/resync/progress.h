@@ -4,7 +4,7 @@
 #ifndef VMTWIN_PATH_RESYNC_PROGRESS_H
 #define VMTWIN_PATH_RESYNC_PROGRESS_H
 
-#include "base/rate.h"
+#include "base/data/rate.h"
 #include "path/path.h"
 
 struct speed {

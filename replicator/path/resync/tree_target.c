@@ -11,7 +11,7 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-#include "base/hash.h"
+#include "base/data/hash.h"
 #include "path/resync/internal.h"
 #include "store/map.h"
 

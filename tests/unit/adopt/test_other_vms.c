@@ -7,7 +7,7 @@
 #include <stdlib.h>
 
 #include "adopt/adopt.h"
-#include "base/xml.h"
+#include "base/text/xml.h"
 #include "domain/disks.h"
 #include "domain/same_vm.h"
 #include "domain/volume.h"

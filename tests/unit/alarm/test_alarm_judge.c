@@ -8,7 +8,7 @@
 
 #include "alarm/judge.h"
 #include "alarm/message.h"
-#include "base/json_read.h"
+#include "base/text/json_read.h"
 
 #define TARGET 7
 #define MINUTE 60

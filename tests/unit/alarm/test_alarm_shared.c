@@ -6,7 +6,7 @@
 
 #include "alarm/history.h"
 #include "alarm/news.h"
-#include "base/json_read.h"
+#include "base/text/json_read.h"
 
 static struct al_history one, two;
 static struct al_news a, b;

@@ -4,7 +4,7 @@
 
 #include <stdlib.h>
 
-#include "base/blank.h"
+#include "base/conf/blank.h"
 
 static void gives(void (*blank)(const char *, size_t, FILE *), const char *text, const char *want)
 {

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "base/buf.h"
+#include "base/data/buf.h"
 
 static void round_trip(void **state)
 {

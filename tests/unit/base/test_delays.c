@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "tests/unit/unit.h"
 
-#include "base/clock.h"
-#include "base/delays.h"
+#include "base/os/clock.h"
+#include "base/data/delays.h"
 
 static void the_worst_counts_for_a_day_at_least(void **state)
 {

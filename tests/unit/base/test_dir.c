@@ -9,7 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/dir.h"
+#include "base/os/dir.h"
 
 static void test_within(void **state)
 {

@@ -11,7 +11,7 @@
 #include <cmocka.h>
 #include <qb/qbipc_common.h>
 
-#include "base/kv.h"
+#include "base/data/kv.h"
 #include "wire/ctl.h"
 
 static struct vt_kv kv, copy;

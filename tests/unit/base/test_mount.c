@@ -16,8 +16,8 @@
 
 #include <cmocka.h>
 
-#include "base/mount.h"
-#include "base/mountinfo.h"
+#include "base/os/mount.h"
+#include "base/os/mountinfo.h"
 
 static char dir[64];
 static bool may_mount;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "base/rate.h"
+#include "base/data/rate.h"
 
 #include "tests/unit/unit.h"
 

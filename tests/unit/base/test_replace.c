@@ -11,7 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/replace.h"
+#include "base/os/replace.h"
 
 static void complete_or_as_it_was(void **state)
 {

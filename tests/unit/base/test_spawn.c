@@ -15,7 +15,7 @@
 #include <cmocka.h>
 
 #include "base/log.h"
-#include "base/spawn.h"
+#include "base/os/spawn.h"
 
 static int run(char *out, size_t cap, int timeout_ms, const char *script)
 {

@@ -13,7 +13,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/stopping.h"
+#include "base/report/stopping.h"
 
 #define SLACK_S 100 /* more than a test program may take */
 

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/story.h"
+#include "base/report/story.h"
 
 static char path[] = "/tmp/vmtwin-test-story-XXXXXX";
 

@@ -7,8 +7,8 @@
 
 #include <errno.h>
 
-#include "base/address.h"
-#include "base/text.h"
+#include "base/os/address.h"
+#include "base/text/text.h"
 
 static void test_text(void **state)
 {

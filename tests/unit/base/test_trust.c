@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Whose files tell root what to start (base/trust.h). */
+/* Whose files tell root what to start (base/conf/trust.h). */
 #include <errno.h>
 #include <fcntl.h>
 #include <setjmp.h>
@@ -13,7 +13,7 @@
 
 #include <cmocka.h>
 
-#include "base/trust.h"
+#include "base/conf/trust.h"
 
 #define STRANGER 1234
 

@@ -14,8 +14,8 @@
 
 #include <cmocka.h>
 
-#include "base/nearest.h"
-#include "base/unitconf.h"
+#include "base/text/nearest.h"
+#include "base/conf/unitconf.h"
 
 #define GOOD "directory = /vm/vm1\nhosts = b a\n"
 

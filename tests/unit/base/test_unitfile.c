@@ -10,7 +10,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/unitfile.h"
+#include "base/conf/unitfile.h"
 
 #define BEFORE "# ours\ndirectory = /vm/vm1 # its images\nhosts = b a\n"
 

@@ -4,7 +4,7 @@
 
 #include <errno.h>
 
-#include "base/hostconf.h"
+#include "base/conf/hostconf.h"
 #include "core/survivor.h"
 
 #define NEWEST(...) vc_is_newest(&(struct vc_durable){__VA_ARGS__})

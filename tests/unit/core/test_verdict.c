@@ -2,7 +2,7 @@
 /* What fence_vmtwin is told: every rule, and that one second before its time nothing is said. */
 #include "tests/unit/unit.h"
 
-#include "base/timing.h"
+#include "base/conf/timing.h"
 #include "core/verdict.h"
 
 #define S(n) ((uint64_t)(n)*1000000000u)

@@ -4,7 +4,7 @@
 
 #include <stdlib.h>
 
-#include "base/xml.h"
+#include "base/text/xml.h"
 #include "tests/unit/scratch.h"
 
 #define CACHED(target, file, mode, more)                                                          \

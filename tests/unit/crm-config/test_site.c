@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/replace.h"
-#include "base/unitfile.h"
+#include "base/os/replace.h"
+#include "base/conf/unitfile.h"
 #include "crm-config/cib/fall_back.h"
 #include "crm-config/cib/nvset.h"
 

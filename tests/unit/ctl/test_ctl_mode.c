@@ -6,7 +6,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/unitfile.h"
+#include "base/conf/unitfile.h"
 #include "ctl/cmd.h"
 #include "ipc/ask_worker.h"
 #include "tests/unit/unit.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* File names and messages may hold any bytes; what is printed is JSON all the same. */
-#include "base/json.h"
+#include "base/text/json.h"
 
 #include <stdlib.h>
 

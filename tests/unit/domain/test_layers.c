@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "domain/layers.h"
-#include "base/xml.h"
+#include "base/text/xml.h"
 #include "tests/unit/scratch.h"
 
 #define QCOW2 "<driver type='qcow2'/>"

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "base/xml.h"
+#include "base/text/xml.h"
 #include "domain/disks.h"
 
 #define XML "<domain>\n  <name>vm1</name>\n</domain>\n"

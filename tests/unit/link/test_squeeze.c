@@ -3,7 +3,7 @@
 
 #include <errno.h>
 
-#include "base/clock.h"
+#include "base/os/clock.h"
 #include "link/squeeze.h"
 #include "wire/frame.h"
 

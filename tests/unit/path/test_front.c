@@ -12,7 +12,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/mount.h"
+#include "base/os/mount.h"
 #include "path/assembly/data_path.h"
 
 static void ignore(void *ctx)

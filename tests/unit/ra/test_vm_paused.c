@@ -11,8 +11,8 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "ra/vm/held.h"
-#include "ra/vm/shutdown.h"
+#include "ra/vm/monitor/held.h"
+#include "ra/vm/stop/shutdown.h"
 #include "tests/unit/unit.h"
 
 #define API_ERROR 14 /* libvirt 9.0 has no name for it */

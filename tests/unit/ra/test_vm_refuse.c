@@ -4,7 +4,7 @@
 #include <errno.h>
 #include <stdio.h>
 
-#include "ra/vm/refuse.h"
+#include "ra/vm/start/refuse.h"
 #include "tests/unit/unit.h"
 
 static enum ocf_code refused(int err, const char *disk, const char *overlay)

@@ -11,8 +11,8 @@
 #include <sys/wait.h>
 
 #define TELL_MS 1000
-#include "ra/vm/settle.h"
-#include "ra/vm/watch.c" /* NOLINT(bugprone-suspicious-include): its limits are static */
+#include "ra/vm/definition/settle.h"
+#include "ra/vm/monitor/watch.c" /* NOLINT(bugprone-suspicious-include): its limits are static */
 #include "tests/unit/unit.h"
 
 #define LIMIT_MS 20000
@@ -32,7 +32,8 @@ static struct vm vm = {.domain = "vm1",
 		       .states = {.count = 1, .path = {DIRECTORY "/tpm/state"}}};
 static pid_t qemu;
 
-/* ---- what ra/vm/watch.c uses --------------------------------------------------------------------
+/* ---- what ra/vm/monitor/watch.c uses
+ * --------------------------------------------------------------------
  */
 
 void vm_follow(struct vm *v, virDomainPtr dom, int limit_ms)

@@ -9,8 +9,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "base/hostconf.h"
-#include "base/timing.h"
+#include "base/conf/hostconf.h"
+#include "base/conf/timing.h"
 #include "system/probe.h"
 
 static int parse(struct vt_witness_conf *c, const char *text, const char *want)

@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ra/vm/definition/choose.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/os/replace.h"
+#include "base/conf/trust.h"
+#include "base/text/xml.h"
+#include "ra/vm/definition/definition.h"
+#include "domain/disks.h"
+#include "domain/file.h"
+#include "domain/volume.h"
+#include "ra/vm/start/refuse.h"
+
+#define LIBVIRTS ".libvirt" /* after the file's name: a change in libvirt that was not used */
+
+/* ---- the unit's file ------------------------------------------------------------------------- */
+
+/* Others could have written the file, but it says what libvirt has from the last start here, which
+ * only root can write. */
+static bool is_known(const struct vm *vm, const char *xml, const char *text)
+{
+	if (!xml || strcmp(xml, text) != 0)
+		return false;
+	int at = vm_open_directory(vm->config);
+	bool same = at >= 0 && vt_trust_take(at) == 0;
+	if (at >= 0)
+		close(at);
+	return same;
+}
+
+/* Without vmtwin's comment. known: libvirt's XML, or NULL. */
+static char *read_text(struct vm *vm, const char *known, struct vm_saved *saved,
+		       enum ocf_code *code)
+{
+	guard_doing(vm->note, "reading %s", vm->config);
+	struct vt_fail doubt, fail = {.code = 0};
+	char *text = vm_read_file(vm->config, &doubt, &fail);
+	if (text)
+		vm_saved_parse(text, saved);
+	if (text)
+		text[saved->xml_len] = '\0';
+	if (text && doubt.code != 0 && !is_known(vm, known, text)) {
+		*code =
+		    ocf_fail(OCF_ERR_CONFIGURED,
+			     "domain %s is not started: %s on the host where the directory is "
+			     "mounted, check what the file contains, then: pcs resource cleanup %s",
+			     vm->domain, doubt.text, vm->run->instance);
+		free(text);
+		return NULL;
+	}
+	if (!text) {
+		*code = ocf_fail(fail.code == -ENOENT ? OCF_ERR_INSTALLED : OCF_ERR_GENERIC,
+				 "can't read %s: %s; save the domain's XML there (virsh dumpxml "
+				 "--inactive %s), and make sure that the VM is colocated with the "
+				 "promoted mirror and ordered after it",
+				 vm->config, fail.text, vm->domain);
+		return NULL;
+	}
+	return text;
+}
+
+/* 0: there is no such file. */
+static struct timespec time_of(const char *path)
+{
+	struct stat st;
+	return stat(path, &st) == 0 ? st.st_mtim : (struct timespec){.tv_sec = 0};
+}
+
+/* The VM was started from this very text before. It says nothing about snapshots since then, if it
+ * is put there again: by a tool that manages configurations, for example. */
+static bool is_put_back(const struct vm *vm, const char *text)
+{
+	char path[sizeof vm->config + sizeof VM_REPLACED];
+	struct vt_fail doubt, fail;
+	snprintf(path, sizeof path, "%s" VM_REPLACED, vm->config);
+	char *old = vm_read_file(path, &doubt, &fail);
+	bool same = old && strcmp(old, text) == 0;
+	free(old);
+	return same;
+}
+
+/* ---- libvirt's definition -------------------------------------------------------------------- */
+
+static struct timespec time_of_libvirts(const struct vm *vm)
+{
+	char path[sizeof VM_DEFINITIONS_DIR + sizeof vm->domain + 8];
+	snprintf(path, sizeof path, VM_DEFINITIONS_DIR "/%s.xml", vm->domain);
+	return time_of(vm_is_local_qemu(vm) ? path : "");
+}
+
+static bool same_uuid(const char *a, const char *b)
+{
+	xmlDoc *x = vt_xml_read(a), *y = vt_xml_read(b);
+	bool same = x && y &&
+		    strcmp(vt_xml_text(vt_xml_child(xmlDocGetRootElement(x), "uuid")),
+			   vt_xml_text(vt_xml_child(xmlDocGetRootElement(y), "uuid"))) == 0;
+	xmlFreeDoc(x);
+	xmlFreeDoc(y);
+	return same;
+}
+
+enum choice {
+	THE_FILE,
+	THE_FILE_INSTEAD, /* of a change in libvirt */
+	LIBVIRTS_OWN,
+	UNCLEAR,
+};
+
+/*
+ * A change in libvirt is meant for this start if the VM ran here last, or if it was made since the
+ * cluster stopped the VM. It is used if what it changed was the unit's definition: an older one may
+ * name older images, which nobody meant to go back to. Only an orderly stop lets it be unclear, so
+ * it never keeps a host from taking over.
+ */
+static enum choice choose(const struct vm *vm, const struct vm_saved *saved, const char *text,
+			  const char *xml)
+{
+	char host[VT_HOST_NAME_MAX + 1];
+	vm_saved_host(host);
+	bool here = strcmp(saved->host, host) == 0;
+	bool was_here = here || strcmp(saved->former, host) == 0;
+	uint64_t left =
+	    here ? saved->sum : saved->former_sum; /* in libvirt, when the VM was here */
+	if (!xml || strcmp(xml, text) == 0 || (was_here && vm_saved_sum(xml) == left))
+		return THE_FILE;
+	/* -1 also after a return to an older copy of the unit */
+	int images =
+	    vm_disks_in_unit(xml, vt_volume_walk(vm->conn, vm->directory, vm_files_at(vm)));
+	if (!vm->directory[0] || (images <= 0 && !same_uuid(xml, text)))
+		return THE_FILE; /* nothing is saved for this VM, or it is a namesake */
+	bool since_stop = saved->off && vm_time_before(time_of(vm->config), time_of_libvirts(vm));
+	bool meant = since_stop || vm_saved_is_older(saved, text, host, xml);
+	if (meant && was_here && left == saved->sum && images >= 0)
+		return LIBVIRTS_OWN;
+	if (since_stop)
+		return UNCLEAR;
+	return was_here ? THE_FILE_INSTEAD : THE_FILE;
+}
+
+static void keep_libvirts(const struct vm *vm, const char *xml)
+{
+	char name[NAME_MAX + sizeof LIBVIRTS];
+	snprintf(name, sizeof name, "%s" LIBVIRTS, vm_file_name(vm->config));
+	int at = vm_open_directory(vm->config);
+	int rc = at < 0 ? at : vt_replace_file(at, name, xml, strlen(xml));
+	if (at >= 0)
+		close(at);
+	vm_tell(vm, "warning",
+		"libvirt's definition of domain %s was changed on this host, but the VM is started "
+		"from %s; libvirt's %s kept as %s" LIBVIRTS "%s%s",
+		vm->domain, vm->config, rc == 0 ? "is" : "can't be", vm->config,
+		rc == 0 ? "" : ": ", rc == 0 ? "" : strerror(-rc));
+}
+
+static enum ocf_code refuse_unclear(const struct vm *vm)
+{
+	return ocf_fail(OCF_ERR_CONFIGURED,
+			"libvirt's definition of domain %s was changed after the VM was stopped, "
+			"but it was older than the unit's, or names an image that is not there. To "
+			"use it, check its disks, then: virsh dumpxml --inactive --security-info "
+			"%s "
+			"> '%s'. To give it up: touch '%s'. Then: pcs resource cleanup %s",
+			vm->domain, vm->domain, vm->config, vm->config, vm->run->instance);
+}
+
+/* One of the two texts, or NULL with *code set. */
+static char *pick(struct vm *vm, struct vm_saved *saved, char *text, char *xml, enum ocf_code *code)
+{
+	enum choice choice = choose(vm, saved, text, xml);
+	enum ocf_code refused = vm_refuse_older(vm, saved);
+	if (refused == OCF_SUCCESS && choice == UNCLEAR)
+		refused = refuse_unclear(vm);
+	if (refused != OCF_SUCCESS) {
+		*code = refused;
+		return NULL;
+	}
+	if (choice == LIBVIRTS_OWN) {
+		ocf_log(vm->run, "notice",
+			"domain %s is started with libvirt's own definition, which was changed "
+			"after %s was saved",
+			vm->domain, vm->config);
+		saved->entered = time_of_libvirts(vm);
+		return xml;
+	}
+	if (choice == THE_FILE_INSTEAD)
+		keep_libvirts(vm, xml);
+	if (!saved->intact && !is_put_back(vm, text))
+		saved->entered = time_of(vm->config);
+	return text;
+}
+
+char *vm_choose_definition(struct vm *vm, virDomainPtr known, struct vm_saved *saved,
+			   enum ocf_code *code)
+{
+	char *xml = known && virDomainIsPersistent(known) == 1
+			? virDomainGetXMLDesc(known, VM_INACTIVE)
+			: NULL;
+	char *text = read_text(vm, xml, saved, code);
+	char *chosen = text ? pick(vm, saved, text, xml, code) : NULL;
+	if (chosen != xml)
+		free(xml);
+	if (chosen != text)
+		free(text);
+	return chosen;
+}

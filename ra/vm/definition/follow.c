@@ -1,0 +1,241 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Two processes: this one talks to libvirt, its child to the file system, which may hang. The child
+ * looks at the files first, then asks for libvirt's texts and saves them.
+ */
+#include "ra/vm/definition/follow.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/os/pidfd.h"
+#include "ra/vm/definition/definition.h"
+#include "domain/file.h"
+#include "ra/vm/history/history.h"
+#include "domain/spare.h"
+#include "ra/vm/definition/settle.h"
+#include "ra/vm/storage/states.h"
+#include "ra/vm/storage/tpm.h"
+#include "ra/vm/storage/unmirrored.h"
+#include "ra/vm/storage/volumes.h"
+#include "ra/vm/monitor/watch.h"
+
+/* In memory that both processes share: a report for each kind of file. */
+struct reports {
+	struct vm_report definition, tpm, history[VM_KINDS];
+	char unmirrored[VM_DISK_NAME];
+	struct vm_states states;
+	enum vm_followed followed;
+};
+
+void vm_report(struct vm_report *r, const char *level, const char *fmt, ...)
+{
+	va_list ap;
+	va_start(ap, fmt);
+	vsnprintf(r->text, sizeof r->text, fmt, ap);
+	va_end(ap);
+	r->level = level;
+}
+
+/* ---- the child ------------------------------------------------------------------------------- */
+
+/* Until the other side closes it; to be freed. NULL: not the three texts of struct vm_told at
+ * least. */
+static char *receive(int fd, const char **end)
+{
+	char *text = NULL, bytes[4096];
+	size_t len = 0;
+	FILE *out = open_memstream(&text, &len);
+	ssize_t n = 0;
+	while (out && (n = read(fd, bytes, sizeof bytes)) > 0)
+		fwrite(bytes, 1, (size_t)n, out);
+	if (!out || fclose(out) != 0)
+		return NULL;
+	*end = text + len;
+	int texts = 0;
+	for (size_t i = 0; i < len && texts < 3; i++)
+		texts += text[i] == '\0';
+	if (n == 0 && texts == 3 && text[len - 1] == '\0')
+		return text;
+	free(text);
+	return NULL;
+}
+
+static void save(const struct vm *vm, struct vm_kept *kept, struct reports *reports,
+		 const char *xml, const char *end)
+{
+	const char *live = xml + strlen(xml) + 1, *backup = live + strlen(live) + 1;
+	if (!vm_directory_is_here(vm->directory))
+		return;
+	int at = vm_open_directory(vm->config);
+	/* The lock keeps out an earlier call that hangs in a write and goes on later. */
+	if (at < 0 || flock(at, LOCK_EX | LOCK_NB) != 0)
+		return;
+	const struct vm_told told = {.xml = xml, .live = live, .backup = backup};
+	const struct vm_saved *saved = vm_definition_save(kept, at, &told);
+	vm_unmirrored_tell(vm, live, saved, reports->unmirrored);
+	bool all = vm_history_save(vm, backup + strlen(backup) + 1, end, reports->history);
+	vm_tpm_save(vm, live, &reports->tpm);
+	vm_spare_list(live, vm->directory, &reports->states);
+	vm_states_keep(vm, &reports->states);
+	reports->followed = all ? VM_SAVED : VM_UNSAVED;
+	for (int i = 0; i < VM_KINDS; i++)
+		if (reports->history[i].level && strcmp(reports->history[i].level, "warning") == 0)
+			reports->followed = VM_UNSAVED;
+}
+
+static void run_child(const struct vm *vm, struct reports *reports, int fd)
+{
+	int null = open("/dev/null", O_RDWR | O_CLOEXEC);
+	prctl(PR_SET_PDEATHSIG, SIGKILL);
+	for (int i = 0; null >= 0 && i < 3; i++)
+		dup2(null, i); /* it must not keep the action's output open */
+	if (vm_is_unsettled(vm)) {
+		reports->followed = VM_UNSETTLED;
+		_exit(0);
+	}
+	struct vm_kept *kept = vm_definition_look(vm, &reports->definition);
+	if (!kept || send(fd, "", 1, MSG_NOSIGNAL) != 1)
+		_exit(1);
+	const char *end;
+	char *texts = receive(fd, &end);
+	if (texts)
+		save(vm, kept, reports, texts, end);
+	_exit(0);
+}
+
+/* ---- this process ---------------------------------------------------------------------------- */
+
+bool vm_send_text(int fd, const char *text)
+{
+	size_t len = text ? strlen(text) + 1 : 0;
+	while (len > 0) {
+		ssize_t n = send(fd, text, len, MSG_NOSIGNAL);
+		if (n < 0)
+			return false;
+		text += n;
+		len -= (size_t)n;
+	}
+	return text != NULL;
+}
+
+/*
+ * libvirtd logs an error if it is asked for a backup job and there is none. Its calls that tell of
+ * jobs wait for QEMU, which may hang with its disk; its file of the domain's status does not.
+ */
+static bool may_have_backup(const struct vm *vm)
+{
+	char path[sizeof VM_STATUS_DIR + sizeof vm->domain + 8];
+	struct vt_fail doubt, fail = {.code = 0};
+	if (!vm_is_local_qemu(vm))
+		return true;
+	snprintf(path, sizeof path, VM_STATUS_DIR "/%s.xml", vm->domain);
+	char *status = vm_read_file(path, &doubt, &fail);
+	bool may = status ? strstr(status, "<domainbackup") != NULL : fail.code != -ENOENT;
+	free(status);
+	return may;
+}
+
+/*
+ * What the VM runs with is asked for first. If a snapshot came in between the other way round, the
+ * definition would name an older image than the VM uses, as if a person had gone back to that.
+ */
+static void send_texts(const struct vm *vm, virDomainPtr dom, int fd)
+{
+	char *plain = virDomainGetXMLDesc(dom, 0);
+	char *live = plain ? vm_volumes_as_files(vm, plain) : NULL;
+	char *xml = live ? virDomainGetXMLDesc(dom, VM_INACTIVE) : NULL;
+	free(plain);
+	char *backup = xml && may_have_backup(vm) ? virDomainBackupGetXMLDesc(dom, 0) : NULL;
+	if (xml && vm_send_text(fd, xml) && vm_send_text(fd, live) &&
+	    vm_send_text(fd, backup ? backup : ""))
+		vm_history_send(dom, fd);
+	free(xml);
+	free(live);
+	free(backup);
+}
+
+static bool wait_for(int fd, uint64_t end_ns)
+{
+	struct pollfd p = {.fd = fd, .events = POLLIN};
+	return poll(&p, 1, vt_ms_until(end_ns)) == 1;
+}
+
+/* Serves the child until it ends. False: it was too late, and is killed. */
+static bool serve_child(const struct vm *vm, virDomainPtr dom, pid_t pid, int fd, int limit_ms)
+{
+	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
+	char ready;
+	int pidfd = vt_pidfd_open(pid);
+	bool ended = pidfd >= 0 && wait_for(fd, end_ns);
+	if (ended && recv(fd, &ready, 1, 0) == 1)
+		send_texts(vm, dom, fd);
+	shutdown(fd, SHUT_WR);
+	ended = ended && wait_for(pidfd, end_ns);
+	if (ended)
+		waitpid(pid, NULL, 0);
+	else
+		kill(pid, SIGKILL); /* not waited for: it may be stuck in the kernel */
+	if (pidfd >= 0)
+		close(pidfd);
+	return ended;
+}
+
+static void follow_in_child(struct vm *vm, virDomainPtr dom, struct reports *reports, int limit_ms)
+{
+	int fd[2];
+	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, fd) != 0)
+		return;
+	fflush(NULL);
+	pid_t pid = fork();
+	if (pid == 0) {
+		close(fd[0]);
+		run_child(vm, reports, fd[1]);
+	}
+	close(fd[1]);
+	if (pid > 0 && !serve_child(vm, dom, pid, fd[0], limit_ms))
+		ocf_log(vm->run, "notice",
+			"could not compare %s with libvirt's definition within %d ms, because "
+			"libvirt or the mirror does not answer; the next monitor tries again",
+			vm->config, limit_ms);
+	const struct vm_report *said[] = {&reports->definition, &reports->tpm, &reports->history[0],
+					  &reports->history[1]};
+	for (int i = 0; pid > 0 && i < VM_KINDS + 2; i++)
+		if (said[i]->level)
+			ocf_log(vm->run, said[i]->level, "%s", said[i]->text);
+	close(fd[0]);
+}
+
+void vm_follow(struct vm *vm, virDomainPtr dom, int limit_ms)
+{
+	if (!vm->directory[0] || !vt_path_inside(vm->config, vm->directory) || limit_ms <= 0)
+		return;
+	guard_doing(vm->note, "comparing %s with libvirt's definition", vm->config);
+	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
+	vm_tpm_keep(vm, dom);
+	int turn = vm_watch_turn(vm, limit_ms);
+	struct reports *reports =
+	    mmap(NULL, sizeof *reports, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	if (reports != MAP_FAILED) {
+		reports->states = vm->states;
+		follow_in_child(vm, dom, reports, vt_ms_until(end_ns));
+		memcpy(vm->unmirrored, reports->unmirrored, sizeof vm->unmirrored);
+		vm->states = reports->states;
+		vm->followed = reports->followed;
+		munmap(reports, sizeof *reports);
+	}
+	vm_watch_done(turn);
+	vm_watch(vm);
+}

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ra/vm/definition/namesake.h"
+
+#include <errno.h>
+#include <libvirt/virterror.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/text/xml.h"
+#include "domain/file.h"
+#include "domain/same_vm.h"
+
+/* An older libvirt refuses this flag, so the namesake stays. Without it the TPM state would go. */
+#if !LIBVIR_CHECK_VERSION(8, 9, 0)
+#define VIR_DOMAIN_UNDEFINE_KEEP_TPM (1 << 6)
+#endif
+
+static bool is_same_vm(const struct vm *vm, virDomainPtr other, const char *xml)
+{
+	xmlDoc *doc = vt_xml_read(xml);
+	bool same = vm_is_same(other, doc ? xmlDocGetRootElement(doc) : NULL, vm->directory,
+			       vm_files_at(vm));
+	xmlFreeDoc(doc);
+	return same;
+}
+
+/* ---- another name, the same uuid ------------------------------------------------------------- */
+
+static virDomainPtr find_by_uuid(struct vm *vm, const char *xml)
+{
+	xmlDoc *doc = vt_xml_read(xml);
+	const xmlNode *dom = doc ? xmlDocGetRootElement(doc) : NULL;
+	const char *uuid = vt_xml_text(vt_xml_child(dom, "uuid"));
+	virDomainPtr found = uuid[0] ? virDomainLookupByUUIDString(vm->conn, uuid) : NULL;
+	xmlFreeDoc(doc);
+	return found;
+}
+
+static enum ocf_code rename_back(struct vm *vm, virDomainPtr dom, const char *name, const char *xml)
+{
+	if (!is_same_vm(vm, dom, xml))
+		return ocf_fail(OCF_ERR_GENERIC,
+				"domain %s can't be defined: libvirt on this host has another "
+				"domain with its uuid, %s, whose disks are not those of %s. If %s "
+				"is a copy, give it a uuid of its own; if nobody needs it: virsh "
+				"undefine %s",
+				vm->domain, name, vm->domain, name, name);
+	if (virDomainIsActive(dom) != 0)
+		return ocf_fail(OCF_ERR_GENERIC,
+				"domain %s already runs on this host under the name %s, outside "
+				"the cluster; shut it down: virsh shutdown %s",
+				vm->domain, name, name);
+	if (virDomainRename(dom, vm->domain, 0) != 0)
+		return ocf_fail(OCF_ERR_GENERIC,
+				"libvirt on this host knows domain %s as %s and can't rename it: "
+				"%s; try: virsh domrename %s %s",
+				vm->domain, name, virGetLastErrorMessage(), name, vm->domain);
+	vm_story(vm,
+		 "libvirt on this host knew the VM as %s, and knows it as %s now; its name is that "
+		 "of the unit's file (domain) on both hosts",
+		 name, vm->domain);
+	return OCF_SUCCESS;
+}
+
+virDomainPtr vm_rename_back(struct vm *vm, enum ocf_code *code)
+{
+	struct vt_fail doubt = {.code = 0}, fail = {.code = 0};
+	*code = OCF_SUCCESS;
+	guard_doing(vm->note, "reading %s", vm->config);
+	char *xml = vm->config[0] ? vm_read_file(vm->config, &doubt, &fail) : NULL;
+	virDomainPtr dom = xml && doubt.code == 0 ? find_by_uuid(vm, xml) : NULL;
+	char *name = dom ? strdup(virDomainGetName(dom)) : NULL;
+	if (name && strcmp(name, vm->domain) != 0)
+		*code = rename_back(vm, dom, name, xml);
+	if (dom) {
+		virDomainFree(dom); /* it has the old name */
+		dom = *code == OCF_SUCCESS ? virDomainLookupByName(vm->conn, vm->domain) : NULL;
+	}
+	free(name);
+	free(xml);
+	return dom;
+}
+
+/* ---- the same name, another uuid ------------------------------------------------------------- */
+
+int vm_undefine_namesake(struct vm *vm, const char *xml, struct vt_fail *fail)
+{
+	virDomainPtr old = virDomainLookupByName(vm->conn, vm->domain);
+	if (!old)
+		return -1;
+	int rc = -1;
+	if (!is_same_vm(vm, old, xml))
+		vt_fail(fail, -EEXIST,
+			"libvirt on this host has another domain %s, whose disks are not this "
+			"VM's; rename it: virsh domrename %s %s-old",
+			vm->domain, vm->domain, vm->domain);
+	else if (virDomainSnapshotNum(old, 0) <= 0 && virDomainIsActive(old) == 0)
+		rc = virDomainUndefineFlags(old, VIR_DOMAIN_UNDEFINE_MANAGED_SAVE |
+						     VIR_DOMAIN_UNDEFINE_KEEP_NVRAM |
+						     VIR_DOMAIN_UNDEFINE_KEEP_TPM);
+	virDomainFree(old);
+	if (rc == 0)
+		ocf_log(vm->run, "warning",
+			"libvirt knew another domain %s, with another uuid; it is "
+			"replaced. Give %s a uuid, so that the guest sees the same machine on both "
+			"hosts",
+			vm->domain, vm->config);
+	return rc;
+}

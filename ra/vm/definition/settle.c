@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ra/vm/definition/settle.h"
+
+#include <errno.h>
+#include <libvirt/virterror.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/report/moving.h"
+#include "base/os/replace.h"
+#include "domain/file.h"
+#include "ra/vm/history/history.h"
+#include "ra/vm/monitor/watch.h"
+
+#define MARK ".moving"
+#define MARK_PATH (VT_PATH_MAX + sizeof MARK + 2)
+#define SETTLE_MS 150000
+#define FOLLOW_MS 15000
+
+static const char *mark_path(const struct vm *vm, char path[MARK_PATH])
+{
+	snprintf(path, MARK_PATH, "%s/" MARK, vm->directory);
+	return path;
+}
+
+bool vm_is_unsettled(const struct vm *vm)
+{
+	char mark[MARK_PATH];
+	return vm->directory[0] && access(mark_path(vm, mark), F_OK) == 0;
+}
+
+enum ocf_code vm_prepare(struct vm *vm, virDomainPtr dom, bool stale)
+{
+	guard_doing(vm->note, "preparing domain %s", vm->domain);
+	if (virDomainSetAutostart(dom, 0) != 0 && virGetLastErrorCode() != VIR_ERR_NO_SUPPORT)
+		return ocf_fail(OCF_ERR_GENERIC,
+				"can't switch off autostart of domain %s: %s; on a "
+				"restart libvirt could start it outside the cluster",
+				vm->domain, virGetLastErrorMessage());
+	if (virDomainHasManagedSaveImage(dom, 0) == 1) {
+		ocf_log(vm->run, "notice",
+			"deleting the saved memory (managedsave) of domain %s, because its disks "
+			"may have changed since then",
+			vm->domain);
+		if (virDomainManagedSaveRemove(dom, 0) != 0)
+			return ocf_fail(OCF_ERR_GENERIC,
+					"can't delete the saved memory (managedsave) of domain %s: "
+					"%s",
+					vm->domain, virGetLastErrorMessage());
+	}
+	char mark[MARK_PATH];
+	bool unsettled = vm_is_unsettled(vm);
+	vm_history_restore(vm, dom, stale || unsettled);
+	if (unsettled && unlink(mark_path(vm, mark)) != 0)
+		return ocf_fail(OCF_ERR_GENERIC, "can't remove %s: %s", mark, strerror(errno));
+	return OCF_SUCCESS;
+}
+
+void vm_settle(struct vm *vm, virDomainPtr dom)
+{
+	/* With time of its own: what libvirt has not learnt when the mark goes, it lacks until the
+	 * next start. If this is killed before, the next monitor begins again. */
+	struct ocf_run *action = vm->run, own = *action;
+	own.started_ns = vt_boottime_ns();
+	own.timeout_ms = SETTLE_MS;
+	vm->run = &own;
+	if (vm_is_unsettled(vm) && vm_prepare(vm, dom, true) == OCF_SUCCESS) {
+		vm_history_finish(vm, dom);
+		vm_checkpoints_verify(vm, dom);
+	}
+	vm->run = action;
+}
+
+int vm_unsettle(struct vm *vm, virDomainPtr dom, struct vt_fail *fail)
+{
+	char mark[MARK_PATH];
+	vm_settle(vm, dom);
+	vm_follow(vm, dom, FOLLOW_MS);
+	if (vm->unmirrored[0])
+		return vt_fail(fail, -ENOTSUP, "its disk %s is not mirrored", vm->unmirrored);
+	if (vm->followed != VM_SAVED)
+		return vt_fail(fail, -EIO,
+			       "its definition, snapshots or checkpoints can't be saved in %s",
+			       vm->directory);
+	int turn = vm_watch_turn(vm, FOLLOW_MS), dir = vm_open_directory(mark_path(vm, mark));
+	int rc = turn < 0 ? -EBUSY : dir < 0 ? dir : vt_replace_file(dir, MARK, "", 0);
+	vm_watch_done(turn);
+	if (dir >= 0)
+		close(dir);
+	if (rc < 0)
+		return vt_fail(fail, rc, "can't make %s: %s", mark, strerror(-rc));
+	vm_snapshots.forget_all(vm, dom);
+	return 0;
+}
+
+void vm_end_stranded(struct vm *vm)
+{
+	virDomainPtr dom =
+	    vt_moving_age_s(vm->unit) < 0 ? NULL : virDomainLookupByName(vm->conn, vm->domain);
+	if (!dom)
+		return;
+	guard_doing(vm->note, "destroying what a move has left of domain %s", vm->domain);
+	if (vm_is_stranded(dom) && virDomainDestroy(dom) == 0)
+		vm_story(vm, "a paused QEMU that the move has left on this host is ended");
+	virDomainFree(dom);
+}

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <libvirt/virterror.h>
+#include <stdlib.h>
+
+#include "ra/vm/history/history.h"
+
+/* percent of the time limit of start: what is not verified until then stays as it is */
+#define VERIFY_SHARE 60
+
+static bool send_one(virDomainCheckpointPtr checkpoint, int fd)
+{
+	char *xml = virDomainCheckpointGetXMLDesc(checkpoint, VIR_DOMAIN_CHECKPOINT_XML_SECURE);
+	bool sent = xml && vm_send_text(fd, virDomainCheckpointGetName(checkpoint)) &&
+		    vm_send_text(fd, xml);
+	free(xml);
+	return sent;
+}
+
+static bool send_all(virDomainPtr dom, int fd)
+{
+	virDomainCheckpointPtr *all = NULL;
+	int n = virDomainListAllCheckpoints(dom, &all, 0);
+	/* libvirt has no call for it: the last one, which is what it takes for it */
+	const char *current = "";
+	bool sent = n >= 0 && vm_send_text(fd, current);
+	for (int i = 0; i < n; i++) {
+		sent = sent && send_one(all[i], fd);
+		virDomainCheckpointFree(all[i]);
+	}
+	free(all);
+	return sent && vm_send_text(fd, "");
+}
+
+static bool redefine(virDomainPtr dom, const char *xml, bool current)
+{
+	(void)current;
+	virDomainCheckpointPtr checkpoint =
+	    virDomainCheckpointCreateXML(dom, xml, VIR_DOMAIN_CHECKPOINT_CREATE_REDEFINE);
+	if (checkpoint)
+		virDomainCheckpointFree(checkpoint);
+	return checkpoint != NULL;
+}
+
+static void forget_all(struct vm *vm, virDomainPtr dom)
+{
+	virDomainCheckpointPtr *all = NULL;
+	int n = virDomainListAllCheckpoints(dom, &all, 0);
+	for (int i = 0; i < n; i++) {
+		bool kept = vm_history_forget(
+		    vm, "checkpoints", virDomainCheckpointGetName(all[i]),
+		    virDomainCheckpointGetXMLDesc(all[i], VIR_DOMAIN_CHECKPOINT_XML_SECURE));
+		if (kept &&
+		    virDomainCheckpointDelete(all[i], VIR_DOMAIN_CHECKPOINT_DELETE_METADATA_ONLY) !=
+			0)
+			vm_tell(vm, "warning",
+				"libvirt does not forget the checkpoint %s of domain %s: %s",
+				virDomainCheckpointGetName(all[i]), vm->domain,
+				virGetLastErrorMessage());
+		virDomainCheckpointFree(all[i]);
+	}
+	free(all);
+}
+
+const struct vm_kind vm_checkpoints = {"checkpoints", "checkpoint", send_all,
+				       NULL,	      redefine,	    forget_all};
+
+/* With its bitmaps, if there are any: QEMU writes new ones when it closes the image, and had no
+ * time for it. */
+static bool delete (virDomainCheckpointPtr checkpoint)
+{
+	return virDomainCheckpointDelete(checkpoint, 0) == 0 ||
+	       virDomainCheckpointDelete(checkpoint, VIR_DOMAIN_CHECKPOINT_DELETE_METADATA_ONLY) ==
+		   0;
+}
+
+void vm_checkpoints_verify(struct vm *vm, virDomainPtr dom)
+{
+	const unsigned verify =
+	    VIR_DOMAIN_CHECKPOINT_CREATE_REDEFINE | VIR_DOMAIN_CHECKPOINT_CREATE_REDEFINE_VALIDATE;
+	virDomainCheckpointPtr *all = NULL;
+	int n = virDomainListAllCheckpoints(dom, &all, VIR_DOMAIN_CHECKPOINT_LIST_TOPOLOGICAL);
+	guard_doing(vm->note, "verifying the checkpoints of domain %s", vm->domain);
+	for (int i = 0; i < n; i++) {
+		const char *name = virDomainCheckpointGetName(all[i]);
+		/* The VM runs: a start that reports it too late would count as failed. */
+		bool in_time = ocf_ms_late(vm->run, VERIFY_SHARE) > 0;
+		char *xml =
+		    in_time
+			? virDomainCheckpointGetXMLDesc(all[i], VIR_DOMAIN_CHECKPOINT_XML_SECURE)
+			: NULL;
+		virDomainCheckpointPtr valid =
+		    xml ? virDomainCheckpointCreateXML(dom, xml, verify) : NULL;
+		if (valid)
+			virDomainCheckpointFree(valid);
+		else if (xml && virGetLastErrorCode() == VIR_ERR_CHECKPOINT_INCONSISTENT)
+			vm_tell(vm, "notice",
+				"checkpoint %s of domain %s %s: the VM did not shut down in order, "
+				"so the next backup must be a full one",
+				name, vm->domain,
+				delete (all[i]) ? "is deleted"
+						: "is not valid, but can't be deleted");
+		free(xml);
+		virDomainCheckpointFree(all[i]);
+	}
+	free(all);
+}

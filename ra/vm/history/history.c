@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ra/vm/history/history.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/os/replace.h"
+#include "base/conf/trust.h"
+#include "domain/file.h"
+#include "domain/saved.h"
+
+#define SUFFIX ".xml"
+#define FORGOTTEN ".forgotten"
+
+const struct vm_kind *const vm_kinds[VM_KINDS] = {&vm_snapshots, &vm_checkpoints};
+
+size_t vm_history_name_len(const char *file)
+{
+	return strlen(file) - strlen(SUFFIX);
+}
+
+static int is_xml(const struct dirent *d)
+{
+	size_t n = strlen(d->d_name), suffix = strlen(SUFFIX);
+	return n > suffix && d->d_name[0] != '.' && strcmp(d->d_name + n - suffix, SUFFIX) == 0;
+}
+
+void vm_history_path(const struct vm *vm, const char *directory, const char *file,
+		     char path[VM_HISTORY_PATH])
+{
+	snprintf(path, VM_HISTORY_PATH, "%s/%s/%s", vm->history_dir, directory, file);
+}
+
+int vm_history_files(const struct vm *vm, const char *directory, struct dirent ***names)
+{
+	char path[VM_HISTORY_PATH];
+	*names = NULL;
+	vm_history_path(vm, directory, "", path);
+	return scandir(path, names, is_xml, alphasort);
+}
+
+char *vm_history_saved(const struct vm *vm, const char *directory, const char *file)
+{
+	char path[VM_HISTORY_PATH];
+	struct vt_fail doubt, fail;
+	struct vm_saved *saved = calloc(1, sizeof *saved);
+	char host[VT_HOST_NAME_MAX + 1];
+	vm_saved_host(host);
+	vm_history_path(vm, directory, file, path);
+	char *text = saved ? vm_read_file(path, &doubt, &fail) : NULL;
+	if (text)
+		vm_saved_parse(text, saved);
+	if (text && saved->intact && strcmp(saved->host, host) == 0 && doubt.code == 0) {
+		text[saved->xml_len] = '\0';
+	} else {
+		free(text);
+		text = NULL;
+	}
+	if (saved)
+		vm_saved_free(saved);
+	free(saved);
+	return text;
+}
+
+static const char *next_text(const char *text)
+{
+	return text + strlen(text) + 1;
+}
+
+/* What follows the list's end; NULL if that is missing. Each text before end has an end of its own
+ * (follow.c). */
+static const char *after_list(const char *texts, const char *end)
+{
+	const char *name = texts < end ? next_text(texts) : end;
+	while (name < end && *name) {
+		const char *xml = next_text(name);
+		name = xml < end ? next_text(xml) : end;
+	}
+	return name < end ? next_text(name) : NULL;
+}
+
+static bool is_listed(const char *texts, const char *file)
+{
+	size_t len = vm_history_name_len(file);
+	for (const char *name = next_text(texts); *name; name = next_text(next_text(name)))
+		if (strlen(name) == len && memcmp(name, file, len) == 0)
+			return true;
+	return false;
+}
+
+/* 1: saved; 0: it was; or negative errno. */
+static int save_one(const struct vm *vm, const char *directory, int dir, const char *name,
+		    const char *xml)
+{
+	char file[NAME_MAX + 1];
+	if (snprintf(file, sizeof file, "%s" SUFFIX, name) >= (int)sizeof file)
+		return -ENAMETOOLONG;
+	struct vm_saved *saved = calloc(1, sizeof *saved);
+	if (!saved)
+		return -ENOMEM;
+	char *old = vm_history_saved(vm, directory, file);
+	bool same = old && strcmp(old, xml) == 0;
+	free(old);
+	vm_saved_host(saved->host);
+	char *text = same ? NULL : vm_saved_print(xml, saved);
+	int rc = same ? 0 : text ? vt_replace_file(dir, file, text, strlen(text)) : -ENOMEM;
+	free(text);
+	free(saved);
+	return rc == 0 && !same ? 1 : rc;
+}
+
+/* Files that vmtwin saved of what libvirt has no more. Returns how many went. */
+static int remove_deleted(const struct vm *vm, const char *directory, int dir, const char *texts)
+{
+	struct dirent **names;
+	int removed = 0, n = vm_history_files(vm, directory, &names);
+	for (int i = 0; i < n; i++) {
+		char *xml = is_listed(texts, names[i]->d_name)
+				? NULL
+				: vm_history_saved(vm, directory, names[i]->d_name);
+		if (xml && unlinkat(dir, names[i]->d_name, 0) == 0) {
+			vm_story(vm, "%s/%s is deleted, because it was deleted in libvirt",
+				 directory, names[i]->d_name);
+			removed++;
+		}
+		free(xml);
+		free(names[i]);
+	}
+	free(names);
+	return removed;
+}
+
+/* The file is there as soon as another one was: it tells that these say what there is. */
+static int save_current(const struct vm *vm, const char *directory, int dir, const char *current)
+{
+	char path[VM_HISTORY_PATH];
+	struct vt_fail doubt, fail;
+	vm_history_path(vm, directory, VM_HISTORY_CURRENT, path);
+	char *old = vm_read_file(path, &doubt, &fail);
+	bool same = old && strcmp(old, current) == 0;
+	free(old);
+	return same ? 0 : vt_replace_file(dir, VM_HISTORY_CURRENT, current, strlen(current));
+}
+
+/* A new one is durable before anything is saved in it. */
+static int make_directory(const struct vm *vm, const char *path)
+{
+	if (mkdir(path, 0755) != 0)
+		return errno == EEXIST ? 0 : -errno;
+	int parent = open(vm->history_dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	int rc = parent < 0 || fsync(parent) < 0 ? -errno : 0;
+	if (parent >= 0)
+		close(parent);
+	return rc;
+}
+
+/* Of one kind, from a complete list. */
+static void save(const struct vm *vm, const char *directory, const char *texts,
+		 struct vm_report *report)
+{
+	char path[VM_HISTORY_PATH];
+	int saved = 0, rc = 0;
+	bool any = *next_text(texts);
+	vm_history_path(vm, directory, "", path);
+	if (any)
+		rc = make_directory(vm, path);
+	int dir = rc == 0 ? open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
+	if (dir < 0 && rc == 0 && (any || errno != ENOENT))
+		rc = -errno;
+	if (dir >= 0 && any)
+		rc = vt_trust_take(dir);
+	for (const char *name = next_text(texts); dir >= 0 && rc >= 0 && *name;
+	     name = next_text(next_text(name))) {
+		rc = save_one(vm, directory, dir, name, next_text(name));
+		saved += rc > 0;
+	}
+	int removed = dir >= 0 && rc >= 0 ? remove_deleted(vm, directory, dir, texts) : 0;
+	if (removed > 0 && fsync(dir) < 0)
+		rc = -errno;
+	if (dir >= 0 && rc >= 0 && (any || removed > 0))
+		rc = save_current(vm, directory, dir, texts);
+	if (rc < 0)
+		vm_story(vm,
+			 "can't save the VM's %s in %s: %s; after a failover libvirt would not "
+			 "know them",
+			 directory, path, strerror(-rc));
+	if (rc < 0)
+		vm_report(report, "warning",
+			  "can't save the %s of domain %s in %s: %s; after a failover libvirt "
+			  "would not know them",
+			  directory, vm->domain, path, strerror(-rc));
+	else if (saved + removed > 0)
+		vm_report(report, "info", "%s of domain %s: %d saved in %s, %d deleted there",
+			  directory, vm->domain, saved, path, removed);
+	if (dir >= 0)
+		close(dir);
+}
+
+void vm_history_send(virDomainPtr dom, int fd)
+{
+	for (int i = 0; i < VM_KINDS && vm_kinds[i]->send(dom, fd); i++)
+		;
+}
+
+bool vm_history_save(const struct vm *vm, const char *texts, const char *end,
+		     struct vm_report reports[VM_KINDS])
+{
+	for (int i = 0; i < VM_KINDS && texts; i++) {
+		const char *next = after_list(texts, end);
+		if (next)
+			save(vm, vm_kinds[i]->directory, texts, &reports[i]);
+		texts = next;
+	}
+	return texts != NULL;
+}
+
+bool vm_history_forget(const struct vm *vm, const char *directory, const char *name, char *xml)
+{
+	char path[VM_HISTORY_PATH], file[NAME_MAX + 1];
+	snprintf(file, sizeof file, "%s" SUFFIX, name);
+	vm_history_path(vm, directory, file, path);
+	bool kept = access(path, F_OK) == 0;
+	int dir = xml && !kept ? vm_open_directory(path) : -1;
+	snprintf(file, sizeof file, "%s" SUFFIX FORGOTTEN, name);
+	if (dir >= 0) {
+		kept = vt_replace_file(dir, file, xml, strlen(xml)) == 0;
+		close(dir);
+	}
+	free(xml);
+	if (dir >= 0 && kept)
+		vm_story(vm,
+			 "%s of domain %s: libvirt on this host forgets %s, which the unit does "
+			 "not have; its XML is kept as %s" FORGOTTEN,
+			 directory, vm->domain, name, path);
+	if (!kept)
+		vm_tell(vm, "warning",
+			"%s of domain %s: libvirt keeps its old %s, because its XML can't be saved "
+			"as %s" FORGOTTEN,
+			directory, vm->domain, name, path);
+	return kept;
+}

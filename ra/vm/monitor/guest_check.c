@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ra/vm/monitor/guest_check.h"
+
+#include <errno.h>
+#include <libvirt/libvirt-qemu.h>
+#include <libvirt/virterror.h>
+#include <poll.h>
+#include <pthread.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "base/paths.h"
+#include "base/text/xml.h"
+#include "domain/disks.h"
+#include "ipc/ask_daemon.h"
+#include "ra/vm/monitor/held.h"
+
+#define CHANNEL "org.qemu.guest_agent.0"
+#define PING_S 5
+/* Beyond that libvirt is waiting for the command of somebody else, such as a backup's freeze. */
+#define PING_LIMIT_MS 8000
+#define DAEMON_MS 2000
+#define POLL_MS 20
+
+static bool checks_by(const struct ocf_run *run, const char *means)
+{
+	return strcmp(ocf_param(run, "guest_check"), means) == 0;
+}
+
+static enum ocf_code read_timeout(const struct ocf_run *run, long *seconds)
+{
+	return ocf_param_int(run, "guest_timeout", 1, 3600, seconds);
+}
+
+enum ocf_code vm_guest_check_valid(const struct ocf_run *run)
+{
+	long seconds;
+	if (!checks_by(run, "off") && !checks_by(run, "agent") && !checks_by(run, "watchdog"))
+		return ocf_fail(OCF_ERR_CONFIGURED,
+				"parameter guest_check is \"%s\", it must be off, agent or "
+				"watchdog",
+				ocf_param(run, "guest_check"));
+	return read_timeout(run, &seconds);
+}
+
+static xmlNode *devices_of(xmlDoc *doc)
+{
+	return vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "devices");
+}
+
+static const xmlNode *agent_channel(xmlDoc *doc)
+{
+	const xmlNode *devices = devices_of(doc);
+	for (const xmlNode *n = devices ? devices->children : NULL; n; n = n->next) {
+		const xmlNode *target = vt_xml_is(n, "channel") ? vt_xml_child(n, "target") : NULL;
+		if (strcmp(vt_xml_attr(target, "name"), CHANNEL) == 0)
+			return target;
+	}
+	return NULL;
+}
+
+/* ---- the watchdog ---------------------------------------------------------------------------- */
+
+/* It pauses the VM, so that the monitor sees it, and the restart is counted and logged. */
+static void add_watchdog(xmlNode *devices)
+{
+	bool found = false;
+	for (const xmlNode *n = devices->children; n; n = n->next)
+		found |= vt_xml_is(n, "watchdog") && strcmp(vt_xml_attr(n, "model"), "itco") != 0;
+	/* q35 always has an itco, for which few guests have a driver. */
+	if (!found)
+		xmlSetProp(xmlNewChild(devices, NULL, (const xmlChar *)"watchdog", NULL),
+			   (const xmlChar *)"model", (const xmlChar *)"i6300esb");
+	for (xmlNode *n = devices->children; n; n = n->next)
+		if (vt_xml_is(n, "watchdog"))
+			xmlSetProp(n, (const xmlChar *)"action", (const xmlChar *)"pause");
+}
+
+char *vm_guest_check_prepare(const struct vm *vm, const char *xml)
+{
+	char *changed = NULL;
+	xmlDoc *doc = vt_xml_read(xml);
+	vm_guest_hangs(vm, NULL, NULL);
+	if (checks_by(vm->run, "agent") && !agent_channel(doc))
+		vm_tell(vm, "warning",
+			"guest_check = agent has no effect: domain %s has no channel " CHANNEL
+			"; add one in virt-manager, or with virsh edit",
+			vm->domain);
+	if (checks_by(vm->run, "watchdog") && devices_of(doc)) {
+		add_watchdog(devices_of(doc));
+		changed = vm_disks_print(doc);
+	}
+	xmlFreeDoc(doc);
+	return changed;
+}
+
+/* ---- the guest's agent ----------------------------------------------------------------------- */
+
+/* A guest that boots, reboots or installs updates has closed the channel; one that hangs has not.
+ */
+static bool is_connected(virDomainPtr dom)
+{
+	char *xml = virDomainGetXMLDesc(dom, 0);
+	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
+	bool connected = strcmp(vt_xml_attr(agent_channel(doc), "state"), "connected") == 0;
+	xmlFreeDoc(doc);
+	free(xml);
+	return connected;
+}
+
+static _Atomic enum {
+	ASKING,
+	ANSWERED,
+	SILENT
+} ping_result; /* its thread may outlast the caller */
+
+static void *ping(void *dom)
+{
+	uint64_t least_ns = vt_boottime_in_ms((PING_S - 1) * 1000);
+	char *answer = virDomainQemuAgentCommand(dom, "{\"execute\":\"guest-ping\"}", PING_S, 0);
+	/* libvirt says the same at once if it has given up its connection to the agent. */
+	bool silent = !answer && virGetLastErrorCode() == VIR_ERR_AGENT_UNRESPONSIVE &&
+		      vt_boottime_ns() >= least_ns;
+	free(answer);
+	virDomainFree(dom);
+	ping_result = silent ? SILENT : ANSWERED;
+	return NULL;
+}
+
+static bool is_silent(virDomainPtr dom)
+{
+	pthread_t thread;
+	uint64_t end_ns = vt_boottime_in_ms(PING_LIMIT_MS);
+	virDomainRef(dom);
+	if (pthread_create(&thread, NULL, ping, dom) != 0) {
+		virDomainFree(dom);
+		return false;
+	}
+	pthread_detach(thread);
+	while (ping_result == ASKING && vt_boottime_ns() < end_ns)
+		poll(NULL, 0, POLL_MS);
+	return ping_result == SILENT;
+}
+
+/* Then it is not the guest's fault. */
+static bool writes_are_held(const struct vm *vm)
+{
+	struct vt_kv status;
+	return vm->unit && daemon_ask("status", vm->unit, NULL, 0, DAEMON_MS, &status, NULL) == 0 &&
+	       vt_kv_long(&status, "unit0.held", 0) > 0;
+}
+
+bool vm_guest_hangs(const struct vm *vm, virDomainPtr dom, struct vt_fail *fail)
+{
+	long timeout_s = 0;
+	bool checked =
+	    dom && checks_by(vm->run, "agent") && read_timeout(vm->run, &timeout_s) == OCF_SUCCESS;
+	if (checked)
+		guard_doing(vm->note, "asking the guest agent of domain %s", vm->domain);
+	bool silent = checked && is_connected(dom) && is_silent(dom) && !writes_are_held(vm);
+	uint64_t silent_s = vm_lasted_ms(vm, "silent", silent) / 1000;
+	bool hangs = silent && silent_s >= (uint64_t)timeout_s;
+	vm_lasted_ms(vm, "hung", hangs);
+	if (hangs)
+		vt_fail(fail, -ETIMEDOUT,
+			"its guest agent has not answered for %llu s (guest_check)",
+			(unsigned long long)silent_s);
+	return hangs;
+}
+
+bool vm_guest_has_hung(const struct vm *vm)
+{
+	char path[sizeof VT_RUN_DIR + sizeof vm->domain + 16];
+	snprintf(path, sizeof path, "%s/%s.hung", VT_RUN_DIR, vm->domain);
+	return access(path, F_OK) == 0;
+}

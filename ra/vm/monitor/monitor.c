@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Monitor: what the VM does, and whether Pacemaker is to restart it. */
+#include <errno.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/report/moving.h"
+#include "base/report/site_down.h"
+#include "base/os/spawn.h"
+#include "domain/qemu_proc.h"
+#include "ra/vm/definition/follow.h"
+#include "ra/vm/monitor/guest_check.h"
+#include "ra/vm/params.h"
+#include "ra/vm/move/role.h"
+#include "ra/vm/definition/settle.h"
+#include "ra/vm/stop/shutdown.h"
+
+/* percent of the time limit at which monitor leaves the definition for the next time */
+#define FOLLOW_SHARE 50
+#define DISABLE_SHARE 80 /* ... at which it gives up disabling the resource */
+#define LEFT_S 120	 /* for Pacemaker to follow a VM that has moved away */
+
+/* libvirt does not run, or has just ended: what can be told from the process alone. */
+static enum ocf_code monitor_process(const struct vm *vm, const struct vt_fail *why)
+{
+	pid_t pid = vm_is_local_qemu(vm) ? qemu_proc_find(vm->domain) : -ENOTSUP;
+	if (pid == 0)
+		return OCF_NOT_RUNNING;
+	if (pid < 0)
+		return ocf_fail(OCF_ERR_GENERIC, "can't find out whether domain %s is running: %s",
+				vm->domain, why->text);
+	ocf_log(vm->run, "warning",
+		"domain %s is running (process %d), but its state is unknown: %s", vm->domain,
+		(int)pid, why->text);
+	return OCF_SUCCESS;
+}
+
+/* As `pcs resource disable` does it: whoever wants the VM back enables it, on any host and after
+ * any restart. */
+static bool disable(const struct vm *vm)
+{
+	char said[512] = "";
+	const char *argv[] =
+	    {VM_CRM_RESOURCE, "--resource",	   vm->run->instance, "--meta", "--set-parameter",
+	     "target-role",   "--parameter-value", "Stopped",	      NULL};
+	guard_doing(vm->note, "disabling the resource %s", vm->run->instance);
+	int rc =
+	    vt_run((char *const *)argv, ocf_ms_left(vm->run, DISABLE_SHARE), said, sizeof said);
+	if (rc == 0)
+		vm_story(vm,
+			 "the guest has shut down, and the VM stays off (on_guest_shutdown); to "
+			 "start it: vmtwin start %s",
+			 vm->unit);
+	else
+		ocf_log(vm->run, "warning",
+			"domain %s was shut down by its guest and should stay off, but "
+			"crm_resource can't disable %s (%d, see above): it is started again",
+			vm->domain, vm->run->instance, rc);
+	return rc == 0;
+}
+
+/* The agent of a move may have been killed. One that is at work has the lock. */
+static void follow(struct vm *vm, virDomainPtr dom)
+{
+	vm_follow(vm, dom, ocf_ms_left(vm->run, FOLLOW_SHARE));
+	int handle = vm->followed == VM_UNSETTLED ? vt_moving_begin(vm->unit) : -1;
+	if (handle < 0)
+		return;
+	vm_settle(vm, dom);
+	close(handle);
+}
+
+/* Nothing is restarted for a disk that is not mirrored, but Pacemaker and `vmtwin status` show
+ * it. */
+static enum ocf_code monitor_running(struct vm *vm, virDomainPtr dom)
+{
+	follow(vm, dom);
+	if (!vm->unmirrored[0])
+		return OCF_SUCCESS;
+	return ocf_fail(OCF_DEGRADED,
+			"disk %s is not mirrored; the command that helps is in: vmtwin log %s",
+			vm->unmirrored, vm->unit);
+}
+
+/* Somebody wants it so: nothing is restarted, but Pacemaker and `vmtwin status` show it. */
+static enum ocf_code monitor_paused(struct vm *vm, virDomainPtr dom, const char *what)
+{
+	if (vm->run->probe)
+		return OCF_SUCCESS;
+	vm_story(vm, "the VM is %s", what);
+	follow(vm, dom);
+	return ocf_fail(OCF_DEGRADED, "domain %s is %s; to continue: virsh %s %s", vm->domain, what,
+			vm_is_asleep(dom) ? "dompmwakeup" : "resume", vm->domain);
+}
+
+/* QEMU tries the write again when the VM goes on, and pauses it again if there is still no
+ * space. */
+static enum ocf_code monitor_full(struct vm *vm, virDomainPtr dom, const char *what)
+{
+	vm_story(vm, "the VM is %s", what);
+	virDomainResume(dom);
+	return ocf_fail(OCF_DEGRADED, "domain %s is %s; free some space for %s", vm->domain, what,
+			vm->directory[0] ? vm->directory : "its disks");
+}
+
+/*
+ * For Pacemaker the VM is where it was until it has followed the move, whatever libvirt says. True:
+ * *code is the answer.
+ */
+static bool is_moving(const struct vm *vm, enum ocf_code *code)
+{
+	struct vt_kv seen;
+	long age_s = vt_moving_age_s(vm->unit);
+	if (age_s < 0)
+		return false;
+	bool held = vt_moving_is_held(vm->unit, NULL);
+	vm_role_look(vm, &seen);
+	bool arrives = vm_role_says(&seen, "move", "arrives"),
+	     left = vm_role_says(&seen, "move-left", "1");
+	*code = arrives && vm->run->probe ? OCF_NOT_RUNNING : OCF_SUCCESS;
+	if (arrives || vm_role_says(&seen, "move", "leaves"))
+		return true;
+	return !vm->run->probe && (held || (left && age_s < LEFT_S));
+}
+
+static enum ocf_code look(struct vm *vm)
+{
+	const struct ocf_run *run = vm->run;
+	struct vt_fail fail = {.code = 0};
+	const char *what;
+	virDomainPtr dom;
+	/* libvirtd may take half a minute to end, and requests wait meanwhile. That says nothing
+	 * against the VM, and a stop would need libvirtd too. */
+	if (vm_is_local_qemu(vm) && qemu_proc_find(vm->domain) > 0)
+		vm->note->if_stuck = run->probe ? OCF_SUCCESS : OCF_DEGRADED;
+	int rc = vm_connect(vm, &fail);
+	enum vm_seen seen = rc == 0 ? vm_look_closely(vm, &dom, &what, &fail) : VM_UNKNOWN;
+	if (seen != VM_UNKNOWN && vm_is_active(seen))
+		vm_keep_unit(vm);
+	if (seen == VM_PAUSED && vt_moving_age_s(vm->unit) >= 0 && vm_is_stranded(dom))
+		seen = VM_BROKEN;
+	if (vm_guest_hangs(vm, seen == VM_RUNNING && !run->probe ? dom : NULL, &fail)) {
+		vm_story(vm, "the VM is hanging: %s; the cluster stops it and starts it again",
+			 fail.text);
+		return ocf_fail(OCF_ERR_GENERIC, "domain %s hangs: %s", vm->domain, fail.text);
+	}
+	switch (seen) {
+	case VM_FULL:
+		return run->probe ? OCF_SUCCESS : monitor_full(vm, dom, what);
+	case VM_RUNNING:
+	case VM_HELD:
+		if (seen != VM_RUNNING)
+			ocf_log(run, "notice", "domain %s is %s", vm->domain, what);
+		return run->probe ? OCF_SUCCESS : monitor_running(vm, dom);
+	case VM_PAUSED:
+		return monitor_paused(vm, dom, what);
+	case VM_NONE:
+	case VM_OFF:
+		if (run->probe)
+			return OCF_NOT_RUNNING;
+		if (seen == VM_OFF && vm_has_shut_down(dom) && !vt_site_goes_down() &&
+		    strcmp(ocf_param(run, "on_guest_shutdown"), VM_STAY_OFF) == 0 && disable(vm))
+			return OCF_SUCCESS; /* no failure: Pacemaker stops it now */
+		vm_story(vm,
+			 "the VM is %s; the cluster starts it again, unless its resource is "
+			 "disabled or not managed",
+			 what);
+		return ocf_fail(OCF_NOT_RUNNING, "domain %s is %s", vm->domain, what);
+	case VM_BROKEN:
+		vm_story(vm, "the VM is %s; the cluster stops it and starts it again", what);
+		return ocf_fail(OCF_ERR_GENERIC, "domain %s is %s", vm->domain, what);
+	case VM_UNKNOWN:
+		break;
+	}
+	return monitor_process(vm, &fail);
+}
+
+enum ocf_code vm_monitor(struct ocf_run *run, struct guard_note *note, void *arg)
+{
+	struct vm *vm = arg;
+	vm->run = run;
+	vm->note = note;
+	enum ocf_code code;
+	if (is_moving(vm, &code))
+		return code;
+	code = look(vm);
+	/* A move may have begun meanwhile. */
+	enum ocf_code moving;
+	return vm_disconnect(vm, code != OCF_SUCCESS && is_moving(vm, &moving) ? moving : code);
+}

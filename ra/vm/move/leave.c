@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* A live move at its source. */
+#include "ra/vm/move/live.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/report/moving.h"
+#include "base/report/stopping.h"
+#include "domain/qemu_proc.h"
+#include "ipc/ask_worker.h"
+#include "ra/vm/definition/settle.h"
+#include "ra/vm/stop/shutdown.h"
+#include "ra/vm/storage/tpm.h"
+
+#define PREPARE_MS 12000 /* for the other host to be ready; the worker ends a silent move soon */
+#define ROLE_MS 10000	 /* for the role, once libvirt has finished */
+#define LOOK_MS 50
+#define FOLLOW_MS 5000
+
+static int check_mirror(const struct vt_kv *seen, const char *peer, struct vt_fail *fail)
+{
+	if (seen->len == 0 || vm_role_says(seen, "failed", "1"))
+		return vt_fail(fail, -ENOTSUP, "its mirror has failed on this host");
+	if (!vt_kv_get(seen, "move"))
+		return vt_fail(fail, -ENOTSUP,
+			       "the unit's worker on this host is of an older release");
+	if (vm_role_says(seen, "move-old-peer", "1"))
+		return vt_fail(fail, -ENOTSUP, "the unit's worker on %s is of an older release",
+			       peer);
+	return 0;
+}
+
+static int check_vm(struct vm *vm, struct vm_live *live, struct vt_fail *fail)
+{
+	const char *what;
+	virDomainPtr dom;
+	if (!vm_is_local_qemu(vm) || !vm->directory[0])
+		return vt_fail(fail, -ENOTSUP, "it is not a VM of QEMU in a unit of this host");
+	enum vm_seen seen = vm_connect(vm, fail) == 0 ? vm_look(vm, &dom, &what, fail) : VM_UNKNOWN;
+	if (seen == VM_UNKNOWN)
+		return fail->code = -EIO;
+	if (vt_stop_left_s(vm->unit) >= 0)
+		return vt_fail(fail, -EBUSY, "the cluster is stopping it");
+	/* No reason for vmtwin move to shut it down: it would have refused a moment later. */
+	if (seen != VM_RUNNING || !vm_live_look(vm->domain, live))
+		return vt_fail(fail, -EBUSY, "it is %s", what);
+	if (live->obstacle)
+		return vt_fail(fail, -ENOTSUP, "%s", live->obstacle);
+	if (vm_tpm_is_elsewhere(dom))
+		return vt_fail(fail, -ENOTSUP,
+			       "the state of its TPM is mirrored only from its next start on");
+	return 0;
+}
+
+/* The other host defines the domain, and says whether it can have it. */
+static int greet(const struct vm *vm, struct vl_tunnel *tunnel, const struct vm_live *live,
+		 struct vt_fail *fail)
+{
+	char cpu[VM_CPU_TEXT];
+	struct vt_kv kv;
+	vm_live_cpu(cpu);
+	vt_kv_init(&kv);
+	vt_kv_add(&kv, "domain", "%s", vm->domain);
+	vt_kv_add(&kv, "rsc", "%s", vm->run->instance);
+	if (live->own_cpu)
+		vt_kv_add(&kv, "cpu", "%s", cpu);
+	if (vl_tunnel_say(tunnel, &kv, PREPARE_MS, fail) < 0 ||
+	    vl_tunnel_hear(tunnel, &kv, PREPARE_MS, fail) < 0)
+		return fail->code;
+	const char *text = vt_kv_get(&kv, "text");
+	return text ? vt_fail(fail, vt_kv_long(&kv, "rc", 0) == -ENOTSUP ? -ENOTSUP : -EIO, "%s",
+			      text)
+		    : 0;
+}
+
+static bool comes_to_say(const struct vm *vm, const char *key, const char *value)
+{
+	struct vt_kv seen;
+	for (uint64_t end_ns = vt_boottime_in_ms(ROLE_MS);; poll(NULL, 0, LOOK_MS)) {
+		vm_role_look(vm, &seen);
+		if (vm_role_says(&seen, key, value))
+			return true;
+		if (!vm_role_says(&seen, "move", "leaves") || vt_boottime_ns() >= end_ns)
+			return false;
+	}
+}
+
+/* The QEMU that goes on has the role by now, unless it is paused or has written nothing. */
+static int wait_for_role(struct vm *vm, int rc, struct vt_fail *fail)
+{
+	struct vt_fail ignored;
+	struct vt_kv reply;
+	if (rc == 0 && !comes_to_say(vm, "move-left", "1"))
+		return vt_fail(fail, -EIO,
+			       "libvirt has migrated the VM, but the other host has not taken the "
+			       "unit");
+	if (rc != 0 && virDomainIsActive(vm->dom) == 1 && !vm_is_stranded(vm->dom) &&
+	    worker_ask(vm->unit, "move-take", VM_WORKER_MS, &reply, &ignored) == 0)
+		comes_to_say(vm, "role", "primary");
+	return rc;
+}
+
+static int send_vm(struct vm_departure *d, const struct vm_live *live, struct vt_fail *fail)
+{
+	struct vm *vm = d->vm;
+	struct vt_kv seen;
+	struct vl_tunnel tunnel;
+	struct vt_fail ignored;
+	if (worker_ask(vm->unit, "move-begin", VM_WORKER_MS, &seen, fail) != 0)
+		return fail->code = -EIO;
+	vm_role_look(vm, &seen);
+	guard_doing(vm->note, "connecting to the other host");
+	int rc = vm_role_tunnel(&seen, &tunnel, fail);
+	if (rc == 0)
+		rc = worker_ask(vm->unit, "move-on", VM_WORKER_MS, &seen, fail);
+	if (rc == 0)
+		rc = greet(vm, &tunnel, live, fail);
+	if (rc == 0)
+		rc = vm_migrate(vm, vm->dom, &tunnel, &d->migration, fail);
+	vl_tunnel_close(&tunnel);
+	rc = wait_for_role(vm, rc, fail);
+	worker_ask(vm->unit, "move-end", VM_WORKER_MS, &seen, &ignored);
+	return rc;
+}
+
+/* By the role: libvirt may have lost the answer. */
+static bool has_left(const struct vm *vm)
+{
+	struct vt_kv seen;
+	vm_role_look(vm, &seen);
+	return vm_role_says(&seen, "move-left", "1");
+}
+
+/* True: the VM runs here as before. libvirt may have been restarted. */
+static bool tidy(struct vm *vm)
+{
+	struct vt_fail fail = {.code = 0};
+	const char *what;
+	virDomainPtr dom;
+	vm_role_end_stale(vm);
+	if (vm->dom)
+		virDomainFree(vm->dom);
+	if (vm->conn)
+		virConnectClose(vm->conn);
+	if (vm_connect(vm, &fail) != 0)
+		return false;
+	vm_end_stranded(vm);
+	enum vm_seen seen = vm_look(vm, &dom, &what, &fail);
+	if (seen == VM_UNKNOWN || !vm_is_active(seen) || qemu_proc_find(vm->domain) <= 0)
+		return false;
+	vm_settle(vm, dom);
+	vm_follow(vm, dom, FOLLOW_MS);
+	return true;
+}
+
+static enum ocf_code tell_left(const struct vm_departure *d, const char *peer,
+			       const struct vt_fail *fail)
+{
+	char pause[64] = "";
+	if (d->migration.pause_ms >= 0)
+		snprintf(pause, sizeof pause, "; its guest was paused for %ld ms",
+			 d->migration.pause_ms);
+	if (fail->code == 0)
+		vm_tell(d->vm, "notice", "the VM is moved live to %s%s", peer, pause);
+	else
+		vm_tell(d->vm, "warning",
+			"the VM is moved to %s, and is started there if its QEMU has ended: %s",
+			peer, fail->text);
+	return OCF_SUCCESS;
+}
+
+static enum ocf_code tell_failure(const struct vm_departure *d, struct vt_fail *fail, bool stays)
+{
+	const struct vm *vm = d->vm;
+	if (vt_moving_is_cancelled(d->migration.handle)) /* no shutdown is to follow */
+		vt_fail(fail, -ECANCELED, "it was cancelled");
+	if (fail->code == -ENOTSUP) {
+		vm_story(vm, "the VM cannot move live: %s", fail->text);
+		return ocf_fail(OCF_ERR_UNIMPLEMENTED, "%s", fail->text);
+	}
+	vm_story(vm, "the live move has ended%s: %s", stays ? ", and the VM stays here" : "",
+		 fail->text);
+	return ocf_fail(OCF_ERR_GENERIC, "%s", fail->text);
+}
+
+static enum ocf_code leave(struct vm_departure *d)
+{
+	struct vm *vm = d->vm;
+	struct vt_fail fail = {.code = 0};
+	struct vm_live live = {.obstacle = NULL};
+	struct vt_kv seen;
+	vm_role_look(vm, &seen);
+	const char *peer = vt_kv_get(&seen, "peer") ? vt_kv_get(&seen, "peer") : "the other host";
+	if (vm_role_says(&seen, "move-left", "1")) {
+		tidy(vm);
+		return OCF_SUCCESS;
+	}
+	if (check_mirror(&seen, peer, &fail) < 0 || check_vm(vm, &live, &fail) < 0)
+		return tell_failure(d, &fail, false);
+	if (vm_unsettle(vm, vm->dom, &fail) == 0) {
+		vm_story(vm, "the VM is moving live to %s", peer);
+		fail.code = send_vm(d, &live, &fail);
+	}
+	bool stays = fail.code != 0 && tidy(vm);
+	vt_moving_show(d->migration.handle, &VT_PROGRESS_NONE);
+	if (!stays && (fail.code == 0 || has_left(vm)))
+		return tell_left(d, peer, &fail);
+	return tell_failure(d, &fail, stays);
+}
+
+enum ocf_code vm_leave(struct ocf_run *run, struct guard_note *note, void *arg)
+{
+	struct vm_departure *d = arg;
+	d->vm->run = run;
+	d->vm->note = note;
+	d->migration.pause_ms = -1;
+	guard_alive(note, VM_HANG_MS);
+	return vm_disconnect(d->vm, leave(d));
+}

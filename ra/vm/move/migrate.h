@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* libvirt's migration of the domain through the tunnel, watched until it ends. */
+#ifndef VMTWIN_RA_VM_MOVE_MIGRATE_H
+#define VMTWIN_RA_VM_MOVE_MIGRATE_H
+
+#include "ra/vm/move/role.h"
+
+struct vm_migration {
+	int handle;	 /* of base/report/moving.h */
+	int waits;	 /* of base/report/stopping.h, if something may wait for the end; else -1 */
+	uint64_t end_ns; /* then it is given up */
+	long pause_ms;	 /* the result: how long the guest stood still; -1: not known */
+};
+
+/* 0: libvirt says that the VM runs on the other host. -ENOTSUP: it refuses this VM. -ECANCELED. */
+int vm_migrate(struct vm *vm, virDomainPtr dom, struct vl_tunnel *tunnel, struct vm_migration *m,
+	       struct vt_fail *fail);
+
+#endif

@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* A live move at its destination. The unit's worker starts this, not Pacemaker. */
+#include "ra/vm/move/live.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#include "base/report/moving.h"
+#include "base/os/spawn.h"
+#include "domain/file.h"
+#include "domain/qemu_proc.h"
+#include "ipc/ask_worker.h"
+#include "ra/vm/definition/settle.h"
+#include "ra/vm/stop/shutdown.h"
+#include "ra/vm/storage/tpm.h"
+
+/* For the end of an earlier move's agent, and for the source's first words. */
+#define BEGIN_MS 8000
+#define HANG_S 120 /* of libvirt or the mount: then this process ends, and with it the lock */
+#define KILL_MS 5000
+#define ASK_MS 1000
+#define LOOK_MS 50
+#define CLAIM_S 60	/* for Pacemaker to follow; then it is made to look, */
+#define CLAIM_TRIES 600 /* once a second. A Pacemaker that starts later looks by itself */
+
+struct arrival {
+	struct vm *vm;
+	int handle;
+	struct vt_kv move, hello;
+	bool prepared;
+};
+
+static bool is_under_way(const struct arrival *a)
+{
+	struct vt_kv now;
+	vm_role_look(a->vm, &now);
+	return vm_role_says(&now, "move-id", vt_kv_get(&a->move, "move-id"));
+}
+
+static bool goes_on(void *ctx)
+{
+	const struct arrival *a = ctx;
+	alarm(HANG_S);
+	return is_under_way(a) && !vt_moving_is_cancelled(a->handle);
+}
+
+/* ---- before ---------------------------------------------------------------------------------- */
+
+static int check(const struct arrival *a, const char *host, struct vt_fail *fail)
+{
+	char cpu[VM_CPU_TEXT];
+	const char *needed = vt_kv_get(&a->hello, "cpu");
+	vm_live_cpu(cpu);
+	if (!vm_role_says(&a->hello, "domain", a->vm->domain) || !a->vm->config[0])
+		return vt_fail(fail, -ENOTSUP, "the unit's file on %s names another domain", host);
+	if (needed && strcmp(needed, cpu) != 0)
+		return vt_fail(fail, -ENOTSUP,
+			       "it uses its host's own kind of processor (%s), and %s has another "
+			       "(%s)",
+			       needed, host, cpu);
+	if (qemu_proc_find(a->vm->domain) != 0)
+		return vt_fail(fail, -EBUSY, "a QEMU of this VM runs on %s already", host);
+	return 0;
+}
+
+/* If the move fails, libvirt deletes the TPM of a domain that it did not know before. */
+static int define(struct vm *vm, struct vt_fail *fail)
+{
+	struct vt_fail doubt;
+	char *xml = vm_read_file(vm->config, &doubt, fail);
+	if (xml && doubt.code != 0)
+		*fail = doubt;
+	else if (xml && vm_connect(vm, fail) == 0)
+		vm->dom = vm_define(vm, xml, fail);
+	free(xml);
+	if (!vm->dom)
+		return fail->code = -EIO;
+	return vm_tpm_bind(vm, vm->dom) == OCF_SUCCESS ? 0
+						       : vt_fail(fail, -EIO, "%s", ocf_reason());
+}
+
+/* As libvirt's own clients choose. */
+static int connect_libvirt(struct vt_fail *fail)
+{
+	static const char *const daemons[] = {"virtqemud", "libvirt"};
+	struct sockaddr_un at = {.sun_family = AF_UNIX};
+	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	for (size_t i = 0; fd >= 0 && i < sizeof daemons / sizeof daemons[0]; i++) {
+		snprintf(at.sun_path, sizeof at.sun_path, "/run/libvirt/%s-sock", daemons[i]);
+		if (connect(fd, (struct sockaddr *)&at, sizeof at) == 0)
+			return fd;
+	}
+	return vt_fail(fail, -EIO, "can't connect to %s: %s", at.sun_path, strerror(errno));
+}
+
+/* A connection to libvirt, or negative errno. The source learns which. */
+static int prepare(struct arrival *a, struct vl_tunnel *tunnel, struct vt_fail *fail)
+{
+	char host[VT_HOST_NAME_MAX + 1];
+	struct vt_kv answer;
+	struct vt_fail unsaid;
+	vm_saved_host(host);
+	int fd = check(a, host, fail);
+	a->prepared = fd == 0;
+	if (fd == 0 && (fd = define(a->vm, fail)) == 0)
+		fd = connect_libvirt(fail);
+	vt_kv_init(&answer);
+	vt_kv_add(&answer, "rc", "%d", fd < 0 ? fd : 0);
+	if (fd < 0 && a->prepared)
+		vt_kv_add(&answer, "text", "on %s: %s", host, fail->text);
+	else if (fd < 0)
+		vt_kv_add(&answer, "text", "%s", fail->text);
+	vl_tunnel_say(tunnel, &answer, BEGIN_MS, &unsaid);
+	return fd;
+}
+
+static void serve(struct arrival *a, struct vt_fail *fail)
+{
+	struct vl_tunnel tunnel;
+	int fd = vm_role_tunnel(&a->move, &tunnel, fail);
+	if (fd == 0 && (fd = vl_tunnel_hear(&tunnel, &a->hello, BEGIN_MS, fail)) == 0)
+		fd = prepare(a, &tunnel, fail);
+	if (fd >= 0) {
+		vl_tunnel_carry(&tunnel, fd, goes_on, a, ASK_MS, fail);
+		close(fd);
+	}
+	vl_tunnel_close(&tunnel);
+}
+
+/* ---- after ----------------------------------------------------------------------------------- */
+
+static bool has_arrived(struct vm *vm)
+{
+	return vm->dom && virDomainIsActive(vm->dom) == 1 && !vm_is_stranded(vm->dom);
+}
+
+/* libvirt may still be resuming the guest. One that is paused, or writes nothing, may not have
+ * asked for the role. */
+static void wait_for_end(const struct arrival *a)
+{
+	struct vt_fail fail = {.code = 0};
+	struct vt_kv reply;
+	alarm(HANG_S);
+	if (has_arrived(a->vm))
+		worker_ask(a->vm->unit, "move-take", VM_WORKER_MS, &reply, &fail);
+	while (is_under_way(a))
+		poll(NULL, 0, LOOK_MS);
+}
+
+/* True: the VM is here. Else nothing of it is left. */
+static bool conclude(struct vm *vm)
+{
+	struct vt_fail fail = {.code = 0};
+	struct vt_kv seen;
+	if (vm->dom)
+		vm_end_stranded(vm);
+	vm_role_look(vm, &seen);
+	if (vm_role_says(&seen, "role", "primary") && qemu_proc_find(vm->domain) > 0) {
+		vm_story(vm,
+			 "the VM is running here after a live move; it waited %ld ms for the "
+			 "mirror",
+			 vt_kv_long(&seen, "move-took-ms", 0));
+		return true;
+	}
+	if (!vm->dom || virDomainIsActive(vm->dom) == 0 || virDomainDestroy(vm->dom) != 0)
+		qemu_proc_kill(vm->domain, KILL_MS, &fail);
+	vm_tpm_unbind(vm);
+	return false;
+}
+
+/* Pacemaker's migrate_from or start settles the VM. Without them it would run unwatched. */
+static void wait_for_pacemaker(const struct arrival *a)
+{
+	const char *rsc = vt_kv_get(&a->hello, "rsc");
+	const char *const argv[] = {VM_CRM_RESOURCE, "--refresh", "--resource", rsc, NULL};
+	pid_t qemu = qemu_proc_find(a->vm->domain);
+	for (int waited_s = 0;
+	     rsc && vm_is_unsettled(a->vm) && qemu_proc_find(a->vm->domain) == qemu; waited_s++) {
+		alarm(HANG_S);
+		if (waited_s == CLAIM_S)
+			vm_story(a->vm,
+				 "the cluster has not followed the move for %d s, and is asked "
+				 "to look for the VM",
+				 CLAIM_S);
+		if (waited_s >= CLAIM_S &&
+		    vt_run((char *const *)argv, CLAIM_S * 1000, NULL, 0) == 0)
+			return;
+		if (waited_s == CLAIM_S + CLAIM_TRIES) {
+			vm_story(a->vm,
+				 "the cluster does not answer; if it runs and does not know that "
+				 "the VM is here, run `pcs resource refresh %s`",
+				 rsc);
+			return;
+		}
+		sleep(1);
+	}
+}
+
+void vm_receive(struct vm *vm)
+{
+	struct arrival a = {.vm = vm};
+	struct vt_fail fail = {.code = 0};
+	alarm(HANG_S);
+	vm_role_look(vm, &a.move);
+	if (!vm_role_says(&a.move, "move", "arrives") || !vt_kv_get(&a.move, "move-id"))
+		return;
+	a.handle = vm_role_await(vm, -1, BEGIN_MS, BEGIN_MS, &fail);
+	if (a.handle >= 0)
+		serve(&a, &fail);
+	if (!a.prepared) {
+		vm_story(vm, "the VM cannot move here live: %s", fail.text);
+		return;
+	}
+	wait_for_end(&a);
+	bool here = conclude(vm);
+	vm_disconnect(vm, OCF_SUCCESS);
+	close(a.handle);
+	if (here)
+		wait_for_pacemaker(&a);
+}

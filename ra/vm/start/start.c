@@ -1,0 +1,259 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <libvirt/virterror.h>
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "ra/vm/vm.h"
+#include "ra/vm/definition/choose.h"
+#include "domain/disks.h"
+#include "domain/file.h"
+#include "ra/vm/monitor/guest_check.h"
+#include "ra/vm/history/history.h"
+#include "ra/vm/definition/namesake.h"
+#include "ra/vm/start/pause.h"
+#include "ra/vm/start/refuse.h"
+#include "ra/vm/definition/settle.h"
+#include "ra/vm/storage/states.h"
+#include "ra/vm/storage/tpm.h"
+#include "ra/vm/storage/volumes.h"
+
+#define POLL_MS 200
+#define FOLLOW_MS 5000 /* for the saved definition */
+/* percent of the time limit; then start gives up by itself, well before the guard does
+ * (EXIT_SHARE) */
+#define START_SHARE 85
+
+virDomainPtr vm_define(struct vm *vm, const char *xml, struct vt_fail *fail)
+{
+	vm_volumes_prepare(vm, xml);
+	guard_doing(vm->note, "defining domain %s from %s", vm->domain, vm->config);
+	virDomainPtr dom = virDomainDefineXML(vm->conn, xml);
+	if (dom)
+		return dom;
+	bool exists = virGetLastErrorCode() == VIR_ERR_OPERATION_FAILED;
+	vm_libvirt_error(fail);
+	return exists && vm_undefine_namesake(vm, xml, fail) == 0
+		   ? virDomainDefineXML(vm->conn, xml)
+		   : NULL;
+}
+
+/* The XML with the images that hold the newest data. NULL with the reason told and *code set. Frees
+ * xml. */
+static char *fit_disks(const struct vm *vm, char *xml, const struct vm_saved *saved,
+		       enum ocf_code *code)
+{
+	if (!vm->directory[0])
+		return xml;
+	struct vm_changes changes;
+	struct vm_refusal refusal;
+	guard_doing(vm->note, "looking at the images in %s", vm->directory);
+	char *files = vm_volumes_as_files(vm, xml);
+	char *fitting = vm_disks_fit(files ? files : xml, vm->directory, vm_files_at(vm), saved,
+				     &changes, &refusal);
+	free(files);
+	if (fitting && changes.revert.disk[0])
+		vm_tell(vm, "notice",
+			"disk %s of domain %s is %s, as its definition says now; what the VM wrote "
+			"to %s is not used any more",
+			changes.revert.disk, vm->domain, changes.revert.to, changes.revert.from);
+	if (fitting && changes.count == 0) {
+		free(fitting);
+		return xml;
+	}
+	free(xml);
+	if (!fitting)
+		*code = vm_refuse(vm, &refusal);
+	for (unsigned i = 0; fitting && i < changes.count; i++)
+		vm_tell(vm, "warning",
+			"disk %s of domain %s is %s, which is based on %s and newer: %s doesn't "
+			"know of that snapshot",
+			changes.change[i].disk, vm->domain, changes.change[i].to,
+			changes.change[i].from, vm->config);
+	return fitting;
+}
+
+/* Defines the domain from its replicated XML; known: as libvirt knows it, or NULL. NULL with the
+ * reason told and *code set. */
+static virDomainPtr define(struct vm *vm, virDomainPtr known, struct vm_saved *saved,
+			   enum ocf_code *code)
+{
+	struct vt_fail fail = {.code = 0};
+	if (!vm->config[0]) {
+		*code =
+		    ocf_fail(vm->unit ? OCF_ERR_INSTALLED : OCF_ERR_CONFIGURED,
+			     "the XML of domain %s is unknown: %s", vm->domain, vm->conf_problem);
+		return NULL;
+	}
+	char *xml = vm_choose_definition(vm, known, saved, code);
+	if (xml)
+		xml = fit_disks(vm, xml, saved, code);
+	if (!xml)
+		return NULL;
+	enum ocf_code restored = vm_states_restore(vm, xml, saved);
+	if (restored != OCF_SUCCESS) {
+		*code = restored;
+		free(xml);
+		return NULL;
+	}
+	virDomainPtr dom = vm_define(vm, xml, &fail);
+	free(xml);
+	if (!dom) {
+		*code = ocf_fail(OCF_ERR_GENERIC, "libvirt does not accept %s: %s", vm->config,
+				 fail.text);
+		return NULL;
+	}
+	const char *name = virDomainGetName(dom);
+	if (!name || strcmp(name, vm->domain) != 0) {
+		*code = ocf_fail(OCF_ERR_ARGS,
+				 "%s describes the domain \"%s\", not \"%s\": correct the "
+				 "file or the parameter domain",
+				 vm->config, name ? name : "?", vm->domain);
+		virDomainFree(dom);
+		return NULL;
+	}
+	return dom;
+}
+
+/* The VM was on another host since libvirt here knew it, or this libvirt never did; or nobody can
+ * tell. */
+static bool is_stale(virDomainPtr known, const struct vm_saved *saved)
+{
+	char host[VT_HOST_NAME_MAX + 1];
+	vm_saved_host(host);
+	return !known || strcmp(saved->host, host) != 0;
+}
+
+/* Until the domain runs, at most limit_ms. */
+static enum vm_seen wait_running(struct vm *vm, virDomainPtr dom, int limit_ms, const char **note,
+				 struct vt_fail *fail)
+{
+	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
+	for (;;) {
+		enum vm_seen seen = vm_state(dom, note, fail);
+		if (seen == VM_RUNNING || vt_boottime_ns() >= end_ns ||
+		    ocf_ms_late(vm->run, START_SHARE) == 0)
+			return seen;
+		poll(NULL, 0, POLL_MS);
+	}
+}
+
+/* For this start only: libvirt's persistent definition, which the unit has too, stays as it is. */
+static int create_changed(struct vm *vm, const char *xml, const struct vm_changes *missing)
+{
+	virDomainPtr dom = virDomainCreateXML(vm->conn, xml, 0);
+	for (unsigned i = 0; dom && i < missing->count; i++)
+		vm_story(vm,
+			 "drive %s of the VM is empty, because %s is missing on this host; when it "
+			 "is there: virsh change-media %s %s '%s' --insert --live",
+			 missing->change[i].disk, missing->change[i].from, vm->domain,
+			 missing->change[i].disk, missing->change[i].from);
+	if (!dom)
+		return -1;
+	virDomainFree(dom);
+	return 0;
+}
+
+/* Without a managed save even if one came up just now, where the driver knows of such. */
+static int create_fresh(struct vm *vm, virDomainPtr dom)
+{
+	struct vm_changes missing = {.count = 0};
+	char *xml = virDomainGetXMLDesc(dom, VM_INACTIVE);
+	char *without = xml ? vm_disks_without_media(xml, &missing) : NULL;
+	char *watched = xml ? vm_guest_check_prepare(vm, without ? without : xml) : NULL;
+	const char *changed = watched ? watched : without;
+	int rc = changed ? create_changed(vm, changed, &missing)
+			 : virDomainCreateWithFlags(dom, VIR_DOMAIN_START_FORCE_BOOT);
+	if (!changed && rc != 0 && virGetLastErrorCode() == VIR_ERR_INVALID_ARG)
+		rc = virDomainCreate(dom);
+	free(xml);
+	free(without);
+	free(watched);
+	return rc;
+}
+
+static enum ocf_code create(struct vm *vm, virDomainPtr dom)
+{
+	const char *note = "off";
+	struct vt_fail fail = {.code = 0};
+	for (long try = 1; try <= vm->start_tries; try++) {
+		uint64_t next_ns = vt_boottime_in_ms(vm->start_interval * 1000);
+		guard_doing(vm->note, "starting domain %s (try %ld of %ld)", vm->domain, try,
+			    vm->start_tries);
+		fail.text[0] = '\0';
+		int rc = create_fresh(vm, dom);
+		if (rc != 0)
+			vm_libvirt_error(&fail);
+		int left_ms = (int)(vm->start_interval * 1000);
+		enum vm_seen seen = wait_running(vm, dom, rc == 0 ? left_ms : 0, &note, &fail);
+		if (seen == VM_RUNNING) {
+			vm_story(vm, "the VM is started");
+			vm_history_finish(vm, dom);
+			vm_checkpoints_verify(vm, dom);
+			return OCF_SUCCESS;
+		}
+		ocf_log(vm->run, "warning", "domain %s does not run yet (try %ld of %ld): %s",
+			vm->domain, try, vm->start_tries, fail.text[0] ? fail.text : note);
+		int pause_ms = vt_ms_until(next_ns), most_ms = ocf_ms_late(vm->run, START_SHARE);
+		if (try < vm->start_tries)
+			vm_pause(vm, pause_ms < most_ms ? pause_ms : most_ms);
+		if (ocf_ms_late(vm->run, START_SHARE) == 0)
+			break;
+	}
+	vm_story(vm, "the VM does not start: %s", fail.text[0] ? fail.text : note);
+	return ocf_fail(OCF_ERR_GENERIC,
+			"domain %s does not start: %s; see /var/log/libvirt/qemu/%s.log",
+			vm->domain, fail.text[0] ? fail.text : note, vm->domain);
+}
+
+enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg)
+{
+	struct vm *vm = arg;
+	struct vt_fail fail = {.code = 0};
+	const char *what;
+	virDomainPtr dom;
+	enum ocf_code code = OCF_ERR_GENERIC;
+	vm->run = run;
+	vm->note = note;
+	if (vm_connect_patiently(vm, &fail) != 0)
+		return ocf_fail(OCF_ERR_GENERIC, "can't start domain %s: %s", vm->domain,
+				fail.text);
+	vm_end_stranded(vm);
+	enum vm_seen seen = vm_look_closely(vm, &dom, &what, &fail);
+	if (seen == VM_UNKNOWN)
+		return ocf_fail(OCF_ERR_GENERIC, "can't start domain %s: %s", vm->domain,
+				fail.text);
+	if (seen == VM_BROKEN)
+		return ocf_fail(OCF_ERR_GENERIC, "domain %s is active but %s; stop it first",
+				vm->domain, what);
+	if (seen == VM_RUNNING || seen == VM_PAUSED || seen == VM_HELD || seen == VM_FULL) {
+		vm_settle(vm, dom);
+		return OCF_SUCCESS;
+	}
+	enum ocf_code renamed = OCF_SUCCESS;
+	virDomainPtr known = seen == VM_NONE ? vm_rename_back(vm, &renamed) : dom;
+	if (renamed != OCF_SUCCESS)
+		return renamed;
+	struct vm_saved saved = {.intact = false};
+	dom = define(vm, known, &saved, &code);
+	bool stale = is_stale(known, &saved);
+	vm_saved_free(&saved);
+	if (known)
+		virDomainFree(known);
+	vm->dom = dom;
+	if (!dom)
+		return code;
+	code = vm_prepare(vm, dom, stale);
+	if (code == OCF_SUCCESS)
+		code = vm_tpm_bind(vm, dom);
+	if (code != OCF_SUCCESS)
+		return code;
+	vm->starting = true;
+	vm_follow(vm, dom, FOLLOW_MS);
+	return create(vm, dom);
+}

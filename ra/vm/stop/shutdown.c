@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ra/vm/stop/shutdown.h"
+
+#include <errno.h>
+#include <libvirt/virterror.h>
+#include <poll.h>
+#include <pthread.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define POLL_MS 200
+#define LOOK_MS 1000   /* whether waiting still makes sense */
+#define WAKE_MS 10000  /* for libvirt and QEMU to resume a guest */
+#define SETTLE_MS 1000 /* a write that failed is tried again at once, and fails again */
+
+/* ---- requests -------------------------------------------------------------------------------- */
+
+/*
+ * One call at a time, in a thread of its own: with a guest agent it lasts until the guest has
+ * ended, 60 s at the most, and libvirt presses the power button (ACPI) only after that.
+ */
+struct request {
+	virDomainPtr dom;
+	bool button; /* by ACPI, whatever the agent does */
+	_Atomic bool under_way;
+	char refusal[256]; /* of the last call; to be read when none is under way */
+};
+
+struct asking {
+	struct request first, button; /* the second is for while the first is under way */
+	long count;
+	char refusal[256]; /* the last one told */
+};
+
+static void *call(void *arg)
+{
+	struct request *r = arg;
+	int rc = r->button ? virDomainShutdownFlags(r->dom, VIR_DOMAIN_SHUTDOWN_ACPI_POWER_BTN)
+			   : virDomainShutdown(r->dom);
+	/* that one: it is off */
+	bool refused = rc != 0 && virGetLastErrorCode() != VIR_ERR_OPERATION_INVALID;
+	snprintf(r->refusal, sizeof r->refusal, "%s", refused ? virGetLastErrorMessage() : "");
+	virDomainFree(r->dom);
+	r->under_way = false;
+	return NULL;
+}
+
+static void begin(struct request *r, virDomainPtr dom)
+{
+	pthread_t thread;
+	r->dom = dom;
+	r->under_way = true;
+	virDomainRef(dom); /* the thread may outlast the stop */
+	int rc = pthread_create(&thread, NULL, call, r);
+	if (rc == 0) {
+		pthread_detach(thread); /* ends with the process at the latest */
+		return;
+	}
+	virDomainFree(dom);
+	snprintf(r->refusal, sizeof r->refusal, "can't start a thread: %s", strerror(rc));
+	r->under_way = false;
+}
+
+/* A refusal is logged once, not every few seconds. */
+static void tell_refusal(const struct vm *vm, struct asking *a)
+{
+	if (a->first.under_way || strcmp(a->first.refusal, a->refusal) == 0)
+		return;
+	snprintf(a->refusal, sizeof a->refusal, "%s", a->first.refusal);
+	if (a->refusal[0])
+		ocf_log(vm->run, "warning", "domain %s can't be asked to shut down: %s", vm->domain,
+			a->refusal);
+}
+
+static void ask(struct vm *vm, struct asking *a, virDomainPtr dom)
+{
+	a->count++;
+	guard_doing(vm->note, "asking domain %s to shut down (request %ld)", vm->domain, a->count);
+	tell_refusal(vm, a);
+	if (!a->first.under_way)
+		begin(&a->first, dom);
+	else if (!a->button.under_way)
+		begin(&a->button, dom);
+}
+
+struct waking {
+	virDomainPtr dom;
+	bool asleep;
+	_Atomic bool under_way;
+	char refusal[256];
+};
+
+static void *resume(void *arg)
+{
+	struct waking *w = arg;
+	int rc = w->asleep ? virDomainPMWakeup(w->dom, 0) : virDomainResume(w->dom);
+	snprintf(w->refusal, sizeof w->refusal, "%s", rc != 0 ? virGetLastErrorMessage() : "");
+	virDomainFree(w->dom);
+	w->under_way = false;
+	return NULL;
+}
+
+/* ---- waiting --------------------------------------------------------------------------------- */
+
+bool vm_is_active(enum vm_seen seen)
+{
+	return seen != VM_NONE && seen != VM_OFF;
+}
+
+/* It may still hear a request. */
+static bool may_end_itself(enum vm_seen seen)
+{
+	return seen == VM_RUNNING || seen == VM_HELD;
+}
+
+enum vm_seen vm_wait_off(struct vm *vm, virDomainPtr dom, int limit_ms, const char **what,
+			 struct vt_fail *fail)
+{
+	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
+	for (;;) {
+		guard_alive(vm->note, VM_HANG_MS);
+		enum vm_seen seen = vm_state(dom, what, fail);
+		if (!vm_is_active(seen) || seen == VM_UNKNOWN || vt_boottime_ns() >= end_ns)
+			return seen;
+		poll(NULL, 0, POLL_MS);
+	}
+}
+
+enum vm_seen vm_wake(struct vm *vm, virDomainPtr dom, int limit_ms, const char **what,
+		     struct vt_fail *fail)
+{
+	pthread_t thread;
+	uint64_t end_ns = vt_boottime_in_ms(limit_ms < WAKE_MS ? limit_ms : WAKE_MS);
+	struct waking *w = calloc(1, sizeof *w);
+	if (!w)
+		return vm_state(dom, what, fail);
+	*w = (struct waking){.dom = dom, .asleep = vm_is_asleep(dom), .under_way = true};
+	guard_doing(vm->note, "resuming domain %s", vm->domain);
+	virDomainRef(dom);
+	if (pthread_create(&thread, NULL, resume, w) != 0) {
+		virDomainFree(dom);
+		free(w);
+		return vm_state(dom, what, fail);
+	}
+	pthread_detach(thread);
+	while (w->under_way && vt_boottime_ns() < end_ns)
+		poll(NULL, 0, POLL_MS);
+	if (w->under_way || w->refusal[0])
+		ocf_log(vm->run, "warning", "domain %s can't be resumed: %s", vm->domain,
+			w->under_way ? "libvirt does not answer" : w->refusal);
+	poll(NULL, 0, SETTLE_MS);
+	enum vm_seen seen = vm_state(dom, what, fail);
+	while (seen == VM_PAUSED && !w->refusal[0] && vt_boottime_ns() < end_ns) {
+		poll(NULL, 0, POLL_MS);
+		seen = vm_state(dom, what, fail);
+	}
+	if (!w->under_way) /* else the thread needs it until the process ends */
+		free(w);
+	return seen;
+}
+
+static enum vm_seen ask_until(struct vm *vm, struct asking *a, virDomainPtr dom,
+			      const struct vm_patience *p, const char **what, struct vt_fail *fail)
+{
+	uint64_t begun_ns = vt_boottime_ns(), end_ns = vt_boottime_in_ms(p->limit_ms);
+	uint64_t next_ns = 0;
+	enum vm_seen seen = VM_RUNNING;
+	for (int left_ms = p->limit_ms; may_end_itself(seen) && left_ms > 0;
+	     left_ms = vt_ms_until(end_ns)) {
+		if (vt_ms_until(next_ns) == 0) {
+			if (vm->stop_tries != 0 && a->count >= vm->stop_tries)
+				break;
+			ask(vm, a, dom);
+			next_ns = vt_boottime_in_ms(vm->stop_interval * 1000);
+		}
+		int wait_ms = vt_ms_until(next_ns < end_ns ? next_ns : end_ns);
+		seen = vm_wait_off(vm, dom, wait_ms < LOOK_MS ? wait_ms : LOOK_MS, what, fail);
+		if (may_end_itself(seen) && p->give_up(vm, p, fail))
+			return seen;
+	}
+	tell_refusal(vm, a);
+	if (may_end_itself(seen))
+		vt_fail(fail, -ETIMEDOUT,
+			"it was asked %ld times to shut down, but did not do so within %llu s%s%s",
+			a->count,
+			(unsigned long long)((vt_boottime_ns() - begun_ns) / (1000 * VT_NS_PER_MS)),
+			a->refusal[0] ? "; libvirt: " : "", a->refusal);
+	return seen;
+}
+
+enum vm_seen vm_shut_down(struct vm *vm, virDomainPtr dom, const struct vm_patience *patience,
+			  const char **what, struct vt_fail *fail)
+{
+	vm->asking = calloc(1, sizeof *vm->asking);
+	if (!vm->asking) {
+		vt_fail(fail, -ENOMEM, "no memory");
+		return VM_RUNNING;
+	}
+	vm->asking->button.button = true;
+	return ask_until(vm, vm->asking, dom, patience, what, fail);
+}

@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ra/vm/storage/disk_gone.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/statfs.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/os/mount.h"
+#include "base/os/mountinfo.h"
+#include "base/os/pidfd.h"
+#include "ipc/ask_worker.h"
+#include "ipc/client.h"
+#include "domain/qemu_proc.h"
+
+#define FILES_MAX 64 /* of QEMU in units' directories; further ones are not looked at */
+#define PROC_PATH 64
+
+/* ---- what the worker says -------------------------------------------------------------------- */
+
+static int ask_vmtwind(const char *unit, int limit_ms, struct vt_kv *reply)
+{
+	struct vt_kv request;
+	vt_kv_init(&request);
+	vt_kv_add(&request, "cmd", "monitor");
+	vt_kv_add(&request, "unit", "%s", unit);
+	vt_kv_add(&request, "timeout_ms", "%d", limit_ms * 3 / 4);
+	/* a vmtwind that is away or hangs says nothing about the disk */
+	if (vt_ctl_call(&request, reply, limit_ms, NULL) != 0)
+		return -ECONNREFUSED;
+	return (int)vt_kv_long(reply, "rc", 0);
+}
+
+/* The worker itself first: a vmtwind without corosync lets a healthy one look silent. */
+static enum vm_disk_state by_worker(const char *unit, int limit_ms, const char **why)
+{
+	struct vt_kv reply;
+	int rc = worker_ask(unit, "monitor", limit_ms, &reply, NULL);
+	if (rc == -ECONNREFUSED)
+		rc = ask_vmtwind(unit, limit_ms, &reply);
+	if (rc != 0) {
+		*why = "the unit's worker does not answer";
+		return rc == -ETIMEDOUT ? VM_DISK_SILENT : VM_DISK_WORKS;
+	}
+	const char *role = vt_kv_get(&reply, "role");
+	bool failed = vt_kv_long(&reply, "failed", 0) == 1;
+	*why = failed ? "the unit fails its writes" : "the unit is no longer primary on this host";
+	return failed || (role && strcmp(role, "secondary") == 0) ? VM_DISK_GONE : VM_DISK_WORKS;
+}
+
+/* ---- what QEMU holds ------------------------------------------------------------------------- */
+
+/* -1: not known. */
+static long mount_of(pid_t pid, int fd)
+{
+	char path[PROC_PATH], line[128];
+	long id = -1;
+	snprintf(path, sizeof path, "/proc/%d/fdinfo/%d", (int)pid, fd);
+	FILE *in = fopen(path, "re");
+	while (in && id < 0 && fgets(line, sizeof line, in))
+		if (strncmp(line, "mnt_id:", 7) == 0)
+			id = strtol(line + 7, NULL, 10);
+	if (in)
+		fclose(in);
+	return id;
+}
+
+/* A mount that was taken away is no longer listed, so it may have been one of ours. */
+static bool may_be_ours(FILE *mounts, long id)
+{
+	struct vt_mountinfo mount;
+	char *line = NULL;
+	size_t cap = 0;
+	bool ours = true;
+	rewind(mounts);
+	while (getline(&line, &cap, mounts) > 0)
+		if (strtol(line, NULL, 10) == id) {
+			ours = vt_mountinfo_parse(&mount, line) == 0 &&
+			       strcmp(mount.type, VT_FUSE_SUBTYPE) == 0;
+			break;
+		}
+	free(line);
+	return ours;
+}
+
+/* Paths in /proc of the files that the process may have open in a unit's directory: how many. */
+static unsigned find_files(pid_t pid, char files[FILES_MAX][PROC_PATH])
+{
+	char path[PROC_PATH], first;
+	unsigned count = 0;
+	snprintf(path, sizeof path, "/proc/%d/mountinfo", (int)pid);
+	FILE *mounts = fopen(path, "re");
+	snprintf(path, sizeof path, "/proc/%d/fd", (int)pid);
+	DIR *fds = mounts ? opendir(path) : NULL;
+	for (const struct dirent *e; fds && count < FILES_MAX && (e = readdir(fds));) {
+		int fd = (int)strtol(e->d_name, NULL, 10);
+		if (readlinkat(dirfd(fds), e->d_name, &first, 1) == 1 && first == '/' &&
+		    may_be_ours(mounts, mount_of(pid, fd)))
+			snprintf(files[count++], PROC_PATH, "/proc/%d/fd/%d", (int)pid, fd);
+	}
+	if (fds)
+		closedir(fds);
+	if (mounts)
+		fclose(mounts);
+	return count;
+}
+
+static _Noreturn void exit_1_if_dead(char files[FILES_MAX][PROC_PATH], unsigned count)
+{
+	struct statfs st;
+	close_range(0, ~0U, 0); /* Pacemaker waits for the end of the agent's output */
+	for (unsigned i = 0; i < count; i++)
+		if (statfs(files[i], &st) != 0 && (errno == ENOTCONN || errno == ECONNABORTED))
+			_exit(1);
+	_exit(0);
+}
+
+/*
+ * The files of a worker that has ended stay dead, whatever is mounted in their place now. So QEMU's
+ * own descriptors are tried. A child does that, because a live mount may hold it for any time.
+ */
+static bool holds_dead_file(pid_t qemu, int limit_ms)
+{
+	char files[FILES_MAX][PROC_PATH];
+	int status = 0;
+	unsigned count = qemu > 0 ? find_files(qemu, files) : 0;
+	pid_t pid = count > 0 ? fork() : -1;
+	if (pid == 0)
+		exit_1_if_dead(files, count);
+	if (pid < 0)
+		return false;
+	struct pollfd end = {.fd = vt_pidfd_open(pid), .events = POLLIN};
+	if (poll(&end, 1, limit_ms) != 1)
+		kill(pid, SIGKILL);
+	if (end.fd >= 0)
+		close(end.fd);
+	return waitpid(pid, &status, WNOHANG) == pid && WIFEXITED(status) &&
+	       WEXITSTATUS(status) == 1;
+}
+
+enum vm_disk_state vm_disk_look(const struct vm *vm, int limit_ms, const char **why)
+{
+	if (!vm->unit)
+		return VM_DISK_WORKS;
+	guard_doing(vm->note, "asking whether the worker of unit %s answers", vm->unit);
+	enum vm_disk_state disk = by_worker(vm->unit, limit_ms / 3, why);
+	if (disk != VM_DISK_WORKS || !vm_is_local_qemu(vm))
+		return disk;
+	*why = "the worker that served it has ended";
+	return holds_dead_file(qemu_proc_find(vm->domain), limit_ms / 3) ? VM_DISK_GONE
+									 : VM_DISK_WORKS;
+}

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ra/vm/storage/tpm.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/os/mount.h"
+#include "domain/tpm.h"
+#include "base/text/xml.h"
+
+bool vm_tpm_is_libvirts(const char *xml)
+{
+	xmlDoc *doc = vt_xml_read(xml);
+	const xmlNode *devices = vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "devices");
+	const xmlNode *backend = vt_xml_child(vt_xml_child(devices, "tpm"), "backend");
+	bool yes = strcmp(vt_xml_attr(backend, "type"), "emulator") == 0 &&
+		   !vt_xml_attr(vt_xml_child(backend, "source"), "path")[0];
+	xmlFreeDoc(doc);
+	return yes;
+}
+
+static bool has_libvirts(virDomainPtr dom, unsigned flags, char uuid[VIR_UUID_STRING_BUFLEN])
+{
+	char *xml = virDomainGetXMLDesc(dom, flags);
+	bool has = xml && vm_tpm_is_libvirts(xml) && virDomainGetUUIDString(dom, uuid) == 0;
+	free(xml);
+	return has;
+}
+
+bool vm_tpm_is_elsewhere(virDomainPtr dom)
+{
+	char uuid[VIR_UUID_STRING_BUFLEN], place[VT_PATH_MAX];
+	/* The other host binds what the definition has. */
+	return has_libvirts(dom, 0, uuid) &&
+	       (!has_libvirts(dom, VIR_DOMAIN_XML_INACTIVE, uuid) ||
+		vt_tpm_place(place, uuid) < 0 || vt_mount_at(place, NULL, 0, NULL) != 1);
+}
+
+enum ocf_code vm_tpm_bind(struct vm *vm, virDomainPtr dom)
+{
+	char uuid[VIR_UUID_STRING_BUFLEN] = "";
+	struct vt_fail fail = {.code = 0};
+	if (!vm->directory[0] || !vm_is_local_qemu(vm) ||
+	    !has_libvirts(dom, VIR_DOMAIN_XML_INACTIVE, uuid))
+		return OCF_SUCCESS;
+	guard_doing(vm->note, "binding the state of the TPM in %s", vm->directory);
+	int rc = vt_tpm_bind(vm->domain, uuid, vm->directory, &fail);
+	if (rc < 0)
+		return ocf_fail(OCF_ERR_GENERIC,
+				"domain %s is not started, because it would find another TPM: %s",
+				vm->domain, fail.text);
+	if (rc > 0)
+		vm_story(vm,
+			 "the state of the VM's TPM is mirrored from now on: it was copied "
+			 "from " VT_TPM_LIBVIRT "/%s to %s/" VT_TPM_DIR,
+			 uuid, vm->directory);
+	return OCF_SUCCESS;
+}
+
+void vm_tpm_save(const struct vm *vm, const char *xml, struct vm_report *report)
+{
+	struct vt_fail fail = {.code = 0};
+	if (!vm_is_local_qemu(vm) || !vm_tpm_is_libvirts(xml))
+		return;
+	xmlDoc *doc = vt_xml_read(xml);
+	const xmlNode *uuid = vt_xml_child(xmlDocGetRootElement(doc), "uuid");
+	int rc = vt_tpm_save(vt_xml_text(uuid), vm->directory, &fail);
+	xmlFreeDoc(doc);
+	if (rc < 0)
+		vm_report(report, "warning",
+			  "domain %s: %s; after a failover the VM would find another TPM",
+			  vm->domain, fail.text);
+	else if (rc > 0)
+		vm_report(report, "notice",
+			  "the state of the TPM of domain %s is copied to %s/" VT_TPM_DIR
+			  " until the VM's next start, and mirrored by every write from then on",
+			  vm->domain, vm->directory);
+}
+
+void vm_tpm_keep(const struct vm *vm, virDomainPtr dom)
+{
+	if (virDomainIsPersistent(dom) != 0 || virDomainIsActive(dom) != 1)
+		return;
+	char *xml = virDomainGetXMLDesc(dom, VM_INACTIVE);
+	virDomainPtr again =
+	    xml && vm_tpm_is_libvirts(xml) ? virDomainDefineXML(vm->conn, xml) : NULL;
+	free(xml);
+	if (!again)
+		return;
+	virDomainFree(again);
+	ocf_log(vm->run, "notice",
+		"domain %s was undefined while it runs; it is defined again, because libvirt would "
+		"delete the state of its TPM. To give up the VM: vmtwin-config remove %s",
+		vm->domain, vm->unit ? vm->unit : vm->domain);
+}
+
+void vm_tpm_unbind(const struct vm *vm)
+{
+	struct vt_fail fail = {.code = 0};
+	if (vt_tpm_unbind(vm->domain, &fail) < 0)
+		ocf_log(vm->run, "warning", "domain %s: %s", vm->domain, fail.text);
+}

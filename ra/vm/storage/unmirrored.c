@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ra/vm/storage/unmirrored.h"
+
+#include <stdio.h>
+
+#include "domain/outside.h"
+
+void vm_unmirrored_tell(const struct vm *vm, const char *live, const struct vm_saved *saved,
+			char disk[VM_DISK_NAME])
+{
+	const struct vm_disk *found = vm_saved_outside(saved);
+	disk[0] = '\0';
+	if (!vm->unit || !found || !vm_is_live(live))
+		return;
+	snprintf(disk, VM_DISK_NAME, "%s", found->target);
+	vm_story(vm,
+		 "disk %s of the VM is not mirrored: %s is not in the unit's directory, and the "
+		 "other host does not start the VM without it; `vmtwin status %s` has the command "
+		 "that brings it in",
+		 found->target, found->outside, vm->unit);
+}

@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "base/conf/alertconf.h"
+
+#include <errno.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#define XXH_INLINE_ALL
+#include <xxhash.h>
+
+#include "base/conf/conffile.h"
+#include "base/text/nearest.h"
+
+#define PATIENCE_MIN_S 10
+#define PATIENCE_MAX_S 86400
+#define MAILTO "mailto:"
+
+enum key { K_ALERT, K_FROM, K_HEARTBEAT, K_PATIENCE, KEYS };
+static const char *const key_name[KEYS] = {"alert", "from", "heartbeat", "patience_s"};
+
+struct parser {
+	struct vt_alertconf conf;
+	const char *path;
+	unsigned seen[KEYS]; /* the line that set it, 0: none */
+};
+
+static enum vt_conf_kind kind_of(const char *key)
+{
+	(void)key;
+	return VT_CONF_TEXT;
+}
+
+/* One, and nothing that sendmail would take for an option, a file or a program. */
+static bool is_address(const char *text)
+{
+	static const char allowed[] =
+	    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
+	    "@.-_+='";
+	size_t len = strlen(text);
+	return len > 0 && len < VT_ADDRESS_TEXT && strspn(text, allowed) == len &&
+	       !strchr("-@", text[0]) && text[len - 1] != '@' &&
+	       strchr(text, '@') == strrchr(text, '@');
+}
+
+/* Of a URL only the server is shown: the rest may be a password or a token. */
+static bool take_url(struct vt_target *t, const char *url)
+{
+	if (strncasecmp(url, "http://", 7) != 0 && strncasecmp(url, "https://", 8) != 0)
+		return false;
+	const char *server = strchr(url, '/') + 2, *end = server + strcspn(server, "/?#");
+	const char *at = memrchr(server, '@', (size_t)(end - server));
+	server = at ? at + 1 : server;
+	t->kind = VT_TARGET_WEBHOOK;
+	snprintf(t->text, sizeof t->text, "%s", url);
+	snprintf(t->shown, sizeof t->shown, "the URL at %.*s", (int)(end - server), server);
+	return end > server && !strpbrk(url, " \t");
+}
+
+static int take_target(struct vt_target *t, const char *value, struct vt_fail *fail)
+{
+	if (strncasecmp(value, MAILTO, strlen(MAILTO)) == 0) {
+		value += strlen(MAILTO) + strspn(value + strlen(MAILTO), " ");
+		if (!is_address(value))
+			return vt_fail(fail, -EINVAL,
+				       "'%.64s' is not a bare mail address; write one line for "
+				       "each, without a name: "
+				       "alert = mailto:ops@example.org",
+				       value);
+		t->kind = VT_TARGET_MAIL;
+		snprintf(t->text, sizeof t->text, "%s", value);
+		snprintf(t->shown, sizeof t->shown, "%.127s", value);
+	} else if (value[0] == '/') {
+		t->kind = VT_TARGET_COMMAND;
+		snprintf(t->text, sizeof t->text, "%s", value);
+		snprintf(t->shown, sizeof t->shown, "%.*s", (int)strcspn(value, " \t"), value);
+	} else if (!take_url(t, value)) {
+		return vt_fail(fail, -EINVAL,
+			       "alert must be mailto:ADDRESS, a URL with http:// or https:// and "
+			       "without blanks, or a command with its full path");
+	}
+	t->id = XXH32(t->text, strlen(t->text), 0);
+	return 0;
+}
+
+static int add_target(struct vt_alertconf *c, const char *value, struct vt_fail *fail)
+{
+	struct vt_target t = {.id = 0};
+	if (take_target(&t, value, fail) < 0)
+		return -EINVAL;
+	for (unsigned i = 0; i < c->targets; i++)
+		if (c->target[i].id == t.id)
+			return 0;
+	if (c->targets == VT_TARGETS_MAX)
+		return vt_fail(fail, -EINVAL, "more than %d alerts; use a mailing list",
+			       VT_TARGETS_MAX);
+	c->target[c->targets++] = t;
+	return 0;
+}
+
+static int set_patience(struct vt_alertconf *c, const char *value, struct vt_fail *fail)
+{
+	size_t n = strlen(value);
+	c->patience_s = n <= 6 && strspn(value, "0123456789") == n ? strtol(value, NULL, 10) : 0;
+	if (c->patience_s >= PATIENCE_MIN_S && c->patience_s <= PATIENCE_MAX_S)
+		return 0;
+	return vt_fail(fail, -EINVAL, "patience_s = '%.64s': must be a whole number from %d to %d",
+		       value, PATIENCE_MIN_S, PATIENCE_MAX_S);
+}
+
+static int set_key(struct vt_alertconf *c, enum key k, const char *value, struct vt_fail *fail)
+{
+	if (strlen(value) >= VT_TARGET_TEXT)
+		return vt_fail(fail, -EINVAL, "the value is too long (at most %d bytes)",
+			       VT_TARGET_TEXT - 1);
+	if (k == K_ALERT)
+		return add_target(c, value, fail);
+	if (k == K_PATIENCE)
+		return set_patience(c, value, fail);
+	if (k == K_HEARTBEAT)
+		return take_url(&c->heartbeat, value)
+			   ? 0
+			   : vt_fail(fail, -EINVAL,
+				     "heartbeat must be a URL with http:// or https:// and without "
+				     "blanks");
+	snprintf(c->from, sizeof c->from, "%.254s", value);
+	return is_address(value)
+		   ? 0
+		   : vt_fail(fail, -EINVAL,
+			     "from = '%.64s': must be a mail address, without a name", value);
+}
+
+static int take_pair(void *ctx, unsigned line, const char *key, const char *value,
+		     struct vt_fail *fail)
+{
+	struct parser *p = ctx;
+	struct vt_fail why = {0};
+	unsigned k = 0;
+	while (k < KEYS && strcmp(key, key_name[k]) != 0)
+		k++;
+	const char *near = k == KEYS ? vt_nearest(key, key_name, KEYS) : NULL;
+	if (near)
+		vt_fail(&why, -EINVAL, "unknown key '%.64s'; did you mean '%s'?", key, near);
+	else if (k == KEYS)
+		vt_fail(&why, -EINVAL,
+			"unknown key '%.64s'; known: alert, from, heartbeat, patience_s", key);
+	else if (k != K_ALERT && p->seen[k])
+		vt_fail(&why, -EINVAL, "'%s' is already set in line %u", key, p->seen[k]);
+	else if (set_key(&p->conf, (enum key)k, value, &why) == 0)
+		p->seen[k] = line;
+	return why.code ? vt_fail(fail, -EINVAL, "%s:%u: %s", p->path, line, why.text) : 0;
+}
+
+/* An error that quotes a line must not bring a URL's token into a log. */
+static void blank_urls(char *text)
+{
+	for (char *at = text; (at = strstr(at, "://"));)
+		for (at += 3; *at && !strchr("' ", *at); at++)
+			*at = '*';
+}
+
+int vt_alertconf_parse(struct vt_alertconf *conf, const char *text, const char *path,
+		       struct vt_fail *fail)
+{
+	struct parser p = {.conf.patience_s = VT_PATIENCE_S, .path = path};
+	struct vt_fail why = {0};
+	if (vt_conf_parse(text, path, kind_of, take_pair, &p, &why) < 0) {
+		blank_urls(why.text);
+		return vt_fail(fail, -EINVAL, "%s", why.text);
+	}
+	*conf = p.conf;
+	return 0;
+}
+
+int vt_alertconf_load(struct vt_alertconf *conf, const char *path, struct vt_fail *fail)
+{
+	char text[VT_CONF_FILE_MAX];
+	int rc = vt_conf_read(path, text, sizeof text, fail);
+	return rc == 0 || rc == -ENOENT ? vt_alertconf_parse(conf, text, path, fail) : rc;
+}

@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "base/conf/conffile.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/types.h>
+#include <unistd.h>
+
+#include "base/text/text.h"
+
+#define LINE_MAX_BYTES 4096
+
+char *vt_conf_trim(char *s)
+{
+	char *end = s;
+	for (size_t n; (n = vt_text_blank(s)) > 0;)
+		s += n;
+	for (char *at = s; *at;) {
+		size_t n = vt_text_blank(at);
+		at += n ? n : 1;
+		end = n ? end : at;
+	}
+	if (end > s)
+		*end = '\0';
+	return s;
+}
+
+const char *vt_conf_quote_end(const char *text)
+{
+	if (*text != '"' && *text != '\'')
+		return NULL;
+	for (const char *end = strchr(text + 1, *text); end; end = strchr(end + 1, *text))
+		if (!end[1] || end[1] == ',' || end[1] == ';' || vt_text_blank(end + 1))
+			return end;
+	return NULL;
+}
+
+/* The '#' that begins a comment behind the value, or the text's end. */
+static char *comment_of(char *value, enum vt_conf_kind kind)
+{
+	unsigned blanks = 1; /* before the character at */
+	bool opens = true;   /* a quote there begins something */
+	char *at = value;
+	while (*at) {
+		size_t blank = vt_text_blank(at);
+		const char *quote = opens ? vt_conf_quote_end(at) : NULL;
+		if (*at == '#' && blanks > 0 &&
+		    (kind != VT_CONF_TEXT || blanks > 1 || !at[1] || vt_text_blank(at + 1)))
+			break;
+		opens = blank || *at == '=';
+		blanks = blank ? blanks + (*at == '\t' ? 2 : 1) : 0;
+		at = quote ? value + (quote + 1 - value) : at + (blank ? blank : 1);
+	}
+	return at;
+}
+
+/* Other blanks become plain ones, but not in a word's quotes; in a list commas do too, and several
+ * are one. */
+static void plain_blanks(char *value, bool list)
+{
+	char *to = value, last = '\0';
+	while (*value) {
+		const char *quote =
+		    !list && (last == ' ' || last == '=') ? vt_conf_quote_end(value) : NULL;
+		for (; quote && value < quote; value++)
+			*to++ = *value == '\t' ? ' ' : *value; /* a CIB can't hold a tab */
+		size_t blank = list && *value == ',' ? 1 : vt_text_blank(value);
+		if (!list || !blank || last != ' ')
+			*to++ = last = blank ? ' ' : *value;
+		value += blank ? blank : 1;
+	}
+	*to = '\0';
+}
+
+/* What is meant of what is typed. */
+static char *meant(char *value, enum vt_conf_kind kind)
+{
+	if (kind == VT_CONF_AS_IS)
+		return value;
+	*comment_of(value, kind) = '\0';
+	value = vt_conf_trim(value);
+	const char *quote = vt_conf_quote_end(value);
+	if (quote && !quote[1]) {
+		value[quote - value] = '\0';
+		value++;
+	}
+	if (kind == VT_CONF_TEXT)
+		return value;
+	plain_blanks(value, kind == VT_CONF_LIST);
+	return vt_conf_trim(value);
+}
+
+const char *vt_conf_quotes(const char *text)
+{
+	const char *const quotes[] = {"", strchr(text, '"') ? "'" : "\"",
+				      strchr(text, '"') ? "\"" : "'"};
+	char line[LINE_MAX_BYTES];
+	for (size_t i = 0; i < sizeof quotes / sizeof quotes[0]; i++) {
+		int n = snprintf(line, sizeof line, "%s%s%s", quotes[i], text, quotes[i]);
+		if (n >= 0 && n < (int)sizeof line &&
+		    strcmp(meant(vt_conf_trim(line), VT_CONF_TEXT), text) == 0)
+			return quotes[i];
+	}
+	return NULL;
+}
+
+struct file {
+	const char *path;
+	unsigned line;
+	vt_conf_kind_of kind;
+	vt_conf_pair pair;
+	void *ctx;
+};
+
+static int parse_line(const struct file *f, char *line, struct vt_fail *fail)
+{
+	char *text = vt_conf_trim(line);
+	if (text[0] == '\0')
+		return 0;
+	if (text[0] == '#')
+		return vt_text_check_comment(text, f->path, f->line, fail);
+	int rc = vt_text_check(text, f->path, f->line, fail);
+	if (rc < 0)
+		return rc;
+	char *equals = strchr(text, '=');
+	if (!equals)
+		return vt_fail(fail, -EINVAL, "%s:%u: '%.64s' is not of the form 'key = value'",
+			       f->path, f->line, text);
+	*equals = '\0';
+	const char *key = vt_conf_trim(text);
+	return f->pair(f->ctx, f->line, key,
+		       meant(vt_conf_trim(equals + 1), f->kind ? f->kind(key) : VT_CONF_AS_IS),
+		       fail);
+}
+
+int vt_conf_parse(const char *text, const char *path, vt_conf_kind_of kind, vt_conf_pair pair,
+		  void *ctx, struct vt_fail *fail)
+{
+	struct file f = {.path = path, .kind = kind, .pair = pair, .ctx = ctx};
+	char line[LINE_MAX_BYTES];
+	if (strncmp(text, VT_CONF_MARK, strlen(VT_CONF_MARK)) == 0)
+		text += strlen(VT_CONF_MARK);
+	while (*text) {
+		size_t len = strcspn(text, "\n");
+		f.line++;
+		if (len >= sizeof line)
+			return vt_fail(fail, -EINVAL,
+				       "%s:%u: the line is too long (at most %d bytes)", path,
+				       f.line, LINE_MAX_BYTES - 1);
+		memcpy(line, text, len);
+		line[len] = '\0';
+		if (len > 0 && line[len - 1] == '\r') /* of Windows */
+			line[len - 1] = '\0';
+		int rc = parse_line(&f, line, fail);
+		if (rc < 0)
+			return rc;
+		text += len + (text[len] == '\n');
+	}
+	return 0;
+}
+
+/* Reads at most cap - 1 bytes of path, terminated. The length, or negative errno (-EFBIG:
+ * longer). */
+static ssize_t slurp(const char *path, char *out, size_t cap)
+{
+	size_t len = 0;
+	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOCTTY);
+	if (fd < 0)
+		return -errno;
+	for (;;) {
+		ssize_t n = read(fd, out + len, cap - len);
+		if (n < 0 && errno == EINTR)
+			continue;
+		ssize_t rc = n < 0 ? -errno : (ssize_t)len;
+		if (n > 0)
+			len += (size_t)n;
+		if (n > 0 && len < cap)
+			continue;
+		close(fd);
+		if (n > 0)
+			return -EFBIG;
+		if (rc >= 0)
+			out[len] = '\0';
+		return rc;
+	}
+}
+
+int vt_conf_read(const char *path, char *out, size_t cap, struct vt_fail *fail)
+{
+	out[0] = '\0';
+	ssize_t n = slurp(path, out, cap);
+	if (n == -ENOENT)
+		return -ENOENT;
+	if (n == -EFBIG)
+		return vt_fail(fail, -EINVAL, "%s: the file is too long (at most %zu bytes)", path,
+			       cap - 1);
+	if (n < 0)
+		return vt_fail(fail, (int)n, "cannot read %s: %s", path, strerror((int)-n));
+	if (strlen(out) == (size_t)n)
+		return 0;
+	if (strncmp(out, "\xff\xfe", 2) == 0 || strncmp(out, "\xfe\xff", 2) == 0)
+		return vt_fail(fail, -EINVAL,
+			       "%s is in UTF-16, as some programs of Windows save it; convert it "
+			       "to UTF-8: iconv -f UTF-16 -t UTF-8 <FILE >NEW",
+			       path);
+	return vt_fail(fail, -EINVAL,
+		       "%s: a NUL byte in the file: it is damaged, or in UTF-16; copy it from the "
+		       "other host, or save it as UTF-8",
+		       path);
+}

@@ -1,0 +1,308 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "base/conf/unitfile.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/text/text.h"
+#include "base/conf/unitconf.h"
+
+#define LOCK_MS 5000
+
+/* ---- the text -------------------------------------------------------------------------------- */
+
+struct search {
+	const char *key, *value; /* value NULL: any */
+	unsigned line;		 /* 0: not found */
+};
+
+static int look_at_pair(void *ctx, unsigned line, const char *key, const char *value,
+			struct vt_fail *fail)
+{
+	struct search *s = ctx;
+	(void)fail;
+	if (strcmp(key, s->key) == 0 && (!s->value || strcmp(value, s->value) == 0))
+		s->line = line;
+	return 0;
+}
+
+static unsigned find_line(const char *text, const char *key, const char *value)
+{
+	struct search s = {.key = key, .value = value};
+	vt_unitconf_pairs(text, "", look_at_pair, &s, NULL);
+	return s.line;
+}
+
+/* The value goes into the key's line, or into a new one at the end. */
+static int edit_key(void *ctx, const char *key, const char *value, struct vt_fail *fail)
+{
+	char *text = ctx, *edited = NULL;
+	unsigned line = find_line(text, key, NULL);
+	const char *from = line ? text : text + strlen(text);
+	if (value[0] ? find_line(text, key, value) > 0 : line == 0)
+		return 0;
+	for (unsigned i = 1; i < line; i++)
+		from += strcspn(from, "\n") + 1; /* the parser counted them */
+	const char *to = from + strcspn(from, "\r\n"), *next = to + strspn(to, "\r");
+	const char *comment = memchr(from, '#', (size_t)(to - from));
+	bool ends = line > 0 || from == text || from[-1] == '\n';
+	int len = value[0] ? asprintf(&edited, "%.*s%s%s = %s%s%s%s", (int)(from - text), text,
+				      ends ? "" : "\n", key, value, comment ? " " : "",
+				      comment ? comment : to, line == 0 ? "\n" : "")
+			   : asprintf(&edited, "%.*s%s", (int)(from - text), text,
+				      next + (*next == '\n'));
+	if (len < 0)
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	if (len < VT_CONF_FILE_MAX)
+		memcpy(text, edited, (size_t)len + 1);
+	free(edited);
+	return len < VT_CONF_FILE_MAX ? 0
+				      : vt_fail(fail, -EINVAL, "the unit's file would be too long");
+}
+
+int vt_unitfile_put(char *text, const char *key, const char *value, struct vt_fail *fail)
+{
+	if (vt_text_look(value, NULL) != VT_TEXT_OK || strpbrk(value, "\r\n"))
+		return vt_fail(fail, -EINVAL, "the value of %s is not one line of text", key);
+	return edit_key(text, key, value, fail);
+}
+
+typedef int (*take_change)(void *ctx, const char *key, const char *value, struct vt_fail *fail);
+
+static int each_change(const char *changes, take_change take, void *ctx, struct vt_fail *fail)
+{
+	char *copy = strdup(changes), *rest = NULL;
+	int rc = 0;
+	if (!copy)
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	for (char *line = strtok_r(copy, "\n", &rest); line && rc == 0;
+	     line = strtok_r(NULL, "\n", &rest)) {
+		char *sign = strchr(line, '=');
+		if (!sign || sign == line || line[0] == '#' ||
+		    vt_text_look(line, NULL) != VT_TEXT_OK) {
+			rc = vt_fail(fail, -EINVAL, "'%.80s' is not KEY=VALUE", line);
+			break;
+		}
+		*sign = '\0';
+		rc = take(ctx, vt_conf_trim(line), vt_conf_trim(sign + 1), fail);
+	}
+	free(copy);
+	return rc;
+}
+
+static int check_key(void *ctx, const char *key, const char *value, struct vt_fail *fail)
+{
+	static const char *const fixed[] = {"directory", "hosts",   "store",	   "domain",
+					    "port",	 "storage", "drbd_device", "drbd_disk"};
+	(void)ctx;
+	(void)value;
+	for (size_t i = 0; i < sizeof fixed / sizeof fixed[0]; i++)
+		if (strcmp(key, fixed[i]) == 0)
+			return vt_fail(fail, -EINVAL,
+				       "%s says where the VM and its copies are, so this command "
+				       "does not change it; see vmtwin-unit(5)",
+				       key);
+	return 0;
+}
+
+int vt_unitfile_check_changes(const char *changes, struct vt_fail *fail)
+{
+	return each_change(changes, check_key, NULL, fail);
+}
+
+static int find_hastened(void *ctx, unsigned line, const char *key, const char *value,
+			 struct vt_fail *fail)
+{
+	(void)line, (void)fail;
+	if (vt_unitconf_is_hastened(key, value))
+		snprintf(ctx, VT_UNITFILE_KEY_MAX, "%s", key);
+	return 0;
+}
+
+/* They would mislead who reads the file. */
+static int remove_hastened(char *text, struct vt_fail *fail)
+{
+	for (;;) {
+		char key[VT_UNITFILE_KEY_MAX] = "";
+		vt_unitconf_pairs(text, "", find_hastened, key, NULL);
+		int rc = key[0] ? edit_key(text, key, "", fail) : 0;
+		if (rc < 0 || !key[0])
+			return rc;
+	}
+}
+
+static int refuse_hastened(void *ctx, const char *key, const char *value, struct vt_fail *fail)
+{
+	(void)ctx;
+	if (!vt_unitconf_is_hastened(key, value))
+		return 0;
+	return vt_fail(fail, -EINVAL,
+		       "%s = %s is the default, which timing = fast replaces; give another value, "
+		       "or add timing=normal",
+		       key, value);
+}
+
+int vt_unitfile_edit(char *text, const char *unit, const char *path, const char *changes,
+		     struct vt_fail *fail)
+{
+	struct vt_unitconf conf;
+	int rc = vt_unitconf_parse(&conf, unit, text, path, fail);
+	if (rc == 0)
+		rc = each_change(changes, edit_key, text, fail);
+	if (rc == 0)
+		rc = vt_unitconf_parse(&conf, unit, text, path, fail);
+	if (rc == 0 && conf.fast)
+		rc = each_change(changes, refuse_hastened, NULL, fail);
+	return rc == 0 && conf.fast ? remove_hastened(text, fail) : rc;
+}
+
+struct comparison {
+	const char *other;
+	char *key;
+};
+
+static int compare_pair(void *ctx, unsigned line, const char *key, const char *value,
+			struct vt_fail *fail)
+{
+	const struct comparison *c = ctx;
+	(void)line;
+	(void)fail;
+	if (strcmp(key, "store") != 0 && !find_line(c->other, key, value))
+		snprintf(c->key, VT_UNITFILE_KEY_MAX, "%s", key);
+	return 0;
+}
+
+bool vt_unitfile_differ(const char *a, const char *b, char key[VT_UNITFILE_KEY_MAX])
+{
+	key[0] = '\0';
+	vt_unitconf_pairs(a, "", compare_pair, &(struct comparison){b, key}, NULL);
+	vt_unitconf_pairs(b, "", compare_pair, &(struct comparison){a, key}, NULL);
+	return key[0] != '\0';
+}
+
+/* ---- the file -------------------------------------------------------------------------------- */
+
+/* Like the old one, in its place. */
+static int replace(int dir, const char *name, const char *text, size_t len)
+{
+	char temp[VT_UNIT_NAME_MAX + 24];
+	struct stat st;
+	snprintf(temp, sizeof temp, ".%s.new", name);
+	if (fstatat(dir, name, &st, 0) < 0)
+		return -errno;
+	unlinkat(dir, temp, 0); /* of an earlier attempt that was killed */
+	int fd = openat(dir, temp, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	if (fd < 0)
+		return -errno;
+	int rc = 0;
+	errno = EIO; /* of a short write */
+	if (write(fd, text, len) != (ssize_t)len || fchown(fd, st.st_uid, st.st_gid) < 0 ||
+	    fchmod(fd, st.st_mode & 07777) < 0 || fsync(fd) < 0 ||
+	    renameat(dir, temp, dir, name) < 0 || fsync(dir) < 0)
+		rc = -errno;
+	close(fd);
+	if (rc < 0)
+		unlinkat(dir, temp, 0);
+	return rc;
+}
+
+/* text: room for the file before and after. */
+static int change(int dir, const char *unit, const char *path, const char *changes,
+		  char text[2][VT_CONF_FILE_MAX], struct vt_fail *fail)
+{
+	char name[VT_UNIT_NAME_MAX + 8];
+	int rc = vt_conf_read(path, text[0], VT_CONF_FILE_MAX, fail);
+	memcpy(text[1], text[0], VT_CONF_FILE_MAX);
+	if (rc == 0)
+		rc = vt_unitfile_edit(text[1], unit, path, changes, fail);
+	if (rc != 0 || strcmp(text[0], text[1]) == 0)
+		return rc;
+	snprintf(name, sizeof name, "%s.conf", unit);
+	rc = replace(dir, name, text[1], strlen(text[1]));
+	return rc < 0 ? vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc)) : 1;
+}
+
+/* The directory, locked against others who change a file there; or negative errno. */
+static int lock(const char *dir, struct vt_fail *fail)
+{
+	int at = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (at < 0)
+		return vt_fail(fail, -errno, "cannot open %s: %s", dir, strerror(errno));
+	for (unsigned ms = 0; flock(at, LOCK_EX | LOCK_NB) < 0; ms += 50) {
+		if (ms >= LOCK_MS) {
+			close(at);
+			return vt_fail(fail, -EBUSY,
+				       "another command has been changing a file in %s for "
+				       "%d s; try again when it is done",
+				       dir, LOCK_MS / 1000);
+		}
+		usleep(50000);
+	}
+	return at;
+}
+
+int vt_unitfile_set(const char *dir, const char *unit, const char *changes, struct vt_fail *fail)
+{
+	char path[VT_PATH_MAX + VT_UNIT_NAME_MAX + 8];
+	char(*text)[VT_CONF_FILE_MAX] = calloc(2, sizeof *text);
+	snprintf(path, sizeof path, "%s/%s.conf", dir, unit);
+	if (!text)
+		return vt_fail(fail, -ENOMEM, "out of memory reading %s", path);
+	int at = lock(dir, fail);
+	int rc = at < 0 ? at : change(at, unit, path, changes, text, fail);
+	if (at >= 0)
+		close(at);
+	free(text);
+	return rc;
+}
+
+int vt_unitfile_set_mode(const char *dir, const char *unit, enum vt_mode mode, struct vt_fail *fail)
+{
+	char changes[32];
+	struct vt_unitconf conf;
+	int rc =
+	    vt_unitconf_load(&conf, dir, unit, fail); /* says what is wrong, also of the name */
+	if (rc < 0)
+		return rc;
+	if (conf.drbd)
+		return vt_fail(fail, -EOPNOTSUPP,
+			       "unit %s is mirrored by DRBD: change `mode` in its file on both "
+			       "hosts, then write the output of `vmtwin-config generate drbd %s` "
+			       "to /etc/drbd.d/%s.res there",
+			       unit, unit, unit);
+	snprintf(changes, sizeof changes, "mode=%s", vt_mode_name(mode));
+	return vt_unitfile_set(dir, unit, changes, fail);
+}
+
+struct sought {
+	const char *key;
+	char *out;
+	size_t cap;
+};
+
+static int take_sought(void *ctx, unsigned line, const char *key, const char *value,
+		       struct vt_fail *fail)
+{
+	const struct sought *s = ctx;
+	(void)line;
+	(void)fail;
+	if (strcmp(key, s->key) == 0)
+		snprintf(s->out, s->cap, "%s", value);
+	return 0;
+}
+
+void vt_unitfile_value(const char *dir, const char *unit, const char *key, char *out, size_t cap)
+{
+	char path[VT_PATH_MAX + VT_UNIT_NAME_MAX + 8], *text = malloc(VT_CONF_FILE_MAX);
+	out[0] = '\0';
+	snprintf(path, sizeof path, "%s/%s.conf", dir, unit);
+	if (text && vt_conf_read(path, text, VT_CONF_FILE_MAX, NULL) == 0)
+		vt_unitconf_pairs(text, path, take_sought, &(struct sought){key, out, cap}, NULL);
+	free(text);
+}

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "base/report/ready.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+static const char *const states[] = {"", "yes", "doubt", "no"};
+static const char *const causes[] = {"place", "cluster", "host", "data"};
+
+/* Names come from users' files, and the text goes into logs and onto terminals. */
+static void make_plain(char *text)
+{
+	for (; *text; text++)
+		if ((unsigned char)*text < ' ' || *text == 0x7f)
+			*text = '?';
+}
+
+void vt_ready_note(struct vt_ready *r, enum vt_ready_state state, enum vt_ready_cause cause,
+		   const char *command, const char *fmt, ...)
+{
+	va_list ap;
+	r->dependent = r->dependent || (state == VT_READY_NO && cause == VT_READY_CLUSTER);
+	if (state < r->state || (state == r->state && cause <= r->cause))
+		return;
+	r->state = state;
+	r->cause = cause;
+	va_start(ap, fmt);
+	vsnprintf(r->text, sizeof r->text, fmt, ap);
+	va_end(ap);
+	make_plain(r->text);
+	snprintf(r->command, sizeof r->command, "%s", command);
+	make_plain(r->command);
+	if (strcmp(r->command, command) != 0)
+		r->command[0] = '\0';
+}
+
+void vt_ready_merge(struct vt_ready *r, const struct vt_ready *other)
+{
+	vt_ready_note(r, other->state, other->cause, other->command, "%s", other->text);
+	r->dependent = r->dependent || other->dependent;
+	r->manual = r->manual || other->manual;
+	r->bmc_only = r->bmc_only || other->bmc_only;
+	if (other->live.cpu[0])
+		r->live = other->live;
+	if (other->takeover_s > r->takeover_s)
+		r->takeover_s = other->takeover_s;
+}
+
+bool vt_ready_same(const struct vt_ready *a, const struct vt_ready *b)
+{
+	return a->state == b->state && a->cause == b->cause && a->dependent == b->dependent &&
+	       a->manual == b->manual && a->bmc_only == b->bmc_only &&
+	       a->takeover_s == b->takeover_s && strcmp(a->text, b->text) == 0 &&
+	       strcmp(a->command, b->command) == 0 &&
+	       strcmp(a->live.obstacle, b->live.obstacle) == 0 &&
+	       strcmp(a->live.cpu, b->live.cpu) == 0 && a->live.own_cpu == b->live.own_cpu;
+}
+
+const char *vt_ready_word(enum vt_ready_state state)
+{
+	return states[state];
+}
+
+const char *vt_ready_line(const struct vt_ready *r, const char *host, char out[VT_READY_LINE])
+{
+	int n = snprintf(out, VT_READY_LINE, "%s ready: %s",
+			 r->state == VT_READY_NO ? "not" : "may not be", r->text);
+	if (r->command[0])
+		snprintf(out + n, VT_READY_LINE - (size_t)n, "; run `%s` on %.255s", r->command,
+			 host);
+	return out;
+}
+
+void vt_ready_put(const struct vt_ready *r, struct vt_kv *kv)
+{
+	if (r->state == VT_READY_UNTOLD)
+		return;
+	vt_kv_add(kv, "ready", "%s", states[r->state]);
+	vt_kv_add(kv, "ready-takeover_s", "%ld", r->takeover_s);
+	if (r->manual)
+		vt_kv_add(kv, "ready-manual", "1");
+	if (r->bmc_only)
+		vt_kv_add(kv, "ready-bmc-only", "1");
+	if (r->live.cpu[0])
+		vt_kv_add(kv, "ready-cpu", "%s", r->live.cpu);
+	if (r->live.own_cpu)
+		vt_kv_add(kv, "ready-own-cpu", "1");
+	if (r->live.obstacle[0])
+		vt_kv_add(kv, "ready-no-live", "%s", r->live.obstacle);
+	if (r->state == VT_READY_YES)
+		return;
+	vt_kv_add(kv, "ready-cause", "%s", causes[r->cause]);
+	vt_kv_add(kv, "ready-dependent", "%d", r->dependent);
+	vt_kv_add(kv, "ready-text", "%s", r->text);
+	vt_kv_add(kv, "ready-command", "%s", r->command);
+}
+
+static const char *value_of(const struct vt_kv *kv, const char *prefix, const char *name)
+{
+	char key[64];
+	snprintf(key, sizeof key, "%sready%s", prefix, name);
+	const char *value = vt_kv_get(kv, key);
+	return value ? value : "";
+}
+
+static unsigned index_of(const char *word, const char *const words[4], unsigned unknown)
+{
+	for (unsigned i = 0; i < 4; i++)
+		if (strcmp(word, words[i]) == 0)
+			return i;
+	return unknown;
+}
+
+void vt_ready_take(struct vt_ready *r, const struct vt_kv *kv, const char *prefix)
+{
+	char key[64];
+	*r = (struct vt_ready){.state = VT_READY_UNTOLD};
+	/* A word of a later release is no promise. */
+	vt_ready_note(r, index_of(value_of(kv, prefix, ""), states, VT_READY_DOUBT),
+		      index_of(value_of(kv, prefix, "-cause"), causes, VT_READY_HOST),
+		      value_of(kv, prefix, "-command"), "%s", value_of(kv, prefix, "-text"));
+	r->dependent = value_of(kv, prefix, "-dependent")[0] == '1';
+	r->manual = value_of(kv, prefix, "-manual")[0] == '1';
+	r->bmc_only = value_of(kv, prefix, "-bmc-only")[0] == '1';
+	r->live.own_cpu = value_of(kv, prefix, "-own-cpu")[0] == '1';
+	snprintf(r->live.cpu, sizeof r->live.cpu, "%s", value_of(kv, prefix, "-cpu"));
+	snprintf(r->live.obstacle, sizeof r->live.obstacle, "%s", value_of(kv, prefix, "-no-live"));
+	snprintf(key, sizeof key, "%sready-takeover_s", prefix);
+	r->takeover_s = vt_kv_long(kv, key, 0);
+}

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "base/text/json_read.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <json-c/json_tokener.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define BYTES_MAX (16 << 20)
+#define NUMBER_MAX (INT64_C(1) << 62)
+
+struct json_object *vt_json_parse(const char *bytes, size_t len)
+{
+	struct json_tokener *reader = len <= BYTES_MAX ? json_tokener_new() : NULL;
+	if (!reader)
+		return NULL;
+	struct json_object *document = json_tokener_parse_ex(reader, bytes, (int)len);
+	json_tokener_free(reader);
+	if (json_object_is_type(document, json_type_object))
+		return document;
+	json_object_put(document);
+	return NULL;
+}
+
+struct json_object *vt_json_load(const char *path)
+{
+	struct stat st;
+	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+	if (fd < 0)
+		return NULL;
+	char *bytes =
+	    fstat(fd, &st) == 0 && st.st_size <= BYTES_MAX ? malloc((size_t)st.st_size + 1) : NULL;
+	ssize_t len = bytes ? read(fd, bytes, (size_t)st.st_size) : -1;
+	struct json_object *document = len > 0 ? vt_json_parse(bytes, (size_t)len) : NULL;
+	free(bytes);
+	close(fd);
+	errno = EBADMSG;
+	return document;
+}
+
+struct json_object *vt_json_get(const struct json_object *object, const char *key)
+{
+	struct json_object *value = NULL;
+	json_object_object_get_ex(object, key, &value);
+	return value;
+}
+
+size_t vt_json_count(const struct json_object *array)
+{
+	return json_object_is_type(array, json_type_array) ? json_object_array_length(array) : 0;
+}
+
+struct json_object *vt_json_at(const struct json_object *array, size_t index)
+{
+	return index < vt_json_count(array) ? json_object_array_get_idx(array, index) : NULL;
+}
+
+const char *vt_json_as_text(struct json_object *value)
+{
+	return json_object_is_type(value, json_type_string) ? json_object_get_string(value) : "";
+}
+
+const char *vt_json_get_text(const struct json_object *object, const char *key)
+{
+	return vt_json_as_text(vt_json_get(object, key));
+}
+
+int64_t vt_json_get_number(const struct json_object *object, const char *key)
+{
+	const struct json_object *value = vt_json_get(object, key);
+	int64_t number =
+	    json_object_is_type(value, json_type_int) ? json_object_get_int64(value) : 0;
+	return number < 0 || number >= NUMBER_MAX ? 0 : number;
+}
+
+bool vt_json_get_bool(const struct json_object *object, const char *key)
+{
+	const struct json_object *value = vt_json_get(object, key);
+	return json_object_is_type(value, json_type_boolean) && json_object_get_boolean(value);
+}
+
+uint64_t vt_json_get_id(const struct json_object *object, const char *key)
+{
+	return strtoull(vt_json_get_text(object, key), NULL, 16);
+}
