@@ -192,7 +192,7 @@ soak-ocf: $(OCF_NEEDS)
 check-ocf-images: $(OCF_NEEDS)
 	ocf-tester/run $(abspath $(BUILD)) images
 
-# ---- simulation of the decision core (docs/SIMULATION.md) -------------------------------------------
+# ---- simulation of the decision core (docs/internals/SIMULATION.md) -------------------------------------------
 SIM_SEEDS ?= 20000
 SOAK_SEEDS ?= 1000000
 .PHONY: check-sim
@@ -375,7 +375,7 @@ lint-js: $(NODE_TOOLS)
 	@VT_BUILD=$(abspath $(BUILD)) $(BUILD)/npm/node_modules/.bin/eslint --config tests/console/eslint.config.js console tests/console
 lint-layers: $(call obj,$(PRODUCT_SRC))
 	@tests/lint/layers-test
-	@tests/lint/layers docs/ARCHITECTURE.md $(BUILD)/obj $(PRODUCT_SRC) $(call headers,$(PRODUCT))
+	@tests/lint/layers docs/internals/ARCHITECTURE.md $(BUILD)/obj $(PRODUCT_SRC) $(call headers,$(PRODUCT))
 # clang-format of another release may break lines elsewhere: only their width is checked.
 lint-width:
 	@awk -v limit=$$(sed -n 's/^ColumnLimit: //p' .clang-format) '{ parts = split($$0, part, "\t"); width = length(part[1]); \
@@ -430,14 +430,14 @@ check-valgrind: $(UNIT_TESTS)
 	@tests/unit/run --valgrind $(VALGRIND_TESTS)
 
 # ---- documents written from the code ------------------------------------------------------------------
-# tests/tools/page-NAME.c prints docs/NAME.md.
+# tests/tools/page-NAME.c prints docs/internals/NAME.md.
 PAGES := $(patsubst $(BUILD)/tests/page-%,%,$(filter $(BUILD)/tests/page-%,$(TOOLS)))
 .PHONY: docs check-docs
 docs: $(PAGES:%=$(BUILD)/tests/page-%)
-	for page in $(PAGES); do $(BUILD)/tests/page-$$page >docs/$${page^^}.md || exit 1; done
+	for page in $(PAGES); do $(BUILD)/tests/page-$$page >docs/internals/$${page^^}.md || exit 1; done
 check-docs: $(PAGES:%=$(BUILD)/tests/page-%)
-	@for page in $(PAGES); do $(BUILD)/tests/page-$$page | diff -u docs/$${page^^}.md - || \
-		{ echo "FAILED docs/$${page^^}.md is not what the code says: make docs"; exit 1; }; done
+	@for page in $(PAGES); do $(BUILD)/tests/page-$$page | diff -u docs/internals/$${page^^}.md - || \
+		{ echo "FAILED docs/internals/$${page^^}.md is not what the code says: make docs"; exit 1; }; done
 
 # ---- everything ------------------------------------------------------------------------------------------
 # A+B: side by side; A,B: one after the other; @A: when nobody else wants a processor, so A must have no time limits.

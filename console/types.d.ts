@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What the page reads (docs/STATE.md), and what it uses of Cockpit.
+// What the page reads (docs/reference/STATE.md), and what it uses of Cockpit.
 
 type Colour = "green" | "orange" | "red" | "unknown";
 

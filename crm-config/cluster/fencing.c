@@ -126,7 +126,7 @@ static bool check_present(const struct cf_facts *f, struct cf_findings *out)
 	if (used == 0)
 		cf_say(out, CF_ERROR,
 		       "fence devices: %u configured, 0 in use: when a host is lost, its VMs are "
-		       "not started on the other one%s; see docs/FENCING.md",
+		       "not started on the other one%s; see docs/guide/FENCING.md",
 		       f->cib->devices, unfenced);
 	return used > 0;
 }

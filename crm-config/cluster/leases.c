@@ -70,7 +70,8 @@ static bool lacks_fast_times(const struct cf_facts *f, const struct vt_unitconf 
 	if (device)
 		cf_say(out, severity,
 		       "timing of unit %s = fast, but the quorum device has timeout %u ms and "
-		       "sync_timeout %u ms; set both to %d, as docs/FENCING.md says under \"A "
+		       "sync_timeout %u ms; set both to %d, as docs/guide/FENCING.md says under "
+		       "\"A "
 		       "faster takeover\"",
 		       u->name, c->device_timeout_ms, c->device_sync_ms, VT_FAST_DEVICE_MS);
 	return token || device;

@@ -103,7 +103,7 @@ static void check_delays(const struct hc_judge *j)
 	       vt_duration_text(c->delays_within_s, within), c->host_delay_ms, c->ring_delay_ms,
 	       lost, fault ? fault : "that is enough", limit_ms,
 	       fast && fault ? ", so a healthy host may be fenced; remove the cause, or return to "
-			       "timing = normal (docs/FENCING.md)"
+			       "timing = normal (docs/guide/FENCING.md)"
 			     : "");
 }
 

@@ -75,7 +75,7 @@ struct hc_cluster {
 	long nodes_lost;		 /* since its start */
 	uint32_t lease_ms[VT_UNITS_MAX]; /* in force; 0: the unit does not run here */
 	uint8_t link_up[VT_UNITS_MAX];	 /* enum hc_truth: the unit's data link is up */
-	/* the same: its worker here knows promises (docs/PROTOCOL.md) */
+	/* the same: its worker here knows promises (docs/internals/PROTOCOL.md) */
 	uint8_t promises[VT_UNITS_MAX];
 	uint8_t peer_promises[VT_UNITS_MAX]; /* and that on the other host */
 };

@@ -257,7 +257,7 @@ int cf_model_can_fence(const struct cf_model *m, struct vt_fail *fail)
 				       "%s can't be fenced: if it stops answering, nobody can find "
 				       "out whether its VMs are still running. Add to a unit file: "
 				       "fence.%s = AGENT OPTIONS (power), or witness = "
-				       "qdevice:HOST or ping:ADDRESS (docs/FENCING.md)",
+				       "qdevice:HOST or ping:ADDRESS (docs/guide/FENCING.md)",
 				       site->host[i], site->host[i]);
 	}
 	return 0;

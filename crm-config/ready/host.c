@@ -30,7 +30,8 @@ static void judge_live(const struct vt_unitconf *unit, const struct rd_resource 
 			 "its resource has no allow-migrate; run `vmtwin-config apply --live`");
 	else if (r->config[0]) /* the agents that Pacemaker does not start would not know it */
 		snprintf(out->obstacle, sizeof out->obstacle,
-			 "its resource has the parameter config; docs/BY-HAND.md says where the "
+			 "its resource has the parameter config; docs/guide/BY-HAND.md says where "
+			 "the "
 			 "definition belongs");
 	else if (live.obstacle)
 		snprintf(out->obstacle, sizeof out->obstacle, "%s", live.obstacle);

@@ -2,7 +2,8 @@
 /*
  * What becomes of a SafeKit module (userconfig.xml, and cluster.xml for the hosts' names and
  * addresses): the text of a unit's file (vmtwin-unit(5)), and a report that has a line for each
- * element and attribute. Pure: nothing is read or written. For administrators: docs/IMPORT.md.
+ * element and attribute. Pure: nothing is read or written. For administrators:
+ * docs/guide/IMPORT.md.
  */
 #ifndef VMTWIN_CRM_CONFIG_SAFEKIT_MAP_H
 #define VMTWIN_CRM_CONFIG_SAFEKIT_MAP_H

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The attributes that become keys of the unit's file: <service>, <heart>, <rfs>. What is assumed
- * where SafeKit's releases differ: docs/IMPORT.md. */
+ * where SafeKit's releases differ: docs/guide/IMPORT.md. */
 #include <string.h>
 #include <strings.h>
 

@@ -50,7 +50,7 @@ static int begin_file(struct setup *s)
 	if (s->wish.timing && site->fast && device_is_slow(&s->corosync))
 		return setup_fail(s, "the quorum device has long times, which only a stopped "
 				     "cluster can change; first follow \"A faster takeover\" in "
-				     "docs/FENCING.md");
+				     "docs/guide/FENCING.md");
 	return 0;
 }
 
@@ -185,7 +185,7 @@ static int choose_vote(struct setup *s)
 		return 0;
 	if (s->here == SETUP_PAIR || s->model.site.witness[0])
 		return setup_fail(s, "the site has a third vote, and this command removes nothing; "
-				     "see \"Changes\" in docs/SETUP.md");
+				     "see \"Changes\" in docs/guide/SETUP.md");
 	return put(s, "witness", "");
 }
 

@@ -56,7 +56,7 @@ int setup_device_check(struct setup *s)
 	if (s->corosync.node_count > CF_HOSTS)
 		return setup_fail(s,
 				  "the cluster has %u hosts, and a quorum device is for two; add "
-				  "fence_vmtwin by hand, as docs/FENCING.md says",
+				  "fence_vmtwin by hand, as docs/guide/FENCING.md says",
 				  s->corosync.node_count);
 	if (!vt_host_name_ok(s->cluster, strlen(s->cluster)))
 		return setup_fail(s,

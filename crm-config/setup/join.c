@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* This host is new, and takes the place of a lost one (docs/REPLACE-HOST.md). It only reads from
- * the living host, whose copy of each unit is the good one. */
+/* This host is new, and takes the place of a lost one (docs/guide/REPLACE-HOST.md). It only reads
+ * from the living host, whose copy of each unit is the good one. */
 #include <unistd.h>
 
 #include "base/os/dir.h"
@@ -63,7 +63,8 @@ static int create_units(struct setup *s, const char *option)
 		if (u->conf.drbd)
 			return setup_fail(s,
 					  "the unit %s is on DRBD, whose disk this command cannot "
-					  "prepare; follow \"By hand\" in docs/REPLACE-HOST.md",
+					  "prepare; follow \"By hand\" in "
+					  "docs/guide/REPLACE-HOST.md",
 					  u->conf.name);
 		snprintf(here, sizeof here, VT_UNIT_DIR "/%.*s.conf", VT_UNIT_NAME_MAX,
 			 u->conf.name);

@@ -90,7 +90,7 @@ const struct al_event *al_last(const struct al_history *h, enum al_cause cause, 
 /* Equal on both hosts if their histories are. */
 uint64_t al_digest(const struct al_history *h);
 
-/* As docs/STATE.md has it. */
+/* As docs/reference/STATE.md has it. */
 void al_event_put(const struct al_event *e, struct json_object *to);
 /* Merges an array of them. What is not understood is left out. */
 void al_events_take(struct al_history *h, const struct json_object *array);

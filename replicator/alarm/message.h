@@ -15,7 +15,7 @@ struct al_message {
 
 /* False: nothing is due now. */
 bool al_message_due(struct al_message *m, const struct al_history *h, uint32_t target, int64_t now);
-/* Its JSON, which is also a webhook's (docs/STATE.md). host[0] sends it. To be freed. */
+/* Its JSON, which is also a webhook's (docs/reference/STATE.md). host[0] sends it. To be freed. */
 struct json_object *al_message_json(const struct al_message *m, struct al_history *h,
 				    const char *const host[2], int64_t now);
 void al_message_delivered(const struct al_message *m, struct al_history *h);

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * When the activity logs of the two hosts count (docs/RESYNC.md, "What a resync compares"). A log
- * names the regions in which its host's copy may differ from what both had at the last checkpoint,
- * whose id it carries. So two copies with the same id differ only where one of the two logs says
- * so, whatever a power cut has taken, and even if one disk was replaced by an older copy. Pure.
+ * When the activity logs of the two hosts count (docs/internals/RESYNC.md, "What a resync
+ * compares"). A log names the regions in which its host's copy may differ from what both had at the
+ * last checkpoint, whose id it carries. So two copies with the same id differ only where one of the
+ * two logs says so, whatever a power cut has taken, and even if one disk was replaced by an older
+ * copy. Pure.
  */
 #ifndef VMTWIN_CORE_ACTIVITY_H
 #define VMTWIN_CORE_ACTIVITY_H

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * What `vmtwin explain` and `vmtwin force-primary` tell: may this host's data be used, by which
- * rule of docs/PROTOCOL.md, what would change that, and what force would lose. One table, beside
- * the reasons (core/reason.h, which explains UNIT and HOST). %P stands for the peer's name, %T for
- * when the present standing was recorded.
+ * rule of docs/internals/PROTOCOL.md, what would change that, and what force would lose. One table,
+ * beside the reasons (core/reason.h, which explains UNIT and HOST). %P stands for the peer's name,
+ * %T for when the present standing was recorded.
  */
 #ifndef VMTWIN_CORE_ADVICE_H
 #define VMTWIN_CORE_ADVICE_H
@@ -14,8 +14,8 @@
 
 enum vc_answer { VC_NO, VC_YES, VC_LATER /* yes, once the gate is passed */ };
 
-/* X(rule, answer, the rule as docs/PROTOCOL.md names it, because, what changes it, what force would
- * lose) */
+/* X(rule, answer, the rule as docs/internals/PROTOCOL.md names it, because, what changes it, what
+ * force would lose) */
 #define VC_RULES(X)                                                                                \
 	X(USED, YES, "primary", "it is in use: this host is primary", "nothing needs to change",   \
 	  LOSS_NONE)                                                                               \

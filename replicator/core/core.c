@@ -316,7 +316,7 @@ void vc_step(struct vc_state *s, const struct vc_event *e, struct vc_out *out)
 	out->count = out->taken_count = 0;
 	if (s->exited)
 		return;
-	/* before anything is decided (docs/PROTOCOL.md: checked at every decision) */
+	/* before anything is decided (docs/internals/PROTOCOL.md: checked at every decision) */
 	gate_lease(&x);
 	flaw_guard(&x);
 	dispatch(&x);

@@ -2,7 +2,7 @@
 /*
  * The decision core: what one host does for one unit. A pure function of (state, event) to (state,
  * actions): no system call, clock, allocation or log. The worker, the simulator and the model
- * checker run this same code. Rules and their reasons: docs/PROTOCOL.md.
+ * checker run this same code. Rules and their reasons: docs/internals/PROTOCOL.md.
  *
  * The shell's duties: it carries out the actions of a step in order, each one done before the next
  * begins (persist before send before acknowledge is an order on actions, S5), hands over the next
@@ -219,7 +219,7 @@ struct vc_config {
 	bool manual_failover;
 };
 
-/* What the gate of docs/PROTOCOL.md has reached. */
+/* What the gate of docs/internals/PROTOCOL.md has reached. */
 enum vc_stage { VC_S_EVIDENCE, VC_S_ROUNDTRIP };
 
 /* A live move (move.c). Times of 0 mean: nothing waits. */
@@ -322,7 +322,7 @@ struct vc_state {
 	bool exited;
 };
 
-/* Begins with what the disk says. Not certain (docs/PROTOCOL.md). Actions: none. */
+/* Begins with what the disk says. Not certain (docs/internals/PROTOCOL.md). Actions: none. */
 void vc_init(struct vc_state *s, const struct vc_config *config, const struct vc_durable *durable);
 /* One step. out is overwritten. */
 void vc_step(struct vc_state *s, const struct vc_event *e, struct vc_out *out);
@@ -363,7 +363,7 @@ bool vc_shuts_out_writers(const struct vc_state *s);
 /* A live move has taken the role to the peer, and the cluster manager has not followed yet. */
 bool vc_has_left(const struct vc_state *s);
 
-/* The state in the operators' words and the promotion score (docs/PROTOCOL.md). */
+/* The state in the operators' words and the promotion score (docs/internals/PROTOCOL.md). */
 struct vc_view vc_look(const struct vc_state *s, uint64_t now_ns);
 
 /* Time after which a lost link is not waited for any more before OUTDATE is sent. */

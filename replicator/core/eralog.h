@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Comparing and extending era logs (docs/PROTOCOL.md, "What each host knows"). Pure. */
+/* Comparing and extending era logs (docs/internals/PROTOCOL.md, "What each host knows"). Pure. */
 #ifndef VMTWIN_CORE_ERALOG_H
 #define VMTWIN_CORE_ERALOG_H
 

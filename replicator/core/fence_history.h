@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What a fencing history says about each node, reduced to what a gate may use (docs/PROTOCOL.md):
- * which off or reboot succeeded last, as an opaque identity, and whether one is under way.
- * Unfencing ("on") proves nothing. Callers compare identities for being different, never for being
- * newer: the clocks of several hosts, which may be set, stand behind the times. No system calls.
+ * What a fencing history says about each node, reduced to what a gate may use
+ * (docs/internals/PROTOCOL.md): which off or reboot succeeded last, as an opaque identity, and
+ * whether one is under way. Unfencing ("on") proves nothing. Callers compare identities for being
+ * different, never for being newer: the clocks of several hosts, which may be set, stand behind the
+ * times. No system calls.
  */
 #ifndef VMTWIN_CORE_FENCE_HISTORY_H
 #define VMTWIN_CORE_FENCE_HISTORY_H

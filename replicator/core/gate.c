@@ -224,7 +224,7 @@ static bool may_ask_consent(const struct vc_state *s, uint64_t now)
 }
 
 /* Asks the peer to step back, then the fencer: a hung peer keeps quorum for ever
- * (docs/PROTOCOL.md). */
+ * (docs/internals/PROTOCOL.md). */
 static void press(struct step *x)
 {
 	struct vc_state *s = x->s;

@@ -2,7 +2,7 @@
 /*
  * When a host ends itself because it has no proof any more that the cluster is with it (self_fence
  * and watchdog, vmtwind.conf(5)). Pure. Times are CLOCK_BOOTTIME in nanoseconds. Reasons:
- * docs/FENCING.md.
+ * docs/guide/FENCING.md.
  */
 #ifndef VMTWIN_CORE_GUARD_H
 #define VMTWIN_CORE_GUARD_H

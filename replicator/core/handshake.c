@@ -13,7 +13,7 @@
 enum verdict { V_RESUME, V_SELF, V_PEER, V_NONE };
 
 /* Either in the memory that the disk names, or flushed by a clean stop. Async: the last writer
- * knows best (docs/PROTOCOL.md). */
+ * knows best (docs/internals/PROTOCOL.md). */
 bool cache_survived(const struct vc_state *s)
 {
 	uint8_t flushed[sizeof s->d.boot_id];
@@ -95,7 +95,8 @@ void handshake_changed(struct step *x)
 		session_apart(x);
 }
 
-/* Among hosts whose logs do not tell: neither solo nor syncing (docs/PROTOCOL.md, TRAPS 13). */
+/* Among hosts whose logs do not tell: neither solo nor syncing (docs/internals/PROTOCOL.md, TRAPS
+ * 13). */
 static enum verdict by_cache(unsigned self, const struct vc_hello *me, const struct vc_hello *peer)
 {
 	if (me->survived != peer->survived)

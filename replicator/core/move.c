@@ -3,7 +3,7 @@
  * A live move of the VM: the role follows QEMU's open for writing. The source's QEMU closes its
  * files when its memory has gone to the other host. From then on there are two paused QEMUs, and
  * either may get the role, until one of them writes (S12). The role itself changes as always: by a
- * demotion there, then a pair era here. docs/PROTOCOL.md has the rules.
+ * demotion there, then a pair era here. docs/internals/PROTOCOL.md has the rules.
  */
 #include <errno.h>
 

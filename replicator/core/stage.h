@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * When an interrupted resync goes on by the maps (docs/RESYNC.md, "Stages of a resync"). At a
- * stage, all that has been compared is on both disks, and both maps get its id. From then on the
- * source names what is left and what it sends, and the target names what it receives. Pure.
+ * When an interrupted resync goes on by the maps (docs/internals/RESYNC.md, "Stages of a resync").
+ * At a stage, all that has been compared is on both disks, and both maps get its id. From then on
+ * the source names what is left and what it sends, and the target names what it receives. Pure.
  */
 #ifndef VMTWIN_CORE_STAGE_H
 #define VMTWIN_CORE_STAGE_H

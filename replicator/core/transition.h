@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Every change of a unit's state on one host: one table that the core moves by,
- * docs/STATE-MACHINE.md is written from, and the tests count coverage of. A row: name, machine, the
- * states it may leave, the state it enters, why. take() in transition.c is the only function that
- * changes these states.
+ * docs/internals/STATE-MACHINE.md is written from, and the tests count coverage of. A row: name,
+ * machine, the states it may leave, the state it enters, why. take() in transition.c is the only
+ * function that changes these states.
  */
 #ifndef VMTWIN_CORE_TRANSITION_H
 #define VMTWIN_CORE_TRANSITION_H

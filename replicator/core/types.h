@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The durable facts of a unit on one host: what the rules of docs/PROTOCOL.md call standing and era
- * log. Plain data, no pointers: the model checker copies, hashes and compares it.
+ * The durable facts of a unit on one host: what the rules of docs/internals/PROTOCOL.md call
+ * standing and era log. Plain data, no pointers: the model checker copies, hashes and compares it.
  */
 #ifndef VMTWIN_CORE_TYPES_H
 #define VMTWIN_CORE_TYPES_H

@@ -208,7 +208,7 @@ static int explain(FILE *out, const struct vt_command *cmd, const char *unit, st
 				unit, fail.text);
 }
 
-/* The same text, and the worker's facts behind it (docs/CONTROL.md). */
+/* The same text, and the worker's facts behind it (docs/internals/CONTROL.md). */
 static int explain_as_json(const struct vt_command *cmd, const char *unit)
 {
 	static const char *const facts[] = {"host", "peer",   "role",	  "state", "usable",

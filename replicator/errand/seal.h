@@ -2,7 +2,7 @@
 /*
  * Who may ask for an errand. corosync lets the group haclient send and read every message, so each
  * one ends with a seal that only a reader of the cluster's key can make, and a request needs a
- * ticket that counts once (docs/SECURITY.md).
+ * ticket that counts once (docs/reference/SECURITY.md).
  */
 #ifndef VMTWIN_ERRAND_SEAL_H
 #define VMTWIN_ERRAND_SEAL_H

@@ -14,7 +14,7 @@
  *                                       again
  *   monitor  unit                    -> role=stopped|secondary|primary, failed=0|1, reason
  *   status   [unit]                  -> per unit N (from 0): unitN.name, unitN.state, ... see
- *                                       docs/CONTROL.md
+ *                                       docs/internals/CONTROL.md
  *   fence    node, action (off, reboot), id (a number, not 0, the same for as long as the caller
  *            asks)
  *            -> at once; to be asked again within 2 s, until state is not "waiting":

@@ -4,7 +4,7 @@
  * the core sets the policy PATH_FROZEN, under which no write does either. The write stays in the
  * stream's window meanwhile, and path_set_policy looks at each one again when the link is back or
  * the core has decided. In mode async the policy stays PATH_PAIR at first, and lag.c holds writes
- * at the bound. docs/WRITE.md has the states.
+ * at the bound. docs/internals/WRITE.md has the states.
  */
 #include <string.h>
 

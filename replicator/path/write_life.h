@@ -2,8 +2,8 @@
 /*
  * The life of a write: every change of its state is a row of one table. write_take() is the only
  * function that makes such a change, and it ends the worker if the row does not allow it.
- * docs/WRITE.md is written from the table. A "write" is any operation that changes something, or a
- * flush. Pure: no I/O.
+ * docs/internals/WRITE.md is written from the table. A "write" is any operation that changes
+ * something, or a flush. Pure: no I/O.
  */
 #ifndef VMTWIN_PATH_WRITE_LIFE_H
 #define VMTWIN_PATH_WRITE_LIFE_H

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The status for programs. Names are never changed or removed (docs/CONTROL.md). */
+/* The status for programs. Names are never changed or removed (docs/internals/CONTROL.md). */
 #include <stdlib.h>
 #include <string.h>
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The activity log of one host: which regions of which files it has changed since the last
- * checkpoint, when both hosts had the same on their disks (docs/RESYNC.md, "The activity log").
- * This is the table in memory, and the bytes of its file; activity_file.h has the file. Files are
- * known by their inode number.
+ * checkpoint, when both hosts had the same on their disks (docs/internals/RESYNC.md, "The activity
+ * log"). This is the table in memory, and the bytes of its file; activity_file.h has the file.
+ * Files are known by their inode number.
  *
  * Nothing is allocated after vs_activity_new. If there is no room for a region, every file is
  * named.

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The older copy: what `data` was before a resync began to overwrite it, kept beside it in the
- * store until the resync has ended (docs/DISK-FORMAT.md). All steps may end at any moment, by a
- * kill or a power cut: what is left of them is recognised by its name.
+ * store until the resync has ended (docs/internals/DISK-FORMAT.md). All steps may end at any
+ * moment, by a kill or a power cut: what is left of them is recognised by its name.
  */
 #ifndef VMTWIN_STORE_OLDER_H
 #define VMTWIN_STORE_OLDER_H

@@ -2,7 +2,7 @@
 /*
  * The bytes that a resync overwrites, for an older copy on a file system that can't share blocks:
  * its names are links to the files of `data`, and what these contained is appended to a file before
- * it is overwritten (docs/DISK-FORMAT.md). Blocking calls.
+ * it is overwritten (docs/internals/DISK-FORMAT.md). Blocking calls.
  */
 #ifndef VMTWIN_STORE_UNDO_H
 #define VMTWIN_STORE_UNDO_H

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Reads a file of old bytes, and tells its torn end from damage (docs/DISK-FORMAT.md). */
+/* Reads a file of old bytes, and tells its torn end from damage (docs/internals/DISK-FORMAT.md). */
 #ifndef VMTWIN_STORE_UNDO_READ_H
 #define VMTWIN_STORE_UNDO_READ_H
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The worker's loop: one io_uring, one thread, no locks (docs/ARCHITECTURE.md). Everything that
- * completes later is a vr_op embedded in its owner's struct; its callback runs from vr_run, never
- * from a submit.
+ * The worker's loop: one io_uring, one thread, no locks (docs/internals/ARCHITECTURE.md).
+ * Everything that completes later is a vr_op embedded in its owner's struct; its callback runs from
+ * vr_run, never from a submit.
  */
 #ifndef VMTWIN_SYSTEM_RING_H
 #define VMTWIN_SYSTEM_RING_H

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The file of the activity log as bytes: sectors with a checksum each. Block 0 is the head, the
- * others hold records. Layout: docs/DISK-FORMAT.md.
+ * others hold records. Layout: docs/internals/DISK-FORMAT.md.
  */
 #ifndef VMTWIN_WIRE_ACTIVITY_BLOCK_H
 #define VMTWIN_WIRE_ACTIVITY_BLOCK_H

@@ -3,7 +3,7 @@
  * The data link's frames: a header of VF_HEADER_SIZE bytes, then `length` bytes of payload. What
  * covers them from the buffer that was written locally to the buffer that the peer writes (S3) is
  * the authentication of TLS, and a checksum: of the header, and for older releases of the payload
- * as well. See docs/PROTOCOL.md.
+ * as well. See docs/internals/PROTOCOL.md.
  */
 #ifndef VMTWIN_WIRE_FRAME_H
 #define VMTWIN_WIRE_FRAME_H

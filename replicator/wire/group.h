@@ -2,7 +2,7 @@
 /*
  * What masters say to each other in the CPG group VT_CPG_GROUP: version u8, kind u8, then the
  * fields in the order of the struct. CPG delivers in one total order to all members, the sender
- * included. Bulk data never goes this way (docs/PROTOCOL.md of the data link: TCP).
+ * included. Bulk data never goes this way (docs/internals/PROTOCOL.md of the data link: TCP).
  */
 #ifndef VMTWIN_WIRE_GROUP_H
 #define VMTWIN_WIRE_GROUP_H
@@ -26,7 +26,7 @@ enum vg_kind {
 	VG_UNIT_DOWN,	     /* the sender's worker of this unit is dead beyond doubt */
 	VG_PROOF,	     /* a master to itself: it came back, so the group is alive (lease) */
 	VG_STATUS,	     /* the sender's view of a unit, for people */
-	/* fencing of a member: this node is to end its VMs and itself (docs/FENCING.md) */
+	/* fencing of a member: this node is to end its VMs and itself (docs/guide/FENCING.md) */
 	VG_END_NODE,
 	VG_ENDING, /* its answer, the last that it says */
 };

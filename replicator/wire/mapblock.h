@@ -2,7 +2,7 @@
 /*
  * The file of the map of changes as bytes: blocks of one disk sector, each with its own
  * checksum, so that each is written as a whole or not at all. Block 0 is the head, the others hold
- * records. Layout: docs/DISK-FORMAT.md.
+ * records. Layout: docs/internals/DISK-FORMAT.md.
  */
 #ifndef VMTWIN_WIRE_MAPBLOCK_H
 #define VMTWIN_WIRE_MAPBLOCK_H

@@ -2,7 +2,7 @@
 /*
  * The unit's durable record as bytes: one slot file of META_SLOT_SIZE bytes. Two slots (slot0,
  * slot1 in the store's meta directory) are written in turn, so that a torn write leaves the older
- * one whole. Layout: docs/DISK-FORMAT.md.
+ * one whole. Layout: docs/internals/DISK-FORMAT.md.
  */
 #ifndef VMTWIN_WIRE_META_H
 #define VMTWIN_WIRE_META_H

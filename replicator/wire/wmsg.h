@@ -40,7 +40,7 @@ enum vw_type {
 	VW_REPLY,	    /* the answer to VW_REQUEST */
 	VW_STATUS,	    /* at each change: what to publish (scores, attributes) */
 	VW_ASK_FENCE_STATE, /* send a VW_FENCE that was read after now */
-	VW_FENCE_PEER,	    /* have the peer's node fenced (docs/PROTOCOL.md) */
+	VW_FENCE_PEER,	    /* have the peer's node fenced (docs/internals/PROTOCOL.md) */
 };
 
 /* By ring, in numbers. A name in place of an address has none yet: the next VW_ADDRESSES may bring

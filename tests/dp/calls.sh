@@ -6,7 +6,7 @@
 #
 #	tests/dp/calls.sh [--rounds N] [--only WORD] BUILD [BUILD...]
 #
-# BUILD holds vmtwin, vmtwin-worker and tests/worker-pair. Needs root, FUSE, perf, fio and jq. docs/PERFORMANCE.md has
+# BUILD holds vmtwin, vmtwin-worker and tests/worker-pair. Needs root, FUSE, perf, fio and jq. docs/reference/PERFORMANCE.md has
 # results.
 set -u
 cd "$(dirname "$0")/../.." || exit 1

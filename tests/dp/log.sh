@@ -110,7 +110,7 @@ test_log_random() {
 	done
 }
 
-id_of_log() { od -An -tu8 -j16 -N8 "$WORK/host-$1/meta/log"; } # HOST: of its last checkpoint (docs/DISK-FORMAT.md)
+id_of_log() { od -An -tu8 -j16 -N8 "$WORK/host-$1/meta/log"; } # HOST: of its last checkpoint (docs/internals/DISK-FORMAT.md)
 logs_are_newer() { [ "$(id_of_log a)" != "$1" ] && [ "$(id_of_log b)" = "$(id_of_log a)" ]; } # ID
 
 # b's disk is put back to what it was earlier in the same pair era. Its log has the same id, so a's log names what is missing; or it is

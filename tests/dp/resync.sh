@@ -82,7 +82,7 @@ resync_of() {
 	say "$(mib_of "$dirty") MiB changed: sent $(ratio "$sent" "$dirty") times that, read $(ratio "$on_a" "$dirty") and $(ratio "$on_b" "$dirty") times;" \
 		"green after $ms ms, disk and link need $need ms"
 	# A few mebibytes take less time than a worker's start.
-	[ "$ms" -le $((need * $2 + (dirty < 64 * 1048576 ? 200 : 0))) ] || say "warning: more than $2 times that; docs/PERFORMANCE.md says what is usual"
+	[ "$ms" -le $((need * $2 + (dirty < 64 * 1048576 ? 200 : 0))) ] || say "warning: more than $2 times that; docs/reference/PERFORMANCE.md says what is usual"
 	[ "$ms" -le $((need * 4 + 1000)) ] || tail -n 20 "$WORK/err" # it stood still: where?
 	[ $((sent * 100)) -le $((dirty * 105)) ] || fail "$sent bytes were sent" || return
 	[ $((on_a * 10)) -le $((dirty * 11)) ] || fail "a read $on_a bytes" || return
@@ -118,7 +118,7 @@ returns_on_each_image() { # TIMES
 test_resync_after_absence() { returns_on_each_image 2; workers_end; }
 test_resync_after_absence_undo_file() { MKFS=without_reflinks returns_on_each_image 4; workers_end; }
 
-# How many regions the activity logs of both hosts name together, if only one file was written (docs/DISK-FORMAT.md).
+# How many regions the activity logs of both hosts name together, if only one file was written (docs/internals/DISK-FORMAT.md).
 logged_regions() {
 	local n
 	for n in a b; do od -An -v -tu4 -w512 -j512 "$(store $n)/meta/log"; done |

@@ -67,7 +67,7 @@ old_solo() {
 }
 
 # The copy is of the very era that runs, so nothing tells it from what was there; but its host is not the one that wrote. (Of
-# the one that wrote: docs/FAILURE-MODES.md, Limits of the tests.)
+# the one that wrote: docs/reference/FAILURE-MODES.md, Limits of the tests.)
 same_era() { # WHO
 	local primary host reads
 	primary=$(vm_host) || exit

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154,SC2317 # sourced after lib/session.sh; hooks are called by their names
-# README's "Try it", and then docs/OPERATIONS.md from top to bottom: each command as it stands there. A section may have a hook before_NAME
+# README's "Try it", and then docs/guide/OPERATIONS.md from top to bottom: each command as it stands there. A section may have a hook before_NAME
 # and after_NAME, where NAME is its heading in small letters with underscores. After each section all VMs write, and have lost nothing.
 # vm2 has UEFI and a TPM. VT_FROM=NAME begins with that section.
 
@@ -201,8 +201,8 @@ day_began=$(date +%s)
 from=${VT_FROM:-}
 [ -n "$from" ] || type_section "$repo/README.md" try_it
 [ -z "$from" ] || vms=$(on host1 ls /etc/vmtwin/units | sed 's/.conf$//' | xargs)
-for section in $(blocks "$repo/docs/OPERATIONS.md" | cut -d' ' -f1 | uniq); do
+for section in $(blocks "$repo/docs/guide/OPERATIONS.md" | cut -d' ' -f1 | uniq); do
 	[ "$section" != "$from" ] || from=''
-	[ -n "$from" ] || type_section "$repo/docs/OPERATIONS.md" "$section"
+	[ -n "$from" ] || type_section "$repo/docs/guide/OPERATIONS.md" "$section"
 done
 check "the planned work since then has raised no alarm" no_alarm

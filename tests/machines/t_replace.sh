@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced after lib/session.sh
-# host2 is lost with its disk. docs/REPLACE-HOST.md is typed on a new machine, while the VM runs on host1.
+# host2 is lost with its disk. docs/guide/REPLACE-HOST.md is typed on a new machine, while the VM runs on host1.
 
 lose_host2() { plug_pull host2 && mv "$lab_dir/host2" "$lab_dir/host2.lost"; }
 # The lost one may have got other addresses since it was installed: the new one has them, as the page says.
@@ -33,7 +33,7 @@ while read -r -u 4 step where command; do
 	[[ $command = apt-get* ]] || continue
 	need "libvirt works in a container" libvirt_in_container host2
 	need "the network that the VM uses" host host2 "virsh net-start default && virsh net-autostart default"
-done 4< <(readme_steps "$repo/docs/REPLACE-HOST.md" | own_words)
+done 4< <(readme_steps "$repo/docs/guide/REPLACE-HOST.md" | own_words)
 check "$scenario: all lines of the page were found" test "$typed" = 5
 settled
 check "$scenario: the VM never stopped" same_vm

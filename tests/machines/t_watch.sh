@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced after lib/session.sh
-# docs/MONITORING.md, typed. Then the VM's host dies: one mail, the page follows, Prometheus knows, and the all-clear comes.
+# docs/guide/MONITORING.md, typed. Then the VM's host dies: one mail, the page follows, Prometheus knows, and the all-clear comes.
 
 both_ok() { on host1 vmtwin status --nagios && on host2 vmtwin status --nagios; }
 
@@ -16,7 +16,7 @@ set_up() {
 		line=${line%%  *# both}
 		[[ $line != *--nagios ]] || need "the plug-in has its state" wait_for 120 both_ok
 		type_step "$section" both "$line" || exit 1
-	done 5< <(blocks "$repo/docs/MONITORING.md")
+	done 5< <(blocks "$repo/docs/guide/MONITORING.md")
 	for host in host1 host2; do need "a test mail" next_mail '^Subject: vmtwin test from host[12]'; done
 	type_step accounts both "useradd -m -G sudo admin && useradd -m guest && printf '%s:$password\n' admin guest | chpasswd" || exit 1
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What docs/PROTOCOL.md says of each step of a live move's hand-over. vm.c has the outcome. */
+/* What docs/internals/PROTOCOL.md says of each step of a live move's hand-over. vm.c has the
+ * outcome. */
 #include "tests/model/world.h"
 
 static bool says(const struct vc_out *out, enum vc_msg_type type)

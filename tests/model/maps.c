@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * What a resync compares (core/core.h, above the actions; docs/RESYNC.md). The map names what did
- * not succeed on both hosts: in a pair it is in memory only, and who writes alone has each write in
- * its file first. The activity log names on the disk what is touched in a pair. No checkpoint
- * shortens it here, and a stage of a resync is one step, without an id: the simulation has the
- * rest.
+ * What a resync compares (core/core.h, above the actions; docs/internals/RESYNC.md). The map names
+ * what did not succeed on both hosts: in a pair it is in memory only, and who writes alone has each
+ * write in its file first. The activity log names on the disk what is touched in a pair. No
+ * checkpoint shortens it here, and a stage of a resync is one step, without an id: the simulation
+ * has the rest.
  */
 #include "core/activity.h"
 #include "core/stage.h"

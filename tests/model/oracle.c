@@ -35,7 +35,7 @@ struct m_before m_before_step(const struct m_world *w, unsigned h)
 	};
 }
 
-/* docs/PROTOCOL.md: by which evidence a host goes alone, and who may. */
+/* docs/internals/PROTOCOL.md: by which evidence a host goes alone, and who may. */
 static void check_alone(struct m_world *w, unsigned h, enum vc_transition by, bool certain)
 {
 	bool token =

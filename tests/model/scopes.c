@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What is explored: each scope starts somewhere and has its own faults and bounds
- * (docs/MODEL.md). */
+ * (docs/internals/MODEL.md). */
 #include "tests/model/moves.h"
 #include "tests/model/starts.h"
 

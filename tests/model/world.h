@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The world that the model checker explores (docs/MODEL.md): two hosts that run the real decision
- * core, and everything around them as moves that may or may not happen. A world is plain data:
- * copied, hashed, compared. Time: each host's clock stands at M_NOW; what a step leaves in the
- * core's timestamps is reduced to what later decisions can tell apart (time.c), and moves let a
+ * The world that the model checker explores (docs/internals/MODEL.md): two hosts that run the real
+ * decision core, and everything around them as moves that may or may not happen. A world is plain
+ * data: copied, hashed, compared. Time: each host's clock stands at M_NOW; what a step leaves in
+ * the core's timestamps is reduced to what later decisions can tell apart (time.c), and moves let a
  * wait end.
  */
 #ifndef VMTWIN_TESTS_MODEL_WORLD_H

@@ -136,7 +136,7 @@ static void lose_slots(struct world *w, struct host *me)
 
 /*
  * An acknowledged write that the guest did not flush is not promised any more once every host that
- * had to hold it has lost power since (docs/PROTOCOL.md).
+ * had to hold it has lost power since (docs/internals/PROTOCOL.md).
  */
 void sim_excuse(struct world *w, unsigned h)
 {
@@ -210,7 +210,8 @@ void sim_disk_restore(struct world *w, unsigned h)
 
 /*
  * Older than something that the other host can know of. A copy from within the last pair era cannot
- * be told from the disk as it was, nor can a host that is alone notice anything (docs/PROTOCOL.md).
+ * be told from the disk as it was, nor can a host that is alone notice anything
+ * (docs/internals/PROTOCOL.md).
  */
 static bool shows_its_age(const struct vc_durable *copied, const struct vc_durable *theirs,
 			  unsigned h)

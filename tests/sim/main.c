@@ -5,7 +5,7 @@
  * trace found of a failing one. The last line counts passed and failed seeds. Fails too if a change
  * of state was never gone through (with --coverage, for runs that are long enough to tell), or if a
  * life was too short to tell anything. --async: some lives change to mode async.
- * docs/SIMULATION.md.
+ * docs/internals/SIMULATION.md.
  */
 #include <getopt.h>
 #include <stdlib.h>

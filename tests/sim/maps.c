@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The map of changes as a worker keeps it (core/core.h, above the actions; docs/RESYNC.md "What a
- * resync compares"): a cell of the store is a grain. In a pair the map is in memory only, and names
- * what did not succeed on both hosts. Who writes alone has each write in the map's file first.
+ * The map of changes as a worker keeps it (core/core.h, above the actions; docs/internals/RESYNC.md
+ * "What a resync compares"): a cell of the store is a grain. In a pair the map is in memory only,
+ * and names what did not succeed on both hosts. Who writes alone has each write in the map's file
+ * first.
  */
 #include "tests/sim/world.h"
 

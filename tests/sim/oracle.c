@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What must never be seen, checked where it would be seen: the rules of docs/ARCHITECTURE.md by
- * their
- * numbers. */
+/* What must never be seen, checked where it would be seen: the rules of
+ * docs/internals/ARCHITECTURE.md by their numbers. */
 #include <string.h>
 
 #include "core/eralog.h"
@@ -49,7 +48,7 @@ static void check_era(struct world *w, unsigned h, const struct request *r, bool
 	if (me->disk.standing == VC_SOLO && (last->members != 1u << h || last->writer != h))
 		sim_violation(w, h, "S5: no solo era of this host is on its disk");
 	/* At the end of a resync the source is the only one that started the era; the target's word
-	 * is under way, and its copy is not usable before (docs/PROTOCOL.md). */
+	 * is under way, and its copy is not usable before (docs/internals/PROTOCOL.md). */
 	bool one_sided = peer->disk.standing == VC_SYNCING && me->core.phase == VC_SRC_END;
 	if (me->disk.standing == VC_PAIRED && !one_sided && !w->branched &&
 	    !holds_era(&peer->disk.log, last))

@@ -4,7 +4,7 @@
  * reading of fencing histories, in a world of our own: disk, data link, group, fencer, clocks,
  * cluster manager. One write is one cell of a set, so "no acknowledged write is lost" is set
  * inclusion. Deterministic: all choices come from the seed. What is simulated and what is not:
- * docs/SIMULATION.md.
+ * docs/internals/SIMULATION.md.
  */
 #ifndef VMTWIN_TESTS_SIM_WORLD_H
 #define VMTWIN_TESTS_SIM_WORLD_H

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Writes docs/STATE-MACHINE.md to standard output, from the table that the core moves by. */
+/* Writes docs/internals/STATE-MACHINE.md to standard output, from the table that the core moves by.
+ */
 #include <stdio.h>
 
 #include "core/core.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Writes docs/WRITE.md to standard output, from the table that every write moves by. */
+/* Writes docs/internals/WRITE.md to standard output, from the table that every write moves by. */
 #include <stdio.h>
 
 #include "path/write_life.h"

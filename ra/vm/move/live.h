@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The two ends of a live move. docs/PROTOCOL.md tells the whole of it. */
+/* The two ends of a live move. docs/internals/PROTOCOL.md tells the whole of it. */
 #ifndef VMTWIN_RA_VM_MOVE_LIVE_H
 #define VMTWIN_RA_VM_MOVE_LIVE_H
 

@@ -9,7 +9,7 @@
 
 #define VM_WORKER_MS 5000 /* for the worker's answer */
 
-/* The worker's answer to a monitor (docs/CONTROL.md); empty if there is none. */
+/* The worker's answer to a monitor (docs/internals/CONTROL.md); empty if there is none. */
 void vm_role_look(const struct vm *vm, struct vt_kv *seen);
 bool vm_role_says(const struct vt_kv *seen, const char *key, const char *value);
 /* The connection of the move that was seen. As vl_tunnel_open. */

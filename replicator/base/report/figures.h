@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What a worker counts and measures for people. The names are keys of its reply to `figures`, and
- * of state.json (docs/STATE.md). */
+ * of state.json (docs/reference/STATE.md). */
 #ifndef VMTWIN_BASE_REPORT_FIGURES_H
 #define VMTWIN_BASE_REPORT_FIGURES_H
 

@@ -34,7 +34,7 @@ long vt_moving_age_s(const char *unit);
 /* Removes the file, unless an agent is at work. */
 void vt_moving_forget(const char *unit);
 
-/* As the keys PREFIXmove_percent and so on (docs/CONTROL.md). */
+/* As the keys PREFIXmove_percent and so on (docs/internals/CONTROL.md). */
 void vt_moving_put(const struct vt_progress *memory, struct vt_kv *kv);
 struct vt_progress vt_moving_take(const struct vt_kv *kv, const char *prefix);
 

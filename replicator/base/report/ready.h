@@ -66,7 +66,7 @@ const char *vt_ready_word(enum vt_ready_state state);
 #define VT_READY_LINE (2 * VT_READY_TEXT + 320)
 const char *vt_ready_line(const struct vt_ready *r, const char *host, char out[VT_READY_LINE]);
 
-/* As the keys PREFIXready, PREFIXready-text and so on (docs/CONTROL.md). */
+/* As the keys PREFIXready, PREFIXready-text and so on (docs/internals/CONTROL.md). */
 void vt_ready_put(const struct vt_ready *r, struct vt_kv *kv);
 void vt_ready_take(struct vt_ready *r, const struct vt_kv *kv, const char *prefix);
 

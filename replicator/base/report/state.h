@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Reading the state that vmtwin-watch keeps (docs/STATE.md). Anybody may. */
+/* Reading the state that vmtwin-watch keeps (docs/reference/STATE.md). Anybody may. */
 #ifndef VMTWIN_BASE_REPORT_STATE_H
 #define VMTWIN_BASE_REPORT_STATE_H
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Corosync: joining the group, quorum, lease proofs. A broken handle is not mended in place: the
- * token of each unit is bound to it (docs/PROTOCOL.md), so the master says that quorum is unknown
- * and ends; its supervisor starts the next one, to which the workers attach afresh.
+ * token of each unit is bound to it (docs/internals/PROTOCOL.md), so the master says that quorum is
+ * unknown and ends; its supervisor starts the next one, to which the workers attach afresh.
  */
 #include "daemon/master/master.h"
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * The master's part of fence_vmtwin: what it has seen of the other hosts without a break, the
- * verdict made of it (core/verdict.h), and the order to a member to end itself. docs/FENCING.md.
+ * verdict made of it (core/verdict.h), and the order to a member to end itself.
+ * docs/guide/FENCING.md.
  */
 #include "daemon/master/master.h"
 

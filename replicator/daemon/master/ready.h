@@ -15,7 +15,7 @@ void ma_ready_stop(struct ma_master *m);
 bool ma_ready_child_ended(struct ma_master *m, pid_t pid);
 /* The unit's state may have changed. */
 void ma_ready_look(struct ma_unit *unit);
-/* Both hosts are to judge now (docs/CONTROL.md, status with fresh). */
+/* Both hosts are to judge now (docs/internals/CONTROL.md, status with fresh). */
 void ma_ready_ask(struct ma_unit *unit);
 /* The mirror is well, and that is not enough for green. */
 bool ma_ready_lacks(const struct ma_unit *unit);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* state.json and events.json (docs/STATE.md). The second is also what waits to be sent. */
+/* state.json and events.json (docs/reference/STATE.md). The second is also what waits to be sent.
+ */
 #include "daemon/watch/watch.h"
 
 #include <errno.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * vmtwin-watch: keeps the state and the history that people read (docs/STATE.md), and has alarms
- * delivered. It is a service of its own, so that it can tell when vmtwind is gone. It only reads,
- * and no VM depends on it.
+ * vmtwin-watch: keeps the state and the history that people read (docs/reference/STATE.md), and has
+ * alarms delivered. It is a service of its own, so that it can tell when vmtwind is gone. It only
+ * reads, and no VM depends on it.
  *
  *   main.c     the loop                                     post.c     deliveries and the heartbeat
  *   observe.c  asks vmtwind, the workers and Pacemaker      publish.c  state.json and events.json

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * The answer to `explain`: the sentences of core/advice.h for people, the facts below them, and the
- * same as keys for `vmtwin force-primary` and `vmtwin discard-fork` (docs/CONTROL.md).
+ * same as keys for `vmtwin force-primary` and `vmtwin discard-fork` (docs/internals/CONTROL.md).
  */
 #include "daemon/worker/worker.h"
 

@@ -27,7 +27,7 @@ void wk_move_reap(struct worker *w);
 
 /* move-begin, move-on, move-park, move-take and move-end. False: cmd is none of them. */
 bool wk_answer_move(struct worker *w, uint32_t id, const char *cmd);
-/* For the answer to a monitor: docs/CONTROL.md. */
+/* For the answer to a monitor: docs/internals/CONTROL.md. */
 void wk_move_put(const struct worker *w, struct vt_kv *kv);
 
 #endif

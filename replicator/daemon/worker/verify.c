@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* `vmtwin verify`, as the worker answers it: begin, look, stop (docs/CONTROL.md). */
+/* `vmtwin verify`, as the worker answers it: begin, look, stop (docs/internals/CONTROL.md). */
 #include "daemon/worker/verify.h"
 
 #include <errno.h>

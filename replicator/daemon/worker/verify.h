@@ -6,8 +6,8 @@
 #include "daemon/worker/worker.h"
 #include "path/verify/verify.h"
 
-/* Answers the request if it is one of these (docs/CONTROL.md). *v is the worker's: NULL until one
- * was begun. */
+/* Answers the request if it is one of these (docs/internals/CONTROL.md). *v is the worker's: NULL
+ * until one was begun. */
 bool wk_answer_verify(struct worker *w, struct verify **v, uint32_t id, const char *cmd,
 		      const struct vt_kv *request);
 

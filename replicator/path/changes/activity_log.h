@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The activity log of the data path (store/activity.h; the rules are in docs/RESYNC.md, "The
- * activity log"). While the two hosts are a pair, each of them marks dirty on its disk what it is
- * about to change. activity_log.c has the file and who waits for it, checkpoint.c lets it begin
+ * The activity log of the data path (store/activity.h; the rules are in docs/internals/RESYNC.md,
+ * "The activity log"). While the two hosts are a pair, each of them marks dirty on its disk what it
+ * is about to change. activity_log.c has the file and who waits for it, checkpoint.c lets it begin
  * anew, activity_exchange.c uses it in a resync. For the files of changes/ only.
  */
 #ifndef VMTWIN_PATH_CHANGES_ACTIVITY_LOG_H

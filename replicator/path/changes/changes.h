@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * What the other host may lack, in memory and in its file (store/map.h; the rules are in
- * docs/RESYNC.md, "What a resync compares"). In a pair only what did not succeed on both hosts is
- * marked dirty, in memory, and the activity log has the rest (activity_log.h). In a solo era each
- * change is marked dirty on the disk before it begins.
+ * docs/internals/RESYNC.md, "What a resync compares"). In a pair only what did not succeed on both
+ * hosts is marked dirty, in memory, and the activity log has the rest (activity_log.h). In a solo
+ * era each change is marked dirty on the disk before it begins.
  */
 #ifndef VMTWIN_PATH_CHANGES_CHANGES_H
 #define VMTWIN_PATH_CHANGES_CHANGES_H

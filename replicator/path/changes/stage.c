@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * What both hosts remember of the stages of a resync, so that an interrupted one goes on where it
- * was (core/stage.h; the rules are in docs/RESYNC.md).
+ * was (core/stage.h; the rules are in docs/internals/RESYNC.md).
  */
 #include <errno.h>
 #include <sys/statvfs.h>

@@ -24,7 +24,7 @@ readonly default_network_packages="dnsmasq-base iptables"
 # What README wants of the third machine.
 readonly third_packages="corosync-qnetd openssh-server sudo"
 
-# What docs/OPERATIONS.md speaks of. The programs for a UPS exclude each other.
+# What docs/guide/OPERATIONS.md speaks of. The programs for a UPS exclude each other.
 readonly operations_packages="ovmf swtpm-tools virtnbdbackup"
 readonly ups_packages=("nut-server nut-client" apcupsd)
 
@@ -36,7 +36,7 @@ operations_download() { # RELEASE
 	done
 }
 
-# What docs/MONITORING.md speaks of: on the pair, and on the site's third machine.
+# What docs/guide/MONITORING.md speaks of: on the pair, and on the site's third machine.
 readonly watched_packages="msmtp-mta prometheus-node-exporter cockpit-ws cockpit-bridge cockpit-system cockpit-machines sudo"
 readonly office_packages="postfix nginx-light prometheus curl"
 

@@ -88,7 +88,7 @@ static void one_hand_over_at_a_time(void **state)
 }
 
 /* Nobody is there to go on: then leaving does not make the only copy outdated
- * (docs/PROTOCOL.md). */
+ * (docs/internals/PROTOCOL.md). */
 static void leaving_nobody(void **state)
 {
 	(void)state;
