@@ -147,7 +147,7 @@ vmtwind_dead() { # HOST
 	watch_vm_end
 	# With a long lease the agents notice before it is over: Pacemaker stops the unit, and nobody knows any more who went on.
 	if wait_for 60 vm_runs_on "$second"; then
-		check "$what: the VM reads back on $second" read_back $((reads + 1)) 60 || exit
+		check "$what: the VM reads back on $second" read_back $((reads + 1)) $((60 + boot_limit_s)) || exit
 	else
 		note "$what: Pacemaker had stopped it on both hosts meanwhile; it starts when $1 is back"
 		check "$what: $second says why" explains "$second" "whether $1 went on alone"

@@ -82,7 +82,7 @@ moves() { # PRIMARY
 	fi
 	check "$what: $voter says that it does not write" comes_to_rest $voter
 	mended "$what"
-	check "$what, mended: it reads back" read_back $((reads + 1)) 60 || exit
+	check "$what, mended: it reads back" read_back $((reads + 1)) $((60 + boot_limit_s)) || exit
 	iso_times "$what" - "$up" "$green_ms"
 	tidy
 }

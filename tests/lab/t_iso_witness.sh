@@ -18,7 +18,7 @@ neither() {
 	lab cut "$lab_name" all pair
 	nobody "$what" $(($(wait_s) + 5))
 	mended "$what"
-	check "$what, mended: it reads back" read_back $((reads + 1)) 60 || exit
+	check "$what, mended: it reads back" read_back $((reads + 1)) $((60 + boot_limit_s)) || exit
 	iso_times "$what" - - "$green_ms"
 	tidy
 }
