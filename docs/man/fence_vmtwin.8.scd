@@ -52,8 +52,8 @@ Options are given on the command line as below, or as lines of _name_=_value_ on
 The names there are action, plug, delay, wait_timeout, verbose, quiet and debug_file. *option* and *port* are older names of action and
 plug. *nodename* is added by Pacemaker: it is the host if there is no plug.
 
-On standard input, unknown names are logged and ignored, and lines starting with # are ignored. If a name has several values, the last
-one counts. An empty value counts as not given.
+On standard input, unknown names are logged and ignored, and lines starting with # are ignored. If a name has several values, the last one
+is used. An empty value is treated as not given.
 
 *-o*, *--action* _ACTION_
 	What to do, see below. Default: reboot.
@@ -118,9 +118,9 @@ pcs stonith create twin fence_vmtwin pcmk_host_check=static-list pcmk_host_list=
     pcmk_reboot_timeout=90s pcmk_off_timeout=90s op monitor interval=60s timeout=20s
 ```
 
-pcmk_reboot_timeout and pcmk_off_timeout must be longer than the agent's wait, which the first line of its output shows. FENCING.md in
-/usr/share/doc/vmtwin explains the sum, and *vmtwin-config check* verifies it. If you set wait_timeout to the same value as
-pcmk_reboot_timeout, monitor fails when that value is too short.
+pcmk_reboot_timeout and pcmk_off_timeout must be longer than the agent's wait, which the first line of its output shows.
+/usr/share/doc/vmtwin/docs/guide/FENCING.md explains the sum, and *vmtwin check* verifies it. If you set wait_timeout to the same
+value as pcmk_reboot_timeout, monitor fails when that value is too short.
 
 To test it by hand, cut the network of host2 and run this on the other host:
 

@@ -24,9 +24,9 @@ takes more than 45 seconds, is repeated until it succeeds, by both hosts in turn
 		A mail in plain text, through /usr/sbin/sendmail. It counts as delivered when sendmail has accepted it.
 
 	*https://*_URL_, *http://*_URL_
-		A POST with JSON. Its key *text* has the whole message; STATE.md in /usr/share/doc/vmtwin lists the others. It counts as
-		delivered when the status is 2xx. Redirections are not followed, no proxy is used, and the server's certificate must be
-		one that the host trusts.
+		A POST with JSON. Its key *text* has the whole message; /usr/share/doc/vmtwin/docs/reference/STATE.md lists the others. It
+		counts as delivered when the status is 2xx. Redirections are not followed, no proxy is used, and the server's certificate
+		must be one that the host trusts.
 
 	*/*_PATH_ [_ARGUMENT_...]
 		A command. There is no shell, and no quoting: blanks separate the arguments. Its standard input has the subject, an empty

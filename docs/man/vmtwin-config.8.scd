@@ -29,7 +29,7 @@ copies of a VM run. *vmtwin-config check* calculates these times, shows the sums
 the host on which it runs, and the network to the other host.
 
 Run *vmtwin-config check* after *pcs* has created the cluster, and again after any change of corosync.conf, fence devices or units. It
-changes nothing.
+changes nothing. *vmtwin check* is the same command, and the rest of the manual uses that name.
 
 *vmtwin-config import* creates a unit file from the configuration of a mirror module of SafeKit.
 
@@ -78,8 +78,9 @@ Both hosts need the same unit files. *apply* notes in the cluster which host has
 UNIT-mirror. If the other host has applied another file after this host's file was last changed, *apply* refuses, because it would undo
 what was set there. Copy the newer file, or use *--force* if this host's file is right.
 
-A new unit gets the configuration with which its VM can move live, unless the other host has an older release. A unit without
-allow-migrate stays so. *--live* converts it, while its VM keeps running. *apply* sets migration-limit to 1 if the cluster has none.
+A new unit gets the configuration with which its VM can move live, unless the other host has an older release. An existing unit without
+allow-migrate keeps moving by a shutdown and a start. *--live* enables live moves for it, while its VM keeps running. *apply* sets
+migration-limit to 1 if the cluster has none.
 
 *apply* does not change these things:
 
@@ -93,7 +94,7 @@ If the cluster already contains other settings, *apply* treats them like this:
 
 *Attribute sets and properties with a rule*
 	Sets that have a rule, or that are shared by id-ref, are left unchanged. If such a set has another value than the unit files,
-	this is reported each time, because that value counts while its rule applies. If there are several sets without a rule, each
+	this is reported each time, because that value takes precedence while its rule applies. If there are several sets without a rule, each
 	gets the value, whatever their scores are.
 
 *Constraints*
@@ -118,10 +119,10 @@ If the cluster already contains other settings, *apply* treats them like this:
 
 *A longer priority-fencing-delay*
 	A value that is longer than 2 s is kept (longer than 4 s if both hosts may have the same weight). Set a longer value if fence
-	devices are slow, see FENCING.md in /usr/share/doc/vmtwin.
+	devices are slow, see /usr/share/doc/vmtwin/docs/guide/FENCING.md.
 
 *Times of corosync*
-	If corosync's times (token, the quorum device's) are longer than those in the unit files, the longer ones count. The device of
+	If corosync's times (token, the quorum device's) are longer than those in the unit files, the longer ones are used. The device of
 	*fence_vmtwin* and the promotion get the time that they need. To enlarge these times, change corosync first, then run *apply*.
 
 *Your own ping resource*
@@ -139,14 +140,16 @@ If the cluster already contains other settings, *apply* treats them like this:
 	so those hosts do not need vmtwin. When the cluster has two hosts again, the next *apply* removes these constraints. After you
 	add a host, run *apply* again.
 
-	*generate* is for two hosts. You configure the fencing of the other hosts yourself (FENCING.md). *check* takes into account that each
-	additional host makes corosync's token longer. If you want a third host only for its vote, use a quorum device instead.
+	*generate* is for two hosts. You configure the fencing of the other hosts yourself (/usr/share/doc/vmtwin/docs/guide/FENCING.md).
+	*check* takes into account that each additional host makes corosync's token longer. If you want a third host only for its vote, use
+	a quorum device instead.
 
 ## remove
 
 *remove* takes a unit out of the cluster. The VM is shut down, then the secondary stops, then the primary, whose copy is the good one.
-Then the unit's resources and constraints are deleted. The command prints on which host *vmtwin destroy* _UNIT_ *--keep-data* gives back
-the files. After that the VM is an ordinary one. *remove* is refused while a host waits for its fencing.
+Then the unit's resources and constraints are deleted. The command prints on which host to run *vmtwin release* _UNIT_, which gives the
+files and the saved definition back to libvirt. After that the VM is an ordinary one. *vmtwin unprotect* does all these steps. *remove* is
+refused while a host waits for its fencing.
 
 Your other resources stay. The unit leaves its group and all sets and tags; one that is empty then is deleted. Your own constraints that
 name the unit's resources are deleted too, and each change is shown. A resource that depends on the VM stops with it, and is started
@@ -155,7 +158,7 @@ again when the unit is gone.
 # CHECK
 
 Without _UNIT_, all units of this host are checked. With _UNIT_, only these units and the settings of the whole cluster are checked. The
-longest lease of all units counts in both cases, because fencing waits for it.
+longest lease of all units is used in both cases, because fencing waits for it.
 
 *--corosync-conf* _FILE_
 	Default: /etc/corosync/corosync.conf.
@@ -184,7 +187,7 @@ longest lease of all units counts in both cases, because fencing waits for it.
 	digest for each key.
 
 *--json*
-	For programs: see CONTROL.md in /usr/share/doc/vmtwin.
+	For programs: see /usr/share/doc/vmtwin/docs/reference/JSON.md.
 
 *--peer-facts* _FILE_
 	Compares this host with the other host's facts. -: reads them from standard input. Implies *--host*.
@@ -287,7 +290,7 @@ measure the disk, it creates a file without a name beside each store. That file 
 - The running vmtwind is the installed one.
 - The longest delays of this host and of corosync's network, as vmtwind has observed them in the last day or two, are short enough for
   *timing = fast*. This is a warning only if a unit has that.
-- No unit on either host still runs in a worker of commit 4d5b3be: see UPGRADING.md in /usr/share/doc/vmtwin.
+- No unit on either host still runs in a worker of release 0.1.0: see /usr/share/doc/vmtwin/docs/guide/UPGRADING.md.
 
 *Clock and services*
 
@@ -335,7 +338,8 @@ A domain also needs other things beside its disks:
 - Devices of the host: PCI, USB and other devices that are passed through, its TPM, serial devices, shared memory. There is a warning
   for each, because the other host must have the same.
 - What must exist on each host: bridges and other interfaces, libvirt's networks (active, and started at boot), the firmware and the
-  template of its NVRAM, the directory of a serial line's file, swtpm-tools for an emulated TPM.
+  template of its NVRAM, the directory of a serial line's file, swtpm-tools for an emulated TPM, enough huge pages, and the address and port
+  of its graphical console.
 
 If one of them is missing on this host and the VM cannot start without it, this is an error.
 
@@ -369,15 +373,14 @@ store, leases):
 
 These things are not checked:
 
-- whether a power device really switches the right host. Test it with *pcs stonith fence* _HOST_,
+- whether a power device really switches the right host. Test it with *vmtwin setup --test-fencing*,
 - rules in constraints and in sets of attributes and properties. They are reported, and a rule that switches fencing off at certain times
   is an error,
 - whether a constraint with sets really ties a VM to its mirror; location constraints with rsc-pattern,
 - standby until the next reboot,
 - the settings of *sbd*(8),
 - without *--peer-facts*: whether the other host's files are the same,
-- in a domain: USB devices, mediated devices and SCSI devices, what *qemu:commandline* names, huge pages, and the addresses of its
-  graphics,
+- in a domain: what *qemu:commandline* names,
 - what a libvirt network itself needs (the bridge to which it forwards).
 
 A packet filter is judged by what happens to packets that are sent from this host, so run *check* on both hosts. The speed of the
@@ -388,7 +391,8 @@ network is read from the interface, not measured.
 *vmtwin-config import* _USERCONFIG_ [_CLUSTER_] reads SafeKit's userconfig.xml. From cluster.xml it reads the hosts' names and
 addresses. It writes a unit file (*vmtwin-unit*(5)) to standard output, and does not change the two files.
 
-On standard error it reports what became of each setting. IMPORT.md in /usr/share/doc/vmtwin explains the report, and how to move a VM.
+On standard error it reports what became of each setting. /usr/share/doc/vmtwin/docs/guide/IMPORT.md explains the report, and how to move a
+VM.
 
 *--hosts* _A_,_B_
 	The two hosts' cluster node names, as *crm_node -l* lists them. Needed if there is no _CLUSTER_, or if it has more than two nodes.
@@ -413,7 +417,7 @@ A unit with *storage = drbd* (*vmtwin-unit*(5)) uses DRBD instead of vmtwin's mi
 *vmtwin-config generate drbd* [*--drbd* 8.4|9] [_UNIT_...] prints the unit's file for /etc/drbd.d. Without _UNIT_ it prints the files of all
 such units, one after the other. *--drbd* chooses the version of DRBD. Default: 8.4 with one ring, 9 with several.
 
-DRBD.md in /usr/share/doc/vmtwin says when to use DRBD, and how to set it up, verify it, remove it and recover from a split brain.
+/usr/share/doc/vmtwin/docs/guide/DRBD.md says when to use DRBD, and how to set it up, verify it, remove it and recover from a split brain.
 
 # EXIT CODES
 

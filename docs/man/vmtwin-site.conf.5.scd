@@ -9,12 +9,13 @@ vmtwin-site.conf - the two hosts of a site, and how they are fenced
 *vmtwin setup* writes /etc/vmtwin/site.conf, and keeps lines and comments that you add. The file must be the same on both hosts. It has the
 syntax of *vmtwin-unit*(5). After a change of the fence devices by hand, run *vmtwin-config apply --site*. *vmtwind*(8) does not read it.
 
-The keys from *cluster* on may also stand in unit files, and a site needs no such file then. If several files have a key, it must be the same
-there. *vmtwin setup* does not read *cluster* and the rings: they are for *vmtwin-config generate*.
+All keys except *hosts* and *timing* may be written in the unit files instead, and the site then does not need this file. If a key is in
+several files, it must have the same value in all of them. *vmtwin setup* does not read *cluster* and the rings; *vmtwin-config generate*
+uses them.
 
-If this file exists, *vmtwin-config*(8) gives each fence device a failure-timeout, so that one which has lost power is started again. With a
-*witness*, it puts *fence_vmtwin*(8) behind all other devices, and gives each of those one try of at most 20 s. A device's own values stay,
-such as pcmk_reboot_timeout=40s for a slow BMC.
+If this file exists, *vmtwin-config*(8) gives each fence device a failure-timeout, so that Pacemaker starts a device again that has failed
+because it lost power. With a *witness*, it puts *fence_vmtwin*(8) behind all other devices, as the last level, and limits each other device
+to one attempt of at most 20 s. Values that you have set for a device are kept, such as pcmk_reboot_timeout=40s for a slow BMC.
 
 # KEYS
 
@@ -56,8 +57,8 @@ such as pcmk_reboot_timeout=40s for a slow BMC.
 
 	An agent for management boards (fence_ipmilan, fence_idrac, fence_ilo and similar ones, fence_imm, fence_redfish) needs the
 	board's address, and each host needs a different one. If there is a pcmk_host_list or pcmk_host_map, the host must be in it.
-	Without a quorum device, and with this file or several units, the first host is fenced 2 s later (pcmk_delay_base),
-	unless an option of any device already sets a delay.
+	Without a quorum device, the two hosts could fence each other at the same moment. So if the site has this file or several units, the
+	fencing of the first host is delayed by 2 s (pcmk_delay_base), unless an option of any device already sets a delay.
 
 *fence2.*_HOST_
 	The same for a second device, used when the first one fails. Do not use it for the power strip of a second power supply: both

@@ -6,8 +6,8 @@ vmtwin-unit - configuration file of a mirrored virtual machine
 
 # DESCRIPTION
 
-/etc/vmtwin/units/_UNIT_.conf describes one unit. The file is the same on both hosts. *vmtwin create* writes it. APPLYING A
-CHANGE, below, says when an edit takes effect.
+/etc/vmtwin/units/_UNIT_.conf describes one unit. The file is the same on both hosts. *vmtwin protect* or *vmtwin create* writes it.
+APPLYING A CHANGE, below, says when an edit takes effect.
 
 Each line is _key_ = _value_, in UTF-8. Empty lines and lines starting with # are ignored. A comment may follow a value, with a space on
 both sides of the #. A value may be in quotes. This is necessary only for a path or name that contains such a # or that is itself in
@@ -15,7 +15,7 @@ quotes. If a key is unknown or repeated, or a value is out of range, the unit do
 A VM that is already running continues, and can be stopped and started on the other host.
 
 An older release refuses a file with a key or mode that it does not know, and a running VM may then be stopped. Upgrade both hosts before you
-use a new one. UPGRADING.md in /usr/share/doc/vmtwin lists them.
+use a new one. /usr/share/doc/vmtwin/docs/guide/UPGRADING.md lists them.
 
 The unit's name is also the name of the file. It has 1 to 63 characters from a-z, 0-9, '.', '\_' and '-', and starts with a letter or
 digit. For *vmtwin-config*(8) it must start with a letter.
@@ -35,8 +35,9 @@ The KEYS FOR THE CLUSTER
 	write corosync.conf and vmtwind.conf.
 
 All other keys
-	They apply when the unit starts. *pcs resource restart* _UNIT_-mirror-clone restarts it on both hosts, and *shuts the VM down* for
-	that. After a change of times, also run *vmtwin-config apply*, which adapts the cluster's timeouts.
+	They take effect on a host when the unit starts there. Run *vmtwin standby* and then *vmtwin unstandby*, for one host after the
+	other. The VM keeps running if it can move live. After a change of times, also run *vmtwin-config apply*, which adapts the cluster's
+	timeouts.
 
 # KEYS
 
@@ -57,13 +58,13 @@ All other keys
 	Flags set with *chattr* are not mirrored. A protected file (*+i*, *+a*), such as a base image, can be read but not written on the
 	host that has the flag. After a resynchronisation, only files that were the same on both hosts keep the flag.
 
-	libvirt stores the NVRAM of a VM with UEFI in another place. With the VM off, copy it into this directory and set the new path
-	in the domain: <nvram>DIRECTORY/UNIT\_VARS.fd</nvram>. *vmtwin-config check* reports it if this is missing.
+	The NVRAM of a VM with UEFI must be in this directory too. *vmtwin protect* and *adopt* put it there, and *vmtwin check* reports it
+	if it is elsewhere. For a unit that you make with *vmtwin create*, see /usr/share/doc/vmtwin/docs/guide/BY-HAND.md.
 
 	The state of an emulated TPM needs no setting. It is in _tpm/_ in this directory, so BitLocker finds its keys after a failover. While
 	the cluster runs the VM, this directory is mounted where libvirt looks for the state: /var/lib/libvirt/swtpm/_UUID_. A state that is
-	already there is copied into the unit at the VM's first start, if the unit has none. So start such a VM by the cluster only: with
-	*virsh start*, after the cluster has stopped it, it has this host's older state, or a new TPM.
+	already there is copied into the unit at the VM's first start, if the unit has none. So let only the cluster start such a VM. If you
+	start it with *virsh start*, it gets this host's older state, or a new TPM.
 
 	*virsh undefine* deletes that state, and with *--nvram* the NVRAM too. So _spare/_ in this directory has a copy of each, made a moment
 	after every change. A start restores a file that is missing or empty, and the log says so. If its copy is gone too, the VM is not
@@ -118,25 +119,25 @@ All other keys
 
 *lag\_max\_s*
 	Modes flush and async: how many seconds of the VM's writes may be missing after a failover. When the oldest write that the other host has not
-	confirmed is older, the VM waits. 1 to 20; more than half of *lease\_ms* counts as that half, so as 4 with *timing = fast*.
+	confirmed is older, the VM waits. The range is 1 to 20, but at most half of *lease\_ms* is used, which is 4 s with *timing = fast*.
 	Default: 5.
 
 	Write the same *lag\_max\_mib* and *lag\_max\_s* on both hosts.
 
 *compress*
-	auto: while the network is what writes or a resynchronisation wait for, they are compressed: by LZ4 below about 1.6 Gbit/s, by
+	auto: writes and resynchronisations are compressed while the network is the bottleneck: by LZ4 below about 1.6 Gbit/s, by
 	zstd below about 320 Mbit/s. Data that does not shrink is sent as it is. Writes of zeroes are sent without their bytes, on any
-	network. off: neither is done; see SECURITY.md in /usr/share/doc/vmtwin. The host that has the VM decides. Default: auto.
+	network. off: neither is done; see /usr/share/doc/vmtwin/docs/reference/SECURITY.md. The host that has the VM decides. Default: auto.
 
 *port*
 	TCP port of the unit's data link and of its live moves, on both hosts, 1 to 65535. Each unit needs its own port. Default: 7790.
 
 *timing*
 	fast: a takeover by *fence_vmtwin*(8) takes about a third of the time. It sets *lease_ms* to 8000, *link_timeout_ms* to
-	2000, *outdate_timeout_ms* to 3000, *token_ms* to 1000, and both timeouts of a quorum device to 2000. A key that has another
-	value than its default keeps it. Set it in all units, and only where hosts and network never stall for a second: *vmtwin check*
-	shows the delays. FENCING.md in /usr/share/doc/vmtwin has the steps for a running cluster. Default: normal;
-	*vmtwin protect* writes the value of *vmtwin-site.conf*(5).
+	2000, *outdate_timeout_ms* to 3000, *token_ms* to 1000, and both timeouts of a quorum device to 2000. If you have set one of these
+	keys to something other than its default, your value is kept. Set *timing* = fast in all units, and only where hosts and network
+	never stall for a second: *vmtwin check* shows the delays. /usr/share/doc/vmtwin/docs/guide/FENCING.md has the steps for a running
+	cluster. Default: normal; *vmtwin protect* writes the value of *vmtwin-site.conf*(5).
 
 *link_timeout_ms*
 	If nothing arrives on the data link for this time, the link counts as broken. 1000 to 60000. Default: 5000.
@@ -160,14 +161,14 @@ All other keys
 
 *resync_max_mbps*
 	Limit for a resynchronisation, in megabits per second. Example: 800 lets it read and compare 100 MB/s, and so send at most as
-	much. Only the file on the host that has the VM counts. A change also applies to a running resynchronisation; if the file has an
+	much. The value on the host that has the VM is used. A change also applies to a running resynchronisation; if the file has an
 	error, the log says so and the limit stays. The VM's own disk accesses go first in any case. 0 to 1000000. Default: 0, no limit.
 
 *undo*
 	Whether a host that is resynchronised keeps its older, consistent copy until the resynchronisation has ended. If the other host is
-	lost for good in the meantime, *vmtwin force-primary* _UNIT_ returns to that copy. auto: it is kept unless, or until, less than
-	2 GiB is free, or less than 5 % of a file system below 40 GiB. required: the resynchronisation waits for space instead.
-	off: none is kept. Default: auto, because a host whose images fill its disk could otherwise never catch up.
+	lost for good in the meantime, *vmtwin force-primary* _UNIT_ returns to that copy. auto: the copy is kept as long as 2 GiB are free,
+	or 5 % on a file system that is smaller than 40 GiB. required: the resynchronisation waits for space instead. off: none is kept.
+	Default: auto, because a host whose images fill its disk could otherwise never catch up.
 
 	On xfs, the two copies share their blocks (reflinks). On ext4, the old content is saved to an undo file before it is overwritten. So
 	the resynchronisation takes longer, and a return to the older copy has to write that content back. The older copy needs space only
@@ -176,7 +177,7 @@ All other keys
 	If reflinks fail, or take more than a minute, an undo file is used until the unit is started again on that host. Reflinks are slow if
 	an image is very fragmented or the disk is busy.
 
-	vmtwin is tested with ext4 and xfs only, and *vmtwin-config check* warns of other file systems. If you use btrfs all the same: it may
+	vmtwin is tested with ext4 and xfs only, and *vmtwin check* warns of other file systems. If you use btrfs all the same: it may
 	refuse reflinks of files from before it was mounted with nodatacow, so use *chattr +C* on the images' directory instead. If the VM's
 	directory was a subvolume, an undo file is not possible. Where reflinks fail there, auto keeps no older copy, and required makes the
 	resynchronisation wait and try again each minute.
@@ -239,7 +240,7 @@ one.
 With AppArmor, Debian's default, libvirt lets a VM open only its own disk images. To find the images below a snapshot, libvirt reads the
 image files. It may do that only in /var/lib/libvirt/images and a few other places. Therefore *vmtwin create* adds a rule for the unit's
 directory to /etc/apparmor.d/local/usr.lib.libvirt.virt-aa-helper, and *vmtwin destroy* removes it. If the rule is missing,
-*vmtwin-config check* prints it.
+*vmtwin check* prints it.
 
 With libvirt older than 12.1, *virsh blockcommit* fails ("Permission denied") if the VM was started after the snapshot was taken, for
 example by a takeover. Use *virsh blockpull* instead.
@@ -247,7 +248,7 @@ example by a takeover. Use *virsh blockpull* instead.
 # KEYS FOR THE CLUSTER
 
 *vmtwin-config*(8) creates the cluster's configuration from these keys. vmtwind reads only *start_after*, when the unit starts. The keys
-of *vmtwin-site.conf*(5), which describe the hosts, may stand in a unit file too.
+of *vmtwin-site.conf*(5), which describe the hosts, may be written in a unit file too.
 
 *prefer*
 	The host on which the VM should run when both hosts can run it. After a resynchronisation the VM moves back there, live if it can.
@@ -287,12 +288,12 @@ of *vmtwin-site.conf*(5), which describe the hosts, may stand in a unit file too
 	because libvirt does not distinguish them. Default: restart.
 
 *guest_check*, *guest_timeout*
-	How a guest is found that hangs while its QEMU runs. The VM is then restarted, which counts as a failure. Default: off.
+	How the cluster detects a guest that hangs while its QEMU runs. The VM is then restarted, which counts as a failure. Default: off.
 
 	agent: the cluster pings QEMU's guest agent every 10 seconds. The guest hangs if the agent is connected, but has not answered for
-	*guest_timeout* seconds (10 to 3600, default 120). An agent that is not connected is not judged, so a guest may boot, reboot and
-	install updates for any time, and one that hangs then is not found. Time does not count while the VM is paused, while the mirror
-	holds its writes, or while libvirt waits for another command of the agent. libvirt marks the domain as tainted by
+	*guest_timeout* seconds (10 to 3600, default 120). Nothing is checked while the agent is not connected. So a guest may take any time
+	to boot, reboot or install updates, but a hang during that time is not detected. The timer is stopped while the VM is paused, while
+	the mirror holds its writes, or while libvirt waits for another command of the agent. libvirt marks the domain as tainted by
 	"custom-ga-command", which has no effect.
 
 	watchdog: from its next start the VM gets a watchdog device (i6300esb), unless it has one. The saved definition stays as it is. A
@@ -304,13 +305,13 @@ of *vmtwin-site.conf*(5), which describe the hosts, may stand in a unit file too
 	at least one of them answers. If none answers on either host, the VM is stopped on both. A host that has not tried yet may run
 	the VM. Default: none.
 
-	*vmtwin-config apply* pings a new list first, and refuses it if nothing answers. The two hosts' own addresses do not count.
-	Words such as None or no, and malformed addresses such as 192.0.2.256 or ping:192.0.2.1, are refused.
+	*vmtwin-config apply* pings a new list first, and refuses it if nothing answers. The two hosts' own addresses are ignored. Words
+	such as None or no, and malformed addresses such as 192.0.2.256 or ping:192.0.2.1, are refused.
 
 *storage*
 	vmtwin: vmtwin's mirror. drbd: block replication by DRBD instead, with *drbd_device* (/dev/drbd0) and *drbd_disk* (the local
 	block device, the same on both hosts, at most 127 bytes). The VM's disk is then *drbd_device*, and *mode*, *port* and
-	*link_timeout_ms* apply to DRBD. See DRBD.md in /usr/share/doc/vmtwin. Default: vmtwin.
+	*link_timeout_ms* apply to DRBD. See /usr/share/doc/vmtwin/docs/guide/DRBD.md. Default: vmtwin.
 
 # EXAMPLE
 

@@ -14,7 +14,7 @@ them to the targets in *vmtwin-alert.conf*(5).
 It changes nothing in the cluster, and no VM depends on it. You may restart it at any time. Its log is in the journal:
 *journalctl -u vmtwin-watch*.
 
-MONITORING.md in /usr/share/doc/vmtwin lists the alarms. STATE.md describes the files.
+/usr/share/doc/vmtwin/docs/guide/MONITORING.md lists the alarms. /usr/share/doc/vmtwin/docs/reference/STATE.md describes the files.
 
 # FILES
 

@@ -51,15 +51,15 @@ and turns them back into ordinary VMs. Pacemaker starts and stops the VM, and de
 # CLUSTER AND FENCING
 
 *setup* [_HOST1_ _HOST2_]
-	Makes the cluster, its third vote and its fencing, adds what an existing cluster lacks, or lets a blank host join. Type it on both
-	hosts. On a terminal it asks for what the options leave open. It exits with 0 when this host's part is done. SETUP.md in
-	/usr/share/doc/vmtwin explains the choices.
+	Makes the cluster, its third vote and its fencing, adds what an existing cluster lacks, or joins a newly installed host to the
+	cluster. Type it on both hosts. On a terminal it asks for what the options leave open. It exits with 0 when this host's part is
+	done. /usr/share/doc/vmtwin/docs/guide/SETUP.md explains the choices.
 
 	*--quorum-device* _MACHINE_ | *--witness* _ADDRESS_ | *--bmc-alone*
 		The third vote: a machine with corosync-qnetd and ssh, an address that answers a ping, or none.
 
 	*--ssh-user* _NAME_
-		An account that may use sudo on that machine, or on the host that a blank one joins. Default: root.
+		An account that may use sudo on that machine, or on the remaining host when a new one joins. Default: root.
 
 	*--bmc* _HOST_=_ADDRESS_, *--bmc-user* _NAME_, *--bmc-password-file* [_HOST_=]_FILE_
 		A host's BMC, and the login there. The password is the file's first line.
@@ -68,31 +68,34 @@ and turns them back into ordinary VMs. Pacemaker starts and stops the VM, and de
 		The fence agent, and further options for it. An empty value removes an option. Default: fence_ipmilan with lanplus=1.
 
 	*--password-file* _FILE_
-		The password that the account hacluster gets. It is needed only while pcs cannot use both hosts.
+		The password that the account hacluster gets. It is needed only if pcs is not yet authenticated on both hosts.
 
 	*--cluster* _NAME_, *--ring* _ADDRESS_,_ADDRESS_
-		The name of a new cluster, and its networks before that of the hosts' names.
+		*--cluster* names a new cluster. *--ring* gives the two hosts' addresses in a further network, which is preferred to the
+		network of the hosts' names.
 
 	*--timing* fast|normal
 		See *vmtwin-unit*(5). Default: fast, or what an existing cluster has.
 
 	*--test-fencing*, *--no-test-fencing*
-		Reboots the other host by a fencing at the end, or does not offer that. No VM may run there.
+		*--test-fencing* ends the setup with a test that fences and reboots the other host. No VM may run there. With
+		*--no-test-fencing*, the test is not offered.
 
 	*--dry-run*, *--yes*
-		Only checks and prints the plan; or asks for nothing but passwords.
+		*--dry-run* only checks, and prints the plan. With *--yes*, the command asks for nothing but passwords.
 
 # JOBS
 
 These commands do a whole job, typed on either host, and wait until it is done. They show progress as a bar on a terminal, and as lines in
 a pipe. If one was interrupted, run it again: it first waits for a step that is still running. A job that needs the other host changes
-nothing if that is away, or has a release without these commands. OPERATIONS.md in /usr/share/doc/vmtwin has examples.
+nothing if that host is unreachable, or has a release without these commands. /usr/share/doc/vmtwin/docs/guide/OPERATIONS.md has examples.
 
 *protect* _VM_
 	Checks whether both hosts could run the VM, and whether the cluster would be safe. If not, it says why and changes nothing.
 	Otherwise it starts the networks of libvirt that the VM uses on both hosts and sets their autostart, creates the unit on the other
 	host, shuts the VM down, does what *adopt* and *vmtwin-config apply* do, and waits until both hosts are green. The guest has 20
-	minutes to shut down, and is never ended by force. If libvirt on this host has no VM of that name, the other host's is meant.
+	minutes to shut down, and is never ended by force. If libvirt on this host has no VM of that name, the command protects the other
+	host's VM.
 
 	*--all*
 		Every VM of this host, one after the other. One that fails does not stop the others.
@@ -109,13 +112,14 @@ nothing if that is away, or has a release without these commands. OPERATIONS.md 
 
 *start*, *stop*, *restart* _UNIT_
 	Set the *target-role* of the VM's resource, and wait. *start* also clears the VM's earlier failures. If nothing has changed for
-	30 seconds and Pacemaker has nothing left to do, the command fails with the reason that *status* shows. So it does if the
-	VM or a resynchronisation has begun anew ten times.
+	30 seconds and Pacemaker has nothing left to do, the command fails with the reason that *status* shows. It also fails if the VM's
+	start or a resynchronisation has been repeated ten times while it waits.
 
 *set* _UNIT_ _KEY_=_VALUE_...
-	Changes keys of *vmtwin-unit*(5) in the unit's file on both hosts, and runs *vmtwin-config apply*. Comments stay. _KEY_= takes the
-	key out, so that its default counts. The command says which keys do not count at once. It is refused if the two files would still
-	differ, and for the keys that say where the VM is: *directory*, *hosts*, *store*, *domain*, *port*, *storage* and those of DRBD.
+	Changes keys of *vmtwin-unit*(5) in the unit's file on both hosts, and runs *vmtwin-config apply*. Comments in the file are kept.
+	_KEY_= without a value removes the key, so that its default applies. The command says which changes do not take effect at once. It
+	is refused if the two files would still differ, and for the keys that say where the VM is: *directory*, *hosts*, *store*, *domain*,
+	*port*, *storage* and those of DRBD.
 
 	*--restart*
 		Proceed even if Pacemaker restarts or moves the VM for the change.
@@ -131,25 +135,30 @@ nothing if that is away, or has a release without these commands. OPERATIONS.md 
 *add-disk* _UNIT_ _SIZE_
 	Gives the running VM an empty qcow2 image in the unit's directory, on the bus of its first disk. _SIZE_ is a whole number with M, G
 	or T, up to 64T. If the disk cannot be plugged in, it is only added to the definition, and the command says so.
-	While the VM has such a disk of that size to which nothing was written, no other one is added.
+	If the command has already added a disk of this size, and the guest has not written to it yet, no second disk is added. So it is
+	safe to repeat an interrupted command.
 
 *import-disk* _UNIT_ _DISK_
 	Copies the disk, such as vdb, into the unit's directory while the VM runs, switches the VM to the copy, and enters it in the
-	definition with cache='none'. Of an overlay on one of the unit's images only the overlay is copied. No existing image is changed or
-	deleted. After Ctrl-C QEMU goes on copying, and the same command finishes the job. It is refused while another block job runs on
-	the disk, and for an image with internal snapshots. The running VM keeps the disk's old cache mode until *vmtwin restart*.
+	definition with cache='none'. If the disk is an overlay on one of the unit's images, only the overlay is copied. No existing image
+	is changed or deleted. After Ctrl-C QEMU goes on copying, and the same command finishes the job. It is refused while another block
+	job runs on the disk, and for an image with internal snapshots. The running VM keeps the disk's old cache mode until *vmtwin
+	restart*.
 
 *shutdown* --site
-	For a UPS. Puts both hosts into a standby that ends when they are off, asks all their guests to shut down, also those that are no
-	units, and powers both hosts off. Nothing has to be typed when they are on again. Ctrl-C does not take it back. If the other host
-	is not in the cluster, or the cluster does not run, only this host is shut down. Other nodes of the cluster stay on.
+	Shuts the whole site down, for example when a UPS runs out. It puts both hosts into a standby that ends when they are off, asks all
+	their guests to shut down, also those that vmtwin does not protect, and powers both hosts off. Nothing has to be typed when they are
+	on again. Ctrl-C does not cancel the shutdown. If the other host is not in the cluster, or the cluster does not run, only this host
+	is shut down. Other nodes of the cluster stay on.
 
 	*--within* _TIME_
-		From 1min to 24h. Default: 5min. The guests get that time less one minute, but at least half of it, and are then ended by
-		force. Ten seconds before the end a host that is still on is powered off without waiting for its services.
+		The time after which both hosts must be off, from 1min to 24h. Default: 5min. Guests that still run one minute before the
+		end are switched off by force. If _TIME_ is shorter than two minutes, that happens after half of it. Ten seconds before the
+		end a host that is still on is powered off without waiting for its services.
 
 *check*
-	The same as *vmtwin-config check*, with its options and exit codes.
+	Checks the cluster's timeouts and fencing, this host and the network. *vmtwin-config*(8) describes the checks, the options and the
+	exit codes, which differ from those below. *vmtwin-config check* is another name for this command.
 
 # COMMANDS
 
@@ -199,8 +208,8 @@ nothing if that is away, or has a release without these commands. OPERATIONS.md 
 	Makes a unit from an existing libvirt VM. Run it on the host that has the VM, while the VM is shut down. The command first
 	prints its plan: which images it moves into the VM's own directory, what it changes in the definition (paths, *cache='none'*,
 	NVRAM), that it switches autostart off, and the unit file. Files on the same file system are moved by a rename, so this takes no
-	time and no space. Other files and the state of an emulated TPM are copied, and the old file is kept. *protect* does the rest
-	afterwards; the command also prints the steps by hand.
+	time and no space. Other files and the state of an emulated TPM are copied, and the old file is kept. Afterwards, run *protect* to
+	finish the job, or follow the steps that the command prints.
 
 	If a step fails, the earlier steps are undone. If the command is killed, run it again to finish. Until then one of two things is
 	true. Either the VM still belongs to libvirt and its data is untouched, but its autostart may be off. Or the VM already belongs
@@ -247,9 +256,10 @@ nothing if that is away, or has a release without these commands. OPERATIONS.md 
 	*--watch*
 		Shows the state every 2 seconds, until Ctrl-C. With *--json* each update is one line.
 
-	Green on both hosts means that the VM would survive the loss of either one with all its data. A host that could not run the VM is
-	orange and "not ready": it lacks a bridge or a secret, a disk is outside of the unit, fencing does not work, or the cluster would
-	not start the VM there. The cause and the command that helps follow. READINESS.md in /usr/share/doc/vmtwin lists what is judged.
+	Green on both hosts means that the VM would survive the loss of either one with all its data, except for the last writes that the
+	modes flush and async allow to be lost. A host that could not run the VM is orange and "not ready": it lacks a bridge or a secret, a
+	disk is outside of the unit, fencing does not work, or the cluster would not start the VM there. The cause and the command that
+	helps follow. /usr/share/doc/vmtwin/docs/reference/READINESS.md lists what is judged.
 
 	The column VM shows whether the VM runs. If the VM should run but does not, its host is red. The reason and the command that
 	helps follow. While the cluster stops the VM, the time that its guest has left is shown.
@@ -257,7 +267,7 @@ nothing if that is away, or has a release without these commands. OPERATIONS.md 
 	A line below the table names the keys in which the hosts' unit files differ. That changes no colour.
 
 *status* [_UNIT_] *--nagios*
-	One line with performance data, as a plug-in of Nagios, Icinga and the like. Any account may run it. The exit code is 0 if all
+	Prints one line with performance data, as a plug-in of Nagios, Icinga and the like. Any account may run it. The exit code is 0 if all
 	units are green; 1 if one is orange, space runs out or alerts cannot be sent; 2 if one is red or vmtwind does not answer; 3 if there is no such unit,
 	the state is old, or the usage is wrong.
 
@@ -267,7 +277,7 @@ nothing if that is away, or has a release without these commands. OPERATIONS.md 
 
 *alert --test*
 	Sends a test message to each target of *vmtwin-alert.conf*(5), and one heartbeat, in the same way as real ones. It fails if one
-	could not be sent, or if nobody would be told.
+	could not be sent, or if no target is configured.
 
 *on* _HOST_ _COMMAND_ _UNIT_ [*--yes*]
 	Runs *explain*, *verify*, *force-primary* or *discard-fork* on _HOST_, through the cluster. The last two need *--yes*, and no
@@ -279,13 +289,13 @@ nothing if that is away, or has a release without these commands. OPERATIONS.md 
 	Then it shows whether this host's data may be used, why, which rule decides it, and since when. It also shows what would change
 	this, and what *force-primary* on this host would lose. The facts behind the answer follow. If the unit or its VM does not run, the
 	command also shows why the cluster does not start it (disabled, banned, no quorum, no fencing, a failed start, a resource that it
-	is tied to), and the command that helps. *--json* is for programs: see CONTROL.md in /usr/share/doc/vmtwin.
+	is tied to), and the command that helps. *--json* is for programs: see /usr/share/doc/vmtwin/docs/reference/JSON.md.
 
 *log* _UNIT_
 	Prints what happened to the unit and its VM on both hosts: starts, stops, crashes and restarts with their reasons, each change of
 	readiness, and after a failover whether anything was lost. Each line has its time in UTC and its host. The order is by time, so the
-	hosts' clocks should agree. It prints the last 50 lines, or the number given with *-n*; of the other host at most 256 KiB. With
-	*-f* it waits for new lines. If the other host does not answer, the command says so and prints this host's lines.
+	hosts' clocks should agree. It prints the last 50 lines, or the number given with *-n*. At most 256 KiB are fetched from the other
+	host. With *-f* it waits for new lines. If the other host does not answer, the command says so and prints this host's lines.
 
 	*--local*
 		Only this host's lines, as time and text.
@@ -296,8 +306,8 @@ nothing if that is away, or has a release without these commands. OPERATIONS.md 
 *move* _UNIT_ [_HOST_]
 	Moves the VM to _HOST_. Default: the other host. Its guest keeps running if that is possible; *status* says beforehand if not, and
 	why. Otherwise it is shut down and started. A live move that fails, or that Ctrl-C cancels, leaves the guest running where it was.
-	The command returns when the VM runs there. Resources that are in a group with the VM, or colocated with it, go along. MOVES.md in
-	/usr/share/doc/vmtwin has the details.
+	The command returns when the VM runs there. Resources that are in a group with the VM, or colocated with it, go along.
+	/usr/share/doc/vmtwin/docs/guide/MOVES.md has the details.
 
 	The move is refused, and nothing is changed, if that host's copy is not up to date, if that host lacks something that the VM needs,
 	if a disk is not mirrored, if the cluster would not start the VM there, or if another VM or process has a file of the unit open. If
@@ -317,16 +327,17 @@ nothing if that is away, or has a release without these commands. OPERATIONS.md 
 
 *mode* _UNIT_ sync|semi|flush|async
 	Changes when a write of the VM is acknowledged (*vmtwin-unit*(5), *mode*). The command writes the mode into the unit's file on
-	this host; *set* changes both. While the files differ, the stricter of the two modes counts. No restart is needed. To leave mode flush or async, the command waits
-	until the other host has received everything. *vmtwin status* shows a mode other than sync while both hosts use it; while
-	they are apart, it shows what the host's own file says. In modes flush and async it also shows how far the other host is behind, if that is
-	a second or more, and after a failover how much may be missing.
+	this host; *set* changes both. While the files differ, the stricter of the two modes is used. No restart is needed. To leave mode
+	flush or async, the command waits until the other host has received everything. *vmtwin status* shows a mode other than sync while
+	both hosts use it; while they are apart, it shows what the host's own file says. In modes flush and async it also shows how far the
+	other host is behind, if that is a second or more, and after a failover how much may be missing.
 
 *verify* _UNIT_
 	Compares the names, attributes and content of both copies while the VM runs. Run it on the host that has the VM. It names each
-	file and range that differs. Writes in flight cause no false alarm: what differs is compared again at one point of the stream,
-	and only that counts. Times of files are not compared. A resynchronisation looks only at what was written, so it does not find what
-	a failing disk has changed: run this command now and then, or switch on the timer below.
+	file and range that differs. Writes in flight cause no false alarm: a range that differs is compared again when both hosts have
+	applied exactly the same writes, and is reported only if it still differs. Times of files are not compared. A resynchronisation
+	looks only at what was written, so it does not find what a failing disk has changed: run this command now and then, or switch on the
+	timer below.
 
 	The VM's reads and writes come first: while there are any, the comparison pauses most of the time. Progress is shown on a
 	terminal. To stop it, press Ctrl-C. If the other host or the link fails meanwhile, only the comparison ends, with exit code 1.
@@ -348,8 +359,8 @@ nothing if that is away, or has a release without these commands. OPERATIONS.md 
 	Ranges that this host cannot read are only reported.
 
 	*--repair*
-		Has no effect, except on a worker of version 0.1.0, which repairs only with this option. See UPGRADING.md in
-		/usr/share/doc/vmtwin.
+		Has no effect, except on a worker of a release before 0.2.0, which repairs only with this option. See
+		/usr/share/doc/vmtwin/docs/guide/UPGRADING.md.
 
 	*--json*
 		For programs.
@@ -396,9 +407,10 @@ nothing if that is away, or has a release without these commands. OPERATIONS.md 
 
 *lost* _HOST_
 	Goes on without _HOST_, which you know to be off. The command shows what each VM would lose, and asks you to type the host's
-	name. Without a terminal it is refused unless *--yes* is given. *--dry-run* only shows. It then confirms the fencing to
-	Pacemaker, gives this host quorum, does what *force-primary* does for each unit that needs it, and waits until the VMs run. That
-	includes units with failover = manual. A fencing that Pacemaker has begun is waited for. The command can be repeated.
+	name. Without a terminal it is refused unless *--yes* is given. With *--dry-run* it stops after showing that. Otherwise it confirms
+	the fencing to Pacemaker, gives this host quorum, does what *force-primary* does for each unit that needs it, and waits until the
+	VMs run. That includes units with failover = manual. If Pacemaker has already begun a fencing, the command waits for its end. The
+	command can be repeated.
 
 	It is refused while _HOST_ is a member of the cluster, has a data link, or answers a ping, ssh or pcsd at one of its cluster
 	addresses. It is also refused if the quorum device answers but withholds its vote, and without quorum if a third node is missing
@@ -419,7 +431,7 @@ nothing if that is away, or has a release without these commands. OPERATIONS.md 
 	that the copies can be compared; this host may run the VM already.
 
 *force-start* _UNIT_
-	Lets the VM start although the other host alone has the newest data of a disk, or although the state of its TPM or its NVRAM is
+	Lets the VM start although only the other host has the newest data of a disk, or although the state of its TPM or its NVRAM is
 	lost. Run it on the host that is PRIM or ALONE. It lists what is missing, and asks you to type the unit's name. Without a terminal
 	it is refused unless *--yes* is given. It is also refused if nothing is missing, or if the unit has no image of any disk.
 
@@ -520,15 +532,21 @@ nothing if that is away, or has a release without these commands. OPERATIONS.md 
 
 # EXAMPLES
 
-Create the unit vm1, on both hosts:
+Make the cluster and its fencing, on both hosts:
 
-	vmtwin create vm1 --directory /var/lib/libvirt/images/vm1 --hosts host1,host2 --good-host host1
+	vmtwin setup host1 host2
 
-Create its resources in the cluster, on one host:
+Mirror the VM vm1, look at its state, and move it to the other host:
 
-	vmtwin-config apply
+	vmtwin protect vm1++
+vmtwin status++
+vmtwin move vm1
 
-BY-HAND.md in /usr/share/doc/vmtwin has the *pcs* commands that do the same.
+Let only the guest's flushes wait for the other host:
+
+	vmtwin set vm1 mode=flush
+
+/usr/share/doc/vmtwin/docs/guide/BY-HAND.md shows the single steps of *setup* and *protect*.
 
 # DECISIONS
 
@@ -588,14 +606,14 @@ write.
 
 	vmtwin lost _HOST_
 
-Its single steps are *pcs stonith confirm* _HOST_, *pcs quorum unblock* and *vmtwin force-primary* _UNIT_. If a quorum device is away too,
-corosync counts only this host's vote, until the other host is back or corosync is restarted.
+The command does the work of *pcs stonith confirm* _HOST_, *pcs quorum unblock* and *vmtwin force-primary* _UNIT_. If a quorum device is
+away too, corosync counts only this host's vote, until the other host is back or corosync is restarted.
 
 If this host was being resynchronised when the other one was lost, *vmtwin status* shows whether it has kept an older copy, and how old
 that is. *force-primary* returns to it. Without an older copy, the VM will probably not start from this host's data.
-If the older copy is damaged or cannot be read, *force-primary* fails and says what to do. Damage changes no file.
+If the older copy is damaged or cannot be read, *force-primary* fails and says what to do. If it finds damage, it changes no file.
 
-To put a new machine in the place of the lost host, follow REPLACE-HOST.md in /usr/share/doc/vmtwin.
+To put a new machine in the place of the lost host, follow /usr/share/doc/vmtwin/docs/guide/REPLACE-HOST.md.
 
 If the other host returns later, the two copies are compared. If the other host did not continue in the meantime, it copies what it
 missed. If it did, a fork is reported.
@@ -618,4 +636,5 @@ _PARENT_/.vmtwin/_UNIT_.fork-_DATE_-_TIME_/
 
 *vmtwind*(8), *vmtwin-config*(8), *vmtwin-unit*(5), *vmtwin-site.conf*(5), *vmtwin-alert.conf*(5), *pcs*(8), *crm_mon*(8)
 
-TROUBLESHOOTING.md and GLOSSARY.md in /usr/share/doc/vmtwin.
+The index of the manual is /usr/share/doc/vmtwin/docs/README.md. If something is wrong, begin with
+/usr/share/doc/vmtwin/docs/guide/TROUBLESHOOTING.md.

@@ -14,17 +14,19 @@ vmtwind - daemon of vmtwin, one on each host
 *vmtwind* connects a host's units with the cluster. It watches membership, quorum and fencing. It starts one worker process for each
 unit that Pacemaker starts, and passes the workers' messages to the other host. It answers the agents and *vmtwin*(8). It also publishes
 promotion scores and the node attribute vmtwin-_UNIT_, which *crm_mon -A* shows. While a host is
-resynchronised, its attribute vmtwin.resync-_UNIT_ has the progress: "40%, ETA 12 min, 4.0 of 10.0 GiB, 8.5 MiB/s". Each
-change makes Pacemaker schedule anew, so it is renewed only at each 10 % or after 5 minutes; *vmtwin status* is up to the second.
-While the other host is a second or more behind (modes flush and async), vmtwin.lag-_UNIT_ says how far: 1s, 2s, 4s and so on.
+resynchronised, its attribute vmtwin.resync-_UNIT_ has the progress: "40%, ETA 12 min, 4.0 of 10.0 GiB, 8.5 MiB/s". Each change of an
+attribute makes Pacemaker run its scheduler, so the progress is updated only every 10 % or every 5 minutes. *vmtwin status* shows the
+current value. While the other host is a second or more behind (modes flush and async), vmtwin.lag-_UNIT_ says how far: 1s, 2s, 4s and so
+on.
 
-Its helper *vmtwin-errands* does what *vmtwin protect*, *unprotect* and *set* on either host ask of this one, and logs each request.
+Its helper *vmtwin-errands* carries out the steps that commands on either host need on this one, and logs each request. It serves *vmtwin
+protect*, *unprotect*, *set*, *move*, *shutdown*, *log*, *on*, *support*, *setup* and the commands for disks.
 
 Its helper *vmtwin-ready* judges all the time whether this host could run each unit's VM. If not, the host is orange, in *vmtwin status*
 and in the node attribute. That changes no score.
 
 Pacemaker does nothing else while one of its actions is under way. If a host is lost during that time, vmtwind requests the fencing itself,
-and cuts a slow start or stop short if another VM is down because of it. FENCING.md in /usr/share/doc/vmtwin has the rules.
+and cuts a slow start or stop short if another VM is down because of it. /usr/share/doc/vmtwin/docs/guide/FENCING.md has the rules.
 
 systemd starts it (vmtwind.service). It waits for corosync as long as necessary. It does not start any VM by itself. If it ends, the
 workers continue to serve their VMs, and connect to the next *vmtwind*. So you can restart or upgrade it while VMs run.
@@ -48,7 +50,8 @@ in *vmtwin-unit*(5)). Otherwise, the time without *vmtwind* decides what happens
 	other host.
 
 When *vmtwind* is back, it takes the workers over, and the hosts are mirrored again. The entry in *crm_mon* may stay, and has no
-effect. Do not remove it with a plain *pcs resource cleanup*, which can restart the VM: see TROUBLESHOOTING.md in /usr/share/doc/vmtwin.
+effect. Do not remove it with a plain *pcs resource cleanup*, which can restart the VM: see
+/usr/share/doc/vmtwin/docs/guide/TROUBLESHOOTING.md.
 
 Only starting and promoting a unit need *vmtwind*. These actions wait for it within their time limit and then fail. Pacemaker tries the
 other host, and tries this one again after the resource's failure-timeout (10 minutes, as *vmtwin-config apply* sets it).
@@ -68,18 +71,18 @@ pcs property set maintenance-mode=false
 The VM stays where it is and is mirrored, as described above. Keep the data link up. If it is down for nine tenths of _lease_ms_, the VM
 is ended, and starts again with the cluster.
 
-This does not work while a unit still runs in a worker of commit 4d5b3be. *vmtwin-config check* warns of that, and UPGRADING.md in
-/usr/share/doc/vmtwin explains it.
+This does not work while a unit still runs in a worker of release 0.1.0. *vmtwin check* warns of that, and
+/usr/share/doc/vmtwin/docs/guide/UPGRADING.md explains it.
 
 After *pcs cluster start* the two copies are compared. Keep both hosts running until *vmtwin status* shows SECOND green. Before that,
 the secondary cannot take over, and the primary may be unable to continue alone.
 
 # REBOOT, SHUTDOWN AND RESTARTS
 
-When a host reboots or is switched off, Pacemaker shuts its VMs down first, and the other host starts them. Until Pacemaker has ended,
-systemd keeps everything running that Pacemaker needs for that: *vmtwind*, libvirt and the VMs' processes. This order is set by drop-ins
-for resource-agents-deps.target and virt-guest-shutdown.target. In maintenance mode Pacemaker does not shut its VMs down. Then
-libvirt-guests.service does it, if it is enabled.
+When a host reboots or is switched off, Pacemaker first moves its VMs to the other host: live if they can, otherwise by a shutdown and a
+start. Until Pacemaker has ended, systemd keeps everything running that Pacemaker needs for that: *vmtwind*, libvirt and the VMs' processes.
+This order is set by drop-ins for resource-agents-deps.target and virt-guest-shutdown.target. In maintenance mode Pacemaker leaves the VMs
+alone. Then libvirt-guests.service shuts them down, if it is enabled.
 
 The order applies only to a shutdown of the host. You can restart services in any order, and several at once, as in
 *systemctl restart pacemaker libvirtd vmtwind*. Outside maintenance mode, the host's VMs move to the other host when you stop or restart

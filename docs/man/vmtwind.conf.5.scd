@@ -28,9 +28,9 @@ witness:
 
 They would answer even on a host that is cut off.
 
-*vmtwin setup --witness* writes that key. The file should be the same on both hosts. Each line is _key_ = _value_, in UTF-8. Empty lines and lines starting with # are ignored.
-Errors are logged and shown by *vmtwin status*; the witness then counts as unreachable. After a change restart vmtwind, on one host
-after the other: *systemctl restart vmtwind*.
+*vmtwin setup --witness* writes the key *witness* for you. The file should be the same on both hosts. Each line is _key_ = _value_, in
+UTF-8. Empty lines and lines starting with # are ignored. Errors are logged and shown by *vmtwin status*; the witness then counts as
+unreachable. After a change restart vmtwind, on one host after the other: *systemctl restart vmtwind*.
 
 # KEYS
 
@@ -67,16 +67,16 @@ after the other: *systemctl restart vmtwind*.
 	lease. Default: 10.
 
 *start_alone_after_s*
-	Without a third vote, a host that boots has no quorum before it has seen the other one. It stops waiting after this number of
-	seconds, 10 to 1800, if it went on alone in every unit before, knows of no fork, and reaches its witnesses if it has any.
-	Pacemaker then fences the other host, which may reset it or switch it on, and starts the VMs. *never*: it waits for that host, or
-	for *vmtwin lost*. Default: 180.
+	Without a third vote, a host that boots has no quorum until it has seen the other one. This key says after how many seconds it stops
+	waiting, 10 to 1800. It stops waiting only if it was ALONE in every unit before it went down, knows of no fork, and reaches its
+	witnesses if it has any. Pacemaker then fences the other host, which may reset it or switch it on, and starts the VMs. With *never*,
+	the host waits for the other one, or for *vmtwin lost*. Default: 180.
 
 	A host that is switched off within an hour of such a start, without a shutdown, does not start alone again, so two hosts cannot
 	keep fencing each other. The file /var/lib/vmtwin/started-alone records that, until the hosts meet.
 
-	A host cannot know that the other one was forced while it was off. If it then boots alone, it starts from its own data, which
-	makes a fork. Both branches are kept.
+	If you run *vmtwin lost* or *force-primary* on the other host while this one is off, this host cannot know that. If it then boots
+	without reaching the other one, it starts the VMs from its own data, which makes a fork. Both branches are kept.
 
 # EXAMPLE
 
