@@ -101,8 +101,8 @@ static int find_out(const struct rd_site *site, struct work *w, struct vt_fail *
 				     .unit = site->unit,
 				     .units = site->units,
 				     .named = site->units};
-	w->cib_text = pacemaker_ask_cib();
-	w->now = w->cib_text ? pacemaker_ask() : NULL;
+	w->cib_text = pacemaker_ask_cib(PACEMAKER_PATIENT_MS, NULL);
+	w->now = w->cib_text ? pacemaker_ask(PACEMAKER_PATIENT_MS, NULL) : NULL;
 	if (!w->now || !w->now->coordinator)
 		return vt_fail(fail, -EHOSTDOWN, "Pacemaker on %s does not answer, or is starting",
 			       site->self);
@@ -147,10 +147,10 @@ static void judge_pair(const struct rd_site *site, const struct work *w, unsigne
 	    .twin_trouble = w->twin.text,
 	    .twin_ms = w->twin_ms,
 	};
-	struct pacemaker_view *then =
+	struct forecast *plan =
 	    forecast_make(w->cib_text, w->now,
-			  &(struct forecast_event){.host = c.self, .failed = c.peer});
-	c.then = then;
+			  &(struct forecast_event){.host = c.self, .failed = c.peer}, NULL);
+	c.then = plan ? &plan->then : NULL;
 	count_votes(&w->corosync, &c);
 	rd_check_survival(&c, &survival);
 	for (unsigned i = first; i < site->units; i++) {
@@ -159,7 +159,7 @@ static void judge_pair(const struct rd_site *site, const struct work *w, unsigne
 		out[i] = survival;
 		rd_check_place(&c, &site->unit[i], &out[i]);
 	}
-	free(then);
+	free(plan);
 }
 
 bool rd_judge_cluster(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail)

@@ -102,7 +102,7 @@ int setup_start_cluster(struct setup *s)
 
 int setup_both_are_online(struct setup *s)
 {
-	struct pacemaker_view *view = pacemaker_ask();
+	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, NULL);
 	int online = 0;
 	for (unsigned i = 0; view && view->coordinator && i < view->nodes; i++) {
 		const struct pacemaker_node *n = &view->node[i];
@@ -187,7 +187,7 @@ int setup_preview(struct setup *s)
 
 static int devices_run(struct setup *s)
 {
-	struct pacemaker_view *view = pacemaker_ask();
+	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, NULL);
 	int rc =
 	    view ? 0 : vt_fail(&s->fail, -EAGAIN, "Pacemaker does not answer; see `pcs status`");
 	bool serving = view && !view->maintenance;

@@ -26,7 +26,7 @@ int setup_read_corosync(struct setup *s)
 /* A cluster that is stopped has its resources on the disk. */
 static int read_cib(struct setup *s)
 {
-	char *text = pacemaker_ask_cib();
+	char *text = pacemaker_ask_cib(PACEMAKER_PATIENT_MS, NULL);
 	s->running = text;
 	if (!text && !(text = malloc(CF_CIB_BYTES_MAX)))
 		return setup_fail(s, "out of memory");

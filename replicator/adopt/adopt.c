@@ -47,7 +47,8 @@ static int read_args(const struct vt_command *cmd, int argc, char **argv, struct
 /* The two nodes of the cluster, if it has two. */
 static int find_hosts(struct args *a, struct vt_fail *fail)
 {
-	struct pacemaker_view *view = a->hosts[0] ? NULL : pacemaker_ask();
+	struct pacemaker_view *view =
+	    a->hosts[0] ? NULL : pacemaker_ask(PACEMAKER_PATIENT_MS, NULL);
 	if (view && view->nodes == 2)
 		snprintf(a->hosts, sizeof a->hosts, "%.255s %.255s", view->node[0].name,
 			 view->node[1].name);

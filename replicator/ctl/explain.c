@@ -178,7 +178,7 @@ static int tell_answer(FILE *out, const struct vt_command *cmd, const char *unit
 	if (refused != 0 && refused != -ENOENT)
 		return vt_command_error(cmd, EX_NO_ANSWER, "%s: %s", unit,
 					text ? text : DAEMON_NO_REASON);
-	struct pacemaker_view *view = pacemaker_ask();
+	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_GLANCE_MS, NULL);
 	int rc = EX_DONE;
 	if (refused == -ENOENT) {
 		rc = tell_not_started(out, cmd, view, unit, text);

@@ -29,7 +29,7 @@ static int look(struct lost *l)
 	int rc = sv_look_at_mirrors(&l->look, "", &fail);
 	if (rc < 0)
 		return vt_command_error(&ctl_lost, ask_exit_code(rc), "%s", fail.text);
-	struct pacemaker_view *view = pacemaker_ask();
+	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, NULL);
 	l->answers = view != NULL;
 	l->coordinator = view && view->coordinator;
 	if (view)

@@ -124,11 +124,11 @@ static int check_ready(const struct move *m, const struct vt_kv *status, int to)
 static int would_run(const struct move *m, const char *cib, const struct pacemaker_view *view)
 {
 	const struct forecast_event event = {.host = m->to,
-					     .promote = m->clone,
-					     .start = m->with_vm ? m->vm : NULL};
-	struct pacemaker_view *then = cib ? forecast_make(cib, view, &event) : NULL;
-	int runs = then ? forecast_runs_on(then, m->vm, m->to) : -1;
-	free(then);
+					     .promote = ARGV(m->clone),
+					     .start = m->with_vm ? ARGV(m->vm) : NULL};
+	struct forecast *plan = cib ? forecast_make(cib, view, &event, NULL) : NULL;
+	int runs = plan ? forecast_runs_on(&plan->then, m->vm, m->to) : -1;
+	free(plan);
 	return runs;
 }
 
@@ -136,7 +136,8 @@ static int would_run(const struct move *m, const char *cib, const struct pacemak
 static int check_cluster(struct move *m, struct pacemaker_view *view)
 {
 	struct vm_cause cause;
-	char *cib = pacemaker_ask_cib(), text[sizeof cause.text + PACEMAKER_NAME_MAX + 64];
+	char *cib = pacemaker_ask_cib(PACEMAKER_PATIENT_MS, NULL),
+	     text[sizeof cause.text + PACEMAKER_NAME_MAX + 64];
 	m->with_vm = would_run(m, cib, view) == 0;
 	bool stuck = m->with_vm && would_run(m, cib, view) == 0;
 	if (stuck)
@@ -266,7 +267,7 @@ struct watch {
 static void look(const struct move *m, struct watch *w)
 {
 	char now[sizeof w->shown];
-	struct pacemaker_view *view = pacemaker_ask();
+	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, NULL);
 	if (view)
 		vm_judge(view, m->unit, m->domain, &w->v);
 	bool off = strcmp(w->v.word, "off") == 0;
@@ -280,7 +281,7 @@ static void look(const struct move *m, struct watch *w)
 			w->unpromoted = !r->promoted;
 	}
 	if (view && off && w->idle % IDLE_LOOKS == 0) {
-		char *cib = pacemaker_ask_cib();
+		char *cib = pacemaker_ask_cib(PACEMAKER_PATIENT_MS, NULL);
 		w->given_up = w->given_up || would_run(m, cib, view) == 0;
 		free(cib);
 	}
@@ -414,7 +415,7 @@ static int move(struct move *m, const char *wish)
 			   : ask_status(m, &status, &fail);
 	if (rc != 0)
 		return vt_command_error(m->cmd, ask_exit_code(rc), "%s: %s", m->unit, fail.text);
-	struct pacemaker_view *view = pacemaker_ask();
+	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, NULL);
 	if (!view)
 		return refuse(m, "Pacemaker does not answer on this host", "pcs cluster start");
 	rc = prepare(m, &status, view, wish);

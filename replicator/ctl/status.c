@@ -55,7 +55,8 @@ static int look(const struct vt_command *cmd, const char *unit, bool json)
 			show_without(&seen, unit, json);
 		return rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER;
 	}
-	struct pacemaker_view *view = seen.list.count > 0 ? pacemaker_ask() : NULL;
+	struct pacemaker_view *view =
+	    seen.list.count > 0 ? pacemaker_ask(PACEMAKER_GLANCE_MS, NULL) : NULL;
 	sv_look_at_vms(&seen, view);
 	free(view);
 	return show(cmd, unit, &seen.list, json);

@@ -22,7 +22,6 @@
 #define SAID_MAX (256u << 10)
 #define LINE_MAX_BYTES 8192
 #define STARTING_LOOKS 60
-#define ASK_TRIES 3 /* Pacemaker answers late while it is busy */
 
 int job_fail(const struct job *job, const char *fmt, ...)
 {
@@ -74,9 +73,7 @@ void job_if_interrupted(const char *text)
 
 bool job_look(struct job *job)
 {
-	struct pacemaker_view *view = NULL;
-	for (int i = 0; i < ASK_TRIES && !view; i++)
-		view = pacemaker_ask();
+	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, NULL);
 	if (!view)
 		return false;
 	free(job->view);

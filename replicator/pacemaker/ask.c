@@ -5,58 +5,67 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/os/spawn.h"
 #include "base/text/xml.h"
 #include "domain/qemu_proc.h"
 
-#define CRM_MON "/usr/sbin/crm_mon"
-#define CIBADMIN "/usr/sbin/cibadmin"
-#define ANSWER_MS 3000
-#define ANSWER_MAX (2u << 20)
-#define CIB_MAX (8u << 20)
+static char *ask(const char *const *argv, int limit_ms, struct vt_fail *fail)
+{
+	char *text = NULL;
+	pacemaker_run(&(struct pacemaker_call){.argv = argv, .limit_ms = limit_ms, .output = &text},
+		      fail);
+	return text;
+}
 
 /* They can only be the reason why a VM is off, and cost a second question. */
-static void add_ties(struct pacemaker_view *v)
+static void add_ties(struct pacemaker_view *v, int limit_ms)
 {
 	bool off = false;
 	for (const struct pacemaker_resource *r = v->resource; r < v->resource + v->resources; r++)
 		off = off || (r->kind == PACEMAKER_VM && !r->node[0] && !r->disabled);
-	char *cib = off ? pacemaker_ask_cib() : NULL;
+	char *cib = off ? pacemaker_ask_cib(limit_ms, NULL) : NULL;
 	if (cib)
 		pacemaker_parse_ties(v, cib);
 	free(cib);
 }
 
-struct pacemaker_view *pacemaker_ask(void)
+struct pacemaker_view *pacemaker_ask(int limit_ms, struct vt_fail *fail)
 {
-	char *const argv[] = {(char *)CRM_MON, (char *)"-1", (char *)"--inactive",
-			      (char *)"--output-as=xml", NULL};
-	char *text = malloc(ANSWER_MAX);
-	struct pacemaker_view *v = calloc(1, sizeof *v);
-	bool known = text && v && vt_run(argv, ANSWER_MS, text, ANSWER_MAX) == 0 &&
-		     pacemaker_parse(v, text) == 0;
+	char *text = ask(ARGV(CRM_MON, "-1", "--inactive", "--output-as=xml"), limit_ms, fail);
+	if (!text)
+		return NULL;
+	struct pacemaker_view *v = malloc(sizeof *v);
+	int rc = v ? pacemaker_parse(v, text) : -ENOMEM;
 	free(text);
-	if (!known) {
+	if (rc < 0) {
+		vt_fail(fail, rc, "the answer of crm_mon can't be read: %s", strerror(-rc));
 		free(v);
 		return NULL;
 	}
-	add_ties(v);
+	add_ties(v, limit_ms);
 	return v;
 }
 
-char *pacemaker_ask_cib(void)
+char *pacemaker_ask_cib(int limit_ms, struct vt_fail *fail)
 {
-	char *const argv[] = {(char *)CIBADMIN, (char *)"--query", NULL};
-	char *text = malloc(CIB_MAX);
-	if (text && vt_run(argv, ANSWER_MS, text, CIB_MAX) == 0)
-		return text;
+	return ask(ARGV(CIBADMIN, "--query"), limit_ms, fail);
+}
+
+int pacemaker_ask_name(char *name, size_t cap, int limit_ms, struct vt_fail *fail)
+{
+	char *text = NULL;
+	const struct pacemaker_call call = {.argv = ARGV(CRM_NODE, "--name"),
+					    .limit_ms = limit_ms,
+					    .output = &text};
+	int rc = pacemaker_run(&call, fail);
+	if (text)
+		snprintf(name, cap, "%.*s", (int)strcspn(text, "\n"), text);
 	free(text);
-	return NULL;
+	return rc;
 }
 
 bool pacemaker_ask_tied(const char *rsc, char host[PACEMAKER_NAME_MAX])
 {
-	char id[PACEMAKER_NAME_MAX + 16], *cib = pacemaker_ask_cib();
+	char id[PACEMAKER_NAME_MAX + 16], *cib = pacemaker_ask_cib(PACEMAKER_GLANCE_MS, NULL);
 	xmlDoc *doc = cib ? vt_xml_read(cib) : NULL;
 	const xmlNode *all =
 	    vt_xml_child(vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "configuration"),
@@ -81,7 +90,7 @@ bool vm_judge_alone(const char *state, const char *domain, struct vm_verdict *ou
 	if (pid != 0)
 		return pid > 0;
 	/* It may only have been slow to answer, and is starting the VM. */
-	struct pacemaker_view *late = pacemaker_ask();
+	struct pacemaker_view *late = pacemaker_ask(PACEMAKER_GLANCE_MS, NULL);
 	if (late) {
 		free(late);
 		return false;

@@ -1,15 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Asks Pacemaker on this host about the cluster. */
+/* Asks Pacemaker on this host about the cluster. tools.h has the limits and the failures. */
 #ifndef VMTWIN_PACEMAKER_ASK_H
 #define VMTWIN_PACEMAKER_ASK_H
 
+#include "pacemaker/tools.h"
 #include "pacemaker/view.h"
 #include "pacemaker/verdict.h"
 
-/* What it says, to be freed; NULL: it does not answer within 3 s, or does not run. */
-struct pacemaker_view *pacemaker_ask(void);
-/* The whole CIB as text, to be freed; NULL: the same. */
-char *pacemaker_ask_cib(void);
+/* What it says, to be freed. NULL: fail has the code. */
+struct pacemaker_view *pacemaker_ask(int limit_ms, struct vt_fail *fail);
+/* The same for the whole CIB as text. */
+char *pacemaker_ask_cib(int limit_ms, struct vt_fail *fail);
+/* This host's name in the cluster. */
+int pacemaker_ask_name(char *name, size_t cap, int limit_ms, struct vt_fail *fail);
 /* A move by pcs or crm has left a constraint that ties the resource to this host. False: there is
  * none, or it can't be asked. */
 bool pacemaker_ask_tied(const char *rsc, char host[PACEMAKER_NAME_MAX]);

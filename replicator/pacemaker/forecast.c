@@ -2,16 +2,13 @@
 #include "pacemaker/forecast.h"
 
 #include <stdlib.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "base/os/spawn.h"
-#include "base/text/xml.h"
+#include "pacemaker/file.h"
+#include "pacemaker/tools.h"
 
-#define CRM_SIMULATE "/usr/sbin/crm_simulate"
 #define ENV "/usr/bin/env"
-#define ANSWER_MS 20000
 
 static void set(xmlNode *n, const char *name, const char *value)
 {
@@ -74,7 +71,7 @@ static void move(xmlNode *constraints, const char *rsc, const char *role, const 
 }
 
 /* What --node-fail does. With that option, Pacemaker 3.0.0 leaves the result out of its XML. */
-static void fail(xmlNode *node)
+static void fail_node(xmlNode *node)
 {
 	if (!node) /* it has never joined, so nothing runs there */
 		return;
@@ -89,57 +86,58 @@ static void change(xmlNode *cib, const struct pacemaker_view *now, const struct 
 	xmlNode *status = vt_xml_child(cib, "status"), *node = child_with(status, "uname", e->host),
 		*constraints = vt_xml_child(vt_xml_child(cib, "configuration"), "constraints");
 	if (e->failed)
-		fail(child_with(status, "uname", e->failed));
+		fail_node(child_with(status, "uname", e->failed));
 	for (const struct pacemaker_resource *r = now->resource; r < now->resource + now->resources;
 	     r++)
 		if (r->kind == PACEMAKER_MIRROR)
 			give_score(node, r->id);
 	/* Pacemaker takes the role's old name with every schema. */
-	if (e->promote)
-		move(constraints, e->promote, "Master", e->host);
-	if (e->start)
-		move(constraints, e->start, "Started", e->host);
+	for (const char *const *clone = e->promote; clone && *clone; clone++)
+		move(constraints, *clone, "Master", e->host);
+	for (const char *const *rsc = e->start; rsc && *rsc; rsc++)
+		move(constraints, *rsc, "Started", e->host);
 }
 
-/* The CIB has passwords: it is passed in memory, and the simulator's own copy is kept in /run. */
-static bool simulate(xmlDoc *doc, char *answer)
+/* The simulator makes a copy of the CIB, which is kept off the disk once vmtwind has run. */
+static char *simulate(const xmlDoc *cib)
 {
 	static const char shadow[] = "CIB_shadow_dir=" VT_RUN_DIR;
-	char path[64];
-	int fd = memfd_create("cib", MFD_CLOEXEC);
-	snprintf(path, sizeof path, "/proc/%d/fd/%d", (int)getpid(), fd);
-	const char *const argv[] =
-	    {ENV, shadow, CRM_SIMULATE, "--simulate", "--output-as=xml", "--xml-file", path, NULL};
-	bool done = fd >= 0 && xmlSaveFile(path, doc) > 0 &&
-		    vt_run((char *const *)argv, ANSWER_MS, answer, VT_XML_MAX) == 0;
-	if (fd >= 0)
-		close(fd);
-	return done;
+	struct pacemaker_file file;
+	char *answer = NULL;
+	if (pacemaker_file_open(&file, cib, NULL) < 0)
+		return NULL;
+	const char *const *argv =
+	    ARGV(ENV, shadow, CRM_SIMULATE, "--run", "--output-as=xml", "--xml-file", file.path);
+	const struct pacemaker_call call = {.argv = access(VT_RUN_DIR, W_OK) == 0 ? argv : argv + 2,
+					    .limit_ms = PACEMAKER_PATIENT_MS,
+					    .output = &answer};
+	pacemaker_run(&call, NULL);
+	close(file.fd);
+	return answer;
 }
 
-struct pacemaker_view *forecast_make(const char *cib, const struct pacemaker_view *now,
-				     const struct forecast_event *e)
+struct forecast *forecast_of(const xmlDoc *cib, struct vt_fail *fail)
+{
+	char *answer = simulate(cib);
+	struct forecast *f = answer ? malloc(sizeof *f) : NULL;
+	bool known = f && forecast_parse(f, answer) == 0;
+	free(answer);
+	if (known)
+		return f;
+	free(f);
+	vt_fail(fail, -EIO,
+		"it is unknown what Pacemaker would do, because crm_simulate gave no plan; to see "
+		"why, run `crm_simulate --live-check --simulate`");
+	return NULL;
+}
+
+struct forecast *forecast_make(const char *cib, const struct pacemaker_view *now,
+			       const struct forecast_event *e, struct vt_fail *fail)
 {
 	xmlDoc *doc = vt_xml_read(cib);
-	char *answer = malloc(VT_XML_MAX);
-	struct pacemaker_view *then = malloc(sizeof *then);
 	if (doc)
 		change(xmlDocGetRootElement(doc), now, e);
-	if (!doc || !answer || !then || !simulate(doc, answer) ||
-	    pacemaker_parse_forecast(then, answer) != 0) {
-		free(then);
-		then = NULL;
-	}
-	free(answer);
+	struct forecast *f = forecast_of(doc, fail);
 	xmlFreeDoc(doc);
-	return then;
-}
-
-bool forecast_runs_on(const struct pacemaker_view *then, const char *rsc, const char *host)
-{
-	for (const struct pacemaker_resource *r = then->resource;
-	     r < then->resource + then->resources; r++)
-		if (strcmp(r->id, rsc) == 0 && strcmp(r->node, host) == 0 && !r->failed)
-			return true;
-	return false;
+	return f;
 }

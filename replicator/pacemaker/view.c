@@ -2,6 +2,7 @@
 #include "pacemaker/view.h"
 
 #include <errno.h>
+#include <stddef.h>
 #include <stdlib.h>
 #include <time.h>
 
@@ -70,6 +71,7 @@ static void read_resource(struct pacemaker_view *v, const xmlNode *n, const char
 	if (is_true(n, "orphaned") || v->resources == PACEMAKER_RESOURCES_MAX)
 		return;
 	struct pacemaker_resource *o = &v->resource[v->resources++];
+	*o = (struct pacemaker_resource){.kind = kind};
 	COPY(o->id, n, "id");
 	vt_xml_copy(o->clone, sizeof o->clone, clone);
 	if (vt_xml_is(n->parent, "group"))
@@ -81,7 +83,6 @@ static void read_resource(struct pacemaker_view *v, const xmlNode *n, const char
 	/* A start or stop under way is shown in place of the role, and the resource as active. */
 	bool changing = strcmp(role, "Starting") == 0 || strcmp(role, "Stopping") == 0;
 	COPY(o->pending, n, changing ? "role" : "pending");
-	o->kind = kind;
 	o->promoted = strcmp(role, "Promoted") == 0 || strcmp(role, "Master") == 0;
 	o->disabled = strcmp(target, "Stopped") == 0;
 	o->managed = is_true(n, "managed");
@@ -209,6 +210,7 @@ static void read_failures(struct pacemaker_view *v, const xmlNode *failures, con
 		if (!vt_xml_is(n, "failure"))
 			continue;
 		struct pacemaker_failure *f = &v->failure[v->failures++];
+		*f = (struct pacemaker_failure){0};
 		long code = strtol(vt_xml_attr(n, "exitcode"), NULL, 10);
 		read_key(f, vt_xml_attr(n, "op_key"));
 		COPY(f->node, n, "node");
@@ -236,16 +238,22 @@ static void read_bans(struct pacemaker_view *v, const xmlNode *bans)
 	}
 }
 
+void pacemaker_read_resources(struct pacemaker_view *v, const xmlNode *status)
+{
+	/* The long lists take no memory beyond what is used of them. */
+	memset(v, 0, offsetof(struct pacemaker_view, resource));
+	read_resources(v, vt_xml_child(status, "resources"), "", 0);
+}
+
 int pacemaker_parse(struct pacemaker_view *v, const char *xml)
 {
-	memset(v, 0, sizeof *v);
 	xmlDoc *doc = vt_xml_read(xml);
 	const xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL;
 	const xmlNode *summary = vt_xml_child(root, "summary");
+	pacemaker_read_resources(v, summary ? root : NULL);
 	if (summary) {
 		read_summary(v, summary);
 		read_nodes(v, vt_xml_child(root, "nodes"));
-		read_resources(v, vt_xml_child(root, "resources"), "", 0);
 		read_history(v, vt_xml_child(root, "node_history"));
 		read_failures(v, vt_xml_child(root, "failures"),
 			      vt_xml_child(root, "node_history"));
@@ -253,17 +261,6 @@ int pacemaker_parse(struct pacemaker_view *v, const char *xml)
 	}
 	xmlFreeDoc(doc);
 	return summary ? 0 : -EBADMSG;
-}
-
-int pacemaker_parse_forecast(struct pacemaker_view *v, const char *xml)
-{
-	memset(v, 0, sizeof *v);
-	xmlDoc *doc = vt_xml_read(xml);
-	const xmlNode *then =
-	    vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "revised_cluster_status");
-	read_resources(v, vt_xml_child(then, "resources"), "", 0);
-	xmlFreeDoc(doc);
-	return then ? 0 : -EBADMSG;
 }
 
 static bool is_infinite(const char *score)

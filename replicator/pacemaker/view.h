@@ -4,14 +4,16 @@
 #ifndef VMTWIN_PACEMAKER_VIEW_H
 #define VMTWIN_PACEMAKER_VIEW_H
 
+#include <libxml/tree.h>
 #include <stdbool.h>
 
 #define PACEMAKER_NAME_MAX 256
 #define PACEMAKER_NODES_MAX 16
-#define PACEMAKER_RESOURCES_MAX 768 /* a unit has up to five instances */
-#define PACEMAKER_FAILURES_MAX 128
-#define PACEMAKER_BANS_MAX 128
-#define PACEMAKER_TIES_MAX 512
+/* Eight of each for each of 128 units. A unit has a VM, two mirrors and a ping on each node. */
+#define PACEMAKER_RESOURCES_MAX 1024
+#define PACEMAKER_FAILURES_MAX 1024
+#define PACEMAKER_BANS_MAX 1024
+#define PACEMAKER_TIES_MAX 1024
 
 struct pacemaker_node {
 	char name[PACEMAKER_NAME_MAX];
@@ -69,8 +71,8 @@ struct pacemaker_view {
 /* 0; -EBADMSG: that is no such answer, or one that says that the cluster can't be asked. Large: v
  * belongs on the heap. */
 int pacemaker_parse(struct pacemaker_view *v, const char *xml);
-/* The same of `crm_simulate --simulate`: the resources as they would be afterwards. */
-int pacemaker_parse_forecast(struct pacemaker_view *v, const char *xml);
+/* Makes v a view of nothing but the <resources> in that element, which may be NULL. */
+void pacemaker_read_resources(struct pacemaker_view *v, const xmlNode *status);
 /* Adds the ties of a CIB's mandatory constraints. Those of groups are there already. */
 void pacemaker_parse_ties(struct pacemaker_view *v, const char *cib);
 /* NULL: the cluster has no such node. */

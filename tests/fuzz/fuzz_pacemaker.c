@@ -2,6 +2,7 @@
 /* What crm_mon says of a cluster, and what is made of it for people: any bytes. */
 #include "tests/fuzz/fuzz.h"
 
+#include "pacemaker/forecast.h"
 #include "pacemaker/verdict.h"
 
 #define ENDS(text) require(memchr(text, '\0', sizeof(text)) != NULL)
@@ -37,12 +38,13 @@ static void check_verdict(const struct vm_verdict *v)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	static struct pacemaker_view v;
+	static struct forecast forecast;
 	static struct vm_verdict verdict;
 	struct vm_cause cause;
 	char *text = text_of(data, size);
-	int rc = pacemaker_parse_forecast(&v, text);
+	int rc = forecast_parse(&forecast, text);
 	require(rc == 0 || rc == -EBADMSG);
-	check_view(&v);
+	check_view(&forecast.then);
 	rc = pacemaker_parse(&v, text);
 	pacemaker_parse_ties(&v, text);
 	free(text);

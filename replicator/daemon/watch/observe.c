@@ -116,7 +116,7 @@ static void ask_pacemaker(struct watch *w)
 {
 	struct wa_observer *o = &w->observer;
 	uint64_t begun_ns = vt_boottime_ns();
-	struct pacemaker_view *view = pacemaker_ask();
+	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_GLANCE_MS, NULL);
 	o->view_misses = view ? 0 : o->view_misses + 1;
 	if (o->view_misses != 1) {
 		free(o->view);

@@ -4,6 +4,7 @@
 
 #include <stdio.h>
 
+#include "base/text/xml.h"
 #include "crm-config/ready/cluster.h"
 
 #define ON(host) "managed='true' active='true'><node name='" host "'/></resource>"
@@ -39,7 +40,11 @@ static void runs(const char *resources, const char *more, const char *vm_then)
 		 "<r><revised_cluster_status><resources>" VM
 		 "%s</resources></revised_cluster_status></r>",
 		 vm_then);
-	assert_int_equal(pacemaker_parse_forecast(&then, xml), 0);
+	xmlDoc *doc = vt_xml_read(xml);
+	assert_non_null(doc);
+	pacemaker_read_resources(&then,
+				 vt_xml_child(xmlDocGetRootElement(doc), "revised_cluster_status"));
+	xmlFreeDoc(doc);
 }
 
 static int well(void **state)

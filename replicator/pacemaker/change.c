@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "pacemaker/change.h"
+
+#include <stdio.h>
+
+#include "pacemaker/forecast.h"
+
+static int order_within(int limit_ms, const char *const *argv, struct vt_fail *fail)
+{
+	return pacemaker_run(&(struct pacemaker_call){.argv = argv, .limit_ms = limit_ms}, fail);
+}
+
+static int order(const char *const *argv, struct vt_fail *fail)
+{
+	return order_within(PACEMAKER_PATIENT_MS, argv, fail);
+}
+
+int pacemaker_enable(const char *rsc, bool enabled, struct vt_fail *fail)
+{
+	return order(ARGV(CRM_RESOURCE, "--resource", rsc, "--meta", "--set-parameter",
+			  "target-role", "--parameter-value", enabled ? "Started" : "Stopped"),
+		     fail);
+}
+
+int pacemaker_cleanup(const char *rsc, struct vt_fail *fail)
+{
+	return order(ARGV(CRM_RESOURCE, "--cleanup", "--resource", rsc), fail);
+}
+
+int pacemaker_move(const char *rsc, bool promoted, const char *host, const char *lifetime,
+		   struct vt_fail *fail)
+{
+	if (promoted)
+		return order(ARGV(CRM_RESOURCE, "--resource", rsc, "--node", host, "--move",
+				  "--promoted", "--lifetime", lifetime),
+			     fail);
+	return order(ARGV(CRM_RESOURCE, "--resource", rsc, "--node", host, "--move", "--lifetime",
+			  lifetime),
+		     fail);
+}
+
+int pacemaker_ban(const char *rsc, const char *host, struct vt_fail *fail)
+{
+	return order(ARGV(CRM_RESOURCE, "--resource", rsc, "--ban", "--node", host), fail);
+}
+
+int pacemaker_clear(const char *rsc, const char *host, struct vt_fail *fail)
+{
+	return order(ARGV(CRM_RESOURCE, "--resource", rsc, "--node", host, "--clear"), fail);
+}
+
+int pacemaker_allow_promotion(const char *mirror, const char *host, bool allowed,
+			      struct vt_fail *fail)
+{
+	char promotion[PACEMAKER_NAME_MAX + 16];
+	snprintf(promotion, sizeof promotion, "--promotion=%s", mirror);
+	return order(ARGV(CRM_ATTRIBUTE, "--quiet", promotion, "--lifetime=reboot", "--node", host,
+			  allowed ? "--update=" FORECAST_SCORE : "--delete"),
+		     fail);
+}
+
+int pacemaker_standby(const char *host, const char *lifetime, bool on, struct vt_fail *fail)
+{
+	return order(ARGV(CRM_ATTRIBUTE, "--node", host, "--name", "standby", "--lifetime",
+			  lifetime, on ? "--update=on" : "--delete"),
+		     fail);
+}
+
+int pacemaker_standby_together(const char *const *hosts, int limit_ms, struct vt_fail *fail)
+{
+	int rc = 0;
+	order_within(limit_ms,
+		     ARGV(ATTRD_UPDATER, "--name", "standby", "--update-delay", "--delay", "2"),
+		     NULL);
+	for (; *hosts; hosts++) {
+		int one = order_within(limit_ms,
+				       ARGV(ATTRD_UPDATER, "--name", "standby", "--update", "on",
+					    "--node", *hosts),
+				       fail);
+		rc = one < 0 ? one : rc;
+	}
+	return rc;
+}
+
+int pacemaker_wait_idle(int limit_s, struct vt_fail *fail)
+{
+	char limit[16];
+	snprintf(limit, sizeof limit, "%d", limit_s);
+	return order_within(limit_s * 1000 + PACEMAKER_PATIENT_MS,
+			    ARGV(CRM_RESOURCE, "--wait", "--timeout", limit), fail);
+}
