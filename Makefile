@@ -53,7 +53,7 @@ LIB := $(BUILD)/libvmtwin.a
 # For tests: the programs without their main(), and what unit tests share.
 TEST_LIB := $(BUILD)/libvmtwin-tests.a
 # Those that only other programs run.
-HELPERS := $(addprefix vmtwin-,worker fencewatch witness vmdown ready errands adopt jobs setup watch alert)
+HELPERS := $(addprefix vmtwin-,worker fencewatch witness vmdown ready errands setup watch alert)
 PROGRAMS := $(addprefix $(BUILD)/,vmtwind vmtwin vmtwin-config fence_vmtwin ra/mirror ra/vm $(HELPERS))
 UNIT_TESTS := $(patsubst %.c,$(BUILD)/%,$(UNIT_SRC))
 TOOLS := $(patsubst tests/tools/%.c,$(BUILD)/tests/%,$(wildcard tests/tools/*.c))
@@ -104,9 +104,7 @@ $(BUILD)/vmtwin-vmdown: $(call objects_in,replicator/daemon/vmdown)
 $(BUILD)/vmtwin-errands: $(call objects_in,replicator/daemon/errands)
 $(BUILD)/vmtwin-watch: $(call objects_in,replicator/daemon/watch)
 $(BUILD)/vmtwin-alert: $(call objects_in,replicator/alert)
-$(BUILD)/vmtwin-jobs: $(call objects_in,replicator/jobs)
 $(BUILD)/vmtwin: $(call objects_in,replicator/ctl)
-$(BUILD)/vmtwin-adopt: $(call objects_in,replicator/adopt)
 $(BUILD)/vmtwin-config: $(call objects_in,crm-config)
 $(BUILD)/vmtwin-setup: $(call objects_in,crm-config/setup)
 $(BUILD)/vmtwin-ready: $(call objects_in,crm-config/ready)
@@ -140,6 +138,8 @@ install: all
 		$(DESTDIR)$(PREFIX)/lib/ocf/resource.d/vmtwin $(DESTDIR)/etc/vmtwin/units
 	install -m 755 $(BUILD)/vmtwind $(BUILD)/vmtwin $(BUILD)/vmtwin-config $(BUILD)/fence_vmtwin $(DESTDIR)$(PREFIX)/sbin/
 	install -m 755 $(HELPERS:%=$(BUILD)/%) packaging/may-remove $(DESTDIR)$(PREFIX)/libexec/vmtwin/
+# Programs of an older release that still run during an upgrade start it by this name.
+	ln -sf ../../sbin/vmtwin $(DESTDIR)$(PREFIX)/libexec/vmtwin/vmtwin-jobs
 	install -d $(DESTDIR)$(UNITDIR) $(DESTDIR)$(COMPLETIONS)
 	install -m 644 $(SERVICES:%=packaging/%) $(DESTDIR)$(UNITDIR)/
 	install -D -m 644 packaging/sysusers.conf $(DESTDIR)$(PREFIX)/lib/sysusers.d/vmtwin.conf
@@ -154,7 +154,7 @@ install: all
 uninstall:
 	$(if $(DESTDIR),,@packaging/may-remove)
 	rm -f $(addprefix $(DESTDIR)$(PREFIX)/,sbin/vmtwind sbin/vmtwin sbin/vmtwin-config sbin/fence_vmtwin \
-		$(HELPERS:%=libexec/vmtwin/%) libexec/vmtwin/may-remove lib/ocf/resource.d/vmtwin/mirror lib/ocf/resource.d/vmtwin/vm) \
+		$(HELPERS:%=libexec/vmtwin/%) libexec/vmtwin/vmtwin-jobs libexec/vmtwin/may-remove lib/ocf/resource.d/vmtwin/mirror lib/ocf/resource.d/vmtwin/vm) \
 		$(DESTDIR)/etc/needrestart/conf.d/vmtwin.conf $(DESTDIR)/etc/logrotate.d/vmtwin $(SERVICES:%=$(DESTDIR)$(UNITDIR)/%) $(DESTDIR)$(COMPLETIONS)/vmtwin $(DESTDIR)$(COMPLETIONS)/vmtwin-config \
 		$(addprefix $(DESTDIR)$(PREFIX)/lib/systemd/system/,$(SYSTEMD_FILES)) $(DESTDIR)$(PREFIX)/lib/sysusers.d/vmtwin.conf
 	rm -rf $(DESTDIR)$(PREFIX)/share/vmtwin $(DESTDIR)$(PREFIX)/share/cockpit/vmtwin
@@ -178,7 +178,7 @@ check-packages: $(BUILD)/vmtwin $(BUILD)/vmtwin-config
 .PHONY: check-unit check-ocf check-ocf-images
 check-unit: $(UNIT_TESTS)
 	@tests/unit/run $(UNIT_TESTS)
-OCF_NEEDS := $(BUILD)/vmtwin $(BUILD)/vmtwin-adopt $(BUILD)/ra/mirror $(BUILD)/ra/vm $(BUILD)/fence_vmtwin $(BUILD)/tests/ctl-standin $(BUILD)/tests/slow-shutdown.so
+OCF_NEEDS := $(BUILD)/vmtwin $(BUILD)/ra/mirror $(BUILD)/ra/vm $(BUILD)/fence_vmtwin $(BUILD)/tests/ctl-standin $(BUILD)/tests/slow-shutdown.so
 .PHONY: ocf-needs
 ocf-needs: $(OCF_NEEDS)
 $(BUILD)/tests/slow-shutdown.so: ocf-tester/slow-shutdown.c
@@ -230,7 +230,7 @@ fuzz:
 MAN := $(patsubst docs/man/%.scd,$(BUILD)/man/%,$(wildcard docs/man/*.scd)) \
 	$(patsubst $(BUILD)/ra/%,$(BUILD)/man/ocf_vmtwin_%.7,$(filter $(BUILD)/ra/%,$(PROGRAMS)))
 .PHONY: check-ctl check-config check-plan check-import man install-man uninstall-man
-check-ctl: $(BUILD)/vmtwin $(BUILD)/vmtwin-setup $(BUILD)/vmtwin-alert $(BUILD)/vmtwin-watch $(BUILD)/vmtwin-config $(BUILD)/vmtwin-jobs $(BUILD)/vmtwind $(BUILD)/vmtwin-worker $(BUILD)/fence_vmtwin $(BUILD)/ra/mirror $(BUILD)/tests/ctl-replay $(BUILD)/tests/ctl-call $(BUILD)/tests/resync-begins
+check-ctl: $(BUILD)/vmtwin $(BUILD)/vmtwin-setup $(BUILD)/vmtwin-alert $(BUILD)/vmtwin-watch $(BUILD)/vmtwin-config $(BUILD)/vmtwind $(BUILD)/vmtwin-worker $(BUILD)/fence_vmtwin $(BUILD)/ra/mirror $(BUILD)/tests/ctl-replay $(BUILD)/tests/ctl-call $(BUILD)/tests/resync-begins
 	tests/ctl/run.sh $(BUILD)
 check-config: $(BUILD)/vmtwin-config
 	tests/config/run.sh $(abspath $(BUILD))

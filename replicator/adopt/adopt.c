@@ -27,21 +27,18 @@ struct args {
 	bool dry_run;
 };
 
-static int read_args(const struct vt_command *cmd, int argc, char **argv, struct args *a)
+static void read_args(const struct vt_call *call, struct args *a)
 {
-	const char *hosts = "";
-	const struct vt_option_into options[] = {{"dry-run", NULL, &a->dry_run},
-						 {"directory", &a->directory, NULL},
-						 {"hosts", &hosts, NULL},
-						 {"unit", &a->unit, NULL},
-						 {"port", &a->port, NULL},
-						 {"host", &a->host, NULL},
-						 {"unit-dir", &a->unit_dir, NULL},
-						 {"plan-into", &a->plan_into, &a->dry_run},
-						 {0}};
-	int c = vt_options(cmd, argc, argv, options);
+	a->dry_run = vt_given(call, "dry-run");
+	a->directory = vt_value(call, "directory", NULL);
+	const char *hosts = vt_value(call, "hosts", "");
+	a->unit = vt_value(call, "unit", NULL);
+	a->port = vt_value(call, "port", NULL);
+	a->host = vt_value(call, "host", NULL);
+	a->unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
+	a->plan_into = vt_value(call, "plan-into", NULL);
+	a->dry_run |= a->plan_into != NULL;
 	snprintf(a->hosts, sizeof a->hosts, "%s", hosts);
-	return c;
 }
 
 /* The two nodes of the cluster, if it has two. */
@@ -216,30 +213,23 @@ static int adopt(struct adopt *a, struct args *g, const char *host, struct vt_fa
 	return rc;
 }
 
-static int run_adopt(const struct vt_command *cmd, int argc, char **argv)
+int adopt_command(const struct vt_call *call)
 {
-	struct args g = {.unit_dir = VT_UNIT_DIR};
+	struct args g = {0};
 	struct vt_fail fail = {0};
 	struct utsname names;
-	int c = read_args(cmd, argc, argv, &g);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	g.domain = command_one_argument(cmd, argc, argv, 0);
-	if (!g.domain)
-		return EX_BAD_USAGE;
+	read_args(call, &g);
+	g.domain = call->argument[0];
 	if (!g.unit)
 		g.unit = g.domain;
 	if (!vt_unit_name_ok(g.unit))
-		return vt_command_error(cmd, EX_BAD_USAGE,
+		return vt_command_error(call->cmd, EX_BAD_USAGE,
 					"'%s' can't be a unit's name (small letters, digits, '.', "
 					"'_', '-'); name it with --unit; nothing was changed",
 					g.unit);
-	if (geteuid() != 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: run this as root; nothing was changed",
-					g.domain);
 	struct adopt *a = calloc(1, sizeof *a);
 	if (!a)
-		return vt_command_error(cmd, EX_FAILED, "out of memory");
+		return vt_command_error(call->cmd, EX_FAILED, "out of memory");
 	a->job = (struct create_job){.unit_dir = g.unit_dir, .good = true, .adopting = true};
 	a->vm.only_planned = g.plan_into != NULL;
 	uname(&names);
@@ -247,33 +237,30 @@ static int run_adopt(const struct vt_command *cmd, int argc, char **argv)
 	int rc = adopt(a, &g, g.host ? g.host : names.nodename, &fail);
 	ad_plan_free(a);
 	free(a);
-	return rc < 0 ? vt_command_error(cmd, EX_FAILED, "%s: %s", g.domain, fail.text) : EX_DONE;
+	return rc < 0 ? vt_command_error(call->cmd, EX_FAILED, "%s: %s", g.domain, fail.text)
+		      : EX_DONE;
 }
 
-const struct vt_command adopt_command = {
-    .name = "adopt",
-    .summary = "make a unit of a VM that libvirt knows",
-    .help = "Usage: vmtwin adopt VM [--dry-run] [--hosts A,B] [--directory DIR] [--unit NAME]\n"
-	    "                         [--port N] [--host NAME]\n\n"
-	    "On the host that has the VM, while it is shut down. Prints what it will do; moves the "
-	    "VM's images\n"
-	    "into a directory of their own, changes the definition, switches autostart off, makes "
-	    "the unit,\n"
-	    "and prints the command for the other host. If a step fails, the earlier ones are "
-	    "taken back.\n"
-	    "Interrupted, it can be repeated.\n\n"
-	    "  --dry-run         print the plan, change nothing\n"
-	    "  --hosts A,B       the two hosts' cluster node names (default: the cluster's, if it "
-	    "has two)\n"
-	    "  --directory DIR   the VM's directory (default: named after the unit, beside the "
-	    "first image)\n"
-	    "  --unit NAME       the unit's name (default: the VM's)\n"
-	    "  --port N          TCP port of the mirror (default: the first free one from 7790)\n"
-	    "  --host NAME       which of the two this host is (default: its host name)\n"
-	    "  --plan-into DIR   for vmtwin protect: like --dry-run, also while the VM runs; saves "
-	    "the\n"
-	    "                    unit file and the new definition in DIR\n"
-	    "  --unit-dir DIR    where unit files are (default: " VT_UNIT_DIR ")\n\n"
-	    "Exit codes: 0 adopted, 1 refused or failed, 64 usage.\n",
-    .run = run_adopt,
-};
+const char adopt_help[] =
+    "Usage: vmtwin adopt VM [--dry-run] [--hosts A,B] [--directory DIR] [--unit NAME]\n"
+    "                         [--port N] [--host NAME]\n\n"
+    "On the host that has the VM, while it is shut down. Prints what it will do; moves the "
+    "VM's images\n"
+    "into a directory of their own, changes the definition, switches autostart off, makes "
+    "the unit,\n"
+    "and prints the command for the other host. If a step fails, the earlier ones are "
+    "taken back.\n"
+    "Interrupted, it can be repeated.\n\n"
+    "  --dry-run         print the plan, change nothing\n"
+    "  --hosts A,B       the two hosts' cluster node names (default: the cluster's, if it "
+    "has two)\n"
+    "  --directory DIR   the VM's directory (default: named after the unit, beside the "
+    "first image)\n"
+    "  --unit NAME       the unit's name (default: the VM's)\n"
+    "  --port N          TCP port of the mirror (default: the first free one from 7790)\n"
+    "  --host NAME       which of the two this host is (default: its host name)\n"
+    "  --plan-into DIR   for vmtwin protect: like --dry-run, also while the VM runs; saves "
+    "the\n"
+    "                    unit file and the new definition in DIR\n"
+    "  --unit-dir DIR    where unit files are (default: " VT_UNIT_DIR ")\n\n"
+    "Exit codes: 0 adopted, 1 refused or failed, 64 usage.\n";

@@ -109,6 +109,5 @@ int ad_make(struct adopt *a, struct vt_fail *fail);
 int ad_recover(struct adopt *a, struct vt_fail *fail);
 
 struct vt_command;
-extern const struct vt_command adopt_command, release_command;
 
 #endif

@@ -143,48 +143,34 @@ static void print_done(const struct destroy_job *j, const struct release *r)
 	       c->name);
 }
 
-static int run_release(const struct vt_command *cmd, int argc, char **argv)
+int release_command(const struct vt_call *call)
 {
 	struct release r = {.dry_run = false};
-	struct destroy_job j = {.unit_dir = VT_UNIT_DIR, .before = before, .ctx = &r};
+	struct destroy_job j = {.before = before, .ctx = &r};
 	struct vt_fail fail = {0};
-	const struct vt_option_into options[] = {{"dry-run", NULL, &r.dry_run},
-						 {"force", NULL, &j.force},
-						 {"copy", &j.copy, NULL},
-						 {"unit-dir", &j.unit_dir, NULL},
-						 {0}};
-	int c = vt_options(cmd, argc, argv, options);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	const char *unit = command_unit_argument(cmd, argc, argv, 0);
-	if (!unit)
-		return EX_BAD_USAGE;
-	if (geteuid() != 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: run this as root; nothing was changed",
-					unit);
+	r.dry_run = vt_given(call, "dry-run");
+	j.force = vt_given(call, "force");
+	j.copy = vt_value(call, "copy", NULL);
+	j.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
+	const char *unit = call->unit;
 	if (destroy_unit(&j, unit, &fail) < 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: %s", unit, fail.text);
+		return vt_command_error(call->cmd, EX_FAILED, "%s: %s", unit, fail.text);
 	print_done(&j, &r);
 	return EX_DONE;
 }
 
-const struct vt_command release_command = {
-    .name = "release",
-    .summary = "give a unit back to libvirt: the way back from adopt",
-    .help =
-	"Usage: vmtwin release UNIT [--dry-run] [--force] [--copy older|incomplete]\n\n"
-	"The way back from adopt, on the host whose copy of the VM is to stay. First take the VM "
-	"out of the\n"
-	"cluster: vmtwin-config remove UNIT. Then its files are moved back to its directory, and "
-	"libvirt\n"
-	"gets the definition that is saved there, unless its own is newer. Interrupted, it can be "
-	"repeated.\n\n"
-	"  --dry-run         show what would be done, change nothing\n"
-	"  --force           proceed even if this host's files are old, unfinished or of unknown "
-	"state, or\n"
-	"                    if the cluster does not answer: for a cluster that is gone for good\n"
-	"  --copy WHICH      as for destroy, on a host that was being resynchronised\n"
-	"  --unit-dir DIR    where unit files are (default: " VT_UNIT_DIR ")\n\n"
-	"Exit codes: 0 done, 1 refused or failed, 64 usage.\n",
-    .run = run_release,
-};
+const char release_help[] =
+    "Usage: vmtwin release UNIT [--dry-run] [--force] [--copy older|incomplete]\n\n"
+    "The way back from adopt, on the host whose copy of the VM is to stay. First take the VM "
+    "out of the\n"
+    "cluster: vmtwin-config remove UNIT. Then its files are moved back to its directory, and "
+    "libvirt\n"
+    "gets the definition that is saved there, unless its own is newer. Interrupted, it can be "
+    "repeated.\n\n"
+    "  --dry-run         show what would be done, change nothing\n"
+    "  --force           proceed even if this host's files are old, unfinished or of unknown "
+    "state, or\n"
+    "                    if the cluster does not answer: for a cluster that is gone for good\n"
+    "  --copy WHICH      as for destroy, on a host that was being resynchronised\n"
+    "  --unit-dir DIR    where unit files are (default: " VT_UNIT_DIR ")\n\n"
+    "Exit codes: 0 done, 1 refused or failed, 64 usage.\n";

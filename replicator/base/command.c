@@ -1,20 +1,27 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "base/command.h"
 
+#include <assert.h>
+#include <ctype.h>
+#include <errno.h>
+#include <limits.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
-#include "base/log.h"
+#include "base/conf/unitconf.h"
+#include "base/paths.h"
 #include "base/text/nearest.h"
 #include "base/version.h"
 
-#define OPTIONS_MAX 16 /* of one command */
-#define COMMANDS_MAX 32
+#define OPTIONS_MAX 24 /* of one command */
+#define COMMANDS_MAX 64
 #define FIRST_LONG 256 /* beyond all letters */
 
 static const struct vt_program *running; /* this process's */
+static const struct vt_command *current;
 
 int vt_command_error(const struct vt_command *cmd, int code, const char *fmt, ...)
 {
@@ -26,7 +33,8 @@ int vt_command_error(const struct vt_command *cmd, int code, const char *fmt, ..
 	va_end(ap);
 	if (text)
 		vt_plain(text);
-	fprintf(stderr, "%s %s: %s\n", running->name, cmd->name, text ? text : "out of memory");
+	fprintf(stderr, "%s %s: %s\n", running->name, (cmd ? cmd : current)->name,
+		text ? text : "out of memory");
 	free(text);
 	return code;
 }
@@ -99,63 +107,284 @@ int vt_options(const struct vt_command *cmd, int argc, char **argv,
 	return c;
 }
 
-/* ---- commands -------------------------------------------------------------------------------- */
+/* ---- what a row says ------------------------------------------------------------------------- */
 
-static int print_help(void)
+/* A command's options, as getopt_long wants them. The first is --help. */
+struct options {
+	char text[512], shorts[2 * OPTIONS_MAX + 2];
+	int count;
+	const char *name[OPTIONS_MAX], *kind[OPTIONS_MAX];
+	struct option longs[OPTIONS_MAX + 1];
+};
+
+static void options_of(const struct vt_command *cmd, struct options *o)
 {
-	printf("Usage: %s COMMAND ...\n\n%s\n", running->name, running->purpose);
-	for (size_t i = 0; i < running->count; i++)
-		printf("  %-13s %s\n", running->commands[i]->name, running->commands[i]->summary);
-	printf("\n  %s COMMAND --help   options and exit codes of a command\n  %s --version        "
-	       "version of this program\n%s",
-	       running->name, running->name, running->hint);
+	*o = (struct options){.shorts = ":"};
+	int len = snprintf(o->text, sizeof o->text, "help|h %s", cmd->options);
+	assert(len < (int)sizeof o->text);
+	char *shorts = o->shorts + 1;
+	for (char *rest = o->text; rest && *rest; o->count++) {
+		assert(o->count < OPTIONS_MAX);
+		char *kind = strsep(&rest, " "), *letter = strsep(&kind, "=");
+		const char *name = strsep(&letter, "|");
+		o->name[o->count] = name;
+		o->kind[o->count] = kind;
+		o->longs[o->count] = (struct option){name, kind != NULL, NULL,
+						     letter ? *letter : FIRST_LONG + o->count};
+		if (letter)
+			*shorts++ = *letter;
+		if (letter && kind)
+			*shorts++ = ':';
+	}
+}
+
+/* The option for which getopt_long returns this, or -1. */
+static int option_index(const struct options *o, int value)
+{
+	for (int i = 0; i < o->count; i++)
+		if (o->longs[i].val == value)
+			return i;
+	return -1;
+}
+
+struct argument {
+	char kind[32]; /* "": the command takes none at that place */
+	bool needed;
+};
+
+static struct argument argument_at(const struct vt_command *cmd, int place)
+{
+	struct argument a = {.needed = false};
+	const char *word = cmd->arguments;
+	for (const char *blank; place > 0 && (blank = strchr(word, ' ')); place--)
+		word = blank + 1;
+	if (place > 0 && !strstr(word, "..."))
+		return a;
+	a.needed = place == 0 && word[0] && word[0] != '[';
+	word += word[0] == '[';
+	snprintf(a.kind, sizeof a.kind, "%.*s", (int)strcspn(word, " .]"), word);
+	return a;
+}
+
+static const struct vt_command *find_command(const struct vt_program *program, const char *word)
+{
+	for (size_t i = 0; i < program->count; i++)
+		if (strcmp(word, program->commands[i]->name) == 0)
+			return program->commands[i];
+	return NULL;
+}
+
+/* ---- reading a call -------------------------------------------------------------------------- */
+
+/* c: what getopt_long has returned for the word. see: the command that prints the help. */
+static void refuse_option(const struct options *o, int c, const char *word, const char *see,
+			  struct vt_fail *fail)
+{
+	char name[64];
+	snprintf(name, sizeof name, "%.*s", (int)strcspn(word, "="), word);
+	const char *near =
+	    strncmp(name, "--", 2) == 0 ? vt_nearest(name + 2, o->name, (size_t)o->count) : NULL;
+	if (c == ':')
+		vt_fail(fail, -EINVAL, "option '%s' needs a value; see %s", word, see);
+	else if (option_index(o, optopt) >= 0)
+		vt_fail(fail, -EINVAL, "option '%s' takes no value", name);
+	else if (optopt)
+		vt_fail(fail, -EINVAL, "unknown option '-%c'; see %s", optopt, see);
+	else if (near)
+		vt_fail(fail, -EINVAL, "unknown option '%s': did you mean '--%s'?", name, near);
+	else
+		vt_fail(fail, -EINVAL, "unknown option '%s'; see %s", name, see);
+}
+
+/* Those behind a wrong one are read too: they may say how to report it. */
+static void read_options(struct vt_call *call, int argc, char **argv, const char *see,
+			 struct vt_fail *fail)
+{
+	struct options o;
+	options_of(call->cmd, &o);
+	optind = opterr = 0;
+	for (int c; !call->help && (c = getopt_long(argc, argv, o.shorts, o.longs, NULL)) != -1;) {
+		int i = option_index(&o, c);
+		if (i >= 0 && call->options < VT_GIVEN_MAX) {
+			struct vt_given *given = &call->option[call->options++];
+			snprintf(given->name, sizeof given->name, "%s", o.name[i]);
+			given->value = o.kind[i] ? optarg : "";
+			call->help = i == 0 && !call->wrong;
+		} else if (!call->wrong) {
+			call->wrong = true;
+			if (i < 0)
+				refuse_option(&o, c, argv[optind - 1], see, fail);
+			else
+				vt_fail(fail, -EINVAL, "too many options");
+		}
+	}
+	call->argument = call->words + optind;
+	call->arguments = argc - optind;
+}
+
+/* "NEW_UNIT" is a "unit". */
+static const char *in_a_sentence(struct argument *a)
+{
+	for (char *c = a->kind; *c && strcmp(a->kind, "VM") != 0; c++)
+		*c = (char)tolower(*c);
+	const char *last = strrchr(a->kind, '_');
+	return last ? last + 1 : a->kind;
+}
+
+static int read_arguments(struct vt_call *call, const char *see, struct vt_fail *fail)
+{
+	const struct vt_command *cmd = call->cmd;
+	int taken = 0;
+	while (taken < call->arguments && argument_at(cmd, taken).kind[0])
+		taken++;
+	struct argument first = argument_at(cmd, 0), next = argument_at(cmd, taken);
+	const char *extra = call->argument[taken];
+	if ((next.needed || extra) && cmd->miscount)
+		return vt_fail(fail, -EINVAL, "%s", cmd->miscount);
+	if (next.needed)
+		return vt_fail(fail, -EINVAL, "which %s? See `%s`", in_a_sentence(&next), see);
+	if (extra && taken == 1)
+		return vt_fail(fail, -EINVAL, "one %s at a time: '%s' is too many; see `%s`",
+			       in_a_sentence(&first), extra, see);
+	if (extra)
+		return vt_fail(fail, -EINVAL, "the argument '%s' is too many; see `%s`", extra,
+			       see);
+	for (int i = 0; i < taken; i++) {
+		struct argument a = argument_at(cmd, i);
+		if (strcmp(a.kind, "UNIT") != 0 || (!a.needed && !call->argument[i][0]))
+			continue;
+		if (!vt_unit_name_ok(call->argument[i])) /* it becomes part of paths */
+			return vt_fail(fail, -EINVAL, "'%s' is not a unit's name",
+				       call->argument[i]);
+		call->unit = call->argument[i];
+	}
 	return 0;
 }
 
-static int unknown_command(const char *word)
+static int unknown_command(const struct vt_program *program, const char *word, struct vt_fail *fail)
 {
 	const char *names[COMMANDS_MAX] = {0};
 	size_t count = 0;
-	for (; count < running->count && count < COMMANDS_MAX; count++)
-		names[count] = running->commands[count]->name;
+	for (size_t i = 0; i < program->count && count < COMMANDS_MAX; i++)
+		if (program->commands[i]->summary)
+			names[count++] = program->commands[i]->name;
 	const char *near = vt_nearest(word, names, count);
 	if (near)
-		fprintf(stderr, "%s: unknown command '%s': did you mean '%s'?\n", running->name,
-			word, near);
-	else
-		fprintf(stderr, "%s: unknown command '%s'; see %s --help\n", running->name, word,
-			running->name);
-	return running->bad_usage;
+		return vt_fail(fail, -EINVAL, "unknown command '%s': did you mean '%s'?", word,
+			       near);
+	return vt_fail(fail, -EINVAL, "unknown command '%s'; see %s --help", word, program->name);
 }
 
-static const struct vt_command *find_command(const char *word)
+int vt_call_read(struct vt_call *call, const struct vt_program *program, int argc, char **argv,
+		 struct vt_fail *fail)
 {
-	for (size_t i = 0; i < running->count; i++)
-		if (strcmp(word, running->commands[i]->name) == 0)
-			return running->commands[i];
-	return NULL;
+	char see[128];
+	*call = (struct vt_call){.words = (const char *const *)argv};
+	if (argc < 1)
+		return vt_fail(fail, -EINVAL, "no command was given; see %s --help", program->name);
+	call->cmd = find_command(program, argv[0]);
+	if (!call->cmd)
+		return unknown_command(program, argv[0], fail);
+	if (call->cmd->program || call->cmd->run)
+		return 0;
+	snprintf(see, sizeof see, "%s %s --help", program->name, call->cmd->name);
+	read_options(call, argc, argv, see, fail);
+	if (!call->wrong && !call->help)
+		call->wrong = read_arguments(call, see, fail) < 0;
+	return call->wrong ? -EINVAL : 0;
+}
+
+const char *vt_value(const struct vt_call *call, const char *option, const char *preset)
+{
+	assert(strstr(call->cmd->options, option));
+	for (int i = call->options - 1; i >= 0; i--)
+		if (strcmp(call->option[i].name, option) == 0)
+			return call->option[i].value;
+	return preset;
+}
+
+bool vt_given(const struct vt_call *call, const char *option)
+{
+	return vt_value(call, option, NULL) != NULL;
+}
+
+/* ---- running it ------------------------------------------------------------------------------ */
+
+static int print_help(void)
+{
+	printf("Usage: %s COMMAND ...\n\n%s", running->name, running->purpose);
+	const char *group = "";
+	for (size_t i = 0; i < running->count; i++) {
+		const struct vt_command *cmd = running->commands[i];
+		const char *heading = cmd->group ? cmd->group : "Commands";
+		if (!cmd->summary)
+			continue;
+		if (strcmp(group, heading) != 0)
+			printf("\n%s:\n", heading);
+		group = heading;
+		printf("  %-13s %s\n", cmd->name, cmd->summary);
+	}
+	printf("\n  %s COMMAND --help   options and exit codes of a command\n"
+	       "  %s --version        version of this program\n",
+	       running->name, running->name);
+	return 0;
+}
+
+/* The program lies beside this one, or among the helpers. It is called by this one's name. */
+static int pass_on(const struct vt_command *cmd, char **argv)
+{
+	char self[PATH_MAX] = "", path[PATH_MAX + 32];
+	const char *slash =
+	    readlink("/proc/self/exe", self, sizeof self - 1) > 0 ? strrchr(self, '/') : NULL;
+	snprintf(path, sizeof path, "%.*s/%s", slash ? (int)(slash - self) : 0, self, cmd->program);
+	if (access(path, X_OK) != 0)
+		snprintf(path, sizeof path, VT_LIBEXEC_DIR "/%s", cmd->program);
+	argv[0] = (char *)running->name;
+	execv(path, argv);
+	return vt_command_error(cmd, EXIT_FAILURE, "cannot run %s: %s", path, strerror(errno));
+}
+
+int vt_command_run(int argc, char **argv)
+{
+	struct vt_call call;
+	struct vt_fail fail = {0};
+	vt_call_read(&call, running, argc - 1, argv + 1, &fail);
+	const struct vt_command *cmd = current = call.cmd;
+	if (!cmd) {
+		fprintf(stderr, "%s: %s\n", running->name, fail.text);
+		return running->bad_usage;
+	}
+	if (cmd->run)
+		return cmd->run(cmd, argc - 1, argv + 1);
+	if (cmd->program)
+		return pass_on(cmd, argv);
+	if (call.help) {
+		fputs(cmd->help, stdout);
+		return 0;
+	}
+	if (call.wrong)
+		vt_command_error(cmd, 0, "%s", fail.text);
+	if (call.wrong && !cmd->runs_if_wrong)
+		return running->bad_usage;
+	if (cmd->root && geteuid() != 0)
+		return vt_command_error(cmd, EXIT_FAILURE, "run this as root; nothing was changed");
+	return cmd->function(&call);
 }
 
 int vt_program_run(const struct vt_program *program, int argc, char **argv)
 {
-	running = program;
-	if (argc < 2) {
-		fprintf(stderr, "%s: no command was given; see %s --help\n", program->name,
-			program->name);
-		return program->bad_usage;
-	}
 	static char help[] = "--help";
-	if (argc == 3 && strcmp(argv[1], "help") == 0 && find_command(argv[2])) {
+	running = program;
+	if (argc == 3 && strcmp(argv[1], "help") == 0 && find_command(program, argv[2])) {
 		argv[1] = argv[2];
 		argv[2] = help;
 	}
-	const char *word = argv[1];
+	const char *word = argc > 1 ? argv[1] : "";
 	if (strcmp(word, "--help") == 0 || strcmp(word, "-h") == 0 || strcmp(word, "help") == 0)
 		return print_help();
 	if (strcmp(word, "--version") == 0) {
 		printf("%s %s\n", program->name, VT_VERSION);
 		return 0;
 	}
-	const struct vt_command *cmd = find_command(word);
-	return cmd ? cmd->run(cmd, argc - 1, argv + 1) : unknown_command(word);
+	return vt_command_run(argc, argv);
 }

@@ -8,25 +8,64 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "base/log.h"
+
+#define VT_GIVEN_MAX 64 /* options in one call */
+
+struct vt_call;
+
 struct vt_command {
 	const char *name;
-	const char *summary; /* one line of `PROGRAM --help` */
-	const char *help;    /* all of `PROGRAM NAME --help` */
-	/* argv[0]: its name. Returns the exit code */
+	const char *group;   /* its heading in `PROGRAM --help`, or NULL */
+	const char *summary; /* its line there; NULL: it is not for people */
+	/* Their kinds, as in "UNIT [HOST]". The last may repeat: "[HOST...]". */
+	const char *arguments;
+	/* Each is NAME, then |LETTER if it has a short form, then =KIND if it takes a value. */
+	const char *options;
+	const char *miscount; /* said of too few or too many arguments; NULL: a general text */
+	bool root;	      /* others are refused */
+	bool relayed;	      /* the other host may ask for it: daemon/errands/relay.h */
+	bool runs_if_wrong;   /* also after wrong usage, to choose the exit code */
+	const char *program;  /* this other program has the command, and reads its words */
+	const char *help;     /* all of `PROGRAM NAME --help` */
+	int (*function)(const struct vt_call *call); /* returns the exit code */
 	int (*run)(const struct vt_command *cmd, int argc, char **argv);
+};
+
+/* A command as it was typed. */
+struct vt_call {
+	const struct vt_command *cmd;
+	const char *const *words;    /* all, from its name on; they end with NULL */
+	const char *const *argument; /* those that are no options; they end with NULL too */
+	int arguments;
+	const char *unit; /* the argument of the kind UNIT, which is a valid name; or NULL */
+	bool help, wrong;
+	int options;
+	struct vt_given {
+		char name[32];
+		const char *value; /* "" if it takes none */
+	} option[VT_GIVEN_MAX];
 };
 
 struct vt_program {
 	const char *name;
 	const char *purpose; /* of its help, lines before the table of commands */
 	const char *hint;    /* lines behind it, or "" */
-	int bad_usage;	     /* the exit code of an unknown command */
+	int bad_usage;	     /* the exit code of wrong usage */
 	const struct vt_command *const *commands;
 	size_t count;
 };
 
 /* Runs the command that argv[1] names, or prints help or version. Returns the exit code. */
 int vt_program_run(const struct vt_program *program, int argc, char **argv);
+/* The same for another command of the program that is running. */
+int vt_command_run(int argc, char **argv);
+/* Reads argv, which begins with a command's name and is reordered. 0, or -EINVAL with fail. */
+int vt_call_read(struct vt_call *call, const struct vt_program *program, int argc, char **argv,
+		 struct vt_fail *fail);
+/* The last value that was given to one of the command's options, or else preset. */
+const char *vt_value(const struct vt_call *call, const char *option, const char *preset);
+bool vt_given(const struct vt_call *call, const char *option);
 
 enum { VT_OPTION_END = -1, VT_OPTION_BAD = -2, VT_OPTION_HELP = -3 };
 /*
@@ -50,5 +89,7 @@ int vt_options(const struct vt_command *cmd, int argc, char **argv,
 /* Prints "PROGRAM NAME: text" and returns code. */
 int vt_command_error(const struct vt_command *cmd, int code, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
+/* The same for the command that is running. */
+#define vt_error(...) vt_command_error(NULL, __VA_ARGS__)
 
 #endif

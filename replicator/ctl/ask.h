@@ -5,8 +5,8 @@
 
 #include <stdbool.h>
 
-#include "ctl/cmd.h"
 #include "ipc/ask_daemon.h"
+#include "unit/command.h"
 
 /* The exit code for what daemon_ask returned. */
 int ask_exit_code(int rc);

@@ -10,13 +10,13 @@
 #include <unistd.h>
 
 #include "base/conf/conffile.h"
-#include "base/paths.h"
 #include "base/conf/secret.h"
-#include "base/text/text.h"
 #include "base/conf/trust.h"
-#include "unit/apparmor.h"
-#include "ctl/cmd.h"
+#include "base/paths.h"
+#include "base/text/text.h"
 #include "ctl/create_define.h"
+#include "unit/apparmor.h"
+#include "unit/command.h"
 #include "unit/create.h"
 
 struct args {
@@ -42,25 +42,21 @@ static void take_hosts(struct args *a, const char *value)
 }
 
 /* VT_OPTION_END, or why not to go on. */
-static int read_args(const struct vt_command *cmd, int argc, char **argv, struct args *a)
+static void read_args(const struct vt_call *call, struct args *a)
 {
-	const char *directory = "", *store = "", *hosts = "";
-	const struct vt_option_into options[] = {{"directory", &directory, NULL},
-						 {"hosts", &hosts, NULL},
-						 {"good-host", &a->good_host, NULL},
-						 {"from", &a->from, NULL},
-						 {"store", &store, NULL},
-						 {"domain", &a->domain, NULL},
-						 {"port", &a->port, NULL},
-						 {"host", &a->host, NULL},
-						 {"unit-dir", &a->unit_dir, NULL},
-						 {"dry-run", NULL, &a->dry_run},
-						 {0}};
-	int c = vt_options(cmd, argc, argv, options);
+	const char *directory = vt_value(call, "directory", "");
+	const char *hosts = vt_value(call, "hosts", "");
+	a->good_host = vt_value(call, "good-host", NULL);
+	a->from = vt_value(call, "from", NULL);
+	const char *store = vt_value(call, "store", "");
+	a->domain = vt_value(call, "domain", NULL);
+	a->port = vt_value(call, "port", NULL);
+	a->host = vt_value(call, "host", NULL);
+	a->unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
+	a->dry_run = vt_given(call, "dry-run");
 	take_path(a->directory, directory);
 	take_path(a->store, store);
 	take_hosts(a, hosts);
-	return c;
 }
 
 /* What would do harm here, though only vmtwin-config reads it. */
@@ -283,58 +279,48 @@ static int create(struct create_job *job, struct vt_fail *fail)
 	return rc;
 }
 
-static int run_create(const struct vt_command *cmd, int argc, char **argv)
+int create_command(const struct vt_call *call)
 {
-	struct args a = {.unit_dir = VT_UNIT_DIR};
+	struct args a = {0};
 	struct create_job job = {0};
 	struct vt_fail fail = {0};
 	static char text[VT_CONF_FILE_MAX];
 	struct utsname names;
-	int c = read_args(cmd, argc, argv, &a);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	const char *unit = command_one_argument(cmd, argc, argv, 0);
-	if (!unit)
-		return EX_BAD_USAGE;
+	read_args(call, &a);
+	const char *unit = call->argument[0];
 	uname(&names);
 	int filled =
 	    a.from ? read_file(&job, &a, unit, text, &fail) : fill_conf(&job, &a, unit, &fail);
 	if (filled < 0 || fill_hosts(&job, &a, names.nodename, &fail) < 0)
-		return vt_command_error(cmd, EX_BAD_USAGE, "%s; nothing was changed", fail.text);
-	if (geteuid() != 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: run this as root; nothing was changed",
-					unit);
+		return vt_command_error(call->cmd, EX_BAD_USAGE, "%s; nothing was changed",
+					fail.text);
 	umask(0022);
 	int rc = a.dry_run ? create_check(&job, &fail) : create(&job, &fail);
 	if (rc == 0 && a.dry_run)
 		printf("unit %s can be created on %s; nothing was changed (--dry-run)\n", unit,
 		       job.host);
 	tree_free(&job.tree);
-	return rc < 0 ? vt_command_error(cmd, EX_FAILED, "%s: %s", unit, fail.text) : EX_DONE;
+	return rc < 0 ? vt_command_error(call->cmd, EX_FAILED, "%s: %s", unit, fail.text) : EX_DONE;
 }
 
-const struct vt_command ctl_create = {
-    .name = "create",
-    .summary = "make a unit from a VM's directory (run it on both hosts)",
-    .help = "Usage: vmtwin create UNIT --directory DIR --hosts A,B --good-host A\n"
-	    "                          [--store DIR] [--domain NAME] [--port N] [--host NAME]\n"
-	    "       vmtwin create UNIT --from FILE --good-host A [--host NAME]\n\n"
-	    "Shut the VM down, then run the same command on both hosts. On the good host the VM's\n"
-	    "directory is renamed into the store, and nothing is copied. On the other host the\n"
-	    "directory must be empty or absent. If the command was interrupted, run it again.\n\n"
-	    "  --from FILE       a unit file, see vmtwin-unit(5); it replaces the options below,\n"
-	    "                    except --good-host and --host\n"
-	    "  --directory DIR   the VM's directory, with its disk images and its definition\n"
-	    "                    DOMAIN.xml\n"
-	    "  --hosts A,B       the cluster node names of the two hosts\n"
-	    "  --good-host A     the host whose files become the unit's\n"
-	    "  --store DIR       where the files are really stored (default: .vmtwin/UNIT beside\n"
-	    "                    DIR)\n"
-	    "  --domain NAME     the libvirt domain (default: UNIT)\n"
-	    "  --port N          TCP port of the mirror; each unit needs its own (default: 7790)\n"
-	    "  --host NAME       the name of this host, one of the two (default: its host name)\n"
-	    "  --dry-run         only check whether the unit can be created\n"
-	    "  --unit-dir DIR    directory of the unit files (default: " VT_UNIT_DIR ")\n\n"
-	    "Exit codes: 0 created, 1 refused or failed, 64 wrong usage.\n",
-    .run = run_create,
-};
+const char create_help[] =
+    "Usage: vmtwin create UNIT --directory DIR --hosts A,B --good-host A\n"
+    "                          [--store DIR] [--domain NAME] [--port N] [--host NAME]\n"
+    "       vmtwin create UNIT --from FILE --good-host A [--host NAME]\n\n"
+    "Shut the VM down, then run the same command on both hosts. On the good host the VM's\n"
+    "directory is renamed into the store, and nothing is copied. On the other host the\n"
+    "directory must be empty or absent. If the command was interrupted, run it again.\n\n"
+    "  --from FILE       a unit file, see vmtwin-unit(5); it replaces the options below,\n"
+    "                    except --good-host and --host\n"
+    "  --directory DIR   the VM's directory, with its disk images and its definition\n"
+    "                    DOMAIN.xml\n"
+    "  --hosts A,B       the cluster node names of the two hosts\n"
+    "  --good-host A     the host whose files become the unit's\n"
+    "  --store DIR       where the files are really stored (default: .vmtwin/UNIT beside\n"
+    "                    DIR)\n"
+    "  --domain NAME     the libvirt domain (default: UNIT)\n"
+    "  --port N          TCP port of the mirror; each unit needs its own (default: 7790)\n"
+    "  --host NAME       the name of this host, one of the two (default: its host name)\n"
+    "  --dry-run         only check whether the unit can be created\n"
+    "  --unit-dir DIR    directory of the unit files (default: " VT_UNIT_DIR ")\n\n"
+    "Exit codes: 0 created, 1 refused or failed, 64 wrong usage.\n";

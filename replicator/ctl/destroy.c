@@ -5,35 +5,25 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "ctl/cmd.h"
 #include "unit/apparmor.h"
+#include "unit/command.h"
 #include "unit/destroy.h"
 
-static int run_destroy(const struct vt_command *cmd, int argc, char **argv)
+int destroy_command(const struct vt_call *call)
 {
-	struct destroy_job j = {.unit_dir = VT_UNIT_DIR};
+	struct destroy_job j = {0};
 	struct vt_fail fail = {0};
-	bool keep = false;
-	const struct vt_option_into options[] = {{"keep-data", NULL, &keep},
-						 {"force", NULL, &j.force},
-						 {"copy", &j.copy, NULL},
-						 {"unit-dir", &j.unit_dir, NULL},
-						 {0}};
-	int c = vt_options(cmd, argc, argv, options);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	const char *unit = command_unit_argument(cmd, argc, argv, 0);
-	if (!unit)
-		return EX_BAD_USAGE;
+	bool keep = vt_given(call, "keep-data");
+	j.force = vt_given(call, "force");
+	j.copy = vt_value(call, "copy", NULL);
+	j.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
+	const char *unit = call->unit;
 	if (!keep)
-		return vt_command_error(cmd, EX_BAD_USAGE,
+		return vt_command_error(call->cmd, EX_BAD_USAGE,
 					"add --keep-data, which means that the VM's files are "
 					"moved back to its directory; vmtwin never deletes them");
-	if (geteuid() != 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: run this as root; nothing was changed",
-					unit);
 	if (destroy_unit(&j, unit, &fail) < 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: %s", unit, fail.text);
+		return vt_command_error(call->cmd, EX_FAILED, "%s: %s", unit, fail.text);
 	bool files = dir_kind(j.conf.directory) ==
 		     DIR_FILLED; /* else none had arrived, or the disk is a new one */
 	printf("unit %s was removed from this host; %s%s%s%s\n", unit,
@@ -46,19 +36,14 @@ static int run_destroy(const struct vt_command *cmd, int argc, char **argv)
 	return EX_DONE;
 }
 
-const struct vt_command ctl_destroy = {
-    .name = "destroy",
-    .summary = "remove a unit from this host and give the VM's files back",
-    .help =
-	"Usage: vmtwin destroy UNIT --keep-data [--force] [--copy older|incomplete]\n\n"
-	"Removes the unit from this host. First take the VM out of the cluster with\n"
-	"'vmtwin-config remove UNIT'. The VM's files are moved back to its directory, where\n"
-	"libvirt finds them as before. The metadata is kept in the store under another name.\n\n"
-	"  --keep-data      required: confirms that you know that the files are kept\n"
-	"  --force          proceed even if this host's files are old or incomplete\n"
-	"  --copy WHICH     with --force, if this host was being resynchronised: 'older' gives\n"
-	"                   back the files from before (default), 'incomplete' those of now\n"
-	"  --unit-dir DIR   directory of the unit files (default: " VT_UNIT_DIR ")\n\n"
-	"Exit codes: 0 done, 1 refused or failed, 64 wrong usage.\n",
-    .run = run_destroy,
-};
+const char destroy_help[] =
+    "Usage: vmtwin destroy UNIT --keep-data [--force] [--copy older|incomplete]\n\n"
+    "Removes the unit from this host. First take the VM out of the cluster with\n"
+    "'vmtwin-config remove UNIT'. The VM's files are moved back to its directory, where\n"
+    "libvirt finds them as before. The metadata is kept in the store under another name.\n\n"
+    "  --keep-data      required: confirms that you know that the files are kept\n"
+    "  --force          proceed even if this host's files are old or incomplete\n"
+    "  --copy WHICH     with --force, if this host was being resynchronised: 'older' gives\n"
+    "                   back the files from before (default), 'incomplete' those of now\n"
+    "  --unit-dir DIR   directory of the unit files (default: " VT_UNIT_DIR ")\n\n"
+    "Exit codes: 0 done, 1 refused or failed, 64 wrong usage.\n";

@@ -6,22 +6,22 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/text/json.h"
-#include "base/paths.h"
 #include "base/conf/unitconf.h"
-#include "ipc/client.h"
+#include "base/paths.h"
+#include "base/text/json.h"
 #include "base/text/text.h"
 #include "ctl/ask.h"
-#include "ctl/cmd.h"
-#include "status/hosts.h"
-#include "status/outlook.h"
-#include "unit/record.h"
-#include "status/view.h"
+#include "ipc/ask_worker.h"
+#include "ipc/client.h"
 #include "pacemaker/ask.h"
 #include "pacemaker/verdict.h"
+#include "status/hosts.h"
 #include "status/live.h"
 #include "status/look.h"
-#include "ipc/ask_worker.h"
+#include "status/outlook.h"
+#include "status/view.h"
+#include "unit/command.h"
+#include "unit/record.h"
 
 #define ANSWER_MS 5000
 #define WORKER_MS 3000
@@ -236,32 +236,21 @@ static int explain_as_json(const struct vt_command *cmd, const char *unit)
 	return code;
 }
 
-static int run_explain(const struct vt_command *cmd, int argc, char **argv)
+int explain_command(const struct vt_call *call)
 {
-	bool json = false;
-	const struct vt_option_into options[] = {{"json", NULL, &json}, {0}};
+	bool json = vt_given(call, "json");
 	struct vt_kv reply;
-	int c = vt_options(cmd, argc, argv, options);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	const char *unit = command_unit_argument(cmd, argc, argv, 0);
-	if (!unit)
-		return EX_BAD_USAGE;
-	return json ? explain_as_json(cmd, unit) : explain(stdout, cmd, unit, &reply);
+	const char *unit = call->unit;
+	return json ? explain_as_json(call->cmd, unit) : explain(stdout, call->cmd, unit, &reply);
 }
 
-const struct vt_command ctl_explain = {
-    .name = "explain",
-    .summary = "why the unit is in its state on this host, and what it waits for",
-    .help =
-	"Usage: vmtwin explain UNIT [--json]\n\n"
-	"First says, for each host, what becomes of the VM if that host fails now. Then it\n"
-	"shows whether this host's data may be used, why, which rule decides it, and since\n"
-	"when. It also shows what would change this, and what force-primary on this host would\n"
-	"lose. The facts follow. If the unit or its VM does not run, it shows why the cluster\n"
-	"does not start it, and the command that helps.\n\n"
-	"  --json   for programs\n\n"
-	"Exit codes: 0 printed, 3 vmtwind does not run, 4 unit not started or no answer, 64\n"
-	"wrong usage.\n",
-    .run = run_explain,
-};
+const char explain_help[] =
+    "Usage: vmtwin explain UNIT [--json]\n\n"
+    "First says, for each host, what becomes of the VM if that host fails now. Then it\n"
+    "shows whether this host's data may be used, why, which rule decides it, and since\n"
+    "when. It also shows what would change this, and what force-primary on this host would\n"
+    "lose. The facts follow. If the unit or its VM does not run, it shows why the cluster\n"
+    "does not start it, and the command that helps.\n\n"
+    "  --json   for programs\n\n"
+    "Exit codes: 0 printed, 3 vmtwind does not run, 4 unit not started or no answer, 64\n"
+    "wrong usage.\n";

@@ -117,34 +117,20 @@ static int force(const struct vt_command *cmd, const char *unit, bool yes)
 	return EX_DONE;
 }
 
-static int run_force(const struct vt_command *cmd, int argc, char **argv)
+int force_primary_command(const struct vt_call *call)
 {
-	bool yes = false;
-	const struct vt_option_into options[] = {{"yes", NULL, &yes}, {0}};
-	int c = vt_options(cmd, argc, argv, options);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	const char *unit = command_unit_argument(cmd, argc, argv, 0);
-	if (!unit)
-		return EX_BAD_USAGE;
-	if (geteuid() != 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: run this as root; nothing was changed",
-					unit);
-	return force(cmd, unit, yes);
+	bool yes = vt_given(call, "yes");
+	const char *unit = call->unit;
+	return force(call->cmd, unit, yes);
 }
 
-const struct vt_command ctl_force = {
-    .name = "force-primary",
-    .summary = "use this host's data although it may not be the newest",
-    .help =
-	"Usage: vmtwin force-primary UNIT [--yes]\n\n"
-	"Run it on the host whose data you want to use, if the other host is lost or the\n"
-	"cluster cannot decide. It shows what may be lost, and asks for the unit's name. The\n"
-	"host then runs the unit alone and is marked as forced. Pacemaker promotes it and\n"
-	"starts the VM. Nothing is changed on the other host. If the VM ran there in the\n"
-	"meantime, a fork will be reported.\n\n"
-	"  --yes   do not ask; for scripts\n\n"
-	"Exit codes: 0 done, 1 refused, not confirmed or not needed, 3 vmtwind does not run, 4\n"
-	"unit not started or no answer, 64 wrong usage.\n",
-    .run = run_force,
-};
+const char force_primary_help[] =
+    "Usage: vmtwin force-primary UNIT [--yes]\n\n"
+    "Run it on the host whose data you want to use, if the other host is lost or the\n"
+    "cluster cannot decide. It shows what may be lost, and asks for the unit's name. The\n"
+    "host then runs the unit alone and is marked as forced. Pacemaker promotes it and\n"
+    "starts the VM. Nothing is changed on the other host. If the VM ran there in the\n"
+    "meantime, a fork will be reported.\n\n"
+    "  --yes   do not ask; for scripts\n\n"
+    "Exit codes: 0 done, 1 refused, not confirmed or not needed, 3 vmtwind does not run, 4\n"
+    "unit not started or no answer, 64 wrong usage.\n";

@@ -262,18 +262,10 @@ static int force(struct forcing *f, bool yes)
 	return code == EX_DONE ? carry_out(f) : code;
 }
 
-static int run_force_start(const struct vt_command *cmd, int argc, char **argv)
+int force_start_command(const struct vt_call *call)
 {
-	bool yes = false;
-	const struct vt_option_into options[] = {{"yes", NULL, &yes}, {0}};
-	int c = vt_options(cmd, argc, argv, options);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	struct forcing f = {.cmd = cmd, .unit = command_unit_argument(cmd, argc, argv, 0)};
-	if (!f.unit)
-		return EX_BAD_USAGE;
-	if (geteuid() != 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: run this as root" UNCHANGED, f.unit);
+	bool yes = vt_given(call, "yes");
+	struct forcing f = {.cmd = call->cmd, .unit = call->unit};
 	int code = force(&f, yes);
 	xmlFreeDoc(f.doc);
 	vm_saved_free(&f.saved);
@@ -282,15 +274,11 @@ static int run_force_start(const struct vt_command *cmd, int argc, char **argv)
 	return code;
 }
 
-const struct vt_command ctl_force_start = {
-    .name = "force-start",
-    .summary = "start the VM although some of its data is not in the unit",
-    .help = "Usage: vmtwin force-start UNIT [--yes]\n\n"
-	    "The cluster does not start a VM if the other host alone has the newest data of a\n"
-	    "disk, or if the state of its TPM or its NVRAM is lost. Run this on the host that is\n"
-	    "PRIM or ALONE. It lists what is missing, and asks for the unit's name. The VM then\n"
-	    "starts from the newest images that the unit has. No file is deleted.\n\n"
-	    "  --yes   do not ask; for scripts\n\n"
-	    "Exit codes: 0 done, 1 refused, not confirmed or not needed, 64 wrong usage.\n",
-    .run = run_force_start,
-};
+const char force_start_help[] =
+    "Usage: vmtwin force-start UNIT [--yes]\n\n"
+    "The cluster does not start a VM if the other host alone has the newest data of a\n"
+    "disk, or if the state of its TPM or its NVRAM is lost. Run this on the host that is\n"
+    "PRIM or ALONE. It lists what is missing, and asks for the unit's name. The VM then\n"
+    "starts from the newest images that the unit has. No file is deleted.\n\n"
+    "  --yes   do not ask; for scripts\n\n"
+    "Exit codes: 0 done, 1 refused, not confirmed or not needed, 64 wrong usage.\n";

@@ -295,64 +295,55 @@ static const char *wrong_options(const struct args *a)
 	return a->brief && a->ranges ? "--brief compares nothing: leave out --ranges" : NULL;
 }
 
-static int run_discard(const struct vt_command *cmd, int argc, char **argv)
+int discard_fork_command(const struct vt_call *call)
 {
-	struct args a = {.unit_dir = VT_UNIT_DIR};
+	struct args a = {0};
 	struct fk_job j = {0};
 	struct vt_fail fail = {0};
-	const struct vt_option_into options[] =
-	    {{"even-so", NULL, &a.even_so},   {"yes", NULL, &a.yes},
-	     {"list", NULL, &a.list},	      {"brief", NULL, &a.brief},
-	     {"ranges", NULL, &a.ranges},     {"delete", &a.remove, NULL},
-	     {"export", &a.export, NULL},     {"output", &a.output, NULL},
-	     {"unit-dir", &a.unit_dir, NULL}, {0}};
-	int c = vt_options(cmd, argc, argv, options);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	const char *unit = command_unit_argument(cmd, argc, argv, 0);
-	if (!unit)
-		return EX_BAD_USAGE;
+	a.even_so = vt_given(call, "even-so");
+	a.yes = vt_given(call, "yes");
+	a.list = vt_given(call, "list");
+	a.brief = vt_given(call, "brief");
+	a.ranges = vt_given(call, "ranges");
+	a.remove = vt_value(call, "delete", NULL);
+	a.export = vt_value(call, "export", NULL);
+	a.output = vt_value(call, "output", NULL);
+	a.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
+	const char *unit = call->unit;
 	const char *wrong = wrong_options(&a);
 	if (wrong)
-		return vt_command_error(cmd, EX_BAD_USAGE, "%s", wrong);
-	if (geteuid() != 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: run this as root; nothing was changed",
-					unit);
+		return vt_command_error(call->cmd, EX_BAD_USAGE, "%s", wrong);
 	if (vt_unitconf_load(&j.conf, a.unit_dir, unit, &fail) < 0)
-		return vt_command_error(cmd, EX_FAILED, "%s; nothing was changed", fail.text);
+		return vt_command_error(call->cmd, EX_FAILED, "%s; nothing was changed", fail.text);
 	j.unit_dir = a.unit_dir;
 	j.even_so = a.even_so;
 	umask(0077);
 	if (a.list)
-		return list(cmd, &j, &a);
+		return list(call->cmd, &j, &a);
 	if (a.export)
-		return export_file(cmd, &j, &a);
-	return a.remove ? delete_branch(cmd, &j, a.remove, a.yes) : discard(cmd, &j, a.yes);
+		return export_file(call->cmd, &j, &a);
+	return a.remove ? delete_branch(call->cmd, &j, a.remove, a.yes)
+			: discard(call->cmd, &j, a.yes);
 }
 
-const struct vt_command ctl_discard = {
-    .name = "discard-fork",
-    .summary = "discard this host's branch of a fork; it is kept until you delete it",
-    .help =
-	"Usage: vmtwin discard-fork UNIT [--yes] [--even-so]\n"
-	"       vmtwin discard-fork UNIT --list [--brief | --ranges]\n"
-	"       vmtwin discard-fork UNIT --export BRANCH/PATH --output FILE\n"
-	"       vmtwin discard-fork UNIT --delete NAME [--yes]\n\n"
-	"Run it on the host whose data you give up, after both hosts wrote without each other.\n"
-	"The whole store is kept beside a new, empty one, as UNIT.fork-DATE-TIME. Then all data\n"
-	"is copied from the other host. The command asks for the unit's name. If it was\n"
-	"interrupted, run it again.\n\n"
-	"  --list           list the branches that are kept on this host, how old they are, and\n"
-	"                   which files and ranges differ from the live copy; Ctrl-C ends it\n"
-	"  --brief          do not compare them\n"
-	"  --ranges         list all ranges of a file, not only the first ones\n"
-	"  --export BRANCH/PATH   copy one file of a kept branch; the branch stays as it is\n"
-	"  --output FILE    the new file; it must not exist\n"
-	"  --delete NAME    delete one of them permanently\n"
-	"  --yes            do not ask; for scripts\n"
-	"  --even-so        proceed even if no fork is known or space is low\n"
-	"  --unit-dir DIR   directory of the unit files (default: " VT_UNIT_DIR ")\n\n"
-	"Exit codes: 0 done, 1 refused, not confirmed or failed, 3 vmtwind does not run, 4 no\n"
-	"answer, 64 wrong usage.\n",
-    .run = run_discard,
-};
+const char discard_fork_help[] =
+    "Usage: vmtwin discard-fork UNIT [--yes] [--even-so]\n"
+    "       vmtwin discard-fork UNIT --list [--brief | --ranges]\n"
+    "       vmtwin discard-fork UNIT --export BRANCH/PATH --output FILE\n"
+    "       vmtwin discard-fork UNIT --delete NAME [--yes]\n\n"
+    "Run it on the host whose data you give up, after both hosts wrote without each other.\n"
+    "The whole store is kept beside a new, empty one, as UNIT.fork-DATE-TIME. Then all data\n"
+    "is copied from the other host. The command asks for the unit's name. If it was\n"
+    "interrupted, run it again.\n\n"
+    "  --list           list the branches that are kept on this host, how old they are, and\n"
+    "                   which files and ranges differ from the live copy; Ctrl-C ends it\n"
+    "  --brief          do not compare them\n"
+    "  --ranges         list all ranges of a file, not only the first ones\n"
+    "  --export BRANCH/PATH   copy one file of a kept branch; the branch stays as it is\n"
+    "  --output FILE    the new file; it must not exist\n"
+    "  --delete NAME    delete one of them permanently\n"
+    "  --yes            do not ask; for scripts\n"
+    "  --even-so        proceed even if no fork is known or space is low\n"
+    "  --unit-dir DIR   directory of the unit files (default: " VT_UNIT_DIR ")\n\n"
+    "Exit codes: 0 done, 1 refused, not confirmed or failed, 3 vmtwind does not run, 4 no\n"
+    "answer, 64 wrong usage.\n";

@@ -28,7 +28,7 @@ static int look(struct lost *l)
 	struct vt_fail fail = {0};
 	int rc = sv_look_at_mirrors(&l->look, "", &fail);
 	if (rc < 0)
-		return vt_command_error(&ctl_lost, ask_exit_code(rc), "%s", fail.text);
+		return vt_error(ask_exit_code(rc), "%s", fail.text);
 	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, NULL);
 	l->answers = view != NULL;
 	l->coordinator = view && view->coordinator;
@@ -50,9 +50,9 @@ static int check(struct lost *l)
 		code = look(l);
 	}
 	if (code == EX_DONE && !l->coordinator)
-		return vt_command_error(&ctl_lost, EX_FAILED,
-					"the cluster does not run on this host; run `pcs cluster "
-					"start`; nothing was changed");
+		return vt_error(EX_FAILED,
+				"the cluster does not run on this host; run `pcs cluster "
+				"start`; nothing was changed");
 	return code == EX_DONE ? lost_check_silent(l->host, &l->look.list) : code;
 }
 
@@ -86,9 +86,8 @@ static bool follow(struct lost *l, struct lost_unit *u)
 		if (strcmp(unit->name, u->name) != 0)
 			continue;
 		if (!unit->host[1].gone)
-			u->code = vt_command_error(&ctl_lost, EX_FAILED,
-						   "%s: %s is back, so nothing more is forced",
-						   u->name, l->host);
+			u->code = vt_error(EX_FAILED, "%s: %s is back, so nothing more is forced",
+					   u->name, l->host);
 		else
 			lost_follow_unit(u, unit, &l->look.verdict[i].cause);
 		return u->code >= 0 || unit->host[1].fencing ||
@@ -115,10 +114,10 @@ static int bring_back(struct lost *l)
 	}
 	for (const struct lost_unit *u = l->unit; u < l->unit + l->units; u++) {
 		if (u->code < 0)
-			vt_command_error(&ctl_lost, 0,
-					 "%s does not run yet; `vmtwin explain %s` says why. When "
-					 "that is corrected, the same command finishes the job",
-					 u->name, u->name);
+			vt_error(0,
+				 "%s does not run yet; `vmtwin explain %s` says why. When "
+				 "that is corrected, the same command finishes the job",
+				 u->name, u->name);
 		if (u->code != EX_DONE)
 			code = EX_FAILED;
 	}
@@ -135,7 +134,7 @@ static int go_on_without(struct lost *l, bool yes, bool dry_run)
 		puts("nothing was changed (--dry-run)");
 		return EX_DONE;
 	}
-	code = ask_for_name(&ctl_lost, "host", l->host, yes);
+	code = ask_for_name(NULL, "host", l->host, yes);
 	if (code == EX_DONE && !yes) /* it may have booted while the question was open */
 		code = check(l);
 	if (code != EX_DONE)
@@ -145,38 +144,25 @@ static int go_on_without(struct lost *l, bool yes, bool dry_run)
 	return code == EX_DONE ? bring_back(l) : code;
 }
 
-static int run_lost(const struct vt_command *cmd, int argc, char **argv)
+int lost_command(const struct vt_call *call)
 {
 	static struct lost l; /* large */
-	bool yes = false, dry_run = false;
-	const struct vt_option_into options[] = {{"yes", NULL, &yes},
-						 {"dry-run", NULL, &dry_run},
-						 {0}};
-	int c = vt_options(cmd, argc, argv, options);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	if (optind + 1 != argc || !vt_host_name_ok(argv[optind], strlen(argv[optind])))
-		return vt_command_error(cmd, EX_BAD_USAGE,
-					"name the one host that is lost; `crm_node -l` lists the "
-					"hosts");
-	if (geteuid() != 0)
-		return vt_command_error(cmd, EX_FAILED, "run this as root; nothing was changed");
-	l.host = argv[optind];
+	bool yes = vt_given(call, "yes");
+	bool dry_run = vt_given(call, "dry-run");
+	if (!vt_host_name_ok(call->argument[0], strlen(call->argument[0])))
+		return vt_command_error(call->cmd, EX_BAD_USAGE, "%s", call->cmd->miscount);
+	l.host = call->argument[0];
 	setvbuf(stdout, NULL, _IOLBF, 0);
 	return go_on_without(&l, yes, dry_run);
 }
 
-const struct vt_command ctl_lost = {
-    .name = "lost",
-    .summary = "the other host is off: go on without it",
-    .help = "Usage: vmtwin lost HOST [--yes] [--dry-run]\n\n"
-	    "Run it on the host that is left, after you have made sure that HOST is off. It shows\n"
-	    "what each VM would lose, and asks for the host's name. Then it confirms the fencing,\n"
-	    "gives this host quorum, forces the copies that need it, and waits until the VMs run.\n"
-	    "It refuses while HOST answers. When HOST returns, it joins by itself.\n\n"
-	    "  --yes      do not ask; for scripts\n"
-	    "  --dry-run  only show what each VM would lose\n\n"
-	    "Exit codes: 0 done, 1 refused, not confirmed, or a VM stays down, 3 vmtwind does not\n"
-	    "run, 4 no such host or no answer, 64 wrong usage.\n",
-    .run = run_lost,
-};
+const char lost_help[] =
+    "Usage: vmtwin lost HOST [--yes] [--dry-run]\n\n"
+    "Run it on the host that is left, after you have made sure that HOST is off. It shows\n"
+    "what each VM would lose, and asks for the host's name. Then it confirms the fencing,\n"
+    "gives this host quorum, forces the copies that need it, and waits until the VMs run.\n"
+    "It refuses while HOST answers. When HOST returns, it joins by itself.\n\n"
+    "  --yes      do not ask; for scripts\n"
+    "  --dry-run  only show what each VM would lose\n\n"
+    "Exit codes: 0 done, 1 refused, not confirmed, or a VM stays down, 3 vmtwind does not\n"
+    "run, 4 no such host or no answer, 64 wrong usage.\n";

@@ -57,10 +57,10 @@ static bool reaches_quorum_device(void)
 
 static int still_answers(const char *host, const char *how, const char *where)
 {
-	return vt_command_error(&ctl_lost, EX_FAILED,
-				"%s is not off: %s%s. It may still run VMs. Bring it back into the "
-				"cluster, or switch it off and try again; nothing was changed",
-				host, how, where);
+	return vt_error(EX_FAILED,
+			"%s is not off: %s%s. It may still run VMs. Bring it back into the "
+			"cluster, or switch it off and try again; nothing was changed",
+			host, how, where);
 }
 
 static int check_networks(const char *host, const struct vt_kv *node, const struct sv_list *list)
@@ -87,33 +87,33 @@ int lost_check_silent(const char *host, const struct sv_list *list)
 	struct vt_kv node;
 	int rc = ask_node(host, &node);
 	if (rc == -ENOENT)
-		return vt_command_error(&ctl_lost, EX_NO_ANSWER,
-					"the cluster has no host %s; `crm_node -l` lists its "
-					"hosts; nothing was changed",
-					host);
+		return vt_error(EX_NO_ANSWER,
+				"the cluster has no host %s; `crm_node -l` lists its "
+				"hosts; nothing was changed",
+				host);
 	if (rc != 0)
-		return vt_command_error(&ctl_lost, EX_NO_ANSWER,
-					"vmtwind does not say whether %s answers: it is not in the "
-					"cluster yet, hangs, or is older than this command; see "
-					"`journalctl -u vmtwind`; nothing was changed",
-					host);
+		return vt_error(EX_NO_ANSWER,
+				"vmtwind does not say whether %s answers: it is not in the "
+				"cluster yet, hangs, or is older than this command; see "
+				"`journalctl -u vmtwind`; nothing was changed",
+				host);
 	if (strcmp(daemon_word(&node, "self"), host) == 0)
-		return vt_command_error(&ctl_lost, EX_FAILED,
-					"%s is this host; name the one that is lost; nothing was "
-					"changed",
-					host);
+		return vt_error(EX_FAILED,
+				"%s is this host; name the one that is lost; nothing was "
+				"changed",
+				host);
 	if (vt_kv_long(&node, "member", 1) != 0)
-		return vt_command_error(&ctl_lost, EX_FAILED,
-					"%s is not off: it is a member of the cluster. If only its "
-					"copy of a VM is lost, see `vmtwin force-primary --help`; "
-					"nothing was changed",
-					host);
+		return vt_error(EX_FAILED,
+				"%s is not off: it is a member of the cluster. If only its "
+				"copy of a VM is lost, see `vmtwin force-primary --help`; "
+				"nothing was changed",
+				host);
 	if (vt_kv_long(&node, "quorate", 0) == 0 && vt_kv_long(&node, "missing", 0) > 1)
-		return vt_command_error(&ctl_lost, EX_FAILED,
-					"more hosts than %s are missing, and together they may "
-					"have quorum; bring the others back first; nothing was "
-					"changed",
-					host);
+		return vt_error(EX_FAILED,
+				"more hosts than %s are missing, and together they may "
+				"have quorum; bring the others back first; nothing was "
+				"changed",
+				host);
 	return check_networks(host, &node, list);
 }
 
@@ -150,20 +150,20 @@ static bool count_alone(const char *host)
 int lost_tell_cluster(const char *host)
 {
 	if (!run(ARGV(VT_STONITH_ADMIN, "--confirm", host)))
-		return vt_command_error(&ctl_lost, EX_FAILED,
-					"Pacemaker's fencer has not accepted that %s is off; see "
-					"`pcs status`, and try again",
-					host);
+		return vt_error(EX_FAILED,
+				"Pacemaker's fencer has not accepted that %s is off; see "
+				"`pcs status`, and try again",
+				host);
 	printf("%s: counts as fenced\n", host);
 	if (gets_quorum(host, 0))
 		return EX_DONE;
 	if (!(run(ARGV(VT_CMAPCTL, "-s", "quorum.cancel_wait_for_all", "u8", "1")) &&
 	      gets_quorum(host, QUORUM_LOOKS)) &&
 	    !(count_alone(host) && gets_quorum(host, QUORUM_LOOKS)))
-		return vt_command_error(&ctl_lost, EX_FAILED,
-					"corosync gives this host no quorum without %s; see "
-					"`corosync-quorumtool -s`, and try again",
-					host);
+		return vt_error(EX_FAILED,
+				"corosync gives this host no quorum without %s; see "
+				"`corosync-quorumtool -s`, and try again",
+				host);
 	printf("%s: is no longer needed for quorum\n", host);
 	return EX_DONE;
 }

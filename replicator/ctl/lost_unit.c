@@ -114,7 +114,7 @@ static void order(struct lost_unit *u, const char *verb, const char *done)
 	if (rc == 0)
 		printf("%s: %s\n", u->name, done);
 	else if (rc != -EBUSY && rc != -EALREADY) /* else the next look tells */
-		u->code = vt_command_error(&ctl_lost, EX_FAILED, "%s: %s", u->name, fail.text);
+		u->code = vt_error(EX_FAILED, "%s: %s", u->name, fail.text);
 }
 
 /* False: its copy needs nothing. */
@@ -130,10 +130,10 @@ static bool free_copy(struct lost_unit *u, const struct sv_unit *unit)
 	if (now == LOST_LEAVE)
 		leave(u);
 	else if (now > u->plan)
-		u->code = vt_command_error(&ctl_lost, EX_FAILED,
-					   "%s: is not forced, because it may now lose more than "
-					   "was shown; run the command again",
-					   u->name);
+		u->code = vt_error(EX_FAILED,
+				   "%s: is not forced, because it may now lose more than "
+				   "was shown; run the command again",
+				   u->name);
 	else if (now == LOST_RESTART)
 		order(u, "fail-held", "its held writes have failed; the cluster stops it");
 	else if (now == LOST_FORCE || says(&facts, "reason", "MANUAL"))

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwin, the operator's command. */
-#include "ctl/cmd.h"
+#include "unit/command.h"
 
-static const struct vt_command *const commands[] =
-    {&ctl_setup,     &ctl_protect,  &ctl_status,    &ctl_explain,     &ctl_log,	   &ctl_check,
-     &ctl_start,     &ctl_stop,	    &ctl_restart,   &ctl_move,	      &ctl_set,	   &ctl_standby,
-     &ctl_unstandby, &ctl_shutdown, &ctl_add_disk,  &ctl_import_disk, &ctl_verify, &ctl_alert,
-     &ctl_metrics,   &ctl_on,	    &ctl_unprotect, &ctl_lost,	      &ctl_force,  &ctl_force_start,
-     &ctl_discard,   &ctl_support,  &ctl_seed,	    &ctl_mode,	      &ctl_adopt,  &ctl_create,
-     &ctl_release,   &ctl_destroy};
+#define COMMAND(id, ...)                                     \
+	&(const struct vt_command){.function = id##_command, \
+				   .help = id##_help,        \
+				   COMMAND_ROW(__VA_ARGS__)},
+#define ELSEWHERE(word, heading, other, text) \
+	&(const struct vt_command){.program = (other), COMMAND_ROW(word, heading, "", "", text)},
+static const struct vt_command *const commands[] = {
+#include "unit/commands.h"
+};
 
 int main(int argc, char **argv)
 {

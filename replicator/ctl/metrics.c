@@ -8,7 +8,7 @@
 
 #include "base/os/replace.h"
 #include "base/report/state.h"
-#include "ctl/cmd.h"
+#include "unit/command.h"
 
 #define NAMES(...) ((const char *const[]){__VA_ARGS__, NULL})
 
@@ -263,34 +263,23 @@ static int write_file(const struct vt_command *cmd, const struct json_object *st
 		   : vt_command_error(cmd, EX_FAILED, "cannot write %s: %s", path, strerror(-rc));
 }
 
-static int run_metrics(const struct vt_command *cmd, int argc, char **argv)
+int metrics_command(const struct vt_call *call)
 {
-	const char *path = NULL;
-	const struct vt_option_into options[] = {{"output", &path, NULL}, {0}};
-	int c = vt_options(cmd, argc, argv, options), code = EX_DONE;
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	if (optind < argc)
-		return vt_command_error(cmd, EX_BAD_USAGE,
-					"it takes no argument, and prints all units");
+	const char *path = vt_value(call, "output", NULL);
+	int code = EX_DONE;
 	struct json_object *state = vt_state_load(NULL);
 	if (path)
-		code = write_file(cmd, state, path);
+		code = write_file(call->cmd, state, path);
 	else
 		put_all(stdout, state);
 	json_object_put(state);
 	return code;
 }
 
-const struct vt_command ctl_metrics = {
-    .name = "metrics",
-    .summary = "print this host's metrics for Prometheus",
-    .help =
-	"Usage: vmtwin metrics [--output FILE]\n\n"
-	"Prints the state of this host's units in Prometheus's text format. Any account may run\n"
-	"it. If vmtwind does not answer, vmtwin_up is 0. For node_exporter's textfile\n"
-	"collector, enable vmtwin-metrics.timer.\n\n"
-	"  --output FILE   replace FILE with them, in one step\n\n"
-	"Exit codes: 0 printed, 1 FILE cannot be written, 64 wrong usage.\n",
-    .run = run_metrics,
-};
+const char metrics_help[] =
+    "Usage: vmtwin metrics [--output FILE]\n\n"
+    "Prints the state of this host's units in Prometheus's text format. Any account may run\n"
+    "it. If vmtwind does not answer, vmtwin_up is 0. For node_exporter's textfile\n"
+    "collector, enable vmtwin-metrics.timer.\n\n"
+    "  --output FILE   replace FILE with them, in one step\n\n"
+    "Exit codes: 0 printed, 1 FILE cannot be written, 64 wrong usage.\n";

@@ -88,51 +88,37 @@ static int tell(const struct vt_command *cmd, const char *unit, enum vt_mode mod
 	return EX_DONE;
 }
 
-static int run_mode(const struct vt_command *cmd, int argc, char **argv)
+int mode_command(const struct vt_call *call)
 {
-	const struct vt_option_into none[] = {{0}};
 	struct vt_fail fail = {0};
-	int c = vt_options(cmd, argc, argv, none);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	const char *word = argc - optind == 2 ? argv[optind + 1] : "";
-	const char *unit = command_unit_argument(cmd, word[0] ? argc - 1 : argc, argv, 0);
-	if (!unit)
-		return EX_BAD_USAGE;
+	const char *word = call->argument[1] ? call->argument[1] : "";
+	const char *unit = call->unit;
 	enum vt_mode mode = VT_SYNC;
 	while (mode < VT_MODES && strcmp(word, vt_mode_name(mode)) != 0)
 		mode++;
 	if (mode == VT_MODES)
-		return vt_command_error(cmd, EX_BAD_USAGE,
+		return vt_command_error(call->cmd, EX_BAD_USAGE,
 					"the mode is missing or not known: `vmtwin "
 					"mode %s sync`, or the same with semi, flush or async",
 					unit);
-	if (geteuid() != 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: run this as root; nothing was changed",
-					unit);
 	if (vt_unitfile_set_mode(VT_UNIT_DIR, unit, mode, &fail) < 0)
-		return vt_command_error(cmd, EX_FAILED, "%s; nothing was changed", fail.text);
-	return tell(cmd, unit, mode);
+		return vt_command_error(call->cmd, EX_FAILED, "%s; nothing was changed", fail.text);
+	return tell(call->cmd, unit, mode);
 }
 
-const struct vt_command ctl_mode = {
-    .name = "mode",
-    .summary = "choose when a write is acknowledged: sync, semi, flush or async",
-    .help =
-	"Usage: vmtwin mode UNIT sync|semi|flush|async\n\n"
-	"Changes this host's file; 'vmtwin set UNIT mode=MODE' changes both. The VM continues.\n"
-	"A write is acknowledged:\n\n"
-	"  sync    when both hosts have written it\n"
-	"  semi    when this host has written it and the other one has received it\n"
-	"  flush   when this host has written it; nothing that the guest has flushed is lost\n"
-	"  async   the same, and so is a flush. If this host fails, its last writes may be\n"
-	"          missing on the other one, up to lag_max_mib and lag_max_s in the unit's file\n\n"
-	"Except in mode async, a flush waits for both disks. While the two hosts' files differ,\n"
-	"the stricter mode counts; sync, if one of them says flush.\n\n"
-	"An older release refuses a unit file with a mode or a key that it does not know, and\n"
-	"may stop a running VM. Never write them into the file on a host with such a release.\n"
-	"Before a downgrade, run this command with sync on both hosts, and remove the keys\n"
-	"that UPGRADING.md lists.\n\n"
-	"Exit codes: 0 done, 1 refused, 4 the worker did not answer, 64 wrong usage.\n",
-    .run = run_mode,
-};
+const char mode_help[] =
+    "Usage: vmtwin mode UNIT sync|semi|flush|async\n\n"
+    "Changes this host's file; 'vmtwin set UNIT mode=MODE' changes both. The VM continues.\n"
+    "A write is acknowledged:\n\n"
+    "  sync    when both hosts have written it\n"
+    "  semi    when this host has written it and the other one has received it\n"
+    "  flush   when this host has written it; nothing that the guest has flushed is lost\n"
+    "  async   the same, and so is a flush. If this host fails, its last writes may be\n"
+    "          missing on the other one, up to lag_max_mib and lag_max_s in the unit's file\n\n"
+    "Except in mode async, a flush waits for both disks. While the two hosts' files differ,\n"
+    "the stricter mode counts; sync, if one of them says flush.\n\n"
+    "An older release refuses a unit file with a mode or a key that it does not know, and\n"
+    "may stop a running VM. Never write them into the file on a host with such a release.\n"
+    "Before a downgrade, run this command with sync on both hosts, and remove the keys\n"
+    "that UPGRADING.md lists.\n\n"
+    "Exit codes: 0 done, 1 refused, 4 the worker did not answer, 64 wrong usage.\n";

@@ -432,22 +432,16 @@ static int move(struct move *m, const char *wish)
 	return there ? rc : tell_failure(m, &w);
 }
 
-static int run_move(const struct vt_command *cmd, int argc, char **argv)
+int move_command(const struct vt_call *call)
 {
-	struct move m = {.cmd = cmd};
-	const struct vt_option_into options[] = {{"live", NULL, &m.live},
-						 {"restart", NULL, &m.restart},
-						 {"cancel", NULL, &m.cancel},
-						 {0}};
-	int c = vt_options(cmd, argc, argv, options);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	const char *wish = argc - optind == 2 ? argv[optind + 1] : NULL;
-	const char *unit = command_unit_argument(cmd, wish ? argc - 1 : argc, argv, 0);
-	if (!unit)
-		return EX_BAD_USAGE;
+	struct move m = {.cmd = call->cmd};
+	m.live = vt_given(call, "live");
+	m.restart = vt_given(call, "restart");
+	m.cancel = vt_given(call, "cancel");
+	const char *wish = call->argument[1];
+	const char *unit = call->unit;
 	if (m.live + m.restart + m.cancel > 1)
-		return vt_command_error(cmd, EX_BAD_USAGE,
+		return vt_command_error(call->cmd, EX_BAD_USAGE,
 					"give only one of --live, --restart and --cancel");
 	m.unit = unit;
 	snprintf(m.mirror, sizeof m.mirror, "%s-mirror", unit);
@@ -455,21 +449,16 @@ static int run_move(const struct vt_command *cmd, int argc, char **argv)
 	return move(&m, wish);
 }
 
-const struct vt_command ctl_move = {
-    .name = "move",
-    .summary = "move the VM to the other host, live if it can",
-    .help =
-	"Usage: vmtwin move UNIT [HOST] [--live | --restart | --cancel]\n\n"
-	"Moves the VM to HOST (default: the other host), and returns when it runs there. Its\n"
-	"guest keeps running if that is possible (see vmtwin status); else it is shut down and\n"
-	"started again. A live move that fails, or that Ctrl-C cancels, leaves the guest running\n"
-	"where it was. What is in a group with the VM, or tied to it, goes along.\n"
-	"The move is refused, and nothing is changed, if that host's copy is not up to date, if\n"
-	"it is not ready to run the VM, or if another VM or process has the unit's files open.\n\n"
-	"  --live      refuse if the VM cannot move live\n"
-	"  --restart   move it by a shutdown and a start\n"
-	"  --cancel    cancel the live move that another vmtwin command has begun\n\n"
-	"Exit codes: 0 it runs there, 1 refused or failed, 3 vmtwind does not run, 4 no such\n"
-	"unit or no answer, 64 wrong usage.\n",
-    .run = run_move,
-};
+const char move_help[] =
+    "Usage: vmtwin move UNIT [HOST] [--live | --restart | --cancel]\n\n"
+    "Moves the VM to HOST (default: the other host), and returns when it runs there. Its\n"
+    "guest keeps running if that is possible (see vmtwin status); else it is shut down and\n"
+    "started again. A live move that fails, or that Ctrl-C cancels, leaves the guest running\n"
+    "where it was. What is in a group with the VM, or tied to it, goes along.\n"
+    "The move is refused, and nothing is changed, if that host's copy is not up to date, if\n"
+    "it is not ready to run the VM, or if another VM or process has the unit's files open.\n\n"
+    "  --live      refuse if the VM cannot move live\n"
+    "  --restart   move it by a shutdown and a start\n"
+    "  --cancel    cancel the live move that another vmtwin command has begun\n\n"
+    "Exit codes: 0 it runs there, 1 refused or failed, 3 vmtwind does not run, 4 no such\n"
+    "unit or no answer, 64 wrong usage.\n";

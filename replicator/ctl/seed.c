@@ -114,45 +114,27 @@ static void tell_done(const struct cs_job *j)
 		     "force-primary returns if the other host is lost before then");
 }
 
-static int run_seed(const struct vt_command *cmd, int argc, char **argv)
+int seed_command(const struct vt_call *call)
 {
-	struct cs_job j = {.unit_dir = VT_UNIT_DIR};
+	struct cs_job j = {0};
 	struct vt_fail fail = {0};
-	const struct vt_option_into options[] = {{"move", NULL, &j.move},
-						 {"unit-dir", &j.unit_dir, NULL},
-						 {0}};
-	int c = vt_options(cmd, argc, argv, options);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	if (argc - optind != 2)
-		return vt_command_error(cmd, EX_BAD_USAGE,
-					"give the unit and the directory with the copy; see "
-					"`vmtwin seed --help`");
-	const char *unit = argv[optind];
-	if (!vt_unit_name_ok(unit))
-		return vt_command_error(cmd, EX_BAD_USAGE, "'%s' is not a unit's name", unit);
-	if (geteuid() != 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: run this as root; nothing was changed",
-					unit);
-	if (seed(&j, unit, argv[optind + 1], &fail) != 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: %s", unit, fail.text);
+	j.move = vt_given(call, "move");
+	j.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
+	const char *unit = call->argument[0];
+	if (seed(&j, unit, call->argument[1], &fail) != 0)
+		return vt_command_error(call->cmd, EX_FAILED, "%s: %s", unit, fail.text);
 	tell_done(&j);
 	return EX_DONE;
 }
 
-const struct vt_command ctl_seed = {
-    .name = "seed",
-    .summary = "accept a copy that was brought by hand",
-    .help =
-	"Usage: vmtwin seed UNIT DIRECTORY [--move]\n\n"
-	"Run it on the host that is to get a copy, after 'vmtwin create'. DIRECTORY has the VM's\n"
-	"files as they were on the other host, brought on a disk or by rsync. They may be old:\n"
-	"everything is compared, and only differences cross the network.\n\n"
-	"The files are copied into the store. A complete copy on this host is never replaced.\n"
-	"If the command was interrupted, run it again.\n\n"
-	"  --move           move them if they are on the store's file system; this needs no space\n"
-	"                   and no time, but files that the other host lacks are lost\n"
-	"  --unit-dir DIR   directory of the unit files (default: " VT_UNIT_DIR ")\n\n"
-	"Exit codes: 0 done, 1 refused or failed, 64 wrong usage.\n",
-    .run = run_seed,
-};
+const char seed_help[] =
+    "Usage: vmtwin seed UNIT DIRECTORY [--move]\n\n"
+    "Run it on the host that is to get a copy, after 'vmtwin create'. DIRECTORY has the VM's\n"
+    "files as they were on the other host, brought on a disk or by rsync. They may be old:\n"
+    "everything is compared, and only differences cross the network.\n\n"
+    "The files are copied into the store. A complete copy on this host is never replaced.\n"
+    "If the command was interrupted, run it again.\n\n"
+    "  --move           move them if they are on the store's file system; this needs no space\n"
+    "                   and no time, but files that the other host lacks are lost\n"
+    "  --unit-dir DIR   directory of the unit files (default: " VT_UNIT_DIR ")\n\n"
+    "Exit codes: 0 done, 1 refused or failed, 64 wrong usage.\n";

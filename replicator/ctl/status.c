@@ -6,10 +6,10 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "ctl/cmd.h"
 #include "ctl/nagios.h"
 #include "pacemaker/ask.h"
 #include "status/look.h"
+#include "unit/command.h"
 
 #define WATCH_S 2
 
@@ -76,54 +76,35 @@ static int watch(const struct vt_command *cmd, const char *unit, bool json)
 	}
 }
 
-static int run_status(const struct vt_command *cmd, int argc, char **argv)
+int status_command(const struct vt_call *call)
 {
-	static const struct option longs[] = {{"json", no_argument, NULL, 'j'},
-					      {"watch", no_argument, NULL, 'w'},
-					      {"nagios", no_argument, NULL, 'n'},
-					      {"help", no_argument, NULL, 'h'},
-					      {0}};
-	bool json = false, again = false, nagios = false, bad = false;
-	int c;
-	while ((c = vt_option(cmd, argc, argv, ":jwh", longs)) != VT_OPTION_END) {
-		if (c == VT_OPTION_HELP)
-			return bad ? EX_BAD_USAGE : EX_DONE;
-		json = json || c == 'j';
-		again = again || c == 'w';
-		nagios = nagios || c == 'n';
-		bad = bad || c < 0;
-	}
-	const char *unit = bad ? NULL : command_unit_argument(cmd, argc, argv, 1);
-	if (nagios)
-		return !unit || json || again ? nagios_bad_usage() : nagios_check(unit);
-	if (!unit)
+	bool json = vt_given(call, "json"), again = vt_given(call, "watch");
+	const char *unit = call->unit ? call->unit : "";
+	if (vt_given(call, "nagios"))
+		return call->wrong || json || again ? nagios_bad_usage() : nagios_check(unit);
+	if (call->wrong)
 		return EX_BAD_USAGE;
-	return again ? watch(cmd, unit, json) : look(cmd, unit, json);
+	return again ? watch(call->cmd, unit, json) : look(call->cmd, unit, json);
 }
 
-const struct vt_command ctl_status = {
-    .name = "status",
-    .summary = "show the state of all units, or of one, on both hosts",
-    .help =
-	"Usage: vmtwin status [UNIT] [--json] [--watch]\n"
-	"       vmtwin status [UNIT] --nagios\n\n"
-	"  -j, --json   for programs\n"
-	"  -w, --watch  show it every 2 s, until Ctrl-C\n"
-	"  --nagios     as a monitoring plug-in, for any account: one line, and exit code\n"
-	"               0 OK, 1 WARNING, 2 CRITICAL or 3 UNKNOWN\n\n"
-	"States: PRIM    has the VM and mirrors it     ALONE  has the VM, without a mirror\n"
-	"        SECOND  receives the mirror           WAIT   has no VM and receives no mirror\n"
-	"        STOP    the unit does not run here\n"
-	"Colours: green on both hosts: if one fails now, the VM runs on with all its data;\n"
-	"orange: in transition, for example while it copies data, or not ready to run the VM,\n"
-	"with the cause and the command that helps; red: out of service.\n"
-	"VM: running, starting, stopping, paused or off, with the reason and the command that\n"
-	"helps. If a VM should run but does not, its host is red.\n"
-	"To see why, run 'vmtwin explain UNIT'.\n"
-	"If vmtwind does not answer within 5 s, the units' workers on this host are asked "
-	"instead.\n\n"
-	"Exit codes: 0 all hosts green and all VMs running, 1 a host is orange or unknown, or a\n"
-	"VM is switched off or paused, 2 a host is red, 3 vmtwind does not run, 4 no such unit\n"
-	"or no answer, 64 wrong usage.\n",
-    .run = run_status,
-};
+const char status_help[] =
+    "Usage: vmtwin status [UNIT] [--json] [--watch]\n"
+    "       vmtwin status [UNIT] --nagios\n\n"
+    "  -j, --json   for programs\n"
+    "  -w, --watch  show it every 2 s, until Ctrl-C\n"
+    "  --nagios     as a monitoring plug-in, for any account: one line, and exit code\n"
+    "               0 OK, 1 WARNING, 2 CRITICAL or 3 UNKNOWN\n\n"
+    "States: PRIM    has the VM and mirrors it     ALONE  has the VM, without a mirror\n"
+    "        SECOND  receives the mirror           WAIT   has no VM and receives no mirror\n"
+    "        STOP    the unit does not run here\n"
+    "Colours: green on both hosts: if one fails now, the VM runs on with all its data;\n"
+    "orange: in transition, for example while it copies data, or not ready to run the VM,\n"
+    "with the cause and the command that helps; red: out of service.\n"
+    "VM: running, starting, stopping, paused or off, with the reason and the command that\n"
+    "helps. If a VM should run but does not, its host is red.\n"
+    "To see why, run 'vmtwin explain UNIT'.\n"
+    "If vmtwind does not answer within 5 s, the units' workers on this host are asked "
+    "instead.\n\n"
+    "Exit codes: 0 all hosts green and all VMs running, 1 a host is orange or unknown, or a\n"
+    "VM is switched off or paused, 2 a host is red, 3 vmtwind does not run, 4 no such unit\n"
+    "or no answer, 64 wrong usage.\n";

@@ -318,48 +318,34 @@ static int support(const struct vt_command *cmd, struct sp_job *j, const struct 
 	return EX_DONE;
 }
 
-static int run_support(const struct vt_command *cmd, int argc, char **argv)
+int support_command(const struct vt_call *call)
 {
-	struct args a = {.unit_dir = VT_UNIT_DIR};
+	struct args a = {0};
 	struct sp_job j = {0};
-	const struct vt_option_into options[] = {{"output", &a.output, NULL},
-						 {"peer-archive", &a.peer_archive, NULL},
-						 {"local", NULL, &a.local},
-						 {"unit-dir", &a.unit_dir, NULL},
-						 {0}};
-	int c = vt_options(cmd, argc, argv, options);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	j.unit = command_unit_argument(cmd, argc, argv, 0);
-	if (!j.unit)
-		return EX_BAD_USAGE;
+	a.output = vt_value(call, "output", NULL);
+	a.peer_archive = vt_value(call, "peer-archive", NULL);
+	a.local = vt_given(call, "local");
+	a.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
+	j.unit = call->unit;
 	if (a.local && a.peer_archive)
-		return vt_command_error(cmd, EX_BAD_USAGE,
+		return vt_command_error(call->cmd, EX_BAD_USAGE,
 					"--local and --peer-archive cannot be combined: use one or "
 					"the other");
-	if (geteuid() != 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: run this as root; nothing was written",
-					j.unit);
 	j.unit_dir = a.unit_dir;
 	umask(0077);
-	return support(cmd, &j, &a);
+	return support(call->cmd, &j, &a);
 }
 
-const struct vt_command ctl_support = {
-    .name = "support",
-    .summary = "collect information from both hosts for a support ticket, without secrets",
-    .help =
-	"Usage: vmtwin support UNIT [--output FILE] [--local | --peer-archive FILE]\n\n"
-	"Collects logs, states, versions and configuration of the unit and its cluster in a\n"
-	"compressed tar archive, without keys and passwords. The other host's part is fetched\n"
-	"through the cluster, or else by ssh. If neither works, the command prints what to run\n"
-	"there.\n\n"
-	"  --output FILE         default: vmtwin-support-UNIT-DATE.tar.gz; - for standard\n"
-	"                        output\n"
-	"  --local               only this host's part\n"
-	"  --peer-archive FILE   the other host's part, made there with --local\n"
-	"  --unit-dir DIR        directory of the unit files (default: " VT_UNIT_DIR ")\n\n"
-	"Exit codes: 0 created (the file's name is printed), 1 refused or failed, 64 wrong\n"
-	"usage.\n",
-    .run = run_support,
-};
+const char support_help[] =
+    "Usage: vmtwin support UNIT [--output FILE] [--local | --peer-archive FILE]\n\n"
+    "Collects logs, states, versions and configuration of the unit and its cluster in a\n"
+    "compressed tar archive, without keys and passwords. The other host's part is fetched\n"
+    "through the cluster, or else by ssh. If neither works, the command prints what to run\n"
+    "there.\n\n"
+    "  --output FILE         default: vmtwin-support-UNIT-DATE.tar.gz; - for standard\n"
+    "                        output\n"
+    "  --local               only this host's part\n"
+    "  --peer-archive FILE   the other host's part, made there with --local\n"
+    "  --unit-dir DIR        directory of the unit files (default: " VT_UNIT_DIR ")\n\n"
+    "Exit codes: 0 created (the file's name is printed), 1 refused or failed, 64 wrong\n"
+    "usage.\n";

@@ -129,55 +129,40 @@ static int verify(const struct vt_command *cmd, const char *unit, bool repair, b
 	return report(cmd, unit, &reply, json);
 }
 
-static int run_verify(const struct vt_command *cmd, int argc, char **argv)
+int verify_command(const struct vt_call *call)
 {
-	struct cv_kept kept = {.unit_dir = VT_UNIT_DIR};
-	bool repair = false, json = false, list = false, yes = false;
-	const struct vt_option_into options[] = {{"repair", NULL, &repair},
-						 {"json", NULL, &json},
-						 {"list", NULL, &list},
-						 {"delete", &kept.name, NULL},
-						 {"yes", NULL, &yes},
-						 {"unit-dir", &kept.unit_dir, NULL},
-						 {0}};
-	int c = vt_options(cmd, argc, argv, options);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	const char *unit = command_unit_argument(cmd, argc, argv, 0);
-	if (!unit)
-		return EX_BAD_USAGE;
+	struct cv_kept kept = {0};
+	bool repair = vt_given(call, "repair");
+	bool json = vt_given(call, "json");
+	bool list = vt_given(call, "list");
+	kept.name = vt_value(call, "delete", NULL);
+	bool yes = vt_given(call, "yes");
+	kept.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
+	const char *unit = call->unit;
 	if (repair + list + (kept.name != NULL) > 1 || (json && (list || kept.name)))
-		return vt_command_error(cmd, EX_BAD_USAGE,
+		return vt_command_error(call->cmd, EX_BAD_USAGE,
 					"--repair, --list and --delete exclude each other, and "
 					"--json goes with a comparison only");
-	if (geteuid() != 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: run this as root; nothing was changed",
-					unit);
 	if (list)
-		return cv_list(cmd, unit, &kept);
+		return cv_list(call->cmd, unit, &kept);
 	if (kept.name)
-		return cv_delete(cmd, unit, &kept, yes);
-	return verify(cmd, unit, repair, json);
+		return cv_delete(call->cmd, unit, &kept, yes);
+	return verify(call->cmd, unit, repair, json);
 }
 
-const struct vt_command ctl_verify = {
-    .name = "verify",
-    .summary = "compare both copies while the VM runs",
-    .help =
-	"Usage: vmtwin verify UNIT [--repair] [--json]\n"
-	"       vmtwin verify UNIT --list | --delete NAME\n\n"
-	"Run it on the host that has the VM. It compares names, attributes and content, and\n"
-	"names each file and range that differs. The other copy is repaired from this host's,\n"
-	"which is what the VM reads, and cannot take over until then. What is replaced is kept.\n"
-	"The VM's own reads and writes come first. To stop it, press Ctrl-C.\n\n"
-	"  --repair         needed only while a worker of version 0.1.0 runs\n"
-	"  --json           for programs\n"
-	"  --list           show the replaced bytes that are kept\n"
-	"  --delete NAME    delete those of one repair permanently\n"
-	"  --yes            do not ask; for scripts\n"
-	"  --unit-dir DIR   directory of the unit files (default: " VT_UNIT_DIR ")\n\n"
-	"Exit codes: 0 both copies are the same, 1 refused, or not all was compared, 2 there are\n"
-	"or were differences, 3 vmtwind does not run, 4 unit not started or no answer, 5 this\n"
-	"host does not have the VM, 64 wrong usage.\n",
-    .run = run_verify,
-};
+const char verify_help[] =
+    "Usage: vmtwin verify UNIT [--repair] [--json]\n"
+    "       vmtwin verify UNIT --list | --delete NAME\n\n"
+    "Run it on the host that has the VM. It compares names, attributes and content, and\n"
+    "names each file and range that differs. The other copy is repaired from this host's,\n"
+    "which is what the VM reads, and cannot take over until then. What is replaced is kept.\n"
+    "The VM's own reads and writes come first. To stop it, press Ctrl-C.\n\n"
+    "  --repair         needed only while a worker of version 0.1.0 runs\n"
+    "  --json           for programs\n"
+    "  --list           show the replaced bytes that are kept\n"
+    "  --delete NAME    delete those of one repair permanently\n"
+    "  --yes            do not ask; for scripts\n"
+    "  --unit-dir DIR   directory of the unit files (default: " VT_UNIT_DIR ")\n\n"
+    "Exit codes: 0 both copies are the same, 1 refused, or not all was compared, 2 there are\n"
+    "or were differences, 3 vmtwind does not run, 4 unit not started or no answer, 5 this\n"
+    "host does not have the VM, 64 wrong usage.\n";

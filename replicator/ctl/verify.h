@@ -6,7 +6,7 @@
 #include <stdbool.h>
 
 #include "base/data/kv.h"
-#include "ctl/cmd.h"
+#include "unit/command.h"
 
 enum { EX_DIFFERENT = 2, EX_ELSEWHERE = 5 };
 

@@ -177,20 +177,15 @@ static int add(struct disks *d)
 	return code;
 }
 
-static int run(const struct vt_command *cmd, int argc, char **argv)
+int add_disk_command(const struct vt_call *call)
 {
-	return disks_run(cmd, argc, argv, is_size, add);
+	return disks_run(call, is_size, add);
 }
 
-const struct vt_command add_disk_command = {
-    .name = "add-disk",
-    .summary = "",
-    .help =
-	"Usage: vmtwin add-disk UNIT SIZE\n\n"
-	"Gives the running VM an empty disk of SIZE, such as 500M, 100G or 2T. It is a qcow2 "
-	"image\n"
-	"in the unit's directory, on the same bus as the VM's first disk. If the disk cannot be\n"
-	"plugged in while the VM runs, the command says so, and the guest gets it at its next "
-	"start.\n\n" DISKS_EXIT_CODES,
-    .run = run,
-};
+const char add_disk_help[] =
+    "Usage: vmtwin add-disk UNIT SIZE\n\n"
+    "Gives the running VM an empty disk of SIZE, such as 500M, 100G or 2T. It is a qcow2 "
+    "image\n"
+    "in the unit's directory, on the same bus as the VM's first disk. If the disk cannot be\n"
+    "plugged in while the VM runs, the command says so, and the guest gets it at its next "
+    "start.\n\n" DISKS_EXIT_CODES;

@@ -88,22 +88,13 @@ static int change_at_vm(struct disks *d, int (*change)(struct disks *d))
 	return job_relay(job, vm->node, ARGV(job->cmd->name, "--", job->subject, d->argument));
 }
 
-int disks_run(const struct vt_command *cmd, int argc, char **argv,
+int disks_run(const struct vt_call *call,
 	      bool (*is_usable)(const struct vt_command *cmd, const char *argument),
 	      int (*change)(struct disks *d))
 {
-	const struct vt_option_into none[] = {{0}};
-	int c = vt_options(cmd, argc, argv, none);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	if (argc - optind != 2)
-		return vt_command_error(cmd, EX_BAD_USAGE,
-					"two arguments are needed; see `vmtwin %s --help`",
-					cmd->name);
-	struct disks d = {.job = {.cmd = cmd,
-				  .subject = command_unit_argument(cmd, argc - 1, argv, 0)},
-			  .argument = argv[argc - 1]};
-	if (!d.job.subject || (is_usable && !is_usable(cmd, d.argument)))
+	struct disks d = {.job = {.cmd = call->cmd, .subject = call->unit},
+			  .argument = call->argument[1]};
+	if (is_usable && !is_usable(call->cmd, d.argument))
 		return EX_BAD_USAGE;
 	int code = job_begin(&d.job);
 	return job_end(&d.job, code == EX_DONE ? change_at_vm(&d, change) : code);

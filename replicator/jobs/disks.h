@@ -24,7 +24,7 @@ struct disks {
 };
 
 /* The whole command: `vmtwin NAME UNIT ARGUMENT`. is_usable tells what is wrong with the latter. */
-int disks_run(const struct vt_command *cmd, int argc, char **argv,
+int disks_run(const struct vt_call *call,
 	      bool (*is_usable)(const struct vt_command *cmd, const char *argument),
 	      int (*change)(struct disks *d));
 /* Reads the VM's definitions again. */

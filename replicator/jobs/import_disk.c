@@ -265,19 +265,14 @@ static int import(struct disks *d)
 	return code;
 }
 
-static int run(const struct vt_command *cmd, int argc, char **argv)
+int import_disk_command(const struct vt_call *call)
 {
-	return disks_run(cmd, argc, argv, NULL, import);
+	return disks_run(call, NULL, import);
 }
 
-const struct vt_command import_disk_command = {
-    .name = "import-disk",
-    .summary = "",
-    .help =
-	"Usage: vmtwin import-disk UNIT DISK\n\n"
-	"Copies a disk that is outside of the unit's directory into it, while the VM runs, and\n"
-	"has the VM use the copy. DISK is its name in `vmtwin status`, such as vdb. The old image\n"
-	"is neither changed nor deleted. If the command was interrupted, run it "
-	"again.\n\n" DISKS_EXIT_CODES,
-    .run = run,
-};
+const char import_disk_help[] =
+    "Usage: vmtwin import-disk UNIT DISK\n\n"
+    "Copies a disk that is outside of the unit's directory into it, while the VM runs, and\n"
+    "has the VM use the copy. DISK is its name in `vmtwin status`, such as vdb. The old image\n"
+    "is neither changed nor deleted. If the command was interrupted, run it "
+    "again.\n\n" DISKS_EXIT_CODES;

@@ -94,6 +94,7 @@ static int find_self(struct job *job, struct vt_fail *fail)
 
 static int prepare(struct job *job)
 {
+	setvbuf(stdout, NULL, _IOLBF, 0);
 	job->said = calloc(1, SAID_MAX);
 	if (!job->said)
 		return job_fail(job, "out of memory");

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * vmtwin-jobs: the commands that do a whole job, typed on either host. They run the commands for
+ * The commands that do a whole job, typed on either host. They run the commands for
  * single steps, on the other host as errands, and keep no state: each looks at what is there, so it
  * finishes a run that was killed.
  *
@@ -146,9 +146,5 @@ int draft_begin(const struct job *job, struct draft *draft, const char *unit);
 /* What `vmtwin-config apply` would do with these files goes to job->said. */
 int draft_try(struct job *job, const struct draft *draft, const char *unit);
 void draft_end(const struct draft *draft);
-
-extern const struct vt_command protect_command, unprotect_command, start_command, stop_command,
-    restart_command, set_command, standby_command, unstandby_command, log_command, add_disk_command,
-    import_disk_command, shutdown_command, peer_archive_command, on_command, live_command;
 
 #endif

@@ -178,28 +178,22 @@ static int watch_move(struct job *job, const char *host, const char *const words
 	return code;
 }
 
-static int run(const struct vt_command *own, int argc, char **argv)
+int live_command(const struct vt_call *call)
 {
 	static const struct vt_command typed = {.name = "move"};
-	if (argc != 5 || !vt_unit_name_ok(argv[2]))
-		return vt_command_error(own, EX_BAD_USAGE, "%s", own->help);
-	struct job job = {.cmd = &typed, .subject = argv[2]};
-	const char *const *words = (const char *const *)argv;
+	struct job job = {.cmd = &typed, .subject = call->unit};
+	const char *const *words = call->words;
 	int code = job_begin_anyhow(&job);
 	if (code != EX_DONE || job_is_asked())
-		return job_end(&job, code == EX_DONE ? do_here(&job, argv[1], argv[4]) : code);
+		return job_end(&job, code == EX_DONE ? do_here(&job, words[1], words[4]) : code);
 	if (!job_look(&job))
 		code = job_fail(&job, "Pacemaker does not answer on this host");
-	else if (strcmp(argv[1], "move") == 0)
-		code = watch_move(&job, argv[3], words);
+	else if (strcmp(words[1], "move") == 0)
+		code = watch_move(&job, words[3], words);
 	else
-		code = job_relay(&job, argv[3], words);
+		code = job_relay(&job, words[3], words);
 	return job_end(&job, code);
 }
 
-const struct vt_command live_command = {
-    .name = "live",
-    .summary = "",
-    .help = "vmtwin move runs this: live move|cancel|interrupt|restart UNIT HOST RESOURCE\n",
-    .run = run,
-};
+const char live_help[] =
+    "vmtwin move runs this: live move|cancel|interrupt|restart UNIT HOST RESOURCE\n";

@@ -257,40 +257,26 @@ static bool parse_lines(const char *text, unsigned long *out)
 	return *out <= LINES_MAX;
 }
 
-static int run(const struct vt_command *cmd, int argc, char **argv)
+int log_command(const struct vt_call *call)
 {
-	static const struct option longs[] = {{"lines", required_argument, NULL, 'n'},
-					      {"follow", no_argument, NULL, 'f'},
-					      {"json", no_argument, NULL, 'j'},
-					      {"local", no_argument, NULL, 'l'},
-					      {"help", no_argument, NULL, 'h'},
-					      {0}};
-	struct log l = {.cmd = cmd, .lines = 50};
-	int c;
-	while ((c = vt_option(cmd, argc, argv, ":n:fh", longs)) != VT_OPTION_END) {
-		if (c < 0)
-			return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-		l.follow |= c == 'f';
-		l.json |= c == 'j';
-		l.local |= c == 'l';
-		if (c == 'n' && !parse_lines(optarg, &l.lines))
-			return vt_command_error(cmd, EX_BAD_USAGE,
-						"-n %s: must be a number from 0 to %d", optarg,
-						LINES_MAX);
-	}
-	l.unit = command_unit_argument(cmd, argc, argv, 0);
-	return l.unit ? show(&l) : EX_BAD_USAGE;
+	struct log l = {.cmd = call->cmd,
+			.unit = call->unit,
+			.follow = vt_given(call, "follow"),
+			.json = vt_given(call, "json"),
+			.local = vt_given(call, "local")};
+	const char *lines = vt_value(call, "lines", "50");
+	if (!parse_lines(lines, &l.lines))
+		return vt_command_error(l.cmd, EX_BAD_USAGE, "-n %s: must be a number from 0 to %d",
+					lines, LINES_MAX);
+	setvbuf(stdout, NULL, _IOLBF, 0);
+	return show(&l);
 }
 
-const struct vt_command log_command = {
-    .name = "log",
-    .summary = "",
-    .help = "Usage: vmtwin log UNIT [-n LINES] [-f] [--local] [--json]\n\n"
-	    "What happened to the unit on both hosts, in the order of time (UTC).\n\n"
-	    "  -n, --lines LINES   print the last LINES lines (default: 50)\n"
-	    "  -f, --follow        wait for new lines and print them, until interrupted\n"
-	    "  --local             only this host's lines, without its name\n"
-	    "  --json              for programs\n\n"
-	    "Exit codes: 0 printed, 1 no log, or it cannot be read, 64 wrong usage.\n",
-    .run = run,
-};
+const char log_help[] =
+    "Usage: vmtwin log UNIT [-n LINES] [-f] [--local] [--json]\n\n"
+    "What happened to the unit on both hosts, in the order of time (UTC).\n\n"
+    "  -n, --lines LINES   print the last LINES lines (default: 50)\n"
+    "  -f, --follow        wait for new lines and print them, until interrupted\n"
+    "  --local             only this host's lines, without its name\n"
+    "  --json              for programs\n\n"
+    "Exit codes: 0 printed, 1 no log, or it cannot be read, 64 wrong usage.\n";

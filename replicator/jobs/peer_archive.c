@@ -30,24 +30,14 @@ static int fetch(struct job *job)
 		     : job_fail(job, "the cluster does not run on this host");
 }
 
-static int run(const struct vt_command *cmd, int argc, char **argv)
+int peer_archive_command(const struct vt_call *call)
 {
-	const struct vt_option_into none[] = {{0}};
-	int c = vt_options(cmd, argc, argv, none);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	struct job job = {.cmd = cmd, .subject = command_unit_argument(cmd, argc, argv, 0)};
-	if (!job.subject)
-		return EX_BAD_USAGE;
+	struct job job = {.cmd = call->cmd, .subject = call->unit};
 	int code = job_begin_anyhow(&job);
 	if (code == EX_DONE)
 		code = job_is_asked() ? print_archive(&job) : fetch(&job);
 	return job_end(&job, code);
 }
 
-const struct vt_command peer_archive_command = {
-    .name = "peer-archive",
-    .summary = "",
-    .help = "Run by vmtwin support: prints the other host's archive of a unit as base64.\n",
-    .run = run,
-};
+const char peer_archive_help[] =
+    "Run by vmtwin support: prints the other host's archive of a unit as base64.\n";

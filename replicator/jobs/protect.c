@@ -394,51 +394,41 @@ static int protect_all(struct protect *p)
 	return code;
 }
 
-static int run(const struct vt_command *cmd, int argc, char **argv)
+int protect_command(const struct vt_call *call)
 {
 	static struct protect p; /* large */
-	const char *unit = NULL;
-	bool all = false, of_one = false;
-	const struct vt_option_into options[] = {{"all", NULL, &all},
-						 {"dry-run", NULL, &p.dry_run},
-						 {"to", &p.peer, NULL},
-						 {"unit", &unit, &of_one},
-						 {"directory", &p.directory, &of_one},
-						 {"port", &p.port, &of_one},
-						 {0}};
-	int c = vt_options(cmd, argc, argv, options);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	if (argc - optind != !all || (all && of_one))
-		return vt_command_error(cmd, EX_BAD_USAGE,
+	bool all = vt_given(call, "all");
+	p.dry_run = vt_given(call, "dry-run");
+	p.peer = vt_value(call, "to", NULL);
+	const char *unit = vt_value(call, "unit", NULL);
+	p.directory = vt_value(call, "directory", NULL);
+	p.port = vt_value(call, "port", NULL);
+	bool of_one = unit || p.directory || p.port;
+	if (call->arguments != !all || (all && of_one))
+		return vt_command_error(call->cmd, EX_BAD_USAGE,
 					"name one VM, or give --all without options for a single "
 					"VM; `virsh list --all` lists the VMs");
-	p.job = (struct job){.cmd = cmd, .subject = all ? "all VMs" : argv[optind]};
+	p.job = (struct job){.cmd = call->cmd, .subject = all ? "all VMs" : call->argument[0]};
 	int code = job_begin(&p.job);
 	if (code == EX_DONE)
-		code = all ? protect_all(&p) : protect_domain(&p, argv[optind], unit);
+		code = all ? protect_all(&p) : protect_domain(&p, call->argument[0], unit);
 	return job_end(&p.job, code);
 }
 
-const struct vt_command protect_command = {
-    .name = "protect",
-    .summary = "",
-    .help =
-	"Usage: vmtwin protect VM [--dry-run] [--to HOST] [--unit NAME] [--directory DIR]\n"
-	"                         [--port N]\n"
-	"       vmtwin protect --all [--dry-run] [--to HOST]\n\n"
-	"Checks both hosts, shuts the VM down, moves its images into a directory of their own, "
-	"has\n"
-	"the cluster start it, and waits until the other host has a copy. If a host lacks\n"
-	"something, it says so and changes nothing. It starts libvirt's networks that the VM uses\n"
-	"on both hosts. If it was interrupted, run it again.\n\n"
-	"  --all             every VM of this host, one after the other\n"
-	"  --dry-run         check and print the plan, change nothing\n"
-	"  --to HOST         the other host, in a cluster of more than two\n"
-	"  --unit NAME       the unit's name (default: the VM's)\n"
-	"  --directory DIR   the VM's directory (default: named after the unit, beside the\n"
-	"                    first image)\n"
-	"  --port N          TCP port of the mirror (default: the first free one from 7790)\n\n"
-	"Exit codes: 0 green, 1 refused or failed, 3 vmtwind does not run, 64 wrong usage.\n",
-    .run = run,
-};
+const char protect_help[] =
+    "Usage: vmtwin protect VM [--dry-run] [--to HOST] [--unit NAME] [--directory DIR]\n"
+    "                         [--port N]\n"
+    "       vmtwin protect --all [--dry-run] [--to HOST]\n\n"
+    "Checks both hosts, shuts the VM down, moves its images into a directory of their own, "
+    "has\n"
+    "the cluster start it, and waits until the other host has a copy. If a host lacks\n"
+    "something, it says so and changes nothing. It starts libvirt's networks that the VM uses\n"
+    "on both hosts. If it was interrupted, run it again.\n\n"
+    "  --all             every VM of this host, one after the other\n"
+    "  --dry-run         check and print the plan, change nothing\n"
+    "  --to HOST         the other host, in a cluster of more than two\n"
+    "  --unit NAME       the unit's name (default: the VM's)\n"
+    "  --directory DIR   the VM's directory (default: named after the unit, beside the\n"
+    "                    first image)\n"
+    "  --port N          TCP port of the mirror (default: the first free one from 7790)\n\n"
+    "Exit codes: 0 green, 1 refused or failed, 3 vmtwind does not run, 64 wrong usage.\n";

@@ -155,7 +155,7 @@ static int set(struct set *s)
 	return EX_DONE;
 }
 
-static int read_changes(struct set *s, int count, char **words)
+static int read_changes(struct set *s, int count, const char *const *words)
 {
 	struct vt_fail fail = {0};
 	size_t len = 0;
@@ -173,36 +173,24 @@ static int read_changes(struct set *s, int count, char **words)
 	return EX_DONE;
 }
 
-static int run(const struct vt_command *cmd, int argc, char **argv)
+int set_command(const struct vt_call *call)
 {
 	static struct set s; /* large */
-	const struct vt_option_into options[] = {{"dry-run", NULL, &s.dry_run},
-						 {"restart", NULL, &s.restart},
-						 {0}};
-	int c = vt_options(cmd, argc, argv, options);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	if (argc - optind < 2)
-		return vt_command_error(cmd, EX_BAD_USAGE,
-					"a unit and KEY=VALUE are needed; see `vmtwin set --help`");
-	s.job =
-	    (struct job){.cmd = cmd, .subject = command_unit_argument(cmd, optind + 1, argv, 0)};
-	if (!s.job.subject || read_changes(&s, argc - optind - 1, argv + optind + 1) != EX_DONE)
+	s.dry_run = vt_given(call, "dry-run");
+	s.restart = vt_given(call, "restart");
+	s.job = (struct job){.cmd = call->cmd, .subject = call->unit};
+	if (read_changes(&s, call->arguments - 1, call->argument + 1) != EX_DONE)
 		return EX_BAD_USAGE;
-	s.words = (const char *const *)argv;
+	s.words = call->words;
 	int code = job_begin(&s.job);
 	return job_end(&s.job, code == EX_DONE ? set(&s) : code);
 }
 
-const struct vt_command set_command = {
-    .name = "set",
-    .summary = "",
-    .help = "Usage: vmtwin set UNIT KEY=VALUE... [--dry-run] [--restart]\n\n"
-	    "Changes keys of vmtwin-unit(5) in the unit's file on both hosts, and in the cluster.\n"
-	    "KEY= returns to the default. If a key does not count at once, the command says so.\n\n"
-	    "  --dry-run   show what would change in the cluster, change nothing\n"
-	    "  --restart   also if Pacemaker restarts or moves the VM for it\n\n"
-	    "Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 4 no such unit, 64\n"
-	    "wrong usage.\n",
-    .run = run,
-};
+const char set_help[] =
+    "Usage: vmtwin set UNIT KEY=VALUE... [--dry-run] [--restart]\n\n"
+    "Changes keys of vmtwin-unit(5) in the unit's file on both hosts, and in the cluster.\n"
+    "KEY= returns to the default. If a key does not count at once, the command says so.\n\n"
+    "  --dry-run   show what would change in the cluster, change nothing\n"
+    "  --restart   also if Pacemaker restarts or moves the VM for it\n\n"
+    "Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 4 no such unit, 64\n"
+    "wrong usage.\n";

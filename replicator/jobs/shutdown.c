@@ -306,26 +306,17 @@ static int shut_down(struct site *s, bool dry_run)
 	return do_part(s);
 }
 
-static int run(const struct vt_command *cmd, int argc, char **argv)
+int shutdown_command(const struct vt_call *call)
 {
 	static struct site s; /* large */
-	const char *within = WITHIN;
-	bool site = false, dry_run = false;
 	uint32_t ms = 0;
-	const struct vt_option_into options[] = {{"site", NULL, &site},
-						 {"within", &within, NULL},
-						 {"dry-run", NULL, &dry_run},
-						 {0}};
-	int c = vt_options(cmd, argc, argv, options);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	if (!site || optind < argc)
-		return vt_command_error(cmd, EX_BAD_USAGE,
-					"this powers both hosts off, and needs --site and no other "
-					"argument. "
-					"To shut one VM down, run `vmtwin stop UNIT`");
+	bool site = vt_given(call, "site");
+	const char *within = vt_value(call, "within", WITHIN);
+	bool dry_run = vt_given(call, "dry-run");
+	if (!site)
+		return vt_command_error(call->cmd, EX_BAD_USAGE, "%s", call->cmd->miscount);
 	if (!vt_time_parse(within, &ms) || (ms < WITHIN_MIN_MS && !job_is_asked()))
-		return vt_command_error(cmd, EX_BAD_USAGE,
+		return vt_command_error(call->cmd, EX_BAD_USAGE,
 					"--within %s: must be a time from 1min to 24h, such as 90s "
 					"or 5min",
 					within);
@@ -333,24 +324,19 @@ static int run(const struct vt_command *cmd, int argc, char **argv)
 	s.guests_end_ns = vt_boottime_in_ms(ms - hosts_ms);
 	s.cluster_end_ns = vt_boottime_in_ms(ms - hosts_ms / 2);
 	s.end_ns = vt_boottime_in_ms(ms);
-	s.job = (struct job){.cmd = cmd, .subject = "this host"};
+	s.job = (struct job){.cmd = call->cmd, .subject = "this host"};
 	int code = job_begin_anyhow(&s.job);
 	if (s.job.self[0])
 		s.job.subject = s.job.self;
 	return job_end(&s.job, code == EX_DONE ? shut_down(&s, dry_run) : code);
 }
 
-const struct vt_command shutdown_command = {
-    .name = "shutdown",
-    .summary = "",
-    .help =
-	"Usage: vmtwin shutdown --site [--within TIME] [--dry-run]\n\n"
-	"For a UPS that runs out. All guests of both hosts are shut down side by side, none is\n"
-	"moved, and both hosts power off. When both are on again, the VMs start by themselves.\n"
-	"The guests get the time less one minute, or half of it, and are then ended by force.\n"
-	"Ctrl-C does not take it back. If the other host is away, only this one is shut down.\n\n"
-	"  --within TIME   until both hosts are off, at least 1min (default: " WITHIN ")\n"
-	"  --dry-run       check that the other host answers, change nothing\n\n"
-	"Exit codes: 0 this host powers off, 1 refused or failed, 64 wrong usage.\n",
-    .run = run,
-};
+const char shutdown_help[] =
+    "Usage: vmtwin shutdown --site [--within TIME] [--dry-run]\n\n"
+    "For a UPS that runs out. All guests of both hosts are shut down side by side, none is\n"
+    "moved, and both hosts power off. When both are on again, the VMs start by themselves.\n"
+    "The guests get the time less one minute, or half of it, and are then ended by force.\n"
+    "Ctrl-C does not take it back. If the other host is away, only this one is shut down.\n\n"
+    "  --within TIME   until both hosts are off, at least 1min (default: " WITHIN ")\n"
+    "  --dry-run       check that the other host answers, change nothing\n\n"
+    "Exit codes: 0 this host powers off, 1 refused or failed, 64 wrong usage.\n";

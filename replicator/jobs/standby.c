@@ -249,7 +249,8 @@ static int need_host(struct job *job, const char *host)
 	if (node && node->maintenance)
 		return job_fail(job, "it is in maintenance mode; run `pcs node unmaintenance %s`",
 				host);
-	return node && job->cmd == &unstandby_command ? EX_DONE : job_need_online(job, host);
+	return node && job->cmd->function == unstandby_command ? EX_DONE
+							       : job_need_online(job, host);
 }
 
 static int change(struct standby *s)
@@ -268,54 +269,49 @@ static int change(struct standby *s)
 	if (!s->mover)
 		code = job_fail(job, "out of memory");
 	else
-		code = job->cmd == &standby_command ? enter(s, node) : leave(s);
+		code = job->cmd->function == standby_command ? enter(s, node) : leave(s);
 	free(s->mover);
 	vt_unit_files_free(s->units, s->count);
 	return code;
 }
 
-static int run(const struct vt_command *cmd, int argc, char **argv)
+static int run(const struct vt_call *call, struct standby s)
 {
-	struct standby s = {.job = {.cmd = cmd, .subject = "this host"}};
-	const struct vt_option_into options[] = {{"dry-run", NULL, &s.dry_run},
-						 {"live", NULL, &s.live},
-						 {"restart", NULL, &s.restart},
-						 {0}};
-	char *self[] = {s.job.self, NULL};
-	int c = vt_options(cmd, argc, argv, cmd == &standby_command ? options : options + 3);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	if (cmd == &standby_command && argc - optind > 1)
-		return vt_command_error(cmd, EX_BAD_USAGE, "one host at a time: '%s' is too many",
-					argv[optind + 1]);
-	if (s.live && s.restart)
-		return vt_command_error(cmd, EX_BAD_USAGE, "give --live or --restart, not both");
-	s.hosts = optind < argc ? argv + optind : self;
+	const char *const self[] = {s.job.self, NULL};
+	s.job = (struct job){.cmd = call->cmd, .subject = "this host"};
+	s.hosts = (char **)(call->arguments > 0 ? call->argument : self);
 	int code = job_begin(&s.job);
 	return job_end(&s.job, code == EX_DONE ? change(&s) : code);
 }
 
-const struct vt_command standby_command = {
-    .name = "standby",
-    .summary = "",
-    .help =
-	"Usage: vmtwin standby [HOST] [--live | --restart] [--dry-run]\n\n"
-	"Moves all VMs off HOST (default: this host), one after the other, and waits until HOST\n"
-	"may be rebooted. A VM moves live if it can, else by a shutdown and a start. The command\n"
-	"is refused if a VM could not run on its other host.\n"
-	"HOST stays in standby, also after a reboot, until you run vmtwin unstandby.\n\n"
-	"  --live      refuse if a VM cannot move live\n"
-	"  --restart   move each VM by a shutdown and a start\n"
-	"  --dry-run   show which VMs would move, change nothing\n\n"
-	"Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 64 wrong usage.\n",
-    .run = run,
-};
-const struct vt_command unstandby_command = {
-    .name = "unstandby",
-    .summary = "",
-    .help = "Usage: vmtwin unstandby [HOST...]\n\n"
-	    "Takes HOST (default: this host) into service again, and waits until it has caught up\n"
-	    "and all units are green. A host that is rebooting gets 10 minutes to return.\n\n"
-	    "Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 64 wrong usage.\n",
-    .run = run,
-};
+int standby_command(const struct vt_call *call)
+{
+	struct standby s = {.dry_run = vt_given(call, "dry-run"),
+			    .live = vt_given(call, "live"),
+			    .restart = vt_given(call, "restart")};
+	if (s.live && s.restart)
+		return vt_command_error(call->cmd, EX_BAD_USAGE,
+					"give --live or --restart, not both");
+	return run(call, s);
+}
+
+int unstandby_command(const struct vt_call *call)
+{
+	return run(call, (struct standby){0});
+}
+
+const char standby_help[] =
+    "Usage: vmtwin standby [HOST] [--live | --restart] [--dry-run]\n\n"
+    "Moves all VMs off HOST (default: this host), one after the other, and waits until HOST\n"
+    "may be rebooted. A VM moves live if it can, else by a shutdown and a start. The command\n"
+    "is refused if a VM could not run on its other host.\n"
+    "HOST stays in standby, also after a reboot, until you run vmtwin unstandby.\n\n"
+    "  --live      refuse if a VM cannot move live\n"
+    "  --restart   move each VM by a shutdown and a start\n"
+    "  --dry-run   show which VMs would move, change nothing\n\n"
+    "Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 64 wrong usage.\n";
+const char unstandby_help[] =
+    "Usage: vmtwin unstandby [HOST...]\n\n"
+    "Takes HOST (default: this host) into service again, and waits until it has caught up\n"
+    "and all units are green. A host that is rebooting gets 10 minutes to return.\n\n"
+    "Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 64 wrong usage.\n";

@@ -30,54 +30,51 @@ static int start(struct job *job, const struct pacemaker_resource *vm)
 	return code == EX_DONE ? job_wait(job, job->subject, JOB_RUNS) : code;
 }
 
-static int run(const struct vt_command *cmd, int argc, char **argv)
+static int run(const struct vt_call *call, bool stops, bool starts)
 {
-	const struct vt_option_into none[] = {{0}};
 	const struct pacemaker_resource *vm = NULL;
 	struct vt_unitconf conf;
-	int c = vt_options(cmd, argc, argv, none);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	struct job job = {.cmd = cmd, .subject = command_unit_argument(cmd, argc, argv, 0)};
-	if (!job.subject)
-		return EX_BAD_USAGE;
+	struct job job = {.cmd = call->cmd, .subject = call->unit};
 	int code = job_begin(&job);
 	if (code == EX_DONE)
 		code = job_find_vm(&job, job.subject, &conf, &vm);
-	if (cmd == &restart_command)
+	if (stops && starts)
 		job_if_interrupted("the VM may stay off now; run `vmtwin start` for it");
-	if (code == EX_DONE && vm && cmd != &start_command)
+	if (code == EX_DONE && vm && stops)
 		code = stop(&job, vm);
-	if (code == EX_DONE && vm && cmd != &stop_command)
+	if (code == EX_DONE && vm && starts)
 		code = start(&job, vm);
 	return job_end(&job, code);
+}
+
+int start_command(const struct vt_call *call)
+{
+	return run(call, false, true);
+}
+
+int stop_command(const struct vt_call *call)
+{
+	return run(call, true, false);
+}
+
+int restart_command(const struct vt_call *call)
+{
+	return run(call, true, true);
 }
 
 #define EXIT_CODES                                                                               \
 	"\nExit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 4 no such unit, 64 " \
 	"wrong\nusage.\n"
 
-const struct vt_command start_command = {
-    .name = "start",
-    .summary = "",
-    .help = "Usage: vmtwin start UNIT\n\n"
-	    "Has the cluster start the VM, and waits until it runs. Earlier failures are\n"
-	    "forgotten. If it does not start, the command says why.\n" EXIT_CODES,
-    .run = run,
-};
-const struct vt_command stop_command = {
-    .name = "stop",
-    .summary = "",
-    .help = "Usage: vmtwin stop UNIT\n\n"
-	    "Has the cluster shut the VM down, and waits until it is off. It stays off until you\n"
-	    "start it. Its files are still mirrored.\n" EXIT_CODES,
-    .run = run,
-};
-const struct vt_command restart_command = {
-    .name = "restart",
-    .summary = "",
-    .help = "Usage: vmtwin restart UNIT\n\n"
-	    "Shuts the VM down, starts it again, and waits until it runs. If the command is\n"
-	    "interrupted, the VM may stay off: run it again.\n" EXIT_CODES,
-    .run = run,
-};
+const char start_help[] =
+    "Usage: vmtwin start UNIT\n\n"
+    "Has the cluster start the VM, and waits until it runs. Earlier failures are\n"
+    "forgotten. If it does not start, the command says why.\n" EXIT_CODES;
+const char stop_help[] =
+    "Usage: vmtwin stop UNIT\n\n"
+    "Has the cluster shut the VM down, and waits until it is off. It stays off until you\n"
+    "start it. Its files are still mirrored.\n" EXIT_CODES;
+const char restart_help[] =
+    "Usage: vmtwin restart UNIT\n\n"
+    "Shuts the VM down, starts it again, and waits until it runs. If the command is\n"
+    "interrupted, the VM may stay off: run it again.\n" EXIT_CODES;

@@ -210,29 +210,20 @@ static int unprotect(struct unprotect *u)
 	return code;
 }
 
-static int run(const struct vt_command *cmd, int argc, char **argv)
+int unprotect_command(const struct vt_call *call)
 {
-	struct unprotect u = {.job.cmd = cmd};
-	const struct vt_option_into options[] = {{"dry-run", NULL, &u.dry_run}, {0}};
-	int c = vt_options(cmd, argc, argv, options);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	u.job.subject = command_unit_argument(cmd, argc, argv, 0);
-	if (!u.job.subject)
-		return EX_BAD_USAGE;
+	struct unprotect u = {.job.cmd = call->cmd};
+	u.dry_run = vt_given(call, "dry-run");
+	u.job.subject = call->unit;
 	int code = job_begin(&u.job);
 	return job_end(&u.job, code == EX_DONE ? unprotect(&u) : code);
 }
 
-const struct vt_command unprotect_command = {
-    .name = "unprotect",
-    .summary = "",
-    .help = "Usage: vmtwin unprotect UNIT [--dry-run]\n\n"
-	    "Shuts the VM down, takes it out of the cluster, and leaves an ordinary libvirt VM on\n"
-	    "the host that ran it. No file of the VM is deleted: the command says what remains on\n"
-	    "the other host, and how to delete that. If it was interrupted, run it again.\n\n"
-	    "  --dry-run   check, and change nothing\n\n"
-	    "Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 4 no such unit, 64\n"
-	    "wrong usage.\n",
-    .run = run,
-};
+const char unprotect_help[] =
+    "Usage: vmtwin unprotect UNIT [--dry-run]\n\n"
+    "Shuts the VM down, takes it out of the cluster, and leaves an ordinary libvirt VM on\n"
+    "the host that ran it. No file of the VM is deleted: the command says what remains on\n"
+    "the other host, and how to delete that. If it was interrupted, run it again.\n\n"
+    "  --dry-run   check, and change nothing\n\n"
+    "Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 4 no such unit, 64\n"
+    "wrong usage.\n";

@@ -21,7 +21,7 @@ test_usage() {
 		expect 64 "is no size" "$vmtwin" add-disk -- vm1 "$size"
 	done
 	for size in 1M 100g 2TiB 64TB; do expect 3 "vmtwind" "$vmtwin" add-disk vm1 $size; done
-	expect 64 "two arguments" "$vmtwin" import-disk vm1
+	expect 64 "which disk?" "$vmtwin" import-disk vm1
 	expect 64 "needs --site" "$vmtwin" shutdown vm1 --dry-run
 	expect 64 "from 1min" "$vmtwin" shutdown --site --within 5 --dry-run
 	expect 3 "vmtwind" "$vmtwin" start vm1

@@ -28,10 +28,11 @@ made() {
 
 # at_each_step PREPARE CHECK COMMAND...: for each step: PREPARE, COMMAND killed there, CHECK
 at_each_step() {
-	local step n kills=0
+	local step n kills=0 loading
 	command -v strace >/dev/null || { skip "killed at each step: no strace"; return; }
 	for step in "${steps[@]}"; do
-		for ((n = 1; n < step_max; n++)); do
+		loading=$(strace -e "trace=$step" "$vmtwin" --version 2>&1 | grep -c "^$step(") # calls that load its libraries
+		for ((n = loading + 1; n < loading + step_max; n++)); do
 			"$1"
 			killed "$step" $n "${@:3}" || break
 			kills=$((kills + 1))

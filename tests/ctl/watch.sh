@@ -135,7 +135,7 @@ test_watch() {
 
 test_on() {
 	expect 64 'cannot be run on another host' "$vmtwin" on h2 destroy vm1
-	expect 64 'cannot be run on another host' "$vmtwin" on h2 discard-fork vm1 --delete x
+	expect 64 "unknown option '--delete'" "$vmtwin" on h2 discard-fork vm1 --delete x
 	expect 64 'cannot be run on another host' "$vmtwin" on h2 force-primary vm1
-	expect 64 'cannot be run on another host' "$vmtwin" on h2 verify --list
+	expect 64 "unknown option '--list'" "$vmtwin" on h2 verify --list
 }

@@ -29,8 +29,9 @@ static struct job {
 
 __attribute__((constructor)) static void begin(void)
 {
-	if (strcmp(program_invocation_short_name, "vmtwin-jobs") != 0)
+	if (strcmp(program_invocation_short_name, "vmtwin") != 0)
 		return;
+	unsetenv("LD_PRELOAD"); /* the commands that it runs are no jobs */
 	job = mmap(NULL, sizeof *job, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 	job->pid = getpid();
 }

@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "base/conf/unitfile.h"
-#include "ctl/cmd.h"
+#include "unit/command.h"
 #include "ipc/ask_worker.h"
 #include "tests/unit/unit.h"
 
@@ -54,16 +54,14 @@ int worker_ask(const char *unit, const char *cmd, int limit_ms, struct vt_kv *re
 
 static void expect_said(const char *mode, const char *words, const char *not_these)
 {
-	char name[] = "mode", unit[] = "vm1", wanted[8], text[1024] = "";
-	char *argv[] = {name, unit, wanted, NULL};
+	char text[1024] = "";
+	const struct vt_call call = {.unit = "vm1", .argument = (const char *const[]){"vm1", mode}};
 	FILE *file = tmpfile();
 	assert_non_null(file);
-	snprintf(wanted, sizeof wanted, "%s", mode);
 	fflush(stdout);
 	int terminal = dup(STDOUT_FILENO);
 	assert_true(terminal >= 0 && dup2(fileno(file), STDOUT_FILENO) >= 0);
-	optind = 0;
-	int rc = ctl_mode.run(&ctl_mode, 3, argv);
+	int rc = mode_command(&call);
 	fflush(stdout);
 	dup2(terminal, STDOUT_FILENO);
 	close(terminal);

@@ -1,0 +1,109 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * All commands of vmtwin, in the order of its help. Dispatch, the reading of options, completion
+ * and what the other host may ask for come from here. See struct vt_command in base/command.h.
+ *
+ *   COMMAND(ID, name, group, arguments, options, summary, other members)
+ *       Its file defines ID_command() and ID_help.
+ *   ELSEWHERE(name, group, program, summary)
+ *       Another program has it.
+ *
+ * Its readers define the two macros, so this file has no include guard.
+ */
+/* clang-format off */
+#define GROUP_SET_UP "Setting up"
+ELSEWHERE("setup", GROUP_SET_UP, "vmtwin-setup",
+	"make the cluster and its fencing, or add what they lack")
+COMMAND(protect, "protect", GROUP_SET_UP, "[VM]",
+	"all dry-run to=HOST unit=NAME directory=DIR port=NUMBER",
+	"mirror a VM to the other host, and let the cluster run it", .root = true, .relayed = true)
+ELSEWHERE("check", GROUP_SET_UP, "vmtwin-config",
+	"check times, fencing, quorum and this host")
+ELSEWHERE("alert", GROUP_SET_UP, "vmtwin-alert",
+	"send a test alert")
+COMMAND(unprotect, "unprotect", GROUP_SET_UP, "UNIT", "dry-run",
+	"make it an ordinary VM on one host again", .root = true)
+
+#define GROUP_LOOK "Looking"
+COMMAND(status, "status", GROUP_LOOK, "[UNIT]", "json|j watch|w nagios",
+	"show the state of all units, or of one, on both hosts", .runs_if_wrong = true)
+COMMAND(explain, "explain", GROUP_LOOK, "UNIT", "json",
+	"why the unit is in its state on this host, and what it waits for")
+COMMAND(log, "log", GROUP_LOOK, "UNIT", "lines|n=NUMBER follow|f json local",
+	"what happened to the unit on both hosts, when and why")
+COMMAND(metrics, "metrics", GROUP_LOOK, "", "output=FILE",
+	"print this host's metrics for Prometheus")
+COMMAND(verify, "verify", GROUP_LOOK, "UNIT", "repair json list delete=REPAIR yes unit-dir=DIR",
+	"compare both copies while the VM runs", .root = true)
+
+#define GROUP_VMS "Running VMs"
+COMMAND(start, "start", GROUP_VMS, "UNIT", "",
+	"start a VM, and wait until it runs", .root = true)
+COMMAND(stop, "stop", GROUP_VMS, "UNIT", "",
+	"shut a VM down, and keep it off", .root = true)
+COMMAND(restart, "restart", GROUP_VMS, "UNIT", "",
+	"shut a VM down and start it again", .root = true)
+COMMAND(move, "move", GROUP_VMS, "UNIT [HOST]", "live restart cancel",
+	"move the VM to the other host, live if it can")
+COMMAND(set, "set", GROUP_VMS, "UNIT SETTING...", "dry-run restart",
+	"change a unit's settings on both hosts", .root = true, .relayed = true,
+	.miscount = "a unit and KEY=VALUE are needed; see `vmtwin set --help`")
+COMMAND(add_disk, "add-disk", GROUP_VMS, "UNIT SIZE", "",
+	"give a VM another disk", .root = true, .relayed = true)
+COMMAND(import_disk, "import-disk", GROUP_VMS, "UNIT DISK", "",
+	"bring a disk that is not mirrored into the unit", .root = true, .relayed = true)
+
+#define GROUP_HOSTS "Working on hosts"
+COMMAND(standby, "standby", GROUP_HOSTS, "[HOST]", "dry-run live restart",
+	"move all VMs off a host, so that you can work on it", .root = true)
+COMMAND(unstandby, "unstandby", GROUP_HOSTS, "[HOST...]", "",
+	"take that host into service again", .root = true)
+COMMAND(shutdown, "shutdown", GROUP_HOSTS, "", "site within=TIME dry-run",
+	"shut all guests down, and power both hosts off", .root = true, .relayed = true,
+	.miscount = "this powers both hosts off, and needs --site and no other argument. "
+		    "To shut one VM down, run `vmtwin stop UNIT`")
+COMMAND(on, "on", GROUP_HOSTS, "HOST COMMAND UNIT", "yes",
+	"run explain, verify or a decision on the other host", .root = true, .relayed = true)
+
+#define GROUP_TROUBLE "After a failure"
+COMMAND(lost, "lost", GROUP_TROUBLE, "HOST", "yes dry-run",
+	"the other host is off: go on without it", .root = true,
+	.miscount = "name the one host that is lost; `crm_node -l` lists the hosts")
+COMMAND(force_primary, "force-primary", GROUP_TROUBLE, "UNIT", "yes",
+	"use this host's data although it may not be the newest", .root = true)
+COMMAND(force_start, "force-start", GROUP_TROUBLE, "UNIT", "yes",
+	"start the VM although some of its data is not in the unit", .root = true)
+COMMAND(discard_fork, "discard-fork", GROUP_TROUBLE, "UNIT",
+	"even-so yes list brief ranges delete=BRANCH export=BRANCH output=FILE unit-dir=DIR",
+	"discard this host's branch of a fork; it is kept until you delete it", .root = true)
+COMMAND(support, "support", GROUP_TROUBLE, "UNIT",
+	"output=FILE peer-archive=FILE local unit-dir=DIR",
+	"collect information from both hosts for a support ticket, without secrets", .root = true)
+
+#define GROUP_STEPS "Single steps, on this host only"
+COMMAND(adopt, "adopt", GROUP_STEPS, "VM",
+	"dry-run directory=DIR hosts=HOSTS unit=NAME port=NUMBER host=HOST unit-dir=DIR "
+	"plan-into=DIR",
+	"a step of protect: make a unit from a VM that libvirt knows", .root = true)
+COMMAND(create, "create", GROUP_STEPS, "NEW_UNIT",
+	"directory=DIR hosts=HOSTS good-host=HOST from=FILE store=DIR domain=VM port=NUMBER "
+	"host=HOST dry-run unit-dir=DIR",
+	"make a unit from a VM's directory (run it on both hosts)", .root = true)
+COMMAND(seed, "seed", GROUP_STEPS, "UNIT DIR", "move unit-dir=DIR",
+	"accept a copy that was brought by hand", .root = true,
+	.miscount = "give the unit and the directory with the copy; see `vmtwin seed --help`")
+COMMAND(mode, "mode", GROUP_STEPS, "UNIT [MODE]", "",
+	"choose when a write is acknowledged: sync, semi, flush or async", .root = true)
+COMMAND(release, "release", GROUP_STEPS, "UNIT", "dry-run force copy=COPY unit-dir=DIR",
+	"undo adopt: give a unit's VM back to libvirt", .root = true)
+COMMAND(destroy, "destroy", GROUP_STEPS, "UNIT", "keep-data force copy=COPY unit-dir=DIR",
+	"remove a unit from this host and give the VM's files back", .root = true)
+
+/* Parts of move and support that the other host asks for. */
+COMMAND(live, "live", NULL, "STEP UNIT HOST RESOURCE", "",
+	NULL, .root = true, .relayed = true)
+COMMAND(peer_archive, "peer-archive", NULL, "UNIT", "",
+	NULL, .root = true, .relayed = true)
+/* clang-format on */
+#undef COMMAND
+#undef ELSEWHERE
