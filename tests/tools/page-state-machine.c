@@ -14,6 +14,7 @@ static const char *const machine_texts[VC_MACHINES] = {
     [VC_OF_POLICY] = "What becomes of the guest's writes. In memory only; begins as READONLY.",
     [VC_OF_CERTAINTY] = "Certain: no other host can have gone on alone without this one knowing. "
 			"Never on disk; begins as uncertain.",
+    [VC_OF_MOVE] = "How far a live move of the VM has come. In memory only; begins as NONE.",
 };
 
 static void from_states(const struct vc_transition_row *row)
@@ -45,13 +46,20 @@ int main(void)
 {
 	printf(
 	    "# State machine\n\n"
-	    "Five small machines make up a unit's state on one host. This page is written from the "
+	    "These small machines make up a unit's state on one host. This page is written from "
+	    "the "
 	    "table in\n"
 	    "`replicator/core/transition.h` (`make docs`): the core changes these states in no "
 	    "other way and\n"
 	    "asserts each row; simulation counts that each is taken. The rules behind them are in\n"
 	    "[PROTOCOL.md](PROTOCOL.md).\n");
-	for (unsigned m = 0; m < VC_MACHINES; m++)
+	for (unsigned m = 0; m < VC_MACHINES; m++) {
+		if (!machine_texts[m]) {
+			fprintf(stderr, "%s: the machine '%s' needs a row in machine_texts\n",
+				__FILE__, vc_machine_names[m]);
+			return 1;
+		}
 		machine((enum vc_machine)m);
+	}
 	return 0;
 }
