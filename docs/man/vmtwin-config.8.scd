@@ -380,7 +380,7 @@ These things are not checked:
 - standby until the next reboot,
 - the settings of *sbd*(8),
 - without *--peer-facts*: whether the other host's files are the same,
-- in a domain: what *qemu:commandline* names,
+- in a domain: whether a SCSI device that is passed through exists, and what *qemu:commandline* names,
 - what a libvirt network itself needs (the bridge to which it forwards).
 
 A packet filter is judged by what happens to packets that are sent from this host, so run *check* on both hosts. The speed of the
