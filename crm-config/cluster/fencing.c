@@ -4,6 +4,7 @@
 #include <strings.h>
 
 #include "base/conf/timing.h"
+#include "base/version.h"
 #include "crm-config/cluster/parts.h"
 
 static bool level_has(const struct cf_level *l, const char *device)
@@ -126,7 +127,7 @@ static bool check_present(const struct cf_facts *f, struct cf_findings *out)
 	if (used == 0)
 		cf_say(out, CF_ERROR,
 		       "fence devices: %u configured, 0 in use: when a host is lost, its VMs are "
-		       "not started on the other one%s; see docs/guide/FENCING.md",
+		       "not started on the other one%s; see " VT_GUIDE "FENCING.md",
 		       f->cib->devices, unfenced);
 	return used > 0;
 }

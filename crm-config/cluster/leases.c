@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/conf/timing.h"
+#include "base/version.h"
 #include "core/core.h"
 #include "crm-config/cluster/parts.h"
 #include "crm-config/model/model.h"
@@ -70,9 +71,8 @@ static bool lacks_fast_times(const struct cf_facts *f, const struct vt_unitconf 
 	if (device)
 		cf_say(out, severity,
 		       "timing of unit %s = fast, but the quorum device has timeout %u ms and "
-		       "sync_timeout %u ms; set both to %d, as docs/guide/FENCING.md says under "
-		       "\"A "
-		       "faster takeover\"",
+		       "sync_timeout %u ms; set both to %d, as " VT_GUIDE "FENCING.md says under "
+		       "\"A faster takeover\"",
 		       u->name, c->device_timeout_ms, c->device_sync_ms, VT_FAST_DEVICE_MS);
 	return token || device;
 }

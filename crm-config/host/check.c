@@ -9,6 +9,7 @@
 #include "base/paths.h"
 #include "base/report/progress.h"
 #include "base/conf/timing.h"
+#include "base/version.h"
 #include "crm-config/host/parts.h"
 
 #define CLOCK_APART_MS 5000
@@ -103,7 +104,7 @@ static void check_delays(const struct hc_judge *j)
 	       vt_duration_text(c->delays_within_s, within), c->host_delay_ms, c->ring_delay_ms,
 	       lost, fault ? fault : "that is enough", limit_ms,
 	       fast && fault ? ", so a healthy host may be fenced; remove the cause, or return to "
-			       "timing = normal (docs/guide/FENCING.md)"
+			       "timing = normal (" VT_GUIDE "FENCING.md)"
 			     : "");
 }
 

@@ -8,6 +8,7 @@
 
 #include "crm-config/host/parts.h"
 #include "crm-config/ready/judge.h"
+#include "base/version.h"
 #include "domain/live.h"
 
 /* Large, and mostly never touched. */
@@ -30,9 +31,8 @@ static void judge_live(const struct vt_unitconf *unit, const struct rd_resource 
 			 "its resource has no allow-migrate; run `vmtwin-config apply --live`");
 	else if (r->config[0]) /* the agents that Pacemaker does not start would not know it */
 		snprintf(out->obstacle, sizeof out->obstacle,
-			 "its resource has the parameter config; docs/guide/BY-HAND.md says where "
-			 "the "
-			 "definition belongs");
+			 "its resource has the parameter config; " VT_GUIDE "BY-HAND.md says where "
+			 "the definition belongs");
 	else if (live.obstacle)
 		snprintf(out->obstacle, sizeof out->obstacle, "%s", live.obstacle);
 }

@@ -4,6 +4,7 @@
 
 #include "base/os/address.h"
 #include "base/conf/unitfile.h"
+#include "base/version.h"
 #include "crm-config/setup/setup.h"
 #include "system/probe.h"
 
@@ -49,8 +50,8 @@ static int begin_file(struct setup *s)
 				  site->host[0], site->host[1]);
 	if (s->wish.timing && site->fast && device_is_slow(&s->corosync))
 		return setup_fail(s, "the quorum device has long times, which only a stopped "
-				     "cluster can change; first follow \"A faster takeover\" in "
-				     "docs/guide/FENCING.md");
+				     "cluster can change; first follow \"A faster takeover\" "
+				     "in " VT_GUIDE "FENCING.md");
 	return 0;
 }
 
@@ -185,7 +186,7 @@ static int choose_vote(struct setup *s)
 		return 0;
 	if (s->here == SETUP_PAIR || s->model.site.witness[0])
 		return setup_fail(s, "the site has a third vote, and this command removes nothing; "
-				     "see \"Changes\" in docs/guide/SETUP.md");
+				     "see \"Changes\" in " VT_GUIDE "SETUP.md");
 	return put(s, "witness", "");
 }
 

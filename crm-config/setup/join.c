@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "base/os/dir.h"
+#include "base/version.h"
 #include "crm-config/setup/setup.h"
 
 #define TAR "/bin/tar"
@@ -63,8 +64,8 @@ static int create_units(struct setup *s, const char *option)
 		if (u->conf.drbd)
 			return setup_fail(s,
 					  "the unit %s is on DRBD, whose disk this command cannot "
-					  "prepare; follow \"By hand\" in "
-					  "docs/guide/REPLACE-HOST.md",
+					  "prepare; follow \"By hand\" in " VT_GUIDE
+					  "REPLACE-HOST.md",
 					  u->conf.name);
 		snprintf(here, sizeof here, VT_UNIT_DIR "/%.*s.conf", VT_UNIT_NAME_MAX,
 			 u->conf.name);

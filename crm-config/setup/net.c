@@ -5,6 +5,7 @@
 
 #include "crm-config/host/parts.h"
 #include "crm-config/setup/setup.h"
+#include "base/version.h"
 #include "system/probe.h"
 
 #define PORT_MS 5000
@@ -75,6 +76,6 @@ int setup_need_port(struct setup *s, const char *address, unsigned port, const c
 				  advice);
 	return setup_fail(s,
 			  "TCP port %u of %s does not answer: that machine is off, or a firewall "
-			  "is in the way (docs/guide/OPERATIONS.md lists the ports)",
+			  "is in the way (" VT_GUIDE "OPERATIONS.md lists the ports)",
 			  port, address);
 }

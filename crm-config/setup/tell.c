@@ -2,6 +2,8 @@
 /* What the site will be, what that risks, and what is left to do. */
 #include "crm-config/setup/setup.h"
 
+#include "base/version.h"
+
 static void tell_risk(const struct setup *s)
 {
 	if (!cf_model_fences_itself(&s->model))
@@ -52,7 +54,7 @@ void setup_tell_next(const struct setup *s)
 	if (s->wish.timing && strcmp(s->wish.timing, "normal") == 0 &&
 	    s->corosync.token_ms <= VT_FAST_TOKEN_MS)
 		puts("Only new units get the long times. For corosync and the present units, "
-		     "see\n\"A faster takeover\" in docs/guide/FENCING.md.");
+		     "see\n\"A faster takeover\" in " VT_GUIDE "FENCING.md.");
 	for (const struct cf_unit *u = m->unit; m->site.fast && u < m->unit + m->units; u++)
 		if (!u->conf.fast && !u->conf.drbd)
 			printf("%s still has the long times: `vmtwin set %s timing=fast`\n",

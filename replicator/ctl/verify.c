@@ -157,7 +157,7 @@ const char verify_help[] =
     "names each file and range that differs. The other copy is repaired from this host's,\n"
     "which is what the VM reads, and cannot take over until then. What is replaced is kept.\n"
     "The VM's own reads and writes come first. To stop it, press Ctrl-C.\n\n"
-    "  --repair         needed only while a worker of version 0.1.0 runs\n"
+    "  --repair         needed only while a worker older than 0.2.0 runs\n"
     "  --json           for programs\n"
     "  --list           show the replaced bytes that are kept\n"
     "  --delete NAME    delete those of one repair permanently\n"

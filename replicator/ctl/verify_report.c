@@ -181,7 +181,7 @@ static void tell_next(const char *unit, const struct vt_kv *end, const struct cv
 		       host, peer, peer, host);
 		return;
 	}
-	/* One of the two workers is of version 0.1.0. */
+	/* One of the two workers is older than 0.2.0. */
 	if (!vt_kv_long(end, "repair", 0) && (seen->content || more > 0))
 		printf("To replace differing content of %s by that of %s, which is what the VM "
 		       "reads, run `vmtwin verify %s --repair`.\n",

@@ -104,7 +104,7 @@ static void look(struct worker *w, struct verify *v, uint32_t id, long from)
 	vt_kv_add(kv, "state", "%s", states[l.state]);
 	vt_kv_add(kv, "host", "%s", w->who.self_name);
 	vt_kv_add(kv, "peer", "%s", w->who.peer_name);
-	vt_kv_add(kv, "repair", "1"); /* workers of version 0.1.0 did so on request only */
+	vt_kv_add(kv, "repair", "1"); /* workers older than 0.2.0 did so on request only */
 	vt_kv_add(kv, "flawed", "%d", l.flawed);
 	vt_kv_add(kv, "resync", "%d", l.resyncs);
 	vt_kv_add(kv, "bytes", "%llu", (unsigned long long)l.total_bytes);
