@@ -352,22 +352,20 @@ static void compare_keys(const struct hc_judge *j, const char *unit, char *keys)
 	     undo = take_out(keys, "undo"), lag = take_out(keys, "lag_max_mib");
 	lag |= take_out(keys, "lag_max_s");
 	if (keys[0])
-		cf_say(j->out, CF_ERROR, "unit file of %s: not the same on %s, in %s; %s", unit,
-		       peer, keys,
-		       mode || limit || undo || lag || strstr(keys, "timing") ||
-			       strstr(keys, "compress")
-			   ? "correct that with an editor where it is wrong"
-			   : "copy the right one to the other host");
+		cf_say(j->out, CF_ERROR,
+		       "unit file of %s: not the same on %s, in %s; give the right values to "
+		       "`vmtwin set`, or edit the wrong file if that command cannot change them",
+		       unit, peer, keys);
 	if (mode)
 		cf_say(j->out, CF_WARNING,
 		       "unit file of %s: `mode` is different on %s, so the unit works in the "
-		       "stricter one, or in sync. Run the same command on both hosts: `vmtwin mode "
-		       "%s sync`, or the same with another mode",
+		       "stricter one, or in sync. Run `vmtwin set %s mode=sync`, or the same with "
+		       "another mode",
 		       unit, peer, unit);
 	if (limit)
 		cf_say(j->out, CF_WARNING,
 		       "unit file of %s: `resync_max_mbps` is different on %s. The limit of the "
-		       "host that has the VM counts. Do not copy the file to a host with an older "
+		       "host that has the VM applies. Do not copy the file to a host with an older "
 		       "release, which would stop the VM",
 		       unit, peer);
 	if (lag)

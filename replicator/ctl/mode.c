@@ -11,6 +11,7 @@
 #include "base/conf/unitfile.h"
 #include "base/paths.h"
 #include "base/conf/unitconf.h"
+#include "base/version.h"
 #include "ctl/ask.h"
 #include "ipc/ask_worker.h"
 
@@ -120,5 +121,5 @@ const char mode_help[] =
     "An older release refuses a unit file with a mode or a key that it does not know, and\n"
     "may stop a running VM. Never write them into the file on a host with such a release.\n"
     "Before a downgrade, run this command with sync on both hosts, and remove the keys\n"
-    "that UPGRADING.md lists.\n\n"
+    "that " VT_GUIDE "UPGRADING.md lists.\n\n"
     "Exit codes: 0 done, 1 refused, 4 the worker did not answer, 64 wrong usage.\n";

@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
+#include "base/version.h"
+
 static void quiet(void *data, virErrorPtr error)
 {
 	(void)data;
@@ -79,7 +81,8 @@ static int change_at_vm(struct disks *d, int (*change)(struct disks *d))
 	if (code != EX_DONE)
 		return code;
 	if (d->conf.drbd)
-		return job_fail(job, "it is on DRBD, where a VM has one disk; see DRBD.md");
+		return job_fail(job,
+				"it is on DRBD, where a VM has one disk; see " VT_GUIDE "DRBD.md");
 	if (!vm->node[0])
 		return job_fail(job, "the VM must run for this; run `vmtwin start %s`",
 				job->subject);

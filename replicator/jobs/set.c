@@ -7,6 +7,7 @@
 
 #include "base/paths.h"
 #include "base/conf/unitfile.h"
+#include "base/version.h"
 #include "jobs/jobs.h"
 
 struct set {
@@ -129,7 +130,8 @@ static int set(struct set *s)
 	if (code != EX_DONE)
 		return code;
 	if (conf.drbd)
-		return job_fail(job, "it is on DRBD; edit its file on both hosts, see DRBD.md");
+		return job_fail(job, "it is on DRBD; edit its file on both hosts, see " VT_GUIDE
+				     "DRBD.md");
 	s->hosts[0] = vt_unitconf_peer(&conf, job->self);
 	s->hosts[1] = job->self;
 	/* Always on the same host, whose lock puts two of these commands in order. */
