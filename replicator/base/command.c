@@ -148,7 +148,7 @@ static int option_index(const struct options *o, int value)
 }
 
 struct argument {
-	char kind[32]; /* "": the command takes none at that place */
+	char kind[64]; /* "": the command takes none at that place */
 	bool needed;
 };
 

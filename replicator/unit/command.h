@@ -6,6 +6,8 @@
 #include "base/command.h"
 #include "base/log.h"
 
+#define VMTWIN "/usr/sbin/vmtwin"
+
 /* Exit codes, as vmtwin(8) documents them. */
 enum {
 	EX_DONE = 0,

@@ -8,6 +8,9 @@
  *   ELSEWHERE(name, group, program, summary)
  *       Another program has it.
  *
+ * A relayed command is about its argument UNIT, or its option unit=NEW_UNIT, and only that unit's
+ * hosts may ask for it. One that has neither is about the host.
+ *
  * Its readers define the two macros, so this file has no include guard.
  */
 /* clang-format off */
@@ -15,7 +18,7 @@
 ELSEWHERE("setup", GROUP_SET_UP, "vmtwin-setup",
 	"make the cluster and its fencing, or add what they lack")
 COMMAND(protect, "protect", GROUP_SET_UP, "[VM]",
-	"all dry-run to=HOST unit=NAME directory=DIR port=NUMBER",
+	"all dry-run to=HOST unit=NEW_UNIT directory=DIR port=NUMBER",
 	"mirror a VM to the other host, and let the cluster run it", .root = true, .relayed = true)
 ELSEWHERE("check", GROUP_SET_UP, "vmtwin-config",
 	"check times, fencing, quorum and this host")
@@ -62,8 +65,9 @@ COMMAND(shutdown, "shutdown", GROUP_HOSTS, "", "site within=TIME dry-run",
 	"shut all guests down, and power both hosts off", .root = true, .relayed = true,
 	.miscount = "this powers both hosts off, and needs --site and no other argument. "
 		    "To shut one VM down, run `vmtwin stop UNIT`")
-COMMAND(on, "on", GROUP_HOSTS, "HOST COMMAND UNIT", "yes",
-	"run explain, verify or a decision on the other host", .root = true, .relayed = true)
+COMMAND(on, "on", GROUP_HOSTS, "HOST explain,verify,force-primary,discard-fork UNIT", "yes",
+	"run explain, verify or a decision on the other host", .root = true, .relayed = true,
+	.miscount = "name a host, a command and a unit; see `vmtwin on --help`")
 
 #define GROUP_TROUBLE "After a failure"
 COMMAND(lost, "lost", GROUP_TROUBLE, "HOST", "yes dry-run",
@@ -82,7 +86,7 @@ COMMAND(support, "support", GROUP_TROUBLE, "UNIT",
 
 #define GROUP_STEPS "Single steps, on this host only"
 COMMAND(adopt, "adopt", GROUP_STEPS, "VM",
-	"dry-run directory=DIR hosts=HOSTS unit=NAME port=NUMBER host=HOST unit-dir=DIR "
+	"dry-run directory=DIR hosts=HOSTS unit=NEW_UNIT port=NUMBER host=HOST unit-dir=DIR "
 	"plan-into=DIR",
 	"a step of protect: make a unit from a VM that libvirt knows", .root = true)
 COMMAND(create, "create", GROUP_STEPS, "NEW_UNIT",
@@ -94,9 +98,9 @@ COMMAND(seed, "seed", GROUP_STEPS, "UNIT DIR", "move unit-dir=DIR",
 	.miscount = "give the unit and the directory with the copy; see `vmtwin seed --help`")
 COMMAND(mode, "mode", GROUP_STEPS, "UNIT [MODE]", "",
 	"choose when a write is acknowledged: sync, semi, flush or async", .root = true)
-COMMAND(release, "release", GROUP_STEPS, "UNIT", "dry-run force copy=COPY unit-dir=DIR",
+COMMAND(release, "release", GROUP_STEPS, "UNIT", "dry-run force copy=older,incomplete unit-dir=DIR",
 	"undo adopt: give a unit's VM back to libvirt", .root = true)
-COMMAND(destroy, "destroy", GROUP_STEPS, "UNIT", "keep-data force copy=COPY unit-dir=DIR",
+COMMAND(destroy, "destroy", GROUP_STEPS, "UNIT", "keep-data force copy=older,incomplete unit-dir=DIR",
 	"remove a unit from this host and give the VM's files back", .root = true)
 
 /* Parts of move and support that the other host asks for. */

@@ -19,7 +19,8 @@
 #include "unit/command.h"
 #include "unit/dirs.h"
 
-#define VMTWIN "/usr/sbin/vmtwin"
+#define NOT_KNOWN "its release cannot do this; upgrade vmtwin there"
+#define NOT_OF_PAIR "only the unit's two hosts may ask for this"
 #define VIRSH "/usr/bin/virsh", "--connect", "qemu:///system", "--quiet"
 #define WORKER_MS 5000
 #define LOG_LINES_MAX 10000
@@ -29,6 +30,7 @@ struct task {
 	const struct errand_msg *request;
 	struct errands_host *self;
 	FILE *out;
+	struct relay_request command;
 	struct vt_unitconf conf;
 	char file[VT_CONF_FILE_MAX]; /* the unit's on this host; "": there is none */
 };
@@ -135,12 +137,12 @@ static int set(struct task *t)
 
 static int try_release(struct task *t)
 {
-	return run(t, (const char *const[]){VMTWIN, "release", t->conf.name, "--dry-run", NULL});
+	return run(t, ARGV(VMTWIN, "release", t->conf.name, "--dry-run"));
 }
 
 static int release(struct task *t)
 {
-	return run(t, (const char *const[]){VMTWIN, "release", t->conf.name, NULL});
+	return run(t, ARGV(VMTWIN, "release", t->conf.name));
 }
 
 /* Prints what the store holds: "nothing", "old" or "newest". */
@@ -172,21 +174,20 @@ static int has_files(struct task *t)
 /* Refused while the unit runs here. The files stay. */
 static int destroy(struct task *t)
 {
-	return run(t, (const char *const[]){VMTWIN, "destroy", t->conf.name, "--keep-data",
-					    "--force", NULL});
+	return run(t, ARGV(VMTWIN, "destroy", t->conf.name, "--keep-data", "--force"));
 }
 
 /* The request's text is the name of one of libvirt's networks. */
 static int start_network(struct task *t)
 {
 	const char *name = t->request->text;
-	return run(t, (const char *const[]){VIRSH, "net-start", "--network", name, NULL});
+	return run(t, ARGV(VIRSH, "net-start", "--network", name));
 }
 
 static int keep_network(struct task *t)
 {
 	const char *name = t->request->text;
-	return run(t, (const char *const[]){VIRSH, "net-autostart", "--network", name, NULL});
+	return run(t, ARGV(VIRSH, "net-autostart", "--network", name));
 }
 
 /* The request's text is "LINES INODE OFFSET". Prints "INODE OFFSET CUT", then the lines. */
@@ -231,7 +232,7 @@ static int for_setup(struct task *t)
 
 static int begin(struct task *t)
 {
-	return relay_begin(&t->self->relays, t->request->text, t->out);
+	return relay_begin(&t->self->relays, &t->command, t->out);
 }
 
 static int follow(struct task *t)
@@ -243,7 +244,8 @@ enum subject {
 	UNIT,
 	NEW_UNIT, /* the request has its file */
 	HOST,
-	SITE, /* the site's file names who may ask */
+	WORDS, /* of a command, whose row says what it is about */
+	SITE,  /* the site's file names who may ask */
 };
 
 static const struct errand_row {
@@ -270,7 +272,7 @@ static const struct errand_row {
     {"setup-boot", for_setup, SITE, false},
     {"setup-idle", for_setup, SITE, false},
     {"setup-off", for_setup, SITE, true},
-    {"begin", begin, HOST, true},
+    {"begin", begin, WORDS, true},
     {"follow", follow, HOST, false},
 };
 
@@ -286,13 +288,11 @@ static bool is_of_pair(struct errands_host *self, uint32_t sender, const struct 
 
 /* The sender shares a unit with this host. One without units is of no pair yet, and takes part in
  * making its first. */
-static bool is_of_any_pair(struct task *t, uint32_t sender)
+static bool is_of_any_pair(struct task *t, uint32_t sender, bool first)
 {
 	struct vt_unitconf conf;
 	char **names = NULL;
 	int count = vt_unit_files(t->self->unit_dir, &names);
-	bool first = strcmp(t->request->what, "begin") != 0 ||
-		     strncmp(t->request->text, "protect\n", 8) == 0;
 	bool found = (count == 0 && first) || sender == t->self->node;
 	for (int i = 0; i < count && !found; i++)
 		found = vt_unitconf_load(&conf, t->self->unit_dir, names[i], NULL) == 0 &&
@@ -330,16 +330,30 @@ static int run_for_site(struct task *t, const struct errand_row *e, uint32_t sen
 	return e->run(t);
 }
 
+/* If the unit has no valid file here, the command says so itself, or makes one. */
+static int run_for_words(struct task *t, const struct errand_row *e, uint32_t sender)
+{
+	bool allowed = relay_read(&t->command, t->request->text);
+	const char *unit = allowed ? t->command.unit : NULL;
+	bool known = unit && vt_unitconf_load(&t->conf, t->self->unit_dir, unit, NULL) == 0;
+	if (known ? !is_of_pair(t->self, sender, &t->conf)
+		  : !is_of_any_pair(t, sender, t->command.makes_unit))
+		return answer(t, EX_FAILED, NOT_OF_PAIR);
+	return allowed ? e->run(t) : answer(t, EX_FAILED, NOT_KNOWN);
+}
+
 static int run_row(struct task *t, const struct errand_row *e, uint32_t sender)
 {
 	if (e->subject == SITE)
 		return run_for_site(t, e, sender);
+	if (e->subject == WORDS)
+		return run_for_words(t, e, sender);
 	int code = e->subject == HOST ? -1 : read_unit(t, e->subject == NEW_UNIT);
 	if (code >= 0)
 		return code;
 	if ((e->subject != HOST && !is_of_pair(t->self, sender, &t->conf)) ||
-	    (e->subject != UNIT && !is_of_any_pair(t, sender)))
-		return answer(t, EX_FAILED, "only the unit's two hosts may ask for this");
+	    (e->subject != UNIT && !is_of_any_pair(t, sender, true)))
+		return answer(t, EX_FAILED, NOT_OF_PAIR);
 	return e->run(t);
 }
 
@@ -356,5 +370,5 @@ int errands_run(struct errands_host *self, uint32_t sender, const struct errand_
 			       "errand '%s' for node %u: exit code %d", e->what, sender, code);
 		return code;
 	}
-	return answer(&t, EX_FAILED, "its release cannot do this; upgrade vmtwin there");
+	return answer(&t, EX_FAILED, NOT_KNOWN);
 }

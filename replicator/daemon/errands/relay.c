@@ -9,22 +9,37 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/paths.h"
 #include "base/os/spawn.h"
 #include "unit/command.h"
 #include "wire/errand.h"
 
-#define WORDS_MAX 64
 #define PIECE 32768 /* bytes of output in one reply */
 
-static bool is_relayed(const char *command)
+#define COMMAND(id, ...) &(const struct vt_command){COMMAND_ROW(__VA_ARGS__)},
+#define ELSEWHERE(...)
+static const struct vt_command *const commands[] = {
+#include "unit/commands.h"
+};
+
+bool relay_read(struct relay_request *request, const char *words)
 {
-	static const char *const jobs[] = {"protect",  "set",	       "add-disk", "import-disk",
-					   "shutdown", "peer-archive", "on",	   "live"};
-	for (size_t i = 0; command && i < sizeof jobs / sizeof jobs[0]; i++)
-		if (strcmp(command, jobs[i]) == 0)
-			return true;
-	return false;
+	static const struct vt_program vmtwin = {.name = "vmtwin",
+						 .commands = commands,
+						 .count = sizeof commands / sizeof commands[0]};
+	struct vt_call call;
+	int count = 0;
+	*request = (struct relay_request){.argv = {(char *)VMTWIN}};
+	if (snprintf(request->text, sizeof request->text, "%s", words) >= (int)sizeof request->text)
+		return false;
+	char *rest = request->text;
+	while (rest && count < RELAY_WORDS_MAX)
+		request->argv[++count] = strsep(&rest, "\n");
+	if (rest || vt_call_read(&call, &vmtwin, count, request->argv + 1, NULL) < 0 ||
+	    !call.cmd->relayed)
+		return false;
+	request->makes_unit = strstr(call.cmd->options, "unit=NEW_UNIT");
+	request->unit = request->makes_unit ? vt_value(&call, "unit", "") : call.unit;
+	return !request->unit || vt_unit_name_ok(request->unit);
 }
 
 static void reap(struct relay *r)
@@ -70,19 +85,12 @@ static int start(struct relay *r, char *const argv[])
 	return 0;
 }
 
-int relay_begin(struct relays *all, const char *words, FILE *out)
+int relay_begin(struct relays *all, const struct relay_request *request, FILE *out)
 {
-	char *argv[WORDS_MAX + 2] = {(char *)VT_LIBEXEC_DIR "/vmtwin-jobs"}, *copy = strdup(words);
-	char *rest = copy;
-	for (int i = 1; i <= WORDS_MAX && rest; i++)
-		argv[i] = strsep(&rest, "\n");
 	struct relay *r = find_free(all);
-	int rc = rest || !is_relayed(argv[1]) ? -ENOTSUP : r ? start(r, argv) : -EBUSY;
-	free(copy);
+	int rc = r ? start(r, request->argv) : -EBUSY;
 	if (rc == 0)
 		fprintf(out, "%" PRIu64 "\n", r->id);
-	else if (rc == -ENOTSUP)
-		fputs("its release cannot do this; upgrade vmtwin there\n", out);
 	else
 		fprintf(out, "the command cannot be started: %s\n", strerror(-rc));
 	return rc == 0 ? EX_DONE : EX_FAILED;

@@ -6,11 +6,13 @@
 #ifndef VMTWIN_DAEMON_ERRANDS_RELAY_H
 #define VMTWIN_DAEMON_ERRANDS_RELAY_H
 
+#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <sys/types.h>
 
 #define RELAYS_MAX 32
+#define RELAY_WORDS_MAX 64
 
 struct relays {
 	struct relay {
@@ -21,8 +23,16 @@ struct relays {
 	} relay[RELAYS_MAX];
 };
 
-/* words: those after `vmtwin`, a line each. Prints the job's id, or why not. An exit code. */
-int relay_begin(struct relays *all, const char *words, FILE *out);
+struct relay_request {
+	char text[4096], *argv[RELAY_WORDS_MAX + 2];
+	const char *unit; /* that it is about; NULL: it is about the host */
+	bool makes_unit;
+};
+
+/* words: those after `vmtwin`, a line each. False: unit/commands.h does not allow them. */
+bool relay_read(struct relay_request *request, const char *words);
+/* Prints the job's id, or why it cannot be started. An exit code. */
+int relay_begin(struct relays *all, const struct relay_request *request, FILE *out);
 /* request: "ID OFFSET". Prints the job's output from there. Its exit code, or ERRAND_GOES_ON. */
 int relay_follow(struct relays *all, const char *request, FILE *out);
 

@@ -2,6 +2,7 @@
 /* Who may ask for an errand: the seal, tickets, and the unit's two hosts. */
 #include "tests/unit/unit.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -74,16 +75,36 @@ static void only_the_pair_and_only_the_list(void **state)
 	assert_true(is_refused(2, "sh", "a b", "cannot do this"));
 }
 
-static void a_job_is_begun_only_for_the_pair_and_from_the_list(void **state)
+/* No program is really started. */
+pid_t fork(void)
 {
-	char path[sizeof unit_dir + 16];
-	(void)state;
-	assert_true(is_refused(3, "begin", "shutdown\n--help", "two hosts"));
-	snprintf(path, sizeof path, "%s/vm1.conf", unit_dir);
+	errno = EAGAIN;
+	return -1;
+}
+
+static bool is_begun(uint32_t sender, const char *words)
+{
+	return is_refused(sender, "begin", words, "cannot be started");
+}
+
+#define PATH_BYTES (sizeof unit_dir + 16)
+
+static void add_unit(char path[PATH_BYTES], const char *name, const char *hosts)
+{
+	snprintf(path, PATH_BYTES, "%s/%s.conf", unit_dir, name);
 	FILE *file = fopen(path, "we");
 	assert_non_null(file);
-	fputs("directory = /no/such/directory\nhosts = a b\n", file);
+	fprintf(file, "directory = /no/such/directory\nhosts = %s\n", hosts);
 	fclose(file);
+}
+
+static void a_job_is_begun_only_for_the_pair_and_from_the_list(void **state)
+{
+	char path[PATH_BYTES];
+	(void)state;
+	assert_true(is_refused(3, "begin", "shutdown\n--help", "two hosts"));
+	assert_true(is_begun(3, "protect\n--unit\nvm1\n--to\nc\n--\nvm1"));
+	add_unit(path, "vm1", "a b");
 	bool third = is_refused(3, "try-create", "a c", "two hosts") &&
 		     is_refused(3, "begin", "", "two hosts") &&
 		     is_refused(3, "follow", "1 0", "two hosts");
@@ -92,6 +113,35 @@ static void a_job_is_begun_only_for_the_pair_and_from_the_list(void **state)
 	unlink(path);
 	assert_true(third);
 	assert_true(peer);
+}
+
+/* The words are those that release 0.2.0 sends. */
+static void a_job_is_begun_only_for_the_hosts_of_its_unit(void **state)
+{
+	static const char *const jobs[] = {
+	    "on\na\nforce-primary\nvm1\n--yes",
+	    "on\na\nexplain\nvm1",
+	    "set\n--restart\nvm1\nmode=semi\nrestarts=",
+	    "add-disk\n--\nvm1\n1G",
+	    "import-disk\n--\nvm1\nvdb",
+	    "live\nmove\nvm1\na\nvm1",
+	    "peer-archive\nvm1",
+	    "protect\n--dry-run\n--unit\nvm1\n--to\nb\n--\nVM 1",
+	};
+	char with_b[PATH_BYTES], with_c[PATH_BYTES];
+	(void)state;
+	add_unit(with_b, "vm1", "a b");
+	add_unit(with_c, "vm2", "a c");
+	for (size_t i = 0; i < sizeof jobs / sizeof jobs[0]; i++) {
+		assert_true(is_begun(2, jobs[i]));
+		assert_true(is_refused(3, "begin", jobs[i], "two hosts"));
+	}
+	assert_true(is_begun(3, "protect\n--unit\nvm3\n--\nvm3"));
+	assert_true(is_begun(3, "shutdown\n--site\n--within\n50s\n--dry-run"));
+	assert_true(is_refused(3, "begin", "protect\n--all", "cannot do this"));
+	assert_true(is_refused(2, "begin", "set\nvm1\nmode=semi\n--later", "cannot do this"));
+	unlink(with_b);
+	unlink(with_c);
 }
 
 static void setup_is_answered_only_for_the_sites_hosts(void **state)
@@ -117,6 +167,7 @@ int main(void)
 	    cmocka_unit_test(a_ticket_counts_once),
 	    cmocka_unit_test(only_the_pair_and_only_the_list),
 	    cmocka_unit_test(a_job_is_begun_only_for_the_pair_and_from_the_list),
+	    cmocka_unit_test(a_job_is_begun_only_for_the_hosts_of_its_unit),
 	    cmocka_unit_test(setup_is_answered_only_for_the_sites_hosts),
 	};
 	int failed = mkdtemp(unit_dir) ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
