@@ -42,7 +42,8 @@ unsigned al_copies(const struct sv_unit *unit)
 	unsigned copies = 0;
 	for (const struct sv_host *h = unit->host; h < unit->host + 2; h++)
 		copies += h->uptodate == 1 && !h->gone;
-	bool alone = al_is(unit->host[0].state, "ALONE") || al_is(unit->host[1].state, "ALONE");
+	bool alone =
+	    unit->host[0].state == VT_MIRROR_ALONE || unit->host[1].state == VT_MIRROR_ALONE;
 	return alone && copies == 2 ? 1 : copies;
 }
 
@@ -89,8 +90,8 @@ static bool is_open(const struct al_case *c, enum al_cause cause)
 
 static bool is_mirrored(const struct sv_unit *unit)
 {
-	return al_copies(unit) == 2 && !al_is(unit->host[0].state, "WAIT") &&
-	       !al_is(unit->host[1].state, "WAIT");
+	return al_copies(unit) == 2 && unit->host[0].state != VT_MIRROR_WAIT &&
+	       unit->host[1].state != VT_MIRROR_WAIT;
 }
 
 /* It also ends a failover, and the differences that a comparison has found. */
@@ -110,7 +111,7 @@ static enum al_answer runs_again(struct al_case *c)
 	const struct sv_unit *u = c->unit;
 	if (al_disabled(c->site, u))
 		al_say(&c->event, "%s has been stopped on purpose.", u->name);
-	else if (al_is(u->vm.word, "running"))
+	else if (u->vm.state == VT_VM_RUNNING)
 		al_say(&c->event, "%s runs again, on %s.", u->name,
 		       u->vm.host[0] ? u->vm.host : u->host[0].name);
 	return c->event.text[0] ? AL_NO : AL_UNKNOWN;
@@ -122,7 +123,7 @@ static bool is_down_by_plan(const struct al_case *c)
 {
 	const struct sv_unit *u = c->unit;
 	if (c->site->maintenance)
-		return !al_trip_lost(&c->memory->trip) || al_is(u->host[0].state, "SECOND");
+		return !al_trip_lost(&c->memory->trip) || u->host[0].state == VT_MIRROR_SECOND;
 	return u->vm.colour != VT_RED && (!u->host[1].gone || c->site->standby[1]);
 }
 
@@ -137,7 +138,7 @@ static enum al_answer down(struct al_case *c)
 	const struct sv_unit *u = c->unit;
 	const struct al_trip *trip = &c->memory->trip;
 	bool lost = al_trip_lost(trip);
-	if (al_disabled(c->site, u) || (u->vm.colour != VT_RED && !al_is(u->vm.word, "off")))
+	if (al_disabled(c->site, u) || (u->vm.colour != VT_RED && u->vm.state != VT_VM_OFF))
 		return runs_again(c);
 	/* Unless it has failed, it may wait for the other host after a boot, or for other VMs. */
 	blame(c, u->host[1].gone || !u->vm.host[0] ? u->host[0].name : u->vm.host, u->vm.command,
@@ -145,7 +146,7 @@ static enum al_answer down(struct al_case *c)
 	      : trip->step[AL_FAILED] ? AL_QUICK
 				      : AL_SLOW);
 	c->excused = is_down_by_plan(c);
-	if (!c->site->quorate || al_is(u->vm.word, "?"))
+	if (!c->site->quorate || u->vm.state == VT_VM_UNKNOWN)
 		al_say(&c->event, "%s has not known since %s whether %s runs", u->host[0].name,
 		       c->since, u->name);
 	else
@@ -157,7 +158,7 @@ static enum al_answer down(struct al_case *c)
 static enum al_answer paused(struct al_case *c)
 {
 	const struct sv_unit *u = c->unit;
-	if (al_is(u->vm.word, "paused")) {
+	if (u->vm.state == VT_VM_PAUSED) {
 		blame(c, u->vm.host, u->vm.command, AL_QUICK);
 		al_say(&c->event, "%s has been paused on %s since %s: %s.", u->name, u->vm.host,
 		       c->since, u->vm.text);
@@ -243,8 +244,9 @@ static bool has_just_failed(const struct al_case *c, const char *host)
 
 static bool lacks_copy(const struct sv_host *good, const struct sv_host *h)
 {
-	return sv_is_primary(good) && (al_is(good->state, "ALONE") || h->gone || h->uptodate == 0 ||
-				       al_is(h->state, "STOP") || al_is(h->state, "WAIT"));
+	return sv_is_primary(good) &&
+	       (good->state == VT_MIRROR_ALONE || h->gone || h->uptodate == 0 ||
+		h->state == VT_MIRROR_STOP || h->state == VT_MIRROR_WAIT);
 }
 
 static enum al_answer one_copy(struct al_case *c)
@@ -346,7 +348,7 @@ static enum al_answer space(struct al_case *c)
 			fullest = f;
 	if (free_percent(fullest) >= SPACE_WELL_PERCENT) {
 		if (!al_figures_of(news, c->memory->fullest) &&
-		    sv_has_unit(c->site->list, c->memory->fullest))
+		    sv_find(c->site->list, c->memory->fullest))
 			return AL_UNKNOWN; /* its worker has stopped, perhaps for that reason */
 		al_say(&c->event, "%s has enough space again.", news->host);
 		return AL_NO;

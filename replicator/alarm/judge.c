@@ -153,12 +153,11 @@ static void forget_removed(struct round *r)
 	struct al_judge *j = r->j;
 	char text[VT_UNIT_NAME_MAX + 32];
 	for (unsigned i = j->units; i > 0; i--)
-		if (!sv_has_unit(r->site->list, j->unit[i - 1].unit))
+		if (!sv_find(r->site->list, j->unit[i - 1].unit))
 			j->unit[i - 1] = j->unit[--j->units];
 	for (struct al_event *e = r->history->event; e < r->history->event + r->history->count;
 	     e++) {
-		if (e->ended || !e->unit[0] || !r->site->judges ||
-		    sv_has_unit(r->site->list, e->unit))
+		if (e->ended || !e->unit[0] || !r->site->judges || sv_find(r->site->list, e->unit))
 			continue;
 		snprintf(text, sizeof text, "%s is no longer protected.", e->unit);
 		al_end(r->history, e, r->site->now, text);

@@ -70,7 +70,7 @@ static void note_steps(const struct al_judge *j, struct al_case *c)
 	int64_t now = c->site->now;
 	if (!trip->began_s)
 		trip->began_s = c->site->clock_s;
-	if (!from->gone && !sv_is_primary(from) && !al_is(from->state, "unknown"))
+	if (!from->gone && !sv_is_primary(from) && from->state != VT_MIRROR_UNKNOWN)
 		trip->stepped_down = true;
 	if (from->gone && !trip->stepped_down) {
 		note_step(trip, AL_LEFT, now);
@@ -147,9 +147,8 @@ static void tell_restart(struct al_case *c)
 static int host_of_vm(const struct sv_unit *u)
 {
 	for (int i = 0; i < 2; i++)
-		if ((al_is(u->vm.word, "running") || al_is(u->vm.word, "paused")) &&
-		    al_is(u->vm.host, u->host[i].name) && sv_is_primary(&u->host[i]) &&
-		    !u->host[i].gone)
+		if (sv_vm_is_up(u) && al_is(u->vm.host, u->host[i].name) &&
+		    sv_is_primary(&u->host[i]) && !u->host[i].gone)
 			return i;
 	return -1;
 }

@@ -116,18 +116,18 @@ static struct sv_look *look_at(const struct pacemaker_view *view, const char *un
 static void tell_vm(FILE *out, const struct pacemaker_view *view, struct sv_look *look)
 {
 	char what[64];
-	if (!look || !look->list.unit->vm.word[0])
+	if (!look || !look->list.unit->vm.state)
 		return;
 	const struct sv_unit *u = look->list.unit;
 	struct vm_verdict *v = look->verdict;
 	snprintf(what, sizeof what, "the VM: %s%s",
-		 strcmp(v->word, "?") == 0 ? "state unknown" : v->word,
+		 v->state == VT_VM_UNKNOWN ? "state unknown" : vt_vm_names[v->state],
 		 u->vm.wait && u->host[0].held >= 0 ? ", but its writes wait" : "");
 	if (v->cause.wait == VM_WAIT_PROMOTION && !u->vm.wait)
 		v->cause.command[0] = '\0'; /* this is it */
 	if (v->cause.text[0])
 		tell_cause(out, what, &v->cause);
-	else if (view && strcmp(v->word, "running") == 0 && !u->host[1].gone)
+	else if (view && v->state == VT_VM_RUNNING && !u->host[1].gone)
 		tell_move(out, u->name);
 }
 

@@ -90,9 +90,8 @@ static bool follow(struct lost *l, struct lost_unit *u)
 					   u->name, l->host);
 		else
 			lost_follow_unit(u, unit, &l->look.verdict[i].cause);
-		return u->code >= 0 || unit->host[1].fencing ||
-		       strcmp(unit->vm.word, "starting") == 0 ||
-		       strcmp(unit->vm.word, "stopping") == 0;
+		return u->code >= 0 || unit->host[1].fencing || unit->vm.state == VT_VM_STARTING ||
+		       unit->vm.state == VT_VM_STOPPING;
 	}
 	return false;
 }

@@ -28,7 +28,7 @@ static enum lost_plan plan_by_worker(const struct sv_unit *unit, const struct vt
 {
 	if (says(facts, "usable", "no")) {
 		snprintf(loss, LOSS_TEXT, "%s", daemon_word(facts, "loses"));
-		bool torn = says(facts, "standing", "syncing") && !unit->host[0].older_copy;
+		bool torn = says(facts, "standing", "syncing") && unit->host[0].older_copy < 0;
 		return torn || says(facts, "rule", "disk") || says(facts, "rule", "verification")
 			   ? LOST_LEAVE
 			   : LOST_FORCE;
@@ -41,7 +41,7 @@ static enum lost_plan plan_by_worker(const struct sv_unit *unit, const struct vt
 		return LOST_RESTART;
 	}
 	if (says(facts, "role", "secondary") && says(facts, "standing", "paired") &&
-	    strcmp(unit->host[0].mode, "async") == 0)
+	    unit->host[0].mode == VT_ASYNC)
 		snprintf(loss, LOSS_TEXT, "its last writes (mode async)");
 	return LOST_GOES_ON;
 }
@@ -148,11 +148,11 @@ void lost_follow_unit(struct lost_unit *u, const struct sv_unit *unit, const str
 	const struct sv_host *own = &unit->host[0];
 	if (free_copy(u, unit) || unit->vm.wait)
 		return;
-	bool runs = strcmp(unit->vm.word, "running") == 0 || strcmp(unit->vm.word, "paused") == 0;
+	bool runs = sv_vm_is_up(unit);
 	/* The copy of a VM that is switched off is forced too, so its mirror is waited for. */
-	bool rests = strcmp(unit->vm.word, "off") == 0 && cause->wanted;
+	bool rests = unit->vm.state == VT_VM_OFF && cause->wanted;
 	if (runs && own->held < 0 && strcmp(unit->vm.host, own->name) == 0)
-		printf("%s: %s on %s\n", u->name, unit->vm.word, unit->vm.host);
+		printf("%s: %s on %s\n", u->name, vt_vm_names[unit->vm.state], unit->vm.host);
 	else if (rests && (own->uptodate >= 0 || u->plan == LOST_GOES_ON))
 		printf("%s: stays off: %s; to change that, run `%s`\n", u->name, cause->text,
 		       cause->command);

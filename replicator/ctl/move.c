@@ -270,8 +270,8 @@ static void look(const struct move *m, struct watch *w)
 	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, NULL);
 	if (view)
 		vm_judge(view, m->unit, m->domain, &w->v);
-	bool off = strcmp(w->v.word, "off") == 0;
-	w->left = w->left || off || strcmp(w->v.word, "starting") == 0;
+	bool off = w->v.state == VT_VM_OFF;
+	w->left = w->left || off || w->v.state == VT_VM_STARTING;
 	w->idle = off ? w->idle + 1 : 0;
 	const struct pacemaker_resource *vm = view ? vm_find(view, m->unit, m->domain) : NULL;
 	w->stopped = off && vm && vm->disabled;
@@ -286,7 +286,8 @@ static void look(const struct move *m, struct watch *w)
 		free(cib);
 	}
 	free(view);
-	snprintf(now, sizeof now, "%s%s%s", w->v.word, w->v.host[0] ? " on " : "", w->v.host);
+	snprintf(now, sizeof now, "%s%s%s", vt_vm_names[w->v.state], w->v.host[0] ? " on " : "",
+		 w->v.host);
 	if (m->arrived && (w->unpromoted || strcmp(w->v.host, m->to) != 0))
 		return; /* Pacemaker's steps, while the guest runs */
 	if (strcmp(now, w->shown) != 0 && printf("%s: %s\n", m->unit, now) > 0)
@@ -296,7 +297,7 @@ static void look(const struct move *m, struct watch *w)
 
 static bool runs(const struct watch *w)
 {
-	return strcmp(w->v.word, "running") == 0 || strcmp(w->v.word, "paused") == 0;
+	return w->v.state == VT_VM_RUNNING || w->v.state == VT_VM_PAUSED;
 }
 
 /* True: it runs there. */
@@ -333,8 +334,8 @@ static int tell_failure(const struct move *m, struct watch *w)
 				"%s could not be started on %s; it is %s%s%s; to see why, run "
 				"`vmtwin "
 				"explain %s`",
-				m->unit, m->to, w->v.word, w->v.cause.text[0] ? ": " : "",
-				w->v.cause.text, m->unit);
+				m->unit, m->to, vt_vm_names[w->v.state],
+				w->v.cause.text[0] ? ": " : "", w->v.cause.text, m->unit);
 }
 
 static int on_its_host(const struct move *m, const char *step)
@@ -388,7 +389,7 @@ static int prepare(struct move *m, const struct vt_kv *status, struct pacemaker_
 	snprintf(m->domain, sizeof m->domain, "%s", daemon_word(status, "unit0.domain"));
 	vm_judge(view, m->unit, m->domain, &v);
 	find_unmanaged(m, view, manage, sizeof manage);
-	if (strcmp(v.word, "running") != 0)
+	if (v.state != VT_VM_RUNNING)
 		return refuse(m,
 			      v.cause.text[0] ? v.cause.text : "the VM is being started or stopped",
 			      v.cause.command);
@@ -410,7 +411,7 @@ static int move(struct move *m, const char *wish)
 {
 	struct vt_kv status;
 	struct vt_fail fail = {0};
-	struct watch w = {.v.word = ""};
+	struct watch w = {.v.state = VT_VM_UNASKED};
 	int rc = m->cancel ? daemon_ask("status", m->unit, NULL, 0, STATUS_MS, &status, &fail)
 			   : ask_status(m, &status, &fail);
 	if (rc != 0)

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/text/xml.h"
-#include "domain/qemu_proc.h"
 
 static char *ask(const char *const *argv, int limit_ms, struct vt_fail *fail)
 {
@@ -79,26 +78,4 @@ bool pacemaker_ask_tied(const char *rsc, char host[PACEMAKER_NAME_MAX])
 	xmlFreeDoc(doc);
 	free(cib);
 	return host[0] != '\0';
-}
-
-bool vm_judge_alone(const char *state, const char *domain, struct vm_verdict *out)
-{
-	*out = (struct vm_verdict){.word = "running", .colour = VT_GREEN};
-	if (!domain[0] || (strcmp(state, "PRIM") != 0 && strcmp(state, "ALONE") != 0))
-		return false;
-	pid_t pid = qemu_proc_find(domain);
-	if (pid != 0)
-		return pid > 0;
-	/* It may only have been slow to answer, and is starting the VM. */
-	struct pacemaker_view *late = pacemaker_ask(PACEMAKER_GLANCE_MS, NULL);
-	if (late) {
-		free(late);
-		return false;
-	}
-	out->word = "off";
-	out->colour = VT_RED;
-	snprintf(out->cause.text, sizeof out->cause.text,
-		 "Pacemaker does not answer on this host, and nothing else starts the VM");
-	snprintf(out->cause.command, sizeof out->cause.command, "pcs cluster start");
-	return true;
 }

@@ -16,8 +16,5 @@ int pacemaker_ask_name(char *name, size_t cap, int limit_ms, struct vt_fail *fai
 /* A move by pcs or crm has left a constraint that ties the resource to this host. False: there is
  * none, or it can't be asked. */
 bool pacemaker_ask_tied(const char *rsc, char host[PACEMAKER_NAME_MAX]);
-/* When it does not: is there a QEMU on this host? False: that tells nothing, as the unit's state
- * here is not that of the VM's host. */
-bool vm_judge_alone(const char *state, const char *domain, struct vm_verdict *out);
 
 #endif

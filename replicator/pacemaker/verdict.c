@@ -386,9 +386,9 @@ static const struct pacemaker_failure *degraded_on(const struct pacemaker_view *
 	return NULL;
 }
 
-static void say(struct vm_verdict *out, const char *word, enum vt_colour colour)
+static void say(struct vm_verdict *out, enum vt_vm_state state, enum vt_colour colour)
 {
-	out->word = word;
+	out->state = state;
 	out->colour = colour;
 }
 
@@ -415,24 +415,24 @@ static void judge_active(const struct question *q, struct vm_verdict *out)
 	snprintf(out->host, sizeof out->host, "%s", r->node);
 	for (unsigned i = 0; i < q->v->nodes; i++)
 		if (strcmp(q->v->node[i].name, r->node) == 0 && q->v->node[i].unclean) {
-			say(out, "?", VT_RED);
+			say(out, VT_VM_UNKNOWN, VT_RED);
 			by_loss(q, &out->cause);
 			return;
 		}
 	if (strcmp(r->pending, "Starting") == 0)
-		say(out, "starting", VT_ORANGE);
+		say(out, VT_VM_STARTING, VT_ORANGE);
 	else if (strcmp(r->pending, "Stopping") == 0 || r->disabled)
-		say(out, "stopping", VT_ORANGE);
+		say(out, VT_VM_STOPPING, VT_ORANGE);
 	else if (r->blocked && by_block(q, &out->cause))
-		say(out, "?", VT_RED);
+		say(out, VT_VM_UNKNOWN, VT_RED);
 	else if (r->failed && r->managed && failure_on(q, r->node)) {
-		say(out, "stopping", VT_RED); /* which is what Pacemaker does next */
+		say(out, VT_VM_STOPPING, VT_RED); /* which is what Pacemaker does next */
 		tell_failure(q, failure_on(q, r->node), &out->cause);
 		out->cause.command[0] = '\0';
 	} else if (!degraded)
-		say(out, "running", VT_GREEN);
+		say(out, VT_VM_RUNNING, VT_GREEN);
 	else {
-		say(out, paused ? "paused" : "running", VT_ORANGE);
+		say(out, paused ? VT_VM_PAUSED : VT_VM_RUNNING, VT_ORANGE);
 		because(&out->cause, true, "", "%s", degraded->reason);
 	}
 }
@@ -443,7 +443,7 @@ void vm_judge(const struct pacemaker_view *v, const char *unit, const char *doma
 	char mirror_id[PACEMAKER_NAME_MAX + 8], text[PACEMAKER_NAME_MAX + 64];
 	struct question q = {.v = v, .r = vm_find(v, unit, domain), .host = "", .unit = unit};
 	memset(out, 0, sizeof *out);
-	say(out, "?", VT_UNKNOWN);
+	say(out, VT_VM_UNKNOWN, VT_UNKNOWN);
 	if (!q.r) {
 		because(&out->cause, false, command(text, "vmtwin protect", unit),
 			"the cluster has no resource %s for the VM", unit);
@@ -453,14 +453,14 @@ void vm_judge(const struct pacemaker_view *v, const char *unit, const char *doma
 	const struct question copy = {.v = v, .r = find_mirror(v, mirror_id), .host = ""};
 	if (q.r->node[0]) {
 		judge_active(&q, out);
-		if (strcmp(out->word, "running") == 0 && !by_old_ban(&q, q.r->node, &out->cause))
+		if (out->state == VT_VM_RUNNING && !by_old_ban(&q, q.r->node, &out->cause))
 			by_old_ban(&copy, q.r->node, &out->cause);
 		return;
 	}
 	if (copy.r && copy.r->promoted)
 		snprintf(out->host, sizeof out->host, "%s", copy.r->node);
 	if (strcmp(q.r->pending, "Starting") == 0) {
-		say(out, "starting", VT_ORANGE);
+		say(out, VT_VM_STARTING, VT_ORANGE);
 		return;
 	}
 	const struct question there = {.v = v, .r = q.r, .host = out->host};
@@ -474,7 +474,7 @@ void vm_judge(const struct pacemaker_view *v, const char *unit, const char *doma
 		because(&out->cause, false, "crm_mon -1rf",
 			"no reason is known; the cluster will probably start it soon");
 	}
-	say(out, "off", out->cause.wanted ? VT_ORANGE : VT_RED);
+	say(out, VT_VM_OFF, out->cause.wanted ? VT_ORANGE : VT_RED);
 }
 
 void vm_host_cause(const struct pacemaker_view *v, const char *unit,

@@ -3,7 +3,7 @@
 #ifndef VMTWIN_PACEMAKER_VERDICT_H
 #define VMTWIN_PACEMAKER_VERDICT_H
 
-#include "base/report/colour.h"
+#include "base/report/states.h"
 #include "pacemaker/view.h"
 
 /* The causes that the loss of a host can have. */
@@ -18,7 +18,7 @@ struct vm_cause {
 };
 
 struct vm_verdict {
-	const char *word;      /* running, starting, stopping, paused, off; "?": can't be told */
+	enum vt_vm_state state;
 	enum vt_colour colour; /* red: it should run, and does not; VT_UNKNOWN: can't be told */
 	char host[PACEMAKER_NAME_MAX]; /* that has it, or where it would start; "": none */
 	struct vm_cause cause;	       /* unless it runs; or why it could not on the other host */

@@ -7,6 +7,7 @@
 
 #include "base/os/dir.h"
 #include "base/paths.h"
+#include "base/report/states.h"
 #include "base/conf/unitconf.h"
 #include "ipc/ask_daemon.h"
 #include "status/hosts.h"
@@ -35,12 +36,12 @@ static void add_unit(struct vt_kv *reply, unsigned n, const char *unit, int limi
 		add(reply, n, "state", daemon_word(&said, "state"));
 		add(reply, n, "text", daemon_word(&said, "reason"));
 	} else {
-		add(reply, n, "state", "unknown");
+		add(reply, n, "state", vt_mirror_names[VT_MIRROR_UNKNOWN]);
 		add(reply, n, "text",
 		    fail.text[0] ? fail.text : "not asked, because the others took too long");
 	}
 	add(reply, n, "peer.host", rc == 0 ? daemon_word(&said, "peer") : names.peer);
-	add(reply, n, "peer.state", "unknown");
+	add(reply, n, "peer.state", vt_mirror_names[VT_MIRROR_UNKNOWN]);
 }
 
 unsigned sa_ask_workers(struct vt_kv *reply, const char *only)

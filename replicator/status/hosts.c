@@ -33,3 +33,34 @@ void ch_find(const char *unit, const char *node, struct ch_names *out)
 	snprintf(out->own, sizeof out->own, "%s", own >= 0 ? conf.hosts[own] : name);
 	snprintf(out->peer, sizeof out->peer, "%s", own >= 0 ? conf.hosts[1 - own] : "");
 }
+
+/* vmtwind misses a host sooner than Pacemaker does, and knows how its fencing goes. */
+static enum sv_host_state state_of(const struct sv_host *h, const struct pacemaker_view *view)
+{
+	const struct pacemaker_node *node = view ? pacemaker_node(view, h->name) : NULL;
+	if (node && !node->online && !node->unclean)
+		return h->gone ? SV_HOST_OFFLINE : SV_HOST_STOPPED;
+	if (h->fence_failed && h->fence_left_s <= 0)
+		return SV_HOST_FENCING_FAILED;
+	if (h->fencing)
+		return SV_HOST_FENCING;
+	if (!node)
+		return SV_HOST_UNKNOWN;
+	if (h->gone || node->unclean)
+		return SV_HOST_LOST;
+	if (node->maintenance || view->maintenance)
+		return SV_HOST_MAINTENANCE;
+	return node->standby ? SV_HOST_STANDBY : SV_HOST_IN_SERVICE;
+}
+
+void sv_judge_hosts(struct sv_list *list, const struct pacemaker_view *view)
+{
+	for (int i = 0; i < 2; i++) {
+		/* vmtwind repeats these facts for each unit whose file it can read. */
+		const struct sv_unit *u = list->unit, *end = u + list->count;
+		while (u < end && !u->host[i].name[0])
+			u++;
+		list->host[i].name = u < end ? u->host[i].name : "";
+		list->host[i].state = u < end ? state_of(&u->host[i], view) : SV_HOST_UNKNOWN;
+	}
+}

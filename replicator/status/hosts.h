@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What this host and the other one are called in the cluster, also while corosync doesn't run. */
+/* This host and the other one: their names, also while corosync does not run, and their states. */
 #ifndef VMTWIN_STATUS_HOSTS_H
 #define VMTWIN_STATUS_HOSTS_H
 
-#include "base/conf/unitconf.h"
+#include "pacemaker/view.h"
+#include "status/view.h"
 
 struct ch_names {
 	char own[VT_HOST_NAME_MAX + 1], peer[VT_HOST_NAME_MAX + 1]; /* "": not known */
@@ -14,5 +15,7 @@ struct ch_names {
  * has this machine's host name, with or without a domain; else the host name.
  */
 void ch_find(const char *unit, const char *node, struct ch_names *out);
+/* Fills list->host. view NULL: Pacemaker does not answer. */
+void sv_judge_hosts(struct sv_list *list, const struct pacemaker_view *view);
 
 #endif

@@ -34,8 +34,8 @@ static void add_host(struct json_object *hosts, const struct sv_unit *unit, int 
 	char *text = vt_with_names(h->text, unit->name, h->name);
 	vt_json_text(to, "host", h->name);
 	vt_json_bool(to, "local", host == 0);
-	vt_json_text_or_null(to, "state", h->state);
-	vt_json_text(to, "colour", sv_colour_name(sv_colour_shown(unit, host)));
+	vt_json_text_or_null(to, "state", vt_mirror_names[h->state]);
+	vt_json_text(to, "colour", vt_colour_names[sv_colour_shown(unit, host)]);
 	if (h->uptodate < 0)
 		vt_json_null(to, "uptodate");
 	else
@@ -47,14 +47,10 @@ static void add_host(struct json_object *hosts, const struct sv_unit *unit, int 
 		vt_json_number(to, "done_bytes", h->resync.done_bytes);
 		vt_json_number(to, "bytes_per_s", h->resync.bytes_per_s);
 	}
-	if (h->older_copy > 0)
-		vt_json_number(to, "older_copy", h->older_copy);
-	add_known(to, "held", h->held);
-	add_known(to, "ring", h->ring);
-	add_known(to, "lag_s", h->lag_s);
-	if (h->lag_s >= 0)
-		vt_json_number(to, "lag_bytes", h->lag_bytes);
-	vt_json_text_or_null(to, "mode", h->mode);
+
+#define SHOWN(name) add_known(to, #name, h->name);
+#include "status/fields.h"
+	vt_json_text_or_null(to, "mode", h->mode < VT_MODES ? vt_mode_name(h->mode) : "");
 	vt_json_text(to, "text", text ? text : h->text);
 	free(text);
 	add_ready(to, &h->ready);
@@ -88,9 +84,9 @@ static void add_vm(struct json_object *json, const struct sv_unit *unit)
 					    [SV_WAIT_PERSON] = "person"};
 	const struct sv_vm *vm = &unit->vm;
 	struct json_object *to = vt_json_object(json, "vm");
-	vt_json_text_or_null(to, "state", vm->word);
+	vt_json_text_or_null(to, "state", vt_vm_names[vm->state]);
 	vt_json_text_or_null(to, "host", vm->host);
-	vt_json_text_or_null(to, "colour", sv_colour_name(vm->colour));
+	vt_json_text_or_null(to, "colour", vt_colour_names[vm->colour]);
 	vt_json_text_or_null(to, "text", vm->text);
 	vt_json_text_or_null(to, "command", vm->command);
 	add_known(to, "stop_s", vm->stop_s);
@@ -104,7 +100,7 @@ static void add_health(struct json_object *json, const struct sv_unit *unit)
 	const struct sv_health h = sv_health_of(unit);
 	struct json_object *to = vt_json_object(json, "health");
 	char *text = vt_with_names(h.text, unit->name, h.host);
-	vt_json_text_or_null(to, "colour", sv_colour_name(h.colour));
+	vt_json_text_or_null(to, "colour", vt_colour_names[h.colour]);
 	vt_json_text_or_null(to, "host", h.host);
 	vt_json_text_or_null(to, "text", text ? text : h.text);
 	vt_json_text_or_null(to, "command", h.command);

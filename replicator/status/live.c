@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-static enum sv_live judge(const struct sv_unit *unit, char why[SV_LIVE_TEXT])
+enum sv_live sv_live(const struct sv_unit *unit, char why[SV_LIVE_TEXT])
 {
 	bool here = sv_is_primary(&unit->host[0]);
 	const struct sv_host *from = &unit->host[!here], *to = &unit->host[here];
@@ -29,7 +29,12 @@ static enum sv_live judge(const struct sv_unit *unit, char why[SV_LIVE_TEXT])
 enum sv_live sv_live_shown(const struct sv_unit *unit, char why[SV_LIVE_TEXT])
 {
 	why[0] = '\0';
-	return unit->host[0].ready.live.cpu[0] ? judge(unit, why) : SV_LIVE_UNKNOWN;
+	return unit->host[0].ready.live.cpu[0] ? sv_live(unit, why) : SV_LIVE_UNKNOWN;
+}
+
+bool sv_moves(const struct sv_unit *unit)
+{
+	return vt_progress_runs(&unit->host[0].memory) || vt_progress_runs(&unit->host[1].memory);
 }
 
 bool sv_is_moving(const struct vt_kv *status)
@@ -42,8 +47,8 @@ enum sv_live sv_live_of(const struct vt_kv *status, char why[SV_LIVE_TEXT])
 {
 	struct sv_list *list = calloc(1, sizeof *list);
 	why[0] = '\0';
-	enum sv_live live =
-	    list && sv_add_page(list, status, 0, "") > 0 ? judge(list->unit, why) : SV_LIVE_UNKNOWN;
+	enum sv_live live = list && sv_add_page(list, status, 0, "") > 0 ? sv_live(list->unit, why)
+									 : SV_LIVE_UNKNOWN;
 	free(list);
 	return live;
 }

@@ -17,6 +17,10 @@ enum sv_live {
 bool sv_is_moving(const struct vt_kv *status);
 /* From the same. why is "" unless the answer is no. */
 enum sv_live sv_live_of(const struct vt_kv *status, char why[SV_LIVE_TEXT]);
+/* The VM's memory is being sent. */
+bool sv_moves(const struct sv_unit *unit);
+/* why is "" unless the answer is no. */
+enum sv_live sv_live(const struct sv_unit *unit, char why[SV_LIVE_TEXT]);
 /* The same as a part of readiness, which is shown only while this host has judged it. */
 enum sv_live sv_live_shown(const struct sv_unit *unit, char why[SV_LIVE_TEXT]);
 

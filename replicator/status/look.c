@@ -3,11 +3,13 @@
 
 #include <errno.h>
 #include <stddef.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
+#include "domain/qemu_proc.h"
 #include "ipc/ask_daemon.h"
 #include "ipc/client.h"
 #include "pacemaker/ask.h"
@@ -71,7 +73,14 @@ int sv_look_at_mirrors(struct sv_look *look, const char *unit, struct vt_fail *f
 	memcpy(&look->list, &look->told,
 	       offsetof(struct sv_list, unit) + look->told.count * sizeof *look->told.unit);
 	name_hosts(look);
+	sv_judge_hosts(&look->list, NULL);
 	return 0;
+}
+
+int sv_ask_fresh(const char *unit, struct vt_fail *fail)
+{
+	struct vt_kv reply;
+	return daemon_ask("status", unit, "fresh", 1, ANSWER_MS, &reply, fail);
 }
 
 void sv_look_at_workers(struct sv_look *look, const char *unit)
@@ -79,6 +88,7 @@ void sv_look_at_workers(struct sv_look *look, const char *unit)
 	look->list.count = look->signature = 0;
 	sa_ask_workers(look->page, unit);
 	sv_add_page(&look->list, look->page, 0, unit);
+	sv_judge_hosts(&look->list, NULL);
 }
 
 /* A host's own command is shown as one to be typed there, and one that is gone may be off. */
@@ -98,24 +108,47 @@ static void judge_stopped(const struct pacemaker_view *view, struct sv_unit *uni
 {
 	struct vm_cause cause;
 	for (struct sv_host *h = unit->host; h < unit->host + 2; h++)
-		if ((strcmp(h->state, "STOP") == 0 || strcmp(h->state, "unknown") == 0) &&
-		    h->name[0] && !h->text[0] && !unit->vm.text[0] &&
+		if ((h->state == VT_MIRROR_STOP || h->state == VT_MIRROR_UNKNOWN) && h->name[0] &&
+		    !h->text[0] && !unit->vm.text[0] &&
 		    vm_mirror_cause(view, unit->name, h->name, &cause) &&
 		    cause.wait == VM_WAIT_OTHER)
 			note_cause(h, &cause, unit->host[0].name);
 }
 
+/* Without Pacemaker: is there a QEMU on this host? False: that tells nothing. */
+static bool judge_alone(const struct sv_unit *unit, struct vm_verdict *out)
+{
+	*out = (struct vm_verdict){.state = VT_VM_RUNNING, .colour = VT_GREEN};
+	if (!unit->domain[0] || !sv_is_primary(&unit->host[0]))
+		return false;
+	pid_t pid = qemu_proc_find(unit->domain);
+	if (pid != 0)
+		return pid > 0;
+	/* It may only have been slow to answer, and is starting the VM. */
+	struct vt_fail why = {0};
+	free(pacemaker_ask(PACEMAKER_GLANCE_MS, &why));
+	if (why.code == 0 || why.code == PACEMAKER_LATE)
+		return false;
+	*out = (struct vm_verdict){.state = VT_VM_OFF,
+				   .colour = VT_RED,
+				   .cause = {.text = "Pacemaker does not answer on this host, and "
+						     "nothing else starts the VM",
+					     .command = "pcs cluster start"}};
+	return true;
+}
+
 void sv_look_at_vms(struct sv_look *look, const struct pacemaker_view *view)
 {
+	sv_judge_hosts(&look->list, view);
 	for (unsigned i = 0; i < look->list.count; i++) {
 		struct sv_unit *unit = &look->list.unit[i];
 		struct vm_verdict *v = &look->verdict[i];
 		if (view)
 			vm_judge(view, unit->name, unit->domain, v);
-		else if (!vm_judge_alone(unit->host[0].state, unit->domain, v))
+		else if (!judge_alone(unit, v))
 			continue;
 		enum sv_wait wait = view ? sv_judge_missing(unit, view, v) : SV_WAIT_NONE;
-		sv_take_vm(unit, &(struct sv_vm){.word = v->word,
+		sv_take_vm(unit, &(struct sv_vm){.state = v->state,
 						 .host = v->host,
 						 .text = v->cause.text,
 						 .command = v->cause.command,

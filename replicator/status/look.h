@@ -19,9 +19,20 @@ struct sv_look {
 
 /* Asks vmtwind about one unit or ("") all. 0; as vt_ctl_call; or -EREMOTEIO: it has refused. */
 int sv_look_at_mirrors(struct sv_look *look, const char *unit, struct vt_fail *fail);
-/* In its place: this host's part, as its workers know it. */
+/* Has both hosts judge a unit's readiness now. sv_is_fresh() tells when they have. */
+int sv_ask_fresh(const char *unit, struct vt_fail *fail);
+/* In vmtwind's place: this host's part, as its workers know it. */
 void sv_look_at_workers(struct sv_look *look, const char *unit);
 /* Adds the VMs' part. view NULL: Pacemaker does not answer. */
 void sv_look_at_vms(struct sv_look *look, const struct pacemaker_view *view);
+
+struct sv_glance {
+	struct vt_kv page;
+	struct sv_unit unit;
+};
+
+/* The mirrors of one unit, without its VM. NULL: fail says why. */
+const struct sv_unit *sv_glance(struct sv_glance *glance, const char *unit, int limit_ms,
+				struct vt_fail *fail);
 
 #endif

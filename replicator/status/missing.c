@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "status/missing.h"
 
-#include <string.h>
-
 /* The wait of fence_vmtwin is known once it is asked. Until then the prediction counts. */
 static long fence_left_s(const struct sv_host *own, const struct sv_host *peer)
 {
@@ -49,7 +47,7 @@ static enum sv_wait for_quorum(const struct sv_host *own, const struct sv_host *
 static enum sv_wait for_data(const struct sv_host *own, const struct sv_host *peer,
 			     struct vm_cause *c)
 {
-	if (strcmp(own->state, "WAIT") != 0 || own->uptodate != 0)
+	if (own->state != VT_MIRROR_WAIT || own->uptodate != 0)
 		return SV_WAIT_NONE;
 	snprintf(c->text, sizeof c->text,
 		 "%s may have newer data: switch it on, and start the cluster there. Only if it is "
@@ -65,7 +63,7 @@ enum sv_wait sv_judge_missing(const struct sv_unit *unit, const struct pacemaker
 	const struct sv_host *own = &unit->host[0], *peer = &unit->host[1];
 	if (!peer->gone)
 		return SV_WAIT_NONE;
-	if (strcmp(v->word, "running") == 0 && view->coordinator)
+	if (v->state == VT_VM_RUNNING && view->coordinator)
 		vm_cluster_waits(view,
 				 &v->cause); /* to Pacemaker it is well, but it may not write */
 	switch (v->cause.wait) {

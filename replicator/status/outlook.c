@@ -1,13 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "status/outlook.h"
 
-#include <string.h>
-
-static bool is(const char *word, const char *a)
-{
-	return strcmp(word, a) == 0;
-}
-
 static void put_cause(FILE *out, const struct sv_host *h)
 {
 	fprintf(out, ": %s", h->ready.text);
@@ -19,14 +12,14 @@ static void put_cause(FILE *out, const struct sv_host *h)
 static void put_stay(FILE *out, const struct sv_unit *unit, const struct sv_host *gone,
 		     const struct sv_host *left)
 {
-	bool runs = is(unit->vm.word, "running") || is(unit->vm.word, "paused");
-	if (!sv_is_primary(left) && !is(unit->vm.word, "off") && is(gone->state, "unknown")) {
+	if (!sv_is_primary(left) && unit->vm.state != VT_VM_OFF &&
+	    gone->state == VT_MIRROR_UNKNOWN) {
 		fprintf(out,
 			"it is not known what becomes of %s, because %s does not tell its state",
 			unit->name, gone->name);
-	} else if (!sv_is_primary(left) || !runs) {
+	} else if (!sv_is_primary(left) || !sv_vm_is_up(unit)) {
 		fprintf(out, "that changes nothing for %s, which does not run there", unit->name);
-	} else if (is(left->state, "ALONE")) {
+	} else if (left->state == VT_MIRROR_ALONE) {
 		fprintf(out, "%s keeps running on %s alone", unit->name, left->name);
 	} else if (left->ready.dependent) {
 		fprintf(out, "%s stands still on %s", unit->name, left->name);
@@ -51,9 +44,9 @@ static void put_start(FILE *out, const struct sv_unit *unit, const struct sv_hos
 			left->ready.takeover_s);
 	else
 		fprintf(out, "%s starts on %s", unit->name, left->name);
-	fputs(is(gone->mode, "async")	? ", and its last writes may be lost (mode async)"
-	      : is(gone->mode, "flush") ? ", and nothing is lost that its guest has flushed"
-					: ", and no acknowledged write is lost",
+	fputs(gone->mode == VT_ASYNC   ? ", and its last writes may be lost (mode async)"
+	      : gone->mode == VT_FLUSH ? ", and nothing is lost that its guest has flushed"
+				       : ", and no acknowledged write is lost",
 	      out);
 	if (left->ready.bmc_only)
 		fprintf(out, ". But if %s loses its power, %s stays down until a person comes",
@@ -64,7 +57,7 @@ static void put_takeover(FILE *out, const struct sv_unit *unit, const struct sv_
 			 const struct sv_host *left)
 {
 	bool astray = gone->ready.state == VT_READY_NO && gone->ready.cause == VT_READY_DATA;
-	if (!is(left->state, "SECOND") || left->uptodate != 1) {
+	if (left->state != VT_MIRROR_SECOND || left->uptodate != 1) {
 		fprintf(out,
 			"%s stays down until %s is back, because %s has no copy that is up to date",
 			unit->name, gone->name, left->name);
@@ -80,7 +73,7 @@ static void put_takeover(FILE *out, const struct sv_unit *unit, const struct sv_
 			left->name,
 			left->colour != VT_GREEN ? "is not green"
 						 : "has a release that does not check");
-	} else if (is(unit->vm.word, "off")) {
+	} else if (unit->vm.state == VT_VM_OFF) {
 		fprintf(out, "%s stays off, and %s has its data", unit->name, left->name);
 	} else {
 		put_start(out, unit, gone, left);

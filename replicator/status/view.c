@@ -5,191 +5,42 @@
 #include <string.h>
 #include <time.h>
 
-#include "base/report/moving.h"
 #include "status/live.h"
-#include "base/conf/digest.h"
 #include "base/text/text.h"
 #include "unit/command.h"
 
-static const char *const colour_name[] =
-    {[VT_GREEN] = "green", [VT_ORANGE] = "orange", [VT_RED] = "red", [VT_UNKNOWN] = "unknown"};
-
-/* The value of unitN.WORD, or of unitN.peer.WORD; NULL if there is none. */
-static const char *field(const struct vt_kv *reply, unsigned index, bool peer, const char *word)
-{
-	char key[64];
-	snprintf(key, sizeof key, "unit%u.%s%s", index, peer ? "peer." : "", word);
-	return vt_kv_get(reply, key);
-}
-
-static const char *text_field(const struct vt_kv *reply, unsigned index, bool peer,
-			      const char *word)
-{
-	const char *value = field(reply, index, peer, word);
-	return value ? value : "";
-}
-
-static long number_field(const struct vt_kv *reply, unsigned index, bool peer, const char *word)
-{
-	const char *value = field(reply, index, peer, word);
-	size_t n = value ? strlen(value) : 0;
-	long v = 0;
-	if (n == 0 || n > 9 || strspn(value, "0123456789") != n)
-		return -1;
-	for (size_t i = 0; i < n; i++)
-		v = v * 10 + (value[i] - '0');
-	return v;
-}
-
-static uint64_t bytes_field(const struct vt_kv *reply, unsigned index, bool peer, const char *word)
-{
-	const char *value = field(reply, index, peer, word);
-	size_t n = value ? strlen(value) : 0;
-	return n > 0 && n < 19 && strspn(value, "0123456789") == n ? strtoull(value, NULL, 10) : 0;
-}
-
-/* An absent colour follows from the state where the state allows one colour only. */
-static enum vt_colour colour_of(const char *colour, const char *state)
-{
-	for (unsigned i = 0; i < VT_UNKNOWN; i++)
-		if (strcmp(colour, colour_name[i]) == 0)
-			return (enum vt_colour)i;
-	if (strcmp(state, "STOP") == 0 || strcmp(state, "WAIT") == 0)
-		return VT_RED;
-	return VT_UNKNOWN;
-}
-
-static void fill_host(const struct vt_kv *reply, unsigned index, bool peer, struct sv_host *h)
-{
-	char prefix[32];
-	long uptodate = number_field(reply, index, peer, "uptodate");
-	h->name = text_field(reply, index, peer, "host");
-	h->state = text_field(reply, index, peer, "state");
-	h->text = text_field(reply, index, peer, "text");
-	h->mode = text_field(reply, index, peer, "mode");
-	if (!h->text[0])
-		h->text = text_field(reply, index, peer, "trouble");
-	h->colour = colour_of(text_field(reply, index, peer, "colour"), h->state);
-	h->uptodate = uptodate == 0 || uptodate == 1 ? (int)uptodate : -1;
-	h->resync.percent = number_field(reply, index, peer, "progress");
-	if (h->resync.percent > 100)
-		h->resync.percent = -1;
-	h->resync.eta_s = number_field(reply, index, peer, "eta_s");
-	h->resync.total_bytes = bytes_field(reply, index, peer, "total_bytes");
-	h->resync.done_bytes = bytes_field(reply, index, peer, "done_bytes");
-	h->resync.bytes_per_s = bytes_field(reply, index, peer, "bytes_per_s");
-	h->held = number_field(reply, index, peer, "held");
-	h->lag_s = number_field(reply, index, peer, "lag_s");
-	h->lag_bytes = bytes_field(reply, index, peer, "lag_bytes");
-	h->older_copy = bytes_field(reply, index, peer, "older_copy");
-	h->ring = number_field(reply, index, peer, "ring");
-	h->gone = strcmp(text_field(reply, index, peer, "member"), "no") == 0;
-	h->silent_s = number_field(reply, index, peer, "silent_s");
-	h->fenced = text_field(reply, index, peer, "fenced");
-	h->fencing = strcmp(text_field(reply, index, peer, "fencing"), "pending") == 0;
-	h->fence_failed = number_field(reply, index, peer, "fence-failed") == 1;
-	h->fence_left_s = number_field(reply, index, peer, "fence-left_s");
-	h->awaited_s = number_field(reply, index, peer, "awaited_s");
-	h->stop_s = number_field(reply, index, peer, "stop_s");
-	snprintf(prefix, sizeof prefix, "unit%u.%s", index, peer ? "peer." : "");
-	vt_ready_take(&h->ready, reply, prefix);
-	h->memory = vt_moving_take(reply, prefix);
-	h->hands_over = number_field(reply, index, peer, "hands_over") == 1;
-}
-
-/* How far a resync is, its source knows; it is shown with the host that is not up to date. */
-static void give_progress(struct sv_host *source, struct sv_host *target)
-{
-	if (source->resync.percent < 0 || source->uptodate != 1 || target->resync.percent >= 0 ||
-	    target->uptodate == 1)
-		return;
-	target->resync = source->resync;
-	source->resync = VT_PROGRESS_NONE;
-}
-
-/* A copy that holds everything has no resync any more, whatever was said last of one. */
-static void end_progress(struct sv_host *h)
-{
-	if (h->uptodate == 1)
-		h->resync = VT_PROGRESS_NONE;
-}
-
-unsigned sv_add_page(struct sv_list *list, const struct vt_kv *reply, unsigned from,
-		     const char *only)
-{
-	unsigned index = from;
-	if (from == 0)
-		list->facts = reply;
-	for (; list->count < VT_UNITS_MAX && field(reply, index, false, "name"); index++) {
-		struct sv_unit *unit = &list->unit[list->count];
-		*unit = (struct sv_unit){
-		    .name = text_field(reply, index, false, "name"),
-		    .domain = text_field(reply, index, false, "domain"),
-		};
-		if (only[0] && strcmp(only, unit->name) != 0)
-			continue;
-		fill_host(reply, index, false, &unit->host[0]);
-		fill_host(reply, index, true, &unit->host[1]);
-		const char *own = field(reply, index, false, "file"),
-			   *other = field(reply, index, true, "file");
-		if (own && other)
-			vt_digest_differ(own, other, unit->differ, sizeof unit->differ);
-		give_progress(&unit->host[0], &unit->host[1]);
-		give_progress(&unit->host[1], &unit->host[0]);
-		end_progress(&unit->host[0]);
-		end_progress(&unit->host[1]);
-		sv_take_vm(unit, &(struct sv_vm){.word = "",
-						 .host = "",
-						 .text = "",
-						 .command = "",
-						 .colour = VT_UNKNOWN});
-		list->count++;
-	}
-	return index - from;
-}
-
-void sv_take_vm(struct sv_unit *unit, const struct sv_vm *vm)
-{
-	unit->vm = *vm;
-	unit->vm.stop_s = -1;
-	for (const struct sv_host *h = unit->host; h < unit->host + 2; h++) {
-		if (h->stop_s < 0)
-			continue;
-		bool known = strcmp(vm->word, "stopping") == 0;
-		unit->vm = (struct sv_vm){.word = "stopping",
-					  .host = h->name,
-					  .text = known ? vm->text : "",
-					  .command = known ? vm->command : "",
-					  .colour = known ? vm->colour : VT_ORANGE,
-					  .stop_s = h->stop_s};
-	}
-}
-
-bool sv_has_unit(const struct sv_list *list, const char *name)
+const struct sv_unit *sv_find(const struct sv_list *list, const char *name)
 {
 	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
 		if (strcmp(u->name, name) == 0)
-			return true;
-	return false;
+			return u;
+	return NULL;
 }
 
 bool sv_is_primary(const struct sv_host *h)
 {
-	return strcmp(h->state, "PRIM") == 0 || strcmp(h->state, "ALONE") == 0;
+	return vt_mirror_is_primary(h->state);
+}
+
+bool sv_vm_is_up(const struct sv_unit *unit)
+{
+	return unit->vm.state == VT_VM_RUNNING || unit->vm.state == VT_VM_PAUSED;
+}
+
+bool sv_is_fresh(const struct sv_unit *unit)
+{
+	const struct sv_host *own = &unit->host[0], *peer = &unit->host[1];
+	return !own->judging &&
+	       (peer->ready.state == VT_READY_UNTOLD || own->asked == peer->answered);
 }
 
 /* JSON has "?" for it. */
-static const char *vm_word_shown(const char *word)
+static const char *vm_word_shown(enum vt_vm_state state)
 {
-	return strcmp(word, "?") == 0 ? "unknown" : word;
+	return state == VT_VM_UNKNOWN ? "unknown" : vt_vm_names[state];
 }
 
 /* ---- colours --------------------------------------------------------------------------------- */
-
-const char *sv_colour_name(enum vt_colour colour)
-{
-	return colour_name[colour];
-}
 
 /* The row that tells of the VM: that of its host, else the first. */
 static int row_of_vm(const struct sv_unit *unit)
@@ -207,7 +58,7 @@ enum vt_colour sv_colour_shown(const struct sv_unit *unit, int host)
 	if (has_vm && vm->colour == VT_RED)
 		return VT_RED;
 	bool lacks = h->ready.state > VT_READY_YES ||
-		     (has_vm && vm->colour == VT_ORANGE && strcmp(vm->word, "running") == 0);
+		     (has_vm && vm->colour == VT_ORANGE && vm->state == VT_VM_RUNNING);
 	return lacks && h->colour == VT_GREEN ? VT_ORANGE : h->colour;
 }
 
@@ -240,12 +91,13 @@ struct sv_health sv_health_of(const struct sv_unit *unit)
 	int first = unit->host[1].ready.state > unit->host[0].ready.state ||
 		    (unit->host[1].ready.state == unit->host[0].ready.state &&
 		     unit->host[1].ready.cause > unit->host[0].ready.cause);
-	bool runs = strcmp(vm->word, "running") == 0;
+	bool runs = vm->state == VT_VM_RUNNING;
 	if (!runs && vm->colour != VT_UNKNOWN)
-		consider(&h, vm->colour, vm->host, vm->text[0] ? vm->text : vm_word_shown(vm->word),
-			 vm->command);
+		consider(&h, vm->colour, vm->host,
+			 vm->text[0] ? vm->text : vm_word_shown(vm->state), vm->command);
 	for (const struct sv_host *host = unit->host; host < unit->host + 2; host++) {
-		const char *text = host->colour == VT_UNKNOWN ? silent : host->state;
+		const char *text =
+		    host->colour == VT_UNKNOWN ? silent : vt_mirror_names[host->state];
 		if (host->text[0] || host->ready.text[0])
 			text = host->text[0] ? host->text : host->ready.text;
 		consider(&h, host->colour, host->name, text, host->ready.command);
@@ -304,9 +156,8 @@ static void put_details(FILE *out, const char *unit, const struct sv_host *h)
 		fprintf(out, "  older copy kept, %s old",
 			vt_duration_text(age > 0 ? (long)age : 0, words));
 	}
-	if (strcmp(h->mode, "semi") == 0 || strcmp(h->mode, "flush") == 0 ||
-	    strcmp(h->mode, "async") == 0)
-		fprintf(out, "  mode %s", h->mode);
+	if (h->mode != VT_SYNC && h->mode != VT_MODES)
+		fprintf(out, "  mode %s", vt_mode_name(h->mode));
 	if (h->lag_s > 0)
 		fprintf(out, ", %.1f MiB from %ld s not confirmed",
 			(double)h->lag_bytes / (1 << 20), h->lag_s);
@@ -339,12 +190,12 @@ static void put_vm(FILE *out, const struct sv_unit *unit)
 	const struct sv_vm *vm = &unit->vm;
 	if (vm->stop_s > 0)
 		fprintf(out, "  the guest has %ld s left to shut down", vm->stop_s);
-	if (!vm->text[0] || (!vm->wait && strcmp(vm->word, "running") == 0 &&
+	if (!vm->text[0] || (!vm->wait && vm->state == VT_VM_RUNNING &&
 			     (unit->host[0].ready.state == VT_READY_NO ||
 			      unit->host[1].ready.state == VT_READY_NO)))
 		return;
 	fputs("  VM: ", out);
-	put_plain(out, vm_word_shown(vm->word));
+	put_plain(out, vm_word_shown(vm->state));
 	fputs(": ", out);
 	put_plain(out, vm->text);
 	if (vm->command[0]) {
@@ -381,10 +232,10 @@ static void print_rows(FILE *out, const struct sv_unit *unit, int unit_width, in
 		bool colour = ansi && shown != VT_UNKNOWN;
 		put_column(out, i == 0 ? unit->name : "", unit_width);
 		put_column(out, h->name[0] ? h->name : "-", host_width);
-		put_column(out, h->state[0] ? h->state : "unknown", 7);
+		put_column(out, vt_mirror_names[h->state ? h->state : VT_MIRROR_UNKNOWN], 7);
 		fprintf(out, "%s%-7s%s  %-12s  %-8s", colour ? escape[shown] : "",
-			colour_name[shown], colour ? "\033[0m" : "", uptodate,
-			vm && vm->word[0] ? vm_word_shown(vm->word) : "-");
+			vt_colour_names[shown], colour ? "\033[0m" : "", uptodate,
+			vm && vm->state ? vm_word_shown(vm->state) : "-");
 		put_details(out, unit->name, h);
 		put_ready(out, unit, i);
 		if (vm)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The reply to `status` taken apart, as a table for people and as JSON for programs. */
+/* The site as values: its hosts, units and VMs. status/look.h gets them. */
 #ifndef VMTWIN_STATUS_VIEW_H
 #define VMTWIN_STATUS_VIEW_H
 
@@ -7,38 +7,25 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "base/report/colour.h"
+#include "base/report/states.h"
 #include "base/text/json.h"
 #include "base/data/kv.h"
 #include "base/report/progress.h"
 #include "base/report/ready.h"
 #include "base/conf/unitconf.h"
 
-/* What one host says of a unit. Strings point into the reply; "" where it says nothing. */
+/* What one host says of a unit. Strings point into the reply. */
 struct sv_host {
-	const char *name, *state, *text;
-	const char *mode;      /* sync, semi or async; "": not told */
+	enum vt_mirror_state state;
+	enum vt_mode mode;     /* VT_MODES: not told */
 	enum vt_colour colour; /* of the mirror alone */
 	struct vt_ready ready;
-	long stop_s;  /* that the guest has left in a stop; -1: none is under way */
-	int uptodate; /* 1, 0, -1: not told */
 	struct vt_progress resync;
 	struct vt_progress memory; /* of the VM, while that moves away live */
-	bool hands_over;	   /* the worker knows live moves */
-	/* of a host that is resynchronised: the VM's last write in the copy from before, in seconds
-	 * since 1970; 0: none is kept */
-	uint64_t older_copy;
-	long held;  /* writes held, -1: not told */
-	long lag_s; /* mode async: the other host is so far behind, -1: not told */
-	uint64_t lag_bytes;
-	/* Of the other host only: */
-	bool gone;		    /* it is not in the membership */
-	long silent_s;		    /* then: since it was heard last, -1: not told */
-	const char *fenced;	    /* changes each time it is fenced */
-	bool fencing, fence_failed; /* one is under way; one has failed since it left */
-	long fence_left_s;	    /* that fence_vmtwin still waits, -1: not told */
-	long awaited_s;		    /* until this host starts without it, -1: it does not */
-	long ring; /* corosync's ring that the data link uses, -1: none, or not told */
+#define TEXT(member, key) const char *member;
+#define FLAG(member, key, word) bool member;
+#define NUMBER(member, key) long member;
+#include "status/fields.h"
 };
 
 /* How the VM waits because the other host is missing. */
@@ -50,9 +37,10 @@ enum sv_wait {
 	SV_WAIT_PERSON, /* for its return, or for a person's word */
 };
 
-/* The unit's VM, as Pacemaker says. word "": not asked. */
+/* The unit's VM, as Pacemaker says. */
 struct sv_vm {
-	const char *word, *host;    /* running, ...; that has it, "": none */
+	enum vt_vm_state state;
+	const char *host;	    /* that has it, "": none */
 	const char *text, *command; /* why it does not run, and what helps; "": nothing to say */
 	enum vt_colour colour;
 	long stop_s;	   /* as in struct sv_host */
@@ -67,12 +55,31 @@ struct sv_unit {
 	struct sv_host host[2]; /* this host, the other one */
 };
 
+/* From SV_HOST_OFFLINE on, the host is not in the cluster, and may be off. */
+enum sv_host_state {
+	SV_HOST_UNKNOWN, /* Pacemaker does not tell */
+	SV_HOST_IN_SERVICE,
+	SV_HOST_STANDBY,
+	SV_HOST_MAINTENANCE,
+	SV_HOST_STOPPED, /* it answers, but Pacemaker does not run there */
+	SV_HOST_OFFLINE, /* it has left in order, or has been fenced */
+	SV_HOST_LOST,	 /* it does not answer, and has not been fenced */
+	SV_HOST_FENCING,
+	SV_HOST_FENCING_FAILED,
+};
+
 struct sv_list {
+	struct {
+		const char *name; /* "": there is no unit to name it */
+		enum sv_host_state state;
+	} host[2];		   /* this one, the other one */
 	const struct vt_kv *facts; /* the first page: what concerns no unit is taken from it */
 	unsigned count;
 	struct sv_unit unit[VT_UNITS_MAX];
 };
 
+/* Takes the unit with that number from a reply, which must outlive it. False: there is none. */
+bool sv_read_unit(struct sv_unit *unit, const struct vt_kv *reply, unsigned index);
 /*
  * Adds the units of one page of a reply, numbered from `from`, or only the one called only ("":
  * all). The reply must outlive the list. How many units the page held.
@@ -81,11 +88,15 @@ unsigned sv_add_page(struct sv_list *list, const struct vt_kv *reply, unsigned f
 		     const char *only);
 /* Takes what Pacemaker says of the VM, unless a host knows of a stop that is under way. */
 void sv_take_vm(struct sv_unit *unit, const struct sv_vm *vm);
-bool sv_has_unit(const struct sv_list *list, const char *name);
+/* NULL: there is none. */
+const struct sv_unit *sv_find(const struct sv_list *list, const char *name);
+/* It runs, or is paused. */
+bool sv_vm_is_up(const struct sv_unit *unit);
+/* Both hosts have judged their readiness since sv_ask_fresh(). */
+bool sv_is_fresh(const struct sv_unit *unit);
 bool sv_is_primary(const struct sv_host *h);
 /* The colour that is shown for a host: that of its mirror, its readiness and its VM together. */
 enum vt_colour sv_colour_shown(const struct sv_unit *unit, int host);
-const char *sv_colour_name(enum vt_colour colour);
 
 /* All about a unit in one: the worst colour, and the cause that matters most. */
 struct sv_health {

@@ -28,11 +28,11 @@ static void check_verdict(const struct vm_verdict *v)
 	ENDS(v->host);
 	ENDS(v->cause.text);
 	ENDS(v->cause.command);
-	require(v->word && v->word[0]);
+	require(v->state != VT_VM_UNASKED);
 	/* What is red has a reason, and what is off as well. */
 	require(v->colour != VT_RED || v->cause.text[0]);
-	require(strcmp(v->word, "off") != 0 || (v->cause.text[0] && v->cause.command[0]));
-	require(strcmp(v->word, "running") != 0 || (v->colour == VT_GREEN && v->host[0]));
+	require(v->state != VT_VM_OFF || (v->cause.text[0] && v->cause.command[0]));
+	require(v->state != VT_VM_RUNNING || (v->colour == VT_GREEN && v->host[0]));
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

@@ -51,11 +51,14 @@ static uint64_t sign_states(const struct watch *w)
 	for (const struct sv_unit *u = w->site.list->unit;
 	     u < w->site.list->unit + w->site.list->count; u++)
 		for (const struct sv_host *h = u->host; h < u->host + 2; h++) {
-			const int facts[] = {h->colour,	     h->uptodate,
-					     h->ready.state, h->gone,
-					     h->stop_s >= 0, vt_progress_runs(&h->memory)};
-			sum = XXH3_64bits_withSeed(facts, sizeof facts,
-						   sign_text(h->state, sign_text(h->fenced, sum)));
+			const long facts[] = {h->state,
+					      h->colour,
+					      h->uptodate,
+					      h->ready.state,
+					      h->gone,
+					      h->stop_s >= 0,
+					      vt_progress_runs(&h->memory)};
+			sum = XXH3_64bits_withSeed(facts, sizeof facts, sign_text(h->fenced, sum));
 		}
 	return sum;
 }
@@ -138,7 +141,7 @@ static void ask_pacemaker(struct watch *w)
 
 static void follow_pacemaker(struct watch *w, bool stirred)
 {
-	static const struct sv_vm unseen = {.word = "?",
+	static const struct sv_vm unseen = {.state = VT_VM_UNKNOWN,
 					    .host = "",
 					    .text = "Pacemaker does not answer on this host",
 					    .command = "pcs cluster start",

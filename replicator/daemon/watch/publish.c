@@ -63,7 +63,7 @@ static struct wa_series *series_of(struct watch *w, const char *unit)
 	for (s = all; s < all + VT_UNITS_MAX; s++)
 		if (strcmp(s->unit, unit) == 0)
 			return s;
-	for (s = all; s < all + VT_UNITS_MAX - 1 && sv_has_unit(w->site.list, s->unit); s++)
+	for (s = all; s < all + VT_UNITS_MAX - 1 && sv_find(w->site.list, s->unit); s++)
 		;
 	*s = (struct wa_series){.points = 0};
 	snprintf(s->unit, sizeof s->unit, "%s", unit);

@@ -31,10 +31,10 @@ static void set_mirror(struct sv_host *h, const char *state, int uptodate)
 	bool well = uptodate == 1 && strcmp(state, "unknown") != 0;
 	*h = (struct sv_host){.name = h->name,
 			      .fenced = h->fenced,
-			      .state = state,
+			      .state = vt_mirror_of(state),
 			      .uptodate = uptodate,
 			      .text = "",
-			      .mode = "sync",
+			      .mode = VT_SYNC,
 			      .colour = well ? VT_GREEN : VT_ORANGE,
 			      .ready.state = well ? VT_READY_YES : VT_READY_UNTOLD,
 			      .resync = VT_PROGRESS_NONE,
@@ -45,7 +45,7 @@ static void set_mirror(struct sv_host *h, const char *state, int uptodate)
 
 static void set_vm(struct sv_unit *u, const char *word, int host, enum vt_colour colour)
 {
-	u->vm = (struct sv_vm){.word = word,
+	u->vm = (struct sv_vm){.state = vt_name_index(vt_vm_names, word, VT_VM_UNASKED),
 			       .host = u->host[host].name,
 			       .text = "",
 			       .command = "",

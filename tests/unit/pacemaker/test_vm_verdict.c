@@ -78,9 +78,9 @@ static void is(const struct cluster *c, const char *word, enum vt_colour colour,
 	       const char *command)
 {
 	judge(c);
-	if (strcmp(verdict.word, word) != 0 || verdict.colour != colour ||
+	if (strcmp(vt_vm_names[verdict.state], word) != 0 || verdict.colour != colour ||
 	    !strstr(verdict.cause.text, text) || strcmp(verdict.cause.command, command) != 0)
-		fail_msg("is '%s' %d '%s' '%s'", verdict.word, (int)verdict.colour,
+		fail_msg("is '%s' %d '%s' '%s'", vt_vm_names[verdict.state], (int)verdict.colour,
 			 verdict.cause.text, verdict.cause.command);
 }
 
@@ -121,7 +121,7 @@ static void test_under_way(void **state)
 			 cases[i][0]);
 		assert_int_equal(pacemaker_parse(view, xml), 0);
 		vm_judge(view, "vm1", "vm1", &verdict);
-		assert_string_equal(verdict.word, cases[i][1]);
+		assert_string_equal(vt_vm_names[verdict.state], cases[i][1]);
 	}
 }
 
@@ -359,7 +359,7 @@ static void test_unknown(void **state)
 	assert_int_equal(verdict.colour, VT_UNKNOWN);
 	assert_string_equal(verdict.cause.command, "vmtwin protect vm2");
 	vm_judge(view, "unit", "vm1", &verdict); /* a resource with the domain's name */
-	assert_string_equal(verdict.word, "running");
+	assert_string_equal(vt_vm_names[verdict.state], "running");
 }
 
 int main(void)

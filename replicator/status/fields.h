@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The plain fields of what a host says of a unit. A row makes a member of struct sv_host, and fills
+ * it from that key of the control socket (docs/internals/CONTROL.md). Whoever includes this file
+ * defines the rows that it needs.
+ *
+ *   TEXT(member, key)          "" if it is not told
+ *   FLAG(member, key, word)    the key has that word
+ *   NUMBER(member, key)        -1 if it is not told
+ *   SHOWN(name)                a NUMBER with one name as member, as key and in JSON
+ *   METRIC(name, metric, help) a SHOWN that is the metric vmtwin_METRIC too
+ */
+#ifndef TEXT
+#define TEXT(member, key)
+#define FLAG(member, key, word)
+#define NUMBER(member, key)
+#endif
+#ifndef SHOWN
+#define SHOWN(name) NUMBER(name, #name)
+#endif
+#ifndef METRIC
+#define METRIC(name, metric, help) SHOWN(name)
+#endif
+
+TEXT(name, "host")
+TEXT(text, "text")
+TEXT(file, "file")	   /* the digest of the unit's file */
+TEXT(users, "ready-users") /* what keeps the unit's directory busy, besides the VM */
+SHOWN(older_copy) /* during a resync: the time of the VM's last write in the copy from before */
+SHOWN(held)	  /* writes; told only while they are frozen */
+SHOWN(ring)	  /* corosync's ring that the data link uses */
+METRIC(lag_s, "lag_seconds", "Modes async and flush: how far the other host is behind.")
+METRIC(lag_bytes, "lag_bytes", "Modes async and flush: what the other host has not confirmed.")
+NUMBER(uptodate, "uptodate") /* 1 or 0 */
+NUMBER(lease_ms, "lease_ms")
+NUMBER(stop_s, "stop_s")	    /* that the guest has left, while a stop is under way */
+FLAG(promises, "promises", "1")	    /* the worker knows promises */
+FLAG(hands_over, "hands_over", "1") /* the worker knows live moves */
+FLAG(judging, "ready-fresh", "0")   /* it has not answered its own request for fresh readiness */
+NUMBER(asked, "ready-asked")	    /* the number of that request */
+NUMBER(answered, "ready-answered")  /* that of the other host's, once it is answered */
+
+/* Of the other host only: */
+FLAG(gone, "member", "no")
+NUMBER(silent_s, "silent_s") /* then: since it was heard last */
+TEXT(fenced, "fenced")	     /* changes each time it is fenced */
+FLAG(fencing, "fencing", "pending")
+FLAG(fence_failed, "fence-failed", "1") /* since it left */
+NUMBER(fence_left_s, "fence-left_s")	/* that fence_vmtwin still waits */
+NUMBER(awaited_s, "awaited_s")		/* until this host starts without it */
+
+#undef TEXT
+#undef FLAG
+#undef NUMBER
+#undef SHOWN
+#undef METRIC
