@@ -13,6 +13,7 @@
 #define VMTWIN_CORE_CORE_H
 
 #include "base/conf/timing.h"
+#include "base/report/states.h"
 #include "core/ahead.h"
 #include "core/msg.h"
 #include "core/reason.h"
@@ -338,12 +339,9 @@ bool vc_holds_proofs(const struct vc_event *e);
 
 /* ---- what is shown and asked, derived from the state ----------------------------------------- */
 
-enum vc_show { VC_SHOW_STOP, VC_SHOW_WAIT, VC_SHOW_PRIM, VC_SHOW_SECOND, VC_SHOW_ALONE };
-enum vc_colour { VC_RED, VC_ORANGE, VC_GREEN };
-
 struct vc_view {
-	enum vc_show show;
-	enum vc_colour colour;
+	enum vt_mirror_state show;
+	enum vt_colour colour;
 	bool uptodate;
 	int score;	       /* promotion score; -1: must not be promoted */
 	enum vc_reason reason; /* why not promotable or not green; NONE */

@@ -24,35 +24,35 @@ static struct vc_view look_primary(const struct vc_state *s, uint64_t now)
 	bool alone = s->d.standing != VC_PAIRED && s->phase != VC_INSYNC && s->phase != VC_SOURCE &&
 		     s->phase != VC_SRC_END && s->phase != VC_LOST;
 	struct vc_view v = {
-	    .show = alone ? VC_SHOW_ALONE : VC_SHOW_PRIM,
-	    .colour = VC_GREEN,
+	    .show = alone ? VT_MIRROR_ALONE : VT_MIRROR_PRIM,
+	    .colour = VT_GREEN,
 	    .uptodate = true,
 	    .score = SCORE_PRIMARY,
 	};
 	if (s->failed || s->disk_failed) {
-		v.colour = VC_RED;
+		v.colour = VT_RED;
 		v.score = SCORE_NONE;
 		v.reason = s->disk_failed	   ? VC_R_DISK_FAILED
 			   : lease_is_over(s, now) ? VC_R_LEASE_END
 						   : VC_R_FAILED_HELD;
 	} else if (s->policy == VC_POLICY_FROZEN && s->phase != VC_SRC_END) {
-		v.show = VC_SHOW_PRIM;
-		v.colour = VC_ORANGE;
+		v.show = VT_MIRROR_PRIM;
+		v.colour = VT_ORANGE;
 		v.reason = s->quorate ? VC_R_NO_EVIDENCE : VC_R_NO_QUORUM;
 	} else if (s->phase == VC_LOST) { /* async: the other host falls behind */
-		v.colour = VC_ORANGE;
+		v.colour = VT_ORANGE;
 		v.reason = VC_R_NOT_CONNECTED;
 	} else if (s->unproven && s->phase == VC_INSYNC) {
-		v.colour = VC_ORANGE;
+		v.colour = VT_ORANGE;
 		v.reason = VC_R_LINK_USELESS;
 	} else if (s->d.fork) {
 		/* it runs well, but not with all that was acknowledged (S9) */
-		v.colour = VC_ORANGE;
+		v.colour = VT_ORANGE;
 		v.uptodate = false;
 		v.reason = s->fork != VC_R_NONE ? s->fork : VC_R_DIVERGED;
 	} else if (s->phase == VC_INSYNC && !s->certain && s->attached && s->peer_master) {
 		/* A restarted vmtwind has no token: if the peer died, writes would be held. */
-		v.colour = VC_ORANGE;
+		v.colour = VT_ORANGE;
 		v.reason = VC_R_NEEDS_PEER;
 	}
 	return v;
@@ -65,8 +65,8 @@ static struct vc_view look_paired(const struct vc_state *s, uint64_t now)
 	bool waits = vc_waits_for_operator(s);
 	if (s->flawed)
 		return (struct vc_view){
-		    .show = VC_SHOW_SECOND,
-		    .colour = VC_ORANGE,
+		    .show = VT_MIRROR_SECOND,
+		    .colour = VT_ORANGE,
 		    .score = SCORE_NONE,
 		    .reason = VC_R_FLAWED,
 		};
@@ -74,22 +74,22 @@ static struct vc_view look_paired(const struct vc_state *s, uint64_t now)
 	 * is gone. */
 	if (s->phase == VC_INSYNC || s->phase == VC_SRC_END)
 		return (struct vc_view){
-		    .show = VC_SHOW_SECOND,
-		    .colour = s->certain ? VC_GREEN : VC_ORANGE,
+		    .show = VT_MIRROR_SECOND,
+		    .colour = s->certain ? VT_GREEN : VT_ORANGE,
 		    .uptodate = true,
 		    .score = waits ? SCORE_NONE : SCORE_INSYNC + (writer ? 10 : 0),
 		    .reason = s->certain ? VC_R_NONE : VC_R_TO_COMPARE,
 		};
 	if (!has_token(s, now))
 		return (struct vc_view){
-		    .show = VC_SHOW_WAIT,
-		    .colour = VC_RED,
+		    .show = VT_MIRROR_WAIT,
+		    .colour = VT_RED,
 		    .score = SCORE_NONE,
 		    .reason = s->verdict != VC_R_NONE ? s->verdict : VC_R_UNCERTAIN,
 		};
 	return (struct vc_view){
-	    .show = s->phase == VC_LOST ? VC_SHOW_SECOND : VC_SHOW_WAIT,
-	    .colour = VC_ORANGE,
+	    .show = s->phase == VC_LOST ? VT_MIRROR_SECOND : VT_MIRROR_WAIT,
+	    .colour = VT_ORANGE,
 	    .uptodate = true,
 	    .score = waits ? SCORE_NONE : SCORE_TOKEN + (writer ? 10 : 0),
 	    .reason = waits && vc_gate_is_open(s) ? VC_R_MANUAL
@@ -110,10 +110,11 @@ static enum vc_reason why_not(const struct vc_state *s, enum vc_reason standing)
 static struct vc_view look(const struct vc_state *s, uint64_t now_ns)
 {
 	if (s->exited)
-		return (struct vc_view){.show = VC_SHOW_STOP, .score = SCORE_NONE};
+		return (
+		    struct vc_view){.show = VT_MIRROR_STOP, .colour = VT_RED, .score = SCORE_NONE};
 	if (s->role == VC_PRIMARY || s->role == VC_DEMOTING)
 		return look_primary(s, now_ns);
-	struct vc_view v = {.show = VC_SHOW_WAIT, .colour = VC_RED, .score = SCORE_NONE};
+	struct vc_view v = {.show = VT_MIRROR_WAIT, .colour = VT_RED, .score = SCORE_NONE};
 	switch (s->d.standing) {
 	case VC_SYNCING:
 		v.reason = why_not(s, VC_R_SYNCING);
@@ -127,19 +128,19 @@ static struct vc_view look(const struct vc_state *s, uint64_t now_ns)
 	case VC_SOLO:
 		v.uptodate = !s->d.fork;
 		v.reason = fork_seen(s);
-		v.colour = v.reason == VC_R_NONE ? VC_ORANGE : VC_RED;
+		v.colour = v.reason == VC_R_NONE ? VT_ORANGE : VT_RED;
 		v.score = v.reason == VC_R_NONE ? SCORE_SOLO : SCORE_NONE;
 		if (v.reason == VC_R_NONE)
 			v.reason = s->verdict;
 		break;
 	}
 	if (s->phase == VC_TARGET) {
-		v.show = VC_SHOW_SECOND;
-		v.colour = VC_ORANGE;
+		v.show = VT_MIRROR_SECOND;
+		v.colour = VT_ORANGE;
 		v.reason = VC_R_RESYNC_TARGET;
 	}
 	if (s->disk_failed) {
-		v.colour = VC_RED;
+		v.colour = VT_RED;
 		v.uptodate = false;
 		v.score = SCORE_NONE;
 		v.reason = VC_R_DISK_FAILED;

@@ -140,7 +140,7 @@ static void add_keys(struct worker *w, struct vt_kv *kv, const struct vc_view *v
 	vt_kv_add(kv, "peer", "%s", w->who.peer_name);
 	vt_kv_add(kv, "peer-member", "%d", s->peer_member);
 	vt_kv_add(kv, "role", "%s", wk_role_name(w));
-	vt_kv_add(kv, "state", "%s", wk_show_names[v->show]);
+	vt_kv_add(kv, "state", "%s", vt_mirror_names[v->show]);
 	vt_kv_add(kv, "usable", "%s", answer_names[a->answer]);
 	vt_kv_add(kv, "rule", "%s", a->name);
 	vt_kv_add(kv, "reason", "%s", vc_reason_name(v->reason));
@@ -195,7 +195,7 @@ void wk_answer_explain(struct worker *w, uint32_t id)
 		  "what changes it: %s\n"
 		  "force-primary here would lose: %s\n"
 		  "%s%s%s",
-		  wk_show_names[v.show], wk_colour_names[v.colour],
+		  vt_mirror_names[v.show], vt_colour_names[v.colour],
 		  v.uptodate ? "uptodate" : "not uptodate", answer_names[a.answer], because, a.name,
 		  w->since_text, changes, loses, hindrance, lag, facts);
 	vt_kv_add(kv, "loses", "%s", loses);

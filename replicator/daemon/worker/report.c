@@ -12,9 +12,6 @@
 #include "core/advice.h"
 #include "daemon/worker/verify.h"
 
-const char *const wk_show_names[] = {"STOP", "WAIT", "PRIM", "SECOND", "ALONE"};
-const char *const wk_colour_names[] = {"red", "orange", "green"};
-
 /* The core takes it for a missing link as long as it has not got the source's GO. */
 static const char *plain_reason(const struct worker *w, enum vc_reason reason)
 {
@@ -156,7 +153,7 @@ static void answer_monitor(struct worker *w, uint32_t id)
 	struct vt_kv *kv = wk_begin_reply(w, id, 0);
 	vt_kv_add(kv, "role", "%s", wk_role_name(w));
 	vt_kv_add(kv, "failed", "%d", failed);
-	vt_kv_add(kv, "state", "%s", wk_show_names[v.show]);
+	vt_kv_add(kv, "state", "%s", vt_mirror_names[v.show]);
 	if (text[0])
 		vt_kv_add(kv, "reason", "unit %s: %s", w->conf.name, text);
 	/* For who asks while vmtwind is away: how long it has been, and whether the other host
@@ -331,8 +328,8 @@ void wk_report(struct worker *w)
 	w->master.out.u.status.score = v.score;
 	struct vt_kv *kv = &w->master.out.u.status.kv;
 	vt_kv_init(kv);
-	vt_kv_add(kv, "state", "%s", wk_show_names[v.show]);
-	vt_kv_add(kv, "colour", "%s", wk_colour_names[v.colour]);
+	vt_kv_add(kv, "state", "%s", vt_mirror_names[v.show]);
+	vt_kv_add(kv, "colour", "%s", vt_colour_names[v.colour]);
 	vt_kv_add(kv, "uptodate", "%d", v.uptodate);
 	vt_kv_add(kv, "role", "%s", wk_role_name(w));
 	vt_kv_add(kv, "mode", "%s", vt_mode_name(mode));

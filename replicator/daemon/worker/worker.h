@@ -214,7 +214,6 @@ void wk_reply_core(struct worker *w, enum vc_event_type request, int rc, enum vc
 void wk_story(struct worker *w, enum vc_reason reason);
 /* The reason's text with the peer's name in it. */
 void wk_reason_text(const struct worker *w, enum vc_reason reason, char *out, size_t cap);
-extern const char *const wk_show_names[], *const wk_colour_names[]; /* by enum vc_show, vc_colour */
 const char *wk_role_name(const struct worker *w);
 bool wk_is_frozen(const struct worker *w);
 /* Publishes what is shown if it changed, or if progress is due. */

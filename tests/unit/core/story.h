@@ -50,8 +50,8 @@ static inline int prim_second(void **state)
 	world_init(&w, 42, NULL);
 	settle(2000);
 	assert_int_equal(promote(0, 500), 0);
-	assert_int_equal(look(0).show, VC_SHOW_PRIM);
-	assert_int_equal(look(1).show, VC_SHOW_SECOND);
+	assert_int_equal(look(0).show, VT_MIRROR_PRIM);
+	assert_int_equal(look(1).show, VT_MIRROR_SECOND);
 	world_guest_write(&w, 0);
 	settle(100);
 	assert_int_equal(w.acked_count, 1);

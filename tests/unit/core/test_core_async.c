@@ -15,8 +15,8 @@ static int async_pair(void **state)
 	}
 	settle(4000);
 	assert_int_equal(promote(0, 500), 0);
-	assert_int_equal(look(0).show, VC_SHOW_PRIM);
-	assert_int_equal(look(1).show, VC_SHOW_SECOND);
+	assert_int_equal(look(0).show, VT_MIRROR_PRIM);
+	assert_int_equal(look(1).show, VT_MIRROR_SECOND);
 	return 0;
 }
 
@@ -33,7 +33,7 @@ static void lost_link_holds_nothing(void **state)
 	world_settle(&w);
 	assert_int_equal(w.host[0].core.phase, VC_LOST);
 	assert_int_equal(w.host[0].policy, VC_POLICY_PAIR);
-	assert_int_equal(look(0).colour, VC_ORANGE);
+	assert_int_equal(look(0).colour, VT_ORANGE);
 	assert_int_equal(look(0).reason, VC_R_NOT_CONNECTED);
 }
 
@@ -75,8 +75,8 @@ static void tail_of_a_dead_writer_is_marked(void **state)
 	assert_true(tail_marked(1));
 	world_power_on(&w, 0);
 	settle(3000);
-	assert_int_equal(look(0).show, VC_SHOW_SECOND);
-	assert_int_equal(look(0).colour, VC_GREEN);
+	assert_int_equal(look(0).show, VT_MIRROR_SECOND);
+	assert_int_equal(look(0).colour, VT_GREEN);
 }
 
 /* The other way round nothing can be missing: the writer has it all. */

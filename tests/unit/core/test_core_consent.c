@@ -12,8 +12,8 @@ static void link_stays_down_peer_steps_back(void **state)
 	assert_int_equal(promote(1, 300), -EPERM);
 	w.link_net_up = true;
 	settle(3000);
-	assert_int_equal(look(1).show, VC_SHOW_SECOND);
-	assert_int_equal(look(1).colour, VC_GREEN);
+	assert_int_equal(look(1).show, VT_MIRROR_SECOND);
+	assert_int_equal(look(1).colour, VT_GREEN);
 }
 
 /* A primary, a solo host and one of another pairing do not step back. */

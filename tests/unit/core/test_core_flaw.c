@@ -25,7 +25,7 @@ static void stream_goes_on_until_repaired(void **state)
 	assert_true(w.acked_count == 2 && w.solos == 0);
 	assert_true(sim_flaw_repaired(&w, 1));
 	settle(100);
-	assert_int_equal(look(1).colour, VC_GREEN);
+	assert_int_equal(look(1).colour, VT_GREEN);
 	assert_int_equal(w.host[1].disk.standing, VC_PAIRED);
 }
 
@@ -69,7 +69,7 @@ static void restarts_forget_nothing(void **state)
 	world_start_worker(&w, 0);
 	world_start_worker(&w, 1);
 	settle(10000);
-	assert_int_equal(look(1).colour, VC_GREEN);
+	assert_int_equal(look(1).colour, VT_GREEN);
 	assert_int_equal(w.host[1].flaw, SIM_NO_FLAW);
 }
 

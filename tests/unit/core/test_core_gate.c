@@ -12,11 +12,11 @@ static void primary_dies_and_is_fenced(void **state)
 	assert_int_equal(w.host[1].core.d.standing, VC_PAIRED);
 	world_fence(&w, 1);
 	assert_int_equal(promote(1, 300), 0);
-	assert_int_equal(look(1).show, VC_SHOW_ALONE);
+	assert_int_equal(look(1).show, VT_MIRROR_ALONE);
 	world_power_on(&w, 0);
 	settle(3000);
-	assert_int_equal(look(0).show, VC_SHOW_SECOND);
-	assert_int_equal(look(0).colour, VC_GREEN);
+	assert_int_equal(look(0).show, VT_MIRROR_SECOND);
+	assert_int_equal(look(0).colour, VT_GREEN);
 }
 
 /* The fencing record that was there before the pairing proves nothing (TRAPS 7). */
@@ -58,7 +58,7 @@ static void no_quorum_ends_with_the_lease(void **state)
 	settle(SIM_LEASE_LONG_MS - 15000 - 2500);
 	assert_int_equal(w.host[0].core.policy, VC_POLICY_FAILED);
 	assert_false(w.host[0].core.certain);
-	assert_int_equal(look(0).show, VC_SHOW_PRIM); /* not ALONE: it does not go on */
+	assert_int_equal(look(0).show, VT_MIRROR_PRIM); /* not ALONE: it does not go on */
 	assert_int_equal(look(0).reason, VC_R_LEASE_END);
 	assert_int_equal(look(0).score, -1);
 }
@@ -212,7 +212,7 @@ static void link_that_carries_no_writes(void **state)
 	settle(SIM_LINK_TIMEOUT_MS + 1000); /* broken once, and back */
 	assert_int_equal(w.host[0].core.phase, VC_INSYNC);
 	assert_int_equal(w.acked_count, 1);
-	assert_int_equal(look(0).colour, VC_ORANGE);
+	assert_int_equal(look(0).colour, VT_ORANGE);
 	assert_int_equal(look(0).reason, VC_R_LINK_USELESS);
 	settle(SIM_LINK_TIMEOUT_MS + 1000);
 	assert_int_equal(w.acked_count, 2);
@@ -221,7 +221,7 @@ static void link_that_carries_no_writes(void **state)
 	assert_false(w.fence_wanted[1]);
 	w.loses_large = false;
 	settle(3000);
-	assert_int_equal(look(1).colour, VC_GREEN);
+	assert_int_equal(look(1).colour, VT_GREEN);
 }
 
 /* What was held has arrived: the next loss begins a count of its own. */
@@ -234,7 +234,7 @@ static void link_that_comes_back_is_waited_for(void **state)
 		w.link_net_up = true;
 		world_guest_write(&w, 0);
 		settle(300);
-		assert_int_equal(look(0).colour, VC_GREEN);
+		assert_int_equal(look(0).colour, VT_GREEN);
 	}
 	assert_int_equal(w.host[0].core.d.standing, VC_PAIRED);
 }

@@ -24,7 +24,7 @@ static int pair_with_maps(void **state)
 		restart(h, true);
 	settle(4000);
 	assert_int_equal(promote(0, 500), 0);
-	assert_int_equal(look(1).show, VC_SHOW_SECOND);
+	assert_int_equal(look(1).show, VT_MIRROR_SECOND);
 	assert_true(w.host[0].disk.map_base && w.host[0].disk.map_base == w.host[1].disk.map_base);
 	return 0;
 }

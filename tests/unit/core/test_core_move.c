@@ -74,7 +74,7 @@ static void the_way_back_is_open_until_the_guest_writes(void **state)
 	closes(1, SIM_VM_GONE);
 	opens(0);
 	assert_int_equal(w.host[0].vm, SIM_VM_GONE);
-	assert_int_equal(look(1).show, VC_SHOW_PRIM);
+	assert_int_equal(look(1).show, VT_MIRROR_PRIM);
 }
 
 static void an_open_fails_at_its_deadline_and_is_forgotten(void **state)
@@ -88,7 +88,7 @@ static void an_open_fails_at_its_deadline_and_is_forgotten(void **state)
 	assert_int_equal(w.host[1].vm, SIM_VM_GONE);
 	closes(0, SIM_VM_PAUSED);
 	settle(500);
-	assert_int_equal(look(0).show, VC_SHOW_PRIM);
+	assert_int_equal(look(0).show, VT_MIRROR_PRIM);
 }
 
 static void it_ends_when_its_agent_is_silent(void **state)
@@ -118,14 +118,14 @@ static void a_promotion_takes_back_only_a_role_that_a_move_has_left_unused(void 
 	(void)state;
 	closes(0, SIM_VM_GONE);
 	assert_int_not_equal(promote(1, 500), 0);
-	assert_int_equal(look(0).show, VC_SHOW_PRIM);
+	assert_int_equal(look(0).show, VT_MIRROR_PRIM);
 	world_event_type(&w, 1, VC_E_DEMOTE);
 	sim_vm_becomes(&w.host[0], SIM_VM_RUNS);
 
 	hand_over();
 	end();
 	assert_int_not_equal(promote(0, 500), 0);
-	assert_int_equal(look(1).show, VC_SHOW_PRIM);
+	assert_int_equal(look(1).show, VT_MIRROR_PRIM);
 	closes(1, SIM_VM_GONE);
 	promote(0, 500);
 	assert_int_equal(promote(0, 500), 0);

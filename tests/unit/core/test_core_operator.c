@@ -35,7 +35,7 @@ static void fork_is_kept(void **state)
 	assert_int_equal(w.host[1].core.verdict, VC_R_DIVERGED);
 	assert_int_equal(w.host[1].disk.standing, VC_SOLO);
 	assert_int_equal(promote(1, 300), -EPERM);
-	assert_int_equal(look(0).show, VC_SHOW_ALONE);
+	assert_int_equal(look(0).show, VT_MIRROR_ALONE);
 	/* Nor is the other branch taken because the one that was in use is gone (S8). */
 	world_power_off(&w, 0);
 	world_fence(&w, 1);
@@ -78,8 +78,8 @@ static void force_of_an_uncertain_copy(void **state)
 	/* what the other held is not in it, and it had not gone on: it follows */
 	world_power_on(&w, 0);
 	settle(3000);
-	assert_int_equal(look(0).show, VC_SHOW_SECOND);
-	assert_int_equal(look(0).colour, VC_GREEN);
+	assert_int_equal(look(0).show, VT_MIRROR_SECOND);
+	assert_int_equal(look(0).colour, VT_GREEN);
 }
 
 /* Force while the other holds newer data makes a fork: it is seen on both, and outlives restarts
@@ -109,7 +109,7 @@ static void force_makes_a_fork_that_is_not_forgotten(void **state)
 	assert_int_equal(promote(0, 300), -EPERM);
 	assert_int_equal(force(0), 0);
 	assert_int_equal(promote(0, 300), 0);
-	assert_int_equal(look(0).colour, VC_ORANGE);
+	assert_int_equal(look(0).colour, VT_ORANGE);
 }
 
 /* The group has nothing to say of the peer, but the link carries its writes: force has no business

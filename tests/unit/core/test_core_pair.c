@@ -24,7 +24,7 @@ static void hand_over_needs_no_resync(void **state)
 	settle(200);
 	assert_int_equal(w.host[0].demote_rc, 0);
 	assert_int_equal(promote(1, 300), 0);
-	assert_int_equal(look(1).show, VC_SHOW_PRIM);
+	assert_int_equal(look(1).show, VT_MIRROR_PRIM);
 	assert_int_equal(w.insyncs, syncs);
 	world_guest_write(&w, 1);
 	settle(100);
@@ -215,8 +215,8 @@ static void passed_over_primary_is_linked_when_demoted(void **state)
 	assert_int_equal(w.conn, conn);
 	world_event_type(&w, 0, VC_E_DEMOTE);
 	settle(3000);
-	assert_int_equal(look(0).show, VC_SHOW_SECOND);
-	assert_int_equal(look(0).colour, VC_GREEN);
+	assert_int_equal(look(0).show, VT_MIRROR_SECOND);
+	assert_int_equal(look(0).colour, VT_GREEN);
 }
 
 static void another_unit_is_refused(void **state)
@@ -381,8 +381,8 @@ static void manual_failover_gives_no_score(void **state)
 {
 	(void)state;
 	w.host[0].core.config.manual_failover = w.host[1].core.config.manual_failover = true;
-	assert_int_equal(look(1).show, VC_SHOW_SECOND);
-	assert_int_equal(look(1).colour, VC_GREEN);
+	assert_int_equal(look(1).show, VT_MIRROR_SECOND);
+	assert_int_equal(look(1).colour, VT_GREEN);
 	assert_int_equal(look(1).score, -1);
 	assert_true(look(0).score > 0);
 	world_event_type(&w, 0, VC_E_DEMOTE);

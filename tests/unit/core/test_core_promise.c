@@ -36,9 +36,9 @@ static void no_cluster_for_ten_leases(void **state)
 	assert_true(goes_on());
 	world_start_master(&w, 1);
 	settle(3000);
-	assert_int_equal(look(0).colour, VC_GREEN);
-	assert_int_equal(look(1).show, VC_SHOW_SECOND);
-	assert_int_equal(look(1).colour, VC_GREEN);
+	assert_int_equal(look(0).colour, VT_GREEN);
+	assert_int_equal(look(1).show, VT_MIRROR_SECOND);
+	assert_int_equal(look(1).colour, VT_GREEN);
 	assert_int_equal(w.host[0].core.role, VC_PRIMARY);
 }
 
@@ -52,15 +52,15 @@ static void one_host_without_cluster(void **state)
 		assert_int_equal(w.host[0].policy, VC_POLICY_PAIR);
 		assert_int_equal(w.solos, 0);
 		/* it can't take over */
-		assert_int_equal(look(1).colour, h == 1 ? VC_ORANGE : VC_GREEN);
-		assert_int_equal(look(0).colour, VC_GREEN);
+		assert_int_equal(look(1).colour, h == 1 ? VT_ORANGE : VT_GREEN);
+		assert_int_equal(look(0).colour, VT_GREEN);
 		world_start_master(&w, h);
 		settle(100);
 		/* not green before the data was compared again */
-		assert_int_not_equal(look(h).colour, VC_GREEN);
+		assert_int_not_equal(look(h).colour, VT_GREEN);
 		settle(3000);
-		assert_int_equal(look(0).colour, VC_GREEN);
-		assert_int_equal(look(1).colour, VC_GREEN);
+		assert_int_equal(look(0).colour, VT_GREEN);
+		assert_int_equal(look(1).colour, VT_GREEN);
 		assert_int_equal(w.host[0].core.phase, VC_INSYNC);
 		assert_true(w.host[0].core.certain && w.host[1].core.certain);
 		assert_int_equal(w.host[0].core.role, VC_PRIMARY);
@@ -76,10 +76,10 @@ static void not_green_before_it_compares(void **state)
 	settle(100);
 	struct vc_state back = w.host[0].core;
 	assert_true(back.phase == VC_INSYNC && !back.certain);
-	assert_int_equal(vc_look(&back, w.now).colour, VC_GREEN); /* maintenance */
+	assert_int_equal(vc_look(&back, w.now).colour, VT_GREEN); /* maintenance */
 	back.attached = true;
 	back.peer_master = 1;
-	assert_int_equal(vc_look(&back, w.now).colour, VC_ORANGE);
+	assert_int_equal(vc_look(&back, w.now).colour, VT_ORANGE);
 	assert_int_equal(vc_look(&back, w.now).reason, VC_R_NEEDS_PEER);
 }
 
