@@ -170,7 +170,7 @@ test_host() {
 	expect 1 "ok       unit file of vm1: the same on far" config_check "$dir" --peer-facts "$facts"
 	expect 1 "ok       clock: as on far" config_check "$dir" --peer-facts "$facts"
 	sed -i "s/ hosts:[0-9a-f]*/ hosts:00000000/; s/^clock = ./&9/" "$facts"
-	expect 1 "error    unit file of vm1: not the same on far, in hosts; copy" config_check "$dir" --peer-facts "$facts"
+	expect 1 "error    unit file of vm1: not the same on far, in hosts; give the right values" config_check "$dir" --peer-facts "$facts"
 	expect 1 "warning  clock: far's is" config_check "$dir" --peer-facts "$facts"
 	expect 1 "unit file of vm1: not the same" check_piped "$dir" "$facts"
 	sed -i "s/^facts = 1/facts = 7/" "$facts"

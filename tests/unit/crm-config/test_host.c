@@ -95,7 +95,7 @@ static void test_other_host(void **state)
 	assert_int_equal(found.warnings, 3);
 	for (unsigned i = 0; i < found.count; i++)
 		if (found.list[i].severity == CF_ERROR)
-			assert_non_null(strstr(found.list[i].text, "in lease_ms; correct that"));
+			assert_non_null(strstr(found.list[i].text, "in lease_ms; give the right"));
 	well(state);
 	other.units = 0;
 	only(CF_ERROR, "unit file of vm1: host2 has none");
