@@ -157,7 +157,15 @@ uninstall:
 		$(HELPERS:%=libexec/vmtwin/%) libexec/vmtwin/vmtwin-jobs libexec/vmtwin/may-remove lib/ocf/resource.d/vmtwin/mirror lib/ocf/resource.d/vmtwin/vm) \
 		$(DESTDIR)/etc/needrestart/conf.d/vmtwin.conf $(DESTDIR)/etc/logrotate.d/vmtwin $(SERVICES:%=$(DESTDIR)$(UNITDIR)/%) $(DESTDIR)$(COMPLETIONS)/vmtwin $(DESTDIR)$(COMPLETIONS)/vmtwin-config \
 		$(addprefix $(DESTDIR)$(PREFIX)/lib/systemd/system/,$(SYSTEMD_FILES)) $(DESTDIR)$(PREFIX)/lib/sysusers.d/vmtwin.conf
-	rm -rf $(DESTDIR)$(PREFIX)/share/vmtwin $(DESTDIR)$(PREFIX)/share/cockpit/vmtwin
+	rm -rf $(DESTDIR)$(PREFIX)/share/vmtwin $(DESTDIR)$(PREFIX)/share/cockpit/vmtwin $(DESTDIR)$(PREFIX)/share/doc/vmtwin
+
+# The manual keeps the layout of the source, so that its links work in both places.
+MANUAL := README.md NEWS.md CONTRIBUTING.md $(wildcard docs/*.md docs/*.png docs/*/*.md) \
+	$(addprefix crm-config/examples/,first-cluster.pcs vm1.conf vmtwin-fencing.pcs)
+.PHONY: install-docs
+install: install-docs
+install-docs:
+	for file in $(MANUAL); do install -D -m 644 $$file $(DESTDIR)$(PREFIX)/share/doc/vmtwin/$$file || exit 1; done
 
 clean:
 	rm -rf $(BUILD)
@@ -436,8 +444,10 @@ PAGES := $(patsubst $(BUILD)/tests/page-%,%,$(filter $(BUILD)/tests/page-%,$(TOO
 docs: $(PAGES:%=$(BUILD)/tests/page-%)
 	for page in $(PAGES); do $(BUILD)/tests/page-$$page >docs/internals/$${page^^}.md || exit 1; done
 check-docs: $(PAGES:%=$(BUILD)/tests/page-%)
-	@for page in $(PAGES); do $(BUILD)/tests/page-$$page | diff -u docs/internals/$${page^^}.md - || \
+	@set -o pipefail; for page in $(PAGES); do $(BUILD)/tests/page-$$page | diff -u docs/internals/$${page^^}.md - || \
 		{ echo "FAILED docs/internals/$${page^^}.md is not what the code says: make docs"; exit 1; }; done
+	@rm -rf $(BUILD)/manual && $(MAKE) --no-print-directory -s install-docs DESTDIR=$(BUILD)/manual PREFIX=/usr
+	@tests/lint/links $(BUILD)/manual docs/man
 
 # ---- everything ------------------------------------------------------------------------------------------
 # A+B: side by side; A,B: one after the other; @A: when nobody else wants a processor, so A must have no time limits.
