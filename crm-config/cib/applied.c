@@ -48,7 +48,7 @@ int cf_applied_look(const xmlDoc *doc, const char *unit, const struct cf_applied
 	return vt_fail(fail, -ESTALE,
 		       "unit %s: its file on this host is older than the one that was applied on "
 		       "%s at %s, so this would undo what was set there; copy %s.conf from %s, or, "
-		       "if the file here is right, add --force; nothing was changed",
+		       "if the file here is right, add --force",
 		       unit, last.host, when, unit, last.host);
 }
 

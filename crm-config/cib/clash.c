@@ -58,7 +58,7 @@ static int look(const xmlDoc *current, const xmlNode *wanted, struct vt_fail *fa
 	return vt_fail(fail, -EEXIST,
 		       "the id %s is needed for a %s, but belongs to a %s that vmtwin-config did "
 		       "not make; give that one another id, or delete it (cibadmin --query --xpath "
-		       "\"//*[@id='%s']\" shows it); nothing was changed",
+		       "\"//*[@id='%s']\" shows it)",
 		       id, describe(wanted, want, sizeof want), describe(n, has, sizeof has), id);
 }
 

@@ -94,5 +94,5 @@ int cf_follow(xmlDoc *current, const char *const *copies, struct vt_fail *fail)
 		if (!cf_find_same(in, n) && !cf_merge_append(in, n))
 			rc = -ENOMEM;
 	xmlFreeDoc(bare);
-	return rc == -ENOMEM ? vt_fail(fail, rc, "out of memory; nothing was changed") : rc;
+	return rc == -ENOMEM ? vt_fail(fail, rc, "out of memory") : rc;
 }

@@ -212,5 +212,5 @@ int cf_merge(xmlDoc *current, const xmlDoc *wanted, const char *const *owned, st
 	    merge_levels(current, cf_section(wanted, "fencing-topology")) &&
 	    merge_properties(current, cf_section(wanted, "crm_config")))
 		return 0;
-	return vt_fail(fail, -ENOMEM, "out of memory; nothing was changed");
+	return vt_fail(fail, -ENOMEM, "out of memory");
 }

@@ -251,5 +251,5 @@ int cf_merge_resource(xmlNode *resources, const xmlNode *wanted, struct vt_fail 
 	xmlNode *has = cf_counterpart(resources, wanted);
 	if (has ? merge_into(has, wanted) : cf_merge_append(resources, wanted))
 		return 0;
-	return vt_fail(fail, -ENOMEM, "out of memory; nothing was changed");
+	return vt_fail(fail, -ENOMEM, "out of memory");
 }

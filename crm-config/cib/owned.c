@@ -57,7 +57,7 @@ static int foreign(const xmlNode *n, const char *id, const char *unit, struct vt
 	return vt_fail(fail, -EEXIST,
 		       "unit %s: its resource would be called %s, but the cluster has a %s of this "
 		       "name that vmtwin-config did not make%s%s; give the unit another name, or "
-		       "remove that resource first; nothing was changed",
+		       "remove that resource first",
 		       unit, id, (const char *)n->name, parent[0] ? ", in " : "", parent);
 }
 

@@ -89,8 +89,8 @@ static int explain(const char *tool, struct result r, struct vt_fail *fail)
 	if (r.code < 0)
 		return vt_fail(fail, -EIO, "%s has failed: %s", tool,
 			       r.code == -ECHILD ? "it was killed" : strerror(-r.code));
-	return vt_fail(fail, -EIO, "%s has ended with exit code %d%s%.*s", tool, r.code,
-		       said[0] ? ": " : "", (int)strcspn(said, "\n"), said);
+	return vt_fail(fail, PACEMAKER_REFUSED, "%s has ended with exit code %d%s%.*s", tool,
+		       r.code, said[0] ? ": " : "", (int)strcspn(said, "\n"), said);
 }
 
 int pacemaker_run(const struct pacemaker_call *call, struct vt_fail *fail)

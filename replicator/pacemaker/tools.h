@@ -5,9 +5,10 @@
  *
  * Each function of this folder that runs a tool fails with one of these codes, and with a whole
  * message in `fail`, which may be NULL:
- *   PACEMAKER_DOWN  it does not run on this host
- *   PACEMAKER_LATE  it runs, but has not answered within the limit; a change may still take effect
- *   any other       it has refused, or its answer is not understood
+ *   PACEMAKER_DOWN     it does not run on this host
+ *   PACEMAKER_LATE     it has not answered within the limit; a change may still take effect
+ *   PACEMAKER_REFUSED  the tool has ended with another error
+ *   any other          the tool can't be run, or its answer is not understood
  */
 #ifndef VMTWIN_PACEMAKER_TOOLS_H
 #define VMTWIN_PACEMAKER_TOOLS_H
@@ -32,6 +33,7 @@
 
 #define PACEMAKER_DOWN (-EHOSTDOWN)
 #define PACEMAKER_LATE (-ETIMEDOUT)
+#define PACEMAKER_REFUSED (-EREMOTEIO)
 
 /* The limits of a display and of a job. Asking again would only add to the load that makes
  * Pacemaker late, so a job asks once and waits. */

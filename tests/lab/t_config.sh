@@ -98,7 +98,7 @@ fi
 primary=$(vm_host)
 file=$(quiet_on host1 cat /etc/vmtwin/units/vm1.conf)
 check "remove, tried: nothing was changed" eval 'on host1 vmtwin-config remove --dry-run vm1 >/dev/null && unchanged'
-check "remove" says 0 "has been removed from the cluster.* on $primary: vmtwin destroy" on host1 timeout 300 vmtwin-config remove vm1
+check "remove" says 0 "has been removed from the cluster.* on $primary: vmtwin release vm1" on host1 timeout 300 vmtwin-config remove vm1
 check "remove: its resources and constraints are gone" not grep -q 'vm1' <<<"$(cib_of)"
 check "remove: the VM was shut down" not vm_runs_on "$primary"
 if [ "$VT_SOAK" = yes ]; then

@@ -234,7 +234,7 @@ live_before=$(cat "$cib")
 rm -f "$cib"
 live
 keep
-says "half a difference" 1 "the changes can't be written to a file" apply
+says "half a difference" 1 "no complete list of the changes" apply
 untouched "half a difference"
 mv /usr/sbin/crm_diff.real /usr/sbin/crm_diff
 check "the CIB was there before" test -n "$live_before"
@@ -436,15 +436,26 @@ says "remove of a bad name" 2 "can't be a unit's name" removes ../vm1
 cat >"$work/bin-resource" <<'X'
 #!/bin/sh
 echo "$*" >>/run/plan/calls
-case "$*" in
-*"vm1-mirror-clone --locate"*) [ -e /run/plan/stopped ] || printf 'resource vm1-mirror-clone is running on: Master2 \nresource vm1-mirror-clone is running on: Master1 Promoted\n' ;;
-*"vm1-mirror-clone --meta"*) : >/run/plan/stopped ;;
-esac
 X
+cat >"$work/bin-mon" <<'X'
+#!/bin/sh
+active=true
+grep -qs "vm1-mirror-clone --meta" /run/plan/calls && [ ! -e /run/plan/stuck ] && active=false
+echo "<pacemaker-result><summary/><resources><clone id='vm1-mirror-clone'>
+<resource id='vm1-mirror' role='Unpromoted' active='$active'><node name='Master2'/></resource>
+<resource id='vm1-mirror' role='Promoted' active='$active'><node name='Master1'/></resource>
+</clone></resources></pacemaker-result>"
+X
+mv /usr/sbin/crm_mon /usr/sbin/crm_mon.real && install -m 755 "$work/bin-mon" /usr/sbin/crm_mon
 mv /usr/sbin/crm_resource /usr/sbin/crm_resource.real && install -m 755 "$work/bin-resource" /usr/sbin/crm_resource
-says "hosts called Master" 0 "on Master1: vmtwin destroy vm1" removes vm1
+touch "$work/stuck"
+says "a mirror does not stop" 1 "does not stop; nothing was deleted" removes vm1
+untouched "a mirror does not stop"
+rm "$work/stuck" "$work/calls"
+says "hosts called Master" 0 "on Master1: vmtwin release vm1" removes vm1
 check "hosts called Master: the secondary goes first" grep -q -- "vm1-mirror-clone --ban --node Master2" "$work/calls"
 check "hosts called Master: the primary stays" not grep -q -- "--ban --node Master1" "$work/calls"
+mv /usr/sbin/crm_mon.real /usr/sbin/crm_mon
 in_force two-units
 keep
 mv /usr/sbin/crm_simulate /usr/sbin/crm_simulate.real

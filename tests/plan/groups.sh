@@ -155,7 +155,7 @@ check "a circle: check is content" is_quiet
 # Nothing runs in a file; the real stop: tests/lab/t_config.sh.
 cat >"$work/bin-resource" <<'X'
 #!/bin/sh
-case "$*" in *--wait* | *--locate*) exit 0 ;; esac
+case "$*" in *--wait*) exit 0 ;; esac
 exec /usr/sbin/crm_resource.real "$@"
 X
 mv /usr/sbin/crm_resource /usr/sbin/crm_resource.real && install -m 755 "$work/bin-resource" /usr/sbin/crm_resource

@@ -99,7 +99,7 @@ with_simulator() { # SCRIPT COMMAND...: crm_simulate begins with that script
 	return $rc
 }
 # shellcheck disable=SC2016 # for that script
-no_present_plan='[[ $* != */before* ]] || exit 1'
+no_present_plan='grep -q host_list.*10.0.0.9 "${!#}" || exit 1'
 for script in 'exit 1' 'exit 0' 'kill -KILL $$' "$no_present_plan"; do
 	says "no plan ($script)" 1 "crm_simulate gave no plan" with_simulator "$script" apply
 	untouched "no plan ($script)"

@@ -1,52 +1,25 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "crm-config/cib/live.h"
+#include "crm-config/change/live.h"
 
-#include <errno.h>
-#include <fcntl.h>
-#include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
-#include <unistd.h>
 
-#include "base/os/spawn.h"
 #include "crm-config/cib/cib.h"
 #include "crm-config/cib/normal.h"
 #include "crm-config/cib/nvset.h"
+#include "pacemaker/ask.h"
+#include "pacemaker/patch.h"
 
-#define TOOL_LIMIT_MS 30000
-#define ARGS_MAX 16
 #define SCHEMA "pacemaker-"
 #define SCHEMA_MAJOR 3 /* the first that has Promoted as a role */
 #define SCHEMA_MINOR 7
-#define SUMMARY "Transition Summary:"
-#define SUMMARY_END "Executing Cluster Transition:"
-
-int cf_live_tool(const char *name, const char *const *args, int timeout_ms, char *out, size_t cap)
-{
-	char path[64];
-	const char *argv[ARGS_MAX + 2] = {path};
-	int count = 1;
-	snprintf(path, sizeof path, "/usr/sbin/%s", name);
-	for (; *args && count <= ARGS_MAX; args++)
-		argv[count++] = *args;
-	return vt_run((char *const *)(uintptr_t)argv, timeout_ms, out, cap);
-}
 
 xmlDoc *cf_live_read(struct vt_fail *fail)
 {
-	static const char *const args[] = {"--query", NULL};
-	char *text = malloc(CF_CIB_BYTES_MAX + 2);
-	xmlDoc *doc = NULL;
-	int rc = text ? cf_live_tool("cibadmin", args, TOOL_LIMIT_MS, text, CF_CIB_BYTES_MAX + 2)
-		      : -ENOMEM;
-	if (rc == 0)
-		doc = cf_tree_parse(text, "the output of cibadmin", fail);
-	else
-		vt_fail(fail, rc < 0 ? rc : -EHOSTDOWN,
-			"the cluster's configuration can't be read (cibadmin: %s); run this "
-			"command as root, and start the cluster if it is not running on this host: "
-			"pcs cluster start",
-			rc < 0 ? strerror(-rc) : "it ended with an error");
+	struct vt_fail why = {0};
+	char *text = pacemaker_ask_cib(PACEMAKER_PATIENT_MS, &why);
+	xmlDoc *doc = text ? cf_tree_parse(text, "the output of cibadmin", fail) : NULL;
+	if (!text)
+		vt_fail(fail, why.code, "the cluster's configuration can't be read: %s", why.text);
 	free(text);
 	return doc;
 }
@@ -66,48 +39,18 @@ int cf_live_schema(const xmlDoc *doc, struct vt_fail *fail)
 		       "promoted resources as vmtwin-config writes them (" SCHEMA
 		       "%d.%d or newer is needed, and an upgrade of Pacemaker does not change it): "
 		       "run cibadmin --upgrade --force on one host, check the result (crm_verify "
-		       "-L), and run this command again; nothing was changed",
+		       "-L), and run this command again",
 		       schema, SCHEMA_MAJOR, SCHEMA_MINOR);
 }
 
-static bool write_doc(const char *path, const xmlDoc *doc)
+unsigned cf_live_show(FILE *out, const xmlDoc *before, const xmlDoc *after)
 {
-	return xmlSaveFormatFileEnc(path, (xmlDoc *)doc, "UTF-8", 1) > 0;
-}
-
-void cf_change_end(const struct cf_change *c)
-{
-	unlink(c->before);
-	unlink(c->after);
-	unlink(c->patch);
-	unlink(c->alone);
-	rmdir(c->dir);
-	sigprocmask(SIG_SETMASK, &c->signals, NULL);
-}
-
-int cf_change_begin(struct cf_change *c, const xmlDoc *before, const xmlDoc *after,
-		    struct vt_fail *fail)
-{
-	sigset_t wait;
-	sigemptyset(&wait);
-	sigaddset(&wait, SIGHUP);
-	sigaddset(&wait, SIGINT);
-	sigaddset(&wait, SIGTERM);
-	snprintf(c->dir, sizeof c->dir, "/tmp/vmtwin-config-XXXXXX");
-	sigprocmask(SIG_BLOCK, &wait, &c->signals);
-	if (!mkdtemp(c->dir)) {
-		int err = errno;
-		sigprocmask(SIG_SETMASK, &c->signals, NULL);
-		return vt_fail(fail, -err, "can't create a directory in /tmp: %s", strerror(err));
-	}
-	snprintf(c->before, sizeof c->before, "%s/before.xml", c->dir);
-	snprintf(c->after, sizeof c->after, "%s/after.xml", c->dir);
-	snprintf(c->patch, sizeof c->patch, "%s/patch.xml", c->dir);
-	snprintf(c->alone, sizeof c->alone, "%s/alone.xml", c->dir);
-	if (write_doc(c->before, before) && write_doc(c->after, after))
-		return 0;
-	cf_change_end(c);
-	return vt_fail(fail, -EIO, "%s can't be written: is the disk full?", c->dir);
+	struct cf_lines from = cf_normal(before), to = cf_normal(after);
+	unsigned changes = cf_lines_diff(out, &from, &to);
+	cf_lines_free(&from);
+	cf_lines_free(&to);
+	fflush(out);
+	return changes;
 }
 
 /* The status as it is when all is well: each host is there, nothing runs. What is wrong with the
@@ -184,82 +127,18 @@ static bool say_by_both_names(xmlDoc *doc)
 	return ok;
 }
 
-int cf_change_verify(const struct cf_change *c, const xmlDoc *doc, struct vt_fail *fail)
+int cf_live_verify(const xmlDoc *doc, FILE *remarks, struct vt_fail *fail)
 {
-	const char *const args[] = {"--verbose", "--xml-file", c->alone, NULL};
 	xmlDoc *alone = xmlCopyDoc((xmlDoc *)doc, 1);
-	if (!alone || !suppose_all_is_well(alone) || !say_by_both_names(alone)) {
-		xmlFreeDoc(alone);
-		return vt_fail(fail, -ENOMEM, "out of memory; nothing was changed");
-	}
-	bool written = write_doc(c->alone, alone);
+	int rc = alone && suppose_all_is_well(alone) && say_by_both_names(alone)
+		     ? pacemaker_verify(alone, remarks, fail)
+		     : vt_fail(fail, -ENOMEM, "out of memory");
 	xmlFreeDoc(alone);
-	if (!written)
-		return vt_fail(fail, -EIO,
-			       "%s can't be written: is the disk full? Nothing was changed",
-			       c->alone);
-	if (cf_live_tool("crm_verify", args, TOOL_LIMIT_MS, NULL, 0) == 0)
-		return 0;
+	if (rc != PACEMAKER_REFUSED)
+		return rc;
 	return vt_fail(fail, -EINVAL,
 		       "Pacemaker finds errors in the new configuration (see crm_verify's output "
-		       "above); nothing was changed");
-}
-
-bool cf_change_simulate(const char *file, char *out, size_t cap)
-{
-	bool known = false;
-	const char *const args[] = {"--simulate", "--xml-file", file, NULL};
-	char *text = calloc(1, CF_CIB_BYTES_MAX);
-	out[0] = '\0';
-	if (text &&
-	    cf_live_tool("crm_simulate", args, TOOL_LIMIT_MS, text, CF_CIB_BYTES_MAX) == 0) {
-		char *from = strstr(text, SUMMARY), *to = from ? strstr(from, SUMMARY_END) : NULL;
-		if (to) {
-			from += strlen(SUMMARY);
-			from += strspn(from, "\n");
-			while (to > from && to[-1] == '\n')
-				to--;
-			known = snprintf(out, cap, "%.*s%s", (int)(to - from), from,
-					 to > from ? "\n" : "") < (int)cap;
-		}
-	}
-	free(text);
-	return known;
-}
-
-static bool write_text(const char *path, const char *text)
-{
-	size_t size = strlen(text);
-	/* NOLINTNEXTLINE(clang-analyzer-core.NonNullParamChecker): an array of c */
-	int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-	if (fd < 0)
-		return false;
-	bool ok = write(fd, text, size) == (ssize_t)size && fsync(fd) == 0;
-	return close(fd) == 0 && ok;
-}
-
-/* Whole, or not at all: of half a patch cibadmin takes the half. */
-static int make_patch(const struct cf_change *c)
-{
-	static const char end[] = "</diff>";
-	const char *const args[] = {"--original", c->before,	  "--new",
-				    c->after,	  "--no-version", NULL};
-	char *text = calloc(1, CF_CIB_BYTES_MAX);
-	if (!text)
-		return -ENOMEM;
-	int rc = cf_live_tool("crm_diff", args, TOOL_LIMIT_MS, text, CF_CIB_BYTES_MAX);
-	if (rc >= 0)
-		rc = rc == 1 ? 0 : rc == 0 ? -ENODATA : -EIO; /* 1: they differ */
-	size_t size = strlen(text);
-	while (size > 0 && text[size - 1] == '\n')
-		size--;
-	if (rc == 0 && (size + 2 >= CF_CIB_BYTES_MAX || size < sizeof end ||
-			strncmp(text + size + 1 - sizeof end, end, sizeof end - 1) != 0))
-		rc = -EIO;
-	if (rc == 0 && !write_text(c->patch, text))
-		rc = -EIO;
-	free(text);
-	return rc;
+		       "above)");
 }
 
 static bool same_configuration(const xmlDoc *a, const xmlDoc *b)
@@ -288,7 +167,7 @@ static int still(const xmlDoc *before, struct vt_fail *fail)
 	return same ? 0
 		    : vt_fail(fail, -EAGAIN,
 			      "somebody else has changed the cluster's configuration in the "
-			      "meantime; nothing was changed by this command, run it again");
+			      "meantime; run this command again");
 }
 
 /* And now it is what was meant. */
@@ -309,24 +188,26 @@ static int is_in_force(const xmlDoc *after, struct vt_fail *fail)
 			      "this command again at once");
 }
 
-int cf_change_apply(const struct cf_change *c, const xmlDoc *before, const xmlDoc *after,
-		    struct vt_fail *fail)
+static int send_patch(const xmlDoc *patch, bool *changed, struct vt_fail *fail)
 {
-	const char *const args[] = {"--patch", "--xml-file", c->patch, NULL};
-	int rc = make_patch(c);
-	if (rc < 0)
+	struct vt_fail why = {0};
+	int rc = pacemaker_patch(patch, &why);
+	*changed |= rc == 0 || rc == PACEMAKER_LATE;
+	if (rc == PACEMAKER_LATE)
 		return vt_fail(fail, rc,
-			       "the changes can't be written to a file (crm_diff, %s): %s; nothing "
-			       "was changed; is the disk full?",
-			       c->dir, strerror(-rc));
-	rc = still(before, fail);
-	if (rc < 0)
-		return rc;
-	rc = cf_live_tool("cibadmin", args, TOOL_LIMIT_MS, NULL, 0);
-	if (rc != 0)
-		return vt_fail(fail, rc < 0 ? rc : -EAGAIN,
-			       "the cluster does not accept the change (exit code %d of cibadmin); "
-			       "nothing was changed",
-			       rc);
-	return is_in_force(after, fail);
+			       "%s, so it is unknown whether the change was made; run this command "
+			       "again",
+			       why.text);
+	return rc == 0 ? 0
+		       : vt_fail(fail, rc, "the cluster does not accept the change: %s", why.text);
+}
+
+int cf_live_change(const xmlDoc *before, const xmlDoc *after, bool *changed, struct vt_fail *fail)
+{
+	xmlDoc *patch = pacemaker_make_patch(before, after, fail);
+	int rc = patch ? still(before, fail) : -EIO;
+	if (rc == 0)
+		rc = send_patch(patch, changed, fail);
+	xmlFreeDoc(patch);
+	return rc == 0 ? is_in_force(after, fail) : rc;
 }

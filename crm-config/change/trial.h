@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * What can stop a VM is tried before it is applied. A trial that fails refuses what is new: -EPERM,
- * and fail says why. Of what is in force already it only warns, on standard error, so that it holds
+ * and fail says why. Of what is in force already it only warns, so that it holds
  * up no other change.
  */
-#ifndef VMTWIN_CRM_CONFIG_TRIAL_H
-#define VMTWIN_CRM_CONFIG_TRIAL_H
+#ifndef VMTWIN_CRM_CONFIG_CHANGE_TRIAL_H
+#define VMTWIN_CRM_CONFIG_CHANGE_TRIAL_H
+
+#include <stdio.h>
 
 #include "base/conf/witness.h"
 #include "crm-config/model/corosync_conf.h"
@@ -13,12 +15,9 @@
 
 /* The unit's require_ping, from this host. It takes a few seconds for each silent address. */
 int cf_try_ping(const struct cf_site *site, const struct cf_corosync *corosync,
-		const struct cf_unit *u, bool in_force, struct vt_fail *fail);
+		const struct cf_unit *u, bool in_force, FILE *warnings, struct vt_fail *fail);
 /* The witnesses of the file at path, on which fence_vmtwin would rely. */
 int cf_try_witnesses(const struct vt_witness_conf *conf, const char *path, bool in_force,
-		     struct vt_fail *fail);
-/* The plans are crm_simulate's summaries without and with the change: the change must not be what
- * leaves the VM off. */
-int cf_try_plan(const char *before, const char *after, const char *vm, struct vt_fail *fail);
+		     FILE *warnings, struct vt_fail *fail);
 
 #endif

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "crm-config/trial.h"
+#include "crm-config/change/trial.h"
 
 #include <errno.h>
 #include <ifaddrs.h>
@@ -20,11 +20,11 @@
 #define WITNESS_ANSWER_MS 900 /* what vmtwin-witness allows */
 
 /* What has failed its trial: a refusal, or a warning. */
-static int failed(bool in_force, const struct vt_fail *why, struct vt_fail *fail)
+static int failed(bool in_force, FILE *warnings, const struct vt_fail *why, struct vt_fail *fail)
 {
 	if (!in_force)
-		return vt_fail(fail, -EPERM, "%s; nothing was changed", why->text);
-	fprintf(stderr, "warning  %s\n", why->text);
+		return vt_fail(fail, -EPERM, "%s", why->text);
+	fprintf(warnings, "warning  %s\n", why->text);
 	return 0;
 }
 
@@ -113,7 +113,7 @@ static const char *try_word(const struct cf_site *site, const struct cf_corosync
 }
 
 static int try_list(const struct cf_site *site, const struct cf_corosync *corosync,
-		    const struct cf_unit *u, struct vt_fail *why)
+		    const struct cf_unit *u, FILE *warnings, struct vt_fail *why)
 {
 	char word[CF_ADDRESS_MAX];
 	unsigned good = 0;
@@ -127,7 +127,7 @@ static int try_list(const struct cf_site *site, const struct cf_corosync *corosy
 		const char *fault = try_word(site, corosync, word);
 		good += !fault;
 		if (fault)
-			fprintf(stderr, "warning  unit %s: require_ping: %s %s\n", u->conf.name,
+			fprintf(warnings, "warning  unit %s: require_ping: %s %s\n", u->conf.name,
 				word, fault);
 	}
 	if (good > 0)
@@ -140,7 +140,7 @@ static int try_list(const struct cf_site *site, const struct cf_corosync *corosy
 }
 
 int cf_try_ping(const struct cf_site *site, const struct cf_corosync *corosync,
-		const struct cf_unit *u, bool in_force, struct vt_fail *fail)
+		const struct cf_unit *u, bool in_force, FILE *warnings, struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
 	char word[CF_ADDRESS_MAX];
@@ -148,15 +148,15 @@ int cf_try_ping(const struct cf_site *site, const struct cf_corosync *corosync,
 	if (mistake)
 		vt_fail(&why, -EINVAL, "unit %s: require_ping: '%s' %s; correct %s.conf",
 			u->conf.name, word, mistake, u->conf.name);
-	else if (!u->ping[0] || try_list(site, corosync, u, &why) == 0)
+	else if (!u->ping[0] || try_list(site, corosync, u, warnings, &why) == 0)
 		return 0;
-	return failed(in_force, &why, fail);
+	return failed(in_force, warnings, &why, fail);
 }
 
 /* ---- witnesses ------------------------------------------------------------------------------- */
 
 int cf_try_witnesses(const struct vt_witness_conf *conf, const char *path, bool in_force,
-		     struct vt_fail *fail)
+		     FILE *warnings, struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
 	uint32_t answered = 0;
@@ -173,33 +173,5 @@ int cf_try_witnesses(const struct vt_witness_conf *conf, const char *path, bool 
 		"witness %s does not answer this host, which would therefore end its VMs when the "
 		"other host is lost; correct the network, or the witness in %s on both hosts",
 		conf->witness[silent].text, path);
-	return failed(in_force, &why, fail);
-}
-
-/* ---- what Pacemaker would do ----------------------------------------------------------------- */
-
-/* "  * Stop       vm1     ( host1 )  due to ..."; a move and a restart have words of their own. */
-static bool stops(const char *plan, const char *vm)
-{
-	static const char action[] = "* Stop ";
-	size_t n = strlen(vm);
-	for (const char *at = plan; (at = strstr(at, action)) != NULL;) {
-		at += strlen(action);
-		at += strspn(at, " ");
-		if (strncmp(at, vm, n) == 0 && at[n] == ' ')
-			return true;
-	}
-	return false;
-}
-
-int cf_try_plan(const char *before, const char *after, const char *vm, struct vt_fail *fail)
-{
-	if (!stops(after, vm) || stops(before, vm))
-		return 0;
-	return vt_fail(fail, -EPERM,
-		       "with these changes Pacemaker would stop the VM %s and start it nowhere "
-		       "(see "
-		       "above); correct the unit's file, or, if the VM may be off, first run: pcs "
-		       "resource disable %s; nothing was changed",
-		       vm, vm);
+	return failed(in_force, warnings, &why, fail);
 }
