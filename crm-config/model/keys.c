@@ -179,15 +179,16 @@ static int read_prefer(void *reader, const char *key, const char *value)
 static int read_window(void *reader, const char *key, const char *value)
 {
 	struct cf_model_reader *r = reader;
-	uint32_t ms = 0;
-	size_t digits = strspn(value, "0123456789");
-	unsigned long hours = digits > 0 && digits < 4 && strcmp(value + digits, "h") == 0
-				  ? strtoul(value, NULL, 10)
-				  : 0;
-	if ((!vt_time_parse(value, &ms) || ms < 60000 || strchr(value, '.')) &&
-	    (hours < 1 || hours > RESTART_WINDOW_MAX_H))
+	const uint64_t hour_ms = 3600000;
+	uint64_t ms = 0;
+	if (!vt_duration_parse(value, 1000, &ms) || ms < 60000 ||
+	    ms > RESTART_WINDOW_MAX_H * hour_ms)
 		return bad(r, key, value, "must be a time from 1min to 720h");
-	r->unit->restart_window_s = hours ? (uint32_t)hours * 3600 : ms / 1000;
+	uint32_t in_cib_ms = 0;
+	if (ms % hour_ms != 0 && (!vt_time_parse(value, &in_cib_ms) || in_cib_ms != ms))
+		return bad(r, key, value,
+			   "must be whole seconds, and whole hours if longer than a day");
+	r->unit->restart_window_s = (uint32_t)(ms / 1000);
 	return put(r, r->unit->restart_window, sizeof r->unit->restart_window, key, value);
 }
 

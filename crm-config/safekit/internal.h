@@ -103,8 +103,6 @@ int sk_bad(struct sk_import *m, unsigned line, const char *fmt, ...)
  * its own), or numbers with units: 500ms, 30s, 5min (m, mn), 24h, 2d, 1h30min. At most ten years.
  */
 bool sk_time_parse(const char *text, uint64_t unit_ms, uint64_t *ms);
-/* "24h", "30min", "90s": the largest unit that divides it; parts of a second are rounded up. */
-const char *sk_time_text(uint64_t ms, char *out, size_t cap);
 /* An address, in numbers or not, without blanks and the like. */
 bool sk_address_ok(const char *text);
 

@@ -37,7 +37,7 @@ static void put_rings(const struct sk_plan *p, FILE *f)
 
 static void put_cluster_keys(const struct sk_plan *p, FILE *f)
 {
-	char window[32];
+	char window[VT_QUANTITY_TEXT];
 	put_rings(p, f);
 	if (p->token_ms)
 		fprintf(f, "token_ms = %u\n", p->token_ms);
@@ -48,8 +48,7 @@ static void put_cluster_keys(const struct sk_plan *p, FILE *f)
 	if (p->restarts)
 		fprintf(f, "restarts = %u\n", p->restarts);
 	if (p->window_ms)
-		fprintf(f, "restart_window = %s\n",
-			sk_time_text(p->window_ms, window, sizeof window));
+		fprintf(f, "restart_window = %s\n", vt_duration_spell(p->window_ms, window));
 	if (p->require_ping[0])
 		fprintf(f, "require_ping =%s\n", p->require_ping);
 }

@@ -138,7 +138,7 @@ static uint64_t window_of(uint64_t ms)
 /* A bare number: hours. Releases that have units write them. */
 int sk_take_loop_interval(struct sk_import *m, const struct sk_elem *e, const struct sk_attr *a)
 {
-	char text[32];
+	char text[VT_QUANTITY_TEXT];
 	uint64_t ms = 0;
 	if (!sk_time_parse(a->value, HOUR_MS, &ms))
 		return bad_time(m, e, a);
@@ -149,7 +149,7 @@ int sk_take_loop_interval(struct sk_import *m, const struct sk_elem *e, const st
 		return 0;
 	}
 	m->plan.window_ms = window_of(ms);
-	sk_time_text(m->plan.window_ms, text, sizeof text);
+	vt_duration_spell(m->plan.window_ms, text);
 	if (m->plan.window_ms == ms)
 		sk_say_attr(m, SK_TAKEN, e, a, " as restart_window = %s", text);
 	else

@@ -4,11 +4,11 @@
 #include <stdarg.h>
 #include <string.h>
 
+#include "base/conf/quantity.h"
 #include "base/conf/secret.h"
 #include "crm-config/safekit/internal.h"
 
 #define TIME_MAX_MS (3650ull * 24 * 3600 * 1000)
-#define TIME_DIGITS_MAX 12
 
 static const char *const verdict_word[] =
     {[SK_TAKEN] = "taken over", [SK_CHANGED] = "changed", [SK_LEFT] = "not taken over"};
@@ -99,65 +99,10 @@ int sk_bad(struct sk_import *m, unsigned line, const char *fmt, ...)
 	return vt_fail(m->fail, -EINVAL, "%s:%u: %s", m->doc->path, line, text);
 }
 
-/* The unit at *at, which is moved behind it; 0: none is known. */
-static uint64_t time_unit(const char **at)
-{
-	static const struct {
-		const char *word;
-		uint64_t ms;
-	} units[] = {
-	    {"ms", 1},	       {"s", 1000},	   {"sec", 1000},      {"secs", 1000},
-	    {"second", 1000},  {"seconds", 1000},  {"m", 60000},       {"mn", 60000},
-	    {"min", 60000},    {"mins", 60000},	   {"minute", 60000},  {"minutes", 60000},
-	    {"h", 3600000},    {"hour", 3600000},  {"hours", 3600000}, {"d", 86400000},
-	    {"day", 86400000}, {"days", 86400000},
-	};
-	size_t len = strspn(*at, "abcdefghijklmnopqrstuvwxyz");
-	for (size_t i = 0; i < sizeof units / sizeof units[0]; i++)
-		if (strlen(units[i].word) == len && memcmp(units[i].word, *at, len) == 0) {
-			*at += len;
-			return units[i].ms;
-		}
-	return 0;
-}
-
 bool sk_time_parse(const char *text, uint64_t unit_ms, uint64_t *ms)
 {
-	uint64_t sum = 0;
-	bool bare = true; /* nothing before had a unit */
-	text += strspn(text, " ");
-	do {
-		size_t digits = strspn(text, "0123456789");
-		uint64_t number = 0;
-		if (digits == 0 || digits > TIME_DIGITS_MAX)
-			return false;
-		for (size_t i = 0; i < digits; i++)
-			number = number * 10 + (uint64_t)(text[i] - '0');
-		text += digits;
-		text += strspn(text, " ");
-		uint64_t unit = *text == '\0' && bare ? unit_ms : time_unit(&text);
-		if (unit == 0 || number > TIME_MAX_MS / unit)
-			return false;
-		sum += number * unit;
-		bare = false;
-		text += strspn(text, " ");
-		if (sum > TIME_MAX_MS)
-			return false;
-	} while (*text);
-	*ms = sum;
-	return true;
-}
-
-const char *sk_time_text(uint64_t ms, char *out, size_t cap)
-{
-	unsigned long long s = (ms + 999) / 1000;
-	if (s >= 3600 && s % 3600 == 0)
-		snprintf(out, cap, "%lluh", s / 3600);
-	else if (s >= 60 && s % 60 == 0)
-		snprintf(out, cap, "%llumin", s / 60);
-	else
-		snprintf(out, cap, "%llus", s);
-	return out;
+	/* It is not known what SafeKit makes of a fraction. */
+	return !strchr(text, '.') && vt_duration_parse(text, unit_ms, ms) && *ms <= TIME_MAX_MS;
 }
 
 #define ALNUM "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"

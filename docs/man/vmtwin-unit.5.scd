@@ -14,6 +14,10 @@ both sides of the #. A value may be in quotes. This is necessary only for a path
 quotes. If a key is unknown or repeated, or a value is out of range, the unit does not start, and the log shows the error with its line.
 A VM that is already running continues, and can be stopped and started on the other host.
 
+A duration may have a unit (ms, s, min or m, h, d), and so may a size (M, G, T, in powers of 1024): *guest\_timeout = 5m*,
+*lease\_ms = 0.5min*. A bare number has the unit that is described for its key. A value that is not a whole number of that unit is refused.
+Releases before 0.3.0 accept a unit only for *restart\_window*, so *vmtwin set* converts the value to a form that they understand.
+
 An older release refuses a file with a key or mode that it does not know, and a running VM may then be stopped. Upgrade both hosts before you
 use a new one. /usr/share/doc/vmtwin/docs/guide/UPGRADING.md lists them.
 

@@ -29,8 +29,7 @@ struct parser {
 
 static enum vt_conf_kind kind_of(const char *key)
 {
-	(void)key;
-	return VT_CONF_TEXT;
+	return strcmp(key, key_name[K_PATIENCE]) == 0 ? VT_CONF_SECONDS : VT_CONF_TEXT;
 }
 
 /* One, and nothing that sendmail would take for an option, a file or a program. */

@@ -9,6 +9,7 @@
 #include <sys/types.h>
 #include <unistd.h>
 
+#include "base/conf/duration.h"
 #include "base/text/text.h"
 
 #define LINE_MAX_BYTES 4096
@@ -93,6 +94,32 @@ static char *meant(char *value, enum vt_conf_kind kind)
 	return vt_conf_trim(value);
 }
 
+static bool count_of(enum vt_conf_kind kind, const char *value, uint64_t *count)
+{
+	uint64_t ms, unit_ms = kind == VT_CONF_MS ? 1 : 1000;
+	if (kind == VT_CONF_MIB)
+		return vt_size_parse(value, 1, count);
+	if (kind < VT_CONF_MS || !vt_duration_parse(value, unit_ms, &ms))
+		return false;
+	*count = ms / unit_ms;
+	return ms % unit_ms == 0;
+}
+
+/* What release 0.2.0 accepts stays as it is, because the hosts compare hashes of these texts. */
+const char *vt_conf_spelling(enum vt_conf_kind kind, const char *value, char out[VT_QUANTITY_TEXT])
+{
+	uint64_t count;
+	uint32_t ms;
+	if (!count_of(kind, value, &count))
+		return value;
+	if (kind == VT_CONF_CIB_TIME)
+		return vt_time_parse(value, &ms) && !strchr(value, '.')
+			   ? value
+			   : vt_duration_spell(count * 1000, out);
+	snprintf(out, VT_QUANTITY_TEXT, "%llu", (unsigned long long)count);
+	return value[strspn(value, "0123456789")] ? out : value;
+}
+
 const char *vt_conf_quotes(const char *text)
 {
 	const char *const quotes[] = {"", strchr(text, '"') ? "'" : "\"",
@@ -131,9 +158,9 @@ static int parse_line(const struct file *f, char *line, struct vt_fail *fail)
 			       f->path, f->line, text);
 	*equals = '\0';
 	const char *key = vt_conf_trim(text);
-	return f->pair(f->ctx, f->line, key,
-		       meant(vt_conf_trim(equals + 1), f->kind ? f->kind(key) : VT_CONF_AS_IS),
-		       fail);
+	enum vt_conf_kind kind = f->kind ? f->kind(key) : VT_CONF_AS_IS;
+	char spelt[VT_QUANTITY_TEXT], *value = meant(vt_conf_trim(equals + 1), kind);
+	return f->pair(f->ctx, f->line, key, vt_conf_spelling(kind, value, spelt), fail);
 }
 
 int vt_conf_parse(const char *text, const char *path, vt_conf_kind_of kind, vt_conf_pair pair,

@@ -9,6 +9,7 @@
 
 #include <stddef.h>
 
+#include "base/conf/quantity.h"
 #include "base/log.h"
 
 #define VT_CONF_FILE_MAX 65536	    /* bytes of a file, its end included */
@@ -22,6 +23,11 @@ enum vt_conf_kind {
 	VT_CONF_TEXT,
 	VT_CONF_WORDS, /* words between blanks of any kind; a '#' behind a blank begins a comment */
 	VT_CONF_LIST,  /* the same, and commas are blanks */
+	/* a number of these, or a duration or size with its own unit (quantity.h) */
+	VT_CONF_MS,
+	VT_CONF_SECONDS,
+	VT_CONF_MIB,
+	VT_CONF_CIB_TIME, /* a duration that goes into the CIB as text */
 };
 typedef enum vt_conf_kind (*vt_conf_kind_of)(const char *key);
 
@@ -38,6 +44,11 @@ typedef int (*vt_conf_pair)(void *ctx, unsigned line, const char *key, const cha
  */
 int vt_conf_parse(const char *text, const char *path, vt_conf_kind_of kind, vt_conf_pair pair,
 		  void *ctx, struct vt_fail *fail);
+/*
+ * A duration or size as every release reads it: "300" for "5m" where seconds are meant. Pairs are
+ * handed over like that. Anything else is returned as it is, for its key to take or refuse.
+ */
+const char *vt_conf_spelling(enum vt_conf_kind kind, const char *value, char out[VT_QUANTITY_TEXT]);
 /* Cuts blanks of any kind off both ends, in place. */
 char *vt_conf_trim(char *text);
 /* What a path or name (VT_CONF_TEXT) stands between in a file, so that it is read as it is: ""

@@ -29,6 +29,8 @@ static const struct vt_hostconf defaults = {.watchdog_ms = VT_WATCHDOG_DEFAULT_M
 
 static enum vt_conf_kind kind_of(const char *key)
 {
+	if (strcmp(key, key_name[K_WATCHDOG_S]) == 0 || strcmp(key, key_name[K_START_ALONE]) == 0)
+		return VT_CONF_SECONDS;
 	return strcmp(key, key_name[K_WITNESS]) == 0 ? VT_CONF_LIST : VT_CONF_WORDS;
 }
 

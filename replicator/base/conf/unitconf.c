@@ -187,7 +187,7 @@ bool vt_unitconf_is_hastened(const char *key, const char *value)
 	return row < KEYS && keys[row].fast && strcmp(value, keys[row].preset) == 0;
 }
 
-static enum vt_conf_kind kind_of(const char *key)
+enum vt_conf_kind vt_unitconf_kind(const char *key)
 {
 	size_t row = row_of(key);
 	return row < KEYS ? keys[row].syntax : VT_CONF_WORDS;
@@ -196,7 +196,7 @@ static enum vt_conf_kind kind_of(const char *key)
 int vt_unitconf_pairs(const char *text, const char *path, vt_conf_pair pair, void *ctx,
 		      struct vt_fail *fail)
 {
-	return vt_conf_parse(text, path, kind_of, pair, ctx, fail);
+	return vt_conf_parse(text, path, vt_unitconf_kind, pair, ctx, fail);
 }
 
 /* Kept from being given twice; the rest is vmtwin-config's. */

@@ -90,7 +90,9 @@ static int each_change(const char *changes, take_change take, void *ctx, struct 
 			break;
 		}
 		*sign = '\0';
-		rc = take(ctx, vt_conf_trim(line), vt_conf_trim(sign + 1), fail);
+		char spelt[VT_QUANTITY_TEXT], *key = vt_conf_trim(line),
+					      *value = vt_conf_trim(sign + 1);
+		rc = take(ctx, key, vt_conf_spelling(vt_unitconf_kind(key), value, spelt), fail);
 	}
 	free(copy);
 	return rc;

@@ -25,11 +25,11 @@ UNIT_KEY("port", port, WORDS, VT_KEY_NUMBER(1, 65535), .preset = "7790", .always
 UNIT_KEY("timing", fast, WORDS,
 	 VT_KEY_CHOICE("must be normal or fast", "normal", "fast"), .preset = "normal",
 	 .of_site = true)
-UNIT_KEY("link_timeout_ms", link_timeout_ms, WORDS, VT_KEY_NUMBER(1000, 60000),
+UNIT_KEY("link_timeout_ms", link_timeout_ms, MS, VT_KEY_NUMBER(1000, 60000),
 	 .preset = "5000", .fast = VT_FAST_LINK_MS, .always_written = true)
-UNIT_KEY("lease_ms", lease_ms, WORDS, VT_KEY_NUMBER(5000, 600000),
+UNIT_KEY("lease_ms", lease_ms, MS, VT_KEY_NUMBER(5000, 600000),
 	 .preset = "30000", .fast = VT_FAST_LEASE_MS, .always_written = true)
-UNIT_KEY("outdate_timeout_ms", outdate_timeout_ms, WORDS, VT_KEY_NUMBER(1000, 60000),
+UNIT_KEY("outdate_timeout_ms", outdate_timeout_ms, MS, VT_KEY_NUMBER(1000, 60000),
 	 .preset = "5000", .fast = VT_FAST_OUTDATE_MS, .always_written = true)
 UNIT_KEY("allow_unfenced", allow_unfenced, WORDS,
 	 VT_KEY_CHOICE("must be yes or no", "no", "yes"), .preset = "no")
@@ -42,11 +42,11 @@ UNIT_KEY("undo", undo, WORDS,
 	 VT_KEY_CHOICE("must be auto, required or off", [VT_UNDO_AUTO] = "auto",
 		       [VT_UNDO_REQUIRED] = "required", [VT_UNDO_OFF] = "off"),
 	 .preset = "auto")
-UNIT_KEY("lag_max_mib", lag_max_mib, WORDS, VT_KEY_NUMBER(4, 256), .preset = "16")
-UNIT_KEY("lag_max_s", lag_max_s, WORDS, VT_KEY_NUMBER(1, 20), .preset = "5")
+UNIT_KEY("lag_max_mib", lag_max_mib, MIB, VT_KEY_NUMBER(4, 256), .preset = "16")
+UNIT_KEY("lag_max_s", lag_max_s, SECONDS, VT_KEY_NUMBER(1, 20), .preset = "5")
 
 SITE_KEY("cluster", cluster, WORDS, VT_KEY_TEXT(cluster_fault), .preset = "vmtwin")
-SITE_KEY("token_ms", token_ms, WORDS, VT_KEY_NUMBER(1000, 30000),
+SITE_KEY("token_ms", token_ms, MS, VT_KEY_NUMBER(1000, 30000),
 	 .preset = TEXT_OF(VT_TOKEN_DEFAULT_MS), .fast = VT_FAST_TOKEN_MS)
 SITE_KEY("witness", witness, LIST, .read = read_witness)
 SITE_KEY("witness_need", witness_all, WORDS,
@@ -54,20 +54,20 @@ SITE_KEY("witness_need", witness_all, WORDS,
 
 VM_KEY("prefer", prefer, WORDS, .read = read_prefer)
 VM_KEY("restarts", restarts, WORDS, VT_KEY_NUMBER(1, 1000), .preset = "2")
-VM_KEY("restart_window", restart_window, WORDS, .read = read_window, .preset = "24h")
+VM_KEY("restart_window", restart_window, CIB_TIME, .read = read_window, .preset = "24h")
 VM_KEY("start_after", conf.start_after, LIST, .read = check_start_after)
-VM_KEY("start_delay", start_delay_s, WORDS, VT_KEY_NUMBER(0, 600), .preset = "0")
+VM_KEY("start_delay", start_delay_s, SECONDS, VT_KEY_NUMBER(0, 600), .preset = "0")
 VM_KEY("start_tries", start_tries, WORDS, VT_KEY_NUMBER(1, 60), .preset = "5")
-VM_KEY("start_interval", start_interval_s, WORDS, VT_KEY_NUMBER(1, 300), .preset = "5")
+VM_KEY("start_interval", start_interval_s, SECONDS, VT_KEY_NUMBER(1, 300), .preset = "5")
 VM_KEY("stop_tries", stop_tries, WORDS, VT_KEY_NUMBER(1, 60))
-VM_KEY("stop_interval", stop_interval_s, WORDS, VT_KEY_NUMBER(1, 300), .preset = "5")
+VM_KEY("stop_interval", stop_interval_s, SECONDS, VT_KEY_NUMBER(1, 300), .preset = "5")
 VM_KEY("on_guest_shutdown", stay_off, WORDS,
        VT_KEY_CHOICE("must be restart or stay_off", "restart", "stay_off"), .preset = "restart")
 VM_KEY("guest_check", guest_check, WORDS,
        VT_KEY_CHOICE("must be off, agent or watchdog", [CF_GUEST_OFF] = "off",
 		     [CF_GUEST_AGENT] = "agent", [CF_GUEST_WATCHDOG] = "watchdog"),
        .preset = "off")
-VM_KEY("guest_timeout", guest_timeout_s, WORDS, VT_KEY_NUMBER(10, 3600), .preset = "120")
+VM_KEY("guest_timeout", guest_timeout_s, SECONDS, VT_KEY_NUMBER(10, 3600), .preset = "120")
 VM_KEY("require_ping", ping, LIST, .read = read_ping)
 VM_KEY("storage", conf.drbd, WORDS, VT_KEY_CHOICE("must be vmtwin or drbd", "vmtwin", "drbd"))
 VM_KEY("drbd_device", drbd_device, WORDS, VT_KEY_TEXT(drbd_device_fault))

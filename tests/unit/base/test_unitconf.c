@@ -164,7 +164,7 @@ static const struct {
     {GOOD "port = 7 7\n", "f:3: port = '7 7': must be a whole number"},
     {GOOD "port = 4294967297\n", "f:3: port = '4294967297': must be a whole number"},
     {GOOD "port = 99999999999999999999999\n", "f:3: port = '99999999999999999999999': must be"},
-    {GOOD "lease_ms = 30s\n", "f:3: lease_ms = '30s': must be a whole number from 5000 to 600000"},
+    {GOOD "lease_ms = 30x\n", "f:3: lease_ms = '30x': must be a whole number from 5000 to 600000"},
     {GOOD "lease_ms = 4999\n", "f:3: lease_ms = '4999': must be a whole number from 5000"},
     {GOOD "link_timeout_ms = 60001\n", "f:3: link_timeout_ms = '60001': must be a whole number"},
     {GOOD "outdate_timeout_ms = 0\n", "f:3: outdate_timeout_ms = '0': must be a whole number"},

@@ -66,10 +66,10 @@ static void test_times(void **state)
 	assert_false(sk_time_parse("1.5h", 1, &ms));
 	assert_false(sk_time_parse("1h30", 1, &ms));
 	assert_false(sk_time_parse("h", 1, &ms));
-	assert_string_equal(sk_time_text(86400000, text, sizeof text), "24h");
-	assert_string_equal(sk_time_text(5400000, text, sizeof text), "90min");
-	assert_string_equal(sk_time_text(90000, text, sizeof text), "90s");
-	assert_string_equal(sk_time_text(1, text, sizeof text), "1s");
+	assert_string_equal(vt_duration_spell(86400000, text), "24h");
+	assert_string_equal(vt_duration_spell(5400000, text), "90min");
+	assert_string_equal(vt_duration_spell(90000, text), "90s");
+	assert_string_equal(vt_duration_spell(1, text), "1s");
 }
 
 static void test_long_times(void **state)
