@@ -6,6 +6,7 @@
 #include <corosync/votequorum.h>
 #include <unistd.h>
 
+#include "base/text/base64.h"
 #include "crm-config/setup/setup.h"
 #include "system/nodes.h"
 #include "unit/dirs.h"
@@ -82,11 +83,15 @@ static int have_signed(struct setup *s)
 		 "; exec 9>vmtwin.lock; flock 9; base64 -d >vmtwin.crq; corosync-qnetd-certutil -s "
 		 "-c vmtwin.crq -n %s >&2; rm vmtwin.crq; cat cluster-%s.crt",
 		 s->cluster, s->cluster);
-	if (setup_run(s, NULL, ARGV("/usr/bin/base64", request)) < 0)
-		return -EIO;
-	char text[sizeof s->said];
-	memcpy(text, s->said, sizeof text);
-	return setup_ssh(s, machine(s), line, text, certificate);
+	char text[sizeof s->said] = "";
+	FILE *in = fopen(request, "re"), *out = fmemopen(text, sizeof text - 1, "w");
+	bool encoded = in && out && vt_base64_encode(in, out);
+	if (in)
+		fclose(in);
+	if (out)
+		fclose(out);
+	return encoded ? setup_ssh(s, machine(s), line, text, certificate)
+		       : setup_fail(s, "cannot read %s; run this again", request);
 }
 
 static int move(struct setup *s, const char *from, const char *to)

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "base/text/base64.h"
+
+#include <gnutls/gnutls.h>
+
+#define LINE_BYTES 57
+#define LINE_LETTERS 76
+
+static bool convert(FILE *in, FILE *out, bool encode)
+{
+	unsigned char piece[LINE_LETTERS + 1];
+	gnutls_datum_t from = {.data = piece}, to;
+	while ((from.size = (unsigned)fread(piece, 1, encode ? LINE_BYTES : sizeof piece, in)) >
+	       0) {
+		if ((encode ? gnutls_base64_encode2 : gnutls_base64_decode2)(&from, &to) < 0)
+			return false;
+		fwrite(to.data, 1, to.size, out);
+		fputs(encode ? "\n" : "", out);
+		gnutls_free(to.data);
+	}
+	return !ferror(in) && fflush(out) == 0 && !ferror(out);
+}
+
+bool vt_base64_encode(FILE *in, FILE *out)
+{
+	return convert(in, out, true);
+}
+
+bool vt_base64_decode(FILE *in, FILE *out)
+{
+	return convert(in, out, false);
+}
