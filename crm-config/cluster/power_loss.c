@@ -5,20 +5,11 @@
 
 #include "base/report/ready.h"
 #include "crm-config/cluster/parts.h"
+#include "crm-config/model/model.h"
 
-/* By how the agent's name begins. An agent that is not known gets the benefit of the doubt. */
 bool cf_dies_with_host(const struct cf_device *d)
 {
-	static const char *const agents[] = {"fence_ipmi",    "fence_redfish",	"fence_ilo",
-					     "fence_idrac",   "fence_drac",	"fence_imm",
-					     "fence_irmc",    "fence_amt",	"fence_alom",
-					     "fence_rsa",     "fence_rsb",	"fence_kdump",
-					     "external/ipmi", "external/riloe", "external/drac",
-					     "ipmilan"};
-	for (size_t i = 0; i < sizeof agents / sizeof agents[0]; i++)
-		if (strncmp(d->agent, agents[i], strlen(agents[i])) == 0)
-			return true;
-	return false;
+	return cf_bmc_kind(d->agent) != CF_NO_BMC;
 }
 
 /* All devices of a level must succeed. */

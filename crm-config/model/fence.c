@@ -3,6 +3,7 @@
  * own. */
 #include <ctype.h>
 #include <errno.h>
+#include <fnmatch.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -167,17 +168,23 @@ const char *cf_power_option(const struct cf_power *p, const char *name)
 	return NULL;
 }
 
-/* These switch one machine, the one at their address. */
+enum cf_bmc cf_bmc_kind(const char *agent)
+{
+	static const char *const agents[] = {
+	    [CF_BMC] = "?(fence_|external/)"
+		       "@(ipmi|redfish|ilo|riloe|idrac|drac|imm|irmc|amt|alom|rsa|rsb|kdump)*",
+	    [CF_BMC_BY_ADDRESS] = "fence_@(ilo|ilo2|redfish)",
+	    [CF_BMC_BY_IPMITOOL] = "fence_@(ipmilan|ipmilanplus|idrac|ilo[345]|imm)",
+	};
+	enum cf_bmc kind = CF_BMC_BY_IPMITOOL;
+	while (kind != CF_NO_BMC && fnmatch(agents[kind], agent, FNM_EXTMATCH) != 0)
+		kind--;
+	return kind;
+}
+
 static bool switches_one(const struct cf_power *p)
 {
-	static const char *const agents[] = {"fence_ipmilan", "fence_ipmilanplus", "fence_idrac",
-					     "fence_ilo",     "fence_ilo2",	   "fence_ilo3",
-					     "fence_ilo4",    "fence_ilo5",	   "fence_imm",
-					     "fence_redfish"};
-	for (size_t i = 0; i < sizeof agents / sizeof agents[0]; i++)
-		if (strcmp(p->agent, agents[i]) == 0)
-			return !cf_power_option(p, "port_as_ip");
-	return false;
+	return cf_bmc_kind(p->agent) >= CF_BMC_BY_ADDRESS && !cf_power_option(p, "port_as_ip");
 }
 
 static const char *address_of(const struct cf_power *p)

@@ -101,6 +101,14 @@ int cf_model_fits(const struct cf_model *m, struct vt_fail *fail);
 int cf_power_parse(struct cf_power *p, const char *value, const char *host, struct vt_fail *fail);
 /* Each device switches the one host that it is for. Else -EINVAL, and fail says which does not. */
 int cf_model_powers_fit(const struct cf_site *site, struct vt_fail *fail);
+/* What is known of a fence agent's device. A later kind of BMC is also the earlier ones. */
+enum cf_bmc {
+	CF_NO_BMC,	   /* or an unknown agent, which gets the benefit of the doubt */
+	CF_BMC,		   /* it has no power when its host has none */
+	CF_BMC_BY_ADDRESS, /* it switches one machine, the one at its address */
+	CF_BMC_BY_IPMITOOL,
+};
+enum cf_bmc cf_bmc_kind(const char *agent);
 /* The value of the option name, NULL: not given. */
 const char *cf_power_option(const struct cf_power *p, const char *name);
 /* The next word of a require_ping. False: there is none. */

@@ -14,13 +14,7 @@
 
 static bool uses_ipmitool(const struct cf_power *p)
 {
-	static const char *const agents[] = {"fence_ipmilan", "fence_ipmilanplus", "fence_idrac",
-					     "fence_ilo3",    "fence_ilo4",	   "fence_ilo5",
-					     "fence_imm"};
-	for (size_t i = 0; i < sizeof agents / sizeof agents[0]; i++)
-		if (strcmp(p->agent, agents[i]) == 0)
-			return true;
-	return false;
+	return cf_bmc_kind(p->agent) == CF_BMC_BY_IPMITOOL;
 }
 
 static const char *script_option(const struct cf_power *p)
