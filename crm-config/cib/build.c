@@ -24,16 +24,20 @@
  * scores from before the move. */
 #define STICKINESS_LIVE "450"
 
-static xmlNode *clone_of(xmlNode *resources, const char *id, bool promotable)
+static xmlNode *clone_of(xmlNode *resources, const char *id)
 {
 	xmlNode *n = el_add(resources, "clone");
 	el_set(n, "id", CF_CLONE, id);
-	if (!promotable)
-		return n;
+	return n;
+}
+
+static xmlNode *promotable(xmlNode *n, bool notified)
+{
 	el_meta(n, "clone-max", "2");
 	el_meta(n, "clone-node-max", "1");
 	el_meta(n, "interleave", "true");
-	el_meta(n, "notify", "true");
+	if (notified)
+		el_meta(n, "notify", "true");
 	el_meta(n, "promotable", "true");
 	el_meta(n, "promoted-max", "1");
 	el_meta(n, "promoted-node-max", "1");
@@ -100,7 +104,8 @@ static uint32_t promote_s(const struct cf_model *m, const struct cf_wanted *want
 static xmlNode *copies(xmlNode *resources, const struct copier *c, const char *unit, const char *id,
 		       const char *promote)
 {
-	xmlNode *clone = clone_of(resources, id, true);
+	/* The mirror needs no notifications, and they would double the actions of a takeover. */
+	xmlNode *clone = promotable(clone_of(resources, id), c == &drbd);
 	xmlNode *n = first_in(clone, el_primitive(clone, id, "ocf", c->provider, c->type));
 	el_param(n, c->unit, "%s", unit);
 	el_meta(n, "failure-timeout", "10min");
@@ -259,7 +264,7 @@ static void pings(xmlNode *resources, xmlNode *constraints, const struct cf_unit
 {
 	char id[EL_ID_MAX];
 	snprintf(id, sizeof id, CF_PING, u->conf.name);
-	xmlNode *c = clone_of(resources, id, false);
+	xmlNode *c = clone_of(resources, id);
 	xmlNode *n = el_primitive(c, id, "ocf", "pacemaker", "ping");
 	el_param(n, "dampen", "5s");
 	el_param(n, "host_list", "%s", u->ping);

@@ -254,7 +254,7 @@ static const struct ocf_agent agent = {
 		"enable --now vmtwind) and the same unit file on both in " VT_UNIT_DIR ".\n\n"
 		"Example:\n"
 		"pcs resource create vm1-mirror ocf:vmtwin:mirror unit=vm1 --disabled\n"
-		"pcs resource promotable vm1-mirror meta notify=true\n"
+		"pcs resource promotable vm1-mirror\n"
 		"pcs resource enable vm1-mirror",
     .params = params,
     .actions = actions,

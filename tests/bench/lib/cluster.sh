@@ -22,7 +22,7 @@ create_unit() { # UNIT PORT
 			die "vmtwin create failed on $host: see $out/setup.log"
 	done
 	on host1 pcs resource create "$1-mirror" ocf:vmtwin:mirror unit="$1" promotable promoted-max=1 promoted-node-max=1 \
-		clone-max=2 clone-node-max=1 notify=true interleave=true >>"$out/setup.log" 2>&1 || die "no mirror: see $out/setup.log"
+		clone-max=2 clone-node-max=1 interleave=true >>"$out/setup.log" 2>&1 || die "no mirror: see $out/setup.log"
 }
 
 cluster_up() { # UNIT...
