@@ -86,7 +86,7 @@ mirror stop; ended "away: stop" 0 '' 5000
 check "away: ... by the worker" asked stop
 check "away: ... it is gone" gone "$pid"
 check "away: ... its score too" withdrawn
-check "away: ... and crm_mon -A shows that" grep -q -- '--name=vmtwin-u1 --update=STOP red --node one' "$work/scores"
+check "away: ... and crm_mon -A shows that" grep -q -- '--name=vmtwin-u1 --update-both=STOP red --delay=0 --node one' "$work/scores"
 mirror demote; ended "away: demote of what does not run" 7 u1 5000
 
 # --- the service ---

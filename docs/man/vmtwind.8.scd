@@ -17,7 +17,8 @@ promotion scores and the node attribute vmtwin-_UNIT_, which *crm_mon -A* shows.
 resynchronised, its attribute vmtwin.resync-_UNIT_ has the progress: "40%, ETA 12 min, 4.0 of 10.0 GiB, 8.5 MiB/s". Each change of an
 attribute makes Pacemaker run its scheduler, so the progress is updated only every 10 % or every 5 minutes. *vmtwin status* shows the
 current value. While the other host is a second or more behind (modes flush and async), vmtwin.lag-_UNIT_ says how far: 1s, 2s, 4s and so
-on.
+on. So that these attributes do not interrupt Pacemaker, *crm_mon* gets them together, a few seconds after the cluster has come to rest, or
+after about 30 s if it stays busy. *attrd_updater --query* has them at once.
 
 Its helper *vmtwin-errands* carries out the steps that commands on either host need on this one, and logs each request. It serves *vmtwin
 protect*, *unprotect*, *set*, *move*, *shutdown*, *log*, *on*, *support*, *setup* and the commands for disks.

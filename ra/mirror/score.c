@@ -71,8 +71,9 @@ void score_stopped(const struct ocf_run *run, const char *unit)
 	char name[VT_UNIT_NAME_MAX + 16];
 	const char *node = this_node();
 	snprintf(name, sizeof name, "--name=vmtwin-%s", unit);
-	const char *argv[] = {ATTRD_UPDATER,	      name, "--update=STOP red",
-			      node ? "--node" : NULL, node, NULL};
+	const char *argv[] =
+	    {ATTRD_UPDATER, name, "--update-both=STOP red", "--delay=0", node ? "--node" : NULL,
+	     node,	    NULL};
 	score_withdraw(run);
 	call(run, argv, NULL, 0);
 }

@@ -11,7 +11,7 @@
  *   worker.c   the socket to one worker: connecting, sending, receiving
  *   control.c  the control socket's requests
  *   status.c   the reply to status
- *   publish.c  promotion scores and node attributes
+ *   publish.c  promotion scores and node attributes; attrd.c and display.c give them to Pacemaker
  *   order.c    whose first score waits for other units (start_after)
  *   fencer.c   the fencing watcher, and asking for fencing
  *   missing.c  how the fencing of a host that has left is going, for people
@@ -78,8 +78,6 @@ enum {
 	MA_REQUEST_TIMEOUT_MS = 60000, /* of a request that gives none */
 	MA_RESTART_MAX_MS = 120000,    /* of the time that a command takes between stop and start */
 	MA_PUBLISH_TIMEOUT_MS = 10000,
-	MA_PUBLISH_REFRESH_MS = 60000,
-	MA_PUBLISH_RETRY_MS = 2000, /* doubled up to the refresh interval */
 	MA_PENDING_INTERVAL_MS = 10000,
 	MA_PENDING_LOOKS = 3,	     /* that find this host pending: longer than joining takes */
 	MA_PENDING_FAILURES = 2,     /* in a row, each after so many looks: then it is told */
@@ -141,14 +139,31 @@ enum ma_state {
 /* One value that Pacemaker is told, the newest only. */
 enum ma_kind { MA_SCORE, MA_STATE, MA_PROGRESS, MA_LAG, MA_KINDS };
 
+#define MA_ATTRIBUTE_MAX 160
+#define MA_VALUE_MAX 128
+
 struct ma_published {
-	struct ma_unit *unit;
+	struct ma_unit *unit; /* NULL: it has never been set */
 	enum ma_kind kind;
-	char want[128]; /* "": delete */
-	char done[128]; /* what Pacemaker has, if valid */
-	char sent[128]; /* by the job under way */
-	bool valid, running, wanted;
-	unsigned failures;
+	char want[MA_VALUE_MAX]; /* "": delete */
+	char sent[MA_VALUE_MAX]; /* by the last command */
+	uint64_t due_ns;	 /* of the next command; 0: none */
+	unsigned retry_ms;
+	bool running;
+	bool is_new;	/* the attribute manager may not have it */
+	bool unwritten; /* the CIB may not have it */
+};
+
+struct ma_attrd {
+	unsigned commands; /* that run */
+	bool failing;
+	qb_loop_timer_handle timer;
+};
+
+struct ma_display {
+	uint64_t latest_ns; /* for what waits for Pacemaker's rest; 0: nothing does */
+	bool stirred;	    /* by a score, since the last look */
+	unsigned turn;	    /* of the node that is taken for the DC */
 	qb_loop_timer_handle timer;
 };
 
@@ -183,8 +198,9 @@ struct ma_unit {
 	bool has_status, has_peer_status;
 	struct vw_status status;
 	struct vt_kv peer_status;
-	struct ma_published score, attribute, progress, lag;
-	struct vt_progress progress_shown; /* what progress.want says, and since when */
+	struct ma_published published[MA_KINDS];
+	bool score_held;		   /* a higher one waits for Pacemaker's rest */
+	struct vt_progress progress_shown; /* what MA_PROGRESS says, and since when */
 	uint64_t progress_ns;
 	bool fresh;	  /* we have started its worker, and it has had no score since */
 	uint64_t held_ns; /* since when its first score waits; 0: it does not */
@@ -378,6 +394,8 @@ struct ma_master {
 	enum ma_touch pending_touch;
 	qb_loop_timer_handle pending_timer;
 
+	struct ma_attrd attrd;
+	struct ma_display display;
 	struct ma_stall stall;
 	struct ma_missing missing[VT_NODES_MAX]; /* by place in nodes */
 	struct ma_survivor survivor;
@@ -489,7 +507,17 @@ bool ma_order_holds(struct ma_unit *unit);
 
 /* publish.c */
 void ma_publish(struct ma_unit *unit);
-void ma_publish_all(struct ma_master *m); /* Pacemaker is back: it may have forgotten */
+void ma_publish_all(struct ma_master *m);  /* Pacemaker is back: it may have forgotten */
+void ma_publish_held(struct ma_master *m); /* it is at rest, or the membership has changed */
+
+/* attrd.c */
+void ma_attrd_set(struct ma_unit *unit, enum ma_kind kind, const char *value); /* "": delete */
+void ma_attrd_repeat(struct ma_published *p);
+const char *ma_attrd_name(const struct ma_published *p, char out[MA_ATTRIBUTE_MAX]);
+
+/* display.c */
+void ma_display_follow(struct ma_published *p);	 /* the attribute manager has taken a new value */
+void ma_display_await_rest(struct ma_master *m); /* ma_publish_held is called then */
 
 /* pending.c */
 void ma_pending_start(struct ma_master *m);

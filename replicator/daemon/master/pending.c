@@ -12,8 +12,7 @@
 #include <errno.h>
 #include <stdio.h>
 
-#define CIBADMIN "/usr/sbin/cibadmin"
-#define ATTRD_UPDATER "/usr/sbin/attrd_updater"
+#include "pacemaker/tools.h"
 
 static void look_again(struct ma_master *m);
 

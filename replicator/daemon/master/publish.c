@@ -2,132 +2,19 @@
 /*
  * What Pacemaker and its users see of a unit: the promotion score of the resource and the node
  * attributes vmtwin-UNIT (its state), while this host is resynchronised vmtwin.resync-UNIT, and
- * while the other one is behind (mode async) vmtwin.lag-UNIT. Pacemaker has no public interface for
- * these but its commands. One command of each at a time; what changed meanwhile is sent after it,
- * the newest value only.
+ * while the other one is behind (mode async) vmtwin.lag-UNIT.
  */
 #include "daemon/master/ready.h"
 
-#include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
-#define CRM_ATTRIBUTE "/usr/sbin/crm_attribute"
-#define ATTRD_UPDATER "/usr/sbin/attrd_updater"
-
-static void kick(struct ma_published *p);
-
-/* Pacemaker's answer may be lost with Pacemaker: what was written is written again now and then. */
-static unsigned next_ms(const struct ma_published *p)
-{
-	unsigned ms = MA_PUBLISH_RETRY_MS;
-	if (p->failures == 0)
-		return MA_PUBLISH_REFRESH_MS;
-	for (unsigned i = 1; i < p->failures && ms < MA_PUBLISH_REFRESH_MS; i++)
-		ms *= 2;
-	return ms < MA_PUBLISH_REFRESH_MS ? ms : MA_PUBLISH_REFRESH_MS;
-}
-
-static void on_due(void *data)
-{
-	struct ma_published *p = data;
-	p->timer = 0;
-	p->valid = false;
-	kick(p);
-}
-
-static void ended(struct ma_published *p, int result)
-{
-	struct ma_unit *unit = p->unit;
-	const char *what = p->kind == MA_SCORE ? "promotion score" : "node attribute";
-	p->running = false;
-	if (result == 0) {
-		if (p->failures > 0)
-			vt_log(VT_INFO, unit->name, "Pacemaker takes values again");
-		p->failures = 0;
-		p->valid = true;
-		memcpy(p->done, p->sent, sizeof p->done);
-		vt_log(VT_DEBUG, unit->name, "%s is now '%s'", what, p->done);
-	} else {
-		if (p->failures == 0)
-			vt_log(VT_WARN, unit->name,
-			       "the %s '%s' can't be given to Pacemaker (%s, result %d): trying "
-			       "again",
-			       what, p->sent, p->kind == MA_SCORE ? CRM_ATTRIBUTE : ATTRD_UPDATER,
-			       result);
-		p->failures++;
-		p->valid = false;
-	}
-	if (p->valid && strcmp(p->want, p->done) != 0) {
-		kick(p);
-		return;
-	}
-	if (p->valid && (unit->state == MA_DOWN || (p->kind >= MA_PROGRESS && !p->want[0])))
-		return; /* nothing runs here: nothing to keep fresh */
-	ma_timer(unit->m, &p->timer, next_ms(p), p, on_due);
-}
-
-static void on_done(struct ma_master *m, void *arg, int result)
-{
-	(void)m;
-	ended(arg, result);
-}
-
-static int run_score(struct ma_published *p)
-{
-	struct ma_unit *unit = p->unit;
-	char promotion[sizeof unit->rsc + 16], value[sizeof p->sent + 16];
-	snprintf(promotion, sizeof promotion, "--promotion=%s", unit->rsc);
-	snprintf(value, sizeof value, "--update=%s", p->sent);
-	const char *argv[] = {CRM_ATTRIBUTE,
-			      "--quiet",
-			      promotion,
-			      "--lifetime=reboot",
-			      "--node",
-			      unit->m->self_name,
-			      p->sent[0] ? value : "--delete",
-			      NULL};
-	return ma_job_start(unit->m, (char *const *)(uintptr_t)argv, MA_PUBLISH_TIMEOUT_MS, on_done,
-			    p);
-}
-
-static int run_attribute(struct ma_published *p)
-{
-	static const char *const topic[MA_KINDS] =
-	    {[MA_STATE] = "", [MA_PROGRESS] = ".resync", [MA_LAG] = ".lag"};
-	struct ma_unit *unit = p->unit;
-	char name[VT_UNIT_NAME_MAX + 24], value[sizeof p->sent + 16];
-	snprintf(name, sizeof name, "--name=vmtwin%s-%s", topic[p->kind], unit->name);
-	snprintf(value, sizeof value, "--update=%s", p->sent);
-	const char *argv[] = {ATTRD_UPDATER,	  name, p->sent[0] ? value : "--delete", "--node",
-			      unit->m->self_name, NULL};
-	return ma_job_start(unit->m, (char *const *)(uintptr_t)argv, MA_PUBLISH_TIMEOUT_MS, on_done,
-			    p);
-}
-
-static void kick(struct ma_published *p)
-{
-	struct ma_unit *unit = p->unit;
-	if (!p->wanted || p->running || !unit->m->self_name[0])
-		return;
-	if (p->valid && strcmp(p->want, p->done) == 0)
-		return;
-	if (p->kind == MA_SCORE && !unit->rsc[0])
-		return; /* the resource's name comes with the next start */
-	ma_timer_stop(unit->m, &p->timer);
-	memcpy(p->sent, p->want, sizeof p->sent);
-	p->running = true;
-	int rc = p->kind == MA_SCORE ? run_score(p) : run_attribute(p);
-	if (rc < 0)
-		ended(p, rc);
-}
-
-static const char *uptodate_word(const struct vt_kv *kv)
+static bool is_uptodate(const struct vt_kv *kv)
 {
 	const char *v = vt_kv_get(kv, "uptodate");
-	bool yes = v && (strcmp(v, "uptodate") == 0 || strcmp(v, "yes") == 0 ||
-			 strcmp(v, "1") == 0 || strcmp(v, "true") == 0);
-	return yes ? "uptodate" : "not uptodate";
+	return v && (strcmp(v, "uptodate") == 0 || strcmp(v, "yes") == 0 || strcmp(v, "1") == 0 ||
+		     strcmp(v, "true") == 0);
 }
 
 /* How far this host's copy is: its source, the other host, knows. */
@@ -143,77 +30,99 @@ static struct vt_progress progress_of(const struct vt_kv *source)
 }
 
 /* In steps, because Pacemaker calculates anew after each change of an attribute. */
-static void want_progress(struct ma_unit *unit, bool uptodate)
+static void publish_progress(struct ma_unit *unit)
 {
-	struct ma_published *p = &unit->progress;
+	char text[MA_VALUE_MAX];
+	bool shown = unit->published[MA_PROGRESS].want[0];
+	bool behind = unit->has_status && !is_uptodate(&unit->status.kv);
 	const struct vt_progress now =
-	    !uptodate && unit->has_peer_status ? progress_of(&unit->peer_status) : VT_PROGRESS_NONE;
+	    behind && unit->has_peer_status ? progress_of(&unit->peer_status) : VT_PROGRESS_NONE;
 	uint64_t now_ns = vt_boottime_ns();
 	if (!vt_progress_runs(&now)) {
-		p->want[0] = '\0';
+		if (shown)
+			ma_attrd_set(unit, MA_PROGRESS, "");
 		return;
 	}
-	if (p->want[0] &&
-	    !vt_progress_is_news(&now, &unit->progress_shown, now_ns - unit->progress_ns))
+	if (shown && !vt_progress_is_news(&now, &unit->progress_shown, now_ns - unit->progress_ns))
 		return;
 	unit->progress_shown = now;
 	unit->progress_ns = now_ns;
-	vt_progress_text(&now, p->want);
-	p->wanted = true; /* from then on: it is to be deleted, too */
+	vt_progress_text(&now, text);
+	ma_attrd_set(unit, MA_PROGRESS, text);
 }
 
 /* Also in steps: 1, 2, 4 s and so on. */
-static void want_lag(struct ma_unit *unit)
+static void publish_lag(struct ma_unit *unit)
 {
-	struct ma_published *p = &unit->lag;
+	char text[MA_VALUE_MAX] = "";
 	long s = unit->has_status ? vt_kv_long(&unit->status.kv, "lag_s", -1) : -1, step = 1;
 	while (2 * step <= s)
 		step *= 2;
-	p->want[0] = '\0';
 	if (s > 0)
-		snprintf(p->want, sizeof p->want, "%lds", step);
-	if (s >= 0)
-		p->wanted = true; /* an earlier vmtwind may have left one */
+		snprintf(text, sizeof text, "%lds", step);
+	/* Without a lag too: an earlier vmtwind may have left one. */
+	if (s >= 0 || unit->published[MA_LAG].want[0])
+		ma_attrd_set(unit, MA_LAG, text);
+}
+
+static void publish_state(struct ma_unit *unit)
+{
+	char text[MA_VALUE_MAX] = "STOP red";
+	if (unit->has_status) {
+		const struct vt_kv *kv = &unit->status.kv;
+		const char *state = vt_kv_get(kv, "state");
+		const char *colour = ma_ready_lacks(unit) ? "orange" : vt_kv_get(kv, "colour");
+		snprintf(text, sizeof text, "%.31s %.31s %s", state ? state : "WAIT",
+			 colour && !unit->silent ? colour : "red",
+			 is_uptodate(kv) ? "uptodate" : "not uptodate");
+	}
+	ma_attrd_set(unit, MA_STATE, text);
+}
+
+/*
+ * A promotion raises the score, which would abort the transition of a takeover once for each VM.
+ * While the other host is not in the cluster, the higher score decides nothing.
+ */
+static bool score_can_wait(const struct ma_unit *unit)
+{
+	const char *before = unit->published[MA_SCORE].want;
+	const char *role = vt_kv_get(&unit->status.kv, "role");
+	return before[0] && unit->status.score > strtol(before, NULL, 10) && role &&
+	       strcmp(role, "primary") == 0 && unit->peer_node &&
+	       !ma_is_member(unit->m, unit->peer_node);
+}
+
+static void publish_score(struct ma_unit *unit, bool may_hold)
+{
+	char text[MA_VALUE_MAX] = "";
+	if (unit->has_status && unit->status.score >= 0 && !ma_order_holds(unit))
+		snprintf(text, sizeof text, "%d", unit->status.score);
+	unit->score_held = may_hold && text[0] && score_can_wait(unit);
+	if (unit->score_held)
+		ma_display_await_rest(unit->m);
+	else
+		ma_attrd_set(unit, MA_SCORE, text);
 }
 
 void ma_publish(struct ma_unit *unit)
 {
-	struct ma_published *const all[MA_KINDS] = {&unit->score, &unit->attribute, &unit->progress,
-						    &unit->lag};
-	for (unsigned i = 0; i < MA_KINDS; i++) {
-		all[i]->unit = unit;
-		all[i]->kind = (enum ma_kind)i;
-	}
 	ma_ready_look(unit);
-	unit->score.want[0] = '\0';
-	unit->score.wanted = unit->attribute.wanted = true;
-	if (unit->has_status) {
-		const struct vt_kv *kv = &unit->status.kv;
-		const char *state = vt_kv_get(kv, "state"), *colour = vt_kv_get(kv, "colour");
-		if (ma_ready_lacks(unit))
-			colour = "orange";
-		if (unit->status.score >= 0 && !ma_order_holds(unit))
-			snprintf(unit->score.want, sizeof unit->score.want, "%d",
-				 unit->status.score);
-		snprintf(unit->attribute.want, sizeof unit->attribute.want, "%.31s %.31s %s",
-			 state ? state : "WAIT", colour && !unit->silent ? colour : "red",
-			 uptodate_word(kv));
-		want_progress(unit, strcmp(uptodate_word(kv), "uptodate") == 0);
-	} else {
-		snprintf(unit->attribute.want, sizeof unit->attribute.want, "STOP red");
-		want_progress(unit, true);
-	}
-	want_lag(unit);
-	for (unsigned i = 0; i < MA_KINDS; i++)
-		kick(all[i]);
+	publish_score(unit, true);
+	publish_state(unit);
+	publish_progress(unit);
+	publish_lag(unit);
+}
+
+void ma_publish_held(struct ma_master *m)
+{
+	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
+		if (unit->score_held)
+			publish_score(unit, false);
 }
 
 void ma_publish_all(struct ma_master *m)
 {
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next) {
-		unit->score.valid = unit->attribute.valid = unit->progress.valid = false;
-		unit->lag.valid = false;
-		if (unit->score.wanted)
-			ma_publish(unit);
-	}
+	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
+		for (unsigned kind = 0; kind < MA_KINDS; kind++)
+			ma_attrd_repeat(&unit->published[kind]);
 }

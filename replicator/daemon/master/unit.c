@@ -297,12 +297,12 @@ int ma_unit_start(struct ma_unit *unit, const char *rsc, struct vt_fail *fail)
 {
 	if (rsc && *rsc && strlen(rsc) < sizeof unit->rsc && strcmp(rsc, unit->rsc) != 0) {
 		snprintf(unit->rsc, sizeof unit->rsc, "%s", rsc);
-		unit->score.valid = false;
+		ma_attrd_repeat(&unit->published[MA_SCORE]);
 		keep_rsc(unit);
 	}
 	if (unit->state != MA_DOWN)
 		return 0;
-	unit->score.valid = false; /* somebody else may have set it meanwhile */
+	ma_attrd_repeat(&unit->published[MA_SCORE]); /* somebody else may have set it meanwhile */
 	unit->trouble[0] = '\0';
 	ma_unit_load_conf(unit);
 	if (!unit->has_conf || ma_check_hosts(unit) < 0)
