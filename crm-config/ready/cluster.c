@@ -185,6 +185,13 @@ void rd_check_survival(const struct rd_cluster *c, struct vt_ready *out)
 		out->takeover_s = takeover_s(c, device);
 }
 
+/* Status says why a VM is off; one that runs here need not come. */
+bool rd_must_come(const struct rd_cluster *c, const struct vt_unitconf *u)
+{
+	const struct pacemaker_resource *vm = vm_find(c->now, u->name, u->domain);
+	return vm && !vm->disabled && strcmp(vm->node, c->self) != 0 && is_online(c->now, c->peer);
+}
+
 void rd_check_place(const struct rd_cluster *c, const struct vt_unitconf *u, struct vt_ready *out)
 {
 	char command[VT_UNIT_NAME_MAX + 32];
@@ -197,8 +204,7 @@ void rd_check_place(const struct rd_cluster *c, const struct vt_unitconf *u, str
 			      "the cluster has no resource for the VM, and does not start it");
 		return;
 	}
-	/* Status says why a VM is off; one that runs here need not come. */
-	if (vm->disabled || strcmp(vm->node, c->self) == 0 || !is_online(c->now, c->peer))
+	if (!rd_must_come(c, u))
 		return;
 	/* The forecast is made from a CIB that was read a moment before the state. */
 	const struct pacemaker_resource *earlier =

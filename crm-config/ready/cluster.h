@@ -21,7 +21,9 @@ struct rd_cluster {
 
 /* Could this host go on if the peer died? The same for all units of these two hosts. Pure. */
 void rd_check_survival(const struct rd_cluster *c, struct vt_ready *out);
-/* Would Pacemaker start the unit's VM here then? Pure. */
+/* Would the unit's VM have to start here then? If none would, `then` is not needed. Pure. */
+bool rd_must_come(const struct rd_cluster *c, const struct vt_unitconf *u);
+/* Would Pacemaker start it here? Pure. */
 void rd_check_place(const struct rd_cluster *c, const struct vt_unitconf *u, struct vt_ready *out);
 
 #endif

@@ -4,7 +4,11 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#define XXH_INLINE_ALL
+#include <xxhash.h>
+
 #include "base/conf/conffile.h"
+#include "base/os/clock.h"
 #include "base/text/xml.h"
 #include "crm-config/cib/bind.h"
 #include "crm-config/cib/read.h"
@@ -92,6 +96,23 @@ static void count_votes(const struct cf_corosync *conf, struct rd_cluster *c)
 	votequorum_finalize(handle);
 }
 
+/* It gives up before it would be killed, so that no tool is left waiting. */
+static int ask_pacemaker(const struct rd_site *site, struct work *w, struct vt_fail *fail)
+{
+	struct vt_fail why = {.code = 0};
+	uint64_t end_ns = vt_boottime_in_ms(RD_LIMIT_MS - ANSWER_MS);
+	w->cib_text = pacemaker_ask_cib(vt_ms_until(end_ns), &why);
+	w->now = w->cib_text ? pacemaker_ask(vt_ms_until(end_ns) + 1, &why) : NULL;
+	if (!w->now && why.code == PACEMAKER_LATE)
+		return vt_fail(fail, -ETIMEDOUT,
+			       "Pacemaker on %s runs, but does not answer in time", site->self);
+	if (!w->now || !w->now->coordinator)
+		return vt_fail(fail, -EHOSTDOWN, "Pacemaker on %s does not answer, or is starting",
+			       site->self);
+	pacemaker_parse_ties(w->now, w->cib_text);
+	return cf_cib_parse(&w->cib, w->cib_text, "the live CIB", fail);
+}
+
 static int find_out(const struct rd_site *site, struct work *w, struct vt_fail *fail)
 {
 	struct vt_kv reply;
@@ -101,13 +122,7 @@ static int find_out(const struct rd_site *site, struct work *w, struct vt_fail *
 				     .unit = site->unit,
 				     .units = site->units,
 				     .named = site->units};
-	w->cib_text = pacemaker_ask_cib(PACEMAKER_PATIENT_MS, NULL);
-	w->now = w->cib_text ? pacemaker_ask(PACEMAKER_PATIENT_MS, NULL) : NULL;
-	if (!w->now || !w->now->coordinator)
-		return vt_fail(fail, -EHOSTDOWN, "Pacemaker on %s does not answer, or is starting",
-			       site->self);
-	pacemaker_parse_ties(w->now, w->cib_text);
-	int rc = cf_cib_parse(&w->cib, w->cib_text, "the live CIB", fail);
+	int rc = ask_pacemaker(site, w, fail);
 	if (rc == 0)
 		rc = vt_conf_read(RD_COROSYNC_CONF, w->conf, sizeof w->conf, fail);
 	if (rc == 0)
@@ -129,8 +144,29 @@ static const char *peer_of(const struct rd_site *site, unsigned unit)
 	return vt_unitconf_peer(&site->unit[unit], site->self);
 }
 
+/* The same CIB has the same forecast, unless a rule in it asks for the time. NULL: it is unknown.
+ */
+static const struct pacemaker_view *without_peer(struct rd_site *site, const struct work *w,
+						 const char *peer)
+{
+	uint64_t signature =
+	    XXH3_64bits_withSeed(w->cib_text, strlen(w->cib_text), XXH3_64bits(peer, strlen(peer)));
+	if (signature == site->then_signature && !strstr(w->cib_text, "<date_expression"))
+		return &site->then;
+	site->then_signature = 0;
+	struct forecast *plan =
+	    forecast_make(w->cib_text, w->now,
+			  &(struct forecast_event){.host = site->self, .failed = peer}, NULL);
+	if (!plan)
+		return NULL;
+	site->then = plan->then;
+	site->then_signature = signature;
+	free(plan);
+	return &site->then;
+}
+
 /* All units that have this peer, from the first of them on. */
-static void judge_pair(const struct rd_site *site, const struct work *w, unsigned first,
+static void judge_pair(struct rd_site *site, const struct work *w, unsigned first,
 		       struct vt_ready *out)
 {
 	const char *witness = daemon_word(&w->status, "witness");
@@ -147,10 +183,10 @@ static void judge_pair(const struct rd_site *site, const struct work *w, unsigne
 	    .twin_trouble = w->twin.text,
 	    .twin_ms = w->twin_ms,
 	};
-	struct forecast *plan =
-	    forecast_make(w->cib_text, w->now,
-			  &(struct forecast_event){.host = c.self, .failed = c.peer}, NULL);
-	c.then = plan ? &plan->then : NULL;
+	bool needed = false;
+	for (unsigned i = first; i < site->units; i++)
+		needed = needed || rd_must_come(&c, &site->unit[i]);
+	c.then = needed ? without_peer(site, w, c.peer) : NULL;
 	count_votes(&w->corosync, &c);
 	rd_check_survival(&c, &survival);
 	for (unsigned i = first; i < site->units; i++) {
@@ -159,7 +195,6 @@ static void judge_pair(const struct rd_site *site, const struct work *w, unsigne
 		out[i] = survival;
 		rd_check_place(&c, &site->unit[i], &out[i]);
 	}
-	free(plan);
 }
 
 bool rd_judge_cluster(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail)

@@ -3,7 +3,8 @@
  * vmtwin-ready: judges for each unit whether this host could run its VM (base/report/ready.h), with
  * the code of `vmtwin-config check`, and tells vmtwind. It changes nothing.
  *
- *   main.c     when to judge; each part runs in a child, because libvirt or a disk may hang
+ *   main.c     what has changed; each part runs in a child, because libvirt or a disk may hang
+ *   pace.c     when to judge
  *   host.c     the part that looks at the VM's definition and at this host
  *   gather_cluster.c, cluster.c  the part that looks at fencing, quorum, and where Pacemaker would
  *              start the VM
@@ -13,8 +14,10 @@
 
 #include "base/report/ready.h"
 #include "base/conf/unitconf.h"
+#include "pacemaker/view.h"
 
 #define RD_COROSYNC_CONF "/etc/corosync/corosync.conf"
+#define RD_LIMIT_MS 30000 /* of one part; then it is killed */
 
 /* What the parts judge, and what they find out beside their verdicts. Shared with the children. */
 struct rd_site {
@@ -28,10 +31,13 @@ struct rd_site {
 		bool disabled;		  /* it will not come, and needs no memory */
 		bool migrates;		  /* Pacemaker may move it live */
 	} resource[VT_UNITS_MAX];
+	/* The last forecast, and the hash of what it was made from; 0: there is none. */
+	struct pacemaker_view then;
+	uint64_t then_signature;
 };
 
 /* Each part fills a verdict for each unit. False: it could not find out, and fail says why;
- * -EHOSTDOWN: libvirt or Pacemaker does not answer. */
+ * -EHOSTDOWN: libvirt or Pacemaker does not run; -ETIMEDOUT: it is late. */
 bool rd_judge_host(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail);
 bool rd_judge_cluster(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail);
 

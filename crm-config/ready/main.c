@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * When readiness is judged: when a file changes that a part depends on, when vmtwind asks, every
- * few seconds while something is wrong, and every minute. Files are polled, because most of the
- * directories come and go, and a hundred calls of stat a second cost less than the code to follow
- * them.
+ * Follows what each part of readiness depends on, and has it judged when pace.c says so. Files are
+ * polled, because most of the directories come and go, and a hundred calls of stat a second cost
+ * less than the code to follow them.
  *
- * vmtwind sends: round (a number), host, and users (1: look who else uses the units' files). It
- * gets a packet for each unit after each round, and at least every minute: round, unit, users, file
- * (its digest), and the keys of base/report/ready.h.
+ * vmtwind sends: round (a number), host, and users (1: a command waits, and wants to know who else
+ * uses the units' files). It gets a packet for each unit after each round, and at least every
+ * minute: round, unit, users, file (its digest), and the keys of base/report/ready.h.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -18,6 +17,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/param.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
@@ -34,17 +34,10 @@
 #include "base/os/spawn.h"
 #include "crm-config/ready/judge.h"
 #include "crm-config/ready/lacks.h"
+#include "crm-config/ready/pace.h"
 #include "unit/tree.h"
 
 #define POLL_MS 1000
-#define WELL_MS 60000
-#define WRONG_MS 3000
-#define LIMIT_MS 30000 /* of one part */
-/* A part that can't find out keeps its last verdict so long: libvirtd may be restarting. */
-#define PATIENCE_MS 5000
-/* What keeps changing, or stays wrong, is judged at most one part in so many of the time. */
-#define REST_FACTOR 5
-#define REST_MAX_MS 5000
 
 enum { CLUSTER, HOST, PARTS }; /* in this order: the host needs rd_site.resource */
 
@@ -57,9 +50,12 @@ struct answer {
 struct part {
 	bool (*judge)(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail);
 	uint64_t (*sign)(const struct rd_site *site); /* changes when it has to be judged again */
-	const char *who, *command;		      /* if it does not answer */
+	const char *who;
+	const char *if_down, *if_late; /* commands */
 	enum vt_ready_cause cause;
-	uint64_t signature, due_ns, rest_ns, failing_ns;
+	uint64_t signature;
+	struct rd_pace pace;
+	long round; /* that the verdicts are from */
 	struct vt_ready verdict[VT_UNITS_MAX];
 };
 
@@ -88,7 +84,7 @@ static void send_verdict(const struct judge *j, const char *unit, const struct v
 {
 	struct vt_kv kv;
 	vt_kv_init(&kv);
-	vt_kv_add(&kv, "round", "%ld", j->round);
+	vt_kv_add(&kv, "round", "%ld", MIN(j->part[CLUSTER].round, j->part[HOST].round));
 	vt_kv_add(&kv, "unit", "%s", unit);
 	if (users)
 		vt_kv_add(&kv, "users", "%s", users);
@@ -143,10 +139,18 @@ static uint64_t sign_host(const struct rd_site *site)
 	return sum;
 }
 
-static void make_due(struct judge *j)
+static uint64_t now_ms(void)
 {
-	for (struct part *p = j->part; p < j->part + PARTS; p++)
-		p->due_ns = p->rest_ns = 0;
+	return vt_boottime_ns() / VT_NS_PER_MS;
+}
+
+static void note_change(struct judge *j)
+{
+	for (struct part *p = j->part; p < j->part + PARTS; p++) {
+		rd_pace_changed(&p->pace, now_ms());
+		if (j->users)
+			rd_pace_hurry(&p->pace);
+	}
 }
 
 /* Its number, or -1. */
@@ -168,6 +172,22 @@ static void tell_gone(const struct judge *j, const char *unit)
 	send_verdict(j, unit, &gone, NULL);
 }
 
+/* What is known of a unit follows it to its new number. */
+static void renumber(struct judge *j, const struct rd_site *old)
+{
+	static struct part before[PARTS]; /* large */
+	memcpy(before, j->part, sizeof before);
+	for (unsigned i = 0; i < j->site->units; i++) {
+		int was = find_unit(old, j->site->unit[i].name);
+		j->site->resource[i] =
+		    was < 0 ? (struct rd_resource){.disabled = false} : old->resource[was];
+		for (unsigned p = 0; p < PARTS; p++)
+			j->part[p].verdict[i] = was < 0
+						    ? (struct vt_ready){.state = VT_READY_UNTOLD}
+						    : before[p].verdict[was];
+	}
+}
+
 /* A unit runs on while its file has a typing error: then the last good one counts. */
 static void read_units(struct judge *j, char **names, int count)
 {
@@ -175,6 +195,7 @@ static void read_units(struct judge *j, char **names, int count)
 	if (!old)
 		exit(1);
 	memcpy(old->unit, site->unit, site->units * sizeof *site->unit);
+	memcpy(old->resource, site->resource, site->units * sizeof *site->resource);
 	old->units = site->units;
 	site->units = 0;
 	for (int i = 0; i < count && site->units < VT_UNITS_MAX; i++) {
@@ -183,16 +204,14 @@ static void read_units(struct judge *j, char **names, int count)
 		bool read = vt_unitconf_load(u, j->unit_dir, names[i], NULL) == 0;
 		if (!read && before >= 0)
 			*u = old->unit[before];
-		site->resource[site->units] = (struct rd_resource){.disabled = false};
 		site->units += (read || before >= 0) && !u->drbd;
 	}
 	for (unsigned i = 0; i < old->units; i++)
 		if (find_unit(site, old->unit[i].name) < 0)
 			tell_gone(j, old->unit[i].name);
+	renumber(j, old);
 	free(old);
-	for (struct part *p = j->part; p < j->part + PARTS; p++)
-		p->verdict[0].state = VT_READY_UNTOLD; /* they are of other units now */
-	make_due(j);
+	note_change(j);
 }
 
 static void follow_units(struct judge *j)
@@ -216,7 +235,7 @@ static void follow_units(struct judge *j)
 /* One that hangs in the kernel is not waited for, and keeps its own copy of the answer. */
 static void ask_child(const struct judge *j, const struct part *p, struct answer *a)
 {
-	vt_fail(&a->fail, -EHOSTDOWN, "%s on %s does not answer in time", p->who, j->site->self);
+	vt_fail(&a->fail, -ETIMEDOUT, "%s on %s does not answer in time", p->who, j->site->self);
 	pid_t pid = fork();
 	if (pid == 0) {
 		prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -227,7 +246,7 @@ static void ask_child(const struct judge *j, const struct part *p, struct answer
 		_exit(0);
 	}
 	struct pollfd end = {.fd = pid > 0 ? vt_pidfd_open(pid) : -1, .events = POLLIN};
-	if (pid > 0 && poll(&end, 1, LIMIT_MS) != 1)
+	if (pid > 0 && poll(&end, 1, RD_LIMIT_MS) != 1)
 		kill(pid, SIGKILL);
 	if (end.fd >= 0)
 		close(end.fd);
@@ -235,42 +254,46 @@ static void ask_child(const struct judge *j, const struct part *p, struct answer
 		;
 }
 
-/* True: all is well. */
-static bool take_answer(struct part *p, unsigned units, const struct answer *a)
+static enum rd_outcome outcome_of(const struct answer *a, unsigned units)
 {
-	uint64_t now = vt_boottime_ns();
-	const char *command = a->fail.code == -EHOSTDOWN ? p->command : "vmtwin check";
-	bool well = a->done;
-	p->failing_ns = a->done ? 0 : p->failing_ns ? p->failing_ns : now;
-	if (!a->done && p->verdict[0].state != VT_READY_UNTOLD &&
-	    now - p->failing_ns < PATIENCE_MS * VT_NS_PER_MS)
-		return false;
-	for (unsigned i = 0; i < units; i++) {
-		p->verdict[i] =
-		    a->done ? a->verdict[i] : (struct vt_ready){.state = VT_READY_UNTOLD};
-		vt_ready_note(&p->verdict[i], a->done ? VT_READY_YES : VT_READY_DOUBT, p->cause,
-			      a->done ? "" : command, "%s", a->done ? "" : a->fail.text);
-		well = well && p->verdict[i].state == VT_READY_YES;
-	}
-	return well;
+	if (!a->done)
+		return a->fail.code == -ETIMEDOUT ? RD_LATE : RD_FAILED;
+	for (unsigned i = 0; i < units; i++)
+		if (a->verdict[i].state > VT_READY_YES)
+			return RD_WRONG;
+	return RD_WELL;
+}
+
+static void take_answer(struct part *p, unsigned unit, const struct answer *a)
+{
+	struct vt_ready *verdict = &p->verdict[unit];
+	const char *command = a->fail.code == -EHOSTDOWN   ? p->if_down
+			      : a->fail.code == -ETIMEDOUT ? p->if_late
+							   : "vmtwin check";
+	*verdict = a->done ? a->verdict[unit] : (struct vt_ready){.state = VT_READY_UNTOLD};
+	vt_ready_note(verdict, a->done ? VT_READY_YES : VT_READY_DOUBT, p->cause,
+		      a->done ? "" : command, "%s", a->done ? "" : a->fail.text);
 }
 
 /* True: it was due. */
 static bool run_part(struct judge *j, struct part *p)
 {
-	uint64_t signature = p->sign(j->site), begun = vt_boottime_ns();
-	if (begun < p->rest_ns || (signature == p->signature && begun < p->due_ns))
+	uint64_t signature = p->sign(j->site), begun_ms = now_ms();
+	if (signature != p->signature)
+		rd_pace_changed(&p->pace, begun_ms);
+	p->signature = signature;
+	if (!rd_pace_is_due(&p->pace, begun_ms))
 		return false;
 	struct answer *a =
 	    mmap(NULL, sizeof *a, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 	if (a == MAP_FAILED)
 		exit(1);
 	ask_child(j, p, a);
-	bool well = take_answer(p, j->site->units, a);
-	uint64_t now = vt_boottime_ns(), rest = (now - begun) * (REST_FACTOR - 1);
-	p->signature = signature;
-	p->due_ns = vt_boottime_in_ms(well ? WELL_MS : WRONG_MS);
-	p->rest_ns = now + (rest < REST_MAX_MS * VT_NS_PER_MS ? rest : REST_MAX_MS * VT_NS_PER_MS);
+	bool kept = rd_pace_judged(&p->pace, outcome_of(a, j->site->units), begun_ms, now_ms());
+	for (unsigned i = 0; i < j->site->units; i++)
+		if (!kept || p->verdict[i].state == VT_READY_UNTOLD)
+			take_answer(p, i, a);
+	p->round = j->round;
 	munmap(a, sizeof *a);
 	return true;
 }
@@ -280,6 +303,8 @@ static void tell(const struct judge *j, unsigned unit)
 	const struct vt_unitconf *u = &j->site->unit[unit];
 	struct vt_ready all = j->part[HOST].verdict[unit];
 	struct vt_fail users = {.code = 0};
+	if (all.state == VT_READY_UNTOLD || j->part[CLUSTER].verdict[unit].state == VT_READY_UNTOLD)
+		return; /* the unit is new, and a part still rests */
 	vt_ready_merge(&all, &j->part[CLUSTER].verdict[unit]);
 	if (j->users && tree_in_use_by_others(u->directory, u->domain, &users) != -EBUSY)
 		users.text[0] = '\0';
@@ -312,16 +337,18 @@ static void listen_to_master(struct judge *j)
 		snprintf(j->site->self, sizeof j->site->self, "%s", vt_kv_get(&kv, "host"));
 		j->round = vt_kv_long(&kv, "round", 0);
 		j->users = j->users || vt_kv_long(&kv, "users", 0) == 1;
-		make_due(j);
+		note_change(j);
 	}
 }
 
 int main(int argc, char **argv)
 {
-	struct judge j = {.part = {[CLUSTER] = {rd_judge_cluster, sign_cluster, "the cluster",
-						"pcs cluster start", VT_READY_CLUSTER},
-				   [HOST] = {rd_judge_host, sign_host, "libvirt or a disk",
-					     "systemctl restart libvirtd", VT_READY_HOST}}};
+	struct judge j = {
+	    .part = {[CLUSTER] = {rd_judge_cluster, sign_cluster, "the cluster",
+				  "pcs cluster start", "pcs status", VT_READY_CLUSTER},
+		     [HOST] = {rd_judge_host, sign_host, "libvirt or a disk",
+			       "systemctl restart libvirtd", "systemctl restart libvirtd",
+			       VT_READY_HOST}}};
 	if (argc == 6 && strcmp(argv[1], "--lacks") == 0)
 		return rd_print_lacks(argv[2], argv[3], argv[4], argv[5]);
 	if (argc != 5 || strcmp(argv[1], "--fd") != 0) {

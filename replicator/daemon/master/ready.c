@@ -16,7 +16,7 @@
 #define RESTART_MS 2000
 /* It speaks every minute, and gives each of its two parts half a minute. */
 #define SILENCE_MS 130000
-#define FIRST_MS 10000 /* for the verdict on a unit; then its lack is logged */
+#define FIRST_MS 60000 /* for the verdict on a unit; then its lack is logged */
 
 /* A request to judge now. The numbers of rounds only grow. */
 struct request {
