@@ -38,6 +38,10 @@ The KEYS FOR THE CLUSTER
 	Run *vmtwin-config apply* on one host. It first shows whether Pacemaker will restart the VM; *--dry-run* only shows that. It does not
 	write corosync.conf and vmtwind.conf.
 
+*directory*, *hosts*, *store*, *domain*, *port*
+	*vmtwin set* does not change these. They take effect when the unit starts. *pcs resource restart* _UNIT_-mirror-clone restarts it on
+	both hosts, and *shuts the VM down* for that.
+
 All other keys
 	They take effect on a host when the unit starts there. Run *vmtwin standby* and then *vmtwin unstandby*, for one host after the
 	other. The VM keeps running if it can move live. After a change of times, also run *vmtwin-config apply*, which adapts the cluster's
