@@ -152,7 +152,7 @@ tpm=tpm2/tpm2-00.permall place=/var/lib/libvirt/swtpm/7b5f0e7c-8c52-4b8e-9d5a-3f
 tpm_is() { [ "$(cat "$1/$tpm")" = "$2" ] || { head "$1/$tpm"*; return 1; }; } # DIRECTORY TEXT
 mkdir -p "$place/tpm2" && echo sealed >"$place/$tpm"
 before=$(defined)
-says "adopt: done" 0 "on two, type: vmtwin create win --directory '$pool/win' --hosts one,two --good-host one --port 7791" adopt # 7790 is that of the unit snap
+says "adopt: done" 0 "on two, type: vmtwin create win --directory $pool/win --hosts one,two --good-host one --port 7791" adopt # 7790 is that of the unit snap
 check "adopt: ... all is in the unit" adopted
 check "adopt: ... the state of its TPM too" tpm_is "$pool/.vmtwin/win/data/tpm" sealed
 check "adopt: ... as it said" grep -q "copied: $place" <<<"$output"

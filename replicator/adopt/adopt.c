@@ -9,7 +9,9 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
-#include "base/paths.h"
+#include "base/os/dir.h"
+#include "base/text/shell.h"
+#include "base/unit_paths.h"
 #include "base/os/replace.h"
 #include "adopt/plan.h"
 #include "unit/apparmor.h"
@@ -19,30 +21,10 @@
 
 #define URI "qemu:///system"
 #define PORT_FIRST 7790
-
-struct args {
-	const char *domain, *unit, *directory, *port, *host, *unit_dir;
-	const char *plan_into; /* for vmtwin protect */
-	char hosts[2 * VT_HOST_NAME_MAX + 8];
-	bool dry_run;
-};
-
-static void read_args(const struct vt_call *call, struct args *a)
-{
-	a->dry_run = vt_given(call, "dry-run");
-	a->directory = vt_value(call, "directory", NULL);
-	const char *hosts = vt_value(call, "hosts", "");
-	a->unit = vt_value(call, "unit", NULL);
-	a->port = vt_value(call, "port", NULL);
-	a->host = vt_value(call, "host", NULL);
-	a->unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
-	a->plan_into = vt_value(call, "plan-into", NULL);
-	a->dry_run |= a->plan_into != NULL;
-	snprintf(a->hosts, sizeof a->hosts, "%s", hosts);
-}
+#define PORTS 1024 /* more than a host has units */
 
 /* The two nodes of the cluster, if it has two. */
-static int find_hosts(struct args *a, struct vt_fail *fail)
+static int find_hosts(struct adopt_wish *a, struct vt_fail *fail)
 {
 	struct pacemaker_view *view =
 	    a->hosts[0] ? NULL : pacemaker_ask(PACEMAKER_PATIENT_MS, NULL);
@@ -59,9 +41,29 @@ static int find_hosts(struct args *a, struct vt_fail *fail)
 				     "'crm_node -l' lists");
 }
 
-static int build_conf(struct adopt *a, const struct args *g, const char *directory,
-		      const char *port, struct vt_fail *fail)
+/* The first one that no unit has. */
+static unsigned free_port(const char *unit_dir)
 {
+	bool used[PORTS] = {false};
+	struct vt_unitconf conf;
+	char **names = NULL;
+	int count = vt_unit_files(unit_dir, &names);
+	for (int i = 0; i < count; i++)
+		if (vt_unitconf_load(&conf, unit_dir, names[i], NULL) == 0 &&
+		    conf.port >= PORT_FIRST && conf.port < PORT_FIRST + PORTS)
+			used[conf.port - PORT_FIRST] = true;
+	if (count >= 0)
+		vt_unit_files_free(names, count);
+	unsigned first = 0;
+	while (first < PORTS && used[first])
+		first++;
+	return PORT_FIRST + first;
+}
+
+int adopt_settings(struct vt_unitconf *conf, const struct adopt_wish *wish, const char *directory,
+		   struct vt_fail *fail)
+{
+	char port[16];
 	struct vt_unitconf_value values[5];
 	struct vt_unitconf site;
 	size_t n = 0;
@@ -71,28 +73,21 @@ static int build_conf(struct adopt *a, const struct args *g, const char *directo
 	if (rc == 0 && site.fast)
 		values[n++] = (struct vt_unitconf_value){"timing", "fast"};
 	values[n++] = (struct vt_unitconf_value){"directory", directory};
-	values[n++] = (struct vt_unitconf_value){"hosts", g->hosts};
-	if (strcmp(g->domain, g->unit) != 0)
-		values[n++] = (struct vt_unitconf_value){"domain", g->domain};
-	values[n++] = (struct vt_unitconf_value){"port", port};
-	return vt_unitconf_build(&a->job.conf, g->unit, values, n, "options", fail);
+	values[n++] = (struct vt_unitconf_value){"hosts", wish->hosts};
+	if (strcmp(wish->domain, wish->unit) != 0)
+		values[n++] = (struct vt_unitconf_value){"domain", wish->domain};
+	snprintf(port, sizeof port, "%u", free_port(wish->unit_dir));
+	values[n++] = (struct vt_unitconf_value){"port", wish->port ? wish->port : port};
+	return vt_unitconf_build(conf, wish->unit, values, n, "options", fail);
 }
 
-/* The unit's settings; without --port the first one that no unit here has. */
-static int fill_conf(struct adopt *a, const struct args *g, struct vt_fail *fail)
+static int fill_conf(struct adopt *a, const struct adopt_wish *wish, struct vt_fail *fail)
 {
-	char directory[VT_PATH_MAX], port[16];
-	int rc = ad_plan_directory(a, g->directory, g->unit, directory, fail);
-	for (unsigned i = PORT_FIRST; rc == 0; i++) {
-		snprintf(port, sizeof port, "%u", i);
-		rc = build_conf(a, g, directory, g->port ? g->port : port, fail);
-		if (rc == 0)
-			rc = create_check_others(&a->job, fail);
-		if (g->port || rc != -EADDRINUSE)
-			break;
-		rc = 0;
-	}
-	return rc;
+	char directory[VT_PATH_MAX];
+	int rc = ad_plan_directory(a, wish->directory, wish->unit, directory, fail);
+	if (rc == 0)
+		rc = adopt_settings(&a->job.conf, wish, directory, fail);
+	return rc == 0 ? create_check_others(&a->job, fail) : rc;
 }
 
 static int fill_host(struct adopt *a, const char *host, struct vt_fail *fail)
@@ -120,26 +115,25 @@ static void print_next(const struct adopt *a, bool recovered)
 		printf("  note: AppArmor may keep libvirt from reading this VM's snapshots: %s\n",
 		       why.text);
 	printf("  next: vmtwin protect %s\n", c->name);
-	printf("  or by hand: on %s, type: vmtwin create %s --directory '%s' --hosts %s,%s "
-	       "--good-host %s "
-	       "--port %u",
-	       other, c->name, c->directory, c->hosts[0], c->hosts[1], a->job.host, c->port);
+	printf("  or by hand: on %s, type: %s", other,
+	       VT_SHELL("vmtwin create %s --directory %s --hosts %s,%s --good-host %s --port %u",
+			c->name, c->directory, c->hosts[0], c->hosts[1], a->job.host, c->port));
 	if (strcmp(c->domain, c->name) != 0)
-		printf(" --domain '%s'", c->domain);
+		fputs(VT_SHELL(" --domain %s", c->domain), stdout);
 	printf("\n  then, on either host: vmtwin-config apply\n");
 }
 
 /* The unit is there: was its adoption interrupted? */
-static int go_on(struct adopt *a, const struct args *g, const char *host, struct vt_fail *fail)
+static int go_on(struct adopt *a, const struct adopt_wish *wish, struct vt_fail *fail)
 {
-	int rc = vt_unitconf_load(&a->job.conf, a->job.unit_dir, g->unit, fail);
+	int rc = vt_unitconf_load(&a->job.conf, a->job.unit_dir, wish->unit, fail);
 	if (rc < 0)
 		return rc;
 	if (ad_plan_paths(a) < 0 || access(a->list, F_OK) != 0)
 		return vt_fail(fail, -EEXIST,
 			       "unit '%s' already exists on this host; to see it: vmtwin status %s",
-			       g->unit, g->unit);
-	if (g->dry_run)
+			       wish->unit, wish->unit);
+	if (wish->dry_run)
 		return vt_fail(fail, -EINPROGRESS,
 			       "the adoption was interrupted; to finish it, run the same command "
 			       "without --dry-run");
@@ -147,7 +141,7 @@ static int go_on(struct adopt *a, const struct args *g, const char *host, struct
 	struct metafile lock = {.fd = {-1, -1}, .lock_fd = -1};
 	struct vc_durable standing;
 	int damaged;
-	rc = fill_host(a, host, fail);
+	rc = fill_host(a, wish->host, fail);
 	if (rc == 0)
 		rc = metafile_open(&lock, a->job.meta, &standing, &damaged, fail);
 	if (rc == 0)
@@ -156,20 +150,20 @@ static int go_on(struct adopt *a, const struct args *g, const char *host, struct
 	return rc;
 }
 
-static int begin(struct adopt *a, struct args *g, const char *host, struct vt_fail *fail)
+static int begin(struct adopt *a, struct adopt_wish *wish, struct vt_fail *fail)
 {
-	int rc = find_hosts(g, fail);
+	int rc = find_hosts(wish, fail);
 	if (rc == 0)
-		rc = fill_conf(a, g, fail);
+		rc = fill_conf(a, wish, fail);
 	if (rc == 0)
-		rc = fill_host(a, host, fail);
+		rc = fill_host(a, wish->host, fail);
 	if (rc == 0 && ad_plan_paths(a) < 0)
 		rc = vt_fail(fail, -ENAMETOOLONG, "the path %s is too long", a->job.conf.directory);
-	if (rc == 0 && g->dry_run && !g->plan_into && access(a->list, F_OK) == 0)
+	if (rc == 0 && wish->dry_run && !wish->plan_into && access(a->list, F_OK) == 0)
 		rc = vt_fail(fail, -EINPROGRESS,
 			     "an earlier run was interrupted; the same command without --dry-run "
 			     "undoes it and starts again");
-	if (rc == 0 && !g->dry_run)
+	if (rc == 0 && !wish->dry_run)
 		rc = ad_recover(a, fail);
 	return rc == 0 ? ad_plan(a, fail) : rc;
 }
@@ -187,58 +181,66 @@ static int save_plan(const struct adopt *a, const char *directory, struct vt_fai
 }
 
 /* 0: adopted, or the plan is printed. */
-static int adopt(struct adopt *a, struct args *g, const char *host, struct vt_fail *fail)
+static int adopt(struct adopt *a, struct adopt_wish *wish, struct vt_fail *fail)
 {
-	char file[DIR_PATH_MAX + VT_UNIT_NAME_MAX];
-	snprintf(file, sizeof file, "%s/%s.conf", a->job.unit_dir, g->unit);
-	int lock = g->dry_run ? -1 : create_lock(&a->job, fail);
-	if (lock < 0 && !g->dry_run)
+	int lock = wish->dry_run ? -1 : create_lock(&a->job, fail);
+	if (lock < 0 && !wish->dry_run)
 		return lock;
-	int rc = ad_vm_open(&a->vm, URI, g->domain, fail);
-	bool exists = access(file, F_OK) == 0;
+	int rc = ad_vm_open(&a->vm, URI, wish->domain, fail);
+	bool exists = access(VT_UNIT_FILE(wish->unit_dir, wish->unit), F_OK) == 0;
 	if (rc == 0)
-		rc = exists ? go_on(a, g, host, fail) : begin(a, g, host, fail);
+		rc = exists ? go_on(a, wish, fail) : begin(a, wish, fail);
 	if (rc == 0)
 		ad_plan_print(a);
-	if (rc == 0 && g->plan_into)
-		rc = save_plan(a, g->plan_into, fail);
-	else if (rc == 0 && g->dry_run)
+	if (rc == 0 && wish->plan_into)
+		rc = save_plan(a, wish->plan_into, fail);
+	else if (rc == 0 && wish->dry_run)
 		printf("nothing was changed (--dry-run)\n");
 	else if (rc == 0)
 		rc = ad_make(a, fail);
-	if (rc >= 0 && !g->dry_run)
+	if (rc >= 0 && !wish->dry_run)
 		print_next(a, exists);
 	if (lock >= 0)
 		close(lock);
 	return rc;
 }
 
-int adopt_command(const struct vt_call *call)
+int adopt_vm(struct adopt_wish *wish, struct vt_fail *fail)
 {
-	struct args g = {0};
-	struct vt_fail fail = {0};
-	struct utsname names;
-	read_args(call, &g);
-	g.domain = call->argument[0];
-	if (!g.unit)
-		g.unit = g.domain;
-	if (!vt_unit_name_ok(g.unit))
-		return vt_command_error(call->cmd, EX_BAD_USAGE,
-					"'%s' can't be a unit's name (small letters, digits, '.', "
-					"'_', '-'); name it with --unit; nothing was changed",
-					g.unit);
 	struct adopt *a = calloc(1, sizeof *a);
 	if (!a)
-		return vt_command_error(call->cmd, EX_FAILED, "out of memory");
-	a->job = (struct create_job){.unit_dir = g.unit_dir, .good = true, .adopting = true};
-	a->vm.only_planned = g.plan_into != NULL;
-	uname(&names);
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	a->job = (struct create_job){.unit_dir = wish->unit_dir, .good = true, .adopting = true};
+	a->vm.only_planned = wish->plan_into != NULL;
+	wish->dry_run |= a->vm.only_planned;
 	umask(0022);
-	int rc = adopt(a, &g, g.host ? g.host : names.nodename, &fail);
+	int rc = adopt(a, wish, fail);
 	ad_plan_free(a);
 	free(a);
-	return rc < 0 ? vt_command_error(call->cmd, EX_FAILED, "%s: %s", g.domain, fail.text)
-		      : EX_DONE;
+	return rc;
+}
+
+int adopt_command(const struct vt_call *call)
+{
+	struct vt_fail fail = {0};
+	struct utsname names;
+	uname(&names);
+	struct adopt_wish wish = {.domain = call->argument[0],
+				  .unit = vt_value(call, "unit", call->argument[0]),
+				  .directory = vt_value(call, "directory", NULL),
+				  .port = vt_value(call, "port", NULL),
+				  .host = vt_value(call, "host", names.nodename),
+				  .unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR),
+				  .plan_into = vt_value(call, "plan-into", NULL),
+				  .dry_run = vt_given(call, "dry-run")};
+	snprintf(wish.hosts, sizeof wish.hosts, "%s", vt_value(call, "hosts", ""));
+	if (!vt_unit_name_ok(wish.unit))
+		return vt_error(EX_BAD_USAGE,
+				"'%s' can't be a unit's name (small letters, digits, '.', '_', "
+				"'-'); name it with --unit; nothing was changed",
+				wish.unit);
+	return adopt_vm(&wish, &fail) < 0 ? vt_error(EX_FAILED, "%s: %s", wish.domain, fail.text)
+					  : EX_DONE;
 }
 
 const char adopt_help[] =

@@ -108,6 +108,18 @@ int ad_make(struct adopt *a, struct vt_fail *fail);
  * now. */
 int ad_recover(struct adopt *a, struct vt_fail *fail);
 
-struct vt_command;
+/* ---- all of it ---- */
+
+/* The options of vmtwin adopt. Only directory, port and plan_into may be NULL. */
+struct adopt_wish {
+	const char *domain, *unit, *directory, *port, *host, *unit_dir, *plan_into;
+	char hosts[2 * VT_HOST_NAME_MAX + 8];
+	bool dry_run;
+};
+/* Prints the plan, and carries it out unless this is a dry run. Negative errno if it fails. */
+int adopt_vm(struct adopt_wish *wish, struct vt_fail *fail);
+/* The settings that the unit would get in that directory. */
+int adopt_settings(struct vt_unitconf *conf, const struct adopt_wish *wish, const char *directory,
+		   struct vt_fail *fail);
 
 #endif

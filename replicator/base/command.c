@@ -39,6 +39,12 @@ int vt_command_error(const struct vt_command *cmd, int code, const char *fmt, ..
 	return code;
 }
 
+bool vt_is_error_line(const char *line)
+{
+	size_t len = strlen(running->name);
+	return strncmp(line, running->name, len) == 0 && line[len] == ' ';
+}
+
 /* ---- options --------------------------------------------------------------------------------- */
 
 static int unknown_option(const struct vt_command *cmd, const char *word,

@@ -89,7 +89,9 @@ int vt_options(const struct vt_command *cmd, int argc, char **argv,
 /* Prints "PROGRAM NAME: text" and returns code. */
 int vt_command_error(const struct vt_command *cmd, int code, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
-/* The same for the command that is running. */
+/* The line begins as those do. */
+bool vt_is_error_line(const char *line);
+/* vt_command_error for the command that is running. */
 #define vt_error(...) vt_command_error(NULL, __VA_ARGS__)
 
 #endif

@@ -11,6 +11,7 @@
 
 #include "domain/outside.h"
 #include "jobs/disks.h"
+#include "jobs/rules.h"
 
 #define QCOW2_SIZE_AT 24
 #define SIZE_MAX_MIB (64ull << 20)
@@ -111,27 +112,19 @@ static void drop_unused(struct disks *d, const char *path, const char *target)
 		unlink(path);
 }
 
-/* A qcow2 image of this size to which nothing was written: its header, tables and nothing else. */
+/* A qcow2 image of this size to which nothing was written. */
 static bool is_untouched(const char *path, unsigned long long mib)
 {
-	const unsigned long long cluster = 65536, table = (mib / 512 * 8 / cluster + 1) * cluster;
 	uint64_t size = 0;
 	struct stat st;
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
 	bool untouched = fd >= 0 && fstat(fd, &st) == 0 &&
-			 (unsigned long long)st.st_size <= 3 * cluster + table &&
+			 add_disk_is_untouched((uint64_t)st.st_size, mib) &&
 			 pread(fd, &size, sizeof size, QCOW2_SIZE_AT) == sizeof size &&
 			 be64toh(size) == mib << 20;
 	if (fd >= 0)
 		close(fd);
 	return untouched;
-}
-
-static bool is_ours(const struct disks *d, const char *path)
-{
-	size_t len = strlen(d->conf.directory), name = strlen(d->conf.name);
-	return strncmp(path, d->conf.directory, len) == 0 && path[len] == '/' &&
-	       strncmp(path + len + 1, d->conf.name, name) == 0 && path[len + 1 + name] == '-';
 }
 
 /* The command may be typed again because its end was not seen. */
@@ -140,7 +133,7 @@ static const char *find_earlier(const struct disks *d)
 	const xmlNode *devices = vt_xml_child(xmlDocGetRootElement(d->defined), "devices");
 	for (const xmlNode *n = devices ? devices->children : NULL; n; n = n->next) {
 		const char *path = vt_xml_attr(vt_xml_child(n, "source"), "file");
-		if (vt_xml_is(n, "disk") && is_ours(d, path) &&
+		if (vt_xml_is(n, "disk") && add_disk_has_made(&d->conf, path) &&
 		    is_untouched(path, size_mib(d->argument)))
 			return vt_xml_attr(vt_xml_child(n, "target"), "dev");
 	}

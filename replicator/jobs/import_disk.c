@@ -9,29 +9,21 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/text/shell.h"
 #include "domain/cache.h"
 #include "domain/layers.h"
 #include "domain/outside.h"
 #include "domain/volume.h"
 #include "jobs/disks.h"
+#include "jobs/rules.h"
 #include "unit/dirs.h"
 
 #define LOOK_MS 500
 #define CONVERT_MS (24 * 3600 * 1000)
 
-/* What one of the VM's definitions says of the disk. */
-struct disk {
-	const char *target;
-	bool found, lasting;
-	bool outside, outside_below; /* its top image is; any other of its files is */
-	bool has_backing;
-	char source[VT_PATH_MAX], format[16];
-	char copy[VT_PATH_MAX]; /* in the unit, that an interrupted run is still making */
-};
-
 static void take_layer(const struct vt_layer *l, void *ctx)
 {
-	struct disk *disk = ctx;
+	struct import_disk *disk = ctx;
 	if (strcmp(l->target, disk->target) != 0)
 		return;
 	if (l->copy) {
@@ -49,19 +41,14 @@ static void take_layer(const struct vt_layer *l, void *ctx)
 	}
 }
 
-static void find(const struct disks *d, xmlDoc *doc, struct disk *disk)
+static void find(const struct disks *d, xmlDoc *doc, struct import_disk *disk)
 {
-	*disk = (struct disk){.target = d->argument};
+	*disk = (struct import_disk){.target = d->argument};
 	vt_layers_visit(vt_volume_walk(d->conn, d->conf.directory, d->conf.directory),
 			xmlDocGetRootElement(doc), take_layer, disk);
 }
 
-static bool is_inside(const struct disk *disk)
-{
-	return !disk->outside && !disk->outside_below;
-}
-
-static int name_copy(const struct disks *d, struct disk *disk)
+static int name_copy(const struct disks *d, struct import_disk *disk)
 {
 	const char *slash = strrchr(disk->source, '/');
 	return disks_new_path(d, slash ? slash + 1 : disk->target, disk->copy);
@@ -69,7 +56,7 @@ static int name_copy(const struct disks *d, struct disk *disk)
 
 /* ---- a disk that the guest uses -------------------------------------------------------------- */
 
-static int begin_copy(struct disks *d, struct disk *disk)
+static int begin_copy(struct disks *d, struct import_disk *disk, bool shallow)
 {
 	char *xml = NULL;
 	if (name_copy(d, disk) != EX_DONE)
@@ -83,11 +70,9 @@ static int begin_copy(struct disks *d, struct disk *disk)
 	xmlFree(file);
 	if (len < 0)
 		return job_fail(&d->job, "out of memory");
-	/* What a backup's overlay is based on is in the unit already. */
-	unsigned shallow =
-	    disk->has_backing && !disk->outside_below ? VIR_DOMAIN_BLOCK_COPY_SHALLOW : 0;
 	int rc = virDomainBlockCopy(d->dom, disk->target, xml, NULL, 0,
-				    VIR_DOMAIN_BLOCK_COPY_TRANSIENT_JOB | shallow);
+				    VIR_DOMAIN_BLOCK_COPY_TRANSIENT_JOB |
+					(shallow ? VIR_DOMAIN_BLOCK_COPY_SHALLOW : 0));
 	free(xml);
 	return rc == 0 ? EX_DONE : disks_fail(d, "copy the disk");
 }
@@ -98,7 +83,7 @@ static bool is_ready(const struct disks *d)
 	return strcmp(vt_xml_attr(mirror, "ready"), "yes") == 0;
 }
 
-static int wait_for_copy(struct disks *d, const struct disk *disk)
+static int wait_for_copy(struct disks *d, const struct import_disk *disk)
 {
 	struct job_bar bar = {.shown = false};
 	virDomainBlockJobInfo info;
@@ -120,14 +105,15 @@ static int wait_for_copy(struct disks *d, const struct disk *disk)
 		return job_fail(&d->job,
 				"the copy has ended early. Is the file system full? See "
 				"/var/log/libvirt/qemu/%s.log on %s. "
-				"`virsh domblklist %s` shows whether the VM uses %s",
-				d->conf.domain, d->job.self, d->conf.domain, disk->copy);
+				"`%s` shows whether the VM uses %s",
+				d->conf.domain, d->job.self,
+				VT_SHELL("virsh domblklist %s", d->conf.domain), disk->copy);
 	return rc < 0 ? disks_fail(d, "report on the copy") : EX_DONE;
 }
 
-static int copy_live(struct disks *d, struct disk *disk)
+static int copy_live(struct disks *d, struct import_disk *disk, bool shallow)
 {
-	if (!disk->copy[0] && begin_copy(d, disk) != EX_DONE)
+	if (!disk->copy[0] && begin_copy(d, disk, shallow) != EX_DONE)
 		return EX_FAILED;
 	d->job.changed = true;
 	job_say(&d->job, "copying disk %s to %s, while the VM runs", disk->target, disk->copy);
@@ -140,7 +126,7 @@ static int copy_live(struct disks *d, struct disk *disk)
 
 /* ---- a disk that the guest gets at its next start -------------------------------------------- */
 
-static int copy_idle(struct disks *d, struct disk *disk)
+static int copy_idle(struct disks *d, struct import_disk *disk)
 {
 	char temp[VT_PATH_MAX + 80];
 	if (name_copy(d, disk) != EX_DONE)
@@ -163,7 +149,7 @@ static int copy_idle(struct disks *d, struct disk *disk)
 
 /* libvirt's switch to the copy changes only some definitions, and never the cache. copied: NULL if
  * the image stays. */
-static int redefine(struct disks *d, const struct disk *copied)
+static int redefine(struct disks *d, const struct import_disk *copied)
 {
 	xmlNode *node = vm_outside_find(d->defined, d->argument);
 	if (!node) {
@@ -196,7 +182,7 @@ static void tell_cache(struct disks *d)
 }
 
 /* Only a copy into the unit is taken for an earlier run's: a backup's commit has a <mirror> too. */
-static int refuse_other_job(struct disks *d, const struct disk *live)
+static int refuse_other_job(struct disks *d, const struct import_disk *live)
 {
 	virDomainBlockJobInfo info;
 	if (!live->found || virDomainGetBlockJobInfo(d->dom, live->target, &info, 0) != 1 ||
@@ -204,12 +190,14 @@ static int refuse_other_job(struct disks *d, const struct disk *live)
 		return EX_DONE;
 	return job_fail(&d->job,
 			"another program, perhaps a backup, is at work on disk %s; wait until "
-			"`virsh blockjob %s %s` on %s shows no job",
-			live->target, d->conf.domain, live->target, d->job.self);
+			"`%s` on %s shows no job",
+			live->target,
+			VT_SHELL("virsh blockjob %s %s", d->conf.domain, live->target),
+			d->job.self);
 }
 
 /* A copy has only the present content. */
-static int refuse_snapshots(struct disks *d, const struct disk *disk)
+static int refuse_snapshots(struct disks *d, const struct import_disk *disk)
 {
 	if (disk->source[0] != '/' ||
 	    job_try(&d->job, JOB_CALL_MS, ARGV(QEMU_IMG, "snapshot", "-l", "-U", disk->source)) !=
@@ -217,44 +205,48 @@ static int refuse_snapshots(struct disks *d, const struct disk *disk)
 	    !d->job.said[0])
 		return EX_DONE;
 	return job_fail(&d->job,
-			"%s holds snapshots, which a copy would lack; delete them first (`virsh "
-			"snapshot-list %s` on %s)",
-			disk->source, d->conf.domain, d->job.self);
+			"%s holds snapshots, which a copy would lack; delete them first (`%s` on "
+			"%s)",
+			disk->source, VT_SHELL("virsh snapshot-list %s", d->conf.domain),
+			d->job.self);
 }
 
 static int import(struct disks *d)
 {
-	struct disk live, defined, *disk = &live;
+	struct import_disk live, defined, *disk = &live;
 	find(d, d->live, &live);
 	find(d, d->defined, &defined);
 	if (!live.found)
 		disk = &defined;
-	if (!disk->found)
+	const struct import_plan plan = import_decide(&live, &defined);
+	if (plan.verdict == IMPORT_NO_DISK)
 		return job_fail(&d->job,
-				"it has no disk '%s' with an image; `virsh domblklist %s` on %s "
+				"it has no disk '%s' with an image; `%s` on %s "
 				"lists its disks",
-				disk->target, d->conf.domain, d->job.self);
-	if (!disk->lasting)
+				disk->target, VT_SHELL("virsh domblklist %s", d->conf.domain),
+				d->job.self);
+	if (plan.verdict == IMPORT_NOT_LASTING)
 		return job_fail(&d->job,
 				"%s is a CD, or read-only, shareable or transient, so it needs no "
 				"mirror; keep "
 				"it on both hosts",
 				disk->target);
-	bool same = !defined.found || strcmp(defined.source, disk->source) == 0;
-	if (!same && !is_inside(&defined))
+	if (plan.verdict == IMPORT_AMBIGUOUS)
 		return job_fail(&d->job,
 				"disk %s is %s now, but would be %s from the next start; say which "
 				"one you want "
-				"with `virsh edit %s` on %s",
-				disk->target, live.source, defined.source, d->conf.domain,
-				d->job.self);
-	bool copies = !is_inside(disk);
+				"with `%s` on %s",
+				disk->target, live.source, defined.source,
+				VT_SHELL("virsh edit %s", d->conf.domain), d->job.self);
+	bool copies = plan.copies;
 	if (refuse_other_job(d, &live) != EX_DONE ||
 	    (copies && strcmp(disk->format, "qcow2") == 0 && refuse_snapshots(d, disk) != EX_DONE))
 		return EX_FAILED;
-	int code = !copies ? EX_DONE : live.found ? copy_live(d, disk) : copy_idle(d, disk);
+	int code = !copies	? EX_DONE
+		   : live.found ? copy_live(d, disk, plan.shallow)
+				: copy_idle(d, disk);
 	if (code == EX_DONE)
-		code = redefine(d, copies && same ? disk : NULL);
+		code = redefine(d, plan.defines_copy ? disk : NULL);
 	if (code == EX_DONE && copies)
 		job_say(&d->job, "disk %s is in the unit now. The VM no longer uses %s on %s",
 			disk->target, disk->source, d->job.self);

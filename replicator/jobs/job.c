@@ -15,11 +15,11 @@
 #include "base/os/dir.h"
 #include "base/paths.h"
 #include "base/os/spawn.h"
+#include "base/text/advice.h"
 #include "ipc/client.h"
 #include "jobs/jobs.h"
 
 #define ANSWER_MS 5000
-#define SAID_MAX (256u << 10)
 #define LINE_MAX_BYTES 8192
 #define STARTING_LOOKS 60
 
@@ -28,13 +28,11 @@ int job_fail(const struct job *job, const char *fmt, ...)
 	char why[LINE_MAX_BYTES];
 	va_list ap;
 	va_start(ap, fmt);
-	vsnprintf(why, sizeof why, fmt, ap);
+	vt_vmessage(why, sizeof why, fmt, ap);
 	va_end(ap);
-	bool told = strcasestr(why, "nothing was changed");
 	return vt_command_error(job->cmd, EX_FAILED, "%s: %s%s", job->subject, why,
 				job->changed ? ". When that is corrected, the same command "
 					       "finishes the job"
-				: told	     ? ""
 					     : "; nothing was changed");
 }
 
@@ -43,9 +41,8 @@ void job_say(const struct job *job, const char *fmt, ...)
 	char line[LINE_MAX_BYTES];
 	va_list ap;
 	va_start(ap, fmt);
-	vsnprintf(line, sizeof line, fmt, ap);
+	vt_vmessage(line, sizeof line, fmt, ap);
 	va_end(ap);
-	vt_plain(line);
 	printf("%s: %s\n", job->subject, line);
 }
 
@@ -95,10 +92,8 @@ static int find_self(struct job *job, struct vt_fail *fail)
 static int prepare(struct job *job)
 {
 	setvbuf(stdout, NULL, _IOLBF, 0);
-	job->said = calloc(1, SAID_MAX);
-	if (!job->said)
-		return job_fail(job, "out of memory");
-	return geteuid() == 0 ? EX_DONE : job_fail(job, "run this as root");
+	job->said = calloc(1, JOB_SAID_MAX);
+	return job->said ? EX_DONE : job_fail(job, "out of memory");
 }
 
 int job_begin_anyhow(struct job *job)
@@ -115,8 +110,7 @@ int job_begin(struct job *job)
 	struct vt_fail fail = {0};
 	if (prepare(job) != EX_DONE)
 		return EX_FAILED;
-	job_if_interrupted("a step that has begun goes on, and the job may be half done; the same "
-			   "command finishes it");
+	job_if_interrupted(JOB_HALF_DONE);
 	int rc = find_self(job, &fail);
 	if (rc < 0)
 		return vt_command_error(job->cmd, rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER,
@@ -281,35 +275,25 @@ int job_try(struct job *job, int timeout_ms, const char *const argv[])
 	int rc = fd < 0 ? -errno
 			: vt_run_holding((char *const *)argv, timeout_ms, fd,
 					 job->lock > 0 ? job->lock : -1);
-	ssize_t len = fd < 0 ? 0 : pread(fd, job->said, SAID_MAX - 1, 0);
+	ssize_t len = fd < 0 ? 0 : pread(fd, job->said, JOB_SAID_MAX - 1, 0);
 	job->said[len > 0 ? len : 0] = '\0';
 	if (fd >= 0)
 		close(fd);
 	if (rc < 0)
-		snprintf(job->said, SAID_MAX, "%s: %s", argv[0],
+		snprintf(job->said, JOB_SAID_MAX, "%s: %s", argv[0],
 			 rc == -ECHILD ? "it was killed" : strerror(-rc));
 	return rc;
 }
 
-int job_fail_with_said(struct job *job)
+int job_run(struct job *job, int timeout_ms, const char *const argv[])
 {
-	static const char *const programs[] = {"vmtwin-config apply: ", "vmtwin adopt: "};
+	if (job_try(job, timeout_ms, argv) == 0)
+		return EX_DONE;
 	cut_newlines(job->said);
 	/* The reason comes last. */
 	size_t len = strlen(job->said), most = LINE_MAX_BYTES / 2;
 	const char *why = job->said + (len > most ? len - most : 0);
-	for (size_t i = 0; i < sizeof programs / sizeof programs[0]; i++)
-		if (strncmp(why, programs[i], strlen(programs[i])) == 0)
-			why += strlen(programs[i]);
-	len = strlen(job->subject);
-	if (strncmp(why, job->subject, len) == 0 && strncmp(why + len, ": ", 2) == 0)
-		why += len + 2;
 	return job_fail(job, "%s%s", strchr(why, '\n') ? "a step failed:\n" : "", why);
-}
-
-int job_run(struct job *job, int timeout_ms, const char *const argv[])
-{
-	return job_try(job, timeout_ms, argv) == 0 ? EX_DONE : job_fail_with_said(job);
 }
 
 int job_try_errand(struct job *job, const struct errand *errand)
@@ -317,7 +301,7 @@ int job_try_errand(struct job *job, const struct errand *errand)
 	struct vt_fail fail = {0};
 	char *output;
 	int code = errand_ask(errand, &output, &fail);
-	snprintf(job->said, SAID_MAX, "%s", output ? output : "");
+	snprintf(job->said, JOB_SAID_MAX, "%s", output ? output : "");
 	free(output);
 	if (code < 0)
 		job_fail(job, "%s", fail.text);

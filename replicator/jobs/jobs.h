@@ -19,15 +19,18 @@
 #include "status/live.h"
 #include "unit/command.h"
 
-#define VMTWIN "/usr/sbin/vmtwin"
-#define VMTWIN_CONFIG "/usr/sbin/vmtwin-config"
 #define CRM_RESOURCE "/usr/sbin/crm_resource"
 #define CRM_ATTRIBUTE "/usr/sbin/crm_attribute"
 #define LIBVIRT_URI "qemu:///system"
 #define JOB_CALL_MS 120000	      /* of a program that waits for no guest */
 #define JOB_GUEST_MS (20 * 60 * 1000) /* as long as a guest may take to shut down */
+#define JOB_SAID_MAX (256u << 10)
 #define JOB_LOOK_MS 1000
 #define JOB_SLOW_LOOKS 20 /* after so many a guest that is shutting down is called slow */
+
+#define JOB_HALF_DONE                                                                      \
+	"a step that has begun may go on, and the job may be half done; the same command " \
+	"finishes it"
 
 #define VIRSH(...) ARGV("/usr/bin/virsh", "--connect", LIBVIRT_URI, "--quiet", __VA_ARGS__)
 #define ERRAND(...) (&(const struct errand){.host = __VA_ARGS__})
@@ -69,8 +72,6 @@ void job_if_interrupted(const char *text);
 void job_say(const struct job *job, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /* Runs a program; its output and errors go to job->said. Its exit code, or negative errno. */
 int job_try(struct job *job, int timeout_ms, const char *const argv[]);
-/* Tells job->said as the reason. Returns EX_FAILED. */
-int job_fail_with_said(struct job *job);
 /* job_try; a failure is told. */
 int job_run(struct job *job, int timeout_ms, const char *const argv[]);
 /* The same two for an errand. One that is not answered is told in any case: -1. */
@@ -135,16 +136,5 @@ int job_relay_follow(struct job *job, struct job_relay *r, struct job_bar *bar);
 bool job_is_moving(const char *unit); /* its memory is being sent */
 /* What readiness says. */
 enum sv_live job_moves_live(const char *unit, char why[SV_LIVE_TEXT]);
-
-/* ---- draft.c ---- */
-
-/* A directory with this host's unit files but the one of that unit. */
-struct draft {
-	char dir[64], file[160]; /* file: where the unit's belongs */
-};
-int draft_begin(const struct job *job, struct draft *draft, const char *unit);
-/* What `vmtwin-config apply` would do with these files goes to job->said. */
-int draft_try(struct job *job, const struct draft *draft, const char *unit);
-void draft_end(const struct draft *draft);
 
 #endif

@@ -9,12 +9,16 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "adopt/adopt.h"
 #include "base/os/dir.h"
-#include "base/paths.h"
-#include "jobs/jobs.h"
+#include "base/text/shell.h"
+#include "base/unit_paths.h"
+#include "jobs/configure.h"
+#include "jobs/rules.h"
 #include "unit/dirs.h"
 #include "wire/errand.h"
 
+#define ALL_MAX 1024		    /* VMs of one host */
 #define ASK_AGAIN_LOOKS 5	    /* a guest that is booting misses the request to shut down */
 #define NETWORK_STEPS_MAX 4096	    /* bytes */
 #define ADOPT_MS (24 * 3600 * 1000) /* it may copy images from another file system */
@@ -22,7 +26,8 @@
 struct protect {
 	struct job job; /* its subject is the VM */
 	bool dry_run;
-	bool twins;				    /* both hosts have a VM of this name */
+	bool judged; /* the cluster would take all VMs that are still to come */
+	bool twins;  /* both hosts have a VM of this name */
 	const char *unit, *peer, *directory, *port; /* options; NULL: the default */
 	char hosts[2 * VT_HOST_NAME_MAX + 2];
 	struct vt_unitconf conf;
@@ -51,10 +56,11 @@ static void add_words(const struct protect *p, const char *words[WORDS_MAX], con
 	words[1] = p->job.subject;
 }
 
-static int adopt(struct protect *p, const char *plan_into)
+/* In a process of its own: a copy of hours is to outlive this command's terminal. */
+static int adopt(struct protect *p)
 {
-	const char *argv[WORDS_MAX] = {VMTWIN, "adopt", "--host", p->job.self, "--hosts", p->hosts};
-	add_words(p, argv, "--plan-into", plan_into);
+	const char *argv[WORDS_MAX] = {VMTWIN, "adopt", "--host", p->job.self};
+	add_words(p, argv, "--hosts", p->hosts);
 	return job_run(&p->job, ADOPT_MS, argv);
 }
 
@@ -75,12 +81,27 @@ static int ask_peer(struct protect *p, const char *what)
 
 /* ---- a VM that is no unit yet ---------------------------------------------------------------- */
 
-static int read_plan(struct protect *p, const struct draft *draft)
+static struct adopt_wish wish_of(const struct protect *p)
+{
+	struct adopt_wish wish = {.domain = p->job.subject,
+				  .unit = p->unit,
+				  .directory = p->directory,
+				  .port = p->port,
+				  .host = p->job.self,
+				  .unit_dir = VT_UNIT_DIR};
+	snprintf(wish.hosts, sizeof wish.hosts, "%s", p->hosts);
+	return wish;
+}
+
+static int plan_adoption(struct protect *p, const struct draft *draft)
 {
 	char path[sizeof draft->dir + 16];
 	struct vt_fail fail = {.text = "adopt has saved no plan"};
+	struct adopt_wish wish = wish_of(p);
+	wish.plan_into = draft->dir;
 	snprintf(path, sizeof path, "%s/definition", draft->dir);
-	if (vt_conf_read(draft->file, p->file, sizeof p->file, &fail) < 0 ||
+	if (adopt_vm(&wish, &fail) < 0 ||
+	    vt_conf_read(VT_UNIT_FILE(draft->dir, p->unit), p->file, sizeof p->file, &fail) < 0 ||
 	    vt_conf_read(path, p->definition, sizeof p->definition, &fail) < 0)
 		return job_fail(&p->job, "%s", fail.text);
 	return EX_DONE;
@@ -110,7 +131,7 @@ static int start_networks(struct protect *p)
 {
 	for (char *rest = p->network_steps, *line; (line = strsep(&rest, "\n")) && rest;) {
 		const char *host = strsep(&line, " "), *what = strsep(&line, " ");
-		printf("  on %s: virsh %s %s\n", host, what, line);
+		printf("  on %s: %s\n", host, VT_SHELL("virsh %s %s", what, line));
 		if (!p->dry_run &&
 		    job_errand(&p->job, ERRAND(host, what, p->unit, p->file, line)) != EX_DONE)
 			return EX_FAILED;
@@ -119,7 +140,7 @@ static int start_networks(struct protect *p)
 }
 
 /* Says all that is in the way, not only the first thing. */
-static int find_lacks(struct protect *p, const struct draft *draft)
+static int find_lacks(struct protect *p)
 {
 	struct job *job = &p->job;
 	const struct errand checks[] =
@@ -142,12 +163,12 @@ static int find_lacks(struct protect *p, const struct draft *draft)
 	if (p->twins)
 		return job_fail(job,
 				"both hosts have it. Keep the one that runs or was written last. "
-				"On the other host, move its files away, "
-				"and run `virsh undefine %s --keep-nvram --keep-tpm`",
-				job->subject);
+				"On the other host, move its files away, and run `%s`",
+				VT_SHELL("virsh undefine %s --keep-nvram --keep-tpm",
+					 job->subject));
 	if (lacks)
 		return job_fail(job, "it cannot be protected yet, for the reasons above");
-	return draft_try(job, draft, p->unit);
+	return EX_DONE;
 }
 
 static int plan(struct protect *p)
@@ -155,13 +176,11 @@ static int plan(struct protect *p)
 	struct draft draft = {.dir = ""};
 	int code = draft_begin(&p->job, &draft, p->unit);
 	if (code == EX_DONE)
-		code = adopt(p, draft.dir);
-	if (code == EX_DONE) {
-		fputs(p->job.said, stdout);
-		code = read_plan(p, &draft);
-	}
+		code = plan_adoption(p, &draft);
 	if (code == EX_DONE)
-		code = find_lacks(p, &draft);
+		code = find_lacks(p);
+	if (code == EX_DONE && !p->judged)
+		code = job_apply(&p->job, &draft, ARGV(p->unit));
 	draft_end(&draft);
 	return code;
 }
@@ -177,6 +196,8 @@ static bool runs(struct job *job)
 static int shut_down(struct job *job)
 {
 	uint64_t end_ns = vt_boottime_in_ms(JOB_GUEST_MS);
+	job_if_interrupted(
+	    "the VM may stay off now; the same command finishes the job and starts it");
 	job_say(job, "shutting it down; the cluster starts it again");
 	for (unsigned looks = 0; runs(job); looks++) {
 		if (vt_boottime_ns() > end_ns)
@@ -185,8 +206,9 @@ static int shut_down(struct job *job)
 		if (looks == JOB_SLOW_LOOKS)
 			job_say(job,
 				"its guest has %d minutes for that; to end it at once, run on %s: "
-				"virsh destroy '%s'",
-				JOB_GUEST_MS / 60000, job->self, job->subject);
+				"%s",
+				JOB_GUEST_MS / 60000, job->self,
+				VT_SHELL("virsh destroy %s", job->subject));
 		if (looks % ASK_AGAIN_LOOKS == 0)
 			job_try(job, JOB_CALL_MS, VIRSH("shutdown", "--domain", job->subject));
 		poll(NULL, 0, JOB_LOOK_MS);
@@ -196,9 +218,7 @@ static int shut_down(struct job *job)
 
 static bool is_unit(const char *unit)
 {
-	char path[DIR_PATH_MAX];
-	snprintf(path, sizeof path, VT_UNIT_DIR "/%s.conf", unit);
-	return access(path, F_OK) == 0;
+	return access(VT_UNIT_FILE(VT_UNIT_DIR, unit), F_OK) == 0;
 }
 
 /* libvirt answers, and does not know it. */
@@ -210,28 +230,13 @@ static bool is_elsewhere(struct job *job)
 
 static int apply(struct protect *p)
 {
-	return job_run(&p->job, JOB_CALL_MS, ARGV(VMTWIN_CONFIG, "apply", p->unit));
+	return job_apply(&p->job, NULL, ARGV(p->unit));
 }
 
 static int make_unit(struct protect *p)
 {
 	struct job *job = &p->job;
-	if (!p->peer)
-		p->peer = job_other_node(job);
-	if (!p->peer || strcmp(p->peer, job->self) == 0)
-		return job_fail(job, "name the other host with --to HOST");
-	if (is_elsewhere(job))
-		return job_is_asked() ? job_fail(job, "neither host has a VM of this name; `virsh "
-						      "list --all` lists a host's VMs")
-				      : relay(p, p->peer);
-	if (job_need_online(job, p->peer) != EX_DONE)
-		return EX_FAILED;
-	/* In the cluster's order, so that all units agree on it: the keys ring0 and so on follow
-	 * it. */
-	bool first = job_node(job, job->self) < job_node(job, p->peer);
-	snprintf(p->hosts, sizeof p->hosts, "%s,%s", first ? job->self : p->peer,
-		 first ? p->peer : job->self);
-	if (plan(p) != EX_DONE)
+	if (job_need_online(job, p->peer) != EX_DONE || plan(p) != EX_DONE)
 		return EX_FAILED;
 	bool ran = runs(job);
 	job->changed = !p->dry_run;
@@ -245,7 +250,7 @@ static int make_unit(struct protect *p)
 	}
 	if (ask_peer(p, "create") != EX_DONE || (ran && shut_down(job) != EX_DONE))
 		return EX_FAILED;
-	int code = adopt(p, NULL);
+	int code = adopt(p);
 	if (code != EX_DONE && ran && !is_unit(p->unit) &&
 	    job_try(job, JOB_CALL_MS, VIRSH("start", "--domain", job->subject)) == 0)
 		job_say(job, "runs again as before, and is not protected");
@@ -263,15 +268,8 @@ static bool store_has(const struct protect *p, const char *name, int kind)
 static int complete_unit(struct protect *p)
 {
 	struct job *job = &p->job;
-	char path[DIR_PATH_MAX];
 	struct vt_fail fail = {0};
-	p->peer = vt_unitconf_peer(&p->conf, job->self);
-	snprintf(p->hosts, sizeof p->hosts, "%s,%s", job->self, p->peer);
-	if (!store_has(p, "data", DIR_FILLED))
-		return job_is_asked() ? job_fail(job, "neither host has any of its files")
-				      : relay(p, p->peer);
-	snprintf(path, sizeof path, VT_UNIT_DIR "/%s.conf", p->unit);
-	if (vt_conf_read(path, p->file, sizeof p->file, &fail) < 0)
+	if (vt_conf_read(VT_UNIT_FILE(VT_UNIT_DIR, p->unit), p->file, sizeof p->file, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
 	if (job_need_online(job, p->peer) != EX_DONE)
 		return EX_FAILED;
@@ -284,7 +282,7 @@ static int complete_unit(struct protect *p)
 	job->changed = !p->dry_run;
 	if (p->dry_run)
 		return EX_DONE;
-	int code = store_has(p, "adopting", DIR_OTHER) ? adopt(p, NULL) : EX_DONE;
+	int code = store_has(p, "adopting", DIR_OTHER) ? adopt(p) : EX_DONE;
 	return code == EX_DONE ? apply(p) : code;
 }
 
@@ -297,6 +295,51 @@ static bool means_other_vm(struct protect *p)
 	return strcmp(vm, p->conf.domain) != 0 &&
 	       (strcmp(vm, p->unit) != 0 ||
 		job_try(&p->job, JOB_CALL_MS, VIRSH("domstate", "--domain", vm)) == 0);
+}
+
+/* In the cluster's order, so that all units agree on it: the keys ring0 and so on follow it. */
+static bool find_hosts(struct protect *p)
+{
+	struct job *job = &p->job;
+	if (!p->peer)
+		p->peer = job_other_node(job);
+	if (!p->peer || strcmp(p->peer, job->self) == 0)
+		return false;
+	bool first = job_node(job, job->self) < job_node(job, p->peer);
+	snprintf(p->hosts, sizeof p->hosts, "%s %s", first ? job->self : p->peer,
+		 first ? p->peer : job->self);
+	return true;
+}
+
+static int take_step(struct protect *p, bool exists)
+{
+	struct job *job = &p->job;
+	const struct protect_facts facts = {
+	    .is_unit = exists,
+	    .drbd = p->conf.drbd,
+	    .here = exists ? store_has(p, "data", DIR_FILLED) : !is_elsewhere(job),
+	    .cluster_has_vm = exists && vm_find(job->view, p->unit, p->conf.domain),
+	    .cluster_has_mirror = job_has_mirror(job, p->unit, &(bool){false}),
+	    .asked = job_is_asked(),
+	};
+	switch (protect_decide(&facts)) {
+	case PROTECT_MAKE:
+		return make_unit(p);
+	case PROTECT_COMPLETE:
+		return complete_unit(p);
+	case PROTECT_APPLY:
+		return p->dry_run ? EX_DONE : apply(p);
+	case PROTECT_NOTHING:
+		job_say(job, "the cluster has it already");
+		return job_need_online(job, p->peer);
+	case PROTECT_RELAY:
+		return relay(p, p->peer);
+	case PROTECT_NOWHERE:
+		break;
+	}
+	return job_fail(job, "neither host has %s",
+			exists ? "any of its files"
+			       : "a VM of this name; `virsh list --all` lists a host's VMs");
 }
 
 /* Until the cluster has the VM. */
@@ -314,16 +357,12 @@ static int protect(struct protect *p)
 		return job_fail(job,
 				"the unit %s has another VM, %s; give another name with --unit",
 				p->unit, p->conf.domain);
-	if (exists && vm_find(job->view, p->unit, p->conf.domain) &&
-	    (p->conf.drbd || job_has_mirror(job, p->unit, &(bool){false}))) {
-		job_say(job, "the cluster has it already");
-		return job_need_online(job, vt_unitconf_peer(&p->conf, job->self));
-	}
-	if (exists && p->conf.drbd)
-		return p->dry_run ? EX_DONE : apply(p);
-	if (exists)
+	if (exists) {
 		job->subject = p->conf.domain;
-	return exists ? complete_unit(p) : make_unit(p);
+		p->peer = vt_unitconf_peer(&p->conf, job->self);
+	}
+	return find_hosts(p) ? take_step(p, exists)
+			     : job_fail(job, "name the other host with --to HOST");
 }
 
 static int protect_one(struct protect *p)
@@ -332,6 +371,7 @@ static int protect_one(struct protect *p)
 	if (code == EX_DONE)
 		code = protect(p);
 	job_unlock(&p->job);
+	job_if_interrupted(JOB_HALF_DONE);
 	if (code != EX_DONE || job_is_asked())
 		return code;
 	if (p->dry_run) {
@@ -377,19 +417,70 @@ static int protect_domain(struct protect *p, const char *domain, const char *giv
 	return code;
 }
 
+/* Its real directory is chosen in its turn; the cluster's verdict does not depend on that. */
+static bool add_to_draft(const struct protect *p, const struct draft *draft, const char *domain)
+{
+	char directory[VT_PATH_MAX];
+	struct vt_unitconf conf;
+	struct adopt_wish wish = wish_of(p);
+	wish.domain = wish.unit = domain;
+	wish.unit_dir = draft->dir;
+	snprintf(directory, sizeof directory, "/var/lib/libvirt/images/%s", domain);
+	return adopt_settings(&conf, &wish, directory, NULL) == 0 &&
+	       vt_unitconf_save(&conf, NULL, draft->dir, NULL) == 0;
+}
+
+/* False: each VM is judged by itself, and then says what is wrong. */
+static bool cluster_takes_all(struct protect *p, const char *const domains[])
+{
+	struct draft draft = {.quiet = true};
+	const char *units[ALL_MAX + 1] = {NULL};
+	char unit[VT_UNIT_NAME_MAX + 2];
+	size_t count = 0;
+	bool takes = find_hosts(p) && draft_begin(&p->job, &draft, "") == EX_DONE;
+	for (; takes && *domains; domains++) {
+		name_unit(*domains, unit);
+		if (!vt_unit_name_ok(unit) || is_unit(unit))
+			continue;
+		units[count++] = *domains;
+		takes = add_to_draft(p, &draft, *domains);
+	}
+	takes = takes && count > 1 && job_apply(&p->job, &draft, units) == EX_DONE;
+	draft_end(&draft);
+	return takes;
+}
+
 /* One that fails does not keep the others unprotected. */
+static int protect_each(struct protect *p, const char *const domains[])
+{
+	int failed = 0, count = 0;
+	p->judged = cluster_takes_all(p, domains);
+	for (; domains[count]; count++) {
+		if (protect_domain(p, domains[count], NULL) == EX_DONE)
+			continue;
+		failed++;
+		p->judged &= !p->job.changed; /* the cluster may be the reason */
+	}
+	return failed == 0
+		   ? EX_DONE
+		   : vt_error(EX_FAILED, "it has failed for %d of %d VMs, for the reasons above",
+			      failed, count);
+}
+
 static int protect_all(struct protect *p)
 {
+	const char *domains[ALL_MAX + 1] = {NULL};
 	int code = job_run(&p->job, JOB_CALL_MS, VIRSH("list", "--all", "--persistent", "--name"));
 	char *list = code == EX_DONE ? strdup(p->job.said) : NULL, *rest = NULL;
 	if (!list)
 		return EX_FAILED;
-	char *domain = strtok_r(list, "\n", &rest);
-	if (!domain)
-		code = job_fail(&p->job, "libvirt has no VM on this host");
-	for (; domain; domain = strtok_r(NULL, "\n", &rest))
-		if (protect_domain(p, domain, NULL) != EX_DONE)
-			code = EX_FAILED;
+	for (int i = 0; i <= ALL_MAX; i++)
+		domains[i] = strtok_r(i == 0 ? list : NULL, "\n", &rest);
+	if (!domains[0] || domains[ALL_MAX])
+		code = job_fail(&p->job, "libvirt has %s on this host",
+				domains[0] ? "too many VMs" : "no VM");
+	else
+		code = protect_each(p, domains);
 	free(list);
 	return code;
 }

@@ -30,12 +30,12 @@ static int start_on(struct job *job, const char *host, const char *const words[]
 	return job_errand(job, ERRAND(host, "begin", "", .text = text));
 }
 
-/* Errors begin with the program's name, and the lines after one belong to it. */
+/* An errand has one stream for output and errors. The lines after an error belong to it. */
 static void pass_on(char *text, bool *errors)
 {
 	for (char *line; (line = strsep(&text, "\n")) && (text || line[0]);) {
 		vt_plain(line);
-		*errors |= strncmp(line, "vmtwin ", 7) == 0;
+		*errors |= vt_is_error_line(line);
 		fprintf(*errors ? stderr : stdout, "%s%s", line, text ? "\n" : "");
 	}
 }

@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwin set: the change is judged on a draft, written on both hosts, and then applied. */
-#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/paths.h"
+#include "base/unit_paths.h"
 #include "base/conf/unitfile.h"
 #include "base/version.h"
-#include "jobs/jobs.h"
+#include "jobs/configure.h"
+#include "jobs/rules.h"
 
 struct set {
 	struct job job; /* its subject is the unit */
 	bool dry_run, restart;
+	struct vt_unitconf conf;
 	const char *const *words; /* of the command */
 	const char *hosts[2]; /* the other one first: its release may refuse what this one takes */
 	char changes[VT_CONF_FILE_MAX];
@@ -61,9 +62,9 @@ static void tell_later(const struct set *s)
 static int edit_files(struct set *s)
 {
 	struct job *job = &s->job;
-	char key[VT_UNITFILE_KEY_MAX], path[sizeof VT_UNIT_DIR + VT_UNIT_NAME_MAX + 8];
+	char key[VT_UNITFILE_KEY_MAX];
 	struct vt_fail fail = {0};
-	snprintf(path, sizeof path, VT_UNIT_DIR "/%s.conf", job->subject);
+	const char *path = VT_UNIT_FILE(VT_UNIT_DIR, job->subject);
 	for (int i = 0; i < 2; i++) {
 		int code = job_errand(job, ERRAND(s->hosts[i], "file", job->subject));
 		if (code != EX_DONE)
@@ -80,43 +81,35 @@ static int edit_files(struct set *s)
 	return EX_DONE;
 }
 
-/* The first line of apply's forecast that takes a running VM down; NULL: there is none. */
-static const char *find_interruption(const char *said, const char *unit)
+static bool moves_live(const char *unit)
 {
 	char why[SV_LIVE_TEXT];
-	const char *migrate = job_moves_live(unit, why) == SV_LIVE_YES ? NULL : "Migrate ";
-	const char *plan = strstr(said, "Pacemaker will do this:");
-	for (const char *line = plan; line; line = strchr(line + 1, '\n')) {
-		const char *verb = line + strspn(line, "\n *");
-		for (const char *const *v = ARGV("Restart ", "Move ", "Stop ", migrate); *v; v++)
-			if (strncmp(verb, *v, strlen(*v)) == 0)
-				return verb;
-	}
-	return NULL;
+	return job_moves_live(unit, why) == SV_LIVE_YES;
+}
+
+static int judge(struct set *s, struct draft *draft)
+{
+	struct job *job = &s->job;
+	struct vt_fail fail = {0};
+	if (vt_unitconf_save(&s->conf, s->file[1], draft->dir, &fail) < 0)
+		return job_fail(job, "%s", fail.text);
+	if (job_apply(job, draft, ARGV(job->subject)) != EX_DONE)
+		return EX_FAILED;
+	const struct forecast_action *action =
+	    s->restart || s->dry_run ? NULL : set_interruption(draft->plan, moves_live);
+	if (!action)
+		return EX_DONE;
+	return job_fail(job, "Pacemaker would %s %s for this; to allow that, add --restart",
+			action->word, action->subject);
 }
 
 static int try_draft(struct set *s)
 {
-	struct job *job = &s->job;
 	struct draft draft = {.dir = ""};
-	int code = draft_begin(job, &draft, job->subject);
-	FILE *out = code == EX_DONE ? fopen(draft.file, "wxe") : NULL;
-	bool written = out && fputs(s->file[1], out) >= 0;
-	if ((out && fclose(out) != 0) || (code == EX_DONE && !written))
-		code = job_fail(job, "cannot write %s", draft.file);
+	int code = draft_begin(&s->job, &draft, s->job.subject);
 	if (code == EX_DONE)
-		code = draft_try(job, &draft, job->subject);
+		code = judge(s, &draft);
 	draft_end(&draft);
-	const char *line = code == EX_DONE ? find_interruption(job->said, job->subject) : NULL;
-	if (line && !s->restart && !s->dry_run) {
-		int verb = (int)strcspn(line, " ");
-		const char *name = line + verb + strspn(line + verb, " ");
-		return job_fail(job,
-				"Pacemaker would %c%.*s %.*s for this; to allow that, add "
-				"--restart",
-				tolower((unsigned char)line[0]), verb - 1, line + 1,
-				(int)strcspn(name, " \t\n"), name);
-	}
 	return code;
 }
 
@@ -125,17 +118,16 @@ static int set(struct set *s)
 	struct job *job = &s->job;
 	const char *unit = job->subject;
 	const struct pacemaker_resource *vm;
-	struct vt_unitconf conf;
-	int code = job_find_vm(job, unit, &conf, &vm);
+	int code = job_find_vm(job, unit, &s->conf, &vm);
 	if (code != EX_DONE)
 		return code;
-	if (conf.drbd)
+	if (s->conf.drbd)
 		return job_fail(job, "it is on DRBD; edit its file on both hosts, see " VT_GUIDE
 				     "DRBD.md");
-	s->hosts[0] = vt_unitconf_peer(&conf, job->self);
+	s->hosts[0] = vt_unitconf_peer(&s->conf, job->self);
 	s->hosts[1] = job->self;
 	/* Always on the same host, whose lock puts two of these commands in order. */
-	if (!job_is_asked() && vt_unitconf_slot(&conf, job->self) == 1)
+	if (!job_is_asked() && vt_unitconf_slot(&s->conf, job->self) == 1)
 		return job_relay(job, s->hosts[0], s->words);
 	if (job_lock(job, NULL) != EX_DONE || job_need_online(job, s->hosts[0]) != EX_DONE ||
 	    edit_files(s) != EX_DONE || try_draft(s) != EX_DONE)
@@ -149,10 +141,10 @@ static int set(struct set *s)
 	for (int i = 0; i < 2 && code == EX_DONE; i++)
 		code = job_errand(job, ERRAND(s->hosts[i], "set", unit, NULL, s->changes));
 	if (code == EX_DONE)
-		code = job_run(job, JOB_CALL_MS, ARGV(VMTWIN_CONFIG, "apply", unit));
+		code = job_apply(job, NULL, ARGV(unit));
 	if (code != EX_DONE)
 		return code;
-	job_say(job, "set on %s and %s, and in the cluster", conf.hosts[0], conf.hosts[1]);
+	job_say(job, "set on %s and %s, and in the cluster", s->conf.hosts[0], s->conf.hosts[1]);
 	tell_later(s);
 	return EX_DONE;
 }
@@ -191,7 +183,7 @@ int set_command(const struct vt_call *call)
 const char set_help[] =
     "Usage: vmtwin set UNIT KEY=VALUE... [--dry-run] [--restart]\n\n"
     "Changes keys of vmtwin-unit(5) in the unit's file on both hosts, and in the cluster.\n"
-    "KEY= returns to the default. If a key does not count at once, the command says so.\n\n"
+    "KEY= returns to the default. If a key takes effect only later, the command says when.\n\n"
     "  --dry-run   show what would change in the cluster, change nothing\n"
     "  --restart   also if Pacemaker restarts or moves the VM for it\n\n"
     "Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 4 no such unit, 64\n"

@@ -6,8 +6,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/paths.h"
-#include "jobs/jobs.h"
+#include "base/text/shell.h"
+#include "jobs/configure.h"
+#include "jobs/rules.h"
 
 struct side {
 	char host[VT_HOST_NAME_MAX + 1];
@@ -25,22 +26,6 @@ struct unprotect {
 static int ask(struct unprotect *u, const struct side *side, const char *what)
 {
 	return job_errand(&u->job, ERRAND(side->host, what, u->job.subject));
-}
-
-/* A line for root's shell: each name is one word there, whatever is in it. */
-static void print_command(const char *command, const char *const names[])
-{
-	printf("    %s", command);
-	for (; *names; names++) {
-		fputs(" '", stdout);
-		for (const char *at = *names; *at; at++)
-			if (*at == '\'')
-				fputs("'\\''", stdout);
-			else
-				putchar(*at);
-		putchar('\'');
-	}
-	putchar('\n');
 }
 
 static int look_at(struct unprotect *u, struct side *side, const char *host)
@@ -128,12 +113,12 @@ static bool is_leftover(struct unprotect *u)
 	struct side *keeper = &u->side[0], *left = &u->side[1];
 	bool known = keeper->host[0] &&
 		     job_try_errand(job, ERRAND(left->host, "copy", job->subject)) == EX_DONE;
-	left->empty = known && strcmp(job->said, "nothing\n") == 0;
-	if (left->empty)
-		return true;
-	if (known && strcmp(job->said, "old\n") == 0 &&
-	    job_try_errand(job, ERRAND(keeper->host, "has-files", job->subject, left->file)) ==
-		EX_DONE)
+	enum unprotect_copy copy = unprotect_copy_of(known ? job->said : "");
+	bool has_files =
+	    copy == COPY_OLD && job_try_errand(job, ERRAND(keeper->host, "has-files", job->subject,
+							   left->file)) == EX_DONE;
+	left->empty = copy == COPY_NOTHING;
+	if (unprotect_is_leftover(copy, has_files))
 		return true;
 	swap_sides(u); /* release says what is wrong */
 	return false;
@@ -155,8 +140,8 @@ static int give_back(struct unprotect *u)
 	job_say(&u->job,
 		"is an ordinary VM on %s now. To start it, now and with the host, run there:",
 		keeper->host);
-	print_command("virsh start", ARGV(conf->domain));
-	print_command("virsh autostart", ARGV(conf->domain));
+	printf("    %s\n", VT_SHELL("virsh start %s", conf->domain));
+	printf("    %s\n", VT_SHELL("virsh autostart %s", conf->domain));
 	return EX_DONE;
 }
 
@@ -172,8 +157,8 @@ static int end_unit(struct unprotect *u, const struct side *side)
 		"%s keeps a copy that may be old; do not start that. When you have seen the VM "
 		"run on %s, delete the copy, and its definition if it has one, on %s:",
 		side->host, vt_unitconf_peer(&side->conf, side->host), side->host);
-	print_command("rm -r", ARGV(side->conf.directory, side->conf.store));
-	print_command("virsh undefine --nvram", ARGV(side->conf.domain));
+	printf("    %s\n", VT_SHELL("rm -r %s %s", side->conf.directory, side->conf.store));
+	printf("    %s\n", VT_SHELL("virsh undefine --nvram %s", side->conf.domain));
 	return ask(u, side, "destroy");
 }
 
@@ -186,9 +171,7 @@ static int unprotect(struct unprotect *u)
 	if (code != EX_DONE)
 		return code;
 	bool in_cluster = find_in_cluster(u);
-	if (in_cluster &&
-	    job_run(job, JOB_CALL_MS, ARGV(VMTWIN_CONFIG, "remove", "--dry-run", job->subject)) !=
-		EX_DONE)
+	if (in_cluster && job_remove(job, true) != EX_DONE)
 		return EX_FAILED;
 	if (in_cluster)
 		job_say(job,
@@ -201,7 +184,7 @@ static int unprotect(struct unprotect *u)
 	}
 	job->changed = true;
 	if (in_cluster)
-		code = job_run(job, 2 * JOB_GUEST_MS, ARGV(VMTWIN_CONFIG, "remove", job->subject));
+		code = job_remove(job, false);
 	if (code == EX_DONE)
 		code = give_back(u);
 	for (int i = 0; i < 2 && code == EX_DONE; i++)

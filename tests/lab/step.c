@@ -38,11 +38,9 @@ __attribute__((constructor)) static void begin(void)
 
 static bool only_looks(const char *step)
 {
-	static const char *const words[] = {"crm_mon ",	     " --query ", " status ",
-					    " domid ",	     " uri ",	  " --dry-run ",
-					    " --plan-into ", " --wait ",  " file ",
-					    " lacks ",	     " copy ",	  " has-files ",
-					    " try-"};
+	static const char *const words[] = {"crm_mon ", " --query ",   " status ",    " domid ",
+					    " uri ",	" --dry-run ", " --wait ",    " file ",
+					    " lacks ",	" copy ",      " has-files ", " try-"};
 	for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
 		if (strstr(step, words[i]))
 			return true;
