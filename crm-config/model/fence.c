@@ -10,6 +10,7 @@
 
 #include "base/os/address.h"
 #include "base/conf/secret.h"
+#include "base/version.h"
 #include "crm-config/model/model.h"
 
 #define NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-"
@@ -264,7 +265,7 @@ int cf_model_can_fence(const struct cf_model *m, struct vt_fail *fail)
 				       "%s can't be fenced: if it stops answering, nobody can find "
 				       "out whether its VMs are still running. Add to a unit file: "
 				       "fence.%s = AGENT OPTIONS (power), or witness = "
-				       "qdevice:HOST or ping:ADDRESS (docs/guide/FENCING.md)",
+				       "qdevice:HOST or ping:ADDRESS (" VT_GUIDE "FENCING.md)",
 				       site->host[i], site->host[i]);
 	}
 	return 0;

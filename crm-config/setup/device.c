@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "base/text/base64.h"
+#include "base/version.h"
 #include "crm-config/setup/setup.h"
 #include "system/nodes.h"
 #include "unit/dirs.h"
@@ -57,7 +58,7 @@ int setup_device_check(struct setup *s)
 	if (s->corosync.node_count > CF_HOSTS)
 		return setup_fail(s,
 				  "the cluster has %u hosts, and a quorum device is for two; add "
-				  "fence_vmtwin by hand, as docs/guide/FENCING.md says",
+				  "fence_vmtwin by hand, as " VT_GUIDE "FENCING.md says",
 				  s->corosync.node_count);
 	if (!vt_host_name_ok(s->cluster, strlen(s->cluster)))
 		return setup_fail(s,
