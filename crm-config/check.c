@@ -136,8 +136,8 @@ static int read_peer_facts(struct input *in, struct vt_fail *fail)
 		    (int64_t)st.st_mtim.tv_sec * 1000 + st.st_mtim.tv_nsec / (long)VT_NS_PER_MS;
 	if (rc == -ENOENT)
 		return vt_fail(fail, rc,
-			       "%s does not exist; create it on the other host with `vmtwin-config "
-			       "check --facts >FILE`",
+			       "%s does not exist; create it on the other host with `vmtwin check "
+			       "--facts >FILE`",
 			       in->peer_facts);
 	return rc < 0 ? rc
 		      : hc_facts_parse(&in->peer_told, in->text,

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/log.h"
+#include "base/text/advice.h"
 
 static struct {
 	bool quiet, verbose;
@@ -34,11 +35,8 @@ void fa_say(enum fa_level level, const char *fmt, ...)
 	char text[1280], when[32];
 	va_list ap;
 	va_start(ap, fmt);
-	vsnprintf(text, sizeof text, fmt, ap);
+	vt_vline(text, sizeof text, fmt, ap);
 	va_end(ap);
-	for (char *c = text; *c; c++)
-		if ((unsigned char)*c < ' ' || *c == 0x7f)
-			*c = ' ';
 	if (!how.quiet && (level < FA_DEBUG || how.verbose))
 		fprintf(stderr, "fence_vmtwin: %s\n", text);
 	if (how.debug_fd > 0) {

@@ -19,6 +19,9 @@ enum cf_severity { CF_OK, CF_WARNING, CF_ERROR };
 struct cf_finding {
 	enum cf_severity severity;
 	char text[CF_TEXT_MAX]; /* "WHAT: sum; what to do" */
+	/* If one command corrects it: that, and how much of the text says what is wrong. */
+	char command[CF_TEXT_MAX / 2];
+	int fault_len;
 };
 
 struct cf_findings {

@@ -38,7 +38,7 @@ static void check_limit(const struct cf_facts *f, const struct cf_device *d, con
 {
 	struct cf_sum s;
 	const char *delay_name;
-	char limit_text[CF_SECONDS_TEXT], what[256], lease_text[64] = "";
+	char limit_text[CF_SECONDS_TEXT], what[256];
 	uint32_t limit = given_ms ? given_ms : f->cib->stonith_timeout_ms,
 		 delay = own_delay_ms(f, d, &delay_name);
 	cf_seconds(limit, limit_text);
@@ -62,13 +62,16 @@ static void check_limit(const struct cf_facts *f, const struct cf_device *d, con
 	uint32_t lease =
 	    lease_that_fits_ms(f, limit,
 			       need - cf_longest_lease_ms(f) - cf_longest_lease_ms(f) / 500);
+	const char *longer = VT_SHELL("pcs stonith update %s pcmk_%s_timeout=%us", d->id, action,
+				      (unsigned)((need + 999) / 1000));
 	if (lease)
-		snprintf(lease_text, sizeof lease_text, ", or lease_ms = %u in the units' files",
-			 lease);
-	cf_say(out, CF_ERROR,
-	       "%s, but fencing takes at least %s, and 5 s of reserve; `pcs stonith update %s "
-	       "pcmk_%s_timeout=%llus`%s",
-	       what, s.text, d->id, action, (unsigned long long)((need + 999) / 1000), lease_text);
+		cf_say(out, CF_ERROR,
+		       "%s, but fencing takes at least %s, and 5 s of reserve; `%s`, or lease_ms = "
+		       "%u in the units' files",
+		       what, s.text, longer, lease);
+	else
+		cf_advise(out, CF_ERROR, longer,
+			  "%s, but fencing takes at least %s, and 5 s of reserve", what, s.text);
 }
 
 static void check_hosts(const struct cf_facts *f, const struct cf_device *d,
@@ -78,12 +81,12 @@ static void check_hosts(const struct cf_facts *f, const struct cf_device *d,
 		for (int k = 0; k < 2; k++) {
 			const char *host = f->unit[i].hosts[k];
 			if (!cf_device_covers(d, host))
-				cf_say(out, CF_ERROR,
-				       "pcmk_host_list of %s = '%s' lacks %s, a host of unit %s: "
-				       "the device can't fence that host; `pcs stonith update %s "
-				       "pcmk_host_list=\"%s %s\"`",
-				       d->id, d->hosts, host, f->unit[i].name, d->id,
-				       f->unit[i].hosts[0], f->unit[i].hosts[1]);
+				cf_advise(out, CF_ERROR,
+					  VT_SHELL("pcs stonith update %s pcmk_host_list=\"%s %s\"",
+						   d->id, f->unit[i].hosts[0], f->unit[i].hosts[1]),
+					  "pcmk_host_list of %s = '%s' lacks %s, a host of unit "
+					  "%s: the device can't fence that host",
+					  d->id, d->hosts, host, f->unit[i].name);
 			if (!cf_device_allowed(f->cib, d, host))
 				cf_say(out, CF_ERROR,
 				       "location constraints keep %s off %s (or the cluster is not "
@@ -114,14 +117,13 @@ static void check_actions(const struct cf_device *d, struct cf_findings *out)
 {
 	if (action_ok(d, d->reboot_action) && action_ok(d, d->off_action))
 		return;
-	cf_say(out, CF_ERROR,
-	       "pcmk_reboot_action = '%s', pcmk_off_action = '%s' of %s: %s; `pcs stonith update "
-	       "%s pcmk_reboot_action= pcmk_off_action=`",
-	       d->reboot_action, d->off_action, d->id,
-	       d->vmtwin
-		   ? "anything but reboot and off succeeds after 0 s, with no proof"
-		   : "it succeeds although the host is not off: the VM would run on both hosts",
-	       d->id);
+	cf_advise(out, CF_ERROR,
+		  VT_SHELL("pcs stonith update %s pcmk_reboot_action= pcmk_off_action=", d->id),
+		  "pcmk_reboot_action = '%s', pcmk_off_action = '%s' of %s: %s", d->reboot_action,
+		  d->off_action, d->id,
+		  d->vmtwin
+		      ? "anything but reboot and off succeeds after 0 s, with no proof"
+		      : "it succeeds although the host is not off: the VM would run on both hosts");
 }
 
 static void check_twin(const struct cf_facts *f, const struct cf_device *d, struct cf_findings *out)

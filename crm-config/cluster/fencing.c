@@ -119,11 +119,10 @@ static bool check_present(const struct cf_facts *f, struct cf_findings *out)
 	for (unsigned i = 0; i < f->cib->devices; i++)
 		used += !f->cib->device[i].disabled;
 	if (!f->cib->stonith_enabled)
-		cf_say(out, CF_ERROR,
-		       "%s = false: Pacemaker starts a lost host's VMs at once, 0 s after it is "
-		       "lost, while they may still run there for the lease of %u s%s; `pcs "
-		       "property set %s=true`",
-		       enabled, cf_longest_lease_ms(f) / 1000, unfenced, enabled);
+		cf_advise(out, CF_ERROR, VT_SHELL("pcs property set %s=true", enabled),
+			  "%s = false: Pacemaker starts a lost host's VMs at once, 0 s after it is "
+			  "lost, while they may still run there for the lease of %u s%s",
+			  enabled, cf_longest_lease_ms(f) / 1000, unfenced);
 	if (used == 0)
 		cf_say(out, CF_ERROR,
 		       "fence devices: %u configured, 0 in use: when a host is lost, its VMs are "
@@ -174,11 +173,13 @@ static void check_sides(const struct cf_facts *f, struct cf_findings *out)
 		if (f->unit[i].allow_unfenced)
 			cf_say(out, CF_WARNING,
 			       "allow_unfenced = yes in unit %s: it is not needed here, and would "
-			       "allow a fork if the %s were removed one day; delete this setting",
+			       "allow a fork if the %s were removed one day; run `vmtwin set %s "
+			       "allow_unfenced=no`",
 			       f->unit[i].name,
 			       both && !f->host->witness.count ? "fencing"
 			       : both			       ? "witness"
-							       : "third vote");
+							       : "third vote",
+			       f->unit[i].name);
 }
 
 static void check_policy(const struct cf_facts *f, struct cf_findings *out)
@@ -186,20 +187,18 @@ static void check_policy(const struct cf_facts *f, struct cf_findings *out)
 	const struct cf_cib *c = f->cib;
 	bool vmtwin = cf_uses_vmtwin(f);
 	if (strcmp(c->no_quorum, "ignore") == 0)
-		cf_say(out, CF_ERROR,
-		       "no-quorum-policy = ignore: a host that has lost quorum continues, and "
-		       "fences the other one, as if it had quorum; `pcs property set "
-		       "no-quorum-policy=stop`");
+		cf_advise(out, CF_ERROR, "pcs property set no-quorum-policy=stop",
+			  "no-quorum-policy = ignore: a host that has lost quorum continues, and "
+			  "fences the other one, as if it had quorum");
 	else if (strcmp(c->no_quorum, "freeze") == 0 && c->others > 0)
-		cf_say(out, CF_WARNING,
-		       "no-quorum-policy = freeze: a host that is cut off keeps its %u other "
-		       "resources (%s) running; `pcs property set no-quorum-policy=stop`",
-		       c->others, c->other);
+		cf_advise(out, CF_WARNING, "pcs property set no-quorum-policy=stop",
+			  "no-quorum-policy = freeze: a host that is cut off keeps its %u other "
+			  "resources (%s) running",
+			  c->others, c->other);
 	if (!c->startup_fencing)
-		cf_say(out, CF_ERROR,
-		       "startup-fencing = false: when the cluster starts, it assumes that hosts it "
-		       "does not see are off, and does not fence them; `pcs property set "
-		       "startup-fencing=true`");
+		cf_advise(out, CF_ERROR, "pcs property set startup-fencing=true",
+			  "startup-fencing = false: when the cluster starts, it assumes that hosts "
+			  "it does not see are off, and does not fence them");
 	if (vmtwin && c->others > 0 && strcmp(c->fence_reaction, "panic") != 0)
 		cf_say(out, CF_WARNING,
 		       "%s = %s: a host that learns that it was fenced, but was not switched off, "
@@ -354,11 +353,10 @@ static void check_priority_delay(const struct cf_facts *f, uint32_t longest_ms, 
 	uint32_t ms = f->cib->priority_delay_ms;
 	cf_seconds(ms, delay);
 	if (!some_priority(f->cib))
-		cf_say(out, CF_ERROR,
-		       "priority-fencing-delay = %s s, but none of vmtwin's resources has a "
-		       "priority: neither host is delayed, and both fence each other; `pcs "
-		       "resource meta VM priority=10`",
-		       delay);
+		cf_advise(out, CF_ERROR, "pcs resource meta VM priority=10",
+			  "priority-fencing-delay = %s s, but none of vmtwin's resources has a "
+			  "priority: neither host is delayed, and both fence each other",
+			  delay);
 	else if (longest_ms > 0 && ms < 2 * longest_ms)
 		cf_say(out, CF_WARNING,
 		       "priority-fencing-delay = %s s < 2 x the devices' own delay = %s s: it may "

@@ -40,16 +40,38 @@ void cf_sum_end(struct cf_sum *s)
 	append(s, " = %s s", cf_seconds(s->ms, seconds));
 }
 
-void cf_say(struct cf_findings *out, enum cf_severity severity, const char *fmt, ...)
+__attribute__((format(printf, 4, 0))) static void add(struct cf_findings *out,
+						      enum cf_severity severity,
+						      const char *command, const char *fmt,
+						      va_list ap)
 {
-	va_list ap;
 	out->errors += severity == CF_ERROR;
 	out->warnings += severity == CF_WARNING;
 	if (out->count == CF_FINDINGS_MAX)
 		return;
 	struct cf_finding *f = &out->list[out->count++];
 	f->severity = severity;
+	vt_vmessage(f->text, sizeof f->text, fmt, ap);
+	vt_advice_keep(f->command, sizeof f->command, command);
+	f->fault_len = (int)strlen(f->text);
+	if (command[0])
+		vt_message(f->text + f->fault_len, sizeof f->text - f->fault_len, "; `%s`",
+			   command);
+}
+
+void cf_say(struct cf_findings *out, enum cf_severity severity, const char *fmt, ...)
+{
+	va_list ap;
 	va_start(ap, fmt);
-	vsnprintf(f->text, sizeof f->text, fmt, ap);
+	add(out, severity, "", fmt, ap);
+	va_end(ap);
+}
+
+void cf_advise(struct cf_findings *out, enum cf_severity severity, const char *command,
+	       const char *fmt, ...)
+{
+	va_list ap;
+	va_start(ap, fmt);
+	add(out, severity, command, fmt, ap);
 	va_end(ap);
 }

@@ -4,6 +4,7 @@
 #ifndef VMTWIN_CRM_CONFIG_CLUSTER_PARTS_H
 #define VMTWIN_CRM_CONFIG_CLUSTER_PARTS_H
 
+#include "base/text/advice.h"
 #include "crm-config/cluster/check.h"
 
 /* A lease must be longer by this than what a change of the membership takes. */
@@ -23,6 +24,9 @@ void cf_sum_end(struct cf_sum *s);
 
 void cf_say(struct cf_findings *out, enum cf_severity severity, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
+/* A finding that this command corrects; readiness offers the command too. */
+void cf_advise(struct cf_findings *out, enum cf_severity severity, const char *command,
+	       const char *fmt, ...) __attribute__((format(printf, 4, 5)));
 
 /* Of the units that have a lease. Those on DRBD have none: what their files say counts only if
  * there are no others. */

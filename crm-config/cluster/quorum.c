@@ -10,6 +10,11 @@
 #define TOKEN_SHORT_MS 1000
 #define TOKEN_LONG_MS 10000
 
+static const char *name_of(const struct cf_node *n)
+{
+	return n->name[0] ? n->name : n->addr[0];
+}
+
 static void check_totem(const struct cf_corosync *c, struct cf_findings *out)
 {
 	char token[CF_SECONDS_TEXT], consensus[CF_SECONDS_TEXT], need[CF_SECONDS_TEXT],
@@ -74,8 +79,7 @@ static void check_votes(const struct cf_corosync *c, struct cf_findings *out)
 			       "votes of %s = %u >= quorum, expected_votes %u / 2 + 1 = %u: it has "
 			       "quorum alone, as with two_node, although two_node is not set; set "
 			       "quorum_votes: 1 and remove expected_votes",
-			       n->name[0] ? n->name : n->addr[0], n->votes, expected,
-			       expected / 2 + 1);
+			       name_of(n), n->votes, expected, expected / 2 + 1);
 	}
 	if (c->node_count == 2 && !c->device && !c->auto_tie_breaker &&
 	    !cf_corosync_alone(c, &c->node[0]))
@@ -102,13 +106,6 @@ static void check_two_node(const struct cf_corosync *c, struct cf_findings *out)
 		       "two_node");
 }
 
-/* A name or an address. */
-static bool is_local(const char *host)
-{
-	const char *fault = vt_address_fault(host);
-	return strcasecmp(host, "localhost") == 0 || (fault && strstr(fault, "itself"));
-}
-
 static const struct cf_node *node_at(const struct cf_corosync *c, const char *host)
 {
 	for (unsigned i = 0; i < c->node_count; i++) {
@@ -128,11 +125,11 @@ static void check_device_host(const struct cf_corosync *c, struct cf_findings *o
 		cf_say(out, CF_ERROR,
 		       "quorum.device.net.host is not set: the device has no server and never "
 		       "votes; set it");
-	else if (n || is_local(c->device_host))
+	else if (n || vt_address_is_own(c->device_host))
 		cf_say(out, CF_ERROR,
 		       "quorum.device.net.host = %s is %s itself: its vote is lost together with "
 		       "that host; run qnetd on a third machine",
-		       c->device_host, n ? (n->name[0] ? n->name : n->addr[0]) : "this host");
+		       c->device_host, n ? name_of(n) : "this host");
 }
 
 static void check_algorithm(const struct cf_corosync *c, struct cf_findings *out)
@@ -195,11 +192,6 @@ static void check_device(const struct cf_corosync *c, struct cf_findings *out)
 		       timeout, sync, c->algorithm, c->device_votes);
 }
 
-static const char *name_of(const struct cf_node *n)
-{
-	return n->name[0] ? n->name : n->addr[0];
-}
-
 /* Whose address it is as well, of what comes before ring k of node n; NULL: nobody's. */
 static const struct cf_node *other_of(const struct cf_corosync *c, unsigned n, unsigned k,
 				      unsigned *ring)
@@ -258,8 +250,7 @@ void cf_check_witness(const struct cf_facts *f, struct cf_findings *out)
 					       "witness %s is ring%u_addr of %s: it always answers "
 					       "its own host, so both sides of a split continue; "
 					       "use an address that belongs to neither host",
-					       w->witness[i].text, k,
-					       node->name[0] ? node->name : node->addr[0]);
+					       w->witness[i].text, k, name_of(node));
 			}
 	if (w->count > 1 && !w->all && cf_corosync_both_quorate(f->corosync))
 		cf_say(out, CF_WARNING,

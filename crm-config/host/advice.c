@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/text/shell.h"
 #include "crm-config/host/parts.h"
 
 const char *hc_here(const struct hc_judge *j)
@@ -24,30 +23,12 @@ void hc_unready(const struct hc_judge *j, enum vt_ready_state state, enum vt_rea
 	char text[VT_READY_TEXT];
 	va_list ap;
 	va_start(ap, fmt);
-	vsnprintf(text, sizeof text, fmt, ap);
+	vt_vmessage(text, sizeof text, fmt, ap);
 	va_end(ap);
-	cf_say(j->out, state == VT_READY_NO && cause != VT_READY_DATA ? CF_ERROR : CF_WARNING,
-	       "%s%s%s%s", text, command[0] ? "; run `" : "", command, command[0] ? "`" : "");
+	cf_say(j->out, state == VT_READY_NO && cause != VT_READY_DATA ? CF_ERROR : CF_WARNING, "%s",
+	       VT_ADVICE(.text = text, .command = command));
 	if (j->ready)
 		vt_ready_note(j->ready, state, cause, command, "%s", text);
-}
-
-const char *hc_command(char out[VT_READY_TEXT], const char *fmt, ...)
-{
-	va_list ap;
-	FILE *text = fmemopen(out, VT_READY_TEXT, "w");
-	va_start(ap, fmt);
-	for (; text && *fmt; fmt++) {
-		if (*fmt != '%')
-			fputc(*fmt, text);
-		else if (*++fmt == 's')
-			vt_shell_word(text, va_arg(ap, const char *));
-	}
-	va_end(ap);
-	bool fits = text && ftell(text) < VT_READY_TEXT - 1;
-	if (!text || fclose(text) != 0 || !fits)
-		out[0] = '\0';
-	return out;
 }
 
 const char *hc_fetch(const struct hc_judge *j, const struct vt_unitconf *u, const char *file,
@@ -58,15 +39,15 @@ const char *hc_fetch(const struct hc_judge *j, const struct vt_unitconf *u, cons
 	if (file[0] != '/')
 		return "";
 	snprintf(directory, sizeof directory, "%.*s", (int)(slash - file + 1), file);
-	return hc_command(out, "mkdir -p %s && scp -p %s:%s %s", directory, hc_other_host(j, u),
-			  file, directory);
+	return vt_shell(out, VT_READY_TEXT, "mkdir -p %s && scp -p %s:%s %s", directory,
+			hc_other_host(j, u), file, directory);
 }
 
 const char *hc_block_copy(const struct vt_unitconf *u, const struct hc_vdisk *d,
 			  char out[VT_READY_TEXT])
 {
-	return hc_command(out,
-			  "virsh blockcopy %s %s --dest %s --format %s --transient-job --wait "
-			  "--pivot",
-			  u->domain, d->target, d->spare, d->format[0] ? d->format : "raw");
+	return vt_shell(out, VT_READY_TEXT,
+			"virsh blockcopy %s %s --dest %s --format %s --transient-job --wait "
+			"--pivot",
+			u->domain, d->target, d->spare, d->format[0] ? d->format : "raw");
 }

@@ -92,8 +92,8 @@ static void check_delays(const struct hc_judge *j)
 		fast |= j->f->unit[i].fast;
 	if (c->nodes_lost > 0)
 		snprintf(lost, sizeof lost,
-			 ", not counting %ld losses of the other host (see corosync's log)",
-			 c->nodes_lost);
+			 ", not counting %ld %s of the other host (see corosync's log)",
+			 c->nodes_lost, c->nodes_lost == 1 ? "loss" : "losses");
 	const char *fault = c->host_delay_ms >= limit_ms ? "this host is too busy"
 			    : c->ring_delay_ms >= limit_ms
 				? "the network is too slow, or the other host too busy,"
@@ -365,22 +365,19 @@ static void compare_keys(const struct hc_judge *j, const char *unit, char *keys)
 	if (limit)
 		cf_say(j->out, CF_WARNING,
 		       "unit file of %s: `resync_max_mbps` is different on %s. The limit of the "
-		       "host that has the VM applies. Do not copy the file to a host with an older "
-		       "release, which would stop the VM",
+		       "host that has the VM applies. Give the right value to `vmtwin set`",
 		       unit, peer);
 	if (lag)
 		cf_say(j->out, CF_WARNING,
 		       "unit file of %s: `lag_max_mib` or `lag_max_s` is different on %s. The host "
 		       "that has the VM goes by its own file, so more may be missing after a "
-		       "failover than the other one says. Write the same lines into both, but not "
-		       "on a host with an older release, which would stop the VM",
+		       "failover than the other one says. Give the right values to `vmtwin set`",
 		       unit, peer);
 	if (undo)
 		cf_say(j->out, CF_WARNING,
 		       "unit file of %s: `undo` is different on %s. Each host goes by its own "
-		       "file, so after a failover an older copy may be missing. Write the same "
-		       "line into both, but not on a host with an older release, which would stop "
-		       "the VM",
+		       "file, so after a failover an older copy may be missing. Give the right "
+		       "value to `vmtwin set`",
 		       unit, peer);
 }
 

@@ -376,9 +376,10 @@ static void check_definition(const struct hc_judge *j, const struct vt_unitconf 
 	if (v->definition_error)
 		cf_say(j->out, CF_ERROR,
 		       "%s, the definition of unit %s's domain: %s: the VM can't start here; copy "
-		       "it from the other host, or `virsh dumpxml --inactive --security-info %s "
-		       ">%s`",
-		       path, u->name, strerror(v->definition_error), u->domain, path);
+		       "it from the other host, or `%s`",
+		       path, u->name, strerror(v->definition_error),
+		       VT_SHELL("virsh dumpxml --inactive --security-info %s >%s", u->domain,
+				path));
 	else if (own && other && own->definition[0] &&
 		 strcmp(own->definition, other->definition) != 0)
 		cf_say(j->out, CF_ERROR, "%s is %s %s; copy the right one to the other host", path,

@@ -225,8 +225,8 @@ static const char *bring_in(const struct subject *s, const struct hc_need *n,
 	for (const struct hc_vdisk *v = s->d->disk; v < s->d->disk + s->d->disks; v++)
 		if (v->in_use && strcmp(v->target, n->of) == 0)
 			return n->kind == HC_N_BACKING
-				   ? hc_command(out, "virsh blockpull %s %s --wait", s->u->domain,
-						n->of)
+				   ? vt_shell(out, VT_READY_TEXT, "virsh blockpull %s %s --wait",
+					      s->u->domain, n->of)
 				   : hc_block_copy(s->u, v, out);
 	return "";
 }
@@ -280,10 +280,10 @@ static void check_alone(const struct subject *s, const struct hc_need *n)
 /* libvirt does not hand out the value of a private secret, but root can read its file. */
 static const char *copy_value(const struct subject *s, const char *uuid, char out[VT_READY_TEXT])
 {
-	return hc_command(out,
-			  "ssh %s cat " HC_SECRET_DIR
-			  "/%s.base64 | virsh secret-set-value %s --file /dev/stdin",
-			  hc_other_host(s->j, s->u), uuid, uuid);
+	return vt_shell(out, VT_READY_TEXT,
+			"ssh %s cat " HC_SECRET_DIR
+			"/%s.base64 | virsh secret-set-value %s --file /dev/stdin",
+			hc_other_host(s->j, s->u), uuid, uuid);
 }
 
 static const char *activate(const struct subject *s, const struct hc_need *n,
@@ -293,13 +293,14 @@ static const char *activate(const struct subject *s, const struct hc_need *n,
 	if (n->kind == HC_N_SECRET)
 		return copy_value(s, n->uuid[0] ? n->uuid : n->name, out);
 	if (n->directory)
-		return hc_command(out, "virsh pool-start %s --build && virsh pool-autostart %s",
-				  n->name, n->name);
+		return vt_shell(out, VT_READY_TEXT,
+				"virsh pool-start %s --build && virsh pool-autostart %s", n->name,
+				n->name);
 	/* how to start a pool is known when it is defined */
 	if (n->kind == HC_N_FILTER || (n->kind == HC_N_POOL && n->here == HC_NO))
 		return "";
-	return hc_command(out, "virsh %s-start %s && virsh %s-autostart %s", tool, n->name, tool,
-			  n->name);
+	return vt_shell(out, VT_READY_TEXT, "virsh %s-start %s && virsh %s-autostart %s", tool,
+			n->name, tool, n->name);
 }
 
 /* What gives this host the thing that it lacks; "": no command can. */
@@ -307,20 +308,22 @@ static const char *provide(const struct subject *s, const struct hc_need *n,
 			   char out[VT_READY_TEXT])
 {
 	const struct kind_row *row = &rows[n->kind];
-	char define[VT_READY_TEXT], second[VT_READY_TEXT];
+	char second[VT_READY_TEXT];
 	if (row->fetch)
 		return hc_fetch(s->j, s->u, n->name, out);
 	if (n->kind == HC_N_BRIDGE)
-		return hc_command(out, "ip link add name %s up type bridge", n->name);
+		return vt_shell(out, VT_READY_TEXT, "ip link add name %s up type bridge", n->name);
 	if (n->kind == HC_N_LOG)
-		return hc_command(out, "mkdir -p %s", n->name);
+		return vt_shell(out, VT_READY_TEXT, "mkdir -p %s", n->name);
 	if (n->kind == HC_N_TPM_PROGRAM)
 		return "apt-get install swtpm-tools";
 	/* virsh finds a secret only by its UUID */
 	if (!row->tool || (n->kind == HC_N_SECRET && n->name[strspn(n->name, "0123456789abcdef-")]))
 		return "";
-	hc_command(define, "ssh %s virsh %s-dumpxml %s | virsh %s-define /dev/stdin",
-		   hc_other_host(s->j, s->u), row->tool, n->name, row->tool);
+	/* The name passes two shells. */
+	const char *define =
+	    VT_SHELL("ssh %s virsh %s-dumpxml %s | virsh %s-define /dev/stdin",
+		     hc_other_host(s->j, s->u), row->tool, VT_SHELL("%s", n->name), row->tool);
 	const char *then = activate(s, n, second);
 	int len = snprintf(out, VT_READY_TEXT, "%s%s%s", define, then[0] ? " && " : "", then);
 	return define[0] && len < VT_READY_TEXT ? out : "";
@@ -340,7 +343,7 @@ static void check_active(const struct subject *s, const struct hc_need *n)
 		       "%s: %.200s is not started at boot: after a reboot the VM can't start here; "
 		       "`%s`",
 		       what, n->name,
-		       hc_command(command, "virsh %s-autostart %s", rows[n->kind].tool, n->name));
+		       VT_SHELL("virsh %s-autostart %s", rows[n->kind].tool, n->name));
 }
 
 static void check_other(const struct subject *s, const struct hc_need *n)
@@ -371,7 +374,7 @@ static void check_need(const struct subject *s, const struct hc_need *n)
 		    "%s: %.300s is not in the unit's store on %s: the VM can't start; this is "
 		    "normal while the first copy from the other host is running; otherwise, on "
 		    "the host that has the VM, put it there, or repair the copy (`vmtwin verify "
-		    "%s --repair`)",
+		    "%s`)",
 		    subject_text(s, n, what, sizeof what), n->name, hc_here(s->j), s->u->name);
 	else if (is_lost_data(s, n))
 		say_lost(s, n);
@@ -409,12 +412,12 @@ static void say_well(const struct subject *s)
 void hc_check_needs(const struct hc_judge *j, const struct vt_unitconf *u,
 		    const struct hc_domain *d)
 {
-	char definition[HC_DEFINITION_MAX], edit[300];
+	char definition[HC_DEFINITION_MAX], edit[VT_READY_TEXT];
 	unsigned before = j->out->errors + j->out->warnings;
 	struct subject s = {.j = j, .u = u, .d = d, .edit = edit};
-	snprintf(edit, sizeof edit, "`virsh edit %.100s`%s%.150s", u->domain,
-		 u->drbd ? ", and in " : " on the host that has the VM",
-		 u->drbd ? hc_definition(u, definition) : "");
+	vt_message(edit, sizeof edit, "`%s`%s%.150s", VT_SHELL("virsh edit %s", u->domain),
+		   u->drbd ? ", and in " : " on the host that has the VM",
+		   u->drbd ? hc_definition(u, definition) : "");
 	for (unsigned i = 0; i < d->needs; i++)
 		if (d->need[i].only_live)
 			check_live_need(&s, &d->need[i]);

@@ -15,16 +15,15 @@ static bool check_cache(const struct hc_judge *j, const struct vt_unitconf *u,
 	if (d->writable && j->ready && vm_cache_of(d->cache) == VM_CACHE_UNSAFE)
 		vt_ready_note(j->ready, VT_READY_NO, VT_READY_PLACE, "",
 			      "disk %s of domain %s has cache='unsafe', which ignores the guest's "
-			      "flushes; set cache='none' (`virsh edit %s`), then restart a VM that "
-			      "runs with it (`vmtwin restart %s`)",
-			      d->target, u->domain, u->domain, u->name);
+			      "flushes; set cache='none' (`%s`), then restart a VM that runs with "
+			      "it (`vmtwin restart %s`)",
+			      d->target, u->domain, VT_SHELL("virsh edit %s", u->domain), u->name);
 	if (d->writable && !safe)
 		cf_say(j->out, CF_ERROR,
 		       "disk %s of domain %s: cache='%s': data that is only in this host's memory "
-		       "is missing on the other host; set cache='none' (`virsh edit %s`, and in "
-		       "%s)",
-		       d->target, u->domain, d->cache[0] ? d->cache : "default", u->domain,
-		       hc_definition(u, definition));
+		       "is missing on the other host; set cache='none' (`%s`, and in %s)",
+		       d->target, u->domain, d->cache[0] ? d->cache : "default",
+		       VT_SHELL("virsh edit %s", u->domain), hc_definition(u, definition));
 	return safe;
 }
 
@@ -40,27 +39,27 @@ static bool check_missing(const struct hc_judge *j, const struct vt_unitconf *u,
 			   "only copy, so do not stop the VM before the disk is copied",
 			   d->target, u->domain, d->source);
 	else if (missing && !u->drbd && d->place == VT_IN_UNIT)
-		hc_unready(
-		    j, VT_READY_NO, VT_READY_HOST, "",
-		    "disk %s of domain %s: %s is not in the unit's store on %s: the VM can't "
-		    "start; this is normal while the first copy from the other host is "
-		    "running; otherwise, on the host that has the VM, put it there, remove the "
-		    "disk (`virsh edit %s`), or repair the copy (`vmtwin verify %s --repair`)",
-		    d->target, u->domain, d->source, hc_here(j), u->domain, u->name);
+		hc_unready(j, VT_READY_NO, VT_READY_HOST, "",
+			   "disk %s of domain %s: %s is not in the unit's store on %s: the VM "
+			   "can't start; this is normal while the first copy from the other host "
+			   "is running; otherwise, on the host that has the VM, put it there, "
+			   "remove the disk (`%s`), or repair the copy (`vmtwin verify %s`)",
+			   d->target, u->domain, d->source, hc_here(j),
+			   VT_SHELL("virsh edit %s", u->domain), u->name);
 	else if (missing)
 		hc_unready(j, VT_READY_NO, VT_READY_HOST,
 			   d->file && !d->lasting ? hc_fetch(j, u, d->source, command) : "",
 			   "disk %s of domain %s: %s is not on %s: the VM can't start; put it "
-			   "there, "
-			   "or remove the disk (`virsh edit %s`)",
-			   d->target, u->domain, d->source, hc_here(j), u->domain);
+			   "there, or remove the disk (`%s`)",
+			   d->target, u->domain, d->source, hc_here(j),
+			   VT_SHELL("virsh edit %s", u->domain));
 	return missing;
 }
 
 static const char *import_disk(const struct vt_unitconf *u, const struct hc_vdisk *d,
 			       char out[VT_READY_TEXT])
 {
-	return hc_command(out, "vmtwin import-disk %s %s", u->name, d->target);
+	return vt_shell(out, VT_READY_TEXT, "vmtwin import-disk %s %s", u->name, d->target);
 }
 
 /* Only the host that has the VM knows what is safe: the disk may be in use there. */
@@ -144,7 +143,7 @@ static void check_live_cache(const struct hc_judge *j, const struct vt_unitconf 
 			 "; before that, disk %s must be in the unit and the definition",
 			 loose->target);
 	if (!loose)
-		hc_command(command, "vmtwin restart %s", u->name);
+		vt_shell(command, sizeof command, "vmtwin restart %s", u->name);
 	else if (loose->here != HC_NO)
 		import_disk(u, loose, command);
 	if (vm_cache_of(d->cache) == VM_CACHE_UNSAFE)
@@ -170,9 +169,10 @@ static bool check_drbd_vdisk(const struct hc_judge *j, const struct vt_unitconf 
 		cf_say(j->out, CF_ERROR,
 		       "disk %s of domain %s is %s with type='%s %s': DRBD's device is a raw one; "
 		       "<disk type='block'> with <driver name='qemu' type='raw' cache='none'/> "
-		       "(`virsh edit %s`, and in %s)",
+		       "(`%s`, and in %s)",
 		       d->target, u->domain, device, d->file ? "file" : "block",
-		       d->format[0] ? d->format : "raw", u->domain, definition);
+		       d->format[0] ? d->format : "raw", VT_SHELL("virsh edit %s", u->domain),
+		       definition);
 	else if (!ours && d->source[0] && !check_missing(j, u, d))
 		cf_say(j->out, CF_WARNING,
 		       "disk %s of domain %s: %s is not on DRBD: after a failover it is missing or "
@@ -193,8 +193,8 @@ static void check_drbd_vdisks(const struct hc_judge *j, const struct cf_unit *u,
 	if (!found && !d->more_disks)
 		cf_say(j->out, CF_ERROR,
 		       "domain %s has no disk on %s, the unit's drbd_device: its data is on this "
-		       "host only; `virsh edit %s`",
-		       u->conf.domain, u->drbd_device, u->conf.domain);
+		       "host only; `%s`",
+		       u->conf.domain, u->drbd_device, VT_SHELL("virsh edit %s", u->conf.domain));
 }
 
 void hc_check_vdisks(const struct hc_judge *j, unsigned number, const struct hc_domain *d)

@@ -69,10 +69,10 @@ static void check_memory(const struct hc_judge *j, const struct vt_unitconf *u,
 	else if (d->memory_kib > m->total)
 		hc_unready(j, VT_READY_NO, VT_READY_HOST, "",
 			   "memory of domain %s: it has %llu MiB, and %s only %llu MiB: the VM "
-			   "can't "
-			   "start; give it less (`virsh setmaxmem %s SIZE --config`)",
+			   "can't start; give it less (`%s`)",
 			   u->domain, (unsigned long long)(d->memory_kib >> 10), hc_here(j),
-			   (unsigned long long)(m->total >> 10), u->domain);
+			   (unsigned long long)(m->total >> 10),
+			   VT_SHELL("virsh setmaxmem %s SIZE --config", u->domain));
 	else if (m->coming > m->available)
 		hc_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
 			   "memory of domain %s: the VMs that would come to %s have %llu MiB, more "
@@ -84,7 +84,7 @@ static void check_memory(const struct hc_judge *j, const struct vt_unitconf *u,
 static bool check_definition(const struct hc_judge *j, const struct vt_unitconf *u,
 			     const struct hc_domain *d)
 {
-	char definition[HC_DEFINITION_MAX], command[VT_READY_TEXT];
+	char definition[HC_DEFINITION_MAX];
 	const char *directory = u->drbd ? VT_DOMAIN_DIR : u->directory;
 	hc_definition(u, definition);
 	if (d->doubted)
@@ -92,16 +92,15 @@ static bool check_definition(const struct hc_judge *j, const struct vt_unitconf 
 			   "users other than root can change %s or its directory, so the VM is not "
 			   "started from it; on the host that has the VM: `%s`",
 			   definition,
-			   hc_command(command,
-				      "chown root:root %s %s && chmod go-w %s %s && chmod a+x %s",
-				      directory, definition, directory, definition, directory));
+			   VT_SHELL("chown root:root %s %s && chmod go-w %s %s && chmod a+x %s",
+				    directory, definition, directory, definition, directory));
 	if (d->spoilt)
 		hc_unready(j, VT_READY_NO, VT_READY_HOST, "",
 			   "definition of domain %s: %s can't be read (%s): the VM can't be "
-			   "started "
-			   "from it; correct it on the host that has the unit's files, or save "
-			   "libvirt's there: `virsh dumpxml --inactive --security-info %s`",
-			   u->domain, definition, d->trouble, u->domain);
+			   "started from it; correct it on the host that has the unit's files, or "
+			   "save libvirt's there: `%s`",
+			   u->domain, definition, d->trouble,
+			   VT_SHELL("virsh dumpxml --inactive --security-info %s", u->domain));
 	else if (d->unfilled && !j->ready)
 		cf_say(j->out, CF_WARNING,
 		       "domain %s cannot be checked yet: the first copy from %s brings its "
@@ -110,20 +109,18 @@ static bool check_definition(const struct hc_judge *j, const struct vt_unitconf 
 	else if (d->trouble[0] && !u->drbd) /* on DRBD that is reported with the volume */
 		hc_unready(j, j->ready ? VT_READY_NO : VT_READY_DOUBT, VT_READY_HOST, "",
 			   "domain %s: %s can't be read (%s), and the VM is started from that "
-			   "file; "
-			   "save its definition there on the host that has the VM: `virsh dumpxml "
-			   "--inactive --security-info %s`",
-			   u->domain, definition, d->trouble, u->domain);
+			   "file; save its definition there on the host that has the VM: `%s`",
+			   u->domain, definition, d->trouble,
+			   VT_SHELL("virsh dumpxml --inactive --security-info %s", u->domain));
 	return d->source != HC_S_NONE;
 }
 
 /* To undefine a VM is nothing to recommend without a look at it. */
 static void check_namesake(const struct hc_judge *j, const struct vt_unitconf *u, const char *other)
 {
-	char command[VT_READY_TEXT];
 	if (strcmp(other, u->domain) == 0)
 		hc_unready(j, VT_READY_NO, VT_READY_HOST,
-			   hc_command(command, "virsh domrename %s %s-old", other, other),
+			   VT_SHELL("virsh domrename %s %s-old", other, other),
 			   "domain %s can't be defined on %s: libvirt there has another VM of that "
 			   "name",
 			   u->domain, hc_here(j));
@@ -132,17 +129,17 @@ static void check_namesake(const struct hc_judge *j, const struct vt_unitconf *u
 			   "domain %s can't be defined on %s: its uuid is that of %s there, which "
 			   "has other disks; give that a new uuid, or if nobody needs it: `%s`",
 			   u->domain, hc_here(j), other,
-			   hc_command(command, "virsh undefine %s --keep-nvram --keep-tpm", other));
+			   VT_SHELL("virsh undefine %s --keep-nvram --keep-tpm", other));
 }
 
 void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_domain *d)
 {
 	const struct vt_unitconf *u = &j->f->unit[number];
 	if (d->autostart == HC_YES)
-		cf_say(j->out, CF_ERROR,
-		       "autostart of domain %s is on: libvirt would start it without asking the "
-		       "cluster; `virsh autostart --disable %s`",
-		       u->domain, u->domain);
+		cf_advise(j->out, CF_ERROR, VT_SHELL("virsh autostart --disable %s", u->domain),
+			  "autostart of domain %s is on: libvirt would start it without asking the "
+			  "cluster",
+			  u->domain);
 	else if (d->autostart == HC_NO)
 		cf_say(j->out, CF_OK, "autostart of domain %s is off", u->domain);
 	if (!check_definition(j, u, d))
@@ -162,13 +159,12 @@ void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_
 	if (d->unfit[0])
 		hc_unready(j, VT_READY_NO, VT_READY_HOST, "",
 			   "domain %s can't start on %s: %s; install the same QEMU and firmware on "
-			   "both hosts, or choose what both have (`virsh edit %s`)",
-			   u->domain, hc_here(j), d->unfit, u->domain);
+			   "both hosts, or choose what both have (`%s`)",
+			   u->domain, hc_here(j), d->unfit, VT_SHELL("virsh edit %s", u->domain));
 	if (d->live_unknown)
 		hc_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
-			   "domain %s: it is unknown which disks it runs with on %s; see `virsh "
-			   "dumpxml %s`",
-			   u->domain, hc_here(j), u->domain);
+			   "domain %s: it is unknown which disks it runs with on %s; see `%s`",
+			   u->domain, hc_here(j), VT_SHELL("virsh dumpxml %s", u->domain));
 	if (d->unanswered)
 		hc_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
 			   "domain %s: libvirt on %s does not list its networks, secrets, filters "

@@ -166,7 +166,7 @@ static int take(void *ctx, unsigned line, const char *key, const char *value, st
 	if (!r->has_format) {
 		if (strcmp(key, "facts") != 0)
 			return bad(r,
-				   "this is not the output of `vmtwin-config check --facts`, which "
+				   "this is not the output of `vmtwin check --facts`, which "
 				   "begins with 'facts = " FORMAT "'",
 				   key);
 		r->has_format = true;
@@ -197,8 +197,8 @@ int hc_facts_parse(struct hc_facts *facts, const char *text, const char *source,
 	int rc = vt_conf_parse(text, source, NULL, take, &r, fail);
 	if (rc == 0 && !r.has_format)
 		return vt_fail(fail, -EINVAL,
-			       "%s: empty; create the facts on the other host with `vmtwin-config "
-			       "check --facts`",
+			       "%s: empty; create the facts on the other host with `vmtwin check "
+			       "--facts`",
 			       source);
 	if (rc == 0 && !facts->host[0])
 		return vt_fail(fail, -EINVAL, "%s: the line 'host = NAME' is missing", source);

@@ -36,9 +36,6 @@ const char *hc_fetch(const struct hc_judge *j, const struct vt_unitconf *u, cons
  */
 const char *hc_block_copy(const struct vt_unitconf *u, const struct hc_vdisk *d,
 			  char out[VT_READY_TEXT]);
-/* A command, with each %s of fmt as one word of the shell. "": it is too long. */
-const char *hc_command(char out[VT_READY_TEXT], const char *fmt, ...)
-    __attribute__((format(printf, 2, 3)));
 
 /* How many of the named units have a place in the tables. */
 unsigned hc_units(const struct cf_facts *f);

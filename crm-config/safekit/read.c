@@ -62,10 +62,7 @@ static unsigned line_of(const struct reader *r, const xmlChar *value)
  * and a unit file. */
 static bool plain(const char *text)
 {
-	for (const unsigned char *c = (const unsigned char *)text; *c; c++)
-		if (*c < ' ' || *c == 0x7f || (*c == 0xc2 && c[1] >= 0x80 && c[1] <= 0x9f))
-			return false;
-	return true;
+	return vt_text_look(text, NULL) == VT_TEXT_OK && !strchr(text, '\t');
 }
 
 /* "prefix:name" */
@@ -278,10 +275,9 @@ static void on_error(void *ctx, const xmlError *e)
 		return;
 	unsigned line = e->line > 0 ? (unsigned)e->line : line_now(r);
 	const char *odd = vt_text_lookalike(r->text, line);
-	snprintf(what, sizeof what, "%s", e->message ? e->message : "not well-formed");
-	what[strcspn(what, "\r\n")] = '\0';
-	for (char *c = what; *c; c++)
-		*c = (unsigned char)*c < ' ' || (unsigned char)*c >= 0x7f ? '?' : *c;
+	const char *said = e->message ? e->message : "not well-formed";
+	size_t first_line = strcspn(said, "\r\n") + 1;
+	vt_text_line(what, first_line < sizeof what ? first_line : sizeof what, said);
 	if (e->code == XML_ERR_INVALID_CHAR || e->code == XML_ERR_INVALID_ENCODING)
 		refuse(r, line,
 		       "not XML in UTF-8: %s; if the file is in another encoding, say so in its "

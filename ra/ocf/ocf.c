@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/paths.h"
+#include "base/text/advice.h"
 
 #define TIMEOUT_MIN_MS 1000
 #define TIMEOUT_MAX_MS 3600000
@@ -64,15 +65,6 @@ int ocf_ms_late(const struct ocf_run *run, unsigned share)
 
 static char last_reason[1024];
 
-/* A reason is one line. */
-static void print_line(char *text, size_t cap, const char *fmt, va_list ap)
-{
-	vsnprintf(text, cap, fmt, ap);
-	for (char *c = text; *c; c++)
-		if (*c == '\n')
-			*c = ' ';
-}
-
 const char *ocf_reason(void)
 {
 	return last_reason;
@@ -83,7 +75,7 @@ enum ocf_code ocf_fail(enum ocf_code code, const char *fmt, ...)
 	va_list ap;
 	const char *prefix = getenv("OCF_EXIT_REASON_PREFIX");
 	va_start(ap, fmt);
-	print_line(last_reason, sizeof last_reason, fmt, ap);
+	vt_vline(last_reason, sizeof last_reason, fmt, ap);
 	va_end(ap);
 	fprintf(stderr, "%s%s\n", prefix && *prefix ? prefix : "ocf-exit-reason:", last_reason);
 	return code;
@@ -94,7 +86,7 @@ void ocf_log(const struct ocf_run *run, const char *level, const char *fmt, ...)
 	char text[sizeof last_reason];
 	va_list ap;
 	va_start(ap, fmt);
-	print_line(text, sizeof text, fmt, ap);
+	vt_vline(text, sizeof text, fmt, ap);
 	va_end(ap);
 	fprintf(stderr, "vmtwin %s(%s) %s %s: %s\n", run->agent->name, run->instance, run->action,
 		level, text);

@@ -16,6 +16,7 @@
 
 #include "base/paths.h"
 #include "base/os/pidfd.h"
+#include "base/text/shell.h"
 #include "ra/ocf/ocf.h"
 
 #define POLL_MS 50
@@ -230,11 +231,11 @@ int worker_kill(const char *unit, int limit_ms, struct vt_fail *fail)
 	if (held < 0)
 		return vt_fail(fail, held, "can't look at %s/%s.pid: %s", VT_RUN_DIR, unit,
 			       strerror(-held));
-	return held == 0 ? 0
-			 : vt_fail(fail, -EBUSY,
-				   "%s/%s.pid is locked by a process that is not its worker (see: "
-				   "fuser -v %s/%s.pid)",
-				   VT_RUN_DIR, unit, VT_RUN_DIR, unit);
+	return held == 0
+		   ? 0
+		   : vt_fail(fail, -EBUSY,
+			     "%s/%s.pid is locked by a process that is not its worker (see: %s)",
+			     VT_RUN_DIR, unit, VT_SHELL("fuser -v %s/%s.pid", VT_RUN_DIR, unit));
 }
 
 int worker_wait_gone(const char *unit, int limit_ms)

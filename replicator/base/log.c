@@ -9,6 +9,8 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/text/advice.h"
+
 static struct {
 	char program[32];
 	enum vt_level threshold;
@@ -70,14 +72,10 @@ void vt_log(enum vt_level level, const char *unit, const char *fmt, ...)
 			  unit ? unit : "-", level_name(level));
 	va_list ap;
 	va_start(ap, fmt);
-	int n = vsnprintf(line + at, sizeof line - (size_t)at - 1, fmt, ap);
+	vt_vline(line + at, sizeof line - (size_t)at - 1, fmt, ap);
 	va_end(ap);
-	if (n < 0)
-		return;
-	vt_plain(line);
+	vt_plain(line); /* the unit's name too */
 	size_t len = strlen(line);
-	for (char *end = strchr(line, '\n'); end; end = strchr(end, '\n'))
-		*end = ' ';
 	line[len++] = '\n';
 	ssize_t ignored = write(STDERR_FILENO, line, len);
 	(void)ignored; /* nobody left to tell */
@@ -90,9 +88,8 @@ int vt_fail(struct vt_fail *fail, int code, const char *fmt, ...)
 	fail->code = code;
 	va_list ap;
 	va_start(ap, fmt);
-	vsnprintf(fail->text, sizeof fail->text, fmt, ap);
+	vt_vmessage(fail->text, sizeof fail->text, fmt, ap);
 	va_end(ap);
-	vt_plain(fail->text);
 	return code;
 }
 

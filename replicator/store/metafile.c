@@ -8,6 +8,8 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include "base/text/shell.h"
+
 static const char *const slot_name[2] = {"slot0", "slot1"};
 
 static int write_slot(int fd, const struct meta_record *rec)
@@ -97,10 +99,9 @@ static int choose_slot(struct metafile *file, const char *meta_dir, struct vc_du
 		if (rc < 0)
 			return vt_fail(fail, -EIO,
 				       "%s/%s cannot be read: %s; nothing was touched. Check the "
-				       "disk. "
-				       "If it stays unreadable, give it up: `truncate -s 0 %s/%s`",
-				       meta_dir, slot_name[i], strerror(-rc), meta_dir,
-				       slot_name[i]);
+				       "disk. If it stays unreadable, give it up: `%s`",
+				       meta_dir, slot_name[i], strerror(-rc),
+				       VT_SHELL("truncate -s 0 %s/%s", meta_dir, slot_name[i]));
 	}
 	int slot = meta_choose(rec, res, damaged);
 	if (slot == -EPROTONOSUPPORT)

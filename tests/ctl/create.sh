@@ -74,7 +74,7 @@ test_good_host() {
 	expect 0 "the VM's files are now in $data" create --host h1 --port 7791
 	same "other port" "port = 7791" "$(grep ^port "$units/vm1.conf")"
 	expect 0 "was removed from this host" destroy
-	expect 0 "\`chown root:root '$data/vm1.xml'\`" create --host h1
+	expect 0 "\`chown root:root $data/vm1.xml\`" create --host h1
 }
 
 test_second_host() {

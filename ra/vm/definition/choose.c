@@ -9,6 +9,7 @@
 
 #include "base/os/replace.h"
 #include "base/conf/trust.h"
+#include "base/text/shell.h"
 #include "base/text/xml.h"
 #include "ra/vm/definition/definition.h"
 #include "domain/disks.h"
@@ -55,10 +56,11 @@ static char *read_text(struct vm *vm, const char *known, struct vm_saved *saved,
 	}
 	if (!text) {
 		*code = ocf_fail(fail.code == -ENOENT ? OCF_ERR_INSTALLED : OCF_ERR_GENERIC,
-				 "can't read %s: %s; save the domain's XML there (virsh dumpxml "
-				 "--inactive %s), and make sure that the VM is colocated with the "
-				 "promoted mirror and ordered after it",
-				 vm->config, fail.text, vm->domain);
+				 "can't read %s: %s; save the domain's XML there (%s), and make "
+				 "sure that the VM is colocated with the promoted mirror and "
+				 "ordered after it",
+				 vm->config, fail.text,
+				 VT_SHELL("virsh dumpxml --inactive %s", vm->domain));
 		return NULL;
 	}
 	return text;
@@ -162,10 +164,12 @@ static enum ocf_code refuse_unclear(const struct vm *vm)
 	return ocf_fail(OCF_ERR_CONFIGURED,
 			"libvirt's definition of domain %s was changed after the VM was stopped, "
 			"but it was older than the unit's, or names an image that is not there. To "
-			"use it, check its disks, then: virsh dumpxml --inactive --security-info "
-			"%s "
-			"> '%s'. To give it up: touch '%s'. Then: pcs resource cleanup %s",
-			vm->domain, vm->domain, vm->config, vm->config, vm->run->instance);
+			"use it, check its disks, then: %s. To give it up: %s. Then: pcs resource "
+			"cleanup %s",
+			vm->domain,
+			VT_SHELL("virsh dumpxml --inactive --security-info %s > %s", vm->domain,
+				 vm->config),
+			VT_SHELL("touch %s", vm->config), vm->run->instance);
 }
 
 /* One of the two texts, or NULL with *code set. */

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/text/shell.h"
 #include "base/text/xml.h"
 #include "domain/file.h"
 #include "domain/same_vm.h"
@@ -42,19 +43,20 @@ static enum ocf_code rename_back(struct vm *vm, virDomainPtr dom, const char *na
 		return ocf_fail(OCF_ERR_GENERIC,
 				"domain %s can't be defined: libvirt on this host has another "
 				"domain with its uuid, %s, whose disks are not those of %s. If %s "
-				"is a copy, give it a uuid of its own; if nobody needs it: virsh "
-				"undefine %s",
-				vm->domain, name, vm->domain, name, name);
+				"is a copy, give it a uuid of its own; if nobody needs it: %s",
+				vm->domain, name, vm->domain, name,
+				VT_SHELL("virsh undefine %s", name));
 	if (virDomainIsActive(dom) != 0)
 		return ocf_fail(OCF_ERR_GENERIC,
 				"domain %s already runs on this host under the name %s, outside "
-				"the cluster; shut it down: virsh shutdown %s",
-				vm->domain, name, name);
+				"the cluster; shut it down: %s",
+				vm->domain, name, VT_SHELL("virsh shutdown %s", name));
 	if (virDomainRename(dom, vm->domain, 0) != 0)
 		return ocf_fail(OCF_ERR_GENERIC,
 				"libvirt on this host knows domain %s as %s and can't rename it: "
-				"%s; try: virsh domrename %s %s",
-				vm->domain, name, virGetLastErrorMessage(), name, vm->domain);
+				"%s; try: %s",
+				vm->domain, name, virGetLastErrorMessage(),
+				VT_SHELL("virsh domrename %s %s", name, vm->domain));
 	vm_story(vm,
 		 "libvirt on this host knew the VM as %s, and knows it as %s now; its name is that "
 		 "of the unit's file (domain) on both hosts",
@@ -92,8 +94,8 @@ int vm_undefine_namesake(struct vm *vm, const char *xml, struct vt_fail *fail)
 	if (!is_same_vm(vm, old, xml))
 		vt_fail(fail, -EEXIST,
 			"libvirt on this host has another domain %s, whose disks are not this "
-			"VM's; rename it: virsh domrename %s %s-old",
-			vm->domain, vm->domain, vm->domain);
+			"VM's; rename it: %s",
+			vm->domain, VT_SHELL("virsh domrename %s %s-old", vm->domain, vm->domain));
 	else if (virDomainSnapshotNum(old, 0) <= 0 && virDomainIsActive(old) == 0)
 		rc = virDomainUndefineFlags(old, VIR_DOMAIN_UNDEFINE_MANAGED_SAVE |
 						     VIR_DOMAIN_UNDEFINE_KEEP_NVRAM |

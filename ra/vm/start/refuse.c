@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "base/text/shell.h"
 #include "domain/overlays.h"
 
 /* The images and the definition are the same on both hosts; a file that can't be read may be this
@@ -35,10 +36,11 @@ enum ocf_code vm_refuse(const struct vm *vm, const struct vm_refusal *r)
 	return ocf_fail(code,
 			"domain %s is not started, since data could be lost: disk %s: %s. Which of "
 			"them is the right one? If it is %s, enter it in %s (source file, driver "
-			"type qcow2). If not, move it away: mkdir -p %s/" VM_UNUSED_DIR
-			" && mv '%s' %s/" VM_UNUSED_DIR "/. Then: pcs resource cleanup %s",
-			vm->domain, r->disk, r->why.text, r->overlay, vm->config, vm->directory,
-			r->overlay, vm->directory, vm->run->instance);
+			"type qcow2). If not, move it away: %s. Then: pcs resource cleanup %s",
+			vm->domain, r->disk, r->why.text, r->overlay, vm->config,
+			VT_SHELL("mkdir -p %s/" VM_UNUSED_DIR " && mv %s %s/" VM_UNUSED_DIR "/",
+				 vm->directory, r->overlay, vm->directory),
+			vm->run->instance);
 }
 
 enum ocf_code vm_refuse_older(const struct vm *vm, const struct vm_saved *saved)

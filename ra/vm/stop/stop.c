@@ -10,6 +10,7 @@
 
 #include "base/os/mount.h"
 #include "base/report/stopping.h"
+#include "base/text/shell.h"
 #include "ipc/client.h"
 #include "domain/qemu_proc.h"
 #include "ra/vm/storage/disk_gone.h"
@@ -206,8 +207,8 @@ static enum vm_seen end_domain(struct vm *vm, virDomainPtr dom, enum vm_seen see
 		vt_stop_set_left(shown, guest_ms_left(vm));
 		vm_story(vm,
 			 "the cluster stops the VM: its guest has %ld s to shut down; to stop it "
-			 "at once: virsh destroy %s",
-			 guest_ms_left(vm) / 1000, vm->domain);
+			 "at once: %s",
+			 guest_ms_left(vm) / 1000, VT_SHELL("virsh destroy %s", vm->domain));
 		seen = vm_shut_down(vm, dom, &patience, what, fail);
 	}
 	if (seen == VM_UNKNOWN)

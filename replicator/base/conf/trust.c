@@ -11,6 +11,8 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
+#include "base/text/shell.h"
+
 /* An ACL that lets others write shows in the group's bits, whatever the group. */
 static bool others_write(int fd, const struct stat *st)
 {
@@ -28,14 +30,14 @@ static void look(int fd, const struct stat *st, const char *path, struct vt_fail
 	if (st->st_uid != 0)
 		vt_fail(doubt, -EPERM,
 			"%s belongs to user %u, who could use it to run any program as root; "
-			"`chown root:root '%s'%s%s%s`",
-			path, (unsigned)st->st_uid, path, dir ? " && chmod a+x '" : "",
-			dir ? path : "", dir ? "'" : "");
+			"`%s%s`",
+			path, (unsigned)st->st_uid, VT_SHELL("chown root:root %s", path),
+			dir ? VT_SHELL(" && chmod a+x %s", path) : "");
 	else if (others_write(fd, st))
 		vt_fail(doubt, -EPERM,
 			"users other than root may write to %s, and could use it to run any "
-			"program as root; `chmod go-w '%s'`",
-			path, path);
+			"program as root; `%s`",
+			path, VT_SHELL("chmod go-w %s", path));
 }
 
 int vt_trust_take(int dir)

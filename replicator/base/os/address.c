@@ -28,11 +28,14 @@ bool vt_address_same(const char *a, const char *b)
 	return a[0] && strcasecmp(a, b) == 0;
 }
 
-static const char *fault_of_four(const uint8_t *a)
+bool vt_address_is_own(const char *text)
 {
-	if (a[0] == 0 || a[0] == 127)
-		return "is this host itself";
-	return a[0] >= 224 ? "is a multicast, broadcast or reserved address" : NULL;
+	struct in6_addr a;
+	bool four;
+	if (!vt_address_parse(&a, &four, text))
+		return strcasecmp(text, "localhost") == 0;
+	return four ? a.s6_addr[12] == 0 || a.s6_addr[12] == 127
+		    : IN6_IS_ADDR_UNSPECIFIED(&a) || IN6_IS_ADDR_LOOPBACK(&a);
 }
 
 const char *vt_address_fault(const char *text)
@@ -41,10 +44,11 @@ const char *vt_address_fault(const char *text)
 	bool four;
 	if (!vt_address_parse(&a, &four, text))
 		return NULL;
-	if (four)
-		return fault_of_four(a.s6_addr + 12);
-	if (IN6_IS_ADDR_UNSPECIFIED(&a) || IN6_IS_ADDR_LOOPBACK(&a))
+	if (vt_address_is_own(text))
 		return "is this host itself";
+	if (four)
+		return a.s6_addr[12] >= 224 ? "is a multicast, broadcast or reserved address"
+					    : NULL;
 	if (IN6_IS_ADDR_MULTICAST(&a))
 		return "is a multicast address";
 	if (IN6_IS_ADDR_V4MAPPED(&a) || IN6_IS_ADDR_LINKLOCAL(&a))

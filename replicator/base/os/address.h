@@ -12,6 +12,8 @@
 bool vt_address_parse(struct in6_addr *out, bool *four, const char *text);
 /* The same address; of two names: the same name. Nothing is the same as "". */
 bool vt_address_same(const char *a, const char *b);
+/* On every host it means that host itself, as "localhost" does. */
+bool vt_address_is_own(const char *text);
 /* NULL, also for a name; or why no other host can be reached at this address: "is ...". */
 const char *vt_address_fault(const char *text);
 

@@ -57,6 +57,13 @@ void vt_vmessage(char *out, size_t cap, const char *fmt, va_list ap)
 	vt_plain(out);
 }
 
+void vt_vline(char *out, size_t cap, const char *fmt, va_list ap)
+{
+	vt_vmessage(out, cap, fmt, ap);
+	while ((out = strchr(out, '\n')))
+		*out = ' ';
+}
+
 void vt_message(char *out, size_t cap, const char *fmt, ...)
 {
 	va_list ap;

@@ -40,5 +40,8 @@ void vt_advice_keep(char *out, size_t cap, const char *command);
 void vt_message(char *out, size_t cap, const char *fmt, ...) __attribute__((format(printf, 3, 4)));
 void vt_vmessage(char *out, size_t cap, const char *fmt, va_list ap)
     __attribute__((format(printf, 3, 0)));
+/* The same as one line. */
+void vt_vline(char *out, size_t cap, const char *fmt, va_list ap)
+    __attribute__((format(printf, 3, 0)));
 
 #endif

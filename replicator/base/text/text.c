@@ -213,12 +213,12 @@ void vt_text_line(char *out, size_t cap, const char *text)
 		size_t n = vt_text_bytes(text), step = n ? n : 1;
 		if (len + step >= cap)
 			break;
-		memcpy(out + len, text, step);
-		if (n == 0)
-			out[len] = '?';
-		else if ((unsigned char)*text < ' ' || *text == 0x7f)
-			out[len] = ' ';
-		len += step;
+		bool shown = n > 0 && *text != '\t' && !is_control(decode(text, (unsigned)n));
+		if (shown)
+			memcpy(out + len, text, step);
+		else
+			out[len] = n ? ' ' : '?';
+		len += shown ? step : 1;
 		text += step;
 	}
 	out[len] = '\0';

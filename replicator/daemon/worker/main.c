@@ -19,6 +19,7 @@
 
 #include "base/os/mount.h"
 #include "base/paths.h"
+#include "base/text/advice.h"
 #include "path/resync/older_copy.h"
 
 /* Room for all requests that FUSE has under way (512 held writes must not stall reads) and for the
@@ -43,7 +44,7 @@ void wk_die(struct worker *w, const char *fmt, ...)
 	char text[512];
 	va_list ap;
 	va_start(ap, fmt);
-	vsnprintf(text, sizeof text, fmt, ap);
+	vt_vmessage(text, sizeof text, fmt, ap);
 	va_end(ap);
 	vt_log(VT_ERR, w->conf.name, "%s", text);
 	leave_error(w->paths.error, text);

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "base/os/spawn.h"
+#include "base/text/advice.h"
 #include "core/eralog.h"
 #include "daemon/worker/worker.h"
 #include "path/resync/older_copy.h"
@@ -296,15 +297,16 @@ static void not_restored(struct worker *w, int status)
 	char text[512 + 3 * VT_PATH_MAX];
 	const char *store = w->conf.store;
 	bool damaged = WIFEXITED(status) && WEXITSTATUS(status) == WK_JOB_DAMAGED;
-	snprintf(text, sizeof text,
-		 "unit %s: the older copy %s; the unit's log has the details. This host was not "
-		 "forced. %s To give the older copy up and use the incomplete one, run `mv "
-		 "%s/before %s/before.damaged`, then force-primary again",
-		 w->conf.name,
-		 damaged ? "is damaged, so no file was changed" : "cannot be restored",
-		 damaged ? "If you can, start the other host instead."
-			 : "Correct the cause, then run the command again.",
-		 store, store);
+	vt_message(text, sizeof text,
+		   "unit %s: the older copy %s; the unit's log has the details. This host was not "
+		   "forced. %s To give the older copy up and use the incomplete one, run `%s`, "
+		   "then "
+		   "force-primary again",
+		   w->conf.name,
+		   damaged ? "is damaged, so no file was changed" : "cannot be restored",
+		   damaged ? "If you can, start the other host instead."
+			   : "Correct the cause, then run the command again.",
+		   VT_SHELL("mv %s/before %s/before.damaged", store, store));
 	if (w->force_id)
 		wk_reply(w, w->force_id, -EIO, text);
 	wk_die(w, "%s", text);
@@ -408,9 +410,9 @@ void wk_undo_start(struct worker *w, bool damaged)
 	if (leads_back && place < 0 && place != -ESTALE && place != -EBADMSG)
 		wk_die(w,
 		       "unit %s: the older copy in %s cannot be read: %s. Check the disk. To give "
-		       "it "
-		       "up, run `mv %s/before %s/before.damaged`",
-		       w->conf.name, w->conf.store, fail.text, w->conf.store, w->conf.store);
+		       "it up, run `%s`",
+		       w->conf.name, w->conf.store, fail.text,
+		       VT_SHELL("mv %s/before %s/before.damaged", w->conf.store, w->conf.store));
 	if (place < 0)
 		vt_log(VT_WARN, w->conf.name, "the older copy in %s is not used: %s", w->conf.store,
 		       fail.text);
