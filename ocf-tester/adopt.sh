@@ -238,7 +238,7 @@ for ((n = 1; n < 30; n++)); do # until it is killed between the unit's file and 
 done
 if [ -e $conf ] && grep -q "$work/elsewhere" <<<"$(defined)"; then
 	touch "$work/elsewhere/win.qcow2"
-	says "adopt: interrupted, and a copied image has changed since" 1 "cp --sparse=always --preserve=all '$work/elsewhere/win.qcow2' '$pool/.vmtwin/win/data/vdb-win.qcow2'" adopt
+	says "adopt: interrupted, and a copied image has changed since" 1 "cp --sparse=always --preserve=all $work/elsewhere/win.qcow2 $pool/.vmtwin/win/data/vdb-win.qcow2" adopt
 	cp --sparse=always --preserve=all "$work/elsewhere/win.qcow2" "$pool/.vmtwin/win/data/vdb-win.qcow2"
 	says "adopt: ... copied again as it says" 0 'is adopted' adopt
 	check "adopt: ... the old image is still there" cmp "$work/elsewhere/win.qcow2" "$work/data"

@@ -10,6 +10,7 @@
 
 #include "base/os/replace.h"
 #include "base/os/spawn.h"
+#include "base/text/shell.h"
 #include "domain/tpm.h"
 #include "adopt/adopt.h"
 #include "domain/disks.h"
@@ -404,9 +405,10 @@ static int check_copies(const struct adopt *a, struct vt_fail *fail)
 			return vt_fail(fail, -ESTALE,
 				       "the adoption was interrupted, and %s has been written to "
 				       "since it was copied into the unit. Copy it again, then run "
-				       "the same command again: cp --sparse=always --preserve=all "
-				       "'%s' '%s'",
-				       f->from, f->from, in_unit);
+				       "the same command again: `%s`",
+				       f->from,
+				       VT_SHELL("cp --sparse=always --preserve=all %s %s", f->from,
+						in_unit));
 	}
 	return 0;
 }

@@ -12,6 +12,7 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
+#include "base/text/shell.h"
 #include "domain/image.h"
 #include "base/text/text.h"
 #include "base/text/xml.h"
@@ -176,19 +177,18 @@ static int check_layer(const struct chain *c, const struct vt_layer *l)
 	if (l->data_file)
 		return vt_fail(p->fail, -ENOTSUP,
 			       "disk %s: %s keeps its data in another file; convert both into one: "
-			       "qemu-img convert -O qcow2 %s FILE, then enter FILE with virsh edit "
-			       "%s",
-			       c->disk, above, above, domain);
+			       "%s, then enter FILE with %s",
+			       c->disk, above, VT_SHELL("qemu-img convert -O qcow2 %s FILE", above),
+			       VT_SHELL("virsh edit %s", domain));
 	if (l->depth > 0 && (c->above.place != VT_IN_UNIT || l->place != VT_IN_UNIT))
-		return vt_fail(
-		    p->fail, -ENOTSUP,
-		    "disk %s: %s is based on %s, which is not in the VM's directory %s; make "
-		    "the image independent, which copies the data it needs: qemu-img rebase -f "
-		    "qcow2 -b '' %s%s",
-		    c->disk, above, l->name, p->a->job.conf.directory, above,
-		    vt_xml_child(l->disk, "backingStore")
-			? "; then remove <backingStore> with virsh edit"
-			: "");
+		return vt_fail(p->fail, -ENOTSUP,
+			       "disk %s: %s is based on %s, which is not in the VM's directory %s; "
+			       "make the image independent, which copies the data it needs: %s%s",
+			       c->disk, above, l->name, p->a->job.conf.directory,
+			       VT_SHELL("qemu-img rebase -f qcow2 -b '' %s", above),
+			       vt_xml_child(l->disk, "backingStore")
+				   ? "; then remove <backingStore> with virsh edit"
+				   : "");
 	if (l->error != 0)
 		return vt_fail(p->fail, -l->error, "disk %s: cannot read %s: %s", c->disk, l->path,
 			       strerror(l->error));
@@ -271,8 +271,9 @@ static int add_file(struct planner *p, unsigned i)
 	if (S_ISLNK(st.st_mode))
 		rc = vt_fail(p->fail, -ELOOP,
 			     "%s: %s is a symbolic link; enter the path of the file itself with "
-			     "virsh edit %s: %s",
-			     s->what, s->path, virDomainGetName(p->a->vm.dom), real);
+			     "%s: %s",
+			     s->what, s->path,
+			     VT_SHELL("virsh edit %s", virDomainGetName(p->a->vm.dom)), real);
 	else if (!S_ISREG(st.st_mode))
 		rc = vt_fail(p->fail, -ENOTSUP, "%s: %s is not a file, and only files are mirrored",
 			     s->what, s->path);
@@ -298,10 +299,9 @@ static int check_snapshots(const struct planner *p)
 		return 0;
 	return vt_fail(p->fail, -ENOTSUP,
 		       "the VM has snapshots, which contain the present paths of its images; "
-		       "delete them (virsh snapshot-list %s; virsh snapshot-delete), or leave the "
-		       "images where they are: give --directory with their directory, if no other "
-		       "VM uses it",
-		       virDomainGetName(dom));
+		       "delete them (%s; virsh snapshot-delete), or leave the images where they "
+		       "are: give --directory with their directory, if no other VM uses it",
+		       VT_SHELL("virsh snapshot-list %s", virDomainGetName(dom)));
 }
 
 static int check_space(const struct planner *p)

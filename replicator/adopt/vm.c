@@ -7,6 +7,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "base/text/shell.h"
 #include "domain/volume.h"
 #include "base/text/xml.h"
 #include "adopt/adopt.h"
@@ -30,8 +31,8 @@ int ad_vm_is_off(const struct ad_vm *vm, struct vt_fail *fail)
 	int active = virDomainIsActive(vm->dom);
 	if (active < 0)
 		return libvirt_fail(fail, "libvirt does not report whether the VM is running");
-	return active ? vt_fail(fail, -EBUSY,
-				"the VM is running; shut it down first: virsh shutdown %s", name)
+	return active ? vt_fail(fail, -EBUSY, "the VM is running; shut it down first: %s",
+				VT_SHELL("virsh shutdown %s", name))
 		      : 0;
 }
 
@@ -63,8 +64,8 @@ int ad_vm_open(struct ad_vm *vm, const char *uri, const char *domain, struct vt_
 		return vt_fail(fail, -EBUSY,
 			       "the VM's memory is saved (managedsave), and saved memory can't be "
 			       "moved; start the VM and shut it down, or delete the saved memory: "
-			       "virsh managedsave-remove %s",
-			       domain);
+			       "%s",
+			       VT_SHELL("virsh managedsave-remove %s", domain));
 	vm->xml =
 	    virDomainGetXMLDesc(vm->dom, vm->only_planned ? VIR_DOMAIN_XML_INACTIVE : INACTIVE);
 	if (!vm->xml || virDomainGetAutostart(vm->dom, &vm->autostart) != 0)
@@ -147,12 +148,12 @@ static void look_at_layer(const struct vt_layer *l, void *ctx)
 		vt_xml_copy(o->top, sizeof o->top, l->path[0] ? l->path : l->name);
 	const struct ad_file *f = find_file(o->files, l->path);
 	if (f)
-		o->rc =
-		    vt_fail(o->fail, -EBUSY,
-			    "%s is also used by the VM '%s', for its disk %s; while that VM is "
-			    "off, give it its own copy: qemu-img convert -O qcow2 %s FILE, then "
-			    "enter FILE with virsh edit %s",
-			    f->from, name, l->target, o->top, name);
+		o->rc = vt_fail(o->fail, -EBUSY,
+				"%s is also used by the VM '%s', for its disk %s; while that VM is "
+				"off, give it its own copy: %s, then enter FILE with %s",
+				f->from, name, l->target,
+				VT_SHELL("qemu-img convert -O qcow2 %s FILE", o->top),
+				VT_SHELL("virsh edit %s", name));
 	else if (l->pool[0] && virConnectNumOfStoragePools(virDomainGetConnect(o->dom)) < 0)
 		o->rc = vt_fail(o->fail, -EIO,
 				"it is unknown which images the VM '%s' uses, because libvirt does "
@@ -172,8 +173,8 @@ static void look_at_xml(struct other *o, unsigned flags)
 	else if (!gone)
 		o->rc = vt_fail(o->fail, -EIO,
 				"it is unknown which images the VM '%s' uses, because its "
-				"definition can't be read; to see why: virsh dumpxml %s",
-				name, name);
+				"definition can't be read; to see why: %s",
+				name, VT_SHELL("virsh dumpxml %s", name));
 	xmlFreeDoc(doc);
 	free(xml);
 }

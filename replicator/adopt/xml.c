@@ -5,6 +5,7 @@
 #include <stdarg.h>
 #include <stdlib.h>
 
+#include "base/text/advice.h"
 #include "domain/cache.h"
 #include "domain/volume.h"
 #include "base/text/xml.h"
@@ -22,9 +23,8 @@ static void say(ad_note note, void *ctx, const char *fmt, ...)
 	if (!note)
 		return;
 	va_start(ap, fmt);
-	vsnprintf(text, sizeof text, fmt, ap);
+	vt_vmessage(text, sizeof text, fmt, ap);
 	va_end(ap);
-	vt_plain(text);
 	note(ctx, text);
 }
 
@@ -62,21 +62,22 @@ static int take_disk(const xmlNode *disk, const char *name, struct ad_sources *o
 	if (strcmp(type, "block") == 0)
 		return vt_fail(fail, -ENOTSUP,
 			       "disk %s is the block device %.200s, but only files are mirrored; "
-			       "copy it (qemu-img convert -O qcow2 %.200s FILE) and enter the file "
-			       "instead with virsh edit %s (type='file', <source file=...>, "
-			       "<driver type='qcow2'>)",
-			       what, vt_xml_attr(source, "dev"), vt_xml_attr(source, "dev"), name);
+			       "copy it (%s) and enter the file instead with %s (type='file', "
+			       "<source file=...>, <driver type='qcow2'>)",
+			       what, vt_xml_attr(source, "dev"),
+			       VT_SHELL("qemu-img convert -O qcow2 %s FILE",
+					vt_xml_attr(source, "dev")),
+			       VT_SHELL("virsh edit %s", name));
 	if (type[0] && strcmp(type, "file") != 0)
 		return vt_fail(fail, -ENOTSUP,
 			       "disk %s has the type '%s', but only files are mirrored; give it a "
-			       "file with virsh edit %s (type='file', <source file=...>)",
-			       what, type, name);
+			       "file with %s (type='file', <source file=...>)",
+			       what, type, VT_SHELL("virsh edit %s", name));
 	if (vt_xml_child(disk, "shareable"))
 		return vt_fail(fail, -ENOTSUP,
 			       "disk %s is <shareable/>, for use by several VMs at once, and such "
-			       "a disk can't be mirrored; give this VM a disk of its own with "
-			       "virsh edit %s",
-			       what, name);
+			       "a disk can't be mirrored; give this VM a disk of its own with %s",
+			       what, VT_SHELL("virsh edit %s", name));
 	const char *file = vt_xml_attr(source, "file");
 	return file[0] ? add_source(out, what, file, fail) : 0;
 }
@@ -116,8 +117,8 @@ static int take_nvram(const xmlNode *os, const char *name, struct ad_sources *ou
 	if (type[0] && strcmp(type, "file") != 0)
 		return vt_fail(fail, -ENOTSUP,
 			       "the VM's <nvram> has the type '%s', but only files are mirrored; "
-			       "change it with virsh edit %s",
-			       type, name);
+			       "change it with %s",
+			       type, VT_SHELL("virsh edit %s", name));
 	snprintf(usual, sizeof usual, NVRAM_DIR "/%.250s_VARS.fd", name);
 	return add_source(out, AD_NVRAM, path[0] ? path : usual, fail);
 }

@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 
+#include "base/os/spawn.h"
 #include "base/text/xml.h"
 #include "tests/unit/scratch.h"
 
@@ -72,7 +73,8 @@ static void expect(enum vt_ready_state state, enum vt_ready_cause cause, const c
 	hc_check_domain(&j, 0, d);
 	if (ready.state != state || !strstr(ready.text, expand(words)))
 		fail_msg("%s: %s", vt_ready_word(ready.state), ready.text);
-	assert_string_equal(ready.command, expand(command));
+	if (command)
+		assert_string_equal(ready.command, expand(command));
 	assert_true(state == VT_READY_YES || ready.cause == cause);
 }
 
@@ -245,6 +247,37 @@ static void a_verdict_travels_unchanged(void **state)
 	assert_string_equal(there.text, "a?b");
 }
 
+#define ODD "Bob's <b>PC & \"B\xc3\xbcro\""
+
+/* Types the last command of the first finding. virsh shows its words; ssh is a second shell. */
+static void shell_reads(const char *words)
+{
+	char script[2 * CF_TEXT_MAX], read[512];
+	*strrchr(found.list[0].text, '`') = '\0';
+	snprintf(script, sizeof script,
+		 "virsh() { printf '[%%s]' \"$@\"; [ $1 != net-define ] || cat; }; ssh() { shift; "
+		 "eval \"$*\"; }; %s",
+		 strrchr(found.list[0].text, '`') + 1);
+	const char *const argv[] = {"/bin/sh", "-c", script, NULL};
+	assert_int_equal(vt_run((char *const *)argv, 60000, read, sizeof read), 0);
+	assert_non_null(strstr(read, words));
+}
+
+static void a_shell_reads_names_back(void **state)
+{
+	(void)state;
+	text(unit[0].domain, ODD);
+	define("", NULL);
+	text(d->unfit, "no such machine");
+	expect(VT_READY_NO, VT_READY_HOST, "no such machine", "");
+	shell_reads("[edit][" ODD "]");
+	define("", NULL);
+	hc_need_add(d, HC_N_NETWORK, "", ODD);
+	d->need[0].here = HC_NO;
+	expect(VT_READY_NO, VT_READY_HOST, "is not on", NULL);
+	shell_reads("[net-dumpxml][" ODD "][net-start][" ODD "]");
+}
+
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
@@ -254,6 +287,7 @@ int main(void)
 	    CASE(memory_for_all_that_would_come),
 	    CASE(the_machine_and_the_definition),
 	    CASE(a_verdict_travels_unchanged),
+	    CASE(a_shell_reads_names_back),
 	    CASE(the_running_vm_has_more_than_its_definition),
 	    CASE(the_cache_of_the_running_vm_counts),
 	    CASE(no_restart_is_advised_that_loses_a_disk),

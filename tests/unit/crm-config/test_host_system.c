@@ -72,6 +72,8 @@ static void test_delays(void **state)
 	only(CF_WARNING, "this host is too busy for timing = fast");
 	host.cluster.nodes_lost = 2;
 	only(CF_WARNING, "not counting 2 losses of the other host");
+	host.cluster.nodes_lost = 1;
+	only(CF_WARNING, "not counting 1 loss of");
 	unit[0].fast = false;
 	judge();
 	assert_true(has_ok("this host is too busy for timing = fast"));
