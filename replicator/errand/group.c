@@ -53,12 +53,26 @@ static void on_change(void *ctx, uint64_t member, enum vt_cpg_change how)
 		group->left(group->ctx, member);
 }
 
-int errand_group_join(struct errand_group *group, struct vt_fail *fail)
+int errand_group_join_named(struct errand_group *group, const char *name, struct vt_fail *fail)
 {
 	static const struct vt_cpg_ops ops = {.message = on_message, .change = on_change};
 	signal(SIGALRM, on_alarm);
 	alarm(CALL_S);
-	int rc = vt_cpg_open(&group->cpg, GROUP, &ops, group, fail);
+	int rc = vt_cpg_open(&group->cpg, name, &ops, group, fail);
+	alarm(0);
+	return rc;
+}
+
+int errand_group_join(struct errand_group *group, struct vt_fail *fail)
+{
+	return errand_group_join_named(group, GROUP, fail);
+}
+
+int errand_groups(void (*each)(void *ctx, const char *group), void *ctx)
+{
+	signal(SIGALRM, on_alarm);
+	alarm(CALL_S);
+	int rc = vt_cpg_groups(each, ctx);
 	alarm(0);
 	return rc;
 }

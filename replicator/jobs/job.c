@@ -36,6 +36,12 @@ int job_fail(const struct job *job, const char *fmt, ...)
 					     : "; nothing was changed");
 }
 
+int job_ordered(struct job *job, int rc, const struct vt_fail *fail)
+{
+	job->changed |= rc == 0 || rc == PACEMAKER_LATE;
+	return rc == 0 ? EX_DONE : job_fail(job, "%s", fail->text);
+}
+
 void job_say(const struct job *job, const char *fmt, ...)
 {
 	char line[LINE_MAX_BYTES];
@@ -175,8 +181,20 @@ void job_unlock(struct job *job)
 	job->lock = 0;
 }
 
+int job_hold(struct job *job, const char *unit)
+{
+	char holder[HOLD_NAME_MAX];
+	struct vt_fail fail = {0};
+	vt_message(holder, sizeof holder, "%s %s, typed on %s", job->cmd->name, job->subject,
+		   job->self);
+	return hold_take(&job->hold, unit, holder, &fail) == 0 ? EX_DONE
+							       : job_fail(job, "%s", fail.text);
+}
+
 int job_end(struct job *job, int code)
 {
+	errand_group_leave(&job->hold);
+	free(job->site);
 	job_unlock(job);
 	free(job->view);
 	free(job->said);

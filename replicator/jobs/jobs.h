@@ -15,12 +15,13 @@
 #include "base/os/spawn.h"
 #include "base/conf/unitconf.h"
 #include "errand/ask.h"
+#include "errand/hold.h"
+#include "jobs/decide.h"
 #include "pacemaker/ask.h"
 #include "status/live.h"
+#include "status/look.h"
 #include "unit/command.h"
 
-#define CRM_RESOURCE "/usr/sbin/crm_resource"
-#define CRM_ATTRIBUTE "/usr/sbin/crm_attribute"
 #define LIBVIRT_URI "qemu:///system"
 #define JOB_CALL_MS 120000	      /* of a program that waits for no guest */
 #define JOB_GUEST_MS (20 * 60 * 1000) /* as long as a guest may take to shut down */
@@ -44,8 +45,9 @@ struct job {
 	char other[VT_HOST_NAME_MAX + 1]; /* see job_other_node */
 	struct pacemaker_view *view;	  /* as it was last asked */
 	char *said;			  /* by the last program or errand; never NULL after one */
-	uint64_t booting_ns; /* until then the subject, a host, may be away for a reboot */
-	int lock;	     /* 0: none is held */
+	struct sv_look *site;		  /* of the last job_survey(); NULL: there was none */
+	struct errand_group hold;
+	int lock; /* 0: none is held */
 };
 
 /* ---- job.c ---- */
@@ -62,10 +64,15 @@ int job_lock(struct job *job, const char *unit);
 /* The same without waiting. -1: another job has the lock. */
 int job_try_lock(struct job *job, const char *unit);
 void job_unlock(struct job *job);
+/* Refuses while a job on either host holds that unit or ("") any; else holds it until the job ends.
+ * What may be needed in an emergency holds nothing, so it is never refused. */
+int job_hold(struct job *job, const char *unit);
 /* Asks Pacemaker again. False: it does not answer, and the view stays. */
 bool job_look(struct job *job);
 /* Says why, and whether anything was changed. Returns EX_FAILED. */
 int job_fail(const struct job *job, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+/* Takes the result of an order of pacemaker/change.h. */
+int job_ordered(struct job *job, int rc, const struct vt_fail *fail);
 /* What Ctrl-C says from now on. The text must last. */
 void job_if_interrupted(const char *text);
 /* Prints a line about the subject. */
@@ -91,19 +98,31 @@ int job_find_vm(const struct job *job, const char *unit, struct vt_unitconf *con
 
 /* ---- watch.c ---- */
 
-enum job_goal {
-	JOB_RUNS,
-	JOB_OFF,
-	JOB_GREEN, /* on both hosts */
+/* Looks at one unit or ("") all: job->view and job->site. 0, or negative errno with fail. */
+int job_survey(struct job *job, const char *unit, struct vt_fail *fail);
+/* Only the mirrors of one unit, which costs Pacemaker nothing. NULL: vmtwind does not tell. */
+const struct sv_unit *job_glance(struct sv_glance *glance, const char *unit);
+
+struct job_watch {
+	const char *unit; /* "" for JOB_EMPTY */
+	struct job_aim aim;
+	bool
+	    shared; /* one of a series: each look is at all units, and the last one still applies */
+	bool quiet; /* the VM's states on the way are not shown */
+	uint64_t booting_ns; /* until then aim.host may be away for a reboot */
+	/* After each look that decides nothing; may be NULL. False ends the wait. */
+	bool (*goes_on)(void *ctx, const struct sv_unit *unit);
+	void *ctx;
+	const struct sv_unit *seen; /* the result of the last look; NULL: fail says why */
+	struct vt_fail fail;
 };
-/* Waits for as long as something moves, and shows it. */
+/* Waits for as long as something moves, and shows it. True: the goal is reached. */
+bool job_watch(struct job *job, struct job_watch *w);
+/* The same, and a failure is reported. Not for JOB_THERE and JOB_EMPTY. */
+int job_wait_as(struct job *job, struct job_watch *w);
 int job_wait(struct job *job, const char *unit, enum job_goal goal);
 /* Says so if the site has BMCs alone. */
 void job_tell_bmc_only(const char *unit);
-/* Says how to end a guest that is slow. */
-void job_tell_slow(const char *unit, const char *host);
-/* Refuses unless the VM would start on the other host now. */
-int job_need_spare(struct job *job, const char *unit, const char *host);
 
 /* Shows how far a copy is: a bar on a terminal, else a line for each tenth. */
 struct job_bar {
@@ -133,7 +152,15 @@ int job_relay_follow(struct job *job, struct job_relay *r, struct job_bar *bar);
 
 /* ---- live.c ---- */
 
-bool job_is_moving(const char *unit); /* its memory is being sent */
+/* Moves the subject's VM off that host. EX_NOT_LIVE: it cannot move that way. */
+int job_live_move(struct job *job, const char *rsc, const char *host);
+/* Reports that the subject's VM is moving already. */
+int job_live_refuse(const struct job *job);
+/* Ctrl-C was pressed during such a move, perhaps too late to cancel it. */
+bool job_live_is_interrupted(void);
+/* The other steps on the VM's host: "cancel"; "restart", for Pacemaker's next move; and
+ * "interrupt", which takes either kind of move back without a word. */
+int job_live_step(struct job *job, const char *step, const char *unit, const char *host);
 /* What readiness says. */
 enum sv_live job_moves_live(const char *unit, char why[SV_LIVE_TEXT]);
 

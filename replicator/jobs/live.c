@@ -13,39 +13,37 @@
 #include "base/report/moving.h"
 #include "base/paths.h"
 #include "base/report/stopping.h"
-#include "ipc/ask_daemon.h"
 #include "jobs/jobs.h"
 
-#define STATUS_MS 5000
-#define LOOK_MS 250
+#define LOOK_MS 150
 #define AGENT_MS (61 * 60 * 1000) /* it gives up before */
 #define AGENT_CANNOT 3		  /* OCF_ERR_UNIMPLEMENTED */
 #define REASON "ocf-exit-reason:"
 
 enum sv_live job_moves_live(const char *unit, char why[SV_LIVE_TEXT])
 {
-	struct vt_kv status;
+	struct sv_glance glance;
+	const struct sv_unit *now = job_glance(&glance, unit);
 	why[0] = '\0';
-	return daemon_ask("status", unit, NULL, 0, STATUS_MS, &status, NULL) == 0
-		   ? sv_live_of(&status, why)
-		   : SV_LIVE_UNKNOWN;
+	return now ? sv_live(now, why) : SV_LIVE_UNKNOWN;
 }
 
-bool job_is_moving(const char *unit)
+int job_live_refuse(const struct job *job)
 {
-	struct vt_kv status;
-	return daemon_ask("status", unit, NULL, 0, STATUS_MS, &status, NULL) == 0 &&
-	       sv_is_moving(&status);
+	return job_fail(job,
+			"another move of it is under way; wait for that, or run `vmtwin move %s "
+			"--cancel`",
+			job->subject);
 }
 
 /* ---- on the VM's host ------------------------------------------------------------------------ */
 
-/* The rest of the last line with these words; NULL: there is none. */
-static const char *last_with(char *said, const char *words)
+/* The rest of the last line with that key; NULL: there is none. */
+static const char *last_with(char *said, const char *key)
 {
 	char *found = NULL;
-	for (char *at = said; (at = strstr(at, words)); at++)
-		found = at + strlen(words);
+	for (char *at = said; (at = strstr(at, key)); at++)
+		found = at + strlen(key);
 	if (found)
 		found[strcspn(found, "\n")] = '\0';
 	return found;
@@ -76,7 +74,7 @@ static int move(struct job *job, const char *rsc, int claim)
 	setenv("OCF_RESKEY_unit", unit, 1);
 	setenv("OCF_RESOURCE_INSTANCE", rsc, 1);
 	int code = job_try(job, AGENT_MS, ARGV(VT_VM_AGENT_PATH, "move"));
-	const char *said = last_with(job->said, code == 0 ? ": the VM is " : REASON);
+	const char *said = last_with(job->said, code == 0 ? VT_MOVE_RESULT : REASON);
 	if (code == 0 && said)
 		job_say(job, "%s", said);
 	if (code == 0)
@@ -118,10 +116,7 @@ static int do_here(struct job *job, const char *step, const char *rsc)
 		return cancel(job, strcmp(step, "interrupt") == 0);
 	int rc = vt_moving_claim(job->subject); /* until this process ends */
 	if (rc == -EBUSY)
-		return job_fail(job,
-				"another move of it is under way; wait for that, or run `vmtwin "
-				"move %s --cancel`",
-				job->subject);
+		return job_live_refuse(job);
 	if (rc >= 0 && moves)
 		return move(job, rsc, rc);
 	if (rc >= 0)
@@ -140,21 +135,28 @@ static void on_interrupt(int signal_number)
 	signal(signal_number, SIG_DFL);
 }
 
+bool job_live_is_interrupted(void)
+{
+	return interrupted;
+}
+
+int job_live_step(struct job *job, const char *step, const char *unit, const char *host)
+{
+	return job_relay(job, host, ARGV("live", step, unit, host, "-"));
+}
+
 static void show_memory(const struct job *job, const char *host, struct job_bar *bar)
 {
-	struct vt_kv status;
-	if (daemon_ask("status", job->subject, NULL, 0, STATUS_MS, &status, NULL) != 0)
-		return;
-	struct vt_progress memory =
-	    vt_moving_take(&status, strcmp(host, job->self) == 0 ? "unit0." : "unit0.peer.");
-	job_bar_show(bar, job->subject, &memory);
+	struct sv_glance glance;
+	const struct sv_unit *now = job_glance(&glance, job->subject);
+	if (now)
+		job_bar_show(bar, job->subject, &now->host[strcmp(host, job->self) != 0].memory);
 }
 
 static int watch_move(struct job *job, const char *host, const char *const words[])
 {
 	struct job_relay relay;
 	struct job_bar bar = {.shown = false};
-	signal(SIGINT, on_interrupt);
 	int code = job_relay_begin(job, &relay, host, words);
 	if (code != EX_DONE)
 		return code;
@@ -170,11 +172,22 @@ static int watch_move(struct job *job, const char *host, const char *const words
 			job_say(job, "cancelling");
 		said = true;
 		/* Again and again: the move may not have begun yet. */
-		job_relay(job, host, ARGV("live", "interrupt", job->subject, host, "-"));
+		job_live_step(job, "interrupt", job->subject, host);
 	}
 	job_bar_end(&bar);
 	if (interrupted && code == EX_NOT_LIVE)
 		return tell_cancelled(job);
+	return code;
+}
+
+int job_live_move(struct job *job, const char *rsc, const char *host)
+{
+	bool changed = job->changed;
+	sighandler_t before = signal(SIGINT, on_interrupt);
+	int code = watch_move(job, host, ARGV("live", "move", job->subject, host, rsc));
+	signal(SIGINT, before);
+	if (code == EX_NOT_LIVE)
+		job->changed = changed;
 	return code;
 }
 
@@ -184,15 +197,7 @@ int live_command(const struct vt_call *call)
 	struct job job = {.cmd = &typed, .subject = call->unit};
 	const char *const *words = call->words;
 	int code = job_begin_anyhow(&job);
-	if (code != EX_DONE || job_is_asked())
-		return job_end(&job, code == EX_DONE ? do_here(&job, words[1], words[4]) : code);
-	if (!job_look(&job))
-		code = job_fail(&job, "Pacemaker does not answer on this host");
-	else if (strcmp(words[1], "move") == 0)
-		code = watch_move(&job, words[3], words);
-	else
-		code = job_relay(&job, words[3], words);
-	return job_end(&job, code);
+	return job_end(&job, code == EX_DONE ? do_here(&job, words[1], words[4]) : code);
 }
 
 const char live_help[] =

@@ -15,7 +15,7 @@
 #include <sys/wait.h>
 
 #include "base/os/dir.h"
-#include "base/conf/duration.h"
+#include "base/conf/quantity.h"
 #include "base/paths.h"
 #include "base/report/site_down.h"
 #include "base/os/spawn.h"
@@ -23,15 +23,16 @@
 #include "ipc/ask_daemon.h"
 #include "jobs/jobs.h"
 #include "jobs/power_off.h"
+#include "pacemaker/change.h"
 #include "wire/errand.h"
 
-#define ATTRD_UPDATER "/usr/sbin/attrd_updater"
-#define CRM_NODE "/usr/sbin/crm_node"
 #define SYSTEMCTL "/usr/bin/systemctl"
 #define WITHIN "5min"
 #define WITHIN_MIN_MS 60000
+#define WITHIN_MAX_MS (24 * 3600 * 1000)
 #define HOSTS_MS 60000 /* of that time the guests do not get this, or one half */
 #define CALL_MS 5000   /* of another program: a libvirt that hangs must not use up the time */
+#define ANSWER_MS 9000 /* for Pacemaker's state: the battery does not wait for a late one */
 #define STANDBY_MS 8000
 #define NOTICE_MS 10000 /* until Pacemaker knows that a host has died */
 #define ASK_AGAIN_MS 5000
@@ -47,6 +48,7 @@ struct guest {
 struct site {
 	struct job job;
 	const char *other; /* NULL: it is not in the cluster */
+	bool late;	   /* Pacemaker runs, but has not answered the last look */
 	bool held;	   /* the standby is set */
 	uint64_t guests_end_ns, cluster_end_ns, end_ns;
 	unsigned guests;
@@ -65,33 +67,30 @@ static bool is_idle(const struct job *job, const char *host)
 static bool look(struct site *s)
 {
 	struct job *job = &s->job;
-	if (!job_look(job))
+	struct vt_fail fail = {0};
+	struct pacemaker_view *view = pacemaker_ask(ANSWER_MS, &fail);
+	s->late = !view && fail.code == PACEMAKER_LATE;
+	if (!view)
 		return false;
-	if (!job->self[0] && job_try(job, CALL_MS, ARGV(CRM_NODE, "--name")) == 0)
-		snprintf(job->self, sizeof job->self, "%.*s", (int)strcspn(job->said, "\n"),
-			 job->said);
+	free(job->view);
+	job->view = view;
+	if (!job->self[0])
+		pacemaker_ask_name(job->self, sizeof job->self, CALL_MS, NULL);
 	const char *other = job_other_node(job);
 	const struct pacemaker_node *node = other ? job_node(job, other) : NULL;
 	s->other = node && node->online && !node->unclean ? other : NULL;
 	return job->self[0];
 }
 
-/* In one update, which the delay brings about: else VMs would begin to move to the second host. */
 static void hold_cluster(struct site *s)
 {
 	struct job *job = &s->job;
 	uint64_t end_ns = vt_boottime_in_ms(STANDBY_MS);
-	s->held = true;
-	job_try(job, CALL_MS,
-		ARGV(ATTRD_UPDATER, "--name", "standby", "--update-delay", "--delay", "2"));
-	for (const char *const *host = ARGV(job->self, s->other); *host; host++)
-		s->held &= job_try(job, CALL_MS,
-				   ARGV(ATTRD_UPDATER, "--name", "standby", "--update", "on",
-					"--node", *host)) == 0;
+	s->held = pacemaker_standby_together(ARGV(job->self, s->other), CALL_MS, NULL) == 0;
 	while (s->held && !(is_idle(job, job->self) && is_idle(job, s->other)) &&
 	       vt_boottime_ns() < end_ns) {
 		poll(NULL, 0, JOB_LOOK_MS / 2);
-		job_look(job);
+		look(s);
 	}
 }
 
@@ -100,7 +99,7 @@ static bool cluster_is_busy(struct site *s)
 {
 	const struct job *job = &s->job;
 	if (!look(s))
-		return false;
+		return s->late;
 	if (!s->held)
 		hold_cluster(s);
 	for (unsigned i = 0; i < job->view->resources; i++) {
@@ -309,18 +308,19 @@ static int shut_down(struct site *s, bool dry_run)
 int shutdown_command(const struct vt_call *call)
 {
 	static struct site s; /* large */
-	uint32_t ms = 0;
+	uint64_t ms = 0;
 	bool site = vt_given(call, "site");
 	const char *within = vt_value(call, "within", WITHIN);
 	bool dry_run = vt_given(call, "dry-run");
 	if (!site)
 		return vt_command_error(call->cmd, EX_BAD_USAGE, "%s", call->cmd->miscount);
-	if (!vt_time_parse(within, &ms) || (ms < WITHIN_MIN_MS && !job_is_asked()))
+	if (!vt_duration_parse(within, 1000, &ms) || ms > WITHIN_MAX_MS ||
+	    (ms < WITHIN_MIN_MS && !job_is_asked()))
 		return vt_command_error(call->cmd, EX_BAD_USAGE,
 					"--within %s: must be a time from 1min to 24h, such as 90s "
 					"or 5min",
 					within);
-	uint32_t hosts_ms = ms / 2 < HOSTS_MS ? ms / 2 : HOSTS_MS;
+	uint64_t hosts_ms = ms / 2 < HOSTS_MS ? ms / 2 : HOSTS_MS;
 	s.guests_end_ns = vt_boottime_in_ms(ms - hosts_ms);
 	s.cluster_end_ns = vt_boottime_in_ms(ms - hosts_ms / 2);
 	s.end_ns = vt_boottime_in_ms(ms);
@@ -335,7 +335,8 @@ const char shutdown_help[] =
     "Usage: vmtwin shutdown --site [--within TIME] [--dry-run]\n\n"
     "For a UPS that runs out. All guests of both hosts are shut down side by side, none is\n"
     "moved, and both hosts power off. When both are on again, the VMs start by themselves.\n"
-    "The guests get the time less one minute, or half of it, and are then ended by force.\n"
+    "Guests that still run one minute before the end of TIME are ended by force. If TIME is\n"
+    "less than two minutes, that happens after half of it.\n"
     "Ctrl-C does not take it back. If the other host is away, only this one is shut down.\n\n"
     "  --within TIME   until both hosts are off, at least 1min (default: " WITHIN ")\n"
     "  --dry-run       check that the other host answers, change nothing\n\n"

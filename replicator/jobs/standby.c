@@ -1,190 +1,189 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwin standby and unstandby: Pacemaker's standby, but only if no VM stays off because of it. */
-#include <errno.h>
-#include <poll.h>
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/os/dir.h"
 #include "base/paths.h"
-#include "base/os/spawn.h"
-#include "base/conf/unitfile.h"
-#include "jobs/jobs.h"
+#include "jobs/mover.h"
+#include "pacemaker/change.h"
 
 #define BOOT_MS (10 * 60 * 1000)
 
-struct mover {
-	char to[VT_HOST_NAME_MAX + 1];
-	bool awaited;
-	bool ahead; /* it moves before the standby begins, so that a failure leaves it running */
-	bool wish;  /* Pacemaker moves it, and has to know of --restart */
-};
-
 struct standby {
 	struct job job; /* its subject is the host */
-	bool dry_run, live, restart;
-	char **hosts; /* NULL ends them */
+	bool dry_run;
+	const char *const *hosts; /* NULL ends them */
 	int count;
 	char **units;
-	struct mover *mover; /* for each of them */
+	/* These VMs move before the standby begins, so that a failure leaves them running. */
+	struct mover ahead;
+	/* For each unit: Pacemaker moves its VM; and has to know of --restart. */
+	bool awaited[VT_UNITS_MAX], wish[VT_UNITS_MAX];
 };
 
-static int set_standby(struct job *job, const char *lifetime, const char *how)
+static int set_standby(struct job *job, const char *lifetime, bool on)
 {
-	int code = job_run(job, JOB_CALL_MS,
-			   ARGV(CRM_ATTRIBUTE, "--node", job->subject, "--name", "standby",
-				"--lifetime", lifetime, how));
-	job->changed = true;
-	return code;
+	struct vt_fail fail = {0};
+	return job_ordered(job, pacemaker_standby(job->subject, lifetime, on, &fail), &fail);
 }
 
-static int need_place(struct job *job, const struct vt_unitconf *conf,
-		      const struct pacemaker_resource *vm)
-{
-	const char *other = vt_unitconf_peer(conf, job->subject);
-	const struct pacemaker_node *node = job_node(job, other);
-	if (!node || !node->online || node->standby || node->maintenance)
-		return job_fail(job,
-				"%s has no other place: %s is offline, or in standby or "
-				"maintenance itself",
-				conf->name, other);
-	if (!vm->managed)
-		return job_fail(job, "the cluster does not manage %s at present; see `pcs status`",
-				conf->name);
-	if (conf->manual_failover)
-		return job_fail(job, "%s has failover = manual; first run `vmtwin move %s`",
-				conf->name, conf->name);
-	return conf->drbd ? EX_DONE : job_need_spare(job, conf->name, other);
-}
+/* ---- standby --------------------------------------------------------------------------------- */
 
-static int choose_way(struct standby *s, const struct vt_unitconf *conf, struct mover *m)
+static int choose_way(struct standby *s, int i, const struct vt_unitconf *conf)
 {
 	struct job *job = &s->job;
-	char why[SV_LIVE_TEXT] = "it is on DRBD", prefer[VT_HOST_NAME_MAX + 1];
-	const char *other = vt_unitconf_peer(conf, job->subject);
-	bool can = !conf->drbd && job_moves_live(conf->name, why) != SV_LIVE_NO;
-	if (s->live && !can)
-		return job_fail(job, "%s cannot move live: %s", conf->name, why);
-	vt_unitfile_value(VT_UNIT_DIR, conf->name, "prefer", prefer, sizeof prefer);
-	/* Else it would come back at once. */
-	m->ahead = can && strcmp(prefer, job->subject) != 0;
-	if (s->live && !m->ahead)
+	struct mover *m = &s->ahead;
+	char why[VT_ADVICE_MAX], obstacle[SV_LIVE_TEXT] = "it is on DRBD";
+	const struct sv_unit *unit = conf->drbd ? NULL : sv_find(&job->site->list, conf->name);
+	if (!unit && !conf->drbd)
+		return job_fail(job, "the state of %s is not known; see `vmtwin status`",
+				conf->name);
+	bool can = unit && sv_live(unit, obstacle) != SV_LIVE_NO;
+	const struct job_trip trip = {.to = m->to,
+				      .alone = true,
+				      .by_cluster = !can || mover_would_return(m, conf->name)};
+	if (unit && !job_may_go(unit, job->view, &trip, why))
+		return job_fail(job, "%s cannot leave: %s", conf->name, why);
+	if (m->live && !can)
+		return job_fail(job, "%s cannot move live: %s", conf->name, obstacle);
+	if (m->live && trip.by_cluster)
 		return job_fail(
 		    job,
 		    "%s prefers this host, so only Pacemaker can move it, and that shuts it "
 		    "down if the live move fails; leave out --live, or run `vmtwin set %s "
 		    "prefer=none`",
 		    conf->name, conf->name);
-	snprintf(m->to, sizeof m->to, "%s", other);
-	m->wish = can && !m->ahead && s->restart;
-	if (can && !s->restart)
-		job_say(job, "%s moves to %s, live", conf->name, other);
-	else
-		job_say(job, "%s moves to %s, by a shutdown and a start%s%s", conf->name, other,
-			why[0] ? ": " : "", why);
+	if (!trip.by_cluster)
+		mover_add(m, unit);
+	s->awaited[i] = unit && trip.by_cluster;
+	s->wish[i] = can && trip.by_cluster && m->restart;
+	job_say(job, "%s moves to %s, %s%s%s", conf->name, m->to,
+		can && !m->restart ? "live" : "by a shutdown and a start", can ? "" : ": ",
+		obstacle);
 	return EX_DONE;
+}
+
+/* begun: by an interrupted run, so any VM may be on its way. */
+static int plan_unit(struct standby *s, int i, bool begun)
+{
+	struct job *job = &s->job;
+	struct vt_unitconf conf;
+	struct vt_fail fail = {0};
+	if (vt_unitconf_load(&conf, VT_UNIT_DIR, s->units[i], &fail) < 0)
+		return job_fail(job, "%s", fail.text);
+	const struct pacemaker_resource *vm = vm_find(job->view, conf.name, conf.domain);
+	if (!vm || vm->disabled)
+		return EX_DONE;
+	s->awaited[i] = begun && !conf.drbd;
+	if (begun || strcmp(vm->node, job->subject) != 0)
+		return EX_DONE;
+	snprintf(s->ahead.to, sizeof s->ahead.to, "%s", vt_unitconf_peer(&conf, job->subject));
+	if (!job_is_in_service(job->view, s->ahead.to))
+		return job_fail(job,
+				"%s has no other place: %s is offline, or in standby or "
+				"maintenance itself",
+				conf.name, s->ahead.to);
+	if (!vm->managed)
+		return job_fail(job, "the cluster does not manage %s at present; see `pcs status`",
+				conf.name);
+	if (conf.manual_failover)
+		return job_fail(job, "%s has failover = manual; first run `vmtwin move %s`",
+				conf.name, conf.name);
+	return choose_way(s, i, &conf);
+}
+
+/* The cluster is judged once, for all VMs. */
+static int plan(struct standby *s)
+{
+	struct job *job = &s->job;
+	struct vt_fail fail = {0};
+	struct sv_glance glance;
+	const char *last = NULL;
+	bool begun = job_node(job, job->subject)->standby;
+	for (int i = 0; i < s->count && !begun; i++) {
+		const struct sv_unit *unit = job_glance(&glance, s->units[i]);
+		if (unit && sv_moves(unit))
+			return job_fail(job,
+					"%s is moving; wait for that, or run `vmtwin move %s "
+					"--cancel`",
+					unit->name, unit->name);
+		if (unit && job_role_is_on(unit, job->subject))
+			last = s->units[i];
+	}
+	if (!s->dry_run && job_hold(job, "") != EX_DONE)
+		return EX_FAILED;
+	if (last)
+		mover_refresh(last);
+	if (job_survey(job, "", &fail) != 0)
+		return job_fail(job, "%s", fail.text);
+	s->ahead.job = job;
+	snprintf(s->ahead.from, sizeof s->ahead.from, "%s", job->subject);
+	for (int i = 0; i < s->count; i++)
+		if (plan_unit(s, i, begun) != EX_DONE)
+			return EX_FAILED;
+	return mover_plan(&s->ahead);
 }
 
 static int move_ahead(struct standby *s)
 {
 	struct job *job = &s->job;
-	const char *way = s->live ? "--live" : s->restart ? "--restart" : NULL;
-	for (int i = 0; i < s->count; i++) {
-		const char *unit = s->units[i];
-		if (s->mover[i].wish &&
-		    job_relay(job, job->subject,
-			      ARGV("live", "restart", unit, job->subject, "-")) != 0)
+	if (mover_run(&s->ahead) != EX_DONE)
+		return vt_error(EX_FAILED, "%s is not in standby, because a VM has not moved",
+				job->subject);
+	if (job_live_is_interrupted())
+		return vt_error(EX_FAILED, "%s is not in standby: it was cancelled", job->subject);
+	/* pcs and older releases know nothing of the hold. */
+	if (s->ahead.count > 0 && job_look(job) && !job_is_in_service(job->view, s->ahead.to))
+		return job_fail(job, "it is not in standby, because %s is out of service now",
+				s->ahead.to);
+	for (int i = 0; i < s->count; i++)
+		if (s->wish[i] &&
+		    job_live_step(job, "restart", s->units[i], job->subject) != EX_DONE)
 			return EX_FAILED;
-		if (s->mover[i].ahead &&
-		    vt_run_along((char *const *)ARGV(VMTWIN, "move", unit, s->mover[i].to, way)) !=
-			EX_DONE)
-			return vt_command_error(job->cmd, EX_FAILED,
-						"%s is not in standby, because %s has not moved",
-						job->subject, unit);
-	}
-	job_look(job);
 	return EX_DONE;
 }
 
-/* Finds the VMs that have to run elsewhere afterwards. After an interrupted run, these are also the
- * ones that are on their way. */
-static int find_movers(struct standby *s, bool begun)
+static int wait_until_empty(struct standby *s)
 {
 	struct job *job = &s->job;
-	struct vt_unitconf conf;
-	struct vt_fail fail = {0};
+	struct job_watch w = {.unit = "", .aim = {.goal = JOB_EMPTY, .host = job->subject}};
+	if (!job_watch(job, &w)) {
+		const char *left = job_still_on(job->view, job->subject);
+		return job_fail(job, "%s was not seen to stop there: %s",
+				left ? left : "a resource", w.fail.text);
+	}
 	for (int i = 0; i < s->count; i++) {
-		if (vt_unitconf_load(&conf, VT_UNIT_DIR, s->units[i], &fail) < 0)
-			return job_fail(job, "%s", fail.text);
-		const struct pacemaker_resource *vm = vm_find(job->view, conf.name, conf.domain);
-		if (!begun && job_is_moving(conf.name))
-			return job_fail(job,
-					"%s is moving; wait for that, or run `vmtwin move %s "
-					"--cancel`",
-					conf.name, conf.name);
-		if (!vm || vm->disabled || (!begun && strcmp(vm->node, job->subject) != 0))
-			continue;
-		int code = begun ? EX_DONE : need_place(job, &conf, vm);
-		if (code == EX_DONE && !begun)
-			code = choose_way(s, &conf, &s->mover[i]);
-		if (code != EX_DONE)
-			return code;
-		s->mover[i].awaited = !conf.drbd;
+		w = (struct job_watch){.unit = s->units[i], .aim.goal = JOB_RUNS, .shared = true};
+		if (s->awaited[i] && job_wait_as(job, &w) != EX_DONE)
+			return EX_FAILED;
 	}
 	return EX_DONE;
 }
 
-static const char *still_there(const struct job *job)
-{
-	for (unsigned i = 0; i < job->view->resources; i++)
-		if (strcmp(job->view->resource[i].node, job->subject) == 0)
-			return job->view->resource[i].id;
-	return NULL;
-}
-
-static int wait_until_empty(struct job *job)
-{
-	uint64_t end_ns = vt_boottime_in_ms(JOB_GUEST_MS);
-	for (unsigned looks = 0; still_there(job) && vt_boottime_ns() < end_ns; looks++) {
-		for (unsigned i = 0; looks == JOB_SLOW_LOOKS && i < job->view->resources; i++) {
-			const struct pacemaker_resource *r = &job->view->resource[i];
-			if (r->kind == PACEMAKER_VM && strcmp(r->node, job->subject) == 0)
-				job_tell_slow(r->id, r->node);
-		}
-		poll(NULL, 0, JOB_LOOK_MS);
-		job_look(job);
-	}
-	const char *left = still_there(job);
-	return left ? job_fail(job, "%s does not stop there; see `pcs status`", left) : EX_DONE;
-}
-
-static int enter(struct standby *s, const struct pacemaker_node *node)
+static int enter(struct standby *s)
 {
 	struct job *job = &s->job;
-	int code = find_movers(s, node->standby);
-	if (code == EX_DONE && s->dry_run)
-		puts("nothing was changed (--dry-run)");
-	if (code != EX_DONE || s->dry_run)
-		return code;
-	if (move_ahead(s) != EX_DONE)
+	if (job_need_online(job, job->subject) != EX_DONE || plan(s) != EX_DONE)
 		return EX_FAILED;
-	code = set_standby(job, "forever", "--update=on");
-	if (code == EX_DONE)
-		code = wait_until_empty(job);
-	for (int i = 0; i < s->count && code == EX_DONE; i++)
-		if (s->mover[i].awaited)
-			code = job_wait(job, s->units[i], JOB_RUNS);
+	if (s->dry_run) {
+		puts("nothing was changed (--dry-run)");
+		return EX_DONE;
+	}
+	if (move_ahead(s) != EX_DONE || set_standby(job, "forever", true) != EX_DONE)
+		return EX_FAILED;
+	int code = wait_until_empty(s);
 	if (code == EX_DONE)
 		job_say(job,
 			"is in standby, and may be rebooted or switched off. The VMs have one copy "
 			"until you run `vmtwin unstandby %s`",
 			job->subject);
-	else if (job->changed)
+	else
 		job_say(job, "is in standby; to take that back, run `vmtwin unstandby %s`",
 			job->subject);
 	return code;
 }
+
+/* ---- unstandby ------------------------------------------------------------------------------- */
 
 /* The cluster is to mirror it to this host. */
 static bool comes_back(const struct job *job, const char *unit)
@@ -200,14 +199,15 @@ static bool comes_back(const struct job *job, const char *unit)
 static int end_standby(struct standby *s)
 {
 	struct job *job = &s->job;
-	int code = EX_DONE;
-	for (char **host = s->hosts; *host && code == EX_DONE; host++) {
+	int code = job_hold(job, "");
+	for (const char *const *host = s->hosts; *host && code == EX_DONE; host++) {
 		job->subject = *host;
-		code = set_standby(job, "forever", "--delete");
+		code = set_standby(job, "forever", false);
 		const struct pacemaker_node *node = job_node(job, *host);
 		if (code == EX_DONE && node && node->online)
-			code = set_standby(job, "reboot", "--delete");
+			code = set_standby(job, "reboot", false);
 	}
+	errand_group_leave(&job->hold); /* catching up may take hours */
 	return code;
 }
 
@@ -232,15 +232,20 @@ static int leave(struct standby *s)
 	int code = end_standby(s);
 	if (code != EX_DONE || stays_alone(s))
 		return code;
-	job->booting_ns = vt_boottime_in_ms(BOOT_MS);
-	for (int i = 0; i < s->count; i++)
-		if (comes_back(job, s->units[i]) &&
-		    job_wait(job, s->units[i], JOB_GREEN) != EX_DONE)
+	struct job_watch w = {.aim = {.goal = JOB_GREEN, .host = job->subject},
+			      .shared = true,
+			      .booting_ns = vt_boottime_in_ms(BOOT_MS)};
+	for (int i = 0; i < s->count; i++) {
+		w.unit = s->units[i];
+		if (comes_back(job, w.unit) && job_wait_as(job, &w) != EX_DONE)
 			code = EX_FAILED;
+	}
 	if (code == EX_DONE)
 		job_say(job, "is in service, and all units are green");
 	return code;
 }
+
+/* ---- both ------------------------------------------------------------------------------------ */
 
 static int need_host(struct job *job, const char *host)
 {
@@ -249,62 +254,52 @@ static int need_host(struct job *job, const char *host)
 	if (node && node->maintenance)
 		return job_fail(job, "it is in maintenance mode; run `pcs node unmaintenance %s`",
 				host);
-	return node && job->cmd->function == unstandby_command ? EX_DONE
-							       : job_need_online(job, host);
+	return node ? EX_DONE : job_need_online(job, host);
 }
 
-static int change(struct standby *s)
+static int run(const struct vt_call *call, struct standby s, int (*change)(struct standby *s))
 {
-	struct job *job = &s->job;
-	int code = EX_DONE;
-	for (char **host = s->hosts; *host && code == EX_DONE; host++)
+	struct job *job = &s.job;
+	const char *const self[] = {job->self, NULL};
+	*job = (struct job){.cmd = call->cmd, .subject = "this host"};
+	s.hosts = call->arguments > 0 ? call->argument : self;
+	int code = job_begin(job);
+	for (const char *const *host = s.hosts; *host && code == EX_DONE; host++)
 		code = need_host(job, *host);
-	const struct pacemaker_node *node = job_node(job, job->subject);
-	if (code != EX_DONE || !node)
-		return code;
-	s->count = vt_unit_files(VT_UNIT_DIR, &s->units);
-	if (s->count < 0)
-		return job_fail(job, "cannot read " VT_UNIT_DIR ": %s", strerror(-s->count));
-	s->mover = calloc((size_t)s->count + 1, sizeof *s->mover);
-	if (!s->mover)
-		code = job_fail(job, "out of memory");
-	else
-		code = job->cmd->function == standby_command ? enter(s, node) : leave(s);
-	free(s->mover);
-	vt_unit_files_free(s->units, s->count);
-	return code;
-}
-
-static int run(const struct vt_call *call, struct standby s)
-{
-	const char *const self[] = {s.job.self, NULL};
-	s.job = (struct job){.cmd = call->cmd, .subject = "this host"};
-	s.hosts = (char **)(call->arguments > 0 ? call->argument : self);
-	int code = job_begin(&s.job);
-	return job_end(&s.job, code == EX_DONE ? change(&s) : code);
+	if (code != EX_DONE)
+		return job_end(job, code);
+	s.count = vt_unit_files(VT_UNIT_DIR, &s.units);
+	if (s.count < 0)
+		return job_end(job, job_fail(job, "cannot read " VT_UNIT_DIR ": %s",
+					     strerror(-s.count)));
+	code = s.count <= VT_UNITS_MAX
+		   ? change(&s)
+		   : job_fail(job, VT_UNIT_DIR " has more than %d units", VT_UNITS_MAX);
+	vt_unit_files_free(s.units, s.count);
+	return job_end(job, code);
 }
 
 int standby_command(const struct vt_call *call)
 {
-	struct standby s = {.dry_run = vt_given(call, "dry-run"),
-			    .live = vt_given(call, "live"),
-			    .restart = vt_given(call, "restart")};
-	if (s.live && s.restart)
-		return vt_command_error(call->cmd, EX_BAD_USAGE,
-					"give --live or --restart, not both");
-	return run(call, s);
+	const struct standby s = {.dry_run = vt_given(call, "dry-run"),
+				  .ahead.live = vt_given(call, "live"),
+				  .ahead.restart = vt_given(call, "restart")};
+	if (s.ahead.live && s.ahead.restart)
+		return vt_error(EX_BAD_USAGE, "give --live or --restart, not both");
+	return run(call, s, enter);
 }
 
 int unstandby_command(const struct vt_call *call)
 {
-	return run(call, (struct standby){0});
+	return run(call, (struct standby){.dry_run = false}, leave);
 }
 
 const char standby_help[] =
     "Usage: vmtwin standby [HOST] [--live | --restart] [--dry-run]\n\n"
     "Moves all VMs off HOST (default: this host), one after the other, and waits until HOST\n"
     "may be rebooted. A VM moves live if it can, else by a shutdown and a start. The command\n"
-    "is refused if a VM could not run on its other host.\n"
+    "is refused if a VM could not run on its other host alone, and while another vmtwin\n"
+    "standby, move or restart is under way on either host.\n"
     "HOST stays in standby, also after a reboot, until you run vmtwin unstandby.\n\n"
     "  --live      refuse if a VM cannot move live\n"
     "  --restart   move each VM by a shutdown and a start\n"

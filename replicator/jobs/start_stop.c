@@ -3,47 +3,38 @@
 #include <stdio.h>
 
 #include "jobs/jobs.h"
+#include "pacemaker/change.h"
 
-static int want(struct job *job, const char *resource, const char *role)
+static int bring(struct job *job, const struct pacemaker_resource *vm, enum job_goal goal)
 {
-	return job_run(job, JOB_CALL_MS,
-		       ARGV(CRM_RESOURCE, "--resource", resource, "--meta", "--set-parameter",
-			    "target-role", "--parameter-value", role));
-}
-
-static int stop(struct job *job, const struct pacemaker_resource *vm)
-{
-	int code = want(job, vm->id, "Stopped");
-	job->changed = true;
-	return code == EX_DONE ? job_wait(job, job->subject, JOB_OFF) : code;
-}
-
-/* Who starts a VM wants it tried again, also where it has failed before. */
-static int start(struct job *job, const struct pacemaker_resource *vm)
-{
-	int code = EX_DONE;
-	if (!vm->node[0])
-		code = job_run(job, JOB_CALL_MS,
-			       ARGV(CRM_RESOURCE, "--cleanup", "--resource", vm->id));
-	if (code == EX_DONE)
-		code = want(job, vm->id, "Started");
-	return code == EX_DONE ? job_wait(job, job->subject, JOB_RUNS) : code;
+	struct vt_fail fail = {0};
+	/* Who starts a VM wants it tried again, also where it has failed before. */
+	int rc = goal == JOB_RUNS && !vm->node[0] ? pacemaker_cleanup(vm->id, &fail) : 0;
+	if (rc == 0)
+		rc = pacemaker_enable(vm->id, goal == JOB_RUNS, &fail);
+	return job_ordered(job, rc, &fail) == EX_DONE ? job_wait(job, job->subject, goal)
+						      : EX_FAILED;
 }
 
 static int run(const struct vt_call *call, bool stops, bool starts)
 {
-	const struct pacemaker_resource *vm = NULL;
+	const struct pacemaker_resource *found = NULL;
 	struct vt_unitconf conf;
 	struct job job = {.cmd = call->cmd, .subject = call->unit};
 	int code = job_begin(&job);
 	if (code == EX_DONE)
-		code = job_find_vm(&job, job.subject, &conf, &vm);
-	if (stops && starts)
+		code = job_find_vm(&job, job.subject, &conf, &found);
+	if (code != EX_DONE || !found)
+		return job_end(&job, code);
+	const struct pacemaker_resource vm = *found; /* a wait replaces the view */
+	if (stops && starts) {
+		code = job_hold(&job, job.subject);
 		job_if_interrupted("the VM may stay off now; run `vmtwin start` for it");
-	if (code == EX_DONE && vm && stops)
-		code = stop(&job, vm);
-	if (code == EX_DONE && vm && starts)
-		code = start(&job, vm);
+	}
+	if (code == EX_DONE && stops)
+		code = bring(&job, &vm, JOB_OFF);
+	if (code == EX_DONE && starts)
+		code = bring(&job, &vm, JOB_RUNS);
 	return job_end(&job, code);
 }
 

@@ -1,84 +1,58 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Waits for a unit. It reads `vmtwin status --json`, so it says what the operator would see there.
- */
-#include <json-c/json.h>
+/* How the jobs look at the site, and wait. They see what `vmtwin status` would show. */
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "base/paths.h"
-#include "base/os/spawn.h"
 #include "jobs/jobs.h"
+#include "pacemaker/change.h"
 
-#define STATUS_MS 30000
-#define STATUS_MAX 65536
+#define GLANCE_MS 5000
 /* Without any change while Pacemaker has nothing to do. More than start_after may wait. */
 #define PATIENCE_MS 30000
+#define IDLE_ASK_MS 15000 /* between two questions whether it has: they run its scheduler */
+#define BLIND_MS 60000	  /* for vmtwind or Pacemaker to come back */
+#define SLOW_MS (JOB_SLOW_LOOKS * JOB_LOOK_MS)
+/* A pause lasts some times as long as the look before it, so a busy Pacemaker is asked less. */
+#define PAUSE_FACTOR 4
+#define PAUSE_MIN_MS 250
+#define PAUSE_MAX_MS 5000
 #define SETBACKS_MAX 10
 #define BAR 20
-#define LINE_MAX_BYTES 2048
 
-/* The unit's part of the status; to be put. NULL: there is none, which all readers below take. */
-static struct json_object *ask_status(const char *unit)
+int job_survey(struct job *job, const char *unit, struct vt_fail *fail)
 {
-	char text[STATUS_MAX];
-	struct json_object *found = NULL;
-	vt_run((char *const *)ARGV(VMTWIN, "status", "--json", unit), STATUS_MS, text, sizeof text);
-	struct json_object *all = json_tokener_parse(text);
-	if (all && json_pointer_get(all, "/units/0", &found) == 0)
-		json_object_get(found);
-	json_object_put(all);
-	return found;
+	if (!job->site && !(job->site = calloc(1, sizeof *job->site)))
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	job->site->list.count = 0;
+	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, fail);
+	if (!view)
+		return fail->code;
+	free(job->view);
+	job->view = view;
+	int rc = sv_look_at_mirrors(job->site, unit, fail);
+	if (rc == 0)
+		sv_look_at_vms(job->site, view);
+	return rc;
 }
 
-static const char *text_at(struct json_object *in, const char *pointer)
+const struct sv_unit *job_glance(struct sv_glance *glance, const char *unit)
 {
-	struct json_object *found = NULL;
-	return in && json_pointer_get(in, pointer, &found) == 0 && found
-		   ? json_object_get_string(found)
-		   : "";
+	struct vt_fail ignored = {0};
+	return sv_glance(glance, unit, GLANCE_MS, &ignored);
 }
 
-static bool is(struct json_object *in, const char *pointer, const char *text)
+void job_tell_bmc_only(const char *unit)
 {
-	return strcmp(text_at(in, pointer), text) == 0;
+	struct sv_glance glance;
+	const struct sv_unit *now = job_glance(&glance, unit);
+	if (now && (now->host[0].ready.bmc_only || now->host[1].ready.bmc_only))
+		puts(VT_BMC_NOTE);
 }
 
-static long long number_at(struct json_object *in, const char *pointer, long long absent)
-{
-	const char *text = text_at(in, pointer);
-	return text[0] ? strtoll(text, NULL, 10) : absent;
-}
-
-static struct json_object *host_of(struct json_object *status, int number)
-{
-	struct json_object *host = NULL;
-	if (status)
-		json_pointer_get(status, number ? "/hosts/1" : "/hosts/0", &host);
-	return host;
-}
-
-static struct vt_progress progress_of(struct json_object *status)
-{
-	struct json_object *h = host_of(status, is(status, "/hosts/0/progress", ""));
-	return (struct vt_progress){.percent = number_at(h, "/progress", -1),
-				    .eta_s = number_at(h, "/eta_s", -1),
-				    .total_bytes = (uint64_t)number_at(h, "/total_bytes", 0),
-				    .done_bytes = (uint64_t)number_at(h, "/done_bytes", 0),
-				    .bytes_per_s = (uint64_t)number_at(h, "/bytes_per_s", 0)};
-}
-
-static bool is_reached(struct json_object *status, enum job_goal goal)
-{
-	bool runs = is(status, "/vm/state", "running"), off = is(status, "/vm/state", "off");
-	if (goal != JOB_GREEN)
-		return goal == JOB_RUNS ? runs : off;
-	/* A VM that is off although it should run makes its host red. */
-	return (runs || off) && is(status, "/hosts/0/colour", "green") &&
-	       is(status, "/hosts/1/colour", "green");
-}
+/* ---- what is shown meanwhile ----------------------------------------------------------------- */
 
 void job_bar_end(struct job_bar *bar)
 {
@@ -104,163 +78,160 @@ void job_bar_show(struct job_bar *bar, const char *subject, const struct vt_prog
 	fflush(stdout);
 }
 
-struct watch {
-	const char *unit;
+struct course {
 	struct job_bar bar;
-	bool away;
-	unsigned stop_looks;
+	bool away, slow; /* the host and the guest, as has been said */
 	char state[VT_HOST_NAME_MAX + 32];
 	struct vt_progress resync;
 	unsigned setbacks; /* a resync has begun again, or the VM has stopped running, so often */
-	uint64_t news_ns;
+	uint64_t news_ns, answer_ns, idle_ask_ns, no_stop_ns; /* when each was last */
 };
 
-static void show_vm(struct watch *w, struct json_object *status)
+static uint64_t ms_since(uint64_t ns)
 {
-	char state[sizeof w->state];
-	bool placed = !is(status, "/vm/state", "off") && !is(status, "/vm/host", "");
-	snprintf(state, sizeof state, "%s%s%s", text_at(status, "/vm/state"), placed ? " on " : "",
-		 placed ? text_at(status, "/vm/host") : "");
-	if (!state[0] || is(status, "/vm/state", "?") || strcmp(state, w->state) == 0)
+	return (vt_boottime_ns() - ns) / VT_NS_PER_MS;
+}
+
+static void show_vm(struct course *c, const struct sv_unit *unit)
+{
+	char state[sizeof c->state];
+	const struct sv_vm *vm = &unit->vm;
+	const char *host = vm->state == VT_VM_OFF ? "" : vm->host;
+	vt_message(state, sizeof state, "%s%s%s", vt_vm_names[vm->state], host[0] ? " on " : "",
+		   host);
+	if (vm->state == VT_VM_UNKNOWN || strcmp(state, c->state) == 0)
 		return;
-	job_bar_end(&w->bar);
-	w->setbacks += strcmp(state, "off") == 0;
-	memcpy(w->state, state, sizeof state);
-	vt_plain(state);
-	printf("%s: %s\n", w->unit, state);
-	w->news_ns = vt_boottime_ns();
+	job_bar_end(&c->bar);
+	c->setbacks += vm->state == VT_VM_OFF;
+	memcpy(c->state, state, sizeof state);
+	printf("%s: %s\n", unit->name, state);
+	c->news_ns = vt_boottime_ns();
 }
 
-void job_tell_slow(const char *unit, const char *host)
+/* As long as a guest has time, nothing is stuck. */
+static void show_stops(struct course *c, const struct sv_list *list)
 {
-	struct vt_unitconf conf;
-	if (vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) == 0)
-		printf("%s: its guest has not shut down yet; `vmtwin status` shows its time. To "
-		       "end it at once, run on %s: virsh destroy '%s'\n",
-		       unit, host, conf.domain);
-}
-
-void job_tell_bmc_only(const char *unit)
-{
-	struct json_object *status = ask_status(unit);
-	if (is(status, "/hosts/0/ready/bmc_only", "true") ||
-	    is(status, "/hosts/1/ready/bmc_only", "true"))
-		puts(VT_BMC_NOTE);
-	json_object_put(status);
-}
-
-/* As long as the guest has time, nothing is stuck. */
-static void show_stop(struct watch *w, struct json_object *status)
-{
-	if (number_at(status, "/vm/stop_s", 0) <= 0) {
-		w->stop_looks = 0;
-		return;
+	bool any = false, slow = ms_since(c->no_stop_ns) > SLOW_MS;
+	for (const struct sv_unit *unit = list->unit; unit < list->unit + list->count; unit++) {
+		any |= unit->vm.stop_s > 0;
+		if (unit->vm.stop_s > 0 && slow && !c->slow)
+			printf("%s: its guest has not shut down yet; `vmtwin status` shows its "
+			       "time. "
+			       "To end it at once, run on %s: %s\n",
+			       unit->name, unit->vm.host,
+			       VT_SHELL("virsh destroy %s", unit->domain));
 	}
-	w->news_ns = vt_boottime_ns();
-	if (++w->stop_looks == JOB_SLOW_LOOKS)
-		job_tell_slow(w->unit, text_at(status, "/vm/host"));
+	c->slow = any && slow;
+	if (any)
+		c->news_ns = vt_boottime_ns();
+	else
+		c->no_stop_ns = vt_boottime_ns();
 }
 
-static void show_resync(struct watch *w, struct json_object *status)
+static void show_resync(struct course *c, const struct sv_unit *unit)
 {
-	const struct vt_progress now = progress_of(status), before = w->resync;
-	w->resync = now;
-	if (now.percent == before.percent && now.done_bytes == before.done_bytes)
+	const struct vt_progress now = unit->host[!vt_progress_runs(&unit->host[0].resync)].resync;
+	if (now.percent == c->resync.percent && now.done_bytes == c->resync.done_bytes)
 		return;
-	w->setbacks += now.percent < before.percent;
-	w->news_ns = vt_boottime_ns();
-	job_bar_show(&w->bar, w->unit, &now);
+	c->setbacks += now.percent < c->resync.percent;
+	c->resync = now;
+	c->news_ns = vt_boottime_ns();
+	job_bar_show(&c->bar, unit->name, &now);
 }
 
-static bool is_booting(struct job *job, struct watch *w)
+static void show_boot(struct course *c, const struct pacemaker_node *node)
 {
-	const struct pacemaker_node *node = vt_boottime_ns() < job->booting_ns && job_look(job)
-						? job_node(job, job->subject)
-						: NULL;
 	bool away = node && !node->online;
-	if (away && !w->away)
-		job_say(job, "is not in the cluster; waiting for it to boot");
-	w->away = away;
-	return away;
+	if (away && !c->away)
+		printf("%s: is not in the cluster; waiting for it to boot\n", node->name);
+	if (away)
+		c->news_ns = vt_boottime_ns();
+	c->away = away;
 }
 
-static bool is_stuck(struct job *job, struct watch *w)
+/* ---- waiting --------------------------------------------------------------------------------- */
+
+static enum job_outcome judge(struct job *job, struct job_watch *w, struct course *c)
 {
-	if (is_booting(job, w))
-		w->news_ns = vt_boottime_ns();
-	uint64_t quiet_ms = (vt_boottime_ns() - w->news_ns) / VT_NS_PER_MS;
-	if (quiet_ms < PATIENCE_MS)
+	w->seen = sv_find(&job->site->list, w->unit);
+	enum job_outcome outcome = job_judge(&w->aim, w->seen, job->view);
+	show_stops(c, &job->site->list);
+	if (vt_boottime_ns() < w->booting_ns)
+		show_boot(c, job_node(job, w->aim.host));
+	if (!w->seen) {
+		vt_fail(&w->fail, -ENOENT, "see `vmtwin status`");
+		return outcome;
+	}
+	if (!w->quiet || outcome == JOB_REACHED)
+		show_vm(c, w->seen);
+	if (w->aim.goal == JOB_GREEN)
+		show_resync(c, w->seen);
+	if (outcome != JOB_PENDING)
+		return outcome;
+	bool over = c->setbacks > SETBACKS_MAX || (w->goes_on && !w->goes_on(w->ctx, w->seen));
+	return over ? JOB_MISSED : JOB_PENDING;
+}
+
+static bool is_stuck(struct course *c)
+{
+	if (ms_since(c->news_ns) < PATIENCE_MS || ms_since(c->idle_ask_ns) < IDLE_ASK_MS)
 		return false;
-	return quiet_ms > JOB_GUEST_MS ||
-	       job_try(job, JOB_CALL_MS, ARGV(CRM_RESOURCE, "--wait", "--timeout", "3")) == 0;
+	bool stuck = ms_since(c->news_ns) > JOB_GUEST_MS || pacemaker_wait_idle(3, NULL) == 0;
+	c->idle_ask_ns = vt_boottime_ns();
+	return stuck;
 }
 
-/* "TEXT; run `COMMAND` on HOST", of the VM, the unit's health, or a host's readiness. */
-static const char *reason(struct json_object *of, const char *host, char out[LINE_MAX_BYTES])
+static enum job_outcome look(struct job *job, struct job_watch *w, struct course *c)
 {
-	const char *text = text_at(of, "/text"), *command = text_at(of, "/command");
-	bool there = command[0] && host[0];
-	snprintf(out, LINE_MAX_BYTES, "%s%s%s%s%s%s", text[0] ? text : "see `vmtwin status`",
-		 command[0] ? "; run `" : "", command, command[0] ? "`" : "", there ? " on " : "",
-		 there ? host : "");
-	return out;
+	/* Before the look, so that the look has the result of what Pacemaker was doing. */
+	bool stuck = is_stuck(c);
+	uint64_t news_ns = c->news_ns;
+	w->seen = NULL;
+	int rc = job_survey(job, w->shared ? "" : w->unit, &w->fail);
+	if (rc != 0)
+		return ms_since(c->answer_ns) < (rc == PACEMAKER_LATE ? JOB_GUEST_MS : BLIND_MS)
+			   ? JOB_PENDING
+			   : JOB_MISSED;
+	c->answer_ns = vt_boottime_ns();
+	enum job_outcome outcome = judge(job, w, c);
+	return outcome == JOB_PENDING && stuck && c->news_ns == news_ns ? JOB_MISSED : outcome;
 }
 
-static int give_up(const struct job *job, const struct watch *w, struct json_object *status,
-		   enum job_goal goal)
+bool job_watch(struct job *job, struct job_watch *w)
+{
+	struct course c = {.resync = VT_PROGRESS_NONE};
+	c.news_ns = c.answer_ns = c.no_stop_ns = vt_boottime_ns();
+	enum job_outcome outcome = w->shared && job->site ? judge(job, w, &c) : JOB_PENDING;
+	for (uint64_t pause_ms = 0; outcome == JOB_PENDING;) {
+		poll(NULL, 0, pause_ms < PAUSE_MAX_MS ? (int)pause_ms : PAUSE_MAX_MS);
+		uint64_t begun_ns = vt_boottime_ns();
+		outcome = look(job, w, &c);
+		pause_ms = PAUSE_MIN_MS + PAUSE_FACTOR * ms_since(begun_ns);
+	}
+	job_bar_end(&c.bar);
+	return outcome == JOB_REACHED;
+}
+
+int job_wait_as(struct job *job, struct job_watch *w)
 {
 	static const char *const missed[] = {[JOB_RUNS] = "does not run",
 					     [JOB_OFF] = "does not stop",
 					     [JOB_GREEN] = "is not green"};
-	char line[LINE_MAX_BYTES];
-	struct json_object *why =
-	    json_object_object_get(status, goal == JOB_GREEN || !is(status, "/vm/waits", "")
-					       ? "health"
-					       : "vm");
-	return vt_command_error(job->cmd, EX_FAILED, "%s %s: %s", w->unit, missed[goal],
-				reason(why, text_at(why, "/host"), line));
+	if (job_watch(job, w))
+		return EX_DONE;
+	if (!w->seen)
+		return vt_error(EX_FAILED, "the state of %s is not known: %s", w->unit,
+				w->fail.text);
+	const struct sv_vm *vm = &w->seen->vm;
+	struct sv_health why = {.host = vm->host, .text = vm->text, .command = vm->command};
+	if (w->aim.goal == JOB_GREEN || vm->wait != SV_WAIT_NONE)
+		why = sv_health_of(w->seen);
+	return vt_error(EX_FAILED, "%s %s: %s", w->unit, missed[w->aim.goal],
+			VT_ADVICE(.text = why.text[0] ? why.text : "see `vmtwin status`",
+				  .command = why.command, .host = why.host));
 }
 
 int job_wait(struct job *job, const char *unit, enum job_goal goal)
 {
-	struct watch w = {.unit = unit, .resync = VT_PROGRESS_NONE, .news_ns = vt_boottime_ns()};
-	for (int code = -1;; poll(NULL, 0, JOB_LOOK_MS)) {
-		/* Before the look, so that the look has the result of what Pacemaker was doing. */
-		bool stuck = is_stuck(job, &w);
-		uint64_t news_ns = w.news_ns;
-		struct json_object *status = ask_status(unit);
-		show_vm(&w, status);
-		show_stop(&w, status);
-		if (goal == JOB_GREEN)
-			show_resync(&w, status);
-		if (is_reached(status, goal)) {
-			job_bar_end(&w.bar);
-			code = EX_DONE;
-		} else if ((stuck && w.news_ns == news_ns) || w.setbacks > SETBACKS_MAX ||
-			   is(status, "/vm/waits", "fencing-failed")) {
-			job_bar_end(&w.bar);
-			code = give_up(job, &w, status, goal);
-		}
-		json_object_put(status);
-		if (code >= 0)
-			return code;
-	}
-}
-
-int job_need_spare(struct job *job, const char *unit, const char *host)
-{
-	char line[LINE_MAX_BYTES];
-	struct json_object *status = ask_status(unit);
-	struct json_object *h = host_of(status, !is(status, "/hosts/0/host", host));
-	int code = EX_DONE;
-	if (!is(h, "/state", "SECOND") || !is(h, "/uptodate", "true"))
-		code = job_fail(job,
-				"%s has no other place: its copy on %s is not up to date; see "
-				"`vmtwin status %s`",
-				unit, host, unit);
-	else if (is(h, "/ready/state", "no"))
-		code = job_fail(job, "%s has no other place: %s", unit,
-				reason(json_object_object_get(h, "ready"), host, line));
-	json_object_put(status);
-	return code;
+	return job_wait_as(job, &(struct job_watch){.unit = unit, .aim.goal = goal});
 }

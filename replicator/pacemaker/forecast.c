@@ -8,6 +8,7 @@
 #include "pacemaker/file.h"
 #include "pacemaker/tools.h"
 
+#define SCORE_ARRIVED "10000" /* as in core/view.c */
 #define ENV "/usr/bin/env"
 
 static void set(xmlNode *n, const char *name, const char *value)
@@ -40,17 +41,19 @@ static xmlNode *have(xmlNode *parent, const char *element)
 }
 
 /* A copy has no score while it catches up, or with failover = manual. Its state says that. */
-static void give_score(xmlNode *node, const char *mirror)
+static void give_score(xmlNode *node, const char *mirror, bool arrived)
 {
 	char name[PACEMAKER_NAME_MAX + 8];
 	xmlNode *values = have(have(node, "transient_attributes"), "instance_attributes");
 	snprintf(name, sizeof name, "master-%s", mirror);
-	xmlNode *score =
-	    child_with(values, "name", name) ? NULL : add(values, "nvpair", "forecast-", name);
+	xmlNode *score = child_with(values, "name", name);
+	if (score && !arrived)
+		return;
+	score = score ? score : add(values, "nvpair", "forecast-", name);
 	if (!score)
 		return;
 	set(score, "name", name);
-	set(score, "value", FORECAST_SCORE);
+	set(score, "value", arrived ? SCORE_ARRIVED : FORECAST_SCORE);
 }
 
 /* As crm_resource --move does it, in the place of an earlier move. */
@@ -90,7 +93,9 @@ static void change(xmlNode *cib, const struct pacemaker_view *now, const struct 
 	for (const struct pacemaker_resource *r = now->resource; r < now->resource + now->resources;
 	     r++)
 		if (r->kind == PACEMAKER_MIRROR)
-			give_score(node, r->id);
+			give_score(node, r->id, false);
+	for (const char *const *mirror = e->arrived; mirror && *mirror; mirror++)
+		give_score(node, *mirror, true);
 	/* Pacemaker takes the role's old name with every schema. */
 	for (const char *const *clone = e->promote; clone && *clone; clone++)
 		move(constraints, *clone, "Master", e->host);

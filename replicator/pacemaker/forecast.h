@@ -41,6 +41,7 @@ struct forecast {
 struct forecast_event {
 	const char *host;	    /* whose copies are taken to be up to date */
 	const char *failed;	    /* a host that dies */
+	const char *const *arrived; /* mirrors whose VM has moved to host live */
 	const char *const *promote; /* clones whose promoted instance is moved to host */
 	const char *const *start;   /* resources that are moved there */
 };

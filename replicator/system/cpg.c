@@ -170,3 +170,22 @@ int vt_cpg_send(struct vt_cpg *cpg, const void *data, size_t len)
 		return 0;
 	return rc == CS_ERR_TRY_AGAIN ? -EAGAIN : -ECONNRESET;
 }
+
+int vt_cpg_groups(void (*each)(void *ctx, const char *group), void *ctx)
+{
+	cpg_handle_t handle;
+	cpg_iteration_handle_t all;
+	struct cpg_iteration_description_t one;
+	cs_error_t rc = cpg_initialize(&handle, NULL);
+	if (rc != CS_OK)
+		return rc == CS_ERR_TRY_AGAIN ? -EAGAIN : -ECONNREFUSED;
+	rc = cpg_iteration_initialize(handle, CPG_ITERATION_NAME_ONLY, NULL, &all);
+	while (rc == CS_OK && (rc = cpg_iteration_next(all, &one)) == CS_OK) {
+		if (one.group.length >= sizeof one.group.value)
+			continue;
+		one.group.value[one.group.length] = '\0';
+		each(ctx, one.group.value);
+	}
+	cpg_finalize(handle); /* which ends the iteration too */
+	return rc == CS_ERR_NO_SECTIONS ? 0 : -EAGAIN;
+}

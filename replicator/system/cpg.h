@@ -36,5 +36,8 @@ uint32_t vt_cpg_self_node(const struct vt_cpg *cpg);
 int vt_cpg_dispatch(struct vt_cpg *cpg);
 /* Multicasts. 0; -EAGAIN: corosync takes no more now; -ECONNRESET: broken. Does not block. */
 int vt_cpg_send(struct vt_cpg *cpg, const void *data, size_t len);
+/* Names each group that has a member on any host. Blocks as vt_cpg_open does. 0; -ECONNREFUSED:
+ * corosync does not run; -EAGAIN: some may be missing. */
+int vt_cpg_groups(void (*each)(void *ctx, const char *group), void *ctx);
 
 #endif

@@ -10,6 +10,7 @@
 
 #include "base/report/moving.h"
 #include "base/report/stopping.h"
+#include "base/text/advice.h"
 #include "domain/qemu_proc.h"
 #include "ipc/ask_worker.h"
 #include "ra/vm/definition/settle.h"
@@ -160,16 +161,18 @@ static bool tidy(struct vm *vm)
 static enum ocf_code tell_left(const struct vm_departure *d, const char *peer,
 			       const struct vt_fail *fail)
 {
-	char pause[64] = "";
+	char pause[64] = "", how[VT_ADVICE_MAX];
 	if (d->migration.pause_ms >= 0)
 		snprintf(pause, sizeof pause, "; its guest was paused for %ld ms",
 			 d->migration.pause_ms);
 	if (fail->code == 0)
-		vm_tell(d->vm, "notice", "the VM is moved live to %s%s", peer, pause);
+		vt_message(how, sizeof how, "moved live to %s%s", peer, pause);
 	else
-		vm_tell(d->vm, "warning",
-			"the VM is moved to %s, and is started there if its QEMU has ended: %s",
-			peer, fail->text);
+		vt_message(how, sizeof how,
+			   "moved to %s, and is started there if its QEMU has ended: %s", peer,
+			   fail->text);
+	vm_tell(d->vm, fail->code == 0 ? "notice" : "warning", "the VM is %s", how);
+	printf(VT_MOVE_RESULT "%s\n", how);
 	return OCF_SUCCESS;
 }
 

@@ -12,6 +12,8 @@
 
 /* Of the time limit of migrate_to, this is for the live move; the rest for a shutdown. */
 #define VT_MOVE_COPY_S 600
+/* The key of the line in which the agent reports a success, as OCF has one for a failure. */
+#define VT_MOVE_RESULT "vmtwin-move-result:"
 
 /* For the agent: a handle, which is closed at the end. -EBUSY: another agent has one. */
 int vt_moving_begin(const char *unit);

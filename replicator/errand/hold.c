@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "errand/hold.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/text/advice.h"
+
+#define PREFIX "vmtwin-hold/"
+#define JOIN_MS 30000 /* corosync does nothing while it forms a ring */
+#define AGAIN_MS 10
+#define ROUNDS 8
+#define PAUSE_MAX_MS 250
+
+void hold_name(char out[HOLD_NAME_MAX], const char *unit, uint32_t number, const char *holder)
+{
+	vt_message(out, HOLD_NAME_MAX, PREFIX "%s/%x %s", unit, number, holder);
+}
+
+const char *hold_rival(const char *group, const char *unit)
+{
+	const char *holder = strchr(group, ' ');
+	if (strncmp(group, PREFIX, strlen(PREFIX)) != 0 || !holder)
+		return NULL;
+	const char *held = group + strlen(PREFIX);
+	size_t len = strcspn(held, "/");
+	bool same = len == strlen(unit) && strncmp(held, unit, len) == 0;
+	return same || len == 0 || !unit[0] ? holder + 1 : NULL;
+}
+
+struct attempt {
+	const char *unit;
+	char name[HOLD_NAME_MAX], rival[HOLD_NAME_MAX];
+	bool joined;
+};
+
+static void on_group(void *ctx, const char *group)
+{
+	struct attempt *a = ctx;
+	const char *rival = hold_rival(group, a->unit);
+	if (strcmp(group, a->name) == 0)
+		a->joined = true;
+	else if (rival)
+		vt_message(a->rival, sizeof a->rival, "%s", rival);
+}
+
+/* Both hosts see all joins in one order. So whoever sees its own sees each earlier one. */
+static int try_once(struct errand_group *hold, struct attempt *a, struct vt_fail *fail)
+{
+	for (uint64_t end_ns = vt_boottime_in_ms(JOIN_MS); vt_boottime_ns() < end_ns;
+	     poll(NULL, 0, AGAIN_MS)) {
+		int rc = errand_groups(on_group, a);
+		if (a->rival[0])
+			return vt_fail(fail, -EBUSY,
+				       "another command is under way (%s); wait until it has ended",
+				       a->rival);
+		if (rc == -ECONNREFUSED || (rc == 0 && a->joined))
+			return 0;
+		if (!hold->cpg)
+			errand_group_join_named(hold, a->name, NULL);
+	}
+	return vt_fail(fail, -ETIMEDOUT,
+		       "corosync does not answer on this host; see `systemctl status corosync`");
+}
+
+/* Two that begin at once may see each other. Both step back, and chance lets one be first. */
+int hold_take(struct errand_group *hold, const char *unit, const char *holder, struct vt_fail *fail)
+{
+	for (int round = 1;; round++) {
+		struct attempt a = {.unit = unit};
+		uint32_t number = (uint32_t)vt_random_u64();
+		hold_name(a.name, unit, number, holder);
+		int rc = try_once(hold, &a, fail);
+		if (rc < 0)
+			errand_group_leave(hold);
+		if (rc != -EBUSY || round == ROUNDS)
+			return rc;
+		poll(NULL, 0, (int)(number % PAUSE_MAX_MS));
+	}
+}
