@@ -32,36 +32,34 @@ static const char help[] =
     "usage, or an input can't be read.\n";
 /* clang-format on */
 
-static int run_apply(const struct vt_command *cmd, int argc, char **argv)
+static int run_apply(const struct vt_call *call)
 {
 	struct cf_apply job = {.out = stdout, .errors = stderr};
 	struct vt_fail fail = {0};
-	const struct vt_option_into options[] = {{"dry-run", NULL, &job.dry_run},
-						 {"force", NULL, &job.force},
-						 {"live", NULL, &job.live},
-						 {"unit-dir", &job.unit_dir, NULL},
-						 {"corosync-conf", &job.corosync_conf, NULL},
-						 {"site", NULL, &job.site_only},
-						 {"site-conf", &job.site_conf, NULL},
-						 {"host-conf", &job.host_conf, NULL},
-						 {0}};
-	int c = vt_options(cmd, argc, argv, options);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? CF_EXIT_OK : CF_EXIT_BAD;
-	if (job.site_only && optind < argc)
-		return vt_command_error(cmd, CF_EXIT_BAD, "give --site or units, not both");
-	job.units = (const char *const *)argv + optind;
+	job.dry_run = vt_given(call, "dry-run");
+	job.force = vt_given(call, "force");
+	job.live = vt_given(call, "live");
+	job.unit_dir = vt_value(call, "unit-dir", NULL);
+	job.corosync_conf = vt_value(call, "corosync-conf", NULL);
+	job.site_only = vt_given(call, "site");
+	job.site_conf = vt_value(call, "site-conf", NULL);
+	job.host_conf = vt_value(call, "host-conf", NULL);
+	if (job.site_only && call->arguments > 0)
+		return vt_error(CF_EXIT_BAD, "give --site or units, not both");
+	job.units = call->argument;
 	int code = cf_apply(&job, &fail);
 	free(job.plan);
 	if (code == CF_EXIT_OK)
 		return code;
-	return vt_command_error(cmd, code, "%s%s", fail.text,
-				job.changed ? "" : "; nothing was changed");
+	return vt_error(code, "%s%s", fail.text, job.changed ? "" : "; nothing was changed");
 }
 
 const struct vt_command cf_cmd_apply = {
     .name = "apply",
     .summary = "changes the running cluster to match the unit files",
+    .arguments = "[ANY_UNIT...]",
+    .options =
+	"dry-run force live unit-dir=DIR corosync-conf=FILE site site-conf=FILE host-conf=FILE",
     .help = help,
-    .run = run_apply,
+    .function = run_apply,
 };

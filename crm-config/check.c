@@ -33,16 +33,16 @@ struct input {
 
 /* clang-format off */
 static const char help[] =
-    "Usage: vmtwin-config check [--corosync-conf FILE] [--cib FILE]\n"
-    "                           [--host-conf FILE] [--unit-dir DIR] [--site-conf FILE]\n"
-    "                           [--host | --no-host] [--peer HOST]\n"
-    "                           [--peer-facts FILE] [--json] [UNIT...]\n"
-    "       vmtwin-config check --facts\n\n"
+    "Usage: vmtwin check [--corosync-conf FILE] [--cib FILE]\n"
+    "                    [--host-conf FILE] [--unit-dir DIR] [--site-conf FILE]\n"
+    "                    [--host | --no-host] [--peer HOST]\n"
+    "                    [--peer-facts FILE] [--json] [UNIT...]\n"
+    "       vmtwin check --facts\n\n"
     "Calculates whether the times of leases, fencing, quorum and operations fit\n"
     "together, shows each sum, and reports what is unsafe. Also checks this host and\n"
     "its connection to the other one: versions, clock, names, rings, disks, VMs,\n"
     "services. Nothing is changed. With UNIT: only the findings about these units and\n"
-    "about the whole cluster.\n\n"
+    "about the whole cluster. `vmtwin-config check` is the same command.\n\n"
     "  --corosync-conf FILE  default " VT_COROSYNC_CONF "\n"
     "  --cib FILE            output of `cibadmin -Q`; default: the running cluster's\n"
     "  --host-conf FILE      default " VT_HOST_CONF "\n"
@@ -57,8 +57,8 @@ static const char help[] =
     "                        compare with its own\n"
     "  --peer-facts FILE     compare with these facts of the other host; - stands for\n"
     "                        standard input:\n"
-    "                        ssh HOST vmtwin-config check --facts |\n"
-    "                          vmtwin-config check --peer-facts -\n\n"
+    "                        ssh HOST vmtwin check --facts |\n"
+    "                          vmtwin check --peer-facts -\n\n"
     "Exit codes: 0 all is well (or warnings only), 1 something is unsafe, 2 wrong\n"
     "usage or an input can't be read.\n";
 /* clang-format on */
@@ -209,45 +209,41 @@ static int check(const struct vt_command *cmd, struct input *in, int count, char
 	return vt_command_error(cmd, CF_EXIT_BAD, "%s", fail.text);
 }
 
-static int run_options(const struct vt_command *cmd, struct input *in, int argc, char **argv)
+static int run_options(const struct vt_call *call, struct input *in)
 {
 	if (in->no_host && (in->want_host || in->peer || in->facts_only))
-		return vt_command_error(cmd, CF_EXIT_BAD,
-					"--no-host contradicts --host, --peer, --peer-facts and "
-					"--facts");
-	if (in->facts_only && (in->peer_facts || in->json || optind < argc))
-		return vt_command_error(cmd, CF_EXIT_BAD,
-					"--facts prints the facts of the whole host: it can't be "
-					"combined with UNIT or --peer-facts, and has no --json");
-	return in->facts_only ? print_facts(cmd, in) : check(cmd, in, argc - optind, argv + optind);
+		return vt_error(CF_EXIT_BAD,
+				"--no-host contradicts --host, --peer, --peer-facts and "
+				"--facts");
+	if (in->facts_only && (in->peer_facts || in->json || call->arguments > 0))
+		return vt_error(CF_EXIT_BAD,
+				"--facts prints the facts of the whole host: it can't be "
+				"combined with UNIT or --peer-facts, and has no --json");
+	return in->facts_only ? print_facts(call->cmd, in)
+			      : check(call->cmd, in, call->arguments, (char **)call->argument);
 }
 
-static int run_check(const struct vt_command *cmd, int argc, char **argv)
+static int run_check(const struct vt_call *call)
 {
 	struct input *in = calloc(1, sizeof *in);
 	if (!in)
-		return vt_command_error(cmd, CF_EXIT_BAD, "out of memory");
-	in->files.corosync_path = VT_COROSYNC_CONF;
-	in->files.host_path = VT_HOST_CONF;
-	in->files.unit_dir = VT_UNIT_DIR;
-	const struct vt_option_into options[] = {{"corosync-conf", &in->files.corosync_path,
-						  &in->described},
-						 {"cib", &in->cib_path, &in->described},
-						 {"host-conf", &in->files.host_path, NULL},
-						 {"unit-dir", &in->files.unit_dir, NULL},
-						 {"site-conf", &in->files.site_path, NULL},
-						 {"peer", &in->peer, NULL},
-						 {"peer-facts", &in->peer_facts, &in->want_host},
-						 {"facts", NULL, &in->facts_only},
-						 {"host", NULL, &in->want_host},
-						 {"json", NULL, &in->json},
-						 {"no-host", NULL, &in->no_host},
-						 {0}};
-	int c = vt_options(cmd, argc, argv, options);
-	int code = c == VT_OPTION_HELP ? CF_EXIT_OK : CF_EXIT_BAD;
+		return vt_error(CF_EXIT_BAD, "out of memory");
+	in->files.corosync_path = vt_value(call, "corosync-conf", VT_COROSYNC_CONF);
+	in->cib_path = vt_value(call, "cib", NULL);
+	in->files.host_path = vt_value(call, "host-conf", VT_HOST_CONF);
+	in->files.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
+	in->files.site_path = vt_value(call, "site-conf", NULL);
+	in->peer = vt_value(call, "peer", NULL);
+	in->peer_facts = vt_value(call, "peer-facts", NULL);
+	in->facts_only = vt_given(call, "facts");
+	in->want_host = vt_given(call, "host");
+	in->json = vt_given(call, "json");
+	in->no_host = vt_given(call, "no-host");
+	in->described |= vt_given(call, "corosync-conf");
+	in->described |= vt_given(call, "cib");
+	in->want_host |= vt_given(call, "peer-facts");
 	in->files.site_path = cf_site_path(in->files.site_path, in->files.unit_dir);
-	if (c == VT_OPTION_END)
-		code = run_options(cmd, in, argc, argv);
+	int code = run_options(call, in);
 	free(in);
 	return code;
 }
@@ -255,6 +251,9 @@ static int run_check(const struct vt_command *cmd, int argc, char **argv)
 const struct vt_command cf_cmd_check = {
     .name = "check",
     .summary = "checks times, fencing, quorum and this host, and reports what is unsafe",
+    .arguments = "[ANY_UNIT...]",
+    .options = "corosync-conf=FILE cib=FILE host-conf=FILE unit-dir=DIR site-conf=FILE peer=HOST "
+	       "peer-facts=FILE facts host json no-host",
     .help = help,
-    .run = run_check,
+    .function = run_check,
 };

@@ -185,32 +185,28 @@ static bool set_module(enum cf_drbd *module, const char *text)
 	return *module == CF_DRBD_9 || strcmp(text, "8.4") == 0;
 }
 
-static int run_generate(const struct vt_command *cmd, int argc, char **argv)
+static int run_generate(const struct vt_call *call)
 {
-	struct request q = {.cmd = cmd, .unit_dir = VT_UNIT_DIR, .module = CF_DRBD_BY_RINGS};
-	const char *module = NULL;
-	const struct vt_option_into options[] = {{"unit-dir", &q.unit_dir, NULL},
-						 {"site-conf", &q.site_conf, NULL},
-						 {"drbd", &module, NULL},
-						 {0}};
-	int c = vt_options(cmd, argc, argv, options);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? CF_EXIT_OK : CF_EXIT_BAD;
+	struct request q = {.cmd = call->cmd, .module = CF_DRBD_BY_RINGS};
+	q.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
+	q.site_conf = vt_value(call, "site-conf", NULL);
+	const char *module = vt_value(call, "drbd", NULL);
 	if (module && !set_module(&q.module, module))
-		return vt_command_error(cmd, CF_EXIT_BAD, "--drbd %s: must be 8.4 or 9", module);
-	q.format = argv[optind];
-	if (check_format(cmd, q.format) != CF_EXIT_OK)
+		return vt_error(CF_EXIT_BAD, "--drbd %s: must be 8.4 or 9", module);
+	q.format = call->argument[0];
+	if (check_format(call->cmd, q.format) != CF_EXIT_OK)
 		return CF_EXIT_BAD;
 	if (q.module != CF_DRBD_BY_RINGS && strcmp(q.format, "drbd") != 0)
-		return vt_command_error(cmd, CF_EXIT_BAD,
-					"--drbd can be used only with the format drbd");
-	return generate(&q, argc - optind - 1, argv + optind + 1);
+		return vt_error(CF_EXIT_BAD, "--drbd can be used only with the format drbd");
+	return generate(&q, call->arguments - 1, (char **)call->argument + 1);
 }
 
 const struct vt_command cf_cmd_generate = {
     .name = "generate",
     .summary =
 	"prints pcs commands, crm text, a CIB, corosync.conf or DRBD resources from the unit files",
+    .arguments = "[pcs,crm,cib,corosync,vmtwind,drbd] [ANY_UNIT...]",
+    .options = "unit-dir=DIR site-conf=FILE drbd=8.4,9",
     .help = help,
-    .run = run_generate,
+    .function = run_generate,
 };

@@ -180,23 +180,18 @@ static void free_job(struct job *j)
 	free(j);
 }
 
-static int run_import(const struct vt_command *cmd, int argc, char **argv)
+static int run_import(const struct vt_call *call)
 {
 	struct job *j = calloc(1, sizeof *j);
 	if (!j)
-		return vt_command_error(cmd, CF_EXIT_BAD, "out of memory");
-	const struct vt_option_into options[] = {{"hosts", &j->want.hosts, NULL},
-						 {"unit", &j->want.unit, NULL},
-						 {"port", &j->want.port, NULL},
-						 {"output", &j->output, NULL},
-						 {0}};
-	int c = vt_options(cmd, argc, argv, options);
-	int code = c == VT_OPTION_HELP ? CF_EXIT_OK : CF_EXIT_BAD;
-	if (c == VT_OPTION_END) {
-		code = parse_files(cmd, j, argc - optind, argv + optind);
-		if (code == CF_EXIT_OK)
-			code = import(cmd, j);
-	}
+		return vt_error(CF_EXIT_BAD, "out of memory");
+	j->want.hosts = vt_value(call, "hosts", NULL);
+	j->want.unit = vt_value(call, "unit", NULL);
+	j->want.port = vt_value(call, "port", NULL);
+	j->output = vt_value(call, "output", NULL);
+	int code = parse_files(call->cmd, j, call->arguments, (char **)call->argument);
+	if (code == CF_EXIT_OK)
+		code = import(call->cmd, j);
 	free_job(j);
 	return code;
 }
@@ -204,6 +199,8 @@ static int run_import(const struct vt_command *cmd, int argc, char **argv)
 const struct vt_command cf_cmd_import = {
     .name = "import",
     .summary = "creates a unit's file from the configuration of a SafeKit module",
+    .arguments = "[FILE...]",
+    .options = "hosts=HOSTS unit=NEW_UNIT port=NUMBER output=FILE",
     .help = help,
-    .run = run_import,
+    .function = run_import,
 };

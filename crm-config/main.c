@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwin-config: looks after a cluster's configuration. */
+#include <string.h>
+
 #include "crm-config/cmd.h"
 
 static const struct vt_command *const commands[] = {&cf_cmd_import, &cf_cmd_generate, &cf_cmd_apply,
@@ -7,11 +9,12 @@ static const struct vt_command *const commands[] = {&cf_cmd_import, &cf_cmd_gene
 
 int main(int argc, char **argv)
 {
-	static const struct vt_program vmtwin_config = {
-	    .name = "vmtwin-config",
+	/* vmtwin passes check on under its own name. */
+	bool passed_on = argc > 0 && strcmp(argv[0], "vmtwin") == 0;
+	const struct vt_program vmtwin_config = {
+	    .name = passed_on ? "vmtwin" : "vmtwin-config",
 	    .purpose = "Creates and checks the configuration of a cluster that mirrors virtual "
 		       "machines.\n",
-	    .hint = "",
 	    .bad_usage = CF_EXIT_BAD,
 	    .commands = commands,
 	    .count = sizeof commands / sizeof commands[0],

@@ -33,25 +33,17 @@ static void tell_way_back(const struct cf_remove *r)
 		       unit, last, unit);
 }
 
-static int run_remove(const struct vt_command *cmd, int argc, char **argv)
+static int run_remove(const struct vt_call *call)
 {
 	struct cf_remove r = {.out = stdout, .errors = stderr};
 	struct vt_fail fail = {0};
-	const struct vt_option_into options[] = {{"dry-run", NULL, &r.dry_run}, {0}};
-	int c = vt_options(cmd, argc, argv, options);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? CF_EXIT_OK : CF_EXIT_BAD;
-	if (argc - optind != 1)
-		return vt_command_error(cmd, CF_EXIT_BAD,
-					"exactly one unit must be given; see vmtwin-config remove "
-					"--help");
-	r.unit = argv[optind];
+	r.dry_run = vt_given(call, "dry-run");
+	r.unit = call->argument[0];
 	if (!vt_unit_name_ok(r.unit))
-		return vt_command_error(cmd, CF_EXIT_BAD, "'%.80s' can't be a unit's name", r.unit);
+		return vt_error(CF_EXIT_BAD, "'%.80s' can't be a unit's name", r.unit);
 	int code = cf_remove(&r, &fail);
 	if (code != CF_EXIT_OK)
-		return vt_command_error(cmd, code, "%s%s", fail.text,
-					r.changed ? "" : "; nothing was changed");
+		return vt_error(code, "%s%s", fail.text, r.changed ? "" : "; nothing was changed");
 	if (r.dry_run)
 		puts("Nothing was changed (--dry-run).");
 	else
@@ -62,6 +54,9 @@ static int run_remove(const struct vt_command *cmd, int argc, char **argv)
 const struct vt_command cf_cmd_remove = {
     .name = "remove",
     .summary = "removes a unit from the running cluster; its data stays",
+    .arguments = "ANY_UNIT",
+    .options = "dry-run",
+    .miscount = "exactly one unit must be given; see vmtwin-config remove --help",
     .help = help,
-    .run = run_remove,
+    .function = run_remove,
 };

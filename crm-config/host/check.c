@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/conf/key.h"
 #include "base/paths.h"
 #include "base/report/progress.h"
 #include "base/conf/timing.h"
@@ -326,59 +327,29 @@ void hc_check_security(const struct hc_judge *j)
 
 /* ---- the same on both hosts ------------------------------------------------------------------ */
 
-/* Takes a key out of what vt_digest_differ() lists. */
-static bool take_out(char *keys, const char *key)
-{
-	for (char *at = keys; *at;) {
-		size_t len = strcspn(at, ",");
-		char *next = at + len + strspn(at + len, ", ");
-		if (len == strlen(key) && memcmp(at, key, len) == 0) {
-			if (!*next && at > keys) /* the last one: nor the comma before it */
-				at = strrchr(keys, ',');
-			memmove(at, next, strlen(next) + 1);
-			return true;
-		}
-		at = next;
-	}
-	return false;
-}
-
 /* An older release refuses a file with keys that it does not know, and then stops a running VM: a
  * file in which they differ is not to be copied. */
 static void compare_keys(const struct hc_judge *j, const char *unit, char *keys)
 {
 	const char *peer = j->peer->facts->host;
-	bool mode = take_out(keys, "mode"), limit = take_out(keys, "resync_max_mbps"),
-	     undo = take_out(keys, "undo"), lag = take_out(keys, "lag_max_mib");
-	lag |= take_out(keys, "lag_max_s");
-	if (keys[0])
+	char wrong[512] = "", *rest = NULL;
+	for (char *name = strtok_r(keys, ",", &rest); name; name = strtok_r(NULL, ",", &rest)) {
+		name += strspn(name, " ");
+		const struct vt_key *key = vt_unit_key(name);
+		size_t len = strlen(wrong);
+		if (key && key->may_differ)
+			cf_say(j->out, CF_WARNING,
+			       "unit file of %s: `%s` is different on %s. %s. Run `vmtwin set %s "
+			       "%s=VALUE` with the value that you want",
+			       unit, name, peer, key->may_differ, unit, name);
+		else
+			snprintf(wrong + len, sizeof wrong - len, "%s%s", len ? ", " : "", name);
+	}
+	if (wrong[0])
 		cf_say(j->out, CF_ERROR,
 		       "unit file of %s: not the same on %s, in %s; give the right values to "
 		       "`vmtwin set`, or edit the wrong file if that command cannot change them",
-		       unit, peer, keys);
-	if (mode)
-		cf_say(j->out, CF_WARNING,
-		       "unit file of %s: `mode` is different on %s, so the unit works in the "
-		       "stricter one, or in sync. Run `vmtwin set %s mode=sync`, or the same with "
-		       "another mode",
-		       unit, peer, unit);
-	if (limit)
-		cf_say(j->out, CF_WARNING,
-		       "unit file of %s: `resync_max_mbps` is different on %s. The limit of the "
-		       "host that has the VM applies. Give the right value to `vmtwin set`",
-		       unit, peer);
-	if (lag)
-		cf_say(j->out, CF_WARNING,
-		       "unit file of %s: `lag_max_mib` or `lag_max_s` is different on %s. The host "
-		       "that has the VM goes by its own file, so more may be missing after a "
-		       "failover than the other one says. Give the right values to `vmtwin set`",
-		       unit, peer);
-	if (undo)
-		cf_say(j->out, CF_WARNING,
-		       "unit file of %s: `undo` is different on %s. Each host goes by its own "
-		       "file, so after a failover an older copy may be missing. Give the right "
-		       "value to `vmtwin set`",
-		       unit, peer);
+		       unit, peer, wrong);
 }
 
 static void compare_unit(const struct hc_judge *j, const struct hc_unit_facts *own)

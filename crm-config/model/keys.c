@@ -261,9 +261,9 @@ static const struct row {
 	struct vt_key key;
 } rows[] = {
 #define UNIT_KEY(...)
-#define VM_KEY(key, field, form, ...) \
+#define VM_KEY(key, field, form, when, ...) \
 	{false, {.name = (key), VT_KEY_FIELD(struct cf_unit, field), __VA_ARGS__}},
-#define SITE_KEY(key, field, form, ...) \
+#define SITE_KEY(key, field, form, when, ...) \
 	{true, {.name = (key), VT_KEY_FIELD(struct cf_site, field), __VA_ARGS__}},
 #include "base/conf/unitkeys.h"
 };

@@ -47,19 +47,17 @@ static int set_up(struct setup *s)
 	return setup_remove(s, SETUP_SCRATCH) < 0 ? -EIO : rc;
 }
 
-static int run(const struct vt_command *cmd, int argc, char **argv)
+static int run(const struct vt_call *call)
 {
 	struct setup *s = &setup;
-	int c = setup_read_wish(&s->wish, cmd, argc, argv);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
+	if (setup_read_wish(&s->wish, call) != EX_DONE)
+		return EX_BAD_USAGE;
 	if (set_up(s) == 0)
 		return EX_DONE;
-	return vt_command_error(cmd, EX_FAILED, "%s%s", s->fail.text,
-				s->finished ? ""
-				: s->changed
-				    ? ". When that is corrected, the same command finishes the job"
-				    : "; nothing was changed");
+	return vt_error(EX_FAILED, "%s%s", s->fail.text,
+			s->finished  ? ""
+			: s->changed ? ". When that is corrected, the same command finishes the job"
+				     : "; nothing was changed");
 }
 
 /* What vmtwin-errands runs for the other host's setup. */
@@ -83,12 +81,13 @@ int main(int argc, char **argv)
 	static const struct vt_command command = {.name = "setup",
 						  .summary = "",
 						  .help = help,
-						  .run = run};
+						  .arguments = "[HOST...]",
+						  .options = setup_options,
+						  .function = run};
 	static const struct vt_command *const commands[] = {&command};
 	static const struct vt_program program = {
 	    .name = "vmtwin",
 	    .purpose = "Run by vmtwin setup.\n",
-	    .hint = "",
 	    .bad_usage = EX_BAD_USAGE,
 	    .commands = commands,
 	    .count = 1,

@@ -91,7 +91,8 @@ struct setup {
 
 /* ---- wish.c ---- */
 
-int setup_read_wish(struct setup_wish *wish, const struct vt_command *cmd, int argc, char **argv);
+int setup_read_wish(struct setup_wish *wish, const struct vt_call *call);
+extern const char setup_options[];
 /* The command that asks the other host for the same. */
 void setup_print_command(const struct setup *s);
 /* What follows "HOST=" in the last such item; NULL: there is none. */

@@ -5,32 +5,35 @@
 #include "base/text/shell.h"
 #include "crm-config/setup/setup.h"
 
-#define FIRST_OPTION 256 /* beyond getopt's characters */
-#define AT(field) offsetof(struct setup_wish, field)
+/* Name, kind of its value as in struct vt_command, how it is kept, and where. */
+#define OPTIONS(ROW)                                               \
+	ROW("cluster", "=TEXT", TEXT, cluster)                     \
+	ROW("ring", "=TEXT", LIST, ring)                           \
+	ROW("timing", "=fast,normal", TEXT, timing)                \
+	ROW("quorum-device", "=TEXT", TEXT, device)                \
+	ROW("ssh-user", "=TEXT", TEXT, ssh_user)                   \
+	ROW("witness", "=TEXT", TEXT, witness)                     \
+	ROW("bmc-alone", "", FLAG, bmc_alone)                      \
+	ROW("bmc", "=TEXT", LIST, bmc)                             \
+	ROW("bmc-user", "=TEXT", TEXT, bmc_user)                   \
+	ROW("bmc-agent", "=TEXT", TEXT, bmc_agent)                 \
+	ROW("bmc-option", "=TEXT", LIST, bmc_option)               \
+	ROW("bmc-password-file", "=FILE", LIST, bmc_password_file) \
+	ROW("password-file", "=FILE", TEXT, password_file)         \
+	ROW("test-fencing", "", FLAG, test)                        \
+	ROW("no-test-fencing", "", FLAG, no_test)                  \
+	ROW("yes", "", FLAG, yes)                                  \
+	ROW("dry-run", "", FLAG, dry_run)
+#define AS_WORD(name, value, kind, field) name value " "
+#define AS_ROW(name, value, kind, field) {name, kind, offsetof(struct setup_wish, field)},
+
+const char setup_options[] = OPTIONS(AS_WORD);
 
 static const struct row {
 	const char *name;
 	enum { FLAG, TEXT, LIST } kind;
 	size_t offset;
-} rows[] = {
-    {"cluster", TEXT, AT(cluster)},
-    {"ring", LIST, AT(ring)},
-    {"timing", TEXT, AT(timing)},
-    {"quorum-device", TEXT, AT(device)},
-    {"ssh-user", TEXT, AT(ssh_user)},
-    {"witness", TEXT, AT(witness)},
-    {"bmc-alone", FLAG, AT(bmc_alone)},
-    {"bmc", LIST, AT(bmc)},
-    {"bmc-user", TEXT, AT(bmc_user)},
-    {"bmc-agent", TEXT, AT(bmc_agent)},
-    {"bmc-option", LIST, AT(bmc_option)},
-    {"bmc-password-file", LIST, AT(bmc_password_file)},
-    {"password-file", TEXT, AT(password_file)},
-    {"test-fencing", FLAG, AT(test)},
-    {"no-test-fencing", FLAG, AT(no_test)},
-    {"yes", FLAG, AT(yes)},
-    {"dry-run", FLAG, AT(dry_run)},
-};
+} rows[] = {OPTIONS(AS_ROW)};
 #define ROWS (sizeof rows / sizeof rows[0])
 
 static bool store(struct setup_wish *wish, const struct row *row, const char *value)
@@ -70,26 +73,21 @@ static const char *mistake(const struct setup_wish *w, int hosts)
 	return NULL;
 }
 
-int setup_read_wish(struct setup_wish *wish, const struct vt_command *cmd, int argc, char **argv)
+int setup_read_wish(struct setup_wish *wish, const struct vt_call *call)
 {
-	struct option longs[ROWS + 2] = {[ROWS] = {"help", no_argument, NULL, 'h'}};
-	int c;
-	for (size_t i = 0; i < ROWS; i++)
-		longs[i] = (struct option){rows[i].name, rows[i].kind != FLAG, NULL,
-					   FIRST_OPTION + (int)i};
-	while ((c = vt_option(cmd, argc, argv, ":h", longs)) >= FIRST_OPTION)
-		if (!store(wish, &rows[c - FIRST_OPTION], optarg))
-			return vt_command_error(cmd, VT_OPTION_BAD,
+	for (const struct vt_given *given = call->option; given < call->option + call->options;
+	     given++)
+		for (const struct row *row = rows; row < rows + ROWS; row++)
+			if (strcmp(row->name, given->name) == 0 && !store(wish, row, given->value))
+				return vt_error(EX_BAD_USAGE,
 						"--%s is empty, too long, or given too often",
-						rows[c - FIRST_OPTION].name);
-	if (c != VT_OPTION_END)
-		return c;
-	const char *wrong = mistake(wish, argc - optind);
+						row->name);
+	const char *wrong = mistake(wish, call->arguments);
 	if (wrong)
-		return vt_command_error(cmd, VT_OPTION_BAD, "%s", wrong);
-	for (int i = 0; optind + i < argc; i++)
-		wish->host[i] = argv[optind + i];
-	return VT_OPTION_END;
+		return vt_error(EX_BAD_USAGE, "%s", wrong);
+	for (int i = 0; i < call->arguments; i++)
+		wish->host[i] = call->argument[i];
+	return EX_DONE;
 }
 
 static void print_option(const char *name, const char *value)

@@ -12,7 +12,6 @@ int main(int argc, char **argv)
 	static const struct vt_program program = {
 	    .name = "vmtwin",
 	    .purpose = "Run by vmtwin-watch, and by the command of vmtwin that has this name.\n",
-	    .hint = "",
 	    .bad_usage = EX_BAD_USAGE,
 	    .commands = commands,
 	    .count = 1,

@@ -59,8 +59,6 @@ static int test(const struct vt_command *cmd)
 	struct vt_alertconf conf;
 	struct vt_fail fail = {0};
 	bool well = true;
-	if (geteuid() != 0)
-		return vt_command_error(cmd, EX_FAILED, "run this as root; nothing was sent");
 	if (vt_alertconf_load(&conf, VT_ALERT_CONF, &fail) < 0)
 		return vt_command_error(cmd, EX_FAILED, "%s; nothing was sent", fail.text);
 	for (unsigned i = 0; i < conf.targets; i++)
@@ -79,22 +77,19 @@ static int test(const struct vt_command *cmd)
 	return well ? EX_DONE : EX_FAILED;
 }
 
-static int run(const struct vt_command *cmd, int argc, char **argv)
+static int run(const struct vt_call *call)
 {
-	bool wanted = false;
-	const struct vt_option_into options[] = {{"test", NULL, &wanted}, {0}};
-	int c = vt_options(cmd, argc, argv, options);
-	if (c != VT_OPTION_END)
-		return c == VT_OPTION_HELP ? EX_DONE : EX_BAD_USAGE;
-	if (!wanted || optind < argc)
-		return vt_command_error(cmd, EX_BAD_USAGE,
-					"to send a test message, run `vmtwin alert --test`");
-	return test(cmd);
+	if (!vt_given(call, "test"))
+		return vt_error(EX_BAD_USAGE, "to send a test message, run `vmtwin alert --test`");
+	return test(call->cmd);
 }
 
 const struct vt_command alert_command = {
     .name = "alert",
     .summary = "",
+    .arguments = "",
+    .options = "test",
+    .root = true,
     .help =
 	"Usage: vmtwin alert --test\n\n"
 	"Sends a test message from this host to everybody in " VT_ALERT_CONF ", and one\n"
@@ -102,5 +97,5 @@ const struct vt_command alert_command = {
 	"  alert = mailto:ops@example.org\n\n"
 	"vmtwin-alert.conf(5) also explains webhooks and commands.\n\n"
 	"Exit codes: 0 all were sent, 1 one was not, or nobody would be told, 64 wrong usage.\n",
-    .run = run,
+    .function = run,
 };

@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <ctype.h>
 #include <errno.h>
+#include <getopt.h>
 #include <limits.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -11,6 +12,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/conf/key.h"
 #include "base/conf/unitconf.h"
 #include "base/paths.h"
 #include "base/text/nearest.h"
@@ -43,74 +45,6 @@ bool vt_is_error_line(const char *line)
 {
 	size_t len = strlen(running->name);
 	return strncmp(line, running->name, len) == 0 && line[len] == ' ';
-}
-
-/* ---- options --------------------------------------------------------------------------------- */
-
-static int unknown_option(const struct vt_command *cmd, const char *word,
-			  const struct option *longs)
-{
-	const char *known[OPTIONS_MAX], *near = NULL;
-	char name[64];
-	size_t count = 0;
-	snprintf(name, sizeof name, "%.*s", (int)strcspn(word, "="), word);
-	for (; count < OPTIONS_MAX && longs[count].name; count++)
-		known[count] = longs[count].name;
-	if (strncmp(name, "--", 2) == 0)
-		near = vt_nearest(name + 2, known, count);
-	if (near && strcmp(near, name + 2) == 0)
-		return vt_command_error(cmd, VT_OPTION_BAD, "option '%s' takes no value", name);
-	if (near)
-		return vt_command_error(cmd, VT_OPTION_BAD,
-					"unknown option '%s': did you mean '--%s'?", name, near);
-	return vt_command_error(cmd, VT_OPTION_BAD, "unknown option '%s'; see %s %s --help", name,
-				running->name, cmd->name);
-}
-
-int vt_option(const struct vt_command *cmd, int argc, char **argv, const char *shorts,
-	      const struct option *longs)
-{
-	opterr = 0;
-	int c = getopt_long(argc, argv, shorts, longs, NULL);
-	const char *word = optind > 0 && optind <= argc ? argv[optind - 1] : "";
-	const char dash[3] = {'-', (char)optopt, '\0'};
-	switch (c) {
-	case ':':
-		return vt_command_error(cmd, VT_OPTION_BAD,
-					"option '%s' needs a value; see %s %s --help", word,
-					running->name, cmd->name);
-	case '?':
-		/* A long option without value that got one comes here too, with its letter; a short
-		 * one may stand in the middle of a word. */
-		if (optopt > 0 && optopt < 128 && !strchr(shorts, optopt) &&
-		    strncmp(word, "--", 2) != 0)
-			word = dash;
-		return unknown_option(cmd, word, longs);
-	case 'h':
-		fputs(cmd->help, stdout);
-		return VT_OPTION_HELP;
-	default:
-		return c;
-	}
-}
-
-int vt_options(const struct vt_command *cmd, int argc, char **argv,
-	       const struct vt_option_into *into)
-{
-	struct option longs[OPTIONS_MAX + 1] = {{"help", no_argument, NULL, 'h'}};
-	int c;
-	for (int i = 0; into[i].name && i + 1 < OPTIONS_MAX; i++)
-		longs[i + 1] =
-		    (struct option){into[i].name, into[i].value ? required_argument : no_argument,
-				    NULL, FIRST_LONG + i};
-	while ((c = vt_option(cmd, argc, argv, ":h", longs)) >= 0) {
-		const struct vt_option_into *o = &into[c - FIRST_LONG];
-		if (o->value)
-			*o->value = optarg;
-		if (o->given)
-			*o->given = true;
-	}
-	return c;
 }
 
 /* ---- what a row says ------------------------------------------------------------------------- */
@@ -291,7 +225,7 @@ int vt_call_read(struct vt_call *call, const struct vt_program *program, int arg
 	call->cmd = find_command(program, argv[0]);
 	if (!call->cmd)
 		return unknown_command(program, argv[0], fail);
-	if (call->cmd->program || call->cmd->run)
+	if (call->cmd->program)
 		return 0;
 	snprintf(see, sizeof see, "%s %s --help", program->name, call->cmd->name);
 	read_options(call, argc, argv, see, fail);
@@ -360,8 +294,6 @@ int vt_command_run(int argc, char **argv)
 		fprintf(stderr, "%s: %s\n", running->name, fail.text);
 		return running->bad_usage;
 	}
-	if (cmd->run)
-		return cmd->run(cmd, argc - 1, argv + 1);
 	if (cmd->program)
 		return pass_on(cmd, argv);
 	if (call.help) {
@@ -375,6 +307,59 @@ int vt_command_run(int argc, char **argv)
 	if (cmd->root && geteuid() != 0)
 		return vt_command_error(cmd, EXIT_FAILURE, "run this as root; nothing was changed");
 	return cmd->function(&call);
+}
+
+/* ---- completion ------------------------------------------------------------------------------ */
+
+/* The kind of an option's value; NULL: the word is no such option. */
+static const char *value_kind(const struct options *o, const char *word)
+{
+	for (int i = 0; word[0] == '-' && word[1] && i < o->count; i++)
+		if (word[1] == '-' ? strcmp(word + 2, o->name[i]) == 0
+				   : word[1] == o->longs[i].val && !word[2])
+			return o->kind[i];
+	return NULL;
+}
+
+static void print_kind(const char *kind)
+{
+	const struct vt_key *key;
+	if (strcmp(kind, "SETTING") == 0) {
+		for (size_t i = 0; (key = vt_unit_key_at(i)); i++)
+			if (key->effect != VT_KEY_FIXED && !strchr(key->name, '.'))
+				printf("%s=\n", key->name);
+	} else if (strcmp(kind, "MODE") == 0) {
+		for (enum vt_mode mode = VT_SYNC; mode < VT_MODES; mode++)
+			puts(vt_mode_name(mode));
+	} else {
+		puts(kind);
+	}
+}
+
+/* `PROGRAM --complete WORD...` prints what the last word may become, or its kind. */
+static int complete(int argc, char **argv)
+{
+	for (size_t i = 0; argc == 3 && i < running->count; i++)
+		if (running->commands[i]->summary)
+			puts(running->commands[i]->name);
+	const struct vt_command *cmd = argc > 3 ? find_command(running, argv[2]) : NULL;
+	if (!cmd || cmd->program)
+		return cmd ? pass_on(cmd, argv) : 0;
+	struct options o;
+	options_of(cmd, &o);
+	const char *value = NULL;
+	int place = 0;
+	for (int i = 3; i < argc - 1; i++) {
+		place += !value && argv[i][0] != '-';
+		value = value ? NULL : value_kind(&o, argv[i]);
+	}
+	struct argument next = argument_at(cmd, place);
+	if (value || argv[argc - 1][0] != '-')
+		print_kind(value ? value : next.kind);
+	else
+		for (int i = 0; i < o.count; i++)
+			printf("--%s\n", o.name[i]);
+	return 0;
 }
 
 int vt_program_run(const struct vt_program *program, int argc, char **argv)
@@ -392,5 +377,5 @@ int vt_program_run(const struct vt_program *program, int argc, char **argv)
 		printf("%s %s\n", program->name, VT_VERSION);
 		return 0;
 	}
-	return vt_command_run(argc, argv);
+	return strcmp(word, "--complete") == 0 ? complete(argc, argv) : vt_command_run(argc, argv);
 }

@@ -4,7 +4,6 @@
 #ifndef VMTWIN_BASE_COMMAND_H
 #define VMTWIN_BASE_COMMAND_H
 
-#include <getopt.h>
 #include <stdbool.h>
 #include <stddef.h>
 
@@ -18,7 +17,8 @@ struct vt_command {
 	const char *name;
 	const char *group;   /* its heading in `PROGRAM --help`, or NULL */
 	const char *summary; /* its line there; NULL: it is not for people */
-	/* Their kinds, as in "UNIT [HOST]". The last may repeat: "[HOST...]". */
+	/* Their kinds, as in "UNIT [HOST]". The last may repeat: "[HOST...]". A kind is a name that
+	 * the completion may know, or a list of words, as in "a,b". Only UNIT is checked here. */
 	const char *arguments;
 	/* Each is NAME, then |LETTER if it has a short form, then =KIND if it takes a value. */
 	const char *options;
@@ -29,7 +29,6 @@ struct vt_command {
 	const char *program;  /* this other program has the command, and reads its words */
 	const char *help;     /* all of `PROGRAM NAME --help` */
 	int (*function)(const struct vt_call *call); /* returns the exit code */
-	int (*run)(const struct vt_command *cmd, int argc, char **argv);
 };
 
 /* A command as it was typed. */
@@ -50,7 +49,6 @@ struct vt_call {
 struct vt_program {
 	const char *name;
 	const char *purpose; /* of its help, lines before the table of commands */
-	const char *hint;    /* lines behind it, or "" */
 	int bad_usage;	     /* the exit code of wrong usage */
 	const struct vt_command *const *commands;
 	size_t count;
@@ -67,25 +65,6 @@ int vt_call_read(struct vt_call *call, const struct vt_program *program, int arg
 const char *vt_value(const struct vt_call *call, const char *option, const char *preset);
 bool vt_given(const struct vt_call *call, const char *option);
 
-enum { VT_OPTION_END = -1, VT_OPTION_BAD = -2, VT_OPTION_HELP = -3 };
-/*
- * The next option, like getopt_long: of a long one the `val`; short ones are those of shorts, which
- * begins with ':' and has an h, as longs has {"help", 0, 0, 'h'}. VT_OPTION_BAD: told.
- * VT_OPTION_HELP: printed.
- */
-int vt_option(const struct vt_command *cmd, int argc, char **argv, const char *shorts,
-	      const struct option *longs);
-
-/* A long option and where it goes. A list of them ends with an empty one. */
-struct vt_option_into {
-	const char *name;
-	const char **value; /* NULL: the option takes no value. The last one given counts */
-	bool *given;	    /* set to true if the option is given; may be NULL */
-};
-/* Reads all options; --help and -h are always known. VT_OPTION_END: optind is the first argument.
- * Else VT_OPTION_BAD or VT_OPTION_HELP, as above. */
-int vt_options(const struct vt_command *cmd, int argc, char **argv,
-	       const struct vt_option_into *into);
 /* Prints "PROGRAM NAME: text" and returns code. */
 int vt_command_error(const struct vt_command *cmd, int code, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));

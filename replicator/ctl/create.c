@@ -41,7 +41,6 @@ static void take_hosts(struct args *a, const char *value)
 		*at = ' ';
 }
 
-/* VT_OPTION_END, or why not to go on. */
 static void read_args(const struct vt_call *call, struct args *a)
 {
 	const char *directory = vt_value(call, "directory", "");

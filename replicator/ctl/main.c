@@ -18,7 +18,6 @@ int main(int argc, char **argv)
 	    .name = "vmtwin",
 	    .purpose =
 		"Manages units: virtual machines whose directory is mirrored between two hosts.\n",
-	    .hint = "",
 	    .bad_usage = EX_BAD_USAGE,
 	    .commands = commands,
 	    .count = sizeof commands / sizeof commands[0],

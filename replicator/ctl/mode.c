@@ -48,7 +48,7 @@ static int tell(const struct vt_command *cmd, const char *unit, enum vt_mode mod
 	int rc = ask(unit, mode, &reply, &fail);
 	const char *peer = daemon_word(&reply, "peer");
 	if (rc == -ECONNREFUSED) {
-		printf("unit %s: mode = %s is in its file on this host, and counts from the next "
+		printf("unit %s: mode = %s is in its file on this host, and applies from the next "
 		       "start. The unit does not run here, or its worker is of an older release. "
 		       "Run the same command on the other host\n",
 		       unit, name);
@@ -64,7 +64,8 @@ static int tell(const struct vt_command *cmd, const char *unit, enum vt_mode mod
 	bool connected = strcmp(daemon_word(&reply, "connected"), "1") == 0;
 	bool in_use = connected && strcmp(daemon_word(&reply, "mode"), name) == 0;
 	if (!connected)
-		printf("unit %s: mode = %s is in its file on this host, and counts when both hosts "
+		printf("unit %s: mode = %s is in its file on this host, and applies when both "
+		       "hosts "
 		       "are in sync again\n",
 		       unit, name);
 	else if (in_use)
@@ -114,10 +115,11 @@ const char mode_help[] =
     "  sync    when both hosts have written it\n"
     "  semi    when this host has written it and the other one has received it\n"
     "  flush   when this host has written it; nothing that the guest has flushed is lost\n"
-    "  async   the same, and so is a flush. If this host fails, its last writes may be\n"
-    "          missing on the other one, up to lag_max_mib and lag_max_s in the unit's file\n\n"
+    "  async   when this host has written it, and a flush does not wait for the other host\n"
+    "          either. If this host fails, its last writes may be lost, even flushed ones,\n"
+    "          up to lag_max_mib and lag_max_s in the unit's file\n\n"
     "Except in mode async, a flush waits for both disks. While the two hosts' files differ,\n"
-    "the stricter mode counts; sync, if one of them says flush.\n\n"
+    "the stricter mode applies; sync, if one of them says flush.\n\n"
     "An older release refuses a unit file with a mode or a key that it does not know, and\n"
     "may stop a running VM. Never write them into the file on a host with such a release.\n"
     "Before a downgrade, run this command with sync on both hosts, and remove the keys\n"

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/unit_paths.h"
+#include "base/conf/key.h"
 #include "base/conf/unitfile.h"
 #include "base/version.h"
 #include "jobs/configure.h"
@@ -20,29 +21,6 @@ struct set {
 	char file[2][VT_CONF_FILE_MAX]; /* of these hosts, afterwards */
 };
 
-/* What else a key needs before it counts. NULL: nothing. */
-static const char *later(const char *key, size_t len)
-{
-	static const struct {
-		const char *keys, *needs;
-	} rows[] = {
-	    {" timing link_timeout_ms lease_ms outdate_timeout_ms failover undo lag_max_mib "
-	     "lag_max_s start_after ",
-	     "counts on a host when the unit starts there again: `vmtwin standby`, then `vmtwin "
-	     "unstandby`, on one host after the other"},
-	    {" cluster token_ms witness witness_need ring0 ring1 ring2 ring3 ring4 ring5 ring6 "
-	     "ring7 ",
-	     "is not written into corosync.conf or vmtwind.conf by this command; see "
-	     "`vmtwin-config generate --help`"},
-	};
-	char word[VT_UNITFILE_KEY_MAX];
-	snprintf(word, sizeof word, " %.*s ", (int)len, key);
-	for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
-		if (strstr(rows[i].keys, word))
-			return rows[i].needs;
-	return NULL;
-}
-
 static void tell_later(const struct set *s)
 {
 	if (strstr(s->changes, "guest_check=watchdog\n"))
@@ -52,10 +30,20 @@ static void tell_later(const struct set *s)
 		job_say(&s->job, "guest_check works only while the guest runs QEMU's guest agent; "
 				 "`virsh guestinfo` shows whether it does");
 	for (const char *line = s->changes; *line; line += strcspn(line, "\n") + 1) {
-		size_t len = strcspn(line, " =");
-		const char *needs = later(line, len);
-		if (needs)
-			job_say(&s->job, "%.*s %s", (int)len, line, needs);
+		char name[VT_UNITFILE_KEY_MAX];
+		snprintf(name, sizeof name, "%.*s", (int)strcspn(line, " ="), line);
+		const struct vt_key *key = vt_unit_key(name);
+		if (key && key->effect == VT_KEY_AT_START)
+			job_say(&s->job,
+				"%s takes effect on a host when the unit starts there again: "
+				"`vmtwin standby`, then `vmtwin unstandby`, on one host after the "
+				"other",
+				name);
+		if (key && key->effect == VT_KEY_BY_HAND)
+			job_say(&s->job,
+				"%s is not written into corosync.conf or vmtwind.conf by this "
+				"command; see `vmtwin-config generate --help`",
+				name);
 	}
 }
 

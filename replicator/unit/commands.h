@@ -100,7 +100,8 @@ COMMAND(mode, "mode", GROUP_STEPS, "UNIT [MODE]", "",
 	"choose when a write is acknowledged: sync, semi, flush or async", .root = true)
 COMMAND(release, "release", GROUP_STEPS, "UNIT", "dry-run force copy=older,incomplete unit-dir=DIR",
 	"undo adopt: give a unit's VM back to libvirt", .root = true)
-COMMAND(destroy, "destroy", GROUP_STEPS, "UNIT", "keep-data force copy=older,incomplete unit-dir=DIR",
+COMMAND(destroy, "destroy", GROUP_STEPS, "UNIT",
+	"keep-data force copy=older,incomplete unit-dir=DIR",
 	"remove a unit from this host and give the VM's files back", .root = true)
 
 /* Parts of move and support that the other host asks for. */

@@ -11,7 +11,10 @@ test_usage() {
 	for c in status protect unprotect start stop restart set standby unstandby; do
 		expect 0 "Usage: vmtwin $c" "$vmtwin" help $c
 	done
-	expect 0 "Usage: vmtwin-config check" "$vmtwin" help check
+	expect 0 "Usage: vmtwin check" "$vmtwin" help check
+	expect 2 "vmtwin check: unknown option '--frobnicate'; see vmtwin check --help" "$vmtwin" check --frobnicate
+	expect 0 "usage: vmtwind" "$build/vmtwind" --help
+	expect 64 "unknown option '-x'" "$vmtwin" log --json -xf vm1
 	expect 0 "Usage: vmtwin COMMAND" "$vmtwin" help frob
 	expect 64 "name one VM" "$vmtwin" protect vm1 --all
 	expect 64 "'mode' is not KEY=VALUE" "$vmtwin" set vm1 mode
@@ -41,6 +44,64 @@ test_usage() {
 	expect 64 "must be a number" "$vmtwin" log vm1 -n x
 	expect 64 "add --keep-data" "$vmtwin" destroy vm1
 	expect 1 "no unit 'vm1'" destroy
+}
+
+# The table has each option that a command's help names in its usage.
+test_options_in_help() {
+	local command
+	for command in $("$vmtwin" --complete ""); do
+		same "options that $command lacks" "" "$("$vmtwin" "$command" --help | sed '/^$/q' |
+			grep -oE -- '--[a-z][a-z-]*' | grep -vxFf <("$vmtwin" --complete "$command" -))"
+	done
+}
+
+# completes WANT PROGRAM WORD...: of the last word become the words WANT.
+completes() {
+	local want=$1 program=$2
+	shift
+	(
+		# shellcheck disable=SC2317 # called by _vmtwin
+		compopt() { [ "$2" != default ] || echo "a file"; }
+		# shellcheck source=SCRIPTDIR/../../packaging/bash-completion/vmtwin
+		. packaging/bash-completion/vmtwin
+		_vmtwin_etc=$fs/etc
+		# shellcheck disable=SC2317
+		vmtwin_lists() { printf 'kept branches of %s, in /x:\n%s.fork-1  4 KiB\n  discarded\n' "$2" "$2"; }
+		COMP_WORDS=("$@") COMP_CWORD=$(($# - 1))
+		[ "$program" != lists ] || { _vmtwin_branches vmtwin_lists | grep -qx "$want"; exit; }
+		out=$(_vmtwin "$build/$program" "${COMP_WORDS[COMP_CWORD]}" "${COMP_WORDS[COMP_CWORD - 1]}"; echo "${COMPREPLY[*]}")
+		[ "$out" = "$want" ] || { echo "'$out', not '$want'"; exit 1; }
+	)
+}
+
+test_completion() {
+	mkdir -p "$units" && echo "hosts = h2, h1 # both" | tee "$units/vm1.conf" >"$units/web.conf"
+	check "a host" completes "h1 h2" vmtwin standby ""
+	check "no second host" completes "" vmtwin standby h1 ""
+	check "a host before the command" completes "h1 h2" vmtwin on ""
+	check "a command for that host" completes force-primary vmtwin on h1 f
+	check "a host after the unit" completes "h1 h2" vmtwin move --live vm1 ""
+	check "keys" completes "restarts= restart_window=" vmtwin set vm1 rest
+	check "no key that set refuses" completes "" vmtwin set vm1 dir
+	check "modes" completes "sync semi" vmtwin mode vm1 s
+	check "a unit after an option's value" completes "vm1 web" vmtwin log -n 5 ""
+	check "no command that is not for people" completes "" vmtwin peer
+	check "a command that another program has" completes "fast normal" vmtwin setup --timing ""
+	check "a command" completes status vmtwin stat
+	check "a command of the other program" completes remove vmtwin-config re
+	check "options" completes --directory vmtwin create vm1 --di
+	check "options that need another word first" completes "--peer --peer-facts" vmtwin-config check --pe
+	check "units" completes "vm1 web" vmtwin explain ""
+	check "a unit after an option without a value" completes vm1 vmtwin status --json v
+	check "no unit where an option wants a number" completes "" vmtwin log -n ""
+	check "a file where an option wants one" completes 'a file' vmtwin create vm1 --from ""
+	check "kept branches" completes vm1.fork-1 lists discard-fork vm1 --delete ""
+	check "a file for what is exported" completes 'a file' vmtwin discard-fork vm1 --output ""
+	check "the unit that a copy was brought for" completes vm1 vmtwin seed v
+	check "and the copy's directory" completes 'a file' vmtwin seed vm1 ""
+	check "options of verify" completes --repair vmtwin verify vm1 --re
+	check "a format" completes "pcs" vmtwin-config generate p
+	check "units after the format" completes "vm1 web" vmtwin-config generate pcs ""
 }
 
 test_from_file() {

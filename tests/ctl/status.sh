@@ -334,11 +334,11 @@ test_mode() {
 	expect 64 "not known" "$vmtwin" mode vm1 fast
 	expect 1 "no unit 'vm2'" "$vmtwin" mode vm2 semi
 	same "nothing was changed" "$was" "$(cat $file)"
-	expect 0 "counts from the next start" "$vmtwin" mode vm1 semi
+	expect 0 "applies from the next start" "$vmtwin" mode vm1 semi
 	same "it is in the file" "$was mode = semi" "$(head -n 2 $file) $(tail -n +3 $file)"
-	expect 0 "counts from the next start" "$vmtwin" mode vm1 async
+	expect 0 "applies from the next start" "$vmtwin" mode vm1 async
 	same "and changed there" "mode = async" "$(tail -n +3 $file)"
-	expect 0 "counts from the next start" "$vmtwin" mode vm1 sync
+	expect 0 "applies from the next start" "$vmtwin" mode vm1 sync
 	same "and changed there" "mode = sync" "$(tail -n +3 $file)"
 	printf 'nonsense\n' >>$file
 	expect 1 "vm1.conf:4: " "$vmtwin" mode vm1 semi

@@ -35,7 +35,7 @@ check "stop: it is off" not vm_runs_on "$first"
 check "start waits" says 0 "vm1: running on $first" job "$second" start vm1
 resumes start
 
-check "set" says 0 "lease_ms counts on a host when" job "$second" set vm1 mode=semi restarts=4 lease_ms=31000
+check "set" says 0 "lease_ms takes effect on a host when" job "$second" set vm1 mode=semi restarts=4 lease_ms=31000
 check "set: both files" both_have "restarts = 4"
 check "set: the cluster" says 0 "Nothing to change" on "$first" vmtwin-config apply
 check "set: the mode counts at once" wait_for 30 says 0 "mode semi" job "$first" status vm1

@@ -19,6 +19,14 @@ enum vt_key_kind {
 	VT_KEY_IS_TEXT,	  /* an array of char */
 };
 
+/* When a change by `vmtwin set` takes effect. */
+enum vt_key_effect {
+	VT_KEY_NOW,
+	VT_KEY_AT_START, /* of the unit on a host */
+	VT_KEY_BY_HAND,	 /* when corosync.conf or vmtwind.conf has it too */
+	VT_KEY_FIXED,	 /* it is refused: the key says where the VM and its copies are */
+};
+
 struct vt_key {
 	const char *name;
 	enum vt_conf_kind syntax;
@@ -28,6 +36,9 @@ struct vt_key {
 	uint32_t fast;	     /* of a time: what `timing = fast` makes of the default; 0: nothing */
 	bool of_site;	     /* it may stand in the site's file too */
 	bool always_written; /* else only if it differs from the default */
+	enum vt_key_effect effect;
+	const char
+	    *may_differ; /* what follows if the two hosts' values differ; NULL: they must not */
 
 	enum vt_key_kind kind;
 	uint32_t low, high;
@@ -56,5 +67,9 @@ void vt_key_hasten(const struct vt_key *key, void *holder);
 bool vt_key_is_hastened(const struct vt_key *key, const void *holder);
 /* Writes the key's line, if it is due. 0; -EINVAL: no quotes can hold the text. */
 int vt_key_write(const struct vt_key *key, const void *holder, FILE *out);
+
+/* The rows of unitkeys.h, by number or by name. NULL: there is no such row. */
+const struct vt_key *vt_unit_key_at(size_t index);
+const struct vt_key *vt_unit_key(const char *name);
 
 #endif

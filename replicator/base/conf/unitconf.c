@@ -29,17 +29,25 @@ static void write_hosts(FILE *out, const void *field);
 
 /* Of the keys of vmtwin-config, only name and syntax are known here: they have no field. */
 static const struct vt_key keys[] = {
-#define UNIT_KEY(key, field, form, ...)           \
+#define UNIT_KEY(key, field, form, when, ...)     \
 	{.name = (key),                           \
 	 .syntax = VT_CONF_##form,                \
+	 .effect = VT_KEY_##when,                 \
 	 VT_KEY_FIELD(struct vt_unitconf, field), \
 	 .any_case = true,                        \
 	 __VA_ARGS__},
-#define VM_KEY(key, field, form, ...) {.name = (key), .syntax = VT_CONF_##form},
-#define SITE_KEY(key, field, form, ...) {.name = (key), .syntax = VT_CONF_##form, .of_site = true},
+#define VM_KEY(key, field, form, when, ...) \
+	{.name = (key), .syntax = VT_CONF_##form, .effect = VT_KEY_##when},
+#define SITE_KEY(key, field, form, when, ...) \
+	{.name = (key), .syntax = VT_CONF_##form, .effect = VT_KEY_##when, .of_site = true},
 #include "base/conf/unitkeys.h"
 };
 #define KEYS (sizeof keys / sizeof keys[0])
+
+const struct vt_key *vt_unit_key_at(size_t index)
+{
+	return index < KEYS ? &keys[index] : NULL;
+}
 
 static bool has_field(const struct vt_key *key)
 {
@@ -177,6 +185,11 @@ static size_t row_of(const char *key)
 	while (row < KEYS && !vt_unitconf_key_is(key, keys[row].name))
 		row++;
 	return row;
+}
+
+const struct vt_key *vt_unit_key(const char *name)
+{
+	return vt_unit_key_at(row_of(name));
 }
 
 bool vt_unitconf_is_hastened(const char *key, const char *value)

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "base/text/text.h"
+#include "base/conf/key.h"
 #include "base/conf/unitconf.h"
 
 #define LOCK_MS 5000
@@ -100,16 +101,14 @@ static int each_change(const char *changes, take_change take, void *ctx, struct 
 
 static int check_key(void *ctx, const char *key, const char *value, struct vt_fail *fail)
 {
-	static const char *const fixed[] = {"directory", "hosts",   "store",	   "domain",
-					    "port",	 "storage", "drbd_device", "drbd_disk"};
+	const struct vt_key *row = vt_unit_key(key);
 	(void)ctx;
 	(void)value;
-	for (size_t i = 0; i < sizeof fixed / sizeof fixed[0]; i++)
-		if (strcmp(key, fixed[i]) == 0)
-			return vt_fail(fail, -EINVAL,
-				       "%s says where the VM and its copies are, so this command "
-				       "does not change it; see vmtwin-unit(5)",
-				       key);
+	if (row && row->effect == VT_KEY_FIXED)
+		return vt_fail(fail, -EINVAL,
+			       "%s says where the VM and its copies are, so this command "
+			       "does not change it; see vmtwin-unit(5)",
+			       key);
 	return 0;
 }
 

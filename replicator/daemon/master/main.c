@@ -122,9 +122,9 @@ static int take_lock(struct ma_master *m)
 	return 0;
 }
 
-static int usage(void)
+static int usage(FILE *out)
 {
-	fprintf(stderr,
+	fprintf(out,
 		"usage: vmtwind [--foreground] [--run-dir DIR] [--unit-dir DIR] [--worker FILE]\n"
 		"               [--host-conf FILE] [--fencewatch FILE] [--witness FILE] [--vmdown "
 		"FILE] [--sysrq FILE] [--debug]\n"
@@ -147,6 +147,7 @@ static int parse(struct ma_master *m, int argc, char **argv)
 	    {"host-conf", required_argument, NULL, 'c'},
 	    {"witness", required_argument, NULL, 'p'},
 	    {"debug", no_argument, NULL, 'd'},
+	    {"help", no_argument, NULL, 'h'},
 	    {"version", no_argument, NULL, 'V'},
 	    {"sysrq", required_argument, NULL, 's'},
 	    {"fd", required_argument, NULL, 'F'},
@@ -155,7 +156,7 @@ static int parse(struct ma_master *m, int argc, char **argv)
 	    {0},
 	};
 	enum vt_level level = VT_INFO;
-	for (int c; (c = getopt_long(argc, argv, "", options, NULL)) != -1;) {
+	for (int c; (c = getopt_long(argc, argv, "h", options, NULL)) != -1;) {
 		switch (c) {
 		case 'f':
 			break;
@@ -192,6 +193,9 @@ static int parse(struct ma_master *m, int argc, char **argv)
 		case 'N':
 			m->tells_newest = true;
 			break;
+		case 'h':
+			usage(stdout);
+			exit(0);
 		case 'V':
 			puts("vmtwind " VT_VERSION);
 			exit(0);
@@ -199,11 +203,11 @@ static int parse(struct ma_master *m, int argc, char **argv)
 			level = VT_DEBUG;
 			break;
 		default:
-			return usage();
+			return usage(stderr);
 		}
 	}
 	vt_log_setup("vmtwind", level);
-	return optind < argc ? usage() : 0;
+	return optind < argc ? usage(stderr) : 0;
 }
 
 static int run(struct ma_master *m)

@@ -14,7 +14,7 @@ restarts_workers() { on host1 timeout 200 vmtwin standby "$1" && on host1 timeou
 
 goes_faster() { # WHAT, with $starts from before
 	need "the token is changed" token_is_changed
-	need "the key is set" says 0 'timing counts on a host when the unit starts' on host1 timeout 120 vmtwin set vm1 timing=fast
+	need "the key is set" says 0 'timing takes effect on a host when the unit starts' on host1 timeout 120 vmtwin set vm1 timing=fast
 	need "host2's worker is restarted" restarts_workers host2
 	check "check says that the old lease is in force" eval 'on host2 timeout 120 vmtwin check | grep "still runs with a lease of 30000"'
 	need "host1's worker is restarted" restarts_workers host1

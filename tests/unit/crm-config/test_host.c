@@ -76,13 +76,13 @@ static void test_other_host(void **state)
 	only(CF_ERROR, "unit file of vm1: not the same on host2, in port, lease_ms;");
 	well(state);
 	strcat(other.unit[0].digest, " mode:1");
-	only(CF_WARNING, "unit file of vm1: `mode` is different on host2, so the unit works");
+	only(CF_WARNING, "unit file of vm1: `mode` is different on host2. The unit works");
 	well(state);
 	strcat(other.unit[0].digest, " resync_max_mbps:1");
 	only(CF_WARNING, "unit file of vm1: `resync_max_mbps` is different on host2. The limit");
 	well(state);
 	strcat(other.unit[0].digest, " lag_max_s:1");
-	only(CF_WARNING, "`lag_max_mib` or `lag_max_s` is different on host2. The host that has");
+	only(CF_WARNING, "`lag_max_s` is different on host2. The host that has");
 	well(state);
 	strcat(other.unit[0].digest, " resync_max_mbps:1");
 	strcat(other.unit[0].digest, " mode:1 undo:1");
