@@ -113,7 +113,7 @@ bool job_may_go(const struct sv_unit *unit, const struct pacemaker_view *view,
 {
 	const struct sv_vm *vm = &unit->vm;
 	int to = side(unit, trip->to);
-	if (vm->state != VT_VM_RUNNING && !trip->by_cluster)
+	if (vm->state != VT_VM_RUNNING && !trip->any_state)
 		return no(why, vm->text[0] ? vm->text : "the VM is being started or stopped",
 			  vm->command);
 	if (!is_managed(unit, view, why))

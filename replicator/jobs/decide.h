@@ -8,9 +8,9 @@
 #include "status/view.h"
 
 struct job_trip {
-	const char *to;	 /* one of the unit's hosts */
-	bool alone;	 /* the other host may be switched off afterwards */
-	bool by_cluster; /* Pacemaker moves the VM, in whatever state that is */
+	const char *to; /* one of the unit's hosts */
+	bool alone;	/* the other host may be switched off afterwards */
+	bool any_state; /* the VM need not be known to run */
 };
 
 /* May the VM go there? Constraints are judged afterwards, by one forecast for the whole job. */

@@ -297,12 +297,16 @@ static int try_live(struct mover *m, struct mover_vm *vm)
 
 static int send_off(struct mover *m, struct mover_vm *vm)
 {
+	char why[VT_ADVICE_MAX];
+	const struct job_trip trip = {.to = m->to, .any_state = true};
 	struct sv_glance glance;
 	const struct sv_unit *now = job_glance(&glance, vm->unit);
 	if (job_live_is_interrupted())
 		return vt_error(EX_FAILED, "%s was not moved: it was cancelled", vm->unit);
-	/* Pacemaker takes along what is tied to an earlier VM. */
+	/* Since the plan, Pacemaker may have taken it along, or its copy may have fallen behind. */
 	vm->arrived = now && (job_role_is_on(now, m->to) || sv_moves(now));
+	if (now && !vm->arrived && !job_may_go(now, m->job->view, &trip, why))
+		return job_fail(m->job, "%s", why);
 	if (!vm->arrived && !m->restart && try_live(m, vm) != EX_DONE)
 		return EX_FAILED;
 	return vm->pull == PULL_SCORE ? EX_DONE : haul_to_the_end(m, vm);

@@ -39,24 +39,23 @@ static int choose_way(struct standby *s, int i, const struct vt_unitconf *conf)
 		return job_fail(job, "the state of %s is not known; see `vmtwin status`",
 				conf->name);
 	bool can = unit && sv_live(unit, obstacle) != SV_LIVE_NO;
-	const struct job_trip trip = {.to = m->to,
-				      .alone = true,
-				      .by_cluster = !can || mover_would_return(m, conf->name)};
+	bool by_cluster = !can || mover_would_return(m, conf->name);
+	const struct job_trip trip = {.to = m->to, .alone = true, .any_state = by_cluster};
 	if (unit && !job_may_go(unit, job->view, &trip, why))
 		return job_fail(job, "%s cannot leave: %s", conf->name, why);
 	if (m->live && !can)
 		return job_fail(job, "%s cannot move live: %s", conf->name, obstacle);
-	if (m->live && trip.by_cluster)
+	if (m->live && by_cluster)
 		return job_fail(
 		    job,
 		    "%s prefers this host, so only Pacemaker can move it, and that shuts it "
 		    "down if the live move fails; leave out --live, or run `vmtwin set %s "
 		    "prefer=none`",
 		    conf->name, conf->name);
-	if (!trip.by_cluster)
+	if (!by_cluster)
 		mover_add(m, unit);
-	s->awaited[i] = unit && trip.by_cluster;
-	s->wish[i] = can && trip.by_cluster && m->restart;
+	s->awaited[i] = unit && by_cluster;
+	s->wish[i] = can && by_cluster && m->restart;
 	job_say(job, "%s moves to %s, %s%s%s", conf->name, m->to,
 		can && !m->restart ? "live" : "by a shutdown and a start", can ? "" : ": ",
 		obstacle);

@@ -103,7 +103,8 @@ static void carry(const struct vm *vm, struct vl_tunnel *tunnel, int listener)
 	_exit(0);
 }
 
-/* It would say the same next time. */
+/* It would say the same next time. libvirt has no codes of their own for the two cases that are
+ * told by their words. If these are not recognised, they are ordinary failures. */
 static bool is_refusal(int code, const char *said)
 {
 	if (code == VIR_ERR_OPERATION_INVALID) /* also "domain is not running" */
@@ -116,7 +117,7 @@ static bool is_refusal(int code, const char *said)
 static void tell_error(struct vt_fail *fail)
 {
 	const char *said = virGetLastErrorMessage();
-	if (strstr(said, "to the same host"))
+	if (virGetLastErrorCode() == VIR_ERR_INTERNAL_ERROR && strstr(said, "to the same host"))
 		vt_fail(fail, -ENOTSUP,
 			"libvirt has the same name or UUID for both hosts; set host_uuid in "
 			"/etc/libvirt/libvirtd.conf on one of them, and restart libvirtd there");

@@ -106,7 +106,7 @@ static void test_only_the_cluster_moves_a_paused_vm(void **state)
 	unit.vm.state = VT_VM_PAUSED;
 	unit.vm.text = "paused";
 	assert_stays("paused");
-	trip.by_cluster = true;
+	trip.any_state = true;
 	assert_goes();
 }
 
