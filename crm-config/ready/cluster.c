@@ -18,7 +18,7 @@ static bool is_online(const struct pacemaker_view *v, const char *host)
 	return n && n->online;
 }
 
-/* The check's own errors. Its texts have their commands in them. */
+/* The check's own errors. */
 static void check_configuration(const struct rd_cluster *c, struct vt_ready *out)
 {
 	struct cf_findings *found = calloc(1, sizeof *found);
@@ -27,18 +27,11 @@ static void check_configuration(const struct rd_cluster *c, struct vt_ready *out
 	cf_check_fencing(c->facts, found);
 	cf_check_devices(c->facts, found);
 	cf_check_quorum(c->facts, found);
-	for (const struct cf_finding *f = found->list; f < found->list + found->count; f++) {
-		char command[CF_TEXT_MAX] = "vmtwin check";
-		const char *last = strstr(f->text, "; `");
-		int len = (int)strlen(f->text);
-		if (f->severity != CF_ERROR)
-			continue;
-		if (last && strchr(last + 3, '`') == f->text + len - 1) {
-			snprintf(command, sizeof command, "%.*s", (int)strlen(last) - 4, last + 3);
-			len = (int)(last - f->text);
-		}
-		vt_ready_note(out, VT_READY_NO, VT_READY_CLUSTER, command, "%.*s", len, f->text);
-	}
+	for (const struct cf_finding *f = found->list; f < found->list + found->count; f++)
+		if (f->severity == CF_ERROR)
+			vt_ready_note(out, VT_READY_NO, VT_READY_CLUSTER,
+				      f->command[0] ? f->command : "vmtwin check", "%.*s",
+				      f->fault_len, f->text);
 	free(found);
 }
 

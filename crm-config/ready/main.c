@@ -4,9 +4,9 @@
  * polled, because most of the directories come and go, and a hundred calls of stat a second cost
  * less than the code to follow them.
  *
- * vmtwind sends: round (a number), host, and users (1: a command waits, and wants to know who else
- * uses the units' files). It gets a packet for each unit after each round, and at least every
- * minute: round, unit, users, file (its digest), and the keys of base/report/ready.h.
+ * vmtwind sends: round (a number), host, hurry (1: somebody waits for the verdict), and users (1:
+ * look who else uses the units' files). It gets a packet for each unit after each round, and at
+ * least every minute: round, unit, users, file (its digest), and the keys of base/report/ready.h.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -144,11 +144,11 @@ static uint64_t now_ms(void)
 	return vt_boottime_ns() / VT_NS_PER_MS;
 }
 
-static void note_change(struct judge *j)
+static void note_change(struct judge *j, bool hurry)
 {
 	for (struct part *p = j->part; p < j->part + PARTS; p++) {
 		rd_pace_changed(&p->pace, now_ms());
-		if (j->users)
+		if (hurry)
 			rd_pace_hurry(&p->pace);
 	}
 }
@@ -211,7 +211,7 @@ static void read_units(struct judge *j, char **names, int count)
 			tell_gone(j, old->unit[i].name);
 	renumber(j, old);
 	free(old);
-	note_change(j);
+	note_change(j, false);
 }
 
 static void follow_units(struct judge *j)
@@ -337,7 +337,7 @@ static void listen_to_master(struct judge *j)
 		snprintf(j->site->self, sizeof j->site->self, "%s", vt_kv_get(&kv, "host"));
 		j->round = vt_kv_long(&kv, "round", 0);
 		j->users = j->users || vt_kv_long(&kv, "users", 0) == 1;
-		note_change(j);
+		note_change(j, vt_kv_long(&kv, "hurry", 0) == 1);
 	}
 }
 

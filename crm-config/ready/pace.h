@@ -25,7 +25,7 @@ struct rd_pace {
 
 /* Something has changed that the verdict depends on. */
 void rd_pace_changed(struct rd_pace *p, uint64_t now_ms);
-/* A command waits for the verdict. */
+/* A command waits for the verdict, or a unit that is orange without it. */
 void rd_pace_hurry(struct rd_pace *p);
 bool rd_pace_is_due(const struct rd_pace *p, uint64_t now_ms);
 /* True: the verdict before this judgement stays. */

@@ -42,7 +42,7 @@ struct entry {
 struct ma_readiness {
 	struct ma_helper judge;
 	long round, sent_round;
-	bool users;
+	bool hurry, users; /* of the round that is to be sent */
 	uint64_t heard_ns, start_ns;
 	qb_loop_timer_handle timer;
 	unsigned entries;
@@ -145,11 +145,12 @@ static void send_round(struct ma_master *m)
 	vt_kv_init(&kv);
 	vt_kv_add(&kv, "round", "%ld", r->round);
 	vt_kv_add(&kv, "host", "%s", m->self_name);
+	vt_kv_add(&kv, "hurry", "%d", r->hurry || r->users);
 	vt_kv_add(&kv, "users", "%d", r->users);
 	if (send(r->judge.fd, kv.bytes, kv.len, MSG_DONTWAIT | MSG_NOSIGNAL) < 0)
 		return; /* again at the next tick */
 	r->sent_round = r->round;
-	r->users = false;
+	r->hurry = r->users = false;
 }
 
 static void take_verdict(struct ma_unit *unit, const struct vt_kv *kv)
@@ -251,6 +252,7 @@ void ma_ready_look(struct ma_unit *unit)
 	snprintf(e->state, sizeof e->state, "%s", state ? state : "");
 	if (!state)
 		return;
+	unit->m->readiness->hurry |= e->verdict.state != VT_READY_YES;
 	long round = ask_judge(unit->m, false);
 	e->since_ns = vt_boottime_ns();
 	if (e->verdict.state != VT_READY_YES)
