@@ -1,46 +1,171 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
-# A standby with ten VMs: vm1, and nine whose guests are firmware alone. They move live, one at a time.
+# shellcheck shell=bash disable=SC2016,SC2154,SC2317 # sourced by run after lib/test.sh; phases are called by their names
+# A site with many VMs, and what each job costs there. The guests are idle.s; vm1 is stopped, because its guest is never idle.
+# VT_VMS is their number. VT_PHASES names the functions phase_* to run; the first one is protect, or the quicker create.
+# Lab: --no-autoboot --token 3000
 # Afterwards: a new lab, because the units stay.
 
 # shellcheck source=SCRIPTDIR/lib/live.sh
 . "$test_home/lib/live.sh"
-# shellcheck source=SCRIPTDIR/lib/app.sh
-. "$test_home/lib/app.sh"
+# shellcheck source=SCRIPTDIR/lib/cost.sh
+. "$test_home/lib/cost.sh"
 
-unit_made() { # NUMBER
-	local host app_dir=/srv/app$1
-	on "$from" bash -c 'mkdir -p "$1" && qemu-img create -q -f qcow2 "$1/app.qcow2" 16M && sed "s/>app</>$2</" >"$1/$2.xml"' - "$app_dir" "app$1" <<<"$(app_xml)" || return 1
-	for host in host1 host2; do
-		on "$host" vmtwin create "app$1" --directory "$app_dir" --hosts host1,host2 --good-host "$from" --port $((7790 + $1)) || return 1
+vms=${VT_VMS:-25} from=host1 to=host2 loops=()
+readonly phases=${VT_PHASES:-protect idle standby pcs_standby takeover site_start busy standby takeover calm one_more}
+readonly limit_s=$((240 + 30 * vms))
+
+# ---- the VMs -----------------------------------------------------------------------------------------------------
+
+template_made() {
+	as --32 -o "$world/idle.o" "$test_home/idle.s" && objcopy -O binary -j .text "$world/idle.o" "$world/idle.raw" &&
+		truncate -s 1M "$world/idle.raw" && cat >"$world/idle.xml" <<-END
+			<domain type='qemu'>
+			  <name>NAME</name><memory unit='MiB'>16</memory>
+			  <os><type arch='x86_64' machine='pc'>hvm</type></os>
+			  <devices>
+			    <emulator>$VT_EMULATOR</emulator>
+			    <disk type='file'><driver name='qemu' type='raw' cache='none'/><source file='/srv/NAME/NAME.raw'/><target dev='vda'/></disk>
+			    <serial type='file'><source path='/run/world/console/NAME.log' append='on'><seclabel model='dac' relabel='no'/></source></serial>
+			    <controller type='usb' model='none'/><memballoon model='none'/>
+			  </devices>
+			</domain>
+		END
+}
+for_vms() { on "$1" bash -ec "for i in {$2..$vms}; do vm=app\$i; $3; done"; } # HOST FIRST COMMANDS
+readonly put_disk='mkdir /srv/$vm; cp /run/world/idle.raw /srv/$vm/$vm.raw' print_xml='sed s/NAME/$vm/g /run/world/idle.xml'
+defined() { for_vms "$from" "$1" "$put_disk; $print_xml | virsh -q define /dev/stdin"; } # FIRST
+
+job() { on "$1" timeout $limit_s vmtwin "${@:2}" </dev/null; } # HOST WORD...
+# Asking often would be a part of the load.
+slowly() { "$@" || { let_run 3; false; }; }
+all_green() { [ "$(quiet_on "$from" timeout 30 vmtwin status | grep -cE ' (PRIM|SECOND) +green')" = $((2 * vms + 2)) ]; }
+all_become_green() { wait_for $limit_s slowly all_green || { job "$from" status; false; }; }
+all_run_on() { [ "$(quiet_on "$1" timeout 60 virsh -q list --name --state-running | grep -c .)" = "$vms" ]; }
+at_rest() { on "$from" timeout $limit_s crm_resource --wait; }
+guest_boots() { cat "$world"/console/app*.log | wc -l; }
+have_booted() { [ "$(guest_boots)" -ge "$1" ]; } # TIMES
+boot_times() { stat -c %Y "$world"/console/app*.log | sort -n | awk -v since="$1" 'NR == 1 { first = $1 } END { print first - since " to " $1 - since " s" }'; }
+swap_hosts() { from=$to to=$(other "$to"); }
+
+# ---- what is said ------------------------------------------------------------------------------------------------
+
+stories() { cat "$lab_dir"/hosts/host[12]/log/vmtwin/app*.log; }
+one_at_a_time() { stories | grep -E 'the VM is mov(ing|ed) live' | sort | awk '/is moving/ && open++ { print; bad = 1 } /is moved/ { open = 0 } END { exit bad }'; }
+# Nothing is ever wrong with these hosts, except that one is in standby.
+no_false_warning() { ! stories | grep -E 'not (be )?ready' | grep -v 'standby' | grep -m5 .; }
+# The job succeeds, reports no trouble, and names no other place for a VM than the one where all are to be.
+truthful_job() { # WORD...
+	local said
+	said=$(job "$to" "$@" 2>&1) || { echo "$said"; return 1; }
+	! grep -E "could not|does not answer|not (be )?ready|failed|(runs|running) on $from" <<<"$said"
+}
+mon_shows_all() { [ "$(quiet_on "$from" crm_mon -1A | grep -cE 'vmtwin-app[0-9]+\s.*(PRIM|SECOND) green uptodate')" = $((2 * vms)) ]; }
+no_daemon_killed() { ! pacemaker_logs | grep -m5 -E 'will now be killed|Respawning|Evicting client'; }
+
+# ---- phases ------------------------------------------------------------------------------------------------------
+
+phase_create() {
+	local create='vmtwin create $vm --directory /srv/$vm --hosts host1,host2 --good-host host1 --port $((7800 + i))'
+	need "units on host1" for_vms host1 1 "$put_disk; $print_xml >/srv/\$vm/\$vm.xml; $create"
+	need "units on host2" for_vms host2 1 "$create"
+	need "they are in the cluster" on host1 bash -c "vmtwin-config apply app{1..$vms}"
+	measured "their first start" wait_for $limit_s have_booted "$vms"
+}
+
+phase_protect() {
+	need "$vms VMs are defined" defined 1
+	measured "protect --all" job "$from" protect --all
+	need "they boot" wait_for $limit_s have_booted "$vms"
+}
+
+phase_one_more() {
+	vms=$((vms + 1))
+	need "one more VM is defined" defined $vms
+	measured "protect of one more" job "$from" protect "app$vms"
+}
+
+# vmtwin asks Pacemaker more often in the minute after a change.
+phase_idle() {
+	check "crm_mon -A shows all units" wait_for 30 slowly mon_shows_all
+	outlast 60000
+	measured "idle" let_run 60
+}
+
+moved_live() { # BOOTS-BEFORE
+	check "all run on $to" all_run_on "$to"
+	check "no guest was restarted" test "$(guest_boots)" = "$1"
+	check "they moved one at a time" one_at_a_time
+	measured "unstandby" truthful_job unstandby "$from"
+	swap_hosts
+}
+
+phase_standby() {
+	local before
+	before=$(guest_boots)
+	measured "standby" truthful_job standby "$from"
+	moved_live "$before"
+}
+
+phase_pcs_standby() {
+	local before
+	before=$(guest_boots)
+	measured "pcs node standby" on "$to" pcs node standby "$from" --wait=$limit_s
+	moved_live "$before"
+}
+
+phase_takeover() {
+	local goal=$(($(guest_boots) + vms)) cut
+	note "$(job "$to" explain "app$vms" | grep "^If $from fails")"
+	need "the configuration is durable" configuration_is_durable
+	cut=$EPOCHSECONDS
+	need "$from loses power" lab power-cut "$lab_name" "$from"
+	measured "takeover" wait_for $limit_s have_booted $goal
+	note "the guests booted $(boot_times "$cut") after the cut"
+	need "$from boots" lab boot "$lab_name" "$from"
+	swap_hosts
+	measured "its return" all_become_green
+	check "all run on $from" all_run_on "$from"
+	check "each guest booted once" test "$(guest_boots)" = $goal
+}
+
+site_starts() { lab boot "$lab_name" host1 && lab boot "$lab_name" host2 && wait_for $limit_s have_booted "$1"; } # BOOTS
+phase_site_start() {
+	local began
+	need "the configuration is durable" configuration_is_durable
+	need "both hosts lose power" cut_both
+	began=$EPOCHSECONDS
+	measured "the site's start" site_starts $(($(guest_boots) + vms))
+	note "the guests booted $(boot_times "$began") after the power came back"
+	need "all are green" all_become_green
+	# The next phase needs them on one host.
+	all_run_on "$from" || need "they are gathered" eval 'job "$from" standby "$to" && job "$from" unstandby "$to"'
+}
+
+phase_busy() {
+	for _ in 1 2; do
+		sh -c 'while :; do :; done' &
+		loops+=($!)
 	done
 }
-all_green() { quiet_on host1 timeout 30 vmtwin status >/dev/null; }
-all_run_on() { [ "$(quiet_on "$1" timeout 20 virsh -q list --name --state-running | grep -c .)" = 10 ]; }
-stories() { on host1 bash -c 'cat /var/log/vmtwin/*.log' && on host2 bash -c 'cat /var/log/vmtwin/*.log'; }
-starts_of_all() { stories | grep -c 'the VM is started'; }
-one_at_a_time() { stories | grep -E 'the VM is mov(ing|ed) live' | sort | awk '/is moving/ && open++ { print; bad = 1 } /is moved/ { open = 0 } END { exit bad }'; }
 
-need "vm1 is ready" vm1_ready
-from=$(vm_host)
-to=$(other "$from")
-for ((i = 1; i <= 9; i++)); do need "unit app$i" unit_made $i; done
-need "they are in the cluster" on host1 timeout 120 vmtwin-config apply app{1..9}
-need "all run on $from" wait_for 300 all_run_on "$from"
-need "all are green" wait_for 300 all_green
-starts=$(starts_of_all)
+phase_calm() {
+	[ ${#loops[@]} = 0 ] || kill "${loops[@]}"
+	loops=()
+}
 
-began=$SECONDS
-need "vmtwin standby" on "$to" timeout 900 vmtwin standby "$from"
-note "vmtwin standby with 10 VMs: $((SECONDS - began)) s"
-check "all run on $to" all_run_on "$to"
-need "vmtwin unstandby" on "$to" timeout 900 vmtwin unstandby "$from"
-
-began=$SECONDS
-need "pcs node standby" on "$to" timeout 900 pcs node standby "$to" --wait=800
-note "pcs node standby with 10 VMs: $((SECONDS - began)) s"
-check "all run on $from" all_run_on "$from"
-check "none was restarted" test "$starts" = "$(starts_of_all)"
-check "they moved one at a time" one_at_a_time
-check "no failure is counted" test -z "$(failures)"
-check "$(verdict)" nothing_lost
+trap phase_calm EXIT
+for phase in $phases; do declare -F "phase_$phase" >/dev/null || fail "VT_PHASES: there is no phase $phase" || exit; done
+need "vm1 is stopped" job host1 stop vm1
+need "the guest is built" template_made
+need "vmtwin-watch starts" watch_begins
+watch_seldom
+for phase in $phases; do
+	note "---- $phase, with $vms VMs"
+	"phase_$phase"
+	need "all are green" all_become_green
+	need "the cluster is at rest" at_rest
+	check "no failure is counted" test -z "$(failures)"
+done
+check "no warning was false" no_false_warning
+check "Pacemaker has logged its work" test "$(pacemaker_counts)" != "0 0 0"
+check "no daemon of Pacemaker was killed" no_daemon_killed

@@ -28,10 +28,11 @@ watch_hosts() {
 		fi
 		before=$last last=$since
 		host=$(other "$host")
-		let_run 0.3
+		if [ -e "$world/watch-seldom" ]; then let_run 10; else let_run 0.3; fi
 	done
 }
 
+watch_seldom() { touch "$world/watch-seldom"; } # for the rest of this lab, whose load is measured
 watch_life() { grep -m1 '^anew' "$VT_WATCH"; }
 watch_doubles() { grep -c '^double' "$VT_WATCH"; }
 never_two() {
