@@ -11,7 +11,7 @@
 
 #include "base/conf/conffile.h"
 #include "base/conf/digest.h"
-#include "base/paths.h"
+#include "base/unit_paths.h"
 #include "crm-config/change/files.h"
 #include "crm-config/change/live.h"
 #include "crm-config/change/trial.h"
@@ -280,13 +280,13 @@ static int write_pair(void *ctx, unsigned line, const char *key, const char *val
 static int look_at_file(struct apply *a, const char *unit, struct cf_applied *file,
 			struct vt_fail *fail)
 {
-	char path[VT_PATH_MAX + VT_UNIT_NAME_MAX + 8], hash[VT_HASH_MAX];
+	char hash[VT_HASH_MAX];
 	char *said = NULL;
 	size_t size;
 	struct stat st;
 	*file = (struct cf_applied){0};
 	gethostname(file->host, sizeof file->host - 1);
-	snprintf(path, sizeof path, "%s/%s.conf", a->files.unit_dir, unit);
+	const char *path = VT_UNIT_FILE(a->files.unit_dir, unit);
 	if (stat(path, &st) != 0)
 		return vt_fail(fail, -errno, "cannot read %s: %s", path, strerror(errno));
 	file->at = st.st_mtime;

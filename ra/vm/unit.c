@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include "base/text/nearest.h"
-#include "base/paths.h"
+#include "base/unit_paths.h"
 
 #define KEPT_PATH (sizeof VT_RUN_DIR + VT_UNIT_NAME_MAX + 16)
 
@@ -50,10 +50,9 @@ void vm_unit_understand(const char *text, struct vm_unit *out)
 
 static void understand_file(const char *unit, struct vm_unit *out)
 {
-	char path[sizeof VT_UNIT_DIR + VT_UNIT_NAME_MAX + 8];
 	struct vt_fail ignored = {.code = 0};
 	char *text = malloc(VT_CONF_FILE_MAX);
-	snprintf(path, sizeof path, "%s/%s.conf", VT_UNIT_DIR, unit);
+	const char *path = VT_UNIT_FILE(VT_UNIT_DIR, unit);
 	if (text && vt_conf_read(path, text, VT_CONF_FILE_MAX, &ignored) == 0)
 		vm_unit_understand(text, out);
 	free(text);

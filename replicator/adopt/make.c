@@ -11,6 +11,7 @@
 #include "base/os/replace.h"
 #include "base/os/spawn.h"
 #include "base/text/shell.h"
+#include "base/unit_paths.h"
 #include "domain/tpm.h"
 #include "adopt/adopt.h"
 #include "domain/disks.h"
@@ -366,7 +367,6 @@ static int prepare(struct adopt *a, struct vt_fail *fail)
 
 int ad_make(struct adopt *a, struct vt_fail *fail)
 {
-	char file[DIR_PATH_MAX + VT_UNIT_NAME_MAX];
 	struct vt_fail why = {0};
 	int rc = prepare(a, fail);
 	if (rc == 0)
@@ -375,7 +375,7 @@ int ad_make(struct adopt *a, struct vt_fail *fail)
 		rc = ad_vm_define(&a->vm, a->xml, fail);
 		if (rc == 0)
 			return finish(a, fail);
-		snprintf(file, sizeof file, "%s/%s.conf", a->job.unit_dir, a->job.conf.name);
+		const char *file = VT_UNIT_FILE(a->job.unit_dir, a->job.conf.name);
 		if (unlink(file) < 0 || dir_flush(a->job.unit_dir) < 0)
 			return rc;
 	}
@@ -415,10 +415,9 @@ static int check_copies(const struct adopt *a, struct vt_fail *fail)
 
 int ad_recover(struct adopt *a, struct vt_fail *fail)
 {
-	char file[DIR_PATH_MAX + VT_UNIT_NAME_MAX],
-	    xml_path[DIR_PATH_MAX + sizeof a->job.conf.domain + 8];
+	char xml_path[DIR_PATH_MAX + sizeof a->job.conf.domain + 8];
 	struct vm_saved saved = {.intact = false};
-	snprintf(file, sizeof file, "%s/%s.conf", a->job.unit_dir, a->job.conf.name);
+	const char *file = VT_UNIT_FILE(a->job.unit_dir, a->job.conf.name);
 	bool adopted = access(file, F_OK) == 0;
 	if (access(a->list, F_OK) != 0)
 		return adopted ? 0 : drop_scratch(a, fail);

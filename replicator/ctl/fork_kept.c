@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "base/os/mount.h"
+#include "base/unit_paths.h"
 #include "ctl/fork.h"
 #include "unit/record.h"
 #include "store/older.h"
@@ -86,11 +87,10 @@ static bool suffix_ok(const char *s)
 static bool is_kept(const struct fk_job *j, const char *file)
 {
 	const char *base = base_name(j->conf.store);
-	char conf[DIR_PATH_MAX + 300];
 	size_t n = strlen(base);
 	if (strncmp(file, base, n) != 0 || !suffix_ok(file + n))
 		return false;
-	snprintf(conf, sizeof conf, "%s/%s.conf", j->unit_dir, file);
+	const char *conf = VT_UNIT_FILE(j->unit_dir, file);
 	return access(conf, F_OK) != 0;
 }
 

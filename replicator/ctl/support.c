@@ -13,7 +13,8 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/paths.h"
+#include "base/text/base64.h"
+#include "base/unit_paths.h"
 #include "base/os/spawn.h"
 #include "ctl/ask.h"
 
@@ -47,14 +48,14 @@ static void find_hosts(struct sp_job *j)
 
 static int load(struct sp_job *j, struct vt_fail *fail)
 {
-	char story[sizeof VT_LOG_DIR + VT_UNIT_NAME_MAX + 8], stamp[32];
+	char stamp[32];
 	struct vt_fail why = {0};
 	time_t now = time(NULL);
 	struct tm tm;
 	int rc = vt_unitconf_load(&j->conf, j->unit_dir, j->unit, &why);
 	j->have_conf = rc == 0;
 	snprintf(j->conf_error, sizeof j->conf_error, "%s", why.text);
-	snprintf(story, sizeof story, "%s/%s.log", VT_LOG_DIR, j->unit);
+	const char *story = VT_UNIT_LOG(j->unit);
 	if (rc == -ENOENT && access(story, F_OK) != 0)
 		return vt_fail(fail, rc, "%s, and there is no log of it either", why.text);
 	find_hosts(j);
@@ -156,16 +157,19 @@ static int run_into_file(const char *const argv[], const char *path)
 	return rc;
 }
 
+/* In a process of its own, which is ended if a broken cluster keeps it waiting. */
 static bool fetch_by_cluster(const struct sp_job *j, const char *archive)
 {
 	char text[DIR_PATH_MAX];
-	const char *const jobs = VT_LIBEXEC_DIR "/vmtwin-jobs";
 	if (dir_join(text, j->work, "peer.base64") < 0)
 		return false;
-	bool fetched =
-	    run_into_file((const char *const[]){jobs, "peer-archive", j->unit, NULL}, text) == 0 &&
-	    run_into_file((const char *const[]){"/usr/bin/base64", "--decode", text, NULL},
-			  archive) == 0;
+	bool fetched = run_into_file(ARGV(VMTWIN, "peer-archive", j->unit), text) == 0;
+	FILE *in = fetched ? fopen(text, "re") : NULL, *out = in ? fopen(archive, "we") : NULL;
+	fetched = out && vt_base64_decode(in, out);
+	if (out && fclose(out) != 0)
+		fetched = false;
+	if (in)
+		fclose(in);
 	unlink(text);
 	return fetched;
 }

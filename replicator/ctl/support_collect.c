@@ -15,7 +15,7 @@
 
 #include "base/conf/blank.h"
 #include "base/os/mountinfo.h"
-#include "base/paths.h"
+#include "base/unit_paths.h"
 #include "base/os/spawn.h"
 #include "base/os/torn.h"
 #include "base/version.h"
@@ -388,13 +388,11 @@ static int open_manifest(struct sp_job *j)
 
 int sp_collect(struct sp_job *j, struct vt_fail *fail)
 {
-	char path[DIR_PATH_MAX];
 	int rc = open_manifest(j);
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot write in %s: %s", j->dir, strerror(-rc));
-	snprintf(path, sizeof path, "%s/%s.log", VT_LOG_DIR, j->unit);
-	rc = take_file(j, path, "story.log");
-	snprintf(path, sizeof path, "%s/%s.conf", j->unit_dir, j->unit);
+	rc = take_file(j, VT_UNIT_LOG(j->unit), "story.log");
+	const char *path = VT_UNIT_FILE(j->unit_dir, j->unit);
 	if (rc == 0)
 		rc = take_blanked(j, path, "unit.conf", path, vt_blank_unit);
 	if (rc == 0 && access(VT_HOST_CONF, F_OK) == 0)

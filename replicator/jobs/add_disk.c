@@ -4,41 +4,17 @@
 #include <fcntl.h>
 #include <libvirt/virterror.h>
 #include <stdlib.h>
-#include <strings.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
+#include "base/conf/quantity.h"
 #include "domain/outside.h"
 #include "jobs/disks.h"
 #include "jobs/rules.h"
 
 #define QCOW2_SIZE_AT 24
 #define SIZE_MAX_MIB (64ull << 20)
-
-/* In MiB, as in qemu-img. 0: it is no size. A bare number is none: bytes are never meant. */
-static unsigned long long size_mib(const char *text)
-{
-	static const char units[] = "MGT";
-	size_t digits = strspn(text, "0123456789");
-	const char *rest = text + digits, *unit = rest[0] ? strchr(units, rest[0] & ~0x20) : NULL;
-	if (digits == 0 || digits > 8 || !unit || !unit[0] ||
-	    (rest[1] && strcasecmp(rest + 1, "B") != 0 && strcasecmp(rest + 1, "iB") != 0))
-		return 0;
-	unsigned long long mib = strtoull(text, NULL, 10) << 10 * (unit - units);
-	return mib <= SIZE_MAX_MIB ? mib : 0;
-}
-
-static bool is_size(const struct vt_command *cmd, const char *text)
-{
-	if (size_mib(text) > 0)
-		return true;
-	vt_command_error(cmd, 0,
-			 "'%s' is no size; give a whole number with M, G or T, as in 100G, up to "
-			 "64T",
-			 text);
-	return false;
-}
 
 static const char *first_bus(const struct disks *d)
 {
@@ -91,8 +67,7 @@ static int attach(struct disks *d, const char *xml, const char *path, const char
 		"it",
 		target, d->argument, path);
 	struct statvfs fs;
-	if (statvfs(d->conf.directory, &fs) == 0 &&
-	    fs.f_bavail * fs.f_frsize >> 20 < size_mib(d->argument))
+	if (statvfs(d->conf.directory, &fs) == 0 && fs.f_bavail * fs.f_frsize >> 20 < d->size_mib)
 		job_say(&d->job,
 			"warning: %s has only %llu GiB free; the VM is paused when that is used up",
 			d->job.self, (unsigned long long)(fs.f_bavail * fs.f_frsize >> 30));
@@ -134,7 +109,7 @@ static const char *find_earlier(const struct disks *d)
 	for (const xmlNode *n = devices ? devices->children : NULL; n; n = n->next) {
 		const char *path = vt_xml_attr(vt_xml_child(n, "source"), "file");
 		if (vt_xml_is(n, "disk") && add_disk_has_made(&d->conf, path) &&
-		    is_untouched(path, size_mib(d->argument)))
+		    is_untouched(path, d->size_mib))
 			return vt_xml_attr(vt_xml_child(n, "target"), "dev");
 	}
 	return NULL;
@@ -142,7 +117,7 @@ static const char *find_earlier(const struct disks *d)
 
 static int add(struct disks *d)
 {
-	char target[4], name[VT_UNIT_NAME_MAX + 16], path[VT_PATH_MAX], size[32];
+	char target[4], name[VT_UNIT_NAME_MAX + 16], path[VT_PATH_MAX];
 	const char *bus = first_bus(d), *earlier = find_earlier(d);
 	if (earlier) {
 		job_say(&d->job,
@@ -154,13 +129,12 @@ static int add(struct disks *d)
 	if (!find_target(d, bus, target))
 		return job_fail(&d->job, "it has 26 disks on the bus %s already", bus);
 	snprintf(name, sizeof name, "%s-%s.qcow2", d->conf.name, target);
-	snprintf(size, sizeof size, "%lluM", size_mib(d->argument));
 	if (disks_new_path(d, name, path) != EX_DONE)
 		return EX_FAILED;
 	char *xml = describe(path, target, bus);
 	umask(0077);
 	int code = xml ? job_run(&d->job, JOB_CALL_MS,
-				 ARGV(QEMU_IMG, "create", "-q", "-f", "qcow2", path, size))
+				 ARGV(QEMU_IMG, "create", "-q", "-f", "qcow2", path, d->argument))
 		       : job_fail(&d->job, "out of memory");
 	if (code == EX_DONE)
 		code = attach(d, xml, path, target);
@@ -172,7 +146,17 @@ static int add(struct disks *d)
 
 int add_disk_command(const struct vt_call *call)
 {
-	return disks_run(call, is_size, add);
+	char size[VT_QUANTITY_TEXT];
+	uint64_t mib = 0;
+	if (!vt_size_parse(call->argument[1], 0, &mib) || mib == 0 || mib > SIZE_MAX_MIB)
+		return vt_error(EX_BAD_USAGE,
+				"'%s' is no size; give a number with M, G or T, as in 100G or "
+				"1.5T, in whole MiB up to 64T",
+				call->argument[1]);
+	/* A whole number, which every release on the other host reads. */
+	int unit = mib % 1024 ? 0 : mib % (1024 * 1024) ? 1 : 2;
+	snprintf(size, sizeof size, "%llu%c", (unsigned long long)mib >> 10 * unit, "MGT"[unit]);
+	return disks_run(call, (struct disks){.argument = size, .size_mib = mib}, add);
 }
 
 const char add_disk_help[] =

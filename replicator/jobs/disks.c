@@ -57,6 +57,8 @@ static int change_here(struct disks *d, int (*change)(struct disks *d))
 	d->conn = virConnectOpen(LIBVIRT_URI);
 	d->dom = d->conn ? virDomainLookupByName(d->conn, d->conf.domain) : NULL;
 	int code = d->dom ? job_lock(&d->job, d->conf.name) : disks_fail(d, "find the VM");
+	if (code == EX_DONE)
+		code = job_hold(&d->job, d->conf.name);
 	if (code == EX_DONE && virDomainIsActive(d->dom) != 1)
 		code = job_fail(&d->job, "the VM does not run now; see `vmtwin status`");
 	if (code == EX_DONE)
@@ -91,14 +93,9 @@ static int change_at_vm(struct disks *d, int (*change)(struct disks *d))
 	return job_relay(job, vm->node, ARGV(job->cmd->name, "--", job->subject, d->argument));
 }
 
-int disks_run(const struct vt_call *call,
-	      bool (*is_usable)(const struct vt_command *cmd, const char *argument),
-	      int (*change)(struct disks *d))
+int disks_run(const struct vt_call *call, struct disks d, int (*change)(struct disks *d))
 {
-	struct disks d = {.job = {.cmd = call->cmd, .subject = call->unit},
-			  .argument = call->argument[1]};
-	if (is_usable && !is_usable(call->cmd, d.argument))
-		return EX_BAD_USAGE;
+	d.job = (struct job){.cmd = call->cmd, .subject = call->unit};
 	int code = job_begin(&d.job);
 	return job_end(&d.job, code == EX_DONE ? change_at_vm(&d, change) : code);
 }

@@ -17,16 +17,15 @@
 struct disks {
 	struct job job; /* its subject is the unit */
 	const char *argument;
+	uint64_t size_mib; /* of a new disk */
 	struct vt_unitconf conf;
 	virConnectPtr conn;
 	virDomainPtr dom;
 	xmlDoc *live, *defined; /* as they were last read */
 };
 
-/* The whole command: `vmtwin NAME UNIT ARGUMENT`. is_usable tells what is wrong with the latter. */
-int disks_run(const struct vt_call *call,
-	      bool (*is_usable)(const struct vt_command *cmd, const char *argument),
-	      int (*change)(struct disks *d));
+/* The whole command: `vmtwin NAME UNIT ARGUMENT`. d has the argument. */
+int disks_run(const struct vt_call *call, struct disks d, int (*change)(struct disks *d));
 /* Reads the VM's definitions again. */
 int disks_look(struct disks *d);
 /* Says what was being done, and libvirt's last error. */

@@ -259,7 +259,7 @@ static int import(struct disks *d)
 
 int import_disk_command(const struct vt_call *call)
 {
-	return disks_run(call, NULL, import);
+	return disks_run(call, (struct disks){.argument = call->argument[1]}, import);
 }
 
 const char import_disk_help[] =

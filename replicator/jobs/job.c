@@ -76,7 +76,7 @@ void job_if_interrupted(const char *text)
 
 bool job_look(struct job *job)
 {
-	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, NULL);
+	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, &job->no_view);
 	if (!view)
 		return false;
 	free(job->view);
@@ -121,9 +121,11 @@ int job_begin(struct job *job)
 	if (rc < 0)
 		return vt_command_error(job->cmd, rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER,
 					"%s", fail.text);
-	if (!job->self[0] || !job_look(job))
+	if (!job->self[0])
 		return job_fail(job, "the cluster does not run on this host; run `pcs cluster "
 				     "start`");
+	if (!job_look(job))
+		return job_fail(job, "%s", job->no_view.text);
 	for (int i = 0; i < STARTING_LOOKS && !job->view->coordinator; i++) {
 		if (i == 0)
 			job_say(job, "waiting for the cluster, which is starting");
@@ -132,7 +134,7 @@ int job_begin(struct job *job)
 	}
 	struct vm_cause cause;
 	if (job->view->coordinator && !job->view->quorate && vm_cluster_waits(job->view, &cause))
-		return job_fail(job, "%s; run `%s`", cause.text, cause.command);
+		return job_fail(job, "%s", VT_ADVICE(.text = cause.text, .command = cause.command));
 	if (!job->view->coordinator)
 		return job_fail(job, "the cluster has no quorum on this host; if the other host is "
 				     "off, switch it on");

@@ -1,12 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The commands that do a whole job, typed on either host. They run the commands for
- * single steps, on the other host as errands, and keep no state: each looks at what is there, so it
- * finishes a run that was killed.
- *
- *   job.c    the cluster, other programs, errands    watch.c  waiting for a unit, with progress
- *   draft.c  unit files as they would be             relay.c  a job that runs on the other host
- *   disks.c  the disks of a VM that runs here        the others: the commands of their names
+ * The commands that do a whole job, typed on either host. They ask the other host by errands, and
+ * keep no state: each looks at what is there, so it finishes a run that was killed.
  */
 #ifndef VMTWIN_JOBS_JOBS_H
 #define VMTWIN_JOBS_JOBS_H
@@ -44,6 +39,7 @@ struct job {
 	char self[VT_HOST_NAME_MAX + 1];  /* this host */
 	char other[VT_HOST_NAME_MAX + 1]; /* see job_other_node */
 	struct pacemaker_view *view;	  /* as it was last asked */
+	struct vt_fail no_view;		  /* why job_look has failed */
 	char *said;			  /* by the last program or errand; never NULL after one */
 	struct sv_look *site;		  /* of the last job_survey(); NULL: there was none */
 	struct errand_group hold;

@@ -5,21 +5,19 @@
 #include <unistd.h>
 
 #include "base/os/spawn.h"
+#include "base/text/base64.h"
 #include "jobs/jobs.h"
-
-#define BASE64 "/usr/bin/base64"
 
 static int print_archive(struct job *job)
 {
-	char path[64];
 	int fd = memfd_create("archive", MFD_CLOEXEC);
-	snprintf(path, sizeof path, "/proc/%d/fd/%d", (int)getpid(), fd);
+	FILE *archive = fd < 0 ? NULL : fdopen(fd, "r");
 	const char *const *collect =
 	    ARGV(VMTWIN, "support", job->subject, "--local", "--output", "-");
-	bool made = fd >= 0 && vt_run_to((char *const *)collect, JOB_CALL_MS, fd, -1) == 0 &&
-		    vt_run_to((char *const *)ARGV(BASE64, path), JOB_CALL_MS, -1, -1) == 0;
-	if (fd >= 0)
-		close(fd);
+	bool made = archive && vt_run_to((char *const *)collect, JOB_CALL_MS, fd, -1) == 0 &&
+		    lseek(fd, 0, SEEK_SET) == 0 && vt_base64_encode(archive, stdout);
+	if (archive)
+		fclose(archive);
 	return made ? EX_DONE : EX_FAILED;
 }
 
@@ -27,7 +25,7 @@ static int fetch(struct job *job)
 {
 	const char *other = job_look(job) ? job_other_node(job) : NULL;
 	return other ? job_relay(job, other, ARGV(job->cmd->name, job->subject))
-		     : job_fail(job, "the cluster does not run on this host");
+		     : job_fail(job, "the cluster names no other host");
 }
 
 int peer_archive_command(const struct vt_call *call)

@@ -11,11 +11,12 @@
 #include "jobs/configure.h"
 #include "jobs/rules.h"
 
+#define SETTINGS_MAX 58 /* so that they can be relayed */
+
 struct set {
 	struct job job; /* its subject is the unit */
 	bool dry_run, restart;
 	struct vt_unitconf conf;
-	const char *const *words; /* of the command */
 	const char *hosts[2]; /* the other one first: its release may refuse what this one takes */
 	char changes[VT_CONF_FILE_MAX];
 	char file[2][VT_CONF_FILE_MAX]; /* of these hosts, afterwards */
@@ -101,6 +102,20 @@ static int try_draft(struct set *s)
 	return code;
 }
 
+static int relay(struct set *s)
+{
+	const char *words[SETTINGS_MAX + 6] = {"set"}, **next = words + 1;
+	if (s->dry_run)
+		*next++ = "--dry-run";
+	if (s->restart)
+		*next++ = "--restart";
+	*next++ = "--";
+	*next++ = s->job.subject;
+	for (char *rest = s->changes; rest && *rest;)
+		*next++ = strsep(&rest, "\n");
+	return job_relay(&s->job, s->hosts[0], words);
+}
+
 static int set(struct set *s)
 {
 	struct job *job = &s->job;
@@ -116,7 +131,7 @@ static int set(struct set *s)
 	s->hosts[1] = job->self;
 	/* Always on the same host, whose lock puts two of these commands in order. */
 	if (!job_is_asked() && vt_unitconf_slot(&s->conf, job->self) == 1)
-		return job_relay(job, s->hosts[0], s->words);
+		return relay(s);
 	if (job_lock(job, NULL) != EX_DONE || job_need_online(job, s->hosts[0]) != EX_DONE ||
 	    edit_files(s) != EX_DONE || try_draft(s) != EX_DONE)
 		return EX_FAILED;
@@ -137,6 +152,19 @@ static int set(struct set *s)
 	return EX_DONE;
 }
 
+/* As every release on the other host reads it: guest_timeout=300 for 5m. Returns as snprintf. */
+static int spell_change(char *out, size_t cap, const char *setting)
+{
+	char key[VT_UNITFILE_KEY_MAX], spelt[VT_QUANTITY_TEXT];
+	const char *sign = strchr(setting, '=');
+	if (!sign)
+		return snprintf(out, cap, "%s\n", setting);
+	snprintf(key, sizeof key, "%.*s", (int)(sign - setting), setting);
+	const char *name = vt_conf_trim(key);
+	return snprintf(out, cap, "%s=%s\n", name,
+			vt_conf_spelling(vt_unitconf_kind(name), sign + 1, spelt));
+}
+
 static int read_changes(struct set *s, int count, const char *const *words)
 {
 	struct vt_fail fail = {0};
@@ -145,10 +173,9 @@ static int read_changes(struct set *s, int count, const char *const *words)
 		if (!words[i][0] || strchr(words[i], '\n'))
 			return vt_command_error(s->job.cmd, EX_BAD_USAGE,
 						"each setting is one line of KEY=VALUE");
-		len +=
-		    (size_t)snprintf(s->changes + len, sizeof s->changes - len, "%s\n", words[i]);
+		len += (size_t)spell_change(s->changes + len, sizeof s->changes - len, words[i]);
 	}
-	if (len >= sizeof s->changes)
+	if (len >= sizeof s->changes || count > SETTINGS_MAX)
 		return vt_command_error(s->job.cmd, EX_BAD_USAGE, "the settings are too long");
 	if (vt_unitfile_check_changes(s->changes, &fail) < 0)
 		return vt_command_error(s->job.cmd, EX_BAD_USAGE, "%s", fail.text);
@@ -163,7 +190,6 @@ int set_command(const struct vt_call *call)
 	s.job = (struct job){.cmd = call->cmd, .subject = call->unit};
 	if (read_changes(&s, call->arguments - 1, call->argument + 1) != EX_DONE)
 		return EX_BAD_USAGE;
-	s.words = call->words;
 	int code = job_begin(&s.job);
 	return job_end(&s.job, code == EX_DONE ? set(&s) : code);
 }
@@ -171,7 +197,7 @@ int set_command(const struct vt_call *call)
 const char set_help[] =
     "Usage: vmtwin set UNIT KEY=VALUE... [--dry-run] [--restart]\n\n"
     "Changes keys of vmtwin-unit(5) in the unit's file on both hosts, and in the cluster.\n"
-    "KEY= returns to the default. If a key takes effect only later, the command says when.\n\n"
+    "KEY= returns to the default. If a key takes effect later, the command says so.\n\n"
     "  --dry-run   show what would change in the cluster, change nothing\n"
     "  --restart   also if Pacemaker restarts or moves the VM for it\n\n"
     "Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 4 no such unit, 64\n"

@@ -16,7 +16,7 @@
 
 #include "base/os/dir.h"
 #include "base/conf/quantity.h"
-#include "base/paths.h"
+#include "base/unit_paths.h"
 #include "base/report/site_down.h"
 #include "base/os/spawn.h"
 #include "base/report/story.h"
@@ -117,14 +117,14 @@ static bool cluster_is_busy(struct site *s)
 static void tell_units(const char *domain, const char *text)
 {
 	struct vt_kv reply;
-	char **names = NULL, path[sizeof VT_LOG_DIR + VT_UNIT_NAME_MAX + 8];
+	char **names = NULL;
 	struct vt_unitconf conf;
 	int count = vt_unit_files(VT_UNIT_DIR, &names);
 	for (int i = 0; i < count; i++) {
 		if (vt_unitconf_load(&conf, VT_UNIT_DIR, names[i], NULL) < 0 ||
 		    (domain && strcmp(domain, conf.domain) != 0))
 			continue;
-		snprintf(path, sizeof path, VT_LOG_DIR "/%s.log", conf.name);
+		const char *path = VT_UNIT_LOG(conf.name);
 		vt_story_add_new(path, text);
 		if (domain)
 			daemon_ask("fail-held", conf.name, NULL, 0, JOB_LOOK_MS, &reply, NULL);

@@ -168,6 +168,8 @@ static int unprotect(struct unprotect *u)
 	int code = job_lock(job, NULL);
 	if (code == EX_DONE)
 		code = look_at_both(u);
+	if (code == EX_DONE && !u->dry_run)
+		code = job_hold(job, job->subject);
 	if (code != EX_DONE)
 		return code;
 	bool in_cluster = find_in_cluster(u);

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "base/os/dir.h"
+#include "base/unit_paths.h"
 #include "unit/create.h"
 #include "store/metafile.h"
 
@@ -57,9 +58,8 @@ static bool lost_store(const struct create_job *job, char store[DIR_PATH_MAX])
 static int check_unit_file(const struct create_job *job, struct vt_fail *fail)
 {
 	char store[DIR_PATH_MAX];
-	char path[DIR_PATH_MAX + VT_UNIT_NAME_MAX];
 	struct stat st;
-	snprintf(path, sizeof path, "%s/%s.conf", job->unit_dir, job->conf.name);
+	const char *path = VT_UNIT_FILE(job->unit_dir, job->conf.name);
 	if (lstat(path, &st) < 0)
 		return errno == ENOENT
 			   ? 0

@@ -20,10 +20,10 @@ test_usage() {
 	expect 64 "'mode' is not KEY=VALUE" "$vmtwin" set vm1 mode
 	expect 64 "does not change it" "$vmtwin" set vm1 directory=/srv
 	expect 64 "one host at a time" "$vmtwin" standby h1 h2
-	for size in 100 0G 1.5G 65T -1G 1Gx 999999999999999999999T ""; do
+	for size in 100 0G 1.5M 65T -1G 1Gx 999999999999999999999T ""; do
 		expect 64 "is no size" "$vmtwin" add-disk -- vm1 "$size"
 	done
-	for size in 1M 100g 2TiB 64TB; do expect 3 "vmtwind" "$vmtwin" add-disk vm1 $size; done
+	for size in 1M 100g 2TiB 64TB 1.5T "100 G"; do expect 3 "vmtwind" "$vmtwin" add-disk vm1 "$size"; done
 	expect 64 "which disk?" "$vmtwin" import-disk vm1
 	expect 64 "needs --site" "$vmtwin" shutdown vm1 --dry-run
 	expect 64 "from 1min" "$vmtwin" shutdown --site --within 5 --dry-run

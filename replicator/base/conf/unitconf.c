@@ -14,7 +14,7 @@
 #include "base/os/dir.h"
 #include "base/conf/key.h"
 #include "base/text/nearest.h"
-#include "base/paths.h"
+#include "base/unit_paths.h"
 #include "base/text/text.h"
 #include "base/conf/timing.h"
 
@@ -423,10 +423,9 @@ int vt_unitconf_build(struct vt_unitconf *conf, const char *name,
 int vt_unitconf_load(struct vt_unitconf *conf, const char *dir, const char *name,
 		     struct vt_fail *fail)
 {
-	char path[VT_PATH_MAX + VT_UNIT_NAME_MAX + 8];
 	if (!vt_unit_name_ok(name))
 		return vt_unitconf_parse(conf, name, "", "", fail); /* says why */
-	snprintf(path, sizeof path, "%s/%s.conf", dir, name);
+	const char *path = VT_UNIT_FILE(dir, name);
 	char *text = malloc(VT_CONF_FILE_MAX);
 	if (!text)
 		return vt_fail(fail, -ENOMEM, "out of memory reading %s", path);

@@ -13,6 +13,7 @@
 #include "base/text/text.h"
 #include "base/conf/key.h"
 #include "base/conf/unitconf.h"
+#include "base/unit_paths.h"
 
 #define LOCK_MS 5000
 
@@ -250,9 +251,8 @@ static int lock(const char *dir, struct vt_fail *fail)
 
 int vt_unitfile_set(const char *dir, const char *unit, const char *changes, struct vt_fail *fail)
 {
-	char path[VT_PATH_MAX + VT_UNIT_NAME_MAX + 8];
 	char(*text)[VT_CONF_FILE_MAX] = calloc(2, sizeof *text);
-	snprintf(path, sizeof path, "%s/%s.conf", dir, unit);
+	const char *path = VT_UNIT_FILE(dir, unit);
 	if (!text)
 		return vt_fail(fail, -ENOMEM, "out of memory reading %s", path);
 	int at = lock(dir, fail);
@@ -300,9 +300,9 @@ static int take_sought(void *ctx, unsigned line, const char *key, const char *va
 
 void vt_unitfile_value(const char *dir, const char *unit, const char *key, char *out, size_t cap)
 {
-	char path[VT_PATH_MAX + VT_UNIT_NAME_MAX + 8], *text = malloc(VT_CONF_FILE_MAX);
+	char *text = malloc(VT_CONF_FILE_MAX);
 	out[0] = '\0';
-	snprintf(path, sizeof path, "%s/%s.conf", dir, unit);
+	const char *path = VT_UNIT_FILE(dir, unit);
 	if (text && vt_conf_read(path, text, VT_CONF_FILE_MAX, NULL) == 0)
 		vt_unitconf_pairs(text, path, take_sought, &(struct sought){key, out, cap}, NULL);
 	free(text);

@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "base/os/dir.h"
-#include "base/paths.h"
+#include "base/unit_paths.h"
 #include "base/os/spawn.h"
 #include "base/report/story_read.h"
 #include "base/conf/unitfile.h"
@@ -305,10 +305,9 @@ static bool is_of_any_pair(struct task *t, uint32_t sender, bool first)
 /* An exit code, or -1: go on. */
 static int read_unit(struct task *t, bool new_unit)
 {
-	char path[DIR_PATH_MAX];
 	struct vt_fail fail = {0};
 	const char *unit = t->request->unit;
-	snprintf(path, sizeof path, "%s/%s.conf", t->self->unit_dir, unit);
+	const char *path = VT_UNIT_FILE(t->self->unit_dir, unit);
 	int rc = vt_conf_read(path, t->file, sizeof t->file, &fail);
 	if (!unit[0] || (rc == -ENOENT && !new_unit))
 		return answer(t, EX_NO_ANSWER, "there is no such unit");

@@ -8,10 +8,11 @@
 #include <string.h>
 
 #include "base/report/story.h"
+#include "base/unit_paths.h"
 
 void ma_tell_units(struct ma_master *m, const char *node, const char *fmt, ...)
 {
-	char path[sizeof VT_LOG_DIR + VT_UNIT_NAME_MAX + 8], text[1024];
+	char text[1024];
 	va_list ap;
 	va_start(ap, fmt);
 	vsnprintf(text, sizeof text, fmt, ap);
@@ -20,7 +21,7 @@ void ma_tell_units(struct ma_master *m, const char *node, const char *fmt, ...)
 	for (const struct ma_unit *unit = m->units; unit; unit = unit->next) {
 		if (!unit->has_conf || vt_unitconf_slot(&unit->conf, node) < 0)
 			continue;
-		snprintf(path, sizeof path, "%s/%s.log", VT_LOG_DIR, unit->name);
+		const char *path = VT_UNIT_LOG(unit->name);
 		vt_story_add_new(path, text);
 	}
 }
