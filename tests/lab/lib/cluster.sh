@@ -59,7 +59,7 @@ make_lab() {
 	chmod 1777 "$lab_dir/world/console"
 	mkfifo -m 600 "$lab_dir/bell"
 	install -D -m 755 "$lab_home/../guest/emulator" "$lab_dir/tools/usr/local/bin/qemu-system-x86_64"
-	install -m 755 "$lab_home/fence_lab" "$lab_dir/tools/usr/sbin/fence_lab"
+	install -m 755 "$lab_home/fence_lab" "$lab_home/pcs-lines" "$lab_dir/tools/usr/sbin/"
 	if [ -n "$lab_destdir" ]; then
 		cp -a "$lab_destdir/usr/." "$lab_dir/product/usr/"
 		cp "$lab_destdir/lib/systemd/system/vmtwind.service" "$lab_dir/product/"

@@ -2,6 +2,7 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # lab_* variables are shared between the parts
 # Configuration of the hosts, written outside and copied to a host's disk when it boots for the first time.
 
+# After each message the token goes round 30 times at full speed by default, which costs much where no cable slows it down.
 corosync_conf() {
 	local host ring nodes="host1 host2"
 	[ "$lab_third" = no ] || nodes=$lab_hosts
@@ -12,6 +13,7 @@ corosync_conf() {
 		    transport: knet
 		    crypto_cipher: aes256
 		    crypto_hash: sha256
+		    seqno_unchanged_const: 5
 		${lab_token:+    token: $lab_token}
 		}
 		logging {

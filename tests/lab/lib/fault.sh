@@ -104,7 +104,7 @@ hang_each() {
 
 # Pacemaker may restart the VM for it: what it has forgotten about the promoted mirror it asks anew.
 tidy() {
-	quiet_on host1 timeout 60 pcs resource cleanup >/dev/null
+	quiet_on host1 timeout 60 crm_resource --cleanup >/dev/null
 	quiet_on host1 timeout 60 crm_resource --wait
 	check "once failures are cleaned up it goes on" goes_on 20 90
 }

@@ -22,7 +22,10 @@ qemu_gone() { ! qemu_of "$1" >/dev/null; }
 # watch_vm HOST: writes to $down_file when its QEMU ended.
 watch_vm() {
 	down_file=$(mktemp)
-	(wait_for 7200 qemu_gone "$1" && now_ms >"$down_file") &
+	( # at an even pace, because the moment is compared with the lease
+		until qemu_gone "$1"; do let_run 0.2; done
+		now_ms >"$down_file"
+	) >/dev/null 2>&1 &
 	down_pid=$!
 }
 watch_vm_end() {

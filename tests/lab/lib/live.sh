@@ -27,12 +27,14 @@ keeps_running() {
 }
 
 configure_as_released() {
-	on host1 bash -ec 'cd /run; pcs cluster cib cib.xml; cp cib.xml before.xml
+	on host1 bash -ec 'cd /run; cibadmin --query >cib.xml; cp cib.xml before.xml
 		CIB_file=cib.xml cibadmin --delete-all --force --xpath "//rsc_order[contains(@id, \"vm1-mirror-clone\")] | //op[starts-with(@id, \"vm1-migrate_\")]"
+		pcs-lines' <<-END && is_quiet && wait_for 20 shows host1 'no live move'
 		pcs -f cib.xml constraint order promote vm1-mirror-clone then start vm1
 		pcs -f cib.xml resource meta vm1 allow-migrate= resource-stickiness=100
 		pcs -f cib.xml resource meta vm1-mirror-clone clone-min=
-		pcs cluster cib-push cib.xml diff-against=before.xml' && is_quiet && wait_for 20 shows host1 'no live move'
+		pcs cluster cib-push cib.xml diff-against=before.xml
+	END
 }
 
 # figures WHAT PATTERN: median and worst of the milliseconds that follow PATTERN in both hosts' logs of the unit.

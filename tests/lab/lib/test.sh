@@ -260,7 +260,7 @@ vm1_up() {
 		[ "$lease_ms" -ge 30000 ] || on "$host" sed -i '$a timing = fast' /etc/vmtwin/units/vm1.conf
 	done
 	for file in $cluster_files; do
-		check "$file" type_commands host1 "$repo/crm-config/examples/$file" || return 1
+		check "$file" on host1 timeout 300 pcs-lines < <(commands "$repo/crm-config/examples/$file") || return 1
 	done
 	check "the VM starts and reads its disk" read_back 1 "$start_limit_s" || return 1
 	check "PRIM and SECOND are well" becomes_well || return 1

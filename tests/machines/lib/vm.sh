@@ -15,7 +15,7 @@ libvirt_in_container() { # HOST
 guest_options() { # NAME
 	echo "--virt-type $(cat "$guest/type") --serial file,path=/run/world/console/$1.log --xml ./devices/serial/source/@append=on" \
 		"--xml ./devices/serial/source/seclabel/@model=dac --xml ./devices/serial/source/seclabel/@relabel=no" \
-		"--boot 'kernel=/run/world/guest/vmlinuz,initrd=/run/world/guest/initrd,kernel_args=console=ttyS0 quiet loglevel=1 panic=0 no_timer_check $VT_GUEST_WORDS'"
+		"--boot 'kernel=/run/world/guest/vmlinuz,initrd=/run/world/guest/initrd,kernel_args=$("$repo/tests/guest/kernel-words") $VT_GUEST_WORDS'"
 }
 image_put() { cp "$guest/vm1.qcow2" "$lab_dir/host1/var/lib/libvirt/images/$1.qcow2"; } # NAME
 
