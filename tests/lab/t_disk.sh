@@ -39,8 +39,7 @@ began=$(boots_of "$second")
 stall_begin
 check "the disk of $second, the secondary, fails" fail_disk "$second"
 check "the VM goes on" goes_on 50 60
-stall_end
-note "longest stall of the guest: $stall_ms ms"
+stall_within "the secondary's disk fails" "$lease_ms"
 check "$primary is ALONE" wait_for 30 state_is "$primary" "ALONE green"
 revive "$second" "$began"
 check "PRIM and SECOND green" becomes_green 150 || exit

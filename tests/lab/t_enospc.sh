@@ -19,8 +19,7 @@ stall_begin
 check "$second is full: a write through the mount goes through" write_mount "$primary" 64
 check "status names $second" wait_for 20 says 1 "$second has no space" on "$primary" vmtwin status vm1
 check "the VM goes on" goes_on 20
-stall_end
-note "$second is full: the guest's longest wait was $stall_ms ms"
+stall_within "$second is full" "$link_timeout_ms"
 empty "$second"
 check "with space again PRIM and SECOND green" becomes_green || exit
 check "both hosts hold the same bytes of it" wait_for 30 same_extra

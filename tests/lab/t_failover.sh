@@ -31,8 +31,8 @@ cut_secondary() { # WHICH
 	began=$(now_ms)
 	check "$1: power cut of $victim" lab power-cut "$lab_name" "$victim"
 	check "$1: the VM goes on" goes_on 50 || return
-	stall_end
-	note "$1: frozen $(took "$host" "$began" "$said_frozen") ms, ALONE $(took "$host" "$began" "$said_alone") ms after the cut; longest stall of the guest: $stall_ms ms"
+	stall_within "$1" $(($(token_ms) * 22 / 10 + 3000)) # corosync notices, and the host is fenced
+	note "$1: frozen $(took "$host" "$began" "$said_frozen") ms, ALONE $(took "$host" "$began" "$said_alone") ms after the cut"
 	check "$1: $victim is back as SECOND green" becomes_green || return
 	check "$1: the VM never stopped" test "$starts $host" = "$(boots) $(vm_host)" || return
 	check "$1: $(verdict)" nothing_lost

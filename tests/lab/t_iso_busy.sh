@@ -6,7 +6,7 @@
 # With timing = fast, a busy host is not taken for a failed one. VT_MINUTES: how long (60 in the soak, else 1).
 
 memberships() { on host1 grep -c 'A new membership' /var/log/corosync/corosync.log; }
-losses() { on host1 cat /var/log/vmtwin/vm1.log | grep -c 'left the cluster membership'; }
+losses() { cat "$lab_dir"/hosts/host[12]/log/vmtwin/vm1.log | grep -c 'left the cluster membership'; }
 checked() { on host1 timeout 120 vmtwin check | grep -E "$1"; }
 
 need "vm1 is ready" vm1_ready
@@ -26,3 +26,7 @@ check "$(verdict)" nothing_lost
 note "$(checked ' delays ')"
 check "a vmtwind is held up for 2 s" on host1 bash -c 'pid=$(cat /run/lab/vmtwind.pid); kill -STOP "$pid"; sleep 2; kill -CONT "$pid"'
 check "... check says so" wait_for 20 checked '^warning +delays .*too busy'
+
+counted=$(losses) second=$(other "$(vm_host)")
+loses "a host that is really lost" "$second" lab cut "$lab_name" all "$second"
+check "... is counted" test "$(losses)" -gt "$counted"

@@ -3,8 +3,6 @@
 # Two networks. One of them breaks, whole or one way: nobody is fenced, the VM goes on where it is. Both break at once: as with
 # one network, one side is shot.
 
-readonly link_timeout_ms=5000 # the default
-
 ring_of_link() { quiet_on "$1" ss -Htn state established | awk '/:7790/ { print $3; exit }' | sed -E 's/10\.[0-9]+\.1([01])\..*/\1/'; }
 
 # ring_cut RING WHAT: that ring alone.
@@ -18,7 +16,7 @@ ring_cut() {
 	check "$what: the VM goes on" goes_on 40 60 || { tell_state; exit; }
 	outlast $((link_timeout_ms + 3000)) # what knet and the data link notice late
 	check "$what: it still does" goes_on 40 60 || { tell_state; exit; }
-	stall_end
+	stall_within "$what" $((2 * link_timeout_ms))
 	check "$what: both are members" quorate host1
 	lab mend "$lab_name" "$1"
 	began=$(now_ms)
@@ -26,7 +24,6 @@ ring_cut() {
 	green_ms=$(($(now_ms) - began))
 	check "$what: same host, nobody shot, the VM never stopped" test "$before" = "$(vm_host) $(shots) $(boots)"
 	check "$what: $(verdict)" nothing_lost
-	note "$what: longest stall of the guest $stall_ms ms"
 	iso_times "two networks, $what" - 0 "$green_ms"
 }
 

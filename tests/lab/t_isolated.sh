@@ -21,10 +21,10 @@ isolate() { # FENCING HANG
 	case $2 in
 	pacemaker)
 		for name in pacemakerd pacemaker-execd pacemaker-controld pacemaker-schedulerd pacemaker-attrd pacemaker-fenced pacemaker-based; do
-			on "$primary" pkill -STOP -x "${name:0:15}"
+			check "$what: $name is stopped" on "$primary" pkill -STOP -x "${name:0:15}"
 		done
 		;;
-	libvirtd) on "$primary" kill -STOP "$(service_pid "$primary" libvirtd)" ;;
+	libvirtd) check "$what: libvirtd is stopped" on "$primary" kill -STOP "$(service_pid "$primary" libvirtd)" ;;
 	esac
 	lab cut "$lab_name" all "$primary"
 	began=$(cut_ms)

@@ -20,10 +20,9 @@ for what in $cuts; do
 	check "$what: the data goes by ${ring:-?}" test -n "$ring" || exit
 	stall_begin
 	lab cut "$lab_name" "$ring" "$what"
-	check "$what: the VM goes on" goes_on 200 60
+	check "$what: the VM goes on" goes_on "$(short_or_long 100 200)" 60
 	check "$what: $primary is PRIM or ALONE" says 0 '^(PRIM|ALONE)' state_of "$primary"
-	stall_end
-	note "$ring cut ($what): longest stall of the guest: $stall_ms ms"
+	stall_within "$ring cut ($what)" $((2 * link_timeout_ms))
 	lab mend "$lab_name" all
 	check "$what, mended: PRIM and SECOND green" becomes_green || exit
 done

@@ -1,23 +1,28 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2015,SC2016,SC2154 # sourced by run after lib/test.sh
 # Live moves under the guest's writes, every third with a fault: at a random moment of the copy, or when the guest is paused for
-# the hand-over. VT_MOVES: how many (200 in the soak, else 3). VT_FAULT and VT_VICTIM choose one kind of fault.
+# the hand-over. VT_MOVES: how many (200 in the soak, else 2). VT_FAULT and VT_VICTIM choose one kind of fault.
 
 # shellcheck source=SCRIPTDIR/lib/live.sh
 . "$test_home/lib/live.sh"
-moves=${VT_MOVES:-$(short_or_long 3 200)}
+moves=${VT_MOVES:-$(short_or_long 2 200)}
 # By their command lines. The agent has several processes on each host: one of them is taken.
 readonly victims=(qemu-system-x86_64 libvirtd vmtwin-worker vmtwind vmtwin-errands vmtwin/vm vmtwin/vm pacemaker-execd corosync)
 readonly faults=(link link kill kill kill kill cut cancel)
+readonly missed=$lab_dir/missed
 
 # ---- faults: HOST, and a random number ---------------------------------------------------------------------------------------
 
 fault_link() { drop_ports "$data_ports" && let_run $((2 + $2 % 12)) && mend_ports; }
 fault_cut() { lab power-cut "$lab_name" "$1"; }
 fault_cancel() { quiet_on "$1" timeout 30 vmtwin move vm1 --cancel || :; } # it may be too late
+# QEMU and the agent are on a host for only a part of the move. If they are missed, another fault is drawn.
 fault_kill() {
-	on "$1" bash -c 'kill -9 "$(pgrep -f "^([^ ]*/)?$1( |$)" | shuf -n1)" 2>/dev/null || :' - "$victim"
+	wait_for 2 kill_one "$1" "$victim" && return
+	echo "$1 has no process $victim"
+	[[ $victim = qemu-* || $victim = vmtwin/vm ]] && touch "$missed"
 }
+kill_one() { on "$1" bash -c 'kill -9 "$(pgrep -f "^([^ ]*/)?$1( |$)" | shuf -n1)"' - "$2"; } # HOST VICTIM
 
 moves_begun() { quiet_on "$1" grep -c 'the VM is moving live' /var/log/vmtwin/vm1.log; }
 has_begun() { [ "$(moves_begun "$1")" != "$2" ]; }
@@ -51,12 +56,26 @@ with_fault() {
 	nothing_lost && no_number_twice
 }
 
+# fails_in_copy FROM CMD...: the move is so slow that CMD strikes long before the hand-over.
+fails_in_copy() {
+	local typed
+	set_speed "$1" 2 || return 1
+	by_vmtwin "$(other "$1")" "$1" &
+	typed=$!
+	wait_for 60 is_copying "$1" && "${@:2}" && ! wait "$typed" && set_speed "$1" 1000
+}
+
 # Three failures in a day keep the VM off a host.
 forget_failures() { unconstrain && quiet_on host1 timeout 60 crm_resource --cleanup && is_quiet && goes_on 20 90 && becomes_green; }
 
 need "vm1 is ready" vm1_ready
 need "no failure is counted" forget_failures
-restarts=0
+from=$(vm_host) || exit
+need "the destination's QEMU dies during the copy: the guest keeps running" \
+	keeps_running "$from" fails_in_copy "$from" wait_for 30 kill_one "$(other "$from")" qemu-system-x86_64
+need "... green" becomes_green
+
+restarts=0 misses=0
 for ((n = 1; n <= moves; n++)); do
 	from=$(vm_host) || exit
 	to=$(other "$from") typed=host$((RANDOM % 2 + 1)) way=vmtwin starts=$(boots)
@@ -74,13 +93,21 @@ for ((n = 1; n <= moves; n++)); do
 	what=$fault
 	[ "$fault" != kill ] || what="kill of $victim"
 	need "move $n of $moves: to $to by $way; at $moment: $what on $host" with_fault "$from" $way "$typed" "$moment" "$fault" "$host" $RANDOM
-	[ "$fault" != cancel ] || check "move $n: the guest was not restarted" test "$starts" = "$(boots)"
+	allowed=2 # by the fault, and by a move that Pacemaker then finishes with a shutdown
+	[ "$fault" != cancel ] && [ ! -e "$missed" ] || allowed=0
+	check "move $n: the guest was restarted at most $allowed times" test $(($(boots) - starts)) -le $allowed
 	[ "$starts" = "$(boots)" ] || restarts=$((restarts + 1))
 	need "move $n: failures are forgotten" forget_failures
+	if rm "$missed" 2>/dev/null; then
+		need "move $n: the kill found nothing, which is rare; once more" test $((++misses)) -le $((4 + moves / 10))
+		n=$((n - 1))
+	fi
 done
 reads=$(founds)
-check "a restart reads everything back" restart && read_back $((reads + 1))
+need "a restart" restart
+check "... reads everything back" read_back $((reads + 1))
 check "$(verdict)" nothing_lost
 note "$restarts of $(((moves + 1) / 3)) faults restarted the guest"
+timely "the guest's median pause" "$(median_ms 'was paused for')" 1000
 note "$(figures "the guest's pause" 'was paused for')"
 note "$(figures "of that, the mirror" 'it waited')"

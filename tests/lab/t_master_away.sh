@@ -40,8 +40,7 @@ for seconds in $absences; do
 	away "$primary" primary "$seconds"
 	away "$secondary" secondary "$seconds"
 done
-stall_end
-note "longest stall of the guest: $stall_ms ms"
+stall_within "vmtwind is away" 0
 
 if [ "$VT_SOAK" = no ]; then # the rest takes minutes
 	check "$(verdict)" nothing_lost

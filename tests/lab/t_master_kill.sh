@@ -18,7 +18,6 @@ for host in "$primary" "$(other "$primary")"; do
 	check "PRIM and SECOND green" becomes_green
 	check "the same worker" test "$worker" = "$(quiet_on "$host" cat /run/vmtwin/vm1.pid)"
 done
-stall_end
-note "longest stall of the guest: $stall_ms ms"
+stall_within "vmtwind is killed" 0
 check "the VM never stopped" test "$starts $primary" = "$(boots) $(vm_host)"
 check "$(verdict)" nothing_lost

@@ -28,8 +28,8 @@ drop_ports "$data_ports"
 check "no data link at all: $primary goes ALONE" wait_for 30 state_is "$primary" "ALONE green"
 check "$second has consented: WAIT, and may not be used" wait_for 10 shows "$second" "$second +WAIT +red"
 check "the VM goes on" goes_on 100
-stall_end
-note "no data link: frozen after $(took "$primary" "$began" "$said_frozen") ms, alone after $(took "$primary" "$began" "$said_alone") ms, longest stall of the guest: $stall_ms ms"
+stall_within "no data link" $((2 * link_timeout_ms))
+note "no data link: frozen after $(took "$primary" "$began" "$said_frozen") ms, alone after $(took "$primary" "$began" "$said_alone") ms"
 mend_ports
 check "mended: PRIM and SECOND green" becomes_green || exit
 check "the VM never stopped, nobody was fenced" test "$before $primary" = "$(boots) $(shots) $(vm_host)"

@@ -55,7 +55,8 @@ disturb() { # WHICH
 		check "$1: power cut of $host" lab power-cut "$lab_name" "$host" || return
 	fi
 	check "$1: the VM comes back" read_back $((reads + 1)) || return
-	[ -z "${began:-}" ] || note "$1: started $(took "$second" "$began" 'the VM is started') ms after the cut; predicted: $predicted s"
+	[ -z "${began:-}" ] ||
+		timely "$1: the start, predicted after $predicted s" "$(took "$second" "$began" 'the VM is started')" $((predicted * 2000 + hiccup_ms))
 	check "$1: $(verdict)" nothing_lost || return
 	check "$1: it runs on $second" test "$(vm_host)" = "$second"
 }

@@ -11,8 +11,7 @@ starts=$(boots)
 stall_begin
 check "kill -9 of the worker on $second, the secondary" kill_worker "$second"
 check "the VM goes on" goes_on 50
-stall_end
-note "longest stall of the guest: $stall_ms ms"
+stall_within "the secondary's worker is killed" "$link_timeout_ms"
 check "PRIM and SECOND green" becomes_green
 check "the VM never stopped" test "$starts $primary" = "$(boots) $(vm_host)"
 

@@ -68,6 +68,20 @@ expect() {
 
 short_or_long() { if [ "${VT_SOAK:-no}" = no ]; then echo "$1"; else echo "$2"; fi; } # IN-CHECK IN-SOAK
 
+# timely WHAT MS LIMIT_MS: a time that depends on how busy the machine is. If it is too long, the soak fails and the short form warns.
+# Both fail if nothing was measured.
+timely() {
+	if ! [[ $2 =~ ^[0-9]+$ ]]; then
+		fail "$1: no time was measured" "$2"
+	elif [ "$2" -le "$3" ]; then
+		pass "$1: $2 ms, of at most $3"
+	elif [ "${VT_SOAK:-no}" = no ]; then
+		echo "late   ${VT_TEST:+$VT_TEST: }$1: $2 ms instead of at most $3; is the machine busy?"
+	else
+		fail "$1: $2 ms instead of at most $3"
+	fi
+}
+
 # ---- tests side by side ------------------------------------------------------------------------------------------
 
 # side_by_side JOBS RUNNER TEST...: `RUNNER TEST` for each, JOBS at a time and in this order. The output of each is shown when it ends.

@@ -47,7 +47,7 @@ in_time() { # MS LIMIT_MS
 
 token_ms() { sed -n "s/^lab_token=//p" "$lab_dir/conf" | tr -dc 0-9 | grep . || echo 3000; }
 
-# What fence_vmtwin waits for, in seconds, and what a takeover may take beside it.
+# What fence_vmtwin waits for, in seconds.
 wait_s() {
 	local device=0
 	if grep -q "^lab_qdevice=yes" "$lab_dir/conf"; then
@@ -56,7 +56,9 @@ wait_s() {
 	fi
 	echo $(((lease_ms + $(token_ms) * 22 / 10 + device + lease_ms / 500 + 1000) / 1000 + 1))
 }
+# Beyond that wait: when a test gives up on a takeover, and by when the other host should go on alone (docs/guide/FENCING.md).
 readonly takeover_more_s=75
+alone_within_ms() { echo $(($(wait_s) * 1000 + $(token_ms) * 22 / 10 + 2 * hiccup_ms)); }
 
 # It says itself that it doesn't write. PRIM or ALONE, red: promoted, but its writes fail (with two_node its cluster leaves it so).
 # Silence is no answer: a host that is cut off can be asked.
@@ -127,6 +129,9 @@ loses() {
 	check "$what: it acknowledges" goes_on 20
 	take=$(($(now_ms) - began))
 	check "$what: $winner is ALONE" alone "$winner"
+	timely "$what: until $winner went on alone" "$(took "$winner" "$began" "$said_alone")" "$(alone_within_ms)"
+	[ "$loser" != "$primary" ] ||
+		timely "$what: until the VM was started" "$(took "$winner" "$began" 'the VM is started')" $(($(alone_within_ms) + hiccup_ms))
 	check "$what: $loser says that it does not write" comes_to_rest "$loser"
 	check "$what: no VM on $loser" qemu_gone "$loser"
 	note "$what: $winner is $(state_of "$winner"); $loser is $(state_of "$loser")"

@@ -37,9 +37,13 @@ configure_as_released() {
 	END
 }
 
-# figures WHAT PATTERN: median and worst of the milliseconds that follow PATTERN in both hosts' logs of the unit.
-figures() {
+# logged_ms PATTERN: the milliseconds that follow PATTERN in both hosts' logs of the unit, sorted.
+logged_ms() {
 	local host
-	for host in host1 host2; do quiet_on "$host" sed -n "s/.*$2 \([0-9]*\) ms.*/\1/p" /var/log/vmtwin/vm1.log; done | sort -n |
+	for host in host1 host2; do quiet_on "$host" sed -n "s/.*$1 \([0-9]*\) ms.*/\1/p" /var/log/vmtwin/vm1.log; done | sort -n
+}
+median_ms() { logged_ms "$1" | awk '{ ms[NR] = $1 } END { print ms[int((NR + 1) / 2)] }'; } # PATTERN
+figures() { # WHAT PATTERN
+	logged_ms "$2" |
 		awk -v what="$1" '{ ms[NR] = $1 } END { print what ": median " ms[int((NR + 1) / 2)] " ms, worst " ms[NR] " ms, of " NR }'
 }

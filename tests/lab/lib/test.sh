@@ -146,6 +146,8 @@ nothing_lost() { oracle "$console"; }
 verdict() { oracle "$console" | grep '^acknowledged'; }
 
 # The longest silence of the guest between stall_begin and stall_end, in milliseconds.
+readonly link_timeout_ms=5000 # a unit's default
+readonly hiccup_ms=5000       # what an emulated guest beside other labs may lose without any fault
 stall_begin() {
 	stall_log=$(mktemp)
 	"$guest/oracle" --stamp "$stall_log" "$console" &
@@ -156,6 +158,11 @@ stall_end() {
 	wait "$stall_pid" 2>/dev/null
 	stall_ms=$(oracle --stalls "$stall_log" | sed -n 's/^longest gap \([0-9]*\) ms.*/\1/p')
 	rm -f "$stall_log"
+}
+# stall_within WHAT MS: ends the measurement. MS is how long the fault makes the product wait.
+stall_within() {
+	stall_end
+	timely "$1: the guest's longest stall" "$stall_ms" $(($2 + hiccup_ms))
 }
 
 # Both hosts hold the same bytes. Only at rest: VM stopped, both in step.

@@ -18,20 +18,19 @@ all_boots() { cat "$world"/console/*.log | grep -c '^BOOT '; }
 
 # site_goes_down WHAT FIRST-HOST VMS COMMAND...: the command starts a shutdown within $within_s. A VM whose name is in $stubborn ignores it.
 site_goes_down() {
-	local what=$1 first=$2 vms=$3 name began=$SECONDS before took
+	local what=$1 first=$2 vms=$3 name began before
 	local -A reads
 	scenario "$what"
 	before=$(all_boots)
 	for name in $vms; do reads[$name]=$(of "$name" founds); done
-	"${@:4}" 2>&1 | sed 's/^/         /' &
-	need "$what: both hosts go off" wait_for "$shutdown_limit_s" both_off
-	took=$((SECONDS - began))
+	began=$(now_ms)
+	rm -f "$lab_dir/refused"
+	# The command may be killed by the shutdown, but must not fail by itself.
+	{ "${@:4}" || [ $? -gt 128 ] || touch "$lab_dir/refused"; } 2>&1 | sed 's/^/         /' &
+	need "$what: both hosts go off" wait_for $((3 * within_s)) both_off
 	# A host whose services hang is off only seconds before the end, and a busy machine adds some.
-	if [ "$VT_SOAK" = yes ] || [ $took -le "$within_s" ]; then
-		check "$what: within $within_s s ($took s)" test $took -le "$within_s"
-	else
-		note "$what: warning: it took $took s, not $within_s"
-	fi
+	timely "$what: until both were off" $(($(now_ms) - began)) $((within_s * 1000))
+	check "$what: the command has not failed" test ! -e "$lab_dir/refused"
 	check "$what: no VM was moved" test "$(all_boots)" = "$before"
 	for name in $vms; do
 		[ "$name" = "${stubborn:-}" ] || check "$what: $name shut down in order" test "$(of "$name" last_words)" = "SHUTDOWN HALT"
