@@ -18,7 +18,7 @@ WARN := -Wall -Wextra -Wshadow -Wstrict-prototypes -Wmissing-prototypes -Wpointe
 	-Wwrite-strings -Wvla -Wformat=2 -Wundef -Wimplicit-fallthrough -Wnull-dereference
 SANITIZE := -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
 SOURCE_FLAGS := -std=gnu11 -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 -DFUSE_USE_VERSION=312 -Ireplicator -I. $(call system_includes,$(PKGS))
-COMPILE_FLAGS := $(SOURCE_FLAGS) -O2 -g $(WARN) $(if $(SAN),$(SANITIZE),-D_FORTIFY_SOURCE=2 -fstack-protector-strong -fPIE)
+COMPILE_FLAGS := $(SOURCE_FLAGS) -O2 -g $(WARN) $(if $(SAN),-Og $(SANITIZE),-D_FORTIFY_SOURCE=2 -fstack-protector-strong -fPIE)
 HARDEN_LINK := -pie -Wl,-z,relro,-z,now
 # A program loads only the libraries that it calls.
 LINK_FLAGS := $(if $(SAN),$(SANITIZE),$(HARDEN_LINK)) -Wl,--as-needed $(shell pkg-config --libs $(PKGS) 2>/dev/null)
@@ -26,6 +26,8 @@ FENCE_CFLAGS := $(call system_includes,pacemaker-fencing pacemaker glib-2.0) -is
 FENCE_LIBS := -lstonithd -lcrmcommon $(shell pkg-config --libs glib-2.0 2>/dev/null)
 # How far the analyzer follows each function. Its own default takes three times as long: make soak-lint.
 TIDY_STEPS ?= 30000
+# It leaves out the unit tests, which run with sanitizers; make soak-lint does not.
+TIDY_OF_TESTS ?= --checks=-clang-analyzer-*
 TIDY_FLAGS := $(SOURCE_FLAGS) $(FENCE_CFLAGS) -Xclang -analyzer-config -Xclang max-nodes=$(TIDY_STEPS)
 
 # What is made with flags depends on a file that has them, not on this one: another edit here rebuilds nothing.
@@ -397,11 +399,11 @@ lint-cppcheck:
 		--suppress=missingIncludeSystem --suppress=legacyUninitvar --suppress=normalCheckLevelMaxBranches -D_GNU_SOURCE -Ireplicator -I.
 .PHONY: soak-lint
 soak-lint:
-	@$(MAKE) --no-print-directory BUILD=$(BUILD)/soak-lint TIDY_STEPS=225000 lint-tidy
+	@$(MAKE) --no-print-directory BUILD=$(BUILD)/soak-lint TIDY_STEPS=225000 TIDY_OF_TESTS= lint-tidy
 lint-tidy: $(patsubst %.c,$(BUILD)/lint/%.tidy,$(call linted,$(LINT_SRC)))
 $(BUILD)/lint/%.tidy: %.c .clang-tidy $(BUILD)/flags/TIDY_FLAGS
 	@mkdir -p $(@D)
-	@clang-tidy --quiet $< -- $(TIDY_FLAGS) 2>$@.err || { cat $@.err >&2; false; }
+	@clang-tidy --quiet $(if $(filter tests/unit/%,$<),$(TIDY_OF_TESTS)) $< -- $(TIDY_FLAGS) 2>$@.err || { cat $@.err >&2; false; }
 	@$(CC) $(SOURCE_FLAGS) $(FENCE_CFLAGS) -MM -MP -MT $@ -MF $@.d $<
 	@touch $@
 
@@ -453,13 +455,13 @@ check-docs: $(PAGES:%=$(BUILD)/tests/page-%)
 # A+B: side by side; A,B: one after the other; @A: when nobody else wants a processor, so A must have no time limits.
 QUICK_PARTS ?= ctl+docs,unit,config,import+sim,lint-changed
 CHECK_PARTS ?= docs,bench,config,import,unit+san \
-	lab-1,iso-plain,ocf+lab-2,iso-device,ocf-images+dp,ctl,machines,plan,kernel,watchdog,fuzz,mutants-changed+@lint,sim,model
+	lab-1,iso-plain,ocf+lab-2,iso-device,ocf-images,fuzz+dp,ctl,machines,plan,kernel,watchdog,mutants-changed+@sim,model,lint
 SOAK_PARTS ?= soak-lab-1,soak-lab-4,lab-xfs+soak-lab-2,soak-lab-5+soak-lab-3+@soak-lint,model \
 	soak-iso-scenarios+soak-iso-random,lab-self,soak-ocf+valgrind,fuzz,mutants,soak-sim,soak-model \
 	soak-iso-fast soak-machines+packages,plan,soak-dp-suite,soak-dp soak-hardware soak-drbd soak-resync soak-bench soak-demo
 # Less than these parts do when they are asked for by name.
 QUICK_SIZES ?= SIM_SEEDS=2000 VT_QUICK=yes
-CHECK_SIZES ?= SIM_SEEDS=8000 FUZZ_SECONDS=5 MODEL_OPTIONS=--brief VMTWIN_PLAN_SHORT=1
+CHECK_SIZES ?= SIM_SEEDS=8000 FUZZ_SECONDS=2 MODEL_OPTIONS=--brief VMTWIN_PLAN_SHORT=1 DEB_BUILD_OPTIONS=noautodbgsym
 SOAK_SIZES ?= SOAK_SEEDS=50000 SOAK_SCOPE_S=30 SOAK_OPS=500000 VT_ROUNDS=32
 .PHONY: deps demo demo-console soak-demo compiled check-quick check soak check-fuzz check-programs
 compiled: all $(UNIT_TESTS) $(TOOLS) $(BUILD)/tests/sim $(BUILD)/tests/model

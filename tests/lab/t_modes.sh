@@ -33,10 +33,12 @@ for ((i = 1; i <= cuts; i++)); do
 	check "semi, cut $i/$cuts: both hosts say semi again" becomes semi || exit
 done
 
-victim=$(other "$(vm_host)")
-check "power cut of the secondary" lab power-cut "$lab_name" "$victim"
-check "... the VM goes on" goes_on 50 || exit
-check "... $victim is back as SECOND green" becomes_green || exit
+if [ "$VT_SOAK" = yes ]; then
+	victim=$(other "$(vm_host)")
+	check "power cut of the secondary" lab power-cut "$lab_name" "$victim"
+	check "... the VM goes on" goes_on 50 || exit
+	check "... $victim is back as SECOND green" becomes_green || exit
+fi
 
 starts="$(boots) $(vm_host)"
 check "sync in one file counts at once" says 0 "works in mode sync" on host2 vmtwin mode vm1 sync
