@@ -5,25 +5,18 @@
 
 # shellcheck source=SCRIPTDIR/lib/live.sh
 . "$test_home/lib/live.sh"
+# shellcheck source=SCRIPTDIR/lib/release.sh
+. "$test_home/lib/release.sh"
 readonly release=bafb9f5
 readonly old=$build/tree-$release
 
-old_made() {
-	[ ! -d "$old" ] || return 0
-	rm -rf "$old.source" && mkdir -p "$old.source" && git -c "safe.directory=$repo" -C "$repo" archive $release | tar -x -C "$old.source" &&
-		make -s -j2 -C "$old.source" install DESTDIR="$old.source/tree" && mv "$old.source/tree" "$old" && rm -r "$old.source"
-}
-
 # installed TREE: the secondary has its programs, and a worker of them.
 installed() {
-	on "$from" timeout 60 pcs node standby "$to" --wait=50 &&
-		tar -c -C "$1" usr/sbin usr/libexec usr/lib/ocf | on "$to" tar -x --keep-directory-symlink --no-overwrite-dir -C / &&
-		lab service "$lab_name" "$to" stop vmtwind && lab service "$lab_name" "$to" start vmtwind &&
+	on "$from" timeout 60 pcs node standby "$to" --wait=50 && replace_programs "$to" "$1" &&
 		on "$from" timeout 60 pcs node unstandby "$to" && becomes_green
 }
 
-git -c "safe.directory=$repo" -C "$repo" cat-file -e $release 2>/dev/null || { skip "this clone has no commit $release"; exit 0; }
-need "commit $release is built" old_made
+need_release $release
 need "vm1 is ready" vm1_ready
 from=$(vm_host)
 to=$(other "$from")
