@@ -244,7 +244,7 @@ check-ctl: $(BUILD)/vmtwin $(BUILD)/vmtwin-setup $(BUILD)/vmtwin-alert $(BUILD)/
 	tests/ctl/run.sh $(BUILD)
 check-config: $(BUILD)/vmtwin-config
 	tests/config/run.sh $(abspath $(BUILD))
-check-plan: $(BUILD)/vmtwin-config $(BUILD)/tests/cib-normal $(BUILD)/ra/mirror $(BUILD)/ra/vm $(BUILD)/fence_vmtwin
+check-plan: $(BUILD)/vmtwin-config $(BUILD)/tests/cib-normal $(BUILD)/tests/places $(BUILD)/ra/mirror $(BUILD)/ra/vm $(BUILD)/fence_vmtwin
 	tests/plan/run.sh $(abspath $(BUILD))
 check-import: $(BUILD)/vmtwin-config
 	tests/import/run.sh $(abspath $(BUILD))
@@ -270,7 +270,7 @@ uninstall-man:
 TREE := $(BUILD)/tree
 .PHONY: lab-tree guest lab-tools check-lab check-lab-1 check-lab-2 check-iso check-iso-device check-iso-plain check-lab-self check-lab-xfs soak-cuts soak-lab soak-drbd soak-isolation soak-iso-random soak-iso-scenarios
 # Made anew only if something is newer: labs side by side copy it.
-lab-tree: $(TREE).made
+lab-tree: $(TREE).made $(BUILD)/tests/ctl-call
 $(TREE).made: $(PROGRAMS) $(MAN) $(addprefix packaging/,$(SERVICES) $(SYSTEMD_FILES)) $(CONSOLE) Makefile
 	@$(MAKE) --no-print-directory -s install DESTDIR=$(TREE)
 	@touch $@
@@ -449,7 +449,7 @@ check-docs: $(PAGES:%=$(BUILD)/tests/page-%)
 	@set -o pipefail; for page in $(PAGES); do $(BUILD)/tests/page-$$page | diff -u docs/internals/$${page^^}.md - || \
 		{ echo "FAILED docs/internals/$${page^^}.md is not what the code says: make docs"; exit 1; }; done
 	@rm -rf $(BUILD)/manual && $(MAKE) --no-print-directory -s install-docs DESTDIR=$(BUILD)/manual PREFIX=/usr
-	@tests/lint/links $(BUILD)/manual docs/man
+	@tests/lint/links $(BUILD)/manual docs/man $(PRODUCT)
 
 # ---- everything ------------------------------------------------------------------------------------------
 # A+B: side by side; A,B: one after the other; @A: when nobody else wants a processor, so A must have no time limits.

@@ -17,8 +17,7 @@ cut_primary() { # WHICH
 	note "$1: $survivor ALONE $(took "$survivor" "$began" "$said_alone") ms after the cut"
 	check "$1: it runs on $survivor only" test "$(vm_host)" = "$survivor" || return
 	check "$1: $victim is back as SECOND green" becomes_green || return
-	# Beside other tests, an action that is late may move it.
-	[ "$VT_SOAK" = no ] || check "$1: the VM stays on $survivor" test "$(vm_host)" = "$survivor"
+	check "$1: the VM stays on $survivor" stays_on "$survivor"
 }
 
 cut_secondary() { # WHICH

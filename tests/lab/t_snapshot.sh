@@ -41,20 +41,19 @@ check "power cut of $to" lab power-cut "$lab_name" "$to"
 comes_back "power cut"
 check "with the third overlay on $host" disk_is "$host" "$vm_dir/vm1.three"
 check "PRIM and SECOND green" becomes_green || exit
+need "the return of $to has not moved the VM" stays_on "$host"
 
-host=$(vm_host)
-to=$(other "$host")
 reads=$(founds)
 add_disk='qemu-img create -q -f qcow2 "$1/more.qcow2" 16M && virsh -q attach-disk vm1 "$1/more.qcow2" vdb --driver qemu --subdriver qcow2 --cache none --persistent'
 check "attach a disk for good" on "$host" bash -c "$add_disk" - "$vm_dir"
-check "edit the domain" on "$host" env EDITOR="sed -i 's|<vcpu.*|<vcpu>2</vcpu>|'" timeout 30 virsh -q edit vm1
+check "edit the domain" on "$host" env EDITOR="sed -i 's|<vcpu|<title>edited</title><vcpu|'" timeout 30 virsh -q edit vm1
 want=$(definition "$host")
+check "libvirt has the change" grep -q '<title>edited' <<<"$want"
 check "restart at once" restart
 comes_back "edit, restart"
 check "the domain is as it was defined last" same_domain "$want" "$(vm_host)"
+need "the restart has not moved the VM" stays_on "$host"
 
-host=$(vm_host)
-to=$(other "$host")
 reads=$(founds)
 check "blockcommit of all snapshots" virsh_on "$host" blockcommit vm1 vda --active --pivot --wait
 check "it writes to the first image again" disk_is "$host" "$vm_dir/vm1.qcow2"
@@ -65,7 +64,6 @@ check "power cut of $host" lab power-cut "$lab_name" "$host"
 comes_back "blockcommit, power cut"
 check "the domain on $to is as it was defined last" same_domain "$want" "$to"
 check "PRIM and SECOND green" becomes_green || exit
+need "the return of $host has not moved the VM" stays_on "$to"
 # A definition that a person writes from now on doesn't tell that the VM had done with them.
-host=$(vm_host) || exit
-[ "$host" = "$to" ] || note "warning: the VM has left $to: $(quiet_on "$to" timeout 15 vmtwin log vm1 | tail -n 20)"
-check "the overlays are deleted" on "$host" rm "$vm_dir/vm1.one" "$vm_dir/vm1.two" "$vm_dir/vm1.three"
+check "the overlays are deleted" on "$to" rm "$vm_dir/vm1.one" "$vm_dir/vm1.two" "$vm_dir/vm1.three"

@@ -136,6 +136,15 @@ vm_host() {
 	echo "$at"
 }
 
+# stays_on HOST: the VM runs there. If not, the logs say what has failed and what Pacemaker has decided.
+stays_on() {
+	[ "$(vm_host)" != "$1" ] || return 0
+	grep -hE 'Actions: |Unexpected result|Setting (master|fail-count)-' "$lab_dir"/hosts/*/log/pacemaker/pacemaker.log | sort | tail -n 40
+	quiet_on "$1" timeout 15 vmtwin log vm1 -n 20
+	quiet_on "$1" timeout 15 cibadmin --query --xpath //rsc_location
+	return 1
+}
+
 boots() { grep -c '^BOOT ' "$console"; }
 founds() { grep -c '^FOUND ' "$console"; }
 

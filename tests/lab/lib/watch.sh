@@ -7,9 +7,9 @@
 # numbers to one console. VT_WATCH is the file of what was seen, a line each: "single HOST", "double MS"; after watch_anew its
 # first line is "anew MS".
 
-# The worker's own answer, not what vmtwind heard from it last.
+# The worker's own answer, not what vmtwind heard from it last. `vmtwin explain` would ask Pacemaker too, which costs many times as much.
 acknowledges_since() { # HOST: prints the time; nothing if it may not acknowledge
-	quiet_on "$1" timeout 5 vmtwin explain vm1 |
+	quiet_on "$1" timeout 5 /run/world/ctl-call cmd=explain unit=vm1 |
 		awk '/state: (PRIM green|ALONE (green|orange))/ { may = 1 } /^since / { since = $2 } END { if (may) print since ? since : "ever" }'
 }
 
