@@ -9,29 +9,56 @@
 #include <sys/stat.h>
 
 #include "base/conf/conffile.h"
+#include "base/conf/key.h"
 #include "base/text/nearest.h"
 #include "base/paths.h"
 #include "base/conf/timing.h"
 
 enum key { K_WITNESS, K_NEED, K_SELF_FENCE, K_WATCHDOG, K_WATCHDOG_S, K_START_ALONE, KEYS };
 
-static const char *const key_name[KEYS] = {
-    [K_WITNESS] = "witness",
-    [K_NEED] = "witness_need",
-    [K_SELF_FENCE] = "self_fence",
-    [K_WATCHDOG] = "watchdog",
-    [K_WATCHDOG_S] = "watchdog_timeout_s",
-    [K_START_ALONE] = "start_alone_after_s",
+static const char *device_fault(const char *text)
+{
+	return strncmp(text, "/dev/", 5) == 0 && !strstr(text, "..")
+		   ? NULL
+		   : "must be a device, such as /dev/watchdog";
+}
+
+#define ROW(key, field, form, ...)                                                                \
+	{                                                                                         \
+		.name = (key), .syntax = VT_CONF_##form, VT_KEY_FIELD(struct vt_hostconf, field), \
+		.any_case = true, __VA_ARGS__                                                     \
+	}
+#define RANGE(from, to) VT_KEY_NUMBER(from, to) /* which then names numbers, not macros */
+
+static const struct vt_key keys[KEYS] = {
+    [K_WITNESS] = {.name = "witness", .syntax = VT_CONF_LIST},
+    [K_NEED] = ROW("witness_need", witness.all, WORDS,
+		   VT_KEY_CHOICE("must be 'any' or 'all'", "any", "all")),
+    [K_SELF_FENCE] =
+	ROW("self_fence", self_fence, WORDS, VT_KEY_CHOICE("must be 'yes' or 'no'", "no", "yes")),
+    [K_WATCHDOG] = ROW("watchdog", watchdog, WORDS, VT_KEY_TEXT(device_fault)),
+    [K_WATCHDOG_S] = ROW("watchdog_timeout_s", watchdog_ms, SECONDS,
+			 RANGE(VT_WATCHDOG_MIN_S, VT_WATCHDOG_MAX_S)),
+    [K_START_ALONE] = ROW("start_alone_after_s", start_alone_s, SECONDS,
+			  RANGE(VT_START_ALONE_MIN_S, VT_START_ALONE_MAX_S)),
 };
 
 static const struct vt_hostconf defaults = {.watchdog_ms = VT_WATCHDOG_DEFAULT_MS,
 					    .start_alone_s = VT_START_ALONE_S};
 
+/* KEYS: it is unknown. */
+static enum key row_of(const char *key)
+{
+	enum key k = 0;
+	while (k < KEYS && strcmp(key, keys[k].name) != 0)
+		k++;
+	return k;
+}
+
 static enum vt_conf_kind kind_of(const char *key)
 {
-	if (strcmp(key, key_name[K_WATCHDOG_S]) == 0 || strcmp(key, key_name[K_START_ALONE]) == 0)
-		return VT_CONF_SECONDS;
-	return strcmp(key, key_name[K_WITNESS]) == 0 ? VT_CONF_LIST : VT_CONF_WORDS;
+	enum key k = row_of(key);
+	return k < KEYS ? keys[k].syntax : VT_CONF_WORDS;
 }
 
 struct parser {
@@ -40,87 +67,29 @@ struct parser {
 	unsigned seen[KEYS]; /* the line that set it, 0: none */
 };
 
-static int set_need(struct vt_hostconf *c, const char *value, struct vt_fail *fail)
-{
-	c->witness.all = strcasecmp(value, "all") == 0;
-	if (c->witness.all || strcasecmp(value, "any") == 0)
-		return 0;
-	return vt_fail(fail, -EINVAL, "witness_need = '%.64s': must be 'any' or 'all'", value);
-}
-
-static int set_self_fence(struct vt_hostconf *c, const char *value, struct vt_fail *fail)
-{
-	c->self_fence = strcasecmp(value, "yes") == 0;
-	if (c->self_fence || strcasecmp(value, "no") == 0)
-		return 0;
-	return vt_fail(fail, -EINVAL, "self_fence = '%.64s': must be 'yes' or 'no'", value);
-}
-
-static int set_watchdog(struct vt_hostconf *c, const char *value, struct vt_fail *fail)
-{
-	if (strncmp(value, "/dev/", 5) != 0 || strlen(value) >= sizeof c->watchdog ||
-	    strstr(value, ".."))
-		return vt_fail(fail, -EINVAL,
-			       "watchdog = '%.80s': must be a device, such as /dev/watchdog",
-			       value);
-	memcpy(c->watchdog, value, strlen(value) + 1);
-	return 0;
-}
-
-/* 0: it is no number of up to four digits. */
-static uint32_t seconds_of(const char *value)
-{
-	size_t n = strlen(value);
-	return n <= 4 && strspn(value, "0123456789") == n ? (uint32_t)strtoul(value, NULL, 10) : 0;
-}
-
-static int set_start_alone(struct vt_hostconf *c, const char *value, struct vt_fail *fail)
-{
-	c->start_alone_s = seconds_of(value);
-	if (strcasecmp(value, "never") == 0 ||
-	    (c->start_alone_s >= VT_START_ALONE_MIN_S && c->start_alone_s <= VT_START_ALONE_MAX_S))
-		return 0;
-	return vt_fail(fail, -EINVAL,
-		       "start_alone_after_s = '%.64s': must be 'never', or a whole number from %d "
-		       "to %d",
-		       value, VT_START_ALONE_MIN_S, VT_START_ALONE_MAX_S);
-}
-
-static int set_watchdog_s(struct vt_hostconf *c, const char *value, struct vt_fail *fail)
-{
-	uint32_t s = seconds_of(value);
-	if (s < VT_WATCHDOG_MIN_S || s > VT_WATCHDOG_MAX_S)
-		return vt_fail(fail, -EINVAL,
-			       "watchdog_timeout_s = '%.64s': must be a whole number from %d to %d",
-			       value, VT_WATCHDOG_MIN_S, VT_WATCHDOG_MAX_S);
-	c->watchdog_ms = s * 1000;
-	return 0;
-}
-
 static int set_key(struct vt_hostconf *c, enum key k, const char *value, struct vt_fail *fail)
 {
-	switch (k) {
-	case K_WITNESS:
+	if (k == K_WITNESS)
 		return vt_witness_list_parse(&c->witness, value, fail);
-	case K_NEED:
-		return set_need(c, value, fail);
-	case K_SELF_FENCE:
-		return set_self_fence(c, value, fail);
-	case K_WATCHDOG:
-		return set_watchdog(c, value, fail);
-	case K_WATCHDOG_S:
-		return set_watchdog_s(c, value, fail);
-	case K_START_ALONE:
-		return set_start_alone(c, value, fail);
-	case KEYS:
-		break;
+	if (k == K_START_ALONE && strcasecmp(value, "never") == 0) {
+		c->start_alone_s = 0;
+		return 0;
 	}
-	return -EINVAL;
+	const char *refusal = vt_key_store(&keys[k], c, value);
+	if (refusal)
+		return vt_fail(fail, -EINVAL, "%s = '%.80s': %s%s", keys[k].name, value, refusal,
+			       k == K_START_ALONE ? ", or 'never'" : "");
+	if (k == K_WATCHDOG_S)
+		c->watchdog_ms *= 1000;
+	return 0;
 }
 
 static int unknown_key(const struct parser *p, unsigned line, const char *key, struct vt_fail *fail)
 {
-	const char *near = vt_nearest(key, key_name, KEYS);
+	const char *known[KEYS];
+	for (unsigned k = 0; k < KEYS; k++)
+		known[k] = keys[k].name;
+	const char *near = vt_nearest(key, known, KEYS);
 	if (strcmp(key, "alert") == 0 || strcmp(key, "heartbeat") == 0)
 		return vt_fail(fail, -EINVAL,
 			       "%s:%u: move the line with '%s' to " VT_ALERT_CONF
@@ -141,9 +110,7 @@ static int take_pair(void *ctx, unsigned line, const char *key, const char *valu
 {
 	struct parser *p = ctx;
 	struct vt_fail why = {0};
-	unsigned k = 0;
-	while (k < KEYS && strcmp(key, key_name[k]) != 0)
-		k++;
+	enum key k = row_of(key);
 	if (k == KEYS)
 		return unknown_key(p, line, key, fail);
 	if (p->seen[k])
@@ -152,7 +119,7 @@ static int take_pair(void *ctx, unsigned line, const char *key, const char *valu
 	p->seen[k] = line;
 	if (value[0] == '\0')
 		return vt_fail(fail, -EINVAL, "%s:%u: '%s' has no value", p->path, line, key);
-	if (set_key(p->conf, (enum key)k, value, &why) < 0)
+	if (set_key(p->conf, k, value, &why) < 0)
 		return vt_fail(fail, -EINVAL, "%s:%u: %s", p->path, line, why.text);
 	return 0;
 }
@@ -165,7 +132,7 @@ static int check_pair(const struct parser *p, enum key k, enum key of, const cha
 		return 0;
 	return vt_fail(fail, -EINVAL,
 		       "%s:%u: %s has no effect without a %s; add one, or remove this line",
-		       p->path, p->seen[k], key_name[k], what);
+		       p->path, p->seen[k], keys[k].name, what);
 }
 
 int vt_hostconf_parse(struct vt_hostconf *conf, const char *text, const char *path,
