@@ -74,18 +74,13 @@ static enum hc_truth has_usb(const char *file_a, long a, const char *file_b, lon
 	return found ? HC_YES : HC_NO;
 }
 
-/* By the name that needs.c has given it. */
-static enum hc_truth has_device(const char *name)
+static enum hc_truth has_device(const struct hc_need *n)
 {
-	const char *last = strrchr(name, ' '), *colon = strchr(name, ':');
-	if (strncmp(name, "USB bus ", 8) == 0)
-		return has_usb("busnum", strtol(name + 8, NULL, 10), "devnum",
-			       strtol(last, NULL, 10), 10);
-	if (strncmp(name, "USB ", 4) == 0 && colon)
-		return has_usb("idVendor", strtol(last, NULL, 16), "idProduct",
-			       strtol(colon + 1, NULL, 16), 16);
-	return strncmp(name, "mdev ", 5) == 0 ? in_sys("/sys/bus/mdev/devices", name + 5, "")
-					      : HC_UNKNOWN;
+	if (n->usb == HC_USB_BY_PLACE)
+		return has_usb("busnum", n->usb_number[0], "devnum", n->usb_number[1], 10);
+	if (n->usb == HC_USB_BY_ID)
+		return has_usb("idVendor", n->usb_number[0], "idProduct", n->usb_number[1], 16);
+	return n->uuid[0] ? in_sys("/sys/bus/mdev/devices", n->uuid, "") : HC_UNKNOWN;
 }
 
 /* As QEMU would find out. A name is not resolved: that may take long. */
@@ -123,7 +118,7 @@ static void look_at(const struct hc_domain *d, struct hc_need *n)
 		n->here = is_installed(n->name);
 		break;
 	case HC_N_DEVICE:
-		n->here = has_device(n->name);
+		n->here = has_device(n);
 		break;
 	case HC_N_ADDRESS:
 		n->here = can_listen(n->name, NULL);

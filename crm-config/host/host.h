@@ -196,7 +196,9 @@ struct hc_need {
 	bool only_live;		/* the running VM writes there; by its definition it would not */
 	bool directory;		/* a pool that is only that: building it formats nothing */
 	char of[HC_TYPE_MAX];	/* the disk that it is of */
-	char uuid[HC_UUID_MAX]; /* of a secret that this host has */
+	char uuid[HC_UUID_MAX]; /* of a secret that this host has, or of a mediated device */
+	enum { HC_NO_USB, HC_USB_BY_ID, HC_USB_BY_PLACE } usb;
+	unsigned usb_number[2]; /* vendor and product, or bus and device */
 	char name[VT_PATH_MAX];
 };
 

@@ -154,13 +154,17 @@ static void take_usb(struct hc_domain *d, const xmlNode *source)
 		      *product = vt_xml_child(source, "product");
 	const xmlNode *address = vt_xml_child(source, "address");
 	char name[64];
-	if (vendor && product)
-		snprintf(name, sizeof name, "USB %04x:%04x", number(vendor, "id"),
-			 number(product, "id"));
-	else
-		snprintf(name, sizeof name, "USB bus %u device %u", number(address, "bus"),
-			 number(address, "device"));
-	hc_need_add(d, HC_N_DEVICE, "", name);
+	bool by_id = vendor && product;
+	unsigned first = by_id ? number(vendor, "id") : number(address, "bus");
+	unsigned second = by_id ? number(product, "id") : number(address, "device");
+	snprintf(name, sizeof name, by_id ? "USB %04x:%04x" : "USB bus %u device %u", first,
+		 second);
+	struct hc_need *need = hc_need_add(d, HC_N_DEVICE, "", name);
+	if (!need)
+		return;
+	need->usb = by_id ? HC_USB_BY_ID : HC_USB_BY_PLACE;
+	need->usb_number[0] = first;
+	need->usb_number[1] = second;
 }
 
 /* <hostdev>, and an interface that is a PCI device. */
@@ -170,6 +174,7 @@ static void take_passed(struct hc_domain *d, const xmlNode *n)
 	const xmlNode *source = vt_xml_child(n, "source");
 	const char *mdev = vt_xml_attr(vt_xml_child(source, "address"), "uuid");
 	char name[64];
+	struct hc_need *need;
 	bool interface = vt_xml_is(n, "interface");
 	if (interface ? strcmp(type, "hostdev") != 0 : !vt_xml_is(n, "hostdev"))
 		return;
@@ -181,8 +186,8 @@ static void take_passed(struct hc_domain *d, const xmlNode *n)
 		take_pci(d, source);
 	else if (strcmp(type, "usb") == 0)
 		take_usb(d, source);
-	else
-		hc_need_add(d, HC_N_DEVICE, "", name);
+	else if ((need = hc_need_add(d, HC_N_DEVICE, "", name)) && strcmp(type, "mdev") == 0)
+		vt_xml_copy(need->uuid, sizeof need->uuid, mdev);
 }
 
 /* The state of an emulated TPM is where libvirt keeps it, or where the XML of a newer libvirt

@@ -188,7 +188,6 @@ static void test_look(void **state)
 	    {HC_N_LINK, "../net/lo", HC_NO},
 	    {HC_N_PCI, "ffff:ff:1f.7", HC_NO},
 	    {HC_N_NETWORK, "default", HC_UNKNOWN},
-	    {HC_N_DEVICE, "USB ffff:fffe", HC_NO},
 	    {HC_N_ADDRESS, "127.0.0.2", HC_YES},
 	    {HC_N_PROCESSOR, "100000", HC_NO},
 	    {HC_N_SECRET, "/srv/by-usage", HC_UNKNOWN},
@@ -201,6 +200,16 @@ static void test_look(void **state)
 		hc_look_at_needs(&unit[0], &parsed);
 		assert_int_equal(parsed.need[0].here, cases[i].here);
 	}
+	memset(&parsed, 0, sizeof parsed);
+	hc_domain_parse(&parsed,
+			"<domain><devices><hostdev type='usb'><source><vendor "
+			"id='0xffff'/><product id='0xfffe'/></source></hostdev><hostdev "
+			"type='mdev'><source><address "
+			"uuid='0'/></source></hostdev></devices></domain>",
+			NULL);
+	hc_look_at_needs(&unit[0], &parsed);
+	assert_true(parsed.needs == 2 && parsed.need[0].here == HC_NO &&
+		    parsed.need[1].here == HC_NO);
 }
 
 static void test_names(void **state)
