@@ -8,42 +8,30 @@
 
 #include "crm-config/host/parts.h"
 #include "ipc/client.h"
+#include "status/view.h"
 
 #define ANSWER_MS 1500
 #define ROUNDS_MAX 64 /* a reply holds some of the units */
 
-static const char *word_of(const struct vt_kv *reply, long number, const char *word)
+/* Only a worker tells whether its copy is up to date, and whether it knows promises. */
+static enum hc_truth promises(const struct sv_host *h)
 {
-	char key[32];
-	snprintf(key, sizeof key, "unit%ld.%s", number, word);
-	return vt_kv_get(reply, key);
+	return h->promises ? HC_YES : h->uptodate >= 0 ? HC_NO : HC_UNKNOWN;
 }
 
-/* A worker tells its role, and whether it knows promises; without a worker neither is there. */
-static enum hc_truth promises(const char *role, const char *word)
-{
-	return word ? HC_YES : role ? HC_NO : HC_UNKNOWN;
-}
-
-static void take_unit(const struct hc_ask *a, const struct vt_kv *reply, long number)
+static void take_unit(const struct hc_ask *a, const struct sv_unit *unit)
 {
 	struct hc_cluster *c = &a->host->cluster;
-	const char *name = word_of(reply, number, "name"), *state = word_of(reply, number, "state"),
-		   *colour = word_of(reply, number, "colour");
-	if (!name || !state || !colour)
-		return;
-	bool pair = (strcmp(state, "PRIM") == 0 || strcmp(state, "SECOND") == 0) &&
-		    strcmp(colour, "green") == 0;
+	const struct sv_host *own = &unit->host[0];
+	bool pair = (own->state == VT_MIRROR_PRIM || own->state == VT_MIRROR_SECOND) &&
+		    own->colour == VT_GREEN;
 	for (unsigned i = 0; i < hc_units(a->f); i++) {
-		if (strcmp(a->f->unit[i].name, name) != 0)
+		if (strcmp(a->f->unit[i].name, unit->name) != 0)
 			continue;
-		const char *lease = word_of(reply, number, "lease_ms");
-		c->lease_ms[i] = lease ? (uint32_t)strtoul(lease, NULL, 10) : 0;
+		c->lease_ms[i] = own->lease_ms > 0 ? (uint32_t)own->lease_ms : 0;
 		c->link_up[i] = pair ? HC_YES : HC_NO;
-		c->promises[i] =
-		    promises(word_of(reply, number, "role"), word_of(reply, number, "promises"));
-		c->peer_promises[i] = promises(word_of(reply, number, "peer.role"),
-					       word_of(reply, number, "peer.promises"));
+		c->promises[i] = promises(own);
+		c->peer_promises[i] = promises(&unit->host[1]);
 	}
 }
 
@@ -70,9 +58,9 @@ static long take_status(const struct hc_ask *a, long from, struct vt_kv *reply)
 	c->ring_delay_ms = vt_kv_long(reply, "delay-ring-ms", 0);
 	c->nodes_lost = vt_kv_long(reply, "nodes-lost", 0);
 	c->delays_within_s = vt_kv_long(reply, "delay-within-s", 0);
-	long units = vt_kv_long(reply, "units", 0);
-	for (long i = from; i < from + units; i++)
-		take_unit(a, reply, i);
+	struct sv_unit unit;
+	for (unsigned i = (unsigned)from; sv_read_unit(&unit, reply, i); i++)
+		take_unit(a, &unit);
 	return vt_kv_long(reply, "next", -1);
 }
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The agent's connection to libvirt, and what it sees of the domain there. */
 #include <errno.h>
+#include <fcntl.h>
 #include <libvirt/virterror.h>
+#include <limits.h>
 #include <poll.h>
 #include <pthread.h>
 #include <stdarg.h>
@@ -67,9 +69,33 @@ int vm_connect(struct vm *vm, struct vt_fail *fail)
 		       virGetLastErrorMessage());
 }
 
+static bool seen_path(const struct vm *vm, char path[PATH_MAX])
+{
+	return vm->unit && snprintf(path, PATH_MAX, VT_RUN_DIR "/%s.seen", vm->domain) < PATH_MAX;
+}
+
+static void mark_seen(const struct vm *vm)
+{
+	char path[PATH_MAX];
+	int fd = seen_path(vm, path)
+		     ? open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600)
+		     : -1;
+	if (fd >= 0)
+		close(fd);
+}
+
+time_t vm_seen_time(const struct vm *vm)
+{
+	char path[PATH_MAX];
+	struct stat st;
+	return seen_path(vm, path) && stat(path, &st) == 0 ? st.st_mtime : 0;
+}
+
 enum ocf_code vm_disconnect(struct vm *vm, enum ocf_code code)
 {
 	guard_decided(vm->note, code);
+	if (!vm->run->probe)
+		mark_seen(vm);
 	if (vm->dom)
 		virDomainFree(vm->dom); /* it keeps the connection open */
 	if (vm->conn)
@@ -112,20 +138,13 @@ int vm_connect_patiently(struct vm *vm, struct vt_fail *fail)
 	}
 }
 
-static bool story_path(const struct vm *vm, char *path, size_t cap)
-{
-	if (!vm->unit || !vt_unit_name_ok(vm->unit))
-		return false;
-	snprintf(path, cap, "%s/%s.log", VT_LOG_DIR, vm->unit);
-	return true;
-}
-
 void vm_story(const struct vm *vm, const char *fmt, ...)
 {
 	char path[sizeof VT_LOG_DIR + VT_UNIT_NAME_MAX + 8], text[900];
 	va_list ap;
-	if (!story_path(vm, path, sizeof path))
+	if (!vm->unit || !vt_unit_name_ok(vm->unit))
 		return;
+	snprintf(path, sizeof path, "%s/%s.log", VT_LOG_DIR, vm->unit);
 	va_start(ap, fmt);
 	vsnprintf(text, sizeof text, fmt, ap);
 	va_end(ap);
@@ -142,12 +161,6 @@ void vm_tell(const struct vm *vm, const char *level, const char *fmt, ...)
 	va_end(ap);
 	vm_story(vm, "%s", text);
 	ocf_log(vm->run, level, "%s", text);
-}
-
-time_t vm_story_time(const struct vm *vm)
-{
-	char path[sizeof VT_LOG_DIR + VT_UNIT_NAME_MAX + 8];
-	return story_path(vm, path, sizeof path) ? vt_story_time(path, "the VM is ") : 0;
 }
 
 /* No space is all that is wrong with its disks. QEMU has to answer this, and can't while one of its

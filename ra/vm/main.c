@@ -17,12 +17,12 @@
 /* Pacemaker keeps the first 128 characters of a reason, the unit's log has all of it. */
 static enum ocf_code start(struct ocf_run *run, struct guard_note *note, void *arg)
 {
-	vm_keep_unit(arg);
-	enum ocf_code code = vm_start(run, note, arg);
-	bool told = strstr(ocf_reason(), " does not start: "); /* what libvirt said */
-	if (code != OCF_SUCCESS && !told)
-		vm_story(arg, "the VM does not start: %s", ocf_reason());
-	return vm_disconnect(arg, code);
+	struct vm *vm = arg;
+	vm_keep_unit(vm);
+	enum ocf_code code = vm_start(run, note, vm);
+	if (code != OCF_SUCCESS && !vm->failure_told)
+		vm_story(vm, "the VM does not start: %s", ocf_reason());
+	return vm_disconnect(vm, code);
 }
 
 /* Also migrate_from: a VM that has not arrived running is started. */
@@ -53,6 +53,7 @@ static enum ocf_code run_stop(struct ocf_run *run)
 	vt_moving_take_wish(vm.unit);
 	if (vt_moving_age_s(vm.unit) >= 0)
 		vm_end_move(&vm);
+	vt_conditions_save(&(struct vt_conditions){0}, vm.unit);
 	return vm_stop(&vm);
 }
 
@@ -60,7 +61,7 @@ static enum ocf_code run_monitor(struct ocf_run *run)
 {
 	struct vm vm;
 	enum ocf_code code = vm_init(&vm, run, TO_LOOK);
-	return code == OCF_SUCCESS ? guard_run(run, VM_GUARD_SHARE, vm_monitor, &vm) : code;
+	return code == OCF_SUCCESS ? vm_monitor(&vm) : code;
 }
 
 static enum ocf_code run_validate(struct ocf_run *run)

@@ -6,6 +6,7 @@
 
 #include <libvirt/libvirt.h>
 
+#include "base/report/conditions.h"
 #include "ra/ocf/guard.h"
 #include "ra/ocf/ocf.h"
 #include "domain/live.h"
@@ -37,11 +38,13 @@ struct vm {
 	char config[VT_PATH_MAX + 160];	 /* empty: unknown; only start needs it */
 	/* the directory that has snapshots/ and checkpoints/ */
 	char history_dir[VT_PATH_MAX + 160];
-	char conf_problem[512];	       /* why config is unknown */
-	char unmirrored[VM_DISK_NAME]; /* a disk that is not, as vm_follow() saw; "": none */
-	struct vm_states states;       /* as vm_follow() saw */
-	enum vm_followed followed;     /* by vm_follow() */
-	bool starting;		       /* the VM is off, and about to run */
+	char conf_problem[512];		 /* why config is unknown */
+	char unmirrored[VM_DISK_NAME];	 /* a disk that is not, as vm_follow() saw; "": none */
+	struct vm_states states;	 /* as vm_follow() saw */
+	enum vm_followed followed;	 /* by vm_follow() */
+	bool starting;			 /* the VM is off, and about to run */
+	bool failure_told;		 /* the unit's log says why it does not start */
+	struct vt_conditions conditions; /* that a monitor has found */
 	long start_tries, start_interval, start_delay, stop_interval;
 	long stop_tries; /* 0: as many as the operation's timeout allows */
 	virConnectPtr conn;
@@ -96,17 +99,16 @@ void vm_story(const struct vm *vm, const char *fmt, ...) __attribute__((format(p
 /* The same, and for Pacemaker's log too. */
 void vm_tell(const struct vm *vm, const char *level, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
-/* Of the last line that tells the VM's state. Other lines come at any time, of readiness for
- * example. */
-time_t vm_story_time(const struct vm *vm);
+/* When the last action ended that would have told the log of a VM that is off; 0: never. */
+time_t vm_seen_time(const struct vm *vm);
 
 /* Defines the domain from xml, in the place of another one of its name. NULL with fail. */
 virDomainPtr vm_define(struct vm *vm, const char *xml, struct vt_fail *fail);
 
-/* The actions' bodies, run under guard_run. arg is struct vm. */
+/* The action's body, run under guard_run. arg is struct vm. */
 enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg);
-enum ocf_code vm_monitor(struct ocf_run *run, struct guard_note *note, void *arg);
-/* This one calls guard_run itself. */
+/* These call guard_run themselves. */
+enum ocf_code vm_monitor(struct vm *vm);
 enum ocf_code vm_stop(struct vm *vm);
 
 /* Where all files of the unit's directory are looked at: in its store, if that is what is mounted.

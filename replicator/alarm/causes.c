@@ -68,7 +68,8 @@ static void blame(struct al_case *c, const char *host, const char *command, enum
 
 static void advise_explain(struct al_case *c)
 {
-	if (!c->event.command[0])
+	const struct sv_host *peer = &c->unit->host[1];
+	if (!c->event.command[0] && !(peer->gone && al_is(c->event.host, peer->name)))
 		snprintf(c->event.command, sizeof c->event.command, "vmtwin explain %s",
 			 c->unit->name);
 }
@@ -141,7 +142,8 @@ static enum al_answer down(struct al_case *c)
 	if (al_disabled(c->site, u) || (u->vm.colour != VT_RED && u->vm.state != VT_VM_OFF))
 		return runs_again(c);
 	/* Unless it has failed, it may wait for the other host after a boot, or for other VMs. */
-	blame(c, u->host[1].gone || !u->vm.host[0] ? u->host[0].name : u->vm.host, u->vm.command,
+	blame(c, u->host[1].gone || !u->vm.host[0] ? u->host[0].name : sv_vm_place(u),
+	      u->vm.command,
 	      lost		      ? takeover_delay(u)
 	      : trip->step[AL_FAILED] ? AL_QUICK
 				      : AL_SLOW);
@@ -167,7 +169,8 @@ static enum al_answer paused(struct al_case *c)
 	for (const struct sv_host *h = u->host; h < u->host + 2; h++) {
 		if (!sv_is_primary(h) || h->held < 0 || al_disabled(c->site, u))
 			continue;
-		blame(c, h->name, u->vm.wait ? u->vm.command : "", takeover_delay(u));
+		blame(c, u->vm.wait ? sv_vm_place(u) : h->name, u->vm.wait ? u->vm.command : "",
+		      takeover_delay(u));
 		advise_explain(c);
 		al_say(&c->event, "%s has not been able to write since %s%s%s.", u->name, c->since,
 		       u->vm.wait ? ": " : "", u->vm.wait ? u->vm.text : "");

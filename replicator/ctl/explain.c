@@ -8,6 +8,7 @@
 
 #include "base/conf/unitconf.h"
 #include "base/paths.h"
+#include "base/text/advice.h"
 #include "base/text/json.h"
 #include "base/text/text.h"
 #include "ctl/ask.h"
@@ -62,20 +63,12 @@ static void tell_without(FILE *out, const char *unit)
 		tell_record(out, unit);
 }
 
-static void tell_cause(FILE *out, const char *what, const struct vm_cause *cause)
-{
-	const char *command = cause->command;
-	fprintf(out, "%s: %s%s%s%s\n", what, cause->text, command[0] ? "; run `" : "", command,
-		command[0] ? "`" : "");
-}
-
 /* What a wish to move it would meet. */
-static void tell_move(FILE *out, const char *unit)
+static void tell_move(FILE *out, const struct sv_unit *u)
 {
 	char mirror[VT_UNIT_NAME_MAX + 16], host[PACEMAKER_NAME_MAX];
-	struct vt_kv status;
-	bool told = daemon_ask("status", unit, NULL, 0, ANSWER_MS, &status, NULL) == 0;
-	if (told && sv_is_moving(&status)) {
+	const char *unit = u->name;
+	if (sv_moves(u)) {
 		fprintf(out,
 			"the VM: running, and moving live to the other host; to see the progress, "
 			"run `vmtwin status %s`\n",
@@ -94,7 +87,7 @@ static void tell_move(FILE *out, const char *unit)
 		return;
 	}
 	char why[SV_LIVE_TEXT] = "";
-	enum sv_live live = told ? sv_live_of(&status, why) : SV_LIVE_UNKNOWN;
+	enum sv_live live = sv_live(u, why);
 	vt_plain(why);
 	fprintf(out, "the VM: running; to move it to the other host, run `vmtwin move %s`\n", unit);
 	if (live == SV_LIVE_YES)
@@ -113,22 +106,25 @@ static struct sv_look *look_at(const struct pacemaker_view *view, const char *un
 	return &look;
 }
 
-static void tell_vm(FILE *out, const struct pacemaker_view *view, struct sv_look *look)
+static void tell_vm(FILE *out, const struct pacemaker_view *view, const struct sv_look *look)
 {
-	char what[64];
-	if (!look || !look->list.unit->vm.state)
+	if (!look)
 		return;
 	const struct sv_unit *u = look->list.unit;
-	struct vm_verdict *v = look->verdict;
-	snprintf(what, sizeof what, "the VM: %s%s",
-		 v->state == VT_VM_UNKNOWN ? "state unknown" : vt_vm_names[v->state],
-		 u->vm.wait && u->host[0].held >= 0 ? ", but its writes wait" : "");
-	if (v->cause.wait == VM_WAIT_PROMOTION && !u->vm.wait)
-		v->cause.command[0] = '\0'; /* this is it */
-	if (v->cause.text[0])
-		tell_cause(out, what, &v->cause);
-	else if (view && v->state == VT_VM_RUNNING && !u->host[1].gone)
-		tell_move(out, u->name);
+	/* Then the command that helps is the one that is running. */
+	bool circular = look->verdict->cause.wait == VM_WAIT_PROMOTION && !u->vm.wait;
+	for (unsigned i = 0; i < u->vm.conditions; i++) {
+		const struct sv_condition *c = &u->vm.condition[i];
+		if (i == 0)
+			fprintf(out, "the VM: %s%s%s", u->vm.state == VT_VM_UNKNOWN ? "state " : "",
+				sv_vm_word(u),
+				u->vm.wait && u->host[0].held >= 0 ? ", but its writes wait" : "");
+		fprintf(out, "%s: %s\n", i ? "also" : "",
+			VT_ADVICE(.text = c->text, .command = circular ? "" : c->command,
+				  .host = c->host));
+	}
+	if (!u->vm.conditions && view && u->vm.state == VT_VM_RUNNING && !u->host[1].gone)
+		tell_move(out, u);
 }
 
 /* The unit's mirror isn't started on this host: Pacemaker knows why. */
@@ -163,7 +159,7 @@ static void tell_outlook(FILE *out, const struct sv_look *look)
 {
 	if (!look)
 		return;
-	int first = strcmp(daemon_word(look->page, "unit0.peer.role"), "primary") == 0;
+	int first = sv_is_primary(&look->list.unit->host[1]);
 	co_print(out, look->list.unit, first);
 	co_print(out, look->list.unit, !first);
 	sv_print_bmc_note(out, &look->list);

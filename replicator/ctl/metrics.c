@@ -7,7 +7,9 @@
 #include <string.h>
 
 #include "base/os/replace.h"
+#include "base/report/ready.h"
 #include "base/report/state.h"
+#include "base/report/states.h"
 #include "unit/command.h"
 
 #define NAMES(...) ((const char *const[]){__VA_ARGS__, NULL})
@@ -107,14 +109,14 @@ static double is_vm_state(const struct json_object *unit, const char *word)
 
 static double colour_of(const struct json_object *unit, const char *key)
 {
-	const char *colour = vt_json_get_text(vt_json_get(unit, key), "colour");
-	return strcmp(colour, "green") == 0 ? 0 : strcmp(colour, "red") == 0 ? 2 : 1;
+	enum vt_colour colour = vt_colour_of(vt_json_get_text(vt_json_get(unit, key), "colour"));
+	return colour == VT_UNKNOWN ? VT_ORANGE : colour;
 }
 
 static double readiness(const struct json_object *unit, const char *key)
 {
 	const char *state = vt_json_get_text(vt_json_get(host_of(unit, 0), key), "state");
-	return state[0] ? (double)(strcmp(state, "yes") == 0) : NAN;
+	return state[0] ? (double)(strcmp(state, vt_ready_word(VT_READY_YES)) == 0) : NAN;
 }
 
 static double resync_left(const struct json_object *unit, const char *key)
@@ -137,7 +139,7 @@ static const struct family {
     {"unit_health", "0 green: the VM runs and would survive the loss of a host. 1 orange, 2 red.",
      colour_of, .keys = NAMES("health")},
     {"unit_state", "1 for the state of the mirror on this host.", is_state,
-     NAMES("STOP", "WAIT", "PRIM", "SECOND", "ALONE"), .label = "state"},
+     vt_mirror_names + VT_MIRROR_STOP, .label = "state"},
     {"unit_ready", "1 if this host could run the VM. Absent while its mirror is not green.",
      readiness, .keys = NAMES("ready")},
     {"unit_copies", "Copies that this host knows to be up to date.", of_unit,
@@ -147,15 +149,14 @@ static const struct family {
      .keys = NAMES("planned")},
     {"unit_fork", "1 if this host knows of a fork.", of_figures, .keys = NAMES("fork")},
     {"vm_state", "1 for the state of the VM, on whichever host.", is_vm_state,
-     NAMES("running", "starting", "stopping", "paused", "off"), .label = "state"},
+     vt_vm_names + VT_VM_RUNNING, .label = "state"},
     {"vm_health",
      "0 the VM runs. 1 it is in transition, paused or off on purpose. 2 it should run, and does "
      "not.",
      colour_of, .keys = NAMES("vm")},
-    {"lag_seconds", "Modes async and flush: how far the other host is behind.", of_host,
-     .keys = NAMES("lag_s")},
-    {"lag_bytes", "Modes async and flush: what the other host has not confirmed.", of_host,
-     .keys = NAMES("lag_bytes")},
+
+#define METRIC(name, metric, help) {metric, help, of_host, .keys = NAMES(#name)},
+#include "status/fields.h"
     {"resync_remaining_bytes", "What the resync of this host still has to compare.", resync_left,
      .keys = NAMES("total_bytes")},
     {"operations_total", "Operations answered on this host.", of_figures,

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/report/state.h"
+#include "base/report/states.h"
 #include "base/text/text.h"
 
 #define TEXT_MAX 600 /* NRPE passes on 1024 bytes */
@@ -44,11 +45,11 @@ int nagios_bad_usage(void)
 static void count_unit(struct tally *t, const struct json_object *unit)
 {
 	const struct json_object *health = vt_json_get(unit, "health");
-	const char *colour = vt_json_get_text(health, "colour"),
-		   *host = vt_json_get_text(health, "host");
-	int code = strcmp(colour, "green") == 0 ? NAGIOS_OK
-		   : strcmp(colour, "red") == 0 ? NAGIOS_CRITICAL
-						: NAGIOS_WARNING;
+	const char *host = vt_json_get_text(health, "host");
+	enum vt_colour colour = vt_colour_of(vt_json_get_text(health, "colour"));
+	int code = colour == VT_GREEN ? NAGIOS_OK
+		   : colour == VT_RED ? NAGIOS_CRITICAL
+				      : NAGIOS_WARNING;
 	t->units++;
 	t->with[code]++;
 	t->one_copy += vt_json_get_number(unit, "copies") < 2;

@@ -17,6 +17,7 @@
 #include "base/report/story_read.h"
 #include "ipc/ask_daemon.h"
 #include "jobs/jobs.h"
+#include "status/look.h"
 #include "wire/errand.h"
 
 #define LINES_MAX 1000000
@@ -57,14 +58,14 @@ static int read_here(struct log *l)
 /* True: the other host is in the cluster. */
 static bool find_hosts(struct log *l)
 {
-	struct vt_kv status;
-	if (daemon_ask("status", l->unit, NULL, 0, PATIENCE_MS, &status, NULL) != 0)
+	struct sv_glance glance;
+	const struct sv_unit *unit = sv_glance(&glance, l->unit, PATIENCE_MS, NULL);
+	if (!unit)
 		return false;
-	snprintf(l->here.host, sizeof l->here.host, "%s", daemon_word(&status, "node"));
+	snprintf(l->here.host, sizeof l->here.host, "%s", unit->host[0].name);
 	if (!l->local && l->here.host[0])
-		snprintf(l->there.host, sizeof l->there.host, "%s",
-			 daemon_word(&status, "unit0.peer.host"));
-	return strcmp(daemon_word(&status, "unit0.peer.member"), "yes") == 0;
+		snprintf(l->there.host, sizeof l->there.host, "%s", unit->host[1].name);
+	return unit->host[1].name[0] && !unit->host[1].gone;
 }
 
 /* In a child: corosync may hang, and this host's lines are to be printed then too. */

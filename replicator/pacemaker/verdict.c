@@ -411,7 +411,6 @@ static void judge_active(const struct question *q, struct vm_verdict *out)
 {
 	const struct pacemaker_resource *r = q->r;
 	const struct pacemaker_failure *degraded = degraded_on(q->v, r);
-	bool paused = degraded && strncmp(degraded->reason, "domain ", 7) == 0;
 	snprintf(out->host, sizeof out->host, "%s", r->node);
 	for (unsigned i = 0; i < q->v->nodes; i++)
 		if (strcmp(q->v->node[i].name, r->node) == 0 && q->v->node[i].unclean) {
@@ -429,11 +428,9 @@ static void judge_active(const struct question *q, struct vm_verdict *out)
 		say(out, VT_VM_STOPPING, VT_RED); /* which is what Pacemaker does next */
 		tell_failure(q, failure_on(q, r->node), &out->cause);
 		out->cause.command[0] = '\0';
-	} else if (!degraded)
-		say(out, VT_VM_RUNNING, VT_GREEN);
-	else {
-		say(out, paused ? VT_VM_PAUSED : VT_VM_RUNNING, VT_ORANGE);
-		because(&out->cause, true, "", "%s", degraded->reason);
+	} else {
+		say(out, VT_VM_RUNNING, degraded ? VT_ORANGE : VT_GREEN);
+		out->degraded = degraded ? degraded->reason : NULL;
 	}
 }
 

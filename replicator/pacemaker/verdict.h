@@ -18,8 +18,9 @@ struct vm_cause {
 };
 
 struct vm_verdict {
-	enum vt_vm_state state;
-	enum vt_colour colour; /* red: it should run, and does not; VT_UNKNOWN: can't be told */
+	enum vt_vm_state state; /* Pacemaker knows of no pause: see status/conditions.h */
+	const char *degraded;	/* the first reason for that, in the view; NULL: it is not */
+	enum vt_colour colour;	/* red: it should run, and does not; VT_UNKNOWN: can't be told */
 	char host[PACEMAKER_NAME_MAX]; /* that has it, or where it would start; "": none */
 	struct vm_cause cause;	       /* unless it runs; or why it could not on the other host */
 };

@@ -35,7 +35,8 @@ void ch_find(const char *unit, const char *node, struct ch_names *out)
 }
 
 /* vmtwind misses a host sooner than Pacemaker does, and knows how its fencing goes. */
-static enum sv_host_state state_of(const struct sv_host *h, const struct pacemaker_view *view)
+static enum sv_host_state state_of(const struct sv_host *h, bool joined,
+				   const struct pacemaker_view *view)
 {
 	const struct pacemaker_node *node = view ? pacemaker_node(view, h->name) : NULL;
 	if (node && !node->online && !node->unclean)
@@ -46,7 +47,7 @@ static enum sv_host_state state_of(const struct sv_host *h, const struct pacemak
 		return SV_HOST_FENCING;
 	if (!node)
 		return SV_HOST_UNKNOWN;
-	if (h->gone || node->unclean)
+	if ((h->gone && joined) || node->unclean)
 		return SV_HOST_LOST;
 	if (node->maintenance || view->maintenance)
 		return SV_HOST_MAINTENANCE;
@@ -61,6 +62,7 @@ void sv_judge_hosts(struct sv_list *list, const struct pacemaker_view *view)
 		while (u < end && !u->host[i].name[0])
 			u++;
 		list->host[i].name = u < end ? u->host[i].name : "";
-		list->host[i].state = u < end ? state_of(&u->host[i], view) : SV_HOST_UNKNOWN;
+		list->host[i].state =
+		    u < end ? state_of(&u->host[i], list->joined, view) : SV_HOST_UNKNOWN;
 	}
 }

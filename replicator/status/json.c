@@ -14,8 +14,9 @@ static void add_known(struct json_object *to, const char *key, long number)
 		vt_json_number(to, key, (uint64_t)number);
 }
 
-static void add_ready(struct json_object *host, const struct vt_ready *r)
+static void add_ready(struct json_object *host, const struct sv_unit *unit, const struct sv_host *h)
 {
+	const struct vt_ready *r = &h->ready;
 	if (r->state == VT_READY_UNTOLD)
 		return;
 	struct json_object *to = vt_json_object(host, "ready");
@@ -25,6 +26,10 @@ static void add_ready(struct json_object *host, const struct vt_ready *r)
 	if (r->bmc_only)
 		vt_json_bool(to, "bmc_only", true);
 	add_known(to, "takeover_s", r->takeover_s > 0 ? r->takeover_s : -1);
+	if (r->takeover_s > 0 && unit->neighbours > 0 && !sv_is_primary(h))
+		add_known(to, "takeover_all_s", sv_takeover_all_s(unit, h));
+	if (r->manual)
+		vt_json_bool(to, "manual", true);
 }
 
 static void add_host(struct json_object *hosts, const struct sv_unit *unit, int host)
@@ -53,7 +58,7 @@ static void add_host(struct json_object *hosts, const struct sv_unit *unit, int 
 	vt_json_text_or_null(to, "mode", h->mode < VT_MODES ? vt_mode_name(h->mode) : "");
 	vt_json_text(to, "text", text ? text : h->text);
 	free(text);
-	add_ready(to, &h->ready);
+	add_ready(to, unit, h);
 }
 
 static void add_move(struct json_object *vm, const struct sv_unit *unit)
@@ -76,6 +81,17 @@ static void add_move(struct json_object *vm, const struct sv_unit *unit)
 	vt_json_number(to, "bytes_per_s", memory->bytes_per_s);
 }
 
+static void add_conditions(struct json_object *all, const struct sv_vm *vm)
+{
+	for (unsigned i = 0; i < vm->conditions; i++) {
+		struct json_object *to = vt_json_element(all);
+		vt_json_text(to, "condition", vm->condition[i].name);
+		vt_json_text(to, "text", vm->condition[i].text);
+		vt_json_text_or_null(to, "command", vm->condition[i].command);
+		vt_json_text_or_null(to, "host", vm->condition[i].host);
+	}
+}
+
 static void add_vm(struct json_object *json, const struct sv_unit *unit)
 {
 	static const char *const waits[] = {[SV_WAIT_BOOT] = "boot",
@@ -93,6 +109,7 @@ static void add_vm(struct json_object *json, const struct sv_unit *unit)
 	if (vm->wait)
 		vt_json_text(to, "waits", waits[vm->wait]);
 	add_move(to, unit);
+	add_conditions(vt_json_array(to, "conditions"), vm);
 }
 
 static void add_health(struct json_object *json, const struct sv_unit *unit)
@@ -139,6 +156,13 @@ struct json_object *sv_json(const struct sv_list *list)
 	struct json_object *units = vt_json_array(document, "units");
 	for (unsigned i = 0; i < list->count; i++)
 		add_unit(units, &list->unit[i]);
+	struct json_object *hosts = vt_json_array(document, "hosts");
+	for (int i = 0; i < 2 && list->host[i].name[0]; i++) {
+		struct json_object *to = vt_json_element(hosts);
+		vt_json_text(to, "host", list->host[i].name);
+		vt_json_bool(to, "local", i == 0);
+		vt_json_text(to, "state", sv_host_state_names[list->host[i].state]);
+	}
 	add_facts(document, list->facts);
 	return document;
 }

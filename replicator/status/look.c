@@ -14,7 +14,7 @@
 #include "ipc/client.h"
 #include "pacemaker/ask.h"
 #include "status/alone.h"
-#include "status/missing.h"
+#include "status/conditions.h"
 
 #define ANSWER_MS 5000
 
@@ -91,17 +91,6 @@ void sv_look_at_workers(struct sv_look *look, const char *unit)
 	sv_judge_hosts(&look->list, NULL);
 }
 
-/* A host's own command is shown as one to be typed there, and one that is gone may be off. */
-static void note_cause(struct sv_host *h, const struct vm_cause *cause, const char *here)
-{
-	if (h->gone && cause->command[0])
-		vt_ready_note(&h->ready, VT_READY_NO, VT_READY_PLACE, "", "%s; run `%s` on %s",
-			      cause->text, cause->command, here);
-	else
-		vt_ready_note(&h->ready, VT_READY_NO, VT_READY_PLACE, cause->command, "%s",
-			      cause->text);
-}
-
 /* A host on which the unit does not run judges nothing; Pacemaker may know why. While the VM does
  * not run, its own cause comes first. */
 static void judge_stopped(const struct pacemaker_view *view, struct sv_unit *unit)
@@ -111,12 +100,34 @@ static void judge_stopped(const struct pacemaker_view *view, struct sv_unit *uni
 		if ((h->state == VT_MIRROR_STOP || h->state == VT_MIRROR_UNKNOWN) && h->name[0] &&
 		    !h->text[0] && !unit->vm.text[0] &&
 		    vm_mirror_cause(view, unit->name, h->name, &cause) &&
-		    cause.wait == VM_WAIT_OTHER)
-			note_cause(h, &cause, unit->host[0].name);
+		    cause.wait == VM_WAIT_OTHER) {
+			vt_ready_note(&h->ready, VT_READY_NO, VT_READY_PLACE, cause.command, "%s",
+				      cause.text);
+			if (h->gone)
+				vt_ready_redirect(&h->ready, h->name, unit->host[0].name);
+		}
+}
+
+static unsigned count_neighbours(const struct pacemaker_view *view, const struct sv_unit *unit)
+{
+	const struct pacemaker_resource *vm = vm_find(view, unit->name, unit->domain);
+	unsigned count = 0;
+	for (const struct pacemaker_resource *r = view->resource;
+	     vm && vm->node[0] && r < view->resource + view->resources; r++)
+		count += r != vm && r->kind == PACEMAKER_VM && strcmp(r->node, vm->node) == 0;
+	return count;
+}
+
+/* Not only slow to answer, perhaps because it is starting the VMs. */
+static bool pacemaker_is_absent(void)
+{
+	struct vt_fail why = {0};
+	free(pacemaker_ask(PACEMAKER_GLANCE_MS, &why));
+	return why.code != 0 && why.code != PACEMAKER_LATE;
 }
 
 /* Without Pacemaker: is there a QEMU on this host? False: that tells nothing. */
-static bool judge_alone(const struct sv_unit *unit, struct vm_verdict *out)
+static bool judge_alone(const struct sv_unit *unit, int *absent, struct vm_verdict *out)
 {
 	*out = (struct vm_verdict){.state = VT_VM_RUNNING, .colour = VT_GREEN};
 	if (!unit->domain[0] || !sv_is_primary(&unit->host[0]))
@@ -124,10 +135,9 @@ static bool judge_alone(const struct sv_unit *unit, struct vm_verdict *out)
 	pid_t pid = qemu_proc_find(unit->domain);
 	if (pid != 0)
 		return pid > 0;
-	/* It may only have been slow to answer, and is starting the VM. */
-	struct vt_fail why = {0};
-	free(pacemaker_ask(PACEMAKER_GLANCE_MS, &why));
-	if (why.code == 0 || why.code == PACEMAKER_LATE)
+	if (*absent < 0)
+		*absent = pacemaker_is_absent();
+	if (!*absent)
 		return false;
 	*out = (struct vm_verdict){.state = VT_VM_OFF,
 				   .colour = VT_RED,
@@ -139,22 +149,19 @@ static bool judge_alone(const struct sv_unit *unit, struct vm_verdict *out)
 
 void sv_look_at_vms(struct sv_look *look, const struct pacemaker_view *view)
 {
+	int absent = -1; /* Pacemaker; asked at most once for all units */
 	sv_judge_hosts(&look->list, view);
 	for (unsigned i = 0; i < look->list.count; i++) {
 		struct sv_unit *unit = &look->list.unit[i];
 		struct vm_verdict *v = &look->verdict[i];
 		if (view)
 			vm_judge(view, unit->name, unit->domain, v);
-		else if (!judge_alone(unit, v))
+		else if (!judge_alone(unit, &absent, v))
 			continue;
-		enum sv_wait wait = view ? sv_judge_missing(unit, view, v) : SV_WAIT_NONE;
-		sv_take_vm(unit, &(struct sv_vm){.state = v->state,
-						 .host = v->host,
-						 .text = v->cause.text,
-						 .command = v->cause.command,
-						 .colour = v->colour,
-						 .wait = wait});
-		if (view)
-			judge_stopped(view, unit);
+		sv_judge_vm(unit, view, v, &look->conditions[i]);
+		if (!view)
+			continue;
+		unit->neighbours = count_neighbours(view, unit);
+		judge_stopped(view, unit);
 	}
 }

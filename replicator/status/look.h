@@ -14,6 +14,7 @@ struct sv_look {
 	uint64_t signature;  /* of the pages; 0: they are not vmtwind's */
 	struct vt_kv page[VT_UNITS_MAX];
 	struct vm_verdict verdict[VT_UNITS_MAX];
+	struct sv_conditions conditions[VT_UNITS_MAX];
 	struct ch_names names[VT_UNITS_MAX];
 };
 

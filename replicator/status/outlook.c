@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "status/outlook.h"
 
+#include "base/text/advice.h"
+
 static void put_cause(FILE *out, const struct sv_host *h)
 {
-	fprintf(out, ": %s", h->ready.text);
-	if (h->ready.command[0])
-		fprintf(out, "; run `%s` on %s", h->ready.command, h->name);
+	fprintf(out, ": %s",
+		VT_ADVICE(.text = h->ready.text, .command = h->ready.command, .host = h->name));
 }
 
 /* The host that fails does not have the VM. */
@@ -39,6 +40,11 @@ static void put_start(FILE *out, const struct sv_unit *unit, const struct sv_hos
 			"%s starts on %s when you run `vmtwin force-primary %s` there (failover = "
 			"manual)",
 			unit->name, left->name, unit->name);
+	else if (left->ready.takeover_s > 0 && unit->neighbours > 0)
+		fprintf(out,
+			"%s starts on %s after about %ld s, or %ld s if it is the last of %u VMs",
+			unit->name, left->name, left->ready.takeover_s,
+			sv_takeover_all_s(unit, left), unit->neighbours + 1);
 	else if (left->ready.takeover_s > 0)
 		fprintf(out, "%s starts on %s after about %ld s", unit->name, left->name,
 			left->ready.takeover_s);

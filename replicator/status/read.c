@@ -48,6 +48,7 @@ static void read_host(const struct part *p, struct sv_host *h)
 	h->resync = read_resync(p);
 	h->memory = vt_moving_take(p->reply, p->prefix);
 	vt_ready_take(&h->ready, p->reply, p->prefix);
+	vt_conditions_take(&h->conditions, p->reply, p->prefix);
 #define TEXT(member, key) h->member = text(p, key);
 #define FLAG(member, key, word) h->member = strcmp(text(p, key), word) == 0;
 #define NUMBER(member, key) h->member = number(p, key, -1);
@@ -60,6 +61,8 @@ static void read_host(const struct part *p, struct sv_host *h)
 		h->uptodate = -1;
 	if (h->older_copy == 0)
 		h->older_copy = -1;
+	if (h->gone)
+		vt_ready_redirect(&h->ready, h->name, NULL);
 }
 
 /* How far a resync is, its source knows; it is shown with the host that is not up to date. */
@@ -86,13 +89,13 @@ void sv_take_vm(struct sv_unit *unit, const struct sv_vm *vm)
 	for (const struct sv_host *h = unit->host; h < unit->host + 2; h++) {
 		if (h->stop_s < 0)
 			continue;
-		bool known = vm->state == VT_VM_STOPPING;
-		unit->vm = (struct sv_vm){.state = VT_VM_STOPPING,
-					  .host = h->name,
-					  .text = known ? vm->text : "",
-					  .command = known ? vm->command : "",
-					  .colour = known ? vm->colour : VT_ORANGE,
-					  .stop_s = h->stop_s};
+		if (vm->state != VT_VM_STOPPING)
+			unit->vm = (struct sv_vm){.state = VT_VM_STOPPING,
+						  .text = "",
+						  .command = "",
+						  .colour = VT_ORANGE};
+		unit->vm.host = h->name;
+		unit->vm.stop_s = h->stop_s;
 	}
 }
 
@@ -120,8 +123,11 @@ unsigned sv_add_page(struct sv_list *list, const struct vt_kv *reply, unsigned f
 		     const char *only)
 {
 	unsigned index = from;
-	if (from == 0)
+	if (from == 0) {
 		list->facts = reply;
+		list->joined =
+		    strcmp(text(&(struct part){.reply = reply}, "cluster"), "joined") == 0;
+	}
 	for (; list->count < VT_UNITS_MAX && sv_read_unit(&list->unit[list->count], reply, index);
 	     index++)
 		list->count += !only[0] || strcmp(only, list->unit[list->count].name) == 0;

@@ -10,6 +10,7 @@
 #include "base/report/states.h"
 #include "base/text/json.h"
 #include "base/data/kv.h"
+#include "base/report/conditions.h"
 #include "base/report/progress.h"
 #include "base/report/ready.h"
 #include "base/conf/unitconf.h"
@@ -20,6 +21,8 @@ struct sv_host {
 	enum vt_mode mode;     /* VT_MODES: not told */
 	enum vt_colour colour; /* of the mirror alone */
 	struct vt_ready ready;
+	struct vt_conditions
+	    conditions; /* of the VM here; valid while Pacemaker calls it degraded */
 	struct vt_progress resync;
 	struct vt_progress memory; /* of the VM, while that moves away live */
 #define TEXT(member, key) const char *member;
@@ -37,11 +40,25 @@ enum sv_wait {
 	SV_WAIT_PERSON, /* for its return, or for a person's word */
 };
 
-/* The unit's VM, as Pacemaker says. */
+/* One thing that is wrong with a VM, and what helps. */
+struct sv_condition {
+	const char *name;
+	const char *host; /* on which to type the command; "": on either */
+	char text[768], command[640];
+};
+
+struct sv_conditions {
+	unsigned count;
+	struct sv_condition item[VT_CONDITIONS + 1]; /* the agent's, and the cluster's */
+};
+
+/* The unit's VM, as Pacemaker and its agent say. */
 struct sv_vm {
 	enum vt_vm_state state;
-	const char *host;	    /* that has it, "": none */
-	const char *text, *command; /* why it does not run, and what helps; "": nothing to say */
+	const char *host; /* that has it, "": none */
+	unsigned conditions;
+	const struct sv_condition *condition; /* the worst first */
+	const char *text, *command;	      /* of the worst; "": nothing to say */
 	enum vt_colour colour;
 	long stop_s;	   /* as in struct sv_host */
 	enum sv_wait wait; /* then text and command are about that, and for this host */
@@ -52,6 +69,7 @@ struct sv_unit {
 	char differ[128]; /* keys that the two unit files do not have alike, as in
 			     base/conf/digest.h */
 	struct sv_vm vm;
+	unsigned neighbours;	/* the other VMs that run on the host of this one */
 	struct sv_host host[2]; /* this host, the other one */
 };
 
@@ -68,12 +86,15 @@ enum sv_host_state {
 	SV_HOST_FENCING_FAILED,
 };
 
+extern const char *const sv_host_state_names[];
+
 struct sv_list {
 	struct {
 		const char *name; /* "": there is no unit to name it */
 		enum sv_host_state state;
 	} host[2];		   /* this one, the other one */
 	const struct vt_kv *facts; /* the first page: what concerns no unit is taken from it */
+	bool joined; /* vmtwind is in the cluster; else it takes the other host for gone */
 	unsigned count;
 	struct sv_unit unit[VT_UNITS_MAX];
 };
@@ -92,6 +113,16 @@ void sv_take_vm(struct sv_unit *unit, const struct sv_vm *vm);
 const struct sv_unit *sv_find(const struct sv_list *list, const char *name);
 /* It runs, or is paused. */
 bool sv_vm_is_up(const struct sv_unit *unit);
+/* The host whose row tells of the VM: the one that has it, else this one. */
+int sv_row_of_vm(const struct sv_unit *unit);
+/* For people. JSON has "?" for "unknown". */
+const char *sv_vm_word(const struct sv_unit *unit);
+/* The host that the VM's text is about, and on which its command can be typed now. */
+const char *sv_vm_place(const struct sv_unit *unit);
+/* Both hosts see some causes of readiness. Then the one with the command speaks. */
+bool sv_repeats_other(const struct sv_unit *unit, int host);
+/* Seconds until h has started this VM, if that is the last in a takeover. 0: not known. */
+long sv_takeover_all_s(const struct sv_unit *unit, const struct sv_host *h);
 /* Both hosts have judged their readiness since sv_ask_fresh(). */
 bool sv_is_fresh(const struct sv_unit *unit);
 bool sv_is_primary(const struct sv_host *h);
@@ -109,7 +140,7 @@ int sv_exit_code(const struct sv_list *list);
 void sv_print_table(FILE *out, const struct sv_list *list, bool ansi);
 /* A line if the site has BMCs alone, while both hosts are there to change that. */
 void sv_print_bmc_note(FILE *out, const struct sv_list *list);
-/* {"units": [...], "facts": {...}} */
+/* {"units": [...], "hosts": [...], "facts": {...}} */
 struct json_object *sv_json(const struct sv_list *list);
 void sv_print_json(FILE *out, const struct sv_list *list);
 

@@ -320,7 +320,7 @@ advice_of_explain() {
 	advised ipc/ask_daemon.h 'journalctl -u vmtwind'
 	facts
 	says env -u CIB_file "$vmtwin" status vm1
-	advised pacemaker/ask.c 'pcs cluster start'
+	advised status/look.c 'pcs cluster start'
 	says "$vmtwin" status vm9
 	advised ctl/status.c 'vmtwin status' "$any_state"
 	printf 'rc=0\n' >"$replay_dir/status"
@@ -330,7 +330,7 @@ advice_of_explain() {
 	printf '%s\n' 'unit0.file=mode:1 undo:2' 'unit0.peer.file=mode:1 undo:3' >>"$replay_dir/status"
 	says "$vmtwin" status
 	said=${said/undo=VALUE/undo=off}
-	advised status/view.c 'vmtwin set %s %s'
+	advised status/table.c 'vmtwin set %s %s'
 	status_of PRIM SECOND
 	says "$vmtwin" log
 	advised unit/command.c 'vmtwin %s --help'

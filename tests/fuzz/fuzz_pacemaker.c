@@ -32,7 +32,8 @@ static void check_verdict(const struct vm_verdict *v)
 	/* What is red has a reason, and what is off as well. */
 	require(v->colour != VT_RED || v->cause.text[0]);
 	require(v->state != VT_VM_OFF || (v->cause.text[0] && v->cause.command[0]));
-	require(v->state != VT_VM_RUNNING || (v->colour == VT_GREEN && v->host[0]));
+	require(v->state != VT_VM_RUNNING ||
+		(v->colour == (v->degraded ? VT_ORANGE : VT_GREEN) && v->host[0]));
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

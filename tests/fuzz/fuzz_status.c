@@ -47,7 +47,7 @@ static void check_json(const char *text)
 static void show(const struct vt_kv *reply)
 {
 	static struct sv_list list;
-	list = (struct sv_list){.count = 0};
+	list = (struct sv_list){.host = {{.name = "host1"}, {.name = ""}}};
 	require(sv_add_page(&list, reply, 0, "") == list.count && list.count <= VT_UNITS_MAX);
 	int code = sv_exit_code(&list);
 	require(code == EX_DONE || code == EX_ORANGE || code == EX_RED);

@@ -20,9 +20,20 @@ for host in host1 host2; do
 	check "vmtwin explain on $host" says 0 'standing on disk: paired' on "$host" vmtwin explain vm1
 done
 check "the log on $primary has the VM's start" says 0 'the VM is started' on "$primary" vmtwin log vm1 --local
+vm_is() { # STATE CONDITION...
+	[ "$(quiet_on "$second" vmtwin status vm1 --json | jq -r '.units[0].vm | [.state, .conditions[].condition] | join(" ")')" = "$*" ]
+}
+check "both hosts are in service" says 0 '^in-service in-service$' on "$second" bash -c 'vmtwin status --json | jq -r "[.hosts[].state] | join(\" \")"'
+# The monitor returns the same code for both conditions, so Pacemaker keeps the first reason.
+check "an overlay outside of the unit" on "$primary" timeout 60 virsh -q snapshot-create-as vm1 astray --disk-only --no-metadata --diskspec vda,file=/srv/astray.qcow2
+check "the VM has a disk that is not mirrored" wait_for 40 vm_is running unmirrored
 check "the VM is paused" on "$primary" timeout 20 virsh -q suspend vm1
-check "status says so" wait_for 40 says 1 'paused by a user; to continue: virsh resume vm1' on "$second" vmtwin status vm1
+check "the pause comes first" wait_for 40 vm_is paused paused unmirrored
+check "status says what helps" says 1 "paused by a user; run .virsh resume vm1. on $primary" on "$second" vmtwin status vm1
+check "the overlay is committed" on "$primary" bash -c 'timeout 60 virsh -q blockcommit vm1 vda --active --shallow --pivot --wait && rm /srv/astray.qcow2'
+check "only the pause is left" wait_for 40 vm_is paused paused
 check "the VM goes on" on "$primary" timeout 20 virsh -q resume vm1
+check "it has no condition" wait_for 40 vm_is running
 check "PRIM and SECOND green" becomes_green
 check "the secondary's directory is read-only" says fail 'read-only' on "$second" touch "$vm_dir/stray"
 check "a unit that isn't there is named" says fail 'nosuch' on host1 vmtwin status nosuch

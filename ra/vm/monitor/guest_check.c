@@ -12,7 +12,7 @@
 #include "base/paths.h"
 #include "base/text/xml.h"
 #include "domain/disks.h"
-#include "ipc/ask_daemon.h"
+#include "status/look.h"
 #include "ra/vm/monitor/held.h"
 
 #define CHANNEL "org.qemu.guest_agent.0"
@@ -145,9 +145,10 @@ static bool is_silent(virDomainPtr dom)
 /* Then it is not the guest's fault. */
 static bool writes_are_held(const struct vm *vm)
 {
-	struct vt_kv status;
-	return vm->unit && daemon_ask("status", vm->unit, NULL, 0, DAEMON_MS, &status, NULL) == 0 &&
-	       vt_kv_long(&status, "unit0.held", 0) > 0;
+	struct sv_glance glance;
+	const struct sv_unit *unit =
+	    vm->unit ? sv_glance(&glance, vm->unit, DAEMON_MS, NULL) : NULL;
+	return unit && unit->host[0].held > 0;
 }
 
 bool vm_guest_hangs(const struct vm *vm, virDomainPtr dom, struct vt_fail *fail)

@@ -7,6 +7,7 @@
 #include "base/report/moving.h"
 #include "base/report/site_down.h"
 #include "base/os/spawn.h"
+#include "base/text/shell.h"
 #include "domain/qemu_proc.h"
 #include "ra/vm/definition/follow.h"
 #include "ra/vm/monitor/guest_check.h"
@@ -63,6 +64,7 @@ static bool disable(const struct vm *vm)
 static void follow(struct vm *vm, virDomainPtr dom)
 {
 	vm_follow(vm, dom, ocf_ms_left(vm->run, FOLLOW_SHARE));
+	vt_condition_set(&vm->conditions, VT_UNMIRRORED, vm->unmirrored);
 	int handle = vm->followed == VM_UNSETTLED ? vt_moving_begin(vm->unit) : -1;
 	if (handle < 0)
 		return;
@@ -89,8 +91,10 @@ static enum ocf_code monitor_paused(struct vm *vm, virDomainPtr dom, const char 
 		return OCF_SUCCESS;
 	vm_story(vm, "the VM is %s", what);
 	follow(vm, dom);
-	return ocf_fail(OCF_DEGRADED, "domain %s is %s; to continue: virsh %s %s", vm->domain, what,
-			vm_is_asleep(dom) ? "dompmwakeup" : "resume", vm->domain);
+	bool asleep = vm_is_asleep(dom);
+	vt_condition_set(&vm->conditions, asleep ? VT_ASLEEP : VT_PAUSED, what);
+	return ocf_fail(OCF_DEGRADED, VT_PAUSE_MARK "%s is %s; to continue: %s", vm->domain, what,
+			VT_SHELL("virsh %s %s", asleep ? "dompmwakeup" : "resume", vm->domain));
 }
 
 /* QEMU tries the write again when the VM goes on, and pauses it again if there is still no
@@ -99,8 +103,10 @@ static enum ocf_code monitor_full(struct vm *vm, virDomainPtr dom, const char *w
 {
 	vm_story(vm, "the VM is %s", what);
 	virDomainResume(dom);
-	return ocf_fail(OCF_DEGRADED, "domain %s is %s; free some space for %s", vm->domain, what,
-			vm->directory[0] ? vm->directory : "its disks");
+	const char *place = vm->directory[0] ? vm->directory : "its disks";
+	vt_condition_set(&vm->conditions, VT_NO_SPACE, place);
+	return ocf_fail(OCF_DEGRADED, VT_PAUSE_MARK "%s is %s; free some space for %s", vm->domain,
+			what, place);
 }
 
 /*
@@ -175,7 +181,7 @@ static enum ocf_code look(struct vm *vm)
 	return monitor_process(vm, &fail);
 }
 
-enum ocf_code vm_monitor(struct ocf_run *run, struct guard_note *note, void *arg)
+static enum ocf_code monitor(struct ocf_run *run, struct guard_note *note, void *arg)
 {
 	struct vm *vm = arg;
 	vm->run = run;
@@ -184,7 +190,22 @@ enum ocf_code vm_monitor(struct ocf_run *run, struct guard_note *note, void *arg
 	if (is_moving(vm, &code))
 		return code;
 	code = look(vm);
+	if (!run->probe)
+		vt_conditions_save(&vm->conditions, vm->unit);
 	/* A move may have begun meanwhile. */
 	enum ocf_code moving;
 	return vm_disconnect(vm, code != OCF_SUCCESS && is_moving(vm, &moving) ? moving : code);
+}
+
+enum ocf_code vm_monitor(struct vm *vm)
+{
+	enum ocf_code code = guard_run(vm->run, VM_GUARD_SHARE, monitor, vm);
+	/* This process has a reason only if it gave the look up. What was found before still holds.
+	 */
+	if (code == OCF_DEGRADED && ocf_reason()[0]) {
+		vt_conditions_load(&vm->conditions, vm->unit);
+		vt_condition_set(&vm->conditions, VT_UNWATCHED, vm->uri);
+		vt_conditions_save(&vm->conditions, vm->unit);
+	}
+	return code;
 }

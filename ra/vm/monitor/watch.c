@@ -246,7 +246,7 @@ static void keep_last_states(const struct vm *vm)
 static void tell_end(const struct vm *vm)
 {
 	time_t ended = time(NULL);
-	for (int waited_ms = 0; vm_story_time(vm) + 1 < ended; waited_ms += SETTLE_MS) {
+	for (int waited_ms = 0; vm_seen_time(vm) + 1 < ended; waited_ms += SETTLE_MS) {
 		if (waited_ms >= TELL_MS) {
 			vm_story(vm,
 				 "the VM has ended, and the cluster has not started it again; to "

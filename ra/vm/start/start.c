@@ -205,6 +205,7 @@ static enum ocf_code create(struct vm *vm, virDomainPtr dom)
 		if (ocf_ms_late(vm->run, START_SHARE) == 0)
 			break;
 	}
+	vm->failure_told = true;
 	vm_story(vm, "the VM does not start: %s", fail.text[0] ? fail.text : note);
 	return ocf_fail(OCF_ERR_GENERIC,
 			"domain %s does not start: %s; see /var/log/libvirt/qemu/%s.log",

@@ -5,20 +5,17 @@
 #include <stdio.h>
 #include <string.h>
 
-static const char *const states[] = {"", "yes", "doubt", "no"};
-static const char *const causes[] = {"place", "cluster", "host", "data"};
+#include "base/report/states.h"
+#include "base/text/advice.h"
+#include "base/text/text.h"
 
-/* Names come from users' files, and the text goes into logs and onto terminals. */
-static void make_plain(char *text)
-{
-	for (; *text; text++)
-		if ((unsigned char)*text < ' ' || *text == 0x7f)
-			*text = '?';
-}
+static const char *const states[] = {"", "yes", "doubt", "no", NULL};
+static const char *const causes[] = {"place", "cluster", "host", "data", NULL};
 
 void vt_ready_note(struct vt_ready *r, enum vt_ready_state state, enum vt_ready_cause cause,
 		   const char *command, const char *fmt, ...)
 {
+	char text[sizeof r->text];
 	va_list ap;
 	r->dependent = r->dependent || (state == VT_READY_NO && cause == VT_READY_CLUSTER);
 	if (state < r->state || (state == r->state && cause <= r->cause))
@@ -26,13 +23,18 @@ void vt_ready_note(struct vt_ready *r, enum vt_ready_state state, enum vt_ready_
 	r->state = state;
 	r->cause = cause;
 	va_start(ap, fmt);
-	vsnprintf(r->text, sizeof r->text, fmt, ap);
+	vt_vmessage(text, sizeof text, fmt, ap);
 	va_end(ap);
-	make_plain(r->text);
-	snprintf(r->command, sizeof r->command, "%s", command);
-	make_plain(r->command);
-	if (strcmp(r->command, command) != 0)
-		r->command[0] = '\0';
+	vt_text_line(r->text, sizeof r->text, text);
+	vt_advice_keep(r->command, sizeof r->command, command);
+}
+
+void vt_ready_redirect(struct vt_ready *r, const char *gone, const char *stand_in)
+{
+	vt_message(r->text, sizeof r->text, "%s",
+		   VT_ADVICE(.text = r->text, .command = r->command, .host = gone, .gone = true,
+			     .stand_in = stand_in));
+	r->command[0] = '\0';
 }
 
 void vt_ready_merge(struct vt_ready *r, const struct vt_ready *other)
@@ -64,11 +66,9 @@ const char *vt_ready_word(enum vt_ready_state state)
 
 const char *vt_ready_line(const struct vt_ready *r, const char *host, char out[VT_READY_LINE])
 {
-	int n = snprintf(out, VT_READY_LINE, "%s ready: %s",
-			 r->state == VT_READY_NO ? "not" : "may not be", r->text);
-	if (r->command[0])
-		snprintf(out + n, VT_READY_LINE - (size_t)n, "; run `%s` on %.255s", r->command,
-			 host);
+	vt_message(out, VT_READY_LINE, "%s ready: %s",
+		   r->state == VT_READY_NO ? "not" : "may not be",
+		   VT_ADVICE(.text = r->text, .command = r->command, .host = host));
 	return out;
 }
 
@@ -78,6 +78,8 @@ void vt_ready_put(const struct vt_ready *r, struct vt_kv *kv)
 		return;
 	vt_kv_add(kv, "ready", "%s", states[r->state]);
 	vt_kv_add(kv, "ready-takeover_s", "%ld", r->takeover_s);
+	if (r->checking)
+		vt_kv_add(kv, "ready-checking", "1");
 	if (r->manual)
 		vt_kv_add(kv, "ready-manual", "1");
 	if (r->bmc_only)
@@ -104,23 +106,16 @@ static const char *value_of(const struct vt_kv *kv, const char *prefix, const ch
 	return value ? value : "";
 }
 
-static unsigned index_of(const char *word, const char *const words[4], unsigned unknown)
-{
-	for (unsigned i = 0; i < 4; i++)
-		if (strcmp(word, words[i]) == 0)
-			return i;
-	return unknown;
-}
-
 void vt_ready_take(struct vt_ready *r, const struct vt_kv *kv, const char *prefix)
 {
 	char key[64];
 	*r = (struct vt_ready){.state = VT_READY_UNTOLD};
 	/* A word of a later release is no promise. */
-	vt_ready_note(r, index_of(value_of(kv, prefix, ""), states, VT_READY_DOUBT),
-		      index_of(value_of(kv, prefix, "-cause"), causes, VT_READY_HOST),
+	vt_ready_note(r, vt_name_index(states, value_of(kv, prefix, ""), VT_READY_DOUBT),
+		      vt_name_index(causes, value_of(kv, prefix, "-cause"), VT_READY_HOST),
 		      value_of(kv, prefix, "-command"), "%s", value_of(kv, prefix, "-text"));
 	r->dependent = value_of(kv, prefix, "-dependent")[0] == '1';
+	r->checking = value_of(kv, prefix, "-checking")[0] == '1';
 	r->manual = value_of(kv, prefix, "-manual")[0] == '1';
 	r->bmc_only = value_of(kv, prefix, "-bmc-only")[0] == '1';
 	r->live.own_cpu = value_of(kv, prefix, "-own-cpu")[0] == '1';

@@ -44,6 +44,7 @@ struct vt_ready {
 	enum vt_ready_state state;
 	enum vt_ready_cause cause;
 	bool dependent;	 /* there is a VT_READY_CLUSTER cause, even if another one is shown */
+	bool checking;	 /* the doubt that lasts for a moment after a start: it is not logged */
 	bool manual;	 /* failover = manual */
 	bool bmc_only;	 /* this host could not fence the other one if that had no power */
 	long takeover_s; /* from the other host's end to the VM's start here; 0: not known */
@@ -56,6 +57,8 @@ struct vt_ready {
  * out. */
 void vt_ready_note(struct vt_ready *r, enum vt_ready_state state, enum vt_ready_cause cause,
 		   const char *command, const char *fmt, ...) __attribute__((format(printf, 5, 6)));
+/* The host is gone, so its command becomes a part of the text. stand_in: as in struct vt_advice. */
+void vt_ready_redirect(struct vt_ready *r, const char *gone, const char *stand_in);
 /* Adds what another part of the check has found. */
 void vt_ready_merge(struct vt_ready *r, const struct vt_ready *other);
 bool vt_ready_same(const struct vt_ready *a, const struct vt_ready *b);

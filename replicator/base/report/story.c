@@ -61,17 +61,3 @@ void vt_story_add_new(const char *path, const char *text)
 	if (!is_last(path, text))
 		vt_story_add(path, text);
 }
-
-time_t vt_story_time(const char *path, const char *words)
-{
-	char tail[16 * LINE_MAX_BYTES];
-	time_t last = 0;
-	if (!read_tail(path, tail, sizeof tail))
-		return 0;
-	for (char *rest = tail, *line; (line = strsep(&rest, "\n"));) {
-		struct tm when = {0};
-		if (strstr(line, words) && strptime(line, "%Y-%m-%dT%H:%M:%S", &when))
-			last = timegm(&when);
-	}
-	return last;
-}

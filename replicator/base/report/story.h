@@ -3,14 +3,10 @@
 #ifndef VMTWIN_BASE_REPORT_STORY_H
 #define VMTWIN_BASE_REPORT_STORY_H
 
-#include <time.h>
-
 /* Adds a line to the file, whole or not at all. What goes wrong is passed over: the daemon's log
  * has it as well. */
 void vt_story_add(const char *path, const char *text);
 /* The same, unless the last line says just that. */
 void vt_story_add_new(const char *path, const char *text);
-/* The time of the last line that has these words, if it is one of the recent lines; else 0. */
-time_t vt_story_time(const char *path, const char *words);
 
 #endif

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/os/dir.h"
+#include "base/report/states.h"
 #include "base/version.h"
 
 #define KEY_MAX 31	/* bytes of a key, see base/data/kv.h */
@@ -64,7 +65,7 @@ static void add_peer_words(struct vt_kv *kv, unsigned n, const struct ma_unit *u
 		add_all(kv, n, "peer.", &unit->peer_status);
 		return;
 	}
-	add(kv, n, "peer.", "state", "unknown");
+	add(kv, n, "peer.", "state", vt_mirror_names[VT_MIRROR_UNKNOWN]);
 	if (!unit->has_peer_status)
 		return;
 	snprintf(text, sizeof text, "silent for %llu s: %s",
@@ -126,13 +127,14 @@ static void add_unit(struct vt_kv *kv, unsigned n, struct ma_unit *unit)
 		snprintf(number, sizeof number, "%d", unit->status.score);
 		add(kv, n, "", "score", number);
 		if (unit->silent) { /* of equal keys the first counts */
-			add(kv, n, "", "colour", "red");
+			add(kv, n, "", "colour", vt_colour_names[VT_RED]);
 			add(kv, n, "", "text", unit->trouble);
 		}
 		add_all(kv, n, "", &unit->status.kv);
 	} else {
-		add(kv, n, "", "state", unit->state == MA_DOWN ? "STOP" : "WAIT");
-		add(kv, n, "", "colour", "red");
+		add(kv, n, "", "state",
+		    vt_mirror_names[unit->state == MA_DOWN ? VT_MIRROR_STOP : VT_MIRROR_WAIT]);
+		add(kv, n, "", "colour", vt_colour_names[VT_RED]);
 	}
 	vt_kv_init(&ready);
 	ma_ready_put(unit, &ready);

@@ -59,6 +59,7 @@ static uint64_t sign_states(const struct watch *w)
 					      h->stop_s >= 0,
 					      vt_progress_runs(&h->memory)};
 			sum = XXH3_64bits_withSeed(facts, sizeof facts, sign_text(h->fenced, sum));
+			sum = XXH3_64bits_withSeed(&h->conditions, sizeof h->conditions, sum);
 		}
 	return sum;
 }
@@ -69,10 +70,9 @@ static uint64_t sign_states(const struct watch *w)
 static void learn_names(struct watch *w)
 {
 	struct wa_observer *o = &w->observer;
-	for (int i = 0; i < 2 && o->look.list.count > 0; i++)
-		if (o->look.list.unit[0].host[i].name[0])
-			snprintf(o->host[i], sizeof o->host[i], "%s",
-				 o->look.list.unit[0].host[i].name);
+	for (int i = 0; i < 2; i++)
+		if (o->look.list.host[i].name[0])
+			snprintf(o->host[i], sizeof o->host[i], "%s", o->look.list.host[i].name);
 	if (!o->host[0][0])
 		gethostname(o->host[0], sizeof o->host[0] - 1);
 	memcpy(w->news[0].host, o->host[0], sizeof o->host[0]);
@@ -87,7 +87,7 @@ static void ask_daemon(struct watch *w)
 		sv_look_at_workers(&o->look, "");
 	w->changed = w->changed || o->look.signature != before;
 	w->news[0].vmtwind = answers;
-	w->site.joined = answers && strcmp(daemon_word(o->look.page, "cluster"), "joined") == 0;
+	w->site.joined = answers && o->look.list.joined;
 	w->site.quorate = answers && strcmp(daemon_word(o->look.page, "quorate"), "yes") == 0;
 	learn_names(w);
 }
@@ -119,7 +119,9 @@ static void ask_pacemaker(struct watch *w)
 {
 	struct wa_observer *o = &w->observer;
 	uint64_t begun_ns = vt_boottime_ns();
-	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_GLANCE_MS, NULL);
+	struct vt_fail why = {0};
+	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_GLANCE_MS, &why);
+	o->view_late = why.code == PACEMAKER_LATE;
 	o->view_misses = view ? 0 : o->view_misses + 1;
 	if (o->view_misses != 1) {
 		free(o->view);
@@ -141,11 +143,11 @@ static void ask_pacemaker(struct watch *w)
 
 static void follow_pacemaker(struct watch *w, bool stirred)
 {
-	static const struct sv_vm unseen = {.state = VT_VM_UNKNOWN,
-					    .host = "",
-					    .text = "Pacemaker does not answer on this host",
-					    .command = "pcs cluster start",
-					    .colour = VT_ORANGE};
+	const struct sv_vm unseen = {.state = VT_VM_UNKNOWN,
+				     .host = "",
+				     .text = "Pacemaker does not answer on this host",
+				     .command = w->observer.view_late ? "" : "pcs cluster start",
+				     .colour = VT_ORANGE};
 	struct wa_observer *o = &w->observer;
 	uint64_t now = vt_boottime_ns();
 	if (stirred)

@@ -157,6 +157,7 @@ static void put_host(const struct watch *w, int i, struct json_object *to)
 	const struct al_news *news = w->site.news[i];
 	vt_json_text(to, "host", w->site.host[i]);
 	vt_json_bool(to, "local", i == 0);
+	vt_json_text(to, "state", sv_host_state_names[w->site.list->host[i].state]);
 	vt_json_bool(to, "standby", w->site.standby[i]);
 	vt_json_bool(to, "heard", news != NULL);
 	if (!news)
@@ -179,6 +180,7 @@ static void write_state(struct watch *w)
 	vt_json_number(document, "time", (uint64_t)w->observer.answered);
 	vt_json_number(document, "written", (uint64_t)w->site.now);
 	vt_json_bool(document, "maintenance", w->site.maintenance);
+	/* In the place of the hosts of status, which knows none without a unit. */
 	struct json_object *hosts = vt_json_array(document, "hosts"),
 			   *alarms = vt_json_array(document, "alarms");
 	for (int i = 0; i < 2 && w->site.host[i][0]; i++)

@@ -28,6 +28,7 @@ struct wa_observer {
 	uint64_t signature;   /* of what makes Pacemaker worth asking */
 	long view_pause_s;    /* grows while nothing stirs */
 	unsigned view_misses; /* in a row */
+	bool view_late;	      /* Pacemaker runs, but its last answer did not come in time */
 	uint64_t view_due_ns, view_rest_ns, measured_ns;
 	int64_t figures_due_s;
 };

@@ -320,8 +320,9 @@ void wk_report(struct worker *w)
 	    busy != w->shown_busy || (busy && now - w->shown_ns >= WK_REPORT_MS * VT_NS_PER_MS);
 	int ring = vl_ring(w->link);
 	enum vt_mode mode = mode_of(w);
-	if (w->shown_valid && same_view(&v, &w->shown) && ring == w->shown_ring &&
-	    mode == w->shown_mode && w->conf.mode == w->shown_file && !due)
+	const long values[WK_SHOWN_MAX] = {ring, mode, w->conf.mode}; /* a change is news */
+	if (w->shown_valid && same_view(&v, &w->shown) &&
+	    memcmp(values, w->shown_values, sizeof values) == 0 && !due)
 		return;
 	wk_reason_text(w, v.reason, text, sizeof text);
 	w->master.out.type = VW_STATUS;
@@ -357,9 +358,8 @@ void wk_report(struct worker *w)
 		tell(w, text);
 	}
 	w->shown = v;
-	w->shown_ring = ring;
+	memcpy(w->shown_values, values, sizeof values);
 	w->shown_mode = mode;
-	w->shown_file = w->conf.mode;
 	w->shown_busy = busy;
 	w->shown_ns = now;
 	w->shown_valid = true;

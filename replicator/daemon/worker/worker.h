@@ -29,7 +29,8 @@
 #define WK_PROBE_MS 5000
 /* the peer's time for one operation of a guest; then it's given up */
 #define WK_PEER_MS 30000
-#define WK_PEER_SYNC_MS 120000	  /* the same while it is resynchronised: beginning anew is dear */
+#define WK_PEER_SYNC_MS 120000 /* the same while it is resynchronised: beginning anew is dear */
+#define WK_SHOWN_MAX 8
 #define WK_REPORT_MS 1000	  /* progress is published at most this often */
 #define WK_VM_DOWN_AGAIN_MS 10000 /* the domain is not ended again sooner */
 #define WK_PROMOTE_WAIT_MS 8000
@@ -146,9 +147,9 @@ struct worker {
 	struct vc_view shown;
 	/* what the data link last complained of; "": of nothing since it was up */
 	char link_note[256];
-	int shown_ring;
-	enum vt_mode shown_mode, shown_file; /* the pair's; what the unit's file says */
-	bool shown_busy; /* what is shown has numbers that are over when it is done */
+	long shown_values[WK_SHOWN_MAX];
+	enum vt_mode shown_mode; /* the pair's */
+	bool shown_busy;	 /* what is shown has numbers that are over when it is done */
 	uint64_t shown_ns;
 	uint64_t limit_ns; /* when resync_max_mbps was read; 0: not in this resync */
 	bool limit_unread; /* the file was wrong then, and that was logged */

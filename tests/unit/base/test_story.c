@@ -2,8 +2,10 @@
 /* A unit's log: lines are not repeated, and are found by their words. */
 #include "tests/unit/unit.h"
 
+#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/report/story.h"
@@ -31,25 +33,21 @@ static void begin_with(const char *lines)
 	assert_int_equal(fclose(file), 0);
 }
 
-static void other_lines_do_not_count(void **state)
+static bool is_added(const char *text)
 {
-	(void)state;
-	begin_with("1970-01-01T00:01:00.000Z the VM is started\n"
-		   "1970-01-01T00:02:00.000Z the VM is off\n");
-	vt_story_add(path, "host1: not ready: the cluster would not start the VM on host1");
-	assert_int_equal(vt_story_time(path, "the VM is "), 120);
-	assert_int_equal(vt_story_time(path, "demoted"), 0);
-	assert_true(vt_story_time(path, "not ready") > 120);
+	struct stat before, after;
+	assert_int_equal(stat(path, &before), 0);
+	vt_story_add_new(path, text);
+	assert_int_equal(stat(path, &after), 0);
+	return after.st_size > before.st_size;
 }
 
 static void the_last_line_is_not_repeated(void **state)
 {
 	(void)state;
 	begin_with("1970-01-01T00:01:00.000Z one\n1970-01-01T00:02:00.000Z two\n");
-	vt_story_add_new(path, "two");
-	assert_int_equal(vt_story_time(path, "two"), 120);
-	vt_story_add_new(path, "one");
-	assert_true(vt_story_time(path, "one") > 120);
+	assert_false(is_added("two"));
+	assert_true(is_added("one"));
 }
 
 static void lines_after_a_power_cut_count(void **state)
@@ -57,15 +55,13 @@ static void lines_after_a_power_cut_count(void **state)
 	(void)state;
 	begin_with("1970-01-01T00:01:00.000Z one\n1970-01-01T00:02:00.000Z tw");
 	assert_int_equal(truncate(path, 300), 0);
-	assert_int_equal(vt_story_time(path, "one"), 60);
-	vt_story_add(path, "three");
-	assert_true(vt_story_time(path, "three") > 120);
+	assert_true(is_added("three"));
+	assert_false(is_added("three"));
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-	    cmocka_unit_test(other_lines_do_not_count),
 	    cmocka_unit_test(the_last_line_is_not_repeated),
 	    cmocka_unit_test(lines_after_a_power_cut_count),
 	};

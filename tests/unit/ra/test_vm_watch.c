@@ -63,7 +63,7 @@ void vm_states_keep(const struct vm *v, const struct vm_states *states)
 	followed->kept += v == &vm && states->count == 1;
 }
 
-time_t vm_story_time(const struct vm *v)
+time_t vm_seen_time(const struct vm *v)
 {
 	return v == &vm ? followed->story : 0;
 }

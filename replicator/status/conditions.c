@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "status/conditions.h"
+
+#include <string.h>
+
+#include "base/text/advice.h"
+#include "status/missing.h"
+
+static struct sv_condition *add(struct sv_conditions *all, const char *name, const char *text,
+				const char *command)
+{
+	struct sv_condition *c = &all->item[all->count++];
+	c->name = name;
+	c->host = "";
+	vt_message(c->text, sizeof c->text, "%s", text);
+	vt_advice_keep(c->command, sizeof c->command, command);
+	return c;
+}
+
+static void describe(struct sv_condition *c, enum vt_condition which, const char *detail,
+		     const char *domain)
+{
+	switch (which) {
+	case VT_NO_SPACE:
+		vt_message(c->text, sizeof c->text,
+			   "domain %s is paused until there is space for its disk on %s; free some "
+			   "space for %s",
+			   domain, c->host, detail);
+		break;
+	case VT_PAUSED:
+	case VT_ASLEEP:
+		vt_message(c->text, sizeof c->text, "domain %s is %s", domain, detail);
+		vt_shell(c->command, sizeof c->command, "virsh %s %s",
+			 which == VT_ASLEEP ? "dompmwakeup" : "resume", domain);
+		break;
+	case VT_UNWATCHED:
+		vt_message(c->text, sizeof c->text,
+			   "libvirt (%s) does not answer on %s, so only the VM's process is "
+			   "watched",
+			   detail, c->host);
+		vt_advice_keep(c->command, sizeof c->command,
+			       "systemctl status libvirtd virtqemud");
+		break;
+	case VT_UNMIRRORED: /* readiness has the command */
+		vt_message(c->text, sizeof c->text, "disk %s is not mirrored", detail);
+		break;
+	case VT_CONDITIONS:
+		break;
+	}
+}
+
+/* True: the guest stands still. */
+static bool add_degraded(struct sv_conditions *all, const struct sv_unit *unit,
+			 const struct vm_verdict *v)
+{
+	const struct sv_host *h = &unit->host[strcmp(v->host, unit->host[1].name) == 0];
+	bool paused = false;
+	for (unsigned i = 0; i < VT_CONDITIONS; i++) {
+		if (!h->conditions.detail[i][0])
+			continue;
+		struct sv_condition *c = add(all, vt_condition_names[i], "", "");
+		c->host = h->name;
+		describe(c, i, h->conditions.detail[i], unit->domain);
+		if (h->gone)
+			c->command[0] = '\0';
+		paused = paused || i <= VT_ASLEEP;
+	}
+	if (all->count > 0)
+		return paused;
+	/* That host has an older release, or its vmtwind is away. */
+	add(all, "degraded", v->degraded, "");
+	return strncmp(v->degraded, VT_PAUSE_MARK, strlen(VT_PAUSE_MARK)) == 0;
+}
+
+/* A missing host is worse than all that the agent finds, and a forgotten ban is not. */
+static void add_cluster(struct sv_conditions *all, const struct vm_cause *cause, bool waits,
+			const char *here)
+{
+	struct sv_condition c = *add(all, waits ? "waits" : "cluster", cause->text, cause->command);
+	if (!waits)
+		return;
+	c.host = here;
+	memmove(all->item + 1, all->item, (all->count - 1) * sizeof c);
+	all->item[0] = c;
+}
+
+void sv_judge_vm(struct sv_unit *unit, const struct pacemaker_view *view, struct vm_verdict *v,
+		 struct sv_conditions *all)
+{
+	all->count = 0;
+	if (v->degraded && add_degraded(all, unit, v))
+		v->state = VT_VM_PAUSED;
+	enum sv_wait wait = view ? sv_judge_missing(unit, view, v) : SV_WAIT_NONE;
+	if (v->cause.text[0])
+		add_cluster(all, &v->cause, wait != SV_WAIT_NONE, unit->host[0].name);
+	sv_take_vm(unit, &(struct sv_vm){.state = v->state,
+					 .host = v->host,
+					 .text = all->count ? all->item->text : "",
+					 .command = all->count ? all->item->command : "",
+					 .conditions = all->count,
+					 .condition = all->item,
+					 .colour = v->colour,
+					 .wait = wait});
+}
