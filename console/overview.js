@@ -8,6 +8,17 @@ import { bytes, duration, some } from "./words.js";
 
 const EVENTS_SHOWN = 6;
 const WORST_FIRST = ["red", "orange", "unknown", "green"];
+/** @type {Record<string, [Colour, string] | undefined>} */
+const HOST_STATES = {
+	"in-service": ["green", "In service"],
+	"standby": ["orange", "Standby"],
+	"maintenance": ["orange", "Maintenance"],
+	"stopped": ["red", "Not in the cluster"],
+	"offline": ["red", "Offline"],
+	"lost": ["red", "Does not answer"],
+	"fencing": ["red", "Being fenced"],
+	"fencing-failed": ["red", "Fencing failed"],
+};
 
 /** @param {Unit[]} units */
 function names(units) {
@@ -52,25 +63,20 @@ function hostBadge(host, state) {
 		return badge("red", "vmtwind is away");
 	if (host.pacemaker === false && state.units.length > 0)
 		return badge("red", "Not in the cluster");
-	if (!host.heard && !state.hosts[0].pacemaker)
-		return badge("unknown", "Not known");
-	if (!host.local && state.units.some(unit => unit.vm.waits === "fencing-failed"))
-		return badge("red", "Fencing failed");
-	if (!host.local && state.units.some(unit => unit.vm.waits === "fencing"))
-		return badge("red", "Being fenced");
-	if (host.standby)
-		return badge("orange", "Standby");
-	if (!host.heard && state.units.every(unit => (unit.hosts[1].state ?? "unknown") === "unknown"))
-		return badge("red", "Does not answer");
-	return state.maintenance ? badge("orange", "Maintenance") : badge("green", "In service");
+	if (state.units.length === 0)
+		return badge("unknown", host.heard ? "No mirrored VM" : "Not known");
+	// A host in standby may be switched off.
+	const resting = host.standby && ["stopped", "offline"].includes(host.state);
+	return badge(...HOST_STATES[resting ? "standby" : host.state] ?? ["unknown", "Not known"]);
 }
 
 /** @param {Host} host */
 function alertWords({ alerts }) {
 	if (!alerts)
 		return ["Not known"];
+	const failure = alerts.failing < alerts.targets ? `Not sent to ${alerts.failing} of ${alerts.targets} targets` : "Cannot be sent";
 	if (alerts.misconfigured || alerts.failing > 0)
-		return prose(`${alerts.failing > 0 ? "Cannot be sent" : "Their file has an error"}: run \`vmtwin alert --test\``);
+		return prose(`${alerts.failing > 0 ? failure : "Their file has an error"}: run \`vmtwin alert --test\``);
 	return alerts.targets > 0 ? [`Sent to ${some(alerts.targets, "target")}`] : prose("Nobody is told: see `/etc/vmtwin/alert.conf`");
 }
 
@@ -94,8 +100,8 @@ function hostCard(host, state) {
 function takeoverWords(unit) {
 	const spare = unit.hosts.find(mirror => mirror !== primaryOf(unit));
 	const seconds = spare?.ready?.takeover_s;
-	const manual = primaryOf(unit)?.outlook?.includes("failover = manual");
-	const when = manual ? " when you say so" : seconds ? ` after about ${duration(seconds)}` : "";
+	const latest = spare?.ready?.takeover_all_s ? ` to ${duration(spare.ready.takeover_all_s)}` : "";
+	const when = spare?.ready?.manual ? " when you say so" : seconds ? ` after about ${duration(seconds)}${latest}` : "";
 	return `Would start on ${spare?.host}${when}.${spare?.mode === "async" ? " Mode async: its last writes may be lost." : ""}`;
 }
 

@@ -65,8 +65,12 @@ export function verdictOf(unit) {
 
 /** Why it is not safe, and what helps. @param {Unit} unit */
 export function causeOf(unit) {
-	const { host, text, command } = unit.health;
-	if (!text || text === unit.vm.state || isParked(unit))
+	return unit.health.text === unit.vm.state || isParked(unit) ? [] : adviceWords(unit.health);
+}
+
+/** @param {Advice} advice */
+export function adviceWords({ host, text, command }) {
+	if (!text)
 		return [];
 	const named = !host || text.includes(host);
 	const cause = named ? text.replace(/^the /, "The ") : `On ${host}: ${text}`;

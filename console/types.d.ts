@@ -24,16 +24,17 @@ interface Mirror {
 	total_bytes?: number;
 	done_bytes?: number;
 	bytes_per_s?: number;
-	ready?: { state: string; text: string | null; command: string | null; takeover_s?: number; bmc_only?: boolean };
+	ready?: { state: string; text: string | null; command: string | null; takeover_s?: number; takeover_all_s?: number; manual?: boolean; bmc_only?: boolean };
 	figures?: Figures;
 }
 
-interface Finding {
-	colour: Colour;
+interface Advice {
 	host: string | null;
 	text: string | null;
 	command: string | null;
 }
+
+type Finding = Advice & { colour: Colour };
 
 type Progress = Pick<Mirror, "progress" | "eta_s" | "total_bytes" | "done_bytes" | "bytes_per_s">;
 
@@ -41,7 +42,9 @@ interface Unit {
 	unit: string;
 	domain: string | null;
 	hosts: [Mirror, Mirror];
-	vm: Finding & { state: string | null; waits?: string; stop_s?: number; live?: boolean; live_text?: string; move?: Progress };
+	vm: Finding & {
+		state: string | null; conditions?: Advice[]; waits?: string; stop_s?: number; live?: boolean; live_text?: string; move?: Progress;
+	};
 	health: Finding;
 	copies: number;
 	planned: boolean;
@@ -53,6 +56,7 @@ interface Unit {
 interface Host {
 	host: string;
 	local: boolean;
+	state: string;
 	standby: boolean;
 	heard: boolean;
 	vmtwind?: boolean;

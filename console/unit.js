@@ -4,12 +4,18 @@ import { button, decisions, everyday } from "./actions.js";
 import { chart } from "./chart.js";
 import { card, h, prose } from "./dom.js";
 import { outputOf } from "./jobs.js";
-import { banner, causeOf, eventList, liveNote, mirrorBadge, progressOf, staleBanner, verdictOf, vmWords } from "./parts.js";
+import { adviceWords, banner, causeOf, eventList, liveNote, mirrorBadge, progressOf, staleBanner, verdictOf, vmWords } from "./parts.js";
 import { byHost, primaryOf, site } from "./site.js";
-import { bytes, capital, clock, date } from "./words.js";
+import { bytes, capital, clock, date, some } from "./words.js";
 
 const EVENTS_SHOWN = 5;
 const LOG_LINES = "40";
+/** The numbers of a host that are shown unless they are 0, by their keys. @type {Record<string, (value: number) => string>} */
+const NUMBERS = {
+	held: count => `${some(count, "write")} held`,
+	lag_bytes: count => `${bytes(count)} not confirmed`,
+	older_copy: time => `older copy of ${date(time)} kept`,
+};
 
 /** cockpit-machines shows only the VMs of its own host. @param {Unit} unit */
 function consoleLink(unit) {
@@ -31,9 +37,10 @@ function consoleLink(unit) {
 /** @param {Mirror} mirror */
 function mirrorRow(mirror) {
 	const data = mirror.uptodate === null ? "" : mirror.uptodate ? "up to date" : "not up to date";
+	const numbers = Object.entries(mirror).map(([key, value]) => value && NUMBERS[key]?.(value));
 	const trouble = mirror.text || mirror.ready?.text;
 	return h("li", {}, h("div", {},
-		h("p.title", {}, h("strong", {}, mirror.host), mirrorBadge(mirror), h("span.note", {}, data)),
+		h("p.title", {}, h("strong", {}, mirror.host), mirrorBadge(mirror), h("span.note", {}, [data, ...numbers].filter(Boolean).join(" · "))),
 		trouble && h("p", {}, prose(`${capital(trouble)}.`)),
 		mirror.outlook && h("p", {}, prose(mirror.outlook))));
 }
@@ -101,10 +108,11 @@ export function unitPage(state, name) {
 		return [back, title, banner("unknown", "No such unit", ["This host has no unit of that name. The overview lists its units."])];
 	const { colour, word } = verdictOf(unit);
 	const decision = decisionCard(unit);
+	const further = (unit.vm.conditions ?? []).slice(1).flatMap(condition => [" Also: ", ...adviceWords(condition)]);
 	return [
 		back,
 		title,
-		staleBanner() || banner(colour, word, [`${vmWords(unit)}. `, ...causeOf(unit)]),
+		staleBanner() || banner(colour, word, [`${vmWords(unit)}. `, ...causeOf(unit), ...further]),
 		h("div.buttons", {}, everyday(unit).map(button), consoleLink(unit)),
 		h("div", { hidden: !decision }, decision),
 		h("div.columns", {}, mirrorCard(unit), chartCard(unit), failoverCard(unit),
