@@ -14,6 +14,7 @@
 
 #include "base/paths.h"
 #include "ctl/ask.h"
+#include "status/hosts.h"
 
 #define ANSWER_MS 10000
 #define STOP_MS 45000
@@ -115,10 +116,12 @@ static bool start_again(const struct vt_command *cmd, const struct fk_job *j)
 	/* cancelled: Pacemaker or vmtwind has decided about it meanwhile */
 	if (rc == 0 || rc == -ECANCELED || j->resumed)
 		return true;
+	struct ch_names hosts;
+	ch_find(j->conf.name, "", &hosts);
 	vt_command_error(cmd, EX_FAILED,
 			 "%s: the unit does not start on this host again: %s; correct this, then "
-			 "run `pcs resource cleanup %s-mirror-clone`",
-			 j->conf.name, why.text, j->conf.name);
+			 "run `pcs resource cleanup %s-mirror-clone node=%s`",
+			 j->conf.name, why.text, j->conf.name, hosts.own);
 	return false;
 }
 

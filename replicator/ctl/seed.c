@@ -13,6 +13,7 @@
 
 #include "base/paths.h"
 #include "ctl/ask.h"
+#include "status/hosts.h"
 
 #define STOP_MS 45000
 #define START_MS 45000
@@ -37,13 +38,15 @@ static int take_over(struct cs_job *j, struct vt_fail *fail)
 	int started =
 	    j->started ? daemon_ask("start", unit, "restart", 1, START_MS, &reply, &why) : 0;
 	/* cancelled: Pacemaker or vmtwind has decided about it meanwhile */
-	if (rc == 0 && started != 0 && started != -ECANCELED)
-		return vt_fail(fail, started,
-			       "the copy was accepted, but the unit does not start on this host "
-			       "again: %s; correct this, then run `pcs resource cleanup "
-			       "%s-mirror-clone`",
-			       why.text, unit);
-	return rc;
+	if (rc != 0 || started == 0 || started == -ECANCELED)
+		return rc;
+	struct ch_names hosts;
+	ch_find(unit, "", &hosts);
+	return vt_fail(fail, started,
+		       "the copy was accepted, but the unit does not start on this host "
+		       "again: %s; correct this, then run `pcs resource cleanup "
+		       "%s-mirror-clone node=%s`",
+		       why.text, unit, hosts.own);
 }
 
 /* One command at a time changes stores. */

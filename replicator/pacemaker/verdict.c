@@ -5,6 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/text/advice.h"
+
 #define PARTNERS_MAX 64 /* resources that a VM needs; further ones are not looked at */
 
 /* What is asked: a resource, on one host, or ("") on any. */
@@ -24,7 +26,7 @@ static bool because(struct vm_cause *c, bool wanted, const char *command, const 
 	va_start(ap, fmt);
 	vsnprintf(c->text, sizeof c->text, fmt, ap);
 	va_end(ap);
-	snprintf(c->command, sizeof c->command, "%s", command);
+	vt_advice_keep(c->command, sizeof c->command, command);
 	c->wanted = wanted;
 	c->wait = VM_WAIT_OTHER;
 	return true;
@@ -225,11 +227,16 @@ static const struct pacemaker_failure *failure_on(const struct question *q, cons
 	return NULL;
 }
 
+/* A cleanup of the mirror on the VM's host would restart the VM. Unless one host is asked about,
+ * the VM does not run. */
 static bool tell_failure(const struct question *q, const struct pacemaker_failure *f,
 			 struct vm_cause *c)
 {
-	char text[PACEMAKER_NAME_MAX + 64];
-	return because(c, false, command(text, "pcs resource cleanup", name_of(q->r)),
+	bool only_there = q->r->kind == PACEMAKER_MIRROR && q->host[0];
+	return because(c, false,
+		       only_there
+			   ? VT_SHELL("pcs resource cleanup %s node=%s", name_of(q->r), f->node)
+			   : VT_SHELL("pcs resource cleanup %s", name_of(q->r)),
 		       "%s of %s failed on %s: %s", f->task, q->r->id, f->node, f->reason);
 }
 

@@ -254,7 +254,10 @@ advice_of_cluster() {
 	because "a constraint keeps vm1 off h1" 'pcs constraint delete'
 	cluster promote failed
 	crm_resource --resource vm1 --ban --node h2 >/dev/null 2>&1
-	because "start of vm1 failed" 'pcs resource cleanup'
+	because "start of vm1 failed" 'pcs resource cleanup %s'
+	says_source pacemaker/verdict.c 'pcs resource cleanup %s node=%s'
+	said="  $said"
+	advised pacemaker/verdict.c 'pcs resource cleanup %s node=%s'
 	cluster
 	look 'pcs cluster start'
 	cluster promote monitor
@@ -321,6 +324,13 @@ advice_of_explain() {
 	facts
 	says env -u CIB_file "$vmtwin" status vm1
 	advised status/look.c 'pcs cluster start'
+	cluster promote start
+	cibadmin --create --xpath "//lrm[@id='1']//lrm_resource[@id='vm1']" --xml-text "$(operation vm1_last_failure_0 vm1 monitor 190 10 | sed 's/:190:0/:0:0/g')"
+	printf 'unit0.%s\n' domain=test 'vm-paused=paused by a user' vm-unwatched=qemu:///system >"$work/more"
+	cat "$replay_dir/status" >>"$work/more" && mv "$work/more" "$replay_dir/status"
+	says "$vmtwin" status vm1
+	advised status/conditions.c 'virsh %s %s' 1 # the test driver's domain is not paused
+	advised status/conditions.c 'systemctl status libvirtd virtqemud'
 	says "$vmtwin" status vm9
 	advised ctl/status.c 'vmtwin status' "$any_state"
 	printf 'rc=0\n' >"$replay_dir/status"
@@ -396,7 +406,7 @@ advice_of_discard() {
 	advised ctl/fork.c 'vmtwin discard-fork %s' # on the other host
 	printf 'rc=-5\ntext=no\n' >"$replay_dir/start"
 	says "$vmtwin" discard-fork vm1 --yes
-	advised ctl/fork.c 'pcs resource cleanup %s-mirror-clone'
+	advised ctl/fork.c 'pcs resource cleanup %s-mirror-clone node=%s'
 	printf 'rc=0\n' >"$replay_dir/start"
 	says "$vmtwin" discard-fork vm1 --yes
 	advised ctl/fork.c 'vmtwin status %s' "$any_state"
@@ -498,8 +508,8 @@ advice_of_seed() {
 	says "$vmtwin" seed vm1 "$fs/brought"
 	advised ctl/seed.c 'vmtwin status %s' "$any_state"
 	cluster promote failed
-	says_source ctl/seed.c 'pcs resource cleanup %s-mirror-clone'
-	advised ctl/seed.c 'pcs resource cleanup %s-mirror-clone'
+	says_source ctl/seed.c 'pcs resource cleanup %s-mirror-clone node=%s'
+	advised ctl/seed.c 'pcs resource cleanup %s-mirror-clone node=%s'
 }
 
 advice_of_verify() {

@@ -380,6 +380,19 @@ moves() {
 	nothing
 }
 
+# What the manual says of `pcs resource cleanup vm1-mirror-clone node=HOST`.
+cleanups() {
+	running
+	forgotten host2 vm1-mirror
+	happens mirror-cleaned-up-on-the-other-host
+	wants "vm1-mirror.* monitor on host2" "!vm1  *(start|stop|migrate_to) on" "!demote"
+
+	running
+	forgotten host1 vm1-mirror
+	under_vm=1 happens mirror-cleaned-up-under-the-vm
+	wants "vm1  *stop on host1"
+}
+
 # The promotion stays where it is, whatever the other copy's score is while both may be used: where the VM runs its stickiness counts in
 # the promotion as well, by the colocation, and where it doesn't, of two that are as good Pacemaker keeps the one it has. A stickiness of
 # the clone would change nothing: it is not counted in a promotion. DRBD's two copies score the same as long as they are connected.
@@ -464,7 +477,7 @@ for case in power qdevice levels; do
 	failures
 	wishes
 	stays
-	[ "$case" != power ] || moves
+	[ "$case" != power ] || { moves; cleanups; }
 	if with_ping; then pinged; fi
 done
 # One VM on each host: they weigh the same, and no priority tells who waits.

@@ -243,6 +243,11 @@ static void test_history(void **state)
 	is(OFF(.promoted_on = "",
 	       .failures = FAILED("vm1-mirror", "host1") FAILED("vm1-mirror", "host2")),
 	   "off", VT_RED, "start of vm1-mirror failed", "pcs resource cleanup vm1-mirror-clone");
+	judge(
+	    RUNS("host1", .failures = FAILED("vm1-mirror", "host1") FAILED("vm1-mirror", "host2")));
+	assert_true(vm_mirror_cause(view, "vm1", "host2", &verdict.cause));
+	assert_string_equal(verdict.cause.command,
+			    "pcs resource cleanup vm1-mirror-clone node=host2");
 	is(RUNS("host1", .vm = "managed='true' blocked='true'",
 		.failures = "<failure op_key='vm1_stop_0' node='host1' exitcode='1' "
 			    "exitreason='libvirt hangs'/>"),
