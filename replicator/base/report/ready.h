@@ -9,8 +9,6 @@
 #include "base/data/kv.h"
 
 #define VT_READY_TEXT 768
-/* So begins the doubt that lasts for a moment after a start: it is not logged. */
-#define VT_READY_CHECKING "vmtwin is still checking"
 /* What a site is told whose fencing needs the power of the host that is to be fenced. */
 #define VT_BMC_RISK                                                                               \
 	"fencing by BMC alone: a host that loses its power cannot be fenced, because its BMC is " \

@@ -7,6 +7,7 @@
 #include <sys/socket.h>
 
 #include "base/conf/digest.h"
+#include "base/report/conditions.h"
 #include "base/report/moving.h"
 #include "base/report/ready.h"
 #include "base/report/stopping.h"
@@ -35,6 +36,7 @@ struct entry {
 	char file[VT_DIGEST_MAX]; /* the digest of the unit's file; "": not known */
 	struct request own, peers;
 	long stop_s;
+	struct vt_conditions conditions;
 	struct vt_progress memory; /* of a VM that moves away live */
 	struct vt_ready logged[2]; /* of this host, of the other one */
 };
@@ -75,8 +77,9 @@ static struct vt_ready shown(const struct entry *e)
 	if (!e->state[0] || is_judged(e))
 		return e->state[0] ? e->verdict : r;
 	bool late = vt_boottime_ns() - e->since_ns > FIRST_MS * VT_NS_PER_MS;
+	r.checking = !late;
 	vt_ready_note(&r, VT_READY_DOUBT, VT_READY_HOST, late ? "vmtwin check" : "",
-		      late ? "vmtwin-ready on %s gives no verdict" : VT_READY_CHECKING " %s",
+		      late ? "vmtwin-ready on %s gives no verdict" : "vmtwin is still checking %s",
 		      e->unit->m->self_name);
 	return r;
 }
@@ -91,6 +94,7 @@ void ma_ready_put(const struct ma_unit *unit, struct vt_kv *kv)
 	const struct entry *e = entry_of(unit);
 	const struct vt_ready r = shown(e);
 	vt_ready_put(&r, kv);
+	vt_conditions_put(&e->conditions, kv);
 	if (e->stop_s >= 0)
 		vt_kv_add(kv, "stop_s", "%ld", e->stop_s);
 	if (vt_progress_runs(&e->memory))
@@ -116,8 +120,7 @@ static void log_change(const struct ma_unit *unit, const char *host, const struc
 	    line[sizeof why + VT_HOST_NAME_MAX + 2];
 	bool well = now->state == VT_READY_YES;
 	if (now->state == VT_READY_UNTOLD || (well && logged->state <= VT_READY_YES) ||
-	    strncmp(now->text, VT_READY_CHECKING, strlen(VT_READY_CHECKING)) == 0 ||
-	    (now->state == logged->state && strcmp(now->text, logged->text) == 0))
+	    now->checking || (now->state == logged->state && strcmp(now->text, logged->text) == 0))
 		return;
 	*logged = *now;
 	snprintf(line, sizeof line, "%s: %s", host,
@@ -286,6 +289,9 @@ static void follow_unit(struct ma_unit *unit)
 	bool news =
 	    stop_s != e->stop_s || (now.command[0] && strcmp(now.text, e->logged[0].text) != 0);
 	e->stop_s = stop_s;
+	const struct vt_conditions before = e->conditions;
+	vt_conditions_load(&e->conditions, unit->name);
+	news |= memcmp(&before, &e->conditions, sizeof before) != 0;
 	news |= vt_progress_runs(&e->memory);
 	vt_moving_is_held(unit->name, &e->memory);
 	news |= vt_progress_runs(&e->memory);

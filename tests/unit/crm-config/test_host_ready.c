@@ -244,7 +244,7 @@ static void a_verdict_travels_unchanged(void **state)
 	vt_ready_put(&ready, &kv);
 	vt_ready_take(&there, &kv, "");
 	assert_true(vt_ready_same(&ready, &there) && there.dependent && !there.command[0]);
-	assert_string_equal(there.text, "a?b");
+	assert_string_equal(there.text, "a b");
 }
 
 #define ODD "Bob's <b>PC & \"B\xc3\xbcro\""
