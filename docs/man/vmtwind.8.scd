@@ -51,7 +51,7 @@ in *vmtwin-unit*(5)). Otherwise, the time without *vmtwind* decides what happens
 	other host.
 
 When *vmtwind* is back, it takes the workers over, and the hosts are mirrored again. The entry in *crm_mon* may stay, and has no
-effect. Do not remove it with a plain *pcs resource cleanup*, which restarts the VM if the entry is for the VM's host: see
+effect. Do not remove it with a plain *pcs resource cleanup*, which can restart the VM if the entry is for the VM's host: see
 /usr/share/doc/vmtwin/docs/guide/TROUBLESHOOTING.md.
 
 Only starting and promoting a unit need *vmtwind*. These actions wait for it within their time limit and then fail. Pacemaker tries the

@@ -227,7 +227,7 @@ static const struct pacemaker_failure *failure_on(const struct question *q, cons
 	return NULL;
 }
 
-/* A cleanup of the mirror on the VM's host would restart the VM. Unless one host is asked about,
+/* A cleanup of the mirror on the VM's host can restart the VM. Unless one host is asked about,
  * the VM does not run. */
 static bool tell_failure(const struct question *q, const struct pacemaker_failure *f,
 			 struct vm_cause *c)

@@ -322,7 +322,7 @@ failures() {
 	under_vm=1 happens mirror-fails --op-inject vm1-mirror_monitor_11000@host1=9
 	wants "demote on host1" "vm1-mirror.* stop on host1" "!vm1  *stop on" "!Fencing"
 
-	# Pacemaker would restart the VM before it has looked at the mirror again.
+	# Without live moves, Pacemaker would restart the VM before it has looked at the mirror again.
 	running
 	vm_unmanaged
 	forgotten host1 vm1-mirror
@@ -390,6 +390,12 @@ cleanups() {
 	running
 	forgotten host1 vm1-mirror
 	under_vm=1 happens mirror-cleaned-up-under-the-vm
+	wants "vm1-mirror.* monitor on host1" "!vm1  *(start|stop|migrate_to) on"
+
+	running
+	sed -i '/name="clone-min"/d; /name="allow-migrate"/d; s/ symmetrical="false"//; /id="order-vm1-vm1-mirror-clone/d' "$state" # no live moves
+	forgotten host1 vm1-mirror
+	under_vm=1 happens mirror-cleaned-up-without-live-moves
 	wants "vm1  *stop on host1"
 }
 
