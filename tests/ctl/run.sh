@@ -137,6 +137,8 @@ destroy() { "$vmtwin" destroy vm1 --unit-dir "$units" --keep-data "$@"; }
 . tests/ctl/watch.sh
 # shellcheck source=tests/ctl/advice.sh
 . tests/ctl/advice.sh
+# shellcheck source=tests/ctl/spelling.sh
+. tests/ctl/spelling.sh
 
 case $VT_TEST in
 advice_*) test=(with_advice "advice_of_${VT_TEST#advice_}") ;;
