@@ -42,7 +42,7 @@ takes more than 45 seconds, is repeated until it succeeds, by both hosts in turn
 
 *patience_s*
 	How long a unit may have one copy, or not be ready, before that is an alarm: 10 to 86400 seconds. The other delays and the
-	heartbeat's interval change in proportion. Default: 300.
+	heartbeat's interval change in proportion. The value may have a unit, as in 10min. Default: 300.
 
 # EXAMPLE
 

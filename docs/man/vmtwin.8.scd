@@ -133,8 +133,9 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	Ends the standby, and waits until the host's units are green. A host that is rebooting gets 10 minutes to return.
 
 *add-disk* _UNIT_ _SIZE_
-	Gives the running VM an empty qcow2 image in the unit's directory, on the bus of its first disk. _SIZE_ is a whole number with M, G
-	or T, up to 64T. If the disk cannot be plugged in, it is only added to the definition, and the command says so.
+	Gives the running VM an empty qcow2 image in the unit's directory, on the bus of its first disk. _SIZE_ is a number with M, G
+	or T (powers of 1024), such as 100G or 1.5T. It must be a whole number of MiB, and at most 64T.
+	If the disk cannot be plugged in, it is only added to the definition, and the command says so.
 	If the command has already added a disk of this size, and the guest has not written to it yet, no second disk is added. So it is
 	safe to repeat an interrupted command.
 
@@ -152,7 +153,8 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	is shut down. Other nodes of the cluster stay on.
 
 	*--within* _TIME_
-		The time after which both hosts must be off, from 1min to 24h. Default: 5min. Guests that still run one minute before the
+		The time after which both hosts must be off, from 1min to 24h, such as 90s or 2.5min. A bare number means seconds.
+		Default: 5min. Guests that still run one minute before the
 		end are switched off by force. If _TIME_ is shorter than two minutes, that happens after half of it. Ten seconds before the
 		end a host that is still on is powered off without waiting for its services.
 

@@ -8,7 +8,7 @@ vmtwind.conf - witnesses of a host, and how the host resets itself
 
 *vmtwind*(8) reads /etc/vmtwin/vmtwind.conf when it starts. Two kinds of clusters need this file. One is a cluster of two hosts without
 a third vote (no quorum device): the file names its witnesses. The other is a cluster that runs more than vmtwin's VMs and has no power
-fencing: the file says whether a host resets itself.
+fencing: the file says whether a host resets itself. A time in it is a number of seconds, or has a unit, as in 5min.
 
 Without a third vote, each side has quorum when the network breaks. Neither side knows whether it is the one that is cut off. A
 *witness* is an address that shows this: a router or switch, or a server in another place. If you have a third host, a quorum device
