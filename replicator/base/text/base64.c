@@ -6,12 +6,21 @@
 #define LINE_BYTES 57
 #define LINE_LETTERS 76
 
+/* Line ends mean nothing in base64, wherever they are. */
+static unsigned read_piece(FILE *in, unsigned char piece[LINE_LETTERS], bool encode)
+{
+	unsigned len = 0;
+	for (int c; len < (encode ? LINE_BYTES : LINE_LETTERS) && (c = getc(in)) != EOF;)
+		if (encode || c != '\n')
+			piece[len++] = (unsigned char)c;
+	return len;
+}
+
 static bool convert(FILE *in, FILE *out, bool encode)
 {
-	unsigned char piece[LINE_LETTERS + 1];
+	unsigned char piece[LINE_LETTERS];
 	gnutls_datum_t from = {.data = piece}, to;
-	while ((from.size = (unsigned)fread(piece, 1, encode ? LINE_BYTES : sizeof piece, in)) >
-	       0) {
+	while ((from.size = read_piece(in, piece, encode)) > 0) {
 		if ((encode ? gnutls_base64_encode2 : gnutls_base64_decode2)(&from, &to) < 0)
 			return false;
 		fwrite(to.data, 1, to.size, out);

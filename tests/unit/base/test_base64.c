@@ -26,6 +26,7 @@ static void like_the_program(void **state)
 	(void)state;
 	converts(vt_base64_encode, bytes, lines);
 	converts(vt_base64_decode, lines, bytes);
+	converts(vt_base64_decode, (char[]){"YW\nJj\n\n"}, "abc");
 	converts(vt_base64_decode, bytes, NULL);
 }
 
