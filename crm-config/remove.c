@@ -2,6 +2,7 @@
 /* The command vmtwin-config remove. */
 #include "base/conf/unitconf.h"
 #include "base/paths.h"
+#include "base/text/shell.h"
 #include "crm-config/change/remove.h"
 #include "crm-config/cmd.h"
 
@@ -24,9 +25,9 @@ static void tell_way_back(const struct cf_remove *r)
 	if (r->drbd)
 		printf("unit %s has been removed from the cluster, and DRBD is down. To use its VM "
 		       "without the cluster: on both hosts: drbdadm up %s; then on %s: drbdadm "
-		       "primary %s, virsh define " VT_DOMAIN_DIR
-		       "/%s.xml, virsh start with the domain's name\n",
-		       unit, unit, last, unit, unit);
+		       "primary %s, %s, virsh start with the domain's name\n",
+		       unit, unit, last, unit,
+		       VT_SHELL("virsh define " VT_DOMAIN_DIR "/%s.xml", unit));
 	else
 		printf("unit %s has been removed from the cluster. To give its files and its "
 		       "definition back to libvirt, run on %s: vmtwin release %s\n",
