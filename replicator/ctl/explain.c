@@ -129,10 +129,10 @@ static void tell_vm(FILE *out, const struct pacemaker_view *view, const struct s
 
 /* The unit's mirror isn't started on this host: Pacemaker knows why. */
 static int tell_not_started(FILE *out, const struct vt_command *cmd,
-			    const struct pacemaker_view *view, const char *unit, const char *text)
+			    const struct pacemaker_view *view, const struct vt_fail *unseen,
+			    const char *unit, const char *text)
 {
 	struct ch_names names;
-	struct vt_kv status;
 	struct vm_cause cause;
 	struct vt_unitconf conf;
 	tell_record(out, unit);
@@ -142,16 +142,13 @@ static int tell_not_started(FILE *out, const struct vt_command *cmd,
 					"status`",
 					unit);
 	if (!view)
-		return vt_command_error(cmd, EX_NO_ANSWER,
-					"%s; Pacemaker does not answer on this host; run `pcs "
-					"cluster start`",
-					text ? text : unit);
-	bool known = daemon_ask("status", unit, NULL, 0, ANSWER_MS, &status, NULL) == 0;
-	ch_find(unit, known ? daemon_word(&status, "node") : "", &names);
+		return vt_command_error(cmd, EX_NO_ANSWER, "%s; %s", text, unseen->text);
+	const struct sv_look *look = look_at(view, unit);
+	ch_find(unit, look ? look->list.host[0].name : "", &names);
 	vm_mirror_cause(view, unit, names.own, &cause);
-	tell_vm(out, view, look_at(view, unit));
-	return vt_command_error(cmd, EX_NO_ANSWER, "%s: %s; run `%s`", text ? text : unit,
-				cause.text, cause.command);
+	tell_vm(out, view, look);
+	return vt_command_error(cmd, EX_NO_ANSWER, "%s: %s", text,
+				VT_ADVICE(.text = cause.text, .command = cause.command));
 }
 
 /* The question that matters most comes first. */
@@ -174,10 +171,11 @@ static int tell_answer(FILE *out, const struct vt_command *cmd, const char *unit
 	if (refused != 0 && refused != -ENOENT)
 		return vt_command_error(cmd, EX_NO_ANSWER, "%s: %s", unit,
 					text ? text : DAEMON_NO_REASON);
-	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_GLANCE_MS, NULL);
+	struct vt_fail unseen = {0};
+	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_GLANCE_MS, &unseen);
 	int rc = EX_DONE;
 	if (refused == -ENOENT) {
-		rc = tell_not_started(out, cmd, view, unit, text);
+		rc = tell_not_started(out, cmd, view, &unseen, unit, text ? text : unit);
 	} else {
 		struct sv_look *look = look_at(view, unit);
 		tell_outlook(out, look);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "status/live.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 enum sv_live sv_live(const struct sv_unit *unit, char why[SV_LIVE_TEXT])
@@ -35,20 +34,4 @@ enum sv_live sv_live_shown(const struct sv_unit *unit, char why[SV_LIVE_TEXT])
 bool sv_moves(const struct sv_unit *unit)
 {
 	return vt_progress_runs(&unit->host[0].memory) || vt_progress_runs(&unit->host[1].memory);
-}
-
-bool sv_is_moving(const struct vt_kv *status)
-{
-	return vt_kv_get(status, "unit0.move_percent") ||
-	       vt_kv_get(status, "unit0.peer.move_percent");
-}
-
-enum sv_live sv_live_of(const struct vt_kv *status, char why[SV_LIVE_TEXT])
-{
-	struct sv_list *list = calloc(1, sizeof *list);
-	why[0] = '\0';
-	enum sv_live live = list && sv_add_page(list, status, 0, "") > 0 ? sv_live(list->unit, why)
-									 : SV_LIVE_UNKNOWN;
-	free(list);
-	return live;
 }

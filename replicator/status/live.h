@@ -13,10 +13,6 @@ enum sv_live {
 	SV_LIVE_NO,
 };
 
-/* From the reply to a status of one unit: its memory is being sent. */
-bool sv_is_moving(const struct vt_kv *status);
-/* From the same. why is "" unless the answer is no. */
-enum sv_live sv_live_of(const struct vt_kv *status, char why[SV_LIVE_TEXT]);
 /* The VM's memory is being sent. */
 bool sv_moves(const struct sv_unit *unit);
 /* why is "" unless the answer is no. */

@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/report/states.h"
+
 /* Both hosts of the unit as the cluster knows them. 0, or -EINVAL with the reason in
  * unit->trouble. */
 static int find_hosts(struct ma_unit *unit, const struct vt_node **self,
@@ -193,7 +195,7 @@ void ma_send_status(struct ma_unit *unit)
 	memcpy(msg.unit, unit->name, sizeof msg.unit);
 	vt_kv_init(kv);
 	if (unit->silent) { /* of equal keys the first counts */
-		vt_kv_add(kv, "colour", "red");
+		vt_kv_add(kv, "colour", "%s", vt_colour_names[VT_RED]);
 		vt_kv_add(kv, "text", "%.200s", unit->trouble);
 	}
 	ma_ready_put(unit, kv);
@@ -202,8 +204,8 @@ void ma_send_status(struct ma_unit *unit)
 		if (kv->len + strlen(key) + strlen(value) + 2 <= VG_STATUS_MAX)
 			vt_kv_add(kv, key, "%s", value);
 	if (!unit->has_status) {
-		vt_kv_add(kv, "state", "STOP");
-		vt_kv_add(kv, "colour", "red");
+		vt_kv_add(kv, "state", "%s", vt_mirror_names[VT_MIRROR_STOP]);
+		vt_kv_add(kv, "colour", "%s", vt_colour_names[VT_RED]);
 	}
 	ma_group_send(unit->m, &msg);
 }

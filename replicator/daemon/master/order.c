@@ -9,6 +9,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/report/states.h"
+
 #define LOOK_MS 500
 #define BLANKS " \t"
 
@@ -17,7 +19,7 @@ static bool is_ready(const struct ma_unit *unit)
 {
 	const char *state = unit->has_peer_status ? vt_kv_get(&unit->peer_status, "state") : NULL;
 	return (unit->has_status && unit->status.score >= 0) ||
-	       (state && (strcmp(state, "PRIM") == 0 || strcmp(state, "ALONE") == 0));
+	       vt_mirror_is_primary(vt_mirror_of(state));
 }
 
 /* One that does not run is waited for only as long as Pacemaker needs to start it. */

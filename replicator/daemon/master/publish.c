@@ -10,6 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/report/states.h"
+
 static bool is_uptodate(const struct vt_kv *kv)
 {
 	const char *v = vt_kv_get(kv, "uptodate");
@@ -67,13 +69,17 @@ static void publish_lag(struct ma_unit *unit)
 
 static void publish_state(struct ma_unit *unit)
 {
-	char text[MA_VALUE_MAX] = "STOP red";
+	char text[MA_VALUE_MAX];
+	snprintf(text, sizeof text, "%s %s", vt_mirror_names[VT_MIRROR_STOP],
+		 vt_colour_names[VT_RED]);
 	if (unit->has_status) {
 		const struct vt_kv *kv = &unit->status.kv;
 		const char *state = vt_kv_get(kv, "state");
-		const char *colour = ma_ready_lacks(unit) ? "orange" : vt_kv_get(kv, "colour");
-		snprintf(text, sizeof text, "%.31s %.31s %s", state ? state : "WAIT",
-			 colour && !unit->silent ? colour : "red",
+		const char *colour =
+		    ma_ready_lacks(unit) ? vt_colour_names[VT_ORANGE] : vt_kv_get(kv, "colour");
+		snprintf(text, sizeof text, "%.31s %.31s %s",
+			 state ? state : vt_mirror_names[VT_MIRROR_WAIT],
+			 colour && !unit->silent ? colour : vt_colour_names[VT_RED],
 			 is_uptodate(kv) ? "uptodate" : "not uptodate");
 	}
 	ma_attrd_set(unit, MA_STATE, text);

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <sys/socket.h>
 
+#include "base/report/states.h"
 #include "base/conf/digest.h"
 #include "base/report/conditions.h"
 #include "base/report/moving.h"
@@ -249,7 +250,7 @@ void ma_ready_look(struct ma_unit *unit)
 	struct entry *e = entry_of(unit);
 	const char *colour = unit->has_status ? vt_kv_get(&unit->status.kv, "colour") : NULL;
 	const char *state =
-	    colour && strcmp(colour, "green") == 0 ? vt_kv_get(&unit->status.kv, "state") : NULL;
+	    vt_colour_of(colour) == VT_GREEN ? vt_kv_get(&unit->status.kv, "state") : NULL;
 	if (strcmp(e->state, state ? state : "") == 0)
 		return;
 	snprintf(e->state, sizeof e->state, "%s", state ? state : "");

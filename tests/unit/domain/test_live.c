@@ -67,7 +67,9 @@ static enum sv_live answer(const char *key, const char *value, char why[SV_LIVE_
 		snprintf(name, sizeof name, "unit0.%s%s", i % 2 ? "peer." : "", both[i / 2][0]);
 		vt_kv_add(&kv, name, "%s", both[i / 2][1]);
 	}
-	return sv_live_of(&kv, why);
+	struct sv_unit unit;
+	assert_true(sv_read_unit(&unit, &kv, 0));
+	return sv_live(&unit, why);
 }
 
 static void both_hosts_count(void **state)
