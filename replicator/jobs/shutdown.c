@@ -99,7 +99,7 @@ static bool cluster_is_busy(struct site *s)
 {
 	const struct job *job = &s->job;
 	if (!look(s))
-		return s->late;
+		return s->late && s->held;
 	if (!s->held)
 		hold_cluster(s);
 	for (unsigned i = 0; i < job->view->resources; i++) {
