@@ -153,8 +153,11 @@ static void show_memory(const struct job *job, const char *host, struct job_bar 
 		job_bar_show(bar, job->subject, &now->host[strcmp(host, job->self) != 0].memory);
 }
 
-static int watch_move(struct job *job, const char *host, const char *const words[])
+/* Ctrl-C is taken only in the pauses: it would make a call to corosync fail. */
+static int watch_move(struct job *job, const char *host, const char *const words[],
+		      const sigset_t *in_pauses)
 {
+	const struct timespec pause = {.tv_nsec = LOOK_MS * VT_NS_PER_MS};
 	struct job_relay relay;
 	struct job_bar bar = {.shown = false};
 	int code = job_relay_begin(job, &relay, host, words);
@@ -162,7 +165,7 @@ static int watch_move(struct job *job, const char *host, const char *const words
 		return code;
 	job->changed = true;
 	for (bool said = false; (code = job_relay_follow(job, &relay, &bar)) < 0;
-	     poll(NULL, 0, LOOK_MS)) {
+	     ppoll(NULL, 0, &pause, in_pauses)) {
 		if (!interrupted) {
 			show_memory(job, host, &bar);
 			continue;
@@ -175,20 +178,23 @@ static int watch_move(struct job *job, const char *host, const char *const words
 		job_live_step(job, "interrupt", job->subject, host);
 	}
 	job_bar_end(&bar);
-	if (interrupted && code == EX_NOT_LIVE)
-		return tell_cancelled(job);
 	return code;
 }
 
 int job_live_move(struct job *job, const char *rsc, const char *host)
 {
 	bool changed = job->changed;
+	sigset_t ctrl_c, mask;
+	sigemptyset(&ctrl_c);
+	sigaddset(&ctrl_c, SIGINT);
+	sigprocmask(SIG_BLOCK, &ctrl_c, &mask);
 	sighandler_t before = signal(SIGINT, on_interrupt);
-	int code = watch_move(job, host, ARGV("live", "move", job->subject, host, rsc));
+	int code = watch_move(job, host, ARGV("live", "move", job->subject, host, rsc), &mask);
+	sigprocmask(SIG_SETMASK, &mask, NULL);
 	signal(SIGINT, before);
 	if (code == EX_NOT_LIVE)
 		job->changed = changed;
-	return code;
+	return interrupted && code == EX_NOT_LIVE ? tell_cancelled(job) : code;
 }
 
 int live_command(const struct vt_call *call)
