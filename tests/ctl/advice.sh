@@ -428,26 +428,28 @@ advice_of_move() {
 	local move=(timeout 60 "$vmtwin" move vm1)
 	status_of PRIM SECOND
 	says env -u CIB_file "${move[@]}"
-	advised ctl/move.c 'pcs cluster start'
+	advised pacemaker/tools.c 'pcs cluster start'
 	make_fork
 	complete_conf
 	cluster promote start
 	set_meta vm1 is-managed false
 	says "${move[@]}"
-	advised ctl/move.c 'pcs resource manage %s'
+	advised jobs/decide.c 'pcs resource manage %s'
 	crm_attribute --type crm_config --name maintenance-mode --update true
 	says "${move[@]}"
-	advised ctl/move.c 'pcs property set maintenance-mode=false'
+	advised jobs/decide.c 'pcs property set maintenance-mode=false'
 	sed -i 's/peer.uptodate=1/peer.uptodate=0/' "$replay_dir/status"
 	says "${move[@]}"
-	advised ctl/move.c 'vmtwin status' "$any_state"
+	advised jobs/decide.c 'vmtwin status' "$any_state"
 	status_of PRIM SECOND
 	echo "prefer = h1" >>"$units/vm1.conf"
 	says "${move[@]}"
 	advised ctl/move.c 'vmtwin set %s prefer=%s --restart'
 	sed -i '/^prefer/d' "$units/vm1.conf"
 	says "${move[@]}" # the stand-in for crm_resource refuses it
-	advised ctl/move.c 'pcs resource clear %s'
+	check "a move that the cluster refuses says so" has_said "did not accept the move"
+	says_source jobs/mover.c 'pcs resource clear %s'
+	advised jobs/mover.c 'pcs resource clear %s'
 	cibadmin --create --scope constraints --xml-text '<rsc_colocation id="apart" rsc="vm1" with-rsc="power" score="-INFINITY"/>'
 	cibadmin --create --scope constraints --xml-text '<rsc_location id="there" rsc="power" node="h2" score="INFINITY"/>'
 	cibadmin --create --scope constraints --xml-text '<rsc_location id="not-here" rsc="power" node="h1" score="-INFINITY"/>'
@@ -472,14 +474,12 @@ advice_of_move() {
 	check "explain names what an earlier move left" has_said "ties it to h2"
 	advised ctl/explain.c 'pcs resource clear %s'
 	says_no_more "ties it to" "$vmtwin" explain vm1
-	says_source ctl/move.c 'vmtwin log %s'
+	says_source jobs/mover.c 'vmtwin log %s'
 	mount -t tmpfs none /var/log && mkdir /var/log/vmtwin && echo "the start failed" >/var/log/vmtwin/vm1.log
-	advised ctl/move.c 'vmtwin log %s'
+	advised jobs/mover.c 'vmtwin log %s'
 	umount /var/log
-	says_source ctl/move.c 'vmtwin explain %s'
-	advised ctl/move.c 'vmtwin explain %s'
-	says_source ctl/move.c 'vmtwin status %s'
-	advised ctl/move.c 'vmtwin status %s' "$any_state"
+	says_source jobs/mover.c 'vmtwin explain %s'
+	advised jobs/mover.c 'vmtwin explain %s'
 }
 
 advice_of_mode() {

@@ -222,6 +222,12 @@ test_move() {
 	expect 0 "vm1 already runs on host1" "$vmtwin" move vm1 host1
 	same "refused: nothing is asked of the cluster" "" "$(cat "$dir/asked")"
 	sed -i 's/peer.uptodate=0/peer.uptodate=1/' "$dir/status"
+	local -x CIB_file=$dir/cib.xml # for the forecast, without which nothing moves
+	expect 1 "nothing was changed" "$vmtwin" move vm1
+	cluster promote start
+	sed -i 's/uname="h/&ost/g' "$CIB_file"
+	cibadmin --create --scope constraints --xml-text \
+		'<rsc_colocation id="with" rsc="vm1" with-rsc="vm1-mirror-clone" with-rsc-role="Promoted" score="INFINITY"/>'
 	expect 0 "vm1: running on host2" "$vmtwin" move vm1
 	same "asked for the move, then to forget it" "--resource vm1-mirror-clone --node host2 --move --promoted --lifetime PT30M
 --resource vm1-mirror-clone --node host2 --clear" "$(cat "$dir/asked")"
