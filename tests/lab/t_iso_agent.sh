@@ -133,8 +133,9 @@ called_twice() {
 
 # Nobody passes proofs to the worker, whose VM runs: its lease ends, and it ends the VM itself.
 vmtwind_dead() { # HOST
-	local what="vmtwind dead on $1, its VM runs" second began reads
+	local what="vmtwind dead on $1, its VM runs" second began reads worker
 	second=$(other "$1")
+	worker=$(worker_pid "$second")
 	reads=$(founds)
 	watch_vm "$1"
 	began=$(now_ms)
@@ -149,7 +150,7 @@ vmtwind_dead() { # HOST
 	if wait_for 60 vm_runs_on "$second"; then
 		check "$what: the VM reads back on $second" read_back $((reads + 1)) $((60 + boot_limit_s)) || exit
 	else
-		note "$what: Pacemaker had stopped it on both hosts meanwhile; it starts when $1 is back"
+		check "$what: $second owed no takeover: Pacemaker had stopped its unit meanwhile" test "$(worker_pid "$second")" != "$worker"
 		check "$what: $second says why" explains "$second" "whether $1 went on alone"
 	fi
 	lab service "$lab_name" "$1" start vmtwind

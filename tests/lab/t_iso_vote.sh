@@ -57,9 +57,11 @@ dead_after() { # LOSER
 # stopped it meanwhile, or its lease is over, it can't know whether the first one went on alone: neither starts, until they are in step
 # again. Else it goes on, when it has had the vote for the whole time.
 moves() { # PRIMARY
-	local what="vote moves, primary $1" voter=host1 other reads began moved up=-
+	local what="vote moves, primary $1" voter=host1 other reads began voted moved up=-
+	local -A workers
 	check "$what: the VM is there" vm_on "$1" || exit
 	reads=$(founds)
+	workers=([host1]=$(worker_pid host1) [host2]=$(worker_pid host2))
 	began=$(now_ms)
 	lab cut "$lab_name" all pair
 	check "$what: one of them has the vote" wait_for 60 eval 'not quorate host1 || not quorate host2' || exit
@@ -70,6 +72,7 @@ moves() { # PRIMARY
 	lab cut "$lab_name" all $voter
 	check "$what: $voter loses it" wait_for 90 not quorate $voter || exit
 	check "$what: $other gets it" wait_for 90 quorate "$other" || exit
+	voted=$(now_ms)
 	moved=$(said_at "$other" "$began" "quorum gained")
 	if wait_for $(($(wait_s) + 20)) alone "$other"; then
 		up=$(took "$other" "$moved" "$said_alone")
@@ -78,6 +81,9 @@ moves() { # PRIMARY
 	else
 		nobody "$what" 3
 		check "$what: $other says why" explains "$other" "state: WAIT"
+		# The lease began with the last proof of quorum, a little before the cut.
+		check "$what: it owed no takeover: its unit was stopped, or its lease was over" \
+			test "$(worker_pid "$other")" != "${workers[$other]}" -o $((voted - began)) -ge $((lease_ms * 3 / 4))
 		note "$what: $voter had the vote first; nobody goes on"
 	fi
 	check "$what: $voter says that it does not write" comes_to_rest $voter
