@@ -2,7 +2,7 @@
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
 # Afterwards: a new lab
 # A linked clone names its disk as a volume of a pool. protect of its template is refused, as it is if the clone names a file: the template's
-# image must be neither moved nor booted.
+# image must be neither moved nor booted. Before that, protect --all is tried with VMs that are not booted either.
 
 # shellcheck source=SCRIPTDIR/lib/app.sh
 . "$test_home/lib/app.sh"
@@ -12,6 +12,12 @@ plain_vm() { app_xml | sed "s|>app<|>$2<|; s|$app_dir/app|$images/$2|; ${3:-}" |
 on_volume="s|disk type='file'|disk type='volume'|; s|source file='[^']*'|source pool='default' volume='web.qcow2'|"
 
 need "vm1 is ready" vm1_ready
+new_vm() { on host1 qemu-img create -q -f qcow2 "$images/$1.qcow2" 16M && plain_vm host1 "$1"; } # NAME
+for name in one two; do need "the VM $name" new_vm $name; done
+check "protect --all plans each VM" says 0 "two becomes the unit" on host1 timeout 300 vmtwin protect --all --dry-run
+need "a VM whose name the cluster refuses" new_vm 3rd
+check "protect --all refuses only that one" says 1 "failed for 1 of 4 VMs" on host1 timeout 300 vmtwin protect --all --dry-run
+
 need "a pool, an image and an overlay on it" on host1 virsh -q "pool-define-as default dir --target $images; pool-start default;
 	vol-create-as default template.qcow2 16M --format qcow2;
 	vol-create-as default web.qcow2 16M --format qcow2 --backing-vol template.qcow2 --backing-vol-format qcow2"
