@@ -27,6 +27,7 @@
 #define VIEW_PAUSE_MAX_S 30
 #define VIEW_REST_FACTOR 10 /* times as long as Pacemaker took, it is left alone */
 #define VIEW_REST_MAX_MS 3000
+#define VIEW_LATE_MAX 8 /* in a row, which take about a minute */
 #define WORKER_MS 500
 #define WORKERS_MS 3000
 #define NS_PER_S (1000 * VT_NS_PER_MS)
@@ -114,7 +115,7 @@ static bool is_changing(const struct pacemaker_view *view)
 	return false;
 }
 
-/* One answer may be missing because the host is busy. */
+/* The last view outlasts one missing answer, and several that are only late: the host is busy. */
 static void ask_pacemaker(struct watch *w)
 {
 	struct wa_observer *o = &w->observer;
@@ -123,13 +124,13 @@ static void ask_pacemaker(struct watch *w)
 	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_GLANCE_MS, &why);
 	o->view_late = why.code == PACEMAKER_LATE;
 	o->view_misses = view ? 0 : o->view_misses + 1;
-	if (o->view_misses != 1) {
+	if (view || o->view_misses > (o->view_late ? VIEW_LATE_MAX : 1)) {
 		free(o->view);
 		o->view = view;
 	}
 	if (view)
 		note_planned(&w->site, view);
-	if (o->view_misses == 1 || (view && is_changing(view)))
+	if (view ? is_changing(view) : o->view != NULL)
 		o->view_pause_s = 0;
 	long rest_ms = (long)((vt_boottime_ns() - begun_ns) / VT_NS_PER_MS) * VIEW_REST_FACTOR;
 	o->view_rest_ns =
