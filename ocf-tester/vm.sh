@@ -293,7 +293,7 @@ obeys validate-all start_delay=1h; ended "vm: start_delay=1h is refused" 6 'must
 cp /usr/sbin/cibadmin "$work/cibadmin" 2>/dev/null
 program /usr/sbin/cibadmin <<-END
 	#!/bin/sh
-	case \$3 in *"'dc'"*) echo '<lrm_rsc_op operation="start" last-rc-change="'\$((\$(date +%s) - 1000))'"/><lrm_rsc_op last-rc-change="'\$(date +%s)'"/>' ;; *) exit 105 ;; esac
+	case \$3 in *"'dc'"*) echo '<xpath-query><lrm_rsc_op operation="start" last-rc-change="'\$((\$(date +%s) - 1000))'"/><lrm_rsc_op last-rc-change="'\$(date +%s)'"/></xpath-query>' ;; *) exit 105 ;; esac
 END
 obeys stop
 obeys start timeout=90000 start_after="sql dc" start_delay=4; ended "vm: start after dc" 0

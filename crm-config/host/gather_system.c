@@ -21,6 +21,7 @@
 #include "base/conf/conffile.h"
 #include "base/os/spawn.h"
 #include "crm-config/host/parts.h"
+#include "pacemaker/tools.h"
 
 #define PROGRAM_LIMIT_MS 1500
 #define FUSE_DEVICE makedev(10, 229) /* of the kernel's list of devices */
@@ -215,7 +216,7 @@ static void look_at_versions(struct hc_facts *own)
 	if (uname(&u) == 0)
 		snprintf(own->version[HC_KERNEL], HC_VERSION_MAX, "%.*s", HC_VERSION_MAX - 1,
 			 u.release);
-	if (hc_run("/usr/sbin/pacemakerd", "--version", NULL, text, sizeof text) == 0)
+	if (hc_run(PACEMAKERD, "--version", NULL, text, sizeof text) == 0)
 		hc_version_of(text, own->version[HC_PACEMAKER]);
 	if (hc_run("/usr/sbin/corosync", "-v", NULL, text, sizeof text) == 0)
 		hc_version_of(text, own->version[HC_COROSYNC]);

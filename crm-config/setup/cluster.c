@@ -3,12 +3,12 @@
 #include <stdlib.h>
 
 #include "base/conf/unitfile.h"
+#include "crm-config/change/apply.h"
 #include "crm-config/setup/setup.h"
 #include "pacemaker/ask.h"
 
 #define PERSON_MS (15 * 60 * 1000) /* until somebody has typed the command on the other host */
 #define START_MS (5 * 60 * 1000)
-#define APPLY(...) ARGV("/usr/sbin/vmtwin-config", "apply", __VA_ARGS__)
 #define ADDR_WORD_MAX (HC_ADDR_MAX + 8)
 
 static int wait_for_person(struct setup *s, int (*done)(struct setup *s))
@@ -169,17 +169,37 @@ int setup_set_token(struct setup *s)
 	return set_token(s, NULL);
 }
 
+/* Fencing and properties. What there is to say of them goes to s->said. */
+static int apply_site(struct setup *s, struct cf_apply job)
+{
+	job.site_only = true;
+	job.out = job.errors = fmemopen(s->said, sizeof s->said, "w+");
+	if (!job.out)
+		return setup_fail(s, "out of memory");
+	enum cf_exit code = cf_apply(&job, &s->fail);
+	fclose(job.out);
+	free(job.plan);
+	s->said[sizeof s->said - 1] = '\0';
+	vt_plain(s->said);
+	if (code == CF_EXIT_OK)
+		return 0;
+	fputs(s->said, stderr);
+	return -EIO;
+}
+
 int setup_preview(struct setup *s)
 {
 	static const char corosync[] = SETUP_DRAFT, site[] = SETUP_SCRATCH "/site.conf",
 			  host[] = SETUP_SCRATCH "/vmtwind.conf";
+	const struct cf_apply trial = {.dry_run = true,
+				       .site_conf = site,
+				       .host_conf = host,
+				       .corosync_conf = corosync};
 	if (!s->running || s->cib.devices + s->cib.resources + s->cib.others == 0)
 		return 0;
 	if (setup_write(s, site, s->site, 0600) < 0 || setup_write_host_conf(s, host) < 0 ||
 	    setup_device_draft(s) < 0 || (setup_token_is_due(s) && set_token(s, corosync) < 0) ||
-	    setup_run(s, NULL,
-		      APPLY("--site", "--dry-run", "--site-conf", site, "--host-conf", host,
-			    "--corosync-conf", corosync)) < 0)
+	    apply_site(s, trial) < 0)
 		return -EINVAL;
 	printf("\nA trial on a copy of the cluster's configuration:\n%s", s->said);
 	return 0;
@@ -187,9 +207,8 @@ int setup_preview(struct setup *s)
 
 static int devices_run(struct setup *s)
 {
-	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, NULL);
-	int rc =
-	    view ? 0 : vt_fail(&s->fail, -EAGAIN, "Pacemaker does not answer; see `pcs status`");
+	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, &s->fail);
+	int rc = view ? 0 : -EAGAIN;
 	bool serving = view && !view->maintenance;
 	for (unsigned i = 0; serving && i < view->nodes; i++)
 		serving = !view->node[i].standby && !view->node[i].maintenance;
@@ -207,7 +226,7 @@ static int devices_run(struct setup *s)
 
 int setup_apply(struct setup *s)
 {
-	if (setup_run(s, NULL, APPLY("--site")) < 0)
+	if (apply_site(s, (struct cf_apply){0}) < 0)
 		return -EIO;
 	return setup_wait(s, START_MS, devices_run);
 }

@@ -26,7 +26,10 @@ int setup_read_corosync(struct setup *s)
 /* A cluster that is stopped has its resources on the disk. */
 static int read_cib(struct setup *s)
 {
-	char *text = pacemaker_ask_cib(PACEMAKER_PATIENT_MS, NULL);
+	struct vt_fail why = {0};
+	char *text = pacemaker_ask_cib(PACEMAKER_PATIENT_MS, &why);
+	if (why.code == PACEMAKER_LATE)
+		return setup_fail(s, "%s", why.text);
 	s->running = text;
 	if (!text && !(text = malloc(CF_CIB_BYTES_MAX)))
 		return setup_fail(s, "out of memory");

@@ -8,6 +8,7 @@
 
 #include "core/verdict.h"
 #include "crm-config/setup/setup.h"
+#include "pacemaker/change.h"
 #include "system/probe.h"
 
 #define OFF_MS (4 * 60 * 1000)
@@ -72,9 +73,7 @@ static int use_device(struct setup *s, const char *of, const char *against)
 {
 	char id[VT_HOST_NAME_MAX + 8];
 	snprintf(id, sizeof id, "power-%s", of);
-	return setup_run(s, NULL,
-			 ARGV("/usr/sbin/crm_resource", "--resource", id, "--set-parameter",
-			      "pcmk_host_list", "--parameter-value", against));
+	return pacemaker_set_parameter(id, "pcmk_host_list", against, &s->fail);
 }
 
 /* Until it gets another address, or passes this test. */
@@ -139,7 +138,7 @@ static int has_booted(struct setup *s)
 
 static int fence(struct setup *s)
 {
-	if (setup_run(s, NULL, ARGV(VT_STONITH_ADMIN, "--reboot", s->peer)) == 0 &&
+	if (pacemaker_fence(s->peer, SETUP_CALL_MS, NULL) == 0 &&
 	    !(has_bmc(s) && setup_bmc_do(s, s->peer, "status") == SETUP_OFF))
 		return 0;
 	return setup_fail(s,

@@ -17,7 +17,6 @@
 #define VM_ABSENT_GRACE_MS 5000 /* libvirt's daemon is restarted, by an upgrade for example */
 
 #define VM_DEFINITIONS_DIR "/etc/libvirt/qemu" /* NAME.xml */
-#define VM_CRM_RESOURCE "/usr/sbin/crm_resource"
 #define VM_GUARD_SHARE 97 /* percent of the time limit after which a hung libvirt is given up */
 #define VM_DISK_NAME 64
 

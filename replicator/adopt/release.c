@@ -46,7 +46,11 @@ static int check_cluster(const struct destroy_job *j, struct vt_fail *fail)
 {
 	const char *unit = j->conf.name;
 	char mirror[VT_UNIT_NAME_MAX + 16];
-	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, NULL);
+	struct vt_fail why = {0};
+	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, &why);
+	if (why.code == PACEMAKER_LATE && !j->force)
+		return vt_fail(fail, why.code, "%s; run this command again; nothing was changed",
+			       why.text);
 	int rc = check_answer(j, view, fail);
 	snprintf(mirror, sizeof mirror, "%s-mirror", unit);
 	for (unsigned i = 0; view && i < view->resources && rc == 0; i++) {

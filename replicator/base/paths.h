@@ -29,7 +29,6 @@
 #define VT_CMAPCTL "/usr/sbin/corosync-cmapctl"
 /* `vmtwin lost` has taken the quorum device's vote out of the count; vmtwind puts it back */
 #define VT_VOTE_ASIDE VT_RUN_DIR "/vmtwind.vote-aside"
-#define VT_STONITH_ADMIN "/usr/sbin/stonith_admin"
 #define VT_COROSYNC_CONF "/etc/corosync/corosync.conf"
 #define VT_AUTHKEY "/etc/corosync/authkey"
 #define VT_CTL_SOCKET "vmtwind.ctl" /* in VT_RUN_DIR: the master's, for agents and commands */

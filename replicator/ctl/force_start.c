@@ -14,7 +14,6 @@
 #include "domain/layers.h"
 #include "base/paths.h"
 #include "base/os/replace.h"
-#include "base/os/spawn.h"
 #include "base/report/story.h"
 #include "base/text/xml.h"
 #include "ctl/ask.h"
@@ -22,10 +21,9 @@
 #include "domain/outside.h"
 #include "domain/spare.h"
 #include "domain/qemu_proc.h"
+#include "pacemaker/change.h"
 
-#define CRM_RESOURCE "/usr/sbin/crm_resource"
 #define ANSWER_MS 10000
-#define CLEANUP_MS 30000
 #define UNCHANGED "; nothing was changed"
 
 struct forcing {
@@ -168,7 +166,7 @@ static void tell_log(const struct forcing *f)
 
 static int carry_out(const struct forcing *f)
 {
-	char kept[sizeof f->path + 40], said[512];
+	char kept[sizeof f->path + 40];
 	snprintf(kept, sizeof kept, "%s.before-force-%lld", f->path, (long long)time(NULL));
 	int at = vm_open_directory(f->path);
 	int rc = at < 0 ? at : write_files(f, at, vm_file_name(kept));
@@ -183,8 +181,7 @@ static int carry_out(const struct forcing *f)
 	printf("unit %s: the VM may start; its definition from before is kept as %s\n", f->unit,
 	       kept);
 	fflush(stdout);
-	const char *argv[] = {CRM_RESOURCE, "--cleanup", "--resource", f->unit, NULL};
-	if (vt_run((char *const *)argv, CLEANUP_MS, said, sizeof said) == 0)
+	if (pacemaker_cleanup(f->unit, NULL) == 0)
 		printf("  Pacemaker tries again now; see `vmtwin log %s`\n", f->unit);
 	else
 		printf("  to make Pacemaker try again, run `pcs resource cleanup %s`\n", f->unit);

@@ -10,6 +10,7 @@
 #include "base/os/spawn.h"
 #include "ctl/lost.h"
 #include "ipc/client.h"
+#include "pacemaker/change.h"
 #include "system/names.h"
 #include "system/probe.h"
 
@@ -149,11 +150,12 @@ static bool count_alone(const char *host)
 /* The fencing comes first: with quorum, Pacemaker would begin one of its own and wait for that. */
 int lost_tell_cluster(const char *host)
 {
-	if (!run(ARGV(VT_STONITH_ADMIN, "--confirm", host)))
+	struct vt_fail fail = {0};
+	if (pacemaker_confirm_fenced(host, &fail) < 0)
 		return vt_error(EX_FAILED,
-				"Pacemaker's fencer has not accepted that %s is off; see "
+				"Pacemaker's fencer has not accepted that %s is off (%s); see "
 				"`pcs status`, and try again",
-				host);
+				host, fail.text);
 	printf("%s: counts as fenced\n", host);
 	if (gets_quorum(host, 0))
 		return EX_DONE;

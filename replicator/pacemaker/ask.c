@@ -49,6 +49,27 @@ char *pacemaker_ask_cib(int limit_ms, struct vt_fail *fail)
 	return ask(ARGV(CIBADMIN, "--query"), limit_ms, fail);
 }
 
+time_t pacemaker_ask_started(const char *rsc, int limit_ms)
+{
+	char path[256];
+	time_t latest = 0;
+	snprintf(path, sizeof path,
+		 "//lrm_resource[@id='%.100s']/lrm_rsc_op[@operation='start' and @rc-code='0']",
+		 rsc);
+	char *text = ask(ARGV(CIBADMIN, "--query", "--xpath", path), limit_ms, NULL);
+	xmlDoc *doc = text ? vt_xml_read(text) : NULL;
+	const xmlNode *n = doc ? xmlDocGetRootElement(doc) : NULL;
+	if (n && !vt_xml_is(n, "lrm_rsc_op")) /* several matches come in a list */
+		n = n->children;
+	for (; n; n = n->next) {
+		time_t when = (time_t)strtoll(vt_xml_attr(n, "last-rc-change"), NULL, 10);
+		latest = when > latest ? when : latest;
+	}
+	xmlFreeDoc(doc);
+	free(text);
+	return latest;
+}
+
 int pacemaker_ask_name(char *name, size_t cap, int limit_ms, struct vt_fail *fail)
 {
 	char *text = NULL;

@@ -3,6 +3,8 @@
 #ifndef VMTWIN_PACEMAKER_ASK_H
 #define VMTWIN_PACEMAKER_ASK_H
 
+#include <time.h>
+
 #include "pacemaker/tools.h"
 #include "pacemaker/view.h"
 #include "pacemaker/verdict.h"
@@ -11,6 +13,8 @@
 struct pacemaker_view *pacemaker_ask(int limit_ms, struct vt_fail *fail);
 /* The same for the whole CIB as text. */
 char *pacemaker_ask_cib(int limit_ms, struct vt_fail *fail);
+/* When it last started the resource, on whichever host. 0: never, or it can't be told. */
+time_t pacemaker_ask_started(const char *rsc, int limit_ms);
 /* This host's name in the cluster. */
 int pacemaker_ask_name(char *name, size_t cap, int limit_ms, struct vt_fail *fail);
 /* A move by pcs or crm has left a constraint that ties the resource to this host. False: there is

@@ -22,6 +22,14 @@ int pacemaker_enable(const char *rsc, bool enabled, struct vt_fail *fail)
 		     fail);
 }
 
+int pacemaker_set_parameter(const char *rsc, const char *name, const char *value,
+			    struct vt_fail *fail)
+{
+	return order(ARGV(CRM_RESOURCE, "--resource", rsc, "--set-parameter", name,
+			  "--parameter-value", value),
+		     fail);
+}
+
 int pacemaker_cleanup(const char *rsc, struct vt_fail *fail)
 {
 	return order(ARGV(CRM_RESOURCE, "--cleanup", "--resource", rsc), fail);
@@ -80,6 +88,23 @@ int pacemaker_standby_together(const char *const *hosts, int limit_ms, struct vt
 		rc = one < 0 ? one : rc;
 	}
 	return rc;
+}
+
+/* The fencer may have acted before the connection broke, so neither of these is repeated. */
+int pacemaker_fence(const char *host, int limit_ms, struct vt_fail *fail)
+{
+	const struct pacemaker_call call = {.argv = ARGV(STONITH_ADMIN, "--reboot", host),
+					    .limit_ms = limit_ms,
+					    .once = true};
+	return pacemaker_run(&call, fail);
+}
+
+int pacemaker_confirm_fenced(const char *host, struct vt_fail *fail)
+{
+	const struct pacemaker_call call = {.argv = ARGV(STONITH_ADMIN, "--confirm", host),
+					    .limit_ms = PACEMAKER_PATIENT_MS,
+					    .once = true};
+	return pacemaker_run(&call, fail);
 }
 
 int pacemaker_wait_idle(int limit_s, struct vt_fail *fail)

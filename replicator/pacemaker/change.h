@@ -8,6 +8,8 @@
 
 /* Sets the resource's target role. */
 int pacemaker_enable(const char *rsc, bool enabled, struct vt_fail *fail);
+int pacemaker_set_parameter(const char *rsc, const char *name, const char *value,
+			    struct vt_fail *fail);
 /* Forgets the resource's failures. */
 int pacemaker_cleanup(const char *rsc, struct vt_fail *fail);
 /* Ties the resource, or a clone's promoted instance, to the host for a time such as "PT10M". */
@@ -23,6 +25,10 @@ int pacemaker_allow_promotion(const char *mirror, const char *host, bool allowed
 int pacemaker_standby(const char *host, const char *lifetime, bool on, struct vt_fail *fail);
 /* Until their reboot, and in one update, so that no VM begins to move between them. */
 int pacemaker_standby_together(const char *const *hosts, int limit_ms, struct vt_fail *fail);
+/* Has the host rebooted by its fence devices, and waits for the result. */
+int pacemaker_fence(const char *host, int limit_ms, struct vt_fail *fail);
+/* An operator has made sure that the host is off. */
+int pacemaker_confirm_fenced(const char *host, struct vt_fail *fail);
 /* Waits until Pacemaker has nothing more to do; PACEMAKER_LATE: it still has. This runs the
  * scheduler every two seconds. */
 int pacemaker_wait_idle(int limit_s, struct vt_fail *fail);

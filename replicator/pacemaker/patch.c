@@ -8,6 +8,7 @@
 
 #define THEY_DIFFER 1 /* crm_diff's exit code */
 
+/* A patch fits only the CIB for which it was made, so it is never sent again later. */
 static int run_on(const char *tool, const char *option, const xmlDoc *doc, char **errors,
 		  struct vt_fail *fail)
 {
@@ -17,6 +18,7 @@ static int run_on(const char *tool, const char *option, const xmlDoc *doc, char 
 		return rc;
 	const struct pacemaker_call call = {.argv = ARGV(tool, option, "--xml-file", file.path),
 					    .limit_ms = PACEMAKER_PATIENT_MS,
+					    .once = true,
 					    .errors = errors};
 	rc = pacemaker_run(&call, fail);
 	close(file.fd);

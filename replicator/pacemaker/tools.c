@@ -68,7 +68,7 @@ static struct result run_connected(const struct pacemaker_call *call)
 		if (r.code != EXIT_NOT_CONNECTED || !pacemakerd_runs())
 			return r;
 		forget(r);
-		if (vt_ms_until(end_ns) <= RECONNECT_MS)
+		if (call->once || vt_ms_until(end_ns) <= RECONNECT_MS)
 			return (struct result){.code = -ETIMEDOUT};
 		poll(NULL, 0, RECONNECT_MS);
 	}

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Pacemaker's tools, and what it means when one fails. The commands run them only through this
- * folder. With CIB_file in the environment, that file takes the place of the cluster.
+ * folder; vmtwind and the agents, which have their own ways to wait, take the paths. With CIB_file
+ * in the environment, that file takes the place of the cluster.
  *
  * Each function of this folder that runs a tool fails with one of these codes, and with a whole
  * message in `fail`, which may be NULL:
@@ -43,6 +44,7 @@
 struct pacemaker_call {
 	const char *const *argv;
 	int limit_ms;
+	bool once;     /* it is not repeated while one of Pacemaker's daemons starts again */
 	int success;   /* the exit code that means it */
 	char **output; /* on success what it has printed, to be freed; NULL: not wanted */
 	char **errors; /* the same of its standard error, also on failure; it may become NULL */

@@ -1,17 +1,22 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "pacemaker/view.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <stddef.h>
 #include <stdlib.h>
 #include <time.h>
 
+#include "base/conf/unitconf.h"
 #include "base/text/xml.h"
+#include "crm-config/cib/ties.h"
 
 #define DEGRADED 190 /* OCF_DEGRADED; the next one is that of a promoted resource */
 #define DEPTH_MAX 8
 #define REASON_MAX 128	 /* Pacemaker keeps so much of an agent's reason */
 #define NEVER "-1000000" /* a score of -INFINITY */
+
+static_assert(PACEMAKER_RESOURCES_MAX >= 8 * VT_UNITS_MAX, "the view holds all units");
 
 #define COPY(to, node, name) vt_xml_copy(to, sizeof(to), vt_xml_attr(node, name))
 
@@ -147,14 +152,18 @@ static void read_history(struct pacemaker_view *v, const xmlNode *nodes)
 				note_well(v, vt_xml_attr(h, "id"), vt_xml_attr(n, "name"));
 }
 
-/* "vm1_start_0": resource, task, interval. */
-static void read_key(struct pacemaker_failure *f, const char *key)
+/* "vm1_migrate_from_0": resource, task, interval. The first two may contain underscores. */
+static void read_key(struct pacemaker_failure *f, const xmlNode *n)
 {
-	vt_xml_copy(f->rsc, sizeof f->rsc, key);
+	COPY(f->rsc, n, "op_key");
 	char *interval = strrchr(f->rsc, '_');
-	if (interval)
-		*interval = '\0';
-	char *task = interval ? strrchr(f->rsc, '_') : NULL;
+	if (!interval)
+		return;
+	*interval = '\0';
+	char *task = strrchr(f->rsc, '_');
+	for (char *at = f->rsc; (at = strchr(at, '_')); at++)
+		if (strcmp(at + 1, vt_xml_attr(n, "task")) == 0)
+			task = at;
 	if (!task)
 		return;
 	vt_xml_copy(f->task, sizeof f->task, task + 1);
@@ -212,7 +221,7 @@ static void read_failures(struct pacemaker_view *v, const xmlNode *failures, con
 		struct pacemaker_failure *f = &v->failure[v->failures++];
 		*f = (struct pacemaker_failure){0};
 		long code = strtol(vt_xml_attr(n, "exitcode"), NULL, 10);
-		read_key(f, vt_xml_attr(n, "op_key"));
+		read_key(f, n);
 		COPY(f->node, n, "node");
 		COPY(f->when, n, "last-rc-change");
 		read_reason(f, n);
@@ -263,51 +272,19 @@ int pacemaker_parse(struct pacemaker_view *v, const char *xml)
 	return summary ? 0 : -EBADMSG;
 }
 
-static bool is_infinite(const char *score)
-{
-	return strcmp(score + (score[0] == '+'), "INFINITY") == 0 || strcmp(score, "1000000") == 0;
-}
-
-/* Each member of a set needs the one before it. Of colocations, a set needs the next one; of
- * orders, the one before. */
-static void read_sets(struct pacemaker_view *v, const xmlNode *constraint, bool together)
-{
-	const char *first_before = "", *last = "";
-	for (const xmlNode *set = constraint->children; set; set = set->next) {
-		const char *first = "", *last_before = last;
-		bool in_turn = strcmp(vt_xml_attr(set, "sequential"), "false") != 0;
-		for (const xmlNode *n = set->children; n; n = n->next) {
-			const char *id = vt_xml_attr(n, "id");
-			if (first[0] && in_turn)
-				add_tie(v, id, last, together);
-			if (together)
-				add_tie(v, first_before, id, true);
-			else
-				add_tie(v, id, last_before, false);
-			first = first[0] ? first : id;
-			last = id;
-		}
-		first_before = first;
-	}
-}
-
 void pacemaker_parse_ties(struct pacemaker_view *v, const char *cib)
 {
 	xmlDoc *doc = vt_xml_read(cib);
-	const xmlNode *all =
-	    vt_xml_child(vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "configuration"),
-			 "constraints");
-	for (const xmlNode *n = all ? all->children : NULL; n; n = n->next) {
-		const char *kind = vt_xml_attr(n, "kind"), *score = vt_xml_attr(n, "score");
-		if (vt_xml_is(n, "rsc_colocation") && is_infinite(score)) {
-			add_tie(v, vt_xml_attr(n, "rsc"), vt_xml_attr(n, "with-rsc"), true);
-			read_sets(v, n, true);
-		} else if (vt_xml_is(n, "rsc_order") && strcmp(score, "0") != 0 &&
-			   (!kind[0] || strcmp(kind, "Mandatory") == 0)) {
-			add_tie(v, vt_xml_attr(n, "then"), vt_xml_attr(n, "first"), false);
-			read_sets(v, n, false);
-		}
+	struct cf_ties *all = doc ? malloc(sizeof *all) : NULL;
+	if (all)
+		cf_ties_read(all, cf_configuration(doc));
+	for (unsigned i = 0; all && i < all->count; i++) {
+		const struct cf_tie *t = &all->tie[i];
+		if ((t->kind == CF_WITH || t->kind == CF_AFTER) && !cf_is_resource(t->by))
+			add_tie(v, vt_xml_attr(t->from.rsc, "id"), vt_xml_attr(t->to.rsc, "id"),
+				t->kind == CF_WITH);
 	}
+	free(all);
 	xmlFreeDoc(doc);
 }
 

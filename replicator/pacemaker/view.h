@@ -9,11 +9,11 @@
 
 #define PACEMAKER_NAME_MAX 256
 #define PACEMAKER_NODES_MAX 16
-/* Eight of each for each of 128 units. A unit has a VM, two mirrors and a ping on each node. */
+/* Eight entries for each unit, which has a VM, two mirrors and a ping on each node. */
 #define PACEMAKER_RESOURCES_MAX 1024
-#define PACEMAKER_FAILURES_MAX 1024
-#define PACEMAKER_BANS_MAX 1024
-#define PACEMAKER_TIES_MAX 1024
+#define PACEMAKER_FAILURES_MAX PACEMAKER_RESOURCES_MAX
+#define PACEMAKER_BANS_MAX PACEMAKER_RESOURCES_MAX
+#define PACEMAKER_TIES_MAX PACEMAKER_RESOURCES_MAX
 
 struct pacemaker_node {
 	char name[PACEMAKER_NAME_MAX];

@@ -9,6 +9,7 @@
 #include "base/os/spawn.h"
 #include "base/text/shell.h"
 #include "domain/qemu_proc.h"
+#include "pacemaker/tools.h"
 #include "ra/vm/definition/follow.h"
 #include "ra/vm/monitor/guest_check.h"
 #include "ra/vm/params.h"
@@ -42,8 +43,8 @@ static bool disable(const struct vm *vm)
 {
 	char said[512] = "";
 	const char *argv[] =
-	    {VM_CRM_RESOURCE, "--resource",	   vm->run->instance, "--meta", "--set-parameter",
-	     "target-role",   "--parameter-value", "Stopped",	      NULL};
+	    {CRM_RESOURCE,  "--resource",	 vm->run->instance, "--meta", "--set-parameter",
+	     "target-role", "--parameter-value", "Stopped",	    NULL};
 	guard_doing(vm->note, "disabling the resource %s", vm->run->instance);
 	int rc =
 	    vt_run((char *const *)argv, ocf_ms_left(vm->run, DISABLE_SHARE), said, sizeof said);

@@ -16,6 +16,7 @@
 #include "domain/file.h"
 #include "domain/qemu_proc.h"
 #include "ipc/ask_worker.h"
+#include "pacemaker/tools.h"
 #include "ra/vm/definition/settle.h"
 #include "ra/vm/stop/shutdown.h"
 #include "ra/vm/storage/tpm.h"
@@ -178,7 +179,7 @@ static bool conclude(struct vm *vm)
 static void wait_for_pacemaker(const struct arrival *a)
 {
 	const char *rsc = vt_kv_get(&a->hello, "rsc");
-	const char *const argv[] = {VM_CRM_RESOURCE, "--refresh", "--resource", rsc, NULL};
+	const char *const argv[] = {CRM_RESOURCE, "--refresh", "--resource", rsc, NULL};
 	pid_t qemu = qemu_proc_find(a->vm->domain);
 	for (int waited_s = 0;
 	     rsc && vm_is_unsettled(a->vm) && qemu_proc_find(a->vm->domain) == qemu; waited_s++) {

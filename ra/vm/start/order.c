@@ -3,40 +3,15 @@
  * first is the cluster's constraint. */
 #include "ra/vm/start/order.h"
 
-#include <errno.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
-#include "base/os/spawn.h"
+#include "pacemaker/ask.h"
 #include "ra/vm/start/pause.h"
 
-#define CIBADMIN "/usr/sbin/cibadmin"
-#define ANSWER_MS 3000
-#define ANSWER_MAX 16384
 #define BEGIN_MS 60000 /* of the time limit: for the start itself */
 #define BLANKS " \t"
-#define CHANGED "last-rc-change=\""
-
-/* When Pacemaker last started the resource, on whichever host. 0: not known, or never. */
-static time_t started_at(const char *id)
-{
-	char path[256], text[ANSWER_MAX] = "";
-	time_t latest = 0;
-	snprintf(path, sizeof path,
-		 "//lrm_resource[@id='%.100s']/lrm_rsc_op[@operation='start' and @rc-code='0']",
-		 id);
-	const char *argv[] = {CIBADMIN, "--query", "--xpath", path, NULL};
-	if (vt_run((char *const *)(uintptr_t)argv, ANSWER_MS, text, sizeof text) != 0)
-		return 0;
-	for (const char *at = text; (at = strstr(at, CHANGED)) != NULL;) {
-		at += strlen(CHANGED);
-		time_t when = (time_t)strtoll(at, NULL, 10);
-		latest = when > latest ? when : latest;
-	}
-	return latest;
-}
 
 /* How long it is still to be waited for. started 0: not at all. */
 static long left_s(time_t started, time_t now, long delay_s)
@@ -54,7 +29,8 @@ void vm_order_wait(const struct vm *vm, const char *names, long delay_s)
 	for (const char *at = names + strspn(names, BLANKS); *at && delay_s > 0;
 	     at += strcspn(at, BLANKS), at += strspn(at, BLANKS)) {
 		snprintf(name, sizeof name, "%.*s", (int)strcspn(at, BLANKS), at);
-		long left = left_s(started_at(name), time(NULL), delay_s);
+		time_t started = pacemaker_ask_started(name, PACEMAKER_GLANCE_MS);
+		long left = left_s(started, time(NULL), delay_s);
 		if (left > wait_s) {
 			wait_s = left;
 			memcpy(last, name, sizeof last);

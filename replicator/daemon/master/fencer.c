@@ -5,6 +5,7 @@
  * meanwhile workers are told that fencing is unknown.
  */
 #include "daemon/master/master.h"
+#include "pacemaker/tools.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -149,13 +150,13 @@ int ma_fence_run(struct ma_master *m, const struct ma_fence_order *order, ma_job
 	char timeout[32], tolerance[32];
 	snprintf(timeout, sizeof timeout, "--timeout=%u", order->timeout_s);
 	snprintf(tolerance, sizeof tolerance, "--tolerance=%u", order->tolerance_s);
-	const char *argv[] = {VT_STONITH_ADMIN, order->off ? "--fence" : "--reboot",
-			      order->node,	timeout,
-			      tolerance,	NULL};
+	const char *argv[] = {STONITH_ADMIN, order->off ? "--fence" : "--reboot",
+			      order->node,   timeout,
+			      tolerance,     NULL};
 	int rc = ma_job_start(m, (char *const *)(uintptr_t)argv,
 			      order->timeout_s * 1000 + MA_FENCE_EXTRA_MS, done, arg);
 	if (rc < 0)
-		vt_log(VT_ERR, NULL, "%s can't be started: %s", VT_STONITH_ADMIN, strerror(-rc));
+		vt_log(VT_ERR, NULL, "%s can't be started: %s", STONITH_ADMIN, strerror(-rc));
 	return rc;
 }
 

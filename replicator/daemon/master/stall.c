@@ -18,11 +18,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/next_steps.h"
+#include "daemon/master/next_steps.h"
 #include "base/report/stopping.h"
+#include "pacemaker/tools.h"
 
-#define CRMADMIN "/usr/sbin/crmadmin"
-#define CRM_SIMULATE "/usr/sbin/crm_simulate"
 #define OPTION_MAX 600
 
 enum {
@@ -96,7 +95,7 @@ static void on_fenced(struct ma_master *m, void *arg, int result)
 }
 
 /* The tolerance: a fencing since the host left, by whomever, is not repeated. */
-static void ask_fencing(struct ma_master *m, struct ma_absence *a, const struct vt_next_fencing *f)
+static void ask_fencing(struct ma_master *m, struct ma_absence *a, const struct ma_next_fencing *f)
 {
 	const struct ma_fence_order order = {
 	    .node = f->node,
@@ -119,11 +118,11 @@ static void ask_fencing(struct ma_master *m, struct ma_absence *a, const struct 
 static void judge_absence(struct ma_master *m, unsigned place, const char *graph)
 {
 	struct ma_absence *a = &m->stall.absence[place];
-	struct vt_next_fencing f;
+	struct ma_next_fencing f;
 	if (!m->ready || !ma_refresh_quorum(m) || !needs_look(m, place) ||
 	    a->since_ns > m->stall.begun_ns)
 		return; /* the answer is about another state */
-	if (vt_next_fences(graph, m->nodes.node[place].id, &f)) {
+	if (ma_next_fences(graph, m->nodes.node[place].id, &f)) {
 		a->unclean = true;
 		a->next_ns = a->since_ns + f.delay_s * 1000ull * VT_NS_PER_MS;
 		if (vt_boottime_ns() >= a->next_ns)
@@ -155,11 +154,11 @@ static bool may_be_in_the_way(const struct ma_unit *unit)
 /* Its VM is down against everybody's will, and only a new transition would start it. */
 static bool vm_waits(const struct ma_unit *unit, const char *graph, const char *report)
 {
-	char id[VT_NEXT_ID];
-	if (!vt_next_starts_vm(graph, unit->name, id) || vt_next_is_stopping(report, id))
+	char id[MA_NEXT_ID];
+	if (!ma_next_starts_vm(graph, unit->name, id) || ma_next_is_stopping(report, id))
 		return false;
-	return is_orphan(unit) || vt_next_has_failed(report, id) ||
-	       vt_next_has_failed(report, unit->rsc);
+	return is_orphan(unit) || ma_next_has_failed(report, id) ||
+	       ma_next_has_failed(report, unit->rsc);
 }
 
 static void hurry(const struct ma_unit *slow)
@@ -181,9 +180,9 @@ static void hurry(const struct ma_unit *slow)
  * joins slowly while the transition lasts: what was seen before it came still holds. */
 static void judge_waits(struct ma_master *m, const char *graph, const char *report)
 {
-	struct vt_next_fencing f;
-	bool unfenced = vt_next_fences(graph, 0, &f), soon = false;
-	bool joins = vt_next_node_joins(report);
+	struct ma_next_fencing f;
+	bool unfenced = ma_next_fences(graph, 0, &f), soon = false;
+	bool joins = ma_next_node_joins(report);
 	for (struct ma_unit *unit = m->units; unit; unit = unit->next) {
 		bool waits = !unfenced && vm_waits(unit, graph, report);
 		if (waits && !unit->waits_ns)

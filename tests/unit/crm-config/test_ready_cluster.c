@@ -204,10 +204,12 @@ static void the_scheduler_decides_and_the_cause_is_found(void **state)
 	       "pcs constraint delete off");
 	runs(WELL VIP "managed='true' target_role='Stopped'/>", "", "/>");
 	expect(VT_READY_NO, "keeps vm1 off host2", "pcs constraint config --full");
-	pacemaker_parse_ties(
-	    &now, "<cib><configuration><constraints><rsc_order><resource_set><resource_ref "
-		  "id='vip'/><resource_ref "
-		  "id='vm1'/></resource_set></rsc_order></constraints></configuration></cib>");
+	pacemaker_parse_ties(&now, "<cib><configuration><resources><primitive id='vm1'/>"
+				   "<primitive id='vip'/></resources>"
+				   "<constraints><rsc_order><resource_set><resource_ref "
+				   "id='vip'/><resource_ref "
+				   "id='vm1'/></resource_set></rsc_order></constraints></"
+				   "configuration></cib>");
 	expect(VT_READY_NO, "it needs vip, but vip is disabled", "pcs resource enable vip");
 	runs(MIRROR, "", "/>");
 	expect(VT_READY_NO, "no resource for the VM", "vmtwin protect vm1");

@@ -130,7 +130,9 @@ static void test_tied(void **state)
 	(void)state;
 	judge(OFF(.devices = "<resource id='power' resource_agent='stonith:x'/><resource id='vip' "
 			     "managed='true' active='true'><node name='host2'/></resource>"));
-	pacemaker_parse_ties(view, "<cib><configuration><constraints><rsc_colocation rsc='vm1' "
+	pacemaker_parse_ties(view, "<cib><configuration><resources><primitive id='vm1'/>"
+				   "<primitive id='vip'/></resources>"
+				   "<constraints><rsc_colocation rsc='vm1' "
 				   "with-rsc='vip' "
 				   "score='INFINITY'/></constraints></configuration></cib>");
 	vm_judge(view, "vm1", "vm1", &verdict);
@@ -236,6 +238,10 @@ static void test_history(void **state)
 	       .failures = "<failure op_key='vm1_monitor_10000' node='host1' exitcode='190' "
 			   "exitreason='paused'/>"),
 	   "off", VT_RED, "no reason is known", "crm_mon -1rf"); /* it was paused once */
+	is(OFF(.host2 = "online='false'",
+	       .failures = "<failure op_key='vm1_migrate_from_0' task='migrate_from' node='host1' "
+			   "exitcode='1' exitreason='no memory'/>"),
+	   "off", VT_RED, "migrate_from of vm1 failed on host1", "pcs resource cleanup vm1");
 	is(OFF(.bans = BAN("host1") BAN("host2")), "off", VT_ORANGE, "banned from host2",
 	   "pcs resource clear vm1");
 	is(OFF(.bans = BAN("host2"), .failures = FAILED("vm1", "host1")), "off", VT_RED,

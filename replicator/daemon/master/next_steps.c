@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "base/next_steps.h"
+#include "daemon/master/next_steps.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -50,8 +50,8 @@ static unsigned seconds(const char *tag, const char *name, unsigned fallback_s)
 	for (size_t i = 0; i < sizeof units / sizeof units[0]; i++)
 		if (strcasecmp(unit + strspn(unit, " "), units[i].unit) == 0) {
 			uint64_t s =
-			    count > UINT32_MAX ? VT_NEXT_MAX_S : count * units[i].ms / 1000;
-			return s < VT_NEXT_MAX_S ? (unsigned)s : VT_NEXT_MAX_S;
+			    count > UINT32_MAX ? MA_NEXT_MAX_S : count * units[i].ms / 1000;
+			return s < MA_NEXT_MAX_S ? (unsigned)s : MA_NEXT_MAX_S;
 		}
 	return fallback_s;
 }
@@ -62,7 +62,7 @@ static const char *next_action(const char *at)
 	return next_tag(strstr(at, "<action_set>"));
 }
 
-bool vt_next_fences(const char *graph, uint32_t node, struct vt_next_fencing *out)
+bool ma_next_fences(const char *graph, uint32_t node, struct ma_next_fencing *out)
 {
 	char id[16];
 	const char *root = strstr(graph, "<transition_graph ");
@@ -85,18 +85,18 @@ bool vt_next_fences(const char *graph, uint32_t node, struct vt_next_fencing *ou
 	return false;
 }
 
-bool vt_next_starts_vm(const char *graph, const char *unit, char id[VT_NEXT_ID])
+bool ma_next_starts_vm(const char *graph, const char *unit, char id[MA_NEXT_ID])
 {
 	for (const char *at = graph; (at = next_action(at));) {
 		const char *primitive = next_tag(at);
 		if (has(at, "operation", "start") && has(primitive, "provider", "vmtwin") &&
 		    has(primitive, "type", "vm") && has(next_tag(primitive), "unit", unit))
-			return attribute(primitive, "id", id, VT_NEXT_ID);
+			return attribute(primitive, "id", id, MA_NEXT_ID);
 	}
 	return false;
 }
 
-bool vt_next_node_joins(const char *report)
+bool ma_next_node_joins(const char *report)
 {
 	for (const char *at = report; (at = strstr(at, "<node ")); at++)
 		if (has(at, "pending", "true"))
@@ -112,12 +112,12 @@ static bool resource_has(const char *report, const char *id, const char *name, c
 	return false;
 }
 
-bool vt_next_has_failed(const char *report, const char *id)
+bool ma_next_has_failed(const char *report, const char *id)
 {
 	return resource_has(report, id, "failed", "true");
 }
 
-bool vt_next_is_stopping(const char *report, const char *id)
+bool ma_next_is_stopping(const char *report, const char *id)
 {
 	return resource_has(report, id, "role", "Stopping");
 }
