@@ -25,7 +25,7 @@ ip link set lo up
 work=/run/plan
 mount -t tmpfs -o mode=755 tmpfs /run
 mkdir -p $work/built
-cp "$build/vmtwin-config" "$build/tests/cib-normal" "$build/ra/mirror" "$build/ra/vm" "$build/fence_vmtwin" $work/built/ || exit 2
+cp "$build/vmtwin-config" "$build"/tests/{cib-normal,places} "$build/ra/mirror" "$build/ra/vm" "$build/fence_vmtwin" $work/built/ || exit 2
 overlay() { # DIR
 	mkdir -p "$work/overlay$1/up" "$work/overlay$1/work"
 	mount -t overlay overlay -o "lowerdir=$1,upperdir=$work/overlay$1/up,workdir=$work/overlay$1/work" "$1"

@@ -71,7 +71,7 @@ stopped_by_operator() { # the VM
 # ---- what is done ---------------------------------------------------------------------------------------------
 run() { # OPTION...: one transition; the state after it is the state now
 	crm_simulate --simulate --show-attrs --xml-file "$state" --save-output "$simu/after.xml" --save-dotfile "$simu/graph.dot" \
-		--save-graph "$simu/graph.xml" "$@" >"$simu/said" 2>&1 || fail "$moment: crm_simulate $*: $(cat "$simu/said")"
+		--save-input "$simu/before.xml" --save-graph "$simu/graph.xml" "$@" >"$simu/said" 2>&1 || fail "$moment: crm_simulate $*: $(cat "$simu/said")"
 	has_quorum=$(sed -n 's/.* have-quorum="\([01]\)".*/\1/p;T;q' "$state")
 	cp "$simu/after.xml" "$state"
 }
@@ -101,6 +101,14 @@ safety() {
 		fail "$moment: $said"
 	fi
 }
+foreseen() { # the product's forecast reads the plan only, and must end where the simulator has
+	if CIB_file=$simu/before.xml "$work/built/places" "then" >"$simu/foreseen" && CIB_file=$state "$work/built/places" now >"$simu/reached" &&
+		diff <(sort "$simu/foreseen") <(sort "$simu/reached") >"$work/diff"; then
+		pass
+	else
+		fail "$moment: not what was foreseen: $(cat "$work/diff")"
+	fi
+}
 happens() { # NAME [OPTION...]: what Pacemaker does about the state
 	moment=$case-$1
 	local kept=$here/simulate/$moment.expect
@@ -111,6 +119,7 @@ happens() { # NAME [OPTION...]: what Pacemaker does about the state
 	[ -z "${WRITE:-}" ] || cp "$simu/transition" "$kept"
 	if diff -u "$kept" "$simu/transition" >"$work/diff" 2>&1; then pass; else fail "$moment: not what is kept: $(cat "$work/diff")"; fi
 	safety
+	[[ $* == *--op-fail* ]] || foreseen
 }
 wants() { # TEXT...: actions, in that order. "!TEXT": it's not among them
 	local text line=0 at

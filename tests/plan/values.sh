@@ -89,15 +89,16 @@ set_key vm1 require_ping 10.0.0.9
 keep
 says "Pacemaker would stop the VM" 1 "would stop the VM vm1" apply
 untouched "Pacemaker would stop the VM"
-with_simulator() { # SCRIPT COMMAND...: crm_simulate begins with that script
+with_tool() { # TOOL SCRIPT COMMAND...: that tool of Pacemaker begins with the script
 	local rc
-	mv /usr/sbin/crm_simulate "$work/crm_simulate"
-	printf '#!/bin/bash\n%s\nexec %s "$@"\n' "$1" "$work/crm_simulate" >/usr/sbin/crm_simulate && chmod 755 /usr/sbin/crm_simulate
-	"${@:2}"
+	mv "/usr/sbin/$1" "$work/$1"
+	printf '#!/bin/bash\n%s\nexec %s "$@"\n' "$2" "$work/$1" >"/usr/sbin/$1" && chmod 755 "/usr/sbin/$1"
+	"${@:3}"
 	rc=$?
-	mv "$work/crm_simulate" /usr/sbin/crm_simulate
+	mv "$work/$1" "/usr/sbin/$1"
 	return $rc
 }
+with_simulator() { with_tool crm_simulate "$@"; }
 # shellcheck disable=SC2016 # for that script
 no_present_plan='grep -q host_list.*10.0.0.9 "${!#}" || exit 1'
 for script in 'exit 1' 'exit 0' 'kill -KILL $$' "$no_present_plan"; do
@@ -109,6 +110,13 @@ CIB_file=$cib crm_resource --resource vm1 --meta --set-parameter target-role --p
 says "it is being stopped anyway" 0 "Done." apply
 live
 says "a change that stops nothing needs no present plan" 0 "Done." with_simulator "$no_present_plan" apply
+
+# ---- a Pacemaker that does not run, and one that is late -----------------------------------------------------------------
+live
+says "Pacemaker does not run" 2 "pcs cluster start" with_tool cibadmin 'unset CIB_file' apply
+says "no answer to the change" 1 "unknown whether the change was made" with_tool cibadmin '[[ $* != --patch* ]] || exit 124' apply
+check "no answer to the change: no promise" not said_line "nothing was changed"
+says "its CIB manager starts again" 0 "Done." with_tool crmadmin 'exit 0' with_tool cibadmin "! mkdir $work/asked || exit 102" apply
 
 # ---- quoted fence parameters -------------------------------------------------------------------------------------------
 arrives() { # TOOL
