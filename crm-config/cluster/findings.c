@@ -40,6 +40,20 @@ void cf_sum_end(struct cf_sum *s)
 	append(s, " = %s s", cf_seconds(s->ms, seconds));
 }
 
+/* With many units, the sums that are fine would fill the table and hide what is wrong. */
+static bool make_room(struct cf_findings *out, enum cf_severity severity)
+{
+	struct cf_finding *least = out->list, *end = out->list + out->count;
+	for (struct cf_finding *f = out->list; f < end; f++)
+		if (f->severity <= least->severity)
+			least = f;
+	if (least->severity >= severity)
+		return false;
+	memmove(least, least + 1, (size_t)(end - least - 1) * sizeof *least);
+	out->count--;
+	return true;
+}
+
 __attribute__((format(printf, 4, 0))) static void add(struct cf_findings *out,
 						      enum cf_severity severity,
 						      const char *command, const char *fmt,
@@ -47,7 +61,7 @@ __attribute__((format(printf, 4, 0))) static void add(struct cf_findings *out,
 {
 	out->errors += severity == CF_ERROR;
 	out->warnings += severity == CF_WARNING;
-	if (out->count == CF_FINDINGS_MAX)
+	if (out->count == CF_FINDINGS_MAX && !make_room(out, severity))
 		return;
 	struct cf_finding *f = &out->list[out->count++];
 	f->severity = severity;

@@ -755,11 +755,15 @@ static void test_device(void **state)
 	assert_int_equal(says(CF_WARNING, "wait_for_all = 0 with two_node = 1"), 1);
 }
 
-/* More findings than fit are still counted. */
+/* More findings than fit are still counted, and the worst are kept. */
 static void test_full(void **state)
 {
 	(void)state;
 	judge();
+	for (unsigned i = 0; i < CF_FINDINGS_MAX; i++)
+		cf_say(&found, CF_OK, "fine");
+	cf_say(&found, CF_WARNING, "the last one");
+	assert_string_equal(found.list[found.count - 1].text, "the last one");
 	for (unsigned i = 0; i < 2 * CF_FINDINGS_MAX; i++)
 		cf_say(&found, CF_ERROR, "%02000u", i);
 	assert_int_equal(found.count, CF_FINDINGS_MAX);
