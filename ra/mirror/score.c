@@ -7,10 +7,8 @@
 
 #include "base/os/spawn.h"
 #include "base/conf/unitconf.h"
+#include "pacemaker/tools.h"
 
-#define CRM_ATTRIBUTE "/usr/sbin/crm_attribute"
-#define CRM_RESOURCE "/usr/sbin/crm_resource"
-#define ATTRD_UPDATER "/usr/sbin/attrd_updater"
 #define CALL_MS 2000  /* Pacemaker may be ending just now */
 #define CALL_SHARE 95 /* percent of the action's time limit: nothing is asked after that */
 
