@@ -83,7 +83,7 @@ make_tools() {
 		esac
 	END
 	# of these only the words are looked at
-	printf '#!/bin/sh\ncase "$*" in "restart vmtwind" | "reload apparmor") ;; *) exit 1 ;; esac\n' >"$work/tools/systemctl"
+	printf '#!/bin/sh\ncase "$*" in "restart vmtwind" | "reload apparmor" | "status libvirtd virtqemud") ;; *) exit 1 ;; esac\n' >"$work/tools/systemctl"
 	printf '#!/bin/sh\n[ "$*" = "-u vmtwind" ]\n' >"$work/tools/journalctl"
 	printf '#!/bin/sh\n[ "$*" = "-l" ] && echo "1 h1 member"\n' >"$work/tools/crm_node"
 	printf '#!/bin/sh\n[ "$*" = "-s" ]\n' >"$work/tools/corosync-quorumtool"
@@ -317,7 +317,7 @@ advice_of_explain() {
 	says "$vmtwin" explain vm9
 	advised ctl/explain.c 'vmtwin status' "$any_state"
 	says env -u CIB_file "$vmtwin" explain vm1
-	advised ctl/explain.c 'pcs cluster start'
+	advised pacemaker/tools.c 'pcs cluster start'
 	printf 'rc=-5\n' >"$replay_dir/explain"
 	says "$vmtwin" explain vm1
 	advised ipc/ask_daemon.h 'journalctl -u vmtwind'
@@ -325,7 +325,8 @@ advice_of_explain() {
 	says env -u CIB_file "$vmtwin" status vm1
 	advised status/look.c 'pcs cluster start'
 	cluster promote start
-	cibadmin --create --xpath "//lrm[@id='1']//lrm_resource[@id='vm1']" --xml-text "$(operation vm1_last_failure_0 vm1 monitor 190 10 | sed 's/:190:0/:0:0/g')"
+	operation vm1_last_failure_0 vm1 monitor 190 10 | sed 's/:190:0/:0:0/g' >"$work/degraded"
+	sed -i "$(grep -n -m 1 '<lrm_resource id="vm1" ' "$CIB_file" | cut -d: -f1)r $work/degraded" "$CIB_file"
 	printf 'unit0.%s\n' domain=test 'vm-paused=paused by a user' vm-unwatched=qemu:///system >"$work/more"
 	cat "$replay_dir/status" >>"$work/more" && mv "$work/more" "$replay_dir/status"
 	says "$vmtwin" status vm1
