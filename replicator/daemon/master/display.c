@@ -15,7 +15,8 @@
 #include "pacemaker/tools.h"
 
 enum {
-	LOOK_MS = 2000,	   /* between looks; a new score in that time means that there is no rest */
+	LOOK_MS = 500,
+	BUSY_MS = 2000, /* Pacemaker is not asked for so long after a new score, or after its no */
 	LATEST_MS = 30000, /* then they are written although Pacemaker is busy */
 };
 
@@ -99,11 +100,12 @@ static void on_controller(struct ma_master *m, void *arg, int result)
 	if (result == 0)
 		ma_run_read(m, "rest", state, sizeof state);
 	ma_run_remove(m, "rest");
-	m->display.turn += result != 0 || strstr(state, "S_NOT_DC");
+	bool other = strstr(state, "S_NOT_DC");
+	m->display.turn += other || result != 0;
 	if (strstr(state, "S_IDLE"))
 		write_all(m);
 	else
-		look_in(m, LOOK_MS);
+		look_in(m, other ? LOOK_MS : BUSY_MS);
 }
 
 /* False: it can't be asked now. */
@@ -115,7 +117,7 @@ static bool ask_controller(struct ma_master *m)
 		const struct vt_node *node = &m->nodes.node[m->display.turn % m->nodes.count];
 		const char *argv[] = {CRMADMIN, "--status", node->name, output, NULL};
 		if (ma_is_member(m, node->id))
-			return ma_job_ask(m, (char *const *)(uintptr_t)argv, LOOK_MS, on_controller,
+			return ma_job_ask(m, (char *const *)(uintptr_t)argv, BUSY_MS, on_controller,
 					  NULL) == 0;
 	}
 	return false;
@@ -124,12 +126,11 @@ static bool ask_controller(struct ma_master *m)
 static void on_due(void *data)
 {
 	struct ma_master *m = data;
-	bool stirred = m->display.stirred;
+	bool busy = m->attrd.commands > 0 || vt_boottime_ns() < m->display.busy_ns;
 	m->display.timer = 0;
-	m->display.stirred = false;
 	if (vt_boottime_ns() >= m->display.latest_ns)
 		write_all(m);
-	else if (stirred || !ask_controller(m))
+	else if (busy || !ask_controller(m))
 		look_in(m, LOOK_MS);
 }
 
@@ -138,14 +139,13 @@ void ma_display_await_rest(struct ma_master *m)
 	if (m->display.latest_ns)
 		return;
 	m->display.latest_ns = vt_boottime_in_ms(LATEST_MS);
-	m->display.stirred = false;
 	look_in(m, LOOK_MS);
 }
 
 void ma_display_follow(struct ma_published *p)
 {
 	if (p->kind == MA_SCORE) {
-		p->unit->m->display.stirred = true;
+		p->unit->m->display.busy_ns = vt_boottime_in_ms(BUSY_MS);
 		return;
 	}
 	p->unwritten = true;

@@ -162,7 +162,7 @@ struct ma_attrd {
 
 struct ma_display {
 	uint64_t latest_ns; /* for what waits for Pacemaker's rest; 0: nothing does */
-	bool stirred;	    /* by a score, since the last look */
+	uint64_t busy_ns;   /* until then a new score keeps it busy */
 	unsigned turn;	    /* of the node that is taken for the DC */
 	qb_loop_timer_handle timer;
 };
