@@ -244,7 +244,7 @@ check-ctl: $(BUILD)/vmtwin $(BUILD)/vmtwin-setup $(BUILD)/vmtwin-alert $(BUILD)/
 	tests/ctl/run.sh $(BUILD)
 check-config: $(BUILD)/vmtwin-config
 	tests/config/run.sh $(abspath $(BUILD))
-check-plan: $(BUILD)/vmtwin-config $(BUILD)/tests/cib-normal $(BUILD)/ra/mirror $(BUILD)/ra/vm $(BUILD)/fence_vmtwin
+check-plan: $(BUILD)/vmtwin-config $(BUILD)/tests/cib-normal $(BUILD)/tests/places $(BUILD)/ra/mirror $(BUILD)/ra/vm $(BUILD)/fence_vmtwin
 	tests/plan/run.sh $(abspath $(BUILD))
 check-import: $(BUILD)/vmtwin-config
 	tests/import/run.sh $(abspath $(BUILD))

@@ -69,8 +69,8 @@ static int read_live_cib(struct input *in, struct vt_fail *fail)
 	char *text = pacemaker_ask_cib(PACEMAKER_PATIENT_MS, &why);
 	int rc = text ? cf_cib_parse(&in->cib, text, "the live CIB", fail)
 		      : vt_fail(fail, why.code,
-				"the live CIB can't be read: %s; to check a CIB that was saved to "
-				"a file, add --cib FILE",
+				"the live CIB can't be read: %s; or use a CIB that was saved to "
+				"a file: --cib FILE",
 				why.text);
 	free(text);
 	return rc;
