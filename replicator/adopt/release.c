@@ -8,6 +8,7 @@
 
 #include "base/paths.h"
 #include "adopt/adopt.h"
+#include "base/text/shell.h"
 #include "unit/apparmor.h"
 #include "unit/command.h"
 #include "unit/destroy.h"
@@ -140,8 +141,8 @@ static void print_done(const struct destroy_job *j, const struct release *r)
 		printf("  libvirt keeps its definition, which was changed since %s/%s.xml was "
 		       "saved\n",
 		       c->directory, c->domain);
-	printf("  start it: virsh start '%s'; with the host, each time: virsh autostart '%s'\n",
-	       c->domain, c->domain);
+	printf("  start it: %s; with the host, each time: %s\n",
+	       VT_SHELL("virsh start %s", c->domain), VT_SHELL("virsh autostart %s", c->domain));
 	printf("  the other host still has its copy, which is outdated from now on; to remove the "
 	       "unit there: vmtwin destroy %s --keep-data --force\n",
 	       c->name);

@@ -13,6 +13,7 @@
 #include "base/conf/secret.h"
 #include "base/conf/trust.h"
 #include "base/paths.h"
+#include "base/text/shell.h"
 #include "base/text/text.h"
 #include "ctl/create_define.h"
 #include "unit/apparmor.h"
@@ -190,8 +191,8 @@ static void tell_closed(const char *directory)
 	     snprintf(path, sizeof path, "%s", next)) {
 		if (stat(path, &st) == 0 && !lets_some_in(path, &st))
 			printf("  note: only root can enter %s, so QEMU cannot open the VM's disks "
-			       "and the VM cannot start; run `chmod o+x '%s'`\n",
-			       path, path);
+			       "and the VM cannot start; run `%s`\n",
+			       path, VT_SHELL("chmod o+x %s", path));
 		dir_parent(next, path);
 	}
 }
@@ -239,9 +240,11 @@ static void print_done(const struct create_job *job, bool immutable)
 		       job->tree.link);
 	if (job->good && !has_definition(job, &doubt))
 		printf("  note: there is no %s.xml among the files; the VM is started from this "
-		       "file, so save its definition now: `(umask 077; virsh dumpxml --inactive "
-		       "--security-info '%s' >'%s/%s.xml')`\n",
-		       c->domain, c->domain, job->data, c->domain);
+		       "file, so save its definition now: `%s`\n",
+		       c->domain,
+		       VT_SHELL("(umask 077; virsh dumpxml --inactive --security-info %s "
+				">%s/%s.xml)",
+				c->domain, job->data, c->domain));
 	else if (job->good && doubt.code != 0)
 		printf("  note: the VM cannot be started yet: %s; before you run this, check that "
 		       "nobody has changed the definition\n",

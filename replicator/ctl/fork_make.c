@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "base/os/mount.h"
+#include "base/text/shell.h"
 #include "ctl/fork.h"
 #include "store/metafile.h"
 
@@ -148,11 +149,11 @@ static int check_still(const struct fk_job *j, struct vt_fail *fail)
 {
 	int mounted = vt_mount_at(j->conf.directory, NULL, 0, NULL);
 	if (mounted != 0)
-		return vt_fail(
-		    fail, mounted < 0 ? mounted : -EBUSY,
-		    "%s is still mounted although the unit was stopped; to see which process uses "
-		    "it, run `fuser -vm '%s'`; end that process, then run this command again",
-		    j->conf.directory, j->conf.directory);
+		return vt_fail(fail, mounted < 0 ? mounted : -EBUSY,
+			       "%s is still mounted although the unit was stopped; to see which "
+			       "process uses it, run `%s`; end that process, then run this command "
+			       "again",
+			       j->conf.directory, VT_SHELL("fuser -vm %s", j->conf.directory));
 	return 0;
 }
 

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "base/os/dir.h"
+#include "base/text/shell.h"
 #include "base/unit_paths.h"
 #include "unit/create.h"
 #include "store/metafile.h"
@@ -169,10 +170,11 @@ static int check_store_place(const struct create_job *job, struct vt_fail *fail)
 		return 0;
 	return vt_fail(fail, -EXDEV,
 		       "the store %s is on another file system or subvolume than %s, and files are "
-		       "not moved across; leave out --store, or run `cp -a --sparse=always '%s' "
-		       "'%s/%s'` and give that copy as --directory",
-		       job->conf.store, job->conf.directory, job->conf.directory, job->base,
-		       job->conf.name);
+		       "not moved across; leave out --store, or run `%s` and give that copy as "
+		       "--directory",
+		       job->conf.store, job->conf.directory,
+		       VT_SHELL("cp -a --sparse=always %s %s/%s", job->conf.directory, job->base,
+				job->conf.name));
 }
 
 static int check_store_path(struct create_job *job, struct vt_fail *fail)

@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/text/shell.h"
 #include "unit/create.h"
 #include "store/metafile.h"
 
@@ -113,10 +114,9 @@ static int move_files(const struct create_job *job, struct vt_fail *fail)
 			       dir, job->data, strerror(-rc));
 	if (rc == -EPERM)
 		return vt_fail(fail, rc,
-			       "cannot rename %s: it is protected; run `chattr -i -a '%s'` (files "
-			       "in it may stay protected), then run create again; nothing was "
-			       "changed",
-			       dir, dir);
+			       "cannot rename %s: it is protected; run `%s` (files in it may stay "
+			       "protected), then run create again; nothing was changed",
+			       dir, VT_SHELL("chattr -i -a %s", dir));
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot rename %s to %s: %s; nothing was changed", dir,
 			       job->data, strerror(-rc));

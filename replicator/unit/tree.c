@@ -11,6 +11,7 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
+#include "base/text/shell.h"
 #include "store/store.h"
 
 /* While the tree is read: the inodes, and for files with several names how many were met. */
@@ -147,13 +148,14 @@ static int read_all(struct reader *r, FTS *fts)
 	r->tree->dev_minor = minor(dev);
 	for (size_t i = 0; i < r->multi_count && rc == 0; i++)
 		if (r->multi[i].met < r->multi[i].all)
-			rc = vt_fail(
-			    r->fail, -EMLINK,
-			    "%s has a second name (hard link) outside %s, through which it could "
-			    "be changed without being mirrored; replace it by a copy: "
-			    "`f='%s'; cp -a --sparse=always \"$f\" \"$f.copy\" && mv \"$f.copy\" "
-			    "\"$f\"`",
-			    r->multi[i].path, r->dir, r->multi[i].path);
+			rc = vt_fail(r->fail, -EMLINK,
+				     "%s has a second name (hard link) outside %s, through which "
+				     "it could be changed without being mirrored; replace it by a "
+				     "copy: `%s`",
+				     r->multi[i].path, r->dir,
+				     VT_SHELL("f=%s; cp -a --sparse=always \"$f\" \"$f.copy\" && "
+					      "mv \"$f.copy\" \"$f\"",
+					      r->multi[i].path));
 	return rc;
 }
 

@@ -136,7 +136,7 @@ advice_of_create() {
 	advised ctl/create.c 'crm_node -l'
 	chmod 700 "$fs/images"
 	says create --host h1
-	advised ctl/create.c "chmod o+x '%s'"
+	advised ctl/create.c "chmod o+x %s"
 	advised ctl/create.c 'vmtwin protect %s' '[012]' # this cluster has the VM already
 	check "QEMU's user gets to the directory" setpriv --reuid 64055 --regid 64055 --clear-groups test -x "$vm_dir"
 	says create --host h1
@@ -162,7 +162,7 @@ advice_of_create() {
 
 	rm "$vm_dir/vm1.xml"
 	says create --host h1 --domain test
-	advised ctl/create.c "(umask 077; virsh dumpxml --inactive --security-info '%s' >'%s/%s.xml')"
+	advised ctl/create.c "(umask 077; virsh dumpxml --inactive --security-info %s >%s/%s.xml)"
 	check "the definition is saved" grep -q '<name>test</name>' "$data/test.xml"
 	expect 0 "was removed" destroy
 	says create --host h1 --domain $'My\xc2\xa0VM'
@@ -170,12 +170,12 @@ advice_of_create() {
 	dir=$work/elsewhere
 	mkdir "$dir"
 	says create --host h1 --store "$dir/store"
-	advised unit/create_check.c "cp -a --sparse=always '%s' '%s/%s'"
+	advised unit/create_check.c "cp -a --sparse=always %s %s/%s"
 	expect 0 "was created on h1" create --host h1 --store "$dir/store" --directory "$dir/vm1"
 	expect 0 "was removed" destroy
 	ln "$vm_dir/disk.qcow2" "$fs/images/second-name"
 	says create --host h1
-	advised unit/tree.c "f='%s'; cp -a --sparse=always \"\$f\" \"\$f.copy\" && mv \"\$f.copy\" \"\$f\""
+	advised unit/tree.c "f=%s; cp -a --sparse=always \"\$f\" \"\$f.copy\" && mv \"\$f.copy\" \"\$f\""
 	hold bash -c "exec sleep infinity <'$vm_dir/disk.qcow2'"
 	says create --host h1
 	advised unit/inuse.c 'virsh list'
@@ -191,7 +191,7 @@ advice_of_create() {
 	fi
 	chattr +i "$vm_dir"
 	says create --host h1
-	advised unit/create_make.c "chattr -i -a '%s'"
+	advised unit/create_make.c "chattr -i -a %s"
 	expect 0 "was created on h1" create --host h1
 }
 
@@ -420,7 +420,7 @@ advice_of_discard() {
 	mount --bind "$data" "$vm_dir"
 	hold bash -c "cd '$vm_dir' && exec sleep infinity"
 	says "$vmtwin" discard-fork vm1 --yes
-	advised ctl/fork_make.c "fuser -vm '%s'"
+	advised ctl/fork_make.c "fuser -vm %s"
 	let_go
 	umount "$vm_dir"
 }

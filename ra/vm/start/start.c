@@ -9,6 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/text/shell.h"
 #include "ra/vm/vm.h"
 #include "ra/vm/definition/choose.h"
 #include "domain/disks.h"
@@ -150,9 +151,10 @@ static int create_changed(struct vm *vm, const char *xml, const struct vm_change
 	for (unsigned i = 0; dom && i < missing->count; i++)
 		vm_story(vm,
 			 "drive %s of the VM is empty, because %s is missing on this host; when it "
-			 "is there: virsh change-media %s %s '%s' --insert --live",
-			 missing->change[i].disk, missing->change[i].from, vm->domain,
-			 missing->change[i].disk, missing->change[i].from);
+			 "is there: %s",
+			 missing->change[i].disk, missing->change[i].from,
+			 VT_SHELL("virsh change-media %s %s %s --insert --live", vm->domain,
+				  missing->change[i].disk, missing->change[i].from));
 	if (!dom)
 		return -1;
 	virDomainFree(dom);
