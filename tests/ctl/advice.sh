@@ -55,17 +55,8 @@ make_tools() {
 	local name
 	mkdir -p "$work/tools"
 	ln -sf "$build/vmtwin-config" "$work/tools/"
-	# A job does its step, and then waits in vain. Those that need the other host are left to the lab's jobs.
-	cat >"$work/tools/vmtwin" <<-END
-		#!/bin/bash
-		case \$1 in
-		start | unstandby) timeout 6 $build/vmtwin "\$@" || [ \$? = 124 ] ;;
-		protect) [ "\$2" = --help ] && exec $build/vmtwin "\$@" || exec $build/vmtwin-config apply "\$2" ;;
-		lost) exec $build/vmtwin "\$@" --dry-run ;;
-		set) $build/vmtwin "\$@" --dry-run; [ \$? != 64 ] ;;
-		*) exec $build/vmtwin "\$@" ;;
-		esac
-	END
+	install tests/ctl/vmtwin-alone "$work/tools/vmtwin"
+	export VT_VMTWIN=$vmtwin VT_TESTS=$PWD/tests
 	cat >"$work/tools/pcs" <<-'END'
 		#!/bin/bash
 		[ "$*" != "stonith list" ] || exec /usr/sbin/pcs stonith list --nodesc
@@ -137,7 +128,7 @@ advice_of_create() {
 	chmod 700 "$fs/images"
 	says create --host h1
 	advised ctl/create.c "chmod o+x %s"
-	advised ctl/create.c 'vmtwin protect %s' '[012]' # this cluster has the VM already
+	advised ctl/create.c 'vmtwin protect %s' # this cluster has the VM already
 	check "QEMU's user gets to the directory" setpriv --reuid 64055 --regid 64055 --clear-groups test -x "$vm_dir"
 	says create --host h1
 	advised unit/create_check.c 'vmtwin status %s' "$any_state"
@@ -242,6 +233,7 @@ advice_of_cluster() {
 	crm_standby --node h1 --update on
 	crm_standby --node h2 --update on
 	because "h2 is in standby" 'vmtwin unstandby'
+	cluster promote monitor
 	crm_attribute --node h1 --name maintenance --update on
 	crm_attribute --node h2 --name maintenance --update on
 	because "h2 is in maintenance" 'pcs node unmaintenance'
@@ -285,7 +277,8 @@ advice_of_cluster() {
 	complete_conf
 	crm_attribute --type crm_config --name priority-fencing-delay --update 2s
 	cibadmin --delete --xpath "//primitive[@id='vm1']"
-	because "has no resource vm1" 'vmtwin protect'
+	look 'vmtwin protect'
+	check "explain says why" has_said "has no resource vm1"
 	cluster promote monitor
 	cibadmin --create --scope resources --xml-text '<primitive id="vip" class="ocf" provider="vmtwin" type="vip"/>'
 	cibadmin --create --scope constraints --xml-text '<rsc_colocation id="with-vip" rsc="vm1" with-rsc="vip" score="INFINITY"/>'
@@ -580,19 +573,16 @@ advice_of_support() {
 	advised unit/apparmor.c 'systemctl reload apparmor'
 }
 
-# Without the tools, nobody can say which commands lack a case.
-skip_advice() { skip "$1"; echo skipped >>"$VT_ADVISED"; } # WHY
-
 with_advice() { # FUNCTION
 	local any_state='[012]' # status has shown what it knows
 	local units=/etc/vmtwin/units CIB_file=$work/cib.xml LIBVIRT_DEFAULT_URI=test:///default said='' name
 	export CIB_file LIBVIRT_DEFAULT_URI
 	for name in pcs crm_mon virsh script setpriv; do
-		command -v $name >/dev/null || { skip_advice "no $name"; return; }
+		command -v $name >/dev/null || { fail "no $name: make deps"; return; }
 	done
-	[ -x "$build/vmtwin-config" ] || { skip_advice "vmtwin-config is not built"; return; }
+	[ -x "$build/vmtwin-config" ] || { fail "vmtwin-config is not built"; return; }
 	if ! { mkdir -p /run/etc/{up,work} && mount -t overlay overlay -o lowerdir=/etc,upperdir=/run/etc/up,workdir=/run/etc/work /etc; }; then
-		skip_advice "no mounts"
+		fail "no mounts"
 		return
 	fi
 	mkdir -p $units

@@ -26,7 +26,7 @@ if [ "${1:-}" != --inside ]; then
 	else
 		mapfile -t tests < <(all_tests)
 		side_by_side "${VT_JOBS:-4}" inside "${tests[@]}"
-		grep -qx skipped "$VT_ADVISED" || check "each recommended command is run in advice.sh" not grep . <(comm -23 \
+		check "each recommended command is run in advice.sh" not grep . <(comm -23 \
 			<(tests/ctl/recommended replicator/{ctl,status,unit,pacemaker}/*.[ch] replicator/ipc/ask_daemon.[ch] replicator/core/{advice,reason}.h |
 				sed 's/^replicator.//' | sort) <(sort "$VT_ADVISED"))
 	fi
