@@ -6,14 +6,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "errand/group.h"
-
 #define TICKET_MS 10000 /* the host may be busy with another errand */
 #define CALL_AGAIN_MS 1000
 #define REPLY_MS (2 * ERRAND_LIMIT_MS + TICKET_MS)
 
 struct asking {
-	struct errand_group group;
+	struct errand_group *group;
 	struct errand_msg msg;
 	uint64_t server; /* the member that has given the ticket; 0: none yet */
 	bool gone;
@@ -48,9 +46,9 @@ static int get_ticket(struct asking *a, int patience_ms, struct vt_fail *fail)
 	int rc = 0;
 	while (rc == 0 && !a->server && vt_boottime_ns() < end_ns) {
 		uint64_t again_ns = vt_boottime_in_ms(CALL_AGAIN_MS);
-		rc = errand_group_send(&a->group, &a->msg, fail);
+		rc = errand_group_send(a->group, &a->msg, fail);
 		while (rc == 0 && !a->server && vt_boottime_ns() < again_ns)
-			rc = errand_group_listen(&a->group, vt_ms_until(again_ns), fail);
+			rc = errand_group_listen(a->group, vt_ms_until(again_ns), fail);
 	}
 	if (rc == 0 && !a->server)
 		vt_fail(fail, -ENOTCONN,
@@ -66,9 +64,9 @@ static int get_ticket(struct asking *a, int patience_ms, struct vt_fail *fail)
 static int get_reply(struct asking *a, int patience_ms, struct vt_fail *fail)
 {
 	uint64_t end_ns = vt_boottime_in_ms(patience_ms > 0 ? patience_ms : REPLY_MS);
-	int rc = errand_group_send(&a->group, &a->msg, fail);
+	int rc = errand_group_send(a->group, &a->msg, fail);
 	while (rc == 0 && !a->output && !a->gone && vt_boottime_ns() < end_ns)
-		rc = errand_group_listen(&a->group, vt_ms_until(end_ns), fail);
+		rc = errand_group_listen(a->group, vt_ms_until(end_ns), fail);
 	if (a->output)
 		return a->code;
 	if (rc < 0)
@@ -79,19 +77,24 @@ static int get_reply(struct asking *a, int patience_ms, struct vt_fail *fail)
 
 int errand_ask(const struct errand *errand, char **output, struct vt_fail *fail)
 {
-	struct asking a = {.group = {.message = on_message, .left = on_left, .ctx = &a},
+	struct errand_group own = {0};
+	struct asking a = {.group = errand->group ? errand->group : &own,
 			   .msg = {.kind = ERRAND_CALL, .call = vt_random_u64()}};
 	snprintf(a.msg.host, sizeof a.msg.host, "%s", errand->host);
 	snprintf(a.msg.what, sizeof a.msg.what, "%s", errand->what);
 	snprintf(a.msg.unit, sizeof a.msg.unit, "%s", errand->unit);
-	int rc = errand_group_join(&a.group, fail) < 0 ? -ENOTCONN
-						       : get_ticket(&a, errand->patience_ms, fail);
+	a.group->message = on_message;
+	a.group->left = on_left;
+	a.group->ctx = &a;
+	bool joined = a.group->cpg || errand_group_join(a.group, fail) == 0;
+	int rc = joined ? get_ticket(&a, errand->patience_ms, fail) : -ENOTCONN;
 	a.msg.kind = ERRAND_REQUEST;
 	a.msg.file = errand->file;
 	a.msg.text = errand->text;
 	if (rc == 0)
 		rc = get_reply(&a, errand->patience_ms, fail);
-	errand_group_leave(&a.group);
+	a.group->ctx = NULL;
+	errand_group_leave(&own);
 	*output = a.output;
 	return rc;
 }

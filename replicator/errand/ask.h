@@ -3,7 +3,7 @@
 #ifndef VMTWIN_ERRAND_ASK_H
 #define VMTWIN_ERRAND_ASK_H
 
-#include "base/log.h"
+#include "errand/group.h"
 
 #define ERRAND_LIMIT_MS 120000 /* of one program that an errand runs */
 
@@ -11,6 +11,9 @@ struct errand {
 	const char *host, *what, *unit; /* unit "": it is about the host */
 	const char *file, *text;	/* as that errand needs them, or NULL */
 	int patience_ms; /* for the host to take it on, and again for its reply; 0: the defaults */
+	/* For errands in quick succession: corosync fills megabytes of buffers for each connection.
+	 * It is joined if need be, and the caller leaves it. NULL: one for this errand alone. */
+	struct errand_group *group;
 };
 
 /*

@@ -137,6 +137,7 @@ bool job_is_asked(void);
 int job_relay(struct job *job, const char *host, const char *const words[]);
 /* The same in steps. Following prints what has come, and returns -1 while the job goes on. */
 struct job_relay {
+	struct errand_group group; /* until job_relay_follow() has returned the exit code */
 	const char *host;
 	uint64_t id;
 	size_t offset;

@@ -53,7 +53,10 @@ int job_relay_follow(struct job *job, struct job_relay *r, struct job_bar *bar)
 {
 	char request[64];
 	snprintf(request, sizeof request, "%" PRIu64 " %zu", r->id, r->offset);
-	int code = job_try_errand(job, ERRAND(r->host, "follow", "", .text = request));
+	int code =
+	    job_try_errand(job, ERRAND(r->host, "follow", "", .text = request, .group = &r->group));
+	if (code != ERRAND_GOES_ON)
+		errand_group_leave(&r->group);
 	r->offset += strlen(job->said);
 	if (bar && job->said[0])
 		job_bar_end(bar);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwin-errands --fd N HOST: gives tickets, and runs one request after the other. */
+#include <errno.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,14 +18,23 @@ struct server {
 	struct errand_group group;
 	struct errand_tickets tickets;
 	struct errands_host self;
+	struct vt_nodes_watch *nodes;
 	char output[ERRAND_TEXT_MAX];
 };
+
+/* While corosync reads its configuration, the nodes from before apply. */
+static bool know_nodes(struct server *s, struct vt_fail *fail)
+{
+	enum vt_family family;
+	int rc = vt_nodes_watch_read(s->nodes, &s->self.nodes, &family, fail);
+	return rc == 0 || rc == -EBUSY;
+}
 
 static int run(struct server *s, uint32_t sender, const struct errand_msg *request)
 {
 	struct vt_fail fail = {.text = "out of memory"};
 	FILE *out = fdopen(memfd_create("output", MFD_CLOEXEC), "w+");
-	if (!out || vt_nodes_load(&s->self.nodes, &fail) < 0) {
+	if (!out || !know_nodes(s, &fail)) {
 		snprintf(s->output, sizeof s->output, "%s\n", fail.text);
 		if (out)
 			fclose(out);
@@ -73,7 +83,7 @@ int main(int argc, char **argv)
 	s.self.site_conf = VT_SITE_CONF;
 	s.self.unit_dir = VT_UNIT_DIR;
 	/* That corosync is away, vmtwind logs. */
-	if (errand_group_join(&s.group, &fail) < 0)
+	if (vt_nodes_watch_open(&s.nodes, &fail) < 0 || errand_group_join(&s.group, &fail) < 0)
 		return EX_FAILED;
 	s.self.node = vt_cpg_self_node(s.group.cpg);
 	while (errand_group_listen(&s.group, -1, &fail) == 0)
