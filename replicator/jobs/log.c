@@ -108,7 +108,8 @@ static bool ask_there(struct log *l, struct vt_fail *fail)
 	char request[80];
 	int cut = 0;
 	snprintf(request, sizeof request, "%lu %llu %llu", l->lines, s->mark.inode, s->mark.offset);
-	const struct errand errand = {s->host, "log", l->unit, NULL, request, PATIENCE_MS};
+	const struct errand errand = {s->host, "log", l->unit, .text = request,
+				      .patience_ms = PATIENCE_MS};
 	struct vt_story_mark mark;
 	char *text = NULL;
 	int code = ask_apart(&errand, &text, fail);
