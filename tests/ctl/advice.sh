@@ -476,6 +476,21 @@ advice_of_move() {
 	advised jobs/mover.c 'vmtwin explain %s'
 }
 
+advice_of_usage() {
+	says "$vmtwin" on
+	advised unit/commands.h 'vmtwin on --help'
+	says "$vmtwin" set
+	advised unit/commands.h 'vmtwin set --help'
+	says "$vmtwin" shutdown vm1
+	said=${said/stop UNIT/stop vm1}
+	advised unit/commands.h 'vmtwin stop UNIT'
+}
+
+advice_of_forecast() {
+	says_source pacemaker/forecast.c 'crm_simulate --live-check --simulate'
+	advised pacemaker/forecast.c 'crm_simulate --live-check --simulate'
+}
+
 advice_of_mode() {
 	local command
 	says "$vmtwin" mode vm1
@@ -493,7 +508,7 @@ advice_of_mode() {
 
 advice_of_seed() {
 	says "$vmtwin" seed vm1
-	advised ctl/seed.c 'vmtwin seed --help'
+	advised unit/commands.h 'vmtwin seed --help'
 	printf 'rc=-2\ntext=unit vm1 is not started on this host\n' >"$replay_dir/explain"
 	mkdir -p "$fs/brought" && echo disk >"$fs/brought/disk.qcow2"
 	says "$vmtwin" seed vm1 "$fs/brought" # this copy is in use

@@ -39,7 +39,7 @@ lost_refuses() {
 	fake stonith_admin <<<"touch $work/confirmed; exit 1" || return
 	without_h2
 	says "$vmtwin" lost
-	advised ctl/lost.c 'crm_node -l'
+	advised unit/commands.h 'crm_node -l'
 	expect 64 "name the one host" "$vmtwin" lost h2 h3
 	expect 1 "h1 is this host" "$vmtwin" lost h1 --yes
 	expect 1 "type the host's name, or add --yes; nothing was changed" "$vmtwin" lost h2
