@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwin standby and unstandby: Pacemaker's standby, but only if no VM stays off because of it. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/os/dir.h"
@@ -11,12 +12,14 @@
 
 struct standby {
 	struct job job; /* its subject is the host */
-	bool dry_run;
+	bool dry_run, live, restart;
 	const char *const *hosts; /* NULL ends them */
 	int count;
 	char **units;
-	/* These VMs move before the standby begins, so that a failure leaves them running. */
-	struct mover ahead;
+	/* These VMs move before the standby begins, so that a failure leaves them running. There is
+	 * a mover for each host that gets some. */
+	struct mover *ahead;
+	unsigned movers;
 	/* For each unit: Pacemaker moves its VM; and has to know of --restart. */
 	bool awaited[VT_UNITS_MAX], wish[VT_UNITS_MAX];
 };
@@ -29,10 +32,23 @@ static int set_standby(struct job *job, const char *lifetime, bool on)
 
 /* ---- standby --------------------------------------------------------------------------------- */
 
-static int choose_way(struct standby *s, int i, const struct vt_unitconf *conf)
+/* to: a node of the cluster. */
+static struct mover *mover_to(struct standby *s, const char *to)
+{
+	struct mover *m = s->ahead;
+	for (; m < s->ahead + s->movers; m++)
+		if (strcmp(m->to, to) == 0)
+			return m;
+	s->movers++;
+	*m = (struct mover){.job = &s->job, .live = s->live, .restart = s->restart};
+	snprintf(m->from, sizeof m->from, "%s", s->job.subject);
+	snprintf(m->to, sizeof m->to, "%s", to);
+	return m;
+}
+
+static int choose_way(struct standby *s, struct mover *m, int i, const struct vt_unitconf *conf)
 {
 	struct job *job = &s->job;
-	struct mover *m = &s->ahead;
 	char why[VT_ADVICE_MAX], obstacle[SV_LIVE_TEXT] = "it is on DRBD";
 	const struct sv_unit *unit = conf->drbd ? NULL : sv_find(&job->site->list, conf->name);
 	if (!unit && !conf->drbd)
@@ -76,19 +92,19 @@ static int plan_unit(struct standby *s, int i, bool begun)
 	s->awaited[i] = begun && !conf.drbd;
 	if (begun || strcmp(vm->node, job->subject) != 0)
 		return EX_DONE;
-	snprintf(s->ahead.to, sizeof s->ahead.to, "%s", vt_unitconf_peer(&conf, job->subject));
-	if (!job_is_in_service(job->view, s->ahead.to))
+	const char *to = vt_unitconf_peer(&conf, job->subject);
+	if (!job_is_in_service(job->view, to))
 		return job_fail(job,
 				"%s has no other place: %s is offline, or in standby or "
 				"maintenance itself",
-				conf.name, s->ahead.to);
+				conf.name, to);
 	if (!vm->managed)
 		return job_fail(job, "the cluster does not manage %s at present; see `pcs status`",
 				conf.name);
 	if (conf.manual_failover)
 		return job_fail(job, "%s has failover = manual; first run `vmtwin move %s`",
 				conf.name, conf.name);
-	return choose_way(s, i, &conf);
+	return choose_way(s, mover_to(s, to), i, &conf);
 }
 
 /* The cluster is judged once, for all VMs. */
@@ -115,26 +131,33 @@ static int plan(struct standby *s)
 		mover_refresh(last);
 	if (job_survey(job, "", &fail) != 0)
 		return job_fail(job, "%s", fail.text);
-	s->ahead.job = job;
-	snprintf(s->ahead.from, sizeof s->ahead.from, "%s", job->subject);
+	if (!(s->ahead = calloc(PACEMAKER_NODES_MAX, sizeof *s->ahead)))
+		return job_fail(job, "out of memory");
 	for (int i = 0; i < s->count; i++)
 		if (plan_unit(s, i, begun) != EX_DONE)
 			return EX_FAILED;
-	return mover_plan(&s->ahead);
+	for (unsigned i = 0; i < s->movers; i++)
+		if (mover_plan(&s->ahead[i]) != EX_DONE)
+			return EX_FAILED;
+	return EX_DONE;
 }
 
 static int move_ahead(struct standby *s)
 {
 	struct job *job = &s->job;
-	if (mover_run(&s->ahead) != EX_DONE)
-		return vt_error(EX_FAILED, "%s is not in standby, because a VM has not moved",
-				job->subject);
+	for (struct mover *m = s->ahead; m < s->ahead + s->movers; m++) {
+		if (mover_run(m) != EX_DONE)
+			return vt_error(EX_FAILED,
+					"%s is not in standby, because a VM has not moved",
+					job->subject);
+		/* pcs and older releases know nothing of the hold. */
+		if (m->count > 0 && job_look(job) && !job_is_in_service(job->view, m->to))
+			return job_fail(job,
+					"it is not in standby, because %s is out of service now",
+					m->to);
+	}
 	if (job_live_is_interrupted())
 		return vt_error(EX_FAILED, "%s is not in standby: it was cancelled", job->subject);
-	/* pcs and older releases know nothing of the hold. */
-	if (s->ahead.count > 0 && job_look(job) && !job_is_in_service(job->view, s->ahead.to))
-		return job_fail(job, "it is not in standby, because %s is out of service now",
-				s->ahead.to);
 	for (int i = 0; i < s->count; i++)
 		if (s->wish[i] &&
 		    job_live_step(job, "restart", s->units[i], job->subject) != EX_DONE)
@@ -274,6 +297,7 @@ static int run(const struct vt_call *call, struct standby s, int (*change)(struc
 	code = s.count <= VT_UNITS_MAX
 		   ? change(&s)
 		   : job_fail(job, VT_UNIT_DIR " has more than %d units", VT_UNITS_MAX);
+	free(s.ahead);
 	vt_unit_files_free(s.units, s.count);
 	return job_end(job, code);
 }
@@ -281,9 +305,9 @@ static int run(const struct vt_call *call, struct standby s, int (*change)(struc
 int standby_command(const struct vt_call *call)
 {
 	const struct standby s = {.dry_run = vt_given(call, "dry-run"),
-				  .ahead.live = vt_given(call, "live"),
-				  .ahead.restart = vt_given(call, "restart")};
-	if (s.ahead.live && s.ahead.restart)
+				  .live = vt_given(call, "live"),
+				  .restart = vt_given(call, "restart")};
+	if (s.live && s.restart)
 		return vt_error(EX_BAD_USAGE, "give --live or --restart, not both");
 	return run(call, s, enter);
 }
