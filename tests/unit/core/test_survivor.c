@@ -46,7 +46,7 @@ static void the_time_can_be_set(void **state)
 	assert_int_equal(after_s("start_alone_after_s = never"), 0);
 	assert_int_equal(after_s("start_alone_after_s = 0"), -EINVAL);
 	assert_int_equal(after_s("start_alone_after_s = 1801"), -EINVAL);
-	assert_int_equal(after_s("start_alone_after_s = 3min"), -EINVAL);
+	assert_int_equal(after_s("start_alone_after_s = 5min"), 300);
 }
 
 int main(void)
