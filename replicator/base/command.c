@@ -41,12 +41,6 @@ int vt_command_error(const struct vt_command *cmd, int code, const char *fmt, ..
 	return code;
 }
 
-bool vt_is_error_line(const char *line)
-{
-	size_t len = strlen(running->name);
-	return strncmp(line, running->name, len) == 0 && line[len] == ' ';
-}
-
 /* ---- what a row says ------------------------------------------------------------------------- */
 
 /* A command's options, as getopt_long wants them. The first is --help. */

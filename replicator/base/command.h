@@ -68,8 +68,6 @@ bool vt_given(const struct vt_call *call, const char *option);
 /* Prints "PROGRAM NAME: text" and returns code. */
 int vt_command_error(const struct vt_command *cmd, int code, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
-/* The line begins as those do. */
-bool vt_is_error_line(const char *line);
 /* vt_command_error for the command that is running. */
 #define vt_error(...) vt_command_error(NULL, __VA_ARGS__)
 

@@ -141,7 +141,7 @@ struct job_relay {
 	const char *host;
 	uint64_t id;
 	size_t offset;
-	bool errors;
+	bool errors_last; /* the last reply has them; 0.2.0 sends them within the output */
 };
 int job_relay_begin(struct job *job, struct job_relay *r, const char *host,
 		    const char *const words[]);

@@ -30,22 +30,14 @@ static int start_on(struct job *job, const char *host, const char *const words[]
 	return job_errand(job, ERRAND(host, "begin", "", .text = text));
 }
 
-/* An errand has one stream for output and errors. The lines after an error belong to it. */
-static void pass_on(char *text, bool *errors)
-{
-	for (char *line; (line = strsep(&text, "\n")) && (text || line[0]);) {
-		vt_plain(line);
-		*errors |= vt_is_error_line(line);
-		fprintf(*errors ? stderr : stdout, "%s%s", line, text ? "\n" : "");
-	}
-}
-
 int job_relay_begin(struct job *job, struct job_relay *r, const char *host,
 		    const char *const words[])
 {
 	if (job_need_online(job, host) != EX_DONE || start_on(job, host, words) != EX_DONE)
 		return EX_FAILED;
-	*r = (struct job_relay){.host = host, .id = strtoull(job->said, NULL, 10)};
+	char *streams;
+	*r = (struct job_relay){.host = host, .id = strtoull(job->said, &streams, 10)};
+	r->errors_last = strtol(streams, NULL, 10) == 2;
 	return EX_DONE;
 }
 
@@ -60,7 +52,8 @@ int job_relay_follow(struct job *job, struct job_relay *r, struct job_bar *bar)
 	r->offset += strlen(job->said);
 	if (bar && job->said[0])
 		job_bar_end(bar);
-	pass_on(job->said, &r->errors);
+	vt_plain(job->said);
+	fputs(job->said, r->errors_last && code != ERRAND_GOES_ON ? stderr : stdout);
 	return code < 0 ? EX_FAILED : code == ERRAND_GOES_ON ? -1 : code;
 }
 

@@ -249,23 +249,11 @@ int vt_run_holding(char *const argv[], int timeout_ms, int out_fd, int held_fd)
 	return vt_run_with(argv, timeout_ms, &files);
 }
 
-pid_t vt_spawn_to(char *const argv[], int out_fd)
+pid_t vt_spawn_to(char *const argv[], int out_fd, int error_fd)
 {
 	return spawn(&(struct child_plan){.argv = argv,
 					  .keep_fd = -1,
 					  .stdout_fd = out_fd,
-					  .stderr_fd = out_fd,
+					  .stderr_fd = error_fd,
 					  .new_session = true});
-}
-
-int vt_run_along(char *const argv[])
-{
-	int status = 0;
-	fflush(NULL);
-	sighandler_t before = signal(SIGINT, SIG_IGN);
-	pid_t pid = vt_spawn(argv, -1, 0);
-	while (pid > 0 && waitpid(pid, &status, 0) < 0 && errno == EINTR)
-		;
-	signal(SIGINT, before);
-	return pid < 0 ? pid : WIFEXITED(status) ? WEXITSTATUS(status) : -ECHILD;
 }

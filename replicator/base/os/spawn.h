@@ -42,9 +42,7 @@ struct vt_run_files {
 	bool terminal;	    /* the child may ask on the terminal, and gets its Ctrl-C */
 };
 int vt_run_with(char *const argv[], int timeout_ms, const struct vt_run_files *files);
-/* Runs argv to its end, as a shell would: Ctrl-C is the child's business. Returns as vt_run. */
-int vt_run_along(char *const argv[]);
-/* As vt_spawn, detached, with its output and its errors going to out_fd. */
-pid_t vt_spawn_to(char *const argv[], int out_fd);
+/* As vt_spawn, detached, with its output going to out_fd and its errors to error_fd. */
+pid_t vt_spawn_to(char *const argv[], int out_fd, int error_fd);
 
 #endif

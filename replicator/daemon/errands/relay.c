@@ -50,7 +50,7 @@ static void reap(struct relay *r)
 	r->pid = 0;
 	r->code = WIFEXITED(status) ? WEXITSTATUS(status) : EX_FAILED;
 	if (!WIFEXITED(status))
-		dprintf(r->output, "it was killed; run the same command again\n");
+		dprintf(r->errors, "it was killed; run the same command again\n");
 }
 
 /* Of those that do not run, the one that was not asked about for the longest time. */
@@ -67,20 +67,26 @@ static struct relay *find_free(struct relays *all)
 
 static int start(struct relay *r, char *const argv[])
 {
-	int output = memfd_create("job", MFD_CLOEXEC);
+	setenv(ERRAND_ASKED, "1", 1);
+	int output = memfd_create("output", MFD_CLOEXEC);
 	if (output < 0)
 		return -errno;
-	setenv(ERRAND_ASKED, "1", 1);
-	pid_t pid = vt_spawn_to(argv, output);
+	int errors = memfd_create("errors", MFD_CLOEXEC);
+	pid_t pid = errors < 0 ? -errno : vt_spawn_to(argv, output, errors);
 	if (pid < 0) {
 		close(output);
+		if (errors >= 0)
+			close(errors);
 		return pid;
 	}
-	if (r->id)
+	if (r->id) {
 		close(r->output);
+		close(r->errors);
+	}
 	*r = (struct relay){.id = vt_random_u64() | 1,
 			    .pid = pid,
 			    .output = output,
+			    .errors = errors,
 			    .asked_ns = vt_boottime_ns()};
 	return 0;
 }
@@ -90,7 +96,7 @@ int relay_begin(struct relays *all, const struct relay_request *request, FILE *o
 	struct relay *r = find_free(all);
 	int rc = r ? start(r, request->argv) : -EBUSY;
 	if (rc == 0)
-		fprintf(out, "%" PRIu64 "\n", r->id);
+		fprintf(out, "%" PRIu64 " 2\n", r->id);
 	else
 		fprintf(out, "the command cannot be started: %s\n", strerror(-rc));
 	return rc == 0 ? EX_DONE : EX_FAILED;
@@ -106,8 +112,11 @@ int relay_follow(struct relays *all, const char *request, FILE *out)
 		reap(r); /* first: then all of its output is there */
 		r->asked_ns = vt_boottime_ns();
 		ssize_t n = pread(r->output, piece, sizeof piece, (off_t)strtoll(end, NULL, 10));
+		bool ended = !r->pid && (n <= 0 || !piece[0]); /* a reply ends at a NUL */
+		if (ended)
+			n = pread(r->errors, piece, sizeof piece, 0);
 		fwrite(piece, 1, n > 0 ? (size_t)n : 0, out);
-		return r->pid || n == PIECE ? ERRAND_GOES_ON : r->code;
+		return ended ? r->code : ERRAND_GOES_ON;
 	}
 	fputs("vmtwind was restarted on the other host, so the result is not known; see `vmtwin "
 	      "status`, then run the same command again\n",

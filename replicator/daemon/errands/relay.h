@@ -18,7 +18,7 @@ struct relays {
 	struct relay {
 		uint64_t id; /* 0: never used */
 		pid_t pid;   /* 0: it has ended, with code */
-		int code, output;
+		int code, output, errors;
 		uint64_t asked_ns;
 	} relay[RELAYS_MAX];
 };
@@ -31,9 +31,10 @@ struct relay_request {
 
 /* words: those after `vmtwin`, a line each. False: unit/commands.h does not allow them. */
 bool relay_read(struct relay_request *request, const char *words);
-/* Prints the job's id, or why it cannot be started. An exit code. */
+/* Prints the job's id and its number of streams, or why it cannot be started. An exit code. */
 int relay_begin(struct relays *all, const struct relay_request *request, FILE *out);
-/* request: "ID OFFSET". Prints the job's output from there. Its exit code, or ERRAND_GOES_ON. */
+/* request: "ID OFFSET". Prints the job's output from there, with ERRAND_GOES_ON. After the end of
+ * that it prints the job's errors, with its exit code. */
 int relay_follow(struct relays *all, const char *request, FILE *out);
 
 #endif
