@@ -8,6 +8,7 @@
 #include <time.h>
 
 #include "base/conf/unitconf.h"
+#include "base/text/advice.h"
 #include "base/text/xml.h"
 #include "crm-config/cib/ties.h"
 
@@ -63,8 +64,8 @@ static void add_tie(struct pacemaker_view *v, const char *rsc, const char *needs
 	if (v->ties == PACEMAKER_TIES_MAX || !rsc[0] || !needs[0])
 		return;
 	struct pacemaker_tie *t = &v->tie[v->ties++];
-	vt_xml_copy(t->rsc, sizeof t->rsc, rsc);
-	vt_xml_copy(t->needs, sizeof t->needs, needs);
+	vt_message(t->rsc, sizeof t->rsc, "%s", rsc);
+	vt_message(t->needs, sizeof t->needs, "%s", needs);
 	t->together = together;
 }
 
