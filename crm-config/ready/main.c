@@ -235,7 +235,7 @@ static void follow_units(struct judge *j)
 /* One that hangs in the kernel is not waited for, and keeps its own copy of the answer. */
 static void ask_child(const struct judge *j, const struct part *p, struct answer *a)
 {
-	vt_fail(&a->fail, -ETIMEDOUT, "%s on %s does not answer in time", p->who, j->site->self);
+	vt_fail(&a->fail, -ECHILD, "vmtwin-ready on %s gives no verdict", j->site->self);
 	pid_t pid = fork();
 	if (pid == 0) {
 		prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -246,8 +246,11 @@ static void ask_child(const struct judge *j, const struct part *p, struct answer
 		_exit(0);
 	}
 	struct pollfd end = {.fd = pid > 0 ? vt_pidfd_open(pid) : -1, .events = POLLIN};
-	if (pid > 0 && poll(&end, 1, RD_LIMIT_MS) != 1)
+	if (pid > 0 && poll(&end, 1, RD_LIMIT_MS) != 1) {
 		kill(pid, SIGKILL);
+		vt_fail(&a->fail, -ETIMEDOUT, "%s on %s does not answer in time", p->who,
+			j->site->self);
+	}
 	if (end.fd >= 0)
 		close(end.fd);
 	while (waitpid(-1, NULL, WNOHANG) > 0)
