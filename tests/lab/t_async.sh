@@ -24,11 +24,16 @@ check "the VM goes on" goes_on 100
 check "... and never stopped" test "$starts" = "$(boots) $(vm_host)"
 check "explain says what a failure would cost" tells "$(other "$(vm_host)")" 'may be missing here: at most 16 MiB, from 5 s' explain vm1
 
-# It is back before the link counts as lost.
-lag_shown() { tells "$(vm_host)" 'mode async, [0-9.]+ MiB from [0-9]+ s not confirmed' status vm1 && quiet_on host1 crm_mon -1A | grep -qE 'vmtwin.lag-vm1 .*: [0-9]+s'; }
+# It is back before the link counts as lost, which may be before crm_mon is given the attribute.
+lag_shown() {
+	local host
+	host=$(vm_host)
+	tells "$host" 'mode async, [0-9.]+ MiB from [0-9]+ s not confirmed' status vm1 &&
+		quiet_on "$host" attrd_updater --query --name vmtwin.lag-vm1 --node "$host" | grep -qE 'value="[0-9]+s"'
+}
 if [ "$VT_SOAK" = yes ]; then
 	check "the data link stands still" drop_ports "$data_ports"
-	check "... status and crm_mon show how far the other host is behind" wait_for 4 lag_shown
+	check "... status and the node attribute show how far the other host is behind" wait_for 4 lag_shown
 	mend_ports
 	check "... PRIM and SECOND green" becomes_green || exit
 fi
