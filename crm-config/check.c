@@ -169,30 +169,29 @@ static int check_host(struct input *in, struct vt_fail *fail)
 	return 0;
 }
 
-static int print_facts(const struct vt_command *cmd, struct input *in)
+static int print_facts(struct input *in)
 {
 	struct vt_fail fail = {.code = 0};
 	int rc = cf_files_read_present(&in->files, &fail);
 	struct hc_host *host = rc == 0 ? gather(in, &fail) : NULL;
 	if (!host)
-		return vt_command_error(cmd, CF_EXIT_BAD, "%s", fail.text);
+		return vt_error(CF_EXIT_BAD, "%s", fail.text);
 	if (!host->own
 		 .host[0]) /* no node of the cluster: the other host has to call it something */
 		gethostname(host->own.host, sizeof host->own.host - 1);
 	rc = hc_facts_print(&host->own, stdout);
 	hc_gather_free(host);
 	return rc == 0 ? CF_EXIT_OK
-		       : vt_command_error(cmd, CF_EXIT_BAD, "cannot write the facts: %s",
-					  strerror(-rc));
+		       : vt_error(CF_EXIT_BAD, "cannot write the facts: %s", strerror(-rc));
 }
 
 /* ---- all of it ------------------------------------------------------------------------------- */
 
-static int check(const struct vt_command *cmd, struct input *in, int count, char **names)
+static int check(struct input *in, int count, char **names)
 {
 	struct vt_fail fail = {.code = 0}, host_fail = {.code = 0};
 	if (in->peer_facts && read_peer_facts(in, &fail) < 0)
-		return vt_command_error(cmd, CF_EXIT_BAD, "%s", fail.text);
+		return vt_error(CF_EXIT_BAD, "%s", fail.text);
 	int rc = cf_files_read(&in->files, count, names, &fail);
 	if (rc == 0)
 		rc = read_cib(in, &fail);
@@ -201,26 +200,25 @@ static int check(const struct vt_command *cmd, struct input *in, int count, char
 	/* without a cluster that runs the host is looked at all the same: it may tell why */
 	bool host = !in->no_host && (in->want_host || !in->described);
 	if (host && check_host(in, &host_fail) < 0)
-		return vt_command_error(cmd, CF_EXIT_BAD, "%s", host_fail.text);
+		return vt_error(CF_EXIT_BAD, "%s", host_fail.text);
 	if (rc == 0)
 		return print(in);
 	if (in->findings.count > 0)
 		print(in);
-	return vt_command_error(cmd, CF_EXIT_BAD, "%s", fail.text);
+	return vt_error(CF_EXIT_BAD, "%s", fail.text);
 }
 
 static int run_options(const struct vt_call *call, struct input *in)
 {
 	if (in->no_host && (in->want_host || in->peer || in->facts_only))
 		return vt_error(CF_EXIT_BAD,
-				"--no-host contradicts --host, --peer, --peer-facts and "
-				"--facts");
+				"--no-host contradicts --host, --peer, --peer-facts and --facts");
 	if (in->facts_only && (in->peer_facts || in->json || call->arguments > 0))
 		return vt_error(CF_EXIT_BAD,
 				"--facts prints the facts of the whole host: it can't be "
 				"combined with UNIT or --peer-facts, and has no --json");
-	return in->facts_only ? print_facts(call->cmd, in)
-			      : check(call->cmd, in, call->arguments, (char **)call->argument);
+	return in->facts_only ? print_facts(in)
+			      : check(in, call->arguments, (char **)call->argument);
 }
 
 static int run_check(const struct vt_call *call)
@@ -232,17 +230,14 @@ static int run_check(const struct vt_call *call)
 	in->cib_path = vt_value(call, "cib", NULL);
 	in->files.host_path = vt_value(call, "host-conf", VT_HOST_CONF);
 	in->files.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
-	in->files.site_path = vt_value(call, "site-conf", NULL);
 	in->peer = vt_value(call, "peer", NULL);
 	in->peer_facts = vt_value(call, "peer-facts", NULL);
 	in->facts_only = vt_given(call, "facts");
-	in->want_host = vt_given(call, "host");
+	in->want_host = vt_given(call, "host") || in->peer_facts;
 	in->json = vt_given(call, "json");
 	in->no_host = vt_given(call, "no-host");
-	in->described |= vt_given(call, "corosync-conf");
-	in->described |= vt_given(call, "cib");
-	in->want_host |= vt_given(call, "peer-facts");
-	in->files.site_path = cf_site_path(in->files.site_path, in->files.unit_dir);
+	in->described = in->cib_path || vt_given(call, "corosync-conf");
+	in->files.site_path = cf_site_path(vt_value(call, "site-conf", NULL), in->files.unit_dir);
 	int code = run_options(call, in);
 	free(in);
 	return code;

@@ -37,7 +37,6 @@ static const char help[] =
 /* clang-format on */
 
 struct request {
-	const struct vt_command *cmd;
 	const char *format, *unit_dir, *site_conf;
 	enum cf_drbd module;
 };
@@ -48,7 +47,7 @@ static int print_file(const struct request *q, const struct cf_model *m)
 	struct vt_fail fail = {0};
 	if (strcmp(q->format, "corosync") == 0)
 		return cf_emit_corosync(stdout, m, &fail) < 0
-			   ? vt_command_error(q->cmd, CF_EXIT_BAD, "%s", fail.text)
+			   ? vt_error(CF_EXIT_BAD, "%s", fail.text)
 			   : CF_EXIT_OK;
 	cf_emit_vmtwind(stdout, m);
 	return CF_EXIT_OK;
@@ -67,15 +66,12 @@ static int print_drbd(const struct request *q, const struct cf_model *m,
 			continue;
 		unit[units++] = &m->unit[i];
 		if (cf_drbd_fits(&m->site, &m->unit[i], &fail) < 0)
-			return vt_command_error(q->cmd, CF_EXIT_BAD, "%s", fail.text);
+			return vt_error(CF_EXIT_BAD, "%s", fail.text);
 	}
 	if (units == 0)
-		return vt_command_error(q->cmd, CF_EXIT_BAD,
-					"no unit has storage = drbd (vmtwin-unit(5))");
-	if (cf_model_can_fence(m, &fail) < 0) {
-		vt_command_error(q->cmd, CF_EXIT_BAD, "%s", fail.text);
-		return CF_EXIT_REFUSED;
-	}
+		return vt_error(CF_EXIT_BAD, "no unit has storage = drbd (vmtwin-unit(5))");
+	if (cf_model_can_fence(m, &fail) < 0)
+		return vt_error(CF_EXIT_REFUSED, "%s", fail.text);
 	for (unsigned i = 0; i < units; i++)
 		cf_emit_drbd(stdout, &m->site, unit[i], q->module);
 	return CF_EXIT_OK;
@@ -96,17 +92,14 @@ static int print_cluster(const struct request *q, const struct cf_model *m,
 			 const struct cf_wanted *wanted)
 {
 	struct vt_fail fail = {0};
-	if (wanted->site && cf_model_can_fence(m, &fail) < 0) {
-		vt_command_error(q->cmd, CF_EXIT_BAD, "%s", fail.text);
-		return CF_EXIT_REFUSED;
-	}
+	if (wanted->site && cf_model_can_fence(m, &fail) < 0)
+		return vt_error(CF_EXIT_REFUSED, "%s", fail.text);
 	xmlDoc *doc = cf_cib_build(m, wanted);
 	if (!doc)
-		return vt_command_error(q->cmd, CF_EXIT_BAD, "out of memory");
+		return vt_error(CF_EXIT_BAD, "out of memory");
 	if (strcmp(q->format, "crm") == 0 && cf_crm_can(doc, &fail) < 0) {
 		xmlFreeDoc(doc);
-		vt_command_error(q->cmd, CF_EXIT_BAD, "%s", fail.text);
-		return CF_EXIT_REFUSED;
+		return vt_error(CF_EXIT_REFUSED, "%s", fail.text);
 	}
 	tell_mistakes(m, wanted);
 	if (strcmp(q->format, "pcs") == 0)
@@ -133,31 +126,29 @@ static int look_at_times(const struct cf_model *m, const struct cf_wanted *wante
 static int print(const struct request *q, const struct cf_model *m, const struct cf_wanted *wanted)
 {
 	struct vt_fail fail = {0};
-	if (look_at_times(m, wanted, &fail) < 0) {
-		vt_command_error(q->cmd, CF_EXIT_BAD, "%s", fail.text);
-		return CF_EXIT_REFUSED;
-	}
+	if (look_at_times(m, wanted, &fail) < 0)
+		return vt_error(CF_EXIT_REFUSED, "%s", fail.text);
 	if (strcmp(q->format, "corosync") == 0 || strcmp(q->format, "vmtwind") == 0)
 		return print_file(q, m);
 	return strcmp(q->format, "drbd") == 0 ? print_drbd(q, m, wanted)
 					      : print_cluster(q, m, wanted);
 }
 
-static int check_format(const struct vt_command *cmd, const char *format)
+static int check_format(const char *format)
 {
 	static const char *const formats[] = {"pcs", "crm", "cib", "corosync", "vmtwind", "drbd"};
 	size_t known = sizeof formats / sizeof formats[0];
 	if (!format)
-		return vt_command_error(cmd, CF_EXIT_BAD,
-					"no format was given: use pcs, crm, cib, corosync, vmtwind "
-					"or drbd; see vmtwin-config generate --help");
+		return vt_error(CF_EXIT_BAD,
+				"no format was given: use pcs, crm, cib, corosync, vmtwind "
+				"or drbd; see vmtwin-config generate --help");
 	for (size_t i = 0; i < known; i++)
 		if (strcmp(format, formats[i]) == 0)
 			return CF_EXIT_OK;
 	const char *near = vt_nearest(format, formats, known);
-	return vt_command_error(cmd, CF_EXIT_BAD, "unknown format '%s'%s%s%s", format,
-				near ? ": did you mean '" : "", near ? near : "",
-				near ? "'?" : "; see vmtwin-config generate --help");
+	return vt_error(CF_EXIT_BAD, "unknown format '%s'%s%s%s", format,
+			near ? ": did you mean '" : "", near ? near : "",
+			near ? "'?" : "; see vmtwin-config generate --help");
 }
 
 static int generate(const struct request *q, int count, char **names)
@@ -167,15 +158,14 @@ static int generate(const struct request *q, int count, char **names)
 	struct cf_model *m = malloc(sizeof *m);
 	int code = CF_EXIT_BAD;
 	if (!m)
-		return vt_command_error(q->cmd, CF_EXIT_BAD, "out of memory");
+		return vt_error(CF_EXIT_BAD, "out of memory");
 	if (cf_select(m, &wanted, q->site_conf, q->unit_dir, count, names, &fail) < 0)
-		vt_command_error(q->cmd, CF_EXIT_BAD, "%s", fail.text);
+		vt_error(CF_EXIT_BAD, "%s", fail.text);
 	else
 		code = print(q, m, &wanted);
 	free(m);
 	if (fflush(stdout) != 0 || ferror(stdout))
-		return vt_command_error(q->cmd, CF_EXIT_BAD, "the output can't be written: %s",
-					strerror(errno));
+		return vt_error(CF_EXIT_BAD, "the output can't be written: %s", strerror(errno));
 	return code;
 }
 
@@ -187,14 +177,14 @@ static bool set_module(enum cf_drbd *module, const char *text)
 
 static int run_generate(const struct vt_call *call)
 {
-	struct request q = {.cmd = call->cmd, .module = CF_DRBD_BY_RINGS};
+	struct request q = {.module = CF_DRBD_BY_RINGS};
 	q.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
 	q.site_conf = vt_value(call, "site-conf", NULL);
 	const char *module = vt_value(call, "drbd", NULL);
 	if (module && !set_module(&q.module, module))
 		return vt_error(CF_EXIT_BAD, "--drbd %s: must be 8.4 or 9", module);
 	q.format = call->argument[0];
-	if (check_format(call->cmd, q.format) != CF_EXIT_OK)
+	if (check_format(q.format) != CF_EXIT_OK)
 		return CF_EXIT_BAD;
 	if (q.module != CF_DRBD_BY_RINGS && strcmp(q.format, "drbd") != 0)
 		return vt_error(CF_EXIT_BAD, "--drbd can be used only with the format drbd");

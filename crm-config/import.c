@@ -130,7 +130,7 @@ static int read_all(struct job *j, struct vt_fail *fail)
 	return rc;
 }
 
-static int import(const struct vt_command *cmd, struct job *j)
+static int import(struct job *j)
 {
 	struct vt_fail fail = {.code = 0};
 	int rc = read_all(j, &fail);
@@ -140,36 +140,34 @@ static int import(const struct vt_command *cmd, struct job *j)
 	if (rc == 0)
 		rc = write_out(j, &fail);
 	if (rc < 0)
-		return vt_command_error(cmd, CF_EXIT_BAD, "%s", fail.text);
+		return vt_error(CF_EXIT_BAD, "%s", fail.text);
 	const struct sk_result *r = &j->result;
 	fprintf(stderr, "%sunit %s: %u taken over, %u changed, %u not taken over, %u to complete\n",
 		r->report, r->name, r->taken, r->changed, r->left, r->to_complete);
 	return r->to_complete ? CF_EXIT_REFUSED : CF_EXIT_OK;
 }
 
-static int parse_port(const struct vt_command *cmd, struct job *j)
+static int parse_port(struct job *j)
 {
 	const char *port = j->want.port;
 	size_t n = port ? strlen(port) : 0;
 	unsigned long v =
 	    n >= 1 && n <= 5 && strspn(port, "0123456789") == n ? strtoul(port, NULL, 10) : 0;
 	if (port && (v < 1 || v > 65535))
-		return vt_command_error(cmd, CF_EXIT_BAD,
-					"--port '%.40s' must be a whole number from 1 to 65535",
-					port);
+		return vt_error(CF_EXIT_BAD,
+				"--port '%.40s' must be a whole number from 1 to 65535", port);
 	return CF_EXIT_OK;
 }
 
-static int parse_files(const struct vt_command *cmd, struct job *j, int count, char **names)
+static int parse_files(struct job *j, int count, char **names)
 {
 	if (count < 1 || count > 2)
-		return vt_command_error(cmd, CF_EXIT_BAD, "%s; see vmtwin-config import --help",
-					count < 1
-					    ? "no userconfig.xml was given"
-					    : "at most two files: userconfig.xml and cluster.xml");
+		return vt_error(CF_EXIT_BAD, "%s; see vmtwin-config import --help",
+				count < 1 ? "no userconfig.xml was given"
+					  : "at most two files: userconfig.xml and cluster.xml");
 	j->module_path = names[0];
 	j->cluster_path = count == 2 ? names[1] : NULL;
-	return parse_port(cmd, j);
+	return parse_port(j);
 }
 
 static void free_job(struct job *j)
@@ -189,9 +187,9 @@ static int run_import(const struct vt_call *call)
 	j->want.unit = vt_value(call, "unit", NULL);
 	j->want.port = vt_value(call, "port", NULL);
 	j->output = vt_value(call, "output", NULL);
-	int code = parse_files(call->cmd, j, call->arguments, (char **)call->argument);
+	int code = parse_files(j, call->arguments, (char **)call->argument);
 	if (code == CF_EXIT_OK)
-		code = import(call->cmd, j);
+		code = import(j);
 	free_job(j);
 	return code;
 }

@@ -124,9 +124,9 @@ static int find_out(const struct rd_site *site, struct work *w, struct vt_fail *
 				     .named = site->units};
 	int rc = ask_pacemaker(site, w, fail);
 	if (rc == 0)
-		rc = vt_conf_read(RD_COROSYNC_CONF, w->conf, sizeof w->conf, fail);
+		rc = vt_conf_read(VT_COROSYNC_CONF, w->conf, sizeof w->conf, fail);
 	if (rc == 0)
-		rc = cf_corosync_parse(&w->corosync, w->conf, RD_COROSYNC_CONF, fail);
+		rc = cf_corosync_parse(&w->corosync, w->conf, VT_COROSYNC_CONF, fail);
 	if (rc == 0)
 		rc = vt_hostconf_load(&w->host, site->host_conf, fail);
 	if (rc == 0)

@@ -12,11 +12,11 @@
 #ifndef VMTWIN_CRM_CONFIG_READY_JUDGE_H
 #define VMTWIN_CRM_CONFIG_READY_JUDGE_H
 
+#include "base/paths.h"
 #include "base/report/ready.h"
 #include "base/conf/unitconf.h"
 #include "pacemaker/view.h"
 
-#define RD_COROSYNC_CONF "/etc/corosync/corosync.conf"
 #define RD_LIMIT_MS 30000 /* of one part; then it is killed */
 
 /* What the parts judge, and what they find out beside their verdicts. Shared with the children. */

@@ -111,7 +111,7 @@ static uint64_t sign_file(uint64_t seed, const char *directory, const char *name
 static uint64_t sign_cluster(const struct rd_site *site)
 {
 	uint64_t sum = sign_file(0, "/var/lib/pacemaker/cib/cib.xml", "", "");
-	return sign_file(sign_file(sum, RD_COROSYNC_CONF, "", ""), site->host_conf, "", "");
+	return sign_file(sign_file(sum, VT_COROSYNC_CONF, "", ""), site->host_conf, "", "");
 }
 
 /* libvirt replaces a file in one of these at each change, also of a running domain. */

@@ -17,6 +17,7 @@
 #include "base/os/kernel.h"
 #include "base/paths.h"
 #include "base/report/story.h"
+#include "base/unit_paths.h"
 #include "ra/vm/monitor/held.h"
 
 #define RETRY_PAUSE_MS 250
@@ -140,16 +141,15 @@ int vm_connect_patiently(struct vm *vm, struct vt_fail *fail)
 
 void vm_story(const struct vm *vm, const char *fmt, ...)
 {
-	char path[sizeof VT_LOG_DIR + VT_UNIT_NAME_MAX + 8], text[900];
+	char text[900];
 	va_list ap;
 	if (!vm->unit || !vt_unit_name_ok(vm->unit))
 		return;
-	snprintf(path, sizeof path, "%s/%s.log", VT_LOG_DIR, vm->unit);
 	va_start(ap, fmt);
 	vsnprintf(text, sizeof text, fmt, ap);
 	va_end(ap);
 	mkdir(VT_LOG_DIR, 0750);
-	vt_story_add_new(path, text);
+	vt_story_add_new(VT_UNIT_LOG(vm->unit), text);
 }
 
 void vm_tell(const struct vm *vm, const char *level, const char *fmt, ...)

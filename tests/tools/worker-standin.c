@@ -63,7 +63,7 @@ static void send_status(struct standin *s)
 	vt_kv_init(kv);
 	vt_kv_add(kv, "state", "%s", s->primary ? "PRIM" : "SECOND");
 	vt_kv_add(kv, "colour", "green");
-	vt_kv_add(kv, "uptodate", "yes");
+	vt_kv_add(kv, "uptodate", "1");
 	send_msg(s, &msg);
 }
 

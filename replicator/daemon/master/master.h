@@ -461,7 +461,6 @@ void ma_units_configured(struct ma_master *m); /* each unit with a file has an e
 int ma_unit_start(struct ma_unit *unit, const char *rsc, struct vt_fail *fail);
 bool ma_unit_alive(struct ma_unit *unit); /* a worker of it lives, by its lock */
 void ma_unit_child_ended(struct ma_unit *unit, int status);
-void ma_unit_greeted(struct ma_unit *unit);
 void ma_unit_message(struct ma_unit *unit, struct vw_msg *msg);
 void ma_unit_silent(struct ma_unit *unit);	 /* the worker does not answer */
 void ma_unit_disconnected(struct ma_unit *unit); /* the socket ended or was given up */

@@ -21,8 +21,7 @@ void ma_tell_units(struct ma_master *m, const char *node, const char *fmt, ...)
 	for (const struct ma_unit *unit = m->units; unit; unit = unit->next) {
 		if (!unit->has_conf || vt_unitconf_slot(&unit->conf, node) < 0)
 			continue;
-		const char *path = VT_UNIT_LOG(unit->name);
-		vt_story_add_new(path, text);
+		vt_story_add_new(VT_UNIT_LOG(unit->name), text);
 	}
 }
 

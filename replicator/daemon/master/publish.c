@@ -14,9 +14,7 @@
 
 static bool is_uptodate(const struct vt_kv *kv)
 {
-	const char *v = vt_kv_get(kv, "uptodate");
-	return v && (strcmp(v, "uptodate") == 0 || strcmp(v, "yes") == 0 || strcmp(v, "1") == 0 ||
-		     strcmp(v, "true") == 0);
+	return vt_kv_long(kv, "uptodate", 0) == 1;
 }
 
 /* How far this host's copy is: its source, the other host, knows. */

@@ -13,6 +13,7 @@
 #include "base/report/ready.h"
 #include "base/report/stopping.h"
 #include "base/report/story.h"
+#include "base/unit_paths.h"
 
 #define TICK_MS 500
 #define RESTART_MS 2000
@@ -117,8 +118,7 @@ void ma_ready_put(const struct ma_unit *unit, struct vt_kv *kv)
 static void log_change(const struct ma_unit *unit, const char *host, const struct vt_ready *now,
 		       struct vt_ready *logged)
 {
-	char path[sizeof VT_LOG_DIR + VT_UNIT_NAME_MAX + 8], why[VT_READY_LINE],
-	    line[sizeof why + VT_HOST_NAME_MAX + 2];
+	char why[VT_READY_LINE], line[sizeof why + VT_HOST_NAME_MAX + 2];
 	bool well = now->state == VT_READY_YES;
 	if (now->state == VT_READY_UNTOLD || (well && logged->state <= VT_READY_YES) ||
 	    now->checking || (now->state == logged->state && strcmp(now->text, logged->text) == 0))
@@ -126,9 +126,8 @@ static void log_change(const struct ma_unit *unit, const char *host, const struc
 	*logged = *now;
 	snprintf(line, sizeof line, "%s: %s", host,
 		 well ? "ready again" : vt_ready_line(now, host, why));
-	snprintf(path, sizeof path, "%s/%s.log", VT_LOG_DIR, unit->name);
 	vt_log(well ? VT_NOTICE : VT_WARN, unit->name, "%s", line);
-	vt_story_add(path, line);
+	vt_story_add(VT_UNIT_LOG(unit->name), line);
 }
 
 static void announce(struct ma_unit *unit)
