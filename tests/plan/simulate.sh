@@ -389,6 +389,29 @@ moves() {
 	nothing
 }
 
+# host1 returns after a takeover. Scores that are late leave the VM on host2; a constraint that a move has left behind does not.
+returns() {
+	running
+	lost host1
+	run
+	back host1
+	run
+	cp "$state" "$simu/returned"
+	score host1 1000 # from before its failure
+	score host2 100  # from before the takeover
+	happens primary-returns-old-scores
+	nothing
+
+	cp "$simu/returned" "$state"
+	score host2 1000
+	CIB_file=$state crm_resource --resource vm1-mirror-clone --move --promoted --node host1 --lifetime PT30M >/dev/null
+	happens primary-returns-move-left # as by vmtwin move: it waits for a usable copy
+	nothing
+	score host1 600
+	happens primary-in-sync-move-left
+	migrates host2 host1
+}
+
 # What the manual says of `pcs resource cleanup vm1-mirror-clone node=HOST`.
 cleanups() {
 	running
@@ -492,7 +515,7 @@ for case in power qdevice levels; do
 	failures
 	wishes
 	stays
-	[ "$case" != power ] || { moves; cleanups; }
+	[ "$case" != power ] || { moves; returns; cleanups; }
 	if with_ping; then pinged; fi
 done
 # One VM on each host: they weigh the same, and no priority tells who waits.
