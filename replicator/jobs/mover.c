@@ -181,11 +181,11 @@ static int unconstrain(const struct haul *h, const char *rsc)
 /*
  * With failover = manual the other host has no promotion score, without which Pacemaker promotes
  * nothing. It gets one for the move. vmtwind there takes it back within a minute, so it is given
- * again until the mirror is promoted there.
+ * again until the mirror is promoted there. unit NULL: the VM may run there, and need the score.
  */
 static void lend_score(const struct haul *h, const struct sv_unit *unit, bool yes)
 {
-	if (h->lends_score && !(unit && strcmp(unit->vm.host, h->m->to) == 0))
+	if (h->lends_score && unit && strcmp(unit->vm.host, h->m->to) != 0)
 		pacemaker_allow_promotion(h->vm->mirror, h->m->to, yes, NULL);
 }
 
@@ -295,6 +295,17 @@ static int try_live(struct mover *m, struct mover_vm *vm)
 	return EX_DONE;
 }
 
+/* Until Pacemaker has followed the VMs before that one. */
+static int await_before(struct mover *m, const struct mover_vm *end)
+{
+	for (; m->vm + m->followed < end; m->followed++) {
+		struct job_watch w = watch_of(m, &m->vm[m->followed]);
+		if (m->vm[m->followed].pull == PULL_SCORE && !job_watch(m->job, &w))
+			return tell_failure(m, &w);
+	}
+	return EX_DONE;
+}
+
 static int send_off(struct mover *m, struct mover_vm *vm)
 {
 	char why[VT_ADVICE_MAX];
@@ -309,25 +320,23 @@ static int send_off(struct mover *m, struct mover_vm *vm)
 		return job_fail(m->job, "%s", why);
 	if (!vm->arrived && !m->restart && try_live(m, vm) != EX_DONE)
 		return EX_FAILED;
-	return vm->pull == PULL_SCORE ? EX_DONE : haul_to_the_end(m, vm);
-}
-
-static int await(const struct mover *m, const struct mover_vm *vm)
-{
-	struct job_watch w = watch_of(m, vm);
-	return vm->pull != PULL_SCORE || job_watch(m->job, &w) ? EX_DONE : tell_failure(m, &w);
+	if (vm->pull == PULL_SCORE)
+		return EX_DONE;
+	/* A shutdown may keep Pacemaker from following the others for minutes. */
+	return await_before(m, vm) == EX_DONE ? haul_to_the_end(m, vm) : EX_FAILED;
 }
 
 int mover_run(struct mover *m)
 {
 	const char *subject = m->job->subject;
 	int code = EX_DONE;
-	for (unsigned sent = 0, followed = 0; followed < m->count && code == EX_DONE;) {
-		bool sends = sent < m->count && sent - followed < AHEAD_MAX;
-		struct mover_vm *vm = &m->vm[sends ? sent++ : followed++];
-		m->job->subject = vm->unit;
-		code = sends ? send_off(m, vm) : await(m, vm);
+	for (unsigned i = 0; i < m->count && code == EX_DONE; i++) {
+		m->job->subject = m->vm[i].unit;
+		if (i >= AHEAD_MAX)
+			code = await_before(m, &m->vm[i - AHEAD_MAX + 1]);
+		if (code == EX_DONE)
+			code = send_off(m, &m->vm[i]);
 	}
 	m->job->subject = subject;
-	return code;
+	return code == EX_DONE ? await_before(m, m->vm + m->count) : code;
 }

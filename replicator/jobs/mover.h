@@ -29,7 +29,7 @@ struct mover {
 	struct job *job;
 	char from[PACEMAKER_NAME_MAX], to[PACEMAKER_NAME_MAX];
 	bool live, restart; /* the options */
-	unsigned count;
+	unsigned count, followed;
 	struct mover_vm vm[VT_UNITS_MAX];
 };
 

@@ -246,6 +246,11 @@ test_move() {
 	same "asked for the move, for a score, then to forget the move" "--resource vm1-mirror-clone --node host2 --move --promoted --lifetime PT30M
 --quiet --promotion=vm1-mirror --lifetime=reboot --node host2 --update=600
 --resource vm1-mirror-clone --node host2 --clear" "$(cat "$dir/asked")"
+	: >"$dir/asked"
+	echo 'exit 1' >>"$dir/crm_resource"
+	has_vm host1
+	expect 1 "did not accept the move" "$vmtwin" move vm1
+	same "no score is deleted without a look at where the VM is" "" "$(grep promotion= "$dir/asked")"
 	umount /usr/sbin/crm_attribute /etc
 	umount /usr/sbin/crm_mon /usr/sbin/crm_resource
 	kill "$MOVER_PID" && wait "$MOVER_PID" 2>/dev/null
