@@ -20,7 +20,7 @@ struct standby {
 	 * a mover for each host that gets some. */
 	struct mover *ahead;
 	unsigned movers;
-	/* For each unit: Pacemaker moves its VM; and has to know of --restart. */
+	/* For each unit: its VM must run in the end; Pacemaker has to know of --restart. */
 	bool awaited[VT_UNITS_MAX], wish[VT_UNITS_MAX];
 };
 
@@ -70,7 +70,7 @@ static int choose_way(struct standby *s, struct mover *m, int i, const struct vt
 		    conf->name, conf->name);
 	if (!by_cluster)
 		mover_add(m, unit);
-	s->awaited[i] = unit && by_cluster;
+	s->awaited[i] = unit != NULL;
 	s->wish[i] = can && by_cluster && m->restart;
 	job_say(job, "%s moves to %s, %s%s%s", conf->name, m->to,
 		can && !m->restart ? "live" : "by a shutdown and a start", can ? "" : ": ",
