@@ -27,7 +27,8 @@ const char *hold_rival(const char *group, const char *unit)
 	const char *held = group + strlen(PREFIX);
 	size_t len = strcspn(held, "/");
 	bool same = len == strlen(unit) && strncmp(held, unit, len) == 0;
-	return same || len == 0 || !unit[0] ? holder + 1 : NULL;
+	return (same && strcmp(unit, HOLD_NO_UNIT) != 0) || len == 0 || !unit[0] ? holder + 1
+										 : NULL;
 }
 
 struct attempt {

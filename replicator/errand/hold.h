@@ -10,6 +10,7 @@
 #include "errand/group.h"
 
 #define HOLD_NAME_MAX 128 /* corosync's limit */
+#define HOLD_NO_UNIT "."  /* contradicts only a hold of all units */
 
 /* Holds a unit, or ("") all, until errand_group_leave(). holder: for those who are refused. 0, also
  * if corosync does not run; or negative errno with fail. */

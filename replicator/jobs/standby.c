@@ -221,7 +221,7 @@ static bool comes_back(const struct job *job, const char *unit)
 static int end_standby(struct standby *s)
 {
 	struct job *job = &s->job;
-	int code = job_hold(job, "");
+	int code = job_hold(job, HOLD_NO_UNIT);
 	for (const char *const *host = s->hosts; *host && code == EX_DONE; host++) {
 		job->subject = *host;
 		code = set_standby(job, "forever", false);

@@ -195,6 +195,11 @@ static void test_holds(void **state)
 	assert_null(hold_rival(one, "vm"));
 	assert_null(hold_rival("a group of another program", ""));
 	assert_null(hold_rival("vmtwin-hold/", ""));
+	assert_null(hold_rival(one, HOLD_NO_UNIT));
+	assert_non_null(hold_rival(all, HOLD_NO_UNIT));
+	hold_name(one, HOLD_NO_UNIT, 3, "unstandby h1");
+	assert_null(hold_rival(one, HOLD_NO_UNIT));
+	assert_non_null(hold_rival(one, ""));
 }
 
 int main(void)
