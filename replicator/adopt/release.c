@@ -159,7 +159,7 @@ int release_command(const struct vt_call *call)
 	j.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
 	const char *unit = call->unit;
 	if (destroy_unit(&j, unit, &fail) < 0)
-		return vt_command_error(call->cmd, EX_FAILED, "%s: %s", unit, fail.text);
+		return vt_error(EX_FAILED, "%s: %s", unit, fail.text);
 	print_done(&j, &r);
 	return EX_DONE;
 }

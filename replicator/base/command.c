@@ -152,7 +152,7 @@ static void read_options(struct vt_call *call, int argc, char **argv, const char
 				vt_fail(fail, -EINVAL, "too many options");
 		}
 	}
-	call->argument = call->words + optind;
+	call->argument = (const char *const *)argv + optind;
 	call->arguments = argc - optind;
 }
 
@@ -213,7 +213,7 @@ int vt_call_read(struct vt_call *call, const struct vt_program *program, int arg
 		 struct vt_fail *fail)
 {
 	char see[128];
-	*call = (struct vt_call){.words = (const char *const *)argv};
+	*call = (struct vt_call){0};
 	if (argc < 1)
 		return vt_fail(fail, -EINVAL, "no command was given; see %s --help", program->name);
 	call->cmd = find_command(program, argv[0]);

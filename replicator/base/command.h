@@ -34,8 +34,7 @@ struct vt_command {
 /* A command as it was typed. */
 struct vt_call {
 	const struct vt_command *cmd;
-	const char *const *words;    /* all, from its name on; they end with NULL */
-	const char *const *argument; /* those that are no options; they end with NULL too */
+	const char *const *argument; /* the words that are no options; they end with NULL */
 	int arguments;
 	const char *unit; /* the argument of the kind UNIT, which is a valid name; or NULL */
 	bool help, wrong;

@@ -22,16 +22,16 @@ int ask_exit_code(int rc)
 	}
 }
 
-int ask_for_name(const struct vt_command *cmd, const char *kind, const char *name, bool yes)
+int ask_for_name(const char *kind, const char *name, bool yes)
 {
 	char line[512];
 	if (yes)
 		return EX_DONE;
 	if (!isatty(STDIN_FILENO))
-		return vt_command_error(cmd, EX_FAILED,
-					"%s: to confirm, run this on a terminal and type the "
-					"%s's name, or add --yes; nothing was changed",
-					name, kind);
+		return vt_error(EX_FAILED,
+				"%s: to confirm, run this on a terminal and type the %s's name, or "
+				"add --yes; nothing was changed",
+				name, kind);
 	fflush(stdout);
 	fprintf(stderr, "Type the %s's name (%s) to continue, or anything else to cancel: ", kind,
 		name);
@@ -40,12 +40,11 @@ int ask_for_name(const struct vt_command *cmd, const char *kind, const char *nam
 	line[strcspn(line, "\r\n")] = '\0';
 	if (strcmp(line, name) == 0)
 		return EX_DONE;
-	return vt_command_error(cmd, EX_FAILED,
-				"'%s' is not the %s's name (%s); nothing was changed", line, kind,
-				name);
+	return vt_error(EX_FAILED, "'%s' is not the %s's name (%s); nothing was changed", line,
+			kind, name);
 }
 
-int ask_confirmation(const struct vt_command *cmd, const char *unit, bool yes)
+int ask_confirmation(const char *unit, bool yes)
 {
-	return ask_for_name(cmd, "unit", unit, yes);
+	return ask_for_name("unit", unit, yes);
 }

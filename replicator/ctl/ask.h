@@ -15,8 +15,8 @@ int ask_exit_code(int rc);
  * Has the unit's name typed on a terminal, unless yes. 0; else an exit code, and the refusal is
  * told: nothing may have been changed before.
  */
-int ask_confirmation(const struct vt_command *cmd, const char *unit, bool yes);
+int ask_confirmation(const char *unit, bool yes);
 /* The same for the name of another kind of thing, such as "host". */
-int ask_for_name(const struct vt_command *cmd, const char *kind, const char *name, bool yes);
+int ask_for_name(const char *kind, const char *name, bool yes);
 
 #endif

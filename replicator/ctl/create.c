@@ -294,15 +294,14 @@ int create_command(const struct vt_call *call)
 	int filled =
 	    a.from ? read_file(&job, &a, unit, text, &fail) : fill_conf(&job, &a, unit, &fail);
 	if (filled < 0 || fill_hosts(&job, &a, names.nodename, &fail) < 0)
-		return vt_command_error(call->cmd, EX_BAD_USAGE, "%s; nothing was changed",
-					fail.text);
+		return vt_error(EX_BAD_USAGE, "%s; nothing was changed", fail.text);
 	umask(0022);
 	int rc = a.dry_run ? create_check(&job, &fail) : create(&job, &fail);
 	if (rc == 0 && a.dry_run)
 		printf("unit %s can be created on %s; nothing was changed (--dry-run)\n", unit,
 		       job.host);
 	tree_free(&job.tree);
-	return rc < 0 ? vt_command_error(call->cmd, EX_FAILED, "%s: %s", unit, fail.text) : EX_DONE;
+	return rc < 0 ? vt_error(EX_FAILED, "%s: %s", unit, fail.text) : EX_DONE;
 }
 
 const char create_help[] =

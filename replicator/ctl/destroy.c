@@ -19,11 +19,11 @@ int destroy_command(const struct vt_call *call)
 	j.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
 	const char *unit = call->unit;
 	if (!keep)
-		return vt_command_error(call->cmd, EX_BAD_USAGE,
-					"add --keep-data, which means that the VM's files are "
-					"moved back to its directory; vmtwin never deletes them");
+		return vt_error(EX_BAD_USAGE,
+				"add --keep-data, which means that the VM's files are moved back "
+				"to its directory; vmtwin never deletes them");
 	if (destroy_unit(&j, unit, &fail) < 0)
-		return vt_command_error(call->cmd, EX_FAILED, "%s: %s", unit, fail.text);
+		return vt_error(EX_FAILED, "%s: %s", unit, fail.text);
 	bool files = dir_kind(j.conf.directory) ==
 		     DIR_FILLED; /* else none had arrived, or the disk is a new one */
 	printf("unit %s was removed from this host; %s%s%s%s\n", unit,

@@ -128,27 +128,25 @@ static void tell_vm(FILE *out, const struct pacemaker_view *view, const struct s
 }
 
 /* The unit's mirror isn't started on this host: Pacemaker knows why. */
-static int tell_not_started(FILE *out, const struct vt_command *cmd,
-			    const struct pacemaker_view *view, const struct vt_fail *unseen,
-			    const char *unit, const char *text)
+static int tell_not_started(FILE *out, const struct pacemaker_view *view,
+			    const struct vt_fail *unseen, const char *unit, const char *text)
 {
 	struct ch_names names;
 	struct vm_cause cause;
 	struct vt_unitconf conf;
 	tell_record(out, unit);
 	if (vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) == -ENOENT)
-		return vt_command_error(cmd, EX_NO_ANSWER,
-					"no unit '%s' on this host; to list its units, run `vmtwin "
-					"status`",
-					unit);
+		return vt_error(EX_NO_ANSWER,
+				"no unit '%s' on this host; to list its units, run `vmtwin status`",
+				unit);
 	if (!view)
-		return vt_command_error(cmd, EX_NO_ANSWER, "%s; %s", text, unseen->text);
+		return vt_error(EX_NO_ANSWER, "%s; %s", text, unseen->text);
 	const struct sv_look *look = look_at(view, unit);
 	ch_find(unit, look ? look->list.host[0].name : "", &names);
 	vm_mirror_cause(view, unit, names.own, &cause);
 	tell_vm(out, view, look);
-	return vt_command_error(cmd, EX_NO_ANSWER, "%s: %s", text,
-				VT_ADVICE(.text = cause.text, .command = cause.command));
+	return vt_error(EX_NO_ANSWER, "%s: %s", text,
+			VT_ADVICE(.text = cause.text, .command = cause.command));
 }
 
 /* The question that matters most comes first. */
@@ -163,19 +161,17 @@ static void tell_outlook(FILE *out, const struct sv_look *look)
 }
 
 /* What vmtwind or the worker behind it answers. */
-static int tell_answer(FILE *out, const struct vt_command *cmd, const char *unit,
-		       const struct vt_kv *reply)
+static int tell_answer(FILE *out, const char *unit, const struct vt_kv *reply)
 {
 	const char *text = vt_kv_get(reply, "text");
 	long refused = vt_kv_long(reply, "rc", -EBADMSG);
 	if (refused != 0 && refused != -ENOENT)
-		return vt_command_error(cmd, EX_NO_ANSWER, "%s: %s", unit,
-					text ? text : DAEMON_NO_REASON);
+		return vt_error(EX_NO_ANSWER, "%s: %s", unit, text ? text : DAEMON_NO_REASON);
 	struct vt_fail unseen = {0};
 	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_GLANCE_MS, &unseen);
 	int rc = EX_DONE;
 	if (refused == -ENOENT) {
-		rc = tell_not_started(out, cmd, view, &unseen, unit, text ? text : unit);
+		rc = tell_not_started(out, view, &unseen, unit, text ? text : unit);
 	} else {
 		struct sv_look *look = look_at(view, unit);
 		tell_outlook(out, look);
@@ -186,7 +182,7 @@ static int tell_answer(FILE *out, const struct vt_command *cmd, const char *unit
 	return rc;
 }
 
-static int explain(FILE *out, const struct vt_command *cmd, const char *unit, struct vt_kv *reply)
+static int explain(FILE *out, const char *unit, struct vt_kv *reply)
 {
 	struct vt_kv request;
 	struct vt_fail fail = {0};
@@ -195,15 +191,15 @@ static int explain(FILE *out, const struct vt_command *cmd, const char *unit, st
 	vt_kv_add(&request, "unit", "%s", unit);
 	int rc = vt_ctl_call(&request, reply, ANSWER_MS, &fail);
 	if (rc == 0)
-		return tell_answer(out, cmd, unit, reply);
+		return tell_answer(out, unit, reply);
 	vt_kv_init(reply);
 	tell_without(out, unit);
-	return vt_command_error(cmd, rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER, "%s: %s",
-				unit, fail.text);
+	return vt_error(rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER, "%s: %s", unit,
+			fail.text);
 }
 
 /* The same text, and the worker's facts behind it (docs/internals/CONTROL.md). */
-static int explain_as_json(const struct vt_command *cmd, const char *unit)
+static int explain_as_json(const char *unit)
 {
 	static const char *const facts[] = {"host", "peer",   "role",	  "state", "usable",
 					    "rule", "reason", "standing", "since", "loses"};
@@ -212,8 +208,8 @@ static int explain_as_json(const struct vt_command *cmd, const char *unit)
 	size_t len;
 	FILE *out = open_memstream(&text, &len);
 	if (!out)
-		return vt_command_error(cmd, EX_NO_ANSWER, "out of memory");
-	int code = explain(out, cmd, unit, &reply);
+		return vt_error(EX_NO_ANSWER, "out of memory");
+	int code = explain(out, unit, &reply);
 	fclose(out);
 	struct json_object *document = vt_json_begin();
 	vt_json_text(document, "unit", unit);
@@ -235,7 +231,7 @@ int explain_command(const struct vt_call *call)
 	bool json = vt_given(call, "json");
 	struct vt_kv reply;
 	const char *unit = call->unit;
-	return json ? explain_as_json(call->cmd, unit) : explain(stdout, call->cmd, unit, &reply);
+	return json ? explain_as_json(unit) : explain(stdout, unit, &reply);
 }
 
 const char explain_help[] =

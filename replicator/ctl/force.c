@@ -17,37 +17,35 @@
 #define ANSWER_MS 10000
 #define FORCE_MS 40000
 
-static int not_started(const struct vt_command *cmd, const char *unit, const struct vt_fail *fail)
+static int not_started(const char *unit, const struct vt_fail *fail)
 {
-	return vt_command_error(cmd, EX_NO_ANSWER,
-				"%s, and must be started first; to see why it is not, and the "
-				"command that helps, run `vmtwin explain %s`; nothing was changed",
-				fail->text, unit);
+	return vt_error(EX_NO_ANSWER,
+			"%s, and must be started first; to see why it is not, and the command that "
+			"helps, run `vmtwin explain %s`; nothing was changed",
+			fail->text, unit);
 }
 
 /* Why the core would refuse, said before anybody is asked anything. */
-static int refused(const struct vt_command *cmd, const char *unit, long rc, const char *why,
-		   const struct vt_kv *facts)
+static int refused(const char *unit, long rc, const char *why, const struct vt_kv *facts)
 {
 	bool primary = strcmp(daemon_word(facts, "role"), "primary") == 0 &&
 		       strcmp(daemon_word(facts, "usable"), "yes") == 0;
 	if (rc == -EALREADY || primary)
-		return vt_command_error(
-		    cmd, EX_FAILED,
-		    "%s: not needed: this host's data may be used (rule: %s); if the VM does not "
-		    "start here, run `vmtwin explain %s` to see why; nothing was changed",
-		    unit, daemon_word(facts, "rule"), unit);
+		return vt_error(EX_FAILED,
+				"%s: not needed: this host's data may be used (rule: %s); if the "
+				"VM does not start here, run `vmtwin explain %s` to see why; "
+				"nothing was changed",
+				unit, daemon_word(facts, "rule"), unit);
 	if (rc == -ENOSYS)
-		return vt_command_error(
-		    cmd, EX_FAILED,
-		    "%s: the vmtwind that runs is older than this command and does not know this "
-		    "request; run `systemctl restart vmtwind`, then "
-		    "`pcs resource restart %s-mirror-clone`, which restarts the VM; nothing was "
-		    "changed",
-		    unit, unit);
+		return vt_error(EX_FAILED,
+				"%s: the vmtwind that runs is older than this command and does not "
+				"know this request; run `systemctl restart vmtwind`, then `pcs "
+				"resource restart %s-mirror-clone`, which restarts the VM; nothing "
+				"was changed",
+				unit, unit);
 	char *named = vt_with_names(why, unit, daemon_word(facts, "host"));
-	vt_command_error(cmd, EX_FAILED, "%s: refused: %s; nothing was changed", unit,
-			 named && *named ? named : strerror(rc < 0 && rc > -4096 ? (int)-rc : EIO));
+	vt_error(EX_FAILED, "%s: refused: %s; nothing was changed", unit,
+		 named && *named ? named : strerror(rc < 0 && rc > -4096 ? (int)-rc : EIO));
 	free(named);
 	return EX_FAILED;
 }
@@ -84,44 +82,40 @@ static void tell_next(const char *unit, const struct vt_kv *facts)
 	       unit, peer, unit, peer);
 }
 
-static int force(const struct vt_command *cmd, const char *unit, bool yes)
+static int force(const char *unit, bool yes)
 {
 	struct vt_kv facts, reply;
 	struct vt_fail fail = {0};
 	int rc = daemon_ask("explain", unit, NULL, 0, ANSWER_MS, &facts, &fail);
 	if (rc == -ENOENT)
-		return not_started(cmd, unit, &fail);
+		return not_started(unit, &fail);
 	if (rc != 0)
-		return vt_command_error(cmd, ask_exit_code(rc), "%s: %s; nothing was changed", unit,
-					fail.text);
+		return vt_error(ask_exit_code(rc), "%s: %s; nothing was changed", unit, fail.text);
 	if (!vt_kv_get(&facts, "loses"))
-		return refused(cmd, unit, -ENOSYS, "", &facts);
+		return refused(unit, -ENOSYS, "", &facts);
 	long would = vt_kv_long(&facts, "force-rc", 0);
 	if (would != 0)
-		return refused(cmd, unit, would, daemon_word(&facts, "force-text"), &facts);
+		return refused(unit, would, daemon_word(&facts, "force-text"), &facts);
 	tell_loss(unit, &facts);
-	int code = ask_confirmation(cmd, unit, yes);
+	int code = ask_confirmation(unit, yes);
 	if (code != EX_DONE)
 		return code;
 	rc = daemon_ask("force", unit, NULL, 0, FORCE_MS, &reply, &fail);
 	if (rc == -ETIMEDOUT)
-		return vt_command_error(cmd, EX_NO_ANSWER,
-					"%s: %s; to see whether it was done, run `vmtwin explain "
-					"%s`",
-					unit, fail.text, unit);
+		return vt_error(EX_NO_ANSWER,
+				"%s: %s; to see whether it was done, run `vmtwin explain %s`", unit,
+				fail.text, unit);
 	if (rc == -EALREADY || rc == -EBUSY || rc == -ENOSYS) /* changed since it was asked */
-		return refused(cmd, unit, rc, fail.text, &facts);
+		return refused(unit, rc, fail.text, &facts);
 	if (rc != 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: refused: %s", unit, fail.text);
+		return vt_error(EX_FAILED, "%s: refused: %s", unit, fail.text);
 	tell_next(unit, &facts);
 	return EX_DONE;
 }
 
 int force_primary_command(const struct vt_call *call)
 {
-	bool yes = vt_given(call, "yes");
-	const char *unit = call->unit;
-	return force(call->cmd, unit, yes);
+	return force(call->unit, vt_given(call, "yes"));
 }
 
 const char force_primary_help[] =

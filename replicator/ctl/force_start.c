@@ -27,7 +27,6 @@
 #define UNCHANGED "; nothing was changed"
 
 struct forcing {
-	const struct vt_command *cmd;
 	const char *unit;
 	struct vt_unitconf conf;
 	char path[2 * VT_PATH_MAX]; /* of the saved definition */
@@ -173,10 +172,9 @@ static int carry_out(const struct forcing *f)
 	if (at >= 0)
 		close(at);
 	if (rc != 0)
-		return vt_command_error(f->cmd, EX_FAILED, "%s: can't change %s: %s" UNCHANGED,
-					f->unit, f->path,
-					rc == -EAGAIN ? "it was changed meanwhile; try again"
-						      : strerror(-rc));
+		return vt_error(EX_FAILED, "%s: can't change %s: %s" UNCHANGED, f->unit, f->path,
+				rc == -EAGAIN ? "it was changed meanwhile; try again"
+					      : strerror(-rc));
 	tell_log(f);
 	printf("unit %s: the VM may start; its definition from before is kept as %s\n", f->unit,
 	       kept);
@@ -207,20 +205,19 @@ static int read_definition(struct forcing *f)
 {
 	struct vt_fail doubt = {0}, fail = {0};
 	if (vt_unitconf_load(&f->conf, VT_UNIT_DIR, f->unit, &fail) != 0)
-		return vt_command_error(f->cmd, EX_FAILED, "%s: %s" UNCHANGED, f->unit, fail.text);
+		return vt_error(EX_FAILED, "%s: %s" UNCHANGED, f->unit, fail.text);
 	if (!is_primary(f))
-		return vt_command_error(f->cmd, EX_FAILED,
-					"%s: run this on the host that `vmtwin status %s` shows as "
-					"PRIM or ALONE" UNCHANGED,
-					f->unit, f->unit);
+		return vt_error(EX_FAILED,
+				"%s: run this on the host that `vmtwin status %s` shows as PRIM or "
+				"ALONE" UNCHANGED,
+				f->unit, f->unit);
 	if (qemu_proc_find(f->conf.domain) > 0)
-		return vt_command_error(f->cmd, EX_FAILED, "%s: not needed: the VM runs" UNCHANGED,
-					f->unit);
+		return vt_error(EX_FAILED, "%s: not needed: the VM runs" UNCHANGED, f->unit);
 	snprintf(f->path, sizeof f->path, "%s/%s.xml", f->conf.directory, f->conf.domain);
 	f->text = vm_read_file(f->path, &doubt, &fail);
 	if (!f->text || doubt.code != 0)
-		return vt_command_error(f->cmd, EX_FAILED, "%s: can't use %s: %s" UNCHANGED,
-					f->unit, f->path, f->text ? doubt.text : fail.text);
+		return vt_error(EX_FAILED, "%s: can't use %s: %s" UNCHANGED, f->unit, f->path,
+				f->text ? doubt.text : fail.text);
 	vm_saved_parse(f->text, &f->saved);
 	char *xml = strndup(f->text, f->saved.xml_len);
 	f->doc = xml ? vt_xml_read(xml) : NULL;
@@ -228,8 +225,8 @@ static int read_definition(struct forcing *f)
 		vt_xml_why(xml ? xml : "", fail.text, sizeof fail.text);
 	free(xml);
 	return f->doc ? EX_DONE
-		      : vt_command_error(f->cmd, EX_FAILED, "%s: correct %s: %s" UNCHANGED, f->unit,
-					 f->path, fail.text);
+		      : vt_error(EX_FAILED, "%s: correct %s: %s" UNCHANGED, f->unit, f->path,
+				 fail.text);
 }
 
 static int force(struct forcing *f, bool yes)
@@ -238,31 +235,30 @@ static int force(struct forcing *f, bool yes)
 	if (code != EX_DONE)
 		return code;
 	if (!plan(f))
-		return vt_command_error(f->cmd, EX_FAILED, "%s: no memory" UNCHANGED, f->unit);
+		return vt_error(EX_FAILED, "%s: no memory" UNCHANGED, f->unit);
 	if (f->losses_len == 0)
-		return vt_command_error(f->cmd, EX_FAILED,
-					"%s: not needed: this host lacks none of the VM's data; if "
-					"the VM does not start, `vmtwin log %s` says why" UNCHANGED,
-					f->unit, f->unit);
+		return vt_error(EX_FAILED,
+				"%s: not needed: this host lacks none of the VM's data; if the VM "
+				"does not start, `vmtwin log %s` says why" UNCHANGED,
+				f->unit, f->unit);
 	if (f->disks_changed && search(f, NULL).disks == 0)
-		return vt_command_error(f->cmd, EX_FAILED,
-					"%s: the unit has no image of any disk of the VM; start it "
-					"on %s, or put an image into %s and enter it in "
-					"%s" UNCHANGED,
-					f->unit, f->saved.host, f->conf.directory, f->path);
+		return vt_error(EX_FAILED,
+				"%s: the unit has no image of any disk of the VM; start it on %s, "
+				"or put an image into %s and enter it in %s" UNCHANGED,
+				f->unit, f->saved.host, f->conf.directory, f->path);
 	printf("unit %s: start the VM with what the unit has\n\n%s\n"
 	       "No file is deleted. But once the VM has written to an image, an overlay of that "
 	       "image no longer fits it.\n\n",
 	       f->unit, f->losses);
 	fflush(stdout);
-	code = ask_confirmation(f->cmd, f->unit, yes);
+	code = ask_confirmation(f->unit, yes);
 	return code == EX_DONE ? carry_out(f) : code;
 }
 
 int force_start_command(const struct vt_call *call)
 {
 	bool yes = vt_given(call, "yes");
-	struct forcing f = {.cmd = call->cmd, .unit = call->unit};
+	struct forcing f = {.unit = call->unit};
 	int code = force(&f, yes);
 	xmlFreeDoc(f.doc);
 	vm_saved_free(&f.saved);

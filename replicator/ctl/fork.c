@@ -108,7 +108,7 @@ static int check_space(struct fk_job *j, struct vt_fail *fail)
 }
 
 /* Step 4, also when step 3 failed. False: the unit doesn't start, and that is told. */
-static bool start_again(const struct vt_command *cmd, const struct fk_job *j)
+static bool start_again(const struct fk_job *j)
 {
 	struct vt_kv reply;
 	struct vt_fail why = {0};
@@ -118,15 +118,15 @@ static bool start_again(const struct vt_command *cmd, const struct fk_job *j)
 		return true;
 	struct ch_names hosts;
 	ch_find(j->conf.name, "", &hosts);
-	vt_command_error(cmd, EX_FAILED,
-			 "%s: the unit does not start on this host again: %s; correct this, then "
-			 "run `pcs resource cleanup %s-mirror-clone node=%s`",
-			 j->conf.name, why.text, j->conf.name, hosts.own);
+	vt_error(EX_FAILED,
+		 "%s: the unit does not start on this host again: %s; correct this, then run `pcs "
+		 "resource cleanup %s-mirror-clone node=%s`",
+		 j->conf.name, why.text, j->conf.name, hosts.own);
 	return false;
 }
 
 /* Steps 2 to 4. A unit that didn't run here is left to Pacemaker. */
-static int replace_store(const struct vt_command *cmd, struct fk_job *j, struct vt_fail *fail)
+static int replace_store(struct fk_job *j, struct vt_fail *fail)
 {
 	struct vt_kv reply;
 	struct vt_fail why = {0};
@@ -139,7 +139,7 @@ static int replace_store(const struct vt_command *cmd, struct fk_job *j, struct 
 			       why.text);
 	rc = fk_exchange(j, fail);
 	if (j->started || j->resumed)
-		j->failed = !start_again(cmd, j);
+		j->failed = !start_again(j);
 	return rc;
 }
 
@@ -177,11 +177,11 @@ static void tell_done(const struct fk_job *j)
 }
 
 /* Steps 1 to 5, asked for and confirmed. */
-static int carry_out(const struct vt_command *cmd, struct fk_job *j, struct vt_fail *fail)
+static int carry_out(struct fk_job *j, struct vt_fail *fail)
 {
 	int rc = fk_prepare(j, fail);
 	if (rc == 0)
-		rc = replace_store(cmd, j, fail);
+		rc = replace_store(j, fail);
 	if (rc < 0) {
 		fk_unprepare(j); /* the branch itself is never touched by that */
 		return rc;
@@ -190,15 +190,14 @@ static int carry_out(const struct vt_command *cmd, struct fk_job *j, struct vt_f
 }
 
 /* An earlier run was killed after step 3. */
-static int go_on(const struct vt_command *cmd, struct fk_job *j, struct vt_fail *fail)
+static int go_on(struct fk_job *j, struct vt_fail *fail)
 {
 	j->resumed = true;
-	(void)start_again(cmd, j);
+	(void)start_again(j);
 	return fk_name_branch(j, fail);
 }
 
-static int do_discard(const struct vt_command *cmd, struct fk_job *j, bool yes,
-		      struct vt_fail *fail)
+static int do_discard(struct fk_job *j, bool yes, struct vt_fail *fail)
 {
 	struct vt_kv facts;
 	vt_kv_init(&facts);
@@ -207,55 +206,54 @@ static int do_discard(const struct vt_command *cmd, struct fk_job *j, bool yes,
 	if (rc == 0 && left != FK_BRANCH)
 		rc = check_space(j, fail);
 	if (rc < 0)
-		return vt_command_error(cmd, ask_exit_code(rc == -ENOENT ? -EIO : rc), "%s: %s",
-					j->conf.name, fail->text);
+		return vt_error(ask_exit_code(rc == -ENOENT ? -EIO : rc), "%s: %s", j->conf.name,
+				fail->text);
 	j->resumed = left == FK_SCRATCH && !j->started; /* killed after it had stopped the unit */
 	if (left != FK_BRANCH) {
 		tell_plan(j, &facts);
-		int code = ask_confirmation(cmd, j->conf.name, yes);
+		int code = ask_confirmation(j->conf.name, yes);
 		if (code != EX_DONE)
 			return code;
 	}
-	rc = left == FK_BRANCH ? go_on(cmd, j, fail) : carry_out(cmd, j, fail);
+	rc = left == FK_BRANCH ? go_on(j, fail) : carry_out(j, fail);
 	if (rc < 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: %s", j->conf.name, fail->text);
+		return vt_error(EX_FAILED, "%s: %s", j->conf.name, fail->text);
 	tell_done(j);
 	return j->failed ? EX_FAILED : EX_DONE;
 }
 
-static int discard(const struct vt_command *cmd, struct fk_job *j, bool yes)
+static int discard(struct fk_job *j, bool yes)
 {
 	struct vt_fail fail = {0};
 	int lock = lock_units(j, &fail);
 	if (lock < 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: %s", j->conf.name, fail.text);
-	int code = do_discard(cmd, j, yes, &fail);
+		return vt_error(EX_FAILED, "%s: %s", j->conf.name, fail.text);
+	int code = do_discard(j, yes, &fail);
 	close(lock);
 	return code;
 }
 
-static int delete_branch(const struct vt_command *cmd, const struct fk_job *j, const char *name,
-			 bool yes)
+static int delete_branch(const struct fk_job *j, const char *name, bool yes)
 {
 	char path[DIR_PATH_MAX], size[32];
 	uint64_t bytes = 0;
 	struct vt_fail fail = {0};
 	if (fk_check_delete(j, name, path, &bytes, &fail) < 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: %s", j->conf.name, fail.text);
+		return vt_error(EX_FAILED, "%s: %s", j->conf.name, fail.text);
 	fk_size_text(size, sizeof size, bytes);
 	printf("unit %s: delete the kept branch %s (%s) permanently\n", j->conf.name, path, size);
 	fk_tell_incomplete(j, path);
 	putchar('\n');
-	int code = ask_confirmation(cmd, j->conf.name, yes);
+	int code = ask_confirmation(j->conf.name, yes);
 	if (code != EX_DONE)
 		return code;
 	if (fk_delete(path, &fail) < 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: %s", j->conf.name, fail.text);
+		return vt_error(EX_FAILED, "%s: %s", j->conf.name, fail.text);
 	printf("unit %s: %s is deleted\n", j->conf.name, path);
 	return EX_DONE;
 }
 
-static int list(const struct vt_command *cmd, struct fk_job *j, const struct args *a)
+static int list(struct fk_job *j, const struct args *a)
 {
 	struct vt_fail fail = {0};
 	int found = dir_join(j->data, j->conf.store, "data");
@@ -268,17 +266,17 @@ static int list(const struct vt_command *cmd, struct fk_job *j, const struct arg
 					    : FK_RANGES,
 				&fail);
 	if (found < 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: %s", j->conf.name, fail.text);
+		return vt_error(EX_FAILED, "%s: %s", j->conf.name, fail.text);
 	if (found == 0)
 		printf("no kept branches of %s on this host\n", j->conf.name);
 	return EX_DONE;
 }
 
-static int export_file(const struct vt_command *cmd, const struct fk_job *j, const struct args *a)
+static int export_file(const struct fk_job *j, const struct args *a)
 {
 	struct vt_fail fail = {0};
 	if (fk_export(j, a->export, a->output, &fail) < 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: %s", j->conf.name, fail.text);
+		return vt_error(EX_FAILED, "%s: %s", j->conf.name, fail.text);
 	return EX_DONE;
 }
 
@@ -315,18 +313,17 @@ int discard_fork_command(const struct vt_call *call)
 	const char *unit = call->unit;
 	const char *wrong = wrong_options(&a);
 	if (wrong)
-		return vt_command_error(call->cmd, EX_BAD_USAGE, "%s", wrong);
+		return vt_error(EX_BAD_USAGE, "%s", wrong);
 	if (vt_unitconf_load(&j.conf, a.unit_dir, unit, &fail) < 0)
-		return vt_command_error(call->cmd, EX_FAILED, "%s; nothing was changed", fail.text);
+		return vt_error(EX_FAILED, "%s; nothing was changed", fail.text);
 	j.unit_dir = a.unit_dir;
 	j.even_so = a.even_so;
 	umask(0077);
 	if (a.list)
-		return list(call->cmd, &j, &a);
+		return list(&j, &a);
 	if (a.export)
-		return export_file(call->cmd, &j, &a);
-	return a.remove ? delete_branch(call->cmd, &j, a.remove, a.yes)
-			: discard(call->cmd, &j, a.yes);
+		return export_file(&j, &a);
+	return a.remove ? delete_branch(&j, a.remove, a.yes) : discard(&j, a.yes);
 }
 
 const char discard_fork_help[] =

@@ -52,9 +52,8 @@ static int check(struct lost *l)
 		code = look(l);
 	}
 	if (code == EX_DONE && !l->coordinator)
-		return vt_error(EX_FAILED,
-				"the cluster does not run on this host; run `pcs cluster "
-				"start`; nothing was changed");
+		return vt_error(EX_FAILED, "the cluster does not run on this host; run `pcs "
+					   "cluster start`; nothing was changed");
 	return code == EX_DONE ? lost_check_silent(l->host, &l->look.list) : code;
 }
 
@@ -116,8 +115,8 @@ static int bring_back(struct lost *l)
 	for (const struct lost_unit *u = l->unit; u < l->unit + l->units; u++) {
 		if (u->code < 0)
 			vt_error(0,
-				 "%s does not run yet; `vmtwin explain %s` says why. When "
-				 "that is corrected, the same command finishes the job",
+				 "%s does not run yet; `vmtwin explain %s` says why. When that is "
+				 "corrected, the same command finishes the job",
 				 u->name, u->name);
 		if (u->code != EX_DONE)
 			code = EX_FAILED;
@@ -135,7 +134,7 @@ static int go_on_without(struct lost *l, bool yes, bool dry_run)
 		puts("nothing was changed (--dry-run)");
 		return EX_DONE;
 	}
-	code = ask_for_name(NULL, "host", l->host, yes);
+	code = ask_for_name("host", l->host, yes);
 	if (code == EX_DONE && !yes) /* it may have booted while the question was open */
 		code = check(l);
 	if (code != EX_DONE)
@@ -151,7 +150,7 @@ int lost_command(const struct vt_call *call)
 	bool yes = vt_given(call, "yes");
 	bool dry_run = vt_given(call, "dry-run");
 	if (!vt_host_name_ok(call->argument[0], strlen(call->argument[0])))
-		return vt_command_error(call->cmd, EX_BAD_USAGE, "%s", call->cmd->miscount);
+		return vt_error(EX_BAD_USAGE, "%s", call->cmd->miscount);
 	l.host = call->argument[0];
 	setvbuf(stdout, NULL, _IOLBF, 0);
 	return go_on_without(&l, yes, dry_run);

@@ -89,31 +89,29 @@ int lost_check_silent(const char *host, const struct sv_list *list)
 	int rc = ask_node(host, &node);
 	if (rc == -ENOENT)
 		return vt_error(EX_NO_ANSWER,
-				"the cluster has no host %s; `crm_node -l` lists its "
-				"hosts; nothing was changed",
+				"the cluster has no host %s; `crm_node -l` lists its hosts; "
+				"nothing was changed",
 				host);
 	if (rc != 0)
 		return vt_error(EX_NO_ANSWER,
-				"vmtwind does not say whether %s answers: it is not in the "
-				"cluster yet, hangs, or is older than this command; see "
-				"`journalctl -u vmtwind`; nothing was changed",
+				"vmtwind does not say whether %s answers: it is not in the cluster "
+				"yet, hangs, or is older than this command; see `journalctl -u "
+				"vmtwind`; nothing was changed",
 				host);
 	if (strcmp(daemon_word(&node, "self"), host) == 0)
 		return vt_error(EX_FAILED,
-				"%s is this host; name the one that is lost; nothing was "
-				"changed",
+				"%s is this host; name the one that is lost; nothing was changed",
 				host);
 	if (vt_kv_long(&node, "member", 1) != 0)
 		return vt_error(EX_FAILED,
-				"%s is not off: it is a member of the cluster. If only its "
-				"copy of a VM is lost, see `vmtwin force-primary --help`; "
-				"nothing was changed",
+				"%s is not off: it is a member of the cluster. If only its copy of "
+				"a VM is lost, see `vmtwin force-primary --help`; nothing was "
+				"changed",
 				host);
 	if (vt_kv_long(&node, "quorate", 0) == 0 && vt_kv_long(&node, "missing", 0) > 1)
 		return vt_error(EX_FAILED,
-				"more hosts than %s are missing, and together they may "
-				"have quorum; bring the others back first; nothing was "
-				"changed",
+				"more hosts than %s are missing, and together they may have "
+				"quorum; bring the others back first; nothing was changed",
 				host);
 	return check_networks(host, &node, list);
 }
@@ -153,8 +151,8 @@ int lost_tell_cluster(const char *host)
 	struct vt_fail fail = {0};
 	if (pacemaker_confirm_fenced(host, &fail) < 0)
 		return vt_error(EX_FAILED,
-				"Pacemaker's fencer has not accepted that %s is off (%s); see "
-				"`pcs status`, and try again",
+				"Pacemaker's fencer has not accepted that %s is off (%s); see `pcs "
+				"status`, and try again",
 				host, fail.text);
 	printf("%s: counts as fenced\n", host);
 	if (gets_quorum(host, 0))

@@ -131,8 +131,8 @@ static bool free_copy(struct lost_unit *u, const struct sv_unit *unit)
 		leave(u);
 	else if (now > u->plan)
 		u->code = vt_error(EX_FAILED,
-				   "%s: is not forced, because it may now lose more than "
-				   "was shown; run the command again",
+				   "%s: is not forced, because it may now lose more than was "
+				   "shown; run the command again",
 				   u->name);
 	else if (now == LOST_RESTART)
 		order(u, "fail-held", "its held writes have failed; the cluster stops it");

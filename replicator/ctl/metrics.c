@@ -245,8 +245,7 @@ static void put_all(FILE *out, const struct json_object *state)
 
 /* ---- the command ----------------------------------------------------------------------------- */
 
-static int write_file(const struct vt_command *cmd, const struct json_object *state,
-		      const char *path)
+static int write_file(const struct json_object *state, const char *path)
 {
 	char *text = NULL, *dir = strdup(path), *name = strdup(path);
 	size_t len = 0;
@@ -259,9 +258,7 @@ static int write_file(const struct vt_command *cmd, const struct json_object *st
 	free(text);
 	free(dir);
 	free(name);
-	return rc == 0
-		   ? EX_DONE
-		   : vt_command_error(cmd, EX_FAILED, "cannot write %s: %s", path, strerror(-rc));
+	return rc == 0 ? EX_DONE : vt_error(EX_FAILED, "cannot write %s: %s", path, strerror(-rc));
 }
 
 int metrics_command(const struct vt_call *call)
@@ -270,7 +267,7 @@ int metrics_command(const struct vt_call *call)
 	int code = EX_DONE;
 	struct json_object *state = vt_state_load(NULL);
 	if (path)
-		code = write_file(call->cmd, state, path);
+		code = write_file(state, path);
 	else
 		put_all(stdout, state);
 	json_object_put(state);

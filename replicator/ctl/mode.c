@@ -40,7 +40,7 @@ static int ask(const char *unit, enum vt_mode mode, struct vt_kv *reply, struct 
 	}
 }
 
-static int tell(const struct vt_command *cmd, const char *unit, enum vt_mode mode)
+static int tell(const char *unit, enum vt_mode mode)
 {
 	struct vt_kv reply = {0};
 	struct vt_fail fail = {0};
@@ -55,12 +55,11 @@ static int tell(const struct vt_command *cmd, const char *unit, enum vt_mode mod
 		return EX_DONE;
 	}
 	if (rc != 0)
-		return vt_command_error(cmd, EX_NO_ANSWER,
-					"%s: mode = %s is in its file, but the worker does not use "
-					"it yet: %s; run the command again, or `pcs resource "
-					"restart "
-					"%s-mirror-clone`, which restarts the VM",
-					unit, name, fail.text, unit);
+		return vt_error(EX_NO_ANSWER,
+				"%s: mode = %s is in its file, but the worker does not use it yet: "
+				"%s; run the command again, or `pcs resource restart "
+				"%s-mirror-clone`, which restarts the VM",
+				unit, name, fail.text, unit);
 	bool connected = strcmp(daemon_word(&reply, "connected"), "1") == 0;
 	bool in_use = connected && strcmp(daemon_word(&reply, "mode"), name) == 0;
 	if (!connected)
@@ -99,13 +98,13 @@ int mode_command(const struct vt_call *call)
 	while (mode < VT_MODES && strcmp(word, vt_mode_name(mode)) != 0)
 		mode++;
 	if (mode == VT_MODES)
-		return vt_command_error(call->cmd, EX_BAD_USAGE,
-					"the mode is missing or not known: `vmtwin "
-					"mode %s sync`, or the same with semi, flush or async",
-					unit);
+		return vt_error(EX_BAD_USAGE,
+				"the mode is missing or not known: `vmtwin mode %s sync`, or the "
+				"same with semi, flush or async",
+				unit);
 	if (vt_unitfile_set_mode(VT_UNIT_DIR, unit, mode, &fail) < 0)
-		return vt_command_error(call->cmd, EX_FAILED, "%s; nothing was changed", fail.text);
-	return tell(call->cmd, unit, mode);
+		return vt_error(EX_FAILED, "%s; nothing was changed", fail.text);
+	return tell(unit, mode);
 }
 
 const char mode_help[] =

@@ -125,7 +125,7 @@ int seed_command(const struct vt_call *call)
 	j.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
 	const char *unit = call->argument[0];
 	if (seed(&j, unit, call->argument[1], &fail) != 0)
-		return vt_command_error(call->cmd, EX_FAILED, "%s: %s", unit, fail.text);
+		return vt_error(EX_FAILED, "%s: %s", unit, fail.text);
 	tell_done(&j);
 	return EX_DONE;
 }

@@ -27,14 +27,12 @@ static void show_without(struct sv_look *look, const char *unit, bool json)
 	sv_print_table(stdout, &look->list, isatty(STDOUT_FILENO));
 }
 
-static int show(const struct vt_command *cmd, const char *unit, const struct sv_list *list,
-		bool json)
+static int show(const char *unit, const struct sv_list *list, bool json)
 {
 	if (unit[0] && list->count == 0)
-		return vt_command_error(cmd, EX_NO_ANSWER,
-					"no unit '%s' on this host; to list its units, run `vmtwin "
-					"status`",
-					unit);
+		return vt_error(EX_NO_ANSWER,
+				"no unit '%s' on this host; to list its units, run `vmtwin status`",
+				unit);
 	if (json)
 		sv_print_json(stdout, list);
 	else if (list->count > 0)
@@ -44,13 +42,13 @@ static int show(const struct vt_command *cmd, const char *unit, const struct sv_
 	return sv_exit_code(list);
 }
 
-static int look(const struct vt_command *cmd, const char *unit, bool json)
+static int look(const char *unit, bool json)
 {
 	static struct sv_look seen;
 	struct vt_fail fail = {0};
 	int rc = sv_look_at_mirrors(&seen, unit, &fail);
 	if (rc < 0) {
-		vt_command_error(cmd, 0, "%s", fail.text);
+		vt_error(0, "%s", fail.text);
 		if (rc != -EREMOTEIO && rc != -EACCES)
 			show_without(&seen, unit, json);
 		return rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER;
@@ -59,17 +57,17 @@ static int look(const struct vt_command *cmd, const char *unit, bool json)
 	    seen.list.count > 0 ? pacemaker_ask(PACEMAKER_GLANCE_MS, NULL) : NULL;
 	sv_look_at_vms(&seen, view);
 	free(view);
-	return show(cmd, unit, &seen.list, json);
+	return show(unit, &seen.list, json);
 }
 
 /* Until Ctrl-C, or until nobody reads it any more. */
-static int watch(const struct vt_command *cmd, const char *unit, bool json)
+static int watch(const char *unit, bool json)
 {
 	bool terminal = isatty(STDOUT_FILENO) == 1;
 	for (;;) {
 		if (terminal) /* from the top, and nothing of before below */
 			fputs("\033[H\033[J", stdout);
-		int rc = look(cmd, unit, json);
+		int rc = look(unit, json);
 		if (fflush(stdout) != 0)
 			return rc;
 		sleep(WATCH_S);
@@ -84,7 +82,7 @@ int status_command(const struct vt_call *call)
 		return call->wrong || json || again ? nagios_bad_usage() : nagios_check(unit);
 	if (call->wrong)
 		return EX_BAD_USAGE;
-	return again ? watch(call->cmd, unit, json) : look(call->cmd, unit, json);
+	return again ? watch(unit, json) : look(unit, json);
 }
 
 const char status_help[] =

@@ -289,19 +289,18 @@ static int make_archive(struct sp_job *j, const struct args *a, const char *outp
 	return rc;
 }
 
-static int support(const struct vt_command *cmd, struct sp_job *j, const struct args *a)
+static int support(struct sp_job *j, const struct args *a)
 {
 	char output[DIR_PATH_MAX];
 	struct vt_fail fail = {0};
 	if (a->peer_archive && access(a->peer_archive, R_OK) != 0)
-		return vt_command_error(cmd, EX_FAILED,
-					"--peer-archive %s: %s; nothing was written",
-					a->peer_archive, strerror(errno));
+		return vt_error(EX_FAILED, "--peer-archive %s: %s; nothing was written",
+				a->peer_archive, strerror(errno));
 	if (load(j, &fail) < 0)
-		return vt_command_error(cmd, EX_FAILED, "%s; nothing was written", fail.text);
+		return vt_error(EX_FAILED, "%s; nothing was written", fail.text);
 	int fd = open_output(j, a->output, output, &fail);
 	if (fd < 0)
-		return vt_command_error(cmd, EX_FAILED, "%s", fail.text);
+		return vt_error(EX_FAILED, "%s", fail.text);
 	sigset_t ending, before;
 	sigemptyset(&ending);
 	sigaddset(&ending, SIGINT);
@@ -315,8 +314,7 @@ static int support(const struct vt_command *cmd, struct sp_job *j, const struct 
 		unlink(output);
 	sigprocmask(SIG_SETMASK, &before, NULL);
 	if (rc < 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: %s; no archive was made", j->unit,
-					fail.text);
+		return vt_error(EX_FAILED, "%s: %s; no archive was made", j->unit, fail.text);
 	if (file)
 		printf("%s\n", output);
 	return EX_DONE;
@@ -332,12 +330,11 @@ int support_command(const struct vt_call *call)
 	a.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
 	j.unit = call->unit;
 	if (a.local && a.peer_archive)
-		return vt_command_error(call->cmd, EX_BAD_USAGE,
-					"--local and --peer-archive cannot be combined: use one or "
-					"the other");
+		return vt_error(EX_BAD_USAGE, "--local and --peer-archive cannot be combined: use "
+					      "one or the other");
 	j.unit_dir = a.unit_dir;
 	umask(0077);
-	return support(call->cmd, &j, &a);
+	return support(&j, &a);
 }
 
 const char support_help[] =

@@ -75,8 +75,7 @@ static int wait_for_end(const char *unit, struct vt_kv *reply, struct vt_fail *f
 
 /* ---- the report ---- */
 
-static int report(const struct vt_command *cmd, const char *unit, const struct vt_kv *end,
-		  bool json)
+static int report(const char *unit, const struct vt_kv *end, bool json)
 {
 	struct vt_fail fail = {0};
 	struct cv_report out;
@@ -97,36 +96,36 @@ static int report(const struct vt_command *cmd, const char *unit, const struct v
 	fflush(stdout); /* what is wrong comes last */
 	free(page);
 	if (rc != 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: the list is incomplete: %s", unit,
-					fail.text[0] ? fail.text : strerror(-rc));
+		return vt_error(EX_FAILED, "%s: the list is incomplete: %s", unit,
+				fail.text[0] ? fail.text : strerror(-rc));
 	if (strcmp(daemon_word(end, "state"), "done") != 0)
-		return vt_command_error(cmd, EX_FAILED,
-					"%s: not all was compared: %s; run the command again", unit,
-					daemon_word(end, "why")[0] ? daemon_word(end, "why")
-								   : "the worker was restarted");
+		return vt_error(EX_FAILED, "%s: not all was compared: %s; run the command again",
+				unit,
+				daemon_word(end, "why")[0] ? daemon_word(end, "why")
+							   : "the worker was restarted");
 	return strcmp(daemon_word(end, "found"), "0") == 0 ? EX_DONE : EX_DIFFERENT;
 }
 
-static int verify(const struct vt_command *cmd, const char *unit, bool repair, bool json)
+static int verify(const char *unit, bool repair, bool json)
 {
 	struct vt_kv reply;
 	struct vt_fail fail = {0};
 	int rc = daemon_ask("verify", unit, "repair", repair, ANSWER_MS, &reply, &fail);
 	if (rc == -ENOSYS)
-		return vt_command_error(cmd, EX_FAILED,
-					"%s: the unit's worker on this host was started by an "
-					"older release and cannot compare; nothing was changed. "
-					"Restart the unit to replace it; this restarts the VM",
-					unit);
+		return vt_error(EX_FAILED,
+				"%s: the unit's worker on this host was started by an older "
+				"release and cannot compare; nothing was changed. Restart the unit "
+				"to replace it; this restarts the VM",
+				unit);
 	if (rc != 0)
-		return vt_command_error(cmd, rc == -EREMOTE ? EX_ELSEWHERE : ask_exit_code(rc),
-					"%s; nothing was changed", fail.text);
+		return vt_error(rc == -EREMOTE ? EX_ELSEWHERE : ask_exit_code(rc),
+				"%s; nothing was changed", fail.text);
 	rc = wait_for_end(unit, &reply, &fail);
 	if (rc != 0)
-		return vt_command_error(cmd, ask_exit_code(rc),
-					"%s: not all was compared: %s; run the command again", unit,
-					fail.text);
-	return report(cmd, unit, &reply, json);
+		return vt_error(ask_exit_code(rc),
+				"%s: not all was compared: %s; run the command again", unit,
+				fail.text);
+	return report(unit, &reply, json);
 }
 
 int verify_command(const struct vt_call *call)
@@ -140,14 +139,13 @@ int verify_command(const struct vt_call *call)
 	kept.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
 	const char *unit = call->unit;
 	if (repair + list + (kept.name != NULL) > 1 || (json && (list || kept.name)))
-		return vt_command_error(call->cmd, EX_BAD_USAGE,
-					"--repair, --list and --delete exclude each other, and "
-					"--json goes with a comparison only");
+		return vt_error(EX_BAD_USAGE, "--repair, --list and --delete exclude each other, "
+					      "and --json goes with a comparison only");
 	if (list)
-		return cv_list(call->cmd, unit, &kept);
+		return cv_list(unit, &kept);
 	if (kept.name)
-		return cv_delete(call->cmd, unit, &kept, yes);
-	return verify(call->cmd, unit, repair, json);
+		return cv_delete(unit, &kept, yes);
+	return verify(unit, repair, json);
 }
 
 const char verify_help[] =

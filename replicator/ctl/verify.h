@@ -30,7 +30,7 @@ void cv_end(struct cv_report *report, const char *unit, const struct vt_kv *end)
 struct cv_kept {
 	const char *unit_dir, *name;
 };
-int cv_list(const struct vt_command *cmd, const char *unit, const struct cv_kept *kept);
-int cv_delete(const struct vt_command *cmd, const char *unit, const struct cv_kept *kept, bool yes);
+int cv_list(const char *unit, const struct cv_kept *kept);
+int cv_delete(const char *unit, const struct cv_kept *kept, bool yes);
 
 #endif

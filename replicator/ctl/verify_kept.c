@@ -24,18 +24,16 @@ static bool name_ok(const char *name)
 }
 
 /* STORE/replaced into out[DIR_PATH_MAX]. 0, or an exit code after telling what is wrong. */
-static int find_dir(const struct vt_command *cmd, const char *unit, const struct cv_kept *kept,
-		    char *out)
+static int find_dir(const char *unit, const struct cv_kept *kept, char *out)
 {
 	struct vt_unitconf conf;
 	struct vt_fail fail = {0};
 	int rc = vt_unitconf_load(&conf, kept->unit_dir, unit, &fail);
 	if (rc < 0)
-		return vt_command_error(cmd, rc == -ENOENT ? EX_NO_ANSWER : EX_FAILED, "%s: %s",
-					unit, fail.text);
+		return vt_error(rc == -ENOENT ? EX_NO_ANSWER : EX_FAILED, "%s: %s", unit,
+				fail.text);
 	if (dir_join(out, conf.store, "replaced") < 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: the path of its store is too long",
-					unit);
+		return vt_error(EX_FAILED, "%s: the path of its store is too long", unit);
 	return EX_DONE;
 }
 
@@ -58,17 +56,16 @@ static void print_list(const char *dir)
 	fclose(f);
 }
 
-int cv_list(const struct vt_command *cmd, const char *unit, const struct cv_kept *kept)
+int cv_list(const char *unit, const struct cv_kept *kept)
 {
 	char dir[DIR_PATH_MAX], path[DIR_PATH_MAX];
 	unsigned found = 0;
-	int code = find_dir(cmd, unit, kept, dir);
+	int code = find_dir(unit, kept, dir);
 	if (code != EX_DONE)
 		return code;
 	DIR *d = opendir(dir);
 	if (!d && errno != ENOENT)
-		return vt_command_error(cmd, EX_FAILED, "%s: cannot read %s: %s", unit, dir,
-					strerror(errno));
+		return vt_error(EX_FAILED, "%s: cannot read %s: %s", unit, dir, strerror(errno));
 	for (const struct dirent *e; d && (errno = 0, e = readdir(d)) != NULL;) {
 		if (!name_ok(e->d_name) || dir_join(path, dir, e->d_name) < 0)
 			continue;
@@ -81,34 +78,33 @@ int cv_list(const struct vt_command *cmd, const char *unit, const struct cv_kept
 	if (d)
 		closedir(d);
 	if (err)
-		return vt_command_error(cmd, EX_FAILED, "%s: cannot read %s: %s", unit, dir,
-					strerror(err));
+		return vt_error(EX_FAILED, "%s: cannot read %s: %s", unit, dir, strerror(err));
 	if (found == 0)
 		printf("no replaced bytes of %s are kept on this host\n", unit);
 	return EX_DONE;
 }
 
-int cv_delete(const struct vt_command *cmd, const char *unit, const struct cv_kept *kept, bool yes)
+int cv_delete(const char *unit, const struct cv_kept *kept, bool yes)
 {
 	char dir[DIR_PATH_MAX], path[DIR_PATH_MAX];
 	struct vt_fail fail = {0};
-	int code = find_dir(cmd, unit, kept, dir);
+	int code = find_dir(unit, kept, dir);
 	if (code != EX_DONE)
 		return code;
 	if (!name_ok(kept->name) || dir_join(path, dir, kept->name) < 0 ||
 	    (dir_kind(path) != DIR_FILLED && dir_kind(path) != DIR_EMPTY))
-		return vt_command_error(cmd, EX_FAILED,
-					"%s: there are no replaced bytes named '%s'; to list them, "
-					"run `vmtwin verify %s --list`; nothing was changed",
-					unit, kept->name, unit);
+		return vt_error(EX_FAILED,
+				"%s: there are no replaced bytes named '%s'; to list them, run "
+				"`vmtwin verify %s --list`; nothing was changed",
+				unit, kept->name, unit);
 	printf("%s\n", kept->name);
 	print_list(path);
 	printf("These bytes will be deleted permanently.\n");
-	code = ask_confirmation(cmd, unit, yes);
+	code = ask_confirmation(unit, yes);
 	if (code != EX_DONE)
 		return code;
 	if (dir_remove_tree(path, &fail) < 0)
-		return vt_command_error(cmd, EX_FAILED, "%s: %s", unit, fail.text);
+		return vt_error(EX_FAILED, "%s: %s", unit, fail.text);
 	printf("unit %s: the replaced bytes %s were deleted\n", unit, kept->name);
 	return EX_DONE;
 }

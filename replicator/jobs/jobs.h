@@ -54,8 +54,7 @@ int job_end(struct job *job, int code);
 /* The same, whatever state the cluster is in: self may be "", and Pacemaker is not asked. */
 int job_begin_anyhow(struct job *job);
 /* Waits for the other jobs on this host that change that unit, or (NULL) any unit's settings. The
- * programs that a job runs keep its lock, so what a killed job has left running is waited for too.
- */
+ * programs of job_try() keep its lock, so those of a killed job are waited for too. */
 int job_lock(struct job *job, const char *unit);
 /* The same without waiting. -1: another job has the lock. */
 int job_try_lock(struct job *job, const char *unit);
@@ -102,9 +101,8 @@ const struct sv_unit *job_glance(struct sv_glance *glance, const char *unit);
 struct job_watch {
 	const char *unit; /* "" for JOB_EMPTY */
 	struct job_aim aim;
-	bool
-	    shared; /* one of a series: each look is at all units, and the last one still applies */
-	bool quiet; /* the VM's states on the way are not shown */
+	bool shared; /* one of a series: it looks at all units, and begins with the last look */
+	bool quiet;  /* the VM's states on the way are not shown */
 	uint64_t booting_ns; /* until then aim.host may be away for a reboot */
 	/* After each look that decides nothing; may be NULL. False ends the wait. */
 	bool (*goes_on)(void *ctx, const struct sv_unit *unit);

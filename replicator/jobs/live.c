@@ -201,9 +201,9 @@ int live_command(const struct vt_call *call)
 {
 	static const struct vt_command typed = {.name = "move"};
 	struct job job = {.cmd = &typed, .subject = call->unit};
-	const char *const *words = call->words;
+	const char *const *words = call->argument;
 	int code = job_begin_anyhow(&job);
-	return job_end(&job, code == EX_DONE ? do_here(&job, words[1], words[4]) : code);
+	return job_end(&job, code == EX_DONE ? do_here(&job, words[0], words[3]) : code);
 }
 
 const char live_help[] =

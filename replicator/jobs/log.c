@@ -33,7 +33,6 @@ struct side {
 };
 
 struct log {
-	const struct vt_command *cmd;
 	const char *unit;
 	unsigned long lines;
 	bool follow, json, local;
@@ -125,8 +124,7 @@ static bool ask_there(struct log *l, struct vt_fail *fail)
 	s->next = strchrnul(text, '\n');
 	s->next += *s->next == '\n';
 	if (cut)
-		vt_command_error(l->cmd, 0, "the older lines of %s are left out; run this there",
-				 s->host);
+		vt_error(0, "the older lines of %s are left out; run this there", s->host);
 	return true;
 }
 
@@ -143,8 +141,8 @@ static void read_there(struct log *l)
 	if (member && !answered)
 		l->ask_ns = vt_boottime_in_ms(AWAY_MS);
 	if (!answered && !l->away)
-		vt_command_error(l->cmd, 0, "the lines of %s are missing: %s", l->there.host,
-				 member ? fail.text : "it is not in the cluster now");
+		vt_error(0, "the lines of %s are missing: %s", l->there.host,
+			 member ? fail.text : "it is not in the cluster now");
 	l->away = !answered;
 }
 
@@ -217,13 +215,13 @@ static void forget(struct side *s)
 static int tell_error(const struct log *l, int rc)
 {
 	if (rc == -ENOENT)
-		return vt_command_error(l->cmd, EX_FAILED,
-					"there is no log of '%s' on this host (" VT_LOG_DIR
-					"/%s.log does not exist); "
-					"it is created when the unit is first started here",
-					l->unit, l->unit);
-	return vt_command_error(l->cmd, EX_FAILED, "cannot read " VT_LOG_DIR "/%s.log: %s%s",
-				l->unit, strerror(-rc), rc == -EACCES ? "; run this as root" : "");
+		return vt_error(EX_FAILED,
+				"there is no log of '%s' on this host (" VT_LOG_DIR
+				"/%s.log does not exist); it is created when the unit is first "
+				"started here",
+				l->unit, l->unit);
+	return vt_error(EX_FAILED, "cannot read " VT_LOG_DIR "/%s.log: %s%s", l->unit,
+			strerror(-rc), rc == -EACCES ? "; run this as root" : "");
 }
 
 /* With --follow until it is interrupted, or nobody reads any more. */
@@ -261,15 +259,14 @@ static bool parse_lines(const char *text, unsigned long *out)
 
 int log_command(const struct vt_call *call)
 {
-	struct log l = {.cmd = call->cmd,
-			.unit = call->unit,
+	struct log l = {.unit = call->unit,
 			.follow = vt_given(call, "follow"),
 			.json = vt_given(call, "json"),
 			.local = vt_given(call, "local")};
 	const char *lines = vt_value(call, "lines", "50");
 	if (!parse_lines(lines, &l.lines))
-		return vt_command_error(l.cmd, EX_BAD_USAGE, "-n %s: must be a number from 0 to %d",
-					lines, LINES_MAX);
+		return vt_error(EX_BAD_USAGE, "-n %s: must be a number from 0 to %d", lines,
+				LINES_MAX);
 	setvbuf(stdout, NULL, _IOLBF, 0);
 	return show(&l);
 }

@@ -33,9 +33,8 @@ int on_command(const struct vt_call *call)
 	const char *host = call->argument[0], *command = call->argument[1];
 	const char *yes = vt_given(call, "yes") ? "--yes" : NULL;
 	if (!is_allowed(command, yes))
-		return vt_command_error(call->cmd, EX_BAD_USAGE,
-					"this cannot be run on another host; for what can, see "
-					"`vmtwin on --help`");
+		return vt_error(EX_BAD_USAGE, "this cannot be run on another host; for what can, "
+					      "see `vmtwin on --help`");
 	struct job job = {.cmd = call->cmd, .subject = call->unit};
 	int code = job_begin_anyhow(&job);
 	return job_end(&job, code == EX_DONE ? run_there(&job, host, command, yes) : code);

@@ -496,9 +496,8 @@ int protect_command(const struct vt_call *call)
 	p.port = vt_value(call, "port", NULL);
 	bool of_one = unit || p.directory || p.port;
 	if (call->arguments != !all || (all && of_one))
-		return vt_command_error(call->cmd, EX_BAD_USAGE,
-					"name one VM, or give --all without options for a single "
-					"VM; `virsh list --all` lists the VMs");
+		return vt_error(EX_BAD_USAGE, "name one VM, or give --all without options for a "
+					      "single VM; `virsh list --all` lists the VMs");
 	p.job = (struct job){.cmd = call->cmd, .subject = all ? "all VMs" : call->argument[0]};
 	int code = job_begin(&p.job);
 	if (code == EX_DONE)

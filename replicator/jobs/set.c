@@ -171,14 +171,13 @@ static int read_changes(struct set *s, int count, const char *const *words)
 	size_t len = 0;
 	for (int i = 0; i < count && len < sizeof s->changes; i++) {
 		if (!words[i][0] || strchr(words[i], '\n'))
-			return vt_command_error(s->job.cmd, EX_BAD_USAGE,
-						"each setting is one line of KEY=VALUE");
+			return vt_error(EX_BAD_USAGE, "each setting is one line of KEY=VALUE");
 		len += (size_t)spell_change(s->changes + len, sizeof s->changes - len, words[i]);
 	}
 	if (len >= sizeof s->changes || count > SETTINGS_MAX)
-		return vt_command_error(s->job.cmd, EX_BAD_USAGE, "the settings are too long");
+		return vt_error(EX_BAD_USAGE, "the settings are too long");
 	if (vt_unitfile_check_changes(s->changes, &fail) < 0)
-		return vt_command_error(s->job.cmd, EX_BAD_USAGE, "%s", fail.text);
+		return vt_error(EX_BAD_USAGE, "%s", fail.text);
 	return EX_DONE;
 }
 

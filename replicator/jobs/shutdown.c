@@ -220,10 +220,9 @@ static int power_off(struct site *s)
 		if (job_try(job, CALL_MS, ARGV(SYSTEMCTL, "is-system-running")) == -ECHILD ||
 		    strstr(job->said, "stopping"))
 			return EX_DONE;
-	return vt_command_error(job->cmd, EX_FAILED,
-				"%s: systemd does not power off (%s); it is switched off by force "
-				"in %d s",
-				job->subject, why.text, vt_ms_until(s->end_ns) / 1000);
+	return vt_error(EX_FAILED,
+			"%s: systemd does not power off (%s); it is switched off by force in %d s",
+			job->subject, why.text, vt_ms_until(s->end_ns) / 1000);
 }
 
 static int do_part(struct site *s)
@@ -309,17 +308,15 @@ int shutdown_command(const struct vt_call *call)
 {
 	static struct site s; /* large */
 	uint64_t ms = 0;
-	bool site = vt_given(call, "site");
 	const char *within = vt_value(call, "within", WITHIN);
 	bool dry_run = vt_given(call, "dry-run");
-	if (!site)
-		return vt_command_error(call->cmd, EX_BAD_USAGE, "%s", call->cmd->miscount);
+	if (!vt_given(call, "site"))
+		return vt_error(EX_BAD_USAGE, "%s", call->cmd->miscount);
 	if (!vt_duration_parse(within, 1000, &ms) || ms > WITHIN_MAX_MS ||
 	    (ms < WITHIN_MIN_MS && !job_is_asked()))
-		return vt_command_error(call->cmd, EX_BAD_USAGE,
-					"--within %s: must be a time from 1min to 24h, such as 90s "
-					"or 5min",
-					within);
+		return vt_error(EX_BAD_USAGE,
+				"--within %s: must be a time from 1min to 24h, such as 90s or 5min",
+				within);
 	uint64_t hosts_ms = ms / 2 < HOSTS_MS ? ms / 2 : HOSTS_MS;
 	s.guests_end_ns = vt_boottime_in_ms(ms - hosts_ms);
 	s.cluster_end_ns = vt_boottime_in_ms(ms - hosts_ms / 2);

@@ -60,9 +60,9 @@ static int look_at_both(struct unprotect *u)
 	if (peer && look_at(u, there, peer) != EX_DONE)
 		return EX_FAILED;
 	if (!here->has_unit && !there->has_unit)
-		return vt_command_error(job->cmd, EX_NO_ANSWER,
-					"no unit '%s' on %s host; `vmtwin status` lists the units",
-					job->subject, peer ? "either" : "this");
+		return vt_error(EX_NO_ANSWER,
+				"no unit '%s' on %s host; `vmtwin status` lists the units",
+				job->subject, peer ? "either" : "this");
 	return EX_DONE;
 }
 
