@@ -174,6 +174,8 @@ static int watch_move(struct job *job, const char *host, const char *const words
 		if (!said)
 			job_say(job, "cancelling");
 		said = true;
+		/* A process can be in the group only once; the next look joins it anew. */
+		errand_group_leave(&relay.group);
 		/* Again and again: the move may not have begun yet. */
 		job_live_step(job, "interrupt", job->subject, host);
 	}
