@@ -36,7 +36,8 @@ test_status() {
 	printf '%s\n' unit0.peer.older_copy=$((EPOCHSECONDS - 7290)) >>"$dir/status"
 	expect 1 "478.1 MiB/s  older copy kept, 2 h 1 min old" "$vmtwin" status
 	same "json: the older copy" 1 "$("$vmtwin" status --json | grep -c "\"older_copy\": $(sed -n 's/.*older_copy=//p' "$dir/status"),")"
-	same "watched, it is shown again" "2 2" "$(timeout 3 "$vmtwin" status --watch | awk '/SECOND/ { n++ } /^UNIT/ { h++ } END { print n, h }')"
+	same "watched, it is shown again" "2 2" "$(timeout 60 "$vmtwin" status --watch | sed -n '/^UNIT/p; /SECOND/{p; x; /./q}' |
+		awk '/SECOND/ { n++ } /^UNIT/ { h++ } END { print n, h }')"
 	same "the source's bytes are shown with the target" 1 "$(sed -i 's/^unit0.peer.\(progress\|eta_s\|.*bytes.*\)=/unit0.\1=/' "$dir/status"
 		"$vmtwin" status | grep -c 'host2.*resync 43%, ETA 12 s, 4.3 of 10.0 GiB, 478.1 MiB/s')"
 	sed -i 's/^unit0.\(progress\|eta_s\|.*bytes.*\)=/unit0.peer.\1=/' "$dir/status"
