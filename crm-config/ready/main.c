@@ -176,15 +176,14 @@ static void tell_gone(const struct judge *j, const char *unit)
 static void renumber(struct judge *j, const struct rd_site *old)
 {
 	static struct part before[PARTS]; /* large */
+	static const struct rd_resource unknown;
+	static const struct vt_ready untold = {.state = VT_READY_UNTOLD};
 	memcpy(before, j->part, sizeof before);
 	for (unsigned i = 0; i < j->site->units; i++) {
 		int was = find_unit(old, j->site->unit[i].name);
-		j->site->resource[i] =
-		    was < 0 ? (struct rd_resource){.disabled = false} : old->resource[was];
+		j->site->resource[i] = was < 0 ? unknown : old->resource[was];
 		for (unsigned p = 0; p < PARTS; p++)
-			j->part[p].verdict[i] = was < 0
-						    ? (struct vt_ready){.state = VT_READY_UNTOLD}
-						    : before[p].verdict[was];
+			j->part[p].verdict[i] = was < 0 ? untold : before[p].verdict[was];
 	}
 }
 

@@ -116,7 +116,7 @@ static bool start_again(const struct fk_job *j)
 	/* cancelled: Pacemaker or vmtwind has decided about it meanwhile */
 	if (rc == 0 || rc == -ECANCELED || j->resumed)
 		return true;
-	struct ch_names hosts;
+	struct ch_names hosts = {.own = ""};
 	ch_find(j->conf.name, "", &hosts);
 	vt_error(EX_FAILED,
 		 "%s: the unit does not start on this host again: %s; correct this, then run `pcs "

@@ -102,10 +102,10 @@ void sv_take_vm(struct sv_unit *unit, const struct sv_vm *vm)
 bool sv_read_unit(struct sv_unit *unit, const struct vt_kv *reply, unsigned index)
 {
 	struct part own = {.reply = reply}, peer = own;
-	struct sv_host *h = unit->host;
 	snprintf(own.prefix, sizeof own.prefix, "unit%u.", index);
 	snprintf(peer.prefix, sizeof peer.prefix, "unit%u.peer.", index);
 	*unit = (struct sv_unit){.name = text(&own, "name"), .domain = text(&own, "domain")};
+	struct sv_host *h = unit->host;
 	read_host(&own, &h[0]);
 	read_host(&peer, &h[1]);
 	if (h[0].file[0] && h[1].file[0])

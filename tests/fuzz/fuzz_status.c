@@ -8,7 +8,7 @@
 #include <stdio.h>
 
 #include "base/text/text.h"
-#include "ctl/cmd.h"
+#include "unit/command.h"
 #include "status/view.h"
 #include "wire/ctl.h"
 

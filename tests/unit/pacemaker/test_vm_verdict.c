@@ -249,8 +249,8 @@ static void test_history(void **state)
 	is(OFF(.promoted_on = "",
 	       .failures = FAILED("vm1-mirror", "host1") FAILED("vm1-mirror", "host2")),
 	   "off", VT_RED, "start of vm1-mirror failed", "pcs resource cleanup vm1-mirror-clone");
-	judge(
-	    RUNS("host1", .failures = FAILED("vm1-mirror", "host1") FAILED("vm1-mirror", "host2")));
+	const char *both = FAILED("vm1-mirror", "host1") FAILED("vm1-mirror", "host2");
+	judge(RUNS("host1", .failures = both));
 	assert_true(vm_mirror_cause(view, "vm1", "host2", &verdict.cause));
 	assert_string_equal(verdict.cause.command,
 			    "pcs resource cleanup vm1-mirror-clone node=host2");
