@@ -109,7 +109,9 @@ static xmlNode *copies(xmlNode *resources, const struct copier *c, const char *u
 	xmlNode *n = first_in(clone, el_primitive(clone, id, "ocf", c->provider, c->type));
 	el_param(n, c->unit, "%s", unit);
 	el_meta(n, "failure-timeout", "10min");
-	el_meta(n, "migration-threshold", "3");
+	/* When two partitions meet, Pacemaker may count one failure three times: as it happens, as
+	 * the histories are merged, and as the new DC cancels the monitor that has failed. */
+	el_meta(n, "migration-threshold", "5");
 	for (const struct op *op = c->op; op < c->op + sizeof c->op / sizeof c->op[0] && op->name;
 	     op++)
 		el_operation(n, op->name, op->interval, op->timeout ? op->timeout : promote,

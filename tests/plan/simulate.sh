@@ -307,6 +307,12 @@ failures() {
 	score host1 600
 	leaves host2 host2
 
+	# One outage of the network, as Pacemaker may count it when the hosts meet again.
+	running
+	tells host2 "fail-count-vm1-mirror#monitor_11000" 3
+	happens mirror-failed-once-counted-thrice
+	nothing
+
 	running
 	happens vm-does-not-stop --op-inject vm1_stop_0@host1=1
 	wants "Fencing host1" "promote on host2" "vm1  *start on host2" "!stop on host1"

@@ -85,7 +85,7 @@ hang() {
 	fi
 	check "$2: the VM goes on" goes_on 30 "$start_limit_s" || { tell_state; exit; }
 	note "$2: failures counted on $1: mirror $(failcount "$1" vm1-mirror), VM $(failcount "$1" vm1)"
-	tidy # one hang may count as three failures, which keep the unit off the host for ten minutes
+	tidy # failures add up, and would keep the unit off the host for ten minutes
 	check "$2: PRIM and SECOND green" becomes_green 180 || exit
 	check "$2: $(verdict)" nothing_lost
 }
