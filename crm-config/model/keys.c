@@ -275,7 +275,8 @@ static int set_value(struct cf_model_reader *r, const struct row *row, const cha
 	if (row->key.read)
 		return row->key.read(r, key, value);
 	void *holder = row->of_site ? (void *)&r->m->site : (void *)r->unit;
-	const char *refusal = vt_key_store(&row->key, holder, value);
+	char why[VT_KEY_WHY];
+	const char *refusal = vt_key_store(&row->key, holder, value, why);
 	return refusal ? bad(r, key, value, refusal) : 0;
 }
 

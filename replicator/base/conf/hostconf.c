@@ -75,7 +75,8 @@ static int set_key(struct vt_hostconf *c, enum key k, const char *value, struct 
 		c->start_alone_s = 0;
 		return 0;
 	}
-	const char *refusal = vt_key_store(&keys[k], c, value);
+	char why[VT_KEY_WHY];
+	const char *refusal = vt_key_store(&keys[k], c, value, why);
 	if (refusal)
 		return vt_fail(fail, -EINVAL, "%s = '%.80s': %s%s", keys[k].name, value, refusal,
 			       k == K_START_ALONE ? ", or 'never'" : "");

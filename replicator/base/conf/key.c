@@ -42,7 +42,17 @@ static bool parse(const struct vt_key *key, const char *value, uint32_t *number)
 	return false;
 }
 
-const char *vt_key_store(const struct vt_key *key, void *holder, const char *value)
+/* The value is shown in this unit too, however it was typed. */
+static const char *unit_of(const struct vt_key *key)
+{
+	return key->syntax == VT_CONF_MS	? " (milliseconds)"
+	       : key->syntax == VT_CONF_SECONDS ? " (seconds)"
+	       : key->syntax == VT_CONF_MIB	? " (MiB)"
+						: "";
+}
+
+const char *vt_key_store(const struct vt_key *key, void *holder, const char *value,
+			 char why[VT_KEY_WHY])
 {
 	char *field = (char *)holder + key->offset;
 	uint32_t number;
@@ -54,8 +64,10 @@ const char *vt_key_store(const struct vt_key *key, void *holder, const char *val
 		memcpy(field, value, strlen(value) + 1);
 		return NULL;
 	}
-	if (!parse(key, value, &number))
-		return key->refusal;
+	if (!parse(key, value, &number)) {
+		snprintf(why, VT_KEY_WHY, "%s%s", key->refusal, unit_of(key));
+		return why;
+	}
 	put_number(key, field, number);
 	return NULL;
 }

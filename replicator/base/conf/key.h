@@ -60,7 +60,9 @@ struct vt_key {
 #define VT_KEY_TEXT(function) .kind = VT_KEY_IS_TEXT, .fault = (function)
 
 /* Puts value into the key's field of holder. NULL, or why it is refused. Not for VT_KEY_IS_OWN. */
-const char *vt_key_store(const struct vt_key *key, void *holder, const char *value);
+#define VT_KEY_WHY 256
+const char *vt_key_store(const struct vt_key *key, void *holder, const char *value,
+			 char why[VT_KEY_WHY]);
 /* `timing = fast`. Also if the default stands in the file, where vmtwin create has put it. */
 void vt_key_hasten(const struct vt_key *key, void *holder);
 /* The field has what vt_key_hasten makes of the default. */

@@ -252,7 +252,8 @@ static int set_value(struct parser *p, const struct vt_key *key, const char *val
 {
 	if (key->read)
 		return key->read(p, key->name, value);
-	const char *refusal = vt_key_store(key, p->conf, value);
+	char why[VT_KEY_WHY];
+	const char *refusal = vt_key_store(key, p->conf, value, why);
 	return refusal ? bad(p, key->name, value, refusal) : 0;
 }
 
