@@ -14,6 +14,7 @@
 #include "ctl/ask.h"
 #include "ipc/ask_worker.h"
 #include "ipc/client.h"
+#include "jobs/jobs.h"
 #include "pacemaker/ask.h"
 #include "pacemaker/verdict.h"
 #include "status/hosts.h"
@@ -64,7 +65,7 @@ static void tell_without(FILE *out, const char *unit)
 }
 
 /* What a wish to move it would meet. */
-static void tell_move(FILE *out, const struct sv_unit *u)
+static void tell_move(FILE *out, const struct pacemaker_view *view, const struct sv_unit *u)
 {
 	char mirror[VT_UNIT_NAME_MAX + 16], host[PACEMAKER_NAME_MAX];
 	const char *unit = u->name;
@@ -77,13 +78,21 @@ static void tell_move(FILE *out, const struct sv_unit *u)
 	}
 	snprintf(mirror, sizeof mirror, "%s-mirror-clone", unit);
 	for (const char *const *rsc = (const char *const[]){unit, mirror, NULL}; *rsc; rsc++) {
-		if (!pacemaker_ask_tied(*rsc, host))
+		bool expires = false; /* as that of a vmtwin command does */
+		if (!pacemaker_ask_tied(*rsc, host, &expires) ||
+		    (expires && !job_none_at_work(unit)))
 			continue;
 		fprintf(out,
 			"the VM: running; an earlier move ties it to %s, so that it goes back "
 			"there "
 			"whenever that host can have it; run `pcs resource clear %s`\n",
 			host, *rsc);
+		return;
+	}
+	const char *to = u->host[strcmp(u->vm.host, u->host[0].name) == 0].name;
+	const struct pacemaker_node *node = pacemaker_node(view, to);
+	if (node && node->standby) {
+		fprintf(out, "the VM: running; it cannot move while %s is in standby\n", to);
 		return;
 	}
 	char why[SV_LIVE_TEXT] = "";
@@ -124,7 +133,7 @@ static void tell_vm(FILE *out, const struct pacemaker_view *view, const struct s
 				  .host = c->host));
 	}
 	if (!u->vm.conditions && view && u->vm.state == VT_VM_RUNNING && !u->host[1].gone)
-		tell_move(out, u);
+		tell_move(out, view, u);
 }
 
 /* The unit's mirror isn't started on this host: Pacemaker knows why. */

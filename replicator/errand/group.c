@@ -85,6 +85,13 @@ void errand_group_leave(struct errand_group *group)
 	group->cpg = NULL;
 }
 
+void errand_group_disown(struct errand_group *group)
+{
+	if (group->cpg)
+		close(vt_cpg_fd(group->cpg));
+	group->cpg = NULL;
+}
+
 static int send_packet(struct vt_cpg *cpg, const uint8_t *packet, size_t len, struct vt_fail *fail)
 {
 	uint64_t end_ns = vt_boottime_in_ms(SEND_MS);

@@ -25,6 +25,8 @@ int errand_group_send(struct errand_group *group, const struct errand_msg *msg,
 /* Waits until something comes, at most so long (-1: no limit), and delivers it. */
 int errand_group_listen(struct errand_group *group, int timeout_ms, struct vt_fail *fail);
 void errand_group_leave(struct errand_group *group);
+/* In a fork: the membership is the parent's alone from now on. */
+void errand_group_disown(struct errand_group *group);
 
 /* For hold.c, with the same limit: joins another group; vt_cpg_groups(). */
 int errand_group_join_named(struct errand_group *group, const char *name, struct vt_fail *fail);

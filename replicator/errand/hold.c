@@ -8,23 +8,26 @@
 
 #include "base/text/advice.h"
 
-#define PREFIX "vmtwin-hold/"
 #define JOIN_MS 30000 /* corosync does nothing while it forms a ring */
 #define AGAIN_MS 10
 #define ROUNDS 8
 #define PAUSE_MAX_MS 250
 
-void hold_name(char out[HOLD_NAME_MAX], const char *unit, uint32_t number, const char *holder)
+static const char *const prefixes[] =
+    {[HOLD_OF_COMMAND] = "vmtwin-hold/", [HOLD_OF_STEP] = "vmtwin-step/"};
+
+void hold_name(char out[HOLD_NAME_MAX], enum hold_kind kind, const char *unit, uint32_t number,
+	       const char *holder)
 {
-	vt_message(out, HOLD_NAME_MAX, PREFIX "%s/%x %s", unit, number, holder);
+	vt_message(out, HOLD_NAME_MAX, "%s%s/%x %s", prefixes[kind], unit, number, holder);
 }
 
-const char *hold_rival(const char *group, const char *unit)
+const char *hold_rival(const char *group, enum hold_kind kind, const char *unit)
 {
-	const char *holder = strchr(group, ' ');
-	if (strncmp(group, PREFIX, strlen(PREFIX)) != 0 || !holder)
+	const char *holder = strchr(group, ' '), *prefix = prefixes[kind];
+	if (strncmp(group, prefix, strlen(prefix)) != 0 || !holder)
 		return NULL;
-	const char *held = group + strlen(PREFIX);
+	const char *held = group + strlen(prefix);
 	size_t len = strcspn(held, "/");
 	bool same = len == strlen(unit) && strncmp(held, unit, len) == 0;
 	return (same && strcmp(unit, HOLD_NO_UNIT) != 0) || len == 0 || !unit[0] ? holder + 1
@@ -32,6 +35,7 @@ const char *hold_rival(const char *group, const char *unit)
 }
 
 struct attempt {
+	enum hold_kind kind;
 	const char *unit;
 	char name[HOLD_NAME_MAX], rival[HOLD_NAME_MAX];
 	bool joined;
@@ -40,7 +44,7 @@ struct attempt {
 static void on_group(void *ctx, const char *group)
 {
 	struct attempt *a = ctx;
-	const char *rival = hold_rival(group, a->unit);
+	const char *rival = hold_rival(group, a->kind, a->unit);
 	if (strcmp(group, a->name) == 0)
 		a->joined = true;
 	else if (rival)
@@ -70,9 +74,9 @@ static int try_once(struct errand_group *hold, struct attempt *a, struct vt_fail
 int hold_take(struct errand_group *hold, const char *unit, const char *holder, struct vt_fail *fail)
 {
 	for (int round = 1;; round++) {
-		struct attempt a = {.unit = unit};
+		struct attempt a = {.kind = HOLD_OF_COMMAND, .unit = unit};
 		uint32_t number = (uint32_t)vt_random_u64();
-		hold_name(a.name, unit, number, holder);
+		hold_name(a.name, a.kind, unit, number, holder);
 		int rc = try_once(hold, &a, fail);
 		if (rc < 0)
 			errand_group_leave(hold);
@@ -80,4 +84,19 @@ int hold_take(struct errand_group *hold, const char *unit, const char *holder, s
 			return rc;
 		poll(NULL, 0, (int)(number % PAUSE_MAX_MS));
 	}
+}
+
+void hold_mark_step(struct errand_group *step, const char *unit, const char *what)
+{
+	char name[HOLD_NAME_MAX];
+	hold_name(name, HOLD_OF_STEP, unit, (uint32_t)vt_random_u64(), what);
+	errand_group_join_named(step, name, NULL);
+}
+
+int hold_find(enum hold_kind kind, const char *unit, char holder[HOLD_NAME_MAX])
+{
+	struct attempt a = {.kind = kind, .unit = unit};
+	int rc = errand_groups(on_group, &a);
+	memcpy(holder, a.rival, HOLD_NAME_MAX);
+	return a.rival[0] ? 1 : rc;
 }

@@ -113,9 +113,16 @@ bool job_may_go(const struct sv_unit *unit, const struct pacemaker_view *view,
 {
 	const struct sv_vm *vm = &unit->vm;
 	int to = side(unit, trip->to);
-	if (vm->state != VT_VM_RUNNING && !trip->any_state)
-		return no(why, vm->text[0] ? vm->text : "the VM is being started or stopped",
-			  vm->command);
+	if (vm->state != VT_VM_RUNNING && !trip->any_state) {
+		const struct vt_advice advice = {.text = vm->text[0]
+							     ? vm->text
+							     : "the VM is being started or stopped",
+						 .command = vm->command,
+						 .host =
+						     vm->conditions ? vm->condition->host : NULL};
+		vt_advice_line(why, VT_ADVICE_MAX, &advice);
+		return false;
+	}
 	if (!is_managed(unit, view, why))
 		return false;
 	if (job_role_is_on(unit, trip->to)) /* Pacemaker only has to follow an earlier move */

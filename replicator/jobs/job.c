@@ -183,14 +183,48 @@ void job_unlock(struct job *job)
 	job->lock = 0;
 }
 
+static int wait_for_steps(struct job *job, const char *unit)
+{
+	char step[HOLD_NAME_MAX];
+	if (hold_find(HOLD_OF_STEP, unit, step) != 1)
+		return EX_DONE;
+	job_say(job, "waiting for what an earlier command has begun: %s", step);
+	uint64_t end_ns = vt_boottime_in_ms(JOB_MOVE_MS);
+	/* The last pause lets the status catch up. */
+	for (bool runs = true; runs; poll(NULL, 0, JOB_LOOK_MS)) {
+		runs = hold_find(HOLD_OF_STEP, unit, step) == 1;
+		if (runs && vt_boottime_ns() > end_ns)
+			return job_fail(job, "%s does not end; see `vmtwin status`", step);
+	}
+	job_look(job);
+	return EX_DONE;
+}
+
 int job_hold(struct job *job, const char *unit)
 {
 	char holder[HOLD_NAME_MAX];
 	struct vt_fail fail = {0};
 	vt_message(holder, sizeof holder, "%s %s, typed on %s", job->cmd->name, job->subject,
 		   job->self);
-	return hold_take(&job->hold, unit, holder, &fail) == 0 ? EX_DONE
+	return hold_take(&job->hold, unit, holder, &fail) == 0 ? wait_for_steps(job, unit)
 							       : job_fail(job, "%s", fail.text);
+}
+
+void job_become_step(struct job *job)
+{
+	char what[HOLD_NAME_MAX];
+	struct errand_group command = job->hold;
+	vt_message(what, sizeof what, "the move of %s", job->subject);
+	job->hold = (struct errand_group){.cpg = NULL};
+	hold_mark_step(&job->hold, job->subject, what);
+	errand_group_disown(&command);
+}
+
+bool job_none_at_work(const char *unit)
+{
+	char holder[HOLD_NAME_MAX];
+	return hold_find(HOLD_OF_COMMAND, unit, holder) == 0 &&
+	       hold_find(HOLD_OF_STEP, unit, holder) == 0;
 }
 
 int job_end(struct job *job, int code)

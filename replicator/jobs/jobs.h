@@ -20,6 +20,7 @@
 #define LIBVIRT_URI "qemu:///system"
 #define JOB_CALL_MS 120000	      /* of a program that waits for no guest */
 #define JOB_GUEST_MS (20 * 60 * 1000) /* as long as a guest may take to shut down */
+#define JOB_MOVE_MS (61 * 60 * 1000)  /* a live move gives up before */
 #define JOB_SAID_MAX (256u << 10)
 #define JOB_LOOK_MS 1000
 #define JOB_SLOW_LOOKS 20 /* after so many a guest that is shutting down is called slow */
@@ -60,8 +61,13 @@ int job_lock(struct job *job, const char *unit);
 int job_try_lock(struct job *job, const char *unit);
 void job_unlock(struct job *job);
 /* Refuses while a job on either host holds that unit or ("") any; else holds it until the job ends.
- * What may be needed in an emergency holds nothing, so it is never refused. */
+ * Then it waits for the steps that killed jobs have left. What may be needed in an emergency holds
+ * nothing, so it is never refused. */
 int job_hold(struct job *job, const char *unit);
+/* This process moves the subject's VM, and goes on if its command is killed. */
+void job_become_step(struct job *job);
+/* It is certain that no job or step holds the unit. */
+bool job_none_at_work(const char *unit);
 /* Asks Pacemaker again. False: it does not answer, and the view stays. */
 bool job_look(struct job *job);
 /* Says why, and whether anything was changed. Returns EX_FAILED. */

@@ -16,8 +16,7 @@
 #include "jobs/jobs.h"
 
 #define LOOK_MS 150
-#define AGENT_MS (61 * 60 * 1000) /* it gives up before */
-#define AGENT_CANNOT 3		  /* OCF_ERR_UNIMPLEMENTED */
+#define AGENT_CANNOT 3 /* OCF_ERR_UNIMPLEMENTED */
 #define REASON "ocf-exit-reason:"
 
 enum sv_live job_moves_live(const char *unit, char why[SV_LIVE_TEXT])
@@ -69,11 +68,12 @@ static int wait_for_turn(struct job *job, int claim)
 static int move(struct job *job, const char *rsc, int claim)
 {
 	const char *unit = job->subject;
+	job_become_step(job);
 	if (wait_for_turn(job, claim) != EX_DONE)
 		return EX_FAILED;
 	setenv("OCF_RESKEY_unit", unit, 1);
 	setenv("OCF_RESOURCE_INSTANCE", rsc, 1);
-	int code = job_try(job, AGENT_MS, ARGV(VT_VM_AGENT_PATH, "move"));
+	int code = job_try(job, JOB_MOVE_MS, ARGV(VT_VM_AGENT_PATH, "move"));
 	const char *said = last_with(job->said, code == 0 ? VT_MOVE_RESULT : REASON);
 	if (code == 0 && said)
 		job_say(job, "%s", said);

@@ -248,8 +248,8 @@ static void fall_silent(int signal_number)
 		dup2(fd, standard);
 }
 
-/* In a process that outlives a killed command, and keeps its hold. So the constraints are neither
- * left behind nor removed in the middle of the move. */
+/* In a process that outlives a killed command. So the constraints are neither left behind nor
+ * removed in the middle of the move. */
 static int haul_to_the_end(const struct mover *m, const struct mover_vm *vm)
 {
 	int status = 0;
@@ -262,6 +262,7 @@ static int haul_to_the_end(const struct mover *m, const struct mover_vm *vm)
 		signal(SIGPIPE, SIG_IGN);
 		signal(SIGHUP, fall_silent);
 		prctl(PR_SET_PDEATHSIG, SIGHUP);
+		job_become_step(m->job);
 		_exit(haul(m, vm));
 	}
 	if (pid < 0)

@@ -107,6 +107,16 @@ static int plan_unit(struct standby *s, int i, bool begun)
 	return choose_way(s, mover_to(s, to), i, &conf);
 }
 
+/* A VM that has just come here live is still on the other host for Pacemaker. */
+static void await_arrival(struct job *job, const char *unit, const struct pacemaker_resource *vm)
+{
+	struct job_watch w = {.unit = unit,
+			      .aim = {.goal = JOB_THERE, .host = job->subject},
+			      .quiet = true};
+	if (vm && vm->node[0] && strcmp(vm->node, job->subject) != 0)
+		job_watch(job, &w);
+}
+
 /* The cluster is judged once, for all VMs. */
 static int plan(struct standby *s)
 {
@@ -114,6 +124,8 @@ static int plan(struct standby *s)
 	struct vt_fail fail = {0};
 	struct sv_glance glance;
 	const char *last = NULL;
+	if (!s->dry_run && job_hold(job, "") != EX_DONE)
+		return EX_FAILED;
 	bool begun = job_node(job, job->subject)->standby;
 	for (int i = 0; i < s->count && !begun; i++) {
 		const struct sv_unit *unit = job_glance(&glance, s->units[i]);
@@ -122,11 +134,11 @@ static int plan(struct standby *s)
 					"%s is moving; wait for that, or run `vmtwin move %s "
 					"--cancel`",
 					unit->name, unit->name);
-		if (unit && job_role_is_on(unit, job->subject))
-			last = s->units[i];
+		if (!unit || !job_role_is_on(unit, job->subject))
+			continue;
+		last = s->units[i];
+		await_arrival(job, last, vm_find(job->view, last, unit->domain));
 	}
-	if (!s->dry_run && job_hold(job, "") != EX_DONE)
-		return EX_FAILED;
 	if (last)
 		mover_refresh(last);
 	if (job_survey(job, "", &fail) != 0)

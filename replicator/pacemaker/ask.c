@@ -83,7 +83,19 @@ int pacemaker_ask_name(char *name, size_t cap, int limit_ms, struct vt_fail *fai
 	return rc;
 }
 
-bool pacemaker_ask_tied(const char *rsc, char host[PACEMAKER_NAME_MAX])
+/* The host that a rule of `crm_resource --move --lifetime` names; "": it has expired. */
+static const char *host_of_rule(const xmlNode *rule)
+{
+	struct tm end = {.tm_year = 0};
+	if (!strptime(vt_xml_attr(vt_xml_child(rule, "date_expression"), "end"), "%F %T %z", &end))
+		return "";
+	long east_s = end.tm_gmtoff;
+	return timegm(&end) - east_s > time(NULL)
+		   ? vt_xml_attr(vt_xml_child(rule, "expression"), "value")
+		   : "";
+}
+
+bool pacemaker_ask_tied(const char *rsc, char host[PACEMAKER_NAME_MAX], bool *expires)
 {
 	char id[PACEMAKER_NAME_MAX + 16], *cib = pacemaker_ask_cib(PACEMAKER_GLANCE_MS, NULL);
 	xmlDoc *doc = cib ? vt_xml_read(cib) : NULL;
@@ -92,10 +104,14 @@ bool pacemaker_ask_tied(const char *rsc, char host[PACEMAKER_NAME_MAX])
 			 "constraints");
 	snprintf(id, sizeof id, "cli-prefer-%s", rsc);
 	host[0] = '\0';
-	/* That of `vmtwin move` has a rule in the place of a node, and ends. */
-	for (const xmlNode *n = all ? all->children : NULL; n; n = n->next)
-		if (strcmp(vt_xml_attr(n, "id"), id) == 0)
-			vt_xml_copy(host, PACEMAKER_NAME_MAX, vt_xml_attr(n, "node"));
+	for (const xmlNode *n = all ? all->children : NULL; n; n = n->next) {
+		if (strcmp(vt_xml_attr(n, "id"), id) != 0)
+			continue;
+		const xmlNode *rule = vt_xml_child(n, "rule");
+		*expires = rule != NULL;
+		vt_xml_copy(host, PACEMAKER_NAME_MAX,
+			    rule ? host_of_rule(rule) : vt_xml_attr(n, "node"));
+	}
 	xmlFreeDoc(doc);
 	free(cib);
 	return host[0] != '\0';

@@ -17,8 +17,8 @@ char *pacemaker_ask_cib(int limit_ms, struct vt_fail *fail);
 time_t pacemaker_ask_started(const char *rsc, int limit_ms);
 /* This host's name in the cluster. */
 int pacemaker_ask_name(char *name, size_t cap, int limit_ms, struct vt_fail *fail);
-/* A move by pcs or crm has left a constraint that ties the resource to this host. False: there is
- * none, or it can't be asked. */
-bool pacemaker_ask_tied(const char *rsc, char host[PACEMAKER_NAME_MAX]);
+/* A move has left a constraint that ties the resource to this host, perhaps one that expires.
+ * False: there is none, or it can't be asked. */
+bool pacemaker_ask_tied(const char *rsc, char host[PACEMAKER_NAME_MAX], bool *expires);
 
 #endif

@@ -29,7 +29,7 @@ paused_on_the_way() {
 # Each is refused, and leaves the move alone.
 others_meddle() {
 	says 1 'another move of it is under way' on "$from" vmtwin move vm1 && says 1 'another move' on "$to" vmtwin move vm1 --restart &&
-		says 1 'vm1 is moving' on "$to" vmtwin standby && explains "$to" '^the VM: running, and moving live' && press_ctrl_c "$to"
+		says 1 'under way .move vm1' on "$to" vmtwin standby && explains "$to" '^the VM: running, and moving live' && press_ctrl_c "$to"
 }
 moved_when_paused() {
 	virsh_on "$from" suspend vm1 && says 1 'paused' on "$to" vmtwin move vm1 && virsh_on "$from" resume vm1 && becomes_green

@@ -10,6 +10,13 @@ end_by() { on "$1" bash -c 'kill "-$1" "$(cat /run/typed.pid)"' - "$2"; }       
 constraints() { quiet_on host1 cibadmin -Q --scope constraints; }
 is_tied() { [[ $(constraints) == *'id="cli-'* ]]; }
 is_free() { [[ $(constraints) == *rsc_colocation* ]] && ! is_tied; }
+step_runs() { [[ $(quiet_on host1 corosync-cpgtool) == *vmtwin-step/vm1/* ]]; }
+tie_to() { # HOST END
+	on host1 cibadmin --modify --allow-create --scope constraints --xml-text "<rsc_location id='cli-prefer-vm1-mirror-clone'
+		rsc='vm1-mirror-clone' role='Promoted'><rule id='cli-prefer-rule-vm1-mirror-clone' score='INFINITY' boolean-op='and'>
+		<expression id='tie-host' attribute='#uname' operation='eq' value='$1' type='string'/>
+		<date_expression id='tie-end' operation='lt' end='$(date -d "$2" '+%F %T %:z')'/></rule></rsc_location>"
+}
 
 one_of_two_standbys() {
 	local said
@@ -30,11 +37,28 @@ for signal in $(short_or_long KILL "KILL TERM"); do
 	begin "$from" standby --restart
 	need "a standby has begun to move the VM" wait_for 60 is_tied
 	need "it gets SIG$signal" end_by "$from" "$signal"
-	check "... the other host's is still refused" says 1 "under way .standby $from, typed on $from.*nothing was changed" on "$to" vmtwin standby
-	check "... no constraint is left" wait_for "$start_limit_s" is_free
+	check "... the next command waits for that move" says 0 "waiting for .* the move of vm1" on "$to" timeout 200 vmtwin move vm1 "$to"
+	check "... no constraint is left" is_free
 	check "... the VM has arrived" vm_runs_on "$to"
-	check "... and no hold is left" wait_for 20 on "$to" vmtwin move vm1 "$to"
 	need "... the guest reads everything back" read_back $((reads + 1))
 	need "PRIM and SECOND green" becomes_green
 done
+
+from=$(vm_host) starts=$(boots)
+to=$(other "$from")
+begin "$from" standby
+need "a standby has begun to move the VM live" wait_for 60 step_runs
+need "it is killed" end_by "$from" KILL
+check "... the other host's standby waits for that move, and moves the VM back" \
+	says 0 "may be rebooted" on "$to" timeout 200 vmtwin standby
+check "... the guest was not restarted" test "$starts $from" = "$(boots) $(vm_host)"
+check "... explain advises no move to a host in standby" explains "$from" "cannot move while $to is in standby"
+need "vmtwin unstandby" on "$to" timeout "$green_limit_s" vmtwin unstandby
+
+need "a constraint as a move leaves it if all its processes are killed" tie_to "$from" "30 minutes"
+check "... explain names it" explains "$to" "ties it to $from.*pcs resource clear vm1-mirror-clone"
+need "one that has expired" tie_to "$from" "1 minute ago"
+check "... is not named" wait_for 20 explains "$to" "to move it to the other host"
+on host1 timeout 60 pcs resource clear vm1-mirror-clone
+need "the command that explain has named clears it" is_free
 check "$(verdict)" nothing_lost

@@ -105,7 +105,10 @@ static void test_only_the_cluster_moves_a_paused_vm(void **state)
 	(void)state;
 	unit.vm.state = VT_VM_PAUSED;
 	unit.vm.text = "paused";
-	assert_stays("paused");
+	unit.vm.command = "virsh resume vm1";
+	unit.vm.condition = &(struct sv_condition){.host = "h1"};
+	unit.vm.conditions = 1;
+	assert_stays("paused; run `virsh resume vm1` on h1");
 	trip.any_state = true;
 	assert_goes();
 }
@@ -185,21 +188,25 @@ static void test_holds(void **state)
 {
 	char one[HOLD_NAME_MAX], all[HOLD_NAME_MAX];
 	(void)state;
-	hold_name(one, "vm1", 1, "move vm1");
-	hold_name(all, "", 2, "standby h1");
-	assert_string_equal(hold_rival(one, "vm1"), "move vm1");
-	assert_non_null(hold_rival(one, ""));
-	assert_non_null(hold_rival(all, "vm1"));
-	assert_non_null(hold_rival(all, ""));
-	assert_null(hold_rival(one, "vm10"));
-	assert_null(hold_rival(one, "vm"));
-	assert_null(hold_rival("a group of another program", ""));
-	assert_null(hold_rival("vmtwin-hold/", ""));
-	assert_null(hold_rival(one, HOLD_NO_UNIT));
-	assert_non_null(hold_rival(all, HOLD_NO_UNIT));
-	hold_name(one, HOLD_NO_UNIT, 3, "unstandby h1");
-	assert_null(hold_rival(one, HOLD_NO_UNIT));
-	assert_non_null(hold_rival(one, ""));
+	hold_name(one, HOLD_OF_COMMAND, "vm1", 1, "move vm1");
+	hold_name(all, HOLD_OF_COMMAND, "", 2, "standby h1");
+	assert_string_equal(hold_rival(one, HOLD_OF_COMMAND, "vm1"), "move vm1");
+	assert_non_null(hold_rival(one, HOLD_OF_COMMAND, ""));
+	assert_non_null(hold_rival(all, HOLD_OF_COMMAND, "vm1"));
+	assert_non_null(hold_rival(all, HOLD_OF_COMMAND, ""));
+	assert_null(hold_rival(one, HOLD_OF_COMMAND, "vm10"));
+	assert_null(hold_rival(one, HOLD_OF_COMMAND, "vm"));
+	assert_null(hold_rival("a group of another program", HOLD_OF_COMMAND, ""));
+	assert_null(hold_rival("vmtwin-hold/", HOLD_OF_COMMAND, ""));
+	assert_null(hold_rival(one, HOLD_OF_COMMAND, HOLD_NO_UNIT));
+	assert_non_null(hold_rival(all, HOLD_OF_COMMAND, HOLD_NO_UNIT));
+	assert_null(hold_rival(one, HOLD_OF_STEP, "vm1"));
+	hold_name(one, HOLD_OF_STEP, "vm1", 4, "the move of vm1");
+	assert_null(hold_rival(one, HOLD_OF_COMMAND, ""));
+	assert_string_equal(hold_rival(one, HOLD_OF_STEP, ""), "the move of vm1");
+	hold_name(one, HOLD_OF_COMMAND, HOLD_NO_UNIT, 3, "unstandby h1");
+	assert_null(hold_rival(one, HOLD_OF_COMMAND, HOLD_NO_UNIT));
+	assert_non_null(hold_rival(one, HOLD_OF_COMMAND, ""));
 }
 
 int main(void)
