@@ -4,12 +4,9 @@
 #ifndef VMTWIN_JOBS_DISKS_H
 #define VMTWIN_JOBS_DISKS_H
 
-#include <libvirt/libvirt.h>
-
 #include "base/text/xml.h"
-#include "jobs/jobs.h"
+#include "jobs/copy_disk.h"
 
-#define QEMU_IMG "/usr/bin/qemu-img"
 #define DISKS_EXIT_CODES                                                                    \
 	"Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 4 no such unit, " \
 	"64\nwrong usage.\n"

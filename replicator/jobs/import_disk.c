@@ -3,11 +3,7 @@
  * vmtwin import-disk: QEMU copies the disk into the unit and switches to the copy. No image that is
  * there is written to, so a backup that still reads one is not harmed.
  */
-#include <errno.h>
-#include <poll.h>
 #include <stdlib.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 #include "base/text/shell.h"
 #include "domain/cache.h"
@@ -15,11 +11,8 @@
 #include "domain/outside.h"
 #include "domain/volume.h"
 #include "jobs/disks.h"
+#include "jobs/room.h"
 #include "jobs/rules.h"
-#include "unit/dirs.h"
-
-#define LOOK_MS 500
-#define CONVERT_MS (24 * 3600 * 1000)
 
 static void take_layer(const struct vt_layer *l, void *ctx)
 {
@@ -48,100 +41,28 @@ static void find(const struct disks *d, xmlDoc *doc, struct import_disk *disk)
 			xmlDocGetRootElement(doc), take_layer, disk);
 }
 
-static int name_copy(const struct disks *d, struct import_disk *disk)
+/* live: the guest uses the disk now. Else it gets it at its next start. */
+static int copy_in(struct disks *d, struct import_disk *disk, bool live, bool shallow)
 {
 	const char *slash = strrchr(disk->source, '/');
-	return disks_new_path(d, slash ? slash + 1 : disk->target, disk->copy);
-}
-
-/* ---- a disk that the guest uses -------------------------------------------------------------- */
-
-static int begin_copy(struct disks *d, struct import_disk *disk, bool shallow)
-{
-	char *xml = NULL;
-	if (name_copy(d, disk) != EX_DONE)
-		return EX_FAILED;
-	xmlChar *file = xmlEncodeSpecialChars(NULL, (const xmlChar *)disk->copy);
-	int len =
-	    file ? asprintf(&xml,
-			    "<disk type='file'><driver type='%s'/><source file=\"%s\"/></disk>",
-			    disk->format, file)
-		 : -1;
-	xmlFree(file);
-	if (len < 0)
-		return job_fail(&d->job, "out of memory");
-	int rc = virDomainBlockCopy(d->dom, disk->target, xml, NULL, 0,
-				    VIR_DOMAIN_BLOCK_COPY_TRANSIENT_JOB |
-					(shallow ? VIR_DOMAIN_BLOCK_COPY_SHALLOW : 0));
-	free(xml);
-	return rc == 0 ? EX_DONE : disks_fail(d, "copy the disk");
-}
-
-static bool is_ready(const struct disks *d)
-{
-	const xmlNode *mirror = vt_xml_child(vm_outside_find(d->live, d->argument), "mirror");
-	return strcmp(vt_xml_attr(mirror, "ready"), "yes") == 0;
-}
-
-static int wait_for_copy(struct disks *d, const struct import_disk *disk)
-{
-	struct job_bar bar = {.shown = false};
-	virDomainBlockJobInfo info;
-	int rc;
-	while ((rc = virDomainGetBlockJobInfo(d->dom, disk->target, &info, 0)) == 1) {
-		if (info.cur == info.end && (disks_look(d) != EX_DONE || is_ready(d)))
-			break;
-		const struct vt_progress now = {.percent = info.end
-							       ? (long)(info.cur * 100 / info.end)
-							       : 0,
-						.eta_s = -1,
-						.total_bytes = info.end,
-						.done_bytes = info.cur};
-		job_bar_show(&bar, d->job.subject, &now);
-		poll(NULL, 0, LOOK_MS);
+	const struct copy_disk copy = {.dom = d->dom,
+				       .target = disk->target,
+				       .source = disk->source,
+				       .source_format = disk->format,
+				       .to = disk->copy,
+				       .format = disk->format,
+				       .shallow = shallow,
+				       .begun = live && disk->copy[0]};
+	if (!copy.begun) {
+		char what[80];
+		uint64_t bytes = copy_disk_bytes(&d->job, &copy, live);
+		snprintf(what, sizeof what, "disk %s", disk->target);
+		if (room_check(&d->job, &(struct room_need){&d->conf, what, bytes, bytes}) !=
+			EX_DONE ||
+		    disks_new_path(d, slash ? slash + 1 : disk->target, disk->copy) != EX_DONE)
+			return EX_FAILED;
 	}
-	job_bar_end(&bar);
-	if (rc == 0)
-		return job_fail(&d->job,
-				"the copy has ended early. Is the file system full? See "
-				"/var/log/libvirt/qemu/%s.log on %s. "
-				"`%s` shows whether the VM uses %s",
-				d->conf.domain, d->job.self,
-				VT_SHELL("virsh domblklist %s", d->conf.domain), disk->copy);
-	return rc < 0 ? disks_fail(d, "report on the copy") : EX_DONE;
-}
-
-static int copy_live(struct disks *d, struct import_disk *disk, bool shallow)
-{
-	if (!disk->copy[0] && begin_copy(d, disk, shallow) != EX_DONE)
-		return EX_FAILED;
-	d->job.changed = true;
-	job_say(&d->job, "copying disk %s to %s, while the VM runs", disk->target, disk->copy);
-	if (wait_for_copy(d, disk) != EX_DONE)
-		return EX_FAILED;
-	if (virDomainBlockJobAbort(d->dom, disk->target, VIR_DOMAIN_BLOCK_JOB_ABORT_PIVOT) < 0)
-		return disks_fail(d, "switch to the copy");
-	return disks_look(d);
-}
-
-/* ---- a disk that the guest gets at its next start -------------------------------------------- */
-
-static int copy_idle(struct disks *d, struct import_disk *disk)
-{
-	char temp[VT_PATH_MAX + 80];
-	if (name_copy(d, disk) != EX_DONE)
-		return EX_FAILED;
-	snprintf(temp, sizeof temp, "%s/.import-%.63s", d->conf.directory, disk->target);
-	job_say(&d->job, "copying disk %s to %s", disk->target, disk->copy);
-	umask(0077);
-	int code = job_run(&d->job, CONVERT_MS,
-			   ARGV(QEMU_IMG, "convert", "-t", "none", "-f", disk->format, "-O",
-				disk->format, disk->source, temp));
-	int rc = code == EX_DONE ? dir_move(temp, disk->copy, false) : 0;
-	if (rc < 0)
-		code = job_fail(&d->job, "cannot rename %s: %s", temp, strerror(-rc));
-	if (code != EX_DONE)
-		unlink(temp);
+	int code = live ? copy_disk_live(&d->job, &copy) : copy_disk_idle(&d->job, &copy);
 	return code == EX_DONE ? disks_look(d) : code;
 }
 
@@ -242,9 +163,7 @@ static int import(struct disks *d)
 	if (refuse_other_job(d, &live) != EX_DONE ||
 	    (copies && strcmp(disk->format, "qcow2") == 0 && refuse_snapshots(d, disk) != EX_DONE))
 		return EX_FAILED;
-	int code = !copies	? EX_DONE
-		   : live.found ? copy_live(d, disk, plan.shallow)
-				: copy_idle(d, disk);
+	int code = copies ? copy_in(d, disk, live.found, plan.shallow) : EX_DONE;
 	if (code == EX_DONE)
 		code = redefine(d, plan.defines_copy ? disk : NULL);
 	if (code == EX_DONE && copies)
@@ -266,5 +185,5 @@ const char import_disk_help[] =
     "Usage: vmtwin import-disk UNIT DISK\n\n"
     "Copies a disk that is outside of the unit's directory into it, while the VM runs, and\n"
     "has the VM use the copy. DISK is its name in `vmtwin status`, such as vdb. The old image\n"
-    "is neither changed nor deleted. If the command was interrupted, run it "
-    "again.\n\n" DISKS_EXIT_CODES;
+    "is neither changed nor deleted. Both hosts need room for the copy, and a copy that fails is\n"
+    "removed. If the command was interrupted, run it again.\n\n" DISKS_EXIT_CODES;

@@ -43,7 +43,7 @@ static bool only_looks(const char *step)
 					    " --wait ",	  " file ",	   " lacks ",
 					    " copy ",	  " has-files ",   " try-",
 					    " can-move ", "crm_simulate ", "crm_verify ",
-					    "crm_diff "};
+					    "crm_diff ",  " room ",	   " measure "};
 	for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
 		if (strstr(step, words[i]))
 			return true;

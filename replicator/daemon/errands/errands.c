@@ -3,6 +3,7 @@
 #include "daemon/errands/errands.h"
 
 #include <errno.h>
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -10,6 +11,7 @@
 
 #include "base/os/dir.h"
 #include "base/unit_paths.h"
+#include "base/os/space.h"
 #include "base/os/spawn.h"
 #include "base/report/story_read.h"
 #include "base/conf/unitfile.h"
@@ -217,6 +219,18 @@ static int show_log(struct task *t)
 	return rc == 0 || rc == -ENOENT ? EX_DONE : answer(t, EX_FAILED, strerror(-rc));
 }
 
+/* Prints the free and the spare bytes for the unit's store. If there is no such unit here, the
+ * request's text says where its store would be. */
+static int show_room(struct task *t)
+{
+	struct vt_space space;
+	bool known = vt_unitconf_load(&t->conf, t->self->unit_dir, t->request->unit, NULL) == 0;
+	if (!vt_space_at(known ? t->conf.store : t->request->text, &space))
+		return answer(t, EX_FAILED, "the free space is not known");
+	fprintf(t->out, "%" PRIu64 " %" PRIu64 "\n", space.free_bytes, space.spare_bytes);
+	return EX_DONE;
+}
+
 /* Older releases do not know this errand. */
 static int can_move(struct task *t)
 {
@@ -267,6 +281,7 @@ static const struct errand_row {
     {"try-release", try_release, UNIT, false},
     {"release", release, UNIT, true},
     {"destroy", destroy, UNIT, true},
+    {"room", show_room, HOST, false},
     {"can-move", can_move, HOST, false},
     {"setup-meet", for_setup, SITE, false},
     {"setup-boot", for_setup, SITE, false},

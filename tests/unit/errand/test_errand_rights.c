@@ -107,8 +107,11 @@ static void a_job_is_begun_only_for_the_pair_and_from_the_list(void **state)
 	add_unit(path, "vm1", "a b");
 	bool third = is_refused(3, "try-create", "a c", "two hosts") &&
 		     is_refused(3, "begin", "", "two hosts") &&
+		     is_refused(3, "room", "/", "two hosts") &&
 		     is_refused(3, "follow", "1 0", "two hosts");
 	bool peer = is_refused(2, "begin", "force-primary\n--help", "cannot do this") &&
+		    is_refused(2, "room", "no path", "not known") &&
+		    !is_refused(2, "room", "/tmp/no/such/store", "") &&
 		    is_refused(2, "follow", "1 0", "not known");
 	unlink(path);
 	assert_true(third);
