@@ -19,6 +19,8 @@ struct copy_disk {
 	const char *to, *format;	    /* the new file, in a directory that exists */
 	bool shallow;			    /* only the top image; else the chain is flattened */
 	bool begun;			    /* by an interrupted run, and QEMU is still at it */
+	/* Live only; may be NULL. Called when the copy is whole. Negative: it is given up. */
+	int (*before_switch)(const struct copy_disk *copy, struct vt_fail *why);
 };
 
 /* The most space that the copy takes; 0: that cannot be told. live: QEMU will make it. */
