@@ -15,6 +15,7 @@
 #include "crm-config/cib/read.h"
 #include "crm-config/cmd.h"
 #include "crm-config/host/gather.h"
+#include "crm-config/trials.h"
 #include "pacemaker/ask.h"
 
 /* All that is read. Large: on the heap. */
@@ -41,8 +42,9 @@ static const char help[] =
     "Calculates whether the times of leases, fencing, quorum and operations fit\n"
     "together, shows each sum, and reports what is unsafe. Also checks this host and\n"
     "its connection to the other one: versions, clock, names, rings, disks, VMs,\n"
-    "services. Nothing is changed. With UNIT: only the findings about these units and\n"
-    "about the whole cluster. `vmtwin-config check` is the same command.\n\n"
+    "services. For each VM that would come to this host, libvirt starts and ends a\n"
+    "paused copy. Nothing is changed. With UNIT: only the findings about these units\n"
+    "and about the whole cluster. `vmtwin-config check` is the same command.\n\n"
     "  --corosync-conf FILE  default " VT_COROSYNC_CONF "\n"
     "  --cib FILE            output of `cibadmin -Q`; default: the running cluster's\n"
     "  --host-conf FILE      default " VT_HOST_CONF "\n"
@@ -165,6 +167,8 @@ static int check_host(struct input *in, struct vt_fail *fail)
 	if (!host)
 		return fail->code;
 	hc_check(&facts, host, &peer, &in->findings);
+	if (!in->described && host->vms.told == HC_TOLD && !host->vms.trouble[0])
+		cf_check_by_trials(&facts, in->files.host_path, &in->findings);
 	hc_gather_free(host);
 	return 0;
 }

@@ -8,6 +8,7 @@
  *   host.c     the part that looks at the VM's definition and at this host
  *   gather_cluster.c, cluster.c  the part that looks at fencing, quorum, and where Pacemaker would
  *              start the VM
+ *   trials.c   has libvirt start a copy of each VM now and then
  */
 #ifndef VMTWIN_CRM_CONFIG_READY_JUDGE_H
 #define VMTWIN_CRM_CONFIG_READY_JUDGE_H

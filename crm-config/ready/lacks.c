@@ -6,17 +6,21 @@
 #include <string.h>
 #include <sys/stat.h>
 #include <time.h>
+#include <unistd.h>
 
 #include "base/text/xml.h"
 #include "crm-config/host/parts.h"
 #include "crm-config/ready/lacks.h"
 #include "domain/volume.h"
+#include "trial/start.h"
+#include "trial/unit.h"
 
 struct work {
 	struct vt_unitconf unit;
 	struct hc_host host;
 	struct hc_domain domain;
 	struct cf_findings findings;
+	bool untried; /* the VM runs here, or a network of its is not active yet */
 	char text[VT_XML_MAX];
 };
 
@@ -46,6 +50,7 @@ static void tell_twin(struct hc_libvirt *libvirt, struct work *w)
 		printf("twin a VM of this name is off there; %s was last written %s\n", image,
 		       when);
 	w->domain.autostart = HC_UNKNOWN; /* adopt switches it off */
+	w->untried = w->domain.running;
 	w->domain.running = false;
 	xmlFreeDoc(doc);
 	free(persistent);
@@ -75,17 +80,34 @@ static int gather(struct work *w, struct vt_fail *fail)
 }
 
 /* Prints the commands of virsh that they need, for `vmtwin protect` to run. */
-static void pass_networks(struct hc_domain *d)
+static void pass_networks(struct work *w)
 {
+	struct hc_domain *d = &w->domain;
 	for (struct hc_need *n = d->need; n < d->need + d->needs; n++) {
 		if (n->kind != HC_N_NETWORK || n->here != HC_YES)
 			continue;
+		w->untried |= n->active == HC_NO;
 		if (n->active == HC_NO)
 			printf("net-start %s\n", n->name);
 		if (n->at_boot == HC_NO)
 			printf("net-autostart %s\n", n->name);
 		n->active = n->at_boot = HC_YES;
 	}
+}
+
+/* Before the VM is shut down for nothing. */
+static bool trial_fails(const struct work *w)
+{
+	struct trial_result result;
+	int turn =
+	    w->untried || !trial_is_allowed(VT_HOST_CONF) ? -1 : trial_take_turn(TRIAL_TURN_MS);
+	if (turn < 0)
+		return false;
+	trial_start(&w->unit, w->text, &result);
+	close(turn);
+	if (result.outcome == TRIAL_FAILED)
+		printf("a trial start has failed: %s\n", result.reason);
+	return result.outcome == TRIAL_FAILED;
 }
 
 static int judge(struct work *w)
@@ -98,12 +120,12 @@ static int judge(struct work *w)
 				   .peer = &peer,
 				   .out = &w->findings,
 				   .ready = &ready};
-	pass_networks(&w->domain);
+	pass_networks(w);
 	hc_check_domain(&j, 0, &w->domain);
 	for (unsigned i = 0; i < w->findings.count; i++)
 		if (w->findings.list[i].severity == CF_ERROR)
 			puts(w->findings.list[i].text);
-	return w->findings.errors > 0;
+	return w->findings.errors > 0 || trial_fails(w);
 }
 
 int rd_print_lacks(const char *host, const char *unit, const char *file, const char *definition)

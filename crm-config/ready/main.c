@@ -20,21 +20,20 @@
 #include <sys/param.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
-#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
-
-#define XXH_INLINE_ALL
-#include <xxhash.h>
 
 #include "base/os/clock.h"
 #include "base/conf/digest.h"
 #include "base/os/dir.h"
 #include "base/os/pidfd.h"
 #include "base/os/spawn.h"
+#include "base/os/stamp.h"
 #include "crm-config/ready/judge.h"
 #include "crm-config/ready/lacks.h"
 #include "crm-config/ready/pace.h"
+#include "crm-config/ready/trials.h"
+#include "trial/unit.h"
 #include "unit/tree.h"
 
 #define POLL_MS 1000
@@ -67,6 +66,7 @@ struct judge {
 	bool users;
 	struct rd_site *site;
 	struct part part[PARTS];
+	struct rd_trials trials;
 };
 
 static void add_digest(const struct judge *j, const char *unit, struct vt_kv *kv)
@@ -100,18 +100,15 @@ static uint64_t sign_file(uint64_t seed, const char *directory, const char *name
 			  const char *suffix)
 {
 	char path[2 * VT_PATH_MAX];
-	struct stat st = {.st_ino = 0};
 	snprintf(path, sizeof path, "%s%s%s", directory, name, suffix);
-	stat(path, &st);
-	const int64_t facts[] = {(int64_t)st.st_ino, st.st_ctim.tv_sec, st.st_ctim.tv_nsec};
-	return XXH3_64bits_withSeed(facts, sizeof facts, seed);
+	return vt_stamp_file(seed, path);
 }
 
 /* Pacemaker writes its configuration, with bans and standby, at each change. */
 static uint64_t sign_cluster(const struct rd_site *site)
 {
-	uint64_t sum = sign_file(0, "/var/lib/pacemaker/cib/cib.xml", "", "");
-	return sign_file(sign_file(sum, VT_COROSYNC_CONF, "", ""), site->host_conf, "", "");
+	uint64_t sum = vt_stamp_file(0, "/var/lib/pacemaker/cib/cib.xml");
+	return vt_stamp_file(vt_stamp_file(sum, VT_COROSYNC_CONF), site->host_conf);
 }
 
 /* libvirt replaces a file in one of these at each change, also of a running domain. */
@@ -124,16 +121,17 @@ static uint64_t sign_host(const struct rd_site *site)
 					     "/run/libvirt"};
 	uint64_t sum = 0;
 	for (size_t i = 0; i < sizeof places / sizeof places[0]; i++)
-		sum = sign_file(sum, places[i], "", "");
+		sum = vt_stamp_file(sum, places[i]);
 	for (unsigned i = 0; i < site->units; i++) {
 		char data[VT_PATH_MAX + 8];
 		snprintf(data, sizeof data, "%s/data/", site->unit[i].store);
-		sum = sign_file(sign_file(sum, data, "", ""), data, site->unit[i].domain, ".xml");
-		sum = XXH3_64bits_withSeed(&site->resource[i], sizeof site->resource[i], sum);
+		sum = sign_file(vt_stamp_file(sum, data), data, site->unit[i].domain, ".xml");
+		sum = sign_file(sum, VT_RUN_DIR "/", site->unit[i].name, TRIAL_SUFFIX);
+		sum = vt_stamp(sum, &site->resource[i], sizeof site->resource[i]);
 	}
 	struct if_nameindex *links = if_nameindex();
 	for (const struct if_nameindex *l = links; l && l->if_name; l++)
-		sum = XXH3_64bits_withSeed(l->if_name, strlen(l->if_name), sum);
+		sum = vt_stamp(sum, l->if_name, strlen(l->if_name));
 	if (links)
 		if_freenameindex(links);
 	return sum;
@@ -300,13 +298,16 @@ static bool run_part(struct judge *j, struct part *p)
 	return true;
 }
 
-static void tell(const struct judge *j, unsigned unit)
+static void tell(const struct judge *j, unsigned unit, bool trials)
 {
 	const struct vt_unitconf *u = &j->site->unit[unit];
 	struct vt_ready all = j->part[HOST].verdict[unit];
 	struct vt_fail users = {.code = 0};
 	if (all.state == VT_READY_UNTOLD || j->part[CLUSTER].verdict[unit].state == VT_READY_UNTOLD)
 		return; /* the unit is new, and a part still rests */
+	struct trial_record record;
+	trial_load(&record, u->name);
+	trial_judge(&record, u->name, j->site->self, trials, &all);
 	vt_ready_merge(&all, &j->part[CLUSTER].verdict[unit]);
 	if (j->users && tree_in_use_by_others(u->directory, u->domain, &users) != -EBUSY)
 		users.text[0] = '\0';
@@ -319,9 +320,11 @@ static void judge_what_is_due(struct judge *j)
 		return;
 	bool judged = run_part(j, &j->part[CLUSTER]);
 	judged = run_part(j, &j->part[HOST]) || judged;
+	bool trials = judged && trial_is_allowed(j->site->host_conf);
 	for (unsigned i = 0; judged && i < j->site->units; i++)
-		tell(j, i);
+		tell(j, i, trials);
 	j->users = false;
+	rd_trials_go_on(&j->trials, j->site, j->round, j->part[HOST].verdict, j->fd);
 }
 
 /* ---- vmtwind --------------------------------------------------------------------------------- */
@@ -353,6 +356,8 @@ int main(int argc, char **argv)
 			       VT_READY_HOST}}};
 	if (argc == 6 && strcmp(argv[1], "--lacks") == 0)
 		return rd_print_lacks(argv[2], argv[3], argv[4], argv[5]);
+	if (argc == 3 && strcmp(argv[1], "--try") == 0)
+		return rd_try_unit(argv[2]);
 	if (argc != 5 || strcmp(argv[1], "--fd") != 0) {
 		fputs("vmtwin-ready is started by vmtwind; `vmtwin status` shows what it finds\n",
 		      stderr);

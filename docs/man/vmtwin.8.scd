@@ -159,8 +159,8 @@ nothing if that host is unreachable, or has a release without these commands. /u
 		end a host that is still on is powered off without waiting for its services.
 
 *check*
-	Checks the cluster's timeouts and fencing, this host and the network. *vmtwin-config*(8) describes the checks, the options and the
-	exit codes, which differ from those below. *vmtwin-config check* is another name for this command.
+	Checks the cluster's timeouts and fencing, this host and the network, and makes a trial start of each VM that does not run here.
+	*vmtwin-config*(8) describes the checks, the options and the exit codes, which differ from those below. *vmtwin-config check* is another name for this command.
 
 # COMMANDS
 

@@ -2,7 +2,7 @@ vmtwind.conf(5)
 
 # NAME
 
-vmtwind.conf - witnesses of a host, and how the host resets itself
+vmtwind.conf - witnesses of a host, how it resets itself, and its trial starts
 
 # DESCRIPTION
 
@@ -77,6 +77,11 @@ unreachable. After a change restart vmtwind, on one host after the other: *syste
 
 	If you run *vmtwin lost* or *force-primary* on the other host while this one is off, this host cannot know that. If it then boots
 	without reaching the other one, it starts the VMs from its own data, which makes a fork. Both branches are kept.
+
+*trial_start*
+	*yes*: now and then, libvirt on this host starts and ends a paused copy of each VM that does not run here, to find out whether the VM
+	would start. /usr/share/doc/vmtwin/docs/reference/READINESS.md describes the copy, and how a hook of libvirt recognises it.
+	*no*: it never does. Default: *yes*. A change takes effect at once. While this file has an error, no trial is made.
 
 # EXAMPLE
 

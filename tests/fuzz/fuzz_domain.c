@@ -4,6 +4,7 @@
 
 #include "crm-config/host/parts.h"
 #include "domain/live.h"
+#include "trial/copy.h"
 
 static void read_domain(const char *text)
 {
@@ -40,11 +41,34 @@ static void read_capabilities(const char *text)
 	require(!strstr(facts.machines, "  "));
 }
 
+static bool has_devices(void *ctx, const char *network)
+{
+	(void)ctx;
+	return network[0] == 'f';
+}
+
+static void make_copy(const char *text)
+{
+	static const struct trial_copy how = {.name = "copy",
+					      .directory = "/u",
+					      .nvram = "/v",
+					      .has_devices = has_devices};
+	xmlDoc *doc = vt_xml_read(text);
+	if (!doc)
+		return;
+	xmlNode *domain = xmlDocGetRootElement(doc);
+	trial_make_copy(domain, &how);
+	require(!vt_xml_child(vt_xml_child(domain, "devices"), "disk"));
+	trial_add_disk(domain, &how, "/u/disk", domain, true);
+	xmlFreeDoc(doc);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	char *text = text_of(data, size);
 	read_domain(text);
 	read_capabilities(text);
+	make_copy(text);
 	struct vm_live live;
 	require(vm_live_judge(text, &live) || !live.own_cpu);
 	free(text);

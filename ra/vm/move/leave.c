@@ -12,6 +12,7 @@
 #include "base/report/stopping.h"
 #include "base/text/advice.h"
 #include "domain/qemu_proc.h"
+#include "errand/ask.h"
 #include "ipc/ask_worker.h"
 #include "ra/vm/definition/settle.h"
 #include "ra/vm/stop/shutdown.h"
@@ -21,6 +22,7 @@
 #define ROLE_MS 10000	 /* for the role, once libvirt has finished */
 #define LOOK_MS 50
 #define FOLLOW_MS 5000
+#define ERRAND_MS 3000
 
 static int check_mirror(const struct vt_kv *seen, const char *peer, struct vt_fail *fail)
 {
@@ -190,6 +192,24 @@ static enum ocf_code tell_failure(const struct vm_departure *d, struct vt_fail *
 	return ocf_fail(OCF_ERR_GENERIC, "%s", fail->text);
 }
 
+/* Only this host has libvirt's reason, and the other one is to show it. */
+static void tell_destination(const struct vm_departure *d, const char *peer)
+{
+	const struct vm_arrival_error *error = &d->migration.error;
+	char text[TRIAL_REASON + 16], *said = NULL;
+	struct vt_fail ignored;
+	if (!error->code || vt_moving_is_cancelled(d->migration.handle))
+		return;
+	snprintf(text, sizeof text, "%d %s", error->code, error->reason);
+	errand_ask(&(struct errand){.host = peer,
+				    .what = "move-failed",
+				    .unit = d->vm->unit,
+				    .text = text,
+				    .patience_ms = ERRAND_MS},
+		   &said, &ignored);
+	free(said);
+}
+
 static enum ocf_code leave(struct vm_departure *d)
 {
 	struct vm *vm = d->vm;
@@ -212,7 +232,9 @@ static enum ocf_code leave(struct vm_departure *d)
 	vt_moving_show(d->migration.handle, &VT_PROGRESS_NONE);
 	if (!stays && (fail.code == 0 || has_left(vm)))
 		return tell_left(d, peer, &fail);
-	return tell_failure(d, &fail, stays);
+	enum ocf_code code = tell_failure(d, &fail, stays);
+	tell_destination(d, peer);
+	return code;
 }
 
 enum ocf_code vm_leave(struct ocf_run *run, struct guard_note *note, void *arg)

@@ -40,12 +40,17 @@
 #define ABORT_MS 5000	  /* for libvirt to give up; then the tunnel is cut */
 #define END_MS 60000	  /* and then for its call to return */
 
+struct result {
+	struct vt_fail fail;
+	struct vm_arrival_error error;
+};
+
 struct migration {
 	struct vm *vm;
 	virDomainPtr dom;
 	struct vm_migration *asked;
 	struct sockaddr_un at;
-	struct vt_fail *result; /* of libvirt's call, in shared memory */
+	struct result *result; /* of libvirt's call, in shared memory */
 	pid_t caller, carrier;
 	uint64_t begun_ns, progress_ns, hurried_ns, sent;
 };
@@ -114,9 +119,12 @@ static bool is_refusal(int code, const char *said)
 	       code == VIR_ERR_NO_SUPPORT;
 }
 
-static void tell_error(struct vt_fail *fail)
+static void tell_error(struct result *r)
 {
+	struct vt_fail *fail = &r->fail;
 	const char *said = virGetLastErrorMessage();
+	trial_reason(r->error.reason, said);
+	r->error.code = virGetLastErrorDomain() == VIR_FROM_RPC ? 0 : virGetLastErrorCode();
 	if (virGetLastErrorCode() == VIR_ERR_INTERNAL_ERROR && strstr(said, "to the same host"))
 		vt_fail(fail, -ENOTSUP,
 			"libvirt has the same name or UUID for both hosts; set host_uuid in "
@@ -139,7 +147,7 @@ static void call(struct migration *m)
 	virConnectPtr conn = virConnectOpen(m->vm->uri);
 	virDomainPtr dom = conn ? virDomainLookupByName(conn, m->vm->domain) : NULL;
 	if (dom && virDomainMigrateToURI3(dom, uri, params, (unsigned)count, FLAGS) == 0)
-		m->result->code = 0;
+		m->result->fail.code = 0;
 	else
 		tell_error(m->result);
 	if (dom)
@@ -162,7 +170,7 @@ static int begin(struct migration *m, struct vl_tunnel *tunnel, struct vt_fail *
 		carry(m->vm, tunnel, listener);
 	close(listener);
 	vl_tunnel_close(tunnel); /* so that it ends with the carrier */
-	vt_fail(m->result, -EIO, "libvirt's call was killed, or did not end");
+	vt_fail(&m->result->fail, -EIO, "libvirt's call was killed, or did not end");
 	if (m->carrier > 0 && is_child(&m->caller))
 		call(m);
 	if (m->caller <= 0)
@@ -276,8 +284,10 @@ int vm_migrate(struct vm *vm, virDomainPtr dom, struct vl_tunnel *tunnel,
 	*fail = (struct vt_fail){.code = 0};
 	if (begin(&m, tunnel, fail) == 0) {
 		watch(&m, fail);
-		if (m.result->code == 0 || fail->code == 0)
-			*fail = *m.result;
+		if (fail->code == 0 && m.result->fail.code == -EIO && !m.sent)
+			asked->error = m.result->error;
+		if (m.result->fail.code == 0 || fail->code == 0)
+			*fail = m.result->fail;
 	}
 	end_child(&m.caller);
 	end_child(&m.carrier);

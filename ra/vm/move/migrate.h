@@ -4,12 +4,17 @@
 #define VMTWIN_RA_VM_MOVE_MIGRATE_H
 
 #include "ra/vm/move/role.h"
+#include "trial/record.h"
 
 struct vm_migration {
 	int handle;	 /* of base/report/moving.h */
 	int waits;	 /* of base/report/stopping.h, if something may wait for the end; else -1 */
 	uint64_t end_ns; /* then it is given up */
 	long pause_ms;	 /* the result: how long the guest stood still; -1: not known */
+	struct vm_arrival_error {
+		int code; /* libvirt's, if the other host's QEMU has failed to start; else 0 */
+		char reason[TRIAL_REASON];
+	} error;
 };
 
 /* 0: libvirt says that the VM runs on the other host. -ENOTSUP: it refuses this VM. -ECANCELED. */

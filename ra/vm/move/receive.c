@@ -20,6 +20,7 @@
 #include "ra/vm/definition/settle.h"
 #include "ra/vm/stop/shutdown.h"
 #include "ra/vm/storage/tpm.h"
+#include "trial/record.h"
 
 /* For the end of an earlier move's agent, and for the source's first words. */
 #define BEGIN_MS 8000
@@ -163,6 +164,7 @@ static bool conclude(struct vm *vm)
 		vm_end_stranded(vm);
 	vm_role_look(vm, &seen);
 	if (vm_role_says(&seen, "role", "primary") && qemu_proc_find(vm->domain) > 0) {
+		trial_note_success(vm->unit);
 		vm_story(vm,
 			 "the VM is running here after a live move; it waited %ld ms for the "
 			 "mirror",

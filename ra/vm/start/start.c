@@ -23,12 +23,20 @@
 #include "ra/vm/storage/states.h"
 #include "ra/vm/storage/tpm.h"
 #include "ra/vm/storage/volumes.h"
+#include "trial/record.h"
 
 #define POLL_MS 200
 #define FOLLOW_MS 5000 /* for the saved definition */
 /* percent of the time limit; then start gives up by itself, well before the guard does
  * (EXIT_SHARE) */
 #define START_SHARE 85
+
+/* Readiness shows it until a trial start, or the VM itself, has succeeded here. */
+static void note_failure(const struct vm *vm)
+{
+	trial_note_failure(vm->unit, TRIAL_START_FAILED, virGetLastErrorCode(),
+			   virGetLastErrorMessage());
+}
 
 virDomainPtr vm_define(struct vm *vm, const char *xml, struct vt_fail *fail)
 {
@@ -39,6 +47,8 @@ virDomainPtr vm_define(struct vm *vm, const char *xml, struct vt_fail *fail)
 		return dom;
 	bool exists = virGetLastErrorCode() == VIR_ERR_OPERATION_FAILED;
 	vm_libvirt_error(fail);
+	if (!exists)
+		note_failure(vm);
 	return exists && vm_undefine_namesake(vm, xml, fail) == 0
 		   ? virDomainDefineXML(vm->conn, xml)
 		   : NULL;
@@ -173,6 +183,10 @@ static int create_fresh(struct vm *vm, virDomainPtr dom)
 			 : virDomainCreateWithFlags(dom, VIR_DOMAIN_START_FORCE_BOOT);
 	if (!changed && rc != 0 && virGetLastErrorCode() == VIR_ERR_INVALID_ARG)
 		rc = virDomainCreate(dom);
+	if (rc == 0)
+		trial_note_success(vm->unit);
+	else
+		note_failure(vm);
 	free(xml);
 	free(without);
 	free(watched);

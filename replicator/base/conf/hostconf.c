@@ -14,7 +14,16 @@
 #include "base/paths.h"
 #include "base/conf/timing.h"
 
-enum key { K_WITNESS, K_NEED, K_SELF_FENCE, K_WATCHDOG, K_WATCHDOG_S, K_START_ALONE, KEYS };
+enum key {
+	K_WITNESS,
+	K_NEED,
+	K_SELF_FENCE,
+	K_WATCHDOG,
+	K_WATCHDOG_S,
+	K_START_ALONE,
+	K_TRIAL,
+	KEYS
+};
 
 static const char *device_fault(const char *text)
 {
@@ -41,6 +50,8 @@ static const struct vt_key keys[KEYS] = {
 			 RANGE(VT_WATCHDOG_MIN_S, VT_WATCHDOG_MAX_S)),
     [K_START_ALONE] = ROW("start_alone_after_s", start_alone_s, SECONDS,
 			  RANGE(VT_START_ALONE_MIN_S, VT_START_ALONE_MAX_S)),
+    [K_TRIAL] =
+	ROW("trial_start", no_trials, WORDS, VT_KEY_CHOICE("must be 'yes' or 'no'", "yes", "no")),
 };
 
 static const struct vt_hostconf defaults = {.watchdog_ms = VT_WATCHDOG_DEFAULT_MS,
@@ -102,7 +113,8 @@ static int unknown_key(const struct parser *p, unsigned line, const char *key, s
 			       p->path, line, key, near);
 	return vt_fail(fail, -EINVAL,
 		       "%s:%u: unknown key '%.64s'; known: witness, witness_need, self_fence, "
-		       "watchdog, watchdog_timeout_s, start_alone_after_s (vmtwind.conf(5))",
+		       "watchdog, watchdog_timeout_s, start_alone_after_s, trial_start "
+		       "(vmtwind.conf(5))",
 		       p->path, line, key);
 }
 

@@ -23,6 +23,7 @@ struct vt_hostconf {
 	char watchdog[VT_WATCHDOG_PATH_MAX]; /* device that does it if the host hangs; "": none */
 	uint32_t watchdog_ms;		     /* fed for the last time so long ago, it bites */
 	uint32_t start_alone_s;		     /* core/survivor.h; 0: never */
+	bool no_trials;			     /* trial/start.h */
 };
 
 /* Unknown and repeated keys, bad values: -EINVAL, fail says file, line and what is wrong, and conf

@@ -18,6 +18,7 @@
 #include "errand/ask.h"
 #include "ipc/ask_worker.h"
 #include "store/metafile.h"
+#include "trial/record.h"
 #include "unit/command.h"
 #include "unit/dirs.h"
 
@@ -123,6 +124,21 @@ static int lacks(struct task *t)
 	input_close(&file);
 	input_close(&xml);
 	return code;
+}
+
+static int make_trial(struct task *t)
+{
+	const char *const judge = VT_READY_PATH;
+	return run(t, ARGV(judge, "--try", t->conf.name));
+}
+
+/* The request's text is "CODE MESSAGE" of libvirt. */
+static int note_failed_move(struct task *t)
+{
+	char *said;
+	long code = strtol(t->request->text, &said, 10);
+	trial_note_failure(t->conf.name, TRIAL_MOVE_FAILED, (int)code, said + (*said == ' '));
+	return EX_DONE;
 }
 
 /* The request's text has lines of key=value. A worker reads its mode only if it is asked to. */
@@ -271,6 +287,8 @@ static const struct errand_row {
     {"file", show_file, UNIT, false},
     {"log", show_log, UNIT, false},
     {"lacks", lacks, NEW_UNIT, false},
+    {"trial", make_trial, UNIT, false},
+    {"move-failed", note_failed_move, UNIT, false},
     {"net-start", start_network, NEW_UNIT, true},
     {"net-autostart", keep_network, NEW_UNIT, true},
     {"try-create", try_create, NEW_UNIT, false},

@@ -1,0 +1,307 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "trial/copy.h"
+
+#include <inttypes.h>
+
+#include "base/os/stamp.h"
+#include "domain/image.h"
+
+#define X(text) ((const xmlChar *)(text))
+
+/* A list is words between blanks. */
+static bool is_listed(const char *list, const char *word)
+{
+	size_t len = strlen(word);
+	for (const char *at = list; len > 0 && (at = strstr(at, word)); at += len)
+		if ((at == list || at[-1] == ' ') && (at[len] == ' ' || at[len] == '\0'))
+			return true;
+	return false;
+}
+
+static void drop(xmlNode *n)
+{
+	if (!n)
+		return;
+	xmlUnlinkNode(n);
+	xmlFreeNode(n);
+}
+
+static void filter(xmlNode *n, const char *list, bool keep)
+{
+	for (xmlNode *c = n ? n->children : NULL, *next; c; c = next) {
+		next = c->next;
+		if (c->type != XML_ELEMENT_NODE || c->ns ||
+		    is_listed(list, (const char *)c->name) != keep)
+			drop(c);
+	}
+}
+
+static void keep_only(xmlNode *n, const char *list)
+{
+	filter(n, list, true);
+}
+
+static void drop_all(xmlNode *n, const char *list)
+{
+	filter(n, list, false);
+}
+
+static void keep_attributes(xmlNode *n, const char *list)
+{
+	for (xmlAttr *a = n->properties, *next; a; a = next) {
+		next = a->next;
+		if (!is_listed(list, (const char *)a->name))
+			xmlRemoveProp(a);
+	}
+}
+
+static void set(xmlNode *n, const char *attribute, const char *value)
+{
+	xmlSetProp(n, X(attribute), X(value));
+}
+
+/* attribute and value may be NULL. */
+static xmlNode *add(xmlNode *parent, const char *name, const char *attribute, const char *value)
+{
+	xmlNode *n = xmlNewChild(parent, NULL, X(name), NULL);
+	if (attribute)
+		set(n, attribute, value);
+	return n;
+}
+
+/* ---- devices --------------------------------------------------------------------------------- */
+
+/* Each of these disarms a device. False: it has to go. */
+
+static bool fit_interface(xmlNode *n, const struct trial_copy *how)
+{
+	const xmlNode *source = vt_xml_child(n, "source");
+	xmlNode *port = vt_xml_child(n, "virtualport");
+	const char *network = vt_xml_attr(source, "network");
+	if (strcmp(vt_xml_attr(source, "mode"), "passthrough") == 0 ||
+	    (port && strcmp(vt_xml_attr(port, "type"), "openvswitch") != 0) ||
+	    (network[0] && how->has_devices(how->ctx, network)))
+		return false;
+	keep_only(n, "source model driver backend mtu vlan virtualport filterref rom address");
+	keep_only(port, ""); /* the switch would take the copy's port for the VM's */
+	add(n, "link", "state", "down");
+	return true;
+}
+
+/* A line with a path of its own would be the VM's. */
+static bool fit_line(xmlNode *n, const struct trial_copy *how)
+{
+	(void)how;
+	drop_all(n, "log");
+	return strcmp(vt_xml_attr(n, "type"), "unix") != 0 ||
+	       !vt_xml_attr(vt_xml_child(n, "source"), "path")[0];
+}
+
+/* Even a free port may be the fixed one of a VM that is about to start. */
+static bool fit_graphics(xmlNode *n, const struct trial_copy *how)
+{
+	(void)how;
+	if (!is_listed("vnc spice", vt_xml_attr(n, "type")))
+		return true;
+	keep_attributes(n, "type keymap");
+	drop_all(n, "listen channel");
+	add(n, "listen", "type", "none");
+	return true;
+}
+
+/* Other devices name it by its id, so it stays. */
+static bool fit_audio(xmlNode *n, const struct trial_copy *how)
+{
+	(void)how;
+	if (strcmp(vt_xml_attr(n, "type"), "spice") == 0)
+		return true;
+	keep_only(n, "");
+	keep_attributes(n, "id");
+	set(n, "type", "none");
+	return true;
+}
+
+static bool fit_random(xmlNode *n, const struct trial_copy *how)
+{
+	(void)how;
+	return is_listed("random builtin", vt_xml_attr(vt_xml_child(n, "backend"), "model"));
+}
+
+static bool fit_memory(xmlNode *n, const struct trial_copy *how)
+{
+	(void)how;
+	drop_all(n, "source"); /* huge pages */
+	return strcmp(vt_xml_attr(n, "model"), "dimm") == 0;
+}
+
+static const struct harmless {
+	const char *names;
+	const char *types; /* NULL: any */
+	bool (*fit)(xmlNode *device, const struct trial_copy *how);
+} harmless[] = {
+    {"emulator controller video sound memballoon watchdog panic hub iommu", NULL, NULL},
+    {"input", "mouse tablet keyboard", NULL},
+    {"redirdev", "spicevmc", NULL},
+    {"interface", "network bridge direct user", fit_interface},
+    {"serial parallel console channel", "null vc pty unix spicevmc spiceport qemu-vdagent",
+     fit_line},
+    {"graphics", "vnc spice egl-headless", fit_graphics},
+    {"audio", NULL, fit_audio},
+    {"rng", NULL, fit_random},
+    {"memory", NULL, fit_memory},
+};
+
+static bool fit_device(xmlNode *n, const struct trial_copy *how)
+{
+	for (const struct harmless *h = harmless; h < harmless + sizeof harmless / sizeof *h; h++)
+		if (is_listed(h->names, (const char *)n->name))
+			return (!h->types || is_listed(h->types, vt_xml_attr(n, "type"))) &&
+			       (!h->fit || h->fit(n, how));
+	return false;
+}
+
+static void fit_devices(xmlNode *devices, const struct trial_copy *how)
+{
+	for (xmlNode *n = devices->children, *next; n; n = next) {
+		next = n->next;
+		if (n->type != XML_ELEMENT_NODE || n->ns || !fit_device(n, how))
+			drop(n);
+	}
+}
+
+/* ---- the rest -------------------------------------------------------------------------------- */
+
+static bool names_file_in(const xmlNode *n, const char *directory)
+{
+	for (const xmlAttr *a = n->properties; a; a = a->next)
+		if (vt_path_inside(vt_xml_attr(n, (const char *)a->name), directory))
+			return true;
+	return vt_path_inside(vt_xml_text(n), directory);
+}
+
+/* The element after n and all that is in it. */
+static xmlNode *after(xmlNode *n, const xmlNode *root)
+{
+	while (n != root && !xmlNextElementSibling(n))
+		n = n->parent;
+	return n == root ? NULL : xmlNextElementSibling(n);
+}
+
+static void drop_files_in(xmlNode *domain, const char *directory)
+{
+	for (xmlNode *n = xmlFirstElementChild(domain), *next; n; n = next) {
+		bool goes = names_file_in(n, directory);
+		next =
+		    goes || !xmlFirstElementChild(n) ? after(n, domain) : xmlFirstElementChild(n);
+		if (goes)
+			drop(n);
+	}
+}
+
+const char *trial_nvram_of(const xmlNode *domain)
+{
+	const xmlNode *nvram = vt_xml_child(vt_xml_child(domain, "os"), "nvram"),
+		      *source = vt_xml_child(nvram, "source");
+	return source ? vt_xml_attr(source, "file") : vt_xml_text(nvram);
+}
+
+/* Without the VM's variables, libvirt may not know what to make new ones of. */
+static void fit_nvram(xmlNode *os, const char *copy)
+{
+	xmlNode *nvram = vt_xml_child(os, "nvram");
+	if (nvram && copy) {
+		keep_only(nvram, "");
+		xmlUnsetProp(nvram, X("type"));
+		xmlNodeAddContent(nvram, X(copy));
+	} else if (nvram) {
+		drop_all(os, "nvram loader");
+	}
+}
+
+/* The same at each trial, because libvirt and AppArmor keep files by it. */
+static void set_identity(xmlNode *domain, const char *name)
+{
+	char uuid[40];
+	uint64_t half = vt_stamp(0, name, strlen(name));
+	snprintf(uuid, sizeof uuid, "%016" PRIx64 "%016" PRIx64, half,
+		 vt_stamp(half, name, strlen(name)));
+	xmlNewTextChild(domain, NULL, X("name"), X(name));
+	xmlNewTextChild(domain, NULL, X("uuid"), X(uuid));
+	for (xmlNode *info = domain->children; info; info = info->next) {
+		xmlNode *system = vt_xml_is(info, "sysinfo") ? vt_xml_child(info, "system") : NULL;
+		for (xmlNode *n = system ? system->children : NULL, *next; n; n = next) {
+			next = n->next;
+			if (strcmp(vt_xml_attr(n, "name"), "uuid") == 0)
+				drop(n);
+		}
+	}
+}
+
+void trial_make_copy(xmlNode *domain, const struct trial_copy *how)
+{
+	keep_attributes(domain, "type");
+	keep_only(domain, "memory currentMemory maxMemory memtune numatune vcpu vcpus cpu cputune "
+			  "iothreads iothreadids blkiotune resource os sysinfo features clock pm "
+			  "on_poweroff on_reboot on_crash seclabel devices");
+	drop_all(vt_xml_child(domain, "cputune"), "cachetune memorytune");
+	set_identity(domain, how->name);
+	for (xmlNode *n = domain->children; n; n = n->next)
+		if (vt_xml_is(n, "devices")) /* libvirt would read all of them */
+			fit_devices(n, how);
+	fit_nvram(vt_xml_child(domain, "os"), how->nvram);
+	drop_files_in(domain, how->directory);
+	xmlNode *os = vt_xml_child(domain, "os");
+	if (!vt_xml_child(os, "kernel"))
+		drop_all(os, "initrd cmdline dtb shim");
+	if (!vt_xml_child(os, "loader") && !vt_xml_attr(os, "firmware")[0])
+		drop_all(os, "nvram");
+}
+
+const xmlNode *trial_label_of(const xmlNode *domain, const char *model)
+{
+	for (const xmlNode *n = domain->children; n; n = n->next)
+		if (vt_xml_is(n, "seclabel") && strcmp(vt_xml_attr(n, "model"), model) == 0)
+			return n;
+	return NULL;
+}
+
+/* libvirt refuses this for a disk if the domain says it already. */
+static void keep_label(const xmlNode *domain, xmlNode *source, const char *model)
+{
+	const xmlNode *label = trial_label_of(domain, model);
+	if (strcmp(vt_xml_attr(label, "relabel"), "no") != 0 &&
+	    strcmp(vt_xml_attr(label, "type"), "none") != 0)
+		set(add(source, "seclabel", "model", model), "relabel", "no");
+}
+
+/* Raw, because the mirror changes a qcow2 image's tables at any time. virtio, because IDE and SATA
+ * disks cannot be read-only. */
+void trial_add_disk(xmlNode *domain, const struct trial_copy *how, const char *path,
+		    const xmlNode *like, bool of_unit)
+{
+	static const char *const modes[] = {"cache", "io"};
+	xmlNode *devices = vt_xml_child(domain, "devices");
+	unsigned number = 0;
+	for (const xmlNode *n = devices ? devices->children : NULL; n; n = n->next)
+		number += vt_xml_is(n, "disk");
+	if (!devices || number > 'z' - 'a')
+		return;
+	xmlNode *disk = add(devices, "disk", "type", "file");
+	xmlNode *driver = add(disk, "driver", "type", "raw"),
+		*source = add(disk, "source", "file", path);
+	set(driver, "name", "qemu");
+	for (size_t i = 0; i < sizeof modes / sizeof modes[0]; i++) {
+		const char *mode = vt_xml_attr(vt_xml_child(like, "driver"), modes[i]);
+		if (mode[0])
+			set(driver, modes[i], mode);
+	}
+	set(add(disk, "target", "dev", (char[]){'v', 'd', (char)('a' + number), '\0'}), "bus",
+	    "virtio");
+	add(disk, "readonly", NULL, NULL);
+	if (!of_unit)
+		return;
+	add(disk, "shareable", NULL, NULL);
+	keep_label(domain, source, "dac");
+	if (how->selinux)
+		keep_label(domain, source, "selinux");
+}
