@@ -10,11 +10,11 @@
 #include <sys/file.h>
 #include <sys/ioctl.h>
 #include <sys/stat.h>
-#include <sys/statvfs.h>
 #include <unistd.h>
 
 #include <linux/fs.h>
 
+#include "base/os/space.h"
 #include "ctl/beneath.h"
 #include "ctl/fork.h"
 #include "ctl/work.h"
@@ -75,15 +75,12 @@ static int check_output(struct export *x)
 static int check_room(const struct export *x)
 {
 	char needed[32], there[32];
-	struct statvfs fs;
+	struct vt_space space;
 	uint64_t bytes = (uint64_t)x->st.st_blocks * 512;
-	if (fstatvfs(x->dir, &fs) < 0)
-		return 0; /* the copying will tell */
-	uint64_t room = (uint64_t)fs.f_bavail * fs.f_frsize;
-	if (room >= bytes)
-		return 0;
-	fk_size_text(needed, sizeof needed, bytes);
-	fk_size_text(there, sizeof there, room);
+	if (!vt_space_at(x->parent, &space) || vt_space_fits(&space, bytes))
+		return 0; /* if the room is not known, the copying will tell */
+	fk_size_text(needed, sizeof needed, bytes + space.spare_bytes);
+	fk_size_text(there, sizeof there, space.free_bytes);
 	return vt_fail(x->fail, -ENOSPC, "%s has %s free, but the file needs %s", x->parent, there,
 		       needed);
 }

@@ -7,10 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/statvfs.h>
 #include <unistd.h>
 
 #include "base/os/dir.h"
+#include "base/os/space.h"
 #include "ctl/ask.h"
 #include "ctl/fork.h"
 #include "ctl/seed.h"
@@ -159,18 +159,17 @@ static bool passes_as_moved(const struct cs_job *j)
 
 static int check_room(const struct cs_job *j, bool movable, struct vt_fail *fail)
 {
-	struct statvfs fs;
+	struct vt_space space;
 	char needed[32], there[32];
-	if (statvfs(j->conf.store, &fs) < 0)
-		return vt_fail(fail, -errno, "cannot read %s: %s; nothing was changed",
-			       j->conf.store, strerror(errno));
-	uint64_t room = (uint64_t)fs.f_bavail * fs.f_frsize, begun;
+	uint64_t begun;
+	if (!vt_space_at(j->conf.store, &space))
+		return 0; /* the copying will tell */
 	if (fk_tree_bytes(j->part, &begun) == 0)
-		room += begun; /* of an interrupted run: it is deleted first */
-	if (room >= j->tree.bytes)
+		space.free_bytes += begun; /* of an interrupted run: it is deleted first */
+	if (vt_space_fits(&space, j->tree.bytes))
 		return 0;
-	fk_size_text(needed, sizeof needed, j->tree.bytes);
-	fk_size_text(there, sizeof there, room);
+	fk_size_text(needed, sizeof needed, j->tree.bytes + space.spare_bytes);
+	fk_size_text(there, sizeof there, space.free_bytes);
 	return vt_fail(fail, -ENOSPC,
 		       "%s has %s free, but the copy in %s needs %s; free some space%s; nothing "
 		       "was changed",

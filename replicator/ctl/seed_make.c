@@ -80,6 +80,8 @@ int cs_bring(struct cs_job *j, struct vt_fail *fail)
 		rc = run_copy(j, fail);
 	if (rc == 0)
 		rc = sync_tree(j->copies ? j->part : j->from, fail);
+	if (rc < 0 && dir_kind(j->part) != DIR_ABSENT)
+		dir_remove_tree(j->part, &(struct vt_fail){0}); /* else the next run does it */
 	if (rc < 0)
 		return rc;
 	rc = dir_move(j->copies ? j->part : j->from, j->fresh, false);

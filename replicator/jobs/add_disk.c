@@ -5,15 +5,16 @@
 #include <libvirt/virterror.h>
 #include <stdlib.h>
 #include <sys/stat.h>
-#include <sys/statvfs.h>
 #include <unistd.h>
 
 #include "base/conf/quantity.h"
 #include "domain/outside.h"
 #include "jobs/disks.h"
+#include "jobs/room.h"
 #include "jobs/rules.h"
 
 #define QCOW2_SIZE_AT 24
+#define EMPTY_BYTES (2u << 20) /* an empty image of the largest size takes less */
 #define SIZE_MAX_MIB (64ull << 20)
 
 static const char *first_bus(const struct disks *d)
@@ -66,11 +67,7 @@ static int attach(struct disks *d, const char *xml, const char *path, const char
 		"has the new disk %s of %s, in %s. It takes space on both hosts as the guest fills "
 		"it",
 		target, d->argument, path);
-	struct statvfs fs;
-	if (statvfs(d->conf.directory, &fs) == 0 && fs.f_bavail * fs.f_frsize >> 20 < d->size_mib)
-		job_say(&d->job,
-			"warning: %s has only %llu GiB free; the VM is paused when that is used up",
-			d->job.self, (unsigned long long)(fs.f_bavail * fs.f_frsize >> 30));
+	room_warn(&d->job, &d->conf, d->size_mib << 20);
 	if (why.code)
 		job_say(&d->job,
 			"the guest sees it after `vmtwin restart %s`, because it cannot be plugged "
@@ -129,7 +126,8 @@ static int add(struct disks *d)
 	if (!find_target(d, bus, target))
 		return job_fail(&d->job, "it has 26 disks on the bus %s already", bus);
 	snprintf(name, sizeof name, "%s-%s.qcow2", d->conf.name, target);
-	if (disks_new_path(d, name, path) != EX_DONE)
+	const struct room_need need = {&d->conf, "a new disk", EMPTY_BYTES, EMPTY_BYTES};
+	if (room_check(&d->job, &need) != EX_DONE || disks_new_path(d, name, path) != EX_DONE)
 		return EX_FAILED;
 	char *xml = describe(path, target, bus);
 	umask(0077);
@@ -150,8 +148,9 @@ int add_disk_command(const struct vt_call *call)
 	uint64_t mib = 0;
 	if (!vt_size_parse(call->argument[1], 0, &mib) || mib == 0 || mib > SIZE_MAX_MIB)
 		return vt_error(EX_BAD_USAGE,
-				"'%s' is no size; give a number with M, G or T, as in 100G or "
-				"1.5T, in whole MiB up to 64T",
+				"'%s' is no size for a disk, which must be a whole number of MiB, "
+				"from 1M to 64T. Give a number with M, G or T, as in 1100M, 1.5G "
+				"or 2T",
 				call->argument[1]);
 	/* A whole number, which every release on the other host reads. */
 	int unit = mib % 1024 ? 0 : mib % (1024 * 1024) ? 1 : 2;

@@ -29,7 +29,7 @@ static int refuse(const struct job *job, const struct room_need *need, const cha
 	uint64_t need_mib = bytes / MIB + 1, free_mib = space->free_bytes / MIB;
 	uint64_t spare_mib = space->spare_bytes / MIB + 1;
 	return job_fail(job,
-			"there is no room for %s on %s: the copy needs %" PRIu64 " MiB, %" PRIu64
+			"there is no room for %s on %s: it needs %" PRIu64 " MiB, %" PRIu64
 			" MiB must stay free for the running VMs, and the file system of %s has "
 			"%" PRIu64 " MiB free. Free at least %" PRIu64 " MiB there, and run the "
 			"command again",
@@ -47,4 +47,22 @@ int room_check(struct job *job, const struct room_need *need)
 	    !vt_space_fits(&space, need->there_bytes))
 		return refuse(job, need, other, &space, need->there_bytes);
 	return EX_DONE;
+}
+
+static void warn(const struct job *job, const char *host, const struct vt_space *space,
+		 uint64_t bytes, const char *then)
+{
+	if (!vt_space_fits(space, bytes))
+		job_say(job, "warning: %s has only %.1f GiB free; when that is used up, %s", host,
+			(double)space->free_bytes / MIB / 1024, then);
+}
+
+void room_warn(const struct job *job, const struct vt_unitconf *conf, uint64_t bytes)
+{
+	const char *other = vt_unitconf_peer(conf, job->self);
+	struct vt_space space;
+	if (vt_space_at(conf->store, &space))
+		warn(job, job->self, &space, bytes, "the VM is paused");
+	if (other && ask_other(job, conf, other, &space))
+		warn(job, other, &space, bytes, "the VM is no longer mirrored");
 }

@@ -14,5 +14,7 @@ struct room_need {
 
 /* Refuses if a host has too little room. One that is away or too old to tell is no reason. */
 int room_check(struct job *job, const struct room_need *need);
+/* Warns of each host that has less room than a thin disk may take one day. */
+void room_warn(const struct job *job, const struct vt_unitconf *conf, uint64_t bytes);
 
 #endif

@@ -92,6 +92,9 @@ test_seed_copies() {
 	: >"$backup/vm2.xml"
 	expect 0 "$backup stays as it is" "${seed[@]}" "$backup"
 	same "the copy has one name" 1 "$(stat -c %h "$store/data/disk.qcow2")"
+	head -c 1M /dev/urandom >"$backup/big"
+	expect 1 "could not be copied" prlimit --fsize=65536 "${seed[@]}" "$backup"
+	check "the partial copy is removed" test ! -e "$store/seed.part"
 	sync -f "$fs" && kib=$(($(df --output=avail -k "$fs" | tail -n 1) * 2 / 5)) # there is room for it twice, not three times
 	mkdir "$store/seed.part" && head -c $((kib < 24000 ? kib : 24000))K /dev/urandom | tee "$store/seed.part/big" >"$backup/big" && sync -f "$backup"
 	expect 0 "the copy was accepted" "${seed[@]}" "$backup"

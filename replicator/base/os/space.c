@@ -13,11 +13,11 @@ bool vt_space_at(const char *path, struct vt_space *space)
 {
 	char at[PATH_MAX];
 	struct statvfs fs;
-	if (path[0] != '/' || snprintf(at, sizeof at, "%s", path) >= (int)sizeof at)
+	if (snprintf(at, sizeof at, "%s", path) >= (int)sizeof at)
 		return false;
 	while (statvfs(at, &fs) < 0) {
 		char *slash = strrchr(at, '/');
-		if (errno != ENOENT || !at[1])
+		if (errno != ENOENT || !slash || !at[1])
 			return false;
 		slash[slash == at] = '\0';
 	}

@@ -11,7 +11,7 @@ struct vt_space {
 	uint64_t spare_bytes; /* a copy leaves so much to the running VMs: 1%, at most 512 MiB */
 };
 
-/* Of the file system that has this absolute path, or would have it. False: it has no known size. */
+/* Of the file system that has this path, or would have it. False: it has no known size. */
 bool vt_space_at(const char *path, struct vt_space *space);
 bool vt_space_fits(const struct vt_space *space, uint64_t bytes);
 
