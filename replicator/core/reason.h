@@ -104,17 +104,17 @@
 	X(TAIL_HERE, "this host acknowledged writes that %P did not have when it went on "         \
 		     "alone (mode async); they are no longer in the unit's data")                  \
 	X(MODE_STRICTER,                                                                           \
-	  "the unit's file on %P does not say mode = semi, or %P runs a release that "             \
-	  "knows only sync, so the unit works in mode sync. Upgrade %P first if its "              \
-	  "release is older, then run `vmtwin mode UNIT semi` there")                              \
+	  "%P has not agreed to mode = semi yet, so the unit works in mode sync. "                 \
+	  "If that lasts, run `vmtwin mode UNIT semi` there; a release that does not "             \
+	  "know this mode must be upgraded first")                                                 \
 	X(MODE_NOT_ASYNC,                                                                          \
-	  "the unit's file on %P does not say mode = async, or %P runs a release that "            \
-	  "does not know it, so the unit works in a stricter mode. Upgrade %P first if its "       \
-	  "release is older, then run `vmtwin mode UNIT async` there")                             \
+	  "%P has not agreed to mode = async yet, so the unit works in a stricter mode. "          \
+	  "If that lasts, run `vmtwin mode UNIT async` there; a release that does not "            \
+	  "know this mode must be upgraded first")                                                 \
 	X(MODE_NOT_FLUSH,                                                                          \
-	  "the unit's file on %P does not say mode = flush, or %P runs a release that "            \
-	  "does not know it, so the unit works in mode sync. Upgrade %P first if its "             \
-	  "release is older, then run `vmtwin mode UNIT flush` there")                             \
+	  "%P has not agreed to mode = flush yet, so the unit works in mode sync. "                \
+	  "If that lasts, run `vmtwin mode UNIT flush` there; a release that does not "            \
+	  "know this mode must be upgraded first")                                                 \
 	X(LACKS_WRITE,                                                                             \
 	  "this host could not write what it had already acknowledged to %P (mode semi), "         \
 	  "so its copy is incomplete; the log names the cause. It is copied from %P again. "       \

@@ -41,12 +41,25 @@ void draft_end(const struct draft *draft)
 		dir_remove_tree(draft->dir, &ignored);
 }
 
+char *draft_hide_lines(char *text, const char *unit)
+{
+	char file[VT_UNIT_NAME_MAX + 8];
+	int len = snprintf(file, sizeof file, "%s.conf:", unit);
+	for (char *at = text; (at = strstr(at, file)); at += len - 1) {
+		char *end = at + len + strspn(at + len, "0123456789");
+		if (end > at + len && (at == text || strchr("/ \n", at[-1])))
+			memmove(at + len - 1, end, strlen(end) + 1);
+	}
+	return text;
+}
+
 /* The directory is gone when the message is read. */
-static void hide_draft(const struct draft *draft, char *text)
+static void hide_draft(const struct draft *draft, const char *unit, char *text)
 {
 	size_t len = strlen(draft->dir);
 	for (char *at; (at = strstr(text, draft->dir)) && at[len] == '/';)
 		memmove(at, at + len + 1, strlen(at + len + 1) + 1);
+	draft_hide_lines(text, unit);
 }
 
 static FILE *open_said(struct job *job)
@@ -77,8 +90,8 @@ int job_apply(struct job *job, struct draft *draft, const char *const units[])
 	job->changed |= apply.changed;
 	if (draft) {
 		draft->plan = apply.plan;
-		hide_draft(draft, job->said);
-		hide_draft(draft, fail.text);
+		hide_draft(draft, job->subject, job->said);
+		hide_draft(draft, job->subject, fail.text);
 	} else {
 		free(apply.plan);
 	}

@@ -142,7 +142,7 @@ bool job_live_is_interrupted(void)
 
 int job_live_step(struct job *job, const char *step, const char *unit, const char *host)
 {
-	return job_relay(job, host, ARGV("live", step, unit, host, "-"));
+	return job_relay(job, host, ARGV("live", step, unit, job->cmd->name, "-"));
 }
 
 static void show_memory(const struct job *job, const char *host, struct job_bar *bar)
@@ -191,7 +191,8 @@ int job_live_move(struct job *job, const char *rsc, const char *host)
 	sigaddset(&ctrl_c, SIGINT);
 	sigprocmask(SIG_BLOCK, &ctrl_c, &mask);
 	sighandler_t before = signal(SIGINT, on_interrupt);
-	int code = watch_move(job, host, ARGV("live", "move", job->subject, host, rsc), &mask);
+	int code =
+	    watch_move(job, host, ARGV("live", "move", job->subject, job->cmd->name, rsc), &mask);
 	sigprocmask(SIG_SETMASK, &mask, NULL);
 	signal(SIGINT, before);
 	if (code == EX_NOT_LIVE)
@@ -201,12 +202,14 @@ int job_live_move(struct job *job, const char *rsc, const char *host)
 
 int live_command(const struct vt_call *call)
 {
-	static const struct vt_command typed = {.name = "move"};
-	struct job job = {.cmd = &typed, .subject = call->unit};
 	const char *const *words = call->argument;
+	/* Errors name the command that was typed. Older releases send a host's name instead. */
+	const struct vt_command typed = {.name =
+					     strcmp(words[2], "standby") == 0 ? "standby" : "move"};
+	struct job job = {.cmd = &typed, .subject = call->unit};
 	int code = job_begin_anyhow(&job);
 	return job_end(&job, code == EX_DONE ? do_here(&job, words[0], words[3]) : code);
 }
 
 const char live_help[] =
-    "vmtwin move runs this: live move|cancel|interrupt|restart UNIT HOST RESOURCE\n";
+    "vmtwin move runs this: live move|cancel|interrupt|restart UNIT COMMAND RESOURCE\n";

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwin set: the change is judged on a draft, written on both hosts, and then applied. */
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -60,7 +61,7 @@ static int edit_files(struct set *s)
 			return code;
 		snprintf(s->file[i], sizeof s->file[i], "%s", job->said);
 		if (vt_unitfile_edit(s->file[i], job->subject, path, s->changes, &fail) < 0)
-			return job_fail(job, "%s", fail.text);
+			return job_fail(job, "%s", draft_hide_lines(fail.text, job->subject));
 	}
 	if (vt_unitfile_differ(s->file[0], s->file[1], key))
 		return job_fail(job,
@@ -165,19 +166,57 @@ static int spell_change(char *out, size_t cap, const char *setting)
 			vt_conf_spelling(vt_unitconf_kind(name), sign + 1, spelt));
 }
 
+/* Typed as in the file, "mode = flush" is three words. Returns how many words the setting has. */
+static int join_setting(char *out, size_t cap, int count, const char *const *words)
+{
+	int taken = count > 1 && !strchr(words[0], '=') && words[1][0] == '=' ? 2 : 1;
+	const char *sign = strchr(words[taken - 1], '=');
+	bool has_value = sign && !sign[1] && taken < count && !strchr(words[taken], '=') &&
+			 (taken + 1 == count || words[taken + 1][0] != '=');
+	snprintf(out, cap, "%s%s%s", words[0], taken == 2 ? words[1] : "",
+		 has_value ? words[taken] : "");
+	return taken + has_value;
+}
+
 static int read_changes(struct set *s, int count, const char *const *words)
 {
 	struct vt_fail fail = {0};
 	size_t len = 0;
-	for (int i = 0; i < count && len < sizeof s->changes; i++) {
-		if (!words[i][0] || strchr(words[i], '\n'))
+	char setting[VT_CONF_FILE_MAX];
+	for (int i = 0; i < count && len < sizeof s->changes;) {
+		i += join_setting(setting, sizeof setting, count - i, words + i);
+		if (!setting[0] || strchr(setting, '\n'))
 			return vt_error(EX_BAD_USAGE, "each setting is one line of KEY=VALUE");
-		len += (size_t)spell_change(s->changes + len, sizeof s->changes - len, words[i]);
+		len += (size_t)spell_change(s->changes + len, sizeof s->changes - len, setting);
 	}
 	if (len >= sizeof s->changes || count > SETTINGS_MAX)
 		return vt_error(EX_BAD_USAGE, "the settings are too long");
 	if (vt_unitfile_check_changes(s->changes, &fail) < 0)
 		return vt_error(EX_BAD_USAGE, "%s", fail.text);
+	return EX_DONE;
+}
+
+static int print_setting(void *ctx, unsigned line, const char *key, const char *value,
+			 struct vt_fail *fail)
+{
+	(void)ctx, (void)line, (void)fail;
+	printf("%s = %s\n", key, value);
+	return 0;
+}
+
+/* This needs no cluster. */
+static int show(const char *unit)
+{
+	char text[VT_CONF_FILE_MAX];
+	struct vt_fail fail = {0};
+	const char *path = VT_UNIT_FILE(VT_UNIT_DIR, unit);
+	int rc = vt_conf_read(path, text, sizeof text, &fail);
+	if (rc == -ENOENT)
+		return vt_error(EX_NO_ANSWER,
+				"no unit '%s' on this host; `vmtwin status` lists the units", unit);
+	if (rc < 0 || vt_unitconf_pairs(text, path, print_setting, NULL, &fail) < 0)
+		return vt_error(EX_FAILED, "%s", fail.text);
+	puts("# All other keys have their defaults; see vmtwin-unit(5).");
 	return EX_DONE;
 }
 
@@ -187,6 +226,8 @@ int set_command(const struct vt_call *call)
 	s.dry_run = vt_given(call, "dry-run");
 	s.restart = vt_given(call, "restart");
 	s.job = (struct job){.cmd = call->cmd, .subject = call->unit};
+	if (call->arguments == 1)
+		return show(call->unit);
 	if (read_changes(&s, call->arguments - 1, call->argument + 1) != EX_DONE)
 		return EX_BAD_USAGE;
 	int code = job_begin(&s.job);
@@ -194,9 +235,10 @@ int set_command(const struct vt_call *call)
 }
 
 const char set_help[] =
-    "Usage: vmtwin set UNIT KEY=VALUE... [--dry-run] [--restart]\n\n"
+    "Usage: vmtwin set UNIT [KEY=VALUE...] [--dry-run] [--restart]\n\n"
     "Changes keys of vmtwin-unit(5) in the unit's file on both hosts, and in the cluster.\n"
-    "KEY= returns to the default. If a key takes effect later, the command says so.\n\n"
+    "KEY= returns to the default. If a key takes effect later, the command says so.\n"
+    "Without KEY=VALUE, it shows the unit's settings on this host.\n\n"
     "  --dry-run   show what would change in the cluster, change nothing\n"
     "  --restart   also if Pacemaker restarts or moves the VM for it\n\n"
     "Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 4 no such unit, 64\n"

@@ -48,9 +48,9 @@ COMMAND(restart, "restart", GROUP_VMS, "UNIT", "",
 	"shut a VM down and start it again", .root = true)
 COMMAND(move, "move", GROUP_VMS, "UNIT [HOST]", "live restart cancel",
 	"move the VM to the other host, live if it can")
-COMMAND(set, "set", GROUP_VMS, "UNIT SETTING...", "dry-run restart",
-	"change a unit's settings on both hosts", .root = true, .relayed = true,
-	.miscount = "a unit and KEY=VALUE are needed; see `vmtwin set --help`")
+COMMAND(set, "set", GROUP_VMS, "UNIT [SETTING...]", "dry-run restart",
+	"show a unit's settings, or change them on both hosts", .root = true, .relayed = true,
+	.miscount = "a unit is needed, and KEY=VALUE to change a setting; see `vmtwin set --help`")
 COMMAND(add_disk, "add-disk", GROUP_VMS, "UNIT SIZE", "",
 	"give a VM another disk", .root = true, .relayed = true)
 COMMAND(import_disk, "import-disk", GROUP_VMS, "UNIT DISK", "",
@@ -105,7 +105,7 @@ COMMAND(destroy, "destroy", GROUP_STEPS, "UNIT",
 	"remove a unit from this host and give the VM's files back", .root = true)
 
 /* Parts of move and support that the other host asks for. */
-COMMAND(live, "live", NULL, "STEP UNIT HOST RESOURCE", "",
+COMMAND(live, "live", NULL, "STEP UNIT COMMAND RESOURCE", "",
 	NULL, .root = true, .relayed = true)
 COMMAND(peer_archive, "peer-archive", NULL, "UNIT", "",
 	NULL, .root = true, .relayed = true)

@@ -39,15 +39,16 @@ check "set" says 0 "lease_ms takes effect on a host when" job "$second" set vm1 
 check "set: both files" both_have "restarts = 4"
 check "set: the cluster" says 0 "Nothing to change" on "$first" vmtwin-config apply
 check "set: the mode counts at once" wait_for 30 says 0 "mode semi" job "$first" status vm1
-check "set: back to the default" job "$first" set vm1 mode=sync restarts= lease_ms=30000
+check "set: back to the default" job "$first" set vm1 mode = sync restarts = lease_ms= 30000
+check "set: it shows the settings" says 0 "^lease_ms = 30000" job "$second" set vm1
 check "set: the key is gone" not on "$second" grep -q restarts $file
 job host1 set vm1 restarts=5 >/dev/null &
 check "set: on both hosts at once" job host2 set vm1 restarts=6
 wait $!
 check "set: the other one too" test $? = 0
 check "set: one of them counts everywhere" eval 'both_have "restarts = 5" || both_have "restarts = 6"'
-check "set: a wrong key" refuses "did you mean 'restarts'" "$first" set vm1 restart=3
-check "set: a wrong value" refuses "1 to 1000" "$first" set vm1 restarts=0
+check "set: a wrong key" refuses "vm1.conf: unknown.*did you mean 'restarts'" "$first" set vm1 restart=3
+check "set: a wrong value" refuses "vm1.conf: restarts.*1 to 1000" "$first" set vm1 restarts = 0
 check "set: a move would be live" says 0 "Migrate +vm1" job "$first" set vm1 prefer="$second" --dry-run
 on "$second" bash -c 'echo "start_tries = 7" >>"$1"' - $file
 check "status shows that they differ" wait_for 30 shows "$first" "unit files differ in start_tries"

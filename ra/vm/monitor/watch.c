@@ -247,6 +247,8 @@ static void tell_end(const struct vm *vm)
 {
 	time_t ended = time(NULL);
 	for (int waited_ms = 0; vm_seen_time(vm) + 1 < ended; waited_ms += SETTLE_MS) {
+		if (qemu_proc_find(vm->domain) > 0)
+			return; /* a revert to a snapshot has replaced the process */
 		if (waited_ms >= TELL_MS) {
 			vm_story(vm,
 				 "the VM has ended, and the cluster has not started it again; to "

@@ -32,17 +32,16 @@ static void replaced_dir(struct worker *w, char *out, size_t cap)
 
 static void start(struct worker *w, struct verify **v, uint32_t id)
 {
-	char dir[VT_PATH_MAX + 64], text[700];
+	char dir[VT_PATH_MAX + 64], text[800];
 	struct vt_fail fail = {0};
 	const struct verify_config config = {.keep_dir = dir,
 					     .peer = w->who.peer_name,
 					     .silence_ns = SILENCE_S * 1000000000ull};
 	if (w->core.role != VC_PRIMARY) {
 		snprintf(text, sizeof text,
-			 "unit %s: %s does not have the VM; run `vmtwin verify %s` on the host "
-			 "that "
-			 "has it",
-			 w->conf.name, w->who.self_name, w->conf.name);
+			 "unit %s: %s does not have the VM; to compare from the other host, run "
+			 "`vmtwin on %s verify %s`",
+			 w->conf.name, w->who.self_name, w->who.peer_name, w->conf.name);
 		wk_reply(w, id, -EREMOTE, text);
 		return;
 	}
