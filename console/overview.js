@@ -20,10 +20,23 @@ const HOST_STATES = {
 	"fencing-failed": ["red", "Fencing failed"],
 };
 
+/** @param {string[]} known @param {number} count of all */
+function few(known, count) {
+	const shown = known.slice(0, 3);
+	return shown.join(", ") + (count > shown.length ? ` and ${count - shown.length} more` : "");
+}
+
 /** @param {Unit[]} units */
 function names(units) {
-	const shown = units.slice(0, 3).map(unit => unit.unit).join(", ");
-	return units.length > 3 ? `${shown} and ${units.length - 3} more` : shown;
+	return few(units.map(unit => unit.unit), units.length);
+}
+
+/** A sentence about the running VMs that are in no unit, or "". @param {State} state */
+function unprotectedWords(state) {
+	const lists = byHost(state.hosts).flatMap(host => host.running_unprotected ?? []);
+	const count = lists.reduce((sum, list) => sum + list.count, 0);
+	const who = few(lists.flatMap(list => list.names), count);
+	return count === 0 ? "" : ` ${who} ${count === 1 ? "runs but is" : "run but are"} not protected.`;
 }
 
 /** @param {State} state */
@@ -32,7 +45,8 @@ function siteBanner(state) {
 	const down = active.filter(unit => unit.vm.colour === "red");
 	const unsafe = active.filter(unit => unit.health.colour !== "green");
 	const parked = state.units.length - active.length;
-	const rest = parked > 0 ? ` ${some(parked, "VM")} ${parked === 1 ? "is" : "are"} stopped on purpose.` : "";
+	const unprotected = unprotectedWords(state);
+	const rest = (parked > 0 ? ` ${some(parked, "VM")} ${parked === 1 ? "is" : "are"} stopped on purpose.` : "") + unprotected;
 	if (state.units.length === 0)
 		return banner("unknown", "No VM is protected yet", ["Protect one below, and it is mirrored to the other host."]);
 	const waiting = active.find(unit => unit.vm.waits);
@@ -47,14 +61,14 @@ function siteBanner(state) {
 		return banner(unsafe.some(unit => unit.health.colour === "red" && !unit.planned) ? "red" : "orange", "Not safe",
 			[`${names(unsafe)} may not survive the loss of a host.${idle}${rest}`]);
 	if (active.length === 0)
-		return banner("unknown", "No VM runs", [`Both hosts have all data.${rest}`]);
-	const who = active.length === 1 ? active[0].unit : `each of the ${active.length} running VMs`;
+		return banner("unknown", unprotected ? "No protected VM runs" : "No VM runs", [`Both hosts have all data.${rest}`]);
+	const who = active.length === 1 ? active[0].unit : `each of the ${active.length} ${unprotected ? "protected" : "running"} VMs`;
 	const promise = `If a host fails now, ${who} can run on the other one.${rest}`;
 	if (active.some(unit => unit.hosts.some(mirror => mirror.ready?.bmc_only))) {
 		return banner("green", "Safe, unless a host loses its power", prose(`${promise} But a host without power cannot be fenced, because ` +
 			"its BMC is off too. The VMs then stand still until a person comes. To change that, run `vmtwin setup` on both hosts."));
 	}
-	return banner("green", "Safe", [promise]);
+	return banner("green", unprotected ? "Safe, except for VMs that are not protected" : "Safe", [promise]);
 }
 
 /** @param {Host} host @param {State} state */

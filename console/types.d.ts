@@ -63,6 +63,7 @@ interface Host {
 	pacemaker?: boolean;
 	alerts?: { targets: number; failing: number; waiting: number; misconfigured: boolean };
 	unprotected?: string[];
+	running_unprotected?: { count: number; names: string[] };
 }
 
 interface SiteEvent {

@@ -21,7 +21,9 @@ static int move(struct mover *m, const struct sv_unit *unit, const char *wish)
 		printf("%s already runs on %s\n", unit->name, m->to);
 		return EX_DONE;
 	}
-	if (!job_may_go(unit, job->view, &(struct job_trip){.to = m->to}, why))
+	const struct job_trip trip = {.to = m->to,
+				      .restart = m->restart && strcmp(m->to, m->from) != 0};
+	if (!job_may_go(unit, job->view, &trip, why))
 		return job_fail(job, "%s", why);
 	if (mover_would_return(m, unit->name))
 		return job_fail(job,
@@ -82,7 +84,7 @@ const char move_help[] =
     "or if another VM or process has the unit's files open. It is also refused during a\n"
     "vmtwin standby. A move does not need fencing.\n\n"
     "  --live      refuse if the VM cannot move live\n"
-    "  --restart   move it by a shutdown and a start\n"
+    "  --restart   move it by a shutdown and a start, also if it is paused\n"
     "  --cancel    cancel the live move that another vmtwin command has begun\n\n"
     "Exit codes: 0 it runs there, 1 refused or failed, 3 vmtwind does not run, 4 no such\n"
     "unit or no answer, 64 wrong usage.\n";

@@ -39,6 +39,8 @@ static int show(const char *unit, const struct sv_list *list, bool json)
 		sv_print_table(stdout, list, isatty(STDOUT_FILENO));
 	else
 		puts("no units on this host; to make one, see `vmtwin protect --help`");
+	if (!json && !unit[0])
+		sv_print_unprotected(stdout, list);
 	return sv_exit_code(list);
 }
 
@@ -102,6 +104,7 @@ const char status_help[] =
     "VM: running, starting, stopping, paused or off, with the reason and the command that\n"
     "helps. If a VM should run but does not, its host is red.\n"
     "To see why, run 'vmtwin explain UNIT'.\n"
+    "Running VMs that belong to no unit are named below the table.\n"
     "If vmtwind does not answer within 5 s, the units' workers on this host are asked "
     "instead.\n\n"
     "Exit codes: 0 all hosts green and all VMs running, 1 a host is orange or unknown, or a\n"

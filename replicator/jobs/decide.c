@@ -113,7 +113,8 @@ bool job_may_go(const struct sv_unit *unit, const struct pacemaker_view *view,
 {
 	const struct sv_vm *vm = &unit->vm;
 	int to = side(unit, trip->to);
-	if (vm->state != VT_VM_RUNNING && !trip->any_state) {
+	bool fit = trip->restart ? sv_vm_is_up(unit) : vm->state == VT_VM_RUNNING;
+	if (vm->stray || (!fit && !trip->any_state)) {
 		const struct vt_advice advice = {.text = vm->text[0]
 							     ? vm->text
 							     : "the VM is being started or stopped",
@@ -163,7 +164,8 @@ static enum job_outcome judge_move(struct job_aim *aim, const struct sv_unit *un
 
 static bool is_reached(enum job_goal goal, const struct sv_unit *unit)
 {
-	bool runs = unit->vm.state == VT_VM_RUNNING, off = unit->vm.state == VT_VM_OFF;
+	bool runs = unit->vm.state == VT_VM_RUNNING && !unit->vm.stray,
+	     off = unit->vm.state == VT_VM_OFF;
 	if (goal != JOB_GREEN)
 		return goal == JOB_RUNS ? runs : off;
 	/* A VM that is off although it should run makes its host red. */

@@ -10,6 +10,7 @@
 struct job_trip {
 	const char *to; /* one of the unit's hosts */
 	bool alone;	/* the other host may be switched off afterwards */
+	bool restart;	/* the VM is to be shut down anyway, so it may be paused */
 	bool any_state; /* the VM need not be known to run */
 };
 

@@ -109,7 +109,8 @@ struct job_watch {
 	struct job_aim aim;
 	bool shared; /* one of a series: it looks at all units, and begins with the last look */
 	bool quiet;  /* the VM's states on the way are not shown */
-	uint64_t booting_ns; /* until then aim.host may be away for a reboot */
+	const char *shown_on; /* it has been reported as running there already; may be NULL */
+	uint64_t booting_ns;  /* until then aim.host may be away for a reboot */
 	/* After each look that decides nothing; may be NULL. False ends the wait. */
 	bool (*goes_on)(void *ctx, const struct sv_unit *unit);
 	void *ctx;

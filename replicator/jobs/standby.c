@@ -22,6 +22,7 @@ struct standby {
 	unsigned movers;
 	/* For each unit: its VM must run in the end; Pacemaker has to know of --restart. */
 	bool awaited[VT_UNITS_MAX], wish[VT_UNITS_MAX];
+	const char *shown_on[VT_UNITS_MAX]; /* where its mover has reported it */
 };
 
 static int set_standby(struct job *job, const char *lifetime, bool on)
@@ -56,7 +57,10 @@ static int choose_way(struct standby *s, struct mover *m, int i, const struct vt
 				conf->name);
 	bool can = unit && sv_live(unit, obstacle) != SV_LIVE_NO;
 	bool by_cluster = !can || mover_would_return(m, conf->name);
-	const struct job_trip trip = {.to = m->to, .alone = true, .any_state = by_cluster};
+	const struct job_trip trip = {.to = m->to,
+				      .alone = true,
+				      .restart = m->restart,
+				      .any_state = by_cluster};
 	if (unit && !job_may_go(unit, job->view, &trip, why))
 		return job_fail(job, "%s cannot leave: %s", conf->name, why);
 	if (m->live && !can)
@@ -70,6 +74,7 @@ static int choose_way(struct standby *s, struct mover *m, int i, const struct vt
 		    conf->name, conf->name);
 	if (!by_cluster)
 		mover_add(m, unit);
+	s->shown_on[i] = by_cluster ? NULL : m->to;
 	s->awaited[i] = unit != NULL;
 	s->wish[i] = can && by_cluster && m->restart;
 	job_say(job, "%s moves to %s, %s%s%s", conf->name, m->to,
@@ -87,6 +92,13 @@ static int plan_unit(struct standby *s, int i, bool begun)
 	if (vt_unitconf_load(&conf, VT_UNIT_DIR, s->units[i], &fail) < 0)
 		return job_fail(job, "%s", fail.text);
 	const struct pacemaker_resource *vm = vm_find(job->view, conf.name, conf.domain);
+	const struct sv_unit *unit = sv_find(&job->site->list, conf.name);
+	if (unit && unit->vm.stray && strcmp(unit->vm.host, job->subject) == 0)
+		return job_fail(
+		    job,
+		    "%s was started past the cluster, so it would be shut down and stay "
+		    "off. To have it moved, first run `%s`; to shut it down, run `vmtwin stop %s`",
+		    conf.name, unit->vm.command[0] ? unit->vm.command : "vmtwin status", conf.name);
 	if (!vm || vm->disabled)
 		return EX_DONE;
 	s->awaited[i] = begun && !conf.drbd;
@@ -187,18 +199,33 @@ static int wait_until_empty(struct standby *s)
 				left ? left : "a resource", w.fail.text);
 	}
 	for (int i = 0; i < s->count; i++) {
-		w = (struct job_watch){.unit = s->units[i], .aim.goal = JOB_RUNS, .shared = true};
+		w = (struct job_watch){.unit = s->units[i],
+				       .aim.goal = JOB_RUNS,
+				       .shared = true,
+				       .shown_on = s->shown_on[i]};
 		if (s->awaited[i] && job_wait_as(job, &w) != EX_DONE)
 			return EX_FAILED;
 	}
 	return EX_DONE;
 }
 
+/* Those that run on the host, by the last look. NULL: there are none. */
+static const char *unprotected(const struct job *job, char names[VT_UNPROTECTED_TEXT])
+{
+	const struct vt_unprotected *vms =
+	    &job->site->list.host[strcmp(job->subject, job->self) != 0].unprotected;
+	return vms->count > 0 ? vt_unprotected_text(vms, names) : NULL;
+}
+
 static int enter(struct standby *s)
 {
 	struct job *job = &s->job;
+	char names[VT_UNPROTECTED_TEXT];
 	if (job_need_online(job, job->subject) != EX_DONE || plan(s) != EX_DONE)
 		return EX_FAILED;
+	if (unprotected(job, names))
+		job_say(job, "these VMs are not protected, and stay on %s: %s", job->subject,
+			names);
 	if (s->dry_run) {
 		puts("nothing was changed (--dry-run)");
 		return EX_DONE;
@@ -206,7 +233,14 @@ static int enter(struct standby *s)
 	if (move_ahead(s) != EX_DONE || set_standby(job, "forever", true) != EX_DONE)
 		return EX_FAILED;
 	int code = wait_until_empty(s);
-	if (code == EX_DONE)
+	if (code == EX_DONE && unprotected(job, names))
+		job_say(job,
+			"is in standby, but VMs that are not protected still run there: %s. Shut "
+			"them "
+			"down before you reboot it or switch it off. The other VMs have one copy "
+			"until you run `vmtwin unstandby %s`",
+			names, job->subject);
+	else if (code == EX_DONE)
 		job_say(job,
 			"is in standby, and may be rebooted or switched off. The VMs have one copy "
 			"until you run `vmtwin unstandby %s`",
@@ -335,9 +369,10 @@ const char standby_help[] =
     "may be rebooted. A VM moves live if it can, else by a shutdown and a start. The command\n"
     "is refused if a VM could not run on its other host alone, and while another vmtwin\n"
     "standby, move or restart is under way on either host.\n"
+    "Running VMs that are not protected are named, and stay on HOST.\n"
     "HOST stays in standby, also after a reboot, until you run vmtwin unstandby.\n\n"
     "  --live      refuse if a VM cannot move live\n"
-    "  --restart   move each VM by a shutdown and a start\n"
+    "  --restart   move each VM by a shutdown and a start, also one that is paused\n"
     "  --dry-run   show which VMs would move, change nothing\n\n"
     "Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 64 wrong usage.\n";
 const char unstandby_help[] =

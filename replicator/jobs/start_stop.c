@@ -5,13 +5,27 @@
 #include "jobs/jobs.h"
 #include "pacemaker/change.h"
 
+static bool is_stray(struct job *job)
+{
+	struct vt_fail ignored = {0};
+	const struct sv_unit *unit = job_survey(job, job->subject, &ignored) == 0
+					 ? sv_find(&job->site->list, job->subject)
+					 : NULL;
+	return unit && unit->vm.stray;
+}
+
+/* A VM that was started past the cluster is found by a probe, and stopped unless it is enabled by
+ * then. */
 static int bring(struct job *job, const struct pacemaker_resource *vm, enum job_goal goal)
 {
 	struct vt_fail fail = {0};
+	bool stray = !vm->node[0] && is_stray(job);
 	/* Who starts a VM wants it tried again, also where it has failed before. */
-	int rc = goal == JOB_RUNS && !vm->node[0] ? pacemaker_cleanup(vm->id, &fail) : 0;
+	int rc = goal == JOB_RUNS && !vm->node[0] && !stray ? pacemaker_cleanup(vm->id, &fail) : 0;
 	if (rc == 0)
 		rc = pacemaker_enable(vm->id, goal == JOB_RUNS, &fail);
+	if (rc == 0 && stray)
+		rc = pacemaker_probe(vm->id, &fail);
 	return job_ordered(job, rc, &fail) == EX_DONE ? job_wait(job, job->subject, goal)
 						      : EX_FAILED;
 }
@@ -60,7 +74,8 @@ int restart_command(const struct vt_call *call)
 const char start_help[] =
     "Usage: vmtwin start UNIT\n\n"
     "Has the cluster start the VM, and waits until it runs. Earlier failures are\n"
-    "forgotten. If it does not start, the command says why.\n" EXIT_CODES;
+    "forgotten. If it does not start, the command says why. A VM that was started past the\n"
+    "cluster, as by virsh start, is taken over and keeps running.\n" EXIT_CODES;
 const char stop_help[] =
     "Usage: vmtwin stop UNIT\n\n"
     "Has the cluster shut the VM down, and waits until it is off. It stays off until you\n"

@@ -92,14 +92,17 @@ static uint64_t ms_since(uint64_t ns)
 	return (vt_boottime_ns() - ns) / VT_NS_PER_MS;
 }
 
+static void name_state(char *out, size_t cap, enum vt_vm_state state, const char *host)
+{
+	vt_message(out, cap, "%s%s%s", vt_vm_names[state], host[0] ? " on " : "", host);
+}
+
 static void show_vm(struct course *c, const struct sv_unit *unit)
 {
 	char state[sizeof c->state];
 	const struct sv_vm *vm = &unit->vm;
-	const char *host = vm->state == VT_VM_OFF ? "" : vm->host;
-	vt_message(state, sizeof state, "%s%s%s", vt_vm_names[vm->state], host[0] ? " on " : "",
-		   host);
-	if (vm->state == VT_VM_UNKNOWN || strcmp(state, c->state) == 0)
+	name_state(state, sizeof state, vm->state, vm->state == VT_VM_OFF ? "" : vm->host);
+	if (vm->state == VT_VM_UNKNOWN || vm->stray || strcmp(state, c->state) == 0)
 		return;
 	job_bar_end(&c->bar);
 	c->setbacks += vm->state == VT_VM_OFF;
@@ -201,6 +204,8 @@ bool job_watch(struct job *job, struct job_watch *w)
 {
 	struct course c = {.resync = VT_PROGRESS_NONE};
 	c.news_ns = c.answer_ns = c.no_stop_ns = vt_boottime_ns();
+	if (w->shown_on)
+		name_state(c.state, sizeof c.state, VT_VM_RUNNING, w->shown_on);
 	enum job_outcome outcome = w->shared && job->site ? judge(job, w, &c) : JOB_PENDING;
 	for (uint64_t pause_ms = 0; outcome == JOB_PENDING;) {
 		poll(NULL, 0, pause_ms < PAUSE_MAX_MS ? (int)pause_ms : PAUSE_MAX_MS);

@@ -35,6 +35,11 @@ int pacemaker_cleanup(const char *rsc, struct vt_fail *fail)
 	return order(ARGV(CRM_RESOURCE, "--cleanup", "--resource", rsc), fail);
 }
 
+int pacemaker_probe(const char *rsc, struct vt_fail *fail)
+{
+	return order(ARGV(CRM_RESOURCE, "--refresh", "--resource", rsc), fail);
+}
+
 int pacemaker_move(const char *rsc, bool promoted, const char *host, const char *lifetime,
 		   struct vt_fail *fail)
 {

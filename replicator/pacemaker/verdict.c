@@ -478,6 +478,7 @@ void vm_judge(const struct pacemaker_view *v, const char *unit, const char *doma
 		because(&out->cause, false, "crm_mon -1rf",
 			"no reason is known; the cluster will probably start it soon");
 	}
+	out->kept_off = found && v->coordinator && out->cause.wait == VM_WAIT_OTHER;
 	say(out, VT_VM_OFF, out->cause.wanted ? VT_ORANGE : VT_RED);
 }
 

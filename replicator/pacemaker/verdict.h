@@ -20,6 +20,7 @@ struct vm_cause {
 struct vm_verdict {
 	enum vt_vm_state state; /* Pacemaker knows of no pause: see status/conditions.h */
 	const char *degraded;	/* the first reason for that, in the view; NULL: it is not */
+	bool kept_off;		/* it is off, and the cause keeps the cluster from starting it */
 	enum vt_colour colour;	/* red: it should run, and does not; VT_UNKNOWN: can't be told */
 	char host[PACEMAKER_NAME_MAX]; /* that has it, or where it would start; "": none */
 	struct vm_cause cause;	       /* unless it runs; or why it could not on the other host */

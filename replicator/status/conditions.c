@@ -49,6 +49,20 @@ static void describe(struct sv_condition *c, enum vt_condition which, const char
 	}
 }
 
+/* The other host has what the guest has written, and may have space. */
+static void offer_restart(struct sv_condition *c, const struct sv_unit *unit,
+			  const struct sv_host *full)
+{
+	const struct sv_host *other = &unit->host[full == unit->host];
+	size_t len = strlen(c->text);
+	if (other->state != VT_MIRROR_SECOND || other->uptodate != 1 || other->gone ||
+	    other->ready.state == VT_READY_NO || full->ready.state == VT_READY_NO)
+		return;
+	vt_message(c->text + len, sizeof c->text - len,
+		   ", or restart it on %s, which is like a power cut for its guest", other->name);
+	vt_shell(c->command, sizeof c->command, "vmtwin move %s --restart", unit->name);
+}
+
 /* True: the guest stands still. */
 static bool add_degraded(struct sv_conditions *all, const struct sv_unit *unit,
 			 const struct vm_verdict *v)
@@ -61,6 +75,8 @@ static bool add_degraded(struct sv_conditions *all, const struct sv_unit *unit,
 		struct sv_condition *c = add(all, vt_condition_names[i], "", "");
 		c->host = h->name;
 		describe(c, i, h->conditions.detail[i], unit->domain);
+		if (i == VT_NO_SPACE)
+			offer_restart(c, unit, h);
 		if (h->gone)
 			c->command[0] = '\0';
 		paused = paused || i <= VT_ASLEEP;
@@ -84,6 +100,29 @@ static void add_cluster(struct sv_conditions *all, const struct vm_cause *cause,
 	all->item[0] = c;
 }
 
+/* Pacemaker does not watch a VM that it keeps off, so it misses `virsh start`. What lets the
+ * cluster start the VM makes it take the running one over. */
+static bool add_stray(struct sv_conditions *all, struct sv_unit *unit, struct vm_verdict *v)
+{
+	int host = !unit->host[0].vm_runs;
+	const struct sv_host *h = &unit->host[host];
+	if (!v->kept_off || !h->vm_runs || h->gone)
+		return false;
+	struct sv_condition *c = add(all, "stray", "", v->cause.command);
+	vt_message(c->text, sizeof c->text,
+		   "domain %s was started on %s past the cluster, which does not watch it and "
+		   "would "
+		   "not restart it, because %s",
+		   unit->domain, h->name, v->cause.text);
+	vt_ready_note(&unit->host[!host].ready, VT_READY_NO, VT_READY_PLACE, v->cause.command,
+		      "%s was started past the cluster, which would not restart it here",
+		      unit->name);
+	v->state = VT_VM_RUNNING;
+	v->colour = VT_ORANGE;
+	snprintf(v->host, sizeof v->host, "%s", h->name);
+	return true;
+}
+
 void sv_judge_vm(struct sv_unit *unit, const struct pacemaker_view *view, struct vm_verdict *v,
 		 struct sv_conditions *all)
 {
@@ -91,7 +130,8 @@ void sv_judge_vm(struct sv_unit *unit, const struct pacemaker_view *view, struct
 	if (v->degraded && add_degraded(all, unit, v))
 		v->state = VT_VM_PAUSED;
 	enum sv_wait wait = view ? sv_judge_missing(unit, view, v) : SV_WAIT_NONE;
-	if (v->cause.text[0])
+	bool stray = add_stray(all, unit, v);
+	if (v->cause.text[0] && !stray)
 		add_cluster(all, &v->cause, wait != SV_WAIT_NONE, unit->host[0].name);
 	sv_take_vm(unit, &(struct sv_vm){.state = v->state,
 					 .host = v->host,
@@ -100,5 +140,8 @@ void sv_judge_vm(struct sv_unit *unit, const struct pacemaker_view *view, struct
 					 .conditions = all->count,
 					 .condition = all->item,
 					 .colour = v->colour,
+					 .full = all->count &&
+						 all->item->name == vt_condition_names[VT_NO_SPACE],
+					 .stray = stray,
 					 .wait = wait});
 }

@@ -150,6 +150,18 @@ static void add_facts(struct json_object *document, const struct vt_kv *reply)
 	}
 }
 
+void sv_json_unprotected(struct json_object *host, const struct vt_unprotected *vms)
+{
+	char name[VT_UNPROTECTED_NAMES];
+	if (vms->count == 0)
+		return;
+	struct json_object *to = vt_json_object(host, "running_unprotected");
+	vt_json_number(to, "count", vms->count);
+	struct json_object *names = vt_json_array(to, "names");
+	for (size_t at = 0; vt_unprotected_next(vms, &at, name);)
+		vt_json_append_text(names, name);
+}
+
 struct json_object *sv_json(const struct sv_list *list)
 {
 	struct json_object *document = vt_json_begin();
@@ -162,6 +174,7 @@ struct json_object *sv_json(const struct sv_list *list)
 		vt_json_text(to, "host", list->host[i].name);
 		vt_json_bool(to, "local", i == 0);
 		vt_json_text(to, "state", sv_host_state_names[list->host[i].state]);
+		sv_json_unprotected(to, &list->host[i].unprotected);
 	}
 	add_facts(document, list->facts);
 	return document;

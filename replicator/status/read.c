@@ -119,6 +119,15 @@ bool sv_read_unit(struct sv_unit *unit, const struct vt_kv *reply, unsigned inde
 	return unit->name[0] != '\0';
 }
 
+/* The other host repeats them with each unit. */
+static void read_unprotected(struct sv_list *list, const struct vt_kv *reply, unsigned index)
+{
+	char prefix[32];
+	snprintf(prefix, sizeof prefix, "unit%u.peer.", index);
+	if (list->host[1].unprotected.count == 0 && !list->unit[list->count].host[1].gone)
+		vt_unprotected_take(&list->host[1].unprotected, reply, prefix);
+}
+
 unsigned sv_add_page(struct sv_list *list, const struct vt_kv *reply, unsigned from,
 		     const char *only)
 {
@@ -127,9 +136,13 @@ unsigned sv_add_page(struct sv_list *list, const struct vt_kv *reply, unsigned f
 		list->facts = reply;
 		list->joined =
 		    strcmp(text(&(struct part){.reply = reply}, "cluster"), "joined") == 0;
+		vt_unprotected_take(&list->host[0].unprotected, reply, "");
+		list->host[1].unprotected = (struct vt_unprotected){.count = 0};
 	}
 	for (; list->count < VT_UNITS_MAX && sv_read_unit(&list->unit[list->count], reply, index);
-	     index++)
+	     index++) {
+		read_unprotected(list, reply, index);
 		list->count += !only[0] || strcmp(only, list->unit[list->count].name) == 0;
+	}
 	return index - from;
 }

@@ -54,6 +54,14 @@ static void put_details(FILE *out, const char *unit, const struct sv_host *h)
 	}
 }
 
+/* In the order of their names, so that the table is the same on both hosts. One that is not heard
+ * comes last. */
+static int first_row(const struct sv_unit *unit)
+{
+	const struct sv_host *other = &unit->host[1];
+	return other->state > VT_MIRROR_UNKNOWN && strverscmp(other->name, unit->host[0].name) < 0;
+}
+
 static void put_ready(FILE *out, const struct sv_unit *unit, int host)
 {
 	const struct sv_host *h = &unit->host[host];
@@ -62,7 +70,8 @@ static void put_ready(FILE *out, const struct sv_unit *unit, int host)
 		return;
 	fputs("  ", out);
 	if (sv_repeats_other(unit, host))
-		put_plain(out, host ? "not ready: see above" : "not ready: see below");
+		put_plain(out, host != first_row(unit) ? "not ready: see above"
+						       : "not ready: see below");
 	else
 		put_plain(out, vt_ready_line(&h->ready, h->name, line));
 }
@@ -73,7 +82,7 @@ static void put_vm(FILE *out, const struct sv_unit *unit)
 	const struct sv_vm *vm = &unit->vm;
 	if (vm->stop_s > 0)
 		fprintf(out, "  the guest has %ld s left to shut down", vm->stop_s);
-	if (!vm->text[0] || (!vm->wait && vm->state == VT_VM_RUNNING &&
+	if (!vm->text[0] || (!vm->wait && !vm->stray && vm->state == VT_VM_RUNNING &&
 			     (unit->host[0].ready.state == VT_READY_NO ||
 			      unit->host[1].ready.state == VT_READY_NO)))
 		return;
@@ -101,7 +110,8 @@ static void print_rows(FILE *out, const struct sv_unit *unit, int unit_width, in
 		       bool ansi)
 {
 	static const char *const escape[] = {"\033[32m", "\033[33m", "\033[31m", ""};
-	for (int i = 0; i < 2; i++) {
+	for (int row = 0; row < 2; row++) {
+		int i = row ^ first_row(unit);
 		const struct sv_host *h = &unit->host[i];
 		const char *uptodate = h->uptodate < 0 ? "-"
 				       : h->uptodate   ? "uptodate"
@@ -109,7 +119,7 @@ static void print_rows(FILE *out, const struct sv_unit *unit, int unit_width, in
 		const struct sv_vm *vm = i == sv_row_of_vm(unit) ? &unit->vm : NULL;
 		enum vt_colour shown = sv_colour_shown(unit, i);
 		bool colour = ansi && shown != VT_UNKNOWN;
-		put_column(out, i == 0 ? unit->name : "", unit_width);
+		put_column(out, row == 0 ? unit->name : "", unit_width);
 		put_column(out, h->name[0] ? h->name : "-", host_width);
 		put_column(out, vt_mirror_names[h->state ? h->state : VT_MIRROR_UNKNOWN], 7);
 		fprintf(out, "%s%-7s%s  %-12s  %-8s", colour ? escape[shown] : "",
@@ -159,6 +169,20 @@ void sv_print_bmc_note(FILE *out, const struct sv_list *list)
 		    !u->host[1].gone && (u->host[0].ready.bmc_only || u->host[1].ready.bmc_only);
 	if (bmc_only)
 		fputs(VT_BMC_NOTE "\n", out);
+}
+
+void sv_print_unprotected(FILE *out, const struct sv_list *list)
+{
+	char names[VT_UNPROTECTED_TEXT];
+	for (int i = 0; i < 2; i++) {
+		const struct vt_unprotected *vms = &list->host[i].unprotected;
+		if (vms->count == 0)
+			continue;
+		fputs("not protected, and running only on ", out);
+		put_plain(out, list->host[i].name[0] ? list->host[i].name : "this host");
+		fprintf(out, ": %s; see `vmtwin protect --help`\n",
+			vt_unprotected_text(vms, names));
+	}
 }
 
 void sv_print_table(FILE *out, const struct sv_list *list, bool ansi)

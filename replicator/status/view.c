@@ -66,7 +66,7 @@ int sv_row_of_vm(const struct sv_unit *unit)
 }
 
 /* A host whose VM should run and does not isn't green, however well it mirrors; nor is one that is
- * not ready, or whose VM has a disk that is not mirrored. */
+ * not ready, or whose VM has a disk that is not mirrored, or no space. */
 enum vt_colour sv_colour_shown(const struct sv_unit *unit, int host)
 {
 	const struct sv_host *h = &unit->host[host];
@@ -74,8 +74,8 @@ enum vt_colour sv_colour_shown(const struct sv_unit *unit, int host)
 	bool has_vm = host == sv_row_of_vm(unit);
 	if (has_vm && vm->colour == VT_RED)
 		return VT_RED;
-	bool lacks = h->ready.state > VT_READY_YES ||
-		     (has_vm && vm->colour == VT_ORANGE && vm->state == VT_VM_RUNNING);
+	bool lacks = h->ready.state > VT_READY_YES || (has_vm && vm->colour == VT_ORANGE &&
+						       (vm->state == VT_VM_RUNNING || vm->full));
 	return lacks && h->colour == VT_GREEN ? VT_ORANGE : h->colour;
 }
 
@@ -108,7 +108,7 @@ struct sv_health sv_health_of(const struct sv_unit *unit)
 		    (unit->host[1].ready.state == unit->host[0].ready.state &&
 		     unit->host[1].ready.cause > unit->host[0].ready.cause);
 	bool runs = vm->state == VT_VM_RUNNING;
-	if (!runs && vm->colour != VT_UNKNOWN)
+	if ((!runs || vm->stray) && vm->colour != VT_UNKNOWN)
 		consider(&h, vm->colour, sv_vm_place(unit),
 			 vm->text[0] ? vm->text : sv_vm_word(unit), vm->command);
 	for (const struct sv_host *host = unit->host; host < unit->host + 2; host++) {

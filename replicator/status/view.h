@@ -13,6 +13,7 @@
 #include "base/report/conditions.h"
 #include "base/report/progress.h"
 #include "base/report/ready.h"
+#include "base/report/running.h"
 #include "base/conf/unitconf.h"
 
 /* What one host says of a unit. Strings point into the reply. */
@@ -61,6 +62,8 @@ struct sv_vm {
 	const char *text, *command;	      /* of the worst; "": nothing to say */
 	enum vt_colour colour;
 	long stop_s;	   /* as in struct sv_host */
+	bool full;	   /* it is paused because its host has no space */
+	bool stray;	   /* it runs, but the cluster has not started it and keeps it off */
 	enum sv_wait wait; /* then text and command are about that, and for this host */
 };
 
@@ -92,6 +95,7 @@ struct sv_list {
 	struct {
 		const char *name; /* "": there is no unit to name it */
 		enum sv_host_state state;
+		struct vt_unprotected unprotected;
 	} host[2];		   /* this one, the other one */
 	const struct vt_kv *facts; /* the first page: what concerns no unit is taken from it */
 	bool joined; /* vmtwind is in the cluster; else it takes the other host for gone */
@@ -140,6 +144,10 @@ int sv_exit_code(const struct sv_list *list);
 void sv_print_table(FILE *out, const struct sv_list *list, bool ansi);
 /* A line if the site has BMCs alone, while both hosts are there to change that. */
 void sv_print_bmc_note(FILE *out, const struct sv_list *list);
+/* A line for each host on which VMs run that are in no unit. */
+void sv_print_unprotected(FILE *out, const struct sv_list *list);
+/* The same for one host, as the key "running_unprotected" of its JSON. */
+void sv_json_unprotected(struct json_object *host, const struct vt_unprotected *vms);
 /* {"units": [...], "hosts": [...], "facts": {...}} */
 struct json_object *sv_json(const struct sv_list *list);
 void sv_print_json(FILE *out, const struct sv_list *list);

@@ -325,6 +325,11 @@ advice_of_explain() {
 	says "$vmtwin" status vm1
 	advised status/conditions.c 'virsh %s %s' 1 # the test driver's domain is not paused
 	advised status/conditions.c 'systemctl status libvirtd virtqemud'
+	status_of PRIM SECOND
+	printf '%s\n' unit0.vm-no-space=/srv/vm1 unprotected=1 unprotected-names=web/ >>"$replay_dir/status"
+	says "$vmtwin" status
+	advised status/conditions.c 'vmtwin move %s --restart' 1 # nothing moves in a file; the lab's topic full does it
+	advised status/table.c 'vmtwin protect --help'
 	says "$vmtwin" status vm9
 	advised ctl/status.c 'vmtwin status' "$any_state"
 	printf 'rc=0\n' >"$replay_dir/status"

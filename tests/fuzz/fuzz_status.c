@@ -18,10 +18,12 @@ static char *shown(const struct sv_list *list, bool json)
 	size_t size = 0;
 	FILE *out = open_memstream(&text, &size);
 	require(out != NULL);
-	if (json)
+	if (json) {
 		sv_print_json(out, list);
-	else
+	} else {
 		sv_print_table(out, list, false);
+		sv_print_unprotected(out, list);
+	}
 	fclose(out);
 	require(text && strlen(text) == size);
 	for (const char *at = text; *at; at++)

@@ -199,6 +199,7 @@ void ma_send_status(struct ma_unit *unit)
 		vt_kv_add(kv, "text", "%.200s", unit->trouble);
 	}
 	ma_ready_put(unit, kv);
+	vt_unprotected_put(&unit->m->unprotected, kv);
 	const char *key, *value;
 	for (size_t pos = 0; unit->has_status && vt_kv_next(&unit->status.kv, &pos, &key, &value);)
 		if (kv->len + strlen(key) + strlen(value) + 2 <= VG_STATUS_MAX)

@@ -18,6 +18,7 @@
  *   survivor.c when a host that boots alone stops waiting for the other one
  *   stall.c    what must not wait while Pacemaker waits for a slow action
  *   witness.c  the host's witnesses
+ *   running.c  which VMs run here, whoever has started them
  *   ready.c    what the judge of readiness says of each unit (ready.h)
  *   helper.c   programs that tell it lines: the watcher, the prober of the witnesses
  *   fence_agent.c  what fence_vmtwin is told
@@ -39,6 +40,7 @@
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/report/progress.h"
+#include "base/report/running.h"
 #include "base/conf/unitconf.h"
 #include "base/conf/hostconf.h"
 #include "base/data/delays.h"
@@ -196,6 +198,7 @@ struct ma_unit {
 	struct ma_queue out;
 
 	bool has_status, has_peer_status;
+	bool vm_runs; /* its QEMU, on this host */
 	struct vw_status status;
 	struct vt_kv peer_status;
 	struct ma_published published[MA_KINDS];
@@ -403,6 +406,8 @@ struct ma_master {
 	struct ma_witness witness;
 	struct ma_teller teller;
 	struct ma_readiness *readiness;
+	struct vt_unprotected unprotected;
+	struct timespec units_read; /* the time that unit_dir had then */
 	struct vt_hostconf host;
 	struct vt_cluster_timing timing;
 	/* For vmtwin check: how late a proof is sent, and how long it takes to come back. */
@@ -493,6 +498,9 @@ void ma_control_reply(struct ma_unit *unit, const struct vw_request *reply);
 void ma_control_gone(struct ma_unit *unit, const char *text);
 /* Its requests that wait for it to start are answered with rc and text. */
 void ma_control_refuse(struct ma_unit *unit, int rc, const char *text);
+
+/* running.c: looks at the VMs, and tells the other host what has changed. */
+void ma_running_follow(struct ma_master *m);
 
 /* status.c */
 void ma_status_reply(struct ma_master *m, const struct vt_kv *request, struct vt_kv *reply);

@@ -97,6 +97,8 @@ void ma_ready_put(const struct ma_unit *unit, struct vt_kv *kv)
 	const struct vt_ready r = shown(e);
 	vt_ready_put(&r, kv);
 	vt_conditions_put(&e->conditions, kv);
+	if (unit->vm_runs)
+		vt_kv_add(kv, "vm-runs", "1");
 	if (e->stop_s >= 0)
 		vt_kv_add(kv, "stop_s", "%ld", e->stop_s);
 	if (vt_progress_runs(&e->memory))
@@ -307,6 +309,7 @@ static void on_tick(void *data)
 	struct ma_master *m = data;
 	bool needed = false;
 	m->readiness->timer = 0;
+	ma_running_follow(m);
 	for (struct ma_unit *unit = m->units; unit; unit = unit->next) {
 		needed = needed || unit->has_status;
 		follow_unit(unit);

@@ -165,6 +165,7 @@ static void add_master(const struct ma_master *m, struct vt_kv *reply)
 			  (unsigned long long)((vt_boottime_ns() - m->ring_delays.since_ns) /
 					       1000000000u));
 	ma_witness_status(m, reply);
+	vt_unprotected_put(&m->unprotected, reply);
 	vt_kv_add(reply, "fencing", "%s", m->watcher.snap.known ? "known" : "unknown");
 }
 
@@ -184,6 +185,7 @@ void ma_status_reply(struct ma_master *m, const struct vt_kv *request, struct vt
 	const char *only = vt_kv_get(request, "unit");
 	long from = vt_kv_long(request, "from", 0);
 	unsigned n = 0, held = 0;
+	ma_running_follow(m);
 	vt_kv_init(reply);
 	add_master(m, reply);
 	ma_units_configured(m);

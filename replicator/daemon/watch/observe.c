@@ -22,8 +22,6 @@
 
 #define CIB_FILE "/var/lib/pacemaker/cib/cib.xml"
 #define DEFINED_VMS "/etc/libvirt/qemu"
-#define RUNNING_VMS \
-	"/run/libvirt/qemu" /* a file in it is replaced at each change of a VM's state */
 #define VIEW_PAUSE_MAX_S 30
 #define VIEW_REST_FACTOR 10 /* times as long as Pacemaker took, it is left alone */
 #define VIEW_REST_MAX_MS 3000
@@ -234,7 +232,8 @@ void wa_observe(struct watch *w)
 	w->site.clock_s = (int64_t)(vt_boottime_ns() / NS_PER_S);
 	if (w->news[0].vmtwind)
 		o->answered = w->site.now;
-	w->news[0].stir = wa_sign_file(RUNNING_VMS, 0);
+	/* A file in it is replaced at each change of a VM's state. */
+	w->news[0].stir = wa_sign_file(VT_RUNNING_DIR, 0);
 	uint64_t signature = sign_states(w);
 	bool stirred = signature != o->signature;
 	o->signature = signature;

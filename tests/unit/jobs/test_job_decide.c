@@ -100,7 +100,7 @@ static void test_what_the_source_knows(void **state)
 	assert_stays("vdb");
 }
 
-static void test_only_the_cluster_moves_a_paused_vm(void **state)
+static void test_a_paused_vm_moves_only_by_a_restart(void **state)
 {
 	(void)state;
 	unit.vm.state = VT_VM_PAUSED;
@@ -109,8 +109,14 @@ static void test_only_the_cluster_moves_a_paused_vm(void **state)
 	unit.vm.condition = &(struct sv_condition){.host = "h1"};
 	unit.vm.conditions = 1;
 	assert_stays("paused; run `virsh resume vm1` on h1");
+	trip.restart = true;
+	assert_goes();
+	unit.vm.state = VT_VM_OFF;
+	assert_stays("paused");
 	trip.any_state = true;
 	assert_goes();
+	unit.vm.stray = true;
+	assert_stays("paused");
 }
 
 static void test_killed_job_is_finished(void **state)
@@ -215,7 +221,7 @@ int main(void)
 	    cmocka_unit_test_setup(test_needs_a_copy_in_service, all_is_well),
 	    cmocka_unit_test_setup(test_readiness, all_is_well),
 	    cmocka_unit_test_setup(test_what_the_source_knows, all_is_well),
-	    cmocka_unit_test_setup(test_only_the_cluster_moves_a_paused_vm, all_is_well),
+	    cmocka_unit_test_setup(test_a_paused_vm_moves_only_by_a_restart, all_is_well),
 	    cmocka_unit_test_setup(test_killed_job_is_finished, all_is_well),
 	    cmocka_unit_test_setup(test_pacemaker_follows, all_is_well),
 	    cmocka_unit_test_setup(test_vm_returns, all_is_well),

@@ -62,6 +62,7 @@ static bool is_shown(const char *words)
 	char text[8192] = "";
 	FILE *out = fmemopen(text, sizeof text - 1, "w");
 	sv_print_table(out, &look.list, false);
+	sv_print_unprotected(out, &look.list);
 	sv_print_json(out, &look.list);
 	co_print(out, unit, 1);
 	fclose(out);
@@ -81,6 +82,57 @@ static void the_worst_condition_is_first(void **state)
 	assert_true(is_shown("free some space for /srv/vm1  not ready: astray"));
 	assert_string_equal(sv_health_of(unit).text, unit->vm.text);
 	assert_false(is_shown("vdc"));
+}
+
+static void a_full_host_offers_the_other_one(void **state)
+{
+	(void)state;
+	degrade("domain vm1 is paused until there is space");
+	see("vm-no-space=/srv/vm1;");
+	assert_string_equal(unit->vm.command, "vmtwin move vm1 --restart");
+	assert_int_equal(sv_colour_shown(unit, 1), VT_ORANGE);
+	assert_int_equal(sv_colour_shown(unit, 0), VT_GREEN);
+}
+
+static void a_vm_may_run_past_the_cluster(void **state)
+{
+	(void)state;
+	see("vm-runs=1;");
+	assert_false(unit->vm.stray);
+	view.resource[0].node[0] = '\0';
+	see("vm-runs=1;"); /* as while Pacemaker follows a live move */
+	assert_false(unit->vm.stray);
+	view.resource[0].disabled = true;
+	see("");
+	assert_int_equal(unit->vm.state, VT_VM_OFF);
+	see("vm-runs=1;member=no;");
+	assert_false(unit->vm.stray);
+	see("vm-runs=1;");
+	assert_true(is_shown("VM: running: domain my vm was started on host2 past the cluster"));
+	assert_true(is_shown("vm1 does not start on host1"));
+	assert_string_equal(sv_health_of(unit).command, "vmtwin start vm1");
+	assert_int_equal(sv_colour_shown(unit, 0), VT_ORANGE);
+	assert_int_equal(sv_colour_shown(unit, 1), VT_ORANGE);
+}
+
+static void unprotected_vms_are_named(void **state)
+{
+	(void)state;
+	see("unprotected=3;unprotected-names=DC01/a b/;");
+	assert_true(is_shown("running only on host2: DC01, a b and 1 more;"));
+	assert_true(is_shown("\"running_unprotected\""));
+	assert_int_equal(sv_exit_code(&look.list), 0);
+	see("");
+	assert_false(is_shown("protected"));
+}
+
+static void the_table_is_the_same_on_both_hosts(void **state)
+{
+	(void)state;
+	see("host=host0;");
+	assert_true(is_shown("vm1   host0"));
+	see("");
+	assert_true(is_shown("vm1   host1"));
 }
 
 static void a_pause_ends(void **state)
@@ -162,6 +214,10 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test_setup(the_worst_condition_is_first, well),
+	    cmocka_unit_test_setup(a_full_host_offers_the_other_one, well),
+	    cmocka_unit_test_setup(a_vm_may_run_past_the_cluster, well),
+	    cmocka_unit_test_setup(unprotected_vms_are_named, well),
+	    cmocka_unit_test_setup(the_table_is_the_same_on_both_hosts, well),
 	    cmocka_unit_test_setup(a_pause_ends, well),
 	    cmocka_unit_test_setup(an_older_host_has_only_the_reason, well),
 	    cmocka_unit_test_setup(a_host_has_a_state, well),
