@@ -10,6 +10,8 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
+#include "domain/portable.h"
+
 #define BEGIN "<!-- Saved by vmtwin on "
 #define ADVICE "While the VM runs, change it by virsh edit; while it is off, here or by virsh edit."
 #define END "-->\n"
@@ -216,6 +218,14 @@ uint64_t vm_saved_sum(const char *xml)
 	return XXH3_64bits(xml, strlen(xml));
 }
 
+bool vm_saved_had_sum(const char *xml, uint64_t sum)
+{
+	char *portable = vm_portable(xml);
+	bool had = vm_saved_sum(xml) == sum || (portable && vm_saved_sum(portable) == sum);
+	free(portable);
+	return had;
+}
+
 void vm_saved_parse(const char *text, struct vm_saved *out)
 {
 	uint64_t sum = 0;
@@ -237,7 +247,7 @@ void vm_saved_parse(const char *text, struct vm_saved *out)
 	out->intact = line && sum == XXH3_64bits(text, out->xml_len);
 }
 
-char *vm_saved_print(const char *xml, const struct vm_saved *saved)
+static char *print(const char *xml, const struct vm_saved *saved)
 {
 	char *text = NULL;
 	size_t len = 0;
@@ -277,6 +287,14 @@ char *vm_saved_print(const char *xml, const struct vm_saved *saved)
 	return text;
 }
 
+char *vm_saved_print(const char *xml, const struct vm_saved *saved)
+{
+	char *portable = vm_portable(xml);
+	char *text = portable ? print(portable, saved) : NULL;
+	free(portable);
+	return text;
+}
+
 void vm_saved_host(char out[VT_HOST_NAME_MAX + 1])
 {
 	struct utsname u;
@@ -287,7 +305,7 @@ bool vm_saved_is_older(const struct vm_saved *saved, const char *text, const cha
 		       const char *xml)
 {
 	return saved->intact && strcmp(saved->host, host) == 0 &&
-	       (strlen(xml) != saved->xml_len || memcmp(xml, text, saved->xml_len) != 0);
+	       !vm_portable_same(text, saved->xml_len, xml);
 }
 
 const struct vm_unused *vm_saved_find(const struct vm_saved *saved, const char *path)

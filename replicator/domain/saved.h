@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The saved definition as a text: libvirt's XML, then a comment that tells which host saved it, its
- * checksum, where the VM's data was, and which overlays it had done with at that time. A file that
- * a person wrote or changed has no such comment, or another checksum.
+ * The saved definition as a text: libvirt's XML in its portable form (portable.h), then a comment
+ * that tells which host saved it, its checksum, where the VM's data was, and which overlays it had
+ * done with at that time. A file that a person wrote or changed has no such comment, or another
+ * checksum.
  */
 #ifndef VMTWIN_DOMAIN_SAVED_H
 #define VMTWIN_DOMAIN_SAVED_H
@@ -75,6 +76,8 @@ void vm_saved_free(struct vm_saved *saved); /* what it points to */
 /* This host's name as saved has it. */
 void vm_saved_host(char out[VT_HOST_NAME_MAX + 1]);
 uint64_t vm_saved_sum(const char *xml);
+/* libvirt's XML was saved with this sum: in its portable form, or as it is by an older release. */
+bool vm_saved_had_sum(const char *xml, uint64_t sum);
 /* Any text; what can't be read counts as not there. To be freed by vm_saved_free. */
 void vm_saved_parse(const char *text, struct vm_saved *out);
 /* The text for XML and what saved tells besides; to be freed. NULL: no memory. */

@@ -3,6 +3,7 @@
 #include "tests/fuzz/fuzz.h"
 
 #include "domain/disks.h"
+#include "domain/portable.h"
 
 #define NOWHERE "/nonexistent/vm"
 
@@ -65,7 +66,11 @@ static void save_and_read(const char *text)
 	char *file = vm_saved_print(text, &wrote);
 	require(file != NULL);
 	vm_saved_parse(file, &read);
-	require(read.intact && read.xml_len == strlen(text) && strcmp(read.host, wrote.host) == 0 &&
+	char *portable = vm_portable(text);
+	require(portable && strlen(portable) <= strlen(text) && read.xml_len == strlen(portable));
+	require(vm_saved_had_sum(text, read.sum) && vm_saved_had_sum(text, vm_saved_sum(text)));
+	free(portable);
+	require(read.intact && strcmp(read.host, wrote.host) == 0 &&
 		read.unused_count == wrote.unused_count);
 	require(read.disk_count == 1 && strcmp(read.disk->image, disk->image) == 0 &&
 		strcmp(read.disk->outside, disk->outside) == 0);

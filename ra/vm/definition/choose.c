@@ -14,10 +14,16 @@
 #include "ra/vm/definition/definition.h"
 #include "domain/disks.h"
 #include "domain/file.h"
+#include "domain/portable.h"
 #include "domain/volume.h"
 #include "ra/vm/start/refuse.h"
 
 #define LIBVIRTS ".libvirt" /* after the file's name: a change in libvirt that was not used */
+
+static bool says_same(const char *text, const char *xml)
+{
+	return vm_portable_same(text, strlen(text), xml);
+}
 
 /* ---- the unit's file ------------------------------------------------------------------------- */
 
@@ -25,7 +31,7 @@
  * only root can write. */
 static bool is_known(const struct vm *vm, const char *xml, const char *text)
 {
-	if (!xml || strcmp(xml, text) != 0)
+	if (!xml || !says_same(text, xml))
 		return false;
 	int at = vm_open_directory(vm->config);
 	bool same = at >= 0 && vt_trust_take(at) == 0;
@@ -128,7 +134,7 @@ static enum choice choose(const struct vm *vm, const struct vm_saved *saved, con
 	bool was_here = here || strcmp(saved->former, host) == 0;
 	uint64_t left =
 	    here ? saved->sum : saved->former_sum; /* in libvirt, when the VM was here */
-	if (!xml || strcmp(xml, text) == 0 || (was_here && vm_saved_sum(xml) == left))
+	if (!xml || says_same(text, xml) || (was_here && vm_saved_had_sum(xml, left)))
 		return THE_FILE;
 	/* -1 also after a return to an older copy of the unit */
 	int images =
@@ -205,6 +211,13 @@ char *vm_choose_definition(struct vm *vm, virDomainPtr known, struct vm_saved *s
 			? virDomainGetXMLDesc(known, VM_INACTIVE)
 			: NULL;
 	char *text = read_text(vm, xml, saved, code);
+	/* An older release on the other host saves it as its libvirt prints it. */
+	char *portable = text && saved->intact ? vm_portable(text) : NULL;
+	if (portable) {
+		free(text);
+		text = portable;
+		saved->xml_len = strlen(text);
+	}
 	char *chosen = text ? pick(vm, saved, text, xml, code) : NULL;
 	if (chosen != xml)
 		free(xml);

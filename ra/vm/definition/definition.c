@@ -14,6 +14,7 @@
 #include "domain/disks.h"
 #include "domain/file.h"
 #include "domain/outside.h"
+#include "domain/portable.h"
 #include "domain/spare.h"
 
 struct vm_kept {
@@ -28,8 +29,7 @@ struct vm_kept {
 
 static bool same_xml(const struct vm_kept *f)
 {
-	return f->text && f->old.xml_len == strlen(f->told.xml) &&
-	       memcmp(f->text, f->told.xml, f->old.xml_len) == 0;
+	return f->text && vm_portable_same(f->text, f->old.xml_len, f->told.xml);
 }
 
 struct vm_kept *vm_definition_look(const struct vm *vm, struct vm_report *report)

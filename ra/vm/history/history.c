@@ -13,6 +13,7 @@
 #include "base/os/replace.h"
 #include "base/conf/trust.h"
 #include "domain/file.h"
+#include "domain/portable.h"
 #include "domain/saved.h"
 
 #define SUFFIX ".xml"
@@ -104,9 +105,10 @@ static int save_one(const struct vm *vm, const char *directory, int dir, const c
 	struct vm_saved *saved = calloc(1, sizeof *saved);
 	if (!saved)
 		return -ENOMEM;
-	char *old = vm_history_saved(vm, directory, file);
-	bool same = old && strcmp(old, xml) == 0;
+	char *old = vm_history_saved(vm, directory, file), *portable = vm_portable(xml);
+	bool same = old && portable && strcmp(old, portable) == 0;
 	free(old);
+	free(portable);
 	vm_saved_host(saved->host);
 	char *text = same ? NULL : vm_saved_print(xml, saved);
 	int rc = same ? 0 : text ? vt_replace_file(dir, file, text, strlen(text)) : -ENOMEM;
