@@ -129,8 +129,12 @@ void vl_conn_start_tls(struct vl_conn *c)
 {
 	c->state = CONN_TLS;
 	vr_timer_arm(c->link->ring, &c->timer, vt_boottime_ns() + VL_HANDSHAKE_NS);
-	if (tl_open(&c->tls, &c->link->creds) < 0) {
-		vl_conn_fail(c, "out of memory for a TLS session");
+	int rc = tl_open(&c->tls, &c->link->creds);
+	if (rc == -ENOTSUP)
+		vl_note(c->link, VL_NOTE_LOCAL, VT_WARN,
+			"this host's crypto policy forbids the data link: " TL_POLICY_ADVICE);
+	if (rc < 0) {
+		vl_conn_fail(c, "no TLS session: %s", strerror(-rc));
 		return;
 	}
 	vl_conn_pump(c);

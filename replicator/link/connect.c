@@ -373,6 +373,14 @@ void vl_handshake_failed(struct vl_conn *c)
 			c->who, gnutls_strerror(error));
 		return;
 	}
+	if (error == GNUTLS_E_NO_CIPHER_SUITES || error == GNUTLS_E_NO_COMMON_KEY_SHARE ||
+	    error == GNUTLS_E_UNKNOWN_CIPHER_SUITE) {
+		vl_note(link, VL_NOTE_KEY, VT_WARN,
+			"refused: %s offers no encryption that this host allows "
+			"(%s): " TL_POLICY_ADVICE,
+			c->who, gnutls_strerror(error));
+		return;
+	}
 	vl_note(link, VL_NOTE_KEY, VT_WARN,
 		"%s the peer at %s: wrong key: are /etc/corosync/authkey and the unit's id the "
 		"same "

@@ -19,6 +19,7 @@
 
 #include "system/pool.h"
 #include "link/squeeze.h"
+#include "link/policy.h"
 #include "link/tls.h"
 #include "wire/hello.h"
 

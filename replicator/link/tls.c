@@ -5,14 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/*
- * The key has 256 bits of its own and is used with a fresh (EC)DHE exchange each time. GnuTLS binds
- * such keys to SHA-256, so the suites are those with SHA-256; ChaCha20 is for hosts whose GnuTLS
- * may not use AES.
- */
-#define PRIORITY                                                                               \
-	"NONE:+VERS-TLS1.3:+ECDHE-PSK:+DHE-PSK:+AES-128-GCM:+CHACHA20-POLY1305:+AEAD:+SHA256:" \
-	"+GROUP-X25519:+GROUP-SECP256R1:+SIGN-ALL:+COMP-NULL"
+#include "link/policy.h"
 
 /* ---- credentials ---- */
 
@@ -101,11 +94,13 @@ int tl_open_plain(struct tl_session *s, const struct tl_creds *creds)
 	s->creds = creds;
 	if (gnutls_init(&s->gnutls, flags))
 		return -ENOMEM;
-	int rc = gnutls_priority_set_direct(s->gnutls, PRIORITY, NULL);
-	if (!rc && creds->server) {
+	int rc = tl_policy_apply(s->gnutls);
+	if (rc < 0)
+		return rc;
+	if (creds->server) {
 		gnutls_psk_set_server_credentials_function(creds->server_creds, give_key);
 		rc = gnutls_credentials_set(s->gnutls, GNUTLS_CRD_PSK, creds->server_creds);
-	} else if (!rc) {
+	} else {
 		rc = gnutls_credentials_set(s->gnutls, GNUTLS_CRD_PSK, creds->client_creds);
 	}
 	gnutls_session_set_ptr(s->gnutls, s);
@@ -116,8 +111,9 @@ int tl_open_plain(struct tl_session *s, const struct tl_creds *creds)
 int tl_open(struct tl_session *s, const struct tl_creds *creds)
 {
 	s->in = malloc(TL_IN_SIZE);
-	if (!s->in || tl_open_plain(s, creds) < 0)
-		return -ENOMEM;
+	int rc = s->in ? tl_open_plain(s, creds) : -ENOMEM;
+	if (rc < 0)
+		return rc;
 	gnutls_transport_set_ptr(s->gnutls, s);
 	gnutls_transport_set_pull_function(s->gnutls, pull);
 	gnutls_transport_set_pull_timeout_function(s->gnutls, pull_ready);

@@ -73,7 +73,7 @@ int tl_creds_init(struct tl_creds *creds, bool server, const uint8_t key[32], co
 int tl_creds_rekey(struct tl_creds *creds, const uint8_t key[32], const char *identity);
 void tl_creds_free(struct tl_creds *creds);
 
-/* s is zeroed but for identity_ok and ctx. 0 or -ENOMEM; tl_close in both cases. */
+/* s is zeroed but for identity_ok and ctx. 0, or as tl_policy_apply; tl_close in any case. */
 int tl_open(struct tl_session *s, const struct tl_creds *creds);
 /* The same for who gives s->gnutls a socket, and calls GnuTLS itself. */
 int tl_open_plain(struct tl_session *s, const struct tl_creds *creds);

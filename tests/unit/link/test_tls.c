@@ -112,16 +112,18 @@ static void receive(struct side *s)
 	}
 }
 
-static void meet(struct side side[2])
+static int open_side(struct side *s, bool server)
 {
 	static const uint8_t key[32] = {9};
+	memset(s, 0, sizeof *s);
+	assert_int_equal(tl_creds_init(&s->creds, server, key, "vm1"), 0);
+	s->tls.identity_ok = any_identity;
+	return tl_open(&s->tls, &s->creds);
+}
+
+static void shake_hands(struct side side[2])
+{
 	int done[2] = {-EAGAIN, -EAGAIN};
-	for (int i = 0; i < 2; i++) {
-		memset(&side[i], 0, sizeof side[i]);
-		assert_int_equal(tl_creds_init(&side[i].creds, i == 0, key, "vm1"), 0);
-		side[i].tls.identity_ok = any_identity;
-		assert_int_equal(tl_open(&side[i].tls, &side[i].creds), 0);
-	}
 	for (int i = 0; i < 20 && (done[0] || done[1]); i++) {
 		int at = i % 2 == 0; /* the client begins */
 		if (done[at])
@@ -129,6 +131,13 @@ static void meet(struct side side[2])
 		carry(&side[at], &side[1 - at]);
 	}
 	assert_int_equal(done[0] | done[1], 0);
+}
+
+static void meet(struct side side[2])
+{
+	for (int i = 0; i < 2; i++)
+		assert_int_equal(open_side(&side[i], i == 0), 0);
+	shake_hands(side);
 }
 
 static void part(struct side side[2])
@@ -306,6 +315,81 @@ static void alerts(void **state)
 	}
 }
 
+/* GnuTLS reads its file when it is initialised. */
+static void set_policy(const char *text)
+{
+	char path[] = "/tmp/vmtwin-policy-XXXXXX";
+	static char kept[sizeof path];
+	if (kept[0])
+		unlink(kept);
+	kept[0] = '\0';
+	unsetenv("GNUTLS_SYSTEM_PRIORITY_FILE");
+	if (text) {
+		int fd = mkstemp(path);
+		assert_int_equal(write(fd, text, strlen(text)), strlen(text));
+		close(fd);
+		memcpy(kept, path, sizeof path);
+		setenv("GNUTLS_SYSTEM_PRIORITY_FILE", kept, 1);
+	}
+	gnutls_global_deinit();
+	assert_int_equal(gnutls_global_init(), 0);
+}
+
+/* With a release before 0.3.0 at either end, which offers this whatever the policy says. */
+static void agrees_on(gnutls_cipher_algorithm_t cipher, gnutls_group_t group)
+{
+	static const char older[] =
+	    "NONE:+VERS-TLS1.3:+ECDHE-PSK:+DHE-PSK:+AES-128-GCM:+CHACHA20-POLY1305:+AEAD:+SHA256:"
+	    "+GROUP-X25519:+GROUP-SECP256R1:+SIGN-ALL:+COMP-NULL";
+	for (int old = 0; old < 2; old++) {
+		struct side side[2];
+		for (int i = 0; i < 2; i++)
+			assert_int_equal(open_side(&side[i], i == 0), 0);
+		assert_int_equal(gnutls_priority_set_direct(side[old].tls.gnutls, older, NULL), 0);
+		shake_hands(side);
+		assert_int_equal(gnutls_cipher_get(side[0].tls.gnutls), cipher);
+		assert_int_equal(gnutls_group_get(side[0].tls.gnutls), group);
+		send_record(&side[0]);
+		carry(&side[0], &side[1]);
+		receive(&side[1]);
+		assert_int_equal(side[1].got, 1);
+		part(side);
+	}
+}
+
+static void is_forbidden(void)
+{
+	struct side s;
+	assert_int_equal(open_side(&s, true), -ENOTSUP);
+	tl_close(&s.tls);
+	tl_creds_free(&s.creds);
+}
+
+static void the_systems_policy_is_followed(void **state)
+{
+	(void)state;
+	set_policy("");
+	agrees_on(GNUTLS_CIPHER_AES_128_GCM, GNUTLS_GROUP_X25519);
+	set_policy("[priorities]\nSYSTEM=NORMAL:-AES-128-GCM\n");
+	agrees_on(GNUTLS_CIPHER_CHACHA20_POLY1305, GNUTLS_GROUP_X25519);
+	set_policy(
+	    "[overrides]\ndefault-priority-string=NORMAL:-CHACHA20-POLY1305:-GROUP-X25519\n");
+	agrees_on(GNUTLS_CIPHER_AES_128_GCM, GNUTLS_GROUP_SECP256R1);
+	set_policy("[priorities]\nSYSTEM=NORMAL:-CIPHER-ALL:+AES-256-GCM\n");
+	is_forbidden();
+	set_policy("[priorities]\nSYSTEM=NORMAL:-VERS-TLS1.3\n");
+	is_forbidden();
+	/* The form that RHEL 9 has, with the ciphers of FUTURE. The last one: it outlasts its file.
+	 */
+	set_policy("[global]\noverride-mode=allowlist\n[overrides]\nsecure-hash=SHA256\n"
+		   "secure-sig=RSA-PSS-SHA256\ntls-enabled-mac=AEAD\ntls-enabled-kx=ECDHE-RSA\n"
+		   "enabled-version=TLS1.3\nenabled-curve=X25519\ntls-enabled-group=GROUP-X25519\n"
+		   "tls-enabled-cipher=AES-256-GCM\ntls-enabled-cipher=CHACHA20-POLY1305\n"
+		   "[priorities]\nSYSTEM=NONE\n");
+	agrees_on(GNUTLS_CIPHER_CHACHA20_POLY1305, GNUTLS_GROUP_X25519);
+	set_policy(NULL);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -316,6 +400,7 @@ int main(void)
 	    cmocka_unit_test(any_size),
 	    cmocka_unit_test(altered_records),
 	    cmocka_unit_test(alerts),
+	    cmocka_unit_test(the_systems_policy_is_followed),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
