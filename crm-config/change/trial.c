@@ -9,6 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/os/distribution.h"
 #include "base/os/address.h"
 #include "base/os/spawn.h"
 #include "system/probe.h"
@@ -121,8 +122,8 @@ static int try_list(const struct cf_site *site, const struct cf_corosync *corosy
 		return vt_fail(why, -ENOENT,
 			       "unit %s: require_ping needs " PING
 			       ", without which the VM would be "
-			       "stopped; on both hosts: apt-get install iputils-ping",
-			       u->conf.name);
+			       "stopped; on both hosts: %s",
+			       u->conf.name, VT_INSTALL("iputils-ping"));
 	for (const char *at = u->ping; cf_ping_next(&at, word);) {
 		const char *fault = try_word(site, corosync, word);
 		good += !fault;

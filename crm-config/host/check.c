@@ -181,7 +181,8 @@ static void check_fuse(const struct hc_judge *j)
 			   : "it must be a device that root may read and write");
 	else
 		cf_say(j->out, CF_OK, "FUSE: /dev/fuse opens");
-	if (s->uring_error)
+	/* kernel.io_uring_disabled=1, which the RPM sets, forbids it to all but root. */
+	if (s->uring_error && (s->root || s->uring_error != EPERM))
 		cf_say(j->out, CF_ERROR, "io_uring: %s; vmtwin writes through it: %s",
 		       strerror(s->uring_error),
 		       s->uring_error == ENOSYS
@@ -211,7 +212,8 @@ void hc_check_clock(const struct hc_judge *j)
 	if (j->host->system.synchronised == HC_NO)
 		cf_say(j->out, CF_WARNING,
 		       "clock: not synchronised; leases don't need it, but logs and certificates "
-		       "do: `apt-get install chrony`");
+		       "do: `%s`",
+		       VT_INSTALL("chrony"));
 	else if (j->host->system.synchronised == HC_YES)
 		cf_say(j->out, CF_OK, "clock: synchronised");
 	if (!other || !other->has_clock)
@@ -320,7 +322,7 @@ void hc_check_security(const struct hc_judge *j)
 		cf_say(j->out, CF_OK, "SELinux: VMs may use FUSE (virt_use_fusefs)");
 	else if (fuse)
 		cf_say(j->out, CF_ERROR,
-		       "SELinux: VMs may not use files on FUSE; `setsebool -P virt_use_fusefs on`");
+		       "SELinux: VMs may not use files on FUSE; `" HC_ALLOW_FUSE "`");
 	if (s->apparmor == HC_YES)
 		check_apparmor(j);
 }
@@ -423,8 +425,8 @@ static void check_alerts(const struct hc_judge *j)
 		       "'alert = mailto:ADDRESS' into " VT_ALERT_CONF
 		       ", then run `vmtwin alert --test`");
 	else if (s->sendmail == HC_NO)
-		cf_say(j->out, CF_WARNING,
-		       "alerts: this host has no sendmail; `apt-get install msmtp-mta`");
+		cf_say(j->out, CF_WARNING, "alerts: this host has no sendmail; `%s`",
+		       VT_INSTALL("msmtp-mta"));
 	else if (s->watched == HC_NO)
 		cf_say(j->out, CF_WARNING,
 		       "alerts: none is sent, because vmtwin-watch does not run; `systemctl "

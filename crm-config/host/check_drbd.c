@@ -89,12 +89,13 @@ static bool check_utils(const struct hc_judge *j)
 	if (!version[0])
 		cf_say(j->out, CF_ERROR,
 		       "drbd-utils are not installed on this host (drbdadm does not answer); "
-		       "`apt-get install drbd-utils`");
+		       "`%s`",
+		       VT_INSTALL("drbd-utils"));
 	else if (j->host->drbd.agent == HC_NO)
 		cf_say(j->out, CF_ERROR,
 		       "drbd-utils %s: their agent ocf:linbit:drbd is not in "
-		       "/usr/lib/ocf/resource.d; `apt-get install --reinstall drbd-utils`",
-		       version);
+		       "/usr/lib/ocf/resource.d; `%s`",
+		       version, VT_REINSTALL("drbd-utils"));
 	else
 		cf_say(j->out, CF_OK, "drbd-utils %s, with the agent ocf:linbit:drbd", version);
 	return version[0] != '\0';
@@ -176,9 +177,9 @@ static void check_file(const struct hc_judge *j, const struct cf_unit *u, const 
 	if (is != CF_DRBD_BY_RINGS && j->host->drbd.scripts[is] == HC_NO)
 		cf_say(j->out, CF_ERROR,
 		       "%s: its handlers %s and %s are not both there and executable: I/O would "
-		       "wait for ever when the other host is lost; `apt-get install --reinstall "
-		       "drbd-utils`",
-		       what, cf_drbd_script(is, false), cf_drbd_script(is, true));
+		       "wait for ever when the other host is lost; `%s`",
+		       what, cf_drbd_script(is, false), cf_drbd_script(is, true),
+		       VT_REINSTALL("drbd-utils"));
 }
 
 static void check_boot(const struct hc_judge *j, const struct vt_unitconf *u,

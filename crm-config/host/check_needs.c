@@ -33,10 +33,11 @@ static const struct kind_row {
 		    .todo = "with the VM off " COPY "<nvram>",
 		    .by_hand = "copy it to the other host, and again when they have changed"},
     [HC_N_TEMPLATE] = {.noun = "template of the NVRAM",
-		       .missing = "install the package that has it (Debian: ovmf)",
+		       .missing = "install the package that has it (Debian: ovmf; RHEL: edk2-ovmf)",
 		       .fetch = true},
     [HC_N_FIRMWARE] = {.noun = "firmware",
-		       .missing = "install the package that has it (Debian: ovmf, seabios)",
+		       .missing = "install the package that has it (Debian: ovmf, seabios; RHEL: "
+				  "edk2-ovmf, seabios-bin)",
 		       .fetch = true},
     [HC_N_KERNEL] = {.noun = "kernel",
 		     .why = GONE,
@@ -316,7 +317,7 @@ static const char *provide(const struct subject *s, const struct hc_need *n,
 	if (n->kind == HC_N_LOG)
 		return vt_shell(out, VT_READY_TEXT, "mkdir -p %s", n->name);
 	if (n->kind == HC_N_TPM_PROGRAM)
-		return "apt-get install swtpm-tools";
+		return vt_install_command(out, "swtpm-tools", false);
 	/* virsh finds a secret only by its UUID */
 	if (!row->tool || (n->kind == HC_N_SECRET && n->name[strspn(n->name, "0123456789abcdef-")]))
 		return "";

@@ -27,6 +27,31 @@ static bool check_cache(const struct hc_judge *j, const struct vt_unitconf *u,
 	return safe;
 }
 
+/* Mode flush waits for the other host only where QEMU flushes. Here it does not, though the guest
+ * takes a write for durable. */
+static void check_flushes(const struct hc_judge *j, const struct vt_unitconf *u,
+			  const struct hc_vdisk *d)
+{
+	bool raw = !d->format[0] || strcmp(d->format, "raw") == 0;
+	if (u->mode != VT_FLUSH || !d->writable || d->place != VT_IN_UNIT)
+		return;
+	if (strcmp(d->bus, "sata") == 0 || strcmp(d->bus, "ide") == 0)
+		cf_say(j->out, CF_WARNING,
+		       "disk %s of domain %s is unfit for mode flush: bus='%s' ignores that a "
+		       "write "
+		       "is to be durable at once (FUA), so a failover can lose commits of programs "
+		       "such as SQL Server; use bus='virtio' or 'scsi', or run `vmtwin set %s "
+		       "mode=sync`",
+		       d->target, u->domain, d->bus, u->name);
+	if (raw && strcmp(d->io, "native") != 0 && strcmp(d->io, "io_uring") != 0)
+		cf_say(j->out, CF_WARNING,
+		       "disk %s of domain %s is unfit for mode flush: with a raw image and "
+		       "io='threads', QEMU 10 does not flush every write that is to be durable at "
+		       "once, so a failover can lose it; set io='native' in <driver> (`%s`) and "
+		       "restart the VM, or run `vmtwin set %s mode=sync`",
+		       d->target, u->domain, VT_SHELL("virsh edit %s", u->domain), u->name);
+}
+
 /* True: it was told. */
 static bool check_missing(const struct hc_judge *j, const struct vt_unitconf *u,
 			  const struct hc_vdisk *d)
@@ -90,6 +115,8 @@ static void check_vdisk(const struct hc_judge *j, const struct vt_unitconf *u,
 {
 	char command[VT_READY_TEXT];
 	bool safe = check_cache(j, u, d);
+	if (safe) /* what goes through the page cache is mirrored as in mode sync */
+		check_flushes(j, u, d);
 	if (d->lasting && d->place == VT_LOCAL)
 		say_not_mirrored(j, u, domain, d);
 	else if (check_missing(j, u, d))

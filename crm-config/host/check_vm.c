@@ -142,6 +142,12 @@ void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_
 			  u->domain);
 	else if (d->autostart == HC_NO)
 		cf_say(j->out, CF_OK, "autostart of domain %s is off", u->domain);
+	/* The check says that once for all units. */
+	if (d->fuse_forbidden && j->ready)
+		hc_unready(j, VT_READY_NO, VT_READY_HOST, HC_ALLOW_FUSE,
+			   "SELinux on %s does not let VMs use files on FUSE: domain %s can't open "
+			   "its disks there",
+			   hc_here(j), u->domain);
 	if (!check_definition(j, u, d))
 		return;
 	hc_check_vdisks(j, number, d);
@@ -168,9 +174,8 @@ void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_
 	if (d->unanswered)
 		hc_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
 			   "domain %s: libvirt on %s does not list its networks, secrets, filters "
-			   "or "
-			   "pools; see `journalctl -u libvirtd`",
-			   u->domain, hc_here(j));
+			   "or pools; see `journalctl -u %s`",
+			   u->domain, hc_here(j), vt_libvirt_daemon());
 	check_machine(j, u, d);
 	check_memory(j, u, d);
 }
@@ -185,11 +190,11 @@ void hc_check_domains(const struct hc_judge *j)
 	else if (v->told == HC_LATE)
 		cf_say(j->out, CF_ERROR,
 		       "libvirt does not answer in time: its daemon hangs; `systemctl restart "
-		       "libvirtd` (VMs continue)");
+		       "%s` (VMs continue)",
+		       vt_libvirt_daemon());
 	else if (v->told == HC_TOLD && v->trouble[0])
-		cf_say(j->out, CF_ERROR,
-		       "libvirt: %s; `systemctl enable --now libvirtd` (or virtqemud.socket)",
-		       v->trouble);
+		cf_say(j->out, CF_ERROR, "libvirt: %s; `systemctl enable --now %s`", v->trouble,
+		       vt_libvirt_daemon());
 	else if (v->told == HC_TOLD)
 		cf_say(j->out, CF_OK, "libvirt answers");
 	for (unsigned i = 0; v->told == HC_TOLD && i < hc_units(j->f); i++)

@@ -22,6 +22,8 @@ static void take_disk(struct hc_domain *d, const xmlNode *n)
 	vt_xml_copy(v->target, sizeof v->target, vt_xml_attr(vt_xml_child(n, "target"), "dev"));
 	vt_xml_copy(v->cache, sizeof v->cache, vt_xml_attr(vt_xml_child(n, "driver"), "cache"));
 	vt_xml_copy(v->format, sizeof v->format, vt_xml_attr(vt_xml_child(n, "driver"), "type"));
+	vt_xml_copy(v->bus, sizeof v->bus, vt_xml_attr(vt_xml_child(n, "target"), "bus"));
+	vt_xml_copy(v->io, sizeof v->io, vt_xml_attr(vt_xml_child(n, "driver"), "io"));
 	vt_xml_copy(v->source, sizeof v->source,
 		    vt_xml_attr(vt_xml_child(n, "source"), v->file ? "file" : "dev"));
 	/* The agent empties a drive whose file or device is missing, unless its policy says more.

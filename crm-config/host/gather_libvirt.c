@@ -311,7 +311,8 @@ static void ask_qemu(struct hc_libvirt *l, const xmlNode *dom, struct hc_domain 
 	if (known->refusal[0])
 		vt_xml_copy(d->unfit, sizeof d->unfit, known->refusal);
 	else if (!known->efi && strcmp(vt_xml_attr(os, "firmware"), "efi") == 0)
-		vt_xml_copy(d->unfit, sizeof d->unfit, "it has no UEFI firmware (Debian: ovmf)");
+		vt_xml_copy(d->unfit, sizeof d->unfit,
+			    "it has no UEFI firmware (Debian: ovmf; RHEL: edk2-ovmf)");
 	else
 		ask_cpu(l, &m, vt_xml_child(dom, "cpu"), d);
 }

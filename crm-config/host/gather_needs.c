@@ -11,11 +11,13 @@
 #include <sys/sysinfo.h>
 #include <unistd.h>
 
+#include "base/conf/conffile.h"
 #include "domain/volume.h"
 #include "base/text/xml.h"
 #include "crm-config/host/parts.h"
 
 #define NET_DIR "/sys/class/net"
+#define SELINUX "/sys/fs/selinux/"
 #define USB_DIR "/sys/bus/usb/devices"
 #define REAL_MAX (2 * VT_PATH_MAX)
 
@@ -258,10 +260,22 @@ void hc_look_at_disks(const struct vt_unitconf *u, void *libvirt, const xmlNode 
 	vt_layers_walk(&p.walk, dom);
 }
 
+/* A policy that has no such boolean does not confine VMs by it. */
+static bool selinux_forbids_fuse(void)
+{
+	char enforce[64], allowed[64];
+	return vt_conf_read(SELINUX "enforce", enforce, sizeof enforce, NULL) == 0 &&
+	       enforce[0] == '1' &&
+	       vt_conf_read(SELINUX "booleans/virt_use_fusefs", allowed, sizeof allowed, NULL) ==
+		   0 &&
+	       allowed[0] == '0';
+}
+
 void hc_look_at_needs(const struct vt_unitconf *u, struct hc_domain *d)
 {
 	struct places p = {.d = d};
 	find_places(u, &p);
+	d->fuse_forbidden = !u->drbd && selinux_forbids_fuse();
 	for (struct hc_need *n = d->need; n < d->need + d->needs; n++) {
 		/* found with its disk; libvirt's, though its name may be a path */
 		if (n->of[0] || n->kind == HC_N_SECRET)

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The check of a host: what was found out about it and about the path to the other one, and the
- * verdict on it. gather*.c fill the structures in, check*.c judge them. Here nothing is looked up:
- * pure. Zero means "not found out" throughout; what was not found out is not judged, but a part
- * that did not end in time is told.
+ * verdict on it. gather*.c fill the structures in, check*.c judge them. Here nothing is looked up
+ * but the names in advice (base/os/distribution.h). Zero means "not found out" throughout; what was
+ * not found out is not judged, but a part that did not end in time is told.
  */
 #ifndef VMTWIN_CRM_CONFIG_HOST_HOST_H
 #define VMTWIN_CRM_CONFIG_HOST_HOST_H
@@ -138,6 +138,7 @@ struct hc_vdisk {
 	char target[HC_TYPE_MAX], cache[HC_TYPE_MAX]; /* "vda"; "": the default */
 	char source[VT_PATH_MAX];		      /* the file, device or volume; "": none */
 	char format[HC_TYPE_MAX];		      /* the driver's type; "": the default, raw */
+	char bus[HC_TYPE_MAX], io[HC_TYPE_MAX];	      /* "sata", "native"; "": the default */
 	bool file, writable;
 	bool optional;	/* the VM starts without the medium */
 	bool lasting;	/* as in struct vt_layer */
@@ -212,10 +213,11 @@ struct hc_domain {
 	bool spoilt;	   /* it is there, but it is no definition */
 	bool doubted;	   /* others than root can change the file that the VM is started from */
 	char machine[HC_MACHINE_MAX], cpu_mode[HC_TYPE_MAX];
-	bool running;	   /* on this host */
-	bool live_unknown; /* what it runs with could not be read */
-	bool unanswered;   /* libvirt could not tell whether it has all that is needed */
-	bool unsaved;	   /* libvirt's definition was changed while the VM is off */
+	bool running;	     /* on this host */
+	bool live_unknown;   /* what it runs with could not be read */
+	bool unanswered;     /* libvirt could not tell whether it has all that is needed */
+	bool fuse_forbidden; /* SELinux keeps QEMU from the files in a unit's mount */
+	bool unsaved;	     /* libvirt's definition was changed while the VM is off */
 	char refused[500]; /* data is missing, by the record in the saved definition; "": none is */
 	char namesake[128]; /* another VM in libvirt that has its name or its uuid; "": none */
 	char unfit[400];    /* why QEMU here can't run that machine or CPU; "": it can */

@@ -6,6 +6,7 @@
 #include <netinet/in.h>
 #include <sys/socket.h>
 
+#include "base/os/distribution.h"
 #include "domain/image.h"
 #include "crm-config/cluster/parts.h"
 #include "crm-config/model/model.h"
@@ -45,6 +46,7 @@ bool hc_has_drbd(const struct cf_facts *f);
 /* The named unit of that number with its keys of the cluster; NULL: f->model is. */
 const struct cf_unit *hc_model_unit(const struct cf_facts *f, unsigned number);
 /* Where the definition of the unit's domain is kept. */
+#define HC_ALLOW_FUSE "setsebool -P virt_use_fusefs on"
 #define HC_DEFINITION_MAX (VT_PATH_MAX + 160)
 const char *hc_definition(const struct vt_unitconf *u, char out[HC_DEFINITION_MAX]);
 /* "1.2.3-x" is at least major.minor. A text that begins with no number is. */

@@ -2,7 +2,10 @@
 /* Readiness of a host: from a definition and real files to the verdict and its command. */
 #include "tests/unit/crm-config/healthy_host.h"
 
+#include <sched.h>
 #include <stdlib.h>
+#include <sys/mount.h>
+#include <unistd.h>
 
 #include "base/os/spawn.h"
 #include "base/text/xml.h"
@@ -278,6 +281,76 @@ static void a_shell_reads_names_back(void **state)
 	shell_reads("[net-dumpxml][" ODD "][net-start][" ODD "]");
 }
 
+/* As the kernel shows it: the boolean's value, and the one that it is about to get. */
+static void selinux(const char *enforce, const char *fuse)
+{
+	char script[256];
+	snprintf(script, sizeof script,
+		 "mkdir -p /sys/fs/selinux/booleans && cd /sys/fs/selinux && printf %s >enforce && "
+		 "printf '%s' >booleans/virt_use_fusefs",
+		 enforce, fuse);
+	assert_int_equal(system(script), 0); /* NOLINT(cert-env33-c) */
+	define(DISK("@/vm1/a", ""), NULL);
+}
+
+static void selinux_must_allow_fuse(void **state)
+{
+	(void)state;
+	if (geteuid() != 0 || unshare(CLONE_NEWNS) != 0 ||
+	    mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0 ||
+	    mount("none", "/sys/fs", "tmpfs", 0, NULL) != 0)
+		skip();
+	selinux("1", "0 1");
+	expect(VT_READY_NO, VT_READY_HOST, "does not let VMs use files on FUSE",
+	       "setsebool -P virt_use_fusefs on");
+	assert_int_equal(found.errors, 1); /* what protect refuses for */
+	selinux("0", "0 0");
+	expect_ready();
+	selinux("1", "1 1");
+	expect_ready();
+	assert_int_equal(umount("/sys/fs"), 0);
+}
+
+static void disk_in_mode(enum vt_mode mode, const char *driver, const char *bus)
+{
+	char disk[512];
+	snprintf(disk, sizeof disk,
+		 "<disk type='file'><driver cache='none' %s/><source file='@/vm1/a'/>"
+		 "<target dev='vda' bus='%s'/></disk>",
+		 driver, bus);
+	unit[0].mode = mode;
+	define(disk, NULL);
+	found.warnings = 0;
+	expect_ready();
+}
+
+static bool is_unfit(const char *why)
+{
+	for (unsigned i = 0; i < found.count; i++)
+		if (found.list[i].severity == CF_WARNING &&
+		    strstr(found.list[i].text, "unfit for mode flush") &&
+		    strstr(found.list[i].text, why))
+			return true;
+	return false;
+}
+
+static void disks_that_are_unfit_for_mode_flush(void **state)
+{
+	(void)state;
+	disk_in_mode(VT_FLUSH, "type='qcow2'", "sata");
+	assert_true(is_unfit("bus='sata'") && !is_unfit("raw"));
+	disk_in_mode(VT_FLUSH, "type='raw' io='native'", "ide");
+	assert_true(is_unfit("bus='ide'") && !is_unfit("raw"));
+	disk_in_mode(VT_FLUSH, "type='raw'", "virtio");
+	assert_true(is_unfit("set io='native'") && !is_unfit("FUA"));
+	disk_in_mode(VT_FLUSH, "io='threads'", "scsi");
+	assert_true(is_unfit("set io='native'"));
+	disk_in_mode(VT_FLUSH, "type='raw' io='io_uring'", "virtio");
+	assert_false(is_unfit(""));
+	disk_in_mode(VT_SYNC, "type='raw'", "sata");
+	assert_false(is_unfit(""));
+}
+
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
@@ -292,6 +365,8 @@ int main(void)
 	    CASE(the_cache_of_the_running_vm_counts),
 	    CASE(no_restart_is_advised_that_loses_a_disk),
 	    CASE(other_data_of_the_running_vm_counts),
+	    CASE(selinux_must_allow_fuse),
+	    CASE(disks_that_are_unfit_for_mode_flush),
 	};
 	return cmocka_run_group_tests(tests, make_files, scratch_remove);
 }
