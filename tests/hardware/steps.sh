@@ -43,6 +43,13 @@ setup() { # HOST
 
 is_confined() { says 0 '^libvirt-.* \(enforce\)' on "$1" bash -c 'cat "/proc/$(</run/libvirt/qemu/vm1.pid)/attr/current"'; } # HOST
 
+# The lab has no AppArmor. QEMU's log proves that the image was not left out.
+passes_trial() { # HOST
+	typed "$1" vmtwin check vm1 | grep '^ok *trial start' &&
+		on "$1" grep -q /var/lib/libvirt/images/vm1/vm1.qcow2 /var/log/libvirt/qemu/vmtwin-trial-vm1.log &&
+		[ -n "$(on "$1" journalctl -q -b -o cat --grep 'profile_load.*name=.libvirt-' _TRANSPORT=audit _TRANSPORT=kernel)" ]
+}
+
 # In this boot. The profiles that were loaded prove that AppArmor's messages arrive in the journal.
 nothing_denied() { # HOST
 	local said
@@ -94,6 +101,7 @@ steps() {
 	need "the protected VM reads its disk" starts 2
 	need "both hosts are green" turns_green
 	need "AppArmor confines the VM on host1" is_confined host1
+	check "a confined trial start passes on host2" passes_trial host2
 	# In this order the takeover reads back what the VM wrote while the secondary was away, too.
 	pull_plug secondary host2 0
 	pull_plug primary host1 1
