@@ -10,7 +10,7 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin protect* _VM_ | --all [--dry-run] [options]++
 *vmtwin unprotect* _UNIT_ [--dry-run]++
 *vmtwin start* | *stop* | *restart* _UNIT_++
-*vmtwin set* _UNIT_ _KEY_=_VALUE_... [--dry-run] [--restart]++
+*vmtwin set* _UNIT_ [_KEY_=_VALUE_...] [--dry-run] [--restart]++
 *vmtwin standby* [_HOST_] [--live | --restart] [--dry-run]++
 *vmtwin unstandby* [_HOST_...]++
 *vmtwin add-disk* _UNIT_ _SIZE_++
@@ -113,13 +113,14 @@ nothing if that host is unreachable, or has a release without these commands. /u
 *start*, *stop*, *restart* _UNIT_
 	Set the *target-role* of the VM's resource, and wait. *start* also clears the VM's earlier failures. If nothing has changed for
 	30 seconds and Pacemaker has nothing left to do, the command fails with the reason that *status* shows. It also fails if the VM's
-	start or a resynchronisation has been repeated ten times while it waits.
+	start or a resynchronisation has been repeated ten times while it waits. If the VM was started past the cluster, as by
+	*virsh start*, *start* takes it over without a restart, and *stop* shuts it down.
 
-*set* _UNIT_ _KEY_=_VALUE_...
+*set* _UNIT_ [_KEY_=_VALUE_...]
 	Changes keys of *vmtwin-unit*(5) in the unit's file on both hosts, and runs *vmtwin-config apply*. Comments in the file are kept.
 	_KEY_= without a value removes the key, so that its default applies. The command says which changes do not take effect at once. It
 	is refused if the two files would still differ, and for the keys that say where the VM is: *directory*, *hosts*, *store*, *domain*,
-	*port*, *storage* and those of DRBD.
+	*port*, *storage* and those of DRBD. Without a setting, it shows those of the unit's file on this host.
 
 	*--restart*
 		Proceed even if Pacemaker restarts or moves the VM for the change.
@@ -127,7 +128,8 @@ nothing if that host is unreachable, or has a release without these commands. /u
 *standby* [_HOST_]
 	Moves the host's VMs one after the other, as *move* does, and puts the host into Pacemaker's standby. It waits until nothing runs
 	there. It is refused if a VM's other host is not ready or not up to date, or if the VM has *failover* = manual. If a live move
-	fails, the host stays in service. Default: this host. *--live* and *--restart* are as for *move*.
+	fails, the host stays in service. Default: this host. *--live* and *--restart* are as for *move*. It is refused while a unit's VM
+	runs there that was started past the cluster. Running VMs that belong to no unit are named, and stay on the host.
 
 *unstandby* [_HOST_...]
 	Ends the standby, and waits until the host's units are green. A host that is rebooting gets 10 minutes to return.
@@ -137,7 +139,7 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	or T (powers of 1024), such as 100G or 1.5T. It must be a whole number of MiB, and at most 64T.
 	If the disk cannot be plugged in, it is only added to the definition, and the command says so.
 	If the command has already added a disk of this size, and the guest has not written to it yet, no second disk is added. So it is
-	safe to repeat an interrupted command.
+	safe to repeat an interrupted command. It warns of each host that has less free space than _SIZE_.
 
 *import-disk* _UNIT_ _DISK_
 	Copies the disk, such as vdb, into the unit's directory while the VM runs, switches the VM to the copy, and enters it in the
@@ -145,6 +147,9 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	is changed or deleted. After Ctrl-C QEMU goes on copying, and the same command finishes the job. It is refused while another block
 	job runs on the disk, and for an image with internal snapshots. The running VM keeps the disk's old cache mode until *vmtwin
 	restart*.
+
+	It is refused unless both hosts have room for the copy, and for 1% of the file system besides, at most 512 MiB. A raw disk
+	without discard='unmap' needs its full size. If the copy fails, or this host becomes full meanwhile, the copy is removed.
 
 *shutdown* --site
 	Shuts the whole site down, for example when a UPS runs out. It puts both hosts into a standby that ends when they are off, asks all
@@ -247,7 +252,7 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	Shows the state of both hosts (STOP, WAIT, PRIM, SECOND or ALONE), its colour, whether the data is up to date, and the progress
 	of a resynchronisation. The colour is written as a word, and also shown as a colour on a terminal. *--json* is for programs; it
 	also names the ring that the data link uses. If vmtwind does not answer within 5 seconds, the command says so. It then shows
-	what the units' workers on this host know.
+	what the units' workers on this host know. Without _UNIT_, it also names the running VMs that belong to no unit.
 
 	During a resynchronisation the line of the host that receives it shows how much of the data has been compared, the rate of the last
 	half minute, and the time that is left at this rate. Holes of sparse images do not count. After an orderly stop or a broken link,
@@ -319,7 +324,7 @@ nothing if that host is unreachable, or has a release without these commands. /u
 		Refuse if the VM cannot move live.
 
 	*--restart*
-		Move it by a shutdown and a start.
+		Move it by a shutdown and a start. This also moves a VM that is paused, for example because its host is full.
 
 	*--cancel*
 		Cancel the live move that another *move* or *standby* has begun. One that Pacemaker has begun cannot be cancelled.
