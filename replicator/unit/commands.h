@@ -61,7 +61,7 @@ COMMAND(standby, "standby", GROUP_HOSTS, "[HOST]", "dry-run live restart",
 	"move all VMs off a host, so that you can work on it", .root = true)
 COMMAND(unstandby, "unstandby", GROUP_HOSTS, "[HOST...]", "",
 	"take that host into service again", .root = true)
-COMMAND(shutdown, "shutdown", GROUP_HOSTS, "", "site within=TIME dry-run",
+COMMAND(shutdown, "shutdown", GROUP_HOSTS, "", "site within=TIME stay-off dry-run",
 	"shut all guests down, and power both hosts off", .root = true, .relayed = true,
 	.miscount = "this powers both hosts off, and needs --site and no other argument. "
 		    "To shut one VM down, run `vmtwin stop UNIT`")
