@@ -283,6 +283,9 @@ Settings of the unit's own resources (*pcs resource disable*, *unmanage*) are no
 Run *check* on both hosts, as root. It takes less than 15 seconds, and reports what did not answer in that time. It changes nothing. To
 measure the disk, it creates a file without a name beside each store. That file disappears at once.
 
+After that it makes a trial start of each named VM that does not run on this host, which takes a second or two for each. The result also
+decides this host's readiness: /usr/share/doc/vmtwin/docs/reference/READINESS.md.
+
 *Programs*
 
 - The versions of Pacemaker (2.1 at least), corosync (3.1), libvirt (7.0), QEMU (5.2) and the kernel (5.10) are new enough.
@@ -329,6 +332,7 @@ measure the disk, it creates a file without a name beside each store. That file 
 - libvirt answers.
 - For each unit, autostart of its domain is off. Its disks are in the unit's directory and have cache='none' or 'directsync',
   both in the definition and in the running VM.
+- In mode flush, there is a warning for each disk that is unfit for it: see *mode* in *vmtwin-unit*(5).
 
 A domain also needs other things beside its disks:
 
@@ -358,7 +362,7 @@ store, leases):
 
 *Security modules*
 
-- SELinux: virt_use_fusefs. AppArmor: directories outside /var/lib/libvirt/images.
+- SELinux: virt_use_fusefs, without which this host is not ready either. AppArmor: directories outside /var/lib/libvirt/images.
 
 *The other host* (*--peer-facts*)
 

@@ -93,9 +93,13 @@ All other keys
 	one has received it; writes then do not wait for the other host's disk. flush and async: when this host has written it. Default:
 	sync.
 
-	Except in mode async, a flush (fsync) waits until everything before it is durable on both disks. In mode sync, writes since the
-	last flush can be lost only if both hosts lose power. In mode semi they can also be lost if the VM's host loses power, and at the
-	same moment the other host's worker ends or its disk fails.
+	Except in mode async, a flush (fsync) waits until everything before it is durable on both disks. So nothing is lost that the guest
+	has flushed, and file systems and databases need no more.
+
+	Writes since the last flush can be lost, as on any disk with a write cache. With a qcow2 image that is so in every mode: QEMU keeps
+	in its memory where it has put newly allocated data, until the guest flushes. For a guest that does not flush, use a raw image or
+	cache='directsync', and mode sync. Such writes are then lost only if both hosts lose power. In mode semi they can also be lost if
+	the VM's host loses power, and at the same moment the other host's worker ends or its disk fails.
 
 	In mode semi, writes that make a file longer, and all writes while the other host's store has less than 1 GiB free, are acknowledged
 	as with sync. So preallocate raw images, or let qcow2 images grow once.
@@ -105,6 +109,11 @@ All other keys
 	files that are written with O\_DIRECT are treated so: disks with cache='none'. NVRAM, the TPM's state and other files are mirrored as
 	in mode sync, and a write with O\_DSYNC is acknowledged when both disks have it. Do not use this mode for a guest whose flushes are
 	switched off.
+
+	Two kinds of disks are unfit for mode flush, and *vmtwin check* warns of them. On both, QEMU may not flush a write that the guest
+	wants to be durable at once (FUA, or a write cache that is switched off). One is a disk with bus='sata' or 'ide': use virtio or
+	scsi. The other is a raw image with io='threads', the default, in QEMU 10: set io='native'. Mode sync mirrors such writes before
+	they are acknowledged.
 
 	Mode async is for a slow link or a distant host. A flush is acknowledged when everything before it is durable on this host. The
 	other host receives all writes and flushes in the same order, and is behind by *lag\_max\_mib* and *lag\_max\_s* at most. Beyond
