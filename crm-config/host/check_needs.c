@@ -370,13 +370,12 @@ static void check_need(const struct subject *s, const struct hc_need *n)
 	if (!of_use(s, n) || (ours && (n->here != HC_NO || !row->missing)))
 		return;
 	if (ours)
-		hc_unready(
-		    s->j, VT_READY_NO, VT_READY_HOST, "",
-		    "%s: %.300s is not in the unit's store on %s: the VM can't start; this is "
-		    "normal while the first copy from the other host is running; otherwise, on "
-		    "the host that has the VM, put it there, or repair the copy (`vmtwin verify "
-		    "%s`)",
-		    subject_text(s, n, what, sizeof what), n->name, hc_here(s->j), s->u->name);
+		hc_unready(s->j, VT_READY_NO, VT_READY_HOST, "",
+			   "%s: %.300s is not in the unit's store on %s: the VM can't start; if it "
+			   "was deleted, put it back on the host that has the VM; if that host has "
+			   "it, wait for the first copy, or repair this one (`vmtwin verify %s`)",
+			   subject_text(s, n, what, sizeof what), n->name, hc_here(s->j),
+			   s->u->name);
 	else if (is_lost_data(s, n))
 		say_lost(s, n);
 	else if (n->here == HC_NO && row->missing)

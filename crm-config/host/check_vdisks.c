@@ -18,7 +18,16 @@ static bool check_cache(const struct hc_judge *j, const struct vt_unitconf *u,
 			      "flushes; set cache='none' (`%s`), then restart a VM that runs with "
 			      "it (`vmtwin restart %s`)",
 			      d->target, u->domain, VT_SHELL("virsh edit %s", u->domain), u->name);
-	if (d->writable && !safe)
+	/* The mirror gets each write that goes through its mount, and each flush. DRBD lies below
+	 * the page cache. */
+	if (d->writable && !safe && !u->drbd && vm_cache_of(d->cache) != VM_CACHE_UNSAFE)
+		cf_say(j->out, CF_WARNING,
+		       "disk %s of domain %s: cache='%s': a failover loses nothing that the guest "
+		       "has flushed, but the host caches the data a second time; set cache='none' "
+		       "(`%s`, and in %s)",
+		       d->target, u->domain, d->cache[0] ? d->cache : "default",
+		       VT_SHELL("virsh edit %s", u->domain), hc_definition(u, definition));
+	else if (d->writable && !safe)
 		cf_say(j->out, CF_ERROR,
 		       "disk %s of domain %s: cache='%s': data that is only in this host's memory "
 		       "is missing on the other host; set cache='none' (`%s`, and in %s)",
@@ -66,9 +75,9 @@ static bool check_missing(const struct hc_judge *j, const struct vt_unitconf *u,
 	else if (missing && !u->drbd && d->place == VT_IN_UNIT)
 		hc_unready(j, VT_READY_NO, VT_READY_HOST, "",
 			   "disk %s of domain %s: %s is not in the unit's store on %s: the VM "
-			   "can't start; this is normal while the first copy from the other host "
-			   "is running; otherwise, on the host that has the VM, put it there, "
-			   "remove the disk (`%s`), or repair the copy (`vmtwin verify %s`)",
+			   "can't start; if it was deleted, put it back on the host that has the "
+			   "VM, or remove the disk (`%s`); if that host has it, wait for the first "
+			   "copy, or repair this one (`vmtwin verify %s`)",
 			   d->target, u->domain, d->source, hc_here(j),
 			   VT_SHELL("virsh edit %s", u->domain), u->name);
 	else if (missing)

@@ -202,7 +202,7 @@ broken "pacemaker not started at boot" warning "service pacemaker is not started
 broken "libvirt-guests started at boot" warning "service libvirt-guests is started at boot" break_guests mend_guests
 broken "vmtwind not installed" error "service vmtwind is not installed" take_service put_service
 broken "autostart on" error "autostart of domain vm2 is on" autostart_on autostart_off
-broken "a cached disk" error "disk vda of domain vm2: cache='writeback'" break_cache mend_domain
+broken "a cached disk" warning "disk vda of domain vm2: cache='writeback'" break_cache mend_domain
 broken "a disk elsewhere" warning "disk vda of domain vm2 is not mirrored: /srv/elsewhere is not in /srv/vm2" copy_place mend_place
 broken "a disk that isn't there" error "disk vda of domain vm2: /srv/elsewhere is not on this host" break_place mend_domain
 broken "NVRAM elsewhere" warning "NVRAM of domain vm2: /srv/vars is not in /srv/vm2 and not mirrored" break_nvram mend_domain

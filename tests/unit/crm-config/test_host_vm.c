@@ -73,9 +73,11 @@ static void test_domains(void **state)
 	only(CF_ERROR, "autostart of domain vm1 is on");
 	good_domain(d);
 	text(d->disk[0].cache, "writeback");
-	only(CF_ERROR, "disk vda of domain vm1: cache='writeback'");
+	only(CF_WARNING, "disk vda of domain vm1: cache='writeback'");
 	d->disk[0].cache[0] = '\0';
-	only(CF_ERROR, "cache='default'");
+	only(CF_WARNING, "cache='default'");
+	text(d->disk[0].cache, "unsafe");
+	only(CF_ERROR, "cache='unsafe'");
 	text(d->disk[0].cache, "directsync");
 	judge();
 	assert_int_equal(found.errors, 0);
