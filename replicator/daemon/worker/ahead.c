@@ -76,10 +76,9 @@ void wk_loss_words(const struct worker *w, char *out, size_t cap)
 	else if (lacks_tail(w))
 		wk_mode_words(w, VT_ASYNC, out, cap);
 	else
-		snprintf(out, cap, "nothing is lost: this copy has every write that %s",
-			 w->was_paired && w->core.pair_mode != VT_FLUSH
-			     ? "was acknowledged to the VM"
-			     : "the guest had flushed");
+		/* No more, in any mode: QEMU keeps qcow2's tables in memory until a flush. */
+		snprintf(out, cap,
+			 "nothing is lost: this copy has every write that the guest had flushed");
 }
 
 void wk_lag_words(const struct worker *w, char *out, size_t cap)

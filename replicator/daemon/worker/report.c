@@ -47,7 +47,6 @@ void wk_story(struct worker *w, enum vc_reason reason)
 	char text[400];
 	wk_reason_text(w, reason, text, sizeof text);
 	tell(w, text);
-	w->was_paired |= reason == VC_R_PAIRED;
 	if (reason != VC_R_PROMOTED_SOLO && reason != VC_R_PROMOTED_PAIR)
 		return;
 	/* In mode async a pair may have agreed on a copy that lacks the last writes. */

@@ -126,7 +126,6 @@ struct worker {
 	uint64_t map_base;	 /* as the core wanted it last */
 	struct changes *changes; /* until the data path is open */
 	bool incomplete; /* the disk says so of this copy, since it began to lack something */
-	bool was_paired; /* since this worker began, so this host has not crashed since */
 	bool gives_up;	 /* word of that is being left on the disk; then the process ends */
 	struct vr_op write_op, sync_op;
 	struct wk_probe probe;
