@@ -19,6 +19,7 @@
 #include "base/paths.h"
 #include "base/report/state.h"
 #include "base/conf/conffile.h"
+#include "base/os/senders.h"
 #include "base/os/spawn.h"
 #include "crm-config/host/parts.h"
 #include "pacemaker/tools.h"
@@ -91,9 +92,16 @@ static void look_at_alerts(struct hc_system *s)
 		return;
 	}
 	s->alerts = conf.targets > 0 ? HC_YES : HC_NO;
-	for (unsigned i = 0; i < conf.targets; i++)
-		if (conf.target[i].kind == VT_TARGET_MAIL)
-			s->sendmail = access(VT_SENDMAIL, F_OK) == 0 ? HC_YES : HC_NO;
+	uint64_t end_ns = vt_boottime_in_ms(PROGRAM_LIMIT_MS);
+	for (const struct vt_target *t = conf.target;
+	     t < conf.target + conf.targets && vt_ms_until(end_ns) > 0; t++) {
+		int rc = vt_sender_check(t->kind, t->text, &fail);
+		if (rc == -ENOENT && t->kind == VT_TARGET_MAIL)
+			s->sendmail = HC_NO;
+		else if (rc < 0)
+			snprintf(s->alert_error, sizeof s->alert_error, "cannot send to %s: %.300s",
+				 t->shown, fail.text);
+	}
 }
 
 /* ---- services at boot: by the links that `systemctl enable` makes, since systemd itself may not

@@ -9,7 +9,8 @@
 #define GATHER_MAX_S 60 /* if more keeps coming */
 #define SIBLING_S 180	/* events that began so close together are one */
 #define SIBLING_WAIT_S 3600
-#define NAMES_SHOWN 3
+/* The rest is for the words, which are there twice, and may double in JSON. */
+#define EVENTS_BYTES (AL_JSON_MAX - 5 * AL_TEXT_MAX)
 
 static bool is_due(const struct al_event *e, uint32_t target, enum al_told tells)
 {
@@ -47,34 +48,103 @@ static bool must_wait(const struct al_history *h, const struct al_event *e, int6
 	return false;
 }
 
-/* A time in the future is of a clock that has been set back since: nothing waits for it. */
-static bool gather(struct al_message *m, const struct al_history *h, int64_t now)
+static struct al_failure *failure_of(struct al_outbox *o, uint64_t id, enum al_told tells)
 {
+	for (struct al_failure *f = o->failure; f < o->failure + o->failures; f++)
+		if (f->id == id && f->tells == tells)
+			return f;
+	return NULL;
+}
+
+static size_t json_bytes(const struct al_event *e)
+{
+	struct json_object *json = vt_json_begin();
+	al_event_put(e, json);
+	size_t bytes = strlen(vt_json_line(json)) + strlen(", ");
+	json_object_put(json);
+	return bytes;
+}
+
+/* What does not fit is left for the next message. */
+static void keep_within_bounds(struct al_message *m, const struct al_history *h)
+{
+	size_t bytes = 0;
+	unsigned kept = 0;
+	for (const struct al_event *e = h->event; kept < m->count; e++) {
+		if (e->id != m->id[kept])
+			continue;
+		bytes += json_bytes(e);
+		if (bytes > EVENTS_BYTES)
+			break;
+		kept++;
+	}
+	m->count = kept;
+}
+
+static bool may_go(const struct al_history *h, const struct al_event *e, uint32_t target,
+		   enum al_told tells, int64_t now)
+{
+	return is_due(e, target, tells) && !(tells == AL_TOLD_END && must_wait(h, e, now));
+}
+
+/*
+ * The events of that attempt; 0: those that have had none. False: there are none, or more may come.
+ * A time in the future is of a clock that has been set back since: nothing waits for it.
+ */
+static bool gather(struct al_outbox *o, const struct al_history *h, enum al_told tells,
+		   uint64_t attempt, int64_t now)
+{
+	struct al_message *m = &o->message;
 	bool fresh = false, overdue = false;
+	m->tells = tells;
 	m->count = 0;
 	for (const struct al_event *e = h->event; e < h->event + h->count; e++) {
-		if (!is_due(e, m->target, m->tells) ||
-		    (m->tells == AL_TOLD_END && must_wait(h, e, now)))
+		if (!may_go(h, e, m->target, tells, now))
 			continue;
-		int64_t age_s = llabs(now - (m->tells == AL_TOLD_END ? e->ended : e->raised));
+		const struct al_failure *f = failure_of(o, e->id, tells);
+		if ((f ? f->attempt : 0) != attempt)
+			continue;
+		int64_t age_s = llabs(now - (tells == AL_TOLD_END ? e->ended : e->raised));
 		fresh = fresh || age_s < GATHER_S;
 		overdue = overdue || (age_s >= GATHER_MAX_S && m->count == 0);
 		m->id[m->count++] = e->id;
 	}
-	return m->count > 0 && (!fresh || overdue);
+	if (m->count == 0 || (fresh && !overdue))
+		return false;
+	keep_within_bounds(m, h);
+	return true;
 }
 
-bool al_message_due(struct al_message *m, const struct al_history *h, uint32_t target, int64_t now)
+static const struct al_failure *longest_waiting(struct al_outbox *o, const struct al_history *h,
+						struct al_moment at)
 {
-	m->target = target;
-	m->tells = AL_TOLD_ALARM;
-	if (gather(m, h, now))
-		return true;
-	m->tells = AL_TOLD_END;
-	return m->count == 0 && gather(m, h, now);
+	const struct al_failure *first = NULL;
+	for (const struct al_event *e = h->event; e < h->event + h->count; e++)
+		for (enum al_told tells = AL_TOLD_ALARM; tells <= AL_TOLD_END; tells++) {
+			const struct al_failure *f = may_go(h, e, o->message.target, tells, at.now)
+							 ? failure_of(o, e->id, tells)
+							 : NULL;
+			if (f && f->next_s <= at.clock_s && (!first || f->attempt < first->attempt))
+				first = f;
+		}
+	return first;
 }
 
-void al_message_delivered(const struct al_message *m, struct al_history *h)
+bool al_message_due(struct al_outbox *o, const struct al_history *h, uint32_t target,
+		    struct al_moment at)
+{
+	o->message.target = target;
+	for (enum al_told tells = AL_TOLD_ALARM; tells <= AL_TOLD_END; tells++) {
+		if (gather(o, h, tells, 0, at.now))
+			return true;
+		if (o->message.count > 0)
+			return false;
+	}
+	const struct al_failure *f = at.repeats ? longest_waiting(o, h, at) : NULL;
+	return f && gather(o, h, f->tells, f->attempt, at.now);
+}
+
+static void mark_told(const struct al_message *m, struct al_history *h)
 {
 	for (unsigned i = 0; i < m->count; i++) {
 		struct al_event *e = al_find(h, m->id[i]);
@@ -83,112 +153,57 @@ void al_message_delivered(const struct al_message *m, struct al_history *h)
 	}
 }
 
-/* ---- words ----------------------------------------------------------------------------------- */
-
-struct letter {
-	bool alarm;
-	unsigned count;
-	const struct al_event *event[AL_EVENTS_MAX]; /* by cause: the worst first */
-	const char *const *host;
-	int64_t now;
-};
-
-/* "vmtwin ALARM on host1/host2: failover (vm1, vm2, vm3 and 7 more), one copy only (vm11)" */
-static void put_subject(FILE *out, const struct letter *l)
+/* The other host may have delivered them. Afterwards an event has at most one failure. */
+static void forget_told(struct al_outbox *o, struct al_history *h)
 {
-	int first = l->host[1][0] && strcmp(l->host[1], l->host[0]) < 0;
-	fprintf(out, "vmtwin %s on %s%s%s: ", l->alarm ? "ALARM" : "all clear", l->host[first],
-		l->host[1][0] ? "/" : "", l->host[!first]);
-	for (unsigned i = 0, same = 0; i < l->count; i += same) {
-		fprintf(out, "%s%s (", i ? ", " : "", al_cause[l->event[i]->cause].headline);
-		for (same = 0;
-		     i + same < l->count && l->event[i + same]->cause == l->event[i]->cause;
-		     same++) {
-			const struct al_event *e = l->event[i + same];
-			if (same < NAMES_SHOWN)
-				fprintf(out, "%s%s", same ? ", " : "",
-					e->unit[0] ? e->unit : e->host);
-		}
-		if (same > NAMES_SHOWN)
-			fprintf(out, " and %u more", same - NAMES_SHOWN);
-		fputc(')', out);
+	for (unsigned i = o->failures; i > 0; i--) {
+		struct al_failure *f = &o->failure[i - 1];
+		const struct al_event *e = al_find(h, f->id);
+		if (!e || !is_due(e, o->message.target, f->tells))
+			*f = o->failure[--o->failures];
 	}
 }
 
-static void put_event(FILE *out, const struct letter *l, const struct al_event *e)
+void al_message_delivered(struct al_outbox *o, struct al_history *h)
 {
-	char began[AL_TIME_TEXT], ended[AL_TIME_TEXT];
-	al_time_text(e->began, l->now, began);
-	al_time_text(e->ended, l->now, ended);
-	if (!l->alarm)
-		fprintf(out, "%s This ends the alarm \"%s\", which lasted from %s to %s.\n",
-			e->end_text, al_cause[e->cause].headline, began, ended);
-	else if (e->ended)
-		fprintf(out,
-			"%s\nThis message is late: the alarm ended at %s. Its all-clear follows.\n",
-			e->text, ended);
-	else if (e->command[0])
-		fprintf(out, "%s\nRun on %s:\n    %s\n", e->text,
-			e->host[0] ? e->host : "either host", e->command);
-	else
-		fprintf(out, "%s\n", e->text);
-}
-
-static void put_body(FILE *out, const struct letter *l)
-{
-	char now[AL_TIME_TEXT];
-	for (unsigned i = 0; i < l->count; i++) {
-		put_event(out, l, l->event[i]);
-		fputc('\n', out);
+	mark_told(&o->message, h);
+	forget_told(o, h);
+	for (struct al_failure *f = o->failure; f < o->failure + o->failures; f++) {
+		f->next_s = 0;
+		f->overtaken = f->refusals > 0;
 	}
-	fprintf(out, "Sent by %s at %s. `vmtwin status` shows how things are now.\n", l->host[0],
-		al_time_text(l->now, 0, now));
 }
 
-static void put_both(FILE *out, const struct letter *l)
+static enum al_fate note_refusal(struct al_failure *f, int64_t clock_s)
 {
-	put_subject(out, l);
-	fputs("\n\n", out);
-	put_body(out, l);
+	if (f->overtaken)
+		return AL_DROPPED;
+	if (++f->refusals >= AL_REFUSALS_MAX) {
+		f->next_s = INT64_MAX;
+		return AL_SHELVED;
+	}
+	f->next_s = clock_s + ((int64_t)AL_RETRY_S << (f->refusals - 1));
+	return AL_REPEATED;
 }
 
-static void add_words(struct json_object *to, const char *key,
-		      void (*put)(FILE *, const struct letter *), const struct letter *l)
+enum al_fate al_message_failed(struct al_outbox *o, struct al_history *h, bool refused,
+			       int64_t clock_s)
 {
-	char *text = NULL;
-	size_t len = 0;
-	FILE *out = open_memstream(&text, &len);
-	if (!out)
-		abort();
-	put(out, l);
-	if (fclose(out) != 0)
-		abort();
-	vt_json_text(to, key, text);
-	free(text);
-}
-
-struct json_object *al_message_json(const struct al_message *m, struct al_history *h,
-				    const char *const host[2], int64_t now)
-{
-	struct letter l = {.alarm = m->tells == AL_TOLD_ALARM, .host = host, .now = now};
-	struct json_object *to = vt_json_begin();
-	uint64_t id = (uint64_t)m->target << 2 | m->tells;
-	for (enum al_cause cause = 0; cause < AL_CAUSES; cause++)
-		for (unsigned i = 0; i < m->count; i++) {
-			const struct al_event *e = al_find(h, m->id[i]);
-			if (e && e->cause == cause)
-				l.event[l.count++] = e;
+	const struct al_message *m = &o->message;
+	enum al_fate fate = AL_REPEATED;
+	forget_told(o, h);
+	o->attempts++;
+	for (unsigned i = 0; i < m->count && o->failures < AL_EVENTS_MAX; i++) {
+		struct al_failure *f = failure_of(o, m->id[i], m->tells);
+		if (!f) {
+			f = &o->failure[o->failures++];
+			*f = (struct al_failure){.id = m->id[i], .tells = m->tells};
 		}
-	for (unsigned i = 0; i < m->count; i++)
-		id += m->id[i];
-	vt_json_id(to, "id", id);
-	vt_json_text(to, "kind", l.alarm ? "alarm" : "all-clear");
-	vt_json_text(to, "host", host[0]);
-	add_words(to, "subject", put_subject, &l);
-	add_words(to, "body", put_body, &l);
-	add_words(to, "text", put_both, &l);
-	struct json_object *events = vt_json_array(to, "events");
-	for (unsigned i = 0; i < l.count; i++)
-		al_event_put(l.event[i], vt_json_element(events));
-	return to;
+		f->attempt = o->attempts;
+		if (refused)
+			fate = note_refusal(f, clock_s);
+	}
+	if (fate == AL_DROPPED)
+		mark_told(m, h);
+	return fate;
 }

@@ -8,8 +8,35 @@
 
 #include <stdio.h>
 
+#include "alarm/delivery.h"
 #include "base/command.h"
-#include "base/text/json.h"
+
+#define ALERT_ANSWER_READ 4096 /* bytes of an answer that are looked at */
+
+struct alert_order {
+	const char *to, *from, *proxy, *no_proxy; /* "": none */
+	uint64_t end_ns;			  /* of all attempts together */
+};
+
+enum alert_result {
+	ALERT_DELIVERED,
+	ALERT_FAILED,  /* the same may succeed later */
+	ALERT_REFUSED, /* it will not: the target or the password is wrong */
+	ALERT_UNFIT,   /* it will not, but a shorter message may */
+};
+
+/* One attempt. Each fills the receipt's answer. */
+typedef enum alert_result alert_sender(const struct alert_order *order, struct json_object *message,
+				       struct al_receipt *receipt);
+alert_sender alert_by_web;     /* web.c: a POST of the message, or without one a GET */
+alert_sender alert_by_apprise; /* apprise.c */
+
+/* answer.c */
+enum alert_result alert_of_status(long http_status);
+/* Replaces each part of the URL that may be a secret, wherever text has it. */
+void alert_blank(char *text, const char *url);
+/* Makes Apprise's log one line, and finds in it how the server has refused, if it has. */
+enum alert_result alert_read_apprise(char *log);
 
 /* deliver.c: takes the order that fd has. Returns the exit code, unless another program takes over.
  */

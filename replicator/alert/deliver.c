@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* One delivery: by sendmail, by libcurl, or by the administrator's command. Root's rights go first.
- */
+/* One delivery, to any kind of target. Root's rights are given up before anything is sent. */
 #include "alert/alert.h"
 
-#include <curl/curl.h>
 #include <errno.h>
 #include <grp.h>
 #include <pwd.h>
@@ -12,12 +10,13 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "alarm/delivery.h"
+#include "base/os/senders.h"
 #include "base/text/json_read.h"
-#include "base/version.h"
+#include "base/text/text.h"
 
 #define ACCOUNT "vmtwin"
-#define WEB_LIMIT_S (AL_DELIVERY_S - 15L)
+#define ATTEMPTS_MS ((AL_DELIVERY_S - 5L) * 1000)
+#define SHORT_BODY "`vmtwin status` shows the details.\n"
 
 static int refuse(const char *what, const char *why)
 {
@@ -52,9 +51,6 @@ static int run_with(FILE *input, const char *const argv[])
 		execv(argv[0], (char *const *)argv);
 	int error = errno;
 	fclose(input);
-	if (error == ENOENT && strcmp(argv[0], VT_SENDMAIL) == 0)
-		return refuse(VT_SENDMAIL " is missing",
-			      "install a mail program, such as msmtp-mta");
 	return refuse(argv[0], error == EACCES ? "the account " ACCOUNT
 						 " may not run it, or reach it; put it into "
 						 "/usr/local/bin, with mode 755"
@@ -88,40 +84,36 @@ static int by_command(const char *line, const struct json_object *message)
 	return run_with(input, argv);
 }
 
-static size_t drop_answer(char *bytes, size_t size, size_t count, void *ctx)
+/* First the events go, which only a program reads, and then the body. False: nothing is left. */
+static bool shorten(struct json_object *message)
 {
-	(void)bytes;
-	(void)ctx;
-	return size * count;
+	const char *subject = vt_json_get_text(message, "subject");
+	if (!message || strcmp(vt_json_get_text(message, "text"), subject) == 0)
+		return false;
+	if (vt_json_get(message, "events") && !vt_json_get_bool(message, "shortened")) {
+		json_object_object_del(message, "padding");
+		vt_json_array(message, "events");
+	} else {
+		vt_json_text(message, "body", SHORT_BODY);
+		vt_json_text(message, "text", subject);
+	}
+	vt_json_bool(message, "shortened", true);
+	return true;
 }
 
-/* A POST of the message, or else a GET. A redirection is a failure: it would lose the message. */
-static int by_web(const char *url, struct json_object *message)
+static int by_sender(alert_sender *send, const struct alert_order *order,
+		     struct json_object *message)
 {
-	char error[CURL_ERROR_SIZE] = "";
-	long status = 0;
-	CURL *curl = curl_easy_init();
-	struct curl_slist *headers = curl_slist_append(NULL, "Content-Type: application/json");
-	if (!curl || !headers)
-		return refuse("libcurl", "out of memory");
-	curl_easy_setopt(curl, CURLOPT_URL, url);
-	curl_easy_setopt(curl, CURLOPT_USERAGENT, "vmtwin/" VT_VERSION);
-	curl_easy_setopt(curl, CURLOPT_TIMEOUT, WEB_LIMIT_S);
-	curl_easy_setopt(curl, CURLOPT_ERRORBUFFER, error);
-	curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, drop_answer);
-	if (message) {
-		curl_easy_setopt(curl, CURLOPT_HTTPHEADER, headers);
-		curl_easy_setopt(curl, CURLOPT_POSTFIELDS, vt_json_line(message));
+	struct al_receipt receipt = {.refused = false};
+	enum alert_result result = send(order, message, &receipt);
+	while (result == ALERT_UNFIT && shorten(message)) {
+		if (!receipt.shortened[0])
+			vt_text_line(receipt.shortened, sizeof receipt.shortened, receipt.answer);
+		result = send(order, message, &receipt);
 	}
-	CURLcode rc = curl_easy_perform(curl);
-	curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &status);
-	curl_easy_cleanup(curl);
-	curl_slist_free_all(headers);
-	if (rc != CURLE_OK)
-		fprintf(stderr, "%s\n", error[0] ? error : curl_easy_strerror(rc));
-	else if (status / 100 != 2)
-		fprintf(stderr, "the server answered with status %ld\n", status);
-	return rc == CURLE_OK && status / 100 == 2 ? EXIT_SUCCESS : EXIT_FAILURE;
+	receipt.refused = result == ALERT_REFUSED || result == ALERT_UNFIT;
+	al_receipt_print(&receipt, stdout);
+	return result == ALERT_DELIVERED ? EXIT_SUCCESS : EXIT_FAILURE;
 }
 
 /* From then on, the file takes all output. */
@@ -137,17 +129,42 @@ static struct json_object *take_order(int fd)
 	return NULL;
 }
 
+static int carry_out(enum vt_target_kind kind, const struct alert_order *order,
+		     struct json_object *message)
+{
+	struct vt_fail fail = {0};
+	if (vt_sender_check(kind, order->to, &fail) < 0) {
+		fprintf(stderr, "%s\n", fail.text);
+		return EXIT_FAILURE;
+	}
+	if (!drop_privileges())
+		return refuse("cannot change to the account " ACCOUNT, strerror(errno));
+	switch (kind) {
+	case VT_TARGET_MAIL:
+		return by_mail(order->to, order->from, message);
+	case VT_TARGET_WEBHOOK:
+		return by_sender(alert_by_web, order, message);
+	case VT_TARGET_COMMAND:
+		return by_command(order->to, message);
+	case VT_TARGET_APPRISE:
+		json_object_object_del(message, "events");
+		return by_sender(alert_by_apprise, order, message);
+	}
+	return refuse("the order",
+		      "it is of another release; run `systemctl restart vmtwin-watch`");
+}
+
 int alert_deliver(int fd)
 {
-	struct json_object *order = take_order(fd), *message = vt_json_get(order, "message");
-	const char *to = vt_json_get_text(order, "to");
-	int64_t kind = vt_json_get_number(order, "kind");
-	int code = !order ? refuse("the order", "it cannot be read")
-		   : !drop_privileges()
-		       ? refuse("cannot change to the account " ACCOUNT, strerror(errno))
-		   : kind == VT_TARGET_MAIL ? by_mail(to, vt_json_get_text(order, "from"), message)
-		   : kind == VT_TARGET_WEBHOOK ? by_web(to, message)
-					       : by_command(to, message);
-	json_object_put(order);
+	struct json_object *json = take_order(fd);
+	const struct alert_order order = {.to = vt_json_get_text(json, "to"),
+					  .from = vt_json_get_text(json, "from"),
+					  .proxy = vt_json_get_text(json, "proxy"),
+					  .no_proxy = vt_json_get_text(json, "no_proxy"),
+					  .end_ns = vt_boottime_in_ms(ATTEMPTS_MS)};
+	int code = json ? carry_out((enum vt_target_kind)vt_json_get_number(json, "kind"), &order,
+				    vt_json_get(json, "message"))
+			: refuse("the order", "it cannot be read");
+	json_object_put(json);
 	return code;
 }

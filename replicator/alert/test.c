@@ -3,55 +3,83 @@
 #include "alert/alert.h"
 
 #include <errno.h>
+#include <limits.h>
 #include <poll.h>
+#include <string.h>
 #include <unistd.h>
 
-#include "alarm/delivery.h"
+#include "alarm/message.h"
 #include "base/paths.h"
 #include "base/report/state.h"
 #include "base/conf/unitconf.h"
 #include "unit/command.h"
 
 #define LOOK_MS 20
+#define FILLER "This line makes the test as long as the longest alarm.\n"
+#define END "This is the end of the test.\n"
 
+static void pad(struct json_object *message)
+{
+	static char padding[AL_JSON_MAX];
+	vt_json_text(message, "padding", "");
+	size_t len = AL_JSON_MAX - strlen(vt_json_line(message));
+	memset(padding, '.', len);
+	padding[len] = '\0';
+	vt_json_text(message, "padding", padding);
+}
+
+/* Of the largest size, since a target that takes a short one may refuse a real alarm. */
 static struct json_object *test_message(void)
 {
-	char host[VT_HOST_NAME_MAX + 1] = "", subject[sizeof host + 32], body[2 * sizeof host],
-				     text[4 * sizeof host];
+	char host[HOST_NAME_MAX + 1] = "", subject[sizeof host + 32], text[AL_TEXT_MAX + 1];
 	struct json_object *message = vt_json_begin();
 	gethostname(host, sizeof host - 1);
 	snprintf(subject, sizeof subject, "vmtwin test from %s", host);
-	snprintf(body, sizeof body, "This is a test. Alarms from %s will reach you in this way.\n",
-		 host);
-	snprintf(text, sizeof text, "%s\n\n%s", subject, body);
+	char *at =
+	    text + snprintf(text, sizeof text,
+			    "%s\n\nThis is a test. Alarms from %s will reach you in this way.\n\n",
+			    subject, host);
+	char *end = text + AL_TEXT_MAX - strlen("\n" END);
+	while (at + strlen(FILLER) <= end)
+		at = stpcpy(at, FILLER);
+	memset(at, '.', (size_t)(end - at));
+	memcpy(end, "\n" END, sizeof "\n" END);
 	vt_json_id(message, "id", vt_random_u64());
 	vt_json_text(message, "kind", "test");
 	vt_json_text(message, "host", host);
 	vt_json_text(message, "subject", subject);
-	vt_json_text(message, "body", body);
+	vt_json_text(message, "body", text + strlen(subject) + strlen("\n\n"));
 	vt_json_text(message, "text", text);
 	vt_json_array(message, "events");
+	pad(message);
 	return message;
 }
 
-static bool try_target(const struct vt_command *cmd, const struct vt_target *target,
-		       const char *from, struct json_object *message)
+static bool try_target(const struct vt_command *cmd, const struct vt_alertconf *conf,
+		       const struct vt_target *target, struct json_object *message)
 {
 	struct al_delivery delivery;
 	struct vt_fail fail = {0};
 	const char *what = message ? "the test" : "the heartbeat";
-	if (al_delivery_start(&delivery, target, from, message, &fail) == 0)
+	if (al_delivery_start(&delivery, conf, target, message, &fail) == 0)
 		while (al_delivery_poll(&delivery, &fail) == -EINPROGRESS)
 			poll(NULL, 0, LOOK_MS);
-	if (fail.code)
+	if (fail.code) {
 		vt_command_error(cmd, EX_FAILED, "cannot send %s to %s: %s", what, target->shown,
 				 fail.text);
-	else if (target->kind == VT_TARGET_MAIL)
+		return false;
+	}
+	if (target->kind == VT_TARGET_MAIL)
 		printf("sendmail has accepted %s for %s; make sure that it arrives\n", what,
 		       target->shown);
 	else
 		printf("sent %s to %s\n", what, target->shown);
-	return !fail.code;
+	if (delivery.receipt.answer[0])
+		printf("  %s\n", delivery.receipt.answer);
+	if (delivery.receipt.shortened[0])
+		printf("  long alarms will arrive in a short form; to the whole message, %s\n",
+		       delivery.receipt.shortened);
+	return true;
 }
 
 static int test(const struct vt_command *cmd)
@@ -62,9 +90,9 @@ static int test(const struct vt_command *cmd)
 	if (vt_alertconf_load(&conf, VT_ALERT_CONF, &fail) < 0)
 		return vt_command_error(cmd, EX_FAILED, "%s; nothing was sent", fail.text);
 	for (unsigned i = 0; i < conf.targets; i++)
-		well = try_target(cmd, &conf.target[i], conf.from, test_message()) && well;
+		well = try_target(cmd, &conf, &conf.target[i], test_message()) && well;
 	if (conf.heartbeat.text[0])
-		well = try_target(cmd, &conf.heartbeat, "", NULL) && well;
+		well = try_target(cmd, &conf, &conf.heartbeat, NULL) && well;
 	if (conf.targets == 0)
 		return vt_command_error(cmd, EX_FAILED,
 					"no alerts are set up; write a line such as 'alert = "
@@ -93,9 +121,10 @@ const struct vt_command alert_command = {
     .help =
 	"Usage: vmtwin alert --test\n\n"
 	"Sends a test message from this host to everybody in " VT_ALERT_CONF ", and one\n"
-	"heartbeat. Run it on both hosts. One line in that file is enough:\n\n"
+	"heartbeat, and shows the answers. The message is as large as the largest alarm.\n"
+	"Run it on both hosts. One line in that file is enough:\n\n"
 	"  alert = mailto:ops@example.org\n\n"
-	"vmtwin-alert.conf(5) also explains webhooks and commands.\n\n"
+	"vmtwin-alert.conf(5) also explains chat and push services, webhooks and commands.\n\n"
 	"Exit codes: 0 all were sent, 1 one was not, or nobody would be told, 64 wrong usage.\n",
     .function = run,
 };

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* alert.conf, and what the other host's vmtwin-watch says, against any bytes. Whatever is taken can
- * be told, and stays the same when it is passed on. */
+/* alert.conf, a target's answer, and what the other host's vmtwin-watch says, against any bytes.
+ * Whatever is taken can be told, and stays the same when it is passed on. */
 #include "tests/fuzz/fuzz.h"
 
 #include "alarm/message.h"
 #include "alarm/news.h"
+#include "alert/alert.h"
 #include "base/text/json_read.h"
 
 static void as_conf(const char *text)
@@ -23,7 +24,7 @@ static void as_message(const char *text, size_t size)
 {
 	static struct al_history history, again;
 	static struct al_news news;
-	static struct al_message due;
+	static struct al_outbox due;
 	struct json_object *message = vt_json_parse(text, size), *out = vt_json_begin(),
 			   *events = vt_json_array(out, "events");
 	history.count = again.count = 0;
@@ -35,10 +36,13 @@ static void as_message(const char *text, size_t size)
 		al_event_put(&history.event[i], vt_json_element(events));
 	al_events_take(&again, events);
 	require(al_digest(&again) == al_digest(&history));
-	if (al_message_due(&due, &history, 1, 1800000000)) {
+	if (al_message_due(&due, &history, 1, (struct al_moment){.now = 1800000000})) {
 		struct json_object *told =
-		    al_message_json(&due, &history, (const char *const[]){"a", "b"}, 1800000000);
+		    al_message_json(&due.message, &history, (const char *const[]){"a", "b"},
+				    1800000000);
 		require(!strpbrk(vt_json_get_text(told, "subject"), "\r\n"));
+		require(strlen(vt_json_get_text(told, "text")) <= AL_TEXT_MAX);
+		require(strlen(vt_json_line(told)) <= AL_JSON_MAX);
 		json_object_put(told);
 	}
 	json_object_put(out);
@@ -52,6 +56,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	memcpy(text, data, size);
 	as_conf(text);
 	as_message(text, size);
+	alert_read_apprise(text);
+	alert_blank(text, "ntfy://a:b%40c@example.org/topic?x=%00");
 	free(text);
 	return 0;
 }

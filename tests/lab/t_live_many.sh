@@ -9,7 +9,10 @@
 . "$test_home/lib/live.sh"
 # shellcheck source=SCRIPTDIR/lib/cost.sh
 . "$test_home/lib/cost.sh"
+# shellcheck source=SCRIPTDIR/../alerts/targets.sh
+. "$repo/tests/alerts/targets.sh"
 
+alerts=wanted # of the first takeover
 vms=${VT_VMS:-25} from=host1 to=host2 loops=()
 readonly phases=${VT_PHASES:-protect idle standby pcs_standby takeover site_start busy standby takeover calm one_more}
 readonly limit_s=$((240 + 30 * vms))
@@ -61,6 +64,39 @@ truthful_job() { # WORD...
 }
 mon_shows_all() { [ "$(quiet_on "$from" crm_mon -1A | grep -cE 'vmtwin-app[0-9]+\s.*(PRIM|SECOND) green uptodate')" = $((2 * vms)) ]; }
 no_daemon_killed() { ! pacemaker_logs | grep -m5 -E 'will now be killed|Respawning|Evicting client'; }
+
+# ---- alerts, to a real ntfy and by SMTP, on the loopback of the host that takes over -------------------------------
+
+alerts_with_patience() { on "$office" bash -c 'printf "%s\n" "$@" >/etc/vmtwin/alert.conf' - "$to_ntfy" "$to_smtp" "patience_s = $1"; } # SECONDS
+at_ntfy() { quiet_on "$office" curl -s --noproxy '*' "$ntfy_url/json?poll=1" | jq -se "$1"; } # FILTER
+has_arrived() { grep "ALARM.*$1" "$world/office/mails" && at_ntfy "any(.title | test(\"ALARM.*$1\"))"; } # WORDS
+arrives() { wait_for $limit_s slowly has_arrived "$1" || { tail "$lab_dir/hosts/$office/log/vmtwin-watch.out"; false; }; } # WORDS
+signal_watch() { on "$to" bash -c "kill -$1 \$(pidof vmtwin-watch)"; } # SIGNAL
+
+alerts_begin() {
+	local ntfy
+	office=$to
+	ntfy=$(find_targets "$build/unpacked") || { skip "alerts: $ntfy"; return 1; }
+	mkdir -p "$world/office" && cp "$ntfy" "$repo/tests/alerts/servers" "$world/office/"
+	need "ntfy and the mail server start" on "$office" bash -c 'cd /run/world/office
+		setsid ./ntfy serve --config /dev/null --listen-http 127.0.0.1:8080 >ntfy.log 2>&1 </dev/null &
+		setsid ./servers . >servers.log 2>&1 </dev/null &'
+	# So much that the alarm waits for the last VM on any machine.
+	need "alerts are set up" alerts_with_patience $((2 * limit_s))
+}
+
+# The next alarm has a cause that the cluster does not notice.
+alerts_arrive() {
+	local failover='map(select(.title | test("ALARM.*failover")).message)'
+	check "the failover arrives at ntfy and by SMTP" arrives failover
+	note "$(at_ntfy "${failover}[]")"
+	check "in one message that names each VM" at_ntfy "$failover | length == 1 and ([.[0] | scan(\"app[0-9]+\")] | unique | length) == $vms"
+	need "vmtwin-watch hangs on $to" signal_watch STOP
+	need "less patience" alerts_with_patience 10
+	check "the next alarm arrives too" arrives 'service away'
+	need "no more alerts" on "$office" rm /etc/vmtwin/alert.conf
+	need "vmtwin-watch goes on" signal_watch CONT
+}
 
 # ---- phases ------------------------------------------------------------------------------------------------------
 
@@ -117,6 +153,7 @@ phase_takeover() {
 	local goal=$(($(guest_boots) + vms)) cut
 	note "$(job "$to" explain "app$vms" | grep "^If $from fails")"
 	need "the configuration is durable" configuration_is_durable
+	[ $alerts != wanted ] || { alerts_begin && alerts=sent; } || alerts=over
 	cut=$EPOCHSECONDS
 	need "$from loses power" lab power-cut "$lab_name" "$from"
 	measured "takeover" wait_for $limit_s have_booted $goal
@@ -124,6 +161,8 @@ phase_takeover() {
 	need "$from boots" lab boot "$lab_name" "$from"
 	swap_hosts
 	measured "its return" all_become_green
+	[ $alerts != sent ] || alerts_arrive
+	alerts=over
 	check "all run on $from" all_run_on "$from"
 	check "each guest booted once" test "$(guest_boots)" = $goal
 }

@@ -17,9 +17,12 @@
 #define PATIENCE_MIN_S 10
 #define PATIENCE_MAX_S 86400
 #define MAILTO "mailto:"
+#define APPRISE "apprise:"
+#define ALPHANUMERIC "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
 
-enum key { K_ALERT, K_FROM, K_HEARTBEAT, K_PATIENCE, KEYS };
-static const char *const key_name[KEYS] = {"alert", "from", "heartbeat", "patience_s"};
+enum key { K_ALERT, K_FROM, K_HEARTBEAT, K_PATIENCE, K_PROXY, K_NO_PROXY, KEYS };
+static const char *const key_name[KEYS] = {"alert",	 "from",  "heartbeat",
+					   "patience_s", "proxy", "no_proxy"};
 
 struct parser {
 	struct vt_alertconf conf;
@@ -29,15 +32,15 @@ struct parser {
 
 static enum vt_conf_kind kind_of(const char *key)
 {
+	if (strcmp(key, key_name[K_NO_PROXY]) == 0)
+		return VT_CONF_LIST;
 	return strcmp(key, key_name[K_PATIENCE]) == 0 ? VT_CONF_SECONDS : VT_CONF_TEXT;
 }
 
 /* One, and nothing that sendmail would take for an option, a file or a program. */
 static bool is_address(const char *text)
 {
-	static const char allowed[] =
-	    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
-	    "@.-_+='";
+	static const char allowed[] = ALPHANUMERIC "@.-_+='";
 	size_t len = strlen(text);
 	return len > 0 && len < VT_ADDRESS_TEXT && strspn(text, allowed) == len &&
 	       !strchr("-@", text[0]) && text[len - 1] != '@' &&
@@ -58,6 +61,16 @@ static bool take_url(struct vt_target *t, const char *url)
 	return end > server && !strpbrk(url, " \t");
 }
 
+/* Only the service is shown: for many, even what looks like a server is a token. */
+static bool take_apprise(struct vt_target *t, const char *url)
+{
+	size_t service = strspn(url, ALPHANUMERIC);
+	t->kind = VT_TARGET_APPRISE;
+	snprintf(t->text, sizeof t->text, "%s", url);
+	snprintf(t->shown, sizeof t->shown, "%.*s through Apprise", (int)service, url);
+	return service > 0 && strncmp(url + service, "://", 3) == 0 && !strpbrk(url, " \t");
+}
+
 static int take_target(struct vt_target *t, const char *value, struct vt_fail *fail)
 {
 	if (strncasecmp(value, MAILTO, strlen(MAILTO)) == 0) {
@@ -71,14 +84,23 @@ static int take_target(struct vt_target *t, const char *value, struct vt_fail *f
 		t->kind = VT_TARGET_MAIL;
 		snprintf(t->text, sizeof t->text, "%s", value);
 		snprintf(t->shown, sizeof t->shown, "%.127s", value);
+	} else if (strncasecmp(value, APPRISE, strlen(APPRISE)) == 0) {
+		if (!take_apprise(t,
+				  value + strlen(APPRISE) + strspn(value + strlen(APPRISE), " ")))
+			return vt_fail(fail, -EINVAL,
+				       APPRISE
+				       " must be followed by one of Apprise's URLs, without "
+				       "blanks; vmtwin-alert.conf(5) has examples");
 	} else if (value[0] == '/') {
 		t->kind = VT_TARGET_COMMAND;
 		snprintf(t->text, sizeof t->text, "%s", value);
 		snprintf(t->shown, sizeof t->shown, "%.*s", (int)strcspn(value, " \t"), value);
 	} else if (!take_url(t, value)) {
-		return vt_fail(fail, -EINVAL,
-			       "alert must be mailto:ADDRESS, a URL with http:// or https:// and "
-			       "without blanks, or a command with its full path");
+		return vt_fail(
+		    fail, -EINVAL,
+		    "alert must be mailto:ADDRESS, apprise:URL for a chat or push service, "
+		    "a URL with http:// or https:// and without blanks, or a command with "
+		    "its full path");
 	}
 	t->id = XXH32(t->text, strlen(t->text), 0);
 	return 0;
@@ -109,6 +131,21 @@ static int set_patience(struct vt_alertconf *c, const char *value, struct vt_fai
 		       value, PATIENCE_MIN_S, PATIENCE_MAX_S);
 }
 
+static int set_no_proxy(struct vt_alertconf *c, const char *value, struct vt_fail *fail)
+{
+	char *out = c->no_proxy;
+	if (value[strspn(value, ALPHANUMERIC ".-_:, \t")])
+		return vt_fail(fail, -EINVAL,
+			       "no_proxy must be a list of host names, domains or addresses");
+	for (size_t len; *(value += strspn(value, ", \t")); value += len) {
+		len = strcspn(value, ", \t");
+		if (out > c->no_proxy)
+			*out++ = ',';
+		out = mempcpy(out, value, len);
+	}
+	return 0;
+}
+
 static int set_key(struct vt_alertconf *c, enum key k, const char *value, struct vt_fail *fail)
 {
 	if (strlen(value) >= VT_TARGET_TEXT)
@@ -118,12 +155,14 @@ static int set_key(struct vt_alertconf *c, enum key k, const char *value, struct
 		return add_target(c, value, fail);
 	if (k == K_PATIENCE)
 		return set_patience(c, value, fail);
-	if (k == K_HEARTBEAT)
-		return take_url(&c->heartbeat, value)
+	if (k == K_NO_PROXY)
+		return set_no_proxy(c, value, fail);
+	if (k == K_HEARTBEAT || k == K_PROXY)
+		return take_url(k == K_PROXY ? &c->proxy : &c->heartbeat, value)
 			   ? 0
 			   : vt_fail(fail, -EINVAL,
-				     "heartbeat must be a URL with http:// or https:// and without "
-				     "blanks");
+				     "%s must be a URL with http:// or https:// and without blanks",
+				     key_name[k]);
 	snprintf(c->from, sizeof c->from, "%.254s", value);
 	return is_address(value)
 		   ? 0
@@ -144,7 +183,9 @@ static int take_pair(void *ctx, unsigned line, const char *key, const char *valu
 		vt_fail(&why, -EINVAL, "unknown key '%.64s'; did you mean '%s'?", key, near);
 	else if (k == KEYS)
 		vt_fail(&why, -EINVAL,
-			"unknown key '%.64s'; known: alert, from, heartbeat, patience_s", key);
+			"unknown key '%.64s'; known: alert, from, heartbeat, patience_s, proxy, "
+			"no_proxy",
+			key);
 	else if (k != K_ALERT && p->seen[k])
 		vt_fail(&why, -EINVAL, "'%s' is already set in line %u", key, p->seen[k]);
 	else if (set_key(&p->conf, (enum key)k, value, &why) == 0)
@@ -160,12 +201,27 @@ static void blank_urls(char *text)
 			*at = '*';
 }
 
+/* Apprise takes a proxy only from its environment, which is no place for a password. */
+static int check_proxy(const struct parser *p, struct vt_fail *fail)
+{
+	for (unsigned i = 0; i < p->conf.targets; i++)
+		if (p->conf.target[i].kind == VT_TARGET_APPRISE && strchr(p->conf.proxy.text, '@'))
+			return vt_fail(
+			    fail, -EINVAL,
+			    "%s:%u: a proxy with a password cannot be used together with "
+			    "Apprise; let the proxy admit this host by its address, or use "
+			    "a webhook",
+			    p->path, p->seen[K_PROXY]);
+	return 0;
+}
+
 int vt_alertconf_parse(struct vt_alertconf *conf, const char *text, const char *path,
 		       struct vt_fail *fail)
 {
 	struct parser p = {.conf.patience_s = VT_PATIENCE_S, .path = path};
 	struct vt_fail why = {0};
-	if (vt_conf_parse(text, path, kind_of, take_pair, &p, &why) < 0) {
+	if (vt_conf_parse(text, path, kind_of, take_pair, &p, &why) < 0 ||
+	    check_proxy(&p, &why) < 0) {
 		blank_urls(why.text);
 		return vt_fail(fail, -EINVAL, "%s", why.text);
 	}

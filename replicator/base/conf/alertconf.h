@@ -11,9 +11,8 @@
 #define VT_TARGET_TEXT 1024
 #define VT_ADDRESS_TEXT 255
 #define VT_PATIENCE_S 300
-#define VT_SENDMAIL "/usr/sbin/sendmail"
 
-enum vt_target_kind { VT_TARGET_MAIL, VT_TARGET_WEBHOOK, VT_TARGET_COMMAND };
+enum vt_target_kind { VT_TARGET_MAIL, VT_TARGET_WEBHOOK, VT_TARGET_COMMAND, VT_TARGET_APPRISE };
 
 struct vt_target {
 	enum vt_target_kind kind;
@@ -25,8 +24,10 @@ struct vt_target {
 struct vt_alertconf {
 	unsigned targets;
 	struct vt_target target[VT_TARGETS_MAX];
-	struct vt_target heartbeat; /* text "": none */
-	char from[VT_ADDRESS_TEXT]; /* "": sendmail's choice */
+	struct vt_target heartbeat;    /* text "": none */
+	struct vt_target proxy;	       /* the same */
+	char no_proxy[VT_TARGET_TEXT]; /* hosts and domains, with commas between them */
+	char from[VT_ADDRESS_TEXT];    /* "": sendmail's choice */
 	long patience_s;
 };
 

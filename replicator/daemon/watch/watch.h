@@ -46,8 +46,9 @@ struct wa_peer {
 
 struct wa_courier {
 	struct al_delivery delivery;
-	struct al_message message;
-	int64_t next_s;
+	struct al_outbox outbox;
+	int64_t next_s;	   /* until then nothing that has failed is repeated */
+	int64_t quiet_s;   /* until then the target wants nothing at all */
 	unsigned failures; /* in a row */
 };
 

@@ -6,80 +6,29 @@
 #include <stdlib.h>
 #include <time.h>
 
-#include "alarm/judge.h"
 #include "alarm/message.h"
 #include "base/text/json_read.h"
+#include "tests/unit/alarm/play.h"
 
 #define TARGET 7
 #define MINUTE 60
 #define HOUR 3600
-enum { HERE, THERE };
 
-static struct al_site site;
-static struct al_judge judge;
-static struct al_history history;
-static struct al_news news[2];
-static struct sv_list list;
-static struct pacemaker_view view;
-static char names[VT_UNITS_MAX][8];
+static struct al_outbox outbox;
 static bool server_down;
 static unsigned mails, mails_read;
 static char mail[64][16384];
 
-static void set_mirror(struct sv_host *h, const char *state, int uptodate)
-{
-	bool well = uptodate == 1 && strcmp(state, "unknown") != 0;
-	*h = (struct sv_host){.name = h->name,
-			      .fenced = h->fenced,
-			      .state = vt_mirror_of(state),
-			      .uptodate = uptodate,
-			      .text = "",
-			      .mode = VT_SYNC,
-			      .colour = well ? VT_GREEN : VT_ORANGE,
-			      .ready.state = well ? VT_READY_YES : VT_READY_UNTOLD,
-			      .resync = VT_PROGRESS_NONE,
-			      .held = -1,
-			      .silent_s = -1,
-			      .stop_s = -1};
-}
-
-static void set_vm(struct sv_unit *u, const char *word, int host, enum vt_colour colour)
-{
-	u->vm = (struct sv_vm){.state = vt_name_index(vt_vm_names, word, VT_VM_UNASKED),
-			       .host = u->host[host].name,
-			       .text = "",
-			       .command = "",
-			       .colour = colour};
-}
-
-static void runs_on(struct sv_unit *u, int host)
-{
-	set_mirror(&u->host[host], "PRIM", 1);
-	set_mirror(&u->host[!host], "SECOND", 1);
-	set_vm(u, "running", host, VT_GREEN);
-}
-
 static void deliver(void)
 {
-	static struct al_message m;
 	if (server_down || al_unsettled(&judge, &site) ||
-	    !al_message_due(&m, &history, TARGET, site.now))
+	    !al_message_due(&outbox, &history, TARGET, (struct al_moment){.now = site.now}))
 		return;
-	struct json_object *json = al_message_json(&m, &history, site.host, site.now);
+	struct json_object *json = al_message_json(&outbox.message, &history, site.host, site.now);
 	assert_true(mails < sizeof mail / sizeof *mail);
 	snprintf(mail[mails++], sizeof *mail, "%s", vt_json_get_text(json, "text"));
 	json_object_put(json);
-	al_message_delivered(&m, &history);
-}
-
-static void pass(long seconds)
-{
-	for (; seconds > 0; seconds--) {
-		site.now++;
-		site.clock_s++;
-		al_judge(&judge, &site, &history);
-		deliver();
-	}
+	al_message_delivered(&outbox, &history);
 }
 
 static void nothing_told(void)
@@ -107,75 +56,12 @@ static void told_only(const char *words)
 	nothing_told();
 }
 
-/* All run on host1. */
 static void begin(unsigned units)
 {
-	memset(&judge, 0, sizeof judge);
-	memset(&view, 0, sizeof view);
-	memset(news, 0, sizeof news);
-	history.count = mails = mails_read = 0;
+	mails = mails_read = outbox.failures = 0;
 	server_down = false;
-	site = (struct al_site){.now = 1800000000,
-				.clock_s = 1000,
-				.patience_s = VT_PATIENCE_S,
-				.host = {"host2", "host1"},
-				.news = {&news[HERE], &news[THERE]},
-				.list = &list,
-				.view = &view,
-				.joined = true,
-				.quorate = true,
-				.judges = true};
-	list.count = view.resources = units;
-	for (int h = 0; h < 2; h++) {
-		snprintf(news[h].host, sizeof news[h].host, "%s", site.host[h]);
-		news[h].vmtwind = news[h].pacemaker = true;
-		news[h].units = units;
-	}
+	play_begins(units);
 	news[HERE].target[news[HERE].targets++].target = TARGET;
-	for (unsigned i = 0; i < units; i++) {
-		snprintf(names[i], sizeof names[i], "vm%u", i + 1);
-		list.unit[i] = (struct sv_unit){.name = names[i],
-						.domain = names[i],
-						.host = {{.name = "host2", .fenced = ""},
-							 {.name = "host1", .fenced = ""}}};
-		runs_on(&list.unit[i], THERE);
-		view.resource[i].kind = PACEMAKER_VM;
-		strcpy(view.resource[i].id, names[i]);
-		for (int h = 0; h < 2; h++) {
-			news[h].unit[i] =
-			    (struct al_figures){.value =
-						    {[VT_FREE_BYTES] = 50, [VT_SIZE_BYTES] = 100},
-						.loss = "nothing is lost"};
-			strcpy(news[h].unit[i].unit, names[i]);
-		}
-	}
-	pass(10);
-}
-
-static void host1_is_gone(struct sv_unit *u)
-{
-	set_mirror(&u->host[THERE], "unknown", -1);
-	u->host[THERE].gone = true;
-	u->host[THERE].silent_s = 6;
-}
-
-/* Until it is fenced. */
-static void host1_dies(void)
-{
-	site.news[THERE] = NULL;
-	for (struct sv_unit *u = list.unit; u < list.unit + list.count; u++) {
-		if (sv_is_primary(&u->host[THERE]))
-			set_vm(u, "?", THERE, VT_RED);
-		host1_is_gone(u);
-	}
-	pass(4);
-	for (struct sv_unit *u = list.unit; u < list.unit + list.count; u++) {
-		u->host[THERE].fenced = "f1";
-		set_mirror(&u->host[HERE], "ALONE", 1);
-		if (u->vm.colour == VT_RED)
-			set_vm(u, "off", HERE, VT_RED);
-	}
-	pass(1);
 }
 
 /* The other copy, of a VM that runs on host1. */
@@ -262,6 +148,7 @@ static void a_dead_host_is_one_message(void **state)
 	}
 	told_only("vmtwin all clear");
 	last_has("vm10 has two");
+	last_has("the same is true of 7 more VMs: ");
 }
 
 static void a_move_is_only_recorded(void **state)

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What a target has answered: what it means, and how much of it may be shown. Pure. */
+#include "alert/alert.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#define SEPARATORS "/:@?&=#,;"
+#define WORD_MIN 6 /* a shorter part of a URL is blanked only where it is a whole word */
+#define DIGITS "0123456789"
+
+enum alert_result alert_of_status(long http_status)
+{
+	switch (http_status) {
+	case 400:
+	case 413:
+	case 422:
+		return ALERT_UNFIT;
+	case 408:
+	case 409:
+	case 423:
+	case 425:
+	case 429:
+		return ALERT_FAILED;
+	default:
+		return http_status / 100 == 2			 ? ALERT_DELIVERED
+		       : http_status >= 300 && http_status < 500 ? ALERT_REFUSED
+								 : ALERT_FAILED;
+	}
+}
+
+static void blank_word(char *text, const char *word)
+{
+	size_t len = strlen(word);
+	for (char *at = text; len > 0 && (at = strcasestr(at, word)); at += len)
+		if (len >= WORD_MIN || (!isalnum((unsigned char)at[len]) &&
+					(at == text || !isalnum((unsigned char)at[-1]))))
+			memset(at, '*', len);
+}
+
+static void decode_percents(char *word)
+{
+	char *out = word;
+	for (const char *in = word; *in; out++) {
+		bool coded = in[0] == '%' && isxdigit((unsigned char)in[1]) &&
+			     isxdigit((unsigned char)in[2]);
+		*out = coded ? (char)strtol((char[]){in[1], in[2], '\0'}, NULL, 16) : *in;
+		in += coded ? 3 : 1;
+	}
+	*out = '\0';
+}
+
+void alert_blank(char *text, const char *url)
+{
+	char word[VT_TARGET_TEXT];
+	const char *at = strstr(url, "://");
+	for (size_t len; at && *(at += strspn(at, SEPARATORS)); at += len) {
+		len = strcspn(at, SEPARATORS);
+		if (strchr("?&", at[-1]) && at[len] == '=')
+			continue; /* the name of a parameter */
+		snprintf(word, sizeof word, "%.*s", (int)len, at);
+		blank_word(text, word);
+		decode_percents(word);
+		blank_word(text, word);
+	}
+}
+
+/*
+ * Apprise's exit code is the same for all failures. Its web services log "error=STATUS", and its
+ * mail logs Python's "(CODE, b'TEXT')". What is not recognised is tried again.
+ */
+static enum alert_result refusal_in(const char *line)
+{
+	const char *status = strstr(line, "error="), *reply = strstr(line, "(5");
+	enum alert_result result =
+	    status ? alert_of_status(strtol(status + strlen("error="), NULL, 10)) : ALERT_FAILED;
+	if (reply && strspn(reply + 1, DIGITS) == 3 && strncmp(reply + 4, ", b", 3) == 0)
+		return strncmp(reply + 1, "552", 3) == 0 ? ALERT_UNFIT : ALERT_REFUSED;
+	return result == ALERT_DELIVERED ? ALERT_FAILED : result;
+}
+
+/* Of "DATE TIME - LEVEL - TEXT"; NULL: it is no such line. */
+static const char *text_of(const char *line)
+{
+	const char *level = isdigit((unsigned char)line[0]) ? strstr(line, " - ") : NULL;
+	const char *text = level ? strstr(level + 3, " - ") : NULL;
+	return text ? text + 3 : NULL;
+}
+
+/* After an error in the URL it prints its whole help. Without a log, the last line says most. */
+enum alert_result alert_read_apprise(char *log)
+{
+	char *out = log, *rest = log;
+	const char *last = "";
+	for (const char *line; (line = strsep(&rest, "\n"));) {
+		const char *text = text_of(line);
+		last = line[0] ? line : last;
+		if (!text || strncmp(text, "Loaded ", 7) == 0 ||
+		    strncmp(text, "Notifying ", 10) == 0)
+			continue;
+		if (out > log)
+			*out++ = ' ';
+		size_t len = strlen(text);
+		out = (char *)memmove(out, text, len + 1) + len;
+	}
+	if (out == log)
+		memmove(log, last, strlen(last) + 1);
+	return refusal_in(log);
+}
