@@ -9,6 +9,21 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "vmtwind or vmtwin-watch does not answer on {{ $labels.host }}"
+      # A dead host has no series, so no other rule fires for it. One that is removed for good is forgotten after a week.
+      - alert: VmtwinSiteSilent
+        expr: group by (pair) (last_over_time(vmtwin_up{pair=~".+/.+"}[7d])) unless group by (pair) (vmtwin_up)
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "Neither of the hosts {{ $labels.pair }} reports; the site may be without power or network"
+      - alert: VmtwinHostSilent
+        expr: >-
+          (group by (pair, host) (last_over_time(vmtwin_up{pair=~".+/.+"}[7d])) unless group by (pair, host) (vmtwin_up))
+          and on (pair) vmtwin_up unless on (pair) vmtwin_unit_planned == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.host }} does not report; it may be off, or its node_exporter may not run"
       - alert: VmtwinMetricsOld
         expr: time() - node_textfile_mtime_seconds{file=~".*vmtwin.prom"} > 120
         for: 2m

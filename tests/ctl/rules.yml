@@ -115,3 +115,36 @@ tests:
           - {labels: '{alertname="VmtwinNotReady"}', value: 1}
           - {labels: '{alertname="VmtwinAlertsNotSent"}', value: 1}
           - {labels: '{alertname="VmtwinMetricsOld"}', value: 1}
+  - name: a site dies, beside one that is well
+    interval: 1m
+    input_series:
+      - {series: 'vmtwin_up{pair="a/b",host="a"}', values: 1x10 stale}
+      - {series: 'vmtwin_up{pair="a/b",host="b"}', values: 1x10 stale}
+      - {series: 'vmtwin_up{pair="c/d",host="c"}', values: 1x1500}
+      - {series: 'vmtwin_up{pair="c",host="c"}', values: 1 stale} # before it had a unit
+    promql_expr_test:
+      - expr: sum by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples: []
+      - expr: sum by (alertname, pair) (ALERTS{alertstate="firing"})
+        eval_time: 14m
+        exp_samples:
+          - {labels: '{alertname="VmtwinSiteSilent",pair="a/b"}', value: 1}
+      - expr: sum by (alertname, pair) (ALERTS{alertstate="firing"})
+        eval_time: 24h
+        exp_samples:
+          - {labels: '{alertname="VmtwinSiteSilent",pair="a/b"}', value: 1}
+  - name: one host is silent, in standby and then without it
+    interval: 1m
+    input_series:
+      - {series: 'vmtwin_up{pair="a/b",host="a"}', values: 1x40}
+      - {series: 'vmtwin_up{pair="a/b",host="b"}', values: 1x5 stale}
+      - {series: 'vmtwin_unit_planned{pair="a/b",unit="vm1",host="a"}', values: 1x20 0x20}
+    promql_expr_test:
+      - expr: sum by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples: []
+      - expr: sum by (alertname, host) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="VmtwinHostSilent",host="b"}', value: 1}

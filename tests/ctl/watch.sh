@@ -26,6 +26,16 @@ state() {
 anybody() { "${as_stranger[@]}" /usr/sbin/vmtwin "$@"; }
 metrics_named_in() { grep -ohE 'vmtwin_[a-z_]+' "$@" | sort -u; }
 
+# A test for promtool: the pair a/b dies, and c/d stays.
+top_panel_of_a_dead_site() {
+	jq '.panels[0] | (.fieldConfig.defaults.mappings[0].options | with_entries({key: .value.text, value: (.key | tonumber)})) as $value |
+		(.targets[0] | select(.instant).expr // "vector(-1)" | gsub("\\$(pair|unit)"; ".*") | gsub("\\$__range"; "6h")) as $expr |
+		{tests: [{interval: "1m", input_series: [{series: "vmtwin_unit_health{pair=\"a/b\",unit=\"vm1\"}", values: "0x10 stale"},
+				{series: "vmtwin_unit_health{pair=\"c/d\",unit=\"vm1\"}", values: "0x20"}],
+			promql_expr_test: [{$expr, eval_time: "20m", exp_samples: [{labels: "{pair=\"a/b\",unit=\"vm1\"}", value: $value["no data"]},
+				{labels: "{pair=\"c/d\",unit=\"vm1\"}", value: $value.safe}]}]}]}' packaging/monitoring/grafana-dashboard.json
+}
+
 test_metrics() {
 	private_system || { skip "no overlay file system"; return; }
 	expect 0 'vmtwin_up{pair=""} 0' anybody metrics
@@ -39,7 +49,8 @@ test_metrics() {
 		<(anybody metrics | grep -v '^#' | metrics_named_in))
 	check "the rules fire when they should" promtool test rules tests/ctl/rules.yml
 	check "the dashboard's queries are PromQL" promtool check rules <(jq '{groups: [{name: "x", rules: [.panels[].targets[] |
-		{record: "x", expr: (.expr | gsub("\\$__rate_interval"; "1m"))}]}]}' packaging/monitoring/grafana-dashboard.json) --lint=none
+		{record: "x", expr: (.expr | gsub("\\$__(rate_interval|range)"; "1m"))}]}]}' packaging/monitoring/grafana-dashboard.json) --lint=none
+	check "its top panel does not call a dead site safe" promtool test rules <(top_panel_of_a_dead_site)
 	expect 0 '' anybody metrics --output /run/sent/vmtwin.prom
 	same "the file" "644 vmtwin.prom" "$(cd /run/sent && find . -type f -printf '%m %P')"
 	expect 1 'cannot write /etc/vmtwin.prom' anybody metrics --output /etc/vmtwin.prom
@@ -97,7 +108,8 @@ test_alert() {
 		alerts "$line"
 		check "no secret in the error: $line" not grep s3cret <("$vmtwin" alert --test 2>&1)
 	done
-	for line in 'alert = ops@example.org' 'alert = mailto:a@x, b@x' 'alert = mailto:-oQ/tmp' 'alerts = mailto:a@x' 'patience_s = 5' 'alert ='; do
+	for line in 'alert = ops@example.org' 'alert = mailto:a@x, b@x' 'alert = mailto:-oQ/tmp' 'alerts = mailto:a@x' 'patience_s = 5' 'alert =' \
+		'alert = apprise:ntfy' 'proxy = example.org' 'no_proxy = http://x/'; do
 		alerts '# who' "$line"
 		expect 1 '/etc/vmtwin/alert.conf:2: ' "$vmtwin" alert --test
 	done
