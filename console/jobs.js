@@ -24,7 +24,8 @@ export function changed() {
 async function download(job, name) {
 	/** @type {Uint8Array} */
 	const content = await cockpit.spawn([VMTWIN, ...job.argv], { superuser: "require", err: "message", binary: true });
-	const link = document.createElement("a");
+	// The link belongs to Cockpit's outer page. In a frame, Firefox takes it for a navigation, which that page's policy forbids.
+	const link = window.parent.document.createElement("a");
 	link.href = URL.createObjectURL(new Blob([content], { type: "application/gzip" }));
 	link.download = name;
 	link.click();
