@@ -15,8 +15,19 @@
 #define SYNC "/bin/sync"
 #define SYNC_MS 3000
 #define HOOKS_MS 4000
+#define KERNEL_MS 3000
 
-int power_off_now(void)
+static int hooks_ms(const struct ups *ups)
+{
+	return ups->hook_ms > HOOKS_MS ? ups->hook_ms : HOOKS_MS;
+}
+
+int power_off_ms(const struct ups *ups)
+{
+	return SYNC_MS + hooks_ms(ups) + KERNEL_MS;
+}
+
+int power_off_now(const struct ups *ups)
 {
 	glob_t hooks = {.gl_pathc = 0};
 	vt_run((char *const[]){(char *)SYNC, NULL}, SYNC_MS, NULL, 0);
@@ -24,7 +35,7 @@ int power_off_now(void)
 	for (size_t i = 0; i < hooks.gl_pathc; i++)
 		vt_spawn((char *const[]){hooks.gl_pathv[i], (char *)"poweroff", NULL}, -1,
 			 VT_SPAWN_SILENT);
-	poll(NULL, 0, hooks.gl_pathc > 0 ? HOOKS_MS : 0);
+	poll(NULL, 0, hooks.gl_pathc > 0 ? hooks_ms(ups) : 0);
 	globfree(&hooks);
 	reboot(RB_POWER_OFF);
 	return -errno;

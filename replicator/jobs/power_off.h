@@ -2,12 +2,14 @@
 #ifndef VMTWIN_JOBS_POWER_OFF_H
 #define VMTWIN_JOBS_POWER_OFF_H
 
-#define POWER_OFF_MS 10000
+#include "jobs/ups.h"
 
+/* How long the following takes at most. */
+int power_off_ms(const struct ups *ups);
 /*
- * Switches this host off within that time, without waiting for its services: systemd waits for
- * minutes if one hangs, also with --force. Returns only if the kernel refuses, with negative errno.
+ * Switches this host off, without waiting for its services: systemd waits for minutes if one hangs,
+ * also with --force. Returns only if the kernel refuses, with negative errno.
  */
-int power_off_now(void);
+int power_off_now(const struct ups *ups);
 
 #endif

@@ -24,6 +24,7 @@
 #include "jobs/jobs.h"
 #include "jobs/power_off.h"
 #include "pacemaker/change.h"
+#include "pacemaker/note.h"
 #include "wire/errand.h"
 
 #define SYSTEMCTL "/usr/bin/systemctl"
@@ -36,6 +37,8 @@
 #define STANDBY_MS 8000
 #define NOTICE_MS 10000 /* until Pacemaker knows that a host has died */
 #define ASK_AGAIN_MS 5000
+#define PCSD_MS 5000
+#define GUESTS_NOTE "vmtwin-guests-shut-down" /* that host still waits for some */
 #define GUESTS_MAX (2 * VT_UNITS_MAX)
 
 struct guest {
@@ -50,6 +53,9 @@ struct site {
 	const char *other; /* NULL: it is not in the cluster */
 	bool late;	   /* Pacemaker runs, but has not answered the last look */
 	bool held;	   /* the standby is set */
+	bool noted;	   /* GUESTS_NOTE */
+	bool stay_off;
+	struct ups ups;
 	uint64_t guests_end_ns, cluster_end_ns, end_ns;
 	unsigned guests;
 	struct guest guest[GUESTS_MAX];
@@ -200,17 +206,52 @@ static bool ask_guests(struct site *s)
 
 /* ---- this host's part ------------------------------------------------------------------------ */
 
+/* Pacemaker knows nothing of the guests that are no units, so each host says whether it has any. */
+static void note_guests(struct site *s, bool some)
+{
+	if (s->noted != some && pacemaker_note(GUESTS_NOTE, some, CALL_MS) == 0)
+		s->noted = some;
+}
+
+static bool other_has_guests(const struct site *s)
+{
+	int rc = s->other ? pacemaker_has_note(s->other, GUESTS_NOTE, CALL_MS) : 0;
+	return rc > 0 || rc == PACEMAKER_LATE;
+}
+
+static void tell_ups(struct site *s)
+{
+	struct vt_fail fail = {0};
+	if (s->ups.program && !s->stay_off && ups_set_flag(&s->ups, &fail) < 0)
+		job_say(&s->job,
+			"%s will not cut the power, because %s; if this host stays off, switch it "
+			"on by hand",
+			s->ups.program, fail.text);
+}
+
+/* For the part that is vmtwind's child: systemd leaves those until the very end. */
+static int see_it_through(struct site *s)
+{
+	uint64_t force_ns = s->end_ns - (uint64_t)power_off_ms(&s->ups) * VT_NS_PER_MS;
+	/* Debian's pcsd-ruby may ignore SIGTERM, which costs 90 s of the battery. */
+	if (vt_ms_until(force_ns) > PCSD_MS + CALL_MS) {
+		poll(NULL, 0, PCSD_MS);
+		job_try(&s->job, CALL_MS,
+			ARGV(SYSTEMCTL, "kill", "--signal=KILL", "pcsd-ruby.service"));
+	}
+	poll(NULL, 0, vt_ms_until(force_ns));
+	return job_fail(&s->job, "it does not power off: %s", strerror(-power_off_now(&s->ups)));
+}
+
 static int power_off(struct site *s)
 {
 	struct job *job = &s->job;
+	tell_ups(s);
 	job_say(job, "powers off; when both hosts are on again, the VMs start by themselves");
 	int rc = job_try(job, CALL_MS,
 			 ARGV(SYSTEMCTL, "poweroff", "--no-block", "--check-inhibitors=no"));
-	/* systemd leaves vmtwind's children until the very end. */
-	if (job_is_asked()) {
-		poll(NULL, 0, vt_ms_until(s->end_ns - POWER_OFF_MS * VT_NS_PER_MS));
-		return job_fail(job, "it does not power off: %s", strerror(-power_off_now()));
-	}
+	if (job_is_asked())
+		return see_it_through(s);
 	if (rc == 0 || rc == -ECHILD)
 		return EX_DONE;
 	struct vt_fail why = {0};
@@ -229,9 +270,13 @@ static int do_part(struct site *s)
 {
 	vt_site_down_begin();
 	tell_units(NULL, "the site is shut down (vmtwin shutdown --site)");
+	note_guests(s, true);
 	for (;; poll(NULL, 0, JOB_LOOK_MS)) {
 		bool busy = cluster_is_busy(s); /* first: else it would start the guests again */
-		if (!(ask_guests(s) || busy) || vt_boottime_ns() >= s->cluster_end_ns)
+		bool guests = ask_guests(s);
+		note_guests(s, guests);
+		if (!(guests || busy || other_has_guests(s)) ||
+		    vt_boottime_ns() >= s->cluster_end_ns)
 			return power_off(s);
 	}
 }
@@ -239,7 +284,8 @@ static int do_part(struct site *s)
 static bool start_part(struct site *s, const char *host, struct vt_fail *fail)
 {
 	char words[64], *said;
-	snprintf(words, sizeof words, "shutdown\n--site\n--within\n%dms", vt_ms_until(s->end_ns));
+	snprintf(words, sizeof words, "shutdown\n--site\n--within\n%dms%s", vt_ms_until(s->end_ns),
+		 s->stay_off ? "\n--stay-off" : "");
 	int code = errand_ask(ERRAND(host, "begin", "", NULL, words, CALL_MS), &said, fail);
 	if (code > 0)
 		vt_fail(fail, -EIO, "on %s: %.*s", host, (int)strcspn(said, "\n"), said);
@@ -270,8 +316,9 @@ static void start_own_part(struct site *s)
 		return;
 	snprintf(left, sizeof left, "%dms", vt_ms_until(s->end_ns));
 	setenv(ERRAND_ASKED, "1", 1);
-	vt_spawn((char *const *)ARGV(VMTWIN, "shutdown", "--site", "--within", left), -1,
-		 VT_SPAWN_DETACHED | VT_SPAWN_SILENT);
+	vt_spawn((char *const *)ARGV(VMTWIN, "shutdown", "--site", "--within", left,
+				     s->stay_off ? "--stay-off" : NULL),
+		 -1, VT_SPAWN_DETACHED | VT_SPAWN_SILENT);
 	unsetenv(ERRAND_ASKED);
 }
 
@@ -279,6 +326,7 @@ static int shut_down(struct site *s, bool dry_run)
 {
 	struct job *job = &s->job;
 	struct vt_unitconf conf;
+	ups_find(&s->ups);
 	if (job_is_asked())
 		return do_part(s);
 	if (!job_any_unit(&conf))
@@ -295,6 +343,10 @@ static int shut_down(struct site *s, bool dry_run)
 		s->other ? "both hosts power off"
 			 : "this host powers off. The cluster does not reach the other one: if it "
 			   "is on, run this there too");
+	if (s->ups.program && s->ups.flag[0] && !s->stay_off)
+		job_say(job,
+			"at the end %s has the UPS cut the power, which returns with the mains",
+			s->ups.program);
 	if (dry_run) {
 		puts("nothing was changed (--dry-run)");
 		return EX_DONE;
@@ -321,6 +373,7 @@ int shutdown_command(const struct vt_call *call)
 	s.guests_end_ns = vt_boottime_in_ms(ms - hosts_ms);
 	s.cluster_end_ns = vt_boottime_in_ms(ms - hosts_ms / 2);
 	s.end_ns = vt_boottime_in_ms(ms);
+	s.stay_off = vt_given(call, "stay-off");
 	s.job = (struct job){.cmd = call->cmd, .subject = "this host"};
 	int code = job_begin_anyhow(&s.job);
 	if (s.job.self[0])
@@ -329,12 +382,15 @@ int shutdown_command(const struct vt_call *call)
 }
 
 const char shutdown_help[] =
-    "Usage: vmtwin shutdown --site [--within TIME] [--dry-run]\n\n"
+    "Usage: vmtwin shutdown --site [--within TIME] [--stay-off] [--dry-run]\n\n"
     "For a UPS that runs out. All guests of both hosts are shut down side by side, none is\n"
     "moved, and both hosts power off. When both are on again, the VMs start by themselves.\n"
     "Guests that still run one minute before the end of TIME are ended by force. If TIME is\n"
     "less than two minutes, that happens after half of it.\n"
+    "Where NUT or apcupsd runs, the UPS then cuts the power, and restores it as soon as\n"
+    "there is mains power. So the hosts start again even if the mains has returned early.\n"
     "Ctrl-C does not take it back. If the other host is away, only this one is shut down.\n\n"
     "  --within TIME   until both hosts are off, at least 1min (default: " WITHIN ")\n"
+    "  --stay-off      for planned work: do not have the UPS cut the power\n"
     "  --dry-run       check that the other host answers, change nothing\n\n"
     "Exit codes: 0 this host powers off, 1 refused or failed, 64 wrong usage.\n";

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "pacemaker/note.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "pacemaker/tools.h"
+
+int pacemaker_note(const char *name, bool holds, int limit_ms)
+{
+	const struct pacemaker_call call = {.argv = ARGV(ATTRD_UPDATER, "--private", "--name", name,
+							 "--update", holds ? "yes" : "no"),
+					    .limit_ms = limit_ms};
+	return pacemaker_run(&call, NULL);
+}
+
+int pacemaker_has_note(const char *host, const char *name, int limit_ms)
+{
+	char *said = NULL;
+	const struct pacemaker_call call = {.argv = ARGV(ATTRD_UPDATER, "--query", "--name", name,
+							 "--node", host),
+					    .limit_ms = limit_ms,
+					    .output = &said};
+	int rc = pacemaker_run(&call, NULL);
+	rc = rc == 0 ? strstr(said, "value=\"yes\"") != NULL : rc == PACEMAKER_REFUSED ? 0 : rc;
+	free(said);
+	return rc;
+}
