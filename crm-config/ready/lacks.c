@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What this host lacks for a VM that is no unit yet. Its disks will come, so they are not judged.
+/* What this host lacks for a VM that is no unit yet. The disks that will come are not judged.
  */
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,6 +9,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/text/shell.h"
 #include "base/text/xml.h"
 #include "crm-config/host/parts.h"
 #include "crm-config/ready/lacks.h"
@@ -21,6 +23,7 @@ struct work {
 	struct hc_domain domain;
 	struct cf_findings findings;
 	bool untried; /* the VM runs here, or a network of its is not active yet */
+	bool lacks_disk;
 	char text[VT_XML_MAX];
 };
 
@@ -57,6 +60,21 @@ static void tell_twin(struct hc_libvirt *libvirt, struct work *w)
 	free(live);
 }
 
+/* One that is shared or read-only stays outside of the unit, so each host needs it. */
+static void tell_missing_disk(const struct vt_layer *l, void *ctx)
+{
+	struct work *w = ctx;
+	const char *device = vt_xml_attr(l->disk, "device");
+	const char *policy = vt_xml_attr(vt_xml_child(l->disk, "source"), "startupPolicy");
+	if (l->place == VT_IN_UNIT || l->error != ENOENT || strcmp(device, "cdrom") == 0 ||
+	    strcmp(device, "floppy") == 0 || strcmp(policy, "optional") == 0)
+		return;
+	printf("disk %s is not mirrored, and %s is not there; put it there, or remove the disk "
+	       "(`%s`)\n",
+	       l->target, l->name, VT_SHELL("virsh edit %s", w->unit.domain));
+	w->lacks_disk = true;
+}
+
 static int gather(struct work *w, struct vt_fail *fail)
 {
 	char trouble[200] = "there is no memory";
@@ -72,6 +90,9 @@ static int gather(struct work *w, struct vt_fail *fail)
 		hc_look_at_needs(&w->unit, &w->domain);
 		hc_look_at_memory(&w->host.vms.memory);
 		w->domain.disks = 0;
+		vt_layers_visit(vt_volume_walk(hc_libvirt_connection(libvirt), w->unit.directory,
+					       w->unit.directory),
+				element, tell_missing_disk, w);
 	}
 	xmlFreeDoc(doc);
 	if (libvirt)
@@ -125,7 +146,7 @@ static int judge(struct work *w)
 	for (unsigned i = 0; i < w->findings.count; i++)
 		if (w->findings.list[i].severity == CF_ERROR)
 			puts(w->findings.list[i].text);
-	return w->findings.errors > 0 || trial_fails(w);
+	return w->findings.errors > 0 || w->lacks_disk || trial_fails(w);
 }
 
 int rd_print_lacks(const char *host, const char *unit, const char *file, const char *definition)
