@@ -10,6 +10,7 @@
 #include "base/report/moving.h"
 #include "base/text/shell.h"
 #include "domain/file.h"
+#include "domain/portable.h"
 #include "domain/qemu_proc.h"
 #include "domain/saved.h"
 #include "ipc/ask_worker.h"
@@ -72,7 +73,9 @@ bool trial_of_unit(const struct vt_unitconf *unit, const char *definition, struc
 	struct trial_record before, record;
 	trial_load(&before, unit->name);
 	vm_saved_parse(text, &saved);
-	trial_start(unit, text, out);
+	char *portable = saved.intact ? vm_portable(text) : NULL; /* as the agent would start it */
+	trial_start(unit, portable ? portable : text, out);
+	free(portable);
 	if (out->outcome == TRIAL_PARTLY && saved.off) /* its start changes the definition */
 		out->outcome = TRIAL_PASSED;
 	if (out->outcome == TRIAL_FAILED && trial_place_of(unit) != place)

@@ -14,6 +14,7 @@
 #include "base/report/moving.h"
 #include "base/os/spawn.h"
 #include "domain/file.h"
+#include "domain/portable.h"
 #include "domain/qemu_proc.h"
 #include "ipc/ask_worker.h"
 #include "pacemaker/tools.h"
@@ -75,7 +76,9 @@ static int check(const struct arrival *a, const char *host, struct vt_fail *fail
 static int define(struct vm *vm, struct vt_fail *fail)
 {
 	struct vt_fail doubt;
-	char *xml = vm_read_file(vm->config, &doubt, fail);
+	char *saved = vm_read_file(vm->config, &doubt, fail);
+	char *xml = saved ? vm_portable(saved) : NULL; /* an older release saves it as it is */
+	free(saved);
 	if (xml && doubt.code != 0)
 		*fail = doubt;
 	else if (xml && vm_connect(vm, fail) == 0)
