@@ -155,8 +155,12 @@ static void compare_versions(const struct hc_judge *j)
 			continue;
 		differ++;
 		cf_say(j->out, CF_WARNING,
-		       "version of %s: %s here, %s on %s; install the same on both hosts",
-		       hc_program_name(p), own->version[p], other->version[p], other->host);
+		       "version of %s: %s here, %s on %s; install the same on both hosts%s",
+		       hc_program_name(p), own->version[p], other->version[p], other->host,
+		       p == HC_PACEMAKER
+			   ? ": once the host with the older one has left the cluster, it may be "
+			     "unable to rejoin (" VT_GUIDE "UPGRADING.md)"
+			   : "");
 	}
 	if (other && differ == 0)
 		cf_say(j->out, CF_OK, "versions are the same on %s", other->host);

@@ -38,6 +38,9 @@ static void test_versions(void **state)
 	well(state);
 	text(other.version[HC_QEMU], "8.0.0");
 	only(CF_WARNING, "version of QEMU: 7.2.9 here, 8.0.0 on host2");
+	well(state);
+	text(other.version[HC_PACEMAKER], "3.0.0");
+	only(CF_WARNING, "it may be unable to rejoin");
 }
 
 static void test_daemons(void **state)
