@@ -5,6 +5,8 @@
 readonly network=192.168.77
 export firmware_s=8
 number_of() { echo "${1#host}"; }
+# In a pair of two releases, OLD+NEW, host2 has the second one.
+release_of() { if [ "$1" = host2 ]; then echo "${VT_RELEASE#*+}"; else echo "${VT_RELEASE%+*}"; fi; } # HOST
 
 bridge_make() {
 	ip link set lo up &&
@@ -25,7 +27,7 @@ machine_configure() { # HOST
 	printf '[Match]\nName=host0\n[Network]\nAddress=%s/24\n' "$network.$(number_of "$1")" >"$root/etc/systemd/network/10-host0.network"
 	mkdir -p "$root/etc/systemd/system/multi-user.target.wants"
 	ln -sf /lib/systemd/system/systemd-networkd.service "$root/etc/systemd/system/multi-user.target.wants/"
-	cp "$(product_deb "$VT_RELEASE")"/*.deb "$root/root/"
+	cp "$(product_deb "$(release_of "$1")")"/*.deb "$root/root/"
 }
 
 machine_make() { # RELEASE HOST

@@ -36,6 +36,9 @@ operations_download() { # RELEASE
 	done
 }
 
+# What a VM of virt-install with UEFI and a TPM needs on a host. Debian 13 has SPICE in a package that QEMU recommends.
+mixed_packages() { echo ovmf swtpm-tools "$(! tree_has "$1" qemu-system-modules-spice || echo qemu-system-modules-spice)"; } # RELEASE
+
 # What docs/guide/MONITORING.md speaks of: on the pair, and on the site's third machine.
 readonly watched_packages="msmtp-mta prometheus-node-exporter cockpit-ws cockpit-bridge cockpit-system cockpit-machines sudo"
 readonly office_packages="postfix nginx-light prometheus curl"

@@ -22,8 +22,8 @@ hosts_of() { [ "$1" = both ] && echo host1 host2 || echo "$1"; }
 
 # What a user puts in the place of README's words: these BMCs. Recommendations are off in a machine
 # (tree.sh), so the package's own are named, and those of libvirt that its default network needs.
-own_words() {
-	sed -e "s/ \.\/vmtwin_\*\.deb\$/& $(product_names "$VT_RELEASE" Recommends) $default_network_packages/" \
+own_words() { # [HOST]
+	sed -e "s/ \.\/vmtwin_\*\.deb\$/& $(product_names "$(release_of "${1:-host1}")" Recommends) $default_network_packages/" \
 		-e "s/ip=10.0.0.10\(.\) /ip=$network.10\1 cipher=3 /" -e "s/password=\.\.\./password='$bmc_password'/" \
 		-e 's/^2 both vmtwin setup .*/& --bmc-option cipher=3/'
 }

@@ -43,10 +43,11 @@ tpm_certificate() { # HOST VM: of its endorsement key, which swtpm makes once
 	on "$1" bash -c 'grep -m1 -aoP "[0-9]{12}Z" /var/lib/libvirt/swtpm/"$(virsh -q domuuid "$1")"/tpm2/tpm2-00.permall | head -n1' - "$2"
 }
 
-vm_install() {
+libvirt_prepare() {
 	libvirt_in_container host1 && libvirt_in_container host2 && type_line host1 "apt-get install virtinst" &&
-		mkdir -p "$world/guest" && cp "$guest/vmlinuz" "$guest/initrd" "$world/guest/" && on host1 virsh net-start default && vm_make vm1
+		mkdir -p "$world/guest" && cp "$guest/vmlinuz" "$guest/initrd" "$world/guest/" && on host1 virsh net-start default
 }
+vm_install() { libvirt_prepare && vm_make vm1; }
 
 # As the first release's README wants it: in a directory of its own, with cache='none'.
 vm_put() {
