@@ -36,14 +36,15 @@ function on(unit, host, argv) {
 
 /** @param {string} vm @param {Host} host @returns {Action} */
 export function protect(vm, host) {
-	const suggested = vm.toLowerCase().replace(/[^a-z0-9._-]+/g, "-").replace(/^[^a-z]+|-+$/g, "").slice(0, 63);
+	const suggested = vm.toLowerCase().replace(/[^a-z0-9._-]+/g, "-").replace(/^[^a-z]+|-+$/g, "").slice(0, 63) || "vm";
 	return {
 		label: "Protect",
 		subject: vm,
 		text: `The VM is shut down on ${host.host}, its images are moved into a directory of their own, and the cluster starts it again. ` +
 			"Then it is copied to the other host. If a host lacks something, nothing is changed.",
 		field: { label: "Name of its unit", value: suggested },
-		argv: unit => ["protect", ...unit === vm ? [] : ["--unit", unit], ...vm.startsWith("-") ? ["--"] : [], vm],
+		// The command derives the same name, and adds a number if it is taken.
+		argv: unit => ["protect", ...unit === suggested ? [] : ["--unit", unit], ...vm.startsWith("-") ? ["--"] : [], vm],
 	};
 }
 

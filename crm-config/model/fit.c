@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/conf/unit_names.h"
 #include "base/os/address.h"
 #include "base/conf/witness.h"
 #include "crm-config/model/model.h"
@@ -75,8 +76,7 @@ int cf_unit_name_fits(const char *name, struct vt_fail *fail)
 			       "unit %s: a resource of the cluster can't have a name that begins "
 			       "with a digit; give the unit another name",
 			       name);
-	if (strcmp(name, "twin") == 0 || strncmp(name, "power-", 6) == 0 ||
-	    strncmp(name, "power2-", 7) == 0)
+	if (vt_unit_name_is_reserved(name))
 		return vt_fail(fail, -EINVAL,
 			       "unit %s: fence devices have names like this; give the unit another "
 			       "name",
@@ -87,22 +87,16 @@ int cf_unit_name_fits(const char *name, struct vt_fail *fail)
 /* A unit's resources are called UNIT and UNIT-mirror and so on. */
 static int ids_fit(const struct cf_model *m, struct vt_fail *fail)
 {
-	static const char *const suffix[] = {"-mirror",	    "-mirror-clone", "-drbd",
-					     "-drbd-clone", "-ping",	     "-ping-clone"};
-	char id[VT_UNIT_NAME_MAX + 32];
 	for (unsigned i = 0; i < m->units; i++) {
 		const char *name = m->unit[i].conf.name;
 		if (cf_unit_name_fits(name, fail) < 0)
 			return -EINVAL;
 		for (unsigned k = 0; k < m->units; k++)
-			for (size_t x = 0; x < sizeof suffix / sizeof suffix[0]; x++) {
-				snprintf(id, sizeof id, "%s%s", m->unit[k].conf.name, suffix[x]);
-				if (strcmp(id, name) == 0)
-					return vt_fail(fail, -EINVAL,
-						       "unit %s: a resource of unit %s may have "
-						       "the same name; rename one of the units",
-						       name, m->unit[k].conf.name);
-			}
+			if (vt_unit_has_resource(m->unit[k].conf.name, name))
+				return vt_fail(fail, -EINVAL,
+					       "unit %s: a resource of unit %s may have the same "
+					       "name; rename one of the units",
+					       name, m->unit[k].conf.name);
 	}
 	return 0;
 }

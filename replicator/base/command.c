@@ -13,9 +13,9 @@
 #include <unistd.h>
 
 #include "base/conf/key.h"
-#include "base/conf/unitconf.h"
-#include "base/paths.h"
+#include "base/conf/unit_names.h"
 #include "base/text/nearest.h"
+#include "base/unit_paths.h"
 #include "base/version.h"
 
 #define OPTIONS_MAX 24 /* of one command */
@@ -165,6 +165,25 @@ static const char *in_a_sentence(struct argument *a)
 	return last ? last + 1 : a->kind;
 }
 
+/* A VM's name becomes its unit's, unless a unit has that name itself. */
+static void name_units(const struct vt_call *call, char **argument)
+{
+	const char *dir = strstr(call->cmd->options, "unit-dir=")
+			      ? vt_value(call, "unit-dir", VT_UNIT_DIR)
+			      : VT_UNIT_DIR;
+	for (int i = 0; i < call->arguments; i++) {
+		struct argument a = argument_at(call->cmd, i);
+		if ((strcmp(a.kind, "UNIT") != 0 && strcmp(a.kind, "ANY_UNIT") != 0) ||
+		    (vt_unit_name_ok(argument[i]) &&
+		     access(VT_UNIT_FILE(dir, argument[i]), F_OK) == 0))
+			continue;
+		struct vt_unit_name unit = vt_unit_of_vm(dir, argument[i]);
+		char *copy = unit.text[0] ? strdup(unit.text) : NULL; /* it lasts, as argv does */
+		if (copy)
+			argument[i] = copy;
+	}
+}
+
 static int read_arguments(struct vt_call *call, const char *see, struct vt_fail *fail)
 {
 	const struct vt_command *cmd = call->cmd;
@@ -188,7 +207,9 @@ static int read_arguments(struct vt_call *call, const char *see, struct vt_fail 
 		if (strcmp(a.kind, "UNIT") != 0 || (!a.needed && !call->argument[i][0]))
 			continue;
 		if (!vt_unit_name_ok(call->argument[i])) /* it becomes part of paths */
-			return vt_fail(fail, -EINVAL, "'%s' is not a unit's name",
+			return vt_fail(fail, -EINVAL,
+				       "'%s' is not a unit's name, nor that of a protected VM; "
+				       "`vmtwin status` lists the units",
 				       call->argument[i]);
 		call->unit = call->argument[i];
 	}
@@ -223,6 +244,8 @@ int vt_call_read(struct vt_call *call, const struct vt_program *program, int arg
 		return 0;
 	snprintf(see, sizeof see, "%s %s --help", program->name, call->cmd->name);
 	read_options(call, argc, argv, see, fail);
+	if (program == running && !call->wrong) /* the other host has named the unit already */
+		name_units(call, argv + argc - call->arguments);
 	if (!call->wrong && !call->help)
 		call->wrong = read_arguments(call, see, fail) < 0;
 	return call->wrong ? -EINVAL : 0;
@@ -360,7 +383,8 @@ int vt_program_run(const struct vt_program *program, int argc, char **argv)
 {
 	static char help[] = "--help";
 	running = program;
-	if (argc == 3 && strcmp(argv[1], "help") == 0 && find_command(program, argv[2])) {
+	if (argc == 3 && strcmp(argv[1], "help") == 0 && argv[2][0] != '-' &&
+	    strcmp(argv[2], "help") != 0) {
 		argv[1] = argv[2];
 		argv[2] = help;
 	}

@@ -18,7 +18,8 @@ struct vt_command {
 	const char *group;   /* its heading in `PROGRAM --help`, or NULL */
 	const char *summary; /* its line there; NULL: it is not for people */
 	/* Their kinds, as in "UNIT [HOST]". The last may repeat: "[HOST...]". A kind is a name that
-	 * the completion may know, or a list of words, as in "a,b". Only UNIT is checked here. */
+	 * the completion may know, or a list of words, as in "a,b". Only UNIT is checked here.
+	 * For UNIT and ANY_UNIT a person may type the name of the unit's VM instead. */
 	const char *arguments;
 	/* Each is NAME, then |LETTER if it has a short form, then =KIND if it takes a value. */
 	const char *options;

@@ -15,7 +15,9 @@ test_usage() {
 	expect 2 "vmtwin check: unknown option '--frobnicate'; see vmtwin check --help" "$vmtwin" check --frobnicate
 	expect 0 "usage: vmtwind" "$build/vmtwind" --help
 	expect 64 "unknown option '-x'" "$vmtwin" log --json -xf vm1
-	expect 0 "Usage: vmtwin COMMAND" "$vmtwin" help frob
+	expect 64 "see vmtwin --help" "$vmtwin" help frob
+	expect 64 "did you mean 'standby'" "$vmtwin" help stnadby
+	expect 0 "Usage: vmtwin COMMAND" "$vmtwin" help help
 	expect 64 "name one VM" "$vmtwin" protect vm1 --all
 	expect 64 "'mode' is not KEY=VALUE" "$vmtwin" set vm1 mode
 	expect 64 "does not change it" "$vmtwin" set vm1 directory=/srv
@@ -46,6 +48,16 @@ test_usage() {
 	expect 1 "no unit 'vm1'" destroy
 }
 
+test_name_of_the_vm() {
+	new_vm
+	expect 0 "was created" create --host h1 --domain "Bob's PC"
+	expect 64 "nor that of a protected VM" "$vmtwin" destroy "Bob's pc" --keep-data --unit-dir "$units"
+	printf 'directory = /srv/web\nhosts = h1 h2\nport = 7999\ndomain = vm1\n' >"$units/web.conf"
+	expect 0 "vm1" "$vmtwin" verify vm1 --list --unit-dir "$units"
+	expect 0 "was removed" "$vmtwin" destroy "Bob's PC" --keep-data --force --unit-dir "$units"
+	same "the unit of that VM is gone" web.conf "$(ls "$units")"
+}
+
 # The table has each option that a command's help names in its usage.
 test_options_in_help() {
 	local command
@@ -69,7 +81,7 @@ completes() {
 		vmtwin_lists() { printf 'kept branches of %s, in /x:\n%s.fork-1  4 KiB\n  discarded\n' "$2" "$2"; }
 		COMP_WORDS=("$@") COMP_CWORD=$(($# - 1))
 		[ "$program" != lists ] || { _vmtwin_branches vmtwin_lists | grep -qx "$want"; exit; }
-		out=$(_vmtwin "$build/$program" "${COMP_WORDS[COMP_CWORD]}" "${COMP_WORDS[COMP_CWORD - 1]}"; echo "${COMPREPLY[*]}")
+		out=$(_vmtwin "$build/$program" "${COMP_WORDS[COMP_CWORD]#[\"\']}" "${COMP_WORDS[COMP_CWORD - 1]}"; echo "${COMPREPLY[*]}")
 		[ "$out" = "$want" ] || { echo "'$out', not '$want'"; exit 1; }
 	)
 }
@@ -102,6 +114,11 @@ test_completion() {
 	check "options of verify" completes --repair vmtwin verify vm1 --re
 	check "a format" completes "pcs" vmtwin-config generate p
 	check "units after the format" completes "vm1 web" vmtwin-config generate pcs ""
+	echo "domain = Bob's \"PC\" 1" >>"$units/web.conf"
+	check "a unit's VM" completes "Bob\\'s\\ \\\"PC\\\"\\ 1" vmtwin stop B
+	check "... after a backslash" completes "Bob\\'s\\ \\\"PC\\\"\\ 1" vmtwin stop "Bob\\'s\\ "
+	check "... in double quotes" completes "Bob's \\\"PC\\\" 1" vmtwin stop "\"Bob's"
+	check "... in single quotes" completes "Bob'\\''s \"PC\" 1" vmtwin stop "'Bo"
 }
 
 test_from_file() {
