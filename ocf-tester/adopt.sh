@@ -110,22 +110,54 @@ snap_virt define "$work/clone.xml" >/dev/null
 refuses "an image that another VM's is based on" "also used by the VM 'clone'"
 snap_virt undefine clone --keep-nvram >/dev/null
 new_win file "file='$pool/win.qcow2'" '<shareable/>' raw
-refuses "a disk for several VMs" 'shareable'
-qemu-img create -q -f qcow2 "$work/base.qcow2" 16M
-new_win file "file='$pool/win.qcow2'" "<backingStore type='file'><format type='qcow2'/><source file='$work/base.qcow2'/></backingStore>"
-refuses "a backing file that only the definition names" 'then remove <backingStore>'
+says "adopt: a disk for several VMs" 0 "not mirrored: $pool/win.qcow2 (disk vda), which both hosts must reach" adopt
+check "adopt: ... stays where it is" cmp "$pool/win.qcow2" "$work/adopt.qcow2"
 new_win block "dev='/dev/vg/win'"
-refuses "a block device" 'qemu-img convert -O qcow2 /dev/vg/win FILE'
+refuses "a block device that is not there" '/dev/vg/win: No such file'
 new_win
 mv "$pool/win.qcow2" "$pool/base.qcow2"
 qemu-img create -q -f qcow2 -F qcow2 -b "$pool/base.qcow2" "$pool/win.qcow2"
 refuses "an image based on another one elsewhere" "qemu-img rebase -f qcow2 -b '' $pool/win.qcow2"
 qemu-img rebase -f qcow2 -b '' "$pool/win.qcow2"
 says "adopt: ... until it is done as it says" 0 'nothing was changed' adopt --dry-run
-new_win
-check "adopt: a snapshot" snap_virt snapshot-create-as win old --disk-only --diskspec vdb,snapshot=no
-qemu-img rebase -f qcow2 -b '' "$pool/win.old"
-refuses "snapshots of images that would move" 'virsh snapshot-delete'
+
+# --- bases and snapshots ---
+data=$pool/.vmtwin/win/data
+reads() { qemu-io -r -f qcow2 -c "read -P $2 $3 64k" "$data/$1"; } # IMAGE PATTERN OFFSET
+names_only_the_unit() { ! grep -F "$pool/" | grep -vF -e "$pool/win/" -e install.iso -e "$pool/data/"; }
+cp "$work/adopt.qcow2" "$work/base.qcow2"
+new_win file "file='$pool/win.qcow2'" "<backingStore type='file'><format type='qcow2'/><source file='$work/base.qcow2'/></backingStore>"
+qemu-img create -q -f qcow2 "$pool/win.qcow2" 16M
+says "adopt: a backing file that only the definition names" 0 "copied: $work/base.qcow2" adopt
+check "adopt: ... is the unit's own now" not grep -F "$work/base.qcow2" "$data/win.xml"
+check "adopt: ... and the image names it too" reads win.qcow2 7 0
+with_snapshots() { # an internal one, then two external ones, the second of which was given up
+	new_win
+	sed 's#<loader.*</nvram>##; s#<target dev=.vdb.#<readonly/>&#' "$work/win.xml" >"$work/bios.xml" # else libvirt takes no internal one
+	snap_virt "define $work/bios.xml; snapshot-create-as win inner; define $work/win.xml; detach-disk win vdb --config" >/dev/null
+	snap_virt "snapshot-create-as win old --disk-only" >/dev/null && defined >"$work/win.xml" &&
+		qemu-io -f qcow2 -c 'write -P 8 64k 64k' "$pool/win.old" >/dev/null &&
+		snap_virt "snapshot-create-as win branch --disk-only; define $work/win.xml; snapshot-current win old" >/dev/null
+}
+check "adopt: a VM with an NVRAM and snapshots" with_snapshots
+before=$(sha256sum "$pool/win.qcow2" "$pool/win.branch")
+says "adopt: its bases are copied ahead" 0 "snapshots: kept" adopt --copy-bases --ahead
+ahead=$(stat -c %i "$pool"/.vmtwin/win/adopting.copies/* | sort)
+says "adopt: with its snapshots" 0 "is adopted" adopt --copy-bases
+check "adopt: ... those copies are used" test "$ahead" = "$(stat -c %i "$data/win.qcow2" "$data/win.branch" | sort)"
+check "adopt: ... the originals are unchanged" test "$before" = "$(sha256sum "$pool/win.qcow2" "$pool/win.branch")"
+rm "$pool/win.qcow2" "$pool/win.branch"
+check "adopt: ... each chain is whole without them" eval 'reads win.old 7 0 && reads win.old 8 64k && reads win.branch 7 0 && reads win.branch 8 64k'
+for name in inner old branch; do
+	check "adopt: ... the snapshot $name has the new paths" names_only_the_unit <<<"$(snap_virt snapshot-dumpxml win $name || echo "$pool/lost")"
+done
+check "adopt: ... the current one is the same" test "$(snap_virt snapshot-current win --name)" = old
+check "adopt: ... the other branch is known as unused" grep -q "^unused .* $pool/win/win.branch$" "$data/win.xml"
+with_snapshots
+(strace -f -o /dev/null -P /usr/bin/qemu-img -e inject=execve:error=EIO "$vmtwin" adopt win --hosts one,two --host one --copy-bases) >/dev/null 2>&1
+says "adopt: interrupted before the images know their bases" 0 "by an earlier run" adopt
+rm "$pool/win.qcow2"
+check "adopt: ... they know them now" reads win.old 7 0
 
 # --- firmware without an NVRAM ---
 new_win

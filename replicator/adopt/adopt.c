@@ -9,6 +9,7 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
+#include "base/conf/unit_names.h"
 #include "base/os/dir.h"
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
@@ -159,11 +160,11 @@ static int begin(struct adopt *a, struct adopt_wish *wish, struct vt_fail *fail)
 		rc = fill_host(a, wish->host, fail);
 	if (rc == 0 && ad_plan_paths(a) < 0)
 		rc = vt_fail(fail, -ENAMETOOLONG, "the path %s is too long", a->job.conf.directory);
-	if (rc == 0 && wish->dry_run && !wish->plan_into && access(a->list, F_OK) == 0)
+	if (rc == 0 && wish->dry_run && !a->vm.only_planned && access(a->list, F_OK) == 0)
 		rc = vt_fail(fail, -EINPROGRESS,
 			     "an earlier run was interrupted; the same command without --dry-run "
 			     "undoes it and starts again");
-	if (rc == 0 && !wish->dry_run)
+	if (rc == 0 && (!wish->dry_run || wish->takes_back))
 		rc = ad_recover(a, fail);
 	return rc == 0 ? ad_plan(a, fail) : rc;
 }
@@ -183,8 +184,9 @@ static int save_plan(const struct adopt *a, const char *directory, struct vt_fai
 /* 0: adopted, or the plan is printed. */
 static int adopt(struct adopt *a, struct adopt_wish *wish, struct vt_fail *fail)
 {
-	int lock = wish->dry_run ? -1 : create_lock(&a->job, fail);
-	if (lock < 0 && !wish->dry_run)
+	bool writes = !wish->dry_run || wish->takes_back || wish->ahead;
+	int lock = writes ? create_lock(&a->job, fail) : -1;
+	if (lock < 0 && writes)
 		return lock;
 	int rc = ad_vm_open(&a->vm, URI, wish->domain, fail);
 	bool exists = access(VT_UNIT_FILE(wish->unit_dir, wish->unit), F_OK) == 0;
@@ -192,8 +194,12 @@ static int adopt(struct adopt *a, struct adopt_wish *wish, struct vt_fail *fail)
 		rc = exists ? go_on(a, wish, fail) : begin(a, wish, fail);
 	if (rc == 0)
 		ad_plan_print(a);
+	if (rc == 0 && wish->outline)
+		ad_plan_outline(a, wish->outline);
 	if (rc == 0 && wish->plan_into)
 		rc = save_plan(a, wish->plan_into, fail);
+	else if (rc == 0 && wish->ahead)
+		rc = ad_copy_ahead(a, fail);
 	else if (rc == 0 && wish->dry_run)
 		printf("nothing was changed (--dry-run)\n");
 	else if (rc == 0)
@@ -211,7 +217,8 @@ int adopt_vm(struct adopt_wish *wish, struct vt_fail *fail)
 	if (!a)
 		return vt_fail(fail, -ENOMEM, "out of memory");
 	a->job = (struct create_job){.unit_dir = wish->unit_dir, .good = true, .adopting = true};
-	a->vm.only_planned = wish->plan_into != NULL;
+	a->vm.only_planned = wish->plan_into || wish->ahead;
+	a->copy_bases = wish->copy_bases;
 	wish->dry_run |= a->vm.only_planned;
 	umask(0022);
 	int rc = adopt(a, wish, fail);
@@ -225,19 +232,23 @@ int adopt_command(const struct vt_call *call)
 	struct vt_fail fail = {0};
 	struct utsname names;
 	uname(&names);
+	const char *unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
+	const struct vt_unit_name unit = vt_unit_name_for(unit_dir, call->argument[0], NULL, NULL);
 	struct adopt_wish wish = {.domain = call->argument[0],
-				  .unit = vt_value(call, "unit", call->argument[0]),
+				  .unit = vt_value(call, "unit", unit.text),
 				  .directory = vt_value(call, "directory", NULL),
 				  .port = vt_value(call, "port", NULL),
 				  .host = vt_value(call, "host", names.nodename),
-				  .unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR),
+				  .unit_dir = unit_dir,
 				  .plan_into = vt_value(call, "plan-into", NULL),
-				  .dry_run = vt_given(call, "dry-run")};
+				  .dry_run = vt_given(call, "dry-run"),
+				  .copy_bases = vt_given(call, "copy-bases"),
+				  .ahead = vt_given(call, "ahead") && !vt_given(call, "dry-run")};
 	snprintf(wish.hosts, sizeof wish.hosts, "%s", vt_value(call, "hosts", ""));
 	if (!vt_unit_name_ok(wish.unit))
 		return vt_error(EX_BAD_USAGE,
 				"'%s' can't be a unit's name (small letters, digits, '.', '_', "
-				"'-'); name it with --unit; nothing was changed",
+				"'-'); give another with --unit; nothing was changed",
 				wish.unit);
 	return adopt_vm(&wish, &fail) < 0 ? vt_error(EX_FAILED, "%s: %s", wish.domain, fail.text)
 					  : EX_DONE;
@@ -245,7 +256,7 @@ int adopt_command(const struct vt_call *call)
 
 const char adopt_help[] =
     "Usage: vmtwin adopt VM [--dry-run] [--hosts A,B] [--directory DIR] [--unit NAME]\n"
-    "                         [--port N] [--host NAME]\n\n"
+    "                         [--port N] [--host NAME] [--copy-bases]\n\n"
     "On the host that has the VM, while it is shut down. Prints what it will do; moves the "
     "VM's images\n"
     "into a directory of their own, changes the definition, switches autostart off, makes "
@@ -258,9 +269,11 @@ const char adopt_help[] =
     "has two)\n"
     "  --directory DIR   the VM's directory (default: named after the unit, beside the "
     "first image)\n"
-    "  --unit NAME       the unit's name (default: the VM's)\n"
+    "  --unit NAME       the unit's name (default: the VM's, in small letters)\n"
     "  --port N          TCP port of the mirror (default: the first free one from 7790)\n"
     "  --host NAME       which of the two this host is (default: its host name)\n"
+    "  --copy-bases      copy the images outside of the directory that a disk is based on\n"
+    "  --ahead           for vmtwin protect: only make those copies, also while the VM runs\n"
     "  --plan-into DIR   for vmtwin protect: like --dry-run, also while the VM runs; saves "
     "the\n"
     "                    unit file and the new definition in DIR\n"

@@ -5,10 +5,11 @@
  * on:
  *
  *   1. the unit's files are put together in the store: further names (hard links) of the images, or
- *   copies from other file systems
+ *   copies of what stays where it is
  *   2. the list of the old names, then the metadata, then the files under their final name
  *   3. autostart is switched off   4. the unit's file: now the VM is adopted
- *   5. libvirt gets the new definition   6. the old names are removed   7. the list is removed
+ *   5. libvirt gets the new definition and snapshots, and images get the new names of their bases
+ *   6. the old names are removed   7. the list is removed
  *
  * After a kill before 4 the next run takes everything back and begins anew; after 4 it goes on with
  * 5.
@@ -18,6 +19,7 @@
 
 #include <libvirt/libvirt.h>
 
+#include "domain/layers.h"
 #include "unit/create.h"
 
 #define AD_FILES_MAX 4096 /* of one VM; more: it is no directory of one VM */
@@ -25,9 +27,15 @@
 struct ad_file {
 	char from[VT_PATH_MAX]; /* without symbolic links */
 	char to[VT_PATH_MAX];	/* below the unit's directory */
-	bool copy;		/* it is on another file system: the old file stays */
+	bool copy;		/* the old one stays: it is a device, or on another file system */
 	bool firmware;		/* copied in any case: it may be a package's file */
-	bool directory;
+	bool base;		/* copied in any case: the VM only reads it, and others may too */
+	bool device, directory;
+	bool absent;	 /* an NVRAM that libvirt makes at the first start */
+	bool visited;	 /* as a layer of a disk */
+	uint64_t bytes;	 /* of its data, at most */
+	unsigned below;	 /* 1 + the index of the base that its head must name anew; 0: none */
+	char format[16]; /* of such a base */
 };
 
 struct ad_files {
@@ -37,6 +45,10 @@ struct ad_files {
 
 /* 0 or -ENOMEM, -E2BIG, -ENAMETOOLONG; the entry is the last one. */
 int ad_files_add(struct ad_files *all, const char *from, const char *to);
+/* Any of them is outside of the directory now. */
+bool ad_files_move(const struct ad_files *all, const char *directory);
+/* The entry of the file that has this name, or NULL. */
+struct ad_file *ad_files_find(const struct ad_files *all, const char *name);
 
 struct ad_vm {
 	bool only_planned; /* given: it may still run, and xml has no passwords */
@@ -50,7 +62,7 @@ struct ad_vm {
 /* Finds the domain: defined, and off. 0 or negative errno. */
 int ad_vm_open(struct ad_vm *vm, const char *uri, const char *domain, struct vt_fail *fail);
 void ad_vm_close(struct ad_vm *vm);
-/* No other domain uses one of the files, as an image or below one. */
+/* No other domain uses one of the files, as an image or below one. Bases may be shared. */
 int ad_vm_alone(const struct ad_vm *vm, const struct ad_files *files, struct vt_fail *fail);
 int ad_vm_is_off(const struct ad_vm *vm, struct vt_fail *fail);
 int ad_vm_autostart(const struct ad_vm *vm, bool on, struct vt_fail *fail);
@@ -73,34 +85,72 @@ struct ad_sources {
 	struct ad_source source[AD_SOURCES_MAX];
 };
 
-/* The files that the VM writes to. What can't be mirrored is refused with the way forward. name:
- * the domain's, for messages. */
-int ad_xml_sources(const char *xml, const char *name, struct ad_sources *out, struct vt_fail *fail);
+/* The files and devices that the VM writes to, and does not share with the other host. What can't
+ * be mirrored is refused with the way forward. name: the domain's, for messages. */
+int ad_xml_sources(virConnectPtr conn, const char *xml, const char *name, struct ad_sources *out,
+		   struct vt_fail *fail);
+/* The guest writes to this <disk>, and no other VM does. */
+bool ad_xml_is_own(const struct _xmlNode *disk);
+/* Any layer of it is. */
+bool ad_xml_is_encrypted(const struct _xmlNode *disk);
 /* Takes one line for people. */
 typedef void (*ad_note)(void *ctx, const char *text);
-/* Notes what the VM only reads, CDs for example, and has outside of the directory: the other host
- * needs that too, and does not get it. */
+/* Notes what the VM only reads, CDs for example, or shares, and has outside of the directory: the
+ * other host needs that too, and does not get it. */
 void ad_xml_left_behind(virConnectPtr conn, const char *xml, const char *directory, ad_note note,
 			void *ctx);
-/*
- * The definition with other paths (paths->source[i].path becomes to[i]) and with cache='none' for
- * the disks that are written to; to be freed. NULL: no memory. note gets what changes, and may be
- * NULL.
- */
-char *ad_xml_rewrite(const char *xml, const struct ad_sources *paths, char (*to)[VT_PATH_MAX],
-		     ad_note note, void *ctx);
+
+struct ad_rewrite {
+	virConnectPtr conn;
+	const struct ad_files *files;
+	const char *directory;
+	ad_note note; /* gets what changes; may be NULL */
+	void *ctx;
+};
+/* A definition or a snapshot with the paths that the files have in the directory, and with
+ * cache='none' for the disks that are written to; to be freed. NULL: no memory. */
+char *ad_xml_rewrite(const char *xml, const struct ad_rewrite *how);
+
+/* ---- snapshots: libvirt keeps a definition with each, and so the paths of images ---- */
+
+/* Visits the layers of all disks that they name, and their files of memory, which have no disk. */
+int ad_snapshots_visit(const struct ad_vm *vm, struct vt_disks walk, struct vt_fail *fail);
+/* libvirt learns their new paths. It may be repeated. */
+int ad_snapshots_rewrite(const struct ad_vm *vm, const struct ad_rewrite *how,
+			 struct vt_fail *fail);
 
 /* ---- the steps ---- */
 
 struct adopt {
 	struct create_job job;
 	struct ad_vm vm;
+	struct ad_sources sources;
 	struct ad_files files;
-	char *xml;     /* the new definition */
-	char *changes; /* in it, and what is left behind, as lines for people */
-	char scratch[DIR_PATH_MAX], list[DIR_PATH_MAX]; /* in the store */
+	bool copy_bases; /* given: else a base outside of the directory is refused */
+	char *xml;	 /* the new definition */
+	char *changes;	 /* in it, and what is left behind, as lines for people */
+	char scratch[DIR_PATH_MAX], list[DIR_PATH_MAX], ahead[DIR_PATH_MAX]; /* in the store */
 	bool immutable;
 };
+
+/* Fills sources and files: all that comes into the unit. */
+int ad_gather(struct adopt *a, struct vt_fail *fail);
+
+/* Copies the bases while the VM may still run, so that step 1 only renames them. */
+int ad_copy_ahead(const struct adopt *a, struct vt_fail *fail);
+/* Makes or takes the copy of a file, as to. */
+int ad_copy(const struct adopt *a, const struct ad_file *f, const char *to, struct vt_fail *fail);
+uint64_t ad_bytes_to_copy(const struct adopt *a);
+int ad_drop_copies(const struct adopt *a, struct vt_fail *fail);
+/* Each image in the store's data names its base there. It may be repeated. */
+int ad_name_bases(const struct adopt *a, struct vt_fail *fail);
+
+/*
+ * A symbolic link by which `vmtwin protect` records the copy that it makes of a running VM's disk.
+ * It is renamed before the VM switches to the copy, from when on the original may be outdated.
+ */
+enum ad_mark { AD_COPYING, AD_SWITCHING };
+void ad_mark_path(virDomainPtr dom, const char *target, enum ad_mark mark, char out[DIR_PATH_MAX]);
 
 /* Steps 1 to 7. On an error before 5 is done everything is taken back. */
 int ad_make(struct adopt *a, struct vt_fail *fail);
@@ -110,11 +160,25 @@ int ad_recover(struct adopt *a, struct vt_fail *fail);
 
 /* ---- all of it ---- */
 
-/* The options of vmtwin adopt. Only directory, port and plan_into may be NULL. */
+/* What a plan means for `vmtwin protect`. */
+struct adopt_outline {
+	struct vt_unitconf conf;
+	uint64_t all_bytes, copied_bytes;
+	bool has_bases;
+	unsigned disks; /* whose top image is copied */
+	struct adopt_disk {
+		char target[64], path[VT_PATH_MAX];
+		uint64_t bytes;
+	} disk[AD_SOURCES_MAX];
+};
+
+/* The options of vmtwin adopt. Only directory, port, plan_into and outline may be NULL. */
 struct adopt_wish {
 	const char *domain, *unit, *directory, *port, *host, *unit_dir, *plan_into;
 	char hosts[2 * VT_HOST_NAME_MAX + 8];
-	bool dry_run;
+	bool dry_run, copy_bases, ahead;
+	bool takes_back; /* what a killed run has left, although this one only plans */
+	struct adopt_outline *outline; /* is filled */
 };
 /* Prints the plan, and carries it out unless this is a dry run. Negative errno if it fails. */
 int adopt_vm(struct adopt_wish *wish, struct vt_fail *fail);

@@ -9,37 +9,12 @@
 #include <unistd.h>
 
 #include "base/os/replace.h"
-#include "base/os/spawn.h"
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
 #include "domain/tpm.h"
 #include "adopt/adopt.h"
 #include "domain/disks.h"
 #include "domain/file.h"
-
-#define CP "/bin/cp"
-#define COPY_MS (24 * 3600 * 1000)
-
-int ad_files_add(struct ad_files *all, const char *from, const char *to)
-{
-	if (all->count == AD_FILES_MAX)
-		return -E2BIG;
-	if (strlen(from) >= VT_PATH_MAX || strlen(to) >= VT_PATH_MAX)
-		return -ENAMETOOLONG;
-	if (all->count == all->cap) {
-		unsigned cap = all->cap ? all->cap * 2 : 16;
-		struct ad_file *more = realloc(all->file, cap * sizeof *more);
-		if (!more)
-			return -ENOMEM;
-		all->file = more;
-		all->cap = cap;
-	}
-	struct ad_file *f = &all->file[all->count++];
-	*f = (struct ad_file){.copy = false};
-	snprintf(f->from, sizeof f->from, "%s", from);
-	snprintf(f->to, sizeof f->to, "%s", to);
-	return 0;
-}
 
 /* Complete or not at all, durable, for root alone. */
 static int write_file(const char *path, const char *text, struct vt_fail *fail)
@@ -61,36 +36,14 @@ static int below(char out[DIR_PATH_MAX], const char *dir, const struct ad_file *
 
 /* ---- 1: the files ---------------------------------------------------------------------------- */
 
-static int copy(const struct ad_file *f, const char *to, struct vt_fail *fail)
-{
-	const char *argv[] = {CP,
-			      "--sparse=always",
-			      "--reflink=auto",
-			      "--preserve=all",
-			      "--no-dereference",
-			      "--",
-			      f->from,
-			      to,
-			      NULL};
-	struct stat before, after;
-	int rc =
-	    stat(f->from, &before) < 0 ? -errno : vt_run((char *const *)argv, COPY_MS, NULL, 0);
-	if (rc != 0)
-		return vt_fail(fail, -EIO, "cannot copy %s to %s%s%s", f->from, to,
-			       rc < 0 ? ": " : "", rc < 0 ? strerror(-rc) : "");
-	if (stat(f->from, &after) < 0 || after.st_size != before.st_size ||
-	    after.st_mtim.tv_sec != before.st_mtim.tv_sec ||
-	    after.st_mtim.tv_nsec != before.st_mtim.tv_nsec)
-		return vt_fail(fail, -EBUSY, "%s was written to while it was copied", f->from);
-	return 0;
-}
-
 static int put(const struct adopt *a, const struct ad_file *f, struct vt_fail *fail)
 {
 	char to[DIR_PATH_MAX];
 	int rc = below(to, a->scratch, f);
+	if (f->absent)
+		return 0;
 	if (rc == 0 && f->copy)
-		return copy(f, to, fail);
+		return ad_copy(a, f, to, fail);
 	if (rc == 0 && f->directory) {
 		rc = dir_make(to, 0700);
 		if (rc == 0)
@@ -120,6 +73,8 @@ static int put_together(const struct adopt *a, struct vt_fail *fail)
 		return vt_fail(fail, rc, "cannot make %s: %s", a->scratch, strerror(-rc));
 	for (unsigned i = 0; i < a->files.count && rc == 0; i++)
 		rc = put(a, &a->files.file[i], fail);
+	if (rc == 0)
+		rc = ad_drop_copies(a, fail);
 	snprintf(xml, sizeof xml, "%s/%s.xml", a->scratch, a->job.conf.domain);
 	if (rc == 0)
 		rc = write_file(xml, a->xml, fail);
@@ -146,14 +101,33 @@ static int write_list(const struct adopt *a, struct vt_fail *fail)
 		const struct ad_file *f = &a->files.file[i];
 		fprintf(out, "%s\t%s\t%s\n",
 			f->copy	       ? "copy"
+			: f->absent    ? "absent"
 			: f->directory ? "directory"
 				       : "link",
 			f->from, f->to);
+	}
+	for (unsigned i = 0; i < a->files.count; i++) {
+		const struct ad_file *f = &a->files.file[i];
+		if (f->below)
+			fprintf(out, "base\t%u\t%u\t%s\n", i, f->below - 1,
+				a->files.file[f->below - 1].format);
 	}
 	int rc = fclose(out) == 0 ? write_file(a->list, text, fail)
 				  : vt_fail(fail, -ENOMEM, "out of memory");
 	free(text);
 	return rc;
+}
+
+/* By the places of the two files in the list. */
+static int take_base(struct ad_files *all, const char *image, char *rest)
+{
+	const char *base = strsep(&rest, "\t");
+	unsigned long above = strtoul(image, NULL, 10), below = rest ? strtoul(base, NULL, 10) : 0;
+	if (!rest || above >= all->count || below >= all->count)
+		return -EINVAL;
+	all->file[above].below = 1 + (unsigned)below;
+	snprintf(all->file[below].format, sizeof all->file[below].format, "%s", rest);
+	return 0;
 }
 
 static int take_line(struct adopt *a, char *line)
@@ -165,9 +139,12 @@ static int take_line(struct adopt *a, char *line)
 		a->vm.autostart = strcmp(from, "1") == 0;
 		return 0;
 	}
+	if (strcmp(kind, "base") == 0)
+		return take_base(&a->files, from, line);
 	int rc = line ? ad_files_add(&a->files, from, line) : -EINVAL;
 	if (rc == 0) {
 		a->files.file[a->files.count - 1].copy = strcmp(kind, "copy") == 0;
+		a->files.file[a->files.count - 1].absent = strcmp(kind, "absent") == 0;
 		a->files.file[a->files.count - 1].directory = strcmp(kind, "directory") == 0;
 	}
 	return rc;
@@ -209,7 +186,7 @@ static int check_originals(const struct adopt *a, struct vt_fail *fail)
 		const struct ad_file *f = &a->files.file[i];
 		bool there = below(in_unit, a->job.data, f) == 0 &&
 			     (f->copy ? access(f->from, F_OK) == 0
-				      : f->directory || same_file(f->from, in_unit));
+				      : f->directory || f->absent || same_file(f->from, in_unit));
 		if (!there)
 			return vt_fail(fail, -ENOENT,
 				       "an earlier adoption was interrupted, and %s has been "
@@ -234,6 +211,8 @@ static int take_back(struct adopt *a, struct vt_fail *fail)
 	}
 	if (rc == 0)
 		rc = drop_scratch(a, fail);
+	if (rc == 0)
+		rc = ad_drop_copies(a, fail);
 	if (rc < 0)
 		return rc;
 	unlink(a->list);
@@ -314,7 +293,14 @@ static int take_tpm(const struct adopt *a, struct vt_fail *fail)
 /* 0: all is done. Otherwise the next run goes on here. */
 static int finish(struct adopt *a, struct vt_fail *fail)
 {
-	int rc = save_definition(a, fail);
+	const struct ad_rewrite how = {.conn = a->vm.conn,
+				       .files = &a->files,
+				       .directory = a->job.conf.directory};
+	int rc = ad_name_bases(a, fail);
+	if (rc == 0 && ad_files_move(&a->files, how.directory))
+		rc = ad_snapshots_rewrite(&a->vm, &how, fail);
+	if (rc == 0)
+		rc = save_definition(a, fail);
 	if (rc == 0)
 		rc = remove_old_names(a, fail);
 	if (rc == 0)

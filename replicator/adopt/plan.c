@@ -2,57 +2,56 @@
 #include "adopt/plan.h"
 
 #include <errno.h>
-#include <fcntl.h>
-#include <fts.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/statvfs.h>
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
+#include "base/os/space.h"
 #include "base/text/shell.h"
-#include "domain/image.h"
-#include "base/text/text.h"
-#include "base/text/xml.h"
+#include "domain/overlays.h"
 #include "domain/tpm.h"
-#include "domain/volume.h"
 
-struct planner {
-	struct adopt *a;
-	struct ad_sources sources;
-	char to[AD_SOURCES_MAX][VT_PATH_MAX]; /* the new path of each source */
-	struct vt_fail *fail;
-};
+#define IMAGES_DIR "/var/lib/libvirt/images"
 
 /* ---- where ----------------------------------------------------------------------------------- */
 
-static int first_image(const struct adopt *a, char out[VT_PATH_MAX], struct vt_fail *fail)
+/* Where the first disk that is a file lies. A VM on devices gets libvirt's usual place. */
+static int find_parent(const struct adopt *a, char parent[DIR_PATH_MAX], struct vt_fail *fail)
 {
-	const char *name = virDomainGetName(a->vm.dom);
-	struct ad_sources *s = malloc(sizeof *s);
-	int rc =
-	    s ? ad_xml_sources(a->vm.xml, name, s, fail) : vt_fail(fail, -ENOMEM, "out of memory");
-	char *real = rc == 0 ? realpath(s->source[0].path, NULL) : NULL;
-	if (rc == 0 && !real)
-		rc = vt_fail(fail, -errno, "disk %s: %s: %s", s->source[0].what, s->source[0].path,
-			     strerror(errno));
-	if (real)
-		snprintf(out, VT_PATH_MAX, "%.*s", VT_PATH_MAX - 1, real);
-	free(real);
-	free(s);
+	char image[VT_PATH_MAX];
+	struct stat st;
+	struct ad_sources *all = malloc(sizeof *all);
+	if (!all)
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	int rc = ad_xml_sources(a->vm.conn, a->vm.xml, virDomainGetName(a->vm.dom), all, fail);
+	vm_real_path(IMAGES_DIR, parent);
+	for (const struct ad_source *s = all->source; rc == 0 && s < all->source + all->count;
+	     s++) {
+		if (strcmp(s->what, AD_NVRAM) == 0 || strcmp(s->what, AD_LOADER) == 0)
+			break;
+		if (stat(s->path, &st) < 0) {
+			rc = vt_fail(fail, -errno, "disk %s: %s: %s", s->what, s->path,
+				     strerror(errno));
+		} else if (S_ISREG(st.st_mode)) {
+			vm_real_path(s->path, image);
+			dir_parent(parent, image);
+			break;
+		}
+	}
+	free(all);
 	return rc;
 }
 
 int ad_plan_directory(const struct adopt *a, const char *given, const char *unit,
 		      char out[VT_PATH_MAX], struct vt_fail *fail)
 {
-	char image[VT_PATH_MAX], parent[DIR_PATH_MAX];
-	int rc = first_image(a, image, fail);
+	char parent[DIR_PATH_MAX];
+	int rc = find_parent(a, parent, fail);
 	if (rc < 0)
 		return rc;
-	dir_parent(parent, image);
 	const char *last = strrchr(parent, '/') + 1;
 	bool own = strcmp(last, unit) == 0 || strcmp(last, virDomainGetName(a->vm.dom)) == 0;
 	size_t n = given ? strlen(given) : 0;
@@ -73,253 +72,39 @@ int ad_plan_paths(struct adopt *a)
 	dir_parent(a->job.base, store);
 	return dir_join(a->job.meta, store, "meta") | dir_join(a->job.meta_new, store, "meta.new") |
 	       dir_join(a->job.data, store, "data") | dir_join(a->scratch, store, "adopting.data") |
-	       dir_join(a->list, store, "adopting");
+	       dir_join(a->list, store, "adopting") | dir_join(a->ahead, store, "adopting.copies");
 }
 
-/* ---- what moves ------------------------------------------------------------------------------ */
+/* ---- what is in the way ---------------------------------------------------------------------- */
 
-static int add(struct planner *p, const char *from, const char *to)
+/* libvirt takes no changed snapshot of a domain that is off and has a checkpoint. */
+static int check_checkpoints(const struct adopt *a, struct vt_fail *fail)
 {
-	if (vt_text_look(from, NULL) != VT_TEXT_OK)
-		return vt_fail(p->fail, -EINVAL,
-			       "a file's name contains a control character or is not UTF-8; rename "
-			       "the file: %s",
-			       from);
-	int rc = ad_files_add(&p->a->files, from, to);
-	if (rc == -E2BIG)
-		return vt_fail(p->fail, rc,
-			       "%s contains more than %d files, so it is not the directory of a "
-			       "single VM; choose one that does not exist yet with --directory",
-			       p->a->job.conf.directory, AD_FILES_MAX);
-	return rc < 0 ? vt_fail(p->fail, rc, "%s: %s", from, strerror(-rc)) : 0;
-}
-
-/* Something has this name in the unit, or will have it: all that is in the VM's directory comes
- * along. */
-static bool is_taken(const struct planner *p, const char *to)
-{
-	char path[DIR_PATH_MAX];
-	struct stat st;
-	for (unsigned i = 0; i < p->a->files.count; i++)
-		if (strcmp(p->a->files.file[i].to, to) == 0)
-			return true;
-	return dir_join(path, p->a->job.conf.directory, to) == 0 && lstat(path, &st) == 0;
-}
-
-/* Adds the first number that makes the name a new one, if it needs one. */
-static void make_free(const struct planner *p, char name[VT_PATH_MAX])
-{
-	size_t len = strnlen(name, VT_PATH_MAX - 16);
-	for (unsigned i = 2; is_taken(p, name); i++)
-		snprintf(name + len, VT_PATH_MAX - len, "-%u", i);
-}
-
-static int add_entry(struct planner *p, const FTSENT *e)
-{
-	const char *directory = p->a->job.conf.directory, *to = e->fts_path + strlen(directory) + 1;
-	char name[VT_PATH_MAX], own[sizeof p->a->job.conf.domain + 4];
-	if (e->fts_info == FTS_DP || e->fts_level == FTS_ROOTLEVEL)
+	const char *domain = a->job.conf.domain;
+	if (!ad_files_move(&a->files, a->job.conf.directory) ||
+	    virDomainSnapshotNum(a->vm.dom, 0) <= 0 ||
+	    virDomainListAllCheckpoints(a->vm.dom, NULL, 0) <= 0)
 		return 0;
-	if (e->fts_info == FTS_DNR || e->fts_info == FTS_ERR || e->fts_info == FTS_NS)
-		return vt_fail(p->fail, -e->fts_errno, "cannot read %s: %s", e->fts_path,
-			       strerror(e->fts_errno));
-	if (e->fts_info != FTS_D && e->fts_statp->st_nlink > 1)
-		return vt_fail(p->fail, -EMLINK,
-			       "%s has a second name (hard link), through which it could be "
-			       "changed without being mirrored; replace it by a copy: cp "
-			       "--sparse=always FILE NEW && mv NEW FILE",
-			       e->fts_path);
-	/* A definition that lies there already gives way to the new one. */
-	snprintf(own, sizeof own, "%s.xml", p->a->job.conf.domain);
-	snprintf(name, sizeof name, "%s", to);
-	if (strcmp(to, own) == 0) {
-		snprintf(name, sizeof name, "%s.replaced", own);
-		make_free(p, name);
-	}
-	int rc = add(p, e->fts_path, name);
-	if (rc == 0)
-		p->a->files.file[p->a->files.count - 1].directory = e->fts_info == FTS_D;
-	return rc;
+	return vt_fail(fail, -ENOTSUP,
+		       "the VM has snapshots, and libvirt does not accept new paths in them while "
+		       "it has backup checkpoints too; list these with %s, and delete each while "
+		       "the VM runs: %s. The next backup is then a full one",
+		       VT_SHELL("virsh checkpoint-list %s", domain),
+		       VT_SHELL("virsh checkpoint-delete %s CHECKPOINT", domain));
 }
 
-/* All that is in the VM's directory already. */
-static int add_directory(struct planner *p)
+static int check_space(const struct adopt *a, struct vt_fail *fail)
 {
-	char *const roots[] = {p->a->job.conf.directory, NULL};
-	int rc = 0;
-	if (p->a->job.directory_kind != DIR_FILLED)
+	struct vt_space space;
+	uint64_t need = ad_bytes_to_copy(a);
+	if (!vt_space_at(a->job.parent, &space) || vt_space_fits(&space, need))
 		return 0;
-	rc = tree_scan(&p->a->job.tree, roots[0], p->fail);
-	if (rc < 0)
-		return rc;
-	FTS *fts = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
-	FTSENT *e = NULL;
-	while (fts && rc == 0 && (errno = 0, e = fts_read(fts)) != NULL)
-		rc = add_entry(p, e);
-	if (rc == 0 && errno != 0)
-		rc = vt_fail(p->fail, -errno, "cannot read %s: %s", roots[0], strerror(errno));
-	if (fts)
-		fts_close(fts);
-	return rc;
-}
-
-struct chain {
-	const struct planner *p;
-	const char *disk;
-	struct vt_layer above;
-	int rc;
-};
-
-static int check_layer(const struct chain *c, const struct vt_layer *l)
-{
-	const struct planner *p = c->p;
-	const char *above = c->above.path, *domain = virDomainGetName(p->a->vm.dom);
-	if (l->data_file)
-		return vt_fail(p->fail, -ENOTSUP,
-			       "disk %s: %s keeps its data in another file; convert both into one: "
-			       "%s, then enter FILE with %s",
-			       c->disk, above, VT_SHELL("qemu-img convert -O qcow2 %s FILE", above),
-			       VT_SHELL("virsh edit %s", domain));
-	if (l->depth > 0 && (c->above.place != VT_IN_UNIT || l->place != VT_IN_UNIT))
-		return vt_fail(p->fail, -ENOTSUP,
-			       "disk %s: %s is based on %s, which is not in the VM's directory %s; "
-			       "make the image independent, which copies the data it needs: %s%s",
-			       c->disk, above, l->name, p->a->job.conf.directory,
-			       VT_SHELL("qemu-img rebase -f qcow2 -b '' %s", above),
-			       vt_xml_child(l->disk, "backingStore")
-				   ? "; then remove <backingStore> with virsh edit"
-				   : "");
-	if (l->error != 0)
-		return vt_fail(p->fail, -l->error, "disk %s: cannot read %s: %s", c->disk, l->path,
-			       strerror(l->error));
-	return 0;
-}
-
-static void visit_layer(const struct vt_layer *l, void *ctx)
-{
-	struct chain *c = ctx;
-	if (c->rc != 0 || strcmp(l->target, c->disk) != 0)
-		return;
-	c->rc = check_layer(c, l);
-	c->above = *l;
-}
-
-/* The images below the disk's own must come along, under the names that they have. */
-static int check_backing(const struct planner *p, const char *disk)
-{
-	const char *directory = p->a->job.conf.directory;
-	struct chain c = {.p = p, .disk = disk};
-	xmlDoc *doc = vt_xml_read(p->a->vm.xml);
-	if (!doc)
-		return vt_fail(p->fail, -ENOMEM, "out of memory");
-	vt_layers_visit(vt_volume_walk(p->a->vm.conn, directory, directory),
-			xmlDocGetRootElement(doc), visit_layer, &c);
-	xmlFreeDoc(doc);
-	return c.rc;
-}
-
-static int add_outside(struct planner *p, const struct ad_source *s, const char *real,
-		       const struct stat *st, char to[VT_PATH_MAX])
-{
-	char name[VT_PATH_MAX];
-	struct dir_place here, there;
-	const char *base = strrchr(real, '/') + 1;
-	if (st->st_nlink > 1)
-		return vt_fail(p->fail, -EMLINK,
-			       "%s has a second name (hard link), through which it could be "
-			       "changed without being mirrored; find it: find / -xdev -samefile %s",
-			       real, real);
-	snprintf(name, sizeof name, "%s", base);
-	if (is_taken(p, name)) {
-		snprintf(name, sizeof name, "%s-%.*s", s->what, VT_PATH_MAX - 80, base);
-		make_free(p, name);
-	}
-	int rc = dir_place(real, &there);
-	if (rc == 0)
-		rc = dir_place(p->a->job.parent, &here);
-	if (rc == 0)
-		rc = add(p, real, name);
-	if (rc < 0)
-		return p->fail->code
-			   ? rc
-			   : vt_fail(p->fail, rc, "cannot look at %s: %s", real, strerror(-rc));
-	struct ad_file *f = &p->a->files.file[p->a->files.count - 1];
-	f->firmware = strcmp(s->what, AD_LOADER) == 0;
-	f->copy = f->firmware || !dir_same_place(&here, &there);
-	return snprintf(to, VT_PATH_MAX, "%s/%s", p->a->job.conf.directory, name) < VT_PATH_MAX
-		   ? 0
-		   : vt_fail(p->fail, -ENAMETOOLONG, "the new path of %s is too long", real);
-}
-
-static int add_file(struct planner *p, unsigned i)
-{
-	const struct ad_source *s = &p->sources.source[i];
-	const char *directory = p->a->job.conf.directory;
-	bool nvram = strcmp(s->what, AD_NVRAM) == 0;
-	struct stat st;
-	if (lstat(s->path, &st) < 0 && errno == ENOENT &&
-	    nvram) { /* libvirt makes it at the first start */
-		const char *base = strrchr(s->path, '/');
-		return snprintf(p->to[i], VT_PATH_MAX, "%s%s", directory, base) < VT_PATH_MAX
-			   ? 0
-			   : vt_fail(p->fail, -ENAMETOOLONG, "the path of %s is too long", s->path);
-	}
-	char *real = realpath(s->path, NULL);
-	if (!real || lstat(s->path, &st) < 0)
-		return vt_fail(p->fail, -errno, "%s: %s: %s", s->what, s->path, strerror(errno));
-	int rc = 0;
-	if (S_ISLNK(st.st_mode))
-		rc = vt_fail(p->fail, -ELOOP,
-			     "%s: %s is a symbolic link; enter the path of the file itself with "
-			     "%s: %s",
-			     s->what, s->path,
-			     VT_SHELL("virsh edit %s", virDomainGetName(p->a->vm.dom)), real);
-	else if (!S_ISREG(st.st_mode))
-		rc = vt_fail(p->fail, -ENOTSUP, "%s: %s is not a file, and only files are mirrored",
-			     s->what, s->path);
-	bool inside = vt_path_inside(real, directory);
-	if (rc == 0 && !nvram)
-		rc = check_backing(p, s->what);
-	if (rc == 0 && inside)
-		snprintf(p->to[i], VT_PATH_MAX, "%.*s", VT_PATH_MAX - 1, real);
-	else if (rc == 0)
-		rc = add_outside(p, s, real, &st, p->to[i]);
-	free(real);
-	return rc;
-}
-
-/* libvirt keeps the paths of images with them. */
-static int check_snapshots(const struct planner *p)
-{
-	virDomainPtr dom = p->a->vm.dom;
-	bool moved = false;
-	for (unsigned i = 0; i < p->sources.count; i++)
-		moved = moved || strcmp(p->sources.source[i].path, p->to[i]) != 0;
-	if (!moved || virDomainSnapshotNum(dom, 0) <= 0)
-		return 0;
-	return vt_fail(p->fail, -ENOTSUP,
-		       "the VM has snapshots, which contain the present paths of its images; "
-		       "delete them (%s; virsh snapshot-delete), or leave the images where they "
-		       "are: give --directory with their directory, if no other VM uses it",
-		       VT_SHELL("virsh snapshot-list %s", virDomainGetName(dom)));
-}
-
-static int check_space(const struct planner *p)
-{
-	uint64_t need = 0;
-	struct statvfs fs;
-	struct stat st;
-	for (unsigned i = 0; i < p->a->files.count; i++)
-		if (p->a->files.file[i].copy && stat(p->a->files.file[i].from, &st) == 0)
-			need += (uint64_t)st.st_blocks * 512;
-	if (need == 0 || statvfs(p->a->job.parent, &fs) < 0 ||
-	    (uint64_t)fs.f_bavail * fs.f_frsize > need)
-		return 0;
-	return vt_fail(p->fail, -ENOSPC,
-		       "%llu MiB have to be copied from other file systems to %s, where %llu MiB "
-		       "are free; make room, or choose another place with --directory",
-		       (unsigned long long)(need >> 20), p->a->job.parent,
-		       (unsigned long long)((uint64_t)fs.f_bavail * fs.f_frsize >> 20));
+	return vt_fail(fail, -ENOSPC,
+		       "%llu MiB have to be copied to %s, where %llu MiB are free and %llu MiB "
+		       "must stay free; make room, or choose another place with --directory",
+		       (unsigned long long)(need >> 20), a->job.parent,
+		       (unsigned long long)(space.free_bytes >> 20),
+		       (unsigned long long)(space.spare_bytes >> 20));
 }
 
 static void note_change(void *ctx, const char *text)
@@ -334,74 +119,72 @@ static void note_left_behind(void *ctx, const char *text)
 
 /* Whoever has a file open would go on writing to it behind the mirror's back. Looked for before
  * hours of copying. */
-static int check_in_use(const struct planner *p)
+static int check_in_use(const struct adopt *a, struct vt_fail *fail)
 {
-	const struct ad_files *all = &p->a->files;
+	const struct ad_files *all = &a->files;
 	struct stat st;
 	int rc = 0;
 	for (unsigned i = 0; i < all->count && rc == 0; i++) {
 		const char *path = all->file[i].from;
-		if (all->file[i].directory || vt_path_inside(path, p->a->job.conf.directory))
+		if (all->file[i].base || all->file[i].absent ||
+		    vt_path_inside(path, a->job.conf.directory))
 			continue;
 		uint64_t inode = lstat(path, &st) == 0 ? st.st_ino : 0;
 		const struct tree one = {.inode = &inode,
 					 .count = 1,
 					 .dev_major = major(st.st_dev),
 					 .dev_minor = minor(st.st_dev)};
-		rc = inode ? tree_in_use(&one, path, p->fail)
-			   : vt_fail(p->fail, -errno, "%s: %s", path, strerror(errno));
+		rc = inode ? tree_in_use(&one, path, fail)
+			   : vt_fail(fail, -errno, "%s: %s", path, strerror(errno));
 	}
-	return rc < 0 || p->a->job.directory_kind != DIR_FILLED
+	return rc < 0 || a->job.directory_kind != DIR_FILLED
 		   ? rc
-		   : tree_in_use(&p->a->job.tree, p->a->job.conf.directory, p->fail);
-}
-
-static int plan_files(struct planner *p)
-{
-	int rc = add_directory(p);
-	for (unsigned i = 0; i < p->sources.count && rc == 0; i++)
-		rc = add_file(p, i);
-	if (rc == 0)
-		rc = ad_vm_alone(&p->a->vm, &p->a->files, p->fail);
-	if (rc == 0)
-		rc = check_snapshots(p);
-	if (rc == 0 && !p->a->vm.only_planned)
-		rc = check_in_use(p);
-	return rc == 0 ? check_space(p) : rc;
-}
-
-static int make_plan(struct planner *p)
-{
-	size_t len = 0;
-	struct adopt *a = p->a;
-	int rc = create_check(&a->job, p->fail);
-	a->files.count = 0;
-	if (rc == 0)
-		rc = ad_xml_sources(a->vm.xml, a->job.conf.domain, &p->sources, p->fail);
-	if (rc == 0)
-		rc = plan_files(p);
-	if (rc < 0)
-		return rc;
-	FILE *out = open_memstream(&a->changes, &len);
-	if (out) {
-		a->xml = ad_xml_rewrite(a->vm.xml, &p->sources, p->to, note_change, out);
-		ad_xml_left_behind(a->vm.conn, a->vm.xml, a->job.conf.directory, note_left_behind,
-				   out);
-		fclose(out);
-	}
-	return a->xml ? 0 : vt_fail(p->fail, -ENOMEM, "out of memory");
+		   : tree_in_use(&a->job.tree, a->job.conf.directory, fail);
 }
 
 int ad_plan(struct adopt *a, struct vt_fail *fail)
 {
-	struct planner *p = calloc(1, sizeof *p);
-	if (!p)
-		return vt_fail(fail, -ENOMEM, "out of memory");
-	p->a = a;
-	p->fail = fail;
-	int rc = make_plan(p);
-	free(p);
-	return rc;
+	size_t len = 0;
+	int rc = create_check(&a->job, fail);
+	if (rc == 0)
+		rc = ad_gather(a, fail);
+	if (rc == 0)
+		rc = ad_vm_alone(&a->vm, &a->files, fail);
+	if (rc == 0)
+		rc = check_checkpoints(a, fail);
+	if (rc == 0 && !a->vm.only_planned)
+		rc = check_in_use(a, fail);
+	if (rc == 0)
+		rc = check_space(a, fail);
+	if (rc < 0)
+		return rc;
+	FILE *out = open_memstream(&a->changes, &len);
+	if (out) {
+		const char *directory = a->job.conf.directory;
+		const struct ad_rewrite how = {a->vm.conn, &a->files, directory, note_change, out};
+		a->xml = ad_xml_rewrite(a->vm.xml, &how);
+		ad_xml_left_behind(a->vm.conn, a->vm.xml, directory, note_left_behind, out);
+		fclose(out);
+	}
+	return a->xml ? 0 : vt_fail(fail, -ENOMEM, "out of memory");
+}
+
+void ad_plan_outline(const struct adopt *a, struct adopt_outline *out)
+{
+	*out = (struct adopt_outline){.conf = a->job.conf, .copied_bytes = ad_bytes_to_copy(a)};
+	for (unsigned i = 0; i < a->files.count; i++) {
+		out->all_bytes += a->files.file[i].bytes;
+		out->has_bases |= a->files.file[i].base;
+	}
+	for (unsigned i = 0; i < a->sources.count; i++) {
+		const struct ad_file *f = ad_files_find(&a->files, a->sources.source[i].path);
+		if (!f || !f->copy || !f->visited)
+			continue;
+		struct adopt_disk *disk = &out->disk[out->disks++];
+		memcpy(disk->target, a->sources.source[i].what, sizeof disk->target);
+		memcpy(disk->path, f->from, sizeof disk->path);
+		disk->bytes = f->bytes;
+	}
 }
 
 static void print_tpm(const struct ad_vm *vm)
@@ -421,7 +204,17 @@ void ad_plan_print(const struct adopt *a)
 	printf("%s becomes the unit %s, in the directory %s:\n", c->domain, c->name, c->directory);
 	for (unsigned i = 0; i < a->files.count; i++) {
 		const struct ad_file *f = &a->files.file[i];
-		if (f->firmware)
+		if (f->absent)
+			continue;
+		if (f->base)
+			printf("  copied: %s, which a disk or a snapshot is based on, and which "
+			       "stays there as well\n",
+			       f->from);
+		else if (f->device)
+			printf("  copied: %s, a device, which stays as it is; the VM then uses "
+			       "only the copy\n",
+			       f->from);
+		else if (f->firmware)
 			printf("  copied: %s, the firmware that the VM writes to, which stays "
 			       "there "
 			       "as well\n",
@@ -436,6 +229,8 @@ void ad_plan_print(const struct adopt *a)
 			printf("  renamed: %s, to %s\n", f->from, f->to);
 	}
 	print_tpm(&a->vm);
+	if (virDomainSnapshotNum(a->vm.dom, 0) > 0)
+		printf("  snapshots: kept, with the new paths\n");
 	if (a->job.mode)
 		printf("  directory: will belong to root, with mode %04o, because VMs are started "
 		       "only from such directories; its files keep their owners\n",

@@ -14,6 +14,7 @@ int ad_plan_paths(struct adopt *a);
 /* Looks at all that could be in the way; fills files and xml. 0 or negative errno, with the reason
  * and the way forward. */
 int ad_plan(struct adopt *a, struct vt_fail *fail);
+void ad_plan_outline(const struct adopt *a, struct adopt_outline *out);
 void ad_plan_print(const struct adopt *a);
 void ad_plan_free(struct adopt *a);
 

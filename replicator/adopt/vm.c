@@ -7,6 +7,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "base/paths.h"
 #include "base/text/shell.h"
 #include "domain/volume.h"
 #include "base/text/xml.h"
@@ -100,6 +101,14 @@ int ad_vm_define(struct ad_vm *vm, const char *xml, struct vt_fail *fail)
 	return 0;
 }
 
+void ad_mark_path(virDomainPtr dom, const char *target, enum ad_mark mark, char out[DIR_PATH_MAX])
+{
+	char uuid[VIR_UUID_STRING_BUFLEN] = "";
+	virDomainGetUUIDString(dom, uuid);
+	snprintf(out, DIR_PATH_MAX, VT_EVENTS_DIR "/%s-%s-%.63s",
+		 mark == AD_COPYING ? "copying" : "switching", uuid, target);
+}
+
 void ad_vm_refresh_pools(const struct ad_vm *vm)
 {
 	virStoragePoolPtr *all = NULL;
@@ -131,8 +140,8 @@ static const struct ad_file *find_file(const struct ad_files *files, const char 
 	if (stat(path, &theirs) != 0)
 		return NULL;
 	for (unsigned i = 0; i < files->count; i++)
-		if (lstat(files->file[i].from, &ours) == 0 && ours.st_dev == theirs.st_dev &&
-		    ours.st_ino == theirs.st_ino)
+		if (!files->file[i].base && lstat(files->file[i].from, &ours) == 0 &&
+		    ours.st_dev == theirs.st_dev && ours.st_ino == theirs.st_ino)
 			return &files->file[i];
 	return NULL;
 }

@@ -7,6 +7,7 @@
 
 #include "base/text/advice.h"
 #include "domain/cache.h"
+#include "domain/disks.h"
 #include "domain/volume.h"
 #include "base/text/xml.h"
 #include "adopt/adopt.h"
@@ -44,48 +45,56 @@ static int add_source(struct ad_sources *out, const char *what, const char *path
 	return 0;
 }
 
-/* Written to by the guest, and kept: no CD, no floppy disk, nothing that is read-only. */
-static bool is_written(const xmlNode *n)
+bool ad_xml_is_own(const xmlNode *disk)
 {
-	const char *device = vt_xml_attr(n, "device");
-	return vt_xml_is(n, "disk") &&
+	const char *device = vt_xml_attr(disk, "device");
+	return vt_xml_is(disk, "disk") &&
 	       (!device[0] || strcmp(device, "disk") == 0 || strcmp(device, "lun") == 0) &&
-	       !vt_xml_child(n, "readonly");
+	       !vt_xml_child(disk, "readonly") && !vt_xml_child(disk, "shareable");
 }
 
-static int take_disk(const xmlNode *disk, const char *name, struct ad_sources *out,
-		     struct vt_fail *fail)
+bool ad_xml_is_encrypted(const xmlNode *disk)
 {
-	const xmlNode *source = vt_xml_child(disk, "source");
-	const char *type = vt_xml_attr(disk, "type"),
-		   *what = vt_xml_attr(vt_xml_child(disk, "target"), "dev");
-	if (strcmp(type, "block") == 0)
-		return vt_fail(fail, -ENOTSUP,
-			       "disk %s is the block device %.200s, but only files are mirrored; "
-			       "copy it (%s) and enter the file instead with %s (type='file', "
-			       "<source file=...>, <driver type='qcow2'>)",
-			       what, vt_xml_attr(source, "dev"),
-			       VT_SHELL("qemu-img convert -O qcow2 %s FILE",
-					vt_xml_attr(source, "dev")),
-			       VT_SHELL("virsh edit %s", name));
-	if (type[0] && strcmp(type, "file") != 0)
-		return vt_fail(fail, -ENOTSUP,
-			       "disk %s has the type '%s', but only files are mirrored; give it a "
-			       "file with %s (type='file', <source file=...>)",
-			       what, type, VT_SHELL("virsh edit %s", name));
-	if (vt_xml_child(disk, "shareable"))
-		return vt_fail(fail, -ENOTSUP,
-			       "disk %s is <shareable/>, for use by several VMs at once, and such "
-			       "a disk can't be mirrored; give this VM a disk of its own with %s",
-			       what, VT_SHELL("virsh edit %s", name));
-	const char *file = vt_xml_attr(source, "file");
-	return file[0] ? add_source(out, what, file, fail) : 0;
+	for (const xmlNode *n = disk; n; n = vt_xml_child(n, "backingStore"))
+		if (vt_xml_child(n, "encryption") ||
+		    vt_xml_child(vt_xml_child(n, "source"), "encryption"))
+			return true;
+	return false;
 }
 
-static const char *nvram_path(const xmlNode *nvram)
+struct taker {
+	const char *name;
+	struct ad_sources *out;
+	struct vt_fail *fail;
+	int rc;
+};
+
+static void take_disk(const struct vt_layer *l, void *ctx)
 {
-	const char *file = vt_xml_attr(vt_xml_child(nvram, "source"), "file");
-	return file[0] ? file : vt_xml_text(nvram);
+	struct taker *t = ctx;
+	if (t->rc != 0 || !vt_layer_is_top(l) || !ad_xml_is_own(l->disk) ||
+	    (!l->path[0] && l->place == VT_SHARED))
+		return;
+	if (strcmp(vt_xml_attr(l->disk, "device"), "lun") == 0)
+		t->rc = vt_fail(t->fail, -ENOTSUP,
+				"disk %s passes SCSI commands on to %.200s, which a file cannot "
+				"do; with %s, set device='disk' to have it copied, or add "
+				"<shareable/> if both hosts reach that device",
+				l->target, l->name, VT_SHELL("virsh edit %s", t->name));
+	else if (!l->path[0] && l->pool[0])
+		t->rc = vt_fail(t->fail, -ENOENT,
+				"disk %s: libvirt does not say where the volume %.200s is; to see "
+				"why: %s",
+				l->target, l->name, VT_SHELL("virsh vol-list %s", l->pool));
+	else if (!l->path[0])
+		t->rc = vt_fail(t->fail, -ENOTSUP,
+				"disk %s has the type '%s' and is on this host alone, but only "
+				"files and block devices can be mirrored; give it a file with %s "
+				"(type='file', <source file=...>)",
+				l->target, vt_xml_attr(l->disk, "type"),
+				VT_SHELL("virsh edit %s", t->name));
+	else
+		t->rc = add_source(t->out, l->target, l->pool[0] ? l->path : l->name, t->fail);
 }
 
 static bool is_written_loader(const xmlNode *loader)
@@ -106,35 +115,42 @@ static bool gets_nvram(const xmlNode *os)
 		       : strcmp(vt_xml_attr(os, "firmware"), "efi") == 0;
 }
 
+/* "": the VM has none. */
+static void find_nvram(const xmlNode *os, const char *name, char path[VT_PATH_MAX + 1])
+{
+	const xmlNode *nvram = vt_xml_child(os, AD_NVRAM);
+	const char *file = vt_xml_attr(vt_xml_child(nvram, "source"), "file");
+	vt_xml_copy(path, VT_PATH_MAX + 1, file[0] ? file : vt_xml_text(nvram));
+	if (!path[0] && (nvram || gets_nvram(os)))
+		snprintf(path, VT_PATH_MAX, NVRAM_DIR "/%.250s_VARS.fd", name);
+}
+
 static int take_nvram(const xmlNode *os, const char *name, struct ad_sources *out,
 		      struct vt_fail *fail)
 {
-	char usual[sizeof NVRAM_DIR + 300];
-	const xmlNode *nvram = vt_xml_child(os, AD_NVRAM);
-	const char *type = vt_xml_attr(nvram, "type"), *path = nvram ? nvram_path(nvram) : "";
-	if (!nvram && !gets_nvram(os))
-		return 0;
+	char path[VT_PATH_MAX + 1];
+	const char *type = vt_xml_attr(vt_xml_child(os, AD_NVRAM), "type");
 	if (type[0] && strcmp(type, "file") != 0)
 		return vt_fail(fail, -ENOTSUP,
 			       "the VM's <nvram> has the type '%s', but only files are mirrored; "
 			       "change it with %s",
 			       type, VT_SHELL("virsh edit %s", name));
-	snprintf(usual, sizeof usual, NVRAM_DIR "/%.250s_VARS.fd", name);
-	return add_source(out, AD_NVRAM, path[0] ? path : usual, fail);
+	find_nvram(os, name, path);
+	return path[0] ? add_source(out, AD_NVRAM, path, fail) : 0;
 }
 
-int ad_xml_sources(const char *xml, const char *name, struct ad_sources *out, struct vt_fail *fail)
+int ad_xml_sources(virConnectPtr conn, const char *xml, const char *name, struct ad_sources *out,
+		   struct vt_fail *fail)
 {
+	struct taker t = {.name = name, .out = out, .fail = fail};
 	xmlDoc *doc = vt_xml_read(xml);
-	const xmlNode *dom = doc ? xmlDocGetRootElement(doc) : NULL,
-		      *devices = vt_xml_child(dom, "devices");
+	const xmlNode *dom = doc ? xmlDocGetRootElement(doc) : NULL;
 	out->count = 0;
-	int rc = dom && vt_xml_is(dom, "domain")
-		     ? 0
-		     : vt_fail(fail, -EINVAL, "the VM's definition is not the XML of a domain");
-	for (const xmlNode *n = devices ? devices->children : NULL; n && rc == 0; n = n->next)
-		if (is_written(n))
-			rc = take_disk(n, name, out, fail);
+	if (dom && vt_xml_is(dom, "domain"))
+		vt_layers_visit(vt_volume_walk(conn, "", ""), dom, take_disk, &t);
+	else
+		t.rc = vt_fail(fail, -EINVAL, "the VM's definition is not the XML of a domain");
+	int rc = t.rc;
 	if (rc == 0 && out->count == 0)
 		rc = vt_fail(fail, -ENOENT, "the VM has no disk that can be mirrored");
 	const xmlNode *os = vt_xml_child(dom, "os"), *loader = vt_xml_child(os, AD_LOADER);
@@ -156,7 +172,13 @@ static void tell_left_behind(const struct vt_layer *l, void *ctx)
 	const struct listener *to = ctx;
 	const char *device = vt_xml_attr(l->disk, "device");
 	bool ejected = strcmp(device, "cdrom") == 0 || strcmp(device, "floppy") == 0;
-	if (!is_written(l->disk) && l->path[0] && l->place != VT_IN_UNIT)
+	bool shared = vt_xml_child(l->disk, "shareable") || (!l->path[0] && l->place == VT_SHARED);
+	if (l->place == VT_IN_UNIT)
+		return;
+	if (shared)
+		say(to->note, to->ctx, "%s (disk %s), which both hosts must reach", l->name,
+		    l->target);
+	else if (!ad_xml_is_own(l->disk) && l->path[0])
 		say(to->note, to->ctx, "%s; put it on the other host too, or %s",
 		    l->pool[0] ? l->path : l->name,
 		    ejected ? "eject it" : "take the disk out of the VM");
@@ -173,79 +195,101 @@ void ad_xml_left_behind(virConnectPtr conn, const char *xml, const char *directo
 
 /* ---- the new definition ---------------------------------------------------------------------- */
 
-static const char *moved_to(const struct ad_sources *paths, char (*to)[VT_PATH_MAX],
-			    const char *path)
+/* False: the file stays where it is, and as it is named. what: for the note; "": none. */
+static bool find_new(const struct ad_rewrite *how, const char *what, const char *path,
+		     char out[DIR_PATH_MAX])
 {
-	for (unsigned i = 0; i < paths->count; i++)
-		if (strcmp(paths->source[i].path, path) == 0)
-			return to[i];
-	return NULL;
+	const struct ad_file *f = ad_files_find(how->files, path);
+	if (!f || dir_join(out, how->directory, f->to) < 0)
+		return false;
+	if (what[0] && strcmp(out, path) != 0)
+		say(how->note, how->ctx, "%s: %s instead of %s", what, out, path);
+	return true;
 }
 
-/* Wherever the file is named: disks, their snapshots, backing files. */
-static void rewrite_sources(xmlNode *n, const struct ad_sources *paths, char (*to)[VT_PATH_MAX])
+static void set(xmlNode *n, const char *name, const char *value)
 {
-	for (; n; n = n->next) {
-		const char *next =
-		    vt_xml_is(n, "source") ? moved_to(paths, to, vt_xml_attr(n, "file")) : NULL;
-		if (next)
-			xmlSetProp(n, (const xmlChar *)"file", (const xmlChar *)next);
-		rewrite_sources(n->children, paths, to);
-	}
+	xmlSetProp(n, (const xmlChar *)name, (const xmlChar *)value);
 }
 
-static void rewrite_disk(xmlNode *disk, ad_note note, void *ctx)
+/* n: a disk, a backing file or an NVRAM. False: it names nothing that comes into the unit. */
+static bool rewrite_source(const struct ad_rewrite *how, xmlNode *n)
+{
+	static const char *const of_others[] = {"dev", "pool", "volume", "mode"};
+	char path[VT_PATH_MAX], next[DIR_PATH_MAX];
+	xmlNode *source = vt_xml_child(n, "source");
+	const char *file = vt_xml_attr(source, "file"), *pool = vt_xml_attr(source, "pool");
+	const char *target = vt_xml_attr(vt_xml_child(n, "target"), "dev");
+	vt_xml_copy(path, sizeof path, file[0] ? file : vt_xml_attr(source, "dev"));
+	if ((pool[0] && !vt_volume_path(how->conn, pool, vt_xml_attr(source, "volume"), path)) ||
+	    !find_new(how, vt_xml_is(n, AD_NVRAM) ? AD_NVRAM : target, path, next))
+		return false;
+	if (!file[0])
+		set(n, "type", "file");
+	for (size_t i = 0; i < sizeof of_others / sizeof of_others[0]; i++)
+		xmlUnsetProp(source, (const xmlChar *)of_others[i]);
+	set(source, "file", next);
+	return true;
+}
+
+static void rewrite_cache(const struct ad_rewrite *how, xmlNode *disk)
 {
 	const char *what = vt_xml_attr(vt_xml_child(disk, "target"), "dev");
 	xmlNode *driver = vt_xml_child(disk, "driver");
 	const char *cache = vt_xml_attr(driver, "cache");
 	if (vm_cache_of(cache) == VM_CACHE_DIRECT)
 		return;
-	say(note, ctx, "%s: cache='none' instead of %s%s%s", what,
+	say(how->note, how->ctx, "%s: cache='none' instead of %s%s%s", what,
 	    cache[0] ? "'" : "libvirt's default", cache, cache[0] ? "'" : "");
 	if (!driver) {
 		driver = xmlNewChild(disk, NULL, (const xmlChar *)"driver", NULL);
-		xmlSetProp(driver, (const xmlChar *)"name", (const xmlChar *)"qemu");
+		set(driver, "name", "qemu");
 	}
-	xmlSetProp(driver, (const xmlChar *)"cache", (const xmlChar *)"none");
+	set(driver, "cache", "none");
 }
 
-static void rewrite_firmware(xmlNode *os, const struct ad_sources *paths, char (*to)[VT_PATH_MAX])
+static void rewrite_firmware(const struct ad_rewrite *how, xmlNode *os, const char *what,
+			     const char *path)
 {
-	for (unsigned i = 0; i < paths->count; i++) {
-		const char *what = paths->source[i].what;
-		xmlNode *n = vt_xml_child(os, what);
-		if ((strcmp(what, AD_NVRAM) != 0 && strcmp(what, AD_LOADER) != 0) ||
-		    vt_xml_child(n, "source"))
-			continue;
-		if (!n)
-			n = xmlNewChild(os, NULL, (const xmlChar *)what, NULL);
-		xmlNodeSetContent(n, NULL);
-		xmlNodeAddContent(n, (const xmlChar *)to[i]);
-	}
+	char next[DIR_PATH_MAX];
+	xmlNode *n = vt_xml_child(os, what);
+	if (vt_xml_child(n, "source") || !find_new(how, what, path, next))
+		return;
+	if (!n)
+		n = xmlNewChild(os, NULL, (const xmlChar *)what, NULL);
+	xmlNodeSetContent(n, NULL);
+	xmlNodeAddContent(n, (const xmlChar *)next);
 }
 
-char *ad_xml_rewrite(const char *xml, const struct ad_sources *paths, char (*to)[VT_PATH_MAX],
-		     ad_note note, void *ctx)
+static void rewrite_node(const struct ad_rewrite *how, xmlNode *n)
+{
+	char path[VT_PATH_MAX + 1], next[DIR_PATH_MAX];
+	if (n->type != XML_ELEMENT_NODE || vt_xml_is(n, "metadata"))
+		return;
+	if (vt_xml_is(n, "os")) {
+		const xmlNode *loader = vt_xml_child(n, AD_LOADER);
+		find_nvram(n, vt_xml_text(vt_xml_child(n->parent, "name")), path);
+		rewrite_firmware(how, n, AD_NVRAM, path);
+		if (is_written_loader(loader))
+			rewrite_firmware(how, n, AD_LOADER, vt_xml_text(loader));
+	} else if (vt_xml_is(n, "memory")) {
+		if (find_new(how, "", vt_xml_attr(n, "file"), next))
+			set(n, "file", next);
+	} else if (vt_xml_is(n, "disk") || vt_xml_is(n, "backingStore") || vt_xml_is(n, AD_NVRAM)) {
+		if (rewrite_source(how, n) && vt_xml_is(n->parent, "devices") && ad_xml_is_own(n))
+			rewrite_cache(how, n);
+	}
+	for (xmlNode *child = n->children; child; child = child->next)
+		rewrite_node(how, child);
+}
+
+char *ad_xml_rewrite(const char *xml, const struct ad_rewrite *how)
 {
 	xmlDoc *doc = vt_xml_read(xml);
-	xmlNode *dom = doc ? xmlDocGetRootElement(doc) : NULL,
-		*devices = vt_xml_child(dom, "devices");
-	xmlChar *text = NULL;
-	int len = 0;
-	for (unsigned i = 0; i < paths->count; i++)
-		if (strcmp(paths->source[i].path, to[i]) != 0)
-			say(note, ctx, "%s: %s instead of %s", paths->source[i].what, to[i],
-			    paths->source[i].path);
-	for (xmlNode *n = devices ? devices->children : NULL; n; n = n->next)
-		if (is_written(n) && vt_xml_attr(vt_xml_child(n, "source"), "file")[0])
-			rewrite_disk(n, note, ctx);
-	rewrite_sources(dom, paths, to);
-	rewrite_firmware(vt_xml_child(dom, "os"), paths, to);
-	if (doc)
-		xmlDocDumpMemory(doc, &text, &len);
-	char *copy = text ? strdup((const char *)text) : NULL;
-	xmlFree(text);
+	if (!doc)
+		return NULL;
+	rewrite_node(how, xmlDocGetRootElement(doc));
+	char *text = vm_disks_print(doc);
 	xmlFreeDoc(doc);
-	return copy;
+	return text;
 }

@@ -30,8 +30,9 @@ static bool path_in(const xmlNode *pool, const char *volume, char out[VT_PATH_MA
 		   *directory = vt_xml_text(vt_xml_child(vt_xml_child(pool, "target"), "path"));
 	if (is_one_of(type, "rbd", "gluster", "iscsi", "iscsi-direct"))
 		return snprintf(out, VT_PATH_MAX, "%s:%s", type, volume) > 0;
-	return is_one_of(type, "dir", "fs", "netfs", "logical") && directory[0] &&
-	       snprintf(out, VT_PATH_MAX, "%s/%s", directory, volume) < VT_PATH_MAX;
+	return (is_one_of(type, "dir", "fs", "netfs", "logical") || !strcmp(type, "zfs") ||
+		!strcmp(type, "disk")) &&
+	       directory[0] && snprintf(out, VT_PATH_MAX, "%s/%s", directory, volume) < VT_PATH_MAX;
 }
 
 bool vt_volume_path(void *libvirt, const char *pool, const char *volume, char out[VT_PATH_MAX])

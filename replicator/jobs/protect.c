@@ -3,38 +3,25 @@
  * vmtwin protect. The other host gets its empty copy first, while the VM still runs. From then on
  * that host is not needed: if it fails, the VM is adopted and started here all the same.
  */
+#include "jobs/protect.h"
+
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "adopt/adopt.h"
 #include "base/os/dir.h"
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
 #include "jobs/configure.h"
+#include "jobs/protect_disks.h"
 #include "jobs/rules.h"
+#include "trial/record.h"
 #include "unit/dirs.h"
-#include "wire/errand.h"
 
-#define ALL_MAX 1024		    /* VMs of one host */
 #define ASK_AGAIN_LOOKS 5	    /* a guest that is booting misses the request to shut down */
-#define NETWORK_STEPS_MAX 4096	    /* bytes */
 #define ADOPT_MS (24 * 3600 * 1000) /* it may copy images from another file system */
-
-struct protect {
-	struct job job; /* its subject is the VM */
-	bool dry_run;
-	bool judged; /* the cluster would take all VMs that are still to come */
-	bool twins;  /* both hosts have a VM of this name */
-	const char *unit, *peer, *directory, *port; /* options; NULL: the default */
-	char hosts[2 * VT_HOST_NAME_MAX + 2];
-	struct vt_unitconf conf;
-	char file[VT_CONF_FILE_MAX], definition[ERRAND_TEXT_MAX];
-	char network_steps[NETWORK_STEPS_MAX]; /* lines of "HOST ERRAND NETWORK" */
-};
-
 #define WORDS_MAX 20
 
 /* Ends a command with these options, unless their values are NULL, and the VM's name. */
@@ -56,10 +43,22 @@ static void add_words(const struct protect *p, const char *words[WORDS_MAX], con
 	words[1] = p->job.subject;
 }
 
-/* In a process of its own: a copy of hours is to outlive this command's terminal. */
-static int adopt(struct protect *p)
+/* What Ctrl-C says from now on. */
+static void if_interrupted(const struct protect *p, const char *state)
 {
-	const char *argv[WORDS_MAX] = {VMTWIN, "adopt", "--host", p->job.self};
+	static char text[512];
+	job_if_interrupted(JOB_HALF_DONE);
+	vt_message(text, sizeof text, "%s %s; the same command finishes the job", p->job.subject,
+		   state);
+	vt_plain(text);
+	job_if_interrupted(text);
+}
+
+/* In a process of its own: a copy of hours is to outlive this command's terminal. */
+static int adopt(struct protect *p, bool ahead)
+{
+	const char *argv[WORDS_MAX] = {VMTWIN,	    "adopt",	    "--host",
+				       p->job.self, "--copy-bases", ahead ? "--ahead" : NULL};
 	add_words(p, argv, "--hosts", p->hosts);
 	return job_run(&p->job, ADOPT_MS, argv);
 }
@@ -71,6 +70,8 @@ static int relay(struct protect *p, const char *host)
 	add_words(p, words, "--to", p->job.self);
 	job_unlock(&p->job);
 	job_say(&p->job, "is not on %s; asking %s", p->job.self, host);
+	if_interrupted(p, "is being protected by the other host, which goes on: it may be off for "
+			  "a moment, and the cluster starts it");
 	return job_relay(&p->job, host, words);
 }
 
@@ -81,7 +82,7 @@ static int ask_peer(struct protect *p, const char *what)
 
 /* ---- a VM that is no unit yet ---------------------------------------------------------------- */
 
-static struct adopt_wish wish_of(const struct protect *p)
+struct adopt_wish protect_wish(const struct protect *p)
 {
 	struct adopt_wish wish = {.domain = p->job.subject,
 				  .unit = p->unit,
@@ -97,8 +98,11 @@ static int plan_adoption(struct protect *p, const struct draft *draft)
 {
 	char path[sizeof draft->dir + 16];
 	struct vt_fail fail = {.text = "adopt has saved no plan"};
-	struct adopt_wish wish = wish_of(p);
+	struct adopt_wish wish = protect_wish(p);
 	wish.plan_into = draft->dir;
+	wish.outline = &p->outline;
+	wish.copy_bases = true;
+	wish.takes_back = !p->dry_run;
 	snprintf(path, sizeof path, "%s/definition", draft->dir);
 	if (adopt_vm(&wish, &fail) < 0 ||
 	    vt_conf_read(VT_UNIT_FILE(draft->dir, p->unit), p->file, sizeof p->file, &fail) < 0 ||
@@ -179,6 +183,8 @@ static int plan(struct protect *p)
 		code = plan_adoption(p, &draft);
 	if (code == EX_DONE)
 		code = find_lacks(p);
+	if (code == EX_DONE)
+		code = protect_disks_check(&p->job, &p->outline);
 	if (code == EX_DONE && !p->judged)
 		code = job_apply(&p->job, &draft, ARGV(p->unit));
 	draft_end(&draft);
@@ -193,11 +199,12 @@ static bool runs(struct job *job)
 }
 
 /* Never by force: the guest may be installing updates. */
-static int shut_down(struct job *job)
+static int shut_down(struct protect *p)
 {
+	struct job *job = &p->job;
 	uint64_t end_ns = vt_boottime_in_ms(JOB_GUEST_MS);
-	job_if_interrupted(
-	    "the VM may stay off now; the same command finishes the job and starts it");
+	if_interrupted(p, "was told to shut down, so it is OFF or will be soon, and nothing starts "
+			  "it");
 	job_say(job, "shutting it down; the cluster starts it again");
 	for (unsigned looks = 0; runs(job); looks++) {
 		if (vt_boottime_ns() > end_ns)
@@ -213,32 +220,52 @@ static int shut_down(struct job *job)
 			job_try(job, JOB_CALL_MS, VIRSH("shutdown", "--domain", job->subject));
 		poll(NULL, 0, JOB_LOOK_MS);
 	}
+	p->left_off = true;
 	return EX_DONE;
 }
 
-static bool is_unit(const char *unit)
+bool protect_is_unit(const char *unit)
 {
 	return access(VT_UNIT_FILE(VT_UNIT_DIR, unit), F_OK) == 0;
 }
 
-/* libvirt answers, and does not know it. */
-static bool is_elsewhere(struct job *job)
+bool protect_is_elsewhere(struct job *job, const char *vm)
 {
-	return job_try(job, JOB_CALL_MS, VIRSH("domid", "--domain", job->subject)) != 0 &&
+	return job_try(job, JOB_CALL_MS, VIRSH("domid", "--domain", vm)) != 0 &&
 	       job_try(job, JOB_CALL_MS, VIRSH("uri")) == 0;
 }
 
 static int apply(struct protect *p)
 {
-	return job_apply(&p->job, NULL, ARGV(p->unit));
+	if_interrupted(p, "is OFF, unless the cluster has got it just now");
+	int code = job_apply(&p->job, NULL, ARGV(p->unit));
+	p->left_off &= code != EX_DONE;
+	return code;
+}
+
+/* All that takes long, before the VM is shut down. */
+static int copy_ahead(struct protect *p)
+{
+	if (p->outline.disks > 0 && protect_disks_copy(&p->job, &p->outline) != EX_DONE)
+		return EX_FAILED;
+	if (!p->outline.has_bases)
+		return EX_DONE;
+	job_say(&p->job, "copying the images that it is based on, while it runs");
+	return adopt(p, true);
 }
 
 static int make_unit(struct protect *p)
 {
 	struct job *job = &p->job;
-	if (job_need_online(job, p->peer) != EX_DONE || plan(p) != EX_DONE)
+	if_interrupted(p, runs(job) ? "still runs, and is not protected; a copy of a disk that has "
+				      "begun goes on"
+				    : "is OFF, as it was before, and is not protected");
+	if (job_need_online(job, p->peer) != EX_DONE ||
+	    (!p->dry_run && protect_disks_resume(job) != EX_DONE) || plan(p) != EX_DONE)
 		return EX_FAILED;
 	bool ran = runs(job);
+	if (ran && !p->dry_run && copy_ahead(p) != EX_DONE)
+		return EX_FAILED;
 	job->changed = !p->dry_run;
 	if (start_networks(p) != EX_DONE)
 		return EX_FAILED;
@@ -248,12 +275,15 @@ static int make_unit(struct protect *p)
 		       p->peer, ran ? ", after it has been shut down" : "");
 		return EX_DONE;
 	}
-	if (ask_peer(p, "create") != EX_DONE || (ran && shut_down(job) != EX_DONE))
+	if (ask_peer(p, "create") != EX_DONE || (ran && shut_down(p) != EX_DONE))
 		return EX_FAILED;
-	int code = adopt(p);
-	if (code != EX_DONE && ran && !is_unit(p->unit) &&
-	    job_try(job, JOB_CALL_MS, VIRSH("start", "--domain", job->subject)) == 0)
+	if_interrupted(p, "is OFF, and nothing starts it");
+	int code = adopt(p, false);
+	if (code != EX_DONE && ran && !protect_is_unit(p->unit) &&
+	    job_try(job, JOB_CALL_MS, VIRSH("start", "--domain", job->subject)) == 0) {
 		job_say(job, "runs again as before, and is not protected");
+		p->left_off = false;
+	}
 	return code == EX_DONE ? apply(p) : code;
 }
 
@@ -282,7 +312,8 @@ static int complete_unit(struct protect *p)
 	job->changed = !p->dry_run;
 	if (p->dry_run)
 		return EX_DONE;
-	int code = store_has(p, "adopting", DIR_OTHER) ? adopt(p) : EX_DONE;
+	if_interrupted(p, "is not started by the cluster yet, so it is OFF");
+	int code = store_has(p, "adopting", DIR_OTHER) ? adopt(p, false) : EX_DONE;
 	return code == EX_DONE ? apply(p) : code;
 }
 
@@ -298,7 +329,7 @@ static bool means_other_vm(struct protect *p)
 }
 
 /* In the cluster's order, so that all units agree on it: the keys ring0 and so on follow it. */
-static bool find_hosts(struct protect *p)
+bool protect_find_hosts(struct protect *p)
 {
 	struct job *job = &p->job;
 	if (!p->peer)
@@ -317,7 +348,8 @@ static int take_step(struct protect *p, bool exists)
 	const struct protect_facts facts = {
 	    .is_unit = exists,
 	    .drbd = p->conf.drbd,
-	    .here = exists ? store_has(p, "data", DIR_FILLED) : !is_elsewhere(job),
+	    .here = exists ? store_has(p, "data", DIR_FILLED)
+			   : !protect_is_elsewhere(job, job->subject),
 	    .cluster_has_vm = exists && vm_find(job->view, p->unit, p->conf.domain),
 	    .cluster_has_mirror = job_has_mirror(job, p->unit, &(bool){false}),
 	    .asked = job_is_asked(),
@@ -349,8 +381,8 @@ static int protect(struct protect *p)
 	struct vt_fail fail = {0};
 	if (!vt_unit_name_ok(p->unit))
 		return job_fail(job, "that cannot be a unit's name (small letters, digits, '.', "
-				     "'_', '-'); give one with --unit");
-	bool exists = is_unit(p->unit);
+				     "'_', '-'); give another with --unit");
+	bool exists = protect_is_unit(p->unit);
 	if (exists && vt_unitconf_load(&p->conf, VT_UNIT_DIR, p->unit, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
 	if (exists && means_other_vm(p))
@@ -361,17 +393,36 @@ static int protect(struct protect *p)
 		job->subject = p->conf.domain;
 		p->peer = vt_unitconf_peer(&p->conf, job->self);
 	}
-	return find_hosts(p) ? take_step(p, exists)
-			     : job_fail(job, "name the other host with --to HOST");
+	return protect_find_hosts(p) ? take_step(p, exists)
+				     : job_fail(job, "name the other host with --to HOST");
 }
 
-static int protect_one(struct protect *p)
+/* The VM's own host has nothing to try, and an older release refuses the errand. */
+static int try_on_both(struct protect *p)
 {
+	struct job *job = &p->job;
+	for (const char *const *host = ARGV(p->peer, job->self); *host; host++) {
+		int code = job_try_errand(job, ERRAND(*host, "trial", p->unit));
+		if (code < 0)
+			return EX_FAILED;
+		job->said[strcspn(job->said, "\n")] = '\0';
+		if (code == TRIAL_EXIT_FAILED)
+			return job_fail(job, "it is mirrored, but would not start on %s: %s", *host,
+					job->said);
+	}
+	return EX_DONE;
+}
+
+int protect_one(struct protect *p)
+{
+	if_interrupted(p, "was not touched");
 	int code = job_lock(&p->job, NULL);
 	if (code == EX_DONE)
 		code = protect(p);
 	job_unlock(&p->job);
-	job_if_interrupted(JOB_HALF_DONE);
+	if (p->left_off)
+		job_say(&p->job, "is off, and stays off until the job is finished");
+	if_interrupted(p, "is run by the cluster, and its copy to the other host goes on");
 	if (code != EX_DONE || job_is_asked())
 		return code;
 	if (p->dry_run) {
@@ -381,144 +432,11 @@ static int protect_one(struct protect *p)
 	if (p->conf.drbd) /* its mirror has no colours */
 		return job_wait(&p->job, p->unit, JOB_RUNS);
 	code = job_wait(&p->job, p->unit, JOB_GREEN);
+	if (code == EX_DONE)
+		code = try_on_both(p);
 	if (code != EX_DONE)
 		return code;
 	job_tell_bmc_only(p->unit);
 	job_say(&p->job, "is protected: both hosts are green");
 	return EX_DONE;
 }
-
-/* The unit that has this domain, or else the domain's own name. */
-static void name_unit(const char *domain, char out[VT_UNIT_NAME_MAX + 2])
-{
-	struct vt_unitconf conf;
-	char **names = NULL;
-	int count = vt_unit_files(VT_UNIT_DIR, &names);
-	snprintf(out, VT_UNIT_NAME_MAX + 2, "%s", domain);
-	for (int i = 0; i < count; i++)
-		if (vt_unitconf_load(&conf, VT_UNIT_DIR, names[i], NULL) == 0 &&
-		    strcmp(conf.domain, domain) == 0)
-			snprintf(out, VT_UNIT_NAME_MAX + 2, "%s", conf.name);
-	if (count >= 0)
-		vt_unit_files_free(names, count);
-}
-
-static int protect_domain(struct protect *p, const char *domain, const char *given_unit)
-{
-	char unit[VT_UNIT_NAME_MAX + 2];
-	const char *peer = p->peer;
-	name_unit(domain, unit);
-	p->job.subject = domain;
-	p->job.changed = p->conf.drbd = false;
-	p->unit = given_unit ? given_unit : unit;
-	int code = protect_one(p);
-	p->unit = NULL;
-	p->peer = peer;
-	return code;
-}
-
-/* Its real directory is chosen in its turn; the cluster's verdict does not depend on that. */
-static bool add_to_draft(const struct protect *p, const struct draft *draft, const char *domain)
-{
-	char directory[VT_PATH_MAX];
-	struct vt_unitconf conf;
-	struct adopt_wish wish = wish_of(p);
-	wish.domain = wish.unit = domain;
-	wish.unit_dir = draft->dir;
-	snprintf(directory, sizeof directory, "/var/lib/libvirt/images/%s", domain);
-	return adopt_settings(&conf, &wish, directory, NULL) == 0 &&
-	       vt_unitconf_save(&conf, NULL, draft->dir, NULL) == 0;
-}
-
-/* False: each VM is judged by itself, and then says what is wrong. */
-static bool cluster_takes_all(struct protect *p, const char *const domains[])
-{
-	struct draft draft = {.quiet = true};
-	const char *units[ALL_MAX + 1] = {NULL};
-	char unit[VT_UNIT_NAME_MAX + 2];
-	size_t count = 0;
-	bool takes = find_hosts(p) && draft_begin(&p->job, &draft, "") == EX_DONE;
-	for (; takes && *domains; domains++) {
-		name_unit(*domains, unit);
-		if (!vt_unit_name_ok(unit) || is_unit(unit))
-			continue;
-		units[count++] = *domains;
-		takes = add_to_draft(p, &draft, *domains);
-	}
-	takes = takes && count > 1 && job_apply(&p->job, &draft, units) == EX_DONE;
-	draft_end(&draft);
-	return takes;
-}
-
-/* One that fails does not keep the others unprotected. */
-static int protect_each(struct protect *p, const char *const domains[])
-{
-	int failed = 0, count = 0;
-	p->judged = cluster_takes_all(p, domains);
-	for (; domains[count]; count++) {
-		if (protect_domain(p, domains[count], NULL) == EX_DONE)
-			continue;
-		failed++;
-		p->judged &= !p->job.changed; /* the cluster may be the reason */
-	}
-	return failed == 0
-		   ? EX_DONE
-		   : vt_error(EX_FAILED, "it has failed for %d of %d VMs, for the reasons above",
-			      failed, count);
-}
-
-static int protect_all(struct protect *p)
-{
-	const char *domains[ALL_MAX + 1] = {NULL};
-	int code = job_run(&p->job, JOB_CALL_MS, VIRSH("list", "--all", "--persistent", "--name"));
-	char *list = code == EX_DONE ? strdup(p->job.said) : NULL, *rest = NULL;
-	if (!list)
-		return EX_FAILED;
-	for (int i = 0; i <= ALL_MAX; i++)
-		domains[i] = strtok_r(i == 0 ? list : NULL, "\n", &rest);
-	if (!domains[0] || domains[ALL_MAX])
-		code = job_fail(&p->job, "libvirt has %s on this host",
-				domains[0] ? "too many VMs" : "no VM");
-	else
-		code = protect_each(p, domains);
-	free(list);
-	return code;
-}
-
-int protect_command(const struct vt_call *call)
-{
-	static struct protect p; /* large */
-	bool all = vt_given(call, "all");
-	p.dry_run = vt_given(call, "dry-run");
-	p.peer = vt_value(call, "to", NULL);
-	const char *unit = vt_value(call, "unit", NULL);
-	p.directory = vt_value(call, "directory", NULL);
-	p.port = vt_value(call, "port", NULL);
-	bool of_one = unit || p.directory || p.port;
-	if (call->arguments != !all || (all && of_one))
-		return vt_error(EX_BAD_USAGE, "name one VM, or give --all without options for a "
-					      "single VM; `virsh list --all` lists the VMs");
-	p.job = (struct job){.cmd = call->cmd, .subject = all ? "all VMs" : call->argument[0]};
-	int code = job_begin(&p.job);
-	if (code == EX_DONE)
-		code = all ? protect_all(&p) : protect_domain(&p, call->argument[0], unit);
-	return job_end(&p.job, code);
-}
-
-const char protect_help[] =
-    "Usage: vmtwin protect VM [--dry-run] [--to HOST] [--unit NAME] [--directory DIR]\n"
-    "                         [--port N]\n"
-    "       vmtwin protect --all [--dry-run] [--to HOST]\n\n"
-    "Checks both hosts, shuts the VM down, moves its images into a directory of their own, "
-    "has\n"
-    "the cluster start it, and waits until the other host has a copy. If a host lacks\n"
-    "something, it says so and changes nothing. It starts libvirt's networks that the VM uses\n"
-    "on both hosts. If it was interrupted, run it again.\n\n"
-    "  --all             every VM of this host, one after the other\n"
-    "  --dry-run         check and print the plan, change nothing\n"
-    "  --to HOST         the other host, in a cluster of more than two\n"
-    "  --unit NAME       the unit's name (default: the VM's)\n"
-    "  --directory DIR   the VM's directory (default: named after the unit, beside the\n"
-    "                    first image)\n"
-    "  --port N          TCP port of the mirror (default: the first free one from 7790)\n\n"
-    "Exit codes: 0 green, 1 refused or failed, 3 vmtwind does not run, 64 wrong usage.\n";

@@ -14,6 +14,17 @@ enum protect_step protect_decide(const struct protect_facts *facts)
 	return facts->is_unit ? PROTECT_COMPLETE : PROTECT_MAKE;
 }
 
+enum protect_copy_step protect_copy_decide(const struct protect_copy_facts *facts)
+{
+	if (facts->being_made)
+		return COPY_GO_ON;
+	if (facts->defined || !facts->exists)
+		return COPY_FORGET;
+	if (facts->in_use)
+		return COPY_DEFINE;
+	return facts->switching ? COPY_ASK : COPY_REMOVE;
+}
+
 enum unprotect_copy unprotect_copy_of(const char *answer)
 {
 	if (strcmp(answer, "nothing\n") == 0)

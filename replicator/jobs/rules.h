@@ -22,6 +22,22 @@ enum protect_step {
 };
 enum protect_step protect_decide(const struct protect_facts *facts);
 
+/* What has become of a copy of a running VM's disk, for which protect has left a mark. */
+struct protect_copy_facts {
+	bool exists;
+	bool switching;	      /* the VM may have been told to use it */
+	bool defined, in_use; /* by the next start; by the running VM */
+	bool being_made;
+};
+enum protect_copy_step {
+	COPY_FORGET,
+	COPY_DEFINE,
+	COPY_GO_ON,
+	COPY_REMOVE,
+	COPY_ASK, /* the copy or the original may be the newer one */
+};
+enum protect_copy_step protect_copy_decide(const struct protect_copy_facts *facts);
+
 /* What a host's store holds, by the answer to the errand "copy". */
 enum unprotect_copy { COPY_MAY_BE_NEWEST, COPY_OLD, COPY_NOTHING };
 enum unprotect_copy unprotect_copy_of(const char *answer);

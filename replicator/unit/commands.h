@@ -87,7 +87,7 @@ COMMAND(support, "support", GROUP_TROUBLE, "UNIT",
 #define GROUP_STEPS "Single steps, on this host only"
 COMMAND(adopt, "adopt", GROUP_STEPS, "VM",
 	"dry-run directory=DIR hosts=HOSTS unit=NEW_UNIT port=NUMBER host=HOST unit-dir=DIR "
-	"plan-into=DIR",
+	"copy-bases ahead plan-into=DIR",
 	"a step of protect: make a unit from a VM that libvirt knows", .root = true)
 COMMAND(create, "create", GROUP_STEPS, "NEW_UNIT",
 	"directory=DIR hosts=HOSTS good-host=HOST from=FILE store=DIR domain=VM port=NUMBER "

@@ -15,7 +15,7 @@ need "vm1 is ready" vm1_ready
 new_vm() { on host1 qemu-img create -q -f qcow2 "$images/$1.qcow2" 16M && plain_vm host1 "$1"; } # NAME
 for name in one two; do need "the VM $name" new_vm $name; done
 check "protect --all plans each VM" says 0 "two becomes the unit" on host1 timeout 300 vmtwin protect --all --dry-run
-need "a VM whose name the cluster refuses" new_vm 3rd
+need "a VM that has lost its image" eval 'new_vm 3rd && on host1 rm "$images/3rd.qcow2"'
 check "protect --all refuses only that one" says 1 "failed for 1 of 4 VMs" on host1 timeout 300 vmtwin protect --all --dry-run
 
 need "a pool, an image and an overlay on it" on host1 virsh -q "pool-define-as default dir --target $images; pool-start default;

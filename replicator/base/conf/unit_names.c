@@ -88,8 +88,8 @@ static struct vt_unit_name candidate(const char *vm, unsigned number)
 	snprintf(name.text, sizeof name.text, "%s%s", stem, end);
 	bool usable = vt_unit_name_ok(name.text) && !vt_unit_name_is_reserved(name.text);
 	const char *start = usable ? "" : stem[0] ? "vm-" : "vm";
-	snprintf(name.text, sizeof name.text - strlen(end), "%s%s", start, stem);
-	memcpy(name.text + strlen(name.text), end, strlen(end) + 1);
+	int room = VT_UNIT_NAME_MAX - (int)(strlen(start) + strlen(end));
+	snprintf(name.text, sizeof name.text, "%s%.*s%s", start, room, stem, end);
 	return name;
 }
 

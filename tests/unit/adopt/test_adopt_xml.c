@@ -5,7 +5,10 @@
 #include <stdlib.h>
 
 #include "adopt/adopt.h"
+#include "base/os/spawn.h"
 #include "tests/unit/unit.h"
+
+#define VARS "/var/lib/libvirt/qemu/nvram/vm1_VARS.fd"
 
 #define DISK(type, source, more)                                                              \
 	"<disk type='" type                                                                   \
@@ -17,7 +20,19 @@
 static int sources(const char *xml, struct ad_sources *s, struct vt_fail *fail)
 {
 	*fail = (struct vt_fail){.code = 0};
-	return ad_xml_sources(xml, "vm1", s, fail);
+	return ad_xml_sources(NULL, xml, "vm1", s, fail);
+}
+
+/* Into /b. names: pairs of a path and its new name. */
+static char *rewrite(const char *xml, const char *const names[])
+{
+	struct ad_files files = {.count = 0};
+	for (; *names; names += 2)
+		assert_int_equal(ad_files_add(&files, names[0], names[1]), 0);
+	char *fresh = ad_xml_rewrite(xml, &(struct ad_rewrite){.files = &files, .directory = "/b"});
+	free(files.file);
+	assert_non_null(fresh);
+	return fresh;
 }
 
 static void takes_what_is_written_to(void **state)
@@ -60,7 +75,6 @@ static void finds_the_nvram(void **state)
 /* libvirt refuses a definition that has both such a loader and an NVRAM. */
 static void gives_a_stateless_loader_no_nvram(void **state)
 {
-	static char to[AD_SOURCES_MAX][VT_PATH_MAX] = {"/b/1", "/b/vars"};
 	static const char *const os[] = {
 	    " firmware='efi'><loader stateless='yes'/>",
 	    "><loader readonly='yes' type='pflash' stateless='yes'>/f</loader>",
@@ -74,7 +88,7 @@ static void gives_a_stateless_loader_no_nvram(void **state)
 		snprintf(xml, sizeof xml, DOMAIN("%s", DISK("file", "file='/a/1'", "")), os[i]);
 		assert_int_equal(sources(xml, &s, &fail), 0);
 		assert_int_equal(s.count, 1);
-		char *fresh = ad_xml_rewrite(xml, &s, to, NULL, NULL);
+		char *fresh = rewrite(xml, ARGV("/a/1", "1", VARS, "vars"));
 		assert_null(strstr(fresh, "nvram"));
 		free(fresh);
 	}
@@ -83,7 +97,6 @@ static void gives_a_stateless_loader_no_nvram(void **state)
 /* The guest's variables are in the firmware's own file then. */
 static void takes_a_loader_that_is_written_to(void **state)
 {
-	static char to[AD_SOURCES_MAX][VT_PATH_MAX] = {"/b/1", "/b/f"};
 	const char *xml = DOMAIN("><loader readonly='no' type='pflash'>/a/f</loader>",
 				 DISK("file", "file='/a/1'", ""));
 	struct ad_sources s;
@@ -92,7 +105,7 @@ static void takes_a_loader_that_is_written_to(void **state)
 	assert_int_equal(sources(xml, &s, &fail), 0);
 	assert_int_equal(s.count, 2);
 	assert_string_equal(s.source[1].path, "/a/f");
-	char *fresh = ad_xml_rewrite(xml, &s, to, NULL, NULL);
+	char *fresh = rewrite(xml, ARGV("/a/1", "1", "/a/f", "f", VARS, "vars"));
 	assert_null(strstr(fresh, "nvram"));
 	assert_non_null(strstr(fresh, ">/b/f</loader>"));
 	free(fresh);
@@ -103,14 +116,17 @@ static void refuses_what_cannot_be_mirrored(void **state)
 	struct ad_sources s;
 	struct vt_fail fail;
 	(void)state;
-	assert_int_equal(sources(DOMAIN(">", DISK("block", "dev='/dev/x'", "")), &s, &fail),
+	assert_int_equal(sources(DOMAIN(">", "<disk type='block' device='lun'><source "
+					     "dev='/dev/x'/></disk>"),
+				 &s, &fail),
 			 -ENOTSUP);
-	assert_non_null(strstr(fail.text, "qemu-img convert -O qcow2 /dev/x FILE"));
-	assert_int_equal(sources(DOMAIN(">", DISK("network", "protocol='rbd'", "")), &s, &fail),
+	assert_int_equal(sources(DOMAIN(">", "<disk type='network'><source protocol='nbd'><host "
+					     "socket='/s'/></source></disk>"),
+				 &s, &fail),
 			 -ENOTSUP);
-	assert_int_equal(sources(DOMAIN(">", DISK("file", "file='/a/1'", "<shareable/>")), &s,
+	assert_int_equal(sources(DOMAIN(">", DISK("volume", "pool='lost' volume='v'", "")), &s,
 				 &fail),
-			 -ENOTSUP);
+			 -ENOENT);
 	assert_int_equal(sources(DOMAIN(">", DISK("file", "file='a/1'", "")), &s, &fail), -EINVAL);
 	assert_int_equal(sources(DOMAIN(">", ""), &s, &fail), -ENOENT);
 	assert_int_equal(sources("<network/>", &s, &fail), -EINVAL);
@@ -119,7 +135,6 @@ static void refuses_what_cannot_be_mirrored(void **state)
 
 static void rewrites_paths_and_cache(void **state)
 {
-	static char to[AD_SOURCES_MAX][VT_PATH_MAX] = {"/b/1", "/b/vars"};
 	const char *xml =
 	    DOMAIN(" firmware='efi'>",
 		   DISK("file", "file='/a/1'",
@@ -128,11 +143,44 @@ static void rewrites_paths_and_cache(void **state)
 	struct vt_fail fail;
 	(void)state;
 	assert_int_equal(sources(xml, &s, &fail), 0);
-	char *fresh = ad_xml_rewrite(xml, &s, to, NULL, NULL);
+	char *fresh = rewrite(xml, ARGV("/a/1", "1", VARS, "vars"));
 	assert_non_null(fresh);
 	assert_non_null(strstr(fresh, "<source file=\"/b/1\"/>"));
 	assert_non_null(strstr(fresh, "<source file=\"/a/iso\"/>"));
 	assert_non_null(strstr(fresh, "cache=\"none\""));
+	assert_non_null(strstr(fresh, "<nvram>/b/vars</nvram>"));
+	free(fresh);
+}
+
+static void takes_a_device_and_leaves_what_is_shared(void **state)
+{
+	struct ad_sources s;
+	struct vt_fail fail;
+	(void)state;
+	assert_int_equal(sources(DOMAIN(">", DISK("block", "dev='/dev/lun'", "<shareable/>")
+						 DISK("network", "protocol='rbd'", "")
+						     DISK("block", "dev='/dev/x'", "")),
+				 &s, &fail),
+			 0);
+	assert_int_equal(s.count, 1);
+	assert_string_equal(s.source[0].path, "/dev/x");
+}
+
+static void rewrites_a_snapshot(void **state)
+{
+	(void)state;
+	char *fresh = rewrite("<domainsnapshot><memory snapshot='external' "
+			      "file='/a/memory'/><disks><disk name='vda' type='file'><driver "
+			      "type='qcow2'/><source file='/a/top'/></disk></disks>" DOMAIN(
+				  " firmware='efi'>",
+				  DISK("file", "file='/a/1'",
+				       "<backingStore type='block'><source "
+				       "dev='/a/lv'/></backingStore>")) "</domainsnapshot>",
+			      ARGV("/a/memory", "memory", "/a/top", "top", "/a/1", "1", "/a/lv",
+				   "lv", VARS, "vars"));
+	assert_null(strstr(fresh, "/a/"));
+	assert_non_null(strstr(fresh, "<driver type=\"qcow2\"/><source file=\"/b/top\"/>"));
+	assert_non_null(strstr(fresh, "<backingStore type=\"file\"><source file=\"/b/lv\"/>"));
 	assert_non_null(strstr(fresh, "<nvram>/b/vars</nvram>"));
 	free(fresh);
 }
@@ -173,6 +221,8 @@ int main(void)
 	    cmocka_unit_test(takes_a_loader_that_is_written_to),
 	    cmocka_unit_test(refuses_what_cannot_be_mirrored),
 	    cmocka_unit_test(rewrites_paths_and_cache),
+	    cmocka_unit_test(takes_a_device_and_leaves_what_is_shared),
+	    cmocka_unit_test(rewrites_a_snapshot),
 	    cmocka_unit_test(names_what_is_left_behind),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -19,6 +19,22 @@ static void protect_goes_on_where_it_was_interrupted(void **state)
 	PROTECT(NOTHING, .is_unit = true, .drbd = true, .cluster_has_vm = true);
 }
 
+#define COPY(step, ...)                                                                  \
+	assert_int_equal(protect_copy_decide(&(struct protect_copy_facts){__VA_ARGS__}), \
+			 COPY_##step)
+
+static void protect_keeps_a_copy_that_may_be_the_newest(void **state)
+{
+	(void)state;
+	COPY(REMOVE, .exists = true);
+	COPY(ASK, .exists = true, .switching = true);
+	COPY(DEFINE, .exists = true, .in_use = true);
+	COPY(DEFINE, .exists = true, .switching = true, .in_use = true);
+	COPY(FORGET, .exists = true, .defined = true);
+	COPY(FORGET, .switching = true);
+	COPY(GO_ON, .exists = true, .switching = true, .being_made = true);
+}
+
 static void protect_runs_where_the_data_is(void **state)
 {
 	(void)state;
@@ -112,6 +128,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(protect_goes_on_where_it_was_interrupted),
+	    cmocka_unit_test(protect_keeps_a_copy_that_may_be_the_newest),
 	    cmocka_unit_test(protect_runs_where_the_data_is),
 	    cmocka_unit_test(unprotect_never_drops_the_newest_or_the_only_copy),
 	    cmocka_unit_test(set_finds_what_takes_a_vm_down),

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The snapshots of a VM that is adopted. */
+#include <errno.h>
+#include <libvirt/virterror.h>
+#include <stdlib.h>
+
+#include "adopt/adopt.h"
+#include "base/text/shell.h"
+#include "base/text/xml.h"
+
+typedef int (*snapshot_step)(virDomainSnapshotPtr snapshot, const char *xml, const void *ctx,
+			     struct vt_fail *fail);
+
+static int for_each(const struct ad_vm *vm, snapshot_step step, const void *ctx,
+		    struct vt_fail *fail)
+{
+	virDomainSnapshotPtr *all = NULL;
+	int count = virDomainListAllSnapshots(vm->dom, &all, 0), rc = 0;
+	if (count < 0)
+		return vt_fail(fail, -EIO, "libvirt does not list the VM's snapshots: %s",
+			       virGetLastErrorMessage());
+	for (int i = 0; i < count; i++) {
+		char *xml = virDomainSnapshotGetXMLDesc(all[i], VIR_DOMAIN_SNAPSHOT_XML_SECURE);
+		if (rc == 0)
+			rc =
+			    xml ? step(all[i], xml, ctx, fail)
+				: vt_fail(fail, -EIO, "libvirt does not return the snapshot %s: %s",
+					  virDomainSnapshotGetName(all[i]),
+					  virGetLastErrorMessage());
+		free(xml);
+		virDomainSnapshotFree(all[i]);
+	}
+	free(all);
+	return rc;
+}
+
+/* Each <disk> is walked alone, and by the heads of its images: the chain that a snapshot has
+ * recorded may have been shortened since. */
+static void visit_disks(const struct vt_disks *walk, const xmlNode *list)
+{
+	for (xmlNode *n = list ? list->children : NULL; n; n = n->next) {
+		xmlNode *domain = xmlNewNode(NULL, (const xmlChar *)"domain");
+		xmlNode *devices = xmlNewChild(domain, NULL, (const xmlChar *)"devices", NULL);
+		xmlNode *disk = devices ? xmlAddChild(devices, xmlCopyNode(n, 1)) : NULL;
+		xmlNode *chain = vt_xml_child(disk, "backingStore");
+		xmlUnlinkNode(chain);
+		xmlFreeNode(chain);
+		vt_layers_walk(walk, domain);
+		xmlFreeNode(domain);
+	}
+}
+
+static int visit(virDomainSnapshotPtr snapshot, const char *xml, const void *ctx,
+		 struct vt_fail *fail)
+{
+	const struct vt_disks *walk = ctx;
+	struct vt_layer memory = {.target = "", .format = "", .pool = ""};
+	xmlDoc *doc = vt_xml_read(xml);
+	if (!doc)
+		return vt_fail(fail, -EINVAL, "the XML of the snapshot %s cannot be read",
+			       virDomainSnapshotGetName(snapshot));
+	const xmlNode *root = xmlDocGetRootElement(doc);
+	visit_disks(walk, vt_xml_child(vt_xml_child(root, "domain"), "devices"));
+	visit_disks(walk, vt_xml_child(vt_xml_child(root, "inactiveDomain"), "devices"));
+	visit_disks(walk, vt_xml_child(root, "disks"));
+	visit_disks(walk, vt_xml_child(root, "revertDisks"));
+	vt_xml_copy(memory.name, sizeof memory.name,
+		    vt_xml_attr(vt_xml_child(root, "memory"), "file"));
+	if (memory.name[0]) {
+		vt_layers_locate(walk, &memory);
+		walk->visit(&memory, walk->ctx);
+	}
+	xmlFreeDoc(doc);
+	return 0;
+}
+
+int ad_snapshots_visit(const struct ad_vm *vm, struct vt_disks walk, struct vt_fail *fail)
+{
+	return for_each(vm, visit, &walk, fail);
+}
+
+static int rewrite(virDomainSnapshotPtr snapshot, const char *xml, const void *ctx,
+		   struct vt_fail *fail)
+{
+	virDomainPtr dom = virDomainSnapshotGetDomain(snapshot);
+	const char *name = virDomainSnapshotGetName(snapshot);
+	unsigned flags = VIR_DOMAIN_SNAPSHOT_CREATE_REDEFINE;
+	if (virDomainSnapshotIsCurrent(snapshot, 0) == 1)
+		flags |= VIR_DOMAIN_SNAPSHOT_CREATE_CURRENT;
+	char *fresh = ad_xml_rewrite(xml, ctx);
+	if (!fresh)
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	virDomainSnapshotPtr made = virDomainSnapshotCreateXML(dom, fresh, flags);
+	free(fresh);
+	if (!made)
+		return vt_fail(fail, -EIO,
+			       "libvirt does not accept the new paths in the snapshot %s: %s; to "
+			       "do without that snapshot: %s",
+			       name, virGetLastErrorMessage(),
+			       VT_SHELL("virsh snapshot-delete %s %s --metadata",
+					virDomainGetName(dom), name));
+	virDomainSnapshotFree(made);
+	return 0;
+}
+
+int ad_snapshots_rewrite(const struct ad_vm *vm, const struct ad_rewrite *how, struct vt_fail *fail)
+{
+	return for_each(vm, rewrite, how, fail);
+}

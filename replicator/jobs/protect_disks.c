@@ -1,0 +1,338 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "jobs/protect_disks.h"
+
+#include <errno.h>
+#include <libvirt/virterror.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/paths.h"
+#include "base/text/shell.h"
+#include "base/text/xml.h"
+#include "domain/outside.h"
+#include "domain/volume.h"
+#include "jobs/copy_disk.h"
+#include "jobs/room.h"
+#include "jobs/rules.h"
+
+#define DEFINITIONS_DIR "/etc/libvirt/qemu"
+#define SMALL_BYTES (1ull << 30) /* so much more space is worth a shorter outage */
+
+struct vm_at_hand {
+	struct job *job;
+	struct ad_vm vm;
+	xmlDoc *defined, *live; /* live is NULL if the VM is off */
+};
+
+static xmlDoc *read_xml(virDomainPtr dom, unsigned flags)
+{
+	char *xml = virDomainGetXMLDesc(dom, flags | VIR_DOMAIN_XML_SECURE);
+	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
+	free(xml);
+	return doc;
+}
+
+static int open_vm(struct vm_at_hand *v, struct job *job)
+{
+	struct vt_fail fail = {0};
+	*v = (struct vm_at_hand){.job = job, .vm.only_planned = true};
+	if (ad_vm_open(&v->vm, LIBVIRT_URI, job->subject, &fail) < 0)
+		return job_fail(job, "%s", fail.text);
+	bool runs = virDomainIsActive(v->vm.dom) != 0;
+	v->defined = read_xml(v->vm.dom, VIR_DOMAIN_XML_INACTIVE);
+	v->live = runs ? read_xml(v->vm.dom, 0) : NULL;
+	if (!v->defined || (runs && !v->live))
+		return job_fail(job, "libvirt does not return the VM's definition: %s",
+				virGetLastErrorMessage());
+	return EX_DONE;
+}
+
+static int close_vm(struct vm_at_hand *v, int code)
+{
+	xmlFreeDoc(v->defined);
+	xmlFreeDoc(v->live);
+	ad_vm_close(&v->vm);
+	return code;
+}
+
+static const xmlNode *live_disk(const struct vm_at_hand *v, const char *target)
+{
+	return v->live ? vm_outside_find(v->live, target) : NULL;
+}
+
+static const char *format_of(const xmlNode *disk)
+{
+	return vt_xml_attr(vt_xml_child(disk, "driver"), "type");
+}
+
+/* ---- one copy -------------------------------------------------------------------------------- */
+
+/* Between the switch and the new definition, libvirt might start the VM from the outdated disk. */
+static void defer_signals(int how)
+{
+	sigset_t set;
+	sigemptyset(&set);
+	sigaddset(&set, SIGINT);
+	sigaddset(&set, SIGTERM);
+	sigaddset(&set, SIGHUP);
+	sigprocmask(how, &set, NULL);
+}
+
+static int mark_switch(const struct copy_disk *c, struct vt_fail *why)
+{
+	char from[DIR_PATH_MAX], to[DIR_PATH_MAX], dir[DIR_PATH_MAX];
+	defer_signals(SIG_BLOCK);
+	ad_mark_path(c->dom, c->target, AD_COPYING, from);
+	ad_mark_path(c->dom, c->target, AD_SWITCHING, to);
+	dir_parent(dir, c->to);
+	int rc = dir_flush(dir);
+	if (rc == 0)
+		rc = rename(from, to) < 0 && errno != ENOENT ? -errno : dir_flush(VT_EVENTS_DIR);
+	return rc < 0 ? vt_fail(why, rc, "cannot write %s: %s", to, strerror(-rc)) : 0;
+}
+
+static int forget(const struct copy_disk *c)
+{
+	char mark[DIR_PATH_MAX];
+	for (enum ad_mark kind = AD_COPYING; kind <= AD_SWITCHING; kind++) {
+		ad_mark_path(c->dom, c->target, kind, mark);
+		unlink(mark);
+	}
+	dir_flush(VT_EVENTS_DIR);
+	return EX_DONE;
+}
+
+/* It is read anew, because a person may have changed it during a copy of hours. */
+static int define(struct vm_at_hand *v, const struct copy_disk *c)
+{
+	xmlDoc *doc = read_xml(c->dom, VIR_DOMAIN_XML_INACTIVE);
+	xmlNode *disk = doc ? vm_outside_find(doc, c->target) : NULL;
+	if (disk)
+		vm_disks_set_image(disk, c->to, c->format);
+	char *xml = doc ? vm_disks_print(doc) : NULL;
+	virDomainPtr dom = xml ? virDomainDefineXML(v->vm.conn, xml) : NULL;
+	free(xml);
+	xmlFreeDoc(doc);
+	v->job->changed = true;
+	if (!dom)
+		return job_fail(v->job,
+				"disk %s is %s now, but libvirt does not accept that as the "
+				"definition: %s. Do not restart the VM yet, because it would use "
+				"its outdated disk",
+				c->target, c->to, virGetLastErrorMessage());
+	virDomainFree(dom);
+	dir_flush(DEFINITIONS_DIR);
+	job_say(v->job, "disk %s is %s now; the original is outdated, and stays as it is",
+		c->target, c->to);
+	return forget(c);
+}
+
+static int copy_and_define(struct vm_at_hand *v, struct copy_disk *c)
+{
+	c->before_switch = mark_switch;
+	int code = copy_disk_live(v->job, c);
+	if (code == EX_DONE)
+		code = define(v, c);
+	else if (access(c->to, F_OK) != 0)
+		forget(c);
+	defer_signals(SIG_UNBLOCK);
+	return code;
+}
+
+/* ---- after an interruption ------------------------------------------------------------------- */
+
+static bool names(const xmlNode *n, const char *path)
+{
+	return strcmp(vt_xml_attr(vt_xml_child(n, "source"), "file"), path) == 0;
+}
+
+/* A person may have taken a snapshot since. */
+static bool has_below(const xmlNode *disk, const char *path)
+{
+	while (disk && !names(disk, path))
+		disk = vt_xml_child(disk, "backingStore");
+	return disk;
+}
+
+static bool read_mark(const struct copy_disk *c, enum ad_mark kind, char to[VT_PATH_MAX])
+{
+	char mark[DIR_PATH_MAX];
+	ad_mark_path(c->dom, c->target, kind, mark);
+	ssize_t len = readlink(mark, to, VT_PATH_MAX - 1);
+	to[len > 0 ? len : 0] = '\0';
+	return len > 0;
+}
+
+static int resume(struct vm_at_hand *v, const xmlNode *defined)
+{
+	char to[VT_PATH_MAX];
+	const char *target = vt_xml_attr(vt_xml_child(defined, "target"), "dev");
+	const xmlNode *live = live_disk(v, target);
+	struct copy_disk c = {.dom = v->vm.dom,
+			      .target = target,
+			      .to = to,
+			      .format = format_of(live),
+			      .begun = true};
+	bool switching = read_mark(&c, AD_SWITCHING, to);
+	if (!switching && !read_mark(&c, AD_COPYING, to))
+		return EX_DONE;
+	const struct protect_copy_facts facts = {
+	    .exists = access(to, F_OK) == 0,
+	    .switching = switching || has_below(live, to),
+	    .defined = has_below(defined, to),
+	    .in_use = names(live, to),
+	    .being_made = names(vt_xml_child(live, "mirror"), to),
+	};
+	switch (protect_copy_decide(&facts)) {
+	case COPY_GO_ON:
+		return copy_and_define(v, &c);
+	case COPY_DEFINE:
+		return define(v, &c);
+	case COPY_REMOVE:
+		if (unlink(to) < 0)
+			return job_fail(v->job, "cannot remove the partial copy %s: %s", to,
+					strerror(errno));
+		job_say(v->job, "the partial copy %s of an interrupted run was removed", to);
+		return forget(&c);
+	case COPY_FORGET:
+		return forget(&c);
+	case COPY_ASK:
+		break;
+	}
+	return job_fail(v->job,
+			"an earlier run was interrupted while disk %s switched to its copy %s, and "
+			"the VM has stopped since. If it has not been started again, the copy is "
+			"the newer one: enter it with `%s`. Otherwise move the copy away. Then run "
+			"this command again",
+			target, to, VT_SHELL("virsh edit %s", v->job->subject));
+}
+
+int protect_disks_resume(struct job *job)
+{
+	struct vm_at_hand v;
+	int code = open_vm(&v, job);
+	const xmlNode *devices =
+	    code == EX_DONE ? vt_xml_child(xmlDocGetRootElement(v.defined), "devices") : NULL;
+	for (const xmlNode *n = devices ? devices->children : NULL; n && code == EX_DONE;
+	     n = n->next)
+		if (vt_xml_is(n, "disk"))
+			code = resume(&v, n);
+	return close_vm(&v, code);
+}
+
+/* ---- which disks ----------------------------------------------------------------------------- */
+
+struct search {
+	const struct adopt_disk *disk;
+	bool found;
+};
+
+static void find_top(const struct vt_layer *l, void *ctx)
+{
+	struct search *s = ctx;
+	s->found |= vt_layer_is_top(l) && l->lasting && strcmp(l->target, s->disk->target) == 0 &&
+		    strcmp(l->path, s->disk->path) == 0;
+}
+
+static struct copy_disk copy_of(const struct vm_at_hand *v, const struct adopt_disk *disk)
+{
+	const char *format = format_of(live_disk(v, disk->target));
+	return (struct copy_disk){.dom = v->vm.dom,
+				  .target = disk->target,
+				  .source = disk->path,
+				  .source_format = format,
+				  .format = format};
+}
+
+/* QEMU copies only what the guest sees now. NULL: that is all, and it takes so many bytes. */
+static const char *why_not_live(struct vm_at_hand *v, const struct adopt_disk *disk,
+				uint64_t *bytes)
+{
+	struct search search = {.disk = disk};
+	const xmlNode *node = live_disk(v, disk->target);
+	const struct copy_disk c = copy_of(v, disk);
+	bool qcow2 = strcmp(c.format, "qcow2") == 0;
+	vt_layers_visit(vt_volume_walk(v->vm.conn, "", ""), xmlDocGetRootElement(v->live), find_top,
+			&search);
+	if (!search.found)
+		return "the running VM does not write to it";
+	if ((!qcow2 && strcmp(c.format, "raw") != 0) || ad_xml_is_encrypted(node) ||
+	    vt_xml_child(vt_xml_child(node, "source"), "slices"))
+		return "it is not a plain image of raw or qcow2";
+	if (virDomainSnapshotNum(c.dom, 0) != 0 ||
+	    virDomainListAllCheckpoints(c.dom, NULL, 0) > 0 ||
+	    (qcow2 && (job_try(v->job, JOB_CALL_MS,
+			       ARGV(QEMU_IMG, "snapshot", "-l", "-U", disk->path)) != 0 ||
+		       v->job->said[0])))
+		return "a live copy would lose snapshots or checkpoints";
+	*bytes = copy_disk_bytes(v->job, &c, true);
+	return *bytes > 2 * disk->bytes + SMALL_BYTES ? "a live copy would take much more space"
+						      : NULL;
+}
+
+int protect_disks_check(struct job *job, const struct adopt_outline *outline)
+{
+	struct vm_at_hand v;
+	struct room_need need = {&outline->conf, "the VM", outline->copied_bytes,
+				 outline->all_bytes};
+	int code = open_vm(&v, job);
+	for (unsigned i = 0; code == EX_DONE && v.live && i < outline->disks; i++) {
+		const struct adopt_disk *disk = &outline->disk[i];
+		uint64_t bytes = 0;
+		const char *why = why_not_live(&v, disk, &bytes);
+		uint64_t more = !why && bytes > disk->bytes ? bytes - disk->bytes : 0;
+		printf("  disk %s is copied while the VM %s%s\n", disk->target,
+		       why ? "is off, because " : "runs", why ? why : "");
+		need.here_bytes += more;
+		need.there_bytes += more;
+	}
+	return close_vm(&v, code == EX_DONE ? room_check(job, &need) : code);
+}
+
+/* In the VM's directory or beside it, so that a later plan chooses the same directory. */
+static int name_copy(const struct job *job, const struct vt_unitconf *conf,
+		     const struct copy_disk *c, char to[VT_PATH_MAX])
+{
+	char place[DIR_PATH_MAX], number[16] = "";
+	struct stat st;
+	snprintf(place, sizeof place, "%s", conf->directory);
+	if (dir_kind(place) == DIR_ABSENT)
+		dir_parent(place, conf->directory);
+	for (unsigned i = 2;; i++) {
+		int len = snprintf(to, VT_PATH_MAX, "%s/%s-%s%s.%s", place, conf->name, c->target,
+				   number, c->format);
+		int error = len >= VT_PATH_MAX ? ENAMETOOLONG : lstat(to, &st) < 0 ? errno : 0;
+		if (error)
+			return error == ENOENT ? EX_DONE
+					       : job_fail(job, "%s: %s", to, strerror(error));
+		snprintf(number, sizeof number, "-%u", i);
+	}
+}
+
+static int begin(struct vm_at_hand *v, const struct vt_unitconf *conf,
+		 const struct adopt_disk *disk)
+{
+	char to[VT_PATH_MAX], mark[DIR_PATH_MAX];
+	struct copy_disk c = copy_of(v, disk);
+	c.to = to;
+	if (name_copy(v->job, conf, &c, to) != EX_DONE)
+		return EX_FAILED;
+	ad_mark_path(c.dom, c.target, AD_COPYING, mark);
+	int rc = dir_make(VT_EVENTS_DIR, 0755);
+	if (rc == 0)
+		rc = symlink(to, mark) < 0 ? -errno : dir_flush(VT_EVENTS_DIR);
+	return rc < 0 ? job_fail(v->job, "cannot write %s: %s", mark, strerror(-rc))
+		      : copy_and_define(v, &c);
+}
+
+int protect_disks_copy(struct job *job, const struct adopt_outline *outline)
+{
+	struct vm_at_hand v;
+	int code = open_vm(&v, job);
+	for (unsigned i = 0; code == EX_DONE && v.live && i < outline->disks; i++)
+		if (!why_not_live(&v, &outline->disk[i], &(uint64_t){0}))
+			code = begin(&v, &outline->conf, &outline->disk[i]);
+	return close_vm(&v, code);
+}
