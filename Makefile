@@ -239,9 +239,14 @@ fuzz:
 # ---- the command's tests, manual pages ------------------------------------------------------------
 MAN := $(patsubst docs/man/%.scd,$(BUILD)/man/%,$(wildcard docs/man/*.scd)) \
 	$(patsubst $(BUILD)/ra/%,$(BUILD)/man/ocf_vmtwin_%.7,$(filter $(BUILD)/ra/%,$(PROGRAMS)))
-.PHONY: check-ctl check-config check-plan check-import man install-man uninstall-man
+.PHONY: check-ctl check-alerts soak-alerts check-config check-plan check-import man install-man uninstall-man
 check-ctl: $(BUILD)/vmtwin $(BUILD)/vmtwin-setup $(BUILD)/vmtwin-alert $(BUILD)/vmtwin-watch $(BUILD)/vmtwin-config $(BUILD)/vmtwind $(BUILD)/vmtwin-worker $(BUILD)/fence_vmtwin $(BUILD)/ra/mirror $(BUILD)/tests/ctl-replay $(BUILD)/tests/ctl-call $(BUILD)/tests/resync-begins
 	tests/ctl/run.sh $(BUILD)
+ALERTS_NEEDS := $(addprefix $(BUILD)/,vmtwin vmtwin-alert vmtwin-watch vmtwin-config tests/failover-history)
+check-alerts: $(ALERTS_NEEDS)
+	tests/alerts/run $(BUILD) failover largest permanent proxy exim postfix ups
+soak-alerts: $(ALERTS_NEEDS)
+	tests/alerts/run $(BUILD)
 check-config: $(BUILD)/vmtwin-config
 	tests/config/run.sh $(abspath $(BUILD))
 check-plan: $(BUILD)/vmtwin-config $(BUILD)/tests/cib-normal $(BUILD)/tests/places $(BUILD)/ra/mirror $(BUILD)/ra/vm $(BUILD)/fence_vmtwin
@@ -352,6 +357,7 @@ soak-machines: guest
 	@$(MAKE) --no-print-directory deb $(NODE_TOOLS)
 	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak --release bookworm --release trixie
 	@for topic in setup grow; do VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak --release bookworm --release trixie $$topic || exit 1; done
+	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak --release bookworm+trixie mixed
 
 # ---- two hosts with their own kernel, AppArmor and BMCs (tests/hardware) -----------------------------
 .PHONY: soak-hardware
@@ -458,9 +464,9 @@ check-docs: $(PAGES:%=$(BUILD)/tests/page-%)
 # A+B: side by side; A,B: one after the other; @A: when nobody else wants a processor, so A must have no time limits.
 QUICK_PARTS ?= ctl+docs,unit,config,import+sim,lint-changed
 CHECK_PARTS ?= docs,bench,config,import,unit+san \
-	lab-1,iso-plain,ocf+lab-2,iso-device,ocf-images,fuzz+dp,ctl,machines,plan,kernel,watchdog,mutants-changed+@sim,model,lint
+	lab-1,iso-plain,ocf+lab-2,iso-device,ocf-images,fuzz+dp,ctl,alerts,machines,plan,kernel,watchdog,mutants-changed+@sim,model,lint
 SOAK_PARTS ?= soak-lab-1,soak-lab-4,lab-xfs+soak-lab-2,soak-lab-5+soak-lab-3+@soak-lint,model \
-	soak-iso-scenarios+soak-iso-random,lab-self,soak-ocf+valgrind,fuzz,mutants,soak-sim,soak-model \
+	soak-iso-scenarios+soak-iso-random,lab-self,soak-alerts,soak-ocf+valgrind,fuzz,mutants,soak-sim,soak-model \
 	soak-iso-fast soak-machines+packages,plan,soak-dp-suite,soak-dp soak-hardware soak-drbd soak-resync soak-bench soak-demo
 # Less than these parts do when they are asked for by name.
 QUICK_SIZES ?= SIM_SEEDS=2000 VT_QUICK=yes

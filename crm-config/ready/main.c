@@ -23,6 +23,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/os/distribution.h"
+#include "base/text/shell.h"
 #include "base/os/clock.h"
 #include "base/conf/digest.h"
 #include "base/os/dir.h"
@@ -348,11 +350,11 @@ static void listen_to_master(struct judge *j)
 
 int main(int argc, char **argv)
 {
+	const char *restart = VT_SHELL("systemctl restart %s", vt_libvirt_daemon());
 	struct judge j = {
 	    .part = {[CLUSTER] = {rd_judge_cluster, sign_cluster, "the cluster",
 				  "pcs cluster start", "pcs status", VT_READY_CLUSTER},
-		     [HOST] = {rd_judge_host, sign_host, "libvirt or a disk",
-			       "systemctl restart libvirtd", "systemctl restart libvirtd",
+		     [HOST] = {rd_judge_host, sign_host, "libvirt or a disk", restart, restart,
 			       VT_READY_HOST}}};
 	if (argc == 6 && strcmp(argv[1], "--lacks") == 0)
 		return rd_print_lacks(argv[2], argv[3], argv[4], argv[5]);

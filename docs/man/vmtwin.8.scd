@@ -48,6 +48,8 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 A unit is one virtual machine whose directory is mirrored to a second host, write by write. *vmtwin* creates units, shows their state,
 and turns them back into ordinary VMs. Pacemaker starts and stops the VM, and decides where it runs.
 
+Where a command takes an existing _UNIT_, the name of its VM is accepted too. If a word is both, it means the unit.
+
 # CLUSTER AND FENCING
 
 *setup* [_HOST1_ _HOST2_]
@@ -97,8 +99,12 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	minutes to shut down, and is never ended by force. If libvirt on this host has no VM of that name, the command protects the other
 	host's VM.
 
+	What *adopt* would copy is copied before the shutdown, while the VM runs, once both hosts are known to have room. The VM switches
+	to the copy of a disk that it writes to. Such a disk is copied after the shutdown only if a live copy would lose snapshots,
+	checkpoints or encryption, or take much more space. If the command is interrupted, it says whether the VM is off.
+
 	*--all*
-		Every VM of this host, one after the other. One that fails does not stop the others.
+		Every VM of this host, one after the other, and then a summary. One that fails does not stop the others.
 
 	*--to* _HOST_
 		The other host. Default: that of the other units, or the cluster's other node if it has two.
@@ -157,11 +163,18 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	on again. Ctrl-C does not cancel the shutdown. If the other host is not in the cluster, or the cluster does not run, only this host
 	is shut down. Other nodes of the cluster stay on.
 
+	On each host on which apcupsd runs, or NUT's upsmon as a primary, the UPS is told to cut the power at the end. It restores the
+	power as soon as there is mains power, also if the mains never failed. That affects everything that is plugged into it.
+
+	*--stay-off*
+		For planned work: the UPS is not told to cut the power, so the hosts stay off. It is refused if the other host's release
+		lacks this option.
+
 	*--within* _TIME_
 		The time after which both hosts must be off, from 1min to 24h, such as 90s or 2.5min. A bare number means seconds.
 		Default: 5min. Guests that still run one minute before the
 		end are switched off by force. If _TIME_ is shorter than two minutes, that happens after half of it. Ten seconds before the
-		end a host that is still on is powered off without waiting for its services.
+		end a host that is still on is powered off without waiting for its services; with apcupsd, twenty seconds before.
 
 *check*
 	Checks the cluster's timeouts and fencing, this host and the network, and makes a trial start of each VM that does not run here.
@@ -215,16 +228,21 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	Makes a unit from an existing libvirt VM. Run it on the host that has the VM, while the VM is shut down. The command first
 	prints its plan: which images it moves into the VM's own directory, what it changes in the definition (paths, *cache='none'*,
 	NVRAM), that it switches autostart off, and the unit file. Files on the same file system are moved by a rename, so this takes no
-	time and no space. Other files and the state of an emulated TPM are copied, and the old file is kept. Afterwards, run *protect* to
+	time and no space. Other files, block devices and the state of an emulated TPM are copied, and the original is kept. Snapshots get
+	the new paths. Shareable, read-only and network disks stay where they are. Afterwards, run *protect* to
 	finish the job, or follow the steps that the command prints.
 
 	If a step fails, the earlier steps are undone. If the command is killed, run it again to finish. Until then one of two things is
 	true. Either the VM still belongs to libvirt and its data is untouched, but its autostart may be off. Or the VM already belongs
 	to the unit.
 
-	The command refuses a VM that is running. It also refuses disks that are block devices, that are shared with another VM, or that
-	are based on an image outside the VM's directory. In each case it prints the command that helps. An image is shared if a disk
-	of another VM on this host names it or is based on it, as a linked clone is: as a file or as a volume, whether that VM runs or not.
+	The command refuses a VM that is running. It also refuses an image that the VM writes to if a disk of another VM on this host
+	names it or is based on it, as a linked clone is: as a file or as a volume, whether that VM runs or not. In each case it prints the
+	command that helps.
+
+	*--copy-bases*
+		Copies the images outside the VM's directory that a disk is based on, and enters the copies in the images above them. The
+		originals stay. Without this option such a VM is refused. *protect* always gives it.
 
 	*--dry-run*
 		Prints the plan and changes nothing.
@@ -233,11 +251,13 @@ nothing if that host is unreachable, or has a release without these commands. /u
 		The cluster node names of the two hosts. Default: the cluster's nodes, if there are two.
 
 	*--directory* _DIR_
-		The VM's directory. Default: the directory of its first image if that directory is named after the VM, otherwise a new
+		The VM's directory. For a VM on block devices alone, the default is in /var/lib/libvirt/images. For others it is
+		the directory of its first image if that directory is named after the VM, otherwise a new
 		directory beside that image. If the directory exists, everything in it becomes part of the unit.
 
 	*--unit* _NAME_
-		The unit's name. Default: the VM's name.
+		The unit's name. Default: the VM's name in small letters, from its first letter on, with '-' for what a unit's name cannot
+		have, and with a number if that name is taken.
 
 	*--port* _N_, *--host* _NAME_, *--unit-dir* _DIR_
 		As for *create*. Default port: the first one from 7790 that no unit on this host uses.
@@ -283,8 +303,8 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	timer *vmtwin-metrics.timer* does that every 15 seconds for the textfile collector of node_exporter.
 
 *alert --test*
-	Sends a test message to each target of *vmtwin-alert.conf*(5), and one heartbeat, in the same way as real ones. It fails if one
-	could not be sent, or if no target is configured.
+	Sends a test message to each target of *vmtwin-alert.conf*(5), and one heartbeat, in the same way as real ones. The message is as
+	large as the largest alarm, and each server's answer is shown. It fails if one could not be sent, or if no target is configured.
 
 *on* _HOST_ _COMMAND_ _UNIT_ [*--yes*]
 	Runs *explain*, *verify*, *force-primary* or *discard-fork* on _HOST_, through the cluster. The last two need *--yes*, and no

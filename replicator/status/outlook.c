@@ -50,9 +50,9 @@ static void put_start(FILE *out, const struct sv_unit *unit, const struct sv_hos
 			left->ready.takeover_s);
 	else
 		fprintf(out, "%s starts on %s", unit->name, left->name);
-	fputs(gone->mode == VT_ASYNC   ? ", and its last writes may be lost (mode async)"
-	      : gone->mode == VT_FLUSH ? ", and nothing is lost that its guest has flushed"
-				       : ", and no acknowledged write is lost",
+	/* No more in mode sync: QEMU keeps qcow2's tables in memory until a flush. */
+	fputs(gone->mode == VT_ASYNC ? ", and its last writes may be lost (mode async)"
+				     : ", and nothing is lost that its guest has flushed",
 	      out);
 	if (left->ready.bmc_only)
 		fprintf(out, ". But if %s loses its power, %s stays down until a person comes",

@@ -106,7 +106,7 @@ status_of_readiness() { # REPLY
 	local reply=$1
 	printf 'rc=0\ntext=it is so\n' >"${1%/*}/explain"
 	with unit0.ready=yes unit0.ready-takeover_s=12 unit0.peer.ready=yes
-	expect 0 "If host2 fails now, vm1 starts on host1 after about 12 s, and no acknowledged write is lost." "$vmtwin" explain vm1
+	expect 0 "If host2 fails now, vm1 starts on host1 after about 12 s, and nothing is lost that its guest has flushed." "$vmtwin" explain vm1
 	expect 0 '"colour": "green", "host": null, "text": null, "command": null' "$vmtwin" status --json
 	same "a site whose fencing outlives a host is told nothing" "" "$("$vmtwin" status | grep BMC)"
 	with unit0.ready=yes unit0.ready-bmc-only=1 unit0.peer.ready=yes

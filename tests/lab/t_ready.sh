@@ -96,7 +96,7 @@ group() {
 need "vm1 is ready" vm1_ready
 host=$(vm_host)
 second=$(other "$host")
-check "explain promises the takeover" explains "$second" "^If $host fails now, vm1 starts on $second after about [0-9]+ s, (or .* VMs, )?and no acknowledged write is lost\.$"
+check "explain promises the takeover" explains "$second" "^If $host fails now, vm1 starts on $second after about [0-9]+ s, (or .* VMs, )?and nothing is lost that its guest has flushed\.$"
 check "and that the VM stays" explains "$second" "^If $second fails now, vm1 keeps running on $host"
 check "without a word on standard error" test -z "$(on "$host" vmtwin explain vm1 2>&1 >/dev/null)"
 no_verdict

@@ -21,6 +21,7 @@
 
 #include "base/report/moving.h"
 #include "base/paths.h"
+#include "base/os/distribution.h"
 #include "base/os/pidfd.h"
 #include "base/report/stopping.h"
 #include "ipc/ask_worker.h"
@@ -128,7 +129,8 @@ static void tell_error(struct result *r)
 	if (virGetLastErrorCode() == VIR_ERR_INTERNAL_ERROR && strstr(said, "to the same host"))
 		vt_fail(fail, -ENOTSUP,
 			"libvirt has the same name or UUID for both hosts; set host_uuid in "
-			"/etc/libvirt/libvirtd.conf on one of them, and restart libvirtd there");
+			"/etc/libvirt/%s.conf on one of them, and restart %s there",
+			vt_libvirt_daemon(), vt_libvirt_daemon());
 	else
 		vt_fail(fail, is_refusal(virGetLastErrorCode(), said) ? -ENOTSUP : -EIO,
 			"libvirt: %s", said);
