@@ -15,7 +15,7 @@ static bool try_unit(const struct vt_unitconf *u, struct cf_findings *out)
 	struct trial_result result = {.outcome = TRIAL_UNSURE,
 				      .reason = "another trial does not end"};
 	int turn = trial_take_turn(TRIAL_TURN_MS);
-	bool tried = turn < 0 || trial_of_unit(u, trial_definition(u, "", path), &result);
+	bool tried = turn < 0 || trial_of_unit(u, trial_definition(u, "", path), true, &result);
 	if (turn >= 0)
 		close(turn);
 	if (!tried)

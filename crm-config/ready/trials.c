@@ -56,7 +56,7 @@ static void begin(const struct vt_unitconf *unit, const char *definition, int ma
 		return;
 	prctl(PR_SET_PDEATHSIG, SIGKILL);
 	close(master_fd);
-	if (trial_of_unit(unit, definition, &result) && result.outcome >= TRIAL_PARTLY)
+	if (trial_of_unit(unit, definition, false, &result) && result.outcome >= TRIAL_PARTLY)
 		vt_log(VT_INFO, unit->name, "a trial start has succeeded in %ld ms",
 		       result.took_ms);
 	_exit(0);
@@ -104,7 +104,7 @@ int rd_try_unit(const char *name)
 	if (turn >= 0 &&
 	    (record.failure ||
 	     trial_is_due(&record, trial_basis_of(trial_host_basis(), path), trial_now_ms())))
-		trial_of_unit(&unit, path, &result);
+		trial_of_unit(&unit, path, true, &result);
 	trial_load(&record, name);
 	if (record.failure)
 		puts(record.reason);

@@ -82,8 +82,11 @@ static bool fit_interface(xmlNode *n, const struct trial_copy *how)
 	    (port && strcmp(vt_xml_attr(port, "type"), "openvswitch") != 0) ||
 	    (network[0] && how->has_devices(how->ctx, network)))
 		return false;
-	keep_only(n, "source model driver backend mtu vlan virtualport filterref rom address");
-	keep_only(port, ""); /* the switch would take the copy's port for the VM's */
+	keep_only(n, "source model driver backend mtu vlan virtualport filterref rom address "
+		     "bandwidth");
+	if (vt_xml_attr(vt_xml_child(vt_xml_child(n, "bandwidth"), "inbound"), "floor")[0])
+		drop_all(n, "bandwidth"); /* it reserves a share of the network */
+	keep_only(port, "");		  /* the switch would take the copy's port for the VM's */
 	add(n, "link", "state", "down");
 	return true;
 }
@@ -97,12 +100,17 @@ static bool fit_line(xmlNode *n, const struct trial_copy *how)
 	       !vt_xml_attr(vt_xml_child(n, "source"), "path")[0];
 }
 
-/* Even a free port may be the fixed one of a VM that is about to start. */
+/* It listens as the VM would only if libvirt chooses the ports. */
 static bool fit_graphics(xmlNode *n, const struct trial_copy *how)
 {
 	(void)how;
 	if (!is_listed("vnc spice", vt_xml_attr(n, "type")))
 		return true;
+	if (strcmp(vt_xml_attr(n, "autoport"), "yes") == 0 && !vt_xml_attr(n, "socket")[0] &&
+	    !vt_xml_attr(vt_xml_child(n, "listen"), "socket")[0]) {
+		keep_attributes(n, "type keymap autoport listen passwd defaultMode");
+		return true;
+	}
 	keep_attributes(n, "type keymap");
 	drop_all(n, "listen channel");
 	add(n, "listen", "type", "none");

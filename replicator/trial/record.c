@@ -38,7 +38,8 @@ void trial_conclude(struct trial_record *r, const struct trial_result *result,
 	r->due_ms =
 	    now_ms + (r->since_ms ? MIN(MAX(now_ms - r->since_ms, SOON_MS), longest_ms) : DAY_MS);
 	r->basis = basis;
-	if (outcome == TRIAL_UNSURE)
+	/* The disk that was left out may be what the VM itself has failed for. */
+	if (outcome == TRIAL_UNSURE || (outcome == TRIAL_PARTLY && r->failure > TRIAL_COPY_FAILED))
 		return;
 	r->failure = outcome == TRIAL_FAILED ? TRIAL_COPY_FAILED : TRIAL_NO_FAILURE;
 	snprintf(r->reason, sizeof r->reason, "%s", r->failure ? result->reason : "");

@@ -58,7 +58,8 @@ enum trial_place trial_place_of(const struct vt_unitconf *unit)
 	return vt_kv_long(&reply, "spare", 0) == 1 ? TRIAL_STANDBY : TRIAL_NOWHERE;
 }
 
-bool trial_of_unit(const struct vt_unitconf *unit, const char *definition, struct trial_result *out)
+bool trial_of_unit(const struct vt_unitconf *unit, const char *definition, bool asked,
+		   struct trial_result *out)
 {
 	struct vt_fail doubt, fail = {.code = 0};
 	struct trial_basis basis = trial_basis_of(trial_host_basis(), definition);
@@ -76,7 +77,8 @@ bool trial_of_unit(const struct vt_unitconf *unit, const char *definition, struc
 	char *portable = saved.intact ? vm_portable(text) : NULL; /* as the agent would start it */
 	trial_start(unit, portable ? portable : text, out);
 	free(portable);
-	if (out->outcome == TRIAL_PARTLY && saved.off) /* its start changes the definition */
+	/* The VM's start changes the definition, and a person has the last word. */
+	if (out->outcome == TRIAL_PARTLY && (saved.off || asked))
 		out->outcome = TRIAL_PASSED;
 	if (out->outcome == TRIAL_FAILED && trial_place_of(unit) != place)
 		*out = (struct trial_result){.outcome = TRIAL_UNSURE,

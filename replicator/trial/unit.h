@@ -25,8 +25,9 @@ enum trial_place {
 /* Waits for a worker that hangs for half a second. */
 enum trial_place trial_place_of(const struct vt_unitconf *unit);
 
-/* With the turn. Makes the trial, and records it. False: it is not possible now. */
-bool trial_of_unit(const struct vt_unitconf *unit, const char *definition,
+/* With the turn. Makes the trial, and records it. asked: by a command. False: it is not possible
+ * now. */
+bool trial_of_unit(const struct vt_unitconf *unit, const char *definition, bool asked,
 		   struct trial_result *out);
 
 /* Adds a recorded failure to the verdict on this host. Pure. */

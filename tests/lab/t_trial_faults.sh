@@ -13,6 +13,8 @@ modules=/usr/lib/x86_64-linux-gnu/qemu
 ways() {
 	cat <<-'TABLE'
 		VNC with TLS and no certificates | ca-cert.pem | configure 'vnc_tls = 1' | unconfigure
+		SPICE with TLS and no certificates | Could not load certificates | configure 'spice_tls = 1' | unconfigure
+		VNC listens on another host's address | [Ff]ailed to [bf]ind | configure 'vnc_listen = "192.0.2.7"' | unconfigure
 		virtlogd is stopped | virtlogd-sock | configure 'stdio_handler = "logd"' && each "$standby" stop virtlogd | each "$standby" start virtlogd && unconfigure
 		locking without virtlockd | virtlockd-sock | configure 'lock_manager = "lockd"' | unconfigure
 		a module is missing | video model 'qxl' | hide $modules/hw-display-qxl.so | restore $modules/hw-display-qxl.so

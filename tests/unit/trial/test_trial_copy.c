@@ -139,6 +139,18 @@ static void what_stays_is_disarmed(void **state)
 	assert_true(holds("//listen and //audio[@id = 1 and @type = 'none']"));
 }
 
+static void what_libvirt_hands_out_is_tried(void **state)
+{
+	(void)state;
+	copy_of("",
+		"<graphics type='vnc' port='5901' autoport='yes' websocket='5701' passwd='p'>"
+		"<listen type='address' address='192.0.2.1'/></graphics>"
+		"<interface type='user'><bandwidth><inbound average='1'/></bandwidth></interface>"
+		"<interface type='user'><bandwidth><inbound floor='1'/></bandwidth></interface>");
+	assert_true(holds("//graphics[@autoport and @passwd and listen/@address]"));
+	assert_true(holds("count(//bandwidth) = 1 and not(//@port | //@websocket | //@floor)"));
+}
+
 static void no_file_of_the_unit_is_named(void **state)
 {
 	(void)state;
@@ -188,6 +200,7 @@ int main(void)
 	    cmocka_unit_test_setup_teardown(it_takes_nothing_of_the_host, begin, end),
 	    cmocka_unit_test_setup_teardown(only_harmless_devices_stay, begin, end),
 	    cmocka_unit_test_setup_teardown(what_stays_is_disarmed, begin, end),
+	    cmocka_unit_test_setup_teardown(what_libvirt_hands_out_is_tried, begin, end),
 	    cmocka_unit_test_setup_teardown(no_file_of_the_unit_is_named, begin, end),
 	    cmocka_unit_test_setup_teardown(the_variables_are_a_copy, begin, end),
 	    cmocka_unit_test_setup_teardown(disks_are_only_read, begin, end),

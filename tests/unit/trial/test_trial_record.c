@@ -52,6 +52,9 @@ static void a_failure_is_tried_again_until_one_succeeds(void **state)
 	assert_int_equal(r.due_ms, now_ms + 10000);
 	assert_in_range(a_day_of(&r, TRIAL_PARTLY, &now_ms), 2, 16);
 	assert_int_equal(r.failure, TRIAL_NO_FAILURE);
+	r.failure = TRIAL_MOVE_FAILED;
+	assert_int_not_equal(a_day_of(&r, TRIAL_PARTLY, &now_ms), 0);
+	assert_int_equal(r.failure, TRIAL_MOVE_FAILED);
 }
 
 static enum vt_ready_state verdict_on(enum trial_failure failure, bool allowed)
