@@ -61,7 +61,8 @@ given up, and that is logged.
 
 *patience_s*
 	How long a unit may have one copy, or not be ready, before that is an alarm: 10 to 86400 seconds. The other delays and the
-	heartbeat's interval change in proportion. The value may have a unit, as in 10min. Default: 300.
+	heartbeat's interval change in proportion. But a takeover always gets one and a half times the duration that *vmtwin explain*
+	forecasts, up to 3 minutes. The value may have a unit, as in 10min. Default: 300.
 
 # EXAMPLE
 

@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/param.h>
 
 #define XXH_INLINE_ALL
 #include <xxhash.h>
@@ -10,6 +11,7 @@
 #define PLANNED_MAX_S 86400 /* a standby that was forgotten is no planned work */
 #define FLAP_WINDOW_S 3600
 #define FLAP_FACTOR 4
+#define TAKEOVER_MAX_S (VT_PATIENCE_S * AL_TAKEOVER / AL_SLOW)
 #define LOOK_MAX_S 10 /* a longer gap between two looks proves nothing */
 
 struct round {
@@ -71,6 +73,20 @@ static bool is_open(const struct round *r, enum al_cause cause, const struct al_
 	return false;
 }
 
+/* Little patience does not make a takeover that keeps to its forecast a series of alarms. */
+static int64_t takeover_time_s(const struct al_site *site, const struct al_memory *m)
+{
+	return MAX(al_delay_s(site, AL_TAKEOVER), MIN(m->takeover_s * 3 / 2, TAKEOVER_MAX_S));
+}
+
+/* The forecasts end with the loss of a host, so they are remembered. */
+static void follow_forecast(struct al_memory *m, const struct sv_unit *u)
+{
+	int64_t longer_s = MAX(u->host[0].ready.takeover_s, u->host[1].ready.takeover_s);
+	if (longer_s > 0 && !u->host[1].gone)
+		m->takeover_s = longer_s;
+}
+
 static void holds(struct round *r, enum al_cause cause, struct al_case *c)
 {
 	struct al_timer *t = &c->memory->timer[cause];
@@ -78,8 +94,10 @@ static void holds(struct round *r, enum al_cause cause, struct al_case *c)
 	*t = (struct al_timer){.began = t->began ? t->began : r->site->now,
 			       .held_s = t->held_s + elapsed_s,
 			       .counted_s = c->excused ? 0 : t->counted_s + elapsed_s};
-	bool due = (!c->excused && t->counted_s >= al_delay_s(r->site, c->delay)) ||
-		   t->held_s >= PLANNED_MAX_S;
+	int64_t delay_s = c->delay == AL_TAKEOVER && cause != AL_STALL
+			      ? takeover_time_s(r->site, c->memory)
+			      : al_delay_s(r->site, c->delay);
+	bool due = (!c->excused && t->counted_s >= delay_s) || t->held_s >= PLANNED_MAX_S;
 	if (!due || c->covered || !r->site->judges || is_open(r, cause, c))
 		return;
 	c->event.cause = cause;
@@ -184,6 +202,7 @@ static void judge_units(struct round *r)
 	r->j->looked = true;
 	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++) {
 		struct al_case c = case_of(r, memory_of(r->j, u->name), u);
+		follow_forecast(c.memory, u);
 		if (al_follow_trip(r->j, &c))
 			record(r, &c);
 		follow_verify(r, c.memory, u);
@@ -245,7 +264,7 @@ bool al_unsettled(const struct al_judge *j, const struct al_site *site)
 			return false;
 	for (const struct al_memory *m = j->unit; m < j->unit + j->units; m++)
 		if (al_trip_lost(&m->trip) &&
-		    site->clock_s - m->trip.began_s < al_delay_s(site, AL_TAKEOVER))
+		    site->clock_s - m->trip.began_s < takeover_time_s(site, m))
 			return true;
 	return false;
 }

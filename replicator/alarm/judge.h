@@ -54,6 +54,7 @@ struct al_memory {
 	bool planned; /* so it is no trouble now */
 	char fullest[VT_UNIT_NAME_MAX + 1]; /* of a host: the unit whose space ran out */
 	uint64_t done_bytes;
+	int64_t takeover_s;	  /* the longer one of the last forecasts */
 	uint64_t failure;	  /* what stands for Pacemaker's last failure of the unit */
 	int64_t failed, failed_s; /* when that changed, by both clocks */
 };

@@ -12,6 +12,7 @@
 #define NAMES_MAX 600 /* bytes of the names of VMs that are alike */
 #define HOST_SHOWN 64
 #define BODY_MAX (AL_TEXT_MAX - AL_SUBJECT_MAX - 2)
+#define OPEN_MAX 64	 /* bytes of the summary of open alarms, in the subject of an all-clear */
 #define LEFT_OUT_MAX 160 /* bytes of the summary of what has no room */
 #define LEFT_OUT "Without room for the details: %s.\n\n"
 
@@ -30,6 +31,7 @@ struct events {
 struct letter {
 	enum al_told tells;
 	struct events all;
+	struct events open; /* of an all-clear: the alarms that go on */
 	const char *const *host;
 	int64_t now;
 };
@@ -79,7 +81,13 @@ static void write_subject(char out[AL_SUBJECT_MAX + 1], const struct letter *l)
 	int len = snprintf(out, AL_SUBJECT_MAX + 1, "vmtwin %s on %.*s%s%.*s: ",
 			   l->tells == AL_TOLD_ALARM ? "ALARM" : "all clear", HOST_SHOWN,
 			   l->host[first], l->host[1][0] ? "/" : "", HOST_SHOWN, l->host[!first]);
-	summarise(out + len, AL_SUBJECT_MAX + 1 - (size_t)len, &l->all);
+	char open[OPEN_MAX];
+	struct words end = {.len = 0};
+	summarise(open, sizeof open, &l->open);
+	if (open[0])
+		add(&end, "; still open: %s", open);
+	summarise(out + len, AL_SUBJECT_MAX + 1 - (size_t)len - end.len, &l->all);
+	memcpy(out + strlen(out), end.text, end.len + 1);
 }
 
 static void add_event(struct words *w, const struct letter *l, const struct al_event *e,
@@ -193,6 +201,14 @@ static void write_body(struct words *body, const struct letter *l)
 	add(body, "%s", sender.text);
 }
 
+static void find_open(struct events *open, const struct al_history *h)
+{
+	for (enum al_cause cause = 0; cause < AL_ALARMS; cause++)
+		for (const struct al_event *e = h->event; e < h->event + h->count; e++)
+			if (e->cause == cause && !e->ended)
+				open->event[open->count++] = e;
+}
+
 struct json_object *al_message_json(const struct al_message *m, struct al_history *h,
 				    const char *const host[2], int64_t now)
 {
@@ -209,6 +225,8 @@ struct json_object *al_message_json(const struct al_message *m, struct al_histor
 		}
 	for (unsigned i = 0; i < m->count; i++)
 		id += m->id[i];
+	if (m->tells == AL_TOLD_END)
+		find_open(&l.open, h);
 	write_subject(subject, &l);
 	write_body(&body, &l);
 	add(&text, "%s\n\n%s", subject, body.text);

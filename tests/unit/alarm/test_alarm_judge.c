@@ -151,6 +151,39 @@ static void a_dead_host_is_one_message(void **state)
 	last_has("the same is true of 7 more VMs: ");
 }
 
+/* The fencing takes 98 s, as forecast. vm2 runs here, and cannot write until then. */
+static void little_patience_lets_a_takeover_end(void **state)
+{
+	(void)state;
+	begin(2);
+	site.patience_s = MINUTE;
+	runs_on(&list.unit[1], HERE);
+	list.unit[0].host[HERE].ready.takeover_s = list.unit[1].host[THERE].ready.takeover_s = 98;
+	pass(10);
+	set_vm(&list.unit[0], "?", THERE, VT_RED);
+	host1_is_gone(&list.unit[0]);
+	host1_is_gone(&list.unit[1]);
+	list.unit[1].host[HERE].held = 1;
+	pass(93);
+	host1_dies();
+	set_vm(&list.unit[0], "running", HERE, VT_GREEN);
+	pass(HOUR);
+	told_only("ALARM on host1/host2: failover (vm1), one copy only (vm2)\n");
+}
+
+static void an_all_clear_says_what_is_still_open(void **state)
+{
+	(void)state;
+	begin(1);
+	host1_dies();
+	pass(5 * MINUTE);
+	told_only("VM down (vm1)");
+	set_vm(list.unit, "running", HERE, VT_GREEN);
+	pass(HOUR);
+	told("failover (vm1)");
+	told_only("all clear on host1/host2: VM down (vm1); still open: failover (vm1)\n");
+}
+
 static void a_move_is_only_recorded(void **state)
 {
 	(void)state;
@@ -480,6 +513,8 @@ int main(void)
 	    cmocka_unit_test(a_failover_in_words),
 	    cmocka_unit_test(a_failed_fencing_is_told_early),
 	    cmocka_unit_test(a_dead_host_is_one_message),
+	    cmocka_unit_test(little_patience_lets_a_takeover_end),
+	    cmocka_unit_test(an_all_clear_says_what_is_still_open),
 	    cmocka_unit_test(a_move_is_only_recorded),
 	    cmocka_unit_test(a_failure_is_no_move),
 	    cmocka_unit_test(one_copy_after_five_minutes),
