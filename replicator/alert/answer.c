@@ -9,6 +9,7 @@
 
 #define SEPARATORS "/:@?&=#,;"
 #define WORD_MIN 6 /* a shorter part of a URL is blanked only where it is a whole word */
+#define RESPONSE "Response Details" /* in Apprise's log; the next line has the server's answer */
 #define DIGITS "0123456789"
 
 enum alert_result alert_of_status(long http_status)
@@ -81,30 +82,50 @@ static enum alert_result refusal_in(const char *line)
 	return result == ALERT_DELIVERED ? ALERT_FAILED : result;
 }
 
-/* Of "DATE TIME - LEVEL - TEXT"; NULL: it is no such line. */
-static const char *text_of(const char *line)
+static bool begins(const char *text, const char *with)
 {
-	const char *level = isdigit((unsigned char)line[0]) ? strstr(line, " - ") : NULL;
-	const char *text = level ? strstr(level + 3, " - ") : NULL;
-	return text ? text + 3 : NULL;
+	return strncmp(text, with, strlen(with)) == 0;
 }
 
-/* After an error in the URL it prints its whole help. Without a log, the last line says most. */
+/*
+ * The part of a line "DATE TIME - LEVEL - TEXT" that is worth showing, or NULL. The level DEBUG has
+ * whole requests with their secrets, but only there does Apprise 1.9 say why a connection failed.
+ */
+static const char *text_of(const char *line)
+{
+	static const char *const routine[] = {"Loaded ", "Notifying ", "Applying ",
+					      "The persistent "};
+	const char *level = isdigit((unsigned char)line[0]) ? strstr(line, " - ") : NULL;
+	const char *text = level ? strstr(level + 3, " - ") : NULL;
+	if (!text)
+		return NULL;
+	text += 3;
+	if (begins(level + 3, "DEBUG"))
+		return begins(text, "Socket Exception") || begins(text, RESPONSE) ? text : NULL;
+	for (size_t i = 0; i < sizeof routine / sizeof *routine; i++)
+		if (begins(text, routine[i]))
+			return NULL;
+	return text;
+}
+
+/* After an error in the URL it prints its whole help. If it has crashed, the last line says why. */
 enum alert_result alert_read_apprise(char *log)
 {
 	char *out = log, *rest = log;
 	const char *last = "";
-	for (const char *line; (line = strsep(&rest, "\n"));) {
-		const char *text = text_of(line);
-		last = line[0] ? line : last;
-		if (!text || strncmp(text, "Loaded ", 7) == 0 ||
-		    strncmp(text, "Notifying ", 10) == 0)
+	bool response_follows = false;
+	do {
+		const char *line = strsep(&rest, "\n"),
+			   *text = response_follows ? line : text_of(line);
+		last = line[0] && !isdigit((unsigned char)line[0]) ? line : last;
+		response_follows = text && begins(text, RESPONSE);
+		if (!text || response_follows)
 			continue;
 		if (out > log)
 			*out++ = ' ';
 		size_t len = strlen(text);
 		out = (char *)memmove(out, text, len + 1) + len;
-	}
+	} while (rest);
 	if (out == log)
 		memmove(log, last, strlen(last) + 1);
 	return refusal_in(log);

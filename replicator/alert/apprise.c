@@ -16,6 +16,8 @@
 #include "base/text/json_read.h"
 #include "base/text/text.h"
 
+#define LOG_READ 65536 /* it has the message too */
+
 enum { CONFIG, BODY, LOG, FILES };
 
 static const char *type_of(const struct json_object *message)
@@ -57,7 +59,7 @@ static int run(const struct alert_order *order, const struct json_object *messag
 		return -errno;
 	snprintf(config, sizeof config, "/proc/self/fd/%d", fd[CONFIG]);
 	const char *const *argv =
-	    ARGV(apprise, "-vv", "--config", config, "--tag", "vmtwin", "--notification-type",
+	    ARGV(apprise, "-vvv", "--config", config, "--tag", "vmtwin", "--notification-type",
 		 type_of(message), "--title", vt_json_get_text(message, "subject"));
 	return vt_run_with((char *const *)argv, vt_ms_until(order->end_ns),
 			   &(struct vt_run_files){.input = fd[BODY],
@@ -69,7 +71,7 @@ static int run(const struct alert_order *order, const struct json_object *messag
 enum alert_result alert_by_apprise(const struct alert_order *order, struct json_object *message,
 				   struct al_receipt *receipt)
 {
-	char log[ALERT_ANSWER_READ] = "", text[sizeof log + 32];
+	char log[LOG_READ] = "", text[ALERT_ANSWER_READ];
 	int fd[FILES];
 	for (int i = 0; i < FILES; i++)
 		fd[i] = memfd_create("apprise", MFD_CLOEXEC);
@@ -81,7 +83,7 @@ enum alert_result alert_by_apprise(const struct alert_order *order, struct json_
 			close(fd[i]);
 	enum alert_result refusal = alert_read_apprise(log);
 	alert_blank(log, order->to);
-	snprintf(text, sizeof text, "Apprise reports: %s", log);
+	snprintf(text, sizeof text, "Apprise reports: %.1000s", log);
 	vt_text_line(receipt->answer, sizeof receipt->answer, text);
 	return rc == 0 ? ALERT_DELIVERED : refusal;
 }

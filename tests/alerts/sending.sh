@@ -94,7 +94,7 @@ test_largest() {
 	alerts "${to_smtp/s3cret/wrong-s3cret}" "${to_smtp/ops@/nobody@}" 'alert = apprise:nosuch://s3cret/s3cret' 'alert = apprise:json://127.0.0.1:8081/s3cret'
 	echo 403 >"$work/status"
 	expect 1 '535' try_alerts
-	for answer in 'User unknown' 'Unparseable URL' 'error=403'; do check "the reason is shown: $answer" says_also "$answer"; done
+	for answer in 'User unknown' 'Unparseable URL' 'error=403.*cannot POST'; do check "the reason is shown: $answer" says_also "$answer"; done
 	rm /usr/local/bin/apprise /usr/bin/apprise
 	expect 1 'install apprise' try_alerts
 }
