@@ -22,7 +22,7 @@ int pacemaker_has_note(const char *host, const char *name, int limit_ms)
 					    .limit_ms = limit_ms,
 					    .output = &said};
 	int rc = pacemaker_run(&call, NULL);
-	rc = rc == 0 ? strstr(said, "value=\"yes\"") != NULL : rc == PACEMAKER_REFUSED ? 0 : rc;
+	bool holds = said && strstr(said, "value=\"yes\"");
 	free(said);
-	return rc;
+	return rc == 0 || rc == PACEMAKER_REFUSED ? holds : rc;
 }

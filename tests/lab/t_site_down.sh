@@ -1,0 +1,32 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# `vmtwin shutdown --site` on host1, while host2 has a slow guest that is no unit. Either host's UPS may cut the power of both, so host1
+# waits for it. The lab has no systemd: a script takes note of the power-off. tests/machines/t_ups.sh has the real one.
+# Afterwards: a new lab, because both hosts are in standby.
+
+# It has nothing to boot, so it ignores its power button.
+readonly slow_xml="<domain type='qemu'><name>slow</name><memory unit='MiB'>16</memory><os><type arch='x86_64' machine='pc'>hvm</type></os>
+	<features><acpi/></features><devices><emulator>$VT_EMULATOR</emulator></devices></domain>"
+
+with_apcupsd() { # HOST
+	on "$1" bash -ec 'mkdir -p /etc/apcupsd; touch /etc/apcupsd/apcupsd.conf
+		printf "#!/bin/sh\n[ \$1 != poweroff ] || touch /run/world/off-$0\n" >/usr/bin/systemctl; chmod 755 /usr/bin/systemctl' "$1"
+}
+no_mirror_runs() { ! quiet_on host1 crm_mon -1 | grep -E 'Promoted|Unpromoted|Stopping|Demoting'; }
+asked_again() { [ "$(quiet_on host1 cat /run/asked | wc -l)" -ge 3 ]; }
+has_asked_or_is_off() { asked_again || [ -e "$world/off-host1" ]; }
+
+for host in host1 host2; do need "$host has a UPS" with_apcupsd $host; done
+need "host1 counts its questions" on host1 bash -ec 'mv /usr/sbin/attrd_updater{,.real}
+	printf "#!/bin/sh\n[ \$1 != --query ] || echo >>/run/asked\nexec /usr/sbin/attrd_updater.real \"\$@\"\n" >/usr/sbin/attrd_updater
+	chmod 755 /usr/sbin/attrd_updater'
+need "the guest on host2" on host2 virsh create /dev/stdin <<<"$slow_xml"
+need "the shutdown begins" on host1 bash -c 'setsid vmtwin shutdown --site --within 1h >/run/world/shutdown.out 2>&1 </dev/null &'
+need "the units stop" wait_for 300 no_mirror_runs
+need "host1 has done its part" wait_for 300 has_asked_or_is_off
+check "it waits for host2's guest" test ! -e "$world/off-host1"
+need "that ends" on host2 virsh destroy slow
+for host in host1 host2; do
+	check "$host powers off" wait_for 120 test -e "$world/off-$host"
+	check "and its UPS has the flag" on $host test -e /etc/apcupsd/powerfail
+done
