@@ -159,6 +159,34 @@ says "adopt: interrupted before the images know their bases" 0 "by an earlier ru
 rm "$pool/win.qcow2"
 check "adopt: ... they know them now" reads win.old 7 0
 
+with_snapshots
+no_big_files() { (trap '' XFSZ && ulimit -f 64 && "$@"); }
+for option in --ahead ''; do
+	says "adopt: a copy that fails $option" 1 "cannot copy" no_big_files adopt --copy-bases $option
+	check "adopt: ... is removed" test ! -e "$pool/.vmtwin/win"
+done
+new_win
+mv "$pool/win.qcow2" "$pool/base.qcow2"
+qemu-img create -q -f qcow2 -F qcow2 -b "$pool/base.qcow2" "$pool/win.qcow2"
+snap_virt "start win; destroy win; snapshot-create-as win one --disk-only --no-metadata --diskspec vdb,snapshot=no" >/dev/null
+qemu-img rebase -f qcow2 -b '' "$pool/win.one"
+says "adopt: an image that was made independent" 0 "is adopted" adopt
+check "adopt: ... the definition names no old base" names_only_the_unit <"$data/win.xml"
+
+# --- a block device ---
+cp "$work/adopt.qcow2" "$work/device" && truncate -s 2M "$work/device"
+loop=$(losetup -f --show "$work/device")
+ln -s "$loop" "$work/lv"
+new_win block "dev='$work/lv'"
+mark=/var/lib/vmtwin/switching-7b5f0e7c-8c52-4b8e-9d5a-3f2a1c6d7e81-vda
+mkdir -p /var/lib/vmtwin && ln -s "$pool/copy" $mark
+refuses "a disk that may have been switched to a copy" "finish that with vmtwin protect win"
+rm $mark
+says "adopt: a block device" 0 "copied: $loop, a device" adopt --directory "$pool/win"
+check "adopt: ... is a file in the unit" cmp "$loop" "$data/lv"
+check "adopt: ... which the definition names" grep -F "<source file='$pool/win/lv'" "$data/win.xml"
+losetup -d "$loop"
+
 # --- firmware without an NVRAM ---
 new_win
 sed -i "s#<nvram>.*</nvram>##; s#type='pflash'#& stateless='yes'#" "$work/win.xml"

@@ -151,6 +151,19 @@ static int go_on(struct adopt *a, const struct adopt_wish *wish, struct vt_fail 
 	return rc;
 }
 
+/* A plan locks only if it must: the other host may be creating a unit here at the same time. */
+static int take_back(struct adopt *a, struct vt_fail *fail)
+{
+	if (access(a->list, F_OK) != 0 && access(a->scratch, F_OK) != 0)
+		return 0;
+	int lock = create_lock(&a->job, fail);
+	if (lock < 0)
+		return lock;
+	int rc = ad_recover(a, fail);
+	close(lock);
+	return rc;
+}
+
 static int begin(struct adopt *a, struct adopt_wish *wish, struct vt_fail *fail)
 {
 	int rc = find_hosts(wish, fail);
@@ -164,8 +177,10 @@ static int begin(struct adopt *a, struct adopt_wish *wish, struct vt_fail *fail)
 		rc = vt_fail(fail, -EINPROGRESS,
 			     "an earlier run was interrupted; the same command without --dry-run "
 			     "undoes it and starts again");
-	if (rc == 0 && (!wish->dry_run || wish->takes_back))
+	if (rc == 0 && !wish->dry_run)
 		rc = ad_recover(a, fail);
+	else if (rc == 0 && wish->takes_back)
+		rc = take_back(a, fail);
 	return rc == 0 ? ad_plan(a, fail) : rc;
 }
 
@@ -184,9 +199,8 @@ static int save_plan(const struct adopt *a, const char *directory, struct vt_fai
 /* 0: adopted, or the plan is printed. */
 static int adopt(struct adopt *a, struct adopt_wish *wish, struct vt_fail *fail)
 {
-	bool writes = !wish->dry_run || wish->takes_back || wish->ahead;
-	int lock = writes ? create_lock(&a->job, fail) : -1;
-	if (lock < 0 && writes)
+	int lock = wish->dry_run ? -1 : create_lock(&a->job, fail);
+	if (lock < 0 && !wish->dry_run)
 		return lock;
 	int rc = ad_vm_open(&a->vm, URI, wish->domain, fail);
 	bool exists = access(VT_UNIT_FILE(wish->unit_dir, wish->unit), F_OK) == 0;

@@ -75,6 +75,7 @@ originals() { on host1 sha256sum "$images/template.qcow2" "$images/Win10.qcow2";
 before=$(originals)
 
 need "Win10 is protected" says 0 "is protected" on host2 timeout 400 vmtwin protect Win10
+need "an adoption that a power cut has ended" on host1 bash -c 'mkdir -p "$1/.vmtwin/srv/adopting.data" && ln "$1/srv.qcow2" "$1/.vmtwin/srv/adopting.data"' - "$images"
 need "srv is protected" says 0 "is protected" protect srv
 check "commands take the VM's name" says 0 "win10" on host2 vmtwin status Win10
 
