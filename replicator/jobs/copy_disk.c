@@ -16,6 +16,7 @@
 #include "unit/dirs.h"
 
 #define LOOK_MS 500
+#define QEMU_FILLS_HOLES 9001000 /* 9.1 */
 #define CONVERT_MS (24 * 3600 * 1000)
 
 /* What libvirt says of the running VM's disk. */
@@ -57,6 +58,14 @@ static bool measure(struct job *job, const struct copy_disk *c, uint64_t *bytes)
 	       sscanf(job->said, "required size: %" SCNu64, bytes) == 1;
 }
 
+/* Newer QEMUs leave holes in a raw copy only if the disk may discard. */
+static bool fills_holes(const struct copy_disk *c)
+{
+	unsigned long version = 0;
+	virConnectGetVersion(virDomainGetConnect(c->dom), &version);
+	return version >= QEMU_FILLS_HOLES && !look(c).discards;
+}
+
 uint64_t copy_disk_bytes(struct job *job, const struct copy_disk *copy, bool live)
 {
 	virDomainBlockInfo info = {0};
@@ -64,8 +73,7 @@ uint64_t copy_disk_bytes(struct job *job, const struct copy_disk *copy, bool liv
 	bool known = virDomainGetBlockInfo(copy->dom, copy->target, &info, 0) == 0;
 	if (known && live && copy->shallow)
 		return info.physical;
-	/* QEMU leaves holes in a raw copy only if the disk may discard. */
-	if (known && live && strcmp(copy->format, "raw") == 0 && !look(copy).discards)
+	if (known && live && strcmp(copy->format, "raw") == 0 && fills_holes(copy))
 		return info.capacity;
 	return measure(job, copy, &bytes) ? bytes : info.capacity;
 }

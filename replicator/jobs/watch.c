@@ -97,6 +97,12 @@ static void name_state(char *out, size_t cap, enum vt_vm_state state, const char
 	vt_message(out, cap, "%s%s%s", vt_vm_names[state], host[0] ? " on " : "", host);
 }
 
+/* In a move, Pacemaker shows the VM on the destination before it has tried to start it there. */
+static bool only_seems_to_run(const struct sv_unit *unit)
+{
+	return unit->vm.state == VT_VM_RUNNING && unit->host[sv_row_of_vm(unit)].vm_runs == 0;
+}
+
 static void show_vm(struct course *c, const struct sv_unit *unit)
 {
 	char state[sizeof c->state];
@@ -165,7 +171,7 @@ static enum job_outcome judge(struct job *job, struct job_watch *w, struct cours
 		vt_fail(&w->fail, -ENOENT, "see `vmtwin status`");
 		return outcome;
 	}
-	if (!w->quiet || outcome == JOB_REACHED)
+	if ((!w->quiet && !only_seems_to_run(w->seen)) || outcome == JOB_REACHED)
 		show_vm(c, w->seen);
 	if (w->aim.goal == JOB_GREEN)
 		show_resync(c, w->seen);

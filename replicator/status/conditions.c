@@ -104,9 +104,9 @@ static void add_cluster(struct sv_conditions *all, const struct vm_cause *cause,
  * cluster start the VM makes it take the running one over. */
 static bool add_stray(struct sv_conditions *all, struct sv_unit *unit, struct vm_verdict *v)
 {
-	int host = !unit->host[0].vm_runs;
+	int host = unit->host[0].vm_runs != 1;
 	const struct sv_host *h = &unit->host[host];
-	if (!v->kept_off || !h->vm_runs || h->gone)
+	if (!v->kept_off || h->vm_runs != 1 || h->gone)
 		return false;
 	struct sv_condition *c = add(all, "stray", "", v->cause.command);
 	vt_message(c->text, sizeof c->text,

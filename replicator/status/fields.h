@@ -34,7 +34,7 @@ METRIC(lag_bytes, "lag_bytes", "Modes async and flush: what the other host has n
 NUMBER(uptodate, "uptodate") /* 1 or 0 */
 NUMBER(lease_ms, "lease_ms")
 NUMBER(stop_s, "stop_s")	    /* that the guest has left, while a stop is under way */
-FLAG(vm_runs, "vm-runs", "1")	    /* the VM's QEMU, whoever has started it */
+NUMBER(vm_runs, "vm-runs")	    /* 1 or 0: the VM's QEMU, whoever has started it */
 FLAG(promises, "promises", "1")	    /* the worker knows promises */
 FLAG(hands_over, "hands_over", "1") /* the worker knows live moves */
 FLAG(judging, "ready-fresh", "0")   /* it has not answered its own request for fresh readiness */

@@ -21,6 +21,10 @@ for host in "$first" "$second"; do
 	empty "$host"
 done
 
+need "a thin disk that is larger than the host's" on "$first" bash -c 'qemu-img create -q -f qcow2 /srv/thin.qcow2 100G &&
+	virsh -q attach-disk vm1 /srv/thin.qcow2 vdc --subdriver qcow2 --persistent'
+check "only its data counts" says 0 "vdc is in the unit now" job "$first" import-disk vm1 vdc
+
 need "an interrupted run has left a slow copy" virsh_on "$first" blockcopy vm1 vdb "$vm_dir/big.raw" --format raw --transient-job --bandwidth 1
 need "something else takes the room" leave_free "$first" 4
 check "import-disk gives up" says 1 "became full.*The partial copy was removed" job "$first" import-disk vm1 vdb

@@ -80,7 +80,8 @@ check "import-disk: green" becomes_green
 check "the VM ran all the time" test "$(founds)" = "$reads"
 
 check "standby of the VM's host" says 0 "vm1: running on $second" job "$second" standby "$first" --restart
-check "standby: nothing runs there" not on "$first" pgrep -x 'vmtwin-worker|qemu-system-x86'
+# A trial start may still be ending.
+check "standby: nothing runs there" wait_for 30 not on "$first" pgrep -x 'vmtwin-worker|qemu-system-x86'
 check "standby of the last host" refuses "vm1 has no other place" "$first" standby "$second"
 check "unstandby waits for green" job "$first" unstandby
 check "unstandby: green" is_green

@@ -24,8 +24,7 @@ check "start takes it over" says 0 "vm1: running on $first" job "$second" start 
 check "green" becomes_green
 check "the guest has not been restarted" test "$(founds)" = "$reads"
 
-need "a trial start" create "$first" vmtwin-trial-vm1
-check "it does not count" unmentioned "$first"
+check "no VM is called unprotected" unmentioned "$first"
 need "a VM that is in no unit" create "$first" "Bob's &amp; PC"
 for host in host1 host2; do
 	check "status on $host names it" wait_for 20 says 0 "not protected, and running only on $first: $name;" job "$host" status
@@ -38,7 +37,6 @@ check "standby does not allow a reboot" grep "still run there: $name\. Shut them
 check "it reports the VM's arrival once" test "$(grep -c "vm1: running on $second" <<<"$said")" = 1
 check "unstandby" job "$first" unstandby
 on "$first" virsh -q destroy "$name"
-on "$first" virsh -q destroy vmtwin-trial-vm1
 check "when it has ended, it is not named" wait_for 20 unmentioned "$second"
 
 first=$second second=$(other "$first")

@@ -97,8 +97,7 @@ void ma_ready_put(const struct ma_unit *unit, struct vt_kv *kv)
 	const struct vt_ready r = shown(e);
 	vt_ready_put(&r, kv);
 	vt_conditions_put(&e->conditions, kv);
-	if (unit->vm_runs)
-		vt_kv_add(kv, "vm-runs", "1");
+	vt_kv_add(kv, "vm-runs", "%d", unit->vm_runs);
 	if (e->stop_s >= 0)
 		vt_kv_add(kv, "stop_s", "%ld", e->stop_s);
 	if (vt_progress_runs(&e->memory))
