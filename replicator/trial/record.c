@@ -4,6 +4,7 @@
 #include <glob.h>
 #include <libvirt/virterror.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 
@@ -50,7 +51,17 @@ static bool continues_character(char c)
 	return (c & 0xc0) == 0x80;
 }
 
-void trial_reason(char out[TRIAL_REASON], const char *said)
+/* QEMU begins each line with the time and its name. They would crowd out the reason, and make each
+ * repetition look like news. Returns their length, or 0. */
+static int prefix_at(const char *text)
+{
+	int len = 0;
+	if (*text >= '0' && *text <= '9')
+		sscanf(text, "%*4[0-9]-%*2[0-9]-%*2[0-9]T%*15[0-9:.]Z %*64[^: \n]:%*1[ ]%n", &len);
+	return len;
+}
+
+static void abridge(char out[TRIAL_REASON], const char *said)
 {
 	size_t len = strlen(said);
 	while (len > 0 && strchr(" \r\n", said[len - 1]))
@@ -65,6 +76,17 @@ void trial_reason(char out[TRIAL_REASON], const char *said)
 		   (int)(len - tail), said + tail);
 	while ((out = strchr(out, '\n')))
 		*out = ' ';
+}
+
+void trial_reason(char out[TRIAL_REASON], const char *said)
+{
+	char *plain = strdup(said), *to = plain;
+	for (const char *from = said; plain && *(from += prefix_at(from));)
+		*to++ = *from++;
+	if (plain)
+		*to = '\0';
+	abridge(out, plain ? plain : said);
+	free(plain);
 }
 
 long trial_now_ms(void)

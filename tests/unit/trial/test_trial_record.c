@@ -88,6 +88,8 @@ static void a_long_reason_keeps_both_ends(void **state)
 	(void)state;
 	trial_reason(out, "one\ntwo\n");
 	assert_string_equal(out, "one two");
+	trial_reason(out, "ended: 2026-01-31T03:00:00.149261Z qemu-kvm: no ROM of 2026-01-31");
+	assert_string_equal(out, "ended: no ROM of 2026-01-31");
 	for (int shift = 0; shift < 3; shift++) {
 		int len = sprintf(said, "%*sfirst", shift, "");
 		while (len < 3000)
