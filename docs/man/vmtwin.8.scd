@@ -154,8 +154,9 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	job runs on the disk, and for an image with internal snapshots. The running VM keeps the disk's old cache mode until *vmtwin
 	restart*.
 
-	It is refused unless both hosts have room for the copy, and for 1% of the file system besides, at most 512 MiB. A raw disk
-	without discard='unmap' needs its full size. If the copy fails, or this host becomes full meanwhile, the copy is removed.
+	It is refused unless both hosts have room for the copy, and for 1% of the file system besides, at most 512 MiB. With QEMU 9.1 or
+	later, a raw disk without discard='unmap' needs its full size. If the copy fails, or this host becomes full meanwhile,
+	the copy is removed.
 
 *shutdown* --site
 	Shuts the whole site down, for example when a UPS runs out. It puts both hosts into a standby that ends when they are off, asks all
