@@ -362,6 +362,7 @@ static int take_step(struct protect *p, bool exists)
 	case PROTECT_APPLY:
 		return p->dry_run ? EX_DONE : apply(p);
 	case PROTECT_NOTHING:
+		p->had_it = true;
 		job_say(job, "the cluster has it already");
 		return job_need_online(job, p->peer);
 	case PROTECT_RELAY:

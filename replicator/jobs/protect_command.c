@@ -69,7 +69,7 @@ static int protect_vm(struct protect *p, const char *vm, const char *unit)
 {
 	const char *peer = p->peer;
 	p->job.subject = vm;
-	p->job.changed = p->conf.drbd = p->left_off = false;
+	p->job.changed = p->conf.drbd = p->had_it = p->left_off = false;
 	p->unit = unit;
 	int code = protect_one(p);
 	p->unit = NULL;
@@ -125,6 +125,9 @@ static bool cluster_takes_all(struct protect *p, const struct candidate *all)
 
 static const char *result_of(const struct protect *p, int code)
 {
+	if (p->had_it)
+		return code == EX_DONE ? "was protected already"
+				       : "is a unit already, but is NOT green";
 	if (code == EX_DONE)
 		return p->dry_run ? "can be protected" : "is protected";
 	if (p->left_off)
