@@ -16,6 +16,7 @@
 #include "unit/dirs.h"
 
 #define LOOK_MS 500
+#define STUCK_MINUTES 30	 /* in which what is left to copy has not become less */
 #define QEMU_FILLS_HOLES 9001000 /* 9.1 */
 #define CONVERT_MS (24 * 3600 * 1000)
 
@@ -115,9 +116,15 @@ static int wait_until_whole(struct job *job, const struct copy_disk *c, struct v
 {
 	struct job_bar bar = {.shown = false};
 	virDomainBlockJobInfo info;
+	uint64_t least = UINT64_MAX, end_ns = vt_boottime_in_ms(STUCK_MINUTES * 60000L);
 	int rc;
 	while ((rc = virDomainGetBlockJobInfo(c->dom, c->target, &info, 0)) == 1 &&
-	       !(info.cur == info.end && look(c).ready) && !is_nearly_full(c->to)) {
+	       !look(c).ready && !is_nearly_full(c->to) && vt_boottime_ns() < end_ns) {
+		/* libvirt says 0 of 1 until QEMU knows the size. */
+		if (info.cur > 0 && info.end - info.cur < least) {
+			least = info.end - info.cur;
+			end_ns = vt_boottime_in_ms(STUCK_MINUTES * 60000L);
+		}
 		const struct vt_progress now = {.percent = info.end
 							       ? (long)(info.cur * 100 / info.end)
 							       : 0,
@@ -137,6 +144,12 @@ static int wait_until_whole(struct job *job, const struct copy_disk *c, struct v
 			       "the file system on %s became full while disk %s was copied; free "
 			       "some space there",
 			       job->self, c->target);
+	if (rc == 1)
+		return vt_fail(why, -ETIMEDOUT,
+			       "the copy of disk %s has gained nothing on the guest's writes for "
+			       "%d "
+			       "minutes; try again when the guest is quiet",
+			       c->target, STUCK_MINUTES);
 	return vt_fail(why, -EIO,
 		       "the copy of disk %s has ended early. It was cancelled, or a disk has "
 		       "failed "

@@ -20,7 +20,9 @@ static void take_layer(const struct vt_layer *l, void *ctx)
 	if (strcmp(l->target, disk->target) != 0)
 		return;
 	if (l->copy) {
-		if (l->place == VT_IN_UNIT)
+		/* A commit has a <mirror> too, which is the VM's base image. */
+		const char *job = vt_xml_attr(vt_xml_child(l->disk, "mirror"), "job");
+		if (l->place == VT_IN_UNIT && strcmp(job, "copy") == 0)
 			vt_xml_copy(disk->copy, sizeof disk->copy, l->name);
 	} else if (l->depth > 0 || l->data_file) {
 		disk->has_backing |= l->depth > 0;
@@ -102,12 +104,14 @@ static void tell_cache(struct disks *d)
 			d->argument, cache[0] ? cache : "default", d->conf.name);
 }
 
-/* Only a copy into the unit is taken for an earlier run's: a backup's commit has a <mirror> too. */
+/* Only a copy into the unit is taken for an earlier run's. */
 static int refuse_other_job(struct disks *d, const struct import_disk *live)
 {
 	virDomainBlockJobInfo info;
-	if (!live->found || virDomainGetBlockJobInfo(d->dom, live->target, &info, 0) != 1 ||
-	    (info.type == VIR_DOMAIN_BLOCK_JOB_TYPE_COPY && live->copy[0]))
+	int jobs = live->found ? virDomainGetBlockJobInfo(d->dom, live->target, &info, 0) : 0;
+	if (jobs < 0 && virDomainIsActive(d->dom) != 0)
+		return disks_fail(d, "report on the disk's jobs");
+	if (jobs != 1 || (info.type == VIR_DOMAIN_BLOCK_JOB_TYPE_COPY && live->copy[0]))
 		return EX_DONE;
 	return job_fail(&d->job,
 			"another program, perhaps a backup, is at work on disk %s; wait until "

@@ -281,11 +281,23 @@ static int do_part(struct site *s)
 	}
 }
 
+/* Release 0.2.0 would begin the command, which then ends for its unknown option. It never has the
+ * UPS cut the power, and it refuses this errand. */
+static bool knows_stay_off(const char *host)
+{
+	char *said = NULL;
+	struct vt_fail ignored;
+	int code = errand_ask(ERRAND(host, "room", "", NULL, "/", CALL_MS), &said, &ignored);
+	free(said);
+	return code <= 0;
+}
+
 static bool start_part(struct site *s, const char *host, struct vt_fail *fail)
 {
 	char words[64], *said;
+	bool stay_off = s->stay_off && knows_stay_off(host);
 	snprintf(words, sizeof words, "shutdown\n--site\n--within\n%dms%s", vt_ms_until(s->end_ns),
-		 s->stay_off ? "\n--stay-off" : "");
+		 stay_off ? "\n--stay-off" : "");
 	int code = errand_ask(ERRAND(host, "begin", "", NULL, words, CALL_MS), &said, fail);
 	if (code > 0)
 		vt_fail(fail, -EIO, "on %s: %.*s", host, (int)strcspn(said, "\n"), said);
