@@ -206,6 +206,16 @@ static bool ask_guests(struct site *s)
 
 /* ---- this host's part ------------------------------------------------------------------------ */
 
+/* Release 0.2.0 refuses this errand. It knows neither of a UPS nor of the note on guests. */
+static bool is_older(const char *host)
+{
+	char *said = NULL;
+	struct vt_fail ignored;
+	int code = errand_ask(ERRAND(host, "room", "", NULL, "/", CALL_MS), &said, &ignored);
+	free(said);
+	return code > 0;
+}
+
 /* Pacemaker knows nothing of the guests that are no units, so each host says whether it has any. */
 static void note_guests(struct site *s, bool some)
 {
@@ -271,31 +281,22 @@ static int do_part(struct site *s)
 	vt_site_down_begin();
 	tell_units(NULL, "the site is shut down (vmtwin shutdown --site)");
 	note_guests(s, true);
+	/* A shared UPS must not cut off a host that does not say when its guests are off. */
+	bool outlasts = s->other && s->ups.program && !s->stay_off && is_older(s->other);
 	for (;; poll(NULL, 0, JOB_LOOK_MS)) {
 		bool busy = cluster_is_busy(s); /* first: else it would start the guests again */
 		bool guests = ask_guests(s);
 		note_guests(s, guests);
-		if (!(guests || busy || other_has_guests(s)) ||
+		if (!(guests || busy || (outlasts && s->other) || other_has_guests(s)) ||
 		    vt_boottime_ns() >= s->cluster_end_ns)
 			return power_off(s);
 	}
 }
 
-/* Release 0.2.0 would begin the command, which then ends for its unknown option. It never has the
- * UPS cut the power, and it refuses this errand. */
-static bool knows_stay_off(const char *host)
-{
-	char *said = NULL;
-	struct vt_fail ignored;
-	int code = errand_ask(ERRAND(host, "room", "", NULL, "/", CALL_MS), &said, &ignored);
-	free(said);
-	return code <= 0;
-}
-
 static bool start_part(struct site *s, const char *host, struct vt_fail *fail)
 {
 	char words[64], *said;
-	bool stay_off = s->stay_off && knows_stay_off(host);
+	bool stay_off = s->stay_off && !is_older(host); /* which would end for the option */
 	snprintf(words, sizeof words, "shutdown\n--site\n--within\n%dms%s", vt_ms_until(s->end_ns),
 		 stay_off ? "\n--stay-off" : "");
 	int code = errand_ask(ERRAND(host, "begin", "", NULL, words, CALL_MS), &said, fail);

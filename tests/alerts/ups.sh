@@ -26,6 +26,7 @@ site_is_shut_down() { # SERVICE [OPTION]
 }
 
 test_ups() {
+	rm -f /usr/lib/systemd/system-shutdown/* # this machine's own hooks, which the overlay shows
 	installed ups || return
 	cp "$vmtwin" /usr/sbin/vmtwin
 	check "a host with a unit" host_with_ups
