@@ -28,8 +28,12 @@ static bool try_unit(const struct vt_unitconf *u, struct cf_findings *out)
 		cf_say(out, CF_WARNING, "trial start of domain %s: no result, because %s",
 		       u->domain, result.reason);
 	else
-		cf_say(out, CF_OK, "trial start of domain %s: a paused copy has started in %ld ms",
-		       u->domain, result.took_ms);
+		cf_say(out, CF_OK,
+		       "trial start of domain %s: a paused copy has started in %ld ms%s", u->domain,
+		       result.took_ms,
+		       result.outcome == TRIAL_PARTLY
+			   ? ", without the images that QEMU's user cannot read at present"
+			   : "");
 	return result.outcome != TRIAL_UNSURE && result.took_ms < TRIAL_LIMIT_S * 1000L;
 }
 

@@ -94,19 +94,23 @@ int rd_try_unit(const char *name)
 	char path[TRIAL_PATH];
 	struct vt_unitconf unit;
 	struct trial_record record;
-	struct trial_result result;
+	struct trial_result result = {.outcome = TRIAL_UNSURE,
+				      .reason = "another trial does not end"};
 	if (!trial_is_allowed(VT_HOST_CONF) ||
-	    vt_unitconf_load(&unit, VT_UNIT_DIR, name, NULL) != 0)
+	    vt_unitconf_load(&unit, VT_UNIT_DIR, name, NULL) != 0 ||
+	    trial_place_of(&unit) == TRIAL_NOWHERE)
 		return 0;
-	int turn = trial_take_turn(TRIAL_TURN_MS);
-	trial_definition(&unit, "", path);
-	trial_load(&record, name);
-	if (turn >= 0 &&
-	    (record.failure ||
-	     trial_is_due(&record, trial_basis_of(trial_host_basis(), path), trial_now_ms())))
-		trial_of_unit(&unit, path, true, &result);
-	trial_load(&record, name);
-	if (record.failure)
-		puts(record.reason);
-	return record.failure ? TRIAL_EXIT_FAILED : 0;
+	if (trial_take_turn(TRIAL_TURN_MS) >= 0) { /* until this process ends */
+		trial_load(&record, name);
+		struct trial_basis basis =
+		    trial_basis_of(trial_host_basis(), trial_definition(&unit, "", path));
+		bool passed = !record.failure && !record.since_ms &&
+			      !trial_is_due(&record, basis, trial_now_ms());
+		if (passed || !trial_of_unit(&unit, path, true, &result))
+			return 0;
+	}
+	if (result.outcome >= TRIAL_PARTLY)
+		return 0;
+	puts(result.reason);
+	return result.outcome == TRIAL_FAILED ? TRIAL_EXIT_FAILED : TRIAL_EXIT_UNSURE;
 }

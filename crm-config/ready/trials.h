@@ -17,7 +17,7 @@ void rd_trials_go_on(struct rd_trials *t, const struct rd_site *site, long round
 		     const struct vt_ready *host, int master_fd);
 
 /* vmtwin-ready --try, for `vmtwin protect`: makes the unit's trial if it is due. The exit code is
- * TRIAL_EXIT_FAILED if it has failed, and the reason is printed; else 0. */
+ * 0, or one of trial/record.h, and then the reason is printed. */
 int rd_try_unit(const char *name);
 
 #endif

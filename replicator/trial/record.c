@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
+#include <sys/stat.h>
 
 #include "base/os/clock.h"
 #include "base/os/stamp.h"
@@ -21,10 +22,15 @@
 #define GAP " ... "
 #define HEAD_BYTES 160 /* of a reason that is too long */
 
+static bool has_changed(const struct trial_record *r, struct trial_basis basis)
+{
+	return (r->basis.host && basis.host != r->basis.host) ||
+	       (r->basis.definition && basis.definition != r->basis.definition);
+}
+
 bool trial_is_due(const struct trial_record *r, struct trial_basis basis, long now_ms)
 {
-	return now_ms >= r->due_ms || basis.host != r->basis.host ||
-	       (r->basis.definition && basis.definition != r->basis.definition);
+	return now_ms >= r->due_ms || has_changed(r, basis);
 }
 
 /* The cure of a failure may be nothing that the basis shows. So it is tried again, ever more
@@ -33,12 +39,14 @@ void trial_conclude(struct trial_record *r, const struct trial_result *result,
 		    struct trial_basis basis, long now_ms)
 {
 	enum trial_outcome outcome = result->outcome;
-	bool changed = basis.host != r->basis.host || basis.definition != r->basis.definition;
+	bool changed = has_changed(r, basis);
 	r->since_ms = outcome == TRIAL_PASSED ? 0 : changed || !r->since_ms ? now_ms : r->since_ms;
 	long longest_ms = outcome >= TRIAL_PARTLY ? DAY_MS : HOUR_MS;
 	r->due_ms =
 	    now_ms + (r->since_ms ? MIN(MAX(now_ms - r->since_ms, SOON_MS), longest_ms) : DAY_MS);
 	r->basis = basis;
+	if (outcome == TRIAL_UNSURE) /* the trial itself may have ended libvirt's daemon */
+		r->basis.host = 0;
 	/* The disk that was left out may be what the VM itself has failed for. */
 	if (outcome == TRIAL_UNSURE || (outcome == TRIAL_PARTLY && r->failure > TRIAL_COPY_FAILED))
 		return;
@@ -99,11 +107,19 @@ static long as_basis(uint64_t stamp)
 	return (long)(stamp >> 1 | 1);
 }
 
+/* A hook may keep a log beside itself, which each trial changes. */
+static bool is_program(const char *path)
+{
+	struct stat st;
+	return stat(path, &st) == 0 && S_ISREG(st.st_mode) && (st.st_mode & S_IXUSR);
+}
+
 long trial_host_basis(void)
 {
-	static const char *const patterns[] = {"/run/libvirt/qemu/driver.pid",
-					       "/etc/libvirt/hooks/*",
+	enum { HOOK_PATTERNS = 2 };
+	static const char *const patterns[] = {"/etc/libvirt/hooks/*",
 					       "/etc/libvirt/hooks/*.d/*",
+					       "/run/libvirt/qemu/driver.pid",
 					       "/etc/libvirt/qemu/networks",
 					       "/etc/libvirt/nwfilter",
 					       "/etc/apparmor.d/abstractions/libvirt-qemu",
@@ -117,7 +133,8 @@ long trial_host_basis(void)
 		glob_t found = {.gl_pathc = 0};
 		size_t count = glob(patterns[i], 0, NULL, &found) == 0 ? found.gl_pathc : 0;
 		for (size_t k = 0; k < count; k++)
-			stamp = vt_stamp_file(stamp, found.gl_pathv[k]);
+			if (i >= HOOK_PATTERNS || is_program(found.gl_pathv[k]))
+				stamp = vt_stamp_file(stamp, found.gl_pathv[k]);
 		globfree(&found);
 	}
 	return as_basis(stamp);

@@ -13,7 +13,9 @@
 
 #define TRIAL_SUFFIX ".trial"
 #define TRIAL_REASON 560
-#define TRIAL_EXIT_FAILED 5 /* of the errand "trial" */
+/* Of the errand "trial". */
+#define TRIAL_EXIT_FAILED 5
+#define TRIAL_EXIT_UNSURE 6
 
 enum trial_failure {
 	TRIAL_NO_FAILURE,
@@ -22,10 +24,9 @@ enum trial_failure {
 	TRIAL_MOVE_FAILED,
 };
 
-/* Hashes of what a result depends on. */
+/* Hashes of what a result depends on. 0: no change of that makes a trial due. */
 struct trial_basis {
-	long host;
-	long definition; /* 0: the result holds for any */
+	long host, definition;
 };
 
 /* Zeroed, a trial is due. Times are of CLOCK_BOOTTIME. */

@@ -210,6 +210,26 @@ static void start_once(struct trial *t, const char *xml)
 		t->result->outcome = TRIAL_UNSURE;
 }
 
+/*
+ * An earlier copy may be stuck in a hook. To start another one of its name, libvirt would wait for
+ * it with its list of domains locked, and keep all VMs from starting. Listing them waits without.
+ */
+static bool last_copy_is_gone(const struct trial *t)
+{
+	for (uint64_t end_ns = vt_boottime_in_ms(KILL_MS);; poll(NULL, 0, LOOK_MS)) {
+		virDomainPtr *all = NULL;
+		int count = virConnectListAllDomains(t->conn, &all, 0);
+		bool there = count < 0;
+		for (int i = 0; i < count; i++) {
+			there |= strcmp(virDomainGetName(all[i]), t->name) == 0;
+			virDomainFree(all[i]);
+		}
+		free(all);
+		if (!there || vt_boottime_ns() >= end_ns)
+			return !there;
+	}
+}
+
 static void quiet(void *data, virErrorPtr error)
 {
 	(void)data;
@@ -225,7 +245,7 @@ static void run_child(struct trial *t, const char *xml)
 	}
 	virSetErrorFunc(NULL, quiet);
 	t->conn = virConnectOpen("qemu:///system");
-	const char *copy = t->conn ? make_copy(t, real) : NULL;
+	const char *copy = t->conn && last_copy_is_gone(t) ? make_copy(t, real) : NULL;
 	if (copy)
 		start_once(t, copy);
 	/* A host does not turn orange for a mishap. */

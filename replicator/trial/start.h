@@ -6,7 +6,7 @@
 #include "base/conf/unitconf.h"
 #include "trial/record.h"
 
-#define TRIAL_LIMIT_S 60
+#define TRIAL_LIMIT_S 50
 
 /* A host makes one trial at a time. The turn is a descriptor, to be closed; -1: it has not come
  * within the time. */

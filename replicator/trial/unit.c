@@ -77,17 +77,19 @@ bool trial_of_unit(const struct vt_unitconf *unit, const char *definition, bool 
 	char *portable = saved.intact ? vm_portable(text) : NULL; /* as the agent would start it */
 	trial_start(unit, portable ? portable : text, out);
 	free(portable);
-	/* The VM's start changes the definition, and a person has the last word. */
-	if (out->outcome == TRIAL_PARTLY && (saved.off || asked))
-		out->outcome = TRIAL_PASSED;
 	if (out->outcome == TRIAL_FAILED && trial_place_of(unit) != place)
 		*out = (struct trial_result){.outcome = TRIAL_UNSURE,
 					     .reason = "the unit's state has changed meanwhile"};
+	struct trial_result counted = *out;
+	/* A person has the last word. And a VM that is off changes its definition when it starts.
+	 */
+	if (out->outcome == TRIAL_PARTLY && (asked || (saved.off && !before.failure)))
+		counted.outcome = TRIAL_PASSED;
 	vm_saved_free(&saved);
 	free(text);
 	trial_load(&record, unit->name);
 	if (record.due_ms == before.due_ms) { /* else the VM itself has brought later news */
-		trial_conclude(&record, out, basis, trial_now_ms());
+		trial_conclude(&record, &counted, basis, trial_now_ms());
 		trial_save(&record, unit->name);
 	}
 	return true;

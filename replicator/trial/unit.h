@@ -7,7 +7,8 @@
 #include "base/report/ready.h"
 #include "trial/record.h"
 
-#define TRIAL_TURN_MS 50000 /* for a command to wait for another trial */
+/* For a command to wait for another trial. Both fit into the time of an errand. */
+#define TRIAL_TURN_MS 60000
 #define TRIAL_PATH (VT_PATH_MAX + 160)
 
 /* trial_start in that vmtwind.conf. A file with an error allows none. */

@@ -47,7 +47,8 @@ static void a_failure_is_tried_again_until_one_succeeds(void **state)
 	assert_int_equal(a_day_of(&r, TRIAL_UNSURE, &now_ms), 24);
 	assert_int_equal(r.failure, TRIAL_COPY_FAILED);
 	assert_string_equal(r.reason, "why");
-	trial_conclude(&r, &(struct trial_result){TRIAL_FAILED, "", 0}, (struct trial_basis){5, 2},
+	assert_false(trial_is_due(&r, (struct trial_basis){5, 2}, r.due_ms - 1));
+	trial_conclude(&r, &(struct trial_result){TRIAL_FAILED, "", 0}, (struct trial_basis){1, 5},
 		       now_ms);
 	assert_int_equal(r.due_ms, now_ms + 10000);
 	assert_in_range(a_day_of(&r, TRIAL_PARTLY, &now_ms), 2, 16);
