@@ -407,6 +407,10 @@ static int try_on_both(struct protect *p)
 		if (code < 0)
 			return EX_FAILED;
 		job->said[strcspn(job->said, "\n")] = '\0';
+		if (code == TRIAL_EXIT_UNSURE)
+			return job_fail(job,
+					"it is mirrored, but a trial start on %s has no result: %s",
+					*host, job->said);
 		if (code == TRIAL_EXIT_FAILED)
 			return job_fail(job, "it is mirrored, but would not start on %s: %s", *host,
 					job->said);
