@@ -110,8 +110,7 @@ snap_virt define "$work/clone.xml" >/dev/null
 refuses "an image that another VM's is based on" "also used by the VM 'clone'"
 snap_virt undefine clone --keep-nvram >/dev/null
 new_win file "file='$pool/win.qcow2'" '<shareable/>' raw
-says "adopt: a disk for several VMs" 0 "not mirrored: $pool/win.qcow2 (disk vda), which both hosts must reach" adopt
-check "adopt: ... stays where it is" cmp "$pool/win.qcow2" "$work/adopt.qcow2"
+refuses "a file for several VMs of this host" "remove <shareable/> with virsh edit win"
 new_win block "dev='/dev/vg/win'"
 refuses "a block device that is not there" '/dev/vg/win: No such file'
 new_win
@@ -177,6 +176,8 @@ check "adopt: ... the definition names no old base" names_only_the_unit <"$data/
 cp "$work/adopt.qcow2" "$work/device" && truncate -s 2M "$work/device"
 loop=$(losetup -f --show "$work/device")
 ln -s "$loop" "$work/lv"
+new_win block "dev='$work/lv'" '<shareable/>' raw
+says "adopt: a device for several VMs" 0 "not mirrored: $work/lv (disk vda), which both hosts must reach" adopt
 new_win block "dev='$work/lv'"
 mark=/var/lib/vmtwin/switching-7b5f0e7c-8c52-4b8e-9d5a-3f2a1c6d7e81-vda
 mkdir -p /var/lib/vmtwin && ln -s "$pool/copy" $mark

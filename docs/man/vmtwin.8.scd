@@ -230,7 +230,7 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	prints its plan: which images it moves into the VM's own directory, what it changes in the definition (paths, *cache='none'*,
 	NVRAM), that it switches autostart off, and the unit file. Files on the same file system are moved by a rename, so this takes no
 	time and no space. Other files, block devices and the state of an emulated TPM are copied, and the original is kept. Snapshots get
-	the new paths. Shareable, read-only and network disks stay where they are. Afterwards, run *protect* to
+	the new paths. Shareable devices, and read-only and network disks stay where they are. Afterwards, run *protect* to
 	finish the job, or follow the steps that the command prints.
 
 	If a step fails, the earlier steps are undone. If the command is killed, run it again to finish. Until then one of two things is

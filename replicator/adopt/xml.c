@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <stdarg.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 
 #include "base/text/advice.h"
 #include "domain/cache.h"
@@ -45,12 +46,25 @@ static int add_source(struct ad_sources *out, const char *what, const char *path
 	return 0;
 }
 
-bool ad_xml_is_own(const xmlNode *disk)
+static bool is_written(const xmlNode *disk)
 {
 	const char *device = vt_xml_attr(disk, "device");
 	return vt_xml_is(disk, "disk") &&
 	       (!device[0] || strcmp(device, "disk") == 0 || strcmp(device, "lun") == 0) &&
-	       !vt_xml_child(disk, "readonly") && !vt_xml_child(disk, "shareable");
+	       !vt_xml_child(disk, "readonly");
+}
+
+bool ad_xml_is_own(const xmlNode *disk)
+{
+	return is_written(disk) && !vt_xml_child(disk, "shareable");
+}
+
+/* VMs of this host may share such a file, but the other host could only get a stale copy. */
+static bool is_shared_here_only(const struct vt_layer *l)
+{
+	struct stat st;
+	return is_written(l->disk) && !ad_xml_is_own(l->disk) && l->place != VT_SHARED &&
+	       stat(l->path, &st) == 0 && S_ISREG(st.st_mode);
 }
 
 bool ad_xml_is_encrypted(const xmlNode *disk)
@@ -72,8 +86,16 @@ struct taker {
 static void take_disk(const struct vt_layer *l, void *ctx)
 {
 	struct taker *t = ctx;
-	if (t->rc != 0 || !vt_layer_is_top(l) || !ad_xml_is_own(l->disk) ||
-	    (!l->path[0] && l->place == VT_SHARED))
+	if (t->rc != 0 || !vt_layer_is_top(l))
+		return;
+	if (is_shared_here_only(l))
+		t->rc =
+		    vt_fail(t->fail, -ENOTSUP,
+			    "disk %s is <shareable/>, but the file %.200s is on this host alone; "
+			    "to have it mirrored, remove <shareable/> with %s. If other VMs "
+			    "need it too, put it on storage that both hosts reach",
+			    l->target, l->path, VT_SHELL("virsh edit %s", t->name));
+	if (!ad_xml_is_own(l->disk) || (!l->path[0] && l->place == VT_SHARED))
 		return;
 	if (strcmp(vt_xml_attr(l->disk, "device"), "lun") == 0)
 		t->rc = vt_fail(t->fail, -ENOTSUP,
