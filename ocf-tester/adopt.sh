@@ -183,9 +183,29 @@ mark=/var/lib/vmtwin/switching-7b5f0e7c-8c52-4b8e-9d5a-3f2a1c6d7e81-vda
 mkdir -p /var/lib/vmtwin && ln -s "$pool/copy" $mark
 refuses "a disk that may have been switched to a copy" "finish that with vmtwin protect win"
 rm $mark
+# Through another node, as QEMU does it, so that the time of the device's own node stays.
+scribble() { printf %s "$1" | dd of="$work/node" bs=1M seek=1 conv=notrunc,fsync status=none; } # TEXT
+mknod "$work/node" b 7 "$((0x$(stat -c %T "$loop")))"
+written_meanwhile() { # the adoption stands still after its copy
+	local tracer
+	: >"$work/trace"
+	strace -f -o "$work/trace" -e trace=syncfs -e inject=syncfs:signal=STOP:when=1 "$vmtwin" adopt win --hosts one,two --host one --directory "$pool/win" &
+	tracer=$!
+	until grep -q 'stopped by SIGSTOP' "$work/trace" || ! alive $tracer; do sleep 0.05; done
+	scribble meanwhile
+	kill -CONT "$(awk '/stopped by SIGSTOP/ { print $1; exit }' "$work/trace")"
+	wait $tracer
+}
+says "adopt: a device that is written to meanwhile" 1 "was written to while it was copied; nothing was changed" written_meanwhile
 says "adopt: a block device" 0 "copied: $loop, a device" adopt --directory "$pool/win"
 check "adopt: ... is a file in the unit" cmp "$loop" "$data/lv"
 check "adopt: ... which the definition names" grep -F "<source file='$pool/win/lv'" "$data/win.xml"
+new_win
+qemu-img create -q -f qcow2 -F qcow2 -b "$work/lv" "$pool/win.qcow2"
+says "adopt: a base on a device" 0 "copied: $loop" adopt --copy-bases --ahead
+scribble committed
+says "adopt: ... that is written to before the shutdown" 0 "is adopted" adopt --copy-bases
+check "adopt: ... is copied as it is then" cmp "$loop" "$data/lv"
 losetup -d "$loop"
 
 # --- firmware without an NVRAM ---

@@ -24,6 +24,11 @@
 
 #define AD_FILES_MAX 4096 /* of one VM; more: it is no directory of one VM */
 
+/* It changes when a file or device is written to. */
+struct ad_stamp {
+	uint64_t bytes, changed_ns, sectors;
+};
+
 struct ad_file {
 	char from[VT_PATH_MAX]; /* without symbolic links */
 	char to[VT_PATH_MAX];	/* below the unit's directory */
@@ -31,11 +36,12 @@ struct ad_file {
 	bool firmware;		/* copied in any case: it may be a package's file */
 	bool base;		/* copied in any case: the VM only reads it, and others may too */
 	bool device, directory;
-	bool absent;	 /* an NVRAM that libvirt makes at the first start */
-	bool visited;	 /* as a layer of a disk */
-	uint64_t bytes;	 /* of its data, at most */
-	unsigned below;	 /* 1 + the index of the base that its head must name anew; 0: none */
-	char format[16]; /* of such a base */
+	bool absent;	       /* an NVRAM that libvirt makes at the first start */
+	bool visited;	       /* as a layer of a disk */
+	uint64_t bytes;	       /* of its data, at most */
+	unsigned below;	       /* 1 + the index of the base that its head must name anew; 0: none */
+	char format[16];       /* of such a base */
+	struct ad_stamp stamp; /* of one that is copied, before step 1 */
 };
 
 struct ad_files {
@@ -136,7 +142,10 @@ struct adopt {
 /* Fills sources and files: all that comes into the unit. */
 int ad_gather(struct adopt *a, struct vt_fail *fail);
 
-/* Copies the bases while the VM may still run, so that step 1 only renames them. */
+struct ad_stamp ad_stamp_of(const struct ad_file *f);
+/* Fails if the file or device was written to since it had that stamp. */
+int ad_unchanged(const struct ad_file *f, struct ad_stamp before, struct vt_fail *fail);
+/* Copies the bases that are files while the VM may still run, so that step 1 only renames them. */
 int ad_copy_ahead(const struct adopt *a, struct vt_fail *fail);
 /* Makes or takes the copy of a file, as to. */
 int ad_copy(const struct adopt *a, const struct ad_file *f, const char *to, struct vt_fail *fail);
@@ -164,7 +173,7 @@ int ad_recover(struct adopt *a, struct vt_fail *fail);
 struct adopt_outline {
 	struct vt_unitconf conf;
 	uint64_t all_bytes, copied_bytes;
-	bool has_bases;
+	bool has_bases; /* that can be copied ahead */
 	unsigned disks; /* whose top image is copied */
 	struct adopt_disk {
 		char target[64], path[VT_PATH_MAX];

@@ -4,7 +4,9 @@
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
+#include <stdlib.h>
 #include <sys/stat.h>
+#include <sys/sysmacros.h>
 #include <unistd.h>
 
 #include "adopt/adopt.h"
@@ -14,6 +16,50 @@
 #define QEMU_IMG "/usr/bin/qemu-img"
 #define COPY_MS (24 * 3600 * 1000)
 #define REBASE_MS 120000
+#define WRITTEN_FIELD 7 /* in a device's stat in sysfs, from 1 */
+#define DISCARDED_FIELD 14
+
+/* The time of a device's node says nothing: QEMU writes through a node of its own. */
+static uint64_t sectors_changed(const char *path, dev_t device)
+{
+	char name[64], line[512], *at = line;
+	uint64_t sectors = 0;
+	int fd = open(path, O_RDONLY | O_CLOEXEC);
+	if (fd >= 0) {
+		fsync(fd); /* what is in the page cache is not counted yet */
+		close(fd);
+	}
+	snprintf(name, sizeof name, "/sys/dev/block/%u:%u/stat", major(device), minor(device));
+	if (vt_conf_read(name, line, sizeof line, NULL) < 0)
+		return 0;
+	for (int field = 1; field <= DISCARDED_FIELD; field++) {
+		uint64_t value = strtoull(at, &at, 10);
+		if (field == WRITTEN_FIELD || field == DISCARDED_FIELD)
+			sectors += value;
+	}
+	return sectors;
+}
+
+struct ad_stamp ad_stamp_of(const struct ad_file *f)
+{
+	struct stat st;
+	if (stat(f->from, &st) < 0)
+		return (struct ad_stamp){.bytes = 0};
+	if (S_ISBLK(st.st_mode))
+		return (struct ad_stamp){.sectors = sectors_changed(f->from, st.st_rdev)};
+	return (struct ad_stamp){.bytes = (uint64_t)st.st_size,
+				 .changed_ns = (uint64_t)st.st_mtim.tv_sec * 1000000000 +
+					       (uint64_t)st.st_mtim.tv_nsec};
+}
+
+int ad_unchanged(const struct ad_file *f, struct ad_stamp before, struct vt_fail *fail)
+{
+	const struct ad_stamp now = ad_stamp_of(f);
+	if (now.bytes == before.bytes && now.changed_ns == before.changed_ns &&
+	    now.sectors == before.sectors)
+		return 0;
+	return vt_fail(fail, -EBUSY, "%s was written to while it was copied", f->from);
+}
 
 static int copy(const struct ad_file *f, const char *to, struct vt_fail *fail)
 {
@@ -26,25 +72,21 @@ static int copy(const struct ad_file *f, const char *to, struct vt_fail *fail)
 			      f->from,
 			      to,
 			      NULL};
-	struct stat before, after;
-	int rc =
-	    stat(f->from, &before) < 0 ? -errno : vt_run((char *const *)argv, COPY_MS, NULL, 0);
+	const struct ad_stamp before = ad_stamp_of(f);
+	int rc = vt_run((char *const *)argv, COPY_MS, NULL, 0);
 	if (rc != 0)
 		return vt_fail(fail, -EIO, "cannot copy %s to %s%s%s", f->from, to,
 			       rc < 0 ? ": " : "", rc < 0 ? strerror(-rc) : "");
-	if (stat(f->from, &after) < 0 || after.st_size != before.st_size ||
-	    after.st_mtim.tv_sec != before.st_mtim.tv_sec ||
-	    after.st_mtim.tv_nsec != before.st_mtim.tv_nsec)
-		return vt_fail(fail, -EBUSY, "%s was written to while it was copied", f->from);
-	return 0;
+	return ad_unchanged(f, before, fail);
 }
 
-/* The name stands for the original as it is now, so the copy of an older state is never taken. */
+/* The name stands for the original as it is now, so the copy of an older state is never taken. A
+ * device has no such name. */
 static bool name_ahead(const struct adopt *a, const struct ad_file *f, char out[DIR_PATH_MAX])
 {
 	char name[96];
 	struct stat st;
-	if (!f->base || stat(f->from, &st) < 0)
+	if (!f->base || f->device || stat(f->from, &st) < 0)
 		return false;
 	snprintf(name, sizeof name, "%llx-%llx-%llx.%lx", (unsigned long long)st.st_dev,
 		 (unsigned long long)st.st_ino, (unsigned long long)st.st_mtim.tv_sec,

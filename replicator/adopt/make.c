@@ -331,11 +331,17 @@ static int check_unused(struct adopt *a, struct vt_fail *fail)
 	if (rc == 0)
 		rc = tree_in_use(&tree, a->job.conf.directory, fail);
 	tree_free(&tree);
+	for (unsigned i = 0; i < a->files.count && rc == 0; i++)
+		if (a->files.file[i].copy)
+			rc = ad_unchanged(&a->files.file[i], a->files.file[i].stamp, fail);
 	return rc;
 }
 
 static int prepare(struct adopt *a, struct vt_fail *fail)
 {
+	for (unsigned i = 0; i < a->files.count; i++)
+		if (a->files.file[i].copy)
+			a->files.file[i].stamp = ad_stamp_of(&a->files.file[i]);
 	int rc = create_make_store(&a->job, fail);
 	if (rc == 0)
 		rc = put_together(a, fail);

@@ -174,7 +174,7 @@ void ad_plan_outline(const struct adopt *a, struct adopt_outline *out)
 	*out = (struct adopt_outline){.conf = a->job.conf, .copied_bytes = ad_bytes_to_copy(a)};
 	for (unsigned i = 0; i < a->files.count; i++) {
 		out->all_bytes += a->files.file[i].bytes;
-		out->has_bases |= a->files.file[i].base;
+		out->has_bases |= a->files.file[i].base && !a->files.file[i].device;
 	}
 	for (unsigned i = 0; i < a->sources.count; i++) {
 		const struct ad_file *f = ad_files_find(&a->files, a->sources.source[i].path);
