@@ -35,6 +35,10 @@ refuses() { # NAME TEXT [OPTION...]
 	check "adopt: ... and changes nothing" test "$before" = "$(all_of_it)"
 }
 
+in_pieces() { # STEP N [OPTION...]: the adoption is killed there
+	(strace -f -o /dev/null -e "trace=$1" -e "inject=$1:signal=KILL:when=$2" "$vmtwin" adopt win --hosts one,two --host one "${@:3}" >/dev/null 2>&1; exit $?) 2>/dev/null
+}
+
 pacemaker_says() { # QUORUM [RESOURCES]
 	program /usr/sbin/crm_mon <<-END
 		#!/bin/sh
@@ -206,6 +210,26 @@ says "adopt: a base on a device" 0 "copied: $loop" adopt --copy-bases --ahead
 scribble committed
 says "adopt: ... that is written to before the shutdown" 0 "is adopted" adopt --copy-bases
 check "adopt: ... is copied as it is then" cmp "$loop" "$data/lv"
+device_interrupted() { # between the unit's file and libvirt's new definition
+	for ((n = 1; n < 30; n++)); do
+		new_win block "dev='$work/lv'"
+		in_pieces fsync $n --directory "$pool/win"
+		[ ! -e $conf ] || break
+	done
+	grep -qF "$work/lv" <<<"$(defined)"
+}
+check "adopt: a device, interrupted" device_interrupted
+scribble since
+says "adopt: ... and written to since" 1 "cp --sparse=always --preserve=all $work/lv $data/lv" adopt
+cp --sparse=always --preserve=all "$work/lv" "$data/lv"
+renumbered=$(losetup -f --show "$work/device")
+losetup -d "$loop"
+loop=$renumbered
+rm "$work/lv"
+says "adopt: ... and not active after a boot" 1 "make the device available" adopt
+ln -s "$loop" "$work/lv"
+says "adopt: ... copied again, and with another number" 0 "is adopted" adopt
+check "adopt: ... has the new data" cmp "$loop" "$data/lv"
 losetup -d "$loop"
 
 # --- firmware without an NVRAM ---
@@ -304,9 +328,6 @@ check "release: ... is taken" grep -q ">32768</memory>" <<<"$(defined)"
 rm -rf "$pool/.vmtwin"
 
 # --- a copied image, from another file system ---
-in_pieces() { # STEP N: the adoption is killed there
-	(strace -f -o /dev/null -e "trace=$1" -e "inject=$1:signal=KILL:when=$2" "$vmtwin" adopt win --hosts one,two --host one >/dev/null 2>&1; exit $?) 2>/dev/null
-}
 mkdir -p "$work/elsewhere"
 mount -t tmpfs -o size=40M tmpfs "$work/elsewhere"
 for ((n = 1; n < 30; n++)); do # until it is killed between the unit's file and libvirt's new definition

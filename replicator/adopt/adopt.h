@@ -30,11 +30,12 @@ struct ad_stamp {
 };
 
 struct ad_file {
-	char from[VT_PATH_MAX]; /* without symbolic links */
-	char to[VT_PATH_MAX];	/* below the unit's directory */
-	bool copy;		/* the old one stays: it is a device, or on another file system */
-	bool firmware;		/* copied in any case: it may be a package's file */
-	bool base;		/* copied in any case: the VM only reads it, and others may too */
+	char from[VT_PATH_MAX];	  /* without symbolic links */
+	char called[VT_PATH_MAX]; /* of a device: the name that it keeps when the host boots */
+	char to[VT_PATH_MAX];	  /* below the unit's directory */
+	bool copy;		  /* the old one stays: it is a device, or on another file system */
+	bool firmware;		  /* copied in any case: it may be a package's file */
+	bool base;		  /* copied in any case: the VM only reads it, and others may too */
 	bool device, directory;
 	bool absent;	       /* an NVRAM that libvirt makes at the first start */
 	bool visited;	       /* as a layer of a disk */
@@ -149,6 +150,9 @@ int ad_unchanged(const struct ad_file *f, struct ad_stamp before, struct vt_fail
 int ad_copy_ahead(const struct adopt *a, struct vt_fail *fail);
 /* Makes or takes the copy of a file, as to. */
 int ad_copy(const struct adopt *a, const struct ad_file *f, const char *to, struct vt_fail *fail);
+/* After an interruption: until libvirt has the new definition, it starts the VM from the old files,
+ * so a copy in the unit may be older by now. */
+int ad_check_copies(struct adopt *a, struct vt_fail *fail);
 uint64_t ad_bytes_to_copy(const struct adopt *a);
 int ad_drop_copies(const struct adopt *a, struct vt_fail *fail);
 /* Each image in the store's data names its base there. It may be repeated. */

@@ -11,8 +11,10 @@
 
 #include "adopt/adopt.h"
 #include "base/os/spawn.h"
+#include "base/text/shell.h"
 
 #define CP "/bin/cp"
+#define CMP "/usr/bin/cmp"
 #define QEMU_IMG "/usr/bin/qemu-img"
 #define COPY_MS (24 * 3600 * 1000)
 #define REBASE_MS 120000
@@ -136,6 +138,59 @@ int ad_copy(const struct adopt *a, const struct ad_file *f, const char *to, stru
 {
 	char ahead[DIR_PATH_MAX];
 	return is_ahead(a, f, ahead) && rename(ahead, to) == 0 ? 0 : copy(f, to, fail);
+}
+
+static bool is_newer(const char *path, const char *than)
+{
+	struct stat x, y;
+	return stat(path, &x) == 0 && stat(than, &y) == 0 &&
+	       (x.st_mtim.tv_sec > y.st_mtim.tv_sec ||
+		(x.st_mtim.tv_sec == y.st_mtim.tv_sec && x.st_mtim.tv_nsec > y.st_mtim.tv_nsec));
+}
+
+static bool has_old_definition(struct adopt *a)
+{
+	struct vt_fail ignored = {0};
+	ad_xml_sources(a->vm.conn, a->vm.xml, a->job.conf.domain, &a->sources, &ignored);
+	for (unsigned i = 0; i < a->sources.count; i++)
+		if (!vt_path_inside(a->sources.source[i].path, a->job.conf.directory))
+			return true;
+	return false;
+}
+
+/* Neither the time nor the counters of a device outlast a boot, so its data is compared. */
+static int check_copy(struct adopt *a, const struct ad_file *f, struct vt_fail *fail)
+{
+	char in_unit[DIR_PATH_MAX];
+	const char *from = f->device ? f->called : f->from;
+	if (!f->copy || dir_join(in_unit, a->job.data, f->to) < 0 ||
+	    (f->device && !has_old_definition(a)))
+		return 0;
+	int differs = f->device ? vt_run((char *const *)ARGV(CMP, "-s", "--", from, in_unit),
+					 COPY_MS, NULL, 0)
+				: is_newer(from, in_unit);
+	if (differs == 1)
+		return vt_fail(fail, -ESTALE,
+			       "the adoption was interrupted, and %s has been written to since it "
+			       "was copied into the unit. Copy it again, then run the same command "
+			       "again: `%s`",
+			       from,
+			       VT_SHELL("cp --sparse=always --preserve=all %s %s", from, in_unit));
+	return differs == 0
+		   ? 0
+		   : vt_fail(fail, -EIO,
+			     "the adoption was interrupted, and %s cannot be compared with "
+			     "its copy %s; make the device available, then run the same "
+			     "command again",
+			     from, in_unit);
+}
+
+int ad_check_copies(struct adopt *a, struct vt_fail *fail)
+{
+	int rc = 0;
+	for (unsigned i = 0; i < a->files.count && rc == 0; i++)
+		rc = check_copy(a, &a->files.file[i], fail);
+	return rc;
 }
 
 uint64_t ad_bytes_to_copy(const struct adopt *a)

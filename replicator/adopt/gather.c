@@ -203,6 +203,7 @@ static int add_outside(struct gathering *p, const char *what, const char *path, 
 	struct ad_file *f = last(p);
 	f->base = base;
 	f->device = S_ISBLK(st.st_mode);
+	vt_xml_copy(f->called, sizeof f->called, f->device ? path : "");
 	f->firmware = strcmp(what, AD_LOADER) == 0;
 	if ((rc = measure(f, &st)) < 0 || (rc = dir_place(real, &there)) < 0 ||
 	    (rc = dir_place(p->a->job.parent, &here)) < 0)

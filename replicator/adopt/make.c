@@ -100,11 +100,12 @@ static int write_list(const struct adopt *a, struct vt_fail *fail)
 	for (unsigned i = 0; i < a->files.count; i++) {
 		const struct ad_file *f = &a->files.file[i];
 		fprintf(out, "%s\t%s\t%s\n",
-			f->copy	       ? "copy"
+			f->device      ? "device"
+			: f->copy      ? "copy"
 			: f->absent    ? "absent"
 			: f->directory ? "directory"
 				       : "link",
-			f->from, f->to);
+			f->device ? f->called : f->from, f->to);
 	}
 	for (unsigned i = 0; i < a->files.count; i++) {
 		const struct ad_file *f = &a->files.file[i];
@@ -142,12 +143,18 @@ static int take_line(struct adopt *a, char *line)
 	if (strcmp(kind, "base") == 0)
 		return take_base(&a->files, from, line);
 	int rc = line ? ad_files_add(&a->files, from, line) : -EINVAL;
-	if (rc == 0) {
-		a->files.file[a->files.count - 1].copy = strcmp(kind, "copy") == 0;
-		a->files.file[a->files.count - 1].absent = strcmp(kind, "absent") == 0;
-		a->files.file[a->files.count - 1].directory = strcmp(kind, "directory") == 0;
+	if (rc < 0)
+		return rc;
+	struct ad_file *f = &a->files.file[a->files.count - 1];
+	f->device = strcmp(kind, "device") == 0;
+	f->copy = f->device || strcmp(kind, "copy") == 0;
+	f->absent = strcmp(kind, "absent") == 0;
+	f->directory = strcmp(kind, "directory") == 0;
+	if (f->device) {
+		memcpy(f->called, f->from, sizeof f->called);
+		vm_real_path(f->called, f->from);
 	}
-	return rc;
+	return 0;
 }
 
 static int read_list(struct adopt *a, struct vt_fail *fail)
@@ -381,30 +388,6 @@ int ad_make(struct adopt *a, struct vt_fail *fail)
 	return rc;
 }
 
-/* Until libvirt has the new definition, it starts the VM from the old files: a copy in the unit may
- * be older by now. */
-static int check_copies(const struct adopt *a, struct vt_fail *fail)
-{
-	char in_unit[DIR_PATH_MAX];
-	struct stat old, copied;
-	for (unsigned i = 0; i < a->files.count; i++) {
-		const struct ad_file *f = &a->files.file[i];
-		if (f->copy && below(in_unit, a->job.data, f) == 0 && stat(f->from, &old) == 0 &&
-		    stat(in_unit, &copied) == 0 &&
-		    (old.st_mtim.tv_sec > copied.st_mtim.tv_sec ||
-		     (old.st_mtim.tv_sec == copied.st_mtim.tv_sec &&
-		      old.st_mtim.tv_nsec > copied.st_mtim.tv_nsec)))
-			return vt_fail(fail, -ESTALE,
-				       "the adoption was interrupted, and %s has been written to "
-				       "since it was copied into the unit. Copy it again, then run "
-				       "the same command again: `%s`",
-				       f->from,
-				       VT_SHELL("cp --sparse=always --preserve=all %s %s", f->from,
-						in_unit));
-	}
-	return 0;
-}
-
 int ad_recover(struct adopt *a, struct vt_fail *fail)
 {
 	char xml_path[DIR_PATH_MAX + sizeof a->job.conf.domain + 8];
@@ -422,7 +405,7 @@ int ad_recover(struct adopt *a, struct vt_fail *fail)
 		return rc;
 	}
 	if (rc == 0)
-		rc = check_copies(a, fail);
+		rc = ad_check_copies(a, fail);
 	snprintf(xml_path, sizeof xml_path, "%s/%s.xml", a->job.data, a->job.conf.domain);
 	char *xml = rc == 0 ? malloc(VM_FILE_MAX) : NULL;
 	if (rc == 0)

@@ -77,11 +77,24 @@ bool ad_xml_is_encrypted(const xmlNode *disk)
 }
 
 struct taker {
+	virConnectPtr conn;
 	const char *name;
 	struct ad_sources *out;
 	struct vt_fail *fail;
 	int rc;
 };
+
+/* A volume that is a device is called as its pool calls it. */
+static int take_source(const struct taker *t, const struct vt_layer *l)
+{
+	char called[VT_PATH_MAX];
+	struct stat st;
+	const char *path = l->pool[0] ? l->path : l->name;
+	if (l->pool[0] && stat(path, &st) == 0 && S_ISBLK(st.st_mode) &&
+	    vt_volume_path(t->conn, l->pool, l->name, called))
+		path = called;
+	return add_source(t->out, l->target, path, t->fail);
+}
 
 static void take_disk(const struct vt_layer *l, void *ctx)
 {
@@ -116,7 +129,7 @@ static void take_disk(const struct vt_layer *l, void *ctx)
 				l->target, vt_xml_attr(l->disk, "type"),
 				VT_SHELL("virsh edit %s", t->name));
 	else
-		t->rc = add_source(t->out, l->target, l->pool[0] ? l->path : l->name, t->fail);
+		t->rc = take_source(t, l);
 }
 
 static bool is_written_loader(const xmlNode *loader)
@@ -164,7 +177,7 @@ static int take_nvram(const xmlNode *os, const char *name, struct ad_sources *ou
 int ad_xml_sources(virConnectPtr conn, const char *xml, const char *name, struct ad_sources *out,
 		   struct vt_fail *fail)
 {
-	struct taker t = {.name = name, .out = out, .fail = fail};
+	struct taker t = {.conn = conn, .name = name, .out = out, .fail = fail};
 	xmlDoc *doc = vt_xml_read(xml);
 	const xmlNode *dom = doc ? xmlDocGetRootElement(doc) : NULL;
 	out->count = 0;
