@@ -165,6 +165,22 @@ static bool read_mark(const struct copy_disk *c, enum ad_mark kind, char to[VT_P
 	return len > 0;
 }
 
+/* The mark is set before the switch, so it does not prove that the VM ever wrote to the copy. */
+static int ask_which(const struct vm_at_hand *v, const struct copy_disk *c)
+{
+	const xmlNode *live = live_disk(v, c->target);
+	const char *state =
+	    has_below(live, c->to)
+		? "The VM runs on a snapshot of the copy, which its definition lacks"
+	    : live ? "The VM runs on the original, so the copy lacks its latest writes"
+		   : "The VM has stopped since, and either may have its latest writes";
+	return job_fail(v->job,
+			"an earlier run was interrupted while disk %s switched to its copy %s. %s. "
+			"To keep the original, move the copy away; to keep the copy, enter it, or "
+			"its snapshot, with `%s`. Then run this command again",
+			c->target, c->to, state, VT_SHELL("virsh edit %s", v->job->subject));
+}
+
 static int resume(struct vm_at_hand *v, const xmlNode *defined)
 {
 	char to[VT_PATH_MAX];
@@ -201,12 +217,7 @@ static int resume(struct vm_at_hand *v, const xmlNode *defined)
 	case COPY_ASK:
 		break;
 	}
-	return job_fail(v->job,
-			"an earlier run was interrupted while disk %s switched to its copy %s, and "
-			"the VM has stopped since. If it has not been started again, the copy is "
-			"the newer one: enter it with `%s`. Otherwise move the copy away. Then run "
-			"this command again",
-			target, to, VT_SHELL("virsh edit %s", v->job->subject));
+	return ask_which(v, &c);
 }
 
 int protect_disks_resume(struct job *job)

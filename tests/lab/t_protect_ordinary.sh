@@ -58,6 +58,11 @@ need "... has data, an internal snapshot, and an external one" on host1 bash -ec
 check "a shared disk that the other host lacks" says 1 "on host2: .*/srv/lun" protect Win10
 need "the other host gets it" on host2 mknod /srv/lun b 7 "$((0x$(stat -c %T "${loops[-1]}")))"
 need "srv has a snapshot with memory" on host1 bash -c 'virsh -q start srv && virsh -q snapshot-create-as srv awake && virsh -q destroy srv'
+need "a switch to a copy that never happened" on host1 bash -c 'touch /srv/copy && ln -s /srv/copy "/var/lib/vmtwin/switching-$(virsh -q domuuid srv)-vda"'
+check "... is not taken for granted" says 1 "either may have its latest writes" protect srv
+need "... and the VM runs" on host1 virsh -q start srv
+check "... on the original" says 1 "the copy lacks its latest writes" protect srv
+need "... so the copy is moved away" on host1 bash -c 'virsh -q destroy srv && mv /srv/copy /srv/away'
 
 # --- one that runs ---
 new_device /srv/lv "$(qemu-img measure -O qcow2 "$guest/vm1.qcow2" | awk '/^fully/ { print int($NF / 1048576) + 8 }')M" host1 || exit 1
