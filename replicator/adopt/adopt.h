@@ -128,6 +128,8 @@ int ad_snapshots_rewrite(const struct ad_vm *vm, const struct ad_rewrite *how,
 
 /* ---- the steps ---- */
 
+#define AD_AHEAD "adopting.copies" /* in the store */
+
 struct adopt {
 	struct create_job job;
 	struct ad_vm vm;

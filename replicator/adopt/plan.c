@@ -72,7 +72,7 @@ int ad_plan_paths(struct adopt *a)
 	dir_parent(a->job.base, store);
 	return dir_join(a->job.meta, store, "meta") | dir_join(a->job.meta_new, store, "meta.new") |
 	       dir_join(a->job.data, store, "data") | dir_join(a->scratch, store, "adopting.data") |
-	       dir_join(a->list, store, "adopting") | dir_join(a->ahead, store, "adopting.copies");
+	       dir_join(a->list, store, "adopting") | dir_join(a->ahead, store, AD_AHEAD);
 }
 
 /* ---- what is in the way ---------------------------------------------------------------------- */

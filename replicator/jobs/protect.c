@@ -254,6 +254,23 @@ static int copy_ahead(struct protect *p)
 	return adopt(p, true);
 }
 
+static bool store_has(const struct vt_unitconf *conf, const char *name, int kind)
+{
+	char path[DIR_PATH_MAX];
+	return conf->store[0] && dir_join(path, conf->store, name) == 0 && dir_kind(path) == kind;
+}
+
+/* They may be large, and are in a hidden directory. */
+static void tell_copies(struct protect *p)
+{
+	if (store_has(&p->outline.conf, AD_AHEAD, DIR_FILLED))
+		job_say(&p->job,
+			"the copies of its bases stay in %s/" AD_AHEAD
+			" for the next run; delete that "
+			"directory if there will be none",
+			p->outline.conf.store);
+}
+
 static int make_unit(struct protect *p)
 {
 	struct job *job = &p->job;
@@ -289,12 +306,6 @@ static int make_unit(struct protect *p)
 
 /* ---- one that is: after an interrupted run, adopt or create ---------------------------------- */
 
-static bool store_has(const struct protect *p, const char *name, int kind)
-{
-	char path[DIR_PATH_MAX];
-	return dir_join(path, p->conf.store, name) == 0 && dir_kind(path) == kind;
-}
-
 static int complete_unit(struct protect *p)
 {
 	struct job *job = &p->job;
@@ -313,7 +324,7 @@ static int complete_unit(struct protect *p)
 	if (p->dry_run)
 		return EX_DONE;
 	if_interrupted(p, "is not started by the cluster yet, so it is OFF");
-	int code = store_has(p, "adopting", DIR_OTHER) ? adopt(p, false) : EX_DONE;
+	int code = store_has(&p->conf, "adopting", DIR_OTHER) ? adopt(p, false) : EX_DONE;
 	return code == EX_DONE ? apply(p) : code;
 }
 
@@ -348,7 +359,7 @@ static int take_step(struct protect *p, bool exists)
 	const struct protect_facts facts = {
 	    .is_unit = exists,
 	    .drbd = p->conf.drbd,
-	    .here = exists ? store_has(p, "data", DIR_FILLED)
+	    .here = exists ? store_has(&p->conf, "data", DIR_FILLED)
 			   : !protect_is_elsewhere(job, job->subject),
 	    .cluster_has_vm = exists && vm_find(job->view, p->unit, p->conf.domain),
 	    .cluster_has_mirror = job_has_mirror(job, p->unit, &(bool){false}),
@@ -421,10 +432,13 @@ static int try_on_both(struct protect *p)
 int protect_one(struct protect *p)
 {
 	if_interrupted(p, "was not touched");
+	p->outline.conf.store[0] = '\0';
 	int code = job_lock(&p->job, NULL);
 	if (code == EX_DONE)
 		code = protect(p);
 	job_unlock(&p->job);
+	if (code != EX_DONE)
+		tell_copies(p);
 	if (p->left_off)
 		job_say(&p->job, "is off, and stays off until the job is finished");
 	if_interrupted(p, "is run by the cluster, and its copy to the other host goes on");
