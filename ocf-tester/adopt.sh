@@ -214,7 +214,7 @@ device_interrupted() { # between the unit's file and libvirt's new definition
 	for ((n = 1; n < 30; n++)); do
 		new_win block "dev='$work/lv'"
 		in_pieces fsync $n --directory "$pool/win"
-		[ ! -e $conf ] || break
+		[ ! -e "$conf" ] || break
 	done
 	grep -qF "$work/lv" <<<"$(defined)"
 }
