@@ -63,28 +63,16 @@ static int adopt(struct protect *p, bool ahead)
 	return job_run(&p->job, ADOPT_MS, argv);
 }
 
-/* The VM is on that host, if anywhere. It does all but the waiting, and names a new unit, because
- * only it knows its other VMs. */
+/* The VM is on that host, if anywhere. It does all but the waiting. */
 static int relay(struct protect *p, const char *host)
 {
-	bool unnamed = p->name_derived && !protect_is_unit(p->unit);
-	if (unnamed)
-		p->unit = NULL;
 	const char *words[WORDS_MAX] = {"protect", p->dry_run ? "--dry-run" : NULL};
 	add_words(p, words, "--to", p->job.self);
 	job_unlock(&p->job);
 	job_say(&p->job, "is not on %s; asking %s", p->job.self, host);
 	if_interrupted(p, "is being protected by the other host, which goes on: it may be off for "
 			  "a moment, and the cluster starts it");
-	int code = job_relay(&p->job, host, words);
-	if (!unnamed)
-		return code;
-	p->relayed_unit = vt_unit_of_vm(VT_UNIT_DIR, p->job.subject);
-	p->unit = p->relayed_unit.text;
-	return code == EX_DONE && !p->dry_run && !p->unit[0]
-		   ? job_fail(&p->job, "%s has protected it, but this host has no unit file for it",
-			      host)
-		   : code;
+	return job_relay(&p->job, host, words);
 }
 
 static int ask_peer(struct protect *p, const char *what)

@@ -4,7 +4,6 @@
 #define VMTWIN_JOBS_PROTECT_H
 
 #include "adopt/adopt.h"
-#include "base/conf/unit_names.h"
 #include "jobs/jobs.h"
 #include "wire/errand.h"
 
@@ -13,14 +12,12 @@
 struct protect {
 	struct job job; /* its subject is the VM */
 	bool dry_run;
-	bool name_derived; /* from the VM's: the user has given none */
-	bool judged;	   /* the cluster would take all VMs that are still to come */
-	bool twins;	   /* both hosts have a VM of this name */
-	bool had_it;	   /* the cluster had the VM before */
-	bool left_off;	   /* this job has shut the VM down, and the cluster does not have it yet */
+	bool judged;   /* the cluster would take all VMs that are still to come */
+	bool twins;    /* both hosts have a VM of this name */
+	bool had_it;   /* the cluster had the VM before */
+	bool left_off; /* this job has shut the VM down, and the cluster does not have it yet */
 	const char *unit, *peer, *directory, *port; /* options; NULL: the default */
 	char hosts[2 * VT_HOST_NAME_MAX + 2];
-	struct vt_unit_name relayed_unit; /* as the other host has named it */
 	struct vt_unitconf conf;
 	struct adopt_outline outline;
 	char file[VT_CONF_FILE_MAX], definition[ERRAND_TEXT_MAX];

@@ -83,7 +83,6 @@ static int protect_named(struct protect *p, const char *word, const char *unit)
 	protect_find_hosts(p);
 	if (!unit && means_unit(p, word))
 		unit = word;
-	p->name_derived = !unit;
 	if (!unit)
 		name_unit(p, &c, &c);
 	return protect_vm(p, word, unit ? unit : c.unit.text);

@@ -42,7 +42,6 @@ said=$(protect --all --dry-run 2>&1)
 for line in "2019srv .unit srv-2. can be" "my pc .unit my-pc. can be" "my pc .unit my-pc-2. can be" "srv can be" "Huge .unit huge. is NOT"; do
 	check "the summary of --all: $line" says 0 "^  $line protected$" echo "$said"
 done
-check "the VM's host names the unit" says 0 "2019srv becomes the unit srv-2," on host2 timeout 400 vmtwin protect 2019srv --dry-run
 check "no room is a reason" says 1 "MiB must stay free.*nothing was changed" protect Huge
 
 # --- a VM that is off ---
