@@ -78,9 +78,12 @@ bool qemu_proc_pid_file(const char *domain, char *out, size_t cap)
 	return snprintf(out, cap, VM_STATUS_DIR "/%s.pid", domain) < (int)cap;
 }
 
+/* As the real one, it finds no process that has ended. */
 pid_t qemu_proc_find(const char *domain)
 {
-	return strcmp(domain, "vm1") == 0 ? qemu : 0;
+	char path[64];
+	snprintf(path, sizeof path, "/proc/%d/exe", (int)qemu);
+	return strcmp(domain, "vm1") == 0 && access(path, F_OK) == 0 ? qemu : 0;
 }
 
 int vm_connect(struct vm *v, struct vt_fail *fail)
@@ -230,6 +233,20 @@ static void an_end_that_was_told_is_not_told_again(void **state)
 	assert_int_equal(followed->told, 0);
 }
 
+/* A revert to a snapshot ends QEMU and starts another one. */
+static void a_replaced_process_is_no_end(void **state)
+{
+	if (!*state)
+		skip();
+	pid_t before = qemu;
+	qemu = getpid();
+	followed->story = 0;
+	followed->told = 0;
+	tell_end(&vm);
+	qemu = before;
+	assert_int_equal(followed->told, 0);
+}
+
 static void what_it_said_is_passed_on_once(void **state)
 {
 	char said[64] = "";
@@ -258,6 +275,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(it_follows_until_qemu_ends),
 	    cmocka_unit_test(an_end_that_was_told_is_not_told_again),
+	    cmocka_unit_test(a_replaced_process_is_no_end),
 	    cmocka_unit_test(what_it_said_is_passed_on_once),
 	};
 	return cmocka_run_group_tests(tests, setup, NULL);
