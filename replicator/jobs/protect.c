@@ -11,6 +11,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/conf/unit_names.h"
 #include "base/os/dir.h"
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
@@ -339,6 +340,16 @@ static bool means_other_vm(struct protect *p)
 		job_try(&p->job, JOB_CALL_MS, VIRSH("domstate", "--domain", vm)) == 0);
 }
 
+/* The host that asks has derived the name without knowing the VMs of this one. */
+static bool takes_name_of_other_vm(struct protect *p)
+{
+	const char *vm = p->job.subject;
+	return job_is_asked() && strcmp(vm, p->unit) != 0 &&
+	       strcmp(vt_unit_name_for(VT_UNIT_DIR, vm, NULL, NULL).text, p->unit) == 0 &&
+	       !protect_is_elsewhere(&p->job, vm) &&
+	       job_try(&p->job, JOB_CALL_MS, VIRSH("domstate", "--domain", p->unit)) == 0;
+}
+
 /* In the cluster's order, so that all units agree on it: the keys ring0 and so on follow it. */
 bool protect_find_hosts(struct protect *p)
 {
@@ -401,6 +412,11 @@ static int protect(struct protect *p)
 		return job_fail(job,
 				"the unit %s has another VM, %s; give another name with --unit",
 				p->unit, p->conf.domain);
+	if (!exists && takes_name_of_other_vm(p))
+		return job_fail(job,
+				"its unit would be called %s, as another VM on %s is; run the "
+				"command on that host, or give another name with --unit",
+				p->unit, job->self);
 	if (exists) {
 		job->subject = p->conf.domain;
 		p->peer = vt_unitconf_peer(&p->conf, job->self);

@@ -42,6 +42,7 @@ said=$(protect --all --dry-run 2>&1)
 for line in "2019srv .unit srv-2. can be" "my pc .unit my-pc. can be" "my pc .unit my-pc-2. can be" "srv can be" "Huge .unit huge. is NOT"; do
 	check "the summary of --all: $line" says 0 "^  $line protected$" echo "$said"
 done
+check "the other host does not take a VM's name for a unit" says 1 "would be called srv, as another VM on host1 is" on host2 timeout 400 vmtwin protect 2019srv
 check "no room is a reason" says 1 "MiB must stay free.*nothing was changed" protect Huge
 
 # --- a VM that is off ---
