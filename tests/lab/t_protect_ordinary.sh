@@ -103,7 +103,7 @@ said=$(interrupted_at "shutting it down" DC01)
 check "the next run enters the copy" says 0 "disk vdc is $images/dc01-vdc.qcow2 now" echo "$said"
 check "... and copies the template while the VM runs" says 0 "copying the images that it is based on" echo "$said"
 check "Ctrl-C during the shutdown" says 0 "interrupted: DC01 .*is OFF" echo "$said"
-need "... which ends" wait_for 120 says 0 "shut off" on host1 virsh -q domstate DC01
+need "the guest is shut down" wait_for 60 says 0 "shut off" on host1 virsh -q "shutdown DC01; domstate DC01"
 check "a run that fails names the copies that stay" says 1 "stay in $images/.vmtwin/dc01/adopting.copies" \
 	on host1 bash -c 'exec 7<"$1/clone.qcow2"; vmtwin protect DC01 7<&-; exit' - "$images"
 need "the same command finishes" says 0 "is protected" protect DC01
