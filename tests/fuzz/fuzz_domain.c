@@ -2,6 +2,7 @@
 /* libvirt's XML, of a domain, its status and capabilities: any bytes. */
 #include "tests/fuzz/fuzz.h"
 
+#include "adopt/adopt.h"
 #include "crm-config/host/parts.h"
 #include "domain/live.h"
 #include "trial/copy.h"
@@ -63,12 +64,25 @@ static void make_copy(const char *text)
 	xmlFreeDoc(doc);
 }
 
+static void adopt(const char *text)
+{
+	static struct ad_sources all;
+	struct ad_files files = {.count = 0};
+	struct vt_fail fail = {.code = 0};
+	require(ad_xml_sources(NULL, text, "vm", &all, &fail) == 0 || fail.text[0]);
+	for (unsigned i = 0; i < all.count; i++)
+		require(ad_files_add(&files, all.source[i].path, "image") == 0);
+	free(ad_xml_rewrite(text, &(struct ad_rewrite){.files = &files, .directory = "/u"}));
+	free(files.file);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	char *text = text_of(data, size);
 	read_domain(text);
 	read_capabilities(text);
 	make_copy(text);
+	adopt(text);
 	struct vm_live live;
 	require(vm_live_judge(text, &live) || !live.own_cpu);
 	free(text);
