@@ -41,6 +41,18 @@ static bool is_refused(const struct vt_ready *host)
 	return host->state == VT_READY_NO && host->cause == VT_READY_HOST;
 }
 
+/* A rule names a cause, which may be the trial's too. When that is corrected, a new trial tells. */
+static void forget_explained(const struct rd_site *site, const struct vt_ready *host)
+{
+	for (unsigned i = 0; i < site->units; i++) {
+		struct trial_record record = {.failure = TRIAL_NO_FAILURE};
+		if (is_refused(&host[i]))
+			trial_load(&record, site->unit[i].name);
+		if (record.failure == TRIAL_COPY_FAILED)
+			trial_save(&(struct trial_record){.due_ms = 0}, site->unit[i].name);
+	}
+}
+
 /* On the primary, the next real start will tell. A trial there only clears a failure. */
 static bool is_wanted(const struct vt_unitconf *unit, const struct trial_record *record)
 {
@@ -68,6 +80,7 @@ void rd_trials_go_on(struct rd_trials *t, const struct rd_site *site, long round
 	long basis = trial_host_basis(), end_ms = trial_now_ms() + LOOK_MS;
 	while (waitpid(-1, NULL, WNOHANG) > 0)
 		;
+	forget_explained(site, host);
 	int turn = is_calm(t, site, round, basis) ? trial_take_turn(0) : -1;
 	for (unsigned n = 0; turn >= 0 && n < site->units && trial_now_ms() < end_ms; n++) {
 		char path[TRIAL_PATH];
