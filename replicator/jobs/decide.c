@@ -152,7 +152,7 @@ static enum job_outcome judge_move(struct job_aim *aim, const struct sv_unit *un
 {
 	const struct pacemaker_resource *vm = vm_find(view, unit->name, unit->domain);
 	const struct pacemaker_node *node = pacemaker_node(view, aim->host);
-	bool up = sv_vm_is_up(unit), off = unit->vm.state == VT_VM_OFF;
+	bool up = sv_vm_is_up(unit) && !unit->vm.stray, off = unit->vm.state == VT_VM_OFF;
 	bool there = is(unit->vm.host, aim->host);
 	if (up && there && is_promoted(unit, view, aim->host))
 		return JOB_REACHED;

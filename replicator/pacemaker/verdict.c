@@ -468,7 +468,8 @@ void vm_judge(const struct pacemaker_view *v, const char *unit, const char *doma
 		return;
 	}
 	const struct question there = {.v = v, .r = q.r, .host = out->host};
-	bool found = find_cause(&q, &out->cause) || by_company(&there, unit, &out->cause);
+	bool own = find_cause(&q, &out->cause),
+	     found = own || by_company(&there, unit, &out->cause);
 	if (!found && copy.r && !copy.r->promoted && !find_cause(&copy, &out->cause) &&
 	    !by_standby(&copy, NULL, &out->cause)) {
 		because(&out->cause, false, command(text, "vmtwin explain", unit),
@@ -478,7 +479,9 @@ void vm_judge(const struct pacemaker_view *v, const char *unit, const char *doma
 		because(&out->cause, false, "crm_mon -1rf",
 			"no reason is known; the cluster will probably start it soon");
 	}
-	out->kept_off = found && v->coordinator && out->cause.wait == VM_WAIT_OTHER;
+	/* What it needs may just be following it, after a live move. */
+	out->kept_off = (own || (found && out->cause.wanted)) && v->coordinator &&
+			out->cause.wait == VM_WAIT_OTHER;
 	say(out, VT_VM_OFF, out->cause.wanted ? VT_ORANGE : VT_RED);
 }
 

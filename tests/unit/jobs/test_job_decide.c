@@ -140,6 +140,9 @@ static void test_pacemaker_follows(void **state)
 	unit.vm.host = "h2";
 	assert_outcome(JOB_PENDING);
 	copy->promoted = true;
+	unit.vm.stray = true;
+	assert_outcome(JOB_PENDING);
+	unit.vm.stray = false;
 	assert_outcome(JOB_REACHED);
 }
 
