@@ -14,17 +14,18 @@ static bool is_stray(struct job *job)
 	return unit && unit->vm.stray;
 }
 
-/* A VM that was started past the cluster is found by a probe, and stopped unless it is enabled by
- * then. */
+/* A VM that was started past the cluster is taken over by the agent's start. A probe would have it
+ * stopped while it is disabled, and would make a start fail that is just being issued. */
 static int bring(struct job *job, const struct pacemaker_resource *vm, enum job_goal goal)
 {
 	struct vt_fail fail = {0};
 	bool stray = !vm->node[0] && is_stray(job);
 	/* Who starts a VM wants it tried again, also where it has failed before. */
-	int rc = goal == JOB_RUNS && !vm->node[0] && !stray ? pacemaker_cleanup(vm->id, &fail) : 0;
+	bool cleans = goal == JOB_RUNS && !vm->node[0] && !(stray && vm->disabled);
+	int rc = cleans ? pacemaker_cleanup(vm->id, &fail) : 0;
 	if (rc == 0)
 		rc = pacemaker_enable(vm->id, goal == JOB_RUNS, &fail);
-	if (rc == 0 && stray)
+	if (rc == 0 && stray && goal == JOB_OFF)
 		rc = pacemaker_probe(vm->id, &fail);
 	return job_ordered(job, rc, &fail) == EX_DONE ? job_wait(job, job->subject, goal)
 						      : EX_FAILED;

@@ -22,6 +22,7 @@ check "standby is refused" says 1 "past the cluster.*vmtwin start vm1.*nothing w
 check "so is a move" says 1 "past the cluster" job "$first" move vm1 --restart
 check "start takes it over" says 0 "vm1: running on $first" job "$second" start vm1
 check "green" becomes_green
+check "no start has failed" test "$(failcount "$first" vm1)" = 0
 check "the guest has not been restarted" test "$(founds)" = "$reads"
 
 check "no VM is called unprotected" unmentioned "$first"
