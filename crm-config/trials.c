@@ -39,7 +39,10 @@ static bool try_unit(const struct vt_unitconf *u, struct cf_findings *out)
 
 void cf_check_by_trials(const struct cf_facts *f, const char *host_conf, struct cf_findings *out)
 {
-	bool goes_on = geteuid() == 0 && trial_is_allowed(host_conf);
+	bool allowed = trial_is_allowed(host_conf), goes_on = allowed && geteuid() == 0;
+	if (!allowed && f->named > 0)
+		cf_say(out, CF_OK, "trial starts: none are made on this host, because of %s",
+		       host_conf);
 	for (unsigned i = 0; goes_on && i < f->named; i++)
 		if (trial_place_of(&f->unit[i]) != TRIAL_NOWHERE)
 			goes_on = try_unit(&f->unit[i], out);

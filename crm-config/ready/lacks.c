@@ -127,7 +127,7 @@ static bool trial_fails(const struct work *w)
 	trial_start(&w->unit, w->text, &result);
 	close(turn);
 	if (result.outcome == TRIAL_FAILED)
-		printf("a trial start has failed: %s\n", result.reason);
+		printf("a trial start has failed: %s; correct that there\n", result.reason);
 	return result.outcome == TRIAL_FAILED;
 }
 

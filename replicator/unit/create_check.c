@@ -140,6 +140,12 @@ static int check_directory(struct create_job *job, struct vt_fail *fail)
 	if (rc < 0)
 		return rc;
 	dir_parent(job->parent, dir);
+	if (dir_kind(job->parent) == DIR_ABSENT)
+		return vt_fail(fail, -ENOENT,
+			       "the directory's parent %s does not exist on this host; create it, "
+			       "or "
+			       "choose another place with --directory",
+			       job->parent);
 	rc = check_plain_path(job->parent, "the path of the directory's parent", fail);
 	if (rc < 0)
 		return rc;

@@ -163,7 +163,7 @@ test_bad_input() {
 	refused 1 "is a system directory" create --host h1 --directory /var/lib
 	refused 1 "is a system directory" create --host h1 --directory /var/lib/libvirt/images
 	refused 1 "does not exist" create --host h1 --directory "$fs/images/none"
-	refused 1 "No such file" create --host h1 --directory "$fs/none/vm1"
+	refused 1 "none does not exist on this host; create it" create --host h1 --directory "$fs/none/vm1"
 	refused 1 "is not a directory" create --host h1 --directory "$vm_dir/disk.qcow2"
 	mkdir "$fs/images/empty"
 	refused 1 "is empty" create --host h1 --directory "$fs/images/empty"
