@@ -14,7 +14,7 @@
 
 alerts=wanted # of the first takeover
 vms=${VT_VMS:-25} from=host1 to=host2 loops=()
-readonly phases=${VT_PHASES:-protect idle standby pcs_standby takeover site_start busy standby takeover calm one_more}
+readonly phases=${VT_PHASES:-protect trials idle standby pcs_standby takeover site_start busy standby takeover calm one_more}
 readonly limit_s=$((240 + 30 * vms))
 
 # ---- the VMs -----------------------------------------------------------------------------------------------------
@@ -118,6 +118,18 @@ phase_one_more() {
 	vms=$((vms + 1))
 	need "one more VM is defined" defined $vms
 	measured "protect of one more" job "$from" protect "app$vms"
+}
+
+all_were_tried() { [ "$(quiet_on "$to" bash -c 'ls /run/vmtwin/app*.trial' | wc -l)" = "$vms" ]; }
+all_pass() { [ "$(job "$to" check | tee "$world/trials" | grep -c '^ok *trial start of domain app')" = "$vms" ]; }
+largest_copy_kib() {
+	on "$to" bash -c 'vmtwin check app1 >/dev/null & while kill -0 $! 2>/dev/null; do ps -C qemu-system-x86 -o rss=; done' | sort -n | tail -n 1
+}
+phase_trials() {
+	check "each VM gets a trial by itself" wait_for $limit_s slowly all_were_tried
+	measured "vmtwin check, with a trial of each VM" all_pass
+	note "the median trial took $(sed -n 's/.*started in \([0-9]*\) ms.*/\1/p' "$world/trials" | sort -n | sed -n "$((vms / 2 + 1))p") ms"
+	note "a copy's QEMU had $(largest_copy_kib) KiB"
 }
 
 # vmtwin asks Pacemaker more often in the minute after a change.
