@@ -92,10 +92,10 @@ static void look_at_alerts(struct hc_system *s)
 		return;
 	}
 	s->alerts = conf.targets > 0 ? HC_YES : HC_NO;
-	uint64_t end_ns = vt_boottime_in_ms(PROGRAM_LIMIT_MS);
+	uint64_t end_ns = vt_boottime_in_ms(3 * PROGRAM_LIMIT_MS);
 	for (const struct vt_target *t = conf.target;
 	     t < conf.target + conf.targets && vt_ms_until(end_ns) > 0; t++) {
-		int rc = vt_sender_check(t->kind, t->text, &fail);
+		int rc = vt_sender_check(t->kind, t->text, vt_ms_until(end_ns), &fail);
 		if (rc == -ENOENT && t->kind == VT_TARGET_MAIL)
 			s->sendmail = HC_NO;
 		else if (rc < 0)

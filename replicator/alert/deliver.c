@@ -15,6 +15,7 @@
 #include "base/text/text.h"
 
 #define ACCOUNT "vmtwin"
+#define ROUTE_MS 10000 /* a host is busy after a takeover */
 #define ATTEMPTS_MS ((AL_DELIVERY_S - 5L) * 1000)
 #define SHORT_BODY "`vmtwin status` shows the details.\n"
 
@@ -133,7 +134,7 @@ static int carry_out(enum vt_target_kind kind, const struct alert_order *order,
 		     struct json_object *message)
 {
 	struct vt_fail fail = {0};
-	if (vt_sender_check(kind, order->to, &fail) < 0) {
+	if (vt_sender_check(kind, order->to, ROUTE_MS, &fail) < 0) {
 		fprintf(stderr, "%s\n", fail.text);
 		return EXIT_FAILURE;
 	}

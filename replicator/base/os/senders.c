@@ -13,7 +13,6 @@
 #include "base/os/spawn.h"
 
 #define POSTCONF "/usr/sbin/postconf"
-#define ASK_MS 1500 /* a server that asks the DNS may take longer, but then it has a route */
 #define EXIM_UNDELIVERABLE 2
 
 const char *vt_apprise(void)
@@ -26,28 +25,28 @@ const char *vt_apprise(void)
 }
 
 /* Other programs give -bt another meaning. */
-static bool exim_drops(const char *address)
+static bool exim_drops(const char *address, int limit_ms)
 {
 	char path[PATH_MAX];
 	if (!realpath(VT_SENDMAIL, path) || !strstr(strrchr(path, '/'), "exim"))
 		return false;
 	int null = open("/dev/null", O_WRONLY | O_CLOEXEC);
 	int rc =
-	    vt_run_to((char *const *)ARGV(VT_SENDMAIL, "-bt", "--", address), ASK_MS, null, null);
+	    vt_run_to((char *const *)ARGV(VT_SENDMAIL, "-bt", "--", address), limit_ms, null, null);
 	if (null >= 0)
 		close(null);
 	return rc == EXIM_UNDELIVERABLE;
 }
 
 /* Debian's "Local only". With a table that may have a route, nothing is known. */
-static bool postfix_drops(const char *address)
+static bool postfix_drops(const char *address, int limit_ms)
 {
 	char said[1024], *rest = said;
 	const char *at = strchr(address, '@');
 	if (!at || vt_run((char *const *)ARGV(POSTCONF, "-xh", "default_transport",
 					      "transport_maps", "virtual_alias_maps",
 					      "virtual_mailbox_domains", "mydestination"),
-			  ASK_MS, said, sizeof said) != 0)
+			  limit_ms, said, sizeof said) != 0)
 		return false;
 	const char *transport = strsep(&rest, "\n");
 	if (!rest || strncmp(transport, "error", strlen("error")) != 0 || strspn(rest, "\n") < 3 ||
@@ -59,7 +58,7 @@ static bool postfix_drops(const char *address)
 	return true;
 }
 
-int vt_sender_check(enum vt_target_kind kind, const char *to, struct vt_fail *fail)
+int vt_sender_check(enum vt_target_kind kind, const char *to, int limit_ms, struct vt_fail *fail)
 {
 	if (kind == VT_TARGET_APPRISE && !vt_apprise())
 		return vt_fail(fail, -ENOENT, "Apprise is missing; run `%s`",
@@ -70,12 +69,12 @@ int vt_sender_check(enum vt_target_kind kind, const char *to, struct vt_fail *fa
 		return vt_fail(fail, -ENOENT,
 			       VT_SENDMAIL " is missing; install a mail program, as with `%s`",
 			       VT_INSTALL("msmtp-mta"));
-	if (exim_drops(to))
+	if (exim_drops(to, limit_ms))
 		return vt_fail(fail, -EHOSTUNREACH,
 			       "Exim would accept the mail and drop it, as `sendmail -bt ADDRESS` "
 			       "shows; run `dpkg-reconfigure exim4-config`, and choose a "
 			       "smarthost");
-	if (postfix_drops(to))
+	if (postfix_drops(to, limit_ms))
 		return vt_fail(
 		    fail, -EHOSTUNREACH,
 		    "Postfix would accept the mail and drop it, because it delivers only "

@@ -12,8 +12,8 @@ const char *vt_apprise(void);
 /*
  * 0: nothing is known that keeps this host from sending there. Else negative errno, and fail says
  * why and what helps. Sends nothing. A mail server is asked about its routes, for which it may need
- * root's rights.
+ * root's rights. One that asks the DNS may need more than the limit, but then it has a route.
  */
-int vt_sender_check(enum vt_target_kind kind, const char *to, struct vt_fail *fail);
+int vt_sender_check(enum vt_target_kind kind, const char *to, int limit_ms, struct vt_fail *fail);
 
 #endif
