@@ -447,6 +447,8 @@ older_copy_ends_while_deleting() {
 }
 test_older_copy_ends_while_deleting() { older_copy_ends_while_deleting; workers_end; }
 
+target_is_not() { [ "$1" != "$(sum "$(store b)/data")" ]; } # SUM
+
 # The next resync begins before the older copy of the last one could be deleted. What it overwrites belongs to the new one.
 older_copy_follows_another() {
 	local job
@@ -458,7 +460,8 @@ older_copy_follows_another() {
 	worker start a
 	job_waits link && lock_ends && shown b "SECOND orange older=[0-9]" && answered a promote rc=0 || return
 	dd if=/dev/urandom of="$(mounted a)/disk" bs=64k count=2 conv=notrunc,fsync oflag=direct status=none || fail "the VM is hindered" || return
-	[ "$old" != "$(sum "$(store b)/data")" ] || fail "nothing was overwritten" || return
+	# During a resync, a write is acknowledged before the target has it.
+	wait_for 30 target_is_not "$old" || fail "nothing was overwritten" || return
 	returns_to_older_copy
 }
 test_older_copy_follows_another() { older_copy_follows_another; workers_end; }
