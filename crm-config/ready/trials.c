@@ -9,6 +9,7 @@
 
 #include "base/os/stamp.h"
 #include "base/report/moving.h"
+#include "base/report/site_down.h"
 #include "trial/start.h"
 #include "trial/unit.h"
 
@@ -94,7 +95,7 @@ void rd_trials_go_on(struct rd_trials *t, const struct rd_site *site, long round
 		trial_tidy(unit->name);
 		if (is_refused(&host[i]) || !is_wanted(unit, &record))
 			continue;
-		if (trial_is_allowed(site->host_conf) && !any_moves(site))
+		if (trial_is_allowed(site->host_conf) && !any_moves(site) && !vt_site_goes_down())
 			begin(unit, path, master_fd);
 		break;
 	}

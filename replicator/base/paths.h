@@ -34,6 +34,7 @@
 #define VT_CTL_SOCKET "vmtwind.ctl" /* in VT_RUN_DIR: the master's, for agents and commands */
 /* the same for releases that don't know that one: a libqb IPC service */
 #define VT_IPC_NAME "vmtwind"
+#define VT_TRIAL_PREFIX "vmtwin-trial-" /* of the domain of a trial start */
 #define VT_CPG_GROUP "vmtwin"
 
 #endif

@@ -187,7 +187,9 @@ static bool ask_guests(struct site *s)
 	bool listed[GUESTS_MAX] = {false}, any = false;
 	bool known = job_try(&s->job, CALL_MS, VIRSH("list", "--name")) == 0;
 	for (char *rest = s->job.said, *name; known && (name = strsep(&rest, "\n"));) {
-		const struct guest *g = name[0] ? guest_of(s, name) : NULL;
+		/* The copy of a trial start ends by itself, and must not be resumed. */
+		bool trial = strncmp(name, VT_TRIAL_PREFIX, strlen(VT_TRIAL_PREFIX)) == 0;
+		const struct guest *g = name[0] && !trial ? guest_of(s, name) : NULL;
 		if (g)
 			listed[g - s->guest] = true;
 	}

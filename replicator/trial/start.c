@@ -22,8 +22,7 @@
 #include "domain/volume.h"
 #include "trial/copy.h"
 
-#define PREFIX "vmtwin-trial-"
-#define NAME_BYTES (sizeof PREFIX + VT_UNIT_NAME_MAX)
+#define NAME_BYTES (sizeof VT_TRIAL_PREFIX + VT_UNIT_NAME_MAX)
 #define NVRAM_DIR "/var/lib/libvirt/qemu/nvram"
 #define NVRAM_BYTES_MAX (128 << 20)
 #define KILL_MS 5000
@@ -59,7 +58,7 @@ void trial_tidy(const char *unit)
 {
 	char name[NAME_BYTES];
 	struct vt_fail ignored;
-	snprintf(name, sizeof name, PREFIX "%s", unit);
+	snprintf(name, sizeof name, VT_TRIAL_PREFIX "%s", unit);
 	if (qemu_proc_find(name) > 0)
 		qemu_proc_kill(name, KILL_MS, &ignored);
 }
@@ -266,7 +265,7 @@ void trial_start(const struct vt_unitconf *unit, const char *xml, struct trial_r
 	if (t.result == MAP_FAILED)
 		return;
 	*t.result = *out;
-	snprintf(t.name, sizeof t.name, PREFIX "%s", unit->name);
+	snprintf(t.name, sizeof t.name, VT_TRIAL_PREFIX "%s", unit->name);
 	snprintf(t.nvram, sizeof t.nvram, NVRAM_DIR "/%s_VARS.fd",
 		 t.name); /* as libvirt names it */
 	trial_tidy(unit->name);

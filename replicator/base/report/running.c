@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "base/paths.h"
 #include "base/report/running.h"
 
 #include <dirent.h>
@@ -13,7 +14,6 @@
 
 #include "base/text/text.h"
 
-#define TRIAL_PREFIX "vmtwin-trial-"
 #define PID_SUFFIX ".pid"
 #define COUNT_MAX 100000
 
@@ -23,7 +23,7 @@ static int is_pid_file(const struct dirent *entry)
 {
 	const char *suffix = strrchr(entry->d_name, '.');
 	return suffix && strcmp(suffix, PID_SUFFIX) == 0 &&
-	       strncmp(entry->d_name, TRIAL_PREFIX, strlen(TRIAL_PREFIX)) != 0;
+	       strncmp(entry->d_name, VT_TRIAL_PREFIX, strlen(VT_TRIAL_PREFIX)) != 0;
 }
 
 /* The file outlasts a QEMU that ends while libvirtd does not run. */
