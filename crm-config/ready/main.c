@@ -372,6 +372,7 @@ int main(int argc, char **argv)
 	if (j.site == MAP_FAILED)
 		return 1;
 	j.site->host_conf = argv[4];
+	vt_log_setup("vmtwin-ready", VT_INFO);
 	vt_keep_children();
 	for (;;) {
 		listen_to_master(&j);

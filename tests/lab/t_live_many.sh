@@ -120,15 +120,18 @@ phase_one_more() {
 	measured "protect of one more" job "$from" protect "app$vms"
 }
 
-all_were_tried() { [ "$(quiet_on "$to" bash -c 'ls /run/vmtwin/app*.trial' | wc -l)" = "$vms" ]; }
-all_pass() { [ "$(job "$to" check | tee "$world/trials" | grep -c '^ok *trial start of domain app')" = "$vms" ]; }
+trial_times() { sed -n 's/.* app[0-9]* info: a trial start has succeeded in \([0-9]*\) ms/\1/p' "$lab_dir/hosts/$to/log/vmtwind.out"; }
+have_passed() { [ "$(trial_times | wc -l)" -ge "$1" ]; } # TRIALS
 largest_copy_kib() {
 	on "$to" bash -c 'vmtwin check app1 >/dev/null & while kill -0 $! 2>/dev/null; do ps -C qemu-system-x86 -o rss=; done' | sort -n | tail -n 1
 }
 phase_trials() {
-	check "each VM gets a trial by itself" wait_for $limit_s slowly all_were_tried
-	measured "vmtwin check, with a trial of each VM" all_pass
-	note "the median trial took $(sed -n 's/.*started in \([0-9]*\) ms.*/\1/p' "$world/trials" | sort -n | sed -n "$((vms / 2 + 1))p") ms"
+	local before
+	need "each VM gets a trial by itself" wait_for $limit_s have_passed "$vms"
+	before=$(trial_times | wc -l)
+	need "the packages change" on "$to" install -D /dev/null /var/lib/dpkg/status
+	measured "a trial of each VM" wait_for $limit_s have_passed $((before + vms))
+	note "the median trial took $(trial_times | tail -n "$vms" | sort -n | sed -n "$((vms / 2 + 1))p") ms"
 	note "a copy's QEMU had $(largest_copy_kib) KiB"
 }
 
