@@ -20,8 +20,12 @@ unit_as_it_is() {
 		on $host bash -c 'cd "$1" && stat -c "%n %u %g %a %Y" ./* && getfattr -m - -d ./*' - "$store/data"
 	done
 }
+# The listener may have come too late for the first one.
+saw_a_whole_trial() { passes >/dev/null && wait_for 20 quiet_on "$to" grep -qz 'Started.*Stopped' /run/events; }
 events_of_a_trial() {
-	on "$to" bash -c 'stdbuf -oL virsh event --event lifecycle --loop >/run/events & sleep 1; vmtwin check vm1 >/dev/null; kill $!'
+	on "$to" bash -c 'setsid stdbuf -oL virsh event --event lifecycle --loop --timeout 600 >/run/events 2>&1 </dev/null & echo $! >/run/events.pid'
+	wait_for 300 saw_a_whole_trial
+	on "$to" bash -c 'kill "$(cat /run/events.pid)"'
 	quiet_on "$to" sed -n "s/.*'vmtwin-trial-vm1': \([A-Za-z]*\).*/\1/p" /run/events | sort -u | xargs
 }
 packets_from_ports() { quiet_on "$to" ip -j -s link show trial0 | jq '.[0].stats64.rx.packets'; }

@@ -16,7 +16,7 @@ static struct al_history history;
 static struct al_news news[2];
 static struct sv_list list;
 static struct pacemaker_view view;
-static char names[VT_UNITS_MAX][8];
+static char names[VT_UNITS_MAX][16];
 
 /* What the program that plays does after each second. */
 static void deliver(void);
