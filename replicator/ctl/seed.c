@@ -40,7 +40,7 @@ static int take_over(struct cs_job *j, struct vt_fail *fail)
 	/* cancelled: Pacemaker or vmtwind has decided about it meanwhile */
 	if (rc != 0 || started == 0 || started == -ECANCELED)
 		return rc;
-	struct ch_names hosts;
+	struct ch_names hosts = {.own = ""};
 	ch_find(unit, "", &hosts);
 	return vt_fail(fail, started,
 		       "the copy was accepted, but the unit does not start on this host "
