@@ -164,7 +164,7 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	on again. Ctrl-C does not cancel the shutdown. If the other host is not in the cluster, or the cluster does not run, only this host
 	is shut down. Other nodes of the cluster stay on.
 
-	On each host on which apcupsd runs, or NUT's upsmon as a primary, the UPS is told to cut the power at the end. It restores the
+	On each host on which apcupsd runs, or NUT's upsmon as a primary, the command has the UPS cut the power at the end. It restores the
 	power as soon as there is mains power, also if the mains never failed. That affects everything that is plugged into it.
 
 	*--stay-off*

@@ -8,7 +8,7 @@
 #include "base/text/text.h"
 
 #define NAMES_SHOWN 3 /* of each cause in a summary */
-#define ALIKE_MIN 3   /* two events are told one by one */
+#define ALIKE_MIN 3   /* two events are listed one by one */
 #define NAMES_MAX 600 /* bytes of the names of VMs that are alike */
 #define HOST_SHOWN 64
 #define BODY_MAX (AL_TEXT_MAX - AL_SUBJECT_MAX - 2)
