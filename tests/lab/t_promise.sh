@@ -49,7 +49,7 @@ disturb() { # WHICH
 	if [ $((RANDOM % 2)) = 0 ]; then
 		check "$1: move" on "$second" timeout 200 vmtwin move vm1 --restart || return
 	else
-		predicted=$(quiet_on "$host" vmtwin explain vm1 | sed -n "s/^If $host fails now, vm1 starts on $second after about \([0-9]*\) s, .*and no .*/\1/p")
+		predicted=$(quiet_on "$host" vmtwin explain vm1 | sed -n "s/^If $host fails now, vm1 starts on $second after about \([0-9]*\) s, .*and nothing is lost .*/\1/p")
 		check "$1: explain promises the takeover" test -n "$predicted" || return
 		began=$(now_ms)
 		check "$1: power cut of $host" lab power-cut "$lab_name" "$host" || return
