@@ -27,7 +27,7 @@ static void tell_way_back(const struct cf_remove *r)
 		       "without the cluster: on both hosts: drbdadm up %s; then on %s: drbdadm "
 		       "primary %s, %s, virsh start with the domain's name\n",
 		       unit, unit, last, unit,
-		       VT_SHELL("virsh define " VT_DOMAIN_DIR "/%s.xml", unit));
+		       VT_SHELL("virsh", "define", VT_WORD(VT_DOMAIN_DIR "/%s.xml", unit)));
 	else
 		printf("unit %s has been removed from the cluster. To give its files and its "
 		       "definition back to libvirt, run on %s: vmtwin release %s\n",

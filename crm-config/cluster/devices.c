@@ -62,8 +62,9 @@ static void check_limit(const struct cf_facts *f, const struct cf_device *d, con
 	uint32_t lease =
 	    lease_that_fits_ms(f, limit,
 			       need - cf_longest_lease_ms(f) - cf_longest_lease_ms(f) / 500);
-	const char *longer = VT_SHELL("pcs stonith update %s pcmk_%s_timeout=%us", d->id, action,
-				      (unsigned)((need + 999) / 1000));
+	const char *longer =
+	    VT_SHELL("pcs", "stonith", "update", d->id,
+		     VT_WORD("pcmk_%s_timeout=%us", action, (unsigned)((need + 999) / 1000)));
 	if (lease)
 		cf_say(out, CF_ERROR,
 		       "%s, but fencing takes at least %s, and 5 s of reserve; `%s`, or lease_ms = "
@@ -82,8 +83,10 @@ static void check_hosts(const struct cf_facts *f, const struct cf_device *d,
 			const char *host = f->unit[i].hosts[k];
 			if (!cf_device_covers(d, host))
 				cf_advise(out, CF_ERROR,
-					  VT_SHELL("pcs stonith update %s pcmk_host_list=\"%s %s\"",
-						   d->id, f->unit[i].hosts[0], f->unit[i].hosts[1]),
+					  VT_SHELL("pcs", "stonith", "update", d->id,
+						   VT_WORD("pcmk_host_list=%s %s",
+							   f->unit[i].hosts[0],
+							   f->unit[i].hosts[1])),
 					  "pcmk_host_list of %s = '%s' lacks %s, a host of unit "
 					  "%s: the device can't fence that host",
 					  d->id, d->hosts, host, f->unit[i].name);
@@ -118,7 +121,8 @@ static void check_actions(const struct cf_device *d, struct cf_findings *out)
 	if (action_ok(d, d->reboot_action) && action_ok(d, d->off_action))
 		return;
 	cf_advise(out, CF_ERROR,
-		  VT_SHELL("pcs stonith update %s pcmk_reboot_action= pcmk_off_action=", d->id),
+		  VT_SHELL("pcs", "stonith", "update", d->id,
+			   "pcmk_reboot_action=", "pcmk_off_action="),
 		  "pcmk_reboot_action = '%s', pcmk_off_action = '%s' of %s: %s", d->reboot_action,
 		  d->off_action, d->id,
 		  d->vmtwin

@@ -119,7 +119,8 @@ static bool check_present(const struct cf_facts *f, struct cf_findings *out)
 	for (unsigned i = 0; i < f->cib->devices; i++)
 		used += !f->cib->device[i].disabled;
 	if (!f->cib->stonith_enabled)
-		cf_advise(out, CF_ERROR, VT_SHELL("pcs property set %s=true", enabled),
+		cf_advise(out, CF_ERROR,
+			  VT_SHELL("pcs", "property", "set", VT_WORD("%s=true", enabled)),
 			  "%s = false: Pacemaker starts a lost host's VMs at once, 0 s after it is "
 			  "lost, while they may still run there for the lease of %u s%s",
 			  enabled, cf_longest_lease_ms(f) / 1000, unfenced);

@@ -39,15 +39,14 @@ const char *hc_fetch(const struct hc_judge *j, const struct vt_unitconf *u, cons
 	if (file[0] != '/')
 		return "";
 	snprintf(directory, sizeof directory, "%.*s", (int)(slash - file + 1), file);
-	return vt_shell(out, VT_READY_TEXT, "mkdir -p %s && scp -p %s:%s %s", directory,
-			hc_other_host(j, u), file, directory);
+	return VT_SHELL_TO(out, VT_READY_TEXT, "mkdir", "-p", directory, VT_AND, "scp", "-p",
+			   VT_WORD("%s:%s", hc_other_host(j, u), file), directory);
 }
 
 const char *hc_block_copy(const struct vt_unitconf *u, const struct hc_vdisk *d,
 			  char out[VT_READY_TEXT])
 {
-	return vt_shell(out, VT_READY_TEXT,
-			"virsh blockcopy %s %s --dest %s --format %s --transient-job --wait "
-			"--pivot",
-			u->domain, d->target, d->spare, d->format[0] ? d->format : "raw");
+	return VT_SHELL_TO(out, VT_READY_TEXT, "virsh", "blockcopy", u->domain, d->target, "--dest",
+			   d->spare, "--format", d->format[0] ? d->format : "raw",
+			   "--transient-job", "--wait", "--pivot");
 }

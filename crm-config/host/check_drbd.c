@@ -379,8 +379,8 @@ static void check_definition(const struct hc_judge *j, const struct vt_unitconf 
 		       "%s, the definition of unit %s's domain: %s: the VM can't start here; copy "
 		       "it from the other host, or `%s`",
 		       path, u->name, strerror(v->definition_error),
-		       VT_SHELL("virsh dumpxml --inactive --security-info %s >%s", u->domain,
-				path));
+		       VT_SHELL("virsh", "dumpxml", u->domain, "--inactive", "--security-info",
+				VT_INTO, path));
 	else if (own && other && own->definition[0] &&
 		 strcmp(own->definition, other->definition) != 0)
 		cf_say(j->out, CF_ERROR, "%s is %s %s; copy the right one to the other host", path,

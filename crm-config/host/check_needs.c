@@ -226,8 +226,8 @@ static const char *bring_in(const struct subject *s, const struct hc_need *n,
 	for (const struct hc_vdisk *v = s->d->disk; v < s->d->disk + s->d->disks; v++)
 		if (v->in_use && strcmp(v->target, n->of) == 0)
 			return n->kind == HC_N_BACKING
-				   ? vt_shell(out, VT_READY_TEXT, "virsh blockpull %s %s --wait",
-					      s->u->domain, n->of)
+				   ? VT_SHELL_TO(out, VT_READY_TEXT, "virsh", "blockpull",
+						 s->u->domain, n->of, "--wait")
 				   : hc_block_copy(s->u, v, out);
 	return "";
 }
@@ -281,10 +281,9 @@ static void check_alone(const struct subject *s, const struct hc_need *n)
 /* libvirt does not hand out the value of a private secret, but root can read its file. */
 static const char *copy_value(const struct subject *s, const char *uuid, char out[VT_READY_TEXT])
 {
-	return vt_shell(out, VT_READY_TEXT,
-			"ssh %s cat " HC_SECRET_DIR
-			"/%s.base64 | virsh secret-set-value %s --file /dev/stdin",
-			hc_other_host(s->j, s->u), uuid, uuid);
+	return VT_SHELL_TO(out, VT_READY_TEXT, "ssh", hc_other_host(s->j, s->u), "cat",
+			   VT_WORD(HC_SECRET_DIR "/%s.base64", uuid), VT_PIPE, "virsh",
+			   "secret-set-value", uuid, "--file", "/dev/stdin");
 }
 
 static const char *activate(const struct subject *s, const struct hc_need *n,
@@ -294,14 +293,13 @@ static const char *activate(const struct subject *s, const struct hc_need *n,
 	if (n->kind == HC_N_SECRET)
 		return copy_value(s, n->uuid[0] ? n->uuid : n->name, out);
 	if (n->directory)
-		return vt_shell(out, VT_READY_TEXT,
-				"virsh pool-start %s --build && virsh pool-autostart %s", n->name,
-				n->name);
+		return VT_SHELL_TO(out, VT_READY_TEXT, "virsh", "pool-start", n->name, "--build",
+				   VT_AND, "virsh", "pool-autostart", n->name);
 	/* how to start a pool is known when it is defined */
 	if (n->kind == HC_N_FILTER || (n->kind == HC_N_POOL && n->here == HC_NO))
 		return "";
-	return vt_shell(out, VT_READY_TEXT, "virsh %s-start %s && virsh %s-autostart %s", tool,
-			n->name, tool, n->name);
+	return VT_SHELL_TO(out, VT_READY_TEXT, "virsh", VT_WORD("%s-start", tool), n->name, VT_AND,
+			   "virsh", VT_WORD("%s-autostart", tool), n->name);
 }
 
 /* What gives this host the thing that it lacks; "": no command can. */
@@ -313,18 +311,19 @@ static const char *provide(const struct subject *s, const struct hc_need *n,
 	if (row->fetch)
 		return hc_fetch(s->j, s->u, n->name, out);
 	if (n->kind == HC_N_BRIDGE)
-		return vt_shell(out, VT_READY_TEXT, "ip link add name %s up type bridge", n->name);
+		return VT_SHELL_TO(out, VT_READY_TEXT, "ip", "link", "add", "name", n->name, "up",
+				   "type", "bridge");
 	if (n->kind == HC_N_LOG)
-		return vt_shell(out, VT_READY_TEXT, "mkdir -p %s", n->name);
+		return VT_SHELL_TO(out, VT_READY_TEXT, "mkdir", "-p", n->name);
 	if (n->kind == HC_N_TPM_PROGRAM)
 		return vt_install_command(out, "swtpm-tools", false);
 	/* virsh finds a secret only by its UUID */
 	if (!row->tool || (n->kind == HC_N_SECRET && n->name[strspn(n->name, "0123456789abcdef-")]))
 		return "";
 	/* The name passes two shells. */
-	const char *define =
-	    VT_SHELL("ssh %s virsh %s-dumpxml %s | virsh %s-define /dev/stdin",
-		     hc_other_host(s->j, s->u), row->tool, VT_SHELL("%s", n->name), row->tool);
+	const char *define = VT_SHELL("ssh", hc_other_host(s->j, s->u), "virsh",
+				      VT_WORD("%s-dumpxml", row->tool), VT_SHELL(n->name), VT_PIPE,
+				      "virsh", VT_WORD("%s-define", row->tool), "/dev/stdin");
 	const char *then = activate(s, n, second);
 	int len = snprintf(out, VT_READY_TEXT, "%s%s%s", define, then[0] ? " && " : "", then);
 	return define[0] && len < VT_READY_TEXT ? out : "";
@@ -344,7 +343,7 @@ static void check_active(const struct subject *s, const struct hc_need *n)
 		       "%s: %.200s is not started at boot: after a reboot the VM can't start here; "
 		       "`%s`",
 		       what, n->name,
-		       VT_SHELL("virsh %s-autostart %s", rows[n->kind].tool, n->name));
+		       VT_SHELL("virsh", VT_WORD("%s-autostart", rows[n->kind].tool), n->name));
 }
 
 static void check_other(const struct subject *s, const struct hc_need *n)
@@ -415,7 +414,7 @@ void hc_check_needs(const struct hc_judge *j, const struct vt_unitconf *u,
 	char definition[HC_DEFINITION_MAX], edit[VT_READY_TEXT];
 	unsigned before = j->out->errors + j->out->warnings;
 	struct subject s = {.j = j, .u = u, .d = d, .edit = edit};
-	vt_message(edit, sizeof edit, "`%s`%s%.150s", VT_SHELL("virsh edit %s", u->domain),
+	vt_message(edit, sizeof edit, "`%s`%s%.150s", VT_SHELL("virsh", "edit", u->domain),
 		   u->drbd ? ", and in " : " on the host that has the VM",
 		   u->drbd ? hc_definition(u, definition) : "");
 	for (unsigned i = 0; i < d->needs; i++)

@@ -17,7 +17,7 @@ static bool check_cache(const struct hc_judge *j, const struct vt_unitconf *u,
 			      "disk %s of domain %s has cache='unsafe', which ignores the guest's "
 			      "flushes; set cache='none' (`%s`), then restart a VM that runs with "
 			      "it (`vmtwin restart %s`)",
-			      d->target, u->domain, VT_SHELL("virsh edit %s", u->domain), u->name);
+			      d->target, u->domain, VT_SHELL("virsh", "edit", u->domain), u->name);
 	/* The mirror gets each write that goes through its mount, and each flush. DRBD lies below
 	 * the page cache. */
 	if (d->writable && !safe && !u->drbd && vm_cache_of(d->cache) != VM_CACHE_UNSAFE)
@@ -26,13 +26,13 @@ static bool check_cache(const struct hc_judge *j, const struct vt_unitconf *u,
 		       "has flushed, but the host caches the data a second time; set cache='none' "
 		       "(`%s`, and in %s)",
 		       d->target, u->domain, d->cache[0] ? d->cache : "default",
-		       VT_SHELL("virsh edit %s", u->domain), hc_definition(u, definition));
+		       VT_SHELL("virsh", "edit", u->domain), hc_definition(u, definition));
 	else if (d->writable && !safe)
 		cf_say(j->out, CF_ERROR,
 		       "disk %s of domain %s: cache='%s': data that is only in this host's memory "
 		       "is missing on the other host; set cache='none' (`%s`, and in %s)",
 		       d->target, u->domain, d->cache[0] ? d->cache : "default",
-		       VT_SHELL("virsh edit %s", u->domain), hc_definition(u, definition));
+		       VT_SHELL("virsh", "edit", u->domain), hc_definition(u, definition));
 	return safe;
 }
 
@@ -58,7 +58,7 @@ static void check_flushes(const struct hc_judge *j, const struct vt_unitconf *u,
 		       "io='threads', QEMU 10 does not flush every write that is to be durable at "
 		       "once, so a failover can lose it; set io='native' in <driver> (`%s`) and "
 		       "restart the VM, or run `vmtwin set %s mode=sync`",
-		       d->target, u->domain, VT_SHELL("virsh edit %s", u->domain), u->name);
+		       d->target, u->domain, VT_SHELL("virsh", "edit", u->domain), u->name);
 }
 
 /* True: it was told. */
@@ -79,21 +79,21 @@ static bool check_missing(const struct hc_judge *j, const struct vt_unitconf *u,
 			   "VM, or remove the disk (`%s`); if that host has it, wait for the first "
 			   "copy, or repair this one (`vmtwin verify %s`)",
 			   d->target, u->domain, d->source, hc_here(j),
-			   VT_SHELL("virsh edit %s", u->domain), u->name);
+			   VT_SHELL("virsh", "edit", u->domain), u->name);
 	else if (missing)
 		hc_unready(j, VT_READY_NO, VT_READY_HOST,
 			   d->file && !d->lasting ? hc_fetch(j, u, d->source, command) : "",
 			   "disk %s of domain %s: %s is not on %s: the VM can't start; put it "
 			   "there, or remove the disk (`%s`)",
 			   d->target, u->domain, d->source, hc_here(j),
-			   VT_SHELL("virsh edit %s", u->domain));
+			   VT_SHELL("virsh", "edit", u->domain));
 	return missing;
 }
 
 static const char *import_disk(const struct vt_unitconf *u, const struct hc_vdisk *d,
 			       char out[VT_READY_TEXT])
 {
-	return vt_shell(out, VT_READY_TEXT, "vmtwin import-disk %s %s", u->name, d->target);
+	return VT_SHELL_TO(out, VT_READY_TEXT, "vmtwin", "import-disk", u->name, d->target);
 }
 
 /* Only the host that has the VM knows what is safe: the disk may be in use there. */
@@ -179,7 +179,7 @@ static void check_live_cache(const struct hc_judge *j, const struct vt_unitconf 
 			 "; before that, disk %s must be in the unit and the definition",
 			 loose->target);
 	if (!loose)
-		vt_shell(command, sizeof command, "vmtwin restart %s", u->name);
+		VT_SHELL_TO(command, sizeof command, "vmtwin", "restart", u->name);
 	else if (loose->here != HC_NO)
 		import_disk(u, loose, command);
 	if (vm_cache_of(d->cache) == VM_CACHE_UNSAFE)
@@ -207,7 +207,7 @@ static bool check_drbd_vdisk(const struct hc_judge *j, const struct vt_unitconf 
 		       "<disk type='block'> with <driver name='qemu' type='raw' cache='none'/> "
 		       "(`%s`, and in %s)",
 		       d->target, u->domain, device, d->file ? "file" : "block",
-		       d->format[0] ? d->format : "raw", VT_SHELL("virsh edit %s", u->domain),
+		       d->format[0] ? d->format : "raw", VT_SHELL("virsh", "edit", u->domain),
 		       definition);
 	else if (!ours && d->source[0] && !check_missing(j, u, d))
 		cf_say(j->out, CF_WARNING,
@@ -230,7 +230,7 @@ static void check_drbd_vdisks(const struct hc_judge *j, const struct cf_unit *u,
 		cf_say(j->out, CF_ERROR,
 		       "domain %s has no disk on %s, the unit's drbd_device: its data is on this "
 		       "host only; `%s`",
-		       u->conf.domain, u->drbd_device, VT_SHELL("virsh edit %s", u->conf.domain));
+		       u->conf.domain, u->drbd_device, VT_SHELL("virsh", "edit", u->conf.domain));
 }
 
 void hc_check_vdisks(const struct hc_judge *j, unsigned number, const struct hc_domain *d)

@@ -45,9 +45,11 @@ static void check_pages(const struct hc_judge *j, const struct vt_unitconf *u,
 	if (p && p->coming <= p->free)
 		return;
 	if (p)
-		snprintf(command, sizeof command, "virsh allocpages %llu %llu",
-			 (unsigned long long)p->size,
-			 (unsigned long long)(p->count + (p->coming - p->free - 1) / p->size + 1));
+		VT_SHELL_TO(command, sizeof command, "virsh", "allocpages",
+			    VT_WORD("%llu", (unsigned long long)p->size),
+			    VT_WORD("%llu",
+				    (unsigned long long)(p->count +
+							 (p->coming - p->free - 1) / p->size + 1)));
 	hc_unready(j, p && d->memory_kib <= p->free ? VT_READY_DOUBT : VT_READY_NO, VT_READY_HOST,
 		   command,
 		   "huge pages of domain %s: %s has too few free ones for the VMs that would come "
@@ -72,7 +74,7 @@ static void check_memory(const struct hc_judge *j, const struct vt_unitconf *u,
 			   "can't start; give it less (`%s`)",
 			   u->domain, (unsigned long long)(d->memory_kib >> 10), hc_here(j),
 			   (unsigned long long)(m->total >> 10),
-			   VT_SHELL("virsh setmaxmem %s SIZE --config", u->domain));
+			   VT_SHELL("virsh", "setmaxmem", u->domain, "SIZE", "--config"));
 	else if (m->coming > m->available)
 		hc_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
 			   "memory of domain %s: the VMs that would come to %s have %llu MiB, more "
@@ -92,15 +94,17 @@ static bool check_definition(const struct hc_judge *j, const struct vt_unitconf 
 			   "users other than root can change %s or its directory, so the VM is not "
 			   "started from it; on the host that has the VM: `%s`",
 			   definition,
-			   VT_SHELL("chown root:root %s %s && chmod go-w %s %s && chmod a+x %s",
-				    directory, definition, directory, definition, directory));
+			   VT_SHELL("chown", "root:root", directory, definition, VT_AND, "chmod",
+				    "go-w", directory, definition, VT_AND, "chmod", "a+x",
+				    directory));
 	if (d->spoilt)
 		hc_unready(j, VT_READY_NO, VT_READY_HOST, "",
 			   "definition of domain %s: %s can't be read (%s): the VM can't be "
 			   "started from it; correct it on the host that has the unit's files, or "
 			   "save libvirt's there: `%s`",
 			   u->domain, definition, d->trouble,
-			   VT_SHELL("virsh dumpxml --inactive --security-info %s", u->domain));
+			   VT_SHELL("virsh", "dumpxml", u->domain, "--inactive",
+				    "--security-info"));
 	else if (d->unfilled && !j->ready)
 		cf_say(j->out, CF_WARNING,
 		       "domain %s cannot be checked yet: the first copy from %s brings its "
@@ -111,7 +115,8 @@ static bool check_definition(const struct hc_judge *j, const struct vt_unitconf 
 			   "domain %s: %s can't be read (%s), and the VM is started from that "
 			   "file; save its definition there on the host that has the VM: `%s`",
 			   u->domain, definition, d->trouble,
-			   VT_SHELL("virsh dumpxml --inactive --security-info %s", u->domain));
+			   VT_SHELL("virsh", "dumpxml", u->domain, "--inactive",
+				    "--security-info"));
 	return d->source != HC_S_NONE;
 }
 
@@ -120,7 +125,7 @@ static void check_namesake(const struct hc_judge *j, const struct vt_unitconf *u
 {
 	if (strcmp(other, u->domain) == 0)
 		hc_unready(j, VT_READY_NO, VT_READY_HOST,
-			   VT_SHELL("virsh domrename %s %s-old", other, other),
+			   VT_SHELL("virsh", "domrename", other, VT_WORD("%s-old", other)),
 			   "domain %s can't be defined on %s: libvirt there has another VM of that "
 			   "name",
 			   u->domain, hc_here(j));
@@ -129,14 +134,14 @@ static void check_namesake(const struct hc_judge *j, const struct vt_unitconf *u
 			   "domain %s can't be defined on %s: its uuid is that of %s there, which "
 			   "has other disks; give that a new uuid, or if nobody needs it: `%s`",
 			   u->domain, hc_here(j), other,
-			   VT_SHELL("virsh undefine %s --keep-nvram --keep-tpm", other));
+			   VT_SHELL("virsh", "undefine", other, "--keep-nvram", "--keep-tpm"));
 }
 
 void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_domain *d)
 {
 	const struct vt_unitconf *u = &j->f->unit[number];
 	if (d->autostart == HC_YES)
-		cf_advise(j->out, CF_ERROR, VT_SHELL("virsh autostart --disable %s", u->domain),
+		cf_advise(j->out, CF_ERROR, VT_SHELL("virsh", "autostart", u->domain, "--disable"),
 			  "autostart of domain %s is on: libvirt would start it without asking the "
 			  "cluster",
 			  u->domain);
@@ -166,11 +171,11 @@ void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_
 		hc_unready(j, VT_READY_NO, VT_READY_HOST, "",
 			   "domain %s can't start on %s: %s; install the same QEMU and firmware on "
 			   "both hosts, or choose what both have (`%s`)",
-			   u->domain, hc_here(j), d->unfit, VT_SHELL("virsh edit %s", u->domain));
+			   u->domain, hc_here(j), d->unfit, VT_SHELL("virsh", "edit", u->domain));
 	if (d->live_unknown)
 		hc_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
 			   "domain %s: it is unknown which disks it runs with on %s; see `%s`",
-			   u->domain, hc_here(j), VT_SHELL("virsh dumpxml %s", u->domain));
+			   u->domain, hc_here(j), VT_SHELL("virsh", "dumpxml", u->domain));
 	if (d->unanswered)
 		hc_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
 			   "domain %s: libvirt on %s does not list its networks, secrets, filters "

@@ -76,8 +76,8 @@ static const struct cf_device *check_devices(const struct rd_cluster *c, struct 
 		    !cf_device_covers(d, c->peer) || !cf_device_allowed(cib, d, c->self))
 			continue;
 		const struct pacemaker_failure *f = failure_of(c->now, d->id);
-		snprintf(command, sizeof command, "pcs stonith %s %.*s",
-			 d->disabled ? "enable" : "cleanup", CF_ID_MAX, d->id);
+		VT_SHELL_TO(command, sizeof command, "pcs", "stonith",
+			    d->disabled ? "enable" : "cleanup", d->id);
 		if (d->disabled)
 			vt_ready_note(&broken, VT_READY_NO, VT_READY_CLUSTER, command,
 				      "%s could not fence %s: the device %s is disabled", c->self,
@@ -191,7 +191,7 @@ void rd_check_place(const struct rd_cluster *c, const struct vt_unitconf *u, str
 	struct vm_cause cause;
 	const struct pacemaker_resource *vm = vm_find(c->now, u->name, u->domain);
 	out->manual = u->manual_failover;
-	snprintf(command, sizeof command, "vmtwin protect %s", u->name);
+	VT_SHELL_TO(command, sizeof command, "vmtwin", "protect", u->name);
 	if (!vm) {
 		vt_ready_note(out, VT_READY_NO, VT_READY_PLACE, command,
 			      "the cluster has no resource for the VM, and does not start it");

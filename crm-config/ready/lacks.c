@@ -71,7 +71,7 @@ static void tell_missing_disk(const struct vt_layer *l, void *ctx)
 		return;
 	printf("disk %s is not mirrored, and %s is not there; put it there, or remove the disk "
 	       "(`%s`)\n",
-	       l->target, l->name, VT_SHELL("virsh edit %s", w->unit.domain));
+	       l->target, l->name, VT_SHELL("virsh", "edit", w->unit.domain));
 	w->lacks_disk = true;
 }
 

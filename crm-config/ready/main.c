@@ -350,7 +350,7 @@ static void listen_to_master(struct judge *j)
 
 int main(int argc, char **argv)
 {
-	const char *restart = VT_SHELL("systemctl restart %s", vt_libvirt_daemon());
+	const char *restart = VT_SHELL("systemctl", "restart", vt_libvirt_daemon());
 	struct judge j = {
 	    .part = {[CLUSTER] = {rd_judge_cluster, sign_cluster, "the cluster",
 				  "pcs cluster start", "pcs status", VT_READY_CLUSTER},

@@ -235,7 +235,8 @@ int worker_kill(const char *unit, int limit_ms, struct vt_fail *fail)
 		   ? 0
 		   : vt_fail(fail, -EBUSY,
 			     "%s/%s.pid is locked by a process that is not its worker (see: %s)",
-			     VT_RUN_DIR, unit, VT_SHELL("fuser -v %s/%s.pid", VT_RUN_DIR, unit));
+			     VT_RUN_DIR, unit,
+			     VT_SHELL("fuser", "-v", VT_WORD("%s/%s.pid", VT_RUN_DIR, unit)));
 }
 
 int worker_wait_gone(const char *unit, int limit_ms)

@@ -117,10 +117,11 @@ static void print_next(const struct adopt *a, bool recovered)
 		       why.text);
 	printf("  next: vmtwin protect %s\n", c->name);
 	printf("  or by hand: on %s, type: %s", other,
-	       VT_SHELL("vmtwin create %s --directory %s --hosts %s,%s --good-host %s --port %u",
-			c->name, c->directory, c->hosts[0], c->hosts[1], a->job.host, c->port));
+	       VT_SHELL("vmtwin", "create", c->name, "--directory", c->directory, "--hosts",
+			VT_WORD("%s,%s", c->hosts[0], c->hosts[1]), "--good-host", a->job.host,
+			"--port", VT_WORD("%u", c->port)));
 	if (strcmp(c->domain, c->name) != 0)
-		fputs(VT_SHELL(" --domain %s", c->domain), stdout);
+		printf(" %s", VT_SHELL("--domain", c->domain));
 	printf("\n  then, on either host: vmtwin-config apply\n");
 }
 

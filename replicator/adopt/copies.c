@@ -175,7 +175,7 @@ static int check_copy(struct adopt *a, const struct ad_file *f, struct vt_fail *
 			       "was copied into the unit. Copy it again, then run the same command "
 			       "again: `%s`",
 			       from,
-			       VT_SHELL("cp --sparse=always --preserve=all %s %s", from, in_unit));
+			       VT_SHELL("cp", "--sparse=always", "--preserve=all", from, in_unit));
 	return differs == 0
 		   ? 0
 		   : vt_fail(fail, -EIO,

@@ -174,7 +174,7 @@ static int add_outside(struct gathering *p, const char *what, const char *path, 
 		return vt_fail(p->fail, -EMLINK,
 			       "%s has a second name (hard link), through which it could be "
 			       "changed without being mirrored; find it: %s",
-			       real, VT_SHELL("find / -xdev -samefile %s", real));
+			       real, VT_SHELL("find", "/", "-xdev", "-samefile", real));
 	return 0;
 }
 
@@ -188,7 +188,7 @@ static int add_source(struct gathering *p, const struct ad_source *s)
 		return vt_fail(p->fail, -EINPROGRESS,
 			       "disk %s may be outdated, because the switch to its copy was "
 			       "interrupted; finish that with %s",
-			       s->what, VT_SHELL("vmtwin protect %s", domain));
+			       s->what, VT_SHELL("vmtwin", "protect", domain));
 	int error = lstat(s->path, &st) < 0 ? errno : 0;
 	if (error == ENOENT && strcmp(s->what, AD_NVRAM) == 0) {
 		int rc = add_named(p, s->what, s->path, s->path);
@@ -202,7 +202,7 @@ static int add_source(struct gathering *p, const struct ad_source *s)
 		return vt_fail(p->fail, -ELOOP,
 			       "%s: %s is a symbolic link; enter the path of the file itself with "
 			       "%s: %s",
-			       s->what, s->path, VT_SHELL("virsh edit %s", domain), real);
+			       s->what, s->path, VT_SHELL("virsh", "edit", domain), real);
 	return ad_files_find(&p->a->files, real) ? 0 : add_outside(p, s->what, s->path, false);
 }
 
@@ -236,7 +236,8 @@ static int note_base(struct gathering *p, const struct vt_layer *l, struct ad_fi
 			       "--copy-bases to give the unit a copy of it, or make the image "
 			       "independent while the VM is off: %s",
 			       above->from, l->name, directory,
-			       VT_SHELL("qemu-img rebase -f qcow2 -b '' %s", above->from));
+			       VT_SHELL("qemu-img", "rebase", "-f", "qcow2", "-b", "",
+					above->from));
 	if (vt_path_beside(top, name, meant) && strcmp(meant, wanted) == 0)
 		return 0;
 	if (ad_xml_is_encrypted(l->disk))
@@ -244,8 +245,8 @@ static int note_base(struct gathering *p, const struct vt_layer *l, struct ad_fi
 			       "%s is encrypted, so it cannot be told the new name of its base %s; "
 			       "make it independent while the VM runs: %s",
 			       above->from, l->name,
-			       VT_SHELL("virsh blockpull %s %s --wait", p->a->job.conf.domain,
-					above->from));
+			       VT_SHELL("virsh", "blockpull", p->a->job.conf.domain, above->from,
+					"--wait"));
 	above->below = 1 + (unsigned)(base - p->a->files.file);
 	vt_xml_copy(base->format, sizeof base->format,
 		    l->format[0]	    ? l->format
@@ -263,8 +264,8 @@ static int check_layer(const struct gathering *p, const struct vt_layer *l)
 			       "convert both into one: "
 			       "%s, then enter FILE with %s",
 			       l->target, above,
-			       VT_SHELL("qemu-img convert -O qcow2 %s FILE", above),
-			       VT_SHELL("virsh edit %s", p->a->job.conf.domain));
+			       VT_SHELL("qemu-img", "convert", "-O", "qcow2", above, "FILE"),
+			       VT_SHELL("virsh", "edit", p->a->job.conf.domain));
 	if (!l->path[0] || l->error != 0)
 		return vt_fail(p->fail, l->error ? -l->error : -ENOTSUP,
 			       "disk %s: cannot read %s: %s", l->target, l->name,

@@ -89,8 +89,8 @@ static int check_checkpoints(const struct adopt *a, struct vt_fail *fail)
 		       "the VM has snapshots, and libvirt does not accept new paths in them while "
 		       "it has backup checkpoints too; list these with %s, and delete each while "
 		       "the VM runs: %s. The next backup is then a full one",
-		       VT_SHELL("virsh checkpoint-list %s", domain),
-		       VT_SHELL("virsh checkpoint-delete %s CHECKPOINT", domain));
+		       VT_SHELL("virsh", "checkpoint-list", domain),
+		       VT_SHELL("virsh", "checkpoint-delete", domain, "CHECKPOINT"));
 }
 
 static int check_space(const struct adopt *a, struct vt_fail *fail)

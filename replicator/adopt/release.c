@@ -142,7 +142,7 @@ static void print_done(const struct destroy_job *j, const struct release *r)
 		       "saved\n",
 		       c->directory, c->domain);
 	printf("  start it: %s; with the host, each time: %s\n",
-	       VT_SHELL("virsh start %s", c->domain), VT_SHELL("virsh autostart %s", c->domain));
+	       VT_SHELL("virsh", "start", c->domain), VT_SHELL("virsh", "autostart", c->domain));
 	printf("  the other host still has its copy, which is outdated from now on; to remove the "
 	       "unit there: vmtwin destroy %s --keep-data --force\n",
 	       c->name);

@@ -97,8 +97,8 @@ static int rewrite(virDomainSnapshotPtr snapshot, const char *xml, const void *c
 			       "libvirt does not accept the new paths in the snapshot %s: %s; to "
 			       "do without that snapshot: %s",
 			       name, virGetLastErrorMessage(),
-			       VT_SHELL("virsh snapshot-delete %s %s --metadata",
-					virDomainGetName(dom), name));
+			       VT_SHELL("virsh", "snapshot-delete", virDomainGetName(dom), name,
+					"--metadata"));
 	virDomainSnapshotFree(made);
 	return 0;
 }

@@ -33,7 +33,7 @@ int ad_vm_is_off(const struct ad_vm *vm, struct vt_fail *fail)
 	if (active < 0)
 		return libvirt_fail(fail, "libvirt does not report whether the VM is running");
 	return active ? vt_fail(fail, -EBUSY, "the VM is running; shut it down first: %s",
-				VT_SHELL("virsh shutdown %s", name))
+				VT_SHELL("virsh", "shutdown", name))
 		      : 0;
 }
 
@@ -66,7 +66,7 @@ int ad_vm_open(struct ad_vm *vm, const char *uri, const char *domain, struct vt_
 			       "the VM's memory is saved (managedsave), and saved memory can't be "
 			       "moved; start the VM and shut it down, or delete the saved memory: "
 			       "%s",
-			       VT_SHELL("virsh managedsave-remove %s", domain));
+			       VT_SHELL("virsh", "managedsave-remove", domain));
 	vm->xml =
 	    virDomainGetXMLDesc(vm->dom, vm->only_planned ? VIR_DOMAIN_XML_INACTIVE : INACTIVE);
 	if (!vm->xml || virDomainGetAutostart(vm->dom, &vm->autostart) != 0)
@@ -161,8 +161,8 @@ static void look_at_layer(const struct vt_layer *l, void *ctx)
 				"%s is also used by the VM '%s', for its disk %s; while that VM is "
 				"off, give it its own copy: %s, then enter FILE with %s",
 				f->from, name, l->target,
-				VT_SHELL("qemu-img convert -O qcow2 %s FILE", o->top),
-				VT_SHELL("virsh edit %s", name));
+				VT_SHELL("qemu-img", "convert", "-O", "qcow2", o->top, "FILE"),
+				VT_SHELL("virsh", "edit", name));
 	else if (l->pool[0] && virConnectNumOfStoragePools(virDomainGetConnect(o->dom)) < 0)
 		o->rc = vt_fail(o->fail, -EIO,
 				"it is unknown which images the VM '%s' uses, because libvirt does "
@@ -183,7 +183,7 @@ static void look_at_xml(struct other *o, unsigned flags)
 		o->rc = vt_fail(o->fail, -EIO,
 				"it is unknown which images the VM '%s' uses, because its "
 				"definition can't be read; to see why: %s",
-				name, VT_SHELL("virsh dumpxml %s", name));
+				name, VT_SHELL("virsh", "dumpxml", name));
 	xmlFreeDoc(doc);
 	free(xml);
 }

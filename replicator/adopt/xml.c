@@ -107,7 +107,7 @@ static void take_disk(const struct vt_layer *l, void *ctx)
 			    "disk %s is <shareable/>, but the file %.200s is on this host alone; "
 			    "to have it mirrored, remove <shareable/> with %s. If other VMs "
 			    "need it too, put it on storage that both hosts reach",
-			    l->target, l->path, VT_SHELL("virsh edit %s", t->name));
+			    l->target, l->path, VT_SHELL("virsh", "edit", t->name));
 	if (!ad_xml_is_own(l->disk) || (!l->path[0] && l->place == VT_SHARED))
 		return;
 	if (strcmp(vt_xml_attr(l->disk, "device"), "lun") == 0)
@@ -115,19 +115,19 @@ static void take_disk(const struct vt_layer *l, void *ctx)
 				"disk %s passes SCSI commands on to %.200s, which a file cannot "
 				"do; with %s, set device='disk' to have it copied, or add "
 				"<shareable/> if both hosts reach that device",
-				l->target, l->name, VT_SHELL("virsh edit %s", t->name));
+				l->target, l->name, VT_SHELL("virsh", "edit", t->name));
 	else if (!l->path[0] && l->pool[0])
 		t->rc = vt_fail(t->fail, -ENOENT,
 				"disk %s: libvirt does not say where the volume %.200s is; to see "
 				"why: %s",
-				l->target, l->name, VT_SHELL("virsh vol-list %s", l->pool));
+				l->target, l->name, VT_SHELL("virsh", "vol-list", l->pool));
 	else if (!l->path[0])
 		t->rc = vt_fail(t->fail, -ENOTSUP,
 				"disk %s has the type '%s' and is on this host alone, but only "
 				"files and block devices can be mirrored; give it a file with %s "
 				"(type='file', <source file=...>)",
 				l->target, vt_xml_attr(l->disk, "type"),
-				VT_SHELL("virsh edit %s", t->name));
+				VT_SHELL("virsh", "edit", t->name));
 	else
 		t->rc = take_source(t, l);
 }
@@ -169,7 +169,7 @@ static int take_nvram(const xmlNode *os, const char *name, struct ad_sources *ou
 		return vt_fail(fail, -ENOTSUP,
 			       "the VM's <nvram> has the type '%s', but only files are mirrored; "
 			       "change it with %s",
-			       type, VT_SHELL("virsh edit %s", name));
+			       type, VT_SHELL("virsh", "edit", name));
 	find_nvram(os, name, path);
 	return path[0] ? add_source(out, AD_NVRAM, path, fail) : 0;
 }

@@ -6,6 +6,7 @@
 #include <time.h>
 
 #include "alarm/internal.h"
+#include "base/text/shell.h"
 #include "base/text/text.h"
 #include "pacemaker/verdict.h"
 
@@ -70,8 +71,8 @@ static void advise_explain(struct al_case *c)
 {
 	const struct sv_host *peer = &c->unit->host[1];
 	if (!c->event.command[0] && !(peer->gone && al_is(c->event.host, peer->name)))
-		snprintf(c->event.command, sizeof c->event.command, "vmtwin explain %s",
-			 c->unit->name);
+		VT_SHELL_TO(c->event.command, sizeof c->event.command, "vmtwin", "explain",
+			    c->unit->name);
 }
 
 /* What status shows for that host. */
@@ -160,10 +161,10 @@ static enum al_answer down(struct al_case *c)
 static enum al_answer paused(struct al_case *c)
 {
 	const struct sv_unit *u = c->unit;
-	if (u->vm.state == VT_VM_PAUSED) {
+	if (u->vm.state == VT_VM_PAUSED || u->vm.untold) {
 		blame(c, u->vm.host, u->vm.command, AL_QUICK);
-		al_say(&c->event, "%s has been paused on %s since %s: %s.", u->name, u->vm.host,
-		       c->since, u->vm.text);
+		al_say(&c->event, "%s has been %s on %s since %s: %s.", u->name,
+		       u->vm.untold ? "degraded" : "paused", u->vm.host, c->since, u->vm.text);
 		return AL_YES;
 	}
 	for (const struct sv_host *h = u->host; h < u->host + 2; h++) {

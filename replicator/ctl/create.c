@@ -192,7 +192,7 @@ static void tell_closed(const char *directory)
 		if (stat(path, &st) == 0 && !lets_some_in(path, &st))
 			printf("  note: only root can enter %s, so QEMU cannot open the VM's disks "
 			       "and the VM cannot start; run `%s`\n",
-			       path, VT_SHELL("chmod o+x %s", path));
+			       path, VT_SHELL("chmod", "o+x", path));
 		dir_parent(next, path);
 	}
 }
@@ -242,9 +242,9 @@ static void print_done(const struct create_job *job, bool immutable)
 		printf("  note: there is no %s.xml among the files; the VM is started from this "
 		       "file, so save its definition now: `%s`\n",
 		       c->domain,
-		       VT_SHELL("(umask 077; virsh dumpxml --inactive --security-info %s "
-				">%s/%s.xml)",
-				c->domain, job->data, c->domain));
+		       VT_SHELL("virsh", "dumpxml", c->domain, "--inactive", "--security-info",
+				VT_PIPE, "install", "-m", "600", "/dev/stdin",
+				VT_WORD("%s/%s.xml", job->data, c->domain)));
 	else if (job->good && doubt.code != 0)
 		printf("  note: the VM cannot be started yet: %s; before you run this, check that "
 		       "nobody has changed the definition\n",

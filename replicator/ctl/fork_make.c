@@ -153,7 +153,7 @@ static int check_still(const struct fk_job *j, struct vt_fail *fail)
 			       "%s is still mounted although the unit was stopped; to see which "
 			       "process uses it, run `%s`; end that process, then run this command "
 			       "again",
-			       j->conf.directory, VT_SHELL("fuser -vm %s", j->conf.directory));
+			       j->conf.directory, VT_SHELL("fuser", "-vm", j->conf.directory));
 	return 0;
 }
 

@@ -176,7 +176,7 @@ static int give_up(struct job *job, const struct copy_disk *c, bool may_have_swi
 		return job_fail(job, "%s. The partial copy was removed", why->text);
 	job->changed = true;
 	return job_fail(job, "%s. %s was kept; `%s` on %s shows whether the VM uses it", why->text,
-			c->to, VT_SHELL("virsh domblklist %s", virDomainGetName(c->dom)),
+			c->to, VT_SHELL("virsh", "domblklist", virDomainGetName(c->dom)),
 			job->self);
 }
 

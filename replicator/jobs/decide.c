@@ -70,7 +70,7 @@ static bool is_managed(const struct sv_unit *unit, const struct pacemaker_view *
 	for (unsigned i = 0; i < view->resources; i++) {
 		const struct pacemaker_resource *r = &view->resource[i];
 		if (!r->managed && (r == vm || is_mirror_of(r, unit)))
-			return no(why, text, VT_SHELL("pcs resource manage %s", r->id));
+			return no(why, text, VT_SHELL("pcs", "resource", "manage", r->id));
 	}
 	return true;
 }
@@ -113,7 +113,7 @@ bool job_may_go(const struct sv_unit *unit, const struct pacemaker_view *view,
 {
 	const struct sv_vm *vm = &unit->vm;
 	int to = side(unit, trip->to);
-	bool fit = trip->restart ? sv_vm_is_up(unit) : vm->state == VT_VM_RUNNING;
+	bool fit = trip->restart ? sv_vm_is_up(unit) : vm->state == VT_VM_RUNNING && !vm->untold;
 	if (vm->stray || (!fit && !trip->any_state)) {
 		const struct vt_advice advice = {.text = vm->text[0]
 							     ? vm->text

@@ -116,8 +116,7 @@ static int refuse_other_job(struct disks *d, const struct import_disk *live)
 	return job_fail(&d->job,
 			"another program, perhaps a backup, is at work on disk %s; wait until "
 			"`%s` on %s shows no job",
-			live->target,
-			VT_SHELL("virsh blockjob %s %s", d->conf.domain, live->target),
+			live->target, VT_SHELL("virsh", "blockjob", d->conf.domain, live->target),
 			d->job.self);
 }
 
@@ -132,7 +131,7 @@ static int refuse_snapshots(struct disks *d, const struct import_disk *disk)
 	return job_fail(&d->job,
 			"%s holds snapshots, which a copy would lack; delete them first (`%s` on "
 			"%s)",
-			disk->source, VT_SHELL("virsh snapshot-list %s", d->conf.domain),
+			disk->source, VT_SHELL("virsh", "snapshot-list", d->conf.domain),
 			d->job.self);
 }
 
@@ -148,7 +147,7 @@ static int import(struct disks *d)
 		return job_fail(&d->job,
 				"it has no disk '%s' with an image; `%s` on %s "
 				"lists its disks",
-				disk->target, VT_SHELL("virsh domblklist %s", d->conf.domain),
+				disk->target, VT_SHELL("virsh", "domblklist", d->conf.domain),
 				d->job.self);
 	if (plan.verdict == IMPORT_NOT_LASTING)
 		return job_fail(&d->job,
@@ -162,7 +161,7 @@ static int import(struct disks *d)
 				"one you want "
 				"with `%s` on %s",
 				disk->target, live.source, defined.source,
-				VT_SHELL("virsh edit %s", d->conf.domain), d->job.self);
+				VT_SHELL("virsh", "edit", d->conf.domain), d->job.self);
 	bool copies = plan.copies;
 	if (refuse_other_job(d, &live) != EX_DONE ||
 	    (copies && strcmp(disk->format, "qcow2") == 0 && refuse_snapshots(d, disk) != EX_DONE))

@@ -136,7 +136,7 @@ static int start_networks(struct protect *p)
 {
 	for (char *rest = p->network_steps, *line; (line = strsep(&rest, "\n")) && rest;) {
 		const char *host = strsep(&line, " "), *what = strsep(&line, " ");
-		printf("  on %s: %s\n", host, VT_SHELL("virsh %s %s", what, line));
+		printf("  on %s: %s\n", host, VT_SHELL("virsh", what, line));
 		if (!p->dry_run &&
 		    job_errand(&p->job, ERRAND(host, what, p->unit, p->file, line)) != EX_DONE)
 			return EX_FAILED;
@@ -169,8 +169,8 @@ static int find_lacks(struct protect *p)
 		return job_fail(job,
 				"both hosts have it. Keep the one that runs or was written last. "
 				"On the other host, move its files away, and run `%s`",
-				VT_SHELL("virsh undefine %s --keep-nvram --keep-tpm",
-					 job->subject));
+				VT_SHELL("virsh", "undefine", job->subject, "--keep-nvram",
+					 "--keep-tpm"));
 	if (lacks)
 		return job_fail(job, "it cannot be protected yet, for the reasons above");
 	return EX_DONE;
@@ -216,7 +216,7 @@ static int shut_down(struct protect *p)
 				"its guest has %d minutes for that; to end it at once, run on %s: "
 				"%s",
 				JOB_GUEST_MS / 60000, job->self,
-				VT_SHELL("virsh destroy %s", job->subject));
+				VT_SHELL("virsh", "destroy", job->subject));
 		if (looks % ASK_AGAIN_LOOKS == 0)
 			job_try(job, JOB_CALL_MS, VIRSH("shutdown", "--domain", job->subject));
 		poll(NULL, 0, JOB_LOOK_MS);

@@ -178,7 +178,7 @@ static int ask_which(const struct vm_at_hand *v, const struct copy_disk *c)
 			"an earlier run was interrupted while disk %s switched to its copy %s. %s. "
 			"To keep the original, move the copy away; to keep the copy, enter it, or "
 			"its snapshot, with `%s`. Then run this command again",
-			c->target, c->to, state, VT_SHELL("virsh edit %s", v->job->subject));
+			c->target, c->to, state, VT_SHELL("virsh", "edit", v->job->subject));
 }
 
 static int resume(struct vm_at_hand *v, const xmlNode *defined)

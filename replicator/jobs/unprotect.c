@@ -140,8 +140,8 @@ static int give_back(struct unprotect *u)
 	job_say(&u->job,
 		"is an ordinary VM on %s now. To start it, now and with the host, run there:",
 		keeper->host);
-	printf("    %s\n", VT_SHELL("virsh start %s", conf->domain));
-	printf("    %s\n", VT_SHELL("virsh autostart %s", conf->domain));
+	printf("    %s\n", VT_SHELL("virsh", "start", conf->domain));
+	printf("    %s\n", VT_SHELL("virsh", "autostart", conf->domain));
 	return EX_DONE;
 }
 
@@ -157,8 +157,8 @@ static int end_unit(struct unprotect *u, const struct side *side)
 		"%s keeps a copy that may be old; do not start that. When you have seen the VM "
 		"run on %s, delete the copy, and its definition if it has one, on %s:",
 		side->host, vt_unitconf_peer(&side->conf, side->host), side->host);
-	printf("    %s\n", VT_SHELL("rm -r %s %s", side->conf.directory, side->conf.store));
-	printf("    %s\n", VT_SHELL("virsh undefine --nvram %s", side->conf.domain));
+	printf("    %s\n", VT_SHELL("rm", "-r", side->conf.directory, side->conf.store));
+	printf("    %s\n", VT_SHELL("virsh", "undefine", side->conf.domain, "--nvram"));
 	return ask(u, side, "destroy");
 }
 

@@ -128,7 +128,7 @@ static void show_stops(struct course *c, const struct sv_list *list)
 			       "time. "
 			       "To end it at once, run on %s: %s\n",
 			       unit->name, unit->vm.host,
-			       VT_SHELL("virsh destroy %s", unit->domain));
+			       VT_SHELL("virsh", "destroy", unit->domain));
 	}
 	c->slow = any && slow;
 	if (any)

@@ -32,12 +32,6 @@ static bool because(struct vm_cause *c, bool wanted, const char *command, const 
 	return true;
 }
 
-static const char *command(char out[PACEMAKER_NAME_MAX + 64], const char *what, const char *name)
-{
-	snprintf(out, PACEMAKER_NAME_MAX + 64, "%s %.*s", what, PACEMAKER_NAME_MAX, name);
-	return out;
-}
-
 static const char *name_of(const struct pacemaker_resource *r)
 {
 	return r->clone[0] ? r->clone : r->id;
@@ -71,11 +65,10 @@ static bool by_cluster(const struct question *q, struct vm_cause *c)
 
 static bool by_operator(const struct question *q, struct vm_cause *c)
 {
-	char text[PACEMAKER_NAME_MAX + 64];
 	return q->r->disabled &&
 	       because(c, true,
-		       q->unit ? command(text, "vmtwin start", q->unit)
-			       : command(text, "pcs resource enable", name_of(q->r)),
+		       q->unit ? VT_SHELL("vmtwin", "start", q->unit)
+			       : VT_SHELL("pcs", "resource", "enable", name_of(q->r)),
 		       "%s is disabled", name_of(q->r));
 }
 
@@ -94,7 +87,6 @@ static const struct pacemaker_node *missing_node(const struct pacemaker_view *v)
 
 bool vm_cluster_waits(const struct pacemaker_view *v, struct vm_cause *out)
 {
-	char text[PACEMAKER_NAME_MAX + 64];
 	const struct pacemaker_node *n = missing_node(v);
 	if (v->quorate && !(n && n->unclean))
 		return false;
@@ -104,14 +96,14 @@ bool vm_cluster_waits(const struct pacemaker_view *v, struct vm_cause *out)
 	if (n->online)
 		return because(out, false, "pcs stonith history",
 			       "%s has failed, and must be fenced first", n->name);
-	command(text, "vmtwin lost", n->name);
+	const char *lost = VT_SHELL("vmtwin", "lost", n->name);
 	if (v->quorate)
-		because(out, false, text,
+		because(out, false, lost,
 			"%s does not answer, and must be fenced first. If that does not happen, "
 			"make sure that it is off",
 			n->name);
 	else
-		because(out, false, text,
+		because(out, false, lost,
 			"no quorum without %s: switch it on, or repair the network. Only if it is "
 			"lost, make sure that it is off",
 			n->name);
@@ -135,14 +127,12 @@ static bool by_no_device(const struct question *q, struct vm_cause *c)
 
 static bool tell_maintenance(const struct pacemaker_node *n, struct vm_cause *c)
 {
-	char text[PACEMAKER_NAME_MAX + 64];
-	return because(c, false, command(text, "pcs node unmaintenance", n->name),
+	return because(c, false, VT_SHELL("pcs", "node", "unmaintenance", n->name),
 		       "%s is in maintenance mode", n->name);
 }
 
 static bool by_maintenance(const struct question *q, struct vm_cause *c)
 {
-	char text[PACEMAKER_NAME_MAX + 64];
 	if (q->v->maintenance)
 		return because(c, false, "pcs property set maintenance-mode=false",
 			       "the cluster is in maintenance mode and starts nothing");
@@ -150,7 +140,7 @@ static bool by_maintenance(const struct question *q, struct vm_cause *c)
 		if (!q->r->managed && n->maintenance && strcmp(n->name, q->r->node) == 0)
 			return tell_maintenance(n, c);
 	if (!q->r->managed)
-		return because(c, false, command(text, "pcs resource manage", name_of(q->r)),
+		return because(c, false, VT_SHELL("pcs", "resource", "manage", name_of(q->r)),
 			       "%s is not managed by the cluster", name_of(q->r));
 	return false;
 }
@@ -164,26 +154,25 @@ static bool is_usable(const struct pacemaker_node *n)
 static bool by_standby(const struct question *q, const struct pacemaker_node *away,
 		       struct vm_cause *c)
 {
-	char names[PACEMAKER_NAME_MAX] = "", text[PACEMAKER_NAME_MAX * 2] = "",
-	     all[sizeof c->command];
+	const char *words[PACEMAKER_NODES_MAX + 3] = {"vmtwin", "unstandby"}, **next = words + 2;
+	char text[PACEMAKER_NAME_MAX * 2] = "", all[sizeof c->command];
 	for (unsigned i = 0; i < q->v->nodes; i++) {
 		const struct pacemaker_node *n = &q->v->node[i];
-		size_t named = strlen(names), said = strlen(text);
+		size_t said = strlen(text);
 		if (!is_asked(q, n) || !n->online || !n->standby)
 			continue;
-		snprintf(names + named, sizeof names - named, "%s%s", named ? " " : "", n->name);
+		*next++ = n->name;
 		snprintf(text + said, sizeof text - said, "%s%s is in standby", said ? ", " : "",
 			 n->name);
 	}
-	return names[0] &&
-	       because(c, true, command(all, "vmtwin unstandby", names), "%s%s%s%s", text,
+	return words[2] &&
+	       because(c, true, vt_shell(all, sizeof all, words), "%s%s%s%s", text,
 		       away ? ", " : "", away ? away->name : "", away ? " is offline" : "");
 }
 
 /* No host that is asked about could run anything. */
 static bool by_nodes(const struct question *q, struct vm_cause *c)
 {
-	char text[PACEMAKER_NAME_MAX + 64];
 	const struct pacemaker_node *away = NULL, *idle = NULL;
 	for (unsigned i = 0; i < q->v->nodes; i++) {
 		const struct pacemaker_node *n = &q->v->node[i];
@@ -200,7 +189,7 @@ static bool by_nodes(const struct question *q, struct vm_cause *c)
 		return true;
 	if (idle)
 		return tell_maintenance(idle, c);
-	return away && because(c, false, command(text, "pcs cluster start", away->name),
+	return away && because(c, false, VT_SHELL("pcs", "cluster", "start", away->name),
 			       "the cluster does not run on %s; if that host is off, switch it on",
 			       away->name);
 }
@@ -234,23 +223,22 @@ static bool tell_failure(const struct question *q, const struct pacemaker_failur
 {
 	bool only_there = q->r->kind == PACEMAKER_MIRROR && q->host[0];
 	return because(c, false,
-		       only_there
-			   ? VT_SHELL("pcs resource cleanup %s node=%s", name_of(q->r), f->node)
-			   : VT_SHELL("pcs resource cleanup %s", name_of(q->r)),
+		       only_there ? VT_SHELL("pcs", "resource", "cleanup", name_of(q->r),
+					     VT_WORD("node=%s", f->node))
+				  : VT_SHELL("pcs", "resource", "cleanup", name_of(q->r)),
 		       "%s of %s failed on %s: %s", f->task, q->r->id, f->node, f->reason);
 }
 
 static bool tell_ban(const struct question *q, const struct pacemaker_ban *b, struct vm_cause *c)
 {
-	char text[PACEMAKER_NAME_MAX + 64];
 	size_t len = strlen(b->id);
 	if (b->by_command)
-		return because(c, true, command(text, "pcs resource clear", b->rsc),
+		return because(c, true, VT_SHELL("pcs", "resource", "clear", b->rsc),
 			       "%s is banned from %s by an earlier move or ban", b->rsc, b->node);
 	if (b->of_role && len > 5 && strcmp(b->id + len - 5, "-ping") == 0)
 		return because(c, false, "", "%s reaches none of the addresses of require_ping",
 			       b->node);
-	return because(c, false, command(text, "pcs constraint delete", b->id),
+	return because(c, false, VT_SHELL("pcs", "constraint", "delete", b->id),
 		       "a constraint keeps %s off %s%s", b->rsc, b->node,
 		       q->host[0] ? "" : ", and no other host can run it");
 }
@@ -344,10 +332,9 @@ static bool by_ties(const struct question *q, struct vm_cause *c,
 /* The VM is off although its mirror is promoted on that host. */
 static bool by_company(const struct question *q, const char *unit, struct vm_cause *c)
 {
-	char text[PACEMAKER_NAME_MAX + 64];
 	const struct pacemaker_resource *apart = NULL;
 	return by_ties(q, c, &apart) ||
-	       (apart && because(c, false, command(text, "vmtwin-config apply", unit),
+	       (apart && because(c, false, VT_SHELL("vmtwin-config", "apply", unit),
 				 "it must run together with %s, which is on %s, but its mirror is "
 				 "promoted on %s",
 				 apart->id, apart->node, q->host));
@@ -402,11 +389,10 @@ static void say(struct vm_verdict *out, enum vt_vm_state state, enum vt_colour c
 /* Left by a command, which nobody notices before the VM's host is lost. */
 static bool by_old_ban(const struct question *q, const char *host, struct vm_cause *c)
 {
-	char text[PACEMAKER_NAME_MAX + 64];
 	for (unsigned i = 0; q->r && i < q->v->bans; i++) {
 		const struct pacemaker_ban *b = &q->v->ban[i];
 		if (b->by_command && is_about(b->rsc, q->r) && strcmp(b->node, host) != 0)
-			return because(c, true, command(text, "pcs resource clear", b->rsc),
+			return because(c, true, VT_SHELL("pcs", "resource", "clear", b->rsc),
 				       "an earlier move or ban keeps %s off %s, also when %s is "
 				       "lost",
 				       b->rsc, b->node, host);
@@ -444,12 +430,12 @@ static void judge_active(const struct question *q, struct vm_verdict *out)
 void vm_judge(const struct pacemaker_view *v, const char *unit, const char *domain,
 	      struct vm_verdict *out)
 {
-	char mirror_id[PACEMAKER_NAME_MAX + 8], text[PACEMAKER_NAME_MAX + 64];
+	char mirror_id[PACEMAKER_NAME_MAX + 8];
 	struct question q = {.v = v, .r = vm_find(v, unit, domain), .host = "", .unit = unit};
 	memset(out, 0, sizeof *out);
 	say(out, VT_VM_UNKNOWN, VT_UNKNOWN);
 	if (!q.r) {
-		because(&out->cause, false, command(text, "vmtwin protect", unit),
+		because(&out->cause, false, VT_SHELL("vmtwin", "protect", unit),
 			"the cluster has no resource %s for the VM", unit);
 		return;
 	}
@@ -472,7 +458,7 @@ void vm_judge(const struct pacemaker_view *v, const char *unit, const char *doma
 	     found = own || by_company(&there, unit, &out->cause);
 	if (!found && copy.r && !copy.r->promoted && !find_cause(&copy, &out->cause) &&
 	    !by_standby(&copy, NULL, &out->cause)) {
-		because(&out->cause, false, command(text, "vmtwin explain", unit),
+		because(&out->cause, false, VT_SHELL("vmtwin", "explain", unit),
 			"the cluster has not promoted the mirror on any host");
 		out->cause.wait = VM_WAIT_PROMOTION;
 	} else if (!found && !out->cause.text[0]) {
@@ -506,12 +492,12 @@ void vm_host_cause(const struct pacemaker_view *v, const char *unit,
 bool vm_mirror_cause(const struct pacemaker_view *v, const char *unit, const char *host,
 		     struct vm_cause *out)
 {
-	char mirror[PACEMAKER_NAME_MAX + 8], text[PACEMAKER_NAME_MAX + 64];
+	char mirror[PACEMAKER_NAME_MAX + 8];
 	snprintf(mirror, sizeof mirror, "%s-mirror", unit);
 	const struct question q = {.v = v, .r = find_mirror(v, mirror), .host = host};
 	memset(out, 0, sizeof *out);
 	if (!q.r)
-		return because(out, false, command(text, "vmtwin protect", unit),
+		return because(out, false, VT_SHELL("vmtwin", "protect", unit),
 			       "the cluster has no resource %s", mirror);
 	if (find_cause(&q, out))
 		return true;

@@ -30,8 +30,8 @@ static void describe(struct sv_condition *c, enum vt_condition which, const char
 	case VT_PAUSED:
 	case VT_ASLEEP:
 		vt_message(c->text, sizeof c->text, "domain %s is %s", domain, detail);
-		vt_shell(c->command, sizeof c->command, "virsh %s %s",
-			 which == VT_ASLEEP ? "dompmwakeup" : "resume", domain);
+		VT_SHELL_TO(c->command, sizeof c->command, "virsh",
+			    which == VT_ASLEEP ? "dompmwakeup" : "resume", domain);
 		break;
 	case VT_UNWATCHED:
 		vt_message(c->text, sizeof c->text,
@@ -60,7 +60,7 @@ static void offer_restart(struct sv_condition *c, const struct sv_unit *unit,
 		return;
 	vt_message(c->text + len, sizeof c->text - len,
 		   ", or restart it on %s, which is like a power cut for its guest", other->name);
-	vt_shell(c->command, sizeof c->command, "vmtwin move %s --restart", unit->name);
+	VT_SHELL_TO(c->command, sizeof c->command, "vmtwin", "move", unit->name, "--restart");
 }
 
 /* True: the guest stands still. */
@@ -81,11 +81,7 @@ static bool add_degraded(struct sv_conditions *all, const struct sv_unit *unit,
 			c->command[0] = '\0';
 		paused = paused || i <= VT_ASLEEP;
 	}
-	if (all->count > 0)
-		return paused;
-	/* That host has an older release, or its vmtwind is away. */
-	add(all, "degraded", v->degraded, "");
-	return strncmp(v->degraded, VT_PAUSE_MARK, strlen(VT_PAUSE_MARK)) == 0;
+	return paused;
 }
 
 /* A missing host is worse than all that the agent finds, and a forgotten ban is not. */
@@ -129,6 +125,10 @@ void sv_judge_vm(struct sv_unit *unit, const struct pacemaker_view *view, struct
 	all->count = 0;
 	if (v->degraded && add_degraded(all, unit, v))
 		v->state = VT_VM_PAUSED;
+	/* That host has an older release, or its vmtwind is away. Its words are only passed on. */
+	bool untold = v->degraded && all->count == 0;
+	if (untold)
+		add(all, "degraded", v->degraded, "");
 	enum sv_wait wait = view ? sv_judge_missing(unit, view, v) : SV_WAIT_NONE;
 	bool stray = add_stray(all, unit, v);
 	if (v->cause.text[0] && !stray)
@@ -143,5 +143,6 @@ void sv_judge_vm(struct sv_unit *unit, const struct pacemaker_view *view, struct
 					 .full = all->count &&
 						 all->item->name == vt_condition_names[VT_NO_SPACE],
 					 .stray = stray,
+					 .untold = untold,
 					 .wait = wait});
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "status/missing.h"
 
+#include "base/text/shell.h"
+
 /* The wait of fence_vmtwin is known once it is asked. Until then the prediction counts. */
 static long fence_left_s(const struct sv_host *own, const struct sv_host *peer)
 {
@@ -53,7 +55,7 @@ static enum sv_wait for_data(const struct sv_host *own, const struct sv_host *pe
 		 "%s may have newer data: switch it on, and start the cluster there. Only if it is "
 		 "lost, make sure that it is off",
 		 peer->name);
-	snprintf(c->command, sizeof c->command, "vmtwin lost %s", peer->name);
+	VT_SHELL_TO(c->command, sizeof c->command, "vmtwin", "lost", peer->name);
 	return SV_WAIT_PERSON;
 }
 

@@ -40,6 +40,8 @@ bool sv_is_fresh(const struct sv_unit *unit)
 
 const char *sv_vm_word(const struct sv_unit *unit)
 {
+	if (unit->vm.untold)
+		return "degraded";
 	return unit->vm.state == VT_VM_UNKNOWN ? "unknown" : vt_vm_names[unit->vm.state];
 }
 

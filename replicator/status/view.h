@@ -61,9 +61,10 @@ struct sv_vm {
 	const struct sv_condition *condition; /* the worst first */
 	const char *text, *command;	      /* of the worst; "": nothing to say */
 	enum vt_colour colour;
-	long stop_s;	   /* as in struct sv_host */
-	bool full;	   /* it is paused because its host has no space */
-	bool stray;	   /* it runs, but the cluster has not started it and keeps it off */
+	long stop_s; /* as in struct sv_host */
+	bool full;   /* it is paused because its host has no space */
+	bool untold; /* it is degraded, and may be paused: its host does not tell the condition */
+	bool stray;  /* it runs, but the cluster has not started it and keeps it off */
 	enum sv_wait wait; /* then text and command are about that, and for this host */
 };
 

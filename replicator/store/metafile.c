@@ -101,7 +101,8 @@ static int choose_slot(struct metafile *file, const char *meta_dir, struct vc_du
 				       "%s/%s cannot be read: %s; nothing was touched. Check the "
 				       "disk. If it stays unreadable, give it up: `%s`",
 				       meta_dir, slot_name[i], strerror(-rc),
-				       VT_SHELL("truncate -s 0 %s/%s", meta_dir, slot_name[i]));
+				       VT_SHELL("truncate", "-s", "0",
+						VT_WORD("%s/%s", meta_dir, slot_name[i])));
 	}
 	int slot = meta_choose(rec, res, damaged);
 	if (slot == -EPROTONOSUPPORT)

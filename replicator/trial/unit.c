@@ -99,7 +99,7 @@ bool trial_of_unit(const struct vt_unitconf *unit, const char *definition, bool 
 void trial_judge(const struct trial_record *r, const char *unit, const char *host, bool allowed,
 		 struct vt_ready *verdict)
 {
-	const char *command = allowed ? VT_SHELL("vmtwin check %s", unit) : "";
+	const char *command = allowed ? VT_SHELL("vmtwin", "check", unit) : "";
 	const char *end = allowed ? "correct that, and have it tried again"
 				  : "this is shown until the VM has started there";
 	if (r->failure == TRIAL_COPY_FAILED && allowed)

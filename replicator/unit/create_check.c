@@ -179,8 +179,8 @@ static int check_store_place(const struct create_job *job, struct vt_fail *fail)
 		       "not moved across; leave out --store, or run `%s` and give that copy as "
 		       "--directory",
 		       job->conf.store, job->conf.directory,
-		       VT_SHELL("cp -a --sparse=always %s %s/%s", job->conf.directory, job->base,
-				job->conf.name));
+		       VT_SHELL("cp", "-a", "--sparse=always", job->conf.directory,
+				VT_WORD("%s/%s", job->base, job->conf.name)));
 }
 
 static int check_store_path(struct create_job *job, struct vt_fail *fail)

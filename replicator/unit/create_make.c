@@ -116,7 +116,7 @@ static int move_files(const struct create_job *job, struct vt_fail *fail)
 		return vt_fail(fail, rc,
 			       "cannot rename %s: it is protected; run `%s` (files in it may stay "
 			       "protected), then run create again; nothing was changed",
-			       dir, VT_SHELL("chattr -i -a %s", dir));
+			       dir, VT_SHELL("chattr", "-i", "-a", dir));
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot rename %s to %s: %s; nothing was changed", dir,
 			       job->data, strerror(-rc));

@@ -153,8 +153,9 @@ static int read_all(struct reader *r, FTS *fts)
 				     "it could be changed without being mirrored; replace it by a "
 				     "copy: `%s`",
 				     r->multi[i].path, r->dir,
-				     VT_SHELL("f=%s; cp -a --sparse=always \"$f\" \"$f.copy\" && "
-					      "mv \"$f.copy\" \"$f\"",
+				     VT_SHELL("sh", "-c",
+					      "cp -a --sparse=always \"$0\" \"$0.copy\" && mv "
+					      "\"$0.copy\" \"$0\"",
 					      r->multi[i].path));
 	return rc;
 }

@@ -153,7 +153,7 @@ advice_of_create() {
 
 	rm "$vm_dir/vm1.xml"
 	says create --host h1 --domain test
-	advised ctl/create.c "(umask 077; virsh dumpxml --inactive --security-info %s >%s/%s.xml)"
+	advised ctl/create.c 'virsh dumpxml %s --inactive --security-info | install -m 600 /dev/stdin %s/%s.xml'
 	check "the definition is saved" grep -q '<name>test</name>' "$data/test.xml"
 	expect 0 "was removed" destroy
 	says create --host h1 --domain $'My\xc2\xa0VM'
@@ -166,7 +166,7 @@ advice_of_create() {
 	expect 0 "was removed" destroy
 	ln "$vm_dir/disk.qcow2" "$fs/images/second-name"
 	says create --host h1
-	advised unit/tree.c "f=%s; cp -a --sparse=always \"\$f\" \"\$f.copy\" && mv \"\$f.copy\" \"\$f\""
+	advised unit/tree.c "sh -c 'cp -a --sparse=always \"\$0\" \"\$0.copy\" && mv \"\$0.copy\" \"\$0\"' %s"
 	hold bash -c "exec sleep infinity <'$vm_dir/disk.qcow2'"
 	says create --host h1
 	advised unit/inuse.c 'virsh list'
@@ -221,29 +221,29 @@ advice_of_cluster() {
 	crm_attribute --type crm_config --name stop-all-resources --update true
 	because "are stopped" 'pcs property set stop-all-resources=false'
 	set_meta vm1 target-role Stopped
-	because "is disabled" 'vmtwin start'
+	because "is disabled" 'vmtwin start %s'
 	cluster stop stop
 	pcs -f "$CIB_file" resource disable vm1-mirror-clone
-	because "vm1-mirror-clone is disabled" 'pcs resource enable'
+	because "vm1-mirror-clone is disabled" 'pcs resource enable %s'
 	cluster promote monitor
 	crm_attribute --type crm_config --name maintenance-mode --update true
 	because "in maintenance mode" 'pcs property set maintenance-mode=false'
 	set_meta vm1 is-managed false
-	because "is not managed" 'pcs resource manage'
+	because "is not managed" 'pcs resource manage %s'
 	crm_standby --node h1 --update on
 	crm_standby --node h2 --update on
 	because "h2 is in standby" 'vmtwin unstandby'
 	cluster promote monitor
 	crm_attribute --node h1 --name maintenance --update on
 	crm_attribute --node h2 --name maintenance --update on
-	because "h2 is in maintenance" 'pcs node unmaintenance'
+	because "h2 is in maintenance" 'pcs node unmaintenance %s'
 	crm_resource --resource vm1 --ban --node h1 >/dev/null 2>&1
 	crm_resource --resource vm1 --ban --node h2 >/dev/null 2>&1
-	because "is banned" 'pcs resource clear'
+	because "is banned" 'pcs resource clear %s'
 	cluster promote monitor
 	cibadmin --create --scope constraints --xml-text '<rsc_location id="off-h1" rsc="vm1" node="h1" score="-INFINITY"/>'
 	cibadmin --create --scope constraints --xml-text '<rsc_location id="off-h2" rsc="vm1" node="h2" score="-INFINITY"/>'
-	because "a constraint keeps vm1 off h1" 'pcs constraint delete'
+	because "a constraint keeps vm1 off h1" 'pcs constraint delete %s'
 	cluster promote failed
 	crm_resource --resource vm1 --ban --node h2 >/dev/null 2>&1
 	because "start of vm1 failed" 'pcs resource cleanup %s'
@@ -251,7 +251,7 @@ advice_of_cluster() {
 	said="  $said"
 	advised pacemaker/verdict.c 'pcs resource cleanup %s node=%s'
 	cluster
-	look 'pcs cluster start'
+	look 'pcs cluster start %s'
 	cluster promote monitor
 	sed -i 's/ dc-uuid="1"//' "$CIB_file"
 	look 'crm_mon -1'
@@ -260,7 +260,7 @@ advice_of_cluster() {
 	look 'corosync-quorumtool -s'
 	cluster promote monitor
 	loses_h2
-	look 'vmtwin lost'
+	look 'vmtwin lost %s'
 	cluster promote monitor
 	sed -i 's|<nvpair id="score-2"|<nvpair id="end-2" name="terminate" value="true"/>&|' "$CIB_file"
 	look 'pcs stonith history'
@@ -269,15 +269,15 @@ advice_of_cluster() {
 	look 'pcs stonith list'
 	cluster start monitor
 	says "$vmtwin" status vm1
-	advised pacemaker/verdict.c 'vmtwin explain'
+	advised pacemaker/verdict.c 'vmtwin explain %s'
 	cluster promote start
 	crm_resource --resource vm1 --ban --node h2 >/dev/null 2>&1
-	because "also when h1 is lost" 'pcs resource clear'
+	because "also when h1 is lost" 'pcs resource clear %s'
 
 	complete_conf
 	crm_attribute --type crm_config --name priority-fencing-delay --update 2s
 	cibadmin --delete --xpath "//primitive[@id='vm1']"
-	look 'vmtwin protect'
+	look 'vmtwin protect %s'
 	check "explain says why" has_said "has no resource vm1"
 	cluster promote monitor
 	cibadmin --create --scope resources --xml-text '<primitive id="vip" class="ocf" provider="vmtwin" type="vip"/>'
@@ -285,13 +285,13 @@ advice_of_cluster() {
 	cibadmin --modify --scope status --xml-text "$(resource vip start | node 2 h2)"
 	says "${explain[@]}"
 	check "explain names the address" has_said "together with vip, which is on h2"
-	advised pacemaker/verdict.c 'vmtwin-config apply'
+	advised pacemaker/verdict.c 'vmtwin-config apply %s'
 	cluster promote monitor
 	crm_attribute --type crm_config --name priority-fencing-delay --update 2s
 	sed -i 's|<rsc_order .*/>||; s|<rsc_colocation .*/>||' "$CIB_file"
 	cibadmin --delete --xpath "//clone"
 	printf 'rc=-2\ntext=unit vm1 is not started on this host\n' >"$replay_dir/explain"
-	look 'vmtwin protect'
+	look 'vmtwin protect %s'
 	cluster promote monitor
 	look 'crm_mon -1rf'
 	facts

@@ -66,7 +66,7 @@ static char *read_text(struct vm *vm, const char *known, struct vm_saved *saved,
 				 "sure that the VM is colocated with the promoted mirror and "
 				 "ordered after it",
 				 vm->config, fail.text,
-				 VT_SHELL("virsh dumpxml --inactive %s", vm->domain));
+				 VT_SHELL("virsh", "dumpxml", vm->domain, "--inactive"));
 		return NULL;
 	}
 	return text;
@@ -173,9 +173,9 @@ static enum ocf_code refuse_unclear(const struct vm *vm)
 			"use it, check its disks, then: %s. To give it up: %s. Then: pcs resource "
 			"cleanup %s",
 			vm->domain,
-			VT_SHELL("virsh dumpxml --inactive --security-info %s > %s", vm->domain,
-				 vm->config),
-			VT_SHELL("touch %s", vm->config), vm->run->instance);
+			VT_SHELL("virsh", "dumpxml", vm->domain, "--inactive", "--security-info",
+				 VT_INTO, vm->config),
+			VT_SHELL("touch", vm->config), vm->run->instance);
 }
 
 /* One of the two texts, or NULL with *code set. */

@@ -21,6 +21,8 @@
 #define FOLLOW_SHARE 50
 #define DISABLE_SHARE 80 /* ... at which it gives up disabling the resource */
 #define LEFT_S 120	 /* for Pacemaker to follow a VM that has moved away */
+/* A host with 0.2.0 knows a pause only by this beginning of the exit reason. */
+#define PAUSE_MARK "domain "
 
 /* libvirt does not run, or has just ended: what can be told from the process alone. */
 static enum ocf_code monitor_process(const struct vm *vm, const struct vt_fail *why)
@@ -94,8 +96,8 @@ static enum ocf_code monitor_paused(struct vm *vm, virDomainPtr dom, const char 
 	follow(vm, dom);
 	bool asleep = vm_is_asleep(dom);
 	vt_condition_set(&vm->conditions, asleep ? VT_ASLEEP : VT_PAUSED, what);
-	return ocf_fail(OCF_DEGRADED, VT_PAUSE_MARK "%s is %s; to continue: %s", vm->domain, what,
-			VT_SHELL("virsh %s %s", asleep ? "dompmwakeup" : "resume", vm->domain));
+	return ocf_fail(OCF_DEGRADED, PAUSE_MARK "%s is %s; to continue: %s", vm->domain, what,
+			VT_SHELL("virsh", asleep ? "dompmwakeup" : "resume", vm->domain));
 }
 
 /* QEMU tries the write again when the VM goes on, and pauses it again if there is still no
@@ -106,7 +108,7 @@ static enum ocf_code monitor_full(struct vm *vm, virDomainPtr dom, const char *w
 	virDomainResume(dom);
 	const char *place = vm->directory[0] ? vm->directory : "its disks";
 	vt_condition_set(&vm->conditions, VT_NO_SPACE, place);
-	return ocf_fail(OCF_DEGRADED, VT_PAUSE_MARK "%s is %s; free some space for %s", vm->domain,
+	return ocf_fail(OCF_DEGRADED, PAUSE_MARK "%s is %s; free some space for %s", vm->domain,
 			what, place);
 }
 

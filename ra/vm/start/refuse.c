@@ -38,8 +38,8 @@ enum ocf_code vm_refuse(const struct vm *vm, const struct vm_refusal *r)
 			"them is the right one? If it is %s, enter it in %s (source file, driver "
 			"type qcow2). If not, move it away: %s. Then: pcs resource cleanup %s",
 			vm->domain, r->disk, r->why.text, r->overlay, vm->config,
-			VT_SHELL("mkdir -p %s/" VM_UNUSED_DIR " && mv %s %s/" VM_UNUSED_DIR "/",
-				 vm->directory, r->overlay, vm->directory),
+			VT_SHELL("mkdir", "-p", VT_WORD("%s/" VM_UNUSED_DIR, vm->directory), VT_AND,
+				 "mv", r->overlay, VT_WORD("%s/" VM_UNUSED_DIR "/", vm->directory)),
 			vm->run->instance);
 }
 

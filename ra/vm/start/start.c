@@ -163,8 +163,8 @@ static int create_changed(struct vm *vm, const char *xml, const struct vm_change
 			 "drive %s of the VM is empty, because %s is missing on this host; when it "
 			 "is there: %s",
 			 missing->change[i].disk, missing->change[i].from,
-			 VT_SHELL("virsh change-media %s %s %s --insert --live", vm->domain,
-				  missing->change[i].disk, missing->change[i].from));
+			 VT_SHELL("virsh", "change-media", vm->domain, missing->change[i].disk,
+				  missing->change[i].from, "--insert", "--live"));
 	if (!dom)
 		return -1;
 	virDomainFree(dom);

@@ -208,7 +208,7 @@ static enum vm_seen end_domain(struct vm *vm, virDomainPtr dom, enum vm_seen see
 		vm_story(vm,
 			 "the cluster stops the VM: its guest has %ld s to shut down; to stop it "
 			 "at once: %s",
-			 guest_ms_left(vm) / 1000, VT_SHELL("virsh destroy %s", vm->domain));
+			 guest_ms_left(vm) / 1000, VT_SHELL("virsh", "destroy", vm->domain));
 		seen = vm_shut_down(vm, dom, &patience, what, fail);
 	}
 	if (seen == VM_UNKNOWN)

@@ -29,15 +29,15 @@ static void look(int fd, const struct stat *st, const char *path, struct vt_fail
 		return;
 	if (st->st_uid != 0)
 		vt_fail(doubt, -EPERM,
-			"%s belongs to user %u, who could use it to run any program as root; "
-			"`%s%s`",
-			path, (unsigned)st->st_uid, VT_SHELL("chown root:root %s", path),
-			dir ? VT_SHELL(" && chmod a+x %s", path) : "");
+			"%s belongs to user %u, who could use it to run any program as root; `%s`",
+			path, (unsigned)st->st_uid,
+			dir ? VT_SHELL("chown", "root:root", path, VT_AND, "chmod", "a+x", path)
+			    : VT_SHELL("chown", "root:root", path));
 	else if (others_write(fd, st))
 		vt_fail(doubt, -EPERM,
 			"users other than root may write to %s, and could use it to run any "
 			"program as root; `%s`",
-			path, VT_SHELL("chmod go-w %s", path));
+			path, VT_SHELL("chmod", "go-w", path));
 }
 
 int vt_trust_take(int dir)

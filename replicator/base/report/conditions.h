@@ -23,10 +23,6 @@ struct vt_conditions {
 	char detail[VT_CONDITIONS][160]; /* "": the condition does not hold */
 };
 
-/* A released format: up to 0.2.0, a host writes and reads a pause only as this beginning of the
- * monitor's exit reason. */
-#define VT_PAUSE_MARK "domain "
-
 extern const char *const vt_condition_names[VT_CONDITIONS];
 
 void vt_condition_set(struct vt_conditions *c, enum vt_condition which, const char *detail);

@@ -8,13 +8,22 @@
 #define VT_SHELL_MAX 2048
 
 /*
- * A command from its words: VT_SHELL("virsh edit %s", domain). Each %s stays within one word,
- * whatever it contains; the only other conversion is %u. A command is never cut: it is "" if it
- * does not fit. The result of VT_SHELL lasts until the end of the block or `if` that it stands in.
+ * A command is given as the list of its words: VT_SHELL("virsh", "edit", domain). Each stays one
+ * word, whatever it contains. The result is the line that people, JSON and the other host get. It
+ * is never cut: it is "" if it does not fit. That of VT_SHELL lasts until the end of the block or
+ * `if` that it stands in.
  */
-#define VT_SHELL(...) vt_shell((char[VT_SHELL_MAX]){""}, VT_SHELL_MAX, __VA_ARGS__)
-const char *vt_shell(char *out, size_t cap, const char *words, ...)
-    __attribute__((format(printf, 3, 4)));
+#define VT_SHELL(...) VT_SHELL_TO((char[VT_SHELL_MAX]){""}, VT_SHELL_MAX, __VA_ARGS__)
+#define VT_SHELL_TO(out, cap, ...) vt_shell(out, cap, (const char *const[]){__VA_ARGS__, NULL})
+const char *vt_shell(char *out, size_t cap, const char *const *words);
+
+/* The shell's &&, | and >. They are told by their address, so no name can be taken for one. */
+extern const char VT_AND[], VT_PIPE[], VT_INTO[];
+
+/* A word of several parts: VT_WORD("%s/%s.xml", directory, domain). */
+#define VT_WORD(...) vt_word((char[VT_SHELL_MAX + 1]){""}, __VA_ARGS__)
+const char *vt_word(char out[VT_SHELL_MAX + 1], const char *fmt, ...)
+    __attribute__((format(printf, 2, 3)));
 
 /* Writes text as one word. */
 void vt_shell_word(FILE *out, const char *text);

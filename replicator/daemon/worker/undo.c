@@ -306,7 +306,8 @@ static void not_restored(struct worker *w, int status)
 		   damaged ? "is damaged, so no file was changed" : "cannot be restored",
 		   damaged ? "If you can, start the other host instead."
 			   : "Correct the cause, then run the command again.",
-		   VT_SHELL("mv %s/before %s/before.damaged", store, store));
+		   VT_SHELL("mv", VT_WORD("%s/before", store),
+			    VT_WORD("%s/before.damaged", store)));
 	if (w->force_id)
 		wk_reply(w, w->force_id, -EIO, text);
 	wk_die(w, "%s", text);
@@ -412,7 +413,8 @@ void wk_undo_start(struct worker *w, bool damaged)
 		       "unit %s: the older copy in %s cannot be read: %s. Check the disk. To give "
 		       "it up, run `%s`",
 		       w->conf.name, w->conf.store, fail.text,
-		       VT_SHELL("mv %s/before %s/before.damaged", w->conf.store, w->conf.store));
+		       VT_SHELL("mv", VT_WORD("%s/before", w->conf.store),
+				VT_WORD("%s/before.damaged", w->conf.store)));
 	if (place < 0)
 		vt_log(VT_WARN, w->conf.name, "the older copy in %s is not used: %s", w->conf.store,
 		       fail.text);

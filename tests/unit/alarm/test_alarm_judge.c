@@ -306,6 +306,17 @@ static void writes_are_held(void **state)
 		  "`vmtwin explain vm1`.");
 }
 
+static void an_older_host_may_have_paused_it(void **state)
+{
+	(void)state;
+	begin(1);
+	set_vm(list.unit, "running", THERE, VT_ORANGE);
+	list.unit->vm.untold = true;
+	list.unit->vm.text = "its own words";
+	pass(HOUR);
+	told_only("vm1 has been degraded on host1 since");
+}
+
 static void flapping_is_damped(void **state)
 {
 	(void)state;
@@ -523,6 +534,7 @@ int main(void)
 	    cmocka_unit_test(the_only_host_in_service_dies),
 	    cmocka_unit_test(a_resync_stalls),
 	    cmocka_unit_test(writes_are_held),
+	    cmocka_unit_test(an_older_host_may_have_paused_it),
 	    cmocka_unit_test(flapping_is_damped),
 	    cmocka_unit_test(late_messages_keep_their_order),
 	    cmocka_unit_test(space_has_two_limits),

@@ -10,10 +10,14 @@
 static void names_stay_words(void **state)
 {
 	(void)state;
-	assert_string_equal(VT_SHELL("mv %s %s/old.%u", "/a", "/b c", 2u), "mv /a '/b c'/old.2");
-	assert_string_equal(VT_SHELL("ls %s %s", "", "it's"), "ls '' 'it'\\''s'");
-	assert_string_equal(VT_SHELL("virsh edit %s", "--all"), "virsh edit --domain --all");
-	assert_string_equal(VT_SHELL("virsh net-start %s && virsh pool-start %s", "--a", "--b"),
+	assert_string_equal(VT_SHELL("mv", "/a", VT_WORD("%s/old.%u", "/b c", 2u)),
+			    "mv /a '/b c/old.2'");
+	assert_string_equal(VT_SHELL("ls", "", "it's"), "ls '' 'it'\\''s'");
+	assert_string_equal(VT_SHELL("ls", "|", VT_PIPE, "wc", ">", VT_INTO, "&&"),
+			    "ls '|' | wc '>' > '&&'");
+	assert_string_equal(VT_SHELL("virsh", "edit", "--all"), "virsh edit --domain --all");
+	assert_string_equal(VT_SHELL("virsh", "net-start", "--a", VT_AND, "virsh", "pool-start",
+				     "--b"),
 			    "virsh net-start --network --a && virsh pool-start --pool --b");
 }
 
@@ -21,8 +25,9 @@ static void a_command_is_whole_or_absent(void **state)
 {
 	char out[12];
 	(void)state;
-	assert_string_equal(vt_shell(out, sizeof out, "ls %s", "/srv/vm1"), "ls /srv/vm1");
-	assert_string_equal(vt_shell(out, sizeof out, "ls %s", "/srv/vm10"), "");
+	assert_string_equal(VT_SHELL_TO(out, sizeof out, "ls", "/srv/vm1"), "ls /srv/vm1");
+	assert_string_equal(VT_SHELL_TO(out, sizeof out, "ls", "/srv/vm10"), "");
+	assert_string_equal(VT_SHELL(VT_WORD("%0*d", VT_SHELL_MAX, 0), "x"), "");
 	vt_advice_keep(out, sizeof out, "ls /srv/vm1");
 	assert_string_equal(out, "ls /srv/vm1");
 	vt_advice_keep(out, sizeof out, "ls /srv/vm10");

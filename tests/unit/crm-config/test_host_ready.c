@@ -189,7 +189,7 @@ static void what_is_only_read_has_to_be_there(void **state)
 	expect_ready();
 	define(DISK("@/a;b", "<readonly/>"), NULL);
 	expect(VT_READY_NO, VT_READY_HOST, "is not on host1",
-	       "mkdir -p @/ && scp -p host2:'@/a;b' @/");
+	       "mkdir -p @/ && scp -p 'host2:@/a;b' @/");
 	define(DISK("@/gone", "<shareable/>"), NULL);
 	expect(VT_READY_NO, VT_READY_DATA, "is not mirrored", "");
 	define("<filesystem><source dir='@'/></filesystem>", NULL);

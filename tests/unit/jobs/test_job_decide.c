@@ -109,6 +109,9 @@ static void test_a_paused_vm_moves_only_by_a_restart(void **state)
 	unit.vm.condition = &(struct sv_condition){.host = "h1"};
 	unit.vm.conditions = 1;
 	assert_stays("paused; run `virsh resume vm1` on h1");
+	unit.vm.state = VT_VM_RUNNING;
+	unit.vm.untold = true;
+	assert_stays("paused");
 	trip.restart = true;
 	assert_goes();
 	unit.vm.state = VT_VM_OFF;

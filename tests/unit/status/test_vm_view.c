@@ -151,10 +151,11 @@ static void an_older_host_has_only_the_reason(void **state)
 	(void)state;
 	degrade("domain vm1 is paused by a user");
 	see("");
-	assert_int_equal(unit->vm.state, VT_VM_PAUSED);
-	degrade("disk vdc is not mirrored");
-	see("");
-	assert_true(is_shown("VM: running: disk vdc is not mirrored"));
+	assert_true(unit->vm.untold);
+	assert_int_equal(unit->vm.colour, VT_ORANGE);
+	assert_true(is_shown("VM: degraded: domain vm1 is paused by a user"));
+	see("vm-unmirrored=vdc;");
+	assert_false(unit->vm.untold);
 }
 
 static void host2_is(const char *facts, const char *word)
