@@ -18,6 +18,7 @@
 #define VT_STATE_FILE "state.json"
 #define VT_EVENTS_DIR "/var/lib/vmtwin"
 #define VT_EVENTS_FILE "events.json"
+#define VT_OUTCOME_DIR VT_EVENTS_DIR "/outcomes" /* of backups and drills; root only */
 #define VT_LIBEXEC_DIR "/usr/libexec/vmtwin"
 #define VT_WORKER_PATH VT_LIBEXEC_DIR "/vmtwin-worker"
 #define VT_FENCEWATCH_PATH VT_LIBEXEC_DIR "/vmtwin-fencewatch"

@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "base/report/outcome.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/mman.h>
+#include <sys/param.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/os/replace.h"
+#include "base/paths.h"
+#include "base/report/states.h"
+#include "base/text/json_read.h"
+#include "base/text/text.h"
+
+#define PICTURE "png"
+
+const char *const vt_outcome_names[] = {"backup", "failed_backup", "drill"};
+const char *const vt_drill_results[] = {"unproven", "booted", "failed", NULL};
+
+void vt_outcome_show(const struct vt_outcome *o, enum vt_outcome_kind kind, struct json_object *to)
+{
+	vt_json_number(to, "time", (uint64_t)o->time);
+	vt_json_text(to, "host", o->host);
+	vt_json_number(to, "seconds", (uint64_t)MAX(o->seconds, 0));
+	vt_json_text_or_null(to, "text", o->text);
+	if (kind != VT_LAST_DRILL)
+		return;
+	vt_json_text(to, "result", vt_drill_results[o->result]);
+	vt_json_text(to, "source", o->source);
+	vt_json_bool(to, "picture", o->picture);
+}
+
+void vt_outcome_put(const struct vt_outcome *o, enum vt_outcome_kind kind, struct json_object *to)
+{
+	vt_outcome_show(o, kind, to);
+	vt_json_number(to, "order", (uint64_t)o->order);
+}
+
+bool vt_outcome_take(struct vt_outcome *o, const struct json_object *from)
+{
+	*o = (struct vt_outcome){.time = vt_json_get_number(from, "time"),
+				 .seconds = (long)vt_json_get_number(from, "seconds"),
+				 .result = vt_name_index(vt_drill_results,
+							 vt_json_get_text(from, "result"),
+							 VT_DRILL_UNPROVEN),
+				 .picture = vt_json_get_bool(from, "picture"),
+				 .order = vt_json_get_number(from, "order")};
+	vt_text_line(o->text, sizeof o->text, vt_json_get_text(from, "text"));
+	vt_text_line(o->source, sizeof o->source, vt_json_get_text(from, "source"));
+	vt_text_line(o->host, sizeof o->host, vt_json_get_text(from, "host"));
+	if (!o->time || !o->order)
+		*o = (struct vt_outcome){.time = 0};
+	return o->time != 0;
+}
+
+static const char *path_of(const char *unit, const char *suffix, char path[PATH_MAX])
+{
+	snprintf(path, PATH_MAX, VT_OUTCOME_DIR "/%s.%s", vt_unit_name_ok(unit) ? unit : "",
+		 suffix);
+	return path;
+}
+
+bool vt_outcome_load(const char *unit, enum vt_outcome_kind kind, struct vt_outcome *outcome)
+{
+	char path[PATH_MAX];
+	struct json_object *document = vt_json_load(path_of(unit, vt_outcome_names[kind], path));
+	bool found = vt_outcome_take(outcome, document);
+	json_object_put(document);
+	return found;
+}
+
+/* The directory, locked until it is closed: a command and vmtwin-watch may write at once. */
+static int enter(const char *unit)
+{
+	if (!vt_unit_name_ok(unit))
+		return -EINVAL;
+	if (mkdir(VT_EVENTS_DIR, 0755) == 0)
+		chmod(VT_EVENTS_DIR, 0755);
+	mkdir(VT_OUTCOME_DIR, 0700);
+	int dir = open(VT_OUTCOME_DIR, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (dir < 0)
+		return -errno;
+	while (flock(dir, LOCK_EX) < 0 && errno == EINTR)
+		;
+	return dir;
+}
+
+static int put_file(int dir, const char *unit, const char *suffix, const void *bytes, size_t len)
+{
+	char path[PATH_MAX];
+	return vt_replace_file(dir, strrchr(path_of(unit, suffix, path), '/') + 1, bytes, len);
+}
+
+/* The old picture goes first, so that a crash cannot leave it with another drill. */
+static int store(int dir, const char *unit, enum vt_outcome_kind kind, const struct vt_outcome *o)
+{
+	char path[PATH_MAX];
+	if (kind == VT_LAST_DRILL)
+		unlink(path_of(unit, PICTURE, path));
+	struct json_object *document = vt_json_begin();
+	vt_outcome_put(o, kind, document);
+	const char *line = vt_json_line(document);
+	int rc = put_file(dir, unit, vt_outcome_names[kind], line, strlen(line));
+	json_object_put(document);
+	return rc;
+}
+
+/* NULL: there is no such file, or it is too large. */
+static void *map_picture(const char *path, size_t *len)
+{
+	struct stat st;
+	void *bytes = MAP_FAILED;
+	int fd = path ? open(path, O_RDONLY | O_CLOEXEC) : -1;
+	if (fd < 0)
+		return NULL;
+	if (fstat(fd, &st) == 0 && st.st_size <= VT_PICTURE_MAX)
+		bytes = mmap(NULL, *len = (size_t)st.st_size, PROT_READ, MAP_PRIVATE, fd, 0);
+	close(fd);
+	return bytes == MAP_FAILED ? NULL : bytes;
+}
+
+int vt_outcome_record(const char *unit, enum vt_outcome_kind kind, const struct vt_outcome *outcome,
+		      const char *picture)
+{
+	struct vt_outcome o = *outcome, before;
+	struct timespec now;
+	size_t len = 0;
+	int dir = enter(unit);
+	if (dir < 0)
+		return dir;
+	clock_gettime(CLOCK_REALTIME, &now);
+	o.order = now.tv_sec * 1000 + now.tv_nsec / 1000000;
+	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
+		if (vt_outcome_load(unit, k, &before))
+			o.order = MAX(o.order, before.order + 1);
+	memset(o.host, 0, sizeof o.host);
+	gethostname(o.host, sizeof o.host - 1);
+	void *bytes = map_picture(picture, &len);
+	o.picture = bytes != NULL;
+	int rc = store(dir, unit, kind, &o);
+	if (bytes && rc == 0)
+		rc = put_file(dir, unit, PICTURE, bytes, len);
+	if (bytes)
+		munmap(bytes, len);
+	close(dir);
+	return rc;
+}
+
+int vt_outcome_merge(const char *unit, enum vt_outcome_kind kind, const struct vt_outcome *outcome)
+{
+	struct vt_outcome own;
+	int dir = enter(unit);
+	if (dir < 0)
+		return dir;
+	vt_outcome_load(unit, kind, &own);
+	int rc = outcome->order > own.order ? store(dir, unit, kind, outcome) : 0;
+	close(dir);
+	return rc;
+}
+
+int vt_outcome_open_picture(const char *unit)
+{
+	char path[PATH_MAX];
+	int dir = enter(unit);
+	if (dir < 0)
+		return dir;
+	int fd = open(path_of(unit, PICTURE, path), O_RDONLY | O_CLOEXEC);
+	int rc = fd < 0 ? -errno : fd;
+	close(dir);
+	return rc;
+}

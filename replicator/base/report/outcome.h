@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * How a unit's last backups and its last drill have ended. Each is a file in VT_OUTCOME_DIR, which
+ * only root may enter. vmtwin-watch copies it to the other host, so both have the newer one. It is
+ * only shown: no decision about a VM depends on it. base/report/task.h has what is under way.
+ */
+#ifndef VMTWIN_BASE_REPORT_OUTCOME_H
+#define VMTWIN_BASE_REPORT_OUTCOME_H
+
+#include "base/conf/unitconf.h"
+#include "base/text/json.h"
+
+#define VT_PICTURE_MAX (16 << 20) /* bytes */
+
+enum vt_outcome_kind {
+	VT_GOOD_BACKUP,	  /* the last one that is complete */
+	VT_FAILED_BACKUP, /* the last one that is not; it is shown until a good one follows */
+	VT_LAST_DRILL,
+	VT_OUTCOMES
+};
+
+enum vt_drill_result { VT_DRILL_UNPROVEN, VT_DRILL_BOOTED, VT_DRILL_FAILED };
+
+/* Every account can read the texts in state.json, and alarms quote them: put no secret there. */
+struct vt_outcome {
+	int64_t time;	/* since 1970: a good backup's moment, else the end. 0: there is none */
+	long seconds;	/* that the backup took, or the guest until its agent answered */
+	char text[512]; /* why it has failed or is unproven, without a full stop; else "" */
+	/* Of a drill: */
+	enum vt_drill_result result;
+	char source[128]; /* what was booted: "the copy on host2", "the backup of ..." */
+	/* Set by vt_outcome_record: */
+	bool picture;
+	char host[VT_HOST_NAME_MAX + 1];
+	int64_t order; /* higher than that of all before it, even if a clock was wrong */
+};
+
+extern const char *const vt_outcome_names[VT_OUTCOMES], *const vt_drill_results[];
+
+/*
+ * This host has just done that. picture: a PNG file, which is copied; NULL: there is none. It is
+ * durable at the return. 0 or negative errno.
+ */
+int vt_outcome_record(const char *unit, enum vt_outcome_kind kind, const struct vt_outcome *outcome,
+		      const char *picture);
+/* The newest that this host knows of, whichever host made it. False: none, and all is zero. */
+bool vt_outcome_load(const char *unit, enum vt_outcome_kind kind, struct vt_outcome *outcome);
+/* The picture of the last drill, if this host has made it: a descriptor, or negative errno. */
+int vt_outcome_open_picture(const char *unit);
+
+/* For vmtwin-watch: keeps what the other host has sent, if that is newer. 0 or negative errno. */
+int vt_outcome_merge(const char *unit, enum vt_outcome_kind kind, const struct vt_outcome *outcome);
+
+/* As docs/reference/JSON.md has it, without the order. */
+void vt_outcome_show(const struct vt_outcome *o, enum vt_outcome_kind kind, struct json_object *to);
+/* As it is stored and sent. */
+void vt_outcome_put(const struct vt_outcome *o, enum vt_outcome_kind kind, struct json_object *to);
+bool vt_outcome_take(struct vt_outcome *o, const struct json_object *from);
+
+#endif
