@@ -14,6 +14,7 @@
 
 /* A site's own command has no repository that vmtwin could list or read. */
 enum backup_engine { BACKUP_BORG, BACKUP_RESTIC, BACKUP_COMMAND };
+extern const char *const backup_engine_names[];
 enum backup_period { BACKUP_DAYS, BACKUP_WEEKS, BACKUP_MONTHS, BACKUP_YEARS, BACKUP_PERIODS };
 
 struct backup_conf {
@@ -28,6 +29,7 @@ struct backup_conf {
 	uint32_t hour;					  /* local time at which a night begins */
 	uint32_t rate_mib;				  /* a second; 0: no limit */
 	uint32_t patience_s;				  /* with an engine that does nothing */
+	uint32_t alarm_after_s;				  /* without a good backup */
 	bool freeze;
 };
 
@@ -39,7 +41,12 @@ int backup_conf_parse(struct backup_conf *conf, const char *text, const char *pa
 int backup_conf_load(struct backup_conf *conf, const char *path, struct vt_fail *fail);
 /* The timer leaves this unit out. */
 bool backup_conf_skips(const struct backup_conf *conf, const char *unit);
-/* When the latest night began. A unit whose last good backup is older is due. */
-time_t backup_night(const struct backup_conf *conf, time_t now);
+/* A backup of that moment is this night's, so no other is due. */
+bool backup_is_fresh(const struct backup_conf *conf, time_t moment, time_t now);
+/* Takes passwords out of a text that an engine has printed. */
+void backup_conf_censor(const struct backup_conf *conf, char *text);
+/* This host has the program and the password that conf needs. 0, or negative errno with fail. */
+int backup_conf_check_host(const struct backup_conf *conf, char program[VT_PATH_MAX],
+			   struct vt_fail *fail);
 
 #endif

@@ -14,6 +14,8 @@
 #define VT_LOG_DIR "/var/log/vmtwin"		/* NAME.log: the unit's story */
 #define VT_ALERT_CONF VT_CONF_DIR "/alert.conf" /* vmtwin-alert.conf(5) */
 #define VT_BACKUP_CONF VT_CONF_DIR "/backup.conf" /* vmtwin-backup.conf(5) */
+#define VT_BACKUP_PASSWORD VT_CONF_DIR "/backup.password"
+#define VT_CACHE_DIR "/var/cache/vmtwin" /* of borg and restic */
 /* What everybody may read: docs/reference/STATE.md. */
 #define VT_STATE_DIR "/run/vmtwin-watch"
 #define VT_STATE_FILE "state.json"

@@ -1,0 +1,225 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "backup/save.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <libgen.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "backup/internal.h"
+#include "base/os/replace.h"
+#include "base/os/spawn.h"
+#include "base/paths.h"
+#include "base/text/shell.h"
+
+/* A guest changes blocks in place. Smaller chunks would save little more, and cost memory. */
+#define CHUNKS "fixed,262144"
+/* So a backup that is made by hand after a mishap does not replace last night's. */
+#define KEEP_RECENT "--keep-within=2d"
+#define AGAIN_MS 2000
+#define WORDS_MAX 32
+
+static int write_with(const struct backup_save *s, const char *directory, const char *const *words,
+		      struct vt_fail *fail)
+{
+	const char *wait = VT_WORD("--lock-wait=%u", s->conf->patience_s / 2);
+	const char *all[WORDS_MAX + 2] = {NULL};
+	size_t count = 0;
+	for (; words[count]; count++)
+		all[count] = words[count];
+	all[count] = s->conf->engine == BACKUP_BORG ? wait : NULL;
+	struct engine_call call = {.conf = s->conf,
+				   .role = ENGINE_WRITES,
+				   .words = all,
+				   .directory = directory,
+				   .point = &s->point,
+				   .watch = s->watch,
+				   .output = s->conf->engine == BACKUP_COMMAND ? STDOUT_FILENO : 0};
+	return engine_run(&call, fail);
+}
+
+static int unlock_restic(const struct backup_save *s, struct vt_fail *fail)
+{
+	struct engine_call call = {.conf = s->conf,
+				   .role = ENGINE_UNLOCKS,
+				   .words = ARGV("unlock"),
+				   .watch = s->watch};
+	return engine_run(&call, fail);
+}
+
+static int make_password(const char *path, struct vt_fail *fail)
+{
+	char dir[VT_PATH_MAX], name[VT_PATH_MAX], text[64];
+	snprintf(dir, sizeof dir, "%s", path);
+	snprintf(name, sizeof name, "%s", path);
+	snprintf(text, sizeof text, "%016" PRIx64 "%016" PRIx64 "\n", vt_random_u64(),
+		 vt_random_u64());
+	int rc = vt_put_file(dirname(dir), basename(name), text, 0600);
+	return rc < 0 ? vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc)) : 0;
+}
+
+int backup_init(const struct backup_conf *conf, struct vt_fail *fail)
+{
+	char program[VT_PATH_MAX];
+	if (conf->engine == BACKUP_COMMAND)
+		return vt_fail(fail, -ENOTSUP,
+			       VT_BACKUP_CONF " names a command, which needs no repository");
+	int rc = backup_conf_check_host(conf, program, fail);
+	bool made = rc == -ENOKEY && (rc = make_password(conf->password_file, fail)) == 0;
+	/* With the key in the repository, the password is all that has to be kept elsewhere. An
+	 * engine refuses a repository that exists before it looks at any lock. */
+	struct engine_call call = {.conf = conf,
+				   .role = ENGINE_WRITES,
+				   .words = ARGV("init", conf->engine == BACKUP_BORG
+							     ? "--encryption=repokey-blake2"
+							     : NULL)};
+	if (rc == 0)
+		rc = engine_run(&call, fail);
+	if (rc < 0 && made)
+		unlink(conf->password_file); /* it would be taken for the repository's */
+	return rc;
+}
+
+static int run_command(const struct backup_save *s, const char *directory, struct vt_fail *fail)
+{
+	char line[BACKUP_TEXT], *rest = NULL;
+	const char *words[WORDS_MAX + 1] = {NULL};
+	size_t count = 0;
+	memcpy(line, s->conf->target, sizeof line);
+	for (char *word = strtok_r(line, " \t", &rest); word; word = strtok_r(NULL, " \t", &rest)) {
+		if (count == WORDS_MAX)
+			return vt_fail(fail, -E2BIG,
+				       "the command in " VT_BACKUP_CONF
+				       " has more than %d words; put it into a script",
+				       WORDS_MAX);
+		words[count++] = word;
+	}
+	return write_with(s, directory, words, fail);
+}
+
+/* Neither engine may skip a file by its time, which says nothing of an image in a mirror. */
+int backup_save(struct backup_save *s, const char *directory, struct vt_fail *fail)
+{
+	struct backup_point *p = &s->point;
+	char series[BACKUP_NAME_TEXT];
+	const char *bytes = VT_WORD(BYTES_NOTE "%" PRIu64, p->data_bytes);
+	engine_site(p->site);
+	if (!p->site[0])
+		return vt_fail(fail, -ENOKEY,
+			       "cannot read " VT_AUTHKEY ", from which points get their names");
+	backup_name(p);
+	backup_series(series, p->site, p->unit);
+	if (s->conf->engine == BACKUP_COMMAND)
+		return run_command(s, directory, fail);
+	if (s->conf->engine == BACKUP_BORG)
+		return write_with(s, directory,
+				  ARGV("create", "--chunker-params", CHUNKS, "--sparse",
+				       "--files-cache=disabled", "--noflags", "--comment", bytes,
+				       VT_WORD("::" INCOMPLETE "%s", p->name), BACKUP_FILES,
+				       BACKUP_UNIT_FILE),
+				  fail);
+	/* restic groups by host, so the series stands in its place. */
+	int rc = unlock_restic(s, fail);
+	return rc < 0 ? rc
+		      : write_with(s, directory,
+				   ARGV("backup", "--quiet", "--force", "--host", series, "--tag",
+					p->name, "--tag", bytes, BACKUP_FILES, BACKUP_UNIT_FILE),
+				   fail);
+}
+
+/* Finds the snapshot that has the point's name, with or without the mark. */
+static int find_snapshot(struct backup_save *s, bool good, struct vt_fail *fail)
+{
+	struct backup_points all;
+	unsigned found = 0;
+	int rc = backup_list_all(s->conf, s->point.unit, s->watch, &all, fail);
+	for (size_t i = 0; i < all.count; i++)
+		if (all.point[i].good == good && strcmp(all.point[i].name, s->point.name) == 0 &&
+		    found++ == 0)
+			s->point = all.point[i];
+	free(all.point);
+	return rc < 0 || found == 1 ? rc
+				    : vt_fail(fail, -EIO,
+					      "restic lists %u %ssnapshots with the tag %s, and "
+					      "not one; run `restic check`",
+					      found, good ? "good " : "", s->point.name);
+}
+
+int backup_mark(struct backup_save *s, struct vt_fail *fail)
+{
+	if (s->conf->engine == BACKUP_COMMAND)
+		return 0;
+	if (s->conf->engine == BACKUP_BORG)
+		return write_with(s, NULL,
+				  ARGV("rename", VT_WORD("::" INCOMPLETE "%s", s->point.name),
+				       s->point.name),
+				  fail);
+	int rc = find_snapshot(s, false, fail);
+	/* restic does not wait for the lock of another user. In an append-only repository the
+	 * snapshot without the tag stays beside the new one. Its exit code says little. */
+	for (uint64_t end_ns = vt_boottime_in_ms(s->conf->patience_s * 1000L); rc == 0;) {
+		rc = write_with(s, NULL, ARGV("tag", "--add", GOOD_TAG, s->point.id), fail);
+		if (rc != 0 && rc != -EIO && rc != -ETIMEDOUT)
+			return rc;
+		if (find_snapshot(s, true, rc == 0 ? fail : NULL) == 0)
+			return 0;
+		if (rc != -EIO || vt_boottime_ns() > end_ns)
+			return rc < 0 ? rc : -EIO;
+		poll(NULL, 0, AGAIN_MS);
+		rc = unlock_restic(s, fail);
+	}
+	return rc;
+}
+
+static int forget_incomplete(const struct backup_save *s, struct vt_fail *fail)
+{
+	struct backup_points all;
+	const char *words[WORDS_MAX + 1] = {"forget"};
+	size_t count = 1;
+	int rc = backup_list_all(s->conf, s->point.unit, s->watch, &all, fail);
+	for (size_t i = 0; i < all.count && count < WORDS_MAX; i++)
+		if (all.point[i].own && !all.point[i].good)
+			words[count++] = all.point[i].id;
+	if (count > 1)
+		rc = write_with(s, NULL, words, fail);
+	free(all.point);
+	return rc;
+}
+
+int backup_prune(const struct backup_save *s, struct vt_fail *fail)
+{
+	static const char *const periods[BACKUP_PERIODS] = {"daily", "weekly", "monthly", "yearly"};
+	char series[BACKUP_NAME_TEXT], keep[BACKUP_PERIODS][32];
+	bool prunes = false;
+	for (int i = 0; i < BACKUP_PERIODS; i++) {
+		snprintf(keep[i], sizeof keep[i], "--keep-%s=%u", periods[i], s->conf->keep[i]);
+		prunes |= s->conf->keep[i] > 0;
+	}
+	if (!prunes || s->conf->engine == BACKUP_COMMAND)
+		return 0;
+	backup_series(series, s->point.site, s->point.unit);
+	if (s->conf->engine == BACKUP_RESTIC) {
+		int rc = forget_incomplete(s, fail);
+		if (rc == 0)
+			rc = write_with(s, NULL,
+					ARGV("forget", "--host", series, "--tag", GOOD_TAG,
+					     "--group-by", "host", KEEP_RECENT, keep[0], keep[1],
+					     keep[2], keep[3]),
+					fail);
+		return rc < 0 ? rc : write_with(s, NULL, ARGV("prune"), fail);
+	}
+	/* The star at the end takes in their checkpoints. */
+	int rc = write_with(s, NULL,
+			    ARGV("delete", "--glob-archives",
+				 VT_WORD(INCOMPLETE "%s-" ANY_TIME "*", series)),
+			    fail);
+	if (rc == 0)
+		rc = write_with(s, NULL,
+				ARGV("prune", "--glob-archives", VT_WORD("%s-" ANY_TIME, series),
+				     KEEP_RECENT, keep[0], keep[1], keep[2], keep[3]),
+				fail);
+	return rc < 0 ? rc : write_with(s, NULL, ARGV("compact"), fail);
+}
