@@ -14,13 +14,10 @@
 
 #define AGAIN_MS 50 /* turned away, or its queue is full: pause before the next try */
 
-/* A connection, or negative errno: -ECONNREFUSED if nobody listens, -EAGAIN if it may come
- * later. */
-static int connect_worker(const char *unit)
+int worker_connect(const char *run_dir, const char *unit, const char *suffix)
 {
 	struct sockaddr_un at = {.sun_family = AF_UNIX};
-	int n =
-	    snprintf(at.sun_path, sizeof at.sun_path, "%s/%s.%s", VT_RUN_DIR, unit, VW_ASK_SUFFIX);
+	int n = snprintf(at.sun_path, sizeof at.sun_path, "%s/%s.%s", run_dir, unit, suffix);
 	if (n < 0 || (size_t)n >= sizeof at.sun_path)
 		return -ENAMETOOLONG;
 	int fd = socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
@@ -39,7 +36,7 @@ static int exchange(const char *unit, const struct vw_msg *request, struct vw_ms
 {
 	uint8_t packet[VW_PACKET_MAX];
 	int len = vw_encode(request, packet);
-	int fd = len < 0 ? len : connect_worker(unit);
+	int fd = len < 0 ? len : worker_connect(VT_RUN_DIR, unit, VW_ASK_SUFFIX);
 	if (fd < 0)
 		return fd;
 	struct pollfd p = {.fd = fd, .events = POLLIN};

@@ -14,5 +14,8 @@
  */
 int worker_ask(const char *unit, const char *cmd, int limit_ms, struct vt_kv *reply,
 	       struct vt_fail *fail);
+/* One of its sockets, which does not block; or negative errno: -ECONNREFUSED if nobody listens,
+ * -EAGAIN if it may come later. */
+int worker_connect(const char *run_dir, const char *unit, const char *suffix);
 
 #endif

@@ -17,7 +17,7 @@ void path_queue_push(struct path_queue *q, struct path_op *op)
 	q->tail = &op->queue_next;
 }
 
-static struct path_op *queue_pop(struct path_queue *q)
+struct path_op *path_queue_pop(struct path_queue *q)
 {
 	struct path_op *op = q->head;
 	if (op) {
@@ -148,9 +148,9 @@ void path_pump(struct data_path *path)
 		return;
 	path->pipeline->pumping = true;
 	while (path->pipeline->asides == 0 || !vs_crowded(path->store)) {
-		struct path_op *op = queue_pop(&path->pipeline->ready);
+		struct path_op *op = path_queue_pop(&path->pipeline->ready);
 		if (!op && path->pipeline->held.head && hold_may_start(path->pipeline->held.head))
-			op = queue_pop(&path->pipeline->held);
+			op = path_queue_pop(&path->pipeline->held);
 		if (!op)
 			break;
 		start(op);

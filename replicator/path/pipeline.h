@@ -15,6 +15,7 @@
  *   fuse/      the guest's requests become operations
  *   resync/    making the peer's copy equal: resync, repair, the older copy
  *   verify/    comparing both copies
+ *   view/      lets a view save what is about to be overwritten
  *   assembly/  puts them together
  *
  * The pipeline calls none of them. It reports the events of struct path_hooks, and reads the state
@@ -34,6 +35,7 @@
 #include "system/pool.h"
 #include "system/ring.h"
 #include "wire/metaop.h"
+#include "wire/viewmsg.h"
 
 #define PATH_OPS_MAX 16384    /* operations of all kinds; FUSE itself stops at a few hundred */
 #define PATH_WINDOW 4096u     /* frames that the stream may have unacknowledged */
@@ -85,6 +87,14 @@ struct path_op {
 	uint8_t frame; /* enum vf_type, 0: not replicated */
 	uint64_t seq, file, gen;
 	uint64_t sent_ns; /* when the frame went out last */
+
+	/* view/: it waits for one view after the other */
+	struct {
+		void (*again)(struct path_op *op, int res);
+		uint64_t since_ns;
+		uint8_t next;
+		bool zeroes;
+	} view;
 
 	/* the running step of local I/O */
 	int rw_fd, rw_tries;
@@ -191,6 +201,9 @@ struct data_path {
 	enum resync_phase phase;
 	uint64_t first_new;   /* the id of the first file that is not in the tree that was sent */
 	uint32_t repairs_due; /* files that wait for a repair, and repairs that run */
+
+	/* view/ */
+	struct path_view *view[VIEWS_MAX];
 };
 
 static inline bool path_stream_live(const struct data_path *path)
@@ -311,6 +324,7 @@ void path_long_ends(struct data_path *path);
 /* ---- pipeline.c ---- */
 
 void path_queue_push(struct path_queue *q, struct path_op *op);
+struct path_op *path_queue_pop(struct path_queue *q); /* NULL: it is empty */
 /* How an operation waits for others before its start: */
 void path_wait_range(struct path_op *op, uint64_t key, uint64_t offset, uint64_t length);
 void path_wait_all(struct path_op *op);

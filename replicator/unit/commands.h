@@ -56,6 +56,11 @@ COMMAND(add_disk, "add-disk", GROUP_VMS, "UNIT SIZE", "",
 COMMAND(import_disk, "import-disk", GROUP_VMS, "UNIT DISK", "",
 	"bring a disk that is not mirrored into the unit", .root = true, .relayed = true)
 
+#define GROUP_BACKUP "Backups"
+COMMAND(view, "view", GROUP_BACKUP, "UNIT COMMAND...", "freeze rate=SIZE",
+	"run a command in a folder that shows the unit at one moment", .root = true,
+	.miscount = "name a unit and a command, as in `vmtwin view vm1 -- ls -l`")
+
 #define GROUP_HOSTS "Working on hosts"
 COMMAND(standby, "standby", GROUP_HOSTS, "[HOST]", "dry-run live restart",
 	"move all VMs off a host, so that you can work on it", .root = true)
@@ -104,8 +109,10 @@ COMMAND(destroy, "destroy", GROUP_STEPS, "UNIT",
 	"keep-data force copy=older,incomplete unit-dir=DIR",
 	"remove a unit from this host and give the VM's files back", .root = true)
 
-/* Parts of move and support that the other host asks for. */
+/* Parts of move, view and support that the other host asks for. */
 COMMAND(live, "live", NULL, "STEP UNIT COMMAND RESOURCE", "",
+	NULL, .root = true, .relayed = true)
+COMMAND(freeze, "freeze", NULL, "UNIT", "end",
 	NULL, .root = true, .relayed = true)
 COMMAND(peer_archive, "peer-archive", NULL, "UNIT", "",
 	NULL, .root = true, .relayed = true)

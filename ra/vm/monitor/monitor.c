@@ -8,6 +8,7 @@
 #include "base/report/site_down.h"
 #include "base/os/spawn.h"
 #include "base/text/shell.h"
+#include "domain/frozen.h"
 #include "domain/qemu_proc.h"
 #include "pacemaker/tools.h"
 #include "ra/vm/definition/follow.h"
@@ -79,6 +80,7 @@ static void follow(struct vm *vm, virDomainPtr dom)
  * it. */
 static enum ocf_code monitor_running(struct vm *vm, virDomainPtr dom)
 {
+	vm_frozen_tidy(vm->unit, dom);
 	follow(vm, dom);
 	if (!vm->unmirrored[0])
 		return OCF_SUCCESS;

@@ -11,6 +11,7 @@
 #include "base/report/moving.h"
 #include "base/report/stopping.h"
 #include "base/text/advice.h"
+#include "domain/frozen.h"
 #include "domain/qemu_proc.h"
 #include "errand/ask.h"
 #include "ipc/ask_worker.h"
@@ -37,6 +38,16 @@ static int check_mirror(const struct vt_kv *seen, const char *peer, struct vt_fa
 	return 0;
 }
 
+/* Nobody would thaw it on the other host. */
+static bool is_thawed(const struct vm *vm, virDomainPtr dom)
+{
+	uint64_t end_ns = vt_boottime_in_ms((VM_FROZEN_S + 5) * 1000);
+	for (; !vm_frozen_tidy(vm->unit, dom); poll(NULL, 0, 500))
+		if (vt_boottime_ns() > end_ns)
+			return false;
+	return true;
+}
+
 static int check_vm(struct vm *vm, struct vm_live *live, struct vt_fail *fail)
 {
 	const char *what;
@@ -56,7 +67,8 @@ static int check_vm(struct vm *vm, struct vm_live *live, struct vt_fail *fail)
 	if (vm_tpm_is_elsewhere(dom))
 		return vt_fail(fail, -ENOTSUP,
 			       "the state of its TPM is mirrored only from its next start on");
-	return 0;
+	return is_thawed(vm, dom) ? 0
+				  : vt_fail(fail, -EBUSY, "its file systems are frozen for a view");
 }
 
 /* The other host defines the domain, and says whether it can have it. */

@@ -19,6 +19,7 @@
 
 #include "base/os/mount.h"
 #include "base/paths.h"
+#include "wire/viewmsg.h"
 #include "base/text/advice.h"
 #include "path/resync/older_copy.h"
 
@@ -54,6 +55,7 @@ void wk_die(struct worker *w, const char *fmt, ...)
 		vt_mount_detach(w->conf.directory, NULL);
 	unlink(w->paths.sock);
 	unlink(w->paths.ask);
+	unlink(w->paths.view);
 	exit(1);
 }
 
@@ -63,6 +65,7 @@ static void set_paths(struct worker *w, const char *run_dir, const char *log_dir
 	const char *name = w->conf.name;
 	snprintf(p->sock, sizeof p->sock, "%s/%s.sock", run_dir, name);
 	snprintf(p->ask, sizeof p->ask, "%s/%s.%s", run_dir, name, VW_ASK_SUFFIX);
+	snprintf(p->view, sizeof p->view, "%s/%s.%s", run_dir, name, VIEW_SUFFIX);
 	snprintf(p->pid, sizeof p->pid, "%s/%s.pid", run_dir, name);
 	snprintf(p->error, sizeof p->error, "%s/%s.error", run_dir, name);
 	snprintf(p->story, sizeof p->story, "%s/%s.log", log_dir, name);
@@ -200,6 +203,7 @@ void wk_open(struct worker *w)
 	wk_link_open(w);
 	wk_open_path(w);
 	w->opened = true;
+	wk_views_listen(w);
 	wk_story(w, w->first.standing == VC_SOLO ? VC_R_STARTED_SOLO : VC_R_STARTED);
 	wk_tick_start(w);
 }
@@ -314,6 +318,7 @@ int main(int argc, char **argv)
 	metafile_close(&w.meta);
 	unlink(w.paths.sock);
 	unlink(w.paths.ask);
+	unlink(w.paths.view);
 	vt_log(VT_NOTICE, w.conf.name, "worker ends");
 	return 0;
 }

@@ -162,6 +162,7 @@ static void answer_monitor(struct worker *w, uint32_t id)
 	vt_kv_add(kv, "peer", "%s", w->who.peer_name);
 	vt_kv_add(kv, "spare", "%d",
 		  w->core.phase == VC_INSYNC && w->core.link_up && !wk_verify_flawed(w));
+	vt_kv_add(kv, "ahead", "%d", wk_is_ahead(w));
 	wk_move_put(w, kv);
 	wk_send_reply(w);
 }

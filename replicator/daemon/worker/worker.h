@@ -41,6 +41,7 @@
 struct wk_paths {
 	char sock[VT_PATH_MAX + 128], ask[VT_PATH_MAX + 128], pid[VT_PATH_MAX + 128],
 	    error[VT_PATH_MAX + 128];
+	char view[VT_PATH_MAX + 128];
 	char story[VT_PATH_MAX + 128], data[VT_PATH_MAX + 8], meta[VT_PATH_MAX + 8];
 };
 
@@ -116,6 +117,10 @@ struct worker {
 
 	struct wk_master master;
 	struct wk_ask ask;
+	struct {
+		int listen_fd;
+		struct vr_op accept_op;
+	} views;
 	struct vw_attach who; /* as told at the first attach */
 	bool opened;	      /* attached once: core, mount and link are there */
 	uint64_t started_ns;
@@ -188,6 +193,11 @@ void wk_master_close(struct worker *w);
 void wk_ask_listen(struct worker *w);
 /* Sends w->master.out, a reply, to whose request it answers. */
 void wk_send_reply(struct worker *w);
+
+/* views.c */
+void wk_views_listen(struct worker *w);
+/* Now and then: a copy that turns out to be damaged loses its views. */
+void wk_views_follow(struct worker *w);
 
 /* drive.c */
 /* Hands e to the core as soon as the actions before it are done; fills in time and randomness. */

@@ -9,6 +9,7 @@
 #include "path/changes/marks.h"
 #include "path/fuse/front.h"
 #include "path/stream/frames.h"
+#include "path/view/views.h"
 
 static void idle(void *ctx)
 {
@@ -106,6 +107,7 @@ void data_path_close(struct data_path *path)
 	if (!path)
 		return;
 	path->closing = true;
+	views_end(path, VIEW_STOPS);
 	path_set_policy(path, PATH_FAILED);
 	data_path_end_stream(path);
 	front_close(path);

@@ -6,6 +6,12 @@
 #include "path/fuse/front.h"
 #include "path/resync/older_copy.h"
 #include "path/stream/frames.h"
+#include "path/view/views.h"
+
+static bool overwrites(struct path_op *op, bool zeroes, void (*again)(struct path_op *op, int res))
+{
+	return views_save(op, zeroes, again) || older_copy_saves(op, zeroes, again);
+}
 
 static void written(struct path_op *op)
 {
@@ -23,7 +29,7 @@ static void ends(struct path_op *op)
 
 static const struct path_hooks hooks = {
     .starts = changes_before,
-    .overwrites = older_copy_saves,
+    .overwrites = overwrites,
     .written = written,
     .unfinished = changes_due,
     .answer = front_answer,

@@ -3,6 +3,7 @@
 #include "path/assembly/data_path.h"
 #include "path/changes/marks.h"
 #include "path/stream/frames.h"
+#include "path/view/views.h"
 
 /* What belonged to the old stream must not touch the new one. */
 static void reset(struct data_path *path)
@@ -15,6 +16,7 @@ static void reset(struct data_path *path)
 
 void data_path_start_source(struct data_path *path, bool by_map)
 {
+	views_end(path, VIEW_RESYNC);
 	reset(path);
 	stream_begin(path, STREAM_STARTING);
 	resync_start(path, by_map);
@@ -23,6 +25,7 @@ void data_path_start_source(struct data_path *path, bool by_map)
 
 void data_path_start_target(struct data_path *path)
 {
+	views_end(path, VIEW_RESYNC);
 	reset(path);
 	stream_begin(path, STREAM_TARGET);
 	path_finish_all(path);

@@ -64,6 +64,12 @@ bool stream_lacks(const struct data_path *path)
 	return path->stream->lacks;
 }
 
+bool stream_has_gap(const struct data_path *path)
+{
+	return path->role == STREAM_TARGET &&
+	       (path->stream->lacks || path->stream->halted == path->gen);
+}
+
 /* What the disk may refuse although it is well is not owed: a copy that lacks a write which
  * both hosts refuse would be complete all the same. */
 static bool sure_to_fit(const struct path_op *op)

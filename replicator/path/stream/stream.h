@@ -27,5 +27,7 @@ void stream_checkpoint(struct data_path *path, uint64_t now_ns);
 void stream_set_memory(struct data_path *path, void (*lacks)(void *ctx), void *ctx);
 /* One of them could not be written since data_path_start_target. */
 bool stream_lacks(const struct data_path *path);
+/* That, or a write that the guest was told of has failed here. */
+bool stream_has_gap(const struct data_path *path);
 
 #endif
