@@ -530,6 +530,8 @@ test_close_while_open() {
 . tests/dp/flaws.sh
 # shellcheck source=tests/dp/move.sh
 . tests/dp/move.sh
+# shellcheck source=tests/dp/view.sh
+. tests/dp/view.sh
 
 fresh
 declare -F "$VT_TEST" >/dev/null || fail "there is no such test" || exit

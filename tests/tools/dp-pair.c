@@ -29,6 +29,7 @@
  *                      WHAT FROM TO left|repaired KEPT NAME", replaced bytes go to DIR
  *   verify NODE start|wait|stop   begins one and does not wait for its end; wait: for that; stop
  *   limit NODE MBPS    of a resync from there; 0: none
+ *   views NODE DIR     takes the servers of views, at a socket there
  *   stat NODE, quit
  */
 #include <errno.h>
@@ -36,12 +37,15 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/resource.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/un.h>
 #include <unistd.h>
 
 #include "path/ahead.h"
 #include "path/assembly/data_path.h"
 #include "path/verify/verify.h"
+#include "path/view/views.h"
 
 #define BUFFERS 700
 
@@ -59,6 +63,8 @@ struct node {
 	enum path_policy policy;
 	struct verify *verify;
 	uint64_t since;
+	int view_fd;
+	struct vr_op view_op;
 };
 
 enum { W_SYNCED, W_UP, W_BROKEN, W_KINDS };
@@ -423,6 +429,36 @@ static bool do_verify(struct node *n, const char *how, const char *dir, const ch
 	return true;
 }
 
+static bool is_fit(void *ctx)
+{
+	(void)ctx;
+	return true;
+}
+
+static void take_view(struct vr_op *op, int fd, bool more)
+{
+	struct node *n = (struct node *)((char *)op - offsetof(struct node, view_op));
+	(void)more;
+	if (fd >= 0)
+		views_add(n->path, fd, is_fit, NULL);
+	struct io_uring_sqe *sqe = vr_sqe(n->pair->ring);
+	io_uring_prep_accept(sqe, n->view_fd, NULL, NULL, 0);
+	op->done = take_view;
+	vr_attach(sqe, op);
+}
+
+static const char *do_views(struct node *n, const char *dir)
+{
+	struct sockaddr_un at = {.sun_family = AF_UNIX};
+	snprintf(at.sun_path, sizeof at.sun_path, "%.90s/dp-%c." VIEW_SUFFIX, dir, n->name);
+	n->view_fd = socket(AF_UNIX, SOCK_SEQPACKET, 0);
+	if (n->view_fd < 0 || bind(n->view_fd, (struct sockaddr *)&at, sizeof at) < 0 ||
+	    listen(n->view_fd, 4) < 0)
+		return strerror(errno);
+	take_view(&n->view_op, -1, false);
+	return NULL;
+}
+
 static void command(struct pair *p)
 {
 	char words[4][256] = {"", "", "", ""};
@@ -469,6 +505,8 @@ static void command(struct pair *p)
 			return;
 	} else if (strcmp(words[0], "limit") == 0) {
 		resync_limit(n->path, (uint32_t)strtoul(words[2], NULL, 10));
+	} else if (strcmp(words[0], "views") == 0) {
+		why = do_views(n, words[2]);
 	} else if (strcmp(words[0], "stat") == 0) {
 		do_stat(n);
 	} else if (strcmp(words[0], "die") == 0) {

@@ -4,6 +4,7 @@
 
 #include "errand/hold.h"
 #include "jobs/decide.h"
+#include "jobs/viewing.h"
 
 static struct pacemaker_view view;
 static struct sv_unit unit;
@@ -122,6 +123,22 @@ static void test_a_paused_vm_moves_only_by_a_restart(void **state)
 	assert_stays("paused");
 }
 
+static void test_one_host_makes_the_views(void **state)
+{
+	(void)state;
+	assert_string_equal(job_view_host(&unit), "h2");
+	from->state = VT_MIRROR_SECOND;
+	assert_string_equal(job_view_host(&unit), "h1");
+	from->state = VT_MIRROR_ALONE;
+	to->gone = true;
+	assert_string_equal(job_view_host(&unit), "h1");
+	to->gone = false;
+	to->uptodate = 0;
+	assert_string_equal(job_view_host(&unit), "h1");
+	from->resync.percent = 40;
+	assert_null(job_view_host(&unit));
+}
+
 static void test_killed_job_is_finished(void **state)
 {
 	(void)state;
@@ -227,6 +244,7 @@ int main(void)
 	    cmocka_unit_test_setup(test_needs_a_copy_in_service, all_is_well),
 	    cmocka_unit_test_setup(test_readiness, all_is_well),
 	    cmocka_unit_test_setup(test_what_the_source_knows, all_is_well),
+	    cmocka_unit_test_setup(test_one_host_makes_the_views, all_is_well),
 	    cmocka_unit_test_setup(test_a_paused_vm_moves_only_by_a_restart, all_is_well),
 	    cmocka_unit_test_setup(test_killed_job_is_finished, all_is_well),
 	    cmocka_unit_test_setup(test_pacemaker_follows, all_is_well),
