@@ -17,6 +17,7 @@
 #include "crm-config/change/trial.h"
 #include "crm-config/cib/applied.h"
 #include "crm-config/cib/bind.h"
+#include "crm-config/cib/element.h"
 #include "crm-config/cib/fall_back.h"
 #include "crm-config/cib/merge.h"
 #include "crm-config/cib/nvset.h"
@@ -220,6 +221,11 @@ static int merge(struct apply *a, struct vt_fail *fail)
 		a->wanted.there[i] =
 		    cf_resource_of_id(cf_section(a->before, "resources"), a->m.unit[i].conf.name);
 	xmlDoc *wanted = cf_cib_build(&a->m, &a->wanted);
+	for (unsigned i = 0; wanted && a->job->stays_off && i < a->m.units; i++)
+		if (a->wanted.unit[i] && !a->wanted.there[i])
+			el_pair(cf_resource_of_id(cf_section(wanted, "resources"),
+						  a->m.unit[i].conf.name),
+				"meta_attributes", "target-role", "Stopped");
 	int rc = cf_owned_init(&owned, a->m.units) && wanted
 		     ? 0
 		     : vt_fail(fail, -ENOMEM, "out of memory");

@@ -13,8 +13,9 @@ struct cf_apply {
 	const char *unit_dir, *site_conf, *corosync_conf, *host_conf;
 	const char *const *units; /* ends with NULL; none: all units, and the site */
 	bool dry_run, force, live, site_only;
-	FILE *out;    /* for people: what differs, and what Pacemaker will do */
-	FILE *errors; /* warnings, and the errors to which a failure refers as "above" */
+	bool stays_off; /* a VM that is new to the cluster is not started */
+	FILE *out;	/* for people: what differs, and what Pacemaker will do */
+	FILE *errors;	/* warnings, and the errors to which a failure refers as "above" */
 
 	/* Results, also after a failure. */
 	bool changed; /* the cluster's configuration is, or may be, another one now */

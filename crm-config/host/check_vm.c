@@ -153,7 +153,13 @@ void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_
 			   "SELinux on %s does not let VMs use files on FUSE: domain %s can't open "
 			   "its disks there",
 			   hc_here(j), u->domain);
-	if (!check_definition(j, u, d))
+	if (d->half_restored)
+		hc_unready(j, VT_READY_NO, VT_READY_DATA, VT_SHELL("vmtwin", "restore", u->name),
+			   "a restore of domain %s is under way or was interrupted, and the VM is "
+			   "not "
+			   "started until it is finished",
+			   u->domain);
+	if (d->half_restored || !check_definition(j, u, d))
 		return;
 	hc_check_vdisks(j, number, d);
 	hc_check_needs(j, u, d);

@@ -6,8 +6,10 @@
 
 #include "base/conf/conffile.h"
 #include "base/conf/trust.h"
+#include "base/text/shell.h"
 #include "base/text/xml.h"
 #include "crm-config/host/parts.h"
+#include "domain/restoring.h"
 #include "domain/spare.h"
 
 /* Of a mirrored unit in the store itself, since the mounted directory may not be there now. */
@@ -108,6 +110,7 @@ void hc_look_at_domain(struct hc_libvirt *l, const struct vt_unitconf *u, const 
 	path_of(u, config, path);
 	hc_libvirt_domain(l, u->domain, d, &persistent, &live);
 	char *file = read_file(path, d);
+	d->half_restored = !u->drbd && vm_is_half_restored(VT_WORD("%s/data", u->store));
 	d->source = file ? HC_S_FILE : HC_S_NONE;
 	d->unfilled = !u->drbd && !persistent && access(path, F_OK) != 0 && errno == ENOENT;
 	bool saved_here = file && take_record(u, file, persistent, d);

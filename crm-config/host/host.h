@@ -218,6 +218,7 @@ struct hc_domain {
 	bool unanswered;     /* libvirt could not tell whether it has all that is needed */
 	bool fuse_forbidden; /* SELinux keeps QEMU from the files in a unit's mount */
 	bool unsaved;	     /* libvirt's definition was changed while the VM is off */
+	bool half_restored;
 	char refused[500]; /* data is missing, by the record in the saved definition; "": none is */
 	char namesake[128]; /* another VM in libvirt that has its name or its uuid; "": none */
 	char unfit[400];    /* why QEMU here can't run that machine or CPU; "": it can */

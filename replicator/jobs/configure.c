@@ -75,12 +75,14 @@ static int refuse(struct job *job, const struct vt_fail *fail)
 	return job_fail(job, "%s", fail->text);
 }
 
-int job_apply(struct job *job, struct draft *draft, const char *const units[])
+static int apply_units(struct job *job, struct draft *draft, const char *const units[],
+		       bool stays_off)
 {
 	struct vt_fail fail = {0};
 	struct cf_apply apply = {.unit_dir = draft ? draft->dir : NULL,
 				 .site_conf = VT_SITE_CONF,
 				 .units = units,
+				 .stays_off = stays_off,
 				 .dry_run = draft != NULL};
 	apply.out = apply.errors = open_said(job);
 	if (!apply.out)
@@ -98,6 +100,16 @@ int job_apply(struct job *job, struct draft *draft, const char *const units[])
 	if (done)
 		return EX_DONE;
 	return draft && draft->quiet ? EX_FAILED : refuse(job, &fail);
+}
+
+int job_apply(struct job *job, struct draft *draft, const char *const units[])
+{
+	return apply_units(job, draft, units, false);
+}
+
+int job_add(struct job *job, const char *unit, bool stays_off)
+{
+	return apply_units(job, NULL, ARGV(unit), stays_off);
 }
 
 int job_remove(struct job *job, bool dry_run)

@@ -21,6 +21,8 @@ char *draft_hide_lines(char *text, const char *unit);
 /* Puts the files of these units into force, or only judges those of a draft. job->said gets what
  * changes, for people. */
 int job_apply(struct job *job, struct draft *draft, const char *const units[]);
+/* The same for one unit that the cluster may lack yet. */
+int job_add(struct job *job, const char *unit, bool stays_off);
 /* Takes the subject out of the cluster. */
 int job_remove(struct job *job, bool dry_run);
 

@@ -134,6 +134,11 @@ void job_bar_show(struct job_bar *bar, const char *subject, const struct vt_prog
 /* Before anything else is printed. */
 void job_bar_end(struct job_bar *bar);
 
+/* ---- start_stop.c ---- */
+
+/* Has the cluster start or stop the subject's VM, and waits. vm is a copy: the view is replaced. */
+int job_bring(struct job *job, const struct pacemaker_resource *vm, enum job_goal goal);
+
 /* ---- relay.c ---- */
 
 /* This job runs for a command on the other host. */

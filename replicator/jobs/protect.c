@@ -239,7 +239,7 @@ bool protect_is_elsewhere(struct job *job, const char *vm)
 static int apply(struct protect *p)
 {
 	if_interrupted(p, "is OFF, unless the cluster has got it just now");
-	int code = job_apply(&p->job, NULL, ARGV(p->unit));
+	int code = job_add(&p->job, p->unit, p->stays_off);
 	p->left_off &= code != EX_DONE;
 	return code;
 }

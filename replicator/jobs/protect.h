@@ -12,10 +12,11 @@
 struct protect {
 	struct job job; /* its subject is the VM */
 	bool dry_run;
-	bool judged;   /* the cluster would take all VMs that are still to come */
-	bool twins;    /* both hosts have a VM of this name */
-	bool had_it;   /* the cluster had the VM before */
-	bool left_off; /* this job has shut the VM down, and the cluster does not have it yet */
+	bool stays_off; /* the cluster gets the VM, but does not start it */
+	bool judged;	/* the cluster would take all VMs that are still to come */
+	bool twins;	/* both hosts have a VM of this name */
+	bool had_it;	/* the cluster had the VM before */
+	bool left_off;	/* this job has shut the VM down, and the cluster does not have it yet */
 	const char *unit, *peer, *directory, *port; /* options; NULL: the default */
 	char hosts[2 * VT_HOST_NAME_MAX + 2];
 	struct vt_unitconf conf;

@@ -16,7 +16,7 @@ static bool is_stray(struct job *job)
 
 /* A VM that was started past the cluster is taken over by the agent's start. A probe would have it
  * stopped while it is disabled, and would make a start fail that is just being issued. */
-static int bring(struct job *job, const struct pacemaker_resource *vm, enum job_goal goal)
+int job_bring(struct job *job, const struct pacemaker_resource *vm, enum job_goal goal)
 {
 	struct vt_fail fail = {0};
 	bool stray = !vm->node[0] && is_stray(job);
@@ -47,9 +47,9 @@ static int run(const struct vt_call *call, bool stops, bool starts)
 		job_if_interrupted("the VM may stay off now; run `vmtwin start` for it");
 	}
 	if (code == EX_DONE && stops)
-		code = bring(&job, &vm, JOB_OFF);
+		code = job_bring(&job, &vm, JOB_OFF);
 	if (code == EX_DONE && starts)
-		code = bring(&job, &vm, JOB_RUNS);
+		code = job_bring(&job, &vm, JOB_RUNS);
 	return job_end(&job, code);
 }
 

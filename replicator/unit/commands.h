@@ -60,6 +60,8 @@ COMMAND(import_disk, "import-disk", GROUP_VMS, "UNIT DISK", "",
 COMMAND(view, "view", GROUP_BACKUP, "UNIT COMMAND...", "freeze rate=SIZE",
 	"run a command in a folder that shows the unit at one moment", .root = true,
 	.miscount = "name a unit and a command, as in `vmtwin view vm1 -- ls -l`")
+COMMAND(restore, "restore", GROUP_BACKUP, "UNIT [POINT]", "from=DIR as=NEW_UNIT directory=DIR yes",
+	"bring a backup back, in place or as a new VM", .root = true, .relayed = true)
 
 #define GROUP_HOSTS "Working on hosts"
 COMMAND(standby, "standby", GROUP_HOSTS, "[HOST]", "dry-run live restart",

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/text/shell.h"
-#include "domain/overlays.h"
+#include "domain/restoring.h"
 
 /* The images and the definition are the same on both hosts; a file that can't be read may be this
  * host's trouble alone. */
@@ -55,4 +55,15 @@ enum ocf_code vm_refuse_older(const struct vm *vm, const struct vm_saved *saved)
 			"starts there as soon as it may (after a move by pcs: pcs resource clear). "
 			"To start it here without that data: vmtwin force-start %s",
 			d->target, d->outside, saved->host, vm->unit);
+}
+
+enum ocf_code vm_refuse_half_restored(const struct vm *vm)
+{
+	guard_doing(vm->note, "looking into %s", vm->directory);
+	if (!vm->unit || !vm->directory[0] || !vm_is_half_restored(vm->directory))
+		return OCF_SUCCESS;
+	return ocf_fail(OCF_ERR_CONFIGURED,
+			"domain %s is not started, because its restore is half done; to finish it: "
+			"%s",
+			vm->domain, VT_SHELL("vmtwin", "restore", vm->unit));
 }

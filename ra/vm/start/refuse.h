@@ -14,5 +14,7 @@ enum ocf_code vm_refuse(const struct vm *vm, const struct vm_refusal *r);
 /* OCF_SUCCESS, unless the other host alone has a disk's newest data. Pacemaker goes on to try that
  * one then, as soon as it can. */
 enum ocf_code vm_refuse_older(const struct vm *vm, const struct vm_saved *saved);
+/* The same if `vmtwin restore` has not yet put all files in their places. */
+enum ocf_code vm_refuse_half_restored(const struct vm *vm);
 
 #endif

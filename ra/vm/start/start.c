@@ -14,6 +14,7 @@
 #include "ra/vm/definition/choose.h"
 #include "domain/disks.h"
 #include "domain/file.h"
+#include "domain/restoring.h"
 #include "ra/vm/monitor/guest_check.h"
 #include "ra/vm/history/history.h"
 #include "ra/vm/definition/namesake.h"
@@ -252,6 +253,9 @@ enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg)
 		vm_settle(vm, dom);
 		return OCF_SUCCESS;
 	}
+	enum ocf_code refused = vm_refuse_half_restored(vm);
+	if (refused != OCF_SUCCESS)
+		return refused;
 	enum ocf_code renamed = OCF_SUCCESS;
 	virDomainPtr known = seen == VM_NONE ? vm_rename_back(vm, &renamed) : dom;
 	if (renamed != OCF_SUCCESS)
@@ -271,6 +275,8 @@ enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg)
 	if (code != OCF_SUCCESS)
 		return code;
 	vm->starting = true;
+	if (vm->directory[0])
+		unlink(VT_WORD("%s/" VM_RESTORED, vm->directory));
 	vm_follow(vm, dom, FOLLOW_MS);
 	return create(vm, dom);
 }
