@@ -15,6 +15,7 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin unstandby* [_HOST_...]++
 *vmtwin add-disk* _UNIT_ _SIZE_++
 *vmtwin import-disk* _UNIT_ _DISK_++
+*vmtwin restore* _UNIT_ [_POINT_ | --from _DIR_] [--as _NAME_] [--directory _DIR_] [--yes]++
 *vmtwin shutdown* --site [--within _TIME_] [--dry-run]++
 *vmtwin check* [options] [_UNIT_...]++
 *vmtwin help* [_COMMAND_]++
@@ -176,6 +177,28 @@ nothing if that host is unreachable, or has a release without these commands. /u
 		Default: 5min. Guests that still run one minute before the
 		end are switched off by force. If _TIME_ is shorter than two minutes, that happens after half of it. Ten seconds before the
 		end a host that is still on is powered off without waiting for its services; with apcupsd, twenty seconds before.
+
+*restore* _UNIT_ [_POINT_]
+	Brings a backup back: the newest point, or the one with this name or time. The point is fetched and checked while the VM runs. Then
+	the VM is shut down, its files are moved to unused/before-restore-_TIME_ in its directory, and it is started from the point's. A VM
+	that was stopped stays off. Both hosts need room for the point. The command asks for the unit's name. If it is interrupted after the
+	fetch, no host starts the VM until the same command has finished the job.
+
+	If the pair has no such unit, the VM is made with its old name, UUID and MAC addresses, protected with default settings, and started.
+	RESTORE.md in the guide has examples.
+
+	*--from* _DIR_
+		Copy the VM's files from this directory instead of the repository. It has either these files, or a whole point: the
+		directory files and unit.conf. In place, type this on the VM's host, unless _DIR_ is inside the unit's directory.
+
+	*--as* _NAME_
+		Make a new VM and unit of this name, with its own UUID and MAC addresses, and leave it off. The original is not touched.
+
+	*--directory* _DIR_
+		The directory of a new VM. Default: named after its unit, beside the original's or in /var/lib/libvirt/images.
+
+	*--yes*
+		Do not ask. Without a terminal it is needed, except with *--as*.
 
 *check*
 	Checks the cluster's timeouts and fencing, this host and the network, and makes a trial start of each VM that does not run here.
