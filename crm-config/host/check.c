@@ -358,6 +358,27 @@ static void compare_keys(const struct hc_judge *j, const char *unit, char *keys)
 		       unit, peer, wrong);
 }
 
+/* Either host may be the secondary tonight. */
+static void compare_backups(const struct hc_judge *j, const struct hc_facts *own,
+			    const struct hc_facts *other)
+{
+	if (!own->backup_conf[0] || !other->backup_conf[0] ||
+	    strcmp(own->backup_conf, other->backup_conf) == 0)
+		return;
+	bool here = strcmp(own->backup_conf, HC_NO_BACKUP) == 0;
+	if (here || strcmp(other->backup_conf, HC_NO_BACKUP) == 0)
+		cf_say(j->out, CF_WARNING,
+		       "backups: %s lacks " VT_BACKUP_CONF
+		       ", so it does not save the VMs whose secondary it is; copy that file and "
+		       "the password's file from %s",
+		       here ? "this host" : other->host, here ? other->host : "this host");
+	else
+		cf_say(j->out, CF_WARNING,
+		       "backups: %s has another repository, or other values of keep, skip or hour; "
+		       "make " VT_BACKUP_CONF " the same on both hosts",
+		       other->host);
+}
+
 static void compare_unit(const struct hc_judge *j, const struct hc_unit_facts *own)
 {
 	const struct hc_facts *facts = j->peer->facts;
@@ -393,6 +414,7 @@ void hc_check_same(const struct hc_judge *j)
 		       "vmtwind.conf: not the same on %s, in %s; both hosts should reset "
 		       "themselves in the same cases and ask the same witnesses",
 		       other->host, keys);
+	compare_backups(j, own, other);
 	if (own->host[0] && strcmp(own->host, other->host) == 0)
 		cf_say(j->out, CF_ERROR,
 		       "facts: these are the facts of this host, %s; create them on the other host",
@@ -475,6 +497,9 @@ void hc_check(const struct cf_facts *f, const struct hc_host *host, const struct
 	hc_check_clock(&j);
 	hc_check_boot(&j);
 	check_alerts(&j);
+	if (j.host->system.backup_error[0])
+		cf_say(j.out, CF_WARNING, "backups: %s. Until then this host makes none",
+		       j.host->system.backup_error);
 	hc_check_security(&j);
 	hc_check_names(&j);
 	hc_check_paths(&j);

@@ -33,6 +33,7 @@ static const struct text_key {
     {"programs", AT(programs)},
     {"corosync.conf", AT(corosync_conf)},
     {"vmtwind.conf", AT(vmtwind_conf)},
+    {"backup.conf", AT(backup_conf)},
 };
 #define TEXTS (sizeof texts / sizeof texts[0])
 

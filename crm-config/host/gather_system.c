@@ -15,6 +15,7 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
+#include "backup/conf.h"
 #include "base/conf/alertconf.h"
 #include "base/paths.h"
 #include "base/report/state.h"
@@ -102,6 +103,24 @@ static void look_at_alerts(struct hc_system *s)
 			snprintf(s->alert_error, sizeof s->alert_error, "cannot send to %s: %.300s",
 				 t->shown, fail.text);
 	}
+}
+
+static void look_at_backups(struct hc_system *s, char digest[VT_HASH_MAX])
+{
+	struct backup_conf c;
+	struct vt_fail fail = {0};
+	char text[sizeof c.shown + sizeof c.skip + 128], program[VT_PATH_MAX];
+	int rc = backup_conf_load(&c, VT_BACKUP_CONF, &fail);
+	if (rc == -ENOENT)
+		strcpy(digest, HC_NO_BACKUP);
+	if (rc == 0) {
+		snprintf(text, sizeof text, "%d %s\n%s\n%u %u %u %u %u", c.engine, c.shown, c.skip,
+			 c.hour, c.keep[0], c.keep[1], c.keep[2], c.keep[3]);
+		vt_digest_text(text, digest);
+		rc = backup_conf_check_host(&c, program, &fail);
+	}
+	if (rc < 0 && rc != -ENOENT && rc != -EACCES)
+		snprintf(s->backup_error, sizeof s->backup_error, "%s", fail.text);
 }
 
 /* ---- services at boot: by the links that `systemctl enable` makes, since systemd itself may not
@@ -240,6 +259,7 @@ void hc_ask_system(const struct hc_ask *a, unsigned number)
 	look_at_clock(s);
 	look_at_watchdog(a);
 	look_at_alerts(&a->host->system);
+	look_at_backups(&a->host->system, a->host->own.backup_conf);
 	look_at_services(s);
 	look_at_security(s);
 	look_at_versions(&a->host->own);

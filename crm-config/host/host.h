@@ -59,6 +59,7 @@ struct hc_system {
 	/* alert.conf has a target; there is a sendmail if one needs it; vmtwin-watch runs */
 	enum hc_truth alerts, sendmail, watched;
 	char alert_error[512];
+	char backup_error[512];	 /* why no backup could be made */
 	enum hc_truth firewalld; /* it runs */
 	/* nftables' rules for incoming packets drop or reject something */
 	enum hc_truth nft_filters;

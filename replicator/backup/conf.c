@@ -10,6 +10,7 @@
 
 #include "base/conf/key.h"
 #include "base/conf/trust.h"
+#include "base/os/distribution.h"
 #include "base/paths.h"
 #include "base/text/nearest.h"
 #include "base/text/shell.h"
@@ -262,8 +263,8 @@ static int find_program(const struct backup_conf *conf, char program[VT_PATH_MAX
 		if (access(program, X_OK) == 0)
 			return 0;
 	}
-	return vt_fail(fail, -ENOEXEC, "this host has no %s; install the package %s", name,
-		       conf->engine == BACKUP_BORG ? "borgbackup" : name);
+	return vt_fail(fail, -ENOEXEC, "this host has no %s; run `%s`", name,
+		       VT_INSTALL(conf->engine == BACKUP_BORG ? "borgbackup" : name));
 }
 
 int backup_conf_check_host(const struct backup_conf *conf, char program[VT_PATH_MAX],

@@ -2,11 +2,14 @@
 #include "backup/save.h"
 
 #include <errno.h>
+#include <fnmatch.h>
+#include <fts.h>
 #include <inttypes.h>
 #include <libgen.h>
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "backup/internal.h"
@@ -14,11 +17,16 @@
 #include "base/os/spawn.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
+#include "domain/restoring.h"
 
 /* A guest changes blocks in place. Smaller chunks would save little more, and cost memory. */
 #define CHUNKS "fixed,262144"
 /* So a backup that is made by hand after a mishap does not replace last night's. */
 #define KEEP_RECENT "--keep-within=2d"
+/* A restore leaves these in the unit. Each is a whole VM. */
+#define FETCHED BACKUP_FILES "/" VM_RESTORE_WORK
+#define REPLACED BACKUP_FILES "/" VM_RESTORE_KEPT "*"
+#define LEFT_OUT "--exclude", FETCHED, "--exclude", REPLACED
 #define AGAIN_MS 2000
 #define WORDS_MAX 32
 
@@ -100,11 +108,36 @@ static int run_command(const struct backup_save *s, const char *directory, struc
 	return write_with(s, directory, words, fail);
 }
 
+/* restic reads holes too. */
+static void measure(struct backup_save *s, const char *directory)
+{
+	FTS *tree = fts_open((char *const *)ARGV(VT_WORD("%s/" BACKUP_FILES, directory)),
+			     FTS_PHYSICAL | FTS_NOCHDIR, NULL);
+	for (FTSENT *e; tree && (e = fts_read(tree));) {
+		const char *name = e->fts_path + strlen(directory) + 1;
+		if (e->fts_info == FTS_D &&
+		    (fnmatch(FETCHED, name, 0) == 0 || fnmatch(REPLACED, name, 0) == 0))
+			fts_set(tree, e, FTS_SKIP);
+		if (e->fts_info != FTS_F)
+			continue;
+		uint64_t data = (uint64_t)e->fts_statp->st_blocks * 512;
+		s->point.data_bytes += data;
+		s->read_bytes +=
+		    s->conf->engine == BACKUP_RESTIC ? (uint64_t)e->fts_statp->st_size : data;
+	}
+	if (tree)
+		fts_close(tree);
+}
+
 /* Neither engine may skip a file by its time, which says nothing of an image in a mirror. */
 int backup_save(struct backup_save *s, const char *directory, struct vt_fail *fail)
 {
 	struct backup_point *p = &s->point;
 	char series[BACKUP_NAME_TEXT];
+	if (vm_is_half_restored(VT_WORD("%s/" BACKUP_FILES, directory)))
+		return vt_fail(fail, -EBUSY,
+			       "a restore is under way or half done; finish it first");
+	measure(s, directory);
 	const char *bytes = VT_WORD(BYTES_NOTE "%" PRIu64, p->data_bytes);
 	engine_site(p->site);
 	if (!p->site[0])
@@ -117,16 +150,17 @@ int backup_save(struct backup_save *s, const char *directory, struct vt_fail *fa
 	if (s->conf->engine == BACKUP_BORG)
 		return write_with(s, directory,
 				  ARGV("create", "--chunker-params", CHUNKS, "--sparse",
-				       "--files-cache=disabled", "--noflags", "--comment", bytes,
-				       VT_WORD("::" INCOMPLETE "%s", p->name), BACKUP_FILES,
+				       "--files-cache=disabled", "--noflags", LEFT_OUT, "--comment",
+				       bytes, VT_WORD("::" INCOMPLETE "%s", p->name), BACKUP_FILES,
 				       BACKUP_UNIT_FILE),
 				  fail);
 	/* restic groups by host, so the series stands in its place. */
 	int rc = unlock_restic(s, fail);
 	return rc < 0 ? rc
 		      : write_with(s, directory,
-				   ARGV("backup", "--quiet", "--force", "--host", series, "--tag",
-					p->name, "--tag", bytes, BACKUP_FILES, BACKUP_UNIT_FILE),
+				   ARGV("backup", "--quiet", "--force", LEFT_OUT, "--host", series,
+					"--tag", p->name, "--tag", bytes, BACKUP_FILES,
+					BACKUP_UNIT_FILE),
 				   fail);
 }
 

@@ -12,7 +12,8 @@
 struct backup_save {
 	const struct backup_conf *conf;
 	const struct backup_watch *watch;
-	struct backup_point point; /* the caller sets unit, moment and data_bytes */
+	struct backup_point point; /* the caller sets unit and moment */
+	uint64_t read_bytes;	   /* so many the engine will read; set by backup_save() */
 };
 
 /* Makes an encrypted repository, and a password if there is none. */

@@ -13,8 +13,9 @@
 #define ROUNDS 8
 #define PAUSE_MAX_MS 250
 
-static const char *const prefixes[] =
-    {[HOLD_OF_COMMAND] = "vmtwin-hold/", [HOLD_OF_STEP] = "vmtwin-step/"};
+static const char *const prefixes[] = {[HOLD_OF_COMMAND] = "vmtwin-hold/",
+				       [HOLD_OF_STEP] = "vmtwin-step/",
+				       [HOLD_OF_BACKUP] = "vmtwin-backup/"};
 
 void hold_name(char out[HOLD_NAME_MAX], enum hold_kind kind, const char *unit, uint32_t number,
 	       const char *holder)
@@ -71,10 +72,11 @@ static int try_once(struct errand_group *hold, struct attempt *a, struct vt_fail
 }
 
 /* Two that begin at once may see each other. Both step back, and chance lets one be first. */
-int hold_take(struct errand_group *hold, const char *unit, const char *holder, struct vt_fail *fail)
+static int take(struct errand_group *hold, enum hold_kind kind, const char *unit,
+		const char *holder, struct vt_fail *fail)
 {
 	for (int round = 1;; round++) {
-		struct attempt a = {.kind = HOLD_OF_COMMAND, .unit = unit};
+		struct attempt a = {.kind = kind, .unit = unit};
 		uint32_t number = (uint32_t)vt_random_u64();
 		hold_name(a.name, a.kind, unit, number, holder);
 		int rc = try_once(hold, &a, fail);
@@ -84,6 +86,16 @@ int hold_take(struct errand_group *hold, const char *unit, const char *holder, s
 			return rc;
 		poll(NULL, 0, (int)(number % PAUSE_MAX_MS));
 	}
+}
+
+int hold_take(struct errand_group *hold, const char *unit, const char *holder, struct vt_fail *fail)
+{
+	return take(hold, HOLD_OF_COMMAND, unit, holder, fail);
+}
+
+int hold_take_backup(struct errand_group *hold, const char *holder, struct vt_fail *fail)
+{
+	return take(hold, HOLD_OF_BACKUP, "", holder, fail);
 }
 
 void hold_mark_step(struct errand_group *step, const char *unit, const char *what)

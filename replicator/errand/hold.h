@@ -23,7 +23,10 @@ int hold_take(struct errand_group *hold, const char *unit, const char *holder,
 /* Marks the unit until errand_group_leave(), or the end of this process. */
 void hold_mark_step(struct errand_group *step, const char *unit, const char *what);
 
-enum hold_kind { HOLD_OF_COMMAND, HOLD_OF_STEP };
+/* The pair's turn to write to its repository. It keeps no other command waiting. As hold_take(). */
+int hold_take_backup(struct errand_group *hold, const char *holder, struct vt_fail *fail);
+
+enum hold_kind { HOLD_OF_COMMAND, HOLD_OF_STEP, HOLD_OF_BACKUP };
 /* 1: one of that kind contradicts a hold of the unit, and holder says which. 0: none does. Or
  * negative errno. */
 int hold_find(enum hold_kind kind, const char *unit, char holder[HOLD_NAME_MAX]);

@@ -57,6 +57,8 @@ COMMAND(import_disk, "import-disk", GROUP_VMS, "UNIT DISK", "",
 	"bring a disk that is not mirrored into the unit", .root = true, .relayed = true)
 
 #define GROUP_BACKUP "Backups"
+COMMAND(backup, "backup", GROUP_BACKUP, "[UNIT]", "list json init due",
+	"save VMs to a borg or restic repository, or list its points", .root = true, .relayed = true)
 COMMAND(view, "view", GROUP_BACKUP, "UNIT COMMAND...", "freeze rate=SIZE",
 	"run a command in a folder that shows the unit at one moment", .root = true,
 	.miscount = "name a unit and a command, as in `vmtwin view vm1 -- ls -l`")
