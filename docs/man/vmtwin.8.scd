@@ -17,6 +17,8 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin import-disk* _UNIT_ _DISK_++
 *vmtwin restore* _UNIT_ [_POINT_ | --from _DIR_] [--as _NAME_] [--directory _DIR_] [--yes]++
 *vmtwin shutdown* --site [--within _TIME_] [--dry-run]++
+*vmtwin backup* [_UNIT_] | --init | --due++
+*vmtwin backup* --list [_UNIT_] [--json]++
 *vmtwin check* [options] [_UNIT_...]++
 *vmtwin help* [_COMMAND_]++
 *vmtwin create* _UNIT_ --directory _DIR_ --hosts _A_,_B_ --good-host _A_ [options]++
@@ -203,6 +205,25 @@ nothing if that host is unreachable, or has a release without these commands. /u
 *check*
 	Checks the cluster's timeouts and fencing, this host and the network, and makes a trial start of each VM that does not run here.
 	*vmtwin-config*(8) describes the checks, the options and the exit codes, which differ from those below. *vmtwin-config check* is another name for this command.
+
+# BACKUPS
+
+*backup* [_UNIT_]
+	Saves the VM now to the repository that *vmtwin-backup.conf*(5) names. Without _UNIT_ it saves all VMs that the file does not skip,
+	one after the other, and goes on if one fails. Type it on either host: the secondary does the work, or else the host that is alone.
+	It waits while another backup runs. After a good backup it prunes the unit's old points; if that fails, it says so and still exits
+	with 0. Ctrl-C ends a backup that runs on this host, but not one on the other host. A timer makes the nightly backups;
+	/usr/share/doc/vmtwin/docs/guide/BACKUP.md explains them.
+
+	*--list* [*--json*]
+		Shows the good points of the unit, or of all units, the oldest first. The column PAIR says whether this pair of hosts has
+		made a point. It needs no cluster, and the unit need not exist.
+
+	*--init*
+		Makes an encrypted repository, and a random password if there is none. Keep a copy of the password away from both hosts.
+
+	*--due*
+		What the timer runs: saves the VMs that this host has to save, and that have no good backup of this night.
 
 # COMMANDS
 
@@ -685,7 +706,7 @@ _PARENT_/.vmtwin/_UNIT_.fork-_DATE_-_TIME_/
 
 # SEE ALSO
 
-*vmtwind*(8), *vmtwin-config*(8), *vmtwin-unit*(5), *vmtwin-site.conf*(5), *vmtwin-alert.conf*(5), *pcs*(8), *crm_mon*(8)
+*vmtwind*(8), *vmtwin-config*(8), *vmtwin-unit*(5), *vmtwin-site.conf*(5), *vmtwin-alert.conf*(5), *vmtwin-backup.conf*(5), *pcs*(8), *crm_mon*(8)
 
 The index of the manual is /usr/share/doc/vmtwin/docs/README.md. If something is wrong, begin with
 /usr/share/doc/vmtwin/docs/guide/TROUBLESHOOTING.md.

@@ -106,6 +106,15 @@ static void test_other_host(void **state)
 	other.vmtwind_conf[0] = '\0';
 	only(CF_WARNING, "vmtwind.conf: not the same on host2, in self_fence");
 	well(state);
+	text(host.own.backup_conf, "01234567");
+	text(other.backup_conf, HC_NO_BACKUP);
+	only(CF_WARNING, "backups: host2 lacks /etc/vmtwin/backup.conf");
+	text(other.backup_conf, "76543210");
+	only(CF_WARNING, "backups: host2 has another repository");
+	other.backup_conf[0] = '\0'; /* an older release */
+	text(host.system.backup_error, "this host has no borg");
+	only(CF_WARNING, "backups: this host has no borg");
+	well(state);
 	text(other.host, "host1");
 	only(CF_ERROR, "facts: these are the facts of this host");
 }

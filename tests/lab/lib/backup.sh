@@ -1,0 +1,59 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2016,SC2154 # sourced by the topics about backups, after test.sh
+# A repository that both hosts reach, outside of them. VT_ENGINES: a folder with another borg and restic than the machine's.
+
+nas=/srv/nas
+repository=$nas/vms
+
+on_both() { on host1 "$@" && on host2 "$@"; }
+nas_begins() {
+	mkdir -p "$world/nas" && on_both ln -sfn /run/world/nas $nas || return 1
+	[ -z "${VT_ENGINES:-}" ] || on_both ln -sf "$VT_ENGINES/borg" "$VT_ENGINES/restic" /usr/local/bin/
+}
+# The lab has no ssh.
+copy_settings() { # FROM
+	on "$1" tar -C /etc/vmtwin -c backup.conf backup.password | on "$(other "$1")" tar -C /etc/vmtwin -x && on_both sync -f /etc/vmtwin
+}
+configure() { # LINE...
+	on_both bash -c 'umask 077 && printf "%s\n" "$@" >/etc/vmtwin/backup.conf && sync -f /etc/vmtwin' - "$@"
+}
+# The pair forgets its last backups, so only the repository can tell that none is due.
+forget_records() { on_both bash -c 'rm -rf /var/lib/vmtwin/outcomes/*'; }
+backups_end() {
+	on_both rm -rf /etc/vmtwin/backup.conf /etc/vmtwin/backup.password /var/cache/vmtwin /root/.config/borg /root/.cache $nas &&
+		forget_records && rm -rf "$world/nas"
+}
+
+# The commands of a section of the guide: all, or those that begin with WORD.
+guide() { awk -v want="## $1" '/^## / { inside = $0 == want } inside && sub(/^    /, "")' "$repo/docs/guide/BACKUP.md" | grep "^${2:-}"; }
+# by_hand HOST COMMAND: as a person who has the password.
+by_hand() {
+	on "$1" bash -ec 'export BORG_PASSPHRASE=$(</etc/vmtwin/backup.password) BORG_REPO=$1 BORG_BASE_DIR=/root/.cache/by-hand
+		export RESTIC_PASSWORD_FILE=/etc/vmtwin/backup.password RESTIC_REPOSITORY=$1 PATH=/usr/local/bin:$PATH
+		eval "$2"' - $repository "$2"
+}
+
+second() { other "$(vm_host)"; }
+points() { quiet_on "${1:-host1}" vmtwin backup --list vm1 --json | jq -r '.points[].name'; } # [HOST]
+has_points() { # COUNT [HOST]
+	local all
+	all=$(points "${2:-}")
+	[ "$(grep -c . <<<"$all")" = "$1" ] || { echo "the points are: $all"; return 1; }
+}
+
+# Starts a backup on that host, and returns when it has read a part of the VM.
+backup_begins() { # HOST
+	rm -f "$world/backup.code"
+	: >"$world/backup.out"
+	on "$1" bash -c 'setsid bash -c "vmtwin backup vm1 & echo \$! >/run/world/backup.pid; wait \$!; echo \$? >/run/world/backup.code" \
+		>/run/world/backup.out 2>&1 </dev/null &'
+	wait_for 120 grep -qE 'copying, [1-9][0-9]?%' "$world/backup.out" || { cat "$world/backup.out"; return 1; }
+}
+backup_ends() { # CODE TEXT
+	wait_for 180 test -s "$world/backup.code"
+	cat "$world/backup.out"
+	[ "$(cat "$world/backup.code")" = "$1" ] && grep -qE -- "$2" "$world/backup.out"
+}
+kill_backup() { on "$1" kill "-$2" "$(cat "$world/backup.pid")"; } # HOST SIGNAL
+child_of_backup() { quiet_on "$1" pgrep -x -P "$(cat "$world/backup.pid")" "$2"; } # HOST NAME
+kill_child() { on "$1" kill -9 "$(child_of_backup "$1" "$2")"; }                    # HOST NAME

@@ -1,0 +1,64 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# docs/guide/BACKUP.md as it is typed, with borg; what is due, what counts as good, and what is pruned. t_backup_faults.sh has the faults.
+# shellcheck source=SCRIPTDIR/lib/backup.sh
+. "$test_home/lib/backup.sh"
+
+need "vm1 is ready" vm1_ready
+need "a share" nas_begins
+primary=$(vm_host) second=$(second) starts=$(boots)
+
+check "without the file the command says what to write" says 1 "no backups are configured" on "$primary" vmtwin backup
+while read -r -u 5 line; do
+	if [[ $line == scp* ]]; then
+		check "check names the host that lacks the file" says "$(on host1 vmtwin check >/dev/null 2>&1; echo $?)" \
+			"host2 lacks /etc/vmtwin/backup.conf" on host1 vmtwin check
+		need "$line" copy_settings host1
+	else
+		need "$line" on host1 bash -ec "$line"
+	fi
+done 5< <(guide "Set it up")
+check "one point" has_points 1
+first=$(points)
+series=${first%-*}
+check "--init refuses a repository that exists" says 1 "no repository was made" on host2 vmtwin backup --init
+
+forget_records
+check "the timer's command on both hosts" on_both vmtwin backup --due
+check "... saves no VM twice a night" has_points 1
+
+# Old points: this unit's, those of units with similar names, another pair's, and what a power cut has left.
+old=20200101T010000Z
+kept="${series}0-$old $series-2-$old vmtwin-00000000-vm1-$old private"
+gone="$series-$old incomplete-$series-$old"
+need "old points" by_hand "$second" "for name in $kept $gone; do borg create --timestamp 2020-01-01T01:00:00 ::\$name /etc/hostname; done"
+check "the incomplete one is not listed" has_points 3
+configure "borg = $repository" "keep = 1d"
+check "typed on the primary, the secondary saves" says 0 "saving the copy on $second" on "$primary" bash -ec "$(guide "What happens at night")"
+last=$(points | tail -n1)
+check "only its own old points are pruned" diff <(xargs -n1 <<<"$kept $first $last" | sort) <(by_hand "$second" "borg list --short" | sort)
+check "the point has the VM and the unit's file" by_hand "$second" "mkdir /srv/point && cd /srv/point && borg extract --sparse ::$last &&
+	cmp unit.conf /etc/vmtwin/units/vm1.conf && cmp files/vm1.xml $store/data/vm1.xml && qemu-img info files/$guest_image && rm -r /srv/point"
+
+check "the guide's view" on "$second" bash -ec "$(guide "Another backup program")"
+on "$second" bash -c 'cat >/usr/local/sbin/save-vm && chmod 755 /usr/local/sbin/save-vm' <<-'EOF'
+	#!/bin/sh
+	case $1 in
+	copy) cp unit.conf "/srv/nas/$VMTWIN_UNIT.conf" && test -s files/vm1.xml ;;
+	lose) kill -9 "$(pgrep -x -P "$PPID" vmtwin-view)" ;;
+	hang) exec sleep 1000 ;;
+	esac
+EOF
+configure "command = /usr/local/sbin/save-vm copy"
+forget_records
+check "a site's command is due" says 0 "saved as" on "$second" vmtwin backup --due
+check "... and has run" test -s "$world/nas/vm1.conf"
+check "... once" test -z "$(on "$second" vmtwin backup --due)"
+configure "command = /usr/local/sbin/save-vm lose"
+check "its success does not count if the view has ended" says 1 "no backup was made: the view" on "$second" vmtwin backup vm1
+configure "command = /usr/local/sbin/save-vm hang" "patience_s = 5"
+check "one that hangs is given up" says 1 "no progress for 5 s" on "$second" vmtwin backup vm1
+
+check "the VM never stopped" test "$starts $primary" = "$(boots) $(vm_host)"
+check "$(verdict)" nothing_lost
+check "no backups are configured any more" backups_end

@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* backup.conf, when a backup is due, and which points are offered. */
+#include "tests/unit/unit.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "backup/internal.h"
+
+#define HOUR ((time_t)3600)
+#define OWN "vmtwin-0000000a-"
+#define ID "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"
+
+static struct backup_conf conf;
+static struct vt_fail why;
+
+static void parse(const char *text)
+{
+	assert_int_equal(backup_conf_parse(&conf, text, "f", &why), 0);
+}
+
+static void one_line_is_enough(void **state)
+{
+	(void)state;
+	parse("borg = /nas/my vms\n");
+	assert_string_equal(conf.target, "/nas/my vms");
+	assert_true(conf.engine == BACKUP_BORG && conf.keep[BACKUP_DAYS] == 7 && conf.hour == 1 &&
+		    !conf.freeze);
+	parse("restic = /r\nkeep = 3m, 2d\nskip = vm10,a.vm1 db\nfreeze = yes\nrate_mib = "
+	      "1G\npatience_s = 1h\n");
+	assert_memory_equal(conf.keep, ((uint32_t[]){2, 0, 3, 0}), sizeof conf.keep);
+	assert_true(conf.engine == BACKUP_RESTIC && conf.freeze && conf.rate_mib == 1024 &&
+		    conf.patience_s == HOUR);
+	assert_true(backup_conf_skips(&conf, "vm10") && backup_conf_skips(&conf, "db"));
+	assert_false(backup_conf_skips(&conf, "vm1"));
+	parse("command = /bin/save --to x\nkeep = all\n");
+	assert_memory_equal(conf.keep, (uint32_t[BACKUP_PERIODS]){0}, sizeof conf.keep);
+}
+
+static void mistakes_are_named(void **state)
+{
+	static const char *const cases[][2] = {
+	    {"# nothing", "f names no repository"},
+	    {"borg =", "f:1: borg must be"},
+	    {"borg = vms", "f:1: borg must be"},
+	    {"command = save", "f:1: command must"},
+	    {"borg = /a\nrestic = /b", "f:2: only one of"},
+	    {"brog = /a", "did you mean 'borg'"},
+	    {"hour = 1\nhour = 2", "f:2: 'hour' is already set in line 1"},
+	    {"hour = 24", "from 0 to 23"},
+	    {"hour =", "needs a value"},
+	    {"keep =", "f:1: keep must"},
+	    {"keep = 7", "f:1: keep must"},
+	    {"keep = 0d", "f:1: keep must"},
+	    {"keep = 7days", "f:1: keep must"},
+	    {"keep = 7d 1d", "f:1: keep must"},
+	    {"skip = VM1", "names of units"},
+	    {"environment = KEY", "NAME=VALUE"},
+	    {"password_file = word", "full path"},
+	};
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+		why = (struct vt_fail){.code = 0};
+		if (backup_conf_parse(&conf, cases[i][0], "f", &why) != -EINVAL ||
+		    !strstr(why.text, cases[i][1]))
+			fail_msg("%s: %s", cases[i][0], why.text);
+	}
+}
+
+static void secrets_are_not_shown(void **state)
+{
+	char said[] = "GET https://me:p@ss@nas/x with longsecret: yes";
+	(void)state;
+	parse("restic = rest:https://me:p@ss@nas:8000/\nenvironment = A=longsecret\nenvironment = "
+	      "B=yes\n");
+	assert_string_equal(conf.shown, "rest:https://me:****@nas:8000/");
+	backup_conf_censor(&conf, said);
+	assert_string_equal(said, "GET https://me:****@nas/x with **********: yes");
+}
+
+/* Each hour of a year the timer looks, in a place whose clocks change at that hour. */
+static void one_backup_a_night(void **state)
+{
+	const time_t new_year = 1767225600 + 12 * HOUR;
+	time_t last = new_year;
+	unsigned backups = 0;
+	(void)state;
+	setenv("TZ", "CET-1CEST,M3.5.0,M10.5.0/3", 1);
+	tzset();
+	parse("borg = /r\nhour = 2\n");
+	for (time_t now = new_year; now < new_year + HOUR * 24 * 365; now += HOUR)
+		if (!backup_is_fresh(&conf, last, now)) {
+			assert_in_range(localtime(&now)->tm_hour, 2, 3);
+			last = now;
+			backups++;
+		}
+	assert_int_equal(backups, 365);
+	assert_true(backup_is_fresh(&conf, new_year + 5, new_year));
+	assert_false(backup_is_fresh(&conf, new_year + HOUR * 48, new_year));
+}
+
+static struct backup_points decode(enum backup_engine engine, const char *json, const char *own)
+{
+	struct backup_points points;
+	assert_int_equal(backup_points_decode(&points, engine, json, "vm1", own), 0);
+	return points;
+}
+
+static const char archives[] =
+    "{\"archives\": ["
+    "{\"name\": \"" OWN "vm1-20260102T010000Z\", \"comment\": \"bytes=42\"},"
+    "{\"name\": \"" OWN "vm1-20260101T010000Z\"},"
+    "{\"name\": \"incomplete-" OWN "vm1-20260105T010000Z\"},"
+    "{\"name\": \"" OWN "vm1-20260106T010000Z.checkpoint\"},"
+    "{\"name\": \"" OWN "vm10-20260107T010000Z\"},"
+    "{\"name\": \"" OWN "vm1-20260231T010000Z\"},"
+    "{\"name\": \"vmtwin-0000000b-vm1-20260103T010000Z\"}, {\"name\": \"private\"}, 7]}";
+
+static void only_marked_points_are_good(void **state)
+{
+	struct backup_points p = decode(BACKUP_BORG, archives, "0000000a");
+	(void)state;
+	assert_int_equal(p.count, 4);
+	assert_true(p.point[0].good && p.point[0].moment == 1767229200 &&
+		    p.point[1].data_bytes == 42);
+	assert_true(p.point[1].own && !p.point[2].own && !p.point[3].good);
+	free(p.point);
+	p = decode(BACKUP_RESTIC,
+		   "[{\"id\": \"" ID "\", \"tags\": [\"" OWN "vm1-20260101T010000Z\", \"good\"]},"
+		   "{\"id\": \"" ID "\", \"tags\": [\"" OWN "vm1-20260102T010000Z\", \"bytes=1\"]},"
+		   "{\"id\": \"--all\", \"tags\": [\"" OWN "vm1-20260103T010000Z\", \"good\"]},"
+		   "{\"id\": \"" ID "\", \"tags\": [\"good\"]}]",
+		   "");
+	assert_true(p.count == 2 && p.point[0].good && !p.point[1].good);
+	free(p.point);
+	assert_int_equal(backup_points_decode(&p, BACKUP_RESTIC, "[{", NULL, ""), -EBADMSG);
+}
+
+static void another_pairs_point_is_not_guessed(void **state)
+{
+	struct backup_points p = decode(BACKUP_BORG, archives, "0000000a");
+	(void)state;
+	assert_ptr_equal(backup_pick(&p, "vm1", NULL, &why), &p.point[1]);
+	assert_ptr_equal(backup_pick(&p, "vm1", "20260103T010000Z", &why), &p.point[2]);
+	assert_ptr_equal(backup_pick(&p, "vm1", OWN "vm1-20260101T010000Z", &why), &p.point[0]);
+	assert_null(backup_pick(&p, "vm1", "20260105T010000Z", &why));
+	free(p.point);
+	p = decode(BACKUP_BORG, archives, "0000000c");
+	assert_null(backup_pick(&p, "vm1", NULL, &why));
+	p.count = 2;
+	assert_ptr_equal(backup_pick(&p, "vm1", NULL, &why), &p.point[1]);
+	free(p.point);
+}
+
+int main(void)
+{
+	static const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(one_line_is_enough),
+	    cmocka_unit_test(mistakes_are_named),
+	    cmocka_unit_test(secrets_are_not_shown),
+	    cmocka_unit_test(one_backup_a_night),
+	    cmocka_unit_test(only_marked_points_are_good),
+	    cmocka_unit_test(another_pairs_point_is_not_guessed),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
