@@ -5,7 +5,6 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mount.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -84,7 +83,6 @@ static int open_view(struct backup *b, const struct vt_unitconf *unit, struct vt
 	const struct view_wish wish = {.unit = unit,
 				       .directory = STAGE "/" BACKUP_FILES,
 				       .bytes_per_s = (uint64_t)b->conf.rate_mib << 20};
-	umount2(wish.directory, MNT_DETACH | UMOUNT_NOFOLLOW); /* of a backup that was killed */
 	mkdir(STAGE, 0700);
 	int rc = vt_conf_read(VT_UNIT_FILE(VT_UNIT_DIR, unit->name), text, sizeof text, NULL);
 	if (rc < 0 || (rc = vt_put_file(STAGE, BACKUP_UNIT_FILE, text, 0600)) < 0)
