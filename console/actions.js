@@ -3,6 +3,7 @@
 import { openDialog } from "./dialog.js";
 import { h } from "./dom.js";
 import { byHost, primaryOf, site } from "./site.js";
+import { date } from "./words.js";
 
 /**
  * @typedef {object} Action
@@ -14,12 +15,14 @@ import { byHost, primaryOf, site } from "./site.js";
  * @property {(value: string) => string[]} [consult] a command whose output is to be read first
  * @property {boolean} [grave] the subject's name must be typed
  * @property {string} [download] the name of the file that takes its output
+ * @property {number} [alsoDone] an exit code besides 0 that is no failure
  * @property {boolean} [disabled]
+ * @property {string} [detail] tells it from other actions with the same label and subject
  */
 
 /** @param {Action} action */
 export function button(action) {
-	const name = `${action.label}: ${action.subject}`;
+	const name = `${action.label}: ${action.subject}${action.detail ? `, ${action.detail}` : ""}`;
 	return site.admin && h(action.grave ? "button.grave" : "button", {
 		id: `action-${encodeURIComponent(name)}`,
 		type: "button",
@@ -100,6 +103,45 @@ export function everyday(unit) {
 		text: "Logs, states and configuration of both hosts are collected and downloaded, without keys and passwords.",
 		argv: () => ["support", subject, "--output", "-"],
 	}];
+}
+
+/** @param {Unit} unit @returns {Action} */
+export function backUp({ unit: subject, backups }) {
+	return {
+		label: "Back up now", subject, disabled: Boolean(backups?.running.backup),
+		text: "The VM's disks and definition are copied to the repository as they are at this moment. The VM keeps running.",
+		argv: () => ["backup", subject],
+	};
+}
+
+/** @param {Unit} unit @returns {Action} */
+export function drill({ unit: subject, backups }) {
+	return {
+		label: "Drill", subject, alsoDone: 5, disabled: Boolean(backups?.running.drill),
+		text: "A copy of the VM is booted without a network, and is then thrown away. The VM itself keeps running, and none of its data changes.",
+		argv: () => ["drill", subject],
+	};
+}
+
+/** @param {Unit} unit @param {Point} point @returns {Action} */
+export function restore({ unit: subject, backups, vm }, point) {
+	return {
+		label: "Restore", subject, detail: date(point.time), grave: true, disabled: Boolean(backups?.running.restore),
+		text: `${subject} goes back to ${date(point.time)}, on both hosts: the guest no longer has what it has written since. ` +
+			(vm.state === "off" ? "" : "The VM is shut down first, and is started again at the end. ") +
+			"The files that are replaced are kept until you delete them.",
+		argv: () => ["restore", subject, point.name, "--yes"],
+	};
+}
+
+/** @param {Unit} unit @param {Point} point @returns {Action} */
+export function restoreAsNew({ unit: subject, backups }, point) {
+	return {
+		label: "Restore as a new VM", subject, detail: date(point.time), disabled: Boolean(backups?.running.restore),
+		text: `The backup of ${date(point.time)} becomes a new mirrored VM, which stays off until you start it. ${subject} is not changed.`,
+		field: { label: "Name of the new VM", value: `${subject.slice(0, 54)}-restored` },
+		argv: name => ["restore", subject, point.name, "--as", name, "--yes"],
+	};
 }
 
 /** @param {Unit} unit @returns {Action[]} */

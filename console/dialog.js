@@ -73,7 +73,7 @@ function questionForm(question) {
 	const onsubmit = (/** @type {Event} */ event) => {
 		event.preventDefault();
 		if (ready)
-			open(startJob(title, action.argv(value), action.download));
+			open(startJob(title, action.argv(value), action));
 	};
 	return h("form", { onsubmit },
 		h("h2", { id: "dialog-title" }, title),

@@ -42,15 +42,15 @@ function stream(job) {
 	return process;
 }
 
-/** @param {string} title @param {string[]} argv @param {string} [file] that takes the output */
-export function startJob(title, argv, file) {
+/** @param {string} title @param {string[]} argv @param {import("./actions.js").Action} action */
+export function startJob(title, argv, { download: file, alsoDone }) {
 	/** @type {Job} */
 	const job = { title, argv, output: "", state: "running" };
 	jobs.add(job);
 	(file ? download(job, file) : stream(job)).then(() => {
 		job.state = "done";
 	}, error => {
-		job.state = "failed";
+		job.state = alsoDone && error.exit_status === alsoDone ? "done" : "failed";
 		if (error.problem || !job.output)
 			job.output += error.message;
 	}).then(changed);
@@ -78,4 +78,34 @@ export function outputOf(argv, version) {
 	};
 	stream(job).then(() => take(job.output), error => take(job.output || error.message));
 	return known.text;
+}
+
+/** @type {Map<string, { version: number, value?: any, error?: string }>} */
+const results = new Map();
+
+/**
+ * The same for a command that is too costly to repeat: it runs once for each version. Until it ends, there is neither value nor error.
+ * @param {string[]} argv @param {number} version @param {(output: Blob) => Promise<unknown>} convert
+ */
+export function resultOf(argv, version, convert) {
+	const known = results.get(argv.join());
+	if (known?.version === version)
+		return known;
+	/** @type {{ version: number, value?: any, error?: string }} */
+	const result = { version };
+	results.set(argv.join(), result);
+	cockpit.spawn([VMTWIN, ...argv], { superuser: "require", err: "message", binary: true })
+		.then(output => convert(new Blob([output])))
+		.then(value => { result.value = value; }, error => { result.error = error.message || "It has failed."; })
+		.then(changed);
+	return result;
+}
+
+/** Those that have failed are asked for again. */
+export function forgetResults() {
+	for (const [key, result] of results) {
+		if (result.error)
+			results.delete(key);
+	}
+	changed();
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // The first view: are we safe?
 import { button, protect, standby } from "./actions.js";
+import { backupCell, backupHint, siteHasBackups } from "./backups.js";
 import { badge, card, h, prose } from "./dom.js";
 import { banner, causeOf, eventList, isHeld, liveNote, mirrorBadge, progressOf, staleBanner, verdictOf, vmWords } from "./parts.js";
 import { byHost, isParked, primaryOf, site } from "./site.js";
@@ -119,8 +120,8 @@ function takeoverWords(unit) {
 	return `Would start on ${spare?.host}${when}.${spare?.mode === "async" ? " Mode async: its last writes may be lost." : ""}`;
 }
 
-/** @param {Unit} unit */
-function unitRow(unit) {
+/** @param {Unit} unit @param {boolean} withBackups */
+function unitRow(unit, withBackups) {
 	const { colour, word } = verdictOf(unit);
 	const why = colour === "green" ? [takeoverWords(unit)] : isParked(unit) ? ["Both hosts have its data."] : causeOf(unit);
 	return h("tr", {},
@@ -128,6 +129,7 @@ function unitRow(unit) {
 		h("td.vm", {}, vmWords(unit)),
 		byHost(unit.hosts).map(mirror => h("td.mirror", {}, h("span.narrow.note", { "aria-hidden": "true" }, mirror.host), mirrorBadge(mirror))),
 		h("td.verdict", {}, badge(colour, word)),
+		withBackups && backupCell(unit),
 		h("td.why", {}, h("p", {}, why), progressOf(unit)));
 }
 
@@ -135,10 +137,11 @@ function unitRow(unit) {
 function unitTable(state) {
 	const rank = (/** @type {Unit} */ unit) => WORST_FIRST.indexOf(verdictOf(unit).colour);
 	const units = [...state.units].sort((a, b) => rank(a) - rank(b) || a.unit.localeCompare(b.unit, "en", { numeric: true }));
-	const columns = ["Name", "VM", ...byHost(units[0].hosts).map(mirror => mirror.host), "Failover", "Details"];
+	const withBackups = siteHasBackups(state);
+	const columns = ["Name", "VM", ...byHost(units[0].hosts).map(mirror => mirror.host), "Failover", ...withBackups ? ["Last backup"] : [], "Details"];
 	return card("Virtual machines", h("table", {},
 		h("thead", {}, h("tr", {}, columns.map(column => h("th", { scope: "col" }, column)))),
-		h("tbody", {}, units.map(unitRow))));
+		h("tbody", {}, units.map(unit => unitRow(unit, withBackups)))), backupHint(state));
 }
 
 /** @param {State} state */

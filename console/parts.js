@@ -84,8 +84,13 @@ export function progressOf(unit) {
 	if (!target)
 		return null;
 	const label = behind ? `Resync of ${unit.unit} to ${behind.host}` : `Live move of ${unit.unit}`;
+	return progressBar(label, behind ? "Resync" : "Moving", target);
+}
+
+/** @param {string} label @param {string} word @param {Progress} target */
+export function progressBar(label, word, target) {
 	const facts = [
-		`${behind ? "Resync" : "Moving"} ${target.progress}%`,
+		target.progress === undefined ? word : `${word} ${target.progress}%`,
 		target.total_bytes && `${bytes(target.done_bytes ?? 0)} of ${bytes(target.total_bytes)}`,
 		target.bytes_per_s && `${bytes(target.bytes_per_s)}/s`,
 		target.eta_s !== undefined && `ETA ${duration(target.eta_s)}`,
@@ -99,7 +104,7 @@ export function progressOf(unit) {
 function eventBadge(event) {
 	if (event.ended)
 		return badge("unknown", event.alarm ? "Over" : "Note");
-	const well = site.state?.units.some(unit => unit.unit === event.unit && unit.health.colour === "green");
+	const well = !["backup", "drill"].includes(event.cause) && site.state?.units.some(unit => unit.unit === event.unit && unit.health.colour === "green");
 	return well ? badge("unknown", "Ending") : badge("orange", "Alarm");
 }
 

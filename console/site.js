@@ -15,9 +15,14 @@ export const site = {
 // The browser's clock may be wrong, so ages go by the host's.
 let clockOffsetS = 0;
 
+/** In seconds since 1970. */
+export function hostTime() {
+	return Date.now() / 1000 + clockOffsetS;
+}
+
 /** @returns {{ age: number, who: string } | null} null while the state is live */
 export function staleness() {
-	const now = Date.now() / 1000 + clockOffsetS;
+	const now = hostTime();
 	if (!site.state || now - site.state.time < OLD_S)
 		return null;
 	const who = now - site.state.written < OLD_S ? "vmtwind" : "vmtwin-watch";

@@ -38,6 +38,34 @@ type Finding = Advice & { colour: Colour };
 
 type Progress = Pick<Mirror, "progress" | "eta_s" | "total_bytes" | "done_bytes" | "bytes_per_s">;
 
+interface Outcome {
+	time: number;
+	host: string;
+	seconds: number;
+	text: string | null;
+	order: number;
+	result?: string;
+	source?: string;
+	picture?: boolean;
+}
+
+interface Backups {
+	configured_since?: number;
+	overdue?: boolean;
+	good?: Outcome;
+	failed?: Outcome;
+	drill?: Outcome;
+	running: Record<string, Progress & { host: string }>;
+}
+
+// Of `vmtwin backup --list --json`.
+interface Point {
+	name: string;
+	time: number;
+	data_bytes: number;
+	own: boolean;
+}
+
 interface Unit {
 	unit: string;
 	domain: string | null;
@@ -46,6 +74,7 @@ interface Unit {
 		state: string | null; conditions?: Advice[]; waits?: string; stop_s?: number; live?: boolean; live_text?: string; move?: Progress;
 	};
 	health: Finding;
+	backups?: Backups;
 	copies: number;
 	planned: boolean;
 	last_verify: number | null;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // One unit's page.
 import { button, decisions, everyday } from "./actions.js";
+import { backupCard, drillCard } from "./backups.js";
 import { chart } from "./chart.js";
 import { card, h, prose } from "./dom.js";
 import { outputOf } from "./jobs.js";
@@ -115,7 +116,7 @@ export function unitPage(state, name) {
 		staleBanner() || banner(colour, word, [`${vmWords(unit)}. `, ...causeOf(unit), ...further]),
 		h("div.buttons", {}, everyday(unit).map(button), consoleLink(unit)),
 		h("div", { hidden: !decision }, decision),
-		h("div.columns", {}, mirrorCard(unit), chartCard(unit), failoverCard(unit),
+		h("div.columns", {}, mirrorCard(unit), chartCard(unit), backupCard(unit), drillCard(unit), failoverCard(unit),
 			card("Events", eventList(site.events.filter(event => event.unit === name).slice(0, EVENTS_SHOWN)))),
 		outputCard("Explanation", ["explain", name], unit),
 		outputCard("Log", ["log", name, "-n", LOG_LINES], unit),

@@ -21,6 +21,14 @@ export function duration(seconds) {
 	return minutes < 120 ? `${minutes} min` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
 }
 
+/** @param {number} seconds */
+export function age(seconds) {
+	const hours = Math.floor(seconds / 3600);
+	if (seconds < 60)
+		return "just now";
+	return `${hours < 2 ? `${Math.floor(seconds / 60)} min` : hours < 48 ? `${hours} h` : `${Math.floor(hours / 24)} days`} ago`;
+}
+
 /** In the browser's zone. @param {number} time since 1970 */
 export function clock(time) {
 	return new Date(time * 1000).toLocaleTimeString("en-GB");

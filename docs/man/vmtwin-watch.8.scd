@@ -11,6 +11,8 @@ units, and Pacemaker when something has changed. It writes what it finds to two 
 *vmtwin status --nagios* and the web console read them. It records events in a history that both hosts share, and sends the alarms among
 them to the targets in *vmtwin-alert.conf*(5).
 
+It also copies the outcomes of backups and drills to the other host, and reads *vmtwin-backup.conf*(5) to know when a backup is missing.
+
 It changes nothing in the cluster, and no VM depends on it. You may restart it at any time. Its log is in the journal:
 *journalctl -u vmtwin-watch*.
 
@@ -23,6 +25,9 @@ It changes nothing in the cluster, and no VM depends on it. You may restart it a
 
 /var/lib/vmtwin/events.json
 	The history, with the messages that wait to be sent.
+
+/var/lib/vmtwin/outcomes/
+	How the last backups and the last drill of each unit have ended, and the drill's picture. Only root may read them.
 
 /etc/vmtwin/alert.conf
 	Where alerts are sent.

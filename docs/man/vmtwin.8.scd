@@ -26,6 +26,7 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin status* [_UNIT_] [--json] [--watch]++
 *vmtwin status* [_UNIT_] --nagios++
 *vmtwin metrics* [--output _FILE_]++
+*vmtwin drill-picture* _UNIT_ >_FILE_++
 *vmtwin alert* --test++
 *vmtwin on* _HOST_ _COMMAND_ _UNIT_ [--yes]++
 *vmtwin explain* _UNIT_ [--json]++
@@ -319,6 +320,9 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	also names the ring that the data link uses. If vmtwind does not answer within 5 seconds, the command says so. It then shows
 	what the units' workers on this host know. Without _UNIT_, it also names the running VMs that belong to no unit.
 
+	Below the table it shows each unit's last good backup and last drill, and a backup, restore or drill that runs on either host. They
+	change neither a colour nor the exit code.
+
 	During a resynchronisation the line of the host that receives it shows how much of the data has been compared, the rate of the last
 	half minute, and the time that is left at this rate. Holes of sparse images do not count. After an orderly stop or a broken link,
 	only what has changed since is compared. After a crash of a host or its worker, the recently written regions are compared too, usually
@@ -346,6 +350,10 @@ nothing if that host is unreachable, or has a release without these commands. /u
 *metrics* [*--output* _FILE_]
 	Prints this host's metrics in Prometheus's text format, or replaces _FILE_ with them in one step. Any account may run it. The
 	timer *vmtwin-metrics.timer* does that every 15 seconds for the textfile collector of node_exporter.
+
+*drill-picture* _UNIT_
+	Prints the guest's screen at the end of its last drill, as a PNG file. The picture stays on the host that made the drill, and is
+	fetched from there through the cluster. It may show secrets, so only root may run this.
 
 *alert --test*
 	Sends a test message to each target of *vmtwin-alert.conf*(5), and one heartbeat, in the same way as real ones. The message is as

@@ -99,3 +99,15 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.host }} cannot send its own alerts; run vmtwin alert --test there"
+      - alert: VmtwinBackupMissing
+        expr: min by (pair, unit) (vmtwin_backup_overdue) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.unit }} on {{ $labels.pair }} has no recent backup; see vmtwin status"
+      - alert: VmtwinDrillFailed
+        expr: min by (pair, unit) (vmtwin_last_drill_result{result="failed"}) == 1 and on (pair, unit) vmtwin_drills_scheduled == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.unit }} on {{ $labels.pair }} has not booted in its last drill; see vmtwin status"

@@ -412,6 +412,8 @@ enum al_answer al_ask(enum al_cause cause, struct al_case *c)
 	    [AL_STALL] = stalled,
 	    [AL_ONE_COPY] = one_copy,
 	    [AL_NOT_READY] = not_ready,
+	    [AL_BACKUP] = al_backup_missing,
+	    [AL_DRILL] = al_drill_failed,
 	    [AL_FENCING] = fencing,
 	    [AL_SPACE] = space,
 	    [AL_AWAY] = away,

@@ -17,6 +17,8 @@ const struct al_cause_names al_cause[AL_CAUSES] = {
     [AL_STALL] = {"stall", "resync does not advance"},
     [AL_ONE_COPY] = {"one-copy", "one copy only"},
     [AL_NOT_READY] = {"not-ready", "not ready"},
+    [AL_BACKUP] = {"backup", "no recent backup"},
+    [AL_DRILL] = {"drill", "drill failed"},
     [AL_FENCING] = {"fencing", "fencing or witness"},
     [AL_SPACE] = {"space", "space runs out"},
     [AL_AWAY] = {"away", "service away"},
@@ -147,11 +149,27 @@ void al_trim(struct al_history *h)
 			drop(h, at - 1);
 }
 
-uint64_t al_digest(const struct al_history *h)
+bool al_is_about_backups(enum al_cause cause)
+{
+	return cause == AL_BACKUP || cause == AL_DRILL;
+}
+
+static uint64_t digest(const struct al_history *h, bool backups)
 {
 	uint64_t sum = 0;
 	for (const struct al_event *e = h->event; e < h->event + h->count; e++)
-		sum += XXH3_64bits_withSeed(e->mark, e->marks * sizeof *e->mark,
-					    e->id ^ (uint64_t)e->ended);
+		if (backups || !al_is_about_backups(e->cause))
+			sum += XXH3_64bits_withSeed(e->mark, e->marks * sizeof *e->mark,
+						    e->id ^ (uint64_t)e->ended);
 	return sum;
+}
+
+uint64_t al_digest(const struct al_history *h)
+{
+	return digest(h, true);
+}
+
+uint64_t al_digest_without_backups(const struct al_history *h)
+{
+	return digest(h, false);
 }

@@ -27,6 +27,8 @@ enum al_cause {
 	AL_STALL,
 	AL_ONE_COPY,
 	AL_NOT_READY,
+	AL_BACKUP,
+	AL_DRILL,
 	AL_FENCING,
 	AL_SPACE,
 	AL_AWAY,
@@ -89,6 +91,9 @@ const struct al_event *al_last(const struct al_history *h, enum al_cause cause, 
 			       const char *host);
 /* Equal on both hosts if their histories are. */
 uint64_t al_digest(const struct al_history *h);
+/* Release 0.2.0 drops an event of such a cause, so it neither judges, sends nor counts one. */
+bool al_is_about_backups(enum al_cause cause);
+uint64_t al_digest_without_backups(const struct al_history *h);
 
 /* As docs/reference/STATE.md has it. */
 void al_event_put(const struct al_event *e, struct json_object *to);

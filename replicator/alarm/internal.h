@@ -48,6 +48,10 @@ const char *al_time_text(int64_t time, int64_t now, char out[AL_TIME_TEXT]);
 bool al_planned(const struct al_site *site);
 bool al_disabled(const struct al_site *site, const struct sv_unit *unit);
 
+/* backups.c */
+enum al_answer al_backup_missing(struct al_case *c);
+enum al_answer al_drill_failed(struct al_case *c);
+
 /* alike.c. The same: apart from the unit's name and times of day. */
 enum al_likeness { AL_UNLIKE, AL_OTHER_FIGURES, AL_SAME };
 enum al_likeness al_alike(const struct al_event *a, const struct al_event *b, enum al_told tells);

@@ -31,6 +31,11 @@ static struct al_case case_of(const struct round *r, struct al_memory *memory,
 				.host = memory == &r->j->host[1]};
 }
 
+static bool judges(const struct round *r, enum al_cause cause)
+{
+	return r->site->judges || (r->site->judges_backups && al_is_about_backups(cause));
+}
+
 static void record(struct round *r, struct al_case *c)
 {
 	struct al_event *e = &c->event;
@@ -98,7 +103,7 @@ static void holds(struct round *r, enum al_cause cause, struct al_case *c)
 			      ? takeover_time_s(r->site, c->memory)
 			      : al_delay_s(r->site, c->delay);
 	bool due = (!c->excused && t->counted_s >= delay_s) || t->held_s >= PLANNED_MAX_S;
-	if (!due || c->covered || !r->site->judges || is_open(r, cause, c))
+	if (!due || c->covered || !judges(r, cause) || is_open(r, cause, c))
 		return;
 	c->event.cause = cause;
 	c->event.began = t->began;
@@ -113,7 +118,7 @@ static void is_over(struct round *r, enum al_cause cause, struct al_case *c)
 	if (t->calm_s >= al_delay_s(r->site, AL_CALM))
 		*t = (struct al_timer){.calm_s = t->calm_s};
 	for (struct al_event *e = r->history->event;
-	     r->site->judges && e < r->history->event + r->history->count; e++) {
+	     judges(r, cause) && e < r->history->event + r->history->count; e++) {
 		if (e->ended || !is_about(e, cause, c))
 			continue;
 		/* A failover may leave two copies, so that it has been calm since before. */
@@ -175,7 +180,8 @@ static void forget_removed(struct round *r)
 			j->unit[i - 1] = j->unit[--j->units];
 	for (struct al_event *e = r->history->event; e < r->history->event + r->history->count;
 	     e++) {
-		if (e->ended || !e->unit[0] || !r->site->judges || sv_find(r->site->list, e->unit))
+		if (e->ended || !e->unit[0] || !judges(r, e->cause) ||
+		    sv_find(r->site->list, e->unit))
 			continue;
 		snprintf(text, sizeof text, "%s is no longer protected.", e->unit);
 		al_end(r->history, e, r->site->now, text);

@@ -4,7 +4,8 @@
  * has been over for long enough. docs/guide/MONITORING.md has the rules. Pure.
  *
  *   causes.c  does a cause hold now, and in which words     trip.c  a VM's way to the other host
- *   judge.c   for how long; raising and ending events
+ *   judge.c   for how long; raising and ending events         backups.c  the causes of backups and
+ * drills
  */
 #ifndef VMTWIN_ALARM_JUDGE_H
 #define VMTWIN_ALARM_JUDGE_H
@@ -27,6 +28,7 @@ struct al_site {
 	bool met; /* the other host has been heard at some time: its release has vmtwin-watch */
 	bool standby[2], maintenance; /* as Pacemaker said last */
 	bool judges;		      /* else only what happens on this host is recorded */
+	bool judges_backups;	      /* all the same, because the other host's release does not */
 	uint64_t random;
 };
 

@@ -9,6 +9,7 @@
 #define GATHER_MAX_S 60 /* if more keeps coming */
 #define SIBLING_S 180	/* events that began so close together are one */
 #define SIBLING_WAIT_S 3600
+#define ROUND_WAIT_S (3 * 3600) /* for the next backup or drill of a round */
 /* The rest is for the words, which are there twice, and may double in JSON. */
 #define EVENTS_BYTES (AL_JSON_MAX - 5 * AL_TEXT_MAX)
 
@@ -31,6 +32,23 @@ static enum al_cause family_of(const struct al_event *e)
 	return e->cause == AL_ONE_COPY ? AL_FAILOVER : e->cause;
 }
 
+static bool is_sibling(const struct al_event *a, const struct al_event *b)
+{
+	return family_of(a) == family_of(b) && al_is(a->host, b->host) &&
+	       llabs(a->raised - b->raised) <= SIBLING_S;
+}
+
+/* A round of backups or drills may take all night, so the wait lasts while siblings end. */
+static bool waits_for_siblings(const struct al_history *h, const struct al_event *e, int64_t now)
+{
+	if (!al_is_about_backups(e->cause))
+		return llabs(now - e->ended) < SIBLING_WAIT_S;
+	for (const struct al_event *o = h->event; o < h->event + h->count; o++)
+		if (o->ended && is_sibling(o, e) && llabs(now - o->ended) < ROUND_WAIT_S)
+			return true;
+	return false;
+}
+
 /* Ten VMs of a returning host catch up one after the other, and get one all-clear. And the last
  * word must not be an all-clear while the same trouble is back. */
 static bool must_wait(const struct al_history *h, const struct al_event *e, int64_t now)
@@ -41,8 +59,7 @@ static bool must_wait(const struct al_history *h, const struct al_event *e, int6
 		bool same_host = al_is(o->host, e->host);
 		if (al_is(o->unit, e->unit) && (e->unit[0] || same_host || e->cause == AL_FENCING))
 			return true;
-		if (same_host && llabs(o->raised - e->raised) <= SIBLING_S &&
-		    llabs(now - e->ended) < SIBLING_WAIT_S)
+		if (is_sibling(o, e) && waits_for_siblings(h, e, now))
 			return true;
 	}
 	return false;
@@ -81,10 +98,12 @@ static void keep_within_bounds(struct al_message *m, const struct al_history *h)
 	m->count = kept;
 }
 
-static bool may_go(const struct al_history *h, const struct al_event *e, uint32_t target,
+static bool may_go(const struct al_history *h, const struct al_event *e, const struct al_outbox *o,
 		   enum al_told tells, int64_t now)
 {
-	return is_due(e, target, tells) && !(tells == AL_TOLD_END && must_wait(h, e, now));
+	return is_due(e, o->message.target, tells) &&
+	       (!o->only_backups || al_is_about_backups(e->cause)) &&
+	       !(tells == AL_TOLD_END && must_wait(h, e, now));
 }
 
 /*
@@ -99,7 +118,7 @@ static bool gather(struct al_outbox *o, const struct al_history *h, enum al_told
 	m->tells = tells;
 	m->count = 0;
 	for (const struct al_event *e = h->event; e < h->event + h->count; e++) {
-		if (!may_go(h, e, m->target, tells, now))
+		if (!may_go(h, e, o, tells, now))
 			continue;
 		const struct al_failure *f = failure_of(o, e->id, tells);
 		if ((f ? f->attempt : 0) != attempt)
@@ -121,9 +140,8 @@ static const struct al_failure *longest_waiting(struct al_outbox *o, const struc
 	const struct al_failure *first = NULL;
 	for (const struct al_event *e = h->event; e < h->event + h->count; e++)
 		for (enum al_told tells = AL_TOLD_ALARM; tells <= AL_TOLD_END; tells++) {
-			const struct al_failure *f = may_go(h, e, o->message.target, tells, at.now)
-							 ? failure_of(o, e->id, tells)
-							 : NULL;
+			const struct al_failure *f =
+			    may_go(h, e, o, tells, at.now) ? failure_of(o, e->id, tells) : NULL;
 			if (f && f->next_s <= at.clock_s && (!first || f->attempt < first->attempt))
 				first = f;
 		}

@@ -14,6 +14,14 @@ const struct al_figures *al_figures_of(const struct al_news *news, const char *u
 	return NULL;
 }
 
+const struct sv_backups *al_backups_of(const struct al_news *news, const char *unit)
+{
+	for (unsigned i = 0; news && i < news->backups; i++)
+		if (strcmp(news->backup[i].unit, unit) == 0)
+			return &news->backup[i];
+	return NULL;
+}
+
 const struct al_turn *al_turn_of(const struct al_news *news, uint32_t target)
 {
 	for (unsigned i = 0; news && i < news->targets; i++)
@@ -87,6 +95,12 @@ void al_news_put(const struct al_news *news, struct json_object *to)
 	}
 	for (unsigned i = 0; i < news->vms; i++)
 		vt_json_append_text(vms, news->vm[i]);
+	struct json_object *backups = vt_json_array(to, "backups");
+	for (const struct sv_backups *b = news->backup; b < news->backup + news->backups; b++) {
+		struct json_object *unit = vt_json_element(backups);
+		vt_json_text(unit, "unit", b->unit);
+		sv_backups_put(b, 0, unit);
+	}
 }
 
 static unsigned count_of(const struct json_object *array, unsigned most)
@@ -106,7 +120,8 @@ void al_news_take(struct al_news *news, const struct json_object *from)
 {
 	const struct json_object *targets = vt_json_get(from, "targets"),
 				 *units = vt_json_get(from, "units"),
-				 *vms = vt_json_get(from, "vms");
+				 *vms = vt_json_get(from, "vms"),
+				 *backups = vt_json_get(from, "backups");
 	vt_text_line(news->host, sizeof news->host, vt_json_get_text(from, "host"));
 	news->started = vt_json_get_number(from, "started");
 	news->vmtwind = vt_json_get_bool(from, "vmtwind");
@@ -128,4 +143,9 @@ void al_news_take(struct al_news *news, const struct json_object *from)
 		take_figures(&news->unit[i], vt_json_at(units, i));
 	for (unsigned i = 0; i < news->vms; i++)
 		vt_text_line(news->vm[i], sizeof news->vm[i], vt_json_as_text(vt_json_at(vms, i)));
+	news->before_backups = !backups;
+	news->backups = count_of(backups, VT_UNITS_MAX);
+	for (unsigned i = 0; i < news->backups; i++)
+		sv_backups_take(&news->backup[i], vt_json_get_text(vt_json_at(backups, i), "unit"),
+				vt_json_at(backups, i));
 }

@@ -10,6 +10,7 @@
 #include "base/report/figures.h"
 #include "base/text/json.h"
 #include "base/conf/unitconf.h"
+#include "status/backups.h"
 
 #define AL_VMS_MAX 256 /* further ones are not listed */
 #define AL_VM_TEXT 256
@@ -34,16 +35,19 @@ struct al_news {
 	bool vmtwind, pacemaker; /* they answer */
 	bool busy; /* it sends a message, or knows that more belongs in the next one */
 	bool misconfigured;
-	uint64_t digest; /* of its history */
-	uint64_t stir;	 /* changes when libvirt starts, stops or pauses a VM there */
-	unsigned targets, units, vms;
+	bool before_backups; /* its release knows none */
+	uint64_t digest;     /* of its history */
+	uint64_t stir;	     /* changes when libvirt starts, stops or pauses a VM there */
+	unsigned targets, units, vms, backups;
 	struct al_turn target[VT_TARGETS_MAX];
 	struct al_figures unit[VT_UNITS_MAX];
-	char vm[AL_VMS_MAX][AL_VM_TEXT]; /* libvirt's VMs that are in no unit */
+	struct sv_backups backup[VT_UNITS_MAX]; /* as that host knows them without the other */
+	char vm[AL_VMS_MAX][AL_VM_TEXT];	/* libvirt's VMs that are in no unit */
 };
 
 /* NULL: there are none, or news is NULL. */
 const struct al_figures *al_figures_of(const struct al_news *news, const char *unit);
+const struct sv_backups *al_backups_of(const struct al_news *news, const char *unit);
 const struct al_turn *al_turn_of(const struct al_news *news, uint32_t target);
 
 /* In all three, other is NULL while that host is not heard. */

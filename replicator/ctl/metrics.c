@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/os/replace.h"
+#include "base/report/outcome.h"
 #include "base/report/ready.h"
 #include "base/report/state.h"
 #include "base/report/states.h"
@@ -127,6 +128,37 @@ static double resync_left(const struct json_object *unit, const char *key)
 	return value_of(host, key) - value_of(host, "done_bytes");
 }
 
+static const struct json_object *outcome_of(const struct json_object *unit, const char *key)
+{
+	return vt_json_get(vt_json_get(unit, "backups"), key);
+}
+
+static double of_backups(const struct json_object *unit, const char *key)
+{
+	return value_of(vt_json_get(unit, "backups"), key);
+}
+
+static double of_good_backup(const struct json_object *unit, const char *key)
+{
+	return value_of(outcome_of(unit, "good"), key);
+}
+
+static double has_failed(const struct json_object *unit, const char *key)
+{
+	return vt_json_get(unit, "backups") ? (double)(outcome_of(unit, key) != NULL) : NAN;
+}
+
+static double of_drill(const struct json_object *unit, const char *key)
+{
+	return value_of(outcome_of(unit, "drill"), key);
+}
+
+static double is_drill_result(const struct json_object *unit, const char *word)
+{
+	const char *result = vt_json_get_text(outcome_of(unit, "drill"), "result");
+	return result[0] ? (double)(strcmp(result, word) == 0) : NAN;
+}
+
 /* A family has a sample for each key; with a label, that has the word in the same place. */
 static const struct family {
 	const char *name, *help;
@@ -176,6 +208,20 @@ static const struct family {
      .keys = NAMES("last_verify")},
     {"last_verify_differed", "1 if that comparison found differences.", of_unit,
      .keys = NAMES("last_verify_differed")},
+    {"last_backup_timestamp_seconds", "The moment that the last good backup shows.", of_good_backup,
+     .keys = NAMES("time")},
+    {"last_backup_duration_seconds", "How long that backup took.", of_good_backup,
+     .keys = NAMES("seconds")},
+    {"backup_failed", "1 if a backup has failed since the last good one.", has_failed,
+     .keys = NAMES("failed")},
+    {"backup_overdue",
+     "1 if there has been no good backup for too long. Absent if none is configured.", of_backups,
+     .keys = NAMES("overdue")},
+    {"last_drill_timestamp_seconds", "When the last drill ended.", of_drill, .keys = NAMES("time")},
+    {"last_drill_result", "1 for the result of that drill.", is_drill_result, vt_drill_results,
+     .label = "result"},
+    {"drills_scheduled", "1 if a timer runs drills of the unit.", of_backups,
+     .keys = NAMES("drills_scheduled")},
 };
 
 static void put_family(struct page *p, const struct family *f)

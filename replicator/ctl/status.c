@@ -19,6 +19,7 @@ static void show_without(struct sv_look *look, const char *unit, bool json)
 	sv_look_at_workers(look, unit);
 	if (look->list.count == 0)
 		return;
+	sv_look_at_backups(look);
 	if (json) {
 		sv_print_json(stdout, &look->list);
 		return;
@@ -59,6 +60,7 @@ static int look(const char *unit, bool json)
 	    seen.list.count > 0 ? pacemaker_ask(PACEMAKER_GLANCE_MS, NULL) : NULL;
 	sv_look_at_vms(&seen, view);
 	free(view);
+	sv_look_at_backups(&seen);
 	return show(unit, &seen.list, json);
 }
 
@@ -104,7 +106,8 @@ const char status_help[] =
     "VM: running, starting, stopping, paused or off, with the reason and the command that\n"
     "helps. If a VM should run but does not, its host is red.\n"
     "To see why, run 'vmtwin explain UNIT'.\n"
-    "Running VMs that belong to no unit are named below the table.\n"
+    "Below the table are each unit's last backup and drill, which change no colour, and\n"
+    "the running VMs that belong to no unit.\n"
     "If vmtwind does not answer within 5 s, the units' workers on this host are asked "
     "instead.\n\n"
     "Exit codes: 0 all hosts green and all VMs running, 1 a host is orange or unknown, or a\n"

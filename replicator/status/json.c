@@ -2,6 +2,7 @@
 /* The status for programs. Names are never changed or removed (docs/internals/CONTROL.md). */
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 #include "base/text/text.h"
 #include "base/text/json.h"
@@ -12,6 +13,17 @@ static void add_known(struct json_object *to, const char *key, long number)
 {
 	if (number >= 0)
 		vt_json_number(to, key, (uint64_t)number);
+}
+
+void sv_json_progress(struct json_object *to, const struct vt_progress *p)
+{
+	add_known(to, "progress", p->percent);
+	add_known(to, "eta_s", p->eta_s);
+	if (p->total_bytes > 0) {
+		vt_json_number(to, "total_bytes", p->total_bytes);
+		vt_json_number(to, "done_bytes", p->done_bytes);
+		vt_json_number(to, "bytes_per_s", p->bytes_per_s);
+	}
 }
 
 static void add_ready(struct json_object *host, const struct sv_unit *unit, const struct sv_host *h)
@@ -45,13 +57,7 @@ static void add_host(struct json_object *hosts, const struct sv_unit *unit, int 
 		vt_json_null(to, "uptodate");
 	else
 		vt_json_bool(to, "uptodate", h->uptodate > 0);
-	add_known(to, "progress", h->resync.percent);
-	add_known(to, "eta_s", h->resync.eta_s);
-	if (h->resync.total_bytes > 0) {
-		vt_json_number(to, "total_bytes", h->resync.total_bytes);
-		vt_json_number(to, "done_bytes", h->resync.done_bytes);
-		vt_json_number(to, "bytes_per_s", h->resync.bytes_per_s);
-	}
+	sv_json_progress(to, &h->resync);
 
 #define SHOWN(name) add_known(to, #name, h->name);
 #include "status/fields.h"
@@ -135,6 +141,8 @@ static void add_unit(struct json_object *units, const struct sv_unit *unit)
 	add_health(to, unit);
 	if (unit->differ[0])
 		vt_json_text(to, "files_differ", unit->differ);
+	if (unit->backups)
+		sv_backups_put(unit->backups, time(NULL), vt_json_object(to, "backups"));
 }
 
 static void add_facts(struct json_object *document, const struct vt_kv *reply)

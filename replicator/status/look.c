@@ -9,6 +9,7 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
+#include "base/report/state.h"
 #include "domain/qemu_proc.h"
 #include "ipc/ask_daemon.h"
 #include "ipc/client.h"
@@ -164,4 +165,31 @@ void sv_look_at_vms(struct sv_look *look, const struct pacemaker_view *view)
 		unit->neighbours = count_neighbours(view, unit);
 		judge_stopped(view, unit);
 	}
+}
+
+static void add_watched(struct sv_backups *b, const struct json_object *unit, const char *self)
+{
+	struct sv_backups watched;
+	sv_backups_take(&watched, b->unit, vt_json_get(unit, "backups"));
+	for (struct sv_task *t = watched.task; t < watched.task + VT_TASKS; t++)
+		if (strcmp(t->host, self) == 0)
+			t->host[0] = '\0'; /* it may have ended since */
+	sv_backups_add(b, &watched);
+}
+
+void sv_look_at_backups(struct sv_look *look)
+{
+	struct json_object *state = vt_state_load(NULL);
+	const struct json_object *units =
+	    state && vt_state_is_fresh(state, NULL) ? vt_json_get(state, "units") : NULL;
+	for (unsigned i = 0; i < look->list.count; i++) {
+		struct sv_unit *unit = &look->list.unit[i];
+		struct sv_backups *b = &look->backups[i];
+		sv_backups_load(b, unit->name, unit->host[0].name);
+		for (size_t u = 0; u < vt_json_count(units); u++)
+			if (strcmp(vt_json_get_text(vt_json_at(units, u), "unit"), unit->name) == 0)
+				add_watched(b, vt_json_at(units, u), unit->host[0].name);
+		unit->backups = sv_backups_exist(b) ? b : NULL;
+	}
+	json_object_put(state);
 }

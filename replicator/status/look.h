@@ -16,6 +16,7 @@ struct sv_look {
 	struct vm_verdict verdict[VT_UNITS_MAX];
 	struct sv_conditions conditions[VT_UNITS_MAX];
 	struct ch_names names[VT_UNITS_MAX];
+	struct sv_backups backups[VT_UNITS_MAX];
 };
 
 /* Asks vmtwind about one unit or ("") all. 0; as vt_ctl_call; or -EREMOTEIO: it has refused. */
@@ -26,6 +27,9 @@ int sv_ask_fresh(const char *unit, struct vt_fail *fail);
 void sv_look_at_workers(struct sv_look *look, const char *unit);
 /* Adds the VMs' part. view NULL: Pacemaker does not answer. */
 void sv_look_at_vms(struct sv_look *look, const struct pacemaker_view *view);
+/* Adds backups and drills. What is configured, and what runs on the other host, vmtwin-watch knows.
+ */
+void sv_look_at_backups(struct sv_look *look);
 
 struct sv_glance {
 	struct vt_kv page;

@@ -199,6 +199,9 @@ void sv_print_table(FILE *out, const struct sv_list *list, bool ansi)
 		print_rows(out, &list->unit[i], unit_width, host_width, ansi);
 	for (unsigned i = 0; i < list->count; i++)
 		print_differ(out, &list->unit[i]);
+	for (unsigned i = 0; i < list->count; i++)
+		if (list->unit[i].backups)
+			sv_backups_print(out, list->unit[i].backups, time(NULL));
 	print_witness(out, list->facts);
 	sv_print_bmc_note(out, list);
 }

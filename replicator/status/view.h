@@ -15,6 +15,7 @@
 #include "base/report/ready.h"
 #include "base/report/running.h"
 #include "base/conf/unitconf.h"
+#include "status/backups.h"
 
 /* What one host says of a unit. Strings point into the reply. */
 struct sv_host {
@@ -73,8 +74,9 @@ struct sv_unit {
 	char differ[128]; /* keys that the two unit files do not have alike, as in
 			     base/conf/digest.h */
 	struct sv_vm vm;
-	unsigned neighbours;	/* the other VMs that run on the host of this one */
-	struct sv_host host[2]; /* this host, the other one */
+	unsigned neighbours;		  /* the other VMs that run on the host of this one */
+	struct sv_host host[2];		  /* this host, the other one */
+	const struct sv_backups *backups; /* NULL: there is nothing to say, or it was not asked */
 };
 
 /* From SV_HOST_OFFLINE on, the host is not in the cluster, and may be off. */
@@ -149,6 +151,8 @@ void sv_print_bmc_note(FILE *out, const struct sv_list *list);
 void sv_print_unprotected(FILE *out, const struct sv_list *list);
 /* The same for one host, as the key "running_unprotected" of its JSON. */
 void sv_json_unprotected(struct json_object *host, const struct vt_unprotected *vms);
+/* As the keys "progress", "eta_s" and so on, as far as they are known. */
+void sv_json_progress(struct json_object *to, const struct vt_progress *p);
 /* {"units": [...], "hosts": [...], "facts": {...}} */
 struct json_object *sv_json(const struct sv_list *list);
 void sv_print_json(FILE *out, const struct sv_list *list);

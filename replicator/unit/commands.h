@@ -64,6 +64,8 @@ COMMAND(view, "view", GROUP_BACKUP, "UNIT COMMAND...", "freeze rate=SIZE",
 	.miscount = "name a unit and a command, as in `vmtwin view vm1 -- ls -l`")
 COMMAND(restore, "restore", GROUP_BACKUP, "UNIT [POINT]", "from=DIR as=NEW_UNIT directory=DIR yes",
 	"bring a backup back, in place or as a new VM", .root = true, .relayed = true)
+COMMAND(drill_picture, "drill-picture", GROUP_BACKUP, "UNIT", "",
+	"print the screenshot of the last drill, as PNG", .root = true)
 
 #define GROUP_HOSTS "Working on hosts"
 COMMAND(standby, "standby", GROUP_HOSTS, "[HOST]", "dry-run live restart",

@@ -7,6 +7,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/paths.h"
+#include "base/report/outcome.h"
 #include "base/os/mount.h"
 #include "domain/tpm.h"
 #include "base/conf/unitconf.h"
@@ -137,6 +139,8 @@ static int remove_unit_file(const struct destroy_job *j, struct vt_fail *fail)
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot remove %s: %s; the VM's files are in %s again",
 			       j->file, strerror(-rc), j->conf.directory);
+	if (strcmp(j->unit_dir, VT_UNIT_DIR) == 0)
+		vt_outcome_forget(j->conf.name);
 	return 0;
 }
 

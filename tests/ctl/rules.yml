@@ -148,3 +148,19 @@ tests:
         eval_time: 30m
         exp_samples:
           - {labels: '{alertname="VmtwinHostSilent",host="b"}', value: 1}
+  - name: a missing backup; a failed drill counts only where drills are scheduled
+    interval: 1m
+    input_series:
+      - {series: 'vmtwin_backup_overdue{pair="a/b",unit="vm1",host="a"}', values: 1x10}
+      - {series: 'vmtwin_backup_overdue{pair="a/b",unit="vm1",host="b"}', values: 1x10}
+      - {series: 'vmtwin_backup_overdue{pair="a/b",unit="vm2",host="a"}', values: 0x10}
+      - {series: 'vmtwin_last_drill_result{pair="a/b",unit="vm1",host="a",result="failed"}', values: 1x10}
+      - {series: 'vmtwin_last_drill_result{pair="a/b",unit="vm2",host="a",result="failed"}', values: 1x10}
+      - {series: 'vmtwin_drills_scheduled{pair="a/b",unit="vm1",host="a"}', values: 0x10}
+      - {series: 'vmtwin_drills_scheduled{pair="a/b",unit="vm2",host="a"}', values: 1x10}
+    promql_expr_test:
+      - expr: sum by (alertname, unit) (ALERTS{alertstate="firing"})
+        eval_time: 8m
+        exp_samples:
+          - {labels: '{alertname="VmtwinBackupMissing",unit="vm1"}', value: 1}
+          - {labels: '{alertname="VmtwinDrillFailed",unit="vm2"}', value: 1}

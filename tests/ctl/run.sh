@@ -135,6 +135,8 @@ destroy() { "$vmtwin" destroy vm1 --unit-dir "$units" --keep-data "$@"; }
 . tests/ctl/support.sh
 # shellcheck source=tests/ctl/watch.sh
 . tests/ctl/watch.sh
+# shellcheck source=tests/ctl/outcomes.sh
+. tests/ctl/outcomes.sh
 # shellcheck source=tests/ctl/advice.sh
 . tests/ctl/advice.sh
 # shellcheck source=tests/ctl/spelling.sh

@@ -21,7 +21,8 @@ state() {
 		units: [{unit: "vm1", copies: 2, planned: false, last_failover: 1800000001, health: {colour: "green"}, vm: {state: "running", colour: "green"},
 			hosts: [{state: "PRIM", uptodate: true, lag_s: 1, lag_bytes: 2, ready: {state: "yes"}, figures: {fork: 0, writes: 3,
 				write_bytes: 123456789012, write_us: 1500, frozen_ms: 2500, free_bytes: 1, size_bytes: 2}}], last_verify: 5,
-			last_verify_differed: false}]} | '"$2" >/run/vmtwin-watch/state.json
+			last_verify_differed: false, backups: {overdue: false, drills_scheduled: true, good: {time: 1800000002, seconds: 3},
+				drill: {time: 4, result: "failed"}}}]} | '"$2" >/run/vmtwin-watch/state.json
 }
 anybody() { "${as_stranger[@]}" /usr/sbin/vmtwin "$@"; }
 metrics_named_in() { grep -ohE 'vmtwin_[a-z_]+' "$@" | sort -u; }
@@ -43,6 +44,8 @@ test_metrics() {
 	expect 0 'vmtwin_operation_bytes_total{pair="h1/h2",host="h2",unit="vm1",operation="write"} 123456789012' anybody metrics
 	expect 0 'operation="write"} 0.0015' anybody metrics
 	expect 0 'unit="a\"b\\c\nd",cause="fork"} 1' anybody metrics
+	expect 0 'vmtwin_last_backup_timestamp_seconds{pair="h1/h2",host="h2",unit="vm1"} 1800000002' anybody metrics
+	expect 0 'unit="vm1",result="failed"} 1' anybody metrics
 	same "an alarm of both hosts" 1 "$(anybody metrics | grep -c 'cause="space"')"
 	check "promtool accepts them" promtool check metrics < <(anybody metrics)
 	check "rules and dashboard use no other metric" not grep . <(comm -23 <(metrics_named_in packaging/monitoring/*) \
@@ -54,6 +57,8 @@ test_metrics() {
 	expect 0 '' anybody metrics --output /run/sent/vmtwin.prom
 	same "the file" "644 vmtwin.prom" "$(cd /run/sent && find . -type f -printf '%m %P')"
 	expect 1 'cannot write /etc/vmtwin.prom' anybody metrics --output /etc/vmtwin.prom
+	state 0 'del(.units[0].backups)'
+	check "a site without backups has no such samples" not grep -E '^vmtwin_.*(backup|drill)' <(anybody metrics)
 	state 31 .
 	same "an old state gives no old values" "vmtwin_state_timestamp_seconds vmtwin_up" "$(anybody metrics | metrics_named_in | xargs)"
 }

@@ -30,6 +30,11 @@ static void as_message(const char *text, size_t size)
 	history.count = again.count = 0;
 	al_news_take(&news, vt_json_get(message, "news"));
 	al_news_put(&news, out);
+	FILE *lines = fmemopen(NULL, 4096, "w");
+	for (unsigned i = 0; lines && i < news.backups; i++)
+		sv_backups_print(lines, &news.backup[i], 1800000000);
+	if (lines)
+		fclose(lines);
 	al_events_take(&history, vt_json_get(message, "events"));
 	al_trim(&history);
 	for (unsigned i = 0; i < history.count; i++)

@@ -19,27 +19,23 @@
 #include "base/text/text.h"
 
 #define PICTURE "png"
+#define AWAITED "awaited" /* an empty file, whose time counts */
 
 const char *const vt_outcome_names[] = {"backup", "failed_backup", "drill"};
 const char *const vt_drill_results[] = {"unproven", "booted", "failed", NULL};
 
-void vt_outcome_show(const struct vt_outcome *o, enum vt_outcome_kind kind, struct json_object *to)
+void vt_outcome_put(const struct vt_outcome *o, enum vt_outcome_kind kind, struct json_object *to)
 {
 	vt_json_number(to, "time", (uint64_t)o->time);
 	vt_json_text(to, "host", o->host);
 	vt_json_number(to, "seconds", (uint64_t)MAX(o->seconds, 0));
 	vt_json_text_or_null(to, "text", o->text);
+	vt_json_number(to, "order", (uint64_t)o->order);
 	if (kind != VT_LAST_DRILL)
 		return;
 	vt_json_text(to, "result", vt_drill_results[o->result]);
 	vt_json_text(to, "source", o->source);
 	vt_json_bool(to, "picture", o->picture);
-}
-
-void vt_outcome_put(const struct vt_outcome *o, enum vt_outcome_kind kind, struct json_object *to)
-{
-	vt_outcome_show(o, kind, to);
-	vt_json_number(to, "order", (uint64_t)o->order);
 }
 
 bool vt_outcome_take(struct vt_outcome *o, const struct json_object *from)
@@ -174,4 +170,33 @@ int vt_outcome_open_picture(const char *unit)
 	int rc = fd < 0 ? -errno : fd;
 	close(dir);
 	return rc;
+}
+
+/* On a disk that takes no file, the wait begins with this process. */
+int64_t vt_outcome_awaited(const char *unit, bool configured)
+{
+	static time_t first;
+	char path[PATH_MAX];
+	struct stat st;
+	bool known = stat(path_of(unit, AWAITED, path), &st) == 0;
+	if (known && !configured)
+		unlink(path);
+	if (known || !configured)
+		return configured ? st.st_mtime : 0;
+	int dir = enter(unit);
+	if (dir >= 0) {
+		put_file(dir, unit, AWAITED, "", 0);
+		close(dir);
+	}
+	first = first ? first : time(NULL);
+	return stat(path, &st) == 0 ? st.st_mtime : first;
+}
+
+void vt_outcome_forget(const char *unit)
+{
+	char path[PATH_MAX];
+	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
+		unlink(path_of(unit, vt_outcome_names[k], path));
+	unlink(path_of(unit, PICTURE, path));
+	unlink(path_of(unit, AWAITED, path));
 }

@@ -10,7 +10,8 @@
 #include "base/conf/unitconf.h"
 #include "base/text/json.h"
 
-#define VT_PICTURE_MAX (16 << 20) /* bytes */
+#define VT_PICTURE_MAX (16 << 20)    /* bytes */
+#define VT_PICTURE_PIECE (57 * 2048) /* that one errand fetches: whole lines of base64 */
 
 enum vt_outcome_kind {
 	VT_GOOD_BACKUP,	  /* the last one that is complete */
@@ -50,10 +51,12 @@ int vt_outcome_open_picture(const char *unit);
 
 /* For vmtwin-watch: keeps what the other host has sent, if that is newer. 0 or negative errno. */
 int vt_outcome_merge(const char *unit, enum vt_outcome_kind kind, const struct vt_outcome *outcome);
+/* For vmtwin-watch: since when backups have been configured without a break; 0: they are not. */
+int64_t vt_outcome_awaited(const char *unit, bool configured);
+/* The unit is gone, and a later one may get its name. */
+void vt_outcome_forget(const char *unit);
 
-/* As docs/reference/JSON.md has it, without the order. */
-void vt_outcome_show(const struct vt_outcome *o, enum vt_outcome_kind kind, struct json_object *to);
-/* As it is stored and sent. */
+/* As it is stored, sent and shown (docs/reference/JSON.md). */
 void vt_outcome_put(const struct vt_outcome *o, enum vt_outcome_kind kind, struct json_object *to);
 bool vt_outcome_take(struct vt_outcome *o, const struct json_object *from);
 

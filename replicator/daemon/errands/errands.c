@@ -13,7 +13,9 @@
 #include "base/unit_paths.h"
 #include "base/os/space.h"
 #include "base/os/spawn.h"
+#include "base/report/outcome.h"
 #include "base/report/story_read.h"
+#include "base/text/base64.h"
 #include "base/conf/unitfile.h"
 #include "errand/ask.h"
 #include "ipc/ask_worker.h"
@@ -247,6 +249,23 @@ static int show_room(struct task *t)
 	return EX_DONE;
 }
 
+/* The request's text is the number of a piece. It is printed in base64; after the last, nothing. */
+static int show_picture(struct task *t)
+{
+	static char piece[VT_PICTURE_PIECE];
+	int fd = vt_outcome_open_picture(t->conf.name);
+	if (fd < 0)
+		return answer(t, EX_FAILED, "the picture of the last drill is not there");
+	off_t at = (off_t)(uint16_t)strtoul(t->request->text, NULL, 10) * VT_PICTURE_PIECE;
+	ssize_t n = pread(fd, piece, sizeof piece, at);
+	close(fd);
+	FILE *in = n > 0 ? fmemopen(piece, (size_t)n, "r") : NULL;
+	bool printed = n == 0 || (in && vt_base64_encode(in, t->out));
+	if (in)
+		fclose(in);
+	return printed ? EX_DONE : answer(t, EX_FAILED, "the picture cannot be read");
+}
+
 /* Older releases do not know this errand. */
 static int can_move(struct task *t)
 {
@@ -286,6 +305,7 @@ static const struct errand_row {
 } errands[] = {
     {"file", show_file, UNIT, false},
     {"log", show_log, UNIT, false},
+    {"picture", show_picture, UNIT, false},
     {"lacks", lacks, NEW_UNIT, false},
     {"trial", make_trial, UNIT, false},
     {"move-failed", note_failed_move, UNIT, false},

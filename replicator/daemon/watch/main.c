@@ -38,8 +38,10 @@ static void tick(struct watch *w)
 	wa_post_configure(w);
 	wa_observe(w);
 	wa_peer_follow(w);
+	wa_follow_backups(w);
 	w->site.judges =
 	    w->peer.speaks && al_judges(w->site.news[0], w->site.news[1]) && !vt_site_goes_down();
+	w->site.judges_backups = w->peer.speaks && wa_peer_is_before_backups(w);
 	al_judge(&w->judge, &w->site, &w->history);
 	wa_post(w);
 	wa_peer_tell(w);

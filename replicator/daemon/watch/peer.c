@@ -79,11 +79,21 @@ static void leave(struct watch *w)
 	w->peer.cpg = NULL;
 }
 
+bool wa_peer_is_before_backups(const struct watch *w)
+{
+	return w->site.news[1] && w->news[1].before_backups;
+}
+
+static uint64_t common_digest(const struct watch *w)
+{
+	return (wa_peer_is_before_backups(w) ? al_digest_without_backups : al_digest)(&w->history);
+}
+
 static void compare_histories(struct watch *w)
 {
 	struct wa_peer *p = &w->peer;
 	int64_t now_s = w->site.clock_s;
-	if (w->news[1].digest == al_digest(&w->history))
+	if (w->news[1].digest == common_digest(w))
 		p->equal_s = now_s;
 	p->synced = p->synced || p->equal_s || now_s - p->met_s >= SILENCE_S;
 	if ((p->equal_s && now_s - p->equal_s < UNEQUAL_S) ||
@@ -164,8 +174,8 @@ void wa_peer_tell(struct watch *w)
 	struct wa_peer *p = &w->peer;
 	if (!p->cpg || !w->site.host[1][0] || !tell_events(w))
 		return;
-	w->news[0].digest = al_digest(&w->history);
-	uint64_t signature = sign_news(&w->news[0]);
+	w->news[0].digest = common_digest(w);
+	uint64_t signature = sign_news(&w->news[0]) ^ w->backups.own;
 	if (signature == p->said && !w->measured)
 		return;
 	struct json_object *message = begin_message(w);

@@ -70,8 +70,9 @@ static bool start_message(struct watch *w, unsigned i, struct vt_fail *fail)
 	const struct vt_target *target = &p->conf.target[i];
 	struct al_moment at = {w->site.now, w->site.clock_s,
 			       .repeats = w->site.clock_s >= c->next_s};
+	c->outbox.only_backups = !al_sends(w->site.news[0], w->site.news[1], target->id);
 	if (!w->peer.speaks || w->site.clock_s < c->quiet_s || al_unsettled(&w->judge, &w->site) ||
-	    !al_sends(w->site.news[0], w->site.news[1], target->id) ||
+	    (c->outbox.only_backups && !wa_peer_is_before_backups(w)) ||
 	    !al_message_due(&c->outbox, &w->history, target->id, at))
 		return false;
 	struct json_object *message =

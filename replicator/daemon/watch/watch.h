@@ -6,7 +6,7 @@
  *
  *   main.c     the loop                                     post.c     deliveries and the heartbeat
  *   observe.c  asks vmtwind, the workers and Pacemaker      publish.c  state.json and events.json
- *   peer.c     news and events, to and from the other host
+ *   peer.c     news and events, to and from the other host   backups.c  backups and drills
  */
 #ifndef VMTWIN_DAEMON_WATCH_WATCH_H
 #define VMTWIN_DAEMON_WATCH_WATCH_H
@@ -69,6 +69,13 @@ struct wa_publisher {
 	struct wa_series series[VT_UNITS_MAX];
 };
 
+/* Signatures. */
+struct wa_backups {
+	uint64_t files;	    /* of the directories, when they were read last */
+	uint64_t own, pair; /* of what this host knows by itself, and with the other one */
+	int error;	    /* that was logged last */
+};
+
 /* Large. */
 struct watch {
 	struct al_site site;
@@ -79,6 +86,7 @@ struct watch {
 	bool measured; /* the figures of this second are the regular ones */
 	struct wa_observer observer;
 	struct wa_peer peer;
+	struct wa_backups backups;
 	struct wa_post post;
 	struct wa_publisher publisher;
 };
@@ -95,6 +103,10 @@ void wa_peer_follow(struct watch *w);
 void wa_peer_tell(struct watch *w);
 /* Takes what the other host says until that moment. */
 void wa_peer_listen(struct watch *w, uint64_t end_ns);
+bool wa_peer_is_before_backups(const struct watch *w);
+
+/* backups.c: adds them to the units and to this host's news, and keeps the other host's. */
+void wa_follow_backups(struct watch *w);
 
 /* post.c */
 void wa_post_configure(struct watch *w);
