@@ -16,6 +16,8 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin add-disk* _UNIT_ _SIZE_++
 *vmtwin import-disk* _UNIT_ _DISK_++
 *vmtwin restore* _UNIT_ [_POINT_ | --from _DIR_] [--as _NAME_] [--directory _DIR_] [--yes]++
+
+*vmtwin view* _UNIT_ [--freeze] [--rate _SIZE_] -- _COMMAND_...++
 *vmtwin shutdown* --site [--within _TIME_] [--dry-run]++
 *vmtwin backup* [_UNIT_] | --init | --due++
 *vmtwin backup* --list [_UNIT_] [--json]++
@@ -590,6 +592,26 @@ nothing if that host is unreachable, or has a release without these commands. /u
 		one is lost, so the command asks for this option. It also does so if the metadata is damaged. Example:
 
 		*vmtwin destroy vm1 --keep-data --force --copy older*
+
+*view* _UNIT_ -- _COMMAND_...
+	Runs _COMMAND_ in a read-only folder that shows all of the unit's files as they are at one moment, while the VM goes on. The
+	disks are as a power cut would have left them. Type it on the secondary, or on the primary while the other host has no copy that
+	is up to date. It is refused during a resynchronisation, and while some of the VM's data is not in the unit. Only root can enter
+	the folder. It has no extended attributes, sockets or pipes.
+
+	The view keeps what the VM overwrites meanwhile, on the disk of the store. It ends early if less than 2 GiB or a twentieth of that
+	disk is free, if a write would have to wait for more than two seconds, as for a large discard, or if the mirror stops or is
+	resynchronised. From then on _COMMAND_ gets errors, and never other data. Its reads take at most half of the disk's time. A unit
+	can have four views at once, and up to 4096 files and folders.
+
+	The exit code is that of _COMMAND_. It is 1 if no view was made, or if the view has ended early although _COMMAND_ has succeeded.
+
+	*--freeze*
+		The guest agent freezes the guest's file systems for that moment, usually for less than a second. The VM's host thaws them
+		after 20 seconds at the latest. If that process is killed, the cluster's next monitor thaws them.
+
+	*--rate* _SIZE_
+		Read at most so much in a second, as in 50M.
 
 # EXIT STATUS
 
