@@ -77,6 +77,7 @@ help:
 	@echo 'bench-guest  what a VM gets of it: fio in the test guest'
 	@echo 'bench-floor  vmtwin beside a FUSE server that does nothing: what belongs to the kernel'
 	@echo 'bench-drbd   vmtwin beside DRBD, in two machines of QEMU; BENCH_SECONDS=1: one short round'
+	@echo 'bench-backup what a backup costs the guest, and its time, memory and size; needs 60 GiB of space'
 	@echo 'docs         the pages that are written from the code'
 	@echo 'deb rpm dist  a package or the source as a tarball, in $(BUILD)/deb/ ...'
 	@echo 'install uninstall   honour DESTDIR and PREFIX'
@@ -509,7 +510,10 @@ bench-guest:
 	@packaging/deps bench
 	@$(MAKE) --no-print-directory -s -j2 lab-tree guest
 	@VT_BUILD=$(abspath $(BUILD)) tests/bench/guest
-.PHONY: bench-drbd bench-floor
+.PHONY: bench-backup bench-drbd bench-floor
+bench-backup: lab-tree guest
+	@packaging/deps bench
+	@VT_BUILD=$(abspath $(BUILD)) VMTWIN_LAB_DISK=30G tests/lab/run --soak --token 3000 backup_cost
 bench-floor:
 	@packaging/deps bench
 	@$(MAKE) --no-print-directory -s -j2 all $(BUILD)/tests/worker-pair $(BUILD)/tests/fuse-floor

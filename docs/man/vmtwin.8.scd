@@ -16,7 +16,6 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin add-disk* _UNIT_ _SIZE_++
 *vmtwin import-disk* _UNIT_ _DISK_++
 *vmtwin restore* _UNIT_ [_POINT_ | --from _DIR_] [--as _NAME_] [--directory _DIR_] [--yes]++
-
 *vmtwin view* _UNIT_ [--freeze] [--rate _SIZE_] -- _COMMAND_...++
 *vmtwin shutdown* --site [--within _TIME_] [--dry-run]++
 *vmtwin backup* [_UNIT_] | --init | --due++

@@ -10,7 +10,7 @@ host_pid() { is_alive "$lab_dir/hosts/$1/init"; }
 host_make_disk() { # HOST
 	local disk
 	disk=$(host_dir "$1")/disk
-	truncate -s 4G "$disk"
+	truncate -s "${VMTWIN_LAB_DISK:-4G}" "$disk"
 	case $lab_fs in
 	ext4) mkfs.ext4 -q -F -E lazy_itable_init=0,lazy_journal_init=0,nodiscard "$disk" ;;
 	xfs) mkfs.xfs -q -f -K "$disk" ;;
