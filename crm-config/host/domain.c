@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What the check takes out of libvirt's XML. */
-#include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "domain/memory.h"
 #include "base/text/xml.h"
 #include "crm-config/host/parts.h"
 
@@ -33,27 +33,15 @@ static void take_disk(struct hc_domain *d, const xmlNode *n)
 	v->optional = drive && (policy[0] ? strcmp(policy, "mandatory") != 0 : !volume);
 }
 
-/* With a unit as libvirt has them: "KiB", "M", "GB", "bytes". The default is KiB. */
-static uint64_t kib_of(const char *number, const char *unit)
-{
-	static const char steps[] = "bkmgt";
-	const char *step = strchr(steps, unit[0] ? tolower((unsigned char)unit[0]) : 'k');
-	bool decimal = strlen(unit) == 2;
-	uint64_t bytes = strtoull(number, NULL, 10);
-	for (; step && step > steps; step--)
-		bytes = bytes > UINT64_MAX >> 10 ? UINT64_MAX : bytes * (decimal ? 1000 : 1024);
-	return bytes >> 10;
-}
-
 static void take_memory(struct hc_domain *d, const xmlNode *dom)
 {
 	const xmlNode *memory = vt_xml_child(dom, "memory"),
 		      *huge = vt_xml_child(vt_xml_child(dom, "memoryBacking"), "hugepages"),
 		      *page = vt_xml_child(huge, "page");
-	d->memory_kib = kib_of(vt_xml_text(memory), vt_xml_attr(memory, "unit"));
+	d->memory_kib = vm_kib_of(vt_xml_text(memory), vt_xml_attr(memory, "unit"));
 	d->page_kib = 0;
 	if (huge)
-		d->page_kib = page ? kib_of(vt_xml_attr(page, "size"), vt_xml_attr(page, "unit"))
+		d->page_kib = page ? vm_kib_of(vt_xml_attr(page, "size"), vt_xml_attr(page, "unit"))
 				   : HC_PAGE_DEFAULT;
 }
 

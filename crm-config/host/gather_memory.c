@@ -6,29 +6,18 @@
 #include <string.h>
 
 #include "crm-config/host/parts.h"
+#include "domain/memory.h"
+#include "drill/end.h"
 
 #define PAGES_DIR "/sys/kernel/mm/hugepages"
 #define PAGES_PREFIX "hugepages-"
-
-/* The number behind key in the file's first line that begins with it; 0: none. */
-static uint64_t number_in(const char *path, const char *key)
-{
-	char line[128];
-	bool found = false;
-	FILE *in = fopen(path, "re");
-	while (in && !found && fgets(line, sizeof line, in))
-		found = strncmp(line, key, strlen(key)) == 0;
-	if (in)
-		fclose(in);
-	return found ? strtoull(line + strlen(key), NULL, 10) : 0;
-}
 
 static uint64_t pages_in(uint64_t size, const char *file)
 {
 	char path[128];
 	snprintf(path, sizeof path, PAGES_DIR "/" PAGES_PREFIX "%llukB/%s",
 		 (unsigned long long)size, file);
-	return number_in(path, "");
+	return vm_number_in(path, "");
 }
 
 static struct hc_pages look_at_pages(uint64_t size)
@@ -38,14 +27,16 @@ static struct hc_pages look_at_pages(uint64_t size)
 				 .free = pages_in(size, "free_hugepages") * size};
 }
 
+/* Drills give their memory back before a VM starts. */
 void hc_look_at_memory(struct hc_memory *m)
 {
 	static const char info[] = "/proc/meminfo";
 	unsigned sizes = 1;
-	*m = (struct hc_memory){.total =
-				    number_in(info, "MemTotal:") + number_in(info, "SwapTotal:"),
-				.available = number_in(info, "MemAvailable:"),
-				.pages = {look_at_pages(number_in(info, "Hugepagesize:"))}};
+	*m = (struct hc_memory){.total = vm_number_in(info, "MemTotal:") +
+					 vm_number_in(info, "SwapTotal:"),
+				.available =
+				    vm_number_in(info, "MemAvailable:") + drill_memory_kib(),
+				.pages = {look_at_pages(vm_number_in(info, "Hugepagesize:"))}};
 	DIR *dir = opendir(PAGES_DIR);
 	for (struct dirent *e; dir && sizes < HC_PAGE_SIZES && (e = readdir(dir));) {
 		bool pages = strncmp(e->d_name, PAGES_PREFIX, strlen(PAGES_PREFIX)) == 0;

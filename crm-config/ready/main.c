@@ -35,6 +35,7 @@
 #include "crm-config/ready/lacks.h"
 #include "crm-config/ready/pace.h"
 #include "crm-config/ready/trials.h"
+#include "drill/place.h"
 #include "trial/unit.h"
 #include "unit/tree.h"
 
@@ -376,6 +377,7 @@ int main(int argc, char **argv)
 	vt_keep_children();
 	for (;;) {
 		listen_to_master(&j);
+		drill_tidy_all();
 		follow_units(&j);
 		judge_what_is_due(&j);
 	}

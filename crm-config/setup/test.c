@@ -6,6 +6,7 @@
 #include <poll.h>
 #include <unistd.h>
 
+#include "base/report/running.h"
 #include "core/verdict.h"
 #include "crm-config/setup/setup.h"
 #include "pacemaker/change.h"
@@ -22,10 +23,11 @@ static int runs_no_vm(struct setup *s)
 		      ARGV("/usr/bin/virsh", "--connect", "qemu:///system", "--quiet", "list",
 			   "--name")) != 0)
 		return setup_fail(s, "libvirt does not say which VMs run; see `virsh list`");
-	int len = (int)strcspn(s->said, "\n");
-	return len ? setup_fail(s, "the VM %.*s runs there; move it away or shut it down", len,
-				s->said)
-		   : 0;
+	for (char *rest = s->said, *name; (name = strsep(&rest, "\n"));)
+		if (name[0] && !vt_running_is_copy(name))
+			return setup_fail(s, "the VM %s runs there; move it away or shut it down",
+					  name);
+	return 0;
 }
 
 int setup_answer_boot(struct setup *s)

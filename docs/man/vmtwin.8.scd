@@ -17,6 +17,7 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin import-disk* _UNIT_ _DISK_++
 *vmtwin restore* _UNIT_ [_POINT_ | --from _DIR_] [--as _NAME_] [--directory _DIR_] [--yes]++
 *vmtwin view* _UNIT_ [--freeze] [--rate _SIZE_] -- _COMMAND_...++
+*vmtwin drill* _UNIT_ | --all [--keep | --end] [options]++
 *vmtwin shutdown* --site [--within _TIME_] [--dry-run]++
 *vmtwin backup* [_UNIT_] | --init | --due++
 *vmtwin backup* --list [_UNIT_] [--json]++
@@ -226,6 +227,40 @@ nothing if that host is unreachable, or has a release without these commands. /u
 
 	*--due*
 		What the timer runs: saves the VMs that this host has to save, and that have no good backup of this night.
+
+# DRILLS
+
+*drill* _UNIT_ | *--all*
+	Boots a copy of the VM beside the real one, without a network, and throws away what it writes. The result is _booted_ (exit code 0)
+	if the guest agent answers, _unproven_ (5) if the VM has no channel for an agent, and otherwise _failed_ (2). There is no result if
+	the drill is refused or meets an error (1), or if it is interrupted or a VM needs the host (6). Type it on either host. Without an
+	option it boots the secondary's copy, or that of a host that is alone. /usr/share/doc/vmtwin/docs/guide/DRILLS.md says how the copy
+	differs from the VM, and what a drill does not prove.
+
+	*--backup*, *--point* _POINT_
+		Boot the newest backup, or that one.
+
+	*--from* _DIR_
+		Boot a directory on this host that holds the unit's files, or a whole backup that was extracted there.
+
+	*--branch* _BRANCH_, *--side* _HOST_
+		Boot a branch that *discard-fork* has kept, or that host's side of a fork that waits for the decision.
+
+	*--keep*, *--end*
+		*--keep* leaves the guest running as the domain vmtwin-drill-_UNIT_, for a day at most. Ctrl-C or *--end* ends it.
+
+	*--timeout* _TIME_
+		How long the guest may take to boot, from 1s to 24h. The default is 10min, or 2min without a channel for an agent.
+
+	*--space* _SIZE_
+		How much the guest may write. The default is 10G.
+
+	*--all*
+		Drill each unit, one after the other. The exit code is that of the worst result.
+
+	*--here*
+		Drill on this host. With *--all*, leave out the units that the other host would drill. *vmtwin-drill.timer* runs
+		*vmtwin drill --all --here* once a month, if it is enabled.
 
 # COMMANDS
 
@@ -621,13 +656,15 @@ nothing if that host is unreachable, or has a release without these commands. /u
 |  1
 :  refused, not confirmed, or failed; *status*: a host is orange, its state is not known, or a VM is starting, stopping, paused or switched off
 |  2
-:  *status*: a host is red, or a VM that should run does not run; *verify*: differences were found, even if they were repaired
+:  *status*: a host is red, or a VM that should run does not run; *verify*: differences were found, even if they were repaired; *drill*: failed
 |  3
 :  vmtwind is not running on this host
 |  4
 :  the unit does not exist, or vmtwind did not answer
 |  5
-:  *verify*: this host does not have the VM
+:  *verify*: this host does not have the VM; *drill*: unproven
+|  6
+:  *drill*: it was interrupted, or ended for a VM
 |  64
 :  wrong options or arguments; nothing was changed
 

@@ -39,6 +39,9 @@
 /* the same for releases that don't know that one: a libqb IPC service */
 #define VT_IPC_NAME "vmtwind"
 #define VT_TRIAL_PREFIX "vmtwin-trial-" /* of the domain of a trial start */
+#define VT_DRILL_PREFIX "vmtwin-drill-" /* and of a drill */
+/* NAME/ of each drill. AppArmor and SELinux let libvirt have images there. */
+#define VT_DRILL_DIR "/var/lib/libvirt/images/.vmtwin-drills"
 #define VT_CPG_GROUP "vmtwin"
 
 #endif

@@ -21,6 +21,7 @@
 #include "base/os/spawn.h"
 #include "base/report/story.h"
 #include "ipc/ask_daemon.h"
+#include "drill/end.h"
 #include "jobs/jobs.h"
 #include "jobs/power_off.h"
 #include "pacemaker/change.h"
@@ -185,11 +186,12 @@ static void ask(struct site *s, struct guest *g)
 static bool ask_guests(struct site *s)
 {
 	bool listed[GUESTS_MAX] = {false}, any = false;
+	drill_end_all("the site is being shut down");
 	bool known = job_try(&s->job, CALL_MS, VIRSH("list", "--name")) == 0;
 	for (char *rest = s->job.said, *name; known && (name = strsep(&rest, "\n"));) {
 		/* The copy of a trial start ends by itself, and must not be resumed. */
-		bool trial = strncmp(name, VT_TRIAL_PREFIX, strlen(VT_TRIAL_PREFIX)) == 0;
-		const struct guest *g = name[0] && !trial ? guest_of(s, name) : NULL;
+		const struct guest *g =
+		    name[0] && !vt_running_is_copy(name) ? guest_of(s, name) : NULL;
 		if (g)
 			listed[g - s->guest] = true;
 	}

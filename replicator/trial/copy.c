@@ -73,12 +73,26 @@ static xmlNode *add(xmlNode *parent, const char *name, const char *attribute, co
 
 /* Each of these disarms a device. False: it has to go. */
 
+/* The guest finds its card. It has no cable, and its tap device is on no bridge. Type "null" would
+ * do, but it crashes libvirtd 9.0. */
+static bool unplug_interface(xmlNode *n)
+{
+	keep_attributes(n, "");
+	set(n, "type", "ethernet");
+	keep_only(n, "mac model rom address boot");
+	add(n, "link", "state", "down");
+	return true;
+}
+
 static bool fit_interface(xmlNode *n, const struct trial_copy *how)
 {
+	if (how->runs)
+		return strcmp(vt_xml_attr(n, "type"), "hostdev") != 0 && unplug_interface(n);
 	const xmlNode *source = vt_xml_child(n, "source");
 	xmlNode *port = vt_xml_child(n, "virtualport");
 	const char *network = vt_xml_attr(source, "network");
-	if (strcmp(vt_xml_attr(source, "mode"), "passthrough") == 0 ||
+	if (!is_listed("network bridge direct user", vt_xml_attr(n, "type")) ||
+	    strcmp(vt_xml_attr(source, "mode"), "passthrough") == 0 ||
 	    (port && strcmp(vt_xml_attr(port, "type"), "openvswitch") != 0) ||
 	    (network[0] && how->has_devices(how->ctx, network)))
 		return false;
@@ -91,13 +105,39 @@ static bool fit_interface(xmlNode *n, const struct trial_copy *how)
 	return true;
 }
 
-/* A line with a path of its own would be the VM's. */
+/* A line with a path or an address of its own would be the VM's. A guest that runs may need it, so
+ * it gets one that libvirt makes. */
 static bool fit_line(xmlNode *n, const struct trial_copy *how)
 {
-	(void)how;
+	const char *type = vt_xml_attr(n, "type");
 	drop_all(n, "log");
-	return strcmp(vt_xml_attr(n, "type"), "unix") != 0 ||
-	       !vt_xml_attr(vt_xml_child(n, "source"), "path")[0];
+	if (is_listed("null vc pty spicevmc spiceport qemu-vdagent", type) ||
+	    (strcmp(type, "unix") == 0 && !vt_xml_attr(vt_xml_child(n, "source"), "path")[0]))
+		return true;
+	bool channel = vt_xml_is(n, "channel") &&
+		       strcmp(vt_xml_attr(vt_xml_child(n, "target"), "type"), "virtio") == 0;
+	keep_only(n, "target address");
+	set(n, "type", channel ? "unix" : "pty");
+	return how->runs;
+}
+
+/* libvirt keeps its state by the copy's uuid, and deletes it with the copy. */
+static bool fit_tpm(xmlNode *n, const struct trial_copy *how)
+{
+	xmlNode *backend = vt_xml_child(n, "backend");
+	if (!how->runs || strcmp(vt_xml_attr(backend, "type"), "emulator") != 0)
+		return false;
+	keep_attributes(backend, "type version");
+	keep_only(backend, "encryption");
+	return true;
+}
+
+/* Its action may be to write the guest's memory to the host's disk. */
+static bool fit_watchdog(xmlNode *n, const struct trial_copy *how)
+{
+	if (how->runs)
+		set(n, "action", "reset");
+	return true;
 }
 
 /* It listens as the VM would only if libvirt chooses the ports. */
@@ -147,12 +187,13 @@ static const struct harmless {
 	const char *types; /* NULL: any */
 	bool (*fit)(xmlNode *device, const struct trial_copy *how);
 } harmless[] = {
-    {"emulator controller video sound memballoon watchdog panic hub iommu", NULL, NULL},
+    {"emulator controller video sound memballoon panic hub iommu", NULL, NULL},
     {"input", "mouse tablet keyboard", NULL},
     {"redirdev", "spicevmc", NULL},
-    {"interface", "network bridge direct user", fit_interface},
-    {"serial parallel console channel", "null vc pty unix spicevmc spiceport qemu-vdagent",
-     fit_line},
+    {"interface", NULL, fit_interface},
+    {"serial parallel console channel", NULL, fit_line},
+    {"tpm", NULL, fit_tpm},
+    {"watchdog", NULL, fit_watchdog},
     {"graphics", "vnc spice egl-headless", fit_graphics},
     {"audio", NULL, fit_audio},
     {"rng", NULL, fit_random},
@@ -226,15 +267,31 @@ static void fit_nvram(xmlNode *os, const char *copy)
 	}
 }
 
-/* The same at each trial, because libvirt and AppArmor keep files by it. */
+const char *trial_uuid(const char *name, char out[TRIAL_UUID])
+{
+	char hex[TRIAL_UUID];
+	uint64_t half = vt_stamp(0, name, strlen(name));
+	snprintf(hex, sizeof hex, "%016" PRIx64 "%016" PRIx64, half,
+		 vt_stamp(half, name, strlen(name)));
+	snprintf(out, TRIAL_UUID, "%.8s-%.4s-%.4s-%.4s-%.12s", hex, hex + 8, hex + 12, hex + 16,
+		 hex + 20);
+	return out;
+}
+
+/* libvirt refuses the VM's uuid, by which a guest may know its machine. QEMU takes the last one. */
+static void show_uuid(xmlNode *domain, const char *uuid)
+{
+	xmlNode *line = add(domain, "commandline", NULL, NULL);
+	xmlSetNs(line, xmlNewNs(line, X("http://libvirt.org/schemas/domain/qemu/1.0"), X("qemu")));
+	add(line, "arg", "value", "-uuid");
+	add(line, "arg", "value", uuid);
+}
+
 static void set_identity(xmlNode *domain, const char *name)
 {
-	char uuid[40];
-	uint64_t half = vt_stamp(0, name, strlen(name));
-	snprintf(uuid, sizeof uuid, "%016" PRIx64 "%016" PRIx64, half,
-		 vt_stamp(half, name, strlen(name)));
+	char uuid[TRIAL_UUID];
 	xmlNewTextChild(domain, NULL, X("name"), X(name));
-	xmlNewTextChild(domain, NULL, X("uuid"), X(uuid));
+	xmlNewTextChild(domain, NULL, X("uuid"), X(trial_uuid(name, uuid)));
 	for (xmlNode *info = domain->children; info; info = info->next) {
 		xmlNode *system = vt_xml_is(info, "sysinfo") ? vt_xml_child(info, "system") : NULL;
 		for (xmlNode *n = system ? system->children : NULL, *next; n; n = next) {
@@ -247,11 +304,15 @@ static void set_identity(xmlNode *domain, const char *name)
 
 void trial_make_copy(xmlNode *domain, const struct trial_copy *how)
 {
+	char uuid[TRIAL_UUID];
+	vt_xml_copy(uuid, sizeof uuid, vt_xml_text(vt_xml_child(domain, "uuid")));
 	keep_attributes(domain, "type");
 	keep_only(domain, "memory currentMemory maxMemory memtune numatune vcpu vcpus cpu cputune "
 			  "iothreads iothreadids blkiotune resource os sysinfo features clock pm "
 			  "on_poweroff on_reboot on_crash seclabel devices");
 	drop_all(vt_xml_child(domain, "cputune"), "cachetune memorytune");
+	if (how->runs) /* it takes no processor that is set aside, and is off after a crash */
+		drop_all(domain, "cputune numatune on_poweroff on_crash");
 	set_identity(domain, how->name);
 	for (xmlNode *n = domain->children; n; n = n->next)
 		if (vt_xml_is(n, "devices")) /* libvirt would read all of them */
@@ -263,6 +324,8 @@ void trial_make_copy(xmlNode *domain, const struct trial_copy *how)
 		drop_all(os, "initrd cmdline dtb shim");
 	if (!vt_xml_child(os, "loader") && !vt_xml_attr(os, "firmware")[0])
 		drop_all(os, "nvram");
+	if (how->runs && strlen(uuid) == sizeof "01234567-0123-0123-0123-0123456789ab" - 1)
+		show_uuid(domain, uuid);
 }
 
 const xmlNode *trial_label_of(const xmlNode *domain, const char *model)
@@ -282,6 +345,42 @@ static void keep_label(const xmlNode *domain, xmlNode *source, const char *model
 		set(add(source, "seclabel", "model", model), "relabel", "no");
 }
 
+void trial_keep_labels(const xmlNode *domain, const struct trial_copy *how, xmlNode *image)
+{
+	xmlNode *source = vt_xml_child(image, "source");
+	keep_label(domain, source, "dac");
+	if (how->selinux)
+		keep_label(domain, source, "selinux");
+}
+
+/* An empty <backingStore/> ends the chain. */
+static xmlNode *name_image(xmlNode *n, const char *path)
+{
+	set(n, "type", "file");
+	add(n, "source", "file", path);
+	add(n, "backingStore", NULL, NULL);
+	return n;
+}
+
+xmlNode *trial_add_image(xmlNode *domain, const xmlNode *like, const char *path, const char *format)
+{
+	xmlNode *disk = xmlAddChild(vt_xml_child(domain, "devices"),
+				    xmlDocCopyNode((xmlNode *)like, domain->doc, 1));
+	if (strcmp(vt_xml_attr(disk, "device"), "lun") == 0)
+		set(disk, "device", "disk");
+	keep_attributes(disk, "device model");
+	keep_only(disk, "target address boot readonly serial wwn vendor product geometry blockio");
+	set(add(disk, "driver", "name", "qemu"), "type", format);
+	return name_image(disk, path);
+}
+
+xmlNode *trial_add_backing(xmlNode *image, const char *path, const char *format)
+{
+	xmlNode *below = vt_xml_child(image, "backingStore");
+	add(below, "format", "type", format);
+	return name_image(below, path);
+}
+
 /* Raw, because the mirror changes a qcow2 image's tables at any time. virtio, because IDE and SATA
  * disks cannot be read-only. */
 void trial_add_disk(xmlNode *domain, const struct trial_copy *how, const char *path,
@@ -295,8 +394,8 @@ void trial_add_disk(xmlNode *domain, const struct trial_copy *how, const char *p
 	if (!devices || number > 'z' - 'a')
 		return;
 	xmlNode *disk = add(devices, "disk", "type", "file");
-	xmlNode *driver = add(disk, "driver", "type", "raw"),
-		*source = add(disk, "source", "file", path);
+	xmlNode *driver = add(disk, "driver", "type", "raw");
+	add(disk, "source", "file", path);
 	set(driver, "name", "qemu");
 	for (size_t i = 0; i < sizeof modes / sizeof modes[0]; i++) {
 		const char *mode = vt_xml_attr(vt_xml_child(like, "driver"), modes[i]);
@@ -309,7 +408,5 @@ void trial_add_disk(xmlNode *domain, const struct trial_copy *how, const char *p
 	if (!of_unit)
 		return;
 	add(disk, "shareable", NULL, NULL);
-	keep_label(domain, source, "dac");
-	if (how->selinux)
-		keep_label(domain, source, "selinux");
+	trial_keep_labels(domain, how, disk);
 }

@@ -2,29 +2,23 @@
 #include "trial/start.h"
 
 #include <fcntl.h>
-#include <grp.h>
 #include <libvirt/virterror.h>
 #include <poll.h>
-#include <pwd.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <sys/file.h>
 #include <sys/mman.h>
-#include <sys/prctl.h>
-#include <sys/sendfile.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "base/os/pidfd.h"
-#include "base/os/spawn.h"
 #include "domain/qemu_proc.h"
 #include "domain/volume.h"
-#include "trial/copy.h"
+#include "trial/launch.h"
 
 #define NAME_BYTES (sizeof VT_TRIAL_PREFIX + VT_UNIT_NAME_MAX)
 #define NVRAM_DIR "/var/lib/libvirt/qemu/nvram"
-#define NVRAM_BYTES_MAX (128 << 20)
 #define KILL_MS 5000
 #define LOOK_MS 100
 
@@ -32,11 +26,7 @@ struct trial {
 	const struct vt_unitconf *unit;
 	char name[NAME_BYTES], nvram[sizeof NVRAM_DIR + NAME_BYTES + 16];
 	struct trial_result *result; /* in memory that the parent shares */
-	virConnectPtr conn;
-	xmlNode *copy;
-	struct trial_copy how;
-	uid_t user; /* QEMU's */
-	gid_t group;
+	struct trial_launch launch;
 	bool partly;
 };
 
@@ -65,59 +55,11 @@ void trial_tidy(const char *unit)
 
 /* ---- the copy -------------------------------------------------------------------------------- */
 
-static xmlDoc *take_xml(char *text)
-{
-	xmlDoc *doc = text ? vt_xml_read(text) : NULL;
-	free(text);
-	return doc;
-}
-
-static bool has_devices(void *ctx, const char *name)
-{
-	virNetworkPtr network = virNetworkLookupByName(ctx, name);
-	xmlDoc *doc = network ? take_xml(virNetworkGetXMLDesc(network, 0)) : NULL;
-	const char *mode =
-	    vt_xml_attr(vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "forward"), "mode");
-	bool has = strcmp(mode, "hostdev") == 0 || strcmp(mode, "passthrough") == 0;
-	xmlFreeDoc(doc);
-	if (network)
-		virNetworkFree(network);
-	return has;
-}
-
-/* A label is "+64055:+64055", or has names. */
-static void take_user(struct trial *t, const char *label)
-{
-	char user[128];
-	const char *group = label + strcspn(label, ":");
-	snprintf(user, sizeof user, "%.*s", (int)(group - label), label);
-	if (!*group++)
-		return;
-	const struct passwd *pw = getpwnam(user);
-	const struct group *gr = getgrnam(group);
-	t->user = pw ? pw->pw_uid : (uid_t)strtoul(user, NULL, 10);
-	t->group = gr ? gr->gr_gid : (gid_t)strtoul(group, NULL, 10);
-}
-
-static void ask_security(struct trial *t)
-{
-	xmlDoc *doc = take_xml(virConnectGetCapabilities(t->conn));
-	const xmlNode *host = vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "host");
-	for (const xmlNode *n = host ? host->children : NULL; n; n = n->next) {
-		const char *model = vt_xml_text(vt_xml_child(n, "model"));
-		t->how.selinux |= strcmp(model, "selinux") == 0;
-		if (strcmp(model, "dac") == 0)
-			take_user(t, vt_xml_text(vt_xml_child(n, "baselabel")));
-	}
-	take_user(t, vt_xml_text(vt_xml_child(trial_label_of(t->copy, "dac"), "label")));
-	xmlFreeDoc(doc);
-}
-
 static bool qemu_may_read(const struct trial *t, const struct stat *st)
 {
-	return st->st_mode & (st->st_uid == t->user    ? S_IRUSR
-			      : st->st_gid == t->group ? S_IRGRP
-						       : S_IROTH);
+	return st->st_mode & (st->st_uid == t->launch.user    ? S_IRUSR
+			      : st->st_gid == t->launch.group ? S_IRGRP
+							      : S_IROTH);
 }
 
 /*
@@ -137,49 +79,21 @@ static void take_layer(const struct vt_layer *l, void *ctx)
 	if (of_unit && !qemu_may_read(t, &st))
 		t->partly = true;
 	else
-		trial_add_disk(t->copy, &t->how, l->path, l->disk, of_unit);
+		trial_add_disk(t->launch.copy, &t->launch.how, l->path, l->disk, of_unit);
 }
 
-static bool copy_nvram(const char *from, const char *to)
-{
-	int in = open(from, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
-	int out = in < 0 ? -1 : open(to, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-	struct stat st;
-	bool whole = out >= 0 && fstat(in, &st) == 0 && st.st_size > 0 &&
-		     sendfile(out, in, NULL, NVRAM_BYTES_MAX) == st.st_size;
-	if (in >= 0)
-		close(in);
-	if (out >= 0)
-		close(out);
-	if (!whole)
-		unlink(to);
-	return whole;
-}
-
-/* NULL: there is no memory. Like all of the child's, it is not freed. */
-static const char *make_copy(struct trial *t, xmlDoc *real)
+/* False: there is no memory. */
+static bool make_copy(struct trial *t, xmlDoc *real)
 {
 	char files[VT_PATH_MAX + 8];
 	const xmlNode *domain = xmlDocGetRootElement(real);
-	xmlDoc *doc = xmlCopyDoc(real, 1);
-	xmlChar *text = NULL;
-	int len;
-	if (!doc)
-		return NULL;
-	t->copy = xmlDocGetRootElement(doc);
-	t->how =
-	    (struct trial_copy){.name = t->name,
-				.directory = t->unit->directory,
-				.nvram =
-				    copy_nvram(trial_nvram_of(domain), t->nvram) ? t->nvram : NULL,
-				.has_devices = has_devices,
-				.ctx = t->conn};
-	trial_make_copy(t->copy, &t->how);
-	ask_security(t);
+	t->launch.how.nvram = trial_copy_file(trial_nvram_of(domain), t->nvram) ? t->nvram : NULL;
+	if (!trial_fit(&t->launch, real))
+		return false;
 	snprintf(files, sizeof files, "%s/data", t->unit->store);
-	vt_layers_visit(vt_volume_walk(t->conn, t->unit->directory, files), domain, take_layer, t);
-	xmlDocDumpMemoryEnc(doc, &text, &len, "UTF-8");
-	return (const char *)text;
+	vt_layers_visit(vt_volume_walk(t->launch.conn, t->unit->directory, files), domain,
+			take_layer, t);
+	return true;
 }
 
 /* ---- its start ------------------------------------------------------------------------------- */
@@ -190,14 +104,12 @@ static void conclude(struct trial *t, enum trial_outcome outcome, const char *re
 	trial_reason(t->result->reason, reason);
 }
 
-static void start_once(struct trial *t, const char *xml)
+static void start_once(struct trial *t)
 {
 	char late[80];
 	snprintf(late, sizeof late, "libvirt has not started it within %d s", TRIAL_LIMIT_S);
 	conclude(t, TRIAL_FAILED, late); /* if this process is killed now */
-	virDomainPtr dom =
-	    virDomainCreateXML(t->conn, xml,
-			       VIR_DOMAIN_START_PAUSED | VIR_DOMAIN_START_AUTODESTROY);
+	virDomainPtr dom = trial_create(&t->launch);
 	if (dom) {
 		conclude(t, t->partly ? TRIAL_PARTLY : TRIAL_PASSED, "");
 		virDomainDestroy(dom);
@@ -205,34 +117,8 @@ static void start_once(struct trial *t, const char *xml)
 		return;
 	}
 	conclude(t, TRIAL_FAILED, virGetLastErrorMessage());
-	if (virConnectIsAlive(t->conn) != 1)
+	if (virConnectIsAlive(t->launch.conn) != 1)
 		t->result->outcome = TRIAL_UNSURE;
-}
-
-/*
- * An earlier copy may be stuck in a hook. To start another one of its name, libvirt would wait for
- * it with its list of domains locked, and keep all VMs from starting. Listing them waits without.
- */
-static bool last_copy_is_gone(const struct trial *t)
-{
-	for (uint64_t end_ns = vt_boottime_in_ms(KILL_MS);; poll(NULL, 0, LOOK_MS)) {
-		virDomainPtr *all = NULL;
-		int count = virConnectListAllDomains(t->conn, &all, 0);
-		bool there = count < 0;
-		for (int i = 0; i < count; i++) {
-			there |= strcmp(virDomainGetName(all[i]), t->name) == 0;
-			virDomainFree(all[i]);
-		}
-		free(all);
-		if (!there || vt_boottime_ns() >= end_ns)
-			return !there;
-	}
-}
-
-static void quiet(void *data, virErrorPtr error)
-{
-	(void)data;
-	(void)error;
 }
 
 static void run_child(struct trial *t, const char *xml)
@@ -242,19 +128,16 @@ static void run_child(struct trial *t, const char *xml)
 		conclude(t, TRIAL_UNSURE, "the definition is not the XML of a domain");
 		return;
 	}
-	virSetErrorFunc(NULL, quiet);
-	t->conn = virConnectOpen("qemu:///system");
-	const char *copy = t->conn && last_copy_is_gone(t) ? make_copy(t, real) : NULL;
-	if (copy)
-		start_once(t, copy);
+	t->launch.how = (struct trial_copy){.name = t->name, .directory = t->unit->directory};
+	bool made = trial_connect(&t->launch) && make_copy(t, real);
+	if (made)
+		start_once(t);
 	/* A host does not turn orange for a mishap. */
-	if (copy && t->result->outcome == TRIAL_FAILED)
-		start_once(t, copy);
-	if (t->conn)
-		virConnectClose(t->conn); /* or libvirt logs an error */
+	if (made && t->result->outcome == TRIAL_FAILED)
+		start_once(t);
+	trial_disconnect(&t->launch);
 }
 
-/* In a child, because libvirt or the mount may hang. Its end also ends the copy. */
 void trial_start(const struct vt_unitconf *unit, const char *xml, struct trial_result *out)
 {
 	struct trial t = {.unit = unit};
@@ -270,10 +153,8 @@ void trial_start(const struct vt_unitconf *unit, const char *xml, struct trial_r
 		 t.name); /* as libvirt names it */
 	trial_tidy(unit->name);
 	unlink(t.nvram);
-	vt_keep_children();
-	pid_t pid = fork();
+	pid_t pid = trial_fork();
 	if (pid == 0) {
-		prctl(PR_SET_PDEATHSIG, SIGKILL);
 		run_child(&t, xml);
 		_exit(0);
 	}

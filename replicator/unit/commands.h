@@ -66,6 +66,9 @@ COMMAND(restore, "restore", GROUP_BACKUP, "UNIT [POINT]", "from=DIR as=NEW_UNIT 
 	"bring a backup back, in place or as a new VM", .root = true, .relayed = true)
 COMMAND(drill_picture, "drill-picture", GROUP_BACKUP, "UNIT", "",
 	"print the screenshot of the last drill, as PNG", .root = true)
+COMMAND(drill, "drill", GROUP_BACKUP, "[UNIT]",
+	"all backup point=POINT from=DIR branch=BRANCH side=HOST keep end timeout=TIME space=SIZE here",
+	"boot a copy or a backup beside the VM, without a network", .root = true, .relayed = true)
 
 #define GROUP_HOSTS "Working on hosts"
 COMMAND(standby, "standby", GROUP_HOSTS, "[HOST]", "dry-run live restart",

@@ -11,11 +11,11 @@
 
 #include "base/paths.h"
 #include "base/text/xml.h"
+#include "domain/agent.h"
 #include "domain/disks.h"
 #include "status/look.h"
 #include "ra/vm/monitor/held.h"
 
-#define CHANNEL "org.qemu.guest_agent.0"
 #define PING_S 5
 /* Beyond that libvirt is waiting for the command of somebody else, such as a backup's freeze. */
 #define PING_LIMIT_MS 8000
@@ -48,17 +48,6 @@ static xmlNode *devices_of(xmlDoc *doc)
 	return vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "devices");
 }
 
-static const xmlNode *agent_channel(xmlDoc *doc)
-{
-	const xmlNode *devices = devices_of(doc);
-	for (const xmlNode *n = devices ? devices->children : NULL; n; n = n->next) {
-		const xmlNode *target = vt_xml_is(n, "channel") ? vt_xml_child(n, "target") : NULL;
-		if (strcmp(vt_xml_attr(target, "name"), CHANNEL) == 0)
-			return target;
-	}
-	return NULL;
-}
-
 /* ---- the watchdog ---------------------------------------------------------------------------- */
 
 /* It pauses the VM, so that the monitor sees it, and the restart is counted and logged. */
@@ -81,13 +70,14 @@ char *vm_guest_check_prepare(const struct vm *vm, const char *xml)
 	char *changed = NULL;
 	xmlDoc *doc = vt_xml_read(xml);
 	vm_guest_hangs(vm, NULL, NULL);
-	if (checks_by(vm->run, "agent") && !agent_channel(doc))
+	if (checks_by(vm->run, "agent") && !vm_agent_channel(xmlDocGetRootElement(doc)))
 		vm_tell(vm, "warning",
-			"guest_check = agent has no effect: domain %s has no channel " CHANNEL
-			"; add one in virt-manager, or with virsh edit",
+			"guest_check = agent has no effect: domain %s has no "
+			"channel " VM_AGENT_CHANNEL "; add one in virt-manager, or with virsh edit",
 			vm->domain);
-	if (checks_by(vm->run, "watchdog") && devices_of(doc)) {
-		add_watchdog(devices_of(doc));
+	xmlNode *devices = devices_of(doc);
+	if (checks_by(vm->run, "watchdog") && devices) {
+		add_watchdog(devices);
 		changed = vm_disks_print(doc);
 	}
 	xmlFreeDoc(doc);
@@ -102,7 +92,8 @@ static bool is_connected(virDomainPtr dom)
 {
 	char *xml = virDomainGetXMLDesc(dom, 0);
 	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
-	bool connected = strcmp(vt_xml_attr(agent_channel(doc), "state"), "connected") == 0;
+	bool connected = strcmp(vt_xml_attr(vm_agent_channel(xmlDocGetRootElement(doc)), "state"),
+				"connected") == 0;
 	xmlFreeDoc(doc);
 	free(xml);
 	return connected;

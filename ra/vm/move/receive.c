@@ -16,6 +16,7 @@
 #include "domain/file.h"
 #include "domain/portable.h"
 #include "domain/qemu_proc.h"
+#include "drill/end.h"
 #include "ipc/ask_worker.h"
 #include "pacemaker/tools.h"
 #include "ra/vm/definition/settle.h"
@@ -113,6 +114,8 @@ static int prepare(struct arrival *a, struct vl_tunnel *tunnel, struct vt_fail *
 	vm_saved_host(host);
 	int fd = check(a, host, fail);
 	a->prepared = fd == 0;
+	if (a->prepared)
+		drill_give_way(a->vm->domain);
 	if (fd == 0 && (fd = define(a->vm, fail)) == 0)
 		fd = connect_libvirt(fail);
 	vt_kv_init(&answer);

@@ -24,6 +24,7 @@
 #include "ra/vm/storage/states.h"
 #include "ra/vm/storage/tpm.h"
 #include "ra/vm/storage/volumes.h"
+#include "drill/end.h"
 #include "trial/record.h"
 
 #define POLL_MS 200
@@ -238,6 +239,7 @@ enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg)
 	enum ocf_code code = OCF_ERR_GENERIC;
 	vm->run = run;
 	vm->note = note;
+	drill_give_way(vm->domain);
 	if (vm_connect_patiently(vm, &fail) != 0)
 		return ocf_fail(OCF_ERR_GENERIC, "can't start domain %s: %s", vm->domain,
 				fail.text);

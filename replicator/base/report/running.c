@@ -19,11 +19,16 @@
 
 /* ---- finding them ---------------------------------------------------------------------------- */
 
+bool vt_running_is_copy(const char *domain)
+{
+	return strncmp(domain, VT_TRIAL_PREFIX, strlen(VT_TRIAL_PREFIX)) == 0 ||
+	       strncmp(domain, VT_DRILL_PREFIX, strlen(VT_DRILL_PREFIX)) == 0;
+}
+
 static int is_pid_file(const struct dirent *entry)
 {
 	const char *suffix = strrchr(entry->d_name, '.');
-	return suffix && strcmp(suffix, PID_SUFFIX) == 0 &&
-	       strncmp(entry->d_name, VT_TRIAL_PREFIX, strlen(VT_TRIAL_PREFIX)) != 0;
+	return suffix && strcmp(suffix, PID_SUFFIX) == 0 && !vt_running_is_copy(entry->d_name);
 }
 
 /* The file outlasts a QEMU that ends while libvirtd does not run. */

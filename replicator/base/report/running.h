@@ -14,7 +14,9 @@
 #define VT_UNPROTECTED_NAMES 300
 #define VT_UNPROTECTED_TEXT (2 * VT_UNPROTECTED_NAMES + 32)
 
-/* Never blocks. Calls back in the order of the names, and leaves vmtwin's trial starts out. */
+/* It is no VM, but the domain of a trial start or of a drill. */
+bool vt_running_is_copy(const char *domain);
+/* Never blocks. Calls back in the order of the names, and leaves such copies out. */
 void vt_running_visit(const char *dir, void (*visit)(const char *domain, void *ctx), void *ctx);
 
 /* The running VMs of one host that belong to no unit. */

@@ -62,7 +62,7 @@ static void it_is_another_machine(void **state)
 	copy_of("<genid>99</genid><sysinfo type='smbios'><system><entry name='uuid'>1234</entry>"
 		"<entry name='serial'>7</entry></system></sysinfo>",
 		"");
-	assert_true(holds("count(//name) = 1 and //name = 'copy' and string-length(//uuid) = 32"));
+	assert_true(holds("count(//name) = 1 and //name = 'copy' and string-length(//uuid) = 36"));
 	assert_false(holds("//genid | //*[text() = '1234'] | /domain/@id"));
 	assert_true(holds("//entry[@name = 'serial'] and /domain/@type = 'kvm'"));
 }
@@ -193,10 +193,57 @@ static void disks_are_only_read(void **state)
 	assert_true(holds("//disk and not(//source/seclabel)"));
 }
 
+static void a_guest_that_runs_reaches_nothing(void **state)
+{
+	static const char *const cards[] = {"bridge",	 "network", "direct",  "user",
+					    "vhostuser", "mcast",   "ethernet"};
+	char card[256];
+	(void)state;
+	how.runs = true;
+	for (size_t i = 0; i < sizeof cards / sizeof cards[0]; i++) {
+		snprintf(card, sizeof card,
+			 "<interface type='%s'><mac/><source/><target/><script/><ip/><link "
+			 "state='up'/></interface>",
+			 cards[i]);
+		copy_of("", card);
+		assert_true(holds("//interface[@type = 'ethernet' and count(*) = 2 and mac and "
+				  "link/@state = 'down']"));
+	}
+	copy_of("<cputune/><on_crash/>", "<interface "
+					 "type='hostdev'/><hostdev/><filesystem/><vsock/><shmem/"
+					 "><disk/><tpm><backend type='passthrough'/></tpm>");
+	assert_false(holds("//devices/* | //cputune | //on_crash"));
+	copy_of("", "<serial type='tcp'><source host='h'/><log/></serial><watchdog action='dump'/>"
+		    "<channel type='unix'><source path='/a'/><target type='virtio'/></channel>"
+		    "<tpm><backend type='emulator' persistent_state='yes'><source "
+		    "path='/t'/></backend></tpm>");
+	assert_true(holds("//serial/@type = 'pty' and //channel[@type = 'unix']/target and //tpm"));
+	assert_false(holds("//source | //log | //@persistent_state | //@action[. = 'dump']"));
+}
+
+static void a_chain_is_written_out(void **state)
+{
+	xmlDoc *like = vt_xml_read(
+	    "<disk type='volume'><driver cache='none'/><source/><target "
+	    "dev='sda'/><boot/><shareable/><mirror/><backingStore><source/></backingStore></disk>");
+	(void)state;
+	xmlNode *copy = copy_of("", "");
+	xmlNode *top = trial_add_image(copy, xmlDocGetRootElement(like), "/overlay", "qcow2");
+	xmlFreeDoc(like);
+	trial_keep_labels(copy, &how, trial_add_backing(top, "/base", "raw"));
+	assert_true(holds(
+	    "//disk[@type = 'file' and boot and target/@dev = 'sda']/source/@file = '/overlay'"));
+	assert_true(holds("//disk/backingStore[format/@type = 'raw' and source[@file = "
+			  "'/base']/seclabel]/backingStore[not(*)]"));
+	assert_true(holds("count(//source) = 2 and not(//shareable | //mirror | //@cache)"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test_setup_teardown(it_is_another_machine, begin, end),
+	    cmocka_unit_test_setup_teardown(a_guest_that_runs_reaches_nothing, begin, end),
+	    cmocka_unit_test_setup_teardown(a_chain_is_written_out, begin, end),
 	    cmocka_unit_test_setup_teardown(it_takes_nothing_of_the_host, begin, end),
 	    cmocka_unit_test_setup_teardown(only_harmless_devices_stay, begin, end),
 	    cmocka_unit_test_setup_teardown(what_stays_is_disarmed, begin, end),
