@@ -301,6 +301,7 @@ decides this host's readiness: /usr/share/doc/vmtwin/docs/reference/READINESS.md
 - corosync, pacemaker and vmtwind start at boot. libvirt-guests does not, or it only shuts VMs down, as Debian sets it.
 - The watchdog of *vmtwind.conf*(5) exists.
 - Alerts are set up: *vmtwin-alert.conf*(5) has a target, and *vmtwin-watch*(8) runs.
+- If there is a *vmtwin-backup.conf*(5), it has no error, and this host has its program and its password.
 
 *Names*
 
@@ -367,7 +368,7 @@ store, leases):
 *The other host* (*--peer-facts*)
 
 - The clocks differ by 5 s at most.
-- The versions, unit files, corosync.conf and vmtwind.conf are the same.
+- The versions, unit files, corosync.conf and vmtwind.conf are the same. Both hosts make backups to the same repository, or neither does.
 - The other host's QEMU has the domains' machine types. The other host has their bridges and libvirt networks. Its CPU is the same if a
   domain uses the host's own CPU.
 - The other host's copy fits on this host's disk.

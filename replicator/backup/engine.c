@@ -76,7 +76,7 @@ static unsigned long namespaces_of(const struct engine_call *c)
 {
 	if (c->role == ENGINE_UNLOCKS)
 		return CLONE_NEWUTS | CLONE_NEWPID;
-	if (c->role != ENGINE_WRITES)
+	if (c->role != ENGINE_WRITES || c->conf->engine == BACKUP_COMMAND)
 		return 0;
 	return c->conf->engine == BACKUP_RESTIC ? CLONE_NEWUTS : CLONE_NEWPID;
 }

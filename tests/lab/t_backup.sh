@@ -11,14 +11,15 @@ primary=$(vm_host) second=$(second) starts=$(boots)
 check "without the file the command says what to write" says 1 "no backups are configured" on "$primary" vmtwin backup
 while read -r -u 5 line; do
 	if [[ $line == scp* ]]; then
-		check "check names the host that lacks the file" says "$(on host1 vmtwin check >/dev/null 2>&1; echo $?)" \
-			"host2 lacks /etc/vmtwin/backup.conf" on host1 vmtwin check
+		check "check names the host that lacks the file" grep -q "host2 lacks /etc/vmtwin/backup.conf" \
+			<(on host2 vmtwin check --facts | on host1 vmtwin check --peer-facts -)
 		need "$line" copy_settings host1
 	else
 		need "$line" on host1 bash -ec "$line"
 	fi
 done 5< <(guide "Set it up")
 check "one point" has_points 1
+check "the engine gives way" grep -x "19 best-effort: prio 7" "$world/priority"
 first=$(points)
 series=${first%-*}
 check "--init refuses a repository that exists" says 1 "no repository was made" on host2 vmtwin backup --init
@@ -27,12 +28,13 @@ forget_records
 check "the timer's command on both hosts" on_both vmtwin backup --due
 check "... saves no VM twice a night" has_points 1
 
-# Old points: this unit's, those of units with similar names, another pair's, and what a power cut has left.
+# Old points: two of this unit, those of units with similar names, another pair's, and what a power cut has left.
 old=20200101T010000Z
-kept="${series}0-$old $series-2-$old vmtwin-00000000-vm1-$old private"
+kept="$series-20200102T010000Z ${series}0-$old $series-2-$old vmtwin-00000000-vm1-$old private"
 gone="$series-$old incomplete-$series-$old"
-need "old points" by_hand "$second" "for name in $kept $gone; do borg create --timestamp 2020-01-01T01:00:00 ::\$name /etc/hostname; done"
-check "the incomplete one is not listed" has_points 3
+need "old points" by_hand "$second" "for name in $kept $gone; do
+	borg create --timestamp 2020-01-0\$((1 + \$(grep -c 0102T <<<\$name || :)))T01:00:00 ::\$name /etc/hostname; done"
+check "the incomplete one is not listed" has_points 4
 configure "borg = $repository" "keep = 1d"
 check "typed on the primary, the secondary saves" says 0 "saving the copy on $second" on "$primary" bash -ec "$(guide "What happens at night")"
 last=$(points | tail -n1)

@@ -147,7 +147,7 @@ foreign_lock() {
 	what="borg, another user's lock" second=$(second)
 	by_hand "$second" 'setsid borg with-lock :: timeout 600 tail --pid=1 -f /dev/null >/dev/null 2>&1 </dev/null & echo $! >/run/world/user.pid'
 	need "$what: it is held" wait_for 60 is_locked
-	configure "borg = $repository" "patience_s = 10"
+	configure "borg = $repository" "patience_s = 20"
 	check "$what: the backup fails" says 1 "lock" on "$second" vmtwin backup vm1
 	check "$what: the list works" has_points $count "$second"
 	on "$second" kill -- "-$(cat "$world/user.pid")"

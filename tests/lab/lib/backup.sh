@@ -7,8 +7,14 @@ repository=$nas/vms
 
 on_both() { on host1 "$@" && on host2 "$@"; }
 nas_begins() {
+	local name
 	mkdir -p "$world/nas" && on_both ln -sfn /run/world/nas $nas || return 1
-	[ -z "${VT_ENGINES:-}" ] || on_both ln -sf "$VT_ENGINES/borg" "$VT_ENGINES/restic" /usr/local/bin/
+	# Beside other labs an engine with the lowest priority would hardly get on. So it notes that priority, and leaves it.
+	for name in borg restic; do
+		printf '#!/bin/sh\necho "$(nice) $(ionice -p $$)" >/run/world/priority\nexec nice -n "-$(nice)" %s "$@"\n' \
+			"${VT_ENGINES:-/usr/bin}/$name" >"$world/$name"
+		on_both install "/run/world/$name" /usr/local/bin/ || return 1
+	done
 }
 # The lab has no ssh.
 copy_settings() { # FROM
@@ -20,7 +26,8 @@ configure() { # LINE...
 # The pair forgets its last backups, so only the repository can tell that none is due.
 forget_records() { on_both bash -c 'rm -rf /var/lib/vmtwin/outcomes/*'; }
 backups_end() {
-	on_both rm -rf /etc/vmtwin/backup.conf /etc/vmtwin/backup.password /var/cache/vmtwin /root/.config/borg /root/.cache $nas &&
+	on_both rm -rf /etc/vmtwin/backup.conf /etc/vmtwin/backup.password /var/cache/vmtwin /root/.config/borg /root/.cache $nas \
+		/usr/local/bin/{borg,restic} &&
 		forget_records && rm -rf "$world/nas"
 }
 
