@@ -131,11 +131,11 @@ int backup_fetch(const struct backup_conf *conf, const struct backup_point *poin
 {
 	struct engine_call call = {.conf = conf,
 				   .directory = directory,
-				   .watch = watch,
 				   .words = ARGV("restore", "--sparse", "--help")};
-	int rc = conf->engine == BACKUP_RESTIC ? engine_run(&call, fail) : 0;
-	if (rc < 0)
-		return rc == -EIO ? copy_from_mount(call, point, fail) : rc;
+	bool is_old = conf->engine == BACKUP_RESTIC && engine_run(&call, NULL) == -EIO;
+	call.watch = watch;
+	if (is_old)
+		return copy_from_mount(call, point, fail);
 	call.words = conf->engine == BACKUP_BORG
 			 ? ARGV("extract", "--bypass-lock", "--sparse", VT_WORD("::%s", point->id))
 			 : ARGV("restore", "--no-lock", "--sparse", "--target", ".", point->id);

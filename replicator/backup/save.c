@@ -75,8 +75,8 @@ int backup_init(const struct backup_conf *conf, struct vt_fail *fail)
 	if (conf->engine == BACKUP_COMMAND)
 		return vt_fail(fail, -ENOTSUP,
 			       VT_BACKUP_CONF " names a command, which needs no repository");
-	int rc = backup_conf_check_host(conf, program, fail);
-	bool made = rc == -ENOKEY && (rc = make_password(conf->password_file, fail)) == 0;
+	bool made = backup_conf_check_host(conf, program, NULL) == -ENOKEY;
+	int rc = made ? make_password(conf->password_file, fail) : 0;
 	/* With the key in the repository, the password is all that has to be kept elsewhere. An
 	 * engine refuses a repository that exists before it looks at any lock. */
 	struct engine_call call = {.conf = conf,

@@ -170,8 +170,11 @@ static int save_here(struct backup *b, const struct vt_unitconf *unit)
 	int rc = b->if_due ? find_fresh_point(b, &fail) : 0;
 	if (rc == 1)
 		return EX_DONE;
+	/* While it has waited for its turn, the VM may have moved. That is no failed attempt. */
+	if (rc == 0 && look(b, &fail) < 0)
+		return failed(b, fail.text);
 	b->task = vt_task_begin(unit->name, VT_TASK_BACKUP);
-	if (rc == 0 && (rc = look(b, &fail)) == 0)
+	if (rc == 0)
 		rc = make_point(b, unit, &fail);
 	record(b, rc == 0 ? VT_GOOD_BACKUP : VT_FAILED_BACKUP,
 	       rc == 0 ? b->save.point.moment : time(NULL), rc == 0 ? "" : fail.text);

@@ -178,10 +178,10 @@ need "data that does not change" on "$(vm_host)" dd if=/dev/urandom of="$vm_dir/
 for engine in ${VT_PARTS:-borg restic}; do
 	what=$engine count=0
 	need "a share" nas_begins
-	note "$(by_hand host1 "$engine --version || $engine version" 2>/dev/null | grep "^$engine [0-9]")"
 	configure "$engine = $repository"
 	need "$engine: a repository" on host1 vmtwin backup --init
 	need "$engine: both hosts have its password" copy_settings host1
+	note "$(by_hand host1 "$engine --version || $engine version" 2>/dev/null | grep "^$engine [0-9]")"
 	check "$engine: both timers at once save the VM" bash -c '"$1" run "$2" host1 vmtwin backup --due & "$1" run "$2" host2 vmtwin backup --due && wait $!' \
 		- "$test_home/lab" "$lab_name"
 	count=1
