@@ -24,8 +24,8 @@
 /* So a backup that is made by hand after a mishap does not replace last night's. */
 #define KEEP_RECENT "--keep-within=2d"
 /* A restore leaves these in the unit. Each is a whole VM. */
-#define FETCHED BACKUP_FILES "/" VM_RESTORE_WORK
-#define REPLACED BACKUP_FILES "/" VM_RESTORE_KEPT "*"
+#define FETCHED (BACKUP_FILES "/" VM_RESTORE_WORK)
+#define REPLACED (BACKUP_FILES "/" VM_RESTORE_KEPT "*")
 #define LEFT_OUT "--exclude", FETCHED, "--exclude", REPLACED
 #define AGAIN_MS 2000
 #define WORDS_MAX 32

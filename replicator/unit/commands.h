@@ -58,7 +58,7 @@ COMMAND(import_disk, "import-disk", GROUP_VMS, "UNIT DISK", "",
 
 #define GROUP_BACKUP "Backups"
 COMMAND(backup, "backup", GROUP_BACKUP, "[UNIT]", "list json init due",
-	"save VMs to a borg or restic repository, or list its points", .root = true, .relayed = true)
+	"save VMs with borg or restic, or list the points", .root = true, .relayed = true)
 COMMAND(view, "view", GROUP_BACKUP, "UNIT COMMAND...", "freeze rate=SIZE",
 	"run a command in a folder that shows the unit at one moment", .root = true,
 	.miscount = "name a unit and a command, as in `vmtwin view vm1 -- ls -l`")

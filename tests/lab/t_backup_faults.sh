@@ -168,7 +168,8 @@ restic_prunes() {
 }
 
 is_whole() {
-	local get="borg extract ::$(points | tail -n1) && borg check"
+	local get
+	get="borg extract ::$(points | tail -n1) && borg check"
 	[ "$engine" = borg ] || get="restic restore latest --tag good --target . && restic check"
 	by_hand "$(second)" "mkdir /srv/point && cd /srv/point && $get && cmp files/extra $store/data/extra && rm -r /srv/point"
 }
