@@ -4,6 +4,9 @@
  * an errand that is not known to only look. Its name is written to VT_STEP_FILE. With VT_STEP_KILL
  * the job is killed as soon as the step is under way; otherwise it waits before the step until that
  * file is gone.
+ *
+ * With VT_STEP_SEEN, each rename is a step too, and the job is interrupted at the first step that
+ * the file of this name does not list yet, and that has the text VT_STEP_WITH in its name.
  */
 #include <dlfcn.h>
 #include <errno.h>
@@ -14,6 +17,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/syscall.h>
 #include <sys/uio.h>
 #include <unistd.h>
 
@@ -50,6 +54,24 @@ static bool only_looks(const char *step)
 	return false;
 }
 
+/* Adds the step to the list, without the random end of a temporary name. */
+static bool is_new(const char *list, const char *step)
+{
+	char line[sizeof job->last + 1], old[sizeof line];
+	const char *with = getenv("VT_STEP_WITH"), *random = strstr(step, "part-");
+	snprintf(line, sizeof line, "%.*s\n",
+		 (int)(random ? (size_t)(random - step) : strlen(step)), step);
+	FILE *file = !with || strstr(step, with) ? fopen(list, "a+e") : NULL;
+	bool new = file;
+	while (new &&fgets(old, sizeof old, file))
+		new = strcmp(old, line) != 0;
+	if (new)
+		fputs(line, file);
+	if (file)
+		fclose(file);
+	return new;
+}
+
 /* True: the job is to be killed. */
 static bool take(const char *step)
 {
@@ -57,7 +79,10 @@ static bool take(const char *step)
 	if (!job || !number || !file || only_looks(step) || strcmp(step, job->last) == 0)
 		return false;
 	snprintf(job->last, sizeof job->last, "%s", step);
-	FILE *out = ++job->steps == strtol(number, NULL, 10) ? fopen(file, "we") : NULL;
+	const char *seen = getenv("VT_STEP_SEEN");
+	bool now = seen ? job->steps == 0 && is_new(seen, step) && ++job->steps
+			: ++job->steps == strtol(number, NULL, 10);
+	FILE *out = now ? fopen(file, "we") : NULL;
 	if (!out)
 		return false;
 	fputs(step, out);
@@ -75,6 +100,17 @@ int execv(const char *path, char *const argv[])
 	if (take(step))
 		kill(job->pid, SIGKILL);
 	return execve(path, argv, environ);
+}
+
+int renameat2(int from_dir, const char *from, int to_dir, const char *to, unsigned flags)
+{
+	char step[sizeof job->last];
+	snprintf(step, sizeof step, "rename to %s", to);
+	bool kills = getenv("VT_STEP_SEEN") && take(step);
+	int rc = (int)syscall(SYS_renameat2, from_dir, from, to_dir, to, flags);
+	if (kills)
+		kill(job->pid, SIGKILL);
+	return rc;
 }
 
 int cpg_mcast_joined(uint64_t handle, int guarantee, const struct iovec *parts, unsigned count);

@@ -1,0 +1,59 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Afterwards: a new lab
+# Restores that are killed at each of their steps, one after the other, and restores during which either host loses its power.
+
+# shellcheck source=SCRIPTDIR/lib/restore.sh
+. "$test_home/lib/restore.sh"
+is_half_done() { on "$1" test -e "$store/data/.restoring"; } # HOST
+both_are_back() { quiet_on host1 pgrep -x vmtwin-errands && quiet_on host2 pgrep -x vmtwin-errands && is_mirrored; }
+is_restored() { # WHAT
+	need "$1: the VM reads back" read_back $((reads + 1))
+	need "$1: it has all that it had flushed before the backup" has_point
+	need "$1: green" becomes_green
+	check "$1: only the old files are left" says 0 '^before-restore-[0-9TZ]*$' eval 'on "$(vm_host)" ls "$vm_dir/unused" | xargs'
+	on "$(vm_host)" rm -r "$vm_dir/unused"
+	rm -f "$world/steps"
+}
+
+need "vm1 is ready" vm1_ready
+need "a borg repository" use_engine borg
+need "a backup" back_up
+host=$(vm_host) reads=$(founds) count=0
+while interrupt "$host" '' kill vm1 --yes; do
+	count=$((count + 1))
+	if is_half_done "$host" && wait_for 120 not vm_runs_on "$host"; then
+		check "killed at $step: the agent refuses" says 6 'restore is half done' agent "$host" vm vm1 start
+	elif on "$host" test -e "$vm_dir/.restored" || [ "$(founds)" != "$reads" ]; then
+		pass "killed at $step: the files are complete"
+		[[ $step != *Started* ]] || break # the cluster starts the VM; nothing is left to finish
+	else
+		check "killed at $step: the VM writes on" goes_on 5
+	fi
+done
+check "there were $count steps" test $count -gt 8
+is_restored kills
+
+for cut in "own before-restore" "other $vm_dir/vm1.qcow2" "own $vm_dir/vm1.xml"; do
+	host=$(vm_host) victim=$(vm_host) reads=$(founds)
+	[ "${cut% *}" = own ] || victim=$(other "$host")
+	need "$cut: $victim loses its power" interrupt "$host" "${cut#* }" "$victim" vm1 --yes
+	need "$cut: both hosts are back" wait_for 300 both_are_back
+	if [ "${cut% *}" = own ]; then
+		check "$cut: the cluster does not start the VM" says 1 'restore is half done' job "$victim" start vm1
+		check "$cut: status says why" wait_for 60 status_says_why "$victim"
+		check "$cut: no guest has run" test "$(founds)" = "$reads"
+	fi
+	[ "$code" = 0 ] || need "$cut: the same command finishes it" job "$victim" restore vm1 --yes
+	is_restored "$cut"
+done
+
+host=$(vm_host) count=0
+while interrupt "$host" '' kill vm1 --as copy; do
+	count=$((count + 1))
+	check "a new VM, killed at $step: it does not run" not on "$host" test -e /run/libvirt/qemu/copy.pid
+done
+check "the same command finishes it after $count kills" eval '[ "$code" = 0 ] && [ $count -gt 4 ] || { cat "$world/said"; false; }'
+check "it is mirrored, and off" says 0 'PRIM +green +uptodate +off' job "$host" status copy
+check "nothing else is left" says 0 '^\.vmtwin copy vm1$' eval 'on "$host" ls -A /var/lib/libvirt/images | xargs'
+check "$(verdict)" nothing_lost

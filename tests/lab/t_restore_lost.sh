@@ -1,0 +1,95 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
+# Guest: debian
+# Afterwards: a new lab
+# A Debian guest with UEFI and a TPM is backed up by borg and by restic, and restored in place. Then both hosts are destroyed. A
+# machine without vmtwin boots it from each repository as RESTORE.md says, and a new pair restores it.
+
+# shellcheck source=SCRIPTDIR/lib/restore.sh
+. "$test_home/lib/restore.sh"
+readonly firmware=/usr/share/OVMF/OVMF_CODE_4M.fd first_world=$world first_lab=$lab_name
+[ -e $firmware ] && command -v swtpm_setup >/dev/null || { skip "ovmf or swtpm-tools is not installed"; exit 0; }
+declare -A point_of
+
+add_firmware_init() {
+	local root=$world/initrd
+	mkdir -p "$root/bin" && install "$test_home/firmware-init" "$root/" && install "$(command -v chattr)" "$root/bin/" &&
+		objcopy --remove-section=.BTF "$(find "$guest/cache/kernel" -name efivarfs.ko)" "$root/efivarfs.ko" &&
+		(cd "$root" && find . | cpio -o -H newc --quiet) >>"$world/guest/initrd"
+}
+prepare_tpm() { on_both install -d -o tss -m 750 /var/lib/swtpm-localca; }
+get_firmware() {
+	prepare_tpm && on "$(vm_host)" env EDITOR="sed -i -e 's|<cmdline>|&rdinit=/firmware-init |; s|>196608<|>327680<|' \
+		-e 's|</os>|<loader readonly=\"yes\" type=\"pflash\">$firmware</loader><nvram template=\"${firmware/CODE/VARS}\">$vm_dir/vars.fd</nvram>&|' \
+		-e 's|</devices>|<tpm model=\"tpm-tis\"><backend type=\"emulator\" version=\"2.0\"/></tpm>&|'" virsh -q edit vm1
+}
+firmware_line() { grep -a '^FIRMWARE ' "$console" | tail -n 1 | tr -d '\r'; }
+is_restored() { # WHAT
+	need "$1: the VM reads back" read_back $((reads + 1)) 600
+	check "$1: it has its UEFI variable and its TPM's memory" says 0 "had $word $word," firmware_line
+	check "$1: it has all that it had flushed before the backup" has_point
+}
+# Nothing but the repositories, their password and the guest's kernel comes from the first one.
+other_site() { # NAME OPTION...
+	[ "$lab_name" = "$first_lab" ] || lab down "$lab_name"
+	lab_name=$first_lab-$1 lab_dir=${lab_dir%/*}/$first_lab-$1
+	world=$lab_dir/world console=$lab_dir/world/console/vm1.log
+	[ "$(cat "$guest/type")" = kvm ] || set -- "$@" --no-kvm
+	lab up "$lab_name" --token 1000 --owner $$ "${@:2}" >/dev/null && cp -a "$first_world"/{nas,guest,password,vmtwin-*.log} "$world/" &&
+		nas_begins && prepare_tpm && : >"$console"
+}
+trap '[ "$lab_name" = "$first_lab" ] || lab down "$lab_name"' EXIT
+
+need "vm1 is ready" vm1_ready
+need "the guest learns to use its firmware" add_firmware_init
+need "it gets UEFI and a TPM" get_firmware
+reads=$(founds)
+need "it is restarted" job host1 restart vm1
+need "it reads back" read_back $((reads + 1)) 600
+word=$(firmware_line | sed 's/.* //')
+need "it writes" goes_on 20
+need "green" becomes_green
+for engine in borg restic; do
+	need "a $engine repository" use_engine $engine
+	need "a backup" back_up
+	point_of[$engine]=$point
+done
+on host1 cat /etc/vmtwin/backup.password >"$world/password"
+reads=$(founds)
+need "it is restarted, and changes both" job host1 restart vm1
+need "it reads back" read_back $((reads + 1)) 600
+reads=$(founds)
+need "a restore in place" job "$(second)" restore vm1 --yes
+is_restored "in place"
+
+lab fence-mode "$lab_name" fail # it would boot the first one again
+for host in host1 host2; do
+	need "$host is destroyed" eval 'lab power-cut "$lab_name" $host && truncate -s 0 "$lab_dir/hosts/$host/disk"'
+done
+
+other_site plain || { fail "no other machine"; exit; }
+check "it has no vmtwin" not on host1 bash -c 'command -v vmtwin'
+for engine in borg restic; do
+	repository=$nas/$engine point=${point_of[$engine]} reads=$(founds)
+	[ $engine = borg ] && host=host1 number=1 || host=host2 number=2
+	need "$engine: the point is fetched" type_on $host "$(block 'Without vmtwin' $number)"
+	need "$engine: the VM is started" type_on $host "$(block 'Without vmtwin' 3)"
+	is_restored "$engine, without vmtwin"
+	virsh_on $host destroy vm1
+done
+if command -v virt-copy-out >/dev/null; then
+	repository=$nas/borg point=${point_of[borg]}
+	check "one file is copied out" type_on host1 "$(block 'One file' 1)"
+	check "it is the guest's" says 0 '^guest$' on host1 cat /srv/hostname
+else
+	skip "guestfish is not installed"
+fi
+
+other_site pair --destdir "$build/tree" || { fail "no new pair"; exit; }
+repository=$nas/borg point=${point_of[borg]} reads=0
+need "the new pair has fencing" on host1 timeout 300 pcs-lines < <(commands "$repo/crm-config/examples/lab-fencing.pcs")
+need "and the repository" eval 'configure "borg = $repository" && on_both install -m 600 /run/world/password /etc/vmtwin/backup.password'
+need "the VM is restored there" type_on host2 "$(block 'On a new pair' 1)"
+is_restored "a new pair"
+check "it has its old UUID" says 0 "$(sed -n 's|.*<uuid>\(.*\)</uuid>|\1|p' "$world/guest/vm1.xml")" virsh_on host2 domuuid vm1
+check "green" becomes_green
