@@ -36,6 +36,9 @@ operations_download() { # RELEASE
 	done
 }
 
+# What docs/guide/BACKUP.md speaks of, and what their mounts need.
+readonly backup_packages="borgbackup python3-pyfuse3 restic fuse3"
+
 # What a VM of virt-install with UEFI and a TPM needs on a host. Debian 13 has SPICE in a package that QEMU recommends.
 mixed_packages() { echo ovmf swtpm-tools "$(! tree_has "$1" qemu-system-modules-spice || echo qemu-system-modules-spice)"; } # RELEASE
 

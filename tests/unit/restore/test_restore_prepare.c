@@ -123,7 +123,7 @@ static void refusals(void **state)
 	refused("rm base", NULL, "which the backup lacks");
 	refused("rm raw base sub/top", NULL, "none of the disks");
 	refused("touch .restoring", NULL, "half done");
-	refused("sed -i s,vm1/raw,vars.fd, vm1.xml", "copy", "may be another VM's");
+	refused("touch @/vm1.raw; sed -i s,vm1/raw,vm1.raw, vm1.xml", "copy", "may be another VM's");
 	refused("qemu-img create -q -f qcow2 -o data_file=@/data sub/top 1M", "copy",
 		"may be another VM's");
 }

@@ -1,0 +1,63 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced after lib/session.sh
+# BACKUP.md's setup as it stands there, with borg on a share; then restic on the third machine, over ssh. With each, the package's timer
+# makes a backup, a drill boots it, and it is restored. Afterwards the VM has lost writes on purpose, so no other topic can follow.
+
+# shellcheck source=SCRIPTDIR/../lab/lib/restore.sh
+. "$test_home/lib/restore.sh"
+
+setup_lines() { blocks "$repo/docs/guide/BACKUP.md" | sed -n 's/^set_it_up 1 //p'; }
+type_lines() { # HOST LINES
+	local line
+	while read -r -u 5 line; do type_step setup "$1" "$line" || exit 1; done 5<<<"$2"
+}
+logins() {
+	ssh_install host2 && script_prepare host1 && script_prepare host2 &&
+		host host1 'ssh-keyscan host2 >>.ssh/known_hosts && cat .ssh/id_ed25519.pub' | host host2 'grep ^ssh- >>.ssh/authorized_keys'
+}
+last_end() { on "$1" systemctl show -P ExecMainExitTimestampMonotonic vmtwin-backup.service; } # HOST
+has_ended_since() { [ "$(last_end "$1")" -gt "$2" ]; }                                          # HOST TIME
+# The next full hour comes at once.
+timer_fires() { # HOST
+	local before
+	before=$(last_end "$1")
+	host "$1" 'mkdir -p /run/systemd/system/vmtwin-backup.timer.d && systemctl stop vmtwin-backup.timer &&
+		printf "[Timer]\nOnActiveSec=1\nAccuracySec=1\nRandomizedDelaySec=0\n" >/run/systemd/system/vmtwin-backup.timer.d/now.conf &&
+		systemctl daemon-reload && systemctl start vmtwin-backup.timer' &&
+		wait_for 900 has_ended_since "$1" "$before"
+	on "$1" journalctl -u vmtwin-backup --no-pager -n 20
+	[ "$(on "$1" systemctl show -P Result vmtwin-backup.service)" = success ]
+}
+
+night() { # ENGINE
+	cp "$console" "$world/before.log"
+	need "$1: the timer's service makes a backup" timer_fires "$(second)"
+	need "$1: the other host lists it" has_points 1 "$(vm_host)"
+	point=$(points)
+	mv "$world/before.log" "$world/$point.log"
+	check "$1: a drill boots it" says 0 booted job "$(vm_host)" drill vm1 --backup
+	check "$1: the VM has lost nothing meanwhile" nothing_lost
+	reads=$(founds)
+	need "$1: it is restored" job "$(second)" restore vm1 --yes
+	need "$1: the VM reads back" read_back $((reads + 1)) 600
+	check "$1: the later writes are gone" has_gone_back
+	need "$1: it has all that it had flushed before the backup" has_point
+	need "$1: green" becomes_green 300
+}
+
+cp "$guest/initrd-watched" "$world/guest/initrd" # it has a guest agent
+type_step packages both "apt-get install $backup_packages" || exit 1
+need "root logs in on the other machines" logins
+need "both hosts have a share" nas_begins
+for host in host1 host2; do check "$host: the timer runs without being enabled" on $host systemctl is-active vmtwin-backup.timer; done
+check "a drill boots the secondary's copy" says 0 booted job "$(vm_host)" drill vm1
+
+type_lines host1 "$(setup_lines | head -n 3)"
+night borg
+type_lines host1 "$(setup_lines | tail -n +4)"
+check "status shows the backup" wait_for 60 says 0 'backup' job host2 status
+for host in host1 host2; do check "$host: check finds no error" on $host vmtwin check; done
+
+need "the pair forgets that it has a backup" eval 'on_both systemctl stop vmtwin-watch && forget_records && on_both systemctl start vmtwin-watch'
+type_lines host1 "$(setup_lines | head -n 3 | sed 's|borg = [^'\'']*|restic = sftp:host3:vms|')"
+night restic
