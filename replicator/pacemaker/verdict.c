@@ -243,11 +243,13 @@ static bool tell_ban(const struct question *q, const struct pacemaker_ban *b, st
 		       q->host[0] ? "" : ", and no other host can run it");
 }
 
-/* Each host that could run it has a ban, or a failure. */
+/* Each host that could run it has a ban, or a failure; or one failure counts for all. */
 static bool by_history(const struct question *q, struct vm_cause *c)
 {
 	const struct pacemaker_ban *banned = NULL;
-	const struct pacemaker_failure *failure = NULL;
+	const struct pacemaker_failure *failure = NULL, *last = failure_on(q, NULL);
+	if (last && last->fatal && !q->r->node[0])
+		return tell_failure(q, last, c);
 	for (unsigned i = 0; i < q->v->nodes; i++) {
 		const struct pacemaker_node *n = &q->v->node[i];
 		if (!is_asked(q, n) || !is_usable(n))

@@ -12,6 +12,7 @@
 #include "base/text/xml.h"
 #include "crm-config/cib/ties.h"
 
+#define NOT_CONFIGURED 6
 #define DEGRADED 190 /* OCF_DEGRADED; the next one is that of a promoted resource */
 #define DEPTH_MAX 8
 #define REASON_MAX 128	 /* Pacemaker keeps so much of an agent's reason */
@@ -227,6 +228,7 @@ static void read_failures(struct pacemaker_view *v, const xmlNode *failures, con
 		COPY(f->when, n, "last-rc-change");
 		read_reason(f, n);
 		f->degraded = code == DEGRADED || code == DEGRADED + 1;
+		f->fatal = code == NOT_CONFIGURED;
 		f->forgiven = is_forgiven(f, nodes);
 	}
 }

@@ -39,6 +39,7 @@ struct pacemaker_failure {
 	char rsc[PACEMAKER_NAME_MAX], node[PACEMAKER_NAME_MAX], task[32], reason[512];
 	char when[40]; /* in Pacemaker's words */
 	bool degraded; /* it runs all the same */
+	bool fatal;    /* it keeps the resource off all hosts */
 	bool forgiven; /* too few yet to keep it off that host */
 };
 

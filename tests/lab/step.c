@@ -59,6 +59,8 @@ static bool is_new(const char *list, const char *step)
 {
 	char line[sizeof job->last + 1], old[sizeof line];
 	const char *with = getenv("VT_STEP_WITH"), *random = strstr(step, "part-");
+	if (!random)
+		random = strstr(step, "/proc/");
 	snprintf(line, sizeof line, "%.*s\n",
 		 (int)(random ? (size_t)(random - step) : strlen(step)), step);
 	FILE *file = !with || strstr(step, with) ? fopen(list, "a+e") : NULL;

@@ -20,13 +20,13 @@ is_restored() { # WHAT TITLE SNAPSHOTS
 }
 
 need "vm1 is ready" vm1_ready
-need "a borg repository" use_engine borg
+use_engine borg
 host=$(vm_host) to=$(second) old=''
 if [ "$VT_SOAK" = yes ]; then
 	old=early
 	need "the VM gets a title and a snapshot" change early
 fi
-need "a backup" back_up
+back_up
 need "the VM gets a later title and snapshot" change late
 if [ "$VT_SOAK" = yes ]; then
 	need "it moves, so that both hosts know these" job "$host" move vm1
@@ -36,13 +36,15 @@ fi
 need "it writes on" goes_on 20
 check "without a terminal nothing happens" says 1 'add --yes; nothing was changed' job "$to" restore vm1
 check "nor for an unknown point" says 1 'nothing was changed' job "$to" restore vm1 19990101T000000Z --yes
-need "the restore is killed while files are moved in" interrupt "$host" "rename to $vm_dir/vm1.qcow2" kill vm1 --yes
+interrupt "$host" "rename to $vm_dir/vm1.qcow2" kill vm1 --yes
+need "the restore is killed while files are moved in" test -n "$step"
 reads=$(founds)
 cp "$console" "$world/replaced.log"
 check "status says why the VM is off" wait_for 60 status_says_why "$to"
 check "it is not started" says 1 'restore is half done' job "$to" start vm1
 need "the same command finishes it, on the other host" type_on "$to" "$(block 'In place' 1)"
-check "it says where the old files are" find_kept
+find_kept
+check "it says where the old files are" test -n "$kept"
 is_restored restored "$old" "$old"
 check "the later writes are gone" has_gone_back
 need "the guest has all that it had flushed before the backup" has_point
@@ -62,9 +64,9 @@ if [ "$VT_SOAK" = yes ]; then
 	need "green" becomes_green
 
 	host=$(vm_host) to=$(second)
-	need "a restic repository" use_engine restic
+	use_engine restic
 	need "a thin file of 2 GiB" on "$host" truncate -s 2G "$vm_dir/thin"
-	need "a backup" back_up
+	back_up
 	need "$to has little room" on "$to" bash -c 'fallocate -l $(($(df -B1 --output=avail /srv | tail -n 1) - (50 << 20))) /srv/full'
 	check "the restore is refused" says 1 "no room for the backup on $to.*nothing was changed" job "$host" restore vm1 --yes
 	on "$to" rm /srv/full

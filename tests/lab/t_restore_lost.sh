@@ -50,8 +50,8 @@ word=$(firmware_line | sed 's/.* //')
 need "it writes" goes_on 20
 need "green" becomes_green
 for engine in borg restic; do
-	need "a $engine repository" use_engine $engine
-	need "a backup" back_up
+	use_engine $engine
+	back_up
 	point_of[$engine]=$point
 done
 on host1 cat /etc/vmtwin/backup.password >"$world/password"

@@ -9,14 +9,17 @@
 point='' kept=''
 
 job() { on "$1" timeout 900 vmtwin "${@:2}" </dev/null; } # HOST WORD...
+make_repository() { nas_begins && configure "$1 = $repository" && job host1 backup --init && copy_settings host1; } # ENGINE
 use_engine() { # ENGINE
 	repository=$nas/$1
-	nas_begins && configure "$1 = $repository" && job host1 backup --init && copy_settings host1
+	need "a $1 repository" make_repository "$1"
 }
 # The guest has acknowledged all that is in $world/POINT.log before that point's moment.
 back_up() {
 	cp "$console" "$world/before.log"
-	job "$(second)" backup vm1 && point=$(points | tail -n 1) && mv "$world/before.log" "$world/$point.log"
+	need "a backup" job "$(second)" backup vm1
+	point=$(points | tail -n 1)
+	mv "$world/before.log" "$world/$point.log"
 }
 last_boot() { tac "${1:-$console}" | sed '/^BOOT /q' | tac; }
 # The oracle judges the last boot as the one that came right after those in LOG. The console goes on from there.
@@ -56,6 +59,6 @@ interrupt() { # ON WITH kill|HOST WORD...
 	rm -f "$world/step"
 	wait $pid 2>/dev/null
 	code=$?
-	[ -n "$step" ]
+	[ -n "$step" ] || { cat "$world/said"; return 1; }
 }
 status_says_why() { says fail 'restore of domain vm1 is under way or was interrupted.*vmtwin restore vm1' job "$1" status vm1; } # HOST

@@ -328,6 +328,10 @@ static void test_reason(void **state)
 			   "file &amp;apos;/var/lib/libvirt/images/vm1/vm1.qcow2&amp;apos; (as "
 			   "uid:64055, gid:64055)'/>"),
 	   "off", VT_RED, cut, "pcs resource cleanup vm1");
+	/* After this exit code Pacemaker does not try the other host. */
+	is(OFF(.failures = "<failure op_key='vm1_start_0' node='host1' exitcode='6' "
+			   "exitreason='half done'/>"),
+	   "off", VT_RED, "start of vm1 failed on host1: half done", "pcs resource cleanup vm1");
 }
 
 static void test_mirror(void **state)
