@@ -360,6 +360,7 @@ soak-machines: guest
 	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak --release bookworm --release trixie
 	@for topic in setup grow; do VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak --release bookworm --release trixie $$topic || exit 1; done
 	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak --release bookworm+trixie mixed
+	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run --release bookworm --release trixie readme backup
 
 # ---- two hosts with their own kernel, AppArmor and BMCs (tests/hardware) -----------------------------
 .PHONY: soak-hardware

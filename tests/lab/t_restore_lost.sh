@@ -2,8 +2,8 @@
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
 # Guest: debian
 # Afterwards: a new lab
-# A Debian guest with UEFI and a TPM is backed up by borg and by restic, and restored in place. Then both hosts are destroyed. A
-# machine without vmtwin boots it from each repository as RESTORE.md says, and a new pair restores it.
+# A Debian guest with UEFI and a TPM is backed up by borg and by restic. Then both hosts are destroyed. A machine without vmtwin boots it
+# from each repository as RESTORE.md says, and a new pair restores it. Each boot changes a UEFI variable and the TPM's memory.
 
 # shellcheck source=SCRIPTDIR/lib/restore.sh
 . "$test_home/lib/restore.sh"
@@ -55,12 +55,6 @@ for engine in borg restic; do
 	point_of[$engine]=$point
 done
 on host1 cat /etc/vmtwin/backup.password >"$world/password"
-reads=$(founds)
-need "it is restarted, and changes both" job host1 restart vm1
-need "it reads back" read_back $((reads + 1)) 600
-reads=$(founds)
-need "a restore in place" job "$(second)" restore vm1 --yes
-is_restored "in place"
 
 lab fence-mode "$lab_name" fail # it would boot the first one again
 for host in host1 host2; do
@@ -93,3 +87,7 @@ need "the VM is restored there" type_on host2 "$(block 'On a new pair' 1)"
 is_restored "a new pair"
 check "it has its old UUID" says 0 "$(sed -n 's|.*<uuid>\(.*\)</uuid>|\1|p' "$world/guest/vm1.xml")" virsh_on host2 domuuid vm1
 check "green" becomes_green
+repository=$nas/restic point=${point_of[restic]} reads=$(founds)
+need "the other repository" configure "restic = $repository"
+need "a restore in place" job host1 restore vm1 --yes
+is_restored "in place"
