@@ -128,6 +128,7 @@ export function restore({ unit: subject, backups, vm }, point) {
 	return {
 		label: "Restore", subject, detail: date(point.time), grave: true, disabled: Boolean(backups?.running.restore),
 		text: `${subject} goes back to ${date(point.time)}, on both hosts: the guest no longer has what it has written since. ` +
+			(point.own ? "" : "Another pair of hosts made this backup, so it may be of another VM with the same name. ") +
 			(vm.state === "off" ? "" : "The VM is shut down first, and is started again at the end. ") +
 			"The files that are replaced are kept until you delete them.",
 		argv: () => ["restore", subject, point.name, "--yes"],

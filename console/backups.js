@@ -19,7 +19,7 @@ function ago(outcome) {
 /** @param {Unit} unit @param {"backup" | "restore" | "drill"} name */
 function taskOf(unit, name) {
 	const task = unit.backups?.running[name];
-	return task && progressBar(`${capital(name)} of ${unit.unit}`, `${capital(name)} on ${task.host}`, task);
+	return task && progressBar(`${capital(name)} of ${unit.unit}`, `${capital(name)} on ${task.host}${task.progress === undefined ? "" : ":"}`, task);
 }
 
 /** @param {State} state */
@@ -47,7 +47,9 @@ export function backupCell(unit) {
 
 /** Asking the repository may be slow or cost money, so it is done only after a new backup. @param {Unit} unit */
 function pointList(unit) {
-	const { value, error } = resultOf(["backup", unit.unit, "--list", "--json"], unit.backups?.good?.order ?? 0, output => output.text().then(JSON.parse));
+	// A backup prunes after it has been recorded.
+	const version = unit.backups?.running.backup ? null : unit.backups?.good?.order ?? 0;
+	const { value, error } = resultOf(["backup", unit.unit, "--list", "--json"], version, output => output.text().then(JSON.parse));
 	if (error) {
 		return h("div.title", {}, h("p.note", {}, prose(error)),
 			h("button", { id: "list-again", type: "button", onclick: forgetResults }, "Try again"));
@@ -57,7 +59,7 @@ function pointList(unit) {
 	if (!points?.length)
 		return h("p.note", {}, points ? "The repository has no backup of this VM." : "Asking the repository…");
 	return h("ul.rows.points", { "aria-label": "Points" }, [...points].reverse().map(point => h("li", {},
-		h("span", {}, date(point.time), h("span.note", {}, ` ${bytes(point.data_bytes)}${point.own ? "" : " · of another pair of hosts"}`)),
+		h("span", {}, date(point.time), h("span.note", {}, ` · ${bytes(point.data_bytes)}${point.own ? "" : " · of another pair of hosts"}`)),
 		h("span.buttons", {}, button(restore(unit, point)), button(restoreAsNew(unit, point))))));
 }
 
@@ -98,7 +100,9 @@ function picture(unit, last) {
 
 /** @param {Unit} unit */
 export function drillCard(unit) {
-	const last = unit.backups?.drill;
+	if (!unit.backups)
+		return null;
+	const last = unit.backups.drill;
 	const how = last?.result === "booted" ? `The guest agent answered after ${duration(last.seconds)}.` : last?.text ? `${capital(last.text)}.` : "";
 	return card("Last drill",
 		last ? [

@@ -80,18 +80,19 @@ export function outputOf(argv, version) {
 	return known.text;
 }
 
-/** @type {Map<string, { version: number, value?: any, error?: string }>} */
+/** @type {Map<string, { version: number | null, value?: any, error?: string }>} */
 const results = new Map();
 
 /**
  * The same for a command that is too costly to repeat: it runs once for each version. Until it ends, there is neither value nor error.
- * @param {string[]} argv @param {number} version @param {(output: Blob) => Promise<unknown>} convert
+ * @param {string[]} argv @param {number | null} version null: any will do
+ * @param {(output: Blob) => Promise<unknown>} convert
  */
 export function resultOf(argv, version, convert) {
 	const known = results.get(argv.join());
-	if (known?.version === version)
+	if (known && (version === null || known.version === version))
 		return known;
-	/** @type {{ version: number, value?: any, error?: string }} */
+	/** @type {{ version: number | null, value?: any, error?: string }} */
 	const result = { version };
 	results.set(argv.join(), result);
 	cockpit.spawn([VMTWIN, ...argv], { superuser: "require", err: "message", binary: true })

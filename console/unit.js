@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // One unit's page.
-import { button, decisions, everyday } from "./actions.js";
+import { button, decisions, drill, everyday } from "./actions.js";
 import { backupCard, drillCard } from "./backups.js";
 import { chart } from "./chart.js";
 import { card, h, prose } from "./dom.js";
@@ -114,7 +114,7 @@ export function unitPage(state, name) {
 		back,
 		title,
 		staleBanner() || banner(colour, word, [`${vmWords(unit)}. `, ...causeOf(unit), ...further]),
-		h("div.buttons", {}, everyday(unit).map(button), consoleLink(unit)),
+		h("div.buttons", {}, everyday(unit).map(button), !unit.backups && button(drill(unit)), consoleLink(unit)),
 		h("div", { hidden: !decision }, decision),
 		h("div.columns", {}, mirrorCard(unit), chartCard(unit), backupCard(unit), drillCard(unit), failoverCard(unit),
 			card("Events", eventList(site.events.filter(event => event.unit === name).slice(0, EVENTS_SHOWN)))),

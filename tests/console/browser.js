@@ -81,6 +81,8 @@ const steps = {
 	},
 	open: name => press(frame.getByRole("link", { name, exact: true })),
 	sees: (selector, pattern) => frame.locator(selector).filter({ hasText: new RegExp(pattern) }).first().waitFor({ timeout: JOB_MS }),
+	press: selector => press(frame.locator(selector)),
+	shows: selector => frame.locator(selector).evaluate(image => image.decode()),
 	count: selector => frame.locator(selector).count(),
 	text: selector => frame.locator(selector).first().innerText(),
 	link: selector => frame.locator(selector).getAttribute("href"),

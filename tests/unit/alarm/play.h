@@ -115,7 +115,7 @@ static void host1_is_gone(struct sv_unit *u)
 }
 
 /* Until it is fenced. */
-static void host1_dies(void)
+static inline void host1_dies(void)
 {
 	site.news[THERE] = NULL;
 	for (struct sv_unit *u = list.unit; u < list.unit + list.count; u++) {

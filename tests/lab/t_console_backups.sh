@@ -1,0 +1,89 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
+# Backups and drills in the console, by clicks in Chromium, on the host that does not make them. Pictures are in build/console-pictures.
+# Afterwards: a new lab, because the VM has been restored.
+
+if [ ! -x /usr/lib/cockpit/cockpit-ws ] || [ ! -e "$build/npm/installed" ]; then
+	skip "this needs packaging/deps console, and make build/npm/installed"
+	exit 0
+fi
+# shellcheck source=SCRIPTDIR/lib/outcomes.sh
+. "$test_home/lib/outcomes.sh"
+# shellcheck source=SCRIPTDIR/lib/cockpit.sh
+. "$test_home/lib/cockpit.sh"
+# shellcheck source=SCRIPTDIR/../machines/lib/page.sh
+. "$repo/tests/machines/lib/page.sh"
+readonly network=127.0.0 port=${VT_PORT:-9098} # so host1 is this machine, for the browser
+
+leave() { [ -z "${cockpit_pid:-}" ] || { kill "$cockpit_pid" && wait "$cockpit_pid"; }; }
+trap leave EXIT
+visit() { # HOST [COMMAND...]
+	leave
+	cockpit_serve "$lab_dir" "$port" "$@" || { fail "Cockpit starts" "$(cat "$lab_dir/cockpit.log")"; exit 1; }
+	need "the console of $1" page visit "http://host1:$port$cockpit_root/vmtwin"
+}
+newest() { quiet_on host1 vmtwin backup vm1 --list --json | jq -r ".points[-1] | $1"; } # JQ
+ask_newest() { page ask "$1: vm1, $(date -d "@$(newest .time)" '+%F %T')"; }           # BUTTON
+
+without_backups() {
+	check "one hint" says 0 '^1$' page count '#backup-hint'
+	check "and no column" says 0 '^0$' page count td.backup
+	looks_well no-backups
+}
+
+back_up() {
+	need "a repository" backups_begin
+	need "vm1's page" eval 'page open vm1 && page sees dd "None yet"'
+	check "back up now" clicks "Back up now: vm1" "vmtwin backup vm1"
+	check "the page has it, and its point" eval 'page sees dd "on $(second), in" && page sees .points Restore'
+	configure "borg = $repository" "rate_mib = 1"
+	check "a slow one shows its progress" eval 'page ask "Back up now: vm1" && page press "#run" && page close && page sees .resync "Backup on host.: [0-9]+%"'
+	looks_well backup-runs
+	check "it ends" eval 'page sees .jobs Done && page ask Show && page close && page sees ".points li:nth-child(2)" Restore'
+	configure "borg = $repository"
+}
+
+drills() {
+	need "the guest gets an agent and a screen" gets_agent_and_screen
+	check "drill" clicks "Drill: vm1" "vmtwin drill vm1"
+	check "the other host's picture" eval 'page sees .badge Booted && page shows "#screen"'
+	looks_well backups
+}
+
+restores() {
+	need "restore asks" ask_newest Restore
+	check "... for the VM's name" says 0 '^1$' page count '#run:disabled'
+	check "... and says what is lost" page sees dialog 'no longer has what it has written since'
+	page type vm1 >/dev/null
+	looks_well restore
+	check "restore" dialog_runs "vmtwin restore vm1 $(newest .name) --yes"
+	check "the VM is safe again" page sees .headline '^Safe$'
+	need "as a new VM" ask_newest "Restore as a new VM"
+	check "... it is made" dialog_runs "vmtwin restore vm1 $(newest .name) --as vm1-restored --yes"
+}
+
+troubles() {
+	on_both bash -c 'umask 077 && echo "patience_s = 20" >/etc/vmtwin/alert.conf'
+	configure "borg = $nas/gone" "alarm_after_s = 10" "skip = vm1-restored"
+	need "a backup fails" not on host1 vmtwin backup vm1
+	need "a scheduled drill fails" eval 'drills_are_scheduled && gets_agent_and_screen && drill_fails'
+	check "both are alarms, beside a VM that is safe" eval 'page sees .events "Alarmvm1 has had no good backup" &&
+		page sees .events "Alarmvm1 has not booted" && page sees .headline "^Safe$"'
+	looks_well backups-failed
+	check "the overview" eval 'page open "Mirrored virtual machines" && page sees td.backup "Backup failed.*Drill failed"'
+	looks_well backups-overview
+	check "no error in the page" page unharmed
+}
+
+only_looking() {
+	visit host1 setpriv --reuid nobody --regid nogroup --clear-groups env HOME=/nonexistent
+	check "the result, without its picture" eval 'page open vm1 && page sees .note "picture needs administrative access"'
+	check "no button and no picture" says 0 '^0$' page count 'main button, img'
+	looks_well backups-looking
+}
+
+need "vm1 is ready" vm1_ready
+need "vmtwin-watch" watch_begins
+browser_start
+visit "$(vm_host)"
+for part in ${VT_PARTS:-without_backups back_up drills restores troubles only_looking}; do "$part"; done

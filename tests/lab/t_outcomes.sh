@@ -1,0 +1,80 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Both hosts show the last backup and drill, whichever has made them and whichever dies. Their alarms are sent once, also beside release 0.2.0.
+# Afterwards: a new lab, because vmtwin-watch runs.
+
+# shellcheck source=SCRIPTDIR/lib/outcomes.sh
+. "$test_home/lib/outcomes.sh"
+# shellcheck source=SCRIPTDIR/lib/release.sh
+. "$test_home/lib/release.sh"
+readonly release=fc7ca90f
+
+known() { quiet_on "$1" vmtwin status vm1 --json | jq -ce ".units[0].backups | $2"; } # HOST JQ
+knows() { wait_for 60 known "$@" || known "$1" '., false'; }
+sent() { grep -E "^vmtwin $1" "$world/sent"; } # PATTERN
+sent_once() { wait_for 240 sent "$1" && [ "$(sent "$1" | wc -l)" = 1 ] || ! cat "$world/sent"; }
+alerts_begin() {
+	install -m 666 /dev/null "$world/sent" &&
+		on_both bash -c 'umask 077 && printf "%s\n" "alert = /usr/bin/tee -a /run/world/sent" "patience_s = 20" >/etc/vmtwin/alert.conf && sync -f /etc/vmtwin'
+}
+watch_restarts() { on "$1" bash -c 'kill $(pgrep -x vmtwin-watch); flock /run/vmtwin-watch/lock true; setsid /usr/libexec/vmtwin/vmtwin-watch >>/var/log/vmtwin-watch.out 2>&1 </dev/null &'; }
+
+they_outlast_their_host() {
+	local primary maker first
+	primary=$(vm_host) && maker=$(other "$primary")
+	need "a backup" on "$primary" vmtwin backup vm1
+	need "a drill" drill "$primary" vm1
+	check "the other host shows both" knows "$primary" ".good.host == \"$maker\" and .drill.result == \"booted\" and .overdue == false"
+	check "... and the same picture" cmp <(on "$primary" vmtwin drill-picture vm1 </dev/null) <(on "$maker" cat /var/lib/vmtwin/outcomes/vm1.png)
+	need "a picture of several pieces" on "$maker" bash -c 'head -c 700000 /dev/urandom >>/var/lib/vmtwin/outcomes/vm1.png'
+	check "... arrives whole" cmp <(on "$primary" vmtwin drill-picture vm1 </dev/null) <(on "$maker" vmtwin drill-picture vm1 </dev/null)
+	first=$(known "$primary" .good.order)
+	need "their host loses its power" lab power-cut "$lab_name" "$maker"
+	need "the other one forgets what it has only heard" watch_restarts "$primary"
+	check "it still shows both" says 0 'backup of vm1: last good one.*drill of vm1: booted in' eval 'quiet_on "$primary" vmtwin status | xargs'
+	need "it is back" becomes_green 300
+	check "they have survived there" knows "$maker" ".good.order == $first and .drill.picture"
+	need "a failover" lab power-cut "$lab_name" "$primary"
+	need "... has ended" wait_for 300 vm_runs_on "$maker"
+	need "a backup after it" wait_for 300 on "$maker" vmtwin backup vm1
+	need "both are back" becomes_green 300
+	check "both show the newer one" eval 'knows host1 ".good.order > $first" && knows host2 ".good.order > $first"'
+}
+
+a_backup_is_missing() {
+	: >"$world/sent"
+	configure "borg = $repository" "alarm_after_s = 10"
+	check "one alarm" sent_once 'ALARM.*no recent backup \(vm1\)'
+	check "status says so, and is green" says 0 'backup of vm1: OVERDUE' on host2 vmtwin status
+	check "so is the plug-in" says 0 'VMTWIN OK' on host1 vmtwin status --nagios
+	configure "borg = $repository"
+	check "one all-clear" sent_once 'all clear on host1/host2: [^;]*no recent backup'
+	check "the alarm was not repeated" sent_once 'ALARM.*no recent backup'
+}
+
+a_drill_fails() {
+	need "drills are scheduled" drills_are_scheduled
+	need "one fails" drill_fails
+	check "one alarm" sent_once 'ALARM.*drill failed \(vm1\)'
+	check "status says so, and is green" says 0 'drill of vm1: FAILED' on host2 vmtwin status
+	need "the next one boots" drill host1 vm1
+	check "one all-clear" sent_once 'all clear on host1/host2: [^;]*drill failed'
+}
+
+# The host that has run longer judges and sends.
+beside_an_older_release() {
+	need_release $release
+	need "host1 gets the older vmtwin-watch" eval 'tar -c -C "$build/tree-$release" usr/libexec/vmtwin/vmtwin-{watch,alert} | on host1 tar -x -C / && watch_restarts host1'
+	outlast 2000
+	need "host2's starts later" watch_restarts host2
+	check "host1 has read its history" wait_for 60 on host1 jq -e 'all(.events[]; .cause != "backup")' /var/lib/vmtwin/events.json
+	check "... and does not call it damaged" not on host1 test -e /var/lib/vmtwin/events.json.unread
+	a_backup_is_missing
+}
+
+need "vm1 is ready" vm1_ready
+need "alerts" alerts_begin
+need "vmtwin-watch" watch_begins
+need "a repository" backups_begin
+need "the guest gets an agent and a screen" gets_agent_and_screen
+for part in ${VT_PARTS:-they_outlast_their_host a_backup_is_missing a_drill_fails beside_an_older_release}; do "$part"; done
