@@ -634,7 +634,7 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	the folder. It has no extended attributes, sockets or pipes.
 
 	The view keeps what the VM overwrites meanwhile, on the disk of the store. It ends early if less than 2 GiB or a twentieth of that
-	disk is free, if a write would have to wait for more than two seconds, as for a large discard, or if the mirror stops or is
+	disk is free, if a write would have to wait for more than two seconds, as for a large discard, if writes keep waiting long, or if the mirror stops or is
 	resynchronised. From then on _COMMAND_ gets errors, and never other data. Its reads take at most half of the disk's time. A unit
 	can have four views at once, and up to 4096 files and folders.
 
@@ -642,7 +642,7 @@ nothing if that host is unreachable, or has a release without these commands. /u
 
 	*--freeze*
 		The guest agent freezes the guest's file systems for that moment, usually for less than a second. The VM's host thaws them
-		after 20 seconds at the latest. If that process is killed, the cluster's next monitor thaws them.
+		at most 20 seconds after the agent has reported the freeze. If that process is killed, the cluster's next monitor thaws them.
 
 	*--rate* _SIZE_
 		Read at most so much in a second, as in 50M.

@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stdlib.h>
 #include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -24,26 +25,39 @@ static int take(const char *unit, int flags)
 	return -EBUSY;
 }
 
+/* The agent refuses this while they are frozen. */
+bool vm_is_thawed(virDomainPtr dom)
+{
+	virDomainFSInfoPtr *all = NULL;
+	int count = virDomainGetFSInfo(dom, &all, 0);
+	for (int i = 0; i < count; i++)
+		virDomainFSInfoFree(all[i]);
+	free(all);
+	return count >= 0;
+}
+
 int vm_frozen_mark(const char *unit)
 {
 	return take(unit, O_CREAT);
 }
 
-void vm_frozen_release(const char *unit)
+void vm_frozen_release(const char *unit, long ticket)
 {
-	int ignored = truncate(MARK(unit), 1); /* it may have ended by itself */
+	int ignored = truncate(MARK(unit), ticket); /* it may have ended by itself */
 	(void)ignored;
 }
 
-bool vm_frozen_is_released(int handle)
+bool vm_frozen_is_released(int handle, long ticket)
 {
 	struct stat st;
-	return fstat(handle, &st) != 0 || st.st_size > 0;
+	return fstat(handle, &st) != 0 || st.st_size == ticket;
 }
 
 int vm_frozen_thaw(int handle, const char *unit, virDomainPtr dom)
 {
 	int thawed = dom ? virDomainFSThaw(dom, NULL, 0, 0) : 0;
+	if (thawed < 0 && vm_is_thawed(dom)) /* an agent may be told to refuse freezes */
+		thawed = 0;
 	if (thawed >= 0)
 		unlink(MARK(unit));
 	close(handle);

@@ -115,12 +115,11 @@ bool job_may_go(const struct sv_unit *unit, const struct pacemaker_view *view,
 	int to = side(unit, trip->to);
 	bool fit = trip->restart ? sv_vm_is_up(unit) : vm->state == VT_VM_RUNNING && !vm->untold;
 	if (vm->stray || (!fit && !trip->any_state)) {
-		const struct vt_advice advice = {.text = vm->text[0]
-							     ? vm->text
-							     : "the VM is being started or stopped",
-						 .command = vm->command,
-						 .host =
-						     vm->conditions ? vm->condition->host : NULL};
+		const struct vt_advice advice =
+		    {.text = vm->text[0] ? vm->text : "the VM is being started or stopped",
+		     .command = vm->untold ? VT_SHELL("vmtwin", "move", unit->name, "--restart")
+					   : vm->command,
+		     .host = vm->conditions ? vm->condition->host : NULL};
 		vt_advice_line(why, VT_ADVICE_MAX, &advice);
 		return false;
 	}

@@ -5,6 +5,7 @@
  */
 #include <libvirt/virterror.h>
 #include <poll.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -17,15 +18,11 @@
 #define LOOK_MS 20
 #define WORKER_MS 1000
 
-/* It refuses this too while another program has frozen them. */
-static bool agent_answers(virDomainPtr dom)
+static volatile sig_atomic_t ended;
+
+static void on_signal(int number)
 {
-	virDomainFSInfoPtr *all = NULL;
-	int count = virDomainGetFSInfo(dom, &all, 0);
-	for (int i = 0; i < count; i++)
-		virDomainFSInfoFree(all[i]);
-	free(all);
-	return count >= 0;
+	ended = number;
 }
 
 /* In mode async, what the guest has just flushed may still be on its way. */
@@ -38,11 +35,11 @@ static bool has_arrived(const char *unit)
 }
 
 /* Its line is what the view waits for. False: that has not come in time. */
-static bool hold(const char *unit, int handle)
+static bool hold(const char *unit, int handle, long ticket)
 {
 	uint64_t end_ns = vt_boottime_in_ms(VM_FROZEN_S * 1000);
-	for (bool told = false; vt_boottime_ns() < end_ns; poll(NULL, 0, LOOK_MS)) {
-		if (vm_frozen_is_released(handle))
+	for (bool told = false; !ended && vt_boottime_ns() < end_ns; poll(NULL, 0, LOOK_MS)) {
+		if (vm_frozen_is_released(handle, ticket))
 			return true;
 		if (!told && (told = has_arrived(unit)))
 			printf("%s: the guest's file systems are frozen\n", unit);
@@ -51,8 +48,11 @@ static bool hold(const char *unit, int handle)
 	return false;
 }
 
-static int freeze(const char *unit, virDomainPtr dom)
+static int freeze(const char *unit, virDomainPtr dom, long ticket)
 {
+	signal(SIGTERM, on_signal);
+	signal(SIGINT, on_signal);
+	signal(SIGHUP, on_signal);
 	int handle = vm_frozen_mark(unit);
 	if (handle < 0)
 		return vt_error(EX_FAILED, "%s: another view is freezing it", unit);
@@ -64,7 +64,7 @@ static int freeze(const char *unit, virDomainPtr dom)
 	int code = EX_DONE, frozen = virDomainFSFreeze(dom, NULL, 0, 0);
 	if (frozen < 0)
 		code = vt_error(EX_FAILED, "%s: %s", unit, virGetLastErrorMessage());
-	else if (!hold(unit, handle))
+	else if (!hold(unit, handle, ticket))
 		code = vt_error(EX_FAILED, "%s: no view was made within %d s", unit, VM_FROZEN_S);
 	int thawed = vm_frozen_thaw(handle, unit, dom);
 	if (thawed < 0)
@@ -87,8 +87,9 @@ int freeze_command(const struct vt_call *call)
 {
 	struct vt_unitconf conf;
 	struct vt_fail fail;
+	long ticket = strtol(call->argument[1], NULL, 10);
 	if (vt_given(call, "end")) {
-		vm_frozen_release(call->unit);
+		vm_frozen_release(call->unit, ticket);
 		return EX_DONE;
 	}
 	if (vt_unitconf_load(&conf, VT_UNIT_DIR, call->unit, &fail) < 0)
@@ -96,9 +97,10 @@ int freeze_command(const struct vt_call *call)
 	virSetErrorFunc(NULL, quiet);
 	virConnectPtr conn = virConnectOpen(LIBVIRT_URI);
 	virDomainPtr dom = conn ? virDomainLookupByName(conn, conf.domain) : NULL;
-	int code = dom && agent_answers(dom)
-		       ? freeze(call->unit, dom)
-		       : vt_error(EX_FAILED, "%s: %s", call->unit, virGetLastErrorMessage());
+	int code = dom && vm_is_thawed(dom)
+		       ? freeze(call->unit, dom, ticket)
+		       : vt_error(EX_FAILED, "%s: a freeze needs qemu-guest-agent in the guest: %s",
+				  call->unit, virGetLastErrorMessage());
 	if (dom)
 		virDomainFree(dom);
 	if (conn)
@@ -106,4 +108,4 @@ int freeze_command(const struct vt_call *call)
 	return code;
 }
 
-const char freeze_help[] = "vmtwin view --freeze runs this: freeze UNIT [--end]\n";
+const char freeze_help[] = "vmtwin view --freeze runs this: freeze UNIT TICKET [--end]\n";

@@ -20,9 +20,12 @@
 static int run_in(const char *directory, const char *const *words)
 {
 	int status = W_EXITCODE(NOT_STARTED, 0);
-	fflush(stdout);
+	signal(SIGINT, SIG_IGN);
+	signal(SIGQUIT, SIG_IGN);
 	pid_t pid = fork();
 	if (pid == 0) {
+		signal(SIGINT, SIG_DFL);
+		signal(SIGQUIT, SIG_DFL);
 		signal(SIGPIPE, SIG_DFL);
 		if (chdir(directory) == 0 && setenv("PWD", directory, 1) == 0)
 			execvp(words[0], (char *const *)words);
@@ -30,8 +33,6 @@ static int run_in(const char *directory, const char *const *words)
 			       words[0][0] == '.' ? "; it runs in the view, so give its whole path"
 						  : ""));
 	}
-	signal(SIGINT, SIG_IGN);
-	signal(SIGQUIT, SIG_IGN);
 	if (pid > 0)
 		TEMP_FAILURE_RETRY(waitpid(pid, &status, 0));
 	return WIFEXITED(status) ? WEXITSTATUS(status) : BY_SIGNAL + WTERMSIG(status);

@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <poll.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/text/advice.h"
 
@@ -43,22 +44,20 @@ static int follow(struct job *job, struct job_relay *relay, bool until_it_speaks
 static int open_frozen(struct job *job, struct view *v, const struct view_wish *wish,
 		       const char *host, struct vt_fail *fail)
 {
-	const char *unit = wish->unit->name;
+	const char *unit = wish->unit->name, *ticket = VT_WORD("%d", (int)getpid());
 	struct job_relay relay, release;
 	int rc = -ENOTSUP;
-	if (job_relay_begin(job, &relay, host, ARGV("freeze", unit)) == EX_DONE &&
+	if (job_relay_begin(job, &relay, host, ARGV("freeze", unit, ticket)) == EX_DONE &&
 	    follow(job, &relay, true) < 0) {
 		rc = relay.offset > 0 ? view_open(v, wish, fail) : rc;
-		job_relay_begin(job, &release, host, ARGV("freeze", unit, "--end"));
+		job_relay_begin(job, &release, host, ARGV("freeze", unit, ticket, "--end"));
 		if (follow(job, &relay, false) != EX_DONE && rc == 0) {
 			view_close(v, NULL);
 			rc = -ENOTSUP;
 		}
 	}
 	if (rc == -ENOTSUP)
-		vt_fail(fail, rc,
-			"its guest's file systems could not be frozen; that needs qemu-guest-agent "
-			"in the guest");
+		vt_fail(fail, rc, "its guest's file systems could not be frozen");
 	return rc;
 }
 

@@ -90,7 +90,8 @@ struct path_op {
 
 	/* view/: it waits for one view after the other */
 	struct {
-		void (*again)(struct path_op *op, int res);
+		struct view_msg request;
+		void (*again)(struct path_op *op, int res); /* NULL: it has not started */
 		uint64_t since_ns;
 		uint8_t next;
 		bool zeroes;
@@ -122,6 +123,9 @@ struct path_hooks {
 	 * again(op, 0), or with a negative errno if it must not go on. */
 	bool (*overwrites)(struct path_op *op, bool zeroes,
 			   void (*again)(struct path_op *op, int res));
+	/* A change of names or attributes, op->meta, is about to be done to that file, which may be
+	 * NULL. True: not yet; it is started again by path_wait_none. */
+	bool (*alters)(struct path_op *op, const struct vs_inode *file);
 	/* A guest's operation is done on this host. */
 	void (*written)(struct path_op *op);
 	/* True: it must neither be answered nor end yet. path_finish_all asks again. */

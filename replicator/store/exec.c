@@ -150,17 +150,9 @@ void *vs_older_owner(const struct vs_store *store)
 	return store->keeper;
 }
 
-void vs_on_shrink(struct vs_store *store, vs_shrinks shrinks, void *ctx)
-{
-	store->shrinks = shrinks;
-	store->shrinks_ctx = ctx;
-}
-
 static int make_shorter(struct vs_inode *file, uint64_t size, uint64_t old_size)
 {
 	const struct vs_store *s = file->store;
-	if (s->shrinks && size < old_size)
-		s->shrinks(s->shrinks_ctx, file, size, old_size);
 	return s->shrink && size < old_size ? s->shrink(s->keeper, file, size, old_size) : 0;
 }
 

@@ -27,8 +27,6 @@ struct vs_store {
 	void *flush_ctx;
 	vs_shrink shrink;
 	void *keeper;
-	vs_shrinks shrinks;
-	void *shrinks_ctx;
 	bool making_room;
 	unsigned fds, fds_limit, open_inodes; /* inodes: that have any of them */
 	struct vs_inode *hot, *cold;	      /* of those, by last use; the root isn't among them */

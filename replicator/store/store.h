@@ -144,9 +144,6 @@ void vs_release_data(struct vs_inode *inode);
 typedef int (*vs_shrink)(void *ctx, struct vs_inode *inode, uint64_t size, uint64_t old_size);
 void vs_set_older_owner(struct vs_store *store, void *ctx, vs_shrink shrink);
 void *vs_older_owner(const struct vs_store *store); /* ctx; NULL: there is none */
-/* Told before that, and cannot object. */
-typedef void (*vs_shrinks)(void *ctx, struct vs_inode *inode, uint64_t size, uint64_t old_size);
-void vs_on_shrink(struct vs_store *store, vs_shrinks shrinks, void *ctx);
 
 /* Marks what a later flush must make durable. Keeps the inode alive. */
 void vs_dirty(struct vs_inode *inode, uint8_t dirt);

@@ -121,7 +121,7 @@ COMMAND(destroy, "destroy", GROUP_STEPS, "UNIT",
 /* Parts of move, view and support that the other host asks for. */
 COMMAND(live, "live", NULL, "STEP UNIT COMMAND RESOURCE", "",
 	NULL, .root = true, .relayed = true)
-COMMAND(freeze, "freeze", NULL, "UNIT", "end",
+COMMAND(freeze, "freeze", NULL, "UNIT TICKET", "end",
 	NULL, .root = true, .relayed = true)
 COMMAND(peer_archive, "peer-archive", NULL, "UNIT", "",
 	NULL, .root = true, .relayed = true)

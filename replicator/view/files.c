@@ -109,7 +109,7 @@ int view_file_save(struct view_file *f, int dir, uint64_t offset, uint64_t lengt
 			while (next < MIN(end, grain + VIEW_PIECE / VIEW_GRAIN) &&
 			       !is_marked(f, next))
 				next++;
-			int rc = view_has_room(dir) ? copy_aside(f, dir, grain, next) : -ENOSPC;
+			int rc = view_has_room(dir, 0) ? copy_aside(f, dir, grain, next) : -ENOSPC;
 			if (rc < 0)
 				return rc;
 		}

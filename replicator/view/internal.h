@@ -41,6 +41,7 @@ struct view_server {
 	const char *directory;
 	struct view_shared *shared;
 	int parent, worker, store; /* two sockets and a directory */
+	atomic_bool given_up;
 	size_t names, files;
 	struct view_name name[VIEW_NAMES_MAX]; /* sorted */
 	struct view_file file[VIEW_NAMES_MAX];
@@ -50,10 +51,10 @@ struct view_server {
 void view_serve(struct view_server *s) __attribute__((noreturn));
 void view_die(struct view_server *s, int code, const char *fmt, ...)
     __attribute__((format(printf, 3, 4), noreturn));
-/* The worker has not given this view up, so nothing was overwritten that is not saved. */
+/* Neither side has given this view up, so nothing was overwritten that is not saved. */
 bool view_holds(const struct view_server *s);
 /* A view leaves the last of the disk to the VM. */
-bool view_has_room(int dir);
+bool view_has_room(int dir, uint64_t bytes);
 /* Of the calling thread; disk: from 0, the most urgent, to 7. */
 void view_set_priority(int nice, int disk);
 

@@ -97,13 +97,35 @@ static int read_file(const char *path, char *out, size_t length, off_t offset,
 	return got;
 }
 
+/*
+ * Only whole pieces count as holes. borg cuts its chunks anew from each end of a hole, so one small
+ * write into a hole would make it store all that follows again.
+ */
+static off_t seek_piece(const struct view_file *f, off_t offset, int whence)
+{
+	const off_t piece = VIEW_PIECE, size = (off_t)f->size;
+	for (off_t at = offset / piece * piece;;) {
+		off_t data = view_file_seek(f, at, SEEK_DATA);
+		if (data < 0)
+			return data;
+		if (whence == SEEK_DATA)
+			return data == size ? size : MAX(offset, data / piece * piece);
+		if (data >= MIN(at + piece, size))
+			return MAX(offset, at);
+		at = view_file_seek(f, data, SEEK_HOLE);
+		if (at < 0 || size - at < piece)
+			return at < 0 ? at : size;
+		at = roundup(MAX(at, data + 1), piece);
+	}
+}
+
 static off_t seek(const char *path, off_t offset, int whence, struct fuse_file_info *info)
 {
 	const struct view_name *n = view_find_name(server(), path);
 	(void)info;
 	if (!n || !n->file || offset < 0 || offset >= n->st.st_size)
 		return -ENXIO;
-	off_t found = checked(path, view_file_seek(n->file, offset, whence));
+	off_t found = checked(path, seek_piece(n->file, offset, whence));
 	return whence == SEEK_DATA && found == n->st.st_size ? -ENXIO : found;
 }
 

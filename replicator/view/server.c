@@ -40,11 +40,13 @@ static const struct {
     [VIEW_STOPS] = {-ENOTCONN, "its mirror has stopped on this host"},
 };
 
+/* The thread that has it ends the process. */
+static pthread_mutex_t ending = PTHREAD_MUTEX_INITIALIZER;
+
 void view_die(struct view_server *s, int code, const char *fmt, ...)
 {
-	static pthread_mutex_t first = PTHREAD_MUTEX_INITIALIZER;
 	va_list ap;
-	pthread_mutex_lock(&first);
+	pthread_mutex_lock(&ending);
 	va_start(ap, fmt);
 	vt_vmessage(s->shared->fail.text, sizeof s->shared->fail.text, fmt, ap);
 	va_end(ap);
@@ -55,13 +57,15 @@ void view_die(struct view_server *s, int code, const char *fmt, ...)
 bool view_holds(const struct view_server *s)
 {
 	struct pollfd hang_up = {.fd = s->worker, .events = POLLRDHUP};
-	return poll(&hang_up, 1, 0) == 0;
+	return poll(&hang_up, 1, 0) == 0 && !s->given_up;
 }
 
-bool view_has_room(int dir)
+bool view_has_room(int dir, uint64_t bytes)
 {
 	struct statvfs fs;
-	return fstatvfs(dir, &fs) == 0 && !vs_room_lacks(&fs);
+	return fstatvfs(dir, &fs) == 0 &&
+	       (fs.f_blocks == 0 ||
+		(uint64_t)fs.f_bavail * fs.f_frsize >= bytes + vs_room_kept(&fs));
 }
 
 void view_set_priority(int nice, int disk)
@@ -70,13 +74,26 @@ void view_set_priority(int nice, int disk)
 	syscall(SYS_ioprio_set, IOPRIO_OF_THREAD, 0, IOPRIO_BEST_EFFORT | disk);
 }
 
+/* Before the worker goes on with a write that may need it. ext4 counts it only after a flush. */
+static void give_space_back(struct view_server *s)
+{
+	s->given_up = true;
+	for (const struct view_file *f = s->file; f < s->file + s->files; f++) {
+		close(f->live);
+		if (f->saved >= 0 && ftruncate(f->saved, 0) == 0)
+			fsync(f->saved);
+	}
+}
+
 static void need(struct view_server *s, int rc, const char *what)
 {
-	if (rc == -ENOSPC)
+	if (rc == -ENOSPC) {
+		give_space_back(s);
 		view_die(s, rc,
 			 "the disk of %s is nearly full, and the rest is left to the VM; free some "
 			 "space there",
 			 s->wish->unit->store);
+	}
 	if (rc == -EMFILE)
 		view_die(s, rc, "it has more than %d files and folders", VIEW_NAMES_MAX);
 	if (rc < 0)
@@ -100,8 +117,10 @@ static void hear_worker(struct view_server *s)
 		return;
 	if (len <= 0 || view_msg_decode(&msg, packet, (size_t)len) < 0)
 		msg.kind = VIEW_STOPS;
-	if (msg.kind > VIEW_SAVE)
+	if (msg.kind > VIEW_GROW)
 		view_die(s, ends[msg.kind].code, "%s", ends[msg.kind].text);
+	if (msg.kind == VIEW_GROW && !view_has_room(s->store, msg.length))
+		need(s, -ENOSPC, "");
 	struct view_file *f = view_file_of(s, msg.inode);
 	if (msg.kind == VIEW_MOMENT && s->names == 0)
 		take_moment(s);
@@ -114,6 +133,7 @@ static void hear_worker(struct view_server *s)
 /* The parent has finished, or was killed. */
 static void __attribute__((noreturn)) leave(struct view_server *s)
 {
+	pthread_mutex_lock(&ending);
 	s->shared->lasted = true;
 	umount2(s->directory, MNT_DETACH | UMOUNT_NOFOLLOW);
 	rmdir(s->directory);
@@ -135,7 +155,7 @@ void view_serve(struct view_server *s)
 			 "release");
 	for (uint64_t end_ns = vt_boottime_in_ms(MOMENT_MS);;) {
 		struct pollfd news[] = {{s->worker, POLLIN, 0}, {s->parent, POLLIN, 0}};
-		need(s, view_has_room(s->store) ? 0 : -ENOSPC, "");
+		need(s, view_has_room(s->store, 0) ? 0 : -ENOSPC, "");
 		poll(news, 2, ROOM_LOOK_MS);
 		if (news[1].revents && view_holds(s))
 			leave(s);

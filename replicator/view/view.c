@@ -20,7 +20,8 @@
 #include "base/paths.h"
 #include "view/internal.h"
 
-#define TRIES 5
+#define TRIES 4
+#define AGAIN_MS 2000 /* each try holds writes up */
 #define END_MS 10000
 
 static void clear(const char *directory)
@@ -97,8 +98,10 @@ int view_open(struct view *v, const struct view_wish *wish, struct vt_fail *fail
 		snprintf(v->directory, sizeof v->directory, "%s", wish->directory);
 	else
 		choose_directory(v->directory, wish->run_dir ? wish->run_dir : VT_RUN_DIR);
-	for (int i = 0; i < TRIES && rc == -EAGAIN; i++)
+	for (int i = 0; i < TRIES && rc == -EAGAIN; i++) {
+		poll(NULL, 0, i ? AGAIN_MS : 0);
 		rc = start(v, wish, fail);
+	}
 	return rc;
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * What a worker tells the server of a view, on the socket VT_RUN_DIR/UNIT.VIEW_SUFFIX: kind u8,
- * inode u64, offset u64, length u64. The server answers VIEW_MOMENT and VIEW_SAVE with one byte, in
+ * inode u64, offset u64, length u64. The server answers the first three kinds with one byte, in
  * their order. Any other kind says why the view is over, and is the last message.
  */
 #ifndef VMTWIN_WIRE_VIEWMSG_H
@@ -19,6 +19,7 @@
 enum view_kind {
 	VIEW_MOMENT = 1, /* nothing changes until the answer */
 	VIEW_SAVE,	 /* this range changes after the answer */
+	VIEW_GROW,	 /* the same, and it may take that much more space */
 	VIEW_UNFIT,	 /* this host's copy is not the VM's present data */
 	VIEW_CROWDED,
 	VIEW_BUSY, /* what was under way has not ended in time, so there was no moment */

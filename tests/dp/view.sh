@@ -64,6 +64,13 @@ view_under_mix() { # MKFS
 test_view_under_mix_ext4() { view_under_mix "mkfs.ext4 -qF"; }
 test_view_under_mix_xfs() { view_under_mix "mkfs.xfs -qf"; }
 
+# borg cuts its chunks from the ends of holes.
+test_view_has_whole_holes() {
+	view_pair "mkfs.ext4 -qF" 300 && view_open b holes || return
+	[ "$(holes "$WORK/holes/sparse" | tail -n +2 | xargs)" = "HOLE 0 DATA 4848 HOLE 4864" ] || fail "they are $(holes "$WORK/holes/sparse" | xargs)"
+	view_close holes lasted
+}
+
 # A guest writes each number to one file and then to another.
 test_view_is_one_moment() {
 	local i writer first second
@@ -99,6 +106,10 @@ test_view_gives_way() {
 	view_open b slow && kill -STOP "${view_server[slow]}" && view_loses slow "as fast as" || return
 	view_open b full && fallocate -l $(($(df -B1 --output=avail "$SB" | tail -n 1) - (18 << 20))) "$SB/../other" &&
 		view_loses full "nearly full" && rm "$SB/../other" || return
+	dd if=/dev/urandom of="$MA/big" bs=1M count=100 status=none && view_open b large &&
+		dd if=/dev/urandom of="$MA/big" bs=1M count=100 conv=notrunc status=none || return
+	fallocate -l 120M "$MA/more" && must drain a && [ "$(stat -c %s "$SB/more")" = $((120 << 20)) ] || fail "a view has kept space from the guest" || return
+	view_close large "nearly full" && rm "$MA/more" "$MA/big" && must flush a && must flush b || return
 	view_open b synced && must policy a solo && must sync a && must wait synced 60 && must policy a pair &&
 		view_loses synced resynchronised || return
 	view_open b orphan && kill -9 "${view_holder[orphan]}" || return

@@ -43,13 +43,13 @@ for mode in async sync; do
 done
 check "standard output is the command's" test "$(job "$second" view vm1 --freeze -- echo only 2>/dev/null)" = only
 
-check "nobody ends a freeze" says 1 "no view was made within" job "$host" freeze vm1
+check "nobody ends a freeze" says 1 "no view was made within" job "$host" freeze vm1 1
 check "... and it is thawed" agent_says thawed
-on "$host" sh -c 'echo $$ >/run/freezer; exec vmtwin freeze vm1' >/dev/null 2>&1 &
+on "$host" sh -c 'echo $$ >/run/freezer; exec vmtwin freeze vm1 1' >/dev/null 2>&1 &
 need "another freeze" wait_for 30 agent_says frozen
 check "its process is killed" on "$host" sh -c 'kill -9 "$(cat /run/freezer)"'
 check "the cluster thaws it" wait_for 60 agent_says thawed
-job "$host" freeze vm1 >/dev/null 2>&1 &
+job "$host" freeze vm1 1 >/dev/null 2>&1 &
 need "a freeze before a move" wait_for 30 agent_says frozen
 check "it moves" job "$host" move vm1 --live
 host=$second second=$(other "$second")

@@ -12,6 +12,7 @@
 #include "base/report/stopping.h"
 #include "base/text/shell.h"
 #include "ipc/client.h"
+#include "domain/frozen.h"
 #include "domain/qemu_proc.h"
 #include "ra/vm/storage/disk_gone.h"
 #include "ra/vm/definition/follow.h"
@@ -292,5 +293,8 @@ enum ocf_code vm_stop(struct vm *vm)
 			vm->domain, vm->conf_problem);
 	if (vm_init_numbers(vm) != OCF_SUCCESS)
 		vm_default_numbers(vm);
-	return guard_run(vm->run, VM_GUARD_SHARE, stop, vm);
+	enum ocf_code code = guard_run(vm->run, VM_GUARD_SHARE, stop, vm);
+	if (code == OCF_SUCCESS)
+		vm_frozen_tidy(vm->unit, NULL);
+	return code;
 }

@@ -425,7 +425,6 @@ static void on_tick(struct vr_timer *t)
 		wk_event_type(w, VC_E_TICK);
 	wk_vm_down_reap(w);
 	wk_move_reap(w);
-	wk_views_follow(w);
 	if (w->core.vm_down_due)
 		/* until it is demoted: libvirt may have been starting it just then */
 		wk_vm_down(w);

@@ -8,6 +8,7 @@
 #include "base/paths.h"
 #include "path/verify/verify.h"
 #include "wire/coremsg.h"
+#include "path/view/views.h"
 
 static void on_link_up(void *ctx)
 {
@@ -125,6 +126,8 @@ static bool is_deciding(const struct worker *w)
 static bool on_flawed(void *ctx, bool flawed)
 {
 	struct worker *w = ctx;
+	if (flawed)
+		views_end(w->path, VIEW_UNFIT);
 	if (is_deciding(w))
 		return false;
 	wk_event_type(w, flawed ? VC_E_FLAWED : VC_E_REPAIRED);

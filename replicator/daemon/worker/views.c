@@ -5,16 +5,12 @@
 #include "daemon/worker/verify.h"
 #include "path/view/views.h"
 
-static bool is_flawed(const struct worker *w)
-{
-	return w->core.role != VC_PRIMARY && wk_verify_flawed(w);
-}
-
 static bool is_fit(void *ctx)
 {
 	const struct worker *w = ctx;
-	return !w->core.failed && !w->core.disk_failed && !is_flawed(w) &&
-	       (w->core.role == VC_PRIMARY || (w->core.phase == VC_INSYNC && w->core.link_up));
+	return !w->core.failed && !w->core.disk_failed &&
+	       (w->core.role == VC_PRIMARY ||
+		(w->core.phase == VC_INSYNC && w->core.link_up && !wk_verify_flawed(w)));
 }
 
 static void accept_next(struct worker *w);
@@ -40,10 +36,4 @@ void wk_views_listen(struct worker *w)
 {
 	w->views.listen_fd = wk_listen(w, w->paths.view);
 	accept_next(w);
-}
-
-void wk_views_follow(struct worker *w)
-{
-	if (is_flawed(w))
-		views_end(w->path, VIEW_UNFIT);
 }

@@ -196,8 +196,6 @@ void wk_send_reply(struct worker *w);
 
 /* views.c */
 void wk_views_listen(struct worker *w);
-/* Now and then: a copy that turns out to be damaged loses its views. */
-void wk_views_follow(struct worker *w);
 
 /* drive.c */
 /* Hands e to the core as soon as the actions before it are done; fills in time and randomness. */

@@ -8,6 +8,11 @@
 #include "path/stream/frames.h"
 #include "path/view/views.h"
 
+static bool starts(struct path_op *op)
+{
+	return !views_save_tail(op, op->inode) && changes_before(op);
+}
+
 static bool overwrites(struct path_op *op, bool zeroes, void (*again)(struct path_op *op, int res))
 {
 	return views_save(op, zeroes, again) || older_copy_saves(op, zeroes, again);
@@ -28,8 +33,9 @@ static void ends(struct path_op *op)
 }
 
 static const struct path_hooks hooks = {
-    .starts = changes_before,
+    .starts = starts,
     .overwrites = overwrites,
+    .alters = views_save_tail,
     .written = written,
     .unfinished = changes_due,
     .answer = front_answer,

@@ -230,11 +230,17 @@ static void meta_applied(struct path_op *op)
 		stream_apply_done(op, op->local_res);
 }
 
+static bool meta_waits(struct path_op *op)
+{
+	return mo_get_op(&op->meta, op->payload, op->length) >= 0 &&
+	       op->path->hooks->alters(op, by_id(op->path, op->meta.file));
+}
+
 static void apply_barrier(struct path_op *op)
 {
 	switch (op->frame) {
 	case VF_META:
-		if (!changes_apply(op))
+		if (meta_waits(op) || !changes_apply(op))
 			break;
 		op->local_res = apply_meta(op);
 		op->start = meta_applied;

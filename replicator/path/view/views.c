@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "path/view/views.h"
 
+#include <fcntl.h>
 #include <poll.h>
 #include <stdlib.h>
 #include <sys/socket.h>
@@ -10,6 +11,9 @@
 
 #define ASKED_MAX 64 /* unanswered requests, so that the socket always has room */
 #define KNOWN 16384u /* grains that are remembered as saved; for others the server is asked */
+/* A view ends if changes have waited that long, for that much more than half of the time. */
+#define LONG_WAIT_NS (250 * VT_NS_PER_MS)
+#define DEBT_MAX_NS (5000 * VT_NS_PER_MS)
 
 struct path_view {
 	struct data_path *path;
@@ -24,6 +28,7 @@ struct path_view {
 	struct path_queue waiting;
 	struct path_op *unasked; /* the first of them that the server has not heard of */
 	unsigned asked;
+	uint64_t debt_ns, counted_ns; /* up to that time */
 	struct known {
 		uint64_t inode, grain;
 	} known[KNOWN];
@@ -70,32 +75,28 @@ static struct known *known_at(struct path_view *v, uint64_t inode, uint64_t grai
 	return &v->known[(grain + inode * 40503u) % KNOWN];
 }
 
-static bool is_saved(struct path_view *v, const struct path_op *op)
+static bool is_saved(struct path_view *v, const struct view_msg *r)
 {
-	for (uint64_t g = op->offset / VIEW_GRAIN; g * VIEW_GRAIN < op->offset + op->length; g++) {
-		const struct known *k = known_at(v, op->inode->ino, g);
-		if (k->inode != op->inode->ino || k->grain != g)
+	for (uint64_t g = r->offset / VIEW_GRAIN; g * VIEW_GRAIN < r->offset + r->length; g++) {
+		const struct known *k = known_at(v, r->inode, g);
+		if (k->inode != r->inode || k->grain != g)
 			return false;
 	}
 	return true;
 }
 
-static void note_saved(struct path_view *v, const struct path_op *op)
+static void note_saved(struct path_view *v, const struct view_msg *r)
 {
-	uint64_t first = op->offset / VIEW_GRAIN, inode = op->inode->ino;
-	for (uint64_t g = first; g * VIEW_GRAIN < op->offset + op->length && g < first + KNOWN; g++)
-		*known_at(v, inode, g) = (struct known){inode, g};
+	for (uint64_t g = r->offset / VIEW_GRAIN;
+	     r->length <= PATH_BATCH && g * VIEW_GRAIN < r->offset + r->length; g++)
+		*known_at(v, r->inode, g) = (struct known){r->inode, g};
 }
 
 static void ask(struct path_view *v)
 {
-	for (; v->unasked && v->asked < ASKED_MAX;
-	     v->unasked = v->unasked->queue_next, v->asked++) {
-		const struct path_op *op = v->unasked;
-		if (!tell(v->fd,
-			  &(struct view_msg){VIEW_SAVE, op->inode->ino, op->offset, op->length}))
+	for (; v->unasked && v->asked < ASKED_MAX; v->unasked = v->unasked->queue_next, v->asked++)
+		if (!tell(v->fd, &v->unasked->view.request))
 			end(v, VIEW_SLOW);
-	}
 }
 
 static void limit_wait(struct path_view *v, uint64_t since_ns)
@@ -103,16 +104,14 @@ static void limit_wait(struct path_view *v, uint64_t since_ns)
 	vr_timer_arm(v->path->ring, &v->limit, since_ns + VIEW_WAIT_MS * VT_NS_PER_MS);
 }
 
-bool views_save(struct path_op *op, bool zeroes, void (*again)(struct path_op *op, int res))
+/* False: no further view needs its range. */
+static bool wait_for_next(struct path_op *op)
 {
-	while (op->length > 0 && op->view.next < VIEWS_MAX) {
+	while (op->view.next < VIEWS_MAX) {
 		struct path_view *v = op->path->view[op->view.next++];
-		if (!v || v->over || v->stage == BEFORE_MOMENT || is_saved(v, op))
+		if (!v || v->over || v->stage == BEFORE_MOMENT || is_saved(v, &op->view.request))
 			continue;
-		op->view.zeroes = zeroes;
-		op->view.again = again;
 		op->view.since_ns = vt_boottime_ns();
-		op->path->running++;
 		if (!v->waiting.head)
 			limit_wait(v, op->view.since_ns);
 		path_queue_push(&v->waiting, op);
@@ -120,36 +119,61 @@ bool views_save(struct path_op *op, bool zeroes, void (*again)(struct path_op *o
 		ask(v);
 		return true;
 	}
+	return false;
+}
+
+bool views_save(struct path_op *op, bool zeroes, void (*again)(struct path_op *op, int res))
+{
+	if (op->length == 0)
+		return false;
+	bool frees = zeroes && op->zero_mode & FALLOC_FL_PUNCH_HOLE;
+	op->view.request = (struct view_msg){frees ? VIEW_SAVE : VIEW_GROW, op->inode->ino,
+					     op->offset, op->length};
+	op->view.zeroes = zeroes;
+	op->view.again = again;
+	if (wait_for_next(op)) {
+		op->path->running++;
+		return true;
+	}
 	op->view.next = 0; /* it may be used for another range */
 	return false;
+}
+
+bool views_save_tail(struct path_op *op, const struct vs_inode *file)
+{
+	const struct mo_op *m = &op->meta;
+	if (op->frame != VF_META || m->kind != MO_SETATTR || !(m->flags & MO_SET_SIZE) || !file ||
+	    m->size >= INT64_MAX)
+		return false;
+	op->view.request = (struct view_msg){VIEW_SAVE, file->ino, m->size, INT64_MAX - m->size};
+	return wait_for_next(op);
+}
+
+/* One long wait is a mishap. Many are a disk that cannot serve both. */
+static void count_wait(struct path_view *v, uint64_t since_ns)
+{
+	uint64_t now = vt_boottime_ns(), forgiven_ns = (now - v->counted_ns) / 2;
+	if (now - since_ns < LONG_WAIT_NS)
+		return;
+	v->debt_ns = v->debt_ns > forgiven_ns ? v->debt_ns - forgiven_ns : 0;
+	v->debt_ns += now - (since_ns > v->counted_ns ? since_ns : v->counted_ns);
+	v->counted_ns = now;
+	if (v->debt_ns > DEBT_MAX_NS)
+		end(v, VIEW_SLOW);
 }
 
 static void let_go(struct path_view *v)
 {
 	struct path_op *op = path_queue_pop(&v->waiting);
-	note_saved(v, op);
+	note_saved(v, &op->view.request);
+	count_wait(v, op->view.since_ns);
+	if (!op->view.again) {
+		path_wait_none(op);
+		return;
+	}
 	op->path->running--;
 	if (!op->path->hooks->overwrites(op, op->view.zeroes, op->view.again))
 		op->view.again(op, 0);
-}
-
-/* A truncation is a barrier, and is done within one call, so it waits here. */
-static void shrinks(void *ctx, struct vs_inode *inode, uint64_t size, uint64_t old_size)
-{
-	struct data_path *path = ctx;
-	uint64_t end_ns = vt_boottime_in_ms(VIEW_WAIT_MS);
-	for (unsigned i = 0; i < VIEWS_MAX; i++) {
-		struct path_view *v = path->view[i];
-		if (!v || v->over || v->stage == BEFORE_MOMENT)
-			continue;
-		struct pollfd answer = {.fd = v->fd, .events = POLLIN};
-		if (v->waiting.head ||
-		    !tell(v->fd,
-			  &(struct view_msg){VIEW_SAVE, inode->ino, size, old_size - size}) ||
-		    poll(&answer, 1, vt_ms_until(end_ns)) != 1 ||
-		    recv(v->fd, &(char){0}, 1, MSG_DONTWAIT) != 1)
-			end(v, VIEW_SLOW);
-	}
 }
 
 /* ---- the server's answers -------------------------------------------------------------------- */
@@ -248,7 +272,6 @@ void views_add(struct data_path *path, int fd, bool (*fit)(void *ctx), void *ctx
 	v->waiting.tail = &v->waiting.head;
 	v->limit.fire = on_limit;
 	limit_wait(v, vt_boottime_ns());
-	vs_on_shrink(path->store, shrinks, path);
 	op->start = at_moment;
 	path_wait_all(op);
 	path_pump(path);

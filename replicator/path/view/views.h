@@ -13,6 +13,7 @@
 
 struct data_path;
 struct path_op;
+struct vs_inode;
 
 /* Takes over the connection of a server. fit(ctx) is asked at the moment. */
 void views_add(struct data_path *path, int fd, bool (*fit)(void *ctx), void *ctx);
@@ -20,5 +21,7 @@ void views_add(struct data_path *path, int fd, bool (*fit)(void *ctx), void *ctx
 void views_end(struct data_path *path, enum view_kind why);
 /* For the hook `overwrites`, which is asked again when the wait is over. */
 bool views_save(struct path_op *op, bool zeroes, void (*again)(struct path_op *op, int res));
+/* For the hook `alters`: a truncation waits until what it cuts off is saved. */
+bool views_save_tail(struct path_op *op, const struct vs_inode *file);
 
 #endif

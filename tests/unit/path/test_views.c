@@ -4,7 +4,6 @@
 
 #include <fcntl.h>
 #include <poll.h>
-#include <pthread.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 
@@ -18,6 +17,7 @@ static char home[64], moment[SIZE];
 static struct data_path path;
 static struct vs_inode *disk;
 static struct view_file file;
+static struct path_op *newest;
 static int dir, server;
 static unsigned seed, under_way;
 static bool fit;
@@ -58,14 +58,13 @@ static struct view_msg hear(int fd)
 	return msg;
 }
 
-static void *serve(void *unused)
+static void serve(void)
 {
 	struct view_msg msg = hear(server);
-	assert_int_equal(msg.kind, VIEW_SAVE);
+	assert_in_range(msg.kind, VIEW_SAVE, VIEW_GROW);
 	assert_int_equal(msg.inode, file.inode);
 	assert_int_equal(view_file_save(&file, dir, msg.offset, msg.length), 0);
 	assert_int_equal(send(server, "", 1, 0), 1);
-	return unused;
 }
 
 static int connect_view(void)
@@ -93,7 +92,7 @@ static void finish(void)
 {
 	while (under_way > 0) {
 		while (has_news(server))
-			serve(NULL);
+			serve();
 		step();
 	}
 }
@@ -122,24 +121,28 @@ static void change(uint64_t offset, uint64_t length, bool discards)
 	op->payload = bytes;
 	op->zero_mode = discards ? FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE : 0;
 	op->start = start;
+	newest = op;
 	under_way++;
 	path_wait_range(op, path_key(disk), offset, length);
 	path_pump(&path);
 }
 
+static void start_cut(struct path_op *op)
+{
+	struct vs_inode *made;
+	if (!path.hooks->alters(op, disk))
+		changed(op, vs_exec(path.store, &op->meta, NULL, NULL, disk, &made));
+}
+
 static void cut(uint64_t size)
 {
-	const struct mo_op op = {.kind = MO_SETATTR, .flags = MO_SET_SIZE, .size = size};
-	struct vs_inode *made;
-	struct stat st;
-	pthread_t thread;
-	assert_int_equal(vs_stat(disk, &st), 0);
-	bool shrinks = size < (uint64_t)st.st_size;
-	if (shrinks)
-		assert_int_equal(pthread_create(&thread, NULL, serve, NULL), 0);
-	assert_int_equal(vs_exec(path.store, &op, NULL, NULL, disk, &made), 0);
-	if (shrinks)
-		pthread_join(thread, NULL);
+	struct path_op *op = path_op_get(&path);
+	op->frame = VF_META;
+	op->meta = (struct mo_op){.kind = MO_SETATTR, .flags = MO_SET_SIZE, .size = size};
+	op->start = start_cut;
+	under_way++;
+	path_wait_all(op);
+	path_pump(&path);
 }
 
 static void assert_as_at_moment(void)
@@ -212,10 +215,10 @@ static void it_stays_as_at_its_moment(void **state)
 			for (unsigned n = below(5); n > 0; n--)
 				change(below(SIZE + VIEW_GRAIN),
 				       1 + below(below(2) ? 4096 : 3 * VIEW_GRAIN), below(4) == 0);
-			run_disk();
-			finish();
 			if (below(6) == 0)
 				cut(below(SIZE + VIEW_GRAIN));
+			run_disk();
+			finish();
 			assert_as_at_moment();
 		}
 		assert_int_equal(teardown(state), 0);
@@ -269,7 +272,7 @@ static void assert_ends(enum view_kind why)
 	for (int i = 0; i < 100 && under_way > 0; i++)
 		step();
 	assert_int_equal(under_way, 0);
-	assert_int_equal(hear(server).kind, VIEW_SAVE);
+	assert_in_range(hear(server).kind, VIEW_SAVE, VIEW_GROW);
 	assert_int_equal(hear(server).kind, why);
 	assert_int_equal(recv(server, &(char){0}, 1, MSG_DONTWAIT), 0);
 }
@@ -279,6 +282,25 @@ static void a_slow_server_loses_its_view(void **state)
 	(void)state;
 	change(0, 4096, false);
 	assert_ends(VIEW_SLOW);
+}
+
+static void a_truncation_does_not_hold_the_thread(void **state)
+{
+	(void)state;
+	cut(0);
+	assert_int_equal(under_way, 1);
+	assert_ends(VIEW_SLOW);
+}
+
+static void long_waits_add_up(void **state)
+{
+	(void)state;
+	change(0, 512, false);
+	newest->view.since_ns -= 6000 * VT_NS_PER_MS;
+	serve();
+	while (under_way > 0)
+		step();
+	assert_int_equal(hear(server).kind, VIEW_SLOW);
 }
 
 static void a_resync_ends_it(void **state)
@@ -305,7 +327,7 @@ static void the_moment_lies_between_two_writes(void **state)
 	int second = connect_view();
 	change(VIEW_GRAIN, 4096, false);
 	assert_false(has_news(second));
-	serve(NULL);
+	serve();
 	while (!has_news(second))
 		step();
 	assert_int_equal(hear(second).kind, VIEW_MOMENT);
@@ -313,7 +335,7 @@ static void the_moment_lies_between_two_writes(void **state)
 	assert_false(has_news(server));
 	assert_int_equal(send(second, "", 1, 0), 1);
 	step();
-	serve(NULL);
+	serve();
 	step();
 	assert_int_equal(hear(second).offset, VIEW_GRAIN);
 	close(second);
@@ -353,6 +375,8 @@ int main(void)
 	    WITH_VIEW(a_grain_is_saved_once),
 	    WITH_VIEW(many_writes_wait_their_turn),
 	    WITH_VIEW(a_slow_server_loses_its_view),
+	    WITH_VIEW(a_truncation_does_not_hold_the_thread),
+	    WITH_VIEW(long_waits_add_up),
 	    WITH_VIEW(a_resync_ends_it),
 	    WITH_VIEW(a_dead_server_holds_nothing_up),
 	    WITH_VIEW(the_moment_lies_between_two_writes),
