@@ -99,6 +99,7 @@ static int relay(struct job *job, const char *host, const struct vt_call *call)
 		if (interrupted == 1) {
 			interrupted = 2;
 			catch_signals(SIG_DFL);
+			errand_group_leave(&drill.group); /* a process joins it only once */
 			job_relay_begin(job, &end, host,
 					ARGV("drill", job->subject, "--here", "--end"));
 		}

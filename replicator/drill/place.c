@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/os/mount.h"
 #include "base/report/task.h"
 #include "domain/tpm.h"
 #include "drill/end.h"
@@ -22,6 +23,11 @@ const char *drill_path(const char *unit, const char *name, char out[DIR_PATH_MAX
 int drill_place_make(const char *unit, struct vt_fail *fail)
 {
 	char path[DIR_PATH_MAX] = VT_DRILL_DIR;
+	char parent[DIR_PATH_MAX], type[32] = "";
+	dir_parent(parent, path);
+	if (vt_mount_at(parent, type, sizeof type, NULL) == 1 && strcmp(type, VT_FUSE_SUBTYPE) == 0)
+		return vt_fail(fail, -EPERM,
+			       "a drill writes below %s, which is a unit's directory here", parent);
 	int rc = vt_tpm_make_directory(path, 0711);
 	if (rc == 0 && mkdir(drill_path(unit, "", path), 0700) != 0)
 		rc = -errno;

@@ -41,13 +41,27 @@ setup() { # HOST
 
 # ---- what is asked of the hosts -------------------------------------------------------------------------------------
 
-is_confined() { says 0 '^libvirt-.* \(enforce\)' on "$1" bash -c 'cat "/proc/$(</run/libvirt/qemu/vm1.pid)/attr/current"'; } # HOST
+is_confined() { says 0 '^libvirt-.* \(enforce\)' on "$1" bash -c 'cat "/proc/$(<"/run/libvirt/qemu/$1.pid")/attr/current"' - "${2:-vm1}"; } # HOST [DOMAIN]
 
 # The lab has no AppArmor. QEMU's log proves that the image was not left out.
 passes_trial() { # HOST
 	typed "$1" vmtwin check vm1 | grep '^ok *trial start' &&
 		on "$1" grep -q /var/lib/libvirt/images/vm1/vm1.qcow2 /var/log/libvirt/qemu/vmtwin-trial-vm1.log &&
 		[ -n "$(on "$1" journalctl -q -b -o cat --grep 'profile_load.*name=.libvirt-' _TRANSPORT=audit _TRANSPORT=kernel)" ]
+}
+
+# The boot sector has no agent, so its drill is unproven. Its writes show that the confined QEMU has read the disk.
+drill_writes() { [ "$(on "$1" virsh domblkstat vmtwin-drill-vm1 vda | awk '$2 == "wr_req" { print $3 }')" -gt 0 ]; } # HOST
+is_drilled() { # HOST OPTION...
+	local drill seen=0
+	says 5 'unproven: ' typed host1 vmtwin drill vm1 --timeout 120 "${@:2}" &
+	drill=$!
+	within $act_s drill_writes "$1" && is_confined "$1" vmtwin-drill-vm1 || seen=1
+	wait $drill && return $seen
+}
+
+backs_up() { # HOST
+	put "$1" /etc/vmtwin/backup.conf <<<'borg = /srv/vms' && typed "$1" vmtwin backup --init && typed "$1" vmtwin backup vm1
 }
 
 # In this boot. The profiles that were loaded prove that AppArmor's messages arrive in the journal.
@@ -102,6 +116,11 @@ steps() {
 	need "both hosts are green" turns_green
 	need "AppArmor confines the VM on host1" is_confined host1
 	check "a confined trial start passes on host2" passes_trial host2
+	check "a confined drill runs from host2's copy" is_drilled host2
+	check "host2 makes a backup" backs_up host2
+	check "a confined drill runs from the backup" is_drilled host2 --backup
+	check "AppArmor has denied the drills nothing" nothing_denied host2
+	on host2 rm /etc/vmtwin/backup.conf
 	# In this order the takeover reads back what the VM wrote while the secondary was away, too.
 	pull_plug secondary host2 0
 	pull_plug primary host1 1

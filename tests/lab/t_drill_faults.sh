@@ -46,7 +46,8 @@ need "a drill runs" runs "$to" vm1
 on "$to" kill -KILL "$(service_pid "$to" libvirtd)"
 check "a crash of libvirtd ends it" ends_with 'libvirt does not answer' 1
 
-need "a drill runs" wait_for 60 runs "$to" vm1
+need "libvirtd is back" wait_for 60 virsh_on "$to" list
+need "a drill runs" runs "$to" vm1
 on "$to" bash -c 'kill -KILL $(pgrep -P "$1" -o)' - "$(command_on "$to")"
 check "the end of its view ends it" ends_with 'no result: .*view' 1
 
