@@ -7,7 +7,7 @@
 . "$test_home/lib/drill.sh"
 # shellcheck source=SCRIPTDIR/lib/backup.sh
 . "$test_home/lib/backup.sh"
-readonly given=/root/a,copy:1
+readonly firmware=/usr/share/OVMF/OVMF_CODE_4M.fd given=/root/a,copy:1
 
 qemu_files() { on "$to" bash -c 'readlink "/proc/$(<"/run/libvirt/qemu/$1.pid")"/fd/*' - $copy; }
 copy_tpm() { echo "/var/lib/libvirt/swtpm/$(virsh_on "$to" domuuid $copy | xargs)"; }
@@ -22,10 +22,8 @@ cp "$guest/initrd-watched" "$world/guest/"
 need "a TPM with a mark" on "$from" bash -c 'install -d -o tss -m 750 /var/lib/swtpm-localca && mkdir -p -m 711 "$1" && install -d -o tss -m 700 "$1/tpm2" &&
 	swtpm_setup --tpm2 --tpm-state "$1/tpm2" --vmid sealed-by-vm1 --createek --create-ek-cert --lock-nvram --runas tss' \
 	- "/var/lib/libvirt/swtpm/$(virsh_on "$from" domuuid vm1 | xargs)"
-need "UEFI variables with a mark" on "$from" bash -c 'cp /usr/share/OVMF/OVMF_VARS.fd "$1" &&
-	printf marked-by-vm1 | dd of="$1" bs=1 seek=50000 conv=notrunc' - "$vm_dir/vars.fd"
-need "the VM gets them, and an agent" define_anew "s|/initrd<|/initrd-watched<|
-	s|</os>|<loader readonly='yes' type='pflash'>/usr/share/OVMF/OVMF_CODE.fd</loader><nvram>$vm_dir/vars.fd</nvram>&|
+need "the VM gets it, UEFI and an agent" define_anew "s|/initrd<|/initrd-watched<|; s|>196608<|>327680<|
+	s|</os>|<loader readonly='yes' type='pflash'>$firmware</loader><nvram template='${firmware/CODE/VARS}'>$vm_dir/vars.fd</nvram>&|
 	s|</devices>|<tpm model='tpm-tis'><backend type='emulator' version='2.0'/></tpm>$agent_channel&|"
 reads=$(founds)
 need "it is restarted" restart
@@ -35,9 +33,8 @@ need "... is in the definition" wait_for 40 has_definition
 keep "$to" vm1
 need "its drill boots" kept_says 'booted: '
 check "... with no file of the unit open" not grep -E "$vm_dir/|$store/" <<<"$(qemu_files)"
-check "... with the VM's variables" on "$to" grep -qa marked-by-vm1 $drills/vm1/nvram.fd
 tpm=$(copy_tpm)
-check "... and the VM's TPM" on "$to" grep -qa sealed-by-vm1 "$tpm/tpm2/tpm2-00.permall"
+check "... and with the VM's TPM" on "$to" grep -qa sealed-by-vm1 "$tpm/tpm2/tpm2-00.permall"
 on "$to" install -m 600 /dev/stdin /var/lib/libvirt/images/update.iso < <(head -c 1M /dev/zero)
 check "it can be given a disk" on "$to" bash -c "$(grep -o 'virsh attach-disk[^`]*' "$repo/docs/guide/DRILLS.md")"
 check "its guest is switched off" virsh_on "$to" destroy $copy
@@ -65,6 +62,10 @@ need "a copy that only root can read" on "$to" bash -c 'vmtwin view vm1 -- cp -a
 before=$(given_as_it_is)
 check "it boots" says 0 "booted: $given" drill "$to" vm1 --from $given
 check "... and stays as it was" diff <(echo "$before") - <<<"$(given_as_it_is)"
+on "$to" bash -c 'printf marked-by-vm1 | dd of="$1" conv=notrunc status=none' - $given/vars.fd
+keep "$to" vm1 --from $given
+check "its UEFI variables are a copy of those" eval 'kept_says "is booting" && on "$to" grep -qa marked-by-vm1 $drills/vm1/nvram.fd'
+check "... it is ended" drill "$to" vm1 --end
 on "$to" rm -r $given/tpm $given/spare/tpm2-00.permall
 check "without its TPM it fails" says 2 'TPM or NVRAM is gone' drill "$to" vm1 --from $given
 check "the live files are refused" says 1 'may change' drill "$to" vm1 --from "$store/data"
