@@ -25,9 +25,10 @@
 #define LOOK_MS 1000
 #define STOP_MS 3000
 #define NICE 19
-#define IOPRIO_LOWEST (2 << 13 | 7) /* of "best effort": an idle reader might never get its turn \
-				     */
-#define SAID_BYTES 300		    /* the reason comes first, then perhaps a traceback */
+#define IOPRIO_LOWEST                                                              \
+	(2 << 13 | 7) /* of "best effort": an idle reader might never get its turn \
+		       */
+#define SAID_BYTES 300
 
 void engine_site(char site[BACKUP_SITE_TEXT])
 {
@@ -193,6 +194,19 @@ static int attend(const struct engine_call *c, const char *name, struct vt_fail 
 	return rc;
 }
 
+/* The indented lines of a traceback would crowd out its reason. */
+static void drop_indented(char *text)
+{
+	char *out = text;
+	for (size_t len; *text; text += len) {
+		len = strcspn(text, "\n");
+		len += text[len] == '\n';
+		if (text[0] != ' ')
+			out = (char *)memmove(out, text, len) + len;
+	}
+	*out = '\0';
+}
+
 static int judge(const struct engine_call *c, const char *name, int errors, struct vt_fail *fail)
 {
 	char said[8192], line[SAID_BYTES];
@@ -203,6 +217,7 @@ static int judge(const struct engine_call *c, const char *name, int errors, stru
 	ssize_t len = pread(errors, said, sizeof said - 1, 0);
 	said[len > 0 ? len : 0] = '\0';
 	backup_conf_censor(c->conf, said);
+	drop_indented(said);
 	vt_text_line(line, sizeof line, said);
 	const char *why = vt_conf_trim(line);
 	return vt_fail(fail, -EIO, "%s has ended with %s %d%s%s", name,

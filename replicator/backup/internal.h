@@ -52,11 +52,4 @@ void engine_stop(pid_t pid, int signal_number);
 /* This pair's name in a repository. "": it has no cluster key. */
 void engine_site(char site[BACKUP_SITE_TEXT]);
 
-/* ---- repository.c ---- */
-
-/* backup_list() with the incomplete points. */
-int backup_list_all(const struct backup_conf *conf, const char *unit,
-		    const struct backup_watch *watch, struct backup_points *points,
-		    struct vt_fail *fail);
-
 #endif

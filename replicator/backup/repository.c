@@ -14,6 +14,8 @@
 #include "base/paths.h"
 #include "base/text/shell.h"
 
+/* The cache is the writer's, who knows whether a power cut has torn it. */
+#define RESTIC_READS "--no-lock", "--no-cache"
 #define LIST_BYTES_MAX (256 << 20)
 
 int backup_list_all(const struct backup_conf *conf, const char *unit,
@@ -35,7 +37,7 @@ int backup_list_all(const struct backup_conf *conf, const char *unit,
 				       conf->engine == BACKUP_BORG
 					   ? ARGV("list", "--bypass-lock", "--json", "--format",
 						  "{comment}", "--glob-archives", pattern)
-					   : ARGV("snapshots", "--no-lock", "--json")};
+					   : ARGV("snapshots", RESTIC_READS, "--json")};
 	int rc = engine_run(&call, fail);
 	off_t len = lseek(call.output, 0, SEEK_END);
 	char *json = rc == 0 && len > 0 && len < LIST_BYTES_MAX ? calloc(1, (size_t)len + 1) : NULL;
@@ -86,7 +88,7 @@ int backup_mount(struct backup_mount *m, const struct backup_conf *conf,
 							VT_WORD("::%s", point->id), at,
 							for_all ? "-oallow_other,ignore_permissions"
 								: NULL)
-						 : ARGV("mount", "--no-lock", at,
+						 : ARGV("mount", RESTIC_READS, at,
 							for_all ? "--allow-other" : NULL,
 							"--no-default-permissions")};
 	int rc = engine_run(&call, fail);
@@ -138,6 +140,6 @@ int backup_fetch(const struct backup_conf *conf, const struct backup_point *poin
 		return copy_from_mount(call, point, fail);
 	call.words = conf->engine == BACKUP_BORG
 			 ? ARGV("extract", "--bypass-lock", "--sparse", VT_WORD("::%s", point->id))
-			 : ARGV("restore", "--no-lock", "--sparse", "--target", ".", point->id);
+			 : ARGV("restore", RESTIC_READS, "--sparse", "--target", ".", point->id);
 	return engine_run(&call, fail);
 }

@@ -54,6 +54,11 @@ struct backup_watch {
 	void *ctx;
 };
 
+/* backup_list() with the incomplete points. */
+int backup_list_all(const struct backup_conf *conf, const char *unit,
+		    const struct backup_watch *watch, struct backup_points *points,
+		    struct vt_fail *fail);
+
 /* Writes the point into an empty directory, sparse, with owners and modes. Nothing is flushed, and
  * a failure leaves a part of it there. watch may be NULL. */
 int backup_fetch(const struct backup_conf *conf, const struct backup_point *point,

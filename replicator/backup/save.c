@@ -2,6 +2,7 @@
 #include "backup/save.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <fnmatch.h>
 #include <fts.h>
 #include <inttypes.h>
@@ -27,8 +28,47 @@
 #define FETCHED (BACKUP_FILES "/" VM_RESTORE_WORK)
 #define REPLACED (BACKUP_FILES "/" VM_RESTORE_KEPT "*")
 #define LEFT_OUT "--exclude", FETCHED, "--exclude", REPLACED
+#define CACHE_IN_USE "in-use" /* has the id of the boot */
+#define BOOT_TEXT 64
+#define REMOVE_MS 600000
 #define AGAIN_MS 2000
 #define WORDS_MAX 32
+
+static bool is_of_this_boot(const char *mark, char boot[BOOT_TEXT])
+{
+	char text[BOOT_TEXT] = "";
+	vt_conf_read("/proc/sys/kernel/random/boot_id", boot, BOOT_TEXT, NULL);
+	vt_conf_read(mark, text, sizeof text, NULL);
+	return strcmp(text, boot) == 0;
+}
+
+/* The engines do not flush their caches. One that a power cut has torn would fail each later
+ * backup. */
+static int use_cache(struct vt_fail *fail)
+{
+	char boot[BOOT_TEXT];
+	if (is_of_this_boot(VT_CACHE_DIR "/" CACHE_IN_USE, boot))
+		return 0;
+	if (access(VT_CACHE_DIR "/" CACHE_IN_USE, F_OK) == 0)
+		vt_run((char *const *)ARGV("/bin/rm", "-rf", (VT_CACHE_DIR "/borg"),
+					   (VT_CACHE_DIR "/restic")),
+		       REMOVE_MS, NULL, 0);
+	mkdir(VT_CACHE_DIR, 0700);
+	int rc = vt_put_file(VT_CACHE_DIR, CACHE_IN_USE, boot, 0600);
+	return rc < 0 ? vt_fail(fail, rc, "cannot write to " VT_CACHE_DIR ": %s", strerror(-rc))
+		      : 0;
+}
+
+void backup_settle(void)
+{
+	char boot[BOOT_TEXT];
+	int dir = open(VT_CACHE_DIR, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (dir < 0)
+		return;
+	if (is_of_this_boot(VT_CACHE_DIR "/" CACHE_IN_USE, boot) && syncfs(dir) == 0)
+		unlinkat(dir, CACHE_IN_USE, 0);
+	close(dir);
+}
 
 static int write_with(const struct backup_save *s, const char *directory, const char *const *words,
 		      struct vt_fail *fail)
@@ -46,7 +86,8 @@ static int write_with(const struct backup_save *s, const char *directory, const 
 				   .point = &s->point,
 				   .watch = s->watch,
 				   .output = s->conf->engine == BACKUP_COMMAND ? STDOUT_FILENO : 0};
-	return engine_run(&call, fail);
+	int rc = s->conf->engine == BACKUP_COMMAND ? 0 : use_cache(fail);
+	return rc < 0 ? rc : engine_run(&call, fail);
 }
 
 static int unlock_restic(const struct backup_save *s, struct vt_fail *fail)
@@ -77,15 +118,13 @@ int backup_init(const struct backup_conf *conf, struct vt_fail *fail)
 			       VT_BACKUP_CONF " names a command, which needs no repository");
 	bool made = backup_conf_check_host(conf, program, NULL) == -ENOKEY;
 	int rc = made ? make_password(conf->password_file, fail) : 0;
-	/* With the key in the repository, the password is all that has to be kept elsewhere. An
-	 * engine refuses a repository that exists before it looks at any lock. */
-	struct engine_call call = {.conf = conf,
-				   .role = ENGINE_WRITES,
-				   .words = ARGV("init", conf->engine == BACKUP_BORG
-							     ? "--encryption=repokey-blake2"
-							     : NULL)};
+	/* An engine refuses a repository that exists before it looks at any lock. */
 	if (rc == 0)
-		rc = engine_run(&call, fail);
+		rc = write_with(&(struct backup_save){.conf = conf}, NULL,
+				ARGV("init", conf->engine == BACKUP_BORG
+						 ? "--encryption=repokey-blake2"
+						 : NULL),
+				fail);
 	if (rc < 0 && made)
 		unlink(conf->password_file); /* it would be taken for the repository's */
 	return rc;
@@ -134,9 +173,6 @@ int backup_save(struct backup_save *s, const char *directory, struct vt_fail *fa
 {
 	struct backup_point *p = &s->point;
 	char series[BACKUP_NAME_TEXT];
-	if (vm_is_half_restored(VT_WORD("%s/" BACKUP_FILES, directory)))
-		return vt_fail(fail, -EBUSY,
-			       "a restore is under way or half done; finish it first");
 	measure(s, directory);
 	const char *bytes = VT_WORD(BYTES_NOTE "%" PRIu64, p->data_bytes);
 	engine_site(p->site);
@@ -243,7 +279,7 @@ int backup_prune(const struct backup_save *s, struct vt_fail *fail)
 					     "--group-by", "host", KEEP_RECENT, keep[0], keep[1],
 					     keep[2], keep[3]),
 					fail);
-		return rc < 0 ? rc : write_with(s, NULL, ARGV("prune"), fail);
+		return rc < 0 ? rc : 1;
 	}
 	/* The star at the end takes in their checkpoints. */
 	int rc = write_with(s, NULL,
@@ -255,5 +291,11 @@ int backup_prune(const struct backup_save *s, struct vt_fail *fail)
 				ARGV("prune", "--glob-archives", VT_WORD("%s-" ANY_TIME, series),
 				     KEEP_RECENT, keep[0], keep[1], keep[2], keep[3]),
 				fail);
-	return rc < 0 ? rc : write_with(s, NULL, ARGV("compact"), fail);
+	return rc < 0 ? rc : 1;
+}
+
+int backup_compact(const struct backup_save *s, struct vt_fail *fail)
+{
+	return write_with(s, NULL, ARGV(s->conf->engine == BACKUP_BORG ? "compact" : "prune"),
+			  fail);
 }

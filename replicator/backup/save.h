@@ -22,7 +22,12 @@ int backup_init(const struct backup_conf *conf, struct vt_fail *fail);
 int backup_save(struct backup_save *s, const char *directory, struct vt_fail *fail);
 /* Makes it a good one. */
 int backup_mark(struct backup_save *s, struct vt_fail *fail);
-/* Deletes those of this pair's points of the unit that are incomplete or not to be kept. */
+/* Deletes those of this pair's points of the unit that are incomplete or not to be kept. 1:
+ * backup_compact() is due. */
 int backup_prune(const struct backup_save *s, struct vt_fail *fail);
+/* Frees the space of all points that were pruned. */
+int backup_compact(const struct backup_save *s, struct vt_fail *fail);
+/* After the last of these calls: makes the engine's cache durable. */
+void backup_settle(void);
 
 #endif

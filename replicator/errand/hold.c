@@ -98,6 +98,20 @@ int hold_take_backup(struct errand_group *hold, const char *holder, struct vt_fa
 	return take(hold, HOLD_OF_BACKUP, "", holder, fail);
 }
 
+static void on_backup(void *ctx, const char *group)
+{
+	struct attempt *a = ctx;
+	const char *holder = hold_rival(group, HOLD_OF_BACKUP, "");
+	a->joined |= holder && strcmp(holder, a->name) == 0;
+}
+
+bool hold_has_backup(const char *holder)
+{
+	struct attempt a = {.joined = false};
+	snprintf(a.name, sizeof a.name, "%s", holder);
+	return errand_groups(on_backup, &a) == 0 && a.joined;
+}
+
 void hold_mark_step(struct errand_group *step, const char *unit, const char *what)
 {
 	char name[HOLD_NAME_MAX];

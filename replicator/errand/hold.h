@@ -25,6 +25,8 @@ void hold_mark_step(struct errand_group *step, const char *unit, const char *wha
 
 /* The pair's turn to write to its repository. It keeps no other command waiting. As hold_take(). */
 int hold_take_backup(struct errand_group *hold, const char *holder, struct vt_fail *fail);
+/* It is certain that this holder has that turn still. */
+bool hold_has_backup(const char *holder);
 
 enum hold_kind { HOLD_OF_COMMAND, HOLD_OF_STEP, HOLD_OF_BACKUP };
 /* 1: one of that kind contradicts a hold of the unit, and holder says which. 0: none does. Or

@@ -14,18 +14,26 @@
 #include "base/report/outcome.h"
 #include "base/report/task.h"
 #include "base/text/advice.h"
+#include "base/text/xml.h"
 #include "base/unit_paths.h"
+#include "domain/file.h"
+#include "domain/restoring.h"
 #include "jobs/viewing.h"
 
 /* One serves all units, since they take turns. */
 #define STAGE VT_RUN_DIR "/backup"
 #define TURN_MS (24L * 3600 * 1000)
-#define UNTOLD_LOOKS 5 /* vmtwind may be busy, or be restarted */
+#define LOST_TURN_MS 15000 /* within which a host that has lost its turn stops its engine */
+#define UNTOLD_LOOKS 5	   /* vmtwind may be busy, or be restarted */
 
 struct backup {
 	struct job job;
 	struct backup_conf conf;
 	bool if_due;
+	char pruned[VT_UNIT_NAME_MAX + 1]; /* the last unit that was */
+	struct backup_watch watch;
+	char holder[HOLD_NAME_MAX]; /* of this turn */
+	bool paired;		    /* the other host has been there during this turn */
 	/* Of the unit that is being saved: */
 	struct backup_save save;
 	struct view view;
@@ -56,8 +64,14 @@ static void show_progress(struct backup *b)
 	job_bar_show(&b->bar, b->job.subject, &p);
 }
 
-/* A host that is cut off has lost its turn without knowing it, and must stop writing before the
- * other one begins. A host that takes the VM over has better things to do. */
+/* When corosync ends or splits, the other host can get a turn too. The repository's lock does not
+ * keep it out. */
+static bool has_turn(struct backup *b, const struct sv_unit *unit)
+{
+	b->paired |= unit && !unit->host[1].gone;
+	return !(unit && b->paired && unit->host[1].gone) && hold_has_backup(b->holder);
+}
+
 static int look(void *ctx, struct vt_fail *fail)
 {
 	struct backup *b = ctx;
@@ -69,6 +83,8 @@ static int look(void *ctx, struct vt_fail *fail)
 		return vt_fail(fail, -EINTR, "it was interrupted");
 	if (b->viewing && poll(&(struct pollfd){.fd = b->view.end_fd, .events = POLLIN}, 1, 0) > 0)
 		return vt_fail(fail, -ESTALE, "the view has ended");
+	if (!has_turn(b, unit))
+		return vt_fail(fail, -ESTALE, "a host has left the cluster meanwhile");
 	if (b->untold > UNTOLD_LOOKS || (unit && (!host || strcmp(host, b->job.self) != 0)))
 		return vt_fail(fail, -ESTALE, "the mirror's state has changed meanwhile; see `%s`",
 			       VT_SHELL("vmtwin", "log", b->job.subject));
@@ -95,6 +111,31 @@ static int open_view(struct backup *b, const struct vt_unitconf *unit, struct vt
 	return job_open_view(&b->job, &b->view, &wish, false, fail);
 }
 
+/* A point without one of its disks would displace those that have it. */
+static int check_disks(const struct vt_unitconf *unit, struct vt_fail *fail)
+{
+	struct vt_fail doubt;
+	char *xml =
+	    vm_read_file(VT_WORD(STAGE "/" BACKUP_FILES "/%s.xml", unit->domain), &doubt, NULL);
+	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
+	const xmlNode *devices = doc ? vt_xml_child(xmlDocGetRootElement(doc), "devices") : NULL;
+	int rc =
+	    devices ? 0
+		    : vt_fail(fail, -ENODATA, "the VM's definition %s/%s.xml is missing or damaged",
+			      unit->directory, unit->domain);
+	for (const xmlNode *n = devices ? devices->children : NULL; n && rc == 0; n = n->next) {
+		const char *path = vt_xml_attr(vt_xml_child(n, "source"), "file");
+		if (vt_xml_is(n, "disk") && path && !vt_xml_child(n, "readonly") &&
+		    vt_path_within(path, unit->directory) &&
+		    access(VT_WORD(STAGE "/" BACKUP_FILES "/%s", path + strlen(unit->directory)),
+			   F_OK) < 0)
+			rc = vt_fail(fail, -ENODATA, "the VM's disk %s is missing", path);
+	}
+	xmlFreeDoc(doc);
+	free(xml);
+	return rc;
+}
+
 /* The engine's success is not enough: it may have saved what an ended view has left of the unit. */
 static int make_point(struct backup *b, const struct vt_unitconf *unit, struct vt_fail *fail)
 {
@@ -106,7 +147,11 @@ static int make_point(struct backup *b, const struct vt_unitconf *unit, struct v
 		b->conf.engine == BACKUP_COMMAND ? "with" : "to", b->conf.shown);
 	b->save.point.moment = b->view.moment;
 	b->viewing = true;
-	rc = backup_save(&b->save, STAGE, fail);
+	rc = vm_is_half_restored(b->view.directory)
+		 ? vt_fail(fail, -EBUSY, "a restore is under way or half done; finish it first")
+		 : check_disks(unit, fail);
+	if (rc == 0)
+		rc = backup_save(&b->save, STAGE, fail);
 	b->viewing = false;
 	job_bar_end(&b->bar);
 	if (view_close(&b->view, &ended) < 0 && rc != -EINTR)
@@ -141,9 +186,9 @@ static int find_fresh_point(struct backup *b, struct vt_fail *fail)
 	time_t fresh = 0;
 	int rc = b->conf.engine == BACKUP_COMMAND
 		     ? 0
-		     : backup_list(&b->conf, b->job.subject, &points, fail);
+		     : backup_list_all(&b->conf, b->job.subject, &b->watch, &points, fail);
 	for (size_t i = 0; i < points.count; i++)
-		if (points.point[i].own &&
+		if (points.point[i].own && points.point[i].good &&
 		    backup_is_fresh(&b->conf, points.point[i].moment, time(NULL)))
 			fresh = points.point[i].moment;
 	free(points.point);
@@ -161,8 +206,8 @@ static int save_here(struct backup *b, const struct vt_unitconf *unit)
 {
 	char took[VT_DURATION_TEXT];
 	struct vt_fail fail = {0};
-	const struct backup_watch watch = {look, b};
-	b->save = (struct backup_save){.conf = &b->conf, .watch = &watch};
+	b->watch = (struct backup_watch){look, b};
+	b->save = (struct backup_save){.conf = &b->conf, .watch = &b->watch};
 	b->bar = (struct job_bar){.tenth = 0};
 	b->began_ns = vt_boottime_ns();
 	b->untold = 0;
@@ -185,7 +230,10 @@ static int save_here(struct backup *b, const struct vt_unitconf *unit)
 	job_say(&b->job, "saved as %s, in %s", b->save.point.name,
 		vt_duration_text((long)((vt_boottime_ns() - b->began_ns) / VT_NS_PER_MS / 1000),
 				 took));
-	if (backup_prune(&b->save, &fail) < 0)
+	rc = backup_prune(&b->save, &fail);
+	if (rc == 1)
+		memcpy(b->pruned, unit->name, sizeof b->pruned);
+	if (rc < 0)
 		job_say(&b->job,
 			"old points were not pruned: %s. If the repository is append-only, write "
 			"'keep = all' into " VT_BACKUP_CONF,
@@ -195,22 +243,24 @@ static int save_here(struct backup *b, const struct vt_unitconf *unit)
 
 static int take_turn(struct backup *b, struct vt_fail *fail)
 {
-	char holder[HOLD_NAME_MAX];
-	bool told = false;
+	char other[HOLD_NAME_MAX];
+	struct sv_glance glance;
+	bool waited = false;
 	int rc;
-	vt_message(holder, sizeof holder, "the backup of %s on %s", b->job.subject, b->job.self);
+	vt_message(b->holder, sizeof b->holder, "the backup of %.32s on %.32s", b->job.subject,
+		   b->job.self);
 	for (uint64_t end_ns = vt_boottime_in_ms(TURN_MS);
-	     (rc = hold_take_backup(&b->job.hold, holder, fail)) == -EBUSY &&
+	     (rc = hold_take_backup(&b->job.hold, b->holder, fail)) == -EBUSY &&
 	     vt_boottime_ns() < end_ns;
-	     poll(NULL, 0, JOB_LOOK_MS)) {
-		char other[HOLD_NAME_MAX];
-		if (!told && (told = hold_find(HOLD_OF_BACKUP, "", other) == 1))
+	     poll(NULL, 0, JOB_LOOK_MS), waited = true)
+		if (!waited && hold_find(HOLD_OF_BACKUP, "", other) == 1)
 			job_say(&b->job, "waiting for %s", other);
-	}
-	/* Without corosync a hold succeeds, and excludes nobody. */
-	return rc == 0 && !b->job.hold.cpg
-		   ? vt_fail(fail, -ENOTCONN, "corosync does not run on this host")
-		   : rc;
+	/* The other host may have lost its turn, and not given it up. */
+	const struct sv_unit *unit = job_glance(&glance, b->job.subject);
+	b->paired = unit && !unit->host[1].gone;
+	if (rc == 0 && (waited || !b->paired))
+		poll(NULL, 0, LOST_TURN_MS);
+	return rc;
 }
 
 /* Only while an engine runs is there something to put in order. */
@@ -219,6 +269,13 @@ static void on_signals(void (*handler)(int))
 	signal(SIGINT, handler);
 	signal(SIGTERM, handler);
 	signal(SIGHUP, handler);
+}
+
+static void end_turn(struct backup *b)
+{
+	on_signals(SIG_DFL);
+	backup_settle();
+	errand_group_leave(&b->job.hold);
 }
 
 static int back_up(struct backup *b, const char *name, bool named)
@@ -254,9 +311,22 @@ static int back_up(struct backup *b, const char *name, bool named)
 		return failed(b, fail.text);
 	on_signals(on_signal);
 	int code = save_here(b, &conf);
-	on_signals(SIG_DFL);
-	errand_group_leave(&b->job.hold);
+	end_turn(b);
 	return code;
+}
+
+/* It works on the whole repository, so once is enough for all units. */
+static void compact(struct backup *b)
+{
+	struct vt_fail fail = {0};
+	b->job.subject = b->pruned;
+	int rc = take_turn(b, &fail);
+	on_signals(on_signal);
+	if (rc == 0 && (rc = look(b, &fail)) == 0)
+		rc = backup_compact(&b->save, &fail);
+	end_turn(b);
+	if (rc < 0)
+		job_say(&b->job, "the space of old points was not freed: %s", fail.text);
 }
 
 static int back_up_all(struct backup *b)
@@ -349,6 +419,8 @@ int backup_command(const struct vt_call *call)
 	int code = job_begin(&b.job);
 	if (code == EX_DONE)
 		code = call->unit ? back_up(&b, call->unit, true) : back_up_all(&b);
+	if (b.pruned[0] && !interrupted)
+		compact(&b);
 	return job_end(&b.job, code);
 }
 

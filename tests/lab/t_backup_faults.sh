@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
 # Each fault strikes a running backup, with borg and with restic. The guest loses nothing, no incomplete point is listed, and the next
-# backup succeeds. VT_PARTS: some of borg and restic.
+# backup succeeds. VT_PARTS: some of borg and restic. VT_FAULTS: some of the functions below.
 # Afterwards: a new lab
 # shellcheck source=SCRIPTDIR/lib/backup.sh
 . "$test_home/lib/backup.sh"
@@ -100,6 +100,18 @@ power_cuts() {
 	check "$what: it adds $added MiB to $((before / 1024))" test $added -lt $extra_mib
 }
 
+# The turn ends with corosync, so the other host could begin to write. Nobody is fenced, so only vmtwin can stop the engine.
+corosync_ends() {
+	strikes "corosync ends"
+	lab fence-mode "$lab_name" fail
+	on "$second" kill -9 "$(service_pid "$second" corosync)"
+	check "$what: it fails" backup_ends 1 "has left the cluster"
+	lab fence-mode "$lab_name" normal
+	need "$what: the host is restarted" power_cycle "$second"
+	did_no_harm
+	saves "$(second)"
+}
+
 # The server runs on the secondary, outside of the engine's processes.
 serve_append_only() {
 	if [ "$engine" = restic ]; then
@@ -187,10 +199,7 @@ for engine in ${VT_PARTS:-borg restic}; do
 		- "$test_home/lab" "$lab_name"
 	count=1
 	need "$engine: ... once" has_points 1
-	killed
-	full
-	power_cuts
-	append_only
+	for fault in ${VT_FAULTS:-killed full power_cuts append_only corosync_ends}; do "$fault"; done
 	if [ "$engine" = borg ]; then foreign_lock; else restic_prunes; fi
 	check "$engine: the last point and the repository are whole" is_whole
 	backups_end
