@@ -18,12 +18,13 @@ test_outcomes() {
 	expect 1 'no drill of vm1 is recorded' "$vmtwin" drill-picture vm1
 
 	outcome backup $((3 * 86400)) 1
-	outcome failed_backup 600 2 '.text = "the repository is \u001b[2Jfull"'
+	outcome failed_backup 600 2 '.text = "the repository is \u001b[2Jfull."'
 	outcome drill 60 3 '. + {result: "failed", source: "the copy on host1", text: "the guest has stopped", picture: true}'
 	head -c 300000 /dev/urandom >/var/lib/vmtwin/outcomes/vm1.png
 	expect 0 '(3 days ago); FAILED on host1' "$vmtwin" status
 	expect 0 'ago): the repository is  [2Jfull' "$vmtwin" status
 	expect 0 'ago), from the copy on host1: the guest has stopped' "$vmtwin" status
+	check "a full stop is not doubled" not grep -F 'full.' <("$vmtwin" status)
 	check "its picture" cmp /var/lib/vmtwin/outcomes/vm1.png <("$vmtwin" drill-picture vm1)
 	expect 1 'root' anybody drill-picture vm1
 	outcome backup $((3 * 86400)) 4
@@ -35,7 +36,7 @@ test_outcomes() {
 	holders+=($!)
 	check "the state has them, and expects none" wait_for 30 state_says '.units[0].backups | .good.order == 4 and .overdue == null'
 	(umask 077 && echo 'nonsense = s3cret' >/etc/vmtwin/backup.conf)
-	touch /etc/systemd/system/timers.target.wants/vmtwin-drill.timer
+	ln -s /lib/systemd/system/vmtwin-drill.timer /etc/systemd/system/timers.target.wants/
 	check "even a file with an error asks for backups" wait_for 30 state_says '.units[0].backups | .overdue == false and .drills_scheduled'
 	touch -d '-2 days' /var/lib/vmtwin/outcomes/vm1.awaited
 	check "a silent timer is noticed" wait_for 30 state_says '.units[0].backups.overdue'

@@ -48,6 +48,9 @@ bool vt_outcome_take(struct vt_outcome *o, const struct json_object *from)
 				 .picture = vt_json_get_bool(from, "picture"),
 				 .order = vt_json_get_number(from, "order")};
 	vt_text_line(o->text, sizeof o->text, vt_json_get_text(from, "text"));
+	/* It may end with a sentence of another program, and goes into sentences of ours. */
+	for (size_t len = strlen(o->text); len > 0 && o->text[len - 1] == '.';)
+		o->text[--len] = '\0';
 	vt_text_line(o->source, sizeof o->source, vt_json_get_text(from, "source"));
 	vt_text_line(o->host, sizeof o->host, vt_json_get_text(from, "host"));
 	if (!o->time || !o->order)

@@ -26,7 +26,7 @@ enum vt_drill_result { VT_DRILL_UNPROVEN, VT_DRILL_BOOTED, VT_DRILL_FAILED };
 struct vt_outcome {
 	int64_t time;	/* since 1970: a good backup's moment, else the end. 0: there is none */
 	long seconds;	/* that the backup took, or the guest until its agent answered */
-	char text[512]; /* why it has failed or is unproven, without a full stop; else "" */
+	char text[512]; /* why it has failed or is unproven; else "" */
 	/* Of a drill: */
 	enum vt_drill_result result;
 	char source[128]; /* what was booted: "the copy on host2", "the backup of ..." */

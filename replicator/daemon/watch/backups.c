@@ -6,9 +6,8 @@
 #include "daemon/watch/watch.h"
 
 #include <errno.h>
-#include <limits.h>
 #include <string.h>
-#include <unistd.h>
+#include <sys/stat.h>
 
 #define XXH_INLINE_ALL
 #include <xxhash.h>
@@ -17,13 +16,12 @@
 #include "base/paths.h"
 
 #define MAX_AGE_S (36 * 3600) /* while the file has an error */
-#define TIMERS "/etc/systemd/system/timers.target.wants/"
+#define DRILL_TIMER "/etc/systemd/system/timers.target.wants/vmtwin-drill.timer"
 
-static bool has_drill_timer(const char *unit)
+static bool has_drill_timer(void)
 {
-	char path[PATH_MAX];
-	snprintf(path, sizeof path, TIMERS "vmtwin-drill@%s.timer", unit);
-	return access(TIMERS "vmtwin-drill.timer", F_OK) == 0 || access(path, F_OK) == 0;
+	struct stat link;
+	return lstat(DRILL_TIMER, &link) == 0;
 }
 
 /* A file with an error makes no backups, but shows that they are wanted. */
@@ -33,6 +31,7 @@ static void look(struct watch *w)
 	struct al_news *own = &w->news[0];
 	struct vt_fail fail = {0};
 	int rc = backup_conf_load(&conf, VT_BACKUP_CONF, &fail);
+	bool drills = has_drill_timer();
 	own->backups = 0;
 	for (unsigned i = 0; i < w->site.list->count; i++) {
 		const char *unit = w->site.list->unit[i].name;
@@ -41,7 +40,7 @@ static void look(struct watch *w)
 		b->since = vt_outcome_awaited(unit, rc == 0 ? !backup_conf_skips(&conf, unit)
 							    : rc != -ENOENT);
 		b->max_age_s = rc == 0 ? conf.alarm_after_s : MAX_AGE_S;
-		b->drills = has_drill_timer(unit);
+		b->drills = drills;
 		own->backups += sv_backups_exist(b);
 	}
 	explicit_bzero(&conf, sizeof conf);
@@ -66,7 +65,7 @@ static uint64_t sign(const struct sv_backups *b, uint64_t seed)
 	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
 		facts[2 + k] = b->last[k].order;
 	for (enum vt_task t = 0; t < VT_TASKS; t++)
-		facts[2 + VT_OUTCOMES + t] = b->task[t].host[0];
+		facts[2 + VT_OUTCOMES + t] = b->task[t].host[0] != 0;
 	return XXH3_64bits_withSeed(facts, sizeof facts, seed);
 }
 
