@@ -17,14 +17,14 @@ saves() { # HOST [REPOSITORY [LINE...]]
 	configure "$engine = ${2:-$repository}" "${@:3}"
 	need "$what: the next backup succeeds" says 0 "saved as" on "$1" vmtwin backup vm1
 	count=$((count + 1))
-	check "$what: ... and is listed" has_points $count "$1"
+	check "$what: ... and is listed" has_points "$count" "$1"
 }
 did_no_harm() {
 	check "$what: the VM goes on" goes_on 20
 	check "$what: it never stopped" test "$starts" = "$(boots)"
 	check "$what: $(verdict)" nothing_lost
 	need "$what: green" becomes_green
-	check "$what: no new point is listed" has_points $count
+	check "$what: no new point is listed" has_points "$count"
 }
 stored_kib() { du -sk --apparent-size "$world/nas/vms" | cut -f1; }
 no_engine() { ! quiet_on "$second" pgrep -r R,S,D,T -x "$engine"; }
@@ -93,7 +93,7 @@ power_cuts() {
 	need "$what: the VM reads back" read_back $((reads + 1))
 	check "$what: $(verdict)" nothing_lost
 	need "$what: green" becomes_green
-	check "$what: no new point is listed" has_points $count
+	check "$what: no new point is listed" has_points "$count"
 	before=$(stored_kib)
 	saves "$(second)" "$repository" "keep = all"
 	added=$((($(stored_kib) - before) / 1024))
@@ -151,7 +151,7 @@ append_only() {
 	while read -r -u 5 line; do
 		check "$line" by_hand "$second" "$line"
 	done 5< <(guide "An append-only repository" "$engine")
-	check "$engine: the guide's pruning keeps the good points" has_points $count
+	check "$engine: the guide's pruning keeps the good points" has_points "$count"
 }
 
 # Another user's lock is waited for, and never removed.
@@ -161,7 +161,7 @@ foreign_lock() {
 	need "$what: it is held" wait_for 60 is_locked
 	configure "borg = $repository" "patience_s = 20"
 	check "$what: the backup fails" says 1 "lock" on "$second" vmtwin backup vm1
-	check "$what: the list works" has_points $count "$second"
+	check "$what: the list works" has_points "$count" "$second"
 	on "$second" kill -- "-$(cat "$world/user.pid")"
 	check "$what: it is released" wait_for 60 not is_locked
 }
