@@ -153,6 +153,7 @@ static int drill_unit(struct job *job, const struct vt_call *call, const struct 
 static int drill_all(struct job *job, const struct vt_call *call, const struct drill_wish *w)
 {
 	char **names = NULL;
+	uint64_t stamp = drill_ends_stamp();
 	int count = vt_unit_files(VT_UNIT_DIR, &names), worst = EX_DONE, code = EX_DONE;
 	for (int i = 0; i < count && code != EX_CUT_SHORT && !interrupted; i++) {
 		struct vt_unitconf conf;
@@ -160,7 +161,11 @@ static int drill_all(struct job *job, const struct vt_call *call, const struct d
 		if (!vt_unit_name_ok(names[i]) ||
 		    (vt_unitconf_load(&conf, VT_UNIT_DIR, names[i], NULL) == 0 && conf.drbd))
 			continue;
-		code = drill_unit(job, call, w);
+		code = stamp == drill_ends_stamp()
+			   ? drill_unit(job, call, w)
+			   : vt_error(EX_CUT_SHORT,
+				      "%s and the rest are left out: this host was needed for a VM",
+				      names[i]);
 		if (code != EX_DONE &&
 		    (code == EX_NOT_BOOTED || worst == EX_DONE || worst == EX_UNPROVEN))
 			worst = code;

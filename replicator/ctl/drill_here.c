@@ -10,6 +10,7 @@
 #include "backup/repository.h"
 #include "base/conf/conffile.h"
 #include "base/os/dir.h"
+#include "base/os/pidfd.h"
 #include "base/report/story.h"
 #include "base/report/task.h"
 #include "base/text/shell.h"
@@ -172,6 +173,8 @@ static void close_source(struct source *s, struct drill *d)
 		if (d->end.code != -ECANCELED && d->end.code != -EINTR)
 			vt_fail(&d->end, -ESTALE, "%s", why.text);
 	}
+	if (s->has_mount && d->end_fd > 0)
+		close(d->end_fd);
 	if (s->has_mount)
 		backup_unmount(&s->mount);
 	if (s->lock > 0)
@@ -199,7 +202,9 @@ static void tell(const struct drill *d, enum drill_news news, const char *text)
 	char name[DRILL_NAME], line[1024];
 	drill_name(d->unit, name);
 	if (news == DRILL_LEAVES_OUT)
-		job_say(s->job, "disk %s is left out, because its data is not in the unit", text);
+		job_say(s->job,
+			"disk %s is left out: it is removable, or its data is not in the unit",
+			text);
 	else if (news == DRILL_HAS_RESULT)
 		job_say(s->job, "%s", result_of(d, line, sizeof line));
 	else
@@ -218,6 +223,8 @@ static int conclude(const struct source *s, struct drill *d)
 {
 	char line[1024] = "drill: ", picture[DIR_PATH_MAX], kept[PATH_MAX];
 	const char *unit = d->unit;
+	if (!d->judged)
+		vt_story_add(VT_UNIT_LOG(unit), VT_WORD("drill: no result: %s", d->end.text));
 	if (!d->judged)
 		return vt_error(d->end.code == -ECANCELED || d->end.code == -EINTR ? EX_CUT_SHORT
 										   : EX_FAILED,
@@ -271,7 +278,9 @@ int drill_here(struct job *job, const struct drill_wish *wish)
 	drill_forget_end(unit);
 	drill_tidy(unit);
 	if (drill_place_make(unit, &fail) == 0 && open_source(&s, wish, &fail) == 0) {
-		d.end_fd = s.has_view ? s.view.end_fd : -1;
+		d.end_fd = s.has_view	 ? s.view.end_fd
+			   : s.has_mount ? vt_pidfd_open(s.mount.pid)
+					 : -1;
 		drill_run(&d);
 	}
 	close_source(&s, &d);

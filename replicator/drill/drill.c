@@ -60,7 +60,7 @@ static void watch(struct drill *d, pid_t child)
 	while (look(d, end_ns) == 0 && poll(p, 2, LOOK_MS) <= 0)
 		;
 	if (p[1].revents)
-		vt_fail(&d->end, -ESTALE, "its files are gone");
+		vt_fail(&d->end, -ESTALE, "the program that serves its files has ended");
 	kill(child, SIGKILL);
 	poll(p, 1, LOOK_MS);
 	waitpid(child, NULL, WNOHANG);

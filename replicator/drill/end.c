@@ -9,9 +9,12 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/os/stamp.h"
 #include "base/report/task.h"
 #include "domain/memory.h"
 #include "domain/qemu_proc.h"
+
+#define ALL_ENDED VT_RUN_DIR "/drills-ended"
 
 const char *drill_name(const char *unit, char out[DRILL_NAME])
 {
@@ -93,7 +96,13 @@ static void end_one(const char *unit, void *why)
 
 void drill_end_all(const char *why)
 {
+	close(open(ALL_ENDED, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600));
 	visit_units(end_one, (char *)why);
+}
+
+uint64_t drill_ends_stamp(void)
+{
+	return vt_stamp_file(0, ALL_ENDED);
 }
 
 void drill_give_way(const char *domain)

@@ -26,6 +26,8 @@ uint64_t drill_memory_kib(void);
 /* Tells the drill why it ends, and kills its guest. False: the unit has no drill here. */
 bool drill_end(const char *unit, const char *why);
 void drill_end_all(const char *why);
+/* It changes with each drill_end_all(), also if no drill ran just then. */
+uint64_t drill_ends_stamp(void);
 /* That VM is about to run on this host. */
 void drill_give_way(const char *domain);
 

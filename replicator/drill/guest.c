@@ -120,9 +120,11 @@ static void run(struct drill *d, struct trial_launch *launch)
 		d->judged = true;
 	} else if (!dom) {
 		d->end = fail;
+	} else if (virDomainResume(dom) != 0) {
+		if (!is_disturbed(d, launch->conn))
+			vt_fail(&d->end, -EIO, "libvirt does not let its guest run");
 	} else {
 		offer_memory(d->unit);
-		virDomainResume(dom);
 		d->tell(d, DRILL_RUNS, "");
 		judge(d, launch, dom);
 		if (d->judged && d->keep)

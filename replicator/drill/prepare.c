@@ -14,6 +14,7 @@
 #include "domain/file.h"
 #include "domain/memory.h"
 #include "domain/portable.h"
+#include "domain/restoring.h"
 #include "domain/spare.h"
 #include "domain/tpm.h"
 #include "domain/volume.h"
@@ -233,6 +234,9 @@ int drill_prepare(const struct drill *d, struct trial_launch *launch, struct vt_
 	struct making m = {.drill = d, .launch = launch, .fail = fail};
 	vm_real_path(d->conf->directory, m.root);
 	drill_path(d->unit, DRILL_FILES, m.files);
+	if (vm_is_half_restored(d->files))
+		return vt_fail(fail, -EBUSY,
+			       "a restore is under way or half done; finish it first");
 	char *xml = drill_place_show(d->unit, d->files, fail) == 0 ? read_definition(&m) : NULL;
 	if (!xml)
 		return fail->code;

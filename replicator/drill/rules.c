@@ -10,10 +10,12 @@ enum drill_use drill_use_of(const struct vt_layer *l)
 {
 	const xmlNode *source = vt_xml_child(l->disk, "source");
 	bool top = vt_layer_is_top(l), ours = l->place == VT_IN_UNIT;
-	bool cd = strcmp(vt_xml_attr(l->disk, "device"), "cdrom") == 0;
-	bool written = top && !cd && !vt_xml_child(l->disk, "readonly");
+	const char *device = vt_xml_attr(l->disk, "device");
+	/* The firmware would pass over a broken disk, and the agent of a live CD would answer. */
+	bool drive = strcmp(device, "cdrom") == 0 || strcmp(device, "floppy") == 0;
+	bool written = top && !vt_xml_child(l->disk, "readonly");
 	bool is_file = l->path[0] && strncmp(l->path, "/dev/", 5) != 0;
-	if (top && ((!ours && (written || !is_file)) || (cd && l->error != 0)))
+	if (top && ((!ours && (written || !is_file)) || drive))
 		return DRILL_LEAVE_OUT;
 	if (l->error != 0)
 		return DRILL_MISSING;

@@ -7,6 +7,8 @@
 #include "domain/image.h"
 
 #define X(text) ((const xmlChar *)(text))
+/* 64 MiB. The real guest waits for the same disk. */
+#define WRITE_BYTES_PER_S "67108864"
 
 /* A list is words between blanks. */
 static bool is_listed(const char *list, const char *word)
@@ -140,14 +142,14 @@ static bool fit_watchdog(xmlNode *n, const struct trial_copy *how)
 	return true;
 }
 
-/* It listens as the VM would only if libvirt chooses the ports. */
+/* It listens as the VM would only if libvirt chooses the ports. One that runs would hold a port
+ * that a takeover may need. */
 static bool fit_graphics(xmlNode *n, const struct trial_copy *how)
 {
-	(void)how;
 	if (!is_listed("vnc spice", vt_xml_attr(n, "type")))
 		return true;
-	if (strcmp(vt_xml_attr(n, "autoport"), "yes") == 0 && !vt_xml_attr(n, "socket")[0] &&
-	    !vt_xml_attr(vt_xml_child(n, "listen"), "socket")[0]) {
+	if (!how->runs && strcmp(vt_xml_attr(n, "autoport"), "yes") == 0 &&
+	    !vt_xml_attr(n, "socket")[0] && !vt_xml_attr(vt_xml_child(n, "listen"), "socket")[0]) {
 		keep_attributes(n, "type keymap autoport listen passwd defaultMode");
 		return true;
 	}
@@ -371,6 +373,8 @@ xmlNode *trial_add_image(xmlNode *domain, const xmlNode *like, const char *path,
 	keep_attributes(disk, "device model");
 	keep_only(disk, "target address boot readonly serial wwn vendor product geometry blockio");
 	set(add(disk, "driver", "name", "qemu"), "type", format);
+	xmlNewTextChild(add(disk, "iotune", NULL, NULL), NULL, X("write_bytes_sec"),
+			X(WRITE_BYTES_PER_S));
 	return name_image(disk, path);
 }
 

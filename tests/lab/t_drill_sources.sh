@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
 # Afterwards: a new lab
-# What a drill can boot: a VM with UEFI, a TPM and a snapshot; its backups; a directory; the sides of a fork.
+# What a drill can boot: a VM with a TPM and a snapshot; its backups; a directory; the sides of a fork.
 
 # shellcheck source=SCRIPTDIR/lib/drill.sh
 . "$test_home/lib/drill.sh"
@@ -18,12 +18,11 @@ from=$(vm_host)
 to=$(other "$from")
 cp "$guest/initrd-watched" "$world/guest/"
 
-# ---- UEFI, a TPM and a snapshot
+# ---- a TPM and a snapshot
 need "a TPM with a mark" on "$from" bash -c 'install -d -o tss -m 750 /var/lib/swtpm-localca && mkdir -p -m 711 "$1" && install -d -o tss -m 700 "$1/tpm2" &&
 	swtpm_setup --tpm2 --tpm-state "$1/tpm2" --vmid sealed-by-vm1 --createek --create-ek-cert --lock-nvram --runas tss' \
 	- "/var/lib/libvirt/swtpm/$(virsh_on "$from" domuuid vm1 | xargs)"
-need "the VM gets it, UEFI and an agent" define_anew "s|/initrd<|/initrd-watched<|; s|>196608<|>327680<|
-	s|</os>|<loader readonly='yes' type='pflash'>$firmware</loader><nvram template='${firmware/CODE/VARS}'>$vm_dir/vars.fd</nvram>&|
+need "the VM gets it, and an agent" define_anew "s|/initrd<|/initrd-watched<|
 	s|</devices>|<tpm model='tpm-tis'><backend type='emulator' version='2.0'/></tpm>$agent_channel&|"
 reads=$(founds)
 need "it is restarted" restart
@@ -62,9 +61,10 @@ need "a copy that only root can read" on "$to" bash -c 'vmtwin view vm1 -- cp -a
 before=$(given_as_it_is)
 check "it boots" says 0 "booted: $given" drill "$to" vm1 --from $given
 check "... and stays as it was" diff <(echo "$before") - <<<"$(given_as_it_is)"
-on "$to" bash -c 'printf marked-by-vm1 | dd of="$1" conv=notrunc status=none' - $given/vars.fd
+on "$to" bash -c 'cp "$2" "$1" && printf marked-by-vm1 | dd of="$1" conv=notrunc status=none' - $given/vars.fd "${firmware/CODE/VARS}"
+on "$to" sed -i "s|</os>|<loader readonly='yes' type='pflash'>$firmware</loader><nvram>$vm_dir/vars.fd</nvram>&|" $given/vm1.xml
 keep "$to" vm1 --from $given
-check "its UEFI variables are a copy of those" eval 'kept_says "is booting" && on "$to" grep -qa marked-by-vm1 $drills/vm1/nvram.fd'
+check "with UEFI, it gets a copy of the variables" eval 'kept_says "is booting" && on "$to" grep -qa marked-by-vm1 $drills/vm1/nvram.fd'
 check "... it is ended" drill "$to" vm1 --end
 on "$to" rm -r $given/tpm $given/spare/tpm2-00.permall
 check "without its TPM it fails" says 2 'TPM or NVRAM is gone' drill "$to" vm1 --from $given

@@ -19,7 +19,7 @@ static void each_layer_has_its_use(void **state)
 	    {"<disk><shareable/></disk>", DRILL_OVERLAY, {.path = "/u/a", .format = ""}},
 	    {"<disk><readonly/></disk>", DRILL_READ, {.path = "/u/a", .format = "raw"}},
 	    {disk, DRILL_READ, {.path = "/base", .format = "raw", .place = VT_LOCAL, .depth = 1}},
-	    {cd, DRILL_READ, {.path = "/iso", .format = "raw", .place = VT_LOCAL}},
+	    {cd, DRILL_LEAVE_OUT, {.path = "/iso", .format = "raw", .place = VT_LOCAL}},
 	    {cd, DRILL_LEAVE_OUT, {.path = "/u/iso", .format = "raw", .error = ENOENT}},
 	    {cd, DRILL_LEAVE_OUT, {.path = "/dev/sr0", .format = "raw", .place = VT_LOCAL}},
 	    {disk, DRILL_LEAVE_OUT, {.path = "/other", .format = "raw", .place = VT_LOCAL}},
