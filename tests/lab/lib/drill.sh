@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2016,SC2154 # sourced by tests after lib/test.sh
+# shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by tests after lib/test.sh
 # Drills of vm1. Only its saved definition is changed, so the VM itself goes on. $from has the VM, and $to is the secondary.
 
 # shellcheck source=SCRIPTDIR/ready.sh
