@@ -39,7 +39,7 @@ export function backupCell(unit) {
 	const busy = Object.entries(running ?? {}).map(([name, task]) => `${capital(name)} runs${task.progress === undefined ? "" : `: ${task.progress}%`}`);
 	const words = good ? ago(good) : "None";
 	return h("td.backup", {},
-		h("p", {}, h("span.narrow.note", { "aria-hidden": "true" }, "Last backup"), overdue ? badge("orange", good ? words : "Overdue") : words),
+		h("p", {}, h("span.narrow.note", { "aria-hidden": "true" }, "Last backup"), overdue ? badge("orange", good ? `Overdue: ${words}` : "Overdue") : words),
 		failed && h("p", {}, badge("orange", "Backup failed")),
 		last && (last.result === "failed" ? h("p", {}, badge("orange", "Drill failed")) : h("p.note", {}, `Drill: ${last.result}`)),
 		busy.map(line => h("p.note", {}, line)));
