@@ -67,7 +67,8 @@ COMMAND(restore, "restore", GROUP_BACKUP, "UNIT [POINT]", "from=DIR as=NEW_UNIT 
 COMMAND(drill_picture, "drill-picture", GROUP_BACKUP, "UNIT", "",
 	"print the screenshot of the last drill, as PNG", .root = true)
 COMMAND(drill, "drill", GROUP_BACKUP, "[UNIT]",
-	"all backup point=POINT from=DIR branch=BRANCH side=HOST keep end timeout=TIME space=SIZE here",
+	"all backup point=POINT from=DIR branch=BRANCH side=HOST "
+	"keep end timeout=TIME space=SIZE here",
 	"boot a copy or a backup beside the VM, without a network", .root = true, .relayed = true)
 
 #define GROUP_HOSTS "Working on hosts"
