@@ -85,14 +85,17 @@ static int refuse_relay(const struct place *p)
 			p->primary, p->r->from, VT_SHELL("vmtwin", "move", p->r->unit));
 }
 
+/* This host's copy of a mark may be outdated, so only what was confirmed goes with --yes. */
 static int relay(const struct place *p)
 {
 	const struct restore *r = p->r;
+	const char *words[6] = {"restore", r->unit}, **next = words + 2;
+	if (r->yes || p->step == FETCH)
+		*next++ = "--yes";
+	*next++ = r->from[0] ? "--from" : p->step == FETCH ? r->point.name : r->wish;
+	*next = r->from[0] ? r->from : NULL;
 	job_if_interrupted("the restore goes on on the other host; see `vmtwin status`");
-	return job_relay(p->job, p->primary,
-			 r->from[0]	    ? ARGV("restore", "--yes", "--from", r->from, r->unit)
-			 : p->step == FETCH ? ARGV("restore", "--yes", r->unit, r->point.name)
-					    : ARGV("restore", "--yes", r->unit));
+	return job_relay(p->job, p->primary, words);
 }
 
 static int fetch(struct place *p)

@@ -92,6 +92,8 @@ static int fetch(struct making *m, const char *work)
 		rmdir(m->conf.directory);
 	if (dir_kind(m->conf.directory) != DIR_ABSENT)
 		return refuse_name(m, m->conf.directory);
+	if (m->original.name[0] && strcmp(r->from, m->original.directory) == 0)
+		return job_fail(m->job, "%s is no backup, because its VM may write to it", r->from);
 	r->mark.new_vm = true;
 	if (restore_choose(r) != EX_DONE || ask(m) != EX_DONE)
 		return EX_FAILED;

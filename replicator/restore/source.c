@@ -35,15 +35,12 @@ static int choose_point(struct restore *r)
 	return r->point.name[0] ? EX_DONE : job_fail(r->job, "%s", fail.text);
 }
 
-/* A running VM's files are no backup. */
 static int look_at_directory(struct restore *r)
 {
 	struct vt_fail fail = {0};
 	struct tree tree;
 	int rc = tree_scan_linked(&tree, r->from, &fail);
 	r->bytes = tree.bytes;
-	if (rc == 0 && !job_is_asked())
-		rc = tree_in_use(&tree, r->from, &fail);
 	tree_free(&tree);
 	return rc < 0 ? job_fail(r->job, "%s", fail.text) : EX_DONE;
 }

@@ -95,7 +95,7 @@ static int move_all(const char *from, const char *to, const char *definition, bo
 	if (count < 0)
 		return vt_fail(fail, -errno, "cannot read %s: %s", from, strerror(errno));
 	for (int i = 0; i < 2 * count && rc == 0; i++) {
-		const char *name = entry[i % count]->d_name;
+		const char *name = entry[i < count ? i : i - count]->d_name;
 		bool stays = strcmp(name, ".") == 0 || strcmp(name, "..") == 0 ||
 			     strcmp(name, VM_UNUSED_DIR) == 0 || strcmp(name, VM_RESTORING) == 0;
 		bool early = (strcmp(name, definition) == 0) == first;

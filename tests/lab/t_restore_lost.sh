@@ -8,7 +8,7 @@
 # shellcheck source=SCRIPTDIR/lib/restore.sh
 . "$test_home/lib/restore.sh"
 readonly firmware=/usr/share/OVMF/OVMF_CODE_4M.fd first_world=$world first_lab=$lab_name
-[ -e $firmware ] && command -v swtpm_setup >/dev/null || { skip "ovmf or swtpm-tools is not installed"; exit 0; }
+[[ -e $firmware && -x /usr/bin/swtpm_setup ]] || { skip "ovmf or swtpm-tools is not installed"; exit 0; }
 declare -A point_of
 
 add_firmware_init() {
@@ -66,10 +66,10 @@ check "it has no vmtwin" not on host1 bash -c 'command -v vmtwin'
 for engine in borg restic; do
 	repository=$nas/$engine point=${point_of[$engine]} reads=$(founds)
 	[ $engine = borg ] && host=host1 number=1 || host=host2 number=2
-	need "$engine: the point is fetched" type_on $host "$(block 'Without vmtwin' $number)"
-	need "$engine: the VM is started" type_on $host "$(block 'Without vmtwin' 3)"
+	need "$engine: the point is fetched" type_on "$host" "$(block 'Without vmtwin' "$number")"
+	need "$engine: the VM is started" type_on "$host" "$(block 'Without vmtwin' 3)"
 	is_restored "$engine, without vmtwin"
-	virsh_on $host destroy vm1
+	virsh_on "$host" destroy vm1
 done
 if command -v virt-copy-out >/dev/null; then
 	repository=$nas/borg point=${point_of[borg]}

@@ -21,7 +21,7 @@ back_up() {
 	point=$(points | tail -n 1)
 	mv "$world/before.log" "$world/$point.log"
 }
-last_boot() { tac "${1:-$console}" | sed '/^BOOT /q' | tac; }
+last_boot() { tac "$console" | sed '/^BOOT /q' | tac; }
 # The oracle judges the last boot as the one that came right after those in LOG. The console goes on from there.
 follows() { # LOG
 	{ cat "$1" && echo && last_boot; } >"$world/joined.log" && cat "$world/joined.log" >"$console" && nothing_lost
