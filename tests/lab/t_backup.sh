@@ -57,8 +57,9 @@ check "a site's command is due" says 0 "saved as" on "$second" vmtwin backup --d
 check "... and has run" test -s "$world/nas/vm1.conf"
 check "... once" test -z "$(on "$second" vmtwin backup --due)"
 need "the disk is gone from the unit" on "$primary" mv "$vm_dir/$guest_image" "$vm_dir/away"
-check "... that is no backup" says 1 "$guest_image is missing" on "$second" vmtwin backup vm1
+check "... that is no backup" says 1 "$guest_image (is missing|was deleted)" on "$second" vmtwin backup vm1
 need "... it is back" on "$primary" mv "$vm_dir/away" "$vm_dir/$guest_image"
+need "... and green" becomes_green
 configure "command = /usr/local/sbin/save-vm lose"
 check "its success does not count if the view has ended" says 1 "no backup was made: the view" on "$second" vmtwin backup vm1
 configure "command = /usr/local/sbin/save-vm hang" "patience_s = 5"
