@@ -171,7 +171,7 @@ static int make_overlay(const struct making *m, const char *base, bool qcow2, co
 	if (vt_run((char *const *)ARGV("/usr/bin/qemu-img", "create", "-q", "-f", "qcow2", path,
 				       size),
 		   QEMU_IMG_MS, NULL, 0) != 0)
-		return vt_fail(m->fail, -EIO, "qemu-img cannot make %s", path);
+		return vt_fail(m->fail, -EIO, "the overlay %s cannot be made", path);
 	return 0;
 }
 
