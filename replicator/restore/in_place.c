@@ -67,7 +67,9 @@ static int ask(const struct place *p)
 			r->mark.source,
 			r->mark.starts ? "is shut down for that and then started" : "stays off",
 			p->conf.directory);
-	return r->confirm(r->unit, r->yes);
+	int code = r->confirm(r->unit, r->yes);
+	r->yes = code == EX_DONE;
+	return code;
 }
 
 /* Another directory may have the same name on the other host. */
@@ -90,7 +92,7 @@ static int relay(const struct place *p)
 {
 	const struct restore *r = p->r;
 	const char *words[6] = {"restore", r->unit}, **next = words + 2;
-	if (r->yes || p->step == FETCH)
+	if (r->yes)
 		*next++ = "--yes";
 	*next++ = r->from[0] ? "--from" : p->step == FETCH ? r->point.name : r->wish;
 	*next = r->from[0] ? r->from : NULL;
@@ -166,7 +168,8 @@ static int finish(struct place *p)
 		p->vm = *vm;
 		code = job_bring(p->job, &p->vm, JOB_RUNS);
 	}
-	unlink(VT_WORD("%s/" VM_RESTORED, directory));
+	if (code == EX_DONE)
+		unlink(VT_WORD("%s/" VM_RESTORED, directory));
 	return code;
 }
 
@@ -179,7 +182,15 @@ int restore_in_place(struct restore *r)
 	bool here = strcmp(p.primary, p.job->self) == 0;
 	if (p.step == FETCH && !can_relay(&p) && (!here || job_is_asked()))
 		return refuse_relay(&p);
-	if (p.step == FETCH && (restore_choose(r) != EX_DONE || ask(&p) != EX_DONE))
+	if (p.step == FETCH && restore_choose(r) != EX_DONE)
+		return EX_FAILED;
+	if (r->point.name[0] && !r->point.own && !r->wish)
+		return job_fail(p.job,
+				"its newest point was made by another pair, and may be of another "
+				"VM. To take it: `%s`",
+				VT_SHELL("vmtwin", "restore", r->unit, r->point.name));
+	/* A VM that has run on since an interrupted restore may have days of new work. */
+	if ((p.step == FETCH || (p.step == SWAP && p.vm.node[0])) && ask(&p) != EX_DONE)
 		return EX_FAILED;
 	if (!here && !job_is_asked())
 		return relay(&p);

@@ -232,7 +232,8 @@ static int tidy_file(struct preparing *p, const FTSENT *e, const char *name)
 static int tidy_other(const struct preparing *p, const FTSENT *e, const char *name)
 {
 	char target[VT_PATH_MAX] = "";
-	bool link = readlink(e->fts_path, target, sizeof target - 1) > 0 && !strstr(target, "..");
+	ssize_t len = readlink(e->fts_path, target, sizeof target - 1);
+	bool link = len > 0 && len < VT_PATH_MAX - 1 && !strstr(target, "..");
 	if (link && target[0] != '/')
 		return 0;
 	if (unlink(e->fts_path) < 0)
@@ -299,10 +300,11 @@ static void check_layer(const struct vt_layer *l, void *ctx)
 {
 	struct preparing *p = ctx;
 	const struct restore_change *c = &p->change;
-	bool outside = l->place == VT_LOCAL;
-	if (p->found < 0 || !l->lasting || l->place == VT_SHARED)
+	bool outside = l->place != VT_IN_UNIT, shared = l->place == VT_SHARED;
+	bool foreign = shared ? p->files->copy != NULL : p->files->new_vm;
+	if (p->found < 0 || !l->lasting)
 		return;
-	if (outside && (l->depth == 0 ? p->files->new_vm : vt_path_inside(l->path, c->from)))
+	if (outside && (l->depth == 0 ? foreign : vt_path_inside(l->path, c->from)))
 		p->found =
 		    vt_fail(p->fail, -EXDEV,
 			    "disk %s would use %s, which is not a file of the backup and may "

@@ -6,6 +6,7 @@
 
 #include "base/data/rate.h"
 #include "base/os/dir.h"
+#include "base/os/space.h"
 #include "base/paths.h"
 #include "base/report/task.h"
 #include "jobs/room.h"
@@ -76,7 +77,12 @@ static int show(void *ctx, struct vt_fail *fail)
 	struct fetching *f = ctx;
 	struct tree tree;
 	uint64_t total = f->r->bytes, now_ns = vt_boottime_ns();
-	(void)fail;
+	struct vt_space space;
+	/* Guests may have grown since the room was checked. */
+	if (vt_space_at(f->into, &space) && !vt_space_fits(&space, 0))
+		return vt_fail(fail, -ENOSPC,
+			       "the rest of the free space is needed by the running VMs; make "
+			       "room");
 	if (total == 0 || tree_scan_linked(&tree, f->into, NULL) < 0)
 		return 0;
 	uint64_t done = tree.bytes < total ? tree.bytes : total - 1;

@@ -89,5 +89,5 @@ check "it has its old UUID" says 0 "$(sed -n 's|.*<uuid>\(.*\)</uuid>|\1|p' "$wo
 check "green" becomes_green
 repository=$nas/restic point=${point_of[restic]} reads=$(founds)
 need "the other repository" configure "restic = $repository"
-need "a restore in place" job host1 restore vm1 --yes
+need "a restore in place" job host1 restore vm1 "$point" --yes
 is_restored "in place"

@@ -122,8 +122,12 @@ static void refusals(void **state)
 	refused("chown 1 snapshots/s.xml", NULL, "other than root");
 	refused("rm base", NULL, "which the backup lacks");
 	refused("rm raw base sub/top", NULL, "none of the disks");
+	refused("sed -i \"s,<interface>,<disk type='network'><source protocol='rbd' "
+		"name='a/b'/></disk>&,\" vm1.xml",
+		"copy", "may be another VM's");
 	refused("touch .restoring", NULL, "half done");
-	refused("touch @/vm1.raw; sed -i s,vm1/raw,vm1.raw, vm1.xml", "copy", "may be another VM's");
+	refused("touch @/vm1.raw; sed -i s,vm1/raw,vm1.raw, vm1.xml", "copy",
+		"may be another VM's");
 	refused("qemu-img create -q -f qcow2 -o data_file=@/data sub/top 1M", "copy",
 		"may be another VM's");
 }
