@@ -190,7 +190,7 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	fetch, no host starts the VM until the same command has finished the job.
 
 	If the pair has no such unit, the VM is made with its old name, UUID and MAC addresses, protected with default settings, and started.
-	RESTORE.md in the guide has examples.
+	/usr/share/doc/vmtwin/docs/guide/RESTORE.md in the guide has examples.
 
 	*--from* _DIR_
 		Copy the VM's files from this directory instead of the repository. It has either these files, or a whole point: the

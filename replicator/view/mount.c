@@ -20,17 +20,12 @@ static struct view_server *server(void)
 
 static int get_attributes(const char *path, struct stat *st, struct fuse_file_info *info)
 {
-	const struct view_server *s = server();
-	const struct view_name *n = view_find_name(s, path);
+	const struct view_name *n = view_find_name(server(), path);
 	(void)info;
 	if (!n)
 		return -ENOENT;
 	*st = n->st;
 	st->st_blksize = VIEW_PIECE;
-	if (s->wish->lend_to) {
-		st->st_uid = s->wish->lend_to;
-		st->st_mode = (st->st_mode & S_IFMT) | (n->file ? 0400 : 0500);
-	}
 	return 0;
 }
 
@@ -147,8 +142,8 @@ void *view_mount(void *ctx)
 							  .lseek = seek};
 	struct view_server *s = ctx;
 	char options[VT_UNIT_NAME_MAX + 128];
-	snprintf(options, sizeof options, "-oro,noexec,subtype=vmtwin-view,fsname=%s%s",
-		 s->wish->unit->name, s->wish->lend_to ? ",allow_other,default_permissions" : "");
+	snprintf(options, sizeof options, "-oro,noexec,subtype=vmtwin-view,fsname=%s",
+		 s->wish->unit->name);
 	char *words[] = {(char[]){"vmtwin"}, options};
 	struct fuse_args args = FUSE_ARGS_INIT(2, words);
 	struct fuse *fuse = fuse_new(&args, &operations, sizeof operations, s);

@@ -14,9 +14,8 @@
 struct view_wish {
 	const struct vt_unitconf *unit;
 	/* Where it is mounted; NULL: at a place of its own. The caller sees to it that nobody else
-	 * uses that name. The directory is made, and removed at the end. */
+	 * uses that name. The directory is made, and removed at the end. Only root may enter. */
 	const char *directory;
-	uid_t lend_to;	      /* all files seem to be this user's; 0: only root may enter */
 	uint64_t bytes_per_s; /* 0: the reader is only kept to half of the disk's time */
 	const char *run_dir;  /* NULL: VT_RUN_DIR */
 };
