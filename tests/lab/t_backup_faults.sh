@@ -135,7 +135,7 @@ server_pid() {
 append_only() {
 	local served setting server line
 	what="$engine, append-only" second=$(second)
-	need "$what: a server" serve_append_only
+	serve_append_only || fail "$what: no server"
 	saves "$second" "$served" "$setting" "patience_s = 120"
 
 	strikes "the server hangs" "$served" "$setting" "patience_s = 10"
