@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/utsname.h>
 #include <unistd.h>
 
 #include "base/conf/key.h"
@@ -212,6 +213,13 @@ int backup_conf_parse(struct backup_conf *conf, const char *text, const char *pa
 					 path);
 }
 
+/* A person may have typed the command on the other host, and would take "this host" for that. */
+static const char *host_name(void)
+{
+	static struct utsname names;
+	return uname(&names) == 0 ? names.nodename : "this host";
+}
+
 /* Only root can have written it, and only root can read a secret one. */
 static int check_file(const char *path, bool secret, struct vt_fail *fail)
 {
@@ -226,8 +234,8 @@ static int check_file(const char *path, bool secret, struct vt_fail *fail)
 		return vt_fail(fail, doubt.code, "%s", doubt.text);
 	if (secret && (st.st_mode & (S_IRGRP | S_IROTH)))
 		return vt_fail(fail, -EPERM,
-			       "users other than root may read the passwords in %s; run `%s`", path,
-			       VT_SHELL("chmod", "600", path));
+			       "users other than root may read the passwords in %s; run `%s` on %s",
+			       path, VT_SHELL("chmod", "600", path), host_name());
 	return 0;
 }
 
@@ -237,10 +245,10 @@ int backup_conf_load(struct backup_conf *conf, const char *path, struct vt_fail 
 	int rc = check_file(path, false, fail);
 	if (rc == -ENOENT)
 		return vt_fail(fail, rc,
-			       "no backups are configured on this host; write 'borg = REPOSITORY' "
-			       "or 'restic = REPOSITORY' into %s, as vmtwin-backup.conf(5) "
+			       "no backups are configured on %s; write 'borg = REPOSITORY' or "
+			       "'restic = REPOSITORY' into %s there, as vmtwin-backup.conf(5) "
 			       "describes",
-			       path);
+			       host_name(), path);
 	if (rc == 0)
 		rc = vt_conf_read(path, text, sizeof text, fail);
 	return rc < 0 ? rc : backup_conf_parse(conf, text, path, fail);
@@ -263,7 +271,7 @@ static int find_program(const struct backup_conf *conf, char program[VT_PATH_MAX
 		if (access(program, X_OK) == 0)
 			return 0;
 	}
-	return vt_fail(fail, -ENOEXEC, "this host has no %s; run `%s`", name,
+	return vt_fail(fail, -ENOEXEC, "%s has no %s; run `%s` there", host_name(), name,
 		       VT_INSTALL(conf->engine == BACKUP_BORG ? "borgbackup" : name));
 }
 
@@ -279,10 +287,10 @@ int backup_conf_check_host(const struct backup_conf *conf, char program[VT_PATH_
 	rc = check_file(conf->password_file, true, fail);
 	return rc != -ENOENT ? rc
 			     : vt_fail(fail, -ENOKEY,
-				       "this host lacks %s; copy it from the other host, or write "
+				       "%s lacks %s; copy it from the other host, or write "
 				       "the repository's password into it. For a new repository, "
 				       "run `vmtwin backup --init`",
-				       conf->password_file);
+				       host_name(), conf->password_file);
 }
 
 bool backup_conf_skips(const struct backup_conf *conf, const char *unit)

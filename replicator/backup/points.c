@@ -136,8 +136,10 @@ const struct backup_point *backup_pick(const struct backup_points *points, const
 			"that `%s` shows",
 			unit, list);
 	else if (wish)
-		vt_fail(fail, -ENOENT, "the repository has no point '%.128s' of %s; see `%s`", wish,
-			unit, list);
+		vt_fail(fail, -ENOENT,
+			"the repository has no point '%.128s' of %s; give a name from the column "
+			"POINT of `%s`",
+			wish, unit, list);
 	else
 		vt_fail(fail, -ENOENT,
 			"the repository has no point of %s; see `vmtwin backup --list`", unit);

@@ -59,7 +59,9 @@ static void show_progress(struct backup *b)
 				.done_bytes = read < total ? read : total,
 				.bytes_per_s = read * 1000 / ms};
 	p.percent = read < total ? (long)(read * 100 / total) : 99;
-	p.eta_s = p.bytes_per_s ? (long)((total - p.done_bytes) / p.bytes_per_s) : -1;
+	/* While the engine starts, it has read only a few bytes, whose rate tells nothing. */
+	p.eta_s =
+	    read >= 1 << 20 && p.bytes_per_s ? (long)((total - p.done_bytes) / p.bytes_per_s) : -1;
 	vt_task_show(b->task, &p);
 	job_bar_show(&b->bar, b->job.subject, &p);
 }
@@ -136,20 +138,30 @@ static int check_disks(const struct vt_unitconf *unit, struct vt_fail *fail)
 	return rc;
 }
 
+/* It names no command: status still shows it later, when that would begin a new restore. */
+static int check_restored(const char *files, struct vt_fail *fail)
+{
+	return vm_is_half_restored(files)
+		   ? vt_fail(fail, -EBUSY, "a restore was under way or half done")
+		   : 0;
+}
+
 /* The engine's success is not enough: it may have saved what an ended view has left of the unit. */
 static int make_point(struct backup *b, const struct vt_unitconf *unit, struct vt_fail *fail)
 {
 	struct vt_fail ended = {0};
-	int rc = open_view(b, unit, fail);
+	int rc = check_restored(VT_WORD("%s/data", unit->store), fail);
+	if (rc == 0)
+		rc = open_view(b, unit, fail);
 	if (rc < 0)
 		return rc;
 	job_say(&b->job, "saving the copy on %s %s %s", b->job.self,
 		b->conf.engine == BACKUP_COMMAND ? "with" : "to", b->conf.shown);
 	b->save.point.moment = b->view.moment;
 	b->viewing = true;
-	rc = vm_is_half_restored(b->view.directory)
-		 ? vt_fail(fail, -EBUSY, "a restore is under way or half done; finish it first")
-		 : check_disks(unit, fail);
+	rc = check_restored(b->view.directory, fail);
+	if (rc == 0)
+		rc = check_disks(unit, fail);
 	if (rc == 0)
 		rc = backup_save(&b->save, STAGE, fail);
 	b->viewing = false;
@@ -410,8 +422,9 @@ int backup_command(const struct vt_call *call)
 		return vt_error(EX_BAD_USAGE,
 				"these arguments do not go together; see `vmtwin backup --help`");
 	if (backup_conf_load(&b.conf, VT_BACKUP_CONF, &fail) < 0)
-		return job_is_asked() ? vt_error(EX_FAILED, "on the other host: %s", fail.text)
-				      : vt_error(EX_FAILED, "%s", fail.text);
+		return job_is_asked() && fail.code != -ENOENT
+			   ? vt_error(EX_FAILED, "on the other host: %s", fail.text)
+			   : vt_error(EX_FAILED, "%s", fail.text);
 	if (list)
 		return list_points(&b.conf, call->unit, vt_given(call, "json"));
 	if (init)

@@ -8,7 +8,7 @@ need "vm1 is ready" vm1_ready
 need "a share" nas_begins
 primary=$(vm_host) second=$(second) starts=$(boots)
 
-check "without the file the command says what to write" says 1 "no backups are configured" on "$primary" vmtwin backup
+check "without the file the command says what to write" says 1 "no backups are configured on $primary" on "$primary" vmtwin backup
 while read -r -u 5 line; do
 	if [[ $line == scp* ]]; then
 		check "check names the host that lacks the file" grep -q "host2 lacks /etc/vmtwin/backup.conf" \

@@ -145,6 +145,7 @@ static void another_pairs_point_is_not_guessed(void **state)
 	assert_ptr_equal(backup_pick(&p, "vm1", "20260103T010000Z", &why), &p.point[2]);
 	assert_ptr_equal(backup_pick(&p, "vm1", OWN "vm1-20260101T010000Z", &why), &p.point[0]);
 	assert_null(backup_pick(&p, "vm1", "20260105T010000Z", &why));
+	assert_non_null(strstr(why.text, "the column POINT"));
 	free(p.point);
 	p = decode(BACKUP_BORG, archives, "0000000c");
 	assert_null(backup_pick(&p, "vm1", NULL, &why));
