@@ -122,6 +122,8 @@ serve_append_only() {
 		return
 	fi
 	served=ssh://nas$repository setting="environment = BORG_RSH=/usr/local/bin/nas-ssh"
+	# This test reaches one repository by two addresses, which borg would ask about.
+	on "$second" sed -i '1a export BORG_RELOCATED_REPO_ACCESS_IS_OK=yes' /usr/local/bin/borg
 	on "$second" bash -c 'cat >/usr/local/bin/nas-ssh && chmod 755 /usr/local/bin/nas-ssh' <<-EOF
 		#!/bin/sh
 		exec env -u BORG_HOST_ID $(sed -n 's/^command="\(.*\)".*/\1/p' "$repo/docs/guide/BACKUP.md")
