@@ -34,6 +34,11 @@ static int plan(struct making *m, struct protect *p)
 {
 	struct vt_fail fail = {0};
 	char parent[DIR_PATH_MAX];
+	const struct pacemaker_node *self = job_node(m->job, m->job->self);
+	if (self && self->standby)
+		return job_fail(m->job,
+				"%s is in standby, and cannot mirror a new VM; first run `%s`",
+				m->job->self, VT_SHELL("vmtwin", "unstandby", m->job->self));
 	if (!protect_find_hosts(p))
 		return job_fail(m->job, "the other host is not known; run `vmtwin setup` first");
 	if (vt_unitconf_load(&m->original, VT_UNIT_DIR, m->r->unit, NULL) == 0) {
