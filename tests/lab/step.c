@@ -64,14 +64,14 @@ static bool is_new(const char *list, const char *step)
 	snprintf(line, sizeof line, "%.*s\n",
 		 (int)(random ? (size_t)(random - step) : strlen(step)), step);
 	FILE *file = !with || strstr(step, with) ? fopen(list, "a+e") : NULL;
-	bool new = file;
-	while (new &&fgets(old, sizeof old, file))
-		new = strcmp(old, line) != 0;
-	if (new)
+	bool fresh = file;
+	while (fresh && fgets(old, sizeof old, file))
+		fresh = strcmp(old, line) != 0;
+	if (fresh && fseek(file, 0, SEEK_END) == 0)
 		fputs(line, file);
 	if (file)
 		fclose(file);
-	return new;
+	return fresh;
 }
 
 /* True: the job is to be killed. */

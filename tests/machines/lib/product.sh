@@ -37,6 +37,7 @@ operations_download() { # RELEASE
 }
 
 # What docs/guide/BACKUP.md speaks of, and what their mounts need.
+# shellcheck disable=SC2034 # for run and t_backup.sh
 readonly backup_packages="borgbackup python3-pyfuse3 restic fuse3"
 
 # What a VM of virt-install with UEFI and a TPM needs on a host. Debian 13 has SPICE in a package that QEMU recommends.
