@@ -38,7 +38,14 @@ int backup_list_all(const struct backup_conf *conf, const char *unit,
 					   ? ARGV("list", "--bypass-lock", "--json", "--format",
 						  "{comment}", "--glob-archives", pattern)
 					   : ARGV("snapshots", RESTIC_READS, "--json")};
-	int rc = engine_run(&call, fail);
+	struct vt_fail said = {0};
+	int rc = engine_run(&call, &said);
+	if (rc < 0)
+		vt_fail(fail, rc, "%s%s", said.text,
+			rc == -EIO
+			    ? "; check the repository and its password, as in " VT_BACKUP_CONF
+			      "; `vmtwin backup --init` makes a new one"
+			    : "");
 	off_t len = lseek(call.output, 0, SEEK_END);
 	char *json = rc == 0 && len > 0 && len < LIST_BYTES_MAX ? calloc(1, (size_t)len + 1) : NULL;
 	engine_site(site);

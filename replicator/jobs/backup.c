@@ -399,7 +399,7 @@ static int list_points(const struct backup_conf *conf, const char *unit, bool js
 		localtime_r(&p->moment, &local);
 		strftime(when, sizeof when, "%F %T", &local);
 		if (!json)
-			printf("%-*s  %s  %6.1f GiB  %-5s  %s\n", width, p->unit, when,
+			printf("%-*s  %s  %6.2f GiB  %-5s  %s\n", width, p->unit, when,
 			       (double)p->data_bytes / (1 << 30), p->own ? "this" : "other",
 			       p->name);
 	}

@@ -124,7 +124,7 @@ static int refuse_other_job(struct disks *d, const struct import_disk *live)
 static int refuse_snapshots(struct disks *d, const struct import_disk *disk)
 {
 	if (disk->source[0] != '/' ||
-	    job_try(&d->job, JOB_CALL_MS, ARGV(QEMU_IMG, "snapshot", "-l", "-U", disk->source)) !=
+	    job_read(&d->job, JOB_CALL_MS, ARGV(QEMU_IMG, "snapshot", "-l", "-U", disk->source)) !=
 		0 ||
 	    !d->job.said[0])
 		return EX_DONE;

@@ -323,20 +323,34 @@ static void cut_newlines(char *text)
 		text[len - 1] = '\0';
 }
 
-int job_try(struct job *job, int timeout_ms, const char *const argv[])
+static int run(struct job *job, int timeout_ms, const char *const argv[], bool apart)
 {
-	int fd = memfd_create("said", MFD_CLOEXEC);
-	int rc = fd < 0 ? -errno
-			: vt_run_holding((char *const *)argv, timeout_ms, fd,
-					 job->lock > 0 ? job->lock : -1);
-	ssize_t len = fd < 0 ? 0 : pread(fd, job->said, JOB_SAID_MAX - 1, 0);
+	int output = memfd_create("said", MFD_CLOEXEC);
+	int errors =
+	    apart ? memfd_create("errors", MFD_CLOEXEC) : fcntl(output, F_DUPFD_CLOEXEC, 0);
+	const struct vt_run_files files = {.output = output,
+					   .errors = errors,
+					   .held = job->lock > 0 ? job->lock : 0};
+	int rc = output < 0 || errors < 0 ? -errno
+					  : vt_run_with((char *const *)argv, timeout_ms, &files);
+	ssize_t len = pread(rc == 0 ? output : errors, job->said, JOB_SAID_MAX - 1, 0);
 	job->said[len > 0 ? len : 0] = '\0';
-	if (fd >= 0)
-		close(fd);
+	close(output);
+	close(errors);
 	if (rc < 0)
 		snprintf(job->said, JOB_SAID_MAX, "%s: %s", argv[0],
 			 rc == -ECHILD ? "it was killed" : strerror(-rc));
 	return rc;
+}
+
+int job_try(struct job *job, int timeout_ms, const char *const argv[])
+{
+	return run(job, timeout_ms, argv, false);
+}
+
+int job_read(struct job *job, int timeout_ms, const char *const argv[])
+{
+	return run(job, timeout_ms, argv, true);
 }
 
 int job_run(struct job *job, int timeout_ms, const char *const argv[])

@@ -80,6 +80,9 @@ void job_if_interrupted(const char *text);
 void job_say(const struct job *job, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /* Runs a program; its output and errors go to job->said. Its exit code, or negative errno. */
 int job_try(struct job *job, int timeout_ms, const char *const argv[]);
+/* The same for an answer: job->said has its output alone, or its errors if it fails. virsh warns
+ * of a missing locale or polkit, and succeeds. */
+int job_read(struct job *job, int timeout_ms, const char *const argv[]);
 /* job_try; a failure is told. */
 int job_run(struct job *job, int timeout_ms, const char *const argv[]);
 /* The same two for an errand. One that is not answered is told in any case: -1. */

@@ -195,7 +195,7 @@ static int plan(struct protect *p)
 /* By its number: the words of domstate are translated. */
 static bool runs(struct job *job)
 {
-	return job_try(job, JOB_CALL_MS, VIRSH("domid", "--domain", job->subject)) != 0 ||
+	return job_read(job, JOB_CALL_MS, VIRSH("domid", "--domain", job->subject)) != 0 ||
 	       job->said[0] != '-';
 }
 

@@ -174,7 +174,10 @@ static int protect_each(struct protect *p, struct candidate *all)
 static int protect_all(struct protect *p)
 {
 	static struct candidate all[ALL_MAX + 1]; /* large */
-	int code = job_run(&p->job, JOB_CALL_MS, VIRSH("list", "--all", "--persistent", "--name"));
+	int code =
+	    job_read(&p->job, JOB_CALL_MS, VIRSH("list", "--all", "--persistent", "--name")) == 0
+		? EX_DONE
+		: job_fail(&p->job, "%s", vt_conf_trim(p->job.said));
 	char *list = code == EX_DONE ? strdup(p->job.said) : NULL, *rest = NULL;
 	if (!list)
 		return EX_FAILED;

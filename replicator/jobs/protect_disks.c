@@ -274,8 +274,8 @@ static const char *why_not_live(struct vm_at_hand *v, const struct adopt_disk *d
 		return "it is not a plain image of raw or qcow2";
 	if (virDomainSnapshotNum(c.dom, 0) != 0 ||
 	    virDomainListAllCheckpoints(c.dom, NULL, 0) > 0 ||
-	    (qcow2 && (job_try(v->job, JOB_CALL_MS,
-			       ARGV(QEMU_IMG, "snapshot", "-l", "-U", disk->path)) != 0 ||
+	    (qcow2 && (job_read(v->job, JOB_CALL_MS,
+				ARGV(QEMU_IMG, "snapshot", "-l", "-U", disk->path)) != 0 ||
 		       v->job->said[0])))
 		return "a live copy would lose snapshots or checkpoints";
 	*bytes = copy_disk_bytes(v->job, &c, true);

@@ -187,7 +187,7 @@ static bool ask_guests(struct site *s)
 {
 	bool listed[GUESTS_MAX] = {false}, any = false;
 	drill_end_all("the site is being shut down");
-	bool known = job_try(&s->job, CALL_MS, VIRSH("list", "--name")) == 0;
+	bool known = job_read(&s->job, CALL_MS, VIRSH("list", "--name")) == 0;
 	for (char *rest = s->job.said, *name; known && (name = strsep(&rest, "\n"));) {
 		/* The copy of a trial start ends by itself, and must not be resumed. */
 		const struct guest *g =

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Where a restore's files come from: a repository, or a directory. */
+#include <dirent.h>
 #include <errno.h>
+#include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -36,10 +38,29 @@ static int choose_point(struct restore *r)
 	return r->point.name[0] ? EX_DONE : job_fail(r->job, "%s", fail.text);
 }
 
+static bool has_definition(const char *directory)
+{
+	struct dirent **names = NULL;
+	int count = scandir(directory, &names, NULL, NULL);
+	bool found = false;
+	for (int i = 0; i < count; i++) {
+		found |= fnmatch("*.xml", names[i]->d_name, 0) == 0;
+		free(names[i]);
+	}
+	free(names);
+	return found;
+}
+
 static int look_at_directory(struct restore *r)
 {
 	struct vt_fail fail = {0};
 	struct tree tree;
+	if (!has_definition(r->from) && !has_definition(VT_WORD("%s/" BACKUP_FILES, r->from)))
+		return job_fail(r->job,
+				"%s has no VM's definition; --from takes a VM's files. A "
+				"repository of borg "
+				"or restic is named in " VT_BACKUP_CONF,
+				r->from);
 	int rc = tree_scan_linked(&tree, r->from, &fail);
 	r->bytes = tree.bytes;
 	tree_free(&tree);

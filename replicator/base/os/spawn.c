@@ -243,12 +243,6 @@ int vt_run_to(char *const argv[], int timeout_ms, int out_fd, int error_fd)
 	return vt_run_with(argv, timeout_ms, &files);
 }
 
-int vt_run_holding(char *const argv[], int timeout_ms, int out_fd, int held_fd)
-{
-	const struct vt_run_files files = {.output = out_fd, .errors = out_fd, .held = held_fd};
-	return vt_run_with(argv, timeout_ms, &files);
-}
-
 pid_t vt_spawn_to(char *const argv[], int out_fd, int error_fd)
 {
 	return spawn(&(struct child_plan){.argv = argv,

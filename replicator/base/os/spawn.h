@@ -32,12 +32,11 @@ pid_t vt_spawn(char *const argv[], int keep_fd, unsigned flags);
 int vt_run(char *const argv[], int timeout_ms, char *out, size_t cap);
 /* The same with its standard output going to out_fd and its errors to error_fd (-1: inherited). */
 int vt_run_to(char *const argv[], int timeout_ms, int out_fd, int error_fd);
-/* The same with both going to out_fd. The child has held_fd too, a lock that is to last as long as
- * its work, also if this process is killed. */
-int vt_run_holding(char *const argv[], int timeout_ms, int out_fd, int held_fd);
 /* The same with all that can be chosen. */
 struct vt_run_files {
-	int input, held;    /* 0: none */
+	int input; /* 0: none */
+	int held; /* a lock that is to last as long as the child, also if this process is killed; or
+		     0 */
 	int output, errors; /* -1: inherited */
 	bool terminal;	    /* the child may ask on the terminal, and gets its Ctrl-C */
 };

@@ -139,6 +139,20 @@ static void test_one_host_makes_the_views(void **state)
 	assert_null(job_view_host(&unit));
 }
 
+static void test_a_warning_is_no_answer(void **state)
+{
+	static char said[JOB_SAID_MAX];
+	struct job job = {.said = said};
+	(void)state;
+	assert_int_equal(job_read(&job, JOB_CALL_MS,
+				  ARGV("/bin/sh", "-c", "echo no polkit >&2; echo -")),
+			 0);
+	assert_string_equal(said, "-\n");
+	assert_int_equal(job_read(&job, JOB_CALL_MS, ARGV("/bin/sh", "-c", "echo why >&2; exit 3")),
+			 3);
+	assert_string_equal(said, "why\n");
+}
+
 static void test_killed_job_is_finished(void **state)
 {
 	(void)state;
@@ -244,6 +258,7 @@ int main(void)
 	    cmocka_unit_test_setup(test_needs_a_copy_in_service, all_is_well),
 	    cmocka_unit_test_setup(test_readiness, all_is_well),
 	    cmocka_unit_test_setup(test_what_the_source_knows, all_is_well),
+	    cmocka_unit_test(test_a_warning_is_no_answer),
 	    cmocka_unit_test_setup(test_one_host_makes_the_views, all_is_well),
 	    cmocka_unit_test_setup(test_a_paused_vm_moves_only_by_a_restart, all_is_well),
 	    cmocka_unit_test_setup(test_killed_job_is_finished, all_is_well),
