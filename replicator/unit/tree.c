@@ -154,8 +154,8 @@ static int read_all(struct reader *r, FTS *fts)
 				     "copy: `%s`",
 				     r->multi[i].path, r->dir,
 				     VT_SHELL("sh", "-c",
-					      "cp -a --sparse=always \"$0\" \"$0.copy\" && mv "
-					      "\"$0.copy\" \"$0\"",
+					      ("cp -a --sparse=always \"$0\" \"$0.copy\" && mv "
+					       "\"$0.copy\" \"$0\""),
 					      r->multi[i].path));
 	return rc;
 }
