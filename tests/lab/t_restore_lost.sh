@@ -29,6 +29,11 @@ is_restored() { # WHAT
 	check "$1: it has its UEFI variable and its TPM's memory" says 0 "had $word $word," firmware_line
 	check "$1: it has all that it had flushed before the backup" has_point
 }
+# On this machine: libguestfs makes its appliance from the database of packages, which the lab's hosts lack.
+copy_one_file() {
+	BORG_PASSCOMMAND="cat $world/password" BORG_BASE_DIR=/srv/borg \
+		unshare --mount bash -ec "mount -t tmpfs srv /srv; $(block 'One file' 1); cat /srv/hostname"
+}
 # Nothing but the repositories, their password and the guest's kernel comes from the first one.
 other_site() { # NAME OPTION...
 	[ "$lab_name" = "$first_lab" ] || lab down "$lab_name"
@@ -72,9 +77,8 @@ for engine in borg restic; do
 	virsh_on "$host" destroy vm1
 done
 if command -v virt-copy-out >/dev/null; then
-	repository=$nas/borg point=${point_of[borg]}
-	check "one file is copied out" type_on host1 "$(block 'One file' 1)"
-	check "it is the guest's" says 0 '^guest$' on host1 cat /srv/hostname
+	repository=$world/nas/borg point=${point_of[borg]}
+	check "one file is copied out" says 0 '^guest$' copy_one_file
 else
 	skip "guestfish is not installed"
 fi
