@@ -181,7 +181,7 @@ static int drill_all(struct job *job, const struct vt_call *call, const struct d
 static int end_drill(struct job *job, const struct vt_call *call)
 {
 	struct sv_glance glance;
-	bool ran = drill_end(job->subject, "`vmtwin drill --end` was run");
+	bool ran = drill_end(job->subject, "it was ended by a command");
 	for (uint64_t end_ns = vt_boottime_in_ms(END_MS);
 	     vt_task_runs(job->subject, VT_TASK_DRILL, NULL); poll(NULL, 0, FOLLOW_MS))
 		if (vt_boottime_ns() >= end_ns)

@@ -615,3 +615,27 @@ with_advice() { # FUNCTION
 	"$1"
 	replay_stop
 }
+
+# The lab's topics drill and view have these states, and run the commands in them. Here no drill runs, and no worker.
+advice_of_drill() {
+	local form
+	status_of PRIM SECOND
+	# shellcheck disable=SC2016 # expanded there
+	printf '#!/bin/sh\n[ "$1 $#" = "--attach 2" ]\n' | install /dev/stdin "$work/tools/virt-viewer"
+	says "$vmtwin" drill
+	advised ctl/drill.c 'vmtwin drill --help'
+	says "$vmtwin" drill --all --keep
+	advised ctl/drill.c 'vmtwin drill --help'
+	says "$vmtwin" view vm1
+	advised unit/commands.h 'vmtwin view vm1 -- ls -l' 1
+	says_source ctl/drill.c 'pgrep -a vmtwin'
+	advised ctl/drill.c 'pgrep -a vmtwin' '[01]'
+	says_source ctl/drill.c 'vmtwin status %s'
+	advised ctl/drill.c 'vmtwin status %s' "$any_state"
+	for form in 'vmtwin status' 'vmtwin explain %s' 'vmtwin discard-fork %s --list' 'virt-viewer --attach %s' 'vmtwin drill %s --end' 'vmtwin drill %s --end'; do
+		says_source ctl/drill_here.c "$form"
+		advised ctl/drill_here.c "$form" "$([ "$form" = 'vmtwin status' ] && echo "$any_state" || echo 0)"
+	done
+	says_source ctl/drill_here.c 'virsh console %s'
+	advised ctl/drill_here.c 'virsh console %s' 1 # the test driver has no such domain
+}
