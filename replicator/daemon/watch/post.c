@@ -55,7 +55,9 @@ static void note_result(struct watch *w, struct wa_courier *c, const struct vt_t
 	for (unsigned i = 1; i < c->failures && pause_s < most_s; i++)
 		pause_s *= 2;
 	c->next_s = c->failures ? w->site.clock_s + (pause_s < most_s ? pause_s : most_s) : 0;
-	c->quiet_s = w->site.clock_s + c->delivery.receipt.retry_after_s;
+	/* From now, rounded up: the last look may be seconds ago. */
+	int64_t asked_s = c->delivery.receipt.retry_after_s;
+	c->quiet_s = asked_s ? (int64_t)(vt_boottime_ns() / VT_NS_PER_MS / 1000) + 1 + asked_s : 0;
 	if (c->failures && (c->failures & (c->failures - 1)) == 0)
 		vt_log(VT_WARN, NULL,
 		       "cannot send to %s: %s; to try that target, run `vmtwin alert --test`",
