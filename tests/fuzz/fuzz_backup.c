@@ -23,7 +23,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	static struct backup_conf conf;
 	char *text = strndup((const char *)data, size);
-	require(text);
+	require(text != NULL);
 	check_list(BACKUP_BORG, text);
 	check_list(BACKUP_RESTIC, text);
 	if (backup_conf_parse(&conf, text, "f", NULL) == 0) {
