@@ -49,7 +49,7 @@ check "PRIM and SECOND green" becomes_green || exit
 check "both hosts hold the same bytes of it" wait_for 30 same_extra
 on "$primary" rm -f "$vm_dir/extra"
 check "blockcommit" on "$primary" timeout 60 virsh -q blockcommit vm1 vda --active --pivot --wait
-check "the overlay is deleted" on "$primary" rm "$overlay"
+check "the snapshot is deleted" on "$primary" bash -c 'virsh -q snapshot-delete vm1 full --metadata && rm "$1"' - "$overlay"
 reads=$(founds)
 check "restart of the VM" on host1 timeout 120 crm_resource --restart --resource vm1
 check "it reads back" read_back $((reads + 1)) || exit
