@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/report/moving.h"
+#include "base/report/move_time.h"
 #include "base/paths.h"
 #include "core/core.h"
 #include "crm-config/cib/build_site.h"
@@ -139,7 +139,7 @@ static void vm(xmlNode *resources, const struct cf_unit *u, bool live)
 	seconds(start, sizeof start, start_s);
 	seconds(stop, sizeof stop, stop_timeout_s(u));
 	/* A VM that can't move live is shut down by the one, and started by the other. */
-	seconds(leave, sizeof leave, stop_timeout_s(u) + VT_MOVE_COPY_S);
+	seconds(leave, sizeof leave, stop_timeout_s(u) + VT_MOVE_CLUSTER_S);
 	seconds(arrive, sizeof arrive, start_s + PROMOTE_MS / 1000);
 	xmlNode *n = el_primitive(resources, u->conf.name, "ocf", "vmtwin", "vm");
 	if (u->conf.drbd) {

@@ -141,6 +141,17 @@ static void look_at_device(struct hc_path *p)
 		p->speed_mbit = strtol(text, NULL, 10);
 }
 
+long hc_speed_mbit(const char *own_address)
+{
+	struct hc_address own;
+	struct hc_path p = {.speed_mbit = 0};
+	if (hc_resolve(own_address, &own) == 0)
+		find_device(&p, &own);
+	if (p.own_here)
+		look_at_device(&p);
+	return p.speed_mbit;
+}
+
 /* Which way packets would go; nothing is sent. */
 static void find_route(struct hc_path *p, const struct hc_address *own,
 		       const struct hc_address *other)

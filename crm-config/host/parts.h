@@ -145,6 +145,8 @@ struct hc_address {
 
 /* A name or an address in numbers. 0, or getaddrinfo's error. */
 int hc_resolve(const char *text, struct hc_address *out);
+/* Of the device that has this address. 0: it does not say. */
+long hc_speed_mbit(const char *own_address);
 bool hc_same_address(const struct sockaddr *a, const struct sockaddr *b);
 bool hc_loopback(const struct sockaddr *a);
 /* In numbers. */

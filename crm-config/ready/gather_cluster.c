@@ -17,6 +17,7 @@
 #include "crm-config/ready/judge.h"
 #include "ipc/ask_daemon.h"
 #include "pacemaker/forecast.h"
+#include "pacemaker/allowance.h"
 #include "pacemaker/ask.h"
 
 #define ANSWER_MS 5000
@@ -47,6 +48,15 @@ static const char *parameter(const xmlNode *primitive, const char *name)
 	return "";
 }
 
+static void take_moves(const xmlNode *primitive, struct rd_resource *r)
+{
+	const struct pacemaker_allowance a =
+	    pacemaker_allowance_of(primitive->doc, vt_xml_attr(primitive, "id"), "");
+	r->migrates = cf_may_migrate(primitive);
+	r->move_s = pacemaker_share_out(&a, 0).live_s;
+	r->shutdown_s = pacemaker_live_in_shutdown_s(&a);
+}
+
 /* libxml2 limits how deep elements lie. */
 static void take_configs(const xmlNode *parent, struct rd_site *site)
 {
@@ -61,7 +71,7 @@ static void take_configs(const xmlNode *parent, struct rd_site *site)
 			if (strcmp(parameter(n, "unit"), site->unit[i].name) == 0) {
 				vt_xml_copy(site->resource[i].config, VT_PATH_MAX,
 					    parameter(n, "config"));
-				site->resource[i].migrates = cf_may_migrate(n);
+				take_moves(n, &site->resource[i]);
 			}
 	}
 }

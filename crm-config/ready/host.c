@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Readiness of the host: the check of each unit's domain. */
-#include <assert.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -8,8 +7,7 @@
 
 #include "crm-config/host/parts.h"
 #include "crm-config/ready/judge.h"
-#include "base/version.h"
-#include "domain/live.h"
+#include "crm-config/ready/moves.h"
 
 /* Large, and mostly never touched. */
 struct work {
@@ -17,25 +15,6 @@ struct work {
 	struct cf_findings findings;
 	struct hc_domain domain[VT_UNITS_MAX];
 };
-
-static void judge_live(const struct vt_unitconf *unit, const struct rd_resource *r,
-		       struct vt_ready_live *out)
-{
-	struct vm_live live;
-	static_assert(sizeof out->cpu >= VM_CPU_TEXT, "it has room");
-	vm_live_cpu(out->cpu);
-	vm_live_look(unit->domain, &live);
-	out->own_cpu = live.own_cpu;
-	if (!r->migrates)
-		snprintf(out->obstacle, sizeof out->obstacle,
-			 "its resource has no allow-migrate; run `vmtwin-config apply --live`");
-	else if (r->config[0]) /* the agents that Pacemaker does not start would not know it */
-		snprintf(out->obstacle, sizeof out->obstacle,
-			 "its resource has the parameter config; " VT_GUIDE "BY-HAND.md says where "
-			 "the definition belongs");
-	else if (live.obstacle)
-		snprintf(out->obstacle, sizeof out->obstacle, "%s", live.obstacle);
-}
 
 static void judge(const struct rd_site *site, struct work *w, struct hc_libvirt *libvirt,
 		  struct vt_ready *out)
@@ -59,8 +38,8 @@ static void judge(const struct rd_site *site, struct work *w, struct hc_libvirt 
 					   .ready = &out[i]};
 		w->findings.count = 0;
 		hc_check_domain(&j, i, &w->domain[i]);
-		judge_live(&site->unit[i], &site->resource[i], &out[i].live);
 	}
+	rd_judge_moves(site, hc_libvirt_connection(libvirt), out);
 }
 
 bool rd_judge_host(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail)

@@ -6,6 +6,7 @@
  *   main.c     what has changed; each part runs in a child, because libvirt or a disk may hang
  *   pace.c     when to judge
  *   host.c     the part that looks at the VM's definition and at this host
+ *   moves.c    what that part says of a live move
  *   gather_cluster.c, cluster.c  the part that looks at fencing, quorum, and where Pacemaker would
  *              start the VM
  *   trials.c   has libvirt start a copy of each VM now and then
@@ -30,7 +31,8 @@ struct rd_site {
 	struct rd_resource {
 		char config[VT_PATH_MAX]; /* the definition that it names; "": the default */
 		bool disabled;		  /* it will not come, and needs no memory */
-		bool migrates;		  /* Pacemaker may move it live */
+		bool migrates;		  /* Pacemaker may move it live, */
+		long move_s, shutdown_s;  /* for so long: see struct vt_move_time */
 	} resource[VT_UNITS_MAX];
 	/* The last forecast, and the hash of what it was made from; 0: there is none. */
 	struct pacemaker_view then;

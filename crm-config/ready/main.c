@@ -33,6 +33,7 @@
 #include "base/os/stamp.h"
 #include "crm-config/ready/judge.h"
 #include "crm-config/ready/lacks.h"
+#include "crm-config/ready/moves.h"
 #include "crm-config/ready/pace.h"
 #include "crm-config/ready/trials.h"
 #include "drill/place.h"
@@ -359,6 +360,8 @@ int main(int argc, char **argv)
 			       VT_READY_HOST}}};
 	if (argc == 6 && strcmp(argv[1], "--lacks") == 0)
 		return rd_print_lacks(argv[2], argv[3], argv[4], argv[5]);
+	if (argc == 4 && strcmp(argv[1], "--arrival") == 0)
+		return rd_print_obstacle(argv[2], argv[3]);
 	if (argc == 3 && strcmp(argv[1], "--try") == 0)
 		return rd_try_unit(argv[2]);
 	if (argc != 5 || strcmp(argv[1], "--fd") != 0) {

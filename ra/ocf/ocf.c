@@ -11,7 +11,7 @@
 #include "base/text/advice.h"
 
 #define TIMEOUT_MIN_MS 1000
-#define TIMEOUT_MAX_MS 3600000
+#define TIMEOUT_MAX_MS (24 * 3600 * 1000)
 
 static const struct ocf_param *find_param(const struct ocf_agent *agent, const char *name)
 {

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/report/move_time.h"
 #include "base/report/moving.h"
 #include "domain/file.h"
 #include "domain/qemu_proc.h"
@@ -199,9 +200,9 @@ static const struct ocf_action actions[] = {
     {.name = "start", .timeout_s = 90, .fn = run_start},
     {.name = "stop", .timeout_s = 900, .fn = run_stop},
     {.name = "monitor", .timeout_s = 30, .interval_s = 10, .fn = run_monitor},
-    {.name = "migrate_to", .timeout_s = 900 + VT_MOVE_COPY_S, .fn = vm_run_migrate_to},
+    {.name = "migrate_to", .timeout_s = 900 + VT_MOVE_CLUSTER_S, .fn = vm_run_migrate_to},
     {.name = "migrate_from", .timeout_s = 180, .fn = run_start},
-    {.name = "move", .timeout_s = 3600, .fn = vm_run_move, .own = true},
+    {.name = "move", .timeout_s = VT_MOVE_OWN_S, .fn = vm_run_move, .own = true},
     {.name = "receive", .timeout_s = 3600, .fn = vm_run_receive, .own = true},
     {.name = "reload-agent", .timeout_s = 20, .fn = run_reload},
     {.name = "validate-all", .timeout_s = 20, .fn = run_validate},

@@ -379,6 +379,9 @@ struct vc_view vc_look(const struct vc_state *s, uint64_t now_ns);
 #define VC_FENCE_AGAIN_MS 60000
 /* A primary without proofs asks its secondary so often. */
 #define VC_ASK_MS 1000
+/* The promotion score of a host that a live move has brought the VM to: more than stickiness and
+ * prefer together. */
+#define VC_SCORE_ARRIVED 10000
 /* A live move ends so long after its agent has last asked for it. */
 #define VC_MOVE_MS 15000
 /* An open waits so long for the role: at the destination, where the guest is paused meanwhile; at

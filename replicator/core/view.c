@@ -10,7 +10,6 @@ enum {
 	SCORE_SOLO = 500,
 	SCORE_INSYNC = 600,
 	SCORE_PRIMARY = 1000,
-	SCORE_ARRIVED = 10000 /* more than stickiness and prefer together */
 };
 
 /* Its lease is over: writes were failed, and it may not know whether the other host goes on. */
@@ -156,6 +155,6 @@ struct vc_view vc_look(const struct vc_state *s, uint64_t now_ns)
 	if (moves && s->move.from_here)
 		v.score = SCORE_PRIMARY;
 	else if (v.score == SCORE_PRIMARY && s->move.unannounced && !s->move.from_here)
-		v.score = moves ? SCORE_INSYNC : SCORE_ARRIVED;
+		v.score = moves ? SCORE_INSYNC : VC_SCORE_ARRIVED;
 	return v;
 }

@@ -64,6 +64,25 @@ static void tell_without(FILE *out, const char *unit)
 		tell_record(out, unit);
 }
 
+static void tell_live_move(FILE *out, const struct vt_move_time *t)
+{
+	char text[VT_DURATION_TEXT];
+	long s = vt_move_time_s(t);
+	fputs("a move: live, the guest keeps running\n", out);
+	if (s > 0)
+		fprintf(out,
+			"its time: about %s, for %ld MiB of memory at %.1f MiB/s; longer if the "
+			"guest "
+			"is busy\n",
+			vt_duration_text(s, text), t->mib, (double)t->kib_per_s / 1024);
+	if (s > t->cluster_s)
+		fprintf(out, "too long for a move by Pacemaker: " SV_TOO_LONG_FOR_CLUSTER "\n",
+			vt_duration_text(t->cluster_s, text));
+	if (s > t->shutdown_s)
+		fprintf(out, "too long for a reboot of its host: " SV_TOO_LONG_FOR_SHUTDOWN "\n",
+			vt_duration_text(t->shutdown_s, text));
+}
+
 /* What a wish to move it would meet. */
 static void tell_move(FILE *out, const struct pacemaker_view *view, const struct sv_unit *u)
 {
@@ -100,7 +119,7 @@ static void tell_move(FILE *out, const struct pacemaker_view *view, const struct
 	vt_plain(why);
 	fprintf(out, "the VM: running; to move it to the other host, run `vmtwin move %s`\n", unit);
 	if (live == SV_LIVE_YES)
-		fputs("a move: live, the guest keeps running\n", out);
+		tell_live_move(out, sv_move_time(u));
 	else if (live == SV_LIVE_NO)
 		fprintf(out, "a move: by a shutdown and a start, because %s\n", why);
 }

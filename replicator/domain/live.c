@@ -54,6 +54,11 @@ static const char *obstacle(const xmlNode *status, const xmlNode *domain)
 	return NULL;
 }
 
+bool vm_cpu_is_hosts(const xmlNode *cpu)
+{
+	return is(cpu, "mode", "host-passthrough") || is(cpu, "mode", "maximum");
+}
+
 bool vm_live_judge(const char *text, struct vm_live *out)
 {
 	xmlDoc *doc = vt_xml_read(text);
@@ -61,18 +66,23 @@ bool vm_live_judge(const char *text, struct vm_live *out)
 	const xmlNode *domain = vt_xml_child(status, "domain"), *cpu = vt_xml_child(domain, "cpu");
 	*out = (struct vm_live){
 	    .obstacle = obstacle(status, domain),
-	    .own_cpu = is(cpu, "mode", "host-passthrough") || is(cpu, "mode", "maximum"),
+	    .own_cpu = vm_cpu_is_hosts(cpu),
 	};
 	xmlFreeDoc(doc);
 	return domain != NULL;
 }
 
-bool vm_live_look(const char *domain, struct vm_live *out)
+char *vm_status_read(const char *domain)
 {
 	char path[PATH_MAX];
 	struct vt_fail doubt, fail = {.code = 0};
 	snprintf(path, sizeof path, VM_STATUS_DIR "/%s.xml", domain);
-	char *text = vm_read_file(path, &doubt, &fail);
+	return vm_read_file(path, &doubt, &fail);
+}
+
+bool vm_live_look(const char *domain, struct vm_live *out)
+{
+	char *text = vm_status_read(domain);
 	bool runs = vm_live_judge(text ? text : "", out);
 	free(text);
 	return runs;

@@ -3,6 +3,7 @@
 #ifndef VMTWIN_DOMAIN_LIVE_H
 #define VMTWIN_DOMAIN_LIVE_H
 
+#include <libxml/tree.h>
 #include <stdbool.h>
 
 #define VM_STATUS_DIR "/run/libvirt/qemu" /* NAME.xml of each domain that runs */
@@ -13,11 +14,15 @@ struct vm_live {
 	bool own_cpu;	      /* the guest sees this host's processor, so it needs the same there */
 };
 
-/* From libvirt's file of a running domain's status, which is read without waiting for QEMU. False:
- * there is none. */
+/* libvirt's file of a running domain's status, which is read without waiting for QEMU. To be freed;
+ * NULL: there is none. */
+char *vm_status_read(const char *domain);
+/* From that file. False: there is none. */
 bool vm_live_look(const char *domain, struct vm_live *out);
 /* The same from that file's text. */
 bool vm_live_judge(const char *status, struct vm_live *out);
+/* With this <cpu>, which may be NULL, the guest sees its host's processor. */
+bool vm_cpu_is_hosts(const xmlNode *cpu);
 /* This host's kind of processor: equal for those that a guest cannot tell apart. */
 void vm_live_cpu(char out[VM_CPU_TEXT]);
 

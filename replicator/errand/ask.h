@@ -6,6 +6,7 @@
 #include "errand/group.h"
 
 #define ERRAND_LIMIT_MS 120000 /* of one program that an errand runs */
+#define ERRAND_ARRIVAL_MS 4000 /* of that of the errand "arrival" */
 
 struct errand {
 	const char *host, *what, *unit; /* unit "": it is about the host */

@@ -6,6 +6,7 @@
 #ifndef VMTWIN_JOBS_JOBS_H
 #define VMTWIN_JOBS_JOBS_H
 
+#include "base/report/move_time.h"
 #include "base/report/progress.h"
 #include "base/os/spawn.h"
 #include "base/conf/unitconf.h"
@@ -18,9 +19,9 @@
 #include "unit/command.h"
 
 #define LIBVIRT_URI "qemu:///system"
-#define JOB_CALL_MS 120000	      /* of a program that waits for no guest */
-#define JOB_GUEST_MS (20 * 60 * 1000) /* as long as a guest may take to shut down */
-#define JOB_MOVE_MS (61 * 60 * 1000)  /* a live move gives up before */
+#define JOB_CALL_MS 120000			  /* of a program that waits for no guest */
+#define JOB_GUEST_MS (20 * 60 * 1000)		  /* as long as a guest may take to shut down */
+#define JOB_MOVE_MS ((VT_MOVE_OWN_S + 60) * 1000) /* a live move gives up before */
 #define JOB_SAID_MAX (256u << 10)
 #define JOB_LOOK_MS 1000
 #define JOB_SLOW_LOOKS 20 /* after so many a guest that is shutting down is called slow */

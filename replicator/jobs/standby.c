@@ -23,6 +23,7 @@ struct standby {
 	/* For each unit: its VM must run in the end; Pacemaker has to know of --restart. */
 	bool awaited[VT_UNITS_MAX], wish[VT_UNITS_MAX];
 	const char *shown_on[VT_UNITS_MAX]; /* where its mover has reported it */
+	long live_s, shutdown_s; /* that the live moves take together, and may take in a reboot */
 };
 
 static int set_standby(struct job *job, const char *lifetime, bool on)
@@ -45,6 +46,22 @@ static struct mover *mover_to(struct standby *s, const char *to)
 	snprintf(m->from, sizeof m->from, "%s", s->job.subject);
 	snprintf(m->to, sizeof m->to, "%s", to);
 	return m;
+}
+
+static void tell_live_move(struct standby *s, const struct sv_unit *unit, const char *to,
+			   bool by_cluster)
+{
+	char text[VT_DURATION_TEXT];
+	const struct vt_move_time *t = sv_move_time(unit);
+	long takes_s = vt_move_time_s(t);
+	job_say(&s->job, "%s moves to %s, live%s%s", unit->name, to, takes_s ? ", in about " : "",
+		takes_s ? vt_duration_text(takes_s, text) : "");
+	if (by_cluster && takes_s > t->cluster_s)
+		job_say(&s->job,
+			"that is too long for Pacemaker, which moves it: " SV_TOO_LONG_FOR_CLUSTER,
+			vt_duration_text(t->cluster_s, text));
+	s->live_s += takes_s;
+	s->shutdown_s = takes_s ? t->shutdown_s : s->shutdown_s;
 }
 
 static int choose_way(struct standby *s, struct mover *m, int i, const struct vt_unitconf *conf)
@@ -77,9 +94,11 @@ static int choose_way(struct standby *s, struct mover *m, int i, const struct vt
 	s->shown_on[i] = by_cluster ? NULL : m->to;
 	s->awaited[i] = unit != NULL;
 	s->wish[i] = can && by_cluster && m->restart;
-	job_say(job, "%s moves to %s, %s%s%s", conf->name, m->to,
-		can && !m->restart ? "live" : "by a shutdown and a start", can ? "" : ": ",
-		obstacle);
+	if (can && !m->restart)
+		tell_live_move(s, unit, m->to, by_cluster);
+	else
+		job_say(job, "%s moves to %s, by a shutdown and a start%s%s", conf->name, m->to,
+			can ? "" : ": ", obstacle);
 	return EX_DONE;
 }
 
@@ -226,6 +245,11 @@ static int enter(struct standby *s)
 	if (unprotected(job, names))
 		job_say(job, "these VMs are not protected, and stay on %s: %s", job->subject,
 			names);
+	if (s->dry_run && s->live_s > s->shutdown_s)
+		job_say(job,
+			"its VMs need about %s, too long for a reboot: " SV_TOO_LONG_FOR_SHUTDOWN,
+			vt_duration_text(s->live_s, (char[VT_DURATION_TEXT]){""}),
+			vt_duration_text(s->shutdown_s, (char[VT_DURATION_TEXT]){""}));
 	if (s->dry_run) {
 		puts("nothing was changed (--dry-run)");
 		return EX_DONE;

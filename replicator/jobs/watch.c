@@ -117,12 +117,14 @@ static void show_vm(struct course *c, const struct sv_unit *unit)
 	c->news_ns = vt_boottime_ns();
 }
 
-/* As long as a guest has time, nothing is stuck. */
+/* As long as a guest has time, or its memory is being sent, nothing is stuck. */
 static void show_stops(struct course *c, const struct sv_list *list)
 {
 	bool any = false, slow = ms_since(c->no_stop_ns) > SLOW_MS;
 	for (const struct sv_unit *unit = list->unit; unit < list->unit + list->count; unit++) {
 		any |= unit->vm.stop_s > 0;
+		if (sv_moves(unit))
+			c->news_ns = vt_boottime_ns();
 		if (unit->vm.stop_s > 0 && slow && !c->slow)
 			printf("%s: its guest has not shut down yet; `vmtwin status` shows its "
 			       "time. "

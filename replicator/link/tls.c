@@ -87,7 +87,7 @@ static ssize_t push(gnutls_transport_ptr_t ptr, const void *data, size_t n)
 
 /* ---- session ---- */
 
-int tl_open_plain(struct tl_session *s, const struct tl_creds *creds)
+static int begin_session(struct tl_session *s, const struct tl_creds *creds)
 {
 	unsigned flags = GNUTLS_NONBLOCK | GNUTLS_NO_TICKETS | GNUTLS_NO_AUTO_SEND_TICKET |
 			 (creds->server ? GNUTLS_SERVER : GNUTLS_CLIENT);
@@ -111,7 +111,7 @@ int tl_open_plain(struct tl_session *s, const struct tl_creds *creds)
 int tl_open(struct tl_session *s, const struct tl_creds *creds)
 {
 	s->in = malloc(TL_IN_SIZE);
-	int rc = s->in ? tl_open_plain(s, creds) : -ENOMEM;
+	int rc = s->in ? begin_session(s, creds) : -ENOMEM;
 	if (rc < 0)
 		return rc;
 	gnutls_transport_set_ptr(s->gnutls, s);

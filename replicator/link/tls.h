@@ -75,8 +75,6 @@ void tl_creds_free(struct tl_creds *creds);
 
 /* s is zeroed but for identity_ok and ctx. 0, or as tl_policy_apply; tl_close in any case. */
 int tl_open(struct tl_session *s, const struct tl_creds *creds);
-/* The same for who gives s->gnutls a socket, and calls GnuTLS itself. */
-int tl_open_plain(struct tl_session *s, const struct tl_creds *creds);
 void tl_close(struct tl_session *s);
 /* 0: done; -EAGAIN: needs more from the peer; -EPROTO: failed, s->error says why. */
 int tl_handshake(struct tl_session *s);

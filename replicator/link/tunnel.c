@@ -3,6 +3,7 @@
 
 #include <assert.h>
 #include <errno.h>
+#include <linux/pkt_sched.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <poll.h>
@@ -17,7 +18,7 @@
 #define AGAIN_MS 20	  /* the other end does not listen yet */
 #define HANDSHAKE_MS 3000 /* a stranger keeps the other host waiting no longer */
 #define SILENCE_S 20	  /* then the connection counts as lost */
-#define WAIT_MS 1000
+#define WAIT_MS 200
 #define BULK_TOS 0x20 /* class 1: behind everything else, where the network knows classes */
 
 /* ---- TCP ------------------------------------------------------------------------------------- */
@@ -108,24 +109,64 @@ static int accept_once(struct pollfd *listener, int count, uint64_t end_ns)
 
 /* ---- TLS ------------------------------------------------------------------------------------- */
 
-static bool must_wait(ssize_t rc)
+/* These three return how many bytes they have moved, 0 if none can be now, or negative errno. */
+static ssize_t moved(ssize_t n)
 {
-	return rc == GNUTLS_E_AGAIN || rc == GNUTLS_E_INTERRUPTED;
+	return n > 0 ? n : n == 0 ? -EPIPE : errno == EAGAIN || errno == EINTR ? 0 : -errno;
 }
 
-/* After a call that has returned rc: it is to be made again. */
-static bool again(struct vl_tunnel *t, ssize_t rc, uint64_t end_ns)
+static ssize_t push(struct vl_tunnel *t)
 {
-	short events = gnutls_record_get_direction(t->tls.gnutls) ? POLLOUT : POLLIN;
-	return must_wait(rc) && wait_for(t->fd, events, end_ns);
+	struct iovec iov[VL_IOV];
+	struct msghdr msg = {.msg_iov = iov,
+			     .msg_iovlen = (size_t)tl_outgoing(&t->tls, iov, VL_IOV)};
+	if (t->tls.failed || msg.msg_iovlen == 0)
+		return t->tls.failed ? -EPROTO : 0;
+	ssize_t n = moved(sendmsg(t->fd, &msg, MSG_NOSIGNAL));
+	if (n > 0) {
+		tl_sent(&t->tls, (size_t)n);
+		window_watch(&t->window, t->fd, (size_t)n, vt_boottime_ns());
+	}
+	return n;
 }
 
-static int broken(ssize_t rc, struct vt_fail *fail)
+static ssize_t pull(struct vl_tunnel *t)
 {
-	if (must_wait(rc))
-		return vt_fail(fail, -ETIMEDOUT, "the other host does not answer");
+	uint8_t *to;
+	size_t room = tl_room(&t->tls, &to);
+	ssize_t n = moved(recv(t->fd, to, room, 0));
+	if (n > 0)
+		tl_received(&t->tls, (size_t)n);
+	return n;
+}
+
+static int push_all(struct vl_tunnel *t, uint64_t end_ns)
+{
+	ssize_t n;
+	while ((n = push(t)) >= 0 && t->tls.queued > 0)
+		if (!wait_for(t->fd, POLLOUT, end_ns))
+			return -ETIMEDOUT;
+	return n < 0 ? (int)n : 0;
+}
+
+static int pull_some(struct vl_tunnel *t, uint64_t end_ns)
+{
+	ssize_t n = wait_for(t->fd, POLLIN, end_ns) ? pull(t) : -ETIMEDOUT;
+	return n < 0 ? (int)n : 0;
+}
+
+static int broken(const struct vl_tunnel *t, ssize_t rc, struct vt_fail *fail)
+{
 	return vt_fail(fail, -ECONNRESET, "the connection for the VM's memory has ended: %s",
-		       rc < 0 ? gnutls_strerror((int)rc) : "the other host has closed it");
+		       rc == -EPIPE    ? "the other host has closed it"
+		       : rc == -EPROTO ? gnutls_strerror(t->tls.error)
+				       : strerror((int)-rc));
+}
+
+static int unanswered(const struct vl_tunnel *t, ssize_t rc, struct vt_fail *fail)
+{
+	return rc == -ETIMEDOUT ? vt_fail(fail, -ETIMEDOUT, "the other host does not answer")
+				: broken(t, rc, fail);
 }
 
 static bool is_ours(void *ctx, const char *identity)
@@ -146,12 +187,16 @@ static int shake_hands(struct vl_tunnel *t)
 {
 	uint64_t end_ns = vt_boottime_in_ms(HANDSHAKE_MS);
 	t->tls = (struct tl_session){.identity_ok = is_ours};
-	int rc = tl_open_plain(&t->tls, &t->creds);
-	if (rc == 0) {
-		gnutls_transport_set_int(t->tls.gnutls, t->fd);
-		while (again(t, rc = gnutls_handshake(t->tls.gnutls), end_ns))
-			;
+	int rc = tl_open(&t->tls, &t->creds);
+	while (rc == 0) {
+		int shaken = tl_handshake(&t->tls);
+		rc = shaken == -EPROTO ? shaken : push_all(t, end_ns);
+		if (shaken == 0 || rc != 0)
+			break;
+		rc = pull_some(t, end_ns);
 	}
+	/* The same in this host's own queue. A connection does not inherit it from its listener. */
+	set_option(t->fd, SOL_SOCKET, SO_PRIORITY, TC_PRIO_BULK);
 	if (rc != 0)
 		hang_up(t);
 	return rc == 0 ? 0 : -EPROTO;
@@ -208,12 +253,11 @@ void vl_tunnel_close(struct vl_tunnel *t)
 
 int vl_tunnel_say(struct vl_tunnel *t, const struct vt_kv *kv, int limit_ms, struct vt_fail *fail)
 {
-	static_assert(VT_KV_MAX <= TL_RECORD, "one record has it all");
-	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
-	ssize_t n;
-	while (again(t, n = gnutls_record_send(t->tls.gnutls, kv->bytes, kv->len), end_ns))
-		;
-	return n > 0 ? 0 : broken(n, fail);
+	static_assert(VT_KV_MAX < TL_RECORD, "one record has it all");
+	tl_write(&t->tls, kv->bytes, kv->len);
+	tl_flush(&t->tls);
+	int rc = push_all(t, vt_boottime_in_ms(limit_ms));
+	return rc == 0 ? 0 : unanswered(t, rc, fail);
 }
 
 int vl_tunnel_hear(struct vl_tunnel *t, struct vt_kv *kv, int limit_ms, struct vt_fail *fail)
@@ -221,10 +265,11 @@ int vl_tunnel_hear(struct vl_tunnel *t, struct vt_kv *kv, int limit_ms, struct v
 	char record[TL_RECORD];
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
 	ssize_t n;
-	while (again(t, n = gnutls_record_recv(t->tls.gnutls, record, sizeof record), end_ns))
+	while ((n = tl_read(&t->tls, record, sizeof record)) == -EAGAIN &&
+	       (n = pull_some(t, end_ns)) == 0)
 		;
-	if (n <= 0)
-		return broken(n, fail);
+	if (n < 0)
+		return unanswered(t, n, fail);
 	if (vt_kv_decode(kv, record, (size_t)n) < 0)
 		return vt_fail(fail, -EBADMSG, "what the other host says is not understood");
 	return 0;
@@ -232,53 +277,41 @@ int vl_tunnel_hear(struct vl_tunnel *t, struct vt_kv *kv, int limit_ms, struct v
 
 /* ---- carrying -------------------------------------------------------------------------------- */
 
-/* One direction: bytes[at..len) were read, and are not written yet. */
-struct lane {
-	char bytes[4 * TL_RECORD];
+/* Of what has come from the other host, bytes[at..len) are not passed on yet. */
+struct arrived {
+	char bytes[TL_IN_SIZE];
 	size_t at, len;
 };
 
-enum step { WAITS, MOVED, ENDED, LOST };
-
-static enum step count(size_t *sum, ssize_t n, bool waits)
+/* As push. An end or an error is told only when all before it was passed on. */
+static ssize_t take_in(struct vl_tunnel *t, struct arrived *in)
 {
-	if (n > 0)
-		*sum += (size_t)n;
-	return n > 0 ? MOVED : waits ? WAITS : ENDED;
+	ssize_t n = 0;
+	if (in->at < in->len)
+		return 0;
+	in->at = in->len = 0;
+	while (sizeof in->bytes - in->len > TL_RECORD &&
+	       (n = tl_read(&t->tls, in->bytes + in->len, sizeof in->bytes - in->len)) > 0)
+		in->len += (size_t)n;
+	return in->len > 0 ? (ssize_t)in->len : n == -EAGAIN ? pull(t) : n;
 }
 
-static bool is_empty(struct lane *l)
+static ssize_t pass_on(int fd, struct arrived *in)
 {
-	if (l->at == l->len)
-		l->at = l->len = 0;
-	return l->len == 0;
+	if (in->at == in->len)
+		return 0;
+	ssize_t n =
+	    moved(send(fd, in->bytes + in->at, in->len - in->at, MSG_DONTWAIT | MSG_NOSIGNAL));
+	in->at += n > 0 ? (size_t)n : 0;
+	return n;
 }
 
-static enum step step_out(struct vl_tunnel *t, int fd, struct lane *l, ssize_t *n)
+static void wait_for_either(const struct vl_tunnel *t, int fd, const struct arrived *in)
 {
-	if (is_empty(l)) {
-		*n = recv(fd, l->bytes, sizeof l->bytes, MSG_DONTWAIT);
-		return count(&l->len, *n, *n < 0 && errno == EAGAIN);
-	}
-	*n = gnutls_record_send(t->tls.gnutls, l->bytes + l->at, l->len - l->at);
-	return *n > 0 || must_wait(*n) ? count(&l->at, *n, true) : LOST;
-}
-
-static enum step step_in(struct vl_tunnel *t, int fd, struct lane *l, ssize_t *n)
-{
-	if (!is_empty(l)) {
-		*n = send(fd, l->bytes + l->at, l->len - l->at, MSG_DONTWAIT | MSG_NOSIGNAL);
-		return count(&l->at, *n, errno == EAGAIN);
-	}
-	*n = gnutls_record_recv(t->tls.gnutls, l->bytes, sizeof l->bytes);
-	return *n > 0 || must_wait(*n) ? count(&l->len, *n, true) : LOST;
-}
-
-static void wait_for_lanes(int tls_fd, int fd, const struct lane *out, const struct lane *in)
-{
+	bool goes = t->tls.queued > 0, comes = in->at < in->len;
 	struct pollfd p[] = {
-	    {.fd = fd, .events = (out->len ? 0 : POLLIN) | (in->len ? POLLOUT : 0)},
-	    {.fd = tls_fd, .events = (in->len ? 0 : POLLIN) | (out->len ? POLLOUT : 0)},
+	    {.fd = fd, .events = (goes ? 0 : POLLIN) | (comes ? POLLOUT : 0)},
+	    {.fd = t->fd, .events = (comes ? 0 : POLLIN) | (goes ? POLLOUT : 0)},
 	};
 	for (int i = 0; i < 2; i++) /* else its end would be reported again and again */
 		p[i].fd = p[i].events ? p[i].fd : -1;
@@ -288,20 +321,27 @@ static void wait_for_lanes(int tls_fd, int fd, const struct lane *out, const str
 int vl_tunnel_carry(struct vl_tunnel *t, int fd, bool (*goes_on)(void *ctx), void *ctx, int ask_ms,
 		    struct vt_fail *fail)
 {
-	static struct lane out, in; /* large */
-	out.at = out.len = in.at = in.len = 0;
+	static char out[TL_IN_SIZE]; /* large */
+	static struct arrived in;
+	in.at = in.len = 0;
 	for (uint64_t ask_ns = 0;;) {
-		ssize_t n;
-		enum step up = step_out(t, fd, &out, &n);
-		enum step down = up >= ENDED ? up : step_in(t, fd, &in, &n);
-		if (down >= ENDED)
-			return down == LOST ? broken(n, fail) : 0;
-		if (up == WAITS && down == WAITS)
-			wait_for_lanes(t->fd, fd, &out, &in);
-		if (vt_boottime_ns() < ask_ns)
-			continue;
-		if (!goes_on(ctx))
-			return vt_fail(fail, -ECANCELED, "the move is over");
-		ask_ns = vt_boottime_in_ms(ask_ms);
+		ssize_t read = t->tls.queued ? 0 : moved(recv(fd, out, sizeof out, MSG_DONTWAIT));
+		if (read < 0)
+			return 0;
+		if (vt_boottime_ns() >= ask_ns) {
+			if (!goes_on(ctx))
+				return vt_fail(fail, -ECANCELED, "the move is over");
+			ask_ns = vt_boottime_in_ms(ask_ms);
+		}
+		tl_write(&t->tls, out, (size_t)read);
+		tl_flush(&t->tls);
+		ssize_t sent = push(t), came = sent < 0 ? sent : take_in(t, &in);
+		if (came < 0)
+			return broken(t, came, fail);
+		ssize_t passed = pass_on(fd, &in);
+		if (passed < 0)
+			return 0;
+		if (read + sent + came + passed == 0)
+			wait_for_either(t, fd, &in);
 	}
 }

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The connection of one live move: TLS as on the data link, with a key of that move's own. Each end
- * says one set of keys, then it carries libvirt's connection. For a process that may block.
+ * A connection of one live move: TLS as on the data link, with a key of that move's own. Its ends
+ * may say sets of keys, and then it carries a connection of libvirt or QEMU. For a process that may
+ * block.
  */
 #ifndef VMTWIN_LINK_TUNNEL_H
 #define VMTWIN_LINK_TUNNEL_H
@@ -9,6 +10,7 @@
 #include "base/data/kv.h"
 #include "base/log.h"
 #include "link/tls.h"
+#include "link/window.h"
 
 struct vl_tunnel_config {
 	const char *authkey;	 /* corosync's file */
@@ -25,6 +27,7 @@ struct vl_tunnel {
 	int fd;
 	struct tl_creds creds;
 	struct tl_session tls;
+	struct window window;
 };
 
 /* These return 0, or negative errno with the reason in fail. vl_tunnel_close follows in any case.

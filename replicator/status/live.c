@@ -31,6 +31,11 @@ enum sv_live sv_live_shown(const struct sv_unit *unit, char why[SV_LIVE_TEXT])
 	return unit->host[0].ready.live.cpu[0] ? sv_live(unit, why) : SV_LIVE_UNKNOWN;
 }
 
+const struct vt_move_time *sv_move_time(const struct sv_unit *unit)
+{
+	return &unit->host[!sv_is_primary(&unit->host[0])].ready.live.time;
+}
+
 bool sv_moves(const struct sv_unit *unit)
 {
 	return vt_progress_runs(&unit->host[0].memory) || vt_progress_runs(&unit->host[1].memory);

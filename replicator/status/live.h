@@ -6,6 +6,13 @@
 #include "status/view.h"
 
 #define SV_LIVE_TEXT 640
+/* What follows if a move needs more than that time. */
+#define SV_TOO_LONG_FOR_CLUSTER                                                               \
+	"after %s it shuts the guest down. vmtwin move has no such limit, and vmtwin-config " \
+	"apply "                                                                              \
+	"raises one that an older release has set"
+#define SV_TOO_LONG_FOR_SHUTDOWN \
+	"guests that have not moved after %s are shut down. Put the host in standby first"
 
 enum sv_live {
 	SV_LIVE_UNKNOWN, /* a copy is not up to date, or a host has not judged */
@@ -19,5 +26,7 @@ bool sv_moves(const struct sv_unit *unit);
 enum sv_live sv_live(const struct sv_unit *unit, char why[SV_LIVE_TEXT]);
 /* The same as a part of readiness, which is shown only while this host has judged it. */
 enum sv_live sv_live_shown(const struct sv_unit *unit, char why[SV_LIVE_TEXT]);
+/* As the primary says. */
+const struct vt_move_time *sv_move_time(const struct sv_unit *unit);
 
 #endif

@@ -4,6 +4,7 @@
 
 #include "adopt/adopt.h"
 #include "crm-config/host/parts.h"
+#include "domain/arrival.h"
 #include "domain/live.h"
 #include "trial/copy.h"
 
@@ -85,6 +86,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	adopt(text);
 	struct vm_live live;
 	require(vm_live_judge(text, &live) || !live.own_cpu);
+	struct vt_fail fail;
+	char *needs = vm_arrival_needs(NULL, text, "/u");
+	require(vm_arrival_check(NULL, needs ? needs : text, "host2", &fail) == 0 || fail.text[0]);
+	free(needs);
+	free(vm_features_lacking(text, "fpu sse2"));
 	free(text);
 	return 0;
 }

@@ -64,6 +64,14 @@ backs_up() { # HOST
 	put "$1" /etc/vmtwin/backup.conf <<<'borg = /srv/vms' && typed "$1" vmtwin backup --init && typed "$1" vmtwin backup vm1
 }
 
+# The directory shows that the destination's QEMU has listened for the memory itself.
+moves_live() { # TO
+	local starts
+	starts=$(boots)
+	turns_green && says 0 "moved live to $1" typed host1 vmtwin move vm1 --live && writes && is_confined "$1" &&
+		on "$1" test -d /run/libvirt/vmtwin && [ "$(boots)" = "$starts" ] && turns_green
+}
+
 # In this boot. The profiles that were loaded prove that AppArmor's messages arrive in the journal.
 nothing_denied() { # HOST
 	local said
@@ -121,6 +129,9 @@ steps() {
 	check "a confined drill runs from the backup" is_drilled host2 --backup
 	check "AppArmor has denied the drills nothing" nothing_denied host2
 	on host2 rm /etc/vmtwin/backup.conf
+	check "a confined VM moves live" moves_live host2
+	need "... and back" moves_live host1
+	check "AppArmor has denied the moves nothing" both nothing_denied
 	# In this order the takeover reads back what the VM wrote while the secondary was away, too.
 	pull_plug secondary host2 0
 	pull_plug primary host1 1

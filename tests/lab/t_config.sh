@@ -42,7 +42,7 @@ check "tried: nothing was changed" unchanged
 applied
 check "two keys change two things" only "+ primitive vm1: meta migration-threshold=5" "- primitive vm1: meta migration-threshold=3" \
 	"+ primitive vm1: op stop, timeout 130000 ms" "- primitive vm1: op stop, timeout 900000 ms" "+ primitive vm1: param stop_tries=7" \
-	"+ primitive vm1: op migrate_to, timeout 730000 ms" "- primitive vm1: op migrate_to, timeout 1500000 ms"
+	"+ primitive vm1: op migrate_to, timeout 21730000 ms" "- primitive vm1: op migrate_to, timeout 22500000 ms"
 cib=$(cib_of)
 check "again: nothing to change" says 0 "Nothing to change" apply
 check "again: nothing was changed" unchanged

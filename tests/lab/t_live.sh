@@ -28,7 +28,7 @@ paused_on_the_way() {
 }
 # Each is refused, and leaves the move alone.
 others_meddle() {
-	says 1 'another move of it is under way' on "$from" vmtwin move vm1 && says 1 'another move' on "$to" vmtwin move vm1 --restart &&
+	is_direct "$to" && says 1 'another move of it is under way' on "$from" vmtwin move vm1 && says 1 'another move' on "$to" vmtwin move vm1 --restart &&
 		says 1 'under way .move vm1' on "$to" vmtwin standby && explains "$to" '^the VM: running, and moving live' && press_ctrl_c "$to"
 }
 moved_when_paused() {
@@ -53,6 +53,7 @@ need "vm1 is ready" vm1_ready
 from=$(vm_host)
 to=$(other "$from")
 check "explain says beforehand that it moves live" wait_for 20 explains "$to" '^a move: live'
+check "... and how long that takes" wait_for 20 explains "$to" '^its time: about [0-9]+ s, for [0-9]+ MiB'
 check "a snapshot" virsh_on "$from" snapshot-create-as vm1 before --description 'of the memory too'
 
 need "vmtwin move, typed on the other host" keeps_running "$to" beside_a_monitor "$from" \

@@ -41,7 +41,7 @@ in_force two-units
 set_key vm1 stop_tries 9
 says "one parameter" 0 "Done." apply
 differs_by "one parameter" "+ primitive vm1: op stop, timeout 140000 ms" "+ primitive vm1: param stop_tries=9" "- primitive vm1: op stop, timeout 900000 ms" \
-	"+ primitive vm1: op migrate_to, timeout 740000 ms" "- primitive vm1: op migrate_to, timeout 1500000 ms"
+	"+ primitive vm1: op migrate_to, timeout 21740000 ms" "- primitive vm1: op migrate_to, timeout 22500000 ms"
 set_key vm1 prefer host1
 says "a preferred host" 0 "Done." apply vm1
 differs_by "a preferred host" "+ location vm1-mirror-clone as Promoted: 5000 where #uname eq host1 and master-vm1-mirror gte number 600"

@@ -11,6 +11,7 @@
 #include "base/report/moving.h"
 #include "base/report/stopping.h"
 #include "base/text/advice.h"
+#include "domain/arrival.h"
 #include "domain/frozen.h"
 #include "domain/qemu_proc.h"
 #include "errand/ask.h"
@@ -19,7 +20,8 @@
 #include "ra/vm/stop/shutdown.h"
 #include "ra/vm/storage/tpm.h"
 
-#define PREPARE_MS 12000 /* for the other host to be ready; the worker ends a silent move soon */
+#define PREPARE_MS 45000 /* for the other host to be ready */
+#define ALIVE_MS 3000	 /* the worker ends a silent move soon */
 #define ROLE_MS 10000	 /* for the role, once libvirt has finished */
 #define LOOK_MS 50
 #define FOLLOW_MS 5000
@@ -71,25 +73,62 @@ static int check_vm(struct vm *vm, struct vm_live *live, struct vt_fail *fail)
 				  : vt_fail(fail, -EBUSY, "its file systems are frozen for a view");
 }
 
-/* The other host defines the domain, and says whether it can have it. */
-static int greet(const struct vm *vm, struct vl_tunnel *tunnel, const struct vm_live *live,
+static int keep_alive(const struct vm *vm, struct vt_fail *fail)
+{
+	struct vt_kv reply;
+	return worker_ask(vm->unit, "move-on", VM_WORKER_MS, &reply, fail);
+}
+
+static void say_needs(const struct vm *vm, const struct vm_live *live, struct vt_kv *hello)
+{
+	char cpu[VM_CPU_TEXT], *status = vm_status_read(vm->domain);
+	char *needs = status ? vm_arrival_needs(vm->conn, status, vm->directory) : NULL;
+	vm_live_cpu(cpu);
+	vt_kv_init(hello);
+	vt_kv_add(hello, "domain", "%s", vm->domain);
+	vt_kv_add(hello, "rsc", "%s", vm->run->instance);
+	if (live->own_cpu)
+		vt_kv_add(hello, "cpu", "%s", cpu);
+	if (needs)
+		vt_kv_add(hello, "needs", "%s", needs);
+	free(needs);
+	free(status);
+}
+
+/* The other host defines the domain, and says in kv whether it can have it. After its boot, its
+ * libvirt may have to start first, and to ask QEMU what it can do. */
+static int greet(const struct vm *vm, struct vl_tunnel *tunnel, struct vt_kv *kv,
 		 struct vt_fail *fail)
 {
-	char cpu[VM_CPU_TEXT];
-	struct vt_kv kv;
-	vm_live_cpu(cpu);
-	vt_kv_init(&kv);
-	vt_kv_add(&kv, "domain", "%s", vm->domain);
-	vt_kv_add(&kv, "rsc", "%s", vm->run->instance);
-	if (live->own_cpu)
-		vt_kv_add(&kv, "cpu", "%s", cpu);
-	if (vl_tunnel_say(tunnel, &kv, PREPARE_MS, fail) < 0 ||
-	    vl_tunnel_hear(tunnel, &kv, PREPARE_MS, fail) < 0)
-		return fail->code;
-	const char *text = vt_kv_get(&kv, "text");
-	return text ? vt_fail(fail, vt_kv_long(&kv, "rc", 0) == -ENOTSUP ? -ENOTSUP : -EIO, "%s",
+	int rc = vl_tunnel_say(tunnel, kv, ALIVE_MS, fail);
+	for (int waited_ms = ALIVE_MS; rc == 0; waited_ms += ALIVE_MS) {
+		rc = vl_tunnel_hear(tunnel, kv, ALIVE_MS, fail);
+		if (rc != -ETIMEDOUT || waited_ms >= PREPARE_MS)
+			break;
+		rc = keep_alive(vm, fail);
+	}
+	const char *text = rc == 0 ? vt_kv_get(kv, "text") : NULL;
+	return text ? vt_fail(fail, vt_kv_long(kv, "rc", 0) == -ENOTSUP ? -ENOTSUP : -EIO, "%s",
 			      text)
-		    : 0;
+		    : rc;
+}
+
+/* seen: what the worker says of the move. Each step is shorter than the worker's patience. */
+static int connect_hosts(const struct vm *vm, const struct vt_kv *seen, struct vt_kv *hello,
+			 struct vl_tunnel *libvirt, struct vm_stream *stream, struct vt_fail *fail)
+{
+	const char *id = vt_kv_get(seen, "move-id");
+	if (id && vm_stream_prepare(stream, vm->domain, id, false))
+		vt_kv_add(hello, "stream", "1");
+	int rc = vm_role_tunnel(seen, libvirt, fail);
+	if (rc != 0 || (rc = keep_alive(vm, fail)) != 0 ||
+	    (rc = greet(vm, libvirt, hello, fail)) != 0)
+		return rc;
+	if (!vm_stream_is_used(stream) || !vm_role_says(hello, "stream", "1")) {
+		vm_stream_end(stream); /* an older release takes the memory from libvirt */
+		return 0;
+	}
+	return (rc = keep_alive(vm, fail)) != 0 ? rc : vm_role_tunnel(seen, &stream->tunnel, fail);
 }
 
 static bool comes_to_say(const struct vm *vm, const char *key, const char *value)
@@ -122,21 +161,20 @@ static int wait_for_role(struct vm *vm, int rc, struct vt_fail *fail)
 static int send_vm(struct vm_departure *d, const struct vm_live *live, struct vt_fail *fail)
 {
 	struct vm *vm = d->vm;
-	struct vt_kv seen;
-	struct vl_tunnel tunnel;
+	struct vt_kv seen, hello;
+	struct vl_tunnel libvirt;
+	struct vm_stream stream = VM_NO_STREAM;
 	struct vt_fail ignored;
+	say_needs(vm, live, &hello);
 	if (worker_ask(vm->unit, "move-begin", VM_WORKER_MS, &seen, fail) != 0)
 		return fail->code = -EIO;
 	vm_role_look(vm, &seen);
 	guard_doing(vm->note, "connecting to the other host");
-	int rc = vm_role_tunnel(&seen, &tunnel, fail);
+	int rc = connect_hosts(vm, &seen, &hello, &libvirt, &stream, fail);
 	if (rc == 0)
-		rc = worker_ask(vm->unit, "move-on", VM_WORKER_MS, &seen, fail);
-	if (rc == 0)
-		rc = greet(vm, &tunnel, live, fail);
-	if (rc == 0)
-		rc = vm_migrate(vm, vm->dom, &tunnel, &d->migration, fail);
-	vl_tunnel_close(&tunnel);
+		rc = vm_migrate(vm, &libvirt, &stream, &d->migration, fail);
+	vl_tunnel_close(&libvirt);
+	vm_stream_end(&stream);
 	rc = wait_for_role(vm, rc, fail);
 	worker_ask(vm->unit, "move-end", VM_WORKER_MS, &seen, &ignored);
 	return rc;

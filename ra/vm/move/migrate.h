@@ -1,16 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* libvirt's migration of the domain through the tunnel, watched until it ends. */
+/* libvirt's migration of the domain through the tunnels, watched until it ends. */
 #ifndef VMTWIN_RA_VM_MOVE_MIGRATE_H
 #define VMTWIN_RA_VM_MOVE_MIGRATE_H
 
 #include "ra/vm/move/role.h"
+#include "ra/vm/move/stream.h"
 #include "trial/record.h"
 
 struct vm_migration {
 	int handle;	 /* of base/report/moving.h */
 	int waits;	 /* of base/report/stopping.h, if something may wait for the end; else -1 */
 	uint64_t end_ns; /* then it is given up */
-	long pause_ms;	 /* the result: how long the guest stood still; -1: not known */
+	const char *limit; /* what sets that end: "the time that ..." */
+	/* Called now and then during a long move; it may bring the end forward. NULL: nothing does.
+	 */
+	void (*review)(const struct vm *vm, struct vm_migration *m);
+	long pause_ms; /* the result: how long the guest stood still; -1: not known */
 	struct vm_arrival_error {
 		int code; /* libvirt's, if the other host's QEMU has failed to start; else 0 */
 		char reason[TRIAL_REASON];
@@ -18,7 +23,7 @@ struct vm_migration {
 };
 
 /* 0: libvirt says that the VM runs on the other host. -ENOTSUP: it refuses this VM. -ECANCELED. */
-int vm_migrate(struct vm *vm, virDomainPtr dom, struct vl_tunnel *tunnel, struct vm_migration *m,
-	       struct vt_fail *fail);
+int vm_migrate(struct vm *vm, struct vl_tunnel *libvirt, struct vm_stream *stream,
+	       struct vm_migration *m, struct vt_fail *fail);
 
 #endif

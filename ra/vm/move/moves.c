@@ -3,11 +3,18 @@
 
 #include <limits.h>
 #include <poll.h>
+#include <stdlib.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "base/report/moving.h"
 #include "base/paths.h"
 #include "base/report/stopping.h"
+#include "base/text/shell.h"
+#include "base/text/xml.h"
+#include "core/core.h"
+#include "pacemaker/allowance.h"
+#include "pacemaker/ask.h"
 #include "ra/vm/move/live.h"
 #include "ra/vm/params.h"
 
@@ -18,6 +25,10 @@
 #define MEND_MS 15000 /* for the mirror, before a second try */
 #define MEND_LOOK_MS 500
 #define DEMOTE_MS 20000
+#define ASK_MS 5000
+#define SCORE_MS 20000
+#define SCORE_LOOK_MS 100
+#define LIVE_LEAST_S 10
 
 void vm_end_move(const struct vm *vm)
 {
@@ -39,11 +50,44 @@ enum ocf_code vm_take_role(const struct vm *vm, bool arrives)
 }
 
 /* Within the time limit of run. */
-static enum ocf_code move_live(struct vm *vm, struct ocf_run *run, int handle, int waits)
+static enum ocf_code move_live(struct vm *vm, struct ocf_run *run, const struct vm_migration *how)
 {
-	struct vm_departure d = {.vm = vm, .migration = {.handle = handle, .waits = waits}};
+	struct vm_departure d = {.vm = vm, .migration = *how};
 	d.migration.end_ns = vt_boottime_in_ms(ocf_ms_late(run, COPY_SHARE));
 	return guard_run(run, VM_GUARD_SHARE, vm_leave, &d);
+}
+
+/* ---- for Pacemaker --------------------------------------------------------------------------- */
+
+/* From now on. migrate_s: the operation's timeout; 0: as the CIB says. */
+static struct pacemaker_shares ask_shares(const struct vm *vm, long migrate_s)
+{
+	const char *node = getenv("OCF_RESKEY_CRM_meta_on_node");
+	char *text = node ? pacemaker_ask_cib(ASK_MS, NULL) : NULL;
+	xmlDoc *cib = text ? vt_xml_read(text) : NULL;
+	struct pacemaker_allowance a =
+	    pacemaker_allowance_of(cib, vm->run->instance, node ? node : "");
+	xmlFreeDoc(cib);
+	free(text);
+	a.migrate_s = migrate_s ? migrate_s : a.migrate_s;
+	return pacemaker_share_out(&a, time(NULL));
+}
+
+static const char *limit_of(const struct pacemaker_shares *shares)
+{
+	return shares->shuts_down ? "the time that its host's shutdown allows"
+				  : "the timeout of migrate_to";
+}
+
+/* The host may have been told to shut down meanwhile. */
+static void review(const struct vm *vm, struct vm_migration *m)
+{
+	const struct pacemaker_shares shares = ask_shares(vm, 0);
+	uint64_t end_ns = vt_boottime_in_ms((int)shares.live_s * 1000);
+	if (shares.shuts_down && end_ns < m->end_ns) {
+		m->end_ns = end_ns;
+		m->limit = limit_of(&shares);
+	}
 }
 
 /* The data link may only have been broken for a moment. */
@@ -62,21 +106,52 @@ static bool may_work_now(const struct vm *vm, int handle, int waits)
 	return false;
 }
 
-/* For Pacemaker, where a failure costs the guest a restart. The lock stays until this process ends.
- */
+/* A failure costs the guest a restart. The lock stays until this process ends. */
 static enum ocf_code try_hard(struct vm *vm, struct ocf_run *run)
 {
 	struct vt_fail fail = {.code = 0};
-	int waits = vt_start_waits(VT_RUN_DIR, vm->unit);
-	int handle =
-	    vm_role_await(vm, waits, ocf_ms_late(run, COPY_SHARE), ocf_ms_left(run, 100), &fail);
-	enum ocf_code code = handle < 0 || vt_moving_take_wish(vm->unit)
-				 ? OCF_ERR_UNIMPLEMENTED
-				 : move_live(vm, run, handle, waits);
-	if (code == OCF_ERR_GENERIC && ocf_ms_left(run, 50) > 0 && may_work_now(vm, handle, waits))
-		code = move_live(vm, run, handle, waits);
-	close(waits);
+	struct ocf_run live = *run;
+	struct pacemaker_shares shares = ask_shares(vm, run->timeout_ms / 1000);
+	struct vm_migration how = {.waits = vt_start_waits(VT_RUN_DIR, vm->unit),
+				   .limit = limit_of(&shares),
+				   .review = review};
+	enum ocf_code code = OCF_ERR_UNIMPLEMENTED;
+	live.timeout_ms = (uint32_t)MAX(shares.live_s, LIVE_LEAST_S) * 1000;
+	how.handle = vm_role_await(vm, how.waits, ocf_ms_late(&live, COPY_SHARE),
+				   ocf_ms_left(&live, 100), &fail);
+	bool wanted = how.handle >= 0 && !vt_moving_take_wish(vm->unit);
+	if (wanted && shares.live_s < LIVE_LEAST_S)
+		vm_story(vm, "the VM cannot move live within %s", how.limit);
+	else if (wanted)
+		code = move_live(vm, &live, &how);
+	if (code == OCF_ERR_GENERIC && ocf_ms_left(&live, 50) > 0 &&
+	    may_work_now(vm, how.handle, how.waits) &&
+	    ask_shares(vm, run->timeout_ms / 1000).live_s >= LIVE_LEAST_S)
+		code = move_live(vm, &live, &how);
+	close(how.waits);
 	return code;
+}
+
+/*
+ * If anything has changed during the move, Pacemaker plans anew as soon as migrate_to has ended.
+ * With the scores from before the move it would want the VM back, which it can only do by a
+ * restart.
+ */
+static void await_score(const struct vm *vm)
+{
+	char text[32];
+	struct vt_kv seen;
+	vm_role_look(vm, &seen);
+	const char *const argv[] = {CRM_ATTRIBUTE, "--quiet",
+				    "--query",	   "--lifetime=reboot",
+				    "--name",	   VT_WORD("master-%s-mirror", vm->unit),
+				    "--node",	   vt_kv_get(&seen, "peer"),
+				    NULL};
+	uint64_t end_ns = vt_boottime_in_ms(MIN(SCORE_MS, ocf_ms_left(vm->run, 90)));
+	while (vt_kv_get(&seen, "peer") && vt_boottime_ns() < end_ns &&
+	       vt_run((char *const *)argv, vt_ms_until(end_ns), text, sizeof text) == 0 &&
+	       strtol(text, NULL, 10) < VC_SCORE_ARRIVED)
+		poll(NULL, 0, SCORE_LOOK_MS);
 }
 
 /* The other host starts the VM in migrate_from, for which it needs the role. */
@@ -99,20 +174,23 @@ static enum ocf_code move_by_shutdown(struct vm *vm)
 enum ocf_code vm_run_migrate_to(struct ocf_run *run)
 {
 	struct vm vm;
-	struct ocf_run live = *run, rest = *run;
+	struct ocf_run rest = *run;
 	enum ocf_code code = vm_init(&vm, &rest, TO_STOP);
 	if (code != OCF_SUCCESS || !vm.unit)
 		return ocf_fail(OCF_ERR_CONFIGURED,
 				"only the VM of a unit can migrate: set parameter unit, or remove "
 				"allow-migrate");
-	bool enough = run->timeout_ms > VT_MOVE_COPY_S * 1000 + 3 * DEMOTE_MS;
-	live.timeout_ms = enough ? VT_MOVE_COPY_S * 1000 : run->timeout_ms / 2;
-	if (try_hard(&vm, &live) == OCF_SUCCESS)
+	if (try_hard(&vm, run) == OCF_SUCCESS) {
+		await_score(&vm);
 		return OCF_SUCCESS;
-	rest.timeout_ms -= live.timeout_ms;
+	}
+	long stop_s = ask_shares(&vm, run->timeout_ms / 1000).stop_s;
+	rest.timeout_ms = (uint32_t)MAX(MIN(stop_s * 1000, ocf_ms_left(run, 100)), 1000);
 	rest.started_ns = vt_boottime_ns();
 	return move_by_shutdown(&vm);
 }
+
+/* ---- for vmtwin's commands, and for the worker ----------------------------------------------- */
 
 enum ocf_code vm_run_move(struct ocf_run *run)
 {
@@ -123,8 +201,8 @@ enum ocf_code vm_run_move(struct ocf_run *run)
 		return code;
 	/* The last move's agents may be ending. None is cancelled. */
 	int handle = vm_role_await(&vm, -1, INT_MAX, VM_WORKER_MS, &fail);
-	return handle < 0 ? ocf_fail(OCF_ERR_GENERIC, "%s", fail.text)
-			  : move_live(&vm, run, handle, -1);
+	const struct vm_migration how = {.handle = handle, .waits = -1, .limit = "a day"};
+	return handle < 0 ? ocf_fail(OCF_ERR_GENERIC, "%s", fail.text) : move_live(&vm, run, &how);
 }
 
 enum ocf_code vm_run_receive(struct ocf_run *run)

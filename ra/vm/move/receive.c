@@ -13,6 +13,8 @@
 
 #include "base/report/moving.h"
 #include "base/os/spawn.h"
+#include "base/text/shell.h"
+#include "domain/arrival.h"
 #include "domain/file.h"
 #include "domain/portable.h"
 #include "domain/qemu_proc.h"
@@ -20,6 +22,7 @@
 #include "ipc/ask_worker.h"
 #include "pacemaker/tools.h"
 #include "ra/vm/definition/settle.h"
+#include "ra/vm/move/carrier.h"
 #include "ra/vm/stop/shutdown.h"
 #include "ra/vm/storage/tpm.h"
 #include "trial/record.h"
@@ -37,6 +40,7 @@ struct arrival {
 	struct vm *vm;
 	int handle;
 	struct vt_kv move, hello;
+	struct vm_stream stream;
 	bool prepared;
 };
 
@@ -59,7 +63,7 @@ static bool goes_on(void *ctx)
 static int check(const struct arrival *a, const char *host, struct vt_fail *fail)
 {
 	char cpu[VM_CPU_TEXT];
-	const char *needed = vt_kv_get(&a->hello, "cpu");
+	const char *needed = vt_kv_get(&a->hello, "cpu"), *needs = vt_kv_get(&a->hello, "needs");
 	vm_live_cpu(cpu);
 	if (!vm_role_says(&a->hello, "domain", a->vm->domain) || !a->vm->config[0])
 		return vt_fail(fail, -ENOTSUP, "the unit's file on %s names another domain", host);
@@ -70,7 +74,9 @@ static int check(const struct arrival *a, const char *host, struct vt_fail *fail
 			       needed, host, cpu);
 	if (qemu_proc_find(a->vm->domain) != 0)
 		return vt_fail(fail, -EBUSY, "a QEMU of this VM runs on %s already", host);
-	return 0;
+	if (vm_connect(a->vm, fail) != 0)
+		return vt_fail(fail, -EIO, "on %s: %s", host, VT_WORD("%s", fail->text));
+	return needs ? vm_arrival_check(a->vm->conn, needs, host, fail) : 0;
 }
 
 /* If the move fails, libvirt deletes the TPM of a domain that it did not know before. */
@@ -82,7 +88,7 @@ static int define(struct vm *vm, struct vt_fail *fail)
 	free(saved);
 	if (xml && doubt.code != 0)
 		*fail = doubt;
-	else if (xml && vm_connect(vm, fail) == 0)
+	else if (xml)
 		vm->dom = vm_define(vm, xml, fail);
 	free(xml);
 	if (!vm->dom)
@@ -124,8 +130,27 @@ static int prepare(struct arrival *a, struct vl_tunnel *tunnel, struct vt_fail *
 		vt_kv_add(&answer, "text", "on %s: %s", host, fail->text);
 	else if (fd < 0)
 		vt_kv_add(&answer, "text", "%s", fail->text);
+	else if (vm_role_says(&a->hello, "stream", "1") &&
+		 vm_stream_prepare(&a->stream, a->vm->domain, vt_kv_get(&a->move, "move-id"), true))
+		vt_kv_add(&answer, "stream", "1");
 	vl_tunnel_say(tunnel, &answer, BEGIN_MS, &unsaid);
 	return fd;
+}
+
+/* QEMU's stream has a process of its own, which ends with libvirt's connection. */
+static void carry(struct arrival *a, struct vl_tunnel *tunnel, int libvirt, struct vt_fail *fail)
+{
+	pid_t child = 0;
+	bool direct = vm_stream_is_used(&a->stream);
+	if (direct && vm_role_tunnel(&a->move, &a->stream.tunnel, fail) != 0)
+		return;
+	if (direct && vm_is_child(&child)) {
+		vm_stream_receive(&a->stream, a->vm->domain);
+		_exit(0);
+	}
+	vl_tunnel_close(&a->stream.tunnel);
+	vl_tunnel_carry(tunnel, libvirt, goes_on, a, ASK_MS, fail);
+	vm_end_child(&child);
 }
 
 static void serve(struct arrival *a, struct vt_fail *fail)
@@ -135,9 +160,10 @@ static void serve(struct arrival *a, struct vt_fail *fail)
 	if (fd == 0 && (fd = vl_tunnel_hear(&tunnel, &a->hello, BEGIN_MS, fail)) == 0)
 		fd = prepare(a, &tunnel, fail);
 	if (fd >= 0) {
-		vl_tunnel_carry(&tunnel, fd, goes_on, a, ASK_MS, fail);
+		carry(a, &tunnel, fd, fail);
 		close(fd);
 	}
+	vm_stream_end(&a->stream);
 	vl_tunnel_close(&tunnel);
 }
 
@@ -213,7 +239,7 @@ static void wait_for_pacemaker(const struct arrival *a)
 
 void vm_receive(struct vm *vm)
 {
-	struct arrival a = {.vm = vm};
+	struct arrival a = {.vm = vm, .stream = VM_NO_STREAM};
 	struct vt_fail fail = {.code = 0};
 	alarm(HANG_S);
 	vm_role_look(vm, &a.move);
@@ -224,6 +250,7 @@ void vm_receive(struct vm *vm)
 		serve(&a, &fail);
 	if (!a.prepared) {
 		vm_story(vm, "the VM cannot move here live: %s", fail.text);
+		vm_disconnect(vm, OCF_SUCCESS);
 		return;
 	}
 	wait_for_end(&a);

@@ -10,8 +10,6 @@
 #include "base/data/kv.h"
 #include "base/report/progress.h"
 
-/* Of the time limit of migrate_to, this is for the live move; the rest for a shutdown. */
-#define VT_MOVE_COPY_S 600
 /* The key of the line in which the agent reports a success, as OCF has one for a failure. */
 #define VT_MOVE_RESULT "vmtwin-move-result:"
 

@@ -56,7 +56,8 @@ bool vt_ready_same(const struct vt_ready *a, const struct vt_ready *b)
 	       a->takeover_s == b->takeover_s && strcmp(a->text, b->text) == 0 &&
 	       strcmp(a->command, b->command) == 0 &&
 	       strcmp(a->live.obstacle, b->live.obstacle) == 0 &&
-	       strcmp(a->live.cpu, b->live.cpu) == 0 && a->live.own_cpu == b->live.own_cpu;
+	       strcmp(a->live.cpu, b->live.cpu) == 0 && a->live.own_cpu == b->live.own_cpu &&
+	       memcmp(&a->live.time, &b->live.time, sizeof a->live.time) == 0;
 }
 
 const char *vt_ready_word(enum vt_ready_state state)
@@ -90,6 +91,7 @@ void vt_ready_put(const struct vt_ready *r, struct vt_kv *kv)
 		vt_kv_add(kv, "ready-own-cpu", "1");
 	if (r->live.obstacle[0])
 		vt_kv_add(kv, "ready-no-live", "%s", r->live.obstacle);
+	vt_move_time_put(&r->live.time, kv);
 	if (r->state == VT_READY_YES)
 		return;
 	vt_kv_add(kv, "ready-cause", "%s", causes[r->cause]);
@@ -121,6 +123,7 @@ void vt_ready_take(struct vt_ready *r, const struct vt_kv *kv, const char *prefi
 	r->live.own_cpu = value_of(kv, prefix, "-own-cpu")[0] == '1';
 	snprintf(r->live.cpu, sizeof r->live.cpu, "%s", value_of(kv, prefix, "-cpu"));
 	snprintf(r->live.obstacle, sizeof r->live.obstacle, "%s", value_of(kv, prefix, "-no-live"));
+	r->live.time = vt_move_time_take(kv, prefix);
 	snprintf(key, sizeof key, "%sready-takeover_s", prefix);
 	r->takeover_s = vt_kv_long(kv, key, 0);
 }

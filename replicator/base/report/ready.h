@@ -6,7 +6,7 @@
 #ifndef VMTWIN_BASE_REPORT_READY_H
 #define VMTWIN_BASE_REPORT_READY_H
 
-#include "base/data/kv.h"
+#include "base/report/move_time.h"
 
 #define VT_READY_TEXT 768
 /* What a site is told whose fencing needs the power of the host that is to be fenced. */
@@ -33,9 +33,10 @@ enum vt_ready_cause {
 
 /* For a live move, which is no part of the verdict. */
 struct vt_ready_live {
-	char obstacle[160]; /* "it has ..."; "": this host sees none */
+	char obstacle[480]; /* "it has ..."; "": this host sees none */
 	char cpu[96];	    /* the kind of this host's processor; "": not judged */
 	bool own_cpu;	    /* the VM runs here, and needs the same kind on the other host */
+	struct vt_move_time time;
 };
 
 struct vt_ready {

@@ -128,6 +128,19 @@ static int lacks(struct task *t)
 	return code;
 }
 
+/* Prints what keeps the VM from arriving here live. Its host asks every minute, so a libvirt that
+ * hangs must not keep other errands waiting. */
+static int judge_arrival(struct task *t)
+{
+	struct input needs = {.fd = -1};
+	const char *const judge = VT_READY_PATH;
+	const char *const argv[] = {judge, "--arrival", t->self->name, needs.path, NULL};
+	bool judged = input_open(&needs, t->request->text) &&
+		      vt_run_to((char *const *)argv, ERRAND_ARRIVAL_MS, fileno(t->out), -1) == 0;
+	input_close(&needs);
+	return judged ? EX_DONE : EX_FAILED;
+}
+
 static int make_trial(struct task *t)
 {
 	const char *const judge = VT_READY_PATH;
@@ -307,6 +320,7 @@ static const struct errand_row {
     {"log", show_log, UNIT, false},
     {"picture", show_picture, UNIT, false},
     {"lacks", lacks, NEW_UNIT, false},
+    {"arrival", judge_arrival, UNIT, false},
     {"trial", make_trial, UNIT, false},
     {"move-failed", note_failed_move, UNIT, false},
     {"net-start", start_network, NEW_UNIT, true},

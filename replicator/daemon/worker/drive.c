@@ -23,6 +23,7 @@ static void run(struct worker *w);
 
 void wk_action_done(struct worker *w)
 {
+	wk_move_disk_took(w, w->actions.since_ns);
 	w->actions.waiting = false;
 	run(w);
 }

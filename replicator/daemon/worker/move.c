@@ -11,6 +11,8 @@
 #include "daemon/worker/worker.h"
 #include "path/fuse/open.h"
 
+#define SLOW_DISK_MS 250
+
 /* ---- the mount ------------------------------------------------------------------------------- */
 
 struct vc_use wk_use(const struct worker *w)
@@ -31,6 +33,15 @@ void wk_move_follow(struct worker *w)
 	w->hand_over.took_ms =
 	    (uint32_t)((vt_boottime_ns() - w->hand_over.since_ns) / VT_NS_PER_MS);
 	w->hand_over.since_ns = 0;
+}
+
+/* The role changes by three flushes in a row, and the guest is paused meanwhile. */
+void wk_move_disk_took(const struct worker *w, uint64_t since_ns)
+{
+	uint64_t ms = (vt_boottime_ns() - since_ns) / VT_NS_PER_MS;
+	if (w->core.move.stage != VC_MOVE_NONE && ms >= SLOW_DISK_MS)
+		vt_log(VT_NOTICE, w->conf.name,
+		       "the move has waited %" PRIu64 " ms for a flush of this host's disk", ms);
 }
 
 void wk_move_closed(void *ctx)
@@ -106,7 +117,6 @@ static void put_tunnel(const struct worker *w, struct vt_kv *kv, int ring)
 					      w->who.at.self[i]);
 	vt_kv_add(kv, "move-id", "%016" PRIx64, w->core.move.id);
 	vt_kv_add(kv, "move-listens", "%d", listens);
-	vt_kv_add(kv, "move-self", "%s", w->who.at.self[ring]);
 	vt_kv_add(kv, "move-others", "%s", others);
 	vt_kv_add(kv, "move-peer", "%s", w->who.at.peer[ring]);
 	vt_kv_add(kv, "move-port", "%u", w->conf.port);
@@ -121,6 +131,8 @@ void wk_move_put(const struct worker *w, struct vt_kv *kv)
 	vt_kv_add(kv, "move-left", "%d", vc_has_left(&w->core));
 	vt_kv_add(kv, "move-old-peer", "%d", w->core.link_up && !w->core.peer_hands_over);
 	vt_kv_add(kv, "move-took-ms", "%u", w->hand_over.took_ms);
+	if (ring >= 0)
+		vt_kv_add(kv, "move-self", "%s", w->who.at.self[ring]);
 	if (m->stage != VC_MOVE_NONE && ring >= 0)
 		put_tunnel(w, kv, ring);
 }

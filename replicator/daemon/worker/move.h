@@ -17,6 +17,8 @@ struct wk_hand_over {
 struct vc_use wk_use(const struct worker *w);
 /* After each decision, before its actions: no writer may slip in while the role is given away. */
 void wk_move_follow(struct worker *w);
+/* A flush or a write of the metadata, which the core has waited for since then, is done. */
+void wk_move_disk_took(const struct worker *w, uint64_t since_ns);
 /* Of struct path_events. */
 void wk_move_closed(void *ctx);
 void wk_move_open_waits(void *ctx);

@@ -11,6 +11,23 @@ is_copying() { quiet_on "$1" vmtwin status vm1 | grep -q 'moving live: [0-9]*%';
 # MiB/s of the next moves from HOST.
 set_speed() { virsh_on "$1" migrate-setspeed vm1 "$2"; }
 
+# What readiness says, once both hosts have judged anew: a move to where the VM is does nothing else.
+foretells() { on "$1" timeout 60 vmtwin move vm1 "$1" >/dev/null && wait_for 20 explains "$1" "$2" || ! on "$1" vmtwin explain vm1; } # HOST PATTERN
+# QEMU's stream goes past libvirt.
+is_direct() { on "$1" bash -c 'test -S /run/libvirt/vmtwin/*/*.vm1'; } # DESTINATION
+
+# restart_with SED: the VM gets that change of its definition.
+restart_with() {
+	local host reads
+	host=$(vm_host) reads=$(founds)
+	on "$host" env EDITOR="sed -i -e \"$1\"" virsh -q edit vm1 && on "$host" timeout 300 vmtwin restart vm1 &&
+		read_back $((reads + 1)) 600 && becomes_green
+}
+fill_memory() { # MIB
+	restart_with "s|<memory .*|<memory unit='MiB'>$(($1 + $1 / 32 + 192))</memory>|; /<currentMemory/d; s|<cmdline>|&vmtwin.fill_mib=$1 |" &&
+		says 0 "^FILLED $1\\b" grep -a FILLED "$console"
+}
+
 # Two QEMUs that go on from the same memory would acknowledge the same numbers.
 no_number_twice() { ! tr -d '\r' <"$console" | grep -aE '^ACK [0-9]+ [0-9a-f]+ ok$' | sort | uniq -d | grep -m3 .; }
 

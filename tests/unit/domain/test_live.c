@@ -86,11 +86,28 @@ static void both_hosts_count(void **state)
 	assert_string_equal(why, "it is so");
 }
 
+static void the_time_of_a_move_reaches_the_other_host(void **state)
+{
+	const struct vt_move_time sent = {.mib = 65536,
+					  .kib_per_s = 110000,
+					  .cluster_s = 600,
+					  .shutdown_s = 900};
+	struct vt_kv kv;
+	(void)state;
+	vt_kv_init(&kv);
+	assert_int_equal(vt_move_time_s((struct vt_move_time[]){vt_move_time_take(&kv, "")}), 0);
+	vt_move_time_put(&sent, &kv);
+	const struct vt_move_time taken = vt_move_time_take(&kv, "");
+	assert_memory_equal(&taken, &sent, sizeof sent);
+	assert_int_equal(vt_move_time_s(&taken), 612);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(obstacles),
 	    cmocka_unit_test(both_hosts_count),
+	    cmocka_unit_test(the_time_of_a_move_reaches_the_other_host),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -131,11 +131,21 @@ static void the_other_host_may_come_on_another_ring(void **state)
 	assert_int_equal(rc, 0);
 }
 
+static void what_is_on_its_way_follows_the_rate(void **state)
+{
+	(void)state;
+	assert_int_equal(window_bytes(125000000, 200), 300000);	    /* 2.4 ms at 1 Gbit/s */
+	assert_true(window_bytes(125000000, 20000) >= 2 * 2500000); /* it can grow on a long way */
+	assert_int_equal(window_bytes(0, 0), window_bytes(1000000, 1000));
+	assert_true(window_bytes(UINT64_MAX / 1000, UINT32_MAX) <= INT32_MAX);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(only_its_own_move_gets_through_and_all_of_it),
 	    cmocka_unit_test(the_other_host_may_come_on_another_ring),
+	    cmocka_unit_test(what_is_on_its_way_follows_the_rate),
 	};
 	return cmocka_run_group_tests(tests, set_up, NULL);
 }

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ra/vm/move/carrier.h"
+
+#include <errno.h>
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/paths.h"
+#include "ipc/ask_worker.h"
+#include "ra/vm/move/locks.h"
+#include "ra/vm/move/role.h"
+
+#define SAY_MS 10000
+
+bool vm_is_child(pid_t *pid)
+{
+	fflush(NULL);
+	*pid = fork();
+	if (*pid == 0)
+		prctl(PR_SET_PDEATHSIG, SIGKILL);
+	return *pid == 0;
+}
+
+void vm_end_child(pid_t *pid)
+{
+	if (*pid > 0 && kill(*pid, SIGKILL) == 0)
+		waitpid(*pid, NULL, 0);
+	*pid = 0;
+}
+
+struct carrier {
+	const char *unit;
+	struct vm_locks locks;
+	bool parked;
+};
+
+/*
+ * The other host needs the role when it has QEMU's last bytes, or at a word of libvirt that follows
+ * them. So the worker learns that QEMU has finished before either passes here. If the locks are
+ * still gone then, nothing was written between.
+ */
+static bool goes_on(void *ctx)
+{
+	struct carrier *c = ctx;
+	struct vt_fail fail = {.code = 0};
+	struct vt_kv reply;
+	if (c->parked || !vm_locks_are_gone(&c->locks))
+		return true;
+	c->parked = true;
+	return worker_ask(c->unit, "move-park", VM_WORKER_MS, &reply, &fail) == 0 &&
+	       vm_locks_are_gone(&c->locks);
+}
+
+/* libvirt notices its end, and says so. announces: the other end waits for a word. */
+static void carry(const struct vm *vm, struct vl_tunnel *tunnel, int listener, bool announces)
+{
+	struct vt_fail fail;
+	struct vt_kv begun;
+	struct carrier c = {.unit = vm->unit};
+	vm_locks_find(vm, &c.locks);
+	int fd = accept4(listener, NULL, NULL, SOCK_CLOEXEC);
+	close(listener);
+	vt_kv_init(&begun);
+	vt_kv_add(&begun, "stream", "1");
+	if (fd >= 0 && (!announces || vl_tunnel_say(tunnel, &begun, SAY_MS, &fail) == 0))
+		vl_tunnel_carry(tunnel, fd, goes_on, &c, 0, &fail);
+	_exit(0);
+}
+
+/* other: a tunnel that is not this process's, or NULL for that of QEMU's stream. */
+static int begin(pid_t *pid, const struct vm *vm, const struct sockaddr_un *at,
+		 struct vl_tunnel *tunnel, struct vl_tunnel *other, struct vt_fail *fail)
+{
+	int rc = 0, listener = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	unlink(at->sun_path);
+	if (listener < 0 || bind(listener, (const struct sockaddr *)at, sizeof *at) < 0 ||
+	    listen(listener, 1) < 0) {
+		rc = vt_fail(fail, -EIO, "can't listen at %s: %s", at->sun_path, strerror(errno));
+	} else if (vm_is_child(pid)) {
+		if (other)
+			vl_tunnel_close(other);
+		carry(vm, tunnel, listener, !other);
+	} else if (*pid < 0) {
+		rc = vt_fail(fail, -EIO, "can't start a process: %s", strerror(errno));
+	}
+	close(listener);
+	vl_tunnel_close(tunnel);
+	return rc;
+}
+
+int vm_carriers_begin(struct vm_carriers *c, const struct vm *vm, struct vl_tunnel *libvirt,
+		      struct vm_stream *stream, struct vt_fail *fail)
+{
+	*c = (struct vm_carriers){.libvirt_at.sun_family = AF_UNIX};
+	snprintf(c->libvirt_at.sun_path, sizeof c->libvirt_at.sun_path, VT_RUN_DIR "/%s.tunnel",
+		 vm->unit);
+	int rc = begin(&c->libvirt, vm, &c->libvirt_at, libvirt, &stream->tunnel, fail);
+	if (rc == 0 && vm_stream_is_used(stream))
+		rc = begin(&c->qemu, vm, &stream->at, &stream->tunnel, NULL, fail);
+	return rc;
+}
+
+void vm_carriers_end(struct vm_carriers *c)
+{
+	vm_end_child(&c->qemu);
+	vm_end_child(&c->libvirt);
+	unlink(c->libvirt_at.sun_path);
+}

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "link/window.h"
+
+#include <linux/tcp.h> /* the C library's struct tcp_info lacks the shortest round trip */
+#include <netinet/in.h>
+#include <sys/param.h>
+#include <sys/socket.h>
+
+#include "base/os/clock.h"
+
+#define SAMPLE_MS 50
+#define QUEUE_US 2000		 /* for the sender to be woken in time */
+#define BYTES_LEAST (192u << 10) /* the kernel sends 64 KiB in one piece */
+#define BYTES_MOST (64u << 20)
+
+/* Two round trips, so that it can grow while the network has room. */
+uint64_t window_bytes(uint64_t bytes_per_s, uint32_t round_trip_us)
+{
+	uint64_t bytes = bytes_per_s / 1000 * (2 * (uint64_t)round_trip_us + QUEUE_US) / 1000;
+	return MIN(MAX(bytes, BYTES_LEAST), BYTES_MOST);
+}
+
+void window_watch(struct window *w, int fd, size_t sent, uint64_t now_ns)
+{
+	struct tcp_info info = {.tcpi_min_rtt = 0};
+	uint64_t ms = (now_ns - w->since_ns) / VT_NS_PER_MS;
+	w->bytes += sent;
+	if (ms < SAMPLE_MS ||
+	    getsockopt(fd, IPPROTO_TCP, TCP_INFO, &info, &(socklen_t){sizeof info}) < 0)
+		return;
+	/* The kernel doubles it. Without the right to force it, the socket stays as it is. */
+	int half = (int)(window_bytes(w->bytes * 1000 / ms, info.tcpi_min_rtt) / 2);
+	setsockopt(fd, SOL_SOCKET, SO_SNDBUFFORCE, &half, sizeof half);
+	*w = (struct window){.since_ns = now_ns};
+}

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * How much of a bulk transfer may be on its way. TCP fills every queue before the narrowest place
+ * of the network, and a commit or corosync's token then waits behind all of it. Private to the
+ * link.
+ */
+#ifndef VMTWIN_LINK_WINDOW_H
+#define VMTWIN_LINK_WINDOW_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+struct window {
+	uint64_t since_ns, bytes;
+};
+
+/* For a connection that carries so much, and whose shortest round trip took so long. */
+uint64_t window_bytes(uint64_t bytes_per_s, uint32_t round_trip_us);
+/* After so many bytes were sent on fd. Now and then it fits the socket's buffer to the rate. */
+void window_watch(struct window *w, int fd, size_t sent, uint64_t now_ns);
+
+#endif

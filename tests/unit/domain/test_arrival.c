@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What a running VM needs of the host to which it moves. t_live_needs.sh has libvirt's part. */
+#include "tests/unit/unit.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include "base/text/xml.h"
+#include "domain/arrival.h"
+#include "domain/features.h"
+
+static void has_features(const char *cpu, const char *of_model, const char *expected)
+{
+	xmlDoc *doc = vt_xml_read(cpu);
+	char *used =
+	    vm_features_of_guest(xmlDocGetRootElement(doc), "sse4 sse4.2 avx2 vmx-ept", of_model);
+	assert_string_equal(used ? used : "unknown", expected);
+	free(used);
+	xmlFreeDoc(doc);
+}
+
+static void a_guest_has_what_its_host_offers_and_its_model_names(void **state)
+{
+	(void)state;
+	has_features("<cpu mode='host-passthrough'/>", NULL, "sse4 sse4.2 avx2 vmx-ept");
+	has_features("<cpu mode='maximum'><feature policy='disable' name='avx2'/>"
+		     "<feature policy='require' name='sse4'/></cpu>",
+		     NULL, "sse4 sse4.2 vmx-ept");
+	has_features("<cpu mode='custom'/>", "svm sse4.2 vmx-ept", "sse4.2");
+	has_features("<cpu mode='custom'/>", NULL, "unknown");
+}
+
+static void one_feature_is_missed_by_its_whole_name(void **state)
+{
+	(void)state;
+	char *lacking = vm_features_lacking("fpu avx avx2 popcnt", "avx2 avx512f fpu");
+	assert_string_equal(lacking, "avx popcnt");
+	free(lacking);
+	assert_null(vm_features_lacking("fpu", NULL));
+}
+
+static char *needs_of(const char *devices)
+{
+	char status[1024];
+	snprintf(status, sizeof status,
+		 "<domstatus><domain type='kvm'><name>my vm</name><devices>%s</devices></domain>"
+		 "</domstatus>",
+		 devices);
+	char *needs = vm_arrival_needs(NULL, status, "/units/vm1");
+	assert_non_null(needs);
+	return needs;
+}
+
+/* Frees the needs. "": nothing is lacking. */
+static const char *obstacle(char *needs)
+{
+	static struct vt_fail fail;
+	int rc = vm_arrival_check(NULL, needs, "host2", &fail);
+	free(needs);
+	assert_true(rc == 0 || rc == -ENOTSUP);
+	return rc == 0 ? "" : fail.text;
+}
+
+#define DISK(device, source) \
+	"<disk type='file' device='" device "'><source " source "/><target dev='sda'/></disk>"
+
+static void media_and_links_must_be_there(void **state)
+{
+	(void)state;
+	assert_string_equal(obstacle(needs_of(DISK("cdrom", "file='/no/a&amp;b.iso'"))),
+			    "its drive sda holds /no/a&b.iso, which is not on host2; copy it "
+			    "there, or run `virsh "
+			    "change-media 'my vm' sda --eject` on the VM's host");
+	assert_string_equal(obstacle(needs_of(DISK("disk", "file='/units/vm10/a'"))),
+			    "its disk sda is /units/vm10/a, which host2 lacks");
+	assert_string_equal(obstacle(needs_of(
+				"<interface type='bridge'><source bridge='no0'/></interface>")),
+			    "it is connected to no0, which is not on host2");
+	assert_string_equal(
+	    obstacle(needs_of(
+		DISK("cdrom", "") DISK("cdrom", "file='/units/vm1/a.iso'")
+		    DISK("cdrom",
+			 "file='/no' startupPolicy='optional'") "<interface type='direct'><source "
+								"dev='lo'/></interface>")),
+	    "");
+}
+
+static void a_medium_must_have_its_size(void **state)
+{
+	char disk[200];
+	int fd = memfd_create("iso", 0);
+	(void)state;
+	snprintf(disk, sizeof disk, DISK("cdrom", "file='/proc/self/fd/%d'"), fd);
+	assert_string_equal(obstacle(needs_of(disk)), "");
+	char *needs = needs_of(disk);
+	assert_int_equal(ftruncate(fd, 2048), 0);
+	assert_non_null(strstr(obstacle(needs), "is another file on host2"));
+	close(fd);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(a_guest_has_what_its_host_offers_and_its_model_names),
+	    cmocka_unit_test(one_feature_is_missed_by_its_whole_name),
+	    cmocka_unit_test(media_and_links_must_be_there),
+	    cmocka_unit_test(a_medium_must_have_its_size),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
