@@ -78,6 +78,7 @@ help:
 	@echo 'bench-floor  vmtwin beside a FUSE server that does nothing: what belongs to the kernel'
 	@echo 'bench-drbd   vmtwin beside DRBD, in two machines of QEMU; BENCH_SECONDS=1: one short round'
 	@echo 'bench-backup what a backup costs the guest, and its time, memory and size; needs 60 GiB of space'
+	@echo "bench-move   a live move beside QEMU's own migration, and what it costs another VM"
 	@echo 'docs         the pages that are written from the code'
 	@echo 'deb rpm dist  a package or the source as a tarball, in $(BUILD)/deb/ ...'
 	@echo 'install uninstall   honour DESTDIR and PREFIX'
@@ -336,9 +337,9 @@ soak-promise: lab-tree guest
 # DRBD needs its kernel module: two machines of QEMU have it.
 soak-drbd: lab-tree guest $(BUILD)/vmtwin-config
 	@tests/drbd/run $(abspath $(BUILD))
-soak-lab: lab-tree guest lab-tools
+soak-lab: lab-tree guest lab-tools $(BUILD)/tests/slow-link
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak $(LAB_TESTS)
-soak-lab-%: lab-tree guest lab-tools
+soak-lab-%: lab-tree guest lab-tools $(BUILD)/tests/slow-link
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak --part $*
 
 # ---- the console's tools: a browser's driver, axe, tsc and ESLint. No package needs them -----------------
@@ -512,7 +513,10 @@ bench-guest:
 	@packaging/deps bench
 	@$(MAKE) --no-print-directory -s -j2 lab-tree guest
 	@VT_BUILD=$(abspath $(BUILD)) tests/bench/guest
-.PHONY: bench-backup bench-drbd bench-floor
+.PHONY: bench-backup bench-move bench-drbd bench-floor
+bench-move: lab-tree guest $(BUILD)/tests/slow-link
+	@packaging/deps bench
+	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak --token 3000 live_cost
 bench-backup: lab-tree guest
 	@packaging/deps bench
 	@VT_BUILD=$(abspath $(BUILD)) VMTWIN_LAB_DISK=30G tests/lab/run --soak --token 3000 backup_cost

@@ -59,6 +59,7 @@ function value(r,   w, s, k, io, other, part, cpu) {
 		cpu = median(figure[r] == "cpu1" ? cpu1[w, s, k] : cpu2[w, s, k])
 		return cpu == "-" || median(kib[w, s, k]) <= 0 ? "" : cpu / 1000 * io / (median(kib[w, s, k]) / 1024)
 	}
+	if (figure[r] == "p99") return (other = median(p99[w, s, reference[r]]) + 0) > 0 ? median(p99[w, s, k]) / other : ""
 	if (reference[r] == "link") return link_mb[s] > 0 ? mb(w, s, k) / link_mb[s] : ""
 	other = split(reference[r], part, "@") == 2 ? rate(w, part[2], part[1]) : rate(w, s, reference[r])
 	return other > 0 ? io / other : ""

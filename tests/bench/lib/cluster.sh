@@ -9,14 +9,15 @@ on() { "$lab" run "$name" "$@" </dev/null; } # HOST CMD...
 quiet_on() { on "$@" 2>/dev/null; }
 
 # A disk as a guest leaves it that has written all of it: no holes, no unwritten extents.
-fill() { # HOST FILE
-	on "$1" bash -c 'mkdir -p "$(dirname "$1")" && head -c "${2}M" /dev/urandom >"$1" && sync "$1"' - "$2" "$file_mib"
+fill() { # HOST FILE [MIB]
+	on "$1" bash -c 'mkdir -p "$(dirname "$1")" && head -c "${2}M" /dev/urandom >"$1" && sync "$1"' - "$2" "${3:-$file_mib}"
 }
 
 create_unit() { # UNIT PORT
-	local host
+	local host mib=$file_mib
+	[[ $1 != ten[0-9] ]] || mib=$small_mib
 	unit_conf "$1" "$2" >"$lab_dir/world/$1.conf"
-	fill host1 "$images/$1/disk.raw" || die "can't make the disk of unit $1"
+	fill host1 "$images/$1/disk.raw" "$mib" || die "can't make the disk of unit $1"
 	for host in host1 host2; do
 		on "$host" vmtwin create "$1" --from "/run/world/$1.conf" --good-host host1 >>"$out/setup.log" 2>&1 ||
 			die "vmtwin create failed on $host: see $out/setup.log"

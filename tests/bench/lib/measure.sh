@@ -46,10 +46,29 @@ mirrors() { # KIND; its processes
 	esac
 }
 
+# The unit without compression writes all that it can, from before the measurement until after it.
+fio_beside_busy() { # DEPTH OPTION...
+	local busy
+	fio_on host1 "--filename=$images/uncompressed/disk.raw" 4 --rw=write --bs=1m --runtime=$((seconds + 2)) >/dev/null &
+	busy=$!
+	wait_for 5 not link_rests 100 && fio_with sync "$@" && wait $busy
+}
+
+# So many programs at once, each with one request at a time: all in one file, or each in a unit of its own.
+fio_jobs() { # KIND COUNT OPTION...
+	local size=--size=${small_mib}m
+	if [ "$1" = ten-units ]; then
+		fio_on host1 "--filename_format=$images/ten\$jobnum/disk.raw" 1 --numjobs="$2" --group_reporting "$size" "${@:3}"
+	else
+		fio_with "$1" 1 --numjobs="$2" --group_reporting "$size" --offset_increment="${small_mib}m" "${@:3}"
+	fi
+}
+
 fio_with() { # KIND DEPTH OPTION...
 	local kind=$1
 	shift
 	case $kind in
+	beside-busy) fio_beside_busy "$@" ;;
 	raw) fio_on host1 "--filename=$file" "$@" ;;
 	dual) fio_on_both "$@" ;;
 	qemu) fio_on host1 "--uri=$nbd_uri" "${@/--fdatasync/--fsync}" ;; # NBD has one kind of flush
@@ -65,6 +84,7 @@ carry_out() { # KIND DEPTH WORD...
 	large) large_writes "$1" "$2" "$4" ;;
 	first) first_sync "first-$1" "$4" ;;
 	pgbench) pgbench_on "$1" "$2" ;;
+	jobs) figures=$(fio_jobs "$1" "$2" "${@:4}") && echo "$figures $seconds" ;;
 	*) figures=$(fio_with "$@") && echo "$figures $seconds" ;;
 	esac
 }
@@ -78,7 +98,8 @@ measure() { # KIND DEPTH WORD...
 	figures=$(carry_out "$@") || return 1
 	used1=$(($(ticks host1 "${names[@]}") - before1)) used2=$(($(ticks host2 "${names[@]}") - before2))
 	# A host that has gone on alone is fast, but it is no mirror.
-	[ "${names[*]}" != vmtwin-worker ] || in_step "$1" || { echo "unit $1 is not mirrored" >>"$out/errors.log"; return 1; }
+	# shellcheck disable=SC2046 # words
+	[ "${names[*]}" != vmtwin-worker ] || in_step $(units_of "$1") || { echo "unit $1 is not mirrored" >>"$out/errors.log"; return 1; }
 	awk -v mirror="${names[*]}" -v one=$used1 -v two=$used2 -v hz="$(getconf CLK_TCK)" '{
 		us = mirror == "" || $1 * $5 == 0 ? 0 : 1e6 / hz / ($1 * $5)
 		print $1, $2, $3, $4, us ? one * us : "-", us ? two * us : "-" }' <<<"$figures"

@@ -5,11 +5,21 @@
 readonly images=/var/lib/libvirt/images
 
 # A unit is named after its mode, or "uncompressed". With "first-" before that, it is the one whose first sync is timed.
+# ten0 to ten9 have the defaults.
 unit_conf() { # UNIT PORT
 	printf 'directory = %s\nhosts = host1 host2\nport = %s\n' "$images/$1" "$2"
 	case ${1#first-} in
+	ten[0-9]) ;;
 	uncompressed) echo "compress = off" ;;
 	*) echo "mode = ${1#first-}" ;;
+	esac
+}
+
+units_of() { # KIND
+	case $1 in
+	ten-units) echo ten{0..9} ;;
+	beside-busy) echo sync uncompressed ;;
+	*) echo "$1" ;;
 	esac
 }
 

@@ -8,7 +8,7 @@ lab=$repo/tests/lab/lab
 name=bench-$$
 tree=$build/tree
 seconds=${BENCH_SECONDS:-5} rounds=${BENCH_ROUNDS:-} fs=ext4 no_kvm=--no-kvm
-readonly file_mib=256
+readonly file_mib=256 small_mib=24 # the second for each of ten programs
 readonly workloads=$here/workloads
 
 say() { echo "bench: $*" >&2; }
