@@ -16,7 +16,7 @@ struct work {
 	struct hc_domain domain[VT_UNITS_MAX];
 };
 
-static void judge(const struct rd_site *site, struct work *w, struct hc_libvirt *libvirt,
+static void judge(struct rd_site *site, struct work *w, struct hc_libvirt *libvirt,
 		  struct vt_ready *out)
 {
 	const struct cf_facts facts = {.unit = site->unit,

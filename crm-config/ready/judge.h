@@ -34,6 +34,12 @@ struct rd_site {
 		bool migrates;		  /* Pacemaker may move it live, */
 		long move_s, shutdown_s;  /* for so long: see struct vt_move_time */
 	} resource[VT_UNITS_MAX];
+	/* What the other host has last said of each running VM's needs, which have that hash. */
+	struct rd_answer {
+		uint64_t needs;
+		char obstacle[sizeof((struct vt_ready_live *)0)->obstacle];
+	} answer[VT_UNITS_MAX];
+	unsigned first_asked; /* another unit each time, in case there is no time for all */
 	/* The last forecast, and the hash of what it was made from; 0: there is none. */
 	struct pacemaker_view then;
 	uint64_t then_signature;

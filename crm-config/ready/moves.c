@@ -2,7 +2,7 @@
 #include "crm-config/ready/moves.h"
 
 #include <assert.h>
-#include <libvirt/virterror.h>
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,6 +10,7 @@
 
 #include "base/conf/conffile.h"
 #include "base/os/clock.h"
+#include "base/os/stamp.h"
 #include "base/text/text.h"
 #include "base/version.h"
 #include "crm-config/host/parts.h"
@@ -26,45 +27,56 @@
 #define KIB_PER_MBIT 110 /* of memory in a second, without the headers */
 
 struct round {
-	const struct rd_site *site;
+	struct rd_site *site;
 	virConnectPtr conn;
 	struct errand_group group;
 	uint64_t end_ns;
-	/* Most VMs need the same, and get the same answer. */
-	char *needs[VT_UNITS_MAX];
+	bool fresh[VT_UNITS_MAX]; /* the site's answer is of this round */
 	struct vt_ready *out;
 };
 
 /* ---- obstacles ------------------------------------------------------------------------------- */
 
-static const char *peer_of(const struct round *r, unsigned unit)
+/* Most VMs need the same, so one answer serves them all. */
+static bool find_answer(struct round *r, unsigned unit, const struct errand *errand, uint64_t needs)
 {
-	return vt_unitconf_peer(&r->site->unit[unit], r->site->self);
+	struct rd_answer *answer = &r->site->answer[unit];
+	struct vt_fail ignored;
+	char *said = NULL;
+	for (unsigned i = 0; i < r->site->units; i++)
+		if (r->fresh[i] && r->site->answer[i].needs == needs) {
+			*answer = r->site->answer[i];
+			return true;
+		}
+	int code = vt_boottime_ns() < r->end_ns ? errand_ask(errand, &said, &ignored) : -ETIMEDOUT;
+	if (code == 0) {
+		answer->needs = needs;
+		vt_text_line(answer->obstacle, sizeof answer->obstacle, said);
+	}
+	free(said);
+	return code == 0;
 }
 
-/* Without an answer there is no obstacle. The move itself asks again. */
+/* While the other host is too busy to answer, its last word stands. A move asks again itself. */
 static void ask_peer(struct round *r, unsigned unit, const char *status)
 {
 	const struct vt_unitconf *u = &r->site->unit[unit];
-	struct vt_ready_live *out = &r->out[unit].live;
-	struct vt_fail ignored;
-	char *said = NULL,
-	     *needs = r->needs[unit] = vm_arrival_needs(r->conn, status, u->directory);
-	for (unsigned i = 0; needs && i < unit; i++)
-		if (r->needs[i] && strcmp(r->needs[i], needs) == 0 &&
-		    strcmp(peer_of(r, i), peer_of(r, unit)) == 0) {
-			memcpy(out->obstacle, r->out[i].live.obstacle, sizeof out->obstacle);
-			return;
-		}
-	const struct errand errand = {.host = peer_of(r, unit),
+	const struct rd_answer *answer = &r->site->answer[unit];
+	char *needs = vm_arrival_needs(r->conn, status, u->directory);
+	const struct errand errand = {.host = vt_unitconf_peer(u, r->site->self),
 				      .what = "arrival",
 				      .unit = u->name,
 				      .text = needs,
 				      .patience_ms = ERRAND_ARRIVAL_MS,
 				      .group = &r->group};
-	if (needs && vt_boottime_ns() < r->end_ns && errand_ask(&errand, &said, &ignored) == 0)
-		vt_text_line(out->obstacle, sizeof out->obstacle, said);
-	free(said);
+	if (!needs)
+		return;
+	uint64_t hash =
+	    vt_stamp(vt_stamp(1, needs, strlen(needs)), errand.host, strlen(errand.host));
+	r->fresh[unit] = find_answer(r, unit, &errand, hash);
+	if (answer->needs == hash)
+		memcpy(r->out[unit].live.obstacle, answer->obstacle, sizeof answer->obstacle);
+	free(needs);
 }
 
 static const char *own_obstacle(const struct rd_resource *r, const struct vm_live *live)
@@ -84,11 +96,11 @@ int rd_print_obstacle(const char *host, const char *file)
 	struct hc_libvirt *libvirt = hc_libvirt_open(trouble, sizeof trouble);
 	if (!libvirt)
 		return 1;
-	if (vt_conf_read(file, needs, sizeof needs, NULL) == 0 &&
-	    vm_arrival_check(hc_libvirt_connection(libvirt), needs, host, &fail) != 0)
+	bool known = !trouble[0] && vt_conf_read(file, needs, sizeof needs, NULL) == 0;
+	if (known && vm_arrival_check(hc_libvirt_connection(libvirt), needs, host, &fail) != 0)
 		fputs(fail.text, stdout);
 	hc_libvirt_close(libvirt);
-	return 0;
+	return known ? 0 : 1;
 }
 
 /* ---- time ------------------------------------------------------------------------------------ */
@@ -171,15 +183,14 @@ static void judge(struct round *r, unsigned unit)
 	free(status);
 }
 
-void rd_judge_moves(const struct rd_site *site, virConnectPtr conn, struct vt_ready *out)
+void rd_judge_moves(struct rd_site *site, virConnectPtr conn, struct vt_ready *out)
 {
 	struct round r = {.site = site,
 			  .conn = conn,
 			  .end_ns = vt_boottime_in_ms(ASKING_MS),
 			  .out = out};
 	for (unsigned i = 0; i < site->units; i++)
-		judge(&r, i);
+		judge(&r, (site->first_asked + i) % site->units);
+	site->first_asked++;
 	errand_group_leave(&r.group);
-	for (unsigned i = 0; i < site->units; i++)
-		free(r.needs[i]);
 }

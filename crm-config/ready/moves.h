@@ -8,7 +8,7 @@
 #include "crm-config/ready/judge.h"
 
 /* Fills `live` of each unit's verdict. It asks the other host about the VMs that run here. */
-void rd_judge_moves(const struct rd_site *site, virConnectPtr conn, struct vt_ready *out);
+void rd_judge_moves(struct rd_site *site, virConnectPtr conn, struct vt_ready *out);
 /* That host's answer: a line with what it lacks of the needs in the file, if anything. */
 int rd_print_obstacle(const char *host, const char *file);
 

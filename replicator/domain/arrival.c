@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- *	<needs type='kvm' emulator='/usr/bin/qemu-system-x86_64' features='fpu vme ...'>
- *	  <disk path='/srv/install.iso' bytes='1048576' domain='vm1' target='sda' drive='yes'/>
- *	  <link name='br0'/> <network name='default'/>
+ *	<needs type='kvm' emulator='/usr/bin/qemu-system-x86_64' features='fpu vme ...'
+ *unchecked='yes'> <disk path='/srv/install.iso' bytes='1048576' domain='vm1' target='sda'
+ *drive='yes'/> <link name='br0'/> <network name='default'/>
  *	</needs>
  */
 #include "domain/arrival.h"
@@ -17,6 +17,8 @@
 #include "base/text/xml.h"
 #include "domain/features.h"
 #include "domain/image.h"
+#include "domain/live.h"
+#include "domain/volume.h"
 
 static bool is(const xmlNode *n, const char *attribute, const char *value)
 {
@@ -36,12 +38,16 @@ static xmlNode *add(xmlNode *needs, const char *kind)
 	return xmlNewChild(needs, NULL, (const xmlChar *)kind, NULL);
 }
 
-static void add_disk(xmlNode *needs, const xmlNode *domain, const xmlNode *disk,
+static void add_disk(xmlNode *needs, virConnectPtr conn, const xmlNode *domain, const xmlNode *disk,
 		     const char *directory)
 {
 	struct stat st;
+	char volume[VT_PATH_MAX];
 	const xmlNode *source = vt_xml_child(disk, "source");
 	const char *path = vt_xml_attr(source, is(disk, "type", "block") ? "dev" : "file");
+	if (is(disk, "type", "volume") && vt_volume_path(conn, vt_xml_attr(source, "pool"),
+							 vt_xml_attr(source, "volume"), volume))
+		path = volume;
 	/* With these policies libvirt itself goes on without it. */
 	if (!path[0] || vt_path_inside(path, directory) ||
 	    is(source, "startupPolicy", "optional") || is(source, "startupPolicy", "requisite"))
@@ -78,9 +84,13 @@ static void add_all(xmlNode *needs, virConnectPtr conn, const xmlNode *domain,
 	set(set(set(needs, "type", h.type), "emulator", h.emulator), "features",
 	    features ? features : "");
 	free(features);
+	/* libvirt checks a named model again when QEMU starts, and knows features only on x86. */
+	if (vm_cpu_is_hosts(vt_xml_child(domain, "cpu")) &&
+	    is(vt_xml_child(vt_xml_child(domain, "os"), "type"), "arch", "x86_64"))
+		set(needs, "unchecked", "yes");
 	for (const xmlNode *d = devices ? devices->children : NULL; d; d = d->next) {
 		if (vt_xml_is(d, "disk"))
-			add_disk(needs, domain, d, directory);
+			add_disk(needs, conn, domain, d, directory);
 		else if (vt_xml_is(d, "interface"))
 			add_interface(needs, d);
 	}
@@ -120,6 +130,12 @@ static int check_features(virConnectPtr conn, const xmlNode *needs, const char *
 			     "its processor has features that %s lacks (%.120s%s); give it a CPU "
 			     "model that both hosts have",
 			     host, lacking, strlen(lacking) > 120 ? "..." : "");
+	else if (is(needs, "unchecked", "yes") && (!lacking || is(needs, "features", "")))
+		rc = vt_fail(
+		    fail, -EIO,
+		    "its processor cannot be compared with that of %s, because libvirt does "
+		    "not list the features of both; see `virsh domcapabilities` on each host",
+		    host);
 	free(lacking);
 	free(offered);
 	return rc;

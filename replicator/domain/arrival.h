@@ -16,7 +16,8 @@
 /* From libvirt's status of the domain, whose unit has that directory. To be freed; NULL: it does
  * not run, or needs too much to be told. Without conn, what only libvirt knows is left out. */
 char *vm_arrival_needs(virConnectPtr conn, const char *status, const char *directory);
-/* 0, or -ENOTSUP with what this host, which has that name, lacks. What it cannot tell passes. */
+/* 0, or -ENOTSUP with what this host, which has that name, lacks. What it cannot tell passes,
+ * unless nobody else would check it: -EIO. */
 int vm_arrival_check(virConnectPtr conn, const char *needs, const char *host, struct vt_fail *fail);
 
 #endif

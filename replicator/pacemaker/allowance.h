@@ -12,6 +12,7 @@ struct pacemaker_allowance {
 	long migrate_s, stop_s; /* the timeouts of the VM's migrate_to and stop */
 	long shutdown_s;	/* for all resources of a host that shuts down */
 	time_t shutdown_at;	/* when the host began with that; 0: it has not */
+	long others;		/* VMs that have yet to leave it; the caller counts them */
 };
 
 /* Of migrate_to: for the live move, and for the guest's shutdown if that fails. */

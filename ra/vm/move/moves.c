@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ra/vm/move/moves.h"
 
+#include <glob.h>
 #include <limits.h>
 #include <poll.h>
 #include <stdlib.h>
@@ -59,6 +60,16 @@ static enum ocf_code move_live(struct vm *vm, struct ocf_run *run, const struct 
 
 /* ---- for Pacemaker --------------------------------------------------------------------------- */
 
+static long count_other_vms(void)
+{
+	glob_t running = {.gl_pathc = 0};
+	long count = glob(VM_STATUS_DIR "/*.xml", GLOB_NOSORT, NULL, &running) == 0
+			 ? (long)running.gl_pathc
+			 : 1;
+	globfree(&running);
+	return count - 1;
+}
+
 /* From now on. migrate_s: the operation's timeout; 0: as the CIB says. */
 static struct pacemaker_shares ask_shares(const struct vm *vm, long migrate_s)
 {
@@ -70,6 +81,7 @@ static struct pacemaker_shares ask_shares(const struct vm *vm, long migrate_s)
 	xmlFreeDoc(cib);
 	free(text);
 	a.migrate_s = migrate_s ? migrate_s : a.migrate_s;
+	a.others = count_other_vms();
 	return pacemaker_share_out(&a, time(NULL));
 }
 
@@ -148,10 +160,11 @@ static void await_score(const struct vm *vm)
 				    "--node",	   vt_kv_get(&seen, "peer"),
 				    NULL};
 	uint64_t end_ns = vt_boottime_in_ms(MIN(SCORE_MS, ocf_ms_left(vm->run, 90)));
-	while (vt_kv_get(&seen, "peer") && vt_boottime_ns() < end_ns &&
-	       vt_run((char *const *)argv, vt_ms_until(end_ns), text, sizeof text) == 0 &&
-	       strtol(text, NULL, 10) < VC_SCORE_ARRIVED)
-		poll(NULL, 0, SCORE_LOOK_MS);
+	for (; vt_kv_get(&seen, "peer") && vt_boottime_ns() < end_ns; poll(NULL, 0, SCORE_LOOK_MS))
+		if (vt_run((char *const *)argv, vt_ms_until(end_ns), text, sizeof text) == 0 &&
+		    strtol(text, NULL, 10) >= VC_SCORE_ARRIVED)
+			return;
+	vm_story(vm, "the other host has not told the cluster of the VM's arrival in time");
 }
 
 /* The other host starts the VM in migrate_from, for which it needs the role. */

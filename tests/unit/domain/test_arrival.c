@@ -87,6 +87,18 @@ static void media_and_links_must_be_there(void **state)
 	    "");
 }
 
+static void the_hosts_own_processor_never_passes_unseen(void **state)
+{
+	struct vt_fail fail;
+	char *needs = vm_arrival_needs(NULL,
+				       "<domstatus><domain><os><type arch='x86_64'/></os>"
+				       "<cpu mode='host-passthrough'/></domain></domstatus>",
+				       "/u");
+	(void)state;
+	assert_int_equal(vm_arrival_check(NULL, needs, "host2", &fail), -EIO);
+	free(needs);
+}
+
 static void a_medium_must_have_its_size(void **state)
 {
 	char disk[200];
@@ -106,6 +118,7 @@ int main(void)
 	    cmocka_unit_test(a_guest_has_what_its_host_offers_and_its_model_names),
 	    cmocka_unit_test(one_feature_is_missed_by_its_whole_name),
 	    cmocka_unit_test(media_and_links_must_be_there),
+	    cmocka_unit_test(the_hosts_own_processor_never_passes_unseen),
 	    cmocka_unit_test(a_medium_must_have_its_size),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

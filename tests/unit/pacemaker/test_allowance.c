@@ -55,10 +55,16 @@ static void a_hosts_shutdown_limits_both(void **state)
 	(void)state;
 	ARE(900, 600, "host1", "2h", "", 0);
 	ARE(100, 340, "host1", "2h", "", 800);
-	ARE(0, 60, "host1", "2h", "", 5000);
+	ARE(0, 30, "host1", "2h", "", 5000);
 	ARE(900, 600, "host1", "2h", "", -5000); /* the clock was set back */
 	ARE(450, 540, "host1", "2h", "10min", 0);
 	ARE(1350, 600, "host1", "2h", "3h", 0); /* systemd does not wait so long */
+	const struct pacemaker_allowance three = {.migrate_s = 7200,
+						  .stop_s = 900,
+						  .shutdown_s = 1200,
+						  .shutdown_at = SHUTDOWN_AT,
+						  .others = 2};
+	assert_int_equal(pacemaker_share_out(&three, SHUTDOWN_AT + 900).stop_s, 180);
 }
 
 int main(void)
