@@ -30,4 +30,5 @@ for pause in 0 ${VT_PAUSES:-7 9 10}; do # the link returns 10 s after the spare 
 	need "a move that begins $pause s later" keeps_running "$to" across_the_return
 	need "... green" becomes_green
 done
+check "the speed has no limit again" lift_limits
 check "$(verdict)" nothing_lost

@@ -22,4 +22,5 @@ for round in 1 2; do
 	check "round $round: the guest arrives on $to, and keeps running" keeps_running "$to" undone
 	need "round $round: green" becomes_green
 done
+check "the speed has no limit again" lift_limits
 check "$(verdict)" nothing_lost

@@ -10,6 +10,8 @@ failures() { quiet_on host1 timeout 15 crm_mon -1 --failcounts | grep -o '[^ ]* 
 is_copying() { quiet_on "$1" vmtwin status vm1 | grep -q 'moving live: [0-9]*%'; }
 # MiB/s of the next moves from HOST.
 set_speed() { virsh_on "$1" migrate-setspeed vm1 "$2"; }
+# A limit that was lifted during a move is back afterwards.
+lift_limits() { set_speed host1 1000 && set_speed host2 1000; }
 
 # What readiness says, once both hosts have judged anew: a move to where the VM is does nothing else.
 foretells() { on "$1" timeout 60 vmtwin move vm1 "$1" >/dev/null && wait_for 20 explains "$1" "$2" || ! on "$1" vmtwin explain vm1; } # HOST PATTERN
