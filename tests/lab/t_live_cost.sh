@@ -65,7 +65,7 @@ phase_rates() {
 	need "QEMU runs the guest too" eval 'qemu_on host1 client && wait_for 300 grep -qa READY "$world/console/own-host1.log"'
 	by_vmtwin "the first move"
 	all_ways "no limit"
-	need "1 Gbit/s" slow_link_on 1000 200
+	narrow_to 1000 200
 	all_ways "1 Gbit/s"
 	slow_link_off
 	on host1 pkill -F /run/own.pid
@@ -79,7 +79,7 @@ commits() { # WHAT
 	figure "$1: $(jq -r '.jobs[0] | "\(.write.iops | round) commits a second, p99 \([.write, .sync] | map(.lat_ns.percentile."99.000000") | add / 1e3 | round) us"' "$world/fio")"
 }
 phase_quiet() {
-	need "1 Gbit/s" slow_link_on 1000 200
+	narrow_to 1000 200
 	need "a file" on host1 dd if=/dev/urandom of="$vm_dir/quiet.raw" bs=1M count=16 conv=fsync status=none
 	commits "1 Gbit/s, alone"
 	move_to host2 &

@@ -25,7 +25,7 @@ slowly() { # WAY
 need "vm1 is ready" vm1_ready
 need "the guest uses $mib MiB" fill_memory $mib
 [ "$(vm_host)" = host1 ] || need "it moves to host1" keeps_running host1 by_vmtwin
-need "the link carries $mbit Mbit/s to host2" slow_link_on $mbit 1000
+narrow_to $mbit 1000
 slowly vmtwin
 need "green" becomes_green
 need "it moves back at full speed" keeps_running host1 by_vmtwin

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2015,SC2016,SC2154 # sourced by run after lib/test.sh
-# The time limits of a live move: a destination that starts slowly, and a host's shutdown that has no time for the move.
+# The time limits of a live move: a destination that starts slowly, a QEMU that is too busy to answer, and a host's shutdown that has no time for the move.
 # Afterwards: a new lab
 
 # shellcheck source=SCRIPTDIR/lib/live.sh
@@ -10,6 +10,16 @@ slow_start() {
 	on "$to" install -D /dev/stdin /etc/libvirt/hooks/qemu <<<$'#!/bin/sh\n[ "$1 $2" != "vm1 prepare" ] || sleep 40' &&
 		on "$to" pkill -HUP -x libvirtd && on "$from" timeout 200 vmtwin move vm1 --live && on "$to" rm /etc/libvirt/hooks/qemu &&
 		on "$to" pkill -HUP -x libvirtd
+}
+# For longer than the worker waits for a sign of the agent.
+busy_qemu() {
+	local typed qemu
+	qemu=$(quiet_on "$from" cat /run/libvirt/qemu/vm1.pid)
+	set_speed "$from" 2 || return 1
+	on "$from" timeout 200 vmtwin move vm1 --live &
+	typed=$!
+	wait_for 60 is_copying "$from" && on "$from" kill -STOP "$qemu" && let_run 20 && on "$from" kill -CONT "$qemu" &&
+		set_speed "$from" 1000 && wait $typed && lift_limits
 }
 # The move has begun before the shutdown, which therefore has to shorten it.
 shuts_down_in_time() {
@@ -27,6 +37,10 @@ to=$(other "$from")
 began=$SECONDS
 need "a destination that needs 40 s to start" keeps_running "$to" slow_start
 check "... did need them" test $((SECONDS - began)) -ge 40
+need "green" becomes_green
+
+from=$to to=$(other "$to")
+need "a QEMU that does not answer for 20 s" keeps_running "$to" busy_qemu
 need "green" becomes_green
 
 from=$to to=$(other "$to") reads=$(founds) halts=$(grep -ac ^HALT "$console") shots=$(shots)

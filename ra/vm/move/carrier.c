@@ -10,12 +10,14 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/os/clock.h"
 #include "base/paths.h"
 #include "ipc/ask_worker.h"
 #include "ra/vm/move/locks.h"
 #include "ra/vm/move/role.h"
 
 #define SAY_MS 10000
+#define ALIVE_MS 3000
 
 bool vm_is_child(pid_t *pid)
 {
@@ -37,7 +39,20 @@ struct carrier {
 	const char *unit;
 	struct vm_locks locks;
 	bool parked;
+	uint64_t alive_ns; /* when the worker is next told that the move goes on */
 };
+
+/* The watcher does that too, but it waits for libvirt, and libvirt for a QEMU that may be busy with
+ * a large guest's memory for longer than the worker waits. */
+static void keep_alive(struct carrier *c)
+{
+	struct vt_fail ignored;
+	struct vt_kv reply;
+	if (vt_boottime_ns() < c->alive_ns)
+		return;
+	worker_ask(c->unit, "move-on", VM_WORKER_MS, &reply, &ignored);
+	c->alive_ns = vt_boottime_in_ms(ALIVE_MS);
+}
 
 /*
  * The other host needs the role when it has QEMU's last bytes, or at a word of libvirt that follows
@@ -49,6 +64,7 @@ static bool goes_on(void *ctx)
 	struct carrier *c = ctx;
 	struct vt_fail fail = {.code = 0};
 	struct vt_kv reply;
+	keep_alive(c);
 	if (c->parked || !vm_locks_are_gone(&c->locks))
 		return true;
 	c->parked = true;
@@ -56,18 +72,18 @@ static bool goes_on(void *ctx)
 	       vm_locks_are_gone(&c->locks);
 }
 
-/* libvirt notices its end, and says so. announces: the other end waits for a word. */
-static void carry(const struct vm *vm, struct vl_tunnel *tunnel, int listener, bool announces)
+/* libvirt notices its end, and says so. of_qemu: the other end waits for a word. */
+static void carry(const struct vm *vm, struct vl_tunnel *tunnel, int listener, bool of_qemu)
 {
 	struct vt_fail fail;
 	struct vt_kv begun;
-	struct carrier c = {.unit = vm->unit};
+	struct carrier c = {.unit = vm->unit, .alive_ns = of_qemu ? UINT64_MAX : 0};
 	vm_locks_find(vm, &c.locks);
 	int fd = accept4(listener, NULL, NULL, SOCK_CLOEXEC);
 	close(listener);
 	vt_kv_init(&begun);
 	vt_kv_add(&begun, "stream", "1");
-	if (fd >= 0 && (!announces || vl_tunnel_say(tunnel, &begun, SAY_MS, &fail) == 0))
+	if (fd >= 0 && (!of_qemu || vl_tunnel_say(tunnel, &begun, SAY_MS, &fail) == 0))
 		vl_tunnel_carry(tunnel, fd, goes_on, &c, 0, &fail);
 	_exit(0);
 }

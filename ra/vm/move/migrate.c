@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * One process waits for libvirt's call, and the carriers pass on its connections. This one watches,
- * and keeps the move alive at the worker.
+ * One process waits for libvirt's call, and the carriers pass on its connections. This one watches.
  */
 #include "ra/vm/move/migrate.h"
 

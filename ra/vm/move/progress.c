@@ -40,9 +40,12 @@ enum vm_course vm_progress_judge(struct vm_progress *p, const struct vm_figures 
 	const uint64_t patience_ms = VM_PATIENCE_S * 1000;
 	if (f)
 		take(p, f, now_ms);
+	/* Up to the look before: QEMU may have been too busy to answer, and have just gone on. */
+	uint64_t idle_ms = p->looked_ms - MIN(p->sent_ms, p->looked_ms);
+	p->looked_ms = now_ms;
 	if (p->last.sent == 0)
-		return now_ms - p->sent_ms > p->start_s * 1000 ? VM_NOT_BEGUN : VM_GOES_ON;
-	if (now_ms - p->sent_ms > patience_ms)
+		return idle_ms > p->start_s * 1000 ? VM_NOT_BEGUN : VM_GOES_ON;
+	if (idle_ms > patience_ms)
 		return VM_STALLS;
 	bool in_vain = p->last.sent - p->gain_sent > PASSES * p->most;
 	return in_vain && now_ms - p->gain_ms > patience_ms ? VM_DIVERGES : VM_GOES_ON;

@@ -20,6 +20,7 @@ struct vm_figures {
 struct vm_progress {
 	uint64_t start_s; /* for the other host to start its QEMU */
 	struct vm_figures last;
+	uint64_t looked_ms;
 	uint64_t sent_ms;	     /* when a byte was last sent, or the move began */
 	uint64_t gain_ms, gain_sent; /* when the end last came nearer, and what was sent by then */
 	uint64_t least, most;	     /* left at the start of a round: ever, and since that gain */

@@ -97,6 +97,13 @@ static void one_that_never_converges_is_given_up(void **state)
 	}
 }
 
+static enum vm_course after_two_looks(struct vm_progress *p, const struct vm_figures *f,
+				      uint64_t ms)
+{
+	vm_progress_judge(p, f, ms);
+	return vm_progress_judge(p, f, ms + STEP_MS);
+}
+
 static void the_start_has_more_time_than_a_stall(void **state)
 {
 	struct vm_progress p;
@@ -106,13 +113,14 @@ static void the_start_has_more_time_than_a_stall(void **state)
 				     .round = 1};
 	(void)state;
 	vm_progress_begin(&p, GIB, 0);
-	assert_int_equal(vm_progress_judge(&p, NULL, 60000), VM_GOES_ON);
-	assert_int_equal(vm_progress_judge(&p, NULL, 140000), VM_NOT_BEGUN);
+	assert_int_equal(after_two_looks(&p, NULL, 60000), VM_GOES_ON);
+	assert_int_equal(after_two_looks(&p, NULL, 140000), VM_NOT_BEGUN);
 	vm_progress_begin(&p, 256 * GIB, 0);
-	assert_int_equal(vm_progress_judge(&p, NULL, 140000), VM_GOES_ON);
-	assert_int_equal(vm_progress_judge(&p, &f, 141000), VM_GOES_ON);
-	assert_int_equal(vm_progress_judge(&p, &f, 170000), VM_GOES_ON);
-	assert_int_equal(vm_progress_judge(&p, NULL, 172000), VM_STALLS);
+	assert_int_equal(after_two_looks(&p, NULL, 140000), VM_GOES_ON);
+	assert_int_equal(after_two_looks(&p, &f, 141000), VM_GOES_ON);
+	assert_int_equal(after_two_looks(&p, &f, 170000), VM_GOES_ON);
+	assert_int_equal(vm_progress_judge(&p, &f, 220000), VM_GOES_ON); /* a late answer */
+	assert_int_equal(vm_progress_judge(&p, NULL, 220200), VM_STALLS);
 }
 
 int main(void)
