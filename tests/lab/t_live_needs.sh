@@ -47,7 +47,7 @@ need "a bridge on $from alone" on "$from" ip link add brnew type bridge
 need "the running VM gets a card there" virsh_on "$from" attach-interface vm1 bridge brnew --model virtio --live
 is_refused "a bridge" "brnew, which is not on $to"
 
-[ "$(<"$guest/type")" = kvm ] && own=host-passthrough || own=maximum
+[ "$(<"$guest/type")" = kvm ] && own='host-passthrough' || own=maximum
 need "$to lacks POPCNT" take_feature "$to"
 for mode in $own host-model; do
 	need "the VM gets the processor $mode" get_cpu "<cpu mode='$mode'/>"
