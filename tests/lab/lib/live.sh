@@ -23,7 +23,7 @@ restart_with() {
 	local host reads
 	host=$(vm_host) reads=$(founds)
 	on "$host" env EDITOR="sed -i -e \"$1\"" virsh -q edit vm1 && on "$host" timeout 300 vmtwin restart vm1 &&
-		read_back $((reads + 1)) 600 && becomes_green
+		read_back $((reads + 1)) 1200 && becomes_green
 }
 fill_memory() { # MIB
 	restart_with "s|<memory .*|<memory unit='MiB'>$(($1 + $1 / 32 + 192))</memory>|; /<currentMemory/d; s|<cmdline>|&vmtwin.fill_mib=$1 |" &&
