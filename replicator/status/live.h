@@ -3,14 +3,13 @@
 #ifndef VMTWIN_STATUS_LIVE_H
 #define VMTWIN_STATUS_LIVE_H
 
+#include "base/version.h"
 #include "status/view.h"
 
 #define SV_LIVE_TEXT 640
 /* What follows if a move needs more than that time. */
-#define SV_TOO_LONG_FOR_CLUSTER                                                               \
-	"after %s it shuts the guest down. vmtwin move has no such limit, and vmtwin-config " \
-	"apply "                                                                              \
-	"raises one that an older release has set"
+#define SV_TOO_LONG_FOR_CLUSTER \
+	"after %s it shuts the guest down. " VT_GUIDE "MOVES.md says how to allow more"
 #define SV_TOO_LONG_FOR_SHUTDOWN \
 	"guests that have not moved after %s are shut down. Put the host in standby first"
 
