@@ -5,6 +5,7 @@
 #include "adopt/adopt.h"
 #include "crm-config/host/parts.h"
 #include "domain/arrival.h"
+#include "domain/features.h"
 #include "domain/live.h"
 #include "trial/copy.h"
 
