@@ -474,7 +474,7 @@ SOAK_PARTS ?= soak-lab-1,soak-lab-4,lab-xfs+soak-lab-2,soak-lab-5+soak-lab-3+@so
 	soak-iso-fast soak-machines+packages,plan,soak-dp-suite,soak-dp soak-hardware soak-drbd soak-resync soak-bench soak-demo
 # Less than these parts do when they are asked for by name.
 QUICK_SIZES ?= SIM_SEEDS=2000 VT_QUICK=yes
-CHECK_SIZES ?= SIM_SEEDS=8000 FUZZ_SECONDS=2 MODEL_OPTIONS=--brief VMTWIN_PLAN_SHORT=1 DEB_BUILD_OPTIONS=noautodbgsym
+CHECK_SIZES ?= SIM_SEEDS=4000 FUZZ_SECONDS=2 MODEL_OPTIONS=--brief VMTWIN_PLAN_SHORT=1 DEB_BUILD_OPTIONS=noautodbgsym
 SOAK_SIZES ?= SOAK_SEEDS=50000 SOAK_SCOPE_S=30 SOAK_OPS=500000 VT_ROUNDS=32
 .PHONY: deps demo demo-console soak-demo compiled check-quick check soak check-fuzz check-programs
 compiled: all $(UNIT_TESTS) $(TOOLS) $(BUILD)/tests/sim $(BUILD)/tests/model

@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2015,SC2016,SC2154 # sourced by run after lib/test.sh
 # Afterwards: a new lab
-# make bench-move: the figures of PERFORMANCE.md. VT_PHASES chooses among them. No figure is asserted.
+# make bench-move: the figures of PERFORMANCE.md. VT_PHASES chooses among them, and VT_MIB the size. No figure is asserted.
 
 # shellcheck source=SCRIPTDIR/lib/live.sh
 . "$test_home/lib/live.sh"
 # shellcheck source=SCRIPTDIR/lib/narrow.sh
 . "$test_home/lib/narrow.sh"
-readonly mib=2048
+readonly mib=${VT_MIB:-2048}
 
 figure() { echo "       figure: $*"; }
 busy_s() { awk -v hz="$(getconf CLK_TCK)" '$1 == "cpu" { print ($2 + $3 + $4 + $7 + $8) / hz }' /proc/stat; }
