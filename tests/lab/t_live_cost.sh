@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2015,SC2016,SC2154 # sourced by run after lib/test.sh
 # Afterwards: a new lab
-# make bench-move: the figures of PERFORMANCE.md. VT_PHASES chooses among them, and VT_MIB the size. No figure is asserted.
+# make bench-move: the figures of PERFORMANCE.md. VT_PHASES chooses among them, and VT_MIB the size, a multiple of 16.
+# No figure is asserted.
 
 # shellcheck source=SCRIPTDIR/lib/live.sh
 . "$test_home/lib/live.sh"
@@ -12,7 +13,7 @@ readonly mib=${VT_MIB:-2048}
 figure() { echo "       figure: $*"; }
 busy_s() { awk -v hz="$(getconf CLK_TCK)" '$1 == "cpu" { print ($2 + $3 + $4 + $7 + $8) / hz }' /proc/stat; }
 tell_rate() { # WHAT MS BUSY-BEFORE
-	figure "$1: $(awk -v ms="$2" -v mib=$mib -v before="$3" -v now="$(busy_s)" \
+	figure "$1: $(awk -v ms="$2" -v mib="$mib" -v before="$3" -v now="$(busy_s)" \
 		'BEGIN { printf "%.1f s, %d MiB/s, %.1f s of all processors", ms / 1000, mib * 1000 / ms, now - before }')"
 }
 
@@ -91,6 +92,6 @@ phase_quiet() {
 }
 
 need "vm1 is ready" vm1_ready
-need "the guest uses $mib MiB" fill_memory $mib
+need "the guest uses $mib MiB" fill_memory "$mib"
 [ "$(vm_host)" = host1 ] || need "it moves to host1" move_to host1
 for phase in ${VT_PHASES:-rates quiet}; do "phase_$phase"; done
