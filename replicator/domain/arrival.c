@@ -149,7 +149,8 @@ static int check_disk(const xmlNode *disk, const char *host, struct vt_fail *fai
 	if (there && (is(disk, "bytes", "") || atoll(vt_xml_attr(disk, "bytes")) == st.st_size))
 		return 0;
 	if (!is(disk, "drive", "yes"))
-		return vt_fail(fail, -ENOTSUP, "its disk %s is %s, which %s lacks", target, path,
+		return vt_fail(fail, -ENOTSUP,
+			       "its disk %s is %s, which %s lacks; provide it there", target, path,
 			       host);
 	return vt_fail(fail, -ENOTSUP,
 		       "its drive %s holds %s, which %s %s; copy it there, or run `%s` on the VM's "
@@ -175,12 +176,14 @@ static int check_one(virConnectPtr conn, const xmlNode *n, const char *host, str
 	if (vt_xml_is(n, "disk"))
 		return check_disk(n, host, fail);
 	if (vt_xml_is(n, "link") && if_nametoindex(name) == 0)
-		return vt_fail(fail, -ENOTSUP, "it is connected to %s, which is not on %s", name,
+		return vt_fail(fail, -ENOTSUP,
+			       "it is connected to %s, which is not on %s; create it there", name,
 			       host);
 	if (vt_xml_is(n, "network") && lacks_network(conn, name))
 		return vt_fail(fail, -ENOTSUP,
-			       "it is connected to the network %s, which is not active on %s", name,
-			       host);
+			       "it is connected to the network %s, which is not active on %s; "
+			       "start it there",
+			       name, host);
 	return 0;
 }
 

@@ -109,7 +109,8 @@ static int accept_once(struct pollfd *listener, int count, uint64_t end_ns)
 
 /* ---- TLS ------------------------------------------------------------------------------------- */
 
-/* These three return how many bytes they have moved, 0 if none can be now, or negative errno. */
+/* Each function that moves bytes returns how many, 0 if it would have to wait, or negative errno.
+ */
 static ssize_t moved(ssize_t n)
 {
 	return n > 0 ? n : n == 0 ? -EPIPE : errno == EAGAIN || errno == EINTR ? 0 : -errno;
@@ -283,7 +284,8 @@ struct arrived {
 	size_t at, len;
 };
 
-/* As push. An end or an error is told only when all before it was passed on. */
+/* Decrypts what has arrived, or else receives more. It reports the connection's end or an error
+ * only after all earlier bytes have been passed on. */
 static ssize_t take_in(struct vl_tunnel *t, struct arrived *in)
 {
 	ssize_t n = 0;

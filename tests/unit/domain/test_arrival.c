@@ -74,10 +74,10 @@ static void media_and_links_must_be_there(void **state)
 			    "there, or run `virsh "
 			    "change-media 'my vm' sda --eject` on the VM's host");
 	assert_string_equal(obstacle(needs_of(DISK("disk", "file='/units/vm10/a'"))),
-			    "its disk sda is /units/vm10/a, which host2 lacks");
+			    "its disk sda is /units/vm10/a, which host2 lacks; provide it there");
 	assert_string_equal(obstacle(needs_of(
 				"<interface type='bridge'><source bridge='no0'/></interface>")),
-			    "it is connected to no0, which is not on host2");
+			    "it is connected to no0, which is not on host2; create it there");
 	assert_string_equal(
 	    obstacle(needs_of(
 		DISK("cdrom", "") DISK("cdrom", "file='/units/vm1/a.iso'")
