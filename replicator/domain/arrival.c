@@ -96,19 +96,31 @@ static void add_all(xmlNode *needs, virConnectPtr conn, const xmlNode *domain,
 	}
 }
 
+/* NULL: too long. */
+static char *text_of(xmlNode *needs)
+{
+	xmlBuffer *xml = xmlBufferCreate();
+	bool fits = xml && xmlNodeDump(xml, needs->doc, needs, 0, 0) > 0 &&
+		    xmlBufferLength(xml) < VM_NEEDS_MAX;
+	char *text = fits ? strdup((const char *)xmlBufferContent(xml)) : NULL;
+	xmlBufferFree(xml);
+	return text;
+}
+
 char *vm_arrival_needs(virConnectPtr conn, const char *status, const char *directory)
 {
 	char *text = NULL;
 	xmlDoc *doc = vt_xml_read(status);
 	const xmlNode *domain = vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "domain");
 	xmlNode *needs = domain ? xmlNewDocNode(doc, NULL, (const xmlChar *)"needs", NULL) : NULL;
-	xmlBuffer *xml = xmlBufferCreate();
-	if (needs && xml) {
+	if (needs) {
 		add_all(needs, conn, domain, directory);
-		if (xmlNodeDump(xml, doc, needs, 0, 0) > 0 && xmlBufferLength(xml) < VM_NEEDS_MAX)
-			text = strdup((const char *)xmlBufferContent(xml));
+		text = text_of(needs);
 	}
-	xmlBufferFree(xml);
+	if (needs && !text) { /* libvirt misses a device by itself, but not a feature */
+		xmlNodeSetContent(needs, NULL);
+		text = text_of(needs);
+	}
 	xmlFreeNode(needs);
 	xmlFreeDoc(doc);
 	return text;

@@ -14,7 +14,7 @@
 #define VM_NEEDS_MAX 10000 /* bytes */
 
 /* From libvirt's status of the domain, whose unit has that directory. To be freed; NULL: it does
- * not run, or needs too much to be told. Without conn, what only libvirt knows is left out. */
+ * not run. Devices are left out if they are too many, and without conn what only libvirt knows. */
 char *vm_arrival_needs(virConnectPtr conn, const char *status, const char *directory);
 /* 0, or -ENOTSUP with what this host, which has that name, lacks. What it cannot tell passes,
  * unless nobody else would check it: -EIO. */

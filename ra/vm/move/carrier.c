@@ -17,7 +17,6 @@
 #include "ra/vm/move/role.h"
 
 #define SAY_MS 10000
-#define ALIVE_MS 3000
 
 bool vm_is_child(pid_t *pid)
 {
@@ -47,11 +46,10 @@ struct carrier {
 static void keep_alive(struct carrier *c)
 {
 	struct vt_fail ignored;
-	struct vt_kv reply;
 	if (vt_boottime_ns() < c->alive_ns)
 		return;
-	worker_ask(c->unit, "move-on", VM_WORKER_MS, &reply, &ignored);
-	c->alive_ns = vt_boottime_in_ms(ALIVE_MS);
+	vm_role_keep_alive(c->unit, &ignored);
+	c->alive_ns = vt_boottime_in_ms(VM_ALIVE_MS);
 }
 
 /*

@@ -21,7 +21,6 @@
 #include "ra/vm/storage/tpm.h"
 
 #define PREPARE_MS 45000 /* for the other host to be ready */
-#define ALIVE_MS 3000	 /* the worker ends a silent move soon */
 #define ROLE_MS 10000	 /* for the role, once libvirt has finished */
 #define LOOK_MS 50
 #define FOLLOW_MS 5000
@@ -73,12 +72,6 @@ static int check_vm(struct vm *vm, struct vm_live *live, struct vt_fail *fail)
 				  : vt_fail(fail, -EBUSY, "its file systems are frozen for a view");
 }
 
-static int keep_alive(const struct vm *vm, struct vt_fail *fail)
-{
-	struct vt_kv reply;
-	return worker_ask(vm->unit, "move-on", VM_WORKER_MS, &reply, fail);
-}
-
 static void say_needs(const struct vm *vm, const struct vm_live *live, struct vt_kv *hello)
 {
 	char cpu[VM_CPU_TEXT], *status = vm_status_read(vm->domain);
@@ -100,12 +93,12 @@ static void say_needs(const struct vm *vm, const struct vm_live *live, struct vt
 static int greet(const struct vm *vm, struct vl_tunnel *tunnel, struct vt_kv *kv,
 		 struct vt_fail *fail)
 {
-	int rc = vl_tunnel_say(tunnel, kv, ALIVE_MS, fail);
-	for (int waited_ms = ALIVE_MS; rc == 0; waited_ms += ALIVE_MS) {
-		rc = vl_tunnel_hear(tunnel, kv, ALIVE_MS, fail);
+	int rc = vl_tunnel_say(tunnel, kv, VM_ALIVE_MS, fail);
+	for (int waited_ms = VM_ALIVE_MS; rc == 0; waited_ms += VM_ALIVE_MS) {
+		rc = vl_tunnel_hear(tunnel, kv, VM_ALIVE_MS, fail);
 		if (rc != -ETIMEDOUT || waited_ms >= PREPARE_MS)
 			break;
-		rc = keep_alive(vm, fail);
+		rc = vm_role_keep_alive(vm->unit, fail);
 	}
 	const char *text = rc == 0 ? vt_kv_get(kv, "text") : NULL;
 	return text ? vt_fail(fail, vt_kv_long(kv, "rc", 0) == -ENOTSUP ? -ENOTSUP : -EIO, "%s",
@@ -121,14 +114,16 @@ static int connect_hosts(const struct vm *vm, const struct vt_kv *seen, struct v
 	if (id && vm_stream_prepare(stream, vm->domain, id, false))
 		vt_kv_add(hello, "stream", "1");
 	int rc = vm_role_tunnel(seen, libvirt, fail);
-	if (rc != 0 || (rc = keep_alive(vm, fail)) != 0 ||
+	if (rc != 0 || (rc = vm_role_keep_alive(vm->unit, fail)) != 0 ||
 	    (rc = greet(vm, libvirt, hello, fail)) != 0)
 		return rc;
 	if (!vm_stream_is_used(stream) || !vm_role_says(hello, "stream", "1")) {
 		vm_stream_end(stream); /* an older release takes the memory from libvirt */
 		return 0;
 	}
-	return (rc = keep_alive(vm, fail)) != 0 ? rc : vm_role_tunnel(seen, &stream->tunnel, fail);
+	return (rc = vm_role_keep_alive(vm->unit, fail)) != 0
+		   ? rc
+		   : vm_role_tunnel(seen, &stream->tunnel, fail);
 }
 
 static bool comes_to_say(const struct vm *vm, const char *key, const char *value)

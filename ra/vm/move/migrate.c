@@ -19,7 +19,6 @@
 #include "base/report/moving.h"
 #include "base/report/site_down.h"
 #include "base/report/stopping.h"
-#include "ipc/ask_worker.h"
 #include "ra/vm/move/carrier.h"
 #include "ra/vm/move/progress.h"
 #include "ra/vm/stop/shutdown.h"
@@ -225,7 +224,6 @@ static int follow(struct migration *m, struct vt_fail *why)
 static int look(struct migration *m, struct vt_fail *why)
 {
 	char hurry[VT_HURRY_TEXT];
-	struct vt_kv reply;
 	struct vt_fail course = {.code = 0};
 	follow(m, &course);
 	if (!vt_agent_hurried(m->asked->waits, hurry))
@@ -234,7 +232,7 @@ static int look(struct migration *m, struct vt_fail *why)
 		m->asked->review(m->vm, m->asked);
 		m->reviewed_ms = now_ms();
 	}
-	if (worker_ask(m->vm->unit, "move-on", VM_WORKER_MS, &reply, why) != 0)
+	if (vm_role_keep_alive(m->vm->unit, why) != 0)
 		return why->code = -EIO;
 	if (vt_moving_is_cancelled(m->asked->handle) || vt_stop_left_s(m->vm->unit) >= 0)
 		return vt_fail(why, -ECANCELED, "it was cancelled");

@@ -23,6 +23,12 @@ void vm_role_look(const struct vm *vm, struct vt_kv *seen)
 		vt_kv_init(seen);
 }
 
+int vm_role_keep_alive(const char *unit, struct vt_fail *fail)
+{
+	struct vt_kv reply;
+	return worker_ask(unit, "move-on", VM_WORKER_MS, &reply, fail);
+}
+
 static const char *word(const struct vt_kv *seen, const char *key)
 {
 	const char *value = vt_kv_get(seen, key);

@@ -8,10 +8,14 @@
 #include "ra/vm/vm.h"
 
 #define VM_WORKER_MS 5000 /* for the worker's answer */
+#define VM_ALIVE_MS 3000
 
 /* The worker's answer to a monitor (docs/internals/CONTROL.md); empty if there is none. */
 void vm_role_look(const struct vm *vm, struct vt_kv *seen);
 bool vm_role_says(const struct vt_kv *seen, const char *key, const char *value);
+/* Tells the worker that the move goes on. It ends a silent one soon, so this is due every
+ * VM_ALIVE_MS. As worker_ask. */
+int vm_role_keep_alive(const char *unit, struct vt_fail *fail);
 /* The connection of the move that was seen. As vl_tunnel_open. */
 int vm_role_tunnel(const struct vt_kv *seen, struct vl_tunnel *tunnel, struct vt_fail *fail);
 

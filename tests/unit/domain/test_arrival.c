@@ -99,6 +99,22 @@ static void the_hosts_own_processor_never_passes_unseen(void **state)
 	free(needs);
 }
 
+static void too_many_devices_do_not_hide_the_processor(void **state)
+{
+	static char status[4 * VM_NEEDS_MAX];
+	struct vt_fail fail;
+	char *at = stpcpy(status, "<domstatus><domain><os><type arch='x86_64'/></os>"
+				  "<cpu mode='host-passthrough'/><devices>");
+	(void)state;
+	while (at - status < 3 * VM_NEEDS_MAX)
+		at = stpcpy(at, DISK("cdrom", "file='/no/a.iso'"));
+	stpcpy(at, "</devices></domain></domstatus>");
+	char *needs = vm_arrival_needs(NULL, status, "/u");
+	assert_non_null(needs);
+	assert_int_equal(vm_arrival_check(NULL, needs, "host2", &fail), -EIO);
+	free(needs);
+}
+
 static void a_medium_must_have_its_size(void **state)
 {
 	char disk[200];
@@ -119,6 +135,7 @@ int main(void)
 	    cmocka_unit_test(one_feature_is_missed_by_its_whole_name),
 	    cmocka_unit_test(media_and_links_must_be_there),
 	    cmocka_unit_test(the_hosts_own_processor_never_passes_unseen),
+	    cmocka_unit_test(too_many_devices_do_not_hide_the_processor),
 	    cmocka_unit_test(a_medium_must_have_its_size),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
