@@ -6,6 +6,7 @@
 #include "path/lag.h"
 #include "path/lag_ring.h"
 #include "path/pipeline.h"
+#include "system/thread.h"
 
 #define PATH_RANGES_MAX PATH_OPS_MAX /* operations in the conflict table */
 #define LOCAL_TRIES 16 /* times one request may be continued after a short or broken step */
@@ -50,6 +51,7 @@ struct pipeline {
 	/* flush.c, flush_store.c */
 	struct path_queue held_flushes;		/* the core's, waiting for what is owed */
 	struct path_op *whole_now, *whole_next; /* flushes of the whole store: under way; to come */
+	struct vr_thread whole_thread;
 	struct path_op core_flush; /* for path_flush: it must not fail for lack of memory */
 	bool core_flushes;
 	uint64_t short_ns; /* a flush had to wait for memory or descriptors: logged then */

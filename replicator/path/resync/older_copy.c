@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Old bytes are read, appended and flushed by a thread, for all operations that have come in the
- * meantime; its answer comes through a pipe (as in flush_store.c). While it flushes, the kernel
- * already reads for the next batch.
+ * meantime. While it flushes, the kernel already reads for the next batch.
  */
 #include "path/resync/older_copy.h"
 
 #include <errno.h>
 #include <fcntl.h>
-#include <pthread.h>
 #include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,6 +14,7 @@
 
 #include "path/pipeline.h"
 #include "store/undo.h"
+#include "system/thread.h"
 
 #define BATCH_FIRST 64u /* operations that a batch has room for at first */
 
@@ -31,7 +30,7 @@ struct batch {
 };
 
 struct older_copy {
-	struct vr_op io; /* first: the ring gives it back */
+	struct vr_thread thread; /* first: the ring gives it back */
 	struct data_path *path;
 	struct vs_undo *old;
 	struct batch batch[2]; /* one is being filled while the thread has the other */
@@ -39,8 +38,6 @@ struct older_copy {
 	struct vr_op ahead; /* for all requests to read ahead */
 	uint32_t asking; /* so many have not ended: they use the files of the batch being filled */
 	bool busy, ending;
-	int ends[2];
-	char answer;
 };
 
 static void begin(struct older_copy *k);
@@ -72,16 +69,12 @@ static int make_room(struct batch *b)
 	return 0;
 }
 
-static void *work(void *arg)
+static int work(void *arg)
 {
 	struct older_copy *k = arg;
 	struct batch *b = &k->batch[1 - k->filling];
-	int answer = k->ends[1];
 	vs_undo_keep(k->old, b->range, b->count);
-	ssize_t ignored = write(answer, "", 1); /* k may be gone after it */
-	(void)ignored;
-	close(answer);
-	return NULL;
+	return 0; /* each range has its own result */
 }
 
 static void go_on(struct older_copy *k)
@@ -94,13 +87,13 @@ static void go_on(struct older_copy *k)
 		free_older_copy(k);
 }
 
-static void kept(struct vr_op *io, int res, bool more)
+static void kept(struct vr_thread *thread, int res, bool ran)
 {
-	struct older_copy *k = (struct older_copy *)io;
+	struct older_copy *k = (struct older_copy *)thread;
 	struct batch *b = &k->batch[1 - k->filling];
 	(void)res;
-	(void)more;
-	close(k->ends[0]);
+	if (!ran)
+		work(k);
 	uint32_t count = b->count;
 	b->count = 0;
 	/* They may come back with other operations: these fill the other batch. */
@@ -134,32 +127,12 @@ static void read_ahead(struct older_copy *k, const struct vs_undo_range *r)
 	k->asking++;
 }
 
-/* Without a thread this one does it. */
 static void begin(struct older_copy *k)
 {
-	pthread_t thread;
-	pthread_attr_t attr;
 	k->filling = 1 - k->filling;
 	k->busy = true;
-	if (pipe2(k->ends, O_CLOEXEC) < 0) {
-		k->ends[0] = k->ends[1] = -1;
-	} else {
-		pthread_attr_init(&attr);
-		pthread_attr_setdetachstate(&attr, PTHREAD_CREATE_DETACHED);
-		int err = pthread_create(&thread, &attr, work, k);
-		pthread_attr_destroy(&attr);
-		if (err != 0)
-			work(k);
-	}
-	struct io_uring_sqe *sqe = vr_sqe(k->path->ring);
-	if (k->ends[0] < 0) {
-		work(k);
-		io_uring_prep_nop(sqe);
-	} else {
-		io_uring_prep_read(sqe, k->ends[0], &k->answer, 1, (__u64)-1);
-	}
-	k->io.done = kept;
-	vr_attach(sqe, &k->io);
+	k->thread.done = kept;
+	vr_thread_run(k->path->ring, &k->thread, work, k);
 }
 
 static int open_file(struct vs_inode *inode)
