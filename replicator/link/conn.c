@@ -79,6 +79,7 @@ void vl_conn_fail(struct vl_conn *c, const char *fmt, ...)
 		va_end(ap);
 		link->up = link->leaving = link->spare = NULL;
 		link->down_pending = true;
+		vl_outbox_drop(&link->outbox);
 		vl_move_lost(link);
 		vl_begin_with(link);
 	} else if (c == link->leaving) {

@@ -2,7 +2,7 @@
 /*
  * Private to the link: link.c (the interface, up and down), conn.c (one connection: TLS, frames,
  * time), connect.c (making connections: listen, connect, hello), move.c (to a better ring),
- * squeeze.c (when to compress).
+ * outbox.c (frames before the connection has them), squeeze.c (when to compress).
  *
  * A connection that fails turns CONN_DEAD at once, wherever that is noticed, and is freed by the
  * idle hook when its operations have ended; `down` is called from there too. So callbacks may do
@@ -18,6 +18,7 @@
 #include <sys/socket.h>
 
 #include "system/pool.h"
+#include "system/thread.h"
 #include "link/squeeze.h"
 #include "link/policy.h"
 #include "link/tls.h"
@@ -113,6 +114,14 @@ struct vl_listener {
 	socklen_t from_len;
 };
 
+struct vl_outbox {
+	struct vr_thread thread;
+	struct vl_parcel *packing;	/* the thread has it, and the packer's side that shrinks */
+	bool dropped;			/* the link that it was meant for has gone down */
+	struct vl_parcel *first, *last; /* behind it */
+	size_t bytes;			/* of these */
+};
+
 struct vl_link {
 	struct vr_timer retry; /* first; connector: next attempt */
 	struct vr_ring *ring;
@@ -122,6 +131,7 @@ struct vl_link {
 	char unit[VT_UNIT_NAME_MAX + 1];
 	struct tl_creds creds;
 	struct packer packer;
+	struct vl_outbox outbox;
 	bool enabled, closing;
 	uint8_t abilities; /* flags of our hello */
 	uint64_t pairing, self, peer;
@@ -162,6 +172,11 @@ void vl_conn_send(struct vl_conn *c, struct vf_header *h, const void *payload);
 void vl_conn_watch(struct vl_conn *c, enum vl_conn_state state);
 /* True if nothing of it is in flight any more; it is freed then. */
 bool vl_conn_reap(struct vl_conn *c);
+
+/* outbox.c */
+void vl_outbox_put(struct vl_link *link, struct vf_header h, const void *payload); /* it is up */
+size_t vl_outbox_bytes(const struct vl_outbox *box);
+void vl_outbox_drop(struct vl_outbox *box);
 
 /* connect.c */
 /* Opens what is not open yet. patient: waits for a port that a killed worker had. All that can be

@@ -237,43 +237,30 @@ bool vl_peer_logs(const struct vl_link *link)
 	return link->up && link->up->peer_logs;
 }
 
-static void send_packed(struct vl_conn *c, struct vf_header h, const void *payload)
+void vl_send(struct vl_link *link, const struct vf_header *h, const void *payload)
 {
-	struct packer *packer = &c->link->packer;
-	uint64_t now = vt_boottime_ns();
-	h.codec =
-	    pack_is_zeroes(payload, h.length) ? PACK_ZEROES : squeeze_choose(&c->squeeze, now);
-	if (h.codec > PACK_ZEROES) {
-		h.packed = (uint32_t)pack_shrink(packer, h.codec, payload, h.length);
-		squeeze_tried(&c->squeeze, h.packed > 0);
-		h.codec = h.packed > 0 ? h.codec : PACK_NONE;
-	}
-	vl_conn_send(c, &h, h.packed > 0 ? packer->packed : payload);
-	squeeze_watch(&c->squeeze, c->fd, h.length, now);
-}
-
-void vl_send(struct vl_link *link, struct vf_header *h, const void *payload)
-{
-	struct vl_conn *c = link->up;
-	bool bulk =
-	    h->length > 0 && (h->type == VF_WRITE || h->type == VF_COPY || h->type == VF_TREE);
-	if (!c)
+	if (!link->up)
 		return;
-	if (bulk && link->config.packs && c->peer_unpacks && c->sealed)
-		send_packed(c, *h, payload);
-	else
-		vl_conn_send(c, h, payload);
+	vl_outbox_put(link, *h, payload);
 	vr_again(link->ring); /* in case our idle hook was called already in this round */
 }
 
 size_t vl_backlog(const struct vl_link *link)
 {
-	return link->up ? link->up->tls.queued + link->up->tls.staged : 0;
+	const struct vl_conn *c = link->up;
+	return c ? vl_outbox_bytes(&link->outbox) + c->tls.queued + c->tls.staged : 0;
 }
 
 int vl_ring(const struct vl_link *link)
 {
 	return link->up ? link->up->ring : -1;
+}
+
+/* Frees what has ended. False: the kernel or a thread still uses some of the link. */
+static bool has_ended(struct vl_link *link)
+{
+	reap(link);
+	return vl_listen_reap(link) && !link->conns && !link->outbox.packing;
 }
 
 void vl_close(struct vl_link *link)
@@ -286,14 +273,9 @@ void vl_close(struct vl_link *link)
 	vp_unwait(link->pool, vl_pool_wake, link);
 	vl_listen_stop(link);
 	uint64_t until = vt_boottime_ns() + VL_CLOSE_NS;
-	reap(link);
-	while ((!vl_listen_reap(link) || link->conns) && vt_boottime_ns() < until) {
-		if (vr_step(link->ring, until) < 0)
-			break;
-		reap(link);
-	}
-	if (!vl_listen_reap(link) || link->conns)
-		return; /* the kernel may still write into it: leaked on purpose */
+	while (!has_ended(link))
+		if (vt_boottime_ns() >= until || vr_step(link->ring, until) < 0)
+			return; /* they may still write into it: leaked on purpose */
 	pack_free(&link->packer);
 	tl_creds_free(&link->creds);
 	free(link);

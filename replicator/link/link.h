@@ -95,10 +95,10 @@ bool vl_peer_unpacks(const struct vl_link *link);
 /* It keeps an activity log (VF_LOGS). */
 bool vl_peer_logs(const struct vl_link *link);
 /*
- * Queues a frame; header and payload are taken over (encrypted) before return, so payload may
+ * Queues a frame; header and payload are taken over before return, so payload may
  * change afterwards. Sent when the loop gets idle. Ignored when the link isn't up.
  */
-void vl_send(struct vl_link *link, struct vf_header *h, const void *payload);
+void vl_send(struct vl_link *link, const struct vf_header *h, const void *payload);
 /* Bytes queued and not yet taken by the kernel: resync holds back above a few MiB. */
 size_t vl_backlog(const struct vl_link *link);
 /* Which ring the connection uses, -1 if down. */

@@ -55,6 +55,16 @@ large_writes() { # KIND DEPTH DATA
 	make_data "$3" && read -r mib us < <(write_data "$3" "$target" "$2" "$seconds") && echo "$(per_second "$mib" "$us") ${us}e-6"
 }
 
+# fio in the unit's image, while the data goes to another file of the unit, from before the measurement until after it.
+fio_beside_large_writes() { # KIND DEPTH DATA OPTION...
+	local other=$images/$1/other.raw writer figures
+	make_data "$3" && on host1 truncate -s "$(data_mib)M" "$other" || return 1
+	write_data "$3" "$other" 4 $((seconds + 1)) >/dev/null &
+	writer=$!
+	wait_for 5 not link_rests 100 && figures=$(fio_with "$1" "$2" "${@:4}")
+	wait $writer && on host1 rm "$other" && [ -n "$figures" ] && echo "$figures"
+}
+
 # When the source logged the beginning and the end of its last resync, in microseconds. Fails until that has ended.
 resync_times() { # UNIT
 	on host1 vmtwin log "$1" --local --json | jq -er '[.lines[] | select(.text | test("^(resynchronising|both hosts hold the same)"))][-2:] |

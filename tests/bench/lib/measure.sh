@@ -82,6 +82,7 @@ carry_out() { # KIND DEPTH WORD...
 	local figures
 	case $3 in
 	large) large_writes "$1" "$2" "$4" ;;
+	beside) fio_beside_large_writes "$1" "$2" "${@:4}" ;;
 	first) first_sync "first-$1" "$4" ;;
 	pgbench) pgbench_on "$1" "$2" ;;
 	jobs) figures=$(fio_jobs "$1" "$2" "${@:4}") && echo "$figures $seconds" ;;

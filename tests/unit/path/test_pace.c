@@ -64,6 +64,7 @@ static int setup(void **state)
 	if (path_begin(&path, home, 16) < 0)
 		return -1;
 	link_up.ring = path.ring;
+	conn.link = &link_up;
 	int dir = open(home, O_PATH), fd = openat(dir, "disk", O_WRONLY | O_CREAT, 0600);
 	for (int i = 0; i < 12; i++)
 		if (pwrite(fd, bytes, sizeof bytes, i * (off_t)sizeof bytes) != sizeof bytes)

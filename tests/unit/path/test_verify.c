@@ -47,7 +47,7 @@ static struct {		  /* so many answers about that file say this instead */
 	uint64_t file;
 } fault;
 
-void vl_send(struct vl_link *link, struct vf_header *h, const void *payload)
+void vl_send(struct vl_link *link, const struct vf_header *h, const void *payload)
 {
 	struct letter *l = malloc(sizeof *l + h->length);
 	assert_non_null(l);
