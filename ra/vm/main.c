@@ -34,6 +34,8 @@ static enum ocf_code run_start(struct ocf_run *run)
 	enum ocf_code code = vm_init(&vm, run, TO_START);
 	if (code == OCF_SUCCESS)
 		code = vm_init_numbers(&vm);
+	if (code == OCF_SUCCESS && !arrives && vm_recall_move(&vm))
+		return OCF_SUCCESS;
 	if (code == OCF_SUCCESS)
 		code = vm_take_role(&vm, arrives);
 	if (code == OCF_SUCCESS && ocf_param(run, "start_after") && qemu_proc_find(vm.domain) <= 0)

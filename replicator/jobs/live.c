@@ -16,7 +16,8 @@
 #include "jobs/jobs.h"
 
 #define LOOK_MS 150
-#define AGENT_CANNOT 3 /* OCF_ERR_UNIMPLEMENTED */
+#define AGENT_CANNOT 3	 /* OCF_ERR_UNIMPLEMENTED */
+#define AGENT_MUST_NOT 4 /* OCF_ERR_PERM */
 #define REASON "ocf-exit-reason:"
 
 enum sv_live job_moves_live(const char *unit, char why[SV_LIVE_TEXT])
@@ -30,8 +31,8 @@ enum sv_live job_moves_live(const char *unit, char why[SV_LIVE_TEXT])
 int job_live_refuse(const struct job *job)
 {
 	return job_fail(job,
-			"another move of it is under way; wait for that, or run `vmtwin move %s "
-			"--cancel`",
+			"another move of it is under way; wait for that. If a vmtwin command has "
+			"begun it, you can run `vmtwin move %s --cancel`",
 			job->subject);
 }
 
@@ -85,6 +86,10 @@ static int move(struct job *job, const char *rsc, int claim)
 		job_say(job, "it cannot move live: %s", said);
 		return EX_NOT_LIVE;
 	}
+	if (code == AGENT_MUST_NOT && said)
+		return vt_command_error(job->cmd, EX_FAILED,
+					"%s was not moved: %s; see `vmtwin status %s`", unit, said,
+					unit);
 	return vt_command_error(job->cmd, EX_FAILED,
 				"%s was not moved: %s; see `vmtwin status %s`. To move it by a "
 				"shutdown and a start, run `vmtwin move %s --restart`",

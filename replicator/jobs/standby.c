@@ -162,8 +162,8 @@ static int plan(struct standby *s)
 		const struct sv_unit *unit = job_glance(&glance, s->units[i]);
 		if (unit && sv_moves(unit))
 			return job_fail(job,
-					"%s is moving; wait for that, or run `vmtwin move %s "
-					"--cancel`",
+					"%s is moving; wait for that. If a vmtwin command has "
+					"begun the move, you can run `vmtwin move %s --cancel`",
 					unit->name, unit->name);
 		if (!unit || !job_role_is_on(unit, job->subject))
 			continue;

@@ -491,6 +491,23 @@ void vm_host_cause(const struct pacemaker_view *v, const char *unit,
 			host);
 }
 
+static bool by_ban(const struct question *q, struct vm_cause *c)
+{
+	const struct pacemaker_node *n = pacemaker_node(q->v, q->host);
+	const struct pacemaker_ban *b = q->r && n ? ban_on(q, n) : NULL;
+	return b && tell_ban(q, b, c);
+}
+
+bool vm_is_barred(const struct pacemaker_view *v, const char *unit,
+		  const struct pacemaker_resource *vm, const char *host, struct vm_cause *out)
+{
+	char mirror[PACEMAKER_NAME_MAX + 8];
+	snprintf(mirror, sizeof mirror, "%s-mirror", unit);
+	const struct question q = {.v = v, .r = vm, .host = host},
+			      copy = {.v = v, .r = find_mirror(v, mirror), .host = host};
+	return by_standby(&q, NULL, out) || by_ban(&q, out) || by_ban(&copy, out);
+}
+
 bool vm_mirror_cause(const struct pacemaker_view *v, const char *unit, const char *host,
 		     struct vm_cause *out)
 {

@@ -37,6 +37,9 @@ bool vm_cluster_waits(const struct pacemaker_view *v, struct vm_cause *out);
 /* Why Pacemaker would not start the VM on that host, as a forecast has shown. */
 void vm_host_cause(const struct pacemaker_view *v, const char *unit,
 		   const struct pacemaker_resource *vm, const char *host, struct vm_cause *out);
+/* A person keeps the VM off that host, by its standby or by a ban. False: out is unchanged. */
+bool vm_is_barred(const struct pacemaker_view *v, const char *unit,
+		  const struct pacemaker_resource *vm, const char *host, struct vm_cause *out);
 /* Why the unit's mirror isn't started on that host. False: no reason is known, as out says. */
 bool vm_mirror_cause(const struct pacemaker_view *v, const char *unit, const char *host,
 		     struct vm_cause *out);

@@ -9,7 +9,7 @@
 #define SV_LIVE_TEXT 640
 /* What follows if a move needs more than that time. */
 #define SV_TOO_LONG_FOR_CLUSTER \
-	"after %s it shuts the guest down. " VT_GUIDE "MOVES.md says how to allow more"
+	"after %s it shuts the guest down. " VT_GUIDE "MOVES.md says what to do instead"
 #define SV_TOO_LONG_FOR_SHUTDOWN \
 	"guests that have not moved after %s are shut down. Put the host in standby first"
 

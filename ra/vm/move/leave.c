@@ -17,6 +17,7 @@
 #include "errand/ask.h"
 #include "ipc/ask_worker.h"
 #include "ra/vm/definition/settle.h"
+#include "ra/vm/move/barred.h"
 #include "ra/vm/stop/shutdown.h"
 #include "ra/vm/storage/tpm.h"
 
@@ -175,14 +176,6 @@ static int send_vm(struct vm_departure *d, const struct vm_live *live, struct vt
 	return rc;
 }
 
-/* By the role: libvirt may have lost the answer. */
-static bool has_left(const struct vm *vm)
-{
-	struct vt_kv seen;
-	vm_role_look(vm, &seen);
-	return vm_role_says(&seen, "move-left", "1");
-}
-
 /* True: the VM runs here as before. libvirt may have been restarted. */
 static bool tidy(struct vm *vm)
 {
@@ -234,7 +227,8 @@ static enum ocf_code tell_failure(const struct vm_departure *d, struct vt_fail *
 	}
 	vm_story(vm, "the live move has ended%s: %s", stays ? ", and the VM stays here" : "",
 		 fail->text);
-	return ocf_fail(OCF_ERR_GENERIC, "%s", fail->text);
+	return ocf_fail(fail->code == -ECANCELED ? OCF_ERR_PERM : OCF_ERR_GENERIC, "%s",
+			fail->text);
 }
 
 /* Only this host has libvirt's reason, and the other one is to show it. */
@@ -263,6 +257,7 @@ static enum ocf_code leave(struct vm_departure *d)
 	struct vt_kv seen;
 	vm_role_look(vm, &seen);
 	const char *peer = vt_kv_get(&seen, "peer") ? vt_kv_get(&seen, "peer") : "the other host";
+	d->migration.to = peer;
 	if (vm_role_says(&seen, "move-left", "1")) {
 		tidy(vm);
 		return OCF_SUCCESS;
@@ -275,8 +270,11 @@ static enum ocf_code leave(struct vm_departure *d)
 	}
 	bool stays = fail.code != 0 && tidy(vm);
 	vt_moving_show(d->migration.handle, &VT_PROGRESS_NONE);
-	if (!stays && (fail.code == 0 || has_left(vm)))
+	if (!stays &&
+	    (fail.code == 0 || vm_role_has_left(vm))) /* libvirt may have lost the answer */
 		return tell_left(d, peer, &fail);
+	if (stays && fail.code == -EIO) /* a standby stops the other mirror, and so the move */
+		vm_check_barred(vm, peer, &fail);
 	enum ocf_code code = tell_failure(d, &fail, stays);
 	tell_destination(d, peer);
 	return code;

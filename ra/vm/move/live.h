@@ -12,7 +12,8 @@ struct vm_departure {
 
 /*
  * The source, under guard_run; arg is struct vm_departure. OCF_SUCCESS: the VM has left.
- * OCF_ERR_UNIMPLEMENTED: it cannot move live. Else the move has failed, or was cancelled.
+ * OCF_ERR_UNIMPLEMENTED: it cannot move live. OCF_ERR_PERM: it was cancelled, or the other host
+ * must not have it. Else the move has failed.
  */
 enum ocf_code vm_leave(struct ocf_run *run, struct guard_note *note, void *arg);
 /* The destination, until Pacemaker knows of the VM here, or the move has failed. */

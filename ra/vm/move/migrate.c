@@ -19,6 +19,7 @@
 #include "base/report/moving.h"
 #include "base/report/site_down.h"
 #include "base/report/stopping.h"
+#include "ra/vm/move/barred.h"
 #include "ra/vm/move/carrier.h"
 #include "ra/vm/move/progress.h"
 #include "ra/vm/stop/shutdown.h"
@@ -36,8 +37,9 @@
 #define PAUSE_LONG_MS 2000
 #define SPAN_MS 2000 /* of one measurement of the network's rate */
 #define REVIEW_MS 20000
-#define ABORT_MS 5000 /* for libvirt to give up; then the tunnels are cut */
-#define END_MS 60000  /* and then for its call to return */
+#define BARRED_MS 3000 /* between two questions to Pacemaker */
+#define ABORT_MS 5000  /* for libvirt to give up; then the tunnels are cut */
+#define END_MS 60000   /* and then for its call to return */
 
 struct result {
 	struct vt_fail fail;
@@ -56,7 +58,7 @@ struct migration {
 	pid_t caller;
 	struct vm_carriers carriers;
 	struct vm_progress progress;
-	uint64_t unhurried_ms, reviewed_ms;
+	uint64_t unhurried_ms, reviewed_ms, checked_ms;
 	struct amount span_start, measured;
 };
 
@@ -128,7 +130,7 @@ static int begin(struct migration *m, struct vl_tunnel *libvirt, struct vm_strea
 		 struct vt_fail *fail)
 {
 	vm_progress_begin(&m->progress, (uint64_t)virDomainGetMaxMemory(m->dom) << 10, now_ms());
-	m->unhurried_ms = m->reviewed_ms = now_ms();
+	m->unhurried_ms = m->reviewed_ms = m->checked_ms = now_ms();
 	if (vm_carriers_begin(&m->carriers, m->vm, libvirt, stream, fail) != 0)
 		return fail->code;
 	vt_fail(&m->result->fail, -EIO, "libvirt's call was killed, or did not end");
@@ -221,6 +223,15 @@ static int follow(struct migration *m, struct vt_fail *why)
 }
 
 /* 0, or why the move is given up. */
+static int check_destination(struct migration *m, struct vt_fail *why)
+{
+	if (now_ms() - m->checked_ms < BARRED_MS)
+		return 0;
+	int rc = vm_check_barred(m->vm, m->asked->to, why);
+	m->checked_ms = now_ms();
+	return rc;
+}
+
 static int look(struct migration *m, struct vt_fail *why)
 {
 	char hurry[VT_HURRY_TEXT];
@@ -244,7 +255,7 @@ static int look(struct migration *m, struct vt_fail *why)
 		return vt_fail(why, -EIO, "it can't be given more time: %s", hurry);
 	if (vt_boottime_ns() >= m->asked->end_ns)
 		return vt_fail(why, -EIO, "its memory was not sent within %s", m->asked->limit);
-	return 0;
+	return check_destination(m, why);
 }
 
 /* Until libvirt's call has returned. why: this process has given up, for that reason. */

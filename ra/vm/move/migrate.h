@@ -8,6 +8,7 @@
 #include "trial/record.h"
 
 struct vm_migration {
+	const char *to;	 /* the other host */
 	int handle;	 /* of base/report/moving.h */
 	int waits;	 /* of base/report/stopping.h, if something may wait for the end; else -1 */
 	uint64_t end_ns; /* then it is given up */

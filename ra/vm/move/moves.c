@@ -18,6 +18,7 @@
 #include "pacemaker/ask.h"
 #include "ra/vm/move/live.h"
 #include "ra/vm/params.h"
+#include "status/look.h"
 
 #define CANCEL_SHARE \
 	20 /* percent of the time limit until which a move that is under way has to give way */
@@ -27,6 +28,7 @@
 #define MEND_LOOK_MS 500
 #define DEMOTE_MS 20000
 #define ASK_MS 5000
+#define NEWS_MS 10000 /* for the word that Pacemaker has stopped the VM on the other host */
 #define SCORE_MS 20000
 #define SCORE_LOOK_MS 100
 #define LIVE_LEAST_S 10
@@ -48,6 +50,30 @@ enum ocf_code vm_take_role(const struct vm *vm, bool arrives)
 	if (vm_role_take(vm, !arrives, ocf_ms_left(vm->run, ROLE_SHARE), &fail) == 0)
 		return OCF_SUCCESS;
 	return ocf_fail(OCF_ERR_GENERIC, "can't start domain %s: %s", vm->domain, fail.text);
+}
+
+static bool runs_over_there(const struct vm *vm)
+{
+	struct sv_glance glance;
+	const struct sv_unit *unit =
+	    vm_role_has_left(vm) ? sv_glance(&glance, vm->unit, ASK_MS, NULL) : NULL;
+	return unit && unit->host[1].vm_runs == 1;
+}
+
+bool vm_recall_move(const struct vm *vm)
+{
+	const char *const argv[] = {CRM_RESOURCE, "--refresh", "--resource", vm->run->instance,
+				    NULL};
+	if (!vm->unit || vt_moving_age_s(vm->unit) < 0)
+		return false;
+	for (uint64_t end_ns = vt_boottime_in_ms(NEWS_MS); vt_boottime_ns() < end_ns;
+	     poll(NULL, 0, MEND_LOOK_MS))
+		if (!runs_over_there(vm))
+			return false;
+	vm_story(vm, "the cluster has forgotten that the VM has moved to the other host, and is "
+		     "asked to look for it");
+	vt_run((char *const *)argv, ASK_MS, NULL, 0); /* its answer waits for this very start */
+	return true;
 }
 
 /* Within the time limit of run. */

@@ -9,6 +9,12 @@
 void vm_end_move(const struct vm *vm);
 /* After a move the role may not be where Pacemaker believes. arrives: Pacemaker promotes later. */
 enum ocf_code vm_take_role(const struct vm *vm, bool arrives);
+/*
+ * For a start. True: the VM runs on the other host after a move that Pacemaker has forgotten, and
+ * Pacemaker was asked to look for it. The start then has to succeed, for a failure would keep the
+ * VM off this host for good.
+ */
+bool vm_recall_move(const struct vm *vm);
 /* Pacemaker answers a failure by restarting the VM, and counts it. So this succeeds by a shutdown
  * where it cannot do so live. */
 enum ocf_code vm_run_migrate_to(struct ocf_run *run);

@@ -40,6 +40,13 @@ bool vm_role_says(const struct vt_kv *seen, const char *key, const char *value)
 	return strcmp(word(seen, key), value) == 0;
 }
 
+bool vm_role_has_left(const struct vm *vm)
+{
+	struct vt_kv seen;
+	vm_role_look(vm, &seen);
+	return vm_role_says(&seen, "move-left", "1");
+}
+
 int vm_role_tunnel(const struct vt_kv *seen, struct vl_tunnel *tunnel, struct vt_fail *fail)
 {
 	const struct vl_tunnel_config config = {

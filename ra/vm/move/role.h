@@ -13,6 +13,8 @@
 /* The worker's answer to a monitor (docs/internals/CONTROL.md); empty if there is none. */
 void vm_role_look(const struct vm *vm, struct vt_kv *seen);
 bool vm_role_says(const struct vt_kv *seen, const char *key, const char *value);
+/* The role has gone to the other host with the VM, and Pacemaker has not followed yet. */
+bool vm_role_has_left(const struct vm *vm);
 /* Tells the worker that the move goes on. It ends a silent one soon, so this is due every
  * VM_ALIVE_MS. As worker_ask. */
 int vm_role_keep_alive(const char *unit, struct vt_fail *fail);

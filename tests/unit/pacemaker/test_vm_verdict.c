@@ -363,16 +363,64 @@ static void test_unknown(void **state)
 	assert_string_equal(vt_vm_names[verdict.state], "running");
 }
 
+static const char *barred_from_host2(const struct cluster *c)
+{
+	static struct vm_cause cause;
+	judge(c);
+	return vm_is_barred(view, "vm1", vm_find(view, "vm1", "vm1"), "host2", &cause) ? cause.text
+										       : "";
+}
+
+#define BAN_OF(id, rsc, node, of_role)                    \
+	"<ban id='" id "' resource='" rsc "' node='" node \
+	"' weight='-1000000' promoted-only='" of_role "'/>"
+
+/* A wrong yes costs the guest of a move by Pacemaker its life. */
+static void only_a_person_bars_a_destination(void **state)
+{
+	(void)state;
+	assert_string_equal(barred_from_host2(
+				RUNS("host1", .host2 = "online='true' standby='true'")),
+			    "host2 is in standby");
+	assert_string_equal(barred_from_host2(
+				RUNS("host1", .bans = BAN_OF("cli-ban", "vm1", "host2", "false"))),
+			    "vm1 is banned from host2 by an earlier move or ban");
+	assert_string_equal(barred_from_host2(
+				RUNS("host1", .bans = BAN_OF("cli-ban", "vm1-mirror-clone", "host2",
+							     "true"))),
+			    "vm1-mirror-clone is banned from host2 by an earlier move or ban");
+	assert_string_equal(barred_from_host2(
+				RUNS("host1", .host1 = "online='true' standby='true'")),
+			    "");
+	assert_string_equal(barred_from_host2(
+				RUNS("host1", .host2 = "online='true' maintenance='true'")),
+			    "");
+	assert_string_equal(barred_from_host2(
+				RUNS("host1", .bans = BAN_OF("cli-ban", "vm1", "host1", "false")
+						  BAN_OF("cli-ban", "vm2", "host2", "false")
+						      BAN_OF("vm1-ping", "vm1-mirror-clone",
+							     "host2", "true"))),
+			    "");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-	    cmocka_unit_test(test_there),     cmocka_unit_test(test_paused),
-	    cmocka_unit_test(test_resumed),   cmocka_unit_test(test_switched_off),
-	    cmocka_unit_test(test_kept_off),  cmocka_unit_test(test_history),
-	    cmocka_unit_test(test_mirror),    cmocka_unit_test(test_nowhere_else),
-	    cmocka_unit_test(test_all_hosts), cmocka_unit_test(test_threshold),
-	    cmocka_unit_test(test_reason),    cmocka_unit_test(test_unknown),
-	    cmocka_unit_test(test_under_way), cmocka_unit_test(test_tied),
+	    cmocka_unit_test(only_a_person_bars_a_destination),
+	    cmocka_unit_test(test_there),
+	    cmocka_unit_test(test_paused),
+	    cmocka_unit_test(test_resumed),
+	    cmocka_unit_test(test_switched_off),
+	    cmocka_unit_test(test_kept_off),
+	    cmocka_unit_test(test_history),
+	    cmocka_unit_test(test_mirror),
+	    cmocka_unit_test(test_nowhere_else),
+	    cmocka_unit_test(test_all_hosts),
+	    cmocka_unit_test(test_threshold),
+	    cmocka_unit_test(test_reason),
+	    cmocka_unit_test(test_unknown),
+	    cmocka_unit_test(test_under_way),
+	    cmocka_unit_test(test_tied),
 	};
 	int rc = cmocka_run_group_tests(tests, NULL, NULL);
 	return rc;

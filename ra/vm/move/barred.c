@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ra/vm/move/barred.h"
+
+#include <errno.h>
+#include <stdlib.h>
+
+#include "pacemaker/ask.h"
+
+#define ASK_MS 3000
+
+int vm_check_barred(const struct vm *vm, const char *host, struct vt_fail *fail)
+{
+	struct vm_cause cause;
+	struct pacemaker_view *view = pacemaker_ask(ASK_MS, NULL);
+	bool barred =
+	    view && vm_is_barred(view, vm->unit, vm_find(view, vm->unit, vm->domain), host, &cause);
+	free(view);
+	return barred ? vt_fail(fail, -ECANCELED, "%s", cause.text) : 0;
+}
