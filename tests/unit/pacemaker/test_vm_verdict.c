@@ -395,12 +395,11 @@ static void only_a_person_bars_a_destination(void **state)
 	assert_string_equal(barred_from_host2(
 				RUNS("host1", .host2 = "online='true' maintenance='true'")),
 			    "");
-	assert_string_equal(barred_from_host2(
-				RUNS("host1", .bans = BAN_OF("cli-ban", "vm1", "host1", "false")
-						  BAN_OF("cli-ban", "vm2", "host2", "false")
-						      BAN_OF("vm1-ping", "vm1-mirror-clone",
-							     "host2", "true"))),
-			    "");
+	const char *const of_others[] = {BAN_OF("cli-ban", "vm1", "host1", "false"),
+					 BAN_OF("cli-ban", "vm2", "host2", "false"),
+					 BAN_OF("vm1-ping", "vm1-mirror-clone", "host2", "true")};
+	for (size_t i = 0; i < sizeof of_others / sizeof of_others[0]; i++)
+		assert_string_equal(barred_from_host2(RUNS("host1", .bans = of_others[i])), "");
 }
 
 int main(void)
