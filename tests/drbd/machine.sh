@@ -66,8 +66,8 @@ make_etc() { # HOST
 	unit_file >"$etc/vmtwin/units/vm1.conf"
 	"$build/vmtwin-config" generate corosync --unit-dir "$etc/vmtwin/units" >"$etc/corosync/corosync.conf" || return 1
 	sed -i 's/to_syslog: yes/to_syslog: no/; s/timestamp: on/timestamp: hires/' "$etc/corosync/corosync.conf"
-	# A processor that is a program is late, often.
-	[ $accel = kvm ] || sed -i 's/token: [0-9]*/token: 10000/' "$etc/corosync/corosync.conf"
+	# A processor that is a program is late, often. And it would spend half of its time on the 30 rounds of the token after each message.
+	[ $accel = kvm ] || sed -i 's/token: [0-9]*/token: 10000\n\tseqno_unchanged_const: 2/' "$etc/corosync/corosync.conf"
 	install -m 400 "$lab_dir/authkey" "$etc/corosync/authkey"
 	printf '127.0.0.1 localhost\n10.0.0.1 host1\n10.0.0.2 host2\n' >"$etc/hosts"
 	echo "$1" >"$etc/hostname"

@@ -109,5 +109,5 @@ check "... reads everything back" read_back $((reads + 1))
 check "$(verdict)" nothing_lost
 note "$restarts of $(((moves + 1) / 3)) faults restarted the guest"
 timely "the guest's median pause" "$(median_ms 'was paused for')" 1000
-note "$(figures "the guest's pause" 'was paused for')"
+note "$(figures "the guest's pause, which a fault of the link prolongs by its own length" 'was paused for')"
 note "$(figures "of that, the mirror" 'it waited')"
