@@ -122,9 +122,8 @@ static int connect_hosts(const struct vm *vm, const struct vt_kv *seen, struct v
 		vm_stream_end(stream); /* an older release takes the memory from libvirt */
 		return 0;
 	}
-	return (rc = vm_role_keep_alive(vm->unit, fail)) != 0
-		   ? rc
-		   : vm_role_tunnel(seen, &stream->tunnel, fail);
+	rc = vm_role_keep_alive(vm->unit, fail);
+	return rc != 0 ? rc : vm_role_tunnel(seen, &stream->tunnel, fail);
 }
 
 static bool comes_to_say(const struct vm *vm, const char *key, const char *value)
@@ -270,8 +269,8 @@ static enum ocf_code leave(struct vm_departure *d)
 	}
 	bool stays = fail.code != 0 && tidy(vm);
 	vt_moving_show(d->migration.handle, &VT_PROGRESS_NONE);
-	if (!stays &&
-	    (fail.code == 0 || vm_role_has_left(vm))) /* libvirt may have lost the answer */
+	/* The role tells it too: libvirt may have lost the answer. */
+	if (!stays && (fail.code == 0 || vm_role_has_left(vm)))
 		return tell_left(d, peer, &fail);
 	if (stays && fail.code == -EIO) /* a standby stops the other mirror, and so the move */
 		vm_check_barred(vm, peer, &fail);
