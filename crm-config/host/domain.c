@@ -5,81 +5,79 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "domain/memory.h"
 #include "base/text/xml.h"
 #include "crm-config/host/parts.h"
 
-static void take_disk(struct hc_domain *d, const xmlNode *n)
+static void take_disk(struct hc_domain *d, const struct def_disk *disk)
 {
-	const char *kind = vt_xml_attr(n, "device");
 	d->more_disks = d->more_disks || d->disks == HC_DISKS_MAX;
 	if (d->disks == HC_DISKS_MAX)
 		return;
 	struct hc_vdisk *v = &d->disk[d->disks++];
-	v->file = strcmp(vt_xml_attr(n, "type"), "file") == 0 || !vt_xml_attr(n, "type")[0];
-	bool drive = strcmp(kind, "cdrom") == 0 || strcmp(kind, "floppy") == 0;
-	v->writable = !drive && !vt_xml_child(n, "readonly");
-	vt_xml_copy(v->target, sizeof v->target, vt_xml_attr(vt_xml_child(n, "target"), "dev"));
-	vt_xml_copy(v->cache, sizeof v->cache, vt_xml_attr(vt_xml_child(n, "driver"), "cache"));
-	vt_xml_copy(v->format, sizeof v->format, vt_xml_attr(vt_xml_child(n, "driver"), "type"));
-	vt_xml_copy(v->bus, sizeof v->bus, vt_xml_attr(vt_xml_child(n, "target"), "bus"));
-	vt_xml_copy(v->io, sizeof v->io, vt_xml_attr(vt_xml_child(n, "driver"), "io"));
-	vt_xml_copy(v->source, sizeof v->source,
-		    vt_xml_attr(vt_xml_child(n, "source"), v->file ? "file" : "dev"));
-	/* The agent empties a drive whose file or device is missing, unless its policy says more.
-	 * It starts without no other disk. */
-	const char *policy = vt_xml_attr(vt_xml_child(n, "source"), "startupPolicy");
-	bool volume = strcmp(vt_xml_attr(n, "type"), "volume") == 0;
-	v->optional = drive && (policy[0] ? strcmp(policy, "mandatory") != 0 : !volume);
+	v->file = strcmp(disk->image.type, "file") == 0 || !disk->image.type[0];
+	v->writable = disk->written;
+	v->optional = disk->optional;
+	vt_xml_copy(v->target, sizeof v->target, disk->target);
+	vt_xml_copy(v->cache, sizeof v->cache, disk->cache);
+	vt_xml_copy(v->format, sizeof v->format, disk->image.format);
+	vt_xml_copy(v->bus, sizeof v->bus, disk->bus);
+	vt_xml_copy(v->io, sizeof v->io, disk->io);
+	vt_xml_copy(v->source, sizeof v->source, v->file ? disk->image.file : disk->image.device);
 }
 
-static void take_memory(struct hc_domain *d, const xmlNode *dom)
+struct hc_need *hc_need_add(struct hc_domain *d, enum hc_need_kind kind, const char *of,
+			    const char *name)
 {
-	const xmlNode *memory = vt_xml_child(dom, "memory"),
-		      *huge = vt_xml_child(vt_xml_child(dom, "memoryBacking"), "hugepages"),
-		      *page = vt_xml_child(huge, "page");
-	d->memory_kib = vm_kib_of(vt_xml_text(memory), vt_xml_attr(memory, "unit"));
-	d->page_kib = 0;
-	if (huge)
-		d->page_kib = page ? vm_kib_of(vt_xml_attr(page, "size"), vt_xml_attr(page, "unit"))
-				   : HC_PAGE_DEFAULT;
+	if (!name[0] || strlen(name) >= VT_PATH_MAX)
+		return NULL;
+	for (unsigned i = 0; i < d->needs; i++)
+		if (d->need[i].kind == kind && strcmp(d->need[i].name, name) == 0 &&
+		    strcmp(d->need[i].of, of) == 0)
+			return NULL;
+	d->more_needs = d->more_needs || d->needs == HC_NEEDS_MAX;
+	if (d->needs == HC_NEEDS_MAX)
+		return NULL;
+	struct hc_need *n = &d->need[d->needs++];
+	*n = (struct hc_need){.kind = kind, .place = VT_LOCAL};
+	vt_xml_copy(n->of, sizeof n->of, of);
+	vt_xml_copy(n->name, sizeof n->name, name);
+	return n;
 }
 
-const xmlNode *hc_domain_element(xmlDoc *doc)
+static void take_need(struct hc_domain *d, const struct def_need *need)
 {
-	const xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL;
-	/* a domain with snapshots or of a managed save lies one deeper */
-	return root && vt_xml_is(root, "domain") ? root : vt_xml_child(root, "domain");
+	struct hc_need *n = hc_need_add(d, need->kind, "", need->name);
+	if (!n)
+		return;
+	n->passing = need->readonly;
+	n->usb = need->usb;
+	vt_xml_copy(n->uuid, sizeof n->uuid, need->uuid);
 }
 
 int hc_domain_parse(struct hc_domain *d, const char *xml, struct vt_fail *fail)
 {
 	char why[300];
 	xmlResetLastError();
-	xmlDoc *doc = vt_xml_read(xml);
-	const xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL;
-	if (!doc && (xmlGetLastError() || !*xml)) {
+	DEF_AUTO struct def_vm def = def_read_wrapped(xml);
+	const xmlNode *root = xmlDocGetRootElement(def.doc);
+	if (!root && (xmlGetLastError() || !*xml)) {
 		vt_xml_why(xml, why, sizeof why);
 		return vt_fail(fail, -EINVAL, "it is not the XML of a domain: %s", why);
 	}
-	const xmlNode *dom = hc_domain_element(doc);
-	if (!dom) {
+	if (!def.valid) {
 		snprintf(why, sizeof why, "%s%.60s%s",
 			 root ? "it begins with <" : "it has a DOCTYPE, or is too long",
 			 root ? (const char *)root->name : "", root ? ">" : "");
-		xmlFreeDoc(doc);
 		return vt_fail(fail, -EINVAL, "it is not the XML of a domain: %s", why);
 	}
-	vt_xml_copy(d->machine, sizeof d->machine,
-		    vt_xml_attr(vt_xml_child(vt_xml_child(dom, "os"), "type"), "machine"));
-	vt_xml_copy(d->cpu_mode, sizeof d->cpu_mode, vt_xml_attr(vt_xml_child(dom, "cpu"), "mode"));
-	const xmlNode *devices = vt_xml_child(dom, "devices");
-	for (const xmlNode *n = devices ? devices->children : NULL; n; n = n->next)
-		if (vt_xml_is(n, "disk"))
-			take_disk(d, n);
-	take_memory(d, dom);
-	hc_needs_take(d, dom);
-	xmlFreeDoc(doc);
+	vt_xml_copy(d->machine, sizeof d->machine, def.machine);
+	vt_xml_copy(d->cpu_mode, sizeof d->cpu_mode, def.cpu.mode);
+	d->memory_kib = def.memory_kib;
+	d->page_kib = def.page_kib;
+	for (const struct def_disk *disk = def.disks; disk; disk = disk->next)
+		take_disk(d, disk);
+	for (const struct def_need *need = def.needs; need; need = need->next)
+		take_need(d, need);
 	return 0;
 }
 

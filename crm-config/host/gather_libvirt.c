@@ -229,11 +229,7 @@ static void ask_pool(const struct hc_libvirt *l, struct hc_need *n)
 
 /* ---- the machine ----------------------------------------------------------------------------- */
 
-/* The arguments of libvirt's questions to QEMU; NULL: its default. */
-struct model {
-	const char *emulator, *arch, *machine, *type;
-};
-
+/* In a question to libvirt, NULL means its default. */
 static const char *or_null(const char *text)
 {
 	return text[0] ? text : NULL;
@@ -258,7 +254,7 @@ static const char *refusal(void)
 		   : "";
 }
 
-static const struct machine *ask_machine(struct hc_libvirt *l, const struct model *m)
+static const struct machine *ask_machine(struct hc_libvirt *l, const struct def_vm *m)
 {
 	struct machine new = {.efi = true};
 	snprintf(new.key, sizeof new.key, "%s %s %s %s", m->emulator, m->arch, m->machine, m->type);
@@ -279,15 +275,12 @@ static const struct machine *ask_machine(struct hc_libvirt *l, const struct mode
 }
 
 /* As libvirt does at a start, unless the definition tells it not to. */
-static void ask_cpu(const struct hc_libvirt *l, const struct model *m, const xmlNode *cpu,
-		    struct hc_domain *d)
+static void ask_cpu(const struct hc_libvirt *l, const struct def_vm *m, struct hc_domain *d)
 {
-	const char *check = vt_xml_attr(cpu, "check"), *mode = vt_xml_attr(cpu, "mode");
-	if (!vt_xml_child(cpu, "model") || (mode[0] && strcmp(mode, "custom") != 0) ||
-	    (strcmp(check, "partial") != 0 && strcmp(check, "full") != 0))
+	if (!m->cpu.checked)
 		return;
 	xmlBuffer *xml = xmlBufferCreate();
-	if (xml && xmlNodeDump(xml, cpu->doc, (xmlNode *)cpu, 0, 0) > 0 &&
+	if (xml && xmlNodeDump(xml, m->doc, (xmlNode *)m->cpu.node, 0, 0) > 0 &&
 	    virConnectCompareHypervisorCPU(l->conn, or_null(m->emulator), or_null(m->arch),
 					   or_null(m->machine), or_null(m->type),
 					   (const char *)xmlBufferContent(xml),
@@ -296,32 +289,24 @@ static void ask_cpu(const struct hc_libvirt *l, const struct model *m, const xml
 	xmlBufferFree(xml);
 }
 
-static void ask_qemu(struct hc_libvirt *l, const xmlNode *dom, struct hc_domain *d)
+static void ask_qemu(struct hc_libvirt *l, const struct def_vm *def, struct hc_domain *d)
 {
-	const xmlNode *os = vt_xml_child(dom, "os"), *type = vt_xml_child(os, "type");
-	const struct model m = {
-	    .emulator = vt_xml_text(vt_xml_child(vt_xml_child(dom, "devices"), "emulator")),
-	    .arch = vt_xml_attr(type, "arch"),
-	    .machine = vt_xml_attr(type, "machine"),
-	    .type = vt_xml_attr(dom, "type"),
-	};
-	if (m.emulator[0] && access(m.emulator, F_OK) != 0)
+	if (def->emulator[0] && access(def->emulator, F_OK) != 0)
 		return; /* that is reported as a need */
-	const struct machine *known = ask_machine(l, &m);
+	const struct machine *known = ask_machine(l, def);
 	if (known->refusal[0])
 		vt_xml_copy(d->unfit, sizeof d->unfit, known->refusal);
-	else if (!known->efi && strcmp(vt_xml_attr(os, "firmware"), "efi") == 0)
+	else if (!known->efi && def->efi)
 		vt_xml_copy(d->unfit, sizeof d->unfit,
 			    "it has no UEFI firmware (Debian: ovmf; RHEL: edk2-ovmf)");
 	else
-		ask_cpu(l, &m, vt_xml_child(dom, "cpu"), d);
+		ask_cpu(l, def, d);
 }
 
 /* The agent replaces an older definition of the VM, but never another VM's. */
 static void find_namesake(const struct hc_libvirt *l, const struct vt_unitconf *u,
-			  const xmlNode *dom, struct hc_domain *d)
+			  const struct def_vm *def, struct hc_domain *d)
 {
-	const char *uuid = vt_xml_text(vt_xml_child(dom, "uuid"));
 	char at[VT_PATH_MAX + 8];
 	snprintf(at, sizeof at, "%s/data", u->store);
 	for (int i = 0; i < l->domains; i++) {
@@ -329,18 +314,18 @@ static void find_namesake(const struct hc_libvirt *l, const struct vt_unitconf *
 		const char *name = virDomainGetName(l->domain[i]);
 		virDomainGetUUIDString(l->domain[i], theirs);
 		bool same_name = strcmp(name, u->domain) == 0,
-		     same_uuid = strcasecmp(theirs, uuid) == 0;
-		if (same_name != same_uuid && !vm_is_same(l->domain[i], dom, u->directory, at))
+		     same_uuid = strcasecmp(theirs, def->uuid) == 0;
+		if (same_name != same_uuid && !vm_is_same(l->domain[i], def, u->directory, at))
 			vt_xml_copy(d->namesake, sizeof d->namesake, name);
 	}
 }
 
-void hc_libvirt_needs(struct hc_libvirt *l, const struct vt_unitconf *u, const xmlNode *dom,
+void hc_libvirt_needs(struct hc_libvirt *l, const struct vt_unitconf *u, const struct def_vm *def,
 		      struct hc_domain *d)
 {
 	if (!l->conn)
 		return;
-	find_namesake(l, u, dom, d);
+	find_namesake(l, u, def, d);
 	for (struct hc_need *n = d->need; n < d->need + d->needs; n++) {
 		if (n->kind == HC_N_NETWORK)
 			ask_network(l, d, n);
@@ -355,7 +340,7 @@ void hc_libvirt_needs(struct hc_libvirt *l, const struct vt_unitconf *u, const x
 		d->unanswered = d->unanswered || n->here == HC_UNKNOWN;
 	}
 	if (l->may_ask_qemu)
-		ask_qemu(l, dom, d);
+		ask_qemu(l, def, d);
 }
 
 /* ---- what the other host compares ------------------------------------------------------------ */

@@ -51,7 +51,7 @@ void hc_look_at_memory(struct hc_memory *m)
 const struct hc_pages *hc_pages_of(const struct hc_memory *m, const struct hc_domain *d)
 {
 	for (const struct hc_pages *p = m->pages; p < m->pages + HC_PAGE_SIZES && p->size; p++)
-		if (p->size == d->page_kib || d->page_kib == HC_PAGE_DEFAULT)
+		if (p->size == d->page_kib || d->page_kib == DEF_PAGE_DEFAULT)
 			return p;
 	return NULL;
 }

@@ -13,7 +13,6 @@
 
 #include "base/conf/conffile.h"
 #include "domain/volume.h"
-#include "base/text/xml.h"
 #include "crm-config/host/parts.h"
 
 #define NET_DIR "/sys/class/net"
@@ -78,10 +77,10 @@ static enum hc_truth has_usb(const char *file_a, long a, const char *file_b, lon
 
 static enum hc_truth has_device(const struct hc_need *n)
 {
-	if (n->usb == HC_USB_BY_PLACE)
-		return has_usb("busnum", n->usb_number[0], "devnum", n->usb_number[1], 10);
-	if (n->usb == HC_USB_BY_ID)
-		return has_usb("idVendor", n->usb_number[0], "idProduct", n->usb_number[1], 16);
+	if (n->usb.by == DEF_USB_BY_PLACE)
+		return has_usb("busnum", n->usb.number[0], "devnum", n->usb.number[1], 10);
+	if (n->usb.by == DEF_USB_BY_ID)
+		return has_usb("idVendor", n->usb.number[0], "idProduct", n->usb.number[1], 16);
 	return n->uuid[0] ? in_sys("/sys/bus/mdev/devices", n->uuid, "") : HC_UNKNOWN;
 }
 
@@ -180,7 +179,7 @@ static struct hc_vdisk *disk_of(const struct places *p, const struct vt_layer *l
 			return v;
 		defined = true;
 	}
-	if (!p->live || !l->lasting || (defined && l->place != VT_LOCAL))
+	if (!p->live || !l->disk->lasting || (defined && l->place != VT_LOCAL))
 		return NULL;
 	d->more_disks = d->more_disks || d->disks == HC_DISKS_MAX;
 	if (d->more_disks)
@@ -218,7 +217,7 @@ static void take_top(struct places *p, const struct vt_layer *l)
 	if (l->pool[0])
 		v->file = l->path[0] && strncmp(l->path, "/dev/", 5) != 0;
 	/* Other VMs may share a file on this host's disk, but the other host does not. */
-	v->lasting = l->lasting || (v->writable && v->file && !vt_xml_child(l->disk, "transient"));
+	v->lasting = l->disk->lasting || (v->writable && v->file && !l->disk->transient);
 	v->in_use = p->live;
 	v->place = l->place;
 	v->here = is_here(p, l);
@@ -236,28 +235,22 @@ static void take_lower(struct places *p, const struct vt_layer *l)
 	if (!n)
 		return;
 	n->place = l->place;
-	n->passing = !l->lasting;
+	n->passing = !l->disk->lasting;
 	n->here = is_here(p, l);
 }
 
-static void take_layer(const struct vt_layer *l, void *ctx)
-{
-	if (l->depth > 0 || l->data_file)
-		take_lower(ctx, l);
-	else if (!l->copy)
-		take_top(ctx, l);
-}
-
-void hc_look_at_disks(const struct vt_unitconf *u, void *libvirt, const xmlNode *dom, bool live,
-		      struct hc_domain *d)
+void hc_look_at_disks(const struct vt_unitconf *u, void *libvirt, const struct def_vm *def,
+		      bool live, struct hc_domain *d)
 {
 	struct places p = {.d = d, .live = live};
-	p.walk = (struct vt_disks){.volume = vt_volume_path,
-				   .libvirt = libvirt,
-				   .visit = take_layer,
-				   .ctx = &p};
+	p.walk = vt_volume_walk(libvirt, "", "");
 	find_places(u, &p);
-	vt_layers_walk(&p.walk, dom);
+	struct vt_walk walk = vt_layers_of(def, p.walk);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (l->depth > 0 || l->data_file)
+			take_lower(&p, l);
+		else if (!l->copy)
+			take_top(&p, l);
 }
 
 /* A policy that has no such boolean does not confine VMs by it. */
@@ -284,9 +277,7 @@ void hc_look_at_needs(const struct vt_unitconf *u, struct hc_domain *d)
 			look_at(d, n);
 			continue;
 		}
-		struct vt_layer file = {.depth = 0};
-		vt_xml_copy(file.name, sizeof file.name, n->name);
-		vt_layers_locate(&p.walk, &file);
+		const struct vt_layer file = vt_layers_locate(p.walk, n->name);
 		n->place = file.place;
 		n->here = is_here(&p, &file);
 	}
@@ -314,5 +305,6 @@ void hc_list_interfaces(char *out, size_t cap)
 
 void hc_list_programs(char *out, size_t cap)
 {
-	snprintf(out, cap, "%s", is_installed(HC_TPM_PROGRAM) == HC_YES ? HC_TPM_PROGRAM : "none");
+	snprintf(out, cap, "%s",
+		 is_installed(DEF_TPM_PROGRAM) == HC_YES ? DEF_TPM_PROGRAM : "none");
 }

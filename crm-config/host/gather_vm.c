@@ -9,8 +9,8 @@
 #include "base/text/shell.h"
 #include "base/text/xml.h"
 #include "crm-config/host/parts.h"
+#include "domain/lacks.h"
 #include "domain/restoring.h"
-#include "domain/spare.h"
 
 /* Of a mirrored unit in the store itself, since the mounted directory may not be there now. */
 static void path_of(const struct vt_unitconf *u, const char *config, char path[HC_DEFINITION_MAX])
@@ -47,15 +47,16 @@ static char *read_file(const char *path, struct hc_domain *d)
 	return NULL;
 }
 
-/* Path is that of the unit's directory, or outside of it. */
-static bool is_lost(const struct vt_unitconf *u, const char *path)
+/* The first state that is gone, or NULL. Other lacks are reported with their disk or need. */
+static const char *lost_state(const struct vt_unitconf *u, struct def_vm *def,
+			      const struct vm_saved *saved)
 {
-	char at[VT_PATH_MAX + 8], file[2 * VT_PATH_MAX + 8];
-	bool inside = vt_path_inside(path, u->directory);
-	snprintf(at, sizeof at, "%s/data", u->store);
-	snprintf(file, sizeof file, "%s%s", inside ? at : "",
-		 path + (inside ? strlen(u->directory) : 0));
-	return vm_spare_is_lost(at, file);
+	const struct vt_disks store = {.directory = u->directory,
+				       .at = VT_WORD("%s/data", u->store)};
+	const struct vm_lack *lack = saved->states.count ? vm_lacks(def, store, saved) : NULL;
+	while (lack && !lack->state)
+		lack = lack->next;
+	return lack ? lack->name : NULL;
 }
 
 /*
@@ -76,13 +77,14 @@ static bool take_record(const struct vt_unitconf *u, const char *text, const cha
 			 "disk %.31s of domain %.100s is not mirrored: its newest data, in %.200s, "
 			 "is only on %.64s",
 			 outside->target, u->domain, outside->outside, saved.host);
-	for (unsigned i = 0; !d->refused[0] && i < saved.states.count; i++)
-		if (is_lost(u, saved.states.path[i]))
-			snprintf(d->refused, sizeof d->refused,
-				 "the TPM or NVRAM of domain %.100s is gone: %.200s and its copy "
-				 "are missing; restore it, or give it up by `vmtwin force-start "
-				 "%s`",
-				 u->domain, saved.states.path[i], u->name);
+	DEF_AUTO struct def_vm def = def_read(text);
+	const char *lost = d->refused[0] ? NULL : lost_state(u, &def, &saved);
+	if (lost)
+		snprintf(d->refused, sizeof d->refused,
+			 "the TPM or NVRAM of domain %.100s is gone: %.200s and its copy "
+			 "are missing; restore it, or give it up by `vmtwin force-start "
+			 "%s`",
+			 u->domain, lost, u->name);
 	/* While the VM runs, the agent saves each change within a moment. */
 	d->unsaved = saved.off && !d->running && persistent &&
 		     vm_saved_is_older(&saved, text, host, persistent);
@@ -93,13 +95,10 @@ static bool take_record(const struct vt_unitconf *u, const char *text, const cha
 static void look_at(struct hc_libvirt *l, const struct vt_unitconf *u, const char *xml, bool live,
 		    struct hc_domain *d)
 {
-	xmlDoc *doc = vt_xml_read(xml);
-	const xmlNode *dom = hc_domain_element(doc);
-	if (dom)
-		hc_look_at_disks(u, hc_libvirt_connection(l), dom, live, d);
-	if (dom && !live)
-		hc_libvirt_needs(l, u, dom, d);
-	xmlFreeDoc(doc);
+	DEF_AUTO struct def_vm def = def_read_wrapped(xml);
+	hc_look_at_disks(u, hc_libvirt_connection(l), &def, live, d);
+	if (def.valid && !live)
+		hc_libvirt_needs(l, u, &def, d);
 }
 
 void hc_look_at_domain(struct hc_libvirt *l, const struct vt_unitconf *u, const char *config,

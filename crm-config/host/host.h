@@ -150,44 +150,6 @@ struct hc_vdisk {
 	char spare[VT_PATH_MAX]; /* a name in the unit that no file has, for a copy */
 };
 
-/* What a domain needs beside its disks, of the host or of files that may be outside the unit's
- * directory. */
-enum hc_need_kind {
-	HC_N_NVRAM,
-	HC_N_TEMPLATE, /* that the NVRAM is made of where there is none */
-	HC_N_FIRMWARE,
-	HC_N_KERNEL,
-	HC_N_INITRD,
-	HC_N_DTB,
-	HC_N_BACKING,
-	HC_N_DATA_FILE, /* of qcow2 */
-	HC_N_SHARED,	/* a directory, with the guest */
-	HC_N_LOG,	/* the directory of a serial line's file: QEMU makes the file alone */
-	HC_N_LINE,	/* a device behind a serial line */
-	HC_N_RANDOM,	/* a source of entropy */
-	HC_N_BRIDGE,
-	HC_N_LINK, /* a network interface: of macvtap, or a bridge of Open vSwitch */
-	HC_N_NETWORK,
-	HC_N_PCI,
-	HC_N_DEVICE, /* another one that is passed through: "USB 046d:c31c" */
-	HC_N_TPM_STATE,
-	HC_N_TPM_PROGRAM, /* that emulates it */
-	HC_N_TPM_CHIP,
-	HC_N_MEMORY,
-	HC_N_EMULATOR,
-	HC_N_ROM,
-	HC_N_INPUT, /* a keyboard or mouse of the host's */
-	HC_N_FILE,  /* another one that QEMU only reads, a socket that it connects to */
-	HC_N_NVDIMM,
-	HC_N_SECRET, /* by its UUID, or by what it is used for */
-	HC_N_FILTER,
-	HC_N_POOL,
-	HC_N_ADDRESS,	/* that a console listens on */
-	HC_N_PORT,	/* the same */
-	HC_N_PROCESSOR, /* the highest one that something is pinned to */
-	HC_N_KINDS
-};
-
 struct hc_need {
 	enum hc_need_kind kind;
 	enum hc_truth here; /* this host has it */
@@ -199,8 +161,7 @@ struct hc_need {
 	bool directory;		/* a pool that is only that: building it formats nothing */
 	char of[HC_TYPE_MAX];	/* the disk that it is of */
 	char uuid[HC_UUID_MAX]; /* of a secret that this host has, or of a mediated device */
-	enum { HC_NO_USB, HC_USB_BY_ID, HC_USB_BY_PLACE } usb;
-	unsigned usb_number[2]; /* vendor and product, or bus and device */
+	struct def_usb usb;
 	char name[VT_PATH_MAX];
 };
 
@@ -224,7 +185,7 @@ struct hc_domain {
 	char namesake[128]; /* another VM in libvirt that has its name or its uuid; "": none */
 	char unfit[400];    /* why QEMU here can't run that machine or CPU; "": it can */
 	uint64_t memory_kib;
-	/* of the huge pages that the memory is in; 0: it is not; HC_PAGE_DEFAULT */
+	/* of the huge pages that the memory is in; 0: it is not; DEF_PAGE_DEFAULT */
 	uint64_t page_kib;
 	unsigned disks;
 	bool more_disks; /* than the table holds */
@@ -235,8 +196,6 @@ struct hc_domain {
 	bool more_needs;
 	struct hc_need need[HC_NEEDS_MAX];
 };
-
-#define HC_PAGE_DEFAULT UINT64_MAX
 
 /* In KiB. "coming" is what those VMs need that do not run here. */
 struct hc_memory {

@@ -100,8 +100,7 @@ void *hc_libvirt_connection(const struct hc_libvirt *l);
 void hc_libvirt_domain(struct hc_libvirt *l, const char *name, struct hc_domain *d,
 		       char **persistent, char **live);
 /* Networks, secrets, filters and pools of the domain, and its machine and CPU. */
-struct _xmlNode;
-void hc_libvirt_needs(struct hc_libvirt *l, const struct vt_unitconf *u, const struct _xmlNode *dom,
+void hc_libvirt_needs(struct hc_libvirt *l, const struct vt_unitconf *u, const struct def_vm *def,
 		      struct hc_domain *d);
 /* Versions, CPU, machine types and networks, as the other host compares them. */
 void hc_libvirt_facts(struct hc_libvirt *l, struct hc_facts *own);
@@ -112,8 +111,8 @@ void hc_libvirt_facts(struct hc_libvirt *l, struct hc_facts *own);
  */
 void hc_look_at_domain(struct hc_libvirt *l, const struct vt_unitconf *u, const char *config,
 		       struct hc_domain *d);
-/* Where the data of the disks is that dom names. live: of the running VM; it is added. */
-void hc_look_at_disks(const struct vt_unitconf *u, void *libvirt, const struct _xmlNode *dom,
+/* Where the data of the disks is that def names. live: of the running VM; it is added. */
+void hc_look_at_disks(const struct vt_unitconf *u, void *libvirt, const struct def_vm *def,
 		      bool live, struct hc_domain *d);
 /* Whether this host has the files and devices that the domain needs. */
 void hc_look_at_needs(const struct vt_unitconf *u, struct hc_domain *d);
@@ -125,8 +124,6 @@ const struct hc_pages *hc_pages_of(const struct hc_memory *m, const struct hc_do
 /* The names of this host's network interfaces, as the other host compares them. */
 void hc_list_interfaces(char *out, size_t cap);
 #define HC_SECRET_DIR "/etc/libvirt/secrets"
-/* libvirt needs it for an emulated TPM. Its package brings swtpm itself. */
-#define HC_TPM_PROGRAM "swtpm_setup"
 /* Which of the programs that a domain may need are here, for the same purpose. */
 void hc_list_programs(char *out, size_t cap);
 
@@ -171,11 +168,6 @@ struct hc_need *hc_need_add(struct hc_domain *d, enum hc_need_kind kind, const c
 bool hc_need_has_data(enum hc_need_kind kind);
 /* Adds what the running VM risks, whatever its definition says. xml NULL: libvirt gave none. */
 void hc_domain_add_live(struct hc_domain *d, const char *xml);
-/* The domain's element: what it needs beside its disks. */
-void hc_needs_take(struct hc_domain *d, const struct _xmlNode *dom);
-/* The <domain> of a document, which may be that of a snapshot; NULL: none. */
-struct _xmlDoc;
-const struct _xmlNode *hc_domain_element(struct _xmlDoc *doc);
 /* Adds a word to a list of words; what doesn't fit becomes " ...". False: so it was, now or
  * before. */
 bool hc_word_add(char *list, size_t cap, const char *word);

@@ -13,6 +13,7 @@
 #include "base/text/xml.h"
 #include "crm-config/host/parts.h"
 #include "crm-config/ready/lacks.h"
+#include "domain/lacks.h"
 #include "domain/volume.h"
 #include "trial/start.h"
 #include "trial/unit.h"
@@ -27,22 +28,18 @@ struct work {
 	char text[VT_XML_MAX];
 };
 
-static void take_own_image(const struct vt_layer *l, void *ctx)
-{
-	char *image = ctx;
-	if (!image[0] && vt_layer_is_top(l) && !vt_xml_child(l->disk, "readonly") && l->error == 0)
-		memcpy(image, l->path, sizeof l->path);
-}
-
 /* On the VM's host that is as it should be. On the other one it may be the newer of the two. */
 static void tell_twin(struct hc_libvirt *libvirt, struct work *w)
 {
 	char *persistent, *live;
 	hc_libvirt_domain(libvirt, w->unit.domain, &w->domain, &persistent, &live);
-	xmlDoc *doc = persistent ? vt_xml_read(persistent) : NULL;
+	DEF_AUTO struct def_vm twin = def_read(persistent);
 	char image[VT_PATH_MAX] = "";
-	vt_layers_visit(vt_volume_walk(hc_libvirt_connection(libvirt), "", ""),
-			hc_domain_element(doc), take_own_image, image);
+	struct vt_walk walk =
+	    vt_layers_of(&twin, vt_volume_walk(hc_libvirt_connection(libvirt), "", ""));
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (!image[0] && vt_layer_is_top(l) && l->disk->written && l->error == 0)
+			memcpy(image, l->path, sizeof l->path);
 	struct stat st;
 	struct tm tm;
 	char when[32];
@@ -55,23 +52,18 @@ static void tell_twin(struct hc_libvirt *libvirt, struct work *w)
 	w->domain.autostart = HC_UNKNOWN; /* adopt switches it off */
 	w->untried = w->domain.running;
 	w->domain.running = false;
-	xmlFreeDoc(doc);
 	free(persistent);
 	free(live);
 }
 
 /* One that is shared or read-only stays outside of the unit, so each host needs it. */
-static void tell_missing_disk(const struct vt_layer *l, void *ctx)
+static void tell_missing_disk(struct work *w, const struct vm_lack *l)
 {
-	struct work *w = ctx;
-	const char *device = vt_xml_attr(l->disk, "device");
-	const char *policy = vt_xml_attr(vt_xml_child(l->disk, "source"), "startupPolicy");
-	if (l->place == VT_IN_UNIT || l->error != ENOENT || strcmp(device, "cdrom") == 0 ||
-	    strcmp(device, "floppy") == 0 || strcmp(policy, "optional") == 0)
+	if (l->place == VT_IN_UNIT || l->error != ENOENT || !l->disk || l->disk->drive)
 		return;
 	printf("disk %s is not mirrored, and %s is not there; put it there, or remove the disk "
 	       "(`%s`)\n",
-	       l->target, l->name, VT_SHELL("virsh", "edit", w->unit.domain));
+	       l->disk->target, l->name, VT_SHELL("virsh", "edit", w->unit.domain));
 	w->lacks_disk = true;
 }
 
@@ -79,22 +71,21 @@ static int gather(struct work *w, struct vt_fail *fail)
 {
 	char trouble[200] = "there is no memory";
 	struct hc_libvirt *libvirt = hc_libvirt_open(trouble, sizeof trouble);
-	xmlDoc *doc = vt_xml_read(w->text);
-	const xmlNode *element = hc_domain_element(doc);
+	DEF_AUTO struct def_vm def = def_read_wrapped(w->text);
 	int rc = libvirt && !trouble[0] ? hc_domain_parse(&w->domain, w->text, fail)
 					: vt_fail(fail, -1, "libvirt does not answer: %s", trouble);
-	if (rc == 0 && element) {
+	if (rc == 0) {
 		w->domain.source = HC_S_FILE;
-		hc_libvirt_needs(libvirt, &w->unit, element, &w->domain);
+		hc_libvirt_needs(libvirt, &w->unit, &def, &w->domain);
 		tell_twin(libvirt, w);
 		hc_look_at_needs(&w->unit, &w->domain);
 		hc_look_at_memory(&w->host.vms.memory);
 		w->domain.disks = 0;
-		vt_layers_visit(vt_volume_walk(hc_libvirt_connection(libvirt), w->unit.directory,
-					       w->unit.directory),
-				element, tell_missing_disk, w);
+		const struct vt_disks where = vt_volume_walk(hc_libvirt_connection(libvirt),
+							     w->unit.directory, w->unit.directory);
+		for (const struct vm_lack *l = vm_lacks(&def, where, NULL); l; l = l->next)
+			tell_missing_disk(w, l);
 	}
-	xmlFreeDoc(doc);
 	if (libvirt)
 		hc_libvirt_close(libvirt);
 	return rc;

@@ -96,10 +96,6 @@ struct ad_sources {
  * be mirrored is refused with the way forward. name: the domain's, for messages. */
 int ad_xml_sources(virConnectPtr conn, const char *xml, const char *name, struct ad_sources *out,
 		   struct vt_fail *fail);
-/* The guest writes to this <disk>, and no other VM does. */
-bool ad_xml_is_own(const struct _xmlNode *disk);
-/* Any layer of it is. */
-bool ad_xml_is_encrypted(const struct _xmlNode *disk);
 /* Takes one line for people. */
 typedef void (*ad_note)(void *ctx, const char *text);
 /* Notes what the VM only reads, CDs for example, or shares, and has outside of the directory: the
@@ -120,8 +116,12 @@ char *ad_xml_rewrite(const char *xml, const struct ad_rewrite *how);
 
 /* ---- snapshots: libvirt keeps a definition with each, and so the paths of images ---- */
 
-/* Visits the layers of all disks that they name, and their files of memory, which have no disk. */
-int ad_snapshots_visit(const struct ad_vm *vm, struct vt_disks walk, struct vt_fail *fail);
+struct ad_visitor {
+	void (*visit)(const struct def_vm *snapshot, void *ctx);
+	void *ctx;
+};
+/* Visits each, as def_read_snapshot() reads it. */
+int ad_snapshots_visit(const struct ad_vm *vm, struct ad_visitor visitor, struct vt_fail *fail);
 /* libvirt learns their new paths. It may be repeated. */
 int ad_snapshots_rewrite(const struct ad_vm *vm, const struct ad_rewrite *how,
 			 struct vt_fail *fail);

@@ -240,7 +240,7 @@ static int note_base(struct gathering *p, const struct vt_layer *l, struct ad_fi
 					above->from));
 	if (vt_path_beside(top, name, meant) && strcmp(meant, wanted) == 0)
 		return 0;
-	if (ad_xml_is_encrypted(l->disk))
+	if (l->disk->encrypted)
 		return vt_fail(p->fail, -ENOTSUP,
 			       "%s is encrypted, so it cannot be told the new name of its base %s; "
 			       "make it independent while the VM runs: %s",
@@ -293,29 +293,38 @@ static int add_layer(struct gathering *p, const struct vt_layer *l)
 	return 1;
 }
 
-static void visit_layer(const struct vt_layer *l, void *ctx)
+static void visit_layer(struct gathering *p, const struct vt_layer *l)
 {
-	struct gathering *p = ctx;
-	if (p->rc < 0 || (l->disk && !ad_xml_is_own(l->disk)) || (!vt_layer_is_top(l) && !p->above))
+	if (p->rc < 0 || (l->disk && !l->disk->own) || (!vt_layer_is_top(l) && !p->above))
 		return;
 	p->rc = add_layer(p, l);
 	if (p->rc <= 0)
 		p->above = 0;
 }
 
+static void visit_definition(const struct def_vm *def, void *ctx)
+{
+	struct gathering *p = ctx;
+	const char *directory = p->a->job.conf.directory;
+	struct vt_walk walk =
+	    vt_layers_of(def, vt_volume_walk(p->a->vm.conn, directory, directory));
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		visit_layer(p, l);
+	if (!def->memory_file[0])
+		return;
+	const struct vt_layer memory = vt_layers_locate(walk.where, def->memory_file);
+	visit_layer(p, &memory);
+}
+
 static int add_layers(struct gathering *p)
 {
-	const char *directory = p->a->job.conf.directory;
-	struct vt_disks walk = vt_volume_walk(p->a->vm.conn, directory, directory);
-	walk.visit = visit_layer;
-	walk.ctx = p;
-	xmlDoc *doc = vt_xml_read(p->a->vm.xml);
-	if (!doc)
+	const struct ad_visitor visitor = {visit_definition, p};
+	DEF_AUTO struct def_vm def = def_read(p->a->vm.xml);
+	if (!def.valid)
 		return vt_fail(p->fail, -ENOMEM, "out of memory");
-	vt_layers_walk(&walk, xmlDocGetRootElement(doc));
-	xmlFreeDoc(doc);
+	visit_definition(&def, p);
 	p->of_snapshots = true;
-	int rc = p->rc < 0 ? p->rc : ad_snapshots_visit(&p->a->vm, walk, p->fail);
+	int rc = p->rc < 0 ? p->rc : ad_snapshots_visit(&p->a->vm, visitor, p->fail);
 	return p->rc < 0 ? p->rc : rc;
 }
 

@@ -240,7 +240,8 @@ static int find_unused(const struct adopt *a, const char *xml, struct vm_saved *
 	int rc = used ? vm_images_find(a->job.conf.directory, a->job.data, &images, fail)
 		      : vt_fail(fail, -ENOMEM, "out of memory");
 	if (rc == 0) {
-		vm_disks_sources(xml, used);
+		DEF_AUTO struct def_vm def = def_read(xml);
+		vm_disks_sources(&def, used);
 		vm_disks_unused(used, used + 1, images, &before, saved);
 	}
 	vm_images_free(images);

@@ -34,49 +34,21 @@ static int for_each(const struct ad_vm *vm, snapshot_step step, const void *ctx,
 	return rc;
 }
 
-/* Each <disk> is walked alone, and by the heads of its images: the chain that a snapshot has
- * recorded may have been shortened since. */
-static void visit_disks(const struct vt_disks *walk, const xmlNode *list)
-{
-	for (xmlNode *n = list ? list->children : NULL; n; n = n->next) {
-		xmlNode *domain = xmlNewNode(NULL, (const xmlChar *)"domain");
-		xmlNode *devices = xmlNewChild(domain, NULL, (const xmlChar *)"devices", NULL);
-		xmlNode *disk = devices ? xmlAddChild(devices, xmlCopyNode(n, 1)) : NULL;
-		xmlNode *chain = vt_xml_child(disk, "backingStore");
-		xmlUnlinkNode(chain);
-		xmlFreeNode(chain);
-		vt_layers_walk(walk, domain);
-		xmlFreeNode(domain);
-	}
-}
-
 static int visit(virDomainSnapshotPtr snapshot, const char *xml, const void *ctx,
 		 struct vt_fail *fail)
 {
-	const struct vt_disks *walk = ctx;
-	struct vt_layer memory = {.target = "", .format = "", .pool = ""};
-	xmlDoc *doc = vt_xml_read(xml);
-	if (!doc)
+	const struct ad_visitor *visitor = ctx;
+	DEF_AUTO struct def_vm def = def_read_snapshot(xml);
+	if (!def.valid)
 		return vt_fail(fail, -EINVAL, "the XML of the snapshot %s cannot be read",
 			       virDomainSnapshotGetName(snapshot));
-	const xmlNode *root = xmlDocGetRootElement(doc);
-	visit_disks(walk, vt_xml_child(vt_xml_child(root, "domain"), "devices"));
-	visit_disks(walk, vt_xml_child(vt_xml_child(root, "inactiveDomain"), "devices"));
-	visit_disks(walk, vt_xml_child(root, "disks"));
-	visit_disks(walk, vt_xml_child(root, "revertDisks"));
-	vt_xml_copy(memory.name, sizeof memory.name,
-		    vt_xml_attr(vt_xml_child(root, "memory"), "file"));
-	if (memory.name[0]) {
-		vt_layers_locate(walk, &memory);
-		walk->visit(&memory, walk->ctx);
-	}
-	xmlFreeDoc(doc);
+	visitor->visit(&def, visitor->ctx);
 	return 0;
 }
 
-int ad_snapshots_visit(const struct ad_vm *vm, struct vt_disks walk, struct vt_fail *fail)
+int ad_snapshots_visit(const struct ad_vm *vm, struct ad_visitor visitor, struct vt_fail *fail)
 {
-	return for_each(vm, visit, &walk, fail);
+	return for_each(vm, visit, &visitor, fail);
 }
 
 static int rewrite(virDomainSnapshotPtr snapshot, const char *xml, const void *ctx,

@@ -147,9 +147,8 @@ static const struct ad_file *find_file(const struct ad_files *files, const char 
 }
 
 /* The advice copies the top image: a copy of the base would lack what a clone has written. */
-static void look_at_layer(const struct vt_layer *l, void *ctx)
+static void look_at_layer(struct other *o, const struct vt_layer *l)
 {
-	struct other *o = ctx;
 	const char *name = virDomainGetName(o->dom);
 	if (o->rc != 0)
 		return;
@@ -172,20 +171,17 @@ static void look_at_layer(const struct vt_layer *l, void *ctx)
 
 static void look_at_xml(struct other *o, unsigned flags)
 {
-	char *xml = virDomainGetXMLDesc(o->dom, flags);
-	bool gone = !xml && virGetLastErrorCode() == VIR_ERR_NO_DOMAIN;
-	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
+	DEF_AUTO struct def_vm def = def_ask(o->dom, flags);
 	const char *name = virDomainGetName(o->dom);
-	if (doc)
-		vt_layers_visit(vt_volume_walk(virDomainGetConnect(o->dom), "", ""),
-				xmlDocGetRootElement(doc), look_at_layer, o);
-	else if (!gone)
+	struct vt_walk walk =
+	    vt_layers_of(&def, vt_volume_walk(virDomainGetConnect(o->dom), "", ""));
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		look_at_layer(o, l);
+	if (!def.valid && virGetLastErrorCode() != VIR_ERR_NO_DOMAIN)
 		o->rc = vt_fail(o->fail, -EIO,
 				"it is unknown which images the VM '%s' uses, because its "
 				"definition can't be read; to see why: %s",
 				name, VT_SHELL("virsh", "dumpxml", name));
-	xmlFreeDoc(doc);
-	free(xml);
 }
 
 /* What it would start with, and what it runs with. */

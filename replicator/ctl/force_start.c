@@ -32,7 +32,7 @@ struct forcing {
 	char path[2 * VT_PATH_MAX]; /* of the saved definition */
 	char *text;		    /* as it was found */
 	struct vm_saved saved;	    /* as it is to be */
-	xmlDoc *doc;
+	struct def_vm def;
 	bool disks_changed;
 	char *losses; /* one a line */
 	size_t losses_len;
@@ -40,46 +40,41 @@ struct forcing {
 
 /* ---- what is missing ------------------------------------------------------------------------- */
 
-struct search {
-	const xmlNode *disk;
-	bool local; /* the definition names a layer of it that is not in the unit */
-	unsigned disks;
-};
-
-static void visit(const struct vt_layer *l, void *ctx)
+static bool has_lasting_disk(const struct forcing *f)
 {
-	struct search *s = ctx;
-	s->local = s->local || (l->disk == s->disk && l->place == VT_LOCAL);
-	s->disks += l->lasting;
+	for (const struct def_disk *disk = f->def.disks; disk; disk = disk->next)
+		if (disk->image.node && disk->image.name[0] && disk->lasting)
+			return true;
+	return false;
 }
 
-static struct search search(const struct forcing *f, const xmlNode *disk)
+static bool has_local_layer(const struct forcing *f, const struct def_disk *disk)
 {
-	struct search s = {.disk = disk};
-	const char *directory = f->conf.directory;
-	vt_layers_walk(&(struct vt_disks){.directory = directory,
-					  .at = directory,
-					  .visit = visit,
-					  .ctx = &s},
-		       xmlDocGetRootElement(f->doc));
-	return s;
+	const struct vt_disks where = {.directory = f->conf.directory, .at = f->conf.directory};
+	struct vt_walk walk = vt_layers_of(&f->def, where);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (l->disk == disk && l->place == VT_LOCAL)
+			return true;
+	return false;
 }
 
 static void give_up_disk(struct forcing *f, struct vm_disk *d, FILE *out)
 {
-	xmlNode *disk = vm_outside_find(f->doc, d->target);
-	bool named = disk && search(f, disk).local;
+	struct def_disk *disk = def_disk(&f->def, d->target);
+	bool named = disk && has_local_layer(f, disk);
 	fprintf(out, "disk %s: what the VM wrote to %s on %s is missing; ", d->target, d->outside,
 		f->saved.host);
 	if (named && d->image[0] && access(d->image, F_OK) == 0) {
 		fprintf(out, "it starts from %s\n", d->image);
-		vm_disks_set_image(disk, d->image, d->format);
+		vm_disks_set_image(disk->image.node, d->image, d->format);
 	} else if (disk && !named) {
 		fprintf(out, "it starts from the image that its definition names\n");
 	} else {
 		fprintf(out, "it starts without this disk, of which the unit has no image\n");
-		xmlUnlinkNode(disk);
-		xmlFreeNode(disk);
+		if (disk) {
+			vt_xml_drop(disk->image.node);
+			disk->image.node = NULL;
+		}
 	}
 	f->disks_changed = f->disks_changed || named;
 	d->outside[0] = '\0';
@@ -126,7 +121,7 @@ static char *new_text(const struct forcing *f)
 {
 	char *old = strndup(f->text, f->saved.xml_len), *text = NULL;
 	char *saved = old ? vm_saved_print(old, &f->saved) : NULL;
-	char *xml = f->disks_changed ? vm_disks_print(f->doc) : NULL;
+	char *xml = f->disks_changed ? vm_disks_print(f->def.doc) : NULL;
 	if (saved && (xml || !f->disks_changed) &&
 	    asprintf(&text, "%s%s", xml ? xml : old, saved + f->saved.xml_len) < 0)
 		text = NULL;
@@ -220,13 +215,13 @@ static int read_definition(struct forcing *f)
 				f->text ? doubt.text : fail.text);
 	vm_saved_parse(f->text, &f->saved);
 	char *xml = strndup(f->text, f->saved.xml_len);
-	f->doc = xml ? vt_xml_read(xml) : NULL;
-	if (!f->doc)
+	f->def = def_read(xml);
+	if (!f->def.doc)
 		vt_xml_why(xml ? xml : "", fail.text, sizeof fail.text);
 	free(xml);
-	return f->doc ? EX_DONE
-		      : vt_error(EX_FAILED, "%s: correct %s: %s" UNCHANGED, f->unit, f->path,
-				 fail.text);
+	return f->def.doc ? EX_DONE
+			  : vt_error(EX_FAILED, "%s: correct %s: %s" UNCHANGED, f->unit, f->path,
+				     fail.text);
 }
 
 static int force(struct forcing *f, bool yes)
@@ -241,7 +236,7 @@ static int force(struct forcing *f, bool yes)
 				"%s: not needed: this host lacks none of the VM's data; if the VM "
 				"does not start, `vmtwin log %s` says why" UNCHANGED,
 				f->unit, f->unit);
-	if (f->disks_changed && search(f, NULL).disks == 0)
+	if (f->disks_changed && !has_lasting_disk(f))
 		return vt_error(EX_FAILED,
 				"%s: the unit has no image of any disk of the VM; start it on %s, "
 				"or put an image into %s and enter it in %s" UNCHANGED,
@@ -260,7 +255,7 @@ int force_start_command(const struct vt_call *call)
 	bool yes = vt_given(call, "yes");
 	struct forcing f = {.unit = call->unit};
 	int code = force(&f, yes);
-	xmlFreeDoc(f.doc);
+	def_free(&f.def);
 	vm_saved_free(&f.saved);
 	free(f.text);
 	free(f.losses);

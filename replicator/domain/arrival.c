@@ -20,80 +20,54 @@
 #include "domain/live.h"
 #include "domain/volume.h"
 
-static bool is(const xmlNode *n, const char *attribute, const char *value)
-{
-	return strcmp(vt_xml_attr(n, attribute), value) == 0;
-}
-
 /* ---- on the VM's host ------------------------------------------------------------------------ */
-
-static xmlNode *set(xmlNode *n, const char *attribute, const char *value)
-{
-	xmlSetProp(n, (const xmlChar *)attribute, (const xmlChar *)value);
-	return n;
-}
 
 static xmlNode *add(xmlNode *needs, const char *kind)
 {
 	return xmlNewChild(needs, NULL, (const xmlChar *)kind, NULL);
 }
 
-static void add_disk(xmlNode *needs, virConnectPtr conn, const xmlNode *domain, const xmlNode *disk,
-		     const char *directory)
+static void add_disk(xmlNode *needs, virConnectPtr conn, const struct def_vm *def,
+		     const struct def_disk *disk, const char *directory)
 {
 	struct stat st;
 	char volume[VT_PATH_MAX];
-	const xmlNode *source = vt_xml_child(disk, "source");
-	const char *path = vt_xml_attr(source, is(disk, "type", "block") ? "dev" : "file");
-	if (is(disk, "type", "volume") && vt_volume_path(conn, vt_xml_attr(source, "pool"),
-							 vt_xml_attr(source, "volume"), volume))
+	const struct def_image *image = &disk->image;
+	const char *path = image->file[0] ? image->file : image->device;
+	if (image->pool[0] && vt_volume_path(conn, image->pool, image->name, volume))
 		path = volume;
 	/* With these policies libvirt itself goes on without it. */
-	if (!path[0] || vt_path_inside(path, directory) ||
-	    is(source, "startupPolicy", "optional") || is(source, "startupPolicy", "requisite"))
+	if (!path[0] || vt_path_inside(path, directory) || strcmp(disk->policy, "optional") == 0 ||
+	    strcmp(disk->policy, "requisite") == 0)
 		return;
-	xmlNode *n = set(add(needs, "disk"), "path", path);
-	set(n, "domain", vt_xml_text(vt_xml_child(domain, "name")));
-	set(n, "target", vt_xml_attr(vt_xml_child(disk, "target"), "dev"));
-	if (!is(disk, "device", "cdrom") && !is(disk, "device", "floppy"))
+	xmlNode *n = vt_xml_set(add(needs, "disk"), "path", path);
+	vt_xml_set(n, "domain", def->name);
+	vt_xml_set(n, "target", disk->target);
+	if (!disk->drive)
 		return;
-	set(n, "drive", "yes");
+	vt_xml_set(n, "drive", "yes");
 	if (stat(path, &st) == 0 && S_ISREG(st.st_mode))
-		set(n, "bytes", VT_WORD("%lld", (long long)st.st_size));
+		vt_xml_set(n, "bytes", VT_WORD("%lld", (long long)st.st_size));
 }
 
-static void add_interface(xmlNode *needs, const xmlNode *interface)
-{
-	const xmlNode *source = vt_xml_child(interface, "source");
-	if (is(interface, "type", "network"))
-		set(add(needs, "network"), "name", vt_xml_attr(source, "network"));
-	else if (is(interface, "type", "bridge"))
-		set(add(needs, "link"), "name", vt_xml_attr(source, "bridge"));
-	else if (is(interface, "type", "direct"))
-		set(add(needs, "link"), "name", vt_xml_attr(source, "dev"));
-}
-
-static void add_all(xmlNode *needs, virConnectPtr conn, const xmlNode *domain,
+static void add_all(xmlNode *needs, virConnectPtr conn, const struct def_vm *def,
 		    const char *directory)
 {
-	const xmlNode *devices = vt_xml_child(domain, "devices");
-	const struct vm_hypervisor h = {.conn = conn,
-					.type = vt_xml_attr(domain, "type"),
-					.emulator = vt_xml_text(vt_xml_child(devices, "emulator"))};
-	char *features = vm_features_used(&h, vt_xml_child(domain, "cpu"));
-	set(set(set(needs, "type", h.type), "emulator", h.emulator), "features",
-	    features ? features : "");
+	const struct vm_hypervisor h = {.conn = conn, .type = def->type, .emulator = def->emulator};
+	char *features = vm_features_used(&h, def->cpu.node);
+	vt_xml_set(vt_xml_set(needs, "type", h.type), "emulator", h.emulator);
+	vt_xml_set(needs, "features", features ? features : "");
 	free(features);
 	/* libvirt checks a named model again when QEMU starts, and knows features only on x86. */
-	if (vm_cpu_is_hosts(vt_xml_child(domain, "cpu")) &&
-	    is(vt_xml_child(vt_xml_child(domain, "os"), "type"), "arch", "x86_64"))
-		set(needs, "unchecked", "yes");
-	for (const xmlNode *d = devices ? devices->children : NULL; d; d = d->next) {
-		if (vt_xml_is(d, "disk"))
-			add_disk(needs, conn, domain, d, directory);
-		else if (vt_xml_is(d, "interface"))
-			add_interface(needs, d);
-	}
+	if (vm_cpu_is_hosts(def->cpu.mode) && strcmp(def->arch, "x86_64") == 0)
+		vt_xml_set(needs, "unchecked", "yes");
+	for (const struct def_disk *disk = def->disks; disk; disk = disk->next)
+		add_disk(needs, conn, def, disk, directory);
+	for (const struct def_need *n = def->needs; n; n = n->next)
+		if (n->kind == HC_N_NETWORK)
+			vt_xml_set(add(needs, "network"), "name", n->name);
+		else if (n->kind == HC_N_BRIDGE || n->kind == HC_N_LINK)
+			vt_xml_set(add(needs, "link"), "name", n->name);
 }
 
 /* NULL: too long. */
@@ -110,11 +84,11 @@ static char *text_of(xmlNode *needs)
 char *vm_arrival_needs(virConnectPtr conn, const char *status, const char *directory)
 {
 	char *text = NULL;
-	xmlDoc *doc = vt_xml_read(status);
-	const xmlNode *domain = vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "domain");
-	xmlNode *needs = domain ? xmlNewDocNode(doc, NULL, (const xmlChar *)"needs", NULL) : NULL;
+	DEF_AUTO struct def_vm def = def_read_wrapped(status);
+	xmlNode *needs =
+	    def.wrapped ? xmlNewDocNode(def.doc, NULL, (const xmlChar *)"needs", NULL) : NULL;
 	if (needs) {
-		add_all(needs, conn, domain, directory);
+		add_all(needs, conn, &def, directory);
 		text = text_of(needs);
 	}
 	if (needs && !text) { /* libvirt misses a device by itself, but not a feature */
@@ -122,7 +96,6 @@ char *vm_arrival_needs(virConnectPtr conn, const char *status, const char *direc
 		text = text_of(needs);
 	}
 	xmlFreeNode(needs);
-	xmlFreeDoc(doc);
 	return text;
 }
 
@@ -142,7 +115,8 @@ static int check_features(virConnectPtr conn, const xmlNode *needs, const char *
 			     "its processor has features that %s lacks (%.120s%s); give it a CPU "
 			     "model that both hosts have",
 			     host, lacking, strlen(lacking) > 120 ? "..." : "");
-	else if (is(needs, "unchecked", "yes") && (!lacking || is(needs, "features", "")))
+	else if (vt_xml_has(needs, "unchecked", "yes") &&
+		 (!lacking || vt_xml_has(needs, "features", "")))
 		rc = vt_fail(
 		    fail, -EIO,
 		    "its processor cannot be compared with that of %s, because libvirt does "
@@ -158,9 +132,10 @@ static int check_disk(const xmlNode *disk, const char *host, struct vt_fail *fai
 	struct stat st;
 	const char *path = vt_xml_attr(disk, "path"), *target = vt_xml_attr(disk, "target");
 	bool there = stat(path, &st) == 0;
-	if (there && (is(disk, "bytes", "") || atoll(vt_xml_attr(disk, "bytes")) == st.st_size))
+	if (there &&
+	    (vt_xml_has(disk, "bytes", "") || atoll(vt_xml_attr(disk, "bytes")) == st.st_size))
 		return 0;
-	if (!is(disk, "drive", "yes"))
+	if (!vt_xml_has(disk, "drive", "yes"))
 		return vt_fail(fail, -ENOTSUP,
 			       "its disk %s is %s, which %s lacks; provide it there", target, path,
 			       host);

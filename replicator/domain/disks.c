@@ -7,85 +7,71 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/text/xml.h"
+#include "domain/cache.h"
 
 struct fitting {
 	const char *directory, *at; /* without symbolic links */
-	const xmlNode *devices;
+	struct def_vm *def;
 	const struct vm_saved *saved;
 	struct vm_images *images; /* NULL: not looked for yet */
 	struct vm_changes *changes;
 	struct vm_refusal *refusal;
 };
 
-/* The guest writes to it: no CD, no floppy disk. */
-static bool is_hard_disk(const xmlNode *n)
-{
-	const char *device = vt_xml_attr(n, "device");
-	return vt_xml_is(n, "disk") &&
-	       (!device[0] || strcmp(device, "disk") == 0 || strcmp(device, "lun") == 0);
-}
-
-static const char *file_of(const xmlNode *disk) /* or of its <mirror> */
-{
-	const char *type = vt_xml_attr(disk, "type");
-	return !type[0] || strcmp(type, "file") == 0
-		   ? vt_xml_attr(vt_xml_child(disk, "source"), "file")
-		   : "";
-}
-
 /* Another disk of the domain has this image. */
 static bool is_taken(const struct fitting *f, const char *image)
 {
 	char real[VT_PATH_MAX];
-	for (const xmlNode *n = f->devices->children; n; n = n->next) {
-		if (!is_hard_disk(n) || !file_of(n)[0])
+	for (const struct def_disk *d = f->def->disks; d; d = d->next) {
+		if (d->drive || !d->image.file[0])
 			continue;
-		vm_real_path(file_of(n), real);
+		vm_real_path(d->image.file, real);
 		if (strcmp(real, image) == 0)
 			return true;
 	}
 	return false;
 }
 
-static void drop(xmlNode *n)
+static xmlNode *driver_of(xmlNode *disk)
 {
-	if (!n)
-		return;
-	xmlUnlinkNode(n);
-	xmlFreeNode(n);
+	xmlNode *driver = vt_xml_child(disk, "driver");
+	return driver ? driver
+		      : vt_xml_set(xmlNewChild(disk, NULL, (const xmlChar *)"driver", NULL), "name",
+				   "qemu");
+}
+
+void vm_disks_bypass_cache(xmlNode *disk)
+{
+	if (vm_cache_of(vt_xml_attr(driver_of(disk), "cache")) != VM_CACHE_DIRECT)
+		vt_xml_set(driver_of(disk), "cache", "none");
 }
 
 /* What the definition tells of the old image's backing files does not hold for the new one. */
 void vm_disks_set_image(xmlNode *disk, const char *image, const char *format)
 {
-	xmlNode *driver = vt_xml_child(disk, "driver");
-	if (!driver) {
-		driver = xmlNewChild(disk, NULL, (const xmlChar *)"driver", NULL);
-		xmlSetProp(driver, (const xmlChar *)"name", (const xmlChar *)"qemu");
-	}
-	xmlSetProp(driver, (const xmlChar *)"type", (const xmlChar *)format);
-	if (!file_of(disk)[0]) {
-		drop(vt_xml_child(disk, "source"));
-		xmlNewChild(disk, NULL, (const xmlChar *)"source", NULL);
+	vt_xml_set(driver_of(disk), "type", format);
+	if (!vt_xml_has(disk, "type", "file") && !vt_xml_has(disk, "type", "")) {
+		vt_xml_drop(vt_xml_child(disk, "source"));
 		xmlSetProp(disk, (const xmlChar *)"type", (const xmlChar *)"file");
 	}
 	xmlNode *source = vt_xml_child(disk, "source");
+	if (!source)
+		source = xmlNewChild(disk, NULL, (const xmlChar *)"source", NULL);
 	xmlSetProp(source, (const xmlChar *)"file", (const xmlChar *)image);
-	drop(vt_xml_child(source, "dataStore"));
-	drop(vt_xml_child(disk, "backingStore"));
+	vt_xml_drop(vt_xml_child(source, "dataStore"));
+	vt_xml_drop(vt_xml_child(disk, "backingStore"));
 }
 
-static void describe(struct vm_change *change, const xmlNode *disk, const char *from,
+static void describe(struct vm_change *change, const struct def_disk *disk, const char *from,
 		     const char *to)
 {
-	vt_xml_copy(change->disk, sizeof change->disk,
-		    vt_xml_attr(vt_xml_child(disk, "target"), "dev"));
+	vt_xml_copy(change->disk, sizeof change->disk, disk->target);
 	vt_xml_copy(change->from, sizeof change->from, from);
 	vt_xml_copy(change->to, sizeof change->to, to);
 }
 
-static void note_change(struct vm_changes *c, const xmlNode *disk, const char *from, const char *to)
+static void note_change(struct vm_changes *c, const struct def_disk *disk, const char *from,
+			const char *to)
 {
 	if (c->count < VM_CHANGES_MAX)
 		describe(&c->change[c->count++], disk, from, to);
@@ -116,7 +102,7 @@ static int find_images(struct fitting *f)
  * VM used that image last. If it used the overlay, a person has gone back to the image: true. If a
  * person wrote the definition and neither is known, the overlay is in doubt.
  */
-static bool is_revert(struct fitting *f, const xmlNode *disk, const char *image)
+static bool is_revert(struct fitting *f, const struct def_disk *disk, const char *image)
 {
 	const struct vm_disk *used = vm_saved_disk(f->saved, f->refusal->disk);
 	bool same = used && strcmp(used->image, image) == 0;
@@ -132,20 +118,17 @@ static bool is_revert(struct fitting *f, const xmlNode *disk, const char *image)
 }
 
 /* 0, or negative errno with the reason in refusal. */
-static int fit_disk(struct fitting *f, xmlNode *disk)
+static int fit_disk(struct fitting *f, struct def_disk *disk)
 {
 	char image[VT_PATH_MAX], next[VT_PATH_MAX];
-	const xmlNode *source = vt_xml_child(disk, "source");
 	struct vt_fail *why = &f->refusal->why;
-	const char *file = file_of(disk);
+	const char *file = disk->image.file;
 	vm_real_path(file, image);
-	vt_xml_copy(f->refusal->disk, sizeof f->refusal->disk,
-		    vt_xml_attr(vt_xml_child(disk, "target"), "dev"));
+	vt_xml_copy(f->refusal->disk, sizeof f->refusal->disk, disk->target);
 	/* libvirt would leave the disk out, and the guest take that for its new state */
-	if (file[0] && strcmp(vt_xml_attr(source, "startupPolicy"), "optional") == 0 &&
-	    access(file, F_OK) != 0)
+	if (file[0] && strcmp(disk->policy, "optional") == 0 && access(file, F_OK) != 0)
 		return vt_fail(why, -errno, "%s: %s", file, strerror(errno));
-	if (vt_xml_child(disk, "readonly") || !vt_path_inside(image, f->directory))
+	if (!disk->written || !vt_path_inside(image, f->directory))
 		return 0;
 	if (find_images(f) != 0)
 		return why->code;
@@ -160,23 +143,24 @@ static int fit_disk(struct fitting *f, xmlNode *disk)
 	if (is_taken(f, next))
 		return vt_fail(why, -EBUSY, "%s is the backing file of %s, another disk of this VM",
 			       image, next);
-	if (vt_xml_child(source, "encryption") || vt_xml_child(source, "slices"))
+	if (disk->image.encrypted || disk->image.sliced)
 		return vt_fail(why, -EINVAL,
 			       "%s is the backing file of %s and is encrypted or a part of a file",
 			       image, next);
 	note_change(f->changes, disk, file, next);
-	vm_disks_set_image(disk, next, "qcow2"); /* all overlays are */
+	vm_disks_set_image(disk->image.node, next, "qcow2"); /* all overlays are */
+	disk->image.file = def_keep(f->def, next);
 	return 0;
 }
 
 static int fit_disks(struct fitting *f)
 {
 	bool found = false;
-	for (xmlNode *n = f->devices->children; n; n = n->next) {
-		if (!is_hard_disk(n))
+	for (struct def_disk *disk = f->def->disks; disk; disk = disk->next) {
+		if (disk->drive)
 			continue;
 		found = true;
-		int rc = fit_disk(f, n);
+		int rc = fit_disk(f, disk);
 		if (rc != 0)
 			return rc;
 	}
@@ -203,62 +187,40 @@ char *vm_disks_fit(const char *xml, const char *directory, const char *at,
 	changes->count = 0;
 	changes->revert.disk[0] = '\0';
 	vm_real_path(directory, root);
-	xmlDoc *doc = vt_xml_read(xml);
-	const xmlNode *dom = doc ? xmlDocGetRootElement(doc) : NULL;
+	DEF_AUTO struct def_vm def = def_read(xml);
 	struct fitting f = {
 	    .directory = root,
 	    .at = at,
-	    .devices = vt_xml_child(dom, "devices"),
+	    .def = &def,
 	    .saved = saved,
 	    .changes = changes,
 	    .refusal = refusal,
 	};
-	bool ours = dom && vt_xml_is(dom, "domain");
-	if (ours && !f.devices)
-		vt_fail(&refusal->why, -ENOENT, "it has no disk");
-	else if (ours)
+	if (def.valid)
 		fit_disks(&f);
 	char *out = NULL;
 	if (refusal->why.code == 0)
-		out = changes->count ? vm_disks_print(doc) : strdup(xml);
+		out = changes->count ? vm_disks_print(def.doc) : strdup(xml);
 	if (!out && refusal->why.code == 0)
 		vt_fail(&refusal->why, -ENOMEM, "no memory");
 	vm_images_free(f.images);
-	xmlFreeDoc(doc);
 	return out;
 }
 
 /* ---- what is in its drives ------------------------------------------------------------------- */
 
-/* The file or device of a CD or floppy drive that libvirt would not start without. "": none. */
-static const char *needed_medium(const xmlNode *n)
-{
-	const char *device = vt_xml_attr(n, "device");
-	const xmlNode *source = vt_xml_child(n, "source");
-	bool drive =
-	    vt_xml_is(n, "disk") && (strcmp(device, "cdrom") == 0 || strcmp(device, "floppy") == 0);
-	if (!drive || vt_xml_attr(source, "startupPolicy")[0])
-		return "";
-	return strcmp(vt_xml_attr(n, "type"), "block") == 0 ? vt_xml_attr(source, "dev")
-							    : file_of(n);
-}
-
 char *vm_disks_without_media(const char *xml, struct vm_changes *missing)
 {
-	xmlDoc *doc = vt_xml_read(xml);
-	const xmlNode *devices = vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "devices");
+	DEF_AUTO struct def_vm def = def_read(xml);
 	missing->count = 0;
-	for (xmlNode *n = devices ? devices->children : NULL; n; n = n->next) {
-		const char *medium = needed_medium(n);
-		if (!medium[0] || access(medium, F_OK) == 0)
+	for (const struct def_disk *d = def.disks; d; d = d->next) {
+		const char *medium = d->image.file[0] ? d->image.file : d->image.device;
+		if (!d->drive || d->policy[0] || !medium[0] || access(medium, F_OK) == 0)
 			continue;
-		note_change(missing, n, medium, "");
-		xmlSetProp(vt_xml_child(n, "source"), (const xmlChar *)"startupPolicy",
-			   (const xmlChar *)"optional");
+		note_change(missing, d, medium, "");
+		vt_xml_set(vt_xml_child(d->image.node, "source"), "startupPolicy", "optional");
 	}
-	char *out = missing->count ? vm_disks_print(doc) : NULL;
-	xmlFreeDoc(doc);
-	return out;
+	return missing->count ? vm_disks_print(def.doc) : NULL;
 }
 
 /* ---- which images are in use ----------------------------------------------------------------- */
@@ -279,32 +241,24 @@ static void add_source(struct vm_sources *out, const char *file)
 		memcpy(out->path[out->count - 1], real, sizeof real);
 }
 
-void vm_disks_sources(const char *xml, struct vm_sources *out)
+void vm_disks_sources(const struct def_vm *def, struct vm_sources *out)
 {
-	xmlDoc *doc = vt_xml_read(xml);
-	const xmlNode *devices = vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "devices");
-	for (const xmlNode *n = devices ? devices->children : NULL; n; n = n->next) {
-		if (!is_hard_disk(n))
+	for (const struct def_disk *d = def->disks; d; d = d->next) {
+		if (d->drive)
 			continue;
-		add_source(out, file_of(n));
-		add_source(out, file_of(vt_xml_child(n, "mirror")));
+		add_source(out, d->image.file);
+		add_source(out, d->mirror.file);
 	}
-	xmlFreeDoc(doc);
 }
 
-static void count_in_unit(const struct vt_layer *l, void *ctx)
-{
-	int *found = ctx;
-	if (*found >= 0 && vt_layer_is_top(l) && is_hard_disk(l->disk) && l->place == VT_IN_UNIT)
-		*found = l->error == 0 ? *found + 1 : -1;
-}
-
-int vm_disks_in_unit(const char *xml, struct vt_disks walk)
+int vm_disks_in_unit(const char *xml, struct vt_disks where)
 {
 	int found = 0;
-	xmlDoc *doc = vt_xml_read(xml);
-	vt_layers_visit(walk, xmlDocGetRootElement(doc), count_in_unit, &found);
-	xmlFreeDoc(doc);
+	DEF_AUTO struct def_vm def = def_read(xml);
+	struct vt_walk walk = vt_layers_of(&def, where);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (found >= 0 && vt_layer_is_top(l) && !l->disk->drive && l->place == VT_IN_UNIT)
+			found = l->error == 0 ? found + 1 : -1;
 	return found;
 }
 

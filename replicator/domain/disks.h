@@ -9,9 +9,6 @@
 
 #define VM_CHANGES_MAX 16
 
-struct _xmlDoc;
-struct _xmlNode;
-
 struct vm_change {
 	char disk[64]; /* its target: vda */
 	char from[VT_PATH_MAX], to[VT_PATH_MAX];
@@ -40,8 +37,10 @@ char *vm_disks_fit(const char *xml, const char *directory, const char *at,
 		   struct vm_refusal *refusal);
 
 /* The disk has this image instead, a file. */
-void vm_disks_set_image(struct _xmlNode *disk, const char *image, const char *format);
-char *vm_disks_print(struct _xmlDoc *doc); /* to be freed; NULL: no memory */
+void vm_disks_set_image(xmlNode *disk, const char *image, const char *format);
+/* The disk gets cache='none', unless it bypasses the cache already. */
+void vm_disks_bypass_cache(xmlNode *disk);
+char *vm_disks_print(xmlDoc *doc); /* to be freed; NULL: no memory */
 
 /*
  * The XML with startupPolicy='optional' for the CDs and floppy disks whose file or device is
@@ -60,12 +59,12 @@ struct vm_sources {
 	char path[VM_SOURCES_MAX][VT_PATH_MAX];
 };
 /* Adds them. */
-void vm_disks_sources(const char *xml, struct vm_sources *out);
+void vm_disks_sources(const struct def_vm *def, struct vm_sources *out);
 /* Adds the files in the directory that a backup job writes to. xml: virsh backup-dumpxml; "": there
  * is none. */
 void vm_disks_backup(const char *xml, const char *directory, struct vm_sources *out);
 /* How many images it names in the unit's directory; -1: one of them is not there. */
-int vm_disks_in_unit(const char *xml, struct vt_disks walk);
+int vm_disks_in_unit(const char *xml, struct vt_disks where);
 /*
  * The overlays of the used images that are none of these themselves: the VM has done with them, or
  * they are others'. Into saved; sorted by path. backup: as vm_disks_backup finds them; before: what

@@ -69,7 +69,7 @@ static bool is_absent(const char *name, const void *list)
 /* Never more than is offered: QEMU leaves out what its host cannot do. */
 char *vm_features_of_guest(const xmlNode *cpu, const char *offered, const char *of_model)
 {
-	if (offered && vm_cpu_is_hosts(cpu))
+	if (offered && vm_cpu_is_hosts(vt_xml_attr(cpu, "mode")))
 		return choose(offered, is_left_on, cpu);
 	return offered && of_model ? choose(offered, is_of_model, of_model) : NULL;
 }
@@ -169,7 +169,7 @@ char *vm_features_offered(const struct vm_hypervisor *h)
 char *vm_features_used(const struct vm_hypervisor *h, const xmlNode *cpu)
 {
 	char *offered = vm_features_offered(h);
-	char *of_model = vm_cpu_is_hosts(cpu) ? NULL : expand(h, cpu);
+	char *of_model = vm_cpu_is_hosts(vt_xml_attr(cpu, "mode")) ? NULL : expand(h, cpu);
 	char *used = vm_features_of_guest(cpu, offered, of_model);
 	free(of_model);
 	free(offered);

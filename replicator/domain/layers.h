@@ -6,6 +6,7 @@
 #ifndef VMTWIN_DOMAIN_LAYERS_H
 #define VMTWIN_DOMAIN_LAYERS_H
 
+#include "domain/definition.h"
 #include "domain/image.h"
 
 #define VT_CHAIN_MAX 200 /* layers of one disk, as in libvirt; the rest is not visited */
@@ -17,20 +18,18 @@ enum vt_place {
 };
 
 struct vt_layer {
-	const struct _xmlNode *disk; /* its <disk> */
+	const struct def_disk *disk; /* NULL: it is another file */
 	const char *target;	     /* vda */
 	const char *format;	     /* qcow2; "": not told */
 	const char *pool;	     /* of libvirt, whose volume name is; "": none */
 	char name[VT_PATH_MAX];	     /* as the XML or the image above calls it */
 	char path[VT_PATH_MAX];	     /* without symbolic links; "": no file or device is known */
+	char now[2 * VT_PATH_MAX];   /* what to open for that path */
 	enum vt_place place;
 	unsigned depth; /* 0: the guest writes here; else it is a backing file */
 	bool data_file; /* the external data file of the image of that depth */
 	bool copy;	/* a block job copies the disk here, and may switch to it */
-	/* The guest expects to find again what it writes to the disk: it is no CD or floppy disk,
-	 * and not read-only, transient, or shared with other VMs. */
-	bool lasting;
-	int error; /* errno of looking at path; 0: it is there, or there is no path */
+	int error;	/* errno of looking at path; 0: it is there, or there is no path */
 };
 
 struct vt_disks {
@@ -42,18 +41,29 @@ struct vt_disks {
 	 * never. See vt_volume_path. */
 	bool (*volume)(void *libvirt, const char *pool, const char *volume, char out[VT_PATH_MAX]);
 	void *libvirt;
-	void (*visit)(const struct vt_layer *layer, void *ctx);
-	void *ctx;
 };
 
-/* Visits all layers of all disks of a <domain>, each disk from the top down. */
-void vt_layers_walk(const struct vt_disks *w, const struct _xmlNode *domain);
-/* The same, with this visit and ctx instead of w's. */
-void vt_layers_visit(struct vt_disks w, const struct _xmlNode *domain,
-		     void (*visit)(const struct vt_layer *layer, void *ctx), void *ctx);
+/* A walk through all layers of a list of disks, each disk from the top down. */
+struct vt_walk {
+	struct vt_disks where;
+	const struct def_disk *disk;
+	/* The rest is private, and begins as zeros. */
+	enum { VT_AT_IMAGE, VT_AT_DATA_FILE, VT_AT_COPY } stage;
+	unsigned depth;
+	const struct def_image *image; /* NULL: the XML does not name this layer */
+	struct vt_step {
+		struct vt_layer layer;
+		struct vt_image_names names; /* what its head says */
+		char base[VT_PATH_MAX];	     /* relative names in its head are beside this */
+	} step[2];
+};
+
+struct vt_walk vt_layers_of(const struct def_vm *def, struct vt_disks where);
+/* Valid until the next call. NULL: that was all. */
+const struct vt_layer *vt_layers_next(struct vt_walk *walk);
 /* The image that the disk itself names: no backing file, data file or copy. */
 bool vt_layer_is_top(const struct vt_layer *layer);
-/* Fills path, place and error for the file or device that layer->name names. */
-void vt_layers_locate(const struct vt_disks *w, struct vt_layer *layer);
+/* Where any other file or device is, and whether it exists. */
+struct vt_layer vt_layers_locate(struct vt_disks where, const char *name);
 
 #endif

@@ -4,72 +4,39 @@
 #include <limits.h>
 #include <stdlib.h>
 
-#include "base/text/xml.h"
+#include "domain/definition.h"
 #include "domain/file.h"
 
-static bool is(const xmlNode *n, const char *attribute, const char *value)
+static const char *obstacle(const struct def_vm *def)
 {
-	return strcmp(vt_xml_attr(n, attribute), value) == 0;
-}
-
-static const char *device_obstacle(const xmlNode *d)
-{
-	if (vt_xml_is(d, "hostdev") || (vt_xml_is(d, "interface") && is(d, "type", "hostdev")))
+	if (def->has_hostdev)
 		return "it uses a device of its host (hostdev)";
-	if (vt_xml_is(d, "tpm") && is(vt_xml_child(d, "backend"), "type", "passthrough"))
+	if (def->tpm.passed)
 		return "it uses the TPM of its host";
-	if (vt_xml_is(d, "filesystem"))
+	if (def->has_filesystem)
 		return "it uses a directory of its host (filesystem)";
-	if (vt_xml_is(d, "shmem"))
+	if (def->has_shmem)
 		return "it shares memory with its host (shmem)";
-	return NULL;
-}
-
-/* Without a frequency the guest's clock would run at another speed there. */
-static bool has_bare_invtsc(const xmlNode *domain)
-{
-	const xmlNode *cpu = vt_xml_child(domain, "cpu"), *clock = vt_xml_child(domain, "clock");
-	for (const xmlNode *n = clock ? clock->children : NULL; n; n = n->next)
-		if (vt_xml_is(n, "timer") && is(n, "name", "tsc") && !is(n, "frequency", ""))
-			return false;
-	for (const xmlNode *n = cpu ? cpu->children : NULL; n; n = n->next)
-		if (vt_xml_is(n, "feature") && is(n, "name", "invtsc") &&
-		    !is(n, "policy", "disable"))
-			return true;
-	return false;
-}
-
-static const char *obstacle(const xmlNode *status, const xmlNode *domain)
-{
-	const xmlNode *devices = vt_xml_child(domain, "devices");
-	for (const xmlNode *d = devices ? devices->children : NULL; d; d = d->next)
-		if (device_obstacle(d))
-			return device_obstacle(d);
-	if (has_bare_invtsc(domain))
+	if (def->cpu.bare_invtsc) /* the guest's clock would run at another speed there */
 		return "its processor has the feature invtsc, but its timer tsc has no frequency";
-	if (vt_xml_child(vt_xml_child(status, "backups"), "domainbackup"))
+	if (def->backup_runs)
 		return "a backup of it is running";
-	if (is(vt_xml_child(status, "blockjobs"), "active", "yes"))
+	if (def->block_job_runs)
 		return "a block job (copy, commit or pull) is running";
 	return NULL;
 }
 
-bool vm_cpu_is_hosts(const xmlNode *cpu)
+bool vm_cpu_is_hosts(const char *mode)
 {
-	return is(cpu, "mode", "host-passthrough") || is(cpu, "mode", "maximum");
+	return strcmp(mode, "host-passthrough") == 0 || strcmp(mode, "maximum") == 0;
 }
 
 bool vm_live_judge(const char *text, struct vm_live *out)
 {
-	xmlDoc *doc = vt_xml_read(text);
-	const xmlNode *status = doc ? xmlDocGetRootElement(doc) : NULL;
-	const xmlNode *domain = vt_xml_child(status, "domain"), *cpu = vt_xml_child(domain, "cpu");
-	*out = (struct vm_live){
-	    .obstacle = obstacle(status, domain),
-	    .own_cpu = vm_cpu_is_hosts(cpu),
-	};
-	xmlFreeDoc(doc);
-	return domain != NULL;
+	DEF_AUTO struct def_vm def = def_read_wrapped(text);
+	*out = (struct vm_live){.obstacle = obstacle(&def),
+				.own_cpu = def.wrapped && vm_cpu_is_hosts(def.cpu.mode)};
+	return def.wrapped;
 }
 
 char *vm_status_read(const char *domain)

@@ -3,7 +3,6 @@
 #ifndef VMTWIN_DOMAIN_LIVE_H
 #define VMTWIN_DOMAIN_LIVE_H
 
-#include <libxml/tree.h>
 #include <stdbool.h>
 
 #define VM_STATUS_DIR "/run/libvirt/qemu" /* NAME.xml of each domain that runs */
@@ -21,8 +20,8 @@ char *vm_status_read(const char *domain);
 bool vm_live_look(const char *domain, struct vm_live *out);
 /* The same from that file's text. */
 bool vm_live_judge(const char *status, struct vm_live *out);
-/* With this <cpu>, which may be NULL, the guest sees its host's processor. */
-bool vm_cpu_is_hosts(const xmlNode *cpu);
+/* With this mode of its <cpu>, the guest sees its host's processor. */
+bool vm_cpu_is_hosts(const char *mode);
 /* This host's kind of processor: equal for those that a guest cannot tell apart. */
 void vm_live_cpu(char out[VM_CPU_TEXT]);
 

@@ -1,29 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "domain/outside.h"
 
-#include <stdlib.h>
-
-#include "domain/layers.h"
-#include "base/text/xml.h"
-
 /* The layers of one disk come from the top down. */
 struct recording {
 	const struct vm_saved *old;
 	struct vm_saved *fresh;
 	bool live;
-	const struct _xmlNode *disk;
+	const struct def_disk *disk;
 	/* The last layer above on this host alone, if it may be a template on both hosts. */
 	char unsure[VT_PATH_MAX];
 	bool has_old_image; /* the one that was recorded is still in the chain */
 };
-
-bool vm_is_live(const char *xml)
-{
-	xmlDoc *doc = vt_xml_read(xml);
-	bool live = doc && vt_xml_attr(xmlDocGetRootElement(doc), "id")[0];
-	xmlFreeDoc(doc);
-	return live;
-}
 
 /* No image above this layer is of any use without it. */
 static void set_outside(struct vm_disk *d, const char *name)
@@ -67,19 +54,17 @@ static void end_disk(struct recording *r)
 {
 	if (!r->disk)
 		return;
-	const char *target = vt_xml_attr(vt_xml_child(r->disk, "target"), "dev");
-	const struct vm_disk *old = vm_saved_disk(r->old, target);
-	struct vm_disk *d = vm_saved_add_disk(r->fresh, target);
+	const struct vm_disk *old = vm_saved_disk(r->old, r->disk->target);
+	struct vm_disk *d = vm_saved_add_disk(r->fresh, r->disk->target);
 	if (d && old && d->outside[0] && !d->image[0] && !r->has_old_image) {
 		memcpy(d->image, old->image, sizeof d->image);
 		memcpy(d->format, old->format, sizeof d->format);
 	}
 }
 
-static void visit(const struct vt_layer *l, void *ctx)
+static void take_layer(struct recording *r, const struct vt_layer *l)
 {
-	struct recording *r = ctx;
-	if (!l->lasting || l->copy)
+	if (!l->disk->lasting || l->copy)
 		return;
 	if (l->disk != r->disk) {
 		end_disk(r);
@@ -111,25 +96,15 @@ static void keep_what_it_ran_with(const struct vm_saved *old, struct vm_saved *f
 	}
 }
 
-void vm_outside_record(const char *xml, const char *directory, const char *at,
+void vm_outside_record(const struct def_vm *def, const char *directory, const char *at,
 		       const struct vm_saved *old, struct vm_saved *fresh)
 {
-	struct recording r = {.old = old, .fresh = fresh, .live = vm_is_live(xml)};
-	const struct vt_disks walk = {.directory = directory, .at = at, .visit = visit, .ctx = &r};
-	xmlDoc *doc = vt_xml_read(xml);
-	vt_layers_walk(&walk, doc ? xmlDocGetRootElement(doc) : NULL);
+	struct recording r = {.old = old, .fresh = fresh, .live = def->live};
+	struct vt_walk walk =
+	    vt_layers_of(def, (struct vt_disks){.directory = directory, .at = at});
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		take_layer(&r, l);
 	end_disk(&r);
-	if (fresh->off || !doc)
+	if (fresh->off || !def->valid)
 		keep_what_it_ran_with(old, fresh);
-	xmlFreeDoc(doc);
-}
-
-xmlNode *vm_outside_find(xmlDoc *doc, const char *target)
-{
-	const xmlNode *devices = vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "devices");
-	for (xmlNode *n = devices ? devices->children : NULL; n; n = n->next)
-		if (vt_xml_is(n, "disk") &&
-		    strcmp(vt_xml_attr(vt_xml_child(n, "target"), "dev"), target) == 0)
-			return n;
-	return NULL;
 }

@@ -8,15 +8,11 @@
 
 #include "domain/disks.h"
 
-/* The XML is that of a domain that runs. */
-bool vm_is_live(const char *xml);
 /*
  * Fills the disks of fresh from what the VM runs with, is about to, or has run with (fresh->off).
  * at: where the directory's files are read. old: what was saved last.
  */
-void vm_outside_record(const char *xml, const char *directory, const char *at,
+void vm_outside_record(const struct def_vm *def, const char *directory, const char *at,
 		       const struct vm_saved *old, struct vm_saved *fresh);
-/* The <disk> of that target, or NULL. */
-struct _xmlNode *vm_outside_find(struct _xmlDoc *doc, const char *target);
 
 #endif

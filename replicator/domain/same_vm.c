@@ -1,24 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "domain/same_vm.h"
 
-#include <stdlib.h>
-
-#include "base/text/xml.h"
 #include "domain/volume.h"
-
-struct comparison {
-	struct vt_disks walk;
-	const xmlNode *ours;
-	const struct vt_layer *theirs;
-	bool same;
-};
 
 /* Different VMs may have a CD or a backing file in common. A source without a name goes by its
  * disk's type. */
 static bool tells_vms_apart(const struct vt_layer *l)
 {
-	return vt_layer_is_top(l) && !vt_xml_child(l->disk, "readonly") &&
-	       strcmp(l->name, vt_xml_attr(l->disk, "type")) != 0;
+	return vt_layer_is_top(l) && l->disk->written && strcmp(l->name, l->disk->image.type) != 0;
 }
 
 static bool is_same_image(const struct vt_layer *a, const struct vt_layer *b)
@@ -28,31 +17,23 @@ static bool is_same_image(const struct vt_layer *a, const struct vt_layer *b)
 	return strcmp(a->pool, b->pool) == 0 && strcmp(a->name, b->name) == 0;
 }
 
-static void visit_ours(const struct vt_layer *l, void *ctx)
+static bool has_image(const struct def_vm *def, struct vt_disks where, const struct vt_layer *image)
 {
-	struct comparison *c = ctx;
-	c->same |= tells_vms_apart(l) && is_same_image(l, c->theirs);
+	struct vt_walk walk = vt_layers_of(def, where);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (tells_vms_apart(l) && is_same_image(l, image))
+			return true;
+	return false;
 }
 
-static void visit_theirs(const struct vt_layer *l, void *ctx)
+bool vm_is_same(virDomainPtr other, const struct def_vm *ours, const char *directory,
+		const char *at)
 {
-	struct comparison *c = ctx;
-	if (c->same || !tells_vms_apart(l))
-		return;
-	c->theirs = l;
-	c->same = l->place == VT_IN_UNIT;
-	if (!c->same)
-		vt_layers_visit(c->walk, c->ours, visit_ours, c);
-}
-
-bool vm_is_same(virDomainPtr other, const xmlNode *domain, const char *directory, const char *at)
-{
-	struct comparison c = {.walk = vt_volume_walk(virDomainGetConnect(other), directory, at),
-			       .ours = domain};
-	char *text = virDomainGetXMLDesc(other, VIR_DOMAIN_XML_INACTIVE);
-	xmlDoc *theirs = text ? vt_xml_read(text) : NULL;
-	vt_layers_visit(c.walk, xmlDocGetRootElement(theirs), visit_theirs, &c);
-	xmlFreeDoc(theirs);
-	free(text);
-	return c.same;
+	const struct vt_disks where = vt_volume_walk(virDomainGetConnect(other), directory, at);
+	DEF_AUTO struct def_vm theirs = def_ask(other, VIR_DOMAIN_XML_INACTIVE);
+	struct vt_walk walk = vt_layers_of(&theirs, where);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (tells_vms_apart(l) && (l->place == VT_IN_UNIT || has_image(ours, where, l)))
+			return true;
+	return false;
 }

@@ -3,14 +3,11 @@
 #ifndef VMTWIN_DOMAIN_SAME_VM_H
 #define VMTWIN_DOMAIN_SAME_VM_H
 
-#include <libvirt/libvirt.h>
-#include <stdbool.h>
+#include "domain/definition.h"
 
-struct _xmlNode;
-
-/* One of its disks is in the unit's directory ("": none), or the VM's <domain> has it too.
+/* One of its disks is in the unit's directory ("": none), or the VM's definition has it too.
  * at: as in struct vt_disks. */
-bool vm_is_same(virDomainPtr other, const struct _xmlNode *domain, const char *directory,
+bool vm_is_same(virDomainPtr other, const struct def_vm *ours, const char *directory,
 		const char *at);
 
 #endif

@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "domain/tpm.h"
-#include "base/text/xml.h"
+#include "base/text/shell.h"
 #include "domain/file.h"
 
 /* In the unit's tpm/. libvirt deletes it with the state, so the next state there is another TPM's.
@@ -16,38 +16,18 @@
 
 /* ---- which files ----------------------------------------------------------------------------- */
 
-static void add_tpm(const xmlNode *backend, const char *directory, struct vm_states *out)
+void vm_spare_list(const struct def_vm *def, const char *directory, struct vm_states *out)
 {
-	char path[VM_SPARE_PATH];
-	const xmlNode *source = vt_xml_child(backend, "source");
-	const char *place = vt_xml_attr(source, "path");
-	bool old = strcmp(vt_xml_attr(backend, "version"), "1.2") == 0;
-	const char *name = old ? "tpm-00.permall" : "tpm2-00.permall";
-	if (strcmp(vt_xml_attr(backend, "type"), "emulator") != 0)
-		return;
-	if (!place[0])
-		snprintf(path, sizeof path, "%s/" VT_TPM_DIR "/%s/%s", directory,
-			 old ? "tpm1.2" : "tpm2", name);
-	else if (strcmp(vt_xml_attr(source, "type"), "dir") == 0)
-		snprintf(path, sizeof path, "%s/%s", place, name);
-	else
-		snprintf(path, sizeof path, "%s", place);
-	vm_states_add(out, path);
-}
-
-void vm_spare_list(const char *xml, const char *directory, struct vm_states *out)
-{
-	xmlDoc *doc = vt_xml_read(xml);
-	const xmlNode *dom = doc ? xmlDocGetRootElement(doc) : NULL;
-	const xmlNode *devices = vt_xml_child(dom, "devices");
-	const xmlNode *nvram = vt_xml_child(vt_xml_child(dom, "os"), "nvram");
-	const xmlNode *source = vt_xml_child(nvram, "source");
+	const char *name = def->tpm.old ? "tpm-00.permall" : "tpm2-00.permall";
 	out->count = 0;
-	for (const xmlNode *n = devices ? devices->children : NULL; n; n = n->next)
-		if (vt_xml_is(n, "tpm"))
-			add_tpm(vt_xml_child(n, "backend"), directory, out);
-	vm_states_add(out, source ? vt_xml_attr(source, "file") : vt_xml_text(nvram));
-	xmlFreeDoc(doc);
+	if (def->tpm.emulated && !def->tpm.state[0])
+		vm_states_add(out, VT_WORD("%s/" VT_TPM_DIR "/%s/%s", directory,
+					   def->tpm.old ? "tpm1.2" : "tpm2", name));
+	else if (def->tpm.state_is_directory)
+		vm_states_add(out, VT_WORD("%s/%s", def->tpm.state, name));
+	else
+		vm_states_add(out, def->tpm.state);
+	vm_states_add(out, def->nvram.file);
 }
 
 bool vm_spare_is_missing(const char *path)
@@ -56,11 +36,11 @@ bool vm_spare_is_missing(const char *path)
 	return stat(path, &st) == 0 ? S_ISREG(st.st_mode) && st.st_size == 0 : errno == ENOENT;
 }
 
-void vm_spare_record(const char *xml, const char *directory, const struct vm_saved *old,
+void vm_spare_record(const struct def_vm *def, const char *directory, const struct vm_saved *old,
 		     struct vm_saved *fresh)
 {
 	struct vm_states all;
-	vm_spare_list(xml, directory, &all);
+	vm_spare_list(def, directory, &all);
 	for (unsigned i = 0; i < all.count; i++)
 		if (vm_states_have(&old->states, all.path[i]) || !vm_spare_is_missing(all.path[i]))
 			vm_states_add(&fresh->states, all.path[i]);

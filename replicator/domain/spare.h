@@ -7,15 +7,16 @@
 #ifndef VMTWIN_DOMAIN_SPARE_H
 #define VMTWIN_DOMAIN_SPARE_H
 
+#include "domain/definition.h"
 #include "domain/saved.h"
 
 #define VM_SPARE_DIR "spare"
 #define VM_SPARE_PATH (2 * VT_PATH_MAX + 64)
 
 /* The files that a domain's XML has its states in, whether they are there or not. */
-void vm_spare_list(const char *xml, const char *directory, struct vm_states *out);
+void vm_spare_list(const struct def_vm *def, const char *directory, struct vm_states *out);
 /* Those of them that are there, or were when old was saved: into fresh. */
-void vm_spare_record(const char *xml, const char *directory, const struct vm_saved *old,
+void vm_spare_record(const struct def_vm *def, const char *directory, const struct vm_saved *old,
 		     struct vm_saved *fresh);
 bool vm_spare_is_missing(const char *path); /* or empty */
 /* The state is missing, and so is its copy. */

@@ -8,7 +8,6 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "domain/agent.h"
 #include "drill/internal.h"
 #include "drill/rules.h"
 #include "trial/record.h"
@@ -19,16 +18,13 @@
 /* libvirt logs an error for each question to an agent that has not opened its channel. */
 static bool agent_answers(virDomainPtr dom)
 {
-	char *xml = virDomainGetXMLDesc(dom, 0);
-	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
-	bool open = strcmp(vt_xml_attr(vm_agent_channel(xmlDocGetRootElement(doc)), "state"),
-			   "connected") == 0;
+	DEF_AUTO struct def_vm def = def_ask(dom, 0);
 	char *answer =
-	    open ? virDomainQemuAgentCommand(dom, "{\"execute\":\"guest-ping\"}", PING_S, 0) : NULL;
+	    def.agent_connected
+		? virDomainQemuAgentCommand(dom, "{\"execute\":\"guest-ping\"}", PING_S, 0)
+		: NULL;
 	bool answers = answer != NULL;
 	free(answer);
-	xmlFreeDoc(doc);
-	free(xml);
 	return answers;
 }
 
@@ -70,7 +66,8 @@ static bool is_disturbed(struct drill *d, virConnectPtr conn)
 static void judge(struct drill *d, const struct trial_launch *launch, virDomainPtr dom)
 {
 	uint64_t begun_ns = vt_boottime_ns();
-	struct drill_sight s = {.has_channel = vm_agent_channel(launch->copy) != NULL};
+	DEF_AUTO struct def_vm copy = def_of(launch->copy);
+	struct drill_sight s = {.has_channel = copy.has_agent};
 	s.limit_s = d->limit_s ? d->limit_s : s.has_channel ? DRILL_AGENT_S : DRILL_NO_AGENT_S;
 	do {
 		poll(NULL, 0, LOOK_MS);

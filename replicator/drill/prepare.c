@@ -12,6 +12,7 @@
 #include "base/os/spawn.h"
 #include "domain/disks.h"
 #include "domain/file.h"
+#include "domain/lacks.h"
 #include "domain/memory.h"
 #include "domain/portable.h"
 #include "domain/restoring.h"
@@ -77,11 +78,9 @@ static char *read_definition(struct making *m)
 	return outside ? NULL : xml;
 }
 
-static int check_memory(const struct making *m, const xmlNode *domain)
+static int check_memory(const struct making *m, const struct def_vm *def)
 {
-	const xmlNode *memory = vt_xml_child(domain, "memory");
-	uint64_t needed =
-	    drill_needs_kib(vm_kib_of(vt_xml_text(memory), vt_xml_attr(memory, "unit")));
+	uint64_t needed = drill_needs_kib(def->memory_kib);
 	uint64_t available = vm_number_in("/proc/meminfo", "MemAvailable:");
 	return needed <= available ? 0
 				   : vt_fail(m->fail, -ENOMEM,
@@ -93,12 +92,12 @@ static int check_memory(const struct making *m, const xmlNode *domain)
 /* ---- small files ----------------------------------------------------------------------------- */
 
 /* libvirt would change the owner of a kernel or a firmware. */
-static int copy_boot_files(const struct making *m, const xmlNode *domain)
+static int copy_boot_files(const struct making *m, const struct def_vm *def)
 {
 	static const char *const names[] = {"kernel", "initrd", "dtb", "shim", "loader"};
 	char from[VM_SPARE_PATH], to[DIR_PATH_MAX];
 	for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-		xmlNode *n = vt_xml_child(vt_xml_child(domain, "os"), names[i]);
+		xmlNode *n = vt_xml_child(vt_xml_child(def->node, "os"), names[i]);
 		if (locate(m, vt_xml_text(n), from) != from)
 			continue;
 		if (!trial_copy_file(from, drill_path(m->drill->unit, names[i], to)))
@@ -109,11 +108,9 @@ static int copy_boot_files(const struct making *m, const xmlNode *domain)
 }
 
 /* Makes libvirt's directory for the copy's TPM, and names the file in it. */
-static const char *tpm_file(const struct making *m, const xmlNode *domain, char out[DIR_PATH_MAX])
+static const char *tpm_file(const struct making *m, bool old, char out[DIR_PATH_MAX])
 {
 	char place[VT_PATH_MAX], uuid[TRIAL_UUID];
-	const xmlNode *tpm = vt_xml_child(vt_xml_child(domain, "devices"), "tpm");
-	bool old = strcmp(vt_xml_attr(vt_xml_child(tpm, "backend"), "version"), "1.2") == 0;
 	vt_tpm_place(place, trial_uuid(m->launch->how.name, uuid));
 	int len = snprintf(out, DIR_PATH_MAX, "%s/%s", place, old ? "tpm1.2" : "tpm2");
 	vt_tpm_make_directory(VT_TPM_LIBVIRT, 0711);
@@ -125,16 +122,16 @@ static const char *tpm_file(const struct making *m, const xmlNode *domain, char 
 
 /* As at a real start, the spare copy replaces a state that is missing or is another host's. libvirt
  * makes one that the VM has never had. */
-static int copy_states(const struct making *m, const char *xml, const xmlNode *domain)
+static int copy_states(const struct making *m, const struct def_vm *def)
 {
 	char own[VM_SPARE_PATH], spare[2 * VM_SPARE_PATH], tpm[DIR_PATH_MAX];
 	struct vm_states all;
-	vm_spare_list(xml, m->drill->conf->directory, &all);
+	vm_spare_list(def, m->drill->conf->directory, &all);
 	for (unsigned i = 0; i < all.count; i++) {
 		const char *path = all.path[i], *from = locate(m, path, own);
-		const char *to = strcmp(path, trial_nvram_of(domain)) == 0
+		const char *to = strcmp(path, def->nvram.file) == 0
 				     ? m->launch->how.nvram
-				     : tpm_file(m, domain, tpm);
+				     : tpm_file(m, def->tpm.old, tpm);
 		snprintf(spare, sizeof spare, "%s/" VM_SPARE_DIR "/%s", m->files,
 			 vm_file_name(path));
 		if (!trial_copy_file(from == own ? own : spare, to) &&
@@ -186,17 +183,16 @@ static void add_layer(struct making *m, const struct vt_layer *l, bool overlay)
 		if (make_overlay(m, file, strcmp(format, "qcow2") == 0,
 				 drill_path(m->drill->unit, name, path)) < 0)
 			return;
-		m->image = trial_add_image(copy, l->disk, path, "qcow2");
+		m->image = trial_add_image(copy, l->disk->image.node, path, "qcow2");
 	}
 	m->image = m->image ? trial_add_backing(m->image, file, format)
-			    : trial_add_image(copy, l->disk, file, format);
+			    : trial_add_image(copy, l->disk->image.node, file, format);
 	if (file == own && drill_place_lend(m->drill->unit, file, m->launch->user, m->fail) == 0)
 		trial_keep_labels(copy, &m->launch->how, m->image);
 }
 
-static void take_layer(const struct vt_layer *l, void *ctx)
+static void take_layer(struct making *m, const struct vt_layer *l)
 {
-	struct making *m = ctx;
 	if (vt_layer_is_top(l))
 		m->image = NULL;
 	if (m->fail->code != 0 || l->copy || (!m->image && !vt_layer_is_top(l)))
@@ -240,18 +236,24 @@ int drill_prepare(const struct drill *d, struct trial_launch *launch, struct vt_
 	char *xml = drill_place_show(d->unit, d->files, fail) == 0 ? read_definition(&m) : NULL;
 	if (!xml)
 		return fail->code;
-	xmlDoc *real = vt_xml_read(xml);
-	const xmlNode *domain = real ? xmlDocGetRootElement(real) : NULL;
-	if (!domain || !vt_xml_is(domain, "domain"))
+	DEF_AUTO struct def_vm def = def_read(xml);
+	if (!def.valid)
 		return vt_fail(fail, DRILL_BROKEN, "%s.xml is not the XML of a domain",
 			       d->conf->domain);
-	if (check_memory(&m, domain) < 0 || copy_boot_files(&m, domain) < 0 ||
-	    copy_states(&m, xml, domain) < 0)
+	if (check_memory(&m, &def) < 0 || copy_boot_files(&m, &def) < 0 ||
+	    copy_states(&m, &def) < 0)
 		return fail->code;
-	if (!trial_fit(launch, real))
+	if (!trial_fit(launch, &def))
 		return vt_fail(fail, -ENOMEM, "out of memory");
-	vt_layers_visit(vt_volume_walk(launch->conn, d->conf->directory, m.files), domain,
-			take_layer, &m);
+	const struct vt_disks where = vt_volume_walk(launch->conn, d->conf->directory, m.files);
+	/* S14: also what the copy does without. */
+	for (const struct vm_lack *l = vm_lacks(&def, where, &m.saved); l; l = l->next)
+		if (l->place == VT_IN_UNIT)
+			return vt_fail(fail, DRILL_BROKEN, "%s needs %s: %s", l->of, l->name,
+				       strerror(l->error));
+	struct vt_walk walk = vt_layers_of(&def, where);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		take_layer(&m, l);
 	if (fail->code == 0 && m.overlays == 0)
 		return vt_fail(fail, -ENOENT, "%s.xml names no disk in %s, so it is another VM's",
 			       d->conf->domain, d->conf->directory);

@@ -1,28 +1,24 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "drill/rules.h"
 
-#include "base/text/xml.h"
+#include "domain/lacks.h"
 
 #define SPARE_KIB (512u << 10) /* for QEMU itself, and for the host */
 #define SPARES 3	       /* with the one that each copy leaves, 4 % of the disk or 2 GiB */
 
 enum drill_use drill_use_of(const struct vt_layer *l)
 {
-	const xmlNode *source = vt_xml_child(l->disk, "source");
 	bool top = vt_layer_is_top(l), ours = l->place == VT_IN_UNIT;
-	const char *device = vt_xml_attr(l->disk, "device");
-	/* The firmware would pass over a broken disk, and the agent of a live CD would answer. */
-	bool drive = strcmp(device, "cdrom") == 0 || strcmp(device, "floppy") == 0;
-	bool written = top && !vt_xml_child(l->disk, "readonly");
+	bool written = top && l->disk->written;
 	bool is_file = l->path[0] && strncmp(l->path, "/dev/", 5) != 0;
-	if (top && ((!ours && (written || !is_file)) || drive))
+	/* The firmware would pass over a broken disk, and the agent of a live CD would answer. */
+	if (top && ((!ours && (written || !is_file)) || l->disk->drive))
 		return DRILL_LEAVE_OUT;
-	if (l->error != 0)
+	if (vm_lacks_layer(l))
 		return DRILL_MISSING;
 	/* QEMU would open a data file by its name in the image. An overlay would keep in plain what
 	 * the VM encrypts. */
-	if (!is_file || l->data_file || vt_xml_child(source, "slices") ||
-	    vt_xml_child(source, "encryption") || vt_xml_child(l->disk, "encryption") ||
+	if (!is_file || l->data_file || l->disk->image.sliced || l->disk->encrypted ||
 	    (written && l->format[0] && strcmp(l->format, "raw") != 0 &&
 	     strcmp(l->format, "qcow2") != 0))
 		return DRILL_UNFIT;

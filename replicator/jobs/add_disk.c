@@ -8,7 +8,6 @@
 #include <unistd.h>
 
 #include "base/conf/quantity.h"
-#include "domain/outside.h"
 #include "jobs/disks.h"
 #include "jobs/room.h"
 #include "jobs/rules.h"
@@ -19,10 +18,9 @@
 
 static const char *first_bus(const struct disks *d)
 {
-	const xmlNode *devices = vt_xml_child(xmlDocGetRootElement(d->live), "devices");
-	for (const xmlNode *n = devices ? devices->children : NULL; n; n = n->next)
-		if (vt_xml_is(n, "disk") && strcmp(vt_xml_attr(n, "device"), "disk") == 0)
-			return vt_xml_attr(vt_xml_child(n, "target"), "bus");
+	for (const struct def_disk *disk = d->live.disks; disk; disk = disk->next)
+		if (!disk->drive && !disk->lun)
+			return disk->bus;
 	return "virtio";
 }
 
@@ -33,7 +31,7 @@ static bool find_target(const struct disks *d, const char *bus, char target[4])
 		 : strcmp(bus, "ide") == 0  ? 'h'
 					    : 's');
 	for (; target[2] <= 'z'; target[2]++)
-		if (!vm_outside_find(d->live, target) && !vm_outside_find(d->defined, target))
+		if (!def_disk(&d->live, target) && !def_disk(&d->defined, target))
 			return true;
 	return false;
 }
@@ -79,8 +77,8 @@ static int attach(struct disks *d, const char *xml, const char *path, const char
 /* If libvirt's answer was lost, the VM may have the image all the same. */
 static void drop_unused(struct disks *d, const char *path, const char *target)
 {
-	if (disks_look(d) == EX_DONE && !vm_outside_find(d->live, target) &&
-	    !vm_outside_find(d->defined, target))
+	if (disks_look(d) == EX_DONE && !def_disk(&d->live, target) &&
+	    !def_disk(&d->defined, target))
 		unlink(path);
 }
 
@@ -102,13 +100,10 @@ static bool is_untouched(const char *path, unsigned long long mib)
 /* The command may be typed again because its end was not seen. */
 static const char *find_earlier(const struct disks *d)
 {
-	const xmlNode *devices = vt_xml_child(xmlDocGetRootElement(d->defined), "devices");
-	for (const xmlNode *n = devices ? devices->children : NULL; n; n = n->next) {
-		const char *path = vt_xml_attr(vt_xml_child(n, "source"), "file");
-		if (vt_xml_is(n, "disk") && add_disk_has_made(&d->conf, path) &&
-		    is_untouched(path, d->size_mib))
-			return vt_xml_attr(vt_xml_child(n, "target"), "dev");
-	}
+	for (const struct def_disk *disk = d->defined.disks; disk; disk = disk->next)
+		if (add_disk_has_made(&d->conf, disk->image.file) &&
+		    is_untouched(disk->image.file, d->size_mib))
+			return disk->target;
 	return NULL;
 }
 

@@ -12,7 +12,7 @@
 #include "base/os/space.h"
 #include "base/text/shell.h"
 #include "base/text/xml.h"
-#include "domain/outside.h"
+#include "domain/definition.h"
 #include "unit/dirs.h"
 
 #define LOOK_MS 500
@@ -31,20 +31,15 @@ struct seen {
 
 static struct seen look(const struct copy_disk *c)
 {
-	char *xml = virDomainGetXMLDesc(c->dom, 0);
-	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
-	const xmlNode *disk = doc ? vm_outside_find(doc, c->target) : NULL;
-	const xmlNode *mirror = vt_xml_child(disk, "mirror");
-	const struct seen seen =
-	    {.known = disk,
-	     .copying = mirror,
-	     .ready = strcmp(vt_xml_attr(mirror, "ready"), "yes") == 0,
-	     .switched = strcmp(vt_xml_attr(vt_xml_child(disk, "source"), "file"), c->to) == 0,
-	     .discards =
-		 strcmp(vt_xml_attr(vt_xml_child(disk, "driver"), "discard"), "unmap") == 0};
-	xmlFreeDoc(doc);
-	free(xml);
-	return seen;
+	DEF_AUTO struct def_vm def = def_ask(c->dom, 0);
+	const struct def_disk *disk = def_disk(&def, c->target);
+	if (!disk)
+		return (struct seen){.known = false};
+	return (struct seen){.known = true,
+			     .copying = disk->mirror.node,
+			     .ready = disk->mirror_ready,
+			     .switched = strcmp(disk->image.file, c->to) == 0,
+			     .discards = disk->discards};
 }
 
 /* ---- its size -------------------------------------------------------------------------------- */

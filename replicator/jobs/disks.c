@@ -19,13 +19,11 @@ int disks_fail(const struct disks *d, const char *doing)
 	return job_fail(&d->job, "libvirt does not %s: %s", doing, virGetLastErrorMessage());
 }
 
-static bool read_xml(const struct disks *d, unsigned flags, xmlDoc **doc)
+static bool read_xml(const struct disks *d, unsigned flags, struct def_vm *def)
 {
-	char *xml = virDomainGetXMLDesc(d->dom, flags | VIR_DOMAIN_XML_SECURE);
-	xmlFreeDoc(*doc);
-	*doc = xml ? vt_xml_read(xml) : NULL;
-	free(xml);
-	return *doc;
+	def_free(def);
+	*def = def_ask(d->dom, flags | VIR_DOMAIN_XML_SECURE);
+	return def->valid;
 }
 
 int disks_look(struct disks *d)
@@ -65,8 +63,8 @@ static int change_here(struct disks *d, int (*change)(struct disks *d))
 		code = disks_look(d);
 	if (code == EX_DONE)
 		code = change(d);
-	xmlFreeDoc(d->live);
-	xmlFreeDoc(d->defined);
+	def_free(&d->live);
+	def_free(&d->defined);
 	if (d->dom)
 		virDomainFree(d->dom);
 	if (d->conn)

@@ -4,7 +4,7 @@
 #ifndef VMTWIN_JOBS_DISKS_H
 #define VMTWIN_JOBS_DISKS_H
 
-#include "base/text/xml.h"
+#include "domain/definition.h"
 #include "jobs/copy_disk.h"
 
 #define DISKS_EXIT_CODES                                                                    \
@@ -18,7 +18,7 @@ struct disks {
 	struct vt_unitconf conf;
 	virConnectPtr conn;
 	virDomainPtr dom;
-	xmlDoc *live, *defined; /* as they were last read */
+	struct def_vm live, defined; /* as they were last read */
 };
 
 /* The whole command: `vmtwin NAME UNIT ARGUMENT`. d has the argument. */

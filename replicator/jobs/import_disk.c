@@ -8,39 +8,38 @@
 #include "base/text/shell.h"
 #include "domain/cache.h"
 #include "domain/layers.h"
-#include "domain/outside.h"
+#include "domain/disks.h"
 #include "domain/volume.h"
 #include "jobs/disks.h"
 #include "jobs/room.h"
 #include "jobs/rules.h"
 
-static void take_layer(const struct vt_layer *l, void *ctx)
+static void take_layer(struct import_disk *disk, const struct vt_layer *l)
 {
-	struct import_disk *disk = ctx;
-	if (strcmp(l->target, disk->target) != 0)
-		return;
 	if (l->copy) {
 		/* A commit has a <mirror> too, which is the VM's base image. */
-		const char *job = vt_xml_attr(vt_xml_child(l->disk, "mirror"), "job");
-		if (l->place == VT_IN_UNIT && strcmp(job, "copy") == 0)
+		if (l->place == VT_IN_UNIT && l->disk->mirror_is_copy)
 			vt_xml_copy(disk->copy, sizeof disk->copy, l->name);
 	} else if (l->depth > 0 || l->data_file) {
 		disk->has_backing |= l->depth > 0;
 		disk->outside_below |= l->place != VT_IN_UNIT;
 	} else {
 		disk->found = true;
-		disk->lasting = l->lasting;
+		disk->lasting = l->disk->lasting;
 		disk->outside = l->place != VT_IN_UNIT;
 		vt_xml_copy(disk->source, sizeof disk->source, l->path[0] ? l->path : l->name);
 		vt_xml_copy(disk->format, sizeof disk->format, l->format[0] ? l->format : "raw");
 	}
 }
 
-static void find(const struct disks *d, xmlDoc *doc, struct import_disk *disk)
+static void find(const struct disks *d, const struct def_vm *def, struct import_disk *disk)
 {
 	*disk = (struct import_disk){.target = d->argument};
-	vt_layers_visit(vt_volume_walk(d->conn, d->conf.directory, d->conf.directory),
-			xmlDocGetRootElement(doc), take_layer, disk);
+	struct vt_walk walk =
+	    vt_layers_of(def, vt_volume_walk(d->conn, d->conf.directory, d->conf.directory));
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (strcmp(l->target, disk->target) == 0)
+			take_layer(disk, l);
 }
 
 /* live: the guest uses the disk now. Else it gets it at its next start. */
@@ -74,18 +73,17 @@ static int copy_in(struct disks *d, struct import_disk *disk, bool live, bool sh
  * the image stays. */
 static int redefine(struct disks *d, const struct import_disk *copied)
 {
-	xmlNode *node = vm_outside_find(d->defined, d->argument);
-	if (!node) {
-		xmlNode *devices = vt_xml_child(xmlDocGetRootElement(d->defined), "devices");
-		node = xmlAddChild(devices, xmlDocCopyNode(vm_outside_find(d->live, d->argument),
-							   d->defined, 1));
-	}
+	const struct def_disk *defined = def_disk(&d->defined, d->argument),
+			      *live = def_disk(&d->live, d->argument);
+	xmlNode *node = defined ? defined->image.node : NULL;
+	if (!node && live)
+		node = xmlAddChild(d->defined.devices,
+				   xmlDocCopyNode(live->image.node, d->defined.doc, 1));
 	if (node && copied)
 		vm_disks_set_image(node, copied->copy, copied->format);
-	xmlNode *driver = vt_xml_child(node, "driver");
-	if (driver && vm_cache_of(vt_xml_attr(driver, "cache")) != VM_CACHE_DIRECT)
-		xmlSetProp(driver, (const xmlChar *)"cache", (const xmlChar *)"none");
-	char *xml = node ? vm_disks_print(d->defined) : NULL;
+	if (node)
+		vm_disks_bypass_cache(node);
+	char *xml = node ? vm_disks_print(d->defined.doc) : NULL;
 	virDomainPtr dom = xml ? virDomainDefineXML(d->conn, xml) : NULL;
 	free(xml);
 	if (!dom)
@@ -96,12 +94,11 @@ static int redefine(struct disks *d, const struct import_disk *copied)
 
 static void tell_cache(struct disks *d)
 {
-	const xmlNode *driver = vt_xml_child(vm_outside_find(d->live, d->argument), "driver");
-	const char *cache = vt_xml_attr(driver, "cache");
-	if (driver && vm_cache_of(cache) != VM_CACHE_DIRECT)
+	const struct def_disk *disk = def_disk(&d->live, d->argument);
+	if (disk && vm_cache_of(disk->cache) != VM_CACHE_DIRECT)
 		job_say(&d->job,
 			"disk %s keeps cache='%s' until the VM is restarted: vmtwin restart %s",
-			d->argument, cache[0] ? cache : "default", d->conf.name);
+			d->argument, disk->cache[0] ? disk->cache : "default", d->conf.name);
 }
 
 /* Only a copy into the unit is taken for an earlier run's. */
@@ -138,8 +135,8 @@ static int refuse_snapshots(struct disks *d, const struct import_disk *disk)
 static int import(struct disks *d)
 {
 	struct import_disk live, defined, *disk = &live;
-	find(d, d->live, &live);
-	find(d, d->defined, &defined);
+	find(d, &d->live, &live);
+	find(d, &d->defined, &defined);
 	if (!live.found)
 		disk = &defined;
 	const struct import_plan plan = import_decide(&live, &defined);

@@ -11,7 +11,7 @@
 #include "base/paths.h"
 #include "base/text/shell.h"
 #include "base/text/xml.h"
-#include "domain/outside.h"
+#include "domain/disks.h"
 #include "domain/volume.h"
 #include "jobs/copy_disk.h"
 #include "jobs/room.h"
@@ -23,16 +23,8 @@
 struct vm_at_hand {
 	struct job *job;
 	struct ad_vm vm;
-	xmlDoc *defined, *live; /* live is NULL if the VM is off */
+	struct def_vm defined, live; /* live is not valid if the VM is off */
 };
-
-static xmlDoc *read_xml(virDomainPtr dom, unsigned flags)
-{
-	char *xml = virDomainGetXMLDesc(dom, flags | VIR_DOMAIN_XML_SECURE);
-	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
-	free(xml);
-	return doc;
-}
 
 static int open_vm(struct vm_at_hand *v, struct job *job)
 {
@@ -41,9 +33,9 @@ static int open_vm(struct vm_at_hand *v, struct job *job)
 	if (ad_vm_open(&v->vm, LIBVIRT_URI, job->subject, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
 	bool runs = virDomainIsActive(v->vm.dom) != 0;
-	v->defined = read_xml(v->vm.dom, VIR_DOMAIN_XML_INACTIVE);
-	v->live = runs ? read_xml(v->vm.dom, 0) : NULL;
-	if (!v->defined || (runs && !v->live))
+	v->defined = def_ask(v->vm.dom, VIR_DOMAIN_XML_INACTIVE);
+	v->live = runs ? def_ask(v->vm.dom, 0) : def_read(NULL);
+	if (!v->defined.valid || (runs && !v->live.valid))
 		return job_fail(job, "libvirt does not return the VM's definition: %s",
 				virGetLastErrorMessage());
 	return EX_DONE;
@@ -51,20 +43,15 @@ static int open_vm(struct vm_at_hand *v, struct job *job)
 
 static int close_vm(struct vm_at_hand *v, int code)
 {
-	xmlFreeDoc(v->defined);
-	xmlFreeDoc(v->live);
+	def_free(&v->defined);
+	def_free(&v->live);
 	ad_vm_close(&v->vm);
 	return code;
 }
 
-static const xmlNode *live_disk(const struct vm_at_hand *v, const char *target)
+static const char *format_of(const struct def_disk *disk)
 {
-	return v->live ? vm_outside_find(v->live, target) : NULL;
-}
-
-static const char *format_of(const xmlNode *disk)
-{
-	return vt_xml_attr(vt_xml_child(disk, "driver"), "type");
+	return disk ? disk->image.format : "";
 }
 
 /* ---- one copy -------------------------------------------------------------------------------- */
@@ -107,14 +94,14 @@ static int forget(const struct copy_disk *c)
 /* It is read anew, because a person may have changed it during a copy of hours. */
 static int define(struct vm_at_hand *v, const struct copy_disk *c)
 {
-	xmlDoc *doc = read_xml(c->dom, VIR_DOMAIN_XML_INACTIVE);
-	xmlNode *disk = doc ? vm_outside_find(doc, c->target) : NULL;
+	DEF_AUTO struct def_vm def =
+	    def_ask(c->dom, VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE);
+	const struct def_disk *disk = def_disk(&def, c->target);
 	if (disk)
-		vm_disks_set_image(disk, c->to, c->format);
-	char *xml = doc ? vm_disks_print(doc) : NULL;
+		vm_disks_set_image(disk->image.node, c->to, c->format);
+	char *xml = def.valid ? vm_disks_print(def.doc) : NULL;
 	virDomainPtr dom = xml ? virDomainDefineXML(v->vm.conn, xml) : NULL;
 	free(xml);
-	xmlFreeDoc(doc);
 	v->job->changed = true;
 	if (!dom)
 		return job_fail(v->job,
@@ -143,17 +130,13 @@ static int copy_and_define(struct vm_at_hand *v, struct copy_disk *c)
 
 /* ---- after an interruption ------------------------------------------------------------------- */
 
-static bool names(const xmlNode *n, const char *path)
-{
-	return strcmp(vt_xml_attr(vt_xml_child(n, "source"), "file"), path) == 0;
-}
-
 /* A person may have taken a snapshot since. */
-static bool has_below(const xmlNode *disk, const char *path)
+static bool has_below(const struct def_disk *disk, const char *path)
 {
-	while (disk && !names(disk, path))
-		disk = vt_xml_child(disk, "backingStore");
-	return disk;
+	const struct def_image *image = disk ? &disk->image : NULL;
+	while (image && strcmp(image->file, path) != 0)
+		image = image->below;
+	return image;
 }
 
 static bool read_mark(const struct copy_disk *c, enum ad_mark kind, char to[VT_PATH_MAX])
@@ -168,7 +151,7 @@ static bool read_mark(const struct copy_disk *c, enum ad_mark kind, char to[VT_P
 /* The mark is set before the switch, so it does not prove that the VM ever wrote to the copy. */
 static int ask_which(const struct vm_at_hand *v, const struct copy_disk *c)
 {
-	const xmlNode *live = live_disk(v, c->target);
+	const struct def_disk *live = def_disk(&v->live, c->target);
 	const char *state =
 	    has_below(live, c->to)
 		? "The VM runs on a snapshot of the copy, which its definition lacks"
@@ -181,11 +164,11 @@ static int ask_which(const struct vm_at_hand *v, const struct copy_disk *c)
 			c->target, c->to, state, VT_SHELL("virsh", "edit", v->job->subject));
 }
 
-static int resume(struct vm_at_hand *v, const xmlNode *defined)
+static int resume(struct vm_at_hand *v, const struct def_disk *defined)
 {
 	char to[VT_PATH_MAX];
-	const char *target = vt_xml_attr(vt_xml_child(defined, "target"), "dev");
-	const xmlNode *live = live_disk(v, target);
+	const char *target = defined->target;
+	const struct def_disk *live = def_disk(&v->live, target);
 	struct copy_disk c = {.dom = v->vm.dom,
 			      .target = target,
 			      .to = to,
@@ -198,8 +181,8 @@ static int resume(struct vm_at_hand *v, const xmlNode *defined)
 	    .exists = access(to, F_OK) == 0,
 	    .switching = switching || has_below(live, to),
 	    .defined = has_below(defined, to),
-	    .in_use = names(live, to),
-	    .being_made = names(vt_xml_child(live, "mirror"), to),
+	    .in_use = live && strcmp(live->image.file, to) == 0,
+	    .being_made = live && strcmp(live->mirror.file, to) == 0,
 	};
 	switch (protect_copy_decide(&facts)) {
 	case COPY_GO_ON:
@@ -224,32 +207,27 @@ int protect_disks_resume(struct job *job)
 {
 	struct vm_at_hand v;
 	int code = open_vm(&v, job);
-	const xmlNode *devices =
-	    code == EX_DONE ? vt_xml_child(xmlDocGetRootElement(v.defined), "devices") : NULL;
-	for (const xmlNode *n = devices ? devices->children : NULL; n && code == EX_DONE;
-	     n = n->next)
-		if (vt_xml_is(n, "disk"))
-			code = resume(&v, n);
+	for (const struct def_disk *d = v.defined.disks; d && code == EX_DONE; d = d->next)
+		code = resume(&v, d);
 	return close_vm(&v, code);
 }
 
 /* ---- which disks ----------------------------------------------------------------------------- */
 
-struct search {
-	const struct adopt_disk *disk;
-	bool found;
-};
-
-static void find_top(const struct vt_layer *l, void *ctx)
+/* NULL: the running VM does not write to that image. */
+static const struct def_disk *find_live(const struct vm_at_hand *v, const struct adopt_disk *disk)
 {
-	struct search *s = ctx;
-	s->found |= vt_layer_is_top(l) && l->lasting && strcmp(l->target, s->disk->target) == 0 &&
-		    strcmp(l->path, s->disk->path) == 0;
+	struct vt_walk walk = vt_layers_of(&v->live, vt_volume_walk(v->vm.conn, "", ""));
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (vt_layer_is_top(l) && l->disk->lasting &&
+		    strcmp(l->target, disk->target) == 0 && strcmp(l->path, disk->path) == 0)
+			return l->disk;
+	return NULL;
 }
 
 static struct copy_disk copy_of(const struct vm_at_hand *v, const struct adopt_disk *disk)
 {
-	const char *format = format_of(live_disk(v, disk->target));
+	const char *format = format_of(def_disk(&v->live, disk->target));
 	return (struct copy_disk){.dom = v->vm.dom,
 				  .target = disk->target,
 				  .source = disk->path,
@@ -261,16 +239,12 @@ static struct copy_disk copy_of(const struct vm_at_hand *v, const struct adopt_d
 static const char *why_not_live(struct vm_at_hand *v, const struct adopt_disk *disk,
 				uint64_t *bytes)
 {
-	struct search search = {.disk = disk};
-	const xmlNode *node = live_disk(v, disk->target);
+	const struct def_disk *live = find_live(v, disk);
 	const struct copy_disk c = copy_of(v, disk);
 	bool qcow2 = strcmp(c.format, "qcow2") == 0;
-	vt_layers_visit(vt_volume_walk(v->vm.conn, "", ""), xmlDocGetRootElement(v->live), find_top,
-			&search);
-	if (!search.found)
+	if (!live)
 		return "the running VM does not write to it";
-	if ((!qcow2 && strcmp(c.format, "raw") != 0) || ad_xml_is_encrypted(node) ||
-	    vt_xml_child(vt_xml_child(node, "source"), "slices"))
+	if ((!qcow2 && strcmp(c.format, "raw") != 0) || live->encrypted || live->image.sliced)
 		return "it is not a plain image of raw or qcow2";
 	if (virDomainSnapshotNum(c.dom, 0) != 0 ||
 	    virDomainListAllCheckpoints(c.dom, NULL, 0) > 0 ||
@@ -289,7 +263,7 @@ int protect_disks_check(struct job *job, const struct adopt_outline *outline)
 	struct room_need need = {&outline->conf, "the VM", outline->copied_bytes,
 				 outline->all_bytes};
 	int code = open_vm(&v, job);
-	for (unsigned i = 0; code == EX_DONE && v.live && i < outline->disks; i++) {
+	for (unsigned i = 0; code == EX_DONE && v.live.valid && i < outline->disks; i++) {
 		const struct adopt_disk *disk = &outline->disk[i];
 		uint64_t bytes = 0;
 		const char *why = why_not_live(&v, disk, &bytes);
@@ -342,7 +316,7 @@ int protect_disks_copy(struct job *job, const struct adopt_outline *outline)
 {
 	struct vm_at_hand v;
 	int code = open_vm(&v, job);
-	for (unsigned i = 0; code == EX_DONE && v.live && i < outline->disks; i++)
+	for (unsigned i = 0; code == EX_DONE && v.live.valid && i < outline->disks; i++)
 		if (!why_not_live(&v, &outline->disk[i], &(uint64_t){0}))
 			code = begin(&v, &outline->conf, &outline->disk[i]);
 	return close_vm(&v, code);

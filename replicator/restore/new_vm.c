@@ -138,13 +138,10 @@ static int define(struct making *m)
 	struct vt_fail doubt, fail = {.text = "it is not XML"};
 	const char *path = VT_WORD("%s/%s.xml", m->conf.directory, m->r->mark.domain);
 	char *xml = vm_read_file(path, &doubt, &fail);
-	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
-	int code =
-	    doc ? define_as(m, path, vt_xml_text(vt_xml_child(xmlDocGetRootElement(doc), "uuid")))
-		: job_fail(m->job, "cannot read %s: %s", path, fail.text);
-	xmlFreeDoc(doc);
+	DEF_AUTO struct def_vm def = def_read(xml);
 	free(xml);
-	return code;
+	return def.valid ? define_as(m, path, def.uuid)
+			 : job_fail(m->job, "cannot read %s: %s", path, fail.text);
 }
 
 static int protect(struct making *m, struct protect *p)

@@ -16,7 +16,7 @@
 #include "base/text/xml.h"
 #include "domain/disks.h"
 #include "domain/file.h"
-#include "domain/outside.h"
+#include "domain/lacks.h"
 #include "domain/restoring.h"
 #include "domain/spare.h"
 #include "domain/tpm.h"
@@ -34,9 +34,7 @@ struct preparing {
 	struct vm_saved saved;
 	char uuid[40];
 	char *xml;
-	xmlDoc *doc;	   /* of xml */
-	const char *image; /* that a walk through the layers looks for */
-	int found;	   /* by such a walk */
+	struct def_vm def; /* of xml */
 };
 
 static void note(const char *text)
@@ -76,21 +74,19 @@ static char *read_xml(const struct preparing *p, const char *name, struct vm_sav
 static int take_xml(struct preparing *p, char *xml)
 {
 	free(p->xml);
-	xmlFreeDoc(p->doc);
+	def_free(&p->def);
 	p->xml = xml;
-	p->doc = xml ? vt_xml_read(xml) : NULL;
-	return p->doc && vt_xml_is(xmlDocGetRootElement(p->doc), "domain")
+	p->def = def_read(xml);
+	return p->def.valid
 		   ? 0
 		   : vt_fail(p->fail, -EINVAL, "%s.xml of the backup is not a VM's definition",
 			     p->files->domain);
 }
 
-static void walk_layers(struct preparing *p, const char *directory,
-			void (*visit)(const struct vt_layer *layer, void *ctx))
+/* The backup's files, as if they were that directory. */
+static struct vt_disks seen_as(const struct preparing *p, const char *directory)
 {
-	p->found = 0;
-	vt_layers_visit((struct vt_disks){.directory = directory, .at = p->files->at},
-			xmlDocGetRootElement(p->doc), visit, p);
+	return (struct vt_disks){.directory = directory, .at = p->files->at};
 }
 
 /* ---- which VM it was, and where -------------------------------------------------------------- */
@@ -100,11 +96,9 @@ static int read_definition(struct preparing *p)
 	vm_saved_free(&p->saved);
 	char *xml = read_xml(p, VT_WORD("%s.xml", p->files->domain), &p->saved);
 	int rc = xml ? take_xml(p, xml) : p->fail->code;
-	const char *name =
-	    rc < 0 ? "" : vt_xml_text(vt_xml_child(xmlDocGetRootElement(p->doc), "name"));
-	if (rc == 0 && strcmp(name, p->files->domain) != 0)
+	if (rc == 0 && strcmp(p->def.name, p->files->domain) != 0)
 		return vt_fail(p->fail, -EINVAL, "%s.xml of the backup describes the VM '%s'",
-			       p->files->domain, name);
+			       p->files->domain, p->def.name);
 	return rc;
 }
 
@@ -144,24 +138,21 @@ static void try_image(struct preparing *p, const char *path)
 			snprintf(p->change.from, VT_PATH_MAX, "%.*s", (int)(end - path), path);
 }
 
-static void try_layer(const struct vt_layer *l, void *ctx)
-{
-	if (l->lasting)
-		try_image(ctx, l->name);
-}
-
 static int plan_change(struct preparing *p)
 {
 	struct vm_states states;
 	for (unsigned i = 0; i < p->saved.disk_count; i++)
 		try_image(p, p->saved.disk[i].image);
-	walk_layers(p, "", try_layer);
+	struct vt_walk walk = vt_layers_of(&p->def, seen_as(p, ""));
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (l->disk->lasting)
+			try_image(p, l->name);
 	if (!p->change.from[0])
 		return vt_fail(p->fail, -ENOENT,
 			       "the backup has none of the disks that %s.xml names",
 			       p->files->domain);
 	p->change.to = p->files->directory;
-	vm_spare_list(p->xml, p->change.from, &states);
+	vm_spare_list(&p->def, p->change.from, &states);
 	if (p->files->new_vm && states.count > 0 &&
 	    !vt_path_inside(states.path[states.count - 1], p->change.from))
 		memcpy(p->change.nvram, states.path[states.count - 1], VT_PATH_MAX);
@@ -178,11 +169,14 @@ static int plan_change(struct preparing *p)
 
 /* ---- each file ------------------------------------------------------------------------------- */
 
-static void find_raw(const struct vt_layer *l, void *ctx)
+static bool is_raw(const struct preparing *p, const char *image)
 {
-	struct preparing *p = ctx;
-	p->found |= l->place == VT_IN_UNIT && strcmp(l->format, "raw") == 0 &&
-		    strcmp(l->path + strlen(p->change.from) + 1, p->image) == 0;
+	struct vt_walk walk = vt_layers_of(&p->def, seen_as(p, p->change.from));
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (l->place == VT_IN_UNIT && strcmp(l->format, "raw") == 0 &&
+		    strcmp(l->path + strlen(p->change.from) + 1, image) == 0)
+			return true;
+	return false;
 }
 
 /* An absolute name leads to the original's base, which its VM may change. The head of a raw disk is
@@ -194,9 +188,7 @@ static int name_base(struct preparing *p, int fd, const char *name, const struct
 	int rc = strcmp(p->change.from, p->change.to) == 0 ? 0 : vt_image_read(fd, &head, old);
 	if (rc <= 0 || !restore_base_name(&p->change, name, old, base))
 		return rc < 0 ? rc : 0;
-	p->image = name;
-	walk_layers(p, p->change.from, find_raw);
-	if (p->found)
+	if (is_raw(p, name))
 		return 0;
 	ssize_t len = (ssize_t)strlen(base);
 	uint32_t number = htobe32((uint32_t)len);
@@ -296,28 +288,40 @@ static int tidy_all(struct preparing *p)
 
 /* ---- the new definition ---------------------------------------------------------------------- */
 
-static void check_layer(const struct vt_layer *l, void *ctx)
+static int check_place(const struct preparing *p, const struct vt_layer *l)
 {
-	struct preparing *p = ctx;
 	const struct restore_change *c = &p->change;
 	bool outside = l->place != VT_IN_UNIT, shared = l->place == VT_SHARED;
 	bool foreign = shared ? p->files->copy != NULL : p->files->new_vm;
-	if (p->found < 0 || !l->lasting)
-		return;
 	if (outside && (l->depth == 0 ? foreign : vt_path_inside(l->path, c->from)))
-		p->found =
-		    vt_fail(p->fail, -EXDEV,
-			    "disk %s would use %s, which is not a file of the backup and may "
-			    "be another VM's",
-			    l->target, l->name);
-	else if (l->error != 0)
-		p->found =
-		    vt_fail(p->fail, -l->error, "disk %s needs %s, which %s", l->target, l->name,
-			    outside ? "is neither in the backup nor on this host"
-				    : "the backup lacks");
-	else if (outside && !l->pool[0])
+		return vt_fail(p->fail, -EXDEV,
+			       "disk %s would use %s, which is not a file of the backup and may "
+			       "be another VM's",
+			       l->target, l->name);
+	if (outside && l->error == 0 && !l->pool[0])
 		note(VT_WORD("not restored: %s of disk %s, which is outside of the VM's directory",
 			     l->name, l->target));
+	return 0;
+}
+
+/* S14. No VM is replaced by one that lacks a disk. A new VM is still worth having without a disk
+ * that holds none of its data, and any VM without another file. */
+static int check_files(struct preparing *p)
+{
+	struct vt_walk walk = vt_layers_of(&p->def, seen_as(p, p->files->directory));
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (l->disk->lasting && check_place(p, l) < 0)
+			return p->fail->code;
+	for (const struct vm_lack *l = vm_lacks(&p->def, walk.where, &p->saved); l; l = l->next) {
+		const char *text =
+		    VT_WORD("%s needs %s, which %s", l->of, l->name,
+			    l->place == VT_IN_UNIT ? "the backup lacks"
+						   : "is neither in the backup nor on this host");
+		if (l->disk && (l->disk->lasting || !p->files->new_vm))
+			return vt_fail(p->fail, -l->error, "%s", text);
+		note(text);
+	}
+	return 0;
 }
 
 /* The record keeps what the agent needs to choose the images as in a takeover at that moment. */
@@ -333,11 +337,10 @@ static int move_record(struct preparing *p)
 			       "it while the VM is on that host",
 			       outside->target, outside->outside, s->host);
 	for (struct vm_disk *d = s->disk; d < s->disk + s->disk_count; d++) {
-		xmlNode *disk = vm_outside_find(p->doc, d->target);
+		const struct def_disk *disk = def_disk(&p->def, d->target);
 		/* A pool's volume would be the original's file. */
-		if (p->files->new_vm && strcmp(vt_xml_attr(disk, "type"), "volume") == 0 &&
-		    d->image[0])
-			vm_disks_set_image(disk, d->image, d->format);
+		if (p->files->new_vm && disk && disk->image.pool[0] && d->image[0])
+			vm_disks_set_image(disk->image.node, d->image, d->format);
 		restore_move_path(&p->change, d->image);
 		d->outside[0] = '\0';
 	}
@@ -348,7 +351,7 @@ static int move_record(struct preparing *p)
 	snprintf(s->host, sizeof s->host, NO_HOST);
 	s->former[0] = '\0';
 	s->off = true;
-	return p->files->new_vm ? take_xml(p, vm_disks_print(p->doc)) : 0;
+	return p->files->new_vm ? take_xml(p, vm_disks_print(p->def.doc)) : 0;
 }
 
 /* A new VM is libvirt's first, so it gets now what the agent does before a start. */
@@ -358,7 +361,7 @@ static int fit_new_vm(struct preparing *p)
 	struct vm_changes changes;
 	struct vm_refusal refusal;
 	struct vm_states states;
-	vm_spare_list(p->xml, f->directory, &states);
+	vm_spare_list(&p->def, f->directory, &states);
 	for (unsigned i = 0; i < states.count; i++) {
 		if (!vt_path_inside(states.path[i], f->directory))
 			return vt_fail(p->fail, -EXDEV,
@@ -422,8 +425,8 @@ static int prepare(struct preparing *p)
 	    take_xml(p, restore_rewrite(&p->change, p->xml)) < 0 ||
 	    (f->new_vm && fit_new_vm(p) < 0))
 		return p->fail->code;
-	walk_layers(p, f->directory, check_layer);
-	if (p->found < 0 || mark_history(p, "snapshots") < 0 || mark_history(p, "checkpoints") < 0)
+	if (check_files(p) < 0 || mark_history(p, "snapshots") < 0 ||
+	    mark_history(p, "checkpoints") < 0)
 		return p->fail->code;
 	return write_definition(p);
 }
@@ -433,7 +436,7 @@ int restore_prepare(struct restore_files *files, struct vt_fail *fail)
 	struct preparing p = {.files = files, .fail = fail};
 	int rc = prepare(&p);
 	vm_saved_free(&p.saved);
-	xmlFreeDoc(p.doc);
+	def_free(&p.def);
 	free(p.xml);
 	return rc;
 }

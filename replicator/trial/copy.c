@@ -20,21 +20,13 @@ static bool is_listed(const char *list, const char *word)
 	return false;
 }
 
-static void drop(xmlNode *n)
-{
-	if (!n)
-		return;
-	xmlUnlinkNode(n);
-	xmlFreeNode(n);
-}
-
 static void filter(xmlNode *n, const char *list, bool keep)
 {
 	for (xmlNode *c = n ? n->children : NULL, *next; c; c = next) {
 		next = c->next;
 		if (c->type != XML_ELEMENT_NODE || c->ns ||
 		    is_listed(list, (const char *)c->name) != keep)
-			drop(c);
+			vt_xml_drop(c);
 	}
 }
 
@@ -57,17 +49,12 @@ static void keep_attributes(xmlNode *n, const char *list)
 	}
 }
 
-static void set(xmlNode *n, const char *attribute, const char *value)
-{
-	xmlSetProp(n, X(attribute), X(value));
-}
-
 /* attribute and value may be NULL. */
 static xmlNode *add(xmlNode *parent, const char *name, const char *attribute, const char *value)
 {
 	xmlNode *n = xmlNewChild(parent, NULL, X(name), NULL);
 	if (attribute)
-		set(n, attribute, value);
+		vt_xml_set(n, attribute, value);
 	return n;
 }
 
@@ -80,7 +67,7 @@ static xmlNode *add(xmlNode *parent, const char *name, const char *attribute, co
 static bool unplug_interface(xmlNode *n)
 {
 	keep_attributes(n, "");
-	set(n, "type", "ethernet");
+	vt_xml_set(n, "type", "ethernet");
 	keep_only(n, "mac model rom address boot");
 	add(n, "link", "state", "down");
 	return true;
@@ -119,7 +106,7 @@ static bool fit_line(xmlNode *n, const struct trial_copy *how)
 	bool channel = vt_xml_is(n, "channel") &&
 		       strcmp(vt_xml_attr(vt_xml_child(n, "target"), "type"), "virtio") == 0;
 	keep_only(n, "target address");
-	set(n, "type", channel ? "unix" : "pty");
+	vt_xml_set(n, "type", channel ? "unix" : "pty");
 	return how->runs;
 }
 
@@ -138,7 +125,7 @@ static bool fit_tpm(xmlNode *n, const struct trial_copy *how)
 static bool fit_watchdog(xmlNode *n, const struct trial_copy *how)
 {
 	if (how->runs)
-		set(n, "action", "reset");
+		vt_xml_set(n, "action", "reset");
 	return true;
 }
 
@@ -167,7 +154,7 @@ static bool fit_audio(xmlNode *n, const struct trial_copy *how)
 		return true;
 	keep_only(n, "");
 	keep_attributes(n, "id");
-	set(n, "type", "none");
+	vt_xml_set(n, "type", "none");
 	return true;
 }
 
@@ -216,7 +203,7 @@ static void fit_devices(xmlNode *devices, const struct trial_copy *how)
 	for (xmlNode *n = devices->children, *next; n; n = next) {
 		next = n->next;
 		if (n->type != XML_ELEMENT_NODE || n->ns || !fit_device(n, how))
-			drop(n);
+			vt_xml_drop(n);
 	}
 }
 
@@ -245,15 +232,8 @@ static void drop_files_in(xmlNode *domain, const char *directory)
 		next =
 		    goes || !xmlFirstElementChild(n) ? after(n, domain) : xmlFirstElementChild(n);
 		if (goes)
-			drop(n);
+			vt_xml_drop(n);
 	}
-}
-
-const char *trial_nvram_of(const xmlNode *domain)
-{
-	const xmlNode *nvram = vt_xml_child(vt_xml_child(domain, "os"), "nvram"),
-		      *source = vt_xml_child(nvram, "source");
-	return source ? vt_xml_attr(source, "file") : vt_xml_text(nvram);
 }
 
 /* Without the VM's variables, libvirt may not know what to make new ones of. */
@@ -299,7 +279,7 @@ static void set_identity(xmlNode *domain, const char *name)
 		for (xmlNode *n = system ? system->children : NULL, *next; n; n = next) {
 			next = n->next;
 			if (strcmp(vt_xml_attr(n, "name"), "uuid") == 0)
-				drop(n);
+				vt_xml_drop(n);
 		}
 	}
 }
@@ -330,21 +310,13 @@ void trial_make_copy(xmlNode *domain, const struct trial_copy *how)
 		show_uuid(domain, uuid);
 }
 
-const xmlNode *trial_label_of(const xmlNode *domain, const char *model)
-{
-	for (const xmlNode *n = domain->children; n; n = n->next)
-		if (vt_xml_is(n, "seclabel") && strcmp(vt_xml_attr(n, "model"), model) == 0)
-			return n;
-	return NULL;
-}
-
 /* libvirt refuses this for a disk if the domain says it already. */
 static void keep_label(const xmlNode *domain, xmlNode *source, const char *model)
 {
-	const xmlNode *label = trial_label_of(domain, model);
+	const xmlNode *label = vt_xml_find(domain, "seclabel", "model", model);
 	if (strcmp(vt_xml_attr(label, "relabel"), "no") != 0 &&
 	    strcmp(vt_xml_attr(label, "type"), "none") != 0)
-		set(add(source, "seclabel", "model", model), "relabel", "no");
+		vt_xml_set(add(source, "seclabel", "model", model), "relabel", "no");
 }
 
 void trial_keep_labels(const xmlNode *domain, const struct trial_copy *how, xmlNode *image)
@@ -358,7 +330,7 @@ void trial_keep_labels(const xmlNode *domain, const struct trial_copy *how, xmlN
 /* An empty <backingStore/> ends the chain. */
 static xmlNode *name_image(xmlNode *n, const char *path)
 {
-	set(n, "type", "file");
+	vt_xml_set(n, "type", "file");
 	add(n, "source", "file", path);
 	add(n, "backingStore", NULL, NULL);
 	return n;
@@ -369,10 +341,10 @@ xmlNode *trial_add_image(xmlNode *domain, const xmlNode *like, const char *path,
 	xmlNode *disk = xmlAddChild(vt_xml_child(domain, "devices"),
 				    xmlDocCopyNode((xmlNode *)like, domain->doc, 1));
 	if (strcmp(vt_xml_attr(disk, "device"), "lun") == 0)
-		set(disk, "device", "disk");
+		vt_xml_set(disk, "device", "disk");
 	keep_attributes(disk, "device model");
 	keep_only(disk, "target address boot readonly serial wwn vendor product geometry blockio");
-	set(add(disk, "driver", "name", "qemu"), "type", format);
+	vt_xml_set(add(disk, "driver", "name", "qemu"), "type", format);
 	xmlNewTextChild(add(disk, "iotune", NULL, NULL), NULL, X("write_bytes_sec"),
 			X(WRITE_BYTES_PER_S));
 	return name_image(disk, path);
@@ -400,14 +372,14 @@ void trial_add_disk(xmlNode *domain, const struct trial_copy *how, const char *p
 	xmlNode *disk = add(devices, "disk", "type", "file");
 	xmlNode *driver = add(disk, "driver", "type", "raw");
 	add(disk, "source", "file", path);
-	set(driver, "name", "qemu");
+	vt_xml_set(driver, "name", "qemu");
 	for (size_t i = 0; i < sizeof modes / sizeof modes[0]; i++) {
 		const char *mode = vt_xml_attr(vt_xml_child(like, "driver"), modes[i]);
 		if (mode[0])
-			set(driver, modes[i], mode);
+			vt_xml_set(driver, modes[i], mode);
 	}
-	set(add(disk, "target", "dev", (char[]){'v', 'd', (char)('a' + number), '\0'}), "bus",
-	    "virtio");
+	vt_xml_set(add(disk, "target", "dev", (char[]){'v', 'd', (char)('a' + number), '\0'}),
+		   "bus", "virtio");
 	add(disk, "readonly", NULL, NULL);
 	if (!of_unit)
 		return;

@@ -6,7 +6,7 @@
 #ifndef VMTWIN_TRIAL_COPY_H
 #define VMTWIN_TRIAL_COPY_H
 
-#include "base/text/xml.h"
+#include "domain/definition.h"
 
 #define TRIAL_UUID 40
 
@@ -21,8 +21,6 @@ struct trial_copy {
 	void *ctx;
 };
 
-/* The file of the domain's UEFI variables; "": none. */
-const char *trial_nvram_of(const xmlNode *domain);
 /* Turns a <domain> into its copy. Pure. */
 void trial_make_copy(xmlNode *domain, const struct trial_copy *how);
 /* Adds a file as a read-only disk, with the cache and I/O modes of the <disk> `like`. One that is
@@ -40,7 +38,5 @@ xmlNode *trial_add_backing(xmlNode *image, const char *path, const char *format)
 void trial_keep_labels(const xmlNode *domain, const struct trial_copy *how, xmlNode *image);
 /* The same for each copy of that name, because libvirt and AppArmor keep files by it. */
 const char *trial_uuid(const char *name, char out[TRIAL_UUID]);
-/* The domain's <seclabel> of that model, or NULL. */
-const xmlNode *trial_label_of(const xmlNode *domain, const char *model);
 
 #endif

@@ -113,13 +113,12 @@ static void ask_security(struct trial_launch *t)
 		if (strcmp(model, "dac") == 0)
 			take_user(t, vt_xml_text(vt_xml_child(n, "baselabel")));
 	}
-	take_user(t, vt_xml_text(vt_xml_child(trial_label_of(t->copy, "dac"), "label")));
 	xmlFreeDoc(doc);
 }
 
-bool trial_fit(struct trial_launch *t, xmlDoc *real)
+bool trial_fit(struct trial_launch *t, const struct def_vm *real)
 {
-	xmlDoc *doc = xmlCopyDoc(real, 1);
+	xmlDoc *doc = xmlCopyDoc(real->doc, 1);
 	if (!doc)
 		return false;
 	t->copy = xmlDocGetRootElement(doc);
@@ -127,6 +126,7 @@ bool trial_fit(struct trial_launch *t, xmlDoc *real)
 	t->how.ctx = t->conn;
 	trial_make_copy(t->copy, &t->how);
 	ask_security(t);
+	take_user(t, real->user);
 	return true;
 }
 

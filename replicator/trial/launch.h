@@ -24,7 +24,7 @@ pid_t trial_fork(void);
 /* False: libvirt does not answer, or still has an earlier copy of that name. */
 bool trial_connect(struct trial_launch *t);
 /* Makes the copy's definition, without disks. False: there is no memory. */
-bool trial_fit(struct trial_launch *t, xmlDoc *real);
+bool trial_fit(struct trial_launch *t, const struct def_vm *real);
 /* The copy, transient and paused. NULL: libvirt's last error says why. */
 virDomainPtr trial_create(const struct trial_launch *t);
 void trial_disconnect(struct trial_launch *t);

@@ -13,18 +13,18 @@
 #include <unistd.h>
 
 #include "base/os/pidfd.h"
+#include "domain/lacks.h"
 #include "domain/qemu_proc.h"
 #include "domain/volume.h"
 #include "trial/launch.h"
 
 #define NAME_BYTES (sizeof VT_TRIAL_PREFIX + VT_UNIT_NAME_MAX)
-#define NVRAM_DIR "/var/lib/libvirt/qemu/nvram"
 #define KILL_MS 5000
 #define LOOK_MS 100
 
 struct trial {
 	const struct vt_unitconf *unit;
-	char name[NAME_BYTES], nvram[sizeof NVRAM_DIR + NAME_BYTES + 16];
+	char name[NAME_BYTES], nvram[sizeof DEF_NVRAM_DIR + NAME_BYTES + 16];
 	struct trial_result *result; /* in memory that the parent shares */
 	struct trial_launch launch;
 	bool partly;
@@ -67,32 +67,34 @@ static bool qemu_may_read(const struct trial *t, const struct stat *st)
  * while the VM runs on the other host. Outside the unit, only this host's files that the VM would
  * never write to are opened.
  */
-static void take_layer(const struct vt_layer *l, void *ctx)
+static void take_layer(struct trial *t, const struct vt_layer *l)
 {
-	struct trial *t = ctx;
 	struct stat st;
 	bool of_unit = l->place == VT_IN_UNIT;
-	bool only_read = l->depth > 0 || vt_xml_child(l->disk, "readonly");
+	bool only_read = l->depth > 0 || l->disk->readonly;
 	if (l->error != 0 || (!of_unit && (l->place != VT_LOCAL || !only_read)) ||
 	    stat(l->path, &st) != 0 || !S_ISREG(st.st_mode))
 		return;
 	if (of_unit && !qemu_may_read(t, &st))
 		t->partly = true;
 	else
-		trial_add_disk(t->launch.copy, &t->launch.how, l->path, l->disk, of_unit);
+		trial_add_disk(t->launch.copy, &t->launch.how, l->path, l->disk->image.node,
+			       of_unit);
 }
 
 /* False: there is no memory. */
-static bool make_copy(struct trial *t, xmlDoc *real)
+static bool make_copy(struct trial *t, struct def_vm *real)
 {
 	char files[VT_PATH_MAX + 8];
-	const xmlNode *domain = xmlDocGetRootElement(real);
-	t->launch.how.nvram = trial_copy_file(trial_nvram_of(domain), t->nvram) ? t->nvram : NULL;
+	t->launch.how.nvram = trial_copy_file(real->nvram.file, t->nvram) ? t->nvram : NULL;
 	if (!trial_fit(&t->launch, real))
 		return false;
 	snprintf(files, sizeof files, "%s/data", t->unit->store);
-	vt_layers_visit(vt_volume_walk(t->launch.conn, t->unit->directory, files), domain,
-			take_layer, t);
+	struct vt_walk walk =
+	    vt_layers_of(real, vt_volume_walk(t->launch.conn, t->unit->directory, files));
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		take_layer(t, l);
+	t->partly |= vm_lacks(real, walk.where, NULL) != NULL; /* readiness says what is missing */
 	return true;
 }
 
@@ -123,13 +125,13 @@ static void start_once(struct trial *t)
 
 static void run_child(struct trial *t, const char *xml)
 {
-	xmlDoc *real = vt_xml_read(xml);
-	if (!real || !vt_xml_is(xmlDocGetRootElement(real), "domain")) {
+	DEF_AUTO struct def_vm real = def_read(xml);
+	if (!real.valid) {
 		conclude(t, TRIAL_UNSURE, "the definition is not the XML of a domain");
 		return;
 	}
 	t->launch.how = (struct trial_copy){.name = t->name, .directory = t->unit->directory};
-	bool made = trial_connect(&t->launch) && make_copy(t, real);
+	bool made = trial_connect(&t->launch) && make_copy(t, &real);
 	if (made)
 		start_once(t);
 	/* A host does not turn orange for a mishap. */
@@ -149,7 +151,7 @@ void trial_start(const struct vt_unitconf *unit, const char *xml, struct trial_r
 		return;
 	*t.result = *out;
 	snprintf(t.name, sizeof t.name, VT_TRIAL_PREFIX "%s", unit->name);
-	snprintf(t.nvram, sizeof t.nvram, NVRAM_DIR "/%s_VARS.fd",
+	snprintf(t.nvram, sizeof t.nvram, DEF_NVRAM_DIR "/%s_VARS.fd",
 		 t.name); /* as libvirt names it */
 	trial_tidy(unit->name);
 	unlink(t.nvram);

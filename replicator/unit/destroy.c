@@ -77,7 +77,8 @@ static int restore_states(const struct destroy_job *j, const char *xml, const ch
 	struct vm_states states;
 	char path[VM_SPARE_PATH];
 	const char *directory = j->conf.directory;
-	vm_spare_list(xml, directory, &states);
+	DEF_AUTO struct def_vm def = def_read(xml);
+	vm_spare_list(&def, directory, &states);
 	for (unsigned i = 0; i < states.count; i++) {
 		bool inside = vt_path_inside(states.path[i], directory);
 		snprintf(path, sizeof path, "%s%s", inside ? files : "",

@@ -103,13 +103,9 @@ static struct timespec time_of_libvirts(const struct vm *vm)
 
 static bool same_uuid(const char *a, const char *b)
 {
-	xmlDoc *x = vt_xml_read(a), *y = vt_xml_read(b);
-	bool same = x && y &&
-		    strcmp(vt_xml_text(vt_xml_child(xmlDocGetRootElement(x), "uuid")),
-			   vt_xml_text(vt_xml_child(xmlDocGetRootElement(y), "uuid"))) == 0;
-	xmlFreeDoc(x);
-	xmlFreeDoc(y);
-	return same;
+	DEF_AUTO struct def_vm x = def_read(a);
+	DEF_AUTO struct def_vm y = def_read(b);
+	return x.valid && y.valid && strcmp(x.uuid, y.uuid) == 0;
 }
 
 enum choice {

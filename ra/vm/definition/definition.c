@@ -65,18 +65,20 @@ static bool is_roots(const char *path)
 /* What the file should say. */
 static void make_fresh(struct vm_kept *f)
 {
+	DEF_AUTO struct def_vm live = def_read(f->told.live);
+	DEF_AUTO struct def_vm defined = def_read(f->told.xml);
 	struct vm_sources *used = calloc(2, sizeof *used);
 	vm_saved_host(f->fresh.host);
 	bool moved = strcmp(f->old.host, f->fresh.host) != 0;
 	memcpy(f->fresh.former, moved ? f->old.host : f->old.former, sizeof f->fresh.former);
 	f->fresh.former_sum = moved ? f->old.sum : f->old.former_sum;
-	f->fresh.off = !f->vm->starting && !vm_is_live(f->told.live);
-	vm_outside_record(f->told.live, f->vm->directory, vm_files_at(f->vm), &f->old, &f->fresh);
-	vm_spare_record(f->told.xml, f->vm->directory, &f->old, &f->fresh);
+	f->fresh.off = !f->vm->starting && !live.live;
+	vm_outside_record(&live, f->vm->directory, vm_files_at(f->vm), &f->old, &f->fresh);
+	vm_spare_record(&defined, f->vm->directory, &f->old, &f->fresh);
 	if (!used)
 		return;
-	vm_disks_sources(f->told.live, used);
-	vm_disks_sources(f->told.xml, used);
+	vm_disks_sources(&live, used);
+	vm_disks_sources(&defined, used);
 	vm_disks_backup(f->told.backup, f->vm->directory, used + 1);
 	vm_disks_unused(used, used + 1, f->images, &f->old, &f->fresh);
 	free(used);

@@ -88,7 +88,8 @@ static void save(const struct vm *vm, struct vm_kept *kept, struct reports *repo
 	vm_unmirrored_tell(vm, live, saved, reports->unmirrored);
 	bool all = vm_history_save(vm, backup + strlen(backup) + 1, end, reports->history);
 	vm_tpm_save(vm, live, &reports->tpm);
-	vm_spare_list(live, vm->directory, &reports->states);
+	DEF_AUTO struct def_vm def = def_read(live);
+	vm_spare_list(&def, vm->directory, &reports->states);
 	vm_states_keep(vm, &reports->states);
 	reports->followed = all ? VM_SAVED : VM_UNSAVED;
 	for (int i = 0; i < VM_KINDS; i++)

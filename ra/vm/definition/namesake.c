@@ -18,23 +18,16 @@
 
 static bool is_same_vm(const struct vm *vm, virDomainPtr other, const char *xml)
 {
-	xmlDoc *doc = vt_xml_read(xml);
-	bool same = vm_is_same(other, doc ? xmlDocGetRootElement(doc) : NULL, vm->directory,
-			       vm_files_at(vm));
-	xmlFreeDoc(doc);
-	return same;
+	DEF_AUTO struct def_vm def = def_read(xml);
+	return vm_is_same(other, &def, vm->directory, vm_files_at(vm));
 }
 
 /* ---- another name, the same uuid ------------------------------------------------------------- */
 
 static virDomainPtr find_by_uuid(struct vm *vm, const char *xml)
 {
-	xmlDoc *doc = vt_xml_read(xml);
-	const xmlNode *dom = doc ? xmlDocGetRootElement(doc) : NULL;
-	const char *uuid = vt_xml_text(vt_xml_child(dom, "uuid"));
-	virDomainPtr found = uuid[0] ? virDomainLookupByUUIDString(vm->conn, uuid) : NULL;
-	xmlFreeDoc(doc);
-	return found;
+	DEF_AUTO struct def_vm def = def_read(xml);
+	return def.uuid[0] ? virDomainLookupByUUIDString(vm->conn, def.uuid) : NULL;
 }
 
 static enum ocf_code rename_back(struct vm *vm, virDomainPtr dom, const char *name, const char *xml)

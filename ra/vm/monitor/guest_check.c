@@ -11,7 +11,6 @@
 
 #include "base/paths.h"
 #include "base/text/xml.h"
-#include "domain/agent.h"
 #include "domain/disks.h"
 #include "status/look.h"
 #include "ra/vm/monitor/held.h"
@@ -43,11 +42,6 @@ enum ocf_code vm_guest_check_valid(const struct ocf_run *run)
 	return read_timeout(run, &seconds);
 }
 
-static xmlNode *devices_of(xmlDoc *doc)
-{
-	return vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "devices");
-}
-
 /* ---- the watchdog ---------------------------------------------------------------------------- */
 
 /* It pauses the VM, so that the monitor sees it, and the restart is counted and logged. */
@@ -67,21 +61,18 @@ static void add_watchdog(xmlNode *devices)
 
 char *vm_guest_check_prepare(const struct vm *vm, const char *xml)
 {
-	char *changed = NULL;
-	xmlDoc *doc = vt_xml_read(xml);
+	DEF_AUTO struct def_vm def = def_read(xml);
 	vm_guest_hangs(vm, NULL, NULL);
-	if (checks_by(vm->run, "agent") && !vm_agent_channel(xmlDocGetRootElement(doc)))
+	if (checks_by(vm->run, "agent") && !def.has_agent)
 		vm_tell(vm, "warning",
 			"guest_check = agent has no effect: domain %s has no "
-			"channel " VM_AGENT_CHANNEL "; add one in virt-manager, or with virsh edit",
+			"channel " DEF_AGENT_CHANNEL
+			"; add one in virt-manager, or with virsh edit",
 			vm->domain);
-	xmlNode *devices = devices_of(doc);
-	if (checks_by(vm->run, "watchdog") && devices) {
-		add_watchdog(devices);
-		changed = vm_disks_print(doc);
-	}
-	xmlFreeDoc(doc);
-	return changed;
+	if (!checks_by(vm->run, "watchdog") || !def.devices)
+		return NULL;
+	add_watchdog(def.devices);
+	return vm_disks_print(def.doc);
 }
 
 /* ---- the guest's agent ----------------------------------------------------------------------- */
@@ -90,13 +81,8 @@ char *vm_guest_check_prepare(const struct vm *vm, const char *xml)
  */
 static bool is_connected(virDomainPtr dom)
 {
-	char *xml = virDomainGetXMLDesc(dom, 0);
-	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
-	bool connected = strcmp(vt_xml_attr(vm_agent_channel(xmlDocGetRootElement(doc)), "state"),
-				"connected") == 0;
-	xmlFreeDoc(doc);
-	free(xml);
-	return connected;
+	DEF_AUTO struct def_vm def = def_ask(dom, 0);
+	return def.agent_connected;
 }
 
 static _Atomic enum {

@@ -33,12 +33,9 @@ void vm_states_keep(const struct vm *vm, const struct vm_states *states)
 static bool is_outdated(const struct vm *vm, const char *path, const struct vm_saved *saved)
 {
 	char host[VT_HOST_NAME_MAX + 1];
-	struct vt_layer file = {.depth = 0};
-	snprintf(file.name, sizeof file.name, "%s", path);
-	vt_layers_locate(&(struct vt_disks){.directory = vm->directory, .at = vm->directory},
-			 &file);
+	const struct vt_disks where = {.directory = vm->directory, .at = vm->directory};
 	vm_saved_host(host);
-	return file.place == VT_LOCAL && strcmp(saved->host, host) != 0 &&
+	return vt_layers_locate(where, path).place == VT_LOCAL && strcmp(saved->host, host) != 0 &&
 	       vm_states_have(&saved->states, path);
 }
 
@@ -72,11 +69,12 @@ static enum ocf_code restore(const struct vm *vm, const char *path, const struct
 
 enum ocf_code vm_states_restore(const struct vm *vm, const char *xml, const struct vm_saved *saved)
 {
+	DEF_AUTO struct def_vm def = def_read(xml);
 	struct vm_states all = {.count = 0};
 	enum ocf_code code = OCF_SUCCESS;
 	guard_doing(vm->note, "looking for the VM's TPM and NVRAM");
 	if (vm->directory[0])
-		vm_spare_list(xml, vm->directory, &all);
+		vm_spare_list(&def, vm->directory, &all);
 	for (unsigned i = 0; i < all.count && code == OCF_SUCCESS; i++)
 		code = restore(vm, all.path[i], saved);
 	return code;

@@ -6,17 +6,13 @@
 
 #include "base/os/mount.h"
 #include "domain/tpm.h"
+#include "domain/definition.h"
 #include "base/text/xml.h"
 
 bool vm_tpm_is_libvirts(const char *xml)
 {
-	xmlDoc *doc = vt_xml_read(xml);
-	const xmlNode *devices = vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "devices");
-	const xmlNode *backend = vt_xml_child(vt_xml_child(devices, "tpm"), "backend");
-	bool yes = strcmp(vt_xml_attr(backend, "type"), "emulator") == 0 &&
-		   !vt_xml_attr(vt_xml_child(backend, "source"), "path")[0];
-	xmlFreeDoc(doc);
-	return yes;
+	DEF_AUTO struct def_vm def = def_read(xml);
+	return def.tpm.emulated && !def.tpm.state[0];
 }
 
 static bool has_libvirts(virDomainPtr dom, unsigned flags, char uuid[VIR_UUID_STRING_BUFLEN])
@@ -62,10 +58,8 @@ void vm_tpm_save(const struct vm *vm, const char *xml, struct vm_report *report)
 	struct vt_fail fail = {.code = 0};
 	if (!vm_is_local_qemu(vm) || !vm_tpm_is_libvirts(xml))
 		return;
-	xmlDoc *doc = vt_xml_read(xml);
-	const xmlNode *uuid = vt_xml_child(xmlDocGetRootElement(doc), "uuid");
-	int rc = vt_tpm_save(vt_xml_text(uuid), vm->directory, &fail);
-	xmlFreeDoc(doc);
+	DEF_AUTO struct def_vm def = def_read(xml);
+	int rc = vt_tpm_save(def.uuid, vm->directory, &fail);
 	if (rc < 0)
 		vm_report(report, "warning",
 			  "domain %s: %s; after a failover the VM would find another TPM",

@@ -9,8 +9,9 @@ void vm_unmirrored_tell(const struct vm *vm, const char *live, const struct vm_s
 			char disk[VM_DISK_NAME])
 {
 	const struct vm_disk *found = vm_saved_outside(saved);
+	DEF_AUTO struct def_vm def = def_read(found ? live : NULL);
 	disk[0] = '\0';
-	if (!vm->unit || !found || !vm_is_live(live))
+	if (!vm->unit || !found || !def.live)
 		return;
 	snprintf(disk, VM_DISK_NAME, "%s", found->target);
 	vm_story(vm,

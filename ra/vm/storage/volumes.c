@@ -8,58 +8,44 @@
 #include "base/text/xml.h"
 #include "domain/disks.h"
 
-static xmlNode *first_device(xmlDoc *doc)
-{
-	const xmlNode *devices = vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "devices");
-	return devices ? devices->children : NULL;
-}
-
 /* False: it is no volume, or libvirt can't tell where that is. */
-static bool find_path(const struct vm *vm, const xmlNode *n, char path[VT_PATH_MAX])
+static bool find_path(const struct vm *vm, const struct def_image *image, char path[VT_PATH_MAX])
 {
-	const xmlNode *source = vt_xml_child(n, "source");
-	return strcmp(vt_xml_attr(n, "type"), "volume") == 0 &&
-	       vt_volume_path(vm->conn, vt_xml_attr(source, "pool"), vt_xml_attr(source, "volume"),
-			      path);
+	return image->pool[0] && vt_volume_path(vm->conn, image->pool, image->name, path);
 }
 
-/* n: a <disk>, or a <backingStore> in it. */
-static bool turn_to_file(const struct vm *vm, xmlNode *n)
+static bool turn_to_file(const struct vm *vm, const struct def_image *image)
 {
 	char path[VT_PATH_MAX];
-	if (!find_path(vm, n, path))
+	if (!find_path(vm, image, path))
 		return false;
-	xmlNode *source = vt_xml_child(n, "source");
 	bool file = path[0] == '/';
-	xmlSetProp(n, (const xmlChar *)"type", (const xmlChar *)(file ? "file" : "network"));
-	xmlSetProp(source, (const xmlChar *)(file ? "file" : "name"), (const xmlChar *)path);
+	vt_xml_set(image->node, "type", file ? "file" : "network");
+	vt_xml_set(vt_xml_child(image->node, "source"), file ? "file" : "name", path);
 	return true;
 }
 
 char *vm_volumes_as_files(const struct vm *vm, const char *xml)
 {
-	xmlDoc *doc = vt_xml_read(xml);
+	DEF_AUTO struct def_vm def = def_read(xml);
 	bool any = false;
-	for (xmlNode *disk = first_device(doc); disk; disk = disk->next)
-		for (xmlNode *n = vt_xml_is(disk, "disk") ? disk : NULL; n;
-		     n = vt_xml_child(n, "backingStore"))
-			any = turn_to_file(vm, n) || any;
-	char *out = NULL;
-	if (virConnectIsAlive(vm->conn) == 1) /* else a volume in the unit would seem not to be */
-		out = any ? vm_disks_print(doc) : strdup(xml);
-	xmlFreeDoc(doc);
-	return out;
+	for (const struct def_disk *disk = def.disks; disk; disk = disk->next)
+		for (const struct def_image *image = &disk->image; image; image = image->below)
+			any = turn_to_file(vm, image) || any;
+	if (virConnectIsAlive(vm->conn) != 1) /* a volume in the unit would seem not to be */
+		return NULL;
+	return any ? vm_disks_print(def.doc) : strdup(xml);
 }
 
 void vm_volumes_prepare(const struct vm *vm, const char *xml)
 {
 	char path[VT_PATH_MAX];
-	xmlDoc *doc = vm->directory[0] ? vt_xml_read(xml) : NULL;
-	for (const xmlNode *n = first_device(doc); n; n = n->next) {
-		if (!vt_xml_is(n, "disk") || !find_path(vm, n, path))
+	DEF_AUTO struct def_vm def = def_read(vm->directory[0] ? xml : NULL);
+	for (const struct def_disk *disk = def.disks; disk; disk = disk->next) {
+		if (!find_path(vm, &disk->image, path))
 			continue;
 		bool known;
-		const char *name = vt_xml_attr(vt_xml_child(n, "source"), "pool");
+		const char *name = disk->image.pool;
 		virStoragePoolPtr pool = vt_pool_find(vm->conn, name, &known);
 		if (!pool)
 			continue;
@@ -70,5 +56,4 @@ void vm_volumes_prepare(const struct vm *vm, const char *xml)
 				virGetLastErrorMessage());
 		virStoragePoolFree(pool);
 	}
-	xmlFreeDoc(doc);
 }

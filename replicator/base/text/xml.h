@@ -72,6 +72,34 @@ static inline const char *vt_xml_attr(const xmlNode *n, const char *name)
 	return a && a->children && a->children->content ? (const char *)a->children->content : "";
 }
 
+static inline bool vt_xml_has(const xmlNode *n, const char *attribute, const char *value)
+{
+	return strcmp(vt_xml_attr(n, attribute), value) == 0;
+}
+
+/* The first child of that name whose attribute has that value. */
+static inline xmlNode *vt_xml_find(const xmlNode *n, const char *name, const char *attribute,
+				   const char *value)
+{
+	for (xmlNode *c = n ? n->children : NULL; c; c = c->next)
+		if (vt_xml_is(c, name) && vt_xml_has(c, attribute, value))
+			return c;
+	return NULL;
+}
+
+static inline xmlNode *vt_xml_set(xmlNode *n, const char *attribute, const char *value)
+{
+	xmlSetProp(n, (const xmlChar *)attribute, (const xmlChar *)value);
+	return n;
+}
+
+/* n may be NULL. */
+static inline void vt_xml_drop(xmlNode *n)
+{
+	xmlUnlinkNode(n);
+	xmlFreeNode(n);
+}
+
 static inline const char *vt_xml_text(const xmlNode *n)
 {
 	return n && n->children && n->children->content ? (const char *)n->children->content : "";

@@ -102,10 +102,8 @@ static void what_a_clone_runs_with_counts(void **state)
 static bool is_same(const char *theirs, const char *ours)
 {
 	define(theirs);
-	xmlDoc *doc = vt_xml_read(expand(ours));
-	bool same = vm_is_same(web, xmlDocGetRootElement(doc), unit, unit);
-	xmlFreeDoc(doc);
-	return same;
+	DEF_AUTO struct def_vm def = def_read(expand(ours));
+	return vm_is_same(web, &def, unit, unit);
 }
 
 static void a_namesake_is_known_by_its_images(void **state)

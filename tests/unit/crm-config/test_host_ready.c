@@ -44,9 +44,8 @@ static void look(const char *devices, bool live)
 		assert_int_equal(hc_domain_parse(d, xml, &fail), 0);
 	else
 		hc_domain_add_live(d, xml);
-	xmlDoc *doc = vt_xml_read(xml);
-	hc_look_at_disks(&unit[0], NULL, xmlDocGetRootElement(doc), live, d);
-	xmlFreeDoc(doc);
+	DEF_AUTO struct def_vm def = def_read(xml);
+	hc_look_at_disks(&unit[0], NULL, &def, live, d);
 }
 
 /* live NULL: the VM does not run here. */
@@ -210,7 +209,7 @@ static void memory_for_all_that_would_come(void **state)
 	expect(VT_READY_DOUBT, VT_READY_HOST, "would come to host1 have 8192 MiB", "");
 	m->total = 3 << 20;
 	expect(VT_READY_NO, VT_READY_HOST, "it has 4096 MiB, and host1 only 3072 MiB", "");
-	d->page_kib = HC_PAGE_DEFAULT;
+	d->page_kib = DEF_PAGE_DEFAULT;
 	hc_memory_add(m, d);
 	expect(VT_READY_NO, VT_READY_HOST, "huge pages", "virsh allocpages 2048 2048");
 	d->page_kib = 1 << 20;

@@ -13,14 +13,14 @@
 
 static char seen[4096];
 
-static void note(const struct vt_layer *l, void *ctx)
+static void note(const struct vt_layer *l)
 {
 	static const char *const place[] = {"unit", "shared", "local"};
 	size_t n = strlen(seen);
-	(void)ctx;
 	snprintf(seen + n, sizeof seen - n, "%u %s%s%s%s%s %s;", l->depth, place[l->place],
-		 l->data_file ? " data" : "", l->copy ? " copy" : "", l->lasting ? "" : " passing",
-		 l->error ? " missing" : "", l->path[0] ? l->path : l->name);
+		 l->data_file ? " data" : "", l->copy ? " copy" : "",
+		 l->disk->lasting ? "" : " passing", l->error ? " missing" : "",
+		 l->path[0] ? l->path : l->name);
 }
 
 static bool volume(void *libvirt, const char *pool, const char *name, char out[VT_PATH_MAX])
@@ -36,15 +36,13 @@ static void expect(const char *disk, const char *layers)
 	snprintf(xml, sizeof xml, "<domain><devices>%s</devices></domain>", expand(disk));
 	snprintf(directory, sizeof directory, "%s/unit", top);
 	snprintf(at, sizeof at, "%s/store", top);
-	const struct vt_disks w = {.directory = directory,
-				   .at = at,
-				   .volume = volume,
-				   .visit = note};
-	xmlDoc *doc = vt_xml_read(xml);
-	assert_non_null(doc);
+	const struct vt_disks w = {.directory = directory, .at = at, .volume = volume};
+	DEF_AUTO struct def_vm def = def_read(xml);
+	assert_true(def.valid);
 	seen[0] = '\0';
-	vt_layers_walk(&w, xmlDocGetRootElement(doc));
-	xmlFreeDoc(doc);
+	struct vt_walk walk = vt_layers_of(&def, w);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		note(l);
 	assert_string_equal(seen, expand(layers));
 }
 
@@ -130,20 +128,17 @@ static void every_form_of_source(void **state)
 	       "0 local passing missing @/a.iso;0 local passing /dev/null;");
 }
 
-static void count(const struct vt_layer *l, void *ctx)
-{
-	*(unsigned *)ctx = l->depth + 1;
-}
-
 static void a_chain_in_a_circle_ends(void **state)
 {
 	unsigned layers = 0;
-	const struct vt_disks w = {.directory = "", .at = "", .visit = count, .ctx = &layers};
+	const struct vt_disks w = {.directory = "", .at = ""};
 	(void)state;
-	xmlDoc *doc = vt_xml_read(expand("<domain><devices><disk>" QCOW2 "<source "
-					 "file='@/store/loop.qcow2'/></disk></devices></domain>"));
-	vt_layers_walk(&w, xmlDocGetRootElement(doc));
-	xmlFreeDoc(doc);
+	DEF_AUTO struct def_vm def =
+	    def_read(expand("<domain><devices><disk>" QCOW2 "<source "
+			    "file='@/store/loop.qcow2'/></disk></devices></domain>"));
+	struct vt_walk walk = vt_layers_of(&def, w);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		layers = l->depth + 1;
 	assert_int_equal(layers, VT_CHAIN_MAX);
 }
 

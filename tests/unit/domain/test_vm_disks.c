@@ -368,7 +368,8 @@ static const struct vm_disk *record(const char *domain, const char *more, const 
 	while (layers-- > 0)
 		n += snprintf(xml + n, sizeof xml - (size_t)n, "</backingStore>");
 	snprintf(xml + n, sizeof xml - (size_t)n, "</disk></devices></domain>");
-	vm_outside_record(xml, home, home, &saved, &fresh);
+	DEF_AUTO struct def_vm def = def_read(xml);
+	vm_outside_record(&def, home, home, &saved, &fresh);
 	vm_saved_free(&saved);
 	saved = fresh;
 	return vm_saved_outside(&saved);

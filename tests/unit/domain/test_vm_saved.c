@@ -166,10 +166,11 @@ static int look_first(void **state)
 	(void)state;
 	used.count = backup.count = all.count = 0;
 	vm_saved_free(&saved);
-	vm_disks_sources("<domain><devices><disk><source file='/n/base'/><mirror type='file' "
-			 "job='copy'><source file='/n/copy'/></mirror></disk><disk "
-			 "device='cdrom'><source file='/n/cd'/></disk></devices></domain>",
-			 &used);
+	DEF_AUTO struct def_vm def =
+	    def_read("<domain><devices><disk><source file='/n/base'/><mirror type='file' "
+		     "job='copy'><source file='/n/copy'/></mirror></disk><disk "
+		     "device='cdrom'><source file='/n/cd'/></disk></devices></domain>");
+	vm_disks_sources(&def, &used);
 	overlay(&all, "/n/s2", "/n/s1", 3);
 	overlay(&all, "/n/s1", "/n/base", 2);
 	overlay(&all, "/n/copy", "/n/base", 2);

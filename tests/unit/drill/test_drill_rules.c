@@ -4,7 +4,7 @@
 
 #include <errno.h>
 
-#include "base/text/xml.h"
+#include "base/text/shell.h"
 #include "drill/rules.h"
 
 static void each_layer_has_its_use(void **state)
@@ -35,12 +35,12 @@ static void each_layer_has_its_use(void **state)
 	};
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-		xmlDoc *doc = vt_xml_read(cases[i].disk);
+		DEF_AUTO struct def_vm def =
+		    def_read(VT_WORD("<domain><devices>%s</devices></domain>", cases[i].disk));
 		struct vt_layer layer = cases[i].layer;
-		layer.disk = xmlDocGetRootElement(doc);
+		layer.disk = def.disks;
 		if (drill_use_of(&layer) != cases[i].use)
 			fail_msg("case %zu", i);
-		xmlFreeDoc(doc);
 	}
 }
 

@@ -168,7 +168,8 @@ static void the_variables_are_a_copy(void **state)
 	copy_of(plain, "");
 	assert_false(holds("//os/*"));
 	how.nvram = "/copy";
-	assert_string_equal(trial_nvram_of(copy_of(plain, "")), "/copy");
+	DEF_AUTO struct def_vm def = def_of(copy_of(plain, ""));
+	assert_string_equal(def.nvram.file, "/copy");
 	assert_true(holds("//loader and //nvram/@format = 'raw'"));
 	copy_of("<os firmware='efi'><nvram type='file'><source file='/v'/></nvram></os>", "");
 	assert_true(holds("//nvram = '/copy' and not(//source | //nvram/@type)"));
