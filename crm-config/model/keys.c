@@ -253,13 +253,14 @@ static int check_start_after(void *reader, const char *key, const char *value)
 
 /* ---- the table ------------------------------------------------------------------------------- */
 
-#define QUOTED(text) #text
-#define TEXT_OF(macro) QUOTED(macro)
+_Static_assert(CF_GUEST_OFF == 0 && CF_GUEST_AGENT == 1 && CF_GUEST_WATCHDOG == 2,
+	       "as the words of guest_check");
 
 static const struct row {
 	bool of_site;
 	struct vt_key key;
 } rows[] = {
+#define MODEL(function) function
 #define UNIT_KEY(...)
 #define VM_KEY(key, field, form, when, ...) \
 	{false, {.name = (key), VT_KEY_FIELD(struct cf_unit, field), __VA_ARGS__}},

@@ -140,6 +140,7 @@ int setup_answer_meeting(struct setup *s)
 	    cf_model_load_with(&s->model, s->site, VT_SITE_CONF, VT_UNIT_DIR, &s->fail) < 0 ||
 	    setup_read_corosync(s) < 0)
 		return -EINVAL;
+	vt_unitconf_make_plain(s->site, s->site);
 	memcpy(s->cluster, s->corosync.name, sizeof s->cluster);
 	if (setup_certificate_install(s) < 0)
 		return -EINVAL;

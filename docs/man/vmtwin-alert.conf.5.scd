@@ -23,12 +23,15 @@ given up, and that is logged.
 
 # KEYS
 
+Keys and fixed words may be in any letter case, and have the other spellings that *vmtwin-unit*(5) describes.
+
 *alert*
 	A target. Up to four lines, each in one of these forms:
 
 	*mailto:*_ADDRESS_
 		A mail in plain text, through /usr/sbin/sendmail. It counts as delivered when sendmail has accepted it. If Exim has no
-		route for the address, or Postfix delivers only locally, the delivery fails instead.
+		route for the address, or Postfix delivers only locally, the delivery fails instead. Before an address with an @,
+		*mailto:* may be left out.
 
 	*apprise:*_URL_
 		A chat or push service, or mail by SMTP, through *apprise*(1) in /usr/local/bin or /usr/bin. _URL_ is one of Apprise's;

@@ -17,6 +17,8 @@ vmtwind.service starts *vmtwin-backup.timer*, which runs *vmtwin backup --due* e
 
 # KEYS
 
+Keys and fixed words may be in any letter case, and have the other spellings that *vmtwin-unit*(5) describes.
+
 Exactly one of the first three is needed.
 
 *borg*
@@ -40,14 +42,16 @@ Exactly one of the first three is needed.
 	environment of your shell, so what works by hand also works at night.
 
 *keep*
-	For how many days, weeks, months and years the last point is kept, as in *7d 4w 6m 1y*. The points of the last two days are always
-	kept. *all* switches pruning off. Default: 7d 4w 6m.
+	For how many days, weeks, months and years the last point is kept, as in *7d 4w 6m 1y* or *7 days, 4 weeks*. The points of
+	the last two days are always kept. *all* switches pruning off. Default: 7d 4w 6m.
 
 *skip*
-	Units that are saved only if you name them, with blanks or commas between them. They raise no alarm.
+	Units or VMs that are saved only if you name them, with blanks or commas between them: *test1, "Windows 10"*. They raise no
+	alarm. Letter case matters only between names that differ in nothing else. An unknown name is ignored.
 
 *hour*
-	The hour of local time at which a night begins, from 0 to 23. A VM is due when it has no good backup since then. Default: 1.
+	The hour of local time at which a night begins, from 0 to 23, or as *02:00* or *10pm*. A VM is due when it has no good backup
+	since then. Default: 1.
 
 *freeze*
 	*yes*: the guest agent freezes the guest's file systems for the moment of the backup. If it does not, the VM is saved without

@@ -14,7 +14,12 @@ both sides of the #. A value may be in quotes. This is necessary only for a path
 quotes. If a key is unknown or repeated, or a value is out of range, the unit does not start, and the log shows the error with its line.
 A VM that is already running continues, and can be stopped and started on the other host.
 
-A duration may have a unit (ms, s, min or m, h, d), and so may a size (M, G, T, in powers of 1024): *guest\_timeout = 5m*,
+Keys and fixed words may be in any letter case, and may have - or a space for \_. *true*, *on* and *1* mean *yes*. *no*, *false*, *off* and
+*none* mean the same, except where a host or unit could have that name. A directory may end with /. Letter case does matter in paths, in
+*hosts*, *domain* and *cluster*, and in a fence agent's name and options. Older releases read only the plain form that this page shows.
+A command that changes or copies the file writes all its keys and values in that form, and the hosts compare their files in it.
+
+A duration may have a unit (ms, s, min or m, h, d, w), and so may a size (M, G, T, in powers of 1024): *guest\_timeout = 5m*,
 *lease\_ms = 0.5min*. A bare number has the unit that is described for its key. A value that is not a whole number of that unit is refused.
 Releases before 0.3.0 accept a unit only for *restart\_window*, so *vmtwin set* converts the value to a form that they understand.
 

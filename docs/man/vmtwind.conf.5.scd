@@ -34,6 +34,8 @@ unreachable. After a change restart vmtwind, on one host after the other: *syste
 
 # KEYS
 
+Keys and fixed words may be in any letter case, and have the other spellings that *vmtwin-unit*(5) describes.
+
 *witness*
 	Up to 8 witnesses, separated by spaces. Each is *ping:*_ADDRESS_ (answers ICMP echo requests) or *tcp:*_ADDRESS_*:*_PORT_
 	(accepts a connection, which is closed at once). Addresses are numeric, IPv4 or IPv6. Names are not possible, because the name

@@ -2,6 +2,7 @@
 #include "backup/conf.h"
 
 #include <errno.h>
+#include <fnmatch.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,6 +12,7 @@
 
 #include "base/conf/key.h"
 #include "base/conf/trust.h"
+#include "base/conf/unit_names.h"
 #include "base/os/distribution.h"
 #include "base/paths.h"
 #include "base/text/nearest.h"
@@ -89,26 +91,55 @@ static int read_variable(void *reader, const char *key, const char *value)
 	return 0;
 }
 
+/* BACKUP_PERIODS: the word names none. */
+static enum backup_period period_of(const char *word)
+{
+	static const char *const patterns[] = {"d?(ay|ays|aily)", "w?(k|ks|eek|eeks|eekly)",
+					       "m?(o|on|onth|onths|onthly)",
+					       "y?(r|rs|ear|ears|early)"};
+	enum backup_period period = 0;
+	while (period < BACKUP_PERIODS &&
+	       fnmatch(patterns[period], word, FNM_EXTMATCH | FNM_CASEFOLD) != 0)
+		period++;
+	return period;
+}
+
 static int read_keep(void *reader, const char *key, const char *value)
 {
-	static const char periods[] = "dwmy";
 	struct parser *p = reader;
 	uint32_t *keep = memset(p->conf->keep, 0, sizeof p->conf->keep);
 	if (strcmp(value, "all") == 0)
 		return 0;
 	do {
-		char *end;
+		char *end, word[16] = "";
+		int len = 0;
 		long count = strtol(value, &end, 10);
-		const char *period = *end ? strchr(periods, *end) : NULL;
-		if (count < 1 || count > KEEP_MAX || !period || keep[period - periods] ||
-		    (end[1] && end[1] != ' '))
+		sscanf(end, " %15[A-Za-z] %n", word, &len);
+		enum backup_period period = period_of(word);
+		if (count < 1 || count > KEEP_MAX || period == BACKUP_PERIODS || keep[period])
 			return vt_fail(&p->why, -EINVAL,
 				       "%s must be 'all', or numbers of days, weeks, months and "
 				       "years, each at most once, as in '7d 4w 6m 1y'",
 				       key);
-		keep[period - periods] = (uint32_t)count;
-		value = end + 1;
+		keep[period] = (uint32_t)count;
+		value = end + len + (strncasecmp(end + len, "and ", 4) == 0 ? 4 : 0);
 	} while (*value);
+	return 0;
+}
+
+static int read_hour(void *reader, const char *key, const char *value)
+{
+	static const char form[] = "+([0-9])?([:.h]00)?(:00)*( )?(h|[ap]m|[ap].m.)";
+	struct parser *p = reader;
+	long hour = strtol(value, NULL, 10);
+	const char *half = strpbrk(value, "aApP");
+	if (fnmatch(form, value, FNM_EXTMATCH | FNM_CASEFOLD) != 0 ||
+	    (half ? hour < 1 || hour > 12 : hour > 23))
+		return vt_fail(&p->why, -EINVAL, "%s: %s", key,
+			       value[0]
+				   ? "must be a full hour from 0 to 23, such as 2, 02:00 or 2am"
+				   : "needs a value");
+	p->conf->hour = (uint32_t)(half ? hour % 12 + (strchr("pP", *half) ? 12 : 0) : hour);
 	return 0;
 }
 
@@ -119,9 +150,8 @@ static const char *path_fault(const char *text)
 
 static const char *units_fault(const char *text)
 {
-	return text[strspn(text, "abcdefghijklmnopqrstuvwxyz0123456789._- ")]
-		   ? "must be names of units, as `vmtwin status` lists them"
-		   : NULL;
+	return strchr(text, '/') ? "must be names of units or VMs, as `vmtwin status` lists them"
+				 : NULL;
 }
 
 #define KEY(word, field, kind, ...)                                                              \
@@ -136,11 +166,11 @@ static const struct vt_key keys[] = {
     KEY("password_file", password_file, TEXT, VT_KEY_TEXT(path_fault),
 	.preset = VT_BACKUP_PASSWORD),
     KEY("environment", variable[0], TEXT, .read = read_variable),
-    KEY("keep", target, LIST, .read = read_keep, .preset = "7d 4w 6m"),
-    KEY("skip", skip, LIST, VT_KEY_TEXT(units_fault)),
-    KEY("hour", hour, WORDS, VT_KEY_NUMBER(0, 23), .preset = "1"),
+    KEY("keep", target, LIST, .read = read_keep, .preset = "7d 4w 6m", .choices = {"all"}),
+    KEY("skip", skip, WORDS, VT_KEY_TEXT(units_fault)),
+    KEY("hour", hour, WORDS, .read = read_hour, .preset = "1"),
     KEY("freeze", freeze, WORDS, VT_KEY_CHOICE("must be yes or no", "no", "yes")),
-    KEY("rate_mib", rate_mib, MIB, VT_KEY_NUMBER(0, 1000000)),
+    KEY("rate_mib", rate_mib, MIB, VT_KEY_NUMBER(0, 1000000), .choices = {"0"}, .suffixes = "/s"),
     KEY("patience_s", patience_s, SECONDS, VT_KEY_NUMBER(5, 86400), .preset = "600"),
     KEY("alarm_after_s", alarm_after_s, SECONDS, VT_KEY_NUMBER(10, 31536000), .preset = "129600"),
 };
@@ -152,12 +182,6 @@ static const struct vt_key *find_key(const char *name)
 		if (strcmp(name, keys[i].name) == 0)
 			return &keys[i];
 	return NULL;
-}
-
-static enum vt_conf_kind kind_of(const char *name)
-{
-	const struct vt_key *key = find_key(name);
-	return key ? key->syntax : VT_CONF_TEXT;
 }
 
 static int set_key(struct parser *p, const struct vt_key *key, const char *value)
@@ -202,7 +226,7 @@ int backup_conf_parse(struct backup_conf *conf, const char *text, const char *pa
 		if (keys[i].preset)
 			set_key(&p, &keys[i], keys[i].preset);
 	struct vt_fail why = {0};
-	if (vt_conf_parse(text, path, kind_of, take_pair, &p, &why) < 0) {
+	if (vt_conf_parse(text, path, find_key, take_pair, &p, &why) < 0) {
 		blank_logins(why.text);
 		return vt_fail(fail, -EINVAL, "%s", why.text);
 	}
@@ -251,7 +275,11 @@ int backup_conf_load(struct backup_conf *conf, const char *path, struct vt_fail 
 			       host_name(), path);
 	if (rc == 0)
 		rc = vt_conf_read(path, text, sizeof text, fail);
-	return rc < 0 ? rc : backup_conf_parse(conf, text, path, fail);
+	if (rc == 0)
+		rc = backup_conf_parse(conf, text, path, fail);
+	if (rc == 0 && conf->skip[0])
+		vt_units_named(VT_UNIT_DIR, conf->skip, sizeof conf->skip);
+	return rc;
 }
 
 static int find_program(const struct backup_conf *conf, char program[VT_PATH_MAX],
@@ -296,8 +324,8 @@ int backup_conf_check_host(const struct backup_conf *conf, char program[VT_PATH_
 bool backup_conf_skips(const struct backup_conf *conf, const char *unit)
 {
 	size_t len = strlen(unit);
-	for (const char *at = conf->skip; len > 0 && (at = strstr(at, unit)); at++)
-		if ((at == conf->skip || at[-1] == ' ') && (!at[len] || at[len] == ' '))
+	for (const char *at = conf->skip; len > 0 && (at = strcasestr(at, unit)); at++)
+		if ((at == conf->skip || strchr(" ,", at[-1])) && strchr(" ,", at[len]))
 			return true;
 	return false;
 }

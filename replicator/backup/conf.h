@@ -25,7 +25,7 @@ struct backup_conf {
 	unsigned variables;
 	char variable[BACKUP_VARIABLES_MAX][BACKUP_TEXT]; /* NAME=VALUE; secrets too */
 	uint32_t keep[BACKUP_PERIODS];			  /* all 0: nothing is pruned */
-	char skip[4096];				  /* units, with blanks between them */
+	char skip[4096];				  /* as typed; once loaded, units */
 	uint32_t hour;					  /* local time at which a night begins */
 	uint32_t rate_mib;				  /* a second; 0: no limit */
 	uint32_t patience_s;				  /* with an engine that does nothing */

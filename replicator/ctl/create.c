@@ -105,6 +105,8 @@ static int read_file(struct create_job *job, const struct args *a, const char *u
 	if (rc == 0)
 		rc = vt_unitconf_parse(&job->conf, unit, text, a->from, fail);
 	if (rc == 0)
+		vt_unitconf_make_plain(text, text);
+	if (rc == 0)
 		rc = vt_unitconf_pairs(text, a->from, look_at_pair, (void *)(uintptr_t)a->from,
 				       fail);
 	if (rc < 0)

@@ -313,6 +313,7 @@ static int complete_unit(struct protect *p)
 	struct vt_fail fail = {0};
 	if (vt_conf_read(VT_UNIT_FILE(VT_UNIT_DIR, p->unit), p->file, sizeof p->file, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
+	vt_unitconf_make_plain(p->file, p->file);
 	if (job_need_online(job, p->peer) != EX_DONE)
 		return EX_FAILED;
 	int there = job_try_errand(job, ERRAND(p->peer, "file", p->unit));

@@ -153,19 +153,6 @@ static int set(struct set *s)
 	return EX_DONE;
 }
 
-/* As every release on the other host reads it: guest_timeout=300 for 5m. Returns as snprintf. */
-static int spell_change(char *out, size_t cap, const char *setting)
-{
-	char key[VT_UNITFILE_KEY_MAX], spelt[VT_QUANTITY_TEXT];
-	const char *sign = strchr(setting, '=');
-	if (!sign)
-		return snprintf(out, cap, "%s\n", setting);
-	snprintf(key, sizeof key, "%.*s", (int)(sign - setting), setting);
-	const char *name = vt_conf_trim(key);
-	return snprintf(out, cap, "%s=%s\n", name,
-			vt_conf_spelling(vt_unitconf_kind(name), sign + 1, spelt));
-}
-
 /* Typed as in the file, "mode = flush" is three words. Returns how many words the setting has. */
 static int join_setting(char *out, size_t cap, int count, const char *const *words)
 {
@@ -187,10 +174,14 @@ static int read_changes(struct set *s, int count, const char *const *words)
 		i += join_setting(setting, sizeof setting, count - i, words + i);
 		if (!setting[0] || strchr(setting, '\n'))
 			return vt_error(EX_BAD_USAGE, "each setting is one line of KEY=VALUE");
-		len += (size_t)spell_change(s->changes + len, sizeof s->changes - len, setting);
+		len += (size_t)snprintf(s->changes + len, sizeof s->changes - len, "%s\n", setting);
 	}
 	if (len >= sizeof s->changes || count > SETTINGS_MAX)
 		return vt_error(EX_BAD_USAGE, "the settings are too long");
+	/* The other host may have an older release. A missing file is reported later. */
+	bool has_file = vt_conf_read(VT_UNIT_FILE(VT_UNIT_DIR, s->job.subject), s->file[1],
+				     sizeof s->file[1], NULL) == 0;
+	vt_unitconf_make_plain(s->changes, has_file ? s->file[1] : "");
 	if (vt_unitfile_check_changes(s->changes, &fail) < 0)
 		return vt_error(EX_BAD_USAGE, "%s", fail.text);
 	return EX_DONE;

@@ -11,7 +11,7 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
-#include "base/conf/conffile.h"
+#include "base/conf/key.h"
 #include "base/text/nearest.h"
 
 #define PATIENCE_MIN_S 10
@@ -30,11 +30,14 @@ struct parser {
 	unsigned seen[KEYS]; /* the line that set it, 0: none */
 };
 
-static enum vt_conf_kind kind_of(const char *key)
+static const struct vt_key *row_of(const char *key)
 {
+	static const struct vt_key list = {.syntax = VT_CONF_LIST},
+				   time = {.syntax = VT_CONF_SECONDS},
+				   text = {.syntax = VT_CONF_TEXT};
 	if (strcmp(key, key_name[K_NO_PROXY]) == 0)
-		return VT_CONF_LIST;
-	return strcmp(key, key_name[K_PATIENCE]) == 0 ? VT_CONF_SECONDS : VT_CONF_TEXT;
+		return &list;
+	return strcmp(key, key_name[K_PATIENCE]) == 0 ? &time : &text;
 }
 
 /* One, and nothing that sendmail would take for an option, a file or a program. */
@@ -73,8 +76,9 @@ static bool take_apprise(struct vt_target *t, const char *url)
 
 static int take_target(struct vt_target *t, const char *value, struct vt_fail *fail)
 {
-	if (strncasecmp(value, MAILTO, strlen(MAILTO)) == 0) {
-		value += strlen(MAILTO) + strspn(value + strlen(MAILTO), " ");
+	size_t prefix = strncasecmp(value, MAILTO, strlen(MAILTO)) == 0 ? strlen(MAILTO) : 0;
+	if (prefix > 0 || (is_address(value) && strchr(value, '@'))) {
+		value += prefix + strspn(value + prefix, " ");
 		if (!is_address(value))
 			return vt_fail(fail, -EINVAL,
 				       "'%.64s' is not a bare mail address; write one line for "
@@ -220,7 +224,7 @@ int vt_alertconf_parse(struct vt_alertconf *conf, const char *text, const char *
 {
 	struct parser p = {.conf.patience_s = VT_PATIENCE_S, .path = path};
 	struct vt_fail why = {0};
-	if (vt_conf_parse(text, path, kind_of, take_pair, &p, &why) < 0 ||
+	if (vt_conf_parse(text, path, row_of, take_pair, &p, &why) < 0 ||
 	    check_proxy(&p, &why) < 0) {
 		blank_urls(why.text);
 		return vt_fail(fail, -EINVAL, "%s", why.text);

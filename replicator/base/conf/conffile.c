@@ -5,14 +5,14 @@
 #include <fcntl.h>
 #include <stdbool.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/types.h>
 #include <unistd.h>
 
 #include "base/conf/duration.h"
+#include "base/conf/plain.h"
 #include "base/text/text.h"
-
-#define LINE_MAX_BYTES 4096
 
 char *vt_conf_trim(char *s)
 {
@@ -124,7 +124,7 @@ const char *vt_conf_quotes(const char *text)
 {
 	const char *const quotes[] = {"", strchr(text, '"') ? "'" : "\"",
 				      strchr(text, '"') ? "\"" : "'"};
-	char line[LINE_MAX_BYTES];
+	char line[VT_CONF_LINE_MAX];
 	for (size_t i = 0; i < sizeof quotes / sizeof quotes[0]; i++) {
 		int n = snprintf(line, sizeof line, "%s%s%s", quotes[i], text, quotes[i]);
 		if (n >= 0 && n < (int)sizeof line &&
@@ -137,12 +137,46 @@ const char *vt_conf_quotes(const char *text)
 struct file {
 	const char *path;
 	unsigned line;
-	vt_conf_kind_of kind;
-	vt_conf_pair pair;
+	vt_conf_row_of row_of;
+	vt_conf_pair pair; /* NULL: none is handed over */
 	void *ctx;
+	char hosts[VT_CONF_LINE_MAX];
+	const char *source; /* of the line, in the text */
+	FILE *rewritten;    /* NULL: not wanted */
+	const char *copied; /* the text before this is in rewritten */
 };
 
-static int parse_line(const struct file *f, char *line, struct vt_fail *fail)
+/* The rewritten text gets word in place of these bytes of the line. */
+static void rewrite(struct file *f, ptrdiff_t offset, size_t len, const char *word)
+{
+	const char *from = f->source + offset, *quote = f->rewritten ? vt_conf_quotes(word) : NULL;
+	if (!quote)
+		return;
+	fprintf(f->rewritten, "%.*s%s%s%s", (int)(from - f->copied), f->copied, quote, word, quote);
+	f->copied = from + len;
+}
+
+/* key and value point into line. */
+static int take_typed(struct file *f, const char *line, const char *key, char *value,
+		      struct vt_fail *fail)
+{
+	char name[VT_CONF_LINE_MAX], plain[VT_CONF_LINE_MAX];
+	const struct vt_key *row = f->row_of(vt_plain_key(key, f->hosts, name));
+	if (!row)
+		return f->pair ? f->pair(f->ctx, f->line, key, meant(value, VT_CONF_WORDS), fail)
+			       : 0;
+	*comment_of(value, row->syntax) = '\0';
+	size_t len = strlen(vt_conf_trim(value));
+	const char *typed = meant(value, row->syntax);
+	rewrite(f, key - line, strlen(key), name);
+	if (strcmp(typed, vt_plain_value(row, typed, f->hosts, plain)) != 0)
+		rewrite(f, value - line, len, plain);
+	if (strcmp(name, "hosts") == 0)
+		strcpy(f->hosts, plain);
+	return f->pair ? f->pair(f->ctx, f->line, name, plain, fail) : 0;
+}
+
+static int parse_line(struct file *f, char *line, struct vt_fail *fail)
 {
 	char *text = vt_conf_trim(line);
 	if (text[0] == '\0')
@@ -157,36 +191,65 @@ static int parse_line(const struct file *f, char *line, struct vt_fail *fail)
 		return vt_fail(fail, -EINVAL, "%s:%u: '%.64s' is not of the form 'key = value'",
 			       f->path, f->line, text);
 	*equals = '\0';
-	const char *key = vt_conf_trim(text);
-	enum vt_conf_kind kind = f->kind ? f->kind(key) : VT_CONF_AS_IS;
-	char spelt[VT_QUANTITY_TEXT], *value = meant(vt_conf_trim(equals + 1), kind);
-	return f->pair(f->ctx, f->line, key, vt_conf_spelling(kind, value, spelt), fail);
+	char *key = vt_conf_trim(text), *value = vt_conf_trim(equals + 1);
+	return f->row_of ? take_typed(f, line, key, value, fail)
+			 : f->pair(f->ctx, f->line, key, value, fail);
 }
 
-int vt_conf_parse(const char *text, const char *path, vt_conf_kind_of kind, vt_conf_pair pair,
-		  void *ctx, struct vt_fail *fail)
+static int parse_lines(struct file *f, const char *text, struct vt_fail *fail)
 {
-	struct file f = {.path = path, .kind = kind, .pair = pair, .ctx = ctx};
-	char line[LINE_MAX_BYTES];
+	char line[VT_CONF_LINE_MAX];
 	if (strncmp(text, VT_CONF_MARK, strlen(VT_CONF_MARK)) == 0)
 		text += strlen(VT_CONF_MARK);
-	while (*text) {
+	for (f->line = 1; *text; f->line++) {
 		size_t len = strcspn(text, "\n");
-		f.line++;
+		f->source = text;
 		if (len >= sizeof line)
 			return vt_fail(fail, -EINVAL,
-				       "%s:%u: the line is too long (at most %d bytes)", path,
-				       f.line, LINE_MAX_BYTES - 1);
+				       "%s:%u: the line is too long (at most %d bytes)", f->path,
+				       f->line, VT_CONF_LINE_MAX - 1);
 		memcpy(line, text, len);
 		line[len] = '\0';
 		if (len > 0 && line[len - 1] == '\r') /* of Windows */
 			line[len - 1] = '\0';
-		int rc = parse_line(&f, line, fail);
+		int rc = parse_line(f, line, fail);
 		if (rc < 0)
 			return rc;
 		text += len + (text[len] == '\n');
 	}
 	return 0;
+}
+
+/* Their line may come after those that name one of them. */
+static void find_hosts(struct file *f, const char *text)
+{
+	if (f->row_of && f->row_of("hosts"))
+		parse_lines(f, text, NULL);
+}
+
+int vt_conf_parse(const char *text, const char *path, vt_conf_row_of row_of, vt_conf_pair pair,
+		  void *ctx, struct vt_fail *fail)
+{
+	struct file f = {.path = path, .row_of = row_of, .ctx = ctx};
+	find_hosts(&f, text);
+	f.pair = pair;
+	return parse_lines(&f, text, fail);
+}
+
+void vt_conf_make_plain(char *text, const char *file, vt_conf_row_of row_of)
+{
+	struct file f = {.path = "", .row_of = row_of, .copied = text};
+	char *plain = NULL;
+	size_t len = 0;
+	find_hosts(&f, file);
+	f.rewritten = open_memstream(&plain, &len);
+	if (!f.rewritten)
+		return;
+	bool whole = parse_lines(&f, text, NULL) == 0 && fputs(f.copied, f.rewritten) >= 0 &&
+		     !ferror(f.rewritten);
+	if (fclose(f.rewritten) == 0 && whole && len < VT_CONF_FILE_MAX)
+		memcpy(text, plain, len + 1);
+	free(plain);
 }
 
 /* Reads at most cap - 1 bytes of path, terminated. The length, or negative errno (-EFBIG:

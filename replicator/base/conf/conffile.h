@@ -2,7 +2,8 @@
 /*
  * What configuration files have in common: lines of "key = value", blank lines, comments that begin
  * with '#'. They are read as people and editors write them: with the line ends of Windows, a
- * byte-order mark, quotes around a value, a comment behind it.
+ * byte-order mark, quotes around a value, a comment behind it. Readers get each pair in its plain
+ * form (plain.h), however it was typed.
  */
 #ifndef VMTWIN_BASE_CONF_CONFFILE_H
 #define VMTWIN_BASE_CONF_CONFFILE_H
@@ -12,7 +13,8 @@
 #include "base/conf/quantity.h"
 #include "base/log.h"
 
-#define VT_CONF_FILE_MAX 65536	    /* bytes of a file, its end included */
+#define VT_CONF_FILE_MAX 65536 /* bytes of a file, its end included */
+#define VT_CONF_LINE_MAX 4096
 #define VT_CONF_MARK "\xef\xbb\xbf" /* the byte-order mark with which some editors begin a file */
 
 /* What a key's value is, which tells what in it is no part of it. */
@@ -29,7 +31,8 @@ enum vt_conf_kind {
 	VT_CONF_MIB,
 	VT_CONF_CIB_TIME, /* a duration that goes into the CIB as text */
 };
-typedef enum vt_conf_kind (*vt_conf_kind_of)(const char *key);
+/* A key's row (key.h) by its plain name. NULL: the key is unknown. */
+typedef const struct vt_key *(*vt_conf_row_of)(const char *key);
 
 /* Takes one pair; key and value are without blanks around them, the value may be empty. 0, or
  * negative errno with fail. */
@@ -39,11 +42,14 @@ typedef int (*vt_conf_pair)(void *ctx, unsigned line, const char *key, const cha
 /*
  * Hands over the pairs of a text in their order and ends at the first one that is refused. path:
  * for messages
- * ("PATH:LINE: ..."). kind: NULL for a file whose values are all VT_CONF_AS_IS. 0, or -EINVAL for a
- * line that is none, or what pair returned; fail says why.
+ * ("PATH:LINE: ..."). row_of: NULL for a file whose values are all VT_CONF_AS_IS. 0, or -EINVAL for
+ * a line that is none, or what pair returned; fail says why.
  */
-int vt_conf_parse(const char *text, const char *path, vt_conf_kind_of kind, vt_conf_pair pair,
+int vt_conf_parse(const char *text, const char *path, vt_conf_row_of row_of, vt_conf_pair pair,
 		  void *ctx, struct vt_fail *fail);
+/* Rewrites the keys and values of text (VT_CONF_FILE_MAX bytes) in their plain form, and keeps all
+ * else. file: the text that names the hosts, often the same. An invalid text stays as it is. */
+void vt_conf_make_plain(char *text, const char *file, vt_conf_row_of row_of);
 /*
  * A duration or size as every release reads it: "300" for "5m" where seconds are meant. Pairs are
  * handed over like that. Anything else is returned as it is, for its key to take or refuse.

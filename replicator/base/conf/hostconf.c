@@ -35,12 +35,12 @@ static const char *device_fault(const char *text)
 #define ROW(key, field, form, ...)                                                                \
 	{                                                                                         \
 		.name = (key), .syntax = VT_CONF_##form, VT_KEY_FIELD(struct vt_hostconf, field), \
-		.any_case = true, __VA_ARGS__                                                     \
+		__VA_ARGS__                                                                       \
 	}
 #define RANGE(from, to) VT_KEY_NUMBER(from, to) /* which then names numbers, not macros */
 
 static const struct vt_key keys[KEYS] = {
-    [K_WITNESS] = {.name = "witness", .syntax = VT_CONF_LIST},
+    [K_WITNESS] = {.name = "witness", .syntax = VT_CONF_LIST, .choices = {"ping:", "tcp:"}},
     [K_NEED] = ROW("witness_need", witness.all, WORDS,
 		   VT_KEY_CHOICE("must be 'any' or 'all'", "any", "all")),
     [K_SELF_FENCE] =
@@ -49,7 +49,7 @@ static const struct vt_key keys[KEYS] = {
     [K_WATCHDOG_S] = ROW("watchdog_timeout_s", watchdog_ms, SECONDS,
 			 RANGE(VT_WATCHDOG_MIN_S, VT_WATCHDOG_MAX_S)),
     [K_START_ALONE] = ROW("start_alone_after_s", start_alone_s, SECONDS,
-			  RANGE(VT_START_ALONE_MIN_S, VT_START_ALONE_MAX_S)),
+			  RANGE(VT_START_ALONE_MIN_S, VT_START_ALONE_MAX_S), .choices = {"never"}),
     [K_TRIAL] =
 	ROW("trial_start", no_trials, WORDS, VT_KEY_CHOICE("must be 'yes' or 'no'", "yes", "no")),
 };
@@ -66,10 +66,10 @@ static enum key row_of(const char *key)
 	return k;
 }
 
-static enum vt_conf_kind kind_of(const char *key)
+const struct vt_key *vt_host_key(const char *name)
 {
-	enum key k = row_of(key);
-	return k < KEYS ? keys[k].syntax : VT_CONF_WORDS;
+	enum key k = row_of(name);
+	return k < KEYS ? &keys[k] : NULL;
 }
 
 struct parser {
@@ -82,7 +82,7 @@ static int set_key(struct vt_hostconf *c, enum key k, const char *value, struct 
 {
 	if (k == K_WITNESS)
 		return vt_witness_list_parse(&c->witness, value, fail);
-	if (k == K_START_ALONE && strcasecmp(value, "never") == 0) {
+	if (k == K_START_ALONE && strcmp(value, "never") == 0) {
 		c->start_alone_s = 0;
 		return 0;
 	}
@@ -102,7 +102,7 @@ static int unknown_key(const struct parser *p, unsigned line, const char *key, s
 	for (unsigned k = 0; k < KEYS; k++)
 		known[k] = keys[k].name;
 	const char *near = vt_nearest(key, known, KEYS);
-	if (strcmp(key, "alert") == 0 || strcmp(key, "heartbeat") == 0)
+	if (strcasecmp(key, "alert") == 0 || strcasecmp(key, "heartbeat") == 0)
 		return vt_fail(fail, -EINVAL,
 			       "%s:%u: move the line with '%s' to " VT_ALERT_CONF
 			       " (vmtwin-alert.conf(5))",
@@ -153,7 +153,7 @@ int vt_hostconf_parse(struct vt_hostconf *conf, const char *text, const char *pa
 {
 	struct parser p = {.conf = conf, .path = path};
 	*conf = defaults;
-	int rc = vt_conf_parse(text, path, kind_of, take_pair, &p, fail);
+	int rc = vt_conf_parse(text, path, vt_host_key, take_pair, &p, fail);
 	if (rc == 0)
 		rc = check_pair(&p, K_NEED, K_WITNESS, "witness", fail);
 	if (rc == 0)

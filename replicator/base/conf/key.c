@@ -37,7 +37,7 @@ static bool parse(const struct vt_key *key, const char *value, uint32_t *number)
 		       *number <= key->high;
 	}
 	for (*number = 0; *number < VT_KEY_CHOICES_MAX && key->choices[*number]; ++*number)
-		if ((key->any_case ? strcasecmp : strcmp)(value, key->choices[*number]) == 0)
+		if (strcasecmp(value, key->choices[*number]) == 0)
 			return true;
 	return false;
 }

@@ -42,8 +42,11 @@ struct vt_key {
 
 	enum vt_key_kind kind;
 	uint32_t low, high;
+	/* The words of a choice. Other kinds may have fixed words too, or prefixes such as "tcp:".
+	 */
 	const char *choices[VT_KEY_CHOICES_MAX];
-	bool any_case;				/* of a choice */
+	const char *suffixes; /* that add nothing to a value, with blanks between them */
+	enum { VT_KEY_NAMES_NOTHING, VT_KEY_NAMES_HOST, VT_KEY_NAMES_UNITS } names;
 	const char *refusal;			/* of a number or a choice */
 	const char *(*fault)(const char *text); /* NULL, or why the text is refused */
 	/* 0, or a negative errno and a message in the reader. */
@@ -57,6 +60,8 @@ struct vt_key {
 	.kind = VT_KEY_IS_NUMBER, .low = (from), .high = (to), \
 	.refusal = "must be a whole number from " #from " to " #to
 #define VT_KEY_CHOICE(why, ...) .kind = VT_KEY_IS_CHOICE, .refusal = (why), .choices = {__VA_ARGS__}
+#define VT_KEY_QUOTED(text) #text
+#define VT_KEY_TEXT_OF(macro) VT_KEY_QUOTED(macro)
 #define VT_KEY_TEXT(function) .kind = VT_KEY_IS_TEXT, .fault = (function)
 
 /* Puts value into the key's field of holder. NULL, or why it is refused. Not for VT_KEY_IS_OWN. */
@@ -73,5 +78,7 @@ int vt_key_write(const struct vt_key *key, const void *holder, FILE *out);
 /* The rows of unitkeys.h, by number or by name. NULL: there is no such row. */
 const struct vt_key *vt_unit_key_at(size_t index);
 const struct vt_key *vt_unit_key(const char *name);
+/* A row of vmtwind.conf. */
+const struct vt_key *vt_host_key(const char *name);
 
 #endif

@@ -56,6 +56,7 @@ bool vt_duration_parse(const char *text, uint64_t bare_ms, uint64_t *ms)
 	    {" m mn min mins minute minutes ", 60000},
 	    {" h hr hrs hour hours ", 3600000},
 	    {" d day days ", 86400000},
+	    {" w week weeks ", 604800000},
 	    {NULL, 0},
 	};
 	text = read_term(text, units, bare_ms, ms);

@@ -2,11 +2,13 @@
 #include "base/conf/unit_names.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/os/dir.h"
 
 #define LETTERS "abcdefghijklmnopqrstuvwxyz"
+#define SEPARATORS " ,;"
 
 bool vt_unit_name_is_reserved(const char *name)
 {
@@ -58,6 +60,56 @@ static bool clashes(const struct vt_unitconf *conf, const char *name)
 struct vt_unit_name vt_unit_of_vm(const char *dir, const char *vm)
 {
 	return find_unit(dir, vm, has_vm);
+}
+
+struct listed {
+	char vm[sizeof((struct vt_unitconf *)0)->domain];
+	bool is_named;
+};
+
+/* Marks the unit that list begins with, and returns the rest. The longest name counts, so that the
+ * VM "web test" is not taken for the unit web. Then exact spelling counts, and then a unit's name.
+ */
+static const char *take_name(const char *list, char **names, struct listed *units, int count)
+{
+	const char *quote = vt_conf_quote_end(list), *from = list + (quote != NULL);
+	size_t best = 0, taken = strcspn(list, SEPARATORS);
+	struct listed *found = NULL;
+	for (int i = 0; i < 2 * count; i++) {
+		const char *name = i < count ? names[i] : units[i - count].vm;
+		size_t len = strlen(name), rank = 2 * len + (strncmp(from, name, len) == 0);
+		if (len == 0 || rank <= best || strncasecmp(from, name, len) != 0 ||
+		    (quote ? from + len != quote : !strchr(SEPARATORS, from[len])))
+			continue;
+		best = rank;
+		taken = len;
+		found = &units[i % count];
+	}
+	if (found)
+		found->is_named = true;
+	return quote ? quote + 1 : list + taken;
+}
+
+void vt_units_named(const char *dir, char *list, size_t cap)
+{
+	struct vt_unitconf conf;
+	char **names = NULL;
+	int count = vt_unit_files(dir, &names);
+	struct listed *units = count > 0 ? calloc((size_t)count, sizeof *units) : NULL;
+	for (int i = 0; units && i < count; i++)
+		if (vt_unitconf_load(&conf, dir, names[i], NULL) == 0)
+			memcpy(units[i].vm, conf.domain, sizeof conf.domain);
+	for (const char *at = list; units && *(at += strspn(at, SEPARATORS));)
+		at = take_name(at, names, units, count);
+	list[0] = '\0';
+	for (int i = 0; units && i < count; i++) {
+		size_t len = strlen(list);
+		if (units[i].is_named && len + 1 + strlen(names[i]) < cap)
+			snprintf(list + len, cap - len, "%s%s", len ? " " : "", names[i]);
+	}
+	free(units);
+	if (count >= 0)
+		vt_unit_files_free(names, count);
 }
 
 /* It begins with a letter, and has one '-' for each run of characters that it cannot have. */

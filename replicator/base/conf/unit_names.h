@@ -23,5 +23,8 @@ struct vt_unit_name vt_unit_of_vm(const char *dir, const char *vm);
  */
 struct vt_unit_name vt_unit_name_for(const char *dir, const char *vm,
 				     bool (*is_taken)(void *ctx, const char *name), void *ctx);
+/* Replaces a list of units and VMs, as people type it, by the names of those units in dir: sorted,
+ * with blanks between them. A VM's name may contain blanks. Unknown names are left out. */
+void vt_units_named(const char *dir, char *list, size_t cap);
 
 #endif

@@ -27,19 +27,23 @@ static const char *domain_fault(const char *text);
 static int read_hosts(void *reader, const char *key, const char *value);
 static void write_hosts(FILE *out, const void *field);
 
-/* Of the keys of vmtwin-config, only name and syntax are known here: they have no field. */
+/* The keys of vmtwin-config have neither a field nor functions here. */
 static const struct vt_key keys[] = {
+#define MODEL(function) NULL
 #define UNIT_KEY(key, field, form, when, ...)     \
 	{.name = (key),                           \
 	 .syntax = VT_CONF_##form,                \
 	 .effect = VT_KEY_##when,                 \
 	 VT_KEY_FIELD(struct vt_unitconf, field), \
-	 .any_case = true,                        \
 	 __VA_ARGS__},
 #define VM_KEY(key, field, form, when, ...) \
-	{.name = (key), .syntax = VT_CONF_##form, .effect = VT_KEY_##when},
+	{.name = (key), .syntax = VT_CONF_##form, .effect = VT_KEY_##when, __VA_ARGS__},
 #define SITE_KEY(key, field, form, when, ...) \
-	{.name = (key), .syntax = VT_CONF_##form, .effect = VT_KEY_##when, .of_site = true},
+	{.name = (key),                       \
+	 .syntax = VT_CONF_##form,            \
+	 .effect = VT_KEY_##when,             \
+	 .of_site = true,                     \
+	 __VA_ARGS__},
 #include "base/conf/unitkeys.h"
 };
 #define KEYS (sizeof keys / sizeof keys[0])
@@ -195,21 +199,25 @@ const struct vt_key *vt_unit_key(const char *name)
 bool vt_unitconf_is_hastened(const char *key, const char *value)
 {
 	size_t row = row_of(key);
-	if (strcmp(key, "token_ms") == 0) /* of the site: keys[] has only its name */
-		return strtol(value, NULL, 10) == VT_TOKEN_DEFAULT_MS;
 	return row < KEYS && keys[row].fast && strcmp(value, keys[row].preset) == 0;
 }
 
-enum vt_conf_kind vt_unitconf_kind(const char *key)
+/* vmtwind.conf is edited and compared by the same functions as the other two. */
+static const struct vt_key *any_key(const char *name)
 {
-	size_t row = row_of(key);
-	return row < KEYS ? keys[row].syntax : VT_CONF_WORDS;
+	const struct vt_key *key = vt_unit_key(name);
+	return key ? key : vt_host_key(name);
+}
+
+void vt_unitconf_make_plain(char *text, const char *file)
+{
+	vt_conf_make_plain(text, file, any_key);
 }
 
 int vt_unitconf_pairs(const char *text, const char *path, vt_conf_pair pair, void *ctx,
 		      struct vt_fail *fail)
 {
-	return vt_conf_parse(text, path, vt_unitconf_kind, pair, ctx, fail);
+	return vt_conf_parse(text, path, any_key, pair, ctx, fail);
 }
 
 /* Kept from being given twice; the rest is vmtwin-config's. */
@@ -295,7 +303,8 @@ static int need_hosts(const struct parser *p)
 static void hasten(struct vt_unitconf *conf)
 {
 	for (size_t row = 0; conf->fast && row < KEYS; row++)
-		vt_key_hasten(&keys[row], conf);
+		if (has_field(&keys[row]))
+			vt_key_hasten(&keys[row], conf);
 }
 
 /* Those that depend on other keys. */
@@ -338,7 +347,9 @@ static int begin(struct parser *p, const char *name)
 	struct vt_unitconf *conf = p->conf;
 	*conf = (struct vt_unitconf){0};
 	for (size_t row = 0; row < KEYS; row++) {
-		int rc = keys[row].preset ? set_value(p, &keys[row], keys[row].preset) : 0;
+		int rc = has_field(&keys[row]) && keys[row].preset
+			     ? set_value(p, &keys[row], keys[row].preset)
+			     : 0;
 		assert(rc == 0);
 	}
 	if (!vt_unit_name_ok(name))

@@ -57,7 +57,8 @@ bool vt_host_name_ok(const char *name, size_t len);
 bool vt_unitconf_key_is(const char *key, const char *row_name);
 /* A line with this key and value says the opposite of what `timing = fast` does to it. */
 bool vt_unitconf_is_hastened(const char *key, const char *value);
-enum vt_conf_kind vt_unitconf_kind(const char *key);
+/* vt_conf_make_plain for a unit's file, the site's, vmtwind.conf, or changes to one of them. */
+void vt_unitconf_make_plain(char *text, const char *file);
 /*
  * Reads the unit's file from dir (normally VT_UNIT_DIR) into conf. Unknown keys, repeated keys, bad
  * values, missing keys: -EINVAL with file, line, what is wrong and, for an unknown key, the nearest

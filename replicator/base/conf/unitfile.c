@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "base/text/text.h"
-#include "base/conf/key.h"
+#include "base/conf/plain.h"
 #include "base/conf/unitconf.h"
 #include "base/unit_paths.h"
 
@@ -72,17 +72,21 @@ int vt_unitfile_put(char *text, const char *key, const char *value, struct vt_fa
 {
 	if (vt_text_look(value, NULL) != VT_TEXT_OK || strpbrk(value, "\r\n"))
 		return vt_fail(fail, -EINVAL, "the value of %s is not one line of text", key);
-	return edit_key(text, key, value, fail);
+	int rc = edit_key(text, key, value, fail);
+	vt_unitconf_make_plain(text, text);
+	return rc;
 }
 
 typedef int (*take_change)(void *ctx, const char *key, const char *value, struct vt_fail *fail);
 
-static int each_change(const char *changes, take_change take, void *ctx, struct vt_fail *fail)
+/* In their plain form. file: the text that they are for, which take gets too. */
+static int each_change(const char *changes, take_change take, char *file, struct vt_fail *fail)
 {
-	char *copy = strdup(changes), *rest = NULL;
+	char copy[VT_CONF_FILE_MAX], *rest = NULL;
 	int rc = 0;
-	if (!copy)
-		return vt_fail(fail, -ENOMEM, "out of memory");
+	if (snprintf(copy, sizeof copy, "%s", changes) >= (int)sizeof copy)
+		return vt_fail(fail, -EINVAL, "the settings are too long");
+	vt_unitconf_make_plain(copy, file ? file : "");
 	for (char *line = strtok_r(copy, "\n", &rest); line && rc == 0;
 	     line = strtok_r(NULL, "\n", &rest)) {
 		char *sign = strchr(line, '=');
@@ -92,17 +96,15 @@ static int each_change(const char *changes, take_change take, void *ctx, struct 
 			break;
 		}
 		*sign = '\0';
-		char spelt[VT_QUANTITY_TEXT], *key = vt_conf_trim(line),
-					      *value = vt_conf_trim(sign + 1);
-		rc = take(ctx, key, vt_conf_spelling(vt_unitconf_kind(key), value, spelt), fail);
+		rc = take(file, vt_conf_trim(line), vt_conf_trim(sign + 1), fail);
 	}
-	free(copy);
 	return rc;
 }
 
 static int check_key(void *ctx, const char *key, const char *value, struct vt_fail *fail)
 {
-	const struct vt_key *row = vt_unit_key(key);
+	char name[VT_CONF_LINE_MAX];
+	const struct vt_key *row = vt_unit_key(vt_plain_key(key, "", name));
 	(void)ctx;
 	(void)value;
 	if (row && row->effect == VT_KEY_FIXED)
@@ -155,6 +157,7 @@ int vt_unitfile_edit(char *text, const char *unit, const char *path, const char 
 {
 	struct vt_unitconf conf;
 	int rc = vt_unitconf_parse(&conf, unit, text, path, fail);
+	vt_unitconf_make_plain(text, text);
 	if (rc == 0)
 		rc = each_change(changes, edit_key, text, fail);
 	if (rc == 0)

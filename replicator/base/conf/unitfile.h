@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Changes of a unit's file. It keeps its other lines, comments, owner and permissions. "changes"
- * are lines of key=value; a key without a value is taken out, so that its default counts.
+ * are lines of key=value; a key without a value is taken out, so that its default counts. All
+ * keys and values of a changed file get their plain form (plain.h).
  */
 #ifndef VMTWIN_BASE_CONF_UNITFILE_H
 #define VMTWIN_BASE_CONF_UNITFILE_H

@@ -12,13 +12,16 @@
  *             cf_site. Its place is the site's file, vmtwin-site.conf(5).
  *
  * Those two files define the three macros and include this one, so it has no include guard.
+ * MODEL() marks a function that only the second one has.
  */
 /* clang-format off */
-UNIT_KEY("directory", directory, TEXT, FIXED, VT_KEY_TEXT(path_fault), .always_written = true)
+UNIT_KEY("directory", directory, TEXT, FIXED, VT_KEY_TEXT(path_fault), .always_written = true,
+	 .suffixes = "/")
 UNIT_KEY("hosts", hosts, LIST, FIXED, .read = read_hosts, .write = write_hosts,
 	 .always_written = true,
 	 .of_site = true)
-UNIT_KEY("store", store, TEXT, FIXED, VT_KEY_TEXT(path_fault), .always_written = true)
+UNIT_KEY("store", store, TEXT, FIXED, VT_KEY_TEXT(path_fault), .always_written = true,
+	 .suffixes = "/")
 UNIT_KEY("domain", domain, TEXT, FIXED, VT_KEY_TEXT(domain_fault), .always_written = true)
 UNIT_KEY("mode", mode, WORDS, NOW,
 	 VT_KEY_CHOICE("unknown mode; known: sync, semi, flush, async", VT_MODE_NAMES),
@@ -40,6 +43,7 @@ UNIT_KEY("allow_unfenced", allow_unfenced, WORDS, NOW,
 UNIT_KEY("failover", manual_failover, WORDS, AT_START,
 	 VT_KEY_CHOICE("must be auto or manual", "auto", "manual"), .preset = "auto")
 UNIT_KEY("resync_max_mbps", resync_max_mbps, WORDS, NOW, VT_KEY_NUMBER(0, 1000000), .preset = "0",
+	 .choices = {"0"}, .suffixes = "Mbps Mbit Mbit/s",
 	 .may_differ = "The limit of the host that has the VM applies")
 UNIT_KEY("compress", compress, WORDS, NOW,
 	 VT_KEY_CHOICE("must be auto or off", "off", "auto"), .preset = "auto")
@@ -53,17 +57,20 @@ UNIT_KEY("lag_max_mib", lag_max_mib, MIB, AT_START, VT_KEY_NUMBER(4, 256), .pres
 UNIT_KEY("lag_max_s", lag_max_s, SECONDS, AT_START, VT_KEY_NUMBER(1, 20), .preset = "5",
 	 .may_differ = "The host that has the VM decides how much a failover may lose")
 
-SITE_KEY("cluster", cluster, WORDS, BY_HAND, VT_KEY_TEXT(cluster_fault), .preset = "vmtwin")
+SITE_KEY("cluster", cluster, WORDS, BY_HAND, VT_KEY_TEXT(MODEL(cluster_fault)), .preset = "vmtwin")
 SITE_KEY("token_ms", token_ms, MS, BY_HAND, VT_KEY_NUMBER(1000, 30000),
-	 .preset = TEXT_OF(VT_TOKEN_DEFAULT_MS), .fast = VT_FAST_TOKEN_MS)
-SITE_KEY("witness", witness, LIST, BY_HAND, .read = read_witness)
+	 .preset = VT_KEY_TEXT_OF(VT_TOKEN_DEFAULT_MS), .fast = VT_FAST_TOKEN_MS)
+SITE_KEY("witness", witness, LIST, BY_HAND, .read = MODEL(read_witness),
+	 .choices = {"none", "ping:", "tcp:", "qdevice:"})
 SITE_KEY("witness_need", witness_all, WORDS, BY_HAND,
 	 VT_KEY_CHOICE("must be any or all", "any", "all"), .preset = "any")
 
-VM_KEY("prefer", prefer, WORDS, NOW, .read = read_prefer)
+VM_KEY("prefer", prefer, WORDS, NOW, .read = MODEL(read_prefer), .choices = {"none"},
+       .names = VT_KEY_NAMES_HOST)
 VM_KEY("restarts", restarts, WORDS, NOW, VT_KEY_NUMBER(1, 1000), .preset = "2")
-VM_KEY("restart_window", restart_window, CIB_TIME, NOW, .read = read_window, .preset = "24h")
-VM_KEY("start_after", conf.start_after, LIST, AT_START, .read = check_start_after)
+VM_KEY("restart_window", restart_window, CIB_TIME, NOW, .read = MODEL(read_window), .preset = "24h")
+VM_KEY("start_after", conf.start_after, LIST, AT_START, .read = MODEL(check_start_after),
+       .choices = {"none"}, .names = VT_KEY_NAMES_UNITS)
 VM_KEY("start_delay", start_delay_s, SECONDS, NOW, VT_KEY_NUMBER(0, 600), .preset = "0")
 VM_KEY("start_tries", start_tries, WORDS, NOW, VT_KEY_NUMBER(1, 60), .preset = "5")
 VM_KEY("start_interval", start_interval_s, SECONDS, NOW, VT_KEY_NUMBER(1, 300), .preset = "5")
@@ -72,25 +79,23 @@ VM_KEY("stop_interval", stop_interval_s, SECONDS, NOW, VT_KEY_NUMBER(1, 300), .p
 VM_KEY("on_guest_shutdown", stay_off, WORDS, NOW,
        VT_KEY_CHOICE("must be restart or stay_off", "restart", "stay_off"), .preset = "restart")
 VM_KEY("guest_check", guest_check, WORDS, NOW,
-       VT_KEY_CHOICE("must be off, agent or watchdog", [CF_GUEST_OFF] = "off",
-		     [CF_GUEST_AGENT] = "agent", [CF_GUEST_WATCHDOG] = "watchdog"),
-       .preset = "off")
+       VT_KEY_CHOICE("must be off, agent or watchdog", "off", "agent", "watchdog"), .preset = "off")
 VM_KEY("guest_timeout", guest_timeout_s, SECONDS, NOW, VT_KEY_NUMBER(10, 3600), .preset = "120")
-VM_KEY("require_ping", ping, LIST, NOW, .read = read_ping)
+VM_KEY("require_ping", ping, LIST, NOW, .read = MODEL(read_ping), .choices = {"none"})
 VM_KEY("storage", conf.drbd, WORDS, FIXED,
 	 VT_KEY_CHOICE("must be vmtwin or drbd", "vmtwin", "drbd"))
-VM_KEY("drbd_device", drbd_device, WORDS, FIXED, VT_KEY_TEXT(drbd_device_fault))
-VM_KEY("drbd_disk", drbd_disk, WORDS, FIXED, VT_KEY_TEXT(drbd_disk_fault))
+VM_KEY("drbd_device", drbd_device, WORDS, FIXED, VT_KEY_TEXT(MODEL(drbd_device_fault)))
+VM_KEY("drbd_disk", drbd_disk, WORDS, FIXED, VT_KEY_TEXT(MODEL(drbd_disk_fault)))
 
-SITE_KEY("ring0", ring[0], LIST, BY_HAND, .read = read_ring)
-SITE_KEY("ring1", ring[1], LIST, BY_HAND, .read = read_ring)
-SITE_KEY("ring2", ring[2], LIST, BY_HAND, .read = read_ring)
-SITE_KEY("ring3", ring[3], LIST, BY_HAND, .read = read_ring)
-SITE_KEY("ring4", ring[4], LIST, BY_HAND, .read = read_ring)
-SITE_KEY("ring5", ring[5], LIST, BY_HAND, .read = read_ring)
-SITE_KEY("ring6", ring[6], LIST, BY_HAND, .read = read_ring)
-SITE_KEY("ring7", ring[7], LIST, BY_HAND, .read = read_ring)
+SITE_KEY("ring0", ring[0], LIST, BY_HAND, .read = MODEL(read_ring))
+SITE_KEY("ring1", ring[1], LIST, BY_HAND, .read = MODEL(read_ring))
+SITE_KEY("ring2", ring[2], LIST, BY_HAND, .read = MODEL(read_ring))
+SITE_KEY("ring3", ring[3], LIST, BY_HAND, .read = MODEL(read_ring))
+SITE_KEY("ring4", ring[4], LIST, BY_HAND, .read = MODEL(read_ring))
+SITE_KEY("ring5", ring[5], LIST, BY_HAND, .read = MODEL(read_ring))
+SITE_KEY("ring6", ring[6], LIST, BY_HAND, .read = MODEL(read_ring))
+SITE_KEY("ring7", ring[7], LIST, BY_HAND, .read = MODEL(read_ring))
 /* HOST stands for a node name. */
-SITE_KEY("fence.HOST", power[0], WORDS, NOW, .read = read_power)
-SITE_KEY("fence2.HOST", power[1], WORDS, NOW, .read = read_power)
+SITE_KEY("fence.HOST", power[0], WORDS, NOW, .read = MODEL(read_power))
+SITE_KEY("fence2.HOST", power[1], WORDS, NOW, .read = MODEL(read_power))
 /* clang-format on */

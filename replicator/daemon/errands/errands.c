@@ -75,6 +75,7 @@ static int run(const struct task *t, const char *const argv[])
 
 static int show_file(struct task *t)
 {
+	vt_unitconf_make_plain(t->file, t->file);
 	fputs(t->file, t->out);
 	return EX_DONE;
 }

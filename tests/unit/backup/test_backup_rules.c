@@ -3,6 +3,7 @@
 #include "tests/unit/unit.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -38,6 +39,32 @@ static void one_line_is_enough(void **state)
 	assert_memory_equal(conf.keep, (uint32_t[BACKUP_PERIODS]){0}, sizeof conf.keep);
 }
 
+static void typed_forms_mean_the_same(void **state)
+{
+	static const char *const cases[][2] = {
+	    {"Freeze = Yes", "freeze = yes"},
+	    {"freeze = TRUE", "freeze = yes"},
+	    {"keep = 7D 4W", "keep = 7d 4w"},
+	    {"keep = 7 days, 1 Month and 2years", "keep = 7d 1m 2y"},
+	    {"keep = All", "keep = all"},
+	    {"hour = 02:00", "hour = 2"},
+	    {"hour = 10 PM", "hour = 22"},
+	    {"hour = 12:00am", "hour = 0"},
+	    {"rate-mib = 50 MiB/s", "rate_mib = 50"},
+	    {"alarm_after_s = 1 Week", "alarm_after_s = 7d"},
+	};
+	static struct backup_conf typed;
+	char text[128];
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+		snprintf(text, sizeof text, "BORG = /R\n%s", cases[i][0]);
+		assert_int_equal(backup_conf_parse(&typed, text, "f", &why), 0);
+		snprintf(text, sizeof text, "borg = /R\n%s", cases[i][1]);
+		parse(text);
+		assert_memory_equal(&typed, &conf, sizeof conf);
+	}
+}
+
 static void mistakes_are_named(void **state)
 {
 	static const char *const cases[][2] = {
@@ -49,13 +76,16 @@ static void mistakes_are_named(void **state)
 	    {"brog = /a", "did you mean 'borg'"},
 	    {"hour = 1\nhour = 2", "f:2: 'hour' is already set in line 1"},
 	    {"hour = 24", "from 0 to 23"},
+	    {"hour = 02:30", "full hour"},
+	    {"hour = 13pm", "full hour"},
+	    {"hour = 1\nHOUR = 2", "already set"},
 	    {"hour =", "needs a value"},
 	    {"keep =", "f:1: keep must"},
 	    {"keep = 7", "f:1: keep must"},
 	    {"keep = 0d", "f:1: keep must"},
-	    {"keep = 7days", "f:1: keep must"},
+	    {"keep = 7 minutes", "f:1: keep must"},
 	    {"keep = 7d 1d", "f:1: keep must"},
-	    {"skip = VM1", "names of units"},
+	    {"skip = /vm1", "names of units"},
 	    {"environment = KEY", "NAME=VALUE"},
 	    {"password_file = word", "full path"},
 	};
@@ -158,6 +188,7 @@ int main(void)
 {
 	static const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(one_line_is_enough),
+	    cmocka_unit_test(typed_forms_mean_the_same),
 	    cmocka_unit_test(mistakes_are_named),
 	    cmocka_unit_test(secrets_are_not_shown),
 	    cmocka_unit_test(one_backup_a_night),

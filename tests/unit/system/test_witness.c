@@ -103,7 +103,7 @@ static void ending_itself(void **state)
 	} bad[] = {
 	    {"self_fence = maybe", "f:1: self_fence = 'maybe': must be 'yes' or 'no'"},
 	    {"self_fence =", "f:1: 'self_fence' has no value"},
-	    {"self-fence = yes", "f:1: unknown key 'self-fence'; did you mean 'self_fence'?"},
+	    {"selffence = yes", "f:1: unknown key 'selffence'; did you mean 'self_fence'?"},
 	    {"watchdog = watchdog0", "f:1: watchdog = 'watchdog0': must be a device"},
 	    {"watchdog = /dev/../etc/passwd", "must be a device"},
 	    {"watchdog_timeout_s = 10", "f:1: watchdog_timeout_s has no effect without a watchdog"},
