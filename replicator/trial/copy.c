@@ -42,7 +42,7 @@ static void drop_all(xmlNode *n, const char *list)
 
 static void keep_attributes(xmlNode *n, const char *list)
 {
-	for (xmlAttr *a = n->properties, *next; a; a = next) {
+	for (xmlAttr *a = n ? n->properties : NULL, *next; a; a = next) {
 		next = a->next;
 		if (!is_listed(list, (const char *)a->name))
 			xmlRemoveProp(a);
@@ -76,13 +76,13 @@ static bool unplug_interface(xmlNode *n)
 static bool fit_interface(xmlNode *n, const struct trial_copy *how)
 {
 	if (how->runs)
-		return strcmp(vt_xml_attr(n, "type"), "hostdev") != 0 && unplug_interface(n);
+		return !vt_xml_has(n, "type", "hostdev") && unplug_interface(n);
 	const xmlNode *source = vt_xml_child(n, "source");
 	xmlNode *port = vt_xml_child(n, "virtualport");
 	const char *network = vt_xml_attr(source, "network");
 	if (!is_listed("network bridge direct user", vt_xml_attr(n, "type")) ||
-	    strcmp(vt_xml_attr(source, "mode"), "passthrough") == 0 ||
-	    (port && strcmp(vt_xml_attr(port, "type"), "openvswitch") != 0) ||
+	    vt_xml_has(source, "mode", "passthrough") ||
+	    (port && !vt_xml_has(port, "type", "openvswitch")) ||
 	    (network[0] && how->has_devices(how->ctx, network)))
 		return false;
 	keep_only(n, "source model driver backend mtu vlan virtualport filterref rom address "
@@ -103,8 +103,8 @@ static bool fit_line(xmlNode *n, const struct trial_copy *how)
 	if (is_listed("null vc pty spicevmc spiceport qemu-vdagent", type) ||
 	    (strcmp(type, "unix") == 0 && !vt_xml_attr(vt_xml_child(n, "source"), "path")[0]))
 		return true;
-	bool channel = vt_xml_is(n, "channel") &&
-		       strcmp(vt_xml_attr(vt_xml_child(n, "target"), "type"), "virtio") == 0;
+	bool channel =
+	    vt_xml_is(n, "channel") && vt_xml_has(vt_xml_child(n, "target"), "type", "virtio");
 	keep_only(n, "target address");
 	vt_xml_set(n, "type", channel ? "unix" : "pty");
 	return how->runs;
@@ -114,7 +114,7 @@ static bool fit_line(xmlNode *n, const struct trial_copy *how)
 static bool fit_tpm(xmlNode *n, const struct trial_copy *how)
 {
 	xmlNode *backend = vt_xml_child(n, "backend");
-	if (!how->runs || strcmp(vt_xml_attr(backend, "type"), "emulator") != 0)
+	if (!how->runs || !vt_xml_has(backend, "type", "emulator"))
 		return false;
 	keep_attributes(backend, "type version");
 	keep_only(backend, "encryption");
@@ -135,8 +135,8 @@ static bool fit_graphics(xmlNode *n, const struct trial_copy *how)
 {
 	if (!is_listed("vnc spice", vt_xml_attr(n, "type")))
 		return true;
-	if (!how->runs && strcmp(vt_xml_attr(n, "autoport"), "yes") == 0 &&
-	    !vt_xml_attr(n, "socket")[0] && !vt_xml_attr(vt_xml_child(n, "listen"), "socket")[0]) {
+	if (!how->runs && vt_xml_has(n, "autoport", "yes") && !vt_xml_attr(n, "socket")[0] &&
+	    !vt_xml_attr(vt_xml_child(n, "listen"), "socket")[0]) {
 		keep_attributes(n, "type keymap autoport listen passwd defaultMode");
 		return true;
 	}
@@ -150,7 +150,7 @@ static bool fit_graphics(xmlNode *n, const struct trial_copy *how)
 static bool fit_audio(xmlNode *n, const struct trial_copy *how)
 {
 	(void)how;
-	if (strcmp(vt_xml_attr(n, "type"), "spice") == 0)
+	if (vt_xml_has(n, "type", "spice"))
 		return true;
 	keep_only(n, "");
 	keep_attributes(n, "id");
@@ -168,7 +168,7 @@ static bool fit_memory(xmlNode *n, const struct trial_copy *how)
 {
 	(void)how;
 	drop_all(n, "source"); /* huge pages */
-	return strcmp(vt_xml_attr(n, "model"), "dimm") == 0;
+	return vt_xml_has(n, "model", "dimm");
 }
 
 static const struct harmless {
@@ -278,10 +278,19 @@ static void set_identity(xmlNode *domain, const char *name)
 		xmlNode *system = vt_xml_is(info, "sysinfo") ? vt_xml_child(info, "system") : NULL;
 		for (xmlNode *n = system ? system->children : NULL, *next; n; n = next) {
 			next = n->next;
-			if (strcmp(vt_xml_attr(n, "name"), "uuid") == 0)
+			if (vt_xml_has(n, "name", "uuid"))
 				vt_xml_drop(n);
 		}
 	}
+}
+
+/* It takes no processor, partition or share of the disk that is set aside for the VM, and is off
+ * after a crash. */
+static void fit_to_run(xmlNode *domain)
+{
+	drop_all(domain, "cputune numatune resource blkiotune on_poweroff on_crash");
+	keep_attributes(vt_xml_child(domain, "vcpu"), "current");
+	drop_all(vt_xml_child(vt_xml_child(domain, "features"), "kvm"), "hint-dedicated");
 }
 
 void trial_make_copy(xmlNode *domain, const struct trial_copy *how)
@@ -293,8 +302,8 @@ void trial_make_copy(xmlNode *domain, const struct trial_copy *how)
 			  "iothreads iothreadids blkiotune resource os sysinfo features clock pm "
 			  "on_poweroff on_reboot on_crash seclabel devices");
 	drop_all(vt_xml_child(domain, "cputune"), "cachetune memorytune");
-	if (how->runs) /* it takes no processor that is set aside, and is off after a crash */
-		drop_all(domain, "cputune numatune on_poweroff on_crash");
+	if (how->runs)
+		fit_to_run(domain);
 	set_identity(domain, how->name);
 	for (xmlNode *n = domain->children; n; n = n->next)
 		if (vt_xml_is(n, "devices")) /* libvirt would read all of them */
@@ -314,8 +323,7 @@ void trial_make_copy(xmlNode *domain, const struct trial_copy *how)
 static void keep_label(const xmlNode *domain, xmlNode *source, const char *model)
 {
 	const xmlNode *label = vt_xml_find(domain, "seclabel", "model", model);
-	if (strcmp(vt_xml_attr(label, "relabel"), "no") != 0 &&
-	    strcmp(vt_xml_attr(label, "type"), "none") != 0)
+	if (!vt_xml_has(label, "relabel", "no") && !vt_xml_has(label, "type", "none"))
 		vt_xml_set(add(source, "seclabel", "model", model), "relabel", "no");
 }
 
@@ -340,7 +348,7 @@ xmlNode *trial_add_image(xmlNode *domain, const xmlNode *like, const char *path,
 {
 	xmlNode *disk = xmlAddChild(vt_xml_child(domain, "devices"),
 				    xmlDocCopyNode((xmlNode *)like, domain->doc, 1));
-	if (strcmp(vt_xml_attr(disk, "device"), "lun") == 0)
+	if (vt_xml_has(disk, "device", "lun"))
 		vt_xml_set(disk, "device", "disk");
 	keep_attributes(disk, "device model");
 	keep_only(disk, "target address boot readonly serial wwn vendor product geometry blockio");

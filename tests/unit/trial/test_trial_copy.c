@@ -214,6 +214,12 @@ static void a_guest_that_runs_reaches_nothing(void **state)
 					 "type='hostdev'/><hostdev/><filesystem/><vsock/><shmem/"
 					 "><disk/><tpm><backend type='passthrough'/></tpm>");
 	assert_false(holds("//devices/* | //cputune | //on_crash"));
+	copy_of("<vcpu placement='static' cpuset='2-3' "
+		"current='1'>2</vcpu><resource/><blkiotune/><features><kvm><hidden/"
+		"><hint-dedicated/></kvm></features>",
+		"");
+	assert_true(holds("//vcpu[count(@*) = 1 and @current = 1] = 2 and //hidden"));
+	assert_false(holds("//resource | //blkiotune | //hint-dedicated"));
 	copy_of("", "<serial type='tcp'><source host='h'/><log/></serial><watchdog action='dump'/>"
 		    "<channel type='unix'><source path='/a'/><target type='virtio'/></channel>"
 		    "<tpm><backend type='emulator' persistent_state='yes'><source "
