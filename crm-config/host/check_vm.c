@@ -5,13 +5,13 @@
 
 #include "base/paths.h"
 #include "crm-config/host/parts.h"
+#include "domain/live.h"
 
 static void check_machine(const struct hc_judge *j, const struct vt_unitconf *u,
 			  const struct hc_domain *d)
 {
 	const struct hc_facts *own = &j->host->own, *other = j->peer->facts;
-	bool passthrough =
-	    strcmp(d->cpu_mode, "host-passthrough") == 0 || strcmp(d->cpu_mode, "maximum") == 0;
+	bool passthrough = vm_cpu_is_hosts(d->cpu_mode);
 	if (passthrough && other && own->cpu[0] && other->cpu[0] &&
 	    strcmp(own->cpu, other->cpu) != 0)
 		cf_say(j->out, CF_WARNING,
@@ -137,6 +137,27 @@ static void check_namesake(const struct hc_judge *j, const struct vt_unitconf *u
 			   VT_SHELL("virsh", "undefine", other, "--keep-nvram", "--keep-tpm"));
 }
 
+/* libvirt does not hand out the value of a private secret, but root can read its file. */
+static void check_secrets(const struct hc_judge *j, const struct vt_unitconf *u,
+			  const struct hc_domain *d)
+{
+	const char *backups = j->host->own.backup_conf;
+	if (j->ready || u->drbd || !backups[0] || strcmp(backups, HC_NO_BACKUP) == 0)
+		return;
+	for (const struct hc_need *n = d->need; n < d->need + d->needs; n++) {
+		const char *uuid = n->uuid[0] ? n->uuid : "UUID";
+		if (n->kind == HC_N_SECRET)
+			cf_say(j->out, CF_WARNING,
+			       "backups of domain %s do not contain libvirt's secret %.200s, and "
+			       "are useless without it; export it, and keep both files with the "
+			       "repository's password, away from these hosts: `%s`",
+			       u->domain, n->name,
+			       VT_SHELL("virsh", "secret-dumpxml", uuid, VT_INTO,
+					VT_WORD("%s.xml", uuid), VT_AND, "cp",
+					VT_WORD(HC_SECRET_DIR "/%s.base64", uuid), "."));
+	}
+}
+
 void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_domain *d)
 {
 	const struct vt_unitconf *u = &j->f->unit[number];
@@ -163,6 +184,7 @@ void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_
 		return;
 	hc_check_vdisks(j, number, d);
 	hc_check_needs(j, u, d);
+	check_secrets(j, u, d);
 	if (d->unsaved)
 		hc_unready(j, VT_READY_NO, VT_READY_DATA, "",
 			   "domain %s was changed in libvirt on %s while it is off, and the other "

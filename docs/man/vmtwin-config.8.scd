@@ -348,6 +348,9 @@ A domain also needs other things beside its disks:
 
 If one of them is missing on this host and the VM cannot start without it, this is an error.
 
+If backups are configured, there is a warning for each secret of libvirt that a domain uses, such as the key of a LUKS disk or of its TPM.
+No backup contains these secrets. The warning has the commands that export one.
+
 *DRBD*, for each unit with *storage = drbd*. These checks replace those that only vmtwin's mirror needs (FUSE, io_uring, vmtwind, the
 store, leases):
 

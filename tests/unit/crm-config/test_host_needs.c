@@ -408,12 +408,35 @@ static void test_well(void **state)
 	assert_false(has_ok("has everything else that it needs"));
 }
 
+static void test_backups_lack_secrets(void **state)
+{
+	(void)state;
+	need(HC_N_SECRET, "/usage", HC_YES);
+	text(host.vms.domain[0].need[0].uuid, "12-34");
+	text(host.own.backup_conf, HC_NO_BACKUP);
+	text(other.backup_conf, HC_NO_BACKUP);
+	judge();
+	assert_int_equal(found.errors + found.warnings, 0);
+	text(host.own.backup_conf, "abc");
+	text(other.backup_conf, "abc");
+	only(CF_WARNING, "do not contain libvirt's secret /usage");
+	only(CF_WARNING, "12-34.xml && cp /etc/libvirt/secrets/12-34.base64 .`");
+}
+
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
-	    CASE(test_devices),	 CASE(test_tpm),   CASE(test_firmware),	    CASE(test_too_many),
-	    CASE(test_look),	 CASE(test_names), CASE(test_not_mirrored), CASE(test_missing),
-	    CASE(test_networks), CASE(test_well),
+	    CASE(test_devices),
+	    CASE(test_tpm),
+	    CASE(test_firmware),
+	    CASE(test_too_many),
+	    CASE(test_look),
+	    CASE(test_names),
+	    CASE(test_not_mirrored),
+	    CASE(test_missing),
+	    CASE(test_networks),
+	    CASE(test_well),
+	    CASE(test_backups_lack_secrets),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
