@@ -383,8 +383,8 @@ linted = $(if $(LINT_ONLY),$(filter $(LINT_ONLY),$(1)),$(1))
 SHELL_FILES = $(call linted,$(shell grep -rIlE '^.!/bin/(ba)?sh|^. shellcheck shell=' packaging tests ocf-tester crm-config .ci))
 LINT_SRC := $(call sources,$(PRODUCT) ocf-tester tests)
 LINT_HEADERS := $(call headers,$(PRODUCT) tests)
-.PHONY: lint lint-changed lint-js lint-shell lint-width lint-layers lint-quoting lint-cppcheck lint-tidy lint-warnings
-lint: lint-js lint-shell lint-width lint-layers lint-quoting lint-cppcheck lint-tidy lint-warnings
+.PHONY: lint lint-changed lint-js lint-shell lint-width lint-layers lint-definition lint-quoting lint-cppcheck lint-tidy lint-warnings
+lint: lint-js lint-shell lint-width lint-layers lint-definition lint-quoting lint-cppcheck lint-tidy lint-warnings
 lint-changed: compiled
 	@$(MAKE) --no-print-directory lint LINT_ONLY="Makefile $$(tests/changed $(BUILD) | xargs)"
 lint-shell:
@@ -396,6 +396,8 @@ lint-js: $(NODE_TOOLS)
 lint-layers: $(call obj,$(PRODUCT_SRC))
 	@tests/lint/layers-test
 	@tests/lint/layers docs/internals/ARCHITECTURE.md $(BUILD)/obj $(PRODUCT_SRC) $(call headers,$(PRODUCT))
+lint-definition:
+	@tests/lint/definition $(PRODUCT_SRC) $(call headers,$(PRODUCT))
 lint-quoting:
 	@tests/lint/quoting-test
 	@tests/lint/quoting $(PRODUCT_SRC) $(call headers,$(PRODUCT))

@@ -6,7 +6,6 @@
 
 #include "adopt/adopt.h"
 #include "base/text/shell.h"
-#include "base/text/xml.h"
 
 typedef int (*snapshot_step)(virDomainSnapshotPtr snapshot, const char *xml, const void *ctx,
 			     struct vt_fail *fail);

@@ -85,8 +85,7 @@ static void take_source(struct def_vm *d, const xmlNode *n)
 		const struct source_row *row = &sources[i];
 		if (!vt_xml_is(n, row->element) || strcmp(type, row->type) != 0)
 			continue;
-		bool ovs =
-		    strcmp(vt_xml_attr(vt_xml_child(n, "virtualport"), "type"), "openvswitch") == 0;
+		bool ovs = vt_xml_has(vt_xml_child(n, "virtualport"), "type", "openvswitch");
 		enum hc_need_kind kind = row->kind == HC_N_BRIDGE && ovs ? HC_N_LINK : row->kind;
 		const char *name = vt_xml_attr(vt_xml_child(n, "source"), row->attr);
 		if (kind == HC_N_LOG) {
@@ -145,7 +144,7 @@ static void take_passed(struct def_vm *d, const xmlNode *n)
 	d->has_hostdev = true;
 	snprintf(name, sizeof name, "%.20s%s%.40s", type[0] ? type : vt_xml_attr(n, "mode"),
 		 mdev[0] ? " " : "", mdev);
-	if (strcmp(vt_xml_attr(source, "startupPolicy"), "optional") == 0)
+	if (vt_xml_has(source, "startupPolicy", "optional"))
 		return;
 	if (interface || strcmp(type, "pci") == 0)
 		take_pci(d, source);
@@ -201,8 +200,7 @@ static void take_address(struct def_vm *d, const xmlNode *graphics)
 	const xmlNode *listen = vt_xml_child(graphics, "listen");
 	const char *address =
 	    listen ? vt_xml_attr(listen, "address") : vt_xml_attr(graphics, "listen");
-	if (strcmp(vt_xml_attr(graphics, "autoport"), "yes") != 0 &&
-	    number(graphics, "port") - 1 < UINT16_MAX)
+	if (!vt_xml_has(graphics, "autoport", "yes") && number(graphics, "port") - 1 < UINT16_MAX)
 		add(d, HC_N_PORT, vt_xml_attr(graphics, "port"));
 	add(d, HC_N_NETWORK, vt_xml_attr(listen, "network"));
 	if (strcmp(address, "0.0.0.0") != 0 && strcmp(address, "127.0.0.1") != 0 &&
@@ -224,7 +222,7 @@ static void take_device(struct def_vm *d, const xmlNode *n)
 	take_tpm(d, n);
 	if (vt_xml_is(n, "emulator"))
 		add(d, HC_N_EMULATOR, vt_xml_text(n));
-	if (vt_xml_is(n, "input") && strcmp(vt_xml_attr(n, "type"), "evdev") == 0)
+	if (vt_xml_is(n, "input") && vt_xml_has(n, "type", "evdev"))
 		add(d, HC_N_INPUT, vt_xml_attr(vt_xml_child(n, "source"), "dev"));
 	take_rom(d, vt_xml_attr(vt_xml_child(n, "rom"), "file"));
 	take_socket(d, n);
@@ -236,7 +234,7 @@ static void take_device(struct def_vm *d, const xmlNode *n)
 		take_address(d, n);
 	if (vt_xml_is(n, "shmem"))
 		add(d, HC_N_MEMORY, vt_xml_attr(n, "name"));
-	if (strcmp(vt_xml_attr(random, "model"), "random") == 0)
+	if (vt_xml_has(random, "model", "random"))
 		add(d, HC_N_RANDOM, vt_xml_text(random));
 }
 

@@ -52,12 +52,12 @@ void vm_disks_set_image(xmlNode *disk, const char *image, const char *format)
 	vt_xml_set(driver_of(disk), "type", format);
 	if (!vt_xml_has(disk, "type", "file") && !vt_xml_has(disk, "type", "")) {
 		vt_xml_drop(vt_xml_child(disk, "source"));
-		xmlSetProp(disk, (const xmlChar *)"type", (const xmlChar *)"file");
+		vt_xml_set(disk, "type", "file");
 	}
 	xmlNode *source = vt_xml_child(disk, "source");
 	if (!source)
 		source = xmlNewChild(disk, NULL, (const xmlChar *)"source", NULL);
-	xmlSetProp(source, (const xmlChar *)"file", (const xmlChar *)image);
+	vt_xml_set(source, "file", image);
 	vt_xml_drop(vt_xml_child(source, "dataStore"));
 	vt_xml_drop(vt_xml_child(disk, "backingStore"));
 }

@@ -10,7 +10,6 @@
 
 #include "base/paths.h"
 #include "base/text/shell.h"
-#include "base/text/xml.h"
 #include "domain/disks.h"
 #include "domain/volume.h"
 #include "jobs/copy_disk.h"

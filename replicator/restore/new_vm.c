@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "base/report/task.h"
-#include "base/text/xml.h"
 #include "base/unit_paths.h"
 #include "domain/disks.h"
 #include "domain/file.h"

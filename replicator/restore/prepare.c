@@ -13,7 +13,6 @@
 
 #include "base/os/replace.h"
 #include "base/text/shell.h"
-#include "base/text/xml.h"
 #include "domain/disks.h"
 #include "domain/file.h"
 #include "domain/lacks.h"

@@ -6,8 +6,24 @@
 #include "crm-config/host/parts.h"
 #include "domain/arrival.h"
 #include "domain/features.h"
+#include "domain/lacks.h"
 #include "domain/live.h"
 #include "trial/copy.h"
+
+static void check_values(struct def_vm def)
+{
+	require(def.valid || (!def.disks && !def.needs && !def.secrets));
+	require(def.name && def.nvram.place && def.tpm.state && def.memory_file);
+	for (const struct def_disk *d = def.disks; d; d = d->next)
+		require(def_disk(&def, d->target) && (d->written ? !d->optional : !d->lasting));
+	for (const struct def_secret *s = def.secrets; s; s = s->next)
+		require(s->name[0] && s->of[0]);
+	const struct vt_disks where = {.directory = "/u", .at = "/nonexistent"};
+	for (const struct vm_lack *l = vm_lacks(&def, where, &(struct vm_saved){.off = false}); l;
+	     l = l->next)
+		require(l->error > 0 && l->of[0]);
+	def_free(&def);
+}
 
 static void read_domain(const char *text)
 {
@@ -81,6 +97,8 @@ static void adopt(const char *text)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	char *text = text_of(data, size);
+	check_values(def_read_wrapped(text));
+	check_values(def_read_snapshot(text));
 	read_domain(text);
 	read_capabilities(text);
 	make_copy(text);

@@ -10,7 +10,6 @@
 #include "base/os/replace.h"
 #include "base/conf/trust.h"
 #include "base/text/shell.h"
-#include "base/text/xml.h"
 #include "ra/vm/definition/definition.h"
 #include "domain/disks.h"
 #include "domain/file.h"

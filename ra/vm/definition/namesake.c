@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "base/text/shell.h"
-#include "base/text/xml.h"
 #include "domain/file.h"
 #include "domain/same_vm.h"
 

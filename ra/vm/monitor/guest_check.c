@@ -49,14 +49,14 @@ static void add_watchdog(xmlNode *devices)
 {
 	bool found = false;
 	for (const xmlNode *n = devices->children; n; n = n->next)
-		found |= vt_xml_is(n, "watchdog") && strcmp(vt_xml_attr(n, "model"), "itco") != 0;
+		found |= vt_xml_is(n, "watchdog") && !vt_xml_has(n, "model", "itco");
 	/* q35 always has an itco, for which few guests have a driver. */
 	if (!found)
 		xmlSetProp(xmlNewChild(devices, NULL, (const xmlChar *)"watchdog", NULL),
 			   (const xmlChar *)"model", (const xmlChar *)"i6300esb");
 	for (xmlNode *n = devices->children; n; n = n->next)
 		if (vt_xml_is(n, "watchdog"))
-			xmlSetProp(n, (const xmlChar *)"action", (const xmlChar *)"pause");
+			vt_xml_set(n, "action", "pause");
 }
 
 char *vm_guest_check_prepare(const struct vm *vm, const char *xml)

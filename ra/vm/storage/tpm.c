@@ -7,7 +7,6 @@
 #include "base/os/mount.h"
 #include "domain/tpm.h"
 #include "domain/definition.h"
-#include "base/text/xml.h"
 
 bool vm_tpm_is_libvirts(const char *xml)
 {

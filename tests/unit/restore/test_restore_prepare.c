@@ -121,6 +121,9 @@ static void refusals(void **state)
 	refused("chmod o+w vm1.xml", NULL, "other than root");
 	refused("chown 1 snapshots/s.xml", NULL, "other than root");
 	refused("rm base", NULL, "which the backup lacks");
+	const char *no_tools = "rm raw; sed -i \"s,<target dev='vdb'/>,&<readonly/>,\" vm1.xml";
+	refused(no_tools, NULL, "which the backup lacks");
+	assert_int_equal(prepare(no_tools, "copy", "vm1"), 0);
 	refused("rm raw base sub/top", NULL, "none of the disks");
 	refused("sed -i \"s,<interface>,<disk type='network'><source protocol='rbd' "
 		"name='a/b'/></disk>&,\" vm1.xml",
