@@ -29,6 +29,14 @@ void hc_unready(const struct hc_judge *j, enum vt_ready_state state, enum vt_rea
 	       VT_ADVICE(.text = text, .command = command));
 	if (j->ready)
 		vt_ready_note(j->ready, state, cause, command, "%s", text);
+	if (state == VT_READY_NO && cause == VT_READY_HOST)
+		hc_no_start(j, command, text);
+}
+
+void hc_no_start(const struct hc_judge *j, const char *command, const char *text)
+{
+	if (j->start)
+		vt_ready_note(j->start, VT_READY_NO, VT_READY_HOST, command, "%s", text);
 }
 
 const char *hc_fetch(const struct hc_judge *j, const struct vt_unitconf *u, const char *file,

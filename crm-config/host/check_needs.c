@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The check's verdict on what a domain needs beside its disks: whether it is here, and whether the
  * other host has the same. */
+#include <net/if.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -92,10 +93,14 @@ static const struct kind_row {
     [HC_N_RANDOM] = {.noun = "source of <rng>", .missing = "use /dev/urandom", .by_edit = true},
     [HC_N_BRIDGE] = {.noun = "bridge",
 		     .missing = "the command creates it, but the guest has no network until you "
-				"add the same ports as on the other host; make it permanent too",
+				"add the same ports as on the other host; make it permanent too. "
+				"Or choose another bridge",
+		     .by_edit = true,
 		     .list = offsetof(struct hc_facts, interfaces)},
     [HC_N_LINK] = {.noun = "network interface",
-		   .missing = "create it, and make sure that it is created at boot",
+		   .missing =
+		       "create it, and make sure that it is created at boot, or choose another one",
+		   .by_edit = true,
 		   .list = offsetof(struct hc_facts, interfaces)},
     [HC_N_NETWORK] = {.noun = "libvirt's network",
 		      .missing = "define it as on the other host",
@@ -243,6 +248,9 @@ static void say_lost(const struct subject *s, const struct hc_need *n)
 	const struct kind_row *row = &rows[n->kind];
 	char what[400], command[VT_READY_TEXT];
 	const char *help = bring_in(s, n, command);
+	if (n->here == HC_NO && row->missing)
+		hc_no_start(s->j, "",
+			    VT_WORD("%s %s is missing; %s", row->noun, n->name, row->missing));
 	hc_unready(s->j, VT_READY_NO, VT_READY_DATA, help,
 		   "%s is not mirrored: %.200s %s%.200s; %s", subject_text(s, n, what, sizeof what),
 		   n->name, row->by_hand ? "is not in " : "",
@@ -346,13 +354,20 @@ static void check_active(const struct subject *s, const struct hc_need *n)
 		       VT_SHELL("virsh", VT_WORD("%s-autostart", rows[n->kind].tool), n->name));
 }
 
+/* A converted VM may name a network of its old hypervisor, such as "VM Network". */
+static bool is_impossible(const struct hc_need *n)
+{
+	return (n->kind == HC_N_BRIDGE || n->kind == HC_N_LINK) && n->here == HC_NO &&
+	       (strlen(n->name) >= IF_NAMESIZE || strpbrk(n->name, " \t/:%"));
+}
+
 static void check_other(const struct subject *s, const struct hc_need *n)
 {
 	const struct kind_row *row = &rows[n->kind];
 	const struct hc_facts *other = s->j->peer->facts;
 	const char *list = other && row->list ? (const char *)other + row->list : "";
 	char what[400];
-	if (list[0] && !hc_word_in(list, n->name))
+	if (list[0] && !is_impossible(n) && !hc_word_in(list, n->name))
 		cf_say(s->j->out, CF_ERROR,
 		       "%s: %s has no %s%.512s: the VM can't start there; there: %s",
 		       subject_text(s, n, what, sizeof what), other->host,
@@ -377,6 +392,11 @@ static void check_need(const struct subject *s, const struct hc_need *n)
 			   s->u->name);
 	else if (is_lost_data(s, n))
 		say_lost(s, n);
+	else if (is_impossible(n))
+		hc_unready(s->j, VT_READY_NO, VT_READY_HOST, "",
+			   "%s: '%.300s' is not on %s, and Linux allows no such name: the VM can't "
+			   "start; choose one that both hosts have (%s)",
+			   subject_text(s, n, what, sizeof what), n->name, hc_here(s->j), s->edit);
 	else if (n->here == HC_NO && row->missing)
 		hc_unready(s->j, VT_READY_NO, VT_READY_HOST, provide(s, n, command),
 			   "%s: %.300s is not on %s: the VM can't start; %s%s%s%s",

@@ -126,6 +126,14 @@ static void check_vdisk(const struct hc_judge *j, const struct vt_unitconf *u,
 	bool safe = check_cache(j, u, d);
 	if (safe) /* what goes through the page cache is mirrored as in mode sync */
 		check_flushes(j, u, d);
+	bool missing = d->here == HC_NO && !d->optional;
+	if (missing && d->lasting)
+		hc_no_start(j, "",
+			    VT_WORD("disk %s: %s is missing; put it there, or remove the disk "
+				    "(`%s`)",
+				    d->target, d->source, VT_SHELL("virsh", "edit", u->domain)));
+	if (missing && d->in_use && domain->only_copy.text[0])
+		return;
 	if (d->lasting && d->place == VT_LOCAL)
 		say_not_mirrored(j, u, domain, d);
 	else if (check_missing(j, u, d))

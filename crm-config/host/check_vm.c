@@ -64,7 +64,7 @@ static void check_memory(const struct hc_judge *j, const struct vt_unitconf *u,
 			 const struct hc_domain *d)
 {
 	const struct hc_memory *m = &j->host->vms.memory;
-	if (d->running || m->total == 0)
+	if (m->total == 0 || (d->running && (!j->start || d->page_kib)))
 		return;
 	if (d->page_kib)
 		check_pages(j, u, d);
@@ -174,12 +174,24 @@ void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_
 			   "SELinux on %s does not let VMs use files on FUSE: domain %s can't open "
 			   "its disks there",
 			   hc_here(j), u->domain);
-	if (d->half_restored)
+	if (d->half_restored && j->ready)
+		j->ready->restoring = true;
+	if (d->half_restored && d->being_restored)
+		hc_unready(j, VT_READY_NO, VT_READY_DATA, "", "a restore of domain %s is under way",
+			   u->domain);
+	else if (d->half_restored)
 		hc_unready(j, VT_READY_NO, VT_READY_DATA, VT_SHELL("vmtwin", "restore", u->name),
 			   "a restore of domain %s is under way or was interrupted, and the VM is "
 			   "not "
 			   "started until it is finished",
 			   u->domain);
+	if (d->half_restored)
+		hc_no_start(j, VT_SHELL("vmtwin", "restore", u->name), "its restore is half done");
+	if (d->refused[0])
+		hc_no_start(j, "", d->refused);
+	if (d->only_copy.text[0])
+		hc_unready(j, VT_READY_NO, VT_READY_DATA, d->only_copy.command, "%s",
+			   d->only_copy.text);
 	if (d->half_restored || !check_definition(j, u, d))
 		return;
 	hc_check_vdisks(j, number, d);

@@ -125,6 +125,8 @@ void hc_look_at_domain(struct hc_libvirt *l, const struct vt_unitconf *u, const 
 		hc_domain_add_live(d, live);
 	if (live && !u->drbd)
 		look_at(l, u, live, true, d);
+	if (live)
+		vm_only_copy_ask(hc_libvirt_connection(l), u, &d->only_copy);
 	free(file);
 	free(persistent);
 	free(live);

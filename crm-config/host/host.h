@@ -9,6 +9,7 @@
 #define VMTWIN_CRM_CONFIG_HOST_HOST_H
 
 #include "domain/layers.h"
+#include "domain/only_copy.h"
 #include "base/report/ready.h"
 #include "crm-config/cluster/check.h"
 #include "crm-config/host/facts.h"
@@ -181,6 +182,8 @@ struct hc_domain {
 	bool fuse_forbidden; /* SELinux keeps QEMU from the files in a unit's mount */
 	bool unsaved;	     /* libvirt's definition was changed while the VM is off */
 	bool half_restored;
+	bool being_restored; /* it is certain that the command is still at work */
+	struct vm_only_copy only_copy;
 	char refused[500]; /* data is missing, by the record in the saved definition; "": none is */
 	char namesake[128]; /* another VM in libvirt that has its name or its uuid; "": none */
 	char unfit[400];    /* why QEMU here can't run that machine or CPU; "": it can */

@@ -21,6 +21,7 @@ struct hc_judge {
 	struct cf_findings *out;
 	/* gets what keeps the domain from running here with all its data; NULL: not asked */
 	struct vt_ready *ready;
+	struct vt_ready *start; /* the same for what would make a start here fail */
 };
 
 /* "this host"; for readiness, which is shown on both hosts, its name. */
@@ -30,6 +31,8 @@ const char *hc_other_host(const struct hc_judge *j, const struct vt_unitconf *u)
 /* A finding that also concerns readiness. command helps on this host; "": none does. */
 void hc_unready(const struct hc_judge *j, enum vt_ready_state state, enum vt_ready_cause cause,
 		const char *command, const char *fmt, ...) __attribute__((format(printf, 5, 6)));
+/* For j->start. hc_unready() does this itself for what the host lacks. */
+void hc_no_start(const struct hc_judge *j, const char *command, const char *text);
 /* The command that copies a file from the other host. */
 const char *hc_fetch(const struct hc_judge *j, const struct vt_unitconf *u, const char *file,
 		     char out[VT_READY_TEXT]);

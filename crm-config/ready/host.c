@@ -8,6 +8,8 @@
 #include "crm-config/host/parts.h"
 #include "crm-config/ready/judge.h"
 #include "crm-config/ready/moves.h"
+#include "domain/restoring.h"
+#include "errand/hold.h"
 
 /* Large, and mostly never touched. */
 struct work {
@@ -15,6 +17,15 @@ struct work {
 	struct cf_findings findings;
 	struct hc_domain domain[VT_UNITS_MAX];
 };
+
+/* On either host. A command that has ended since the first look has taken its mark away. */
+static bool is_being_restored(const struct vt_unitconf *unit)
+{
+	char holder[HOLD_NAME_MAX];
+	return (hold_find(HOLD_OF_COMMAND, unit->name, holder) == 1 &&
+		strncmp(holder, "restore ", 8) == 0) ||
+	       !vm_is_half_restored(VT_WORD("%s/data", unit->store));
+}
 
 static void judge(struct rd_site *site, struct work *w, struct hc_libvirt *libvirt,
 		  struct vt_ready *out)
@@ -27,6 +38,8 @@ static void judge(struct rd_site *site, struct work *w, struct hc_libvirt *libvi
 	hc_look_at_memory(&w->host.vms.memory);
 	for (unsigned i = 0; i < site->units; i++) {
 		hc_look_at_domain(libvirt, &site->unit[i], site->resource[i].config, &w->domain[i]);
+		w->domain[i].being_restored =
+		    w->domain[i].half_restored && is_being_restored(&site->unit[i]);
 		if (!site->resource[i].disabled)
 			hc_memory_add(&w->host.vms.memory, &w->domain[i]);
 	}

@@ -9,6 +9,7 @@
  *   moves.c    what that part says of a live move
  *   gather_cluster.c, cluster.c  the part that looks at fencing, quorum, and where Pacemaker would
  *              start the VM
+ *   stop.c     whether a command may stop a VM now
  *   trials.c   has libvirt start a copy of each VM now and then
  */
 #ifndef VMTWIN_CRM_CONFIG_READY_JUDGE_H

@@ -35,6 +35,7 @@
 #include "crm-config/ready/lacks.h"
 #include "crm-config/ready/moves.h"
 #include "crm-config/ready/pace.h"
+#include "crm-config/ready/stop.h"
 #include "crm-config/ready/trials.h"
 #include "drill/place.h"
 #include "trial/unit.h"
@@ -362,6 +363,10 @@ int main(int argc, char **argv)
 		return rd_print_lacks(argv[2], argv[3], argv[4], argv[5]);
 	if (argc == 4 && strcmp(argv[1], "--arrival") == 0)
 		return rd_print_obstacle(argv[2], argv[3]);
+	if (argc == 4 && strcmp(argv[1], "--may-stop") == 0)
+		return rd_may_stop(argv[2], argv[3]);
+	if (argc == 5 && strcmp(argv[1], "--may-start") == 0)
+		return rd_may_start(argv[2], argv[3], argv[4]);
 	if (argc == 3 && strcmp(argv[1], "--try") == 0)
 		return rd_try_unit(argv[2]);
 	if (argc != 5 || strcmp(argv[1], "--fd") != 0) {

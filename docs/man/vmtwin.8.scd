@@ -9,7 +9,8 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin setup* [_HOST1_ _HOST2_] [options]++
 *vmtwin protect* _VM_ | --all [--dry-run] [options]++
 *vmtwin unprotect* _UNIT_ [--dry-run]++
-*vmtwin start* | *stop* | *restart* _UNIT_++
+*vmtwin start* _UNIT_++
+*vmtwin stop* | *restart* _UNIT_ [--force]++
 *vmtwin set* _UNIT_ [_KEY_=_VALUE_...] [--dry-run] [--restart]++
 *vmtwin standby* [_HOST_] [--live | --restart] [--dry-run]++
 *vmtwin unstandby* [_HOST_...]++
@@ -18,7 +19,7 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin restore* _UNIT_ [_POINT_ | --from _DIR_] [--as _NAME_] [--directory _DIR_] [--yes]++
 *vmtwin view* _UNIT_ [--freeze] [--rate _SIZE_] -- _COMMAND_...++
 *vmtwin drill* _UNIT_ | --all [--keep | --end] [options]++
-*vmtwin shutdown* --site [--within _TIME_] [--dry-run]++
+*vmtwin shutdown* --site [--within _TIME_] [--force] [--dry-run]++
 *vmtwin backup* [_UNIT_] | --init | --due++
 *vmtwin backup* --list [_UNIT_] [--json]++
 *vmtwin check* [options] [_UNIT_...]++
@@ -128,6 +129,12 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	start or a resynchronisation has been repeated ten times while it waits. If the VM was started past the cluster, as by
 	*virsh start*, *start* takes it over without a restart, and *stop* shuts it down.
 
+	*stop* and *restart* are refused if only QEMU has some of the VM's data, because a file was deleted or replaced. *restart* is also
+	refused if the host lacks something that the VM needs, if a trial start fails, or if the host cannot be asked.
+
+	*--force*
+		Leave these checks out. If another command refuses for these reasons, run *stop --force* before it.
+
 *set* _UNIT_ [_KEY_=_VALUE_...]
 	Changes keys of *vmtwin-unit*(5) in the unit's file on both hosts, and runs *vmtwin-config apply*. Comments in the file are kept.
 	_KEY_= without a value removes the key, so that its default applies. The command says which changes do not take effect at once. It
@@ -172,6 +179,10 @@ nothing if that host is unreachable, or has a release without these commands. /u
 
 	On each host on which apcupsd runs, or NUT's upsmon as a primary, the command has the UPS cut the power at the end. It restores the
 	power as soon as there is mains power, also if the mains never failed. That affects everything that is plugged into it.
+
+	*--force*
+		Go on although a unit's VM runs on a deleted file, whose data is then lost. This is needed only on a terminal. Without one,
+		as when a UPS calls it, the command warns and goes on.
 
 	*--stay-off*
 		For planned work: the UPS is not told to cut the power, so the hosts stay off. It is refused if the other host's release

@@ -25,6 +25,7 @@ const struct al_cause_names al_cause[AL_CAUSES] = {
     [AL_MOVE] = {"move", "moved"},
     [AL_RESTART] = {"restart", "restarted"},
     [AL_VERIFIED] = {"verified", "verified"},
+    [AL_RESTORED] = {"restored", "restored"},
 };
 
 static void touch(struct al_history *h, struct al_event *e)
@@ -151,7 +152,7 @@ void al_trim(struct al_history *h)
 
 bool al_is_about_backups(enum al_cause cause)
 {
-	return cause == AL_BACKUP || cause == AL_DRILL;
+	return cause == AL_BACKUP || cause == AL_DRILL || cause == AL_RESTORED;
 }
 
 static uint64_t digest(const struct al_history *h, bool backups)

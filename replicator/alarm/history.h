@@ -36,6 +36,7 @@ enum al_cause {
 	AL_MOVE = AL_ALARMS,
 	AL_RESTART,
 	AL_VERIFIED,
+	AL_RESTORED,
 	AL_CAUSES
 };
 

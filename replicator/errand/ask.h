@@ -5,8 +5,10 @@
 
 #include "errand/group.h"
 
-#define ERRAND_LIMIT_MS 120000 /* of one program that an errand runs */
-#define ERRAND_ARRIVAL_MS 4000 /* of that of the errand "arrival" */
+#define ERRAND_LIMIT_MS 120000	/* of one program that an errand runs */
+#define ERRAND_ARRIVAL_MS 4000	/* of that of the errand "arrival" */
+#define ERRAND_STOP_MS 20000	/* of "may-stop" for one unit */
+#define ERRAND_STOP_ALL_MS 3000 /* and for all: a UPS may be running out */
 
 struct errand {
 	const char *host, *what, *unit; /* unit "": it is about the host */

@@ -42,6 +42,12 @@ int job_ordered(struct job *job, int rc, const struct vt_fail *fail)
 	return rc == 0 ? EX_DONE : job_fail(job, "%s", fail->text);
 }
 
+void job_begin_change(struct job *job)
+{
+	job->changed = true;
+	job_if_interrupted(JOB_HALF_DONE);
+}
+
 void job_say(const struct job *job, const char *fmt, ...)
 {
 	char line[LINE_MAX_BYTES];
@@ -116,7 +122,7 @@ int job_begin(struct job *job)
 	struct vt_fail fail = {0};
 	if (prepare(job) != EX_DONE)
 		return EX_FAILED;
-	job_if_interrupted(JOB_HALF_DONE);
+	job_if_interrupted(JOB_NOT_BEGUN);
 	int rc = find_self(job, &fail);
 	if (rc < 0)
 		return vt_command_error(job->cmd, rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER,
@@ -141,6 +147,7 @@ int job_begin(struct job *job)
 	if (job->view->maintenance)
 		return job_fail(job, "the cluster is in maintenance mode; run `pcs property set "
 				     "maintenance-mode=false`");
+	job_if_interrupted(JOB_HALF_DONE);
 	return EX_DONE;
 }
 

@@ -26,6 +26,7 @@
 #define JOB_LOOK_MS 1000
 #define JOB_SLOW_LOOKS 20 /* after so many a guest that is shutting down is called slow */
 
+#define JOB_NOT_BEGUN "nothing was changed"
 #define JOB_HALF_DONE                                                                      \
 	"a step that has begun may go on, and the job may be half done; the same command " \
 	"finishes it"
@@ -77,6 +78,8 @@ int job_fail(const struct job *job, const char *fmt, ...) __attribute__((format(
 int job_ordered(struct job *job, int rc, const struct vt_fail *fail);
 /* What Ctrl-C says from now on. The text must last. */
 void job_if_interrupted(const char *text);
+/* From now on a failure or Ctrl-C leaves the job half done. */
+void job_begin_change(struct job *job);
 /* Prints a line about the subject. */
 void job_say(const struct job *job, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /* Runs a program; its output and errors go to job->said. Its exit code, or negative errno. */

@@ -12,6 +12,7 @@
 
 #include "base/conf/unitfile.h"
 #include "base/paths.h"
+#include "jobs/may_stop.h"
 #include "pacemaker/change.h"
 #include "pacemaker/forecast.h"
 
@@ -323,6 +324,9 @@ static int send_off(struct mover *m, struct mover_vm *vm)
 		return EX_FAILED;
 	if (vm->pull == PULL_SCORE)
 		return EX_DONE;
+	if (!vm->arrived && job_may_stop(m->job, &(struct job_stop){vm->unit, true, .to = m->to,
+								    .judged = true}) != EX_DONE)
+		return EX_FAILED;
 	/* A shutdown may keep Pacemaker from following the others for minutes. */
 	return await_before(m, vm) == EX_DONE ? haul_to_the_end(m, vm) : EX_FAILED;
 }

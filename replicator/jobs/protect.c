@@ -16,6 +16,7 @@
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
 #include "jobs/configure.h"
+#include "jobs/may_stop.h"
 #include "jobs/protect_disks.h"
 #include "jobs/rules.h"
 #include "trial/record.h"
@@ -279,10 +280,12 @@ static int make_unit(struct protect *p)
 				      "begun goes on"
 				    : "is OFF, as it was before, and is not protected");
 	if (job_need_online(job, p->peer) != EX_DONE ||
-	    (!p->dry_run && protect_disks_resume(job) != EX_DONE) || plan(p) != EX_DONE)
+	    (!p->dry_run && protect_disks_resume(job) != EX_DONE) ||
+	    job_may_stop_plain(job, job->subject) != EX_DONE || plan(p) != EX_DONE)
 		return EX_FAILED;
 	bool ran = runs(job);
-	if (ran && !p->dry_run && copy_ahead(p) != EX_DONE)
+	if (ran && !p->dry_run &&
+	    (copy_ahead(p) != EX_DONE || job_may_stop_plain(job, job->subject) != EX_DONE))
 		return EX_FAILED;
 	job->changed = !p->dry_run;
 	if (start_networks(p) != EX_DONE)

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "base/report/ready.h"
+
 enum protect_step protect_decide(const struct protect_facts *facts)
 {
 	if (facts->is_unit && facts->cluster_has_vm && (facts->drbd || facts->cluster_has_mirror))
@@ -83,4 +85,10 @@ struct import_plan import_decide(const struct import_disk *live, const struct im
 	else if (!same && !is_inside(defined))
 		plan.verdict = IMPORT_AMBIGUOUS;
 	return plan;
+}
+
+bool stop_is_refused(int answer, bool starts)
+{
+	return answer == VT_READY_EXIT_NO ||
+	       (starts && (answer < 0 || answer == VT_READY_EXIT_UNKNOWN));
 }

@@ -70,4 +70,8 @@ struct import_plan {
 };
 struct import_plan import_decide(const struct import_disk *live, const struct import_disk *defined);
 
+/* By a host's answer to "may-stop" or "may-start" (negative: none). A VM that is to stay off can be
+ * stopped without one, because that may be needed in an emergency. */
+bool stop_is_refused(int answer, bool starts);
+
 #endif

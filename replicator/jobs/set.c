@@ -10,6 +10,7 @@
 #include "base/conf/unitfile.h"
 #include "base/version.h"
 #include "jobs/configure.h"
+#include "jobs/may_stop.h"
 #include "jobs/rules.h"
 
 #define SETTINGS_MAX 58 /* so that they can be relayed */
@@ -77,6 +78,26 @@ static bool moves_live(const char *unit)
 	return job_moves_live(unit, why) == SV_LIVE_YES;
 }
 
+/* If a live move of Pacemaker's fails, it stops the VM too. job->said is kept. */
+static int may_follow(struct job *job, const struct forecast *plan)
+{
+	struct vt_unitconf conf;
+	char *changes = strdup(job->said);
+	int code = EX_DONE;
+	for (unsigned i = 0; plan && i < plan->actions && code == EX_DONE; i++) {
+		const struct forecast_action *a = &plan->action[i];
+		bool starts = a->verb == FORECAST_RESTART || a->verb == FORECAST_MOVE ||
+			      a->verb == FORECAST_MIGRATE;
+		if ((starts || a->verb == FORECAST_STOP) &&
+		    vt_unitconf_load(&conf, VT_UNIT_DIR, a->subject, NULL) == 0)
+			code = job_may_stop(job, &(struct job_stop){conf.name, starts,
+								    .to = a->to[0] ? a->to : NULL});
+	}
+	snprintf(job->said, JOB_SAID_MAX, "%s", changes ? changes : "");
+	free(changes);
+	return code;
+}
+
 static int judge(struct set *s, struct draft *draft)
 {
 	struct job *job = &s->job;
@@ -88,7 +109,7 @@ static int judge(struct set *s, struct draft *draft)
 	const struct forecast_action *action =
 	    s->restart || s->dry_run ? NULL : set_interruption(draft->plan, moves_live);
 	if (!action)
-		return EX_DONE;
+		return may_follow(job, draft->plan);
 	return job_fail(job, "Pacemaker would %s %s for this; to allow that, add --restart",
 			action->word, action->subject);
 }
@@ -133,6 +154,7 @@ static int set(struct set *s)
 	/* Always on the same host, whose lock puts two of these commands in order. */
 	if (!job_is_asked() && vt_unitconf_slot(&s->conf, job->self) == 1)
 		return relay(s);
+	job_if_interrupted(JOB_NOT_BEGUN);
 	if (job_lock(job, NULL) != EX_DONE || job_need_online(job, s->hosts[0]) != EX_DONE ||
 	    edit_files(s) != EX_DONE || try_draft(s) != EX_DONE)
 		return EX_FAILED;
@@ -141,7 +163,7 @@ static int set(struct set *s)
 		fputs(job->said, stdout);
 		return EX_DONE;
 	}
-	job->changed = true;
+	job_begin_change(job);
 	for (int i = 0; i < 2 && code == EX_DONE; i++)
 		code = job_errand(job, ERRAND(s->hosts[i], "set", unit, NULL, s->changes));
 	if (code == EX_DONE)

@@ -13,6 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
+#include <unistd.h>
 
 #include "base/os/dir.h"
 #include "base/conf/quantity.h"
@@ -23,6 +24,7 @@
 #include "ipc/ask_daemon.h"
 #include "drill/end.h"
 #include "jobs/jobs.h"
+#include "jobs/may_stop.h"
 #include "jobs/power_off.h"
 #include "pacemaker/change.h"
 #include "pacemaker/note.h"
@@ -56,6 +58,7 @@ struct site {
 	bool held;	   /* the standby is set */
 	bool noted;	   /* GUESTS_NOTE */
 	bool stay_off;
+	bool may_refuse; /* a person has typed it: a UPS has no terminal, and cannot wait */
 	struct ups ups;
 	uint64_t guests_end_ns, cluster_end_ns, end_ns;
 	unsigned guests;
@@ -350,6 +353,10 @@ static int shut_down(struct site *s, bool dry_run)
 		return job_fail(job, "it has no units; run this on a host that has some, or "
 				     "`systemctl poweroff`");
 	look(s);
+	bool loses = job_tell_loss(job, job->self, "");
+	loses |= s->other && job_tell_loss(job, s->other, "");
+	if (loses && s->may_refuse)
+		return job_fail(job, "save that data first, or add --force to give it up");
 	int code = !dry_run   ? start_other_part(s)
 		   : s->other ? job_errand(job, ERRAND(s->other, "file", conf.name))
 			      : EX_DONE;
@@ -391,6 +398,7 @@ int shutdown_command(const struct vt_call *call)
 	s.cluster_end_ns = vt_boottime_in_ms(ms - hosts_ms / 2);
 	s.end_ns = vt_boottime_in_ms(ms);
 	s.stay_off = vt_given(call, "stay-off");
+	s.may_refuse = isatty(STDIN_FILENO) && !vt_given(call, "force");
 	s.job = (struct job){.cmd = call->cmd, .subject = "this host"};
 	int code = job_begin_anyhow(&s.job);
 	if (s.job.self[0])
@@ -399,7 +407,7 @@ int shutdown_command(const struct vt_call *call)
 }
 
 const char shutdown_help[] =
-    "Usage: vmtwin shutdown --site [--within TIME] [--stay-off] [--dry-run]\n\n"
+    "Usage: vmtwin shutdown --site [--within TIME] [--stay-off] [--force] [--dry-run]\n\n"
     "For a UPS that runs out. All guests of both hosts are shut down side by side, none is\n"
     "moved, and both hosts power off. When both are on again, the VMs start by themselves.\n"
     "Guests that still run one minute before the end of TIME are ended by force. If TIME is\n"
@@ -409,5 +417,7 @@ const char shutdown_help[] =
     "Ctrl-C does not take it back. If the other host is away, only this one is shut down.\n\n"
     "  --within TIME   until both hosts are off, at least 1min (default: " WITHIN ")\n"
     "  --stay-off      for planned work: do not have the UPS cut the power\n"
+    "  --force         also if a VM runs on a deleted file, whose data is then lost. Without\n"
+    "                  a terminal, as for a UPS, the command only warns of that\n"
     "  --dry-run       check that the other host answers, change nothing\n\n"
     "Exit codes: 0 this host powers off, 1 refused or failed, 64 wrong usage.\n";

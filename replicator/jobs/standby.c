@@ -3,8 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/conf/unitfile.h"
 #include "base/os/dir.h"
 #include "base/paths.h"
+#include "jobs/may_stop.h"
 #include "jobs/mover.h"
 #include "pacemaker/change.h"
 
@@ -89,6 +91,9 @@ static int choose_way(struct standby *s, struct mover *m, int i, const struct vt
 		    "down if the live move fails; leave out --live, or run `vmtwin set %s "
 		    "prefer=none`",
 		    conf->name, conf->name);
+	if (by_cluster && job_may_stop(job, &(struct job_stop){conf->name, !conf->drbd, .to = m->to,
+							       .judged = true}) != EX_DONE)
+		return EX_FAILED;
 	if (!by_cluster)
 		mover_add(m, unit);
 	s->shown_on[i] = by_cluster ? NULL : m->to;
@@ -318,10 +323,25 @@ static bool stays_alone(struct standby *s)
 	return true;
 }
 
+/* Pacemaker brings back the VMs that prefer the host, and stops one that cannot move live. */
+static int may_return(struct standby *s)
+{
+	char prefer[VT_HOST_NAME_MAX + 1];
+	for (int i = 0; i < s->count; i++) {
+		vt_unitfile_value(VT_UNIT_DIR, s->units[i], "prefer", prefer, sizeof prefer);
+		for (const char *const *host = s->hosts; *host; host++)
+			if (strcmp(prefer, *host) == 0 && !job_is_in_service(s->job.view, *host) &&
+			    job_may_stop(&s->job, &(struct job_stop){.unit = s->units[i]}) !=
+				EX_DONE)
+				return EX_FAILED;
+	}
+	return EX_DONE;
+}
+
 static int leave(struct standby *s)
 {
 	struct job *job = &s->job;
-	int code = end_standby(s);
+	int code = may_return(s) == EX_DONE ? end_standby(s) : EX_FAILED;
 	if (code != EX_DONE || stays_alone(s))
 		return code;
 	struct job_watch w = {.aim = {.goal = JOB_GREEN, .host = job->subject},

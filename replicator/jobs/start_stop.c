@@ -2,7 +2,8 @@
 /* vmtwin start, stop and restart: what `pcs resource enable` and `disable` do, to the end. */
 #include <stdio.h>
 
-#include "jobs/jobs.h"
+#include "domain/restoring.h"
+#include "jobs/may_stop.h"
 #include "pacemaker/change.h"
 
 static bool is_stray(struct job *job)
@@ -31,6 +32,16 @@ int job_bring(struct job *job, const struct pacemaker_resource *vm, enum job_goa
 						      : EX_FAILED;
 }
 
+/* The agent would refuse too, but only after half a minute. An outdated copy proves nothing. */
+static bool is_half_restored(const struct vt_unitconf *conf)
+{
+	struct sv_glance glance;
+	const struct sv_unit *unit = vm_is_half_restored(VT_WORD("%s/data", conf->store))
+					 ? job_glance(&glance, conf->name)
+					 : NULL;
+	return unit && unit->host[0].uptodate == 1;
+}
+
 static int run(const struct vt_call *call, bool stops, bool starts)
 {
 	const struct pacemaker_resource *found = NULL;
@@ -42,10 +53,17 @@ static int run(const struct vt_call *call, bool stops, bool starts)
 	if (code != EX_DONE || !found)
 		return job_end(&job, code);
 	const struct pacemaker_resource vm = *found; /* a wait replaces the view */
-	if (stops && starts) {
+	job_if_interrupted(JOB_NOT_BEGUN);
+	if (stops && starts)
 		code = job_hold(&job, job.subject);
-		job_if_interrupted("the VM may stay off now; run `vmtwin start` for it");
-	}
+	if (code == EX_DONE && starts && is_half_restored(&conf))
+		code = job_fail(&job, "its restore is half done; to finish it, run `%s`",
+				VT_SHELL("vmtwin", "restore", job.subject));
+	if (code == EX_DONE && stops && !vt_given(call, "force"))
+		code =
+		    job_may_stop(&job, &(struct job_stop){job.subject, starts, .has_force = true});
+	job_if_interrupted(stops && starts ? "the VM may stay off now; run `vmtwin start` for it"
+					   : JOB_HALF_DONE);
 	if (code == EX_DONE && stops)
 		code = job_bring(&job, &vm, JOB_OFF);
 	if (code == EX_DONE && starts)
@@ -78,10 +96,13 @@ const char start_help[] =
     "forgotten. If it does not start, the command says why. A VM that was started past the\n"
     "cluster, as by virsh start, is taken over and keeps running.\n" EXIT_CODES;
 const char stop_help[] =
-    "Usage: vmtwin stop UNIT\n\n"
+    "Usage: vmtwin stop UNIT [--force]\n\n"
     "Has the cluster shut the VM down, and waits until it is off. It stays off until you\n"
-    "start it. Its files are still mirrored.\n" EXIT_CODES;
+    "start it. Its files are still mirrored.\n\n"
+    "  --force   also if that loses data which only QEMU has, because a file was "
+    "deleted\n" EXIT_CODES;
 const char restart_help[] =
-    "Usage: vmtwin restart UNIT\n\n"
+    "Usage: vmtwin restart UNIT [--force]\n\n"
     "Shuts the VM down, starts it again, and waits until it runs. If the command is\n"
-    "interrupted, the VM may stay off: run it again.\n" EXIT_CODES;
+    "interrupted, the VM may stay off: run it again.\n\n"
+    "  --force   also if the VM would not start again, or if the stop loses data\n" EXIT_CODES;

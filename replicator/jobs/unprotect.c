@@ -8,6 +8,7 @@
 
 #include "base/text/shell.h"
 #include "jobs/configure.h"
+#include "jobs/may_stop.h"
 #include "jobs/rules.h"
 
 struct side {
@@ -165,6 +166,7 @@ static int end_unit(struct unprotect *u, const struct side *side)
 static int unprotect(struct unprotect *u)
 {
 	struct job *job = &u->job;
+	job_if_interrupted(JOB_NOT_BEGUN);
 	int code = job_lock(job, NULL);
 	if (code == EX_DONE)
 		code = look_at_both(u);
@@ -173,7 +175,8 @@ static int unprotect(struct unprotect *u)
 	if (code != EX_DONE)
 		return code;
 	bool in_cluster = find_in_cluster(u);
-	if (in_cluster && job_remove(job, true) != EX_DONE)
+	if (in_cluster && (job_may_stop(job, &(struct job_stop){.unit = job->subject}) != EX_DONE ||
+			   job_remove(job, true) != EX_DONE))
 		return EX_FAILED;
 	if (in_cluster)
 		job_say(job,
@@ -184,7 +187,7 @@ static int unprotect(struct unprotect *u)
 		puts("nothing was changed (--dry-run)");
 		return EX_DONE;
 	}
-	job->changed = true;
+	job_begin_change(job);
 	if (in_cluster)
 		code = job_remove(job, false);
 	if (code == EX_DONE)

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* A restore into the VM's own unit. The VM runs on until the backup is fetched and checked. */
 #include <errno.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/os/replace.h"
 #include "base/report/story.h"
 #include "base/report/task.h"
 #include "base/unit_paths.h"
+#include "domain/file.h"
 #include "domain/qemu_proc.h"
+#include "jobs/may_stop.h"
 #include "restore/restore.h"
 
 struct place {
@@ -67,6 +70,8 @@ static int ask(const struct place *p)
 			r->mark.source,
 			r->mark.starts ? "is shut down for that and then started" : "stays off",
 			p->conf.directory);
+	if (p->vm.node[0] && !job_is_asked())
+		job_tell_loss(p->job, p->primary, r->unit);
 	int code = r->confirm(r->unit, r->yes);
 	r->yes = code == EX_DONE;
 	return code;
@@ -100,6 +105,22 @@ static int relay(const struct place *p)
 	return job_relay(p->job, p->primary, words);
 }
 
+/* Before the mark, with which the present VM would not start either. */
+static int may_replace(struct place *p)
+{
+	struct vt_fail ignored;
+	const char *directory = p->conf.directory;
+	char *xml = vm_read_file(VT_WORD("%s/" RESTORE_READY "/%s.xml", directory, p->conf.domain),
+				 &ignored, &ignored);
+	int code = xml ? job_may_stop(p->job, &(struct job_stop){p->r->unit, p->r->mark.starts,
+								 .backup = xml})
+		       : EX_DONE;
+	free(xml);
+	if (code != EX_DONE)
+		dir_remove_tree(VT_WORD("%s/" VM_RESTORE_WORK, directory), NULL);
+	return code;
+}
+
 static int fetch(struct place *p)
 {
 	struct restore *r = p->r;
@@ -118,7 +139,8 @@ static int fetch(struct place *p)
 	    (rc = vt_put_file(directory, VM_RESTORING, "", 0600)) < 0)
 		return job_fail(p->job, "cannot write into %s: %s", directory, strerror(-rc));
 	if (restore_fetch(r, &p->conf, &files, VT_WORD("%s/" VM_RESTORE_WORK, directory),
-			  VT_WORD("%s/" RESTORE_READY, directory)) != EX_DONE)
+			  VT_WORD("%s/" RESTORE_READY, directory)) != EX_DONE ||
+	    may_replace(p) != EX_DONE)
 		return EX_FAILED;
 	for (r->mark.begun = time(NULL);
 	     access(restore_kept(&r->mark, directory, kept), F_OK) == 0;)
@@ -152,6 +174,7 @@ static int finish(struct place *p)
 	const char *directory = p->conf.directory;
 	dir_remove_tree(VT_WORD("%s/" VM_RESTORE_WORK, directory), NULL);
 	restore_kept(&r->mark, directory, kept);
+	vt_task_note_restored(r->unit, r->mark.source);
 	vt_story_add_new(VT_UNIT_LOG(r->unit),
 			 VT_WORD("the VM is restored from %s; its files from before are in %s",
 				 r->mark.source, kept));
@@ -176,6 +199,7 @@ static int finish(struct place *p)
 int restore_in_place(struct restore *r)
 {
 	struct place p = {.r = r, .job = r->job};
+	job_if_interrupted(JOB_NOT_BEGUN);
 	int code = look(&p);
 	if (code != EX_DONE)
 		return code;
@@ -208,6 +232,6 @@ int restore_in_place(struct restore *r)
 		job_say(p.job, "finishing the restore of %s", r->mark.source);
 	else if (fetch(&p) != EX_DONE)
 		return EX_FAILED;
-	p.job->changed = true;
+	job_begin_change(p.job);
 	return p.step == START || swap(&p) == EX_DONE ? finish(&p) : EX_FAILED;
 }

@@ -155,6 +155,7 @@ static int protect(struct making *m, struct protect *p)
 	if (code != EX_DONE)
 		return code;
 	unlink(VT_WORD("%s/" VM_RESTORED, m->conf.directory));
+	vt_task_note_restored(m->name, r->mark.source);
 	job_say(m->job, "is restored from %s", r->mark.source);
 	if (access(settings, F_OK) == 0)
 		job_say(m->job,
@@ -173,6 +174,7 @@ int restore_new_vm(struct restore *r, struct protect *p)
 	struct restore_mark old;
 	char parent[DIR_PATH_MAX];
 	m.job->subject = m.name;
+	job_if_interrupted(JOB_NOT_BEGUN);
 	if (plan(&m, p) != EX_DONE || job_hold(m.job, m.name) != EX_DONE ||
 	    job_lock(m.job, m.name) != EX_DONE)
 		return EX_FAILED;
@@ -187,7 +189,7 @@ int restore_new_vm(struct restore *r, struct protect *p)
 	} else if (fetch(&m, work) != EX_DONE) {
 		return EX_FAILED;
 	}
-	m.job->changed = true;
+	job_begin_change(m.job);
 	dir_remove_tree(work, NULL);
 	int code = is_unit ? EX_DONE : define(&m);
 	job_unlock(m.job);

@@ -119,6 +119,17 @@ static bool add_stray(struct sv_conditions *all, struct sv_unit *unit, struct vm
 	return true;
 }
 
+/* Neither a start nor a cleanup helps then. */
+static void blame_restore(const struct sv_unit *unit, struct vm_cause *cause)
+{
+	const struct sv_host *h = &unit->host[!sv_is_primary(&unit->host[0])];
+	if (!h->ready.restoring || h->gone)
+		return;
+	vt_message(cause->text, sizeof cause->text, "the restore of %s is not finished",
+		   unit->name);
+	vt_advice_keep(cause->command, sizeof cause->command, h->ready.command);
+}
+
 void sv_judge_vm(struct sv_unit *unit, const struct pacemaker_view *view, struct vm_verdict *v,
 		 struct sv_conditions *all)
 {
@@ -130,6 +141,8 @@ void sv_judge_vm(struct sv_unit *unit, const struct pacemaker_view *view, struct
 	if (untold)
 		add(all, "degraded", v->degraded, "");
 	enum sv_wait wait = view ? sv_judge_missing(unit, view, v) : SV_WAIT_NONE;
+	if (v->cause.text[0] && wait == SV_WAIT_NONE)
+		blame_restore(unit, &v->cause);
 	bool stray = add_stray(all, unit, v);
 	if (v->cause.text[0] && !stray)
 		add_cluster(all, &v->cause, wait != SV_WAIT_NONE, unit->host[0].name);

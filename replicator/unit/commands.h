@@ -42,9 +42,9 @@ COMMAND(verify, "verify", GROUP_LOOK, "UNIT", "repair json list delete=REPAIR ye
 #define GROUP_VMS "Running VMs"
 COMMAND(start, "start", GROUP_VMS, "UNIT", "",
 	"start a VM, and wait until it runs", .root = true)
-COMMAND(stop, "stop", GROUP_VMS, "UNIT", "",
+COMMAND(stop, "stop", GROUP_VMS, "UNIT", "force",
 	"shut a VM down, and keep it off", .root = true)
-COMMAND(restart, "restart", GROUP_VMS, "UNIT", "",
+COMMAND(restart, "restart", GROUP_VMS, "UNIT", "force",
 	"shut a VM down and start it again", .root = true)
 COMMAND(move, "move", GROUP_VMS, "UNIT [HOST]", "live restart cancel",
 	"move the VM to the other host, live if it can")
@@ -76,7 +76,7 @@ COMMAND(standby, "standby", GROUP_HOSTS, "[HOST]", "dry-run live restart",
 	"move all VMs off a host, so that you can work on it", .root = true)
 COMMAND(unstandby, "unstandby", GROUP_HOSTS, "[HOST...]", "",
 	"take that host into service again", .root = true)
-COMMAND(shutdown, "shutdown", GROUP_HOSTS, "", "site within=TIME stay-off dry-run",
+COMMAND(shutdown, "shutdown", GROUP_HOSTS, "", "site within=TIME stay-off dry-run force",
 	"shut all guests down, and power both hosts off", .root = true, .relayed = true,
 	.miscount = "this powers both hosts off, and needs --site and no other argument. "
 		    "To shut one VM down, run `vmtwin stop UNIT`")

@@ -113,7 +113,7 @@ test_alert() {
 		alerts "$line"
 		check "no secret in the error: $line" not grep s3cret <("$vmtwin" alert --test 2>&1)
 	done
-	for line in 'alert = ops@example.org' 'alert = mailto:a@x, b@x' 'alert = mailto:-oQ/tmp' 'alerts = mailto:a@x' 'patience_s = 5' 'alert =' \
+	for line in 'alert = example.org' 'alert = mailto:a@x, b@x' 'alert = mailto:-oQ/tmp' 'alerts = mailto:a@x' 'patience_s = 5' 'alert =' \
 		'alert = apprise:ntfy' 'proxy = example.org' 'no_proxy = http://x/'; do
 		alerts '# who' "$line"
 		expect 1 '/etc/vmtwin/alert.conf:2: ' "$vmtwin" alert --test

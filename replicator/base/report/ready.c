@@ -41,6 +41,7 @@ void vt_ready_merge(struct vt_ready *r, const struct vt_ready *other)
 {
 	vt_ready_note(r, other->state, other->cause, other->command, "%s", other->text);
 	r->dependent = r->dependent || other->dependent;
+	r->restoring = r->restoring || other->restoring;
 	r->manual = r->manual || other->manual;
 	r->bmc_only = r->bmc_only || other->bmc_only;
 	if (other->live.cpu[0])
@@ -52,9 +53,9 @@ void vt_ready_merge(struct vt_ready *r, const struct vt_ready *other)
 bool vt_ready_same(const struct vt_ready *a, const struct vt_ready *b)
 {
 	return a->state == b->state && a->cause == b->cause && a->dependent == b->dependent &&
-	       a->manual == b->manual && a->bmc_only == b->bmc_only &&
-	       a->takeover_s == b->takeover_s && strcmp(a->text, b->text) == 0 &&
-	       strcmp(a->command, b->command) == 0 &&
+	       a->restoring == b->restoring && a->manual == b->manual &&
+	       a->bmc_only == b->bmc_only && a->takeover_s == b->takeover_s &&
+	       strcmp(a->text, b->text) == 0 && strcmp(a->command, b->command) == 0 &&
 	       strcmp(a->live.obstacle, b->live.obstacle) == 0 &&
 	       strcmp(a->live.cpu, b->live.cpu) == 0 && a->live.own_cpu == b->live.own_cpu &&
 	       memcmp(&a->live.time, &b->live.time, sizeof a->live.time) == 0;
@@ -81,6 +82,8 @@ void vt_ready_put(const struct vt_ready *r, struct vt_kv *kv)
 	vt_kv_add(kv, "ready-takeover_s", "%ld", r->takeover_s);
 	if (r->checking)
 		vt_kv_add(kv, "ready-checking", "1");
+	if (r->restoring)
+		vt_kv_add(kv, "ready-restoring", "1");
 	if (r->manual)
 		vt_kv_add(kv, "ready-manual", "1");
 	if (r->bmc_only)
@@ -118,6 +121,7 @@ void vt_ready_take(struct vt_ready *r, const struct vt_kv *kv, const char *prefi
 		      value_of(kv, prefix, "-command"), "%s", value_of(kv, prefix, "-text"));
 	r->dependent = value_of(kv, prefix, "-dependent")[0] == '1';
 	r->checking = value_of(kv, prefix, "-checking")[0] == '1';
+	r->restoring = value_of(kv, prefix, "-restoring")[0] == '1';
 	r->manual = value_of(kv, prefix, "-manual")[0] == '1';
 	r->bmc_only = value_of(kv, prefix, "-bmc-only")[0] == '1';
 	r->live.own_cpu = value_of(kv, prefix, "-own-cpu")[0] == '1';

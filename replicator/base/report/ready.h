@@ -15,6 +15,10 @@
 	"off too. The VMs then stand still until a person runs `vmtwin lost` for that host"
 #define VT_BMC_NOTE VT_BMC_RISK ". To change that, run `vmtwin setup` on both hosts"
 
+/* Exit codes of the errands "may-stop" and "may-start", which print the reason. An older release
+ * ends with 1. */
+enum { VT_READY_EXIT_NO = 10, VT_READY_EXIT_UNKNOWN };
+
 /* Worse ones last. */
 enum vt_ready_state {
 	VT_READY_UNTOLD, /* not judged yet, or by a release that does not judge */
@@ -44,6 +48,7 @@ struct vt_ready {
 	enum vt_ready_cause cause;
 	bool dependent;	 /* there is a VT_READY_CLUSTER cause, even if another one is shown */
 	bool checking;	 /* the doubt that lasts for a moment after a start: it is not logged */
+	bool restoring;	 /* the unit's restore is not finished */
 	bool manual;	 /* failover = manual */
 	bool bmc_only;	 /* this host could not fence the other one if that had no power */
 	long takeover_s; /* from the other host's end to the VM's start here; 0: not known */

@@ -5,10 +5,12 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "base/conf/unitconf.h"
 #include "base/paths.h"
+#include "base/report/run_file.h"
 
 const char *const vt_task_names[] = {"backup", "restore", "drill"};
 
@@ -49,4 +51,13 @@ bool vt_task_runs(const char *unit, enum vt_task task, struct vt_progress *progr
 	if (fd >= 0)
 		close(fd);
 	return runs;
+}
+
+void vt_task_note_restored(const char *unit, const char *source)
+{
+	struct vt_kv kv;
+	vt_kv_init(&kv);
+	vt_kv_add(&kv, "time", "%lld", (long long)time(NULL));
+	vt_kv_add(&kv, "source", "%s", source);
+	vt_run_file_save(&kv, unit, VT_TASK_RESTORED);
 }

@@ -20,4 +20,8 @@ void vt_task_show(int handle, const struct vt_progress *progress);
 /* progress may be NULL; its percent is -1 if none was shown. */
 bool vt_task_runs(const char *unit, enum vt_task task, struct vt_progress *progress);
 
+/* For the history of events: the keys "time" and "source" in this run file (run_file.h). */
+#define VT_TASK_RESTORED ".restored"
+void vt_task_note_restored(const char *unit, const char *source);
+
 #endif

@@ -14,6 +14,7 @@
 #include "base/os/space.h"
 #include "base/os/spawn.h"
 #include "base/report/outcome.h"
+#include "base/report/ready.h"
 #include "base/report/story_read.h"
 #include "base/text/base64.h"
 #include "base/conf/unitfile.h"
@@ -140,6 +141,34 @@ static int judge_arrival(struct task *t)
 		      vt_run_to((char *const *)argv, ERRAND_ARRIVAL_MS, fileno(t->out), -1) == 0;
 	input_close(&needs);
 	return judged ? EX_DONE : EX_FAILED;
+}
+
+static int ask_judge(struct task *t, int limit_ms, const char *option, const char *file)
+{
+	const char *const judge = VT_READY_PATH;
+	int code =
+	    vt_run_to((char *const *)ARGV(judge, option, t->self->name, t->request->unit, file),
+		      limit_ms, fileno(t->out), -1);
+	return code < 0
+		   ? answer(t, VT_READY_EXIT_UNKNOWN, "libvirt or a disk does not answer in time")
+		   : code;
+}
+
+/* crm-config/ready/stop.h describes these two. */
+static int may_stop(struct task *t)
+{
+	return ask_judge(t, t->request->unit[0] ? ERRAND_STOP_MS : ERRAND_STOP_ALL_MS, "--may-stop",
+			 NULL);
+}
+
+static int may_start(struct task *t)
+{
+	struct input xml = {.fd = -1};
+	int code = input_open(&xml, t->request->text)
+		       ? ask_judge(t, ERRAND_LIMIT_MS, "--may-start", xml.path)
+		       : answer(t, VT_READY_EXIT_UNKNOWN, "out of memory");
+	input_close(&xml);
+	return code;
 }
 
 static int make_trial(struct task *t)
@@ -322,6 +351,8 @@ static const struct errand_row {
     {"picture", show_picture, UNIT, false},
     {"lacks", lacks, NEW_UNIT, false},
     {"arrival", judge_arrival, UNIT, false},
+    {"may-stop", may_stop, HOST, false},
+    {"may-start", may_start, UNIT, false},
     {"trial", make_trial, UNIT, false},
     {"move-failed", note_failed_move, UNIT, false},
     {"net-start", start_network, NEW_UNIT, true},

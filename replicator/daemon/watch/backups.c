@@ -14,14 +14,36 @@
 
 #include "backup/conf.h"
 #include "base/paths.h"
+#include "base/report/run_file.h"
+#include "base/text/advice.h"
 
 #define MAX_AGE_S (36 * 3600) /* while the file has an error */
+#define NEWS_S 3600	      /* an older restore may have been dropped from the history */
 #define DRILL_TIMER "/etc/systemd/system/timers.target.wants/vmtwin-drill.timer"
 
 static bool has_drill_timer(void)
 {
 	struct stat link;
 	return lstat(DRILL_TIMER, &link) == 0;
+}
+
+static void record_restore(struct watch *w, const char *unit)
+{
+	struct vt_kv kv;
+	vt_run_file_load(&kv, unit, VT_TASK_RESTORED);
+	int64_t when = vt_kv_long(&kv, "time", 0);
+	const char *source = vt_kv_get(&kv, "source");
+	struct al_event e = {.id = XXH3_64bits_withSeed(unit, strlen(unit), (uint64_t)when) | 1,
+			     .cause = AL_RESTORED,
+			     .began = when,
+			     .raised = when,
+			     .ended = when};
+	if (!source || when < w->site.now - NEWS_S || al_find(&w->history, e.id))
+		return;
+	snprintf(e.unit, sizeof e.unit, "%s", unit);
+	snprintf(e.host, sizeof e.host, "%s", w->news[0].host);
+	vt_message(e.text, sizeof e.text, "%s was restored from %s.", unit, source);
+	al_merge(&w->history, &e);
 }
 
 /* A file with an error makes no backups, but shows that they are wanted. */
@@ -41,6 +63,7 @@ static void look(struct watch *w)
 							    : rc != -ENOENT);
 		b->max_age_s = rc == 0 ? conf.alarm_after_s : MAX_AGE_S;
 		b->drills = drills;
+		record_restore(w, unit);
 		own->backups += sv_backups_exist(b);
 	}
 	explicit_bzero(&conf, sizeof conf);

@@ -21,7 +21,7 @@
 	"<backingStore type='file'><format type='qcow2'/><source file='" file "'/></backingStore>"
 
 static struct hc_domain *const d = &host.vms.domain[0];
-static struct vt_ready ready;
+static struct vt_ready ready, start;
 
 static int make_files(void **state)
 {
@@ -69,8 +69,9 @@ static void expect(enum vt_ready_state state, enum vt_ready_cause cause, const c
 				   .host = &host,
 				   .peer = &nobody,
 				   .out = &found,
-				   .ready = &ready};
-	ready = (struct vt_ready){.state = VT_READY_YES};
+				   .ready = &ready,
+				   .start = &start};
+	start = ready = (struct vt_ready){.state = VT_READY_YES};
 	found.count = found.errors = 0;
 	hc_check_domain(&j, 0, d);
 	if (ready.state != state || !strstr(ready.text, expand(words)))
@@ -350,10 +351,39 @@ static void disks_that_are_unfit_for_mode_flush(void **state)
 	assert_false(is_unfit(""));
 }
 
+static void what_keeps_a_running_vm_from_starting_again(void **state)
+{
+	(void)state;
+	define(DISK("@/out", ""), DISK("@/out", ""));
+	expect(VT_READY_NO, VT_READY_DATA, "is not mirrored", NULL);
+	assert_int_equal(start.state, VT_READY_YES);
+	hc_need_add(d, HC_N_BRIDGE, "", "br7")->here = HC_NO;
+	expect(VT_READY_NO, VT_READY_DATA, "is not mirrored", NULL);
+	assert_non_null(strstr(start.text, "br7"));
+	text(d->only_copy.text, "do not stop");
+	expect(VT_READY_NO, VT_READY_DATA, "do not stop", NULL);
+	define(DISK("@/gone", ""), "");
+	expect(VT_READY_NO, VT_READY_DATA, "is not mirrored", NULL);
+	assert_int_equal(start.state, VT_READY_NO);
+}
+
+static void no_command_is_advised_that_fails(void **state)
+{
+	(void)state;
+	define("<interface type='bridge'><source bridge='VM Network'/></interface>", NULL);
+	expect(VT_READY_NO, VT_READY_HOST, "virsh edit vm1", "");
+	d->half_restored = true;
+	expect(VT_READY_NO, VT_READY_DATA, "was interrupted", "vmtwin restore vm1");
+	d->being_restored = true;
+	expect(VT_READY_NO, VT_READY_DATA, "is under way", "");
+}
+
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
 	    CASE(data_outside_and_what_brings_it_in),
+	    CASE(no_command_is_advised_that_fails),
+	    CASE(what_keeps_a_running_vm_from_starting_again),
 	    CASE(the_other_host_recommends_nothing_for_data),
 	    CASE(what_is_only_read_has_to_be_there),
 	    CASE(memory_for_all_that_would_come),

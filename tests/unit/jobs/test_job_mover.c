@@ -2,6 +2,7 @@
 /* The order in which VMs are moved and waited for. The agent and Pacemaker are played. */
 #include <sys/mman.h>
 
+#include "jobs/may_stop.h"
 #include "jobs/mover.h"
 #include "pacemaker/change.h"
 #include "tests/unit/unit.h"
@@ -43,6 +44,12 @@ int job_live_step(struct job *job, const char *step, const char *unit, const cha
 	return note(step, unit);
 }
 
+int job_may_stop(struct job *job, const struct job_stop *stop)
+{
+	(void)job;
+	return note("check", stop->unit);
+}
+
 bool job_live_is_interrupted(void)
 {
 	return false;
@@ -79,7 +86,7 @@ static void test_none_is_ahead_during_a_shutdown(void **state)
 {
 	(void)state;
 	assert_string_equal(steps_for("axb"),
-			    "live a, wait a, --move x, wait x, --clear x, live b, wait b");
+			    "live a, check x, wait a, --move x, wait x, --clear x, live b, wait b");
 }
 
 int main(void)

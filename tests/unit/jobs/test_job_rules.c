@@ -2,6 +2,7 @@
 /* What protect, unprotect, set and the disk commands decide. */
 #include "tests/unit/unit.h"
 
+#include "base/report/ready.h"
 #include "jobs/rules.h"
 
 #define PROTECT(step, ...) \
@@ -124,10 +125,20 @@ static void import_leaves_nothing_outside(void **state)
 	assert_false(import_decide(&outside, &inside).defines_copy);
 }
 
+static void only_a_restart_needs_an_answer(void **state)
+{
+	(void)state;
+	assert_false(stop_is_refused(0, true));
+	assert_true(stop_is_refused(VT_READY_EXIT_NO, false));
+	assert_true(stop_is_refused(VT_READY_EXIT_UNKNOWN, true));
+	assert_false(stop_is_refused(VT_READY_EXIT_UNKNOWN, false));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(protect_goes_on_where_it_was_interrupted),
+	    cmocka_unit_test(only_a_restart_needs_an_answer),
 	    cmocka_unit_test(protect_keeps_a_copy_that_may_be_the_newest),
 	    cmocka_unit_test(protect_runs_where_the_data_is),
 	    cmocka_unit_test(unprotect_never_drops_the_newest_or_the_only_copy),

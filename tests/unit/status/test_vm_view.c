@@ -211,10 +211,21 @@ static void a_takeover_starts_the_other_vms_too(void **state)
 	assert_true(is_shown("after about 12 s, or 52 s if it is the last of 21 VMs"));
 }
 
+static void a_half_restored_vm_is_not_to_be_started(void **state)
+{
+	(void)state;
+	view.resource[0].disabled = true;
+	view.resource[0].node[0] = '\0';
+	see("ready=no;ready-restoring=1;ready-command=vmtwin restore vm1;");
+	assert_string_equal(unit->vm.command, "vmtwin restore vm1");
+	assert_false(is_shown("vmtwin start"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test_setup(the_worst_condition_is_first, well),
+	    cmocka_unit_test_setup(a_half_restored_vm_is_not_to_be_started, well),
 	    cmocka_unit_test_setup(a_full_host_offers_the_other_one, well),
 	    cmocka_unit_test_setup(a_vm_may_run_past_the_cluster, well),
 	    cmocka_unit_test_setup(unprotected_vms_are_named, well),
