@@ -66,7 +66,7 @@ static bool check_missing(const struct hc_judge *j, const struct vt_unitconf *u,
 			  const struct hc_vdisk *d)
 {
 	char command[VT_READY_TEXT];
-	bool missing = d->here == HC_NO && !d->optional;
+	bool missing = d->here == HC_NO;
 	if (missing && d->in_use && d->lasting)
 		hc_unready(j, VT_READY_NO, VT_READY_DATA, hc_block_copy(u, d, command),
 			   "disk %s of domain %s: %s was deleted or renamed; QEMU may have the "
@@ -113,7 +113,7 @@ static void say_not_mirrored(const struct hc_judge *j, const struct vt_unitconf 
 		   u->domain, d->source, u->directory, todo,
 		   d->file ? ""
 			   : "; if both hosts reach this very device, add <shareable/> instead");
-	if (d->here == HC_NO && !d->optional && !d->in_use)
+	if (d->here == HC_NO && !d->in_use)
 		cf_say(j->out, CF_ERROR,
 		       "disk %s of domain %s: %s is not on %s: the VM can't start there; %s",
 		       d->target, u->domain, d->source, hc_here(j), todo);
@@ -126,7 +126,7 @@ static void check_vdisk(const struct hc_judge *j, const struct vt_unitconf *u,
 	bool safe = check_cache(j, u, d);
 	if (safe) /* what goes through the page cache is mirrored as in mode sync */
 		check_flushes(j, u, d);
-	bool missing = d->here == HC_NO && !d->optional;
+	bool missing = d->here == HC_NO;
 	if (missing && d->lasting)
 		hc_no_start(j, "",
 			    VT_WORD("disk %s: %s is missing; put it there, or remove the disk "

@@ -16,7 +16,6 @@ static void take_disk(struct hc_domain *d, const struct def_disk *disk)
 	struct hc_vdisk *v = &d->disk[d->disks++];
 	v->file = strcmp(disk->image.type, "file") == 0 || !disk->image.type[0];
 	v->writable = disk->written;
-	v->optional = disk->optional;
 	vt_xml_copy(v->target, sizeof v->target, disk->target);
 	vt_xml_copy(v->cache, sizeof v->cache, disk->cache);
 	vt_xml_copy(v->format, sizeof v->format, disk->image.format);

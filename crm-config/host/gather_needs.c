@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "base/conf/conffile.h"
+#include "domain/lacks.h"
 #include "domain/volume.h"
 #include "crm-config/host/parts.h"
 
@@ -159,7 +160,7 @@ static enum hc_truth is_here(const struct places *p, const struct vt_layer *l)
 {
 	if (!l->path[0] || (l->place == VT_IN_UNIT && !p->has_store))
 		return HC_UNKNOWN;
-	return l->error == 0 ? HC_YES : HC_NO;
+	return (l->disk ? vm_lacks_layer(l) : l->error != 0) ? HC_NO : HC_YES;
 }
 
 static const char *source_of(const struct vt_layer *l)

@@ -105,10 +105,6 @@ static void test_devices(void **state)
 		  "mode='bind' path='/a/b'/></channel><disk type='file'><source file='/a' "
 		  "startupPolicy='optional'/></disk>");
 	assert_int_equal(parsed.needs, 0);
-	assert_false(parsed.disk[0].optional); /* the agent refuses that */
-	parse("", "<disk device='cdrom'><source file='/a'/></disk><disk type='volume' "
-		  "device='cdrom'/>");
-	assert_true(parsed.disk[0].optional && !parsed.disk[1].optional);
 }
 
 static void test_tpm(void **state)
@@ -342,7 +338,7 @@ static void test_missing(void **state)
 	only(CF_ERROR, "vm1.qcow2 is not in the unit's store on this host");
 	text(d->disk[0].source, "/srv/x.iso");
 	d->disk[0].place = VT_LOCAL;
-	d->disk[0].optional = true;
+	d->disk[0].here = HC_YES;
 	only(CF_WARNING, "not mirrored");
 	host.vms.told = HC_LATE;
 	host.vms.asked = true;

@@ -185,7 +185,6 @@ static void test_domain_xml(void **state)
 	assert_string_equal(d.disk[0].source, "/a/b");
 	assert_true(d.disk[0].writable && d.disk[1].file && !d.disk[1].writable && !d.disk[2].file);
 	/* the agent starts the VM without a CD, but not without a disk */
-	assert_true(!d.disk[0].optional && d.disk[1].optional && !d.disk[2].optional);
 	assert_int_equal(hc_domain_parse(&d, "<network/>", &fail), -EINVAL);
 	assert_string_equal(fail.text, "it is not the XML of a domain: it begins with <network>");
 	assert_int_equal(hc_domain_parse(&d, "<domain>", &fail), -EINVAL);

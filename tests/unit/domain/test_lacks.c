@@ -50,6 +50,7 @@ static void the_vm_starts_without_some(void **state)
 {
 	(void)state;
 	lacks(DISK("", "file='@/unit/whole'", "<mirror><source file='@/unit/gone'/></mirror>"), "");
+	lacks(DISK("device='floppy'", "file='@/out' startupPolicy='optional'", ""), "");
 	lacks(DISK("device='cdrom'", "file='@/unit/gone'", ""), "");
 	lacks(DISK("device='cdrom'", "file='@/unit/gone' startupPolicy='mandatory'", ""), GONE);
 	lacks(DISK("device='cdrom'", "file='@/unit/top'", ""), GONE);
@@ -62,6 +63,8 @@ static void a_volume_is_found_by_the_record(void **state)
 	vt_xml_copy(used->image, sizeof used->image, expand("@/unit/top"));
 	strcpy(used->format, "qcow2");
 	lacks(DISK("type='volume'", "pool='p' volume='top'", ""), GONE);
+	vt_xml_copy(used->image, sizeof used->image, expand("@/unit/gone"));
+	lacks(DISK("type='volume' device='cdrom'", "pool='p' volume='gone'", ""), GONE);
 	vm_saved_free(&saved);
 }
 
