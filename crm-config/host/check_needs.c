@@ -27,98 +27,98 @@ static const struct kind_row {
 	bool fetch;	     /* a copy of the other host's file is as good */
 	const char *tool;    /* its commands of virsh begin so: net-start, net-dumpxml */
 	size_t list;	     /* of the facts, that has the other host's; 0: none has */
-} rows[HC_N_KINDS] = {
-    [HC_N_NVRAM] = {.noun = "NVRAM",
-		    .why = "after a failover the firmware may find older variables (boot entries, "
-			   "Secure Boot's keys)",
-		    .todo = "with the VM off " COPY "<nvram>",
-		    .by_hand = "copy it to the other host, and again when they have changed"},
-    [HC_N_TEMPLATE] = {.noun = "template of the NVRAM",
-		       .missing = "install the package that has it (Debian: ovmf; RHEL: edk2-ovmf)",
-		       .fetch = true},
-    [HC_N_FIRMWARE] = {.noun = "firmware",
-		       .missing = "install the package that has it (Debian: ovmf, seabios; RHEL: "
-				  "edk2-ovmf, seabios-bin)",
-		       .fetch = true},
-    [HC_N_KERNEL] = {.noun = "kernel",
-		     .why = GONE,
-		     .todo = COPY "<kernel>",
-		     .by_hand = BOTH_BY_HAND,
-		     .missing = "put it there, or choose another one",
-		     .fetch = true,
-		     .by_edit = true},
-    [HC_N_INITRD] = {.noun = "initrd",
-		     .why = GONE,
-		     .todo = COPY "<initrd>",
-		     .by_hand = BOTH_BY_HAND,
-		     .missing = "put it there, or choose another one",
-		     .fetch = true,
-		     .by_edit = true},
-    [HC_N_DTB] = {.noun = "device tree",
-		  .why = GONE,
-		  .todo = COPY "<dtb>",
-		  .by_hand = BOTH_BY_HAND,
-		  .missing = "put it there, or choose another one",
-		  .fetch = true,
-		  .by_edit = true},
-    [HC_N_BACKING] = {.noun = "backing file",
-		      .why = GONE ", and then the disk can't be read",
-		      .todo = "with the VM off make the disk independent (`qemu-img rebase -b ''` "
-			      "on its image), and remove <backingStore> if there is one",
-		      .by_hand = BOTH_BY_HAND,
-		      .missing = "copy it from the host that has it",
-		      .data = true,
+} rows[DEF_NEED_KINDS] = {
+    [DEF_NVRAM] = {.noun = "NVRAM",
+		   .why = "after a failover the firmware may find older variables (boot entries, "
+			  "Secure Boot's keys)",
+		   .todo = "with the VM off " COPY "<nvram>",
+		   .by_hand = "copy it to the other host, and again when they have changed"},
+    [DEF_TEMPLATE] = {.noun = "template of the NVRAM",
+		      .missing = "install the package that has it (Debian: ovmf; RHEL: edk2-ovmf)",
 		      .fetch = true},
-    [HC_N_DATA_FILE] = {.noun = "data file",
-			.why = "the guest's data is in it",
-			.todo = "copy the whole disk into the unit",
-			.by_hand = BOTH_BY_HAND,
-			.missing = "copy it from the host that has it",
-			.data = true},
-    [HC_N_SHARED] =
-	{.noun = "shared directory",
-	 .why = "after a failover the guest finds other files, or none",
-	 .todo = "put the files on a disk of the VM or on a file server, or add <readonly/>",
-	 .by_hand = BOTH_BY_HAND,
-	 .data = true,
-	 .missing = "create it, or remove <filesystem>",
-	 .by_edit = true},
-    [HC_N_LOG] = {.noun = "directory of a serial line's file", .missing = "make it"},
-    [HC_N_LINE] = {.noun = "device of a serial line",
-		   .why = "exists on this host: the VM starts on the other host only if that has "
-			  "one with the same name",
-		   .todo = SEE,
-		   .missing = "plug it in, or remove it from the VM",
-		   .by_edit = true},
-    [HC_N_RANDOM] = {.noun = "source of <rng>", .missing = "use /dev/urandom", .by_edit = true},
-    [HC_N_BRIDGE] = {.noun = "bridge",
-		     .missing = "the command creates it, but the guest has no network until you "
-				"add the same ports as on the other host; make it permanent too. "
-				"Or choose another bridge",
-		     .by_edit = true,
-		     .list = offsetof(struct hc_facts, interfaces)},
-    [HC_N_LINK] = {.noun = "network interface",
-		   .missing =
-		       "create it, and make sure that it is created at boot, or choose another one",
-		   .by_edit = true,
-		   .list = offsetof(struct hc_facts, interfaces)},
-    [HC_N_NETWORK] = {.noun = "libvirt's network",
-		      .missing = "define it as on the other host",
-		      .tool = "net",
-		      .list = offsetof(struct hc_facts, networks)},
-    [HC_N_PCI] = {.noun = "PCI device",
+    [DEF_FIRMWARE] = {.noun = "firmware",
+		      .missing = "install the package that has it (Debian: ovmf, seabios; RHEL: "
+				 "edk2-ovmf, seabios-bin)",
+		      .fetch = true},
+    [DEF_KERNEL] = {.noun = "kernel",
+		    .why = GONE,
+		    .todo = COPY "<kernel>",
+		    .by_hand = BOTH_BY_HAND,
+		    .missing = "put it there, or choose another one",
+		    .fetch = true,
+		    .by_edit = true},
+    [DEF_INITRD] = {.noun = "initrd",
+		    .why = GONE,
+		    .todo = COPY "<initrd>",
+		    .by_hand = BOTH_BY_HAND,
+		    .missing = "put it there, or choose another one",
+		    .fetch = true,
+		    .by_edit = true},
+    [DEF_DTB] = {.noun = "device tree",
+		 .why = GONE,
+		 .todo = COPY "<dtb>",
+		 .by_hand = BOTH_BY_HAND,
+		 .missing = "put it there, or choose another one",
+		 .fetch = true,
+		 .by_edit = true},
+    [DEF_BACKING] = {.noun = "backing file",
+		     .why = GONE ", and then the disk can't be read",
+		     .todo = "with the VM off make the disk independent (`qemu-img rebase -b ''` "
+			     "on its image), and remove <backingStore> if there is one",
+		     .by_hand = BOTH_BY_HAND,
+		     .missing = "copy it from the host that has it",
+		     .data = true,
+		     .fetch = true},
+    [DEF_DATA_FILE] = {.noun = "data file",
+		       .why = "the guest's data is in it",
+		       .todo = "copy the whole disk into the unit",
+		       .by_hand = BOTH_BY_HAND,
+		       .missing = "copy it from the host that has it",
+		       .data = true},
+    [DEF_SHARED] = {.noun = "shared directory",
+		    .why = "after a failover the guest finds other files, or none",
+		    .todo =
+			"put the files on a disk of the VM or on a file server, or add <readonly/>",
+		    .by_hand = BOTH_BY_HAND,
+		    .data = true,
+		    .missing = "create it, or remove <filesystem>",
+		    .by_edit = true},
+    [DEF_LOG] = {.noun = "directory of a serial line's file", .missing = "make it"},
+    [DEF_LINE] = {.noun = "device of a serial line",
 		  .why = "exists on this host: the VM starts on the other host only if that has "
-			 "such a device at the same address",
+			 "one with the same name",
 		  .todo = SEE,
-		  .missing = "enter the right address (`lspci -D`), or remove it from the VM",
+		  .missing = "plug it in, or remove it from the VM",
 		  .by_edit = true},
-    [HC_N_DEVICE] =
+    [DEF_RANDOM] = {.noun = "source of <rng>", .missing = "use /dev/urandom", .by_edit = true},
+    [DEF_BRIDGE] = {.noun = "bridge",
+		    .missing = "the command creates it, but the guest has no network until you "
+			       "add the same ports as on the other host; make it permanent too. "
+			       "Or choose another bridge",
+		    .by_edit = true,
+		    .list = offsetof(struct hc_facts, interfaces)},
+    [DEF_LINK] = {.noun = "network interface",
+		  .missing =
+		      "create it, and make sure that it is created at boot, or choose another one",
+		  .by_edit = true,
+		  .list = offsetof(struct hc_facts, interfaces)},
+    [DEF_NETWORK] = {.noun = "libvirt's network",
+		     .missing = "define it as on the other host",
+		     .tool = "net",
+		     .list = offsetof(struct hc_facts, networks)},
+    [DEF_PCI] = {.noun = "PCI device",
+		 .why = "exists on this host: the VM starts on the other host only if that has "
+			"such a device at the same address",
+		 .todo = SEE,
+		 .missing = "enter the right address (`lspci -D`), or remove it from the VM",
+		 .by_edit = true},
+    [DEF_DEVICE] =
 	{.noun = "passed-through device",
 	 .why = "exists on this host: the VM starts on the other host only if that has the same",
 	 .todo = SEE,
 	 .missing = "plug it in, or remove it from the VM",
 	 .by_edit = true},
-    [HC_N_TPM_STATE] =
+    [DEF_TPM_STATE] =
 	{.noun = "state of the emulated TPM",
 	 .why = "after a failover the guest finds another TPM, and can't use what was sealed with "
 		"this one (such as BitLocker's keys)",
@@ -126,66 +126,66 @@ static const struct kind_row {
 		 "to tpm/tpm2 in the unit's",
 	 .by_hand = "remove <tpm>, or have the recovery keys ready",
 	 .data = true},
-    [HC_N_TPM_PROGRAM] = {.noun = "program for the emulated TPM",
-			  .missing = "install the package swtpm-tools",
-			  .list = offsetof(struct hc_facts, programs)},
-    [HC_N_TPM_CHIP] = {.noun = "TPM",
-		       .why = "belongs to this host: after a failover the guest finds another one, "
-			      "or does not start, and can't use what was sealed with this one",
-		       .todo = "remove <tpm>, or have the recovery keys ready",
-		       .data = true},
-    [HC_N_MEMORY] = {.noun = "shared memory",
-		     .why = "exists only on this host: after a failover it is empty, and programs "
-			    "here that share it can't reach the guest",
-		     .todo = "run these programs on both hosts, or remove <shmem>"},
-    [HC_N_EMULATOR] = {.noun = "emulator",
-		       .missing = "install it, or enter another one in <emulator>",
-		       .by_edit = true},
-    [HC_N_ROM] = {.noun = "ROM of a device",
-		  .why = GONE,
-		  .todo = COPY "<rom>",
-		  .by_hand = BOTH_BY_HAND,
-		  .missing = "put it there, or choose another one",
-		  .fetch = true,
-		  .by_edit = true},
-    [HC_N_INPUT] = {.noun = "input device",
-		    .why = "exists on this host: the VM starts on the other host only if that has "
-			   "one with the same name",
-		    .todo = SEE,
-		    .missing = "plug it in, or remove <input>",
-		    .by_edit = true},
-    [HC_N_FILE] = {.noun = "file or socket",
-		   .missing = "provide it, or remove it from the VM",
-		   .by_edit = true},
-    [HC_N_NVDIMM] = {.noun = "persistent memory",
-		     .why = "the guest's data is in it",
-		     .todo = "with the VM off " COPY "<path>",
-		     .by_hand = BOTH_BY_HAND,
-		     .missing = "put it there, or remove <memory>",
-		     .by_edit = true,
-		     .data = true},
-    [HC_N_SECRET] = {.noun = "libvirt's secret",
-		     .missing = "define it as on the other host, with its value",
-		     .tool = "secret"},
-    [HC_N_FILTER] = {.noun = "network filter",
-		     .missing = "define it as on the other host",
-		     .tool = "nwfilter"},
-    [HC_N_POOL] = {.noun = "storage pool",
-		   .missing = "define it as on the other host",
-		   .tool = "pool"},
-    [HC_N_ADDRESS] = {.noun = "address of the console",
-		      .missing =
-			  "let <graphics> listen on one that both hosts have, such as 127.0.0.1",
+    [DEF_TPM_TOOL] = {.noun = "program for the emulated TPM",
+		      .missing = "install the package swtpm-tools",
+		      .list = offsetof(struct hc_facts, programs)},
+    [DEF_TPM_CHIP] = {.noun = "TPM",
+		      .why = "belongs to this host: after a failover the guest finds another one, "
+			     "or does not start, and can't use what was sealed with this one",
+		      .todo = "remove <tpm>, or have the recovery keys ready",
+		      .data = true},
+    [DEF_MEMORY] = {.noun = "shared memory",
+		    .why = "exists only on this host: after a failover it is empty, and programs "
+			   "here that share it can't reach the guest",
+		    .todo = "run these programs on both hosts, or remove <shmem>"},
+    [DEF_EMULATOR] = {.noun = "emulator",
+		      .missing = "install it, or enter another one in <emulator>",
 		      .by_edit = true},
-    [HC_N_PORT] = {.noun = "free port for the console",
-		   .missing = "another program uses it: set autoport='yes' in <graphics>",
+    [DEF_ROM] = {.noun = "ROM of a device",
+		 .why = GONE,
+		 .todo = COPY "<rom>",
+		 .by_hand = BOTH_BY_HAND,
+		 .missing = "put it there, or choose another one",
+		 .fetch = true,
+		 .by_edit = true},
+    [DEF_INPUT] = {.noun = "input device",
+		   .why = "exists on this host: the VM starts on the other host only if that has "
+			  "one with the same name",
+		   .todo = SEE,
+		   .missing = "plug it in, or remove <input>",
 		   .by_edit = true},
-    [HC_N_PROCESSOR] = {.noun = "processor in a cpuset",
-			.missing = "pin the VM to processors that both hosts have",
-			.by_edit = true},
+    [DEF_FILE] = {.noun = "file or socket",
+		  .missing = "provide it, or remove it from the VM",
+		  .by_edit = true},
+    [DEF_NVDIMM] = {.noun = "persistent memory",
+		    .why = "the guest's data is in it",
+		    .todo = "with the VM off " COPY "<path>",
+		    .by_hand = BOTH_BY_HAND,
+		    .missing = "put it there, or remove <memory>",
+		    .by_edit = true,
+		    .data = true},
+    [DEF_SECRET] = {.noun = "libvirt's secret",
+		    .missing = "define it as on the other host, with its value",
+		    .tool = "secret"},
+    [DEF_FILTER] = {.noun = "network filter",
+		    .missing = "define it as on the other host",
+		    .tool = "nwfilter"},
+    [DEF_POOL] = {.noun = "storage pool",
+		  .missing = "define it as on the other host",
+		  .tool = "pool"},
+    [DEF_ADDRESS] = {.noun = "address of the console",
+		     .missing =
+			 "let <graphics> listen on one that both hosts have, such as 127.0.0.1",
+		     .by_edit = true},
+    [DEF_PORT] = {.noun = "free port for the console",
+		  .missing = "another program uses it: set autoport='yes' in <graphics>",
+		  .by_edit = true},
+    [DEF_PROCESSOR] = {.noun = "processor in a cpuset",
+		       .missing = "pin the VM to processors that both hosts have",
+		       .by_edit = true},
 };
 
-bool hc_need_has_data(enum hc_need_kind kind)
+bool hc_need_has_data(enum def_need_kind kind)
 {
 	return rows[kind].data;
 }
@@ -200,7 +200,7 @@ struct subject {
 /* Or bound there, while the VM runs: domain/tpm.h. */
 static bool in_directory(const struct subject *s, const struct hc_need *n)
 {
-	bool bound = n->kind == HC_N_TPM_STATE && strcmp(n->name, VT_TPM_LIBVIRT) == 0;
+	bool bound = n->kind == DEF_TPM_STATE && strcmp(n->name, VT_TPM_LIBVIRT) == 0;
 	return !s->u->drbd && rows[n->kind].by_hand && (bound || n->place == VT_IN_UNIT);
 }
 
@@ -216,10 +216,10 @@ static const char *subject_text(const struct subject *s, const struct hc_need *n
 /* A template is used only where there is no NVRAM yet. */
 static bool of_use(const struct subject *s, const struct hc_need *n)
 {
-	if (n->kind != HC_N_TEMPLATE)
+	if (n->kind != DEF_TEMPLATE)
 		return true;
 	for (unsigned i = 0; i < s->d->needs; i++)
-		if (s->d->need[i].kind == HC_N_NVRAM)
+		if (s->d->need[i].kind == DEF_NVRAM)
 			return !in_directory(s, &s->d->need[i]) && s->d->need[i].here == HC_NO;
 	return false;
 }
@@ -230,7 +230,7 @@ static const char *bring_in(const struct subject *s, const struct hc_need *n,
 {
 	for (const struct hc_vdisk *v = s->d->disk; v < s->d->disk + s->d->disks; v++)
 		if (v->in_use && strcmp(v->target, n->of) == 0)
-			return n->kind == HC_N_BACKING
+			return n->kind == DEF_BACKING
 				   ? VT_SHELL_TO(out, VT_READY_TEXT, "virsh", "blockpull",
 						 s->u->domain, n->of, "--wait")
 				   : hc_block_copy(s->u, v, out);
@@ -298,13 +298,13 @@ static const char *activate(const struct subject *s, const struct hc_need *n,
 			    char out[VT_READY_TEXT])
 {
 	const char *tool = rows[n->kind].tool;
-	if (n->kind == HC_N_SECRET)
+	if (n->kind == DEF_SECRET)
 		return copy_value(s, n->uuid[0] ? n->uuid : n->name, out);
 	if (n->directory)
 		return VT_SHELL_TO(out, VT_READY_TEXT, "virsh", "pool-start", n->name, "--build",
 				   VT_AND, "virsh", "pool-autostart", n->name);
 	/* how to start a pool is known when it is defined */
-	if (n->kind == HC_N_FILTER || (n->kind == HC_N_POOL && n->here == HC_NO))
+	if (n->kind == DEF_FILTER || (n->kind == DEF_POOL && n->here == HC_NO))
 		return "";
 	return VT_SHELL_TO(out, VT_READY_TEXT, "virsh", VT_WORD("%s-start", tool), n->name, VT_AND,
 			   "virsh", VT_WORD("%s-autostart", tool), n->name);
@@ -318,15 +318,15 @@ static const char *provide(const struct subject *s, const struct hc_need *n,
 	char second[VT_READY_TEXT];
 	if (row->fetch)
 		return hc_fetch(s->j, s->u, n->name, out);
-	if (n->kind == HC_N_BRIDGE)
+	if (n->kind == DEF_BRIDGE)
 		return VT_SHELL_TO(out, VT_READY_TEXT, "ip", "link", "add", "name", n->name, "up",
 				   "type", "bridge");
-	if (n->kind == HC_N_LOG)
+	if (n->kind == DEF_LOG)
 		return VT_SHELL_TO(out, VT_READY_TEXT, "mkdir", "-p", n->name);
-	if (n->kind == HC_N_TPM_PROGRAM)
+	if (n->kind == DEF_TPM_TOOL)
 		return vt_install_command(out, "swtpm-tools", false);
 	/* virsh finds a secret only by its UUID */
-	if (!row->tool || (n->kind == HC_N_SECRET && n->name[strspn(n->name, "0123456789abcdef-")]))
+	if (!row->tool || (n->kind == DEF_SECRET && n->name[strspn(n->name, "0123456789abcdef-")]))
 		return "";
 	/* The name passes two shells. */
 	const char *define = VT_SHELL("ssh", hc_other_host(s->j, s->u), "virsh",
@@ -344,8 +344,7 @@ static void check_active(const struct subject *s, const struct hc_need *n)
 	if (n->active == HC_NO)
 		hc_unready(s->j, VT_READY_NO, VT_READY_HOST, activate(s, n, command),
 			   "%s: %.200s %s on %s: the VM can't start", what, n->name,
-			   n->kind == HC_N_SECRET ? "has no value" : "is not active",
-			   hc_here(s->j));
+			   n->kind == DEF_SECRET ? "has no value" : "is not active", hc_here(s->j));
 	else if (n->at_boot == HC_NO)
 		cf_say(s->j->out, CF_WARNING,
 		       "%s: %.200s is not started at boot: after a reboot the VM can't start here; "
@@ -357,7 +356,7 @@ static void check_active(const struct subject *s, const struct hc_need *n)
 /* A converted VM may name a network of its old hypervisor, such as "VM Network". */
 static bool is_impossible(const struct hc_need *n)
 {
-	return (n->kind == HC_N_BRIDGE || n->kind == HC_N_LINK) && n->here == HC_NO &&
+	return (n->kind == DEF_BRIDGE || n->kind == DEF_LINK) && n->here == HC_NO &&
 	       (strlen(n->name) >= IF_NAMESIZE || strpbrk(n->name, " \t/:%"));
 }
 
@@ -371,7 +370,7 @@ static void check_other(const struct subject *s, const struct hc_need *n)
 		cf_say(s->j->out, CF_ERROR,
 		       "%s: %s has no %s%.512s: the VM can't start there; there: %s",
 		       subject_text(s, n, what, sizeof what), other->host,
-		       n->kind == HC_N_NETWORK ? "active " : "", n->name, row->missing);
+		       n->kind == DEF_NETWORK ? "active " : "", n->name, row->missing);
 }
 
 static void check_need(const struct subject *s, const struct hc_need *n)
@@ -417,7 +416,7 @@ static void say_well(const struct subject *s)
 		const char *noun = rows[n->kind].noun;
 		size_t len = strlen(fine);
 		bool named = rows[n->kind].list;
-		if (n->kind == HC_N_TEMPLATE || (n->here == HC_UNKNOWN && !in_directory(s, n)))
+		if (n->kind == DEF_TEMPLATE || (n->here == HC_UNKNOWN && !in_directory(s, n)))
 			continue;
 		if (named || !strstr(fine, noun))
 			snprintf(fine + len, sizeof fine - len, "%s%s%s%.40s", len ? ", " : "",

@@ -146,7 +146,7 @@ static void check_secrets(const struct hc_judge *j, const struct vt_unitconf *u,
 		return;
 	for (const struct hc_need *n = d->need; n < d->need + d->needs; n++) {
 		const char *uuid = n->uuid[0] ? n->uuid : "UUID";
-		if (n->kind == HC_N_SECRET)
+		if (n->kind == DEF_SECRET)
 			cf_say(j->out, CF_WARNING,
 			       "backups of domain %s do not contain libvirt's secret %.200s, and "
 			       "are useless without it; export it, and keep both files with the "

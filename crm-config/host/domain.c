@@ -24,7 +24,7 @@ static void take_disk(struct hc_domain *d, const struct def_disk *disk)
 	vt_xml_copy(v->source, sizeof v->source, v->file ? disk->image.file : disk->image.device);
 }
 
-struct hc_need *hc_need_add(struct hc_domain *d, enum hc_need_kind kind, const char *of,
+struct hc_need *hc_need_add(struct hc_domain *d, enum def_need_kind kind, const char *of,
 			    const char *name)
 {
 	if (!name[0] || strlen(name) >= VT_PATH_MAX)

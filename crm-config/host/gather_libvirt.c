@@ -125,9 +125,9 @@ static void take_forwarding(virNetworkPtr net, struct hc_domain *d)
 	const xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL,
 		      *forward = vt_xml_child(root, "forward");
 	if (strcmp(vt_xml_attr(forward, "mode"), "bridge") == 0) {
-		hc_need_add(d, vt_xml_child(root, "virtualport") ? HC_N_LINK : HC_N_BRIDGE, "",
+		hc_need_add(d, vt_xml_child(root, "virtualport") ? DEF_LINK : DEF_BRIDGE, "",
 			    vt_xml_attr(vt_xml_child(root, "bridge"), "name"));
-		hc_need_add(d, HC_N_LINK, "",
+		hc_need_add(d, DEF_LINK, "",
 			    vt_xml_attr(vt_xml_child(forward, "interface"), "dev"));
 	}
 	xmlFreeDoc(doc);
@@ -192,7 +192,7 @@ static void take_filters(virNWFilterPtr filter, struct hc_domain *d)
 	const xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL;
 	for (const xmlNode *n = root ? root->children : NULL; n; n = n->next)
 		if (vt_xml_is(n, "filterref"))
-			hc_need_add(d, HC_N_FILTER, "", vt_xml_attr(n, "filter"));
+			hc_need_add(d, DEF_FILTER, "", vt_xml_attr(n, "filter"));
 	xmlFreeDoc(doc);
 	free(xml);
 }
@@ -327,13 +327,13 @@ void hc_libvirt_needs(struct hc_libvirt *l, const struct vt_unitconf *u, const s
 		return;
 	find_namesake(l, u, def, d);
 	for (struct hc_need *n = d->need; n < d->need + d->needs; n++) {
-		if (n->kind == HC_N_NETWORK)
+		if (n->kind == DEF_NETWORK)
 			ask_network(l, d, n);
-		else if (n->kind == HC_N_SECRET)
+		else if (n->kind == DEF_SECRET)
 			ask_secret(l, n);
-		else if (n->kind == HC_N_FILTER)
+		else if (n->kind == DEF_FILTER)
 			ask_filter(l, d, n);
-		else if (n->kind == HC_N_POOL)
+		else if (n->kind == DEF_POOL)
 			ask_pool(l, n);
 		else
 			continue;

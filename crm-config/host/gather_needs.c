@@ -107,28 +107,28 @@ static enum hc_truth can_listen(const char *address, const char *port)
 static void look_at(const struct hc_domain *d, struct hc_need *n)
 {
 	switch (n->kind) {
-	case HC_N_BRIDGE:
+	case DEF_BRIDGE:
 		n->here = in_sys(NET_DIR, n->name, "/bridge");
 		break;
-	case HC_N_LINK:
+	case DEF_LINK:
 		n->here = in_sys(NET_DIR, n->name, "");
 		break;
-	case HC_N_PCI:
+	case DEF_PCI:
 		n->here = in_sys("/sys/bus/pci/devices", n->name, "");
 		break;
-	case HC_N_TPM_PROGRAM:
+	case DEF_TPM_TOOL:
 		n->here = is_installed(n->name);
 		break;
-	case HC_N_DEVICE:
+	case DEF_DEVICE:
 		n->here = has_device(n);
 		break;
-	case HC_N_ADDRESS:
+	case DEF_ADDRESS:
 		n->here = can_listen(n->name, NULL);
 		break;
-	case HC_N_PORT:
+	case DEF_PORT:
 		n->here = d->running ? HC_YES : can_listen("0.0.0.0", n->name);
 		break;
-	case HC_N_PROCESSOR:
+	case DEF_PROCESSOR:
 		n->here =
 		    strtoul(n->name, NULL, 10) < (unsigned long)get_nprocs_conf() ? HC_YES : HC_NO;
 		break;
@@ -232,7 +232,7 @@ static void take_lower(struct places *p, const struct vt_layer *l)
 	if (in_unit && (p->live || is_here(p, l) != HC_NO))
 		return;
 	struct hc_need *n =
-	    hc_need_add(p->d, l->data_file ? HC_N_DATA_FILE : HC_N_BACKING, l->target, l->name);
+	    hc_need_add(p->d, l->data_file ? DEF_DATA_FILE : DEF_BACKING, l->target, l->name);
 	if (!n)
 		return;
 	n->place = l->place;
@@ -272,7 +272,7 @@ void hc_look_at_needs(const struct vt_unitconf *u, struct hc_domain *d)
 	d->fuse_forbidden = !u->drbd && selinux_forbids_fuse();
 	for (struct hc_need *n = d->need; n < d->need + d->needs; n++) {
 		/* found with its disk; libvirt's, though its name may be a path */
-		if (n->of[0] || n->kind == HC_N_SECRET)
+		if (n->of[0] || n->kind == DEF_SECRET)
 			continue;
 		if (n->name[0] != '/') {
 			look_at(d, n);

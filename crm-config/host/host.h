@@ -151,7 +151,7 @@ struct hc_vdisk {
 };
 
 struct hc_need {
-	enum hc_need_kind kind;
+	enum def_need_kind kind;
 	enum hc_truth here; /* this host has it */
 	/* of a network or a pool; a secret is active if it has a value */
 	enum hc_truth active, at_boot;

@@ -165,10 +165,10 @@ enum hc_port hc_try_port(const struct hc_address *own, const struct hc_address *
 int hc_domain_parse(struct hc_domain *d, const char *xml, struct vt_fail *fail);
 /* Adds to what the domain needs, once; a name that is empty or too long is passed over. of: the
  * disk, or "". NULL: it was not added. */
-struct hc_need *hc_need_add(struct hc_domain *d, enum hc_need_kind kind, const char *of,
+struct hc_need *hc_need_add(struct hc_domain *d, enum def_need_kind kind, const char *of,
 			    const char *name);
 /* The guest keeps data in such a thing. */
-bool hc_need_has_data(enum hc_need_kind kind);
+bool hc_need_has_data(enum def_need_kind kind);
 /* Adds what the running VM risks, whatever its definition says. xml NULL: libvirt gave none. */
 void hc_domain_add_live(struct hc_domain *d, const char *xml);
 /* Adds a word to a list of words; what doesn't fit becomes " ...". False: so it was, now or

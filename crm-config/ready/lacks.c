@@ -96,7 +96,7 @@ static void pass_networks(struct work *w)
 {
 	struct hc_domain *d = &w->domain;
 	for (struct hc_need *n = d->need; n < d->need + d->needs; n++) {
-		if (n->kind != HC_N_NETWORK || n->here != HC_YES)
+		if (n->kind != DEF_NETWORK || n->here != HC_YES)
 			continue;
 		w->untried |= n->active == HC_NO;
 		if (n->active == HC_NO)

@@ -64,9 +64,9 @@ static void add_all(xmlNode *needs, virConnectPtr conn, const struct def_vm *def
 	for (const struct def_disk *disk = def->disks; disk; disk = disk->next)
 		add_disk(needs, conn, def, disk, directory);
 	for (const struct def_need *n = def->needs; n; n = n->next)
-		if (n->kind == HC_N_NETWORK)
+		if (n->kind == DEF_NETWORK)
 			vt_xml_set(add(needs, "network"), "name", n->name);
-		else if (n->kind == HC_N_BRIDGE || n->kind == HC_N_LINK)
+		else if (n->kind == DEF_BRIDGE || n->kind == DEF_LINK)
 			vt_xml_set(add(needs, "link"), "name", n->name);
 }
 

@@ -63,40 +63,40 @@ struct def_secret {
 
 /* What a domain needs beside its disks, of the host or of files that may be outside the unit's
  * directory. */
-enum hc_need_kind {
-	HC_N_NVRAM,
-	HC_N_TEMPLATE, /* that the NVRAM is made of where there is none */
-	HC_N_FIRMWARE,
-	HC_N_KERNEL,
-	HC_N_INITRD,
-	HC_N_DTB,
-	HC_N_BACKING,
-	HC_N_DATA_FILE, /* of qcow2 */
-	HC_N_SHARED,	/* a directory, with the guest */
-	HC_N_LOG,	/* the directory of a serial line's file: QEMU makes the file alone */
-	HC_N_LINE,	/* a device behind a serial line */
-	HC_N_RANDOM,	/* a source of entropy */
-	HC_N_BRIDGE,
-	HC_N_LINK, /* a network interface: of macvtap, or a bridge of Open vSwitch */
-	HC_N_NETWORK,
-	HC_N_PCI,
-	HC_N_DEVICE, /* another one that is passed through: "USB 046d:c31c" */
-	HC_N_TPM_STATE,
-	HC_N_TPM_PROGRAM, /* that emulates it */
-	HC_N_TPM_CHIP,
-	HC_N_MEMORY,
-	HC_N_EMULATOR,
-	HC_N_ROM,
-	HC_N_INPUT, /* a keyboard or mouse of the host's */
-	HC_N_FILE,  /* another one that QEMU only reads, a socket that it connects to */
-	HC_N_NVDIMM,
-	HC_N_SECRET, /* by its UUID, or by what it is used for */
-	HC_N_FILTER,
-	HC_N_POOL,
-	HC_N_ADDRESS,	/* that a console listens on */
-	HC_N_PORT,	/* the same */
-	HC_N_PROCESSOR, /* the highest one that something is pinned to */
-	HC_N_KINDS
+enum def_need_kind {
+	DEF_NVRAM,
+	DEF_TEMPLATE, /* that the NVRAM is made of where there is none */
+	DEF_FIRMWARE,
+	DEF_KERNEL,
+	DEF_INITRD,
+	DEF_DTB,
+	DEF_BACKING,
+	DEF_DATA_FILE, /* of qcow2 */
+	DEF_SHARED,    /* a directory, with the guest */
+	DEF_LOG,       /* the directory of a serial line's file: QEMU makes the file alone */
+	DEF_LINE,      /* a device behind a serial line */
+	DEF_RANDOM,    /* a source of entropy */
+	DEF_BRIDGE,
+	DEF_LINK, /* a network interface: of macvtap, or a bridge of Open vSwitch */
+	DEF_NETWORK,
+	DEF_PCI,
+	DEF_DEVICE, /* another one that is passed through: "USB 046d:c31c" */
+	DEF_TPM_STATE,
+	DEF_TPM_TOOL, /* that emulates it */
+	DEF_TPM_CHIP,
+	DEF_MEMORY,
+	DEF_EMULATOR,
+	DEF_ROM,
+	DEF_INPUT, /* a keyboard or mouse of the host's */
+	DEF_FILE,  /* another one that QEMU only reads, a socket that it connects to */
+	DEF_NVDIMM,
+	DEF_SECRET, /* by its UUID, or by what it is used for */
+	DEF_FILTER,
+	DEF_POOL,
+	DEF_ADDRESS,   /* that a console listens on */
+	DEF_PORT,      /* the same */
+	DEF_PROCESSOR, /* the highest one that something is pinned to */
+	DEF_NEED_KINDS
 };
 
 struct def_usb {
@@ -106,7 +106,7 @@ struct def_usb {
 
 struct def_need {
 	struct def_need *next;
-	enum hc_need_kind kind;
+	enum def_need_kind kind;
 	const char *name; /* never "" */
 	const char *uuid; /* of a mediated device */
 	bool readonly;

@@ -9,7 +9,7 @@
 #include "domain/tpm.h"
 
 /* NULL: it has no name. */
-static struct def_need *add(struct def_vm *d, enum hc_need_kind kind, const char *name)
+static struct def_need *add(struct def_vm *d, enum def_need_kind kind, const char *name)
 {
 	struct def_need **end = &d->needs;
 	while (name[0] && *end)
@@ -26,17 +26,17 @@ static void take_os(struct def_vm *d, const xmlNode *dom)
 {
 	static const struct {
 		const char *element;
-		enum hc_need_kind kind;
-	} files[] = {{"loader", HC_N_FIRMWARE},
-		     {"kernel", HC_N_KERNEL},
-		     {"initrd", HC_N_INITRD},
-		     {"dtb", HC_N_DTB}};
+		enum def_need_kind kind;
+	} files[] = {{"loader", DEF_FIRMWARE},
+		     {"kernel", DEF_KERNEL},
+		     {"initrd", DEF_INITRD},
+		     {"dtb", DEF_DTB}};
 	const xmlNode *os = vt_xml_child(dom, "os");
-	add(d, HC_N_NVRAM, d->nvram.place);
-	add(d, HC_N_TEMPLATE, vt_xml_attr(vt_xml_child(os, "nvram"), "template"));
+	add(d, DEF_NVRAM, d->nvram.place);
+	add(d, DEF_TEMPLATE, vt_xml_attr(vt_xml_child(os, "nvram"), "template"));
 	for (size_t i = 0; i < sizeof files / sizeof files[0]; i++)
 		add(d, files[i].kind, vt_xml_text(vt_xml_child(os, files[i].element)));
-	add(d, HC_N_FILE, vt_xml_text(vt_xml_child(vt_xml_child(os, "acpi"), "table")));
+	add(d, DEF_FILE, vt_xml_text(vt_xml_child(vt_xml_child(os, "acpi"), "table")));
 }
 
 /* ---- devices --------------------------------------------------------------------------------- */
@@ -44,26 +44,26 @@ static void take_os(struct def_vm *d, const xmlNode *dom)
 /* <element type='TYPE'>...<source ATTR='NAME'/>. type "": none is told. */
 static const struct source_row {
 	const char *element, *type;
-	enum hc_need_kind kind;
+	enum def_need_kind kind;
 	const char *attr;
 } sources[] = {
-    {"interface", "bridge", HC_N_BRIDGE, "bridge"},
-    {"interface", "direct", HC_N_LINK, "dev"},
-    {"interface", "network", HC_N_NETWORK, "network"},
-    {"filesystem", "", HC_N_SHARED, "dir"},
-    {"filesystem", "mount", HC_N_SHARED, "dir"},
-    {"filesystem", "file", HC_N_SHARED, "file"},
-    {"serial", "file", HC_N_LOG, "path"},
-    {"console", "file", HC_N_LOG, "path"},
-    {"parallel", "file", HC_N_LOG, "path"},
-    {"channel", "file", HC_N_LOG, "path"},
-    {"serial", "dev", HC_N_LINE, "path"},
-    {"console", "dev", HC_N_LINE, "path"},
-    {"parallel", "dev", HC_N_LINE, "path"},
-    {"channel", "dev", HC_N_LINE, "path"},
-    {"serial", "pipe", HC_N_LINE, "path"},
-    {"console", "pipe", HC_N_LINE, "path"},
-    {"channel", "pipe", HC_N_LINE, "path"},
+    {"interface", "bridge", DEF_BRIDGE, "bridge"},
+    {"interface", "direct", DEF_LINK, "dev"},
+    {"interface", "network", DEF_NETWORK, "network"},
+    {"filesystem", "", DEF_SHARED, "dir"},
+    {"filesystem", "mount", DEF_SHARED, "dir"},
+    {"filesystem", "file", DEF_SHARED, "file"},
+    {"serial", "file", DEF_LOG, "path"},
+    {"console", "file", DEF_LOG, "path"},
+    {"parallel", "file", DEF_LOG, "path"},
+    {"channel", "file", DEF_LOG, "path"},
+    {"serial", "dev", DEF_LINE, "path"},
+    {"console", "dev", DEF_LINE, "path"},
+    {"parallel", "dev", DEF_LINE, "path"},
+    {"channel", "dev", DEF_LINE, "path"},
+    {"serial", "pipe", DEF_LINE, "path"},
+    {"console", "pipe", DEF_LINE, "path"},
+    {"channel", "pipe", DEF_LINE, "path"},
 };
 
 /* The path up to its last name. */
@@ -74,7 +74,7 @@ static void add_directory(struct def_vm *d, const char *path)
 	vt_xml_copy(dir, sizeof dir, path);
 	if (slash && slash > path && (size_t)(slash - path) < sizeof dir) {
 		dir[slash - path] = '\0';
-		add(d, HC_N_LOG, dir);
+		add(d, DEF_LOG, dir);
 	}
 }
 
@@ -86,9 +86,9 @@ static void take_source(struct def_vm *d, const xmlNode *n)
 		if (!vt_xml_is(n, row->element) || strcmp(type, row->type) != 0)
 			continue;
 		bool ovs = vt_xml_has(vt_xml_child(n, "virtualport"), "type", "openvswitch");
-		enum hc_need_kind kind = row->kind == HC_N_BRIDGE && ovs ? HC_N_LINK : row->kind;
+		enum def_need_kind kind = row->kind == DEF_BRIDGE && ovs ? DEF_LINK : row->kind;
 		const char *name = vt_xml_attr(vt_xml_child(n, "source"), row->attr);
-		if (kind == HC_N_LOG) {
+		if (kind == DEF_LOG) {
 			add_directory(d, name);
 			continue;
 		}
@@ -110,7 +110,7 @@ static void take_pci(struct def_vm *d, const xmlNode *source)
 	snprintf(name, sizeof name, "%04x:%02x:%02x.%x", number(a, "domain"), number(a, "bus"),
 		 number(a, "slot"), number(a, "function"));
 	if (a)
-		add(d, HC_N_PCI, name);
+		add(d, DEF_PCI, name);
 }
 
 static void take_usb(struct def_vm *d, const xmlNode *source)
@@ -124,7 +124,7 @@ static void take_usb(struct def_vm *d, const xmlNode *source)
 	unsigned second = by_id ? number(product, "id") : number(address, "device");
 	snprintf(name, sizeof name, by_id ? "USB %04x:%04x" : "USB bus %u device %u", first,
 		 second);
-	struct def_need *need = add(d, HC_N_DEVICE, name);
+	struct def_need *need = add(d, DEF_DEVICE, name);
 	if (need)
 		need->usb =
 		    (struct def_usb){by_id ? DEF_USB_BY_ID : DEF_USB_BY_PLACE, {first, second}};
@@ -150,7 +150,7 @@ static void take_passed(struct def_vm *d, const xmlNode *n)
 		take_pci(d, source);
 	else if (strcmp(type, "usb") == 0)
 		take_usb(d, source);
-	else if ((need = add(d, HC_N_DEVICE, name)) && strcmp(type, "mdev") == 0)
+	else if ((need = add(d, DEF_DEVICE, name)) && strcmp(type, "mdev") == 0)
 		need->uuid = def_keep(d, mdev);
 }
 
@@ -170,19 +170,19 @@ static void take_tpm(struct def_vm *d, const xmlNode *n)
 		d->tpm.old = vt_xml_has(backend, "version", "1.2");
 		d->tpm.state = def_keep(d, place);
 		d->tpm.state_is_directory = vt_xml_find(backend, "source", "type", "dir");
-		add(d, HC_N_TPM_STATE, place[0] ? place : VT_TPM_LIBVIRT);
-		add(d, HC_N_TPM_PROGRAM, DEF_TPM_PROGRAM);
+		add(d, DEF_TPM_STATE, place[0] ? place : VT_TPM_LIBVIRT);
+		add(d, DEF_TPM_TOOL, DEF_TPM_PROGRAM);
 	} else if (strcmp(type, "passthrough") == 0)
-		add(d, HC_N_TPM_CHIP, chip[0] ? chip : "/dev/tpm0");
+		add(d, DEF_TPM_CHIP, chip[0] ? chip : "/dev/tpm0");
 	else
-		add(d, HC_N_TPM_CHIP, place);
+		add(d, DEF_TPM_CHIP, place);
 }
 
 /* Of a network card or a passed-through one. What a package has installed is a package's matter on
  * the other host too. */
 static void take_rom(struct def_vm *d, const char *file)
 {
-	add(d, strncmp(file, "/usr/", 5) == 0 ? HC_N_FIRMWARE : HC_N_ROM, file);
+	add(d, strncmp(file, "/usr/", 5) == 0 ? DEF_FIRMWARE : DEF_ROM, file);
 }
 
 /* One that QEMU connects to, and does not start without. */
@@ -192,7 +192,7 @@ static void take_socket(struct def_vm *d, const xmlNode *n)
 	const char *mode = vt_xml_attr(source, "mode");
 	if ((strcmp(mode, "connect") == 0 || strcmp(mode, "client") == 0) &&
 	    !vt_xml_child(source, "reconnect"))
-		add(d, HC_N_FILE, vt_xml_attr(source, "path"));
+		add(d, DEF_FILE, vt_xml_attr(source, "path"));
 }
 
 static void take_address(struct def_vm *d, const xmlNode *graphics)
@@ -201,11 +201,11 @@ static void take_address(struct def_vm *d, const xmlNode *graphics)
 	const char *address =
 	    listen ? vt_xml_attr(listen, "address") : vt_xml_attr(graphics, "listen");
 	if (!vt_xml_has(graphics, "autoport", "yes") && number(graphics, "port") - 1 < UINT16_MAX)
-		add(d, HC_N_PORT, vt_xml_attr(graphics, "port"));
-	add(d, HC_N_NETWORK, vt_xml_attr(listen, "network"));
+		add(d, DEF_PORT, vt_xml_attr(graphics, "port"));
+	add(d, DEF_NETWORK, vt_xml_attr(listen, "network"));
 	if (strcmp(address, "0.0.0.0") != 0 && strcmp(address, "127.0.0.1") != 0 &&
 	    strcmp(address, "::") != 0)
-		add(d, HC_N_ADDRESS, address);
+		add(d, DEF_ADDRESS, address);
 }
 
 static void take_device(struct def_vm *d, const xmlNode *n)
@@ -221,21 +221,21 @@ static void take_device(struct def_vm *d, const xmlNode *n)
 	take_passed(d, n);
 	take_tpm(d, n);
 	if (vt_xml_is(n, "emulator"))
-		add(d, HC_N_EMULATOR, vt_xml_text(n));
+		add(d, DEF_EMULATOR, vt_xml_text(n));
 	if (vt_xml_is(n, "input") && vt_xml_has(n, "type", "evdev"))
-		add(d, HC_N_INPUT, vt_xml_attr(vt_xml_child(n, "source"), "dev"));
+		add(d, DEF_INPUT, vt_xml_attr(vt_xml_child(n, "source"), "dev"));
 	take_rom(d, vt_xml_attr(vt_xml_child(n, "rom"), "file"));
 	take_socket(d, n);
-	add(d, HC_N_FILE, vt_xml_attr(vt_xml_child(n, "binary"), "path"));
+	add(d, DEF_FILE, vt_xml_attr(vt_xml_child(n, "binary"), "path"));
 	add_directory(d, vt_xml_attr(vt_xml_child(n, "log"), "file"));
 	if (vt_xml_is(n, "memory"))
-		add(d, HC_N_NVDIMM, vt_xml_text(vt_xml_child(vt_xml_child(n, "source"), "path")));
+		add(d, DEF_NVDIMM, vt_xml_text(vt_xml_child(vt_xml_child(n, "source"), "path")));
 	if (vt_xml_is(n, "graphics"))
 		take_address(d, n);
 	if (vt_xml_is(n, "shmem"))
-		add(d, HC_N_MEMORY, vt_xml_attr(n, "name"));
+		add(d, DEF_MEMORY, vt_xml_attr(n, "name"));
 	if (vt_xml_has(random, "model", "random"))
-		add(d, HC_N_RANDOM, vt_xml_text(random));
+		add(d, DEF_RANDOM, vt_xml_text(random));
 }
 
 /* ---- what any element may name --------------------------------------------------------------- */
@@ -267,7 +267,7 @@ static const char *owner_of(struct def_vm *d, const xmlNode *n)
 /* user: <encryption> or <auth>. */
 static void add_secret(struct def_vm *d, const xmlNode *user, const char *uuid, const char *usage)
 {
-	const struct def_need *need = add(d, HC_N_SECRET, uuid[0] ? uuid : usage);
+	const struct def_need *need = add(d, DEF_SECRET, uuid[0] ? uuid : usage);
 	struct def_secret **end = &d->secrets;
 	while (*end)
 		end = &(*end)->next;
@@ -285,11 +285,11 @@ static void take_names(struct def_vm *d, const xmlNode *n, unsigned long *proces
 	if (vt_xml_is(n, "encryption"))
 		add_secret(d, n, vt_xml_attr(n, "secret"), ""); /* of a TPM */
 	if (vt_xml_is(n, "filterref"))
-		add(d, HC_N_FILTER, vt_xml_attr(n, "filter"));
+		add(d, DEF_FILTER, vt_xml_attr(n, "filter"));
 	if (vt_xml_is(n, "source"))
-		add(d, HC_N_POOL, vt_xml_attr(n, "pool"));
+		add(d, DEF_POOL, vt_xml_attr(n, "pool"));
 	if (vt_xml_is(n, "entry"))
-		add(d, HC_N_FILE, vt_xml_attr(n, "file")); /* of fw_cfg */
+		add(d, DEF_FILE, vt_xml_attr(n, "file")); /* of fw_cfg */
 	unsigned long pinned = highest_in(vt_xml_attr(n, "cpuset"));
 	if (pinned > *processor)
 		*processor = pinned;
@@ -314,5 +314,5 @@ void def_take_needs(struct def_vm *d)
 		take_device(d, n);
 	take_below(d, d->node, &processor);
 	if (processor > 0)
-		add(d, HC_N_PROCESSOR, VT_WORD("%lu", processor));
+		add(d, DEF_PROCESSOR, VT_WORD("%lu", processor));
 }

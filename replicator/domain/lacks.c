@@ -56,9 +56,9 @@ static void search_disk(struct search *s, const struct def_disk *disk, const str
 
 static void search_need(struct search *s, const struct def_need *n)
 {
-	static const bool is_file[HC_N_KINDS] =
-	    {[HC_N_FIRMWARE] = true, [HC_N_KERNEL] = true, [HC_N_INITRD] = true,
-	     [HC_N_DTB] = true,	     [HC_N_ROM] = true,	   [HC_N_NVDIMM] = true};
+	static const bool is_file[DEF_NEED_KINDS] =
+	    {[DEF_FIRMWARE] = true, [DEF_KERNEL] = true, [DEF_INITRD] = true,
+	     [DEF_DTB] = true,	    [DEF_ROM] = true,	 [DEF_NVDIMM] = true};
 	if (!is_file[n->kind])
 		return;
 	const struct vt_layer file = vt_layers_locate(s->where, n->name);

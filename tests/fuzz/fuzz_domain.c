@@ -44,7 +44,7 @@ static void read_domain(const char *text)
 	require(d.needs <= HC_NEEDS_MAX);
 	for (unsigned i = 0; i < d.needs; i++) {
 		const struct hc_need *n = &d.need[i];
-		require(n->kind < HC_N_KINDS && n->name[0] &&
+		require(n->kind < DEF_NEED_KINDS && n->name[0] &&
 			memchr(n->name, '\0', sizeof n->name) && memchr(n->of, '\0', sizeof n->of));
 	}
 }

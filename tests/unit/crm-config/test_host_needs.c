@@ -19,7 +19,7 @@ static void parse(const char *os, const char *devices)
 }
 
 /* It is the only need. */
-static void needs(enum hc_need_kind kind, const char *name)
+static void needs(enum def_need_kind kind, const char *name)
 {
 	assert_int_equal(parsed.needs, 1);
 	assert_int_equal(parsed.need[0].kind, kind);
@@ -30,66 +30,65 @@ static void test_devices(void **state)
 {
 	static const struct {
 		const char *xml;
-		enum hc_need_kind kind;
+		enum def_need_kind kind;
 		const char *name;
 	} cases[] = {
-	    {"<interface type='bridge'><source bridge='br0'/></interface>", HC_N_BRIDGE, "br0"},
+	    {"<interface type='bridge'><source bridge='br0'/></interface>", DEF_BRIDGE, "br0"},
 	    {"<interface type='bridge'><source bridge='br0'/><virtualport "
 	     "type='openvswitch'/></interface>",
-	     HC_N_LINK, "br0"},
-	    {"<interface type='direct'><source dev='eth0' mode='bridge'/></interface>", HC_N_LINK,
+	     DEF_LINK, "br0"},
+	    {"<interface type='direct'><source dev='eth0' mode='bridge'/></interface>", DEF_LINK,
 	     "eth0"},
-	    {"<interface type='network'><source network='default'/></interface>", HC_N_NETWORK,
+	    {"<interface type='network'><source network='default'/></interface>", DEF_NETWORK,
 	     "default"},
 	    {"<interface type='hostdev'><source><address type='pci' domain='0x0000' bus='0x03' "
 	     "slot='0x10' function='0x1'/></source></interface>",
-	     HC_N_PCI, "0000:03:10.1"},
+	     DEF_PCI, "0000:03:10.1"},
 	    {"<hostdev mode='subsystem' type='pci'><source><address domain='0' bus='0xa' slot='0' "
 	     "function='0'/></source></hostdev>",
-	     HC_N_PCI, "0000:0a:00.0"},
+	     DEF_PCI, "0000:0a:00.0"},
 	    {"<hostdev mode='subsystem' type='usb'><source><vendor id='0x046d'/><product "
 	     "id='0xc31c'/></source></hostdev>",
-	     HC_N_DEVICE, "USB 046d:c31c"},
+	     DEF_DEVICE, "USB 046d:c31c"},
 	    {"<hostdev mode='subsystem' type='usb'><source><address bus='1' "
 	     "device='4'/></source></hostdev>",
-	     HC_N_DEVICE, "USB bus 1 device 4"},
-	    {"<hostdev mode='subsystem' type='mdev'><source/></hostdev>", HC_N_DEVICE, "mdev"},
+	     DEF_DEVICE, "USB bus 1 device 4"},
+	    {"<hostdev mode='subsystem' type='mdev'><source/></hostdev>", DEF_DEVICE, "mdev"},
 	    {"<tpm><backend type='passthrough'><device path='/dev/tpm1'/></backend></tpm>",
-	     HC_N_TPM_CHIP, "/dev/tpm1"},
-	    {"<filesystem type='mount'><source dir='/srv/share'/></filesystem>", HC_N_SHARED,
+	     DEF_TPM_CHIP, "/dev/tpm1"},
+	    {"<filesystem type='mount'><source dir='/srv/share'/></filesystem>", DEF_SHARED,
 	     "/srv/share"},
-	    {"<filesystem type='file'><source file='/srv/fs.img'/></filesystem>", HC_N_SHARED,
+	    {"<filesystem type='file'><source file='/srv/fs.img'/></filesystem>", DEF_SHARED,
 	     "/srv/fs.img"},
-	    {"<shmem name='ring'/>", HC_N_MEMORY, "ring"},
-	    {"<emulator>/opt/qemu/bin/qemu-system-x86_64</emulator>", HC_N_EMULATOR,
+	    {"<shmem name='ring'/>", DEF_MEMORY, "ring"},
+	    {"<emulator>/opt/qemu/bin/qemu-system-x86_64</emulator>", DEF_EMULATOR,
 	     "/opt/qemu/bin/qemu-system-x86_64"},
-	    {"<interface type='user'><rom file='/srv/roms/net.rom'/></interface>", HC_N_ROM,
+	    {"<interface type='user'><rom file='/srv/roms/net.rom'/></interface>", DEF_ROM,
 	     "/srv/roms/net.rom"},
 	    {"<interface type='user'><rom file='/usr/lib/ipxe/qemu/efi-virtio.rom'/></interface>",
-	     HC_N_FIRMWARE, "/usr/lib/ipxe/qemu/efi-virtio.rom"},
-	    {"<input type='evdev'><source dev='/dev/input/event3'/></input>", HC_N_INPUT,
+	     DEF_FIRMWARE, "/usr/lib/ipxe/qemu/efi-virtio.rom"},
+	    {"<input type='evdev'><source dev='/dev/input/event3'/></input>", DEF_INPUT,
 	     "/dev/input/event3"},
 	    {"<serial type='file'><source path='/var/log/vms/vm1'/></serial><console "
 	     "type='file'><source path='/var/log/vms/vm1'/></console>",
-	     HC_N_LOG, "/var/log/vms"},
-	    {"<serial type='dev'><source path='/dev/ttyS0'/></serial>", HC_N_LINE, "/dev/ttyS0"},
-	    {"<rng model='virtio'><backend model='random'>/dev/hwrng</backend></rng>", HC_N_RANDOM,
+	     DEF_LOG, "/var/log/vms"},
+	    {"<serial type='dev'><source path='/dev/ttyS0'/></serial>", DEF_LINE, "/dev/ttyS0"},
+	    {"<rng model='virtio'><backend model='random'>/dev/hwrng</backend></rng>", DEF_RANDOM,
 	     "/dev/hwrng"},
 	    {"<disk><source file='/a'/><backingStore><source file='/b'><encryption><secret "
 	     "uuid='5d0c'/></encryption></source></backingStore></disk>",
-	     HC_N_SECRET, "5d0c"},
-	    {"<disk><auth><secret type='ceph' usage='client'/></auth></disk>", HC_N_SECRET,
+	     DEF_SECRET, "5d0c"},
+	    {"<disk><auth><secret type='ceph' usage='client'/></auth></disk>", DEF_SECRET,
 	     "client"},
-	    {"<disk type='volume'><source pool='fast' volume='a'/></disk>", HC_N_POOL, "fast"},
-	    {"<interface type='user'><filterref filter='clean'/></interface>", HC_N_FILTER,
-	     "clean"},
+	    {"<disk type='volume'><source pool='fast' volume='a'/></disk>", DEF_POOL, "fast"},
+	    {"<interface type='user'><filterref filter='clean'/></interface>", DEF_FILTER, "clean"},
 	    {"<graphics type='vnc'><listen type='address' address='10.0.0.1'/></graphics>",
-	     HC_N_ADDRESS, "10.0.0.1"},
-	    {"<channel type='unix'><source mode='connect' path='/run/s'/></channel>", HC_N_FILE,
+	     DEF_ADDRESS, "10.0.0.1"},
+	    {"<channel type='unix'><source mode='connect' path='/run/s'/></channel>", DEF_FILE,
 	     "/run/s"},
-	    {"<graphics type='vnc' port='5901' autoport='no'/>", HC_N_PORT, "5901"},
-	    {"<serial type='pty'><log file='/var/log/vms/a'/></serial>", HC_N_LOG, "/var/log/vms"},
-	    {"<memory model='nvdimm'><source><path>/srv/pmem</path></source></memory>", HC_N_NVDIMM,
+	    {"<graphics type='vnc' port='5901' autoport='no'/>", DEF_PORT, "5901"},
+	    {"<serial type='pty'><log file='/var/log/vms/a'/></serial>", DEF_LOG, "/var/log/vms"},
+	    {"<memory model='nvdimm'><source><path>/srv/pmem</path></source></memory>", DEF_NVDIMM,
 	     "/srv/pmem"},
 	};
 	(void)state;
@@ -100,7 +99,7 @@ static void test_devices(void **state)
 	parse("<cputune><vcpupin cpuset='1-4,^9,6'/></cputune><metadata><a "
 	      "cpuset='99'/></metadata>",
 	      "");
-	needs(HC_N_PROCESSOR, "6");
+	needs(DEF_PROCESSOR, "6");
 	parse("", "<interface type='user'/><serial type='pty'/><channel type='unix'><source "
 		  "mode='bind' path='/a/b'/></channel><disk type='file'><source file='/a' "
 		  "startupPolicy='optional'/></disk>");
@@ -120,9 +119,9 @@ static void test_tpm(void **state)
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		parse("", cases[i][0]);
 		assert_int_equal(parsed.needs, 2);
-		assert_int_equal(parsed.need[0].kind, HC_N_TPM_STATE);
+		assert_int_equal(parsed.need[0].kind, DEF_TPM_STATE);
 		assert_string_equal(parsed.need[0].name, cases[i][1]);
-		assert_int_equal(parsed.need[1].kind, HC_N_TPM_PROGRAM);
+		assert_int_equal(parsed.need[1].kind, DEF_TPM_TOOL);
 		assert_string_equal(parsed.need[1].name, "swtpm_setup");
 	}
 }
@@ -132,19 +131,19 @@ static void test_firmware(void **state)
 	static const char standard[] = "/var/lib/libvirt/qemu/nvram/vm1_VARS.fd";
 	(void)state;
 	parse("<os firmware='efi'/>", "");
-	needs(HC_N_NVRAM, standard);
+	needs(DEF_NVRAM, standard);
 	parse("<os><nvram>/srv/vars</nvram></os>", "");
-	needs(HC_N_NVRAM, "/srv/vars");
+	needs(DEF_NVRAM, "/srv/vars");
 	parse("<os><nvram type='file'><source file='/srv/vars'/></nvram></os>", "");
-	needs(HC_N_NVRAM, "/srv/vars");
+	needs(DEF_NVRAM, "/srv/vars");
 	parse("<os><loader type='pflash'/><nvram template='/usr/share/vars'/></os>", "");
 	assert_int_equal(parsed.needs, 2);
 	assert_string_equal(parsed.need[0].name, standard);
-	assert_int_equal(parsed.need[1].kind, HC_N_TEMPLATE);
+	assert_int_equal(parsed.need[1].kind, DEF_TEMPLATE);
 	parse("<os firmware='efi'><loader stateless='yes'/></os>", "");
 	assert_int_equal(parsed.needs, 0);
 	parse("<os><loader type='rom'>/usr/share/bios</loader></os>", "");
-	needs(HC_N_FIRMWARE, "/usr/share/bios");
+	needs(DEF_FIRMWARE, "/usr/share/bios");
 	parse("<os><kernel>/boot/k</kernel><initrd>/boot/i</initrd><dtb>/boot/d</dtb></os>", "");
 	assert_int_equal(parsed.needs, 3);
 }
@@ -157,7 +156,7 @@ static void test_too_many(void **state)
 		char name[16];
 		snprintf(name, sizeof name, "br%d", i);
 		assert_false(parsed.more_needs);
-		hc_need_add(&parsed, HC_N_BRIDGE, "", name);
+		hc_need_add(&parsed, DEF_BRIDGE, "", name);
 	}
 	assert_int_equal(parsed.needs, HC_NEEDS_MAX);
 	assert_true(parsed.more_needs);
@@ -172,22 +171,22 @@ static void test_too_many(void **state)
 static void test_look(void **state)
 {
 	static const struct {
-		enum hc_need_kind kind;
+		enum def_need_kind kind;
 		const char *name;
 		enum hc_truth here;
 	} cases[] = {
-	    {HC_N_KERNEL, "/dev/null", HC_YES},
-	    {HC_N_KERNEL, "/dev/null/x", HC_NO},
-	    {HC_N_BRIDGE, "br-nowhere", HC_NO},
-	    {HC_N_BRIDGE, "lo", HC_NO},
-	    {HC_N_LINK, "lo", HC_YES},
-	    {HC_N_LINK, "../net/lo", HC_NO},
-	    {HC_N_PCI, "ffff:ff:1f.7", HC_NO},
-	    {HC_N_NETWORK, "default", HC_UNKNOWN},
-	    {HC_N_ADDRESS, "127.0.0.2", HC_YES},
-	    {HC_N_PROCESSOR, "100000", HC_NO},
-	    {HC_N_SECRET, "/srv/by-usage", HC_UNKNOWN},
-	    {HC_N_KERNEL, DIRECTORY "/k", HC_UNKNOWN},
+	    {DEF_KERNEL, "/dev/null", HC_YES},
+	    {DEF_KERNEL, "/dev/null/x", HC_NO},
+	    {DEF_BRIDGE, "br-nowhere", HC_NO},
+	    {DEF_BRIDGE, "lo", HC_NO},
+	    {DEF_LINK, "lo", HC_YES},
+	    {DEF_LINK, "../net/lo", HC_NO},
+	    {DEF_PCI, "ffff:ff:1f.7", HC_NO},
+	    {DEF_NETWORK, "default", HC_UNKNOWN},
+	    {DEF_ADDRESS, "127.0.0.2", HC_YES},
+	    {DEF_PROCESSOR, "100000", HC_NO},
+	    {DEF_SECRET, "/srv/by-usage", HC_UNKNOWN},
+	    {DEF_KERNEL, DIRECTORY "/k", HC_UNKNOWN},
 	};
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -222,11 +221,11 @@ static void test_names(void **state)
 
 /* ---- judged ---------------------------------------------------------------------------------- */
 
-static struct hc_need *need(enum hc_need_kind kind, const char *name, enum hc_truth here)
+static struct hc_need *need(enum def_need_kind kind, const char *name, enum hc_truth here)
 {
 	struct hc_domain *d = &host.vms.domain[0];
 	good_domain(d);
-	hc_need_add(d, kind, kind == HC_N_BACKING ? "vda" : "", name);
+	hc_need_add(d, kind, kind == DEF_BACKING ? "vda" : "", name);
 	d->need[0].here = here;
 	if (vt_path_inside(name, DIRECTORY))
 		d->need[0].place = VT_IN_UNIT;
@@ -236,26 +235,26 @@ static struct hc_need *need(enum hc_need_kind kind, const char *name, enum hc_tr
 static void test_not_mirrored(void **state)
 {
 	static const struct {
-		enum hc_need_kind kind;
+		enum def_need_kind kind;
 		const char *name, *words;
 	} cases[] = {
-	    {HC_N_NVRAM, "/srv/vars",
+	    {DEF_NVRAM, "/srv/vars",
 	     "NVRAM of domain vm1: /srv/vars is not in " DIRECTORY " and not mirrored"},
-	    {HC_N_KERNEL, "/boot/k", "kernel of domain vm1: /boot/k is not in"},
-	    {HC_N_INITRD, "/boot/i",
+	    {DEF_KERNEL, "/boot/k", "kernel of domain vm1: /boot/k is not in"},
+	    {DEF_INITRD, "/boot/i",
 	     "enter the new path in <initrd> (`virsh edit vm1` on the host that has the VM)"},
-	    {HC_N_DTB, "/boot/d", "device tree of domain vm1"},
-	    {HC_N_BACKING, "/srv/base",
+	    {DEF_DTB, "/boot/d", "device tree of domain vm1"},
+	    {DEF_BACKING, "/srv/base",
 	     "backing file of disk vda of domain vm1 is not mirrored: /srv/base is not in"},
-	    {HC_N_SHARED, "/srv/share",
+	    {DEF_SHARED, "/srv/share",
 	     "shared directory of domain vm1 is not mirrored: /srv/share is not in"},
-	    {HC_N_LINE, "/dev/ttyS0", "only if that has one with the same name"},
-	    {HC_N_PCI, "0000:03:00.0", "only if that has such a device at the same address"},
-	    {HC_N_DEVICE, "USB 046d:c31c", "USB 046d:c31c exists on this host"},
-	    {HC_N_TPM_STATE, "/srv/tpm", "TPM of domain vm1 is not mirrored: /srv/tpm"},
-	    {HC_N_TPM_CHIP, "/dev/tpm0",
+	    {DEF_LINE, "/dev/ttyS0", "only if that has one with the same name"},
+	    {DEF_PCI, "0000:03:00.0", "only if that has such a device at the same address"},
+	    {DEF_DEVICE, "USB 046d:c31c", "USB 046d:c31c exists on this host"},
+	    {DEF_TPM_STATE, "/srv/tpm", "TPM of domain vm1 is not mirrored: /srv/tpm"},
+	    {DEF_TPM_CHIP, "/dev/tpm0",
 	     "TPM of domain vm1 is not mirrored: /dev/tpm0 belongs to this host"},
-	    {HC_N_MEMORY, "ring", "shared memory of domain vm1: ring exists only on this host"},
+	    {DEF_MEMORY, "ring", "shared memory of domain vm1: ring exists only on this host"},
 	};
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -269,11 +268,11 @@ static void test_not_mirrored(void **state)
 	struct cf_facts f = {.unit = unit};
 	const struct hc_judge j = {.f = &f, .host = &host, .peer = &peer, .out = out};
 	memset(out, 0, sizeof *out);
-	need(HC_N_NVRAM, "/srv/vars", HC_YES);
+	need(DEF_NVRAM, "/srv/vars", HC_YES);
 	hc_check_needs(&j, &unit[0], &host.vms.domain[0]);
 	assert_int_equal(out->warnings, 1);
 	assert_non_null(strstr(out->list[0].text, "/srv/vars is not on DRBD"));
-	need(HC_N_TPM_STATE, "/var/lib/libvirt/swtpm", HC_YES);
+	need(DEF_TPM_STATE, "/var/lib/libvirt/swtpm", HC_YES);
 	hc_check_needs(&j, &unit[0], &host.vms.domain[0]);
 	assert_int_equal(out->warnings, 2);
 }
@@ -281,42 +280,42 @@ static void test_not_mirrored(void **state)
 static void test_missing(void **state)
 {
 	static const struct {
-		enum hc_need_kind kind;
+		enum def_need_kind kind;
 		const char *words;
 	} cases[] = {
-	    {HC_N_FIRMWARE, "install the package"},
-	    {HC_N_KERNEL, "kernel of domain vm1: /x is not on this host: the VM can't start"},
-	    {HC_N_INITRD, "initrd of domain vm1"},
-	    {HC_N_DTB, "device tree of domain vm1"},
-	    {HC_N_BACKING, "copy it from the host"},
-	    {HC_N_SHARED, "remove <filesystem> (`virsh edit vm1`"},
-	    {HC_N_LOG, "serial line's file"},
-	    {HC_N_LINE, "plug it in"},
-	    {HC_N_EMULATOR, "enter another one in <emulator>"},
-	    {HC_N_ROM, "ROM of a device of domain vm1"},
-	    {HC_N_INPUT, "remove <input>"},
-	    {HC_N_RANDOM, "use /dev/urandom"},
-	    {HC_N_PCI, "lspci"},
-	    {HC_N_TPM_PROGRAM, "install the package swtpm-tools"},
+	    {DEF_FIRMWARE, "install the package"},
+	    {DEF_KERNEL, "kernel of domain vm1: /x is not on this host: the VM can't start"},
+	    {DEF_INITRD, "initrd of domain vm1"},
+	    {DEF_DTB, "device tree of domain vm1"},
+	    {DEF_BACKING, "copy it from the host"},
+	    {DEF_SHARED, "remove <filesystem> (`virsh edit vm1`"},
+	    {DEF_LOG, "serial line's file"},
+	    {DEF_LINE, "plug it in"},
+	    {DEF_EMULATOR, "enter another one in <emulator>"},
+	    {DEF_ROM, "ROM of a device of domain vm1"},
+	    {DEF_INPUT, "remove <input>"},
+	    {DEF_RANDOM, "use /dev/urandom"},
+	    {DEF_PCI, "lspci"},
+	    {DEF_TPM_TOOL, "install the package swtpm-tools"},
 	};
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		need(cases[i].kind, "/x", HC_NO)->passing = true;
 		only(CF_ERROR, cases[i].words);
 	}
-	need(HC_N_KERNEL, DIRECTORY "/kernel", HC_NO);
+	need(DEF_KERNEL, DIRECTORY "/kernel", HC_NO);
 	only(CF_ERROR,
 	     "kernel of domain vm1: " DIRECTORY "/kernel is not in the unit's store on this host");
-	need(HC_N_BRIDGE, "br0", HC_NO);
+	need(DEF_BRIDGE, "br0", HC_NO);
 	text(other.interfaces, "br0 eth0");
 	only(CF_ERROR, "bridge of domain vm1: br0 is not on this host: the VM can't start; the "
 		       "command creates it");
-	need(HC_N_NETWORK, "default", HC_NO);
+	need(DEF_NETWORK, "default", HC_NO);
 	only(CF_ERROR, "virsh net-dumpxml default | virsh net-define /dev/stdin");
 	/* a template is for an NVRAM that isn't there yet; one of the directory comes with it */
 	struct hc_domain *d = &host.vms.domain[0];
-	need(HC_N_NVRAM, "/srv/vars", HC_YES);
-	hc_need_add(d, HC_N_TEMPLATE, "", "/usr/share/vars");
+	need(DEF_NVRAM, "/srv/vars", HC_YES);
+	hc_need_add(d, DEF_TEMPLATE, "", "/usr/share/vars");
 	d->need[1].here = HC_NO;
 	only(CF_WARNING, "NVRAM of domain vm1");
 	d->need[0].here = HC_NO;
@@ -348,7 +347,7 @@ static void test_missing(void **state)
 static void test_networks(void **state)
 {
 	(void)state;
-	need(HC_N_NETWORK, "default", HC_YES)->active = HC_NO;
+	need(DEF_NETWORK, "default", HC_YES)->active = HC_NO;
 	only(CF_ERROR, "default is not active on this host: the VM can't start; run `virsh "
 		       "net-start default && virsh net-autostart default`");
 	host.vms.domain[0].need[0].active = HC_YES;
@@ -362,12 +361,12 @@ static void test_networks(void **state)
 	text(other.networks, "isolated default");
 	judge();
 	assert_int_equal(found.errors + found.warnings, 0);
-	need(HC_N_BRIDGE, "br0", HC_YES);
+	need(DEF_BRIDGE, "br0", HC_YES);
 	text(other.interfaces, "br00 br");
 	only(CF_ERROR, "bridge of domain vm1: host2 has no br0");
 	text(other.interfaces, "none");
 	only(CF_ERROR, "host2 has no br0");
-	need(HC_N_TPM_PROGRAM, "swtpm_setup", HC_YES);
+	need(DEF_TPM_TOOL, "swtpm_setup", HC_YES);
 	judge();
 	assert_int_equal(found.errors + found.warnings, 0); /* an older release does not tell */
 	text(other.programs, "none");
@@ -376,7 +375,7 @@ static void test_networks(void **state)
 	text(other.programs, "swtpm_setup");
 	judge();
 	assert_int_equal(found.errors + found.warnings, 0);
-	need(HC_N_BRIDGE, "br0", HC_YES);
+	need(DEF_BRIDGE, "br0", HC_YES);
 	peer.facts = NULL;
 	judge();
 	assert_int_equal(found.errors, 0);
@@ -387,27 +386,27 @@ static void test_well(void **state)
 	struct hc_domain *d = &host.vms.domain[0];
 	(void)state;
 	assert_false(has_ok("has everything else that it needs"));
-	need(HC_N_NVRAM, DIRECTORY "/vars", HC_UNKNOWN);
-	hc_need_add(d, HC_N_TPM_STATE, "", DIRECTORY "/tpm");
-	hc_need_add(d, HC_N_BACKING, "vda", DIRECTORY "/base");
-	hc_need_add(d, HC_N_BRIDGE, "", "br0");
+	need(DEF_NVRAM, DIRECTORY "/vars", HC_UNKNOWN);
+	hc_need_add(d, DEF_TPM_STATE, "", DIRECTORY "/tpm");
+	hc_need_add(d, DEF_BACKING, "vda", DIRECTORY "/base");
+	hc_need_add(d, DEF_BRIDGE, "", "br0");
 	d->need[1].place = d->need[2].place = VT_IN_UNIT;
 	d->need[3].here = HC_YES;
 	assert_true(has_ok("has everything else that it needs: NVRAM, state of the emulated TPM, "
 			   "backing file, bridge br0"));
 	assert_int_equal(found.errors + found.warnings, 0);
 	/* where libvirt keeps it, the unit's is bound */
-	need(HC_N_TPM_STATE, "/var/lib/libvirt/swtpm", HC_NO);
+	need(DEF_TPM_STATE, "/var/lib/libvirt/swtpm", HC_NO);
 	assert_true(has_ok("has everything else that it needs: state of the emulated TPM"));
 	assert_int_equal(found.errors + found.warnings, 0);
-	hc_need_add(d, HC_N_NVRAM, "", "/srv/vars");
+	hc_need_add(d, DEF_NVRAM, "", "/srv/vars");
 	assert_false(has_ok("has everything else that it needs"));
 }
 
 static void test_backups_lack_secrets(void **state)
 {
 	(void)state;
-	need(HC_N_SECRET, "/usage", HC_YES);
+	need(DEF_SECRET, "/usage", HC_YES);
 	text(host.vms.domain[0].need[0].uuid, "12-34");
 	text(host.own.backup_conf, HC_NO_BACKUP);
 	text(other.backup_conf, HC_NO_BACKUP);

@@ -275,7 +275,7 @@ static void a_shell_reads_names_back(void **state)
 	expect(VT_READY_NO, VT_READY_HOST, "no such machine", "");
 	shell_reads("[edit][" ODD "]");
 	define("", NULL);
-	hc_need_add(d, HC_N_NETWORK, "", ODD);
+	hc_need_add(d, DEF_NETWORK, "", ODD);
 	d->need[0].here = HC_NO;
 	expect(VT_READY_NO, VT_READY_HOST, "is not on", NULL);
 	shell_reads("[net-dumpxml][" ODD "][net-start][" ODD "]");
@@ -357,7 +357,7 @@ static void what_keeps_a_running_vm_from_starting_again(void **state)
 	define(DISK("@/out", ""), DISK("@/out", ""));
 	expect(VT_READY_NO, VT_READY_DATA, "is not mirrored", NULL);
 	assert_int_equal(start.state, VT_READY_YES);
-	hc_need_add(d, HC_N_BRIDGE, "", "br7")->here = HC_NO;
+	hc_need_add(d, DEF_BRIDGE, "", "br7")->here = HC_NO;
 	expect(VT_READY_NO, VT_READY_DATA, "is not mirrored", NULL);
 	assert_non_null(strstr(start.text, "br7"));
 	text(d->only_copy.text, "do not stop");

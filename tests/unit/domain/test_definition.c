@@ -20,7 +20,7 @@ static struct def_vm with(const char *devices)
 	return def_read(VT_WORD("<domain><devices>%s</devices></domain>", devices));
 }
 
-static const char *need(const struct def_vm *def, enum hc_need_kind kind)
+static const char *need(const struct def_vm *def, enum def_need_kind kind)
 {
 	for (const struct def_need *n = def->needs; n; n = n->next)
 		if (n->kind == kind)
@@ -50,7 +50,7 @@ static void of_virt_install(void **state)
 	assert_true(own->lasting && own->encrypted && shared->image.remote && !shared->own);
 	assert_false(def_disk(&def, "vdc")->written);
 	assert_string_equal(def.nvram.place, DEF_NVRAM_DIR "/db_VARS.fd");
-	assert_string_equal(need(&def, HC_N_BRIDGE), "br0");
+	assert_string_equal(need(&def, DEF_BRIDGE), "br0");
 	has_secrets(&def, "disk vda: key 11111111;disk vdb: password for client.a;the TPM: key "
 			  "22222222;");
 }
@@ -63,7 +63,7 @@ static void of_virt_manager(void **state)
 	assert_string_equal(def.disks->bus, "sata");
 	assert_string_equal(def.disks->image.format, "qcow2");
 	assert_string_equal(def.cpu.mode, "custom");
-	assert_string_equal(need(&def, HC_N_NETWORK), "default");
+	assert_string_equal(need(&def, DEF_NETWORK), "default");
 	assert_false(def.has_agent || def.has_hostdev || def.secrets || def.nvram.place[0]);
 }
 
@@ -76,8 +76,8 @@ static void of_virt_v2v(void **state)
 	assert_string_equal(def.disks->image.name, "erp-sda");
 	assert_false(def_disk(&def, "sdb")->written || def_disk(&def, "fda")->written);
 	assert_false(def.uuid[0] || def.nvram.file[0] || def.written_loader[0]);
-	assert_string_equal(need(&def, HC_N_NVRAM), DEF_NVRAM_DIR "/erp_VARS.fd");
-	assert_string_equal(need(&def, HC_N_BRIDGE), "VM Network");
+	assert_string_equal(need(&def, DEF_NVRAM), DEF_NVRAM_DIR "/erp_VARS.fd");
+	assert_string_equal(need(&def, DEF_BRIDGE), "VM Network");
 }
 
 static void which_disks_the_guest_writes(void **state)
