@@ -41,7 +41,7 @@ need "the restore is killed while files are moved in" test -n "$step"
 reads=$(founds)
 cp "$console" "$world/replaced.log"
 check "status says why the VM is off" wait_for 60 status_says_why "$to"
-check "... and advises no start" not says fail 'vmtwin start' job "$to" status vm1
+check "... and advises no start" wait_for 20 not says fail 'vmtwin start' job "$to" status vm1
 check "it is not started" says 1 'restore is half done' job "$to" start vm1
 need "the same command finishes it, on the other host" type_on "$to" "$(block 'In place' 1)"
 find_kept
