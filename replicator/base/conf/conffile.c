@@ -192,8 +192,9 @@ static int parse_line(struct file *f, char *line, struct vt_fail *fail)
 			       f->path, f->line, text);
 	*equals = '\0';
 	char *key = vt_conf_trim(text), *value = vt_conf_trim(equals + 1);
-	return f->row_of ? take_typed(f, line, key, value, fail)
-			 : f->pair(f->ctx, f->line, key, value, fail);
+	if (f->row_of)
+		return take_typed(f, line, key, value, fail);
+	return f->pair ? f->pair(f->ctx, f->line, key, value, fail) : 0;
 }
 
 static int parse_lines(struct file *f, const char *text, struct vt_fail *fail)
