@@ -35,12 +35,13 @@ export function backupHint(state) {
 
 /** For a row of the overview. @param {Unit} unit */
 export function backupCell(unit) {
-	const { good, failed, overdue, drill: last, running } = unit.backups ?? {};
+	const { good, failed, overdue, drill: last, running, repository_alarm: trouble } = unit.backups ?? {};
 	const busy = Object.entries(running ?? {}).map(([name, task]) => `${capital(name)} runs${task.progress === undefined ? "" : `: ${task.progress}%`}`);
 	const words = good ? ago(good) : "None";
 	return h("td.backup", {},
 		h("p", {}, h("span.narrow.note", { "aria-hidden": "true" }, "Last backup"), overdue ? badge("orange", good ? `Overdue: ${words}` : "Overdue") : words),
 		failed && h("p", {}, badge("orange", "Backup failed")),
+		trouble && h("p", {}, badge("orange", "Check the repository")),
 		last && (last.result === "failed" ? h("p", {}, badge("orange", "Drill failed")) : h("p.note", {}, `Drill: ${last.result}`)),
 		busy.map(line => h("p.note", {}, line)));
 }
@@ -63,6 +64,22 @@ function pointList(unit) {
 		h("span.buttons", {}, button(restore(unit, point)), button(restoreAsNew(unit, point))))));
 }
 
+/** @param {Outcome} failed */
+function failure(failed) {
+	return h("dd", {}, badge("orange", "Failed"), ` ${date(failed.time)} on ${failed.host}: `, prose(failed.text ?? ""));
+}
+
+/** @param {Unit} unit */
+function readBackRows(unit) {
+	const { read_back: read, failed_read_back: failed } = unit.backups ?? {};
+	const extent = !read?.shares ? "all of the repository has been read" : `a share of the repository${read.round_time ? `; all of it by ${date(read.round_time)}` : ""}`;
+	return [
+		...read ? [h("dt", {}, "Read back"), h("dd", {}, `${date(read.time)} (${ago(read)}): ${extent}`)] : [],
+		...read?.text ? [h("dt", {}, "Repository"), h("dd", {}, badge("orange", read.damage === "healed" ? "Healed" : "Damaged"), " ", prose(`${capital(read.text)}.`))] : [],
+		...failed ? [h("dt", {}, "Last reading"), failure(failed)] : [],
+	];
+}
+
 /** @param {Unit} unit */
 export function backupCard(unit) {
 	const { good, failed, overdue, configured_since: configured } = unit.backups ?? {};
@@ -72,7 +89,8 @@ export function backupCard(unit) {
 		h("dl", {},
 			h("dt", {}, "Last good one"), h("dd", {}, good ? `${date(good.time)} (${ago(good)})` : "None yet", overdue && " ", overdue && badge("orange", "Overdue")),
 			good ? [h("dt", {}, "Made"), h("dd", {}, `on ${good.host}, in ${duration(good.seconds)}`)] : [],
-			failed ? [h("dt", {}, "Last attempt"), h("dd", {}, badge("orange", "Failed"), ` ${date(failed.time)} on ${failed.host}: `, prose(failed.text ?? ""))] : [],
+			failed ? [h("dt", {}, "Last attempt"), failure(failed)] : [],
+			readBackRows(unit),
 			configured ? [] : [h("dt", {}, "Nightly"), h("dd", {}, "Not configured for this VM")]),
 		taskOf(unit, "backup"),
 		taskOf(unit, "restore"),

@@ -47,6 +47,9 @@ interface Outcome {
 	result?: string;
 	source?: string;
 	picture?: boolean;
+	damage?: string;
+	shares?: number;
+	round_time?: number;
 }
 
 interface Backups {
@@ -55,6 +58,9 @@ interface Backups {
 	good?: Outcome;
 	failed?: Outcome;
 	drill?: Outcome;
+	read_back?: Outcome;
+	failed_read_back?: Outcome;
+	repository_alarm?: boolean;
 	running: Record<string, Progress & { host: string }>;
 }
 

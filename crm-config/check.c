@@ -11,6 +11,7 @@
 #include "base/conf/conffile.h"
 #include "base/text/json.h"
 #include "base/paths.h"
+#include "crm-config/backups.h"
 #include "crm-config/change/files.h"
 #include "crm-config/cib/read.h"
 #include "crm-config/cmd.h"
@@ -169,6 +170,8 @@ static int check_host(struct input *in, struct vt_fail *fail)
 	hc_check(&facts, host, &peer, &in->findings);
 	if (!in->described && host->vms.told == HC_TOLD && !host->vms.trouble[0])
 		cf_check_by_trials(&facts, in->files.host_path, &in->findings);
+	if (!in->described)
+		cf_check_backups(&facts, host, !in->peer_facts, &in->findings);
 	hc_gather_free(host);
 	return 0;
 }

@@ -359,24 +359,23 @@ static void compare_keys(const struct hc_judge *j, const char *unit, char *keys)
 }
 
 /* Either host may be the secondary tonight. */
-static void compare_backups(const struct hc_judge *j, const struct hc_facts *own,
-			    const struct hc_facts *other)
+void hc_compare_backups(const char *own, const char *other, const char *peer,
+			struct cf_findings *out)
 {
-	if (!own->backup_conf[0] || !other->backup_conf[0] ||
-	    strcmp(own->backup_conf, other->backup_conf) == 0)
+	if (!own[0] || !other[0] || strcmp(own, other) == 0)
 		return;
-	bool here = strcmp(own->backup_conf, HC_NO_BACKUP) == 0;
-	if (here || strcmp(other->backup_conf, HC_NO_BACKUP) == 0)
-		cf_say(j->out, CF_WARNING,
+	bool here = strcmp(own, HC_NO_BACKUP) == 0;
+	if (here || strcmp(other, HC_NO_BACKUP) == 0)
+		cf_say(out, CF_WARNING,
 		       "backups: %s lacks " VT_BACKUP_CONF
 		       ", so it does not save the VMs whose secondary it is; copy that file and "
 		       "the password's file from %s",
-		       here ? "this host" : other->host, here ? other->host : "this host");
+		       here ? "this host" : peer, here ? peer : "this host");
 	else
-		cf_say(j->out, CF_WARNING,
+		cf_say(out, CF_WARNING,
 		       "backups: %s has another repository, or other values of keep, skip or hour; "
 		       "make " VT_BACKUP_CONF " the same on both hosts",
-		       other->host);
+		       peer);
 }
 
 static void compare_unit(const struct hc_judge *j, const struct hc_unit_facts *own)
@@ -414,7 +413,7 @@ void hc_check_same(const struct hc_judge *j)
 		       "vmtwind.conf: not the same on %s, in %s; both hosts should reset "
 		       "themselves in the same cases and ask the same witnesses",
 		       other->host, keys);
-	compare_backups(j, own, other);
+	hc_compare_backups(own->backup_conf, other->backup_conf, other->host, j->out);
 	if (own->host[0] && strcmp(own->host, other->host) == 0)
 		cf_say(j->out, CF_ERROR,
 		       "facts: these are the facts of this host, %s; create them on the other host",

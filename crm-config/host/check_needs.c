@@ -290,7 +290,7 @@ static void check_alone(const struct subject *s, const struct hc_need *n)
 static const char *copy_value(const struct subject *s, const char *uuid, char out[VT_READY_TEXT])
 {
 	return VT_SHELL_TO(out, VT_READY_TEXT, "ssh", hc_other_host(s->j, s->u), "cat",
-			   VT_WORD(HC_SECRET_DIR "/%s.base64", uuid), VT_PIPE, "virsh",
+			   VT_WORD(DEF_SECRET_DIR "/%s.base64", uuid), VT_PIPE, "virsh",
 			   "secret-set-value", uuid, "--file", "/dev/stdin");
 }
 

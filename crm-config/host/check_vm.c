@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "backup/repository.h"
 #include "base/paths.h"
 #include "crm-config/host/parts.h"
 #include "domain/live.h"
@@ -137,25 +138,17 @@ static void check_namesake(const struct hc_judge *j, const struct vt_unitconf *u
 			   VT_SHELL("virsh", "undefine", other, "--keep-nvram", "--keep-tpm"));
 }
 
-/* libvirt does not hand out the value of a private secret, but root can read its file. */
 static void check_secrets(const struct hc_judge *j, const struct vt_unitconf *u,
 			  const struct hc_domain *d)
 {
 	const char *backups = j->host->own.backup_conf;
 	if (j->ready || u->drbd || !backups[0] || strcmp(backups, HC_NO_BACKUP) == 0)
 		return;
-	for (const struct hc_need *n = d->need; n < d->need + d->needs; n++) {
-		const char *uuid = n->uuid[0] ? n->uuid : "UUID";
+	char text[BACKUP_TEXT];
+	for (const struct hc_need *n = d->need; n < d->need + d->needs; n++)
 		if (n->kind == DEF_SECRET)
-			cf_say(j->out, CF_WARNING,
-			       "backups of domain %s do not contain libvirt's secret %.200s, and "
-			       "are useless without it; export it, and keep both files with the "
-			       "repository's password, away from these hosts: `%s`",
-			       u->domain, n->name,
-			       VT_SHELL("virsh", "secret-dumpxml", uuid, VT_INTO,
-					VT_WORD("%s.xml", uuid), VT_AND, "cp",
-					VT_WORD(HC_SECRET_DIR "/%s.base64", uuid), "."));
-	}
+			cf_say(j->out, CF_WARNING, "%s",
+			       backup_secret_warning(u->domain, n->name, n->uuid, text));
 }
 
 void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_domain *d)

@@ -85,4 +85,9 @@ int hc_facts_parse(struct hc_facts *facts, const char *text, const char *source,
 /* Prints what hc_facts_parse reads; what is not known is left out. 0, or -EIO: out refused it. */
 int hc_facts_print(const struct hc_facts *facts, FILE *out);
 
+/* own, other: as backup_conf above. */
+struct cf_findings;
+void hc_compare_backups(const char *own, const char *other, const char *peer,
+			struct cf_findings *out);
+
 #endif

@@ -155,10 +155,10 @@ static void ask_network(struct hc_libvirt *l, struct hc_domain *d, struct hc_nee
 /* libvirt has no call for it. A secret without files is ephemeral, or root is not asking. */
 static enum hc_truth has_value(const char *uuid)
 {
-	char pattern[sizeof HC_SECRET_DIR + HC_UUID_MAX + 4];
+	char pattern[sizeof DEF_SECRET_DIR + HC_UUID_MAX + 4];
 	struct stat st;
 	glob_t files = {.gl_pathc = 0};
-	snprintf(pattern, sizeof pattern, HC_SECRET_DIR "/%s.*", uuid);
+	snprintf(pattern, sizeof pattern, DEF_SECRET_DIR "/%s.*", uuid);
 	size_t count = glob(pattern, GLOB_NOSORT, NULL, &files) == 0 ? files.gl_pathc : 0,
 	       filled = 0;
 	for (size_t i = 0; i < count; i++)

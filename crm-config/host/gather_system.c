@@ -109,14 +109,12 @@ static void look_at_backups(struct hc_system *s, char digest[VT_HASH_MAX])
 {
 	struct backup_conf c;
 	struct vt_fail fail = {0};
-	char text[sizeof c.shown + sizeof c.skip + 128], program[VT_PATH_MAX];
+	char program[VT_PATH_MAX];
 	int rc = backup_conf_load(&c, VT_BACKUP_CONF, &fail);
 	if (rc == -ENOENT)
 		strcpy(digest, HC_NO_BACKUP);
 	if (rc == 0) {
-		snprintf(text, sizeof text, "%d %s\n%s\n%u %u %u %u %u", c.engine, c.shown, c.skip,
-			 c.hour, c.keep[0], c.keep[1], c.keep[2], c.keep[3]);
-		vt_digest_text(text, digest);
+		backup_conf_digest(&c, digest);
 		rc = backup_conf_check_host(&c, program, &fail);
 	}
 	if (rc < 0 && rc != -ENOENT && rc != -EACCES)

@@ -126,7 +126,6 @@ void hc_memory_add(struct hc_memory *m, const struct hc_domain *d);
 const struct hc_pages *hc_pages_of(const struct hc_memory *m, const struct hc_domain *d);
 /* The names of this host's network interfaces, as the other host compares them. */
 void hc_list_interfaces(char *out, size_t cap);
-#define HC_SECRET_DIR "/etc/libvirt/secrets"
 /* Which of the programs that a domain may need are here, for the same purpose. */
 void hc_list_programs(char *out, size_t cap);
 

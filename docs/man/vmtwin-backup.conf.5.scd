@@ -55,7 +55,7 @@ Exactly one of the first three is needed.
 
 *freeze*
 	*yes*: the guest agent freezes the guest's file systems for the moment of the backup. If it does not, the VM is saved without
-	that. Default: no.
+	that. In a Windows guest with backups of its own, set the registry value VssOption to 5, as the guide describes. Default: no.
 
 *rate_mib*
 	How much of a VM is read in a second at most, in MiB or as a size such as 1G. Default: 0, which keeps the backup to half of the
@@ -63,7 +63,7 @@ Exactly one of the first three is needed.
 
 *patience_s*
 	A program that reads, writes and computes next to nothing for so long is stopped. vmtwin waits no longer for somebody else's lock
-	either. In seconds or as a time such as 30min, from 5 seconds to a day. Default: 10min.
+	either. borg's server gets a day more for compacting or checking, of which it tells nothing. In seconds or as a time such as 30min, from 5 seconds to a day. Default: 10min.
 
 *alarm_after_s*
 	A VM without a good backup for so long is an alarm. From 10 seconds to a year. Default: 36h.

@@ -20,7 +20,7 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin view* _UNIT_ [--freeze] [--rate _SIZE_] -- _COMMAND_...++
 *vmtwin drill* _UNIT_ | --all [--keep | --end] [options]++
 *vmtwin shutdown* --site [--within _TIME_] [--force] [--dry-run]++
-*vmtwin backup* [_UNIT_] | --init | --due++
+*vmtwin backup* [_UNIT_] | --init | --check | --delete-damaged | --due | --probe++
 *vmtwin backup* --list [_UNIT_] [--json]++
 *vmtwin check* [options] [_UNIT_...]++
 *vmtwin help* [_COMMAND_]++
@@ -235,6 +235,16 @@ nothing if that host is unreachable, or has a release without these commands. /u
 
 	*--init*
 		Makes an encrypted repository, and a random password if there is none. Keep a copy of the password away from both hosts.
+
+	*--check*
+		Reads all of the repository back, of which each night reads a share. It takes unreadable data out, names the damaged points,
+		and exits with 1 if there are any. Backups wait meanwhile.
+
+	*--delete-damaged*
+		Deletes this pair's points that still lack data, if their VM has a later one that is whole. It exits with 1 if damage is left.
+
+	*--probe*
+		What *vmtwin check* runs on the other host: tries the repository, and prints a digest of the settings and what is wrong.
 
 	*--due*
 		What the timer runs: saves the VMs that this host has to save, and that have no good backup of this night.

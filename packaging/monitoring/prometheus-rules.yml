@@ -105,6 +105,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.unit }} on {{ $labels.pair }} has no recent backup; see vmtwin status"
+      - alert: VmtwinBackupRepository
+        expr: max by (pair) (vmtwin_backup_repository_alarm) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "the backup repository of {{ $labels.pair }} is damaged or cannot be read; see vmtwin status"
       - alert: VmtwinDrillFailed
         expr: min by (pair, unit) (vmtwin_last_drill_result{result="failed"}) == 1 and on (pair, unit) vmtwin_drills_scheduled == 1
         for: 5m

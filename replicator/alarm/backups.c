@@ -21,7 +21,8 @@ static enum al_answer not_wanted(struct al_case *c, const char *what)
 {
 	if (!c->site->news[1] || !c->site->news[1]->vmtwind)
 		return AL_UNKNOWN;
-	al_say(&c->event, "%s of %s have been switched off.", what, c->unit->name);
+	al_say(&c->event, "%s of %s have been switched off.", what,
+	       c->unit ? c->unit->name : "all VMs");
 	return AL_NO;
 }
 
@@ -40,7 +41,8 @@ enum al_answer al_backup_missing(struct al_case *c)
 {
 	char time[AL_TIME_TEXT];
 	const struct sv_backups *b = backups_of(c->unit);
-	const struct vt_outcome *good = &b->last[VT_GOOD_BACKUP], *failed = sv_backup_failure(b);
+	const struct vt_outcome *good = &b->last[VT_GOOD_BACKUP],
+				*failed = sv_outcome(b, VT_FAILED_BACKUP);
 	int64_t now = c->site->now, fresh_s = b->max_age_s - b->max_age_s / ROUND_PARTS;
 	if (!b->since)
 		return not_wanted(c, "Backups");
@@ -66,6 +68,30 @@ enum al_answer al_backup_missing(struct al_case *c)
 	else
 		al_say(&c->event, " No later attempt has ended. Check vmtwin-backup.timer and "
 				  "backup.conf on both hosts.");
+	return AL_YES;
+}
+
+enum al_answer al_repository_trouble(struct al_case *c)
+{
+	struct sv_backups all = {.since = 0};
+	for (unsigned i = 0; i < c->site->list->count; i++)
+		sv_backups_add(&all, backups_of(&c->site->list->unit[i]));
+	const struct vt_outcome *trouble = sv_repository_trouble(&all);
+	if (!all.since)
+		return not_wanted(c, "Backups");
+	if (!trouble) {
+		al_say(&c->event,
+		       "The backup repository has been read back, and no damage was found.");
+		return all.last[VT_READ_BACK].time ? AL_NO : AL_UNKNOWN;
+	}
+	c->delay = AL_QUICK;
+	snprintf(c->event.host, sizeof c->event.host, "%s", trouble->host);
+	VT_SHELL_TO(c->event.command, sizeof c->event.command, "vmtwin", "backup",
+		    trouble->damage == VT_DAMAGE_LACKING ? NULL : "--check");
+	al_say(&c->event,
+	       trouble->damage ? "Reading the backups has shown that %s."
+			       : "The backups could not be read back for days: %s.",
+	       trouble->text);
 	return AL_YES;
 }
 

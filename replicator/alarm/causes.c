@@ -415,6 +415,7 @@ enum al_answer al_ask(enum al_cause cause, struct al_case *c)
 	    [AL_BACKUP] = al_backup_missing,
 	    [AL_DRILL] = al_drill_failed,
 	    [AL_FENCING] = fencing,
+	    [AL_REPOSITORY] = al_repository_trouble,
 	    [AL_SPACE] = space,
 	    [AL_AWAY] = away,
 	};

@@ -9,23 +9,24 @@
 #include "base/text/text.h"
 
 const struct al_cause_names al_cause[AL_CAUSES] = {
-    [AL_FAILOVER] = {"failover", "failover"},
-    [AL_DOWN] = {"down", "VM down"},
-    [AL_PAUSED] = {"paused", "VM stands still"},
-    [AL_FORK] = {"fork", "fork"},
-    [AL_DIFFERENCES] = {"differences", "copies differ"},
-    [AL_STALL] = {"stall", "resync does not advance"},
-    [AL_ONE_COPY] = {"one-copy", "one copy only"},
-    [AL_NOT_READY] = {"not-ready", "not ready"},
-    [AL_BACKUP] = {"backup", "no recent backup"},
-    [AL_DRILL] = {"drill", "drill failed"},
-    [AL_FENCING] = {"fencing", "fencing or witness"},
-    [AL_SPACE] = {"space", "space runs out"},
-    [AL_AWAY] = {"away", "service away"},
-    [AL_MOVE] = {"move", "moved"},
-    [AL_RESTART] = {"restart", "restarted"},
-    [AL_VERIFIED] = {"verified", "verified"},
-    [AL_RESTORED] = {"restored", "restored"},
+    [AL_FAILOVER] = {"failover", "failover", 1},
+    [AL_DOWN] = {"down", "VM down", 1},
+    [AL_PAUSED] = {"paused", "VM stands still", 1},
+    [AL_FORK] = {"fork", "fork", 1},
+    [AL_DIFFERENCES] = {"differences", "copies differ", 1},
+    [AL_STALL] = {"stall", "resync does not advance", 1},
+    [AL_ONE_COPY] = {"one-copy", "one copy only", 1},
+    [AL_NOT_READY] = {"not-ready", "not ready", 1},
+    [AL_BACKUP] = {"backup", "no recent backup", 2},
+    [AL_DRILL] = {"drill", "drill failed", 2},
+    [AL_FENCING] = {"fencing", "fencing or witness", 1},
+    [AL_REPOSITORY] = {"repository", "backup repository", 3},
+    [AL_SPACE] = {"space", "space runs out", 1},
+    [AL_AWAY] = {"away", "service away", 1},
+    [AL_MOVE] = {"move", "moved", 1},
+    [AL_RESTART] = {"restart", "restarted", 1},
+    [AL_VERIFIED] = {"verified", "verified", 1},
+    [AL_RESTORED] = {"restored", "restored", 3},
 };
 
 static void touch(struct al_history *h, struct al_event *e)
@@ -150,27 +151,17 @@ void al_trim(struct al_history *h)
 			drop(h, at - 1);
 }
 
-bool al_is_about_backups(enum al_cause cause)
+bool al_is_of_site(enum al_cause cause)
 {
-	return cause == AL_BACKUP || cause == AL_DRILL || cause == AL_RESTORED;
+	return cause == AL_FENCING || cause == AL_REPOSITORY;
 }
 
-static uint64_t digest(const struct al_history *h, bool backups)
+uint64_t al_digest(const struct al_history *h, unsigned edition)
 {
 	uint64_t sum = 0;
 	for (const struct al_event *e = h->event; e < h->event + h->count; e++)
-		if (backups || !al_is_about_backups(e->cause))
+		if (al_cause[e->cause].edition <= edition)
 			sum += XXH3_64bits_withSeed(e->mark, e->marks * sizeof *e->mark,
 						    e->id ^ (uint64_t)e->ended);
 	return sum;
-}
-
-uint64_t al_digest(const struct al_history *h)
-{
-	return digest(h, true);
-}
-
-uint64_t al_digest_without_backups(const struct al_history *h)
-{
-	return digest(h, false);
 }

@@ -30,6 +30,7 @@ enum al_cause {
 	AL_BACKUP,
 	AL_DRILL,
 	AL_FENCING,
+	AL_REPOSITORY,
 	AL_SPACE,
 	AL_AWAY,
 	AL_ALARMS, /* what follows is only recorded */
@@ -40,8 +41,13 @@ enum al_cause {
 	AL_CAUSES
 };
 
+/* A release drops the events of causes that came later, so it neither judges, sends nor counts
+ * them. 1 is release 0.2.0, 2 is 0.3.0. */
+#define AL_EDITION 3
+
 struct al_cause_names {
 	const char *key, *headline;
+	unsigned edition; /* that has added it */
 };
 extern const struct al_cause_names al_cause[AL_CAUSES];
 
@@ -90,11 +96,10 @@ struct al_event *al_find(struct al_history *h, uint64_t id);
 /* The newest; NULL: there is none. host NULL: any. */
 const struct al_event *al_last(const struct al_history *h, enum al_cause cause, const char *unit,
 			       const char *host);
-/* Equal on both hosts if their histories are. */
-uint64_t al_digest(const struct al_history *h);
-/* Release 0.2.0 drops an event of such a cause, so it neither judges, sends nor counts one. */
-bool al_is_about_backups(enum al_cause cause);
-uint64_t al_digest_without_backups(const struct al_history *h);
+/* Equal on both hosts if their histories are, as far as that edition knows the causes. */
+uint64_t al_digest(const struct al_history *h, unsigned edition);
+/* It is about neither one unit nor one host. */
+bool al_is_of_site(enum al_cause cause);
 
 /* As docs/reference/STATE.md has it. */
 void al_event_put(const struct al_event *e, struct json_object *to);

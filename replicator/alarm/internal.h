@@ -49,6 +49,7 @@ bool al_planned(const struct al_site *site);
 bool al_disabled(const struct al_site *site, const struct sv_unit *unit);
 
 /* backups.c */
+enum al_answer al_repository_trouble(struct al_case *c);
 enum al_answer al_backup_missing(struct al_case *c);
 enum al_answer al_drill_failed(struct al_case *c);
 

@@ -33,7 +33,8 @@ static struct al_case case_of(const struct round *r, struct al_memory *memory,
 
 static bool judges(const struct round *r, enum al_cause cause)
 {
-	return r->site->judges || (r->site->judges_backups && al_is_about_backups(cause));
+	return r->site->judges ||
+	       (r->site->judges_after && al_cause[cause].edition > r->site->judges_after);
 }
 
 static void record(struct round *r, struct al_case *c)
@@ -47,11 +48,10 @@ static void record(struct round *r, struct al_case *c)
 	al_merge(r->history, e);
 }
 
-/* The trouble with fencing is the site's; another one without a unit is one host's. */
 static bool is_about(const struct al_event *e, enum al_cause cause, const struct al_case *c)
 {
 	return e->cause == cause && al_is(e->unit, c->memory->unit) &&
-	       (c->unit || cause == AL_FENCING || al_is(e->host, c->site->host[c->host]));
+	       (c->unit || al_is_of_site(cause) || al_is(e->host, c->site->host[c->host]));
 }
 
 /* A cause that keeps returning needs a longer calm each time, so it stays one alarm. Failovers and
@@ -216,6 +216,7 @@ static void judge_units(struct round *r)
 			judge_cause(r, cause, c.memory, u);
 	}
 	judge_cause(r, AL_FENCING, &r->j->host[0], NULL);
+	judge_cause(r, AL_REPOSITORY, &r->j->host[0], NULL);
 }
 
 /* It waits only for targets that have been replaced, perhaps because they were wrong. */

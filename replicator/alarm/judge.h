@@ -28,7 +28,8 @@ struct al_site {
 	bool met; /* the other host has been heard at some time: its release has vmtwin-watch */
 	bool standby[2], maintenance; /* as Pacemaker said last */
 	bool judges;		      /* else only what happens on this host is recorded */
-	bool judges_backups;	      /* all the same, because the other host's release does not */
+	unsigned
+	    judges_after; /* all the same, the causes after the other host's edition; 0: none */
 	uint64_t random;
 };
 

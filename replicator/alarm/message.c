@@ -41,7 +41,7 @@ static bool is_sibling(const struct al_event *a, const struct al_event *b)
 /* A round of backups or drills may take all night, so the wait lasts while siblings end. */
 static bool waits_for_siblings(const struct al_history *h, const struct al_event *e, int64_t now)
 {
-	if (!al_is_about_backups(e->cause))
+	if (e->cause != AL_BACKUP && e->cause != AL_DRILL)
 		return llabs(now - e->ended) < SIBLING_WAIT_S;
 	for (const struct al_event *o = h->event; o < h->event + h->count; o++)
 		if (o->ended && is_sibling(o, e) && llabs(now - o->ended) < ROUND_WAIT_S)
@@ -57,7 +57,7 @@ static bool must_wait(const struct al_history *h, const struct al_event *e, int6
 		if (o->ended || family_of(o) != family_of(e))
 			continue;
 		bool same_host = al_is(o->host, e->host);
-		if (al_is(o->unit, e->unit) && (e->unit[0] || same_host || e->cause == AL_FENCING))
+		if (al_is(o->unit, e->unit) && (e->unit[0] || same_host || al_is_of_site(e->cause)))
 			return true;
 		if (is_sibling(o, e) && waits_for_siblings(h, e, now))
 			return true;
@@ -101,8 +101,7 @@ static void keep_within_bounds(struct al_message *m, const struct al_history *h)
 static bool may_go(const struct al_history *h, const struct al_event *e, const struct al_outbox *o,
 		   enum al_told tells, int64_t now)
 {
-	return is_due(e, o->message.target, tells) &&
-	       (!o->only_backups || al_is_about_backups(e->cause)) &&
+	return is_due(e, o->message.target, tells) && al_cause[e->cause].edition > o->only_after &&
 	       !(tells == AL_TOLD_END && must_wait(h, e, now));
 }
 

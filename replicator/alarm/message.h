@@ -37,7 +37,7 @@ struct al_failure {
 /* What this host has tried with one target. Large. All zero at first. */
 struct al_outbox {
 	struct al_message message; /* the one that was due last */
-	bool only_backups;	   /* the other host sends the rest: al_is_about_backups() */
+	unsigned only_after;	   /* the other host sends the causes up to this edition */
 	uint64_t attempts;
 	unsigned failures;
 	struct al_failure failure[AL_EVENTS_MAX];

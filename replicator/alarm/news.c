@@ -95,6 +95,7 @@ void al_news_put(const struct al_news *news, struct json_object *to)
 	}
 	for (unsigned i = 0; i < news->vms; i++)
 		vt_json_append_text(vms, news->vm[i]);
+	vt_json_number(to, "edition", AL_EDITION);
 	struct json_object *backups = vt_json_array(to, "backups");
 	for (const struct sv_backups *b = news->backup; b < news->backup + news->backups; b++) {
 		struct json_object *unit = vt_json_element(backups);
@@ -143,7 +144,9 @@ void al_news_take(struct al_news *news, const struct json_object *from)
 		take_figures(&news->unit[i], vt_json_at(units, i));
 	for (unsigned i = 0; i < news->vms; i++)
 		vt_text_line(news->vm[i], sizeof news->vm[i], vt_json_as_text(vt_json_at(vms, i)));
-	news->before_backups = !backups;
+	news->edition = (unsigned)vt_json_get_number(from, "edition");
+	if (!news->edition)
+		news->edition = backups ? 2 : 1;
 	news->backups = count_of(backups, VT_UNITS_MAX);
 	for (unsigned i = 0; i < news->backups; i++)
 		sv_backups_take(&news->backup[i], vt_json_get_text(vt_json_at(backups, i), "unit"),

@@ -6,6 +6,7 @@
 #ifndef VMTWIN_ALARM_NEWS_H
 #define VMTWIN_ALARM_NEWS_H
 
+#include "alarm/history.h"
 #include "base/conf/alertconf.h"
 #include "base/report/figures.h"
 #include "base/text/json.h"
@@ -35,9 +36,9 @@ struct al_news {
 	bool vmtwind, pacemaker; /* they answer */
 	bool busy; /* it sends a message, or knows that more belongs in the next one */
 	bool misconfigured;
-	bool before_backups; /* its release knows none */
-	uint64_t digest;     /* of its history */
-	uint64_t stir;	     /* changes when libvirt starts, stops or pauses a VM there */
+	unsigned edition; /* of the other host: AL_EDITION of its release */
+	uint64_t digest;  /* of its history */
+	uint64_t stir;	  /* changes when libvirt starts, stops or pauses a VM there */
 	unsigned targets, units, vms, backups;
 	struct al_turn target[VT_TARGETS_MAX];
 	struct al_figures unit[VT_UNITS_MAX];

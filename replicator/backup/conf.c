@@ -237,8 +237,7 @@ int backup_conf_parse(struct backup_conf *conf, const char *text, const char *pa
 					 path);
 }
 
-/* A person may have typed the command on the other host, and would take "this host" for that. */
-static const char *host_name(void)
+const char *backup_host_name(void)
 {
 	static struct utsname names;
 	return uname(&names) == 0 ? names.nodename : "this host";
@@ -259,7 +258,7 @@ static int check_file(const char *path, bool secret, struct vt_fail *fail)
 	if (secret && (st.st_mode & (S_IRGRP | S_IROTH)))
 		return vt_fail(fail, -EPERM,
 			       "users other than root may read the passwords in %s; run `%s` on %s",
-			       path, VT_SHELL("chmod", "600", path), host_name());
+			       path, VT_SHELL("chmod", "600", path), backup_host_name());
 	return 0;
 }
 
@@ -272,7 +271,7 @@ int backup_conf_load(struct backup_conf *conf, const char *path, struct vt_fail 
 			       "no backups are configured on %s; write 'borg = REPOSITORY' or "
 			       "'restic = REPOSITORY' into %s there, as vmtwin-backup.conf(5) "
 			       "describes",
-			       host_name(), path);
+			       backup_host_name(), path);
 	if (rc == 0)
 		rc = vt_conf_read(path, text, sizeof text, fail);
 	if (rc == 0)
@@ -299,7 +298,7 @@ static int find_program(const struct backup_conf *conf, char program[VT_PATH_MAX
 		if (access(program, X_OK) == 0)
 			return 0;
 	}
-	return vt_fail(fail, -ENOEXEC, "%s has no %s; run `%s` there", host_name(), name,
+	return vt_fail(fail, -ENOEXEC, "%s has no %s; run `%s` there", backup_host_name(), name,
 		       VT_INSTALL(conf->engine == BACKUP_BORG ? "borgbackup" : name));
 }
 
@@ -318,7 +317,15 @@ int backup_conf_check_host(const struct backup_conf *conf, char program[VT_PATH_
 				       "%s lacks %s; copy it from the other host, or write "
 				       "the repository's password into it. For a new repository, "
 				       "run `vmtwin backup --init`",
-				       host_name(), conf->password_file);
+				       backup_host_name(), conf->password_file);
+}
+
+void backup_conf_digest(const struct backup_conf *c, char digest[VT_HASH_MAX])
+{
+	char text[sizeof c->shown + sizeof c->skip + 128];
+	snprintf(text, sizeof text, "%d %s\n%s\n%u %u %u %u %u", c->engine, c->shown, c->skip,
+		 c->hour, c->keep[0], c->keep[1], c->keep[2], c->keep[3]);
+	vt_digest_text(text, digest);
 }
 
 bool backup_conf_skips(const struct backup_conf *conf, const char *unit)
@@ -338,7 +345,12 @@ static time_t night_of(const struct backup_conf *conf, time_t when)
 	return (when + local.tm_gmtoff - (time_t)conf->hour * 3600) / 86400;
 }
 
+bool backup_is_future(time_t moment, time_t now)
+{
+	return moment - CLOCKS_APART_S > now;
+}
+
 bool backup_is_fresh(const struct backup_conf *conf, time_t moment, time_t now)
 {
-	return moment <= now + CLOCKS_APART_S && night_of(conf, moment) >= night_of(conf, now);
+	return !backup_is_future(moment, now) && night_of(conf, moment) >= night_of(conf, now);
 }

@@ -7,6 +7,7 @@
 #include <stdint.h>
 #include <time.h>
 
+#include "base/conf/digest.h"
 #include "base/conf/unitconf.h"
 
 #define BACKUP_TEXT 1024
@@ -39,8 +40,12 @@ int backup_conf_parse(struct backup_conf *conf, const char *text, const char *pa
 /* The same from a file, normally VT_BACKUP_CONF, that only root can have written. Each error fills
  * fail. -ENOENT: no backups are configured on this host. */
 int backup_conf_load(struct backup_conf *conf, const char *path, struct vt_fail *fail);
+/* Of what both hosts should agree on. It has no secret. */
+void backup_conf_digest(const struct backup_conf *conf, char digest[VT_HASH_MAX]);
 /* The timer leaves this unit out. */
 bool backup_conf_skips(const struct backup_conf *conf, const char *unit);
+/* A clock was wrong then, or is now. */
+bool backup_is_future(time_t moment, time_t now);
 /* A backup of that moment is this night's, so no other is due. */
 bool backup_is_fresh(const struct backup_conf *conf, time_t moment, time_t now);
 /* Takes passwords out of a text that an engine has printed. */
@@ -48,5 +53,7 @@ void backup_conf_censor(const struct backup_conf *conf, char *text);
 /* This host has the program and the password that conf needs. 0, or negative errno with fail. */
 int backup_conf_check_host(const struct backup_conf *conf, char program[VT_PATH_MAX],
 			   struct vt_fail *fail);
+/* A person may have typed the command on the other host, and would take "this host" for that. */
+const char *backup_host_name(void);
 
 #endif

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Runs borg, restic or a site's command: behind the guests, and only as long as it gets on (S7). */
+#include <assert.h>
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -11,6 +12,7 @@
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 
 #include "backup/internal.h"
@@ -18,17 +20,16 @@
 #include "base/os/spawn.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
-#include "base/text/text.h"
 #include "link/link.h"
 
-#define WORDS_MAX 64
 #define LOOK_MS 1000
 #define STOP_MS 3000
 #define NICE 19
 #define IOPRIO_LOWEST                                                              \
 	(2 << 13 | 7) /* of "best effort": an idle reader might never get its turn \
 		       */
-#define SAID_BYTES 300
+#define TEXT_BYTES_MAX (256 << 20)
+#define HELD_FD 3
 
 void engine_site(char site[BACKUP_SITE_TEXT])
 {
@@ -42,7 +43,7 @@ void engine_site(char site[BACKUP_SITE_TEXT])
 /* It is the same for the timer and for a person, so what works by hand works at night. */
 static void set_environment(const struct engine_call *c, const char *pair)
 {
-	const struct backup_conf *conf = c->conf;
+	const struct backup_conf *conf = &c->repository->conf;
 	clearenv();
 	setenv("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", 1);
 	setenv("HOME", "/root", 1);
@@ -54,6 +55,15 @@ static void set_environment(const struct engine_call *c, const char *pair)
 		setenv("BORG_CACHE_DIR",
 		       c->role == ENGINE_WRITES ? VT_CACHE_DIR "/borg" : VT_CACHE_DIR "/none", 1);
 		setenv("BORG_HOST_ID", pair, 1);
+		/* A question would take its answer from the data on the standard input. */
+		setenv("BORG_RELOCATED_REPO_ACCESS_IS_OK", "no", 1);
+		setenv("BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK", "no", 1);
+		if (c->silent_s) /* then only ssh can tell a dead server from a busy one */
+			setenv("BORG_RSH", "ssh -o ServerAliveInterval=60", 1);
+		/* borg then treats them as it treats archives without a tag: it trusts its
+		 * manifest, which is authenticated and names each archive by its hash. */
+		if (c->repository->old_tags)
+			setenv("BORG_WORKAROUNDS", "ignore_invalid_archive_tam", 1);
 	} else if (conf->engine == BACKUP_RESTIC) {
 		setenv("RESTIC_REPOSITORY", conf->target, 1);
 		setenv("RESTIC_PASSWORD_FILE", conf->password_file, 1);
@@ -64,6 +74,8 @@ static void set_environment(const struct engine_call *c, const char *pair)
 	}
 	for (unsigned i = 0; i < conf->variables; i++)
 		putenv((char *)conf->variable[i]);
+	if (c->variable)
+		putenv((char *)c->variable);
 }
 
 /*
@@ -77,13 +89,13 @@ static unsigned long namespaces_of(const struct engine_call *c)
 {
 	if (c->role == ENGINE_UNLOCKS)
 		return CLONE_NEWUTS | CLONE_NEWPID;
-	if (c->role != ENGINE_WRITES || c->conf->engine == BACKUP_COMMAND)
+	if (c->role != ENGINE_WRITES || c->repository->conf.engine == BACKUP_COMMAND)
 		return 0;
-	return c->conf->engine == BACKUP_RESTIC ? CLONE_NEWUTS : CLONE_NEWPID;
+	return c->repository->conf.engine == BACKUP_RESTIC ? CLONE_NEWUTS : CLONE_NEWPID;
 }
 
 static _Noreturn void become_engine(const struct engine_call *c, const char *const *argv,
-				    int errors, int parent)
+				    int output, int parent)
 {
 	char site[BACKUP_SITE_TEXT], pair[sizeof "vmtwin-" + BACKUP_SITE_TEXT];
 	int null = open("/dev/null", O_RDWR), score = open("/proc/self/oom_score_adj", O_WRONLY);
@@ -93,9 +105,9 @@ static _Noreturn void become_engine(const struct engine_call *c, const char *con
 	if (poll(&(struct pollfd){.fd = parent, .events = POLLIN}, 1, 0) != 0)
 		_exit(1);
 	setsid(); /* without a terminal, nothing waits for an answer */
-	dup2(null, STDIN_FILENO);
-	dup2(c->output > 0 ? c->output : null, STDOUT_FILENO);
-	dup2(errors, STDERR_FILENO);
+	dup2(c->input ? c->input[0] : null, STDIN_FILENO);
+	dup2(output >= 0 ? output : null, STDOUT_FILENO);
+	dup2(c->errors, STDERR_FILENO);
 	dprintf(score, "1000"); /* if memory runs out, the engine goes and not a VM */
 	if (c->role != ENGINE_SERVES) {
 		setpriority(PRIO_PROCESS, 0, NICE);
@@ -104,7 +116,9 @@ static _Noreturn void become_engine(const struct engine_call *c, const char *con
 	engine_site(site);
 	snprintf(pair, sizeof pair, "vmtwin-%s", site);
 	set_environment(c, pair);
-	close_range(3, ~0U, 0);
+	if (c->input && (dup2(c->input[1], HELD_FD) < 0 || fcntl(HELD_FD, F_SETFD, 0) < 0))
+		_exit(127);
+	close_range(c->input ? HELD_FD + 1 : HELD_FD, ~0U, 0);
 	for (int number = 1; number < NSIG; number++)
 		signal(number, SIG_DFL);
 	sigemptyset(&none);
@@ -171,91 +185,107 @@ void engine_stop(pid_t pid, int signal_number)
 /* 0: it has ended; 1: it goes on; or negative errno. */
 static int attend(const struct engine_call *c, const char *name, struct vt_fail *fail)
 {
+	const struct backup_conf *conf = &c->repository->conf;
+	const struct backup_watch *watch = c->watch ? c->watch : c->repository->watch;
+	bool has_server = conf->engine == BACKUP_BORG && conf->target[0] != '/';
+	uint32_t patience_s = conf->patience_s + (has_server ? c->silent_s : 0);
 	int pidfd = vt_pidfd_open(c->pid), rc = 0;
 	uint64_t work = UINT64_MAX, end_ns = 0;
 	if (pidfd < 0)
 		return vt_fail(fail, -errno, "cannot wait for %s: %s", name, strerror(errno));
 	while (rc == 0 && !ends_within(pidfd, LOOK_MS)) {
-		uint64_t now = work_of(c->pid, c->conf->patience_s);
+		uint64_t now = work_of(c->pid, conf->patience_s);
 		if (now != work)
-			end_ns = vt_boottime_in_ms(c->conf->patience_s * 1000L);
+			end_ns = vt_boottime_in_ms(patience_s * 1000L);
 		work = now;
 		if (vt_boottime_ns() > end_ns)
 			rc = vt_fail(fail, -ETIMEDOUT,
 				     "%s has made no progress for %u s, and was stopped; check "
-				     "that this host reaches %s",
-				     name, c->conf->patience_s,
-				     c->conf->engine == BACKUP_COMMAND ? "its target"
-								       : c->conf->shown);
-		else if (c->watch)
-			rc = c->watch->look(c->watch->ctx, fail);
+				     "that %s reaches %s",
+				     name, patience_s, backup_host_name(),
+				     conf->engine == BACKUP_COMMAND ? "its target" : conf->shown);
+		else if (watch)
+			rc = watch->look(watch->ctx, fail);
 	}
 	close(pidfd);
 	return rc;
 }
 
-/* The indented lines of a traceback would crowd out its reason. */
-static void drop_indented(char *text)
+char *engine_text(int fd)
 {
-	char *out = text;
-	for (size_t len; *text; text += len) {
-		len = strcspn(text, "\n");
-		len += text[len] == '\n';
-		if (text[0] != ' ')
-			out = (char *)memmove(out, text, len) + len;
-	}
-	*out = '\0';
+	struct stat st;
+	char *text = fstat(fd, &st) == 0 && st.st_size < TEXT_BYTES_MAX
+			 ? calloc(1, (size_t)st.st_size + 1)
+			 : NULL;
+	if (text && pread(fd, text, (size_t)st.st_size, 0) == st.st_size)
+		return text;
+	free(text);
+	return NULL;
 }
 
-static int judge(const struct engine_call *c, const char *name, int errors, struct vt_fail *fail)
+static int judge(const struct engine_call *c, const char *name, struct vt_fail *fail)
 {
-	char said[8192], line[SAID_BYTES];
 	int status = -1;
 	waitpid(c->pid, &status, 0);
 	if (status == 0)
 		return 0;
-	ssize_t len = pread(errors, said, sizeof said - 1, 0);
-	said[len > 0 ? len : 0] = '\0';
-	backup_conf_censor(c->conf, said);
-	drop_indented(said);
-	vt_text_line(line, sizeof line, said);
-	const char *why = vt_conf_trim(line);
-	return vt_fail(fail, -EIO, "%s has ended with %s %d%s%s", name,
-		       WIFEXITED(status) ? "exit code" : "signal",
-		       WIFEXITED(status) ? WEXITSTATUS(status) : WTERMSIG(status),
-		       why[0] ? ": " : "", why);
+	char *said = engine_text(c->errors);
+	int rc = said_failure(&c->repository->conf, backup_host_name(),
+			      VT_WORD("%s has ended with %s %d", name,
+				      WIFEXITED(status) ? "exit code" : "signal",
+				      WIFEXITED(status) ? WEXITSTATUS(status) : WTERMSIG(status)),
+			      said ? said : "", fail);
+	free(said);
+	return rc;
+}
+
+static int start(struct engine_call *c, const char *const *argv, int output)
+{
+	int self = vt_pidfd_open(getpid());
+	vt_keep_children();
+	c->pid = c->errors < 0 || self < 0
+		     ? -1
+		     : (pid_t)syscall(SYS_clone, namespaces_of(c) | SIGCHLD, 0, 0, 0, 0);
+	if (c->pid == 0)
+		become_engine(c, argv, output, self);
+	int rc = c->pid < 0 ? -errno : 0;
+	close(self);
+	return rc;
 }
 
 int engine_run(struct engine_call *c, struct vt_fail *fail)
 {
-	char program[VT_PATH_MAX], name[VT_PATH_MAX];
-	const char *argv[WORDS_MAX + 2] = {program};
+	const struct backup_conf *conf = &c->repository->conf;
+	char program[VT_PATH_MAX];
+	const char *argv[ENGINE_WORDS_MAX + 3] = {program};
+	const char *wait = VT_WORD("--lock-wait=%u", conf->patience_s / 2);
 	bool whole = c->words[0][0] == '/';
-	int rc = backup_conf_check_host(c->conf, program, fail);
+	size_t count = !whole;
+	int rc = backup_conf_check_host(conf, program, fail);
 	if (rc < 0)
 		return rc;
 	for (size_t i = 0; c->words[i]; i++) {
-		if (i == WORDS_MAX)
-			return vt_fail(fail, -E2BIG, "the command has more than %d words",
-				       WORDS_MAX);
-		argv[i + !whole] = c->words[i];
+		assert(i < ENGINE_WORDS_MAX);
+		argv[count++] = c->words[i];
 	}
-	snprintf(name, sizeof name, "%s%s%s", whole ? "" : backup_engine_names[c->conf->engine],
-		 whole ? "" : " ", c->words[0]);
-	int errors = memfd_create("errors", MFD_CLOEXEC), self = vt_pidfd_open(getpid());
-	vt_keep_children();
-	c->pid = errors < 0 || self < 0
-		     ? -1
-		     : (pid_t)syscall(SYS_clone, namespaces_of(c) | SIGCHLD, 0, 0, 0, 0);
-	if (c->pid == 0)
-		become_engine(c, argv, errors, self);
-	rc = c->pid < 0 ? vt_fail(fail, -errno, "cannot start %s: %s", name, strerror(errno))
-			: attend(c, name, fail);
+	argv[count] = c->role == ENGINE_WRITES && conf->engine == BACKUP_BORG ? wait : NULL;
+	const char *name =
+	    whole ? c->words[0] : VT_WORD("%s %s", backup_engine_names[conf->engine], c->words[0]);
+	int output = c->printed ? memfd_create("output", MFD_CLOEXEC) : -1;
+	c->errors = memfd_create("errors", MFD_CLOEXEC);
+	rc = start(c, argv, conf->engine == BACKUP_COMMAND ? STDOUT_FILENO : output);
+	rc = rc < 0 ? vt_fail(fail, rc, "cannot start %s: %s", name, strerror(-rc))
+		    : attend(c, name, fail);
 	if (rc == 0)
-		rc = judge(c, name, errors, fail);
+		rc = judge(c, name, fail);
 	else if (rc < 0 && c->pid > 0)
-		engine_stop(c->pid, c->conf->engine == BACKUP_RESTIC ? SIGINT : SIGTERM);
-	close(errors);
-	close(self);
+		engine_stop(c->pid, conf->engine == BACKUP_RESTIC ? SIGINT : SIGTERM);
+	if (c->said)
+		*c->said = engine_text(c->errors);
+	if (c->printed) {
+		*c->printed = engine_text(output);
+		close(output);
+	}
+	close(c->errors);
 	return rc;
 }

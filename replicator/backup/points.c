@@ -8,12 +8,11 @@
 #include "backup/internal.h"
 #include "base/text/json_read.h"
 #include "base/text/shell.h"
+#include "domain/definition.h"
 
 #define PREFIX "vmtwin-"
 #define TIME_FORM "%Y%m%dT%H%M%SZ"
 #define TIME_BYTES (sizeof ANY_TIME - 1)
-#define HEX "0123456789abcdef"
-#define RESTIC_ID_BYTES 64
 
 void backup_series(char out[BACKUP_NAME_TEXT], const char *site, const char *unit)
 {
@@ -55,17 +54,25 @@ static bool take_name(struct backup_point *p, const char *name)
 	return true;
 }
 
-static void take_bytes(struct backup_point *p, const char *note)
+static void take_notes(struct backup_point *p, const char *notes)
 {
-	if (behind(note, BYTES_NOTE))
-		p->data_bytes = strtoull(note + strlen(BYTES_NOTE), NULL, 10) & INT64_MAX;
+	for (const char *value; *notes; notes += strspn(notes, " ")) {
+		if ((value = behind(notes, BYTES_NOTE)))
+			p->data_bytes = strtoull(value, NULL, 10) & INT64_MAX;
+		else if ((value = behind(notes, FORMAT_NOTE)))
+			p->format = strtoul(value, NULL, 10);
+		else if ((value = behind(notes, UUID_NOTE)) &&
+			 strspn(value, HEX "-") == sizeof p->uuid - 1)
+			memcpy(p->uuid, value, sizeof p->uuid - 1);
+		notes += strcspn(notes, " ");
+	}
 }
 
 static bool take_archive(struct backup_point *p, const struct json_object *archive)
 {
 	const char *name = vt_json_get_text(archive, "name"), *rest = behind(name, INCOMPLETE);
 	snprintf(p->id, sizeof p->id, "%s", name);
-	take_bytes(p, vt_json_get_text(archive, "comment"));
+	take_notes(p, vt_json_get_text(archive, "comment"));
 	p->good = !rest;
 	return take_name(p, rest ? rest : name);
 }
@@ -77,7 +84,7 @@ static bool take_snapshot(struct backup_point *p, const struct json_object *snap
 	for (size_t i = 0; i < vt_json_count(tags); i++) {
 		const char *tag = vt_json_as_text(vt_json_at(tags, i));
 		p->good |= strcmp(tag, GOOD_TAG) == 0;
-		take_bytes(p, tag);
+		take_notes(p, tag);
 		take_name(p, tag);
 	}
 	return p->name[0] && strspn(p->id, HEX) == RESTIC_ID_BYTES && !p->id[RESTIC_ID_BYTES];
@@ -89,8 +96,31 @@ static int by_moment(const void *left, const void *right)
 	return a->moment != b->moment ? (a->moment > b->moment ? 1 : -1) : strcmp(a->name, b->name);
 }
 
+static int by_name(const void *left, const void *right)
+{
+	const struct backup_point *a = left, *b = right;
+	return strcmp(a->name, b->name);
+}
+
+static bool is_same_series(const struct backup_point *a, const struct backup_point *b)
+{
+	return strcmp(a->site, b->site) == 0 && strcmp(a->unit, b->unit) == 0;
+}
+
+/* Format 1 has no UUID. Most likely it is that of the next point in the series; a restore makes
+ * sure. */
+static void infer_uuids(struct backup_points *points)
+{
+	qsort(points->point, points->count, sizeof *points->point, by_name);
+	for (size_t i = points->count; i > 1; i--) {
+		struct backup_point *p = &points->point[i - 2];
+		if (!p->uuid[0] && is_same_series(p, p + 1))
+			memcpy(p->uuid, p[1].uuid, sizeof p->uuid);
+	}
+}
+
 int backup_points_decode(struct backup_points *points, enum backup_engine engine, const char *json,
-			 const char *unit, const char *own_site)
+			 const char *own_site)
 {
 	struct json_object *all = json_tokener_parse(json);
 	const struct json_object *list = engine == BACKUP_BORG ? vt_json_get(all, "archives") : all;
@@ -99,38 +129,66 @@ int backup_points_decode(struct backup_points *points, enum backup_engine engine
 	*points = (struct backup_points){.point = is_list ? calloc(count + 1, sizeof *points->point)
 							  : NULL};
 	for (size_t i = 0; points->point && i < count; i++) {
-		struct backup_point p = {.good = false};
+		struct backup_point p = {.format = 1};
 		bool ours =
 		    (engine == BACKUP_BORG ? take_archive : take_snapshot)(&p, vt_json_at(list, i));
 		p.own = strcmp(p.site, own_site) == 0;
-		if (ours && (!unit || strcmp(p.unit, unit) == 0))
+		if (ours)
 			points->point[points->count++] = p;
 	}
 	json_object_put(all);
 	if (!points->point)
 		return is_list ? -ENOMEM : -EBADMSG;
+	infer_uuids(points);
 	qsort(points->point, points->count, sizeof *points->point, by_moment);
 	return 0;
 }
 
-const struct backup_point *backup_pick(const struct backup_points *points, const char *unit,
-				       const char *wish, struct vt_fail *fail)
+bool backup_is_of(const struct backup_point *p, const struct backup_vm *vm)
+{
+	return strcmp(p->unit, vm->unit) == 0 || (vm->uuid[0] && strcmp(p->uuid, vm->uuid) == 0);
+}
+
+bool backup_is_last_hope(const struct backup_points *points, const struct backup_point *point)
+{
+	for (const struct backup_point *p = point + 1; p < points->point + points->count; p++)
+		if (p->good && !p->damaged && is_same_series(p, point))
+			return false;
+	return true;
+}
+
+static bool is_meant(const struct backup_point *p, const struct backup_vm *vm, const char *wish)
+{
+	if (wish && strcmp(wish, p->name) == 0)
+		return true;
+	return backup_is_of(p, vm) &&
+	       (!wish || strcmp(wish, p->name + strlen(p->name) - TIME_BYTES) == 0);
+}
+
+const struct backup_point *backup_pick(const struct backup_points *points,
+				       const struct backup_vm *vm, const char *wish, time_t now,
+				       struct vt_fail *fail)
 {
 	const struct backup_point *own = NULL, *other = NULL;
-	const char *list = VT_SHELL("vmtwin", "backup", "--list", unit);
+	const char *unit = vm->unit, *list = VT_SHELL("vmtwin", "backup", "--list", unit);
 	bool several = false;
 	for (size_t i = 0; i < points->count; i++) {
-		const struct backup_point *p = &points->point[i];
-		if (!p->good || strcmp(p->unit, unit) != 0 ||
-		    (wish && strcmp(wish, p->name) != 0 &&
-		     strcmp(wish, p->name + strlen(p->name) - TIME_BYTES) != 0))
+		const struct backup_point *p = &points->point[i], **best = p->own ? &own : &other;
+		if (!p->good || !is_meant(p, vm, wish))
 			continue;
 		several |= !p->own && other && strcmp(other->site, p->site) != 0;
-		*(p->own ? &own : &other) = p;
+		if (!*best ||
+		    backup_is_future((*best)->moment, now) == backup_is_future(p->moment, now))
+			*best = p;
 	}
-	if (own || (other && !several))
-		return own ? own : other;
-	if (several)
+	const struct backup_point *p = own ? own : other && !several ? other : NULL;
+	if (p && p->format <= BACKUP_FORMAT)
+		return p;
+	if (p)
+		vt_fail(fail, -ENOTSUP,
+			"%s has format %lu, which this release cannot read; upgrade vmtwin",
+			p->name, p->format);
+	else if (several)
 		vt_fail(fail, -EINVAL,
 			"several pairs of hosts have saved a unit %s there; name one of the points "
 			"that `%s` shows",
@@ -142,6 +200,24 @@ const struct backup_point *backup_pick(const struct backup_points *points, const
 			wish, unit, list);
 	else
 		vt_fail(fail, -ENOENT,
-			"the repository has no point of %s; see `vmtwin backup --list`", unit);
+			"the repository has no point of %s. If the VM had another name, name one "
+			"of the points that `vmtwin backup --list` shows",
+			unit);
 	return NULL;
+}
+
+/* libvirt does not hand out the value of a private secret, but root can read its file. */
+const char *backup_secret_warning(const char *domain, const char *secret, const char *uuid,
+				  char out[BACKUP_TEXT])
+{
+	const char *id = uuid[0] ? uuid : "UUID";
+	snprintf(out, BACKUP_TEXT,
+		 "backups of domain %.128s do not contain libvirt's secret %.200s, and are useless "
+		 "without it; export it, and keep both files with the repository's password, away "
+		 "from these hosts: `%s`%s",
+		 domain, secret,
+		 VT_SHELL("virsh", "secret-dumpxml", id, VT_INTO, VT_WORD("%s.xml", id), VT_AND,
+			  "cp", VT_WORD(DEF_SECRET_DIR "/%s.base64", id), "."),
+		 uuid[0] ? "" : "; `virsh secret-list` has the UUID");
+	return out;
 }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <errno.h>
+#include <limits.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -13,61 +13,132 @@
 #include "base/os/spawn.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
+#include "domain/definition.h"
+#include "domain/file.h"
 
-/* The cache is the writer's, who knows whether a power cut has torn it. */
-#define RESTIC_READS "--no-lock", "--no-cache"
-#define LIST_BYTES_MAX (256 << 20)
-
-int backup_list_all(const struct backup_conf *conf, const char *unit,
-		    const struct backup_watch *watch, struct backup_points *points,
-		    struct vt_fail *fail)
+static int list(struct backup_repository *r, bool notes, struct vt_fail *fail)
 {
-	char site[BACKUP_SITE_TEXT];
-	*points = (struct backup_points){.count = 0};
+	const struct backup_conf *conf = &r->conf;
+	char site[BACKUP_SITE_TEXT], *json = NULL;
+	free(r->points.point);
+	r->points = (struct backup_points){.count = 0};
 	if (conf->engine == BACKUP_COMMAND)
 		return vt_fail(fail, -ENOTSUP,
 			       "the backups are made by %s, and vmtwin cannot read them; it reads "
 			       "borg's and restic's",
 			       conf->shown);
-	const char *pattern = VT_WORD("*vmtwin-*-%s-" ANY_TIME, unit ? unit : "*");
-	struct engine_call call = {.conf = conf,
-				   .watch = watch,
-				   .output = memfd_create("list", MFD_CLOEXEC),
-				   .words =
-				       conf->engine == BACKUP_BORG
-					   ? ARGV("list", "--bypass-lock", "--json", "--format",
-						  "{comment}", "--glob-archives", pattern)
-					   : ARGV("snapshots", RESTIC_READS, "--json")};
-	struct vt_fail said = {0};
-	int rc = engine_run(&call, &said);
-	if (rc < 0)
-		vt_fail(fail, rc, "%s%s", said.text,
-			rc == -EIO
-			    ? "; check the repository and its password, as in " VT_BACKUP_CONF
-			      "; `vmtwin backup --init` makes a new one"
-			    : "");
-	off_t len = lseek(call.output, 0, SEEK_END);
-	char *json = rc == 0 && len > 0 && len < LIST_BYTES_MAX ? calloc(1, (size_t)len + 1) : NULL;
+	struct engine_call call = {.repository = r, .printed = &json};
+	call.words = conf->engine == BACKUP_BORG
+			 ? ARGV("list", "--bypass-lock", "--json", "--glob-archives",
+				("*vmtwin-*-" ANY_TIME), notes ? "--format={comment}" : NULL)
+			 : ARGV("snapshots", RESTIC_READS, "--json");
+	int rc = engine_run(&call, fail);
 	engine_site(site);
-	if (rc == 0 && (!json || pread(call.output, json, (size_t)len, 0) != len ||
-			backup_points_decode(points, conf->engine, json, unit, site) < 0))
+	if (rc == 0 && (!json || backup_points_decode(&r->points, conf->engine, json, site) < 0))
 		rc = vt_fail(fail, -EBADMSG, "cannot read the list that %s has printed",
 			     backup_engine_names[conf->engine]);
 	free(json);
-	close(call.output);
 	return rc;
 }
 
-int backup_list(const struct backup_conf *conf, const char *unit, struct backup_points *points,
-		struct vt_fail *fail)
+int backup_list_names(struct backup_repository *r, struct vt_fail *fail)
 {
-	int rc = backup_list_all(conf, unit, NULL, points, fail);
-	size_t good = 0;
-	for (size_t i = 0; i < points->count; i++)
-		if (points->point[i].good)
-			points->point[good++] = points->point[i];
-	points->count = good;
+	return list(r, false, fail);
+}
+
+/* For the notes borg opens each archive. One that is damaged must not hide the others. */
+int backup_list(struct backup_repository *r, struct vt_fail *fail)
+{
+	struct vt_fail why = {0};
+	int rc = list(r, true, &why);
+	if (rc == -EKEYREJECTED) {
+		r->old_tags = true;
+		rc = list(r, true, &why);
+	}
+	if (rc == -EUCLEAN)
+		rc = list(r, false, &why);
+	return rc < 0 ? vt_fail(fail, rc, "%s", why.text) : 0;
+}
+
+struct backup_vm backup_vm_of(const char *unit)
+{
+	struct backup_vm vm = {.unit = unit};
+	struct vt_unitconf conf;
+	struct vt_fail doubt;
+	char *xml =
+	    vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) < 0
+		? NULL
+		: vm_read_file(VT_WORD("%s/data/%s.xml", conf.store, conf.domain), &doubt, NULL);
+	DEF_AUTO struct def_vm def = def_read(xml);
+	snprintf(vm.uuid, sizeof vm.uuid, "%s", def.uuid);
+	free(xml);
+	return vm;
+}
+
+int backup_find(struct backup_repository *r, const char *unit, const char *wish,
+		struct backup_point *point, struct vt_fail *fail)
+{
+	if (backup_list(r, fail) < 0)
+		return fail->code;
+	const struct backup_vm vm = backup_vm_of(unit);
+	const struct backup_point *found = backup_pick(&r->points, &vm, wish, time(NULL), fail);
+	const struct backup_point *last = backup_pick(&r->points, &vm, wish, LONG_MAX, NULL);
+	int rc = found ? 0 : fail->code;
+	if (found)
+		*point = *found;
+	if (found && last && last != found)
+		printf("%s: %s lies in the future, and is taken only if you name it. A clock was "
+		       "wrong then, or that of %s is now\n",
+		       unit, last->name, backup_host_name());
+	free(r->points.point);
+	r->points = (struct backup_points){.count = 0};
 	return rc;
+}
+
+static int until_probe_ends(void *end_ns, struct vt_fail *fail)
+{
+	return vt_boottime_ns() < *(uint64_t *)end_ns
+		   ? 0
+		   : vt_fail(fail, -ETIMEDOUT,
+			     "%s has had no answer from the repository for %d s; try `vmtwin "
+			     "backup --list` there",
+			     backup_host_name(), BACKUP_PROBE_S);
+}
+
+static int probe_mount(const struct backup_repository *r, struct vt_fail *fail)
+{
+	char *info = NULL;
+	if (r->conf.engine == BACKUP_BORG)
+		engine_run(&(struct engine_call){.repository = r,
+						 .words = ARGV("debug", "info"),
+						 .printed = &info},
+			   NULL);
+	const char *package = info && strstr(info, "fuse: None") ? "python3-pyfuse3"
+			      : r->conf.engine == BACKUP_RESTIC &&
+				      access("/bin/fusermount", X_OK) < 0 &&
+				      access("/bin/fusermount3", X_OK) < 0
+				  ? "fuse3"
+				  : NULL;
+	free(info);
+	return package ? said_cannot_mount(backup_host_name(), package, fail) : 0;
+}
+
+int backup_probe(struct backup_repository *r, struct vt_fail *fail)
+{
+	char program[VT_PATH_MAX];
+	uint64_t end_ns = vt_boottime_in_ms(BACKUP_PROBE_S * 1000L);
+	if (r->conf.engine == BACKUP_COMMAND)
+		return backup_conf_check_host(&r->conf, program, fail);
+	struct engine_call call = {.repository = r,
+				   .watch = &(struct backup_watch){until_probe_ends, &end_ns}};
+	call.words = r->conf.engine == BACKUP_BORG ? ARGV("list", "--bypass-lock", "--short")
+						   : ARGV("cat", RESTIC_READS, "config");
+	int rc = engine_run(&call, fail);
+	if (rc == 0 && r->conf.target[0] == '/' && access(r->conf.target, W_OK) < 0)
+		return vt_fail(fail, -errno,
+			       "%s cannot write to %s: %s; check how it is mounted there",
+			       backup_host_name(), r->conf.shown, strerror(errno));
+	return rc < 0 ? rc : probe_mount(r, fail);
 }
 
 static int until_mounted(void *at, struct vt_fail *fail)
@@ -76,11 +147,11 @@ static int until_mounted(void *at, struct vt_fail *fail)
 	return vt_mount_at(at, NULL, 0, NULL) == 1;
 }
 
-int backup_mount(struct backup_mount *m, const struct backup_conf *conf,
+int backup_mount(struct backup_mount *m, const struct backup_repository *r,
 		 const struct backup_point *point, const char *at, bool for_all,
 		 struct vt_fail *fail)
 {
-	bool borg = conf->engine == BACKUP_BORG;
+	bool borg = r->conf.engine == BACKUP_BORG;
 	*m = (struct backup_mount){.pid = 0};
 	snprintf(m->at, sizeof m->at, "%s", at);
 	snprintf(m->directory, sizeof m->directory, "%s%s%.8s", at, borg ? "" : "/ids/",
@@ -88,7 +159,7 @@ int backup_mount(struct backup_mount *m, const struct backup_conf *conf,
 	umount2(at, MNT_DETACH | UMOUNT_NOFOLLOW); /* what a killed command has left */
 	if (mkdir(at, 0700) < 0 && errno != EEXIST)
 		return vt_fail(fail, -errno, "cannot make %s: %s", at, strerror(errno));
-	struct engine_call call = {.conf = conf,
+	struct engine_call call = {.repository = r,
 				   .role = ENGINE_SERVES,
 				   .watch = &(struct backup_watch){until_mounted, m->at},
 				   .words = borg ? ARGV("mount", "--bypass-lock", "--foreground",
@@ -105,7 +176,7 @@ int backup_mount(struct backup_mount *m, const struct backup_conf *conf,
 	backup_unmount(m);
 	return rc < 0 ? rc
 		      : vt_fail(fail, -EIO, "%s has mounted nothing",
-				backup_engine_names[conf->engine]);
+				backup_engine_names[r->conf.engine]);
 }
 
 void backup_unmount(struct backup_mount *m)
@@ -123,8 +194,8 @@ static int copy_from_mount(struct engine_call call, const struct backup_point *p
 {
 	struct backup_mount m;
 	mkdir(VT_CACHE_DIR, 0700);
-	int rc = backup_mount(&m, call.conf, point, VT_WORD(VT_CACHE_DIR "/fetch.%d", getpid()),
-			      false, fail);
+	int rc = backup_mount(&m, call.repository, point,
+			      VT_WORD(VT_CACHE_DIR "/fetch.%d", getpid()), false, fail);
 	if (rc < 0)
 		return rc;
 	call.words = ARGV("/bin/cp", "--archive", "--sparse=always",
@@ -135,17 +206,15 @@ static int copy_from_mount(struct engine_call call, const struct backup_point *p
 	return rc;
 }
 
-int backup_fetch(const struct backup_conf *conf, const struct backup_point *point,
-		 const char *directory, const struct backup_watch *watch, struct vt_fail *fail)
+int backup_fetch(const struct backup_repository *r, const struct backup_point *point,
+		 const char *directory, struct vt_fail *fail)
 {
-	struct engine_call call = {.conf = conf,
+	struct engine_call call = {.repository = r,
 				   .directory = directory,
 				   .words = ARGV("restore", "--sparse", "--help")};
-	bool is_old = conf->engine == BACKUP_RESTIC && engine_run(&call, NULL) == -EIO;
-	call.watch = watch;
-	if (is_old)
+	if (r->conf.engine == BACKUP_RESTIC && engine_run(&call, NULL) == -EIO)
 		return copy_from_mount(call, point, fail);
-	call.words = conf->engine == BACKUP_BORG
+	call.words = r->conf.engine == BACKUP_BORG
 			 ? ARGV("extract", "--bypass-lock", "--sparse", VT_WORD("::%s", point->id))
 			 : ARGV("restore", RESTIC_READS, "--sparse", "--target", ".", point->id);
 	return engine_run(&call, fail);

@@ -12,13 +12,17 @@
 #include <sys/types.h>
 
 #include "backup/conf.h"
+#include "base/version.h"
 
-/* A point holds these two, and nothing else. */
+/* docs/internals/DISK-FORMAT.md describes a point. It holds these two, and nothing else. */
+#define BACKUP_FORMAT 2
 #define BACKUP_FILES "files"	     /* the unit's directory, as the view showed it */
 #define BACKUP_UNIT_FILE "unit.conf" /* the unit's file on the host that made the point */
 
 #define BACKUP_SITE_TEXT 9
 #define BACKUP_NAME_TEXT 128
+#define BACKUP_UUID_TEXT 37
+#define BACKUP_GUIDE VT_GUIDE "BACKUP.md"
 
 struct backup_point {
 	char name[BACKUP_NAME_TEXT]; /* for people: vmtwin-SITE-UNIT-20260131T010000Z */
@@ -27,6 +31,9 @@ struct backup_point {
 	char site[BACKUP_SITE_TEXT]; /* tells pairs apart that share a repository */
 	bool own;		     /* this pair made it. On a new pair no point is */
 	bool good;
+	bool damaged;		     /* as far as a check of this process has found */
+	char uuid[BACKUP_UUID_TEXT]; /* of the VM; "": not known */
+	unsigned long format;
 	time_t moment;
 	uint64_t data_bytes; /* that its files had allocated */
 };
@@ -36,16 +43,29 @@ struct backup_points {
 	size_t count;
 };
 
-/* The good points of that unit or (NULL) of all units, of all sites, the oldest first. */
-int backup_list(const struct backup_conf *conf, const char *unit, struct backup_points *points,
-		struct vt_fail *fail);
+/* Whose points are wanted. */
+struct backup_vm {
+	const char *unit;
+	char uuid[BACKUP_UUID_TEXT]; /* finds those from before a rename; "": not known */
+};
+
+/* With the UUID that the unit has on this host. */
+struct backup_vm backup_vm_of(const char *unit);
+bool backup_is_of(const struct backup_point *point, const struct backup_vm *vm);
+/* Its series has no later point that is good and undamaged. */
+bool backup_is_last_hope(const struct backup_points *points, const struct backup_point *point);
 /*
- * Pure: the point that a person means, of one unit's points. wish is a point's name, or the time at
- * its end. Without one (NULL) it is this pair's newest point, or else the newest if all are of one
- * other pair. NULL with fail.
+ * Pure: the good point that a person means. wish is the name of any point, or the time at the end
+ * of one of this VM. Without one (NULL) it is this pair's newest point, or else the newest if all
+ * are of one other pair. One from the future is taken only if there is no other. NULL with fail.
  */
-const struct backup_point *backup_pick(const struct backup_points *points, const char *unit,
-				       const char *wish, struct vt_fail *fail);
+const struct backup_point *backup_pick(const struct backup_points *points,
+				       const struct backup_vm *vm, const char *wish, time_t now,
+				       struct vt_fail *fail);
+
+/* What to do about a secret of libvirt that the domain needs. uuid: "" if it is not known. */
+const char *backup_secret_warning(const char *domain, const char *secret, const char *uuid,
+				  char out[BACKUP_TEXT]);
 
 /* Is called about once a second while an engine works. To stop it, return negative errno with
  * fail. */
@@ -54,15 +74,29 @@ struct backup_watch {
 	void *ctx;
 };
 
-/* backup_list() with the incomplete points. */
-int backup_list_all(const struct backup_conf *conf, const char *unit,
-		    const struct backup_watch *watch, struct backup_points *points,
-		    struct vt_fail *fail);
+struct backup_repository {
+	struct backup_conf conf;
+	const struct backup_watch *watch; /* may be NULL */
+	/* Set by backup_list(), which precedes all other calls: */
+	struct backup_points points; /* of all units and pairs, good or not, the oldest first */
+	bool old_tags; /* borg before 1.2.5 has renamed some, and this borg objects to them */
+};
+
+int backup_list(struct backup_repository *r, struct vt_fail *fail);
+/* Renews the list faster, but may leave out sizes, UUIDs and formats. */
+int backup_list_names(struct backup_repository *r, struct vt_fail *fail);
+/* backup_list() and backup_pick(). It prints a line if a point from the future is left out. Nothing
+ * has to be freed. */
+int backup_find(struct backup_repository *r, const char *unit, const char *wish,
+		struct backup_point *point, struct vt_fail *fail);
+/* This host reaches the repository and can mount a point. It ends within BACKUP_PROBE_S. */
+#define BACKUP_PROBE_S 30
+int backup_probe(struct backup_repository *r, struct vt_fail *fail);
 
 /* Writes the point into an empty directory, sparse, with owners and modes. Nothing is flushed, and
- * a failure leaves a part of it there. watch may be NULL. */
-int backup_fetch(const struct backup_conf *conf, const struct backup_point *point,
-		 const char *directory, const struct backup_watch *watch, struct vt_fail *fail);
+ * a failure leaves a part of it there. */
+int backup_fetch(const struct backup_repository *r, const struct backup_point *point,
+		 const char *directory, struct vt_fail *fail);
 
 struct backup_mount {
 	char directory[VT_PATH_MAX + BACKUP_NAME_TEXT]; /* has BACKUP_FILES and BACKUP_UNIT_FILE */
@@ -72,7 +106,7 @@ struct backup_mount {
 };
 /* Shows the point read-only, in or below the directory `at`, which is made and later removed. If it
  * is for_all, every user who can reach `at` may read all of it, so guard its parent. */
-int backup_mount(struct backup_mount *mount, const struct backup_conf *conf,
+int backup_mount(struct backup_mount *mount, const struct backup_repository *r,
 		 const struct backup_point *point, const char *at, bool for_all,
 		 struct vt_fail *fail);
 void backup_unmount(struct backup_mount *mount);

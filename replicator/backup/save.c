@@ -1,20 +1,22 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+/* Making a point. It is listed as good only after all of it has been read from a view that has
+ * lasted. */
 #include "backup/save.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <fnmatch.h>
 #include <fts.h>
 #include <inttypes.h>
-#include <libgen.h>
+#include <linux/sockios.h>
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/ioctl.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "backup/internal.h"
-#include "base/os/replace.h"
 #include "base/os/spawn.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
@@ -22,120 +24,19 @@
 
 /* A guest changes blocks in place. Smaller chunks would save little more, and cost memory. */
 #define CHUNKS "fixed,262144"
-/* So a backup that is made by hand after a mishap does not replace last night's. */
-#define KEEP_RECENT "--keep-within=2d"
 /* A restore leaves these in the unit. Each is a whole VM. */
 #define FETCHED (BACKUP_FILES "/" VM_RESTORE_WORK)
 #define REPLACED (BACKUP_FILES "/" VM_RESTORE_KEPT "*")
 #define LEFT_OUT "--exclude", FETCHED, "--exclude", REPLACED
-#define CACHE_IN_USE "in-use" /* has the id of the boot */
-#define BOOT_TEXT 64
-#define REMOVE_MS 600000
 #define AGAIN_MS 2000
 #define WORDS_MAX 32
-
-static bool is_of_this_boot(const char *mark, char boot[BOOT_TEXT])
-{
-	char text[BOOT_TEXT] = "";
-	vt_conf_read("/proc/sys/kernel/random/boot_id", boot, BOOT_TEXT, NULL);
-	vt_conf_read(mark, text, sizeof text, NULL);
-	return strcmp(text, boot) == 0;
-}
-
-/* The engines do not flush their caches. One that a power cut has torn would fail each later
- * backup. */
-static int use_cache(struct vt_fail *fail)
-{
-	char boot[BOOT_TEXT];
-	if (is_of_this_boot(VT_CACHE_DIR "/" CACHE_IN_USE, boot))
-		return 0;
-	if (access(VT_CACHE_DIR "/" CACHE_IN_USE, F_OK) == 0)
-		vt_run((char *const *)ARGV("/bin/rm", "-rf", (VT_CACHE_DIR "/borg"),
-					   (VT_CACHE_DIR "/restic")),
-		       REMOVE_MS, NULL, 0);
-	mkdir(VT_CACHE_DIR, 0700);
-	int rc = vt_put_file(VT_CACHE_DIR, CACHE_IN_USE, boot, 0600);
-	return rc < 0 ? vt_fail(fail, rc, "cannot write to " VT_CACHE_DIR ": %s", strerror(-rc))
-		      : 0;
-}
-
-void backup_settle(void)
-{
-	char boot[BOOT_TEXT];
-	int dir = open(VT_CACHE_DIR, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (dir < 0)
-		return;
-	if (is_of_this_boot(VT_CACHE_DIR "/" CACHE_IN_USE, boot) && syncfs(dir) == 0)
-		unlinkat(dir, CACHE_IN_USE, 0);
-	close(dir);
-}
-
-static int write_with(const struct backup_save *s, const char *directory, const char *const *words,
-		      struct vt_fail *fail)
-{
-	const char *wait = VT_WORD("--lock-wait=%u", s->conf->patience_s / 2);
-	const char *all[WORDS_MAX + 2] = {NULL};
-	size_t count = 0;
-	for (; words[count]; count++)
-		all[count] = words[count];
-	all[count] = s->conf->engine == BACKUP_BORG ? wait : NULL;
-	struct engine_call call = {.conf = s->conf,
-				   .role = ENGINE_WRITES,
-				   .words = all,
-				   .directory = directory,
-				   .point = &s->point,
-				   .watch = s->watch,
-				   .output = s->conf->engine == BACKUP_COMMAND ? STDOUT_FILENO : 0};
-	int rc = s->conf->engine == BACKUP_COMMAND ? 0 : use_cache(fail);
-	return rc < 0 ? rc : engine_run(&call, fail);
-}
-
-static int unlock_restic(const struct backup_save *s, struct vt_fail *fail)
-{
-	struct engine_call call = {.conf = s->conf,
-				   .role = ENGINE_UNLOCKS,
-				   .words = ARGV("unlock"),
-				   .watch = s->watch};
-	return engine_run(&call, fail);
-}
-
-static int make_password(const char *path, struct vt_fail *fail)
-{
-	char dir[VT_PATH_MAX], name[VT_PATH_MAX], text[64];
-	snprintf(dir, sizeof dir, "%s", path);
-	snprintf(name, sizeof name, "%s", path);
-	snprintf(text, sizeof text, "%016" PRIx64 "%016" PRIx64 "\n", vt_random_u64(),
-		 vt_random_u64());
-	int rc = vt_put_file(dirname(dir), basename(name), text, 0600);
-	return rc < 0 ? vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc)) : 0;
-}
-
-int backup_init(const struct backup_conf *conf, struct vt_fail *fail)
-{
-	char program[VT_PATH_MAX];
-	if (conf->engine == BACKUP_COMMAND)
-		return vt_fail(fail, -ENOTSUP,
-			       VT_BACKUP_CONF " names a command, which needs no repository");
-	bool made = backup_conf_check_host(conf, program, NULL) == -ENOKEY;
-	int rc = made ? make_password(conf->password_file, fail) : 0;
-	/* An engine refuses a repository that exists before it looks at any lock. */
-	if (rc == 0)
-		rc = write_with(&(struct backup_save){.conf = conf}, NULL,
-				ARGV("init", conf->engine == BACKUP_BORG
-						 ? "--encryption=repokey-blake2"
-						 : NULL),
-				fail);
-	if (rc < 0 && made)
-		unlink(conf->password_file); /* it would be taken for the repository's */
-	return rc;
-}
 
 static int run_command(const struct backup_save *s, const char *directory, struct vt_fail *fail)
 {
 	char line[BACKUP_TEXT], *rest = NULL;
 	const char *words[WORDS_MAX + 1] = {NULL};
 	size_t count = 0;
-	memcpy(line, s->conf->target, sizeof line);
+	memcpy(line, s->repository->conf.target, sizeof line);
 	for (char *word = strtok_r(line, " \t", &rest); word; word = strtok_r(NULL, " \t", &rest)) {
 		if (count == WORDS_MAX)
 			return vt_fail(fail, -E2BIG,
@@ -144,7 +45,12 @@ static int run_command(const struct backup_save *s, const char *directory, struc
 				       WORDS_MAX);
 		words[count++] = word;
 	}
-	return write_with(s, directory, words, fail);
+	struct engine_call call = {.repository = s->repository,
+				   .words = words,
+				   .directory = directory,
+				   .point = &s->point};
+	int rc = engine_run(&call, fail);
+	return rc < 0 ? rc : s->confirm(s->ctx, fail);
 }
 
 /* restic reads holes too. */
@@ -161,77 +67,135 @@ static void measure(struct backup_save *s, const char *directory)
 			continue;
 		uint64_t data = (uint64_t)e->fts_statp->st_blocks * 512;
 		s->point.data_bytes += data;
-		s->read_bytes +=
-		    s->conf->engine == BACKUP_RESTIC ? (uint64_t)e->fts_statp->st_size : data;
+		s->read_bytes += s->repository->conf.engine == BACKUP_RESTIC
+				     ? (uint64_t)e->fts_statp->st_size
+				     : data;
 	}
 	if (tree)
 		fts_close(tree);
 }
 
-/* Neither engine may skip a file by its time, which says nothing of an image in a mirror. */
-int backup_save(struct backup_save *s, const char *directory, struct vt_fail *fail)
+static const char *notes_of(const struct backup_point *p, char between, char out[BACKUP_NAME_TEXT])
 {
-	struct backup_point *p = &s->point;
-	char series[BACKUP_NAME_TEXT];
-	measure(s, directory);
-	const char *bytes = VT_WORD(BYTES_NOTE "%" PRIu64, p->data_bytes);
-	engine_site(p->site);
-	if (!p->site[0])
-		return vt_fail(fail, -ENOKEY,
-			       "cannot read " VT_AUTHKEY ", from which points get their names");
-	backup_name(p);
-	backup_series(series, p->site, p->unit);
-	if (s->conf->engine == BACKUP_COMMAND)
-		return run_command(s, directory, fail);
-	if (s->conf->engine == BACKUP_BORG)
-		return write_with(s, directory,
-				  ARGV("create", "--chunker-params", CHUNKS, "--sparse",
-				       "--files-cache=disabled", "--noflags", LEFT_OUT, "--comment",
-				       bytes, VT_WORD("::" INCOMPLETE "%s", p->name), BACKUP_FILES,
-				       BACKUP_UNIT_FILE),
-				  fail);
-	/* restic groups by host, so the series stands in its place. */
-	int rc = unlock_restic(s, fail);
-	return rc < 0 ? rc
-		      : write_with(s, directory,
-				   ARGV("backup", "--quiet", "--force", LEFT_OUT, "--host", series,
-					"--tag", p->name, "--tag", bytes, BACKUP_FILES,
-					BACKUP_UNIT_FILE),
-				   fail);
+	snprintf(out, BACKUP_NAME_TEXT,
+		 BYTES_NOTE "%" PRIu64 "%c" FORMAT_NOTE "%d%c" UUID_NOTE "%s", p->data_bytes,
+		 between, BACKUP_FORMAT, between, p->uuid);
+	return out;
 }
+
+/* ---- borg ------------------------------------------------------------------------------------ */
+
+/*
+ * An archive cannot be marked afterwards: what borg 1.2.4 renames, later releases refuse. So borg
+ * is held back before its commit. It reads the unit's file last, from a socket, and that file ends
+ * only when the rest is confirmed. borg has both ends of the socket, so our death is no end of
+ * file.
+ */
+struct gate {
+	struct backup_save *save;
+	struct engine_call call;
+	int socket[2];
+	bool open;
+};
+
+/* borg goes on without a file that it cannot read or store, and only lists it. */
+static int check_all_read(const struct gate *g, struct vt_fail *fail)
+{
+	char *said = engine_text(g->call.errors);
+	bool all = said && !strstr(said, "\nE " BACKUP_FILES);
+	int rc = all ? 0
+		     : said_failure(&g->save->repository->conf, backup_host_name(),
+				    "borg has left a file out", said ? said : "", fail);
+	free(said);
+	return rc;
+}
+
+static int keep_gate(void *ctx, struct vt_fail *fail)
+{
+	struct gate *g = ctx;
+	const struct backup_watch *watch = g->save->repository->watch;
+	int unread = 1, rc = watch ? watch->look(watch->ctx, fail) : 0;
+	if (rc < 0 || g->open || ioctl(g->socket[1], SIOCOUTQ, &unread) < 0 || unread > 0)
+		return rc;
+	rc = g->save->confirm(g->save->ctx, fail);
+	if (rc == 0)
+		rc = check_all_read(g, fail);
+	g->open = rc == 0;
+	if (g->open)
+		shutdown(g->socket[1], SHUT_WR);
+	return rc;
+}
+
+/* borg's cache believes that each chunk of an archive exists. Without one it asks the repository,
+ * and so stores a lost chunk again. */
+static int create_archive(struct backup_save *s, const char *directory, struct vt_fail *fail)
+{
+	char text[VT_CONF_FILE_MAX], notes[BACKUP_NAME_TEXT];
+	struct gate g = {.save = s};
+	int rc = vt_conf_read(VT_WORD("%s/" BACKUP_UNIT_FILE, directory), text, sizeof text, fail);
+	if (rc < 0)
+		return rc;
+	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, g.socket) < 0)
+		return vt_fail(fail, -errno, "cannot start borg: %s", strerror(errno));
+	g.call = (struct engine_call){.repository = s->repository,
+				      .directory = directory,
+				      .input = g.socket,
+				      .watch = &(struct backup_watch){keep_gate, &g}};
+	g.call.variable = s->damaged ? "BORG_CACHE_DIR=" VT_CACHE_DIR "/none" : NULL;
+	g.call.words = ARGV("create", "--chunker-params", CHUNKS, "--sparse",
+			    "--files-cache=disabled", "--noflags", LEFT_OUT, "--list", "--filter=E",
+			    "--comment", notes_of(&s->point, ' ', notes), "--stdin-name",
+			    BACKUP_UNIT_FILE, "--stdin-mode=0600", VT_WORD("::%s", s->point.name),
+			    BACKUP_FILES, "-", s->damaged ? "--no-cache-sync" : NULL);
+	const char *file =
+	    text[0] ? text : "\n"; /* without a byte it would seem to have been read */
+	rc = send(g.socket[1], file, strlen(file), MSG_DONTWAIT) == (ssize_t)strlen(file)
+		 ? engine_write(&g.call, fail)
+		 : vt_fail(fail, -ENOBUFS, "cannot pass the unit's file to borg");
+	close(g.socket[0]);
+	close(g.socket[1]);
+	return rc;
+}
+
+static int save_with_borg(struct backup_save *s, const char *directory, struct vt_fail *fail)
+{
+	memcpy(s->point.id, s->point.name, sizeof s->point.id);
+	int rc = create_archive(s, directory, fail);
+	if (rc < 0 || !s->reads_back)
+		return rc;
+	rc = backup_read_point(s->repository, &s->point, fail);
+	if (rc == -EUCLEAN || (rc < 0 && s->damaged))
+		backup_delete(s->repository, &s->point, NULL);
+	return rc;
+}
+
+/* ---- restic ---------------------------------------------------------------------------------- */
 
 /* Finds the snapshot that has the point's name, with or without the mark. */
 static int find_snapshot(struct backup_save *s, bool good, struct vt_fail *fail)
 {
-	struct backup_points all;
+	const struct backup_points *all = &s->repository->points;
 	unsigned found = 0;
-	int rc = backup_list_all(s->conf, s->point.unit, s->watch, &all, fail);
-	for (size_t i = 0; i < all.count; i++)
-		if (all.point[i].good == good && strcmp(all.point[i].name, s->point.name) == 0 &&
+	int rc = backup_list(s->repository, fail);
+	for (size_t i = 0; i < all->count; i++)
+		if (all->point[i].good == good && strcmp(all->point[i].name, s->point.name) == 0 &&
 		    found++ == 0)
-			s->point = all.point[i];
-	free(all.point);
+			s->point = all->point[i];
 	return rc < 0 || found == 1 ? rc
 				    : vt_fail(fail, -EIO,
 					      "restic lists %u %ssnapshots with the tag %s, and "
-					      "not one; run `restic check`",
+					      "not one; run `vmtwin backup --check`",
 					      found, good ? "good " : "", s->point.name);
 }
 
-int backup_mark(struct backup_save *s, struct vt_fail *fail)
+/* restic does not wait for the lock of another user. In an append-only repository the snapshot
+ * without the tag stays beside the new one. Its exit code says little. */
+static int tag_snapshot(struct backup_save *s, struct vt_fail *fail)
 {
-	if (s->conf->engine == BACKUP_COMMAND)
-		return 0;
-	if (s->conf->engine == BACKUP_BORG)
-		return write_with(s, NULL,
-				  ARGV("rename", VT_WORD("::" INCOMPLETE "%s", s->point.name),
-				       s->point.name),
-				  fail);
-	int rc = find_snapshot(s, false, fail);
-	/* restic does not wait for the lock of another user. In an append-only repository the
-	 * snapshot without the tag stays beside the new one. Its exit code says little. */
-	for (uint64_t end_ns = vt_boottime_in_ms(s->conf->patience_s * 1000L); rc == 0;) {
-		rc = write_with(s, NULL, ARGV("tag", "--add", GOOD_TAG, s->point.id), fail);
+	int rc = 0;
+	for (uint64_t end_ns = vt_boottime_in_ms(s->repository->conf.patience_s * 1000L);
+	     rc == 0;) {
+		rc = ENGINE_WRITE(s->repository, fail, ARGV("tag", "--add", GOOD_TAG, s->point.id));
 		if (rc != 0 && rc != -EIO && rc != -ETIMEDOUT)
 			return rc;
 		if (find_snapshot(s, true, rc == 0 ? fail : NULL) == 0)
@@ -239,63 +203,44 @@ int backup_mark(struct backup_save *s, struct vt_fail *fail)
 		if (rc != -EIO || vt_boottime_ns() > end_ns)
 			return rc < 0 ? rc : -EIO;
 		poll(NULL, 0, AGAIN_MS);
-		rc = unlock_restic(s, fail);
+		rc = engine_unlock(s->repository, fail);
 	}
 	return rc;
 }
 
-static int forget_incomplete(const struct backup_save *s, struct vt_fail *fail)
+/* restic groups by host, so the series stands in its place. */
+static int save_with_restic(struct backup_save *s, const char *directory, struct vt_fail *fail)
 {
-	struct backup_points all;
-	const char *words[WORDS_MAX + 1] = {"forget"};
-	size_t count = 1;
-	int rc = backup_list_all(s->conf, s->point.unit, s->watch, &all, fail);
-	for (size_t i = 0; i < all.count && count < WORDS_MAX; i++)
-		if (all.point[i].own && !all.point[i].good)
-			words[count++] = all.point[i].id;
-	if (count > 1)
-		rc = write_with(s, NULL, words, fail);
-	free(all.point);
-	return rc;
-}
-
-int backup_prune(const struct backup_save *s, struct vt_fail *fail)
-{
-	static const char *const periods[BACKUP_PERIODS] = {"daily", "weekly", "monthly", "yearly"};
-	char series[BACKUP_NAME_TEXT], keep[BACKUP_PERIODS][32];
-	bool prunes = false;
-	for (int i = 0; i < BACKUP_PERIODS; i++) {
-		snprintf(keep[i], sizeof keep[i], "--keep-%s=%u", periods[i], s->conf->keep[i]);
-		prunes |= s->conf->keep[i] > 0;
-	}
-	if (!prunes || s->conf->engine == BACKUP_COMMAND)
-		return 0;
+	char series[BACKUP_NAME_TEXT], notes[BACKUP_NAME_TEXT];
 	backup_series(series, s->point.site, s->point.unit);
-	if (s->conf->engine == BACKUP_RESTIC) {
-		int rc = forget_incomplete(s, fail);
-		if (rc == 0)
-			rc = write_with(s, NULL,
-					ARGV("forget", "--host", series, "--tag", GOOD_TAG,
-					     "--group-by", "host", KEEP_RECENT, keep[0], keep[1],
-					     keep[2], keep[3]),
-					fail);
-		return rc < 0 ? rc : 1;
-	}
-	/* The star at the end takes in their checkpoints. */
-	int rc = write_with(s, NULL,
-			    ARGV("delete", "--glob-archives",
-				 VT_WORD(INCOMPLETE "%s-" ANY_TIME "*", series)),
-			    fail);
+	int rc = engine_unlock(s->repository, fail);
 	if (rc == 0)
-		rc = write_with(s, NULL,
-				ARGV("prune", "--glob-archives", VT_WORD("%s-" ANY_TIME, series),
-				     KEEP_RECENT, keep[0], keep[1], keep[2], keep[3]),
-				fail);
-	return rc < 0 ? rc : 1;
+		rc = ENGINE_WRITE(s->repository, fail,
+				  ARGV("backup", "--quiet", "--force", LEFT_OUT, "--host", series,
+				       "--tag", s->point.name, "--tag",
+				       notes_of(&s->point, ',', notes), BACKUP_FILES,
+				       BACKUP_UNIT_FILE),
+				  .directory = directory);
+	if (rc == 0)
+		rc = s->confirm(s->ctx, fail);
+	if (rc == 0)
+		rc = find_snapshot(s, false, fail);
+	if (rc == 0 && s->reads_back)
+		rc = backup_read_point(s->repository, &s->point, fail);
+	return rc < 0 ? rc : tag_snapshot(s, fail);
 }
 
-int backup_compact(const struct backup_save *s, struct vt_fail *fail)
+/* Neither engine may skip a file by its time, which says nothing of an image in a mirror. */
+int backup_save(struct backup_save *s, const char *directory, struct vt_fail *fail)
 {
-	return write_with(s, NULL, ARGV(s->conf->engine == BACKUP_BORG ? "compact" : "prune"),
-			  fail);
+	enum backup_engine engine = s->repository->conf.engine;
+	measure(s, directory);
+	engine_site(s->point.site);
+	if (!s->point.site[0])
+		return vt_fail(fail, -ENOKEY,
+			       "cannot read " VT_AUTHKEY ", from which points get their names");
+	backup_name(&s->point);
+	return engine == BACKUP_BORG	 ? save_with_borg(s, directory, fail)
+	       : engine == BACKUP_RESTIC ? save_with_restic(s, directory, fail)
+					 : run_command(s, directory, fail);
 }

@@ -62,7 +62,8 @@ static int open_copy(struct source *s, const char *at, struct vt_fail *fail)
 }
 
 /* A whole point says itself where its files belong, so it needs no unit on this host. */
-static int open_directory(struct source *s, const char *directory, struct vt_fail *fail)
+static int open_directory(struct source *s, const char *directory, const char *unit,
+			  struct vt_fail *fail)
 {
 	static char text[VT_CONF_FILE_MAX];
 	char path[sizeof s->files];
@@ -72,7 +73,7 @@ static int open_directory(struct source *s, const char *directory, struct vt_fai
 	if (!point)
 		return load_unit(s, fail);
 	int rc = vt_conf_read(path, text, sizeof text, fail);
-	return rc < 0 ? rc : vt_unitconf_parse(&s->conf, s->job->subject, text, path, fail);
+	return rc < 0 ? rc : vt_unitconf_parse(&s->conf, unit, text, path, fail);
 }
 
 static int open_given(struct source *s, const char *from, struct vt_fail *fail)
@@ -80,7 +81,7 @@ static int open_given(struct source *s, const char *from, struct vt_fail *fail)
 	char real[PATH_MAX], definition[2 * PATH_MAX];
 	if (!realpath(from, real))
 		return vt_fail(fail, -errno, "%s: %s", from, strerror(errno));
-	if (open_directory(s, real, fail) < 0)
+	if (open_directory(s, real, s->job->subject, fail) < 0)
 		return fail->code;
 	if (vt_path_within(real, s->conf.directory) || vt_path_within(real, s->conf.store))
 		return vt_fail(fail, -EBUSY,
@@ -99,20 +100,15 @@ static int open_given(struct source *s, const char *from, struct vt_fail *fail)
 
 static int open_backup(struct source *s, const char *wish, const char *at, struct vt_fail *fail)
 {
-	static struct backup_conf conf;
-	struct backup_points points = {.count = 0};
-	const char *unit = s->job->subject;
-	if (backup_conf_load(&conf, VT_BACKUP_CONF, fail) < 0 ||
-	    backup_list(&conf, unit, &points, fail) < 0)
+	static struct backup_repository r;
+	struct backup_point point;
+	if (backup_conf_load(&r.conf, VT_BACKUP_CONF, fail) < 0 ||
+	    backup_find(&r, s->job->subject, wish, &point, fail) < 0)
 		return fail->code;
-	const struct backup_point *point = backup_pick(&points, unit, wish, fail);
-	s->has_mount = point && backup_mount(&s->mount, &conf, point, at, false, fail) == 0;
-	s->counts = point && point->own && !wish;
-	if (point)
-		strftime(s->name, sizeof s->name, "the backup of %F %R UTC",
-			 gmtime(&point->moment));
-	free(points.point);
-	return s->has_mount ? open_directory(s, s->mount.directory, fail) : fail->code;
+	s->has_mount = backup_mount(&s->mount, &r, &point, at, false, fail) == 0;
+	s->counts = point.own && !wish;
+	strftime(s->name, sizeof s->name, "the backup of %F %R UTC", gmtime(&point.moment));
+	return s->has_mount ? open_directory(s, s->mount.directory, point.unit, fail) : fail->code;
 }
 
 static int open_branch(struct source *s, const char *name, struct vt_fail *fail)

@@ -143,6 +143,11 @@ static double of_good_backup(const struct json_object *unit, const char *key)
 	return value_of(outcome_of(unit, "good"), key);
 }
 
+static double of_read_back(const struct json_object *unit, const char *key)
+{
+	return value_of(outcome_of(unit, "read_back"), key);
+}
+
 static double has_failed(const struct json_object *unit, const char *key)
 {
 	return vt_json_get(unit, "backups") ? (double)(outcome_of(unit, key) != NULL) : NAN;
@@ -217,6 +222,11 @@ static const struct family {
     {"backup_overdue",
      "1 if there has been no good backup for too long. Absent if none is configured.", of_backups,
      .keys = NAMES("overdue")},
+    {"last_read_back_timestamp_seconds", "When a share of the backup repository was last read.",
+     of_read_back, .keys = NAMES("time")},
+    {"backup_repository_alarm",
+     "1 if the backup repository is damaged, or has been unreadable for days.", of_backups,
+     .keys = NAMES("repository_alarm")},
     {"last_drill_timestamp_seconds", "When the last drill ended.", of_drill, .keys = NAMES("time")},
     {"last_drill_result", "1 for the result of that drill.", is_drill_result, vt_drill_results,
      .label = "result"},

@@ -18,6 +18,7 @@
 #include "base/text/xml.h"
 
 #define DEF_AGENT_CHANNEL "org.qemu.guest_agent.0"
+#define DEF_SECRET_DIR "/etc/libvirt/secrets"
 #define DEF_NVRAM_DIR "/var/lib/libvirt/qemu/nvram" /* libvirt's default */
 /* libvirt needs it for an emulated TPM. Its package brings swtpm itself. */
 #define DEF_TPM_PROGRAM "swtpm_setup"

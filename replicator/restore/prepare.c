@@ -32,6 +32,7 @@ struct preparing {
 	struct restore_change change;
 	struct vm_saved saved;
 	char uuid[40];
+	char expected[128]; /* the name that the VM is to have in place */
 	char *xml;
 	struct def_vm def; /* of xml */
 };
@@ -101,14 +102,15 @@ static int read_definition(struct preparing *p)
 	return rc;
 }
 
-/* Without its unit, a VM's name is not known: it is that of the only definition. */
+/* Without its unit, or after a rename, a VM's name is not known: it is that of the only definition.
+ */
 static int find_definition(struct preparing *p)
 {
 	struct restore_files *f = p->files;
 	char name[sizeof f->domain];
 	int rc = read_definition(p), count = 0;
 	const struct vt_fail first = *p->fail;
-	DIR *dir = rc == -ENOENT && f->new_vm ? opendir(f->at) : NULL;
+	DIR *dir = rc == -ENOENT && (f->new_vm || f->uuid) ? opendir(f->at) : NULL;
 	if (!dir)
 		return rc;
 	for (const struct dirent *e; (e = readdir(dir));) {
@@ -124,7 +126,16 @@ static int find_definition(struct preparing *p)
 	if (count != 1)
 		return rc;
 	memcpy(f->domain, name, sizeof name);
-	return read_definition(p);
+	rc = read_definition(p);
+	if (rc < 0 || f->new_vm)
+		return rc;
+	if (!f->uuid[0] || strcmp(p->def.uuid, f->uuid) != 0)
+		return vt_fail(p->fail, -EINVAL,
+			       "the backup is of the VM '%s', which has another UUID than %s; add "
+			       "--as NAME to make a new VM of it",
+			       name, p->expected);
+	p->change.name = p->expected;
+	return 0;
 }
 
 /* The longest end of the image's path that is a file of the backup tells the old directory. */
@@ -392,8 +403,8 @@ static int write_definition(struct preparing *p)
 	struct restore_files *f = p->files;
 	char *text = vm_saved_print(p->xml, &p->saved);
 	unlink(VT_WORD("%s/%s.xml", f->at, f->domain));
-	if (f->copy)
-		snprintf(f->domain, sizeof f->domain, "%s", f->copy);
+	if (p->change.name)
+		snprintf(f->domain, sizeof f->domain, "%s", p->change.name);
 	int rc = text ? vt_put_file(f->at, VT_WORD("%s.xml", f->domain), text, 0600) : -ENOMEM;
 	free(text);
 	return failed(p, rc, "the definition");
@@ -433,6 +444,7 @@ static int prepare(struct preparing *p)
 int restore_prepare(struct restore_files *files, struct vt_fail *fail)
 {
 	struct preparing p = {.files = files, .fail = fail};
+	snprintf(p.expected, sizeof p.expected, "%s", files->domain);
 	int rc = prepare(&p);
 	vm_saved_free(&p.saved);
 	def_free(&p.def);

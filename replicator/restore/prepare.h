@@ -10,7 +10,9 @@ struct restore_files {
 	const char *directory; /* where they will be */
 	bool new_vm;	       /* it must not write to anything outside of its directory */
 	const char *copy;      /* the name of a VM with an identity of its own, or NULL */
-	char domain[128];      /* the name that is expected; afterwards the one that the VM has */
+	const char
+	    *uuid; /* in place: the backup may have another name if it has this one; or NULL */
+	char domain[128]; /* the name that is expected; afterwards the one that the VM has */
 };
 
 /* Prints what it leaves out. The result is durable. 0, or negative errno with fail. */

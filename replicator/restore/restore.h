@@ -17,7 +17,7 @@ struct restore {
 	char from[PATH_MAX];		   /* the same, without links; "": not given */
 	int (*confirm)(const char *unit, bool yes);
 	bool yes;
-	struct backup_conf backups;
+	struct backup_repository backups;
 	struct backup_point point;
 	uint64_t bytes;
 	struct restore_mark mark;

@@ -34,7 +34,7 @@ static const char *new_text(const struct restore_change *c, const xmlNode *owner
 	/* By a new generation id the guest learns that its time has been turned back. */
 	if (vt_xml_is(owner, "genid"))
 		return above->parent && above->parent->type == XML_DOCUMENT_NODE ? "" : NULL;
-	if (c->uuid && vt_xml_is(owner, "name") && is_domain(above))
+	if (c->name && vt_xml_is(owner, "name") && is_domain(above))
 		return c->name;
 	if (c->uuid &&
 	    ((vt_xml_is(owner, "uuid") && is_domain(above)) ||

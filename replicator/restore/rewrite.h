@@ -8,7 +8,8 @@
 struct restore_change {
 	char from[VT_PATH_MAX];	 /* the VM's directory when it was backed up */
 	const char *to;		 /* and from now on */
-	const char *name, *uuid; /* of a copy, which also gets other MAC addresses; else NULL */
+	const char *name;	 /* of a copy or a renamed VM; else NULL */
+	const char *uuid;	 /* of a copy, which also gets other MAC addresses; else NULL */
 	char nvram[VT_PATH_MAX]; /* one outside of `from` that comes into `to`; "": none does */
 };
 

@@ -19,23 +19,21 @@
 static int choose_point(struct restore *r)
 {
 	struct vt_fail fail = {0};
-	struct backup_points all = {0};
-	int rc = backup_conf_load(&r->backups, VT_BACKUP_CONF, &fail);
-	if (rc == -ENOENT || (rc == 0 && r->backups.engine == BACKUP_COMMAND))
+	int rc = backup_conf_load(&r->backups.conf, VT_BACKUP_CONF, &fail);
+	if (rc == -ENOENT || (rc == 0 && r->backups.conf.engine == BACKUP_COMMAND))
 		return job_fail(r->job,
 				VT_BACKUP_CONF
 				" on %s names no repository; enter it there, or "
 				"give a directory with the backup's files with --from",
 				r->job->self);
 	if (rc == 0)
-		rc = backup_list(&r->backups, r->unit, &all, &fail);
-	const struct backup_point *point =
-	    rc < 0 ? NULL : backup_pick(&all, r->unit, r->wish, &fail);
-	if (point)
-		r->point = *point;
-	free(all.point);
+		rc = backup_find(&r->backups, r->unit, r->wish, &r->point, &fail);
+	const struct backup_vm vm = backup_vm_of(r->unit);
+	if (rc == 0 && !r->as && !backup_is_of(&r->point, &vm) && (r->point.uuid[0] || !vm.uuid[0]))
+		return job_fail(r->job, "%s is a point of another VM; see `%s`", r->point.name,
+				VT_SHELL("vmtwin", "backup", "--list", r->unit));
 	r->bytes = r->point.data_bytes;
-	return r->point.name[0] ? EX_DONE : job_fail(r->job, "%s", fail.text);
+	return rc == 0 ? EX_DONE : job_fail(r->job, "%s", fail.text);
 }
 
 static bool has_definition(const char *directory)
@@ -131,8 +129,9 @@ static int get(struct restore *r, const char *into)
 				    "--preserve=mode,ownership,timestamps", "--", r->from,
 				    whole ? into : VT_WORD("%s/" BACKUP_FILES, into)));
 	}
-	int rc =
-	    backup_fetch(&r->backups, &r->point, into, &(struct backup_watch){show, &f}, &fail);
+	r->backups.watch = &(struct backup_watch){show, &f};
+	int rc = backup_fetch(&r->backups, &r->point, into, &fail);
+	r->backups.watch = NULL;
 	job_bar_end(&f.bar);
 	return rc < 0 ? job_fail(r->job, "%s", fail.text) : EX_DONE;
 }
@@ -156,7 +155,9 @@ static int fetch_into(struct restore *r, struct restore_files *files, const char
 		rename(VT_WORD("%s/" BACKUP_UNIT_FILE, part),
 		       VT_WORD("%s/" RESTORE_OLD_SETTINGS, at));
 	struct restore_files prepared = *files;
+	const struct backup_vm vm = backup_vm_of(r->unit);
 	prepared.at = at;
+	prepared.uuid = vm.uuid;
 	if (restore_prepare(&prepared, &fail) < 0)
 		return job_fail(r->job, "%s", fail.text);
 	memcpy(r->mark.domain, prepared.domain, sizeof r->mark.domain);

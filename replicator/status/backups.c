@@ -11,8 +11,10 @@
 #include "status/view.h"
 
 #define DAY_S 86400
+#define UNREAD_MAX_S (3 * DAY_S)
 
-static const char *const outcome_keys[VT_OUTCOMES] = {"good", "failed", "drill"};
+static const char *const outcome_keys[VT_OUTCOMES] = {"good", "failed", "drill", "read_back",
+						      "failed_read_back"};
 
 void sv_backups_load(struct sv_backups *b, const char *unit, const char *host)
 {
@@ -62,10 +64,21 @@ bool sv_backup_is_overdue(const struct sv_backups *b, int64_t now)
 	return b->since && llabs(now - sv_backup_awaited_since(b)) > b->max_age_s;
 }
 
-const struct vt_outcome *sv_backup_failure(const struct sv_backups *b)
+const struct vt_outcome *sv_outcome(const struct sv_backups *b, enum vt_outcome_kind kind)
 {
-	const struct vt_outcome *failed = &b->last[VT_FAILED_BACKUP];
-	return failed->order > b->last[VT_GOOD_BACKUP].order ? failed : NULL;
+	int64_t success = kind == VT_FAILED_BACKUP	? b->last[VT_GOOD_BACKUP].order
+			  : kind == VT_FAILED_READ_BACK ? b->last[VT_READ_BACK].order
+							: -1;
+	return b->last[kind].time && b->last[kind].order > success ? &b->last[kind] : NULL;
+}
+
+const struct vt_outcome *sv_repository_trouble(const struct sv_backups *b)
+{
+	const struct vt_outcome *read = &b->last[VT_READ_BACK],
+				*failed = sv_outcome(b, VT_FAILED_READ_BACK);
+	if (read->damage)
+		return read;
+	return failed && failed->time - MAX(read->time, b->since) > UNREAD_MAX_S ? failed : NULL;
 }
 
 /* ---- JSON ------------------------------------------------------------------------------------ */
@@ -76,10 +89,11 @@ void sv_backups_put(const struct sv_backups *b, int64_t now, struct json_object 
 		vt_json_number(to, "configured_since", (uint64_t)b->since);
 		vt_json_number(to, "max_age_s", (uint64_t)b->max_age_s);
 		vt_json_bool(to, "overdue", sv_backup_is_overdue(b, now));
+		vt_json_bool(to, "repository_alarm", sv_repository_trouble(b) != NULL);
 	}
 	vt_json_bool(to, "drills_scheduled", b->drills);
 	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
-		if (k == VT_FAILED_BACKUP ? sv_backup_failure(b) != NULL : b->last[k].time != 0)
+		if (sv_outcome(b, k))
 			vt_outcome_put(&b->last[k], k, vt_json_object(to, outcome_keys[k]));
 	struct json_object *running = vt_json_object(to, "running");
 	for (enum vt_task t = 0; t < VT_TASKS; t++) {
@@ -138,21 +152,48 @@ static void print_time(FILE *out, int64_t time, int64_t now)
 		fprintf(out, " (%s ago)", vt_duration_text((long)(now - time), text));
 }
 
-static void print_backup(FILE *out, const struct sv_backups *b, int64_t now)
+static void end_line(FILE *out, const struct vt_outcome *failed, int64_t now)
 {
-	const struct vt_outcome *good = &b->last[VT_GOOD_BACKUP], *failed = sv_backup_failure(b);
-	if (!b->since && !good->time && !failed)
-		return;
-	fprintf(out, "backup of %s: %s%s", b->unit, sv_backup_is_overdue(b, now) ? "OVERDUE, " : "",
-		good->time ? "last good one " : "no good one yet");
-	if (good->time)
-		print_time(out, good->time, now);
 	if (failed) {
 		fprintf(out, "; FAILED on %s ", failed->host);
 		print_time(out, failed->time, now);
 		fprintf(out, ": %s", failed->text);
 	}
 	fputc('\n', out);
+}
+
+static void print_backup(FILE *out, const struct sv_backups *b, int64_t now)
+{
+	const struct vt_outcome *good = &b->last[VT_GOOD_BACKUP],
+				*failed = sv_outcome(b, VT_FAILED_BACKUP);
+	if (!b->since && !good->time && !failed)
+		return;
+	fprintf(out, "backup of %s: %s%s", b->unit, sv_backup_is_overdue(b, now) ? "OVERDUE, " : "",
+		good->time ? "last good one " : "no good one yet");
+	if (good->time)
+		print_time(out, good->time, now);
+	end_line(out, failed, now);
+}
+
+void sv_repository_print(FILE *out, const struct sv_backups *b, int64_t now)
+{
+	const struct vt_outcome *read = &b->last[VT_READ_BACK],
+				*failed = sv_outcome(b, VT_FAILED_READ_BACK);
+	if (!read->time && !failed)
+		return;
+	fprintf(out, "backup repository: %s%s", read->damage > VT_DAMAGE_HEALED ? "DAMAGED, " : "",
+		!read->time    ? "not read back yet"
+		: read->shares ? "a share was read back "
+			       : "all was read back by ");
+	if (read->time)
+		print_time(out, read->time, now);
+	if (read->shares && read->round_time) {
+		fputs(", and all by ", out);
+		print_time(out, read->round_time, now);
+	}
+	if (read->damage)
+		fprintf(out, ": %s", read->text);
+	end_line(out, failed, now);
 }
 
 static void print_drill(FILE *out, const struct sv_backups *b, int64_t now)

@@ -27,13 +27,18 @@ bool sv_backups_exist(const struct sv_backups *b);
 /* Since when a good backup has been awaited; 0: none is. */
 int64_t sv_backup_awaited_since(const struct sv_backups *b);
 bool sv_backup_is_overdue(const struct sv_backups *b, int64_t now);
-/* NULL: no backup has failed since the last good one. */
-const struct vt_outcome *sv_backup_failure(const struct sv_backups *b);
+/* NULL: there is none, or it is a failure that a success has followed. */
+const struct vt_outcome *sv_outcome(const struct sv_backups *b, enum vt_outcome_kind kind);
+/* What is wrong with the repository: damage, or readings that have failed for days. NULL: nothing.
+ */
+const struct vt_outcome *sv_repository_trouble(const struct sv_backups *b);
 
 /* As docs/reference/JSON.md has it. The other host gets the same. */
 void sv_backups_put(const struct sv_backups *b, int64_t now, struct json_object *to);
 void sv_backups_take(struct sv_backups *b, const char *unit, const struct json_object *from);
 /* A line about backups, one about the drill and one for each task, as far as there are any. */
 void sv_backups_print(FILE *out, const struct sv_backups *b, int64_t now);
+/* A line about the repository, if it has been read. */
+void sv_repository_print(FILE *out, const struct sv_backups *b, int64_t now);
 
 #endif

@@ -199,9 +199,13 @@ void sv_print_table(FILE *out, const struct sv_list *list, bool ansi)
 		print_rows(out, &list->unit[i], unit_width, host_width, ansi);
 	for (unsigned i = 0; i < list->count; i++)
 		print_differ(out, &list->unit[i]);
+	struct sv_backups newest = {.since = 0};
 	for (unsigned i = 0; i < list->count; i++)
-		if (list->unit[i].backups)
+		if (list->unit[i].backups) {
 			sv_backups_print(out, list->unit[i].backups, time(NULL));
+			sv_backups_add(&newest, list->unit[i].backups);
+		}
+	sv_repository_print(out, &newest, time(NULL));
 	print_witness(out, list->facts);
 	sv_print_bmc_note(out, list);
 }

@@ -154,6 +154,7 @@ tests:
       - {series: 'vmtwin_backup_overdue{pair="a/b",unit="vm1",host="a"}', values: 1x10}
       - {series: 'vmtwin_backup_overdue{pair="a/b",unit="vm1",host="b"}', values: 1x10}
       - {series: 'vmtwin_backup_overdue{pair="a/b",unit="vm2",host="a"}', values: 0x10}
+      - {series: 'vmtwin_backup_repository_alarm{pair="a/b",unit="vm2",host="a"}', values: 1x10}
       - {series: 'vmtwin_last_drill_result{pair="a/b",unit="vm1",host="a",result="failed"}', values: 1x10}
       - {series: 'vmtwin_last_drill_result{pair="a/b",unit="vm2",host="a",result="failed"}', values: 1x10}
       - {series: 'vmtwin_drills_scheduled{pair="a/b",unit="vm1",host="a"}', values: 0x10}
@@ -163,4 +164,5 @@ tests:
         eval_time: 8m
         exp_samples:
           - {labels: '{alertname="VmtwinBackupMissing",unit="vm1"}', value: 1}
+          - {labels: '{alertname="VmtwinBackupRepository"}', value: 1}
           - {labels: '{alertname="VmtwinDrillFailed",unit="vm2"}', value: 1}

@@ -40,7 +40,7 @@ static void as_message(const char *text, size_t size)
 	for (unsigned i = 0; i < history.count; i++)
 		al_event_put(&history.event[i], vt_json_element(events));
 	al_events_take(&again, events);
-	require(al_digest(&again) == al_digest(&history));
+	require(al_digest(&again, AL_EDITION) == al_digest(&history, AL_EDITION));
 	if (al_message_due(&due, &history, 1, (struct al_moment){.now = 1800000000})) {
 		struct json_object *told =
 		    al_message_json(&due.message, &history, (const char *const[]){"a", "b"},

@@ -1,21 +1,44 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* backup.conf, and the lists of borg and restic: any bytes. A point's name says what it is. */
+/* backup.conf, and the lists and messages of borg and restic: any bytes. A point's name says what
+ * it is. */
 #include "tests/fuzz/fuzz.h"
 
 #include "backup/internal.h"
 
+static bool has_newer_format(const struct backup_points *points)
+{
+	for (size_t i = 0; i < points->count; i++)
+		if (points->point[i].format > BACKUP_FORMAT)
+			return true;
+	return false;
+}
+
+/* An id becomes an argument of restic, and a part of a path. */
+static void check_ids(const char *text)
+{
+	static struct said_ids ids;
+	ids.count = 0;
+	said_ids(text, SAID_BAD_PACK, &ids);
+	said_ids(text, SAID_BAD_TREE, &ids);
+	for (size_t i = 0; i < ids.count; i++)
+		require(ids.id[i][0] && !ids.id[i][strspn(ids.id[i], HEX)]);
+}
+
 static void check_list(enum backup_engine engine, const char *text)
 {
 	struct backup_points points;
-	backup_points_decode(&points, engine, text, NULL, "0000000a");
+	backup_points_decode(&points, engine, text, "0000000a");
 	for (size_t i = 0; i < points.count; i++) {
 		struct backup_point p = points.point[i];
 		backup_name(&p);
 		require(vt_unit_name_ok(p.unit) && strcmp(p.name, points.point[i].name) == 0 &&
 			p.id[0] != '-');
-		const struct backup_point *picked = backup_pick(&points, p.unit, p.name, NULL);
-		require(picked ? picked->good : !p.good);
+		const struct backup_point *picked =
+		    backup_pick(&points, &(struct backup_vm){.unit = p.unit}, p.name, 0, NULL);
+		require(picked ? picked->good : !p.good || has_newer_format(&points));
 	}
+	said_damaged_archives(text, &points);
+	said_found_snapshots(text, &points);
 	free(points.point);
 }
 
@@ -31,6 +54,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		backup_conf_skips(&conf, "vm1");
 		backup_conf_censor(&conf, text);
 	}
+	check_ids(text);
+	require(said_failure(&conf, "host1", "it", text, &(struct vt_fail){0}) < 0);
 	free(text);
 	return 0;
 }

@@ -12,7 +12,7 @@ check "without the file the command says what to write" says 1 "no backups are c
 while read -r -u 5 line; do
 	if [[ $line == scp* ]]; then
 		check "check names the host that lacks the file" grep -q "host2 lacks /etc/vmtwin/backup.conf" \
-			<(on host2 vmtwin check --facts | on host1 vmtwin check --peer-facts -)
+			<(on host1 vmtwin check)
 		need "$line" copy_settings host1
 	else
 		need "$line" on host1 bash -ec "$line"
@@ -31,7 +31,7 @@ check "... saves no VM twice a night" has_points 1
 # Old points: two of this unit, those of units with similar names, another pair's, and what a power cut has left.
 old=20200101T010000Z
 kept="$series-20200102T010000Z ${series}0-$old $series-2-$old vmtwin-00000000-vm1-$old private"
-gone="$series-$old incomplete-$series-$old"
+gone="$series-$old incomplete-$series-$old $series-$old.checkpoint"
 need "old points" by_hand "$second" "for name in $kept $gone; do
 	borg create --timestamp 2020-01-0\$((1 + \$(grep -c 0102T <<<\$name || :)))T01:00:00 ::\$name /etc/hostname; done"
 check "the incomplete one is not listed" has_points 4
@@ -41,6 +41,11 @@ last=$(points | tail -n1)
 check "only its own old points are pruned" diff <(xargs -n1 <<<"$kept $first $last" | sort) <(by_hand "$second" "borg list --short" | sort)
 check "the point has the VM and the unit's file" by_hand "$second" "mkdir /srv/point && cd /srv/point && borg extract --sparse ::$last &&
 	cmp unit.conf /etc/vmtwin/units/vm1.conf && cmp files/vm1.xml $store/data/vm1.xml && qemu-img info files/$guest_image && rm -r /srv/point"
+
+check "status tells when the repository was read" says 0 "backup repository: all was read back" on "$second" vmtwin status
+need "six bytes of it rot" rot "$(largest_file)"
+check "the next backup notices" says 0 "the repository (is|was) damaged" on "$second" vmtwin backup vm1
+check "... and its point is whole" by_hand "$second" "borg extract --dry-run ::$(points | tail -n1)"
 
 check "the guide's view" on "$second" bash -ec "$(guide "Another backup program")"
 on "$second" bash -c 'cat >/usr/local/sbin/save-vm && chmod 755 /usr/local/sbin/save-vm' <<-'EOF'

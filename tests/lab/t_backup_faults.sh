@@ -181,11 +181,9 @@ restic_prunes() {
 		<(by_hand host1 "restic snapshots --json" | jq -r '.[] | select(.time < "2021" or (.tags | index("good") | not)) | .hostname' | sort)
 }
 
-# borg keeps the chunks of a file that it could not read to its end, and its check reports them (BACKUP.md). It must find nothing else.
 is_whole() {
 	local get
-	get="borg extract ::$(points | tail -n1) && borg check --repository-only &&
-		{ borg check --archives-only 2>/srv/said || { grep -q orphaned /srv/said && ! grep -vE '^[0-9]+ orphaned objects|problems found' /srv/said; }; }"
+	get="borg extract ::$(points | tail -n1) && borg check"
 	[ "$engine" = borg ] || get="restic restore latest --tag good --target . && restic check"
 	by_hand "$(second)" "mkdir /srv/point && cd /srv/point && $get && cmp files/extra $store/data/extra && rm -r /srv/point"
 }

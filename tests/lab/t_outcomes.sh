@@ -11,12 +11,6 @@ readonly release=fc7ca90f
 
 known() { quiet_on "$1" vmtwin status vm1 --json | jq -ce ".units[0].backups | $2"; } # HOST JQ
 knows() { wait_for 60 known "$@" || known "$1" '., false'; }
-sent() { grep -E "^vmtwin $1" "$world/sent"; } # PATTERN
-sent_once() { wait_for 240 sent "$1" && [ "$(sent "$1" | wc -l)" = 1 ] || ! cat "$world/sent"; }
-alerts_begin() {
-	install -m 666 /dev/null "$world/sent" &&
-		on_both bash -c 'umask 077 && printf "%s\n" "alert = /usr/bin/tee -a /run/world/sent" "patience_s = 20" >/etc/vmtwin/alert.conf && sync -f /etc/vmtwin'
-}
 watch_restarts() { on "$1" bash -c 'kill $(pgrep -x vmtwin-watch); flock /run/vmtwin-watch/lock true; setsid /usr/libexec/vmtwin/vmtwin-watch >>/var/log/vmtwin-watch.out 2>&1 </dev/null &'; }
 
 they_outlast_their_host() {

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced after lib/session.sh
-# BACKUP.md's setup as it stands there, with borg on a share; then restic on the third machine, over ssh. With each, the package's timer
-# makes a backup, a drill boots it, and it is restored. Afterwards the VM has lost writes on purpose, so no other topic can follow.
+# BACKUP.md's setup as it stands there, with borg on a share; then restic and borg on the third machine, over ssh.
+# With each, the package's timer makes a backup, a drill boots it, and it is restored.
+# Afterwards the VM has lost writes on purpose, so no other topic can follow.
 
 # shellcheck source=SCRIPTDIR/../lab/lib/restore.sh
 . "$test_home/lib/restore.sh"
@@ -28,6 +29,14 @@ timer_fires() { # HOST
 	on "$1" journalctl -u vmtwin-backup --no-pager -n 20
 	[ "$(on "$1" systemctl show -P Result vmtwin-backup.service)" = success ]
 }
+
+forgets() { on_both systemctl stop vmtwin-watch && forget_records && on_both systemctl start vmtwin-watch; }
+ssh_steps() { # HOST
+	host "$1" "printf '#!/bin/sh\necho $password\n' >askpass && chmod 700 askpass" &&
+		type_lines "$1" "$(blocks "$repo/docs/guide/BACKUP.md" | sed -n 's/vms@nas/ops@host3/; s/^a_server_with_ssh 1 //p' |
+			sed 's|^ssh-copy-id|SSH_ASKPASS=/root/askpass SSH_ASKPASS_REQUIRE=force &|')"
+}
+init_fails() { configure "borg = $1" && says 1 "$2" job host1 backup --init; } # ADDRESS TEXT
 
 night() { # ENGINE
 	cp "$console" "$world/before.log"
@@ -58,6 +67,18 @@ type_lines host1 "$(setup_lines | tail -n +4)"
 check "status shows the backup" wait_for 60 says 0 'backup' job host2 status
 for host in host1 host2; do check "$host: check finds no error" on $host vmtwin check; done
 
-need "the pair forgets that it has a backup" eval 'on_both systemctl stop vmtwin-watch && forget_records && on_both systemctl start vmtwin-watch'
+need "the pair forgets that it has a backup" forgets
 type_lines host1 "$(setup_lines | head -n 3 | sed 's|borg = [^'\'']*|restic = sftp:host3:vms|')"
 night restic
+
+need "the pair forgets that one too" forgets
+check "a missing key is named" init_fails ssh://ops@host3/./repository 'root on host1 cannot log in as ops@host3.*ssh-copy-id ops@host3'
+check "a server without borg" init_fails ssh://root@host3/./repository 'has no borg; install the package borgbackup'
+type_step packages host3 "apt-get install borgbackup" || exit 1
+ssh_steps host1
+check "an address without /./" init_fails ssh://ops@host3/repository 'written with /\./'
+type_lines host1 "$(setup_lines | head -n 3 | sed 's|/srv/nas/vms|ssh://ops@host3/./repository|')"
+check "check names the host that cannot log in" says 0 'warning +backups on host2: .*ssh-copy-id' on host1 vmtwin check
+ssh_steps host2
+check "... and then finds it ready" says 0 'ok +backups on host2' on host1 vmtwin check
+night "borg over ssh"

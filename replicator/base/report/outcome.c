@@ -21,7 +21,9 @@
 #define PICTURE "png"
 #define AWAITED "awaited" /* an empty file, whose time counts */
 
-const char *const vt_outcome_names[] = {"backup", "failed_backup", "drill"};
+const char *const vt_outcome_names[] = {"backup", "failed_backup", "drill", "read_back",
+					"failed_read_back"};
+static const char *const damages[] = {"none", "healed", "lacking", "inside", NULL};
 const char *const vt_drill_results[] = {"unproven", "booted", "failed", NULL};
 
 void vt_outcome_put(const struct vt_outcome *o, enum vt_outcome_kind kind, struct json_object *to)
@@ -31,6 +33,12 @@ void vt_outcome_put(const struct vt_outcome *o, enum vt_outcome_kind kind, struc
 	vt_json_number(to, "seconds", (uint64_t)MAX(o->seconds, 0));
 	vt_json_text_or_null(to, "text", o->text);
 	vt_json_number(to, "order", (uint64_t)o->order);
+	if (kind == VT_READ_BACK) {
+		vt_json_text(to, "source", o->source);
+		vt_json_text(to, "damage", damages[o->damage]);
+		vt_json_number(to, "shares", o->shares);
+		vt_json_number(to, "round_time", (uint64_t)o->round_time);
+	}
 	if (kind != VT_LAST_DRILL)
 		return;
 	vt_json_text(to, "result", vt_drill_results[o->result]);
@@ -45,6 +53,10 @@ bool vt_outcome_take(struct vt_outcome *o, const struct json_object *from)
 				 .result = vt_name_index(vt_drill_results,
 							 vt_json_get_text(from, "result"),
 							 VT_DRILL_UNPROVEN),
+				 .damage = vt_name_index(damages, vt_json_get_text(from, "damage"),
+							 VT_DAMAGE_NONE),
+				 .shares = (unsigned)vt_json_get_number(from, "shares"),
+				 .round_time = vt_json_get_number(from, "round_time"),
 				 .picture = vt_json_get_bool(from, "picture"),
 				 .order = vt_json_get_number(from, "order")};
 	vt_text_line(o->text, sizeof o->text, vt_json_get_text(from, "text"));
@@ -74,13 +86,18 @@ bool vt_outcome_load(const char *unit, enum vt_outcome_kind kind, struct vt_outc
 	return found;
 }
 
+void vt_events_dir_make(void)
+{
+	if (mkdir(VT_EVENTS_DIR, 0755) == 0)
+		chmod(VT_EVENTS_DIR, 0755);
+}
+
 /* The directory, locked until it is closed: a command and vmtwin-watch may write at once. */
 static int enter(const char *unit)
 {
 	if (!vt_unit_name_ok(unit))
 		return -EINVAL;
-	if (mkdir(VT_EVENTS_DIR, 0755) == 0)
-		chmod(VT_EVENTS_DIR, 0755);
+	vt_events_dir_make();
 	mkdir(VT_OUTCOME_DIR, 0700);
 	int dir = open(VT_OUTCOME_DIR, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (dir < 0)

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * How a unit's last backups and its last drill have ended. Each is a file in VT_OUTCOME_DIR, which
- * only root may enter. vmtwin-watch copies it to the other host, so both have the newer one. It is
- * only shown: no decision about a VM depends on it. base/report/task.h has what is under way.
+ * How a unit's last backups and its last drill have ended, and the last reading of the repository.
+ * Each is a file in VT_OUTCOME_DIR, which only root may enter. vmtwin-watch copies it to the other
+ * host, so both have the newer one. No decision about a VM depends on it. base/report/task.h has
+ * what is under way.
  */
 #ifndef VMTWIN_BASE_REPORT_OUTCOME_H
 #define VMTWIN_BASE_REPORT_OUTCOME_H
@@ -17,19 +18,32 @@ enum vt_outcome_kind {
 	VT_GOOD_BACKUP,	  /* the last one that is complete */
 	VT_FAILED_BACKUP, /* the last one that is not; it is shown until a good one follows */
 	VT_LAST_DRILL,
+	VT_READ_BACK,	     /* of the repository, so all units have the same */
+	VT_FAILED_READ_BACK, /* one without a result; it is shown until one has a result */
 	VT_OUTCOMES
 };
 
 enum vt_drill_result { VT_DRILL_UNPROVEN, VT_DRILL_BOOTED, VT_DRILL_FAILED };
 
+enum vt_damage {
+	VT_DAMAGE_NONE,
+	VT_DAMAGE_HEALED,  /* there was some, and no point lacks anything now */
+	VT_DAMAGE_LACKING, /* it was taken out, and some points lack that data */
+	VT_DAMAGE_INSIDE,  /* it could not be taken out, so new points may share it */
+};
+
 /* Every account can read the texts in state.json, and alarms quote them: put no secret there. */
 struct vt_outcome {
 	int64_t time;	/* since 1970: a good backup's moment, else the end. 0: there is none */
 	long seconds;	/* that the backup took, or the guest until its agent answered */
-	char text[512]; /* why it has failed or is unproven; else "" */
+	char text[512]; /* why it has failed or is unproven, or the damage; else "" */
 	/* Of a drill: */
 	enum vt_drill_result result;
 	char source[128]; /* what was booted: "the copy on host2", "the backup of ..." */
+	/* Of a reading, whose source tells repositories apart: */
+	enum vt_damage damage;
+	unsigned shares;    /* that have been read in this round */
+	int64_t round_time; /* when the last round through all data has ended; 0: none has */
 	/* Set by vt_outcome_record: */
 	bool picture;
 	char host[VT_HOST_NAME_MAX + 1];
@@ -53,6 +67,8 @@ int vt_outcome_open_picture(const char *unit);
 int vt_outcome_merge(const char *unit, enum vt_outcome_kind kind, const struct vt_outcome *outcome);
 /* For vmtwin-watch: since when backups have been configured without a break; 0: they are not. */
 int64_t vt_outcome_awaited(const char *unit, bool configured);
+/* VT_EVENTS_DIR, for every account whatever the umask is. */
+void vt_events_dir_make(void);
 /* The unit is gone, and a later one may get its name. */
 void vt_outcome_forget(const char *unit);
 

@@ -41,7 +41,7 @@ static void tick(struct watch *w)
 	wa_follow_backups(w);
 	w->site.judges =
 	    w->peer.speaks && al_judges(w->site.news[0], w->site.news[1]) && !vt_site_goes_down();
-	w->site.judges_backups = w->peer.speaks && wa_peer_is_before_backups(w);
+	w->site.judges_after = w->peer.speaks ? wa_peer_edition(w) : 0;
 	al_judge(&w->judge, &w->site, &w->history);
 	wa_post(w);
 	wa_peer_tell(w);

@@ -79,14 +79,14 @@ static void leave(struct watch *w)
 	w->peer.cpg = NULL;
 }
 
-bool wa_peer_is_before_backups(const struct watch *w)
+unsigned wa_peer_edition(const struct watch *w)
 {
-	return w->site.news[1] && w->news[1].before_backups;
+	return w->site.news[1] ? w->news[1].edition : AL_EDITION;
 }
 
 static uint64_t common_digest(const struct watch *w)
 {
-	return (wa_peer_is_before_backups(w) ? al_digest_without_backups : al_digest)(&w->history);
+	return al_digest(&w->history, wa_peer_edition(w));
 }
 
 static void compare_histories(struct watch *w)

@@ -72,9 +72,10 @@ static bool start_message(struct watch *w, unsigned i, struct vt_fail *fail)
 	const struct vt_target *target = &p->conf.target[i];
 	struct al_moment at = {w->site.now, w->site.clock_s,
 			       .repeats = w->site.clock_s >= c->next_s};
-	c->outbox.only_backups = !al_sends(w->site.news[0], w->site.news[1], target->id);
+	c->outbox.only_after =
+	    al_sends(w->site.news[0], w->site.news[1], target->id) ? 0 : wa_peer_edition(w);
 	if (!w->peer.speaks || w->site.clock_s < c->quiet_s || al_unsettled(&w->judge, &w->site) ||
-	    (c->outbox.only_backups && !wa_peer_is_before_backups(w)) ||
+	    c->outbox.only_after >= AL_EDITION ||
 	    !al_message_due(&c->outbox, &w->history, target->id, at))
 		return false;
 	struct json_object *message =

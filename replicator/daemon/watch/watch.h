@@ -103,7 +103,8 @@ void wa_peer_follow(struct watch *w);
 void wa_peer_tell(struct watch *w);
 /* Takes what the other host says until that moment. */
 void wa_peer_listen(struct watch *w, uint64_t end_ns);
-bool wa_peer_is_before_backups(const struct watch *w);
+/* Of the causes that the other host knows. */
+unsigned wa_peer_edition(const struct watch *w);
 
 /* backups.c: adds them to the units and to this host's news, and keeps the other host's. */
 void wa_follow_backups(struct watch *w);

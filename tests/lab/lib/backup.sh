@@ -16,7 +16,14 @@ nas_begins() {
 		on_both install "/run/world/$name" /usr/local/bin/ || return 1
 	done
 }
-# The lab has no ssh.
+# Both hosts get the borg and restic of that release of Debian.
+use_engines_of() { # bookworm|trixie
+	need "borg and restic of $1" "$test_home/engines" "$build/unpacked/engines-$1" "$1"
+	[ -d "$world/engines-$1" ] || cp -a "$build/unpacked/engines-$1" "$world/"
+	VT_ENGINES=/run/world/engines-$1/bin
+	need "both hosts have them" nas_begins
+}
+# The hosts have no ssh between them.
 copy_settings() { # FROM
 	on "$1" tar -C /etc/vmtwin -c backup.conf backup.password | on "$(other "$1")" tar -C /etc/vmtwin -x && on_both sync -f /etc/vmtwin
 }
@@ -39,6 +46,9 @@ by_hand() {
 		export RESTIC_PASSWORD_FILE=/etc/vmtwin/backup.password RESTIC_REPOSITORY=$1 PATH=/usr/local/bin:$PATH
 		eval "$2"' - $repository "$2"
 }
+
+largest_file() { find "$world/nas/${repository##*/}/data" -type f -printf '%s %p\n' | sort -n | tail -n 1 | cut -d' ' -f2; }
+rot() { printf rotten | dd of="$1" bs=1 seek=$(($(stat -c %s "$1") / 2)) conv=notrunc status=none; } # FILE
 
 second() { other "$(vm_host)"; }
 points() { quiet_on "${1:-host1}" vmtwin backup --list vm1 --json | jq -r '.points[].name'; } # [HOST]

@@ -18,3 +18,10 @@ drill_fails() { says 2 failed drill host1 vm1 --timeout 1s; }
 drills_are_scheduled() {
 	on_both bash -c 'mkdir -p "$1" && ln -sf /lib/systemd/system/vmtwin-drill.timer "$1" && sync -f "$1"' - /etc/systemd/system/timers.target.wants
 }
+
+sent() { grep -E "^vmtwin $1" "$world/sent"; } # PATTERN
+sent_once() { wait_for 240 sent "$1" && [ "$(sent "$1" | wc -l)" = 1 ] || ! cat "$world/sent"; }
+alerts_begin() {
+	install -m 666 /dev/null "$world/sent" &&
+		on_both bash -c 'umask 077 && printf "%s\n" "alert = /usr/bin/tee -a /run/world/sent" "patience_s = 20" >/etc/vmtwin/alert.conf && sync -f /etc/vmtwin'
+}

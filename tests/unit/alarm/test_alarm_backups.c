@@ -112,24 +112,52 @@ static void failed_drills_are_one_message_where_they_are_scheduled(void **state)
 	told_only("drill failed (vm1)");
 }
 
+static void damage_is_one_alarm(void **state)
+{
+	(void)state;
+	begin_with_backups(25);
+	for (unsigned i = 0; i < 25; i++) {
+		record_outcome(i, VT_READ_BACK, 0);
+		backups[i].last[VT_READ_BACK].damage = VT_DAMAGE_LACKING;
+	}
+	a_night_of_backups();
+	told_only("backup repository");
+	last_has("it is broken");
+	record_outcome(3, VT_READ_BACK, 0);
+	pass(10 * MINUTE);
+	told_only("no damage was found");
+}
+
+static void a_reading_may_fail_for_a_night(void **state)
+{
+	(void)state;
+	begin_with_backups(1);
+	record_outcome(0, VT_FAILED_READ_BACK, 0);
+	pass(10 * MINUTE);
+	nothing_told();
+	backups[0].last[VT_FAILED_READ_BACK].time += 80 * HOUR;
+	pass(10 * MINUTE);
+	told_only("could not be read back for days");
+}
+
 /* It judges and sends all else, and drops these events. */
 static void beside_a_host_that_knows_no_backups(void **state)
 {
 	(void)state;
 	begin_with_backups(1);
-	outbox.only_backups = true;
+	outbox.only_after = 1;
 	news[HERE].unit[0].value[VT_FORK] = 1;
 	pass(MINUTE);
-	uint64_t its_digest = al_digest(&history);
+	uint64_t its_digest = al_digest(&history, AL_EDITION);
 	site.judges = false;
 	backups[0].since -= 40 * HOUR;
 	pass(10 * MINUTE);
 	nothing_told();
-	site.judges_backups = true;
+	site.judges_after = 1;
 	pass(MINUTE);
 	told_only(": no recent backup (vm1)\n");
-	assert_int_equal(al_digest_without_backups(&history), its_digest);
-	assert_int_not_equal(al_digest(&history), its_digest);
+	assert_int_equal(al_digest(&history, 1), its_digest);
+	assert_int_not_equal(al_digest(&history, AL_EDITION), its_digest);
 }
 
 int main(void)
@@ -138,6 +166,8 @@ int main(void)
 	    cmocka_unit_test(a_silent_timer_is_one_message),
 	    cmocka_unit_test(one_vm_never_gets_a_backup),
 	    cmocka_unit_test(failed_drills_are_one_message_where_they_are_scheduled),
+	    cmocka_unit_test(damage_is_one_alarm),
+	    cmocka_unit_test(a_reading_may_fail_for_a_night),
 	    cmocka_unit_test(beside_a_host_that_knows_no_backups),
 	};
 	setenv("TZ", "UTC", 1);

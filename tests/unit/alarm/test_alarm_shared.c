@@ -46,10 +46,10 @@ static void histories_converge(void **state)
 	al_mark(&two, two.event, 5, AL_TOLD_END);
 	al_end(&two, two.event, 10, "earlier");
 	add(&two, 2, AL_FORK, false);
-	assert_int_not_equal(al_digest(&one), al_digest(&two));
+	assert_int_not_equal(al_digest(&one, AL_EDITION), al_digest(&two, AL_EDITION));
 	tell(&two, &one);
 	tell(&one, &two);
-	assert_int_equal(al_digest(&one), al_digest(&two));
+	assert_int_equal(al_digest(&one, AL_EDITION), al_digest(&two, AL_EDITION));
 	assert_int_equal(one.count, 2);
 	assert_int_equal(al_mark_of(one.event, 9)->told, AL_TOLD_ALARM);
 	assert_string_equal(one.event[0].end_text, "earlier");

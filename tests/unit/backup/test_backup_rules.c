@@ -8,13 +8,17 @@
 #include <string.h>
 
 #include "backup/internal.h"
+#include "backup/save.h"
 
 #define HOUR ((time_t)3600)
+#define NOW ((time_t)1780000000) /* in May 2026 */
+#define UUID "11111111-2222-4333-8444-555555555555"
 #define OWN "vmtwin-0000000a-"
 #define ID "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"
 
 static struct backup_conf conf;
 static struct vt_fail why;
+static const struct backup_vm vm1 = {.unit = "vm1"};
 
 static void parse(const char *text)
 {
@@ -133,7 +137,7 @@ static void one_backup_a_night(void **state)
 static struct backup_points decode(enum backup_engine engine, const char *json, const char *own)
 {
 	struct backup_points points;
-	assert_int_equal(backup_points_decode(&points, engine, json, "vm1", own), 0);
+	assert_int_equal(backup_points_decode(&points, engine, json, own), 0);
 	return points;
 }
 
@@ -151,7 +155,7 @@ static void only_marked_points_are_good(void **state)
 {
 	struct backup_points p = decode(BACKUP_BORG, archives, "0000000a");
 	(void)state;
-	assert_int_equal(p.count, 4);
+	assert_int_equal(p.count, 5);
 	assert_true(p.point[0].good && p.point[0].moment == 1767229200 &&
 		    p.point[1].data_bytes == 42);
 	assert_true(p.point[1].own && !p.point[2].own && !p.point[3].good);
@@ -164,23 +168,85 @@ static void only_marked_points_are_good(void **state)
 		   "");
 	assert_true(p.count == 2 && p.point[0].good && !p.point[1].good);
 	free(p.point);
-	assert_int_equal(backup_points_decode(&p, BACKUP_RESTIC, "[{", NULL, ""), -EBADMSG);
+	assert_int_equal(backup_points_decode(&p, BACKUP_RESTIC, "[{", ""), -EBADMSG);
 }
 
 static void another_pairs_point_is_not_guessed(void **state)
 {
 	struct backup_points p = decode(BACKUP_BORG, archives, "0000000a");
 	(void)state;
-	assert_ptr_equal(backup_pick(&p, "vm1", NULL, &why), &p.point[1]);
-	assert_ptr_equal(backup_pick(&p, "vm1", "20260103T010000Z", &why), &p.point[2]);
-	assert_ptr_equal(backup_pick(&p, "vm1", OWN "vm1-20260101T010000Z", &why), &p.point[0]);
-	assert_null(backup_pick(&p, "vm1", "20260105T010000Z", &why));
+	assert_ptr_equal(backup_pick(&p, &vm1, NULL, NOW, &why), &p.point[1]);
+	assert_ptr_equal(backup_pick(&p, &vm1, "20260103T010000Z", NOW, &why), &p.point[2]);
+	assert_ptr_equal(backup_pick(&p, &vm1, OWN "vm1-20260101T010000Z", NOW, &why), &p.point[0]);
+	assert_null(backup_pick(&p, &vm1, "20260105T010000Z", NOW, &why));
 	assert_non_null(strstr(why.text, "the column POINT"));
 	free(p.point);
 	p = decode(BACKUP_BORG, archives, "0000000c");
-	assert_null(backup_pick(&p, "vm1", NULL, &why));
+	assert_null(backup_pick(&p, &vm1, NULL, NOW, &why));
 	p.count = 2;
-	assert_ptr_equal(backup_pick(&p, "vm1", NULL, &why), &p.point[1]);
+	assert_ptr_equal(backup_pick(&p, &vm1, NULL, NOW, &why), &p.point[1]);
+	free(p.point);
+}
+
+#define ARCHIVE(name, notes) "{\"name\": \"" OWN name "T010000Z\", \"comment\": \"" notes "\"},"
+#define ARCHIVES(all) decode(BACKUP_BORG, "{\"archives\": [" all "0]}", "0000000a")
+
+static void a_wrong_clock_makes_no_newest_point(void **state)
+{
+	struct backup_points p = ARCHIVES(ARCHIVE("vm1-20260101", "") ARCHIVE("vm1-20360101", ""));
+	(void)state;
+	assert_ptr_equal(backup_pick(&p, &vm1, NULL, NOW, &why), &p.point[0]);
+	assert_ptr_equal(backup_pick(&p, &vm1, "20360101T010000Z", NOW, &why), &p.point[1]);
+	assert_ptr_equal(backup_pick(&p, &vm1, NULL, 0, &why), &p.point[1]); /* a host in 1970 */
+	free(p.point);
+}
+
+static void a_renamed_vm_keeps_its_points(void **state)
+{
+	const struct backup_vm erp = {"erp", UUID};
+	struct backup_points p =
+	    ARCHIVES(ARCHIVE("vm1-20260101", "bytes=1")
+			 ARCHIVE("vm1-20260102", "bytes=2 format=2 uuid=" UUID)
+			     ARCHIVE("db-20260103", "") ARCHIVE("web-20260104", "format=3"));
+	(void)state;
+	assert_ptr_equal(backup_pick(&p, &erp, NULL, NOW, &why), &p.point[1]);
+	assert_ptr_equal(backup_pick(&p, &erp, "20260101T010000Z", NOW, &why), &p.point[0]);
+	assert_null(backup_pick(&p, &erp, "20260103T010000Z", NOW, &why));
+	assert_ptr_equal(backup_pick(&p, &erp, p.point[2].name, NOW, &why), &p.point[2]);
+	assert_null(backup_pick(&p, &(struct backup_vm){.unit = "erp"}, NULL, NOW, &why));
+	assert_null(backup_pick(&p, &erp, p.point[3].name, NOW, &why));
+	assert_int_equal(why.code, -ENOTSUP);
+	free(p.point);
+}
+
+static void a_damaged_point_is_better_than_none(void **state)
+{
+	struct backup_points p = ARCHIVES(ARCHIVE("vm1-20260101", "") ARCHIVE("vm1-20260102", "")
+					      ARCHIVE("db-20260103", ""));
+	(void)state;
+	assert_false(backup_is_last_hope(&p, &p.point[0]));
+	p.point[1].damaged = true;
+	assert_true(backup_is_last_hope(&p, &p.point[0]));
+	free(p.point);
+}
+
+/* A TiB of VMs, and as much again in older points. */
+static void all_is_read_in_about_a_month(void **state)
+{
+	struct backup_points p = ARCHIVES(ARCHIVE("vm1-20260101", "bytes=1099511627776")
+					      ARCHIVE("vm1-20260102", "bytes=1099511627776"));
+	unsigned days = 0;
+	(void)state;
+	assert_false(backup_is_small(&p));
+	for (long mib_per_s = 12; mib_per_s < 200; mib_per_s *= 2) {
+		unsigned nights = 0;
+		for (long mib = 2 << 20; mib > 0; nights++)
+			mib -= mib_per_s * backup_share_s(&p, nights);
+		assert_in_range(nights, 7, 35);
+	}
+	for (int day = 0; day < BACKUP_SHARES; day++)
+		days += backup_is_day_of("vm1", NOW + HOUR * 24 * day);
+	assert_int_equal(days, 1);
 	free(p.point);
 }
 
@@ -194,6 +260,10 @@ int main(void)
 	    cmocka_unit_test(one_backup_a_night),
 	    cmocka_unit_test(only_marked_points_are_good),
 	    cmocka_unit_test(another_pairs_point_is_not_guessed),
+	    cmocka_unit_test(a_wrong_clock_makes_no_newest_point),
+	    cmocka_unit_test(a_renamed_vm_keeps_its_points),
+	    cmocka_unit_test(a_damaged_point_is_better_than_none),
+	    cmocka_unit_test(all_is_read_in_about_a_month),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -36,6 +36,7 @@ static int prepare(const char *change, const char *copy, const char *domain)
 	struct restore_files files = {.at = at,
 				      .directory = directory,
 				      .new_vm = copy,
+				      .uuid = UUID,
 				      .copy = copy};
 	snprintf(files.domain, sizeof files.domain, "%s", domain);
 	return restore_prepare(&files, &why);
@@ -74,6 +75,17 @@ static void in_place_keeps_the_identity(void **state)
 	assert_true(saved.intact && saved.off && !vt_host_name_ok(saved.host, strlen(saved.host)));
 	vm_saved_free(&saved);
 	free(text);
+}
+
+static void a_renamed_vm_is_known_by_its_uuid(void **state)
+{
+	(void)state;
+	assert_int_equal(prepare(":", NULL, "erp"), 0);
+	assert_true(
+	    holds("test ! -e vm1.xml; grep -q '<name>erp<' snapshots/s.xml; grep -q '<uuid>" UUID
+		  "' erp.xml; grep -q 52:54:00:00:00:01 erp.xml"));
+	assert_true(prepare("sed -i s/2222/9999/ vm1.xml", NULL, "erp") < 0);
+	assert_non_null(strstr(why.text, "another UUID"));
 }
 
 static void a_copy_shares_nothing(void **state)
@@ -139,6 +151,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(in_place_keeps_the_identity),
+	    cmocka_unit_test(a_renamed_vm_is_known_by_its_uuid),
 	    cmocka_unit_test(a_copy_shares_nothing),
 	    cmocka_unit_test(a_snapshot_that_was_not_saved_yet),
 	    cmocka_unit_test(nothing_leads_out),

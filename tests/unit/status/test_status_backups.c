@@ -11,12 +11,12 @@ static void the_later_outcome_counts_whatever_its_clock_said(void **state)
 			       .last[VT_FAILED_BACKUP] = {.time = 9001, .order = 2}},
 			  b = {.last[VT_GOOD_BACKUP] = {.time = 100, .order = 3}}, was = a;
 	(void)state;
-	assert_non_null(sv_backup_failure(&a));
+	assert_non_null(sv_outcome(&a, VT_FAILED_BACKUP));
 	sv_backups_add(&a, &b);
 	sv_backups_add(&b, &was);
 	assert_int_equal(a.last[VT_GOOD_BACKUP].time, 100);
 	assert_int_equal(b.last[VT_GOOD_BACKUP].time, 100);
-	assert_null(sv_backup_failure(&a));
+	assert_null(sv_outcome(&a, VT_FAILED_BACKUP));
 }
 
 static void one_host_that_wants_backups_is_enough(void **state)
@@ -45,7 +45,7 @@ static void news_carries_them_and_tells_an_older_release(void **state)
 				.max_age_s = 6,
 				.drills = true,
 				.last[VT_LAST_DRILL] = {7, 8, "why", VT_DRILL_FAILED, "a copy",
-							true, "h", 9},
+							.picture = true, "h", 9},
 				.task = {{"h", {43, -1, 3, 2, 1}},
 					 {"", VT_PROGRESS_NONE},
 					 {"h", VT_PROGRESS_NONE}}};
@@ -53,15 +53,19 @@ static void news_carries_them_and_tells_an_older_release(void **state)
 	al_news_take(&got, json);
 	const struct sv_backups *b = al_backups_of(&got, "vm1");
 	const struct vt_outcome *drill = &got.backup[0].last[VT_LAST_DRILL];
-	assert_true(b && b->since == 5 && b->max_age_s == 6 && b->drills && !got.before_backups);
+	assert_true(b && b->since == 5 && b->max_age_s == 6 && b->drills &&
+		    got.edition == AL_EDITION);
 	assert_true(drill->order == 9 && drill->result == VT_DRILL_FAILED && drill->picture);
 	assert_string_equal(drill->text, "why");
 	for (enum vt_task t = 0; t < VT_TASKS; t++)
 		assert_memory_equal(&got.backup[0].task[t].progress,
 				    &sent.backup[0].task[t].progress, sizeof(struct vt_progress));
+	json_object_object_del(json, "edition");
+	al_news_take(&got, json);
+	assert_int_equal(got.edition, 2);
 	json_object_object_del(json, "backups");
 	al_news_take(&got, json);
-	assert_true(got.before_backups && got.backups == 0);
+	assert_true(got.edition == 1 && got.backups == 0);
 	json_object_put(json);
 }
 

@@ -1,0 +1,69 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Afterwards: a new lab, because vmtwin-watch runs.
+# The repository rots, or loses a file. vmtwin names the points, the next point is whole, and the way out works. VT_PARTS: some of borg
+# and restic. VT_RELEASES: some of bookworm and trixie, whose engines repair in different ways.
+
+# shellcheck source=SCRIPTDIR/lib/restore.sh
+. "$test_home/lib/restore.sh"
+# shellcheck source=SCRIPTDIR/lib/outcomes.sh
+. "$test_home/lib/outcomes.sh"
+
+can_fetch() { # POINT
+	by_hand "$second" "$([ "$engine" = borg ] && echo "borg extract --dry-run ::$1" || echo "restic dump --tag good,$1 latest /") >/dev/null"
+}
+status_has() { grep -E "$1" <(job "$host" status); } # PATTERN
+fill() { on "$host" dd if=/dev/urandom of="$vm_dir/a.raw" bs=1M count=96 conv=fsync status=none; }
+# A file with a.raw's data.
+file_with_data() {
+	[ "$engine" = restic ] || { largest_file; return; }
+	local blob pack
+	blob=$(by_hand "$second" 'tree=$(restic snapshots --json | jq -r last.tree)
+		restic cat blob "$(restic cat blob "$tree" | jq -r .nodes[0].subtree)"' | jq -r '.nodes[] | select(.name == "a.raw").content[-3]')
+	pack=$(by_hand "$second" "restic find --blob --show-pack-id $blob" | sed -n 's/^Object belongs to pack //p')
+	echo "$world/nas/restic/data/${pack::2}/$pack"
+}
+heals() {
+	back_up
+	first=$point
+	need "$what: six bytes rot" rot "$(file_with_data)"
+	check "$what: a restore says so" says 1 'the repository is damaged.*backup --check' job "$host" restore vm1 --yes
+	check "$what: the next backup names the point" says 0 "damaged: $first cannot be restored" job "$host" backup vm1
+	check "$what: its own point is whole" can_fetch "$(points | tail -n 1)"
+	check "$what: and so is the older one" can_fetch "$first"
+	check "$what: status tells of it" wait_for 60 status_has 'backup repository: .*was damaged'
+	check "$what: the check finds nothing now" says 0 'is sound' job "$second" backup --check
+}
+is_lost() {
+	need "$what: a file is lost" rm "$(file_with_data)"
+	need "$what: the VM no longer has that data" fill
+	check "$what: the check names the points" says 1 "2 points cannot be restored, from $first" job "$second" backup --check
+	check "$what: a VM's only points are not deleted" says 1 'no later point' job "$second" backup --delete-damaged
+	back_up
+	check "$what: the next point is whole" can_fetch "$point"
+	check "$what: status" wait_for 60 status_has 'DAMAGED.*2 points.*--delete-damaged'
+	check "$what: the way out" says 0 "$first is deleted" job "$host" backup --delete-damaged
+	check "$what: it leaves the whole point" test "$(points)" = "$point"
+	check "$what: a backup as ever" says 0 'is sound' job "$host" backup vm1
+	check "$what: the engine finds nothing" says 0 'is sound' job "$host" backup --check
+}
+
+need "vm1 is ready" vm1_ready
+host=$(vm_host) second=$(second)
+need "the VM is off, so that only the test changes its data" job "$host" stop vm1
+second() { echo "$second"; }
+need "data" fill
+need "alerts" alerts_begin
+need "vmtwin-watch" watch_begins
+for release in ${VT_RELEASES:-bookworm trixie}; do
+	for engine in ${VT_PARTS:-borg restic}; do
+		what="$engine of $release"
+		backups_end
+		use_engines_of "$release"
+		use_engine "$engine"
+		heals
+		is_lost
+	done
+done
+check "an alarm was sent" sent 'ALARM.*backup repository'
+check "it ends" wait_for 600 grep 'has been read back' "$world/sent"

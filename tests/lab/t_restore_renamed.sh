@@ -1,0 +1,29 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Afterwards: a new lab
+# A VM is renamed as OPERATIONS.md says. Its earlier points can still be brought back.
+
+# shellcheck source=SCRIPTDIR/lib/restore.sh
+. "$test_home/lib/restore.sh"
+
+need "vm1 is ready" vm1_ready
+host=$(vm_host) to=$(second)
+use_engine borg
+back_up
+need "vm1 is given back" job "$host" unprotect vm1
+need "... renamed" virsh_on "$host" domrename vm1 erp
+quiet_on "$to" virsh -q undefine vm1 --keep-nvram --keep-tpm
+need "... and protected as erp" job "$host" protect erp --directory "${vm_dir%/*}/erp"
+need "the old copy is deleted" on "$to" rm -r "$vm_dir" "$store"
+
+uuid=$(virsh_on "$host" domuuid erp)
+check "erp lists its old point" says 0 "$point" job "$to" backup --list erp
+check "a drill boots it" says 5 'unproven: the backup of' job "$to" drill erp --backup --timeout 5s
+need "the VM is stopped" job "$host" stop erp
+reads=$(founds)
+need "the point is restored" says 0 "is restored from $point" job "$to" restore erp --yes
+need "erp starts" job "$host" start erp
+need "... and reads back" read_back $((reads + 1))
+check "it has what it had flushed before that backup" has_point
+check "it has kept its name and its UUID" test "$(virsh_on "$host" domuuid erp)" = "$uuid"
+check "nothing leads to its old directory" not grep "$vm_dir/" <(virsh_on "$host" dumpxml erp || echo "$vm_dir/")
