@@ -328,11 +328,18 @@ static int may_return(struct standby *s)
 {
 	char prefer[VT_HOST_NAME_MAX + 1];
 	for (int i = 0; i < s->count; i++) {
+		struct vt_unitconf conf;
+		/* The returning host's copy is old, so the start is judged where the VM falls back
+		 * to. */
+		const struct job_stop stop = {.unit = s->units[i],
+					      .starts = vt_unitconf_load(&conf, VT_UNIT_DIR,
+									 s->units[i], NULL) == 0 &&
+							!conf.drbd,
+					      .judged = true};
 		vt_unitfile_value(VT_UNIT_DIR, s->units[i], "prefer", prefer, sizeof prefer);
 		for (const char *const *host = s->hosts; *host; host++)
 			if (strcmp(prefer, *host) == 0 && !job_is_in_service(s->job.view, *host) &&
-			    job_may_stop(&s->job, &(struct job_stop){.unit = s->units[i]}) !=
-				EX_DONE)
+			    job_may_stop(&s->job, &stop) != EX_DONE)
 				return EX_FAILED;
 	}
 	return EX_DONE;
