@@ -108,29 +108,35 @@ static int read_keep(void *reader, const char *key, const char *value)
 {
 	struct parser *p = reader;
 	uint32_t *keep = memset(p->conf->keep, 0, sizeof p->conf->keep);
-	if (strcmp(value, "all") == 0)
+	if (strcmp(value, "all") == 0 || strcasecmp(value, "forever") == 0)
 		return 0;
+	long sum = 0;
 	do {
 		char *end, word[16] = "";
 		int len = 0;
 		long count = strtol(value, &end, 10);
 		sscanf(end, " %15[A-Za-z] %n", word, &len);
 		enum backup_period period = period_of(word);
-		if (count < 1 || count > KEEP_MAX || period == BACKUP_PERIODS || keep[period])
-			return vt_fail(&p->why, -EINVAL,
-				       "%s must be 'all', or numbers of days, weeks, months and "
-				       "years, each at most once, as in '7d 4w 6m 1y'",
-				       key);
+		if (count < 0 || end == value || count > KEEP_MAX || period == BACKUP_PERIODS ||
+		    keep[period])
+			break;
+		sum += count;
 		keep[period] = (uint32_t)count;
 		value = end + len + (strncasecmp(end + len, "and ", 4) == 0 ? 4 : 0);
 	} while (*value);
-	return 0;
+	return sum > 0 && !*value ? 0
+				  : vt_fail(&p->why, -EINVAL,
+					    "%s must be 'all', or numbers of days, weeks, months "
+					    "and years, each at most once, as in '7d 4w 6m 1y'",
+					    key);
 }
 
 static int read_hour(void *reader, const char *key, const char *value)
 {
 	static const char form[] = "+([0-9])?([:.h]00)?(:00)*( )?(h|[ap]m|[ap].m.)";
 	struct parser *p = reader;
+	if (strcasecmp(value, "midnight") == 0 || strcmp(value, "24:00") == 0)
+		value = "0";
 	long hour = strtol(value, NULL, 10);
 	const char *half = strpbrk(value, "aApP");
 	if (fnmatch(form, value, FNM_EXTMATCH | FNM_CASEFOLD) != 0 ||

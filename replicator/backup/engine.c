@@ -62,7 +62,7 @@ static void set_environment(const struct engine_call *c, const char *pair)
 			setenv("BORG_RSH", "ssh -o ServerAliveInterval=60", 1);
 		/* borg then treats them as it treats archives without a tag: it trusts its
 		 * manifest, which is authenticated and names each archive by its hash. */
-		if (c->repository->old_tags)
+		if (c->repository->old_tags || c->repository->unopened)
 			setenv("BORG_WORKAROUNDS", "ignore_invalid_archive_tam", 1);
 	} else if (conf->engine == BACKUP_RESTIC) {
 		setenv("RESTIC_REPOSITORY", conf->target, 1);

@@ -34,8 +34,8 @@ int backup_points_decode(struct backup_points *points, enum backup_engine engine
 int said_failure(const struct backup_conf *conf, const char *host, const char *what,
 		 const char *said, struct vt_fail *fail);
 int said_cannot_mount(const char *host, const char *package, struct vt_fail *fail);
-/* Marks the points of which `borg check --info --archives-only` complains. False: no archive, of
- * vmtwin or not, lacks anything. */
+/* Marks the points of which `borg check --info --archives-only` complains. False: no archive of
+ * vmtwin lacks anything. */
 bool said_damaged_archives(const char *said, struct backup_points *points);
 /* Marks those that `restic find` names. */
 void said_found_snapshots(const char *said, struct backup_points *points);

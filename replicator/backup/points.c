@@ -152,7 +152,8 @@ bool backup_is_of(const struct backup_point *p, const struct backup_vm *vm)
 bool backup_is_last_hope(const struct backup_points *points, const struct backup_point *point)
 {
 	for (const struct backup_point *p = point + 1; p < points->point + points->count; p++)
-		if (p->good && !p->damaged && is_same_series(p, point))
+		if (p->good && !p->damaged &&
+		    (is_same_series(p, point) || (p->uuid[0] && strcmp(p->uuid, point->uuid) == 0)))
 			return false;
 	return true;
 }

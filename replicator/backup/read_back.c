@@ -26,6 +26,8 @@ struct reading {
 	struct vt_fail *fail;
 	char *said; /* by the last check */
 	bool round_ends;
+	bool was_inside,
+	    again; /* an earlier reading has found damage; another one is to confirm it */
 	enum vt_damage found;
 	struct vt_fail stuck; /* what a person must do about VT_DAMAGE_INSIDE */
 };
@@ -63,10 +65,8 @@ static int keep_key(const struct reading *g)
  * comes first, because a fault on the way from the disk must not cost data. */
 static int read_borg(struct reading *g, bool all, unsigned done)
 {
-	struct vt_fail why = {0};
-	const char *const *whole = ARGV("check", "--repository-only");
 	uint32_t seconds = backup_share_s(&g->r->points, done);
-	int rc = all ? check(g, whole, SERVER_WORKS_S)
+	int rc = all ? check(g, ARGV("check", "--repository-only"), SERVER_WORKS_S)
 		     : check(g,
 			     ARGV("check", "--repository-only", "--info",
 				  VT_WORD("--max-duration=%u", seconds)),
@@ -74,16 +74,11 @@ static int read_borg(struct reading *g, bool all, unsigned done)
 	g->round_ends = all || rc != 0 || !strstr(g->said, "last segment checked is");
 	if (rc != -EUCLEAN)
 		return rc;
-	rc = check(g, whole, SERVER_WORKS_S);
-	if (rc != -EUCLEAN)
-		return rc < 0
-			   ? rc
-			   : vt_fail(g->fail, -EIO,
-				     "data was wrong at one reading and right at the next; check "
-				     "the disks and the memory of the repository's machine");
-	rc = ENGINE_WRITE(g->r, &why, ARGV("check", "--repository-only", "--repair"),
-			  .variable = "BORG_CHECK_I_KNOW_WHAT_I_AM_DOING=YES",
-			  .silent_s = SERVER_WORKS_S);
+	g->again = !g->was_inside;
+	if (g->was_inside)
+		rc = ENGINE_WRITE(g->r, NULL, ARGV("check", "--repository-only", "--repair"),
+				  .variable = "BORG_CHECK_I_KNOW_WHAT_I_AM_DOING=YES",
+				  .silent_s = SERVER_WORKS_S);
 	g->found = rc == 0 ? VT_DAMAGE_LACKING : VT_DAMAGE_INSIDE;
 	vt_fail(&g->stuck, rc, "Run 'borg check --repository-only --repair' on its machine");
 	return 0;
@@ -251,7 +246,7 @@ int backup_assess(struct backup_repository *r, struct vt_outcome *state, struct 
 	struct reading g = {.r = r, .fail = fail, .found = VT_DAMAGE_LACKING};
 	int rc = engine_unlock(r, fail);
 	if (rc == 0)
-		rc = backup_list_names(r, fail);
+		rc = backup_list(r, fail);
 	if (rc == 0 && (rc = assess(&g)) == 0)
 		conclude(&g, state);
 	free(g.said);
@@ -263,10 +258,13 @@ int backup_read_back(struct backup_repository *r, struct vt_outcome *state, bool
 {
 	struct reading g = {.r = r, .fail = fail};
 	bool borg = r->conf.engine == BACKUP_BORG;
-	all |= state->damage == VT_DAMAGE_INSIDE || backup_is_small(&r->points);
+	g.was_inside = state->damage == VT_DAMAGE_INSIDE;
+	all |= g.was_inside || backup_is_small(&r->points);
 	int rc = borg ? keep_key(&g) : engine_unlock(r, fail);
 	if (rc == 0)
 		rc = (borg ? read_borg : read_restic)(&g, all, state->shares);
+	if (g.was_inside && !g.found) /* a person has taken it out, or it comes and goes */
+		g.found = VT_DAMAGE_LACKING;
 	/* restic's check has looked at the points too. borg's needs each one's list of chunks. */
 	bool due = borg && (g.round_ends || time(NULL) - state->time > KNOWN_S || state->damage);
 	if (rc == 0 && g.found == VT_DAMAGE_LACKING)
@@ -280,7 +278,7 @@ int backup_read_back(struct backup_repository *r, struct vt_outcome *state, bool
 	state->time = time(NULL);
 	state->shares = g.round_ends ? 0 : state->shares + 1;
 	state->round_time = g.round_ends ? state->time : state->round_time;
-	return 0;
+	return g.again;
 }
 
 int backup_read_point(const struct backup_repository *r, const struct backup_point *point,

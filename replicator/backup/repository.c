@@ -55,7 +55,8 @@ int backup_list(struct backup_repository *r, struct vt_fail *fail)
 		r->old_tags = true;
 		rc = list(r, true, &why);
 	}
-	if (rc == -EUCLEAN)
+	r->unopened = rc == -EUCLEAN;
+	if (r->unopened)
 		rc = list(r, false, &why);
 	return rc < 0 ? vt_fail(fail, rc, "%s", why.text) : 0;
 }

@@ -52,7 +52,7 @@ struct backup_vm {
 /* With the UUID that the unit has on this host. */
 struct backup_vm backup_vm_of(const char *unit);
 bool backup_is_of(const struct backup_point *point, const struct backup_vm *vm);
-/* Its series has no later point that is good and undamaged. */
+/* Its VM has no later point that is good and undamaged. */
 bool backup_is_last_hope(const struct backup_points *points, const struct backup_point *point);
 /*
  * Pure: the good point that a person means. wish is the name of any point, or the time at the end
@@ -79,6 +79,7 @@ struct backup_repository {
 	const struct backup_watch *watch; /* may be NULL */
 	/* Set by backup_list(), which precedes all other calls: */
 	struct backup_points points; /* of all units and pairs, good or not, the oldest first */
+	bool unopened; /* some archive is damaged, so their notes and tags are not known */
 	bool old_tags; /* borg before 1.2.5 has renamed some, and this borg objects to them */
 };
 

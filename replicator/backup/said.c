@@ -32,6 +32,7 @@ enum trouble {
 	NO_PLACE,
 	NO_REPOSITORY,
 	EXISTS,
+	NOT_EMPTY,
 	LOCKED
 };
 
@@ -70,6 +71,7 @@ static const struct sign {
     {NO_REPOSITORY,
      {" does not exist.", "is not a valid repository", "unable to open config file"}},
     {EXISTS, {"repository already exists", "config file already exists", "already initialized"}},
+    {NOT_EMPTY, {"There is already something at"}},
     {LOCKED, {"acquire the lock", "already locked"}},
     {DAMAGED, {"FileNotFoundError", "cannot dump file"}},
     {PANIC, {"panic: runtime error: invalid memory"}},
@@ -199,8 +201,14 @@ static int advise(const struct backup_conf *conf, const char *host, enum trouble
 			       "'keep' in " VT_BACKUP_CONF);
 	case PASSWORD:
 		return vt_fail(f, -EIO,
-			       "%s on %s does not have this repository's password; write it there",
+			       "the password in %s on %s does not open it; check the program and "
+			       "the address in " VT_BACKUP_CONF
+			       ", and then the password. Keep a copy before you change it",
 			       conf->password_file, host);
+	case NOT_EMPTY:
+		return vt_fail(f, -EIO,
+			       "%s has other files; name a new folder below it in " VT_BACKUP_CONF,
+			       conf->shown);
 	case ROLLED_BACK:
 		return vt_fail(f, -EIO,
 			       "the repository is older than %s remembers. If you have rolled it "
@@ -272,7 +280,8 @@ bool said_damaged_archives(const char *said, struct backup_points *points)
 	char line[LINE_BYTES], name[BACKUP_NAME_TEXT] = "";
 	bool any = false;
 	while ((said = take_line(said, line))) {
-		if (sscanf(line, "Analyzing archive %127s", name) == 1 || !name[0] ||
+		if (sscanf(line, "Analyzing archive %127s", name) == 1 ||
+		    !strstr(name, "vmtwin-") ||
 		    !(strstr(line, " missing") || strstr(line, " is corrupted") ||
 		      strstr(line, "[chunk: ")))
 			continue;

@@ -164,8 +164,12 @@ static int save_with_borg(struct backup_save *s, const char *directory, struct v
 	if (rc < 0 || !s->reads_back)
 		return rc;
 	rc = backup_read_point(s->repository, &s->point, fail);
+	/* A command that is interrupted still has its turn. */
+	const struct backup_watch *watch = s->repository->watch;
+	s->repository->watch = rc == -EINTR ? NULL : watch;
 	if (rc == -EUCLEAN || (rc < 0 && s->damaged))
 		backup_delete(s->repository, &s->point, NULL);
+	s->repository->watch = watch;
 	return rc;
 }
 

@@ -87,6 +87,12 @@ int backup_init(const struct backup_repository *r, struct vt_fail *fail)
 	if (conf->engine == BACKUP_COMMAND)
 		return vt_fail(fail, -ENOTSUP,
 			       VT_BACKUP_CONF " names a command, which needs no repository");
+	struct stat st;
+	if (stat(conf->password_file, &st) == 0 && st.st_size <= (off_t)strlen("\n"))
+		return vt_fail(fail, -EINVAL,
+			       "%s is empty; write a password into it, or delete it to get a "
+			       "random one",
+			       conf->password_file);
 	bool made = backup_conf_check_host(conf, program, NULL) == -ENOKEY;
 	int rc = made ? make_password(conf->password_file, fail) : 0;
 	/* An engine refuses a repository that exists before it looks at any lock. */

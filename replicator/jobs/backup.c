@@ -26,14 +26,15 @@ static bool is_recorded(const struct backup *b)
 	       backup_is_fresh(&b->repository.conf, last.time, time(NULL));
 }
 
-/* The host that has made this night's point may have died before it could tell. */
+/* The host that has made this night's point may have died before it could tell. In a damaged
+ * repository it may not have read it back either. */
 static bool has_fresh_point(struct backup *b)
 {
 	const struct backup_points *points = &b->repository.points;
 	time_t fresh = 0;
 	for (size_t i = 0; i < points->count; i++) {
 		const struct backup_point *p = &points->point[i];
-		if (p->own && p->good && !p->damaged && strcmp(p->unit, b->unit) == 0 &&
+		if (p->own && p->good && !b->reading.damage && strcmp(p->unit, b->unit) == 0 &&
 		    backup_is_fresh(&b->repository.conf, p->moment, time(NULL)))
 			fresh = p->moment;
 	}
@@ -59,7 +60,8 @@ static bool clear_the_way(struct backup *b, int error)
 	struct vt_fail fail = {0};
 	if (error == -EUCLEAN && b->reading.damage != VT_DAMAGE_INSIDE)
 		return backup_read(b, true);
-	/* Without pruning, there is still what a failed attempt of borg has left. */
+	/* Without pruning, there is still what a failed attempt of borg has left in the way of the
+	 * next VM. */
 	bool tidies = b->repository.conf.engine == BACKUP_BORG && !b->reading.damage;
 	if (error != -ENOSPC || !(may_prune(b) || tidies))
 		return false;
@@ -69,7 +71,7 @@ static bool clear_the_way(struct backup *b, int error)
 	int rc = backup_make_room(&b->repository, b->units, units, &fail);
 	if (rc < 0)
 		job_say(&b->job, "nothing was freed: %s", fail.text);
-	return rc == 0;
+	return rc == 0 && may_prune(b);
 }
 
 static void prune(struct backup *b)
@@ -96,6 +98,17 @@ static int save_here(struct backup *b, const struct vt_unitconf *unit)
 		return failed(b, fail.text);
 	if (rc == 0 && (rc = backup_make_point(b, unit, &fail)) < 0 && clear_the_way(b, rc))
 		rc = backup_make_point(b, unit, &fail);
+	if (rc == -EUCLEAN && b->reading.damage != VT_DAMAGE_INSIDE)
+		backup_record_damage(b,
+				     VT_WORD("no whole point of %s can be made, and its older ones "
+					     "may be affected",
+					     b->unit),
+				     &fail);
+	if (rc == -ENOSPC && b->reading.damage > VT_DAMAGE_HEALED)
+		vt_fail(&fail, rc,
+			"the repository has no free space, and is not pruned while it is damaged; "
+			"make room on its disk, or begin a new one as \"Damage\" in " BACKUP_GUIDE
+			" describes");
 	record(b, rc == 0 ? VT_GOOD_BACKUP : VT_FAILED_BACKUP,
 	       rc == 0 ? b->save.point.moment : time(NULL), rc == 0 ? "" : fail.text);
 	if (rc < 0)

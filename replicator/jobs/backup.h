@@ -13,7 +13,6 @@ struct backup {
 	char **units; /* all of this host */
 	int unit_count;
 	bool has_read, has_saved, has_pruned, has_made_room; /* in this run */
-	bool is_small;					     /* the repository */
 	struct vt_outcome reading; /* the last VT_READ_BACK of this repository */
 	/* Of the turn: */
 	const char *unit; /* that is saved, or any by which the other host is seen */
@@ -58,6 +57,8 @@ int backup_look_at_repository(struct backup *b, struct vt_fail *fail);
 /* Both print and record what they find. False: there is no result. */
 bool backup_read(struct backup *b, bool all);
 bool backup_reassess(struct backup *b);
+/* Damage that the engine's check does not deal with. */
+int backup_record_damage(struct backup *b, const char *what, struct vt_fail *fail);
 /* --check and --delete-damaged. An exit code. */
 int backup_check(struct backup *b, bool deletes);
 

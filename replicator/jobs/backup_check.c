@@ -70,6 +70,10 @@ bool backup_read(struct backup *b, bool all)
 	b->began_ns = vt_boottime_ns();
 	printf("reading back what is saved in %s\n", b->repository.conf.shown);
 	int rc = backup_read_back(&b->repository, &b->reading, all, &fail);
+	if (rc == 1) {
+		record_for_all(b, VT_READ_BACK, &b->reading);
+		rc = backup_read_back(&b->repository, &b->reading, all, &fail);
+	}
 	b->reading.seconds = backup_took_s(b);
 	if (rc == 0 && !b->reading.damage)
 		printf("what was read is sound; that took %s\n",
@@ -85,6 +89,17 @@ bool backup_reassess(struct backup *b)
 	       report(b, backup_assess(&b->repository, &b->reading, &fail), &fail);
 }
 
+int backup_record_damage(struct backup *b, const char *what, struct vt_fail *fail)
+{
+	vt_fail(fail, -EUCLEAN, "the repository is damaged: %s; see \"Damage\" in " BACKUP_GUIDE,
+		what);
+	b->reading.time = time(NULL);
+	b->reading.damage = VT_DAMAGE_INSIDE;
+	snprintf(b->reading.text, sizeof b->reading.text, "%s", fail->text);
+	record_for_all(b, VT_READ_BACK, &b->reading);
+	return fail->code;
+}
+
 static int list(struct backup *b, struct vt_fail *fail)
 {
 	int rc = backup_list(&b->repository, fail);
@@ -94,14 +109,8 @@ static int list(struct backup *b, struct vt_fail *fail)
 		       "tags\" in " BACKUP_GUIDE "\n");
 	if (rc != -EUCLEAN)
 		return rc;
-	vt_fail(fail, rc,
-		"the repository is damaged: its list of points cannot be read, so none can be "
-		"restored; see \"Damage\" in " BACKUP_GUIDE);
-	b->reading.time = time(NULL);
-	b->reading.damage = VT_DAMAGE_INSIDE;
-	snprintf(b->reading.text, sizeof b->reading.text, "%s", fail->text);
-	record_for_all(b, VT_READ_BACK, &b->reading);
-	return rc;
+	return backup_record_damage(b, "its list of points cannot be read, so none can be restored",
+				    fail);
 }
 
 /* It comes before the night's backups, so that these do not build on what it finds damaged. */
@@ -117,8 +126,8 @@ int backup_look_at_repository(struct backup *b, struct vt_fail *fail)
 	if (rc < 0)
 		return rc;
 	b->has_read = true;
-	b->is_small = backup_is_small(&r->points);
-	if (!backup_is_fresh(&r->conf, b->reading.time, time(NULL)) || (!b->if_due && b->is_small))
+	if (!backup_is_fresh(&r->conf, b->reading.time, time(NULL)) ||
+	    (!b->if_due && backup_is_small(&r->points)))
 		backup_read(b, false);
 	return 0;
 }

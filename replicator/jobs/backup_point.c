@@ -100,8 +100,8 @@ static int close_view(void *ctx, struct vt_fail *fail)
 /* borg's shares show neither a lost file nor a chunk that was wrong before it got its checksum. */
 static bool reads_back(const struct backup *b)
 {
-	return b->save.damaged || (b->repository.conf.engine == BACKUP_BORG && !b->is_small &&
-				   backup_is_day_of(b->unit, time(NULL)));
+	return b->reading.damage ||
+	       (b->repository.conf.engine == BACKUP_BORG && backup_is_day_of(b->unit, time(NULL)));
 }
 
 int backup_make_point(struct backup *b, const struct vt_unitconf *unit, struct vt_fail *fail)

@@ -45,7 +45,19 @@ is_lost() {
 	check "$what: the way out" says 0 "$first is deleted" job "$host" backup --delete-damaged
 	check "$what: it leaves the whole point" test "$(points)" = "$point"
 	check "$what: a backup as ever" says 0 'is sound' job "$host" backup vm1
-	check "$what: the engine finds nothing" says 0 'is sound' job "$host" backup --check
+}
+# A point that claims a TiB makes the repository large, so that a night reads only a share.
+in_shares() { # FILE
+	local name=vmtwin-00000000-large-20200101T010000Z note=bytes=$((1 << 40)) save
+	save="borg create --comment $note ::$name"
+	[ "$engine" = borg ] || save="restic backup --tag good,$name,$note"
+	need "$what: a large point" by_hand "$second" "$save /etc/hostname"
+	need "$what: six bytes rot" rot "$1"
+	# The night comes whose share has that file.
+	need "$what: another night" on_both sed -i -E "s/\"time\": ?[0-9]+/\"time\":$((EPOCHSECONDS - 90000))/
+		s/\"shares\": ?0/\"shares\":$((16#$(basename "$1" | cut -c-2) % 30))/" /var/lib/vmtwin/outcomes/vm1.read_back
+	check "$what: its share finds them, and they heal" says 0 'was damaged, and all its points are whole' job "$host" backup vm1
+	check "$what: all is sound again" says 0 'is sound' job "$host" backup --check
 }
 
 need "vm1 is ready" vm1_ready
@@ -63,6 +75,7 @@ for release in ${VT_RELEASES:-bookworm trixie}; do
 		use_engine "$engine"
 		heals
 		is_lost
+		in_shares "$(file_with_data)"
 	done
 done
 check "an alarm was sent" sent 'ALARM.*backup repository'

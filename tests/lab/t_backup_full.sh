@@ -19,7 +19,7 @@ keep() { configure "$engine = $address" "keep = $1" "environment = BORG_RSH=sh -
 need "vm1 is ready" vm1_ready
 host=$(vm_host) second=$(second) repository=/srv/small/vms
 for what in ${VT_PARTS:-borg served restic}; do
-	# borg wants 520 MiB to stay free.
+	# borg wants 520 MiB to stay free until it has compacted.
 	engine=borg spare=520 address=$repository
 	[ "$what" != restic ] || engine=restic spare=0
 	[ "$what" != served ] || address=ssh://nas$repository
@@ -33,11 +33,12 @@ for what in ${VT_PARTS:-borg served restic}; do
 	check "$what: a backup fails" says 1 "no free space.*lower 'keep'" job "$second" backup vm1
 	check "$what: keep = all prunes nothing" has_points 4 "$second"
 	keep 1d
-	check "$what: with keep = 1d it is made" says 0 'saved as' job "$second" backup vm1
+	need "$what: now the data itself does not fit" leave_room 16
+	check "$what: with keep = 1d it is made" says 0 'is full; freeing' job "$second" backup vm1
 	before=$(points "$second")
 	check "$what: the oldest point is pruned" eval '[[ $before == *$point* && $before != *20200101* ]]'
 
-	need "$what: more data than the disk takes" new_data $((spare + 160))
+	need "$what: more data than the disk takes" new_data 200
 	check "$what: that fails" says 1 'no backup was made: .*there is no free space' job "$second" backup vm1
 	check "$what: the points stay" test "$(points "$second")" = "$before"
 	on "$host" rm "$vm_dir/new.raw"

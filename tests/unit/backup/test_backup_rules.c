@@ -39,6 +39,8 @@ static void one_line_is_enough(void **state)
 		    conf.patience_s == HOUR);
 	assert_true(backup_conf_skips(&conf, "vm10") && backup_conf_skips(&conf, "db"));
 	assert_false(backup_conf_skips(&conf, "vm1"));
+	parse("borg = /r\nkeep = 7d 0w\nhour = Midnight\n");
+	assert_true(conf.keep[BACKUP_DAYS] == 7 && conf.keep[BACKUP_WEEKS] == 0 && conf.hour == 0);
 	parse("command = /bin/save --to x\nkeep = all\n");
 	assert_memory_equal(conf.keep, (uint32_t[BACKUP_PERIODS]){0}, sizeof conf.keep);
 }

@@ -56,14 +56,22 @@ static void failures_name_a_remedy(void **state)
 
 static void damage_has_names(void **state)
 {
-	struct backup_point p[] = {{.id = "a"}, {.id = "b"}, {.id = "c"}, {.id = ID("0")}};
+	struct backup_point p[] = {{.id = "vmtwin-a"},
+				   {.id = "vmtwin-b"},
+				   {.id = "vmtwin-c"},
+				   {.id = ID("0")}};
 	struct backup_points points = {p, 4};
 	(void)state;
-	assert_false(said_damaged_archives("Analyzing archive a (1/1)\n3 orphaned objects found!\n",
-					   &points));
-	assert_true(said_damaged_archives("Analyzing archive a (1/3)\na: f: New missing file chunk "
-					  "detected\nAnalyzing archive b (2/3)\nAnalyzing archive "
-					  "c (3/3)\nArchive metadata block 12 is missing!\n",
+	assert_false(
+	    said_damaged_archives("Analyzing archive private (1/2)\nprivate: f: New missing file "
+				  "chunk\n"
+				  "Analyzing archive vmtwin-a (2/2)\n3 orphaned objects found!\n",
+				  &points));
+	assert_true(said_damaged_archives("Analyzing archive vmtwin-a (1/3)\n"
+					  "vmtwin-a: f: New missing file chunk detected\n"
+					  "Analyzing archive vmtwin-b (2/3)\n"
+					  "Analyzing archive vmtwin-c (3/3)\n"
+					  "Archive metadata block 12 is missing!\n",
 					  &points));
 	assert_true(p[0].damaged && !p[1].damaged && p[2].damaged && !p[3].damaged);
 	said_found_snapshots(" ... in snapshot 01234567 (2026-12-31 17:12:50)\n", &points);
