@@ -30,6 +30,8 @@ if [ "${1:-}" != --inside ]; then
 fi
 VT_TEST=$2
 ip link set lo up
+# Tests count the bytes on the link. If a busy receiver is a few milliseconds late, a tail loss probe would send 64 KiB again.
+echo 0 >/proc/sys/net/ipv4/tcp_early_retrans
 . tests/dp/lib.sh
 trap cleanup EXIT
 SECS=${SECS:-5}
