@@ -80,7 +80,9 @@ static int read_borg(struct reading *g, bool all, unsigned done)
 				  .variable = "BORG_CHECK_I_KNOW_WHAT_I_AM_DOING=YES",
 				  .silent_s = SERVER_WORKS_S);
 	g->found = rc == 0 ? VT_DAMAGE_LACKING : VT_DAMAGE_INSIDE;
-	vt_fail(&g->stuck, rc, "Run 'borg check --repository-only --repair' on its machine");
+	vt_fail(&g->stuck, rc,
+		g->again ? "Wait until no backup runs"
+			 : "Run 'borg check --repository-only --repair' on its machine");
 	return 0;
 }
 

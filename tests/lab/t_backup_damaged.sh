@@ -47,17 +47,33 @@ is_lost() {
 	check "$what: a backup as ever" says 0 'is sound' job "$host" backup vm1
 }
 # A point that claims a TiB makes the repository large, so that a night reads only a share.
-in_shares() { # FILE
-	local name=vmtwin-00000000-large-20200101T010000Z note=bytes=$((1 << 40)) save
+in_shares() {
+	local name=vmtwin-00000000-large-20200101T010000Z note=bytes=$((1 << 40)) save file
+	file=$(file_with_data)
 	save="borg create --comment $note ::$name"
 	[ "$engine" = borg ] || save="restic backup --tag good,$name,$note"
 	need "$what: a large point" by_hand "$second" "$save /etc/hostname"
-	need "$what: six bytes rot" rot "$1"
+	need "$what: six bytes rot" rot "$file"
 	# The night comes whose share has that file.
 	need "$what: another night" on_both sed -i -E "s/\"time\": ?[0-9]+/\"time\":$((EPOCHSECONDS - 90000))/
-		s/\"shares\": ?0/\"shares\":$((16#$(basename "$1" | cut -c-2) % 30))/" /var/lib/vmtwin/outcomes/vm1.read_back
+		s/\"shares\": ?0/\"shares\":$((16#$(basename "$file" | cut -c-2) % 30))/" /var/lib/vmtwin/outcomes/vm1.read_back
 	check "$what: its share finds them, and they heal" says 0 'was damaged, and all its points are whole' job "$host" backup vm1
 	check "$what: all is sound again" says 0 'is sound' job "$host" backup --check
+}
+# Such a server refuses the repair.
+append_only() {
+	local before repair='borg check --repository-only --repair'
+	[ "$engine" = borg ] || return 0
+	configure "borg = ssh://nas$repository" "keep = all" "environment = BORG_RSH=sh -c 'exec borg serve --append-only'" \
+		"environment = BORG_RELOCATED_REPO_ACCESS_IS_OK=yes"
+	back_up
+	before=$(points)
+	need "$what: six bytes rot on an append-only server" rot "$(file_with_data)"
+	check "$what: the backup fails, and says what to do there" says 1 "$repair" job "$second" backup vm1
+	check "$what: it leaves no point" test "$(points)" = "$before"
+	need "$what: that is done" by_hand "$second" "echo YES | $repair"
+	check "$what: the next backup heals all" says 0 'all its points are whole again' job "$second" backup vm1
+	check "$what: the server's check finds nothing" says 0 'is sound' job "$second" backup --check
 }
 
 need "vm1 is ready" vm1_ready
@@ -73,9 +89,7 @@ for release in ${VT_RELEASES:-bookworm trixie}; do
 		backups_end
 		use_engines_of "$release"
 		use_engine "$engine"
-		heals
-		is_lost
-		in_shares "$(file_with_data)"
+		for fault in ${VT_FAULTS:-heals is_lost in_shares append_only}; do "$fault"; done
 	done
 done
 check "an alarm was sent" sent 'ALARM.*backup repository'

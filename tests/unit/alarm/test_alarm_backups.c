@@ -116,6 +116,11 @@ static void damage_is_one_alarm(void **state)
 {
 	(void)state;
 	begin_with_backups(25);
+	record_outcome(0, VT_READ_BACK, 0);
+	backups[0].last[VT_READ_BACK].damage = VT_DAMAGE_INSIDE;
+	strcpy(backups[0].task[VT_TASK_BACKUP].host, "host2");
+	pass(10 * MINUTE);
+	nothing_told();
 	for (unsigned i = 0; i < 25; i++) {
 		record_outcome(i, VT_READ_BACK, 0);
 		backups[i].last[VT_READ_BACK].damage = VT_DAMAGE_LACKING;
