@@ -44,8 +44,8 @@ static const struct sign {
     {OLD_TAGS, {"Archive authentication did not verify"}},
     {HOST_KEY, {"Host key verification failed"}},
     {LOGIN,
-     {"Permission denied (", "Too many authentication failures",
-      "account is currently not available"}},
+     {"Permission denied (", "Permission denied, please try again",
+      "Too many authentication failures", "account is currently not available"}},
     {UNREACHED, {"Could not resolve hostname", "ssh: connect to host"}},
     {NO_SERVER, {"borg: command not found", "borg: not found", "command not found: borg"}},
     {NO_FUSE, {"no FUSE support"}},
@@ -74,6 +74,8 @@ static const struct sign {
     {NOT_EMPTY, {"There is already something at"}},
     {LOCKED, {"acquire the lock", "already locked"}},
     {DAMAGED, {"FileNotFoundError", "cannot dump file"}},
+    /* borg does not wait for all that ssh has to say. */
+    {UNREACHED, {"Connection closed by remote host"}},
     {PANIC, {"panic: runtime error: invalid memory"}},
 };
 

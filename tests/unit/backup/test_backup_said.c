@@ -41,6 +41,9 @@ static void failures_name_a_remedy(void **state)
 	     "it: KeyError: 7"},
 	    {"restic = /r", "panic: runtime error: invalid memory address", -ENOSPC,
 	     "no free space"},
+	    {"borg = ops@nas:vms", "Remote: Permission denied, please try again." CLOSED, -EIO,
+	     "`ssh-copy-id ops@nas`"},
+	    {"borg = ops@nas:vms", CLOSED, -EIO, "`ssh ops@nas`"},
 	    {"command = /save", "No space left on device", -EIO, "it: No space"},
 	};
 	static struct backup_conf conf;
