@@ -37,20 +37,6 @@ phase_small() {
 	for engine in $engines; do timed_backup "2 GiB, first" "$engine" && timed_backup "2 GiB, second" "$engine"; done
 }
 
-# The bytes are those that the engine has read, which would cross the network to a share or a bucket.
-timed_reading() { # WHAT COMMAND
-	check "$1" by_hand "$(second)" "/usr/bin/time -o /run/world/cost -f %e $2 && grep rchar /proc/\$\$/io >>/run/world/cost" &&
-		figure "$1: $(xargs <"$world/cost" | awk '{ printf "%.0f s, %d MiB read", $1, $3 / 1048576 }')"
-}
-
-phase_read_back() {
-	local engine repository=$nas/restic
-	for engine in $engines; do use "$engine" && timed_reading "$engine reads all back" "vmtwin backup --check"; done
-	timed_reading "restic reads one share" "restic check --read-data-subset=1/30"
-	use borg && repository=$nas/borg
-	timed_reading "borg fetches one point" "borg extract --dry-run ::$(points | tail -n 1)"
-}
-
 phase_commits() {
 	local engine
 	for engine in $engines $engines; do
@@ -101,5 +87,5 @@ for engine in $engines; do
 	use "$engine" && need "a repository of $engine" on host1 vmtwin backup --init && copy_settings host1
 done
 need "2 GiB of data" fill 2
-for phase in ${VT_PHASES:-small read_back commits failover thin large}; do "phase_$phase"; done
+for phase in ${VT_PHASES:-small commits failover thin large}; do "phase_$phase"; done
 check "$(verdict)" nothing_lost

@@ -31,7 +31,13 @@ check "a delay against one is enough" not said_line priority-fencing-delay
 # ---- require_ping --------------------------------------------------------------------------------------------------
 generates() { { $config generate cib --unit-dir "$units" >/dev/null; } 2>&1; }
 in_force power
-for value in None NONE no Off false yes 0 1 ping:192.0.2.1 tcp:192.0.2.1:443 192.0.2.256 192.0.2 192.0.2.1.5 192.0.2.1:80 192.0.2.010 \
+set_key vm1 require_ping none
+$config generate cib --unit-dir "$units" >"$work/no-ping.xml"
+for value in None NONE no Off false; do
+	set_key vm1 require_ping "$value"
+	check "require_ping = $value means none" cmp "$work/no-ping.xml" <($config generate cib --unit-dir "$units" 2>&1)
+done
+for value in yes 0 1 ping:192.0.2.1 tcp:192.0.2.1:443 192.0.2.256 192.0.2 192.0.2.1.5 192.0.2.1:80 192.0.2.010 \
 	0x7f.1 2001:db8::g 2001:db8:1 gate..way gate%way 192.0.2.1-9 .; do
 	set_key vm1 require_ping "$value"
 	says "require_ping = $value" 2 "require_ping: '$value' " generates
