@@ -41,7 +41,7 @@ static void take_os(struct def_vm *d, const xmlNode *dom)
 
 /* ---- devices --------------------------------------------------------------------------------- */
 
-/* <element type='TYPE'>...<source ATTR='NAME'/>. type "": none is told. */
+/* <element type='TYPE'>...<source ATTR='NAME'/>. type "": it has none. */
 static const struct source_row {
 	const char *element, *type;
 	enum def_need_kind kind;

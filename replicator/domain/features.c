@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "base/text/xml.h"
+#include "domain/definition_cpu.h"
 #include "domain/live.h"
 
 #define NAME_MAX_BYTES 64
@@ -40,20 +41,6 @@ static char *choose(const char *list, bool (*is_chosen)(const char *name, const 
 	return chosen;
 }
 
-static bool is_off(const xmlNode *feature)
-{
-	const char *policy = vt_xml_attr(feature, "policy");
-	return strcmp(policy, "disable") == 0 || strcmp(policy, "forbid") == 0;
-}
-
-static bool is_left_on(const char *name, const void *cpu)
-{
-	for (const xmlNode *n = ((const xmlNode *)cpu)->children; n; n = n->next)
-		if (vt_xml_is(n, "feature") && strcmp(vt_xml_attr(n, "name"), name) == 0)
-			return !is_off(n);
-	return true;
-}
-
 /* Newer releases of libvirt add the details of VMX to their old models. QEMU has always had them
  * there, so an older libvirt only lacks their names. */
 static bool is_of_model(const char *name, const void *of_model)
@@ -69,8 +56,8 @@ static bool is_absent(const char *name, const void *list)
 /* Never more than is offered: QEMU leaves out what its host cannot do. */
 char *vm_features_of_guest(const xmlNode *cpu, const char *offered, const char *of_model)
 {
-	if (offered && vm_cpu_is_hosts(vt_xml_attr(cpu, "mode")))
-		return choose(offered, is_left_on, cpu);
+	if (offered && vm_cpu_is_hosts(def_cpu_mode(cpu)))
+		return choose(offered, def_cpu_leaves_on, cpu);
 	return offered && of_model ? choose(offered, is_of_model, of_model) : NULL;
 }
 
@@ -86,23 +73,12 @@ static const char *or_null(const char *text)
 	return text[0] ? text : NULL;
 }
 
-static char *list_of(const char *cpu_xml)
-{
-	xmlDoc *doc = vt_xml_read(cpu_xml);
-	char *list = doc ? calloc(1, strlen(cpu_xml)) : NULL, *end = list;
-	for (const xmlNode *n = list ? xmlDocGetRootElement(doc)->children : NULL; n; n = n->next)
-		if (vt_xml_is(n, "feature") && !is_off(n))
-			end = stpcpy(stpcpy(end, end > list ? " " : ""), vt_xml_attr(n, "name"));
-	xmlFreeDoc(doc);
-	return list;
-}
-
 static char *ask_baseline(const struct vm_hypervisor *h, const char *cpu_xml)
 {
 	char *all = virConnectBaselineHypervisorCPU(h->conn, or_null(h->emulator), NULL, NULL,
 						    or_null(h->type), &cpu_xml, 1,
 						    VIR_CONNECT_BASELINE_CPU_EXPAND_FEATURES);
-	char *list = all ? list_of(all) : NULL;
+	char *list = all ? def_cpu_features(all) : NULL;
 	free(all);
 	return list;
 }
@@ -133,16 +109,9 @@ static char *remembered(const struct vm_hypervisor *h, const char *question,
 /* Of an element that has a model and changes to it. */
 static char *expand(const struct vm_hypervisor *h, const xmlNode *cpu)
 {
-	xmlBuffer *xml = vt_xml_child(cpu, "model") ? xmlBufferCreate() : NULL;
-	if (!xml)
-		return NULL;
-	xmlBufferCCat(xml, "<cpu>");
-	for (xmlNode *n = cpu->children; n; n = n->next)
-		if (vt_xml_is(n, "model") || vt_xml_is(n, "feature"))
-			xmlNodeDump(xml, n->doc, n, 0, 0);
-	xmlBufferCCat(xml, "</cpu>");
-	char *list = remembered(h, (const char *)xmlBufferContent(xml), ask_baseline);
-	xmlBufferFree(xml);
+	char *xml = def_cpu_model(cpu);
+	char *list = xml ? remembered(h, xml, ask_baseline) : NULL;
+	free(xml);
 	return list;
 }
 
@@ -169,7 +138,7 @@ char *vm_features_offered(const struct vm_hypervisor *h)
 char *vm_features_used(const struct vm_hypervisor *h, const xmlNode *cpu)
 {
 	char *offered = vm_features_offered(h);
-	char *of_model = vm_cpu_is_hosts(vt_xml_attr(cpu, "mode")) ? NULL : expand(h, cpu);
+	char *of_model = vm_cpu_is_hosts(def_cpu_mode(cpu)) ? NULL : expand(h, cpu);
 	char *used = vm_features_of_guest(cpu, offered, of_model);
 	free(of_model);
 	free(offered);
