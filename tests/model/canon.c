@@ -181,7 +181,7 @@ struct walk {
 
 static bool is_id(uint64_t v)
 {
-	return (v >> 56) > 0x0f || (v >> 48 & 0xff) > 0x0f;
+	return v & 0xf0f0000000000000ull;
 }
 
 static void mix(struct walk *k, uint64_t v)
@@ -224,6 +224,7 @@ static struct m_key digest(struct walk *k)
 	while (k->n % 4)
 		mix(k, 0);
 	for (unsigned i = 0; i < k->n; i += 4)
+#pragma GCC unroll 4
 		for (unsigned j = 0; j < 4; j++)
 			c[j] = mum(c[j] ^ k->out[i + j] ^ odd[j], odd[(j + 1) % 4] + i) ^ c[j] << 1;
 	uint64_t x = mum(c[0] ^ c[2], c[1] + odd[0]) + mum(c[1] ^ odd[1], c[3] ^ odd[2]);
@@ -231,30 +232,22 @@ static struct m_key digest(struct walk *k)
 	return (struct m_key){x, y | 1}; /* 0 marks a free place */
 }
 
-static void words(struct walk *k, const void *start, size_t bytes)
-{
-	const char *p = start;
-	for (size_t i = 0; i + 8 <= bytes; i += 8) {
-		uint64_t v;
-		memcpy(&v, p + i, 8);
-		word(k, v);
-	}
-	if (bytes % 8) {
-		uint64_t v = 0;
-		memcpy(&v, p + bytes - bytes % 8, bytes % 8);
-		word(k, v);
-	}
-}
-
 /* Words of flags and counts, none of them an id, whatever they look like. */
 static void plain(struct walk *k, const void *start, size_t bytes)
 {
-	const char *p = start;
-	for (size_t i = 0; i + 8 <= bytes; i += 8) {
-		uint64_t v;
-		memcpy(&v, p + i, 8);
-		mix(k, v);
-	}
+	assert(k->n + bytes / 8 < WORDS);
+	k->out[k->n + bytes / 8] = 0; /* the last word may be a part of one */
+	memcpy(&k->out[k->n], start, bytes);
+	k->n += (bytes + 7) / 8;
+}
+
+static void words(struct walk *k, const void *start, size_t bytes)
+{
+	uint64_t *v = &k->out[k->n];
+	plain(k, start, bytes);
+	for (const uint64_t *end = &k->out[k->n]; v < end; v++)
+		if (is_id(*v))
+			*v = renamed(k, *v);
 }
 
 static void walk_state(struct walk *k, const struct vc_state *s)

@@ -11,6 +11,8 @@
 #include <sys/mman.h>
 #include <time.h>
 
+#define FIRST_PLACES 16384
+
 struct frame {
 	struct m_world w;
 	unsigned n, at;
@@ -52,14 +54,21 @@ static void *reserve(size_t bytes)
 	return p;
 }
 
+static void table_make(struct table *t, uint64_t places)
+{
+	t->bytes = places * sizeof *t->key;
+	t->key = reserve(t->bytes);
+	t->mask = places - 1;
+	madvise(t->key, t->bytes, MADV_HUGEPAGE);
+}
+
+/* It begins small: in a large one, nearly each of the first states costs a page fault. */
 static void table_open(struct table *t, uint64_t bytes)
 {
 	uint64_t places = 1;
 	while (places * 2 * sizeof *t->key <= bytes)
 		places *= 2;
-	t->bytes = places * sizeof *t->key;
-	t->key = reserve(t->bytes);
-	t->mask = places - 1;
+	table_make(t, places < FIRST_PLACES ? places : FIRST_PLACES);
 	t->used = 0;
 	t->limit = places / 8 * 7;
 }
@@ -69,15 +78,34 @@ static void table_close(struct table *t)
 	munmap(t->key, t->bytes);
 }
 
+/* Where it is, or the free place where it belongs. */
+static struct m_key *table_place(const struct table *t, struct m_key k)
+{
+	uint64_t i = k.a & t->mask;
+	while (t->key[i].b && (t->key[i].a != k.a || t->key[i].b != k.b))
+		i = (i + 1) & t->mask;
+	return &t->key[i];
+}
+
+static void table_grow(struct table *t)
+{
+	struct table old = *t;
+	table_make(t, 2 * (old.mask + 1));
+	for (uint64_t i = 0; i <= old.mask; i++)
+		if (old.key[i].b)
+			*table_place(t, old.key[i]) = old.key[i];
+	table_close(&old);
+}
+
 /* True if it was not there yet. */
 static bool table_add(struct table *t, struct m_key k)
 {
-	uint64_t i = k.a & t->mask;
-	for (; t->key[i].b; i = (i + 1) & t->mask)
-		if (t->key[i].a == k.a && t->key[i].b == k.b)
-			return false;
-	t->key[i] = k;
-	t->used++;
+	struct m_key *place = table_place(t, k);
+	if (place->b)
+		return false;
+	*place = k;
+	if (++t->used > t->mask / 2 && t->mask < t->limit)
+		table_grow(t);
 	return true;
 }
 
