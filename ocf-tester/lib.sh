@@ -42,7 +42,7 @@ unit() {
 }
 
 # agent NAME ACTION [VARIABLE=VALUE]...: sets rc, reason, output, took_ms. Parameters are given as
-# unit=..., everything in capitals goes to the environment as it is.
+# unit=..., everything in capitals goes to the environment as it is. $loading: seconds until its main() begins.
 agent() {
 	local file=$agents/$1 action=$2 start var
 	local -a env=(OCF_ROOT=/usr/lib/ocf OCF_RESOURCE_INSTANCE=rsc1
@@ -55,10 +55,10 @@ agent() {
 		*) env+=("OCF_RESKEY_$var") ;;
 		esac
 	done
-	start=$(date +%s%3N)
-	output=$(timeout -k 1 120 env ${ignored:+"--ignore-signal=$ignored"} "${env[@]}" "$file" "$action" 2>&1)
+	start=${EPOCHREALTIME/[.,]/}
+	output=$(timeout -k 1 120 env ${ignored:+"--ignore-signal=$ignored"} "${env[@]}" ${loading:+sh -c "sleep $loading; exec \"\$@\"" -} "$file" "$action" 2>&1)
 	rc=$?
-	took_ms=$(($(date +%s%3N) - start))
+	took_ms=$(((${EPOCHREALTIME/[.,]/} - start) / 1000))
 	reason=$(sed -n 's/^ocf-exit-reason://p' <<<"$output")
 }
 

@@ -235,9 +235,10 @@ check "vm: a bad number does not keep stop from stopping" test "$rc" = 0
 vm_up
 pid=$(qemu_pid)
 kill -STOP "$libvirtd_pid"
-vm monitor timeout=8000; ended "vm: monitor, libvirt hangs, QEMU there: degraded" 190 'does not answer' 8000
-vm monitor timeout=8000 OCF_RESKEY_CRM_meta_interval=0; ended "vm: probe, libvirt hangs, QEMU there" 0 'does not answer' 8000
-vm monitor timeout=8000 domain=other; ended "vm: monitor, libvirt hangs, no QEMU: never \"not running\"" 1 'does not answer' 8000
+vm monitor timeout=4000; ended "vm: monitor, libvirt hangs, QEMU there: degraded" 190 'does not answer' 4000
+vm monitor timeout=2000 OCF_RESKEY_CRM_meta_interval=0; ended "vm: probe, libvirt hangs, QEMU there" 0 'does not answer' 2000
+vm monitor timeout=2000 domain=other; ended "vm: monitor, libvirt hangs, no QEMU: never \"not running\"" 1 'does not answer' 2000
+loading=0.4 vm monitor timeout=4000; ended "vm: monitor, libvirt hangs: the time to load it counts" 190 'does not answer' 4000
 vm start timeout=4000; ended "vm: start, libvirt hangs" 1 'does not answer' 4000
 vm stop timeout=5000; ended "vm: stop, libvirt hangs: in time, and no success" 1 'does not answer' 5000
 check "vm: ... indeed it still runs" alive "$pid"

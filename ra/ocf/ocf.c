@@ -6,12 +6,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/paths.h"
 #include "base/text/advice.h"
 
 #define TIMEOUT_MIN_MS 1000
 #define TIMEOUT_MAX_MS (24 * 3600 * 1000)
+#define LOADING_MAX_NS (500 * VT_NS_PER_MS) /* an older process was a shell that has used exec */
 
 static const struct ocf_param *find_param(const struct ocf_agent *agent, const char *name)
 {
@@ -150,6 +152,24 @@ static int usage(const struct ocf_agent *agent, int code)
 	return code;
 }
 
+/* Pacemaker's clock already runs while libvirt's libraries are loaded. */
+static uint64_t process_started_ns(void)
+{
+	uint64_t now_ns = vt_boottime_ns();
+	char line[1024];
+	FILE *stat = fopen("/proc/self/stat", "re");
+	if (!stat)
+		return now_ns;
+	const char *field = fgets(line, sizeof line, stat) ? strrchr(line, ')') : NULL;
+	fclose(stat);
+	for (int number = 3; field && number <= 22; number++) /* starttime, in proc(5) */
+		field = strchr(field + 1, ' ');
+	if (!field)
+		return now_ns;
+	uint64_t ns = strtoull(field, NULL, 10) * 1000 / sysconf(_SC_CLK_TCK) * VT_NS_PER_MS;
+	return now_ns - ns < LOADING_MAX_NS ? ns : now_ns - LOADING_MAX_NS;
+}
+
 int ocf_main(const struct ocf_agent *agent, int argc, char **argv)
 {
 	const char *name = argc == 2 ? argv[1] : "";
@@ -166,7 +186,7 @@ int ocf_main(const struct ocf_agent *agent, int argc, char **argv)
 		struct ocf_run run = {
 		    .agent = agent,
 		    .action = a->name,
-		    .started_ns = vt_boottime_ns(),
+		    .started_ns = process_started_ns(),
 		    .timeout_ms = timeout_ms(a),
 		    .probe = strcmp(name, "monitor") == 0 && (!interval || atol(interval) == 0),
 		};
