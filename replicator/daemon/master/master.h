@@ -81,6 +81,7 @@ enum {
 	MA_RESTART_MAX_MS = 120000,    /* of the time that a command takes between stop and start */
 	MA_PUBLISH_TIMEOUT_MS = 10000,
 	MA_PENDING_INTERVAL_MS = 10000,
+	MA_PENDING_SELDOM = 6,	     /* intervals between looks while all units run */
 	MA_PENDING_LOOKS = 3,	     /* that find this host pending: longer than joining takes */
 	MA_PENDING_FAILURES = 2,     /* in a row, each after so many looks: then it is told */
 	MA_FENCE_ANSWER_MS = 5000,   /* asked: then the watcher is killed and started again */
@@ -393,7 +394,7 @@ struct ma_master {
 	qb_loop_timer_handle cluster_timer, group_timer, proof_timer;
 
 	unsigned pending_looks; /* in a row that found this host pending */
-	unsigned pending_failures;
+	unsigned pending_failures, pending_intervals;
 	enum ma_touch pending_touch;
 	qb_loop_timer_handle pending_timer;
 

@@ -3,9 +3,9 @@
  * When a network is repaired, two of Pacemaker's controllers may write down this host's state at
  * the same time. If the one that had it fenced is late, "expected to be down" stays in the CIB:
  * crm_mon shows the host as "pending", nothing is started on it, and nothing ever corrects that.
- * Its units have one copy then. So while a unit is not started here, this looks for such a record,
- * and puts right one that lasts. If the controller happens to write it anew, it does not decide
- * anew what runs where, and has to be asked to.
+ * Its units have one copy then, or cannot take a VM over. So this looks for such a record, often
+ * while a unit is not started here, and puts right one that lasts. If the controller happens to
+ * write it anew, it does not decide anew what runs where, and has to be asked to.
  */
 #include "daemon/master/master.h"
 
@@ -66,8 +66,8 @@ static void on_corrected(struct ma_master *m, void *arg, int result)
 	if (result == 0) {
 		vt_log(VT_WARN, NULL,
 		       "Pacemaker kept this host in the state 'pending' after the network was "
-		       "repaired, and started nothing here. Its record is corrected; units start "
-		       "again by themselves");
+		       "repaired, and would start nothing here. Its record is corrected; what is "
+		       "due starts by itself");
 		m->pending_touch = MA_TOUCH_MAKE;
 		if (touch(m))
 			return;
@@ -106,6 +106,13 @@ static bool a_unit_is_down(const struct ma_master *m)
 	return false;
 }
 
+/* Mirrors that outlived the fencing by lease give no sign of it. */
+static bool look_is_due(struct ma_master *m)
+{
+	return m->units && (a_unit_is_down(m) || m->pending_looks > 0 ||
+			    ++m->pending_intervals % MA_PENDING_SELDOM == 0);
+}
+
 static void on_due(void *data)
 {
 	struct ma_master *m = data;
@@ -113,7 +120,7 @@ static void on_due(void *data)
 	if (touch(m))
 		return;
 	/* alone in the cluster, this host is its only controller */
-	if (!m->ready || !m->quorate || m->member_nodes < 2 || !a_unit_is_down(m)) {
+	if (!m->ready || !m->quorate || m->member_nodes < 2 || !look_is_due(m)) {
 		m->pending_looks = 0;
 		look_again(m);
 	} else if (run(m, false, on_looked) < 0) {
