@@ -18,7 +18,7 @@ WARN := -Wall -Wextra -Wshadow -Wstrict-prototypes -Wmissing-prototypes -Wpointe
 	-Wwrite-strings -Wvla -Wformat=2 -Wundef -Wimplicit-fallthrough -Wnull-dereference
 SANITIZE := -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
 SOURCE_FLAGS := -std=gnu11 -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 -DFUSE_USE_VERSION=312 -Ireplicator -I. $(call system_includes,$(PKGS))
-COMPILE_FLAGS := $(SOURCE_FLAGS) -O2 -g $(WARN) $(if $(SAN),-Og $(SANITIZE),-D_FORTIFY_SOURCE=2 -fstack-protector-strong -fPIE)
+COMPILE_FLAGS := $(SOURCE_FLAGS) -O2 -g $(WARN) $(if $(SAN),-Og -g1 $(SANITIZE),-D_FORTIFY_SOURCE=2 -fstack-protector-strong -fPIE)
 HARDEN_LINK := -pie -Wl,-z,relro,-z,now
 # A program loads only the libraries that it calls.
 LINK_FLAGS := $(if $(SAN),$(SANITIZE),$(HARDEN_LINK)) -Wl,--as-needed $(shell pkg-config --libs $(PKGS) 2>/dev/null)
@@ -69,9 +69,12 @@ help:
 	@echo 'demo         two hosts, a real VM, a live move, a power cut, nothing lost: about three minutes'
 	@echo 'demo-console the web console of these two hosts, in your browser'
 	@echo 'check-quick  while you work: unit tests, a short simulation, the commands, lint of what changed'
-	@echo 'check        all tests in their short form; CHECK_PARTS="unit ctl": only these'
-	@echo 'soak         all long forms, and the tests of the tests; continues where it was stopped; SOAK_PARTS: only these'
-	@echo 'Their parts (tests/README.md):'
+	@echo 'check        every suite in its short form; CHECK_PARTS="unit lab/iso_*": only these parts of tests/budget.'
+	@echo '             It leaves to the soak: more than half of the topics of lab and machines, most deliberate faults,'
+	@echo '             Debian 13, XFS in the lab, hosts with their own kernel, DRBD, valgrind and the packages'
+	@echo 'check-topics the topics of lab and machines that check leaves out, in their short form'
+	@echo 'soak         all tests in their long form; continues where it was stopped; SOAK_PARTS: only these'
+	@echo 'Parts that are targets too (tests/README.md):'
 	@sed -nE 's/^((check|soak|lint)(-[a-z]+)+|lint|fuzz):.*/\1/p' Makefile | sort -u | xargs | fold -sw 110 | sed 's/^/    /'
 	@echo 'bench        vmtwin beside raw disks, QEMU and GlusterFS, on four links; BENCH_SECONDS=1: one short round'
 	@echo 'bench-guest  what a VM gets of it: fio in the test guest'
@@ -124,7 +127,9 @@ $(PROGRAMS) $(TOOLS) $(UNIT_TESTS) $(BUILD)/tests/sim $(BUILD)/tests/model: $(LI
 
 $(call objects_in,replicator/daemon/fencewatch): private OWN_FLAGS := $(FENCE_CFLAGS)
 $(BUILD)/vmtwin-fencewatch: private OWN_LIBS := $(FENCE_LIBS)
-$(UNIT_TESTS): private OWN_LIBS := -lcmocka
+# Unit tests are many, and each runs for a moment: optimising and linking them must not take longer than that.
+$(call obj,$(UNIT_SRC)): private OWN_FLAGS := -O0 -U_FORTIFY_SOURCE
+$(UNIT_TESTS): private OWN_LIBS := -lcmocka $(if $(wildcard /usr/bin/ld.lld),-fuse-ld=lld)
 
 -include $(shell find $(BUILD)/obj $(BUILD)/lint $(BUILD)/lab-tools -name '*.d' 2>/dev/null)
 
@@ -212,9 +217,9 @@ SOAK_SEEDS ?= 1000000
 check-sim: $(BUILD)/tests/sim
 	$(BUILD)/tests/sim --async --seeds $(SIM_SEEDS) --coverage
 .PHONY: soak-sim
-soak-sim: compiled
+soak-sim: build-unit
 	$(BUILD)/tests/sim --async --seeds $(SOAK_SEEDS)
-	BUILD=$(BUILD) tests/mutants/run sim
+	BUILD=$(BUILD) tests/mutants/run --sim
 
 # ---- the model: exhaustive exploration of the decision core ---------------------------------------
 SOAK_SCOPE_S ?= 200
@@ -227,11 +232,11 @@ soak-model: $(BUILD)/tests/model
 	$(BUILD)/tests/model --soak --partial --seconds $(SOAK_SCOPE_S) --mib 3072 -j 2
 
 # ---- deliberate faults: each must be noticed by a test ---------------------------------------------
-.PHONY: check-mutants check-mutants-changed
-check-mutants: compiled
-	BUILD=$(BUILD) tests/mutants/run all
-check-mutants-changed: compiled
-	BUILD=$(BUILD) tests/mutants/run all --changed
+.PHONY: check-mutants soak-mutants
+check-mutants: build-unit
+	@BUILD=$(BUILD) tests/mutants/run --sample
+soak-mutants: build-unit
+	@BUILD=$(BUILD) tests/mutants/run
 
 # ---- fuzzing: every decoder against any bytes ------------------------------------------------------
 FUZZ_SECONDS ?= 10
@@ -276,11 +281,12 @@ uninstall-man:
 
 # ---- the lab: two hosts on this machine -------------------------------------------------------------
 TREE := $(BUILD)/tree
-.PHONY: lab-tree guest lab-tools check-lab check-lab-1 check-lab-2 check-iso check-iso-device check-iso-plain check-lab-self check-lab-xfs soak-cuts soak-lab soak-drbd soak-isolation soak-iso-random soak-iso-scenarios
+.PHONY: lab-tree guest lab-tools check-lab-self check-lab-xfs soak-cuts soak-drbd soak-isolation soak-iso-random soak-iso-scenarios
 # Made anew only if something is newer: labs side by side copy it.
-lab-tree: $(TREE).made $(BUILD)/tests/ctl-call
-$(TREE).made: $(PROGRAMS) $(MAN) $(addprefix packaging/,$(SERVICES) $(SYSTEMD_FILES)) $(CONSOLE) Makefile
+lab-tree: $(TREE).made $(BUILD)/tests/follow
+$(TREE).made: $(PROGRAMS) $(MAN) $(addprefix packaging/,$(SERVICES) $(SYSTEMD_FILES)) $(CONSOLE) $(wildcard crm-config/examples/*.pcs) Makefile
 	@$(MAKE) --no-print-directory -s install DESTDIR=$(TREE)
+	@rm -rf $(TREE).cache
 	@touch $@
 guest: $(BUILD)/guest/type
 $(BUILD)/guest/type: $(wildcard tests/guest/*)
@@ -302,18 +308,6 @@ $(LAB_TOOLS)/%.so: tests/lab/%.c
 	@mkdir -p $(@D)
 	$(Q)$(CC) -std=gnu11 -O2 $(WARN) -D_GNU_SOURCE -shared -fPIC -o $@ $< -ldl
 lab-tools: $(LAB_TOOLS)/worker-core $(LAB_TOOLS)/worker-link $(LAB_TOOLS)/vmtwind-group $(LAB_TOOLS)/clockshift.so $(LAB_TOOLS)/softdog.so $(LAB_TOOLS)/step.so
-check-lab: lab-tree guest
-	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run $(LAB_TESTS)
-check-lab-1 check-lab-2: check-lab-%: lab-tree guest
-	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --part $*
-# Isolation in two halves, which run side by side: with a quorum device, and without.
-ISO_DEVICE := iso_qdevice iso_vote iso_agent iso_other iso_random
-ISO_PLAIN := iso_power iso_rings iso_witness iso_unfenced
-check-iso-device: lab-tree guest lab-tools
-	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run $(ISO_DEVICE)
-check-iso-plain: lab-tree guest lab-tools
-	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run $(ISO_PLAIN)
-check-iso: check-iso-device check-iso-plain
 # With default times: the 50 random rounds take as long as all the rest, so they run beside it.
 soak-isolation: lab-tree guest lab-tools
 	@$(MAKE) --no-print-directory -j2 soak-iso-random soak-iso-scenarios
@@ -324,7 +318,7 @@ soak-iso-random: lab-tree guest lab-tools
 soak-iso-fast: lab-tree guest lab-tools
 	@VT_BUILD=$(abspath $(BUILD)) VT_SHORT_LEASE=yes tests/lab/run --soak iso_random iso_busy iso_faster iso_faster_device
 soak-iso-scenarios: lab-tree guest lab-tools
-	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak --token 3000 $(filter-out iso_random,$(ISO_DEVICE) $(ISO_PLAIN))
+	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak --token 3000 $(addprefix iso_,qdevice vote agent other power rings witness unfenced)
 check-lab-self: guest
 	@GUEST=$(abspath $(BUILD)/guest) tests/lab/selftest ext4
 check-lab-xfs: lab-tree guest
@@ -337,10 +331,6 @@ soak-promise: lab-tree guest
 # DRBD needs its kernel module: two machines of QEMU have it.
 soak-drbd: lab-tree guest $(BUILD)/vmtwin-config
 	@tests/drbd/run $(abspath $(BUILD))
-soak-lab: lab-tree guest lab-tools $(BUILD)/tests/slow-link
-	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak $(LAB_TESTS)
-soak-lab-%: lab-tree guest lab-tools $(BUILD)/tests/slow-link
-	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak --part $*
 
 # ---- the console's tools: a browser's driver, axe, tsc and ESLint. No package needs them -----------------
 NODE_TOOLS := $(BUILD)/npm/installed
@@ -350,14 +340,16 @@ $(NODE_TOOLS): tests/console/package.json tests/console/package-lock.json
 	@touch $@
 
 # ---- two machines with systemd and packages (tests/machines) -------------------------------------------
-.PHONY: check-machines soak-machines
-check-machines: guest
+.PHONY: build-machines soak-machines
+build-machines: build-lab $(NODE_TOOLS) $(BUILD)/test-deb/made
+$(BUILD)/test-deb/made: $(TREE).made $(shell find packaging -type f)
 	@packaging/deps machines
-	@$(MAKE) --no-print-directory deb $(NODE_TOOLS)
-	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run
-soak-machines: guest
-	@packaging/deps machines
-	@$(MAKE) --no-print-directory deb $(NODE_TOOLS)
+	@packaging/deb --compiled $(BUILD)
+	@touch $@
+# The soak installs the packages as users build them.
+soak-machines soak-hardware: export VT_DEBS = $(abspath $(BUILD))/$@/deb
+soak-machines: build-machines
+	@packaging/deb $(BUILD)/$@
 	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak --release bookworm --release trixie
 	@for topic in setup grow; do VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak --release bookworm --release trixie $$topic || exit 1; done
 	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak --release bookworm+trixie mixed
@@ -365,9 +357,8 @@ soak-machines: guest
 
 # ---- two hosts with their own kernel, AppArmor and BMCs (tests/hardware) -----------------------------
 .PHONY: soak-hardware
-soak-hardware: guest
-	@packaging/deps machines
-	@$(MAKE) --no-print-directory deb
+soak-hardware: build-machines
+	@packaging/deb $(BUILD)/$@
 	@VT_BUILD=$(abspath $(BUILD)) tests/hardware/run
 
 # ---- the watchdog on a real kernel ------------------------------------------------------------------
@@ -383,9 +374,10 @@ linted = $(if $(LINT_ONLY),$(filter $(LINT_ONLY),$(1)),$(1))
 SHELL_FILES = $(call linted,$(shell grep -rIlE '^.!/bin/(ba)?sh|^. shellcheck shell=' packaging tests ocf-tester crm-config .ci))
 LINT_SRC := $(call sources,$(PRODUCT) ocf-tester tests)
 LINT_HEADERS := $(call headers,$(PRODUCT) tests)
-.PHONY: lint lint-changed lint-js lint-shell lint-width lint-layers lint-definition lint-quoting lint-cppcheck lint-tidy lint-warnings
-lint: lint-js lint-shell lint-width lint-layers lint-definition lint-quoting lint-cppcheck lint-tidy lint-warnings
-lint-changed: compiled
+.PHONY: lint lint-rules lint-changed lint-js lint-shell lint-width lint-layers lint-definition lint-quoting lint-cppcheck lint-tidy lint-warnings
+lint: lint-js lint-shell lint-cppcheck lint-tidy lint-rules
+lint-rules: lint-width lint-layers lint-definition lint-quoting lint-warnings
+lint-changed: build-unit
 	@$(MAKE) --no-print-directory lint LINT_ONLY="Makefile $$(tests/changed $(BUILD) | xargs)"
 lint-shell:
 	@echo $(SHELL_FILES) | xargs -r shellcheck -x -P SCRIPTDIR
@@ -422,7 +414,7 @@ $(BUILD)/lint/%.tidy: %.c .clang-tidy $(BUILD)/flags/TIDY_FLAGS
 	@$(CC) $(SOURCE_FLAGS) $(FENCE_CFLAGS) -MM -MP -MT $@ -MF $@.d $<
 	@touch $@
 
-lint-warnings: compiled
+lint-warnings: build-unit
 	@failed=0; for said in $$(find $(BUILD)/obj -name '*.said' -size +0); do \
 		source=$${said#$(BUILD)/obj/}; source=$${source%.o.said}.c; [ ! -e $$source ] || \
 		{ echo "FAILED the compiler warns of $$source:"; cat $$said; failed=1; }; done; exit $$failed
@@ -448,9 +440,12 @@ check-kernel: $(BUILD)/tests/dp-pair $(BUILD)/tests/dp-rights guest
 # ---- unit tests once more, with sanitizers and under valgrind --------------------------------------------
 # Not those that use io_uring or a pidfd: valgrind does not see what the kernel writes there, and Debian 12's lacks pidfd_open().
 VALGRIND_TESTS := $(filter $(foreach folder,base core wire stonith crm-config,$(BUILD)/tests/unit/$(folder)/%),$(filter-out %/test_spawn,$(UNIT_TESTS)))
-.PHONY: check-san check-valgrind
+SANITIZED = $(MAKE) --no-print-directory SAN=1 BUILD=$(BUILD)/asan
+.PHONY: build-san check-san check-valgrind
+build-san:
+	@+$(SANITIZED) $(patsubst %.c,$(BUILD)/asan/%,$(UNIT_SRC))
 check-san:
-	@$(MAKE) --no-print-directory SAN=1 BUILD=$(BUILD)/asan check-unit
+	@+$(SANITIZED) check-unit
 check-valgrind: $(UNIT_TESTS)
 	@tests/unit/run --valgrind $(VALGRIND_TESTS)
 
@@ -466,21 +461,19 @@ check-docs: $(PAGES:%=$(BUILD)/tests/page-%)
 	@rm -rf $(BUILD)/manual && $(MAKE) --no-print-directory -s install-docs DESTDIR=$(BUILD)/manual PREFIX=/usr
 	@tests/lint/links $(BUILD)/manual docs/man $(PRODUCT)
 
-# ---- everything ------------------------------------------------------------------------------------------
-# A+B: side by side; A,B: one after the other; @A: when nobody else wants a processor, so A must have no time limits.
-QUICK_PARTS ?= ctl+docs,unit,config,import+sim,lint-changed
-CHECK_PARTS ?= docs,bench,config,import,unit+san \
-	lab-1,iso-plain,ocf+lab-2,iso-device,ocf-images,fuzz+dp,ctl,alerts,machines,plan,kernel,watchdog,mutants-changed+@sim,model,lint
-SOAK_PARTS ?= soak-lab-1,soak-lab-4,lab-xfs+soak-lab-2,soak-lab-5+soak-lab-3+@soak-lint,model \
-	soak-iso-scenarios+soak-iso-random,lab-self,soak-alerts,soak-ocf+valgrind,fuzz,mutants,soak-sim,soak-model \
-	soak-iso-fast soak-machines+packages,plan,soak-dp-suite,soak-dp soak-hardware soak-drbd soak-resync soak-bench soak-demo
-# Less than these parts do when they are asked for by name.
+# ---- everything (tests/budget) ---------------------------------------------------------------------------
+# Less than the parts do when they are asked for by name.
 QUICK_SIZES ?= SIM_SEEDS=2000 VT_QUICK=yes
-CHECK_SIZES ?= SIM_SEEDS=4000 FUZZ_SECONDS=2 MODEL_OPTIONS=--brief VMTWIN_PLAN_SHORT=1 DEB_BUILD_OPTIONS=noautodbgsym
+CHECK_SIZES ?= SIM_SEEDS=8000 FUZZ_SECONDS=5 MODEL_OPTIONS=--brief VMTWIN_PLAN_SHORT=1 DEB_BUILD_OPTIONS=noautodbgsym
 SOAK_SIZES ?= SOAK_SEEDS=50000 SOAK_SCOPE_S=30 SOAK_OPS=500000 VT_ROUNDS=32
-.PHONY: deps demo demo-console soak-demo compiled check-quick check soak check-fuzz check-programs
-compiled: all $(UNIT_TESTS) $(TOOLS) $(BUILD)/tests/sim $(BUILD)/tests/model
-check-programs: compiled $(NODE_TOOLS) $(BUILD)/watchdog-guest lab-tree lab-tools guest
+.PHONY: deps demo demo-console soak-demo check-quick check check-topics soak check-fuzz check-suite build-product build-unit build-lab build-npm build-release
+# Parts run side by side, so each file is built by one of these before any part needs it.
+build-product: all $(TOOLS) $(BUILD)/tests/sim $(BUILD)/tests/model $(OCF_NEEDS) $(BUILD)/watchdog-guest
+build-unit: build-product $(UNIT_TESTS)
+build-lab: build-product lab-tree lab-tools guest
+build-npm: $(NODE_TOOLS)
+build-release:
+	@tests/lab/release $(BUILD) fc7ca90f || [ $$? = 75 ]
 # deps may bring pkg-config and the libraries' flags, which are asked for when the makefile is read: a new make after it.
 deps:
 	@packaging/deps check
@@ -495,13 +488,15 @@ demo-console:
 soak-demo: demo
 check-quick:
 	@packaging/deps check
-	@MAKE='$(MAKE)' $(QUICK_SIZES) tests/check $(BUILD) compiled $(QUICK_PARTS)
-check:
+	@MAKE='$(MAKE)' $(QUICK_SIZES) tests/check $(BUILD) quick '$(QUICK_PARTS)'
+check check-topics:
 	@packaging/deps check
-	@MAKE='$(MAKE)' $(CHECK_SIZES) tests/check $(BUILD) check-programs $(CHECK_PARTS)
+	@MAKE='$(MAKE)' $(CHECK_SIZES) tests/check $(BUILD) $(@:check-%=%) '$(CHECK_PARTS)'
 soak:
 	@packaging/deps check
-	@MAKE='$(MAKE)' $(SOAK_SIZES) tests/check --continue $(BUILD) check-programs $(SOAK_PARTS)
+	@MAKE='$(MAKE)' $(SOAK_SIZES) tests/check $(BUILD) soak '$(SOAK_PARTS)'
+check-suite:
+	@tests/lib/selftest
 check-fuzz: fuzz
 
 # ---- benchmarks, each in one run with what it is compared with (tests/bench/README.md) ---------------

@@ -43,7 +43,7 @@ primary_of() {
 	done
 }
 runs_on() { [ "$(on "$1" virsh -q domstate vm1 | head -n 1)" = running ]; }
-no_fence_constraint() { ! on "$1" cibadmin -Q --scope constraints | grep -q drbd-fence-by-handler; }
+no_fence_constraint() { lacks drbd-fence-by-handler on "$1" cibadmin -Q --scope constraints; }
 tell_state() { # instead of lib/test.sh's: no vmtwind runs here
 	local host
 	for host in host1 host2; do

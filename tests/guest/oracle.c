@@ -43,7 +43,7 @@
 #define MAX_REPORTS 20 /* faults told in full; all are counted */
 #define TAG_CHARS 8    /* of a boot's id, in each of its acknowledgements */
 
-/* The id of each boot of tests/hardware/guest.s, which has no file system to check. */
+/* The id of each boot of sector.s, which has no file system to check. */
 #define BARE_TAG "sector"
 
 /* One incarnation of the guest. */

@@ -27,8 +27,7 @@ install_package() { # HOST
 
 vm_make() {
 	local disk=$lab_dir/vm1
-	as --32 -o "$disk.o" "$here/guest.s" && ld -m elf_i386 -Ttext 0x7c00 --oformat binary -o "$disk.raw" "$disk.o" &&
-		truncate -s 32M "$disk.raw" && qemu-img convert -f raw -O qcow2 "$disk.raw" "$disk.qcow2" &&
+	"$here/../guest/build-sector" "$disk.qcow2" 9 &&
 		put host1 /var/lib/libvirt/images/vm1.qcow2 <"$disk.qcow2" && put host1 vm1.xml <"$here/vm1.xml" &&
 		on host1 virsh 'define vm1.xml; start vm1' && starts 1 && writes
 }

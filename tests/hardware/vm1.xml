@@ -1,5 +1,5 @@
 <!-- SPDX-License-Identifier: GPL-2.0-or-later -->
-<!-- The VM of guest.s. Its cache mode and its security labels are libvirt's defaults. -->
+<!-- The VM of ../guest/sector.s. Its cache mode and its security labels are libvirt's defaults. -->
 <domain type='qemu'>
   <name>vm1</name>
   <memory unit='MiB'>16</memory>

@@ -15,7 +15,6 @@ tail_only() { oracle --tail 6 "$stamped"; }
 missing() { tail_only | sed -n 's/^missing at the end, as allowed: //p'; }
 tells() { quiet_on "$1" timeout 15 vmtwin "${@:3}" | grep -E -- "$2"; } # HOST TEXT COMMAND...
 
-need "vm1 is ready" vm1_ready
 starts="$(boots) $(vm_host)"
 check "async in one file: it stays in sync" says 0 "until host2 has the same" on host1 vmtwin mode vm1 async
 check "... and in the other one" says 0 "works in mode async" on host2 vmtwin mode vm1 async

@@ -4,7 +4,6 @@
 # shellcheck source=SCRIPTDIR/lib/backup.sh
 . "$test_home/lib/backup.sh"
 
-need "vm1 is ready" vm1_ready
 need "a share" nas_begins
 primary=$(vm_host) second=$(second) starts=$(boots)
 
@@ -60,7 +59,7 @@ configure "command = /usr/local/sbin/save-vm copy"
 forget_records
 check "a site's command is due" says 0 "saved as" on "$second" vmtwin backup --due
 check "... and has run" test -s "$world/nas/vm1.conf"
-check "... once" test -z "$(on "$second" vmtwin backup --due)"
+check "... once" says_nothing on "$second" vmtwin backup --due
 need "the disk is gone from the unit" on "$primary" mv "$vm_dir/$guest_image" "$vm_dir/away"
 check "... that is no backup" says 1 "$guest_image (is missing|was deleted)" on "$second" vmtwin backup vm1
 need "... it is back" on "$primary" mv "$vm_dir/away" "$vm_dir/$guest_image"

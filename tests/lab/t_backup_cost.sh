@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
-# Afterwards: a new lab
+# Afterwards: any state
 # make bench-backup: the figures of PERFORMANCE.md. VT_PHASES chooses among them. No figure is asserted.
 # shellcheck source=SCRIPTDIR/lib/backup.sh
 . "$test_home/lib/backup.sh"
@@ -81,7 +81,6 @@ phase_large() {
 	for engine in $engines; do timed_backup "20 GiB, first" "$engine"; done
 }
 
-need "vm1 is ready" vm1_ready
 need "a share" nas_begins
 for engine in $engines; do
 	use "$engine" && need "a repository of $engine" on host1 vmtwin backup --init && copy_settings host1

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
-# Afterwards: a new lab, because vmtwin-watch runs.
+# Afterwards: any state
 # The repository rots, or loses a file. vmtwin names the points, the next point is whole, and the way out works. VT_PARTS: some of borg
 # and restic. VT_RELEASES: some of bookworm and trixie, whose engines repair in different ways.
 
@@ -76,7 +76,6 @@ append_only() {
 	check "$what: the server's check finds nothing" says 0 'is sound' job "$second" backup --check
 }
 
-need "vm1 is ready" vm1_ready
 host=$(vm_host) second=$(second)
 need "the VM is off, so that only the test changes its data" job "$host" stop vm1
 second() { echo "$second"; }

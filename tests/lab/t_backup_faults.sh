@@ -1,12 +1,14 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Afterwards: any state
+# Guest: sector
 # Each fault strikes a running backup, with borg and with restic. The guest loses nothing, no incomplete point is listed, and the next
 # backup succeeds. VT_PARTS: some of borg and restic. VT_FAULTS: some of the functions below.
-# Afterwards: a new lab
 # shellcheck source=SCRIPTDIR/lib/backup.sh
 . "$test_home/lib/backup.sh"
 
-readonly extra_mib=64
+readonly extra_mib=64 all_faults="killed full power_cuts append_only corosync_ends"
+declare -rA some_faults=([borg]="killed power_cuts" [restic]="full corosync_ends") # of the short form
 slowly() { configure "$engine = ${1:-$repository}" "rate_mib = 4" "${@:2}"; }
 strikes() { # WHAT [REPOSITORY [LINE...]]
 	what="$engine, $1" second=$(second) starts=$(boots)
@@ -27,7 +29,7 @@ did_no_harm() {
 	check "$what: no new point is listed" has_points "$count"
 }
 stored_kib() { du -sk --apparent-size "$world/nas/vms" | cut -f1; }
-no_engine() { ! quiet_on "$second" pgrep -r R,S,D,T -x "$engine"; }
+no_engine() { denies quiet_on "$second" pgrep -r R,S,D,T -x "$engine"; }
 is_locked() { compgen -G "$world/nas/vms/lock.exclusive/*" || compgen -G "$world/nas/vms/locks/*"; }
 
 killed() {
@@ -188,7 +190,6 @@ is_whole() {
 	by_hand "$(second)" "mkdir /srv/point && cd /srv/point && $get && cmp files/extra $store/data/extra && rm -r /srv/point"
 }
 
-need "vm1 is ready" vm1_ready
 need "data that does not change" on "$(vm_host)" dd if=/dev/urandom of="$vm_dir/extra" bs=1M count=$extra_mib conv=fsync status=none
 for engine in ${VT_PARTS:-borg restic}; do
 	what=$engine count=0
@@ -201,7 +202,7 @@ for engine in ${VT_PARTS:-borg restic}; do
 		- "$test_home/lab" "$lab_name"
 	count=1
 	need "$engine: ... once" has_points 1
-	for fault in ${VT_FAULTS:-killed full power_cuts append_only corosync_ends}; do "$fault"; done
+	for fault in ${VT_FAULTS:-$(short_or_long "${some_faults[$engine]}" "$all_faults")}; do "$fault"; done
 	if [ "$engine" = borg ]; then foreign_lock; else restic_prunes; fi
 	check "$engine: the last point and the repository are whole" is_whole
 	backups_end

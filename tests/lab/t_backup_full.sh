@@ -16,7 +16,6 @@ leave_room() { on "$second" bash -c 'mount -o remount,size=$(($(df -k --output=u
 new_data() { on "$host" dd if=/dev/urandom of="$vm_dir/new.raw" bs=1M count="$1" conv=fsync status=none; } # MIB
 keep() { configure "$engine = $address" "keep = $1" "environment = BORG_RSH=sh -c 'exec borg serve'"; }
 
-need "vm1 is ready" vm1_ready
 host=$(vm_host) second=$(second) repository=/srv/small/vms
 for what in ${VT_PARTS:-borg served restic}; do
 	# borg wants 520 MiB to stay free until it has compacted.

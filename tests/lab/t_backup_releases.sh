@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
-# Afterwards: a new lab
+# Afterwards: any state
 # What the engines of one Debian have saved, those of the other one list, drill, restore and continue. The first point of each repository
 # is made by the last release that marked borg's archives by a rename. VT_PARTS: some of borg and restic.
 
@@ -40,7 +40,6 @@ repair_tags() {
 
 need_release $release
 cp "$build/tree-$release/usr/sbin/vmtwin" "$world/vmtwin-older"
-need "vm1 is ready" vm1_ready
 need "its guest has an agent" gets_agent_and_screen
 for engine in ${VT_PARTS:-borg restic}; do
 	change_to bookworm

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # What is wrong is named, and nothing is lost: wrong options, a second daemon, a taken port, wrong keys, a peer of another
 # unit, damaged metadata, a missing store. On a unit of its own, vm2, run by hand; vm1's VM must not notice.
 
@@ -142,7 +143,6 @@ another_unit() {
 	stop2 host2 >/dev/null
 }
 
-need "vm1 is ready" vm1_ready
 primary=$(vm_host)
 starts=$(boots)
 wrong_options

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
-# Afterwards: a new lab
+# Afterwards: any state
 # No command ends a QEMU that has the only copy of a layer, or whose VM would not start again. What each refusal advises works.
 
 # shellcheck source=SCRIPTDIR/lib/ready.sh
@@ -17,7 +17,6 @@ follow_refusal() { on "$host" bash -c "$(job "$second" restart vm1 2>&1 | grep -
 copy_view() { judged "$host" && job "$second" view vm1 -- tar -cSf /run/world/view.tar . && on "$host" tar -xf /run/world/view.tar "--one-top-level=$1"; } # DIRECTORY
 replace() { on "$host" bash -c 'qemu-img create -q -f qcow2 "$1.new" 16M && mv "$1.new" "$1"' - "$vm_dir/$1"; } # NAME
 
-need "vm1 is ready" vm1_ready
 host=$(vm_host) second=$(second) reads=$(founds)
 need "a second disk" job "$host" add-disk vm1 16M
 base=$(disk_of "$host" vdb)
@@ -58,7 +57,7 @@ need "vmtwin-watch" watch_begins
 need "another backup" copy_view /var/tmp/good
 check "... is restored" job "$host" restore vm1 --from /var/tmp/good --yes
 check "... which both hosts list as an event" wait_for 60 on "$second" grep -q 'vm1 was restored from' /var/lib/vmtwin/events.json
-check "... and neither calls interrupted" not says 0 interrupted job "$host" log vm1 -n 500
+check "... and neither calls interrupted" lacks interrupted job "$host" log vm1 -n 500
 
 need "its disk is deleted" on "$host" rm "$(disk_of "$host" vdb)"
 check "--force stops it" says 0 "vm1: off" job "$second" stop vm1 --force

@@ -4,7 +4,6 @@
 
 both_off() { lab list | grep "^$lab_name " | grep -q 'host1=off host2=off'; }
 
-need "vm1 is ready" vm1_ready
 orders=("secondary primary")
 [ "$VT_SOAK" = no ] || orders+=("primary secondary")
 for order in "${orders[@]}"; do

@@ -166,13 +166,12 @@ in_time() {
 	[ $((SECONDS - began)) -lt 15 ]
 }
 
-need "vm1 is ready" vm1_ready
 starts=$(boots)
 primary=$(vm_host)
 peer=$primary
 host=$(other "$primary")
 need "vm2" make_vm2
-enable corosync && enable pacemaker && enable vmtwind && put_service && disable libvirt-guests
+disable libvirt-guests
 need "before anything is broken there is no error" clean
 need "nor in comparison with the other host" same_facts
 check "its facts" clean --peer-facts "$facts"

@@ -36,7 +36,6 @@ fail_over() { # WHAT
 	check "$1: PRIM and SECOND green" becomes_green || exit
 }
 
-need "vm1 is ready" vm1_ready
 cp "$build/lab-tools/clockshift.so" "$world/"
 for host in "$(other "$(vm_host)")" "$(vm_host)"; do
 	give_shim "$host"

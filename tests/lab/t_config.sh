@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # vmtwin-config on a cluster that runs: what README has typed is what the unit file means; one changed key changes one thing, and the
 # VM does not notice unless it must; a unit is taken out, its VM is a plain one, and is put in again from one file.
 
@@ -23,7 +24,6 @@ plain_vm() { # HOST: by libvirt alone, from the files in the directory
 	on "$1" timeout 30 virsh start vm1 && read_back $((reads + 1))
 }
 
-need "vm1 is ready" vm1_ready
 primary=$(vm_host)
 second=$(other "$primary")
 starts=$(boots)
@@ -99,7 +99,7 @@ primary=$(vm_host)
 file=$(quiet_on host1 cat /etc/vmtwin/units/vm1.conf)
 check "remove, tried: nothing was changed" eval 'on host1 vmtwin-config remove --dry-run vm1 >/dev/null && unchanged'
 check "remove" says 0 "has been removed from the cluster.* on $primary: vmtwin release vm1" on host1 timeout 300 vmtwin-config remove vm1
-check "remove: its resources and constraints are gone" not grep -q 'vm1' <<<"$(cib_of)"
+check "remove: its resources and constraints are gone" lacks vm1 cib_of
 check "remove: the VM was shut down" not vm_runs_on "$primary"
 if [ "$VT_SOAK" = yes ]; then
 	check "remove: the group's other resource never stopped" test "$since" = "$(runs_since "$primary")"

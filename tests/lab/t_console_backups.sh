@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
+# Afterwards: any state
 # Backups and drills in the console, by clicks in Chromium, on the host that does not make them. Pictures are in build/console-pictures.
-# Afterwards: a new lab, because the VM has been restored.
 
 if [ ! -x /usr/lib/cockpit/cockpit-ws ] || [ ! -e "$build/npm/installed" ]; then
 	skip "this needs packaging/deps console, and make build/npm/installed"
@@ -66,7 +66,7 @@ restores() {
 troubles() {
 	on_both bash -c 'umask 077 && echo "patience_s = 20" >/etc/vmtwin/alert.conf'
 	configure "borg = $nas/gone" "alarm_after_s = 10" "skip = vm1-restored"
-	need "a backup fails" not on host1 vmtwin backup vm1
+	need "a backup fails" denies on host1 vmtwin backup vm1
 	need "a scheduled drill fails" eval 'drills_are_scheduled && gets_agent_and_screen && drill_fails'
 	check "both are alarms, beside a VM that is safe" eval 'page sees .events "Alarmvm1 has had no good backup" &&
 		page sees .events "Alarmvm1 has not booted" && page sees .headline "^Safe$"'
@@ -83,7 +83,6 @@ only_looking() {
 	looks_well backups-looking
 }
 
-need "vm1 is ready" vm1_ready
 need "vmtwin-watch" watch_begins
 browser_start
 visit "$(vm_host)"

@@ -12,7 +12,6 @@ revive() { # HOST BOOTS
 	wait_for 45 booted_more_than "$1" "$2" || power_cycle "$1"
 }
 
-need "vm1 is ready" vm1_ready
 primary=$(vm_host)
 second=$(other "$primary")
 before="$(boots) $(shots)"

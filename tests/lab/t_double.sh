@@ -68,7 +68,6 @@ master_and_link() {
 	tidy
 }
 
-need "vm1 is ready" vm1_ready
 link_then_primary
 secondary_then_primary
 both_workers

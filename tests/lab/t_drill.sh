@@ -23,7 +23,6 @@ uuid_inside() {
 	ask_agent '{"execute":"guest-file-read","arguments":{"handle":'"$file"'}}' | jq -r '.return."buf-b64"' | base64 -d
 }
 
-need "vm1 is ready" vm1_ready
 from=$(vm_host)
 to=$(other "$from")
 plain=$(definition "$from")

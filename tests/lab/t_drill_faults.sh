@@ -11,7 +11,6 @@ signal_drill() { on "$1" kill "-$2" "$(command_on "$1")"; } # HOST SIGNAL
 ends_with() { kept_says "$1" && kept_says "^exit $2" && is_tidy "$to"; } # TEXT CODE
 copy_runs() { quiet_on "$to" pgrep -f 'guest=vmtwin-drill-vm[1],'; }
 
-need "vm1 is ready" vm1_ready
 from=$(vm_host)
 to=$(other "$from")
 plain=$(definition "$from")
@@ -59,6 +58,6 @@ check "... and the drill's guest is gone" not copy_runs
 signal_drill "$to" CONT
 check "... as it then says" ends_with 'this host is needed for the VM vm1' 6
 
-check "none of this was recorded" not on "$to" test -e /var/lib/vmtwin/outcomes/vm1.drill
+check "none of this was recorded" denies on "$to" test -e /var/lib/vmtwin/outcomes/vm1.drill
 check "PRIM and SECOND green" becomes_green
 check "$(verdict)" nothing_lost

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
-# Afterwards: a new lab
+# Afterwards: any state
 # What a drill can boot: a VM with a TPM and a snapshot; its backups; a directory; the sides of a fork.
 
 # shellcheck source=SCRIPTDIR/lib/drill.sh
@@ -13,7 +13,6 @@ qemu_files() { on "$to" bash -c 'readlink "/proc/$(<"/run/libvirt/qemu/$1.pid")"
 copy_tpm() { echo "/var/lib/libvirt/swtpm/$(virsh_on "$to" domuuid $copy | xargs)"; }
 given_as_it_is() { on "$to" find $given -type f -printf '%p %u %m %T@ ' -exec sha256sum {} \; ; }
 
-need "vm1 is ready" vm1_ready
 from=$(vm_host)
 to=$(other "$from")
 cp "$guest/initrd-watched" "$world/guest/"
@@ -38,7 +37,7 @@ on "$to" install -m 600 /dev/stdin /var/lib/libvirt/images/update.iso < <(head -
 check "it can be given a disk" on "$to" bash -c "$(grep -o 'virsh attach-disk[^`]*' "$repo/docs/guide/DRILLS.md")"
 check "its guest is switched off" virsh_on "$to" destroy $copy
 check "... which ends it" kept_says 'has ended: its guest is off'
-check "... and the copy of the TPM is gone" wait_for 30 not on "$to" test -e "$tpm"
+check "... and the copy of the TPM is gone" wait_for 30 denies on "$to" test -e "$tpm"
 check "all units are drilled" says 0 'vm1: booted' shown "$from" 'vmtwin drill --all'
 check "the timer's command leaves it to the secondary" says 0 "left to $to" on "$from" \
 	bash -c "$(sed -n 's/^ExecStart=//p' "$repo/packaging/vmtwin-drill.service")"

@@ -10,7 +10,6 @@ size_on() { on "$1" stat -c %s "$store/data/extra"; }
 same_extra() { [ "$(on host1 sha256sum "$store/data/extra")" = "$(on host2 sha256sum "$store/data/extra")" ]; }
 is_stopped() { not vm_runs_on host1 && not vm_runs_on host2; }
 
-need "vm1 is ready" vm1_ready
 primary=$(vm_host)
 second=$(other "$primary")
 

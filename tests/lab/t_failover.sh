@@ -4,14 +4,15 @@
 # acknowledged write) and of the secondary (the VM never stops). One of each; 20 and 10 in the soak.
 
 cut_primary() { # WHICH
-	local victim survivor reads began
+	local victim survivor reads began limit_ms
 	victim=$(vm_host) || { check "$1: one host runs the VM" false; return; }
 	survivor=$(other "$victim")
-	reads=$(founds)
+	reads=$(founds) limit_ms=$(takeover_limit_ms "$victim")
 	random_pause 4
 	began=$(now_ms)
 	check "$1: power cut of $victim" lab power-cut "$lab_name" "$victim" || return
 	check "$1: the VM reads back on $survivor" read_back $((reads + 1)) || return
+	timely "$1: until the VM was started" "$(took "$survivor" "$began" 'the VM is started')" "$limit_ms"
 	check "$1: $(verdict)" nothing_lost || return
 	check "$1: it goes on alone" goes_on 20 || return
 	note "$1: $survivor ALONE $(took "$survivor" "$began" "$said_alone") ms after the cut"
@@ -37,7 +38,6 @@ cut_secondary() { # WHICH
 	check "$1: $(verdict)" nothing_lost
 }
 
-need "vm1 is ready" vm1_ready
 [ "$VT_SOAK" = yes ] && primaries=20 secondaries=10 || primaries=1 secondaries=1
 failed=0
 for ((i = 1; i <= primaries && failed == 0; i++)); do

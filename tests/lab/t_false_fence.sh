@@ -4,7 +4,6 @@
 # both go on. Nothing can be done against it; but the fork is found when they meet, both branches are kept, nothing is
 # started until the operator has decided, and what he decided for goes on.
 
-need "vm1 is ready" vm1_ready
 lab fence-mode "$lab_name" lie
 lab cut "$lab_name" all
 check "both get a false yes: both may acknowledge" wait_for 120 both_write || exit

@@ -72,7 +72,6 @@ failing_split() {
 	check "$(verdict)" nothing_lost
 }
 
-need "vm1 is ready" vm1_ready
 failing
 if [ "$VT_SOAK" = yes ]; then
 	slow

@@ -10,7 +10,6 @@ cut_survived() {
 	check "$1: both hosts say flush" mode_becomes flush || exit
 }
 
-need "vm1 is ready" vm1_ready
 starts="$(boots) $(vm_host)"
 check "flush in one file: it stays in sync" says 0 "until host2 has the same" on host1 vmtwin mode vm1 flush
 check "... and in the other one" says 0 "works in mode flush" on host2 vmtwin mode vm1 flush

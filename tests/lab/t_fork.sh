@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # The operator's way out. A fork is told and decided: one branch given up, kept with its bytes, deleted by name (on a unit
 # of its own, vm2, run by hand). The other host lost for good: the survivor is forced, and Pacemaker starts the VM on it.
 
@@ -147,7 +148,7 @@ discard_unnoticed() {
 	rm "$codes"
 	wait
 	check "PRIM and SECOND green" becomes_green || return
-	check "Pacemaker has seen no failure" says fail '' eval 'on host1 crm_mon -1rf | grep -iE "fail-count=|failed resource"'
+	check "Pacemaker has seen no failure" lacks 'fail-count=|Failed Resource' on host1 crm_mon -1rf
 	check "the VM never stopped" test "$starts" = "$(boots)"
 	check "the branch is deleted" on "$second" bash -c \
 		'vmtwin discard-fork vm1 --yes --delete "$(cd "$1" && ls -d vm1.fork-*)"' - "${store%/*}"
@@ -202,7 +203,6 @@ lost_for_good() {
 	check "$(verdict)" nothing_lost
 }
 
-need "vm1 is ready" vm1_ready
 check "vm2 on both hosts" make2
 check "they get in step" wait_for 30 in_step
 make_fork

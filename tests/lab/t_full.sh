@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
-# Afterwards: a new lab
+# Afterwards: any state
 # A copy never fills a host, and a VM that is paused on a full host can be restarted on the other one.
 
 # shellcheck source=SCRIPTDIR/lib/domain.sh
@@ -9,9 +9,8 @@ job() { on "$1" timeout 300 vmtwin "${@:2}"; } # HOST WORDS...
 leave_free() { on "$1" bash -c 'sync -f /srv; fallocate -l $(($(stat -f -c "%a * %S" /srv) - $1 * 1048576)) /srv/ballast' - "$2"; } # HOST MIB
 fill() { leave_free "$1" 1 && on "$1" bash -c 'dd if=/dev/zero of=/srv/ballast2 bs=4k 2>/dev/null; sync -f /srv'; }
 empty() { on "$1" bash -c 'rm -f /srv/ballast /srv/ballast2; sync -f /srv'; }
-no_copy() { not on host1 ls "$store/data/big.raw" && not on host2 ls "$store/data/big.raw"; }
+no_copy() { denies on host1 test -e "$store/data/big.raw" && denies on host2 test -e "$store/data/big.raw"; }
 
-need "vm1 is ready" vm1_ready
 first=$(vm_host) second=$(other "$first") reads=$(founds)
 need "a disk of 200 MiB outside" on "$first" bash -c 'yes | head -c 200M >/srv/big.raw; virsh -q attach-disk vm1 /srv/big.raw vdb --persistent'
 for host in "$first" "$second"; do

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
-# Afterwards: a new lab
+# Afterwards: any state
 # A guest whose kernel has panicked while its QEMU runs on, with QEMU's real guest agent and QEMU's watchdog.
 
 # shellcheck source=SCRIPTDIR/lib/ready.sh
@@ -21,7 +21,6 @@ is_restarted() { # WHAT TEXT
 	on "$host" timeout 60 pcs resource cleanup vm1 >/dev/null
 }
 
-need "vm1 is ready" vm1_ready
 host=$(vm_host)
 cp "$guest/initrd-watched" "$world/guest/"
 need "the guest gets an agent, and tells nobody of a panic" redefine "$host" "s|/initrd<|/initrd-watched<|; s|<cmdline>|&unknown_nmi_panic |
@@ -49,7 +48,7 @@ check "watchdog: it is switched on" says 0 "next start" job set vm1 guest_check=
 need "watchdog: the VM is restarted" job restart vm1
 need "watchdog: the guest arms it" wait_for 90 grep -q "WATCHDOG armed" "$console"
 need "watchdog: it writes" goes_on 10 90
-check "watchdog: the definition has none" not on "$host" grep -q "<watchdog" "$vm_dir/vm1.xml"
+check "watchdog: the definition has none" denies on "$host" grep -q "<watchdog" "$vm_dir/vm1.xml"
 is_left_alone "watchdog, fed"
 check "watchdog: the guest panics" virsh_on "$host" inject-nmi vm1
 is_restarted watchdog "paused by its watchdog"

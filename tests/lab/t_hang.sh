@@ -3,7 +3,6 @@
 # A worker hangs past all limits and then goes on, on either host, and with nobody who kills it. Whoever wakes up too late
 # acknowledges nothing.
 
-need "vm1 is ready" vm1_ready
 hang_each "the worker" worker_pid
 
 # The same with Pacemaker told to keep its hands off: nobody kills what hangs, and it does wake up.

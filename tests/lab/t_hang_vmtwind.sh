@@ -4,6 +4,5 @@
 
 vmtwind_pid() { service_pid "$1" vmtwind; }
 
-need "vm1 is ready" vm1_ready
 hang_each vmtwind vmtwind_pid
 check "PRIM and SECOND green" becomes_green

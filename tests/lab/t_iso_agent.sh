@@ -148,7 +148,7 @@ vmtwind_dead() { # HOST
 	watch_vm_end
 	# With a long lease the agents notice before it is over: Pacemaker stops the unit, and nobody knows any more who went on.
 	if wait_for 60 vm_runs_on "$second"; then
-		check "$what: the VM reads back on $second" read_back $((reads + 1)) $((60 + boot_limit_s)) || exit
+		check "$what: the VM reads back on $second" read_back $((reads + 1)) 60 || exit
 	else
 		check "$what: $second owed no takeover: Pacemaker had stopped its unit meanwhile" test "$(worker_pid "$second")" != "$worker"
 		check "$what: $second says why" explains "$second" "whether $1 went on alone"
@@ -206,7 +206,6 @@ came_back() {
 	tidy
 }
 
-need "vm1 is ready" vm1_ready
 primary=$(vm_host)
 second=$(other "$primary")
 check "asked for itself: refused" says 1 "this host" on "$primary" fence_vmtwin -o reboot -n "$primary"

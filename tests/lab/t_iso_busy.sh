@@ -9,7 +9,6 @@ memberships() { on host1 grep -c 'A new membership' /var/log/corosync/corosync.l
 losses() { cat "$lab_dir"/hosts/host[12]/log/vmtwin/vm1.log | grep -c 'left the cluster membership'; }
 checked() { on host1 timeout 120 vmtwin check | grep -E "$1"; }
 
-need "vm1 is ready" vm1_ready
 need "its timing is fast" on host1 grep -qx 'timing = fast' /etc/vmtwin/units/vm1.conf
 minutes=${VT_MINUTES:-$(short_or_long 1 60)} loops=()
 before="$(boots) $(vm_host) $(losses)" formed=$(memberships)

@@ -1,14 +1,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
+# Afterwards: any state
 # Lab: --witness --token 3000
 # Fencing: vmtwin
-# Afterwards: a new lab, because its times were changed.
 # From the default times to timing = fast, with a witness.
 
 # shellcheck source=SCRIPTDIR/lib/faster.sh
 . "$test_home/lib/faster.sh"
 
-need "vm1 is ready" vm1_ready
 need "both get a witness" witness_is_configured
 starts=$(boots)
 check "the key is refused at first" says 1 'pcs cluster config update totem token=1000' on host1 timeout 120 vmtwin set vm1 timing=fast

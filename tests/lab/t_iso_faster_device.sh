@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
+# Afterwards: any state
 # Lab: --qdevice --token 3000
 # Fencing: vmtwin
-# Afterwards: a new lab, because its times were changed.
 # From the default times to timing = fast, with a quorum device: for its times the cluster is stopped under the VM.
 
 # shellcheck source=SCRIPTDIR/lib/faster.sh
@@ -16,7 +16,6 @@ device_is_changed() {
 	done
 }
 
-need "vm1 is ready" vm1_ready
 starts=$(boots) hosts="host1 host2"
 check "the key is refused at first" says 1 'set both to 2000, as /usr/share/doc/vmtwin/docs/guide/FENCING.md' on host1 timeout 120 vmtwin set vm1 timing=fast
 need "maintenance mode" maintenance true

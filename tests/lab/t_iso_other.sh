@@ -38,7 +38,6 @@ watchdogs() {
 	done
 }
 
-need "vm1 is ready" vm1_ready
 primary=$(vm_host)
 second=$(other "$primary")
 check "another resource" wait_for 30 on host1 timeout 60 pcs resource create other ocf:heartbeat:Dummy
@@ -82,7 +81,7 @@ check "corosync's shutdown is refused by Pacemaker" says 0 "Could not shutdown" 
 check "it is still armed" on "$second" test -s /run/vmtwin/vmtwind.proof
 # A vmtwind that was away for longer than the lease, all units stopped meanwhile: it was stopped in order.
 check "standby of $second" on host1 timeout 60 pcs node standby "$second"
-check "$second runs no unit" wait_for 60 eval '! on "$second" pgrep -x vmtwin-worker'
+check "$second runs no unit" wait_for 60 eval 'denies on "$second" pgrep -x vmtwin-worker'
 check "vmtwind there is stopped" lab service "$lab_name" "$second" stop vmtwind
 outlast $((lease_ms + 2000))
 check "and started" lab service "$lab_name" "$second" start vmtwind

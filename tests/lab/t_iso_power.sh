@@ -43,7 +43,6 @@ both_shoot() {
 	check "$what: $(verdict)" nothing_lost
 }
 
-need "vm1 is ready" vm1_ready
 primary=$(vm_host)
 one_is_shot "$primary"
 both_shoot

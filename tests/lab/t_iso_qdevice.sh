@@ -36,7 +36,6 @@ hung() { # HOST
 	iso_times "quorum device, ${what/$1/the $2}" - "$took" "$green_ms"
 }
 
-need "vm1 is ready" vm1_ready
 primary=$(vm_host)
 loses "quorum device, primary cut off" "$primary" cut_off "$primary"
 primary=$(vm_host) || exit

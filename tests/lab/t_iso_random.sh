@@ -75,7 +75,6 @@ round() { # SECONDS KIND SECONDS: until the cut; its kind (cut_primary)
 	becomes_green 60
 }
 
-need "vm1 is ready" vm1_ready
 for ((n = 1; n <= rounds; n++)); do
 	# Drawn here: the subshell of a check has random numbers of its own, which --seed does not repeat.
 	when=$((RANDOM % 6)).$((RANDOM % 10)) kind=$((RANDOM % 4)) part=0.$((RANDOM % 8))

@@ -38,7 +38,6 @@ both_rings() { # WHAT
 	iso_times "two networks, $what" - - "$green_ms"
 }
 
-need "vm1 is ready" vm1_ready
 primary=$(vm_host)
 replication=ring$(ring_of_link "$primary")
 check "the data link has a ring ($replication)" test "$replication" = ring0 -o "$replication" = ring1

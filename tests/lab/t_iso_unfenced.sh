@@ -15,7 +15,6 @@ allow() { # VALUE
 	done
 }
 
-need "vm1 is ready" vm1_ready
 check "the device does not start" wait_for 60 twin_refused
 check "it is not green" wait_for 75 shows host1 "orange .*could not fence"
 check "the reason is told" says 1 "neither a third vote nor a witness" on host1 fence_vmtwin -o monitor

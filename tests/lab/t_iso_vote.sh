@@ -88,12 +88,11 @@ moves() { # PRIMARY
 	fi
 	check "$what: $voter says that it does not write" comes_to_rest $voter
 	mended "$what"
-	check "$what, mended: it reads back" read_back $((reads + 1)) $((60 + boot_limit_s)) || exit
+	check "$what, mended: it reads back" read_back $((reads + 1)) 60 || exit
 	iso_times "$what" - "$up" "$green_ms"
 	tidy
 }
 
-need "vm1 is ready" vm1_ready
 primary=$(vm_host)
 dead_before "$primary"
 moves "$(vm_host)"

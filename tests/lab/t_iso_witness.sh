@@ -18,7 +18,7 @@ neither() {
 	lab cut "$lab_name" all pair
 	nobody "$what" $(($(wait_s) + 5))
 	mended "$what"
-	check "$what, mended: it reads back" read_back $((reads + 1)) $((60 + boot_limit_s)) || exit
+	check "$what, mended: it reads back" read_back $((reads + 1)) 60 || exit
 	iso_times "$what" - - "$green_ms"
 	tidy
 }
@@ -47,7 +47,6 @@ flaps() {
 	tidy
 }
 
-need "vm1 is ready" vm1_ready
 check "without a witness the device does not start" wait_for 60 device_refused
 check "both get a witness" witness_is_configured || { tell_state; exit; }
 check "both reach it" wait_for 10 eval 'fact host1 reached && fact host2 reached'

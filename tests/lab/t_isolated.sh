@@ -4,7 +4,6 @@
 # With a third vote (qnetd): a host cut off from everything has no quorum, and takes its VM down within its lease, whatever
 # else hangs there. Fencing that only says it worked makes no fork then.
 
-
 requests_since() { awk -v from="from $1:" -v since="$2" 'index($0, from) && $1 * 1000 >= since { n++ } END { print n + 0 }' "$world/power.log"; } # HOST MS
 times() { # ISOLATED OTHER SINCE
 	note "cut to frozen $(took "$1" "$3" "$said_frozen") ms, to held writes failed $(took "$1" "$3" "$said_failed") ms, to VM down $(vm_down_ms "$1" "$3") ms, to ALONE on the other side $(took "$2" "$3" "$said_alone") ms"
@@ -79,7 +78,6 @@ hang_whole() {
 	tidy
 }
 
-need "vm1 is ready" vm1_ready
 isolate lie nothing
 isolate fail pacemaker
 if [ "$VT_SOAK" = yes ]; then

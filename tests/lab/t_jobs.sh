@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
-# Afterwards: a new lab
+# Afterwards: any state
+# Guest: sector
 # The commands that do a whole job, mostly typed on the host that does not have the VM, while the guest's oracle watches.
 
 file=/etc/vmtwin/units/vm1.conf helper=/usr/libexec/vmtwin/vmtwin-errands
@@ -27,7 +28,6 @@ resumes() { # WHAT: the guest has started since reads was set
 # A release without errands, or a vmtwind that is away, looks like this.
 deafen() { on "$1" bash -c 'mv "$1" "$1.away" && kill "$(pgrep -ox vmtwin-errands)"' - $helper; }
 
-need "vm1 is ready" vm1_ready
 first=$(vm_host) second=$(other "$first") reads=$(founds)
 
 check "stop waits" says 0 "vm1: off" job "$second" stop vm1
@@ -41,7 +41,7 @@ check "set: the cluster" says 0 "Nothing to change" on "$first" vmtwin-config ap
 check "set: the mode counts at once" wait_for 30 says 0 "mode semi" job "$first" status vm1
 check "set: back to the default" job "$first" set vm1 mode = sync restarts = lease_ms= 30000
 check "set: it shows the settings" says 0 "^lease_ms = 30000" job "$second" set vm1
-check "set: the key is gone" not on "$second" grep -q restarts $file
+check "set: the key is gone" denies on "$second" grep -q restarts $file
 job host1 set vm1 restarts=5 >/dev/null &
 check "set: on both hosts at once" job host2 set vm1 restarts=6
 wait $!
@@ -54,7 +54,7 @@ on "$second" bash -c 'echo "start_tries = 7" >>"$1"' - $file
 check "status shows that they differ" wait_for 30 shows "$first" "unit files differ in start_tries"
 check "set: files that differ" refuses "differ in start_tries" "$first" set vm1 restarts=3
 check "set: that is corrected" job "$first" set vm1 start_tries=
-check "status shows it no more" wait_for 30 not shows "$first" "unit files differ"
+check "status shows it no more" wait_for 30 does_not_show "$first" "unit files differ"
 
 elsewhere=/var/lib/libvirt/images/extra.img
 check "add-disk: a size without a unit" says 64 "no size" job "$second" add-disk vm1 100
@@ -81,7 +81,7 @@ check "the VM ran all the time" test "$(founds)" = "$reads"
 
 check "standby of the VM's host" says 0 "vm1: running on $second" job "$second" standby "$first" --restart
 # A trial start may still be ending.
-check "standby: nothing runs there" wait_for 30 not on "$first" pgrep -x 'vmtwin-worker|qemu-system-x86'
+check "standby: nothing runs there" wait_for 30 denies on "$first" pgrep -x 'vmtwin-worker|qemu-system-x86'
 check "standby of the last host" refuses "vm1 has no other place" "$first" standby "$second"
 check "unstandby waits for green" job "$first" unstandby
 check "unstandby: green" is_green

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
-# Afterwards: a new lab
+# Afterwards: any state
 # set, unprotect and protect, interrupted at each of their steps (step.c): by a kill, by a power cut of the host without the VM, and by one
 # of the VM's host. Then the same command is typed again. VT_FAULTS chooses among them.
 
@@ -55,7 +55,7 @@ round() {
 	interrupted unprotect vm1
 	keeper=$(sed -n 's/.* is an ordinary VM on \(host.\) now.*/\1/p' "$output" | sort -u)
 	need "$what: it names one host" test "$keeper" = host1 -o "$keeper" = host2
-	check "$what: no unit is left" eval '! on host1 test -e $file && ! on host2 test -e $file'
+	check "$what: no unit is left" eval 'denies on host1 test -e $file && denies on host2 test -e $file'
 	need "$what: the old copy is deleted as it says" on "$(other "$keeper")" bash -c "$(grep -m1 '^    rm ' "$output") && sync -f /var"
 	quiet_on "$(other "$keeper")" virsh -q undefine vm1
 	need "$what: libvirt starts the VM" on "$keeper" virsh start vm1
@@ -66,7 +66,6 @@ round() {
 	runs_with_all
 }
 
-need "vm1 is ready" vm1_ready
 cp "$build/lab-tools/step.so" "$world/"
 first=$(vm_host) second=$(other "$first")
 for fault in ${VT_FAULTS:-kill other_cut own_cut}; do

@@ -9,7 +9,6 @@ within() { # SECONDS CMD...
 	"$@" && [ $SECONDS -le $end ]
 }
 
-need "vm1 is ready" vm1_ready
 primary=$(vm_host)
 check "maintenance mode" maintenance true
 pid=$(quiet_on "$primary" cat /run/lab/libvirtd.pid)

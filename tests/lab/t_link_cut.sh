@@ -9,7 +9,6 @@ link_ring() {
 	[[ $local_end =~ ^10\.[0-9]+\.1([01])\. ]] && echo "ring${BASH_REMATCH[1]}"
 }
 
-need "vm1 is ready" vm1_ready
 primary=$(vm_host)
 second=$(other "$primary")
 starts=$(boots)

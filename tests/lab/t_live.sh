@@ -49,7 +49,6 @@ time.sleep(1)' &
 }
 press_ctrl_c() { on "$1" bash -c 'kill -INT -- "-$(pgrep -fx "vmtwin move vm1")"'; }
 
-need "vm1 is ready" vm1_ready
 from=$(vm_host)
 to=$(other "$from")
 check "explain says beforehand that it moves live" wait_for 20 explains "$to" '^a move: live'

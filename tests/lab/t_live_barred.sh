@@ -47,7 +47,6 @@ corrected_after_the_hand_over() {
 		{ tell_state; return 1; }
 }
 
-need "vm1 is ready" vm1_ready
 from=$(vm_host)
 to=$(other "$from")
 check "a ban ends vmtwin's move, and the guest keeps running" keeps_running "$from" own_move_ends "vm1 is banned from $to" resource ban vm1 "$to"

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2015,SC2016,SC2154 # sourced by run after lib/test.sh
+# Afterwards: any state
 # A guest whose memory does not converge: it is slowed down, the move is given up, and it runs on at its own speed.
 # Unless the administrator has limited its pause, it gets a longer one.
-# Afterwards: a new lab
 
 # shellcheck source=SCRIPTDIR/lib/live.sh
 . "$test_home/lib/live.sh"
@@ -20,7 +20,6 @@ pauses_longer() {
 	wait_for 300 pause_is 2000 && set_speed "$from" 1000 && wait $!
 }
 
-need "vm1 is ready" vm1_ready
 cp "$guest/initrd-watched" "$world/guest/"
 need "the guest keeps changing 6 MiB" restart_with "s|/initrd<|/initrd-watched<|; s|<cmdline>|&vmtwin.churn_mib=6 |"
 from=$(vm_host)

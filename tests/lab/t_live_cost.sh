@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2015,SC2016,SC2154 # sourced by run after lib/test.sh
-# Afterwards: a new lab
+# Afterwards: any state
 # make bench-move: the figures of PERFORMANCE.md. VT_PHASES chooses among them, and VT_MIB the size, a multiple of 16.
 # No figure is asserted.
 
@@ -50,7 +50,7 @@ by_qemu() { # WHAT SETTING...
 	monitor host1 "${settings[@]}" "migrate tcp:host2:4445" "info migrate" >"$lab_dir/own.out" &&
 		grep -qi 'status:.*completed' "$lab_dir/own.out" || { cat "$lab_dir/own.out"; return 1; }
 	tell_rate "$1" "$(sed -n 's/^total time: \([0-9]*\).*/\1/p' "$lab_dir/own.out")" "$before"
-	on host2 pkill -F /run/own.pid && monitor host1 cont >/dev/null && wait_for 20 not on host2 test -e /run/own.pid
+	on host2 pkill -F /run/own.pid && monitor host1 cont >/dev/null && wait_for 20 denies on host2 test -e /run/own.pid
 }
 all_ways() { # WHAT
 	local channels=("migrate_set_capability multifd on" "migrate_set_parameter multifd-channels 2")
@@ -91,7 +91,6 @@ phase_quiet() {
 	slow_link_off
 }
 
-need "vm1 is ready" vm1_ready
 need "the guest uses $mib MiB" fill_memory "$mib"
 [ "$(vm_host)" = host1 ] || need "it moves to host1" move_to host1
 for phase in ${VT_PHASES:-rates quiet}; do "phase_$phase"; done

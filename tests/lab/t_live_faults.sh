@@ -68,7 +68,6 @@ fails_in_copy() {
 # Three failures in a day keep the VM off a host.
 forget_failures() { unconstrain && quiet_on host1 timeout 60 crm_resource --cleanup && is_quiet && goes_on 20 90 && becomes_green; }
 
-need "vm1 is ready" vm1_ready
 need "no failure is counted" forget_failures
 from=$(vm_host) || exit
 need "the destination's QEMU dies during the copy: the guest keeps running" \

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2015,SC2016,SC2154 # sourced by run after lib/test.sh
+# Afterwards: any state
 # Lab: --token 3000
 # A guest with 6 GiB of used memory moves over a link that needs more than ten minutes for it: by vmtwin move and by pcs node standby.
-# Afterwards: a new lab
 
 # shellcheck source=SCRIPTDIR/lib/live.sh
 . "$test_home/lib/live.sh"
@@ -22,7 +22,6 @@ slowly() { # WAY
 	note "$1: $((SECONDS - began)) s, of $expected s that were expected"
 }
 
-need "vm1 is ready" vm1_ready
 need "the guest uses $mib MiB" fill_memory $mib
 [ "$(vm_host)" = host1 ] || need "it moves to host1" keeps_running host1 by_vmtwin
 narrow_to $mbit 1000

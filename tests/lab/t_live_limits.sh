@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2015,SC2016,SC2154 # sourced by run after lib/test.sh
+# Afterwards: any state
 # The time limits of a live move: a destination that starts slowly, a QEMU that is too busy to answer, and a host's shutdown that has no time for the move.
-# Afterwards: a new lab
 
 # shellcheck source=SCRIPTDIR/lib/live.sh
 . "$test_home/lib/live.sh"
@@ -30,7 +30,6 @@ shuts_down_in_time() {
 		wait_for 150 has_said "$from" "$began" "not sent within the time that its host's shutdown allows"
 }
 
-need "vm1 is ready" vm1_ready
 need "the guest uses 256 MiB more" fill_memory 256
 from=$(vm_host)
 to=$(other "$from")
@@ -46,14 +45,14 @@ need "green" becomes_green
 from=$to to=$(other "$to") reads=$(founds) halts=$(grep -ac ^HALT "$console") shots=$(shots)
 need "a slow network" set_speed "$from" 1
 check "explain expects minutes" foretells "$from" '^its time: about [4-8] min, for [0-9]+ MiB of memory at 1.0 MiB/s'
-check "... which fit" not explains "$from" '^too long'
+check "... which fit" lacks '^too long' on "$from" vmtwin explain vm1
 need "the limits of an older release, and less" on "$from" bash -c \
 	'pcs resource update vm1 op migrate_to timeout=400s && pcs property set shutdown-escalation=120s'
 check "explain says that Pacemaker has too little time" foretells "$from" '^too long for a move by Pacemaker: after 3 min'
 check "... and so has a reboot" explains "$to" '^too long for a reboot of its host: .* after 90 s'
 check "standby --dry-run says both times" says 0 'live, in about [4-8] min.*too long for a reboot' eval 'on "$to" vmtwin standby "$from" --dry-run | xargs'
 need "apply raises Pacemaker's limit" on "$from" timeout 120 vmtwin-config apply vm1
-check "... as explain sees" eval 'foretells "$from" "^its time" && wait_for 20 not explains "$from" "^too long for a move"'
+check "... as explain sees" eval 'foretells "$from" "^its time" && wait_for 20 lacks "^too long for a move" on "$from" vmtwin explain vm1'
 check "a shutdown of the host ends the move in time" shuts_down_in_time
 need "... the VM starts on $to" read_back $((reads + 1)) 200
 check "... its guest has shut down" test "$(grep -ac ^HALT "$console")" = $((halts + 1))

@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154,SC2317 # sourced by run after lib/test.sh; phases are called by their names
+# Afterwards: any state
+# Guest: sector
 # A site with many VMs, and what each job costs there. The guests are idle.s; vm1 is stopped, because its guest is never idle.
 # VT_VMS is their number. VT_PHASES names the functions phase_* to run; the first one is protect, or the quicker create.
 # Lab: --no-autoboot --token 3000
-# Afterwards: a new lab, because the units stay.
 
 # shellcheck source=SCRIPTDIR/lib/live.sh
 . "$test_home/lib/live.sh"
@@ -13,8 +14,9 @@
 . "$repo/tests/alerts/targets.sh"
 
 alerts=wanted # of the first takeover
-vms=${VT_VMS:-25} from=host1 to=host2 loops=()
-readonly phases=${VT_PHASES:-protect trials idle standby pcs_standby takeover site_start busy standby takeover calm one_more}
+vms=${VT_VMS:-$(short_or_long 3 25)} from=host1 to=host2 loops=()
+readonly all_phases="protect trials idle standby pcs_standby takeover site_start busy standby takeover calm one_more"
+readonly phases=${VT_PHASES:-$(short_or_long "protect standby takeover" "$all_phases")}
 readonly limit_s=$((240 + 30 * vms))
 
 # ---- the VMs -----------------------------------------------------------------------------------------------------
@@ -212,13 +214,13 @@ for phase in $phases; do declare -F "phase_$phase" >/dev/null || fail "VT_PHASES
 need "vm1 is stopped" job host1 stop vm1
 need "the guest is built" template_made
 need "vmtwin-watch starts" watch_begins
-watch_seldom
+[ "$VT_SOAK" = no ] || watch_seldom
 for phase in $phases; do
 	note "---- $phase, with $vms VMs"
 	"phase_$phase"
 	need "all are green" all_become_green
 	need "the cluster is at rest" at_rest
-	check "no failure is counted" test -z "$(failures)"
+	check "no failure is counted" lacks fail-count= on host1 timeout 15 crm_mon -1 --failcounts
 done
 check "no warning was false" no_false_warning
 check "Pacemaker has logged its work" test "$(pacemaker_counts)" != "0 0 0"

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2015,SC2016,SC2154 # sourced by run after lib/test.sh
+# Afterwards: any state
 # The other host lacks something that only the running VM needs: a CD, a bridge, a feature of the processor. Status says so beforehand, and
 # the move's agent finds it before a QEMU starts there.
-# Afterwards: a new lab
 
 # shellcheck source=SCRIPTDIR/lib/live.sh
 . "$test_home/lib/live.sh"
@@ -31,7 +31,6 @@ advice() { quiet_on "$from" vmtwin explain vm1 | sed -n 's/^a move: .*`\(.*\)`.*
 take_feature() { on "$1" sed -i 's|^exec $real "$@"|& -global max-x86_64-cpu.popcnt=off -global host-x86_64-cpu.popcnt=off|' "$VT_EMULATOR"; }
 get_cpu() { restart_with "/<cpu.*\/>/d; /<cpu/,/<.cpu>/d; s|<clock|$1&|"; } # XML
 
-need "vm1 is ready" vm1_ready
 from=$(vm_host)
 to=$(other "$from")
 

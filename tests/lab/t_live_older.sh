@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Afterwards: any state
 # One host has the second release, which knows no live move. Then it is upgraded.
-# Afterwards: a new lab, because programs were replaced.
 
 # shellcheck source=SCRIPTDIR/lib/live.sh
 . "$test_home/lib/live.sh"
@@ -17,7 +17,6 @@ installed() {
 }
 
 need_release $release
-need "vm1 is ready" vm1_ready
 from=$(vm_host)
 to=$(other "$from")
 why="the unit's worker on $to is of an older release"

@@ -21,7 +21,6 @@ across_the_return() {
 	wait_for 60 ring_is 0 && wait_for 30 is_copying "$from" && set_speed "$from" 1000 && wait $typed
 }
 
-need "vm1 is ready" vm1_ready
 for pause in 0 ${VT_PAUSES:-7 9 10}; do # the link returns 10 s after the spare connection was made
 	from=$(vm_host)
 	to=$(other "$from")

@@ -15,7 +15,6 @@ undone() {
 	on "$to" kill -CONT "$vmtwind"
 }
 
-need "vm1 is ready" vm1_ready
 for round in 1 2; do
 	from=$(vm_host)
 	to=$(other "$from")

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Lease: short
 # Maintenance: corosync and Pacemaker are stopped for longer than a lease, on either host and on both; vmtwind is away for as
 # long on either. The VM never stops, and is mirrored, because the other host promises not to take it. Then the data link breaks:
 # for a moment, which is made up for; and for good, which ends the VM before the other host takes it.
@@ -41,8 +42,6 @@ short_break() {
 	keeps "after that" "$past_lease_s"
 }
 
-need "vm1 is ready" vm1_ready
-tidy
 primary=$(vm_host) secondary=$(other "$(vm_host)")
 starts=$(boots)
 need "maintenance mode" maintenance true

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh; bash -c gets its own variables
+# Afterwards: any state
 # Fifty units beside vm1, all mirrored, none written to: what vmtwin's own processes take of a host.
-# Afterwards: a new lab, because Pacemaker remembers the units.
 
 readonly units=50 watched_s=60
 readonly call=$build/tests/ctl-call
@@ -66,7 +66,6 @@ measure() { # HOST
 	check "$1: less than 500 MiB" test "$kib" -lt $((500 * 1024))
 }
 
-need "vm1 is ready" vm1_ready
 for host in host1 host2; do check "$host: $units units are made" units_made "$host" || exit; done
 for host in host1 host2; do check "$host: they start" units_told "$host" start || exit; done
 check "host1 is their primary" units_told host1 promote || exit

@@ -8,7 +8,6 @@ to_compare() { # MiB, as the log of the host with the VM says it of the last res
 write_extra() { on "$primary" dd if=/dev/urandom of="$vm_dir/extra" bs=1M conv=notrunc,fsync status=none "$@"; } # OPERANDS of dd
 is_alone() { [[ "$(state_of "$primary")" == ALONE* ]]; }
 
-need "vm1 is ready" vm1_ready
 primary=$(vm_host) || exit
 second=$(other "$primary")
 check "a file beside the images" write_extra count=200

@@ -30,8 +30,6 @@ away() {
 	check "$who: Pacemaker has nothing to complain of" no_failures
 }
 
-need "vm1 is ready" vm1_ready
-tidy # the tests before this one
 primary=$(vm_host) secondary=$(other "$(vm_host)")
 starts=$(boots)
 stall_begin

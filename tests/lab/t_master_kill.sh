@@ -5,7 +5,6 @@
 pid_of() { quiet_on "$1" cat /run/lab/vmtwind.pid; }
 is_new() { local pid; pid=$(pid_of "$1") && [ -n "$pid" ] && [ "$pid" != "$2" ]; }
 
-need "vm1 is ready" vm1_ready
 primary=$(vm_host)
 starts=$(boots)
 stall_begin

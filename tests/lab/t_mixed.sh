@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Afterwards: any state
+# Guest: sector
 # Lab: --token 3000
 # One host has release 0.2.0: the pair mirrors, moves live and runs every job. The VM is on host1 and the commands are typed on host2, so
 # they cross to the other release, and their errands cross back. Then the hosts exchange their releases.
-# Afterwards: a new lab, because programs were replaced.
 
 # shellcheck source=SCRIPTDIR/lib/live.sh
 . "$test_home/lib/live.sh"
@@ -60,7 +61,6 @@ all_jobs() { # WHAT NUMBER DISK
 }
 
 need_release $release
-need "vm1 is ready" vm1_ready
 gets host2 "$old"
 all_jobs "typed on 0.2.0" 4 vdb
 gets host1 "$old"

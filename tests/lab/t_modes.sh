@@ -3,21 +3,13 @@
 # The mode of a running unit: changed without a stop, agreed by both hosts, the same after a power cut. In mode semi a power
 # cut of the primary loses nothing that its guest was told of.
 
-mode_is() { # MODE: both hosts say so
-	local both
-	both=$(quiet_on host1 timeout 15 vmtwin status vm1 --json | jq -r '[.units[0].hosts[].mode] | join(" ")')
-	[ "$both" = "$1 $1" ] || { echo "the modes are: $both"; return 1; }
-}
-becomes() { wait_for 30 mode_is "$1" >/dev/null || mode_is "$1"; }
-
-need "vm1 is ready" vm1_ready
 starts="$(boots) $(vm_host)"
 check "mode sync at first" mode_is sync
 check "semi in one file: it stays in sync" says 0 "until host2 has the same" on host1 vmtwin mode vm1 semi
 check "... both hosts say sync" mode_is sync
 check "... and status says why" shows host1 'vm1 +host1.*works in mode sync'
 check "semi in the other one" says 0 "works in mode semi" on host2 vmtwin mode vm1 semi
-check "... both hosts say semi" becomes semi || exit
+check "... both hosts say semi" mode_becomes semi || exit
 check "the VM goes on" goes_on 100
 check "... and never stopped" test "$starts" = "$(boots) $(vm_host)"
 
@@ -30,19 +22,17 @@ for ((i = 1; i <= cuts; i++)); do
 	check "semi, cut $i/$cuts: the VM reads back" read_back $((reads + 1)) || exit
 	check "semi, cut $i/$cuts: $(verdict)" nothing_lost || exit
 	check "semi, cut $i/$cuts: $victim is back as SECOND green" becomes_green || exit
-	check "semi, cut $i/$cuts: both hosts say semi again" becomes semi || exit
+	check "semi, cut $i/$cuts: both hosts say semi again" mode_becomes semi || exit
 done
 
-if [ "$VT_SOAK" = yes ]; then
-	victim=$(other "$(vm_host)")
-	check "power cut of the secondary" lab power-cut "$lab_name" "$victim"
-	check "... the VM goes on" goes_on 50 || exit
-	check "... $victim is back as SECOND green" becomes_green || exit
-fi
+victim=$(other "$(vm_host)")
+check "power cut of the secondary" lab power-cut "$lab_name" "$victim"
+check "... the VM goes on" goes_on 50 || exit
+check "... $victim is back as SECOND green" becomes_green || exit
 
 starts="$(boots) $(vm_host)"
 check "sync in one file counts at once" says 0 "works in mode sync" on host2 vmtwin mode vm1 sync
-check "... both hosts say sync" becomes sync
+check "... both hosts say sync" mode_becomes sync
 check "sync in the other one" says 0 "works in mode sync" on host1 vmtwin mode vm1 sync
 check "the VM goes on" goes_on 50
 check "... and never stopped" test "$starts" = "$(boots) $(vm_host)"

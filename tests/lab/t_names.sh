@@ -12,7 +12,6 @@ links_to() { [ "$(link_peer "$1")" = "$2" ]; }
 no_link() { [ -z "$(link_peer host1)$(link_peer host2)" ]; }
 break_link() { drop_ports "$data_ports" && wait_for 30 no_link && mend_ports; }
 
-need "vm1 is ready" vm1_ready
 before="$(boots) $(shots) $(vm_host) $(service_pid host1 vmtwind) $(service_pid host2 vmtwind)"
 for host in host1 host2; do
 	for name in host1 host2; do

@@ -18,7 +18,6 @@ one_is_shot() { # WHAT CUT...
 	check "$what: $(verdict)" nothing_lost
 }
 
-need "vm1 is ready" vm1_ready
 primary=$(vm_host)
 second=$(other "$primary")
 before="$(boots) $(shots)"

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # The upstream ocf-tester on both agents, against the real vmtwind and libvirt.
 
 is_stopped() { not vm_runs_on host1 && not vm_runs_on host2; }
 
-need "vm1 is ready" vm1_ready
 reads=$(founds)
 host=$(vm_host)
 check "disable the VM" on host1 timeout 60 pcs resource disable vm1

@@ -8,7 +8,6 @@ fsck_clean() { tac "$console" | sed '/BOOT /q' | grep -q 'FSCK clean'; }					   
 wrote() { sed -n 's/^.*FOUND \([0-9]*\) .*/\1/p' "$console" | tail -n 1; }					     # what the last boot found
 branch_is_told() { quiet_on "$1" timeout 15 vmtwin explain vm1 | grep -qE 'both hosts wrote without the other|one branch of a fork'; }
 
-need "vm1 is ready" vm1_ready
 primary=$(vm_host) || exit
 second=$(other "$primary")
 check "a slow resync" on "$primary" bash -c 'f=/etc/vmtwin/units/vm1.conf; echo "resync_max_mbps = 4" >>$f && sync -f $f'

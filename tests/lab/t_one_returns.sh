@@ -5,7 +5,6 @@
 # shellcheck source=SCRIPTDIR/lib/lost.sh
 . "$test_home/lib/lost.sh"
 
-need "vm1 is ready" vm1_ready
 host=$(vm_host) reads=$(founds)
 dead=$(other "$host")
 lab fence-mode "$lab_name" fail

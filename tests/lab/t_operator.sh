@@ -5,16 +5,18 @@
 # is true meanwhile.
 
 libvirt_answers() { on "$1" timeout 5 virsh -q list --all; }
+started_since() { has_said host1 "$1" 'the VM is started' || has_said host2 "$1" 'the VM is started'; } # MS
 
-need "vm1 is ready" vm1_ready
 primary=$(vm_host)
 second=$(other "$primary")
 before=$(shots)
-reads=$(founds)
+reads=$(founds) began=$(now_ms)
 check "the worker on $primary, the primary, hangs" on "$primary" kill -STOP "$(worker_pid "$primary")"
 check "status there turns red and says so" wait_for 30 shows "$primary" "$primary +PRIM +red .*does not answer"
 check "libvirt answers" libvirt_answers "$primary"
-check "the VM reads back" read_back $((reads + 1)) $((60 + boot_limit_s))
+# The monitor's interval and timeout, and the look at the dead disk, take 47 s. The guest's boot is not the product's time.
+check "the VM is started again" wait_for 60 started_since "$began"
+check "the VM reads back" read_back $((reads + 1)) 60
 check "nobody was fenced" test "$before" = "$(shots)"
 check "$(verdict)" nothing_lost
 tidy
@@ -43,10 +45,10 @@ check "$(verdict)" nothing_lost
 host=$(vm_host)
 reads=$(founds)
 check "the saved VM ($host) is started afresh" on "$host" timeout 60 virsh managedsave vm1
-check "it reads back" read_back $((reads + 1)) $((60 + boot_limit_s))
+check "it reads back" read_back $((reads + 1)) 60
 reads=$(founds)
 check "the undefined VM ends" on "$(vm_host)" bash -c 'virsh undefine vm1 && virsh destroy vm1'
-check "it is started again and reads back" read_back $((reads + 1)) $((60 + boot_limit_s))
+check "it is started again and reads back" read_back $((reads + 1)) 60
 second=$(other "$(vm_host)")
 check "it can't be started on $second" says fail 'read-only' on "$second" \
 	bash -c 'virsh define "$1" >/dev/null && virsh start vm1; rc=$?; virsh undefine vm1 >/dev/null; exit $rc' - "$vm_dir/vm1.xml"

@@ -23,7 +23,6 @@ in_order() { # app was started the delay after vm1, both since the moment SINCE
 	return 1
 }
 
-need "vm1 is ready" vm1_ready
 need "a second unit, applied alone" app_up host1 "start_after = vm1" "start_delay = $delay_s" "stop_tries = 1"
 check "the constraint is there" grep -q 'id="order-vm1-app-start_after"' <<<"$(quiet_on host1 cibadmin -Q --scope constraints)"
 need "its VM runs" wait_for 120 app_runs

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Afterwards: any state
 # Both hosts show the last backup and drill, whichever has made them and whichever dies. Their alarms are sent once, also beside release 0.2.0.
-# Afterwards: a new lab, because vmtwin-watch runs.
 
 # shellcheck source=SCRIPTDIR/lib/outcomes.sh
 . "$test_home/lib/outcomes.sh"
@@ -62,11 +62,10 @@ beside_an_older_release() {
 	outlast 2000
 	need "host2's starts later" watch_restarts host2
 	check "host1 has read its history" wait_for 60 on host1 jq -e 'all(.events[]; .cause != "backup")' /var/lib/vmtwin/events.json
-	check "... and does not call it damaged" not on host1 test -e /var/lib/vmtwin/events.json.unread
+	check "... and does not call it damaged" denies on host1 test -e /var/lib/vmtwin/events.json.unread
 	a_backup_is_missing
 }
 
-need "vm1 is ready" vm1_ready
 need "alerts" alerts_begin
 need "vmtwin-watch" watch_begins
 need "a repository" backups_begin

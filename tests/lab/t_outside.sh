@@ -24,7 +24,6 @@ comes_back() { # WHAT
 	check "$1: it goes on" goes_on 50
 }
 
-need "vm1 is ready" vm1_ready
 host=$(vm_host)
 to=$(other "$host")
 need "an overlay outside of the unit" virsh_on "$host" snapshot-create-as vm1 backup --disk-only --no-metadata --diskspec "vda,file=$overlay"

@@ -9,7 +9,6 @@ pacemaker_part_dies() { # HOST WHO PART
 	check "$2, $3: $(verdict)" nothing_lost
 }
 
-need "vm1 is ready" vm1_ready
 for who in primary secondary; do
 	for part in pacemaker-based pacemaker-fenced pacemaker-execd pacemaker-attrd pacemaker-schedulerd pacemaker-controld; do
 		# The cluster may be starting the VM again, for what was killed before.

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # After a repaired network Pacemaker sometimes keeps a host "pending", by a record of it that came late, and starts nothing there.
 # Such a record is written here; vmtwind puts it right.
 
@@ -23,13 +24,24 @@ pending_until() { # CORRECTOR
 		check "$1: the record is written anew" expected_as member
 	fi
 	check "$1: the unit starts there by itself: PRIM and SECOND green" becomes_green 90
-	check "$1: vmtwind's log tells of it" test "$(told)" -gt "$told_before"
+	check "$1: vmtwind's log tells of it" told_since "$told_before"
 }
 
-need "vm1 is ready" vm1_ready
+# A host that was fenced by its lease has not rebooted, so its unit may still run.
+pending_while_running() {
+	local told_before
+	told_before=$(told)
+	check "its unit runs: a late record is written" expected_as down
+	check "its unit runs: Pacemaker shows it as pending" shows_pending
+	check "its unit runs: vmtwind corrects that" wait_for 120 told_since "$told_before"
+	check "its unit runs: PRIM and SECOND green" becomes_green 90
+}
+told_since() { [ "$(told)" -gt "$1" ]; } # COUNT
+
 secondary=$(other "$(vm_host)")
 before="$(boots) $(shots) $(vm_host)"
 pending_until vmtwind
+pending_while_running
 [ "$VT_SOAK" = no ] || pending_until pacemaker
 check "the VM never stopped, nobody was fenced" test "$before" = "$(boots) $(shots) $(vm_host)"
 check "$(verdict)" nothing_lost

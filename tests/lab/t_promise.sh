@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Afterwards: any state
 # The promise itself. An administrator does something (lib/acts.sh). If that breaks the promise, status must name the cause on both hosts,
 # and the command that it recommends must make the pair green. If not, the pair must stay green. Then the primary loses its power, or the VM
 # is moved: it must come back with everything. One random act, 60 in the soak, or VT_ROUNDS; none is repeated before all have come.
 # VT_ACTS="NAME..." chooses them.
-# Afterwards: a new lab, because some acts give the VM's image another name.
 
 # shellcheck source=SCRIPTDIR/lib/ready.sh
 . "$test_home/lib/ready.sh"
@@ -71,7 +71,6 @@ round() { # WHICH
 	check "$1: green again" becomes_green
 }
 
-need "vm1 is ready" vm1_ready
 plain=$(definition "$(vm_host)")
 first_disk=$(disk_of "$(vm_host)")
 read -ra deck <<<"${VT_ACTS:-}"

@@ -45,7 +45,6 @@ move_and_cut() { # WHEN VICTIM
 	check "$what: it goes on" goes_on 20
 }
 
-need "vm1 is ready" vm1_ready
 [ "$VT_SOAK" = yes ] && rounds=5 || rounds=1
 for ((i = 1; i <= rounds; i++)); do
 	for when in demote promote; do

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
-# Afterwards: a new lab
+# Afterwards: any state
 # Ordinary VMs of libvirt are protected as they are, and have all their data after a failover. What was copied is left unchanged.
 # DC01 runs a guest that writes to a block device, and has a linked clone and a volume besides. Win10 is off, and has a volume, an NVRAM,
 # snapshots and a shared disk.
@@ -30,7 +30,6 @@ holds() { on host2 qemu-io -r -U -f qcow2 -c "read -P $2 $3 64k" "$images/$1"; }
 dc_writes() { oracle --wait-acks 20 --timeout 90 "$dc_log"; }
 dc_starts() { oracle --wait-found "$1" --timeout 180 "$dc_log"; } # COUNT
 
-need "vm1 is ready" vm1_ready
 need "vm1 makes way" on host1 timeout 200 vmtwin stop vm1
 need "two pools" on host1 bash -c 'mkdir /srv/vg && virsh -q "pool-define-as default dir --target $1; pool-define-as vg dir --target /srv/vg"' - "$images"
 
@@ -108,7 +107,7 @@ check "a run that fails names the copies that stay" says 1 "stay in $images/.vmt
 	on host1 bash -c 'exec 7<"$1/clone.qcow2"; vmtwin protect DC01 7<&-; exit' - "$images"
 need "the same command finishes" says 0 "is protected" protect DC01
 need "DC01 runs again" eval 'dc_starts 3 && dc_writes'
-check "no mark and no copy is left over" not on host1 bash -c 'ls /var/lib/vmtwin "$1" "$1"/.vmtwin/* | grep -E "^(copying|switching|adopting|dc01-vd)"' - "$images"
+check "no mark and no copy is left over" denies on host1 bash -c 'ls /var/lib/vmtwin "$1" "$1"/.vmtwin/* | grep -E "^(copying|switching|adopting|dc01-vd)"' - "$images"
 check "the bases are unchanged" test "$before" = "$(originals)"
 check "... and so is the device" test "$device" = "$(sha256sum <"${loops[-1]}")"
 

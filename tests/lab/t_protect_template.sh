@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
-# Afterwards: a new lab
+# Afterwards: any state
 # A linked clone names its disk as a volume of a pool. protect of its template is refused, as it is if the clone names a file: the template's
 # image must be neither moved nor booted. Before that, protect --all is tried with VMs that are not booted either.
 
@@ -11,7 +11,6 @@ images=${vm_dir%/*}
 plain_vm() { app_xml | sed "s|>app<|>$2<|; s|$app_dir/app|$images/$2|; ${3:-}" | on "$1" virsh -q define /dev/stdin; } # HOST NAME [SCRIPT]
 on_volume="s|disk type='file'|disk type='volume'|; s|source file='[^']*'|source pool='default' volume='web.qcow2'|"
 
-need "vm1 is ready" vm1_ready
 new_vm() { on host1 qemu-img create -q -f qcow2 "$images/$1.qcow2" 16M && plain_vm host1 "$1"; } # NAME
 for name in one two; do need "the VM $name" new_vm $name; done
 check "protect --all plans each VM" says 0 "two becomes the unit" on host1 timeout 300 vmtwin protect --all --dry-run

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # docs/guide/BY-HAND.md from the fence devices on, typed as it stands there, on two hosts that know nothing of a unit and have no
 # fencing: to PRIM and SECOND green. Packages and corosync are what the lab is made of; README as a whole is typed in tests/machines.
 # Of the commands one thing is put in the place of another: the lab's power switch for IPMI.
@@ -18,9 +19,6 @@ type_step() { # HOST COMMAND
 }
 is_off() { [ "$(quiet_on "$1" timeout 10 virsh -q domstate vm1)" = "shut off" ]; }
 
-need "vm1 is ready" vm1_ready
-[ "$(vm_host)" = host1 ] || need "the VM is on host1" vm_on host1
-
 # Bare hosts: no unit, no resources, no fencing, no domain; on host1 a VM that runs.
 check "bare: the unit is taken out" on host1 timeout 300 vmtwin-config remove vm1
 check "bare: the files are plain ones on host1" on host1 vmtwin destroy vm1 --keep-data
@@ -28,7 +26,7 @@ check "bare: and on host2" on host2 vmtwin destroy vm1 --keep-data --force
 on host2 bash -c "rm -rf ${vm_dir:?} ${store:?}; virsh -q undefine vm1" >/dev/null 2>&1
 on host1 bash -c "rm -rf ${store:?}"
 check "bare: no fencing" on host1 bash -c 'for d in power-host1 power-host2; do timeout 60 pcs stonith delete $d || exit; done'
-check "bare: nothing is configured" not grep -qE '<(primitive|clone|rsc_)' <<<"$(quiet_on host1 cibadmin -Q --scope configuration)"
+check "bare: nothing is configured" lacks '<(primitive|clone|rsc_)' quiet_on host1 cibadmin -Q --scope configuration
 reads=$(founds)
 check "bare: a plain VM runs on host1" on host1 timeout 60 virsh start vm1
 check "bare: it reads its disk" read_back $((reads + 1))

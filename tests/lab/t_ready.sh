@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # Readiness, and what move, explain, check and the log make of it. t_promise.sh has the many ways to lose it.
 
 # shellcheck source=SCRIPTDIR/lib/ready.sh
@@ -68,7 +69,7 @@ start_fails() {
 
 changed_while_off() {
 	need "the VM is stopped" pcs_on "$host" resource disable vm1 --wait=90
-	check "both hosts have judged" not says 0 . judged "$host"
+	check "a move is refused" says 1 "vm1 is disabled" judged "$host"
 	check "they stay green" shows "$second" "$host  *PRIM  *green"
 	need "it is changed" virsh_on "$host" desc vm1 --config changed
 	check "that is named" is_named "changed in libvirt on $host while it is off"
@@ -87,18 +88,17 @@ group() {
 	need "the cluster is at rest" settled "$host"
 	check "both stay there" says 0 "vip is running on: $second" on "$host" crm_resource --resource vip --locate
 	check "the VM too" vm_runs_on "$second"
-	check "no constraint is left" not says 0 cli- on "$host" cibadmin --query --scope constraints
+	check "no constraint is left" lacks cli- on "$host" cibadmin --query --scope constraints
 	need "the group is dissolved" pcs_on "$host" resource ungroup svc
 	need "the address is deleted" pcs_on "$host" resource delete vip
 	host=$second second=$(other "$second")
 }
 
-need "vm1 is ready" vm1_ready
 host=$(vm_host)
 second=$(other "$host")
 check "explain promises the takeover" explains "$second" "^If $host fails now, vm1 starts on $second after about [0-9]+ s, (or .* VMs, )?and nothing is lost that its guest has flushed\.$"
 check "and that the VM stays" explains "$second" "^If $second fails now, vm1 keeps running on $host"
-check "without a word on standard error" test -z "$(on "$host" vmtwin explain vm1 2>&1 >/dev/null)"
+check "without a word on standard error" says_nothing on "$host" sh -c 'vmtwin explain vm1 >/dev/null'
 no_verdict
 other_users
 group

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Afterwards: any state
 # A restore in place that is killed between the old files and the new ones. In the soak also the rest of RESTORE.md's commands for a
 # pair that has the unit. libvirt on both hosts knows a newer definition and a newer snapshot than the point.
-# Afterwards: a new lab
 
 # shellcheck source=SCRIPTDIR/lib/restore.sh
 . "$test_home/lib/restore.sh"
@@ -19,7 +19,6 @@ is_restored() { # WHAT TITLE SNAPSHOTS
 	check "$1: and those snapshots" snapshots_are "$host" "$3"
 }
 
-need "vm1 is ready" vm1_ready
 use_engine borg
 host=$(vm_host) to=$(second) old=''
 if [ "$VT_SOAK" = yes ]; then
@@ -41,7 +40,7 @@ need "the restore is killed while files are moved in" test -n "$step"
 reads=$(founds)
 cp "$console" "$world/replaced.log"
 check "status says why the VM is off" wait_for 60 status_says_why "$to"
-check "... and advises no start" wait_for 20 not says fail 'vmtwin start' job "$to" status vm1
+check "... and advises no start" wait_for 20 does_not_show "$to" 'vmtwin start'
 check "it is not started" says 1 'restore is half done' job "$to" start vm1
 need "the same command finishes it, on the other host" type_on "$to" "$(block 'In place' 1)"
 find_kept
@@ -91,7 +90,7 @@ if [ "$VT_SOAK" = yes ]; then
 	check "it reads back" oracle --wait-found $((reads + 1)) --timeout 180 "$world/console/vm1-old.log"
 	check "it has all that was flushed before the backup" oracle "$world/console/vm1-old.log"
 	check "it has its snapshots" says 0 'early.*late' eval 'virsh_on "$to" snapshot-list vm1-old --name --topological | xargs'
-	check "it has no file of the original open" not on "$to" bash -c 'ls -l /proc/$(cat /run/libvirt/qemu/vm1-old.pid)/fd | grep images/vm1/'
+	check "it has no file of the original open" lacks images/vm1/ on "$to" bash -c 'ls -l /proc/$(cat /run/libvirt/qemu/vm1-old.pid)/fd'
 	check "the original writes on" goes_on 20
 fi
 check "$(verdict)" nothing_lost

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
-# Afterwards: a new lab
+# Afterwards: any state
 # Restores that are killed at each of their steps, one after the other, and restores during which either host loses its power.
 
 # shellcheck source=SCRIPTDIR/lib/restore.sh
@@ -16,7 +16,6 @@ is_restored() { # WHAT
 	rm -f "$world/steps"
 }
 
-need "vm1 is ready" vm1_ready
 use_engine borg
 back_up
 host=$(vm_host) reads=$(founds) count=0
@@ -52,7 +51,7 @@ done
 host=$(vm_host) count=0
 while interrupt "$host" '' kill vm1 --as older; do
 	count=$((count + 1))
-	check "a new VM, killed at $step: it does not run" not on "$host" test -e /run/libvirt/qemu/older.pid
+	check "a new VM, killed at $step: it does not run" denies on "$host" test -e /run/libvirt/qemu/older.pid
 done
 check "the same command finishes it after $count kills" eval '[ "$code" = 0 ] && [ $count -gt 4 ] || { cat "$world/said"; false; }'
 check "it is mirrored, and off" says 1 'PRIM +green +uptodate +off' job "$host" status older

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
+# Afterwards: any state
 # Guest: debian
-# Afterwards: a new lab
 # A Debian guest with UEFI and a TPM is backed up by borg and by restic. Then both hosts are destroyed. A machine without vmtwin boots it
 # from each repository as RESTORE.md says, and a new pair restores it. Each boot changes a UEFI variable and the TPM's memory.
 
@@ -45,7 +45,6 @@ other_site() { # NAME OPTION...
 }
 trap '[ "$lab_name" = "$first_lab" ] || lab down "$lab_name"' EXIT
 
-need "vm1 is ready" vm1_ready
 need "the guest learns to use its firmware" add_firmware_init
 need "it gets UEFI and a TPM" get_firmware
 reads=$(founds)
@@ -67,7 +66,7 @@ for host in host1 host2; do
 done
 
 other_site plain || { fail "no other machine"; exit; }
-check "it has no vmtwin" not on host1 bash -c 'command -v vmtwin'
+check "it has no vmtwin" denies on host1 bash -c 'command -v vmtwin'
 for engine in borg restic; do
 	repository=$nas/$engine point=${point_of[$engine]} reads=$(founds)
 	[ $engine = borg ] && host=host1 number=1 || host=host2 number=2

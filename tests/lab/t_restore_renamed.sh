@@ -1,12 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
-# Afterwards: a new lab
+# Afterwards: any state
 # A VM is renamed as OPERATIONS.md says. Its earlier points can still be brought back.
 
 # shellcheck source=SCRIPTDIR/lib/restore.sh
 . "$test_home/lib/restore.sh"
 
-need "vm1 is ready" vm1_ready
 host=$(vm_host) to=$(second)
 use_engine borg
 back_up

@@ -17,7 +17,6 @@ moves() { # at a tenth of a megabyte a second, more or less
 }
 mon_shows_progress() { quiet_on "$primary" crm_mon -1A | grep -qE 'vmtwin.resync-vm1 .*: [0-9]+%, ETA .*, [0-9.]+ of [0-9.]+ [KMG]iB, 0\.[0-9] MiB/s'; }
 
-need "vm1 is ready" vm1_ready
 primary=$(vm_host)
 second=$(other "$primary")
 check "a limit of 1 Mbit/s" limit 1

@@ -22,7 +22,6 @@ begin_resync() { # WHAT
 	check "$1: status shows how far it is" wait_for 5 shows "$primary" "$second +SECOND +orange .*resync [0-9]+%"
 }
 
-need "vm1 is ready" vm1_ready
 [ "$VT_SOAK" = yes ] && rounds=3 || rounds=1
 for ((i = 1; i <= rounds; i++)); do
 	begin_resync "target $i"

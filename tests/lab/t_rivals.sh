@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # Commands that contradict each other, and commands that are killed.
 
 # shellcheck source=SCRIPTDIR/lib/live.sh
@@ -25,7 +26,6 @@ one_of_two_standbys() {
 	[ "$(grep -c 'may be rebooted' <<<"$said")" = 1 ] && [ "$(grep -c 'nothing was changed' <<<"$said")" = 1 ]
 }
 
-need "vm1 is ready" vm1_ready
 starts=$(boots)
 check "of two standbys at once, one is done and one is refused" one_of_two_standbys
 need "vmtwin unstandby" on host1 timeout "$green_limit_s" vmtwin unstandby host1 host2

@@ -83,7 +83,6 @@ same_era() { # WHO
 	check "$1: PRIM and SECOND green" becomes_green || exit
 }
 
-need "vm1 is ready" vm1_ready
 older_era primary
 older_era secondary
 same_era secondary

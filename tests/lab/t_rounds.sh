@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Afterwards: any state
 # What people and backup tools do to a VM, then a restart, a move or a power cut, at random: nothing that was acknowledged is lost, and
 # the VM starts with libvirt's last persistent definition, its snapshots and its checkpoints. The VM is as virt-install writes one.
 # VT_ROUNDS: how often (200 in the soak, else 4).
-# Afterwards: a new lab, because the VM's image has another name.
 
 # shellcheck source=SCRIPTDIR/lib/domain.sh
 . "$test_home/lib/domain.sh"
@@ -178,7 +178,6 @@ becomes() {
 	virsh_on "$host" define "$1" && restart && read_back $((reads + 1))
 }
 
-need "vm1 is ready" vm1_ready
 host=$(vm_host)
 "$test_home/../guest/mkxml" --installed vm1 "$(cat "$guest/type")" "$(disk_of "$host")" /run/world/console/vm1.log >"$world/guest/installed.xml"
 need "a second disk and a CD" on "$host" bash -c 'qemu-img create -q -f qcow2 "$1/data.qcow2" 64M && truncate -s 1M "$1/install.iso"' - "$vm_dir"

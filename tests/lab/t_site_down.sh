@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Afterwards: any state
 # `vmtwin shutdown --site` on host1, while host2 has a slow guest that is no unit. Either host's UPS may cut the power of both, so host1
 # waits for it. The lab has no systemd: a script takes note of the power-off. tests/machines/t_ups.sh has the real one.
-# Afterwards: a new lab, because both hosts are in standby.
 
 # It has nothing to boot, so it ignores its power button.
 readonly slow_xml="<domain type='qemu'><name>slow</name><memory unit='MiB'>16</memory><os><type arch='x86_64' machine='pc'>hvm</type></os>
@@ -12,7 +12,7 @@ with_apcupsd() { # HOST
 	on "$1" bash -ec 'mkdir -p /etc/apcupsd; touch /etc/apcupsd/apcupsd.conf
 		printf "#!/bin/sh\n[ \$1 != poweroff ] || touch /run/world/off-$0\n" >/usr/bin/systemctl; chmod 755 /usr/bin/systemctl' "$1"
 }
-no_mirror_runs() { ! quiet_on host1 crm_mon -1 | grep -E 'Promoted|Unpromoted|Stopping|Demoting'; }
+no_mirror_runs() { lacks 'Promoted|Unpromoted|Stopping|Demoting' quiet_on host1 crm_mon -1; }
 asked_again() { [ "$(quiet_on host1 cat /run/asked | wc -l)" -ge 3 ]; }
 has_asked_or_is_off() { asked_again || [ -e "$world/off-host1" ]; }
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # The VM does not run, for many reasons. Each time status, its exit status, the log and explain tell the truth, and typing the command
 # that explain names brings the VM back. The last lines are a table of them all.
 
@@ -234,8 +235,6 @@ manual() {
 	check "$what: unset" restart_unit
 }
 
-need "vm1 is ready" vm1_ready
-tidy
 quick="disabled paused unmanaged damaged"
 slow="mirror_disabled banned standby stay_off missing failed_often constraint all_stopped without_pacemaker unfenced full manual"
 [ "$VT_SOAK" = yes ] || slow=''

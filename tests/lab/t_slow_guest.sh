@@ -73,7 +73,6 @@ secondary_lost() { # WHAT HOST FAULT...
 }
 fenced_hosts() { quiet_on "$dc" timeout 15 stonith_admin --history '*' --verbose --output-as=xml | grep 'status="success"' | grep -o 'target="[^"]*"'; }
 
-need "vm1 is ready" vm1_ready
 dc=$(controller)
 need "a second unit" app_up "$dc"
 takeover "on the controller's host" "$dc"

@@ -12,7 +12,6 @@ comes_back() { # WHAT: it has started once more, with everything
 	check "$1: it goes on" goes_on 20 || exit
 }
 
-need "vm1 is ready" vm1_ready
 host=$(vm_host)
 to=$(other "$host")
 

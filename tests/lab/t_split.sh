@@ -2,7 +2,6 @@
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
 # All networks cut at once: one side is shot, the VM runs on the other, and never on both.
 
-need "vm1 is ready" vm1_ready
 before=$(shots)
 primary=$(vm_host)
 began=$(now_ms)

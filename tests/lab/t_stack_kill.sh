@@ -35,7 +35,6 @@ libvirtd_dies() { # HOST WHO
 	check "$2: the VM never stopped" test "$starts" = "$(boots)"
 }
 
-need "vm1 is ready" vm1_ready
 for who in primary secondary; do
 	for what in libvirtd_dies pacemakerd_dies corosync_dies; do
 		primary=$(vm_host) || exit

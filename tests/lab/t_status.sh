@@ -1,12 +1,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # What people see of a healthy unit: crm_mon -A, vmtwin status, its JSON, the unit's story.
 
 mon_shows() { # HOST WORDS
 	quiet_on host1 crm_mon -1A --output-as=xml |
 		awk -v host="$1" '/<node name=/ { at = index($0, "\"" host "\"") } at' | grep 'name="vmtwin-vm1"' | grep -q "$2"
 }
-need "vm1 is ready" vm1_ready
 primary=$(vm_host)
 second=$(other "$primary")
 check "crm_mon -A shows PRIM green on $primary" wait_for 15 mon_shows "$primary" "PRIM green uptodate"

@@ -9,7 +9,6 @@ mounts_of() { on "$1" grep -c " $vm_dir fuse" /proc/self/mounts; }
 unmounted() { [ "$(mounts_of host1) $(mounts_of host2)" = "0 0" ]; }
 both_green() { [[ "$(state_of host1) $(state_of host2)" =~ ^(PRIM|SECOND)\ green\ uptodate\ (PRIM|SECOND)\ green\ uptodate$ ]]; }
 
-need "vm1 is ready" vm1_ready
 reads=$(founds)
 check "disable the VM" on host1 timeout 60 pcs resource disable vm1 --wait=50
 check "it has stopped" is_stopped

@@ -12,12 +12,11 @@ strays() {
 }
 unmentioned() { ! job "$1" status | grep 'not protected'; }
 
-need "vm1 is ready" vm1_ready
 first=$(vm_host) second=$(other "$first") reads=$(founds) name="Bob's & PC"
 
 need "vm1 is started past the cluster, and status says so" strays
 reads=$(founds)
-check "no host is green" not shows "$first" ' green '
+check "no host is green" does_not_show "$first" ' green '
 check "standby is refused" says 1 "past the cluster.*vmtwin start vm1.*nothing was changed" job "$second" standby "$first"
 check "so is a move" says 1 "past the cluster" job "$first" move vm1 --restart
 check "start takes it over" says 0 "vm1: running on $first" job "$second" start vm1

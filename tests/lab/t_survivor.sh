@@ -1,12 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Afterwards: any state
 # Lab: --no-autoboot
-# Afterwards: a new lab
 # Two hosts without a third vote. One that boots alone starts the VM if it has the newest data, and only then.
 # shellcheck source=SCRIPTDIR/lib/lost.sh
 . "$test_home/lib/lost.sh"
 
-need "vm1 is ready" vm1_ready
 need "the hosts wait $start_alone_s s" hosts_wait_briefly
 old=$(vm_host)
 new=$(other "$old")

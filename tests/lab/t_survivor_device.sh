@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Afterwards: any state
 # Lab: --qdevice --no-autoboot
 # Fencing: vmtwin
 # Lease: short
-# Afterwards: a new lab
 # A host boots alone on a site with a quorum device, BMCs that die with their hosts, and fence_vmtwin as level 2.
 # shellcheck source=SCRIPTDIR/lib/lost.sh
 . "$test_home/lib/lost.sh"

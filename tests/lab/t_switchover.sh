@@ -18,7 +18,6 @@ in_order() {
 	[ "$said" = "SHUTDOWN HALT BOOT" ] || { echo "the guest said: $said"; return 1; }
 }
 
-need "vm1 is ready" vm1_ready
 need "it is configured as by an older release" configure_as_released
 check "apply leaves that alone" says 0 "Nothing to change" on host1 timeout 120 vmtwin-config apply vm1
 from=$(vm_host)

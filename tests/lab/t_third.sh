@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Afterwards: any state
 # Lab: --third
 # Fencing: vmtwin
-# Afterwards: a new lab
 # A cluster of three nodes. The third one, witness, has no units.
 
 # Far below the ten minutes of the longest lease that a unit can have.

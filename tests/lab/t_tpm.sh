@@ -23,7 +23,6 @@ comes_back() { # WHAT HOST
 	check "$1: $(verdict)" nothing_lost
 }
 
-need "vm1 is ready" vm1_ready
 host=$(vm_host)
 to=$(other "$host")
 place=/var/lib/libvirt/swtpm/$(quiet_on "$host" virsh -q domuuid vm1 | xargs)
@@ -46,7 +45,7 @@ fi
 check "live move to $to" on "$host" timeout 120 vmtwin move vm1 "$to" --live
 check "live move: it has its TPM" has_its_tpm "$to" || exit
 check "live move: it goes on" goes_on 20
-check "$host has its own place again" not quiet_on "$host" mountpoint -q "$place"
+check "$host has its own place again" says 32 '' on "$host" mountpoint -q "$place"
 check "PRIM and SECOND green" becomes_green || exit
 
 reads=$(founds)

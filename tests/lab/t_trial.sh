@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # Trial starts: they find what no rule knows, change nothing, and are in nobody's way.
 
 # shellcheck source=SCRIPTDIR/lib/ready.sh
@@ -30,7 +31,6 @@ events_of_a_trial() {
 }
 packets_from_ports() { quiet_on "$to" ip -j -s link show trial0 | jq '.[0].stats64.rx.packets'; }
 
-need "vm1 is ready" vm1_ready
 from=$(vm_host)
 to=$(other "$from")
 
@@ -47,7 +47,7 @@ check "... sends no packet" test "$(packets_from_ports)" = 0
 check "... and leaves bytes, owners and labels as they were" diff <(echo "$before") - <<<"$(unit_as_it_is)"
 need "the guest is resumed" virsh_on "$from" resume vm1
 need "the card is removed" redefine "$from" '/<interface/,/<\/interface>/d'
-need "... on the other host too" wait_for 30 not quiet_on "$to" grep -q trial0 "$store/data/vm1.xml"
+need "... on the other host too" wait_for 30 denies quiet_on "$to" grep -q trial0 "$store/data/vm1.xml"
 for host in host1 host2; do on $host ip link delete trial0; done
 
 # ---- a hook that fails
@@ -72,9 +72,9 @@ check "... and it turns green by itself" becomes_green
 if [ "$VT_SOAK" = yes ]; then
 	need "trial_start = no" on "$to" bash -c 'echo "trial_start = no" >>/etc/vmtwin/vmtwind.conf'
 	need "a hook that records its calls" hook_is 'echo "$1" >>/run/hook-calls'
-	check "vmtwin check makes no trial" not tried
+	check "vmtwin check makes no trial" lacks 'trial start of domain vm1' on "$to" timeout 150 vmtwin check vm1
 	outlast 10000 # twice the calm that a trial waits for
-	check "... nor does readiness" not on "$to" test -e /run/hook-calls
+	check "... nor does readiness" denies on "$to" test -e /run/hook-calls
 	need "the key is removed" on "$to" sed -i /trial_start/d /etc/vmtwin/vmtwind.conf
 	check "... and the trial is made up for" wait_for 60 on "$to" grep -q vmtwin-trial-vm1 /run/hook-calls
 fi

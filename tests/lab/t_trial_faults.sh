@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154,SC2317 # sourced by run after lib/test.sh; the table calls the functions
+# Afterwards: any state
 # Ways in which an administrator breaks the start of a VM on the standby host alone, although nothing that its definition names is
 # missing. The trial start finds each of them, status gives the reason, and after the repair `vmtwin check` makes the host green again.
-# Afterwards: a new lab
 
 # shellcheck source=SCRIPTDIR/lib/ready.sh
 . "$test_home/lib/ready.sh"
@@ -66,7 +66,6 @@ is_found() { # REASON
 }
 is_well() { trial_says '^ok +trial start' && becomes_green 60; }
 
-need "vm1 is ready" vm1_ready
 host=$(vm_host)
 standby=$(other "$host")
 started=$(boots)

@@ -1,13 +1,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
-# Afterwards: a new lab
+# Afterwards: any state
 # A disk has cache='unsafe', and the operator edits the definition as status advises. QEMU ignores flushes until its next start, so the
 # unit is not green before that.
 
 # shellcheck source=SCRIPTDIR/lib/ready.sh
 . "$test_home/lib/ready.sh"
 
-need "vm1 is ready" vm1_ready
 host=$(vm_host) reads=$(founds)
 need "cache='unsafe'" redefine "$host" "s/cache='none' io='native'/cache='unsafe'/"
 need "the VM is restarted with it" on "$host" timeout 200 vmtwin restart vm1

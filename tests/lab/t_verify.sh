@@ -9,7 +9,6 @@ flip() { # HOST: one byte of the file beside the images
 }
 byte_on() { quiet_on "$1" od -An -tu1 -j 1234567 -N 1 "$store/data/extra"; } # HOST
 
-need "vm1 is ready" vm1_ready
 primary=$(vm_host) || exit
 second=$(other "$primary")
 verify=(on "$primary" timeout 300 vmtwin verify vm1)

@@ -31,7 +31,7 @@ other_version() { # WHAT PROGRAM FILE WORDS STATE-OF-THE-PRIMARY
 	}
 	check "$1: the VM goes on" goes_on 50 90
 	check "$1: $primary is $5" wait_for 60 state_is "$primary" "$5 green" || tell_state
-	check "$1: $second's copy is not used" not shows "$second" "$second +(PRIM|ALONE)"
+	check "$1: $second's copy is not used" does_not_show "$second" "$second +(PRIM|ALONE)"
 	check "$1: with equal releases again" swap "$2" "$build/tree$2"
 	tidy
 	check "$1: PRIM and SECOND green" becomes_green || { tell_state; exit; }
@@ -39,7 +39,6 @@ other_version() { # WHAT PROGRAM FILE WORDS STATE-OF-THE-PRIMARY
 	check "$1: $(verdict)" nothing_lost
 }
 
-need "vm1 is ready" vm1_ready
 worker=/usr/libexec/vmtwin/vmtwin-worker
 other_version "the core's messages" $worker worker-core "another version of vmtwin; install the same" ALONE
 other_version "the data link" $worker worker-link "speaks version .* install the same" ALONE

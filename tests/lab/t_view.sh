@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
-# Afterwards: a new lab
+# Afterwards: any state
 # vmtwin view with a running guest, and with QEMU's real guest agent.
 
 # shellcheck source=SCRIPTDIR/lib/ready.sh
@@ -14,11 +14,10 @@ features() { # HOST OPTION...
 }
 is_clean() { local said; said=$(features "$@") && [[ $said == *has_journal* && $said != *needs_recovery* ]] || ! echo "$said"; }
 stays_the_same() { job "$1" view vm1 -- sh -c 'cp vm1.qcow2 /srv/first && sleep 3 && cmp vm1.qcow2 /srv/first && ! cmp -s vm1.qcow2 "$0"' "$store/data/vm1.qcow2"; }
-has_no_view() { ! quiet_on "$1" grep vmtwin-view /proc/mounts; }
+has_no_view() { denies quiet_on "$1" grep vmtwin-view /proc/mounts; }
 # Reads until that fails, and would then call it a success.
 reader() { job "$1" view vm1 -- sh -c 'touch /run/reading; while cat vm1.qcow2 >/dev/null; do :; done; rm /run/reading'; }
 
-need "vm1 is ready" vm1_ready
 host=$(vm_host) second=$(other "$host") store=${vm_dir%/*}/.vmtwin/vm1
 check "it stays while the guest writes" stays_the_same "$second"
 check "it is read-only" says 1 "Read-only" job "$second" view vm1 -- touch vm1.qcow2

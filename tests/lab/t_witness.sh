@@ -4,7 +4,6 @@
 # Two hosts without a third vote, both quorate when they are apart, and a witness that answers pings. The one that doesn't reach it
 # has no proof: it takes its VM down within its lease. The one that does may wait for fencing for as long as it takes.
 
-
 witness="ping:10.$(sed -n "s/^lab_net=//p" "$lab_dir/conf").10.3"
 conf=/etc/vmtwin/vmtwind.conf
 
@@ -24,7 +23,6 @@ configure() { # TEXT
 fact() { quiet_on "$1" timeout 15 vmtwin status --json | grep -q "\"witness\": *\"$2\""; } # HOST WORD
 vm_gone() { ! vm_runs_on "$1"; }
 
-need "vm1 is ready" vm1_ready
 check "vmtwind takes the witness over" configure "witness = $witness"
 check "both reach it" wait_for 10 fact host1 reached
 check "both reach it" wait_for 10 fact host2 reached

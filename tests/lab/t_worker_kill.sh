@@ -4,7 +4,6 @@
 
 kill_worker() { on "$1" bash -c 'kill -9 "$(head -n1 /run/vmtwin/vm1.pid)"'; }
 
-need "vm1 is ready" vm1_ready
 primary=$(vm_host)
 second=$(other "$primary")
 starts=$(boots)

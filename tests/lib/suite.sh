@@ -64,19 +64,32 @@ expect() {
 	fi
 }
 
+# That something is absent needs a command that has worked: `not` would accept one that has failed for any reason.
+
+# lacks PATTERN COMMAND...: COMMAND succeeds, and prints no such line.
+lacks() {
+	local out
+	out=$("${@:2}" 2>&1) || { echo "exit code $?: $out"; return 1; }
+	denies grep -aE -- "$1" <<<"$out"
+}
+says_nothing() { lacks . "$@"; } # COMMAND...
+
+# denies COMMAND...: it ends with 1, which is the "no" of test, grep and pgrep.
+denies() {
+	"$@"
+	[ $? = 1 ]
+}
+
 # ---- short and long form -----------------------------------------------------------------------------------------
 
 short_or_long() { if [ "${VT_SOAK:-no}" = no ]; then echo "$1"; else echo "$2"; fi; } # IN-CHECK IN-SOAK
 
-# timely WHAT MS LIMIT_MS: a time that depends on how busy the machine is. If it is too long, the soak fails and the short form warns.
-# Both fail if nothing was measured.
+# timely WHAT MS LIMIT_MS: the limit is the product's own timers, and a margin for the machine.
 timely() {
 	if ! [[ $2 =~ ^[0-9]+$ ]]; then
 		fail "$1: no time was measured" "$2"
 	elif [ "$2" -le "$3" ]; then
 		pass "$1: $2 ms, of at most $3"
-	elif [ "${VT_SOAK:-no}" = no ]; then
-		echo "late   ${VT_TEST:+$VT_TEST: }$1: $2 ms instead of at most $3; is the machine busy?"
 	else
 		fail "$1: $2 ms instead of at most $3"
 	fi

@@ -5,22 +5,36 @@
 not() { ! "$@"; }
 now_ms() { echo $((${EPOCHREALTIME/[.,]/} / 1000)); }
 
+# A suite that follows events defines this anew: it sets `news` to a text that changes with each of them.
+read_news() { false; }
+
 # wait_for SECONDS COMMAND...: until COMMAND succeeds; fails when the time is up. COMMAND runs in this shell, and its output is dropped.
-# The pause between two tries is half the time that has passed, from 10 to 200 ms: short waits end soon, and long ones cost little.
-# After a try that took long itself the pause is twice that, but at most a second, and an eighth of the time that has passed.
+# The pause between two tries is half the time that has passed, from 10 to 200 ms: short waits end soon. A try that took long is followed by
+# a longer pause, and is not repeated without news. Not everything makes news, so that pause ends too, after 3 s at the latest.
 wait_for() {
-	local wait_began_us=${EPOCHREALTIME/[.,]/} wait_limit_ms=$(($1 * 1000)) wait_ms wait_try_ms=0 wait_pause_ms
+	local wait_began_us=${EPOCHREALTIME/[.,]/} wait_limit_ms=$(($1 * 1000)) wait_ms=0 wait_try_ms wait_pause_ms wait_end_ms wait_seen news=''
 	shift
-	until "$@" >/dev/null 2>&1; do
+	while :; do
+		read_news || :
+		wait_seen=$news wait_try_ms=$wait_ms
+		! "$@" >/dev/null 2>&1 || return 0
 		wait_ms=$(((${EPOCHREALTIME/[.,]/} - wait_began_us) / 1000))
 		[ $wait_ms -lt $wait_limit_ms ] || return 1
-		wait_pause_ms=$((2 * (wait_ms - wait_try_ms)))
-		((wait_pause_ms <= wait_ms / 8)) || wait_pause_ms=$((wait_ms / 8))
-		((wait_pause_ms <= 1000)) || wait_pause_ms=1000
-		((wait_pause_ms > 200)) || wait_pause_ms=$((wait_ms < 20 ? 10 : wait_ms > 400 ? 200 : wait_ms / 2))
-		sleep "${wait_pause_ms}e-3"
-		wait_try_ms=$((wait_ms + wait_pause_ms))
+		wait_try_ms=$((wait_ms - wait_try_ms))
+		wait_least wait_end_ms $((wait_ms + 20 * wait_try_ms)) $((2 * wait_ms + 1000)) $((wait_ms + 3000)) $wait_limit_ms
+		wait_least wait_pause_ms $((3 * wait_try_ms)) $((wait_ms / 3)) 1000
+		((wait_pause_ms > 200)) || wait_least wait_pause_ms $((wait_ms / 2 + 10)) 200
+		while sleep "${wait_pause_ms}e-3"; do
+			wait_ms=$(((${EPOCHREALTIME/[.,]/} - wait_began_us) / 1000)) wait_pause_ms=250
+			if ! read_news || [ "$news" != "$wait_seen" ] || ((wait_ms >= wait_end_ms)); then break; fi
+		done
 	done
+}
+
+wait_least() { # VARIABLE NUMBER...
+	local least=$2 number
+	for number in "${@:3}"; do least=$((number < least ? number : least)); done
+	printf -v "$1" %d "$least"
 }
 
 # outlast MS: until a timer has run out that tells nobody when it does, such as a lease. MS is derived from the timer's setting.

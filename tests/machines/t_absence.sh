@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2154 # sourced after lib/session.sh
+# After: readme
 # vmtwind is stopped on either host: for a while, which no VM notices, and for good, which gives the VM to the other host.
 
 readonly away_limit_s=300 # vmtwind(8), WHILE VMTWIND IS AWAY

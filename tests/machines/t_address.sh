@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2154 # sourced after lib/session.sh
+# After: readme
 # Both hosts get other addresses while the VM runs, as vmtwind(8), HOSTS AND ADDRESSES, has it. pcs loads each change by
 # `corosync-cfgtool -R`.
 

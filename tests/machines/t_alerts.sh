@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced after lib/session.sh
-# Each alarm by its real cause: it comes once, and its all-clear follows. It needs the topics watch and console before it, which have the
+# After: console
+# Each alarm by its real cause: it comes once, and its all-clear follows. The topics watch and console have the
 # failover of one VM and the fork. The unit vm2 is console's.
 
 readonly patience_s=100 small=/srv/small

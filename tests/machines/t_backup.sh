@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced after lib/session.sh
+# After: readme
 # BACKUP.md's setup as it stands there, with borg on a share; then restic and borg on the third machine, over ssh.
 # With each, the package's timer makes a backup, a drill boots it, and it is restored.
 # Afterwards the VM has lost writes on purpose, so no other topic can follow.

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2154 # sourced after lib/session.sh
+# After: readme
 # The cluster is stopped on both hosts, and started again.
 
 scenario "pcs cluster stop --all, start --all"

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced after lib/session.sh
-# Every action of the console, by clicks, and pictures of every view in $pictures. It needs the topic watch before it.
+# After: watch
+# Every action of the console, by clicks, and pictures of every view in $pictures.
 # The page is always that of the host on which a command has to go to the other one, if it can.
 
 readonly state_file=/run/vmtwin-watch/state.json

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2154 # sourced after lib/session.sh
+# After: readme
 # A host is dead at once. The other one has it fenced, runs the VM, and takes it back when it is on again.
 
 dies() { # HOST WHO

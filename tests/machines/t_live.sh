@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154,SC2317 # sourced after lib/session.sh
+# After: readme
 # Both hosts are updated and rebooted one after the other, as docs/guide/OPERATIONS.md has it, and none of three guests is restarted.
 # uefi has UEFI, a TPM and a checkpoint; the snapshot is its own where libvirt allows both, and else that of plain.
 

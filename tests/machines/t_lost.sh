@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced after lib/session.sh
-# After t_watch.sh. With BMCs alone a pulled plug needs a person: what the console and the mail tell, and `vmtwin lost`.
+# After: watch
+# With BMCs alone a pulled plug needs a person: what the console and the mail tell, and `vmtwin lost`.
 
 mail_names_it() { unread_mails | xargs -r cat | grep "vmtwin lost $secondary"; }
 

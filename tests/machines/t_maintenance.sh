@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2154 # sourced after lib/session.sh
+# After: readme
 # Pacemaker's own way to upgrade: in maintenance mode the cluster is stopped, on one host or on both, and the VM goes on.
 
 maintained() { # WHO HOST OPTION

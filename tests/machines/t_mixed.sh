@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154,SC2317 # sourced after lib/session.sh
+# Release: bookworm+trixie
 # A site half-way through an upgrade of Debian: host2 has the newer release. A q35 VM with UEFI and a TPM, made on the older one, moves and
-# fails over in both directions. It needs a run of its own: --release bookworm+trixie.
+# fails over in both directions. It needs a run of its own.
 
 if [ "$(release_of host1)" = "$(release_of host2)" ]; then
 	skip "both hosts have $VT_RELEASE: this needs --release bookworm+trixie"

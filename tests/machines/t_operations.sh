@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154,SC2317 # sourced after lib/session.sh; hooks are called by their names
+# After: readme
 # README's "Try it", and then docs/guide/OPERATIONS.md from top to bottom: each command as it stands there. A section may have a hook before_NAME
 # and after_NAME, where NAME is its heading in small letters with underscores. After each section all VMs write, and have lost nothing.
 # vm2 has UEFI and a TPM. VT_FROM=NAME begins with that section.

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2154 # sourced after lib/session.sh
+# After: readme
 # Either host is rebooted or switched off by its own command. The VM moves to the other host, live.
 
 shutdown_of() { # HOST WHO COMMAND

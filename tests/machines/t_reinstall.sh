@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2154 # sourced after lib/session.sh
+# After: readme
 # Packages are installed again while the VM runs, as every upgrade does it.
 
 reinstalled() { # HOST WHO PACKAGES

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2154 # sourced after lib/session.sh
+# After: readme
 # Away from vmtwin: the package can't be removed under a VM; the unit is taken out, then the package, and the VM's data stays.
 # The pair is none any more afterwards: host1 has a plain VM.
 

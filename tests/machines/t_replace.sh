@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced after lib/session.sh
+# After: readme
 # host2 is lost with its disk. docs/guide/REPLACE-HOST.md is typed on a new machine, while the VM runs on host1.
 
 lose_host2() { plug_pull host2 && mv "$lab_dir/host2" "$lab_dir/host2.lost"; }

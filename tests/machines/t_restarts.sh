@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2154 # sourced after lib/session.sh
+# After: readme
 # Services are restarted, alone and together, and stopped for a while. No command waits for ever; only Pacemaker and what ends it
 # move the VM.
 

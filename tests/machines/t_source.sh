@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2154 # sourced after lib/session.sh
+# After: remove
 # README's "Build from source", on a machine from which t_remove has taken the package. It is removed again.
 
 source_put() { mkdir "$lab_dir/host2/root/source" && git -c "safe.directory=$repo" -C "$repo" archive HEAD | tar -x -C "$lab_dir/host2/root/source"; }

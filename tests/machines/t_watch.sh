@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced after lib/session.sh
+# After: readme
 # docs/guide/MONITORING.md, typed. Then the VM's host dies: one mail, the page follows, Prometheus knows, and the all-clear comes.
 
 both_ok() { on host1 vmtwin status --nagios && on host2 vmtwin status --nagios; }

@@ -4,8 +4,9 @@
 # and runs the installed /usr/sbin/pcs, each time in a process of its own. Sourced by run.sh.
 
 readonly pcs_loaded='
-import os, runpy, sys
+import gc, importlib.metadata, os, pkgutil, runpy, sys
 import pcs.app
+gc.freeze() # or each child copies all of it
 asked = open(0, newline="", closefd=False)
 while size := asked.readline():
 	words = [asked.read(int(asked.readline())) for _ in range(int(size))]

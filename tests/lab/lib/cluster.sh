@@ -5,7 +5,7 @@
 up_options() {
 	local option
 	lab_fs=ext4 lab_token='' lab_device_ms='' lab_qdevice=no lab_witness=no lab_owner=$PPID lab_autoboot=yes lab_wait=yes
-	lab_kvm=yes lab_destdir='' lab_third=no
+	lab_kvm=yes lab_destdir='' lab_cache='' lab_third=no
 	while [ $# -gt 0 ]; do
 		case $1 in
 		--qdevice) lab_qdevice=yes ;;
@@ -14,7 +14,7 @@ up_options() {
 		--no-autoboot) lab_autoboot=no ;;
 		--no-wait) lab_wait=no ;;
 		--no-kvm) lab_kvm=no ;;
-		--token | --fs | --destdir | --owner | --device-ms)
+		--token | --fs | --destdir | --cache | --owner | --device-ms)
 			[ $# -ge 2 ] || die "$1 needs a value"
 			option=${1#--}
 			declare -g "lab_${option//-/_}=$2"
@@ -49,6 +49,20 @@ write_conf() {
 	done >"$lab_dir/conf"
 }
 
+# libvirt takes seconds to ask each QEMU what it can do. It believes another lab's answer if the program's ctime is the one in there.
+capabilities_put() {
+	local emulator=/usr/local/bin/qemu-system-x86_64
+	[ -n "$lab_cache" ] && [ -d "$lab_cache/capabilities" ] || return 0
+	cp -r "$lab_cache/capabilities" "$lab_dir/" &&
+		sed -i "\|<emulator>$emulator<|{n;s|>[0-9]*<|>$(stat -c %Z "$lab_dir/tools$emulator")<|}" "$lab_dir"/capabilities/*
+}
+capabilities_keep() {
+	local draft=$lab_cache/capabilities.$$
+	[ -n "$lab_cache" ] && [ ! -d "$lab_cache/capabilities" ] || return 0
+	cp -r "/proc/$(host_pid host1)/root/var/cache/libvirt/qemu/capabilities" "$draft" && mv -T "$draft" "$lab_cache/capabilities" 2>/dev/null
+	rm -rf "$draft"
+}
+
 make_lab() {
 	local host
 	mkdir -p "$lab_base"
@@ -65,6 +79,7 @@ make_lab() {
 		cp "$lab_destdir/lib/systemd/system/vmtwind.service" "$lab_dir/product/"
 		[ ! -d "$lab_destdir/etc" ] || cp -a "$lab_destdir/etc/." "$lab_dir/product/etc/"
 	fi
+	capabilities_put
 	corosync-keygen -k "$lab_dir/authkey" >/dev/null || die "corosync-keygen failed"
 	for host in $lab_hosts; do
 		mkdir -p "$lab_dir/hosts/$host/power" "$lab_dir/hosts/$host/log"
@@ -74,10 +89,11 @@ make_lab() {
 	done
 }
 
-# Asked from outside, in short-lived processes of the host.
+# The log is asked first, which costs least.
 host_is_up() { # HOST
 	local status
 	lab_goes_on || return 0
+	grep -qs 'State transition .* -> S_\(IDLE\|NOT_DC\)' "$lab_dir/hosts/$1/log/pacemaker/pacemaker.log" || return 1
 	[ -n "$(cmd_run_quiet "$1" virsh -q -c qemu:///system version)" ] || return 1
 	cmd_run_quiet "$1" corosync-quorumtool -s | grep -q '^Quorate: *Yes' || return 1
 	status=$(cmd_run_quiet "$1" crm_mon -1 --output-as=xml) || return 1
@@ -106,6 +122,7 @@ cmd_up() {
 			die "$host isn't a quorate member with a DC and libvirt in ${up_limit_s}s: see $lab_dir/hosts/$host/log"
 	done
 	lab_goes_on || die "went down while coming up: its owner is gone"
+	capabilities_keep
 	say "up in $(((${EPOCHREALTIME/[.,]/} - began) / 1000)) ms"
 }
 
@@ -129,7 +146,7 @@ cmd_logs() {
 	[ $# -eq 1 ] || die "logs: into which directory?"
 	mkdir -p "$1" || exit 1
 	cp -a "$lab_dir/world/power.log" "$lab_dir/keeper.log" "$1/" 2>/dev/null
-	cp -a "$lab_dir/world/console" "$1/" 2>/dev/null
+	cp -a "$lab_dir/world/console" "$lab_dir/world/follow/writers" "$1/" 2>/dev/null
 	for host in $lab_hosts; do
 		to=$1/$host
 		mkdir -p "$to"

@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034,SC2154 # lab_* variables are shared between the parts
-# Shared by all parts of the lab: names, locks, process identity.
+# Shared by all parts of the lab: names and locks.
 
 # shellcheck source=SCRIPTDIR/../../lib/wait.sh
 . "$lab_home/../lib/wait.sh"
+# shellcheck source=SCRIPTDIR/enter.sh
+. "$lab_home/lib/enter.sh"
 
 lab_base=${VMTWIN_LAB_DIR:-/var/tmp/vmtwin-lab}
 readonly kill_limit_s=15 boot_limit_s=30 lock_limit_s=90 up_limit_s=60
@@ -31,26 +33,6 @@ check_host() {
 		[ "$host" = "${1:-}" ] && return 0
 	done
 	die "no host '${1:-}' in this lab: it has $lab_hosts"
-}
-
-# Start time of a process in clock ticks since boot: with the pid it names one process for good.
-# Fails if there is no such process, or only its zombie.
-proc_start() {
-	local stat
-	{ read -r stat <"/proc/$1/stat"; } 2>/dev/null || return 1
-	stat=${stat##*) }
-	# shellcheck disable=SC2086 # fields
-	set -- $stat
-	[ "$1" != Z ] && [ "$1" != X ] || return 1
-	echo "${20}"
-}
-
-# is_alive FILE: FILE holds "PID START"; prints the pid if that very process is alive.
-is_alive() {
-	local pid start
-	read -r pid start 2>/dev/null <"$1" || return 1
-	[ "$(proc_start "$pid")" = "$start" ] || return 1
-	echo "$pid"
 }
 
 # A pause without a process of its own.

@@ -75,6 +75,13 @@ libvirt_conf() { # DIRECTORY
 	TEXT
 }
 
+# The hosts have no systemd, but `vmtwin check` reads its links. These say what hostinit starts.
+services_enabled() { # DIRECTORY
+	mkdir -p "$1/multi-user.target.wants"
+	touch "$1/vmtwind.service"
+	ln -s ../vmtwind.service /lib/systemd/system/{corosync,pacemaker,libvirtd}.service "$1/multi-user.target.wants/"
+}
+
 config_write() { # HOST
 	local etc=$lab_dir/hosts/$1/etc
 	mkdir -p "$etc/corosync" "$etc/libvirt"
@@ -85,4 +92,5 @@ config_write() { # HOST
 	printf '%s\n' "$lab_name-$1-$lab_instance" | md5sum | cut -c1-32 >"$etc/machine-id"
 	: >"$etc/resolv.conf"
 	libvirt_conf "$etc/libvirt"
+	services_enabled "$etc/systemd/system"
 }

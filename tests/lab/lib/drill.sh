@@ -21,7 +21,7 @@ keep() {
 kept_says() { wait_for "${2:-200}" grep -qE -- "$1|^exit" "$kept_log"; grep -qE -- "$1" "$kept_log" || ! cat "$kept_log"; } # PATTERN [SECONDS]
 
 has_no_drill() { # HOST
-	! quiet_on "$1" bash -c 'shopt -s nullglob; pgrep -af "guest=vmtwin-dril[l]-|swtpm.*vmtwin-dril[l]-"; grep vmtwin-drill /proc/mounts; printf %s "$1"/*' - $drills | grep .
+	says_nothing quiet_on "$1" bash -c 'shopt -s nullglob; pgrep -af "guest=vmtwin-dril[l]-|swtpm.*vmtwin-dril[l]-"; grep vmtwin-drill /proc/mounts; printf %s "$1"/*' - $drills
 }
 is_tidy() { wait_for 30 has_no_drill "$1" >/dev/null || has_no_drill "$1"; } # HOST
 

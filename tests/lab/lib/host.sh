@@ -107,14 +107,9 @@ cmd_boot() {
 }
 
 cmd_run() {
-	local pid
 	check_host "${1:-}"
 	[ $# -ge 2 ] || die "run what?"
-	pid=$(host_pid "$1") || die "$1 is off: 'lab boot $lab_name $1' boots it"
-	shift
-	exec nsenter -t "$pid" -m -n -p -i -u setpriv --bounding-set=-sys_boot,-sys_time,-sys_module \
-		env -i PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin HOME=/root LANG=C.UTF-8 \
-		TERM="${TERM:-dumb}" "$@"
+	enter_host "$@"
 }
 
 # stop and kill leave the service down until it is started again.

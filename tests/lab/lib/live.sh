@@ -14,7 +14,7 @@ set_speed() { virsh_on "$1" migrate-setspeed vm1 "$2"; }
 lift_limits() { set_speed host1 1000 && set_speed host2 1000; }
 
 # What readiness says, once both hosts have judged anew: a move to where the VM is does nothing else.
-foretells() { on "$1" timeout 60 vmtwin move vm1 "$1" >/dev/null && wait_for 20 explains "$1" "$2" || ! on "$1" vmtwin explain vm1; } # HOST PATTERN
+foretells() { on "$1" timeout 60 vmtwin move vm1 "$1" >/dev/null && wait_for 20 explains "$1" "$2" || { on "$1" vmtwin explain vm1; false; }; } # HOST PATTERN
 # QEMU's stream goes past libvirt.
 is_direct() { on "$1" bash -c 'test -S /run/libvirt/vmtwin/*/*.vm1'; } # DESTINATION
 
@@ -31,7 +31,7 @@ fill_memory() { # MIB
 }
 
 # Two QEMUs that go on from the same memory would acknowledge the same numbers.
-no_number_twice() { ! tr -d '\r' <"$console" | grep -aE '^ACK [0-9]+ [0-9a-f]+ ok$' | sort | uniq -d | grep -m3 .; }
+no_number_twice() { ! tr -d '\r' <"$console" | grep -aE '^ACK [0-9]+ ([0-9a-f]+ )?ok$' | sort | uniq -d | grep -m3 .; }
 
 has_one_qemu() { [ "$({ quiet_on host1 pgrep -f 'guest=vm1,'; quiet_on host2 pgrep -f 'guest=vm1,'; } | wc -l)" = 1 ]; }
 

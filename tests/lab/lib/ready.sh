@@ -48,8 +48,7 @@ follow_advice() { # ASKED-HOST
 		host=$(health "$1" host) command=$(health "$1" command)
 		[ -n "$command" ] || continue
 		echo "$host: $command" >>"$world/advice.log"
-		# A check repeats the trial start, and then finds fault with every host of the lab: they have no systemd.
-		type_on "$host" "$command" || [ "$?: $command" = '1: vmtwin check vm1' ] || { echo "that was on $host: $command"; return 1; }
+		type_on "$host" "$command" || { echo "that was on $host: $command"; return 1; }
 	done
 	becomes_green
 }

@@ -3,8 +3,8 @@
 # What the lab's tests share: the lab they run in, the unit vm1 with its VM, and what they ask of both.
 #
 # Environment, set by run: VT_LAB (the lab's name), VT_TEST (the test's), VT_RESULTS (file that counts checks),
-# VT_BUILD (the build directory), VT_SOAK (yes: long), VT_SEED (of the random moments), VT_WATCH (what lib/watch.sh saw),
-# VT_GUEST (small or debian).
+# VT_BUILD (the build directory), VT_SOAK (yes: long), VT_SEED (of the random moments), VT_GUEST (sector, small or debian),
+# VT_CACHE (a directory that the labs of one build share).
 
 test_home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 repo=$(cd "$test_home/../.." && pwd)
@@ -18,11 +18,11 @@ vm_dir=/var/lib/libvirt/images/vm1
 store=/var/lib/libvirt/images/.vmtwin/vm1
 export VT_EMULATOR=/usr/local/bin/qemu-system-x86_64 # tests/guest/emulator
 lease_ms=${VT_LEASE_MS:-30000}
-if [ "${VT_GUEST:-small}" = debian ]; then
-	readonly guest_image=debian.qcow2 green_limit_s=180 start_limit_s=300 boot_limit_s=240
-else
-	readonly guest_image=vm1.qcow2 green_limit_s=120 start_limit_s=120 boot_limit_s=90
-fi
+guest_image=vm1.qcow2 guest_kind=() green_limit_s=120 start_limit_s=120 boot_limit_s=90
+case ${VT_GUEST:-small} in
+debian) guest_image=debian.qcow2 green_limit_s=180 start_limit_s=300 boot_limit_s=240 ;;
+sector) guest_image=sector.qcow2 guest_kind=(--sector) ;;
+esac
 
 # shellcheck source=SCRIPTDIR/../../lib/suite.sh
 . "$repo/tests/lib/suite.sh"
@@ -30,11 +30,13 @@ fi
 . "$test_home/lib/fault.sh"
 # shellcheck source=SCRIPTDIR/iso.sh
 . "$test_home/lib/iso.sh"
-# shellcheck source=SCRIPTDIR/watch.sh
-. "$test_home/lib/watch.sh"
+# shellcheck source=SCRIPTDIR/follow.sh
+. "$test_home/lib/follow.sh"
+# shellcheck source=SCRIPTDIR/enter.sh
+. "$test_home/lib/enter.sh"
 
 lab() { "$test_home/lab" "$@"; }
-on() { lab run "$lab_name" "$@"; } # HOST CMD...
+on() (enter_host "$@") # HOST CMD...
 quiet_on() { on "$@" 2>/dev/null </dev/null; }
 oracle() { "$guest/oracle" "$@"; }
 other() { [ "$1" = host1 ] && echo host2 || echo host1; }
@@ -95,7 +97,8 @@ tell_state() {
 	return 1
 }
 
-becomes_green() { wait_for "${1:-$green_limit_s}" is_green || tell_state; }
+has_become_green() { may_be_green && is_green; }
+becomes_green() { wait_for "${1:-$green_limit_s}" has_become_green || is_green || tell_state; }
 
 # The mirror is well on both hosts, whatever their readiness.
 is_mirrored() { explains host1 '^state: (PRIM|SECOND) green' && explains host2 '^state: (PRIM|SECOND) green'; }
@@ -114,7 +117,7 @@ mode_is() { # MODE: both hosts say so
 	both=$(quiet_on host1 timeout 15 vmtwin status vm1 --json | jq -r '[.units[0].hosts[].mode] | join(" ")')
 	[ "$both" = "$1 $1" ] || { echo "the modes are: $both"; return 1; }
 }
-mode_becomes() { wait_for 40 mode_is "$1" >/dev/null || mode_is "$1"; }
+mode_becomes() { wait_for 30 mode_is "$1" >/dev/null || mode_is "$1"; }
 
 vm_runs_on() { [ "$(quiet_on "$1" timeout 10 virsh -q domstate vm1 | head -n1)" = running ]; }
 
@@ -174,11 +177,20 @@ stall_within() {
 	timely "$1: the guest's longest stall" "$stall_ms" $(($2 + hiccup_ms))
 }
 
+# From HOST's death to the VM's start: twice the longest time that explain predicts.
+takeover_limit_ms() { # HOST
+	quiet_on "$(other "$1")" timeout 15 vmtwin explain vm1 | grep "^If $1 fails now" | grep -oE '[0-9]+ s\b' | sort -n |
+		awk -v margin=$hiccup_ms 'END { print NR ? 2000 * $1 + margin : 0 }'
+}
+
 # Both hosts hold the same bytes. Only at rest: VM stopped, both in step.
 store_sums() {
 	on "$1" bash -c 'cd "$1" && find . -type f -print0 | sort -z | xargs -0 sha256sum' - "$store/data"
 }
-stores_equal() { diff <(store_sums host1) <(store_sums host2); }
+stores_equal() {
+	local first
+	first=$(store_sums host1) && diff - <(store_sums host2) <<<"$first"
+}
 
 # A random moment: up to SECONDS, from the seed that was told.
 random_pause() { let_run "$((RANDOM % $1)).$((RANDOM % 10))"; }
@@ -225,7 +237,7 @@ nothing_left() {
 	! grep -F "/$lab_name/" /proc/mounts || return 1
 	! losetup -a | grep -F "/$lab_name/" || return 1
 	! pgrep -fa "(__keeper|hostinit.*/)$lab_name( |$)" || return 1
-	! ip -o link | grep -E " (br[01]|p[123]r[01]|ring[01])[]" || return 1
+	! ip -o link | grep -E " (br[01]|p[123]r[01]|ring[01])[@:]" || return 1
 	[ ! -e "$lab_dir" ] || { echo "$lab_dir is left"; return 1; }
 }
 
@@ -262,28 +274,33 @@ put_vm() {
 	mkdir -p "$world/guest"
 	cp "$guest/vmlinuz" "$guest/initrd" "$world/guest/"
 	cp "$guest/$guest_image" "$world/guest/vm1.qcow2"
-	"$test_home/../guest/mkxml" vm1 "$(cat "$guest/type")" "$vm_dir/vm1.qcow2" /run/world/console/vm1.log \
+	"$test_home/../guest/mkxml" "${guest_kind[@]}" vm1 "$(cat "$guest/type")" "$vm_dir/vm1.qcow2" /run/world/console/vm1.log \
 		/run/world/guest "${VT_GUEST_WORDS:-}" >"$world/guest/vm1.xml"
 	on host1 bash -c 'mkdir -p "$1" && cp /run/world/guest/vm1.qcow2 /run/world/guest/vm1.xml "$1" && sync -f "$1"' - "$vm_dir"
 }
 
-vm1_up() {
-	local file host
-	put_vm || return 1
-	for host in host1 host2; do
-		# shellcheck disable=SC2086 # words
-		check "vmtwin create on $host" on "$host" $create_vm1 || return 1
-		[ "$lease_ms" -ge 30000 ] || on "$host" sed -i '$a timing = fast' /etc/vmtwin/units/vm1.conf
-	done
-	for file in $cluster_files; do
-		check "$file" on host1 timeout 300 pcs-lines < <(commands "$repo/crm-config/examples/$file") || return 1
-	done
-	check "the VM starts and reads its disk" read_back 1 "$start_limit_s" || return 1
-	check "PRIM and SECOND are well" becomes_well || return 1
-	check "it acknowledges writes" goes_on 20
+# pcs costs more than all the rest of a new lab. So only the first lab of a build types the examples, and later ones load what came of them.
+configure_cluster() {
+	local file made=$VT_CACHE/${cluster_files// /+}.xml
+	[ ! -e "$made" ] || { on host1 timeout 60 cibadmin --modify --scope configuration --xml-pipe <"$made"; return; }
+	for file in $cluster_files; do commands "$repo/crm-config/examples/$file"; done | on host1 timeout 300 pcs-lines &&
+		on host1 cibadmin --query --scope configuration >"$made.$$" &&
+		sed -i '/<nodes>/,/<\/nodes>/d; /name="cluster-name"/d' "$made.$$" && mv "$made.$$" "$made"
 }
 
-# vm1 as vm1_up leaves it, whatever the test before did: every test begins and ends with this.
+# The state from which every topic begins: the VM runs on host1 and writes, and both hosts are well.
+vm1_up() {
+	local host
+	put_vm && reader_put || return 1
+	for host in host1 host2; do
+		# shellcheck disable=SC2086 # words
+		on "$host" $create_vm1 >/dev/null || return 1
+		[ "$lease_ms" -ge 30000 ] || on "$host" sed -i '$a timing = fast' /etc/vmtwin/units/vm1.conf
+	done
+	configure_cluster && read_back 1 "$start_limit_s" && check "vm1 is ready" vm1_ready
+}
+
+# vm1 as vm1_up leaves it, on either host.
 vm1_ready() {
 	lab mend "$lab_name" all
 	mend_ports

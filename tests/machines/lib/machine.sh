@@ -28,6 +28,14 @@ machine_configure() { # HOST
 	mkdir -p "$root/etc/systemd/system/multi-user.target.wants"
 	ln -sf /lib/systemd/system/systemd-networkd.service "$root/etc/systemd/system/multi-user.target.wants/"
 	cp "$(product_deb "$(release_of "$1")")"/*.deb "$root/root/"
+	[ "$1" = host3 ] || reader_install "$root/etc/systemd/system"
+}
+
+# The tests' reader needs the libraries that come with the product.
+reader_install() { # DIRECTORY
+	printf '%s\n' '[Service]' 'ExecStart=/bin/sh -c "while sleep 3; do /run/world/follow/reader /run/world/follow; done"' \
+		'StandardOutput=null' >"$1/test-reader.service"
+	ln -s ../test-reader.service "$1/multi-user.target.wants/"
 }
 
 machine_make() { # RELEASE HOST
@@ -100,13 +108,22 @@ machine_kill() { # HOST
 	kill -KILL "$init" && wait_for 30 machine_is_off "$1"
 }
 
+# From outside, because nothing can be started in a machine that hangs at its end: all processes of the session, and where the kernel holds them.
+tell_processes() {
+	local pid
+	ps axfww -o pid,ppid,pidns,stat,wchan:24,args
+	for pid in $(pgrep --runstates D,T,Z) $(pgrep systemd-shutdow); do grep -sH . "/proc/$pid"/task/*/stack; done
+}
+
 # ---- typing -------------------------------------------------------------------------------------------------------------------
 
 # on HOST COMMAND ARGUMENT...; host HOST LINE: the line as root's login shell takes it.
+# nsenter must not be the command's parent. It stops when its child does, and systemd stops all processes before it ends them. Nobody would
+# collect that child then, and the machine could never go off.
 on() {
 	local init
-	init=$(machine_init "$1") || { echo "$1 is off" >&2; return 1; }
-	nsenter -t "$init" -a -- env -i -C /root TERM=dumb LANG=C.UTF-8 HOME=/root USER=root LOGNAME=root SHELL=/bin/bash \
+	init=$(machine_init "$1") || { echo "$1 is off" >&2; return 255; }
+	nsenter -t "$init" -a --no-fork -- timeout --foreground 0 env -i -C /root TERM=dumb LANG=C.UTF-8 HOME=/root USER=root LOGNAME=root SHELL=/bin/bash \
 		PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin "${@:2}"
 }
 host() { on "$1" bash -lc "$2"; }

@@ -14,7 +14,7 @@ product_names() { # RELEASE FIELD
 	done
 }
 
-product_deb() { echo "$machines_base/product/$1"; } # RELEASE: the directory where its package lies
+product_deb() { echo "$machines_base/product/${VT_LAB##*-}/$1"; } # RELEASE: the directory where its package lies
 released_dir() { echo "$machines_base/released/$1"; } # RELEASE: what `make install` of the released commit gives
 # The first release: its users had no package.
 readonly released=4d5b3be
@@ -59,7 +59,7 @@ product_make() { # RELEASE
 	rm -rf "$to"
 	mkdir -p "$to"
 	if is_own "$1"; then
-		cp "$build"/deb/*vmtwin_*.deb "$to/" || die "no package: make deb"
+		cp "${VT_DEBS:-$build/test-deb}"/*vmtwin_*.deb "$to/" || die "no package: make build-machines"
 	else
 		say "building the package for Debian $1"
 		build_in "$1" "$repo" "SOURCE_DATE_EPOCH=$date packaging/deb \"\$BUILT\"" "$to" ||

@@ -77,20 +77,21 @@ keeps_passwords() { # HOST
 
 # A host loses power together with its BMC, and nobody types anything.
 loses_power() { # primary|secondary [SITE]
-	local dead pulled_ms reads
+	local dead pulled_ms started_ms limit_ms reads
 	scenario "plug of the $1 pulled${2:+, $2}"
-	dead=${!1} reads=$(founds)
+	dead=${!1} reads=$(founds) limit_ms=$(takeover_limit_ms "$primary")
 	need "$scenario: its BMC is dead" bmc_off "$dead"
 	pulled_ms=$(now_ms)
 	need "$scenario: so is the host" machine_kill "$dead"
 	if [ "$1" = primary ]; then
 		need "$scenario: the VM starts, and reads its disk" read_back $((reads + 1)) "$settle_limit_s"
-		note "$scenario: QEMU began after $(seconds $(($(on "$secondary" date -r /run/libvirt/qemu/vm1.pid +%s%3N) - pulled_ms))) s"
+		started_ms=$(on "$secondary" date -r /run/libvirt/qemu/vm1.pid +%s%3N)
+		timely "$scenario: until QEMU began" $((started_ms - pulled_ms)) "$limit_ms"
 	fi
 	need "$scenario: the VM writes while that host is off" goes_on 20 "$settle_limit_s"
 	[ "$1" = primary ] || check "$scenario: the VM never stopped" same_vm
-	check "$scenario: nothing is to be typed on the dead host" not says 0 "\` on $dead|If $dead fails" \
-		host "$(other "$dead")" "vmtwin status; vmtwin explain vm1; :"
+	check "$scenario: nothing is to be typed on the dead host" lacks "\` on $dead|If $dead fails" \
+		host "$(other "$dead")" 'vmtwin status; [ $? -le 2 ] && vmtwin explain vm1'
 	# Until Pacemaker has given the dead BMC's device up.
 	outlast "$(short_or_long 0 110000)"
 	need "$scenario: power returns" plug_in "$dead"

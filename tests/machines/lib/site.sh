@@ -13,6 +13,7 @@ readonly shutdown_limit_s=600 within_s=90
 
 all_green() { quiet_on host1 timeout 30 vmtwin status >/dev/null && quiet_on host2 timeout 30 vmtwin status >/dev/null; }
 both_off() { machine_is_off host1 && machine_is_off host2; }
+both_go_off() { wait_for $((3 * within_s)) both_off || { tell_processes; false; }; }
 last_words() { tr -d '\r' <"$console" | grep -oE '^(BOOT|SHUTDOWN|HALT)' | tail -n 2 | paste -sd ' '; }
 all_boots() { cat "$world"/console/*.log | grep -c '^BOOT '; }
 
@@ -27,9 +28,9 @@ site_goes_down() {
 	rm -f "$lab_dir/refused"
 	# The command may be killed by the shutdown, but must not fail by itself.
 	{ "${@:4}" || [ $? -gt 128 ] || touch "$lab_dir/refused"; } 2>&1 | sed 's/^/         /' &
-	need "$what: both hosts go off" wait_for $((3 * within_s)) both_off
+	need "$what: both hosts go off" both_go_off
 	# A host whose services hang is off only seconds before the end, and a busy machine adds some.
-	timely "$what: until both were off" $(($(now_ms) - began)) $((within_s * 1000))
+	timely "$what: until both were off" $(($(now_ms) - began)) $((within_s * 1000 + hiccup_ms))
 	check "$what: the command has not failed" test ! -e "$lab_dir/refused"
 	check "$what: no VM was moved" test "$(all_boots)" = "$before"
 	for name in $vms; do

@@ -7,10 +7,11 @@ readonly topic_limit_s=5400 settle_limit_s=300
 scenario='' scenario_began='' scenario_line=0 console_line=0 power_line=0 starts=0 typed_by_operator=0
 
 topic_run() { # NAME
-	local failed_before rc=0
-	failed_before=$(recorded failed)
+	local failed_before rc=0 began=$SECONDS used
+	failed_before=$(recorded failed) used=$(account_s)
 	# shellcheck disable=SC2016 # expanded there
 	VT_TEST="$VT_RELEASE $1" timeout -k 10 "$topic_limit_s" bash -c '. "$1/lib/session.sh"; . "$1/t_$2.sh"' - "$machines_home" "$1" || rc=$?
+	echo "       $VT_RELEASE $1: took $((SECONDS - began)) s, and $(account_s "$used") s of a processor"
 	[ "$(recorded failed)" = "$failed_before" ] || return 1
 	[ $rc = 0 ] || fail "$1: it ended with $rc"
 }
@@ -73,6 +74,7 @@ keep_logs() { # DIRECTORY
 	rm -rf "$1"
 	mkdir -p "$1"
 	cp -a "$world/power.log" "$world/console" "$stamped" "$lab_dir"/*.console "$1/" 2>/dev/null
+	tell_processes >"$1/processes.txt"
 	for name in host1 host2; do
 		mkdir "$1/$name"
 		journalctl -D "$lab_dir/$name/var/log/journal" --no-pager -o short-precise >"$1/$name/journal" 2>/dev/null

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# The VM's whole system: a boot sector, because Linux takes many minutes to boot on a processor that is emulated twice.
-# It tells tests/guest/oracle what tests/guest/writer.c does. Record N is sector N, filled with the number N.
+# A guest whose whole system is a boot sector: for tests that do not depend on the guest, and where the processor is emulated twice.
+# It tells the oracle what writer.c does. Record N is sector N, filled with the number N.
 # SeaBIOS does not ask virtio for a write cache, so QEMU flushes each write before it reports it as done.
 
 	.code16
@@ -8,7 +8,6 @@
 	.set SECTOR_WORDS, 256
 	.set BIOS_READ, 0x4200
 	.set BIOS_WRITE, 0x4300
-	.set PAUSE_TICKS, 9		# half a second
 	.set SERIAL_DATA, 0x3f8
 	.set SERIAL_STATUS, 0x3fd
 	.set SERIAL_READY, 0x20
