@@ -185,7 +185,7 @@ bool rd_must_come(const struct rd_cluster *c, const struct vt_unitconf *u)
 	return vm && !vm->disabled && strcmp(vm->node, c->self) != 0 && is_online(c->now, c->peer);
 }
 
-void rd_check_place(const struct rd_cluster *c, const struct vt_unitconf *u, struct vt_ready *out)
+bool rd_check_place(const struct rd_cluster *c, const struct vt_unitconf *u, struct vt_ready *out)
 {
 	char command[VT_UNIT_NAME_MAX + 32];
 	struct vm_cause cause;
@@ -195,23 +195,25 @@ void rd_check_place(const struct rd_cluster *c, const struct vt_unitconf *u, str
 	if (!vm) {
 		vt_ready_note(out, VT_READY_NO, VT_READY_PLACE, command,
 			      "the cluster has no resource for the VM, and does not start it");
-		return;
+		return true;
 	}
 	if (!rd_must_come(c, u))
-		return;
+		return true;
 	/* The forecast is made from a CIB that was read a moment before the state. */
 	const struct pacemaker_resource *earlier =
 	    c->then ? vm_find(c->then, u->name, u->domain) : NULL;
 	if (earlier && earlier->disabled)
-		return;
+		return true;
 	if (!c->then) {
 		vt_ready_note(out, VT_READY_DOUBT, VT_READY_PLACE,
 			      "crm_simulate --live-check --simulate",
 			      "crm_simulate on %s can't tell where the cluster would start the VM",
 			      c->self);
 	} else if (!forecast_runs_on(c->then, vm->id, c->self)) {
-		vm_host_cause(c->now, u->name, vm, c->self, &cause);
+		bool found = vm_host_cause(c->now, u->name, vm, c->self, &cause);
 		vt_ready_note(out, VT_READY_NO, VT_READY_PLACE, cause.command,
 			      "the cluster would not start the VM on %s: %s", c->self, cause.text);
+		return found;
 	}
+	return true;
 }

@@ -23,7 +23,7 @@ struct rd_cluster {
 void rd_check_survival(const struct rd_cluster *c, struct vt_ready *out);
 /* Would the unit's VM have to start here then? If none would, `then` is not needed. Pure. */
 bool rd_must_come(const struct rd_cluster *c, const struct vt_unitconf *u);
-/* Would Pacemaker start it here? Pure. */
-void rd_check_place(const struct rd_cluster *c, const struct vt_unitconf *u, struct vt_ready *out);
+/* Would Pacemaker start it here? False: `then` says no, and `now` shows no cause. Pure. */
+bool rd_check_place(const struct rd_cluster *c, const struct vt_unitconf *u, struct vt_ready *out);
 
 #endif

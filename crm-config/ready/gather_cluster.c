@@ -175,8 +175,8 @@ static const struct pacemaker_view *without_peer(struct rd_site *site, const str
 	return &site->then;
 }
 
-/* All units that have this peer, from the first of them on. */
-static void judge_pair(struct rd_site *site, const struct work *w, unsigned first,
+/* All units that have this peer, from the first of them on. False: as rd_check_place. */
+static bool judge_pair(struct rd_site *site, const struct work *w, unsigned first,
 		       struct vt_ready *out)
 {
 	const char *witness = daemon_word(&w->status, "witness");
@@ -193,7 +193,7 @@ static void judge_pair(struct rd_site *site, const struct work *w, unsigned firs
 	    .twin_trouble = w->twin.text,
 	    .twin_ms = w->twin_ms,
 	};
-	bool needed = false;
+	bool needed = false, explained = true;
 	for (unsigned i = first; i < site->units; i++)
 		needed = needed || rd_must_come(&c, &site->unit[i]);
 	c.then = needed ? without_peer(site, w, c.peer) : NULL;
@@ -203,11 +203,12 @@ static void judge_pair(struct rd_site *site, const struct work *w, unsigned firs
 		if (strcmp(peer_of(site, i), c.peer) != 0)
 			continue;
 		out[i] = survival;
-		rd_check_place(&c, &site->unit[i], &out[i]);
+		explained &= rd_check_place(&c, &site->unit[i], &out[i]);
 	}
+	return explained;
 }
 
-bool rd_judge_cluster(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail)
+static bool judge(struct rd_site *site, struct vt_ready *out, bool *explained, struct vt_fail *fail)
 {
 	struct work *w = calloc(1, sizeof *w);
 	int rc = w ? find_out(site, w, fail) : vt_fail(fail, -ENOMEM, "there is no memory");
@@ -217,9 +218,22 @@ bool rd_judge_cluster(struct rd_site *site, struct vt_ready *out, struct vt_fail
 		find_resources(w, site);
 	for (unsigned i = 0; rc == 0 && i < site->units; i++)
 		if (out[i].state == VT_READY_UNTOLD)
-			judge_pair(site, w, i, out);
+			*explained &= judge_pair(site, w, i, out);
 	free(w->now);
 	free(w->cib_text);
 	free(w);
 	return rc == 0;
+}
+
+/* The CIB is read a moment before the state. If a standby or a ban ends in between, the forecast
+ * has a refusal whose cause is gone. So such a one counts only after a second look. */
+bool rd_judge_cluster(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail)
+{
+	uint64_t late_ns = vt_boottime_in_ms(ANSWER_MS);
+	bool explained = true, judged = judge(site, out, &explained, fail);
+	if (explained || vt_boottime_ns() > late_ns)
+		return judged;
+	for (unsigned i = 0; i < site->units; i++)
+		out[i].state = VT_READY_UNTOLD;
+	return judge(site, out, &explained, fail);
 }

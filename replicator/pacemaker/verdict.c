@@ -473,7 +473,7 @@ void vm_judge(const struct pacemaker_view *v, const char *unit, const char *doma
 	say(out, VT_VM_OFF, out->cause.wanted ? VT_ORANGE : VT_RED);
 }
 
-void vm_host_cause(const struct pacemaker_view *v, const char *unit,
+bool vm_host_cause(const struct pacemaker_view *v, const char *unit,
 		   const struct pacemaker_resource *vm, const char *host, struct vm_cause *out)
 {
 	char mirror[PACEMAKER_NAME_MAX + 8];
@@ -484,11 +484,11 @@ void vm_host_cause(const struct pacemaker_view *v, const char *unit,
 				      .r = find_mirror(v, mirror),
 				      .host = host,
 				      .promoted = true};
-	if (!find_cause(&q, out) && !(copy.r && find_cause(&copy, out)) &&
-	    !by_ties(&q, out, &apart))
-		because(out, false, "pcs constraint config --full",
-			"a constraint, a rule or a limit of its capacity keeps %s off %s", vm->id,
-			host);
+	if (find_cause(&q, out) || (copy.r && find_cause(&copy, out)) || by_ties(&q, out, &apart))
+		return true;
+	because(out, false, "pcs constraint config --full",
+		"a constraint, a rule or a limit of its capacity keeps %s off %s", vm->id, host);
+	return false;
 }
 
 static bool by_ban(const struct question *q, struct vm_cause *c)

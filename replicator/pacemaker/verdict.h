@@ -34,8 +34,9 @@ void vm_judge(const struct pacemaker_view *v, const char *unit, const char *doma
 /* The whole cluster waits, for quorum or for a fencing. False: it does not, and out is unchanged.
  */
 bool vm_cluster_waits(const struct pacemaker_view *v, struct vm_cause *out);
-/* Why Pacemaker would not start the VM on that host, as a forecast has shown. */
-void vm_host_cause(const struct pacemaker_view *v, const char *unit,
+/* Why Pacemaker would not start the VM on that host, as a forecast has shown. False: v shows no
+ * cause, and out is a guess. */
+bool vm_host_cause(const struct pacemaker_view *v, const char *unit,
 		   const struct pacemaker_resource *vm, const char *host, struct vm_cause *out);
 /* A person keeps the VM off that host, by its standby or by a ban. False: out is unchanged. */
 bool vm_is_barred(const struct pacemaker_view *v, const char *unit,

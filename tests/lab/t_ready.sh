@@ -67,6 +67,23 @@ start_fails() {
 	check "the recommended command makes it green" follow_advice "$host"
 }
 
+# The judge gets a CIB from before the end of a standby, and then the state after it.
+standby_has_just_ended() {
+	local began
+	began=$(now_ms)
+	need "the judge's next CIB has a standby" on "$second" bash -c 'mv "$1" /usr/local/lib/ && install /dev/stdin "$1"' - /usr/sbin/cibadmin <<-END
+		#!/bin/bash
+		[ "\$* \$(</proc/\$PPID/comm)" = "--query vmtwin-ready" ] && mkdir /run/was-stale 2>/dev/null || exec /usr/local/lib/cibadmin "\$@"
+		/usr/local/lib/cibadmin --query >/run/stale.xml
+		CIB_file=/run/stale.xml crm_attribute --node $second --name standby --update on && cat /run/stale.xml
+	END
+	check "both hosts have judged" judged "$host"
+	check "... $second by that CIB" wait_for 30 on "$second" grep -q 'name="standby"' /run/stale.xml
+	check "... and once more" judged "$host"
+	check "no constraint was blamed" says_nothing said_at "$second" "$began" 'a constraint, a rule'
+	need "cibadmin is back" on "$second" mv /usr/local/lib/cibadmin /usr/sbin/
+}
+
 changed_while_off() {
 	need "the VM is stopped" pcs_on "$host" resource disable vm1 --wait=90
 	check "a move is refused" says 1 "vm1 is disabled" judged "$host"
@@ -99,6 +116,7 @@ second=$(other "$host")
 check "explain promises the takeover" explains "$second" "^If $host fails now, vm1 starts on $second after about [0-9]+ s, (or .* VMs, )?and nothing is lost that its guest has flushed\.$"
 check "and that the VM stays" explains "$second" "^If $second fails now, vm1 keeps running on $host"
 check "without a word on standard error" says_nothing on "$host" sh -c 'vmtwin explain vm1 >/dev/null'
+standby_has_just_ended
 no_verdict
 other_users
 group

@@ -204,6 +204,7 @@ static void the_scheduler_decides_and_the_cause_is_found(void **state)
 	       "pcs constraint delete off");
 	runs(WELL VIP "managed='true' target_role='Stopped'/>", "", "/>");
 	expect(VT_READY_NO, "keeps vm1 off host2", "pcs constraint config --full");
+	assert_false(rd_check_place(&cluster, &unit, &ready));
 	pacemaker_parse_ties(&now, "<cib><configuration><resources><primitive id='vm1'/>"
 				   "<primitive id='vip'/></resources>"
 				   "<constraints><rsc_order><resource_set><resource_ref "
@@ -211,6 +212,7 @@ static void the_scheduler_decides_and_the_cause_is_found(void **state)
 				   "id='vm1'/></resource_set></rsc_order></constraints></"
 				   "configuration></cib>");
 	expect(VT_READY_NO, "it needs vip, but vip is disabled", "pcs resource enable vip");
+	assert_true(rd_check_place(&cluster, &unit, &ready));
 	runs(MIRROR, "", "/>");
 	expect(VT_READY_NO, "no resource for the VM", "vmtwin protect vm1");
 	runs(WELL, "", "/>");
