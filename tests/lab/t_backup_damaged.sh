@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # Afterwards: any state
 # The repository rots, or loses a file. vmtwin names the points, the next point is whole, and the way out works. VT_PARTS: some of borg
 # and restic. VT_RELEASES: some of bookworm and trixie, whose engines repair in different ways.
@@ -59,6 +60,7 @@ in_shares() {
 		s/\"shares\": ?0/\"shares\":$((16#$(basename "$file" | cut -c-2) % 30))/" /var/lib/vmtwin/outcomes/vm1.read_back
 	check "$what: its share finds them, and they heal" says 0 'was damaged, and all its points are whole' job "$host" backup vm1
 	check "$what: all is sound again" says 0 'is sound' job "$host" backup --check
+	[ "$engine" != borg ] || need "$what: the repository is small again, for append_only" by_hand "$second" "borg delete ::$name"
 }
 # Such a server refuses the repair.
 append_only() {
@@ -82,7 +84,7 @@ second() { echo "$second"; }
 need "data" fill
 need "alerts" alerts_begin
 need "vmtwin-watch" watch_begins
-for release in ${VT_RELEASES:-bookworm trixie}; do
+for release in ${VT_RELEASES:-bookworm $(short_or_long "" trixie)}; do
 	for engine in ${VT_PARTS:-borg restic}; do
 		what="$engine of $release"
 		backups_end

@@ -41,7 +41,7 @@ repair_tags() {
 need_release $release
 cp "$build/tree-$release/usr/sbin/vmtwin" "$world/vmtwin-older"
 need "its guest has an agent" gets_agent_and_screen
-for engine in ${VT_PARTS:-borg restic}; do
+for engine in ${VT_PARTS:-borg $(short_or_long "" restic)}; do
 	change_to bookworm
 	repository=$nas/vms
 	need "$what: a repository" make_repository "$engine"

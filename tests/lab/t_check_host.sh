@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # vmtwin-config check on a real host: what is broken there, one thing after the other, is named with its remedy, and is well again
 # once it is mended. On the host without the VM, mostly on a unit of its own, vm2, which is never started; vm1's VM must not notice.
 

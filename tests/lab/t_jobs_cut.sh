@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # Afterwards: any state
 # set, unprotect and protect, interrupted at each of their steps (step.c): by a kill, by a power cut of the host without the VM, and by one
-# of the VM's host. Then the same command is typed again. VT_FAULTS chooses among them.
+# of the VM's host. Then the same command is typed again. VT_FAULTS chooses among them. The short form takes one step for each.
 
 file=/etc/vmtwin/units/vm1.conf mark=$world/step output=$world/said
 job() { on "$1" timeout 400 vmtwin "${@:2}" </dev/null; } # HOST WORD...
@@ -70,6 +71,12 @@ cp "$build/lab-tools/step.so" "$world/"
 first=$(vm_host) second=$(other "$first")
 for fault in ${VT_FAULTS:-kill other_cut own_cut}; do
 	[ "$fault" = kill ] && kill=yes || kill=''
+	if [ "$VT_SOAK" = no ]; then
+		step=$((RANDOM % 3 + 1)) reached=0
+		round
+		check "$fault: step $step was reached" test $reached -gt 0
+		continue
+	fi
 	for ((step = 1, reached = 1; reached > 0; step++)); do
 		reached=0
 		round

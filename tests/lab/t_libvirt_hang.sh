@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # libvirt stops answering: the agent says so in time, never "stopped"; the VM doesn't notice.
 
 by_hand() { agent "$primary" vm vm1 "$1" "$2" OCF_RESKEY_stop_tries=1 OCF_RESKEY_stop_interval=1 OCF_RESKEY_CRM_meta_interval=10000; }

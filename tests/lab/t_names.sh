@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # corosync.conf as pcs writes it, with host names for addresses; then other addresses, while the VM runs. vmtwind is not restarted.
 
 readonly conf=/etc/corosync/corosync.conf

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # Lab: --no-autoboot
 # After a blackout only one host returns. All that it says leads to `vmtwin lost`, and that one command brings the VM back.
 # shellcheck source=SCRIPTDIR/lib/lost.sh

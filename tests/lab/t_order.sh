@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # start_after and start_delay: a second VM, app, whose unit says that vm1 is started first. After a failover, and after both hosts have
 # lost power, when copies become usable one by one.
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # Lab: --no-autoboot
 # A backup puts the overlay of the VM's only disk beside the unit's directory. No write of the guest is mirrored from then on: that is
 # shown, and the other host does not start the VM from the image below the overlay unless the operator forces it. And who enters an

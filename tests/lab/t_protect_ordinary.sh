@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # Afterwards: any state
 # Ordinary VMs of libvirt are protected as they are, and have all their data after a failover. What was copied is left unchanged.
 # DC01 runs a guest that writes to a block device, and has a linked clone and a volume besides. Win10 is off, and has a volume, an NVRAM,

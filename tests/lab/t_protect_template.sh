@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # Afterwards: any state
 # A linked clone names its disk as a volume of a pool. protect of its template is refused, as it is if the clone names a file: the template's
 # image must be neither moved nor booted. Before that, protect --all is tried with VMs that are not booted either.

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # Afterwards: any state
 # `vmtwin shutdown --site` on host1, while host2 has a slow guest that is no unit. Either host's UPS may cut the power of both, so host1
 # waits for it. The lab has no systemd: a script takes note of the power-off. tests/machines/t_ups.sh has the real one.

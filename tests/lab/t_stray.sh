@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # VMs that run without the cluster: a unit's VM that `virsh start` has started, and VMs that are in no unit.
 
 job() { on "$1" timeout 300 vmtwin "${@:2}"; } # HOST WORDS...

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154,SC2317 # sourced by run after lib/test.sh; the table calls the functions
+# Guest: sector
 # Afterwards: any state
 # Ways in which an administrator breaks the start of a VM on the standby host alone, although nothing that its definition names is
 # missing. The trial start finds each of them, status gives the reason, and after the repair `vmtwin check` makes the host green again.

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # Afterwards: any state
 # A disk has cache='unsafe', and the operator edits the definition as status advises. QEMU ignores flushes until its next start, so the
 # unit is not green before that.

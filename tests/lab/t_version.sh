@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # One host runs another release, whose messages have another version: of the core's messages, of the data link, of the
 # daemons' group. It is refused in plain words, the VM goes on on the other host, and with equal releases all mends by itself.
 
