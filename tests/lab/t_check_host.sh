@@ -98,7 +98,7 @@ enable() { on "$host" bash -c 'mkdir -p "$1" && ln -sf "/lib/systemd/system/$2.s
 disable() { on "$host" rm -f "$wants/$1.service"; }
 break_boot() { disable pacemaker; }
 mend_boot() { enable pacemaker; }
-break_guests() { enable libvirt-guests; }
+break_guests() { enable libvirt-guests && on "$host" sh -c 'echo ON_BOOT=start >>/etc/default/libvirt-guests'; } # Debian's defaults do no harm
 mend_guests() { disable libvirt-guests; }
 take_service() { on "$host" rm /etc/systemd/system/vmtwind.service; }
 put_service() { on "$host" bash -c ': >/etc/systemd/system/vmtwind.service'; }

@@ -3,6 +3,7 @@
 #include "tests/unit/core/story.h"
 
 #include "core/advice.h"
+#include "core/internal.h"
 
 static int async_pair(void **state)
 {
@@ -88,6 +89,20 @@ static void writer_that_goes_on_leaves_no_tail(void **state)
 	settle(3000);
 	assert_int_equal(w.host[0].disk.standing, VC_SOLO);
 	assert_false(tail_marked(0));
+}
+
+/* What the receiver had not flushed outlasts its worker, but not its host. */
+static void receivers_cache_ends_with_its_boot(void **state)
+{
+	(void)state;
+	world_kill_worker(&w, 1);
+	world_start_worker(&w, 1);
+	assert_true(mode_ahead(&w.host[1].core));
+	assert_true(cache_survived(&w.host[1].core));
+	world_power_off(&w, 1);
+	world_power_on(&w, 1);
+	assert_true(mode_ahead(&w.host[1].core));
+	assert_false(cache_survived(&w.host[1].core));
 }
 
 static void stop(unsigned h)
@@ -465,6 +480,7 @@ int main(void)
 	    ASYNC(lost_link_fails_writes_on_request),
 	    ASYNC(tail_of_a_dead_writer_is_marked),
 	    ASYNC(writer_that_goes_on_leaves_no_tail),
+	    ASYNC(receivers_cache_ends_with_its_boot),
 	    ASYNC(clean_leave_leaves_no_tail),
 	    ASYNC(unsent_tail_makes_no_clean_leave),
 	    ASYNC(unsent_tail_is_brought_over),
