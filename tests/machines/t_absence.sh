@@ -25,7 +25,7 @@ back() { # HOST
 	check "$scenario: nobody was fenced" nobody_fenced
 }
 
-for pause_s in 5 15 60; do
+for pause_s in $(short_or_long 15 "5 15 60"); do
 	stopped "$(vm_host)" primary "$pause_s"
 	stopped "$(other "$(vm_host)")" secondary "$pause_s"
 done

@@ -12,6 +12,14 @@ ends() {
 	all_clear "$what" "$@"
 	told_once "$what"
 }
+# Alarms of different causes end in any order, in one mail or in several.
+all_end() { # TEXT...
+	local text told=''
+	for text; do
+		until [[ $told == *"$text"* ]]; do all_clear "$what" && told+=$(<"$lab_dir/mail"); done
+	done
+	told_once "$what"
+}
 could_not_send() { on "$1" cat /run/vmtwin-watch/state.json | jq -e 'all(.hosts[]; .alerts.failing == 1)'; }
 
 paused() {
@@ -88,9 +96,7 @@ down() {
 		return
 	fi
 	alarms 'failover \(vm1\)' "failed on $primary"
-	all_clear down
-	grep -q 'vm1 runs again.*two up-to-date\|two up-to-date.*vm1 runs again' "$lab_dir/mail" || all_clear down
-	told_once down
+	all_end 'vm1 runs again' 'two up-to-date'
 }
 
 differences() {
@@ -117,9 +123,7 @@ space_and_stall() {
 	need "it returns" on host1 pcs resource clear vm3-mirror-clone host2
 	alarms 'resync does not advance \(vm3\)' 'no space'
 	need "there is space" on host2 rm "$small/filler"
-	all_clear space 'enough space'
-	grep -q 'vm3 has two' "$lab_dir/mail" || all_clear stall 'vm3 has two'
-	told_once stall
+	all_end 'enough space' 'vm3 has two'
 	need "vm3 is given back" type_line host1 "vmtwin unprotect vm3"
 }
 
@@ -146,9 +150,7 @@ sender_dies() {
 	began_ms=$(now_ms)
 	need "$sender dies" machine_kill "$sender"
 	[ "$sender" != host1 ] || alarms 'failover \(vm[12], vm[12]\)'
-	all_clear "$what"
-	[ "$sender" != host1 ] || grep -q 'ready to run.*two up-to-date\|two up-to-date.*ready to run' "$lab_dir/mail" || all_clear "$what"
-	told_once "$what"
+	if [ "$sender" = host1 ]; then all_end 'ready to run' 'two up-to-date'; else ends; fi
 	check "the first alarm has its all-clear" grep -l 'ends the alarm "not ready"' <(mails | tail -n 2 | xargs cat | tr '\n' ' ')
 }
 

@@ -23,7 +23,7 @@ everyday_actions() {
 	looks_well output
 	check "it has both hosts" says 0 "$primary/events.json" tar -tzf "$lab_dir/support.tar.gz"
 	check "the dialog is closed" page close
-	check "move" clicks "Move: vm1" "vmtwin move vm1 $secondary"
+	check "move" clicks "Move: vm1" "vmtwin move vm1 $secondary --live"
 	check "the page follows" page sees .banner "Running on $secondary"
 	check "the link opens the VM in cockpit-machines" page follow '#console' '^Overview$'
 	check "a job goes on when its dialog is closed" eval 'page ask "Move: vm1" && page ask Move && page close && page sees .jobs Running'

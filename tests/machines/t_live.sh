@@ -29,7 +29,7 @@ incremental_backup() {
 	virsh_of uefi backup-begin uefi /run/backup.xml && wait_for 120 says 0 'Job type: *Completed' virsh_of uefi domjobinfo uefi --completed
 }
 
-type_step packages both "apt-get install $operations_packages" || exit 1
+tpm_install || exit 1
 need "a VM with UEFI and a TPM" vm_make uefi --memory 256 --boot uefi,firmware.feature0.name=secure-boot,firmware.feature0.enabled=no --tpm default
 need "a plain one, with a raw disk" raw_vm_make plain
 tpm=$(tpm_certificate host1 uefi)

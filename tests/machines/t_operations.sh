@@ -68,7 +68,7 @@ no_alarm() {
 has_its_tpm() { test "$(tpm_certificate "$(host_of "$1")" "$1")" = "$(cat "$lab_dir/tpm")"; } # VM
 
 before_protect_a_vm() {
-	type_step packages both "apt-get install $operations_packages" || exit 1
+	tpm_install || exit 1
 	need "a VM with UEFI and a TPM" vm_make vm2 --memory 256 --boot uefi,firmware.feature0.name=secure-boot,firmware.feature0.enabled=no --tpm default
 	tpm_certificate host1 vm2 >"$lab_dir/tpm"
 	need "its TPM has a certificate" test -s "$lab_dir/tpm"

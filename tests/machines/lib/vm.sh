@@ -39,6 +39,8 @@ vm_make() { # NAME OPTION...
 			--autostart --noautoconsole $(guest_options "$1") ${*:2}" && of "$1" read_back 1 300
 }
 
+# libvirtd looks for swtpm's account only when it starts. Without it, root would make the local CA, which that account cannot use later.
+tpm_install() { type_step packages both "apt-get install $operations_packages && systemctl restart libvirtd"; }
 tpm_certificate() { # HOST VM: of its endorsement key, which swtpm makes once
 	on "$1" bash -c 'grep -m1 -aoP "[0-9]{12}Z" /var/lib/libvirt/swtpm/"$(virsh -q domuuid "$1")"/tpm2/tpm2-00.permall | head -n1' - "$2"
 }
