@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # The repository's disk fills up with old points. The administrator keeps fewer of them, and the next backup makes room by itself. If
 # that is not enough, the newest point stays. VT_PARTS: some of borg, served (borg, through its server) and restic.
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: calm
 # Afterwards: any state
 # What the engines of one Debian have saved, those of the other one list, drill, restore and continue. The first point of each repository
 # is made by the last release that marked borg's archives by a rename. VT_PARTS: some of borg and restic.

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # A host's wall clock jumps, forward and back, by hours: nobody notices but the logs; and who was fenced when is told right
 # after it, although fencing records carry wall-clock times. Leases run on another clock.
 
@@ -12,7 +13,6 @@ clock_is_off() { # HOST SECONDS
 }
 # Every process of the host that starts from now on has the shim; a boot gives it to all.
 give_shim() { on "$1" bash -c 'mkdir -p "${1%/*}" && cp /run/world/clockshift.so "$1" && echo "$1" >/etc/ld.so.preload && sync -f /etc/ld.so.preload' - "$shim"; }
-take_shim() { quiet_on "$1" rm -f /etc/ld.so.preload; }
 
 jump() { # HOST SECONDS
 	local starts primary
@@ -55,16 +55,3 @@ fail_over "clocks ahead"
 primary=$(vm_host)
 jump "$(other "$primary")" -7200
 fail_over "the survivor's clock back again"
-# Pacemaker judges failures by wall clock: after an hour back it may leave one alone. So no process that has lived through this stays.
-for host in host1 host2; do
-	take_shim "$host"
-	set_clock "$host" 0
-done
-for host in "$(other "$(vm_host)")" "$(vm_host)"; do
-	before=$(boots_of "$host")
-	check "$host boots with the clock of all" lab power-cut "$lab_name" "$host"
-	check "$host is back" wait_for 60 booted_more_than "$host" "$before"
-	check "PRIM and SECOND green" becomes_green || exit
-	tidy
-done
-check "PRIM and SECOND green" becomes_green

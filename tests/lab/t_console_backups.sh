@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
+# Guest: calm
 # Afterwards: any state
 # Backups and drills in the console, by clicks in Chromium, on the host that does not make them. Pictures are in build/console-pictures.
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: calm
 # A guest without its disk can't shut down, so a stop must not wait for it: whatever took the disk away. A guest that has its disk gets
 # its time, also without vmtwind. The agent is called by hand in maintenance mode, so that each fault is still as it was made.
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # Two faults at once, those that a safety rule is there for.
 
 kill_worker() { on "$1" bash -c 'kill -9 "$(head -n1 /run/vmtwin/vm1.pid)"'; }

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: calm
 # What refuses or ends a drill. None of it counts as a result, and nothing is left behind.
 
 # shellcheck source=SCRIPTDIR/lib/drill.sh

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: calm
 # Afterwards: any state
 # What a drill can boot: a VM with a TPM and a snapshot; its backups; a directory; the sides of a fork.
 

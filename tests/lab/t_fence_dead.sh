@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # Lab: --no-autoboot
 # A host loses power together with its BMC, so each fencing fails. The other host says so, and `vmtwin lost` brings the VM back.
 # shellcheck source=SCRIPTDIR/lib/lost.sh

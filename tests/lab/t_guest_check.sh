@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: calm
 # Afterwards: any state
 # A guest whose kernel has panicked while its QEMU runs on, with QEMU's real guest agent and QEMU's watchdog.
 

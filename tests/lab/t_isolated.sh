@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # Lab: --qdevice
 # With a third vote (qnetd): a host cut off from everything has no quorum, and takes its VM down within its lease, whatever
 # else hangs there. Fencing that only says it worked makes no fork then.

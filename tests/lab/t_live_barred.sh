@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2015,SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: calm
 # The destination of a live move is banned or put in standby meanwhile. The VM ends up where it was, and is never left off.
 
 # shellcheck source=SCRIPTDIR/lib/live.sh

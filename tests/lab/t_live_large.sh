@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2015,SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: calm
 # Afterwards: any state
 # Lab: --token 3000
 # A guest with 6 GiB of used memory moves over a link that needs more than ten minutes for it: by vmtwin move and by pcs node standby.

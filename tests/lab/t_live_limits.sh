@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2015,SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: calm
 # Afterwards: any state
 # The time limits of a live move: a destination that starts slowly, a QEMU that is too busy to answer, and a host's shutdown that has no time for the move.
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2015,SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: calm
 # Afterwards: any state
 # The other host lacks something that only the running VM needs: a CD, a bridge, a feature of the processor. Status says so beforehand, and
 # the move's agent finds it before a QEMU starts there.

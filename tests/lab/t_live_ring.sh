@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2015,SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: calm
 # The data link returns to ring 0 during a live move: in the middle of the copy, and at moments around the move's beginning.
 
 # shellcheck source=SCRIPTDIR/lib/live.sh

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2015,SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: calm
 # A ban that has begun a live move is cleared while the memory is on its way, and the destination's new promotion score is late.
 # The guest keeps running.
 

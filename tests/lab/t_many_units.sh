@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh; bash -c gets its own variables
+# Guest: sector
 # Afterwards: any state
 # Fifty units beside vm1, all mirrored, none written to: what vmtwin's own processes take of a host.
 
-readonly units=50 watched_s=60
+readonly units=50
+watched_s=$(short_or_long 10 60)
 readonly call=$build/tests/ctl-call
 
 # Directory, unit, worker: as `vmtwin create` and the agent do it, without 50 mirrors for Pacemaker to run.
@@ -56,7 +58,7 @@ measure() { # HOST
 	local -A used
 	read -r before _ < <(taken "$1")
 	for program in $programs; do used[$program]=$(used_ms "$1" "$program"); done
-	let_run $watched_s
+	let_run "$watched_s"
 	for program in $programs; do
 		note "$1: $program has used $(($(used_ms "$1" "$program") - used[$program])) ms of a processor in $watched_s s"
 	done
@@ -75,7 +77,7 @@ programs="vmtwin-ready vmtwind"
 measure host1
 measure host2
 check "vmtwin-watch starts" watch_begins
-let_run 120 # it asks Pacemaker more often at first
+let_run $((2 * watched_s)) # it asks Pacemaker more often at first
 programs="vmtwin-watch vmtwind"
 measure host1
 check "it has them all" says 0 "^VMTWIN .* units=$((units + 1));" on host1 bash -c 'vmtwin status --nagios || :'

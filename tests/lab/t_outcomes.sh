@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: calm
 # Afterwards: any state
 # Both hosts show the last backup and drill, whichever has made them and whichever dies. Their alarms are sent once, also beside release 0.2.0.
 

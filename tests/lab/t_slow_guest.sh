@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # Pacemaker waits for the stop of app, whose guest ignores the request for 14 minutes, and does nothing else. A lost host is fenced all
 # the same, and vm1 is taken over. app's guest loses its time only if vm1 is down and waits for it.
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # Parts of the cluster stack die on either host: corosync (its host is fenced), pacemakerd, libvirtd, and both
 # hosts' vmtwind at once.
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # Afterwards: any state
 # Lab: --qdevice --no-autoboot
 # Fencing: vmtwin

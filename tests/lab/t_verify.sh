@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # Both copies are compared while the VM writes; one byte of the secondary's changes behind vmtwin's back; its worker dies meanwhile.
 # The secondary loses an image and gets a file of its own. Then a byte of the primary's changes.
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
 # Lab: --witness
 # Two hosts without a third vote, both quorate when they are apart, and a witness that answers pings. The one that doesn't reach it
 # has no proof: it takes its VM down within its lease. The one that does may wait for fencing for as long as it takes.
