@@ -53,12 +53,13 @@ setup_dialogue() { # HOST LINE
 	wait "$pid"
 }
 
-# The clock and the delays are those of the machine that runs the test. Unlike a real guest, ours boots a kernel from outside its disk.
+# The clock, the delays and the disk's speed are those of the machine that runs the test.
+# Unlike a real guest, ours boots a kernel from outside its disk.
 warns_only_of_alerts() { # HOST
 	local said
 	said=$(on "$1" vmtwin check) || { echo "$said"; return 1; }
 	grep -q '^warning  *alerts: this host would tell nobody' <<<"$said" &&
-		! grep '^warning' <<<"$said" | grep -vE '^warning +(alerts:|clock: not synchronised|delays within|.*: an answer takes|.*: /run/world/guest/)'
+		! grep '^warning' <<<"$said" | grep -vE '^warning +(alerts:|clock: not synchronised|delays within|.*: (an answer takes|a write of 4 KiB|/run/world/guest/))'
 }
 
 # strace sees each command line that a monitor of the other host's BMC starts.
