@@ -7,9 +7,8 @@
 readonly stop_ms=900000 at_once_s=60
 
 story_since() { quiet_on "$primary" tail -n "+$(($1 + 1))" /var/log/vmtwin/vm1.log; }
-stops() { # PATTERN: what the unit's log says of it
-	local lines
-	lines=$(quiet_on "$primary" grep -c '' /var/log/vmtwin/vm1.log)
+# A stop of the mirror may have ended the guest already.
+stops() { # PATTERN: what the unit's log has said since the fault
 	on "$primary" timeout "$at_once_s" env OCF_ROOT=/usr/lib/ocf OCF_RESOURCE_INSTANCE=vm1 OCF_RESKEY_unit=vm1 \
 		OCF_RESKEY_CRM_meta_timeout=$stop_ms /usr/lib/ocf/resource.d/vmtwin/vm stop &&
 		not vm_runs_on "$primary" && story_since "$lines" | grep -qE -- "$1" && return
@@ -29,11 +28,12 @@ vmtwind_is_dead() { lab service "$lab_name" "$primary" kill vmtwind; }
 vmtwind_hangs() { on "$primary" kill -STOP "$(service_pid "$primary" vmtwind)"; }
 
 try() { # FAULT WHAT PATTERN
-	local reads
+	local reads lines
 	need "vm1 is ready" vm1_ready
 	primary=$(vm_host) reads=$(founds)
 	on host1 timeout 120 crm_resource --wait
 	maintenance true
+	lines=$(quiet_on "$primary" grep -c '' /var/log/vmtwin/vm1.log)
 	need "${1//_/ }" "$1"
 	need "$2" stops "$3"
 	quiet_on "$primary" kill -CONT "$(service_pid "$primary" vmtwind)"

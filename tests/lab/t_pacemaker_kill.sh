@@ -4,7 +4,8 @@
 # Each of Pacemaker's daemons dies on either host.
 
 pacemaker_part_dies() { # HOST WHO PART
-	check "$2: kill -9 of $3 on $1" on "$1" pkill -KILL -x "${3:0:15}"
+	# It may have ended together with the one before, and not be back yet.
+	check "$2: kill -9 of $3 on $1" wait_for 60 on "$1" pkill -KILL -x "${3:0:15}"
 	check "$2, $3: the VM goes on" goes_on 30 120 || exit
 	check "$2, $3: PRIM and SECOND green" becomes_green || exit
 	check "$2, $3: $(verdict)" nothing_lost
