@@ -34,10 +34,15 @@ static enum ocf_code run_start(struct ocf_run *run)
 	enum ocf_code code = vm_init(&vm, run, TO_START);
 	if (code == OCF_SUCCESS)
 		code = vm_init_numbers(&vm);
-	if (code == OCF_SUCCESS && !arrives && vm_recall_move(&vm))
-		return OCF_SUCCESS;
-	if (code == OCF_SUCCESS)
-		code = vm_take_role(&vm, arrives);
+	if (code == OCF_SUCCESS) {
+		struct vt_fail fail = {.code = 0};
+		enum vm_claim claim = vm_claim_role(&vm, arrives, &fail);
+		if (claim == VM_CLAIM_ELSEWHERE)
+			return OCF_SUCCESS;
+		if (claim == VM_CLAIM_FAILED)
+			code = ocf_fail(OCF_ERR_GENERIC, "can't start domain %s: %s", vm.domain,
+					fail.text);
+	}
 	if (code == OCF_SUCCESS && ocf_param(run, "start_after") && qemu_proc_find(vm.domain) <= 0)
 		vm_order_wait(&vm, ocf_param(run, "start_after"), vm.start_delay);
 	if (code == OCF_SUCCESS)

@@ -37,15 +37,27 @@ corrected_during_the_copy() {
 }
 
 # An earlier migration in the same direction makes Pacemaker forget this one. migrate_to waits for the stopped vmtwind's score.
-corrected_after_the_hand_over() {
-	local began vmtwind
+after_the_hand_over() { # COMMAND; sets began
+	local vmtwind code
 	pcs_on "$from" resource move vm1 "$to" && is_quiet && becomes_green && pcs_on "$from" resource move vm1 "$from" && is_quiet && becomes_green || return 1
 	began=$(now_ms) vmtwind=$(service_pid "$to" vmtwind)
 	set_speed "$from" 2 && pcs_on "$from" node standby "$from" && wait_for 60 is_copying "$from" && on "$to" kill -STOP "$vmtwind" || return 1
-	set_speed "$from" 1000 && wait_for 60 has_said "$from" "$began" 'the VM is moved live' && correct
-	on "$to" kill -CONT "$vmtwind"
+	set_speed "$from" 1000 && wait_for 60 has_said "$from" "$began" 'the VM is moved live' && "$1"
+	code=$?
+	on "$to" kill -CONT "$vmtwind" && return $code
+}
+
+corrected_after_the_hand_over() {
+	after_the_hand_over correct || return 1
 	is_back && ! has_said "$from" "$began" 'the VM does not start' && ! has_said "$to" "$began" 'its guest has [0-9][0-9] s to' ||
 		{ tell_state; return 1; }
+}
+
+# The destination's vmtwind stays silent until Pacemaker starts the VM where it was.
+start_begins() { pcs_on "$from" node unstandby "$from" && wait_for 60 on "$from" pgrep -f 'vmtwin/vm start' && let_run 3; }
+arrival_is_told_late() {
+	after_the_hand_over start_begins && wait_for 90 has_said "$from" "$began" 'is asked to look for it' && is_quiet &&
+		! has_said "$from" "$began" 'the VM does not start'
 }
 
 from=$(vm_host)
@@ -57,5 +69,7 @@ need "... green" is_free_again
 check "a standby ends Pacemaker's move, and the guest is restarted in order" corrected_during_the_copy
 need "... green" is_free_again
 check "a standby that comes after the hand-over does not leave the VM off" corrected_after_the_hand_over
+need "... green" is_free_again
+check "a VM whose arrival is told late keeps running" keeps_running "$to" arrival_is_told_late
 need "... green" is_free_again
 check "$(verdict)" nothing_lost

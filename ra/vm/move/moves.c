@@ -28,7 +28,7 @@
 #define MEND_LOOK_MS 500
 #define DEMOTE_MS 20000
 #define ASK_MS 5000
-#define NEWS_MS 10000 /* for the word that Pacemaker has stopped the VM on the other host */
+#define NEWS_MS 10000 /* for the other host's word that the VM has stopped, or runs there */
 #define SCORE_MS 20000
 #define SCORE_LOOK_MS 100
 #define LIVE_LEAST_S 10
@@ -40,40 +40,49 @@ void vm_end_move(const struct vm *vm)
 		ocf_log(vm->run, "warning", "domain %s: %s", vm->domain, fail.text);
 }
 
-enum ocf_code vm_take_role(const struct vm *vm, bool arrives)
-{
-	struct vt_fail fail = {.code = 0};
-	if (!vm->unit || (!arrives && vt_moving_age_s(vm->unit) < 0))
-		return OCF_SUCCESS;
-	vm_end_move(vm);
-	vm_role_end_stale(vm);
-	if (vm_role_take(vm, !arrives, ocf_ms_left(vm->run, ROLE_SHARE), &fail) == 0)
-		return OCF_SUCCESS;
-	return ocf_fail(OCF_ERR_GENERIC, "can't start domain %s: %s", vm->domain, fail.text);
-}
-
 static bool runs_over_there(const struct vm *vm)
 {
 	struct sv_glance glance;
-	const struct sv_unit *unit =
-	    vm_role_has_left(vm) ? sv_glance(&glance, vm->unit, ASK_MS, NULL) : NULL;
-	return unit && unit->host[1].vm_runs == 1;
+	const struct sv_unit *unit = sv_glance(&glance, vm->unit, ASK_MS, NULL);
+	return unit && unit->host[1].vm_runs == 1 && !unit->host[1].gone;
 }
 
-bool vm_recall_move(const struct vm *vm)
+static bool may_start_here(const struct vm *vm)
+{
+	return !vm_role_has_left(vm) || !runs_over_there(vm);
+}
+
+static bool comes_true(const struct vm *vm, bool (*news)(const struct vm *))
+{
+	for (uint64_t end_ns = vt_boottime_in_ms(NEWS_MS); vt_boottime_ns() < end_ns;
+	     poll(NULL, 0, MEND_LOOK_MS))
+		if (news(vm))
+			return true;
+	return false;
+}
+
+static enum vm_claim recall_move(const struct vm *vm)
 {
 	const char *const argv[] = {CRM_RESOURCE, "--refresh", "--resource", vm->run->instance,
 				    NULL};
-	if (!vm->unit || vt_moving_age_s(vm->unit) < 0)
-		return false;
-	for (uint64_t end_ns = vt_boottime_in_ms(NEWS_MS); vt_boottime_ns() < end_ns;
-	     poll(NULL, 0, MEND_LOOK_MS))
-		if (!runs_over_there(vm))
-			return false;
 	vm_story(vm, "the cluster has forgotten that the VM has moved to the other host, and is "
 		     "asked to look for it");
 	vt_run((char *const *)argv, ASK_MS, NULL, 0); /* its answer waits for this very start */
-	return true;
+	return VM_CLAIM_ELSEWHERE;
+}
+
+enum vm_claim vm_claim_role(const struct vm *vm, bool arrives, struct vt_fail *fail)
+{
+	if (!vm->unit || (!arrives && vt_moving_age_s(vm->unit) < 0))
+		return VM_CLAIM_HERE;
+	if (!arrives && !comes_true(vm, may_start_here))
+		return recall_move(vm);
+	vm_end_move(vm);
+	vm_role_end_stale(vm);
+	if (vm_role_take(vm, !arrives, ocf_ms_left(vm->run, ROLE_SHARE), fail) == 0)
+		return VM_CLAIM_HERE;
+	/* A vmtwind that was held up tells only now that the VM has arrived on its host. */
+	return !arrives && comes_true(vm, runs_over_there) ? recall_move(vm) : VM_CLAIM_FAILED;
 }
 
 /* Within the time limit of run. */

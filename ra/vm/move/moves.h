@@ -7,14 +7,19 @@
 
 /* Cancels a move that is under way. No other one begins until this process ends. */
 void vm_end_move(const struct vm *vm);
-/* After a move the role may not be where Pacemaker believes. arrives: Pacemaker promotes later. */
-enum ocf_code vm_take_role(const struct vm *vm, bool arrives);
-/*
- * For a start. True: the VM runs on the other host after a move that Pacemaker has forgotten, and
- * Pacemaker was asked to look for it. The start then has to succeed, for a failure would keep the
- * VM off this host for good.
- */
-bool vm_recall_move(const struct vm *vm);
+
+enum vm_claim {
+	VM_CLAIM_HERE,
+	/* The VM runs on the other host after a move that Pacemaker has forgotten, and Pacemaker
+	 * was asked to look for it. The start has to succeed, for a failure would keep the VM off
+	 * this host for good. */
+	VM_CLAIM_ELSEWHERE,
+	VM_CLAIM_FAILED,
+};
+/* For a start: after a move the role may not be where Pacemaker believes. arrives: Pacemaker
+ * promotes later. */
+enum vm_claim vm_claim_role(const struct vm *vm, bool arrives, struct vt_fail *fail);
+
 /* Pacemaker answers a failure by restarting the VM, and counts it. So this succeeds by a shutdown
  * where it cannot do so live. */
 enum ocf_code vm_run_migrate_to(struct ocf_run *run);
