@@ -35,7 +35,8 @@ began=$(now_ms)
 check "$primary is full: a write through the mount hears it" says fail 'No space left' write_mount "$primary" 64
 check "a monitor that sees it finds no failure" agent "$primary" vm vm1 monitor
 check "the cluster is at rest" on "$second" timeout 120 crm_resource --wait
-check "... and stays there" vm_is "$primary" paused
+# Each monitor resumes it, until its write fails again.
+check "... and stays there" wait_for 30 vm_is "$primary" paused
 empty "$primary"
 freed=$(now_ms)
 check "with space again it goes on" wait_for 60 vm_is "$primary" running

@@ -79,6 +79,7 @@ for ((n = 1; n <= rounds; n++)); do
 	# Drawn here: the subshell of a check has random numbers of its own, which --seed does not repeat.
 	when=$((RANDOM % 6)).$((RANDOM % 10)) kind=$((RANDOM % 4)) part=0.$((RANDOM % 8))
 	check "round $n, cut $kind: the last acknowledgement there comes before the first one here" round $when $kind $part || exit
+	[ -s "$gaps" ] || ((n < rounds || n > 3)) || ((++rounds)) # a round may rightly end without a handover
 done
 sort -n "$gaps" | awk '{ g[NR] = $1 } END {
 	if (NR) printf "       iso: last acknowledgement of the isolated side to the first of the other, %d rounds: min %d median %d max %d ms\n", NR, g[1], g[int((NR + 1) / 2)], g[NR] }'

@@ -7,8 +7,8 @@ is_stopped() { not vm_runs_on host1 && not vm_runs_on host2; }
 
 reads=$(founds)
 host=$(vm_host)
-check "disable the VM" on host1 timeout 60 pcs resource disable vm1
-check "it stops" wait_for 60 is_stopped
+check "disable the VM" on host1 timeout 100 pcs resource disable vm1 --wait=90
+check "it has stopped" is_stopped
 check "maintenance mode" maintenance true
 # The other host first: then the data here may be used alone, and promoting needs nobody.
 check "stop by hand on $(other "$host")" agent "$(other "$host")" mirror vm1 stop

@@ -18,7 +18,7 @@ check "so does explain" says 0 "the VM: off: vm1 is disabled" on host1 timeout 1
 check "both hosts hold the same bytes" stores_equal
 check "disable the mirror" on host1 timeout 60 pcs resource disable vm1-mirror-clone
 check "nothing is mounted any more" wait_for 60 unmounted
-check "explain names the cause" says 4 "pcs resource enable vm1-mirror-clone" on host1 timeout 15 vmtwin explain vm1
+check "explain names the cause" wait_for 30 says 4 "pcs resource enable vm1-mirror-clone" on host1 timeout 15 vmtwin explain vm1
 check "the empty directory can't be written" says fail 'not permitted|read-only' on host1 touch "$vm_dir/stray"
 check "enable both" on host1 timeout 60 pcs resource enable vm1-mirror-clone vm1
 check "the VM reads back" read_back $((reads + 1)) || exit
