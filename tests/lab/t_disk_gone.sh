@@ -1,14 +1,18 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
 # Guest: calm
+# Afterwards: any state
 # A guest without its disk can't shut down, so a stop must not wait for it: whatever took the disk away. A guest that has its disk gets
 # its time, also without vmtwind. The agent is called by hand in maintenance mode, so that each fault is still as it was made.
 
+# shellcheck source=SCRIPTDIR/lib/live.sh
+. "$test_home/lib/live.sh"
 readonly stop_ms=900000 at_once_s=60
 
 story_since() { quiet_on "$primary" tail -n "+$(($1 + 1))" /var/log/vmtwin/vm1.log; }
-# A stop of the mirror may have ended the guest already.
-stops() { # PATTERN: what the unit's log has said since the fault
+stops() { # PATTERN: what the unit's log says of it
+	local lines
+	lines=$(quiet_on "$primary" grep -c '' /var/log/vmtwin/vm1.log)
 	on "$primary" timeout "$at_once_s" env OCF_ROOT=/usr/lib/ocf OCF_RESOURCE_INSTANCE=vm1 OCF_RESKEY_unit=vm1 \
 		OCF_RESKEY_CRM_meta_timeout=$stop_ms /usr/lib/ocf/resource.d/vmtwin/vm stop &&
 		not vm_runs_on "$primary" && story_since "$lines" | grep -qE -- "$1" && return
@@ -28,12 +32,11 @@ vmtwind_is_dead() { lab service "$lab_name" "$primary" kill vmtwind; }
 vmtwind_hangs() { on "$primary" kill -STOP "$(service_pid "$primary" vmtwind)"; }
 
 try() { # FAULT WHAT PATTERN
-	local reads lines
+	local reads
 	need "vm1 is ready" vm1_ready
 	primary=$(vm_host) reads=$(founds)
 	on host1 timeout 120 crm_resource --wait
 	maintenance true
-	lines=$(quiet_on "$primary" grep -c '' /var/log/vmtwin/vm1.log)
 	need "${1//_/ }" "$1"
 	need "$2" stops "$3"
 	quiet_on "$primary" kill -CONT "$(service_pid "$primary" vmtwind)"
@@ -45,6 +48,8 @@ try() { # FAULT WHAT PATTERN
 	check "$(verdict)" nothing_lost
 }
 
+# Otherwise the mirror's agent stops the VM itself, before it takes the disk away.
+need "the VM may not migrate" configure_as_released
 for fault in worker_is_dead worker_and_vmtwind_are_dead worker_is_restarted worker_hangs worker_and_vmtwind_hang unit_is_demoted; do
 	try $fault "its guest is ended at once" 'by force.*its disk no longer works'
 done

@@ -68,8 +68,10 @@ check "so does a standby" keeps_running "$from" own_move_ends "$to is in standby
 need "... green" is_free_again
 check "a standby ends Pacemaker's move, and the guest is restarted in order" corrected_during_the_copy
 need "... green" is_free_again
-check "a standby that comes after the hand-over does not leave the VM off" corrected_after_the_hand_over
-need "... green" is_free_again
 check "a VM whose arrival is told late keeps running" keeps_running "$to" arrival_is_told_late
+need "... green" is_free_again
+to=$from from=$(vm_host)
+# The last one: Pacemaker has nothing to promote after it, so the score of the arrival stays, and pcs would refuse a move.
+check "a standby that comes after the hand-over does not leave the VM off" corrected_after_the_hand_over
 need "... green" is_free_again
 check "$(verdict)" nothing_lost
