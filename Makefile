@@ -55,7 +55,7 @@ LIB := $(BUILD)/libvmtwin.a
 # For tests: the programs without their main(), and what unit tests share.
 TEST_LIB := $(BUILD)/libvmtwin-tests.a
 # Those that only other programs run.
-HELPERS := $(addprefix vmtwin-,worker fencewatch witness vmdown ready errands setup watch alert)
+HELPERS := $(addprefix vmtwin-,worker fencewatch witness vmdown vmpause ready errands setup watch alert)
 PROGRAMS := $(addprefix $(BUILD)/,vmtwind vmtwin vmtwin-config fence_vmtwin ra/mirror ra/vm $(HELPERS))
 UNIT_TESTS := $(patsubst %.c,$(BUILD)/%,$(UNIT_SRC))
 TOOLS := $(patsubst tests/tools/%.c,$(BUILD)/tests/%,$(wildcard tests/tools/*.c))
@@ -107,6 +107,7 @@ $(BUILD)/vmtwind: $(call objects_in,replicator/daemon/master)
 $(BUILD)/vmtwin-worker: $(call objects_in,replicator/daemon/worker)
 $(BUILD)/vmtwin-fencewatch: $(call objects_in,replicator/daemon/fencewatch)
 $(BUILD)/vmtwin-witness: $(call objects_in,replicator/daemon/witness)
+$(BUILD)/vmtwin-vmpause: $(call objects_in,replicator/daemon/vmpause)
 $(BUILD)/vmtwin-vmdown: $(call objects_in,replicator/daemon/vmdown)
 $(BUILD)/vmtwin-errands: $(call objects_in,replicator/daemon/errands)
 $(BUILD)/vmtwin-watch: $(call objects_in,replicator/daemon/watch)
@@ -313,6 +314,7 @@ soak-isolation: lab-tree guest lab-tools
 	@$(MAKE) --no-print-directory -j2 soak-iso-random soak-iso-scenarios
 soak-iso-random: lab-tree guest lab-tools
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak --token 3000 iso_random
+	@VT_BUILD=$(abspath $(BUILD)) VT_SHORT_LEASE=yes tests/lab/run --soak pause_random
 # With timing = fast.
 .PHONY: soak-iso-fast
 soak-iso-fast: lab-tree guest lab-tools
@@ -351,6 +353,7 @@ soak-machines soak-hardware: export VT_DEBS = $(abspath $(BUILD))/$@/deb
 soak-machines: build-machines
 	@packaging/deb $(BUILD)/$@
 	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak --release bookworm --release trixie
+	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak no_harm
 	@for topic in setup grow; do VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak --release bookworm --release trixie $$topic || exit 1; done
 	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak --release bookworm+trixie mixed
 	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run --release bookworm --release trixie readme backup

@@ -111,6 +111,15 @@ function hostCard(host, state) {
 			h("dt", {}, "Alerts"), h("dd", {}, alertWords(host))));
 }
 
+/** @param {State} state */
+function thirdCard({ facts = {} }) {
+	const { device, witness } = facts;
+	const well = device ? facts["device-votes"] === "yes" : witness === "reached";
+	return Boolean(device ?? witness) && h("section.card", { "aria-label": "Third machine" },
+		h("div.title", {}, h("h2", {}, "Third machine"), well ? badge("green", "Gives its vote") : badge("red", "Gives no vote")),
+		h("p", {}, device ? `The quorum device ${device}` : `Witness ${facts["witness-text"]}`));
+}
+
 /** @param {Unit} unit */
 function takeoverWords(unit) {
 	const spare = unit.hosts.find(mirror => mirror !== primaryOf(unit));
@@ -159,6 +168,7 @@ export function overview(state) {
 		staleBanner() || siteBanner(state),
 		h("div.columns", {}, byHost(state.hosts).map(host => hostCard(host, state))),
 		state.units.length > 0 && unitTable(state),
+		thirdCard(state),
 		unprotectedCard(state),
 		card("Recent events", eventList(events.slice(0, EVENTS_SHOWN))),
 	];

@@ -119,6 +119,7 @@ interface State {
 	time: number;
 	written: number;
 	maintenance: boolean;
+	facts?: Record<string, string | undefined>;
 	hosts: Host[];
 	units: Unit[];
 	alarms: SiteEvent[];

@@ -14,6 +14,8 @@ enum fa_exit {
 /* off and reboot: asks vmtwind until it says that the host has surely ended, refuses, or
  * wait_timeout is over. */
 int fa_fence(const struct fa_options *o);
+/* The same with the option "before": success only lets that power device be used. */
+int fa_before(const struct fa_options *o);
 int fa_on(const struct fa_options *o);
 int fa_status(const struct fa_options *o);
 int fa_monitor(const struct fa_options *o);

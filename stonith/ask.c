@@ -53,6 +53,7 @@ static void read_state(const struct vt_kv *reply, struct fa_answer *a)
 	long left_ms = vt_kv_long(reply, "left_ms", 0);
 	if (state && strcmp(state, "done") == 0) {
 		set(a, FA_DONE, text_of(reply, "the host has stopped its VMs"));
+		a->stays_away = vt_kv_long(reply, "stays-away", 0) == 1;
 	} else if (state && strcmp(state, "refused") == 0) {
 		set(a, FA_REFUSED, text_of(reply, "vmtwind refuses and gives no reason"));
 	} else if (state && strcmp(state, "waiting") == 0) {

@@ -20,6 +20,7 @@ enum fa_state {
 struct fa_answer {
 	enum fa_state state;
 	uint64_t left_ms; /* FA_WAITING: at least so long yet; 0: not told */
+	bool stays_away;  /* of the action "power": its leases will end, whatever the device does */
 	char text[768];
 };
 

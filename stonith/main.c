@@ -33,10 +33,12 @@ static int read_stdin(struct fa_options *o, struct vt_fail *fail)
 
 static int act(const struct fa_options *o)
 {
+	if (o->before[0] && (o->action == FA_ON || o->action == FA_MONITOR))
+		return FA_EXIT_OK; /* neither may keep the power device from its work */
 	switch (o->action) {
 	case FA_OFF:
 	case FA_REBOOT:
-		return fa_fence(o);
+		return o->before[0] ? fa_before(o) : fa_fence(o);
 	case FA_ON:
 		return fa_on(o);
 	case FA_STATUS:

@@ -31,6 +31,10 @@ static const struct param {
     {"help", "-h, --help", "boolean", NULL, "Display help and exit", ""},
     {"delay", "--delay=[seconds]", "second", "0",
      "Wait this many seconds before off and reboot start", ""},
+    {"before", "--before=[device]", "string", NULL,
+     "Fence nothing, but keep this power device from being used against a host that returns at "
+     "once. vmtwin setup configures that",
+     ""},
     {"wait_timeout", "--wait-timeout=[seconds]", "second", STRING(FA_WAIT_TIMEOUT_S),
      "Give up off and reboot after this many seconds; 0: only when vmtwind refuses. "
      "pcmk_reboot_timeout and pcmk_off_timeout also limit the time, and are shorter by default",

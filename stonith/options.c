@@ -14,6 +14,7 @@ enum key {
 	K_ACTION,
 	K_PLUG,
 	K_NODENAME,
+	K_BEFORE,
 	K_DELAY,
 	K_WAIT,
 	K_VERBOSE,
@@ -38,7 +39,7 @@ static const struct name {
     {"debug_file", K_DEBUG, 'D', false, ANYWHERE},  {"help", K_HELP, 'h', true, ANYWHERE},
     {"version", K_VERSION, 'V', true, ANYWHERE},    {"option", K_ACTION, 0, false, STDIN_ONLY},
     {"port", K_PLUG, 0, false, STDIN_ONLY},	    {"debug", K_DEBUG, 0, false, STDIN_ONLY},
-    {"nodename", K_NODENAME, 0, false, STDIN_ONLY},
+    {"nodename", K_NODENAME, 0, false, STDIN_ONLY}, {"before", K_BEFORE, 0, false, ANYWHERE},
 };
 #define NAMES (sizeof names / sizeof names[0])
 
@@ -107,6 +108,15 @@ static int set_node(char *out, const char *name, const char *value, struct vt_fa
 	return 0;
 }
 
+static int set_device(struct fa_options *o, const char *value, struct vt_fail *fail)
+{
+	if (strlen(value) >= sizeof o->before || strpbrk(value, ", '\""))
+		return vt_fail(fail, -EINVAL,
+			       "option 'before': '%.64s' is not the id of one fence device", value);
+	snprintf(o->before, sizeof o->before, "%s", value);
+	return 0;
+}
+
 static int set_seconds(unsigned *out, unsigned fallback, const char *name, const char *value,
 		       struct vt_fail *fail)
 {
@@ -160,6 +170,8 @@ static int set(struct fa_options *o, const struct name *n, const char *value, st
 		return set_node(o->plug, n->name, value, fail);
 	case K_NODENAME:
 		return set_node(o->nodename, n->name, value, fail);
+	case K_BEFORE:
+		return set_device(o, value, fail);
 	case K_DELAY:
 		return set_seconds(&o->delay_s, 0, n->name, value, fail);
 	case K_WAIT:

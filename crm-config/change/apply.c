@@ -21,6 +21,7 @@
 #include "crm-config/cib/fall_back.h"
 #include "crm-config/cib/merge.h"
 #include "crm-config/cib/nvset.h"
+#include "crm-config/cib/outage.h"
 #include "crm-config/cib/owned.h"
 #include "crm-config/cib/read.h"
 #include "crm-config/cib/selection.h"
@@ -137,11 +138,11 @@ static bool is_online(const struct apply *a, const char *host)
 	return false;
 }
 
-static bool can_move(const char *host)
+static bool knows(const char *host, const char *what)
 {
 	struct vt_fail fail = {0};
 	char *said;
-	const struct errand errand = {host, "can-move", "", .patience_ms = ERRAND_MS};
+	const struct errand errand = {host, what, "", .patience_ms = ERRAND_MS};
 	int code = errand_ask(&errand, &said, &fail);
 	free(said);
 	return code == 0;
@@ -153,7 +154,7 @@ static const char *find_older_host(const struct apply *a)
 	const char *host[] = {a->m.site.host[0], a->m.site.host[1]};
 	if (!is_online(a, host[0]) || !is_online(a, host[1]))
 		return NULL;
-	bool first = can_move(host[0]), second = can_move(host[1]);
+	bool first = knows(host[0], "can-move"), second = knows(host[1], "can-move");
 	/* Neither: vmtwind may not be started yet, in a new cluster. */
 	return first == second && (first || !a->job->live) ? NULL : host[first];
 }
@@ -214,6 +215,21 @@ static bool has_other_nodes(const struct apply *a)
 	return other;
 }
 
+/* A site that has it keeps it while a host is away. One of an older release is safe with it too. */
+static bool pauses(const struct apply *a)
+{
+	const struct cf_site *site = &a->m.site;
+	if (!site->has_file || !cf_model_fences_itself(&a->m) || a->wanted.others ||
+	    cf_outage_obstacle(&a->cib, &a->files.host))
+		return false;
+	if (cf_freezes(&a->cib) || !a->wanted.site)
+		return cf_freezes(&a->cib);
+	for (int i = 0; i < CF_HOSTS; i++)
+		if (!is_online(a, site->host[i]) || !knows(site->host[i], "can-pause"))
+			return false;
+	return true;
+}
+
 static int merge(struct apply *a, struct vt_fail *fail)
 {
 	struct cf_owned owned;
@@ -242,6 +258,7 @@ static int merge(struct apply *a, struct vt_fail *fail)
 	if (rc == 0)
 		rc = follow(a, fail);
 	if (rc == 0) {
+		cf_outage_configure(a->after, &a->m, &a->wanted);
 		cf_keep_disarmed(a->before, a->after);
 		cf_tell_ruled(a->job->errors, a->after, wanted);
 	}
@@ -428,6 +445,7 @@ static enum cf_exit change(struct apply *a, struct vt_fail *fail)
 		return CF_EXIT_REFUSED;
 	a->wanted.others = has_other_nodes(a);
 	a->wanted.twin = uses_twin(&a->cib);
+	a->wanted.pauses = pauses(a);
 	look_at_corosync(a);
 	fflush(a->job->out);
 	if (look_at_moves(a, fail) < 0 || merge(a, fail) < 0 || try_values(a, fail) < 0)

@@ -30,7 +30,8 @@ struct cf_wanted {
 	/* What is known of the cluster that runs. */
 	/* what corosync works with, if that is slower than the unit files say; NULL: not known */
 	const struct vt_cluster_timing *timing;
-	bool twin; /* fence_vmtwin is configured, whoever did it */
+	bool pauses; /* guests outlast an outage of the network: outage.h */
+	bool twin;   /* fence_vmtwin is configured, whoever did it */
 	/* without site: the priority-fencing-delay that the cluster's own devices lack; 0: none */
 	uint32_t delay_s;
 };

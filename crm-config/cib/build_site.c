@@ -131,7 +131,7 @@ void cf_build_site(xmlNode *config, xmlNode *resources, xmlNode *constraints, xm
 		if (wanted->others)
 			el_only_on(constraints, site, CF_TWIN);
 	}
-	el_property(config, "no-quorum-policy", "stop");
+	el_property(config, "no-quorum-policy", wanted->pauses ? "freeze" : "stop");
 	if (shoot && !site->device_host[0]) /* both would shoot at the same moment: the one with the
 					       VM first */
 		el_property(config, "priority-fencing-delay",

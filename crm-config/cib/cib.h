@@ -37,6 +37,9 @@
 /* The pcmk_host_list of a device that has failed the test of vmtwin setup. */
 #define CF_WRONG_BMC "wrong-bmc"
 
+/* The multiple-active of a VM that may be paused. */
+#define CF_KEEP_ONE "stop_unexpected"
+
 struct cf_device {
 	char id[CF_ID_MAX], agent[CF_ID_MAX];
 	bool vmtwin;   /* the agent is fence_vmtwin */
@@ -50,6 +53,7 @@ struct cf_device {
 	char delay_base[CF_LIST_MAX];
 	uint32_t delay_max_ms, delay_ms; /* pcmk_delay_max; the agent's own "delay" */
 	bool monitored;
+	bool delayed; /* by a fence_vmtwin, which fences nothing and is not listed itself */
 };
 
 struct cf_level {
@@ -76,6 +80,7 @@ struct cf_resource {
 	/* ocf:vmtwin:mirror or ocf:linbit:drbd, else ocf:vmtwin:vm */
 	bool mirror;
 	bool drbd;
+	bool keeps_one;				 /* CF_KEEP_ONE */
 	uint32_t stop_ms, promote_ms, demote_ms; /* 0: not given, then op_default_ms */
 	uint32_t guest_ms; /* of a VM: stop_tries x stop_interval; 0: no tries given */
 	int priority;

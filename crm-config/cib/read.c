@@ -10,6 +10,7 @@
 #include "crm-config/cib/snags.h"
 #include "crm-config/cib/tree.h"
 #include "crm-config/cib/nvset.h"
+#include "crm-config/cib/outage.h"
 
 #define DEPTH_MAX 16 /* groups in clones and the like */
 
@@ -212,6 +213,8 @@ static void note_rules_of(struct reader *r, const xmlNode *prim)
 static void read_device(struct reader *r, const xmlNode *prim, const char *type)
 {
 	const char *set = "instance_attributes";
+	if (cf_is_delay(prim))
+		return;
 	if (r->cib->devices == CF_DEVICES_MAX) {
 		refuse(r, "too many fence devices for this check, at", vt_xml_attr(prim, "id"));
 		return;
@@ -310,6 +313,8 @@ static void read_own(struct reader *r, const xmlNode *prim, const struct agent *
 	o->guest_ms = guest_ms(r, prim);
 	o->promote_ms = op_ms(r, prim, "promote");
 	o->demote_ms = op_ms(r, prim, "demote");
+	o->keeps_one =
+	    strcmp(value_of(r, prim, "meta_attributes", "multiple-active"), CF_KEEP_ONE) == 0;
 	o->priority = priority_of(r, prim, outer);
 	const char *text = value_of(r, prim, "meta_attributes", "requires");
 	copy(r, o->requires, sizeof o->requires, text[0] ? text : outer->requires, "requires");
@@ -428,6 +433,11 @@ static void read_level(struct reader *r, const xmlNode *n)
 	l->index = (unsigned)strtoul(vt_xml_attr(n, "index"), NULL, 10);
 	copy(r, l->target, sizeof l->target, vt_xml_attr(n, "target"), "a level's target");
 	split_devices(r, l, vt_xml_attr(n, "devices"));
+	if (l->count < 2 || !cf_is_delay(cf_resource_of_id(r->resources, l->device[0])))
+		return;
+	memmove(l->device, l->device + 1, --l->count * sizeof *l->device);
+	for (struct cf_device *d = r->cib->device; d < r->cib->device + r->cib->devices; d++)
+		d->delayed |= strcmp(d->id, l->device[0]) == 0;
 }
 
 static void read_op_defaults(struct reader *r, const xmlNode *defaults)

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "base/conf/timing.h"
-#include "base/version.h"
 #include "core/core.h"
 #include "crm-config/cluster/parts.h"
 #include "crm-config/model/model.h"
@@ -54,7 +53,7 @@ static uint64_t lease_for_s(uint64_t own_ms)
 	return (own_ms * 10 + 8999) / 9000;
 }
 
-/* corosync's share of `timing = fast`, which no command of vmtwin changes. */
+/* corosync's share of `timing = fast`. */
 static bool lacks_fast_times(const struct cf_facts *f, const struct vt_unitconf *u,
 			     enum cf_severity severity, struct cf_findings *out)
 {
@@ -71,9 +70,8 @@ static bool lacks_fast_times(const struct cf_facts *f, const struct vt_unitconf 
 	if (device)
 		cf_say(out, severity,
 		       "timing of unit %s = fast, but the quorum device has timeout %u ms and "
-		       "sync_timeout %u ms; set both to %d, as " VT_GUIDE "FENCING.md says under "
-		       "\"A faster takeover\"",
-		       u->name, c->device_timeout_ms, c->device_sync_ms, VT_FAST_DEVICE_MS);
+		       "sync_timeout %u ms; run `vmtwin setup --timing fast`",
+		       u->name, c->device_timeout_ms, c->device_sync_ms);
 	return token || device;
 }
 

@@ -62,6 +62,7 @@ void cf_check_leases(const struct cf_facts *f, struct cf_findings *out);
 void cf_check_host(const struct cf_facts *f, struct cf_findings *out);
 void cf_check_names(const struct cf_facts *f, struct cf_findings *out);
 void cf_check_operations(const struct cf_facts *f, struct cf_findings *out);
+void cf_check_outage(const struct cf_facts *f, struct cf_findings *out);
 void cf_check_failover(const struct cf_facts *f, struct cf_findings *out);
 void cf_check_company(const struct cf_facts *f, struct cf_findings *out);
 

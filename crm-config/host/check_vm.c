@@ -167,6 +167,11 @@ void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_
 			   "SELinux on %s does not let VMs use files on FUSE: domain %s can't open "
 			   "its disks there",
 			   hc_here(j), u->domain);
+	if (d->run_full)
+		hc_unready(j, VT_READY_NO, VT_READY_HOST, "du -xh -d 2 /run",
+			   "/run on %s is nearly full, so libvirt cannot start domain %s there; "
+			   "delete what fills it",
+			   hc_here(j), u->domain);
 	if (d->half_restored && j->ready)
 		j->ready->restoring = true;
 	if (d->half_restored && d->being_restored)

@@ -11,6 +11,7 @@
 #include <sys/sysinfo.h>
 #include <unistd.h>
 
+#include "base/os/space.h"
 #include "base/conf/conffile.h"
 #include "domain/lacks.h"
 #include "domain/volume.h"
@@ -269,6 +270,7 @@ void hc_look_at_needs(const struct vt_unitconf *u, struct hc_domain *d)
 {
 	struct places p = {.d = d};
 	find_places(u, &p);
+	d->run_full = vt_run_is_full();
 	d->fuse_forbidden = !u->drbd && selinux_forbids_fuse();
 	for (struct hc_need *n = d->need; n < d->need + d->needs; n++) {
 		/* found with its disk; libvirt's, though its name may be a path */

@@ -178,6 +178,7 @@ struct hc_domain {
 	bool running;	     /* on this host */
 	bool live_unknown;   /* what it runs with could not be read */
 	bool unanswered;     /* libvirt could not tell whether it has all that is needed */
+	bool run_full;	     /* vt_run_is_full() */
 	bool fuse_forbidden; /* SELinux keeps QEMU from the files in a unit's mount */
 	bool unsaved;	     /* libvirt's definition was changed while the VM is off */
 	bool half_restored;

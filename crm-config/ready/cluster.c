@@ -141,7 +141,7 @@ static uint64_t in_vain_ms(const struct rd_cluster *c)
 	const struct cf_cib *cib = c->facts->cib;
 	uint64_t ms = 0;
 	for (const struct cf_device *d = cib->device; d < cib->device + cib->devices; d++)
-		if (cf_dies_with_host(d) && cf_used_against(c->facts, d, c->peer))
+		if (cf_dies_with_host(d) && !d->delayed && cf_used_against(c->facts, d, c->peer))
 			ms += delay_ms(d, c->peer) +
 			      (d->reboot_ms ? d->reboot_ms : cib->stonith_timeout_ms);
 	return ms;

@@ -9,8 +9,10 @@
 
 #include "base/conf/conffile.h"
 #include "base/os/clock.h"
+#include "base/report/pause.h"
 #include "base/text/xml.h"
 #include "crm-config/cib/bind.h"
+#include "crm-config/cib/outage.h"
 #include "crm-config/cib/read.h"
 #include "crm-config/cluster/parts.h"
 #include "crm-config/ready/cluster.h"
@@ -86,6 +88,8 @@ static void find_resources(const struct work *w, struct rd_site *site)
 		const struct pacemaker_resource *vm =
 		    vm_find(w->now, site->unit[i].name, site->unit[i].domain);
 		site->resource[i].disabled = vm && vm->disabled;
+		vt_pause_note(site->unit[i].name,
+			      cf_pause_obstacle(&w->cib, &w->host, site->unit[i].name));
 	}
 }
 

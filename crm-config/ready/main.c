@@ -23,6 +23,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/os/space.h"
 #include "base/os/distribution.h"
 #include "base/text/shell.h"
 #include "base/os/clock.h"
@@ -124,7 +125,7 @@ static uint64_t sign_host(const struct rd_site *site)
 					     "/etc/libvirt/storage", "/run/libvirt/qemu",
 					     "/run/libvirt/network", "/run/libvirt/storage",
 					     "/run/libvirt"};
-	uint64_t sum = 0;
+	uint64_t sum = vt_run_is_full();
 	for (size_t i = 0; i < sizeof places / sizeof places[0]; i++)
 		sum = vt_stamp_file(sum, places[i]);
 	for (unsigned i = 0; i < site->units; i++) {

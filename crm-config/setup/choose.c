@@ -48,10 +48,6 @@ static int begin_file(struct setup *s)
 				  VT_SITE_CONF " is that of the hosts %s and %s; give these names, "
 					       "or remove the file",
 				  site->host[0], site->host[1]);
-	if (s->wish.timing && site->fast && device_is_slow(&s->corosync))
-		return setup_fail(s, "the quorum device has long times, which only a stopped "
-				     "cluster can change; first follow \"A faster takeover\" "
-				     "in " VT_GUIDE "FENCING.md");
 	return 0;
 }
 
@@ -94,17 +90,32 @@ static void ask_for_vote(struct setup *s)
 	w->bmc_alone = !w->device && !w->witness;
 }
 
+static int ask_for_cable(struct setup *s)
+{
+	puts("\nWith one network, the VMs stand still whenever its switch is away. A direct cable "
+	     "between\nthe hosts prevents that. Both of its ends need an address first.");
+	const char *ends =
+	    setup_ask("Addresses on such a cable, as in 10.1.0.1,10.1.0.2 (Enter: none):");
+	if (!ends)
+		return 0;
+	s->wish.ring = (struct setup_list){1, {ends}};
+	return setup_find_rings(s);
+}
+
 /* Who has given options has thought about it. */
-static void ask(struct setup *s)
+static int ask(struct setup *s)
 {
 	const struct setup_wish *w = &s->wish;
 	const struct cf_site *site = &s->model.site;
 	if (!setup_may_ask(s) || w->device || w->witness || w->bmc_alone || site->device_host[0] ||
 	    site->witness[0])
-		return;
+		return 0;
+	if (s->here != SETUP_PAIR && w->ring.count == 0 && ask_for_cable(s) < 0)
+		return -EINVAL;
 	if (w->bmc.count == 0 && !has_power(s, s->self) && !has_power(s, s->peer))
 		ask_for_bmcs(s);
 	ask_for_vote(s);
+	return 0;
 }
 
 /* ---- the third vote -------------------------------------------------------------------------- */
@@ -223,9 +234,8 @@ static int check_fencing(struct setup *s)
 
 int setup_choose(struct setup *s)
 {
-	if (begin_file(s) < 0 || take_present_vote(s) < 0)
+	if (begin_file(s) < 0 || take_present_vote(s) < 0 || ask(s) < 0)
 		return -EINVAL;
-	ask(s);
 	if (choose_vote(s) < 0 || setup_bmc_choose(s) < 0 || load(s) < 0 || check_fencing(s) < 0 ||
 	    setup_bmc_check(s) < 0)
 		return -EINVAL;

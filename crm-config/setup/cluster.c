@@ -148,28 +148,6 @@ int setup_answer_meeting(struct setup *s)
 	return 0;
 }
 
-/* Never a longer one: workers may still run with a lease that is too short for it. */
-bool setup_token_is_due(struct setup *s)
-{
-	const struct cf_site *site = &s->model.site;
-	return s->wish.timing && site->fast && s->corosync.token_ms > site->token_ms;
-}
-
-/* In that file, or (NULL) in the running cluster. */
-static int set_token(struct setup *s, const char *file)
-{
-	char token[32];
-	snprintf(token, sizeof token, "token=%u", s->model.site.token_ms);
-	return setup_run(s, NULL,
-			 PCS("cluster", "config", "update", "totem", token,
-			     file ? "--corosync_conf" : NULL, file));
-}
-
-int setup_set_token(struct setup *s)
-{
-	return set_token(s, NULL);
-}
-
 /* Fencing and properties. What there is to say of them goes to s->said. */
 static int apply_site(struct setup *s, struct cf_apply job)
 {
@@ -199,7 +177,7 @@ int setup_preview(struct setup *s)
 	if (!s->running || s->cib.devices + s->cib.resources + s->cib.others == 0)
 		return 0;
 	if (setup_write(s, site, s->site, 0600) < 0 || setup_write_host_conf(s, host) < 0 ||
-	    setup_device_draft(s) < 0 || (setup_token_is_due(s) && set_token(s, corosync) < 0) ||
+	    setup_device_draft(s) < 0 || (setup_hastens(s) && setup_draft_times(s) < 0) ||
 	    apply_site(s, trial) < 0)
 		return -EINVAL;
 	printf("\nA trial on a copy of the cluster's configuration:\n%s", s->said);

@@ -171,6 +171,11 @@ static int both_have_vote(struct setup *s)
 		       without);
 }
 
+int setup_device_await(struct setup *s)
+{
+	return setup_wait(s, VOTE_MS, both_have_vote);
+}
+
 /* pcs enables and starts corosync-qdevice with the rest, once corosync.conf has a device. */
 int setup_device_start(struct setup *s)
 {
@@ -181,5 +186,5 @@ int setup_device_start(struct setup *s)
 	    setup_run(s, NULL, PCS("cluster", "enable", s->host[0], s->host[1])) < 0 ||
 	    setup_run(s, NULL, PCS("cluster", "start", s->host[0], s->host[1])) < 0)
 		return -EIO;
-	return setup_wait(s, VOTE_MS, both_have_vote);
+	return setup_device_await(s);
 }

@@ -93,10 +93,11 @@ static int add_ring(struct setup *s, const char *given)
 }
 
 /* The network of the hosts' names is always a ring: the last one, unless it was given. */
-static int find_rings(struct setup *s)
+int setup_find_rings(struct setup *s)
 {
 	bool given = false;
 	int rc = 0;
+	s->rings = 0;
 	for (unsigned i = 0; i < s->wish.ring.count && rc == 0; i++) {
 		rc = add_ring(s, s->wish.ring.item[i]);
 		given |= rc == 0 && vt_address_same(s->ring[i][!s->me], s->address[!s->me]);
@@ -243,7 +244,7 @@ int setup_look(struct setup *s)
 	if (setup_wait(s, s->here == SETUP_PAIR ? PCSD_START_MS : 0, both_have_pcsd) < 0)
 		return -EINVAL;
 	name_cluster(s);
-	if ((s->here == SETUP_PAIR ? fits_cluster(s) : find_rings(s)) < 0)
+	if ((s->here == SETUP_PAIR ? fits_cluster(s) : setup_find_rings(s)) < 0)
 		return -EINVAL;
 	s->authorised = s->here == SETUP_PAIR &&
 			setup_try(s, NULL, PCS("status", "pcsd", s->host[0], s->host[1])) == 0;

@@ -23,9 +23,12 @@ static const char help[] =
     "  --bmc-option NAME=VALUE    a further option of that agent\n"
     "  --password-file FILE       the password of hacluster, the same on both hosts\n"
     "  --ring ADDRESS,ADDRESS     the hosts' addresses on a further network, such as a\n"
-    "                             direct cable; the data takes the first one\n"
+    "                             direct cable; the data takes the first one, and the\n"
+    "                             VMs are not paused while the switch is away\n"
     "  --cluster NAME             the name of a new cluster\n"
-    "  --timing fast|normal       default: fast, or what an existing cluster has\n"
+    "  --timing fast|normal       fast takes over sooner, normal bears slower hosts and\n"
+    "                             networks. Default: fast, or what a cluster has. On one\n"
+    "                             host of a running site, it changes the whole site\n"
     "  --test-fencing             reboot the other host by a fencing; no VM may run there\n"
     "  --no-test-fencing          do not offer that\n"
     "  --dry-run                  check and print the plan, change nothing\n"
@@ -66,10 +69,10 @@ static int answer(struct setup *s, const char *errand)
 	static const struct {
 		const char *name;
 		int (*run)(struct setup *s);
-	} errands[] = {{"setup-meet", setup_answer_meeting},
-		       {"setup-boot", setup_answer_boot},
-		       {"setup-idle", setup_answer_idle},
-		       {"setup-off", setup_answer_off}};
+	} errands[] = {{"setup-meet", setup_answer_meeting}, {"setup-boot", setup_answer_boot},
+		       {"setup-idle", setup_answer_idle},    {"setup-off", setup_answer_off},
+		       {"setup-fast", setup_answer_fast},    {"setup-normal", setup_answer_normal},
+		       {"setup-vote", setup_answer_vote}};
 	for (size_t i = 0; i < sizeof errands / sizeof errands[0]; i++)
 		if (strcmp(errand, errands[i].name) == 0)
 			return errands[i].run(s);

@@ -9,7 +9,8 @@
  *   bmc.c     BMCs and their passwords    cluster.c  the steps for both hosts, by pcs
  *   device.c  the quorum device           join.c     a blank host beside a living one
  *   test.c    a real fencing              rules.c    the decisions, as pure functions
- *   tell.c    the summary and the risks
+ *   tell.c    the summary and the risks   timing.c   another timing for a running site
+ *   renew.c   new workers, by live moves
  *   talk.c, run.c, net.c, pcsd.c          the terminal, programs and files, addresses, pcsd
  *
  * Functions that return int return 0, or negative errno and the reason in setup.fail.
@@ -42,7 +43,7 @@
 
 #define PCS_PATH "/usr/sbin/pcs"
 #define PCS(...) ARGV(PCS_PATH, __VA_ARGS__)
-#define SYSTEMCTL(...) ARGV("/bin/systemctl", __VA_ARGS__)
+#define SYSTEMCTL(...) ARGV(VT_SYSTEMCTL, __VA_ARGS__)
 #define setup_fail(s, ...) vt_fail(&(s)->fail, -EINVAL, __VA_ARGS__)
 
 struct setup_list {
@@ -153,6 +154,7 @@ int setup_look_there(struct setup *s);
 int setup_read_corosync(struct setup *s);
 /* Sets s->here, and refuses a cluster of other hosts. */
 int setup_look_here(struct setup *s);
+int setup_find_rings(struct setup *s); /* of a new cluster */
 int setup_look(struct setup *s);
 /* Makes s->site and s->model, and checks all that they name. */
 int setup_choose(struct setup *s);
@@ -183,6 +185,7 @@ int setup_certificate_install(struct setup *s);
 int setup_device_draft(struct setup *s); /* into SETUP_DRAFT, if it is due */
 int setup_device_add(struct setup *s);
 int setup_device_start(struct setup *s);
+int setup_device_await(struct setup *s); /* until both hosts have its vote */
 
 /* ---- cluster.c ---- */
 
@@ -192,11 +195,27 @@ int setup_start_cluster(struct setup *s);
 int setup_both_are_online(struct setup *s); /* for setup_wait */
 int setup_meet_peer(struct setup *s);
 int setup_answer_meeting(struct setup *s); /* the errand */
-bool setup_token_is_due(struct setup *s);
-int setup_set_token(struct setup *s);
 /* Shows what setup_apply would change in a running cluster, or why it would refuse. */
 int setup_preview(struct setup *s);
 int setup_apply(struct setup *s);
+
+/* ---- timing.c, renew.c ---- */
+
+/* --timing is given for a cluster that exists: fast, normal, either. */
+bool setup_hastens(struct setup *s);
+bool setup_slows(struct setup *s);
+bool setup_retimes(struct setup *s);
+int setup_share_timing(struct setup *s);
+int setup_time_units(struct setup *s);
+int setup_draft_times(struct setup *s); /* in SETUP_DRAFT */
+int setup_time_corosync(struct setup *s);
+/* The errands: to write the site's timing, and to restart corosync-qdevice. */
+int setup_answer_fast(struct setup *s);
+int setup_answer_normal(struct setup *s);
+int setup_answer_vote(struct setup *s);
+bool setup_leases_differ(const struct setup *s); /* those of the workers from the files' */
+bool setup_renewal_is_due(struct setup *s);
+int setup_renew(struct setup *s);
 
 /* ---- join.c ---- */
 

@@ -142,11 +142,16 @@ static const struct step {
 
     {LEADS, "make the cluster", has_no_cluster, setup_found_cluster},
     {LEADS, "start the cluster on both hosts", start_is_due, setup_start_cluster},
+    {LEADS, "tell the other host the timing", setup_retimes, setup_share_timing},
     {LEADS, "compare the settings with the other host's", NULL, setup_meet_peer},
-    {LEADS, "shorten corosync's token", setup_token_is_due, setup_set_token},
     {LEADS, "add the quorum device", setup_device_is_due, setup_device_add},
     {LEADS, "make sure that both hosts have its vote", has_device, setup_device_start},
     {LEADS, "configure the fence devices and their levels", NULL, setup_apply},
+    {LEADS, "shorten corosync's times", setup_hastens, setup_time_corosync},
+    {LEADS, "give each unit the timing", setup_retimes, setup_time_units},
+    {LEADS, "renew the workers that need it: the VMs move live, and back", setup_renewal_is_due,
+     setup_renew},
+    {LEADS, "lengthen corosync's times", setup_slows, setup_time_corosync},
 };
 #define STEPS (sizeof steps / sizeof steps[0])
 
@@ -194,6 +199,14 @@ static int join(struct setup *s)
 	return 0;
 }
 
+static bool only_timing_changes(struct setup *s)
+{
+	char text[VT_CONF_FILE_MAX];
+	return setup_retimes(s) && vt_conf_read(VT_SITE_CONF, text, sizeof text, NULL) == 0 &&
+	       vt_unitfile_put(text, "timing", s->wish.timing, NULL) == 0 &&
+	       strcmp(text, s->site) == 0;
+}
+
 int setup_take_steps(struct setup *s)
 {
 	if (setup_joins(s))
@@ -202,8 +215,8 @@ int setup_take_steps(struct setup *s)
 		return -EINVAL;
 	unsigned due = plan(s, PREPARES);
 	/* Either host can look a finished site over, and so test the other one's fencing. */
-	bool leads =
-	    s->me == 0 || (due == 0 && s->running && s->cib.devices > 0 && !setup_device_is_due(s));
+	bool leads = s->me == 0 || ((due == 0 || only_timing_changes(s)) && s->running &&
+				    s->cib.devices > 0 && !setup_device_is_due(s));
 	setup_tell_site(s);
 	if (setup_preview(s) < 0)
 		return -EINVAL;

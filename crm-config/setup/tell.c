@@ -2,8 +2,6 @@
 /* What the site will be, what that risks, and what is left to do. */
 #include "crm-config/setup/setup.h"
 
-#include "base/version.h"
-
 static void tell_risk(const struct setup *s)
 {
 	if (!cf_model_fences_itself(&s->model))
@@ -37,7 +35,7 @@ void setup_tell_site(const struct setup *s)
 	if (site->witness[0])
 		printf("  witness        %s\n", site->witness);
 	printf("  timing         %s\n",
-	       site->fast ? "fast: a host that stalls for a second counts as failed"
+	       site->fast ? "fast: a host that is silent for about 12 s is taken over"
 			  : "normal: a takeover can take more than a minute; see --timing");
 	tell_risk(s);
 }
@@ -51,12 +49,8 @@ void setup_tell_next(const struct setup *s)
 	if (m->site.device_host[0] && s->host_conf.witness.count > 0)
 		puts("A takeover still needs the witness too. Remove its line from " VT_HOST_CONF
 		     ",\nand run `systemctl restart vmtwind`, on one host after the other.");
-	if (s->wish.timing && strcmp(s->wish.timing, "normal") == 0 &&
-	    s->corosync.token_ms <= VT_FAST_TOKEN_MS)
-		puts("Only new units get the long times. For corosync and the present units, "
-		     "see\n\"A faster takeover\" in " VT_GUIDE "FENCING.md.");
 	for (const struct cf_unit *u = m->unit; m->site.fast && u < m->unit + m->units; u++)
 		if (!u->conf.fast && !u->conf.drbd)
-			printf("%s still has the long times: `vmtwin set %s timing=fast`\n",
-			       u->conf.name, u->conf.name);
+			printf("%s still has the long times: `vmtwin setup --timing fast`\n",
+			       u->conf.name);
 }

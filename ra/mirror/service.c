@@ -7,10 +7,9 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/paths.h"
 #include "base/os/spawn.h"
 
-#define SYSTEMD_RUNS "/run/systemd/system" /* sd_booted(3) */
-#define SYSTEMCTL "/usr/bin/systemctl"
 #define SERVICE "vmtwind.service"
 #define SYSTEMCTL_MS 3000
 
@@ -33,8 +32,8 @@ static int systemctl(const char *const argv[], char *out, size_t cap)
  * systemd goes on with it. */
 static enum service_state start(const struct ocf_run *run, struct vt_fail *fail)
 {
-	static const char *const argv[] = {SYSTEMCTL, "--quiet", "--no-block", "--job-mode=fail",
-					   "start",   SERVICE,	 NULL};
+	static const char *const argv[] = {VT_SYSTEMCTL, "--quiet", "--no-block", "--job-mode=fail",
+					   "start",	 SERVICE,   NULL};
 	if (systemctl(argv, NULL, 0) != 0) {
 		vt_fail(fail, -ECONNREFUSED,
 			"vmtwind is stopped, and systemd can't start it now; to see why: systemctl "
@@ -51,11 +50,11 @@ static enum service_state start(const struct ocf_run *run, struct vt_fail *fail)
 
 enum service_state service_wake(const struct ocf_run *run, struct vt_fail *fail)
 {
-	static const char *const argv[] = {SYSTEMCTL, "show",
+	static const char *const argv[] = {VT_SYSTEMCTL, "show",
 					   "--property=LoadState,UnitFileState,ActiveState",
 					   SERVICE, NULL};
 	char text[512] = "";
-	if (access(SYSTEMD_RUNS, F_OK) != 0 || systemctl(argv, text, sizeof text) != 0)
+	if (access(VT_SYSTEMD_RUNS, F_OK) != 0 || systemctl(argv, text, sizeof text) != 0)
 		return SERVICE_UNKNOWN;
 	bool stopped = shows(text, "ActiveState=inactive") || shows(text, "ActiveState=failed");
 	if (!stopped) {

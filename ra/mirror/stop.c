@@ -5,18 +5,23 @@
  * nothing of the unit is left.
  */
 #include <errno.h>
+#include <poll.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "base/os/mount.h"
 #include "base/report/moving.h"
+#include "base/report/site_down.h"
 #include "base/paths.h"
 #include "base/os/spawn.h"
 #include "domain/qemu_proc.h"
+#include "ipc/ask_daemon.h"
 #include "ra/mirror/mirror.h"
 #include "ra/mirror/score.h"
 #include "ra/ocf/worker.h"
 
 /* Shares of the action's time limit, in percent. */
+#define PEER_SHARE 15	 /* wait for the other host to leave first */
 #define VM_SHARE 25	 /* stop of a VM that still runs */
 #define VMTWIND_SHARE 35 /* stop by vmtwind */
 #define WORKER_SHARE 60	 /* by the worker; the rest is for stopping without them */
@@ -99,6 +104,21 @@ void mirror_end_vm(const struct mirror *m, unsigned share)
 	vt_run((char *const *)(uintptr_t)argv, limit_ms, NULL, 0);
 }
 
+/* The host that leaves last may start alone. So when the site goes down, that is the same one for
+ * all units: the one whose name sorts first. */
+static void let_peer_leave(const struct mirror *m)
+{
+	struct vt_kv reply;
+	if (!m->have_conf || !vt_site_goes_down())
+		return;
+	const char *second = m->conf.hosts[strcmp(m->conf.hosts[0], m->conf.hosts[1]) < 0];
+	while (ocf_ms_left(m->run, PEER_SHARE) > 0 &&
+	       worker_ask(m->unit, "monitor", 1000, &reply, NULL) == 0 &&
+	       vt_kv_long(&reply, "spare", 0) == 1 &&
+	       strcmp(daemon_word(&reply, "peer"), second) == 0)
+		poll(NULL, 0, AGAIN_PAUSE_MS);
+}
+
 enum ocf_code mirror_stop(struct ocf_run *run)
 {
 	struct mirror m;
@@ -115,6 +135,7 @@ enum ocf_code mirror_stop(struct ocf_run *run)
 		return code;
 	mirror_end_vm(&m, VM_SHARE);
 	vt_moving_forget(m.unit);
+	let_peer_leave(&m);
 	int rc = mirror_ask(&m, "stop", VMTWIND_SHARE, &reply, &fail);
 	if ((rc == 0 || rc == -ENOENT || rc == -ECONNREFUSED) && verify_gone(&m, &left) == 0)
 		return OCF_SUCCESS;

@@ -407,6 +407,7 @@ enum al_answer al_ask(enum al_cause cause, struct al_case *c)
 	    [AL_FAILOVER] = two_copies,
 	    [AL_DOWN] = down,
 	    [AL_PAUSED] = paused,
+	    [AL_INTERRUPTED] = runs_again,
 	    [AL_FORK] = forked,
 	    [AL_DIFFERENCES] = two_copies,
 	    [AL_STALL] = stalled,

@@ -12,6 +12,7 @@ const struct al_cause_names al_cause[AL_CAUSES] = {
     [AL_FAILOVER] = {"failover", "failover", 1},
     [AL_DOWN] = {"down", "VM down", 1},
     [AL_PAUSED] = {"paused", "VM stands still", 1},
+    [AL_INTERRUPTED] = {"interrupted", "VM was interrupted", 4},
     [AL_FORK] = {"fork", "fork", 1},
     [AL_DIFFERENCES] = {"differences", "copies differ", 1},
     [AL_STALL] = {"stall", "resync does not advance", 1},
@@ -139,8 +140,8 @@ static bool is_needed(const struct al_history *h, const struct al_event *e)
 	for (const struct al_mark *m = e->mark; m < e->mark + e->marks; m++)
 		if (m->told != AL_TOLD_END)
 			return true;
-	bool lasting =
-	    e->cause == AL_FAILOVER || e->cause == AL_VERIFIED || e->cause == AL_DIFFERENCES;
+	bool lasting = e->cause == AL_FAILOVER || e->cause == AL_INTERRUPTED ||
+		       e->cause == AL_VERIFIED || e->cause == AL_DIFFERENCES;
 	return !e->ended || (lasting && al_last(h, e->cause, e->unit, NULL) == e);
 }
 

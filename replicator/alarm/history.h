@@ -22,6 +22,7 @@ enum al_cause {
 	AL_FAILOVER,
 	AL_DOWN,
 	AL_PAUSED,
+	AL_INTERRUPTED,
 	AL_FORK,
 	AL_DIFFERENCES,
 	AL_STALL,
@@ -43,7 +44,7 @@ enum al_cause {
 
 /* A release drops the events of causes that came later, so it neither judges, sends nor counts
  * them. 1 is release 0.2.0, 2 is 0.3.0. */
-#define AL_EDITION 3
+#define AL_EDITION 4
 
 struct al_cause_names {
 	const char *key, *headline;

@@ -54,13 +54,15 @@ static bool is_about(const struct al_event *e, enum al_cause cause, const struct
 	       (c->unit || al_is_of_site(cause) || al_is(e->host, c->site->host[c->host]));
 }
 
-/* A cause that keeps returning needs a longer calm each time, so it stays one alarm. Failovers and
- * differences are reported each time, so waiting would only delay their all-clear. */
+/* A cause that keeps returning needs a longer calm each time, so it stays one alarm. Failovers,
+ * interruptions and differences are reported each time, so waiting would only delay their
+ * all-clear. */
 static int64_t calm_needed_s(const struct round *r, const struct al_event *open,
 			     const struct al_case *c)
 {
 	int64_t calm_s = al_delay_s(r->site, AL_CALM);
-	if (open->cause == AL_FAILOVER || open->cause == AL_DIFFERENCES)
+	if (open->cause == AL_FAILOVER || open->cause == AL_INTERRUPTED ||
+	    open->cause == AL_DIFFERENCES)
 		return calm_s;
 	for (const struct al_event *e = r->history->event; e < open; e++)
 		if (is_about(e, open->cause, c) && open->raised - e->raised < FLAP_WINDOW_S &&
@@ -115,7 +117,8 @@ static void is_over(struct round *r, enum al_cause cause, struct al_case *c)
 	struct al_timer *t = &c->memory->timer[cause];
 	t->calm_s += r->elapsed_s;
 	int64_t calm_since = r->site->now - t->calm_s;
-	if (t->calm_s >= al_delay_s(r->site, AL_CALM))
+	/* A VM that has run in between is not down since the first time. */
+	if (cause == AL_DOWN || t->calm_s >= al_delay_s(r->site, AL_CALM))
 		*t = (struct al_timer){.calm_s = t->calm_s};
 	for (struct al_event *e = r->history->event;
 	     judges(r, cause) && e < r->history->event + r->history->count; e++) {
@@ -171,6 +174,27 @@ static void follow_verify(struct round *r, struct al_memory *memory, const struc
 	record(r, &c);
 }
 
+/* The same for a pause, which may be shorter than the time between two looks. */
+static void follow_pause(struct round *r, struct al_memory *memory, const struct sv_unit *unit)
+{
+	char length[VT_DURATION_TEXT];
+	const struct al_figures *f = al_figures_of(r->site->news[0], unit->name);
+	const struct al_event *last = al_last(r->history, AL_INTERRUPTED, unit->name, NULL);
+	int64_t began = f ? (int64_t)f->value[VT_PAUSE_TIME] : 0;
+	if (!began || (last && last->began >= began))
+		return;
+	struct al_case c = case_of(r, memory, unit);
+	c.event.cause = AL_INTERRUPTED;
+	c.event.began = began;
+	snprintf(c.event.host, sizeof c.event.host, "%s", unit->host[0].name);
+	al_say(&c.event,
+	       "%s was paused on %s at %s for %s, because that host was cut off from the cluster, "
+	       "or stood still. It was not restarted, and nothing is lost. Check the network.",
+	       unit->name, c.event.host, al_time_text(began, r->site->now, c.since),
+	       vt_duration_text((long)(f->value[VT_PAUSE_MS] + 999) / 1000, length));
+	record(r, &c);
+}
+
 static void forget_removed(struct round *r)
 {
 	struct al_judge *j = r->j;
@@ -211,6 +235,11 @@ static void judge_units(struct round *r)
 		follow_forecast(c.memory, u);
 		if (al_follow_trip(r->j, &c))
 			record(r, &c);
+		if (c.event.cause == AL_RESTART) { /* older releases know only that record */
+			c.event.cause = AL_INTERRUPTED;
+			record(r, &c);
+		}
+		follow_pause(r, c.memory, u);
 		follow_verify(r, c.memory, u);
 		for (enum al_cause cause = 0; cause < AL_FENCING; cause++)
 			judge_cause(r, cause, c.memory, u);

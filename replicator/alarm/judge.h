@@ -47,6 +47,10 @@ struct al_trip {
 	bool stepped_down; /* that host was seen without the VM's mirror, in the cluster */
 	int64_t began_s;   /* by clock_s; 0: it still runs there */
 	int64_t step[AL_STEPS];
+	long boot; /* its sv_host.vm_since there */
+	int64_t seen,
+	    back_s;   /* when that boot was seen last; by clock_s, when another one was there */
+	bool cut_off; /* this host has been without quorum */
 };
 
 struct al_memory {
@@ -58,8 +62,8 @@ struct al_memory {
 	char fullest[VT_UNIT_NAME_MAX + 1]; /* of a host: the unit whose space ran out */
 	uint64_t done_bytes;
 	int64_t takeover_s;	  /* the longer one of the last forecasts */
-	uint64_t failure;	  /* what stands for Pacemaker's last failure of the unit */
-	int64_t failed, failed_s; /* when that changed, by both clocks */
+	uint64_t failure[8];	  /* what stands for Pacemaker's last failures of the unit */
+	int64_t failed, failed_s; /* when one was added, by both clocks */
 };
 
 /* Large. All zero at first. */
@@ -68,7 +72,8 @@ struct al_judge {
 	uint64_t made;	 /* events */
 	char record[24]; /* of the other host's last fencing */
 	int64_t fenced, fenced_s;
-	bool looked; /* at the units */
+	int64_t cut_off_s; /* when this host was without quorum last */
+	bool looked;	   /* at the units */
 	struct al_memory host[2];
 	unsigned units;
 	struct al_memory unit[VT_UNITS_MAX];

@@ -27,9 +27,12 @@
 #define VT_FENCEWATCH_PATH VT_LIBEXEC_DIR "/vmtwin-fencewatch"
 #define VT_WITNESS_PATH VT_LIBEXEC_DIR "/vmtwin-witness"
 #define VT_VMDOWN_PATH VT_LIBEXEC_DIR "/vmtwin-vmdown"
+#define VT_VMPAUSE_PATH VT_LIBEXEC_DIR "/vmtwin-vmpause"
 #define VT_READY_PATH VT_LIBEXEC_DIR "/vmtwin-ready"
 #define VT_SETUP_PATH VT_LIBEXEC_DIR "/vmtwin-setup"
 #define VT_VM_AGENT_PATH "/usr/lib/ocf/resource.d/vmtwin/vm"
+#define VT_SYSTEMCTL "/usr/bin/systemctl"
+#define VT_SYSTEMD_RUNS "/run/systemd/system" /* sd_booted(3) */
 #define VT_CMAPCTL "/usr/sbin/corosync-cmapctl"
 /* `vmtwin lost` has taken the quorum device's vote out of the count; vmtwind puts it back */
 #define VT_VOTE_ASIDE VT_RUN_DIR "/vmtwind.vote-aside"

@@ -74,6 +74,8 @@ static enum vc_rule rule_of(const struct vc_state *s, uint64_t now)
 		return VC_RULE_STOPPED;
 	if (s->disk_failed)
 		return VC_RULE_DISK;
+	if (s->paused)
+		return VC_RULE_PAUSED;
 	if (s->role == VC_PRIMARY && s->policy == VC_POLICY_FROZEN && gate_needed(s))
 		return VC_RULE_HELD;
 	if (s->role == VC_PRIMARY || s->role == VC_DEMOTING)

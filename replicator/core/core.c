@@ -299,6 +299,9 @@ static void dispatch(struct step *x)
 	case VC_E_OPEN:
 		move_on_open(x);
 		break;
+	case VC_E_PAUSE_FAILED:
+		pause_on_failed(x);
+		break;
 	case VC_E_PROMOTE:
 	case VC_E_DEMOTE:
 	case VC_E_STOP:
@@ -327,4 +330,5 @@ void vc_step(struct vc_state *s, const struct vc_event *e, struct vc_out *out)
 	mode_pursue(&x);
 	handshake_pursue(&x);
 	move_pursue(&x);
+	pause_pursue(&x);
 }

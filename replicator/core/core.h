@@ -79,6 +79,8 @@ enum vc_event_type {
 	VC_E_MOVE_END, /* it is over, however it went */
 	VC_E_CLOSED,   /* the last file that was open for writing is closed */
 	VC_E_OPEN,     /* the VM's open for writing waits for VC_A_OPEN */
+	/* it is not certain that the guest stands still since VC_A_VM_PAUSE */
+	VC_E_PAUSE_FAILED,
 };
 
 /* How this host's programs use the unit. */
@@ -86,6 +88,8 @@ struct vc_use {
 	uint32_t changes; /* counts their operations that change something */
 	bool writers;	  /* one of them has a file open for writing */
 	bool ahead;	  /* async: something was acknowledged that the peer has not confirmed */
+	bool may_pause; /* the cluster leaves a paused guest alone; it counts when the lease is over
+			 */
 };
 
 enum vc_departure { VC_JOINED, VC_LEFT_CLEAN, VC_LEFT_PROCDOWN, VC_LEFT_NODEDOWN };
@@ -161,6 +165,8 @@ enum vc_action_type {
 	VC_A_ASK_FENCE, /* a VC_E_FENCE read after now */
 	VC_A_FENCE_PEER,
 	VC_A_VM_DOWN,
+	VC_A_VM_PAUSE, /* it runs no instruction until VC_A_VM_RESUME, whoever asks for that */
+	VC_A_VM_RESUME,
 	VC_A_UNDO_BACK, /* put the kept grains back and make them dirty, durably */
 	VC_A_UNDO_DROP, /* forget them */
 	VC_A_RECEIVE,	/* a VM is about to move here: start what receives it */
@@ -284,6 +290,7 @@ struct vc_state {
 	bool sync_done;	  /* SOURCE: all sent, but the lease was not proven yet */
 	bool failed;	  /* primary whose writes fail (lease end, FAIL_HELD, disk) until demoted */
 	bool vm_down_due; /* VM_DOWN was said, and nobody has demoted us since */
+	bool paused;	  /* the guest, since the end of the lease (pause.c) */
 	bool disk_failed;
 	bool flawed; /* it stands paired and receives, but its disk says syncing (flaw.c) */
 

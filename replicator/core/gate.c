@@ -87,6 +87,7 @@ void fail_writes(struct step *x, enum vc_reason why)
 void vm_down(struct step *x)
 {
 	x->s->vm_down_due = true; /* until demoted: a master that comes later is told again */
+	x->s->paused = false;
 	act(x, VC_A_VM_DOWN);
 }
 
@@ -297,7 +298,7 @@ void gate_lease(struct step *x)
 	bool writes = s->role != VC_SECONDARY && !s->failed;
 	if (s->d.standing != VC_PAIRED || x->now < s->lease_end_ns || !(s->certain || writes))
 		return;
-	/* Not only the token goes (TRAPS 4): link closed, VM down, pairing anew. Unless the peer
+	/* Not only the token goes (TRAPS 4): link closed, VM halted, pairing anew. Unless the peer
 	 * lets this host go on. */
 	take_unless_there(x, VC_T_UNCERTAIN_LEASE);
 	if (writes && promise_counts(s, x->now))
@@ -307,8 +308,6 @@ void gate_lease(struct step *x)
 	session_apart(x);
 	if (s->want_promote)
 		request_refuse_promote(x, -EAGAIN, VC_R_NO_QUORUM);
-	if (writes && s->role != VC_SECONDARY) {
-		fail_writes(x, VC_R_LEASE_END);
-		vm_down(x);
-	}
+	if (writes && s->role != VC_SECONDARY)
+		pause_at_lease_end(x);
 }

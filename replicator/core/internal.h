@@ -83,6 +83,12 @@ void fail_writes(struct step *x, enum vc_reason why);
 /* Its VM must not go on here. */
 void vm_down(struct step *x);
 
+/* ---- pause.c: the guest of a host without a lease */
+/* It is paused where that is possible, and ended otherwise. */
+void pause_at_lease_end(struct step *x);
+void pause_on_failed(struct step *x);
+void pause_pursue(struct step *x);
+
 /* ---- flaw.c: a copy in a pair that is not whole */
 /* The peer's guest counts on something that is nowhere here. Not even old is what this copy is. */
 void flaw_give_up(struct step *x, enum vc_reason why);

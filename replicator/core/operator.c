@@ -23,7 +23,7 @@ static bool connected(const struct vc_state *s)
 static enum vc_reason no_force(const struct vc_state *s, int *rc)
 {
 	*rc = -EBUSY;
-	if (s->role != VC_SECONDARY || s->want_stop)
+	if ((s->role != VC_SECONDARY && !s->paused) || s->want_stop)
 		return VC_R_FORCE_DEMOTE_FIRST;
 	if (s->theirs.nonce && s->theirs.role != VC_SECONDARY)
 		return VC_R_FORCE_PEER_PRIMARY;
@@ -66,6 +66,8 @@ void operator_force(struct step *x)
 	gate_forget(s);
 	act(x, VC_A_FLUSH);
 	act_persist(x);
+	if (s->paused)
+		take(x, VC_T_POLICY_SOLO);
 	story(x, VC_R_FORCED);
 	if (tail)
 		story(x, VC_R_TAIL_LEFT);

@@ -65,6 +65,9 @@
 	X(PEER_PRIMARY, "%P is still primary and connected")                                       \
 	X(LEASE_END, "this host had no proof of quorum for the length of its lease; held "         \
 		     "writes were answered with an I/O error, and the VM is ended")                \
+	X(PAUSED,                                                                                  \
+	  "the VM is paused, because this host had no proof of quorum for the length of its "      \
+	  "lease. It goes on by itself when %P is reached, unless %P has taken it over")           \
 	X(FAILED_HELD, "held writes were answered with an I/O error on request")                   \
 	X(DISK_FAILED, "this host's disk failed an operation; the log names the file")             \
 	X(STREAM_BROKEN, "the data stream from or to %P was damaged; resynchronising")             \

@@ -61,19 +61,34 @@ static uint64_t later(uint64_t a, uint64_t b)
 	return a > b ? a : b;
 }
 
-/* It hears nothing, so its leases run out; and nobody else can have the vote while we have it. */
-static struct vc_fence_verdict by_silence(const struct vc_fence_facts *f, uint64_t now)
+static struct vc_fence_verdict wait_for(enum vc_fence_why why, uint64_t left_ns)
+{
+	return (struct vc_fence_verdict){VC_FENCE_WAITING, why, left_ns};
+}
+
+/* Since when it is silent while this side has the vote. */
+static uint64_t missed_since(const struct vc_fence_facts *f)
 {
 	uint64_t since = later(f->silent_ns, f->quorate_ns);
 	if (f->witness && !f->member) /* a member is of our side of any split */
 		since = later(since, f->witness_ns);
-	uint64_t due = since + f->wait_ms * VT_NS_PER_MS;
+	return since;
+}
+
+static uint64_t patient_until(const struct vc_fence_facts *f)
+{
+	return f->outage_ns ? f->outage_ns + VC_PATIENCE_MS * VT_NS_PER_MS : 0;
+}
+
+/* It hears nothing, so its leases run out; and nobody else can have the vote while we have it. */
+static struct vc_fence_verdict by_silence(const struct vc_fence_facts *f, uint64_t now)
+{
+	uint64_t due = missed_since(f) + f->wait_ms * VT_NS_PER_MS;
+	if (patient_until(f) > later(due, now))
+		return wait_for(VC_WHY_PATIENCE, patient_until(f) - now);
 	if (now >= due)
 		return say(VC_FENCE_DONE, VC_WHY_SILENT);
-	struct vc_fence_verdict v =
-	    say(VC_FENCE_WAITING, f->member ? VC_WHY_HANGS : VC_WHY_SILENCE);
-	v.left_ns = due - now;
-	return v;
+	return wait_for(f->member ? VC_WHY_HANGS : VC_WHY_SILENCE, due - now);
 }
 
 struct vc_fence_verdict vc_fence_verdict(const struct vc_fence_facts *f, uint64_t now)
@@ -97,6 +112,36 @@ struct vc_fence_verdict vc_fence_verdict(const struct vc_fence_facts *f, uint64_
 	if (!f->silent_ns)
 		return say(VC_FENCE_WAITING, VC_WHY_SILENCE);
 	return by_silence(f, now);
+}
+
+struct vc_fence_verdict vc_power_verdict(const struct vc_fence_facts *f, uint64_t now)
+{
+	const uint64_t hiccup_ns = VC_HICCUP_MS * VT_NS_PER_MS;
+	if (f->is_self)
+		return say(VC_FENCE_REFUSED, VC_WHY_SELF);
+	if (!f->is_node || vc_fence_setup(f) != VC_WHYS) /* nothing else could fence it */
+		return say(VC_FENCE_DONE, VC_WHY_NO_HICCUP);
+	if (f->member_ns && (f->away || now - f->member_ns < hiccup_ns))
+		return say(VC_FENCE_REFUSED, f->away ? VC_WHY_CAME_BACK : VC_WHY_JUST_BACK);
+	if (f->member)
+		return say(VC_FENCE_DONE, VC_WHY_NO_HICCUP);
+	if (!f->quorate_ns || (f->witness && !f->witness_ns))
+		return wait_for(f->quorate_ns ? VC_WHY_NOT_REACHED : VC_WHY_NO_QUORUM, 0);
+	uint64_t until = later(missed_since(f) + hiccup_ns, patient_until(f));
+	return now < until ? wait_for(VC_WHY_PATIENCE, until - now)
+			   : say(VC_FENCE_DONE, VC_WHY_STAYS_AWAY);
+}
+
+void vc_outage_proof(struct vc_outage *o, uint64_t proof_ns, uint32_t gap_ms)
+{
+	if (o->proof_ns && proof_ns >= o->proof_ns + gap_ms * VT_NS_PER_MS)
+		o->ended_ns = proof_ns;
+	o->proof_ns = later(o->proof_ns, proof_ns);
+}
+
+uint64_t vc_outage_of(const struct vc_outage *o, const struct vc_seen *s)
+{
+	return !s->member_ns && s->left_ns < o->ended_ns ? o->ended_ns : 0;
 }
 
 void vc_seen_left(struct vc_seen *s, uint64_t now)

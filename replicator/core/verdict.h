@@ -14,6 +14,10 @@
 #define VC_RETURN_GRACE_MS 20000
 /* The two hosts learn of a return by no more than this apart. */
 #define VC_RETURN_APART_MS 5000
+/* A host that is back so soon after it was missed is not switched off. */
+#define VC_HICCUP_MS 10000
+/* After an outage the ports of a switch come back one by one: the other host has so long. */
+#define VC_PATIENCE_MS 60000
 /* An order that was obeyed shows its effect by then. */
 #define VC_ORDER_LIMIT_MS 30000
 
@@ -40,6 +44,9 @@ struct vc_fence_facts {
 	uint64_t ended_ns;  /* when it left the membership after it had obeyed an order */
 	/* nothing was heard of its vmtwind, nor did its membership change, since */
 	uint64_t silent_ns;
+
+	uint64_t
+	    outage_ns; /* when an outage of this host ended, if the other one is missed since */
 
 	/* This request. */
 	uint64_t begun_ns;
@@ -99,6 +106,18 @@ bool vc_vote_proved(const struct vc_vote *v, uint64_t now_ns);
 /* The vote is this side's without a break since: told and proved all the time. What a host is told
  * after it hung was perhaps not so meanwhile. 0: it is not, or nothing is known of the votes. */
 uint64_t vc_vote_since(const struct vc_vote *v, uint64_t now_ns);
+
+/* The times in which this host itself was cut off. */
+struct vc_outage {
+	uint64_t proof_ns; /* the last one that the witnesses cover too */
+	uint64_t ended_ns;
+};
+
+/* gap_ms: vt_timing_outage_ms(). */
+void vc_outage_proof(struct vc_outage *o, uint64_t proof_ns, uint32_t gap_ms);
+/* For vc_fence_facts.outage_ns. */
+uint64_t vc_outage_of(const struct vc_outage *o, const struct vc_seen *s);
+
 /* Since when nothing is heard of the other host: not in the group, or hanging there. heard_ns: its
  * last word. 0: it is heard. */
 uint64_t vc_silent_since(const struct vc_seen *s, uint64_t heard_ns, uint64_t now_ns);
@@ -131,11 +150,14 @@ enum vc_fence_why {
 	VC_WHY_NO_QUORUM, /* waiting */
 	VC_WHY_NOT_REACHED,
 	VC_WHY_SILENCE,
+	VC_WHY_PATIENCE,
 	VC_WHY_HANGS,
 	VC_WHY_ORDERED,
 	VC_WHY_LEAVING,
 	VC_WHY_SILENT, /* done */
 	VC_WHY_OBEYED,
+	VC_WHY_STAYS_AWAY, /* done, of vc_power_verdict */
+	VC_WHY_NO_HICCUP,
 	VC_WHYS
 };
 
@@ -152,6 +174,8 @@ struct vc_fence_verdict {
 uint32_t vc_fence_lease_ms(uint32_t longest_ms, bool told);
 
 struct vc_fence_verdict vc_fence_verdict(const struct vc_fence_facts *f, uint64_t now_ns);
+/* May a power device be used against it now? This "done" does not say that anything has ended. */
+struct vc_fence_verdict vc_power_verdict(const struct vc_fence_facts *f, uint64_t now_ns);
 /* The set-up alone: VC_WHYS, or why no request could ever succeed. */
 enum vc_fence_why vc_fence_setup(const struct vc_fence_facts *f);
 

@@ -8,6 +8,7 @@ enum {
 	SCORE_NONE = -1,
 	SCORE_TOKEN = 100,
 	SCORE_SOLO = 500,
+	SCORE_PAUSED = 590, /* less than that of a successor, which Pacemaker then keeps */
 	SCORE_INSYNC = 600,
 	SCORE_PRIMARY = 1000,
 };
@@ -34,6 +35,10 @@ static struct vc_view look_primary(const struct vc_state *s, uint64_t now)
 		v.reason = s->disk_failed	   ? VC_R_DISK_FAILED
 			   : lease_is_over(s, now) ? VC_R_LEASE_END
 						   : VC_R_FAILED_HELD;
+	} else if (s->paused) {
+		v.colour = VT_RED;
+		v.score = SCORE_PAUSED;
+		v.reason = VC_R_PAUSED;
 	} else if (s->policy == VC_POLICY_FROZEN && s->phase != VC_SRC_END) {
 		v.show = VT_MIRROR_PRIM;
 		v.colour = VT_ORANGE;

@@ -8,10 +8,13 @@
 
 #include "base/conf/unitconf.h"
 #include "base/paths.h"
+#include "base/report/pause.h"
 #include "base/text/advice.h"
 #include "base/text/json.h"
 #include "base/text/text.h"
 #include "ctl/ask.h"
+#include "domain/live.h"
+#include "domain/pause.h"
 #include "ipc/ask_worker.h"
 #include "ipc/client.h"
 #include "jobs/jobs.h"
@@ -188,6 +191,28 @@ static void tell_outlook(FILE *out, const struct sv_look *look)
 	sv_print_bmc_note(out, &look->list);
 }
 
+/* Only the VM's host knows its devices. */
+static void tell_outage(FILE *out, const struct sv_look *look)
+{
+	const struct sv_unit *u = look ? look->list.unit : NULL;
+	struct vt_unitconf conf;
+	struct vt_kv room;
+	if (!u || u->host[0].vm_runs != 1 || u->host[0].state != VT_MIRROR_PRIM ||
+	    vt_unitconf_load(&conf, VT_UNIT_DIR, u->name, NULL) != 0)
+		return;
+	char *status = vm_status_read(conf.domain);
+	const char *obstacle = vt_pause_obstacle(u->name, &room);
+	if (!obstacle && u->host[0].paused < 0)
+		obstacle = "its worker is of an older release. `vmtwin setup` renews it";
+	if (!obstacle)
+		obstacle = vm_pause_obstacle(status, conf.directory);
+	free(status);
+	fprintf(out, "if this host loses quorum or its lease: the VM is %s%s\n",
+		obstacle ? "ended, because "
+			 : "paused, and goes on unless the other host has taken it over",
+		obstacle ? obstacle : "");
+}
+
 /* What vmtwind or the worker behind it answers. */
 static int tell_answer(FILE *out, const char *unit, const struct vt_kv *reply)
 {
@@ -204,6 +229,7 @@ static int tell_answer(FILE *out, const char *unit, const struct vt_kv *reply)
 		struct sv_look *look = look_at(view, unit);
 		tell_outlook(out, look);
 		tell_text(out, unit, reply, text && *text ? text : "vmtwind gave no explanation");
+		tell_outage(out, look);
 		tell_vm(out, view, look);
 	}
 	free(view);

@@ -140,8 +140,12 @@ static bool count_alone(const char *host)
 	if (ask_node(host, &node) != 0 || vt_kv_long(&node, "device", 0) == 0)
 		return run(ARGV(QUORUMTOOL, "-e", "1"));
 	int fd = open(VT_VOTE_ASIDE, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
-	return fd >= 0 && close(fd) == 0 &&
-	       run(ARGV(VT_CMAPCTL, "-s", "quorum.device.votes", "u32", "0")) &&
+	if (fd < 0 || close(fd) != 0)
+		return false;
+	/* It would fail without its vote. vmtwind starts it again when it puts that back. */
+	if (access(VT_SYSTEMD_RUNS, F_OK) == 0)
+		run(ARGV(VT_SYSTEMCTL, "stop", "corosync-qdevice"));
+	return run(ARGV(VT_CMAPCTL, "-s", "quorum.device.votes", "u32", "0")) &&
 	       run(ARGV(QUORUMTOOL, "-e", "1"));
 }
 

@@ -40,8 +40,10 @@ static int show(const char *unit, const struct sv_list *list, bool json)
 		sv_print_table(stdout, list, isatty(STDOUT_FILENO));
 	else
 		puts("no units on this host; to make one, see `vmtwin protect --help`");
-	if (!json && !unit[0])
+	if (!json && !unit[0]) {
+		sv_print_third(stdout, list);
 		sv_print_unprotected(stdout, list);
+	}
 	return sv_exit_code(list);
 }
 

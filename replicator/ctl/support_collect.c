@@ -228,7 +228,7 @@ static void take_cluster(struct sp_job *j)
 
 static void take_log(struct sp_job *j)
 {
-	if (access("/run/systemd/system", F_OK) == 0)
+	if (access(VT_SYSTEMD_RUNS, F_OK) == 0)
 		TAKE(j, "vmtwind.journal", "journalctl", "-u", "vmtwind", "-u", "vmtwin-watch",
 		     "-n", JOURNAL_LINES, "--no-pager", "-o", "short-iso-precise");
 	else

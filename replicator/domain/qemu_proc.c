@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "domain/qemu_proc.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -144,4 +145,21 @@ int qemu_proc_end(const char *domain, int limit_ms, struct vt_fail *fail)
 int qemu_proc_kill(const char *domain, int limit_ms, struct vt_fail *fail)
 {
 	return end(domain, 0, limit_ms, fail);
+}
+
+/* The kernel gives a process's signal to one thread, and that may be waiting for a held write. */
+int qemu_proc_stop(pid_t pid)
+{
+	char path[64];
+	int rc = 0;
+	snprintf(path, sizeof path, "/proc/%d/task", (int)pid);
+	DIR *threads = opendir(path);
+	if (!threads)
+		return -errno;
+	for (const struct dirent *e; (e = readdir(threads));)
+		if (e->d_name[0] != '.' && tgkill(pid, atoi(e->d_name), SIGSTOP) < 0 &&
+		    errno != ESRCH)
+			rc = -errno;
+	closedir(threads);
+	return rc;
 }

@@ -27,5 +27,7 @@ pid_t qemu_proc_find(const char *domain);
 int qemu_proc_end(const char *domain, int limit_ms, struct vt_fail *fail);
 /* The same by SIGKILL at once. */
 int qemu_proc_kill(const char *domain, int limit_ms, struct vt_fail *fail);
+/* No thread of it runs an instruction until SIGCONT. 0 or negative errno. */
+int qemu_proc_stop(pid_t pid);
 
 #endif

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "base/os/space.h"
 #include "drill/internal.h"
 #include "drill/rules.h"
 #include "trial/record.h"
@@ -137,7 +138,10 @@ void drill_boot(struct drill *d)
 					      .directory = d->conf->directory,
 					      .nvram = drill_path(d->unit, "nvram.fd", nvram),
 					      .runs = true}};
-	if (trial_connect(&launch))
+	if (vt_run_is_full())
+		vt_fail(&d->end, -ENOSPC,
+			"/run is nearly full; `du -xh -d 2 /run` shows what fills it");
+	else if (trial_connect(&launch))
 		run(d, &launch);
 	else
 		vt_fail(&d->end, -ECONNREFUSED,

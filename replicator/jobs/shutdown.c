@@ -15,6 +15,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/paths.h"
 #include "base/os/dir.h"
 #include "base/conf/quantity.h"
 #include "base/unit_paths.h"
@@ -30,7 +31,6 @@
 #include "pacemaker/note.h"
 #include "wire/errand.h"
 
-#define SYSTEMCTL "/usr/bin/systemctl"
 #define WITHIN "5min"
 #define WITHIN_MIN_MS 60000
 #define WITHIN_MAX_MS (24 * 3600 * 1000)
@@ -254,7 +254,7 @@ static int see_it_through(struct site *s)
 	if (vt_ms_until(force_ns) > PCSD_MS + CALL_MS) {
 		poll(NULL, 0, PCSD_MS);
 		job_try(&s->job, CALL_MS,
-			ARGV(SYSTEMCTL, "kill", "--signal=KILL", "pcsd-ruby.service"));
+			ARGV(VT_SYSTEMCTL, "kill", "--signal=KILL", "pcsd-ruby.service"));
 	}
 	poll(NULL, 0, vt_ms_until(force_ns));
 	return job_fail(&s->job, "it does not power off: %s", strerror(-power_off_now(&s->ups)));
@@ -266,7 +266,7 @@ static int power_off(struct site *s)
 	tell_ups(s);
 	job_say(job, "powers off; when both hosts are on again, the VMs start by themselves");
 	int rc = job_try(job, CALL_MS,
-			 ARGV(SYSTEMCTL, "poweroff", "--no-block", "--check-inhibitors=no"));
+			 ARGV(VT_SYSTEMCTL, "poweroff", "--no-block", "--check-inhibitors=no"));
 	if (job_is_asked())
 		return see_it_through(s);
 	if (rc == 0 || rc == -ECHILD)
@@ -275,7 +275,7 @@ static int power_off(struct site *s)
 	vt_fail(&why, -EIO, "%.*s", (int)strcspn(job->said, "\n"), job->said);
 	/* Another part was faster. */
 	for (int i = 0; i < CALL_MS / JOB_LOOK_MS; i++, poll(NULL, 0, JOB_LOOK_MS))
-		if (job_try(job, CALL_MS, ARGV(SYSTEMCTL, "is-system-running")) == -ECHILD ||
+		if (job_try(job, CALL_MS, ARGV(VT_SYSTEMCTL, "is-system-running")) == -ECHILD ||
 		    strstr(job->said, "stopping"))
 			return EX_DONE;
 	return vt_error(EX_FAILED,

@@ -7,10 +7,10 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/paths.h"
 #include "base/conf/conffile.h"
 #include "base/os/spawn.h"
 
-#define SYSTEMCTL "/usr/bin/systemctl"
 #define SYSTEMCTL_MS 3000
 #define BLANKS " \t\r"
 #define APCUPSD_DIR "/etc/apcupsd"
@@ -18,8 +18,8 @@
 
 static bool is_active(const char *service)
 {
-	return vt_run((char *const *)ARGV(SYSTEMCTL, "is-active", "--quiet", service), SYSTEMCTL_MS,
-		      NULL, 0) == 0;
+	return vt_run((char *const *)ARGV(VT_SYSTEMCTL, "is-active", "--quiet", service),
+		      SYSTEMCTL_MS, NULL, 0) == 0;
 }
 
 /* What follows the key in the next line that begins with it; NULL: there is none. */

@@ -119,6 +119,19 @@ static bool add_stray(struct sv_conditions *all, struct sv_unit *unit, struct vm
 	return true;
 }
 
+/* Its monitor reports nothing, so that Pacemaker leaves it alone. */
+static void add_cut_off(struct sv_conditions *all, const struct sv_unit *unit, struct vm_verdict *v)
+{
+	const struct sv_host *h = &unit->host[unit->host[0].paused != 1];
+	if (h->paused != 1 || h->vm_runs != 1 || v->state != VT_VM_RUNNING ||
+	    (v->host[0] && strcmp(v->host, h->name) != 0))
+		return;
+	v->state = VT_VM_PAUSED;
+	v->colour = VT_ORANGE;
+	if (all->count == 0)
+		add(all, "cut-off", h->text, "");
+}
+
 /* Neither a start nor a cleanup helps then. */
 static void blame_restore(const struct sv_unit *unit, struct vm_cause *cause)
 {
@@ -146,6 +159,7 @@ void sv_judge_vm(struct sv_unit *unit, const struct pacemaker_view *view, struct
 	bool stray = add_stray(all, unit, v);
 	if (v->cause.text[0] && !stray)
 		add_cluster(all, &v->cause, wait != SV_WAIT_NONE, unit->host[0].name);
+	add_cut_off(all, unit, v);
 	sv_take_vm(unit, &(struct sv_vm){.state = v->state,
 					 .host = v->host,
 					 .text = all->count ? all->item->text : "",

@@ -35,6 +35,9 @@ NUMBER(uptodate, "uptodate") /* 1 or 0 */
 NUMBER(lease_ms, "lease_ms")
 NUMBER(stop_s, "stop_s")	    /* that the guest has left, while a stop is under way */
 NUMBER(vm_runs, "vm-runs")	    /* 1 or 0: the VM's QEMU, whoever has started it */
+NUMBER(vm_since, "vm-since")	    /* when that was started; 0: it does not run */
+NUMBER(paused, "paused")	    /* 1 or 0: the guest, by its worker; older ones do not tell */
+FLAG(uncertain, "uncertain", "1")   /* the other host may have gone on alone */
 FLAG(promises, "promises", "1")	    /* the worker knows promises */
 FLAG(hands_over, "hands_over", "1") /* the worker knows live moves */
 FLAG(judging, "ready-fresh", "0")   /* it has not answered its own request for fresh readiness */
@@ -45,6 +48,7 @@ NUMBER(answered, "ready-answered")  /* that of the other host's, once it is answ
 FLAG(gone, "member", "no")
 NUMBER(silent_s, "silent_s") /* then: since it was heard last */
 TEXT(fenced, "fenced")	     /* changes each time it is fenced */
+TEXT(no_vote, "no-vote")     /* the quorum device, if that is missed too */
 FLAG(fencing, "fencing", "pending")
 FLAG(fence_failed, "fence-failed", "1") /* since it left */
 NUMBER(fence_left_s, "fence-left_s")	/* that fence_vmtwin still waits */

@@ -1,7 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "status/missing.h"
 
+#include "base/text/advice.h"
 #include "base/text/shell.h"
+
+#define YOUNG_S 30
+
+bool sv_is_just_missed(const struct sv_host *peer)
+{
+	return peer->gone && peer->silent_s >= 0 && peer->silent_s < YOUNG_S;
+}
 
 /* The wait of fence_vmtwin is known once it is asked. Until then the prediction counts. */
 static long fence_left_s(const struct sv_host *own, const struct sv_host *peer)
@@ -22,14 +30,15 @@ static enum sv_wait for_fencing(const struct sv_host *own, const struct sv_host 
 			 peer->name);
 		return SV_WAIT_FAILED;
 	}
-	if (!peer->fencing)
+	if (!peer->fencing && !sv_is_just_missed(peer))
 		return SV_WAIT_FENCING;
 	if (fence_left_s(own, peer) > 0)
 		snprintf(left, sizeof left, ", about %ld s left", fence_left_s(own, peer));
-	snprintf(c->text, sizeof c->text,
-		 "%s does not answer and is being fenced%s. Only if that fails is `vmtwin lost %s` "
-		 "needed",
-		 peer->name, left, peer->name);
+	snprintf(c->text, sizeof c->text, "%s does not answer and is being fenced%s. %s",
+		 peer->name, left,
+		 sv_is_just_missed(peer)
+		     ? "It may still return"
+		     : VT_WORD("Only if that fails is `vmtwin lost %s` needed", peer->name));
 	c->command[0] = '\0';
 	return SV_WAIT_FENCING;
 }
@@ -37,6 +46,20 @@ static enum sv_wait for_fencing(const struct sv_host *own, const struct sv_host 
 static enum sv_wait for_quorum(const struct sv_host *own, const struct sv_host *peer,
 			       struct vm_cause *c)
 {
+	/* A guest on the only copy needs no decision while it runs. */
+	bool runs_on = own->state == VT_MIRROR_ALONE && own->vm_runs == 1;
+	bool calm = runs_on || sv_is_just_missed(peer);
+	if (peer->awaited_s < 0 && (calm || peer->no_vote[0])) {
+		vt_message(c->text, sizeof c->text, "no quorum without %s%s%s%s", peer->name,
+			   peer->no_vote[0] ? " and the quorum device " : "", peer->no_vote,
+			   runs_on ? ": the VM would not be started again. Bring one of them back"
+			   : calm  ? ": the network may be away"
+				   : VT_WORD(": switch them on, or repair the network. Only if %s "
+					      "is lost, make sure that it is off",
+					     peer->name));
+		if (calm)
+			c->command[0] = '\0';
+	}
 	if (peer->awaited_s < 0)
 		return SV_WAIT_PERSON;
 	snprintf(c->text, sizeof c->text,
@@ -49,7 +72,7 @@ static enum sv_wait for_quorum(const struct sv_host *own, const struct sv_host *
 static enum sv_wait for_data(const struct sv_host *own, const struct sv_host *peer,
 			     struct vm_cause *c)
 {
-	if (own->state != VT_MIRROR_WAIT || own->uptodate != 0)
+	if (own->paused != 1 && (own->state != VT_MIRROR_WAIT || own->uptodate != 0))
 		return SV_WAIT_NONE;
 	snprintf(c->text, sizeof c->text,
 		 "%s may have newer data: switch it on, and start the cluster there. Only if it is "
@@ -78,5 +101,5 @@ enum sv_wait sv_judge_missing(const struct sv_unit *unit, const struct pacemaker
 	case VM_WAIT_OTHER:
 		break;
 	}
-	return SV_WAIT_NONE;
+	return own->paused == 1 ? for_data(own, peer, &v->cause) : SV_WAIT_NONE;
 }

@@ -5,6 +5,7 @@
 
 #include "base/conf/digest.h"
 #include "base/report/moving.h"
+#include "status/missing.h"
 #include "status/view.h"
 
 /* One host's part of a unit. */
@@ -110,6 +111,8 @@ bool sv_read_unit(struct sv_unit *unit, const struct vt_kv *reply, unsigned inde
 	read_host(&peer, &h[1]);
 	if (h[0].file[0] && h[1].file[0])
 		vt_digest_differ(h[0].file, h[1].file, unit->differ, sizeof unit->differ);
+	if (h[0].uncertain && sv_is_just_missed(&h[1]))
+		h[0].text = "it is not known whether the other host went on alone in the meantime";
 	give_progress(&h[0], &h[1]);
 	give_progress(&h[1], &h[0]);
 	end_progress(&h[0]);

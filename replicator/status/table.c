@@ -161,6 +161,18 @@ static void print_witness(FILE *out, const struct vt_kv *facts)
 	fputc('\n', out);
 }
 
+void sv_print_third(FILE *out, const struct sv_list *list)
+{
+	const char *device = vt_kv_get(list->facts, "device"),
+		   *votes = vt_kv_get(list->facts, "device-votes"),
+		   *witness = vt_kv_get(list->facts, "witness-text");
+	if (device && votes)
+		fprintf(out, "third machine: the quorum device %s gives %s\n", device,
+			strcmp(votes, "yes") == 0 ? "its vote" : "this host no vote");
+	if (witness)
+		fprintf(out, "third machine: witness %s\n", witness);
+}
+
 void sv_print_bmc_note(FILE *out, const struct sv_list *list)
 {
 	bool bmc_only = false;

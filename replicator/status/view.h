@@ -147,6 +147,8 @@ int sv_exit_code(const struct sv_list *list);
 void sv_print_table(FILE *out, const struct sv_list *list, bool ansi);
 /* A line if the site has BMCs alone, while both hosts are there to change that. */
 void sv_print_bmc_note(FILE *out, const struct sv_list *list);
+/* A line about the quorum device, and one about the witnesses, if the site has them. */
+void sv_print_third(FILE *out, const struct sv_list *list);
 /* A line for each host on which VMs run that are in no unit. */
 void sv_print_unprotected(FILE *out, const struct sv_list *list);
 /* The same for one host, as the key "running_unprotected" of its JSON. */

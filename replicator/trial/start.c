@@ -12,6 +12,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/os/space.h"
 #include "base/os/pidfd.h"
 #include "domain/lacks.h"
 #include "domain/qemu_proc.h"
@@ -145,6 +146,10 @@ void trial_start(const struct vt_unitconf *unit, const char *xml, struct trial_r
 	struct trial t = {.unit = unit};
 	long begun_ms = trial_now_ms();
 	*out = (struct trial_result){.outcome = TRIAL_UNSURE, .reason = "libvirt does not answer"};
+	if (vt_run_is_full()) {
+		snprintf(out->reason, sizeof out->reason, "/run is nearly full");
+		return;
+	}
 	t.result =
 	    mmap(NULL, sizeof *out, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 	if (t.result == MAP_FAILED)

@@ -18,7 +18,7 @@ device_is_changed() {
 }
 
 starts=$(boots) hosts="host1 host2"
-check "the key is refused at first" says 1 'set both to 2000, as /usr/share/doc/vmtwin/docs/guide/FENCING.md' on host1 timeout 120 vmtwin set vm1 timing=fast
+check "the key is refused at first" says 1 'vmtwin setup --timing fast' on host1 timeout 120 vmtwin set vm1 timing=fast
 need "maintenance mode" maintenance true
 need "the cluster is stopped" each "$hosts" stop pacemaker qdevice corosync
 need "the device's times are changed" device_is_changed

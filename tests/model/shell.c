@@ -131,6 +131,13 @@ static void perform(struct m_world *w, unsigned h, const struct vc_action *a)
 		break;
 	case VC_A_VM_DOWN:
 		me->s.vm_down = true;
+		me->s.halted = M_NOT_HALTED;
+		break;
+	case VC_A_VM_PAUSE:
+		me->s.halted = M_HALTED;
+		break;
+	case VC_A_VM_RESUME:
+		m_vm_resumed(w, h);
 		break;
 	case VC_A_EXIT:
 		m_stopped(w, h); /* nothing is in memory any more */
@@ -223,10 +230,22 @@ static void check_lease(struct m_world *w, unsigned h, bool failed_before)
 		m_violate(w, "TRAPS 4: certain after the end of the lease");
 	else if (s->promise_end_ns > M_NOW) /* it goes on by its peer's word */
 		return;
-	else if ((s->role == VC_PRIMARY || s->role == VC_DEMOTING) && !s->failed)
+	else if ((s->role == VC_PRIMARY || s->role == VC_DEMOTING) && !s->failed &&
+		 !w->host[h].s.halted)
 		m_violate(w, "S6: the lease has ended, and a primary still waits for its peer");
 	else if (s->role == VC_PRIMARY && !failed_before && s->failed && !w->host[h].s.vm_down)
 		m_violate(w, "TRAPS 4: the lease has ended, and the VM is not taken down");
+}
+
+/* A guest is ended only for a reason, and none stays paused once its fate is decided. */
+static void check_pause(struct m_world *w, unsigned h, const struct vc_event *e, bool was_down)
+{
+	const struct m_host *me = &w->host[h];
+	if (me->s.halted && me->s.policy != VC_POLICY_FROZEN)
+		m_violate(w, "S12: a guest is paused, but its writes are not held");
+	if (m_vm_pauses && me->s.vm_down && !was_down && e->type == VC_E_TICK &&
+	    me->core.role == VC_PRIMARY && !me->core.theirs.nonce && !me->core.fail_until_ns)
+		m_violate(w, "a guest is ended only because time has passed");
 }
 
 static void check_role(struct m_world *w, const struct vc_state *s, enum vc_role before)
@@ -240,7 +259,7 @@ void m_step(struct m_world *w, unsigned h, struct vc_event *e)
 {
 	static struct vc_out out;
 	struct m_host *me = &w->host[h];
-	bool failed = me->core.failed;
+	bool failed = me->core.failed, was_down = me->s.vm_down;
 	enum vc_role role = me->core.role;
 	e->now_ns = M_NOW;
 	e->rnd = m_id(w);
@@ -262,6 +281,7 @@ void m_step(struct m_world *w, unsigned h, struct vc_event *e)
 	perform_all(w, h, out.action, out.count);
 	if (!w->cut_how) {
 		check_lease(w, h, failed);
+		check_pause(w, h, e, was_down);
 		check_role(w, &me->core, role);
 		m_check_fork(w, h);
 	}

@@ -7,7 +7,7 @@
 
 #include "tests/model/world.h"
 
-bool m_vm_moves, m_older_peer;
+bool m_vm_moves, m_older_peer, m_vm_pauses;
 
 static bool is_paused(const struct m_shell *me)
 {
@@ -20,6 +20,7 @@ struct vc_use m_vm_use(const struct m_host *me)
 	    .changes = me->s.changes,
 	    .writers = m_vm_moves && me->s.vm == M_VM_RUNS && me->s.policy != VC_POLICY_READONLY,
 	    .ahead = me->s.early != 0,
+	    .may_pause = m_vm_pauses,
 	};
 }
 
@@ -27,6 +28,19 @@ void m_vm_writes(struct m_world *w, unsigned h)
 {
 	w->host[h].s.changes += m_vm_moves;
 	w->host[1 - h].s.vm_stale |= is_paused(&w->host[1 - h].s);
+	if (w->host[1 - h].s.halted)
+		w->host[1 - h].s.halted = M_OVERTAKEN;
+}
+
+void m_vm_resumed(struct m_world *w, unsigned h)
+{
+	struct m_host *me = &w->host[h];
+	bool overtaken = me->s.halted == M_OVERTAKEN || w->host[1 - h].disk.standing == VC_SOLO;
+	if (overtaken && !w->env.split.apart)
+		m_violate(w, "S12: a paused guest goes on, although the other host has taken over");
+	if (!me->s.halted || me->disk.standing != VC_SOLO || me->s.policy != VC_POLICY_SOLO)
+		m_violate(w, "S12: a guest is resumed before it is decided, or after its end");
+	me->s.halted = M_NOT_HALTED;
 }
 
 static void become(struct m_shell *me, enum m_vm vm)

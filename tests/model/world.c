@@ -191,6 +191,7 @@ void m_end_worker(struct m_world *w, unsigned h, bool clean)
 	me->s.heard_n = me->s.acts_n = 0;
 	me->s.link_pairing = me->s.link_peer = 0;
 	me->s.vm = M_VM_RUNS; /* its files are dead: the next one is a new one */
+	me->s.halted = M_NOT_HALTED;
 	me->s.vm_stale = me->s.vm_opened = me->s.managed = false;
 	me->s.named = me->s.changes = 0;
 	me->s.part = false;

@@ -49,6 +49,9 @@ enum m_vm { M_VM_RUNS, M_VM_RECEIVES, M_VM_PAUSED, M_VM_OPENING, M_VM_REFUSED, M
 enum m_stream { M_NONE, M_SOURCE, M_TARGET };
 
 /* Hashed and copied as it is: no pointers, ids in words of their own, no hole. */
+/* A guest that is paused since its lease ended. Overtaken: one has run on the other host since. */
+enum m_halt { M_NOT_HALTED, M_HALTED, M_OVERTAKEN };
+
 struct m_shell {
 	/* record: of the peer's fencing, remembered */
 	uint64_t master, boot, link_pairing, link_peer, record;
@@ -91,7 +94,7 @@ struct m_shell {
 	bool vm_opened; /* it runs by an open after that pause */
 	uint8_t changes;
 	bool managed; /* the cluster manager has asked for its role, and no move has begun since */
-	uint8_t spare;
+	uint8_t halted; /* enum m_halt */
 };
 
 struct m_host {
@@ -275,7 +278,7 @@ void m_copy_all(struct m_world *w, unsigned source);
 void m_check_fold(struct m_world *w, unsigned h);
 
 /* ---- vm.c */
-extern bool m_vm_moves, m_older_peer; /* in this scope */
+extern bool m_vm_moves, m_older_peer, m_vm_pauses; /* in this scope */
 struct vc_use m_vm_use(const struct m_host *me);
 void m_vm_writes(struct m_world *w, unsigned h);
 void m_vm_begin_move(struct m_world *w, unsigned h);
@@ -283,6 +286,7 @@ void m_vm_receive(struct m_world *w, unsigned h);
 void m_vm_pause(struct m_world *w, unsigned h); /* its memory has gone to the other host */
 void m_vm_open(struct m_world *w, unsigned h);
 void m_vm_opened(struct m_world *w, unsigned h, bool granted);
+void m_vm_resumed(struct m_world *w, unsigned h); /* after the end of a lease */
 void m_vm_end(struct m_world *w, unsigned h);
 /* A promotion, after which the VM starts anew. take: its agent asks, not the cluster manager. */
 void m_vm_start(struct m_world *w, unsigned h, bool take);

@@ -186,7 +186,10 @@ void sim_perform(struct world *w, unsigned h, const struct vc_action *a)
 	case VC_A_OPEN:
 		sim_vm_opened(w, h, a->u.granted);
 		break;
-	default: /* the VM's end changes nothing here */
+	case VC_A_VM_DOWN:
+	case VC_A_VM_PAUSE:
+	case VC_A_VM_RESUME:
+		sim_vm_order(w, h, a->type);
 		break;
 	}
 }

@@ -42,6 +42,8 @@ void sim_begin(struct world *w, uint64_t seed, FILE *trace)
 	w->maps_come_and_go = dice(w, 4) == 0;
 	w->lagging = seed / 3 % 2 ? VT_ASYNC : VT_FLUSH;
 	w->async_too = seed % 3 == 2 && (w->class == SIM_PLAIN || w->class == SIM_WILD_CLOCKS);
+	w->host[0].may_pause = seed % 7 < 4;
+	w->host[1].may_pause = seed % 7 < 3;
 	w->verifies = seed % 5 == 4 && w->class == SIM_PLAIN;
 	w->modes_change = seed % 3 == 1;
 	w->moves = seed % 7 == 3;

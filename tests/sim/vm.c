@@ -14,6 +14,7 @@ struct vc_use sim_vm_use(const struct host *me)
 	    .changes = me->changes,
 	    .writers = me->vm == SIM_VM_RUNS && me->policy != VC_POLICY_READONLY,
 	    .ahead = me->early_count > 0,
+	    .may_pause = me->may_pause,
 	};
 }
 
@@ -27,6 +28,22 @@ void sim_vm_writes(struct world *w, unsigned h)
 {
 	w->host[h].changes++;
 	w->host[1 - h].vm_stale |= is_paused(&w->host[1 - h]);
+	w->host[1 - h].overtaken |= w->host[1 - h].halted;
+}
+
+void sim_vm_order(struct world *w, unsigned h, enum vc_action_type order)
+{
+	struct host *me = &w->host[h];
+	bool resumes = order == VC_A_VM_RESUME;
+	if (resumes && me->overtaken && !w->branched)
+		sim_violation(w, h,
+			      "S12: a paused guest goes on, although the other host has written");
+	if (resumes && (!me->halted || me->policy != VC_POLICY_SOLO))
+		sim_violation(w, h,
+			      "S12: a guest is resumed before it is decided, or after its end");
+	w->n.resumed += resumes;
+	me->halted = order == VC_A_VM_PAUSE;
+	me->overtaken = false;
 }
 
 void sim_vm_opened(struct world *w, unsigned h, bool granted)

@@ -85,7 +85,7 @@ void sim_end_worker(struct world *w, unsigned h)
 	const struct vc_action *a = &me->acts.action[me->act_at];
 	if (me->waiting && a->type == VC_A_PERSIST)
 		sim_persist_cut(w, h, &a->u.durable);
-	me->worker = me->flawed_pair = false;
+	me->worker = me->flawed_pair = me->halted = false;
 	sim_vm_becomes(me, SIM_VM_RUNS); /* its files are dead: the next one is a new one */
 	sim_memory_lose(w, h);
 	me->req_count = me->early_count = 0;

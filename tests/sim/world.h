@@ -185,6 +185,7 @@ struct host {
 	    at_risk; /* acknowledged writes that it must hold; what a power cut could take */
 
 	enum sim_vm vm;
+	bool may_pause, halted, overtaken; /* its guest, at the end of a lease */
 	bool vm_stale; /* the other host has written since this QEMU was paused */
 	uint32_t changes;
 
@@ -262,7 +263,7 @@ enum sim_class { SIM_PLAIN, SIM_WILD_CLOCKS, SIM_FORKING, SIM_FORCING, SIM_ROLLB
 struct sim_counts {
 	uint64_t events, faults, promotions, solos, insyncs, acked, flushed, forced;
 	uint64_t torn, stale_frames, half_open, rolled_back, forks, by_maps, ahead, tails;
-	uint64_t by_logs, checkpoints, stages, moved;
+	uint64_t by_logs, checkpoints, stages, moved, resumed;
 };
 
 struct world {
@@ -454,6 +455,8 @@ void sim_flaw_action(struct world *w, unsigned h, const struct vc_action *a);
 
 /* ---- vm.c ----------------------------------------------------------------------------------- */
 
+/* VC_A_VM_PAUSE, VC_A_VM_RESUME and VC_A_VM_DOWN */
+void sim_vm_order(struct world *w, unsigned h, enum vc_action_type order);
 struct vc_use sim_vm_use(const struct host *me);
 void sim_vm_becomes(struct host *me, enum sim_vm vm);
 void sim_vm_writes(struct world *w, unsigned h);

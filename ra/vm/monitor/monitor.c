@@ -10,6 +10,7 @@
 #include "base/text/shell.h"
 #include "domain/frozen.h"
 #include "domain/qemu_proc.h"
+#include "ipc/ask_worker.h"
 #include "pacemaker/tools.h"
 #include "ra/vm/definition/follow.h"
 #include "ra/vm/monitor/guest_check.h"
@@ -22,6 +23,7 @@
 #define FOLLOW_SHARE 50
 #define DISABLE_SHARE 80 /* ... at which it gives up disabling the resource */
 #define LEFT_S 120	 /* for Pacemaker to follow a VM that has moved away */
+#define WORKER_MS 1000
 /* A host with 0.2.0 knows a pause only by this beginning of the exit reason. */
 #define PAUSE_MARK "domain "
 
@@ -202,9 +204,24 @@ static enum ocf_code monitor(struct ocf_run *run, struct guard_note *note, void 
 	return vm_disconnect(vm, code != OCF_SUCCESS && is_moving(vm, &moving) ? moving : code);
 }
 
+/* Its QEMU answers nobody then, and only the worker may resume it. */
+static bool is_paused_by_worker(const struct vm *vm)
+{
+	struct vt_kv seen;
+	return vm->unit && worker_ask(vm->unit, "monitor", WORKER_MS, &seen, NULL) == 0 &&
+	       (vm_role_says(&seen, "paused", "1") || vm_role_says(&seen, "resuming", "1")) &&
+	       qemu_proc_find(vm->domain) > 0;
+}
+
 enum ocf_code vm_monitor(struct vm *vm)
 {
+	if (is_paused_by_worker(vm)) {
+		vm_guest_hangs(vm, NULL, NULL); /* its silence counts anew */
+		return OCF_SUCCESS;
+	}
 	enum ocf_code code = guard_run(vm->run, VM_GUARD_SHARE, monitor, vm);
+	if (code != OCF_SUCCESS && is_paused_by_worker(vm))
+		return OCF_SUCCESS;
 	/* This process has a reason only if it gave the look up. What was found before still holds.
 	 */
 	if (code == OCF_DEGRADED && ocf_reason()[0]) {

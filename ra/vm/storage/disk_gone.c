@@ -49,6 +49,9 @@ static enum vm_disk_state by_worker(const char *unit, int limit_ms, const char *
 		*why = "the unit's worker does not answer";
 		return rc == -ETIMEDOUT ? VM_DISK_SILENT : VM_DISK_WORKS;
 	}
+	*why = "this host's lease is over";
+	if (vt_kv_long(&reply, "paused", 0) == 1)
+		return VM_DISK_GONE;
 	const char *role = vt_kv_get(&reply, "role");
 	bool failed = vt_kv_long(&reply, "failed", 0) == 1;
 	*why = failed ? "the unit fails its writes" : "the unit is no longer primary on this host";

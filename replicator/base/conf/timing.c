@@ -22,6 +22,12 @@ uint32_t vt_timing_fence_ms(const struct vt_cluster_timing *t, uint32_t lease_ms
 	return lease_ms + vt_timing_margin_ms(t, lease_ms);
 }
 
+uint32_t vt_timing_outage_ms(const struct vt_cluster_timing *t)
+{
+	uint32_t vote_ms = t->device ? t->device_timeout_ms : 2 * VT_PROOF_INTERVAL_MS;
+	return t->token_ms + t->consensus_ms + vote_ms + 2 * VT_PROOF_INTERVAL_MS + RESERVE_MS;
+}
+
 uint32_t vt_timing_own_ms(uint32_t lease_ms)
 {
 	return lease_ms - lease_ms / OWN_REST;

@@ -48,6 +48,9 @@ uint32_t vt_timing_notice_ms(const struct vt_cluster_timing *t);
 uint32_t vt_timing_margin_ms(const struct vt_cluster_timing *t, uint32_t lease_ms);
 /* Silence and own quorum after which fence_vmtwin reports success: lease and margin. */
 uint32_t vt_timing_fence_ms(const struct vt_cluster_timing *t, uint32_t lease_ms);
+/* Proofs that stay away so long show that this host was cut off. The other host's end interrupts
+ * them for less. */
+uint32_t vt_timing_outage_ms(const struct vt_cluster_timing *t);
 /* The part of the lease that a host itself counts on: what it has to end, it ends in the rest (a
  * tenth). */
 uint32_t vt_timing_own_ms(uint32_t lease_ms);

@@ -8,6 +8,7 @@
 #include <sys/statvfs.h>
 
 #define SPARE_MAX_BYTES (512ull << 20)
+#define RUN_LEAST_BYTES (8u << 20)
 
 bool vt_space_at(const char *path, struct vt_space *space)
 {
@@ -31,4 +32,10 @@ bool vt_space_fits(const struct vt_space *space, uint64_t bytes)
 {
 	return bytes == 0 ||
 	       (bytes <= space->free_bytes && space->free_bytes - bytes >= space->spare_bytes);
+}
+
+bool vt_run_is_full(void)
+{
+	struct vt_space space;
+	return vt_space_at("/run/libvirt", &space) && space.free_bytes < RUN_LEAST_BYTES;
 }

@@ -14,5 +14,7 @@ struct vt_space {
 /* Of the file system that has this path, or would have it. False: it has no known size. */
 bool vt_space_at(const char *path, struct vt_space *space);
 bool vt_space_fits(const struct vt_space *space, uint64_t bytes);
+/* Or nearly so. If libvirt starts a domain then, it may abort, and lose the ones that run. */
+bool vt_run_is_full(void);
 
 #endif

@@ -16,4 +16,6 @@ const char *const vt_figure_name[VT_FIGURES] = {
     [VT_FORK] = "fork",
     [VT_VERIFY_TIME] = "verify_time",
     [VT_VERIFY_FOUND] = "verify_found",
+    [VT_PAUSE_TIME] = "pause_time",
+    [VT_PAUSE_MS] = "pause_ms",
 };

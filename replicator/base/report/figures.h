@@ -19,6 +19,9 @@ enum vt_figure {
 	VT_FORK,
 	VT_VERIFY_TIME, /* when this worker's last comparison ended; 0: none has */
 	VT_VERIFY_FOUND,
+	VT_PAUSE_TIME, /* when the last pause began that its guest has outlived; 0: there was none
+			*/
+	VT_PAUSE_MS,
 	VT_FIGURES
 };
 

@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/text/text.h"
@@ -31,17 +32,21 @@ static int is_pid_file(const struct dirent *entry)
 	return suffix && strcmp(suffix, PID_SUFFIX) == 0 && !vt_running_is_copy(entry->d_name);
 }
 
-/* The file outlasts a QEMU that ends while libvirtd does not run. */
-static bool has_process(const char *dir, const char *file)
+/* 0: it does not run. The file outlasts a QEMU that ends while libvirtd does not run. */
+static time_t start_of(const char *dir, const char *file)
 {
 	char path[PATH_MAX], text[16] = "";
 	snprintf(path, sizeof path, "%s/%s", dir, file);
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
 	if (fd < 0)
-		return false;
-	long pid = read(fd, text, sizeof text - 1) > 0 ? strtol(text, NULL, 10) : 0;
+		return 0;
+	struct stat st = {0};
+	long pid =
+	    fstat(fd, &st) == 0 && read(fd, text, sizeof text - 1) > 0 ? strtol(text, NULL, 10) : 0;
 	close(fd);
-	return pid > 1 && pid <= INT_MAX && (kill((pid_t)pid, 0) == 0 || errno == EPERM);
+	return pid > 1 && pid <= INT_MAX && (kill((pid_t)pid, 0) == 0 || errno == EPERM)
+		   ? st.st_mtime
+		   : 0;
 }
 
 /* In a pid file's name, libvirt escapes the domain's as if for XML. */
@@ -67,17 +72,18 @@ static bool has_status(const char *dir, const char *domain)
 	return access(path, F_OK) == 0;
 }
 
-void vt_running_visit(const char *dir, void (*visit)(const char *domain, void *ctx), void *ctx)
+void vt_running_visit(const char *dir, void (*visit)(const char *domain, time_t since, void *ctx),
+		      void *ctx)
 {
 	struct dirent **entries = NULL;
 	int count = scandir(dir, &entries, is_pid_file, alphasort);
 	for (int i = 0; i < count; i++) {
 		char *name = entries[i]->d_name;
-		bool lives = has_process(dir, name);
+		time_t since = start_of(dir, name);
 		name[strlen(name) - strlen(PID_SUFFIX)] = '\0';
 		unescape(name);
-		if (lives && has_status(dir, name))
-			visit(name, ctx);
+		if (since && has_status(dir, name))
+			visit(name, since, ctx);
 		free(entries[i]);
 	}
 	free(entries);

@@ -7,6 +7,7 @@
 #define VMTWIN_BASE_REPORT_RUNNING_H
 
 #include <stdbool.h>
+#include <time.h>
 
 #include "base/data/kv.h"
 
@@ -17,7 +18,8 @@
 /* It is no VM, but the domain of a trial start or of a drill. */
 bool vt_running_is_copy(const char *domain);
 /* Never blocks. Calls back in the order of the names, and leaves such copies out. */
-void vt_running_visit(const char *dir, void (*visit)(const char *domain, void *ctx), void *ctx);
+void vt_running_visit(const char *dir, void (*visit)(const char *domain, time_t since, void *ctx),
+		      void *ctx);
 
 /* The running VMs of one host that belong to no unit. */
 struct vt_unprotected {

@@ -309,8 +309,8 @@ static int show_picture(struct task *t)
 	return printed ? EX_DONE : answer(t, EX_FAILED, "the picture cannot be read");
 }
 
-/* Older releases do not know this errand. */
-static int can_move(struct task *t)
+/* Older releases do not know such an errand. */
+static int affirm(struct task *t)
 {
 	(void)t;
 	return EX_DONE;
@@ -366,11 +366,15 @@ static const struct errand_row {
     {"release", release, UNIT, true},
     {"destroy", destroy, UNIT, true},
     {"room", show_room, HOST, false},
-    {"can-move", can_move, HOST, false},
+    {"can-move", affirm, HOST, false},
+    {"can-pause", affirm, HOST, false},
     {"setup-meet", for_setup, SITE, false},
     {"setup-boot", for_setup, SITE, false},
     {"setup-idle", for_setup, SITE, false},
     {"setup-off", for_setup, SITE, true},
+    {"setup-fast", for_setup, SITE, true},
+    {"setup-normal", for_setup, SITE, true},
+    {"setup-vote", for_setup, SITE, true},
     {"begin", begin, WORDS, true},
     {"follow", follow, HOST, false},
 };

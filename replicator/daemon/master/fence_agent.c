@@ -14,8 +14,6 @@
 
 #include "system/totem.h"
 
-#define NS_PER_S UINT64_C(1000000000)
-
 static struct ma_seen *seen_of(struct ma_master *m, const struct vt_node *node)
 {
 	return &m->seen[node - m->nodes.node];
@@ -80,6 +78,8 @@ void ma_fencing_group(struct ma_master *m, uint32_t id, enum vt_cpg_change how)
 void ma_fencing_proof(struct ma_master *m, uint64_t sent_ns)
 {
 	vc_vote_proof(&m->vote, sent_ns);
+	vc_outage_proof(&m->outage, ma_witness_host_proof(m, sent_ns),
+			vt_timing_outage_ms(&m->timing));
 	ma_leases(m);
 }
 
@@ -206,108 +206,10 @@ static void gather(struct ma_master *m, const struct vt_node *node, struct vc_fe
 	f->daemon = has_daemon(m, node->id);
 	f->member_ns = seen->s.member_ns;
 	f->silent_ns = vc_silent_since(&seen->s, m->heard_ns[node - m->nodes.node], now);
+	f->outage_ns = vc_outage_of(&m->outage, &seen->s);
 	f->ended_ns = seen->ended_ns;
 	f->order = seen->order;
 	f->order_ns = seen->order_ns;
-}
-
-static const char *host_conf_hint(const struct ma_master *m)
-{
-	return m->witness.trouble[0] ? m->witness.trouble : "see vmtwin status";
-}
-
-/* For people; each ends with what to do, where there is something. */
-static void tell(const struct ma_master *m, const char *node, const struct vc_fence_facts *f,
-		 const struct vc_fence_verdict *v, char *out, size_t cap)
-{
-	unsigned left_s = (unsigned)((v->left_ns + NS_PER_S - 1) / NS_PER_S),
-		 wait_s = (f->wait_ms + 999) / 1000;
-	switch (v->why) {
-	case VC_WHY_SELF:
-		snprintf(out, cap,
-			 "%s is this host: a host can't confirm its own end; the other one has to "
-			 "ask",
-			 node);
-		return;
-	case VC_WHY_UNKNOWN_NODE:
-		snprintf(out, cap,
-			 "the cluster has no node '%.100s': give a node name of corosync.conf, or "
-			 "map it with pcmk_host_map",
-			 node);
-		return;
-	case VC_WHY_NO_WITNESS:
-		snprintf(out, cap,
-			 "this cluster of two has neither a third vote nor a witness: cut off from "
-			 "each other both hosts would succeed, and the VMs would run twice; add a "
-			 "quorum device, or a witness to %s (vmtwind.conf(5)) on both hosts, or "
-			 "use power fencing",
-			 m->host_conf);
-		return;
-	case VC_WHY_LEASE_UNKNOWN:
-		snprintf(out, cap, "how long to wait is not known: %.300s", m->leases.trouble);
-		return;
-	case VC_WHY_CAME_BACK:
-		snprintf(out, cap,
-			 "%s came back meanwhile: it is not ended by a request from the time when "
-			 "it was away; ask again if it is meant",
-			 node);
-		return;
-	case VC_WHY_JUST_BACK:
-		snprintf(out, cap,
-			 "%s has been seen as a member for less than %d s: the request may be "
-			 "older than its return; ask again later",
-			 node, VC_RETURN_GRACE_MS / 1000);
-		return;
-	case VC_WHY_ORDER_FAILED:
-		snprintf(out, cap,
-			 "%s has ended its VMs, but it does not reset itself: its own log says "
-			 "why; switch it off",
-			 node);
-		return;
-	case VC_WHY_NO_QUORUM:
-		snprintf(out, cap,
-			 "this host has no quorum: it may say nothing of %s until it has it again",
-			 node);
-		return;
-	case VC_WHY_NOT_REACHED:
-		snprintf(out, cap,
-			 "this host does not reach its witness (%.200s): it may be the one that is "
-			 "cut off, and says nothing of %s",
-			 host_conf_hint(m), node);
-		return;
-	case VC_WHY_SILENCE:
-		snprintf(out, cap,
-			 "%s is not heard: its leases have run out after %u s of silence, %u s "
-			 "from now",
-			 node, wait_s, left_s);
-		return;
-	case VC_WHY_HANGS:
-		snprintf(out, cap,
-			 "%s is a member, but its vmtwind does not run or hangs (systemctl status "
-			 "vmtwind there): its leases have run out after %u s of its silence, %u s "
-			 "from now",
-			 node, wait_s, left_s);
-		return;
-	case VC_WHY_ORDERED:
-		snprintf(out, cap, "%s is a member: ordered to end its VMs and to reset itself",
-			 node);
-		return;
-	case VC_WHY_LEAVING:
-		snprintf(out, cap, "%s has ended its VMs and is resetting itself", node);
-		return;
-	case VC_WHY_SILENT:
-		snprintf(out, cap,
-			 "%s has not been heard for %u s, and this side had the vote all the time: "
-			 "its VMs have ended",
-			 node, wait_s);
-		return;
-	case VC_WHY_OBEYED:
-		snprintf(out, cap, "%s has ended its VMs and itself as ordered", node);
-		return;
-	case VC_WHYS:
-		break;
-	}
-	snprintf(out, cap, "%s", "");
 }
 
 /* ---- requests -------------------------------------------------------------------------------- */
@@ -400,12 +302,14 @@ static void answer(struct ma_master *m, const char *name, const struct vc_fence_
 		   const struct vc_fence_verdict *v, struct vt_kv *reply)
 {
 	char text[768];
-	tell(m, name, f, v, text, sizeof text);
+	ma_fence_words(m, name, f, v, text, sizeof text);
 	vt_kv_add(reply, "rc", "0");
 	vt_kv_add(reply, "state", "%s", state_name[v->state]);
 	vt_kv_add(reply, "text", "%s", text);
 	vt_kv_add(reply, "left_ms", "%llu", (unsigned long long)(v->left_ns / VT_NS_PER_MS));
 	vt_kv_add(reply, "need_ms", "%u", f->wait_ms);
+	if (v->why == VC_WHY_STAYS_AWAY)
+		vt_kv_add(reply, "stays-away", "1");
 }
 
 static void on_fence(struct ma_master *m, const struct vt_kv *request, struct vt_kv *reply)
@@ -413,8 +317,9 @@ static void on_fence(struct ma_master *m, const struct vt_kv *request, struct vt
 	const char *name = vt_kv_get(request, "node"), *action = vt_kv_get(request, "action");
 	uint64_t id = id_of(request), now = vt_boottime_ns();
 	bool off = action && strcmp(action, "off") == 0;
+	bool power = action && strcmp(action, "power") == 0;
 	struct vc_fence_facts f;
-	if (!name || id == 0 || !(off || (action && strcmp(action, "reboot") == 0))) {
+	if (!name || id == 0 || !(off || power || (action && strcmp(action, "reboot") == 0))) {
 		refuse(reply, -EINVAL,
 		       "a request to fence needs a node, an action (off or reboot) and an id; is "
 		       "fence_vmtwin of another version than vmtwind?");
@@ -437,15 +342,18 @@ static void on_fence(struct ma_master *m, const struct vt_kv *request, struct vt
 		if (f.order == VC_ORDER_OBEYED && f.ended_ns && f.ended_ns < r->begun_ns)
 			f.order = VC_ORDER_NONE; /* what it obeyed was another request */
 	}
-	struct vc_fence_verdict v = vc_fence_verdict(&f, now);
+	struct vc_fence_verdict by_lease = vc_fence_verdict(&f, now);
+	struct vc_fence_verdict v = power ? vc_power_verdict(&f, now) : by_lease;
 	if (v.state == VC_FENCE_ORDER)
 		send_order(m, node, id, off);
 	answer(m, name, &f, &v, reply);
 	if (node)
-		ma_missing_waits(m, node, v.left_ns);
+		ma_missing_waits(m, node, by_lease.left_ns);
 	if (r && (v.state == VC_FENCE_DONE || v.state == VC_FENCE_REFUSED) && !r->told) {
 		vt_log(VT_WARN, NULL, "fencing of %s %s: %s", name,
-		       v.state == VC_FENCE_DONE ? "is confirmed" : "is refused",
+		       v.state != VC_FENCE_DONE ? "is refused"
+		       : power			? "goes on"
+						: "is confirmed",
 		       vt_kv_get(reply, "text"));
 		r->told = true;
 	}
@@ -467,7 +375,7 @@ static void on_status(struct ma_master *m, const struct vt_kv *request, struct v
 	f.order = vc_seen_stays_ended(&seen->s, seen->order, seen->ended_ns) ? VC_ORDER_OBEYED
 									     : VC_ORDER_NONE;
 	struct vc_fence_verdict v = vc_fence_verdict(&f, vt_boottime_ns());
-	tell(m, name, &f, &v, text, sizeof text);
+	ma_fence_words(m, name, &f, &v, text, sizeof text);
 	vt_kv_add(reply, "rc", "0");
 	if (f.member || f.is_self) {
 		vt_kv_add(reply, "state", "on");
@@ -487,7 +395,7 @@ static void on_ready(struct ma_master *m, struct vt_kv *reply)
 	if (v.why == VC_WHYS && m->witness.trouble[0]) {
 		refuse(reply, -EINVAL, m->witness.trouble);
 	} else if (v.why != VC_WHYS) {
-		tell(m, "", &f, &v, text, sizeof text);
+		ma_fence_words(m, "", &f, &v, text, sizeof text);
 		refuse(reply, -EPERM, text);
 	} else {
 		vt_kv_add(reply, "rc", "0");

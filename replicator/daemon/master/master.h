@@ -21,7 +21,7 @@
  *   running.c  which VMs run here, whoever has started them
  *   ready.c    what the judge of readiness says of each unit (ready.h)
  *   helper.c   programs that tell it lines: the watcher, the prober of the witnesses
- *   fence_agent.c  what fence_vmtwin is told
+ *   fence_agent.c  what fence_vmtwin is told; fence_words.c says it to people
  *   self_fence.c   when this host has to end itself, and the watchdog
  *   end.c      ending this host: ordered to, or its proofs are over
  *   jobs.c     children with a time limit
@@ -199,7 +199,7 @@ struct ma_unit {
 	struct ma_queue out;
 
 	bool has_status, has_peer_status;
-	bool vm_runs; /* its QEMU, on this host */
+	time_t vm_since; /* when its QEMU was started on this host; 0: there is none */
 	struct vw_status status;
 	struct vt_kv peer_status;
 	struct ma_published published[MA_KINDS];
@@ -417,6 +417,7 @@ struct ma_master {
 	unsigned losses; /* of another node: a stall that long is no delay any more */
 	struct ma_seen seen[VT_NODES_MAX]; /* by place in nodes */
 	struct vc_vote vote;
+	struct vc_outage outage;
 	struct ma_leases leases;
 	uint64_t leases_ns; /* when they were read */
 	struct ma_fence_request fence_request[MA_FENCE_REQUESTS_MAX];
@@ -597,6 +598,8 @@ bool ma_corosync_answers(const struct ma_master *m);
 int ma_nodes_own(struct ma_master *m, struct vt_fail *fail);
 /* The node of that name; NULL: none, or it can't be told which. */
 const struct vt_node *ma_nodes_peer(struct ma_master *m, const char *name);
+/* What the helper has seen of the quorum device, as vt_totem_device() tells it. */
+void ma_device_facts(struct vt_kv *facts);
 int ma_tell_nodes(int fd); /* the helper's life: its exit code */
 
 /* witness.c */
@@ -628,6 +631,10 @@ void ma_fencing_lease(struct ma_master *m, uint32_t node, uint32_t lease_ms);
 /* Answers the requests of fence_vmtwin (ipc/client.h). False: it is none. */
 bool ma_fencing_request(struct ma_master *m, const char *cmd, const struct vt_kv *request,
 			struct vt_kv *reply);
+
+/* fence_words.c */
+void ma_fence_words(const struct ma_master *m, const char *node, const struct vc_fence_facts *f,
+		    const struct vc_fence_verdict *v, char *out, size_t cap);
 
 /* end.c */
 void ma_end_start(struct ma_master *m);

@@ -87,6 +87,10 @@ void ma_missing_put(const struct ma_master *m, const struct vt_node *node, struc
 {
 	const struct ma_missing *missing = &m->missing[node - m->nodes.node];
 	long awaited_s = ma_survivor_left_s(m);
+	struct vt_kv facts;
+	ma_device_facts(&facts);
+	if (!m->quorate && vt_kv_get(&facts, "device"))
+		vt_kv_add(kv, "no-vote", "%s", vt_kv_get(&facts, "device"));
 	if (missing->failed)
 		vt_kv_add(kv, "fence-failed", "1");
 	if (left_s(missing) > 0)

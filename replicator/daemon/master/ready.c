@@ -97,7 +97,8 @@ void ma_ready_put(const struct ma_unit *unit, struct vt_kv *kv)
 	const struct vt_ready r = shown(e);
 	vt_ready_put(&r, kv);
 	vt_conditions_put(&e->conditions, kv);
-	vt_kv_add(kv, "vm-runs", "%d", unit->vm_runs);
+	vt_kv_add(kv, "vm-runs", "%d", unit->vm_since != 0);
+	vt_kv_add(kv, "vm-since", "%lld", (long long)unit->vm_since);
 	if (e->stop_s >= 0)
 		vt_kv_add(kv, "stop_s", "%ld", e->stop_s);
 	if (vt_progress_runs(&e->memory))

@@ -8,19 +8,21 @@
 struct look {
 	const struct ma_master *m;
 	struct vt_unprotected unprotected;
-	bool runs[VT_UNITS_MAX]; /* in the order of m->units */
+	time_t since[VT_UNITS_MAX]; /* in the order of m->units */
 };
 
-static void take_domain(const char *domain, void *ctx)
+static void take_domain(const char *domain, time_t since, void *ctx)
 {
 	struct look *look = ctx;
-	bool protected = false;
+	bool has_unit = false;
 	unsigned i = 0;
 	for (const struct ma_unit *unit = look->m->units; unit && i < VT_UNITS_MAX;
 	     unit = unit->next, i++)
-		if (unit->has_conf && strcmp(unit->conf.domain, domain) == 0)
-	protected = look->runs[i] = true;
-	if (!protected)
+		if (unit->has_conf && strcmp(unit->conf.domain, domain) == 0) {
+			look->since[i] = since;
+			has_unit = true;
+		}
+	if (!has_unit)
 		vt_unprotected_add(&look->unprotected, domain);
 }
 
@@ -47,8 +49,8 @@ void ma_running_follow(struct ma_master *m)
 	m->unprotected = look.unprotected;
 	unsigned i = 0;
 	for (struct ma_unit *unit = m->units; unit && i < VT_UNITS_MAX; unit = unit->next, i++) {
-		bool changed = news || unit->vm_runs != look.runs[i];
-		unit->vm_runs = look.runs[i];
+		bool changed = news || unit->vm_since != look.since[i];
+		unit->vm_since = look.since[i];
 		/* A worker that is being attached is not to be reported as stopped. */
 		if (changed && unit->has_conf && (unit->has_status || unit->state == MA_DOWN))
 			ma_send_status(unit);

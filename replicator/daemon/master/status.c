@@ -185,9 +185,12 @@ void ma_status_reply(struct ma_master *m, const struct vt_kv *request, struct vt
 	const char *only = vt_kv_get(request, "unit");
 	long from = vt_kv_long(request, "from", 0);
 	unsigned n = 0, held = 0;
+	struct vt_kv device;
 	ma_running_follow(m);
 	vt_kv_init(reply);
 	add_master(m, reply);
+	ma_device_facts(&device);
+	append(reply, &device);
 	ma_units_configured(m);
 	for (struct ma_unit *unit = m->units; unit; unit = unit->next) {
 		struct vt_kv one;

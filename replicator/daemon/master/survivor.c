@@ -172,12 +172,21 @@ static void on_vote_back(struct ma_master *m, void *arg, int result)
 		       peer_name(m));
 }
 
+static void on_vote_set(struct ma_master *m, void *arg, int result)
+{
+	const char *argv[] = {VT_SYSTEMCTL, "start", "--no-block", "corosync-qdevice", NULL};
+	if (result == 0 && access(VT_SYSTEMD_RUNS, F_OK) == 0)
+		ma_job_start(m, (char *const *)(uintptr_t)argv, PROGRAM_MS, on_vote_back, NULL);
+	else
+		on_vote_back(m, arg, result);
+}
+
 /* Both hosts together have quorum with or without it. */
 static void put_vote_back(struct ma_master *m)
 {
 	const char *argv[] = {VT_CMAPCTL, "-s", "quorum.device.votes", "u32", "1", NULL};
 	if (m->member_nodes > 1 && access(VT_VOTE_ASIDE, F_OK) == 0)
-		ma_job_start(m, (char *const *)(uintptr_t)argv, PROGRAM_MS, on_vote_back, NULL);
+		ma_job_start(m, (char *const *)(uintptr_t)argv, PROGRAM_MS, on_vote_set, NULL);
 }
 
 /* A helper reads the stores, whose disks may hang: early, for people, and again to decide. */

@@ -17,7 +17,9 @@
 #include <sys/socket.h>
 
 #include "base/os/address.h"
+#include "base/report/run_file.h"
 #include "system/names.h"
+#include "system/totem.h"
 
 enum {
 	ASK_MS = 10000, /* between questions for the same names: they may have changed */
@@ -174,6 +176,21 @@ static bool wait_for_news(const struct teller *t)
 	return !p[0].revents;
 }
 
+void ma_device_facts(struct vt_kv *facts)
+{
+	vt_run_file_load(facts, "vmtwind", ".device");
+}
+
+/* Corosync announces no change of the device's vote unless the quorum changes with it. */
+static void note_device(void)
+{
+	struct vt_kv noted, now;
+	ma_device_facts(&noted);
+	vt_totem_device(&now);
+	if (now.len != noted.len || memcmp(now.bytes, noted.bytes, now.len) != 0)
+		vt_run_file_save(&now, "vmtwind", ".device");
+}
+
 int ma_tell_nodes(int fd)
 {
 	static struct teller t; /* large */
@@ -187,6 +204,7 @@ int ma_tell_nodes(int fd)
 		find_addresses(&t);
 		if (!worth_waiting(&t) && !tell(&t))
 			return 0;
+		note_device();
 	} while (wait_for_news(&t));
 	return 0;
 }

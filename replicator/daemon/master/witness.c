@@ -40,7 +40,7 @@ static void note_change(struct ma_master *m)
 	else
 		vt_log(VT_WARN, NULL,
 		       "no witness answers as needed (%s of: %s): should the other host go as "
-		       "well, a unit that is not alone by then takes its VM down",
+		       "well, a unit that is not alone by then pauses or ends its VM",
 		       w->conf.all ? "all" : "any", text);
 }
 

@@ -306,6 +306,12 @@ static bool perform(struct worker *w, const struct vc_action *a)
 	case VC_A_VM_DOWN:
 		wk_vm_down(w);
 		break;
+	case VC_A_VM_PAUSE:
+		wk_vm_pause(w);
+		break;
+	case VC_A_VM_RESUME:
+		wk_vm_resume(w);
+		break;
 	case VC_A_RECEIVE:
 		wk_move_receive(w);
 		break;
@@ -425,6 +431,7 @@ static void on_tick(struct vr_timer *t)
 	if (!w->actions.waiting && w->event_count == 0)
 		wk_event_type(w, VC_E_TICK);
 	wk_vm_down_reap(w);
+	wk_vm_pause_follow(w);
 	wk_move_reap(w);
 	if (w->core.vm_down_due)
 		/* until it is demoted: libvirt may have been starting it just then */

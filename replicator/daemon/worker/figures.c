@@ -53,6 +53,8 @@ void wk_answer_figures(struct worker *w, uint32_t id)
 	    [VT_FORK] = wk_knows_fork(w),
 	    [VT_VERIFY_TIME] = w->figures.verify_time,
 	    [VT_VERIFY_FOUND] = w->figures.verify_found,
+	    [VT_PAUSE_TIME] = w->figures.pause_time,
+	    [VT_PAUSE_MS] = w->figures.pause_ms,
 	};
 	struct vt_kv *kv = wk_begin_reply(w, id, 0);
 	for (unsigned i = 0; i < VT_FIGURES; i++)

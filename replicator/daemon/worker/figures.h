@@ -11,7 +11,7 @@ struct worker;
 struct wk_figures {
 	uint64_t frozen_ns, frozen_since_ns; /* the latter 0: it is not frozen */
 	bool verifying;
-	uint64_t verify_time, verify_found;
+	uint64_t verify_time, verify_found, pause_time, pause_ms;
 	char loss[400]; /* what the last promotion has cost; "": not known */
 };
 

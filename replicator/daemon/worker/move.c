@@ -21,6 +21,7 @@ struct vc_use wk_use(const struct worker *w)
 	    .changes = front_changes(w->path),
 	    .writers = front_has_writers(w->path),
 	    .ahead = wk_is_ahead(w),
+	    .may_pause = wk_may_pause(w),
 	};
 }
 

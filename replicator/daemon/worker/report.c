@@ -36,7 +36,7 @@ void wk_reason_text(const struct worker *w, enum vc_reason reason, char *out, si
 	free(named);
 }
 
-static void tell(const struct worker *w, const char *text)
+void wk_tell(const struct worker *w, const char *text)
 {
 	vt_log(VT_NOTICE, w->conf.name, "%s", text);
 	vt_story_add(w->paths.story, text);
@@ -46,7 +46,7 @@ void wk_story(struct worker *w, enum vc_reason reason)
 {
 	char text[400];
 	wk_reason_text(w, reason, text, sizeof text);
-	tell(w, text);
+	wk_tell(w, text);
 	if (reason != VC_R_PROMOTED_SOLO && reason != VC_R_PROMOTED_PAIR)
 		return;
 	/* In mode async a pair may have agreed on a copy that lacks the last writes. */
@@ -54,7 +54,7 @@ void wk_story(struct worker *w, enum vc_reason reason)
 	if (reason == VC_R_PROMOTED_SOLO || w->core.pair_mode != VT_ASYNC)
 		wk_loss_words(w, w->figures.loss, sizeof w->figures.loss);
 	if (reason == VC_R_PROMOTED_SOLO)
-		tell(w, w->figures.loss);
+		wk_tell(w, w->figures.loss);
 }
 
 /* ---- replies --------------------------------------------------------------------------------- */
@@ -152,6 +152,8 @@ static void answer_monitor(struct worker *w, uint32_t id)
 	struct vt_kv *kv = wk_begin_reply(w, id, 0);
 	vt_kv_add(kv, "role", "%s", wk_role_name(w));
 	vt_kv_add(kv, "failed", "%d", failed);
+	vt_kv_add(kv, "paused", "%d", w->core.paused);
+	vt_kv_add(kv, "resuming", "%d", !w->core.paused && w->vmpause.fd);
 	vt_kv_add(kv, "state", "%s", vt_mirror_names[v.show]);
 	if (text[0])
 		vt_kv_add(kv, "reason", "unit %s: %s", w->conf.name, text);
@@ -341,6 +343,9 @@ void wk_report(struct worker *w)
 	/* workers outlive an upgrade: those of older releases don't say these */
 	vt_kv_add(kv, "promises", "1");
 	vt_kv_add(kv, "hands_over", "1");
+	vt_kv_add(kv, "paused", "%d", w->core.paused);
+	if (v.reason == VC_R_UNCERTAIN)
+		vt_kv_add(kv, "uncertain", "1");
 	if (ring >= 0)
 		vt_kv_add(kv, "ring", "%d", ring);
 	cause_text(w, text, sizeof text);
@@ -355,7 +360,7 @@ void wk_report(struct worker *w)
 	add_progress(w, kv, now);
 	if (w->shown_valid && mode != w->shown_mode && w->core.phase == VC_INSYNC) {
 		snprintf(text, sizeof text, "the unit works in mode %s now", vt_mode_name(mode));
-		tell(w, text);
+		wk_tell(w, text);
 	}
 	w->shown = v;
 	memcpy(w->shown_values, values, sizeof values);

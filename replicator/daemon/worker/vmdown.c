@@ -13,9 +13,7 @@
 
 enum { LIBVIRT_MS = 2000, LEASE_PART = 15 };
 
-/* For libvirt, before QEMU is killed: within what a host keeps of its lease for this
- * (vt_timing_own_ms), with time to spare. */
-static unsigned limit_ms(const struct worker *w)
+unsigned wk_libvirt_ms(const struct worker *w)
 {
 	uint32_t lease_ms = w->conf.lease_ms;
 	if (w->core.d.lease_ms && w->core.d.lease_ms < lease_ms)
@@ -34,11 +32,12 @@ void wk_vm_down(struct worker *w)
 {
 	char limit[16];
 	uint64_t now = vt_boottime_ns();
+	bool paused = wk_vm_pause_end(w);
 	/* Said again to each master that comes: not while the last one may still be at it. */
-	if (w->vm_down_ns && now - w->vm_down_ns < WK_VM_DOWN_AGAIN_MS * VT_NS_PER_MS)
+	if (!paused && w->vm_down_ns && now - w->vm_down_ns < WK_VM_DOWN_AGAIN_MS * VT_NS_PER_MS)
 		return;
 	w->vm_down_ns = now;
-	snprintf(limit, sizeof limit, "%u", limit_ms(w));
+	snprintf(limit, sizeof limit, "%u", paused ? 0 : wk_libvirt_ms(w));
 	const char *argv[] = {w->vmdown_path, w->conf.name, w->conf.domain, limit, NULL};
 	vt_log(VT_WARN, w->conf.name, "ending domain %s: this host may not go on with its copy",
 	       w->conf.domain);

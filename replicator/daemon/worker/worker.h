@@ -12,6 +12,7 @@
 #include "daemon/worker/move.h"
 #include "daemon/worker/pause.h"
 #include "daemon/worker/undo.h"
+#include "daemon/worker/vmpause.h"
 #include "path/assembly/data_path.h"
 #include "link/link.h"
 #include "store/metafile.h"
@@ -138,6 +139,7 @@ struct worker {
 
 	struct wk_undo undo;
 	struct wk_pause pause;
+	struct wk_vmpause vmpause;
 	struct wk_figures figures;
 	struct vc_state core;
 	struct wk_actions actions;
@@ -219,6 +221,8 @@ void wk_forget_master(struct worker *w);
 struct vt_kv *wk_begin_reply(struct worker *w, uint32_t id, int rc);
 void wk_reply(struct worker *w, uint32_t id, int rc, const char *text);
 void wk_reply_core(struct worker *w, enum vc_event_type request, int rc, enum vc_reason reason);
+/* A line for the journal and the unit's log. */
+void wk_tell(const struct worker *w, const char *text);
 void wk_story(struct worker *w, enum vc_reason reason);
 /* The reason's text with the peer's name in it. */
 void wk_reason_text(const struct worker *w, enum vc_reason reason, char *out, size_t cap);
@@ -246,6 +250,9 @@ void wk_loss_words(const struct worker *w, char *out, size_t cap);
 void wk_lag_words(const struct worker *w, char *out, size_t cap);
 
 /* vmdown.c */
+/* For libvirt, before QEMU gets a signal: within what a host keeps of its lease for this
+ * (vt_timing_own_ms), with time to spare. */
+unsigned wk_libvirt_ms(const struct worker *w);
 void wk_vm_down(struct worker *w);
 /* Collects the process that ended the domain, once it is over. */
 void wk_vm_down_reap(struct worker *w);

@@ -28,6 +28,7 @@ setup_answer() { # QUESTION
 	"Password of host"?"'s BMC: ") answer=$bmc_password ;;
 	"Password of "*": " | *"'s password: ") answer=$password ;;
 	"Address of host"?"'s BMC"*"): ") answer=$(bmc_address "${1:11:5}") ;;
+	"Addresses on such a cable"*"): ") answer='' ;;
 	"Account in the BMCs: ") answer='admin' ;;
 	"Name or address of that machine"*"): ") answer=host3 ;;
 	"Account "*"(Enter: root): ") answer=ops ;;

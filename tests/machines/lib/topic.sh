@@ -3,7 +3,7 @@
 # Topics (t_NAME.sh) and the scenarios in them.
 
 export VT_RESULTS=$lab_dir/results
-readonly topic_limit_s=5400 settle_limit_s=300
+readonly topic_limit_s=9000 settle_limit_s=300
 scenario='' scenario_began='' scenario_line=0 console_line=0 power_line=0 starts=0 typed_by_operator=0
 
 topic_run() { # NAME

@@ -34,6 +34,7 @@ static void set_mirror(struct sv_host *h, const char *state, int uptodate)
 			      .ready.state = well ? VT_READY_YES : VT_READY_UNTOLD,
 			      .resync = VT_PROGRESS_NONE,
 			      .held = -1,
+			      .vm_since = 1,
 			      .silent_s = -1,
 			      .stop_s = -1};
 }

@@ -421,7 +421,7 @@ static void a_corrected_target_gets_what_waits(void **state)
 	told_only("all clear");
 }
 
-static void a_restart_is_only_recorded(void **state)
+static void a_restart_is_an_alarm(void **state)
 {
 	(void)state;
 	begin(1);
@@ -435,11 +435,16 @@ static void a_restart_is_only_recorded(void **state)
 	set_vm(list.unit, "off", HERE, VT_RED);
 	pass(10);
 	runs_on(list.unit, HERE);
+	list.unit->host[HERE].vm_since++;
+	pass(10);
+	told_only("vm1 runs on host2 again, after the monitor of vm1 failed on host2: gone. It was "
+		  "restarted after 11 s.");
+	assert_non_null(al_last(&history, AL_RESTART, "vm1", "host2"));
+	runs_on(list.unit, THERE); /* a move soon after is no failover, nor is one back */
+	pass(1);
+	runs_on(list.unit, HERE);
 	pass(HOUR);
-	nothing_told();
-	assert_int_equal(history.count, 2);
-	assert_string_equal(history.event[1].text, "vm1 runs on host2 again, after the monitor of "
-						   "vm1 failed on host2: gone.");
+	told_only("all clear");
 }
 
 /* It is told by the other one, unless it happens here. */
@@ -456,9 +461,86 @@ static void only_one_host_judges(void **state)
 	told_only("fork (vm2)");
 }
 
+static void a_restart_is_told_unless_planned(void **state)
+{
+	(void)state;
+	begin(1);
+	runs_on(list.unit, HERE);
+	pass(MINUTE);
+	list.unit->host[HERE].vm_since++;
+	pass(HOUR);
+	nothing_told();
+	site.quorate = false;
+	pass(2);
+	site.quorate = true;
+	list.unit->host[HERE].vm_since++;
+	pass(10);
+	told_only("after host2 had no quorum");
+}
+
+static void a_host_returns_with_its_vm(void **state)
+{
+	(void)state;
+	begin(1);
+	for (int boots = 0; boots < 2; boots++) {
+		nothing_told();
+		host1_is_gone(list.unit);
+		pass(10);
+		runs_on(list.unit, THERE);
+		list.unit->host[THERE].vm_since += boots;
+		pass(40);
+	}
+	told_only("vm1 runs on host1 again, after host1 stopped answering");
+}
+
+static void a_pause_is_told_once(void **state)
+{
+	(void)state;
+	begin(1);
+	news[HERE].unit[0].value[VT_PAUSE_TIME] = (uint64_t)site.now - 1;
+	news[HERE].unit[0].value[VT_PAUSE_MS] = 400;
+	pass(HOUR);
+	told("for 1 s, because that host was cut off");
+	told_only("all clear");
+}
+
+static void short_outages_are_not_one_long_one(void **state)
+{
+	(void)state;
+	begin(1);
+	for (int i = 0; i < 10; i++) {
+		set_vm(list.unit, "off", THERE, VT_RED);
+		pass(MINUTE);
+		runs_on(list.unit, THERE);
+		pass(10);
+	}
+	nothing_told();
+}
+
+static void a_cleanup_is_no_failure(void **state)
+{
+	(void)state;
+	begin(1);
+	view.failure[view.failures++] =
+	    (struct pacemaker_failure){.rsc = "vm1-mirror", .node = "host1", .when = "Monday"};
+	view.failure[view.failures++] =
+	    (struct pacemaker_failure){.rsc = "vm1", .node = "host1", .when = "Tuesday"};
+	pass(HOUR);
+	view.failures--;
+	pass(10);
+	runs_on(list.unit, HERE);
+	pass(HOUR);
+	nothing_told();
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(a_restart_is_told_unless_planned),
+	    cmocka_unit_test(a_host_returns_with_its_vm),
+	    cmocka_unit_test(a_pause_is_told_once),
+	    cmocka_unit_test(short_outages_are_not_one_long_one),
+	    cmocka_unit_test(a_cleanup_is_no_failure),
 	    cmocka_unit_test(a_failover_in_words),
 	    cmocka_unit_test(a_failed_fencing_is_told_early),
 	    cmocka_unit_test(a_dead_host_is_one_message),
@@ -484,7 +566,7 @@ int main(void)
 	    cmocka_unit_test(readiness_cannot_be_checked),
 	    cmocka_unit_test(no_all_clear_while_it_is_back),
 	    cmocka_unit_test(a_corrected_target_gets_what_waits),
-	    cmocka_unit_test(a_restart_is_only_recorded),
+	    cmocka_unit_test(a_restart_is_an_alarm),
 	    cmocka_unit_test(only_one_host_judges),
 	};
 	setenv("TZ", "UTC", 1);

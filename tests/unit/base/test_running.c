@@ -21,8 +21,9 @@ static void put_file(const char *name, long number)
 	fclose(file);
 }
 
-static void add(const char *domain, void *ctx)
+static void add(const char *domain, time_t since, void *ctx)
 {
+	assert_true(since > 0);
 	vt_unprotected_add(ctx, domain);
 }
 

@@ -317,9 +317,51 @@ static void a_shorter_lease_counts_when_the_longer_one_is_over(void **state)
 	assert_int_equal(l.ms, 600000);
 }
 
+static void a_hiccup_switches_nobody_off(void **state)
+{
+	struct vc_fence_facts f = cut_off();
+	(void)state;
+	assert_int_equal(vc_power_verdict(&f, S(109)).state, VC_FENCE_WAITING);
+	assert_int_equal(vc_power_verdict(&f, S(110)).why, VC_WHY_STAYS_AWAY);
+	f.witness = true;
+	assert_int_equal(vc_power_verdict(&f, S(500)).why, VC_WHY_NOT_REACHED);
+	f.quorate_ns = 0;
+	assert_int_equal(vc_power_verdict(&f, S(500)).why, VC_WHY_NO_QUORUM);
+	f.member_ns = S(108); /* by the group, before quorum tells it */
+	assert_int_equal(vc_power_verdict(&f, S(500)).why, VC_WHY_CAME_BACK);
+	f = healthy();
+	assert_int_equal(vc_power_verdict(&f, S(19)).state, VC_FENCE_REFUSED);
+	assert_int_equal(vc_power_verdict(&f, S(20)).why, VC_WHY_NO_HICCUP);
+	f = cut_off();
+	f.lease_known = false;
+	assert_int_equal(vc_power_verdict(&f, S(101)).why, VC_WHY_NO_HICCUP);
+}
+
+static void patience_after_an_outage_only(void **state)
+{
+	struct vc_fence_facts f = cut_off();
+	struct vc_outage outage = {0};
+	struct vc_seen seen = {.left_ns = S(100)};
+	(void)state;
+	vc_outage_proof(&outage, S(101), 7200);
+	vc_outage_proof(&outage, S(108), 7200);
+	assert_int_equal(vc_outage_of(&outage, &seen), 0);
+	vc_outage_proof(&outage, S(120), 7200);
+	f.outage_ns = vc_outage_of(&outage, &seen);
+	expect(&f, S(179), VC_FENCE_WAITING, VC_WHY_PATIENCE);
+	expect(&f, S(180), VC_FENCE_DONE, VC_WHY_SILENT);
+	assert_int_equal(vc_power_verdict(&f, S(179)).state, VC_FENCE_WAITING);
+	assert_int_equal(vc_power_verdict(&f, S(180)).state, VC_FENCE_DONE);
+	vc_seen_member(&seen, true, S(125));
+	vc_seen_left(&seen, S(130)); /* it was back, and has died */
+	assert_int_equal(vc_outage_of(&outage, &seen), 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(a_hiccup_switches_nobody_off),
+	    cmocka_unit_test(patience_after_an_outage_only),
 	    cmocka_unit_test(a_lease_is_the_longest_unless_it_is_known),
 	    cmocka_unit_test(a_shorter_lease_counts_when_the_longer_one_is_over),
 	    cmocka_unit_test(silence_and_own_vote),

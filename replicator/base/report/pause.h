@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Whether the cluster is configured to leave a paused guest alone. vmtwin-ready finds that out
+ * beforehand, because nobody can be asked at the end of a lease. The data is safe whatever it says.
+ */
+#ifndef VMTWIN_BASE_REPORT_PAUSE_H
+#define VMTWIN_BASE_REPORT_PAUSE_H
+
+#include "base/data/kv.h"
+
+/* With the id of a power device, that of the fence_vmtwin which delays it. */
+#define VT_WAIT_DEVICE "wait-"
+
+/* obstacle: "the cluster has ..."; NULL: there is none. */
+void vt_pause_note(const char *unit, const char *obstacle);
+/* NULL, or a text that may lie in room. It never blocks. */
+const char *vt_pause_obstacle(const char *unit, struct vt_kv *room);
+
+#endif

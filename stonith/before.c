@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * With the option "before", the agent fences nothing. It stands in one fencing level before a power
+ * device, which Pacemaker uses only if the agent succeeds. So it fails if the host returns. It also
+ * fails if the device does not answer: the next level is due before that attempt would have ended.
+ */
+#include <poll.h>
+#include <stdio.h>
+#include <sys/wait.h>
+
+#include "base/conf/timing.h"
+#include "base/os/spawn.h"
+#include "base/report/pause.h"
+#include "pacemaker/tools.h"
+#include "stonith/actions.h"
+#include "stonith/ask.h"
+#include "stonith/say.h"
+
+#define ASK_EVERY_MS 250
+#define ANSWER_MS 5000 /* of vmtwind, of the CIB, and at least of the device */
+#define PROBE_AGAIN_MS 2000
+
+struct probe {
+	pid_t pid; /* above 0: it runs */
+	uint64_t next_ns;
+	bool answered;
+};
+
+/* Anywhere else, Pacemaker would take its success for a fencing. */
+static bool stands_before_device(const struct fa_options *o)
+{
+	char level[4 * FA_NODE_MAX], said[1024];
+	snprintf(level, sizeof level,
+		 "//fencing-level[@target='%s'][starts-with(concat(@devices,','),'" VT_WAIT_DEVICE
+		 "%s,%s,')]",
+		 fa_options_node(o), o->before, o->before);
+	return vt_run((char *const *)ARGV(CIBADMIN, "--query", "--xpath", level), ANSWER_MS, said,
+		      sizeof said) == 0;
+}
+
+static void probe_device(struct probe *p, const char *device)
+{
+	int status = 1;
+	if (p->pid > 0 && waitpid(p->pid, &status, WNOHANG) != 0)
+		*p = (struct probe){.next_ns = vt_boottime_in_ms(PROBE_AGAIN_MS),
+				    .answered = status == 0};
+	if (p->pid <= 0 && !p->answered && vt_ms_until(p->next_ns) == 0)
+		p->pid =
+		    vt_spawn((char *const *)ARGV(STONITH_ADMIN, "--timeout=8", "--query", device),
+			     -1, VT_SPAWN_SILENT);
+}
+
+static int decide(const struct fa_options *o, bool used, const char *why)
+{
+	fa_say(used ? FA_INFO : FA_ERROR, "%s is %s against %s: %s", o->before,
+	       used ? "used" : "not used", fa_options_node(o), why);
+	return used ? FA_EXIT_OK : FA_EXIT_FAILED;
+}
+
+static int await_host(const struct fa_options *o)
+{
+	uint64_t id = vt_random_u64() >> 1 | 1,
+		 end_ns = vt_boottime_in_ms(FA_WAIT_TIMEOUT_S * 1000);
+	uint64_t device_ns = vt_boottime_in_ms(ANSWER_MS), daemon_ns = device_ns;
+	struct probe probe = {0};
+	struct fa_answer a;
+	do {
+		fa_ask_fence(fa_options_node(o), "power", id, ANSWER_MS, &a);
+		if (a.state == FA_REFUSED)
+			break;
+		if (a.state == FA_WAITING || a.state == FA_DONE)
+			daemon_ns = vt_boottime_in_ms(ANSWER_MS);
+		/* Without vmtwind the device is all that is left. */
+		if (vt_ms_until(daemon_ns) == 0 ||
+		    (a.state == FA_DONE && (!a.stays_away || probe.answered)))
+			return decide(o, true, a.text);
+		if (a.state == FA_DONE && vt_ms_until(device_ns) == 0)
+			return decide(o, false, "it does not answer");
+		probe_device(&probe, o->before);
+		poll(NULL, 0, ASK_EVERY_MS);
+	} while (vt_ms_until(end_ns) > 0);
+	return decide(o, false, a.text);
+}
+
+int fa_before(const struct fa_options *o)
+{
+	if (!stands_before_device(o))
+		return decide(o, false,
+			      "no fencing level has it behind this device; run `vmtwin setup` on "
+			      "both hosts");
+	return await_host(o);
+}

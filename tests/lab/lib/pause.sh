@@ -1,0 +1,14 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2016,SC2034,SC2154 # the tests'
+# A site whose guests are paused when their host is cut off.
+
+# What `vmtwin setup` configures for that.
+pauses_are_configured() {
+	on host1 crm_attribute --name no-quorum-policy --update freeze &&
+		on host1 crm_resource --resource vm1 --meta --set-parameter multiple-active --parameter-value stop_unexpected &&
+		wait_for 60 explains "$(vm_host)" 'lease: the VM is paused' && becomes_green
+}
+
+is_held() { grep -qs '^State:.T' /proc/"$(qemu_of "$1")"/task/*/status; } # HOST
+switch_goes() { lab cut "$lab_name" all both && wait_for $((lease_ms / 1000 + 10)) is_held "$1"; } # THE-VM'S-HOST
+switch_returns() { lab mend "$lab_name" all && becomes_green 180 && goes_on 10 120; }
