@@ -14,12 +14,13 @@ fence_vmtwin - fence agent of vmtwin: confirms that a silent host has stopped it
 
 *fence_vmtwin* lets Pacemaker fence hosts of vmtwin if there is no power switch. If there is one, but it may fail together with its
 host, use *fence_vmtwin* as the second level. The agent switches nothing off. It asks *vmtwind*(8) on its own host until vmtwind is sure
-that the other host has ended its VMs. Only then does it report success:
+that the other host has paused or ended its VMs. Only then does it report success:
 
 - *The host is not heard.* It may use vmtwin's data only until its lease runs out (lease_ms, *vmtwin-unit*(5)). The agent reports
   success when the lease and a margin have passed in silence. During all that time this host must have had quorum, and must have reached
   its witnesses if it has any (*vmtwind.conf*(5)). The wait starts again after an interruption, after this host itself hung, and after any
-  change of votes or of corosync's times. So a side without the vote never succeeds.
+  change of votes or of corosync's times. So a side without the vote never succeeds. If this host was cut off itself, the other one
+  has at least 60 s to return.
 - *The host is a member, and its vmtwind answers.* The usual reason is a resource that did not stop there. The host is ordered to kill
   its workers and VMs. It confirms this, and resets itself through the kernel (sysrq). The agent succeeds when the host has left the
   cluster.
@@ -49,8 +50,8 @@ The agent must run as root.
 # OPTIONS
 
 Options are given on the command line as below, or as lines of _name_=_value_ on standard input. Pacemaker's fencer uses standard input.
-The names there are action, plug, delay, wait_timeout, verbose, quiet and debug_file. *option* and *port* are older names of action and
-plug. *nodename* is added by Pacemaker: it is the host if there is no plug.
+The names there are action, plug, before, delay, wait_timeout, verbose, quiet and debug_file. *option* and *port* are older names of action
+and plug. *nodename* is added by Pacemaker: it is the host if there is no plug.
 
 On standard input, unknown names are logged and ignored, and lines starting with # are ignored. If a name has several values, the last one
 is used. An empty value is treated as not given.
@@ -60,6 +61,11 @@ is used. An empty value is treated as not given.
 
 *-n*, *--plug* _HOST_
 	The host to fence or to ask about, by its name in the cluster.
+
+*--before* _DEVICE_
+	Fences nothing, but delays that power device. *vmtwin setup* configures this, as the device wait-_DEVICE_ before _DEVICE_ in one
+	fencing level; without such a level, off and reboot fail. They succeed when the host has been missing for 10 s, or for 60 s after an
+	outage of this host, and at once for a member or without vmtwind. They fail if the host returns or _DEVICE_ does not answer.
 
 *--delay* _SECONDS_
 	Waits for this time before off and reboot begin.

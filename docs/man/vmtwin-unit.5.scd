@@ -165,8 +165,8 @@ All other keys
 	If nothing arrives on the data link for this time, the link counts as broken. 1000 to 60000. Default: 5000.
 
 *lease_ms*
-	How long a host may rely on its last proof of quorum. 5000 to 600000. Without a new proof the host ends its VM when nine tenths
-	of this time are over. There is one exception: the other host is connected and promises not to take the VM (*vmtwind*(8),
+	How long a host may rely on its last proof of quorum. 5000 to 600000. Without a new proof the host pauses or ends its VM when nine
+	tenths of this time are over. There is one exception: the other host is connected and promises not to take the VM (*vmtwind*(8),
 	MAINTENANCE). Default: 30000.
 
 *outdate_timeout_ms*

@@ -84,7 +84,8 @@ Where a command takes an existing _UNIT_, the name of its VM is accepted too. If
 		network of the hosts' names.
 
 	*--timing* fast|normal
-		See *vmtwin-unit*(5). Default: fast, or what an existing cluster has.
+		See *vmtwin-unit*(5). Default: fast, or what an existing cluster has. On a running site, type it on one host: it changes
+		corosync, the quorum device and all units, and moves each VM live to the other host and back.
 
 	*--test-fencing*, *--no-test-fencing*
 		*--test-fencing* ends the setup with a test that fences and reboots the other host. No VM may run there. With

@@ -35,8 +35,8 @@ workers continue to serve their VMs, and connect to the next *vmtwind*. So you c
 # WHILE VMTWIND IS AWAY
 
 While *vmtwind* does not run, the agents ask the workers directly. The VM continues and is mirrored as long as the data link connects
-the two hosts: the other host promises not to take the VM. Without that connection, the VM is ended when its lease is over (_lease_ms_
-in *vmtwin-unit*(5)). Otherwise, the time without *vmtwind* decides what happens next:
+the two hosts: the other host promises not to take the VM. Without that connection, the VM is paused or ended when its lease is over
+(_lease_ms_ in *vmtwin-unit*(5)). Otherwise, the time without *vmtwind* decides what happens next:
 
 *1 minute*
 	If vmtwind.service is enabled but was stopped or has failed, the agent starts it again and logs that. To keep it stopped for

@@ -15,7 +15,7 @@ Without a third vote, each side has quorum when the network breaks. Neither side
 (qnetd on that host) is better. It gives its vote to one side only, while both sides may reach a witness.
 
 While both hosts are members of the cluster, no witness is needed, and nothing happens if none answers. When the other host is gone, a
-host that does not reach its witnesses gets no more proof that it may continue. It ends its VM before the unit's lease is over
+host that does not reach its witnesses gets no more proof that it may continue. It pauses or ends its VM before the unit's lease is over
 (lease_ms, *vmtwin-unit*(5)). A host that reaches its witnesses continues to wait until the other host is fenced. A unit that is ALONE,
 because the other host was fenced or left cleanly, needs no witness.
 
