@@ -38,8 +38,8 @@ struct fa_options {
 	char plug[FA_NODE_MAX + 1]; /* the host to act on; "": none given */
 	/* the same, as a fencer names it: used when no plug is given */
 	char nodename[FA_NODE_MAX + 1];
-	char
-	    before[FA_NODE_MAX + 1]; /* the power device that it only delays (before.c); "": none */
+	/* the power device that it only delays (before.c); "": none */
+	char before[FA_NODE_MAX + 1];
 	unsigned delay_s;
 	unsigned wait_timeout_s; /* 0: no limit */
 	bool verbose, quiet, help, version;

@@ -5,6 +5,7 @@
 
 #include "core/verdict.h"
 #include "crm-config/cib/cib.h"
+#include "core/verdict.h"
 #include "crm-config/cib/element.h"
 
 /* Against the first host, where priorities may be equal; the delay by priority has to be twice that
@@ -84,7 +85,10 @@ uint32_t cf_step_s(uint32_t ms)
 static void twin(xmlNode *resources, const struct cf_model *m, const struct cf_wanted *wanted)
 {
 	xmlNode *n = el_primitive(resources, CF_TWIN, "stonith", NULL, "fence_vmtwin");
-	uint32_t timeout_s = cf_step_s(cf_twin_ms(m, wanted) + CF_FENCE_RESERVE_MS);
+	uint32_t wait_ms = cf_twin_ms(m, wanted);
+	if (wanted->pauses && wait_ms < VC_PATIENCE_MS)
+		wait_ms = VC_PATIENCE_MS;
+	uint32_t timeout_s = cf_step_s(wait_ms + CF_FENCE_RESERVE_MS);
 	el_param(n, "pcmk_action_limit", "-1"); /* a monitor does not wait behind a fencing */
 	el_param(n, "pcmk_host_list", "%s %s", m->site.host[0], m->site.host[1]);
 	el_param(n, "pcmk_off_timeout", "%us", timeout_s);

@@ -35,7 +35,7 @@ const char *cf_pause_obstacle(const struct cf_cib *cib, const struct vt_hostconf
 		if (cf_freezes(cib) && !r->mirror && r->keeps_one && strcmp(r->unit, unit) == 0)
 			return NULL;
 	return "the cluster is not configured for a pause. `vmtwin setup` does that, if the site "
-	       "has a third vote and both hosts are upgraded";
+	       "has a third vote, both hosts are upgraded, and you have not set multiple-active";
 }
 
 /* A host that returns still reports its paused guest. By default the successor would be stopped
@@ -110,9 +110,11 @@ void cf_outage_configure(xmlDoc *doc, const struct cf_model *m, const struct cf_
 		keep_successors(resources, m);
 	if (!wanted->site)
 		return;
+	/* Not with a witness: vc_power_verdict(). */
+	bool delayed = wanted->pauses && cf_model_timing(m).device;
 	for (xmlNode *n = xmlFirstElementChild(topology), *next; n; n = next) {
 		next = xmlNextElementSibling(n);
-		configure_level(resources, n, &m->site, wanted->pauses);
+		configure_level(resources, n, &m->site, delayed);
 	}
 	for (xmlNode *n = xmlFirstElementChild(resources), *next; n; n = next) {
 		next = xmlNextElementSibling(n);

@@ -210,6 +210,11 @@ static void note_rules_of(struct reader *r, const xmlNode *prim)
 		note_rules(r, prim->parent);
 }
 
+static bool is_disabled(struct reader *r, const xmlNode *device)
+{
+	return strcasecmp(value_of(r, device, "meta_attributes", "target-role"), "Stopped") == 0;
+}
+
 static void read_device(struct reader *r, const xmlNode *prim, const char *type)
 {
 	const char *set = "instance_attributes";
@@ -223,8 +228,7 @@ static void read_device(struct reader *r, const xmlNode *prim, const char *type)
 	copy(r, d->id, sizeof d->id, vt_xml_attr(prim, "id"), "a device's id");
 	copy(r, d->agent, sizeof d->agent, type, d->id);
 	d->vmtwin = strcmp(type, "fence_vmtwin") == 0;
-	d->disabled =
-	    strcasecmp(value_of(r, prim, "meta_attributes", "target-role"), "Stopped") == 0;
+	d->disabled = is_disabled(r, prim);
 	copy(r, d->hosts, sizeof d->hosts, value_of(r, prim, set, "pcmk_host_list"),
 	     "pcmk_host_list");
 	copy(r, d->map, sizeof d->map, value_of(r, prim, set, "pcmk_host_map"), "pcmk_host_map");
@@ -433,8 +437,15 @@ static void read_level(struct reader *r, const xmlNode *n)
 	l->index = (unsigned)strtoul(vt_xml_attr(n, "index"), NULL, 10);
 	copy(r, l->target, sizeof l->target, vt_xml_attr(n, "target"), "a level's target");
 	split_devices(r, l, vt_xml_attr(n, "devices"));
-	if (l->count < 2 || !cf_is_delay(cf_resource_of_id(r->resources, l->device[0])))
+	const xmlNode *first = l->count ? cf_resource_of_id(r->resources, l->device[0]) : NULL;
+	if (!cf_is_delay(first))
 		return;
+	/* Such a level always fails. pcs leaves one when the power device is deleted. */
+	if (l->count == 1 || is_disabled(r, first)) {
+		*l = (struct cf_level){0};
+		r->cib->levels--;
+		return;
+	}
 	memmove(l->device, l->device + 1, --l->count * sizeof *l->device);
 	for (struct cf_device *d = r->cib->device; d < r->cib->device + r->cib->devices; d++)
 		d->delayed |= strcmp(d->id, l->device[0]) == 0;

@@ -3,6 +3,7 @@
  * does that while the VMs run. */
 #include <stdlib.h>
 
+#include "crm-config/cib/outage.h"
 #include "crm-config/setup/setup.h"
 #include "pacemaker/ask.h"
 #include "status/live.h"
@@ -35,7 +36,8 @@ bool setup_leases_differ(const struct setup *s)
 
 static bool lacks_pauses(struct setup *s)
 {
-	return s->running && cf_model_fences_itself(&s->model) && has_stale_worker(s, true) &&
+	return s->running && cf_model_fences_itself(&s->model) &&
+	       !cf_outage_obstacle(&s->cib, &s->host_conf) && has_stale_worker(s, true) &&
 	       setup_errand(s, "can-pause") == 0;
 }
 

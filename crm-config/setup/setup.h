@@ -205,6 +205,7 @@ int setup_apply(struct setup *s);
 bool setup_hastens(struct setup *s);
 bool setup_slows(struct setup *s);
 bool setup_retimes(struct setup *s);
+bool setup_applies_first(struct setup *s);
 int setup_share_timing(struct setup *s);
 int setup_time_units(struct setup *s);
 int setup_draft_times(struct setup *s); /* in SETUP_DRAFT */

@@ -146,7 +146,7 @@ static const struct step {
     {LEADS, "compare the settings with the other host's", NULL, setup_meet_peer},
     {LEADS, "add the quorum device", setup_device_is_due, setup_device_add},
     {LEADS, "make sure that both hosts have its vote", has_device, setup_device_start},
-    {LEADS, "configure the fence devices and their levels", NULL, setup_apply},
+    {LEADS, "configure the fence devices and their levels", setup_applies_first, setup_apply},
     {LEADS, "shorten corosync's times", setup_hastens, setup_time_corosync},
     {LEADS, "give each unit the timing", setup_retimes, setup_time_units},
     {LEADS, "renew the workers that need it: the VMs move live, and back", setup_renewal_is_due,

@@ -29,6 +29,15 @@ bool setup_retimes(struct setup *s)
 	return setup_hastens(s) || setup_slows(s);
 }
 
+/* A unit that is fast already is refused until corosync is too. setup_time_units applies then. */
+bool setup_applies_first(struct setup *s)
+{
+	for (const struct cf_unit *u = s->model.unit; u < s->model.unit + s->model.units; u++)
+		if (u->conf.fast && setup_hastens(s))
+			return false;
+	return true;
+}
+
 /* A host that has no site's file yet, or an older release, is told by the meeting what it lacks. */
 int setup_share_timing(struct setup *s)
 {
@@ -109,8 +118,14 @@ int setup_time_corosync(struct setup *s)
 	if (setup_slows(s) && setup_leases_differ(s))
 		return setup_fail(s, "the units still run with short leases; see above how to "
 				     "renew their workers");
-	if (setup_both_are_online(s) < 0 || setup_read_corosync(s) < 0 ||
-	    setup_device_draft(s) < 0 || setup_draft_times(s) < 0 ||
+	if (setup_both_are_online(s) < 0 || setup_read_corosync(s) < 0)
+		return -EIO;
+	if (s->corosync.device && setup_errand(s, "can-pause") != 0)
+		return setup_fail(s,
+				  "%s cannot change the times of its quorum device; install this "
+				  "release there",
+				  s->peer);
+	if (setup_device_draft(s) < 0 || setup_draft_times(s) < 0 ||
 	    vt_conf_read(SETUP_DRAFT, text, sizeof text, &s->fail) < 0 ||
 	    setup_write(s, VT_COROSYNC_CONF, text, 0644) < 0 ||
 	    setup_run(s, NULL, PCS("cluster", "sync")) < 0 ||

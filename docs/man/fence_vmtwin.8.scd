@@ -65,7 +65,8 @@ is used. An empty value is treated as not given.
 *--before* _DEVICE_
 	Fences nothing, but delays that power device. *vmtwin setup* configures this, as the device wait-_DEVICE_ before _DEVICE_ in one
 	fencing level; without such a level, off and reboot fail. They succeed when the host has been missing for 10 s, or for 60 s after an
-	outage of this host, and at once for a member or without vmtwind. They fail if the host returns or _DEVICE_ does not answer.
+	outage of this host, and at once for a member, without a quorum device or without vmtwind. They fail if the
+	host returns or _DEVICE_ does not answer.
 
 *--delay* _SECONDS_
 	Waits for this time before off and reboot begin.

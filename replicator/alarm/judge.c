@@ -189,10 +189,19 @@ static void follow_pause(struct round *r, struct al_memory *memory, const struct
 	snprintf(c.event.host, sizeof c.event.host, "%s", unit->host[0].name);
 	al_say(&c.event,
 	       "%s was paused on %s at %s for %s, because that host was cut off from the cluster, "
-	       "or stood still. It was not restarted, and nothing is lost. Check the network.",
+	       "or stood still. It was not restarted. Check the network.",
 	       unit->name, c.event.host, al_time_text(began, r->site->now, c.since),
 	       vt_duration_text((long)(f->value[VT_PAUSE_MS] + 999) / 1000, length));
 	record(r, &c);
+}
+
+/* Beside its record, which is all that older releases know. A long outage has its alarm already. */
+static void raise_restart(struct round *r, struct al_case *c)
+{
+	const struct al_event *down = al_last(r->history, AL_DOWN, c->unit->name, NULL);
+	c->event.cause = AL_INTERRUPTED;
+	if (!down || down->raised < c->event.began)
+		record(r, c);
 }
 
 static void forget_removed(struct round *r)
@@ -235,10 +244,8 @@ static void judge_units(struct round *r)
 		follow_forecast(c.memory, u);
 		if (al_follow_trip(r->j, &c))
 			record(r, &c);
-		if (c.event.cause == AL_RESTART) { /* older releases know only that record */
-			c.event.cause = AL_INTERRUPTED;
-			record(r, &c);
-		}
+		if (c.event.cause == AL_RESTART)
+			raise_restart(r, &c);
 		follow_pause(r, c.memory, u);
 		follow_verify(r, c.memory, u);
 		for (enum al_cause cause = 0; cause < AL_FENCING; cause++)

@@ -97,8 +97,7 @@ enum vc_answer { VC_NO, VC_YES, VC_LATER /* yes, once the gate is passed */ };
 	  "on the host with the better copy",                                                      \
 	  LOSS_OUTDATED)                                                                           \
 	X(PAUSED, NO, "lease", "the VM is paused: it is not known whether %P has taken it over",   \
-	  "the return of %P. If %P is lost for good, make sure that it is off, and run `vmtwin "   \
-	  "lost %P`: the same boot then goes on",                                                  \
+	  "the return of %P. If that host stays away, the status says how to go on without it",    \
 	  LOSS_UNCERTAIN)                                                                          \
 	X(FAILED, NO, "lease, fail-held",                                                          \
 	  "writes were answered with errors, and will be until this host is demoted",              \

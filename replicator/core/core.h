@@ -88,8 +88,7 @@ struct vc_use {
 	uint32_t changes; /* counts their operations that change something */
 	bool writers;	  /* one of them has a file open for writing */
 	bool ahead;	  /* async: something was acknowledged that the peer has not confirmed */
-	bool may_pause; /* the cluster leaves a paused guest alone; it counts when the lease is over
-			 */
+	bool may_pause;	  /* at the end of the lease: the cluster leaves a paused guest alone */
 };
 
 enum vc_departure { VC_JOINED, VC_LEFT_CLEAN, VC_LEFT_PROCDOWN, VC_LEFT_NODEDOWN };

@@ -119,6 +119,10 @@ struct vc_fence_verdict vc_power_verdict(const struct vc_fence_facts *f, uint64_
 	const uint64_t hiccup_ns = VC_HICCUP_MS * VT_NS_PER_MS;
 	if (f->is_self)
 		return say(VC_FENCE_REFUSED, VC_WHY_SELF);
+	/* Both sides may reach a witness. Only the race of the power devices then prevents a fork,
+	 * and a wait would take the head start out of it. */
+	if (!f->third_vote)
+		return say(VC_FENCE_DONE, VC_WHY_NO_HICCUP);
 	if (!f->is_node || vc_fence_setup(f) != VC_WHYS) /* nothing else could fence it */
 		return say(VC_FENCE_DONE, VC_WHY_NO_HICCUP);
 	if (f->member_ns && (f->away || now - f->member_ns < hiccup_ns))

@@ -45,8 +45,8 @@ struct vc_fence_facts {
 	/* nothing was heard of its vmtwind, nor did its membership change, since */
 	uint64_t silent_ns;
 
-	uint64_t
-	    outage_ns; /* when an outage of this host ended, if the other one is missed since */
+	/* when an outage of this host ended, if the other one is missed since */
+	uint64_t outage_ns;
 
 	/* This request. */
 	uint64_t begun_ns;

@@ -52,7 +52,7 @@ static enum sv_wait for_quorum(const struct sv_host *own, const struct sv_host *
 	if (peer->awaited_s < 0 && (calm || peer->no_vote[0])) {
 		vt_message(c->text, sizeof c->text, "no quorum without %s%s%s%s", peer->name,
 			   peer->no_vote[0] ? " and the quorum device " : "", peer->no_vote,
-			   runs_on ? ": the VM would not be started again. Bring one of them back"
+			   runs_on ? ": the VM runs on, but would not be started again"
 			   : calm  ? ": the network may be away"
 				   : VT_WORD(": switch them on, or repair the network. Only if %s "
 					      "is lost, make sure that it is off",

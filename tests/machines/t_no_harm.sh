@@ -159,6 +159,24 @@ repair() {
 	host2_returns
 }
 
+# host2 has had a VM too, and does not return at first.
+cold_start() {
+	local name
+	one_on_each
+	begins "the site is shut down, and only host1 boots"
+	host host2 "vmtwin shutdown --site --within ${within_s}s" >/dev/null 2>&1 &
+	need "$scenario: both hosts go off" both_go_off
+	bmc_off host2
+	need "$scenario: host1 is switched on" machine_boot host1
+	for name in $vms; do check "$scenario: $name starts" wait_for 400 not same_boot "$name"; done
+	bmc_on host2
+	need "$scenario: host2 is switched on" machine_boot host2
+	for name in $vms; do
+		need "$scenario: $name writes" of "$name" goes_on 5 "$settle_limit_s"
+		check "$scenario: $name has lost nothing" of "$name" nothing_lost
+	done
+}
+
 # ---- full file systems ---------------------------------------------------------------------------------------------------------
 
 # The machine's own disk is that of the test, which must not be filled. The mount ends with the run.
@@ -207,6 +225,6 @@ without_bmcs() {
 outages="switch cable_out:3 cable_out:8 standstill:2 standstill:8 taken_over repair"
 two_vms
 for part in ${VT_PARTS:-$(short_or_long "switch_away:10:5 taken_over" \
-	"$outages services packages third full never_returns timing:normal timing:fast without_bmcs $outages")}; do
+	"$outages services packages third full never_returns cold_start timing:normal timing:fast without_bmcs $outages")}; do
 	${part//:/ }
 done

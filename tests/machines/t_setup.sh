@@ -76,7 +76,7 @@ said=$(host "$primary" "vmtwin setup --test-fencing --yes" 2>&1)
 need "$scenario: the test finds them" says 0 "the BMCs are swapped" echo "$said"
 check "$scenario: apply warns of them" says 0 "has failed the test" on "$primary" vmtwin-config apply
 need "$scenario: level 2 is left" says 0 "^twin$" on "$primary" stonith_admin --list "$secondary"
-check "$scenario: the wrong BMC is out of use" lacks power- on "$primary" stonith_admin --list "$secondary"
+check "$scenario: the wrong BMC is out of use" lacks '^power-' on "$primary" stonith_admin --list "$secondary"
 settled
 type_step "$scenario" both "$(sed -n 's/.*run on both hosts: `\(.*\)`.*/\1/p' <<<"$said") --yes" || exit 1
 need "$scenario: after its advice the test passes" says 0 "The fencing of $secondary works" host "$primary" "vmtwin setup --test-fencing --yes"

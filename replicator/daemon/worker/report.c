@@ -153,7 +153,7 @@ static void answer_monitor(struct worker *w, uint32_t id)
 	vt_kv_add(kv, "role", "%s", wk_role_name(w));
 	vt_kv_add(kv, "failed", "%d", failed);
 	vt_kv_add(kv, "paused", "%d", w->core.paused);
-	vt_kv_add(kv, "resuming", "%d", !w->core.paused && w->vmpause.fd);
+	vt_kv_add(kv, "resuming", "%d", wk_vm_is_resuming(w));
 	vt_kv_add(kv, "state", "%s", vt_mirror_names[v.show]);
 	if (text[0])
 		vt_kv_add(kv, "reason", "unit %s: %s", w->conf.name, text);

@@ -14,6 +14,8 @@
 #include "base/report/pause.h"
 #include "daemon/worker/worker.h"
 
+#define RESUME_MS 60000
+
 bool wk_may_pause(const struct worker *w)
 {
 	struct vt_kv room;
@@ -72,7 +74,8 @@ void wk_vm_resume(struct worker *w)
 		wk_vm_down(w); /* it would stand still for ever; Pacemaker starts it again */
 		return;
 	}
-	uint64_t ms = (vt_boottime_ns() - w->vmpause.since_ns) / VT_NS_PER_MS;
+	w->vmpause.resumed_ns = vt_boottime_ns();
+	uint64_t ms = (w->vmpause.resumed_ns - w->vmpause.since_ns) / VT_NS_PER_MS;
 	w->vmpause.since_ns = 0;
 	if (!wk_use(w).writers)
 		return; /* the VM is off */
@@ -80,6 +83,12 @@ void wk_vm_resume(struct worker *w)
 	w->figures.pause_time = (uint64_t)time(NULL) - ms / 1000;
 	snprintf(text, sizeof text, "the VM goes on after a pause of %.1f s", (double)ms / 1000);
 	wk_tell(w, text);
+}
+
+bool wk_vm_is_resuming(const struct worker *w)
+{
+	return !w->core.paused && w->vmpause.fd &&
+	       vt_boottime_ns() < w->vmpause.resumed_ns + RESUME_MS * VT_NS_PER_MS;
 }
 
 bool wk_vm_pause_end(struct worker *w)

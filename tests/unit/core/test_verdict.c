@@ -335,6 +335,10 @@ static void a_hiccup_switches_nobody_off(void **state)
 	f = cut_off();
 	f.lease_known = false;
 	assert_int_equal(vc_power_verdict(&f, S(101)).why, VC_WHY_NO_HICCUP);
+	f = cut_off();
+	f.third_vote = false;
+	f.witness = true;
+	assert_int_equal(vc_power_verdict(&f, S(101)).why, VC_WHY_NO_HICCUP);
 }
 
 static void patience_after_an_outage_only(void **state)

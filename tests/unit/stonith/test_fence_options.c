@@ -269,9 +269,19 @@ static void command_line_mistakes(void **state)
 	refused(ARGV("-o", "fence"), "unknown action 'fence'");
 }
 
+static void before_names_one_device(void **state)
+{
+	(void)state;
+	assert_int_equal(fed("before=power-host1"), 0);
+	assert_string_equal(o.before, "power-host1");
+	refused(fed("before=a,b"), "not the id of one fence device");
+	refused(fed("before=a')]"), "not the id of one fence device");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(before_names_one_device),
 	    cmocka_unit_test(defaults),
 	    cmocka_unit_test(every_name),
 	    cmocka_unit_test(every_action),
