@@ -34,6 +34,7 @@ check "status shows the pause" shows host1 paused
 for host in host1 host2; do check "$host advises nobody to give a host up" does_not_show "$host" 'vmtwin lost'; done
 check "libvirtd ends meanwhile" lab service "$lab_name" host1 kill libvirtd
 outlast 15000
+need "it is started again" lab service "$lab_name" host1 start libvirtd
 need "the switch returns" switch_returns
 check "the same boot goes on" same_boot
 check "its clock is right" wait_for 10 clock_is_right
