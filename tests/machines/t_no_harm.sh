@@ -63,6 +63,7 @@ taken_over() {
 	need "$scenario: vm2 starts on host1" wait_for 120 not same_boot vm2
 	need "$scenario: and writes there" of vm2 goes_on 5 120
 	check "$scenario: host2 shows its guest as paused" says fail 'vm2 .*paused' on host2 vmtwin status
+	check "$scenario: and names the third machine" says fail "device $network.3 gives this host no vote" on host2 vmtwin status
 	check "$scenario: no thread of its QEMU can run" host host2 "! grep -E '^State:.[RS]' /proc/$qemu/task/*/status"
 	check "$scenario: virsh does not resume it" not on host2 timeout 2 virsh resume vm2
 	ports open host2 && bmc_on host2

@@ -3,7 +3,7 @@
  * vmtwind --fd N --tell-nodes: vmtwind once more, as its own helper. It watches corosync's node
  * list, finds the addresses of the names in it, and sends both as a packet to the socket N: at each
  * change, and every few seconds, so that a silent one is known to hang. Corosync and name services
- * may take any time; vmtwind's loop may not.
+ * may take any time; vmtwind's loop may not. It also notes the quorum device's vote in a file.
  */
 #include "daemon/master/master.h"
 
@@ -178,7 +178,7 @@ static bool wait_for_news(const struct teller *t)
 
 void ma_device_facts(struct vt_kv *facts)
 {
-	vt_run_file_load(facts, "vmtwind", ".device");
+	vt_run_file_load(facts, "quorum", ".device");
 }
 
 /* Corosync announces no change of the device's vote unless the quorum changes with it. */
@@ -188,7 +188,7 @@ static void note_device(void)
 	ma_device_facts(&noted);
 	vt_totem_device(&now);
 	if (now.len != noted.len || memcmp(now.bytes, noted.bytes, now.len) != 0)
-		vt_run_file_save(&now, "vmtwind", ".device");
+		vt_run_file_save(&now, "quorum", ".device");
 }
 
 int ma_tell_nodes(int fd)
