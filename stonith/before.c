@@ -10,6 +10,7 @@
 
 #include "base/conf/timing.h"
 #include "base/os/spawn.h"
+#include "base/paths.h"
 #include "base/report/pause.h"
 #include "pacemaker/tools.h"
 #include "stonith/actions.h"
@@ -40,14 +41,14 @@ static bool stands_before_device(const struct fa_options *o)
 
 static void probe_device(struct probe *p, const char *device)
 {
+	const char *const program = VT_FENCEWATCH_PATH;
 	int status = 1;
 	if (p->pid > 0 && waitpid(p->pid, &status, WNOHANG) != 0)
 		*p = (struct probe){.next_ns = vt_boottime_in_ms(PROBE_AGAIN_MS),
 				    .answered = status == 0};
 	if (p->pid <= 0 && !p->answered && vt_ms_until(p->next_ns) == 0)
-		p->pid =
-		    vt_spawn((char *const *)ARGV(STONITH_ADMIN, "--timeout=8", "--query", device),
-			     -1, VT_SPAWN_SILENT);
+		p->pid = vt_spawn((char *const *)ARGV(program, "--monitor", device), -1,
+				  VT_SPAWN_SILENT);
 }
 
 static int decide(const struct fa_options *o, bool used, const char *why)

@@ -203,7 +203,7 @@ static void tell_outage(FILE *out, const struct sv_look *look)
 	char *status = vm_status_read(conf.domain);
 	const char *obstacle = vt_pause_obstacle(u->name, &room);
 	if (!obstacle && u->host[0].paused < 0)
-		obstacle = "its worker is of an older release; UPGRADING.md says how to renew it";
+		obstacle = "its worker is of an older release, until this host has been in standby";
 	if (!obstacle)
 		obstacle = vm_pause_obstacle(status, conf.directory);
 	free(status);

@@ -165,12 +165,12 @@ void sv_print_third(FILE *out, const struct sv_list *list)
 {
 	const char *device = vt_kv_get(list->facts, "device"),
 		   *votes = vt_kv_get(list->facts, "device-votes"),
-		   *witness = vt_kv_get(list->facts, "witness-text");
+		   *witness = vt_kv_get(list->facts, "witness");
 	if (device && votes)
 		fprintf(out, "third machine: the quorum device %s gives %s\n", device,
 			strcmp(votes, "yes") == 0 ? "its vote" : "this host no vote");
-	if (witness)
-		fprintf(out, "third machine: witness %s\n", witness);
+	if (witness && strcmp(witness, "reached") == 0) /* else print_witness has told more */
+		fputs("third machine: the witness is reached\n", out);
 }
 
 void sv_print_bmc_note(FILE *out, const struct sv_list *list)

@@ -94,6 +94,8 @@ loses_power() { # primary|secondary [SITE]
 	[ "$1" = primary ] || check "$scenario: the VM never stopped" same_vm
 	check "$scenario: nothing is to be typed on the dead host" lacks "\` on $dead|If $dead fails" \
 		host "$(other "$dead")" 'vmtwin status; [ $? -le 2 ] && vmtwin explain vm1'
+	check "$scenario: no attempt with its BMC follows the wait" lacks "is used against $dead" \
+		on "$(other "$dead")" journalctl --since "@$((pulled_ms / 1000))"
 	# Until Pacemaker has given the dead BMC's device up.
 	outlast "$(short_or_long 0 110000)"
 	need "$scenario: power returns" plug_in "$dead"
