@@ -5,7 +5,6 @@
 
 #include "core/verdict.h"
 #include "crm-config/cib/cib.h"
-#include "core/verdict.h"
 #include "crm-config/cib/element.h"
 
 /* Against the first host, where priorities may be equal; the delay by priority has to be twice that
