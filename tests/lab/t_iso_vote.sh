@@ -79,8 +79,9 @@ moves() { # PRIMARY
 		check "$what: $other goes on, not before it had the vote for the whole time" test "$up" -gt $((($(wait_s) - 1) * 1000 - 2000))
 		note "$what: $voter had the vote first; $other alone $up ms after it moved"
 	else
-		nobody "$what" 3
-		check "$what: $other says why" explains "$other" "state: WAIT"
+		# It was without quorum itself, so it waits a minute before it fences. Only then is its unit started.
+		check "$what: $other says why" wait_for 90 explains "$other" "state: WAIT"
+		nobody "$what" 5
 		# The lease began with the last proof of quorum, a little before the cut.
 		check "$what: it owed no takeover: its unit was stopped, or its lease was over" \
 			test "$(worker_pid "$other")" != "${workers[$other]}" -o $((voted - began)) -ge $((lease_ms * 3 / 4))
