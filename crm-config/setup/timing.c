@@ -38,7 +38,7 @@ bool setup_applies_first(struct setup *s)
 	return true;
 }
 
-/* A host that has no site's file yet, or an older release, is told by the meeting what it lacks. */
+/* A failure is ignored here: setup_meet_peer then reports that the hosts' settings differ. */
 int setup_share_timing(struct setup *s)
 {
 	setup_errand(s, setup_hastens(s) ? "setup-fast" : "setup-normal");
