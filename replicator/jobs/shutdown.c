@@ -40,6 +40,7 @@
 #define STANDBY_MS 8000
 #define NOTICE_MS 10000 /* until Pacemaker knows that a host has died */
 #define ASK_AGAIN_MS 5000
+#define UNNOTICED_MS 120000 /* so long Pacemaker takes a worker that has left for running */
 #define PCSD_MS 5000
 #define GUESTS_NOTE "vmtwin-guests-shut-down" /* that host still waits for some */
 #define GUESTS_MAX (2 * VT_UNITS_MAX)
@@ -104,6 +105,23 @@ static void hold_cluster(struct site *s)
 	}
 }
 
+/* The other host's agent waits for this (ra/mirror/stop.c). A busy Pacemaker runs one action at a
+ * time, so its own stop on this host may come only after that wait. */
+static void leave_first(struct site *s)
+{
+	static struct sv_look seen; /* large */
+	struct vt_kv reply;
+	if (!s->other || strcmp(s->job.self, s->other) < 0 || s->job.view->maintenance ||
+	    !is_idle(&s->job, s->job.self) || sv_look_at_mirrors(&seen, "", NULL) < 0)
+		return;
+	for (const struct sv_unit *u = seen.list.unit; u < seen.list.unit + seen.list.count; u++)
+		if (u->host[0].state == VT_MIRROR_SECOND && u->host[1].uptodate == 1 &&
+		    u->host[0].vm_runs == 0 && u->host[1].vm_runs == 0 &&
+		    daemon_ask("stop", u->name, "restart_ms", UNNOTICED_MS, CALL_MS, &reply, NULL) <
+			0)
+			return;
+}
+
 /* On either host: the first one that is off may have the UPS cut the power of both. */
 static bool cluster_is_busy(struct site *s)
 {
@@ -112,6 +130,7 @@ static bool cluster_is_busy(struct site *s)
 		return s->late && s->held;
 	if (!s->held)
 		hold_cluster(s);
+	leave_first(s);
 	for (unsigned i = 0; i < job->view->resources; i++) {
 		const struct pacemaker_resource *r = &job->view->resource[i];
 		const struct pacemaker_node *node = job_node(job, r->node);

@@ -23,8 +23,10 @@ need "host1 counts its questions" on host1 bash -ec 'mv /usr/sbin/attrd_updater{
 	chmod 755 /usr/sbin/attrd_updater'
 need "the guest on host2" on host2 virsh create /dev/stdin <<<"$slow_xml"
 need "the copy of a trial start on host1" on host1 virsh create --paused /dev/stdin <<<"${slow_xml/slow/vmtwin-trial-other}"
+need "Pacemaker runs one action at a time, as under load" on host1 pcs property set batch-limit=1
 need "the shutdown begins" on host1 bash -c 'setsid vmtwin shutdown --site --within 1h >/run/world/shutdown.out 2>&1 </dev/null &'
 need "the units stop" wait_for 300 no_mirror_runs
+check "host2 has left first, so host1 could start alone" on host1 vmtwind --tell-newest
 need "host1 has done its part" wait_for 300 has_asked_or_is_off
 check "it waits for host2's guest" test ! -e "$world/off-host1"
 check "it leaves the copy alone" says 0 paused on host1 virsh domstate vmtwin-trial-other

@@ -169,7 +169,7 @@ cold_start() {
 	need "$scenario: both hosts go off" both_go_off
 	bmc_off host2
 	need "$scenario: host1 is switched on" machine_boot host1
-	for name in $vms; do check "$scenario: $name starts" wait_for 400 not same_boot "$name"; done
+	for name in $vms; do check "$scenario: $name starts" wait_for 200 not same_boot "$name"; done
 	bmc_on host2
 	need "$scenario: host2 is switched on" machine_boot host2
 	for name in $vms; do
