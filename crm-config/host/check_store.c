@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/report/disk.h"
 #include "crm-config/host/parts.h"
 
 #define FREE_MIN_PERCENT 10
@@ -37,6 +38,9 @@ static void check_type(const struct hc_judge *j, const struct vt_unitconf *u,
 		       "store of unit %s: %s is on %s, in memory: a power cut deletes it; put it "
 		       "on a disk with ext4 or xfs",
 		       u->name, d->path, d->type);
+	else if (strcmp(d->type, "zfs") == 0)
+		cf_say(j->out, CF_ERROR, "store of unit %s: %s is on " VT_ZFS_ADVICE, u->name,
+		       d->path);
 	else if (ONE_OF(d->type, remote))
 		cf_say(j->out, CF_ERROR,
 		       "store of unit %s: %s is on %s, a network file system: each host needs a "

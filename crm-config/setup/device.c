@@ -99,7 +99,7 @@ static int move(struct setup *s, const char *from, const char *to)
 {
 	if (setup_remove(s, to) < 0)
 		return -EIO;
-	int rc = dir_move(from, to, false);
+	int rc = dir_move(from, to, true); /* an older ZFS knows no other rename */
 	return rc < 0 ? setup_fail(s, "cannot rename %s: %s", from, strerror(-rc)) : 0;
 }
 

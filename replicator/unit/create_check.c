@@ -6,13 +6,17 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/vfs.h>
 #include <unistd.h>
 
 #include "base/os/dir.h"
+#include "base/report/disk.h"
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
 #include "unit/create.h"
 #include "store/metafile.h"
+
+#define ZFS_MAGIC 0x2fc12fc1
 
 /* Directories of the system itself: never one VM's. */
 static const char *const system_dir[] = {
@@ -164,6 +168,7 @@ static int check_directory(struct create_job *job, struct vt_fail *fail)
 static int check_store_place(const struct create_job *job, struct vt_fail *fail)
 {
 	struct dir_place store, dir;
+	struct statfs fs;
 	const char *at = dir_kind(job->conf.store) == DIR_ABSENT ? job->base : job->conf.store;
 	if (dir_kind(at) == DIR_ABSENT)
 		at = job->parent; /* .vmtwin, not there yet */
@@ -172,6 +177,8 @@ static int check_store_place(const struct create_job *job, struct vt_fail *fail)
 		rc = dir_place(job->parent, &dir);
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot access %s: %s", at, strerror(-rc));
+	if (statfs(at, &fs) == 0 && fs.f_type == ZFS_MAGIC)
+		return vt_fail(fail, -EOPNOTSUPP, "%s is on " VT_ZFS_ADVICE, at);
 	if (!job->good || dir_same_place(&store, &dir))
 		return 0;
 	return vt_fail(fail, -EXDEV,

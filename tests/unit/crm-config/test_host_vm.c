@@ -11,6 +11,7 @@ static void test_file_systems(void **state)
 		enum cf_severity severity;
 	} cases[] = {{"tmpfs", "in memory: a power cut deletes it", CF_ERROR},
 		     {"nfs4", "a network file system", CF_ERROR},
+		     {"zfs", "on a zvol", CF_ERROR},
 		     {"btrfs", "with which vmtwin is not tested", CF_WARNING}};
 	struct hc_disk *d = &host.disk[0];
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
