@@ -41,9 +41,8 @@ void trial_conclude(struct trial_record *r, const struct trial_result *result,
 	enum trial_outcome outcome = result->outcome;
 	bool changed = has_changed(r, basis);
 	r->since_ms = outcome == TRIAL_PASSED ? 0 : changed || !r->since_ms ? now_ms : r->since_ms;
-	long longest_ms = outcome >= TRIAL_PARTLY ? DAY_MS : HOUR_MS;
 	r->due_ms =
-	    now_ms + (r->since_ms ? MIN(MAX(now_ms - r->since_ms, SOON_MS), longest_ms) : DAY_MS);
+	    now_ms + (r->since_ms ? MIN(MAX(now_ms - r->since_ms, SOON_MS), HOUR_MS) : HOUR_MS);
 	r->basis = basis;
 	if (outcome == TRIAL_UNSURE) /* the trial itself may have ended libvirt's daemon */
 		r->basis.host = 0;

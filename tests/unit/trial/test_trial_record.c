@@ -24,18 +24,18 @@ static unsigned a_day_of(struct trial_record *r, enum trial_outcome outcome, lon
 	return trials;
 }
 
-static void a_success_lasts_a_day_or_until_a_change(void **state)
+static void a_success_lasts_an_hour_or_until_a_change(void **state)
 {
 	struct trial_record r = {.due_ms = 0};
 	long now_ms = 1;
 	(void)state;
-	assert_int_equal(a_day_of(&r, TRIAL_PASSED, &now_ms), 1);
-	assert_int_equal(a_day_of(&r, TRIAL_PASSED, &now_ms), 1);
-	assert_false(trial_is_due(&r, basis, now_ms - HOUR_MS));
-	assert_true(trial_is_due(&r, (struct trial_basis){3, 2}, now_ms - HOUR_MS));
-	assert_true(trial_is_due(&r, (struct trial_basis){1, 3}, now_ms - HOUR_MS));
+	assert_int_equal(a_day_of(&r, TRIAL_PASSED, &now_ms), 24);
+	assert_int_equal(a_day_of(&r, TRIAL_PASSED, &now_ms), 24);
+	assert_false(trial_is_due(&r, basis, r.due_ms - 1));
+	assert_true(trial_is_due(&r, (struct trial_basis){3, 2}, r.due_ms - 1));
+	assert_true(trial_is_due(&r, (struct trial_basis){1, 3}, r.due_ms - 1));
 	r.basis.definition = 0;
-	assert_false(trial_is_due(&r, (struct trial_basis){1, 3}, now_ms - HOUR_MS));
+	assert_false(trial_is_due(&r, (struct trial_basis){1, 3}, r.due_ms - 1));
 }
 
 static void a_failure_is_tried_again_until_one_succeeds(void **state)
@@ -51,7 +51,7 @@ static void a_failure_is_tried_again_until_one_succeeds(void **state)
 	trial_conclude(&r, &(struct trial_result){TRIAL_FAILED, "", 0}, (struct trial_basis){1, 5},
 		       now_ms);
 	assert_int_equal(r.due_ms, now_ms + 10000);
-	assert_in_range(a_day_of(&r, TRIAL_PARTLY, &now_ms), 2, 16);
+	assert_in_range(a_day_of(&r, TRIAL_PARTLY, &now_ms), 30, 40);
 	assert_int_equal(r.failure, TRIAL_NO_FAILURE);
 	r.failure = TRIAL_MOVE_FAILED;
 	assert_int_not_equal(a_day_of(&r, TRIAL_PARTLY, &now_ms), 0);
@@ -106,7 +106,7 @@ static void a_long_reason_keeps_both_ends(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-	    cmocka_unit_test(a_success_lasts_a_day_or_until_a_change),
+	    cmocka_unit_test(a_success_lasts_an_hour_or_until_a_change),
 	    cmocka_unit_test(a_failure_is_tried_again_until_one_succeeds),
 	    cmocka_unit_test(only_a_failed_trial_refuses_a_move),
 	    cmocka_unit_test(a_long_reason_keeps_both_ends),
