@@ -139,7 +139,7 @@ COMPLETIONS := $(PREFIX)/share/bash-completion/completions
 # Beside vmtwind.service: the first two order the services that a VM needs. The timers are not enabled by installing them.
 SYSTEMD_FILES := resource-agents-deps.target.d/vmtwin.conf virt-guest-shutdown.target.d/vmtwin.conf corosync-qdevice.service.d/vmtwin.conf \
 	vmtwin-verify@.service vmtwin-verify@.timer vmtwin-metrics.service vmtwin-metrics.timer vmtwin-backup.service vmtwin-backup.timer \
-	vmtwin-drill.service vmtwin-drill.timer
+	vmtwin-drill.service vmtwin-drill.timer vmtwin-verify.service vmtwin-verify.timer
 SERVICES := vmtwind.service vmtwin-watch.service
 MONITORING := $(addprefix packaging/monitoring/,prometheus-rules.yml grafana-dashboard.json)
 CONSOLE := $(addprefix console/,index.html manifest.json console.css) $(wildcard console/*.js)

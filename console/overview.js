@@ -108,6 +108,8 @@ function hostCard(host, state) {
 		h("dl", {},
 			h("dt", {}, "Runs"), h("dd", {}, state.hosts[0].pacemaker ? some(running.length, "mirrored VM") : "Not known"),
 			h("dt", {}, "Free space"), h("dd", {}, short ? badge("orange", space) : space),
+			host.disk && [h("dt", {}, "Disk"), h("dd", {}, badge("orange", "Sick"), " ",
+				prose(host.disk.command ? `${host.disk.text}; run \`${host.disk.command}\`` : host.disk.text))],
 			h("dt", {}, "Alerts"), h("dd", {}, alertWords(host))));
 }
 

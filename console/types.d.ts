@@ -98,6 +98,7 @@ interface Host {
 	pacemaker?: boolean;
 	alerts?: { targets: number; failing: number; waiting: number; misconfigured: boolean };
 	unprotected?: string[];
+	disk?: { text: string; command: string | null };
 	running_unprotected?: { count: number; names: string[] };
 }
 

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The plan: which steps there are, when each is due, and those that change only this host. */
 #include <stdlib.h>
+#include <unistd.h>
 
 #include "base/conf/unitfile.h"
 #include "crm-config/setup/setup.h"
 
 #define HOSTS_FILE "/etc/hosts"
+#define VERIFY_TIMER "vmtwin-verify.timer"
 
 /* To be freed. NULL: there is nothing to correct. */
 static char *corrected_hosts(const struct setup *s)
@@ -76,6 +78,19 @@ static int write_site(struct setup *s)
 	return setup_write(s, VT_SITE_CONF, s->site, 0644);
 }
 
+/* Whoever has masked it does not want it. */
+static bool timer_is_due(struct setup *s)
+{
+	(void)s;
+	return access("/etc/systemd/system/timers.target.wants/" VERIFY_TIMER, F_OK) < 0 &&
+	       access("/etc/systemd/system/" VERIFY_TIMER, F_OK) < 0;
+}
+
+static int enable_timer(struct setup *s)
+{
+	return setup_run(s, NULL, SYSTEMCTL("enable", "--now", VERIFY_TIMER));
+}
+
 static bool has_debians(struct setup *s)
 {
 	return s->here == SETUP_DEBIAN;
@@ -132,6 +147,8 @@ static const struct step {
      setup_certificate_fetch},
     {PREPARES, "write the witness into " VT_HOST_CONF, witness_is_due, write_witness},
     {PREPARES, "write " VT_SITE_CONF, site_is_due, write_site},
+    {PREPARES | JOINS, "have both copies of each VM compared once a month", timer_is_due,
+     enable_timer},
     {PREPARES | JOINS, "remove Debian's empty cluster of one host", has_debians, remove_debians},
     {PREPARES | JOINS, "set the password of hacluster", is_unauthorised, set_password},
 

@@ -418,6 +418,7 @@ enum al_answer al_ask(enum al_cause cause, struct al_case *c)
 	    [AL_FENCING] = fencing,
 	    [AL_REPOSITORY] = al_repository_trouble,
 	    [AL_SPACE] = space,
+	    [AL_DISK] = al_disk_is_sick,
 	    [AL_AWAY] = away,
 	};
 	return question[cause](c);

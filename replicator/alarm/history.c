@@ -23,6 +23,7 @@ const struct al_cause_names al_cause[AL_CAUSES] = {
     [AL_FENCING] = {"fencing", "fencing or witness", 1},
     [AL_REPOSITORY] = {"repository", "backup repository", 3},
     [AL_SPACE] = {"space", "space runs out", 1},
+    [AL_DISK] = {"disk", "sick disk", 5},
     [AL_AWAY] = {"away", "service away", 1},
     [AL_MOVE] = {"move", "moved", 1},
     [AL_RESTART] = {"restart", "restarted", 1},

@@ -33,6 +33,7 @@ enum al_cause {
 	AL_FENCING,
 	AL_REPOSITORY,
 	AL_SPACE,
+	AL_DISK,
 	AL_AWAY,
 	AL_ALARMS, /* what follows is only recorded */
 	AL_MOVE = AL_ALARMS,
@@ -44,7 +45,7 @@ enum al_cause {
 
 /* A release drops the events of causes that came later, so it neither judges, sends nor counts
  * them. 1 is release 0.2.0, 2 is 0.3.0. */
-#define AL_EDITION 4
+#define AL_EDITION 5
 
 struct al_cause_names {
 	const char *key, *headline;

@@ -53,6 +53,10 @@ enum al_answer al_repository_trouble(struct al_case *c);
 enum al_answer al_backup_missing(struct al_case *c);
 enum al_answer al_drill_failed(struct al_case *c);
 
+/* disk.c */
+void al_follow_disk_speed(struct al_judge *j, const struct al_site *site);
+enum al_answer al_disk_is_sick(struct al_case *c);
+
 /* alike.c. The same: apart from the unit's name and times of day. */
 enum al_likeness { AL_UNLIKE, AL_OTHER_FIGURES, AL_SAME };
 enum al_likeness al_alike(const struct al_event *a, const struct al_event *b, enum al_told tells);

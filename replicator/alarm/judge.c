@@ -167,7 +167,8 @@ static void follow_verify(struct round *r, struct al_memory *memory, const struc
 	if (found)
 		al_say(e,
 		       "%llu difference%s between the copies on %s and %s. vmtwin repairs the copy "
-		       "on %s. Check the disks and the memory of both hosts.",
+		       "on %s, and what either disk cannot read. Check the disks and the memory of "
+		       "both hosts.",
 		       found, found == 1 ? "" : "s", unit->host[0].name, e->host, e->host);
 	else
 		al_say(e, "both copies equal.");
@@ -292,7 +293,9 @@ void al_judge(struct al_judge *j, const struct al_site *site, struct al_history 
 	j->clock_s = site->clock_s;
 	if (site->news[0]->vmtwind && site->joined)
 		judge_units(&r);
+	al_follow_disk_speed(j, site);
 	for (int i = 0; i < 2; i++) {
+		judge_cause(&r, AL_DISK, &j->host[i], NULL);
 		judge_cause(&r, AL_SPACE, &j->host[i], NULL);
 		judge_cause(&r, AL_AWAY, &j->host[i], NULL);
 	}

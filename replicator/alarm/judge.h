@@ -4,8 +4,8 @@
  * has been over for long enough. docs/guide/MONITORING.md has the rules. Pure.
  *
  *   causes.c  does a cause hold now, and in which words     trip.c  a VM's way to the other host
- *   judge.c   for how long; raising and ending events         backups.c  the causes of backups and
- * drills
+ *   judge.c   for how long; raising and ending events       disk.c  the signs of a sick disk
+ *   backups.c  the causes of backups and drills
  */
 #ifndef VMTWIN_ALARM_JUDGE_H
 #define VMTWIN_ALARM_JUDGE_H
@@ -53,6 +53,14 @@ struct al_trip {
 	bool cut_off; /* this host has been without quorum */
 };
 
+/* Of a host's disks. */
+struct al_speed {
+	uint64_t requests, busy_us; /* its workers' sums when the present sample began */
+	uint64_t us, other_us;	    /* for a request in the last sample, and on the other host */
+	unsigned slow;		    /* samples in a row */
+	bool unknown;		    /* other work disturbs the samples, or a host is missing */
+};
+
 struct al_memory {
 	char unit[VT_UNIT_NAME_MAX + 1];
 	struct al_timer timer[AL_ALARMS];
@@ -60,6 +68,8 @@ struct al_memory {
 	bool excused; /* the second copy is missing because of planned work, or was never seen */
 	bool planned; /* so it is no trouble now */
 	char fullest[VT_UNIT_NAME_MAX + 1]; /* of a host: the unit whose space ran out */
+	struct al_speed speed;
+	struct sv_disk disk;
 	uint64_t done_bytes;
 	int64_t takeover_s;	  /* the longer one of the last forecasts */
 	uint64_t failure[8];	  /* what stands for Pacemaker's last failures of the unit */
@@ -73,6 +83,7 @@ struct al_judge {
 	char record[24]; /* of the other host's last fencing */
 	int64_t fenced, fenced_s;
 	int64_t cut_off_s; /* when this host was without quorum last */
+	int64_t sample_s;  /* when the present sample of the disks' speed began */
 	bool looked;	   /* at the units */
 	struct al_memory host[2];
 	unsigned units;

@@ -78,6 +78,7 @@ void al_news_put(const struct al_news *news, struct json_object *to)
 	vt_json_bool(to, "pacemaker", news->pacemaker);
 	vt_json_bool(to, "busy", news->busy);
 	vt_json_bool(to, "misconfigured", news->misconfigured);
+	vt_json_text(to, "drives", news->drives);
 	vt_json_id(to, "digest", news->digest);
 	vt_json_id(to, "stir", news->stir);
 	struct json_object *targets = vt_json_array(to, "targets"),
@@ -129,6 +130,7 @@ void al_news_take(struct al_news *news, const struct json_object *from)
 	news->pacemaker = vt_json_get_bool(from, "pacemaker");
 	news->busy = vt_json_get_bool(from, "busy");
 	news->misconfigured = vt_json_get_bool(from, "misconfigured");
+	vt_text_line(news->drives, sizeof news->drives, vt_json_get_text(from, "drives"));
 	news->digest = vt_json_get_id(from, "digest");
 	news->stir = vt_json_get_id(from, "stir");
 	news->targets = count_of(targets, VT_TARGETS_MAX);

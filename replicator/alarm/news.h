@@ -15,6 +15,7 @@
 
 #define AL_VMS_MAX 256 /* further ones are not listed */
 #define AL_VM_TEXT 256
+#define AL_DRIVES_TEXT 300
 
 struct al_figures {
 	char unit[VT_UNIT_NAME_MAX + 1];
@@ -36,9 +37,10 @@ struct al_news {
 	bool vmtwind, pacemaker; /* they answer */
 	bool busy; /* it sends a message, or knows that more belongs in the next one */
 	bool misconfigured;
-	unsigned edition; /* of the other host: AL_EDITION of its release */
-	uint64_t digest;  /* of its history */
-	uint64_t stir;	  /* changes when libvirt starts, stops or pauses a VM there */
+	char drives[AL_DRIVES_TEXT]; /* what mdraid and SMART find wrong */
+	unsigned edition;	     /* of the other host: AL_EDITION of its release */
+	uint64_t digest;	     /* of its history */
+	uint64_t stir;		     /* changes when libvirt starts, stops or pauses a VM there */
 	unsigned targets, units, vms, backups;
 	struct al_turn target[VT_TARGETS_MAX];
 	struct al_figures unit[VT_UNITS_MAX];

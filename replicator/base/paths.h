@@ -28,6 +28,7 @@
 #define VT_WITNESS_PATH VT_LIBEXEC_DIR "/vmtwin-witness"
 #define VT_VMDOWN_PATH VT_LIBEXEC_DIR "/vmtwin-vmdown"
 #define VT_VMPAUSE_PATH VT_LIBEXEC_DIR "/vmtwin-vmpause"
+#define VMTWIN "/usr/sbin/vmtwin"
 #define VT_READY_PATH VT_LIBEXEC_DIR "/vmtwin-ready"
 #define VT_SETUP_PATH VT_LIBEXEC_DIR "/vmtwin-setup"
 #define VT_VM_AGENT_PATH "/usr/lib/ocf/resource.d/vmtwin/vm"

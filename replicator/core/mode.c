@@ -65,11 +65,16 @@ void mode_note_memory(struct vc_state *s)
 		memset(s->d.boot_id + 8, VC_BOOT_AHEAD, 8);
 }
 
-bool mode_ahead(const struct vc_state *s)
+bool vc_ran_ahead(const struct vc_durable *d)
 {
 	uint8_t ahead[8];
 	memset(ahead, VC_BOOT_AHEAD, sizeof ahead);
-	return memcmp(s->d.boot_id + 8, ahead, sizeof ahead) == 0;
+	return memcmp(d->boot_id + 8, ahead, sizeof ahead) == 0;
+}
+
+bool mode_ahead(const struct vc_state *s)
+{
+	return vc_ran_ahead(&s->d);
 }
 
 bool mode_has_tail(const struct vc_state *s)

@@ -66,4 +66,7 @@ struct vc_durable {
 	struct vc_eralog log;
 };
 
+/* In the last pair era a flush may have been acknowledged that only one host has: mode async. */
+bool vc_ran_ahead(const struct vc_durable *d);
+
 #endif

@@ -46,6 +46,11 @@ int cb_open(int dir, const char *path)
 	return rc;
 }
 
+int cb_open_writable(int dir, const char *path)
+{
+	return open_beneath(dir, path, O_RDWR | O_NONBLOCK);
+}
+
 ssize_t cb_read(int fd, uint8_t *mem, size_t length, uint64_t offset)
 {
 	size_t at = 0;

@@ -16,6 +16,8 @@ int cb_stat(int dir, const char *path, struct stat *st);
  * -ELOOP: there is a link on the way.
  */
 int cb_open(int dir, const char *path);
+/* For reading and writing. Results as of cb_open. */
+int cb_open_writable(int dir, const char *path);
 /* Fills mem (CB_ALIGN) from a place that is a multiple of CB_ALIGN, up to the end of the file. The
  * rest becomes zero. Bytes read, or negative errno. */
 ssize_t cb_read(int fd, uint8_t *mem, size_t length, uint64_t offset);

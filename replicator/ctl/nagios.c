@@ -60,11 +60,12 @@ static void count_unit(struct tally *t, const struct json_object *unit)
 		host, vt_json_get_text(health, "text"));
 }
 
-/* Space runs out while everything is green. */
+/* Space runs out, and a disk gets sick, while everything is green. */
 static void count_alarm(struct tally *t, const struct json_object *alarm)
 {
+	const char *cause = vt_json_get_text(alarm, "cause");
 	t->alarms++;
-	if (t->code != NAGIOS_OK || strcmp(vt_json_get_text(alarm, "cause"), "space") != 0)
+	if (t->code != NAGIOS_OK || (strcmp(cause, "space") != 0 && strcmp(cause, "disk") != 0))
 		return;
 	t->code = NAGIOS_WARNING;
 	vt_fail(&t->worst, 0, "%s", vt_json_get_text(alarm, "text"));

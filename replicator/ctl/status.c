@@ -19,7 +19,7 @@ static void show_without(struct sv_look *look, const char *unit, bool json)
 	sv_look_at_workers(look, unit);
 	if (look->list.count == 0)
 		return;
-	sv_look_at_backups(look);
+	sv_look_at_watch(look);
 	if (json) {
 		sv_print_json(stdout, &look->list);
 		return;
@@ -62,7 +62,7 @@ static int look(const char *unit, bool json)
 	    seen.list.count > 0 ? pacemaker_ask(PACEMAKER_GLANCE_MS, NULL) : NULL;
 	sv_look_at_vms(&seen, view);
 	free(view);
-	sv_look_at_backups(&seen);
+	sv_look_at_watch(&seen);
 	return show(unit, &seen.list, json);
 }
 

@@ -12,12 +12,15 @@
 #include <unistd.h>
 
 #include "base/paths.h"
+#include "base/report/state.h"
+#include "base/report/states.h"
 #include "ctl/ask.h"
 #include "ctl/verify.h"
 #include "ctl/work.h"
 
 #define ANSWER_MS 10000
 #define LOOK_MS 500
+#define DUE_S (30 * 86400)
 #define AWAY_S 50	   /* vmtwind may be restarted meanwhile; the worker waits for a minute */
 #define NO_LIST 1000000000 /* more than there can be differences */
 
@@ -106,11 +109,12 @@ static int report(const char *unit, const struct vt_kv *end, bool json)
 	return strcmp(daemon_word(end, "found"), "0") == 0 ? EX_DONE : EX_DIFFERENT;
 }
 
-static int verify(const char *unit, bool repair, bool json)
+/* wish: a key of the request, or NULL. */
+static int verify(const char *unit, const char *wish, bool json)
 {
 	struct vt_kv reply;
 	struct vt_fail fail = {0};
-	int rc = daemon_ask("verify", unit, "repair", repair, ANSWER_MS, &reply, &fail);
+	int rc = daemon_ask("verify", unit, wish, 1, ANSWER_MS, &reply, &fail);
 	if (rc == -ENOSYS)
 		return vt_error(EX_FAILED,
 				"%s: the unit's worker on this host was started by an older "
@@ -128,36 +132,89 @@ static int verify(const char *unit, bool repair, bool json)
 	return report(unit, &reply, json);
 }
 
+/* ---- for the timer ---- */
+
+/* The history has the comparisons of both hosts. One from the future was made by a wrong clock. */
+static bool is_due(const struct json_object *unit)
+{
+	const char *state = vt_json_get_text(vt_json_at(vt_json_get(unit, "hosts"), 0), "state");
+	return vt_mirror_of(state) == VT_MIRROR_PRIM && vt_json_get_number(unit, "copies") == 2 &&
+	       llabs(time(NULL) - vt_json_get_number(unit, "last_verify")) >= DUE_S;
+}
+
+/* A comparison takes hours, so the state is read again for each unit. False: none is left. */
+static bool verify_if_due(size_t index, int *code)
+{
+	struct vt_fail fail = {0};
+	struct json_object *state = vt_state_load(&fail);
+	bool known = state && vt_state_is_fresh(state, &fail);
+	const struct json_object *unit =
+	    known ? vt_json_at(vt_json_get(state, "units"), index) : NULL;
+	const char *name = vt_json_get_text(unit, "unit");
+	int own = EX_DONE;
+	if (!known)
+		own = vt_error(EX_FAILED, "what is due is not known: %s", fail.text);
+	else if (is_due(unit) && vt_json_get(vt_json_at(vt_json_get(state, "hosts"), 0), "disk"))
+		own = vt_error(EX_FAILED,
+			       "%s: it is not compared, because this host's disk is sick and its "
+			       "bytes "
+			       "would win; run `vmtwin move %s`",
+			       name, name);
+	else if (is_due(unit))
+		own = verify(name, "gentle", false);
+	*code = own == EX_DONE || own == EX_ELSEWHERE ? *code : own;
+	bool more = unit && !cw_stopped();
+	json_object_put(state);
+	return more;
+}
+
+static int verify_due(void)
+{
+	int code = EX_DONE;
+	for (size_t index = 0; verify_if_due(index, &code); index++)
+		;
+	return code;
+}
+
 int verify_command(const struct vt_call *call)
 {
-	struct cv_kept kept = {0};
-	bool repair = vt_given(call, "repair");
-	bool json = vt_given(call, "json");
-	bool list = vt_given(call, "list");
-	kept.name = vt_value(call, "delete", NULL);
-	bool yes = vt_given(call, "yes");
-	kept.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
-	const char *unit = call->unit;
-	if (repair + list + (kept.name != NULL) > 1 || (json && (list || kept.name)))
-		return vt_error(EX_BAD_USAGE, "--repair, --list and --delete exclude each other, "
-					      "and --json goes with a comparison only");
+	bool repair = vt_given(call, "repair"), json = vt_given(call, "json"),
+	     list = vt_given(call, "list"), due = vt_given(call, "due"),
+	     yes = vt_given(call, "yes");
+	const char *drop = vt_value(call, "delete", NULL), *undo = vt_value(call, "undo", NULL);
+	const struct cv_kept kept = {.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR),
+				     .name = undo ? undo : drop};
+	int others = due + list + (drop != NULL) + (undo != NULL);
+	if (others + (repair || json) > 1)
+		return vt_error(EX_BAD_USAGE,
+				"--repair, --due, --list, --delete and --undo exclude each other, "
+				"and --json goes with a comparison only");
+	if (due == (call->unit != NULL))
+		return vt_error(EX_BAD_USAGE,
+				"name one unit, or give --due; see `vmtwin verify --help`");
+	if (due)
+		return verify_due();
 	if (list)
-		return cv_list(unit, &kept);
+		return cv_list(call->unit, &kept);
 	if (kept.name)
-		return cv_delete(unit, &kept, yes);
-	return verify(unit, repair, json);
+		return undo ? cv_undo(call, &kept, yes) : cv_delete(call->unit, &kept, yes);
+	return verify(call->unit, repair ? "repair" : NULL, json);
 }
 
 const char verify_help[] =
     "Usage: vmtwin verify UNIT [--repair] [--json]\n"
-    "       vmtwin verify UNIT --list | --delete NAME\n\n"
+    "       vmtwin verify UNIT --list | --undo NAME | --delete NAME\n"
+    "       vmtwin verify --due\n\n"
     "Run it on the host that has the VM. It compares names, attributes and content, and\n"
     "names each file and range that differs. The other copy is repaired from this host's,\n"
     "which is what the VM reads, and cannot take over until then. What is replaced is kept.\n"
+    "What one disk cannot read is taken from the other.\n"
     "The VM's own reads and writes come first. To stop it, press Ctrl-C.\n\n"
     "  --repair         needed only while a worker older than 0.2.0 runs\n"
     "  --json           for programs\n"
+    "  --due            gently compare this host's units that were not compared for 30 days\n"
     "  --list           show the replaced bytes that are kept\n"
+    "  --undo NAME      put those of one repair back, on both hosts; the VM must be stopped\n"
     "  --delete NAME    delete those of one repair permanently\n"
     "  --yes            do not ask; for scripts\n"
     "  --unit-dir DIR   directory of the unit files (default: " VT_UNIT_DIR ")\n\n"

@@ -32,5 +32,10 @@ struct cv_kept {
 };
 int cv_list(const char *unit, const struct cv_kept *kept);
 int cv_delete(const char *unit, const struct cv_kept *kept, bool yes);
+/* Prints the list of the one that is named. Its directory goes to path[DIR_PATH_MAX]. */
+int cv_show(const char *unit, const struct cv_kept *kept, char *path);
+
+/* ---- verify_undo.c */
+int cv_undo(const struct vt_call *call, const struct cv_kept *kept, bool yes);
 
 #endif

@@ -84,10 +84,9 @@ int cv_list(const char *unit, const struct cv_kept *kept)
 	return EX_DONE;
 }
 
-int cv_delete(const char *unit, const struct cv_kept *kept, bool yes)
+int cv_show(const char *unit, const struct cv_kept *kept, char *path)
 {
-	char dir[DIR_PATH_MAX], path[DIR_PATH_MAX];
-	struct vt_fail fail = {0};
+	char dir[DIR_PATH_MAX];
 	int code = find_dir(unit, kept, dir);
 	if (code != EX_DONE)
 		return code;
@@ -99,6 +98,16 @@ int cv_delete(const char *unit, const struct cv_kept *kept, bool yes)
 				unit, kept->name, unit);
 	printf("%s\n", kept->name);
 	print_list(path);
+	return EX_DONE;
+}
+
+int cv_delete(const char *unit, const struct cv_kept *kept, bool yes)
+{
+	char path[DIR_PATH_MAX];
+	struct vt_fail fail = {0};
+	int code = cv_show(unit, kept, path);
+	if (code != EX_DONE)
+		return code;
 	printf("These bytes will be deleted permanently.\n");
 	code = ask_confirmation(unit, yes);
 	if (code != EX_DONE)

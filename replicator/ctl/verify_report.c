@@ -133,6 +133,19 @@ static void tell_kept(const char *unit, const char *what, const char *dir, const
 		       what, dir, host, unit, strrchr(dir, '/') ? strrchr(dir, '/') + 1 : dir);
 }
 
+static void tell_replaced(const char *unit, const struct vt_kv *end)
+{
+	const char *dir = daemon_word(end, "kept-in"), *host = daemon_word(end, "host");
+	const char *name = strrchr(dir, '/');
+	long on_both = vt_kv_long(end, "kept-on-both", -1); /* older workers keep no way back */
+	tell_kept(unit, "The replaced bytes are", dir, on_both == 1 ? "both hosts" : host);
+	if (name && on_both >= 0)
+		printf("If the copy on %s was the wrong one, take the repair back: `vmtwin stop "
+		       "%s`, then "
+		       "`vmtwin verify %s --undo %s`.\n",
+		       host, unit, unit, name + 1);
+}
+
 /* False: the other host's state is as it was. */
 static bool tell_state(const struct vt_kv *end)
 {
@@ -165,7 +178,7 @@ static void tell_next(const char *unit, const struct vt_kv *end, const struct cv
 		printf("Where content differed, %s received the bytes of %s, because the VM reads "
 		       "those.\n",
 		       peer, host);
-	tell_kept(unit, "The replaced bytes are", daemon_word(end, "kept-in"), host);
+	tell_replaced(unit, end);
 	tell_kept(unit, "The files that were set aside are", daemon_word(end, "aside-in"), peer);
 	if (tell_state(end)) {
 		if (seen->unread)
@@ -198,10 +211,10 @@ static void note_kind(struct cv_seen *seen, const struct vt_kv *page, long i)
 {
 	const char *kind = value(page, i, "kind");
 	bool repaired = value(page, i, "repaired")[0] == '1';
-	if (strcmp(kind, "unread") == 0)
+	if (repaired)
+		seen->repaired |= strcmp(kind, "content") == 0;
+	else if (strcmp(kind, "unread") == 0)
 		seen->unread = true;
-	else if (repaired)
-		seen->repaired = true;
 	else if (strcmp(kind, "content") == 0 ||
 		 (strcmp(kind, "unreadable") == 0 && value(page, i, "to")[0])) /* a range */
 		seen->content = true;

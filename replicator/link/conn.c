@@ -280,7 +280,7 @@ static int choose_dest(struct vl_conn *c)
 {
 	bool own = c->h.type == VF_HELLO || c->h.type == VF_PING;
 	bool urgent = c->h.type == VF_ACK || c->h.type == VF_CORE || c->h.type == VF_NEED ||
-		      c->h.type == VF_FOUND || c->h.type == VF_DIRTY;
+		      c->h.type == VF_FOUND || c->h.type == VF_DIRTY || c->h.type == VF_BLOCK;
 	if ((c->state == CONN_HELLO) != (c->h.type == VF_HELLO) ||
 	    (own && c->h.length > sizeof c->small)) {
 		vl_conn_fail(c, "the peer at %s broke the protocol: frame type %u, %u bytes",

@@ -403,7 +403,7 @@ int vl_say_hello(struct vl_conn *c)
 	int len = vh_encode(&hello, payload);
 	if (len < 0)
 		return len;
-	struct vf_header h = {.type = VF_HELLO, .length = (uint32_t)len};
+	struct vf_header h = {.type = VF_HELLO, .length = (uint32_t)len, .offset = VF_HEALS};
 	h.flags = link->abilities | (c->spare ? VF_SPARE : 0);
 	/* A network that loses large packets lets the handshake pass, and would then hold every
 	 * write. So hello fills some, and what comes before it goes out by itself: the peer is to
@@ -471,6 +471,7 @@ void vl_on_hello(struct vl_conn *c)
 	c->peer_hands_over = c->h.flags & VF_HANDS_OVER;
 	c->peer_unpacks = c->h.flags & VF_UNPACKS;
 	c->peer_logs = c->h.flags & VF_LOGS;
+	c->peer_heals = c->h.offset & VF_HEALS;
 	c->sealed = c->h.flags & link->abilities & VF_SEALED;
 	if (!link->config.connector)
 		c->spare = c->h.flags & VF_SPARE;

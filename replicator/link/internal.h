@@ -93,6 +93,7 @@ struct vl_conn {
 	bool peer_promises; /* and VF_PROMISES */
 	bool peer_compares; /* and VF_COMPARES */
 	bool peer_logs;	    /* and VF_LOGS */
+	bool peer_heals;    /* and VF_HEALS */
 	bool peer_hands_over, peer_unpacks;
 	bool sealed;  /* both said VF_SEALED */
 	bool spare;   /* made to take over */

@@ -232,6 +232,11 @@ bool vl_peer_unpacks(const struct vl_link *link)
 	return link->up && link->up->peer_unpacks;
 }
 
+bool vl_peer_heals(const struct vl_link *link)
+{
+	return link->up && link->up->peer_heals;
+}
+
 bool vl_peer_logs(const struct vl_link *link)
 {
 	return link->up && link->up->peer_logs;

@@ -92,6 +92,8 @@ bool vl_peer_compares(const struct vl_link *link);
 bool vl_peer_hands_over(const struct vl_link *link);
 /* It said VF_UNPACKS. */
 bool vl_peer_unpacks(const struct vl_link *link);
+/* It said VF_HEALS. */
+bool vl_peer_heals(const struct vl_link *link);
 /* It keeps an activity log (VF_LOGS). */
 bool vl_peer_logs(const struct vl_link *link);
 /*

@@ -71,6 +71,7 @@ static void flush_cqe(struct vr_op *io, int res, bool more)
 {
 	struct path_op *child = (struct path_op *)io, *op = child->owner;
 	(void)more;
+	path_disk_did(child);
 	vs_flush_end(child->inode, child->dirt, res >= 0);
 	first_error(op,
 		    res == -ENOMEM ? -EIO : res); /* a write was lost for it, and it is told once */
@@ -94,7 +95,7 @@ static void flush_one(struct path_op *op, struct vs_inode *inode, bool datasync)
 	bool only_data = datasync && !(child->dirt & VS_META);
 	io_uring_prep_fsync(sqe, fd, only_data ? IORING_FSYNC_DATASYNC : 0);
 	child->io.done = flush_cqe;
-	vr_attach(sqe, &child->io);
+	path_disk_gets(child, sqe);
 }
 
 /* All directories, or all other inodes, that are dirty now. */
@@ -150,7 +151,7 @@ static void tell_shortage(struct data_path *path, int res)
 	path->pipeline->short_ns = now;
 }
 
-/* A shortage says nothing about the disk. If it lasts, path_check_disk or the caller's limit ends
+/* A shortage says nothing about the disk. If it lasts, path_disk_overdue or the caller's limit ends
  * the wait. */
 static void settled(struct path_op *op, int res)
 {

@@ -64,7 +64,11 @@ struct pipeline {
 	uint64_t answered_ns; /* when the disk answered a question last */
 	uint64_t room_ns;     /* the disk is asked for its free space again then */
 	bool room;
-	uint64_t unread_log_ns; /* a failed read was logged then */
+	uint64_t unread_log_ns; /* runs ahead of the clock with each failed read that is told */
+	TAILQ_HEAD(, path_op) at_disk; /* reads, writes and flushes, by age */
+	uint64_t counted_ns;	       /* disk_busy_ns is counted up to then */
+	uint64_t lively_ns;	       /* when a request ended last */
+	struct path_queue probing;     /* see path_awaits_disk */
 
 	/* events.c */
 	struct vr_timer defer_timer;
@@ -82,6 +86,10 @@ static inline bool path_is_answered(const struct path_op *op)
 
 /* op.c: makes op a new one. It need not come from the free list. */
 struct path_op *path_op_init(struct data_path *path, struct path_op *op);
+
+/* disk.c: around each request to the disk. path_disk_gets also attaches op to the entry. */
+void path_disk_gets(struct path_op *op, struct io_uring_sqe *sqe);
+void path_disk_did(struct path_op *op);
 
 /* events.c */
 void path_report_deferred(struct vr_timer *defer_timer);

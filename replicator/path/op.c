@@ -82,6 +82,8 @@ int pipeline_open(struct data_path *path, const struct path_hooks *hooks)
 	pipeline->held.tail = &pipeline->held.head;
 	pipeline->ready.tail = &pipeline->ready.head;
 	pipeline->held_flushes.tail = &pipeline->held_flushes.head;
+	pipeline->probing.tail = &pipeline->probing.head;
+	TAILQ_INIT(&pipeline->at_disk);
 	pipeline->defer_timer.fire = path_report_deferred;
 	return range_init(&pipeline->ranges, PATH_RANGES_MAX);
 }

@@ -28,6 +28,8 @@ struct path_move {
 /* Of the operations that were answered: their bytes, and the time that they took. */
 struct path_sums {
 	uint64_t read_bytes, read_ns, write_bytes, write_ns, flush_ns;
+	/* What this host's disk has done for anybody, and how long it had something to do. */
+	uint64_t disk_requests, disk_busy_ns;
 };
 
 struct path_progress {
@@ -53,6 +55,13 @@ struct path_events {
 	void (*stream_broken)(void *ctx, const char *text);
 	/* This host's disk failed an operation with something else than ENOSPC/EDQUOT. */
 	void (*disk_failed)(void *ctx, int error, const char *text);
+	/* It could not read a range. text NULL: too many have been told lately. May be NULL. */
+	void (*bad_sector)(void *ctx, const char *text, bool replaced);
+	/* It is to be asked something small, and path_disk_probed called. False, or NULL: it can't.
+	 */
+	bool (*probe)(void *ctx);
+	/* Source: a verification has found a difference that is not repaired yet. May be NULL. */
+	bool (*differs)(void *ctx);
 	/* The mount was taken away or its FUSE connection aborted from outside. */
 	void (*mount_gone)(void *ctx);
 	/* Source, after stream_resume: the peer acknowledged something that was held, or nothing
@@ -84,9 +93,11 @@ void path_drain(struct data_path *path, void (*done)(void *ctx), void *ctx);
  * perhaps before this returns. The first one also covers what an earlier process wrote. */
 void path_flush(struct data_path *path, void (*done)(void *ctx, int res), void *ctx);
 
-/* Reports this host's disk as failed if it has left a guest's operation, or a long one of the peer,
- * undone and was silent for limit_ns (S7). To be called now and then, now_ns on CLOCK_BOOTTIME. */
-void path_check_disk(struct data_path *path, uint64_t now_ns, uint64_t limit_ns);
+/* For how long the disk has left something undone and said nothing. now_ns: on CLOCK_BOOTTIME. */
+uint64_t path_disk_wait_ns(const struct data_path *path, uint64_t now_ns);
+/* That was too long (S7). A target breaks its stream, so that the other host's guest goes on. Any
+ * other gives the disk up. */
+void path_disk_overdue(struct data_path *path);
 /*
  * A flush waits for what everybody has written, and a hole may have any number of extents: such
  * work may take minutes on a disk that is well. So while it goes on the disk is asked something
@@ -95,10 +106,9 @@ void path_check_disk(struct data_path *path, uint64_t now_ns, uint64_t limit_ns)
 #define PATH_LONG_NS 600000000000u
 /* Since when such work is under way; 0: there is none. */
 uint64_t path_long_since(const struct data_path *path);
-/* The disk has just answered. */
-void path_disk_answered(struct data_path *path, uint64_t now_ns);
-/* Is the disk to be given up, with work that began at since_ns? */
-bool path_disk_silent(const struct data_path *path, uint64_t since_ns, uint64_t now_ns,
-		      uint64_t limit_ns);
+/* The question has ended, with an answer or an error. */
+void path_disk_probed(struct data_path *path, bool answered, uint64_t now_ns);
+/* As path_disk_wait_ns, for work that began at since_ns. */
+uint64_t path_disk_silence_ns(const struct data_path *path, uint64_t since_ns, uint64_t now_ns);
 
 #endif

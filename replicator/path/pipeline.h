@@ -12,6 +12,7 @@
  *
  *   changes/   what the peer may lack: the map of changes and the activity log
  *   stream/    frames to the peer and from it
+ *   heal/      fetches from the peer what this disk cannot read
  *   fuse/      the guest's requests become operations
  *   resync/    making the peer's copy equal: resync, repair, the older copy
  *   verify/    comparing both copies
@@ -25,6 +26,7 @@
 #define VMTWIN_PATH_PIPELINE_H
 
 #include <errno.h>
+#include <sys/queue.h>
 
 #include "base/log.h"
 #include "link/link.h"
@@ -47,6 +49,8 @@
 #define PATH_BATCH_GRAINS 16u
 #define PATH_BATCH (PATH_GRAIN * PATH_BATCH_GRAINS)
 #define PATH_HASH_SIZE 16u
+/* What a disk loses at once, and takes back without reading anything. */
+#define PATH_BLOCK 4096u
 
 struct path_op {
 	struct vr_op io; /* first: the ring gives it back */
@@ -102,6 +106,8 @@ struct path_op {
 	uint32_t rw_align; /* of direct I/O; 0: through the page cache */
 	uint8_t *rw_mem;
 	uint64_t rw_off, rw_len, rw_pos, rw_skip;
+	uint64_t rw_ns; /* when the disk got it */
+	TAILQ_ENTRY(path_op) at_disk;
 
 	/* flushes: a parent with one child an inode, and perhaps one for the whole store */
 	void (*flushed)(struct path_op *op, int res);
@@ -194,6 +200,9 @@ struct data_path {
 	uint32_t apply_count; /* operations of the peer */
 	uint32_t owed;	      /* of them, those that are written whatever becomes of the stream */
 
+	/* heal/ */
+	struct heal *heal;
+
 	/* fuse/ */
 	struct front *front;
 	uint64_t writes, reads, flushes; /* answered */
@@ -272,6 +281,12 @@ static inline bool path_refused(int res)
 	       path_short(res) || vs_protected(res);
 }
 
+/* A bad sector has many errors: ENODATA with direct I/O, EILSEQ from dm-integrity. */
+static inline bool path_unreadable(int res)
+{
+	return res < 0 && !path_refused(res);
+}
+
 /* ---- op.c ---- */
 
 /* 0 or -ENOMEM. pipeline_free is fine after either; no operation is in use then. */
@@ -305,21 +320,30 @@ void path_broken(struct data_path *path, const char *fmt, ...)
 /* ---- disk.c ---- */
 
 void path_disk_failed(struct data_path *path, int error, const char *what);
-/*
- * A read failed. A host that goes on alone has the only good copy: the error is the answer to that
- * read, and nothing else, for the guest may never need what is there. In a pair the other host has
- * it, and this disk is given up.
- */
+enum path_unread {
+	UNREAD_FETCHED,
+	UNREAD_OVERWRITTEN,
+	UNREAD_UNWRITTEN,
+	UNREAD_ON_BOTH,
+	UNREAD_ALONE,
+	UNREAD_OLDER_PEER,
+	UNREAD_PEER_LACKS,
+	UNREAD_IN_OLDER_COPY
+};
+/* If res is path_unreadable, that is told, with what has become of it. */
 void path_read_failed(struct data_path *path, struct vs_inode *inode, uint64_t offset,
-		      uint64_t length, int res, const char *what);
+		      uint64_t length, int res, enum path_unread outcome);
 #define PATH_UNREAD_TEXT 400
 /* "images/vm1.raw cannot be read at offset 0, length 65536: Input/output error" */
 void path_describe_unread(const struct data_path *path, struct vs_inode *inode, uint64_t offset,
 			  uint64_t length, int res, char out[PATH_UNREAD_TEXT]);
+/* Before a change of names, which would block the thread. True: the disk is asked first whether it
+ * is there, and op is started again by path_wait_none. */
+bool path_awaits_disk(struct path_op *op);
 /* There is so much free space that a write is unlikely to fail for lack of it. */
 bool path_has_room(struct data_path *path);
-/* Around work that path_check_disk is to watch: that of no operation, which the guest may wait for
- * all the same; and a flush or hole of the peer. */
+/* Around work that path_disk_wait_ns is to watch: that of no operation, which the guest may wait
+ * for all the same; and a flush or hole of the peer. */
 void path_aside_begins(struct data_path *path);
 void path_aside_ends(struct data_path *path);
 void path_long_begins(struct data_path *path);
@@ -361,6 +385,8 @@ static inline uint64_t path_key(const struct vs_inode *inode)
 
 /* One local request; rw_done gets what was done, or -errno. */
 void local_write(struct path_op *op, void (*done)(struct path_op *op, int res));
+/* The same for bytes that the file has had all along, so that no view has to save them. */
+void local_rewrite(struct path_op *op, void (*done)(struct path_op *op, int res));
 /* Reads into op->buf; op->payload is where the data begins. Shorter at the end of the file. */
 void local_read(struct path_op *op, void (*done)(struct path_op *op, int res));
 void local_zero(struct path_op *op, void (*done)(struct path_op *op, int res));

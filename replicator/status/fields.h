@@ -31,6 +31,8 @@ SHOWN(held)	  /* writes; told only while they are frozen */
 SHOWN(ring)	  /* corosync's ring that the data link uses */
 METRIC(lag_s, "lag_seconds", "Modes async and flush: how far the other host is behind.")
 METRIC(lag_bytes, "lag_bytes", "Modes async and flush: what the other host has not confirmed.")
+METRIC(bad_sectors, "bad_sectors", "Places that this host's disks could not read lately.")
+SHOWN(disk_wait_s)	     /* for so long its disk has not answered */
 NUMBER(uptodate, "uptodate") /* 1 or 0 */
 NUMBER(lease_ms, "lease_ms")
 NUMBER(stop_s, "stop_s")	    /* that the guest has left, while a stop is under way */

@@ -170,6 +170,15 @@ void sv_json_unprotected(struct json_object *host, const struct vt_unprotected *
 		vt_json_append_text(names, name);
 }
 
+void sv_json_disk(struct json_object *host, const struct sv_disk *disk)
+{
+	if (!disk->text[0])
+		return;
+	struct json_object *to = vt_json_object(host, "disk");
+	vt_json_text(to, "text", disk->text);
+	vt_json_text_or_null(to, "command", disk->command);
+}
+
 struct json_object *sv_json(const struct sv_list *list)
 {
 	struct json_object *document = vt_json_begin();
@@ -183,6 +192,7 @@ struct json_object *sv_json(const struct sv_list *list)
 		vt_json_bool(to, "local", i == 0);
 		vt_json_text(to, "state", sv_host_state_names[list->host[i].state]);
 		sv_json_unprotected(to, &list->host[i].unprotected);
+		sv_json_disk(to, &list->host[i].disk);
 	}
 	add_facts(document, list->facts);
 	return document;

@@ -10,6 +10,7 @@
 #include <xxhash.h>
 
 #include "base/report/state.h"
+#include "base/text/text.h"
 #include "domain/qemu_proc.h"
 #include "ipc/ask_daemon.h"
 #include "ipc/client.h"
@@ -177,11 +178,20 @@ static void add_watched(struct sv_backups *b, const struct json_object *unit, co
 	sv_backups_add(b, &watched);
 }
 
-void sv_look_at_backups(struct sv_look *look)
+static void take_disk(struct sv_disk *disk, const struct json_object *host)
+{
+	const struct json_object *from = vt_json_get(host, "disk");
+	vt_text_line(disk->text, sizeof disk->text, vt_json_get_text(from, "text"));
+	vt_text_line(disk->command, sizeof disk->command, vt_json_get_text(from, "command"));
+}
+
+void sv_look_at_watch(struct sv_look *look)
 {
 	struct json_object *state = vt_state_load(NULL);
 	const struct json_object *units =
 	    state && vt_state_is_fresh(state, NULL) ? vt_json_get(state, "units") : NULL;
+	for (size_t i = 0; units && i < 2; i++)
+		take_disk(&look->list.host[i].disk, vt_json_at(vt_json_get(state, "hosts"), i));
 	for (unsigned i = 0; i < look->list.count; i++) {
 		struct sv_unit *unit = &look->list.unit[i];
 		struct sv_backups *b = &look->backups[i];

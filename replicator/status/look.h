@@ -27,9 +27,8 @@ int sv_ask_fresh(const char *unit, struct vt_fail *fail);
 void sv_look_at_workers(struct sv_look *look, const char *unit);
 /* Adds the VMs' part. view NULL: Pacemaker does not answer. */
 void sv_look_at_vms(struct sv_look *look, const struct pacemaker_view *view);
-/* Adds backups and drills. What is configured, and what runs on the other host, vmtwin-watch knows.
- */
-void sv_look_at_backups(struct sv_look *look);
+/* Adds backups, drills and sick disks, of which vmtwin-watch knows most. */
+void sv_look_at_watch(struct sv_look *look);
 
 struct sv_glance {
 	struct vt_kv page;

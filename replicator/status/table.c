@@ -161,6 +161,17 @@ static void print_witness(FILE *out, const struct vt_kv *facts)
 	fputc('\n', out);
 }
 
+static void print_disk(FILE *out, const char *host, const struct sv_disk *disk)
+{
+	if (!disk->text[0])
+		return;
+	fputs("disk of ", out);
+	put_plain(out, host);
+	fputs(": ", out);
+	put_plain(out, VT_ADVICE(.text = disk->text, .command = disk->command));
+	fputc('\n', out);
+}
+
 void sv_print_third(FILE *out, const struct sv_list *list)
 {
 	const char *device = vt_kv_get(list->facts, "device"),
@@ -218,6 +229,8 @@ void sv_print_table(FILE *out, const struct sv_list *list, bool ansi)
 			sv_backups_add(&newest, list->unit[i].backups);
 		}
 	sv_repository_print(out, &newest, time(NULL));
+	for (int i = 0; i < 2; i++)
+		print_disk(out, list->host[i].name, &list->host[i].disk);
 	print_witness(out, list->facts);
 	sv_print_bmc_note(out, list);
 }

@@ -94,11 +94,17 @@ enum sv_host_state {
 
 extern const char *const sv_host_state_names[];
 
+/* What is wrong with a host's disks, as vmtwin-watch judges it. It changes no colour. */
+struct sv_disk {
+	char text[700], command[320]; /* "": nothing is */
+};
+
 struct sv_list {
 	struct {
 		const char *name; /* "": there is no unit to name it */
 		enum sv_host_state state;
 		struct vt_unprotected unprotected;
+		struct sv_disk disk;
 	} host[2];		   /* this one, the other one */
 	const struct vt_kv *facts; /* the first page: what concerns no unit is taken from it */
 	bool joined; /* vmtwind is in the cluster; else it takes the other host for gone */
@@ -153,6 +159,8 @@ void sv_print_third(FILE *out, const struct sv_list *list);
 void sv_print_unprotected(FILE *out, const struct sv_list *list);
 /* The same for one host, as the key "running_unprotected" of its JSON. */
 void sv_json_unprotected(struct json_object *host, const struct vt_unprotected *vms);
+/* As the key "disk" of a host. */
+void sv_json_disk(struct json_object *host, const struct sv_disk *disk);
 /* As the keys "progress", "eta_s" and so on, as far as they are known. */
 void sv_json_progress(struct json_object *to, const struct vt_progress *p);
 /* {"units": [...], "hosts": [...], "facts": {...}} */

@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
@@ -14,6 +15,7 @@
 #include "store/undo_record.h"
 #include "store/room.h"
 
+#define BLOCK 4096u		  /* that a disk loses at once */
 #define SPARE 64		  /* grains between two looks at the free space */
 #define SHORT (4 * VS_UNDO_GRAIN) /* the longest range that is read ahead */
 
@@ -109,18 +111,45 @@ static int append(struct vs_undo *old, uint64_t inode, uint64_t offset, uint32_t
 	return 0;
 }
 
+/* Zeroes stand for bad sectors. Directly, since the page cache fails their neighbours with them. */
+static ssize_t salvage(struct vs_undo_range *r, uint8_t *out, uint64_t offset)
+{
+	_Alignas(BLOCK) uint8_t block[BLOCK];
+	char link[32];
+	struct stat st;
+	size_t got = 0;
+	snprintf(link, sizeof link, "/proc/self/fd/%d", r->fd);
+	int fd = fstat(r->fd, &st) < 0 ? -1 : open(link, O_RDONLY | O_DIRECT | O_CLOEXEC);
+	if (fd < 0)
+		return -1;
+	while (got < VS_UNDO_GRAIN && offset + got < (uint64_t)st.st_size) {
+		size_t length = MIN(BLOCK, (uint64_t)st.st_size - offset - got);
+		if (pread(fd, block, BLOCK, (off_t)(offset + got)) < (ssize_t)length) {
+			memset(block, 0, BLOCK);
+			r->lost_from = r->lost_to ? r->lost_from : offset + got;
+			r->lost_to = offset + got + length;
+		}
+		memcpy(out + got, block, length);
+		got += length;
+	}
+	close(fd);
+	return (ssize_t)got;
+}
+
 /* Behind the end of the file there is nothing. That is kept, too: the file may have been longer,
  * and had a hole there. */
-static int keep_grain(struct vs_undo *old, const struct vs_undo_range *r, uint64_t offset)
+static int keep_grain(struct vs_undo *old, struct vs_undo_range *r, uint64_t offset)
 {
 	ssize_t n = pread(r->fd, old->buf + UNDO_HEAD, VS_UNDO_GRAIN, (off_t)offset);
+	if (n < 0 && errno == EIO)
+		n = salvage(r, old->buf + UNDO_HEAD, offset);
 	if (n < 0)
 		return -errno;
 	int rc = append(old, r->inode, offset, (uint32_t)n);
 	return rc < 0 ? rc : undo_table_add(&old->kept, r->inode, offset / VS_UNDO_GRAIN);
 }
 
-static int keep_range(struct vs_undo *old, const struct vs_undo_range *r)
+static int keep_range(struct vs_undo *old, struct vs_undo_range *r)
 {
 	uint64_t end = r->offset + r->length;
 	int rc = 0;

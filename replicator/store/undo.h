@@ -28,6 +28,7 @@ struct vs_undo_range {
 	int fd;	     /* of the file, for reading; closed */
 	bool zeroes; /* it is overwritten by zeroes: what is a hole may stay one */
 	int res;
+	uint64_t lost_from, lost_to; /* bad sectors in between were kept as zeroes; 0: none */
 };
 /* How many bytes are worth reading ahead for this range, from *offset; 0: none. */
 uint32_t vs_undo_ahead(const struct vs_undo_range *range, uint64_t *offset);

@@ -88,7 +88,7 @@ int vs_flush_whole(int fd)
 	bool whole = syncfs(fd) == 0;
 	int rc = sync_below(fd, ".", whole);
 	/* syncfs has told its error, once: the files must be asked now, whatever is short. How long
-	 * a flush may take is the worker's to say (path_check_disk). */
+	 * a flush may take is the worker's to say (path_disk_overdue). */
 	while (!whole && (rc == -EMFILE || rc == -ENFILE || rc == -ENOMEM)) {
 		usleep(SHORT_US);
 		rc = sync_below(fd, ".", false);

@@ -90,6 +90,11 @@ void vr_close(struct vr_ring *ring)
 	free(ring);
 }
 
+int vr_keep_open(struct vr_ring *ring, int fd)
+{
+	return io_uring_register_files(&ring->uring, &fd, 1);
+}
+
 static struct io_uring_sqe *get_sqe(struct vr_ring *ring)
 {
 	struct io_uring_sqe *sqe = io_uring_get_sqe(&ring->uring);

@@ -30,6 +30,8 @@ struct vr_timer {
  * that opens a ring is the one that runs it: no fork in between. */
 int vr_open(struct vr_ring **ring, unsigned entries);
 void vr_close(struct vr_ring *ring);
+/* One file stays open until the ring is closed and its last request has ended. 0 or -errno. */
+int vr_keep_open(struct vr_ring *ring, int fd);
 /*
  * A submission entry, never NULL (a full queue is submitted first). The caller preps it with
  * io_uring_prep_* and must then call vr_attach. It is handed to the kernel at the latest when the

@@ -4,9 +4,8 @@
 #define VMTWIN_UNIT_COMMAND_H
 
 #include "base/command.h"
+#include "base/paths.h"
 #include "base/log.h"
-
-#define VMTWIN "/usr/sbin/vmtwin"
 
 /* Exit codes, as vmtwin(8) documents them. */
 enum {

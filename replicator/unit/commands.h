@@ -36,7 +36,8 @@ COMMAND(log, "log", GROUP_LOOK, "UNIT", "lines|n=NUMBER follow|f json local",
 	"what happened to the unit on both hosts, when and why")
 COMMAND(metrics, "metrics", GROUP_LOOK, "", "output=FILE",
 	"print this host's metrics for Prometheus")
-COMMAND(verify, "verify", GROUP_LOOK, "UNIT", "repair json list delete=REPAIR yes unit-dir=DIR",
+COMMAND(verify, "verify", GROUP_LOOK, "[UNIT]",
+	"repair json due list delete=REPAIR undo=REPAIR yes unit-dir=DIR",
 	"compare both copies while the VM runs", .root = true)
 
 #define GROUP_VMS "Running VMs"

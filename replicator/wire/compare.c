@@ -5,6 +5,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#define REPAIR_FORMAT 1
+
 void vy_put_head(struct vt_wbuf *w, const struct vy_msg *m)
 {
 	vt_put_u64(w, m->token);
@@ -81,4 +83,39 @@ int vy_get_aside(const struct vy_msg *m, char *run, char *name)
 	vt_get_str(&r, name, MO_NAME_MAX + 1);
 	bool ok = vt_rbuf_done(&r) && mo_name_ok(run) && (!name[0] || mo_name_ok(name));
 	return ok && m->value > 0 && m->value <= UINT32_MAX ? 0 : -EBADMSG;
+}
+
+void vy_put_repair(struct vt_wbuf *w, const struct vy_repair *repair)
+{
+	vt_put_u8(w, REPAIR_FORMAT);
+	vt_put_u64(w, repair->offset);
+	vt_put_u32(w, repair->length);
+	vt_put_u64(w, repair->old_sum);
+	vt_put_u64(w, repair->new_sum);
+	vt_put_str(w, repair->file);
+}
+
+int vy_get_repair(struct vy_repair *repair, struct vt_rbuf *r)
+{
+	uint8_t format = vt_get_u8(r);
+	repair->offset = vt_get_u64(r);
+	repair->length = vt_get_u32(r);
+	repair->old_sum = vt_get_u64(r);
+	repair->new_sum = vt_get_u64(r);
+	vt_get_str(r, repair->file, sizeof repair->file);
+	bool fits = repair->length <= VY_REPAIR_LENGTH_MAX &&
+		    repair->offset <= (uint64_t)INT64_MAX - repair->length;
+	return !r->failed && format == REPAIR_FORMAT && fits ? 0 : -EBADMSG;
+}
+
+const uint8_t *vy_get_keep(const struct vy_msg *m, char *run, struct vy_repair *repair)
+{
+	struct vt_rbuf r;
+	vt_rbuf_init(&r, m->rest, m->rest_len);
+	vt_get_str(&r, run, MO_NAME_MAX + 1);
+	if (vy_get_repair(repair, &r) < 0)
+		return NULL;
+	const uint8_t *bytes = vt_get_ref(&r, repair->length);
+	bool ok = vt_rbuf_done(&r) && mo_name_ok(run) && m->value > 0 && m->value <= UINT32_MAX;
+	return ok ? bytes : NULL;
 }

@@ -21,6 +21,9 @@ enum vy_kind {
 	/* value: a number; rest: the name of the run, and a name in the directory, or "" for the
 	   file itself. It is moved out of the copy. Answer: the same number */
 	VY_ASIDE,
+	/* Only for a target that said VF_HEALS. value: a number; rest: the name of the run, a
+	   struct vy_repair, and the bytes that it replaces, to be kept. Answer: the same number */
+	VY_KEEP,
 	VY_KINDS
 };
 
@@ -44,6 +47,24 @@ int vy_get(struct vy_msg *m, const void *payload, size_t len);
 
 /* The two names of VY_ASIDE, into MO_NAME_MAX + 1 bytes each. 0 or -EBADMSG. */
 int vy_get_aside(const struct vy_msg *m, char *run, char *name);
+
+/* What is needed to take the repair of a range back (docs/internals/DISK-FORMAT.md). */
+struct vy_repair {
+	uint64_t offset;
+	uint32_t length;
+	uint64_t old_sum, new_sum; /* XXH3-64 of the target's bytes, and of the source's */
+	char file[4096];	   /* below the unit's directory */
+};
+
+#define VY_REPAIR_SUFFIX ".undo"
+#define VY_REPAIR_MAX (sizeof(struct vy_repair) + 2)
+#define VY_REPAIR_LENGTH_MAX 65536u
+
+void vy_put_repair(struct vt_wbuf *w, const struct vy_repair *repair);
+/* 0 or -EBADMSG. */
+int vy_get_repair(struct vy_repair *repair, struct vt_rbuf *r);
+/* The parts of VY_KEEP. Returns the bytes; NULL: it is malformed. */
+const uint8_t *vy_get_keep(const struct vy_msg *m, char *run, struct vy_repair *repair);
 
 /* How an entry differs; 0: it does not. */
 enum vy_differs {

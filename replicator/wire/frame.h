@@ -41,6 +41,11 @@ enum vf_type {
 	/* resync by maps: what is dirty in the target's map (wire/dirty_range.h), before it
 	 * acknowledges VF_TREE_END. No sequence number. Only for a source that asks */
 	VF_DIRTY,
+	/* Either host asks for the block at file and offset, which it cannot read. The answer
+	 * repeats these and seq, which is no number of the stream. Only for a peer that said
+	 * VF_HEALS */
+	VF_FETCH,
+	VF_BLOCK,
 	VF_TYPES
 };
 
@@ -53,6 +58,11 @@ enum vf_type {
 #define VF_LOGS 32 /* the speaker keeps an activity log, and knows the next offsets of VF_FLUSH */
 #define VF_HANDS_OVER 64 /* the speaker's core knows MOVE, WANT, GIVE and REFUSE */
 #define VF_UNPACKS 128	 /* the speaker takes packed payloads, and VF_RENAMES */
+/* offset of VF_HELLO: */
+#define VF_HEALS 1 /* the speaker answers VF_FETCH and VY_KEEP */
+/* flags of VF_BLOCK, which then has no payload: */
+#define VF_UNREADABLE 1 /* here too */
+#define VF_NOT_NOW 2	/* the copies may differ, or memory is short */
 /* offset of VF_TREE: */
 #define VF_RENAMES 1 /* its payload is a list of renames (wire/renames.h); before all entries */
 /* flags of VF_ZERO: FALLOC_FL_*, or with FALLOC_FL_KEEP_SIZE this one. Only for a peer that said

@@ -534,6 +534,8 @@ test_close_while_open() {
 . tests/dp/move.sh
 # shellcheck source=tests/dp/view.sh
 . tests/dp/view.sh
+# shellcheck source=tests/dp/sectors.sh
+. tests/dp/sectors.sh
 
 fresh
 declare -F "$VT_TEST" >/dev/null || fail "there is no such test" || exit

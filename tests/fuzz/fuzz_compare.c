@@ -23,6 +23,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	if (vy_get_aside(&m, run, name) == 0) /* neither leads out of its directory */
 		require(run[0] && !strchr(run, '/') && strcmp(run, "..") != 0 &&
 			!strchr(name, '/') && strcmp(name, "..") != 0);
+	struct vy_repair repair;
+	const uint8_t *kept = vy_get_keep(&m, run, &repair);
+	if (kept)
+		require(!strchr(run, '/') && strcmp(run, "..") != 0 &&
+			kept + repair.length == data + size);
 	vt_rbuf_init(&r, m.rest, m.rest_len);
 	while (vt_rbuf_left(&r) > 0 && vy_get_entry(&e, &r) == 0) {
 		vt_wbuf_init(&w, bytes, sizeof bytes);

@@ -499,7 +499,9 @@ static void command(struct pair *p)
 	} else if (strcmp(words[0], "check") == 0) {
 		stream_check_peer(n->path, vt_boottime_ns(),
 				  strtoull(words[2], NULL, 10) * 1000000u);
-		path_check_disk(n->path, vt_boottime_ns(), strtoull(words[2], NULL, 10) * 1000000u);
+		if (path_disk_wait_ns(n->path, vt_boottime_ns()) >
+		    strtoull(words[2], NULL, 10) * 1000000u)
+			path_disk_overdue(n->path);
 	} else if (strcmp(words[0], "verify") == 0) {
 		if (do_verify(n, words[2], words[3], &why))
 			return;

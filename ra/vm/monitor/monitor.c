@@ -204,23 +204,24 @@ static enum ocf_code monitor(struct ocf_run *run, struct guard_note *note, void 
 	return vm_disconnect(vm, code != OCF_SUCCESS && is_moving(vm, &moving) ? moving : code);
 }
 
-/* Its QEMU answers nobody then, and only the worker may resume it. */
-static bool is_paused_by_worker(const struct vm *vm)
+/* It is paused, or waits for the disk. Its QEMU may answer nobody then, and the worker decides. */
+static bool is_held_by_worker(const struct vm *vm)
 {
 	struct vt_kv seen;
 	return vm->unit && worker_ask(vm->unit, "monitor", WORKER_MS, &seen, NULL) == 0 &&
-	       (vm_role_says(&seen, "paused", "1") || vm_role_says(&seen, "resuming", "1")) &&
+	       (vm_role_says(&seen, "paused", "1") || vm_role_says(&seen, "resuming", "1") ||
+		vm_role_says(&seen, "stalled", "1")) &&
 	       qemu_proc_find(vm->domain) > 0;
 }
 
 enum ocf_code vm_monitor(struct vm *vm)
 {
-	if (is_paused_by_worker(vm)) {
+	if (is_held_by_worker(vm)) {
 		vm_guest_hangs(vm, NULL, NULL); /* its silence counts anew */
 		return OCF_SUCCESS;
 	}
 	enum ocf_code code = guard_run(vm->run, VM_GUARD_SHARE, monitor, vm);
-	if (code != OCF_SUCCESS && is_paused_by_worker(vm))
+	if (code != OCF_SUCCESS && is_held_by_worker(vm))
 		return OCF_SUCCESS;
 	/* This process has a reason only if it gave the look up. What was found before still holds.
 	 */

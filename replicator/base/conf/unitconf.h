@@ -37,6 +37,7 @@ struct vt_unitconf {
 	bool fast;			 /* timing = fast: the next three are as it makes them */
 	uint32_t link_timeout_ms;	 /* silence after which the data link is given up */
 	uint32_t lease_ms;		 /* how long this host may trust its last proof of quorum */
+	uint32_t disk_timeout_s;	 /* of a primary's disk; then the other host gets the VM */
 	uint32_t outdate_timeout_ms;	 /* for the answer to OUTDATE; then fencing is requested */
 	bool allow_unfenced;		 /* fence_vmtwin needs neither quorum nor a witness */
 	bool manual_failover;		 /* only the operator promotes a secondary */

@@ -56,6 +56,8 @@ UNIT_KEY("lag_max_mib", lag_max_mib, MIB, AT_START, VT_KEY_NUMBER(4, 256), .pres
 	 .may_differ = "The host that has the VM decides how much a failover may lose")
 UNIT_KEY("lag_max_s", lag_max_s, SECONDS, AT_START, VT_KEY_NUMBER(1, 20), .preset = "5",
 	 .may_differ = "The host that has the VM decides how much a failover may lose")
+UNIT_KEY("disk_timeout_s", disk_timeout_s, SECONDS, AT_START, VT_KEY_NUMBER(10, 600),
+	 .preset = "180", .may_differ = "Each host waits for its own disk")
 
 SITE_KEY("cluster", cluster, WORDS, BY_HAND, VT_KEY_TEXT(MODEL(cluster_fault)), .preset = "vmtwin")
 SITE_KEY("token_ms", token_ms, MS, BY_HAND, VT_KEY_NUMBER(1000, 30000),

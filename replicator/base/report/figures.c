@@ -18,4 +18,6 @@ const char *const vt_figure_name[VT_FIGURES] = {
     [VT_VERIFY_FOUND] = "verify_found",
     [VT_PAUSE_TIME] = "pause_time",
     [VT_PAUSE_MS] = "pause_ms",
+    [VT_DISK_REQUESTS] = "disk_requests",
+    [VT_DISK_BUSY_US] = "disk_busy_us",
 };

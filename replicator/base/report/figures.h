@@ -22,6 +22,8 @@ enum vt_figure {
 	VT_PAUSE_TIME, /* when the last pause began that its guest has outlived; 0: there was none
 			*/
 	VT_PAUSE_MS,
+	VT_DISK_REQUESTS, /* of this host's disk, in any role */
+	VT_DISK_BUSY_US,
 	VT_FIGURES
 };
 

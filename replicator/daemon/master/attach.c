@@ -198,6 +198,7 @@ void ma_send_status(struct ma_unit *unit)
 		vt_kv_add(kv, "colour", "%s", vt_colour_names[VT_RED]);
 		vt_kv_add(kv, "text", "%.200s", unit->trouble);
 	}
+	ma_disk_put(unit, kv);
 	ma_ready_put(unit, kv);
 	vt_unprotected_put(&unit->m->unprotected, kv);
 	const char *key, *value;

@@ -137,6 +137,8 @@ static void to_worker(struct ma_master *m, uint64_t sender, const struct vg_msg 
 		out.u.cpg.sender = sender;
 		out.u.cpg.len = msg->u.message.len;
 		memcpy(out.u.cpg.payload, msg->u.message.payload, msg->u.message.len);
+		if (sender != m->self)
+			ma_disk_overhear(unit, &out.u.cpg, false);
 	}
 	ma_worker_send(unit, &out);
 }

@@ -46,14 +46,14 @@ static void finish(struct ma_request *request, int rc, const char *text)
 }
 
 /* In place of a worker: none is there, or only for a moment none. */
-static void reply_role(struct vt_ipcs_conn *conn, bool restarting)
+static void reply_role(struct vt_ipcs_conn *conn, const char *role, bool restarting)
 {
 	struct vt_kv kv;
 	if (!conn)
 		return;
 	vt_kv_init(&kv);
 	vt_kv_add(&kv, "rc", "0");
-	vt_kv_add(&kv, "role", "%s", restarting ? "secondary" : "stopped");
+	vt_kv_add(&kv, "role", "%s", role);
 	vt_kv_add(&kv, "failed", "0");
 	if (restarting)
 		vt_kv_add(&kv, "restarting", "1");
@@ -147,12 +147,13 @@ static bool is_restarting(const struct ma_unit *unit)
 		if (r->unit == unit &&
 		    (vt_kv_get(&r->kv, "restart_ms") || vt_kv_get(&r->kv, "restart")))
 			return true; /* the old worker is ending, or the new one starting */
-	return unit->restarting;
+	return unit->restarting || unit->disk.worker != MA_KEPT;
 }
 
 static void end_restart(struct ma_unit *unit)
 {
 	unit->restarting = false;
+	unit->disk.worker = MA_KEPT;
 	ma_timer_stop(unit->m, &unit->restart_timer);
 }
 
@@ -195,6 +196,18 @@ void ma_control_pump(struct ma_unit *unit)
 			send_request(r);
 }
 
+void ma_control_stand_in(struct ma_unit *unit, bool primary)
+{
+	struct ma_request *next;
+	for (struct ma_request *r = unit->m->requests; r; r = next) {
+		next = r->next;
+		if (r->unit != unit || strcmp(r->cmd, "monitor") != 0)
+			continue;
+		reply_role(r->conn, primary ? "primary" : "secondary", is_restarting(unit));
+		remove_request(r);
+	}
+}
+
 void ma_control_reply(struct ma_unit *unit, const struct vw_request *reply)
 {
 	struct ma_request *r = unit->m->requests;
@@ -225,7 +238,7 @@ static void finish_gone(struct ma_request *r, const char *text)
 		return;
 	}
 	if (strcmp(r->cmd, "monitor") == 0 && r->unit->state == MA_DOWN) {
-		reply_role(r->conn, false);
+		reply_role(r->conn, "stopped", false);
 		remove_request(r);
 		return;
 	}
@@ -280,7 +293,7 @@ static bool answer_down(struct ma_unit *unit, struct vt_ipcs_conn *conn, const c
 		return true;
 	}
 	if (strcmp(cmd, "monitor") == 0 || strcmp(cmd, "stop") == 0) {
-		reply_role(conn, false);
+		reply_role(conn, "stopped", false);
 		return true;
 	}
 	snprintf(text, sizeof text, "unit %s is not started on this host", unit->name);
@@ -342,7 +355,7 @@ static void on_request(void *ctx, struct vt_ipcs_conn *conn, const struct vt_kv 
 		return;
 	}
 	if (strcmp(cmd, "monitor") == 0 && is_restarting(unit)) {
-		reply_role(conn, true);
+		reply_role(conn, "secondary", true);
 		return;
 	}
 	if (strcmp(cmd, "start") == 0 && vt_kv_get(kv, "restart")) {

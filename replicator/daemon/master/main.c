@@ -229,6 +229,7 @@ static int run(struct ma_master *m)
 	}
 	vt_log(VT_NOTICE, NULL, "started");
 	ma_ready_start(m);
+	ma_disk_start(m);
 	ma_units_scan(m);
 	ma_fence_start(m);
 	ma_witness_start(m);

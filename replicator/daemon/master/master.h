@@ -20,6 +20,7 @@
  *   witness.c  the host's witnesses
  *   running.c  which VMs run here, whoever has started them
  *   ready.c    what the judge of readiness says of each unit (ready.h)
+ *   disk.c     a disk that hangs or keeps losing sectors (disk.h)
  *   helper.c   programs that tell it lines: the watcher, the prober of the witnesses
  *   fence_agent.c  what fence_vmtwin is told; fence_words.c says it to people
  *   self_fence.c   when this host has to end itself, and the watchdog
@@ -48,6 +49,7 @@
 #include "core/fence_history.h"
 #include "core/guard.h"
 #include "core/verdict.h"
+#include "daemon/master/disk.h"
 #include "system/cpg.h"
 #include "ipc/server.h"
 #include "system/nodes.h"
@@ -197,6 +199,7 @@ struct ma_unit {
 	bool silent; /* the worker left a monitor unanswered: what it said last may not be so */
 	qb_loop_timer_handle timer;
 	struct ma_queue out;
+	struct ma_disk disk;
 
 	bool has_status, has_peer_status;
 	time_t vm_since; /* when its QEMU was started on this host; 0: there is none */
@@ -403,6 +406,7 @@ struct ma_master {
 	struct ma_stall stall;
 	struct ma_missing missing[VT_NODES_MAX]; /* by place in nodes */
 	struct ma_survivor survivor;
+	struct ma_disks disks;
 	struct ma_watcher watcher;
 	struct ma_witness witness;
 	struct ma_teller teller;
@@ -470,6 +474,7 @@ bool ma_unit_alive(struct ma_unit *unit); /* a worker of it lives, by its lock *
 void ma_unit_child_ended(struct ma_unit *unit, int status);
 void ma_unit_message(struct ma_unit *unit, struct vw_msg *msg);
 void ma_unit_silent(struct ma_unit *unit);	 /* the worker does not answer */
+void ma_unit_killed(struct ma_unit *unit);	 /* its worker has got SIGKILL: the peer is told */
 void ma_unit_disconnected(struct ma_unit *unit); /* the socket ended or was given up */
 void ma_unit_load_conf(struct ma_unit *unit);
 
@@ -495,6 +500,8 @@ void ma_worker_close(struct ma_unit *unit);
 /* control.c */
 int ma_control_open(struct ma_master *m, struct vt_fail *fail);
 void ma_control_pump(struct ma_unit *unit); /* sends what waited for the attachment */
+/* Answers the monitors that wait for the worker. */
+void ma_control_stand_in(struct ma_unit *unit, bool primary);
 void ma_control_reply(struct ma_unit *unit, const struct vw_request *reply);
 /* The worker is gone: its requests are answered. text says why. */
 void ma_control_gone(struct ma_unit *unit, const char *text);

@@ -76,8 +76,13 @@ static bool is_judged(const struct entry *e)
 static struct vt_ready shown(const struct entry *e)
 {
 	struct vt_ready r = {.state = VT_READY_UNTOLD};
-	if (!e->state[0] || is_judged(e))
-		return e->state[0] ? e->verdict : r;
+	if (!e->state[0])
+		return r;
+	if (is_judged(e)) {
+		r = e->verdict;
+		ma_disk_judge(e->unit->m, &r);
+		return r;
+	}
 	bool late = vt_boottime_ns() - e->since_ns > FIRST_MS * VT_NS_PER_MS;
 	r.checking = !late;
 	vt_ready_note(&r, VT_READY_DOUBT, VT_READY_HOST, late ? "vmtwin check" : "",
@@ -129,7 +134,8 @@ static void log_change(const struct ma_unit *unit, const char *host, const struc
 	snprintf(line, sizeof line, "%s: %s", host,
 		 well ? "ready again" : vt_ready_line(now, host, why));
 	vt_log(well ? VT_NOTICE : VT_WARN, unit->name, "%s", line);
-	vt_story_add(VT_UNIT_LOG(unit->name), line);
+	if (!unit->m->disks.stall)
+		vt_story_add(VT_UNIT_LOG(unit->name), line);
 }
 
 static void announce(struct ma_unit *unit)

@@ -110,7 +110,7 @@ static void add_peer(struct vt_kv *kv, unsigned n, const struct ma_unit *unit, c
 static void add_unit(struct vt_kv *kv, unsigned n, struct ma_unit *unit)
 {
 	const struct ma_master *m = unit->m;
-	struct vt_kv ready;
+	struct vt_kv own;
 	char number[32];
 	add(kv, n, "", "name", unit->name);
 	add(kv, n, "", "host", m->self_name);
@@ -123,22 +123,23 @@ static void add_unit(struct vt_kv *kv, unsigned n, struct ma_unit *unit)
 		add(kv, n, "", "rsc", unit->rsc);
 	if (unit->trouble[0])
 		add(kv, n, "", "trouble", unit->trouble);
+	if (unit->has_status && unit->silent) { /* of equal keys the first counts */
+		add(kv, n, "", "colour", vt_colour_names[VT_RED]);
+		add(kv, n, "", "text", unit->trouble);
+	}
+	vt_kv_init(&own);
+	ma_disk_put(unit, &own);
+	ma_ready_put(unit, &own);
+	add_all(kv, n, "", &own);
 	if (unit->has_status) {
 		snprintf(number, sizeof number, "%d", unit->status.score);
 		add(kv, n, "", "score", number);
-		if (unit->silent) { /* of equal keys the first counts */
-			add(kv, n, "", "colour", vt_colour_names[VT_RED]);
-			add(kv, n, "", "text", unit->trouble);
-		}
 		add_all(kv, n, "", &unit->status.kv);
 	} else {
 		add(kv, n, "", "state",
 		    vt_mirror_names[unit->state == MA_DOWN ? VT_MIRROR_STOP : VT_MIRROR_WAIT]);
 		add(kv, n, "", "colour", vt_colour_names[VT_RED]);
 	}
-	vt_kv_init(&ready);
-	ma_ready_put(unit, &ready);
-	add_all(kv, n, "", &ready);
 	if (unit->has_conf) {
 		add(kv, n, "", "directory", unit->conf.directory);
 		add(kv, n, "", "domain", unit->conf.domain);

@@ -2,7 +2,7 @@
 /*
  * Units and their workers' lives. A worker holds an exclusive lock on RUN/UNIT.pid as long as it
  * lives; only when that lock is free does it count as dead, and only then is the peer told so: the
- * peer may go on alone on this word (docs/internals/PROTOCOL.md).
+ * peer may go on alone on this word (docs/internals/PROTOCOL.md). disk.h has the one exception.
  */
 #include "daemon/master/master.h"
 
@@ -129,6 +129,16 @@ void ma_unit_load_conf(struct ma_unit *unit)
 			 fail.text[0] ? fail.text : strerror(-rc));
 }
 
+static void announce_end(struct ma_unit *unit)
+{
+	struct vg_msg msg = {.kind = VG_UNIT_DOWN, .u.incarnation = unit->incarnation};
+	memcpy(msg.unit, unit->name, sizeof msg.unit);
+	if (unit->incarnation != 0)
+		ma_group_send(unit->m, &msg);
+	unit->incarnation = 0;
+	ma_timer_stop(unit->m, &unit->disk.consent_timer);
+}
+
 static void gone(struct ma_unit *unit)
 {
 	char last_words[256];
@@ -139,17 +149,12 @@ static void gone(struct ma_unit *unit)
 		vt_log(VT_ERR, unit->name, "the worker (pid %d) died%s%s; see %s/%s.log",
 		       (int)unit->pid, last_words[0] ? ": " : "", last_words, VT_LOG_DIR,
 		       unit->name);
-	if (unit->incarnation != 0) {
-		struct vg_msg msg = {.kind = VG_UNIT_DOWN, .u.incarnation = unit->incarnation};
-		memcpy(msg.unit, unit->name, sizeof msg.unit);
-		ma_group_send(unit->m, &msg);
-	}
+	announce_end(unit);
 	remove_run_file(unit, "sock");
 	if (unit->pidfd >= 0)
 		close(unit->pidfd);
 	unit->pidfd = -1;
 	unit->pid = 0;
-	unit->incarnation = 0;
 	unit->peer_node = 0;
 	unit->has_status = unit->silent = false;
 	unit->state = MA_DOWN;
@@ -176,6 +181,10 @@ static void on_look(void *data)
 	/* A pid file that somebody removed is no lock that was released. */
 	if (!ma_unit_alive(unit) && process_ended(unit)) {
 		gone(unit);
+		return;
+	}
+	if (unit->disk.worker == MA_DISMISSED) {
+		ma_timer(unit->m, &unit->timer, MA_DEATH_INTERVAL_MS, unit, on_look);
 		return;
 	}
 	if (!process_ended(unit)) {
@@ -225,6 +234,16 @@ void ma_unit_disconnected(struct ma_unit *unit)
 	unit->state = MA_DYING;
 	unit->tries = 0;
 	on_look(unit);
+}
+
+void ma_unit_killed(struct ma_unit *unit)
+{
+	announce_end(unit);
+	unit->stopping = true;
+	unit->has_status = unit->silent = false;
+	ma_publish(unit);
+	ma_send_status(unit);
+	ma_unit_disconnected(unit);
 }
 
 void ma_unit_child_ended(struct ma_unit *unit, int status)
@@ -353,6 +372,7 @@ void ma_unit_message(struct ma_unit *unit, struct vw_msg *msg)
 		greet(unit, &msg->u.hello);
 		break;
 	case VW_SEND:
+		ma_disk_overhear(unit, &msg->u.cpg, true);
 		multicast(unit, &msg->u.cpg);
 		break;
 	case VW_REPLY:

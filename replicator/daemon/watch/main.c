@@ -39,6 +39,7 @@ static void tick(struct watch *w)
 	wa_observe(w);
 	wa_peer_follow(w);
 	wa_follow_backups(w);
+	wa_follow_drives(w);
 	w->site.judges =
 	    w->peer.speaks && al_judges(w->site.news[0], w->site.news[1]) && !vt_site_goes_down();
 	w->site.judges_after = w->peer.speaks ? wa_peer_edition(w) : 0;

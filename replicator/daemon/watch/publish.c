@@ -161,6 +161,7 @@ static void put_host(const struct watch *w, int i, struct json_object *to)
 	vt_json_bool(to, "standby", w->site.standby[i]);
 	vt_json_bool(to, "heard", news != NULL);
 	sv_json_unprotected(to, &w->site.list->host[i].unprotected);
+	sv_json_disk(to, &w->judge.host[i].disk);
 	if (!news)
 		return;
 	vt_json_bool(to, "vmtwind", news->vmtwind);

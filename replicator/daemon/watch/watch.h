@@ -7,6 +7,7 @@
  *   main.c     the loop                                     post.c     deliveries and the heartbeat
  *   observe.c  asks vmtwind, the workers and Pacemaker      publish.c  state.json and events.json
  *   peer.c     news and events, to and from the other host   backups.c  backups and drills
+ *   drives.c   what mdraid and SMART say
  */
 #ifndef VMTWIN_DAEMON_WATCH_WATCH_H
 #define VMTWIN_DAEMON_WATCH_WATCH_H
@@ -76,6 +77,13 @@ struct wa_backups {
 	int error;	    /* that was logged last */
 };
 
+struct wa_drives {
+	pid_t child; /* asks smartctl; 0: none does */
+	int answer;
+	int64_t due_s;
+	char failed[100]; /* the drives whose verdict is bad */
+};
+
 /* Large. */
 struct watch {
 	struct al_site site;
@@ -87,6 +95,7 @@ struct watch {
 	struct wa_observer observer;
 	struct wa_peer peer;
 	struct wa_backups backups;
+	struct wa_drives drives;
 	struct wa_post post;
 	struct wa_publisher publisher;
 };
@@ -108,6 +117,9 @@ unsigned wa_peer_edition(const struct watch *w);
 
 /* backups.c: adds them to the units and to this host's news, and keeps the other host's. */
 void wa_follow_backups(struct watch *w);
+
+/* drives.c: adds them to this host's news. */
+void wa_follow_drives(struct watch *w);
 
 /* post.c */
 void wa_post_configure(struct watch *w);

@@ -331,6 +331,12 @@ static bool perform(struct worker *w, const struct vc_action *a)
 	return true;
 }
 
+/* Then events wait as they do for a persist, until the proofs that came in time have been read. */
+static bool is_behind(const struct worker *w)
+{
+	return w->awake_ns && vt_boottime_ns() - w->awake_ns > WK_BLOCKED_MS * VT_NS_PER_MS;
+}
+
 /* Goes on with actions, then with events, until one must be waited for or nothing is left. */
 static void run(struct worker *w)
 {
@@ -348,6 +354,8 @@ static void run(struct worker *w)
 			continue;
 		}
 		wk_trust_ahead(w);
+		if (is_behind(w))
+			break;
 		wk_report(w);
 		if (w->event_count == 0)
 			break;
@@ -366,7 +374,7 @@ static void run(struct worker *w)
 /* The lease does not end because the disk is slow. */
 static bool proves(struct worker *w, const struct vc_event *e)
 {
-	if (e->type != VC_E_PROOF || !w->actions.waiting)
+	if (e->type != VC_E_PROOF || !(w->actions.waiting || is_behind(w)))
 		return false;
 	for (unsigned i = 0; i < w->event_count; i++)
 		if (vc_holds_proofs(&w->events[(w->event_head + i) % WK_EVENTS]))
@@ -376,13 +384,23 @@ static bool proves(struct worker *w, const struct vc_event *e)
 	return counted;
 }
 
+/* These come all the time, however long the disk is waited for. The newer one says more. */
+static bool replaces(const struct vc_event *e, const struct vc_event *last)
+{
+	if (e->type != last->type || e->type != VC_E_FENCE)
+		return e->type == last->type && e->type == VC_E_PROOF;
+	return e->u.fence.record == last->u.fence.record &&
+	       e->u.fence.known == last->u.fence.known &&
+	       e->u.fence.pending == last->u.fence.pending;
+}
+
 void wk_event(struct worker *w, struct vc_event *e)
 {
 	if (!w->opened || proves(w, e))
 		return;
 	unsigned last = (w->event_head + w->event_count + WK_EVENTS - 1) % WK_EVENTS;
-	if (w->event_count > 0 && e->type == VC_E_PROOF && w->events[last].type == VC_E_PROOF)
-		w->event_count--; /* the newer one says more */
+	if (w->event_count > 0 && replaces(e, &w->events[last]))
+		w->event_count--;
 	if (w->event_count == WK_EVENTS)
 		wk_die(w,
 		       "unit %s: %d events wait for a decision; the disk with %s does not answer",
@@ -408,22 +426,32 @@ static uint64_t next_tick(const struct worker *w, uint64_t now)
 	return now + (calm ? WK_CALM_TICK_MS : WK_TICK_MS) * VT_NS_PER_MS;
 }
 
+/* A packet may be on its way from the socket, so it takes two rounds at least. */
+static bool catches_up(struct worker *w, uint64_t now)
+{
+	if (is_behind(w) && !w->read_all) {
+		w->read_all = !wk_master_unread(w);
+		return false;
+	}
+	w->read_all = false;
+	w->awake_ns = now;
+	if (w->event_count > 0)
+		run(w);
+	return true;
+}
+
 static void on_tick(struct vr_timer *t)
 {
 	struct worker *w = (struct worker *)((char *)t - offsetof(struct worker, tick));
 	uint64_t now = vt_boottime_ns();
-	if (w->actions.waiting &&
-	    path_disk_silent(w->path, w->actions.since_ns, now, WK_STUCK_MS * VT_NS_PER_MS))
-		wk_die(w,
-		       "unit %s: the disk did not answer for %d s, or a flush took %d minutes; "
-		       "ending, so that the other host can go on. Check the disk with %s",
-		       w->conf.name, WK_STUCK_MS / 1000, (int)(PATH_LONG_NS / 60000000000u),
-		       w->conf.store);
-	wk_probe(w, now);
+	if (!catches_up(w, now)) {
+		vr_timer_arm(w->ring, t, now + VT_NS_PER_MS);
+		return;
+	}
+	wk_disk_watch(w, now);
 	vr_timer_arm(w->ring, t, next_tick(w, now));
 	uint64_t peer_ms = w->core.phase == VC_SOURCE ? WK_PEER_SYNC_MS : WK_PEER_MS;
 	stream_check_peer(w->path, now, peer_ms * VT_NS_PER_MS);
-	path_check_disk(w->path, now, WK_STUCK_MS * VT_NS_PER_MS);
 	stream_checkpoint(w->path, now);
 	const struct vc_msg *go = wk_pause_ends(w, now);
 	if (go)

@@ -134,6 +134,11 @@ static bool on_flawed(void *ctx, bool flawed)
 	return !is_deciding(w);
 }
 
+static bool differs(void *ctx)
+{
+	return verify_differs(((struct worker *)ctx)->verify);
+}
+
 static void on_stream_broken(void *ctx, const char *text)
 {
 	struct worker *w = ctx;
@@ -168,6 +173,9 @@ struct path_events wk_path_events(struct worker *w)
 	    .flawed = on_flawed,
 	    .stream_broken = on_stream_broken,
 	    .disk_failed = on_disk_failed,
+	    .bad_sector = wk_disk_bad_sector,
+	    .probe = wk_disk_probe,
+	    .differs = differs,
 	    .mount_gone = on_mount_gone,
 	    .closed = wk_move_closed,
 	    .open_waits = wk_move_open_waits,

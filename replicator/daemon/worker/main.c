@@ -96,6 +96,20 @@ static void take_pid_file(struct worker *w)
 		       strerror(errno));
 }
 
+/* A disk that hangs may still have writes of a worker that was killed, and would put them over
+ * newer ones. This lock lasts as long as the ring, which outlives its process until they have
+ * ended. */
+static void await_earlier_writes(struct worker *w)
+{
+	int fd = open(w->paths.pid, O_RDWR | O_CLOEXEC | O_NOFOLLOW);
+	int rc = fd < 0 || fcntl(fd, F_OFD_SETLKW, &(struct flock){.l_type = F_WRLCK}) < 0
+		     ? -errno
+		     : vr_keep_open(w->ring, fd);
+	if (rc < 0)
+		wk_die(w, "unit %s: cannot lock %s: %s", w->conf.name, w->paths.pid, strerror(-rc));
+	close(fd);
+}
+
 /* True: something in it was damaged. */
 static bool open_metadata(struct worker *w)
 {
@@ -229,7 +243,6 @@ static void start(struct worker *w, const char *conf_dir, const char *run_dir, c
 	mkdir(log_dir, 0750);
 	take_pid_file(w);
 	unlink(w->paths.error);
-	bool damaged = open_metadata(w);
 	int res = vr_open(&w->ring, RING_ENTRIES);
 	if (res < 0)
 		wk_die(w,
@@ -238,6 +251,8 @@ static void start(struct worker *w, const char *conf_dir, const char *run_dir, c
 		       "disabled, run `echo kernel.io_uring_disabled=0 "
 		       ">/etc/sysctl.d/99-vmtwin.conf && sysctl -p /etc/sysctl.d/99-vmtwin.conf`",
 		       unit, strerror(-res));
+	await_earlier_writes(w);
+	bool damaged = open_metadata(w);
 	w->pool = vp_create(POOL_BUFFERS);
 	if (!w->pool)
 		wk_die(w, "unit %s: out of memory", unit);

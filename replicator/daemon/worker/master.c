@@ -17,6 +17,11 @@ bool wk_master_there(const struct worker *w)
 	return w->master.fd >= 0;
 }
 
+bool wk_master_unread(const struct worker *w)
+{
+	return recv(w->master.fd, &(char){0}, 1, MSG_PEEK | MSG_DONTWAIT) > 0;
+}
+
 static void master_lost(struct worker *w)
 {
 	if (!w->opened)

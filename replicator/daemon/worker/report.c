@@ -153,6 +153,7 @@ static void answer_monitor(struct worker *w, uint32_t id)
 	vt_kv_add(kv, "role", "%s", wk_role_name(w));
 	vt_kv_add(kv, "failed", "%d", failed);
 	vt_kv_add(kv, "paused", "%d", w->core.paused);
+	vt_kv_add(kv, "stalled", "%d", w->disk.wait_s > 0 && !failed);
 	vt_kv_add(kv, "resuming", "%d", wk_vm_is_resuming(w));
 	vt_kv_add(kv, "state", "%s", vt_mirror_names[v.show]);
 	if (text[0])
@@ -322,14 +323,15 @@ void wk_report(struct worker *w)
 	    busy != w->shown_busy || (busy && now - w->shown_ns >= WK_REPORT_MS * VT_NS_PER_MS);
 	int ring = vl_ring(w->link);
 	enum vt_mode mode = mode_of(w);
-	const long values[WK_SHOWN_MAX] = {ring, mode, w->conf.mode}; /* a change is news */
+	/* A change of these is news. */
+	const long values[WK_SHOWN_MAX] =
+	    {ring, mode, w->conf.mode, w->disk.wait_s, w->disk.bad_sectors, wk_disk_limit_s(w)};
 	if (w->shown_valid && same_view(&v, &w->shown) &&
 	    memcmp(values, w->shown_values, sizeof values) == 0 && !due)
 		return;
 	wk_reason_text(w, v.reason, text, sizeof text);
-	w->master.out.type = VW_STATUS;
-	w->master.out.u.status.score = v.score;
-	struct vt_kv *kv = &w->master.out.u.status.kv;
+	w->reported.score = v.score;
+	struct vt_kv *kv = &w->reported.kv;
 	vt_kv_init(kv);
 	vt_kv_add(kv, "state", "%s", vt_mirror_names[v.show]);
 	vt_kv_add(kv, "colour", "%s", vt_colour_names[v.colour]);
@@ -368,5 +370,15 @@ void wk_report(struct worker *w)
 	w->shown_busy = busy;
 	w->shown_ns = now;
 	w->shown_valid = true;
+	wk_report_again(w);
+}
+
+void wk_report_again(struct worker *w)
+{
+	if (!w->shown_valid)
+		return;
+	w->master.out.type = VW_STATUS;
+	w->master.out.u.status = w->reported;
+	wk_disk_put(w, &w->master.out.u.status.kv);
 	wk_master_send(w);
 }

@@ -30,13 +30,14 @@ static void replaced_dir(struct worker *w, char *out, size_t cap)
 	snprintf(out, cap, "%s/" VERIFY_REPLACED "/%s", w->conf.store, stamp);
 }
 
-static void start(struct worker *w, struct verify **v, uint32_t id)
+static void start(struct worker *w, struct verify **v, uint32_t id, bool gentle)
 {
 	char dir[VT_PATH_MAX + 64], text[800];
 	struct vt_fail fail = {0};
 	const struct verify_config config = {.keep_dir = dir,
 					     .peer = w->who.peer_name,
-					     .silence_ns = SILENCE_S * 1000000000ull};
+					     .silence_ns = SILENCE_S * 1000000000ull,
+					     .gentle = gentle};
 	if (w->core.role != VC_PRIMARY) {
 		snprintf(text, sizeof text,
 			 "unit %s: %s does not have the VM; to compare from the other host, run "
@@ -115,6 +116,7 @@ static void look(struct worker *w, struct verify *v, uint32_t id, long from)
 		vt_kv_add(kv, "why", "%s", l.text);
 	if (l.keep_dir[0])
 		vt_kv_add(kv, "kept-in", "%s", l.keep_dir);
+	vt_kv_add(kv, "kept-on-both", "%d", l.kept_on_both);
 	if (l.aside_dir[0])
 		vt_kv_add(kv, "aside-in", "%s", l.aside_dir);
 	uint32_t i = from > 0 ? (uint32_t)from : 0;
@@ -133,7 +135,7 @@ bool wk_answer_verify(struct worker *w, struct verify **v, uint32_t id, const ch
 		      const struct vt_kv *request)
 {
 	if (strcmp(cmd, "verify") == 0) {
-		start(w, v, id);
+		start(w, v, id, vt_kv_long(request, "gentle", 0) == 1);
 	} else if (strcmp(cmd, "verify-look") == 0) {
 		look(w, *v, id, vt_kv_long(request, "from", 0));
 	} else if (strcmp(cmd, "verify-stop") == 0) {

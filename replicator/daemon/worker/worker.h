@@ -8,6 +8,7 @@
 
 #include "base/conf/unitconf.h"
 #include "core/core.h"
+#include "daemon/worker/disk.h"
 #include "daemon/worker/figures.h"
 #include "daemon/worker/move.h"
 #include "daemon/worker/pause.h"
@@ -24,10 +25,8 @@
 /* The same while both hosts hold the same: then only the lease can run out, which lasts seconds.
  * With fifty idle units it is what costs most. */
 #define WK_CALM_TICK_MS 300
-/* a persist, flush or guest's write not done by then, and no answer either: the disk is given up */
-#define WK_STUCK_MS 30000
-/* with a flush or hole under way for so long the disk is asked something, and again after that */
-#define WK_PROBE_MS 5000
+/* with no tick for so long the thread was blocked, and proofs of quorum may lie unread */
+#define WK_BLOCKED_MS 1000
 /* the peer's time for one operation of a guest; then it's given up */
 #define WK_PEER_MS 30000
 #define WK_PEER_SYNC_MS 120000 /* the same while it is resynchronised: beginning anew is dear */
@@ -88,15 +87,6 @@ struct wk_actions {
 	uint64_t since_ns;
 };
 
-/* A question to the disk. */
-struct wk_probe {
-	struct vr_op op;
-	int fd;
-	bool asked;
-	uint64_t asked_ns;
-	void *block;
-};
-
 /* Mode async: how far the guest is ahead of the other host, from one second on. 0: not so far. */
 struct wk_lag {
 	uint32_t s;
@@ -134,7 +124,7 @@ struct worker {
 	bool incomplete; /* the disk says so of this copy, since it began to lack something */
 	bool gives_up;	 /* word of that is being left on the disk; then the process ends */
 	struct vr_op write_op, sync_op;
-	struct wk_probe probe;
+	struct wk_disk disk;
 	uint8_t slot_bytes[META_SLOT_SIZE];
 
 	struct wk_undo undo;
@@ -146,11 +136,14 @@ struct worker {
 	struct vc_event events[WK_EVENTS];
 	unsigned event_head, event_count;
 	bool stepping;
+	uint64_t awake_ns; /* the last tick, or when it had caught up after being blocked */
+	bool read_all;	   /* while it catches up: the last tick found nothing unread */
 
 	/* control requests not answered yet, by the core's event type; 0: none */
 	uint32_t promote_id, demote_id, stop_id, fail_id, force_id, move_id;
 	struct vr_timer tick;
 	struct vc_view shown;
+	struct vw_status reported; /* without the disk's keys */
 	/* what the data link last complained of; "": of nothing since it was up */
 	char link_note[256];
 	long shown_values[WK_SHOWN_MAX];
@@ -179,9 +172,6 @@ void wk_open(struct worker *w);
 /* Opens the store and mounts. */
 void wk_open_path(struct worker *w);
 
-/* probe.c: to be called now and then. Asks the disk something if it has long work. */
-void wk_probe(struct worker *w, uint64_t now);
-
 /* master.c */
 /* A listening socket of ours at path; ends the process if there can't be one. */
 int wk_listen(struct worker *w, const char *path);
@@ -189,6 +179,7 @@ void wk_master_listen(struct worker *w);
 /* Sends w->master.out; a master that doesn't take it is dropped. */
 void wk_master_send(struct worker *w);
 bool wk_master_there(const struct worker *w);
+bool wk_master_unread(const struct worker *w);
 void wk_master_close(struct worker *w);
 
 /* ask.c */
@@ -230,6 +221,8 @@ const char *wk_role_name(const struct worker *w);
 bool wk_is_frozen(const struct worker *w);
 /* Publishes what is shown if it changed, or if progress is due. */
 void wk_report(struct worker *w);
+/* During a step, whose state may not be durable yet: the last report, with news of the disk. */
+void wk_report_again(struct worker *w);
 /* While this host is the source of a resync: applies the limit in the unit's file, also a new one.
  */
 void wk_resync_limit(struct worker *w, uint64_t now);

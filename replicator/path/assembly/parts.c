@@ -4,13 +4,19 @@
 
 #include "path/changes/marks.h"
 #include "path/fuse/front.h"
+#include "path/heal/heal.h"
 #include "path/resync/older_copy.h"
 #include "path/stream/frames.h"
 #include "path/view/views.h"
 
+static bool alters(struct path_op *op, const struct vs_inode *file)
+{
+	return path_awaits_disk(op) || views_save_tail(op, file);
+}
+
 static bool starts(struct path_op *op)
 {
-	return !views_save_tail(op, op->inode) && changes_before(op);
+	return !alters(op, op->inode) && changes_before(op);
 }
 
 static bool overwrites(struct path_op *op, bool zeroes, void (*again)(struct path_op *op, int res))
@@ -35,7 +41,7 @@ static void ends(struct path_op *op)
 static const struct path_hooks hooks = {
     .starts = starts,
     .overwrites = overwrites,
-    .alters = views_save_tail,
+    .alters = alters,
     .written = written,
     .unfinished = changes_due,
     .answer = front_answer,
@@ -49,6 +55,8 @@ int data_path_open_parts(struct data_path *path)
 	int rc = pipeline_open(path, &hooks);
 	if (rc >= 0)
 		rc = stream_open(path, resync_frame);
+	if (rc >= 0)
+		rc = heal_open(path, resync_target_has);
 	return rc < 0 ? rc : resync_open(path);
 }
 
@@ -61,6 +69,7 @@ void data_path_stop_parts(struct data_path *path)
 void data_path_free_parts(struct data_path *path)
 {
 	resync_free(path);
+	heal_free(path);
 	stream_free(path);
 	pipeline_free(path);
 }

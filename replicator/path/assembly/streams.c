@@ -2,6 +2,7 @@
 /* A stream begins, loses its link, turns or ends: what each part does then, and in which order. */
 #include "path/assembly/data_path.h"
 #include "path/changes/marks.h"
+#include "path/heal/heal.h"
 #include "path/stream/frames.h"
 #include "path/view/views.h"
 
@@ -9,6 +10,7 @@
 static void reset(struct data_path *path)
 {
 	stream_reset(path);
+	heal_cut(path);
 	resync_forget(path);
 	stream_forget_window(path);
 	tree_target_free(path);
@@ -34,6 +36,7 @@ void data_path_start_target(struct data_path *path)
 void data_path_link_down(struct data_path *path)
 {
 	stream_disconnect(path);
+	heal_cut(path);
 	if (path->role == STREAM_STARTING) {
 		stream_call_off(path);
 		resync_forget(path);
@@ -71,6 +74,12 @@ void data_path_frame(struct data_path *path, const struct vf_header *h, struct v
 		break;
 	case VF_DIRTY:
 		resync_on_dirty(path, h, data);
+		break;
+	case VF_FETCH:
+		heal_on_fetch(path, h);
+		break;
+	case VF_BLOCK:
+		heal_on_block(path, h, data);
 		break;
 	default:
 		stream_apply_frame(path, h, payload); /* takes the payload over */

@@ -68,6 +68,8 @@ static void go_on(struct data_path *path)
 static void forget(struct data_path *path)
 {
 	struct changes *c = path->changes;
+	vs_map_free(c->since_crash);
+	c->since_crash = NULL;
 	if (c->writing && !c->left) {
 		c->left = changes_map(path);
 		c->left_fd = c->fd;

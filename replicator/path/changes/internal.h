@@ -32,6 +32,8 @@ struct changes {
 	struct vs_map *map; /* what the peer may lack; NULL: that is not known */
 	int fd;		    /* the map's file; -1: none that counts */
 	bool is_new;	    /* it has no name yet */
+	/* If the map was made from the activity log: what was marked since. Else NULL. */
+	struct vs_map *since_crash;
 	uint32_t turn;
 	struct stages stages;
 

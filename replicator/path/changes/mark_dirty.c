@@ -26,6 +26,8 @@ struct change {
 static uint64_t mark_range(struct data_path *path, enum list in, uint64_t file, uint64_t start,
 			   uint64_t end)
 {
+	if (in == MAP && path->changes->since_crash)
+		vs_map_add(path->changes->since_crash, file, start, end);
 	if (in == MAP)
 		return vs_map_add(changes_map(path), file, start, end);
 	if (in == ACTIVITY_LOG)
@@ -269,11 +271,16 @@ void changes_differ(struct data_path *path, const struct vs_inode *inode, uint64
 {
 	if (!changes_map(path) || !inode)
 		return;
-	vs_map_add(changes_map(path), inode->ino, offset, offset + length);
+	mark_range(path, MAP, inode->ino, offset, offset + length);
 	/* The map is in memory only, and may end with this worker. */
 	if (has_activity_log(path) &&
 	    !activity_log_touch(path, inode->ino, offset, offset + length))
 		activity_log_write(changes_activity_log(path));
+}
+
+const struct vs_map *changes_since_crash(const struct data_path *path)
+{
+	return changes_map(path) ? path->changes->since_crash : NULL;
 }
 
 void changes_running(struct data_path *path)

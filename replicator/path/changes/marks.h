@@ -37,6 +37,9 @@ bool changes_applied(struct path_op *op);
 /* The other host has something else there, for whatever reason. */
 void changes_differ(struct data_path *path, const struct vs_inode *inode, uint64_t offset,
 		    uint64_t length);
+/* This worker's predecessor has crashed in a pair in which both hosts had all that was flushed:
+ * what has become dirty since. Else NULL. */
+const struct vs_map *changes_since_crash(const struct data_path *path);
 
 /* ---- renames.c ---- */
 

@@ -43,6 +43,8 @@ static bool take_activity_log(struct changes *c, const struct vc_durable *durabl
 		return false;
 	vs_activity_each(c->activity_log->regions, mark_logged, c->map);
 	vs_map_take_log(c->map);
+	if (!vc_ran_ahead(durable))
+		c->since_crash = vs_map_new(0, 0, RECORDS_LEAST);
 	return true;
 }
 

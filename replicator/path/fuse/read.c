@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "path/fuse/internal.h"
+#include "path/heal/heal.h"
 #include "path/stream/frames.h"
 
 #define DIR_REPLY_MAX 32768u /* bytes of one readdir answer */
@@ -79,12 +80,11 @@ static void ll_readlink(fuse_req_t req, fuse_ino_t ino)
 	fuse_reply_readlink(req, target);
 }
 
-static void read_done(struct path_op *op, int res)
+static void answer_read(struct path_op *op, int res)
 {
 	struct data_path *path = op->path;
 	if (res < 0) {
 		fuse_reply_err(front_request_of(op)->req, -res);
-		path_read_failed(path, op->inode, op->offset, op->length, res, "a read");
 	} else {
 		fuse_reply_buf(front_request_of(op)->req, (const char *)op->payload, (size_t)res);
 		path->reads++;
@@ -92,6 +92,14 @@ static void read_done(struct path_op *op, int res)
 		path->sums.read_ns += vt_boottime_ns() - op->arrival_ns;
 	}
 	path_op_free(op);
+}
+
+static void read_done(struct path_op *op, int res)
+{
+	if (path_unreadable(res))
+		heal_read(op, res, answer_read);
+	else
+		answer_read(op, res);
 }
 
 static void ll_read(fuse_req_t req, fuse_ino_t ino, size_t size, off_t off,

@@ -12,6 +12,7 @@
 
 #include <xxhash.h>
 
+#include "path/heal/heal.h"
 #include "path/resync/internal.h"
 #include "path/space.h"
 #include "wire/pack.h"
@@ -387,11 +388,19 @@ static void hash_read(struct path_op *op, int res)
 		batch_end(op);
 }
 
+static void hash_tried(struct path_op *op, int res)
+{
+	if (path_unreadable(res) && !stale(op) && path_resyncing(op->path))
+		heal_read(op, res, hash_read);
+	else
+		hash_read(op, res);
+}
+
 void batch_hash(struct path_op *op)
 {
 	assert(op->offset % PATH_GRAIN == 0 && op->length <= PATH_BATCH && op->buf);
 	batch_of(op)->watched = path_watch(op);
-	read_batch(op, hash_read);
+	read_batch(op, hash_tried);
 }
 
 void resync_on_need(struct data_path *path, const struct vf_header *h, const void *payload)

@@ -205,6 +205,7 @@ void repair_range(struct data_path *path, struct vs_inode *inode, uint64_t offse
 void repair_step(struct data_path *path); /* goes on, if the limit has held it and allows it */
 void repair_forget(struct data_path *path);
 void repair_mark_dirty(struct data_path *path); /* what waits for one */
+bool repair_is_due(const struct data_path *path, const struct vs_inode *inode, uint64_t offset);
 /* A read for the peer failed (path_read_failed): the range is missing there until it can be read.
  */
 void repair_unread(struct data_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length,

@@ -27,6 +27,13 @@ static void send_need(struct path_op *op, uint64_t need)
 static void compare(struct path_op *op, int have)
 {
 	uint64_t need = 0;
+	if (path_unreadable(have) && op->gen == op->path->gen) {
+		path_read_failed(op->path, op->inode, op->offset, op->length, have,
+				 UNREAD_OVERWRITTEN);
+		send_need(op, (1ull << op->length / PATH_GRAIN) - 1);
+		stream_apply_done(op, 0);
+		return;
+	}
 	if (have < 0 || op->gen != op->path->gen) {
 		stream_apply_done(op, have);
 		return;

@@ -97,8 +97,13 @@ static void kept(struct vr_thread *thread, int res, bool ran)
 	uint32_t count = b->count;
 	b->count = 0;
 	/* They may come back with other operations: these fill the other batch. */
-	for (uint32_t i = 0; i < count; i++)
-		b->waiter[i].again(b->waiter[i].op, b->range[i].res);
+	for (uint32_t i = 0; i < count; i++) {
+		const struct vs_undo_range *r = &b->range[i];
+		if (r->lost_to)
+			path_read_failed(k->path, b->waiter[i].op->inode, r->lost_from,
+					 r->lost_to - r->lost_from, -EIO, UNREAD_IN_OLDER_COPY);
+		b->waiter[i].again(b->waiter[i].op, r->res);
+	}
 	k->busy = false;
 	go_on(k);
 }

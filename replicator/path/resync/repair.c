@@ -74,6 +74,12 @@ static bool first_failed(const struct data_path *path, const struct vs_inode *in
 	return true;
 }
 
+bool repair_is_due(const struct data_path *path, const struct vs_inode *inode, uint64_t offset)
+{
+	return path_repairing(path) &&
+	       first_failed(path, inode, &offset, &(uint64_t){offset + PATH_BLOCK});
+}
+
 static void nothing_is_left(struct data_path *path)
 {
 	path->resync->repairs.unread_text[0] = 0;
@@ -101,8 +107,11 @@ void repair_if_unequal(struct path_op *op)
 void repair_unread(struct data_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length,
 		   int res)
 {
-	bool later = path->policy == PATH_SOLO && !path_short(res);
-	path_read_failed(path, inode, offset, length, res, "a read for the peer");
+	bool alone = path->policy == PATH_SOLO || path_resyncing(path);
+	bool later = alone && !path_short(res);
+	path_read_failed(path, inode, offset, length, res, UNREAD_PEER_LACKS);
+	if (!alone && path_unreadable(res))
+		path_broken(path, "this host cannot read what the peer lacks");
 	add(path, inode, offset, length, later ? vt_boottime_ns() + UNREAD_AGAIN_NS : 0);
 	if (later)
 		path_describe_unread(path, inode, offset, length, res,

@@ -9,6 +9,7 @@
 
 struct path_op;
 struct data_path;
+struct vs_inode;
 struct path_progress;
 struct vf_header;
 
@@ -41,5 +42,7 @@ void tree_target_step(struct data_path *path); /* goes on with a frame of the tr
 void tree_target_free(struct data_path *path);
 /* Fills in all but held, oldest_ns and the numbers of requests. */
 void resync_progress(const struct data_path *path, struct path_progress *out);
+/* Source: the target's block is as new as this host's, although the resync has not ended. */
+bool resync_target_has(const struct data_path *path, const struct vs_inode *inode, uint64_t offset);
 
 #endif

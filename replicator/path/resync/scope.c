@@ -172,6 +172,27 @@ bool scope_next(const struct data_path *path, const struct vs_inode *inode, uint
 	return vs_map_next(map, inode->ino, pos, start, end);
 }
 
+static bool is_dirty(const struct vs_map *map, const struct vs_inode *inode, uint64_t at)
+{
+	uint64_t start, end;
+	return vs_map_next(map, inode->ino, at, &start, &end) && start <= at;
+}
+
+/*
+ * After a crash the maps have all that was written lately, but the copies differ only in writes
+ * that were not flushed, and either version will do. That does not hold for a file that is dirty
+ * without an end: the target may have another one under its name.
+ */
+bool resync_target_has(const struct data_path *path, const struct vs_inode *inode, uint64_t offset)
+{
+	const struct vs_map *map = path->phase >= RESYNC_COPY ? path->resync->source->map : NULL;
+	const struct vs_map *newer = changes_since_crash(path);
+	if (!map || !vl_peer_heals(path->link) || repair_is_due(path, inode, offset))
+		return false;
+	return !is_dirty(map, inode, offset) ||
+	       (newer && !is_dirty(newer, inode, offset) && !is_dirty(map, inode, INT64_MAX));
+}
+
 /* More takes too long: the guest waits meanwhile. */
 #define REST_MAX 65536u
 

@@ -160,11 +160,24 @@ void stream_apply_done(struct path_op *op, int res)
 
 static void apply_data(struct path_op *op);
 
+/* A copy ends within a block only where its file does. To write that part the kernel reads the
+ * block, which may be the bad one. True: it is a hole now. */
+static bool drops_last_block(struct path_op *op, int res)
+{
+	uint64_t end = op->offset + op->length, last = end - end % PATH_BLOCK;
+	if (op->frame != VF_COPY || !path_unreadable(res) || op->local_res < 0 || last == end ||
+	    last < op->offset)
+		return false;
+	op->local_res = res;
+	return fallocate(vs_write_fd(op->inode), FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE,
+			 (off_t)last, PATH_BLOCK) == 0;
+}
+
 static void data_applied(struct path_op *op, int res)
 {
 	if (op->frame == VF_ZERO)
 		path_long_ends(op->path);
-	if (res == -EPERM && vs_unprotect(op->inode)) {
+	if ((res == -EPERM && vs_unprotect(op->inode)) || drops_last_block(op, res)) {
 		apply_data(op);
 		return;
 	}

@@ -230,7 +230,8 @@ void stream_check_peer(struct data_path *path, uint64_t now_ns, uint64_t limit_n
 	for (uint64_t seq = path->oldest_seq; seq < path->next_seq && !op; seq++)
 		op = path->stream->window[seq % PATH_WINDOW];
 	if (op && (op->frame == VF_FLUSH || op->frame == VF_ZERO) && limit_ns < PATH_LONG_NS)
-		limit_ns = PATH_LONG_NS; /* the peer watches its disk meanwhile: path_check_disk */
+		limit_ns =
+		    PATH_LONG_NS; /* the peer watches its disk meanwhile: path_disk_overdue */
 	if (op && op->frame == VF_TREE_END) /* the target looks at each of its files for it */
 		limit_ns += path->next_id * TREE_FILE_NS;
 	if (op && now_ns > op->sent_ns && now_ns - op->sent_ns > limit_ns)

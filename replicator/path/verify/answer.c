@@ -124,6 +124,9 @@ static void compare(struct path_op *op, int res)
 	uint64_t differ = 0;
 	uint32_t rest_len = 0;
 	if (res < 0) {
+		if (a->kind == VY_BYTES)
+			path_read_failed(path, op->inode, op->offset, op->length, res,
+					 UNREAD_OVERWRITTEN);
 		answer_error(op, res);
 		path_pump(path);
 		return;
@@ -241,7 +244,7 @@ static void set_aside(struct path_op *op)
 {
 	const struct asked *a = op->ctx;
 	const struct vy_msg m = {.value = a->value, .rest = op->payload, .rest_len = a->rest_len};
-	int rc = verify_set_aside(op, &m, aside_done);
+	int rc = (a->kind == VY_KEEP ? verify_keep : verify_set_aside)(op, &m, aside_done);
 	if (rc < 0)
 		answer_error(op, rc);
 	else
@@ -280,7 +283,7 @@ static void start(struct path_op *op)
 		list_names(op, inode);
 	else if (a->kind == VY_HOLE)
 		find_data(op);
-	else if (a->kind == VY_ASIDE)
+	else if (a->kind == VY_ASIDE || a->kind == VY_KEEP)
 		set_aside(op);
 	else
 		local_read(op, compare);
@@ -321,6 +324,7 @@ static int parse(struct path_op *op, struct asked *a, const struct vf_header *h,
 			return -EBADMSG;
 		/* fall through */
 	case VY_ASIDE:
+	case VY_KEEP:
 		if (!op->path->events.flawed)
 			return -EBADMSG;
 		break;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The target takes something out of its copy that a resync would delete or overwrite (S9). */
+/* The target keeps what a repair or a resync would delete or overwrite (S9). */
 #include "path/verify/internal.h"
 
 #include <errno.h>
@@ -50,17 +50,39 @@ static void unprotect(struct vs_inode *inode, const char *name)
 	}
 }
 
+/* out[PATH_MAX]. False: the store has no such place. */
+static bool dir_of_run(const struct data_path *path, const char *run, char *out)
+{
+	const char *data = path->data_dir, *slash = strrchr(data, '/');
+	return slash && snprintf(out, PATH_MAX, "%.*s/" VERIFY_REPLACED "/%s", (int)(slash - data),
+				 data, run) < PATH_MAX;
+}
+
+int verify_keep(struct path_op *op, const struct vy_msg *m,
+		void (*done)(struct path_op *op, int res))
+{
+	char run[MO_NAME_MAX + 1], dir[PATH_MAX];
+	struct vy_repair repair;
+	const uint8_t *bytes = vy_get_keep(m, run, &repair);
+	if (!bytes || !dir_of_run(op->path, run, dir))
+		return -EBADMSG;
+	const struct verify_replaced kept = {.dir = dir,
+					     .number = (uint32_t)m->value,
+					     .bytes = bytes,
+					     .repair = &repair};
+	return verify_save_range(op, &kept, "this host", done);
+}
+
 int verify_set_aside(struct path_op *op, const struct vy_msg *m,
 		     void (*done)(struct path_op *op, int res))
 {
 	char run[MO_NAME_MAX + 1], name[MO_NAME_MAX + 1], from[PATH_MAX], dir[PATH_MAX];
-	const char *below, *data = op->path->data_dir, *slash = strrchr(data, '/');
-	if (vy_get_aside(m, run, name) < 0 || !slash)
+	const char *below;
+	if (vy_get_aside(m, run, name) < 0 || !dir_of_run(op->path, run, dir))
 		return -EBADMSG;
 	int rc = find(op->inode, name, from, &below);
 	if (rc < 0)
 		return rc;
-	snprintf(dir, sizeof dir, "%.*s/" VERIFY_REPLACED "/%s", (int)(slash - data), data, run);
 	unprotect(op->inode, name);
 	const struct verify_replaced kept = {.dir = dir,
 					     .number = (uint32_t)m->value,

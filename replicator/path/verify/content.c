@@ -5,11 +5,15 @@
  * is in the stream before the question, and what comes later waits. Only that counts.
  */
 #include "path/changes/marks.h"
+#include "path/heal/heal.h"
 #include "path/verify/internal.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include <xxhash.h>
 
 static bool look(struct verify_job *job);
 static bool look_again(struct verify_job *job);
@@ -161,7 +165,7 @@ static void next_grain(struct verify_data *d)
 	d->need &= d->need - 1;
 	if (d->finding)
 		verify_repair_done(d->job.v);
-	d->finding = NULL;
+	d->finding = d->unread = NULL;
 	forget_mine(d);
 	verify_go_on(&d->job, look_again);
 }
@@ -216,6 +220,33 @@ static void give_file_up(struct verify_data *d)
 	verify_for_resync(&d->job, &aside);
 }
 
+/* If it has no room for them, the copy on this host has to do. */
+static void kept_there(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
+{
+	(void)payload;
+	job->v->kept_there += m->error == 0;
+	verify_go_on(job, copy);
+}
+
+/* It may be this host's disk that is wrong, so the other one keeps its own bytes too. */
+static bool keep_there(struct verify_job *job)
+{
+	struct verify_data *d = (struct verify_data *)job;
+	uint8_t rest[VERIFY_REST_MAX];
+	struct vt_wbuf w;
+	if (!job->v->peer_records || !vl_peer_heals(job->v->path->link))
+		return copy(job);
+	vt_wbuf_init(&w, rest, sizeof rest);
+	vt_put_str(&w, strrchr(job->v->keep_dir, '/') + 1);
+	vy_put_repair(&w, &d->repair);
+	vt_put_bytes(&w, d->theirs, d->repair.length);
+	struct vy_msg question = {.value = d->finding->kept,
+				  .rest = rest,
+				  .rest_len = (uint32_t)w.len};
+	verify_ask(job, d->inode, 0, &question, VY_KEEP, kept_there);
+	return job->busy;
+}
+
 static void kept(struct path_op *op, int res)
 {
 	struct verify_data *d = (struct verify_data *)verify_job_of(op);
@@ -223,7 +254,8 @@ static void kept(struct path_op *op, int res)
 	if (!verify_runs(&d->job))
 		return;
 	if (res == 0) {
-		verify_record_flaw(&d->job, copy);
+		d->job.v->kept++;
+		verify_record_flaw(&d->job, keep_there);
 		return;
 	}
 	d->finding->error = res;
@@ -231,27 +263,30 @@ static void kept(struct path_op *op, int res)
 	give_file_up(d);
 }
 
-/* The bytes that are to be replaced lie in buf. */
-static void keep(struct verify_data *d, struct vp_buf *buf, const uint8_t *bytes)
+static void keep(struct verify_data *d, const uint8_t *theirs, const uint8_t *mine)
 {
 	struct verify *v = d->job.v;
 	struct verify_finding *f = d->finding;
-	const struct verify_replaced what = {.dir = v->keep_dir,
-					     .number = v->kept + 1,
-					     .bytes = bytes,
-					     .len = (uint32_t)(f->to - f->from)};
+	uint32_t length = (uint32_t)(f->to - f->from);
 	struct path_op *op = verify_op(&d->job, NULL);
 	if (!op) {
 		give_file_up(d);
 		return;
 	}
-	op->buf = vp_ref(buf);
-	int rc = verify_save(op, &what, kept, "offset %llu, length %u of %s, as %s had them",
-			     (unsigned long long)f->from, what.len, f->name, v->peer);
+	d->repair = (struct vy_repair){.offset = f->from,
+				       .length = length,
+				       .old_sum = XXH3_64bits(theirs, length),
+				       .new_sum = XXH3_64bits(mine, length)};
+	snprintf(d->repair.file, sizeof d->repair.file, "%s", f->name);
+	memcpy(d->theirs, theirs, length);
+	f->kept = ++v->asides;
+	const struct verify_replaced what = {.dir = v->keep_dir,
+					     .number = f->kept,
+					     .bytes = d->theirs,
+					     .repair = &d->repair};
+	int rc = verify_save_range(op, &what, v->peer, kept);
 	if (rc < 0)
 		kept(op, rc);
-	else
-		f->kept = ++v->kept;
 }
 
 /* The first and the last byte that differ. */
@@ -266,7 +301,7 @@ static void span(struct verify_data *d, const uint8_t *theirs, uint32_t *from, u
 		--*to;
 }
 
-static void differs(struct verify_data *d, const struct vy_msg *m, struct vp_buf *payload)
+static void differs(struct verify_data *d, const struct vy_msg *m)
 {
 	struct verify *v = d->job.v;
 	uint32_t from = 0, to = PATH_GRAIN;
@@ -287,7 +322,7 @@ static void differs(struct verify_data *d, const struct vy_msg *m, struct vp_buf
 	if (!f)
 		give_file_up(d);
 	else if (readable)
-		keep(d, payload, m->rest + from);
+		keep(d, m->rest + from, d->mine->mem + from);
 	else
 		verify_record_flaw(&d->job, copy);
 }
@@ -296,6 +331,7 @@ static void again_answered(struct verify_job *job, const struct vy_msg *m, struc
 {
 	struct verify_data *d = (struct verify_data *)job;
 	bool equal = m->error == 0 && m->value == 0;
+	(void)payload;
 	if (path_repairing(job->v->path)) { /* a difference that is known: after that */
 		verify_go_on(job, look_again);
 		return;
@@ -308,8 +344,50 @@ static void again_answered(struct verify_job *job, const struct vy_msg *m, struc
 		d->finding->error = m->error ? m->error : -EIO;
 		give_file_up(d);
 	} else {
-		differs(d, m, payload);
+		differs(d, m);
 	}
+}
+
+static void healed(struct path_op *op, int res)
+{
+	struct verify_data *d = (struct verify_data *)verify_job_of(op);
+	verify_op_end(op);
+	if (!verify_runs(&d->job))
+		return;
+	d->unread->repaired = res >= 0;
+	if (res >= 0)
+		verify_go_on(&d->job, look_again);
+	else
+		next_grain(d);
+}
+
+static bool heal(struct verify_job *job)
+{
+	struct verify_data *d = (struct verify_data *)job;
+	struct path_op *op = op_with_buffer(d, grain_at(d), PATH_GRAIN);
+	if (op)
+		heal_read(op, d->unread->error, healed);
+	return op != NULL;
+}
+
+static void unreadable_here(struct verify_data *d, int res)
+{
+	struct verify *v = d->job.v;
+	bool again = d->unread != NULL;
+	if (!again)
+		d->unread = verify_found(v, FINDING_UNREAD, verify_name(v, d->inode, ""));
+	if (d->unread) {
+		d->unread->from = grain_at(d);
+		d->unread->to = grain_at(d) + PATH_GRAIN;
+		d->unread->error = res;
+		d->unread->repaired = false;
+	}
+	v->resync |= d->finding != NULL; /* whether that was repaired is not known */
+	if (d->unread && !again && !v->resync && path_unreadable(res) &&
+	    vl_peer_heals(v->path->link))
+		verify_go_on(&d->job, heal);
+	else
+		next_grain(d);
 }
 
 /* The range is ours. */
@@ -332,15 +410,7 @@ static void again_read(struct path_op *op, int res)
 		d->job.busy = false;
 		return;
 	}
-	struct verify_finding *f =
-	    verify_found(d->job.v, FINDING_UNREAD, verify_name(d->job.v, d->inode, ""));
-	if (f) {
-		f->from = grain_at(d);
-		f->to = f->from + PATH_GRAIN;
-		f->error = res;
-	}
-	d->job.v->resync |= d->finding != NULL; /* whether that was repaired is not known */
-	next_grain(d);
+	unreadable_here(d, res);
 }
 
 static void again_start(struct path_op *op)

@@ -25,6 +25,8 @@
 
 #define VERIFY_JOBS 4u	     /* comparing content at a time, while no guest is active */
 #define VERIFY_NAMES_MAX 64u /* asked about at a time */
+/* VY_KEEP is the longest. */
+#define VERIFY_REST_MAX (MO_NAME_MAX + 2 + VY_REPAIR_MAX + PATH_GRAIN)
 
 struct verify_job;
 /* Does the next step. False: it can't be done now. */
@@ -62,6 +64,9 @@ struct verify_data {
 	uint64_t began_ns;		/* reading */
 	struct vp_buf *mine;		/* the grain, as it was at the point of the question */
 	struct verify_finding *finding; /* being repaired */
+	struct verify_finding *unread;	/* of this host's own grain */
+	struct vy_repair repair;
+	uint8_t theirs[PATH_GRAIN]; /* what that replaces */
 };
 
 struct verify_names {
@@ -100,7 +105,8 @@ struct verify {
 	uint64_t pos, total, done, names_seen;
 
 	struct verify_finding *findings; /* VERIFY_FINDINGS_MAX */
-	uint32_t findings_len, kept;
+	uint32_t findings_len;
+	uint32_t kept, kept_there; /* ranges */
 	uint64_t more;
 
 	bool peer_records;    /* its release knows VY_STATE and VY_ASIDE */
@@ -112,7 +118,7 @@ struct verify {
 	bool unkept;	      /* but it would replace what could not be kept */
 	bool resyncs;	      /* see verify_look */
 	bool set_aside;	      /* something was */
-	uint32_t asides;      /* the last number for that */
+	uint32_t asides;      /* the last number for that, or for a range that is kept */
 };
 
 /* verify.c */
@@ -170,15 +176,19 @@ struct verify_replaced {
 	uint32_t number;  /* its name there */
 	const char *from; /* this is moved there; NULL: a file is made of bytes, which op keeps */
 	const uint8_t *bytes;
-	uint32_t len;
+	const struct vy_repair *repair;
 };
 /* Makes it durable with a line in the list, then calls done. 0, or negative errno: then it is not
  * called. */
 int verify_save(struct path_op *op, const struct verify_replaced *what,
 		void (*done)(struct path_op *op, int res), const char *fmt, ...)
     __attribute__((format(printf, 4, 5)));
+int verify_save_range(struct path_op *op, const struct verify_replaced *what, const char *host,
+		      void (*done)(struct path_op *op, int res));
 
-/* aside.c: does VY_ASIDE about op->inode. Results as of verify_save. */
+/* aside.c: they do VY_KEEP, and VY_ASIDE about op->inode. Results as of verify_save. */
+int verify_keep(struct path_op *op, const struct vy_msg *m,
+		void (*done)(struct path_op *op, int res));
 int verify_set_aside(struct path_op *op, const struct vy_msg *m,
 		     void (*done)(struct path_op *op, int res));
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * What a repair replaces is made durable before: each range in a file of its own on the source, and
+ * What a repair replaces is made durable before: each range in a file of its own on both hosts, and
  * what is replaced as a whole on the target. The file `list` says where they were. Names are made
  * at once; what waits for the disk is done by the ring.
  */
@@ -16,14 +16,15 @@
 
 #define MAKE (O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW)
 
-enum { FD_BYTES, FD_LIST, FD_DIR, FD_PARENT, FD_STORE, FDS };
+enum { FD_BYTES, FD_UNDO, FD_LIST, FD_DIR, FD_PARENT, FD_STORE, FDS, WRITES = FD_DIR };
 
 struct keeping {
 	struct vr_op io; /* first */
 	struct path_op *op;
-	int fd[FDS], step; /* two writes, then an fsync of each */
-	const void *data[2];
-	uint32_t len[2];
+	int fd[FDS], step; /* the writes, then an fsync of each */
+	const void *data[WRITES];
+	uint32_t len[WRITES];
+	uint8_t undo[VY_REPAIR_MAX];
 	char line[PATH_MAX + 128];
 };
 
@@ -42,9 +43,9 @@ static void io_done(struct vr_op *io, int res, bool more)
 	struct keeping *k = (struct keeping *)io;
 	struct path_op *op = k->op;
 	(void)more;
-	if (res >= 0 && k->step < 2 && res != (int)k->len[k->step])
+	if (res >= 0 && k->step < WRITES && res != (int)k->len[k->step])
 		res = -ENOSPC; /* a part of it: the next write would say why */
-	if (res >= 0 && ++k->step < 2 + FDS) {
+	if (res >= 0 && ++k->step < WRITES + FDS) {
 		next(k);
 		return;
 	}
@@ -54,19 +55,19 @@ static void io_done(struct vr_op *io, int res, bool more)
 
 static void next(struct keeping *k)
 {
-	if (k->step == 2 + FD_BYTES && k->fd[FD_BYTES] < 0)
-		k->step++;
+	if (k->step == WRITES && k->fd[FD_BYTES] < 0)
+		k->step += FD_LIST;
 	struct io_uring_sqe *sqe = vr_sqe(k->op->path->ring);
-	if (k->step < 2)
+	if (k->step < WRITES)
 		io_uring_prep_write(sqe, k->fd[k->step], k->data[k->step], k->len[k->step],
 				    (__u64)-1);
 	else
-		io_uring_prep_fsync(sqe, k->fd[k->step - 2], 0);
+		io_uring_prep_fsync(sqe, k->fd[k->step - WRITES], 0);
 	k->io.done = io_done;
 	vr_attach(sqe, &k->io);
 }
 
-/* All that is written or flushed, but FD_BYTES. 0 or negative errno. */
+/* All that is written or flushed, from FD_LIST on. 0 or negative errno. */
 static int open_all(struct keeping *k, const char *dir)
 {
 	const int look = O_RDONLY | O_DIRECTORY | O_CLOEXEC;
@@ -87,16 +88,29 @@ static int open_all(struct keeping *k, const char *dir)
 	return k->fd[FD_LIST] < 0 ? -errno : 0;
 }
 
+static int make_range(struct keeping *k, const struct verify_replaced *what, const char *name)
+{
+	char undo[32];
+	struct vt_wbuf w;
+	vt_wbuf_init(&w, k->undo, sizeof k->undo);
+	vy_put_repair(&w, what->repair);
+	k->data[FD_BYTES] = what->bytes;
+	k->len[FD_BYTES] = what->repair->length;
+	k->data[FD_UNDO] = k->undo;
+	k->len[FD_UNDO] = (uint32_t)w.len;
+	snprintf(undo, sizeof undo, "%s" VY_REPAIR_SUFFIX, name);
+	k->fd[FD_BYTES] = openat(k->fd[FD_DIR], name, MAKE | O_EXCL, 0600);
+	if (k->fd[FD_BYTES] >= 0)
+		k->fd[FD_UNDO] = openat(k->fd[FD_DIR], undo, MAKE | O_EXCL, 0600);
+	return k->fd[FD_UNDO] < 0 ? -errno : 0;
+}
+
 static int make_entry(struct keeping *k, const struct verify_replaced *what)
 {
 	char name[16];
 	snprintf(name, sizeof name, "%u", what->number);
-	if (!what->from) {
-		k->fd[FD_BYTES] = openat(k->fd[FD_DIR], name, MAKE | O_EXCL, 0600);
-		k->data[FD_BYTES] = what->bytes;
-		k->len[FD_BYTES] = what->len;
-		return k->fd[FD_BYTES] < 0 ? -errno : 0;
-	}
+	if (!what->from)
+		return make_range(k, what, name);
 	k->step = FD_LIST; /* there are no bytes to write */
 	return renameat2(AT_FDCWD, what->from, k->fd[FD_DIR], name, RENAME_NOREPLACE) < 0 ? -errno
 											  : 0;
@@ -138,4 +152,12 @@ int verify_save(struct path_op *op, const struct verify_replaced *what,
 	op->rw_done = done;
 	next(k);
 	return 0;
+}
+
+int verify_save_range(struct path_op *op, const struct verify_replaced *what, const char *host,
+		      void (*done)(struct path_op *op, int res))
+{
+	const struct vy_repair *r = what->repair;
+	return verify_save(op, what, done, "offset %llu, length %u of %s, as %s had them",
+			   (unsigned long long)r->offset, r->length, r->file, host);
 }

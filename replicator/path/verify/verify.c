@@ -15,7 +15,7 @@
 #define REST_MAX_NS 100000000u /* on a busy disk it took so long because of the others */
 #define ACTIVE_NS 50000000u    /* a guest that did something so long ago is active */
 #define ANSWER_S 120u	       /* for one question */
-#define QUESTION_MAX (VY_HEAD + VERIFY_NAMES_MAX * VY_ENTRY_MAX)
+#define GENTLE_REST 9u
 
 /* ---- operations and questions ---- */
 
@@ -52,7 +52,7 @@ void verify_ask(struct verify_job *job, const struct vs_inode *file, uint64_t of
 {
 	struct verify *v = job->v;
 	struct vy_msg m = *question;
-	uint8_t payload[QUESTION_MAX];
+	uint8_t payload[VY_HEAD + VERIFY_REST_MAX];
 	struct vt_wbuf w;
 	job->busy = v->path->connected; /* else this step is done once more */
 	if (!job->busy)
@@ -169,12 +169,13 @@ static bool is_active(struct verify *v, uint64_t now)
 		v->guests = guests(v->path);
 		v->guests_ns = now;
 	}
-	return now - v->guests_ns < ACTIVE_NS;
+	return v->config.gentle || now - v->guests_ns < ACTIVE_NS;
 }
 
 void verify_rest(struct verify *v, uint64_t began_ns)
 {
-	uint64_t now = vt_boottime_ns(), rest_ns = (now - began_ns) * REST;
+	uint64_t now = vt_boottime_ns(),
+		 rest_ns = (now - began_ns) * (v->config.gentle ? GENTLE_REST : REST);
 	if (is_active(v, now))
 		v->rest_ns = now + (rest_ns < REST_MAX_NS ? rest_ns : REST_MAX_NS);
 }
@@ -405,6 +406,7 @@ void verify_look(struct verify *v, struct verify_look *out)
 				    .text = v->text,
 				    .keep_dir = v->kept ? v->keep_dir : "",
 				    .aside_dir = v->set_aside ? v->keep_dir : "",
+				    .kept_on_both = v->kept && v->kept_there == v->kept,
 				    .flawed = v->flawed,
 				    .resyncs = v->resyncs,
 				    .total_bytes = v->total,
@@ -417,6 +419,11 @@ void verify_look(struct verify *v, struct verify_look *out)
 bool verify_flawed(const struct verify *v)
 {
 	return v && v->flawed && v->gen == v->path->gen;
+}
+
+bool verify_differs(const struct verify *v)
+{
+	return v && (v->resync || v->repairing > 0) && v->gen == v->path->gen;
 }
 
 const struct verify_finding *verify_finding(const struct verify *v, uint32_t i)

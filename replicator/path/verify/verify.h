@@ -25,6 +25,7 @@ struct verify_config {
 	    *keep_dir;	  /* where the replaced bytes go, a new directory; its parent may be new */
 	const char *peer; /* the other host's name, for messages */
 	uint64_t silence_ns; /* ends if nobody looks at it for so long; 0: no limit */
+	bool gentle;	     /* it rests longer, and also for the guests of other units */
 };
 
 enum verify_state { VERIFY_NONE, VERIFY_RUNS, VERIFY_DONE, VERIFY_ENDED };
@@ -54,6 +55,7 @@ struct verify_look {
 	const char *text;      /* why it ended */
 	const char *keep_dir;  /* where replaced bytes are; "": there are none */
 	const char *aside_dir; /* the same on the other host, for whole files */
+	bool kept_on_both;     /* the other host has all of keep_dir too */
 	bool flawed;	       /* the other host has recorded that its copy cannot be used */
 	bool resyncs;	       /* the run has ended, and a resync repairs the rest */
 	uint64_t total_bytes, done_bytes, names;
@@ -78,6 +80,8 @@ void verify_frame(struct verify *v, struct data_path *path, const struct vf_head
 void verify_look(struct verify *v, struct verify_look *out);
 /* The other host's copy is flawed, and this stream has not ended since. */
 bool verify_flawed(const struct verify *v);
+/* A difference was found in this stream, and is not repaired yet. */
+bool verify_differs(const struct verify *v);
 /* Number i of its findings, below verify_look's count. */
 const struct verify_finding *verify_finding(const struct verify *v, uint32_t i);
 /* After the data path was closed. */

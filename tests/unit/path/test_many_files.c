@@ -340,15 +340,11 @@ static void flush_for_the_store_hangs(void **state)
 	path.pipeline->defer_timer.fire = ignore; /* would report it */
 	assert_int_equal(vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &made), 0);
 	path_flush_aside(&path, made);
-	path_check_disk(&path, now + limit / 2, limit);
-	assert_int_equal(path.disk_error, 0);
-	path_check_disk(&path, now + 10 * limit, limit);
-	assert_int_equal(path.disk_error, ETIMEDOUT);
+	assert_true(path_disk_wait_ns(&path, now + limit / 2) < limit);
+	assert_true(path_disk_wait_ns(&path, now + 10 * limit) > limit);
 	while (path.pipeline->asides > 0)
 		assert_int_equal(vr_step(path.ring, now + 2 * limit), 0);
-	path.disk_error = 0;
-	path_check_disk(&path, now + 10 * limit, limit);
-	assert_int_equal(path.disk_error, 0);
+	assert_int_equal(path_disk_wait_ns(&path, now + 10 * limit), 0);
 	vs_unref(made);
 	op.kind = MO_UNLINK;
 	assert_int_equal(vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &made), 0);
@@ -358,7 +354,7 @@ static void flush_for_the_store_hangs(void **state)
  * fault of it. */
 static void long_flush_of_the_peer(void **state)
 {
-	const uint64_t s = 1000000000u, limit = 30 * s;
+	const uint64_t s = 1000000000u;
 	(void)state;
 	path.pipeline->defer_timer.fire = ignore; /* would report it */
 	path.pipeline->answered_ns = 0;
@@ -367,19 +363,18 @@ static void long_flush_of_the_peer(void **state)
 	frame(1, VF_FLUSH, NULL, NULL);
 	uint64_t began = path_long_since(&path);
 	assert_true(began > 0);
-	path_disk_answered(&path, began + 20 * s);
-	path_check_disk(&path, began + 49 * s, limit);
-	assert_int_equal(path.disk_error, 0);
-	path_check_disk(&path, began + 51 * s, limit);
-	assert_int_equal(path.disk_error, ETIMEDOUT);
+	path_disk_probed(&path, true, began + 20 * s);
+	path_disk_probed(&path, false, began + 40 * s);
+	assert_int_equal(path_disk_wait_ns(&path, began + 49 * s), 29 * s);
+	path_disk_probed(&path, true, began + 600 * s);
+	assert_int_equal(path_disk_wait_ns(&path, began + 600 * s), 0);
+	assert_int_equal(path_disk_wait_ns(&path, began + 601 * s), 601 * s); /* it has an end */
+	path.connected = true;
+	path.policy = PATH_READONLY;
+	path_disk_overdue(&path);
+	path.connected = false;
 	assert_true(path.broken); /* the peer doesn't wait any more */
-	path.disk_error = 0;
-	path_disk_answered(&path, began + 600 * s);
-	path_check_disk(&path, began + 600 * s, limit);
 	assert_int_equal(path.disk_error, 0);
-	path_check_disk(&path, began + 601 * s, limit); /* and yet it has an end */
-	assert_int_equal(path.disk_error, ETIMEDOUT);
-	path.disk_error = 0;
 	while (path.apply_count > 0)
 		assert_int_equal(vr_step(path.ring, vt_boottime_ns() + 60 * s), 0);
 	assert_int_equal(path_long_since(&path), 0);

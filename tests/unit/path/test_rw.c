@@ -111,8 +111,7 @@ static void read_at_the_last_place(void **state)
 			assert_non_null(op.payload);
 		}
 	path.policy = PATH_PAIR;
-	path_read_failed(&path, &inode, 0, 1, -EINVAL, "a read"); /* the request's own fault */
-	assert_int_equal(path.disk_error, 0);
+	assert_false(path_unreadable(-EINVAL)); /* the request's own fault */
 }
 
 static void ignore_timer(struct vr_timer *t)
@@ -163,7 +162,8 @@ static void unreadable_place(void **state)
 	repair_forget(&path);
 	assert_string_equal(path.resync->repairs.unread_text, "");
 	read_for_the_peer(PATH_PAIR);
-	assert_int_equal(path.disk_error, EBADF);
+	assert_true(path.broken && !path.disk_error); /* the pair must not count as equal */
+	path.broken = false;
 	repair_forget(&path);
 	vp_destroy(path.pool);
 }

@@ -76,6 +76,12 @@ bool vl_peer_unpacks(const struct vl_link *link)
 	return false;
 }
 
+bool vl_peer_heals(const struct vl_link *link)
+{
+	(void)link;
+	return false;
+}
+
 bool vl_peer_compares(const struct vl_link *link)
 {
 	return link->up && knows;

@@ -15,11 +15,27 @@ static struct worker w;
 static struct pipeline pipeline;
 static struct data_path path = {.pipeline = &pipeline};
 
+void wk_die(struct worker *worker, const char *fmt, ...)
+{
+	(void)worker, (void)fmt;
+	abort();
+}
+
+void wk_open(struct worker *worker)
+{
+	wk_die(worker, "not in this test");
+}
+
+void wk_open_path(struct worker *worker)
+{
+	wk_open(worker);
+}
+
 static bool asked_at(uint64_t now)
 {
-	w.probe.asked = false;
-	wk_probe(&w, now);
-	return w.probe.asked;
+	w.disk.asked = false;
+	wk_disk_watch(&w, now);
+	return w.disk.asked;
 }
 
 static void long_work_is_watched(void **state)
@@ -34,26 +50,27 @@ static void long_work_is_watched(void **state)
 	assert_int_equal(write(fd, slot, sizeof slot), sizeof slot);
 	assert_int_equal(vr_open(&w.ring, 8), 0);
 	w.path = &path;
+	w.disk.sample_ns = UINT64_MAX;
 	w.meta.fd[0] = fd;
 	assert_false(asked_at(now)); /* nothing is under way */
 	path.pipeline->longs = 1;
-	path.pipeline->long_ns = now - 4ull * S;
+	path.pipeline->long_ns = now - S;
 	assert_false(asked_at(now));
-	path.pipeline->long_ns = now - 6ull * S;
+	path.pipeline->long_ns = now - 3ull * S;
 	if (!asked_at(now))
 		skip(); /* a file system without direct I/O */
-	while (w.probe.asked && vt_boottime_ns() < until)
+	while (w.disk.asked && vt_boottime_ns() < until)
 		assert_int_equal(vr_step(w.ring, until), 0);
 	assert_in_range(path.pipeline->answered_ns, now, until);
-	assert_false(asked_at(now + 4ull * S)); /* not all the time */
+	assert_false(asked_at(now + S)); /* not all the time */
 	path.pipeline->longs = 0;
 	w.actions.waiting = true; /* the core's own flush */
 	w.actions.since_ns = now;
-	assert_true(asked_at(now + 6ull * S));
-	while (w.probe.asked && vt_boottime_ns() < until)
+	assert_true(asked_at(now + 3ull * S));
+	while (w.disk.asked && vt_boottime_ns() < until)
 		assert_int_equal(vr_step(w.ring, until), 0);
 	vr_close(w.ring);
-	free(w.probe.block);
+	free(w.disk.block);
 	close(fd);
 }
 
