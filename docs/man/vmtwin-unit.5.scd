@@ -172,6 +172,10 @@ All other keys
 *outdate_timeout_ms*
 	How long to wait for the other host's answer before that host is fenced. 1000 to 60000. Default: 5000.
 
+*disk_timeout_s*
+	How long the disk of the VM's host may leave a request unanswered. Then the VM is restarted on the other host. There is no limit while
+	no other host would take over. A flush may take ten minutes if the disk answers other requests. 10 to 600. Default: 180.
+
 *allow_unfenced*
 	yes: *fence_vmtwin*(8) may confirm a fencing although neither quorum nor a witness shows which host is cut off. Then both hosts
 	run the VM when they do not hear each other, and you must later discard one of the two branches by hand (*vmtwin discard-fork*).

@@ -37,7 +37,8 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin move* _UNIT_ [_HOST_] [--live | --restart | --cancel]++
 *vmtwin mode* _UNIT_ sync|semi|flush|async++
 *vmtwin verify* _UNIT_ [--repair] [--json]++
-*vmtwin verify* _UNIT_ --list | --delete _NAME_ [--yes]++
+*vmtwin verify* _UNIT_ --list | --undo _NAME_ | --delete _NAME_ [--yes]++
+*vmtwin verify* --due++
 *vmtwin seed* _UNIT_ _DIRECTORY_ [--move]++
 *vmtwin lost* _HOST_ [--yes] [--dry-run]++
 *vmtwin force-primary* _UNIT_ [--yes]++
@@ -474,8 +475,7 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	Compares the names, attributes and content of both copies while the VM runs. Run it on the host that has the VM. It names each
 	file and range that differs. Writes in flight cause no false alarm: a range that differs is compared again when both hosts have
 	applied exactly the same writes, and is reported only if it still differs. Times of files are not compared. A resynchronisation
-	looks only at what was written, so it does not find what a failing disk has changed: run this command now and then, or switch on the
-	timer below.
+	looks only at what was written, so it does not find what a failing disk has changed.
 
 	The VM's reads and writes come first: while there are any, the comparison pauses most of the time. Progress is shown on a
 	terminal. To stop it, press Ctrl-C. If the other host or the link fails meanwhile, only the comparison ends, with exit code 1.
@@ -484,7 +484,7 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	first. From the first finding until the repair is durable, the other host is not green and cannot take over, also after a restart.
 	If this host is lost meanwhile, *force-primary* uses the other copy as it is.
 
-	Content, and ranges that the other host cannot read, are written again at once. The replaced bytes are kept first, on this host in
+	Content, and ranges that the other host cannot read, are written again at once. The replaced bytes are kept first, on both hosts in
 	_STORE_/replaced/_DATE_-_TIME_: one file for each range, and the file _list_ has their positions.
 
 	Names and attributes are repaired by a resynchronisation of everything, which begins when the comparison ends or is stopped. Files
@@ -494,7 +494,7 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	space again. If it cannot be moved, no resynchronisation begins: correct the error and run the command again. Differences that a
 	stopped comparison had not reached are replaced and not kept.
 
-	Ranges that this host cannot read are only reported.
+	Ranges that this host cannot read are taken from the other host.
 
 	*--repair*
 		Has no effect, except on a worker of a release before 0.2.0, which repairs only with this option. See
@@ -506,11 +506,19 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	*--list*
 		Shows the replaced bytes and files that are kept on this host.
 
+	*--due*
+		Compares, one after the other and with long rests, the units whose VM this host has and which were not compared for 30 days.
+		It refuses if this host's disk is sick. *vmtwin-verify.timer*, which *vmtwin setup* enables, runs this every night.
+
+	*--undo* _NAME_
+		Writes the replaced bytes of one repair back into both copies. Ranges that were written since, and files that were set aside,
+		stay as they are. Stop the VM first, and run this on its host. It asks as *--delete* does, and can be repeated.
+
 	*--delete* _NAME_
 		Permanently deletes the replaced bytes of one repair. *--list* shows the names. The command asks for the unit's name,
 		unless *--yes* is given.
 
-	To compare every month, enable the timer on both hosts; the host that has the VM compares:
+	For a schedule of its own, a unit has a timer too. Enable it on both hosts; the host that has the VM compares:
 
 		systemctl enable --now vmtwin-verify@_UNIT_.timer
 

@@ -111,6 +111,11 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the backup repository of {{ $labels.pair }} is damaged or cannot be read; see vmtwin status"
+      - alert: VmtwinDiskSick
+        expr: max by (pair) (vmtwin_alarm{cause="disk"}) == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "a disk of {{ $labels.pair }} is sick; vmtwin status names the host"
       - alert: VmtwinDrillFailed
         expr: min by (pair, unit) (vmtwin_last_drill_result{result="failed"}) == 1 and on (pair, unit) vmtwin_drills_scheduled == 1
         for: 5m

@@ -69,7 +69,7 @@
 	  "the VM is paused, because this host had no proof of quorum for the length of its "      \
 	  "lease. It goes on by itself when %P is reached, unless %P has taken it over")           \
 	X(FAILED_HELD, "held writes were answered with an I/O error on request")                   \
-	X(DISK_FAILED, "this host's disk failed an operation; the log names the file")             \
+	X(DISK_FAILED, "this host's disk failed an operation; the journal says which")             \
 	X(STREAM_BROKEN, "the data stream from or to %P was damaged; resynchronising")             \
 	X(FENCE_ASKED, "%P is a member of the cluster but does not answer; its fencing was "       \
 		       "requested")                                                                \

@@ -166,3 +166,12 @@ tests:
           - {labels: '{alertname="VmtwinBackupMissing",unit="vm1"}', value: 1}
           - {labels: '{alertname="VmtwinBackupRepository"}', value: 1}
           - {labels: '{alertname="VmtwinDrillFailed",unit="vm2"}', value: 1}
+  - name: a sick disk
+    interval: 1m
+    input_series:
+      - {series: 'vmtwin_alarm{pair="a/b",host="a",cause="disk"}', values: 1x10}
+    promql_expr_test:
+      - expr: sum by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="VmtwinDiskSick"}', value: 1}

@@ -68,3 +68,16 @@ flush_with_the_second_release() {
 	flush_stays_sync a && workers_end && flush_stays_sync b
 	workers_end
 }
+
+# It repairs no sector for its peer (sectors.sh). So a primary that fails a read gives its disk up, and the secondary has all data.
+bad_sectors_as_before() {
+	flip_byte "$(data b)/disk" 777 && spoil b disk 1048576 && verified 'found=2 .*f0.repaired=1.*f1.repaired=1' && is_whole b || return
+	spoil a disk 0 && ! is_right "$(mounted a)" disk 2>/dev/null && wait_for 30 monitor_says failed=1 || fail "the disk is not given up" || return
+	is_whole b
+}
+sectors_with_the_fourth_release() {
+	local -A PROGRAMS=([a]=$RELEASED)
+	on_sick_disks without_reflinks bad_sectors_as_before
+	PROGRAMS=([b]=$RELEASED)
+	on_sick_disks without_reflinks bad_sectors_as_before
+}

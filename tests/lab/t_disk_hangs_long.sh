@@ -14,7 +14,7 @@ unharmed() { # WHAT
 	need "$1: PRIM and SECOND green" becomes_green
 	check "$1: nobody was fenced" nobody_fenced
 	check "$1: the VM never stopped" never_stopped
-	check "$1: Pacemaker saw no failure" lacks 'Failed Resource' quiet_on "$primary" crm_mon -1
+	check "$1: Pacemaker counts no failure" lacks fail-count quiet_on "$primary" crm_mon -1 --failcounts
 }
 is_blocked() { quiet_on "$1" grep -q '^State:.D' "/proc/$(worker_pid "$1")/status"; } # HOST
 

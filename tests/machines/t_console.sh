@@ -9,6 +9,10 @@ readonly state_file=/run/vmtwin-watch/state.json
 everyday_actions() {
 	scenario "the console's actions"
 	need "login" page_login "$secondary" admin
+	need "an array of $primary is degraded" host "$primary" 'mount -t tmpfs block /sys/block && install -D <(echo 1) /sys/block/md0/md/degraded'
+	check "the page names it, and what to do" page sees dd "/dev/md0.*vmtwin standby $primary"
+	looks_well disk
+	need "it is rebuilt" on "$primary" umount /sys/block
 	check "vm1's page, by keyboard" page open vm1
 	check "the link leads to the VM's host" says 0 "^https://$primary:9090/machines#/vm\?name=vm1&connection=system\$" page link '#console'
 	check "verify" clicks "Verify: vm1" "vmtwin on $primary verify vm1" same

@@ -191,7 +191,7 @@ fills_up() { # DIRECTORY
 	need "$scenario: it is full" says fail 'No space left' host host2 "cat /dev/zero >$1/filler"
 	# Whatever is freed is taken too, as by a program that goes on writing.
 	host host2 "for i in {1..120}; do cat /dev/zero >>$1/filler; sleep 0.5; done" 2>/dev/null
-	# It makes a trial start, which may fail. So does each day's own.
+	# It makes a trial start, which may fail. So does each hour's own.
 	quiet_on host2 vmtwin check >/dev/null
 	let_run 5
 	need "$scenario: there is room again" on host2 rm "$1/filler"
