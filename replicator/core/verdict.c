@@ -33,6 +33,9 @@ void vc_lease_told(struct vc_told_lease *l, uint32_t lease_ms, uint64_t now)
 					    now};
 }
 
+/* Pacemaker gives up after ten failures in a row, so these must outlast the grace. */
+#define REFUSAL_MS (VC_RETURN_GRACE_MS / 10)
+
 /* It hears us, and can end itself. */
 static struct vc_fence_verdict by_order(const struct vc_fence_facts *f, uint64_t now)
 {
@@ -52,7 +55,9 @@ static struct vc_fence_verdict by_order(const struct vc_fence_facts *f, uint64_t
 	if (f->away)
 		return say(VC_FENCE_REFUSED, VC_WHY_CAME_BACK);
 	if (!f->member_ns || now - f->member_ns < VC_RETURN_GRACE_MS * VT_NS_PER_MS)
-		return say(VC_FENCE_REFUSED, VC_WHY_JUST_BACK);
+		return say(now - f->begun_ns < REFUSAL_MS * VT_NS_PER_MS ? VC_FENCE_WAITING
+									 : VC_FENCE_REFUSED,
+			   VC_WHY_JUST_BACK);
 	return say(VC_FENCE_ORDER, VC_WHY_ORDERED);
 }
 

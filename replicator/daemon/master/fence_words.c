@@ -48,9 +48,9 @@ void ma_fence_words(const struct ma_master *m, const char *node, const struct vc
 		return;
 	case VC_WHY_JUST_BACK:
 		snprintf(out, cap,
-			 "%s has been seen as a member for less than %d s: the request may be "
-			 "older than its return; ask again later",
-			 node, VC_RETURN_GRACE_MS / 1000);
+			 "%s has only just been seen as a member: the request may be older than "
+			 "its return; ask again later",
+			 node);
 		return;
 	case VC_WHY_ORDER_FAILED:
 		snprintf(out, cap,

@@ -140,6 +140,8 @@ static void who_came_back_lives(void **state)
 	expect(&f, S(200), VC_FENCE_REFUSED, VC_WHY_CAME_BACK);
 	f.away = false;
 	f.member_ns = S(181);
+	f.begun_ns = S(198);
+	expect(&f, S(199), VC_FENCE_WAITING, VC_WHY_JUST_BACK);
 	expect(&f, S(200), VC_FENCE_REFUSED, VC_WHY_JUST_BACK);
 	expect(&f, S(201), VC_FENCE_ORDER, VC_WHY_ORDERED);
 }
