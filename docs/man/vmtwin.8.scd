@@ -508,7 +508,7 @@ nothing if that host is unreachable, or has a release without these commands. /u
 
 	*--due*
 		Compares, one after the other and with long rests, the units whose VM this host has and which were not compared for 30 days.
-		It refuses if this host's disk is sick. *vmtwin-verify.timer*, which *vmtwin setup* enables, runs this every night.
+		It refuses if only this host's disk is sick. *vmtwin-verify.timer*, which *vmtwin setup* enables, runs this every night.
 
 	*--undo* _NAME_
 		Writes the replaced bytes of one repair back into both copies. Ranges that were written since, and files that were set aside,

@@ -137,6 +137,16 @@ static struct sv_look *look_at(const struct pacemaker_view *view, const char *un
 	return &look;
 }
 
+static void tell_disks(FILE *out, const struct sv_look *look)
+{
+	for (int i = 0; look && i < 2; i++) {
+		const struct sv_host *h = &look->list.unit->host[i];
+		if (h->disk_wait_s > 0)
+			fprintf(out, "the disk of %s: no answer for %ld s\n", h->name,
+				h->disk_wait_s);
+	}
+}
+
 static void tell_vm(FILE *out, const struct pacemaker_view *view, const struct sv_look *look)
 {
 	if (!look)
@@ -230,6 +240,7 @@ static int tell_answer(FILE *out, const char *unit, const struct vt_kv *reply)
 		tell_outlook(out, look);
 		tell_text(out, unit, reply, text && *text ? text : "vmtwind gave no explanation");
 		tell_outage(out, look);
+		tell_disks(out, look);
 		tell_vm(out, view, look);
 	}
 	free(view);

@@ -142,6 +142,13 @@ static bool is_due(const struct json_object *unit)
 	       llabs(time(NULL) - vt_json_get_number(unit, "last_verify")) >= DUE_S;
 }
 
+/* If both are sick, a move does not help, and their bad sectors have to be found all the more. */
+static bool is_the_sick_one(const struct json_object *hosts)
+{
+	return vt_json_get(vt_json_at(hosts, 0), "disk") &&
+	       !vt_json_get(vt_json_at(hosts, 1), "disk");
+}
+
 /* A comparison takes hours, so the state is read again for each unit. False: none is left. */
 static bool verify_if_due(size_t index, int *code)
 {
@@ -154,7 +161,7 @@ static bool verify_if_due(size_t index, int *code)
 	int own = EX_DONE;
 	if (!known)
 		own = vt_error(EX_FAILED, "what is due is not known: %s", fail.text);
-	else if (is_due(unit) && vt_json_get(vt_json_at(vt_json_get(state, "hosts"), 0), "disk"))
+	else if (is_due(unit) && is_the_sick_one(vt_json_get(state, "hosts")))
 		own = vt_error(EX_FAILED,
 			       "%s: it is not compared, because this host's disk is sick and its "
 			       "bytes "
@@ -190,8 +197,8 @@ int verify_command(const struct vt_call *call)
 				"--repair, --due, --list, --delete and --undo exclude each other, "
 				"and --json goes with a comparison only");
 	if (due == (call->unit != NULL))
-		return vt_error(EX_BAD_USAGE,
-				"name one unit, or give --due; see `vmtwin verify --help`");
+		return vt_error(EX_BAD_USAGE, "%s; see `vmtwin verify --help`",
+				due ? "--due takes no unit" : "name a unit");
 	if (due)
 		return verify_due();
 	if (list)

@@ -114,6 +114,6 @@ int cv_delete(const char *unit, const struct cv_kept *kept, bool yes)
 		return code;
 	if (dir_remove_tree(path, &fail) < 0)
 		return vt_error(EX_FAILED, "%s: %s", unit, fail.text);
-	printf("unit %s: the replaced bytes %s were deleted\n", unit, kept->name);
+	printf("unit %s: the replaced bytes %s were deleted on this host\n", unit, kept->name);
 	return EX_DONE;
 }

@@ -189,7 +189,10 @@ static void tell_next(const char *unit, const struct vt_kv *end, const struct cv
 		return;
 	}
 	if (seen->unread) { /* the other copy may have the only good bytes: it must stay */
-		printf("%s cannot read all of its copy, and that on %s may be the only good one. "
+		printf("%s cannot read all of its copy. If the unit's log says that %s has lost it "
+		       "too, "
+		       "restore that data from a backup. Otherwise the copy there may be the only "
+		       "good one. "
 		       "Move the VM to %s, then replace the disk of %s.\n",
 		       host, peer, peer, host);
 		return;

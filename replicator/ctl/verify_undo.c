@@ -9,6 +9,7 @@
 #include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include <xxhash.h>
@@ -26,7 +27,7 @@ struct undo {
 	struct vt_unitconf conf;
 	int kept, unit; /* directories */
 	struct vy_repair repair;
-	uint8_t old[VY_REPAIR_LENGTH_MAX], now[VY_REPAIR_LENGTH_MAX];
+	uint8_t old[VY_REPAIR_LENGTH_MAX], now[VY_REPAIR_LENGTH_MAX + VY_REPAIR_BLOCK];
 };
 
 static size_t read_file(int dir, const char *name, void *out, size_t cap)
@@ -61,11 +62,13 @@ static int load(struct undo *u, const char *record)
 static int write_back(struct undo *u, int fd)
 {
 	const struct vy_repair *r = &u->repair;
-	ssize_t n = pread(fd, u->now, r->length, (off_t)r->offset);
+	size_t before = r->offset % VY_REPAIR_BLOCK,
+	       blocks = roundup(before + r->length, VY_REPAIR_BLOCK);
+	ssize_t n = pread(fd, memset(u->now, 0, blocks), blocks, (off_t)(r->offset - before));
 	if (n < 0)
 		return -errno;
-	uint64_t sum = XXH3_64bits(u->now, (size_t)n);
-	if (sum != r->new_sum && sum != r->old_sum)
+	if ((size_t)n < before + r->length || (XXH3_64bits(u->now, blocks) != r->new_sum &&
+					       memcmp(u->now + before, u->old, r->length) != 0))
 		return 0;
 	job_begin_change(&u->job);
 	n = pwrite(fd, u->old, r->length, (off_t)r->offset);

@@ -117,6 +117,11 @@ static int plan_unit(struct standby *s, int i, bool begun)
 		return job_fail(job, "%s", fail.text);
 	const struct pacemaker_resource *vm = vm_find(job->view, conf.name, conf.domain);
 	const struct sv_unit *unit = sv_find(&job->site->list, conf.name);
+	if (unit && unit->host[strcmp(unit->host[0].name, job->subject) != 0].disk_wait_s > 0)
+		return job_fail(job,
+				"its disk does not answer, so %s could not stop there, and the "
+				"host would be fenced; wait for the disk, or switch the host off",
+				conf.name);
 	if (unit && unit->vm.stray && strcmp(unit->vm.host, job->subject) == 0)
 		return job_fail(
 		    job,

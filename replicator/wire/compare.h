@@ -52,10 +52,13 @@ int vy_get_aside(const struct vy_msg *m, char *run, char *name);
 struct vy_repair {
 	uint64_t offset;
 	uint32_t length;
-	uint64_t old_sum, new_sum; /* XXH3-64 of the target's bytes, and of the source's */
-	char file[4096];	   /* below the unit's directory */
+	/* XXH3-64 of the target's bytes; and of the source's whole blocks around them, filled up
+	 * with zeroes, because a later write may well leave a few bytes as they were. */
+	uint64_t old_sum, new_sum;
+	char file[4096]; /* below the unit's directory */
 };
 
+#define VY_REPAIR_BLOCK 4096u
 #define VY_REPAIR_SUFFIX ".undo"
 #define VY_REPAIR_MAX (sizeof(struct vy_repair) + 2)
 #define VY_REPAIR_LENGTH_MAX 65536u

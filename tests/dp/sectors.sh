@@ -18,7 +18,7 @@ files_to_spoil() { # DIRECTORY
 }
 on_sick_disks() { # MKFS COMMAND...
 	local said mark n
-	MKFS=$1 DISKS=sick_disks FILL=files_to_spoil workers_up "disk_timeout_s = 10" && "${@:2}"
+	MKFS=$1 DISKS=sick_disks FILL=files_to_spoil workers_up ${LIMIT_S:+"disk_timeout_s = $LIMIT_S"} && "${@:2}"
 	for n in a b; do health_line well >"$(host $n)/health" && umount -l "$(host $n)/sick"; done
 	workers_end
 }
@@ -122,4 +122,4 @@ hangs_are_watched() {
 	hangs_in 'failed=0 .*stalled=1' mv "$(mounted a)"/{small,renamed} && wait_for 60 monitor_says stalled=0 || fail "the rename fails" || return
 	has_logged a 'did not answer for' && hangs_in failed=1 is_right "$(mounted a)" disk
 }
-test_disk_hangs_are_watched() { on_sick_disks without_reflinks hangs_are_watched; }
+test_disk_hangs_are_watched() { LIMIT_S=10 on_sick_disks without_reflinks hangs_are_watched; }

@@ -27,6 +27,7 @@ check "the guest writes meanwhile" goes_on 10 30
 stall_within "a secondary's hang" 15000
 let_run 30
 check "status names its disk" shows "$primary" "$second .*its disk has not answered"
+check "a standby is refused" says 1 "would be fenced" on "$primary" timeout 60 vmtwin standby "$second"
 disk_becomes "$second" well
 unharmed "a secondary's hang"
 

@@ -28,7 +28,7 @@ for file in $cold 'new, er'; do
 	need "... which rots" put "$primary" "$store/data/$file" XXXXXXXXXXXXXXXXXXX
 done
 name=$(on "$primary" vmtwin verify vm1 | grep -oP -- '--undo \K[0-9-]+')
-need "the guest overwrites one of them" put "$primary" "$vm_dir/new, er" 'written later'
+need "the guest rewrites one block, with the same bytes there" put "$primary" "$vm_dir/new, er" 'XXXXXXXXXXXXXXXXXXX written later'
 check "nothing is put back under a running VM" says 1 'vmtwin stop vm1' undo "$primary"
 need "the VM moves to the healthy host" on "$primary" timeout 120 vmtwin move vm1
 need "it is stopped" on "$primary" timeout 120 vmtwin stop vm1
@@ -37,7 +37,7 @@ check "the repair is taken back" says 0 "$cold, offset $sector, length 19: put b
 check "a second time does no harm" says 0 "new, er, .*written since" undo "$second"
 for host in host1 host2; do
 	check "$host has the good bytes" on $host grep -qa 'the only good bytes' "$store/data/$cold"
-	check "$host has the later write" on $host grep -qa 'written later' "$store/data/new, er"
+	check "$host has the later write" on $host grep -qa 'XXX written later' "$store/data/new, er"
 done
 need "the kept bytes rot" on "$second" sh -c "printf x 1<>$store/replaced/$name/2"
 check "then they are refused" says 1 "damaged.*nothing was changed" undo "$second"

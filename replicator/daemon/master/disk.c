@@ -70,7 +70,7 @@ static void follow_wait(struct ma_unit *unit)
 	d->blocked_ns = !is_blocked(unit) ? 0 : d->blocked_ns ? d->blocked_ns : vt_boottime_ns();
 	long wait_s = d->worker == MA_KEPT
 			  ? told(unit, "disk-silent_s") + seconds_since(d->blocked_ns)
-			  : VT_DISK_STALL_S + seconds_since(d->dismissed_ns);
+			  : seconds_since(d->silent_ns);
 	if (seconds_since(d->blocked_ns) > 0 && (!limit_s(unit) || wait_s < limit_s(unit)))
 		ma_control_stand_in(unit, has_role(unit, "primary"));
 	wait_s -= wait_s % VT_DISK_STALL_S;
@@ -101,7 +101,7 @@ static void on_consent_overdue(void *data)
 	       "instead, so that %s can go on, and is started again when the disk answers",
 	       unit->peer_name);
 	unit->disk.worker = MA_DISMISSED;
-	unit->disk.dismissed_ns = vt_boottime_ns();
+	unit->disk.silent_ns = vt_boottime_ns() - (uint64_t)unit->disk.wait_s * 1000 * VT_NS_PER_MS;
 	ma_control_stand_in(unit, false);
 	ma_unit_killed(unit);
 }

@@ -26,9 +26,9 @@ struct ma_disk {	     /* of a unit */
 	long wait_s;	     /* as it is shown */
 	qb_loop_timer_handle consent_timer;
 	enum { MA_KEPT, MA_DISMISSED, MA_RECALLED } worker;
-	uint64_t dismissed_ns;
-	long errors;	  /* as its worker said last */
-	uint64_t move_ns; /* no move is tried before */
+	uint64_t silent_ns; /* once it is dismissed: since when the disk has been so */
+	long errors;	    /* as its worker said last */
+	uint64_t move_ns;   /* no move is tried before */
 };
 
 struct ma_disks { /* of the host */

@@ -76,7 +76,7 @@ static void take_block(struct path_op *op, uint64_t have)
 static bool peer_has(const struct path_op *op)
 {
 	const struct data_path *path = op->path;
-	if (op->gen != path->gen || !path->connected || path->broken)
+	if (op->gen != path->gen || !path->connected || path->broken || !vl_peer_heals(path->link))
 		return false;
 	return path_resyncing(path) ? path->heal->target_has(path, op->inode, op->offset)
 				    : heal_copies_agree(path);

@@ -12,6 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include <xxhash.h>
 
@@ -267,16 +268,18 @@ static void keep(struct verify_data *d, const uint8_t *theirs, const uint8_t *mi
 {
 	struct verify *v = d->job.v;
 	struct verify_finding *f = d->finding;
-	uint32_t length = (uint32_t)(f->to - f->from);
+	uint32_t length = (uint32_t)(f->to - f->from), before = f->from % VY_REPAIR_BLOCK;
 	struct path_op *op = verify_op(&d->job, NULL);
 	if (!op) {
 		give_file_up(d);
 		return;
 	}
-	d->repair = (struct vy_repair){.offset = f->from,
-				       .length = length,
-				       .old_sum = XXH3_64bits(theirs, length),
-				       .new_sum = XXH3_64bits(mine, length)};
+	d->repair =
+	    (struct vy_repair){.offset = f->from,
+			       .length = length,
+			       .old_sum = XXH3_64bits(theirs, length),
+			       .new_sum = XXH3_64bits(mine - before,
+						      roundup(before + length, VY_REPAIR_BLOCK))};
 	snprintf(d->repair.file, sizeof d->repair.file, "%s", f->name);
 	memcpy(d->theirs, theirs, length);
 	f->kept = ++v->asides;

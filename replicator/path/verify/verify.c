@@ -176,8 +176,9 @@ void verify_rest(struct verify *v, uint64_t began_ns)
 {
 	uint64_t now = vt_boottime_ns(),
 		 rest_ns = (now - began_ns) * (v->config.gentle ? GENTLE_REST : REST);
+	uint64_t most_ns = REST_MAX_NS * (v->config.gentle ? GENTLE_REST : 1);
 	if (is_active(v, now))
-		v->rest_ns = now + (rest_ns < REST_MAX_NS ? rest_ns : REST_MAX_NS);
+		v->rest_ns = now + (rest_ns < most_ns ? rest_ns : most_ns);
 }
 
 bool verify_rests(const struct verify *v)
