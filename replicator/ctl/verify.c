@@ -109,12 +109,11 @@ static int report(const char *unit, const struct vt_kv *end, bool json)
 	return strcmp(daemon_word(end, "found"), "0") == 0 ? EX_DONE : EX_DIFFERENT;
 }
 
-/* wish: a key of the request, or NULL. */
-static int verify(const char *unit, const char *wish, bool json)
+static int verify(const char *unit, const char *key, bool value, bool json)
 {
 	struct vt_kv reply;
 	struct vt_fail fail = {0};
-	int rc = daemon_ask("verify", unit, wish, 1, ANSWER_MS, &reply, &fail);
+	int rc = daemon_ask("verify", unit, key, value, ANSWER_MS, &reply, &fail);
 	if (rc == -ENOSYS)
 		return vt_error(EX_FAILED,
 				"%s: the unit's worker on this host was started by an older "
@@ -168,7 +167,7 @@ static bool verify_if_due(size_t index, int *code)
 			       "would win; run `vmtwin move %s`",
 			       name, name);
 	else if (is_due(unit))
-		own = verify(name, "gentle", false);
+		own = verify(name, "gentle", true, false);
 	*code = own == EX_DONE || own == EX_ELSEWHERE ? *code : own;
 	bool more = unit && !cw_stopped();
 	json_object_put(state);
@@ -197,15 +196,15 @@ int verify_command(const struct vt_call *call)
 				"--repair, --due, --list, --delete and --undo exclude each other, "
 				"and --json goes with a comparison only");
 	if (due == (call->unit != NULL))
-		return vt_error(EX_BAD_USAGE, "%s; see `vmtwin verify --help`",
-				due ? "--due takes no unit" : "name a unit");
+		return vt_error(EX_BAD_USAGE, "%s See `vmtwin verify --help`",
+				due ? "--due takes no unit." : "which unit?");
 	if (due)
 		return verify_due();
 	if (list)
 		return cv_list(call->unit, &kept);
 	if (kept.name)
 		return undo ? cv_undo(call, &kept, yes) : cv_delete(call->unit, &kept, yes);
-	return verify(call->unit, repair ? "repair" : NULL, json);
+	return verify(call->unit, "repair", repair, json);
 }
 
 const char verify_help[] =

@@ -91,12 +91,14 @@ bool path_has_room(struct data_path *path)
 /* ---- requests ---- */
 
 /* ext4 updates a file's times in the submitting thread, and may wait for its journal there. A
- * thread of the kernel's costs too much for each write, so it gets only those after a silence. */
+ * thread of the kernel's costs too much for each write, so it gets only those after a silence, and
+ * only if the disk is watched. Such threads are few: a read must not wait for one. */
 void path_disk_gets(struct path_op *op, struct io_uring_sqe *sqe)
 {
 	struct pipeline *p = op->path->pipeline;
 	op->rw_ns = vt_boottime_ns();
-	if (op->rw_ns - p->lively_ns > TRUST_WRITE_NS)
+	if (sqe->opcode == IORING_OP_WRITE && op->path->events.probe &&
+	    op->rw_ns - p->lively_ns > TRUST_WRITE_NS)
 		io_uring_sqe_set_flags(sqe, IOSQE_ASYNC);
 	if (TAILQ_EMPTY(&p->at_disk))
 		p->counted_ns = op->rw_ns;

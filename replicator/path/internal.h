@@ -27,6 +27,8 @@ struct lag {
 	struct lag_ring ring;
 };
 
+TAILQ_HEAD(disk_queue, path_op);
+
 struct pipeline {
 	struct data_path *path;
 
@@ -64,11 +66,11 @@ struct pipeline {
 	uint64_t answered_ns; /* when the disk answered a question last */
 	uint64_t room_ns;     /* the disk is asked for its free space again then */
 	bool room;
-	uint64_t unread_log_ns; /* runs ahead of the clock with each failed read that is told */
-	TAILQ_HEAD(, path_op) at_disk; /* reads, writes and flushes, by age */
-	uint64_t counted_ns;	       /* disk_busy_ns is counted up to then */
-	uint64_t lively_ns;	       /* when a request ended last */
-	struct path_queue probing;     /* see path_awaits_disk */
+	uint64_t unread_log_ns;	   /* runs ahead of the clock with each failed read that is told */
+	struct disk_queue at_disk; /* reads, writes and flushes, by age */
+	uint64_t counted_ns;	   /* disk_busy_ns is counted up to then */
+	uint64_t lively_ns;	   /* when a request ended last */
+	struct path_queue probing; /* see path_awaits_disk */
 
 	/* events.c */
 	struct vr_timer defer_timer;

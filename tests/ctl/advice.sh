@@ -526,6 +526,26 @@ advice_of_seed() {
 	advised ctl/seed.c 'pcs resource cleanup %s-mirror-clone node=%s'
 }
 
+# The lab's topics rot_primary and disk_signs have these states. Here no cluster acts and nothing is kept, so most are refused.
+advice_of_undo() {
+	local file form code
+	status_of PRIM SECOND
+	says "$vmtwin" verify vm1 --due
+	advised ctl/verify.c 'vmtwin verify --help'
+	rm "$CIB_file"
+	while IFS=: read -r -u 4 file form code; do
+		says_source "ctl/$file" "$form"
+		advised "ctl/$file" "$form" "$code"
+	done 4<<-END
+		verify.c:vmtwin move %s:1
+		verify_report.c:vmtwin stop %s:1
+		verify_report.c:vmtwin verify %s --undo %s:1
+		verify_undo.c:vmtwin stop %s:1
+		verify_undo.c:vmtwin start %s:1
+		verify_undo.c:vmtwin status %s:$any_state
+	END
+}
+
 advice_of_verify() {
 	printf 'rc=0\n' | tee "$replay_dir/verify" >"$replay_dir/verify-stop"
 	compared found=1 listed=1 repair=1 "kept-in=$fs/images/.vmtwin/vm1/replaced/20260131-030000"

@@ -49,7 +49,6 @@ bool wk_disk_probe(void *worker)
 		return false;
 	struct io_uring_sqe *sqe = vr_sqe(w->ring);
 	io_uring_prep_read(sqe, d->fd, d->block, META_SLOT_SIZE, 0);
-	io_uring_sqe_set_flags(sqe, IOSQE_ASYNC);
 	d->probe.done = on_probed;
 	d->asked = true;
 	vr_attach(sqe, &d->probe);
