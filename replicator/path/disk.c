@@ -10,7 +10,7 @@
 #include "path/internal.h"
 
 #define ROOM_NS 100000000u /* the free space is asked for again after this */
-/* So many failed reads are told at once, and then one in that time. */
+/* So many failed reads are logged at once, and then one in each interval. */
 #define UNREAD_LOG_BURST 200u
 #define UNREAD_LOG_NS 10000000000u
 /* A disk that has done something so recently is unlikely to block a write, or a change of names. */

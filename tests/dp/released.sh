@@ -76,8 +76,9 @@ bad_sectors_as_before() {
 	is_whole b
 }
 sectors_with_the_fourth_release() {
-	local -A PROGRAMS=([a]=$RELEASED)
-	on_sick_disks without_reflinks bad_sectors_as_before
-	PROGRAMS=([b]=$RELEASED)
-	on_sick_disks without_reflinks bad_sectors_as_before
+	local older mkfs
+	for older in a b; do
+		local -A PROGRAMS=([$older]=$RELEASED)
+		for mkfs in without_reflinks with_reflinks; do on_sick_disks $mkfs bad_sectors_as_before; done
+	done
 }

@@ -74,7 +74,7 @@ long wk_disk_limit_s(const struct worker *w)
 	return w->core.role != VC_SECONDARY && spare ? (long)w->conf.disk_timeout_s : 0;
 }
 
-/* The unit's log may be on that disk, so it is told afterwards. */
+/* The unit's log may be on that disk, so the wait is logged when it is over. */
 static void follow_wait(struct worker *w, long wait_s)
 {
 	char text[80];
