@@ -171,6 +171,7 @@ static void take_cpu(struct def_vm *def, const xmlNode *cpu)
 	const xmlNode *invtsc = vt_xml_find(cpu, "feature", "name", "invtsc");
 	const xmlNode *timer =
 	    vt_xml_find(vt_xml_child(def->node, "clock"), "timer", "name", "tsc");
+	const xmlNode *hyperv = vt_xml_child(vt_xml_child(def->node, "features"), "hyperv");
 	def->cpu.node = cpu;
 	def->cpu.mode = attr(def, cpu, "mode");
 	def->cpu.checked =
@@ -179,6 +180,10 @@ static void take_cpu(struct def_vm *def, const xmlNode *cpu)
 	    (vt_xml_has(cpu, "check", "partial") || vt_xml_has(cpu, "check", "full"));
 	def->cpu.bare_invtsc = invtsc && !vt_xml_has(invtsc, "policy", "disable") &&
 			       vt_xml_has(timer, "frequency", "");
+	def->cpu.bare_reenlightenment = vt_xml_find(hyperv, "reenlightenment", "state", "on") &&
+					vt_xml_has(timer, "frequency", "");
+	def->cpu.unmigratable = vt_xml_has(cpu, "migratable", "off");
+	def->cpu.hyperv_passed = vt_xml_has(hyperv, "mode", "passthrough");
 }
 
 static void take_memory(struct def_vm *def)

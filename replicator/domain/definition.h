@@ -127,6 +127,9 @@ struct def_vm {
 		const char *mode;
 		bool checked;	  /* libvirt compares its model with the host before a start */
 		bool bare_invtsc; /* it has that feature, but its timer has no frequency */
+		bool bare_reenlightenment; /* the same */
+		bool unmigratable;	   /* it is given also what QEMU cannot migrate */
+		bool hyperv_passed;	   /* it has all enlightenments of its host */
 	} cpu;
 	bool efi;		    /* libvirt is to choose a firmware for UEFI */
 	const char *written_loader; /* a firmware's file that keeps the variables itself */

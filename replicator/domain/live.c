@@ -19,6 +19,12 @@ static const char *obstacle(const struct def_vm *def)
 		return "it shares memory with its host (shmem)";
 	if (def->cpu.bare_invtsc) /* the guest's clock would run at another speed there */
 		return "its processor has the feature invtsc, but its timer tsc has no frequency";
+	if (def->cpu.bare_reenlightenment) /* QEMU would refuse only when all memory is sent */
+		return "it has Hyper-V's reenlightenment, but its timer tsc has no frequency";
+	if (def->cpu.hyperv_passed)
+		return "it has all Hyper-V features of its host (hyperv mode='passthrough')";
+	if (def->cpu.unmigratable)
+		return "its processor has migratable='off'";
 	if (def->backup_runs)
 		return "a backup of it is running";
 	if (def->block_job_runs)

@@ -24,6 +24,7 @@ static struct vm_live judged(const char *status, const char *domain, const char 
 		assert_true(found &&strstr(found, word));         \
 	} while (0)
 #define INVTSC "<cpu><feature policy='require' name='invtsc'/></cpu>"
+#define REENLIGHTENMENT "<features><hyperv><reenlightenment state='on'/></hyperv></features>"
 
 static void obstacles(void **state)
 {
@@ -34,10 +35,14 @@ static void obstacles(void **state)
 	HAS("TPM", "", "", "<tpm><backend type='passthrough'/></tpm>");
 	HAS("filesystem", "", "", "<filesystem type='mount'/>");
 	HAS("invtsc", "", INVTSC "<clock><timer name='tsc'/></clock>", "");
+	HAS("reenlightenment", "", REENLIGHTENMENT, "");
+	HAS("passthrough", "", "<features><hyperv mode='passthrough'/></features>", "");
+	HAS("migratable", "", "<cpu mode='host-passthrough' migratable='off'/>", "");
 	HAS("backup", "<backups><domainbackup mode='pull'/></backups>", "", "");
 	HAS("block job", "<blockjobs active='yes'/>", "", "");
 	assert_null(judged("<blockjobs active='no'/>",
-			   INVTSC "<clock><timer name='tsc' frequency='2400000000'/></clock>",
+			   INVTSC REENLIGHTENMENT
+			   "<clock><timer name='tsc' frequency='2400000000'/></clock>",
 			   "<interface type='bridge'/><tpm><backend type='emulator'/></tpm>")
 			.obstacle);
 	assert_true(judged("", "<cpu mode='host-passthrough'/>", "").own_cpu);
