@@ -101,6 +101,7 @@ static enum ocf_code read_params(struct vm *vm, enum vm_purpose purpose, struct 
 		set_paths(vm, code == OCF_SUCCESS ? u.directory : NULL);
 	if (u.store[0])
 		snprintf(vm->files, sizeof vm->files, "%s/data", u.store);
+	memcpy(vm->store, u.store, sizeof vm->store);
 	return named;
 }
 

@@ -33,6 +33,7 @@ struct vm {
 	const char *uri;
 	char domain[128];
 	char directory[VT_PATH_MAX + 1]; /* the unit's; empty: unknown */
+	char store[VT_PATH_MAX];	 /* empty: unknown */
 	char files[VT_PATH_MAX + 8];	 /* of that, in the unit's store; empty: unknown */
 	char config[VT_PATH_MAX + 160];	 /* empty: unknown; only start needs it */
 	/* the directory that has snapshots/ and checkpoints/ */

@@ -14,6 +14,7 @@
 #include "ra/vm/definition/choose.h"
 #include "domain/disks.h"
 #include "domain/file.h"
+#include "domain/genid.h"
 #include "domain/restoring.h"
 #include "ra/vm/monitor/guest_check.h"
 #include "ra/vm/history/history.h"
@@ -26,6 +27,7 @@
 #include "ra/vm/storage/volumes.h"
 #include "drill/end.h"
 #include "trial/record.h"
+#include "unit/record.h"
 
 #define POLL_MS 200
 #define FOLLOW_MS 5000 /* for the saved definition */
@@ -91,6 +93,23 @@ static char *fit_disks(const struct vm *vm, char *xml, const struct vm_saved *sa
 	return fitting;
 }
 
+/* For the last era that began without writes which the guest may have flushed. Takes xml. */
+static char *renew_genid(const struct vm *vm, char *xml)
+{
+	struct vc_durable d;
+	time_t when;
+	uint32_t eras =
+	    vm->store[0] && cr_read_as_worker(vm->store, &d, &when) == 0 ? d.log.count : 0;
+	while (eras > 0 && !(d.log.era[eras - 1].flags & (VC_ERA_FORCED | VC_ERA_TAIL)))
+		eras--;
+	char *renewed = eras ? vm_genid_renew(xml, d.log.era[eras - 1].id, vt_random_u64()) : NULL;
+	if (!renewed)
+		return xml;
+	vm_story(vm, "the VM gets a new generation id, because its disks may lack its last writes");
+	free(xml);
+	return renewed;
+}
+
 /* Defines the domain from its replicated XML; known: as libvirt knows it, or NULL. NULL with the
  * reason told and *code set. */
 static virDomainPtr define(struct vm *vm, virDomainPtr known, struct vm_saved *saved,
@@ -114,6 +133,7 @@ static virDomainPtr define(struct vm *vm, virDomainPtr known, struct vm_saved *s
 		free(xml);
 		return NULL;
 	}
+	xml = renew_genid(vm, xml);
 	virDomainPtr dom = vm_define(vm, xml, &fail);
 	free(xml);
 	if (!dom) {
