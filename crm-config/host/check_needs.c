@@ -353,6 +353,25 @@ static void check_active(const struct subject *s, const struct hc_need *n)
 		       VT_SHELL("virsh", VT_WORD("%s-autostart", rows[n->kind].tool), n->name));
 }
 
+const char *hc_network_caveat(const struct hc_need *n, const char *domain, char out[VT_ADVICE_MAX])
+{
+	if (n->own_network)
+		vt_message(out, VT_ADVICE_MAX,
+			   "network %.100s of domain %s is NAT, routed or isolated, so each host "
+			   "has its own: after a move or a takeover, clients and other VMs may not "
+			   "reach the guest; connect it to a bridge on your LAN (`%s`)",
+			   n->name, domain, VT_SHELL("virsh", "edit", domain));
+	else if (n->spanning_tree)
+		vt_message(out, VT_ADVICE_MAX,
+			   "bridge %.100s of domain %s has spanning tree on, so a live move cuts "
+			   "the guest off for up to 30 s; if the bridge has only one uplink, run "
+			   "`%s`, and make that permanent",
+			   n->name, domain,
+			   VT_SHELL("ip", "link", "set", "dev", n->name, "type", "bridge",
+				    "stp_state", "0"));
+	return n->own_network || n->spanning_tree ? out : NULL;
+}
+
 /* A converted VM may name a network of its old hypervisor, such as "VM Network". */
 static bool is_impossible(const struct hc_need *n)
 {
@@ -378,7 +397,7 @@ static void check_need(const struct subject *s, const struct hc_need *n)
 	const struct kind_row *row = &rows[n->kind];
 	const char *open = row->by_edit ? " (" : "", *edit = row->by_edit ? s->edit : "",
 		   *close = row->by_edit ? ")" : "";
-	char what[400], command[VT_READY_TEXT];
+	char what[400], command[VT_READY_TEXT], caveat[VT_ADVICE_MAX];
 	bool ours = in_directory(s, n);
 	if (!of_use(s, n) || (ours && (n->here != HC_NO || !row->missing)))
 		return;
@@ -405,6 +424,8 @@ static void check_need(const struct subject *s, const struct hc_need *n)
 		check_alone(s, n);
 	check_active(s, n);
 	check_other(s, n);
+	if (hc_network_caveat(n, s->u->domain, caveat))
+		cf_say(s->j->out, CF_WARNING, "%s", caveat);
 }
 
 /* What is well, by short names: "NVRAM, firmware, bridge br0". */

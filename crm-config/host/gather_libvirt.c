@@ -118,13 +118,15 @@ void hc_libvirt_domain(struct hc_libvirt *l, const char *name, struct hc_domain 
 /* ---- objects that a domain names ------------------------------------------------------------- */
 
 /* Such a network is active also while the host lacks what it leads to. */
-static void take_forwarding(virNetworkPtr net, struct hc_domain *d)
+static void take_forwarding(virNetworkPtr net, struct hc_domain *d, struct hc_need *n)
 {
 	char *xml = virNetworkGetXMLDesc(net, 0);
 	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
 	const xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL,
 		      *forward = vt_xml_child(root, "forward");
-	if (strcmp(vt_xml_attr(forward, "mode"), "bridge") == 0) {
+	const char *mode = vt_xml_attr(forward, "mode");
+	n->own_network = root && (!mode[0] || hc_word_in("nat route open", mode));
+	if (strcmp(mode, "bridge") == 0) {
 		hc_need_add(d, vt_xml_child(root, "virtualport") ? DEF_LINK : DEF_BRIDGE, "",
 			    vt_xml_attr(vt_xml_child(root, "bridge"), "name"));
 		hc_need_add(d, DEF_LINK, "",
@@ -148,7 +150,7 @@ static void ask_network(struct hc_libvirt *l, struct hc_domain *d, struct hc_nee
 		n->active = truth_of(virNetworkIsActive(net));
 		if (virNetworkIsPersistent(net) == 1 && virNetworkGetAutostart(net, &at_boot) == 0)
 			n->at_boot = truth_of(at_boot);
-		take_forwarding(net, d);
+		take_forwarding(net, d, n);
 	}
 }
 

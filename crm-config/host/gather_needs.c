@@ -53,11 +53,11 @@ static enum hc_truth is_installed(const char *program)
 	return HC_NO;
 }
 
-/* The number in that file of a USB device; -1: none. */
-static long usb_number(const char *device, const char *file, int base)
+/* The number in that file of a device; -1: none. */
+static long number_in(const char *dir, const char *device, const char *file, int base)
 {
 	char path[REAL_MAX], text[16] = "";
-	snprintf(path, sizeof path, USB_DIR "/%s/%s", device, file);
+	snprintf(path, sizeof path, "%s/%s/%s", dir, device, file);
 	int fd = open(path, O_RDONLY | O_CLOEXEC);
 	bool told = fd >= 0 && read(fd, text, sizeof text - 1) > 0;
 	if (fd >= 0)
@@ -70,8 +70,8 @@ static enum hc_truth has_usb(const char *file_a, long a, const char *file_b, lon
 	bool found = false;
 	DIR *dir = opendir(USB_DIR);
 	for (struct dirent *e; dir && !found && (e = readdir(dir));)
-		found = usb_number(e->d_name, file_a, base) == a &&
-			usb_number(e->d_name, file_b, base) == b;
+		found = number_in(USB_DIR, e->d_name, file_a, base) == a &&
+			number_in(USB_DIR, e->d_name, file_b, base) == b;
 	if (dir)
 		closedir(dir);
 	return found ? HC_YES : HC_NO;
@@ -110,6 +110,8 @@ static void look_at(const struct hc_domain *d, struct hc_need *n)
 	switch (n->kind) {
 	case DEF_BRIDGE:
 		n->here = in_sys(NET_DIR, n->name, "/bridge");
+		n->spanning_tree =
+		    n->here == HC_YES && number_in(NET_DIR, n->name, "bridge/stp_state", 10) > 0;
 		break;
 	case DEF_LINK:
 		n->here = in_sys(NET_DIR, n->name, "");

@@ -159,6 +159,8 @@ struct hc_need {
 	bool passing;		/* nothing that the guest writes is kept there */
 	bool only_live;		/* the running VM writes there; by its definition it would not */
 	bool directory;		/* a pool that is only that: building it formats nothing */
+	bool own_network;	/* libvirt routes or isolates it, so each host has another one */
+	bool spanning_tree;	/* of a bridge */
 	char of[HC_TYPE_MAX];	/* the disk that it is of */
 	char uuid[HC_UUID_MAX]; /* of a secret that this host has, or of a mediated device */
 	struct def_usb usb;

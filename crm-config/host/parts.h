@@ -6,6 +6,7 @@
 #include <netinet/in.h>
 #include <sys/socket.h>
 
+#include "base/text/advice.h"
 #include "base/os/distribution.h"
 #include "domain/image.h"
 #include "crm-config/cluster/parts.h"
@@ -68,6 +69,9 @@ void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_
 void hc_check_vdisks(const struct hc_judge *j, unsigned number, const struct hc_domain *d);
 void hc_check_needs(const struct hc_judge *j, const struct vt_unitconf *u,
 		    const struct hc_domain *d);
+/* Why the guest may be out of reach after a move, although it runs. NULL: there is no such reason.
+ */
+const char *hc_network_caveat(const struct hc_need *n, const char *domain, char out[VT_ADVICE_MAX]);
 void hc_check_drbd(const struct hc_judge *j);
 void hc_check_same(const struct hc_judge *j);
 void hc_check_crypto(const struct hc_judge *j);

@@ -91,11 +91,15 @@ static int gather(struct work *w, struct vt_fail *fail)
 	return rc;
 }
 
-/* Prints the commands of virsh that they need, for `vmtwin protect` to run. */
+/* Prints the commands of virsh that they need, for `vmtwin protect` to run, and what it is to warn
+ * of. */
 static void pass_networks(struct work *w)
 {
 	struct hc_domain *d = &w->domain;
 	for (struct hc_need *n = d->need; n < d->need + d->needs; n++) {
+		char caveat[VT_ADVICE_MAX];
+		if (hc_network_caveat(n, w->unit.domain, caveat))
+			printf("warning %s\n", caveat);
 		if (n->kind != DEF_NETWORK || n->here != HC_YES)
 			continue;
 		w->untried |= n->active == HC_NO;

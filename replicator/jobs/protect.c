@@ -124,6 +124,8 @@ static bool take_lacks(struct protect *p, const char *host, bool failed)
 		if (strncmp(line, "net-", 4) == 0) {
 			snprintf(p->network_steps + len, NETWORK_STEPS_MAX - len, "%s %s\n", host,
 				 line);
+		} else if (strncmp(line, "warning ", 8) == 0) {
+			printf("  warning on %s: %s\n", host, line + 8);
 		} else if (twin ? host == p->peer || p->twins : failed && line[0]) {
 			fprintf(stderr, "  on %s: %s\n", host, line + (twin ? 5 : 0));
 			p->twins |= twin;

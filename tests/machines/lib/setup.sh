@@ -55,12 +55,12 @@ setup_dialogue() { # HOST LINE
 }
 
 # The clock, the delays and the disk's speed are those of the machine that runs the test.
-# Unlike a real guest, ours boots a kernel from outside its disk.
+# Unlike a real guest, ours boots a kernel from outside its disk, and needs no LAN. ipmi_sim has only one power restore policy.
 warns_only_of_alerts() { # HOST
 	local said
 	said=$(on "$1" vmtwin check) || { echo "$said"; return 1; }
 	grep -q '^warning  *alerts: this host would tell nobody' <<<"$said" &&
-		! grep '^warning' <<<"$said" | grep -vE '^warning +(alerts:|clock: not synchronised|delays within|.*: (an answer takes|a write of 4 KiB|/run/world/guest/))'
+		! grep '^warning' <<<"$said" | grep -vE '^warning +(alerts:|clock: not synchronised|delays within|network default .* is NAT|host. may stay off|.*: (an answer takes|a write of 4 KiB|/run/world/guest/))'
 }
 
 # strace sees each command line that a monitor of the other host's BMC starts.

@@ -312,6 +312,13 @@ static void test_missing(void **state)
 		       "command creates it");
 	need(DEF_NETWORK, "default", HC_NO);
 	only(CF_ERROR, "virsh net-dumpxml default | virsh net-define /dev/stdin");
+	need(DEF_NETWORK, "default", HC_YES);
+	host.vms.domain[0].need[0].own_network = true;
+	only(CF_WARNING, "network default of domain vm1 is NAT");
+	need(DEF_BRIDGE, "br0", HC_YES);
+	text(other.interfaces, "br0 eth0");
+	host.vms.domain[0].need[0].spanning_tree = true;
+	only(CF_WARNING, "`ip link set dev br0 type bridge stp_state 0`");
 	/* a template is for an NVRAM that isn't there yet; one of the directory comes with it */
 	struct hc_domain *d = &host.vms.domain[0];
 	need(DEF_NVRAM, "/srv/vars", HC_YES);
