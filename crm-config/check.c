@@ -14,8 +14,10 @@
 #include "crm-config/backups.h"
 #include "crm-config/change/files.h"
 #include "crm-config/cib/read.h"
+#include "crm-config/cluster/parts.h"
 #include "crm-config/cmd.h"
 #include "crm-config/host/gather.h"
+#include "crm-config/host/mains.h"
 #include "crm-config/trials.h"
 #include "pacemaker/ask.h"
 
@@ -158,6 +160,15 @@ static struct hc_host *gather(const struct input *in, struct vt_fail *fail)
 	return hc_gather(&facts, &wish, fail);
 }
 
+/* Only the other host's BMC: one that shares a network port cannot be reached by its own host. */
+static void check_mains(const struct cf_site *site, const char *self, struct cf_findings *out)
+{
+	char text[VT_ADVICE_MAX];
+	int peer = strcmp(site->host[0], self) == 0;
+	if (hc_mains_warning(&site->power[0][peer], site->host[peer], text))
+		cf_say(out, CF_WARNING, "%s", text);
+}
+
 /* Adds what there is to say of this host. 0 or negative errno. */
 static int check_host(struct input *in, struct vt_fail *fail)
 {
@@ -172,6 +183,8 @@ static int check_host(struct input *in, struct vt_fail *fail)
 		cf_check_by_trials(&facts, in->files.host_path, &in->findings);
 	if (!in->described)
 		cf_check_backups(&facts, host, !in->peer_facts, &in->findings);
+	if (!in->described && facts.model)
+		check_mains(&facts.model->site, host->own.host, &in->findings);
 	hc_gather_free(host);
 	return 0;
 }

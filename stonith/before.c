@@ -6,12 +6,16 @@
  */
 #include <poll.h>
 #include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
 #include <sys/wait.h>
 
 #include "base/conf/timing.h"
 #include "base/os/spawn.h"
 #include "base/paths.h"
 #include "base/report/pause.h"
+#include "base/text/shell.h"
 #include "pacemaker/tools.h"
 #include "stonith/actions.h"
 #include "stonith/ask.h"
@@ -20,6 +24,7 @@
 #define ASK_EVERY_MS 250
 #define ANSWER_MS 5000 /* of vmtwind, of the CIB, and at least of the device */
 #define PROBE_AGAIN_MS 2000
+#define PROBE_SPARE_S 3
 
 struct probe {
 	pid_t pid; /* above 0: it runs */
@@ -39,7 +44,21 @@ static bool stands_before_device(const struct fa_options *o)
 		      sizeof said) == 0;
 }
 
-static void probe_device(struct probe *p, const char *device)
+/* A device that has been given more time to switch needs more for an answer too. */
+static int answer_ms_of(const char *device)
+{
+	enum { CALLS = 5, MOST_S = 150 };
+	char pair[4 * FA_NODE_MAX], said[1024] = "";
+	snprintf(pair, sizeof pair, "//primitive[@id='%s']//nvpair[@name='pcmk_off_timeout']",
+		 device);
+	vt_run((char *const *)ARGV(CIBADMIN, "--query", "--xpath", pair), ANSWER_MS, said,
+	       sizeof said);
+	const char *value = strstr(said, " value=\"");
+	unsigned long limit_s = value ? strtoul(value + strlen(" value=\""), NULL, 10) : 0;
+	return MAX(ANSWER_MS, (int)MIN(limit_s, MOST_S) * 1000 / CALLS);
+}
+
+static void probe_device(struct probe *p, const char *device, int answer_ms)
 {
 	const char *const program = VT_FENCEWATCH_PATH;
 	int status = 1;
@@ -47,8 +66,10 @@ static void probe_device(struct probe *p, const char *device)
 		*p = (struct probe){.next_ns = vt_boottime_in_ms(PROBE_AGAIN_MS),
 				    .answered = status == 0};
 	if (p->pid <= 0 && !p->answered && vt_ms_until(p->next_ns) == 0)
-		p->pid = vt_spawn((char *const *)ARGV(program, "--monitor", device), -1,
-				  VT_SPAWN_SILENT);
+		p->pid =
+		    vt_spawn((char *const *)ARGV(program, "--monitor", device,
+						 VT_WORD("%d", answer_ms / 1000 + PROBE_SPARE_S)),
+			     -1, VT_SPAWN_SILENT);
 }
 
 static int decide(const struct fa_options *o, bool used, const char *why)
@@ -62,7 +83,8 @@ static int await_host(const struct fa_options *o)
 {
 	uint64_t id = vt_random_u64() >> 1 | 1,
 		 end_ns = vt_boottime_in_ms(FA_WAIT_TIMEOUT_S * 1000);
-	uint64_t device_ns = vt_boottime_in_ms(ANSWER_MS), daemon_ns = device_ns;
+	int answer_ms = answer_ms_of(o->before);
+	uint64_t device_ns = vt_boottime_in_ms(answer_ms), daemon_ns = vt_boottime_in_ms(ANSWER_MS);
 	struct probe probe = {0};
 	struct fa_answer a;
 	do {
@@ -77,7 +99,7 @@ static int await_host(const struct fa_options *o)
 			return decide(o, true, a.text);
 		if (a.state == FA_DONE && vt_ms_until(device_ns) == 0)
 			return decide(o, false, "it does not answer");
-		probe_device(&probe, o->before);
+		probe_device(&probe, o->before, answer_ms);
 		poll(NULL, 0, ASK_EVERY_MS);
 	} while (vt_ms_until(end_ns) > 0);
 	return decide(o, false, a.text);

@@ -7,6 +7,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/os/spawn.h"
+#include "base/paths.h"
 #include "base/version.h"
 #include "stonith/actions.h"
 #include "stonith/metadata.h"
@@ -31,6 +33,17 @@ static int read_stdin(struct fa_options *o, struct vt_fail *fail)
 	return fa_options_stdin(o, input, size, fail);
 }
 
+/* A slow BMC in the level before may have come only as far as "off". The takeover does not wait. */
+static int fence(const struct fa_options *o)
+{
+	const char *const setup = VT_SETUP_PATH;
+	int code = fa_fence(o);
+	if (code == FA_EXIT_OK && o->action == FA_REBOOT && access(VT_SITE_CONF, F_OK) == 0)
+		vt_spawn((char *const *)ARGV(setup, "--switch-on", fa_options_node(o)), -1,
+			 VT_SPAWN_DETACHED | VT_SPAWN_SILENT);
+	return code;
+}
+
 static int act(const struct fa_options *o)
 {
 	if (o->before[0] && (o->action == FA_ON || o->action == FA_MONITOR))
@@ -38,7 +51,7 @@ static int act(const struct fa_options *o)
 	switch (o->action) {
 	case FA_OFF:
 	case FA_REBOOT:
-		return o->before[0] ? fa_before(o) : fa_fence(o);
+		return o->before[0] ? fa_before(o) : fence(o);
 	case FA_ON:
 		return fa_on(o);
 	case FA_STATUS:

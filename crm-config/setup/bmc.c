@@ -7,9 +7,11 @@
 #include "base/conf/secret.h"
 #include "base/conf/unitfile.h"
 #include "base/text/xml.h"
+#include "crm-config/host/mains.h"
 #include "crm-config/setup/setup.h"
 
-#define BMC_DIR VT_CONF_DIR "/bmc"
+#define TRY_DIR VT_BMC_DIR ".try"
+#define SLOW_MS 4500 /* two calls must fit into the time of level 1, or "off" is never sent */
 #define IPMITOOL "/usr/bin/ipmitool"
 
 static bool uses_ipmitool(const struct cf_power *p)
@@ -42,9 +44,13 @@ static struct files files_of(const struct setup *s, const char *dir, const char 
 	struct files f;
 	snprintf(f.script, sizeof f.script, "%s/%s", dir, host);
 	snprintf(f.password, sizeof f.password, "%s.password", f.script);
-	snprintf(f.script_text, sizeof f.script_text, "#!/bin/sh\nexec %s %s\n",
-		 uses_ipmitool(setup_bmc_of(s, host)) ? IPMITOOL " \"$@\" -f" : "/bin/cat",
-		 f.password);
+	if (uses_ipmitool(setup_bmc_of(s, host)))
+		snprintf(f.script_text, sizeof f.script_text,
+			 "#!/bin/sh\nexec " IPMITOOL "%s \"$@\" -f %s\n",
+			 s->bmc_cipher ? s->bmc_cipher : "", f.password);
+	else
+		snprintf(f.script_text, sizeof f.script_text, "#!/bin/sh\nexec /bin/cat %s\n",
+			 f.password);
 	snprintf(f.password_text, sizeof f.password_text, "%s\n",
 		 s->bmc_password[place_of(s, host)]);
 	return f;
@@ -55,7 +61,7 @@ static bool is_ours(const struct setup *s, const char *host)
 {
 	const struct cf_power *p = setup_bmc_of(s, host);
 	const char *script = cf_power_option(p, script_option(p));
-	return script && strcmp(script, files_of(s, BMC_DIR, host).script) == 0;
+	return script && strcmp(script, files_of(s, VT_BMC_DIR, host).script) == 0;
 }
 
 /* ---- the device's line ----------------------------------------------------------------------- */
@@ -115,7 +121,7 @@ static int choose(struct setup *s, const char *host)
 		snprintf(p.agent, sizeof p.agent, "%s",
 			 w->bmc_agent ? w->bmc_agent : "fence_ipmilan");
 		set(&p, "lanplus", uses_ipmitool(&p) ? "1" : NULL);
-		set(&p, script_option(&p), files_of(s, BMC_DIR, host).script);
+		set(&p, script_option(&p), files_of(s, VT_BMC_DIR, host).script);
 		/* A fencing does not wait behind a monitor that a dead BMC does not answer. */
 		set(&p, "pcmk_action_limit", "2");
 	}
@@ -161,7 +167,7 @@ static const char *given_file(const struct setup *s, const char *host)
 static int get_password(struct setup *s, const char *host)
 {
 	char what[VT_HOST_NAME_MAX + 16], *password = s->bmc_password[place_of(s, host)];
-	const struct files stored = files_of(s, BMC_DIR, host);
+	const struct files stored = files_of(s, VT_BMC_DIR, host);
 	const char *file = given_file(s, host);
 	bool ask_anew = setup_for_host(&s->wish.bmc, host) && setup_may_ask(s);
 	/* A pipe can be read only once. */
@@ -190,13 +196,13 @@ static int store_in(struct setup *s, const char *dir)
 
 int setup_bmc_store(struct setup *s)
 {
-	return store_in(s, BMC_DIR);
+	return store_in(s, VT_BMC_DIR);
 }
 
 bool setup_bmc_is_due(struct setup *s)
 {
 	for (int i = 0; i < CF_HOSTS; i++) {
-		const struct files f = files_of(s, BMC_DIR, s->host[i]);
+		const struct files f = files_of(s, VT_BMC_DIR, s->host[i]);
 		if (is_ours(s, s->host[i]) && !(setup_file_is(f.password, f.password_text) &&
 						setup_file_is(f.script, f.script_text)))
 			return true;
@@ -248,20 +254,60 @@ static int knows_options(struct setup *s, const char *agent, const struct cf_pow
 }
 
 /* With files of its own, so that a wrong password replaces no right one. They cannot be in /run,
- * where Debian lets no script run. */
+ * where Debian lets no script run. took_ms is set if the machine is on. */
+static enum setup_power time_status(struct setup *s, const struct cf_power *p, long *took_ms)
+{
+	if (store_in(s, TRY_DIR) < 0)
+		return SETUP_SILENT;
+	uint64_t began_ns = vt_boottime_ns();
+	enum setup_power power = run_agent(s, p, "status");
+	if (power == SETUP_ON)
+		*took_ms = (long)((vt_boottime_ns() - began_ns) / VT_NS_PER_MS);
+	return power;
+}
+
+/* Some BMCs ignore ipmitool's question for their ciphers, which costs 10 s in each call. The choice
+ * goes into this host's script, because the site's file must be the same on both hosts. */
+static void choose_cipher(struct setup *s, const struct cf_power *p, long *took_ms)
+{
+	for (const char *const *cipher = ARGV(" -C 17", " -C 3"); *cipher; cipher++) {
+		s->bmc_cipher = *cipher;
+		if (time_status(s, p, took_ms) == SETUP_ON)
+			return;
+	}
+	s->bmc_cipher = NULL;
+}
+
+static void tell_risks(struct setup *s, const struct cf_power *p, long took_ms)
+{
+	char text[VT_ADVICE_MAX];
+	long limit_s = 20 + 10 * (took_ms / 1000); /* five calls, with time to spare */
+	if (took_ms > SLOW_MS && !cf_power_option(p, "pcmk_off_timeout"))
+		printf("RISK: %s's BMC needs %ld s for an answer, so a fencing may give it up too "
+		       "early. Add on both hosts: --bmc-option pcmk_off_timeout=%lds --bmc-option "
+		       "pcmk_reboot_timeout=%lds\n",
+		       s->peer, took_ms / 1000, limit_s, limit_s);
+	if (hc_mains_warning(p, s->peer, text))
+		printf("RISK: %s.\n", text);
+}
+
 static int try_peers_bmc(struct setup *s)
 {
-	static const char dir[] = BMC_DIR ".try";
 	struct cf_power p = *setup_bmc_of(s, s->peer);
 	char path[SETUP_LINE_MAX];
+	long took_ms = 0;
 	snprintf(path, sizeof path, "/usr/sbin/%s", p.agent);
 	if (setup_need_program(s, path, "of that fence agent") < 0 ||
 	    (uses_ipmitool(&p) && setup_need_program(s, IPMITOOL, "ipmitool") < 0) ||
-	    knows_options(s, path, &p) < 0 || store_in(s, dir) < 0)
+	    knows_options(s, path, &p) < 0 || store_in(s, TRY_DIR) < 0)
 		return -EINVAL;
-	set(&p, script_option(&p), files_of(s, dir, s->peer).script);
-	enum setup_power power = run_agent(s, &p, "status");
-	if (setup_remove(s, dir) < 0)
+	set(&p, script_option(&p), files_of(s, TRY_DIR, s->peer).script);
+	enum setup_power power = time_status(s, &p, &took_ms);
+	if (took_ms > SLOW_MS && uses_ipmitool(&p) && !cf_power_option(&p, "cipher"))
+		choose_cipher(s, &p, &took_ms);
+	if (power == SETUP_ON)
+		tell_risks(s, &p, took_ms);
+	if (setup_remove(s, TRY_DIR) < 0)
 		return -EIO;
 	if (power == SETUP_ON)
 		return 0;
@@ -274,9 +320,13 @@ static int try_peers_bmc(struct setup *s)
 	fputs(s->said, stderr);
 	return setup_fail(s,
 			  "%s's BMC at %s does not answer, or refuses the login; check --bmc "
-			  "%s=ADDRESS, the account and its password, and that IPMI over LAN is "
-			  "switched on. Old BMCs need --bmc-option cipher=3",
-			  s->peer, address, s->peer);
+			  "%s=ADDRESS, the account and its password. %s",
+			  s->peer, address, s->peer,
+			  uses_ipmitool(&p)
+			      ? "IPMI over LAN must be switched on. Old BMCs need --bmc-option "
+				"cipher=3, and an operator's account needs --bmc-option "
+				"privlvl=operator"
+			      : "A self-signed certificate needs --bmc-option ssl_insecure=1");
 }
 
 int setup_bmc_check(struct setup *s)

@@ -98,6 +98,8 @@ int main(int argc, char **argv)
 	prctl(PR_SET_DUMPABLE, 0); /* it has passwords */
 	umask(022);
 	setvbuf(stdout, NULL, _IOLBF, 0);
+	if (argc == 3 && strcmp(argv[1], "--switch-on") == 0)
+		return setup_switch_on(&setup, argv[2]) == 0 ? EX_DONE : EX_FAILED;
 	if (argc != 3 || strcmp(argv[1], "--errand") != 0)
 		return vt_program_run(&program, argc, argv);
 	if (answer(&setup, argv[2]) == 0)

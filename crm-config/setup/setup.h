@@ -10,7 +10,7 @@
  *   device.c  the quorum device           join.c     a blank host beside a living one
  *   test.c    a real fencing              rules.c    the decisions, as pure functions
  *   tell.c    the summary and the risks   timing.c   another timing for a running site
- *   renew.c   new workers, by live moves
+ *   renew.c   new workers, by live moves  switch_on.c  a host that a fencing has left off
  *   talk.c, run.c, net.c, pcsd.c          the terminal, programs and files, addresses, pcsd
  *
  * Functions that return int return 0, or negative errno and the reason in setup.fail.
@@ -87,6 +87,7 @@ struct setup {
 	struct cf_model model;	     /* with that file */
 	char password[SETUP_LINE_MAX], sudo_password[SETUP_LINE_MAX];
 	char bmc_password[CF_HOSTS][SETUP_LINE_MAX]; /* by the model's hosts; "": not setup's */
+	const char *bmc_cipher;			     /* words for ipmitool; NULL: it asks the BMC */
 	char said[VT_CONF_FILE_MAX];		     /* by the last program or errand */
 };
 
@@ -174,6 +175,11 @@ int setup_bmc_store(struct setup *s);
 /* The first power device of that host; its agent is "" if the files name none. */
 const struct cf_power *setup_bmc_of(const struct setup *s, const char *host);
 enum setup_power setup_bmc_do(struct setup *s, const char *host, const char *action);
+
+/* ---- switch_on.c ---- */
+
+/* For fence_vmtwin, when it has fenced that host in the place of a reboot. */
+int setup_switch_on(struct setup *s, const char *host);
 
 /* ---- device.c ---- */
 

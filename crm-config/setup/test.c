@@ -138,15 +138,22 @@ static int has_booted(struct setup *s)
 	return setup_both_are_online(s);
 }
 
+static int is_switched_on(struct setup *s)
+{
+	bool off = has_bmc(s) && setup_bmc_do(s, s->peer, "status") == SETUP_OFF;
+	return off ? vt_fail(&s->fail, -EAGAIN, "%s is still off", s->peer) : 0;
+}
+
 static int fence(struct setup *s)
 {
+	enum { SWITCH_ON_MS = 60000 }; /* switch_on.c may still be at work */
 	if (pacemaker_fence(s->peer, SETUP_CALL_MS, NULL) == 0 &&
-	    !(has_bmc(s) && setup_bmc_do(s, s->peer, "status") == SETUP_OFF))
+	    setup_wait(s, SWITCH_ON_MS, is_switched_on) == 0)
 		return 0;
 	return setup_fail(s,
 			  "the fencing has not booted %s; switch it on if it is off. `journalctl "
 			  "-t pacemaker-fenced` says why. A BMC's account needs the right to "
-			  "switch, and a slow BMC needs --bmc-option pcmk_reboot_timeout=40s",
+			  "switch",
 			  s->peer);
 }
 

@@ -11,11 +11,12 @@
 # bmc_start DIRECTORY ADDRESS PASSWORD COMMAND...: returns when the BMC listens on port 623 of ADDRESS, which the caller has configured.
 # Its chassis runs `COMMAND... status|on|off`; status succeeds if the host is on. COMMAND is a program, and the BMC answers nobody until it
 # has ended. PASSWORD has at most 16 characters, and no blank, quote or backslash. DIRECTORY/log has each "on" and "off", and what COMMAND printed.
+# While DIRECTORY/slow exists, each answer of the chassis takes the seconds in it.
 bmc_start() {
 	local directory address=$2 secret=$3
 	mkdir -p "$1" && directory=$(realpath "$1") && bmc_stop "$directory" || return 1
 	shift 3
-	printf '%s\n' "$(declare -f bmc_chassis)" "power() { ${*@Q} \"\$1\" </dev/null >&2; }" 'bmc_chassis "$@"' >"$directory/chassis"
+	printf '%s\n' "$(declare -f bmc_chassis)" "power() { [ ! -e ${directory@Q}/slow ] || sleep \"\$(<${directory@Q}/slow)\"; ${*@Q} \"\$1\" </dev/null >&2; }" 'bmc_chassis "$@"' >"$directory/chassis"
 	printf '%s\n' 'mc_setbmc 0x20' 'mc_add 0x20 0 no-device-sdrs 1 1 1 0x9f 1 1' 'mc_enable 0x20' >"$directory/commands"
 	cat >"$directory/lan.conf" <<-TEXT
 		name "bmc"

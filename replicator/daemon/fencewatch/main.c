@@ -9,7 +9,7 @@
  * A line comes at start, at each fencing notification, for each byte read, and every 5 s. End of
  * input ends it.
  *
- *   vmtwin-fencewatch --monitor DEVICE     only exits with 0 if that fence device answers
+ *   vmtwin-fencewatch --monitor DEVICE SECONDS     only exits with 0 if that fence device answers
  */
 #include <errno.h>
 #include <poll.h>
@@ -282,15 +282,14 @@ static int run(struct watch *w)
 }
 
 /* `stonith_admin --query` falls back to the action list, which succeeds for a dead BMC. */
-static bool device_answers(const char *device)
+static bool device_answers(const char *device, int limit_s)
 {
-	enum { MONITOR_S = 8 };
 	int fd;
 	stonith_t *st = stonith_api_new();
 	if (!st)
 		return false;
 	bool answers = st->cmds->connect(st, "vmtwin-fencewatch", &fd) == 0 &&
-		       st->cmds->monitor(st, st_opt_sync_call, device, MONITOR_S) == 0;
+		       st->cmds->monitor(st, st_opt_sync_call, device, limit_s) == 0;
 	stonith_api_delete(st);
 	return answers;
 }
@@ -300,8 +299,8 @@ int main(int argc, char **argv)
 	static struct watch w = {.fd = -1}; /* large */
 	vt_log_setup("vmtwin-fencewatch", VT_INFO);
 	signal(SIGPIPE, SIG_IGN);
-	if (argc == 3 && strcmp(argv[1], "--monitor") == 0)
-		return device_answers(argv[2]) ? 0 : 1;
+	if (argc == 4 && strcmp(argv[1], "--monitor") == 0)
+		return device_answers(argv[2], atoi(argv[3])) ? 0 : 1;
 	live.nonce = vt_random_u64() | 1;
 	if (argc == 3 && strcmp(argv[1], "--fd") == 0) {
 		int fd = atoi(argv[2]);
@@ -313,7 +312,8 @@ int main(int argc, char **argv)
 		if (fd > STDERR_FILENO)
 			close(fd);
 	} else if (argc != 1) {
-		vt_log(VT_ERR, NULL, "usage: vmtwin-fencewatch [--fd N | --monitor DEVICE]");
+		vt_log(VT_ERR, NULL,
+		       "usage: vmtwin-fencewatch [--fd N | --monitor DEVICE SECONDS]");
 		return 2;
 	}
 	if (geteuid() != 0) {
