@@ -53,6 +53,25 @@ bool setup_certificate_is_due(struct setup *s)
 	       !(s->here == SETUP_PAIR && has_label(s, DB LABEL));
 }
 
+/* Sites from one template derive the same name, and qnetd would take them for one cluster. */
+static int check_name(struct setup *s)
+{
+	static const char clients[] = SETUP_SCRATCH "/clients";
+	char line[CF_NAME_MAX + 64];
+	snprintf(line, sizeof line, "corosync-qnetd-tool -l -c %s", s->cluster);
+	if (setup_ssh(s, machine(s), line, NULL, clients) < 0)
+		return -EIO;
+	if (setup_file_is(clients, ""))
+		return 0;
+	return setup_fail(s,
+			  "another site uses the cluster's name %s at the quorum device %s, and "
+			  "the two would take each other's vote; %s",
+			  s->cluster, machine(s),
+			  s->here == SETUP_PAIR ? "use another third machine"
+						: "give this site a name of its own, with "
+						  "--cluster NAME on both hosts");
+}
+
 int setup_device_check(struct setup *s)
 {
 	if (s->corosync.node_count > CF_HOSTS)
@@ -71,6 +90,8 @@ int setup_device_check(struct setup *s)
 		return -EINVAL;
 	if (!setup_certificate_is_due(s))
 		return 0;
+	if (check_name(s) < 0)
+		return -EINVAL;
 	return setup_ssh(s, machine(s), "cat " QNETD_DB "/qnetd-cacert.crt", NULL, authority);
 }
 

@@ -10,16 +10,20 @@ groups:
         annotations:
           summary: "vmtwind or vmtwin-watch does not answer on {{ $labels.host }}"
       # A dead host has no series, so no other rule fires for it. One that is removed for good is forgotten after a week.
+      # The second "unless" is for series from before 0.3.1, which lack cluster_name.
       - alert: VmtwinSiteSilent
-        expr: group by (pair) (last_over_time(vmtwin_up{pair=~".+/.+"}[7d])) unless group by (pair) (vmtwin_up)
+        expr: >-
+          group by (cluster_name, pair) (last_over_time(vmtwin_up{pair=~".+/.+"}[7d]))
+          unless group by (cluster_name, pair) (vmtwin_up) unless group by (pair) (vmtwin_up)
         for: 2m
         labels: {severity: critical}
         annotations:
           summary: "Neither of the hosts {{ $labels.pair }} reports; the site may be without power or network"
       - alert: VmtwinHostSilent
         expr: >-
-          (group by (pair, host) (last_over_time(vmtwin_up{pair=~".+/.+"}[7d])) unless group by (pair, host) (vmtwin_up))
-          and on (pair) vmtwin_up unless on (pair) vmtwin_unit_planned == 1
+          (group by (cluster_name, pair, host) (last_over_time(vmtwin_up{pair=~".+/.+"}[7d]))
+          unless group by (cluster_name, pair, host) (vmtwin_up) unless group by (pair, host) (vmtwin_up))
+          and on (cluster_name, pair) vmtwin_up unless on (cluster_name, pair) vmtwin_unit_planned == 1
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -31,13 +35,13 @@ groups:
         annotations:
           summary: "vmtwin's metrics on {{ $labels.instance }} are old; see systemctl status vmtwin-metrics"
       - alert: VmtwinVmDown
-        expr: min by (pair, unit) (vmtwin_vm_health) == 2
+        expr: min by (cluster_name, pair, unit) (vmtwin_vm_health) == 2
         for: 3m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.unit }} on {{ $labels.pair }} should run, and does not"
       - alert: VmtwinVmPaused
-        expr: max by (pair, unit) (vmtwin_vm_state{state="paused"}) == 1
+        expr: max by (cluster_name, pair, unit) (vmtwin_vm_state{state="paused"}) == 1
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -49,29 +53,29 @@ groups:
         annotations:
           summary: "{{ $labels.unit }} cannot write on {{ $labels.host }}"
       - alert: VmtwinFork
-        expr: max by (pair, unit) (vmtwin_unit_fork) == 1
+        expr: max by (cluster_name, pair, unit) (vmtwin_unit_fork) == 1
         labels: {severity: critical}
         annotations:
           summary: "The hosts {{ $labels.pair }} have different versions of {{ $labels.unit }}"
       - alert: VmtwinFailover
-        expr: time() - max by (pair, unit) (vmtwin_last_failover_timestamp_seconds) < 1800
+        expr: time() - max by (cluster_name, pair, unit) (vmtwin_last_failover_timestamp_seconds) < 1800
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.unit }} on {{ $labels.pair }} has failed over"
       - alert: VmtwinOneCopy
-        expr: max by (pair, unit) (vmtwin_unit_copies) < 2 unless on (pair, unit) min by (pair, unit) (vmtwin_unit_planned) == 1
+        expr: max by (cluster_name, pair, unit) (vmtwin_unit_copies) < 2 unless on (cluster_name, pair, unit) min by (cluster_name, pair, unit) (vmtwin_unit_planned) == 1
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.unit }} on {{ $labels.pair }} lacks its second copy"
       - alert: VmtwinPlannedWorkForgotten
-        expr: max by (pair) (vmtwin_unit_planned) == 1
+        expr: max by (cluster_name, pair) (vmtwin_unit_planned) == 1
         for: 1d
         labels: {severity: warning}
         annotations:
           summary: "Standby, maintenance or a first copy on {{ $labels.pair }} has lasted for a day"
       - alert: VmtwinNotReady
-        expr: vmtwin_unit_ready == 0 unless on (pair, unit) min by (pair, unit) (vmtwin_unit_planned) == 1
+        expr: vmtwin_unit_ready == 0 unless on (cluster_name, pair, unit) min by (cluster_name, pair, unit) (vmtwin_unit_planned) == 1
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -83,12 +87,12 @@ groups:
         annotations:
           summary: "The resync of {{ $labels.unit }} to {{ $labels.host }} does not advance"
       - alert: VmtwinCopiesDiffered
-        expr: max by (pair, unit) (vmtwin_last_verify_differed) == 1
+        expr: max by (cluster_name, pair, unit) (vmtwin_last_verify_differed) == 1
         labels: {severity: warning}
         annotations:
           summary: "The last comparison of {{ $labels.unit }} on {{ $labels.pair }} found differences; check the disks, and compare again"
       - alert: VmtwinSpaceLow
-        expr: min by (pair, host) (vmtwin_store_free_bytes / vmtwin_store_size_bytes) < 0.1
+        expr: min by (cluster_name, pair, host) (vmtwin_store_free_bytes / vmtwin_store_size_bytes) < 0.1
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -100,24 +104,29 @@ groups:
         annotations:
           summary: "{{ $labels.host }} cannot send its own alerts; run vmtwin alert --test there"
       - alert: VmtwinBackupMissing
-        expr: min by (pair, unit) (vmtwin_backup_overdue) == 1
+        expr: min by (cluster_name, pair, unit) (vmtwin_backup_overdue) == 1
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.unit }} on {{ $labels.pair }} has no recent backup; see vmtwin status"
       - alert: VmtwinBackupRepository
-        expr: max by (pair) (vmtwin_backup_repository_alarm) == 1
+        expr: max by (cluster_name, pair) (vmtwin_backup_repository_alarm) == 1
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "the backup repository of {{ $labels.pair }} is damaged or cannot be read; see vmtwin status"
       - alert: VmtwinDiskSick
-        expr: max by (pair) (vmtwin_alarm{cause="disk"}) == 1
+        expr: max by (cluster_name, pair) (vmtwin_alarm{cause="disk"}) == 1
         labels: {severity: warning}
         annotations:
           summary: "a disk of {{ $labels.pair }} is sick; vmtwin status names the host"
+      - alert: VmtwinUpdateStuck
+        expr: max by (cluster_name, pair) (vmtwin_alarm{cause="update"}) == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "the update of {{ $labels.pair }} is stuck; see vmtwin status"
       - alert: VmtwinDrillFailed
-        expr: min by (pair, unit) (vmtwin_last_drill_result{result="failed"}) == 1 and on (pair, unit) vmtwin_drills_scheduled == 1
+        expr: min by (cluster_name, pair, unit) (vmtwin_last_drill_result{result="failed"}) == 1 and on (cluster_name, pair, unit) vmtwin_drills_scheduled == 1
         for: 5m
         labels: {severity: warning}
         annotations:

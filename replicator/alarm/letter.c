@@ -11,6 +11,7 @@
 #define ALIKE_MIN 3   /* two events are listed one by one */
 #define NAMES_MAX 600 /* bytes of the names of VMs that are alike */
 #define HOST_SHOWN 64
+#define SUMMARY_MIN 24 /* bytes of a subject that the names leave for its causes */
 #define BODY_MAX (AL_TEXT_MAX - AL_SUBJECT_MAX - 2)
 #define OPEN_MAX 64	 /* bytes of the summary of open alarms, in the subject of an all-clear */
 #define LEFT_OUT_MAX 160 /* bytes of the summary of what has no room */
@@ -33,6 +34,7 @@ struct letter {
 	struct events all;
 	struct events open; /* of an all-clear: the alarms that go on */
 	const char *const *host;
+	const char *cluster;
 	int64_t now;
 };
 
@@ -81,11 +83,14 @@ static void write_subject(char out[AL_SUBJECT_MAX + 1], const struct letter *l)
 	int len = snprintf(out, AL_SUBJECT_MAX + 1, "vmtwin %s on %.*s%s%.*s: ",
 			   l->tells == AL_TOLD_ALARM ? "ALARM" : "all clear", HOST_SHOWN,
 			   l->host[first], l->host[1][0] ? "/" : "", HOST_SHOWN, l->host[!first]);
-	char open[OPEN_MAX];
+	char open[OPEN_MAX], cluster[HOST_SHOWN + 1];
 	struct words end = {.len = 0};
 	summarise(open, sizeof open, &l->open);
 	if (open[0])
 		add(&end, "; still open: %s", open);
+	vt_text_line(cluster, sizeof cluster, l->cluster);
+	if (cluster[0] && (size_t)len + end.len + strlen(cluster) + SUMMARY_MIN <= AL_SUBJECT_MAX)
+		add(&end, " [%s]", cluster);
 	summarise(out + len, AL_SUBJECT_MAX + 1 - (size_t)len - end.len, &l->all);
 	memcpy(out + strlen(out), end.text, end.len + 1);
 }
@@ -210,9 +215,9 @@ static void find_open(struct events *open, const struct al_history *h)
 }
 
 struct json_object *al_message_json(const struct al_message *m, struct al_history *h,
-				    const char *const host[2], int64_t now)
+				    const char *const host[2], const char *cluster, int64_t now)
 {
-	struct letter l = {.tells = m->tells, .host = host, .now = now};
+	struct letter l = {.tells = m->tells, .host = host, .cluster = cluster, .now = now};
 	char subject[AL_SUBJECT_MAX + 1];
 	struct words body, text = {.len = 0};
 	struct json_object *to = vt_json_begin();
@@ -233,6 +238,7 @@ struct json_object *al_message_json(const struct al_message *m, struct al_histor
 	vt_json_id(to, "id", id);
 	vt_json_text(to, "kind", m->tells == AL_TOLD_ALARM ? "alarm" : "all-clear");
 	vt_json_text(to, "host", host[0]);
+	vt_json_text(to, "cluster_name", cluster);
 	vt_json_text(to, "subject", subject);
 	vt_json_text(to, "body", body.text);
 	vt_json_text(to, "text", text.text);

@@ -69,6 +69,6 @@ unsigned al_waiting(const struct al_history *h, uint32_t target);
 /* letter.c: its JSON, which is also a webhook's (docs/reference/STATE.md). host[0] sends it. To be
  * freed. */
 struct json_object *al_message_json(const struct al_message *m, struct al_history *h,
-				    const char *const host[2], int64_t now);
+				    const char *const host[2], const char *cluster, int64_t now);
 
 #endif

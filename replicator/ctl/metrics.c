@@ -71,6 +71,7 @@ static void put_sample(const struct page *p, const char *unit, const char *label
 	put_label(p->out, "host", host[0]);
 	put_label(p->out, "unit", unit);
 	put_label(p->out, label, word);
+	put_label(p->out, "cluster_name", vt_json_get_text(p->state, "cluster_name"));
 	fprintf(p->out, "} %.15g\n", value);
 }
 

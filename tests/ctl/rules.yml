@@ -175,3 +175,14 @@ tests:
         eval_time: 2m
         exp_samples:
           - {labels: '{alertname="VmtwinDiskSick"}', value: 1}
+  - name: a living clone does not hide a dead one, and an upgrade that adds the label is no death
+    interval: 1m
+    input_series:
+      - {series: 'vmtwin_up{pair="a/b",host="a"}', values: 1x2 stale}
+      - {series: 'vmtwin_up{pair="a/b",host="a",cluster_name="north"}', values: 1x20}
+      - {series: 'vmtwin_up{pair="a/b",host="a",cluster_name="south"}', values: 1x5 stale}
+    promql_expr_test:
+      - expr: sum by (alertname, cluster_name) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="VmtwinSiteSilent",cluster_name="south"}', value: 1}

@@ -31,7 +31,7 @@ metrics_named_in() { grep -ohE 'vmtwin_[a-z_]+' "$@" | sort -u; }
 # A test for promtool: the pair a/b dies, and c/d stays.
 top_panel_of_a_dead_site() {
 	jq '.panels[0] | (.fieldConfig.defaults.mappings[0].options | with_entries({key: .value.text, value: (.key | tonumber)})) as $value |
-		(.targets[0] | select(.instant).expr // "vector(-1)" | gsub("\\$(pair|unit)"; ".*") | gsub("\\$__range"; "6h")) as $expr |
+		(.targets[0] | select(.instant).expr // "vector(-1)" | gsub("\\$(cluster|pair|unit)"; ".*") | gsub("\\$__range"; "6h")) as $expr |
 		{tests: [{interval: "1m", input_series: [{series: "vmtwin_unit_health{pair=\"a/b\",unit=\"vm1\"}", values: "0x10 stale"},
 				{series: "vmtwin_unit_health{pair=\"c/d\",unit=\"vm1\"}", values: "0x20"}],
 			promql_expr_test: [{$expr, eval_time: "20m", exp_samples: [{labels: "{pair=\"a/b\",unit=\"vm1\"}", value: $value["no data"]},

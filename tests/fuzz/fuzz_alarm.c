@@ -43,7 +43,7 @@ static void as_message(const char *text, size_t size)
 	require(al_digest(&again, AL_EDITION) == al_digest(&history, AL_EDITION));
 	if (al_message_due(&due, &history, 1, (struct al_moment){.now = 1800000000})) {
 		struct json_object *told =
-		    al_message_json(&due.message, &history, (const char *const[]){"a", "b"},
+		    al_message_json(&due.message, &history, (const char *const[]){"a", "b"}, "c",
 				    1800000000);
 		require(!strpbrk(vt_json_get_text(told, "subject"), "\r\n"));
 		require(strlen(vt_json_get_text(told, "text")) <= AL_TEXT_MAX);

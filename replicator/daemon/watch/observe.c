@@ -15,6 +15,7 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
+#include "base/paths.h"
 #include "base/text/text.h"
 #include "ipc/ask_daemon.h"
 #include "ipc/ask_worker.h"
@@ -75,6 +76,18 @@ static void learn_names(struct watch *w)
 	if (!o->host[0][0])
 		gethostname(o->host[0], sizeof o->host[0] - 1);
 	memcpy(w->news[0].host, o->host[0], sizeof o->host[0]);
+}
+
+/* Its name tells cloned sites apart. It is needed also while corosync does not run. */
+static void learn_cluster(struct wa_observer *o)
+{
+	char text[VT_CONF_FILE_MAX];
+	uint64_t signature = wa_sign_file(VT_COROSYNC_CONF, 0);
+	if (signature != o->corosync_signature &&
+	    (vt_conf_read(VT_COROSYNC_CONF, text, sizeof text, NULL) < 0 ||
+	     cf_corosync_parse(&o->corosync, text, VT_COROSYNC_CONF, NULL) < 0))
+		o->corosync.name[0] = '\0';
+	o->corosync_signature = signature;
 }
 
 static void ask_daemon(struct watch *w)
@@ -228,6 +241,7 @@ void wa_observe(struct watch *w)
 {
 	struct wa_observer *o = &w->observer;
 	ask_daemon(w);
+	learn_cluster(o);
 	w->site.now = time(NULL);
 	w->site.clock_s = (int64_t)(vt_boottime_ns() / NS_PER_S);
 	if (w->news[0].vmtwind)

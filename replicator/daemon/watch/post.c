@@ -78,8 +78,8 @@ static bool start_message(struct watch *w, unsigned i, struct vt_fail *fail)
 	    c->outbox.only_after >= AL_EDITION ||
 	    !al_message_due(&c->outbox, &w->history, target->id, at))
 		return false;
-	struct json_object *message =
-	    al_message_json(&c->outbox.message, &w->history, w->site.host, w->site.now);
+	struct json_object *message = al_message_json(&c->outbox.message, &w->history, w->site.host,
+						      w->observer.corosync.name, w->site.now);
 	if (c->failures == 0)
 		vt_log(VT_INFO, NULL, "sending to %s: %s", target->shown,
 		       vt_json_get_text(message, "subject"));

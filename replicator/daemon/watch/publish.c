@@ -181,6 +181,7 @@ static void write_state(struct watch *w)
 	vt_json_number(document, "format", AL_FORMAT);
 	vt_json_number(document, "time", (uint64_t)w->observer.answered);
 	vt_json_number(document, "written", (uint64_t)w->site.now);
+	vt_json_text(document, "cluster_name", w->observer.corosync.name);
 	vt_json_bool(document, "maintenance", w->site.maintenance);
 	/* In the place of the hosts of status, which knows none without a unit. */
 	struct json_object *hosts = vt_json_array(document, "hosts"),

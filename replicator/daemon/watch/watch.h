@@ -15,6 +15,7 @@
 #include "alarm/delivery.h"
 #include "alarm/judge.h"
 #include "alarm/message.h"
+#include "crm-config/model/corosync_conf.h"
 #include "status/look.h"
 #include "system/cpg.h"
 
@@ -25,6 +26,8 @@ struct wa_observer {
 	struct sv_look look;
 	struct pacemaker_view *view;
 	char host[2][VT_HOST_NAME_MAX + 1];
+	struct cf_corosync corosync;
+	uint64_t corosync_signature;
 	int64_t answered;     /* when vmtwind did so last */
 	uint64_t signature;   /* of what makes Pacemaker worth asking */
 	long view_pause_s;    /* grows while nothing stirs */

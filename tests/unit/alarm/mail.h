@@ -27,7 +27,8 @@ static void deliver(void)
 	if (server_down || al_unsettled(&judge, &site) ||
 	    !al_message_due(&outbox, &history, TARGET, (struct al_moment){.now = site.now}))
 		return;
-	struct json_object *json = al_message_json(&outbox.message, &history, site.host, site.now);
+	struct json_object *json =
+	    al_message_json(&outbox.message, &history, site.host, "", site.now);
 	assert_true(mails < sizeof mail / sizeof *mail);
 	snprintf(mail[mails++], sizeof *mail, "%s", vt_json_get_text(json, "text"));
 	json_object_put(json);

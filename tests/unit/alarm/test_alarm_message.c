@@ -50,8 +50,8 @@ static bool is_due(int64_t seconds_later)
 static size_t write_next(const char *host)
 {
 	assert_true(is_due(10));
-	struct json_object *json =
-	    al_message_json(&outbox.message, &history, (const char *const[]){host, host}, now);
+	struct json_object *json = al_message_json(&outbox.message, &history,
+						   (const char *const[]){host, host}, host, now);
 	size_t events = vt_json_count(vt_json_get(json, "events"));
 	assert_true(strlen(vt_json_get_text(json, "subject")) <= AL_SUBJECT_MAX);
 	assert_true(strlen(vt_json_get_text(json, "text")) <= AL_TEXT_MAX);
