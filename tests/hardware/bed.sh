@@ -13,7 +13,7 @@ for part in lib/qemu lib/bmc machines/lib/tree machines/lib/product; do
 	. "$repo/tests/$part.sh"
 done
 
-readonly release=${VT_RELEASE:-bookworm} slowdown=${VT_SLOWDOWN:-8} bmc_password=bed-bmc-secret
+readonly release=${VT_RELEASE:-bookworm} slowdown=${VT_SLOWDOWN:-4} bmc_password=bed-bmc-secret
 readonly kept=$VMTWIN_LAB_DIR/$release
 
 bed_make() {
@@ -50,11 +50,15 @@ or_rest() { "$@" || ! let_run $((2 * slowdown)); }
 
 # ---- power ----------------------------------------------------------------------------------------------------------
 
+# With AMD's virtualisation, so that the host has KVM. The file HOST.older gives a host a processor without $newer_feature.
+readonly newer_feature=movbe
+processor_of() { echo "qemu64,+ssse3,+sse4.1,+sse4.2,+popcnt,+svm,+npt$([ -e "$lab_dir/$1.older" ] || echo ",+$newer_feature")"; } # HOST
+
 # The VM's console is the second serial port of its host. The words after the host's name only spare the emulated processor.
 power_on() { # HOST
 	is_on "$1" || LD_PRELOAD=$lab_dir/slow.so qemu_start "$1" \
 		"root=/dev/vda ro sysctl.kernel.printk_ratelimit=0 systemd.hostname=$1 mitigations=off norandmaps init_on_alloc=0 nowatchdog tsc=reliable" \
-		-kernel "$kept/vmlinuz" -initrd "$kept/initrd" -machine q35 -accel tcg -cpu qemu64,+ssse3,+sse4.1,+sse4.2,+popcnt,-svm -m 3072 \
+		-kernel "$kept/vmlinuz" -initrd "$kept/initrd" -machine q35 -accel tcg -cpu "$(processor_of "$1")" -m 3072 \
 		-uuid "7e57bed0-1111-4222-8333-44445555000${1#host}" -rtc "clock=vm,base=$(date -u +%FT%T -d "@$(host_seconds)")" \
 		-drive "file=$lab_dir/$1.qcow2,if=virtio" -device i6300esb -chardev "file,id=vm,path=$console,append=on" -serial chardev:vm
 }

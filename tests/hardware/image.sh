@@ -4,7 +4,8 @@
 # the same. The hosts have what the product's package depends on and recommends, but not the product: a new package needs no new image.
 
 host_packages() {
-	echo "linux-image-amd64 udev zstd apparmor openssh-server borgbackup python3-pyfuse3 $default_network_packages"
+	echo "linux-image-amd64 udev zstd apparmor openssh-server borgbackup python3-pyfuse3 virtinst $default_network_packages"
+	mixed_packages "$release"
 	product_names "$release" Depends
 	product_names "$release" Recommends
 }

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # expanded on the hosts; bed.sh's
-# What is done with the bed: install, setup, protect; then the plug of each host is pulled.
+# What is done with the bed: install, setup, protect, drills and moves; then the plug of each host is pulled.
 
 # By the hosts' clocks.
 readonly boot_s=300 act_s=300
@@ -25,11 +25,18 @@ install_package() { # HOST
 		typed "$1" env DEBIAN_FRONTEND=noninteractive apt-get -q -y install ./vmtwin.deb
 }
 
+# virt-install chooses all but the memory, the disk and the console.
 vm_make() {
-	local disk=$lab_dir/vm1
-	"$here/../guest/build-sector" "$disk.qcow2" 9 &&
-		put host1 /var/lib/libvirt/images/vm1.qcow2 <"$disk.qcow2" && put host1 vm1.xml <"$here/vm1.xml" &&
-		on host1 virsh 'define vm1.xml; start vm1' && starts 1 && writes
+	local image=/var/lib/libvirt/images/vm1.qcow2
+	"$here/../guest/build-sector" "$lab_dir/vm1.qcow2" 9 && put host1 $image <"$lab_dir/vm1.qcow2" && on host1 virsh net-start default &&
+		typed host1 virt-install --name vm1 --osinfo debian11 --memory 32 --vcpus 1 --import --disk $image \
+			--serial dev,path=/dev/ttyS1 --noautoconsole && starts 1 && writes
+}
+
+# It has no system, so only its firmware runs.
+windows_make() { # HOST
+	on "$1" bash -c 'virt-install --name win --osinfo win11 --memory 160 --vcpus 1 --import --disk size=0.05 --boot uefi \
+		--metadata genid_enable=yes --print-xml >win.xml && virsh define win.xml'
 }
 
 setup() { # HOST
@@ -39,6 +46,13 @@ setup() { # HOST
 }
 
 # ---- what is asked of the hosts -------------------------------------------------------------------------------------
+
+is_defined_with() { # HOST DOMAIN TEXT...
+	local xml text
+	xml=$(on "$1" virsh dumpxml "$2") || return 1
+	for text in "type='kvm'" host-passthrough q35 "${@:3}"; do [[ $xml == *"$text"* ]] || { echo "no $text in $xml"; return 1; }; done
+}
+genid_on() { on "$1" virsh dumpxml win | grep '<genid>'; } # HOST
 
 is_confined() { says 0 '^libvirt-.* \(enforce\)' on "$1" bash -c 'cat "/proc/$(<"/run/libvirt/qemu/$1.pid")/attr/current"' - "${2:-vm1}"; } # HOST [DOMAIN]
 
@@ -53,7 +67,7 @@ passes_trial() { # HOST
 drill_writes() { [ "$(on "$1" virsh domblkstat vmtwin-drill-vm1 vda | awk '$2 == "wr_req" { print $3 }')" -gt 0 ]; } # HOST
 is_drilled() { # HOST OPTION...
 	local drill seen=0
-	says 5 'unproven: ' typed host1 vmtwin drill vm1 --timeout 120 "${@:2}" &
+	says 5 'unproven: ' typed host1 vmtwin drill vm1 --timeout 30 "${@:2}" &
 	drill=$!
 	within $act_s drill_writes "$1" && is_confined "$1" vmtwin-drill-vm1 || seen=1
 	wait $drill && return $seen
@@ -69,6 +83,14 @@ moves_live() { # TO
 	starts=$(boots)
 	turns_green && says 0 "moved live to $1" typed host1 vmtwin move vm1 --live && writes && is_confined "$1" &&
 		on "$1" test -d /run/libvirt/vmtwin && [ "$(boots)" = "$starts" ] && turns_green
+}
+
+qemu_starts_on() { on "$1" grep -c 'starting up' /var/log/libvirt/qemu/vm1.log; } # HOST
+refuses_live_move() {
+	local before lack="features that host2 lacks \\($newer_feature\\)"
+	before=$(qemu_starts_on host2)
+	within $act_s says 0 "$lack" on host1 vmtwin explain vm1 && says 1 "$lack" typed host1 vmtwin move vm1 --live &&
+		[ "$(qemu_starts_on host2)" = "$before" ] && writes
 }
 
 # In this boot. The profiles that were loaded prove that AppArmor's messages arrive in the journal.
@@ -110,12 +132,30 @@ pull_plug() {
 	check "$what: vmtwin log shows $dead's lines after the cut" both log_goes_on "$dead"
 }
 
+windows() {
+	local genid host
+	need "Windows 11: virt-install defines it" windows_make host1
+	need "Windows 11: vmtwin protect" typed host1 vmtwin protect win
+	need "Windows 11: it starts" typed host1 vmtwin start win
+	check "Windows 11: it has what Windows asks for" is_defined_with host1 win '<hyperv' "secure='yes'" '<tpm' '<genid>'
+	check "Windows 11: a trial start passes" says 0 '^ok *trial start' typed host2 vmtwin check win
+	genid=$(genid_on host1)
+	for host in host2 host1; do
+		check "Windows 11: it moves live to $host" says 0 "moved live to $host" typed host1 vmtwin move win --live
+		check "Windows 11: AppArmor confines it there" is_confined $host win
+		check "Windows 11: it keeps its genid" test "$(genid_on $host)" = "$genid"
+	done
+	check "Windows 11: a drill starts it" says 5 'unproven: ' typed host1 vmtwin drill win --timeout 10
+}
+
 steps() {
+	local genid
 	need "the bed is made" bed_make
 	need "host3 runs corosync-qnetd and sshd" host3_start
 	need "both hosts boot" both boot
 	note "Debian $release, Linux $(on host1 uname -r); the hosts' clocks run $slowdown times slower"
 	need "a VM writes on host1" vm_make
+	check "it runs on KVM" is_defined_with host1 vm1
 	need "the package is installed" both install_package
 	need "vmtwin setup" both setup
 	need "vmtwin protect" typed host1 vmtwin protect vm1
@@ -130,9 +170,15 @@ steps() {
 	on host2 rm /etc/vmtwin/backup.conf
 	check "a confined VM moves live" moves_live host2
 	need "... and back" moves_live host1
+	windows
 	check "AppArmor has denied the moves nothing" both nothing_denied
 	# In this order the takeover reads back what the VM wrote while the secondary was away, too.
+	touch "$lab_dir/host2.older"
 	pull_plug secondary host2 0
+	check "host2's new processor lacks a feature, which is known before any memory is sent" refuses_live_move
+	genid=$(genid_on host1)
 	pull_plug primary host1 1
+	check "Windows 11: it is taken over" within $act_s is_confined host2 win
+	check "Windows 11: the takeover keeps its genid" test "$(genid_on host2)" = "$genid"
 	check "AppArmor has denied nothing" both nothing_denied
 }
