@@ -139,7 +139,7 @@ COMPLETIONS := $(PREFIX)/share/bash-completion/completions
 # Beside vmtwind.service: the first two order the services that a VM needs. The timers are not enabled by installing them.
 SYSTEMD_FILES := resource-agents-deps.target.d/vmtwin.conf virt-guest-shutdown.target.d/vmtwin.conf corosync-qdevice.service.d/vmtwin.conf \
 	vmtwin-verify@.service vmtwin-verify@.timer vmtwin-metrics.service vmtwin-metrics.timer vmtwin-backup.service vmtwin-backup.timer \
-	vmtwin-drill.service vmtwin-drill.timer vmtwin-verify.service vmtwin-verify.timer
+	vmtwin-drill.service vmtwin-drill.timer vmtwin-verify.service vmtwin-verify.timer vmtwin-update.service
 SERVICES := vmtwind.service vmtwin-watch.service
 MONITORING := $(addprefix packaging/monitoring/,prometheus-rules.yml grafana-dashboard.json)
 CONSOLE := $(addprefix console/,index.html manifest.json console.css) $(wildcard console/*.js)
@@ -357,6 +357,8 @@ soak-machines: build-machines
 	@for topic in setup grow; do VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak --release bookworm --release trixie $$topic || exit 1; done
 	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak --release bookworm+trixie mixed
 	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run --release bookworm --release trixie readme backup
+	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run --release bookworm --release trixie update
+	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run clones bmc vmware
 
 # ---- two hosts with their own kernel, AppArmor and BMCs (tests/hardware) -----------------------------
 .PHONY: soak-hardware

@@ -16,6 +16,7 @@ import { date } from "./words.js";
  * @property {boolean} [grave] the subject's name must be typed
  * @property {string} [download] the name of the file that takes its output
  * @property {number} [alsoDone] an exit code besides 0 that is no failure
+ * @property {boolean} [lasts] it goes on without this page
  * @property {boolean} [disabled]
  * @property {string} [detail] tells it from other actions with the same label and subject
  */
@@ -60,6 +61,16 @@ export function standby({ host, standby: idle }) {
 			? `${host} is taken into service again, and catches up. The VMs stay where they are, unless they prefer ${host}.`
 			: `Each VM on ${host} moves to the other host, live if it can. Then you may work on ${host}. Meanwhile there is one copy.`,
 		argv: () => [idle ? "unstandby" : "standby", host],
+	};
+}
+
+/** @param {State} state @returns {Action} */
+export function update({ update: begun }) {
+	return {
+		label: begun?.stuck ? "Go on" : "Update", subject: "both hosts", disabled: begun && !begun.stuck, lasts: true,
+		text: "One host after the other installs its updates, and reboots if it must. The VMs move live. Any trouble stops the update.",
+		consult: () => ["update", "--dry-run"],
+		argv: () => ["update", "--yes"],
 	};
 }
 

@@ -80,7 +80,7 @@ function questionForm(question) {
 		h("p", {}, action.text),
 		field(question),
 		h("div", {}, complete && action.consult &&
-			h("div.scroll.start", { tabindex: 0, role: "group", "aria-label": `What ${value} says` }, h("pre", {}, outputOf(action.consult(value), "")))),
+			h("div.scroll.start", { tabindex: 0, role: "group", "aria-label": `What ${value || "vmtwin"} says` }, h("pre", {}, outputOf(action.consult(value), "")))),
 		h("div", {}, complete && [h("p.note", {}, "This runs:"), command(action.argv(value))] || []),
 		action.grave && h("label", {}, `To confirm, type ${action.subject}`,
 			h("input", { id: "confirm", type: "text", autocomplete: "off", autocapitalize: "none", oninput: bind(question, "typed") })),
@@ -99,7 +99,7 @@ function jobReport(job) {
 		h("div.title", {}, h("h2", { id: "dialog-title" }, job.title), h("span", { id: "result", role: "status" }, jobBadge(job))),
 		command(job.argv),
 		h("div.scroll", { tabindex: 0, role: "log", "aria-label": "Output" }, h("pre", {}, job.output.trimEnd() || "…")),
-		h("p.note", {}, job.state === "running" ? "It goes on if you close this, but not if you log out or reload." : ""),
+		h("p.note", {}, job.state === "running" && !job.lasts ? "It goes on if you close this, but not if you log out or reload." : ""),
 		h("div.buttons", {}, closeButton("Close", true)));
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // The first view: are we safe?
-import { button, protect, standby } from "./actions.js";
+import { button, protect, standby, update } from "./actions.js";
 import { backupCell, backupHint, siteHasBackups } from "./backups.js";
 import { badge, card, h, prose } from "./dom.js";
 import { banner, causeOf, eventList, isHeld, liveNote, mirrorBadge, progressOf, staleBanner, verdictOf, vmWords } from "./parts.js";
@@ -122,6 +122,15 @@ function thirdCard({ facts = {} }) {
 		h("p", {}, device ? `The quorum device ${device}` : `Witness ${facts["witness-text"]}`));
 }
 
+/** @param {State} state */
+function updateCard(state) {
+	const { update: begun } = state;
+	return h("section.card", { "aria-label": "Updates" },
+		h("div.title", {}, h("h2", {}, "Updates"), begun && (begun.stuck ? badge("red", "Stuck") : badge("orange", "Under way")),
+			button(update(state))),
+		h("p", {}, begun ? prose(`${begun.text}.`) : "Both hosts can be updated while the VMs run."));
+}
+
 /** @param {Unit} unit */
 function takeoverWords(unit) {
 	const spare = unit.hosts.find(mirror => mirror !== primaryOf(unit));
@@ -168,10 +177,12 @@ export function overview(state) {
 	return [
 		h("div.title", {}, h("h1", { id: "top", tabindex: -1 }, "Mirrored virtual machines"), liveNote()),
 		staleBanner() || siteBanner(state),
+		state.update && updateCard(state),
 		h("div.columns", {}, byHost(state.hosts).map(host => hostCard(host, state))),
 		state.units.length > 0 && unitTable(state),
 		thirdCard(state),
 		unprotectedCard(state),
+		!state.update && site.admin && state.units.length > 0 && updateCard(state),
 		card("Recent events", eventList(events.slice(0, EVENTS_SHOWN))),
 	];
 }

@@ -120,6 +120,7 @@ interface State {
 	time: number;
 	written: number;
 	maintenance: boolean;
+	update?: { host: string; step: string; stuck: boolean; text: string };
 	facts?: Record<string, string | undefined>;
 	hosts: Host[];
 	units: Unit[];

@@ -14,6 +14,7 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin set* _UNIT_ [_KEY_=_VALUE_...] [--dry-run] [--restart]++
 *vmtwin standby* [_HOST_] [--live | --restart] [--dry-run]++
 *vmtwin unstandby* [_HOST_...]++
+*vmtwin update* [--dry-run] [--yes] [--restart] [--reboot] [--boot-time _TIME_] | --cancel++
 *vmtwin add-disk* _UNIT_ _SIZE_++
 *vmtwin import-disk* _UNIT_ _DISK_++
 *vmtwin restore* _UNIT_ [_POINT_ | --from _DIR_] [--as _NAME_] [--directory _DIR_] [--yes]++
@@ -154,6 +155,14 @@ nothing if that host is unreachable, or has a release without these commands. /u
 
 *unstandby* [_HOST_...]
 	Ends the standby, and waits until the host's units are green. A host that is rebooting gets 10 minutes to return.
+
+*update*
+	Updates one host after the other: standby, *apt-get upgrade* or that host's program _/etc/vmtwin/update_, a reboot if one is
+	needed, the resync, and trial starts. It shows its plan and asks, unless *--yes* is given. Each host works in the service
+	vmtwin-update, so the update goes on without the terminal. Any trouble stops it and raises an alarm; the same command then goes on.
+
+	*--restart* accepts VMs that cannot move live or are not protected. *--reboot* reboots both hosts in any case. *--boot-time* is
+	how long a reboot may take (default: 15min). *--cancel* ends the update after its present step, and leaves a standby as it is.
 
 *add-disk* _UNIT_ _SIZE_
 	Gives the running VM an empty qcow2 image in the unit's directory, on the bus of its first disk. _SIZE_ is a number with M, G

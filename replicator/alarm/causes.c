@@ -334,6 +334,27 @@ static enum al_answer fencing(struct al_case *c)
 	return AL_YES;
 }
 
+/* The record of an update is seen only while the host that waits is in the cluster. */
+static enum al_answer update(struct al_case *c)
+{
+	char text[VT_UPDATE_TEXT];
+	const struct al_site *site = c->site;
+	if (!site->view)
+		return AL_UNKNOWN;
+	const struct vt_update *u = &site->view->update;
+	if (!vt_update_is_stuck(u, site->now)) {
+		const struct pacemaker_node *peer = pacemaker_node(site->view, site->host[1]);
+		al_say(&c->event, "The update %s.", u->step ? "goes on" : "has ended");
+		return !u->late && peer && peer->online ? AL_NO : AL_UNKNOWN;
+	}
+	blame(c, u->host, u->why[0] ? "vmtwin update" : "", AL_AT_ONCE);
+	al_say(&c->event, "The update has been stuck since %s: %s.%s%s", c->since,
+	       vt_update_text(u, site->now, text),
+	       u->second ? "" : " The other host has not been touched.",
+	       site->standby[0] || site->standby[1] ? " The VMs have only one copy." : "");
+	return AL_YES;
+}
+
 static double free_percent(const struct al_figures *f)
 {
 	return f->value[VT_SIZE_BYTES]
@@ -417,6 +438,7 @@ enum al_answer al_ask(enum al_cause cause, struct al_case *c)
 	    [AL_DRILL] = al_drill_failed,
 	    [AL_FENCING] = fencing,
 	    [AL_REPOSITORY] = al_repository_trouble,
+	    [AL_UPDATE] = update,
 	    [AL_SPACE] = space,
 	    [AL_DISK] = al_disk_is_sick,
 	    [AL_AWAY] = away,

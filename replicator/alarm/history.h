@@ -32,6 +32,7 @@ enum al_cause {
 	AL_DRILL,
 	AL_FENCING,
 	AL_REPOSITORY,
+	AL_UPDATE,
 	AL_SPACE,
 	AL_DISK,
 	AL_AWAY,
@@ -45,7 +46,7 @@ enum al_cause {
 
 /* A release drops the events of causes that came later, so it neither judges, sends nor counts
  * them. 1 is release 0.2.0, 2 is 0.3.0. */
-#define AL_EDITION 5
+#define AL_EDITION 6
 
 struct al_cause_names {
 	const char *key, *headline;

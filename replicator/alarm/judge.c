@@ -55,14 +55,14 @@ static bool is_about(const struct al_event *e, enum al_cause cause, const struct
 }
 
 /* A cause that keeps returning needs a longer calm each time, so it stays one alarm. Failovers,
- * interruptions and differences are reported each time, so waiting would only delay their
+ * interruptions, differences and updates are reported each time, so waiting would only delay their
  * all-clear. */
 static int64_t calm_needed_s(const struct round *r, const struct al_event *open,
 			     const struct al_case *c)
 {
 	int64_t calm_s = al_delay_s(r->site, AL_CALM);
 	if (open->cause == AL_FAILOVER || open->cause == AL_INTERRUPTED ||
-	    open->cause == AL_DIFFERENCES)
+	    open->cause == AL_DIFFERENCES || open->cause == AL_UPDATE)
 		return calm_s;
 	for (const struct al_event *e = r->history->event; e < open; e++)
 		if (is_about(e, open->cause, c) && open->raised - e->raised < FLAP_WINDOW_S &&
@@ -254,6 +254,7 @@ static void judge_units(struct round *r)
 	}
 	judge_cause(r, AL_FENCING, &r->j->host[0], NULL);
 	judge_cause(r, AL_REPOSITORY, &r->j->host[0], NULL);
+	judge_cause(r, AL_UPDATE, &r->j->host[0], NULL);
 }
 
 /* It waits only for targets that have been replaced, perhaps because they were wrong. */

@@ -72,6 +72,14 @@ int pacemaker_allow_promotion(const char *mirror, const char *host, bool allowed
 		     fail);
 }
 
+int pacemaker_set_attribute(const char *host, const char *name, const char *value,
+			    struct vt_fail *fail)
+{
+	return order(ARGV(CRM_ATTRIBUTE, "--node", host, "--name", name, "--lifetime=forever",
+			  value ? "--update" : "--delete", value),
+		     fail);
+}
+
 int pacemaker_standby(const char *host, const char *lifetime, bool on, struct vt_fail *fail)
 {
 	return order(ARGV(CRM_ATTRIBUTE, "--node", host, "--name", "standby", "--lifetime",

@@ -23,6 +23,9 @@ int pacemaker_clear(const char *rsc, const char *host, struct vt_fail *fail);
 /* Gives the mirror on that host the promotion score of a copy that is up to date, or none. */
 int pacemaker_allow_promotion(const char *mirror, const char *host, bool allowed,
 			      struct vt_fail *fail);
+/* A permanent attribute of a node. value NULL: it is deleted. */
+int pacemaker_set_attribute(const char *host, const char *name, const char *value,
+			    struct vt_fail *fail);
 /* lifetime: "reboot" or "forever". They are two attributes, and either puts the host in standby. */
 int pacemaker_standby(const char *host, const char *lifetime, bool on, struct vt_fail *fail);
 /* Until their reboot, and in one update, so that no VM begins to move between them. */

@@ -250,6 +250,15 @@ static void read_bans(struct pacemaker_view *v, const xmlNode *bans)
 	}
 }
 
+/* Both nodes have a record for a moment, when the turn passes to the second host. */
+static void read_update(struct pacemaker_view *v, const xmlNode *nodes)
+{
+	for (const xmlNode *n = nodes ? nodes->children : NULL; n; n = n->next)
+		for (const xmlNode *a = n->children; a && !v->update.second; a = a->next)
+			if (vt_xml_is(a, "attribute") && vt_xml_has(a, "name", VT_UPDATE_ATTRIBUTE))
+				v->update = vt_update_read(vt_xml_attr(a, "value"));
+}
+
 void pacemaker_read_resources(struct pacemaker_view *v, const xmlNode *status)
 {
 	/* The long lists take no memory beyond what is used of them. */
@@ -270,6 +279,7 @@ int pacemaker_parse(struct pacemaker_view *v, const char *xml)
 		read_failures(v, vt_xml_child(root, "failures"),
 			      vt_xml_child(root, "node_history"));
 		read_bans(v, vt_xml_child(root, "bans"));
+		read_update(v, vt_xml_child(root, "node_attributes"));
 	}
 	xmlFreeDoc(doc);
 	return summary ? 0 : -EBADMSG;

@@ -7,6 +7,8 @@
 #include <libxml/tree.h>
 #include <stdbool.h>
 
+#include "base/report/update.h"
+
 #define PACEMAKER_NAME_MAX 256
 #define PACEMAKER_NODES_MAX 16
 /* Eight entries for each unit, which has a VM, two mirrors and a ping on each node. */
@@ -60,6 +62,7 @@ struct pacemaker_view {
 	bool coordinator; /* else the cluster is still coming up */
 	bool quorate, fencing, maintenance, stop_all;
 	unsigned fence_devices;
+	struct vt_update update;
 	unsigned nodes, resources, failures, bans, ties; /* what is beyond the limits is left out */
 	struct pacemaker_node node[PACEMAKER_NODES_MAX];
 	struct pacemaker_resource resource[PACEMAKER_RESOURCES_MAX];

@@ -56,6 +56,7 @@ static enum sv_host_state state_of(const struct sv_host *h, bool joined,
 
 void sv_judge_hosts(struct sv_list *list, const struct pacemaker_view *view)
 {
+	list->update = view ? view->update : (struct vt_update){.step = VT_UPDATE_NONE};
 	for (int i = 0; i < 2; i++) {
 		/* vmtwind repeats these facts for each unit whose file it can read. */
 		const struct sv_unit *u = list->unit, *end = u + list->count;

@@ -179,6 +179,18 @@ void sv_json_disk(struct json_object *host, const struct sv_disk *disk)
 	vt_json_text_or_null(to, "command", disk->command);
 }
 
+static void add_update(struct json_object *document, const struct vt_update *update)
+{
+	char text[VT_UPDATE_TEXT];
+	if (update->step == VT_UPDATE_NONE)
+		return;
+	struct json_object *to = vt_json_object(document, "update");
+	vt_json_text(to, "host", update->host);
+	vt_json_text(to, "step", vt_update_step_names[update->step]);
+	vt_json_bool(to, "stuck", vt_update_is_stuck(update, time(NULL)));
+	vt_json_text(to, "text", vt_update_text(update, time(NULL), text));
+}
+
 struct json_object *sv_json(const struct sv_list *list)
 {
 	struct json_object *document = vt_json_begin();
@@ -194,6 +206,7 @@ struct json_object *sv_json(const struct sv_list *list)
 		sv_json_unprotected(to, &list->host[i].unprotected);
 		sv_json_disk(to, &list->host[i].disk);
 	}
+	add_update(document, &list->update);
 	add_facts(document, list->facts);
 	return document;
 }

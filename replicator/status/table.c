@@ -172,6 +172,14 @@ static void print_disk(FILE *out, const char *host, const struct sv_disk *disk)
 	fputc('\n', out);
 }
 
+static void print_update(FILE *out, const struct vt_update *update)
+{
+	char text[VT_UPDATE_TEXT];
+	if (update->step != VT_UPDATE_NONE)
+		fprintf(out, "update: %s%s\n", vt_update_text(update, time(NULL), text),
+			update->why[0] ? ". To go on, run `vmtwin update`" : "");
+}
+
 void sv_print_third(FILE *out, const struct sv_list *list)
 {
 	const char *device = vt_kv_get(list->facts, "device"),
@@ -231,6 +239,7 @@ void sv_print_table(FILE *out, const struct sv_list *list, bool ansi)
 	sv_repository_print(out, &newest, time(NULL));
 	for (int i = 0; i < 2; i++)
 		print_disk(out, list->host[i].name, &list->host[i].disk);
+	print_update(out, &list->update);
 	print_witness(out, list->facts);
 	sv_print_bmc_note(out, list);
 }

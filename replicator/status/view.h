@@ -13,6 +13,7 @@
 #include "base/report/conditions.h"
 #include "base/report/progress.h"
 #include "base/report/ready.h"
+#include "base/report/update.h"
 #include "base/report/running.h"
 #include "base/conf/unitconf.h"
 #include "status/backups.h"
@@ -105,7 +106,8 @@ struct sv_list {
 		enum sv_host_state state;
 		struct vt_unprotected unprotected;
 		struct sv_disk disk;
-	} host[2];		   /* this one, the other one */
+	} host[2]; /* this one, the other one */
+	struct vt_update update;
 	const struct vt_kv *facts; /* the first page: what concerns no unit is taken from it */
 	bool joined; /* vmtwind is in the cluster; else it takes the other host for gone */
 	unsigned count;

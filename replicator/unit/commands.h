@@ -73,6 +73,9 @@ COMMAND(drill, "drill", GROUP_BACKUP, "[UNIT]",
 	"boot a copy or a backup beside the VM, without a network", .root = true, .relayed = true)
 
 #define GROUP_HOSTS "Working on hosts"
+COMMAND(update, "update", GROUP_HOSTS, "", "dry-run yes restart reboot boot-time=TIME cancel",
+	"update one host after the other while the VMs run", .root = true,
+	.miscount = "this updates both hosts, and takes no argument")
 COMMAND(standby, "standby", GROUP_HOSTS, "[HOST]", "dry-run live restart",
 	"move all VMs off a host, so that you can work on it", .root = true)
 COMMAND(unstandby, "unstandby", GROUP_HOSTS, "[HOST...]", "",
@@ -120,10 +123,12 @@ COMMAND(destroy, "destroy", GROUP_STEPS, "UNIT",
 	"keep-data force copy=older,incomplete unit-dir=DIR",
 	"remove a unit from this host and give the VM's files back", .root = true)
 
-/* Parts of move, view and support that the other host asks for. */
+/* Parts of move, view, update and support that the other host asks for. */
 COMMAND(live, "live", NULL, "STEP UNIT COMMAND RESOURCE", "",
 	NULL, .root = true, .relayed = true)
 COMMAND(freeze, "freeze", NULL, "UNIT TICKET", "end",
+	NULL, .root = true, .relayed = true)
+COMMAND(update_host, "update-host", NULL, "STEP", "",
 	NULL, .root = true, .relayed = true)
 COMMAND(peer_archive, "peer-archive", NULL, "UNIT", "",
 	NULL, .root = true, .relayed = true)

@@ -51,6 +51,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	free(text);
 	require(rc == 0 || rc == -EBADMSG);
 	check_view(&v);
+	require(vt_update_text(&v.update, 0, (char[VT_UPDATE_TEXT]){""})[0]);
 	vm_judge(&v, "vm1", "win", &verdict);
 	check_verdict(&verdict);
 	vm_mirror_cause(&v, "vm1", "host1", &cause);

@@ -89,8 +89,6 @@ block_add_a_disk_2() {
 	type_block "$@"
 }
 after_a_larger_disk() { check "it has 200 GiB" says 0 "Capacity: *$((200 << 30))" on "${ran_on[vm1]}" virsh domblkinfo vm1 vdb; }
-after_update_both_hosts() { check "vm2 has its TPM" has_its_tpm vm2; }
-
 # vm3 ignores the request from now on.
 before_the_ups_runs_out() {
 	stubborn=vm3
