@@ -18,7 +18,7 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "Neither of the hosts {{ $labels.pair }} reports; the site may be without power or network"
+          summary: "Neither of the hosts {{ $labels.pair }} ({{ $labels.cluster_name }}) reports; the site may be without power or network"
       - alert: VmtwinHostSilent
         expr: >-
           (group by (cluster_name, pair, host) (last_over_time(vmtwin_up{pair=~".+/.+"}[7d]))
@@ -39,13 +39,13 @@ groups:
         for: 3m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.unit }} on {{ $labels.pair }} should run, and does not"
+          summary: "{{ $labels.unit }} on {{ $labels.pair }} ({{ $labels.cluster_name }}) should run, and does not"
       - alert: VmtwinVmPaused
         expr: max by (cluster_name, pair, unit) (vmtwin_vm_state{state="paused"}) == 1
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.unit }} on {{ $labels.pair }} is paused"
+          summary: "{{ $labels.unit }} on {{ $labels.pair }} ({{ $labels.cluster_name }}) is paused"
       - alert: VmtwinWritesHeld
         expr: rate(vmtwin_frozen_seconds_total[2m]) > 0.9
         for: 1m
@@ -56,24 +56,24 @@ groups:
         expr: max by (cluster_name, pair, unit) (vmtwin_unit_fork) == 1
         labels: {severity: critical}
         annotations:
-          summary: "The hosts {{ $labels.pair }} have different versions of {{ $labels.unit }}"
+          summary: "The hosts {{ $labels.pair }} ({{ $labels.cluster_name }}) have different versions of {{ $labels.unit }}"
       - alert: VmtwinFailover
         expr: time() - max by (cluster_name, pair, unit) (vmtwin_last_failover_timestamp_seconds) < 1800
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.unit }} on {{ $labels.pair }} has failed over"
+          summary: "{{ $labels.unit }} on {{ $labels.pair }} ({{ $labels.cluster_name }}) has failed over"
       - alert: VmtwinOneCopy
         expr: max by (cluster_name, pair, unit) (vmtwin_unit_copies) < 2 unless on (cluster_name, pair, unit) min by (cluster_name, pair, unit) (vmtwin_unit_planned) == 1
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.unit }} on {{ $labels.pair }} lacks its second copy"
+          summary: "{{ $labels.unit }} on {{ $labels.pair }} ({{ $labels.cluster_name }}) lacks its second copy"
       - alert: VmtwinPlannedWorkForgotten
         expr: max by (cluster_name, pair) (vmtwin_unit_planned) == 1
         for: 1d
         labels: {severity: warning}
         annotations:
-          summary: "Standby, maintenance or a first copy on {{ $labels.pair }} has lasted for a day"
+          summary: "Standby, maintenance or a first copy on {{ $labels.pair }} ({{ $labels.cluster_name }}) has lasted for a day"
       - alert: VmtwinNotReady
         expr: vmtwin_unit_ready == 0 unless on (cluster_name, pair, unit) min by (cluster_name, pair, unit) (vmtwin_unit_planned) == 1
         for: 5m
@@ -90,7 +90,7 @@ groups:
         expr: max by (cluster_name, pair, unit) (vmtwin_last_verify_differed) == 1
         labels: {severity: warning}
         annotations:
-          summary: "The last comparison of {{ $labels.unit }} on {{ $labels.pair }} found differences; check the disks, and compare again"
+          summary: "The last comparison of {{ $labels.unit }} on {{ $labels.pair }} ({{ $labels.cluster_name }}) found differences; check the disks, and compare again"
       - alert: VmtwinSpaceLow
         expr: min by (cluster_name, pair, host) (vmtwin_store_free_bytes / vmtwin_store_size_bytes) < 0.1
         for: 5m
@@ -108,26 +108,26 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.unit }} on {{ $labels.pair }} has no recent backup; see vmtwin status"
+          summary: "{{ $labels.unit }} on {{ $labels.pair }} ({{ $labels.cluster_name }}) has no recent backup; see vmtwin status"
       - alert: VmtwinBackupRepository
         expr: max by (cluster_name, pair) (vmtwin_backup_repository_alarm) == 1
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "the backup repository of {{ $labels.pair }} is damaged or cannot be read; see vmtwin status"
+          summary: "the backup repository of {{ $labels.pair }} ({{ $labels.cluster_name }}) is damaged or cannot be read; see vmtwin status"
       - alert: VmtwinDiskSick
         expr: max by (cluster_name, pair) (vmtwin_alarm{cause="disk"}) == 1
         labels: {severity: warning}
         annotations:
-          summary: "a disk of {{ $labels.pair }} is sick; vmtwin status names the host"
+          summary: "a disk of {{ $labels.pair }} ({{ $labels.cluster_name }}) is sick; vmtwin status names the host"
       - alert: VmtwinUpdateStuck
         expr: max by (cluster_name, pair) (vmtwin_alarm{cause="update"}) == 1
         labels: {severity: warning}
         annotations:
-          summary: "the update of {{ $labels.pair }} is stuck; see vmtwin status"
+          summary: "the update of {{ $labels.pair }} ({{ $labels.cluster_name }}) is stuck; see vmtwin status"
       - alert: VmtwinDrillFailed
         expr: min by (cluster_name, pair, unit) (vmtwin_last_drill_result{result="failed"}) == 1 and on (cluster_name, pair, unit) vmtwin_drills_scheduled == 1
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.unit }} on {{ $labels.pair }} has not booted in its last drill; see vmtwin status"
+          summary: "{{ $labels.unit }} on {{ $labels.pair }} ({{ $labels.cluster_name }}) has not booted in its last drill; see vmtwin status"

@@ -353,6 +353,12 @@ static int may_return(struct standby *s)
 static int leave(struct standby *s)
 {
 	struct job *job = &s->job;
+	for (const char *const *host = s->hosts; *host; host++)
+		if (vt_update_works_on(&job->view->update, *host))
+			return job_fail(job,
+					"%s is being updated, and returns by itself; to give that "
+					"up, run `vmtwin update --cancel`",
+					*host);
 	int code = may_return(s) == EX_DONE ? end_standby(s) : EX_FAILED;
 	if (code != EX_DONE || stays_alone(s))
 		return code;

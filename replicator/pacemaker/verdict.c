@@ -185,6 +185,8 @@ static bool by_nodes(const struct question *q, struct vm_cause *c)
 		else
 			away = n;
 	}
+	if (vt_update_works_on(&q->v->update, q->host))
+		return because(c, true, "", "%s is being updated", q->host);
 	if (by_standby(q, away, c))
 		return true;
 	if (idle)

@@ -24,17 +24,13 @@ static unsigned count_vms(const struct job *job, const char *host)
 static void tell_vm(const struct sv_unit *unit, const char *first, const char *second)
 {
 	char why[SV_LIVE_TEXT];
-	bool prefers = update_prefers(unit, first) || update_prefers(unit, second);
 	if (!sv_vm_is_up(unit))
 		return;
 	if (sv_live(unit, why) == SV_LIVE_NO)
 		printf("%s: is shut down and started for each move: %s\n", unit->name, why);
-	else if (prefers)
-		printf("%s: moves live, and returns to the host that it prefers. Pacemaker does "
-		       "that, and restarts the guest if a move fails\n",
-		       unit->name);
 	else
-		printf("%s: moves live, and runs on %s in the end\n", unit->name, first);
+		printf("%s: moves live, and runs on %s in the end\n", unit->name,
+		       update_prefers(unit, second) ? second : first);
 }
 
 static int tell_host(struct job *job, const char *host, const struct vt_update *u)
@@ -98,16 +94,11 @@ static int begin(struct job *job, struct vt_update *u)
 		return EX_FAILED;
 	if (!job_look(job) || job->view->update.due != seen_due)
 		return job_fail(job, "the state has changed meanwhile; run the command again");
-	vt_update_resume(u, time(NULL));
+	const struct pacemaker_node *node = job_node(job, u->host);
+	vt_update_resume(u, node && node->standby, time(NULL));
 	int code = job_ordered(job, update_store(job, u, &fail), &fail);
 	errand_group_leave(&job->hold);
 	return code;
-}
-
-static bool is_online(const struct job *job, const char *host)
-{
-	const struct pacemaker_node *node = job_node(job, host);
-	return node && node->online;
 }
 
 /* While the cluster restarts on this host, the last record that was seen counts. */
@@ -120,8 +111,8 @@ static int follow(struct job *job, struct vt_update last)
 		poll(NULL, 0, UPDATE_LOOK_MS);
 		if (job_look(job) && job->view->update.step != VT_UPDATE_NONE)
 			last = job->view->update;
-		else if (job->view->update.step == VT_UPDATE_NONE && is_online(job, job->self) &&
-			 is_online(job, job->other))
+		else if (job->view->update.step == VT_UPDATE_NONE &&
+			 update_is_online(job, job->self) && update_is_online(job, job->other))
 			break;
 		vt_update_text(&last, time(NULL), text);
 		if (vt_update_is_stuck(&last, time(NULL)))
@@ -145,13 +136,20 @@ static int cancel(struct job *job)
 	if (job_ordered(job, update_forget(job->self, &fail), &fail) != EX_DONE ||
 	    job_ordered(job, update_forget(job->other, &fail), &fail) != EX_DONE)
 		return EX_FAILED;
-	if (u->step == VT_UPDATE_NONE)
+	if (u->step == VT_UPDATE_NONE) {
 		puts("No update is under way.");
-	else
-		printf("The update is cancelled%s. If %s stays in standby, run `%s`.\n",
-		       u->why[0] ? "" : ", and ends after its present step", u->host,
-		       VT_SHELL("vmtwin", "unstandby", u->host));
-	return EX_DONE;
+		return EX_DONE;
+	}
+	puts("The update is cancelled.");
+	if (!u->why[0])
+		printf("%s finishes its present step. Wait until `systemctl status vmtwin-update` "
+		       "there shows its end.\n",
+		       u->host);
+	printf("If %s stays in standby, reboot it if its packages need that, and run `%s`.\n",
+	       u->host, VT_SHELL("vmtwin", "unstandby", u->host));
+	return update_is_online(job, u->host)
+		   ? job_relay(job, u->host, ARGV("update-host", "cancelled"))
+		   : EX_DONE;
 }
 
 static int update(struct job *job, const struct vt_call *call, long boot_s)
@@ -165,13 +163,14 @@ static int update(struct job *job, const struct vt_call *call, long boot_s)
 	if (vt_given(call, "cancel"))
 		return cancel(job);
 	struct vt_update u = job->view->update;
-	bool fresh = u.step == VT_UPDATE_NONE, runs = !fresh && !u.why[0];
+	bool fresh = u.step == VT_UPDATE_NONE, runs = !fresh && !vt_update_is_stuck(&u, time(NULL));
 	u.restart |= vt_given(call, "restart");
 	u.reboot |= vt_given(call, "reboot");
 	u.boot_s = fresh || vt_given(call, "boot-time") ? boot_s : u.boot_s;
 	if (!fresh)
 		printf("%s: %s\n",
-		       runs ? "An update is under way" : "The last update is taken up again",
+		       runs ? "An update is under way, and keeps its options"
+			    : "The last update is taken up again",
 		       vt_update_text(&u, time(NULL), text));
 	else if (plan(job, &u) != EX_DONE)
 		return EX_FAILED;
@@ -184,7 +183,7 @@ static int update(struct job *job, const struct vt_call *call, long boot_s)
 	     (!vt_given(call, "yes") && confirm(job) != EX_DONE) || begin(job, &u) != EX_DONE))
 		return EX_FAILED;
 	/* Also for an update that seems to run: its service may have ended unseen. */
-	if (is_online(job, u.host) &&
+	if (update_is_online(job, u.host) &&
 	    job_relay(job, u.host, ARGV("update-host", "start")) != EX_DONE && !runs)
 		return EX_FAILED;
 	return follow(job, u);

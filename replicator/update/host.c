@@ -14,9 +14,9 @@
 #include "base/text/text.h"
 #include "update/update.h"
 
-#define MARK "updating"		    /* in VT_EVENTS_DIR: the service runs, also after a boot */
-#define CLUSTER_MS (10 * 60 * 1000) /* for it to answer after a boot, or after its own update */
-#define SETTLE_MS 60000		    /* for readiness to follow a move or a trial */
+#define MARK "updating" /* in VT_EVENTS_DIR: the service runs, also after a boot */
+#define LIFTED VT_EVENTS_DIR "/" MARK ".%s" /* that unit is to prefer this host again */
+#define SETTLE_MS 60000			    /* for readiness to follow a move or a trial */
 
 struct part {
 	struct job job;
@@ -53,18 +53,47 @@ static int await_site(struct part *p)
 	return 0;
 }
 
-/* Only Pacemaker can move a VM off the host that it prefers. */
+static int move(struct part *p, const struct sv_unit *u, const char *to)
+{
+	return run(p, ARGV(VMTWIN, "move", u->name, to, p->now.restart ? NULL : "--live"));
+}
+
+/* Pacemaker would bring the VM back before the trial starts, and restart it if that move failed. */
+static int lift_preference(struct part *p, const struct sv_unit *u)
+{
+	int rc = vt_put_file(VT_EVENTS_DIR, VT_WORD(MARK ".%s", u->name), "", 0600);
+	if (rc < 0)
+		return vt_fail(&p->fail, rc, "cannot write in " VT_EVENTS_DIR ": %s",
+			       strerror(-rc));
+	return run(p, ARGV(VMTWIN, "set", u->name, "prefer=none"));
+}
+
+static bool is_lifted(const struct sv_unit *u)
+{
+	return access(VT_WORD(LIFTED, u->name), F_OK) == 0;
+}
+
+static int restore_preference(struct part *p, const struct sv_unit *u)
+{
+	const struct job *job = &p->job;
+	if ((update_runs_on(u, job->other) && move(p, u, job->self) < 0) ||
+	    run(p, ARGV(VMTWIN, "set", u->name, VT_WORD("prefer=%s", job->self))) < 0)
+		return -EIO;
+	unlink(VT_WORD(LIFTED, u->name));
+	return 0;
+}
+
 static int enter_standby(struct part *p)
 {
 	struct job *job = &p->job;
 	const struct sv_list *list = &job->site->list;
-	if (is_in_standby(job))
-		return run(p, ARGV(VMTWIN, "standby"));
-	int rc = await_site(p);
-	for (const struct sv_unit *u = list->unit; u < list->unit + list->count && rc == 0; u++)
-		if (update_runs_on(u, job->self) && !update_prefers(u, job->self))
-			rc = run(p, ARGV(VMTWIN, "move", u->name, job->other,
-					 p->now.restart ? NULL : "--live"));
+	int rc = is_in_standby(job) ? 0 : await_site(p);
+	for (const struct sv_unit *u = list->unit; u < list->unit + list->count && rc == 0; u++) {
+		if (sv_vm_is_up(u) && (update_prefers(u, job->self) || is_lifted(u)))
+			rc = lift_preference(p, u);
+		if (rc == 0 && update_runs_on(u, job->self))
+			rc = move(p, u, job->other);
+	}
 	return rc < 0 ? rc : run(p, ARGV(VMTWIN, "standby"));
 }
 
@@ -89,7 +118,10 @@ static int make_trials(struct part *p)
 		if (job_try(job, ERRAND_LIMIT_MS, ARGV(judge, "--try", u->name)) != 0)
 			return vt_fail(&p->fail, -EIO, "the trial start of %s has not passed: %.*s",
 				       u->name, (int)strcspn(job->said, "\n"), job->said);
-	if (p->now.late && !p->now.second)
+	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
+		if (is_lifted(u) && (await_site(p) < 0 || restore_preference(p, u) < 0))
+			return -EIO;
+	if ((p->now.late || time(NULL) > p->now.due) && !p->now.second)
 		return vt_fail(&p->fail, -ETIME,
 			       "it is updated and in service, but took longer than planned");
 	return 0;
@@ -105,7 +137,7 @@ static int take_step(struct part *p)
 			   : vt_fail(&p->fail, -EINTR, "the host was restarted");
 	switch (p->now.step) {
 	case VT_UPDATE_DOWNLOAD:
-		return update_download(&p->fail);
+		return update_download(is_in_standby(&p->job), &p->fail);
 	case VT_UPDATE_STANDBY:
 		return enter_standby(p);
 	case VT_UPDATE_INSTALL:
@@ -125,26 +157,29 @@ static int take_step(struct part *p)
 
 /* ---- the record ------------------------------------------------------------------------------ */
 
-/* False: the record cannot be seen, and it becomes overdue by itself. */
-static bool look(struct job *job, int patience_ms)
+/* False: the record cannot be seen now. */
+static bool look(struct job *job)
 {
-	struct vt_fail fail = {.text = "the other host is not in the cluster"};
-	for (uint64_t end_ns = vt_boottime_in_ms(patience_ms);; poll(NULL, 0, UPDATE_LOOK_MS)) {
-		if (job_survey(job, "", &fail) == 0 && job->view->coordinator &&
-		    job->site->list.joined) {
-			snprintf(job->self, sizeof job->self, "%s", job->site->list.host[0].name);
-			const struct pacemaker_node *self = job_node(job, job->self),
-						    *other = job_other_node(job)
-								 ? job_node(job, job->other)
-								 : NULL;
-			if (self && self->online && other && other->online)
-				return true;
-		}
-		if (vt_boottime_ns() >= end_ns)
-			break;
-	}
-	vt_error(EX_FAILED, "the update cannot go on: %s", fail.text);
-	return false;
+	struct vt_fail ignored = {0};
+	if (job_survey(job, "", &ignored) != 0 || !job->view->coordinator ||
+	    !job->site->list.joined)
+		return false;
+	snprintf(job->self, sizeof job->self, "%s", job->site->list.host[0].name);
+	return job_other_node(job) && update_is_online(job, job->self) &&
+	       update_is_online(job, job->other);
+}
+
+/* Some sites do not have the cluster started at boot, and a package may leave it stopped. There is
+ * no limit: the other host raises the alarm when the step is overdue. */
+static void await_cluster(struct job *job)
+{
+	if (look(job))
+		return;
+	puts("waiting until both hosts are in the cluster");
+	job_try(job, JOB_CALL_MS,
+		ARGV(VT_SYSTEMCTL, "start", "--no-block", "--job-mode=fail", "pacemaker"));
+	while (!look(job))
+		poll(NULL, 0, UPDATE_LOOK_MS);
 }
 
 static bool has_turn(const struct job *job)
@@ -198,34 +233,29 @@ static int serve(struct part *p)
 {
 	char text[VT_UPDATE_TEXT];
 	struct job *job = &p->job;
-	/* Some sites do not have it started at boot. */
-	job_try(job, JOB_CALL_MS,
-		ARGV(VT_SYSTEMCTL, "start", "--no-block", "--job-mode=fail", "pacemaker"));
-	while (look(job, CLUSTER_MS)) {
-		if (!has_turn(job)) {
-			unlink(VT_EVENTS_DIR "/" MARK);
-			return EX_DONE;
-		}
+	for (await_cluster(job); has_turn(job); await_cluster(job)) {
 		p->now = job->view->update;
 		puts(vt_update_text(&p->now, time(NULL), text));
 		int rc = take_step(p);
 		if (rc > 0)
 			return EX_DONE;
-		if (!look(job, CLUSTER_MS))
-			break;
+		await_cluster(job);
 		if (!has_turn(job) || job->view->update.due != p->now.due)
-			continue; /* it was cancelled meanwhile, and perhaps begun again */
-		if ((rc < 0 ? stop(p, p->fail.text) : advance(p)) < 0)
-			return vt_error(EX_FAILED, "the update cannot go on: %s", p->fail.text);
+			continue; /* it was cancelled meanwhile, or taken up again */
+		if ((rc < 0 ? stop(p, p->fail.text) : advance(p)) < 0) {
+			printf("the step is repeated, because %s\n", p->fail.text);
+			poll(NULL, 0, SETTLE_MS);
+		}
 	}
-	return EX_FAILED;
+	unlink(VT_EVENTS_DIR "/" MARK);
+	return EX_DONE;
 }
 
 /* systemd says how the service has ended. The reboot itself may have killed it. */
 static int report_kill(struct part *p)
 {
 	const char *how = getenv("EXIT_CODE");
-	if (!how || strcmp(how, "exited") == 0 || !look(&p->job, 0) || !has_turn(&p->job))
+	if (!how || strcmp(how, "exited") == 0 || !look(&p->job) || !has_turn(&p->job))
 		return EX_DONE;
 	p->now = p->job.view->update;
 	return p->now.step == VT_UPDATE_REBOOT || stop(p, "its service was killed") == 0
@@ -255,6 +285,18 @@ static int tell_plan(struct part *p)
 	return EX_DONE;
 }
 
+/* After a cancellation the host may be broken, so a person decides when the VMs return. */
+static int tell_lifted(struct job *job)
+{
+	for (unsigned i = 0, count = look(job) ? job->site->list.count : 0; i < count; i++) {
+		const char *unit = job->site->list.unit[i].name;
+		if (unlink(VT_WORD(LIFTED, unit)) == 0)
+			printf("%s prefers no host now. To restore that, run `%s`.\n", unit,
+			       VT_SHELL("vmtwin", "set", unit, VT_WORD("prefer=%s", job->self)));
+	}
+	return EX_DONE;
+}
+
 static int act(struct part *p, const char *what)
 {
 	if (strcmp(what, "plan") == 0)
@@ -263,6 +305,8 @@ static int act(struct part *p, const char *what)
 		return start(&p->job);
 	if (strcmp(what, "serve") == 0 && !job_is_asked())
 		return serve(p);
+	if (strcmp(what, "cancelled") == 0)
+		return tell_lifted(&p->job);
 	if (strcmp(what, "ended") == 0)
 		return report_kill(p);
 	return vt_error(EX_BAD_USAGE, "this is a part of `vmtwin update`");
@@ -275,5 +319,5 @@ int update_host_command(const struct vt_call *call)
 	return job_end(&p.job, code == EX_DONE ? act(&p, call->argument[0]) : code);
 }
 
-const char update_host_help[] = "Usage: vmtwin update-host plan|start|serve|ended\n\n"
+const char update_host_help[] = "Usage: vmtwin update-host plan|start|serve|cancelled|ended\n\n"
 				"A part of vmtwin update.\n";

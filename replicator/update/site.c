@@ -12,6 +12,12 @@ const char *update_peer_of(const struct job *job, const char *host)
 	return strcmp(host, job->self) == 0 ? job->other : job->self;
 }
 
+bool update_is_online(const struct job *job, const char *host)
+{
+	const struct pacemaker_node *node = job_node(job, host);
+	return node && node->online;
+}
+
 int update_store(const struct job *job, const struct vt_update *u, struct vt_fail *fail)
 {
 	char value[VT_UPDATE_TEXT];

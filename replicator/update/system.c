@@ -72,16 +72,15 @@ static int check_release(struct vt_fail *fail)
 		       "by hand as " VT_GUIDE "UPGRADING.md says");
 }
 
-int update_download(struct vt_fail *fail)
+int update_download(bool in_standby, struct vt_fail *fail)
 {
 	int own = update_has_program(fail);
 	if (own != 0)
 		return own < 0 ? own : 0;
 	if (run(APT("update", "--error-on=any"), fail) < 0 || check_release(fail) < 0)
 		return fail->code;
-	/* It only shortens the time with one copy, and apt refuses it after an interrupted dpkg. */
-	run(APT(UPGRADE, "--download-only"), fail);
-	return 0;
+	/* Then an earlier run may have been killed, and apt refuses until that is repaired. */
+	return in_standby ? 0 : run(APT(UPGRADE, "--download-only"), fail);
 }
 
 int update_install(struct vt_fail *fail)
@@ -90,9 +89,10 @@ int update_install(struct vt_fail *fail)
 	int own = update_has_program(fail);
 	if (own != 0)
 		return own < 0 ? own : run(ARGV(UPDATE_PROGRAM), fail);
-	/* This finishes a run that was killed. A package that still fails may have a newer version.
+	/* These finish a run that was killed. A package that still fails may have a newer version.
 	 */
 	run(ARGV("/usr/bin/dpkg", KEEP_CONFIGURATION, "--configure", "--pending"), fail);
+	run(APT("install", "--fix-broken", "--no-remove", keep), fail);
 	return run(APT(UPGRADE, keep), fail);
 }
 

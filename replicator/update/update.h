@@ -20,6 +20,7 @@
 /* ---- site.c; job->other is set ---- */
 
 const char *update_peer_of(const struct job *job, const char *host);
+bool update_is_online(const struct job *job, const char *host);
 int update_store(const struct job *job, const struct vt_update *u, struct vt_fail *fail);
 int update_forget(const char *waiting_host, struct vt_fail *fail);
 /* By the last job_survey(): either host may be taken out of service now. */
@@ -33,7 +34,7 @@ long update_moves_s(const struct job *job, const char *host);
 
 /* 1: this host has UPDATE_PROGRAM; 0: apt-get is used. */
 int update_has_program(struct vt_fail *fail);
-int update_download(struct vt_fail *fail);
+int update_download(bool in_standby, struct vt_fail *fail);
 int update_install(struct vt_fail *fail);
 bool update_needs_reboot(void);
 /* Differs from boot to boot, and is never 0. */

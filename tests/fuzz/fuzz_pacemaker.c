@@ -55,7 +55,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	vm_judge(&v, "vm1", "win", &verdict);
 	check_verdict(&verdict);
 	vm_mirror_cause(&v, "vm1", "host1", &cause);
-	require(cause.text[0] && cause.command[0]);
+	require(cause.text[0] && (cause.command[0] || vt_update_works_on(&v.update, "host1")));
 	if (vm_find(&v, "vm1", "win")) {
 		vm_host_cause(&v, "vm1", vm_find(&v, "vm1", "win"), "host2", &cause);
 		require(cause.text[0]);

@@ -25,12 +25,12 @@ install_package() { # HOST
 		typed "$1" env DEBIAN_FRONTEND=noninteractive apt-get -q -y install ./vmtwin.deb
 }
 
-# virt-install chooses all but the memory, the disk and the console.
+# virt-install chooses all but the memory, the disk and the console. virt-v2v adds a vsock.
 vm_make() {
 	local image=/var/lib/libvirt/images/vm1.qcow2
 	"$here/../guest/build-sector" "$lab_dir/vm1.qcow2" 9 && put host1 $image <"$lab_dir/vm1.qcow2" && on host1 virsh net-start default &&
 		typed host1 virt-install --name vm1 --osinfo debian11 --memory 32 --vcpus 1 --import --disk $image \
-			--serial dev,path=/dev/ttyS1 --noautoconsole && starts 1 && writes
+			--serial dev,path=/dev/ttyS1 --vsock cid.auto=yes --noautoconsole && starts 1 && writes
 }
 
 # It has no system, so only its firmware runs.
@@ -154,10 +154,10 @@ steps() {
 	need "host3 runs corosync-qnetd and sshd" host3_start
 	need "both hosts boot" both boot
 	note "Debian $release, Linux $(on host1 uname -r); the hosts' clocks run $slowdown times slower"
-	need "a VM writes on host1" vm_make
-	check "it runs on KVM" is_defined_with host1 vm1
 	need "the package is installed" both install_package
 	need "vmtwin setup" both setup
+	need "a VM writes on host1" vm_make
+	check "it runs on KVM" is_defined_with host1 vm1
 	need "vmtwin protect" typed host1 vmtwin protect vm1
 	need "the protected VM reads its disk" starts 2
 	need "both hosts are green" turns_green

@@ -4,6 +4,8 @@
 # vmtwin update, with apt and a repository on each host, and with a program of the site's. VT_PARTS names some of its parts.
 
 readonly archive=$world/archive program=/etc/vmtwin/update
+readonly break_libvirt='install -D /bin/false /etc/libvirt/hooks/qemu && systemctl restart libvirtd'
+readonly mend_libvirt="rm $program /etc/libvirt/hooks/qemu && systemctl restart libvirtd"
 
 # ---- what the hosts are offered -----------------------------------------------------------------------------------------------------
 
@@ -75,7 +77,7 @@ new_package() {
 	begin "new package and kernel"
 	need "a package that brings a kernel" offer 1 'touch /boot/vmlinuz-new'
 	check "the terminal is lost" says 141 'goes on without' host "$secondary" 'set -o pipefail; vmtwin update --yes | grep -m1 terminal'
-	check "status shows it" says 0 "^update: $secondary \(host 1 of 2\) is " status_on "$primary"
+	check "status shows it" says 0 "^update: $secondary \(first of two\) is " status_on "$primary"
 	ends
 	check "both hosts have the package" both_have 1
 	check "each has rebooted once" test "$(boots_of host1) $(boots_of host2)" = "1 1"
@@ -116,12 +118,30 @@ absent_host() {
 
 failing_trial() {
 	begin "a trial start fails"
-	program_is "$secondary" 'install -D /bin/false /etc/libvirt/hooks/qemu && systemctl restart libvirtd'
+	program_is "$secondary" "$break_libvirt"
 	check "the command says so" says 1 'stopped while.*trial start' update "$primary"
 	alarm "$scenario" "$began_ms" 'update is stuck' 'trial start'
 	is_untouched
-	host "$secondary" "rm $program /etc/libvirt/hooks/qemu && systemctl restart libvirtd"
+	host "$secondary" "$mend_libvirt"
 	goes_on_again
+}
+
+# The host that the VM prefers comes second, and is broken by its update. The first one gets new packages of the whole stack.
+preferred_host() {
+	begin "a preferred host"
+	need "the VM prefers its host" on host1 vmtwin set vm1 "prefer=$primary"
+	program_is "$secondary" '! vmtwin unstandby && cd /var/cache/apt/archives && dpkg -i corosync_* corosync-qdevice_* pacemaker_* libvirt-daemon-system_*'
+	program_is "$primary" "$break_libvirt"
+	check "it stops there" says 1 "$primary .*stopped while.*trial start" update "$secondary"
+	check "the VM has not tried to return" live_move
+	host "$primary" "$mend_libvirt" && on "$secondary" rm $program
+	need "the same command goes on" update "$secondary"
+	settled
+	check "the VM is back, with its boot" same_vm
+	check "... and its preference" says 0 "prefer *= *$primary" on "$secondary" vmtwin set vm1
+	check "$scenario: nobody was fenced" nobody_fenced
+	need "it prefers none again" on host1 vmtwin set vm1 prefer=none
+	skip_mails
 }
 
 # The service prints each step before it takes it.
@@ -158,5 +178,5 @@ for host in host1 host2; do
 	echo 'Dir::Etc::sourcelist "own.list"; Dir::State::lists "/var/tmp/lists";' >"$lab_dir/$host/etc/apt/apt.conf.d/own"
 done
 need "the hosts have a repository" offer 0 :
-for part in ${VT_PARTS:-refusals new_package failing_package absent_host failing_trial kills}; do "$part"; done
+for part in ${VT_PARTS:-refusals new_package failing_package absent_host failing_trial preferred_host kills}; do "$part"; done
 rm "$lab_dir"/host[12]/etc/apt/apt.conf.d/own

@@ -6,7 +6,7 @@
 # shellcheck source=SCRIPTDIR/lib/ova.sh
 . "$machines_home/lib/ova.sh"
 
-# These hosts have no KVM, and the oracle needs the guest's console.
+# These hosts have neither KVM nor vsock, which tests/hardware tries. The oracle needs the guest's console.
 fit_to_machines() {
 	local serial="<serial type='file'><source path='/run/world/console/erp.log' append='on'><seclabel model='dac' relabel='no'/></source></serial>"
 	on host1 sed -i -e "s/type='kvm'/type='qemu'/; s|<console type='pty'/>|$serial|; /<vsock/d" /var/lib/libvirt/images/erp.xml

@@ -49,6 +49,12 @@ bool vt_update_is_stuck(const struct vt_update *u, long now)
 	return u->step != VT_UPDATE_NONE && (u->why[0] || now > u->due);
 }
 
+bool vt_update_works_on(const struct vt_update *u, const char *host)
+{
+	return (u->step == VT_UPDATE_INSTALL || u->step == VT_UPDATE_REBOOT) && !u->why[0] &&
+	       strcmp(u->host, host) == 0;
+}
+
 const char *vt_update_text(const struct vt_update *u, long now, char out[VT_UPDATE_TEXT])
 {
 	static const char *const doing[VT_UPDATE_STEPS] = {
@@ -71,8 +77,8 @@ const char *vt_update_text(const struct vt_update *u, long now, char out[VT_UPDA
 			      ? ", which takes too long; look at its screen"
 			      : ", which takes too long; see `journalctl -u vmtwin-update` there";
 	}
-	vt_message(out, VT_UPDATE_TEXT, "%s (host %d of 2) %s %s%s%s", u->host, 1 + u->second, is,
-		   doing[u->step], because, u->why);
+	vt_message(out, VT_UPDATE_TEXT, "%s (%s of two) %s %s%s%s", u->host,
+		   u->second ? "second" : "first", is, doing[u->step], because, u->why);
 	return out;
 }
 
@@ -87,9 +93,12 @@ void vt_update_enter(struct vt_update *u, enum vt_update_step step, long now, lo
 }
 
 /* A person may have begun or ended a standby since, and each step can be repeated. */
-void vt_update_resume(struct vt_update *u, long now)
+void vt_update_resume(struct vt_update *u, bool in_standby, long now)
 {
-	vt_update_enter(u, u->step > VT_UPDATE_REBOOT ? VT_UPDATE_RETURN : VT_UPDATE_BEGIN, now, 0);
+	vt_update_enter(u,
+			u->step > VT_UPDATE_REBOOT && !in_standby ? VT_UPDATE_RETURN
+								  : VT_UPDATE_BEGIN,
+			now, 0);
 	u->why[0] = '\0';
 	u->late = false;
 	u->boot = 0;

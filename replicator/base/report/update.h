@@ -42,11 +42,13 @@ struct vt_update vt_update_read(const char *value);
 const char *vt_update_value(const struct vt_update *u, char out[VT_UPDATE_TEXT]);
 /* It will not go on to the other host without a person. */
 bool vt_update_is_stuck(const struct vt_update *u, long now);
+/* That host installs packages or reboots, so its standby must not be ended. */
+bool vt_update_works_on(const struct vt_update *u, const char *host);
 /* For people. Returns out. */
 const char *vt_update_text(const struct vt_update *u, long now, char out[VT_UPDATE_TEXT]);
 /* Begins the step, whose time runs from now. more_s: what it needs beyond the usual. */
 void vt_update_enter(struct vt_update *u, enum vt_update_step step, long now, long more_s);
-/* Takes a stopped update up again. */
-void vt_update_resume(struct vt_update *u, long now);
+/* Takes a stuck update up again. */
+void vt_update_resume(struct vt_update *u, bool in_standby, long now);
 
 #endif

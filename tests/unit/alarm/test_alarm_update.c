@@ -33,10 +33,12 @@ static void no_package_is_installed_without_a_new_standby(void **state)
 	(void)state;
 	for (enum vt_update_step step = VT_UPDATE_BEGIN; step < VT_UPDATE_STEPS; step++) {
 		struct vt_update u = {.step = step, .why = "trouble"};
-		vt_update_resume(&u, 1000);
+		vt_update_resume(&u, false, 1000);
 		assert_int_equal(u.step,
 				 step < VT_UPDATE_RETURN ? VT_UPDATE_BEGIN : VT_UPDATE_RETURN);
 		assert_false(vt_update_is_stuck(&u, 1000) || u.late);
+		vt_update_resume(&u, true, 1000);
+		assert_int_equal(u.step, VT_UPDATE_BEGIN);
 	}
 }
 
@@ -52,12 +54,12 @@ static void a_late_host_is_one_alarm_until_a_person_goes_on(void **state)
 	pass(14 * MINUTE);
 	nothing_told();
 	pass(2 * MINUTE);
-	told_only("host1 (host 1 of 2) is still rebooting");
+	told_only("host1 (first of two) is still rebooting");
 	last_has("only one copy");
 	vt_update_enter(&view.update, VT_UPDATE_RETURN, site.now, 0);
 	pass(10 * MINUTE);
 	nothing_told();
-	vt_update_resume(&view.update, site.now);
+	vt_update_resume(&view.update, false, site.now);
 	pass(MINUTE);
 	told_only("The update goes on");
 }
