@@ -22,7 +22,7 @@ bed_make() {
 		cc -O2 -D_GNU_SOURCE -U_FORTIFY_SOURCE -shared -fPIC "-DSLOWDOWN=$slowdown" -o "$lab_dir/slow.so" "$here/slow.c" &&
 		mount -t tmpfs run /run && sysctl -q net.ipv4.ip_forward=0 && make_cables 0 && ip address add 10.0.0.3/24 dev br0 || return 1
 	for host in host1 host2; do
-		qemu-img create -q -f qcow2 -F raw -b "$kept/host.raw" "$lab_dir/$host.qcow2" || return 1
+		cp --sparse=always "$kept/host.raw" "$lab_dir/$host.raw" || return 1
 	done
 }
 
@@ -60,16 +60,36 @@ power_on() { # HOST
 		"root=/dev/vda ro sysctl.kernel.printk_ratelimit=0 systemd.hostname=$1 mitigations=off norandmaps init_on_alloc=0 nowatchdog tsc=reliable" \
 		-kernel "$kept/vmlinuz" -initrd "$kept/initrd" -machine q35 -accel tcg -cpu "$(processor_of "$1")" -m 3072 \
 		-uuid "7e57bed0-1111-4222-8333-44445555000${1#host}" -rtc "clock=vm,base=$(date -u +%FT%T -d "@$(host_seconds)")" \
-		-drive "file=$lab_dir/$1.qcow2,if=virtio" -device i6300esb -chardev "file,id=vm,path=$console,append=on" -serial chardev:vm
+		-drive "file=$lab_dir/$1.raw,format=raw,if=virtio" -device i6300esb -chardev "file,id=vm,path=$console,append=on" -serial chardev:vm
 }
 
 bmc_address() { echo "10.0.0.10${1#host}"; } # HOST
 
-plug() { # HOST
+bmc_on() { # HOST
 	ip address add "$(bmc_address "$1")/32" dev br0 &&
-		bmc_start "$lab_dir/$1.bmc" "$(bmc_address "$1")" $bmc_password "$here/chassis" "$1" && power_on "$1"
+		bmc_start "$lab_dir/$1.bmc" "$(bmc_address "$1")" $bmc_password "$here/chassis" "$1"
 }
 unplug() { ip address delete "$(bmc_address "$1")/32" dev br0 && bmc_stop "$lab_dir/$1.bmc" && power_off "$1"; } # HOST
+
+# ---- before the first boot ------------------------------------------------------------------------------------------
+
+# pcs takes twenty minutes to make a cluster on emulated processors. So for that, a host's disk is booted as a container.
+container_start() { # HOST
+	local root=$lab_dir/$1
+	mkdir "$root" && mount -o loop "$root.raw" "$root" &&
+		sed 's/^MACAddress=.*/Name=host0/' "$root/etc/systemd/network/10-$1.network" >"$root/etc/systemd/network/10-host0.network" || return 1
+	(
+		own_group "hardware-$1" && SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1 exec systemd-nspawn --quiet -D "$root" --boot --register=no --keep-unit \
+			"--machine=$1" --network-bridge=br0 --capability=all --drop-capability=CAP_SYS_TIME,CAP_SYS_MODULE --console=pipe
+	) >>"$world/log/$1.console" 2>&1 </dev/null &
+	echo $! >"$lab_dir/$1.pid"
+}
+container_stop() { # HOST
+	local mount path
+	kill "$(<"$lab_dir/$1.pid")" && wait_for 300 not is_on "$1" && umount "$lab_dir/$1" || return 1
+	while read -r mount path; do find "$mount$path/hardware-$1" -depth -type d -delete; done < <(groups_here)
+	ip neighbour flush dev br0
+}
 
 # ---- commands -------------------------------------------------------------------------------------------------------
 

@@ -39,10 +39,6 @@ host_settings() { # TREE
 	done
 	install -m 600 "$kept/key" "$tree/root/.ssh/id_ed25519"
 	echo "host3,10.0.0.3 $(<"$kept/host3/etc/ssh/ssh_host_ed25519_key.pub")" >"$tree/root/.ssh/known_hosts"
-	# An emulated processor takes minutes for the key that pcsd makes at its first start.
-	in_tree "$tree" 'cd /var/lib/pcsd; openssl req -x509 -newkey rsa:2048 -nodes -days 3650 -subj /CN=pcsd -keyout pcsd.key -out pcsd.crt'
-	# For each of these scripts, enabling its service makes systemd read all units twice more.
-	rm -f "$tree"/etc/init.d/* "$tree"/etc/rc?.d/*
 	in_tree "$tree" 'systemctl enable systemd-networkd; systemctl mask apt-daily.timer apt-daily-upgrade.timer e2scrub_reap fstrim.timer'
 }
 

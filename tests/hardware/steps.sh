@@ -7,7 +7,8 @@ readonly boot_s=300 act_s=300
 
 # A service that has failed, such as corosync-qdevice before there is a quorum device, does not matter here.
 has_booted() { [[ $(on "$1" systemctl is-system-running --wait) =~ ^(running|degraded)$ ]]; } # HOST
-boot() { plug "$1" && { within $boot_s has_booted "$1" || ! tail "$world/log/$1.console" "$lab_dir/$1.qemu.log"; }; } # HOST
+comes_up() { within $boot_s has_booted "$1" || ! tail "$world/log/$1.console" "$lab_dir/$1.qemu.log"; } # HOST
+boot() { power_on "$1" && comes_up "$1"; } # HOST
 typed() { on "$@" 2>&1 | tee -a "$world/log/$1.typed"; } # HOST COMMAND...
 turns_green() { within $act_s is_green || tell_state; }
 writes() { goes_on 5 $((act_s * slowdown)); }
@@ -124,6 +125,7 @@ pull_plug() {
 	stall_end
 	note "$what: the VM did not write for $((stall_ms / slowdown / 1000)) s by the hosts' clocks"
 	check "$what: AppArmor confines the VM on $survivor" is_confined "$survivor"
+	need "$what: its BMC has power again" bmc_on "$dead"
 	need "$what: $dead boots again" boot "$dead"
 	need "$what: both hosts are green" turns_green
 	check "$what: $(verdict)" nothing_lost
@@ -152,10 +154,13 @@ steps() {
 	local genid
 	need "the bed is made" bed_make
 	need "host3 runs corosync-qnetd and sshd" host3_start
-	need "both hosts boot" both boot
-	note "Debian $release, Linux $(on host1 uname -r); the hosts' clocks run $slowdown times slower"
+	need "the BMCs have power" both bmc_on
+	need "both hosts run as containers" eval 'both container_start && both comes_up'
 	need "the package is installed" both install_package
 	need "vmtwin setup" both setup
+	need "the containers end" both container_stop
+	need "both hosts boot their own kernel" both boot
+	note "Debian $release, Linux $(on host1 uname -r); the hosts' clocks run $slowdown times slower"
 	need "a VM writes on host1" vm_make
 	check "it runs on KVM" is_defined_with host1 vm1
 	need "vmtwin protect" typed host1 vmtwin protect vm1

@@ -18,3 +18,13 @@ groups_here() {
 		/ - cgroup2 / { print $6, two }
 		/ - cgroup .*name=systemd/ { print $6, one }' /proc/self/cgroup /proc/self/mountinfo
 }
+
+# Two systemds in one control group would end each other's services.
+own_group() { # NAME
+	local mount path
+	while read -r mount path; do
+		# Without a controller in the second hierarchy libvirt leaves VMs in its own group, and systemd never ends them.
+		[ "$(cat "$mount$path/cgroup.subtree_control" 2>/dev/null || echo none)" ] || echo +hugetlb >"$mount$path/cgroup.subtree_control"
+		mkdir -p "$mount$path/$1" && echo "$BASHPID" >"$mount$path/$1/cgroup.procs" || return 1
+	done < <(groups_here)
+}

@@ -44,19 +44,9 @@ machine_make() { # RELEASE HOST
 
 # ---- power ---------------------------------------------------------------------------------------------------------------------
 
-# Two systemds in one control group would end each other's services.
-own_group() { # HOST
-	local mount path
-	while read -r mount path; do
-		# Without a controller in the second hierarchy libvirt leaves VMs in its own group, and systemd never ends them.
-		[ "$(cat "$mount$path/cgroup.subtree_control" 2>/dev/null || echo none)" ] || echo +hugetlb >"$mount$path/cgroup.subtree_control"
-		mkdir -p "$mount$path/$lab_name-$1" && echo "$BASHPID" >"$mount$path/$lab_name-$1/cgroup.procs" || return 1
-	done < <(groups_here)
-}
-
 # Ends when the machine is off; 133 says that it wants to boot again.
 machine_run() { # HOST
-	own_group "$1" || return 1
+	own_group "$lab_name-$1" || return 1
 	export SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1
 	exec systemd-nspawn --quiet -D "$lab_dir/$1" --boot --register=no --keep-unit "--machine=$1" --network-bridge=br0 --capability=all \
 		--drop-capability=CAP_SYS_TIME,CAP_SYS_MODULE --bind=/dev/fuse --bind=/dev/net/tun \
