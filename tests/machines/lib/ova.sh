@@ -5,14 +5,21 @@
 readonly ova_mib=1200
 
 ova_system() { # TREE
-	tree_copy "$VT_RELEASE" "$1" && install -D /dev/stdin "$1/etc/initramfs-tools/conf.d/ova" <<<$'MODULES=list\nRESUME=none' &&
+	tree_copy "$VT_RELEASE" "$1" && install -D /dev/stdin "$1/etc/initramfs-tools/conf.d/ova" <<<$'MODULES=list\nRESUME=none\nFSTYPE=ext4' &&
+		echo "UUID=$uuid / ext4 defaults 0 1" >"$1/etc/fstab" &&
 		in_tree "$1" "DEBIAN_FRONTEND=noninteractive apt-get -q -y install $ova_packages" || return 1
 	rm -rf "$1"/var/{cache/apt,lib/apt/lists}
 	install "$guest/writer" "$1/usr/local/bin/"
-	echo "UUID=$uuid / ext4 defaults 0 0" >"$1/etc/fstab"
+	install /dev/stdin "$1/usr/local/bin/load" <<-'END'
+		#!/bin/bash
+		tag=$RANDOM
+		printf '\nBOOT %s\n' $tag
+		[ ! -e /run/initramfs/fsck-root ] || echo FSCK clean
+		exec writer --tag $tag --rate 5 /srv/ring
+	END
 	cat >"$1/etc/systemd/system/writer.service" <<-'END'
 		[Service]
-		ExecStart=/bin/bash -c 'printf "\\nBOOT ova\\n"; exec writer --tag $$RANDOM --rate 5 /srv/ring'
+		ExecStart=/usr/local/bin/load
 		StandardOutput=tty
 		TTYPath=/dev/ttyS0
 	END
@@ -21,7 +28,7 @@ ova_system() { # TREE
 
 # grub-install wants a block device. GRUB's first sector finds the rest right behind itself.
 ova_disk() { # TREE DISK
-	local words="root=UUID=$uuid quiet no_timer_check mitigations=off cryptomgr.notests" kernel
+	local words="root=UUID=$uuid fsck.mode=force quiet no_timer_check mitigations=off cryptomgr.notests" kernel
 	kernel=$(ls "$1/lib/modules")
 	printf '%s\n' GRUB_TIMEOUT=0 GRUB_TERMINAL=console "GRUB_CMDLINE_LINUX='$words'" >"$1/etc/default/grub"
 	printf '%s\n' 'set timeout=0' 'menuentry Debian {' "linux /boot/vmlinuz-$kernel $words" "initrd /boot/initrd.img-$kernel" '}' |

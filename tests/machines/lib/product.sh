@@ -42,7 +42,7 @@ readonly backup_packages="borgbackup python3-pyfuse3 restic fuse3"
 
 # What the guest in the OVA has. virt-v2v needs a kernel on its host too, which a container lacks.
 # shellcheck disable=SC2034 # for run and ova.sh
-readonly ova_packages="linux-image-cloud-amd64 initramfs-tools zstd udev grub-pc-bin grub2-common qemu-guest-agent"
+readonly ova_packages="linux-image-cloud-amd64 initramfs-tools e2fsprogs zstd udev grub-pc-bin grub2-common qemu-guest-agent"
 
 # What a VM of virt-install with UEFI and a TPM needs on a host. Debian 13 has SPICE in a package that QEMU recommends.
 mixed_packages() { echo ovmf swtpm-tools "$(! tree_has "$1" qemu-system-modules-spice || echo qemu-system-modules-spice)"; } # RELEASE
