@@ -161,11 +161,14 @@ static struct hc_host *gather(const struct input *in, struct vt_fail *fail)
 }
 
 /* Only the other host's BMC: one that shares a network port cannot be reached by its own host. */
-static void check_mains(const struct cf_site *site, const char *self, struct cf_findings *out)
+static void check_mains(const struct cf_files *files, const char *self, struct cf_findings *out)
 {
+	static struct cf_model model; /* large */
 	char text[VT_ADVICE_MAX];
-	int peer = strcmp(site->host[0], self) == 0;
-	if (hc_mains_warning(&site->power[0][peer], site->host[peer], text))
+	if (cf_model_load(&model, files->site_path, files->unit_dir, NULL) < 0)
+		return;
+	int peer = strcmp(model.site.host[0], self) == 0;
+	if (hc_mains_warning(&model.site.power[0][peer], model.site.host[peer], text))
 		cf_say(out, CF_WARNING, "%s", text);
 }
 
@@ -183,8 +186,8 @@ static int check_host(struct input *in, struct vt_fail *fail)
 		cf_check_by_trials(&facts, in->files.host_path, &in->findings);
 	if (!in->described)
 		cf_check_backups(&facts, host, !in->peer_facts, &in->findings);
-	if (!in->described && facts.model)
-		check_mains(&facts.model->site, host->own.host, &in->findings);
+	if (!in->described)
+		check_mains(&in->files, host->own.host, &in->findings);
 	hc_gather_free(host);
 	return 0;
 }

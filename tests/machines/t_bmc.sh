@@ -4,6 +4,7 @@
 # BMCs as they really are: slow, deaf to a question for their ciphers, or with Redfish and a certificate of their own.
 
 switched() { tail -n +$((power_line + 1)) "$world/power.log" | grep -o 'BMC: .*' | uniq | paste -sd ' '; }
+# ipmitool repeats a request meanwhile, so one call takes three times as long.
 answers_take() { echo "$2" >"$lab_dir/bmc/$1/slow"; } # HOST SECONDS
 
 # The host stays on, so only its BMC can bring it back.
@@ -46,9 +47,10 @@ is_reset "a BMC that needs 3 s"
 answers_take "$host" 0
 
 host=$(vm_host)
-answers_take "$host" 5
+answers_take "$host" 3
 advice=$(on "$(other "$host")" vmtwin setup --dry-run --yes | sed -n 's/^RISK: .*Add on both hosts: //p')
-need "setup has advice for a slower one: $advice" test -n "$advice"
+need "setup has advice for it: $advice" test -n "$advice"
 type_step "its advice" both "vmtwin setup --yes $advice" || exit 1
-is_reset "a BMC that needs 5 s"
+is_reset "the same with more time"
+check "the BMC alone has fenced it" lacks 'using twin' on "$secondary" journalctl -t pacemaker-fenced --since "@$(date +%s -d "$scenario_began")"
 answers_take "$host" 0
