@@ -216,7 +216,9 @@ static enum setup_power run_agent(struct setup *s, const struct cf_power *p, con
 {
 	enum { AGENT_SAYS_OFF = 2 };
 	char path[SETUP_LINE_MAX], input[2 * sizeof *p];
-	size_t len = (size_t)snprintf(input, sizeof input, "action=%s\n", action);
+	/* Under Pacemaker an agent has no limit of its own, but here it would give up after 20 s.
+	 */
+	size_t len = (size_t)snprintf(input, sizeof input, "action=%s\npower_timeout=60\n", action);
 	for (const struct cf_option *o = p->option; o < p->option + p->options; o++)
 		if (strncmp(o->name, "pcmk_", 5) != 0 && strcmp(o->name, "action") != 0)
 			len += (size_t)snprintf(input + len, sizeof input - len, "%s=%s\n", o->name,
