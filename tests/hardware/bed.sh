@@ -13,7 +13,7 @@ for part in lib/qemu lib/bmc machines/lib/tree machines/lib/product; do
 	. "$repo/tests/$part.sh"
 done
 
-readonly release=${VT_RELEASE:-bookworm} slowdown=${VT_SLOWDOWN:-4} bmc_password=bed-bmc-secret
+readonly release=${VT_RELEASE:-bookworm} slowdown=${VT_SLOWDOWN:-8} bmc_password=bed-bmc-secret
 readonly kept=$VMTWIN_LAB_DIR/$release
 
 bed_make() {

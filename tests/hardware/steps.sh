@@ -68,7 +68,7 @@ passes_trial() { # HOST
 drill_writes() { [ "$(on "$1" virsh domblkstat vmtwin-drill-vm1 vda | awk '$2 == "wr_req" { print $3 }')" -gt 0 ]; } # HOST
 is_drilled() { # HOST OPTION...
 	local drill seen=0
-	says 5 'unproven: ' typed host1 vmtwin drill vm1 --timeout 30 "${@:2}" &
+	says 5 'unproven: ' typed host1 vmtwin drill vm1 --timeout 15 "${@:2}" &
 	drill=$!
 	within $act_s drill_writes "$1" && is_confined "$1" vmtwin-drill-vm1 || seen=1
 	wait $drill && return $seen
@@ -151,13 +151,13 @@ windows() {
 }
 
 steps() {
-	local genid
 	need "the bed is made" bed_make
 	need "host3 runs corosync-qnetd and sshd" host3_start
 	need "the BMCs have power" both bmc_on
 	need "both hosts run as containers" eval 'both container_start && both comes_up'
 	need "the package is installed" both install_package
 	need "vmtwin setup" both setup
+	need "pcsd, which takes minutes to start, is not needed any more" both on systemctl -q disable pcsd pcsd-ruby
 	need "the containers end" both container_stop
 	need "both hosts boot their own kernel" both boot
 	note "Debian $release, Linux $(on host1 uname -r); the hosts' clocks run $slowdown times slower"
@@ -175,15 +175,13 @@ steps() {
 	on host2 rm /etc/vmtwin/backup.conf
 	check "a confined VM moves live" moves_live host2
 	need "... and back" moves_live host1
-	windows
 	check "AppArmor has denied the moves nothing" both nothing_denied
 	# In this order the takeover reads back what the VM wrote while the secondary was away, too.
 	touch "$lab_dir/host2.older"
 	pull_plug secondary host2 0
 	check "host2's new processor lacks a feature, which is known before any memory is sent" refuses_live_move
-	genid=$(genid_on host1)
+	touch "$lab_dir/host1.older"
 	pull_plug primary host1 1
-	check "Windows 11: it is taken over" within $act_s is_confined host2 win
-	check "Windows 11: the takeover keeps its genid" test "$(genid_on host2)" = "$genid"
+	windows # last, because its firmware never rests
 	check "AppArmor has denied nothing" both nothing_denied
 }
