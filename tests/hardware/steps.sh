@@ -64,11 +64,11 @@ passes_trial() { # HOST
 		[ -n "$(on "$1" journalctl -q -b -o cat --grep 'profile_load.*name=.libvirt-' _TRANSPORT=audit _TRANSPORT=kernel)" ]
 }
 
-# The boot sector has no agent, so its drill is unproven. Its writes show that the confined QEMU has read the disk.
+# virt-install adds a channel for an agent, which a boot sector cannot answer. Its writes show that the confined QEMU has read the disk.
 drill_writes() { [ "$(on "$1" virsh domblkstat vmtwin-drill-vm1 vda | awk '$2 == "wr_req" { print $3 }')" -gt 0 ]; } # HOST
 is_drilled() { # HOST OPTION...
 	local drill seen=0
-	says 5 'unproven: ' typed host1 vmtwin drill vm1 --timeout 15 "${@:2}" &
+	says 2 'agent has not answered' typed host1 vmtwin drill vm1 --timeout 15 "${@:2}" &
 	drill=$!
 	within $act_s drill_writes "$1" && is_confined "$1" vmtwin-drill-vm1 || seen=1
 	wait $drill && return $seen

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2016,SC2154,SC2317 # sourced after lib/session.sh; parts are called by their names
+# shellcheck shell=bash disable=SC2016,SC2034,SC2154,SC2317 # sourced after lib/session.sh; parts are called by their names
 # After: watch
 # vmtwin update, with apt and a repository on each host, and with a program of the site's. VT_PARTS names some of its parts.
 
