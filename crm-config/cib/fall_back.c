@@ -10,6 +10,9 @@
 #include "crm-config/cib/read.h"
 
 #define TRY_MAX_S 20
+/* With a quorum device, Pacemaker splits a reboot into "off" and "on", and tries only a BMC that
+ * has just answered (outage.c). */
+#define ANSWERED_TRY "30s"
 /* Else a device stays stopped for good once its start has failed, which it does without power. */
 #define FORGET_FAILURE "60s"
 
@@ -27,7 +30,8 @@ static void shorten(xmlNode *device, const struct cf_model *m)
 	char time[16];
 	snprintf(time, sizeof time, "%us", try_s < TRY_MAX_S ? try_s : TRY_MAX_S);
 	preset(device, "instance_attributes", "pcmk_off_retries", "1");
-	preset(device, "instance_attributes", "pcmk_off_timeout", time);
+	preset(device, "instance_attributes", "pcmk_off_timeout",
+	       timing.device ? ANSWERED_TRY : time);
 	preset(device, "instance_attributes", "pcmk_reboot_retries", "1");
 	preset(device, "instance_attributes", "pcmk_reboot_timeout", time);
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * A BMC gets only as much time as fence_vmtwin waits anyway, so that a dead one delays nothing.
+ * A BMC gets little time, because the VMs wait meanwhile and fence_vmtwin can do without it.
  * Pacemaker may thus end a slow one's reboot between "off" and "on". This finishes it.
  */
 #include <poll.h>

@@ -15,7 +15,8 @@ uses them.
 
 If this file exists, *vmtwin-config*(8) gives each fence device a failure-timeout, so that Pacemaker starts a device again that has failed
 because it lost power. With a *witness*, it puts *fence_vmtwin*(8) behind all other devices, as the last level, and limits each other device
-to one attempt of at most 20 s. Values that you have set for a device are kept, such as pcmk_reboot_timeout=40s for a slow BMC.
+to one attempt of at most 20 s, or of 30 s to switch off if there is a quorum device.
+Values that you have set for a device are kept, such as pcmk_reboot_timeout=40s for a slow BMC.
 
 # KEYS
 

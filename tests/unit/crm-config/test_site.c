@@ -121,6 +121,7 @@ static void twin_comes_last_and_the_others_get_a_short_try(void **state)
 	assert_int_equal(fall_back(FAST, ""), 0);
 	has_levels("a1=bmc a2=strip a3=twin b1=strip b2=twin ");
 	assert_string_equal(value("bmc", "pcmk_reboot_timeout"), "12s");
+	assert_string_equal(value("bmc", "pcmk_off_timeout"), "30s");
 	assert_string_equal(value("bmc", "pcmk_reboot_retries"), "1");
 	assert_string_equal(value("strip", "pcmk_reboot_timeout"), "40s");
 	assert_string_equal(value("twin", "pcmk_reboot_timeout"), "");
