@@ -32,3 +32,6 @@ after "a takeover in mode async" new takeover
 after "a later start on the other host" same when_green move vm1 --restart
 need "mode sync" eval 'when_green set vm1 mode=sync && mode_becomes sync'
 after force-primary new force
+behind=$(other "$(vm_host)")
+need "the other host returns" on host1 pcs node unstandby "$behind"
+need "... and gives its branch up" wait_for 60 on "$behind" vmtwin discard-fork vm1 --yes
