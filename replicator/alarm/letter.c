@@ -238,7 +238,6 @@ struct json_object *al_message_json(const struct al_message *m, struct al_histor
 	vt_json_id(to, "id", id);
 	vt_json_text(to, "kind", m->tells == AL_TOLD_ALARM ? "alarm" : "all-clear");
 	vt_json_text(to, "host", host[0]);
-	vt_json_text(to, "cluster_name", cluster);
 	vt_json_text(to, "subject", subject);
 	vt_json_text(to, "body", body.text);
 	vt_json_text(to, "text", text.text);

@@ -340,6 +340,10 @@ advice_of_explain() {
 	says "$vmtwin" status
 	said=${said/undo=VALUE/undo=off}
 	advised status/table.c 'vmtwin set %s %s'
+	crm_attribute --node h1 --name vmtwin_update --update '1 h2 install 1 900 1 1 apt-get has failed'
+	says "$vmtwin" status
+	advised status/table.c 'vmtwin update' 1 # it is not confirmed; the machines' topic update goes on with it
+	crm_attribute --node h1 --name vmtwin_update --delete
 	status_of PRIM SECOND
 	says "$vmtwin" log
 	advised unit/command.c 'vmtwin %s --help'
