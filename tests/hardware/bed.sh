@@ -19,7 +19,7 @@ readonly kept=$VMTWIN_LAB_DIR/$release
 bed_make() {
 	local host
 	mkdir -p "$world"/{log,console} && touch "$console" && echo "$EPOCHSECONDS" >"$lab_dir/began" &&
-		cc -O2 -D_GNU_SOURCE -U_FORTIFY_SOURCE -shared -fPIC "-DSLOWDOWN=$slowdown" -o "$lab_dir/slow.so" "$here/slow.c" &&
+		cc -O2 -D_GNU_SOURCE -U_FORTIFY_SOURCE -shared -fPIC "-DSLOWDOWN=$slowdown" -o "$lab_dir/slow.so" "$here"/{slow,lock}.c &&
 		mount -t tmpfs run /run && sysctl -q net.ipv4.ip_forward=0 && make_cables 0 && ip address add 10.0.0.3/24 dev br0 || return 1
 	for host in host1 host2; do
 		cp --sparse=always "$kept/host.raw" "$lab_dir/$host.raw" || return 1
