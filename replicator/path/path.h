@@ -28,6 +28,7 @@ struct path_move {
 /* Of the operations that were answered: their bytes, and the time that they took. */
 struct path_sums {
 	uint64_t read_bytes, read_ns, write_bytes, write_ns, flush_ns;
+	uint64_t early_flushes; /* that a flush of the guest has joined */
 	/* What this host's disk has done for anybody, and how long it had something to do. */
 	uint64_t disk_requests, disk_busy_ns;
 };

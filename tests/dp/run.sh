@@ -536,6 +536,8 @@ test_close_while_open() {
 . tests/dp/view.sh
 # shellcheck source=tests/dp/sectors.sh
 . tests/dp/sectors.sh
+# shellcheck source=tests/dp/commits.sh
+. tests/dp/commits.sh
 
 fresh
 declare -F "$VT_TEST" >/dev/null || fail "there is no such test" || exit

@@ -39,6 +39,7 @@ struct writer {
 	uint64_t seed;
 	uint64_t ring_bytes;
 	unsigned int rate; /* flushes a second; 0: as fast as it goes */
+	bool single;	   /* one record before each flush */
 	bool ignore_button;
 	bool on_its_disk; /* the system runs from the disk, not from memory */
 	int buffered_fd;
@@ -269,7 +270,7 @@ static void load(struct writer *w)
 	int64_t now, wait_ms = 0;
 
 	while (!button_pressed(w, (int)wait_ms)) {
-		unsigned int count = rec_batch(w->last + 1, w->seed);
+		unsigned int count = w->single ? 1 : rec_batch(w->last + 1, w->seed);
 
 		while (count-- > 0)
 			write_record(w);
@@ -292,9 +293,13 @@ static void load(struct writer *w)
 static bool parse(struct writer *w, int argc, char **argv)
 {
 	static const struct option options[] = {
-	    {"rate", required_argument, NULL, 'r'}, {"ring-mib", required_argument, NULL, 'm'},
-	    {"seed", required_argument, NULL, 's'}, {"ignore-button", no_argument, NULL, 'i'},
-	    {"tag", required_argument, NULL, 't'},  {0},
+	    {"rate", required_argument, NULL, 'r'},
+	    {"ring-mib", required_argument, NULL, 'm'},
+	    {"seed", required_argument, NULL, 's'},
+	    {"ignore-button", no_argument, NULL, 'i'},
+	    {"tag", required_argument, NULL, 't'},
+	    {"single", no_argument, NULL, '1'},
+	    {0},
 	};
 	int c;
 
@@ -307,6 +312,8 @@ static bool parse(struct writer *w, int argc, char **argv)
 			w->seed = strtoull(optarg, NULL, 10);
 		else if (c == 'i')
 			w->ignore_button = true;
+		else if (c == '1')
+			w->single = true;
 		else if (c == 't')
 			w->tag = optarg;
 		else
@@ -322,7 +329,7 @@ int main(int argc, char **argv)
 
 	if (!parse(&w, argc, argv)) {
 		say("ERROR usage: writer [--rate N] [--ring-mib N] [--seed N] [--ignore-button] "
-		    "[--tag WORD] FILE");
+		    "[--single] [--tag WORD] FILE");
 		return EXIT_USAGE;
 	}
 	w.on_its_disk = access("/etc/debian_version", F_OK) == 0;

@@ -9,6 +9,7 @@
  *	well
  *	bad OFFSET	these 4 KiB can't be read until they are written; then it says "well"
  *	slow MS		each request takes so long
+ *	sync MS		each flush takes so long
  *	hang		no request is answered until it says something else
  *
  * It ends when IMAGE is deleted.
@@ -38,7 +39,7 @@ static int take_turn(off_t offset, off_t length, int writes)
 	int bad = 0;
 	while ((n = pread(health, text, sizeof text - 1, 0)) > 0 && strncmp(text, "hang", 4) == 0)
 		usleep(20000);
-	if (strncmp(text, "slow", 4) == 0)
+	if (strncmp(text, "slow", 4) == 0 || (length == 0 && strncmp(text, "sync", 4) == 0))
 		usleep((useconds_t)atoi(text + 4) * 1000);
 	for (ssize_t at = 0; at < n; at += LINE) {
 		off_t sector = strncmp(text + at, "bad", 3) == 0 ? atoll(text + at + 3) : -SECTOR;

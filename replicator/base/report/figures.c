@@ -20,4 +20,5 @@ const char *const vt_figure_name[VT_FIGURES] = {
     [VT_PAUSE_MS] = "pause_ms",
     [VT_DISK_REQUESTS] = "disk_requests",
     [VT_DISK_BUSY_US] = "disk_busy_us",
+    [VT_EARLY_FLUSHES] = "early_flushes",
 };

@@ -24,6 +24,7 @@ enum vt_figure {
 	VT_PAUSE_MS,
 	VT_DISK_REQUESTS, /* of this host's disk, in any role */
 	VT_DISK_BUSY_US,
+	VT_EARLY_FLUSHES,
 	VT_FIGURES
 };
 

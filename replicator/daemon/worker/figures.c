@@ -57,6 +57,7 @@ void wk_answer_figures(struct worker *w, uint32_t id)
 	    [VT_PAUSE_MS] = w->figures.pause_ms,
 	    [VT_DISK_REQUESTS] = p.sums.disk_requests,
 	    [VT_DISK_BUSY_US] = p.sums.disk_busy_ns / NS_PER_US,
+	    [VT_EARLY_FLUSHES] = p.sums.early_flushes,
 	};
 	struct vt_kv *kv = wk_begin_reply(w, id, 0);
 	for (unsigned i = 0; i < VT_FIGURES; i++)

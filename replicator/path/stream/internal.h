@@ -7,6 +7,7 @@
 
 #include "path/stream/applied.h"
 #include "path/stream/frames.h"
+#include "path/stream/guess.h"
 
 static_assert(APPLIED_SIZE == PATH_WINDOW, "the target remembers all that may be sent again");
 
@@ -21,6 +22,11 @@ struct checkpoint_steps {
 	uint64_t id;	  /* of the new activity log */
 };
 
+struct early_flush {
+	struct guess guess;
+	uint64_t seq; /* of the last one, until the guest flushes; else 0 */
+};
+
 struct stream {
 	uint64_t full_ns; /* when the target, here or there, had no space last */
 
@@ -28,6 +34,7 @@ struct stream {
 	struct path_op *window[PATH_WINDOW]; /* unacknowledged, by seq */
 	bool unproven;			     /* nothing was acknowledged since the link came back */
 	struct checkpoint_steps checkpoint;
+	struct early_flush early;
 	uint8_t scratch[MO_OP_MAX];
 
 	/* the target */
@@ -44,6 +51,12 @@ struct stream {
 
 /* sender.c: the frame itself, once or again. */
 void stream_send(struct path_op *op);
+/* early_flush.c. A write of the guest was sent: a flush may follow it. */
+void early_flush_follow(const struct path_op *op);
+/* A flush of the guest is about to be sent. True: it has taken the place of an early one. */
+bool early_flush_join(struct path_op *op);
+/* Any frame was acknowledged. */
+void early_flush_time(const struct path_op *op);
 /* stream.c: what became of an operation on the target: has it space? */
 void stream_note_space(const struct path_op *op, int res);
 

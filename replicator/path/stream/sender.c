@@ -79,6 +79,8 @@ void stream_emit(struct path_op *op)
 		if (op->file == 0)
 			return; /* had no name when the stream began: ours alone */
 	}
+	if (path_is_guest(op) && op->frame == VF_FLUSH && early_flush_join(op))
+		return;
 	op->seq = path->next_seq++;
 	op->gen = path->gen;
 	path_take(op, path_is_guest(op) ? WRITE_SENT : WRITE_OWN_SENT);
@@ -87,6 +89,8 @@ void stream_emit(struct path_op *op)
 	assert(!path->stream->window[op->seq % PATH_WINDOW]);
 	path->stream->window[op->seq % PATH_WINDOW] = op;
 	stream_send(op);
+	if (path_is_guest(op) && op->frame == VF_WRITE)
+		early_flush_follow(op);
 }
 
 int stream_emit_plain(struct data_path *path, uint8_t frame, uint64_t offset, const void *payload,
@@ -154,6 +158,7 @@ void stream_forget_window(struct data_path *path)
 			path_take(op, WRITE_STREAM_ENDED);
 	path->next_seq = 1;
 	path->oldest_seq = 1;
+	path->stream->early = (struct early_flush){0};
 	path_set_ahead(path, VT_SYNC);
 }
 
@@ -189,6 +194,7 @@ static void on_ack(struct data_path *path, uint64_t seq, int32_t res)
 	path_take(op, op->life.peer == PEER_DROPPED ? WRITE_DROPPED_CONFIRMED : WRITE_CONFIRMED);
 	op->peer_res = res > 0 ? 0 : res;
 	stream_note_space(op, res);
+	early_flush_time(op);
 	if (op->on_ack)
 		op->on_ack(op);
 	else

@@ -3,7 +3,7 @@
 # What the lab's tests share: the lab they run in, the unit vm1 with its VM, and what they ask of both.
 #
 # Environment, set by run: VT_LAB (the lab's name), VT_TEST (the test's), VT_RESULTS (file that counts checks),
-# VT_BUILD (the build directory), VT_SOAK (yes: long), VT_SEED (of the random moments), VT_GUEST (sector, calm, small or debian),
+# VT_BUILD (the build directory), VT_SOAK (yes: long), VT_SEED (of the random moments), VT_GUEST (sector, calm, small, database or debian),
 # VT_CACHE (a directory that the labs of one build share).
 
 test_home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -22,6 +22,7 @@ guest_image=vm1.qcow2 guest_kind=() green_limit_s=120 start_limit_s=120 boot_lim
 case ${VT_GUEST:-small} in
 debian) guest_image=debian.qcow2 green_limit_s=180 start_limit_s=300 boot_limit_s=240 ;;
 calm) VT_GUEST_WORDS=vmtwin.rate=5 ;;
+database) VT_GUEST_WORDS="vmtwin.single=1 vmtwin.rate=100 vmtwin.ring_mib=4" ;;
 sector) guest_image=sector.qcow2 guest_kind=(--sector) ;;
 esac
 

@@ -1,0 +1,54 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2034,SC2154 # variables of lib.sh
+# Early flushes between two real workers (older.sh). Sourced by run.sh.
+
+figure() { answered "$1" figures rc=0 && grep "^reply $1 figures" "$WORK/out" | sed -n "\$s/.* $2=\([0-9]*\).*/\1/p"; } # HOST KEY
+flushes_early() { [ "$(figure a early_flushes)" -ge 200 ]; }
+
+# A file's new size is lost unless it was flushed, so each disk shows by itself how far it got. RELEASED: host b has these programs.
+both_disks_have_each_commit() {
+	local -A PROGRAMS=([b]=${RELEASED:-$BUILD})
+	local guest commits n
+	workers_up && seq 9000000 >"$WORK/records" || return
+	LC_ALL=C dd if="$WORK/records" of="$(mounted a)/log" bs=512 oflag=direct,dsync 2>"$WORK/dd" &
+	guest=$!
+	wait_for 60 flushes_early || fail "no flush joins an early one" || return
+	kill -STOP "${WORKERS[@]}" && worker kill a && worker kill b
+	wait $guest
+	commits=$(sed -n 's/+0 records out//p' "$WORK/dd")
+	for n in a b; do
+		disk_loses_power $n && cmp -n $((${commits:?} * 512)) "$WORK/records" "$(data $n)/log" || fail "$n lacks some of $commits commits" || return
+	done
+}
+test_early_flush_outlasts_power_cuts() {
+	local round rounds=1
+	[ "$VT_SOAK" = no ] || rounds=10
+	for ((round = 0; round < rounds; round++)); do
+		both_disks_have_each_commit
+		workers_end
+	done
+}
+
+# Prints the milliseconds for so many writes, of which so many percent are followed by a flush.
+time_writes() { # COUNT PERCENT
+	local began
+	began=$(now_ms)
+	awk -v n="$1" -v p="$2" 'BEGIN { srand(1); while (n--) print "pwrite -q " n % 256 * 4 "k 4k" (rand() * 100 < p ? "\nfdatasync" : "") }' |
+		xfs_io -d "$(mounted a)/disk" >/dev/null && echo $(($(now_ms) - began))
+}
+on_slow_disks() {
+	local before
+	health_line "sync 10" | tee "$(host a)/health" >"$(host b)/health"
+	[ "${PROGRAMS[a]}" != "$BUILD" ] || before=$(($(figure b disk_requests) - $(figure a disk_requests)))
+	say "${PROGRAMS[a]}: ms with a flush after 100, 95, 50 and 0 % of the writes:" \
+		"$(time_writes 250 100) $(time_writes 150 95) $(time_writes 150 50) $(time_writes 8000 0)"
+	[ -z "${before:-}" ] || [ $(($(figure b disk_requests) - $(figure a disk_requests) - before)) -lt 30 ] || fail "many flushes were in vain"
+}
+# Each flush of the disks takes 10 ms. RELEASED: programs without early flushes.
+early_flush_costs_little() {
+	local programs
+	for programs in "$RELEASED" "$BUILD" "$BUILD" "$RELEASED"; do
+		local -A PROGRAMS=([a]=$programs [b]=$programs)
+		on_sick_disks without_reflinks on_slow_disks
+	done
+}
