@@ -109,7 +109,10 @@ All other keys
 	In mode semi, writes that make a file longer, and all writes while the other host's store has less than 1 GiB free, are acknowledged
 	as with sync. So preallocate raw images, or let qcow2 images grow once.
 
-	Mode flush saves one of the two round trips that a commit takes, and all waiting for writes that are not flushed. After a failover
+	A commit of one write and a flush takes one round trip in the modes sync and semi, if the guest commits regularly enough for
+	its flushes to be foreseen. Otherwise it takes two.
+
+	Mode flush saves all waiting for writes, so a commit of many writes takes one round trip too. After a failover
 	the guest finds everything that it has flushed, as on any disk with a write cache. It may lack writes since its last flush. Only
 	files that are written with O\_DIRECT are treated so: disks with cache='none'. NVRAM, the TPM's state and other files are mirrored as
 	in mode sync, and a write with O\_DSYNC is acknowledged when both disks have it. Do not use this mode for a guest whose flushes are

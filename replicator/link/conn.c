@@ -336,6 +336,8 @@ static int deliver(struct vl_conn *c)
 	c->header_got = c->got = 0;
 	c->dest = NULL;
 	c->payload = NULL;
+	if (h.type == VF_FLUSH)
+		neighbours_tell(&link->neighbours, vt_boottime_ns());
 	if (h.type == VF_HELLO)
 		vl_on_hello(c);
 	else if (h.type == VF_PING && (h.flags & VF_LAST))
@@ -417,8 +419,8 @@ void vl_conn_pump(struct vl_conn *c)
 	if (c->state == CONN_DEAD)
 		return;
 	c->heard_ns = vt_boottime_ns();
-	if (c->squeeze.sampled_ns) /* a resync queues seconds of data at once, and then none */
-		squeeze_watch(&c->squeeze, c->fd, 0, c->heard_ns);
+	if (c->gauged_ns) /* a resync queues seconds of data at once, and then none */
+		vl_gauge(c, 0, c->heard_ns);
 	if (!c->starved && !c->stopped && !c->recv.busy)
 		arm_recv(c);
 }

@@ -2,7 +2,8 @@
 /*
  * Private to the link: link.c (the interface, up and down), conn.c (one connection: TLS, frames,
  * time), connect.c (making connections: listen, connect, hello), move.c (to a better ring),
- * outbox.c (frames before the connection has them), squeeze.c (when to compress).
+ * outbox.c (frames before the connection has them), gauge.c (how fast the network is), squeeze.c
+ * (when to compress), window.c (how much may be on its way), neighbours.c (for whom).
  *
  * A connection that fails turns CONN_DEAD at once, wherever that is noticed, and is freed by the
  * idle hook when its operations have ended; `down` is called from there too. So callbacks may do
@@ -19,6 +20,7 @@
 
 #include "system/pool.h"
 #include "system/thread.h"
+#include "link/neighbours.h"
 #include "link/squeeze.h"
 #include "link/policy.h"
 #include "link/tls.h"
@@ -85,6 +87,8 @@ struct vl_conn {
 	struct vp_buf *payload;
 	uint8_t *packed; /* VF_PAYLOAD_MAX bytes, from the first packed payload on */
 	struct squeeze squeeze;
+	uint64_t gauged_ns;
+	uint64_t window; /* bytes; 0: the kernel chooses */
 	uint8_t small[VH_MAX];
 	bool starved; /* no buffer: nothing is received until the pool has one */
 	bool refused; /* why it is refused was told already */
@@ -133,6 +137,7 @@ struct vl_link {
 	struct tl_creds creds;
 	struct packer packer;
 	struct vl_outbox outbox;
+	struct neighbours neighbours;
 	bool enabled, closing;
 	uint8_t abilities; /* flags of our hello */
 	uint64_t pairing, self, peer;
@@ -173,6 +178,9 @@ void vl_conn_send(struct vl_conn *c, struct vf_header *h, const void *payload);
 void vl_conn_watch(struct vl_conn *c, enum vl_conn_state state);
 /* True if nothing of it is in flight any more; it is freed then. */
 bool vl_conn_reap(struct vl_conn *c);
+
+/* gauge.c: after so many bytes were sent, or an answer has come. It asks TCP now and then. */
+void vl_gauge(struct vl_conn *c, size_t sent, uint64_t now_ns);
 
 /* outbox.c */
 void vl_outbox_put(struct vl_link *link, struct vf_header h, const void *payload); /* it is up */

@@ -126,6 +126,7 @@ int vl_open(struct vl_link **out, struct vr_ring *ring, struct vp_pool *pool,
 	link->pool = pool;
 	link->config = *config;
 	link->events = *events;
+	link->neighbours = (struct neighbours){.file = config->commits_file, .self = config->port};
 	snprintf(link->unit, sizeof link->unit, "%s", config->unit);
 	link->config.unit = link->unit;
 	explicit_bzero(link->config.key, sizeof link->config.key); /* creds has it */

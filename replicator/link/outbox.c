@@ -17,10 +17,14 @@ struct vl_parcel {
 	uint8_t payload[];
 };
 
+static bool is_bulk(const struct vf_header *h)
+{
+	return (h->type == VF_WRITE || h->type == VF_COPY || h->type == VF_TREE) && h->length > 0;
+}
+
 static bool may_pack(const struct vl_conn *c, const struct vf_header *h)
 {
-	bool bulk = h->type == VF_WRITE || h->type == VF_COPY || h->type == VF_TREE;
-	return bulk && h->length > 0 && c->link->config.packs && c->peer_unpacks && c->sealed;
+	return is_bulk(h) && c->link->config.packs && c->peer_unpacks && c->sealed;
 }
 
 static enum pack_codec choose(struct vl_conn *c, const struct vf_header *h, const void *payload)
@@ -53,8 +57,8 @@ static void post(struct vl_conn *c, struct vf_header h, const void *payload, uin
 		h.codec = packed > 0 ? h.codec : PACK_NONE;
 	}
 	vl_conn_send(c, &h, packed > 0 ? c->link->packer.packed : payload);
-	if (may_pack(c, &h))
-		squeeze_watch(&c->squeeze, c->fd, h.length, vt_boottime_ns());
+	if (is_bulk(&h))
+		vl_gauge(c, h.length, vt_boottime_ns());
 }
 
 /* ---- those that wait ---- */
@@ -141,6 +145,8 @@ static void worked(struct vr_thread *thread, int res, bool ran)
 
 void vl_outbox_put(struct vl_link *link, struct vf_header h, const void *payload)
 {
+	if (h.type == VF_FLUSH)
+		neighbours_tell(&link->neighbours, vt_boottime_ns());
 	if (link->outbox.packing) {
 		add(link, &h, payload);
 		return;

@@ -1,15 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "link/squeeze.h"
 
-#include <linux/tcp.h> /* the C library's struct tcp_info lacks the sums */
-#include <netinet/in.h>
-#include <sys/socket.h>
-
 #include "base/os/clock.h"
 
-#define SAMPLE_NS (20 * VT_NS_PER_MS)
-#define SAMPLE_BYTES (256u << 10) /* a burst of large frames is over within that time */
-#define BUSY_LEAST_US 40000	  /* TCP counts in ticks of up to 10 ms */
+#define BUSY_LEAST_US 40000 /* TCP counts in ticks of up to 10 ms */
 /* Compression ends the waiting that has switched it on, so it stays on for a while. */
 #define HOLD_NS (1000 * VT_NS_PER_MS)
 /* In MB/s. Each codec must take in what the network carries of its output, on one processor. */
@@ -23,7 +17,7 @@ static bool has_waited(const struct squeeze *s, uint64_t now_ns)
 	return s->waited_ns && now_ns - s->waited_ns <= HOLD_NS;
 }
 
-void squeeze_note(struct squeeze *s, const struct squeeze_sample *sample, uint64_t now_ns)
+uint64_t squeeze_note(struct squeeze *s, const struct squeeze_sample *sample, uint64_t now_ns)
 {
 	if (!has_waited(s, now_ns)) /* an idle link looks slow: it waits for delayed ACKs */
 		s->last = *sample;
@@ -31,8 +25,8 @@ void squeeze_note(struct squeeze *s, const struct squeeze_sample *sample, uint64
 		s->waited_ns = now_ns;
 	uint64_t busy_us = sample->busy_us - s->last.busy_us;
 	if (busy_us < BUSY_LEAST_US)
-		return;
-	uint64_t rate = (sample->acked_bytes - s->last.acked_bytes) / busy_us;
+		return 0;
+	uint64_t acked = sample->acked_bytes - s->last.acked_bytes, rate = acked / busy_us;
 	bool peer_is_slow = (sample->peer_full_us - s->last.peer_full_us) * 2 > busy_us;
 	enum pack_codec suits = peer_is_slow || rate >= LZ4_BELOW ? PACK_NONE
 				: rate >= ZSTD_BELOW		  ? PACK_LZ4
@@ -40,21 +34,7 @@ void squeeze_note(struct squeeze *s, const struct squeeze_sample *sample, uint64
 	s->codec = suits < s->suited ? suits : s->suited; /* one slow moment is no slow network */
 	s->suited = suits;
 	s->last = *sample;
-}
-
-void squeeze_watch(struct squeeze *s, int fd, size_t sent, uint64_t now_ns)
-{
-	struct tcp_info info;
-	socklen_t length = sizeof info;
-	if (now_ns - s->sampled_ns < SAMPLE_NS && sent < SAMPLE_BYTES)
-		return;
-	s->sampled_ns = now_ns;
-	if (getsockopt(fd, IPPROTO_TCP, TCP_INFO, &info, &length) < 0 ||
-	    length < offsetof(struct tcp_info, tcpi_sndbuf_limited))
-		return;
-	const struct squeeze_sample sample = {info.tcpi_bytes_acked, info.tcpi_busy_time,
-					      info.tcpi_rwnd_limited, info.tcpi_notsent_bytes > 0};
-	squeeze_note(s, &sample, now_ns);
+	return peer_is_slow ? 0 : acked * 1000000 / busy_us;
 }
 
 enum pack_codec squeeze_choose(struct squeeze *s, uint64_t now_ns)

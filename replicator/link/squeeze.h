@@ -18,7 +18,7 @@ struct squeeze_sample {
 
 struct squeeze {
 	struct squeeze_sample last;
-	uint64_t sampled_ns, waited_ns;
+	uint64_t waited_ns;
 	enum pack_codec codec;	/* that suits the network's speed */
 	enum pack_codec suited; /* to its last measurement alone */
 	unsigned misses;	/* payloads in a row that did not shrink */
@@ -28,9 +28,8 @@ struct squeeze {
 /* A resync fills a new connection's queue before anything can be measured. */
 #define SQUEEZE_NEW ((struct squeeze){.codec = PACK_LZ4, .suited = PACK_ZSTD})
 
-/* After so many bytes were sent on fd, or an answer has come. It asks TCP now and then. */
-void squeeze_watch(struct squeeze *s, int fd, size_t sent, uint64_t now_ns);
-void squeeze_note(struct squeeze *s, const struct squeeze_sample *sample, uint64_t now_ns);
+/* Returns the network's bytes a second if this sample completes a measurement of them, else 0. */
+uint64_t squeeze_note(struct squeeze *s, const struct squeeze_sample *sample, uint64_t now_ns);
 /* For the next payload. Unless that is PACK_NONE, squeeze_tried follows. */
 enum pack_codec squeeze_choose(struct squeeze *s, uint64_t now_ns);
 void squeeze_tried(struct squeeze *s, bool shrank);

@@ -5,6 +5,7 @@
 #include <netinet/in.h>
 #include <sys/param.h>
 #include <sys/socket.h>
+#include <unistd.h>
 
 #include "base/os/clock.h"
 
@@ -32,4 +33,40 @@ void window_watch(struct window *w, int fd, size_t sent, uint64_t now_ns)
 	int half = (int)(window_bytes(w->bytes * 1000 / ms, info.tcpi_min_rtt) / 2);
 	setsockopt(fd, SOL_SOCKET, SO_SNDBUFFORCE, &half, sizeof half);
 	*w = (struct window){.since_ns = now_ns};
+}
+
+static int set_size(int fd, uint64_t bytes)
+{
+	return setsockopt(fd, SOL_SOCKET, SO_SNDBUF, &(int){(int)(bytes / 2)}, sizeof(int));
+}
+
+static int leave_to_kernel(int fd)
+{
+	return setsockopt(fd, SOL_SOCKET, SO_BUF_LOCK, &(int){0}, sizeof(int));
+}
+
+uint64_t window_most(void)
+{
+	int most = 0, fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	if (fd < 0)
+		return 0;
+	if (set_size(fd, BYTES_MOST) == 0 && leave_to_kernel(fd) == 0)
+		getsockopt(fd, SOL_SOCKET, SO_SNDBUF, &most, &(socklen_t){sizeof most});
+	close(fd);
+	return (uint64_t)most;
+}
+
+/* Two thirds are still more than one round trip needs. */
+uint64_t window_within(uint64_t most, uint64_t bytes_per_s, uint32_t round_trip_us)
+{
+	uint64_t bytes = window_bytes(bytes_per_s, round_trip_us);
+	return bytes / 3 * 2 <= most ? MIN(bytes, most) : 0;
+}
+
+void window_set(int fd, uint64_t bytes)
+{
+	if (bytes)
+		set_size(fd, bytes);
+	else
+		leave_to_kernel(fd);
 }

@@ -19,4 +19,14 @@ uint64_t window_bytes(uint64_t bytes_per_s, uint32_t round_trip_us);
 /* After so many bytes were sent on fd. Now and then it fits the socket's buffer to the rate. */
 void window_watch(struct window *w, int fd, size_t sent, uint64_t now_ns);
 
+/*
+ * The same for a worker, which has no right to force a buffer's size. It cannot have more than
+ * window_most, which net.core.wmem_max decides. 0: it should not ask for any.
+ */
+uint64_t window_most(void);
+/* 0: the network needs more than `most`, so the kernel is to choose. */
+uint64_t window_within(uint64_t most, uint64_t bytes_per_s, uint32_t round_trip_us);
+/* bytes: of window_within */
+void window_set(int fd, uint64_t bytes);
+
 #endif

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034,SC2154 # variables of lib.sh
-# Early flushes between two real workers (older.sh). Sourced by run.sh.
+# Commits between two real workers (older.sh): early flushes, and bulk that gives way. Sourced by run.sh.
 
 figure() { answered "$1" figures rc=0 && grep "^reply $1 figures" "$WORK/out" | sed -n "\$s/.* $2=\([0-9]*\).*/\1/p"; } # HOST KEY
 flushes_early() { [ "$(figure a early_flushes)" -ge 200 ]; }
@@ -52,3 +52,27 @@ early_flush_costs_little() {
 		on_sick_disks without_reflinks on_slow_disks
 	done
 }
+
+# ---- beside a neighbour ----
+
+neighbour_flushed() { printf 'somebody%b' "$1" >"$(host a)/run/commits"; } # TIME, as 8 bytes
+on_its_way_is() { test "$(ss -Htn state established | awk '{ sum += $2 } END { print int(sum / 1024) }')" "$@"; } # -lt|-gt KIB
+is_small() { on_its_way_is -gt 0 && on_its_way_is -lt 300; }
+bulk_gives_way() {
+	local IMAGE_MIB=32 FILL=full_image n load
+	ip route replace table local local 127.0.0.0/8 dev lo congctl cubic && ip route replace table local local 127.0.0.1 dev lo congctl cubic &&
+		workers_up "compress = off" && rm -f "$WORK"/w/[ab]/run/commits || return
+	for n in a b; do
+		wait_for 30 eval "sync '$(mounted a)/disk' && test -s '$(host $n)/run/commits'" || fail "$n does not tell of a flush" || return
+	done
+	link_at 200
+	fio --name=g --filename="$(mounted a)/disk" --rw=write --bs=1m --ioengine=libaio --iodepth=8 --direct=1 --time_based --runtime=200 >/dev/null &
+	load=$!
+	wait_for 60 on_its_way_is -gt 1000 || fail "bulk alone is held back"
+	neighbour_flushed '\0\0\0\0\0\0\0\177' && wait_for 60 is_small && ! wait_for 2 on_its_way_is -gt 1000 || fail "it does not give way"
+	neighbour_flushed '\0\0\0\0\0\0\0\0' && wait_for 60 on_its_way_is -gt 1000 || fail "it gives way for ever"
+	kill $load
+	wait $load
+	same_data
+}
+test_bulk_gives_way_to_commits() { bulk_gives_way; workers_end; }

@@ -89,6 +89,7 @@ void wk_link_open(struct worker *w)
 	    .compares = true,
 	    .logs = true,
 	    .packs = w->conf.compress,
+	    .commits_file = w->paths.commits,
 	};
 	struct vl_events events = {
 	    .ctx = w,

@@ -66,6 +66,7 @@ static void set_paths(struct worker *w, const char *run_dir, const char *log_dir
 	snprintf(p->sock, sizeof p->sock, "%s/%s.sock", run_dir, name);
 	snprintf(p->ask, sizeof p->ask, "%s/%s.%s", run_dir, name, VW_ASK_SUFFIX);
 	snprintf(p->view, sizeof p->view, "%s/%s.%s", run_dir, name, VIEW_SUFFIX);
+	snprintf(p->commits, sizeof p->commits, "%s/commits", run_dir);
 	snprintf(p->pid, sizeof p->pid, "%s/%s.pid", run_dir, name);
 	snprintf(p->error, sizeof p->error, "%s/%s.error", run_dir, name);
 	snprintf(p->story, sizeof p->story, "%s/%s.log", log_dir, name);

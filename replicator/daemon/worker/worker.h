@@ -41,7 +41,7 @@
 struct wk_paths {
 	char sock[VT_PATH_MAX + 128], ask[VT_PATH_MAX + 128], pid[VT_PATH_MAX + 128],
 	    error[VT_PATH_MAX + 128];
-	char view[VT_PATH_MAX + 128];
+	char view[VT_PATH_MAX + 128], commits[VT_PATH_MAX + 128];
 	char story[VT_PATH_MAX + 128], data[VT_PATH_MAX + 8], meta[VT_PATH_MAX + 8];
 };
 

@@ -26,12 +26,16 @@ create_unit() { # UNIT PORT
 		clone-max=2 clone-node-max=1 interleave=true >>"$out/setup.log" 2>&1 || die "no mirror: see $out/setup.log"
 }
 
+# As on Debian, whatever this machine's kernel prefers. It fills every queue on its way.
+use_cubic() { on "$1" bash -c 'ip -4 route | sed "s/.*/route change & congctl cubic/" | ip -batch -'; } # HOST
+
 cluster_up() { # UNIT...
 	local host unit port=7790
 	# shellcheck disable=SC2086 # a word or none
 	"$lab" up "$name" --fs "$fs" --token 3000 --destdir "$tree" --owner $$ $no_kvm || die "the two hosts don't come up"
 	on host1 pcs property set stonith-enabled=true || die "pcs property failed"
 	for host in host1 host2; do
+		use_cubic "$host" || die "can't set the congestion control of $host"
 		fill "$host" "$file" || die "can't make $file on $host"
 		on host1 pcs stonith create "power-$host" fence_lab port="$host" pcmk_host_list="$host" || die "no fencing"
 	done

@@ -46,12 +46,13 @@ mirrors() { # KIND; its processes
 	esac
 }
 
-# The unit without compression writes all that it can, from before the measurement until after it.
-fio_beside_busy() { # DEPTH OPTION...
-	local busy
-	fio_on host1 "--filename=$images/uncompressed/disk.raw" 4 --rw=write --bs=1m --runtime=$((seconds + 2)) >/dev/null &
-	busy=$!
-	wait_for 5 not link_rests 100 && fio_with sync "$@" && wait $busy
+# Another unit works all that it can, from before the measurement until after it.
+fio_beside() { # "UNIT DEPTH OPTION..." of the other one, UNIT DEPTH OPTION...
+	local other
+	# shellcheck disable=SC2086 # words
+	fio_with $1 --runtime=$((seconds + 2)) >/dev/null &
+	other=$!
+	wait_for 5 not link_rests 100 && fio_with "${@:2}" && wait $other
 }
 
 # So many programs at once, each with one request at a time: all in one file, or each in a unit of its own.
@@ -68,7 +69,8 @@ fio_with() { # KIND DEPTH OPTION...
 	local kind=$1
 	shift
 	case $kind in
-	beside-busy) fio_beside_busy "$@" ;;
+	beside-busy) fio_beside "uncompressed 4 --rw=write --bs=1m" sync "$@" ;;
+	beside-quiet) fio_beside "sync 1 --rw=randwrite --bs=4k --fdatasync=1" uncompressed "$@" ;;
 	raw) fio_on host1 "--filename=$file" "$@" ;;
 	dual) fio_on_both "$@" ;;
 	qemu) fio_on host1 "--uri=$nbd_uri" "${@/--fdatasync/--fsync}" ;; # NBD has one kind of flush

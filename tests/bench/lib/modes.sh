@@ -18,7 +18,7 @@ unit_conf() { # UNIT PORT
 units_of() { # KIND
 	case $1 in
 	ten-units) echo ten{0..9} ;;
-	beside-busy) echo sync uncompressed ;;
+	beside-*) echo sync uncompressed ;;
 	*) echo "$1" ;;
 	esac
 }
@@ -33,7 +33,8 @@ known_units() { # UNIT...
 	rm -r "$dir"
 }
 
-known_modes() { known_units sync flush semi async; }
+# shellcheck disable=SC2086 # words
+known_modes() { known_units ${BENCH_MODES:-sync flush semi async}; }
 
 # host1 has the unit, host2 its whole copy. Colours do not tell: a unit without a VM is never green.
 in_step() { # UNIT...

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "link/neighbours.h"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include "base/os/clock.h"
+
+#define TELL_NS (100 * VT_NS_PER_MS)
+/* Longer than a commit takes behind a full queue. */
+#define LASTS_NS (500 * VT_NS_PER_MS)
+
+struct last_flush {
+	uint64_t who, ns;
+};
+
+/* It reads before it writes, or a unit that flushes its bulk would only ever find itself. */
+static void exchange(struct neighbours *n, const struct last_flush *own)
+{
+	struct last_flush last;
+	int fd = n->file ? open(n->file, O_RDWR | O_CREAT | O_CLOEXEC, 0600) : -1;
+	if (fd < 0)
+		return;
+	if (pread(fd, &last, sizeof last, 0) == sizeof last && last.who != n->self)
+		n->heard_ns = last.ns;
+	if (own)
+		(void)!pwrite(fd, own, sizeof *own, 0);
+	close(fd);
+}
+
+void neighbours_tell(struct neighbours *n, uint64_t now_ns)
+{
+	if (now_ns - n->told_ns < TELL_NS)
+		return;
+	n->told_ns = now_ns;
+	exchange(n, &(struct last_flush){n->self, now_ns});
+}
+
+bool neighbours_commit(struct neighbours *n, uint64_t now_ns)
+{
+	exchange(n, NULL);
+	return now_ns < n->heard_ns + LASTS_NS;
+}
