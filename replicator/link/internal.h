@@ -24,6 +24,7 @@
 #include "link/squeeze.h"
 #include "link/policy.h"
 #include "link/tls.h"
+#include "link/window.h"
 #include "wire/hello.h"
 
 #define VL_RETRY_NS (200 * VT_NS_PER_MS)      /* between attempts to connect */
@@ -88,7 +89,7 @@ struct vl_conn {
 	uint8_t *packed; /* VF_PAYLOAD_MAX bytes, from the first packed payload on */
 	struct squeeze squeeze;
 	uint64_t gauged_ns;
-	uint64_t window; /* bytes; 0: the kernel chooses */
+	struct window_limit window;
 	uint8_t small[VH_MAX];
 	bool starved; /* no buffer: nothing is received until the pool has one */
 	bool refused; /* why it is refused was told already */

@@ -15,16 +15,17 @@ struct last_flush {
 };
 
 /* It reads before it writes, or a unit that flushes its bulk would only ever find itself. */
-static void exchange(struct neighbours *n, const struct last_flush *own)
+static void exchange(struct neighbours *n, uint64_t now_ns, bool flushes)
 {
 	struct last_flush last;
 	int fd = n->file ? open(n->file, O_RDWR | O_CREAT | O_CLOEXEC, 0600) : -1;
 	if (fd < 0)
 		return;
-	if (pread(fd, &last, sizeof last, 0) == sizeof last && last.who != n->self)
+	if (pread(fd, &last, sizeof last, 0) == sizeof last && last.who != n->self &&
+	    last.ns < now_ns + TELL_NS)
 		n->heard_ns = last.ns;
-	if (own)
-		(void)!pwrite(fd, own, sizeof *own, 0);
+	if (flushes)
+		(void)!pwrite(fd, &(struct last_flush){n->self, now_ns}, sizeof last, 0);
 	close(fd);
 }
 
@@ -33,11 +34,11 @@ void neighbours_tell(struct neighbours *n, uint64_t now_ns)
 	if (now_ns - n->told_ns < TELL_NS)
 		return;
 	n->told_ns = now_ns;
-	exchange(n, &(struct last_flush){n->self, now_ns});
+	exchange(n, now_ns, true);
 }
 
 bool neighbours_commit(struct neighbours *n, uint64_t now_ns)
 {
-	exchange(n, NULL);
+	exchange(n, now_ns, false);
 	return now_ns < n->heard_ns + LASTS_NS;
 }

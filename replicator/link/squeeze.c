@@ -34,7 +34,7 @@ uint64_t squeeze_note(struct squeeze *s, const struct squeeze_sample *sample, ui
 	s->codec = suits < s->suited ? suits : s->suited; /* one slow moment is no slow network */
 	s->suited = suits;
 	s->last = *sample;
-	return peer_is_slow ? 0 : acked * 1000000 / busy_us;
+	return acked * 1000000 / busy_us;
 }
 
 enum pack_codec squeeze_choose(struct squeeze *s, uint64_t now_ns)

@@ -3,6 +3,7 @@
 
 #include <linux/tcp.h> /* the C library's struct tcp_info lacks the shortest round trip */
 #include <netinet/in.h>
+#include <stdbool.h>
 #include <sys/param.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -13,6 +14,8 @@
 #define QUEUE_US 2000		 /* for the sender to be woken in time */
 #define BYTES_LEAST (192u << 10) /* the kernel sends 64 KiB in one piece */
 #define BYTES_MOST (64u << 20)
+#define DRAIN_NS (250 * VT_NS_PER_MS) /* until then a long queue may still be our own */
+#define LIMIT_NS (10000 * VT_NS_PER_MS)
 
 /* Two round trips, so that it can grow while the network has room. */
 uint64_t window_bytes(uint64_t bytes_per_s, uint32_t round_trip_us)
@@ -56,17 +59,24 @@ uint64_t window_most(void)
 	return (uint64_t)most;
 }
 
-/* Two thirds are still more than one round trip needs. */
-uint64_t window_within(uint64_t most, uint64_t bytes_per_s, uint32_t round_trip_us)
+/* Traffic that does not give way may keep the queue full. So a limit leaves a third of the rate
+ * that there is without one, and is lifted now and then to measure that again. */
+void window_fit(struct window_limit *limit, const struct window_network *net, uint64_t most,
+		uint64_t now_ns)
 {
-	uint64_t bytes = window_bytes(bytes_per_s, round_trip_us);
-	return bytes / 3 * 2 <= most ? MIN(bytes, most) : 0;
+	if (limit->bytes == 0)
+		*limit = (struct window_limit){.since_ns = now_ns, .free_rate = net->bytes_per_s};
+	uint64_t bytes = window_bytes(net->bytes_per_s, net->shortest_us);
+	if (now_ns - limit->since_ns > DRAIN_NS)
+		bytes = MAX(bytes, limit->free_rate / 3 * net->recent_us / 1000000);
+	bool fits = bytes / 3 * 2 <= most; /* that is still more than one round trip needs */
+	limit->bytes = fits && now_ns - limit->since_ns < LIMIT_NS ? MIN(bytes, most) : 0;
 }
 
-void window_set(int fd, uint64_t bytes)
+void window_set(int fd, const struct window_limit *limit)
 {
-	if (bytes)
-		set_size(fd, bytes);
+	if (limit->bytes)
+		set_size(fd, limit->bytes);
 	else
 		leave_to_kernel(fd);
 }

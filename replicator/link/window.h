@@ -24,9 +24,18 @@ void window_watch(struct window *w, int fd, size_t sent, uint64_t now_ns);
  * window_most, which net.core.wmem_max decides. 0: it should not ask for any.
  */
 uint64_t window_most(void);
-/* 0: the network needs more than `most`, so the kernel is to choose. */
-uint64_t window_within(uint64_t most, uint64_t bytes_per_s, uint32_t round_trip_us);
-/* bytes: of window_within */
-void window_set(int fd, uint64_t bytes);
+
+struct window_limit {
+	uint64_t bytes;		      /* 0: none; the kernel chooses */
+	uint64_t since_ns, free_rate; /* when it began, and the bytes a second before that */
+};
+struct window_network {
+	uint64_t bytes_per_s;
+	uint32_t shortest_us, recent_us; /* round trips */
+};
+/* After each measurement. A network that needs much more than `most` gets no limit. */
+void window_fit(struct window_limit *limit, const struct window_network *net, uint64_t most,
+		uint64_t now_ns);
+void window_set(int fd, const struct window_limit *limit);
 
 #endif

@@ -88,7 +88,7 @@ struct write_life {
 	X(SENT, PEER, SENT, IS(GUEST, WAITING) | IS(LOCAL, RUNNING) | IS(PEER, UNSENT),            \
 	  "it starts while the stream is live; the order of starts is that of the stream")         \
 	X(OWN_SENT, PEER, SENT, IS(GUEST, NONE) | IS(PEER, UNSENT) | IS(OWED, NO) | IS(AHEAD, NO), \
-	  "it is an early flush, or of a resync, a repair, a verification or a checkpoint")        \
+	  "an early flush is sent, or a frame of a resync, repair, verification or checkpoint")    \
 	X(WITHHELD, PEER, WITHHELD,                                                                \
 	  IS(GUEST, WAITING) | IS(LOCAL, RUNNING) | IS(PEER, UNSENT) | UNDER(SOLO),                \
 	  "it starts before the target of a resync has the tree")                                  \

@@ -55,9 +55,10 @@ early_flush_costs_little() {
 
 # ---- beside a neighbour ----
 
-neighbour_flushed() { printf 'somebody%b' "$1" >"$(host a)/run/commits"; } # TIME, as 8 bytes
+# neighbour_flushes COMMAND...: as replicator/link/neighbours.c tells it. Then the command is run.
+neighbour_flushes() { perl -ne 'print pack "QQ", 1, 1e9 * (split)[0]' /proc/uptime 1<>"$(host a)/run/commits" && "$@"; }
 on_its_way_is() { test "$(ss -Htn state established | awk '{ sum += $2 } END { print int(sum / 1024) }')" "$@"; } # -lt|-gt KIB
-is_small() { on_its_way_is -gt 0 && on_its_way_is -lt 300; }
+stays_small() { wait_for 5 neighbour_flushes on_its_way_is -lt 600 && ! wait_for 2 neighbour_flushes on_its_way_is -gt 600 && on_its_way_is -gt 0; }
 bulk_gives_way() {
 	local IMAGE_MIB=32 FILL=full_image n load
 	ip route replace table local local 127.0.0.0/8 dev lo congctl cubic && ip route replace table local local 127.0.0.1 dev lo congctl cubic &&
@@ -69,8 +70,8 @@ bulk_gives_way() {
 	fio --name=g --filename="$(mounted a)/disk" --rw=write --bs=1m --ioengine=libaio --iodepth=8 --direct=1 --time_based --runtime=200 >/dev/null &
 	load=$!
 	wait_for 60 on_its_way_is -gt 1000 || fail "bulk alone is held back"
-	neighbour_flushed '\0\0\0\0\0\0\0\177' && wait_for 60 is_small && ! wait_for 2 on_its_way_is -gt 1000 || fail "it does not give way"
-	neighbour_flushed '\0\0\0\0\0\0\0\0' && wait_for 60 on_its_way_is -gt 1000 || fail "it gives way for ever"
+	wait_for 60 stays_small || fail "it does not give way"
+	wait_for 60 on_its_way_is -gt 1000 || fail "it gives way for ever"
 	kill $load
 	wait $load
 	same_data
