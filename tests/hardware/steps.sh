@@ -99,7 +99,8 @@ nothing_denied() { # HOST
 	local said
 	said=$(on "$1" journalctl -q -b -o cat --grep 'apparmor=' _TRANSPORT=audit _TRANSPORT=kernel)
 	grep -q profile_load <<<"$said" || { echo "AppArmor says nothing in $1's journal"; return 1; }
-	! grep DENIED <<<"$said"
+	# Debian 12's own profile denies this to each VM with a TPM, and swtpm does without.
+	! grep DENIED <<<"$said" | grep -v 'name="/etc/ssl/openssl.cnf" .*comm="swtpm"'
 }
 
 # log_goes_on ASKED HOST: there are lines that HOST has written since it booted.
