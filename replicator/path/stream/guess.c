@@ -31,7 +31,7 @@ void guess_flush(struct guess *g)
 
 void guess_write_took(struct guess *g, uint64_t ns)
 {
-	g->trip_ns = g->trip_ns ? MIN(ns, g->trip_ns + g->trip_ns / 16) : ns;
+	g->trip_ns = g->trip_ns ? MIN(ns, 2 * g->trip_ns) : ns;
 }
 
 void guess_flush_took(struct guess *g, uint64_t ns)

@@ -14,7 +14,7 @@
 #define GUESS_WRITES 4 /* a commit of more writes gains little */
 
 struct guess {
-	uint64_t trip_ns;  /* about the shortest time in which the peer has confirmed a write */
+	uint64_t trip_ns;  /* the time in which the peer confirms a write, without outliers */
 	uint64_t flush_ns; /* about the mean time for a flush */
 	/* By `before` and `writes`: a journal takes turns between two lengths of a commit. */
 	uint64_t gain_ns[GUESS_WRITES + 1][GUESS_WRITES];

@@ -52,6 +52,15 @@ static void a_guest_that_stops_flushing_gets_one_more(void **state)
 	assert_int_equal(s.wrong, 1);
 }
 
+static void a_slower_link_is_soon_learnt(void **state)
+{
+	struct score s = {.guess = {.trip_ns = TRIP / 100, .flush_ns = SSD}};
+	(void)state;
+	for (int i = 0; i < 20; i++)
+		commit(&s, 1, SSD);
+	assert_in_range(s.right, 5, 19);
+}
+
 static void only_lone_writes_count(void **state)
 {
 	struct score s = after_turns(1, 1, SSD);
@@ -87,6 +96,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_rhythm_is_learnt),
 	    cmocka_unit_test(a_guest_that_stops_flushing_gets_one_more),
+	    cmocka_unit_test(a_slower_link_is_soon_learnt),
 	    cmocka_unit_test(only_lone_writes_count),
 	    cmocka_unit_test(a_rhythm_is_forgotten),
 	    cmocka_unit_test(wrong_guesses_cost_little),
