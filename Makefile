@@ -528,6 +528,7 @@ bench-floor:
 	@BUILD=$(BUILD) tests/bench/floor
 bench-drbd: lab-tree guest $(BUILD)/vmtwin-config $(BUILD)/tests/slow-link
 	@VT_BUILD=$(abspath $(BUILD)) tests/bench/drbd
+	@VT_BUILD=$(abspath $(BUILD)) tests/bench/drbd --instructions
 # Not for their figures: that they still work.
 .PHONY: soak-bench
 soak-bench:

@@ -10,6 +10,7 @@
 tree=$lab_dir/tree
 accel=tcg
 [ "$(cat "$guest/type")" != kvm ] || accel=kvm
+processors=(-smp 2)
 readonly data_mib=320
 kernel_modules="virtio_pci virtio-rng virtio_blk virtio_net virtiofs overlay"
 
@@ -68,6 +69,8 @@ make_etc() { # HOST
 	sed -i 's/to_syslog: yes/to_syslog: no/; s/timestamp: on/timestamp: hires/' "$etc/corosync/corosync.conf"
 	# A processor that is a program is late, often. And it would spend half of its time on the 30 rounds of the token after each message.
 	[ $accel = kvm ] || sed -i 's/token: [0-9]*/token: 10000\n\tseqno_unchanged_const: 2/' "$etc/corosync/corosync.conf"
+	# With real-time priority, it would leave nothing of a single one to the others.
+	[ "${processors[1]}" != 1 ] || printf 'system {\n\tsched_rr: no\n}\n' >>"$etc/corosync/corosync.conf"
 	install -m 400 "$lab_dir/authkey" "$etc/corosync/authkey"
 	printf '127.0.0.1 localhost\n10.0.0.1 host1\n10.0.0.2 host2\n' >"$etc/hosts"
 	echo "$1" >"$etc/hostname"
@@ -137,7 +140,7 @@ power_on() { # HOST
 	done
 	# shellcheck disable=SC2086 # words
 	qemu_start "$host" "panic=-1 vmtwin.host=$host" -no-reboot -kernel "$guest/vmlinuz" -initrd "$lab_dir/initrd" \
-		-accel $accel -cpu max -smp 2 -m 3072 -object memory-backend-memfd,id=mem,size=3072M,share=on -numa node,memdev=mem \
+		-accel $accel -cpu max "${processors[@]}" -m 3072 -object memory-backend-memfd,id=mem,size=3072M,share=on -numa node,memdev=mem \
 		-drive "file=$lab_dir/$host.root,if=virtio,format=raw" -drive "file=$lab_dir/$host.data,if=virtio,format=raw" $options
 }
 
