@@ -35,8 +35,7 @@ struct vl_config {
 	bool compares; /* the owner answers VF_CHECK: the peer is told */
 	bool packs;    /* see vl_set_packing */
 	bool logs;     /* the owner keeps an activity log: the same */
-	/* Shared by all links of this host, so that bulk gives way to commits. Not copied; or NULL.
-	 */
+	/* Shared by this host's links, so that bulk gives way to commits. Not copied; or NULL. */
 	const char *commits_file;
 };
 
