@@ -4,8 +4,8 @@
 # The VM does not run, for many reasons. Each time status, its exit status, the log and explain tell the truth, and typing the command
 # that explain names brings the VM back. The last lines are a table of them all.
 
-table=$(mktemp)
-trap 'rm -f "$table"' EXIT
+table=$(mktemp) explanation=$(mktemp)
+trap 'rm -f "$table" "$explanation"' EXIT
 primary='' secondary='' command=''
 
 # ---- what is told ------------------------------------------------------------------------------------------------------
@@ -16,7 +16,7 @@ told() {
 		echo "$(jq -r ".units[0].vm | [.state, .colour] | join(\" \")" <<<"$said") $code"'
 }
 explained() { on "$1" timeout 20 vmtwin explain vm1 2>&1 | grep '^the VM: '; }
-is_told() { [ "$(told "$1")" = "$2" ] && explained "$1" | grep -qE -- "$3"; }
+is_told() { [ "$(told "$1")" = "$2" ] && explained "$1" >"$explanation" && grep -qE -- "$3" "$explanation"; }
 tell() {
 	echo "told: $(told "$1"); $(explained "$1")"
 	tell_state
@@ -40,11 +40,10 @@ begin() { # WHAT: the VM runs, and has done so for a moment
 
 # is_explained HOST TOLD CAUSE LOG: sets $command to what explain names.
 is_explained() {
-	local line word colour code
+	local word colour code
 	read -r word colour code <<<"$2"
 	check "$what: $2, $3" wait_for 90 is_told "$1" "$2" "$3" || { tell "$1"; exit; }
-	line=$(explained "$1")
-	command=$(grep -oE '`[^`]+`|virsh resume [^ ]+' <<<"$line" | tail -n 1 | tr -d '`')
+	command=$(grep -oE '`[^`]+`|virsh resume [^ ]+' "$explanation" | tail -n 1 | tr -d '`')
 	check "$what: the log says why" logged "$since" "$4"
 	printf '%-34s %-8s %-7s %-4s  %s\n' "$what" "$word" "$colour" "$code" "${command:--}" >>"$table"
 }
@@ -68,6 +67,9 @@ comes_back() {
 in_dir() { on "$(mirror_host)" bash -c "cd '$vm_dir' && $1"; } # where it can be written
 mirror_host() { state_is host1 PRIM && echo host1 || echo host2; }
 is_off() { not vm_runs_on host1 && not vm_runs_on host2; }
+# After the first failure the cluster tries the other host. A cleanup before that has ended would leave the second failure.
+failed_on_both() { [ "$(quiet_on host1 timeout 20 crm_mon -1 --output-as=xml | grep -c '<failure op_key="vm1_start_0"')" = 2 ]; }
+is_enabled_in_vain() { pcs resource enable vm1 && wait_for 90 failed_on_both && on host1 timeout 60 crm_resource --wait; }
 pcs() { on host1 timeout 60 pcs "$@"; }
 
 # ---- quick ones --------------------------------------------------------------------------------------------------------
@@ -103,7 +105,7 @@ damaged() {
 	check "$what: ... and its resource" on host1 timeout 60 crm_resource --wait
 	check "$what" in_dir 'cp vm1.xml good.xml && : >vm1.xml'
 	since=$(date -u +%Y-%m-%dT%H:%M:%S)
-	pcs resource enable vm1 >/dev/null
+	check "$what: it starts on neither host" is_enabled_in_vain
 	is_explained host1 "off red 2" "start of vm1 failed on host[12]: .*vm1.xml" "the VM does not start: .*$vm_dir/vm1.xml"
 	check "$what: it is repaired" in_dir 'cat good.xml >vm1.xml && rm good.xml'
 	returns host1
@@ -143,7 +145,7 @@ missing() {
 	pcs resource disable vm1 >/dev/null
 	check "$what: the VM stops" wait_for 60 is_off
 	check "$what" in_dir 'mv vm1.qcow2 elsewhere'
-	pcs resource enable vm1 >/dev/null
+	check "$what: it starts on neither host" is_enabled_in_vain
 	is_explained host1 "off red 2" "start of vm1 failed on host[12]: .*vm1.qcow2'" "the VM does not start: .*vm1.qcow2.*No such file"
 	check "$what: it is put back" in_dir 'mv elsewhere vm1.qcow2'
 	returns host1

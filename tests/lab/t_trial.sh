@@ -49,6 +49,8 @@ need "the guest is resumed" virsh_on "$from" resume vm1
 need "the card is removed" redefine "$from" '/<interface/,/<\/interface>/d'
 need "... on the other host too" wait_for 30 denies quiet_on "$to" grep -q trial0 "$store/data/vm1.xml"
 for host in host1 host2; do on $host ip link delete trial0; done
+# The pause is reported until the next monitor, and would hide what follows.
+need "the cluster has seen that the guest runs" becomes_green
 
 # ---- a hook that fails
 need "a hook on $to calls a missing program" hook_is '[ "$2" != prepare ] || exec /usr/local/sbin/forward-ports'
