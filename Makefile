@@ -49,7 +49,7 @@ objects_in = $(call obj,$(wildcard $(1)/*.c))
 PRODUCT := replicator ra stonith crm-config
 PRODUCT_SRC := $(call sources,$(PRODUCT))
 PROGRAM_SRC := $(wildcard $(patsubst %/main.c,%/*.c,$(filter %/main.c,$(PRODUCT_SRC))) ra/vm/*/*.c)
-UNIT_SRC := $(wildcard tests/unit/*/test_*.c)
+UNIT_SRC := $(sort $(shell find tests/unit -name 'test_*.c'))
 
 LIB := $(BUILD)/libvmtwin.a
 # For tests: the programs without their main(), and what unit tests share.
@@ -103,19 +103,19 @@ $(LIB) $(TEST_LIB):
 	@rm -f $@
 	$(Q)ar qcs $@ $^
 
-$(BUILD)/vmtwind: $(call objects_in,replicator/daemon/master)
-$(BUILD)/vmtwin-worker: $(call objects_in,replicator/daemon/worker)
-$(BUILD)/vmtwin-fencewatch: $(call objects_in,replicator/daemon/fencewatch)
-$(BUILD)/vmtwin-witness: $(call objects_in,replicator/daemon/witness)
-$(BUILD)/vmtwin-vmpause: $(call objects_in,replicator/daemon/vmpause)
-$(BUILD)/vmtwin-vmdown: $(call objects_in,replicator/daemon/vmdown)
-$(BUILD)/vmtwin-errands: $(call objects_in,replicator/daemon/errands)
-$(BUILD)/vmtwin-watch: $(call objects_in,replicator/daemon/watch)
-$(BUILD)/vmtwin-alert: $(call objects_in,replicator/alert)
-$(BUILD)/vmtwin: $(call objects_in,replicator/ctl)
-$(BUILD)/vmtwin-config: $(call objects_in,crm-config)
-$(BUILD)/vmtwin-setup: $(call objects_in,crm-config/setup)
-$(BUILD)/vmtwin-ready: $(call objects_in,crm-config/ready)
+$(BUILD)/vmtwind: $(call objects_in,replicator/cluster/master)
+$(BUILD)/vmtwin-worker: $(call objects_in,replicator/mirror/worker)
+$(BUILD)/vmtwin-fencewatch: $(call objects_in,replicator/cluster/fencewatch)
+$(BUILD)/vmtwin-witness: $(call objects_in,replicator/cluster/witness)
+$(BUILD)/vmtwin-vmpause: $(call objects_in,replicator/vm/vmpause)
+$(BUILD)/vmtwin-vmdown: $(call objects_in,replicator/vm/vmdown)
+$(BUILD)/vmtwin-errands: $(call objects_in,replicator/commands/errands)
+$(BUILD)/vmtwin-watch: $(call objects_in,replicator/monitoring/watch)
+$(BUILD)/vmtwin-alert: $(call objects_in,replicator/monitoring/alert)
+$(BUILD)/vmtwin: $(call objects_in,replicator/commands)
+$(BUILD)/vmtwin-config: $(call objects_in,crm-config/site/config)
+$(BUILD)/vmtwin-setup: $(call objects_in,crm-config/site/setup)
+$(BUILD)/vmtwin-ready: $(call objects_in,crm-config/site/ready)
 $(BUILD)/ra/mirror: $(call objects_in,ra/mirror)
 $(BUILD)/ra/vm: $(call obj,$(call sources,ra/vm))
 $(BUILD)/fence_vmtwin: $(call objects_in,stonith)
@@ -126,7 +126,7 @@ $(UNIT_TESTS): $(BUILD)/%: $(BUILD)/obj/%.o $(TEST_LIB)
 $(PROGRAMS) $(TOOLS) $(UNIT_TESTS) $(BUILD)/tests/sim $(BUILD)/tests/model: $(LINKED)
 	$(Q)$(LINK)
 
-$(call objects_in,replicator/daemon/fencewatch): private OWN_FLAGS := $(FENCE_CFLAGS)
+$(call objects_in,replicator/cluster/fencewatch): private OWN_FLAGS := $(FENCE_CFLAGS)
 $(BUILD)/vmtwin-fencewatch: private OWN_LIBS := $(FENCE_LIBS)
 # Unit tests are many, and each runs for a moment: optimising and linking them must not take longer than that.
 $(call obj,$(UNIT_SRC)): private OWN_FLAGS := -O0 -U_FORTIFY_SOURCE
@@ -302,9 +302,9 @@ $(LAB_TOOLS)/$(3)/%.o: %.c $(BUILD)/flags/COMPILE_FLAGS
 $(LAB_TOOLS)/$(1): $(patsubst %.c,$(LAB_TOOLS)/$(3)/%.o,$(shell grep -lw $(3) $(PRODUCT_SRC))) $(call objects_in,$(2)) $(LINKED)
 	$$(Q)$$(LINK)
 endef
-$(eval $(call other_version,worker-core,replicator/daemon/worker,VX_VERSION))
-$(eval $(call other_version,worker-link,replicator/daemon/worker,VF_VERSION))
-$(eval $(call other_version,vmtwind-group,replicator/daemon/master,VG_VERSION))
+$(eval $(call other_version,worker-core,replicator/mirror/worker,VX_VERSION))
+$(eval $(call other_version,worker-link,replicator/mirror/worker,VF_VERSION))
+$(eval $(call other_version,vmtwind-group,replicator/cluster/master,VG_VERSION))
 $(LAB_TOOLS)/%.so: tests/lab/%.c
 	@mkdir -p $(@D)
 	$(Q)$(CC) -std=gnu11 -O2 $(WARN) -D_GNU_SOURCE -shared -fPIC -o $@ $< -ldl
@@ -444,7 +444,7 @@ check-kernel: $(BUILD)/tests/dp-pair $(BUILD)/tests/dp-rights guest
 
 # ---- unit tests once more, with sanitizers and under valgrind --------------------------------------------
 # Not those that use io_uring or a pidfd: valgrind does not see what the kernel writes there, and Debian 12's lacks pidfd_open().
-VALGRIND_TESTS := $(filter $(foreach folder,base core wire stonith crm-config,$(BUILD)/tests/unit/$(folder)/%),$(filter-out %/test_spawn,$(UNIT_TESTS)))
+VALGRIND_TESTS := $(filter $(foreach folder,base protocol/core protocol/wire stonith crm-config,$(BUILD)/tests/unit/$(folder)/%),$(filter-out %/test_spawn,$(UNIT_TESTS)))
 SANITIZED = $(MAKE) --no-print-directory SAN=1 BUILD=$(BUILD)/asan
 .PHONY: build-san check-san check-valgrind
 build-san:

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "ipc/client.h"
+#include "protocol/ipc/client.h"
 
 static const char makes_no_sense[] =
     "vmtwind's answer can't be understood; check that vmtwind and fence_vmtwin are of the same "

@@ -16,7 +16,7 @@
 #include "base/paths.h"
 #include "base/report/pause.h"
 #include "base/text/shell.h"
-#include "pacemaker/tools.h"
+#include "cluster/pacemaker/tools.h"
 #include "stonith/actions.h"
 #include "stonith/ask.h"
 #include "stonith/say.h"

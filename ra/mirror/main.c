@@ -15,7 +15,7 @@
 
 #include "base/os/mount.h"
 #include "base/paths.h"
-#include "ipc/client.h"
+#include "protocol/ipc/client.h"
 #include "ra/mirror/score.h"
 #include "ra/mirror/service.h"
 #include "ra/ocf/worker.h"

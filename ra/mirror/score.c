@@ -7,7 +7,7 @@
 
 #include "base/os/spawn.h"
 #include "base/conf/unitconf.h"
-#include "pacemaker/tools.h"
+#include "cluster/pacemaker/tools.h"
 
 #define CALL_MS 2000  /* Pacemaker may be ending just now */
 #define CALL_SHARE 95 /* percent of the action's time limit: nothing is asked after that */

@@ -9,7 +9,7 @@
 #define VMTWIN_RA_OCF_WORKER_H
 
 #include "base/log.h"
-#include "ipc/ask_worker.h"
+#include "protocol/ipc/ask_worker.h"
 
 /* 1: the unit's worker lives, 0: it does not, negative errno: can't be told. */
 int worker_alive(const char *unit);

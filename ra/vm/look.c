@@ -18,7 +18,7 @@
 #include "base/paths.h"
 #include "base/report/story.h"
 #include "base/unit_paths.h"
-#include "ra/vm/monitor/held.h"
+#include "ra/vm/monitor/lasting.h"
 
 #define RETRY_PAUSE_MS 250
 #define KEEPALIVE_INTERVAL_S 3

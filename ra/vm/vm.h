@@ -9,8 +9,8 @@
 #include "base/report/conditions.h"
 #include "ra/ocf/guard.h"
 #include "ra/ocf/ocf.h"
-#include "domain/live.h"
-#include "domain/saved.h"
+#include "vm/domain/live.h"
+#include "vm/domain/saved.h"
 
 /* the persistent definition, with its passwords */
 #define VM_INACTIVE (VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE)

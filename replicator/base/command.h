@@ -25,7 +25,7 @@ struct vt_command {
 	const char *options;
 	const char *miscount; /* said of too few or too many arguments; NULL: a general text */
 	bool root;	      /* others are refused */
-	bool relayed;	      /* the other host may ask for it: daemon/errands/relay.h */
+	bool relayed;	      /* the other host may ask for it: commands/errands/relay.h */
 	bool runs_if_wrong;   /* also after wrong usage, to choose the exit code */
 	const char *program;  /* this other program has the command, and reads its words */
 	const char *help;     /* all of `PROGRAM NAME --help` */

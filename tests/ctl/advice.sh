@@ -124,65 +124,65 @@ advice_of_create() {
 	rm "$units/vm1.conf"
 	new_vm
 	says create
-	advised ctl/create.c 'crm_node -l'
+	advised commands/steps/create.c 'crm_node -l'
 	chmod 700 "$fs/images"
 	says create --host h1
-	advised ctl/create.c "chmod o+x %s"
-	advised ctl/create.c 'vmtwin protect %s' # this cluster has the VM already
+	advised commands/steps/create.c "chmod o+x %s"
+	advised commands/steps/create.c 'vmtwin protect %s' # this cluster has the VM already
 	check "QEMU's user gets to the directory" setpriv --reuid 64055 --regid 64055 --clear-groups test -x "$vm_dir"
 	says create --host h1
-	advised unit/create_check.c 'vmtwin status %s' "$any_state"
+	advised vm/unit/create_check.c 'vmtwin status %s' "$any_state"
 	rm -rf "$fs/images/.vmtwin" # the disk was replaced
 	chattr -i "$vm_dir" 2>/dev/null
 	rm -rf "$vm_dir"
 	says create --host h2
-	advised unit/create_check.c 'vmtwin destroy %s --keep-data'
+	advised vm/unit/create_check.c 'vmtwin destroy %s --keep-data'
 	expect 0 "was created on h2" create --host h2
 
 	rm "$units/vm1.conf" # as if killed before it
 	says create --host h1
 	expect 0 "was created on h2" create --host h2
-	advised unit/create_check.c 'vmtwin destroy %s --keep-data'
+	advised vm/unit/create_check.c 'vmtwin destroy %s --keep-data'
 	new_vm
 	expect 0 "was created on h1" create --host h1
 	rm "$units/vm1.conf"
 	says create --host h2
 	expect 0 "was created on h1" create --host h1
-	advised unit/create_check.c 'vmtwin destroy %s --keep-data'
+	advised vm/unit/create_check.c 'vmtwin destroy %s --keep-data'
 	same "the disk is back" disk "$(cat "$vm_dir/disk.qcow2")"
 
 	rm "$vm_dir/vm1.xml"
 	says create --host h1 --domain test
-	advised ctl/create.c 'virsh dumpxml %s --inactive --security-info | install -m 600 /dev/stdin %s/%s.xml'
+	advised commands/steps/create.c 'virsh dumpxml %s --inactive --security-info | install -m 600 /dev/stdin %s/%s.xml'
 	check "the definition is saved" grep -q '<name>test</name>' "$data/test.xml"
 	expect 0 "was removed" destroy
 	says create --host h1 --domain $'My\xc2\xa0VM'
-	advised ctl/create.c 'vmtwin destroy %s --keep-data'
+	advised commands/steps/create.c 'vmtwin destroy %s --keep-data'
 	dir=$work/elsewhere
 	mkdir "$dir"
 	says create --host h1 --store "$dir/store"
-	advised unit/create_check.c "cp -a --sparse=always %s %s/%s"
+	advised vm/unit/create_check.c "cp -a --sparse=always %s %s/%s"
 	expect 0 "was created on h1" create --host h1 --store "$dir/store" --directory "$dir/vm1"
 	expect 0 "was removed" destroy
 	ln "$vm_dir/disk.qcow2" "$fs/images/second-name"
 	says create --host h1
-	advised unit/tree.c "sh -c 'cp -a --sparse=always \"\$0\" \"\$0.copy\" && mv \"\$0.copy\" \"\$0\"' %s"
+	advised vm/unit/tree.c "sh -c 'cp -a --sparse=always \"\$0\" \"\$0.copy\" && mv \"\$0.copy\" \"\$0\"' %s"
 	hold bash -c "exec sleep infinity <'$vm_dir/disk.qcow2'"
 	says create --host h1
-	advised unit/inuse.c 'virsh list'
-	advised unit/inuse.c 'virsh shutdown NAME'
+	advised vm/unit/inuse.c 'virsh list'
+	advised vm/unit/inuse.c 'virsh shutdown NAME'
 	let_go
 	truncate -s 1M "$vm_dir/raw"
 	if dir=$(losetup -f --show "$vm_dir/raw" 2>/dev/null); then
 		says create --host h1
-		advised unit/inuse.c 'losetup -d /dev/%s'
+		advised vm/unit/inuse.c 'losetup -d /dev/%s'
 	else
 		skip "no loop device"
-		printf 'unit/inuse.c\tlosetup -d /dev/%%s\n' >>"$VT_ADVISED"
+		printf 'vm/unit/inuse.c\tlosetup -d /dev/%%s\n' >>"$VT_ADVISED"
 	fi
 	chattr +i "$vm_dir"
 	says create --host h1
-	advised unit/create_make.c "chattr -i -a %s"
+	advised vm/unit/create_make.c "chattr -i -a %s"
 	expect 0 "was created on h1" create --host h1
 }
 
@@ -195,7 +195,7 @@ advice_of_destroy() {
 	set_meta vm1-mirror-clone target-role Stopped
 	mount --bind "$data" "$vm_dir"
 	says destroy
-	advised unit/destroy.c 'vmtwin-config remove %s'
+	advised vm/unit/destroy.c 'vmtwin-config remove %s'
 	umount "$vm_dir"
 	expect 0 "was removed" destroy
 	create --host h1 >/dev/null
@@ -209,12 +209,12 @@ advice_of_cluster() {
 	because() { # TEXT COMMAND: it says so, and no more after the command
 		says "${explain[@]}"
 		check "explain says '$1'" has_said "$1"
-		advised pacemaker/verdict.c "$2"
+		advised cluster/pacemaker/verdict.c "$2"
 		says_no_more "$1" "${explain[@]}"
 	}
 	look() { # COMMAND
 		says "${explain[@]}"
-		advised pacemaker/verdict.c "$1"
+		advised cluster/pacemaker/verdict.c "$1"
 	}
 	cluster promote monitor
 	look 'crm_mon -1rf'
@@ -247,9 +247,9 @@ advice_of_cluster() {
 	cluster promote failed
 	crm_resource --resource vm1 --ban --node h2 >/dev/null 2>&1
 	because "start of vm1 failed" 'pcs resource cleanup %s'
-	says_source pacemaker/verdict.c 'pcs resource cleanup %s node=%s'
+	says_source cluster/pacemaker/verdict.c 'pcs resource cleanup %s node=%s'
 	said="  $said"
-	advised pacemaker/verdict.c 'pcs resource cleanup %s node=%s'
+	advised cluster/pacemaker/verdict.c 'pcs resource cleanup %s node=%s'
 	cluster
 	look 'pcs cluster start %s'
 	cluster promote monitor
@@ -269,7 +269,7 @@ advice_of_cluster() {
 	look 'pcs stonith list'
 	cluster start monitor
 	says "$vmtwin" status vm1
-	advised pacemaker/verdict.c 'vmtwin explain %s'
+	advised cluster/pacemaker/verdict.c 'vmtwin explain %s'
 	cluster promote start
 	crm_resource --resource vm1 --ban --node h2 >/dev/null 2>&1
 	because "also when h1 is lost" 'pcs resource clear %s'
@@ -285,7 +285,7 @@ advice_of_cluster() {
 	cibadmin --modify --scope status --xml-text "$(resource vip start | node 2 h2)"
 	says "${explain[@]}"
 	check "explain names the address" has_said "together with vip, which is on h2"
-	advised pacemaker/verdict.c 'vmtwin-config apply %s'
+	advised cluster/pacemaker/verdict.c 'vmtwin-config apply %s'
 	cluster promote monitor
 	crm_attribute --type crm_config --name priority-fencing-delay --update 2s
 	sed -i 's|<rsc_order .*/>||; s|<rsc_colocation .*/>||' "$CIB_file"
@@ -308,47 +308,47 @@ complete_conf() {
 advice_of_explain() {
 	printf 'rc=-2\ntext=not started\n' >"$replay_dir/explain"
 	says "$vmtwin" explain vm9
-	advised ctl/explain.c 'vmtwin status' "$any_state"
+	advised commands/look/explain.c 'vmtwin status' "$any_state"
 	says env -u CIB_file "$vmtwin" explain vm1
-	advised pacemaker/tools.c 'pcs cluster start'
+	advised cluster/pacemaker/tools.c 'pcs cluster start'
 	printf 'rc=-5\n' >"$replay_dir/explain"
 	says "$vmtwin" explain vm1
-	advised ipc/ask_daemon.h 'journalctl -u vmtwind'
+	advised protocol/ipc/ask_daemon.h 'journalctl -u vmtwind'
 	facts
 	says env -u CIB_file "$vmtwin" status vm1
-	advised status/look.c 'pcs cluster start'
+	advised monitoring/status/look.c 'pcs cluster start'
 	cluster promote start
 	operation vm1_last_failure_0 vm1 monitor 190 10 | sed 's/:190:0/:0:0/g' >"$work/degraded"
 	sed -i "$(grep -n -m 1 '<lrm_resource id="vm1" ' "$CIB_file" | cut -d: -f1)r $work/degraded" "$CIB_file"
 	printf 'unit0.%s\n' domain=test 'vm-paused=paused by a user' vm-unwatched=qemu:///system >"$work/more"
 	cat "$replay_dir/status" >>"$work/more" && mv "$work/more" "$replay_dir/status"
 	says "$vmtwin" status vm1
-	advised status/conditions.c 'virsh %s %s' 1 # the test driver's domain is not paused
-	advised status/conditions.c 'systemctl status libvirtd virtqemud'
+	advised monitoring/status/conditions.c 'virsh %s %s' 1 # the test driver's domain is not paused
+	advised monitoring/status/conditions.c 'systemctl status libvirtd virtqemud'
 	status_of PRIM SECOND
 	printf '%s\n' unit0.vm-no-space=/srv/vm1 unprotected=1 unprotected-names=web/ >>"$replay_dir/status"
 	says "$vmtwin" status
-	advised status/conditions.c 'vmtwin move %s --restart' 1 # nothing moves in a file; the lab's topic full does it
-	advised status/table.c 'vmtwin protect --help'
+	advised monitoring/status/conditions.c 'vmtwin move %s --restart' 1 # nothing moves in a file; the lab's topic full does it
+	advised monitoring/status/table.c 'vmtwin protect --help'
 	says "$vmtwin" status vm9
-	advised ctl/status.c 'vmtwin status' "$any_state"
+	advised commands/look/status.c 'vmtwin status' "$any_state"
 	printf 'rc=0\n' >"$replay_dir/status"
 	says "$vmtwin" status
-	advised ctl/status.c 'vmtwin protect --help'
+	advised commands/look/status.c 'vmtwin protect --help'
 	status_of PRIM SECOND
 	printf '%s\n' 'unit0.file=mode:1 undo:2' 'unit0.peer.file=mode:1 undo:3' >>"$replay_dir/status"
 	says "$vmtwin" status
 	said=${said/undo=VALUE/undo=off}
-	advised status/table.c 'vmtwin set %s %s'
+	advised monitoring/status/table.c 'vmtwin set %s %s'
 	crm_attribute --node h1 --name vmtwin_update --update '1 h2 install 1 900 1 1 apt-get has failed'
 	says "$vmtwin" status
-	advised status/table.c 'vmtwin update' 1 # it is not confirmed; the machines' topic update goes on with it
+	advised monitoring/status/table.c 'vmtwin update' 1 # it is not confirmed; the machines' topic update goes on with it
 	crm_attribute --node h1 --name vmtwin_update --delete
 	status_of PRIM SECOND
 	says "$vmtwin" log
-	advised unit/command.c 'vmtwin %s --help'
+	advised base/command.c 'vmtwin %s --help'
 	says "$vmtwin" log a b
-	advised unit/command.c 'vmtwin %s --help'
+	advised base/command.c 'vmtwin %s --help'
 }
 
 status_of() { # STATE STATE: of h1 and h2, both up to date
@@ -360,23 +360,23 @@ advice_of_force() {
 	local force=("$vmtwin" force-primary vm1 --yes)
 	printf 'rc=-2\ntext=unit vm1 is not started on this host\n' >"$replay_dir/explain"
 	says "${force[@]}"
-	advised ctl/force.c 'vmtwin explain %s' 4 # which says why
+	advised commands/failure/force.c 'vmtwin explain %s' 4 # which says why
 	facts force-rc=-114 usable=yes
 	says "${force[@]}"
-	advised ctl/force.c 'vmtwin explain %s'
+	advised commands/failure/force.c 'vmtwin explain %s'
 	printf 'rc=0\ntext=facts\n' >"$replay_dir/explain"
 	says "${force[@]}"
-	advised ctl/force.c 'systemctl restart vmtwind'
-	advised ctl/force.c 'pcs resource restart %s-mirror-clone'
+	advised commands/failure/force.c 'systemctl restart vmtwind'
+	advised commands/failure/force.c 'pcs resource restart %s-mirror-clone'
 	facts fork=1
 	says "${force[@]}"
-	advised ctl/force.c 'pcs status'
-	advised ctl/force.c 'vmtwin lost %s'
-	advised ctl/force.c 'vmtwin explain %s'
-	advised ctl/force.c 'vmtwin discard-fork %s' # on the other host
+	advised commands/failure/force.c 'pcs status'
+	advised commands/failure/force.c 'vmtwin lost %s'
+	advised commands/failure/force.c 'vmtwin explain %s'
+	advised commands/failure/force.c 'vmtwin discard-fork %s' # on the other host
 	printf 'rc=-110\ntext=no answer\n' >"$replay_dir/force"
 	says "${force[@]}"
-	advised ctl/force.c 'vmtwin explain %s'
+	advised commands/failure/force.c 'vmtwin explain %s'
 	printf 'rc=0\n' >"$replay_dir/force"
 	force_start_advises
 }
@@ -386,8 +386,8 @@ force_start_advises() {
 	local form
 	for form in 'vmtwin status %s' 'vmtwin log %s' 'vmtwin log %s' 'pcs resource cleanup %s'; do
 		cluster promote failed
-		says_source ctl/force_start.c "$form"
-		advised ctl/force_start.c "$form" "$any_state"
+		says_source commands/failure/force_start.c "$form"
+		advised commands/failure/force_start.c "$form" "$any_state"
 	done
 }
 
@@ -401,28 +401,28 @@ advice_of_discard() {
 	make_fork
 	facts fork=1 role=primary usable=yes
 	says "$vmtwin" discard-fork vm1 --yes
-	advised ctl/fork.c 'pcs resource disable %s-mirror-clone --wait'
+	advised commands/failure/fork.c 'pcs resource disable %s-mirror-clone --wait'
 	printf 'rc=-2\ntext=unit vm1 is not started on this host\n' >"$replay_dir/explain"
 	expect 0 "is given up, and kept" "$vmtwin" discard-fork vm1 --yes --even-so # what is recorded of the fork is the worker's to write
-	advised ctl/fork.c 'pcs resource enable %s-mirror-clone'
+	advised commands/failure/fork.c 'pcs resource enable %s-mirror-clone'
 	facts fork=1
-	advised ctl/fork.c 'vmtwin discard-fork %s' # on the other host
+	advised commands/failure/fork.c 'vmtwin discard-fork %s' # on the other host
 	printf 'rc=-5\ntext=no\n' >"$replay_dir/start"
 	says "$vmtwin" discard-fork vm1 --yes
-	advised ctl/fork.c 'pcs resource cleanup %s-mirror-clone node=%s'
+	advised commands/failure/fork.c 'pcs resource cleanup %s-mirror-clone node=%s'
 	printf 'rc=0\n' >"$replay_dir/start"
 	says "$vmtwin" discard-fork vm1 --yes
-	advised ctl/fork.c 'vmtwin status %s' "$any_state"
-	advised ctl/fork.c 'vmtwin discard-fork %s --delete %s'
+	advised commands/failure/fork.c 'vmtwin status %s' "$any_state"
+	advised commands/failure/fork.c 'vmtwin discard-fork %s --delete %s'
 	name=vm1.fork-20000101-000000
 	says "$vmtwin" discard-fork vm1 --delete $name
-	advised ctl/fork_kept.c 'vmtwin discard-fork %s --list'
+	advised commands/failure/fork_kept.c 'vmtwin discard-fork %s --list'
 	says "$vmtwin" discard-fork vm1 --delete nonsense
-	advised ctl/fork_kept.c 'vmtwin discard-fork %s --list'
+	advised commands/failure/fork_kept.c 'vmtwin discard-fork %s --list'
 	mount --bind "$data" "$vm_dir"
 	hold bash -c "cd '$vm_dir' && exec sleep infinity"
 	says "$vmtwin" discard-fork vm1 --yes
-	advised ctl/fork_make.c "fuser -vm %s"
+	advised commands/failure/fork_make.c "fuser -vm %s"
 	let_go
 	umount "$vm_dir"
 }
@@ -431,103 +431,103 @@ advice_of_move() {
 	local move=(timeout 60 "$vmtwin" move vm1)
 	status_of PRIM SECOND
 	says env -u CIB_file "${move[@]}"
-	advised pacemaker/tools.c 'pcs cluster start'
+	advised cluster/pacemaker/tools.c 'pcs cluster start'
 	make_fork
 	complete_conf
 	cluster promote start
 	set_meta vm1 is-managed false
 	says "${move[@]}"
-	advised jobs/decide.c 'pcs resource manage %s'
+	advised commands/job/decide.c 'pcs resource manage %s'
 	crm_attribute --type crm_config --name maintenance-mode --update true
 	says "${move[@]}"
-	advised jobs/decide.c 'pcs property set maintenance-mode=false'
+	advised commands/job/decide.c 'pcs property set maintenance-mode=false'
 	sed -i 's/peer.uptodate=1/peer.uptodate=0/' "$replay_dir/status"
 	says "${move[@]}"
-	advised jobs/decide.c 'vmtwin status' "$any_state"
+	advised commands/job/decide.c 'vmtwin status' "$any_state"
 	status_of PRIM SECOND
 	echo "prefer = h1" >>"$units/vm1.conf"
 	says "${move[@]}"
-	advised ctl/move.c 'vmtwin set %s prefer=%s --restart'
+	advised commands/run/move.c 'vmtwin set %s prefer=%s --restart'
 	sed -i '/^prefer/d' "$units/vm1.conf"
 	says "${move[@]}" # the stand-in for crm_resource refuses it
 	check "a move that the cluster refuses says so" has_said "did not accept the move"
-	says_source jobs/mover.c 'pcs resource clear %s'
-	advised jobs/mover.c 'pcs resource clear %s'
+	says_source commands/job/mover.c 'pcs resource clear %s'
+	advised commands/job/mover.c 'pcs resource clear %s'
 	cibadmin --create --scope constraints --xml-text '<rsc_colocation id="apart" rsc="vm1" with-rsc="power" score="-INFINITY"/>'
 	cibadmin --create --scope constraints --xml-text '<rsc_location id="there" rsc="power" node="h2" score="INFINITY"/>'
 	cibadmin --create --scope constraints --xml-text '<rsc_location id="not-here" rsc="power" node="h1" score="-INFINITY"/>'
 	says "${move[@]}"
-	advised pacemaker/verdict.c 'pcs constraint config --full'
+	advised cluster/pacemaker/verdict.c 'pcs constraint config --full'
 	cluster promote start
 	printf '%s\n' unit0.peer.ready=yes unit0.peer.ready-manual=1 >>"$replay_dir/status"
 	facts
 	says "$vmtwin" explain vm1
-	advised status/outlook.c 'vmtwin force-primary %s' '[01]' # the other host is not lost yet
+	advised monitoring/status/outlook.c 'vmtwin force-primary %s' '[01]' # the other host is not lost yet
 	status_of PRIM SECOND
 	facts
 	says "$vmtwin" explain vm1
-	advised ctl/explain.c 'vmtwin move %s' 1 # refused as well
+	advised commands/look/explain.c 'vmtwin move %s' 1 # refused as well
 	crm_resource --resource vm1 --move --node h2 >/dev/null
 	echo unit0.move_percent=30 >>"$replay_dir/status"
 	says "$vmtwin" explain vm1
 	check "explain leaves the constraint of a running move alone" not has_said "ties it to h2"
-	advised ctl/explain.c 'vmtwin status %s' "$any_state"
+	advised commands/look/explain.c 'vmtwin status %s' "$any_state"
 	status_of PRIM SECOND
 	says "$vmtwin" explain vm1
 	check "explain names what an earlier move left" has_said "ties it to h2"
-	advised ctl/explain.c 'pcs resource clear %s'
+	advised commands/look/explain.c 'pcs resource clear %s'
 	says_no_more "ties it to" "$vmtwin" explain vm1
-	says_source jobs/mover.c 'vmtwin log %s'
+	says_source commands/job/mover.c 'vmtwin log %s'
 	mount -t tmpfs none /var/log && mkdir /var/log/vmtwin && echo "the start failed" >/var/log/vmtwin/vm1.log
-	advised jobs/mover.c 'vmtwin log %s'
+	advised commands/job/mover.c 'vmtwin log %s'
 	umount /var/log
-	says_source jobs/mover.c 'vmtwin explain %s'
-	advised jobs/mover.c 'vmtwin explain %s'
+	says_source commands/job/mover.c 'vmtwin explain %s'
+	advised commands/job/mover.c 'vmtwin explain %s'
 }
 
 advice_of_usage() {
 	says "$vmtwin" on
-	advised unit/commands.h 'vmtwin on --help'
+	advised commands/table.h 'vmtwin on --help'
 	says "$vmtwin" set
-	advised unit/commands.h 'vmtwin set --help'
+	advised commands/table.h 'vmtwin set --help'
 	says "$vmtwin" shutdown vm1
 	said=${said/stop UNIT/stop vm1}
-	advised unit/commands.h 'vmtwin stop UNIT'
+	advised commands/table.h 'vmtwin stop UNIT'
 }
 
 advice_of_forecast() {
-	says_source pacemaker/forecast.c 'crm_simulate --live-check --simulate'
-	advised pacemaker/forecast.c 'crm_simulate --live-check --simulate'
+	says_source cluster/pacemaker/forecast.c 'crm_simulate --live-check --simulate'
+	advised cluster/pacemaker/forecast.c 'crm_simulate --live-check --simulate'
 }
 
 advice_of_mode() {
 	local command
 	says "$vmtwin" mode vm1
-	advised ctl/mode.c 'vmtwin mode %s sync'
+	advised commands/steps/mode.c 'vmtwin mode %s sync'
 	for command in 'vmtwin mode %s sync' 'pcs resource restart %s-mirror-clone'; do # what a worker's answers lead to
-		says_source ctl/mode.c "$command"
-		advised ctl/mode.c "$command"
+		says_source commands/steps/mode.c "$command"
+		advised commands/steps/mode.c "$command"
 	done
-	says_source ctl/mode.c 'vmtwin mode %s %s'
+	says_source commands/steps/mode.c 'vmtwin mode %s %s'
 	said=${said/mode vm1 vm1/mode vm1 async}
-	advised ctl/mode.c 'vmtwin mode %s %s'
-	says_source ctl/mode.c 'vmtwin status'
-	advised ctl/mode.c 'vmtwin status' "$any_state"
+	advised commands/steps/mode.c 'vmtwin mode %s %s'
+	says_source commands/steps/mode.c 'vmtwin status'
+	advised commands/steps/mode.c 'vmtwin status' "$any_state"
 }
 
 advice_of_seed() {
 	says "$vmtwin" seed vm1
-	advised unit/commands.h 'vmtwin seed --help'
+	advised commands/table.h 'vmtwin seed --help'
 	printf 'rc=-2\ntext=unit vm1 is not started on this host\n' >"$replay_dir/explain"
 	mkdir -p "$fs/brought" && echo disk >"$fs/brought/disk.qcow2"
 	says "$vmtwin" seed vm1 "$fs/brought" # this copy is in use
-	advised ctl/seed_check.c 'vmtwin discard-fork %s --even-so'
+	advised commands/steps/seed_check.c 'vmtwin discard-fork %s --even-so'
 	facts standing=syncing
 	says "$vmtwin" seed vm1 "$fs/brought"
-	advised ctl/seed.c 'vmtwin status %s' "$any_state"
+	advised commands/steps/seed.c 'vmtwin status %s' "$any_state"
 	cluster promote failed
-	says_source ctl/seed.c 'pcs resource cleanup %s-mirror-clone node=%s'
-	advised ctl/seed.c 'pcs resource cleanup %s-mirror-clone node=%s'
+	says_source commands/steps/seed.c 'pcs resource cleanup %s-mirror-clone node=%s'
+	advised commands/steps/seed.c 'pcs resource cleanup %s-mirror-clone node=%s'
 }
 
 # The lab's topics rot_primary and disk_signs have these states. Here no cluster acts and nothing is kept, so most are refused.
@@ -535,11 +535,11 @@ advice_of_undo() {
 	local file form code
 	status_of PRIM SECOND
 	says "$vmtwin" verify vm1 --due
-	advised ctl/verify.c 'vmtwin verify --help'
+	advised commands/look/verify.c 'vmtwin verify --help'
 	rm "$CIB_file"
 	while IFS=: read -r -u 4 file form code; do
-		says_source "ctl/$file" "$form"
-		advised "ctl/$file" "$form" "$code"
+		says_source "commands/look/$file" "$form"
+		advised "commands/look/$file" "$form" "$code"
 	done 4<<-END
 		verify.c:vmtwin move %s:1
 		verify_report.c:vmtwin stop %s:1
@@ -556,19 +556,19 @@ advice_of_verify() {
 	printf '%s\n' rc=0 host=h1 peer=h2 next=1 f0.kind=content f0.file=disk.raw f0.from=4096 f0.to=4097 f0.repaired=1 f0.kept=1 >"$replay_dir/verify-look.0"
 	mkdir -p "$fs/images/.vmtwin/vm1/replaced/20260131-030000"
 	says "$vmtwin" verify vm1 --repair
-	advised ctl/verify_report.c 'vmtwin verify %s --delete %s'
+	advised commands/look/verify_report.c 'vmtwin verify %s --delete %s'
 	says "$vmtwin" verify vm1 --delete nonsense
-	advised ctl/verify_kept.c 'vmtwin verify %s --list'
+	advised commands/look/verify_kept.c 'vmtwin verify %s --list'
 	compared found=1 listed=1
 	sed -i 's/repaired=1/repaired=0/' "$replay_dir/verify-look.0"
 	says "$vmtwin" verify vm1
-	advised ctl/verify_report.c 'vmtwin verify %s --repair' 2 # there are differences
+	advised commands/look/verify_report.c 'vmtwin verify %s --repair' 2 # there are differences
 	sed -i 's/kind=content/kind=missing/' "$replay_dir/verify-look.0"
 	says "$vmtwin" verify vm1
 	printf 'rc=-2\ntext=unit vm1 is not started on this host\n' >"$replay_dir/explain"
-	advised ctl/verify_report.c 'vmtwin discard-fork %s --even-so' # on the other host
+	advised commands/look/verify_report.c 'vmtwin discard-fork %s --even-so' # on the other host
 	says "$vmtwin" discard-fork vm1 --export nonsense/disk.qcow2 --output "$work/out"
-	advised ctl/fork_export.c 'vmtwin discard-fork %s --list'
+	advised commands/failure/fork_export.c 'vmtwin discard-fork %s --list'
 }
 
 # What the decision core says is shown by explain, with the names in it.
@@ -597,7 +597,7 @@ advice_of_core() {
 		esac
 		says "$vmtwin" explain vm1
 		advised "$file" "$command"
-	done < <(tests/ctl/recommended --with-text replicator/core/advice.h replicator/core/reason.h | sed 's/^replicator.//')
+	done < <(tests/ctl/recommended --with-text replicator/protocol/core/advice.h replicator/protocol/core/reason.h | sed 's/^replicator.//')
 }
 
 advice_of_support() {
@@ -605,16 +605,16 @@ advice_of_support() {
 	fake ssh <<<"exit 255" || return
 	says "$vmtwin" support vm1 --output "$work/support.tar.gz"
 	sed -i 's/^node=h1/node=h2/' "$replay_dir/status" # there
-	advised ctl/support.c 'vmtwin support %s --local --output /root/%s-%s.tar.gz'
+	advised commands/failure/support.c 'vmtwin support %s --local --output /root/%s-%s.tar.gz'
 	status_of PRIM SECOND
 	said=${said//--peer-archive /--peer-archive $work/}
-	advised ctl/support.c 'vmtwin support %s --peer-archive %s-%s.tar.gz'
+	advised commands/failure/support.c 'vmtwin support %s --peer-archive %s-%s.tar.gz'
 	echo nonsense >"$work/nonsense"
 	says "$vmtwin" support vm1 --peer-archive "$work/nonsense" --output "$work/other.tar.gz"
-	advised ctl/support.c 'vmtwin support %s --local'
+	advised commands/failure/support.c 'vmtwin support %s --local'
 	umount "${fakes[@]}"
-	says_source unit/apparmor.c 'systemctl reload apparmor'
-	advised unit/apparmor.c 'systemctl reload apparmor'
+	says_source vm/unit/apparmor.c 'systemctl reload apparmor'
+	advised vm/unit/apparmor.c 'systemctl reload apparmor'
 }
 
 with_advice() { # FUNCTION
@@ -647,19 +647,19 @@ advice_of_drill() {
 	# shellcheck disable=SC2016 # expanded there
 	printf '#!/bin/sh\n[ "$1 $#" = "--attach 2" ]\n' | install /dev/stdin "$work/tools/virt-viewer"
 	says "$vmtwin" drill
-	advised ctl/drill.c 'vmtwin drill --help'
+	advised commands/backups/drill.c 'vmtwin drill --help'
 	says "$vmtwin" drill --all --keep
-	advised ctl/drill.c 'vmtwin drill --help'
+	advised commands/backups/drill.c 'vmtwin drill --help'
 	says "$vmtwin" view vm1
-	advised unit/commands.h 'vmtwin view vm1 -- ls -l' 1
-	says_source ctl/drill.c 'pgrep -a vmtwin'
-	advised ctl/drill.c 'pgrep -a vmtwin' '[01]'
-	says_source ctl/drill.c 'vmtwin status %s'
-	advised ctl/drill.c 'vmtwin status %s' "$any_state"
+	advised commands/table.h 'vmtwin view vm1 -- ls -l' 1
+	says_source commands/backups/drill.c 'pgrep -a vmtwin'
+	advised commands/backups/drill.c 'pgrep -a vmtwin' '[01]'
+	says_source commands/backups/drill.c 'vmtwin status %s'
+	advised commands/backups/drill.c 'vmtwin status %s' "$any_state"
 	for form in 'vmtwin status' 'vmtwin explain %s' 'vmtwin discard-fork %s --list' 'virt-viewer --attach %s' 'vmtwin drill %s --end' 'vmtwin drill %s --end'; do
-		says_source ctl/drill_here.c "$form"
-		advised ctl/drill_here.c "$form" "$([ "$form" = 'vmtwin status' ] && echo "$any_state" || echo 0)"
+		says_source commands/backups/drill_here.c "$form"
+		advised commands/backups/drill_here.c "$form" "$([ "$form" = 'vmtwin status' ] && echo "$any_state" || echo 0)"
 	done
-	says_source ctl/drill_here.c 'virsh console %s'
-	advised ctl/drill_here.c 'virsh console %s' 1 # the test driver has no such domain
+	says_source commands/backups/drill_here.c 'virsh console %s'
+	advised commands/backups/drill_here.c 'virsh console %s' 1 # the test driver has no such domain
 }

@@ -16,7 +16,7 @@ missing_is_told() {
 	without_h2 held=3 peer.fencing=pending peer.fence-left_s=40
 	says "$vmtwin" explain vm1
 	check "explain has the time" has_said "running, but its writes wait: .*about 40 s left"
-	advised status/missing.c 'vmtwin lost %s'
+	advised monitoring/status/missing.c 'vmtwin lost %s'
 	without_h2 held=3 peer.fencing=pending peer.fence-failed=1
 	expect 1 'make sure that it is off; run `vmtwin lost h2` on h1' "$vmtwin" status
 	expect 1 '"colour": "orange", "host": "h1", "text": "the fencing of h2 has failed' "$vmtwin" status --json
@@ -30,7 +30,7 @@ missing_is_told() {
 	cluster start monitor
 	without_h2 state=WAIT colour=red uptodate=0
 	says "$vmtwin" status
-	advised status/missing.c 'vmtwin lost %s'
+	advised monitoring/status/missing.c 'vmtwin lost %s'
 }
 test_missing() { with_advice missing_is_told; }
 
@@ -39,20 +39,20 @@ lost_refuses() {
 	fake stonith_admin <<<"touch $work/confirmed; exit 1" || return
 	without_h2
 	says "$vmtwin" lost
-	advised unit/commands.h 'crm_node -l'
+	advised commands/table.h 'crm_node -l'
 	expect 64 "name the one host" "$vmtwin" lost h2 h3
 	expect 1 "h1 is this host" "$vmtwin" lost h1 --yes
 	expect 1 "type the host's name, or add --yes; nothing was changed" "$vmtwin" lost h2
 	expect 1 "'vm1' is not the host's name" typed vm1 "$vmtwin" lost h2
 	expect 0 "may lose all that h2 has acknowledged" "${lost[@]}" --dry-run
 	says env -u CIB_file "${lost[@]}"
-	advised ctl/lost.c 'pcs cluster start'
+	advised commands/failure/lost.c 'pcs cluster start'
 	node_is rc=-2 && says "${lost[@]}"
-	advised ctl/lost_host.c 'crm_node -l'
+	advised commands/failure/lost_host.c 'crm_node -l'
 	node_is rc=-22 && says "${lost[@]}"
-	advised ctl/lost_host.c 'journalctl -u vmtwind'
+	advised commands/failure/lost_host.c 'journalctl -u vmtwind'
 	node_is member=1 && says "${lost[@]}"
-	advised ctl/lost_host.c 'vmtwin force-primary --help'
+	advised commands/failure/lost_host.c 'vmtwin force-primary --help'
 	node_is quorate=0 missing=2
 	expect 1 "more hosts than h2 are missing" "${lost[@]}"
 	ip link set lo up && ip address add 192.0.2.2/32 dev lo # the test has a network namespace of its own
@@ -65,7 +65,7 @@ lost_refuses() {
 	expect 1 "on the data link of vm1" "${lost[@]}"
 	check "nothing was confirmed" test ! -e "$work/confirmed"
 	without_h2 && says "${lost[@]}"
-	advised ctl/lost_host.c 'pcs status'
+	advised commands/failure/lost_host.c 'pcs status'
 	check "nothing was forced" not was_asked force
 	umount "${fakes[@]}"
 }
@@ -81,7 +81,7 @@ lost_goes_on() {
 	set_meta vm1 target-role Stopped && sed -i 's/vm1_start_0" operation="start"/vm1_stop_0" operation="stop"/' "$CIB_file"
 	expect 0 "vm1: stays off: vm1 is disabled" "${lost[@]}"
 	facts standing=syncing && says "${lost[@]}"
-	advised ctl/lost_unit.c 'vmtwin explain %s'
+	advised commands/failure/lost_unit.c 'vmtwin explain %s'
 	facts && mv "$replay_dir/explain" "$work/later" && facts "usable=not yet"
 	expect 1 "may now lose more than was shown" "${lost[@]}"
 	check "none of these was forced" not was_asked force
@@ -95,9 +95,9 @@ lost_goes_on() {
 	expect 0 "may lose its last writes" "${lost[@]}" --dry-run
 	fake corosync-cmapctl <<<"exit 1" && fake corosync-quorumtool <<<"exit 1" || return
 	node_is quorate=0 && says "${lost[@]}"
-	advised ctl/lost_host.c 'corosync-quorumtool -s'
-	says_source ctl/lost.c 'vmtwin explain %s'
-	advised ctl/lost.c 'vmtwin explain %s'
+	advised commands/failure/lost_host.c 'corosync-quorumtool -s'
+	says_source commands/failure/lost.c 'vmtwin explain %s'
+	advised commands/failure/lost.c 'vmtwin explain %s'
 	umount "${fakes[@]}"
 }
 test_lost_goes_on() { with_advice lost_goes_on; }

@@ -26,8 +26,12 @@ if [ "${1:-}" != --inside ]; then
 	else
 		mapfile -t tests < <(all_tests)
 		side_by_side "${VT_JOBS:-4}" inside "${tests[@]}"
+		# The other commands need a cluster: the lab follows their advice.
+		advisers=(replicator/{commands{,/look,/failure,/steps},monitoring/status,vm/unit,cluster/pacemaker}/*.[ch]
+			replicator/commands/{run/move,backups/{drill,drill_here,restore/command},job/ask}.c
+			replicator/protocol/{ipc/ask_daemon.[ch],core/{advice,reason}.h})
 		check "each recommended command is run in advice.sh" not grep . <(comm -23 \
-			<(tests/ctl/recommended replicator/{ctl,status,unit,pacemaker}/*.[ch] replicator/ipc/ask_daemon.[ch] replicator/core/{advice,reason}.h |
+			<(tests/ctl/recommended "${advisers[@]}" |
 				sed 's/^replicator.//' | sort) <(sort "$VT_ADVISED"))
 	fi
 	summary

@@ -333,7 +333,7 @@ test_log() {
 	umount /var/log
 }
 
-# What the worker makes of it: tests/unit/core/test_core_mode.c, and the lab's modes.
+# What the worker makes of it: tests/unit/protocol/core/test_core_mode.c, and the lab's modes.
 test_mode() {
 	mount -t tmpfs none /etc || { skip "no mounts"; return; }
 	mkdir -p /etc/vmtwin/units

@@ -55,7 +55,7 @@ early_flush_costs_little() {
 
 # ---- beside a neighbour ----
 
-# neighbour_flushes COMMAND...: as replicator/link/neighbours.c tells it. Then the command is run.
+# neighbour_flushes COMMAND...: as replicator/protocol/link/neighbours.c tells it. Then the command is run.
 neighbour_flushes() { perl -ne 'print pack "QQ", 1, 1e9 * (split)[0]' /proc/uptime 1<>"$(host a)/run/commits" && "$@"; }
 on_its_way_is() { test "$(ss -Htn state established | awk '{ sum += $2 } END { print int(sum / 1024) }')" "$@"; } # -lt|-gt KIB
 stays_small() { wait_for 5 neighbour_flushes on_its_way_is -lt 600 && ! wait_for 2 neighbour_flushes on_its_way_is -gt 600 && on_its_way_is -gt 0; }

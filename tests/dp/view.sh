@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash
-# Views (replicator/view): they stay as at their moment, and whatever happens to them, the guest notices nothing. Sourced by run.sh.
+# Views (replicator/backup/view): they stay as at their moment, and whatever happens to them, the guest notices nothing. Sourced by run.sh.
 
 declare -A view_holder view_server
 

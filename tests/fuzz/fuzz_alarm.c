@@ -3,9 +3,9 @@
  * Whatever is taken can be told, and stays the same when it is passed on. */
 #include "tests/fuzz/fuzz.h"
 
-#include "alarm/message.h"
-#include "alarm/news.h"
-#include "alert/alert.h"
+#include "monitoring/alarm/message.h"
+#include "monitoring/alarm/news.h"
+#include "monitoring/alert/alert.h"
 #include "base/text/json_read.h"
 
 static void as_conf(const char *text)

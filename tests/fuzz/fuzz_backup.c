@@ -3,7 +3,7 @@
  * it is. */
 #include "tests/fuzz/fuzz.h"
 
-#include "backup/internal.h"
+#include "backup/repository/internal.h"
 
 static bool has_newer_format(const struct backup_points *points)
 {

@@ -8,11 +8,11 @@
 #include <libxml/hash.h>
 #include <stdio.h>
 
-#include "crm-config/cib/build.h"
-#include "crm-config/cib/read.h"
-#include "crm-config/cib/merge.h"
-#include "crm-config/cib/normal.h"
-#include "crm-config/cib/owned.h"
+#include "crm-config/plan/cib/build.h"
+#include "crm-config/plan/cib/read.h"
+#include "crm-config/plan/cib/merge.h"
+#include "crm-config/plan/cib/normal.h"
+#include "crm-config/plan/cib/owned.h"
 
 static const char unit_file[] =
     "directory = /var/lib/libvirt/images/vm1\nhosts = host1 host2\nprefer = host1\nrequire_ping = "

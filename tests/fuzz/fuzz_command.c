@@ -3,13 +3,13 @@
 #include "tests/fuzz/fuzz.h"
 
 #include "base/conf/unitconf.h"
-#include "unit/command.h"
+#include "commands/command.h"
 
 #define WORDS_MAX 100
 #define COMMAND(id, ...) &(const struct vt_command){COMMAND_ROW(__VA_ARGS__)},
 #define ELSEWHERE(...)
 static const struct vt_command *const commands[] = {
-#include "unit/commands.h"
+#include "commands/table.h"
 };
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

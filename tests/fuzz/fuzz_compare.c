@@ -2,7 +2,7 @@
 /* A question or an answer of a verification: its head, then entries as far as there are any. */
 #include "tests/fuzz/fuzz.h"
 
-#include "wire/compare.h"
+#include "protocol/wire/compare.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

@@ -2,7 +2,7 @@
 /* A message between the decision cores of both hosts. */
 #include "tests/fuzz/fuzz.h"
 
-#include "wire/coremsg.h"
+#include "protocol/wire/coremsg.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

@@ -3,7 +3,7 @@
  * promises. */
 #include "tests/fuzz/fuzz.h"
 
-#include "crm-config/model/corosync_conf.h"
+#include "crm-config/plan/model/corosync_conf.h"
 
 #define NUMBER_MAX 999999999u /* nine digits */
 

@@ -2,7 +2,7 @@
 /* What the target of a resync names, as far as its ranges are any. */
 #include "tests/fuzz/fuzz.h"
 
-#include "wire/dirty_range.h"
+#include "protocol/wire/dirty_range.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

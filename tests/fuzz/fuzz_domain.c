@@ -2,13 +2,13 @@
 /* libvirt's XML, of a domain, its status and capabilities: any bytes. */
 #include "tests/fuzz/fuzz.h"
 
-#include "adopt/adopt.h"
-#include "crm-config/host/parts.h"
-#include "domain/arrival.h"
-#include "domain/features.h"
-#include "domain/lacks.h"
-#include "domain/live.h"
-#include "trial/copy.h"
+#include "commands/steps/adopt/adopt.h"
+#include "crm-config/site/host/parts.h"
+#include "vm/domain/arrival.h"
+#include "vm/domain/features.h"
+#include "vm/domain/lacks.h"
+#include "vm/domain/live.h"
+#include "vm/trial/copy.h"
 
 static void check_values(struct def_vm def)
 {

@@ -2,7 +2,7 @@
 /* A message of the CPG group of errands. */
 #include "tests/fuzz/fuzz.h"
 
-#include "wire/errand.h"
+#include "protocol/wire/errand.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

@@ -3,7 +3,7 @@
  * accepted is printed again as it was understood. */
 #include "tests/fuzz/fuzz.h"
 
-#include "crm-config/host/parts.h"
+#include "crm-config/site/host/parts.h"
 
 static void print(const struct hc_facts *facts, char **text)
 {

@@ -2,7 +2,7 @@
 /* The fencing watcher's line, read by the master. */
 #include "tests/fuzz/fuzz.h"
 
-#include "core/fence_history.h"
+#include "protocol/core/fence_history.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

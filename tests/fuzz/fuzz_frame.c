@@ -2,7 +2,7 @@
 /* A frame from the peer: header, then payload as far as there is any. */
 #include "tests/fuzz/fuzz.h"
 
-#include "wire/frame.h"
+#include "protocol/wire/frame.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

@@ -2,7 +2,7 @@
 /* A message of the CPG group of masters. */
 #include "tests/fuzz/fuzz.h"
 
-#include "wire/group.h"
+#include "protocol/wire/group.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

@@ -2,8 +2,8 @@
 /* The hello of a new data link. */
 #include "tests/fuzz/fuzz.h"
 
-#include "wire/frame.h"
-#include "wire/hello.h"
+#include "protocol/wire/frame.h"
+#include "protocol/wire/hello.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

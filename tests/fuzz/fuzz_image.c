@@ -5,7 +5,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "domain/image.h"
+#include "vm/domain/image.h"
 
 static void read_name(const char *text)
 {

@@ -3,7 +3,7 @@
 #include "tests/fuzz/fuzz.h"
 
 #include "base/data/kv.h"
-#include "wire/ctl.h"
+#include "protocol/wire/ctl.h"
 
 static struct vt_kv kv, again;
 

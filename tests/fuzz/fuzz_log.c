@@ -3,8 +3,8 @@
  * behind them. What it names must be named again by the next file. */
 #include "tests/fuzz/fuzz.h"
 
-#include "store/activity.h"
-#include "wire/activity_block.h"
+#include "mirror/store/activity.h"
+#include "protocol/wire/activity_block.h"
 
 #define SIZE ((1 + VS_ACTIVITY_BLOCKS) * SC_SIZE)
 #define ID 4u

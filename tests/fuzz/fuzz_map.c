@@ -6,8 +6,8 @@
 #include <xxhash.h>
 
 #include "base/data/buf.h"
-#include "store/map.h"
-#include "wire/mapblock.h"
+#include "mirror/store/map.h"
+#include "protocol/wire/mapblock.h"
 
 #define BLOCKS 3u
 

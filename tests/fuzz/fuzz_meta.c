@@ -5,7 +5,7 @@
 #include <xxhash.h>
 
 #include "base/data/buf.h"
-#include "wire/meta.h"
+#include "protocol/wire/meta.h"
 
 static void check(const uint8_t *slot)
 {

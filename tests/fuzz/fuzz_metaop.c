@@ -2,7 +2,7 @@
 /* Changes of names and attributes, and the tree of a resync: what the target does to its store. */
 #include "tests/fuzz/fuzz.h"
 
-#include "wire/metaop.h"
+#include "protocol/wire/metaop.h"
 
 static uint8_t out[1u << 20];
 

@@ -2,7 +2,7 @@
 /* What vmtwind reads of crm_simulate's graph and report. */
 #include "tests/fuzz/fuzz.h"
 
-#include "daemon/master/next_steps.h"
+#include "cluster/master/next_steps.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

@@ -2,7 +2,7 @@
 /* The nodes that vmtwind's helper tells. */
 #include "tests/fuzz/fuzz.h"
 
-#include "wire/nodelist.h"
+#include "protocol/wire/nodelist.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

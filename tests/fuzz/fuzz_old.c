@@ -2,8 +2,8 @@
 /* A file of old bytes: anything; and what is no record between two marks, which is damage. */
 #include "tests/fuzz/fuzz.h"
 
-#include "store/undo_read.c"   // NOLINT(bugprone-suspicious-include): not among the pure files
-#include "store/undo_record.c" // NOLINT(bugprone-suspicious-include)
+#include "mirror/store/undo_read.c"   // NOLINT(bugprone-suspicious-include): not pure
+#include "mirror/store/undo_record.c" // NOLINT(bugprone-suspicious-include)
 
 struct file {
 	const uint8_t *bytes;

@@ -2,8 +2,8 @@
 /* What crm_mon says of a cluster, and what is made of it for people: any bytes. */
 #include "tests/fuzz/fuzz.h"
 
-#include "pacemaker/forecast.h"
-#include "pacemaker/verdict.h"
+#include "cluster/pacemaker/forecast.h"
+#include "cluster/pacemaker/verdict.h"
 
 #define ENDS(text) require(memchr(text, '\0', sizeof(text)) != NULL)
 

@@ -5,8 +5,8 @@
 
 #include <stdlib.h>
 
-#include "wire/frame.h"
-#include "wire/pack.h"
+#include "protocol/wire/frame.h"
+#include "protocol/wire/pack.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

@@ -6,7 +6,7 @@
  */
 #include "tests/fuzz/fuzz.h"
 
-#include "link/record.c" // NOLINT(bugprone-suspicious-include): GnuTLS is stood in for
+#include "protocol/link/record.c" // NOLINT(bugprone-suspicious-include): GnuTLS is stood in for
 
 static struct tl_session *session;
 

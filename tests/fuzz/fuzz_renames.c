@@ -2,7 +2,7 @@
 /* A list of renames from the peer, or from a file that a power cut has torn. */
 #include "tests/fuzz/fuzz.h"
 
-#include "wire/renames.h"
+#include "protocol/wire/renames.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

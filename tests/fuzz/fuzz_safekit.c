@@ -5,8 +5,8 @@
  */
 #include "tests/fuzz/fuzz.h"
 
-#include "crm-config/model/model.h"
-#include "crm-config/safekit/map.h"
+#include "crm-config/plan/model/model.h"
+#include "crm-config/plan/safekit/map.h"
 
 static struct sk_doc module, cluster;
 

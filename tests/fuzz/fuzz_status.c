@@ -8,9 +8,9 @@
 #include <stdio.h>
 
 #include "base/text/text.h"
-#include "unit/command.h"
-#include "status/view.h"
-#include "wire/ctl.h"
+#include "commands/command.h"
+#include "monitoring/status/site.h"
+#include "protocol/wire/ctl.h"
 
 static char *shown(const struct sv_list *list, bool json)
 {

@@ -2,7 +2,7 @@
 /* What a worker tells the server of a view. */
 #include "tests/fuzz/fuzz.h"
 
-#include "wire/viewmsg.h"
+#include "protocol/wire/viewmsg.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

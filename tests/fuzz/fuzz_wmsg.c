@@ -2,7 +2,7 @@
 /* A packet between master and worker. */
 #include "tests/fuzz/fuzz.h"
 
-#include "wire/wmsg.h"
+#include "protocol/wire/wmsg.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

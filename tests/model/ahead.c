@@ -7,7 +7,7 @@
  */
 #include <string.h>
 
-#include "core/eralog.h"
+#include "protocol/core/eralog.h"
 #include "tests/model/world.h"
 
 enum vt_mode m_mode;

@@ -7,7 +7,7 @@
 #include <stddef.h>
 #include <string.h>
 
-#include "core/fence_history.h"
+#include "protocol/core/fence_history.h"
 #include "tests/model/world.h"
 
 static const char *const node_name[2] = {"host1", "host2"};

@@ -6,8 +6,8 @@
  * checkpoint shortens it here, and a stage of a resync is one step, without an id: the simulation
  * has the rest.
  */
-#include "core/activity.h"
-#include "core/stage.h"
+#include "protocol/core/activity.h"
+#include "protocol/core/stage.h"
 #include "tests/model/world.h"
 
 bool m_maps_kept;

@@ -6,7 +6,7 @@
  */
 #include <string.h>
 
-#include "core/eralog.h"
+#include "protocol/core/eralog.h"
 #include "tests/model/world.h"
 
 uint8_t m_promised(const struct m_world *w, unsigned h)

@@ -6,7 +6,7 @@
 #include <stddef.h>
 #include <string.h>
 
-#include "core/eralog.h"
+#include "protocol/core/eralog.h"
 #include "tests/model/world.h"
 
 enum { NO_WRITE = 0xff };

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "core/eralog.h"
+#include "protocol/core/eralog.h"
 
 static bool unread(const struct m_host *me, enum vc_event_type type, enum vc_msg_type own)
 {

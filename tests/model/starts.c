@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "core/eralog.h"
+#include "protocol/core/eralog.h"
 #include "tests/model/moves.h"
 
 static void pass(struct m_world *w)

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "core/eralog.h"
+#include "protocol/core/eralog.h"
 
 bool m_verbose;
 const char m_not_live[] =

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "core/eralog.h"
+#include "protocol/core/eralog.h"
 
 static const uint8_t unit_id[16] = {1, 2, 3, 4};
 

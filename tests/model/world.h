@@ -13,7 +13,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "core/core.h"
+#include "protocol/core/core.h"
 
 #define M_NOW 1000000000000000ull
 #define M_LEASE_MS 60000

@@ -6,7 +6,7 @@
  */
 #include <string.h>
 
-#include "core/eralog.h"
+#include "protocol/core/eralog.h"
 #include "tests/sim/world.h"
 
 #define WORDS (SIM_WRITES / 64)

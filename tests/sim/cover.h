@@ -5,7 +5,7 @@
 
 #include <stdio.h>
 
-#include "core/core.h"
+#include "protocol/core/core.h"
 
 void sim_cover(const struct vc_out *out);
 /* Prints what was and what was not gone through (all: each count); returns how many were not. */

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "tests/sim/world.h"
-#include "wire/coremsg.h"
+#include "protocol/wire/coremsg.h"
 
 void sim_tell(struct world *w, unsigned h, const struct vc_event *e)
 {

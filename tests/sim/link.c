@@ -2,14 +2,14 @@
 /*
  * Data link of the simulated world. Order is kept within a connection, never between two: the end
  * of an old one may be noticed after the next one is up, or at one end only. What the link layer
- * (replicator/link) promises the core is done here by the same rules: a hello of another
+ * (replicator/protocol/link) promises the core is done here by the same rules: a hello of another
  * pairing or incarnation is refused, a new connection replaces the old one, frames of any other
  * count for nothing.
  */
 #include <string.h>
 
 #include "tests/sim/world.h"
-#include "wire/coremsg.h"
+#include "protocol/wire/coremsg.h"
 
 static struct link_item *item_at(struct host *me, unsigned i)
 {

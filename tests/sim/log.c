@@ -5,9 +5,9 @@
  * it is touched. Regions leave the log at a checkpoint only: a flush on both hosts, then a new log
  * under a new id, first there, then here.
  */
-#include "store/activity.h"
+#include "mirror/store/activity.h"
 #include "tests/sim/world.h"
-#include "wire/activity_block.h"
+#include "protocol/wire/activity_block.h"
 
 #define CELL (ACTIVITY_REGION / 8)
 #define FILE_INO 1

@@ -4,7 +4,7 @@
  * differs. Each host may live on, its worker or its power may end now, or its disk may be replaced
  * by an older copy of itself.
  */
-#include "core/eralog.h"
+#include "protocol/core/eralog.h"
 #include "tests/sim/world.h"
 
 #define WORDS (SIM_WRITES / 64)

@@ -3,7 +3,7 @@
  * docs/internals/ARCHITECTURE.md by their numbers. */
 #include <string.h>
 
-#include "core/eralog.h"
+#include "protocol/core/eralog.h"
 #include "tests/sim/world.h"
 
 void sim_violation(struct world *w, unsigned h, const char *what)

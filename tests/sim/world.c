@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "core/eralog.h"
+#include "protocol/core/eralog.h"
 #include "tests/sim/cover.h"
 
 #define MS VT_NS_PER_MS

@@ -14,12 +14,12 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/activity.h"
-#include "core/stage.h"
-#include "core/core.h"
-#include "core/fence_history.h"
-#include "core/verdict.h"
-#include "wire/meta.h"
+#include "protocol/core/activity.h"
+#include "protocol/core/stage.h"
+#include "protocol/core/core.h"
+#include "protocol/core/fence_history.h"
+#include "protocol/core/verdict.h"
+#include "protocol/wire/meta.h"
 
 #define SIM_WRITES 1024
 #define SIM_QUEUE 256

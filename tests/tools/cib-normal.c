@@ -4,7 +4,7 @@
 #include <libxml/parser.h>
 #include <stdio.h>
 
-#include "crm-config/cib/normal.h"
+#include "crm-config/plan/cib/normal.h"
 
 int main(int argc, char **argv)
 {

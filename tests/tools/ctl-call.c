@@ -12,8 +12,8 @@
 #include <string.h>
 
 #include "base/paths.h"
-#include "ipc/client.h"
-#include "wire/ctl.h"
+#include "protocol/ipc/client.h"
+#include "protocol/wire/ctl.h"
 
 static void print(const struct vt_kv *kv)
 {

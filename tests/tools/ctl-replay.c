@@ -13,7 +13,7 @@
 #include <qb/qbloop.h>
 
 #include "base/paths.h"
-#include "ipc/server.h"
+#include "protocol/ipc/server.h"
 
 static void log_request(const char *dir, const struct vt_kv *kv)
 {

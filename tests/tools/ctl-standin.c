@@ -49,8 +49,8 @@
 #include "base/os/mount.h"
 #include "base/paths.h"
 #include "base/conf/unitconf.h"
-#include "ipc/server.h"
-#include "wire/wmsg.h"
+#include "protocol/ipc/server.h"
+#include "protocol/wire/wmsg.h"
 
 #define UNITS_MAX 8
 

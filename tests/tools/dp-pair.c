@@ -42,10 +42,10 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#include "path/ahead.h"
-#include "path/assembly/data_path.h"
-#include "path/verify/verify.h"
-#include "path/view/views.h"
+#include "mirror/path/ahead.h"
+#include "mirror/path/assembly/data_path.h"
+#include "mirror/path/verify/verify.h"
+#include "mirror/path/view/views.h"
 
 #define BUFFERS 700
 

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <time.h>
 
-#include "tests/unit/alarm/play.h"
+#include "tests/unit/monitoring/alarm/play.h"
 
 #define START_S 2 /* of each VM */
 

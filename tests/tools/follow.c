@@ -18,8 +18,8 @@
 #include <unistd.h>
 
 #include "base/unit_paths.h"
-#include "ipc/ask_daemon.h"
-#include "status/look.h"
+#include "protocol/ipc/ask_daemon.h"
+#include "monitoring/status/look.h"
 
 #define UNIT "vm1"
 #define PACE_MS 250

@@ -18,8 +18,8 @@
 #include <unistd.h>
 
 #include "base/data/buf.h"
-#include "link/link.h"
-#include "system/pool.h"
+#include "protocol/link/link.h"
+#include "protocol/system/pool.h"
 
 #define BACKLOG_MAX (4u << 20)
 

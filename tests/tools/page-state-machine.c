@@ -3,7 +3,7 @@
  */
 #include <stdio.h>
 
-#include "core/core.h"
+#include "protocol/core/core.h"
 
 static const char *const machine_texts[VC_MACHINES] = {
     [VC_OF_PHASE] = "Where the two hosts stand with each other, as this host knows it. In memory "
@@ -49,7 +49,8 @@ int main(void)
 	    "These small machines make up a unit's state on one host. This page is written from "
 	    "the "
 	    "table in\n"
-	    "`replicator/core/transition.h` (`make docs`): the core changes these states in no "
+	    "`replicator/protocol/core/transition.h` (`make docs`): the core changes these states "
+	    "in no "
 	    "other way and\n"
 	    "asserts each row; simulation counts that each is taken. The rules behind them are in\n"
 	    "[PROTOCOL.md](PROTOCOL.md).\n");

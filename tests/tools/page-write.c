@@ -2,7 +2,7 @@
 /* Writes docs/internals/WRITE.md to standard output, from the table that every write moves by. */
 #include <stdio.h>
 
-#include "path/write_life.h"
+#include "mirror/path/write_life.h"
 
 #define STATES_MAX 16
 
@@ -65,13 +65,14 @@ int main(void)
 	       "A write is any operation that changes something, or a flush. Its state has five "
 	       "parts, and\n"
 	       "each begins with its first value. This page is written from the table in\n"
-	       "`replicator/path/write_life.h` (`make docs`). The data path changes these states "
+	       "`replicator/mirror/path/write_life.h` (`make docs`). The data path changes these "
+	       "states "
 	       "in no other\n"
 	       "way, and the worker ends if a transition's conditions do not hold.\n\n"
 	       "In mode `sync`, a guest's write takes SUBMITTED, STARTED and SENT, then WRITTEN "
 	       "and CONFIRMED\n"
 	       "in any order, then ANSWERED_BY_BOTH and ENDED.\n\n"
-	       "| question | file in `replicator/path` |\n|---|---|\n"
+	       "| question | file in `replicator/mirror/path` |\n|---|---|\n"
 	       "| when is a write held, for example when the link is lost, and when answered | "
 	       "`hold.c` |\n"
 	       "| what is marked dirty before it starts | `changes/mark_dirty.c` |\n"

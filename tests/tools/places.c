@@ -4,8 +4,8 @@
 #include <stdlib.h>
 
 #include "base/text/xml.h"
-#include "pacemaker/ask.h"
-#include "pacemaker/forecast.h"
+#include "cluster/pacemaker/ask.h"
+#include "cluster/pacemaker/forecast.h"
 
 static int print(const struct pacemaker_view *v)
 {

@@ -8,8 +8,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "store/metafile.h"
-#include "store/older.h"
+#include "mirror/store/metafile.h"
+#include "mirror/store/older.h"
 
 #define ERA 1
 

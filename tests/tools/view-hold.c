@@ -6,7 +6,7 @@
 #include <signal.h>
 #include <stdio.h>
 
-#include "view/view.h"
+#include "backup/view/view.h"
 
 int main(int argc, char **argv)
 {

@@ -20,7 +20,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#include "wire/wmsg.h"
+#include "protocol/wire/wmsg.h"
 
 #define TURN_MS 100
 #define SEEK_MS 5   /* between attempts to connect; short, since tests time a start */

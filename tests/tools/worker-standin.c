@@ -21,7 +21,7 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "wire/wmsg.h"
+#include "protocol/wire/wmsg.h"
 
 struct standin {
 	const char *run_dir, *unit;

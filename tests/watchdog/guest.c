@@ -19,7 +19,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "system/watchdog.h"
+#include "protocol/system/watchdog.h"
 
 enum { FED_S = 6, TIMEOUT_MS = 3000 };
 

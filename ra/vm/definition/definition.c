@@ -11,11 +11,11 @@
 
 #include "base/os/replace.h"
 #include "base/conf/trust.h"
-#include "domain/disks.h"
-#include "domain/file.h"
-#include "domain/outside.h"
-#include "domain/portable.h"
-#include "domain/spare.h"
+#include "vm/domain/disks.h"
+#include "vm/domain/file.h"
+#include "vm/domain/outside.h"
+#include "vm/domain/portable.h"
+#include "vm/domain/spare.h"
 
 struct vm_kept {
 	const struct vm *vm;

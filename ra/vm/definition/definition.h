@@ -7,7 +7,7 @@
 #define VMTWIN_RA_VM_DEFINITION_DEFINITION_H
 
 #include "ra/vm/definition/follow.h"
-#include "domain/saved.h"
+#include "vm/domain/saved.h"
 
 #define VM_REPLACED ".replaced" /* after the file's name: the last text that a person wrote */
 

@@ -22,15 +22,15 @@
 
 #include "base/os/pidfd.h"
 #include "ra/vm/definition/definition.h"
-#include "domain/file.h"
+#include "vm/domain/file.h"
 #include "ra/vm/history/history.h"
-#include "domain/spare.h"
+#include "vm/domain/spare.h"
 #include "ra/vm/definition/settle.h"
 #include "ra/vm/storage/states.h"
 #include "ra/vm/storage/tpm.h"
 #include "ra/vm/storage/unmirrored.h"
 #include "ra/vm/storage/volumes.h"
-#include "ra/vm/monitor/watch.h"
+#include "ra/vm/monitor/saver.h"
 
 /* In memory that both processes share: a report for each kind of file. */
 struct reports {

@@ -9,9 +9,9 @@
 
 #include "base/report/moving.h"
 #include "base/os/replace.h"
-#include "domain/file.h"
+#include "vm/domain/file.h"
 #include "ra/vm/history/history.h"
-#include "ra/vm/monitor/watch.h"
+#include "ra/vm/monitor/saver.h"
 
 #define MARK ".moving"
 #define MARK_PATH (VT_PATH_MAX + sizeof MARK + 2)

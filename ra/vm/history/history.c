@@ -12,9 +12,9 @@
 
 #include "base/os/replace.h"
 #include "base/conf/trust.h"
-#include "domain/file.h"
-#include "domain/portable.h"
-#include "domain/saved.h"
+#include "vm/domain/file.h"
+#include "vm/domain/portable.h"
+#include "vm/domain/saved.h"
 
 #define SUFFIX ".xml"
 #define FORGOTTEN ".forgotten"

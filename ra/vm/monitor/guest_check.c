@@ -11,9 +11,9 @@
 
 #include "base/paths.h"
 #include "base/text/xml.h"
-#include "domain/disks.h"
-#include "status/look.h"
-#include "ra/vm/monitor/held.h"
+#include "vm/domain/disks.h"
+#include "monitoring/status/look.h"
+#include "ra/vm/monitor/lasting.h"
 
 #define PING_S 5
 /* Beyond that libvirt is waiting for the command of somebody else, such as a backup's freeze. */

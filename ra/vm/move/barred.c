@@ -4,7 +4,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
-#include "pacemaker/ask.h"
+#include "cluster/pacemaker/ask.h"
 
 #define ASK_MS 3000
 

@@ -12,7 +12,7 @@
 
 #include "base/os/clock.h"
 #include "base/paths.h"
-#include "ipc/ask_worker.h"
+#include "protocol/ipc/ask_worker.h"
 #include "ra/vm/move/locks.h"
 #include "ra/vm/move/role.h"
 

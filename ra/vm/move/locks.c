@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "domain/qemu_proc.h"
+#include "vm/domain/qemu_proc.h"
 
 #define WRITE_BYTE 101 /* QEMU's protocol between its processes: 100 and the permission's bit */
 

@@ -5,7 +5,7 @@
 
 #include "ra/vm/move/role.h"
 #include "ra/vm/move/stream.h"
-#include "trial/record.h"
+#include "vm/trial/record.h"
 
 struct vm_migration {
 	const char *to;	 /* the other host */

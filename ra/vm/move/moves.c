@@ -13,12 +13,12 @@
 #include "base/report/stopping.h"
 #include "base/text/shell.h"
 #include "base/text/xml.h"
-#include "core/core.h"
-#include "pacemaker/allowance.h"
-#include "pacemaker/ask.h"
+#include "protocol/core/core.h"
+#include "cluster/pacemaker/allowance.h"
+#include "cluster/pacemaker/ask.h"
 #include "ra/vm/move/live.h"
 #include "ra/vm/params.h"
-#include "status/look.h"
+#include "monitoring/status/look.h"
 
 #define CANCEL_SHARE \
 	20 /* percent of the time limit until which a move that is under way has to give way */

@@ -8,9 +8,9 @@
 #include "base/report/moving.h"
 #include "base/paths.h"
 #include "base/report/stopping.h"
-#include "domain/qemu_proc.h"
-#include "ipc/ask_worker.h"
-#include "ipc/client.h"
+#include "vm/domain/qemu_proc.h"
+#include "protocol/ipc/ask_worker.h"
+#include "protocol/ipc/client.h"
 
 #define TUNNEL_MS 10000
 #define KILL_MS 5000

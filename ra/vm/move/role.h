@@ -4,7 +4,7 @@
 #ifndef VMTWIN_RA_VM_MOVE_ROLE_H
 #define VMTWIN_RA_VM_MOVE_ROLE_H
 
-#include "link/tunnel.h"
+#include "protocol/link/tunnel.h"
 #include "ra/vm/vm.h"
 
 #define VM_WORKER_MS 5000 /* for the worker's answer */

@@ -8,7 +8,7 @@
 
 #include <sys/un.h>
 
-#include "link/tunnel.h"
+#include "protocol/link/tunnel.h"
 
 struct vm_stream {
 	struct sockaddr_un at; /* its path is "" if there is no such stream */

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "pacemaker/ask.h"
+#include "cluster/pacemaker/ask.h"
 #include "ra/vm/start/pause.h"
 
 #define BEGIN_MS 60000 /* of the time limit: for the start itself */

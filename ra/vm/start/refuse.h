@@ -3,7 +3,7 @@
 #define VMTWIN_RA_VM_START_REFUSE_H
 
 #include "ra/vm/vm.h"
-#include "domain/disks.h"
+#include "vm/domain/disks.h"
 
 /*
  * Tells why the VM isn't started from its images, and what to do: on the host where the directory

@@ -12,10 +12,10 @@
 #include "base/text/shell.h"
 #include "ra/vm/vm.h"
 #include "ra/vm/definition/choose.h"
-#include "domain/disks.h"
-#include "domain/file.h"
-#include "domain/genid.h"
-#include "domain/restoring.h"
+#include "vm/domain/disks.h"
+#include "vm/domain/file.h"
+#include "vm/domain/genid.h"
+#include "vm/domain/restoring.h"
 #include "ra/vm/monitor/guest_check.h"
 #include "ra/vm/history/history.h"
 #include "ra/vm/definition/namesake.h"
@@ -25,9 +25,9 @@
 #include "ra/vm/storage/states.h"
 #include "ra/vm/storage/tpm.h"
 #include "ra/vm/storage/volumes.h"
-#include "drill/end.h"
-#include "trial/record.h"
-#include "unit/record.h"
+#include "backup/drill/end.h"
+#include "vm/trial/record.h"
+#include "vm/unit/record.h"
 
 #define POLL_MS 200
 #define FOLLOW_MS 5000 /* for the saved definition */

@@ -16,9 +16,9 @@
 #include "base/os/mount.h"
 #include "base/os/mountinfo.h"
 #include "base/os/pidfd.h"
-#include "ipc/ask_worker.h"
-#include "ipc/client.h"
-#include "domain/qemu_proc.h"
+#include "protocol/ipc/ask_worker.h"
+#include "protocol/ipc/client.h"
+#include "vm/domain/qemu_proc.h"
 
 #define FILES_MAX 64 /* of QEMU in units' directories; further ones are not looked at */
 #define PROC_PATH 64

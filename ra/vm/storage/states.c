@@ -4,9 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "domain/layers.h"
-#include "domain/tpm.h"
-#include "domain/spare.h"
+#include "vm/domain/layers.h"
+#include "vm/domain/tpm.h"
+#include "vm/domain/spare.h"
 
 void vm_states_keep(const struct vm *vm, const struct vm_states *states)
 {

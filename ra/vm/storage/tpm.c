@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "base/os/mount.h"
-#include "domain/tpm.h"
-#include "domain/definition.h"
+#include "vm/domain/tpm.h"
+#include "vm/domain/definition.h"
 
 bool vm_tpm_is_libvirts(const char *xml)
 {

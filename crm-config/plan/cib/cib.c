@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "crm-config/plan/cib/cib.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#define BLANKS " \t\n,;"
+
+const struct cf_names cf_renamed[CF_RENAMED] = {
+    [CF_FENCING_ENABLED] = {"fencing-enabled", "stonith-enabled"},
+    [CF_FENCING_TIMEOUT] = {"fencing-timeout", "stonith-timeout"},
+    [CF_FENCING_WATCHDOG_TIMEOUT] = {"fencing-watchdog-timeout", "stonith-watchdog-timeout"},
+    [CF_FENCING_REACTION] = {"fencing-reaction", "fence-reaction"},
+    [CF_FENCING_ACTION] = {"fencing-action", "stonith-action"},
+    [CF_FENCING_MAX_ATTEMPTS] = {"fencing-max-attempts", "stonith-max-attempts"},
+};
+
+void cf_cib_init(struct cf_cib *cib)
+{
+	memset(cib, 0, sizeof *cib);
+	for (int i = 0; i < CF_RENAMED; i++)
+		cib->called[i] = cf_renamed[i].before;
+	cib->stonith_enabled = true;
+	cib->startup_fencing = true;
+	cib->symmetric = true;
+	cib->stonith_timeout_ms = CF_STONITH_TIMEOUT_DEFAULT_MS;
+	cib->op_default_ms = CF_OP_TIMEOUT_DEFAULT_MS;
+	snprintf(cib->no_quorum, sizeof cib->no_quorum, "stop");
+	snprintf(cib->fence_reaction, sizeof cib->fence_reaction, "stop");
+}
+
+bool cf_truth(const char *text, bool fallback)
+{
+	if (!text || !text[0])
+		return fallback;
+	return strcasecmp(text, "true") == 0 || strcasecmp(text, "yes") == 0 ||
+	       strcasecmp(text, "on") == 0 || strcasecmp(text, "y") == 0 || strcmp(text, "1") == 0;
+}
+
+int cf_score_parse(const char *text)
+{
+	if (strcasecmp(text, "INFINITY") == 0 || strcasecmp(text, "+INFINITY") == 0)
+		return CF_SCORE_INFINITY;
+	if (strcasecmp(text, "-INFINITY") == 0)
+		return -CF_SCORE_INFINITY;
+	long v = strtol(text, NULL, 10);
+	if (v > CF_SCORE_INFINITY)
+		return CF_SCORE_INFINITY;
+	return v < -CF_SCORE_INFINITY ? -CF_SCORE_INFINITY : (int)v;
+}
+
+bool cf_resource_is(const struct cf_resource *r, const char *id)
+{
+	return strcmp(r->id, id) == 0 || (r->in[0] && strcmp(r->in, id) == 0);
+}
+
+bool cf_list_has(const char *list, const char *word)
+{
+	size_t n = strlen(word);
+	while (*list) {
+		list += strspn(list, BLANKS);
+		size_t len = strcspn(list, BLANKS);
+		if (len == n && n > 0 && strncasecmp(list, word, n) == 0)
+			return true;
+		list += len;
+	}
+	return false;
+}
+
+/* The value of host in "host1:VALUE;host2:VALUE", its length in len; NULL: not in it. */
+static const char *map_value(const char *map, const char *host, size_t *len)
+{
+	size_t n = strlen(host);
+	while (*map) {
+		map += strspn(map, "; \t\n");
+		size_t part = strcspn(map, "; \t\n"), name = strcspn(map, ":=");
+		if (name < part && name == n && strncasecmp(map, host, n) == 0) {
+			*len = part - name - 1;
+			return map + name + 1;
+		}
+		map += part;
+	}
+	return NULL;
+}
+
+bool cf_device_covers(const struct cf_device *d, const char *host)
+{
+	size_t len = 0;
+	if (!d->hosts[0] && !d->map[0])
+		return true;
+	return cf_list_has(d->hosts, host) || map_value(d->map, host, &len);
+}
+
+uint32_t cf_device_base_ms(const struct cf_device *d, const char *host)
+{
+	uint32_t ms = 0;
+	size_t len = 0;
+	if (!strpbrk(d->delay_base, ":="))
+		return vt_time_parse(d->delay_base, &ms) ? ms : 0;
+	const char *value = map_value(d->delay_base, host, &len);
+	return value && vt_time_parse_part(value, len, &ms) ? ms : 0;
+}
+
+bool cf_delay_base_ok(const char *text)
+{
+	uint32_t ms = 0;
+	if (!strpbrk(text, ":="))
+		return vt_time_parse(text, &ms);
+	while (*text) {
+		text += strspn(text, "; \t\n");
+		size_t part = strcspn(text, "; \t\n"), name = strcspn(text, ":=");
+		if (part > 0 &&
+		    (name >= part || !vt_time_parse_part(text + name + 1, part - name - 1, &ms)))
+			return false;
+		text += part;
+	}
+	return true;
+}
+
+bool cf_device_allowed(const struct cf_cib *cib, const struct cf_device *d, const char *host)
+{
+	long long score = cib->symmetric ? 0 : -1;
+	for (unsigned i = 0; i < cib->locations; i++) {
+		const struct cf_location *l = &cib->location[i];
+		if (l->rule || strcmp(l->rsc, d->id) != 0 || strcasecmp(l->node, host) != 0)
+			continue;
+		if (l->score <= -CF_SCORE_INFINITY)
+			return false;
+		score += l->score;
+	}
+	return cib->symmetric || score >= 0;
+}

@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "crm-config/plan/cib/fall_back.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <strings.h>
+
+#include "crm-config/plan/cib/element.h"
+#include "crm-config/plan/cib/nvset.h"
+#include "crm-config/plan/cib/read.h"
+
+#define TRY_MAX_S 20
+/* With a quorum device, Pacemaker splits a reboot into "off" and "on", and tries only a BMC that
+ * has just answered (outage.c). */
+#define ANSWERED_TRY "30s"
+/* Else a device stays stopped for good once its start has failed, which it does without power. */
+#define FORGET_FAILURE "60s"
+
+static void preset(xmlNode *device, const char *kind, const char *name, const char *value)
+{
+	if (!cf_pair_find(device, kind, name))
+		el_pair(device, kind, name, "%s", value);
+}
+
+/* fence_vmtwin's wait runs from the host's loss, so a try that ends within it delays nothing. */
+static void shorten(xmlNode *device, const struct cf_model *m)
+{
+	struct vt_cluster_timing timing = cf_model_timing(m);
+	uint32_t try_s = vt_timing_fence_ms(&timing, m->site.longest_lease_ms) / 1000 - 1;
+	char time[16];
+	snprintf(time, sizeof time, "%us", try_s < TRY_MAX_S ? try_s : TRY_MAX_S);
+	preset(device, "instance_attributes", "pcmk_off_retries", "1");
+	preset(device, "instance_attributes", "pcmk_off_timeout",
+	       timing.device ? ANSWERED_TRY : time);
+	preset(device, "instance_attributes", "pcmk_reboot_retries", "1");
+	preset(device, "instance_attributes", "pcmk_reboot_timeout", time);
+}
+
+static bool has_twin(const struct cf_cib *cib, const struct cf_level *level)
+{
+	for (const struct cf_device *d = cib->device; d < cib->device + cib->devices; d++)
+		for (unsigned i = 0; d->vmtwin && i < level->count; i++)
+			if (strcmp(level->device[i], d->id) == 0)
+				return true;
+	return false;
+}
+
+static void add_level(xmlDoc *doc, const char *host, unsigned index, const char *device)
+{
+	xmlNode *topology = cf_section(doc, "fencing-topology");
+	el_level(topology ? topology : el_add(cf_configuration(doc), "fencing-topology"), host,
+		 index, device);
+}
+
+/* Without levels any one device is enough for Pacemaker, so each gets a level of its own. */
+static int complete_levels(xmlDoc *doc, const struct cf_cib *cib, const char *host,
+			   struct vt_fail *fail)
+{
+	unsigned last = 0;
+	bool by_pattern = false;
+	for (const struct cf_level *l = cib->level; l < cib->level + cib->levels; l++) {
+		if (l->target[0] && strcasecmp(l->target, host) != 0)
+			continue;
+		if (has_twin(cib, l))
+			return 0;
+		by_pattern |= !l->target[0];
+		last = l->index > last ? l->index : last;
+	}
+	/* A level by name would take the place of all of those. */
+	if (by_pattern)
+		return vt_fail(fail, -EPERM,
+			       "the cluster has fencing levels by a pattern or an attribute, so "
+			       "fence_vmtwin cannot be put behind those of %s; give them the "
+			       "hosts' "
+			       "names (`pcs stonith level config` shows them)",
+			       host);
+	bool has_levels = last > 0;
+	for (const struct cf_device *d = cib->device; d < cib->device + cib->devices; d++)
+		if (!has_levels && !d->vmtwin && !d->disabled && cf_device_covers(d, host))
+			add_level(doc, host, ++last, d->id);
+	if (last > 0)
+		add_level(doc, host, last + 1, CF_TWIN);
+	return 0;
+}
+
+static void preset_devices(xmlDoc *doc, const struct cf_cib *cib, const struct cf_model *m)
+{
+	for (const struct cf_device *d = cib->device; d < cib->device + cib->devices; d++) {
+		xmlNode *device = cf_resource_of_id(cf_section(doc, "resources"), d->id);
+		if (!device || (!cf_device_covers(d, m->site.host[0]) &&
+				!cf_device_covers(d, m->site.host[1])))
+			continue;
+		preset(device, "meta_attributes", "failure-timeout", FORGET_FAILURE);
+		if (!d->vmtwin && cf_model_fences_itself(m))
+			shorten(device, m);
+	}
+}
+
+int cf_fall_back(xmlDoc *doc, const struct cf_model *m, struct vt_fail *fail)
+{
+	if (!m->site.has_file)
+		return 0;
+	struct cf_cib *cib = malloc(sizeof *cib);
+	if (!cib)
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	int rc = cf_cib_read(cib, doc, "the new configuration", fail);
+	if (rc == 0)
+		preset_devices(doc, cib, m);
+	for (int host = 0; host < CF_HOSTS && rc == 0 && cf_model_fences_itself(m); host++)
+		rc = complete_levels(doc, cib, m->site.host[host], fail);
+	free(cib);
+	return rc;
+}
+
+void cf_keep_disarmed(const xmlDoc *before, xmlDoc *after)
+{
+	static const char kind[] = "instance_attributes";
+	const xmlNode *resources = cf_section(before, "resources");
+	for (const xmlNode *was = resources ? resources->children : NULL; was; was = was->next) {
+		if (strcmp(cf_pair_value(was, kind, "pcmk_host_list"), CF_WRONG_BMC) != 0)
+			continue;
+		const xmlNode *is =
+		    cf_resource_of_id(cf_section(after, "resources"), vt_xml_attr(was, "id"));
+		xmlNode *hosts = cf_pair(vt_xml_child(is, kind), "pcmk_host_list");
+		if (hosts &&
+		    strcmp(cf_pair_value(was, kind, "ip"), cf_pair_value(is, kind, "ip")) == 0)
+			xmlSetProp(hosts, (const xmlChar *)"value", (const xmlChar *)CF_WRONG_BMC);
+	}
+}

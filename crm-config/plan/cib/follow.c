@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The colocations that make an administrator's groups and constraints work with a VM: snags.h
+ * finds which are needed. */
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "crm-config/plan/cib/merge.h"
+#include "crm-config/plan/cib/merge_int.h"
+#include "crm-config/plan/cib/read.h"
+
+#define PREFIX "vmtwin-follow-"
+
+/* It was made for the VM of one of these copies. */
+static bool is_ours(const xmlNode *n, const char *const *copies)
+{
+	bool copy_follows = strcmp(vt_xml_attr(n, "rsc-role"), "Promoted") == 0;
+	return vt_xml_is(n, "rsc_colocation") &&
+	       strncmp(vt_xml_attr(n, "id"), PREFIX, strlen(PREFIX)) == 0 &&
+	       cf_is_among(copies, vt_xml_attr(n, copy_follows ? "rsc" : "with-rsc"));
+}
+
+/* But for those that keep has too; keep may be NULL. */
+static bool drop_ours(xmlNode *constraints, const char *const *copies, const xmlNode *keep)
+{
+	bool any = false;
+	for (xmlNode *n = constraints ? constraints->children : NULL, *next; n; n = next) {
+		next = n->next;
+		if (is_ours(n, copies) && !(keep && cf_find_same(keep, n))) {
+			cf_merge_drop(n);
+			any = true;
+		}
+	}
+	return any;
+}
+
+bool cf_follow_no_more(xmlDoc *current, const char *const *copies)
+{
+	return drop_ours(cf_section(current, "constraints"), copies, NULL);
+}
+
+static bool add(xmlNode *constraints, const char *rsc, const char *role, const char *with)
+{
+	char id[sizeof PREFIX + 2 * CF_ID_MAX];
+	snprintf(id, sizeof id, PREFIX "%s-%s", rsc, with);
+	const char *const pair[][2] = {{"id", id},
+				       {"rsc", rsc},
+				       {"rsc-role", role},
+				       {"with-rsc", with},
+				       {"with-rsc-role", "Promoted"},
+				       {"score", "INFINITY"}};
+	xmlNode *n = xmlNewChild(constraints, NULL, (const xmlChar *)"rsc_colocation", NULL);
+	for (size_t i = 0; i < sizeof pair / sizeof pair[0] && n; i++)
+		if (!xmlNewProp(n, (const xmlChar *)pair[i][0], (const xmlChar *)pair[i][1]))
+			return false;
+	return n;
+}
+
+/* Makes the constraints of bare, which has none of ours, into those that it needs. */
+static int find_needed(xmlDoc *bare, const char *const *copies, struct vt_fail *fail)
+{
+	struct cf_cib *cib = malloc(sizeof *cib);
+	xmlNode *in = cf_section(bare, "constraints");
+	int rc = cib ? cf_cib_read(cib, bare, "the cluster's configuration", fail) : -ENOMEM;
+	while (in->children)
+		cf_merge_drop(in->children);
+	for (unsigned i = 0; rc == 0 && i < cib->snags; i++) {
+		const struct cf_snag *s = &cib->snag[i];
+		const char *copy = cib->resource[s->vm].copy;
+		if (!cf_is_among(copies, copy))
+			continue;
+		if ((s->kind == CF_SNAG_LOOSE && !add(in, s->rsc, "Started", copy)) ||
+		    (s->kind == CF_SNAG_OTHER_COPY && !add(in, copy, "Promoted", s->rsc)))
+			rc = -ENOMEM;
+	}
+	free(cib);
+	return rc;
+}
+
+int cf_follow(xmlDoc *current, const char *const *copies, struct vt_fail *fail)
+{
+	xmlNode *in = cf_section(current, "constraints");
+	if (!in)
+		return 0;
+	xmlDoc *bare = xmlCopyDoc(current, 1);
+	if (bare)
+		cf_follow_no_more(bare, copies);
+	int rc = bare ? find_needed(bare, copies, fail) : -ENOMEM;
+	const xmlNode *needed = rc == 0 ? cf_section(bare, "constraints") : NULL;
+	if (needed)
+		drop_ours(in, copies, needed);
+	for (const xmlNode *n = needed ? needed->children : NULL; n && rc == 0; n = n->next)
+		if (!cf_find_same(in, n) && !cf_merge_append(in, n))
+			rc = -ENOMEM;
+	xmlFreeDoc(bare);
+	return rc == -ENOMEM ? vt_fail(fail, rc, "out of memory") : rc;
+}

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Resources leave a CIB, and nothing refers to them afterwards. */
+#include <string.h>
+
+#include "crm-config/plan/cib/merge.h"
+#include "crm-config/plan/cib/merge_int.h"
+
+static bool names(const xmlNode *n, const char *id)
+{
+	static const char *const attributes[] = {"rsc", "with-rsc", "first", "then", "reference"};
+	for (size_t i = 0; i < sizeof attributes / sizeof attributes[0]; i++)
+		if (strcmp(vt_xml_attr(n, attributes[i]), id) == 0)
+			return true;
+	return (vt_xml_is(n, "resource_ref") || vt_xml_is(n, "obj_ref")) &&
+	       strcmp(vt_xml_attr(n, "id"), id) == 0;
+}
+
+/* The first one below in that refers to the id. */
+static xmlNode *find_reference(const xmlNode *in, const char *id)
+{
+	for (xmlNode *n = in ? in->children : NULL; n; n = n->next) {
+		xmlNode *found = n->type != XML_ELEMENT_NODE ? NULL
+				 : names(n, id)		     ? n
+							     : find_reference(n, id);
+		if (found)
+			return found;
+	}
+	return NULL;
+}
+
+/* A tag may stand for several. */
+static unsigned count_in_sets(const xmlNode *constraint)
+{
+	const xmlNode *tags = cf_section(constraint->doc, "tags");
+	unsigned count = 0;
+	for (const xmlNode *set = constraint->children; set; set = set->next)
+		for (const xmlNode *n = set->children; n; n = n->next)
+			if (vt_xml_is(n, "resource_ref"))
+				count += cf_child_of_id(tags, "tag", vt_xml_attr(n, "id")) ? 2 : 1;
+	return count;
+}
+
+/* n with all around it that would be empty, or say nothing, without it. */
+static xmlNode *with_what_it_fills(xmlNode *n)
+{
+	xmlNode *in = n->parent;
+	if (vt_xml_is(n, "resource_ref") && vt_xml_is(in, "resource_set") &&
+	    (vt_xml_is(in->parent, "rsc_order") || vt_xml_is(in->parent, "rsc_colocation")) &&
+	    count_in_sets(in->parent) <= 2)
+		return in->parent;
+	for (const xmlNode *other = in->children; other; other = other->next)
+		if (other != n && xmlStrEqual(other->name, n->name))
+			return n;
+	bool needs_one = vt_xml_is(in, "group") || vt_xml_is(in, "tag") ||
+			 vt_xml_is(in, "resource_set") || vt_xml_is(n, "resource_set");
+	return needs_one ? with_what_it_fills(in) : n;
+}
+
+static void forget(xmlDoc *doc, const xmlNode *gone);
+
+static void take(xmlNode *n)
+{
+	xmlDoc *doc = n->doc;
+	n = with_what_it_fills(n);
+	xmlUnlinkNode(n);
+	forget(doc, n);
+	xmlFreeNode(n);
+}
+
+/* Takes out what refers to it, or to a resource in it. */
+static void forget(xmlDoc *doc, const xmlNode *gone)
+{
+	static const char *const sections[] = {"constraints", "tags", "acls"};
+	const char *id = vt_xml_attr(gone, "id");
+	if (!id[0] || (!cf_is_resource(gone) && !vt_xml_is(gone, "tag")))
+		return;
+	for (size_t i = 0; i < sizeof sections / sizeof sections[0]; i++)
+		for (xmlNode *n; (n = find_reference(cf_section(doc, sections[i]), id)) != NULL;)
+			take(n);
+	for (const xmlNode *n = gone->children; n; n = n->next)
+		if (cf_is_resource(n))
+			forget(doc, n);
+}
+
+bool cf_take_out(xmlDoc *current, const char *const *owned)
+{
+	bool found = false;
+	for (; *owned; owned++) {
+		xmlNode *n = cf_resource_of_id(cf_section(current, "resources"), *owned);
+		found |= n != NULL;
+		if (n)
+			take(n);
+	}
+	return found;
+}

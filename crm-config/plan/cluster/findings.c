@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Findings, and the sums in their texts. */
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "crm-config/plan/cluster/parts.h"
+
+const char *cf_seconds(uint64_t ms, char out[CF_SECONDS_TEXT])
+{
+	int n = snprintf(out, CF_SECONDS_TEXT, "%llu.%03llu", (unsigned long long)(ms / 1000),
+			 (unsigned long long)(ms % 1000));
+	while (n > 1 && out[n - 1] == '0')
+		out[--n] = '\0';
+	if (out[n - 1] == '.')
+		out[n - 1] = '\0';
+	return out;
+}
+
+static void append(struct cf_sum *s, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+static void append(struct cf_sum *s, const char *fmt, ...)
+{
+	size_t at = strlen(s->text);
+	va_list ap;
+	va_start(ap, fmt);
+	vsnprintf(s->text + at, sizeof s->text - at, fmt, ap);
+	va_end(ap);
+}
+
+void cf_sum_add(struct cf_sum *s, const char *name, uint64_t ms)
+{
+	char seconds[CF_SECONDS_TEXT];
+	append(s, "%s%s %s", s->text[0] ? " + " : "", name, cf_seconds(ms, seconds));
+	s->ms += ms;
+}
+
+void cf_sum_end(struct cf_sum *s)
+{
+	char seconds[CF_SECONDS_TEXT];
+	append(s, " = %s s", cf_seconds(s->ms, seconds));
+}
+
+/* With many units, the sums that are fine would fill the table and hide what is wrong. */
+static bool make_room(struct cf_findings *out, enum cf_severity severity)
+{
+	struct cf_finding *least = out->list, *end = out->list + out->count;
+	for (struct cf_finding *f = out->list; f < end; f++)
+		if (f->severity <= least->severity)
+			least = f;
+	if (least->severity >= severity)
+		return false;
+	memmove(least, least + 1, (size_t)(end - least - 1) * sizeof *least);
+	out->count--;
+	return true;
+}
+
+__attribute__((format(printf, 4, 0))) static void add(struct cf_findings *out,
+						      enum cf_severity severity,
+						      const char *command, const char *fmt,
+						      va_list ap)
+{
+	out->errors += severity == CF_ERROR;
+	out->warnings += severity == CF_WARNING;
+	if (out->count == CF_FINDINGS_MAX && !make_room(out, severity))
+		return;
+	struct cf_finding *f = &out->list[out->count++];
+	f->severity = severity;
+	vt_vmessage(f->text, sizeof f->text, fmt, ap);
+	vt_advice_keep(f->command, sizeof f->command, command);
+	f->fault_len = (int)strlen(f->text);
+	if (command[0])
+		vt_message(f->text + f->fault_len, sizeof f->text - f->fault_len, "; `%s`",
+			   command);
+}
+
+void cf_say(struct cf_findings *out, enum cf_severity severity, const char *fmt, ...)
+{
+	va_list ap;
+	va_start(ap, fmt);
+	add(out, severity, "", fmt, ap);
+	va_end(ap);
+}
+
+void cf_advise(struct cf_findings *out, enum cf_severity severity, const char *command,
+	       const char *fmt, ...)
+{
+	va_list ap;
+	va_start(ap, fmt);
+	add(out, severity, command, fmt, ap);
+	va_end(ap);
+}

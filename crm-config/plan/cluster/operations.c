@@ -1,0 +1,255 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The units' resources: the times of their operations, what becomes of those that fail, and that a
+ * VM starts on a promoted copy only. */
+#include <stdio.h>
+#include <string.h>
+
+#include "protocol/core/core.h"
+#include "crm-config/plan/cluster/parts.h"
+
+#define OCF_LONG_MS 150000 /* ra/ocf/ocf.h */
+#define VM_HELD_MS 5000	   /* FAIL_HELD_MS of ra/vm/stop/stop.c */
+#define VM_STOP_ADVISED_MS 120000
+#define DRBD_STOP_ADVISED_MS 100000
+
+static bool is_of(const struct cf_resource *r, const struct vt_unitconf *u)
+{
+	if (r->drbd && !u->drbd)
+		return false;
+	return strcmp(u->name, r->unit) == 0 ||
+	       (!r->unit[0] && u->drbd && strcmp(u->name, r->id) == 0);
+}
+
+const struct vt_unitconf *cf_unit_of(const struct cf_facts *f, const struct cf_resource *r)
+{
+	for (unsigned i = 0; i < f->units; i++)
+		if (is_of(r, &f->unit[i]))
+			return &f->unit[i];
+	return NULL;
+}
+
+/* "stop timeout of vm1 = 20 s (Pacemaker's own: the CIB names none)" */
+static void op_text(const struct cf_facts *f, const struct cf_resource *r, const char *op,
+		    uint32_t ms, char *out, size_t cap)
+{
+	char seconds[CF_SECONDS_TEXT];
+	snprintf(out, cap, "%s timeout of %s = %s s%s", op, r->id,
+		 cf_seconds(ms ? ms : f->cib->op_default_ms, seconds),
+		 ms			  ? ""
+		 : f->cib->op_default_set ? " (from op_defaults)"
+					  : " (Pacemaker's own: the CIB names none)");
+}
+
+static void check_promote(const struct cf_facts *f, const struct cf_resource *r,
+			  const struct vt_unitconf *u, struct cf_findings *out)
+{
+	struct cf_sum s = {.ms = 0}, fence;
+	char what[256], share_text[CF_SECONDS_TEXT];
+	uint32_t ms = r->promote_ms ? r->promote_ms : f->cib->op_default_ms;
+	uint64_t share = (uint64_t)ms * CF_PROMOTE_SHARE / 100;
+	cf_sum_add(&s, "reconnect", VC_RECONNECT_MS);
+	cf_sum_add(&s, "outdate_timeout_ms", u->outdate_timeout_ms);
+	if (cf_uses_vmtwin(f)) {
+		cf_fence_sum(f, &fence);
+		cf_sum_add(&s, "fencing", fence.ms);
+	}
+	cf_sum_end(&s);
+	op_text(f, r, "promote", r->promote_ms, what, sizeof what);
+	cf_seconds(share, share_text);
+	if (share < s.ms)
+		cf_say(out, CF_WARNING,
+		       "%s, of which vmtwind may use 0.85, %s s, but a promotion that has to wait "
+		       "for fencing takes %s: it would fail, and be tried again; `pcs resource "
+		       "update %s op promote timeout=%llus`",
+		       what, share_text, s.text, r->id,
+		       (unsigned long long)((s.ms * 100 / CF_PROMOTE_SHARE + 999) / 1000));
+	else
+		cf_say(out, CF_OK, "%s: 0.85 of it = %s s >= %s", what, share_text, s.text);
+}
+
+static void check_mirror_ends(const struct cf_facts *f, const struct cf_resource *r,
+			      struct cf_findings *out)
+{
+	static const char *const names[] = {"demote", "stop"};
+	const uint32_t given[] = {r->demote_ms, r->stop_ms};
+	for (int i = 0; i < 2; i++) {
+		struct cf_sum s = {.ms = 0};
+		char what[256];
+		uint32_t ms = given[i] ? given[i] : f->cib->op_default_ms;
+		cf_sum_add(&s, "drain", VC_DRAIN_MS);
+		cf_sum_add(&s, "leave", VC_LEAVE_MS);
+		cf_sum_end(&s);
+		op_text(f, r, names[i], given[i], what, sizeof what);
+		if ((uint64_t)ms * 6 / 10 < s.ms) /* WORKER_SHARE of ra/mirror/stop.c */
+			cf_say(out, CF_WARNING,
+			       "%s, but six tenths of it must cover %s; if the %s fails, its host "
+			       "is fenced: `pcs resource update %s op %s timeout=60s`",
+			       what, s.text, names[i], r->id, names[i]);
+	}
+}
+
+static void check_drbd_stop(const struct cf_facts *f, const struct cf_resource *r,
+			    struct cf_findings *out)
+{
+	char what[256];
+	op_text(f, r, "stop", r->stop_ms, what, sizeof what);
+	if ((r->stop_ms ? r->stop_ms : f->cib->op_default_ms) < DRBD_STOP_ADVISED_MS)
+		cf_say(out, CF_WARNING,
+		       "%s, but DRBD's agent needs 100 s, and if the stop fails, its host is "
+		       "fenced; `pcs resource update %s op stop timeout=100s`",
+		       what, r->id);
+}
+
+/* What the vm agent keeps for itself (ra/vm/stop/stop.c): a fifth of the timeout to end the VM by
+ * force, and for writes that are held. */
+static uint32_t kept_ms(uint32_t stop_ms)
+{
+	uint32_t force_ms = (stop_ms < OCF_LONG_MS ? stop_ms : OCF_LONG_MS) / 5,
+		 held_ms = stop_ms / 10;
+	return force_ms + (held_ms < VM_HELD_MS ? held_ms : VM_HELD_MS);
+}
+
+static void check_vm_stop(const struct cf_facts *f, const struct cf_resource *r,
+			  struct cf_findings *out)
+{
+	char what[256], guest[CF_SECONDS_TEXT], kept[CF_SECONDS_TEXT];
+	uint32_t ms = r->stop_ms ? r->stop_ms : f->cib->op_default_ms, guest_ms = ms - kept_ms(ms);
+	bool tries = r->guest_ms && r->guest_ms < guest_ms;
+	cf_seconds(tries ? r->guest_ms : guest_ms, guest);
+	cf_seconds(kept_ms(ms), kept);
+	op_text(f, r, "stop", r->stop_ms, what, sizeof what);
+	if (ms < VM_STOP_ADVISED_MS)
+		cf_say(out, CF_WARNING,
+		       "%s: the guest has %s s to shut down (%s s are reserved for stopping it by "
+		       "force) and is then switched off, and if the stop fails, its host is "
+		       "fenced; `pcs resource update %s op stop timeout=%us`",
+		       what, guest, kept, r->id, CF_VM_STOP_MS / 1000);
+	else if (tries)
+		cf_say(out, CF_OK,
+		       "%s: the guest has %s s to shut down, which is stop_tries x stop_interval; "
+		       "without stop_tries it has the whole time",
+		       what, guest);
+	else
+		cf_say(out, CF_OK, "%s: the guest has %s s to shut down%s", what, guest,
+		       ms < CF_VM_STOP_MS
+			   ? "; a Windows server that installs updates needs longer (timeout=900s)"
+			   : "");
+}
+
+/* Settings that let Pacemaker start a resource while it may still run elsewhere: before its host is
+ * fenced, or after a stop that failed. */
+static void check_start(const struct cf_resource *r, struct cf_findings *out)
+{
+	if (strcmp(r->requires, "quorum") == 0 || strcmp(r->requires, "nothing") == 0)
+		cf_say(out, CF_ERROR,
+		       "requires = %s of %s: Pacemaker starts it 0 s after a host is lost, without "
+		       "waiting for its fencing; `pcs resource meta %s requires=fencing`",
+		       r->requires, r->id, r->id);
+}
+
+/* pcs makes the operation anew: its timeout goes along. */
+static const char *keep_timeout(uint32_t ms, char *out, size_t cap)
+{
+	snprintf(out, cap, ms % 1000 ? " timeout=%ums" : " timeout=%us",
+		 ms % 1000 ? ms : ms / 1000);
+	return ms ? out : "";
+}
+
+/* own: what the operation itself says; ms: its timeout. */
+static void check_on_fail(const struct cf_facts *f, const struct cf_resource *r, const char *op,
+			  const char *own, uint32_t ms, struct cf_findings *out)
+{
+	char timeout[32];
+	const char *does =
+	    r->mirror
+		? "a copy that could not be demoted or stopped is promoted on the other host too"
+		: "a VM that could not be stopped is started on the other host too";
+	if (strcmp(own[0] ? own : f->cib->op_default_on_fail, "ignore") != 0)
+		return;
+	if (own[0])
+		cf_say(out, CF_ERROR,
+		       "on-fail = ignore of the %s of %s: %s; `pcs resource update %s op %s "
+		       "on-fail=fence%s`",
+		       op, r->id, does, r->id, op, keep_timeout(ms, timeout, sizeof timeout));
+	else
+		cf_say(out, CF_ERROR,
+		       "on-fail = ignore of the %s of %s (from op_defaults): %s; `pcs resource op "
+		       "defaults update on-fail=`",
+		       op, r->id, does);
+}
+
+static void check_failures(const struct cf_facts *f, const struct cf_resource *r,
+			   struct cf_findings *out)
+{
+	check_on_fail(f, r, "stop", r->stop_on_fail, r->stop_ms, out);
+	if (r->mirror)
+		check_on_fail(f, r, "demote", r->demote_on_fail, r->demote_ms, out);
+}
+
+static void check_rules(const struct cf_facts *f, struct cf_findings *out)
+{
+	if (f->cib->rules)
+		cf_say(out, CF_WARNING,
+		       "set %s%s: values that depend on a rule are not checked here, but fencing "
+		       "that is off at times is an error; make sure that the set does not change "
+		       "fencing or the units' resources: `cibadmin -Q -A \"//*[@id='%s']\"`",
+		       f->cib->ruled, f->cib->rules > 1 ? ", and others with a rule" : "",
+		       f->cib->ruled);
+}
+
+/* Without these the VM could start where its copy is not promoted, which may be an old one. */
+static void check_bound(const struct cf_resource *vm, struct cf_findings *out)
+{
+	if (vm->copy[0] && !vm->together)
+		cf_say(out, CF_ERROR,
+		       "%s and %s: no colocation (with the role Promoted, INFINITY) keeps the VM "
+		       "where its copy is promoted: it could start on an old one; `pcs constraint "
+		       "colocation add %s with Promoted %s score=INFINITY`",
+		       vm->id, vm->copy, vm->id, vm->copy);
+	if (vm->copy[0] && !vm->after)
+		cf_say(out, CF_ERROR,
+		       "%s and %s: no order (mandatory) starts the VM after the promotion: it "
+		       "could start before its copy may be used; `pcs constraint order promote %s "
+		       "then start %s`",
+		       vm->id, vm->copy, vm->copy, vm->id);
+	else if (vm->copy[0] && !vm->before)
+		cf_say(out, CF_WARNING,
+		       "%s and %s: no order stops the VM before the demotion: its guest could lose "
+		       "its disk while it shuts down; `pcs constraint order stop %s then demote %s "
+		       "symmetrical=false`",
+		       vm->id, vm->copy, vm->id, vm->copy);
+}
+
+static void check_resource(const struct cf_facts *f, const struct cf_resource *r,
+			   const struct vt_unitconf *u, struct cf_findings *out)
+{
+	if (r->drbd) {
+		check_drbd_stop(f, r, out);
+	} else if (!r->mirror) {
+		check_vm_stop(f, r, out);
+		check_bound(r, out);
+	} else {
+		check_promote(f, r, u, out);
+		check_mirror_ends(f, r, out);
+	}
+}
+
+void cf_check_operations(const struct cf_facts *f, struct cf_findings *out)
+{
+	check_rules(f, out);
+	for (unsigned i = 0; i < f->cib->resources; i++) {
+		const struct cf_resource *r = &f->cib->resource[i];
+		const struct vt_unitconf *u = cf_unit_of(f, r);
+		if (r->drbd && !u)
+			continue; /* of no unit of this host: nothing of vmtwin's */
+		check_start(r, out);
+		check_failures(f, r, out);
+		if (!u && r->unit[0])
+			cf_say(out, CF_WARNING,
+			       "resource %s belongs to unit '%s', which has no file on this host: "
+			       "it can't run here; copy the file from the other host",
+			       r->id, r->unit);
+		if (u && u < f->unit + f->named)
+			check_resource(f, r, u, out);
+	}
+}

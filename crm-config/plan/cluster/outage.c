@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What an outage of the network costs the guests. */
+#include "crm-config/plan/cib/outage.h"
+
+#include "crm-config/plan/cluster/parts.h"
+
+static unsigned count_rings(const struct cf_corosync *c)
+{
+	unsigned rings = 0;
+	for (int i = 0; c->node_count > 0 && i < CF_LINKS_MAX; i++)
+		rings += c->node[0].addr[i][0] != '\0';
+	return rings;
+}
+
+void cf_check_outage(const struct cf_facts *f, struct cf_findings *out)
+{
+	const char *obstacle = NULL;
+	if (f->named == 0 || count_rings(f->corosync) != 1)
+		return;
+	for (unsigned i = 0; i < f->named && !obstacle; i++)
+		obstacle = cf_pause_obstacle(f->cib, f->host, f->unit[i].name);
+	/* Only what `vmtwin setup` would change is worth a warning. */
+	bool due = obstacle && f->model && f->model->site.has_file && cf_uses_vmtwin(f) &&
+		   f->corosync->node_count == CF_HOSTS && !cf_outage_obstacle(f->cib, f->host);
+	cf_say(out, due ? CF_WARNING : CF_OK,
+	       "the hosts have one ring: when its switch is away, %s%s. A direct cable keeps them "
+	       "running: `pcs cluster link add %s=ADDRESS %s=ADDRESS`",
+	       obstacle ? "VMs may be restarted, because " : "all VMs stand still until it is back",
+	       obstacle ? obstacle : "", f->unit[0].hosts[0], f->unit[0].hosts[1]);
+}

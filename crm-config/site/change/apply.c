@@ -1,0 +1,499 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "crm-config/site/change/apply.h"
+
+#include <ctype.h>
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/conf/conffile.h"
+#include "base/conf/digest.h"
+#include "base/unit_paths.h"
+#include "crm-config/site/change/files.h"
+#include "crm-config/site/change/live.h"
+#include "crm-config/site/change/precheck.h"
+#include "crm-config/plan/cib/applied.h"
+#include "crm-config/plan/cib/bind.h"
+#include "crm-config/plan/cib/element.h"
+#include "crm-config/plan/cib/fall_back.h"
+#include "crm-config/plan/cib/merge.h"
+#include "crm-config/plan/cib/nvset.h"
+#include "crm-config/plan/cib/outage.h"
+#include "crm-config/plan/cib/owned.h"
+#include "crm-config/plan/cib/read.h"
+#include "crm-config/plan/cib/selection.h"
+#include "cluster/errand/ask.h"
+
+#define ERRAND_MS 5000
+#define OLDER "vmtwind on %s is of an older release, or does not run"
+
+struct apply {
+	struct cf_apply *job;
+	struct cf_files files;
+	struct vt_fail unread; /* why they can't be read */
+	struct cf_model m;
+	struct cf_wanted wanted;
+	struct vt_cluster_timing timing; /* of corosync */
+	xmlDoc *before, *after;
+	struct cf_cib cib, cib_after;
+	struct cf_findings findings;
+	char text[VT_CONF_FILE_MAX];
+};
+
+/* ---- what is wanted -------------------------------------------------------------------------- */
+
+static bool uses_twin(const struct cf_cib *cib)
+{
+	for (unsigned i = 0; i < cib->devices; i++)
+		if (cib->device[i].vmtwin)
+			return true;
+	return false;
+}
+
+/* A cluster that is fenced by what somebody else has configured stays so; the check below looks at
+ * it. */
+static int look_at_fencing(struct apply *a, struct vt_fail *fail)
+{
+	bool drbd = false;
+	for (unsigned i = 0; i < a->m.units; i++)
+		drbd |= a->m.unit[i].conf.drbd;
+	if (drbd && uses_twin(&a->cib))
+		return vt_fail(fail, -EPERM,
+			       "fence_vmtwin is configured, but a unit has storage = drbd. "
+			       "fence_vmtwin relies on leases, which DRBD does not have. Configure "
+			       "power fencing for both hosts, and first delete the device of "
+			       "fence_vmtwin with pcs stonith delete");
+	if ((!a->wanted.site && !drbd) || cf_model_can_fence(&a->m, fail) == 0)
+		return 0;
+	bool said = false;
+	for (int l = 0; l < CF_FENCE_LEVELS; l++)
+		for (int h = 0; h < CF_HOSTS; h++)
+			said |= a->m.site.power[l][h].agent[0] != '\0';
+	if (drbd || said || cf_model_fences_itself(&a->m) || a->cib.devices == 0)
+		return -EPERM;
+	fprintf(a->job->out,
+		"The unit files do not contain any fencing: the configured fence devices stay "
+		"unchanged.\n");
+	a->wanted.site = false;
+	return 0;
+}
+
+/* One storage is not changed into the other under a VM. */
+static int look_at_storage(const struct apply *a, struct vt_fail *fail)
+{
+	char id[VT_UNIT_NAME_MAX + 32];
+	for (unsigned i = 0; i < a->m.units; i++) {
+		const struct cf_unit *u = &a->m.unit[i];
+		snprintf(id, sizeof id, "%s-%s-clone", u->conf.name,
+			 u->conf.drbd ? "mirror" : "drbd");
+		if (a->wanted.unit[i] &&
+		    cf_child_of_id(cf_section(a->before, "resources"), "clone", id))
+			return vt_fail(fail, -EEXIST,
+				       "unit %s is in the cluster with another storage (%s); "
+				       "remove it first: vmtwin-config remove %s",
+				       u->conf.name, id, u->conf.name);
+	}
+	return 0;
+}
+
+/* The times are those that corosync has. That its file can't be read is said by the check. */
+static void look_at_corosync(struct apply *a)
+{
+	if (a->unread.code)
+		return;
+	a->timing = cf_corosync_timing(&a->files.corosync);
+	a->wanted.timing = &a->timing;
+	struct vt_unitconf pair = {0};
+	memcpy(pair.hosts, a->m.site.host, sizeof pair.hosts);
+	const struct cf_facts facts = {.corosync = &a->files.corosync,
+				       .cib = &a->cib,
+				       .unit = &pair,
+				       .units = 1};
+	a->wanted.delay_s = cf_missing_delay_s(&facts);
+}
+
+static int follow(struct apply *a, struct vt_fail *fail)
+{
+	char id[VT_UNITS_MAX][VT_UNIT_NAME_MAX + 32];
+	const char *copies[VT_UNITS_MAX + 1] = {NULL};
+	for (unsigned i = 0, count = 0; i < a->m.units; i++) {
+		const struct vt_unitconf *u = &a->m.unit[i].conf;
+		snprintf(id[i], sizeof id[i], "%s-%s-clone", u->name, u->drbd ? "drbd" : "mirror");
+		if (a->wanted.unit[i])
+			copies[count++] = id[i];
+	}
+	return cf_follow(a->after, copies, fail);
+}
+
+/* The cluster has that host now. */
+static bool is_online(const struct apply *a, const char *host)
+{
+	const xmlNode *status = vt_xml_child(xmlDocGetRootElement(a->before), "status");
+	for (const xmlNode *n = status ? status->children : NULL; n; n = n->next)
+		if (vt_xml_is(n, "node_state") && strcmp(vt_xml_attr(n, "uname"), host) == 0)
+			return strcmp(vt_xml_attr(n, "join"), "member") == 0;
+	return false;
+}
+
+static bool knows(const char *host, const char *what)
+{
+	struct vt_fail fail = {0};
+	char *said;
+	const struct errand errand = {host, what, "", .patience_ms = ERRAND_MS};
+	int code = errand_ask(&errand, &said, &fail);
+	free(said);
+	return code == 0;
+}
+
+/* Pacemaker would ban the VM from a host whose agent lacks migrate_from. NULL: none is known. */
+static const char *find_older_host(const struct apply *a)
+{
+	const char *host[] = {a->m.site.host[0], a->m.site.host[1]};
+	if (!is_online(a, host[0]) || !is_online(a, host[1]))
+		return NULL;
+	bool first = knows(host[0], "can-move"), second = knows(host[1], "can-move");
+	/* Neither: vmtwind may not be started yet, in a new cluster. */
+	return first == second && (first || !a->job->live) ? NULL : host[first];
+}
+
+/* A VM stays as it is configured, unless --live is given. */
+static int look_at_moves(struct apply *a, struct vt_fail *fail)
+{
+	const xmlNode *resources = cf_section(a->before, "resources");
+	const char *older = NULL;
+	bool asked = false;
+	for (unsigned i = 0; i < a->m.units; i++) {
+		const struct vt_unitconf *u = &a->m.unit[i].conf;
+		const xmlNode *vm = cf_resource_of_id(resources, u->name);
+		if (!a->wanted.unit[i] || u->drbd || cf_may_migrate(vm))
+			continue;
+		if (!asked && (!vm || a->job->live)) {
+			older = find_older_host(a);
+			asked = true;
+		}
+		if (older && a->job->live)
+			return vt_fail(fail, -EPERM, OLDER "; upgrade it and start it there first",
+				       older);
+		a->wanted.restarts[i] = vm ? !a->job->live : older != NULL;
+		if (older && !vm)
+			fprintf(a->job->out,
+				"%s will move only by a shutdown and a start: " OLDER
+				". Later, run: vmtwin-config apply --live\n",
+				u->name, older);
+	}
+	a->wanted.one_move = !cf_pair_find(cf_section(a->before, "crm_config"),
+					   "cluster_property_set", "migration-limit");
+	return 0;
+}
+
+/* Resources that are hosts themselves: pacemaker_remote's, and guests. */
+static bool has_remotes(const xmlNode *in)
+{
+	for (const xmlNode *n = in ? in->children : NULL; n; n = n->next)
+		if (n->type == XML_ELEMENT_NODE &&
+		    ((vt_xml_is(n, "primitive") &&
+		      strcmp(vt_xml_attr(n, "provider"), "pacemaker") == 0 &&
+		      strcmp(vt_xml_attr(n, "type"), "remote") == 0) ||
+		     cf_pair_find(n, "meta_attributes", "remote-node") || has_remotes(n)))
+			return true;
+	return false;
+}
+
+/* A host of the cluster that has no part in the units: a third one, or one of pacemaker_remote. */
+static bool has_other_nodes(const struct apply *a)
+{
+	const xmlNode *in = cf_section(a->before, "nodes");
+	bool other = has_remotes(cf_section(a->before, "resources"));
+	for (const xmlNode *n = in ? in->children : NULL; n; n = n->next)
+		if (vt_xml_is(n, "node") && vt_xml_attr(n, "uname")[0] &&
+		    strcmp(vt_xml_attr(n, "uname"), a->m.site.host[0]) != 0 &&
+		    strcmp(vt_xml_attr(n, "uname"), a->m.site.host[1]) != 0)
+			other = true;
+	return other;
+}
+
+/* A site that has it keeps it while a host is away. One of an older release is safe with it too. */
+static bool pauses(const struct apply *a)
+{
+	const struct cf_site *site = &a->m.site;
+	if (!site->has_file || !cf_model_fences_itself(&a->m) || a->wanted.others ||
+	    cf_outage_obstacle(&a->cib, &a->files.host))
+		return false;
+	if (cf_freezes(&a->cib) || !a->wanted.site)
+		return cf_freezes(&a->cib);
+	for (int i = 0; i < CF_HOSTS; i++)
+		if (!is_online(a, site->host[i]) || !knows(site->host[i], "can-pause"))
+			return false;
+	return true;
+}
+
+static int merge(struct apply *a, struct vt_fail *fail)
+{
+	struct cf_owned owned;
+	for (unsigned i = 0; i < a->m.units; i++)
+		a->wanted.there[i] =
+		    cf_resource_of_id(cf_section(a->before, "resources"), a->m.unit[i].conf.name);
+	xmlDoc *wanted = cf_cib_build(&a->m, &a->wanted);
+	for (unsigned i = 0; wanted && a->job->stays_off && i < a->m.units; i++)
+		if (a->wanted.unit[i] && !a->wanted.there[i])
+			el_pair(cf_resource_of_id(cf_section(wanted, "resources"),
+						  a->m.unit[i].conf.name),
+				"meta_attributes", "target-role", "Stopped");
+	int rc = cf_owned_init(&owned, a->m.units) && wanted
+		     ? 0
+		     : vt_fail(fail, -ENOMEM, "out of memory");
+	for (unsigned i = 0; i < a->m.units && rc == 0; i++)
+		if (a->wanted.unit[i])
+			rc = cf_owned_add(&owned, a->before, a->m.unit[i].conf.name,
+					  a->m.unit[i].ping[0] != '\0', fail);
+	if (rc == 0 && !(a->after = xmlCopyDoc(a->before, 1)))
+		rc = vt_fail(fail, -ENOMEM, "out of memory");
+	if (rc == 0)
+		rc = cf_merge(a->after, wanted, owned.id, fail);
+	if (rc == 0 && a->wanted.site)
+		rc = cf_fall_back(a->after, &a->m, fail);
+	if (rc == 0)
+		rc = follow(a, fail);
+	if (rc == 0) {
+		cf_outage_configure(a->after, &a->m, &a->wanted);
+		cf_keep_disarmed(a->before, a->after);
+		cf_tell_ruled(a->job->errors, a->after, wanted);
+	}
+	cf_owned_free(&owned);
+	xmlFreeDoc(wanted);
+	return rc;
+}
+
+/* ---- whether it is safe ---------------------------------------------------------------------- */
+
+/* The sums of `vmtwin check`, for the configuration as it would be. */
+static enum cf_exit look_at_sums(struct apply *a, const char *verdict, struct vt_fail *fail)
+{
+	struct cf_findings *found = &a->findings;
+	if (a->unread.code || cf_cib_read(&a->cib_after, a->after, "the new CIB", &a->unread) < 0) {
+		vt_fail(fail, a->unread.code, "the times can't be checked: %s", a->unread.text);
+		return CF_EXIT_BAD;
+	}
+	cf_files_check(&a->files, &a->cib_after, found);
+	for (unsigned i = 0; i < found->count; i++)
+		if (found->list[i].severity == (found->errors ? CF_ERROR : CF_WARNING))
+			fprintf(a->job->errors, "%-8s %s\n", found->errors ? "error" : "warning",
+				found->list[i].text);
+	if (found->errors == 0)
+		return CF_EXIT_OK;
+	vt_fail(fail, -EPERM, "%s (see the errors above)", verdict);
+	return CF_EXIT_REFUSED;
+}
+
+/* The hosts may have different stores. */
+static int write_pair(void *ctx, unsigned line, const char *key, const char *value,
+		      struct vt_fail *fail)
+{
+	(void)line;
+	(void)fail;
+	if (strcmp(key, "store") != 0)
+		fprintf(ctx, "%s=%s\n", key, value);
+	return 0;
+}
+
+/* The unit's file on this host. 0 or negative errno with fail. */
+static int look_at_file(struct apply *a, const char *unit, struct cf_applied *file,
+			struct vt_fail *fail)
+{
+	char hash[VT_HASH_MAX];
+	char *said = NULL;
+	size_t size;
+	struct stat st;
+	*file = (struct cf_applied){0};
+	gethostname(file->host, sizeof file->host - 1);
+	const char *path = VT_UNIT_FILE(a->files.unit_dir, unit);
+	if (stat(path, &st) != 0)
+		return vt_fail(fail, -errno, "cannot read %s: %s", path, strerror(errno));
+	file->at = st.st_mtime;
+	int rc = vt_conf_read(path, a->text, sizeof a->text, fail);
+	FILE *out = rc == 0 ? open_memstream(&said, &size) : NULL;
+	if (rc == 0)
+		rc = out ? vt_unitconf_pairs(a->text, path, write_pair, out, fail)
+			 : vt_fail(fail, -ENOMEM, "out of memory");
+	if (out && fclose(out) != 0 && rc == 0)
+		rc = vt_fail(fail, -ENOMEM, "out of memory");
+	if (rc == 0) {
+		vt_digest_text(said, hash);
+		snprintf(file->hash, sizeof file->hash, "%.8s", hash);
+	}
+	free(said);
+	return rc;
+}
+
+/* Nothing that the other host has set is undone by an older file; and the other one will know. */
+static int look_at_age(struct apply *a, struct vt_fail *fail)
+{
+	int rc = 0;
+	for (unsigned i = 0; i < a->m.units && rc == 0; i++) {
+		const char *unit = a->m.unit[i].conf.name;
+		struct cf_applied file;
+		if (!a->wanted.unit[i])
+			continue;
+		rc = look_at_file(a, unit, &file, fail);
+		if (rc == 0 && !a->job->force)
+			rc = cf_applied_look(a->before, unit, &file, fail);
+		file.at = time(NULL);
+		if (rc == 0)
+			cf_applied_note(a->after, unit, &file);
+	}
+	return rc;
+}
+
+static bool ping_is_in_force(const struct apply *a, const struct cf_unit *u)
+{
+	char id[VT_UNIT_NAME_MAX + 16];
+	snprintf(id, sizeof id, CF_PING, u->conf.name);
+	const xmlNode *ping = cf_find_id(cf_section(a->before, "resources"), id);
+	return strcmp(cf_pair_value(ping, "instance_attributes", "host_list"), u->ping) == 0;
+}
+
+/* That vmtwind.conf can't be read is said by the check. */
+static int try_values(const struct apply *a, struct vt_fail *fail)
+{
+	int rc = 0;
+	for (unsigned i = 0; i < a->m.units && rc == 0; i++)
+		if (a->wanted.unit[i])
+			rc = cf_try_ping(&a->m.site, &a->files.corosync, &a->m.unit[i],
+					 ping_is_in_force(a, &a->m.unit[i]), a->job->errors, fail);
+	bool twin = a->wanted.twin || (a->wanted.site && cf_model_fences_itself(&a->m));
+	if (rc == 0 && twin && !a->unread.code)
+		rc = cf_try_witnesses(&a->files.host.witness, a->files.host_path, a->wanted.twin,
+				      a->job->errors, fail);
+	return rc;
+}
+
+static void show_plan(FILE *out, const struct forecast *plan)
+{
+	fprintf(out, "Pacemaker will do this:\n%s", plan->actions ? "" : "  nothing\n");
+	for (const struct forecast_action *a = plan->action; a < plan->action + plan->actions;
+	     a++) {
+		fprintf(out, "  * %c%-9s %s", toupper((unsigned char)a->word[0]),
+			a->word[0] ? a->word + 1 : "", a->subject);
+		if (a->host[0])
+			fprintf(out, " ( %s%s%s )", a->host, a->to[0] ? " -> " : "", a->to);
+		fprintf(out, "%s%s%s\n", a->reason[0] ? "  due to " : "", a->reason,
+			a->blocked ? " (blocked)" : "");
+	}
+	fflush(out);
+}
+
+/* The first VM that the change leaves off. present: the plan without it, or NULL. */
+static const char *find_stopped(const struct apply *a, const struct forecast *present)
+{
+	for (unsigned i = 0; i < a->m.units; i++) {
+		const char *vm = a->m.unit[i].conf.name;
+		if (forecast_has(a->job->plan, FORECAST_STOP, vm) &&
+		    !(present && forecast_has(present, FORECAST_STOP, vm)))
+			return vm;
+	}
+	return NULL;
+}
+
+/* The present plan can only excuse a stop, so a change that repairs a configuration without a plan
+ * is accepted. */
+static int try_plan(const struct apply *a, struct vt_fail *fail)
+{
+	a->job->plan = forecast_of(a->after, fail);
+	if (!a->job->plan)
+		return -EIO;
+	show_plan(a->job->out, a->job->plan);
+	if (!find_stopped(a, NULL))
+		return 0;
+	struct forecast *present = forecast_of(a->before, fail);
+	if (!present)
+		return -EIO;
+	const char *vm = find_stopped(a, present);
+	free(present);
+	if (!vm)
+		return 0;
+	return vt_fail(fail, -EPERM,
+		       "with these changes Pacemaker would stop the VM %s and start it nowhere; "
+		       "correct the unit's file, or, if the VM may be off, first run `pcs resource "
+		       "disable %s`",
+		       vm, vm);
+}
+
+/* ---- all of it ------------------------------------------------------------------------------- */
+
+static enum cf_exit put_into_force(struct apply *a, struct vt_fail *fail)
+{
+	struct cf_apply *job = a->job;
+	if (look_at_age(a, fail) < 0 || cf_live_verify(a->after, job->errors, fail) < 0)
+		return CF_EXIT_REFUSED;
+	enum cf_exit code = look_at_sums(a, "this configuration would be unsafe", fail);
+	if (code != CF_EXIT_OK)
+		return code;
+	if (try_plan(a, fail) < 0 ||
+	    (!job->dry_run && cf_live_change(a->before, a->after, &job->changed, fail) < 0))
+		return CF_EXIT_REFUSED;
+	fputs(job->dry_run ? "Nothing was changed (--dry-run).\n" : "Done.\n", job->out);
+	return CF_EXIT_OK;
+}
+
+static enum cf_exit change(struct apply *a, struct vt_fail *fail)
+{
+	if (cf_live_schema(a->before, fail) < 0 || look_at_fencing(a, fail) < 0 ||
+	    look_at_storage(a, fail) < 0)
+		return CF_EXIT_REFUSED;
+	a->wanted.others = has_other_nodes(a);
+	a->wanted.twin = uses_twin(&a->cib);
+	a->wanted.pauses = pauses(a);
+	look_at_corosync(a);
+	fflush(a->job->out);
+	if (look_at_moves(a, fail) < 0 || merge(a, fail) < 0 || try_values(a, fail) < 0)
+		return CF_EXIT_REFUSED;
+	if (cf_live_show(a->job->out, a->before, a->after) > 0)
+		return put_into_force(a, fail);
+	fputs("Nothing to change.\n", a->job->out);
+	fflush(a->job->out);
+	/* A unit file that has changed may have made unsafe what stays as it is. */
+	return look_at_sums(a, "with these unit files the cluster is unsafe", fail);
+}
+
+static int read_all(struct apply *a, struct vt_fail *fail)
+{
+	const struct cf_apply *job = a->job;
+	struct cf_files *files = &a->files;
+	int count = 0;
+	while (job->units && job->units[count])
+		count++;
+	files->unit_dir = job->unit_dir ? job->unit_dir : VT_UNIT_DIR;
+	files->site_path = cf_site_path(job->site_conf, files->unit_dir);
+	files->corosync_path = job->corosync_conf ? job->corosync_conf : VT_COROSYNC_CONF;
+	files->host_path = job->host_conf ? job->host_conf : VT_HOST_CONF;
+	int rc = cf_select(&a->m, &a->wanted, files->site_path, files->unit_dir, count,
+			   (char *const *)job->units, fail);
+	if (rc < 0)
+		return rc;
+	if (job->site_only)
+		memset(a->wanted.unit, 0, sizeof a->wanted.unit);
+	a->unread.code = cf_files_read(files, 0, NULL, &a->unread);
+	a->before = cf_live_read(fail);
+	return a->before ? cf_cib_read(&a->cib, a->before, "the live CIB", fail) : -EIO;
+}
+
+enum cf_exit cf_apply(struct cf_apply *job, struct vt_fail *fail)
+{
+	struct apply *a = calloc(1, sizeof *a);
+	job->changed = false;
+	job->plan = NULL;
+	if (!a) {
+		vt_fail(fail, -ENOMEM, "out of memory");
+		return CF_EXIT_BAD;
+	}
+	a->job = job;
+	enum cf_exit code = read_all(a, fail) < 0 ? CF_EXIT_BAD : change(a, fail);
+	fflush(job->out);
+	xmlFreeDoc(a->after);
+	xmlFreeDoc(a->before);
+	free(a);
+	return code;
+}

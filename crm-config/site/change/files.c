@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "crm-config/site/change/files.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/conf/conffile.h"
+#include "base/os/dir.h"
+
+static int read_corosync(struct cf_files *in, struct vt_fail *fail)
+{
+	char *text = malloc(CF_CIB_BYTES_MAX);
+	int rc = text ? vt_conf_read(in->corosync_path, text, CF_CIB_BYTES_MAX, fail)
+		      : vt_fail(fail, -ENOMEM, "out of memory");
+	if (rc == -ENOENT)
+		vt_fail(fail, rc,
+			"%s does not exist; give corosync's file with --corosync-conf FILE",
+			in->corosync_path);
+	if (rc == 0)
+		rc = cf_corosync_parse(&in->corosync, text, in->corosync_path, fail);
+	if (rc < 0)
+		memset(&in->corosync, 0, sizeof in->corosync);
+	free(text);
+	return rc;
+}
+
+static bool have_unit(const struct cf_files *in, const char *name)
+{
+	for (unsigned i = 0; i < in->units; i++)
+		if (strcmp(in->unit[i].name, name) == 0)
+			return true;
+	return false;
+}
+
+static int add_unit(struct cf_files *in, const char *name, struct vt_fail *fail)
+{
+	if (in->units == VT_UNITS_MAX)
+		return vt_fail(fail, -EINVAL, "more than %d units", VT_UNITS_MAX);
+	int rc = vt_unitconf_load(&in->unit[in->units], in->unit_dir, name, fail);
+	if (rc == -ENOENT)
+		return vt_fail(fail, rc, "no unit '%s' in %s", name, in->unit_dir);
+	if (rc == 0)
+		in->units++;
+	return rc;
+}
+
+static int add_all_units(struct cf_files *in, struct vt_fail *fail)
+{
+	char **names;
+	int n = vt_unit_files(in->unit_dir, &names);
+	if (n < 0)
+		return vt_fail(fail, n, "cannot read %s: %s", in->unit_dir, strerror(-n));
+	int rc = 0;
+	for (int i = 0; i < n && rc == 0; i++)
+		if (!have_unit(in, names[i]))
+			rc = add_unit(in, names[i], fail);
+	vt_unit_files_free(names, n);
+	if (rc < 0)
+		return rc;
+	rc = in->site_path ? vt_unitconf_load_site(&in->site, in->site_path, fail) : -ENOENT;
+	if (rc == -ENOENT && in->units > 0)
+		return 0;
+	if (rc == -ENOENT)
+		rc = vt_fail(fail, -ENOENT,
+			     "no unit in %s, so there is nothing to check; make one with `vmtwin "
+			     "protect VM`",
+			     in->unit_dir);
+	return rc;
+}
+
+/* What the files mean together, which only DRBD asks for. That they contradict each other is said
+ * where that is missed. */
+static void read_model(struct cf_files *in)
+{
+	struct vt_fail fail = {.code = 0};
+	bool drbd = false;
+	for (unsigned i = 0; i < in->units; i++)
+		drbd |= in->unit[i].drbd;
+	in->has_model = drbd && cf_model_load(&in->model, in->site_path, in->unit_dir, &fail) == 0;
+	if (drbd && !in->has_model)
+		snprintf(in->model_trouble, sizeof in->model_trouble, "%s", fail.text);
+}
+
+/* Those named first, then all others: fencing waits for the longest lease of all. */
+static int read_units(struct cf_files *in, int count, char **names, struct vt_fail *fail)
+{
+	int rc = 0;
+	for (int i = 0; i < count && rc == 0; i++)
+		if (!have_unit(in, names[i]))
+			rc = add_unit(in, names[i], fail);
+	unsigned named = in->units;
+	if (rc == 0)
+		rc = add_all_units(in, fail);
+	in->named = count > 0 ? named : in->units;
+	if (rc == 0)
+		read_model(in);
+	return rc;
+}
+
+int cf_files_read(struct cf_files *in, int count, char **names, struct vt_fail *fail)
+{
+	int rc = read_corosync(in, fail);
+	if (rc == 0)
+		rc = vt_hostconf_load(&in->host, in->host_path, fail);
+	return rc == 0 ? read_units(in, count, names, fail) : rc;
+}
+
+int cf_files_read_present(struct cf_files *in, struct vt_fail *fail)
+{
+	int rc = read_corosync(in, fail);
+	if (rc == 0 || rc == -ENOENT)
+		rc = vt_hostconf_load(&in->host, in->host_path, fail);
+	if (rc == 0)
+		rc = read_units(in, 0, NULL, fail);
+	return rc == -ENOENT ? 0 : rc;
+}
+
+struct cf_facts cf_files_facts(const struct cf_files *in, const struct cf_cib *cib)
+{
+	return (struct cf_facts){.corosync = &in->corosync,
+				 .cib = cib,
+				 .host = &in->host,
+				 .unit = in->unit,
+				 .units = in->units,
+				 .named = in->named,
+				 .model = in->has_model ? &in->model : NULL,
+				 .model_trouble = in->model_trouble[0] ? in->model_trouble : NULL};
+}
+
+void cf_files_check(const struct cf_files *in, const struct cf_cib *cib, struct cf_findings *out)
+{
+	struct cf_facts facts = cf_files_facts(in, cib);
+	if (in->units == 0) {
+		facts.unit = &in->site;
+		facts.units = 1;
+	}
+	cf_check(&facts, out);
+}

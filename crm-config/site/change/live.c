@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "crm-config/site/change/live.h"
+
+#include <stdlib.h>
+
+#include "crm-config/plan/cib/cib.h"
+#include "crm-config/plan/cib/normal.h"
+#include "crm-config/plan/cib/nvset.h"
+#include "cluster/pacemaker/ask.h"
+#include "cluster/pacemaker/patch.h"
+
+#define SCHEMA "pacemaker-"
+#define SCHEMA_MAJOR 3 /* the first that has Promoted as a role */
+#define SCHEMA_MINOR 7
+
+xmlDoc *cf_live_read(struct vt_fail *fail)
+{
+	struct vt_fail why = {0};
+	char *text = pacemaker_ask_cib(PACEMAKER_PATIENT_MS, &why);
+	xmlDoc *doc = text ? cf_tree_parse(text, "the output of cibadmin", fail) : NULL;
+	if (!text)
+		vt_fail(fail, why.code, "the cluster's configuration can't be read: %s", why.text);
+	free(text);
+	return doc;
+}
+
+int cf_live_schema(const xmlDoc *doc, struct vt_fail *fail)
+{
+	const xmlNode *root = xmlDocGetRootElement((xmlDoc *)doc);
+	const char *schema = vt_xml_attr(root, "validate-with");
+	unsigned major = 0, minor = 0;
+	if (sscanf(schema, SCHEMA "%u.%u", &major, &minor) !=
+	    2) /* "pacemaker-next", "none": crm_verify has the last word */
+		return 0;
+	if (major > SCHEMA_MAJOR || (major == SCHEMA_MAJOR && minor >= SCHEMA_MINOR))
+		return 0;
+	return vt_fail(fail, -EPROTO,
+		       "the cluster's configuration uses the old schema %s, which does not support "
+		       "promoted resources as vmtwin-config writes them (" SCHEMA
+		       "%d.%d or newer is needed, and an upgrade of Pacemaker does not change it): "
+		       "run cibadmin --upgrade --force on one host, check the result (crm_verify "
+		       "-L), and run this command again",
+		       schema, SCHEMA_MAJOR, SCHEMA_MINOR);
+}
+
+unsigned cf_live_show(FILE *out, const xmlDoc *before, const xmlDoc *after)
+{
+	struct cf_lines from = cf_normal(before), to = cf_normal(after);
+	unsigned changes = cf_lines_diff(out, &from, &to);
+	cf_lines_free(&from);
+	cf_lines_free(&to);
+	fflush(out);
+	return changes;
+}
+
+/* The status as it is when all is well: each host is there, nothing runs. What is wrong with the
+ * cluster at the moment (a host that waits for its fencing, a stop that failed) is no mistake of
+ * the configuration, and a correct one may be the way out of it. */
+static bool suppose_all_is_well(xmlDoc *doc)
+{
+	static const char *const state[][2] = {{"in_ccm", "true"},
+					       {"crmd", "online"},
+					       {"join", "member"},
+					       {"expected", "member"}};
+	xmlNode *root = xmlDocGetRootElement(doc), *status = vt_xml_child(root, "status");
+	const xmlNode *nodes = cf_section(doc, "nodes");
+	if (status) {
+		xmlUnlinkNode(status);
+		xmlFreeNode(status);
+	}
+	status = xmlNewChild(root, NULL, (const xmlChar *)"status", NULL);
+	bool ok = status && xmlSetProp(root, (const xmlChar *)"have-quorum", (const xmlChar *)"1");
+	for (const xmlNode *n = nodes ? nodes->children : NULL; n && ok; n = n->next) {
+		if (!vt_xml_is(n, "node") || strcmp(vt_xml_attr(n, "type"), "remote") == 0)
+			continue;
+		xmlNode *s = xmlNewChild(status, NULL, (const xmlChar *)"node_state", NULL);
+		ok = s &&
+		     xmlSetProp(s, (const xmlChar *)"id", (const xmlChar *)vt_xml_attr(n, "id")) &&
+		     xmlSetProp(s, (const xmlChar *)"uname",
+				(const xmlChar *)vt_xml_attr(n, "uname"));
+		for (size_t i = 0; i < sizeof state / sizeof state[0] && ok; i++)
+			ok = xmlSetProp(s, (const xmlChar *)state[i][0],
+					(const xmlChar *)state[i][1]);
+	}
+	return ok;
+}
+
+static bool is_set_anywhere(const xmlNode *config, const char *name)
+{
+	for (const xmlNode *set = config ? config->children : NULL; set; set = set->next)
+		if (vt_xml_is(set, "cluster_property_set") && cf_pair(set, name))
+			return true;
+	return false;
+}
+
+/* Beside the older name, in each set that has it, the same value by the newer one. */
+static bool say_again(xmlNode *config, const struct cf_names *names)
+{
+	bool ok = true;
+	unsigned number = 0;
+	for (xmlNode *set = config->children; set; set = set->next) {
+		const xmlNode *old =
+		    vt_xml_is(set, "cluster_property_set") ? cf_pair(set, names->before) : NULL;
+		xmlNode *again =
+		    old ? xmlNewChild(set, NULL, (const xmlChar *)"nvpair", NULL) : NULL;
+		char id[96];
+		if (!old)
+			continue;
+		snprintf(id, sizeof id, "vmtwin-config-%s-%u", names->now, number++);
+		ok = ok && again && xmlSetProp(again, (const xmlChar *)"id", (const xmlChar *)id) &&
+		     xmlSetProp(again, (const xmlChar *)"name", (const xmlChar *)names->now) &&
+		     xmlSetProp(again, (const xmlChar *)"value",
+				(const xmlChar *)vt_xml_attr(old, "value"));
+	}
+	return ok;
+}
+
+/* A newer crm_verify ends with an error at the older name of a property, though it is valid: it
+ * gets both names, and takes the newer. */
+static bool say_by_both_names(xmlDoc *doc)
+{
+	xmlNode *config = cf_section(doc, "crm_config");
+	bool ok = true;
+	for (int i = 0; i < CF_RENAMED && config; i++)
+		if (!is_set_anywhere(config, cf_renamed[i].now))
+			ok = ok && say_again(config, &cf_renamed[i]);
+	return ok;
+}
+
+int cf_live_verify(const xmlDoc *doc, FILE *remarks, struct vt_fail *fail)
+{
+	xmlDoc *alone = xmlCopyDoc((xmlDoc *)doc, 1);
+	int rc = alone && suppose_all_is_well(alone) && say_by_both_names(alone)
+		     ? pacemaker_verify(alone, remarks, fail)
+		     : vt_fail(fail, -ENOMEM, "out of memory");
+	xmlFreeDoc(alone);
+	if (rc != PACEMAKER_REFUSED)
+		return rc;
+	return vt_fail(fail, -EINVAL,
+		       "Pacemaker finds errors in the new configuration (see crm_verify's output "
+		       "above)");
+}
+
+static bool same_configuration(const xmlDoc *a, const xmlDoc *b)
+{
+	xmlBuffer *text[2] = {xmlBufferCreate(), xmlBufferCreate()};
+	const xmlDoc *doc[2] = {a, b};
+	bool ok = text[0] && text[1];
+	for (int i = 0; i < 2 && ok; i++) {
+		xmlNode *in = vt_xml_child(xmlDocGetRootElement((xmlDoc *)doc[i]), "configuration");
+		ok = in && xmlNodeDump(text[i], (xmlDoc *)doc[i], in, 0, 0) > 0;
+	}
+	ok = ok && xmlStrEqual(xmlBufferContent(text[0]), xmlBufferContent(text[1]));
+	xmlBufferFree(text[0]);
+	xmlBufferFree(text[1]);
+	return ok;
+}
+
+/* The live one is what was looked at. */
+static int still(const xmlDoc *before, struct vt_fail *fail)
+{
+	xmlDoc *now = cf_live_read(fail);
+	if (!now)
+		return -EIO;
+	bool same = same_configuration(before, now);
+	xmlFreeDoc(now);
+	return same ? 0
+		    : vt_fail(fail, -EAGAIN,
+			      "somebody else has changed the cluster's configuration in the "
+			      "meantime; run this command again");
+}
+
+/* And now it is what was meant. */
+static int is_in_force(const xmlDoc *after, struct vt_fail *fail)
+{
+	xmlDoc *now = cf_live_read(fail);
+	if (!now)
+		return -EIO;
+	struct cf_lines want = cf_normal(after), has = cf_normal(now);
+	bool same = cf_lines_same(&want, &has);
+	cf_lines_free(&want);
+	cf_lines_free(&has);
+	xmlFreeDoc(now);
+	return same ? 0
+		    : vt_fail(fail, -EIO,
+			      "the cluster's configuration is now different from what was "
+			      "intended; somebody else may have changed it at the same moment: run "
+			      "this command again at once");
+}
+
+static int send_patch(const xmlDoc *patch, bool *changed, struct vt_fail *fail)
+{
+	struct vt_fail why = {0};
+	int rc = pacemaker_patch(patch, &why);
+	*changed |= rc == 0 || rc == PACEMAKER_LATE;
+	if (rc == PACEMAKER_LATE)
+		return vt_fail(fail, rc,
+			       "%s, so it is unknown whether the change was made; run this command "
+			       "again",
+			       why.text);
+	return rc == 0 ? 0
+		       : vt_fail(fail, rc, "the cluster does not accept the change: %s", why.text);
+}
+
+int cf_live_change(const xmlDoc *before, const xmlDoc *after, bool *changed, struct vt_fail *fail)
+{
+	xmlDoc *patch = pacemaker_make_patch(before, after, fail);
+	int rc = patch ? still(before, fail) : -EIO;
+	if (rc == 0)
+		rc = send_patch(patch, changed, fail);
+	xmlFreeDoc(patch);
+	return rc == 0 ? is_in_force(after, fail) : rc;
+}

@@ -1,0 +1,245 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "crm-config/site/change/remove.h"
+
+#include <stdlib.h>
+
+#include "crm-config/site/change/live.h"
+#include "crm-config/plan/cib/build.h"
+#include "crm-config/plan/cib/merge.h"
+#include "crm-config/plan/cib/owned.h"
+#include "cluster/pacemaker/ask.h"
+#include "cluster/pacemaker/change.h"
+#include "cluster/pacemaker/forecast.h"
+
+#define STOP_LIMIT_S 600 /* a guest may take its time */
+
+struct removal {
+	struct cf_remove *job;
+	const char *unit;
+	struct cf_owned owned;
+	xmlDoc *before, *after;
+	struct pacemaker_view *view;
+};
+
+/* Each stop changes the CIB, so it is read anew for each step. after is a copy to work on. */
+static int read_cib(struct removal *r, struct vt_fail *fail)
+{
+	xmlFreeDoc(r->before);
+	xmlFreeDoc(r->after);
+	r->before = cf_live_read(fail);
+	r->after = r->before ? xmlCopyDoc(r->before, 1) : NULL;
+	return r->after ? 0 : r->before ? vt_fail(fail, -ENOMEM, "out of memory") : -EIO;
+}
+
+/* ---- where it runs --------------------------------------------------------------------------- */
+
+static int look(struct removal *r, struct vt_fail *fail)
+{
+	free(r->view);
+	r->view = pacemaker_ask(PACEMAKER_PATIENT_MS, fail);
+	return r->view ? 0 : -EIO;
+}
+
+static int settle(struct removal *r, struct vt_fail *fail)
+{
+	pacemaker_wait_idle(STOP_LIMIT_S, NULL); /* it may be busy with something else */
+	return look(r, fail);
+}
+
+/* A host on which the resource or clone is active, or promoted. NULL: there is none. */
+static const char *host_of(const struct pacemaker_view *v, const char *id, bool promoted)
+{
+	for (const struct pacemaker_resource *i = v->resource; i < v->resource + v->resources; i++)
+		if ((strcmp(i->id, id) == 0 || strcmp(i->clone, id) == 0) && i->node[0] &&
+		    (i->promoted || !promoted))
+			return i->node;
+	return NULL;
+}
+
+/* The last host is the one that has the VM, or the copy from which it would be started. */
+static void note_results(const struct removal *r)
+{
+	char drbd[VT_UNIT_NAME_MAX + 16];
+	const char *last = host_of(r->view, r->unit, false);
+	snprintf(drbd, sizeof drbd, CF_DRBD, r->unit);
+	for (const char *const *id = r->owned.id; *id; id++) {
+		last = last ? last : host_of(r->view, *id, true);
+		r->job->drbd |= strcmp(*id, drbd) == 0;
+	}
+	vt_xml_copy(r->job->last, sizeof r->job->last, last ? last : "");
+}
+
+/* ---- stopping it ----------------------------------------------------------------------------- */
+
+static int disable(const struct removal *r, const char *id, struct vt_fail *fail)
+{
+	struct vt_fail why = {0};
+	if (pacemaker_enable(id, false, &why) == 0)
+		return 0;
+	return vt_fail(fail, why.code,
+		       "unit %s: resource %s can't be stopped: %s; nothing was deleted", r->unit,
+		       id, why.text);
+}
+
+static int need_stopped(const struct removal *r, const char *id, struct vt_fail *fail)
+{
+	const char *clone = r->job->drbd ? "drbd-clone" : "mirror-clone";
+	if (!host_of(r->view, id, false))
+		return 0;
+	fprintf(r->job->errors,
+		"To start the unit again, run:\n"
+		"  pcs resource clear %s-%s\n"
+		"  pcs resource enable %s %s-%s\n"
+		"  vmtwin-config apply %s\n",
+		r->unit, clone, r->unit, r->unit, clone, r->unit);
+	return vt_fail(fail, -EBUSY,
+		       "unit %s: %s does not stop; nothing was deleted. To see why, run `pcs "
+		       "status`. Then run this command again",
+		       r->unit, id);
+}
+
+static int stop_vm(struct removal *r, struct vt_fail *fail)
+{
+	if (!cf_resource_of_id(cf_section(r->before, "resources"), r->unit))
+		return 0;
+	if (disable(r, r->unit, fail) < 0 || settle(r, fail) < 0)
+		return -EIO;
+	return need_stopped(r, r->unit, fail);
+}
+
+/* What follows the unit's copy, an address for example, must not stop with it. If the change
+ * fails, it is only off until the unit is gone. */
+static int let_followers_go(struct removal *r, struct vt_fail *fail)
+{
+	int rc = read_cib(r, fail);
+	if (rc == 0 && cf_follow_no_more(r->after, r->owned.id))
+		cf_live_change(r->before, r->after, &r->job->changed, NULL);
+	return rc;
+}
+
+/* The bans are deleted with the unit. */
+static int stop_secondaries(struct removal *r, struct vt_fail *fail)
+{
+	const struct pacemaker_view *v = r->view;
+	bool any = false;
+	for (const char *const *id = r->owned.id; *id; id++)
+		for (const struct pacemaker_resource *i = v->resource;
+		     i < v->resource + v->resources; i++)
+			if (strcmp(i->clone, *id) == 0 && i->node[0] && !i->promoted &&
+			    host_of(v, *id, true))
+				any |= pacemaker_ban(*id, i->node, NULL) == 0;
+	return any ? settle(r, fail) : 0;
+}
+
+static int stop_clones(struct removal *r, struct vt_fail *fail)
+{
+	for (const char *const *id = r->owned.id; *id; id++)
+		if (cf_child_of_id(cf_section(r->before, "resources"), "clone", *id) &&
+		    disable(r, *id, fail) < 0)
+			return -EIO;
+	int rc = settle(r, fail);
+	for (const char *const *id = r->owned.id; *id && rc == 0; id++)
+		rc = need_stopped(r, *id, fail);
+	return rc;
+}
+
+/* The host that had the VM stops last, and so keeps the good copy. */
+static bool stop_all(struct removal *r, struct vt_fail *fail)
+{
+	fprintf(r->job->out, "unit %s: waiting for its VM and its %s to stop\n", r->unit,
+		r->job->drbd ? "DRBD device" : "mirror");
+	fflush(r->job->out);
+	r->job->changed = true;
+	return stop_vm(r, fail) == 0 && let_followers_go(r, fail) == 0 &&
+	       stop_secondaries(r, fail) == 0 && stop_clones(r, fail) == 0;
+}
+
+/* ---- deleting it ----------------------------------------------------------------------------- */
+
+static int take_out(const struct removal *r, struct vt_fail *fail)
+{
+	if (r->owned.count > 0 && cf_take_out(r->after, r->owned.id))
+		return 0;
+	return vt_fail(fail, -ENOENT,
+		       "the cluster has no resource of unit '%s'; to list the resources, run `pcs "
+		       "status`",
+		       r->unit);
+}
+
+/* Before anything is stopped: would the cluster take what is left? */
+static int try_without(const struct removal *r, struct vt_fail *why)
+{
+	int rc = cf_live_verify(r->after, r->job->errors, why);
+	if (rc == -EINVAL && cf_live_verify(r->before, r->job->errors, NULL) < 0)
+		return vt_fail(why, rc,
+			       "Pacemaker finds errors in the present configuration (see "
+			       "crm_verify's output above): correct these first");
+	if (rc == -EINVAL)
+		return vt_fail(why, rc,
+			       "something else in the configuration refers to its resources (by an "
+			       "id-ref; see crm_verify's output above): remove that first");
+	struct forecast *plan = rc == 0 ? forecast_of(r->after, why) : NULL;
+	if (!plan)
+		return -EIO;
+	if (forecast_has(plan, FORECAST_FENCE, NULL))
+		rc = vt_fail(why, -EBUSY,
+			     "a host is waiting for its fencing, and it is unknown what runs there "
+			     "(pcs status): make sure that it is fenced first");
+	free(plan);
+	return rc;
+}
+
+static enum cf_exit prepare(struct removal *r, struct vt_fail *fail)
+{
+	struct vt_fail why = {0};
+	if (read_cib(r, fail) < 0)
+		return CF_EXIT_BAD;
+	if (cf_live_schema(r->before, fail) < 0 ||
+	    cf_owned_add(&r->owned, r->before, r->unit, false, fail) < 0)
+		return CF_EXIT_REFUSED;
+	if (take_out(r, fail) < 0)
+		return CF_EXIT_BAD;
+	if (try_without(r, &why) < 0 || look(r, &why) < 0) {
+		vt_fail(fail, why.code, "unit %s can't be removed: %s", r->unit, why.text);
+		return CF_EXIT_REFUSED;
+	}
+	note_results(r);
+	return CF_EXIT_OK;
+}
+
+static enum cf_exit carry_out(struct removal *r, struct vt_fail *fail)
+{
+	struct vt_fail why = {0};
+	if (!stop_all(r, fail))
+		return CF_EXIT_REFUSED;
+	if (read_cib(r, fail) < 0 || take_out(r, fail) < 0)
+		return CF_EXIT_BAD;
+	/* Somebody else's constraints of these resources go too, and may be wanted again. */
+	cf_live_show(r->job->out, r->before, r->after);
+	if (cf_live_change(r->before, r->after, &r->job->changed, &why) == 0)
+		return CF_EXIT_OK;
+	vt_fail(fail, why.code,
+		"unit %s is stopped, but may still be in the cluster's configuration: %s", r->unit,
+		why.text);
+	return CF_EXIT_REFUSED;
+}
+
+enum cf_exit cf_remove(struct cf_remove *job, struct vt_fail *fail)
+{
+	struct removal r = {.job = job, .unit = job->unit};
+	job->changed = job->drbd = false;
+	if (!cf_owned_init(&r.owned, 1)) {
+		vt_fail(fail, -ENOMEM, "out of memory");
+		return CF_EXIT_BAD;
+	}
+	enum cf_exit code = prepare(&r, fail);
+	if (code == CF_EXIT_OK && job->dry_run)
+		cf_live_show(job->out, r.before, r.after);
+	else if (code == CF_EXIT_OK)
+		code = carry_out(&r, fail);
+	cf_owned_free(&r.owned);
+	xmlFreeDoc(r.before);
+	xmlFreeDoc(r.after);
+	free(r.view);
+	return code;
+}

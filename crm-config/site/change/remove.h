@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Takes a unit out of the cluster. Its VM is shut down, and its data stays where it is. */
+#ifndef VMTWIN_CRM_CONFIG_SITE_CHANGE_REMOVE_H
+#define VMTWIN_CRM_CONFIG_SITE_CHANGE_REMOVE_H
+
+#include <stdio.h>
+
+#include "base/log.h"
+#include "crm-config/site/change/exit.h"
+#include "cluster/pacemaker/state.h"
+
+struct cf_remove {
+	const char *unit;
+	bool dry_run;
+	FILE *out, *errors; /* as in apply.h */
+
+	/* Results. */
+	bool changed; /* also after a failure: something was stopped or deleted, or may have been */
+	bool drbd;    /* the unit's storage */
+	char last[PACEMAKER_NAME_MAX]; /* the host with the good copy; "": it is not known */
+};
+
+enum cf_exit cf_remove(struct cf_remove *job, struct vt_fail *fail);
+
+#endif

@@ -1,0 +1,277 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vmtwin-config check: reads what the cluster is made of, looks at this host, and prints the
+ * verdict. */
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/conf/conffile.h"
+#include "base/text/json.h"
+#include "base/paths.h"
+#include "crm-config/site/config/backups.h"
+#include "crm-config/site/change/files.h"
+#include "crm-config/plan/cib/read.h"
+#include "crm-config/plan/cluster/parts.h"
+#include "crm-config/site/config/cmd.h"
+#include "crm-config/site/host/gather.h"
+#include "crm-config/site/host/mains.h"
+#include "crm-config/site/config/trials.h"
+#include "cluster/pacemaker/ask.h"
+
+/* All that is read. Large: on the heap. */
+struct input {
+	struct cf_files files;
+	const char *cib_path;	       /* NULL: the live one */
+	const char *peer, *peer_facts; /* NULL: not given */
+	/* described: a file takes the place of the running cluster */
+	bool facts_only, want_host, no_host, described, json;
+	struct cf_cib cib;
+	struct hc_facts peer_told;
+	int64_t peer_told_ms; /* this host's clock then */
+	struct cf_findings findings;
+	char text[CF_CIB_BYTES_MAX + 2];
+};
+
+/* clang-format off */
+static const char help[] =
+    "Usage: vmtwin check [--corosync-conf FILE] [--cib FILE]\n"
+    "                    [--host-conf FILE] [--unit-dir DIR] [--site-conf FILE]\n"
+    "                    [--host | --no-host] [--peer HOST]\n"
+    "                    [--peer-facts FILE] [--json] [UNIT...]\n"
+    "       vmtwin check --facts\n\n"
+    "Calculates whether the times of leases, fencing, quorum and operations fit\n"
+    "together, shows each sum, and reports what is unsafe. Also checks this host and\n"
+    "its connection to the other one: versions, clock, names, rings, disks, VMs,\n"
+    "services. For each VM that would come to this host, libvirt starts and ends a\n"
+    "paused copy. Nothing is changed. With UNIT: only the findings about these units\n"
+    "and about the whole cluster. `vmtwin-config check` is the same command.\n\n"
+    "  --corosync-conf FILE  default " VT_COROSYNC_CONF "\n"
+    "  --cib FILE            output of `cibadmin -Q`; default: the running cluster's\n"
+    "  --host-conf FILE      default " VT_HOST_CONF "\n"
+    "  --unit-dir DIR        default " VT_UNIT_DIR "\n"
+    "  --site-conf FILE      default " VT_SITE_CONF "; with --unit-dir: none\n"
+    "  --no-host             only the sums; this is the default with --cib and\n"
+    "                        --corosync-conf\n"
+    "  --host                check this host even then\n"
+    "  --peer HOST           check the connection to this host only\n"
+    "  --json                for programs\n"
+    "  --facts               only print this host's facts, which the other host can\n"
+    "                        compare with its own\n"
+    "  --peer-facts FILE     compare with these facts of the other host; - stands for\n"
+    "                        standard input:\n"
+    "                        ssh HOST vmtwin check --facts |\n"
+    "                          vmtwin check --peer-facts -\n\n"
+    "Exit codes: 0 all is well (or warnings only), 1 something is unsafe, 2 wrong\n"
+    "usage or an input can't be read.\n";
+/* clang-format on */
+
+static int read_live_cib(struct input *in, struct vt_fail *fail)
+{
+	struct vt_fail why = {0};
+	char *text = pacemaker_ask_cib(PACEMAKER_PATIENT_MS, &why);
+	int rc = text ? cf_cib_parse(&in->cib, text, "the live CIB", fail)
+		      : vt_fail(fail, why.code,
+				"the live CIB can't be read: %s; or use a CIB that was saved to "
+				"a file: --cib FILE",
+				why.text);
+	free(text);
+	return rc;
+}
+
+static int read_cib(struct input *in, struct vt_fail *fail)
+{
+	if (!in->cib_path)
+		return read_live_cib(in, fail);
+	int rc = vt_conf_read(in->cib_path, in->text, sizeof in->text, fail);
+	if (rc == -ENOENT)
+		return vt_fail(fail, rc, "%s does not exist; create it with `cibadmin -Q >FILE`",
+			       in->cib_path);
+	return rc < 0 ? rc : cf_cib_parse(&in->cib, in->text, in->cib_path, fail);
+}
+
+static const char *const severity[] =
+    {[CF_OK] = "ok", [CF_WARNING] = "warning", [CF_ERROR] = "error"};
+
+static void print_json(const struct cf_findings *found)
+{
+	struct json_object *document = vt_json_begin(), *list = vt_json_array(document, "findings");
+	for (unsigned i = 0; i < found->count; i++) {
+		struct json_object *to = vt_json_element(list);
+		vt_json_text(to, "severity", severity[found->list[i].severity]);
+		vt_json_text(to, "text", found->list[i].text);
+	}
+	vt_json_number(document, "errors", found->errors);
+	vt_json_number(document, "warnings", found->warnings);
+	vt_json_end(document, stdout);
+}
+
+static void print_text(const struct cf_findings *found)
+{
+	for (unsigned i = 0; i < found->count; i++)
+		printf("%-8s %s\n", severity[found->list[i].severity], found->list[i].text);
+	if (found->count == CF_FINDINGS_MAX)
+		printf("%-8s more findings than can be shown; correct these first, or check single "
+		       "units\n",
+		       "warning");
+	printf("%u errors, %u warnings\n", found->errors, found->warnings);
+}
+
+static int print(const struct input *in)
+{
+	(in->json ? print_json : print_text)(&in->findings);
+	return in->findings.errors ? CF_EXIT_REFUSED : CF_EXIT_OK;
+}
+
+/* ---- this host ------------------------------------------------------------------------------- */
+
+/* The other host's facts, from a file or standard input. */
+static int read_peer_facts(struct input *in, struct vt_fail *fail)
+{
+	bool piped = strcmp(in->peer_facts, "-") == 0;
+	struct stat st;
+	int rc =
+	    vt_conf_read(piped ? "/dev/stdin" : in->peer_facts, in->text, HC_FACTS_BYTES_MAX, fail);
+	in->peer_told_ms = hc_wall_ms();
+	/* a file was written when it was told, by this host's clock */
+	if (!piped && stat(in->peer_facts, &st) == 0)
+		in->peer_told_ms =
+		    (int64_t)st.st_mtim.tv_sec * 1000 + st.st_mtim.tv_nsec / (long)VT_NS_PER_MS;
+	if (rc == -ENOENT)
+		return vt_fail(fail, rc,
+			       "%s does not exist; create it on the other host with `vmtwin check "
+			       "--facts >FILE`",
+			       in->peer_facts);
+	return rc < 0 ? rc
+		      : hc_facts_parse(&in->peer_told, in->text,
+				       piped ? "standard input" : in->peer_facts, fail);
+}
+
+static struct hc_host *gather(const struct input *in, struct vt_fail *fail)
+{
+	struct cf_facts facts = cf_files_facts(&in->files, &in->cib);
+	struct hc_wish wish = {.unit_dir = in->files.unit_dir,
+			       .corosync_path = in->files.corosync_path,
+			       .host_path = in->files.host_path,
+			       .peer = in->peer,
+			       .facts_only = in->facts_only};
+	return hc_gather(&facts, &wish, fail);
+}
+
+/* Only the other host's BMC: one that shares a network port cannot be reached by its own host. */
+static void check_mains(const struct cf_files *files, const char *self, struct cf_findings *out)
+{
+	static struct cf_model model; /* large */
+	char text[VT_ADVICE_MAX];
+	if (cf_model_load(&model, files->site_path, files->unit_dir, NULL) < 0)
+		return;
+	int peer = strcmp(model.site.host[0], self) == 0;
+	if (hc_mains_warning(&model.site.power[0][peer], model.site.host[peer], text))
+		cf_say(out, CF_WARNING, "%s", text);
+}
+
+/* Adds what there is to say of this host. 0 or negative errno. */
+static int check_host(struct input *in, struct vt_fail *fail)
+{
+	struct cf_facts facts = cf_files_facts(&in->files, &in->cib);
+	struct hc_peer peer = {.facts = in->peer_facts ? &in->peer_told : NULL,
+			       .here_ms = in->peer_told_ms};
+	struct hc_host *host = gather(in, fail);
+	if (!host)
+		return fail->code;
+	hc_check(&facts, host, &peer, &in->findings);
+	if (!in->described && host->vms.told == HC_TOLD && !host->vms.trouble[0])
+		cf_check_by_trials(&facts, in->files.host_path, &in->findings);
+	if (!in->described)
+		cf_check_backups(&facts, host, !in->peer_facts, &in->findings);
+	if (!in->described)
+		check_mains(&in->files, host->own.host, &in->findings);
+	hc_gather_free(host);
+	return 0;
+}
+
+static int print_facts(struct input *in)
+{
+	struct vt_fail fail = {.code = 0};
+	int rc = cf_files_read_present(&in->files, &fail);
+	struct hc_host *host = rc == 0 ? gather(in, &fail) : NULL;
+	if (!host)
+		return vt_error(CF_EXIT_BAD, "%s", fail.text);
+	if (!host->own
+		 .host[0]) /* no node of the cluster: the other host has to call it something */
+		gethostname(host->own.host, sizeof host->own.host - 1);
+	rc = hc_facts_print(&host->own, stdout);
+	hc_gather_free(host);
+	return rc == 0 ? CF_EXIT_OK
+		       : vt_error(CF_EXIT_BAD, "cannot write the facts: %s", strerror(-rc));
+}
+
+/* ---- all of it ------------------------------------------------------------------------------- */
+
+static int check(struct input *in, int count, char **names)
+{
+	struct vt_fail fail = {.code = 0}, host_fail = {.code = 0};
+	if (in->peer_facts && read_peer_facts(in, &fail) < 0)
+		return vt_error(CF_EXIT_BAD, "%s", fail.text);
+	int rc = cf_files_read(&in->files, count, names, &fail);
+	if (rc == 0)
+		rc = read_cib(in, &fail);
+	if (rc == 0)
+		cf_files_check(&in->files, &in->cib, &in->findings);
+	/* without a cluster that runs the host is looked at all the same: it may tell why */
+	bool host = !in->no_host && (in->want_host || !in->described);
+	if (host && check_host(in, &host_fail) < 0)
+		return vt_error(CF_EXIT_BAD, "%s", host_fail.text);
+	if (rc == 0)
+		return print(in);
+	if (in->findings.count > 0)
+		print(in);
+	return vt_error(CF_EXIT_BAD, "%s", fail.text);
+}
+
+static int run_options(const struct vt_call *call, struct input *in)
+{
+	if (in->no_host && (in->want_host || in->peer || in->facts_only))
+		return vt_error(CF_EXIT_BAD,
+				"--no-host contradicts --host, --peer, --peer-facts and --facts");
+	if (in->facts_only && (in->peer_facts || in->json || call->arguments > 0))
+		return vt_error(CF_EXIT_BAD,
+				"--facts prints the facts of the whole host: it can't be "
+				"combined with UNIT or --peer-facts, and has no --json");
+	return in->facts_only ? print_facts(in)
+			      : check(in, call->arguments, (char **)call->argument);
+}
+
+static int run_check(const struct vt_call *call)
+{
+	struct input *in = calloc(1, sizeof *in);
+	if (!in)
+		return vt_error(CF_EXIT_BAD, "out of memory");
+	in->files.corosync_path = vt_value(call, "corosync-conf", VT_COROSYNC_CONF);
+	in->cib_path = vt_value(call, "cib", NULL);
+	in->files.host_path = vt_value(call, "host-conf", VT_HOST_CONF);
+	in->files.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
+	in->peer = vt_value(call, "peer", NULL);
+	in->peer_facts = vt_value(call, "peer-facts", NULL);
+	in->facts_only = vt_given(call, "facts");
+	in->want_host = vt_given(call, "host") || in->peer_facts;
+	in->json = vt_given(call, "json");
+	in->no_host = vt_given(call, "no-host");
+	in->described = in->cib_path || vt_given(call, "corosync-conf");
+	in->files.site_path = cf_site_path(vt_value(call, "site-conf", NULL), in->files.unit_dir);
+	int code = run_options(call, in);
+	free(in);
+	return code;
+}
+
+const struct vt_command cf_cmd_check = {
+    .name = "check",
+    .summary = "checks times, fencing, quorum and this host, and reports what is unsafe",
+    .arguments = "[ANY_UNIT...]",
+    .options = "corosync-conf=FILE cib=FILE host-conf=FILE unit-dir=DIR site-conf=FILE peer=HOST "
+	       "peer-facts=FILE facts host json no-host",
+    .help = help,
+    .function = run_check,
+};

@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vmtwin-config generate: prints a configuration that was made of the unit files. Changes
+ * nothing. */
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/text/nearest.h"
+#include "base/paths.h"
+#include "crm-config/plan/cluster/check.h"
+#include "crm-config/site/config/cmd.h"
+#include "crm-config/plan/emit/emit.h"
+#include "crm-config/plan/cib/selection.h"
+
+/* clang-format off */
+static const char help[] =
+    "Usage: vmtwin-config generate FORMAT [--unit-dir DIR] [--site-conf FILE]\n"
+    "                              [UNIT...]\n\n"
+    "Prints the cluster's configuration that the unit files describe\n"
+    "(vmtwin-unit(5)). Nothing is changed. With UNIT: the resources of these units.\n"
+    "Without: those of all units, and the hosts' fencing and properties.\n\n"
+    "Formats:\n"
+    "  pcs       pcs commands, one per line, to be typed on one host\n"
+    "  crm       text for `crm configure load update FILE`\n"
+    "  cib       a CIB\n"
+    "  corosync  /etc/corosync/corosync.conf\n"
+    "  vmtwind   /etc/vmtwin/vmtwind.conf: the witnesses\n"
+    "  drbd      /etc/drbd.d/UNIT.res, of units with storage = drbd only\n\n"
+    "  --unit-dir DIR        default " VT_UNIT_DIR "\n"
+    "  --site-conf FILE      default " VT_SITE_CONF "; with --unit-dir: none\n"
+    "  --drbd 8.4|9          DRBD's module on the hosts; default: 8.4 (the kernel's\n"
+    "                        own) with one ring, 9 with several\n\n"
+    "Exit codes: 0 printed; 1 the hosts can't be fenced, times do not fit together,\n"
+    "or the format does not support a value; 2 wrong usage or an error in a unit\n"
+    "file.\n";
+/* clang-format on */
+
+struct request {
+	const char *format, *unit_dir, *site_conf;
+	enum cf_drbd module;
+};
+
+/* To these two it does not matter whether the hosts can be fenced. */
+static int print_file(const struct request *q, const struct cf_model *m)
+{
+	struct vt_fail fail = {0};
+	if (strcmp(q->format, "corosync") == 0)
+		return cf_emit_corosync(stdout, m, &fail) < 0
+			   ? vt_error(CF_EXIT_BAD, "%s", fail.text)
+			   : CF_EXIT_OK;
+	cf_emit_vmtwind(stdout, m);
+	return CF_EXIT_OK;
+}
+
+/* Without names those that have DRBD; one that is named has to. A DRBD whose hosts can't be fenced
+ * stops its I/O at the first failure, for good: its file is refused as the cluster is. */
+static int print_drbd(const struct request *q, const struct cf_model *m,
+		      const struct cf_wanted *wanted)
+{
+	struct vt_fail fail = {0};
+	const struct cf_unit *unit[VT_UNITS_MAX];
+	unsigned units = 0;
+	for (unsigned i = 0; i < m->units; i++) {
+		if (!wanted->unit[i] || (wanted->site && !m->unit[i].conf.drbd))
+			continue;
+		unit[units++] = &m->unit[i];
+		if (cf_drbd_fits(&m->site, &m->unit[i], &fail) < 0)
+			return vt_error(CF_EXIT_BAD, "%s", fail.text);
+	}
+	if (units == 0)
+		return vt_error(CF_EXIT_BAD, "no unit has storage = drbd (vmtwin-unit(5))");
+	if (cf_model_can_fence(m, &fail) < 0)
+		return vt_error(CF_EXIT_REFUSED, "%s", fail.text);
+	for (unsigned i = 0; i < units; i++)
+		cf_emit_drbd(stdout, &m->site, unit[i], q->module);
+	return CF_EXIT_OK;
+}
+
+static void tell_mistakes(const struct cf_model *m, const struct cf_wanted *wanted)
+{
+	char word[CF_ADDRESS_MAX];
+	for (unsigned i = 0; i < m->units; i++) {
+		const char *mistake = cf_ping_mistake(m->unit[i].ping, word);
+		if (wanted->unit[i] && mistake)
+			fprintf(stderr, "warning  unit %s: require_ping: '%s' %s\n",
+				m->unit[i].conf.name, word, mistake);
+	}
+}
+
+static int print_cluster(const struct request *q, const struct cf_model *m,
+			 const struct cf_wanted *wanted)
+{
+	struct vt_fail fail = {0};
+	if (wanted->site && cf_model_can_fence(m, &fail) < 0)
+		return vt_error(CF_EXIT_REFUSED, "%s", fail.text);
+	xmlDoc *doc = cf_cib_build(m, wanted);
+	if (!doc)
+		return vt_error(CF_EXIT_BAD, "out of memory");
+	if (strcmp(q->format, "crm") == 0 && cf_crm_can(doc, &fail) < 0) {
+		xmlFreeDoc(doc);
+		return vt_error(CF_EXIT_REFUSED, "%s", fail.text);
+	}
+	tell_mistakes(m, wanted);
+	if (strcmp(q->format, "pcs") == 0)
+		cf_emit_pcs(stdout, doc);
+	else if (strcmp(q->format, "crm") == 0)
+		cf_emit_crm(stdout, doc);
+	else
+		cf_emit_cib(stdout, doc);
+	xmlFreeDoc(doc);
+	return CF_EXIT_OK;
+}
+
+/* Those asked for; a DRBD has no lease. */
+static int look_at_times(const struct cf_model *m, const struct cf_wanted *wanted,
+			 struct vt_fail *fail)
+{
+	int rc = 0;
+	for (unsigned i = 0; i < m->units && rc == 0; i++)
+		if (wanted->unit[i] && !m->unit[i].conf.drbd)
+			rc = cf_model_times_fit(m, &m->unit[i], fail);
+	return rc;
+}
+
+static int print(const struct request *q, const struct cf_model *m, const struct cf_wanted *wanted)
+{
+	struct vt_fail fail = {0};
+	if (look_at_times(m, wanted, &fail) < 0)
+		return vt_error(CF_EXIT_REFUSED, "%s", fail.text);
+	if (strcmp(q->format, "corosync") == 0 || strcmp(q->format, "vmtwind") == 0)
+		return print_file(q, m);
+	return strcmp(q->format, "drbd") == 0 ? print_drbd(q, m, wanted)
+					      : print_cluster(q, m, wanted);
+}
+
+static int check_format(const char *format)
+{
+	static const char *const formats[] = {"pcs", "crm", "cib", "corosync", "vmtwind", "drbd"};
+	size_t known = sizeof formats / sizeof formats[0];
+	if (!format)
+		return vt_error(CF_EXIT_BAD,
+				"no format was given: use pcs, crm, cib, corosync, vmtwind "
+				"or drbd; see vmtwin-config generate --help");
+	for (size_t i = 0; i < known; i++)
+		if (strcmp(format, formats[i]) == 0)
+			return CF_EXIT_OK;
+	const char *near = vt_nearest(format, formats, known);
+	return vt_error(CF_EXIT_BAD, "unknown format '%s'%s%s%s", format,
+			near ? ": did you mean '" : "", near ? near : "",
+			near ? "'?" : "; see vmtwin-config generate --help");
+}
+
+static int generate(const struct request *q, int count, char **names)
+{
+	struct vt_fail fail = {0};
+	struct cf_wanted wanted;
+	struct cf_model *m = malloc(sizeof *m);
+	int code = CF_EXIT_BAD;
+	if (!m)
+		return vt_error(CF_EXIT_BAD, "out of memory");
+	if (cf_select(m, &wanted, q->site_conf, q->unit_dir, count, names, &fail) < 0)
+		vt_error(CF_EXIT_BAD, "%s", fail.text);
+	else
+		code = print(q, m, &wanted);
+	free(m);
+	if (fflush(stdout) != 0 || ferror(stdout))
+		return vt_error(CF_EXIT_BAD, "the output can't be written: %s", strerror(errno));
+	return code;
+}
+
+static bool set_module(enum cf_drbd *module, const char *text)
+{
+	*module = strcmp(text, "9") == 0 ? CF_DRBD_9 : CF_DRBD_8_4;
+	return *module == CF_DRBD_9 || strcmp(text, "8.4") == 0;
+}
+
+static int run_generate(const struct vt_call *call)
+{
+	struct request q = {.module = CF_DRBD_BY_RINGS};
+	q.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
+	q.site_conf = vt_value(call, "site-conf", NULL);
+	const char *module = vt_value(call, "drbd", NULL);
+	if (module && !set_module(&q.module, module))
+		return vt_error(CF_EXIT_BAD, "--drbd %s: must be 8.4 or 9", module);
+	q.format = call->argument[0];
+	if (check_format(q.format) != CF_EXIT_OK)
+		return CF_EXIT_BAD;
+	if (q.module != CF_DRBD_BY_RINGS && strcmp(q.format, "drbd") != 0)
+		return vt_error(CF_EXIT_BAD, "--drbd can be used only with the format drbd");
+	return generate(&q, call->arguments - 1, (char **)call->argument + 1);
+}
+
+const struct vt_command cf_cmd_generate = {
+    .name = "generate",
+    .summary =
+	"prints pcs commands, crm text, a CIB, corosync.conf or DRBD resources from the unit files",
+    .arguments = "[pcs,crm,cib,corosync,vmtwind,drbd] [ANY_UNIT...]",
+    .options = "unit-dir=DIR site-conf=FILE drbd=8.4,9",
+    .help = help,
+    .function = run_generate,
+};

@@ -1,0 +1,257 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The check's verdict on a domain's disks: they are here, and they are mirrored. */
+#include <stdio.h>
+#include <string.h>
+
+#include "crm-config/site/host/parts.h"
+#include "vm/domain/cache.h"
+
+/* What is written past the page cache of one host alone, is on the other one. */
+static bool check_cache(const struct hc_judge *j, const struct vt_unitconf *u,
+			const struct hc_vdisk *d)
+{
+	char definition[HC_DEFINITION_MAX];
+	bool safe = vm_cache_of(d->cache) == VM_CACHE_DIRECT;
+	if (d->writable && j->ready && vm_cache_of(d->cache) == VM_CACHE_UNSAFE)
+		vt_ready_note(j->ready, VT_READY_NO, VT_READY_PLACE, "",
+			      "disk %s of domain %s has cache='unsafe', which ignores the guest's "
+			      "flushes; set cache='none' (`%s`), then restart a VM that runs with "
+			      "it (`vmtwin restart %s`)",
+			      d->target, u->domain, VT_SHELL("virsh", "edit", u->domain), u->name);
+	/* The mirror gets each write that goes through its mount, and each flush. DRBD lies below
+	 * the page cache. */
+	if (d->writable && !safe && !u->drbd && vm_cache_of(d->cache) != VM_CACHE_UNSAFE)
+		cf_say(j->out, CF_WARNING,
+		       "disk %s of domain %s: cache='%s': a failover loses nothing that the guest "
+		       "has flushed, but the host caches the data a second time; set cache='none' "
+		       "(`%s`, and in %s)",
+		       d->target, u->domain, d->cache[0] ? d->cache : "default",
+		       VT_SHELL("virsh", "edit", u->domain), hc_definition(u, definition));
+	else if (d->writable && !safe)
+		cf_say(j->out, CF_ERROR,
+		       "disk %s of domain %s: cache='%s': data that is only in this host's memory "
+		       "is missing on the other host; set cache='none' (`%s`, and in %s)",
+		       d->target, u->domain, d->cache[0] ? d->cache : "default",
+		       VT_SHELL("virsh", "edit", u->domain), hc_definition(u, definition));
+	return safe;
+}
+
+/* Mode flush waits for the other host only where QEMU flushes. Here it does not, though the guest
+ * takes a write for durable. */
+static void check_flushes(const struct hc_judge *j, const struct vt_unitconf *u,
+			  const struct hc_vdisk *d)
+{
+	bool raw = !d->format[0] || strcmp(d->format, "raw") == 0;
+	if (u->mode != VT_FLUSH || !d->writable || d->place != VT_IN_UNIT)
+		return;
+	if (strcmp(d->bus, "sata") == 0 || strcmp(d->bus, "ide") == 0)
+		cf_say(j->out, CF_WARNING,
+		       "disk %s of domain %s is unfit for mode flush: bus='%s' ignores that a "
+		       "write "
+		       "is to be durable at once (FUA), so a failover can lose commits of programs "
+		       "such as SQL Server; use bus='virtio' or 'scsi', or run `vmtwin set %s "
+		       "mode=sync`",
+		       d->target, u->domain, d->bus, u->name);
+	if (raw && strcmp(d->io, "native") != 0 && strcmp(d->io, "io_uring") != 0)
+		cf_say(j->out, CF_WARNING,
+		       "disk %s of domain %s is unfit for mode flush: with a raw image and "
+		       "io='threads', QEMU 10 does not flush every write that is to be durable at "
+		       "once, so a failover can lose it; set io='native' in <driver> (`%s`) and "
+		       "restart the VM, or run `vmtwin set %s mode=sync`",
+		       d->target, u->domain, VT_SHELL("virsh", "edit", u->domain), u->name);
+}
+
+/* True: it was told. */
+static bool check_missing(const struct hc_judge *j, const struct vt_unitconf *u,
+			  const struct hc_vdisk *d)
+{
+	char command[VT_READY_TEXT];
+	bool missing = d->here == HC_NO;
+	if (missing && d->in_use && d->lasting)
+		hc_unready(j, VT_READY_NO, VT_READY_DATA, hc_block_copy(u, d, command),
+			   "disk %s of domain %s: %s was deleted or renamed; QEMU may have the "
+			   "only copy, so do not stop the VM before the disk is copied",
+			   d->target, u->domain, d->source);
+	else if (missing && !u->drbd && d->place == VT_IN_UNIT)
+		hc_unready(j, VT_READY_NO, VT_READY_HOST, "",
+			   "disk %s of domain %s: %s is not in the unit's store on %s: the VM "
+			   "can't start; if it was deleted, put it back on the host that has the "
+			   "VM, or remove the disk (`%s`); if that host has it, wait for the first "
+			   "copy, or repair this one (`vmtwin verify %s`)",
+			   d->target, u->domain, d->source, hc_here(j),
+			   VT_SHELL("virsh", "edit", u->domain), u->name);
+	else if (missing)
+		hc_unready(j, VT_READY_NO, VT_READY_HOST,
+			   d->file && !d->lasting ? hc_fetch(j, u, d->source, command) : "",
+			   "disk %s of domain %s: %s is not on %s: the VM can't start; put it "
+			   "there, or remove the disk (`%s`)",
+			   d->target, u->domain, d->source, hc_here(j),
+			   VT_SHELL("virsh", "edit", u->domain));
+	return missing;
+}
+
+static const char *import_disk(const struct vt_unitconf *u, const struct hc_vdisk *d,
+			       char out[VT_READY_TEXT])
+{
+	return VT_SHELL_TO(out, VT_READY_TEXT, "vmtwin", "import-disk", u->name, d->target);
+}
+
+/* Only the host that has the VM knows what is safe: the disk may be in use there. */
+static void say_not_mirrored(const struct hc_judge *j, const struct vt_unitconf *u,
+			     const struct hc_domain *domain, const struct hc_vdisk *d)
+{
+	char command[VT_READY_TEXT];
+	const char *todo = "bring it into the unit on the host that has the VM", *help = "";
+	if (d->in_use || (domain->running && d->here == HC_YES)) {
+		todo = "it can be copied into the unit while the VM runs";
+		help = import_disk(u, d, command);
+	} else if (domain->running) {
+		todo = "remove the disk";
+	}
+	hc_unready(j, VT_READY_NO, VT_READY_DATA, help,
+		   "disk %s of domain %s is not mirrored: %.300s is not in %.200s; %s%s", d->target,
+		   u->domain, d->source, u->directory, todo,
+		   d->file ? ""
+			   : "; if both hosts reach this very device, add <shareable/> instead");
+	if (d->here == HC_NO && !d->in_use)
+		cf_say(j->out, CF_ERROR,
+		       "disk %s of domain %s: %s is not on %s: the VM can't start there; %s",
+		       d->target, u->domain, d->source, hc_here(j), todo);
+}
+
+static void check_vdisk(const struct hc_judge *j, const struct vt_unitconf *u,
+			const struct hc_domain *domain, const struct hc_vdisk *d)
+{
+	char command[VT_READY_TEXT];
+	bool safe = check_cache(j, u, d);
+	if (safe) /* what goes through the page cache is mirrored as in mode sync */
+		check_flushes(j, u, d);
+	bool missing = d->here == HC_NO;
+	if (missing && d->lasting)
+		hc_no_start(j, "",
+			    VT_WORD("disk %s: %s is missing; put it there, or remove the disk "
+				    "(`%s`)",
+				    d->target, d->source, VT_SHELL("virsh", "edit", u->domain)));
+	if (missing && d->in_use && domain->only_copy.text[0])
+		return;
+	if (d->lasting && d->place == VT_LOCAL)
+		say_not_mirrored(j, u, domain, d);
+	else if (check_missing(j, u, d))
+		return;
+	else if (d->only_live)
+		hc_unready(j, VT_READY_DOUBT, VT_READY_DATA,
+			   d->place == VT_IN_UNIT ? import_disk(u, d, command) : "",
+			   "disk %s of domain %s is not in its definition: the VM would come back "
+			   "without it",
+			   d->target, u->domain);
+	else if (d->place != VT_IN_UNIT)
+		cf_say(j->out, CF_WARNING,
+		       "disk %s of domain %s: %s is not in %s and not mirrored: both hosts must "
+		       "have the same by that name",
+		       d->target, u->domain, d->source, u->directory);
+	else if (d->writable && safe)
+		cf_say(j->out, CF_OK, "disk %s of domain %s: cache='%s', in the unit's directory",
+		       d->target, u->domain, d->cache);
+}
+
+/* A disk that the VM might not get back after a restart; NULL: there is none. */
+static const struct hc_vdisk *find_loose_disk(const struct hc_domain *domain)
+{
+	for (const struct hc_vdisk *d = domain->disk; d < domain->disk + domain->disks; d++)
+		if (d->in_use && d->lasting &&
+		    (d->only_live || d->place == VT_LOCAL || d->here == HC_NO))
+			return d;
+	return NULL;
+}
+
+/* Then check_cache() reports it, and a restart alone would not help. */
+static bool is_defined_so(const struct hc_domain *domain, const struct hc_vdisk *live)
+{
+	for (const struct hc_vdisk *d = domain->disk; d < domain->disk + domain->disks; d++)
+		if (d->writable && strcmp(d->target, live->target) == 0 &&
+		    vm_cache_of(d->cache) >= vm_cache_of(live->cache))
+			return true;
+	return false;
+}
+
+/* QEMU keeps a disk's mode until the VM is restarted, also across a copy or a live move. */
+static void check_live_cache(const struct hc_judge *j, const struct vt_unitconf *u,
+			     const struct hc_domain *domain)
+{
+	const struct hc_vdisk *d = &domain->cached, *loose = find_loose_disk(domain);
+	char command[VT_READY_TEXT] = "", first[HC_TYPE_MAX + 64] = "";
+	if (!d->writable || is_defined_so(domain, d))
+		return;
+	if (loose)
+		snprintf(first, sizeof first,
+			 "; before that, disk %s must be in the unit and the definition",
+			 loose->target);
+	if (!loose)
+		VT_SHELL_TO(command, sizeof command, "vmtwin", "restart", u->name);
+	else if (loose->here != HC_NO)
+		import_disk(u, loose, command);
+	if (vm_cache_of(d->cache) == VM_CACHE_UNSAFE)
+		hc_unready(j, VT_READY_NO, VT_READY_PLACE, command,
+			   "disk %s of domain %s still runs with cache='unsafe', which ignores the "
+			   "guest's flushes, until the VM is restarted%s",
+			   d->target, u->domain, first);
+	else
+		cf_say(j->out, CF_WARNING,
+		       "disk %s of domain %s still runs with cache='%s', which keeps data in this "
+		       "host's memory, until the VM is restarted (`vmtwin restart %s`)%s",
+		       d->target, u->domain, d->cache[0] ? d->cache : "default", u->name, first);
+}
+
+/* True: it is the unit's device. */
+static bool check_drbd_vdisk(const struct hc_judge *j, const struct vt_unitconf *u,
+			     const struct hc_vdisk *d, const char *device)
+{
+	bool safe = check_cache(j, u, d), ours = strcmp(d->source, device) == 0;
+	char definition[HC_DEFINITION_MAX];
+	hc_definition(u, definition);
+	if (ours && (d->file || (d->format[0] && strcmp(d->format, "raw") != 0)))
+		cf_say(j->out, CF_ERROR,
+		       "disk %s of domain %s is %s with type='%s %s': DRBD's device is a raw one; "
+		       "<disk type='block'> with <driver name='qemu' type='raw' cache='none'/> "
+		       "(`%s`, and in %s)",
+		       d->target, u->domain, device, d->file ? "file" : "block",
+		       d->format[0] ? d->format : "raw", VT_SHELL("virsh", "edit", u->domain),
+		       definition);
+	else if (!ours && d->source[0] && !check_missing(j, u, d))
+		cf_say(j->out, CF_WARNING,
+		       "disk %s of domain %s: %s is not on DRBD: after a failover it is missing or "
+		       "different; put it on %s, or remove the disk",
+		       d->target, u->domain, d->source, device);
+	else if (ours && safe)
+		cf_say(j->out, CF_OK, "disk %s of domain %s: cache='%s', on %s", d->target,
+		       u->domain, d->cache, device);
+	return ours;
+}
+
+static void check_drbd_vdisks(const struct hc_judge *j, const struct cf_unit *u,
+			      const struct hc_domain *d)
+{
+	bool found = false;
+	for (unsigned i = 0; i < d->disks; i++)
+		found |= check_drbd_vdisk(j, &u->conf, &d->disk[i], u->drbd_device);
+	if (!found && !d->more_disks)
+		cf_say(j->out, CF_ERROR,
+		       "domain %s has no disk on %s, the unit's drbd_device: its data is on this "
+		       "host only; `%s`",
+		       u->conf.domain, u->drbd_device, VT_SHELL("virsh", "edit", u->conf.domain));
+}
+
+void hc_check_vdisks(const struct hc_judge *j, unsigned number, const struct hc_domain *d)
+{
+	const struct vt_unitconf *u = &j->f->unit[number];
+	const struct cf_unit *drbd = u->drbd ? hc_model_unit(j->f, number) : NULL;
+	if (drbd)
+		check_drbd_vdisks(j, drbd, d);
+	for (unsigned i = 0; !u->drbd && i < d->disks; i++)
+		check_vdisk(j, u, d, &d->disk[i]);
+	check_live_cache(j, u, d);
+	if (d->more_disks)
+		hc_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
+			   "domain %s has more than %d disks: the rest was not checked", u->domain,
+			   HC_DISKS_MAX);
+}

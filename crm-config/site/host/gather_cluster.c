@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The daemons of this host, through their sockets. */
+#include <corosync/cmap.h>
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "crm-config/site/host/parts.h"
+#include "protocol/ipc/client.h"
+#include "monitoring/status/site.h"
+
+#define ANSWER_MS 1500
+#define ROUNDS_MAX 64 /* a reply holds some of the units */
+
+/* Only a worker tells whether its copy is up to date, and whether it knows promises. */
+static enum hc_truth promises(const struct sv_host *h)
+{
+	return h->promises ? HC_YES : h->uptodate >= 0 ? HC_NO : HC_UNKNOWN;
+}
+
+static void take_unit(const struct hc_ask *a, const struct sv_unit *unit)
+{
+	struct hc_cluster *c = &a->host->cluster;
+	const struct sv_host *own = &unit->host[0];
+	bool pair = (own->state == VT_MIRROR_PRIM || own->state == VT_MIRROR_SECOND) &&
+		    own->colour == VT_GREEN;
+	for (unsigned i = 0; i < hc_units(a->f); i++) {
+		if (strcmp(a->f->unit[i].name, unit->name) != 0)
+			continue;
+		c->lease_ms[i] = own->lease_ms > 0 ? (uint32_t)own->lease_ms : 0;
+		c->link_up[i] = pair ? HC_YES : HC_NO;
+		c->promises[i] = promises(own);
+		c->peer_promises[i] = promises(&unit->host[1]);
+	}
+}
+
+/* Units from a number on. The number to go on with, -1: that was all. */
+static long take_status(const struct hc_ask *a, long from, struct vt_kv *reply)
+{
+	struct hc_cluster *c = &a->host->cluster;
+	struct vt_kv request;
+	struct vt_fail fail = {.code = 0};
+	vt_kv_init(&request);
+	vt_kv_add(&request, "cmd", "status");
+	vt_kv_add(&request, "from", "%ld", from);
+	if (vt_ctl_call(&request, reply, ANSWER_MS, &fail) < 0) {
+		c->vmtwind = HC_NO;
+		snprintf(c->vmtwind_trouble, sizeof c->vmtwind_trouble, "%.*s",
+			 (int)sizeof c->vmtwind_trouble - 1, fail.text);
+		return -1;
+	}
+	c->vmtwind = HC_YES;
+	const char *node = vt_kv_get(reply, "node"), *version = vt_kv_get(reply, "version");
+	snprintf(c->node, sizeof c->node, "%s", node ? node : "");
+	snprintf(a->host->own.version[HC_VMTWIND], HC_VERSION_MAX, "%s", version ? version : "");
+	c->host_delay_ms = vt_kv_long(reply, "delay-host-ms", 0);
+	c->ring_delay_ms = vt_kv_long(reply, "delay-ring-ms", 0);
+	c->nodes_lost = vt_kv_long(reply, "nodes-lost", 0);
+	c->delays_within_s = vt_kv_long(reply, "delay-within-s", 0);
+	struct sv_unit unit;
+	for (unsigned i = (unsigned)from; sv_read_unit(&unit, reply, i); i++)
+		take_unit(a, &unit);
+	return vt_kv_long(reply, "next", -1);
+}
+
+void hc_ask_cluster(const struct hc_ask *a, unsigned number)
+{
+	cmap_handle_t map;
+	struct vt_kv *reply = calloc(1, sizeof *reply);
+	(void)number;
+	bool runs = cmap_initialize(&map) == CS_OK;
+	a->host->cluster.corosync = runs ? HC_YES : HC_NO;
+	if (runs)
+		cmap_finalize(map);
+	long from = 0;
+	for (int i = 0; reply && from >= 0 && i < ROUNDS_MAX; i++)
+		from = take_status(a, from, reply);
+	free(reply);
+}

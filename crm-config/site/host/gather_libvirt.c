@@ -1,0 +1,387 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * What libvirt on this host has. Objects are found in lists, which are fetched once: readiness asks
+ * every minute, and each lookup that fails leaves an error in libvirtd's log.
+ */
+#include <glob.h>
+#include <libvirt/virterror.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <sys/utsname.h>
+#include <unistd.h>
+
+#include "vm/domain/same_vm.h"
+#include "vm/domain/volume.h"
+#include "base/text/xml.h"
+#include "crm-config/site/host/parts.h"
+
+#define URI "qemu:///system"
+#define UNASKED (-2)	/* as a count; -1: libvirt could not tell */
+#define MACHINES_MAX 16 /* kinds of machine that are remembered; others are asked for again */
+
+/* What QEMU says of one emulator, architecture, machine type and accelerator. */
+struct machine {
+	char key[VT_PATH_MAX];
+	char refusal[300]; /* "": it has such a machine */
+	bool efi;
+};
+
+struct hc_libvirt {
+	virConnectPtr conn;
+	bool may_ask_qemu; /* that takes a connection that may write */
+	int domains, networks, secrets, filters;
+	virDomainPtr *domain;
+	virNetworkPtr *network;
+	virSecretPtr *secret;
+	virNWFilterPtr *filter;
+	unsigned machines;
+	struct machine machine[MACHINES_MAX];
+};
+
+static void quiet(void *data, virErrorPtr err)
+{
+	(void)data;
+	(void)err;
+}
+
+struct hc_libvirt *hc_libvirt_open(char *trouble, size_t cap)
+{
+	struct hc_libvirt *l = calloc(1, sizeof *l);
+	if (!l)
+		return NULL;
+	virSetErrorFunc(NULL, quiet);
+	l->may_ask_qemu = geteuid() == 0;
+	l->conn = l->may_ask_qemu ? virConnectOpen(URI) : virConnectOpenReadOnly(URI);
+	l->domains = l->conn ? virConnectListAllDomains(l->conn, &l->domain, 0) : -1;
+	l->networks = l->secrets = l->filters = l->conn ? UNASKED : -1;
+	vt_xml_copy(trouble, cap, l->domains < 0 ? virGetLastErrorMessage() : "");
+	return l;
+}
+
+void hc_libvirt_close(struct hc_libvirt *l)
+{
+	for (int i = 0; i < l->domains; i++)
+		virDomainFree(l->domain[i]);
+	for (int i = 0; i < l->networks; i++)
+		virNetworkFree(l->network[i]);
+	for (int i = 0; i < l->secrets; i++)
+		virSecretFree(l->secret[i]);
+	for (int i = 0; i < l->filters; i++)
+		virNWFilterFree(l->filter[i]);
+	free(l->domain);
+	free(l->network);
+	free(l->secret);
+	free(l->filter);
+	if (l->conn)
+		virConnectClose(l->conn);
+	free(l);
+}
+
+bool hc_libvirt_lives(const struct hc_libvirt *l)
+{
+	return l->conn && virConnectNumOfDomains(l->conn) >= 0;
+}
+
+void *hc_libvirt_connection(const struct hc_libvirt *l)
+{
+	return l->conn;
+}
+
+static enum hc_truth truth_of(int answer)
+{
+	return answer < 0 ? HC_UNKNOWN : answer ? HC_YES : HC_NO;
+}
+
+void hc_libvirt_domain(struct hc_libvirt *l, const char *name, struct hc_domain *d,
+		       char **persistent, char **live)
+{
+	int autostart = 0;
+	*persistent = *live = NULL;
+	for (int i = 0; i < l->domains; i++) {
+		virDomainPtr dom = l->domain[i];
+		if (strcmp(virDomainGetName(dom), name) != 0)
+			continue;
+		bool lasting = virDomainIsPersistent(dom) == 1;
+		if (lasting && virDomainGetAutostart(dom, &autostart) == 0)
+			d->autostart = truth_of(autostart);
+		if (lasting)
+			*persistent =
+			    virDomainGetXMLDesc(dom,
+						VIR_DOMAIN_XML_INACTIVE |
+						    (l->may_ask_qemu ? VIR_DOMAIN_XML_SECURE : 0));
+		d->running = virDomainIsActive(dom) == 1;
+		if (d->running)
+			*live = virDomainGetXMLDesc(dom, 0);
+	}
+}
+
+/* ---- objects that a domain names ------------------------------------------------------------- */
+
+/* Such a network is active also while the host lacks what it leads to. */
+static void take_forwarding(virNetworkPtr net, struct hc_domain *d, struct hc_need *n)
+{
+	char *xml = virNetworkGetXMLDesc(net, 0);
+	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
+	const xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL,
+		      *forward = vt_xml_child(root, "forward");
+	const char *mode = vt_xml_attr(forward, "mode");
+	n->own_network = root && (!mode[0] || hc_word_in("nat route open", mode));
+	if (strcmp(mode, "bridge") == 0) {
+		hc_need_add(d, vt_xml_child(root, "virtualport") ? DEF_LINK : DEF_BRIDGE, "",
+			    vt_xml_attr(vt_xml_child(root, "bridge"), "name"));
+		hc_need_add(d, DEF_LINK, "",
+			    vt_xml_attr(vt_xml_child(forward, "interface"), "dev"));
+	}
+	xmlFreeDoc(doc);
+	free(xml);
+}
+
+static void ask_network(struct hc_libvirt *l, struct hc_domain *d, struct hc_need *n)
+{
+	int at_boot = 0;
+	if (l->networks == UNASKED)
+		l->networks = virConnectListAllNetworks(l->conn, &l->network, 0);
+	n->here = l->networks < 0 ? HC_UNKNOWN : HC_NO;
+	for (int i = 0; i < l->networks; i++) {
+		virNetworkPtr net = l->network[i];
+		if (strcmp(virNetworkGetName(net), n->name) != 0)
+			continue;
+		n->here = HC_YES;
+		n->active = truth_of(virNetworkIsActive(net));
+		if (virNetworkIsPersistent(net) == 1 && virNetworkGetAutostart(net, &at_boot) == 0)
+			n->at_boot = truth_of(at_boot);
+		take_forwarding(net, d, n);
+	}
+}
+
+/* libvirt has no call for it. A secret without files is ephemeral, or root is not asking. */
+static enum hc_truth has_value(const char *uuid)
+{
+	char pattern[sizeof DEF_SECRET_DIR + HC_UUID_MAX + 4];
+	struct stat st;
+	glob_t files = {.gl_pathc = 0};
+	snprintf(pattern, sizeof pattern, DEF_SECRET_DIR "/%s.*", uuid);
+	size_t count = glob(pattern, GLOB_NOSORT, NULL, &files) == 0 ? files.gl_pathc : 0,
+	       filled = 0;
+	for (size_t i = 0; i < count; i++)
+		filled += stat(files.gl_pathv[i], &st) == 0 && st.st_size > 0;
+	globfree(&files);
+	return count == 0 ? HC_UNKNOWN : truth_of(filled > 1); /* beside its XML */
+}
+
+static void ask_secret(struct hc_libvirt *l, struct hc_need *n)
+{
+	char uuid[VIR_UUID_STRING_BUFLEN];
+	if (l->secrets == UNASKED)
+		l->secrets = virConnectListAllSecrets(l->conn, &l->secret, 0);
+	n->here = l->secrets < 0 ? HC_UNKNOWN : HC_NO;
+	for (int i = 0; i < l->secrets; i++) {
+		const char *usage = virSecretGetUsageID(l->secret[i]);
+		if (virSecretGetUUIDString(l->secret[i], uuid) != 0 ||
+		    (strcasecmp(uuid, n->name) != 0 && (!usage || strcmp(usage, n->name) != 0)))
+			continue;
+		vt_xml_copy(n->uuid, sizeof n->uuid, uuid);
+		n->here = HC_YES;
+		n->active = has_value(uuid);
+	}
+}
+
+/* A filter may be made of others. */
+static void take_filters(virNWFilterPtr filter, struct hc_domain *d)
+{
+	char *xml = virNWFilterGetXMLDesc(filter, 0);
+	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
+	const xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL;
+	for (const xmlNode *n = root ? root->children : NULL; n; n = n->next)
+		if (vt_xml_is(n, "filterref"))
+			hc_need_add(d, DEF_FILTER, "", vt_xml_attr(n, "filter"));
+	xmlFreeDoc(doc);
+	free(xml);
+}
+
+static void ask_filter(struct hc_libvirt *l, struct hc_domain *d, struct hc_need *n)
+{
+	if (l->filters == UNASKED)
+		l->filters = virConnectListAllNWFilters(l->conn, &l->filter, 0);
+	n->here = l->filters < 0 ? HC_UNKNOWN : HC_NO;
+	for (int i = 0; i < l->filters; i++) {
+		if (strcmp(virNWFilterGetName(l->filter[i]), n->name) != 0)
+			continue;
+		n->here = HC_YES;
+		take_filters(l->filter[i], d);
+	}
+}
+
+static void ask_pool(const struct hc_libvirt *l, struct hc_need *n)
+{
+	bool known;
+	int at_boot = 0;
+	virStoragePoolPtr pool = vt_pool_find(l->conn, n->name, &known);
+	n->here = known ? truth_of(pool != NULL) : HC_UNKNOWN;
+	if (!pool)
+		return;
+	n->active = truth_of(virStoragePoolIsActive(pool));
+	if (virStoragePoolGetAutostart(pool, &at_boot) == 0)
+		n->at_boot = truth_of(at_boot);
+	char *xml = virStoragePoolGetXMLDesc(pool, 0);
+	n->directory = xml && strncmp(xml, "<pool type='dir'", 16) == 0;
+	free(xml);
+	virStoragePoolFree(pool);
+}
+
+/* ---- the machine ----------------------------------------------------------------------------- */
+
+/* In a question to libvirt, NULL means its default. */
+static const char *or_null(const char *text)
+{
+	return text[0] ? text : NULL;
+}
+
+static bool has_efi(const xmlNode *capabilities)
+{
+	const xmlNode *firmware = vt_xml_child(vt_xml_child(capabilities, "os"), "enum");
+	for (const xmlNode *n = firmware ? firmware->children : NULL; n; n = n->next)
+		if (strcmp(vt_xml_text(n), "efi") == 0)
+			return true;
+	return false;
+}
+
+/* A connection that breaks says nothing about the machine. */
+static const char *refusal(void)
+{
+	int code = virGetLastErrorCode();
+	return code == VIR_ERR_INVALID_ARG || code == VIR_ERR_CONFIG_UNSUPPORTED ||
+		       code == VIR_ERR_CPU_INCOMPATIBLE
+		   ? virGetLastErrorMessage()
+		   : "";
+}
+
+static const struct machine *ask_machine(struct hc_libvirt *l, const struct def_vm *m)
+{
+	struct machine new = {.efi = true};
+	snprintf(new.key, sizeof new.key, "%s %s %s %s", m->emulator, m->arch, m->machine, m->type);
+	for (unsigned i = 0; i < l->machines; i++)
+		if (strcmp(l->machine[i].key, new.key) == 0)
+			return &l->machine[i];
+	char *xml = virConnectGetDomainCapabilities(l->conn, or_null(m->emulator), or_null(m->arch),
+						    or_null(m->machine), or_null(m->type), 0);
+	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
+	if (doc)
+		new.efi = has_efi(xmlDocGetRootElement(doc));
+	else
+		vt_xml_copy(new.refusal, sizeof new.refusal, refusal());
+	xmlFreeDoc(doc);
+	free(xml);
+	l->machines += l->machines < MACHINES_MAX;
+	return memcpy(&l->machine[l->machines - 1], &new, sizeof new);
+}
+
+/* As libvirt does at a start, unless the definition tells it not to. */
+static void ask_cpu(const struct hc_libvirt *l, const struct def_vm *m, struct hc_domain *d)
+{
+	if (!m->cpu.checked)
+		return;
+	xmlBuffer *xml = xmlBufferCreate();
+	if (xml && xmlNodeDump(xml, m->doc, (xmlNode *)m->cpu.node, 0, 0) > 0 &&
+	    virConnectCompareHypervisorCPU(l->conn, or_null(m->emulator), or_null(m->arch),
+					   or_null(m->machine), or_null(m->type),
+					   (const char *)xmlBufferContent(xml),
+					   VIR_CONNECT_COMPARE_CPU_FAIL_INCOMPATIBLE) < 0)
+		vt_xml_copy(d->unfit, sizeof d->unfit, refusal());
+	xmlBufferFree(xml);
+}
+
+static void ask_qemu(struct hc_libvirt *l, const struct def_vm *def, struct hc_domain *d)
+{
+	if (def->emulator[0] && access(def->emulator, F_OK) != 0)
+		return; /* that is reported as a need */
+	const struct machine *known = ask_machine(l, def);
+	if (known->refusal[0])
+		vt_xml_copy(d->unfit, sizeof d->unfit, known->refusal);
+	else if (!known->efi && def->efi)
+		vt_xml_copy(d->unfit, sizeof d->unfit,
+			    "it has no UEFI firmware (Debian: ovmf; RHEL: edk2-ovmf)");
+	else
+		ask_cpu(l, def, d);
+}
+
+/* The agent replaces an older definition of the VM, but never another VM's. */
+static void find_namesake(const struct hc_libvirt *l, const struct vt_unitconf *u,
+			  const struct def_vm *def, struct hc_domain *d)
+{
+	char at[VT_PATH_MAX + 8];
+	snprintf(at, sizeof at, "%s/data", u->store);
+	for (int i = 0; i < l->domains; i++) {
+		char theirs[VIR_UUID_STRING_BUFLEN] = "";
+		const char *name = virDomainGetName(l->domain[i]);
+		virDomainGetUUIDString(l->domain[i], theirs);
+		bool same_name = strcmp(name, u->domain) == 0,
+		     same_uuid = strcasecmp(theirs, def->uuid) == 0;
+		if (same_name != same_uuid && !vm_is_same(l->domain[i], def, u->directory, at))
+			vt_xml_copy(d->namesake, sizeof d->namesake, name);
+	}
+}
+
+void hc_libvirt_needs(struct hc_libvirt *l, const struct vt_unitconf *u, const struct def_vm *def,
+		      struct hc_domain *d)
+{
+	if (!l->conn)
+		return;
+	find_namesake(l, u, def, d);
+	for (struct hc_need *n = d->need; n < d->need + d->needs; n++) {
+		if (n->kind == DEF_NETWORK)
+			ask_network(l, d, n);
+		else if (n->kind == DEF_SECRET)
+			ask_secret(l, n);
+		else if (n->kind == DEF_FILTER)
+			ask_filter(l, d, n);
+		else if (n->kind == DEF_POOL)
+			ask_pool(l, n);
+		else
+			continue;
+		d->unanswered = d->unanswered || n->here == HC_UNKNOWN;
+	}
+	if (l->may_ask_qemu)
+		ask_qemu(l, def, d);
+}
+
+/* ---- what the other host compares ------------------------------------------------------------ */
+
+static void version_text(unsigned long version, char out[HC_VERSION_MAX])
+{
+	snprintf(out, HC_VERSION_MAX, "%lu.%lu.%lu", version / 1000000, version / 1000 % 1000,
+		 version % 1000);
+}
+
+/* The names of those that are active. */
+static void list_networks(virConnectPtr conn, char *out, size_t cap)
+{
+	virNetworkPtr *all = NULL;
+	int count = virConnectListAllNetworks(conn, &all, VIR_CONNECT_LIST_NETWORKS_ACTIVE);
+	for (int i = 0; i < count; i++) {
+		hc_word_add(out, cap, virNetworkGetName(all[i]));
+		virNetworkFree(all[i]);
+	}
+	free(all);
+	if (count >= 0 && !out[0])
+		snprintf(out, cap, "none");
+}
+
+void hc_libvirt_facts(struct hc_libvirt *l, struct hc_facts *own)
+{
+	virConnectPtr conn = l->conn;
+	unsigned long version = 0;
+	struct utsname u;
+	if (!conn)
+		return;
+	if (virConnectGetLibVersion(conn, &version) == 0)
+		version_text(version, own->version[HC_LIBVIRT]);
+	version = 0;
+	if (virConnectGetVersion(conn, &version) == 0 && version > 0)
+		version_text(version, own->version[HC_QEMU]);
+	char *xml = virConnectGetCapabilities(conn);
+	if (xml && uname(&u) == 0)
+		hc_capabilities_parse(own, xml, u.machine);
+	free(xml);
+	list_networks(conn, own->networks, sizeof own->networks);
+}

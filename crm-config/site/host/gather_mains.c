@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "crm-config/site/host/mains.h"
+
+#include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include "base/os/spawn.h"
+#include "base/paths.h"
+
+#define ANSWER_MS 6000
+#define POLICY "Power Restore Policy : "
+
+/* "previous" is not enough: a host that its UPS has shut down was off before the power went. */
+const char *hc_mains_warning(const struct cf_power *bmc, const char *host, char out[VT_ADVICE_MAX])
+{
+	static const char *const flags[][2] = {{"ip", "-H"},
+					       {"ipport", "-p"},
+					       {"username", "-U"},
+					       {"cipher", "-C"},
+					       {"privlvl", "-L"}};
+	const char *argv[16] = {cf_power_option(bmc, "ipmitool_path"), "-Ilanplus", "chassis",
+				"status"},
+		   **word = argv + 4;
+	char said[2048] = "";
+	for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++)
+		if ((word[1] = cf_power_option(bmc, flags[i][0]))) {
+			word[0] = flags[i][1];
+			word += 2;
+		}
+	int fd = argv[0] && strncmp(argv[0], VT_BMC_DIR, strlen(VT_BMC_DIR)) == 0
+		     ? memfd_create("said", MFD_CLOEXEC)
+		     : -1;
+	if (fd < 0)
+		return NULL;
+	bool answers = vt_run_to((char *const *)argv, ANSWER_MS, fd, fd) == 0 &&
+		       pread(fd, said, sizeof said - 1, 0) > 0;
+	close(fd);
+	if (!answers || !(strstr(said, POLICY "always-off") || strstr(said, POLICY "previous")))
+		return NULL;
+	vt_message(out, VT_ADVICE_MAX,
+		   "%s may stay off when the power returns, and the VMs would wait for it; change "
+		   "that in its firmware, or run `ipmitool chassis policy always-on` there",
+		   host);
+	return out;
+}

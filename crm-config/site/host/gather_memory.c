@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The memory that this host has left, and what VMs would need of it. */
+#include <dirent.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "crm-config/site/host/parts.h"
+#include "vm/domain/memory.h"
+#include "backup/drill/end.h"
+
+#define PAGES_DIR "/sys/kernel/mm/hugepages"
+#define PAGES_PREFIX "hugepages-"
+
+static uint64_t pages_in(uint64_t size, const char *file)
+{
+	char path[128];
+	snprintf(path, sizeof path, PAGES_DIR "/" PAGES_PREFIX "%llukB/%s",
+		 (unsigned long long)size, file);
+	return vm_number_in(path, "");
+}
+
+static struct hc_pages look_at_pages(uint64_t size)
+{
+	return (struct hc_pages){.size = size,
+				 .count = pages_in(size, "nr_hugepages"),
+				 .free = pages_in(size, "free_hugepages") * size};
+}
+
+/* Drills give their memory back before a VM starts. */
+void hc_look_at_memory(struct hc_memory *m)
+{
+	static const char info[] = "/proc/meminfo";
+	unsigned sizes = 1;
+	*m = (struct hc_memory){.total = vm_number_in(info, "MemTotal:") +
+					 vm_number_in(info, "SwapTotal:"),
+				.available =
+				    vm_number_in(info, "MemAvailable:") + drill_memory_kib(),
+				.pages = {look_at_pages(vm_number_in(info, "Hugepagesize:"))}};
+	DIR *dir = opendir(PAGES_DIR);
+	for (struct dirent *e; dir && sizes < HC_PAGE_SIZES && (e = readdir(dir));) {
+		bool pages = strncmp(e->d_name, PAGES_PREFIX, strlen(PAGES_PREFIX)) == 0;
+		uint64_t size = pages ? strtoull(e->d_name + strlen(PAGES_PREFIX), NULL, 10) : 0;
+		if (size && size != m->pages[0].size)
+			m->pages[sizes++] = look_at_pages(size);
+	}
+	if (dir)
+		closedir(dir);
+}
+
+const struct hc_pages *hc_pages_of(const struct hc_memory *m, const struct hc_domain *d)
+{
+	for (const struct hc_pages *p = m->pages; p < m->pages + HC_PAGE_SIZES && p->size; p++)
+		if (p->size == d->page_kib || d->page_kib == DEF_PAGE_DEFAULT)
+			return p;
+	return NULL;
+}
+
+void hc_memory_add(struct hc_memory *m, const struct hc_domain *d)
+{
+	const struct hc_pages *p = hc_pages_of(m, d);
+	if (d->running)
+		return;
+	if (p)
+		m->pages[p - m->pages].coming += d->memory_kib;
+	else if (!d->page_kib)
+		m->coming += d->memory_kib;
+}

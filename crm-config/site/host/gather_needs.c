@@ -1,0 +1,315 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Whether what a domain needs is on this host. A path inside the unit's directory is looked up in
+ * the store, since the directory may not be mounted here now. Reads only. */
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <netdb.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/sysinfo.h>
+#include <unistd.h>
+
+#include "base/os/space.h"
+#include "base/conf/conffile.h"
+#include "vm/domain/lacks.h"
+#include "vm/domain/volume.h"
+#include "crm-config/site/host/parts.h"
+
+#define NET_DIR "/sys/class/net"
+#define SELINUX "/sys/fs/selinux/"
+#define USB_DIR "/sys/bus/usb/devices"
+#define REAL_MAX (2 * VT_PATH_MAX)
+
+static enum hc_truth exists(const char *path)
+{
+	if (access(path, F_OK) == 0)
+		return HC_YES;
+	return errno == ENOENT || errno == ENOTDIR ? HC_NO : HC_UNKNOWN;
+}
+
+/* A name below a directory, and what is below that. */
+static enum hc_truth in_sys(const char *dir, const char *name, const char *below)
+{
+	char path[VT_PATH_MAX + 64];
+	if (strchr(name, '/') || name[0] == '.')
+		return HC_NO;
+	snprintf(path, sizeof path, "%s/%s%s", dir, name, below);
+	return exists(path);
+}
+
+/* Where libvirt looks for programs, as a service. */
+static enum hc_truth is_installed(const char *program)
+{
+	static const char *const places[] = {"/usr/local/sbin", "/usr/local/bin", "/usr/sbin",
+					     "/usr/bin"};
+	char path[VT_PATH_MAX + 64];
+	for (size_t i = 0; i < sizeof places / sizeof places[0]; i++) {
+		snprintf(path, sizeof path, "%s/%s", places[i], program);
+		if (access(path, X_OK) == 0)
+			return HC_YES;
+	}
+	return HC_NO;
+}
+
+/* The number in that file of a device; -1: none. */
+static long number_in(const char *dir, const char *device, const char *file, int base)
+{
+	char path[REAL_MAX], text[16] = "";
+	snprintf(path, sizeof path, "%s/%s/%s", dir, device, file);
+	int fd = open(path, O_RDONLY | O_CLOEXEC);
+	bool told = fd >= 0 && read(fd, text, sizeof text - 1) > 0;
+	if (fd >= 0)
+		close(fd);
+	return told ? strtol(text, NULL, base) : -1;
+}
+
+static enum hc_truth has_usb(const char *file_a, long a, const char *file_b, long b, int base)
+{
+	bool found = false;
+	DIR *dir = opendir(USB_DIR);
+	for (struct dirent *e; dir && !found && (e = readdir(dir));)
+		found = number_in(USB_DIR, e->d_name, file_a, base) == a &&
+			number_in(USB_DIR, e->d_name, file_b, base) == b;
+	if (dir)
+		closedir(dir);
+	return found ? HC_YES : HC_NO;
+}
+
+static enum hc_truth has_device(const struct hc_need *n)
+{
+	if (n->usb.by == DEF_USB_BY_PLACE)
+		return has_usb("busnum", n->usb.number[0], "devnum", n->usb.number[1], 10);
+	if (n->usb.by == DEF_USB_BY_ID)
+		return has_usb("idVendor", n->usb.number[0], "idProduct", n->usb.number[1], 16);
+	return n->uuid[0] ? in_sys("/sys/bus/mdev/devices", n->uuid, "") : HC_UNKNOWN;
+}
+
+/* As QEMU would find out. A name is not resolved: that may take long. */
+static enum hc_truth can_listen(const char *address, const char *port)
+{
+	struct addrinfo *a,
+	    hints = {.ai_flags = AI_NUMERICHOST | AI_NUMERICSERV, .ai_socktype = SOCK_STREAM};
+	if (getaddrinfo(address, port, &hints, &a) != 0)
+		return HC_UNKNOWN;
+	int fd = socket(a->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	if (fd >= 0)
+		setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &(int){1}, sizeof(int));
+	enum hc_truth here = fd >= 0 && bind(fd, a->ai_addr, a->ai_addrlen) == 0 ? HC_YES
+			     : errno == EADDRNOTAVAIL || errno == EADDRINUSE	 ? HC_NO
+										 : HC_UNKNOWN;
+	if (fd >= 0)
+		close(fd);
+	freeaddrinfo(a);
+	return here;
+}
+
+static void look_at(const struct hc_domain *d, struct hc_need *n)
+{
+	switch (n->kind) {
+	case DEF_BRIDGE:
+		n->here = in_sys(NET_DIR, n->name, "/bridge");
+		n->spanning_tree =
+		    n->here == HC_YES && number_in(NET_DIR, n->name, "bridge/stp_state", 10) > 0;
+		break;
+	case DEF_LINK:
+		n->here = in_sys(NET_DIR, n->name, "");
+		break;
+	case DEF_PCI:
+		n->here = in_sys("/sys/bus/pci/devices", n->name, "");
+		break;
+	case DEF_TPM_TOOL:
+		n->here = is_installed(n->name);
+		break;
+	case DEF_DEVICE:
+		n->here = has_device(n);
+		break;
+	case DEF_ADDRESS:
+		n->here = can_listen(n->name, NULL);
+		break;
+	case DEF_PORT:
+		n->here = d->running ? HC_YES : can_listen("0.0.0.0", n->name);
+		break;
+	case DEF_PROCESSOR:
+		n->here =
+		    strtoul(n->name, NULL, 10) < (unsigned long)get_nprocs_conf() ? HC_YES : HC_NO;
+		break;
+	default: /* libvirt is asked for it, or it can't be looked up */
+		break;
+	}
+}
+
+/* ---- files ----------------------------------------------------------------------------------- */
+
+/* Where the unit's files are read. */
+struct places {
+	struct vt_disks walk;
+	char at[REAL_MAX];
+	bool has_store; /* that it is missing is reported of the store */
+	struct hc_domain *d;
+	bool live;
+};
+
+static void find_places(const struct vt_unitconf *u, struct places *p)
+{
+	snprintf(p->at, sizeof p->at, "%s/data", u->store);
+	p->walk.directory = u->drbd ? "" : u->directory;
+	p->walk.at = p->at;
+	p->has_store = exists(p->at) == HC_YES;
+}
+
+static enum hc_truth is_here(const struct places *p, const struct vt_layer *l)
+{
+	if (!l->path[0] || (l->place == VT_IN_UNIT && !p->has_store))
+		return HC_UNKNOWN;
+	return (l->disk ? vm_lacks_layer(l) : l->error != 0) ? HC_NO : HC_YES;
+}
+
+static const char *source_of(const struct vt_layer *l)
+{
+	return l->pool[0] && l->path[0] ? l->path : l->name;
+}
+
+/* A disk that only the running VM has, or has with another source, gets an entry of its own. */
+static struct hc_vdisk *disk_of(const struct places *p, const struct vt_layer *l)
+{
+	struct hc_domain *d = p->d;
+	bool defined = false;
+	for (struct hc_vdisk *v = d->disk; v < d->disk + d->disks; v++) {
+		if (strcmp(v->target, l->target) != 0)
+			continue;
+		if (!p->live || strcmp(v->source, source_of(l)) == 0)
+			return v;
+		defined = true;
+	}
+	if (!p->live || !l->disk->lasting || (defined && l->place != VT_LOCAL))
+		return NULL;
+	d->more_disks = d->more_disks || d->disks == HC_DISKS_MAX;
+	if (d->more_disks)
+		return NULL;
+	/* first, because it is the one to bring in */
+	memmove(d->disk + 1, d->disk, d->disks++ * sizeof *d->disk);
+	*d->disk = (struct hc_vdisk){.file = true,
+				     .cache = "none",
+				     .writable = true,
+				     .only_live = !defined};
+	vt_xml_copy(d->disk->target, sizeof d->disk->target, l->target);
+	vt_xml_copy(d->disk->format, sizeof d->disk->format, l->format);
+	return d->disk;
+}
+
+static void choose_spare(const struct places *p, struct hc_vdisk *v)
+{
+	const char *slash = strrchr(v->source, '/'), *name = slash ? slash + 1 : v->target;
+	char file[REAL_MAX + NAME_MAX + 16], number[16] = "";
+	for (unsigned i = 2;; i++) {
+		snprintf(file, sizeof file, "%s/%.200s%s", p->at, name, number);
+		if (exists(file) != HC_YES)
+			break;
+		snprintf(number, sizeof number, "-%u", i);
+	}
+	snprintf(v->spare, sizeof v->spare, "%.800s/%.200s%s", p->walk.directory, name, number);
+}
+
+static void take_top(struct places *p, const struct vt_layer *l)
+{
+	struct hc_vdisk *v = disk_of(p, l);
+	if (!v)
+		return;
+	vt_xml_copy(v->source, sizeof v->source, source_of(l));
+	if (l->pool[0])
+		v->file = l->path[0] && strncmp(l->path, "/dev/", 5) != 0;
+	/* Other VMs may share a file on this host's disk, but the other host does not. */
+	v->lasting = l->disk->lasting || (v->writable && v->file && !l->disk->transient);
+	v->in_use = p->live;
+	v->place = l->place;
+	v->here = is_here(p, l);
+	choose_spare(p, v);
+}
+
+/* A chain may be long: what is in the unit and there needs no entry. */
+static void take_lower(struct places *p, const struct vt_layer *l)
+{
+	bool in_unit = l->place == VT_IN_UNIT;
+	if (in_unit && (p->live || is_here(p, l) != HC_NO))
+		return;
+	struct hc_need *n =
+	    hc_need_add(p->d, l->data_file ? DEF_DATA_FILE : DEF_BACKING, l->target, l->name);
+	if (!n)
+		return;
+	n->place = l->place;
+	n->passing = !l->disk->lasting;
+	n->here = is_here(p, l);
+}
+
+void hc_look_at_disks(const struct vt_unitconf *u, void *libvirt, const struct def_vm *def,
+		      bool live, struct hc_domain *d)
+{
+	struct places p = {.d = d, .live = live};
+	p.walk = vt_volume_walk(libvirt, "", "");
+	find_places(u, &p);
+	struct vt_walk walk = vt_layers_of(def, p.walk);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (l->depth > 0 || l->data_file)
+			take_lower(&p, l);
+		else if (!l->copy)
+			take_top(&p, l);
+}
+
+/* A policy that has no such boolean does not confine VMs by it. */
+static bool selinux_forbids_fuse(void)
+{
+	char enforce[64], allowed[64];
+	return vt_conf_read(SELINUX "enforce", enforce, sizeof enforce, NULL) == 0 &&
+	       enforce[0] == '1' &&
+	       vt_conf_read(SELINUX "booleans/virt_use_fusefs", allowed, sizeof allowed, NULL) ==
+		   0 &&
+	       allowed[0] == '0';
+}
+
+void hc_look_at_needs(const struct vt_unitconf *u, struct hc_domain *d)
+{
+	struct places p = {.d = d};
+	find_places(u, &p);
+	d->run_full = vt_run_is_full();
+	d->fuse_forbidden = !u->drbd && selinux_forbids_fuse();
+	for (struct hc_need *n = d->need; n < d->need + d->needs; n++) {
+		/* found with its disk; libvirt's, though its name may be a path */
+		if (n->of[0] || n->kind == DEF_SECRET)
+			continue;
+		if (n->name[0] != '/') {
+			look_at(d, n);
+			continue;
+		}
+		const struct vt_layer file = vt_layers_locate(p.walk, n->name);
+		n->place = file.place;
+		n->here = is_here(&p, &file);
+	}
+}
+
+/* ---- what the other host compares ------------------------------------------------------------ */
+
+void hc_list_interfaces(char *out, size_t cap)
+{
+	/* those that come and go with VMs */
+	static const char *const passing[] = {"lo", "vnet", "macvtap"};
+	DIR *dir = opendir(NET_DIR);
+	for (struct dirent *e = dir ? readdir(dir) : NULL; e; e = readdir(dir)) {
+		bool pass = e->d_name[0] == '.' || strcmp(e->d_name, passing[0]) == 0;
+		for (size_t i = 1; i < sizeof passing / sizeof passing[0]; i++)
+			pass = pass || strncmp(e->d_name, passing[i], strlen(passing[i])) == 0;
+		if (!pass)
+			hc_word_add(out, cap, e->d_name);
+	}
+	if (dir && !out[0])
+		snprintf(out, cap, "none");
+	if (dir)
+		closedir(dir);
+}
+
+void hc_list_programs(char *out, size_t cap)
+{
+	snprintf(out, cap, "%s",
+		 is_installed(DEF_TPM_PROGRAM) == HC_YES ? DEF_TPM_PROGRAM : "none");
+}

@@ -1,0 +1,290 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* This host: kernel, FUSE, io_uring, clock, services, security modules, packet filters; versions
+ * and digests. */
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <linux/io_uring.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <sys/sysmacros.h>
+#include <sys/timex.h>
+#include <sys/utsname.h>
+#include <unistd.h>
+
+#include "backup/repository/conf.h"
+#include "base/conf/alertconf.h"
+#include "base/paths.h"
+#include "base/report/state.h"
+#include "base/conf/conffile.h"
+#include "base/os/senders.h"
+#include "base/os/spawn.h"
+#include "crm-config/site/host/parts.h"
+#include "cluster/pacemaker/tools.h"
+
+#define PROGRAM_LIMIT_MS 1500
+#define FUSE_DEVICE makedev(10, 229) /* of the kernel's list of devices */
+#define RULES_MAX (4u << 20)	     /* bytes of `nft list ruleset` that are looked at */
+
+static bool read_text(const char *path, char *out, size_t cap)
+{
+	return vt_conf_read(path, out, cap, NULL) == 0;
+}
+
+/* ---- kernel ---------------------------------------------------------------------------------- */
+
+static void look_at_fuse(struct hc_system *s)
+{
+	static char text[16384];
+	struct stat st;
+	if (read_text("/proc/filesystems", text, sizeof text))
+		s->fuse_known = strstr(text, "\tfuse\n") ? HC_YES : HC_NO;
+	int fd = open("/dev/fuse", O_RDWR | O_CLOEXEC);
+	if (fd < 0)
+		s->fuse_error = errno;
+	else if (fstat(fd, &st) != 0 || !S_ISCHR(st.st_mode) || st.st_rdev != FUSE_DEVICE)
+		s->fuse_error = ENODEV;
+	if (fd >= 0)
+		close(fd);
+}
+
+static void look_at_uring(struct hc_system *s)
+{
+	struct io_uring_params params = {0};
+	long fd = syscall(SYS_io_uring_setup, 1, &params);
+	if (fd < 0)
+		s->uring_error = errno;
+	else
+		close((int)fd);
+}
+
+static void look_at_clock(struct hc_system *s)
+{
+	struct timex t = {.modes = 0}; /* reads only */
+	int state = adjtimex(&t);
+	if (state >= 0)
+		s->synchronised = state == TIME_ERROR || (t.status & STA_UNSYNC) ? HC_NO : HC_YES;
+}
+
+/* Not opened: that would arm it. */
+static void look_at_watchdog(const struct hc_ask *a)
+{
+	struct stat st;
+	const char *path = a->f->host->watchdog;
+	if (!path[0])
+		return;
+	if (stat(path, &st) != 0)
+		a->host->system.watchdog_error = errno;
+	else if (!S_ISCHR(st.st_mode))
+		a->host->system.watchdog_error = ENODEV;
+}
+
+static void look_at_alerts(struct hc_system *s)
+{
+	struct vt_alertconf conf;
+	struct vt_fail fail = {0};
+	s->watched = vt_state_is_kept() ? HC_YES : HC_NO;
+	if (vt_alertconf_load(&conf, VT_ALERT_CONF, &fail) < 0) {
+		if (fail.code != -EACCES)
+			snprintf(s->alert_error, sizeof s->alert_error, "%s", fail.text);
+		return;
+	}
+	s->alerts = conf.targets > 0 ? HC_YES : HC_NO;
+	uint64_t end_ns = vt_boottime_in_ms(3 * PROGRAM_LIMIT_MS);
+	for (const struct vt_target *t = conf.target;
+	     t < conf.target + conf.targets && vt_ms_until(end_ns) > 0; t++) {
+		int rc = vt_sender_check(t->kind, t->text, vt_ms_until(end_ns), &fail);
+		if (rc == -ENOENT && t->kind == VT_TARGET_MAIL)
+			s->sendmail = HC_NO;
+		else if (rc < 0)
+			snprintf(s->alert_error, sizeof s->alert_error, "cannot send to %s: %.300s",
+				 t->shown, fail.text);
+	}
+}
+
+static void look_at_backups(struct hc_system *s, char digest[VT_HASH_MAX])
+{
+	struct backup_conf c;
+	struct vt_fail fail = {0};
+	char program[VT_PATH_MAX];
+	int rc = backup_conf_load(&c, VT_BACKUP_CONF, &fail);
+	if (rc == -ENOENT)
+		strcpy(digest, HC_NO_BACKUP);
+	if (rc == 0) {
+		backup_conf_digest(&c, digest);
+		rc = backup_conf_check_host(&c, program, &fail);
+	}
+	if (rc < 0 && rc != -ENOENT && rc != -EACCES)
+		snprintf(s->backup_error, sizeof s->backup_error, "%s", fail.text);
+}
+
+/* ---- services at boot: by the links that `systemctl enable` makes, since systemd itself may not
+ * answer --- */
+
+static bool installed(const char *name)
+{
+	static const char *const dirs[] = {"/etc/systemd/system", "/lib/systemd/system",
+					   "/usr/lib/systemd/system"};
+	char path[256];
+	for (size_t i = 0; i < sizeof dirs / sizeof dirs[0]; i++) {
+		snprintf(path, sizeof path, "%s/%s.service", dirs[i], name);
+		if (access(path, F_OK) == 0)
+			return true;
+	}
+	return false;
+}
+
+static bool ends_with(const char *s, const char *end)
+{
+	size_t n = strlen(s), m = strlen(end);
+	return n > m && strcmp(s + n - m, end) == 0;
+}
+
+bool hc_wanted_at_boot(const char *name)
+{
+	char path[512];
+	bool found = false;
+	struct stat st;
+	DIR *dir = opendir("/etc/systemd/system");
+	for (const struct dirent *e; dir && !found && (e = readdir(dir));) {
+		if (!ends_with(e->d_name, ".wants") && !ends_with(e->d_name, ".requires"))
+			continue;
+		snprintf(path, sizeof path, "/etc/systemd/system/%s/%s", e->d_name, name);
+		found = lstat(path, &st) == 0;
+	}
+	if (dir)
+		closedir(dir);
+	return found;
+}
+
+/* Its script sets the defaults, and then reads the administrator's file. */
+static bool guests_have(const char *variable, const char *value)
+{
+	static const char *const files[] = {"/usr/lib/libvirt/libvirt-guests.sh",
+					    "/usr/libexec/libvirt-guests.sh",
+					    "/etc/default/libvirt-guests",
+					    "/etc/sysconfig/libvirt-guests"};
+	static char text[VT_CONF_FILE_MAX];
+	bool has = false;
+	for (size_t i = 0; i < sizeof files / sizeof files[0]; i++)
+		if (read_text(files[i], text, sizeof text))
+			has = hc_script_sets(text, variable, value, has);
+	return has;
+}
+
+static void look_at_services(struct hc_system *s)
+{
+	static const char *const names[HC_SERVICES] = {"corosync", "pacemaker", "vmtwind",
+						       "libvirt-guests", "drbd"};
+	char name[32];
+	for (int i = 0; i < HC_SERVICES; i++) {
+		snprintf(name, sizeof name, "%s.service", names[i]);
+		s->boot[i] = !installed(names[i])      ? HC_BOOT_ABSENT
+			     : hc_wanted_at_boot(name) ? HC_BOOT_ON
+						       : HC_BOOT_OFF;
+	}
+	s->guests_only_stop =
+	    guests_have("ON_BOOT", "ignore") && guests_have("ON_SHUTDOWN", "shutdown");
+}
+
+/* ---- security modules, packet filters -------------------------------------------------------- */
+
+static void look_at_security(struct hc_system *s)
+{
+	char text[64];
+	s->selinux = read_text("/sys/fs/selinux/enforce", text, sizeof text) && text[0] == '1'
+			 ? HC_YES
+			 : HC_NO;
+	if (s->selinux == HC_YES &&
+	    read_text("/sys/fs/selinux/booleans/virt_use_fusefs", text, sizeof text))
+		s->selinux_fuse = text[0] == '1' ? HC_YES : HC_NO;
+	s->apparmor = read_text("/sys/module/apparmor/parameters/enabled", text, sizeof text) &&
+			      text[0] == 'Y'
+			  ? HC_YES
+			  : HC_NO;
+	if (!read_text("/etc/apparmor.d/local/usr.lib.libvirt.virt-aa-helper", s->apparmor_local,
+		       sizeof s->apparmor_local))
+		s->apparmor_local[0] = '\0';
+}
+
+int hc_run(const char *program, const char *word1, const char *word2, char *out, size_t cap)
+{
+	char *const argv[] = {(char *)program, (char *)word1, (char *)word2, NULL};
+	if (access(program, X_OK) != 0)
+		return -errno;
+	return vt_run(argv, PROGRAM_LIMIT_MS, out, cap);
+}
+
+static void look_at_filters(struct hc_system *s)
+{
+	char state[64] = "";
+	char *rules = malloc(RULES_MAX);
+	if (access("/usr/sbin/firewalld", X_OK) == 0)
+		s->firewalld =
+		    hc_run("/usr/bin/systemctl", "is-active", "firewalld", state, sizeof state) == 0
+			? HC_YES
+			: HC_NO;
+	if (rules && hc_run("/usr/sbin/nft", "list", "ruleset", rules, RULES_MAX) == 0)
+		s->nft_filters = hc_nft_filters(rules) ? HC_YES : HC_NO;
+	free(rules);
+}
+
+/* ---- versions and digests -------------------------------------------------------------------- */
+
+static void look_at_versions(struct hc_facts *own)
+{
+	char text[1024];
+	struct utsname u;
+	if (uname(&u) == 0)
+		snprintf(own->version[HC_KERNEL], HC_VERSION_MAX, "%.*s", HC_VERSION_MAX - 1,
+			 u.release);
+	if (hc_run(PACEMAKERD, "--version", NULL, text, sizeof text) == 0)
+		hc_version_of(text, own->version[HC_PACEMAKER]);
+	if (hc_run("/usr/sbin/corosync", "-v", NULL, text, sizeof text) == 0)
+		hc_version_of(text, own->version[HC_COROSYNC]);
+}
+
+void hc_ask_system(const struct hc_ask *a, unsigned number)
+{
+	struct hc_system *s = &a->host->system;
+	(void)number;
+	s->root = geteuid() == 0;
+	look_at_fuse(s);
+	look_at_uring(s);
+	look_at_clock(s);
+	look_at_watchdog(a);
+	look_at_alerts(&a->host->system);
+	look_at_backups(&a->host->system, a->host->own.backup_conf);
+	look_at_services(s);
+	look_at_security(s);
+	look_at_versions(&a->host->own);
+	look_at_filters(s);
+}
+
+static void digest_of(const char *path, char *text, size_t cap, char out[VT_DIGEST_MAX])
+{
+	if (!read_text(path, text, cap) || vt_digest_conf(text, path, out, NULL) < 0)
+		out[0] = '\0';
+}
+
+void hc_ask_digests(const struct hc_ask *a)
+{
+	struct hc_facts *own = &a->host->own;
+	char path[VT_PATH_MAX + VT_UNIT_NAME_MAX + 8];
+	char *text = malloc(VT_CONF_FILE_MAX);
+	if (!text)
+		return;
+	if (read_text(a->corosync_path, text, VT_CONF_FILE_MAX))
+		vt_digest_text(text, own->corosync_conf);
+	digest_of(a->host_path, text, VT_CONF_FILE_MAX, own->vmtwind_conf);
+	for (unsigned i = 0; i < hc_units(a->f); i++) {
+		struct hc_unit_facts *u = hc_facts_add_unit(own, a->f->unit[i].name);
+		snprintf(path, sizeof path, "%s/%s.conf", a->unit_dir, a->f->unit[i].name);
+		if (u)
+			digest_of(path, text, VT_CONF_FILE_MAX, u->digest);
+	}
+	free(text);
+}

@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* A unit's domain: the definition that the agent would start here, and all that it needs. */
+#include <errno.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "base/conf/conffile.h"
+#include "base/conf/trust.h"
+#include "base/text/shell.h"
+#include "base/text/xml.h"
+#include "crm-config/site/host/parts.h"
+#include "vm/domain/lacks.h"
+#include "vm/domain/restoring.h"
+
+/* Of a mirrored unit in the store itself, since the mounted directory may not be there now. */
+static void path_of(const struct vt_unitconf *u, const char *config, char path[HC_DEFINITION_MAX])
+{
+	if (!u->drbd && vt_path_inside(config, u->directory))
+		snprintf(path, HC_DEFINITION_MAX, "%s/data%.150s", u->store,
+			 config + strlen(u->directory));
+	else if (config[0])
+		snprintf(path, HC_DEFINITION_MAX, "%s", config);
+	else if (u->drbd)
+		hc_definition(u, path);
+	else
+		snprintf(path, HC_DEFINITION_MAX, "%s/data/%s.xml", u->store, u->domain);
+}
+
+/* The file's text, to be freed. NULL: d says why. */
+static char *read_file(const char *path, struct hc_domain *d)
+{
+	struct vt_fail doubt = {.code = 0}, fail = {.code = 0};
+	int fd = vt_trust_open(path, &doubt, NULL);
+	if (fd >= 0)
+		close(fd);
+	d->doubted = doubt.code != 0;
+	char *text = malloc(VT_XML_MAX);
+	int rc = text ? vt_conf_read(path, text, VT_XML_MAX, &fail) : -ENOMEM;
+	if (rc == 0)
+		rc = hc_domain_parse(d, text, &fail);
+	if (rc == 0)
+		return text;
+	vt_xml_copy(d->trouble, sizeof d->trouble,
+		    rc == -ENOENT || !text ? strerror(-rc) : fail.text);
+	d->spoilt = rc == -EINVAL;
+	free(text);
+	return NULL;
+}
+
+/* The first state that is gone, or NULL. Other lacks are reported with their disk or need. */
+static const char *lost_state(const struct vt_unitconf *u, struct def_vm *def,
+			      const struct vm_saved *saved)
+{
+	const struct vt_disks store = {.directory = u->directory,
+				       .at = VT_WORD("%s/data", u->store)};
+	const struct vm_lack *lack = saved->states.count ? vm_lacks(def, store, saved) : NULL;
+	while (lack && !lack->state)
+		lack = lack->next;
+	return lack ? lack->name : NULL;
+}
+
+/*
+ * What the agent has recorded with the definition, and would refuse the start for. True: this host
+ * saved the file. Then the agent takes libvirt's own definition, which may be newer.
+ */
+static bool take_record(const struct vt_unitconf *u, const char *text, const char *persistent,
+			struct hc_domain *d)
+{
+	struct vm_saved saved;
+	char host[VT_HOST_NAME_MAX + 1];
+	vm_saved_host(host);
+	vm_saved_parse(text, &saved);
+	bool here = strcmp(saved.host, host) == 0, intact = saved.intact;
+	const struct vm_disk *outside = here ? NULL : vm_saved_outside(&saved);
+	if (outside)
+		snprintf(d->refused, sizeof d->refused,
+			 "disk %.31s of domain %.100s is not mirrored: its newest data, in %.200s, "
+			 "is only on %.64s",
+			 outside->target, u->domain, outside->outside, saved.host);
+	DEF_AUTO struct def_vm def = def_read(text);
+	const char *lost = d->refused[0] ? NULL : lost_state(u, &def, &saved);
+	if (lost)
+		snprintf(d->refused, sizeof d->refused,
+			 "the TPM or NVRAM of domain %.100s is gone: %.200s and its copy "
+			 "are missing; restore it, or give it up by `vmtwin force-start "
+			 "%s`",
+			 u->domain, lost, u->name);
+	/* While the VM runs, the agent saves each change within a moment. */
+	d->unsaved = saved.off && !d->running && persistent &&
+		     vm_saved_is_older(&saved, text, host, persistent);
+	vm_saved_free(&saved);
+	return here && intact;
+}
+
+static void look_at(struct hc_libvirt *l, const struct vt_unitconf *u, const char *xml, bool live,
+		    struct hc_domain *d)
+{
+	DEF_AUTO struct def_vm def = def_read_wrapped(xml);
+	hc_look_at_disks(u, hc_libvirt_connection(l), &def, live, d);
+	if (def.valid && !live)
+		hc_libvirt_needs(l, u, &def, d);
+}
+
+void hc_look_at_domain(struct hc_libvirt *l, const struct vt_unitconf *u, const char *config,
+		       struct hc_domain *d)
+{
+	char path[HC_DEFINITION_MAX], *persistent, *live;
+	struct vt_fail fail;
+	path_of(u, config, path);
+	hc_libvirt_domain(l, u->domain, d, &persistent, &live);
+	char *file = read_file(path, d);
+	d->half_restored = !u->drbd && vm_is_half_restored(VT_WORD("%s/data", u->store));
+	d->source = file ? HC_S_FILE : HC_S_NONE;
+	d->unfilled = !u->drbd && !persistent && access(path, F_OK) != 0 && errno == ENOENT;
+	bool saved_here = file && take_record(u, file, persistent, d);
+	const char *xml = file;
+	if (persistent && (!file || saved_here)) {
+		xml = persistent;
+		d->disks = d->needs = 0;
+		d->source = hc_domain_parse(d, persistent, &fail) == 0 ? HC_S_LIBVIRT : HC_S_NONE;
+	}
+	if (xml && d->source != HC_S_NONE)
+		look_at(l, u, xml, false, d);
+	if (d->running)
+		hc_domain_add_live(d, live);
+	if (live && !u->drbd)
+		look_at(l, u, live, true, d);
+	if (live)
+		vm_only_copy_ask(hc_libvirt_connection(l), u, &d->only_copy);
+	free(file);
+	free(persistent);
+	free(live);
+	hc_look_at_needs(u, d);
+}
+
+void hc_ask_vms(const struct hc_ask *a, unsigned number)
+{
+	struct hc_vms *v = &a->host->vms;
+	(void)number;
+	struct hc_libvirt *l = hc_libvirt_open(v->trouble, sizeof v->trouble);
+	if (!l)
+		return;
+	hc_libvirt_facts(l, &a->host->own);
+	v->asked = true;
+	hc_list_interfaces(a->host->own.interfaces, sizeof a->host->own.interfaces);
+	hc_list_programs(a->host->own.programs, sizeof a->host->own.programs);
+	hc_look_at_memory(&v->memory);
+	for (unsigned i = 0; i < hc_units(a->f); i++) {
+		hc_look_at_domain(l, &a->f->unit[i], "", &v->domain[i]);
+		hc_memory_add(&v->memory, &v->domain[i]);
+	}
+	hc_libvirt_close(l);
+}

@@ -1,0 +1,291 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The check of a host: what was found out about it and about the path to the other one, and the
+ * verdict on it. gather*.c fill the structures in, check*.c judge them. Here nothing is looked up
+ * but the names in advice (base/os/distribution.h). Zero means "not found out" throughout; what was
+ * not found out is not judged, but a part that did not end in time is told.
+ */
+#ifndef VMTWIN_CRM_CONFIG_SITE_HOST_HOST_H
+#define VMTWIN_CRM_CONFIG_SITE_HOST_HOST_H
+
+#include "vm/domain/layers.h"
+#include "vm/domain/only_copy.h"
+#include "base/report/ready.h"
+#include "crm-config/plan/cluster/check.h"
+#include "crm-config/site/host/facts.h"
+
+#define HC_PATHS_MAX 16
+#define HC_NAMES_MAX 8
+#define HC_DISKS_MAX 64
+#define HC_NEEDS_MAX 64
+#define HC_PAGE_SIZES 4 /* of huge pages */
+#define HC_ADDR_MAX 64
+#define HC_DEVICE_MAX 16
+#define HC_TYPE_MAX 32
+#define HC_UUID_MAX 40
+#define HC_PINGS 20
+#define HC_FLUSHES 20
+#define HC_RESOURCES_MAX 64
+#define HC_STATE_MAX 32
+#define HC_META_BYTES 4096
+
+enum hc_told { HC_UNTOLD, HC_LATE, HC_TOLD }; /* not asked; it did not end in time; it did */
+enum hc_truth { HC_UNKNOWN, HC_NO, HC_YES };
+
+/* A systemd unit at boot. */
+enum hc_boot { HC_BOOT_UNKNOWN, HC_BOOT_ABSENT, HC_BOOT_OFF, HC_BOOT_ON };
+enum hc_service {
+	HC_S_COROSYNC,
+	HC_S_PACEMAKER,
+	HC_S_VMTWIND,
+	HC_S_GUESTS,
+	HC_S_DRBD,
+	HC_SERVICES
+};
+
+struct hc_system {
+	enum hc_told told;
+	bool root;		    /* else little can be found out */
+	enum hc_truth fuse_known;   /* the kernel lists the file system */
+	int fuse_error;		    /* errno of opening /dev/fuse; 0: it opens */
+	int uring_error;	    /* errno of io_uring_setup; 0: it works */
+	enum hc_truth synchronised; /* the clock, by the kernel's word */
+	enum hc_boot boot[HC_SERVICES];
+	bool guests_only_stop; /* libvirt-guests neither saves nor starts VMs, as on Debian */
+	/* errno of looking at the configured watchdog; ENODEV: no character device */
+	int watchdog_error;
+	enum hc_truth selinux, selinux_fuse; /* it enforces; it lets VMs use FUSE */
+	enum hc_truth apparmor;		     /* it confines */
+	char apparmor_local[4096];	     /* what the site added to virt-aa-helper's profile */
+	/* alert.conf has a target; there is a sendmail if one needs it; vmtwin-watch runs */
+	enum hc_truth alerts, sendmail, watched;
+	char alert_error[512];
+	char backup_error[512];	 /* why no backup could be made */
+	enum hc_truth firewalld; /* it runs */
+	/* nftables' rules for incoming packets drop or reject something */
+	enum hc_truth nft_filters;
+};
+
+/* The running cluster, asked through its sockets. */
+struct hc_cluster {
+	enum hc_told told;
+	enum hc_truth corosync, vmtwind; /* they answer */
+	char vmtwind_trouble[256];	 /* why vmtwind doesn't */
+	char node[VT_HOST_NAME_MAX + 1]; /* own name by vmtwind; "": unknown */
+	/* The longest that vmtwind has observed within that time; 0 s: it does not say. */
+	long host_delay_ms, ring_delay_ms, delays_within_s;
+	long nodes_lost;		 /* since its start */
+	uint32_t lease_ms[VT_UNITS_MAX]; /* in force; 0: the unit does not run here */
+	uint8_t link_up[VT_UNITS_MAX];	 /* enum hc_truth: the unit's data link is up */
+	/* the same: its worker here knows promises (docs/internals/PROTOCOL.md) */
+	uint8_t promises[VT_UNITS_MAX];
+	uint8_t peer_promises[VT_UNITS_MAX]; /* and that on the other host */
+};
+
+struct hc_name {
+	char host[VT_HOST_NAME_MAX + 1];
+	int error; /* of getaddrinfo; 0: it resolves */
+	/* to an address of this host's loopback (the first such), of corosync.conf's nodelist */
+	bool loopback, listed;
+	char addr[HC_ADDR_MAX]; /* the first address, or the loopback one */
+};
+
+enum hc_port { HC_PORT_UNASKED, HC_PORT_OPEN, HC_PORT_REFUSED, HC_PORT_SILENT };
+
+/* From an own ring address to the same ring's of the other host. */
+struct hc_path {
+	enum hc_told told;
+	char peer[VT_HOST_NAME_MAX + 1];
+	unsigned ring;
+	char own[HC_ADDR_MAX], other[HC_ADDR_MAX]; /* as corosync.conf has them */
+	bool unresolved;			   /* one of them is a name that does not resolve */
+	bool own_here;				   /* own is configured on device */
+	char device[HC_DEVICE_MAX];
+	enum hc_truth carrier;
+	int mtu;
+	long speed_mbit;       /* 0: the device doesn't say */
+	int route_error;       /* errno; 0: there is a route */
+	char via[HC_ADDR_MAX]; /* the address that packets leave with, if it isn't own; else "" */
+	int ping_error;	       /* errno: could not be asked */
+	unsigned sent, answered;
+	uint32_t median_us;
+	/* the largest packet of those tried that got through whole; 0: none was tried or none
+	 * did */
+	int mtu_passed;
+	enum hc_truth link;	    /* corosync's own word: connected */
+	uint8_t port[VT_UNITS_MAX]; /* enum hc_port, of the unit's data port there */
+};
+
+enum hc_cache { HC_CACHE_UNKNOWN, HC_CACHE_NONE, HC_CACHE_VOLATILE };
+
+/* Where a unit's store is, or will be. */
+struct hc_disk {
+	enum hc_told told;
+	int error;		/* errno: it could not be looked at */
+	char path[VT_PATH_MAX]; /* the deepest directory that is there already */
+	char type[HC_TYPE_MAX]; /* of the file system: "ext4" */
+	bool no_barrier;	/* a mount option says that flushes may be lost */
+	uint64_t total, free_bytes;
+	bool has_data;
+	uint64_t data_bytes;	   /* of the unit's files in the store */
+	int write_error;	   /* errno of making a file there */
+	int direct_error;	   /* errno of opening it with O_DIRECT, or of writing so */
+	int xattr_error;	   /* errno of setting an extended attribute */
+	enum hc_truth entry_types; /* readdir tells what is a directory */
+	uint32_t flush_us;	   /* median of a 4 KiB write and its flush; 0: not measured */
+	enum hc_cache cache;	   /* of the device, by the kernel's word */
+};
+
+struct hc_vdisk {
+	char target[HC_TYPE_MAX], cache[HC_TYPE_MAX]; /* "vda"; "": the default */
+	char source[VT_PATH_MAX];		      /* the file, device or volume; "": none */
+	char format[HC_TYPE_MAX];		      /* the driver's type; "": the default, raw */
+	char bus[HC_TYPE_MAX], io[HC_TYPE_MAX];	      /* "sata", "native"; "": the default */
+	bool file, writable;
+	bool lasting;	/* as in struct def_disk, or a shareable file */
+	bool in_use;	/* the VM runs here, with this source */
+	bool only_live; /* the definition has no disk of that target */
+	enum vt_place place;
+	enum hc_truth here;	 /* this host has the source, or the VM starts without it */
+	char spare[VT_PATH_MAX]; /* a name in the unit that no file has, for a copy */
+};
+
+struct hc_need {
+	enum def_need_kind kind;
+	enum hc_truth here; /* this host has it */
+	/* of a network or a pool; a secret is active if it has a value */
+	enum hc_truth active, at_boot;
+	enum vt_place place;	/* of a file */
+	bool passing;		/* nothing that the guest writes is kept there */
+	bool only_live;		/* the running VM writes there; by its definition it would not */
+	bool directory;		/* a pool that is only that: building it formats nothing */
+	bool own_network;	/* libvirt routes or isolates it, so each host has another one */
+	bool spanning_tree;	/* of a bridge */
+	char of[HC_TYPE_MAX];	/* the disk that it is of */
+	char uuid[HC_UUID_MAX]; /* of a secret that this host has, or of a mediated device */
+	struct def_usb usb;
+	char name[VT_PATH_MAX];
+};
+
+enum hc_source { HC_S_NONE, HC_S_LIBVIRT, HC_S_FILE }; /* where the domain's XML is from */
+
+struct hc_domain {
+	enum hc_source source;
+	enum hc_truth autostart;
+	char trouble[256]; /* why the file that the VM is started from can't be read */
+	bool unfilled;	   /* it is missing, and libvirt does not know the VM: it never was here */
+	bool spoilt;	   /* it is there, but it is no definition */
+	bool doubted;	   /* others than root can change the file that the VM is started from */
+	char machine[HC_MACHINE_MAX], cpu_mode[HC_TYPE_MAX];
+	bool running;	     /* on this host */
+	bool live_unknown;   /* what it runs with could not be read */
+	bool unanswered;     /* libvirt could not tell whether it has all that is needed */
+	bool run_full;	     /* vt_run_is_full() */
+	bool fuse_forbidden; /* SELinux keeps QEMU from the files in a unit's mount */
+	bool unsaved;	     /* libvirt's definition was changed while the VM is off */
+	bool half_restored;
+	bool being_restored; /* it is certain that the command is still at work */
+	struct vm_only_copy only_copy;
+	char refused[500]; /* data is missing, by the record in the saved definition; "": none is */
+	char namesake[128]; /* another VM in libvirt that has its name or its uuid; "": none */
+	char unfit[400];    /* why QEMU here can't run that machine or CPU; "": it can */
+	uint64_t memory_kib;
+	/* of the huge pages that the memory is in; 0: it is not; DEF_PAGE_DEFAULT */
+	uint64_t page_kib;
+	unsigned disks;
+	bool more_disks; /* than the table holds */
+	struct hc_vdisk disk[HC_DISKS_MAX];
+	/* The running VM's disk with the worst cache mode; not writable: all bypass the cache. */
+	struct hc_vdisk cached;
+	unsigned needs;
+	bool more_needs;
+	struct hc_need need[HC_NEEDS_MAX];
+};
+
+/* In KiB. "coming" is what those VMs need that do not run here. */
+struct hc_memory {
+	uint64_t total, available, coming; /* total counts swap space too; 0: not found out */
+	struct hc_pages {
+		uint64_t size, count, free, coming; /* count is a number of pages */
+	} pages[HC_PAGE_SIZES];			    /* the default size first */
+};
+
+struct hc_vms {
+	enum hc_told told;
+	struct hc_memory memory;
+	char trouble[256]; /* why libvirt can't be asked; "": it can */
+	bool asked;	   /* what is late is the files that domains need, not libvirt */
+	struct hc_domain domain[VT_UNITS_MAX];
+};
+
+/* ---- DRBD: looked at only where a unit is on it ---- */
+
+/* A resource that runs, as `drbdsetup status --verbose` tells of its first volume and connection.
+ * Texts "": not told. */
+struct hc_resource {
+	char name[VT_UNIT_NAME_MAX + 1]; /* cut */
+	bool has_minor;
+	unsigned minor;
+	char suspended[HC_STATE_MAX], disk[HC_STATE_MAX];
+	char connection[HC_STATE_MAX], replication[HC_STATE_MAX], peer_disk[HC_STATE_MAX];
+};
+
+struct hc_drbd {
+	enum hc_told told;
+	enum hc_truth agent;	  /* ocf:linbit:drbd is installed */
+	enum hc_truth scripts[3]; /* by enum cf_drbd: both of that module's scripts are */
+	char uname[VT_HOST_NAME_MAX + 1];
+	bool more_resources; /* than the table holds */
+	unsigned resources;
+	struct hc_resource resource[HC_RESOURCES_MAX];
+};
+
+enum hc_meta { HC_META_UNKNOWN, HC_META_NONE, HC_META_8, HC_META_9 };
+
+/* A unit's volume. */
+struct hc_volume {
+	enum hc_told told;
+	int res_error;	       /* errno of reading /etc/drbd.d/UNIT.res */
+	char res[VT_HASH_MAX]; /* vt_digest_text of it */
+	char refused[200];     /* what drbdadm says to it; "": it takes it, or was not asked */
+	enum hc_truth boot;    /* drbd@UNIT is started at boot */
+	int definition_error;  /* errno of reading its domain's XML */
+	int disk_error;	       /* errno of opening drbd_disk; ENOTBLK: no block device */
+	uint64_t bytes;
+	char used[200]; /* "mounted at /srv"; "": not, as far as is seen */
+	enum hc_meta meta;
+};
+
+struct hc_names {
+	enum hc_told told;
+	unsigned count;
+	struct hc_name name[HC_NAMES_MAX];
+};
+
+struct hc_host {
+	bool more_units, more_paths;	 /* than the tables hold */
+	char peer[VT_HOST_NAME_MAX + 1]; /* what --peer names; "": the other host of each unit */
+	struct hc_facts own;
+	struct hc_system system;
+	struct hc_cluster cluster;
+	struct hc_names names;
+	unsigned paths;
+	struct hc_path path[HC_PATHS_MAX];
+	/* each by the unit's number in cf_facts, as the arrays above */
+	struct hc_disk disk[VT_UNITS_MAX];
+	struct hc_vms vms;
+	struct hc_drbd drbd;
+	struct hc_volume volume[VT_UNITS_MAX];
+};
+
+/* The other host's facts, and when they were told by this host's clock. */
+struct hc_peer {
+	const struct hc_facts *facts; /* NULL: none given */
+	int64_t here_ms;
+};
+
+/* Findings are added to out. f->cib is not looked at. */
+void hc_check(const struct cf_facts *f, const struct hc_host *host, const struct hc_peer *peer,
+	      struct cf_findings *out);
+
+#endif

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Lists of words. Pure. */
+#include <stdio.h>
+#include <string.h>
+
+#include "crm-config/site/host/parts.h"
+
+static bool listed(const char *list, const char *word)
+{
+	size_t n = strlen(word);
+	for (const char *at = n ? strstr(list, word) : NULL; at; at = strstr(at + 1, word))
+		if ((at == list || at[-1] == ' ') && (at[n] == ' ' || at[n] == '\0'))
+			return true;
+	return false;
+}
+
+static bool cut_off(const char *list)
+{
+	size_t len = strlen(list);
+	return len >= 3 && strcmp(list + len - 3, "...") == 0;
+}
+
+bool hc_word_add(char *list, size_t cap, const char *word)
+{
+	static const char more[] = " ...";
+	size_t len = strlen(list);
+	if (cut_off(list))
+		return false;
+	if (!word[0] || strpbrk(word, " \t\n") || listed(list, word))
+		return true;
+	if (len + strlen(word) + sizeof more + 1 > cap) {
+		memcpy(list + len, more, sizeof more);
+		return false;
+	}
+	snprintf(list + len, cap - len, "%s%s", len ? " " : "", word);
+	return true;
+}
+
+bool hc_word_in(const char *list, const char *word)
+{
+	return listed(list, word) || cut_off(list);
+}

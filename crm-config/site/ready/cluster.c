@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "crm-config/site/ready/cluster.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "crm-config/plan/cluster/parts.h"
+#include "cluster/pacemaker/forecast.h"
+#include "cluster/pacemaker/verdict.h"
+
+#define SWITCH_MS 2000 /* that a power switch takes */
+#define START_MS 2000  /* from the fencing to a QEMU that runs */
+
+static bool is_online(const struct pacemaker_view *v, const char *host)
+{
+	const struct pacemaker_node *n = pacemaker_node(v, host);
+	return n && n->online;
+}
+
+/* The check's own errors. */
+static void check_configuration(const struct rd_cluster *c, struct vt_ready *out)
+{
+	struct cf_findings *found = calloc(1, sizeof *found);
+	if (!found)
+		return;
+	cf_check_fencing(c->facts, found);
+	cf_check_devices(c->facts, found);
+	cf_check_quorum(c->facts, found);
+	for (const struct cf_finding *f = found->list; f < found->list + found->count; f++)
+		if (f->severity == CF_ERROR)
+			vt_ready_note(out, VT_READY_NO, VT_READY_CLUSTER,
+				      f->command[0] ? f->command : "vmtwin check", "%.*s",
+				      f->fault_len, f->text);
+	free(found);
+}
+
+/* It is stopped because of this failure; NULL: it runs, or is about to. */
+static const struct pacemaker_failure *failure_of(const struct pacemaker_view *v,
+						  const char *device)
+{
+	const struct pacemaker_failure *found = NULL;
+	for (const struct pacemaker_resource *r = v->resource; r < v->resource + v->resources; r++)
+		if (strcmp(r->id, device) == 0 && r->node[0] && !r->failed)
+			return NULL;
+	for (const struct pacemaker_failure *f = v->failure; f < v->failure + v->failures; f++)
+		if (strcmp(f->rsc, device) == 0)
+			found = f;
+	return found;
+}
+
+/* Pacemaker forgets a failure before it tries a device again, and a dead BMC takes long to fail. */
+static bool is_being_tried(const struct pacemaker_view *v, const struct cf_device *d)
+{
+	for (const struct pacemaker_resource *r = v->resource; r < v->resource + v->resources; r++)
+		if (strcmp(r->id, d->id) == 0 && strcmp(r->pending, "Starting") == 0)
+			return cf_dies_with_host(d);
+	return false;
+}
+
+static int rank(const struct cf_device *d)
+{
+	return cf_dies_with_host(d) ? 0 : d->vmtwin ? 1 : 2;
+}
+
+/* The device that would fence the peer. A power strip comes first, and a BMC last, because it may
+ * have no power then. NULL: none works. */
+static const struct cf_device *check_devices(const struct rd_cluster *c, struct vt_ready *out)
+{
+	const struct cf_cib *cib = c->facts->cib;
+	const struct cf_device *best = NULL;
+	struct vt_ready broken = {.state = VT_READY_YES};
+	char command[CF_ID_MAX + 32];
+	for (const struct cf_device *d = cib->device; d < cib->device + cib->devices; d++) {
+		if ((!d->disabled && !cf_device_used(c->facts, d)) ||
+		    !cf_device_covers(d, c->peer) || !cf_device_allowed(cib, d, c->self))
+			continue;
+		const struct pacemaker_failure *f = failure_of(c->now, d->id);
+		VT_SHELL_TO(command, sizeof command, "pcs", "stonith",
+			    d->disabled ? "enable" : "cleanup", d->id);
+		if (d->disabled)
+			vt_ready_note(&broken, VT_READY_NO, VT_READY_CLUSTER, command,
+				      "%s could not fence %s: the device %s is disabled", c->self,
+				      c->peer, d->id);
+		else if (d->vmtwin && c->twin_trouble[0])
+			vt_ready_note(&broken, VT_READY_NO, VT_READY_CLUSTER, "",
+				      "%s could not fence %s: %s", c->self, c->peer,
+				      c->twin_trouble);
+		else if (f)
+			vt_ready_note(&broken, VT_READY_NO, VT_READY_CLUSTER, command,
+				      "%s could not fence %s: %s of the device %s failed on %s "
+				      "(%s); "
+				      "repair the device first",
+				      c->self, c->peer, f->task, d->id, f->node, f->reason);
+		else if (is_being_tried(c->now, d))
+			vt_ready_note(&broken, VT_READY_NO, VT_READY_CLUSTER, "",
+				      "%s could not fence %s: the device %s has not answered yet",
+				      c->self, c->peer, d->id);
+		else if (!best || rank(d) > rank(best))
+			best = d;
+	}
+	/* A site that has more than BMCs promises to survive a pulled plug. */
+	if (!best || (cf_dies_with_host(best) && !cf_bmc_only(c->facts, c->peer)))
+		vt_ready_merge(out, &broken);
+	return best;
+}
+
+static void check_votes(const struct rd_cluster *c, struct vt_ready *out)
+{
+	const struct cf_corosync *conf = c->facts->corosync;
+	if (c->witness_trouble[0])
+		vt_ready_note(out, VT_READY_NO, VT_READY_CLUSTER, "",
+			      "without %s, %s would stop its VMs: its witness is %s", c->peer,
+			      c->self, c->witness_trouble);
+	if (c->votes_left >= c->quorum)
+		return;
+	if (conf->device)
+		vt_ready_note(out, VT_READY_NO, VT_READY_CLUSTER,
+			      "systemctl restart corosync-qdevice",
+			      "without %s, %s would have no quorum: the quorum device gives no "
+			      "vote; "
+			      "make sure that corosync-qnetd runs on %s and can be reached",
+			      c->peer, c->self, conf->device_host);
+	else
+		vt_ready_note(out, VT_READY_NO, VT_READY_CLUSTER, "",
+			      "without %s, %s would have no quorum: %u of the %u votes that it "
+			      "needs; "
+			      "start the cluster's other hosts, or add a quorum device",
+			      c->peer, c->self, c->votes_left, c->quorum);
+}
+
+static uint64_t delay_ms(const struct cf_device *d, const char *host)
+{
+	uint64_t base_ms = cf_device_base_ms(d, host);
+	return d->delay_max_ms > base_ms ? (base_ms + d->delay_max_ms) / 2 : base_ms;
+}
+
+/* For how long Pacemaker tries BMCs that have no power. */
+static uint64_t in_vain_ms(const struct rd_cluster *c)
+{
+	const struct cf_cib *cib = c->facts->cib;
+	uint64_t ms = 0;
+	for (const struct cf_device *d = cib->device; d < cib->device + cib->devices; d++)
+		if (cf_dies_with_host(d) && !d->delayed && cf_used_against(c->facts, d, c->peer))
+			ms += delay_ms(d, c->peer) +
+			      (d->reboot_ms ? d->reboot_ms : cib->stonith_timeout_ms);
+	return ms;
+}
+
+/* The dead host has the VM, and so the higher priority: its fencing is delayed. */
+static long takeover_s(const struct rd_cluster *c, const struct cf_device *d)
+{
+	const struct cf_facts *f = c->facts;
+	struct vt_cluster_timing t = cf_corosync_timing(f->corosync);
+	uint64_t asked_ms = f->cib->priority_delay_ms + (cf_dies_with_host(d) ? 0 : in_vain_ms(c)) +
+			    delay_ms(d, c->peer) + d->delay_ms;
+	uint64_t fence_ms = asked_ms + SWITCH_MS;
+	if (d->vmtwin) { /* its wait begins with the loss, and runs while a BMC is tried */
+		fence_ms = c->twin_ms ? c->twin_ms : vt_timing_fence_ms(&t, cf_longest_lease_ms(f));
+		fence_ms = asked_ms > fence_ms ? asked_ms : fence_ms;
+	}
+	return (long)((t.token_ms + t.consensus_ms + fence_ms + START_MS + 500) / 1000);
+}
+
+void rd_check_survival(const struct rd_cluster *c, struct vt_ready *out)
+{
+	const struct pacemaker_node *peer = pacemaker_node(c->now, c->peer);
+	struct vt_ready found = {.state = VT_READY_UNTOLD};
+	out->bmc_only = cf_bmc_only(c->facts, c->peer);
+	if (!peer || (!peer->online && !peer->unclean))
+		return; /* it has happened */
+	check_votes(c, &found);
+	const struct cf_device *device = check_devices(c, &found);
+	check_configuration(c, &found);
+	if (peer->online) /* else it is happening, and only the time is of use */
+		vt_ready_merge(out, &found);
+	if (device)
+		out->takeover_s = takeover_s(c, device);
+}
+
+/* Status says why a VM is off; one that runs here need not come. */
+bool rd_must_come(const struct rd_cluster *c, const struct vt_unitconf *u)
+{
+	const struct pacemaker_resource *vm = vm_find(c->now, u->name, u->domain);
+	return vm && !vm->disabled && strcmp(vm->node, c->self) != 0 && is_online(c->now, c->peer);
+}
+
+bool rd_check_place(const struct rd_cluster *c, const struct vt_unitconf *u, struct vt_ready *out)
+{
+	char command[VT_UNIT_NAME_MAX + 32];
+	struct vm_cause cause;
+	const struct pacemaker_resource *vm = vm_find(c->now, u->name, u->domain);
+	out->manual = u->manual_failover;
+	VT_SHELL_TO(command, sizeof command, "vmtwin", "protect", u->name);
+	if (!vm) {
+		vt_ready_note(out, VT_READY_NO, VT_READY_PLACE, command,
+			      "the cluster has no resource for the VM, and does not start it");
+		return true;
+	}
+	if (!rd_must_come(c, u))
+		return true;
+	/* The forecast is made from a CIB that was read a moment before the state. */
+	const struct pacemaker_resource *earlier =
+	    c->then ? vm_find(c->then, u->name, u->domain) : NULL;
+	if (earlier && earlier->disabled)
+		return true;
+	if (!c->then) {
+		vt_ready_note(out, VT_READY_DOUBT, VT_READY_PLACE,
+			      "crm_simulate --live-check --simulate",
+			      "crm_simulate on %s can't tell where the cluster would start the VM",
+			      c->self);
+	} else if (!forecast_runs_on(c->then, vm->id, c->self)) {
+		bool found = vm_host_cause(c->now, u->name, vm, c->self, &cause);
+		vt_ready_note(out, VT_READY_NO, VT_READY_PLACE, cause.command,
+			      "the cluster would not start the VM on %s: %s", c->self, cause.text);
+		return found;
+	}
+	return true;
+}

@@ -1,0 +1,243 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Asks corosync, Pacemaker and vmtwind for what the verdict on the cluster needs. */
+#include <corosync/votequorum.h>
+#include <errno.h>
+#include <stdlib.h>
+
+#define XXH_INLINE_ALL
+#include <xxhash.h>
+
+#include "base/conf/conffile.h"
+#include "base/os/clock.h"
+#include "base/report/pause.h"
+#include "base/text/xml.h"
+#include "crm-config/plan/cib/bind.h"
+#include "crm-config/plan/cib/outage.h"
+#include "crm-config/plan/cib/read.h"
+#include "crm-config/plan/cluster/parts.h"
+#include "crm-config/site/ready/cluster.h"
+#include "crm-config/site/ready/judge.h"
+#include "protocol/ipc/ask_daemon.h"
+#include "cluster/pacemaker/forecast.h"
+#include "cluster/pacemaker/allowance.h"
+#include "cluster/pacemaker/ask.h"
+
+#define ANSWER_MS 5000
+#define CONF_MAX (256u << 10)
+
+struct work {
+	struct cf_corosync corosync;
+	struct cf_cib cib;
+	struct vt_hostconf host;
+	struct cf_facts facts;
+	struct pacemaker_view *now;
+	char *cib_text;
+	struct vt_kv status;
+	struct vt_fail twin;
+	uint32_t twin_ms;
+	char conf[CONF_MAX];
+};
+
+/* ---- the VMs' resources ---------------------------------------------------------------------- */
+
+static const char *parameter(const xmlNode *primitive, const char *name)
+{
+	for (const xmlNode *set = primitive->children; set; set = set->next)
+		for (const xmlNode *n = set->children; n; n = n->next)
+			if (vt_xml_is(set, "instance_attributes") &&
+			    strcmp(vt_xml_attr(n, "name"), name) == 0)
+				return vt_xml_attr(n, "value");
+	return "";
+}
+
+static void take_moves(const xmlNode *primitive, struct rd_resource *r)
+{
+	const struct pacemaker_allowance a =
+	    pacemaker_allowance_of(primitive->doc, vt_xml_attr(primitive, "id"), "");
+	r->migrates = cf_may_migrate(primitive);
+	r->move_s = pacemaker_share_out(&a, 0).live_s;
+	r->shutdown_s = pacemaker_live_in_shutdown_s(&a);
+}
+
+/* libxml2 limits how deep elements lie. */
+static void take_configs(const xmlNode *parent, struct rd_site *site)
+{
+	for (const xmlNode *n = parent ? parent->children : NULL; n; n = n->next) {
+		if (!vt_xml_is(n, "primitive")) {
+			take_configs(n, site);
+			continue;
+		}
+		bool vm = strcmp(vt_xml_attr(n, "provider"), "vmtwin") == 0 &&
+			  strcmp(vt_xml_attr(n, "type"), "vm") == 0;
+		for (unsigned i = 0; vm && i < site->units; i++)
+			if (strcmp(parameter(n, "unit"), site->unit[i].name) == 0) {
+				vt_xml_copy(site->resource[i].config, VT_PATH_MAX,
+					    parameter(n, "config"));
+				take_moves(n, &site->resource[i]);
+			}
+	}
+}
+
+static void find_resources(const struct work *w, struct rd_site *site)
+{
+	xmlDoc *doc = vt_xml_read(w->cib_text);
+	const xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL;
+	take_configs(vt_xml_child(vt_xml_child(root, "configuration"), "resources"), site);
+	xmlFreeDoc(doc);
+	for (unsigned i = 0; i < site->units; i++) {
+		const struct pacemaker_resource *vm =
+		    vm_find(w->now, site->unit[i].name, site->unit[i].domain);
+		site->resource[i].disabled = vm && vm->disabled;
+		vt_pause_note(site->unit[i].name,
+			      cf_pause_obstacle(&w->cib, &w->host, site->unit[i].name));
+	}
+}
+
+/* ---- the cluster ----------------------------------------------------------------------------- */
+
+/* Under auto_tie_breaker one of the halves goes on; which one is not worked out. */
+static void count_votes(const struct cf_corosync *conf, struct rd_cluster *c)
+{
+	const struct cf_node *peer = cf_corosync_node(conf, c->peer);
+	struct votequorum_info info;
+	votequorum_handle_t handle;
+	if (!peer || conf->auto_tie_breaker || votequorum_initialize(&handle, NULL) != CS_OK)
+		return;
+	if (votequorum_getinfo(handle, 0, &info) == CS_OK && info.total_votes > peer->votes) {
+		c->votes_left = info.total_votes - peer->votes;
+		c->quorum = info.quorum;
+	}
+	votequorum_finalize(handle);
+}
+
+/* It gives up before it would be killed, so that no tool is left waiting. */
+static int ask_pacemaker(const struct rd_site *site, struct work *w, struct vt_fail *fail)
+{
+	struct vt_fail why = {.code = 0};
+	uint64_t end_ns = vt_boottime_in_ms(RD_LIMIT_MS - ANSWER_MS);
+	w->cib_text = pacemaker_ask_cib(vt_ms_until(end_ns), &why);
+	w->now = w->cib_text ? pacemaker_ask(vt_ms_until(end_ns) + 1, &why) : NULL;
+	if (!w->now && why.code == PACEMAKER_LATE)
+		return vt_fail(fail, -ETIMEDOUT,
+			       "Pacemaker on %s runs, but does not answer in time", site->self);
+	if (!w->now || !w->now->coordinator)
+		return vt_fail(fail, -EHOSTDOWN, "Pacemaker on %s does not answer, or is starting",
+			       site->self);
+	pacemaker_parse_ties(w->now, w->cib_text);
+	return cf_cib_parse(&w->cib, w->cib_text, "the live CIB", fail);
+}
+
+static int find_out(const struct rd_site *site, struct work *w, struct vt_fail *fail)
+{
+	struct vt_kv reply;
+	w->facts = (struct cf_facts){.corosync = &w->corosync,
+				     .cib = &w->cib,
+				     .host = &w->host,
+				     .unit = site->unit,
+				     .units = site->units,
+				     .named = site->units};
+	int rc = ask_pacemaker(site, w, fail);
+	if (rc == 0)
+		rc = vt_conf_read(VT_COROSYNC_CONF, w->conf, sizeof w->conf, fail);
+	if (rc == 0)
+		rc = cf_corosync_parse(&w->corosync, w->conf, VT_COROSYNC_CONF, fail);
+	if (rc == 0)
+		rc = vt_hostconf_load(&w->host, site->host_conf, fail);
+	if (rc == 0)
+		rc = daemon_ask("status", site->unit[0].name, NULL, 0, ANSWER_MS, &w->status, fail);
+	if (rc == 0 && cf_uses_vmtwin(&w->facts) &&
+	    daemon_ask("fence-ready", "", NULL, 0, ANSWER_MS, &reply, &w->twin) == 0) {
+		w->twin.text[0] = '\0';
+		w->twin_ms = (uint32_t)vt_kv_long(&reply, "need_ms", 0);
+	}
+	return rc;
+}
+
+static const char *peer_of(const struct rd_site *site, unsigned unit)
+{
+	return vt_unitconf_peer(&site->unit[unit], site->self);
+}
+
+/* The same CIB has the same forecast, unless a rule in it asks for the time. NULL: it is unknown.
+ */
+static const struct pacemaker_view *without_peer(struct rd_site *site, const struct work *w,
+						 const char *peer)
+{
+	uint64_t signature =
+	    XXH3_64bits_withSeed(w->cib_text, strlen(w->cib_text), XXH3_64bits(peer, strlen(peer)));
+	if (signature == site->then_signature && !strstr(w->cib_text, "<date_expression"))
+		return &site->then;
+	site->then_signature = 0;
+	struct forecast *plan =
+	    forecast_make(w->cib_text, w->now,
+			  &(struct forecast_event){.host = site->self, .failed = peer}, NULL);
+	if (!plan)
+		return NULL;
+	site->then = plan->then;
+	site->then_signature = signature;
+	free(plan);
+	return &site->then;
+}
+
+/* All units that have this peer, from the first of them on. False: as rd_check_place. */
+static bool judge_pair(struct rd_site *site, const struct work *w, unsigned first,
+		       struct vt_ready *out)
+{
+	const char *witness = daemon_word(&w->status, "witness");
+	struct vt_ready survival = {.state = VT_READY_YES};
+	struct rd_cluster c = {
+	    .self = site->self,
+	    .peer = peer_of(site, first),
+	    .facts = &w->facts,
+	    .now = w->now,
+	    .witness_trouble = !witness[0] || strcmp(witness, "reached") == 0 ? ""
+			       : strcmp(witness, "not-reached") == 0
+				   ? "not reached"
+				   : daemon_word(&w->status, "witness-text"),
+	    .twin_trouble = w->twin.text,
+	    .twin_ms = w->twin_ms,
+	};
+	bool needed = false, explained = true;
+	for (unsigned i = first; i < site->units; i++)
+		needed = needed || rd_must_come(&c, &site->unit[i]);
+	c.then = needed ? without_peer(site, w, c.peer) : NULL;
+	count_votes(&w->corosync, &c);
+	rd_check_survival(&c, &survival);
+	for (unsigned i = first; i < site->units; i++) {
+		if (strcmp(peer_of(site, i), c.peer) != 0)
+			continue;
+		out[i] = survival;
+		explained &= rd_check_place(&c, &site->unit[i], &out[i]);
+	}
+	return explained;
+}
+
+static bool judge(struct rd_site *site, struct vt_ready *out, bool *explained, struct vt_fail *fail)
+{
+	struct work *w = calloc(1, sizeof *w);
+	int rc = w ? find_out(site, w, fail) : vt_fail(fail, -ENOMEM, "there is no memory");
+	if (!w)
+		return false;
+	if (rc == 0)
+		find_resources(w, site);
+	for (unsigned i = 0; rc == 0 && i < site->units; i++)
+		if (out[i].state == VT_READY_UNTOLD)
+			*explained &= judge_pair(site, w, i, out);
+	free(w->now);
+	free(w->cib_text);
+	free(w);
+	return rc == 0;
+}
+
+/* The CIB is read a moment before the state. If a standby or a ban ends in between, the forecast
+ * has a refusal whose cause is gone. So such a one counts only after a second look. */
+bool rd_judge_cluster(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail)
+{
+	uint64_t late_ns = vt_boottime_in_ms(ANSWER_MS);
+	bool explained = true, judged = judge(site, out, &explained, fail);
+	if (explained || vt_boottime_ns() > late_ns)
+		return judged;
+	for (unsigned i = 0; i < site->units; i++)
+		out[i].state = VT_READY_UNTOLD;
+	return judge(site, out, &explained, fail);
+}

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Readiness of the host: the check of each unit's domain. */
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "crm-config/site/host/parts.h"
+#include "crm-config/site/ready/judge.h"
+#include "crm-config/site/ready/moves.h"
+#include "vm/domain/restoring.h"
+#include "cluster/errand/claim.h"
+
+/* Large, and mostly never touched. */
+struct work {
+	struct hc_host host;
+	struct cf_findings findings;
+	struct hc_domain domain[VT_UNITS_MAX];
+};
+
+/* On either host. A command that has ended since the first look has taken its mark away. */
+static bool is_being_restored(const struct vt_unitconf *unit)
+{
+	char holder[HOLD_NAME_MAX];
+	return (hold_find(HOLD_OF_COMMAND, unit->name, holder) == 1 &&
+		strncmp(holder, "restore ", 8) == 0) ||
+	       !vm_is_half_restored(VT_WORD("%s/data", unit->store));
+}
+
+static void judge(struct rd_site *site, struct work *w, struct hc_libvirt *libvirt,
+		  struct vt_ready *out)
+{
+	const struct cf_facts facts = {.unit = site->unit,
+				       .units = site->units,
+				       .named = site->units};
+	const struct hc_peer peer = {.facts = NULL};
+	memcpy(w->host.own.host, site->self, sizeof site->self);
+	hc_look_at_memory(&w->host.vms.memory);
+	for (unsigned i = 0; i < site->units; i++) {
+		hc_look_at_domain(libvirt, &site->unit[i], site->resource[i].config, &w->domain[i]);
+		w->domain[i].being_restored =
+		    w->domain[i].half_restored && is_being_restored(&site->unit[i]);
+		if (!site->resource[i].disabled)
+			hc_memory_add(&w->host.vms.memory, &w->domain[i]);
+	}
+	for (unsigned i = 0; i < site->units; i++) {
+		const struct hc_judge j = {.f = &facts,
+					   .host = &w->host,
+					   .peer = &peer,
+					   .out = &w->findings,
+					   .ready = &out[i]};
+		w->findings.count = 0;
+		hc_check_domain(&j, i, &w->domain[i]);
+	}
+	rd_judge_moves(site, hc_libvirt_connection(libvirt), out);
+}
+
+bool rd_judge_host(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail)
+{
+	char trouble[200] = "there is no memory";
+	struct work *w = calloc(1, sizeof *w);
+	struct hc_libvirt *libvirt = w ? hc_libvirt_open(trouble, sizeof trouble) : NULL;
+	if (libvirt && !trouble[0])
+		judge(site, w, libvirt, out);
+	/* What a connection that broke meanwhile has said is worth nothing. */
+	bool done = libvirt && !trouble[0] && hc_libvirt_lives(libvirt);
+	if (!done)
+		vt_fail(fail, -EHOSTDOWN, "libvirt on %s does not answer: %s", site->self,
+			trouble[0] ? trouble : "it has ended");
+	if (libvirt)
+		hc_libvirt_close(libvirt);
+	free(w);
+	return done;
+}

@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What this host lacks for a VM that is no unit yet. The disks that will come are not judged.
+ */
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/text/shell.h"
+#include "base/text/xml.h"
+#include "crm-config/site/host/parts.h"
+#include "crm-config/site/ready/lacks.h"
+#include "vm/domain/lacks.h"
+#include "vm/domain/volume.h"
+#include "vm/trial/start.h"
+#include "vm/trial/unit.h"
+
+struct work {
+	struct vt_unitconf unit;
+	struct hc_host host;
+	struct hc_domain domain;
+	struct cf_findings findings;
+	bool untried; /* the VM runs here, or a network of its is not active yet */
+	bool lacks_disk;
+	char text[VT_XML_MAX];
+};
+
+/* On the VM's host that is as it should be. On the other one it may be the newer of the two. */
+static void tell_twin(struct hc_libvirt *libvirt, struct work *w)
+{
+	char *persistent, *live;
+	hc_libvirt_domain(libvirt, w->unit.domain, &w->domain, &persistent, &live);
+	DEF_AUTO struct def_vm twin = def_read(persistent);
+	char image[VT_PATH_MAX] = "";
+	struct vt_walk walk =
+	    vt_layers_of(&twin, vt_volume_walk(hc_libvirt_connection(libvirt), "", ""));
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (!image[0] && vt_layer_is_top(l) && l->disk->written && l->error == 0)
+			memcpy(image, l->path, sizeof l->path);
+	struct stat st;
+	struct tm tm;
+	char when[32];
+	if (live)
+		puts("twin a VM of this name runs there");
+	else if (image[0] && stat(image, &st) == 0 &&
+		 strftime(when, sizeof when, "%F %T UTC", gmtime_r(&st.st_mtime, &tm)))
+		printf("twin a VM of this name is off there; %s was last written %s\n", image,
+		       when);
+	w->domain.autostart = HC_UNKNOWN; /* adopt switches it off */
+	w->untried = w->domain.running;
+	w->domain.running = false;
+	free(persistent);
+	free(live);
+}
+
+/* One that is shared or read-only stays outside of the unit, so each host needs it. */
+static void tell_missing_disk(struct work *w, const struct vm_lack *l)
+{
+	if (l->place == VT_IN_UNIT || l->error != ENOENT || !l->disk || l->disk->drive)
+		return;
+	printf("disk %s is not mirrored, and %s is not there; put it there, or remove the disk "
+	       "(`%s`)\n",
+	       l->disk->target, l->name, VT_SHELL("virsh", "edit", w->unit.domain));
+	w->lacks_disk = true;
+}
+
+static int gather(struct work *w, struct vt_fail *fail)
+{
+	char trouble[200] = "there is no memory";
+	struct hc_libvirt *libvirt = hc_libvirt_open(trouble, sizeof trouble);
+	DEF_AUTO struct def_vm def = def_read_wrapped(w->text);
+	int rc = libvirt && !trouble[0] ? hc_domain_parse(&w->domain, w->text, fail)
+					: vt_fail(fail, -1, "libvirt does not answer: %s", trouble);
+	if (rc == 0) {
+		w->domain.source = HC_S_FILE;
+		hc_libvirt_needs(libvirt, &w->unit, &def, &w->domain);
+		tell_twin(libvirt, w);
+		hc_look_at_needs(&w->unit, &w->domain);
+		hc_look_at_memory(&w->host.vms.memory);
+		w->domain.disks = 0;
+		const struct vt_disks where = vt_volume_walk(hc_libvirt_connection(libvirt),
+							     w->unit.directory, w->unit.directory);
+		for (const struct vm_lack *l = vm_lacks(&def, where, NULL); l; l = l->next)
+			tell_missing_disk(w, l);
+	}
+	if (libvirt)
+		hc_libvirt_close(libvirt);
+	return rc;
+}
+
+/* Prints the commands of virsh that they need, for `vmtwin protect` to run, and what it is to warn
+ * of. */
+static void pass_networks(struct work *w)
+{
+	struct hc_domain *d = &w->domain;
+	for (struct hc_need *n = d->need; n < d->need + d->needs; n++) {
+		char caveat[VT_ADVICE_MAX];
+		if (hc_network_caveat(n, w->unit.domain, caveat))
+			printf("warning %s\n", caveat);
+		if (n->kind != DEF_NETWORK || n->here != HC_YES)
+			continue;
+		w->untried |= n->active == HC_NO;
+		if (n->active == HC_NO)
+			printf("net-start %s\n", n->name);
+		if (n->at_boot == HC_NO)
+			printf("net-autostart %s\n", n->name);
+		n->active = n->at_boot = HC_YES;
+	}
+}
+
+/* Before the VM is shut down for nothing. */
+static bool trial_fails(const struct work *w)
+{
+	struct trial_result result;
+	int turn =
+	    w->untried || !trial_is_allowed(VT_HOST_CONF) ? -1 : trial_take_turn(TRIAL_TURN_MS);
+	if (turn < 0)
+		return false;
+	trial_start(&w->unit, w->text, &result);
+	close(turn);
+	if (result.outcome == TRIAL_FAILED)
+		printf("a trial start has failed: %s; correct that there\n", result.reason);
+	return result.outcome == TRIAL_FAILED;
+}
+
+static int judge(struct work *w)
+{
+	struct vt_ready ready = {.state = VT_READY_UNTOLD}; /* then findings name the host */
+	const struct cf_facts facts = {.unit = &w->unit, .units = 1, .named = 1};
+	const struct hc_peer peer = {.facts = NULL};
+	const struct hc_judge j = {.f = &facts,
+				   .host = &w->host,
+				   .peer = &peer,
+				   .out = &w->findings,
+				   .ready = &ready};
+	pass_networks(w);
+	hc_check_domain(&j, 0, &w->domain);
+	for (unsigned i = 0; i < w->findings.count; i++)
+		if (w->findings.list[i].severity == CF_ERROR)
+			puts(w->findings.list[i].text);
+	return w->findings.errors > 0 || w->lacks_disk || trial_fails(w);
+}
+
+int rd_print_lacks(const char *host, const char *unit, const char *file, const char *definition)
+{
+	struct vt_fail fail = {.text = "a file is missing, or there is no memory"};
+	struct work *w = calloc(1, sizeof *w);
+	bool known = w && vt_conf_read(file, w->text, sizeof w->text, &fail) == 0 &&
+		     vt_unitconf_parse(&w->unit, unit, w->text, file, &fail) == 0 &&
+		     vt_conf_read(definition, w->text, sizeof w->text, &fail) == 0 &&
+		     gather(w, &fail) == 0;
+	if (known)
+		snprintf(w->host.own.host, sizeof w->host.own.host, "%s", host);
+	else
+		puts(fail.text);
+	int code = known ? judge(w) : 1;
+	free(w);
+	return code;
+}

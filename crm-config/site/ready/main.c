@@ -1,0 +1,393 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Follows what each part of readiness depends on, and has it judged when pace.c says so. Files are
+ * polled, because most of the directories come and go, and a hundred calls of stat a second cost
+ * less than the code to follow them.
+ *
+ * vmtwind sends: round (a number), host, hurry (1: somebody waits for the verdict), and users (1:
+ * look who else uses the units' files). It gets a packet for each unit after each round, and at
+ * least every minute: round, unit, users, file (its digest), and the keys of base/report/ready.h.
+ */
+#include <errno.h>
+#include <fcntl.h>
+#include <net/if.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/param.h>
+#include <sys/prctl.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/os/space.h"
+#include "base/os/distribution.h"
+#include "base/text/shell.h"
+#include "base/os/clock.h"
+#include "base/conf/digest.h"
+#include "base/os/dir.h"
+#include "base/os/pidfd.h"
+#include "base/os/spawn.h"
+#include "base/os/stamp.h"
+#include "crm-config/site/ready/judge.h"
+#include "crm-config/site/ready/lacks.h"
+#include "crm-config/site/ready/moves.h"
+#include "crm-config/site/ready/pace.h"
+#include "crm-config/site/ready/stop.h"
+#include "crm-config/site/ready/trials.h"
+#include "backup/drill/place.h"
+#include "vm/trial/unit.h"
+#include "vm/unit/tree.h"
+
+#define POLL_MS 1000
+
+enum { CLUSTER, HOST, PARTS }; /* in this order: the host needs rd_site.resource */
+
+struct answer {
+	bool done;
+	struct vt_fail fail;
+	struct vt_ready verdict[VT_UNITS_MAX];
+};
+
+struct part {
+	bool (*judge)(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail);
+	uint64_t (*sign)(const struct rd_site *site); /* changes when it has to be judged again */
+	const char *who;
+	const char *if_down, *if_late; /* commands */
+	enum vt_ready_cause cause;
+	uint64_t signature;
+	struct rd_pace pace;
+	long round; /* that the verdicts are from */
+	struct vt_ready verdict[VT_UNITS_MAX];
+};
+
+struct judge {
+	int fd;
+	const char *unit_dir;
+	uint64_t units_signature;
+	long round;
+	bool users;
+	struct rd_site *site;
+	struct part part[PARTS];
+	struct rd_trials trials;
+};
+
+static void add_digest(const struct judge *j, const char *unit, struct vt_kv *kv)
+{
+	char path[2 * VT_PATH_MAX], text[VT_CONF_FILE_MAX], digest[VT_DIGEST_MAX];
+	snprintf(path, sizeof path, "%s/%s.conf", j->unit_dir, unit);
+	if (vt_conf_read(path, text, sizeof text, NULL) == 0 &&
+	    vt_digest_conf(text, path, digest, NULL) == 0)
+		vt_kv_add(kv, "file", "%s", digest);
+}
+
+/* users NULL: that was not asked. */
+static void send_verdict(const struct judge *j, const char *unit, const struct vt_ready *verdict,
+			 const char *users)
+{
+	struct vt_kv kv;
+	vt_kv_init(&kv);
+	vt_kv_add(&kv, "round", "%ld", MIN(j->part[CLUSTER].round, j->part[HOST].round));
+	vt_kv_add(&kv, "unit", "%s", unit);
+	if (users)
+		vt_kv_add(&kv, "users", "%s", users);
+	add_digest(j, unit, &kv);
+	vt_ready_put(verdict, &kv);
+	if (send(j->fd, kv.bytes, kv.len, MSG_NOSIGNAL) < 0)
+		exit(0);
+}
+
+/* ---- what has changed ------------------------------------------------------------------------ */
+
+static uint64_t sign_file(uint64_t seed, const char *directory, const char *name,
+			  const char *suffix)
+{
+	char path[2 * VT_PATH_MAX];
+	snprintf(path, sizeof path, "%s%s%s", directory, name, suffix);
+	return vt_stamp_file(seed, path);
+}
+
+/* Pacemaker writes its configuration, with bans and standby, at each change. */
+static uint64_t sign_cluster(const struct rd_site *site)
+{
+	uint64_t sum = vt_stamp_file(0, "/var/lib/pacemaker/cib/cib.xml");
+	return vt_stamp_file(vt_stamp_file(sum, VT_COROSYNC_CONF), site->host_conf);
+}
+
+/* libvirt replaces a file in one of these at each change, also of a running domain. */
+static uint64_t sign_host(const struct rd_site *site)
+{
+	static const char *const places[] = {"/etc/libvirt/qemu",    "/etc/libvirt/qemu/networks",
+					     "/etc/libvirt/secrets", "/etc/libvirt/nwfilter",
+					     "/etc/libvirt/storage", "/run/libvirt/qemu",
+					     "/run/libvirt/network", "/run/libvirt/storage",
+					     "/run/libvirt"};
+	uint64_t sum = vt_run_is_full();
+	for (size_t i = 0; i < sizeof places / sizeof places[0]; i++)
+		sum = vt_stamp_file(sum, places[i]);
+	for (unsigned i = 0; i < site->units; i++) {
+		char data[VT_PATH_MAX + 8];
+		snprintf(data, sizeof data, "%s/data/", site->unit[i].store);
+		sum = sign_file(vt_stamp_file(sum, data), data, site->unit[i].domain, ".xml");
+		sum = sign_file(sum, VT_RUN_DIR "/", site->unit[i].name, TRIAL_SUFFIX);
+		sum = vt_stamp(sum, &site->resource[i], sizeof site->resource[i]);
+	}
+	struct if_nameindex *links = if_nameindex();
+	for (const struct if_nameindex *l = links; l && l->if_name; l++)
+		sum = vt_stamp(sum, l->if_name, strlen(l->if_name));
+	if (links)
+		if_freenameindex(links);
+	return sum;
+}
+
+static uint64_t now_ms(void)
+{
+	return vt_boottime_ns() / VT_NS_PER_MS;
+}
+
+static void note_change(struct judge *j, bool hurry)
+{
+	for (struct part *p = j->part; p < j->part + PARTS; p++) {
+		rd_pace_changed(&p->pace, now_ms());
+		if (hurry)
+			rd_pace_hurry(&p->pace);
+	}
+}
+
+/* Its number, or -1. */
+static int find_unit(const struct rd_site *site, const char *name)
+{
+	for (unsigned i = 0; i < site->units; i++)
+		if (strcmp(site->unit[i].name, name) == 0)
+			return (int)i;
+	return -1;
+}
+
+/* Its mirror runs on, but the VM's agent would not know what to start. */
+static void tell_gone(const struct judge *j, const char *unit)
+{
+	struct vt_ready gone = {.state = VT_READY_UNTOLD};
+	vt_ready_note(&gone, VT_READY_NO, VT_READY_HOST, "",
+		      "%s/%s.conf is missing on %s; copy it from the other host", j->unit_dir, unit,
+		      j->site->self);
+	send_verdict(j, unit, &gone, NULL);
+}
+
+/* What is known of a unit follows it to its new number. */
+static void renumber(struct judge *j, const struct rd_site *old)
+{
+	static struct part before[PARTS]; /* large */
+	static const struct rd_resource unknown;
+	static const struct vt_ready untold = {.state = VT_READY_UNTOLD};
+	memcpy(before, j->part, sizeof before);
+	for (unsigned i = 0; i < j->site->units; i++) {
+		int was = find_unit(old, j->site->unit[i].name);
+		j->site->resource[i] = was < 0 ? unknown : old->resource[was];
+		for (unsigned p = 0; p < PARTS; p++)
+			j->part[p].verdict[i] = was < 0 ? untold : before[p].verdict[was];
+	}
+}
+
+/* A unit runs on while its file has a typing error: then the last good one counts. */
+static void read_units(struct judge *j, char **names, int count)
+{
+	struct rd_site *site = j->site, *old = malloc(sizeof *old);
+	if (!old)
+		exit(1);
+	memcpy(old->unit, site->unit, site->units * sizeof *site->unit);
+	memcpy(old->resource, site->resource, site->units * sizeof *site->resource);
+	old->units = site->units;
+	site->units = 0;
+	for (int i = 0; i < count && site->units < VT_UNITS_MAX; i++) {
+		struct vt_unitconf *u = &site->unit[site->units];
+		int before = find_unit(old, names[i]);
+		bool read = vt_unitconf_load(u, j->unit_dir, names[i], NULL) == 0;
+		if (!read && before >= 0)
+			*u = old->unit[before];
+		site->units += (read || before >= 0) && !u->drbd;
+	}
+	for (unsigned i = 0; i < old->units; i++)
+		if (find_unit(site, old->unit[i].name) < 0)
+			tell_gone(j, old->unit[i].name);
+	renumber(j, old);
+	free(old);
+	note_change(j, false);
+}
+
+static void follow_units(struct judge *j)
+{
+	char **names, directory[VT_PATH_MAX + 1];
+	int count = vt_unit_files(j->unit_dir, &names);
+	uint64_t sum = 1;
+	if (count < 0)
+		return;
+	snprintf(directory, sizeof directory, "%s/", j->unit_dir);
+	for (int i = 0; i < count; i++)
+		sum = sign_file(sum, directory, names[i], ".conf");
+	if (sum != j->units_signature)
+		read_units(j, names, count);
+	j->units_signature = sum;
+	vt_unit_files_free(names, count);
+}
+
+/* ---- judging --------------------------------------------------------------------------------- */
+
+/* One that hangs in the kernel is not waited for, and keeps its own copy of the answer. */
+static void ask_child(const struct judge *j, const struct part *p, struct answer *a)
+{
+	vt_fail(&a->fail, -ECHILD, "vmtwin-ready on %s gives no verdict", j->site->self);
+	pid_t pid = fork();
+	if (pid == 0) {
+		prctl(PR_SET_PDEATHSIG, SIGKILL);
+		close(j->fd);
+		/* Pacemaker's tools would complain every few seconds while it is stopped. */
+		dup2(open("/dev/null", O_WRONLY | O_CLOEXEC), STDERR_FILENO);
+		a->done = p->judge(j->site, a->verdict, &a->fail);
+		_exit(0);
+	}
+	struct pollfd end = {.fd = pid > 0 ? vt_pidfd_open(pid) : -1, .events = POLLIN};
+	if (pid > 0 && poll(&end, 1, RD_LIMIT_MS) != 1) {
+		kill(pid, SIGKILL);
+		vt_fail(&a->fail, -ETIMEDOUT, "%s on %s does not answer in time", p->who,
+			j->site->self);
+	}
+	if (end.fd >= 0)
+		close(end.fd);
+	while (waitpid(-1, NULL, WNOHANG) > 0)
+		;
+}
+
+static enum rd_outcome outcome_of(const struct answer *a, unsigned units)
+{
+	if (!a->done)
+		return a->fail.code == -ETIMEDOUT ? RD_LATE : RD_FAILED;
+	for (unsigned i = 0; i < units; i++)
+		if (a->verdict[i].state > VT_READY_YES)
+			return RD_WRONG;
+	return RD_WELL;
+}
+
+static void take_answer(struct part *p, unsigned unit, const struct answer *a)
+{
+	struct vt_ready *verdict = &p->verdict[unit];
+	const char *command = a->fail.code == -EHOSTDOWN   ? p->if_down
+			      : a->fail.code == -ETIMEDOUT ? p->if_late
+							   : "vmtwin check";
+	*verdict = a->done ? a->verdict[unit] : (struct vt_ready){.state = VT_READY_UNTOLD};
+	vt_ready_note(verdict, a->done ? VT_READY_YES : VT_READY_DOUBT, p->cause,
+		      a->done ? "" : command, "%s", a->done ? "" : a->fail.text);
+}
+
+/* True: it was due. */
+static bool run_part(struct judge *j, struct part *p)
+{
+	uint64_t signature = p->sign(j->site), begun_ms = now_ms();
+	if (signature != p->signature)
+		rd_pace_changed(&p->pace, begun_ms);
+	p->signature = signature;
+	if (!rd_pace_is_due(&p->pace, begun_ms))
+		return false;
+	struct answer *a =
+	    mmap(NULL, sizeof *a, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	if (a == MAP_FAILED)
+		exit(1);
+	ask_child(j, p, a);
+	bool kept = rd_pace_judged(&p->pace, outcome_of(a, j->site->units), begun_ms, now_ms());
+	for (unsigned i = 0; i < j->site->units; i++)
+		if (!kept || p->verdict[i].state == VT_READY_UNTOLD)
+			take_answer(p, i, a);
+	p->round = j->round;
+	munmap(a, sizeof *a);
+	return true;
+}
+
+static void tell(const struct judge *j, unsigned unit, bool trials)
+{
+	const struct vt_unitconf *u = &j->site->unit[unit];
+	struct vt_ready all = j->part[HOST].verdict[unit];
+	struct vt_fail users = {.code = 0};
+	if (all.state == VT_READY_UNTOLD || j->part[CLUSTER].verdict[unit].state == VT_READY_UNTOLD)
+		return; /* the unit is new, and a part still rests */
+	struct trial_record record;
+	trial_load(&record, u->name);
+	trial_judge(&record, u->name, j->site->self, trials, &all);
+	vt_ready_merge(&all, &j->part[CLUSTER].verdict[unit]);
+	if (j->users && tree_in_use_by_others(u->directory, u->domain, &users) != -EBUSY)
+		users.text[0] = '\0';
+	send_verdict(j, u->name, &all, j->users ? users.text : NULL);
+}
+
+static void judge_what_is_due(struct judge *j)
+{
+	if (!j->site->self[0] || j->site->units == 0)
+		return;
+	bool judged = run_part(j, &j->part[CLUSTER]);
+	judged = run_part(j, &j->part[HOST]) || judged;
+	bool trials = judged && trial_is_allowed(j->site->host_conf);
+	for (unsigned i = 0; judged && i < j->site->units; i++)
+		tell(j, i, trials);
+	j->users = false;
+	rd_trials_go_on(&j->trials, j->site, j->round, j->part[HOST].verdict, j->fd);
+}
+
+/* ---- vmtwind --------------------------------------------------------------------------------- */
+
+/* Takes all that waits. It ends with vmtwind. */
+static void listen_to_master(struct judge *j)
+{
+	struct pollfd p = {.fd = j->fd, .events = POLLIN};
+	struct vt_kv kv;
+	char packet[1024];
+	for (int wait_ms = POLL_MS; poll(&p, 1, wait_ms) == 1; wait_ms = 0) {
+		ssize_t n = recv(j->fd, packet, sizeof packet, 0);
+		if (n <= 0 || vt_kv_decode(&kv, packet, (size_t)n) != 0 || !vt_kv_get(&kv, "host"))
+			exit(0);
+		snprintf(j->site->self, sizeof j->site->self, "%s", vt_kv_get(&kv, "host"));
+		j->round = vt_kv_long(&kv, "round", 0);
+		j->users = j->users || vt_kv_long(&kv, "users", 0) == 1;
+		note_change(j, vt_kv_long(&kv, "hurry", 0) == 1);
+	}
+}
+
+int main(int argc, char **argv)
+{
+	const char *restart = VT_SHELL("systemctl", "restart", vt_libvirt_daemon());
+	struct judge j = {
+	    .part = {[CLUSTER] = {rd_judge_cluster, sign_cluster, "the cluster",
+				  "pcs cluster start", "pcs status", VT_READY_CLUSTER},
+		     [HOST] = {rd_judge_host, sign_host, "libvirt or a disk", restart, restart,
+			       VT_READY_HOST}}};
+	if (argc == 6 && strcmp(argv[1], "--lacks") == 0)
+		return rd_print_lacks(argv[2], argv[3], argv[4], argv[5]);
+	if (argc == 4 && strcmp(argv[1], "--arrival") == 0)
+		return rd_print_obstacle(argv[2], argv[3]);
+	if (argc == 4 && strcmp(argv[1], "--may-stop") == 0)
+		return rd_may_stop(argv[2], argv[3]);
+	if (argc == 5 && strcmp(argv[1], "--may-start") == 0)
+		return rd_may_start(argv[2], argv[3], argv[4]);
+	if (argc == 3 && strcmp(argv[1], "--try") == 0)
+		return rd_try_unit(argv[2]);
+	if (argc != 5 || strcmp(argv[1], "--fd") != 0) {
+		fputs("vmtwin-ready is started by vmtwind; `vmtwin status` shows what it finds\n",
+		      stderr);
+		return 2;
+	}
+	j.fd = atoi(argv[2]);
+	j.unit_dir = argv[3];
+	j.site =
+	    mmap(NULL, sizeof *j.site, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	if (j.site == MAP_FAILED)
+		return 1;
+	j.site->host_conf = argv[4];
+	vt_log_setup("vmtwin-ready", VT_INFO);
+	vt_keep_children();
+	for (;;) {
+		listen_to_master(&j);
+		drill_tidy_all();
+		follow_units(&j);
+		judge_what_is_due(&j);
+	}
+}

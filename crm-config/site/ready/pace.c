@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "crm-config/site/ready/pace.h"
+
+#include <sys/param.h>
+
+/* docs/reference/READINESS.md states these. */
+enum {
+	REST_FACTOR = 4, /* times as long as a judgement took, it rests */
+	REST_MAX_MS = 5000,
+	POSTPONE_MAX_MS = 15000, /* while one change follows another */
+	RECENT_MS = 60000,	 /* so long after a change, Pacemaker may still be acting on it */
+	OFTEN_MS = 3000,
+	SOMETIMES_MS = 15000,
+	SELDOM_MS = 60000,
+	KEEP_FAILED_MS = 5000, /* libvirtd may be restarting */
+	KEEP_LATE_MS = 50000,  /* a busy host is no less ready */
+};
+
+/* A change during the rest begins it anew: a row of moves is judged at its end. */
+void rd_pace_changed(struct rd_pace *p, uint64_t now_ms)
+{
+	p->changed_ms = now_ms;
+	if (!p->unjudged_ms)
+		p->unjudged_ms = now_ms;
+	if (now_ms < p->rest_end_ms)
+		p->rest_end_ms = MIN(now_ms + p->rest_ms, p->unjudged_ms + POSTPONE_MAX_MS);
+}
+
+void rd_pace_hurry(struct rd_pace *p)
+{
+	p->due_ms = p->rest_end_ms = 0;
+}
+
+bool rd_pace_is_due(const struct rd_pace *p, uint64_t now_ms)
+{
+	return now_ms >= p->rest_end_ms && (p->unjudged_ms || now_ms >= p->due_ms);
+}
+
+static uint64_t pause_ms(enum rd_outcome outcome, bool recent)
+{
+	if (outcome == RD_WELL)
+		return recent ? SOMETIMES_MS : SELDOM_MS;
+	return outcome == RD_WRONG && !recent ? SOMETIMES_MS : OFTEN_MS;
+}
+
+bool rd_pace_judged(struct rd_pace *p, enum rd_outcome outcome, uint64_t begun_ms, uint64_t now_ms)
+{
+	p->unjudged_ms = 0;
+	p->rest_ms = MIN((now_ms - begun_ms) * REST_FACTOR, REST_MAX_MS);
+	p->rest_end_ms = now_ms + p->rest_ms;
+	p->due_ms = now_ms + pause_ms(outcome, now_ms - p->changed_ms < RECENT_MS);
+	if (outcome == RD_WELL || outcome == RD_WRONG) {
+		p->failing_ms = 0;
+		return false;
+	}
+	if (!p->failing_ms)
+		p->failing_ms = begun_ms;
+	return now_ms - p->failing_ms < (outcome == RD_LATE ? KEEP_LATE_MS : KEEP_FAILED_MS);
+}

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "crm-config/site/ready/stop.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/os/dir.h"
+#include "base/paths.h"
+#include "crm-config/site/host/parts.h"
+#include "vm/trial/start.h"
+#include "vm/trial/unit.h"
+
+#define TURN_MS 20000
+#define NO_STORE "/dev/null" /* then the unit's files are neither judged nor opened */
+
+struct work {
+	struct hc_libvirt *libvirt;
+	struct vt_unitconf unit;
+	struct hc_host host;
+	struct hc_domain domain;
+	struct cf_findings findings;
+	char backup[VT_XML_MAX];
+};
+
+/* For as long as this process lives. NULL: the reason is printed. */
+static struct hc_libvirt *open_libvirt(void)
+{
+	char trouble[200] = "there is no memory";
+	struct hc_libvirt *libvirt = hc_libvirt_open(trouble, sizeof trouble);
+	if (libvirt && !trouble[0])
+		return libvirt;
+	printf("libvirt does not answer: %s\n", trouble);
+	return NULL;
+}
+
+static int refuse(const char *text, const char *command, const char *host)
+{
+	puts(VT_ADVICE(.text = text, .command = command, .host = host));
+	return VT_READY_EXIT_NO;
+}
+
+int rd_may_stop(const char *host, const char *unit)
+{
+	struct vt_unitconf conf;
+	struct vm_only_copy only;
+	char **names = NULL;
+	struct hc_libvirt *libvirt = open_libvirt();
+	int code = 0, count = libvirt ? vt_unit_files(VT_UNIT_DIR, &names) : -1;
+	if (count < 0)
+		return VT_READY_EXIT_UNKNOWN;
+	for (int i = 0; i < count; i++)
+		if ((!unit[0] || strcmp(unit, names[i]) == 0) &&
+		    vt_unitconf_load(&conf, VT_UNIT_DIR, names[i], NULL) == 0 &&
+		    vm_only_copy_ask(hc_libvirt_connection(libvirt), &conf, &only))
+			code = refuse(only.text, only.command, host);
+	vt_unit_files_free(names, count);
+	return code;
+}
+
+static void look_at_backup(struct work *w)
+{
+	struct vt_fail ignored;
+	struct hc_domain *d = &w->domain;
+	DEF_AUTO struct def_vm def = def_read(w->backup);
+	strcpy(w->unit.store, NO_STORE);
+	if (hc_domain_parse(d, w->backup, &ignored) != 0)
+		return;
+	d->source = HC_S_FILE;
+	d->running = true; /* so its ports and its memory will be free */
+	hc_look_at_disks(&w->unit, hc_libvirt_connection(w->libvirt), &def, false, d);
+	hc_libvirt_needs(w->libvirt, &w->unit, &def, d);
+	hc_look_at_needs(&w->unit, d);
+	d->namesake[0] = '\0'; /* that is the VM which it replaces */
+}
+
+/* It finds what no rule knows, such as a device that QEMU refuses. The VM has locked its images. */
+static int try_beside(struct work *w)
+{
+	struct trial_result result = {.outcome = TRIAL_UNSURE};
+	char *next, *live;
+	hc_libvirt_domain(w->libvirt, w->unit.domain, &w->domain, &next, &live);
+	strcpy(w->unit.store, NO_STORE);
+	if (next && live && !w->unit.drbd && trial_is_allowed(VT_HOST_CONF) &&
+	    trial_take_turn(TURN_MS) >= 0)
+		trial_start(&w->unit, next, &result);
+	free(next);
+	free(live);
+	return result.outcome != TRIAL_FAILED
+		   ? 0
+		   : refuse(VT_WORD("a trial start has failed: %s; correct that on the host, or in "
+				    "the definition (`%s`)",
+				    result.reason, VT_SHELL("virsh", "edit", w->unit.domain)),
+			    NULL, NULL);
+}
+
+int rd_may_start(const char *host, const char *unit, const char *file)
+{
+	static struct work w; /* large */
+	struct vt_ready ready = {.state = VT_READY_UNTOLD}, start = ready;
+	const struct cf_facts facts = {.unit = &w.unit, .units = 1, .named = 1};
+	const struct hc_peer peer = {.facts = NULL};
+	const struct hc_judge j = {.f = &facts,
+				   .host = &w.host,
+				   .peer = &peer,
+				   .out = &w.findings,
+				   .ready = &ready,
+				   .start = &start};
+	if (vt_unitconf_load(&w.unit, VT_UNIT_DIR, unit, NULL) < 0 ||
+	    vt_conf_read(file, w.backup, sizeof w.backup, NULL) < 0 ||
+	    !(w.libvirt = open_libvirt()))
+		return VT_READY_EXIT_UNKNOWN;
+	snprintf(w.host.own.host, sizeof w.host.own.host, "%s", host);
+	hc_look_at_memory(&w.host.vms.memory);
+	if (w.backup[0])
+		look_at_backup(&w);
+	else
+		hc_look_at_domain(w.libvirt, &w.unit, "", &w.domain);
+	/* The agent saves the definition of a running VM, perhaps under another name. */
+	if (w.domain.running && !w.domain.spoilt)
+		w.domain.trouble[0] = '\0';
+	hc_check_domain(&j, 0, &w.domain);
+	if (start.state == VT_READY_NO)
+		return refuse(start.text, start.command, host);
+	return w.backup[0] ? 0 : try_beside(&w);
+}

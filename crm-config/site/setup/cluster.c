@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The steps that concern both hosts. */
+#include <stdlib.h>
+
+#include "base/conf/unitfile.h"
+#include "crm-config/site/change/apply.h"
+#include "crm-config/site/setup/setup.h"
+#include "cluster/pacemaker/ask.h"
+
+#define PERSON_MS (15 * 60 * 1000) /* until somebody has typed the command on the other host */
+#define START_MS (5 * 60 * 1000)
+#define ADDR_WORD_MAX (HC_ADDR_MAX + 8)
+
+static int wait_for_person(struct setup *s, int (*done)(struct setup *s))
+{
+	int rc = done(s);
+	if (rc != -EAGAIN)
+		return rc;
+	printf("If you have not done so yet, run this on %s now:\n", s->peer);
+	setup_print_command(s);
+	return setup_wait(s, PERSON_MS, done);
+}
+
+static int peer_has_password(struct setup *s)
+{
+	if (setup_look_there(s) < 0)
+		return -EINVAL;
+	if (s->there == SETUP_UNKNOWN)
+		return vt_fail(&s->fail, -EAGAIN,
+			       "%s does not accept this password of hacluster: vmtwin setup has "
+			       "not run there, or was given another one",
+			       s->peer);
+	if (s->there == SETUP_DEBIAN)
+		return vt_fail(&s->fail, -EAGAIN, "vmtwin setup has not run on %s", s->peer);
+	return 0;
+}
+
+int setup_authorise(struct setup *s)
+{
+	if (wait_for_person(s, peer_has_password) < 0)
+		return -EINVAL;
+	return setup_run(s, s->password,
+			 PCS("host", "auth", s->host[0], s->host[1], "-u", "hacluster"));
+}
+
+/* Never with --force, so pcs too refuses a host that has a cluster. */
+static int run_cluster_setup(struct setup *s)
+{
+	char addr[CF_HOSTS][CF_RINGS_MAX][ADDR_WORD_MAX], token[32];
+	const char *argv[CF_HOSTS * (CF_RINGS_MAX + 1) + 8] = {PCS_PATH, "cluster", "setup",
+							       s->cluster};
+	const char **word = argv + 4;
+	for (int i = 0; i < CF_HOSTS; i++) {
+		*word++ = s->host[i];
+		for (unsigned ring = 0; ring < s->rings; ring++) {
+			snprintf(addr[i][ring], ADDR_WORD_MAX, "addr=%s", s->ring[ring][i]);
+			*word++ = addr[i][ring];
+		}
+	}
+	snprintf(token, sizeof token, "token=%u", s->model.site.token_ms);
+	word[0] = "totem";
+	word[1] = token;
+	return setup_run(s, NULL, argv);
+}
+
+/* pcs gives the hosts their keys first, and corosync.conf last. If it is killed then, one host may
+ * lack that file: this step and the next one bring it there. */
+int setup_found_cluster(struct setup *s)
+{
+	if (setup_joins(s))
+		return setup_fail(s,
+				  "%s has the cluster already, which this host must join instead",
+				  s->peer);
+	int rc = s->there == SETUP_PAIR ? setup_write(s, VT_COROSYNC_CONF, s->peer_corosync, 0644)
+					: run_cluster_setup(s);
+	s->here = SETUP_PAIR;
+	return rc < 0 ? rc : setup_read_corosync(s);
+}
+
+int setup_start_cluster(struct setup *s)
+{
+	bool has_run = setup_exists(CIB_FILE);
+	if (setup_try(s, NULL, PCS("cluster", "corosync", s->peer)) != 0) {
+		if (has_run)
+			return setup_fail(s,
+					  "%s has no cluster; to let it join this one, run `vmtwin "
+					  "setup %s %s` there, with the password that hacluster "
+					  "has here",
+					  s->peer, s->host[0], s->host[1]);
+		if (setup_run(s, NULL, PCS("cluster", "sync")) < 0)
+			return -EIO;
+	}
+	if (!has_run && setup_run(s, NULL, PCS("cluster", "enable", s->host[0], s->host[1])) < 0)
+		return -EIO;
+	if (setup_run(s, NULL, PCS("cluster", "start", s->host[0], s->host[1])) < 0)
+		return -EIO;
+	if (setup_wait(s, START_MS, setup_both_are_online) == 0)
+		return 0;
+	return setup_fail(s, "the hosts do not find each other; a firewall must let UDP ports 5405 "
+			     "to 5412 through, and `corosync-cfgtool -s` shows the rings");
+}
+
+int setup_both_are_online(struct setup *s)
+{
+	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, NULL);
+	int online = 0;
+	for (unsigned i = 0; view && view->coordinator && i < view->nodes; i++) {
+		const struct pacemaker_node *n = &view->node[i];
+		online +=
+		    n->online && (strcmp(n->name, s->self) == 0 || strcmp(n->name, s->peer) == 0);
+	}
+	free(view);
+	return online == CF_HOSTS
+		   ? 0
+		   : vt_fail(&s->fail, -EAGAIN, "Pacemaker does not have both hosts yet");
+}
+
+static int peer_is_prepared(struct setup *s)
+{
+	char key[VT_UNITFILE_KEY_MAX];
+	if (setup_errand(s, "setup-meet") != 0)
+		return vt_fail(&s->fail, -EAGAIN, "%s is not prepared: %s", s->peer, s->said);
+	if (vt_unitfile_differ(s->site, s->said, key))
+		return vt_fail(&s->fail, -EAGAIN,
+			       "'%s' is different in " VT_SITE_CONF
+			       " of %s; vmtwin setup needs the same options on both hosts",
+			       key, s->peer);
+	return 0;
+}
+
+int setup_meet_peer(struct setup *s)
+{
+	return wait_for_person(s, peer_is_prepared);
+}
+
+int setup_answer_meeting(struct setup *s)
+{
+	s->here = SETUP_PAIR;
+	if (vt_conf_read(VT_SITE_CONF, s->site, sizeof s->site, &s->fail) < 0 ||
+	    cf_model_load_with(&s->model, s->site, VT_SITE_CONF, VT_UNIT_DIR, &s->fail) < 0 ||
+	    setup_read_corosync(s) < 0)
+		return -EINVAL;
+	vt_unitconf_make_plain(s->site, s->site);
+	memcpy(s->cluster, s->corosync.name, sizeof s->cluster);
+	if (setup_certificate_install(s) < 0)
+		return -EINVAL;
+	fputs(s->site, stdout);
+	return 0;
+}
+
+/* Fencing and properties. What there is to say of them goes to s->said. */
+static int apply_site(struct setup *s, struct cf_apply job)
+{
+	job.site_only = true;
+	job.out = job.errors = fmemopen(s->said, sizeof s->said, "w+");
+	if (!job.out)
+		return setup_fail(s, "out of memory");
+	enum cf_exit code = cf_apply(&job, &s->fail);
+	fclose(job.out);
+	free(job.plan);
+	s->said[sizeof s->said - 1] = '\0';
+	vt_plain(s->said);
+	if (code == CF_EXIT_OK)
+		return 0;
+	fputs(s->said, stderr);
+	return -EIO;
+}
+
+int setup_preview(struct setup *s)
+{
+	static const char corosync[] = SETUP_DRAFT, site[] = SETUP_SCRATCH "/site.conf",
+			  host[] = SETUP_SCRATCH "/vmtwind.conf";
+	const struct cf_apply trial = {.dry_run = true,
+				       .site_conf = site,
+				       .host_conf = host,
+				       .corosync_conf = corosync};
+	if (!s->running || s->cib.devices + s->cib.resources + s->cib.others == 0)
+		return 0;
+	if (setup_write(s, site, s->site, 0600) < 0 || setup_write_host_conf(s, host) < 0 ||
+	    setup_device_draft(s) < 0 || (setup_hastens(s) && setup_draft_times(s) < 0) ||
+	    apply_site(s, trial) < 0)
+		return -EINVAL;
+	printf("\nA trial on a copy of the cluster's configuration:\n%s", s->said);
+	return 0;
+}
+
+static int devices_run(struct setup *s)
+{
+	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, &s->fail);
+	int rc = view ? 0 : -EAGAIN;
+	bool serving = view && !view->maintenance;
+	for (unsigned i = 0; serving && i < view->nodes; i++)
+		serving = !view->node[i].standby && !view->node[i].maintenance;
+	for (unsigned i = 0; serving && i < view->resources; i++) {
+		const struct pacemaker_resource *r = &view->resource[i];
+		if (r->kind == PACEMAKER_DEVICE && !r->disabled &&
+		    (!r->node[0] || r->failed || r->pending[0]))
+			rc =
+			    vt_fail(&s->fail, -EAGAIN,
+				    "the fence device %s has not started; see `pcs status`", r->id);
+	}
+	free(view);
+	return rc;
+}
+
+int setup_apply(struct setup *s)
+{
+	if (apply_site(s, (struct cf_apply){0}) < 0)
+		return -EIO;
+	return setup_wait(s, START_MS, devices_run);
+}

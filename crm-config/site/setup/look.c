@@ -1,0 +1,252 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Who the two hosts are, how they reach each other, and which cluster they have. */
+#include <stdlib.h>
+#include <strings.h>
+
+#include "base/os/address.h"
+#include "base/conf/digest.h"
+#include "crm-config/plan/cib/read.h"
+#include "crm-config/site/setup/setup.h"
+#include "cluster/pacemaker/ask.h"
+#include "protocol/system/names.h"
+
+#define FIRST_MIRROR_PORT 7790
+#define PCSD_START_MS 60000
+
+int setup_read_corosync(struct setup *s)
+{
+	char text[VT_CONF_FILE_MAX];
+	memset(&s->corosync, 0, sizeof s->corosync);
+	int rc = vt_conf_read(VT_COROSYNC_CONF, text, sizeof text, &s->fail);
+	if (rc == -ENOENT)
+		return vt_fail(&s->fail, rc, VT_COROSYNC_CONF " does not exist");
+	return rc < 0 ? rc : cf_corosync_parse(&s->corosync, text, VT_COROSYNC_CONF, &s->fail);
+}
+
+/* A cluster that is stopped has its resources on the disk. */
+static int read_cib(struct setup *s)
+{
+	struct vt_fail why = {0};
+	char *text = pacemaker_ask_cib(PACEMAKER_PATIENT_MS, &why);
+	if (why.code == PACEMAKER_LATE)
+		return setup_fail(s, "%s", why.text);
+	s->running = text;
+	if (!text && !(text = malloc(CF_CIB_BYTES_MAX)))
+		return setup_fail(s, "out of memory");
+	int rc = s->running ? 0 : vt_conf_read(CIB_FILE, text, CF_CIB_BYTES_MAX, &s->fail);
+	if (rc == 0)
+		rc = cf_cib_parse(&s->cib, text, CIB_FILE, &s->fail);
+	free(text);
+	return rc == -ENOENT ? 0 : rc;
+}
+
+static int name_hosts(struct setup *s)
+{
+	const char **host = s->wish.host;
+	bool known = cf_model_load(&s->model, VT_SITE_CONF, VT_UNIT_DIR, NULL) == 0;
+	for (int i = 0; i < CF_HOSTS; i++) {
+		const struct cf_node *node = &s->corosync.node[i];
+		if (!host[i] && known)
+			host[i] = s->model.site.host[i];
+		if (!host[i] && s->corosync.node_count == CF_HOSTS)
+			host[i] = node->name[0] ? node->name : node->addr[0];
+		if (!host[i] && setup_may_ask(s))
+			host[i] = setup_ask("Name of %s host:", i ? "the other" : "this");
+		if (!host[i] || !vt_host_name_ok(host[i], strlen(host[i])) ||
+		    vt_address_parse(&(struct in6_addr){0}, NULL, host[i]))
+			return setup_fail(s, "give the names of the two hosts, as in: vmtwin setup "
+					     "host1 host2");
+	}
+	int first = strcasecmp(host[0], host[1]) > 0;
+	for (int i = 0; i < CF_HOSTS; i++)
+		snprintf(s->host[i], sizeof s->host[i], "%s", host[i ^ first]);
+	s->me = !setup_is_local(s->host[0]);
+	if (!setup_is_local(s->host[s->me]))
+		return setup_fail(s,
+				  "neither %s nor %s is a name of this host; correct the names, or "
+				  "put both into /etc/hosts",
+				  s->host[0], s->host[1]);
+	s->self = s->host[s->me];
+	s->peer = s->host[!s->me];
+	return 0;
+}
+
+static int add_ring(struct setup *s, const char *given)
+{
+	char text[SETUP_LINE_MAX], *second = text;
+	snprintf(text, sizeof text, "%s", given);
+	const char *first = strsep(&second, ",");
+	struct in6_addr number;
+	bool four[CF_HOSTS];
+	if (!second || !vt_address_parse(&number, &four[0], first) ||
+	    !vt_address_parse(&number, &four[1], second) || four[0] != four[1] ||
+	    vt_address_fault(first) || vt_address_fault(second) ||
+	    setup_is_local(first) == setup_is_local(second) || s->rings == CF_RINGS_MAX)
+		return setup_fail(s,
+				  "--ring %s: give an address of this host and one of %s in the "
+				  "same network, as in 10.1.0.1,10.1.0.2, for up to %d networks",
+				  given, s->peer, CF_RINGS_MAX);
+	int owner = setup_is_local(first) ? s->me : !s->me;
+	snprintf(s->ring[s->rings][owner], HC_ADDR_MAX, "%.*s", HC_ADDR_MAX - 1, first);
+	snprintf(s->ring[s->rings++][!owner], HC_ADDR_MAX, "%s", second);
+	return 0;
+}
+
+/* The network of the hosts' names is always a ring: the last one, unless it was given. */
+int setup_find_rings(struct setup *s)
+{
+	bool given = false;
+	int rc = 0;
+	s->rings = 0;
+	for (unsigned i = 0; i < s->wish.ring.count && rc == 0; i++) {
+		rc = add_ring(s, s->wish.ring.item[i]);
+		given |= rc == 0 && vt_address_same(s->ring[i][!s->me], s->address[!s->me]);
+	}
+	if (!given && s->rings < CF_RINGS_MAX)
+		memcpy(s->ring[s->rings++], s->address, sizeof s->address);
+	for (unsigned i = 0; i < s->rings && rc == 0; i++)
+		rc = setup_need_port(s, s->ring[i][!s->me], FIRST_MIRROR_PORT, NULL);
+	return rc;
+}
+
+/* One quorum device can serve many sites, and tells them apart by this name only. */
+static void name_cluster(struct setup *s)
+{
+	char text[sizeof s->host + sizeof s->address], hash[VT_HASH_MAX];
+	snprintf(text, sizeof text, "%s %s %s %s", s->host[0], s->host[1], s->address[0],
+		 s->address[1]);
+	vt_digest_text(text, hash);
+	if (s->here == SETUP_PAIR || s->wish.cluster)
+		snprintf(s->cluster, sizeof s->cluster, "%s",
+			 s->here == SETUP_PAIR ? s->corosync.name : s->wish.cluster);
+	else
+		snprintf(s->cluster, sizeof s->cluster, "twin-%.8s", hash);
+}
+
+static bool has_ring(const struct setup *s, unsigned ring)
+{
+	const struct cf_node *node = cf_corosync_node(&s->corosync, s->self);
+	for (int i = 0; node && i < CF_LINKS_MAX; i++)
+		if (vt_address_same(node->addr[i], s->ring[ring][s->me]))
+			return true;
+	return false;
+}
+
+/* What only a new cluster can be given. */
+static int fits_cluster(struct setup *s)
+{
+	if (s->wish.cluster && strcmp(s->wish.cluster, s->cluster) != 0)
+		return setup_fail(s, "the cluster exists, and is called %s; leave --cluster out",
+				  s->cluster);
+	for (unsigned i = 0; i < s->wish.ring.count; i++) {
+		if (add_ring(s, s->wish.ring.item[i]) < 0)
+			return -EINVAL;
+		if (!has_ring(s, i))
+			return setup_fail(s,
+					  "the cluster exists; to give it another ring, run `pcs "
+					  "cluster link add %s=%s %s=%s`",
+					  s->host[0], s->ring[i][0], s->host[1], s->ring[i][1]);
+	}
+	return 0;
+}
+
+int setup_look_here(struct setup *s)
+{
+	int rc = setup_read_corosync(s);
+	if ((rc < 0 && rc != -ENOENT) || read_cib(s) < 0 || (!s->self && name_hosts(s) < 0))
+		return -EINVAL;
+	unsigned resources = s->cib.devices + s->cib.resources + s->cib.others;
+	s->here = setup_judge_cluster(rc == 0 ? &s->corosync : NULL, resources, s->self, s->peer);
+	if (s->here == SETUP_FOREIGN && s->corosync.node_count > 1)
+		return setup_fail(s,
+				  "this host's cluster does not have both %s and %s; give the "
+				  "names that `crm_node -l` lists, or none",
+				  s->host[0], s->host[1]);
+	if (s->here == SETUP_FOREIGN)
+		return setup_fail(s,
+				  "this host has a cluster of its own, with %u resources; see `pcs "
+				  "config`. If nothing needs it, remove it yourself: `pcs cluster "
+				  "destroy`",
+				  resources);
+	if (s->here != SETUP_PAIR) {
+		memset(&s->corosync, 0, sizeof s->corosync);
+		s->running = false;
+	}
+	return 0;
+}
+
+/* The hosts' own names for each other count, also where a host has several addresses. */
+static int find_addresses(struct setup *s)
+{
+	char *own = s->address[s->me], *other = s->address[!s->me];
+	if (setup_resolve(s, s->peer, other) < 0)
+		return -EINVAL;
+	enum vt_family family = strchr(other, ':') ? VT_SIX : VT_FOUR;
+	if (vt_names_getaddrinfo(s->self, family, own, HC_ADDR_MAX) == 0 && !vt_address_fault(own))
+		return 0;
+	return setup_own_address(s, other, own);
+}
+
+static int get_password(struct setup *s)
+{
+	char again[SETUP_LINE_MAX];
+	const char *file = s->wish.password_file, *option = "--password-file FILE";
+	if (!file && setup_may_ask(s))
+		puts("The hosts know each other by the password of the account hacluster.\n"
+		     "For a new pair, choose one, and give the same on both hosts.");
+	if (setup_secret(s, file, option, "hacluster", s->password) < 0 || setup_look_there(s) < 0)
+		return -EINVAL;
+	if (file || s->there != SETUP_UNKNOWN)
+		return 0;
+	printf("%s does not have this password yet. If vmtwin setup has run there already, it is\n"
+	       "the wrong one: press Ctrl-C. `passwd hacluster` there sets a new one.\n",
+	       s->peer);
+	if (setup_secret(s, NULL, option, "hacluster, once more", again) < 0)
+		return -EINVAL;
+	return strcmp(again, s->password) == 0 ? 0 : setup_fail(s, "the two passwords differ");
+}
+
+/* A wrong name is not repeated: somebody may have given the password in its place. */
+static int find_files(struct setup *s)
+{
+	const struct setup_list *files = &s->wish.bmc_password_file;
+	if (s->wish.password_file && !setup_exists(s->wish.password_file))
+		return setup_fail(s, "--password-file names no file; write the password into one");
+	for (unsigned i = 0; i < files->count; i++) {
+		const struct setup_list one = {1, {files->item[i]}};
+		const char *own = setup_for_host(&one, s->self),
+			   *other = setup_for_host(&one, s->peer);
+		if (!setup_exists(own ? own : other ? other : files->item[i]))
+			return setup_fail(s,
+					  "--bmc-password-file names no file; write the password "
+					  "into one, and give FILE, %s=FILE or %s=FILE",
+					  s->host[0], s->host[1]);
+	}
+	return 0;
+}
+
+static int both_have_pcsd(struct setup *s)
+{
+	for (int i = 0; i < CF_HOSTS; i++)
+		if (setup_need_port(s, s->address[i], PCSD_PORT,
+				    "pcs must be installed there, and its service must run: "
+				    "`systemctl enable --now pcsd`") < 0)
+			return -EAGAIN;
+	return 0;
+}
+
+int setup_look(struct setup *s)
+{
+	if (setup_need_program(s, PCS_PATH, "pcs") < 0 || setup_look_here(s) < 0 ||
+	    find_files(s) < 0 || find_addresses(s) < 0)
+		return -EINVAL;
+	/* On a host that has just booted, pcsd is the last to start. */
+	if (setup_wait(s, s->here == SETUP_PAIR ? PCSD_START_MS : 0, both_have_pcsd) < 0)
+		return -EINVAL;
+	name_cluster(s);
+	if ((s->here == SETUP_PAIR ? fits_cluster(s) : setup_find_rings(s)) < 0)
+		return -EINVAL;
+	s->authorised = s->here == SETUP_PAIR &&
+			setup_try(s, NULL, PCS("status", "pcsd", s->host[0], s->host[1])) == 0;
+	return s->authorised ? 0 : get_password(s);
+}

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <sys/prctl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "crm-config/site/setup/setup.h"
+
+/* clang-format off */
+static const char help[] =
+    "Usage: vmtwin setup [HOST1 HOST2] [OPTION...]\n\n"
+    "Makes the cluster, its third vote and its fencing, or adds what an existing cluster\n"
+    "lacks. Run it on both hosts: the one whose name sorts first waits for the other.\n"
+    "On a blank host beside a living one, run it only there. On a terminal it asks for\n"
+    "what it needs. If it was interrupted, run it again.\n\n"
+    "  --quorum-device MACHINE    a third machine with corosync-qnetd and ssh (the best)\n"
+    "  --ssh-user NAME            log in as NAME and use sudo (default: root)\n"
+    "  --witness ADDRESS          or an address that answers a ping; it can allow a fork\n"
+    "  --bmc-alone                or neither: a host without power then needs a person\n"
+    "  --bmc HOST=ADDRESS         that host's BMC; once for each host\n"
+    "  --bmc-user NAME            the account in the BMCs\n"
+    "  --bmc-password-file FILE   its password; HOST=FILE if the two differ\n"
+    "  --bmc-agent AGENT          default fence_ipmilan\n"
+    "  --bmc-option NAME=VALUE    a further option of that agent\n"
+    "  --password-file FILE       the password of hacluster, the same on both hosts\n"
+    "  --ring ADDRESS,ADDRESS     the hosts' addresses on a further network, such as a\n"
+    "                             direct cable; the data takes the first one, and the\n"
+    "                             VMs are not paused while the switch is away\n"
+    "  --cluster NAME             the name of a new cluster\n"
+    "  --timing fast|normal       fast takes over sooner, normal bears slower hosts and\n"
+    "                             networks. Default: fast, or what a cluster has. On one\n"
+    "                             host of a running site, it changes the whole site\n"
+    "  --test-fencing             reboot the other host by a fencing; no VM may run there\n"
+    "  --no-test-fencing          do not offer that\n"
+    "  --dry-run                  check and print the plan, change nothing\n"
+    "  --yes                      ask for nothing but passwords\n\n"
+    "Exit codes: 0 this host's part is done, 1 refused or failed, 64 wrong usage.\n";
+/* clang-format on */
+
+static struct setup setup; /* large */
+
+static int set_up(struct setup *s)
+{
+	if (geteuid() != 0)
+		return setup_fail(s, "run this as root");
+	if (setup_wait(s, SETUP_CALL_MS, setup_lock) < 0 || setup_remove(s, SETUP_SCRATCH) < 0)
+		return -EBUSY;
+	if (mkdir(SETUP_SCRATCH, 0700) < 0)
+		return setup_fail(s, "cannot make " SETUP_SCRATCH ": %s", strerror(errno));
+	int rc = setup_look(s) < 0 ? -EINVAL : setup_take_steps(s);
+	return setup_remove(s, SETUP_SCRATCH) < 0 ? -EIO : rc;
+}
+
+static int run(const struct vt_call *call)
+{
+	struct setup *s = &setup;
+	if (setup_read_wish(&s->wish, call) != EX_DONE)
+		return EX_BAD_USAGE;
+	if (set_up(s) == 0)
+		return EX_DONE;
+	return vt_error(EX_FAILED, "%s%s", s->fail.text,
+			s->finished  ? ""
+			: s->changed ? ". When that is corrected, the same command finishes the job"
+				     : "; nothing was changed");
+}
+
+/* What vmtwin-errands runs for the other host's setup. */
+static int answer(struct setup *s, const char *errand)
+{
+	static const struct {
+		const char *name;
+		int (*run)(struct setup *s);
+	} errands[] = {{"setup-meet", setup_answer_meeting}, {"setup-boot", setup_answer_boot},
+		       {"setup-idle", setup_answer_idle},    {"setup-off", setup_answer_off},
+		       {"setup-fast", setup_answer_fast},    {"setup-normal", setup_answer_normal},
+		       {"setup-vote", setup_answer_vote}};
+	for (size_t i = 0; i < sizeof errands / sizeof errands[0]; i++)
+		if (strcmp(errand, errands[i].name) == 0)
+			return errands[i].run(s);
+	return setup_fail(s, "there is no such errand");
+}
+
+int main(int argc, char **argv)
+{
+	static const struct vt_command command = {.name = "setup",
+						  .summary = "",
+						  .help = help,
+						  .arguments = "[HOST...]",
+						  .options = setup_options,
+						  .function = run};
+	static const struct vt_command *const commands[] = {&command};
+	static const struct vt_program program = {
+	    .name = "vmtwin",
+	    .purpose = "Run by vmtwin setup.\n",
+	    .bad_usage = EX_BAD_USAGE,
+	    .commands = commands,
+	    .count = 1,
+	};
+	prctl(PR_SET_DUMPABLE, 0); /* it has passwords */
+	umask(022);
+	setvbuf(stdout, NULL, _IOLBF, 0);
+	if (argc == 3 && strcmp(argv[1], "--switch-on") == 0)
+		return setup_switch_on(&setup, argv[2]) == 0 ? EX_DONE : EX_FAILED;
+	if (argc != 3 || strcmp(argv[1], "--errand") != 0)
+		return vt_program_run(&program, argc, argv);
+	if (answer(&setup, argv[2]) == 0)
+		return EX_DONE;
+	puts(setup.fail.text);
+	return EX_FAILED;
+}

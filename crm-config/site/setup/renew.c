@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Workers keep their release and their lease until their unit starts anew. A standby of each host
+ * does that while the VMs run. */
+#include <stdlib.h>
+
+#include "crm-config/plan/cib/outage.h"
+#include "crm-config/site/setup/setup.h"
+#include "cluster/pacemaker/ask.h"
+#include "monitoring/status/live.h"
+#include "monitoring/status/look.h"
+
+#define MOVES_MS (24 * 3600 * 1000)
+#define GREEN_MS 120000
+
+static struct sv_look look; /* large */
+
+static bool has_stale_worker(const struct setup *s, bool release_counts)
+{
+	sv_look_at_mirrors(&look, "", NULL);
+	for (const struct cf_unit *u = s->model.unit; u < s->model.unit + s->model.units; u++) {
+		const struct sv_unit *seen = sv_find(&look.list, u->conf.name);
+		for (int i = 0; seen && i < CF_HOSTS; i++) {
+			const struct sv_host *h = &seen->host[i];
+			if (h->lease_ms > 0 &&
+			    (release_counts ? h->paused < 0 : h->lease_ms != u->conf.lease_ms))
+				return true;
+		}
+	}
+	return false;
+}
+
+bool setup_leases_differ(const struct setup *s)
+{
+	return has_stale_worker(s, false);
+}
+
+static bool lacks_pauses(struct setup *s)
+{
+	return s->running && cf_model_fences_itself(&s->model) &&
+	       !cf_outage_obstacle(&s->cib, &s->host_conf) && has_stale_worker(s, true) &&
+	       setup_errand(s, "can-pause") == 0;
+}
+
+bool setup_renewal_is_due(struct setup *s)
+{
+	return (setup_retimes(s) && s->model.units > 0) || lacks_pauses(s);
+}
+
+static int all_move_live(struct setup *s)
+{
+	char why[SV_LIVE_TEXT];
+	if (sv_look_at_mirrors(&look, "", &s->fail) < 0)
+		return -EAGAIN;
+	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, NULL);
+	sv_look_at_vms(&look, view);
+	free(view);
+	for (int i = 0; i < CF_HOSTS; i++)
+		if (look.list.host[i].state != SV_HOST_IN_SERVICE)
+			return setup_fail(s, "%s is not in service", look.list.host[i].name);
+	if (s->cib.others > 0)
+		return setup_fail(s, "%s would be restarted", s->cib.other);
+	for (const struct sv_unit *u = look.list.unit; u < look.list.unit + look.list.count; u++) {
+		if (u->vm.state == VT_VM_OFF)
+			continue;
+		if (sv_health_of(u).colour != VT_GREEN)
+			return vt_fail(&s->fail, -EAGAIN, "%s is not green", u->name);
+		if (sv_live(u, why) != SV_LIVE_YES)
+			return setup_fail(s, "%s cannot move live", u->name);
+	}
+	return 0;
+}
+
+static int command(struct setup *s, const char *verb, const char *subject, const char *to)
+{
+	if (vt_run_to((char *const *)ARGV(VMTWIN, verb, subject, to), MOVES_MS, -1, -1) == 0)
+		return 0;
+	return setup_fail(s, "`vmtwin %s %s` has failed: see its words above", verb, subject);
+}
+
+int setup_renew(struct setup *s)
+{
+	if (!lacks_pauses(s) && !setup_leases_differ(s))
+		return 0;
+	if (setup_wait(s, GREEN_MS, all_move_live) < 0) {
+		printf("  That is left to you, because %s. Run `vmtwin standby`, then `vmtwin "
+		       "unstandby`, on one host after the other.\n",
+		       s->fail.text);
+		return 0;
+	}
+	for (int i = 0; i < CF_HOSTS; i++)
+		if (command(s, "standby", s->host[i], NULL) < 0 ||
+		    command(s, "unstandby", s->host[i], NULL) < 0)
+			return -EIO;
+	for (const struct sv_unit *u = look.list.unit; u < look.list.unit + look.list.count; u++)
+		if (u->vm.state == VT_VM_RUNNING && strcmp(u->vm.host, s->host[1]) == 0 &&
+		    command(s, "move", u->name, s->host[1]) < 0)
+			return -EIO;
+	return 0;
+}

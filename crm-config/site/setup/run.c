@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Other programs, here and elsewhere; waiting; files. */
+#include <fcntl.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <sys/file.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include "base/os/replace.h"
+#include "crm-config/site/setup/setup.h"
+#include "cluster/errand/ask.h"
+#include "vm/unit/dirs.h"
+
+#define LOOK_MS 2000
+#define QUIET_LOOKS 3 /* a shorter wait is not mentioned */
+#define SSH "/usr/bin/ssh"
+
+/* Passwords reach a program this way only. */
+static int run_with(struct setup *s, const char *input, int output, const char *const argv[])
+{
+	int said = memfd_create("said", MFD_CLOEXEC), in = memfd_create("input", MFD_CLOEXEC);
+	const struct vt_run_files files = {.input = in,
+					   .held = s->lock,
+					   .output = output < 0 ? said : output,
+					   .errors = said,
+					   .terminal = strcmp(argv[0], SSH) == 0};
+	bool ready = said >= 0 && in >= 0 && (!input || pwrite(in, input, strlen(input), 0) >= 0);
+	int code = ready ? vt_run_with((char *const *)argv, SETUP_CALL_MS, &files) : -ENOMEM;
+	ssize_t len = pread(said, s->said, sizeof s->said - 1, 0);
+	s->said[len > 0 ? len : 0] = '\0';
+	for (char *at = s->said; (at = strchr(at, '\r'));)
+		*at = ' ';
+	vt_plain(s->said);
+	close(said);
+	close(in);
+	return code;
+}
+
+int setup_try(struct setup *s, const char *input, const char *const argv[])
+{
+	return run_with(s, input, -1, argv);
+}
+
+int setup_run(struct setup *s, const char *input, const char *const argv[])
+{
+	int code = setup_try(s, input, argv);
+	if (code == 0)
+		return 0;
+	fputs(s->said, stderr);
+	return setup_fail(s, "%s has failed: %s", argv[0],
+			  code > 0	    ? "see its words above"
+			  : code == -ECHILD ? "it was killed"
+					    : strerror(-code));
+}
+
+int setup_need_program(struct setup *s, const char *path, const char *package)
+{
+	if (access(path, X_OK) == 0)
+		return 0;
+	return setup_fail(s, "%s is missing; install the package %s on both hosts", path, package);
+}
+
+/* Calls share a connection, so that a login's password is asked for once. */
+static int ssh(struct setup *s, const char *machine, const char *line, const char *input,
+	       int output)
+{
+	const char *shared = "ControlPath=" VT_RUN_DIR "/ssh-%C";
+	return run_with(s, input, output,
+			ARGV(SSH, "-o", isatty(STDIN_FILENO) ? "BatchMode=no" : "BatchMode=yes",
+			     "-o", "ConnectTimeout=20", "-o", "ControlMaster=auto", "-o",
+			     "ControlPersist=120", "-o", shared, "-l",
+			     s->wish.ssh_user ? s->wish.ssh_user : "root", "--", machine, line));
+}
+
+int setup_ssh(struct setup *s, const char *machine, const char *line, const char *input,
+	      const char *output)
+{
+	enum { SUDO_REFUSES = 1, NO_LOGIN = 255 };
+	char command[4096], text[VT_CONF_FILE_MAX];
+	bool sudo = s->wish.ssh_user && strcmp(s->wish.ssh_user, "root") != 0;
+	int rc = setup_need_program(s, SSH, "openssh-client");
+	snprintf(text, sizeof text, "%s on %s (for sudo)", sudo ? s->wish.ssh_user : "", machine);
+	if (rc == 0 && sudo && !s->sudo_password[0] &&
+	    ssh(s, machine, "sudo -k -n true", NULL, -1) == SUDO_REFUSES)
+		rc = setup_secret(s, NULL, "an --ssh-user whose sudo needs none", text,
+				  s->sudo_password);
+	if (rc < 0)
+		return rc;
+	snprintf(command, sizeof command, "%ssh -ec '%s'", sudo ? "sudo -k -S -p '' " : "", line);
+	snprintf(text, sizeof text, "%s%s%s", s->sudo_password, s->sudo_password[0] ? "\n" : "",
+		 input ? input : "");
+	int fd = open(output, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+	if (fd < 0)
+		return setup_fail(s, "cannot write %s: %s", output, strerror(errno));
+	int code = ssh(s, machine, command, text, fd);
+	close(fd);
+	if (code == 0)
+		return 0;
+	fputs(s->said, stderr);
+	if (code != NO_LOGIN)
+		return setup_fail(s, "a command has failed on %s: see its words above", machine);
+	return setup_fail(s,
+			  "cannot log in to %s: `ssh %s@%s` must work from this host; for an "
+			  "account that may use sudo there, add --ssh-user NAME",
+			  machine, sudo ? s->wish.ssh_user : "root", machine);
+}
+
+int setup_errand(struct setup *s, const char *what)
+{
+	struct vt_fail fail = {0};
+	char *output;
+	int code =
+	    errand_ask(&(struct errand){.host = s->peer, .what = what, .unit = ""}, &output, &fail);
+	snprintf(s->said, sizeof s->said, "%s", output ? output : fail.text);
+	free(output);
+	if (code != 0)
+		s->said[strcspn(s->said, "\n")] = '\0';
+	return code;
+}
+
+int setup_wait(struct setup *s, int limit_ms, int (*done)(struct setup *s))
+{
+	struct vt_fail shown = {0};
+	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
+	int rc;
+	for (int looks = 1; (rc = done(s)) == -EAGAIN && vt_boottime_ns() < end_ns; looks++) {
+		if (looks >= QUIET_LOOKS && strcmp(shown.text, s->fail.text) != 0) {
+			shown = s->fail;
+			printf("  waiting: %s\n", shown.text);
+		}
+		poll(NULL, 0, LOOK_MS);
+	}
+	return rc;
+}
+
+int setup_lock(struct setup *s)
+{
+	dir_make(VT_RUN_DIR, 0700);
+	int fd = open(SETUP_SCRATCH ".lock", O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+	if (fd < 0)
+		return setup_fail(s, "cannot write in " VT_RUN_DIR ": %s", strerror(errno));
+	if (flock(fd, LOCK_EX | LOCK_NB) < 0) {
+		close(fd);
+		return vt_fail(&s->fail, -EAGAIN,
+			       "another vmtwin setup, or a step of one, is still running");
+	}
+	s->lock = fd;
+	return 0;
+}
+
+bool setup_exists(const char *path)
+{
+	return access(path, F_OK) == 0;
+}
+
+bool setup_file_is(const char *path, const char *text)
+{
+	char has[VT_CONF_FILE_MAX];
+	return vt_conf_read(path, has, sizeof has, NULL) == 0 && strcmp(has, text) == 0;
+}
+
+int setup_write(struct setup *s, const char *path, const char *text, mode_t mode)
+{
+	char dir[DIR_PATH_MAX];
+	dir_parent(dir, path);
+	int rc = setup_exists(dir) ? 0 : dir_make(dir, 0700);
+	if (rc == 0)
+		rc = vt_put_file(dir, strrchr(path, '/') + 1, text, mode);
+	return rc < 0 ? setup_fail(s, "cannot write %s: %s", path, strerror(-rc)) : 0;
+}
+
+int setup_remove(struct setup *s, const char *dir)
+{
+	return setup_exists(dir) ? dir_remove_tree(dir, &s->fail) : 0;
+}
+
+int setup_flush(struct setup *s)
+{
+	return setup_run(s, NULL, ARGV("/bin/sync", "--file-system", "/etc", "/var/lib"));
+}

@@ -1,0 +1,253 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The plan: which steps there are, when each is due, and those that change only this host. */
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "base/conf/unitfile.h"
+#include "crm-config/site/setup/setup.h"
+
+#define HOSTS_FILE "/etc/hosts"
+#define VERIFY_TIMER "vmtwin-verify.timer"
+
+/* To be freed. NULL: there is nothing to correct. */
+static char *corrected_hosts(const struct setup *s)
+{
+	char before[VT_CONF_FILE_MAX], *after = NULL;
+	size_t len;
+	FILE *out = vt_conf_read(HOSTS_FILE, before, sizeof before, NULL) == 0
+			? open_memstream(&after, &len)
+			: NULL;
+	bool found = out && setup_correct_hosts(out, before, s->self, s->address[s->me]);
+	if (out && fclose(out) == 0 && found)
+		return after;
+	free(after);
+	return NULL;
+}
+
+static bool name_is_due(struct setup *s)
+{
+	char *text = corrected_hosts(s);
+	bool due = text;
+	free(text);
+	return due;
+}
+
+static int correct_name(struct setup *s)
+{
+	char *text = corrected_hosts(s);
+	int rc = text ? setup_write(s, HOSTS_FILE, text, 0644) : 0;
+	free(text);
+	return rc;
+}
+
+static bool witness_is_due(struct setup *s)
+{
+	char has[CF_VALUE_MAX];
+	vt_unitfile_value(VT_CONF_DIR, "vmtwind", "witness", has, sizeof has);
+	/* The site's file is written later, so it also shows that vmtwind was restarted. */
+	return s->model.site.witness[0] &&
+	       (strcmp(has, s->model.site.witness) != 0 ||
+		(s->wish.witness && !setup_file_is(VT_SITE_CONF, s->site)));
+}
+
+int setup_write_host_conf(struct setup *s, const char *path)
+{
+	char text[VT_CONF_FILE_MAX] = "";
+	const char *witness = s->model.site.witness;
+	int rc = vt_conf_read(VT_HOST_CONF, text, sizeof text, &s->fail);
+	if ((rc < 0 && rc != -ENOENT) ||
+	    (witness[0] && vt_unitfile_put(text, "witness", witness, &s->fail) < 0))
+		return -EIO;
+	return setup_write(s, path, text, 0644);
+}
+
+static int write_witness(struct setup *s)
+{
+	if (setup_write_host_conf(s, VT_HOST_CONF) < 0)
+		return -EIO;
+	return setup_run(s, NULL, SYSTEMCTL("restart", "vmtwind"));
+}
+
+static bool site_is_due(struct setup *s)
+{
+	return !setup_file_is(VT_SITE_CONF, s->site);
+}
+
+static int write_site(struct setup *s)
+{
+	return setup_write(s, VT_SITE_CONF, s->site, 0644);
+}
+
+/* Whoever has masked it does not want it. */
+static bool timer_is_due(struct setup *s)
+{
+	(void)s;
+	return access("/etc/systemd/system/timers.target.wants/" VERIFY_TIMER, F_OK) < 0 &&
+	       access("/etc/systemd/system/" VERIFY_TIMER, F_OK) < 0;
+}
+
+static int enable_timer(struct setup *s)
+{
+	return setup_run(s, NULL, SYSTEMCTL("enable", "--now", VERIFY_TIMER));
+}
+
+static bool has_debians(struct setup *s)
+{
+	return s->here == SETUP_DEBIAN;
+}
+
+/* The questions may have been on the screen for a long time, so it looks again. */
+static int remove_debians(struct setup *s)
+{
+	if (setup_look_here(s) < 0)
+		return -EINVAL;
+	return has_debians(s) ? setup_run(s, NULL, PCS("cluster", "destroy")) : 0;
+}
+
+static bool is_unauthorised(struct setup *s)
+{
+	return !s->authorised;
+}
+
+static int set_password(struct setup *s)
+{
+	char line[SETUP_LINE_MAX + 16];
+	snprintf(line, sizeof line, "hacluster:%s\n", s->password);
+	return setup_run(s, line, ARGV("/usr/sbin/chpasswd"));
+}
+
+static bool has_no_cluster(struct setup *s)
+{
+	return s->here != SETUP_PAIR;
+}
+
+static bool start_is_due(struct setup *s)
+{
+	return !s->running || setup_both_are_online(s) < 0;
+}
+
+static bool has_device(struct setup *s)
+{
+	return s->model.site.device_host[0];
+}
+
+/* Who takes a step. The other host takes the password for the sign that this one is prepared. */
+enum { PREPARES = 1, LEADS = 2, JOINS = 4 };
+
+static const struct step {
+	unsigned roles;
+	const char *text;
+	bool (*is_due)(struct setup *s); /* NULL: always */
+	int (*take)(struct setup *s);
+} steps[] = {
+    {PREPARES | JOINS, "give this host's name its real address in " HOSTS_FILE, name_is_due,
+     correct_name},
+    {PREPARES, "store the BMCs' passwords, for root only", setup_bmc_is_due, setup_bmc_store},
+    {PREPARES, "get a certificate from the quorum device", setup_certificate_is_due,
+     setup_certificate_fetch},
+    {PREPARES, "write the witness into " VT_HOST_CONF, witness_is_due, write_witness},
+    {PREPARES, "write " VT_SITE_CONF, site_is_due, write_site},
+    {PREPARES | JOINS, "have both copies of each VM compared once a month", timer_is_due,
+     enable_timer},
+    {PREPARES | JOINS, "remove Debian's empty cluster of one host", has_debians, remove_debians},
+    {PREPARES | JOINS, "set the password of hacluster", is_unauthorised, set_password},
+
+    {JOINS, "make an empty copy of each unit", NULL, setup_join_units},
+    {JOINS, "copy the cluster's keys and settings", NULL, setup_join_files},
+    {LEADS | JOINS, "let pcs use both hosts", is_unauthorised, setup_authorise},
+    {JOINS, "join the cluster", NULL, setup_join_start},
+
+    {LEADS, "make the cluster", has_no_cluster, setup_found_cluster},
+    {LEADS, "start the cluster on both hosts", start_is_due, setup_start_cluster},
+    {LEADS, "tell the other host the timing", setup_retimes, setup_share_timing},
+    {LEADS, "compare the settings with the other host's", NULL, setup_meet_peer},
+    {LEADS, "add the quorum device", setup_device_is_due, setup_device_add},
+    {LEADS, "make sure that both hosts have its vote", has_device, setup_device_start},
+    {LEADS, "configure the fence devices and their levels", setup_applies_first, setup_apply},
+    {LEADS, "shorten corosync's times", setup_hastens, setup_time_corosync},
+    {LEADS, "give each unit the timing", setup_retimes, setup_time_units},
+    {LEADS, "renew the workers that need it: the VMs move live, and back", setup_renewal_is_due,
+     setup_renew},
+    {LEADS, "lengthen corosync's times", setup_slows, setup_time_corosync},
+};
+#define STEPS (sizeof steps / sizeof steps[0])
+
+/* A bit for each step. */
+static unsigned plan(struct setup *s, unsigned role)
+{
+	unsigned due = 0;
+	for (size_t i = 0; i < STEPS; i++)
+		if ((steps[i].roles & role) && (!steps[i].is_due || steps[i].is_due(s)))
+			due |= 1u << i;
+	return due;
+}
+
+static int take(struct setup *s, unsigned due)
+{
+	printf("\nOn %s, this command will:\n%s", s->self, due ? "" : "  change nothing\n");
+	for (size_t i = 0; i < STEPS; i++)
+		if (due & 1u << i)
+			printf("  - %s\n", steps[i].text);
+	if (s->wish.dry_run) {
+		puts("nothing was changed (--dry-run)");
+		return 0;
+	}
+	if (due && !s->wish.yes && !(setup_may_ask(s) && setup_agrees("Go on?")))
+		return setup_fail(s, "not confirmed; answer y on a terminal, or add --yes");
+	s->changed = true;
+	for (size_t i = 0; i < STEPS; i++) {
+		if (!(due & 1u << i))
+			continue;
+		printf("%s: %s\n", s->self, steps[i].text);
+		if (steps[i].take(s) < 0)
+			return -EIO;
+	}
+	return setup_flush(s);
+}
+
+static int join(struct setup *s)
+{
+	if (setup_join_check(s) < 0 || take(s, plan(s, JOINS)) < 0)
+		return -EINVAL;
+	if (!s->wish.dry_run)
+		printf("%s is in the cluster. `vmtwin status` shows how far the copies are, and "
+		       "what the VMs\nlack here.\n",
+		       s->self);
+	return 0;
+}
+
+static bool only_timing_changes(struct setup *s)
+{
+	char text[VT_CONF_FILE_MAX];
+	return setup_retimes(s) && vt_conf_read(VT_SITE_CONF, text, sizeof text, NULL) == 0 &&
+	       vt_unitfile_put(text, "timing", s->wish.timing, NULL) == 0 &&
+	       strcmp(text, s->site) == 0;
+}
+
+int setup_take_steps(struct setup *s)
+{
+	if (setup_joins(s))
+		return join(s);
+	if (setup_choose(s) < 0)
+		return -EINVAL;
+	unsigned due = plan(s, PREPARES);
+	/* Either host can look a finished site over, and so test the other one's fencing. */
+	bool leads = s->me == 0 || ((due == 0 || only_timing_changes(s)) && s->running &&
+				    s->cib.devices > 0 && !setup_device_is_due(s));
+	setup_tell_site(s);
+	if (setup_preview(s) < 0)
+		return -EINVAL;
+	int rc = take(s, leads ? due | plan(s, LEADS) : due);
+	if (rc < 0 || s->wish.dry_run)
+		return rc;
+	if (!leads) {
+		printf("%s is prepared. The same command on %s does the rest%s:\n", s->self,
+		       s->peer, s->wish.test ? ", and reboots this host" : "");
+		setup_print_command(s);
+		return 0;
+	}
+	s->finished = true;
+	setup_errand(s, "setup-boot"); /* it flushes what pcs has written there */
+	setup_tell_next(s);
+	return setup_offer_test(s);
+}

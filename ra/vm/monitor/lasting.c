@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ra/vm/monitor/lasting.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/paths.h"
+
+/* The time since when is in a file, as each monitor is a process of its own. */
+uint64_t vm_lasted_ms(const struct vm *vm, const char *state, bool is)
+{
+	char path[sizeof VT_RUN_DIR + sizeof vm->domain + 16], text[32] = "";
+	snprintf(path, sizeof path, "%s/%s.%.8s", VT_RUN_DIR, vm->domain, state);
+	if (!is) {
+		unlink(path);
+		return 0;
+	}
+	uint64_t now_ms = vt_boottime_ns() / VT_NS_PER_MS;
+	mkdir(VT_RUN_DIR, 0700);
+	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
+	if (fd < 0)
+		return 0;
+	uint64_t since_ms = read(fd, text, sizeof text - 1) > 0 ? strtoull(text, NULL, 10) : 0;
+	if (since_ms == 0)
+		dprintf(fd, "%" PRIu64 "\n", now_ms);
+	close(fd);
+	return since_ms > 0 && now_ms > since_ms ? now_ms - since_ms : 0;
+}
+
+bool vm_held_long(const struct vm *vm, bool held)
+{
+	return vm_lasted_ms(vm, "held", held) > (uint64_t)VM_HELD_MAX_MS;
+}

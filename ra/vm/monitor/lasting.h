@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#ifndef VMTWIN_RA_VM_MONITOR_LASTING_H
+#define VMTWIN_RA_VM_MONITOR_LASTING_H
+
+#include "ra/vm/vm.h"
+
+/* What libvirt pauses a VM for takes less, mostly. */
+#define VM_HELD_MAX_MS (5 * 60 * 1000)
+
+/*
+ * To be told each time whether libvirt holds the VM paused (VM_HELD). True: it has done so at each
+ * call for longer than VM_HELD_MAX_MS, so nobody can rely on its going on by itself.
+ */
+bool vm_held_long(const struct vm *vm, bool held);
+/* The same for any state, whose name is that of a file: milliseconds since it was first told. */
+uint64_t vm_lasted_ms(const struct vm *vm, const char *state, bool is);
+
+#endif

@@ -1,0 +1,321 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ra/vm/monitor/saver.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/inotify.h>
+#include <sys/prctl.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/paths.h"
+#include "base/os/pidfd.h"
+#include "vm/domain/file.h"
+#include "ra/vm/definition/follow.h"
+#include "ra/vm/definition/settle.h"
+#include "ra/vm/storage/states.h"
+#include "vm/domain/qemu_proc.h"
+
+#define TURN_MS 20	/* asked again after this */
+#define SETTLE_MS 500	/* libvirt needs no longer to finish a change */
+#define FOLLOW_MS 15000 /* as long as a monitor has for it */
+#ifndef TELL_MS		/* tests wait less */
+#define TELL_MS 20000	/* twice the time from one monitor to the next */
+#endif
+#define KEPT_FD 64 /* where the descriptors begin that outlive the monitor; it has fewer */
+
+enum place { DEFINITIONS, STATUS, SNAPSHOT_DIRS, CHECKPOINT_DIRS, SNAPSHOTS, CHECKPOINTS, PLACES };
+
+/* New images in the unit's directory: a backup job's, a copy's, or a snapshot's that libvirt is
+ * just making. */
+#define IMAGES (IN_CREATE | IN_MOVED_TO | IN_DELETE)
+
+struct watch {
+	struct vm *vm;
+	int pidfd;   /* QEMU */
+	int changes; /* inotify */
+	int place[PLACES];
+	int state[VM_STATES_MAX];
+	int images; /* the unit's directory */
+};
+
+/* ---- one after the other --------------------------------------------------------------------- */
+
+/* What is said between two monitors waits in this file, and its lock tells whose turn it is. */
+static int open_said(const struct vm *vm, int flags)
+{
+	char path[sizeof VT_RUN_DIR + sizeof vm->domain + 16];
+	if (snprintf(path, sizeof path, "%s/%s.follow", VT_RUN_DIR, vm->domain) >= (int)sizeof path)
+		return -1;
+	mkdir(VT_RUN_DIR, 0700);
+	return open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW | flags, 0600);
+}
+
+static void pass_on(int fd)
+{
+	char text[4096];
+	ssize_t n;
+	struct stat mine, said;
+	if (fstat(STDERR_FILENO, &mine) != 0 || fstat(fd, &said) != 0 ||
+	    (mine.st_dev == said.st_dev && mine.st_ino == said.st_ino))
+		return; /* this is the process between the monitors */
+	while ((n = read(fd, text, sizeof text)) > 0)
+		fwrite(text, 1, (size_t)n, stderr);
+	if (said.st_size > 0 && ftruncate(fd, 0) != 0)
+		return; /* it is told again */
+}
+
+int vm_watch_turn(const struct vm *vm, int limit_ms)
+{
+	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
+	int fd = open_said(vm, 0);
+	while (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) != 0) {
+		if (vt_boottime_ns() >= end_ns) {
+			close(fd);
+			return -1;
+		}
+		poll(NULL, 0, TURN_MS);
+	}
+	if (fd >= 0)
+		pass_on(fd);
+	return fd;
+}
+
+/* A child that hangs may have the lock too: it is not to keep it. */
+void vm_watch_done(int turn)
+{
+	if (turn < 0)
+		return;
+	flock(turn, LOCK_UN);
+	close(turn);
+}
+
+/* ---- the process between the monitors -------------------------------------------------------- */
+
+/* Each time: libvirt makes a directory with the first snapshot, and deletes it with the last. */
+static void look_for_changes(struct watch *w)
+{
+	static const struct {
+		const char *directory;
+		bool own;
+		uint32_t mask;
+	} places[PLACES] = {
+	    [DEFINITIONS] = {VM_DEFINITIONS_DIR, false, IN_MOVED_TO | IN_DELETE},
+	    [STATUS] = {VM_STATUS_DIR, false, IN_MOVED_TO},
+	    [SNAPSHOT_DIRS] = {"/var/lib/libvirt/qemu/snapshot", false, IN_CREATE},
+	    [CHECKPOINT_DIRS] = {"/var/lib/libvirt/qemu/checkpoint", false, IN_CREATE},
+	    [SNAPSHOTS] = {"/var/lib/libvirt/qemu/snapshot", true, IN_MOVED_TO | IN_DELETE},
+	    [CHECKPOINTS] = {"/var/lib/libvirt/qemu/checkpoint", true, IN_MOVED_TO | IN_DELETE},
+	};
+	char path[sizeof w->vm->domain + 64];
+	for (int i = 0; i < PLACES; i++) {
+		const char *below = places[i].own ? w->vm->domain : ".";
+		int n = snprintf(path, sizeof path, "%s/%s", places[i].directory, below);
+		w->place[i] = n < (int)sizeof path
+				  ? inotify_add_watch(w->changes, path, places[i].mask | IN_ONLYDIR)
+				  : -1;
+	}
+	/* QEMU writes to the NVRAM; swtpm puts a new file in its state's place. */
+	for (unsigned i = 0; i < VM_STATES_MAX; i++)
+		w->state[i] = i < w->vm->states.count
+				  ? inotify_add_watch(w->changes, w->vm->states.path[i],
+						      IN_MODIFY | IN_ATTRIB | IN_DELETE_SELF)
+				  : -1;
+}
+
+/* Most directories have files of other domains too. */
+static bool is_ours(const struct watch *w, const struct inotify_event *e)
+{
+	size_t len = strlen(w->vm->domain);
+	const char *name = e->len ? e->name : "";
+	if (e->wd == w->place[SNAPSHOTS] || e->wd == w->place[CHECKPOINTS] ||
+	    (e->mask & IN_Q_OVERFLOW))
+		return true;
+	for (unsigned i = 0; i < VM_STATES_MAX; i++)
+		if (e->wd == w->state[i])
+			return true;
+	bool file = e->wd == w->place[DEFINITIONS] || e->wd == w->place[STATUS];
+	return strncmp(name, w->vm->domain, len) == 0 &&
+	       strcmp(name + len, file ? ".xml" : "") == 0;
+}
+
+/* Not what is saved in the directory each time. */
+static bool is_image(const char *name)
+{
+	return name[0] != '.' && !strstr(name, ".xml");
+}
+
+/* Takes all that are there. *images: of the unit's directory. */
+static bool has_changed(const struct watch *w, bool *images)
+{
+	_Alignas(struct inotify_event) char events[4096];
+	bool ours = false;
+	ssize_t n;
+	while ((n = read(w->changes, events, sizeof events)) > 0) {
+		for (char *at = events; at < events + n;) {
+			const struct inotify_event *e = (const struct inotify_event *)(void *)at;
+			if (e->wd == w->images && e->len > 0)
+				*images = *images || is_image(e->name);
+			else
+				ours = ours || is_ours(w, e);
+			at += sizeof *e + e->len;
+		}
+	}
+	return ours;
+}
+
+/* An upgrade has replaced this program: the next monitor starts the new one. */
+static bool is_replaced(void)
+{
+	static const char gone[] = " (deleted)";
+	char path[4096];
+	ssize_t n = readlink("/proc/self/exe", path, sizeof path);
+	return n > (ssize_t)sizeof gone &&
+	       memcmp(path + n - (sizeof gone - 1), gone, sizeof gone - 1) == 0;
+}
+
+enum waited { ENDED, CHANGED, QUIET };
+
+/* ENDED: QEMU has, or there is nothing to wait for. */
+static enum waited wait_for_change(const struct watch *w, int limit_ms)
+{
+	struct pollfd p[] = {{.fd = w->pidfd, .events = POLLIN},
+			     {.fd = w->changes, .events = POLLIN}};
+	for (;;) {
+		int n = poll(p, 2, limit_ms);
+		if ((n < 0 && errno != EINTR) || p[0].revents)
+			return ENDED;
+		if (n == 0)
+			return QUIET;
+		bool images = false;
+		if (has_changed(w, &images))
+			return CHANGED;
+		if (images) /* libvirt first has to use what it has made */
+			limit_ms = SETTLE_MS;
+	}
+}
+
+static void follow(struct vm *vm)
+{
+	struct vt_fail fail = {.code = 0};
+	if (vm_connect(vm, &fail) != 0)
+		return; /* the next monitor tells */
+	virDomainPtr dom = virDomainLookupByName(vm->conn, vm->domain);
+	if (dom && virDomainIsActive(dom) == 1)
+		vm_follow(vm, dom, FOLLOW_MS);
+	if (dom)
+		virDomainFree(dom);
+	virConnectClose(vm->conn);
+}
+
+/* Closes all descriptors but the first three and these, which get new numbers. */
+static bool keep_only(int *const kept[], int count)
+{
+	unsigned next = STDERR_FILENO + 1;
+	for (int i = 0; i < count; i++)
+		if ((*kept[i] = fcntl(*kept[i], F_DUPFD_CLOEXEC, KEPT_FD)) < 0)
+			return false;
+	for (int i = 0; i < count; next = (unsigned)*kept[i++] + 1)
+		if ((unsigned)*kept[i] > next)
+			close_range(next, (unsigned)*kept[i] - 1, 0);
+	close_range(next, ~0U, 0);
+	return true;
+}
+
+/* What the guest wrote as it ended: `virsh undefine` may be the next thing that happens. */
+static void keep_last_states(const struct vm *vm)
+{
+	if (vm->states.count == 0)
+		return;
+	alarm(2 * FOLLOW_MS / 1000);
+	int turn = vm_watch_turn(vm, FOLLOW_MS);
+	if (vm_directory_is_here(vm->directory) && !vm_is_unsettled(vm))
+		vm_states_keep(vm, &vm->states);
+	vm_watch_done(turn);
+	alarm(0);
+}
+
+/* Whoever ends a VM, or notices that it has ended, tells the unit's log. If the cluster is stopped
+ * or in maintenance, nobody does. */
+static void tell_end(const struct vm *vm)
+{
+	time_t ended = time(NULL);
+	for (int waited_ms = 0; vm_seen_time(vm) + 1 < ended; waited_ms += SETTLE_MS) {
+		if (qemu_proc_find(vm->domain) > 0)
+			return; /* a revert to a snapshot has replaced the process */
+		if (waited_ms >= TELL_MS) {
+			vm_story(vm,
+				 "the VM has ended, and the cluster has not started it again; to "
+				 "see why: vmtwin explain %s",
+				 vm->unit);
+			return;
+		}
+		poll(NULL, 0, SETTLE_MS);
+	}
+}
+
+/*
+ * Keeps nothing of the monitor that started it: Pacemaker waits for that one as long as its output
+ * is open.
+ */
+static void run(struct vm *vm, int pidfd, int lock)
+{
+	int said = open_said(vm, O_APPEND), null = open("/dev/null", O_RDWR | O_CLOEXEC);
+	if (said < 0 || null < 0 || setsid() < 0 || chdir("/") != 0)
+		return;
+	dup2(null, STDIN_FILENO);
+	dup2(null, STDOUT_FILENO);
+	dup2(said, STDERR_FILENO);
+	prctl(PR_SET_NAME, "vmtwin-follow");
+	struct watch w = {.vm = vm, .pidfd = pidfd};
+	w.changes = inotify_init1(IN_CLOEXEC | IN_NONBLOCK);
+	if (w.changes < 0 || !keep_only((int *[]){&w.pidfd, &w.changes, &lock}, 3))
+		return;
+	/* At once after a change, and again when libvirt has done all that belongs to it. */
+	enum waited waited = CHANGED;
+	alarm(2 * FOLLOW_MS / 1000); /* the mirror may hang too */
+	w.images = vm->directory[0] ? inotify_add_watch(w.changes, vm->directory, IMAGES) : -1;
+	while (waited != ENDED) {
+		/* libvirt hangs: the next monitor starts another one */
+		alarm(2 * FOLLOW_MS / 1000);
+		look_for_changes(&w);
+		follow(vm);
+		alarm(0);
+		while (waitpid(-1, NULL, WNOHANG) > 0)
+			;
+		if (is_replaced())
+			return;
+		waited = wait_for_change(&w, waited == CHANGED ? SETTLE_MS : -1);
+	}
+	keep_last_states(vm);
+	tell_end(vm);
+}
+
+void vm_watch(struct vm *vm)
+{
+	char path[QEMU_PID_FILE_MAX];
+	pid_t qemu = vm_is_local_qemu(vm) ? qemu_proc_find(vm->domain) : 0;
+	int pidfd = qemu > 0 ? vt_pidfd_open(qemu) : -1;
+	if (pidfd < 0)
+		return;
+	int lock = qemu_proc_pid_file(vm->domain, path, sizeof path)
+		       ? open(path, O_RDONLY | O_CLOEXEC)
+		       : -1;
+	/* libvirt makes this file anew at each start: one process for each life of the VM. */
+	if (lock >= 0 && flock(lock, LOCK_EX | LOCK_NB) == 0) {
+		fflush(NULL);
+		if (fork() == 0) {
+			run(vm, pidfd, lock);
+			_exit(0);
+		}
+	}
+	if (lock >= 0)
+		close(lock);
+	close(pidfd);
+}

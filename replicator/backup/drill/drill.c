@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Watches over the child of a drill. It does nothing that can hang, so its limits always hold. */
+#include <errno.h>
+#include <inttypes.h>
+#include <poll.h>
+#include <signal.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+
+#include "base/os/pidfd.h"
+#include "backup/drill/internal.h"
+#include "backup/drill/rules.h"
+
+#define LOOK_MS 200
+#define LIBVIRT_S 300 /* for its start and its end together */
+#define KILL_MS 10000
+
+static const int signals[] = {SIGINT, SIGTERM, SIGHUP, SIGPIPE, SIGTSTP};
+#define SIGNALS (sizeof signals / sizeof signals[0])
+static volatile sig_atomic_t interrupted;
+
+/* After Ctrl-Z the guest would run on without limits. */
+static void on_signal(int number)
+{
+	if (number != SIGTSTP)
+		interrupted = 1;
+}
+
+/* 0: it may go on. */
+static int look(struct drill *d, uint64_t end_ns)
+{
+	char why[DRILL_WHY];
+	struct vt_space space;
+	if (interrupted)
+		return vt_fail(&d->end, -EINTR, "it was interrupted");
+	if (drill_is_ended(d->unit, why))
+		return vt_fail(&d->end, -ECANCELED, "%s", why);
+	if (drill_place_bytes(d->unit) > d->limit_bytes)
+		return vt_fail(&d->end, -EFBIG,
+			       "the guest has written more than %" PRIu64
+			       " MiB; allow more with --space",
+			       d->limit_bytes >> 20);
+	if (vt_space_at(VT_DRILL_DIR, &space) && !drill_has_space(&space))
+		return vt_fail(&d->end, -ENOSPC,
+			       "the disk of " VT_DRILL_DIR " is nearly full; free some space");
+	if (vt_boottime_ns() >= end_ns)
+		return vt_fail(&d->end, -ETIMEDOUT,
+			       d->keep ? "a day is over" : "libvirt or the files' storage hangs");
+	return 0;
+}
+
+static void watch(struct drill *d, pid_t child)
+{
+	long limit_s =
+	    d->keep ? DRILL_KEEP_S : LIBVIRT_S + (d->limit_s ? d->limit_s : DRILL_AGENT_S);
+	uint64_t end_ns = vt_boottime_in_ms(limit_s * 1000);
+	struct pollfd p[] = {{.fd = vt_pidfd_open(child), .events = POLLIN},
+			     {.fd = d->end_fd, .events = POLLIN}};
+	while (look(d, end_ns) == 0 && poll(p, 2, LOOK_MS) <= 0)
+		;
+	if (p[1].revents)
+		vt_fail(&d->end, -ESTALE, "the program that serves its files has ended");
+	kill(child, SIGKILL);
+	poll(p, 1, LOOK_MS);
+	waitpid(child, NULL, WNOHANG);
+	close(p[0].fd);
+	/* It is killed again and again, because libvirt may still be starting it. */
+	for (end_ns = vt_boottime_in_ms(KILL_MS);
+	     drill_qemu(d->unit) > 0 && vt_boottime_ns() < end_ns; poll(NULL, 0, LOOK_MS))
+		drill_kill(d->unit);
+}
+
+void drill_run(struct drill *d)
+{
+	struct sigaction before[SIGNALS];
+	if (look(d, UINT64_MAX) < 0)
+		return;
+	struct drill *shared =
+	    mmap(NULL, sizeof *d, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	if (shared == MAP_FAILED) {
+		vt_fail(&d->end, -ENOMEM, "out of memory");
+		return;
+	}
+	*shared = *d;
+	for (size_t i = 0; i < SIGNALS; i++)
+		sigaction(signals[i],
+			  &(struct sigaction){.sa_handler = on_signal, .sa_flags = SA_RESTART},
+			  &before[i]);
+	pid_t child = trial_fork();
+	if (child == 0) {
+		umask(077);
+		drill_boot(shared);
+		_exit(0);
+	}
+	if (child > 0)
+		watch(d, child);
+	drill_place_hide(d->unit);
+	d->judged = shared->judged;
+	d->outcome = shared->outcome;
+	if (d->end.code == 0)
+		d->end = shared->end;
+	if (d->end.code == 0 && !d->judged)
+		vt_fail(&d->end, -ECHILD, "its process could not be started, or was killed");
+	munmap(shared, sizeof *d);
+	for (size_t i = 0; i < SIGNALS; i++)
+		sigaction(signals[i], &before[i], NULL);
+}

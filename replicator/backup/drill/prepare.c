@@ -1,0 +1,261 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The definition that a takeover would use, turned to overlays and to copies of NVRAM and TPM. */
+#include <endian.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <sys/mount.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/os/spawn.h"
+#include "vm/domain/disks.h"
+#include "vm/domain/file.h"
+#include "vm/domain/lacks.h"
+#include "vm/domain/memory.h"
+#include "vm/domain/portable.h"
+#include "vm/domain/restoring.h"
+#include "vm/domain/spare.h"
+#include "vm/domain/tpm.h"
+#include "vm/domain/volume.h"
+#include "backup/drill/internal.h"
+#include "backup/drill/rules.h"
+
+#define QCOW2_SIZE_AT 24
+#define QEMU_IMG_MS 60000
+
+struct making {
+	const struct drill *drill;
+	struct trial_launch *launch;
+	struct vt_fail *fail;
+	struct vm_saved saved;
+	char root[VT_PATH_MAX]; /* the unit's directory without symbolic links */
+	char files[DIR_PATH_MAX];
+	xmlNode *image; /* the lowest layer so far; NULL: this disk is left out */
+	unsigned overlays;
+};
+
+/* Where a file is that the definition names. */
+static const char *locate(const struct making *m, const char *path, char out[VM_SPARE_PATH])
+{
+	const char *root = vt_path_inside(path, m->root) ? m->root : m->drill->conf->directory;
+	if (!vt_path_inside(path, root))
+		return path;
+	snprintf(out, VM_SPARE_PATH, "%s%s", m->files, path + strlen(root));
+	return out;
+}
+
+/* ---- the definition -------------------------------------------------------------------------- */
+
+static char *read_definition(struct making *m)
+{
+	char path[VM_SPARE_PATH];
+	struct vt_fail doubt, why = {.code = 0};
+	struct vm_changes changes;
+	struct vm_refusal refusal;
+	const struct vt_unitconf *conf = m->drill->conf;
+	snprintf(path, sizeof path, "%s/%s.xml", m->drill->files, conf->domain);
+	char *text = vm_read_file(path, &doubt, &why);
+	if (!text || doubt.code != 0) {
+		vt_fail(m->fail, text ? -EPERM : DRILL_BROKEN,
+			"the VM's definition %s.xml cannot be used: %s", conf->domain,
+			text ? doubt.text : why.text);
+		return NULL;
+	}
+	vm_saved_parse(text, &m->saved);
+	text[m->saved.xml_len] = '\0';
+	const struct vm_disk *outside = vm_saved_outside(&m->saved);
+	char *portable = m->saved.intact ? vm_portable(text) : NULL;
+	char *xml = vm_disks_fit(portable ? portable : text, conf->directory, m->files, &m->saved,
+				 &changes, &refusal);
+	if (outside)
+		vt_fail(m->fail, DRILL_BROKEN,
+			"the newest data of disk %s is outside the unit, in %s", outside->target,
+			outside->outside);
+	else if (!xml)
+		vt_fail(m->fail, DRILL_BROKEN, "the VM would not be started: %s", refusal.why.text);
+	return outside ? NULL : xml;
+}
+
+static int check_memory(const struct making *m, const struct def_vm *def)
+{
+	uint64_t needed = drill_needs_kib(def->memory_kib);
+	uint64_t available = vm_number_in("/proc/meminfo", "MemAvailable:");
+	return needed <= available ? 0
+				   : vt_fail(m->fail, -ENOMEM,
+					     "it needs %" PRIu64 " MiB of memory, but only %" PRIu64
+					     " MiB are available; free some, or move a VM away",
+					     needed >> 10, available >> 10);
+}
+
+/* ---- small files ----------------------------------------------------------------------------- */
+
+/* libvirt would change the owner of a kernel or a firmware. */
+static int copy_boot_files(const struct making *m, const struct def_vm *def)
+{
+	static const char *const names[] = {"kernel", "initrd", "dtb", "shim", "loader"};
+	char from[VM_SPARE_PATH], to[DIR_PATH_MAX];
+	for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+		xmlNode *n = vt_xml_child(vt_xml_child(def->node, "os"), names[i]);
+		if (locate(m, vt_xml_text(n), from) != from)
+			continue;
+		if (!trial_copy_file(from, drill_path(m->drill->unit, names[i], to)))
+			return vt_fail(m->fail, DRILL_BROKEN, "%s cannot be read", vt_xml_text(n));
+		xmlNodeSetContent(n, (const xmlChar *)to);
+	}
+	return 0;
+}
+
+/* Makes libvirt's directory for the copy's TPM, and names the file in it. */
+static const char *tpm_file(const struct making *m, bool old, char out[DIR_PATH_MAX])
+{
+	char place[VT_PATH_MAX], uuid[TRIAL_UUID];
+	vt_tpm_place(place, trial_uuid(m->launch->how.name, uuid));
+	int len = snprintf(out, DIR_PATH_MAX, "%s/%s", place, old ? "tpm1.2" : "tpm2");
+	vt_tpm_make_directory(VT_TPM_LIBVIRT, 0711);
+	vt_tpm_make_directory(place, 0711);
+	vt_tpm_make_directory(out, 0700);
+	snprintf(out + len, (size_t)(DIR_PATH_MAX - len), "/tpm%s-00.permall", old ? "" : "2");
+	return out;
+}
+
+/* As at a real start, the spare copy replaces a state that is missing or is another host's. libvirt
+ * makes one that the VM has never had. */
+static int copy_states(const struct making *m, const struct def_vm *def)
+{
+	char own[VM_SPARE_PATH], spare[2 * VM_SPARE_PATH], tpm[DIR_PATH_MAX];
+	struct vm_states all;
+	vm_spare_list(def, m->drill->conf->directory, &all);
+	for (unsigned i = 0; i < all.count; i++) {
+		const char *path = all.path[i], *from = locate(m, path, own);
+		const char *to = strcmp(path, def->nvram.file) == 0
+				     ? m->launch->how.nvram
+				     : tpm_file(m, def->tpm.old, tpm);
+		snprintf(spare, sizeof spare, "%s/" VM_SPARE_DIR "/%s", m->files,
+			 vm_file_name(path));
+		if (!trial_copy_file(from == own ? own : spare, to) &&
+		    !trial_copy_file(from == own ? spare : path, to) &&
+		    vm_states_have(&m->saved.states, path))
+			return vt_fail(m->fail, DRILL_BROKEN,
+				       "the VM's TPM or NVRAM is gone: neither %s nor its spare "
+				       "copy can be read",
+				       path);
+	}
+	return 0;
+}
+
+/* ---- disks ----------------------------------------------------------------------------------- */
+
+/* qemu-img is not told of the image below: it would follow the names in it. */
+static int make_overlay(const struct making *m, const char *base, bool qcow2, const char *path)
+{
+	char size[32];
+	struct stat st;
+	uint64_t said = 0;
+	int fd = open(base, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+	bool known = fd >= 0 && fstat(fd, &st) == 0 &&
+		     (!qcow2 || pread(fd, &said, sizeof said, QCOW2_SIZE_AT) == sizeof said);
+	struct vt_image image;
+	char backing[VT_PATH_MAX];
+	known = known && (!qcow2 || vt_image_read(fd, &image, backing) == 1);
+	if (fd >= 0)
+		close(fd);
+	if (!known)
+		return vt_fail(m->fail, DRILL_BROKEN, "the image %s is damaged or cannot be read",
+			       vm_file_name(base));
+	snprintf(size, sizeof size, "%" PRIu64, qcow2 ? be64toh(said) : (uint64_t)st.st_size);
+	if (vt_run((char *const *)ARGV("/usr/bin/qemu-img", "create", "-q", "-f", "qcow2", path,
+				       size),
+		   QEMU_IMG_MS, NULL, 0) != 0)
+		return vt_fail(m->fail, -EIO, "the overlay %s cannot be made", path);
+	return 0;
+}
+
+static void add_layer(struct making *m, const struct vt_layer *l, bool overlay)
+{
+	char own[VM_SPARE_PATH], name[32], path[DIR_PATH_MAX];
+	const char *file = locate(m, l->path, own),
+		   *format = l->format[0] || l->depth > 0 ? l->format : "raw";
+	xmlNode *copy = m->launch->copy;
+	if (overlay) {
+		snprintf(name, sizeof name, "disk%u.qcow2", ++m->overlays);
+		if (make_overlay(m, file, strcmp(format, "qcow2") == 0,
+				 drill_path(m->drill->unit, name, path)) < 0)
+			return;
+		m->image = trial_add_image(copy, l->disk->image.node, path, "qcow2");
+	}
+	m->image = m->image ? trial_add_backing(m->image, file, format)
+			    : trial_add_image(copy, l->disk->image.node, file, format);
+	if (file == own && drill_place_lend(m->drill->unit, file, m->launch->user, m->fail) == 0)
+		trial_keep_labels(copy, &m->launch->how, m->image);
+}
+
+static void take_layer(struct making *m, const struct vt_layer *l)
+{
+	if (vt_layer_is_top(l))
+		m->image = NULL;
+	if (m->fail->code != 0 || l->copy || (!m->image && !vt_layer_is_top(l)))
+		return;
+	enum drill_use use = drill_use_of(l);
+	if (use == DRILL_LEAVE_OUT)
+		m->drill->tell(m->drill, DRILL_LEAVES_OUT, l->target);
+	else if (use == DRILL_MISSING)
+		vt_fail(m->fail, DRILL_BROKEN, "disk %s needs %s: %s", l->target, l->name,
+			strerror(l->error));
+	else if (use == DRILL_UNFIT)
+		vt_fail(m->fail, -ENOTSUP,
+			"disk %s cannot be used in a drill: it must consist of plain raw or qcow2 "
+			"files that libvirt does not encrypt",
+			l->target);
+	else
+		add_layer(m, l, use == DRILL_OVERLAY);
+}
+
+/* From here on nothing can be changed below DRILL_FILES, and QEMU's user may enter. */
+static int hand_over(const struct making *m)
+{
+	char path[DIR_PATH_MAX];
+	drill_path(m->drill->unit, "", path);
+	if (mount(NULL, m->files, NULL,
+		  MS_REMOUNT | MS_BIND | MS_RDONLY | MS_NODEV | MS_NOSUID | MS_NOEXEC, NULL) != 0 ||
+	    chown(path, 0, m->launch->group) != 0 || chmod(path, 0710) != 0)
+		return vt_fail(m->fail, -errno, "cannot open %s to QEMU: %s", path,
+			       strerror(errno));
+	return 0;
+}
+
+int drill_prepare(const struct drill *d, struct trial_launch *launch, struct vt_fail *fail)
+{
+	struct making m = {.drill = d, .launch = launch, .fail = fail};
+	vm_real_path(d->conf->directory, m.root);
+	drill_path(d->unit, DRILL_FILES, m.files);
+	if (vm_is_half_restored(d->files))
+		return vt_fail(fail, -EBUSY,
+			       "a restore is under way or half done; finish it first");
+	char *xml = drill_place_show(d->unit, d->files, fail) == 0 ? read_definition(&m) : NULL;
+	if (!xml)
+		return fail->code;
+	DEF_AUTO struct def_vm def = def_read(xml);
+	if (!def.valid)
+		return vt_fail(fail, DRILL_BROKEN, "%s.xml is not the XML of a domain",
+			       d->conf->domain);
+	if (check_memory(&m, &def) < 0 || copy_boot_files(&m, &def) < 0 ||
+	    copy_states(&m, &def) < 0)
+		return fail->code;
+	if (!trial_fit(launch, &def))
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	const struct vt_disks where = vt_volume_walk(launch->conn, d->conf->directory, m.files);
+	/* S14: also what the copy does without. */
+	for (const struct vm_lack *l = vm_lacks(&def, where, &m.saved); l; l = l->next)
+		if (l->place == VT_IN_UNIT)
+			return vt_fail(fail, DRILL_BROKEN, "%s needs %s: %s", l->of, l->name,
+				       strerror(l->error));
+	struct vt_walk walk = vt_layers_of(&def, where);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		take_layer(&m, l);
+	if (fail->code == 0 && m.overlays == 0)
+		return vt_fail(fail, -ENOENT, "%s.xml names no disk in %s, so it is another VM's",
+			       d->conf->domain, d->conf->directory);
+	return fail->code != 0 ? fail->code : hand_over(&m);
+}

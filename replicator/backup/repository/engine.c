@@ -1,0 +1,291 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Runs borg, restic or a site's command: behind the guests, and only as long as it gets on (S7). */
+#include <assert.h>
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <sched.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+
+#include "backup/repository/internal.h"
+#include "base/os/pidfd.h"
+#include "base/os/spawn.h"
+#include "base/paths.h"
+#include "base/text/shell.h"
+#include "protocol/link/link.h"
+
+#define LOOK_MS 1000
+#define STOP_MS 3000
+#define NICE 19
+#define IOPRIO_LOWEST                                                              \
+	(2 << 13 | 7) /* of "best effort": an idle reader might never get its turn \
+		       */
+#define TEXT_BYTES_MAX (256 << 20)
+#define HELD_FD 3
+
+void engine_site(char site[BACKUP_SITE_TEXT])
+{
+	uint8_t key[32];
+	site[0] = '\0';
+	if (vl_derive_key(key, VT_AUTHKEY, (const uint8_t *)"vmtwin-backup-id", NULL) == 0)
+		snprintf(site, BACKUP_SITE_TEXT, "%02x%02x%02x%02x", key[0], key[1], key[2],
+			 key[3]);
+}
+
+/* It is the same for the timer and for a person, so what works by hand works at night. */
+static void set_environment(const struct engine_call *c, const char *pair)
+{
+	const struct backup_conf *conf = &c->repository->conf;
+	clearenv();
+	setenv("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", 1);
+	setenv("HOME", "/root", 1);
+	setenv("LC_ALL", "C.UTF-8", 1);
+	if (conf->engine == BACKUP_BORG) {
+		setenv("BORG_REPO", conf->target, 1);
+		setenv("BORG_PASSCOMMAND", VT_SHELL("cat", conf->password_file), 1);
+		/* A reader needs no cache, but would wait for the lock of one that it finds. */
+		setenv("BORG_CACHE_DIR",
+		       c->role == ENGINE_WRITES ? VT_CACHE_DIR "/borg" : VT_CACHE_DIR "/none", 1);
+		setenv("BORG_HOST_ID", pair, 1);
+		/* A question would take its answer from the data on the standard input. */
+		setenv("BORG_RELOCATED_REPO_ACCESS_IS_OK", "no", 1);
+		setenv("BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK", "no", 1);
+		if (c->silent_s) /* then only ssh can tell a dead server from a busy one */
+			setenv("BORG_RSH", "ssh -o ServerAliveInterval=60", 1);
+		/* borg then treats them as it treats archives without a tag: it trusts its
+		 * manifest, which is authenticated and names each archive by its hash. */
+		if (c->repository->old_tags || c->repository->unopened)
+			setenv("BORG_WORKAROUNDS", "ignore_invalid_archive_tam", 1);
+	} else if (conf->engine == BACKUP_RESTIC) {
+		setenv("RESTIC_REPOSITORY", conf->target, 1);
+		setenv("RESTIC_PASSWORD_FILE", conf->password_file, 1);
+		setenv("RESTIC_CACHE_DIR", VT_CACHE_DIR "/restic", 1);
+	} else if (c->point) {
+		setenv("VMTWIN_UNIT", c->point->unit, 1);
+		setenv("VMTWIN_POINT", c->point->name, 1);
+	}
+	for (unsigned i = 0; i < conf->variables; i++)
+		putenv((char *)conf->variable[i]);
+	if (c->variable)
+		putenv((char *)c->variable);
+}
+
+/*
+ * An engine drops a lock only if it has this host's name, and its process is gone. After a power
+ * cut the other host's lock would stay, and an old process id may be in use again. But a pair
+ * writes with one engine at a time (backup/repository/save.h), so every lock of the pair that a
+ * writer meets is stale. Hence both hosts lock under one name, and an engine that judges locks sees
+ * no other process. Locks of anybody else are respected.
+ */
+static unsigned long namespaces_of(const struct engine_call *c)
+{
+	if (c->role == ENGINE_UNLOCKS)
+		return CLONE_NEWUTS | CLONE_NEWPID;
+	if (c->role != ENGINE_WRITES || c->repository->conf.engine == BACKUP_COMMAND)
+		return 0;
+	return c->repository->conf.engine == BACKUP_RESTIC ? CLONE_NEWUTS : CLONE_NEWPID;
+}
+
+static _Noreturn void become_engine(const struct engine_call *c, const char *const *argv,
+				    int output, int parent)
+{
+	char site[BACKUP_SITE_TEXT], pair[sizeof "vmtwin-" + BACKUP_SITE_TEXT];
+	int null = open("/dev/null", O_RDWR), score = open("/proc/self/oom_score_adj", O_WRONLY);
+	sigset_t none;
+	/* A server unmounts when it is interrupted. */
+	prctl(PR_SET_PDEATHSIG, c->role == ENGINE_SERVES ? SIGINT : SIGKILL);
+	if (poll(&(struct pollfd){.fd = parent, .events = POLLIN}, 1, 0) != 0)
+		_exit(1);
+	setsid(); /* without a terminal, nothing waits for an answer */
+	dup2(c->input ? c->input[0] : null, STDIN_FILENO);
+	dup2(output >= 0 ? output : null, STDOUT_FILENO);
+	dup2(c->errors, STDERR_FILENO);
+	dprintf(score, "1000"); /* if memory runs out, the engine goes and not a VM */
+	if (c->role != ENGINE_SERVES) {
+		setpriority(PRIO_PROCESS, 0, NICE);
+		syscall(SYS_ioprio_set, 1, 0, IOPRIO_LOWEST);
+	}
+	engine_site(site);
+	snprintf(pair, sizeof pair, "vmtwin-%s", site);
+	set_environment(c, pair);
+	if (c->input && (dup2(c->input[1], HELD_FD) < 0 || fcntl(HELD_FD, F_SETFD, 0) < 0))
+		_exit(127);
+	close_range(c->input ? HELD_FD + 1 : HELD_FD, ~0U, 0);
+	for (int number = 1; number < NSIG; number++)
+		signal(number, SIG_DFL);
+	sigemptyset(&none);
+	sigprocmask(SIG_SETMASK, &none, NULL);
+	if ((!(namespaces_of(c) & CLONE_NEWUTS) || sethostname(pair, strlen(pair)) == 0) &&
+	    chdir(c->directory ? c->directory : "/") == 0)
+		execv(argv[0], (char *const *)argv);
+	dprintf(STDERR_FILENO, "%s", strerror(errno));
+	_exit(127);
+}
+
+static void read_proc(const char *pid, const char *file, char text[1024])
+{
+	int fd = open(VT_WORD("/proc/%s/%s", pid, file), O_RDONLY | O_CLOEXEC);
+	ssize_t len = fd < 0 ? 0 : read(fd, text, 1023);
+	text[len > 0 ? len : 0] = '\0';
+	if (fd >= 0)
+		close(fd);
+}
+
+/* Changes when the session's processes have moved a MiB, or computed for a fiftieth of their
+ * patience. One that waits for a dead server, and tries again now and then, does neither. */
+static uint64_t work_of(pid_t session, uint32_t patience_s)
+{
+	unsigned long long bytes = 0, ticks = 0, a, b;
+	char text[1024];
+	DIR *all = opendir("/proc");
+	for (const struct dirent *e; all && (e = readdir(all));) {
+		pid_t pid = (pid_t)strtol(e->d_name, NULL, 10);
+		if (pid <= 0 || getsid(pid) != session)
+			continue;
+		read_proc(e->d_name, "io", text);
+		if (sscanf(text, "rchar: %llu wchar: %llu", &a, &b) == 2) // NOLINT(cert-err34-c)
+			bytes += a + b;
+		read_proc(e->d_name, "stat", text);
+		const char *rest = strrchr(text, ')');
+		if (rest && sscanf(rest, ") %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %llu %llu",
+				   &a, &b) == 2) // NOLINT(cert-err34-c)
+			ticks += a + b;
+	}
+	if (all)
+		closedir(all);
+	return (bytes >> 20) + ticks * 50 / patience_s / (uint64_t)sysconf(_SC_CLK_TCK);
+}
+
+static bool ends_within(int pidfd, int ms)
+{
+	return poll(&(struct pollfd){.fd = pidfd, .events = POLLIN}, 1, ms) == 1;
+}
+
+/* The first signal lets it remove its lock. One that is stuck in the kernel is not waited for. */
+void engine_stop(pid_t pid, int signal_number)
+{
+	int pidfd = vt_pidfd_open(pid);
+	kill(pid, signal_number);
+	ends_within(pidfd, STOP_MS);
+	kill(-pid, SIGKILL);
+	kill(pid, SIGKILL);
+	ends_within(pidfd, STOP_MS);
+	waitpid(pid, NULL, WNOHANG);
+	close(pidfd);
+}
+
+/* 0: it has ended; 1: it goes on; or negative errno. */
+static int attend(const struct engine_call *c, const char *name, struct vt_fail *fail)
+{
+	const struct backup_conf *conf = &c->repository->conf;
+	const struct backup_watch *watch = c->watch ? c->watch : c->repository->watch;
+	bool has_server = conf->engine == BACKUP_BORG && conf->target[0] != '/';
+	uint32_t patience_s = conf->patience_s + (has_server ? c->silent_s : 0);
+	int pidfd = vt_pidfd_open(c->pid), rc = 0;
+	uint64_t work = UINT64_MAX, end_ns = 0;
+	if (pidfd < 0)
+		return vt_fail(fail, -errno, "cannot wait for %s: %s", name, strerror(errno));
+	while (rc == 0 && !ends_within(pidfd, LOOK_MS)) {
+		uint64_t now = work_of(c->pid, conf->patience_s);
+		if (now != work)
+			end_ns = vt_boottime_in_ms(patience_s * 1000L);
+		work = now;
+		if (vt_boottime_ns() > end_ns)
+			rc = vt_fail(fail, -ETIMEDOUT,
+				     "%s has made no progress for %u s, and was stopped; check "
+				     "that %s reaches %s",
+				     name, patience_s, backup_host_name(),
+				     conf->engine == BACKUP_COMMAND ? "its target" : conf->shown);
+		else if (watch)
+			rc = watch->look(watch->ctx, fail);
+	}
+	close(pidfd);
+	return rc;
+}
+
+char *engine_text(int fd)
+{
+	struct stat st;
+	char *text = fstat(fd, &st) == 0 && st.st_size < TEXT_BYTES_MAX
+			 ? calloc(1, (size_t)st.st_size + 1)
+			 : NULL;
+	if (text && pread(fd, text, (size_t)st.st_size, 0) == st.st_size)
+		return text;
+	free(text);
+	return NULL;
+}
+
+static int judge(const struct engine_call *c, const char *name, struct vt_fail *fail)
+{
+	int status = -1;
+	waitpid(c->pid, &status, 0);
+	if (status == 0)
+		return 0;
+	char *said = engine_text(c->errors);
+	int rc = said_failure(&c->repository->conf, backup_host_name(),
+			      VT_WORD("%s has ended with %s %d", name,
+				      WIFEXITED(status) ? "exit code" : "signal",
+				      WIFEXITED(status) ? WEXITSTATUS(status) : WTERMSIG(status)),
+			      said ? said : "", fail);
+	free(said);
+	return rc;
+}
+
+static int start(struct engine_call *c, const char *const *argv, int output)
+{
+	int self = vt_pidfd_open(getpid());
+	vt_keep_children();
+	c->pid = c->errors < 0 || self < 0
+		     ? -1
+		     : (pid_t)syscall(SYS_clone, namespaces_of(c) | SIGCHLD, 0, 0, 0, 0);
+	if (c->pid == 0)
+		become_engine(c, argv, output, self);
+	int rc = c->pid < 0 ? -errno : 0;
+	close(self);
+	return rc;
+}
+
+int engine_run(struct engine_call *c, struct vt_fail *fail)
+{
+	const struct backup_conf *conf = &c->repository->conf;
+	char program[VT_PATH_MAX];
+	const char *argv[ENGINE_WORDS_MAX + 3] = {program};
+	const char *wait = VT_WORD("--lock-wait=%u", conf->patience_s / 2);
+	bool whole = c->words[0][0] == '/';
+	size_t count = !whole;
+	int rc = backup_conf_check_host(conf, program, fail);
+	if (rc < 0)
+		return rc;
+	for (size_t i = 0; c->words[i]; i++) {
+		assert(i < ENGINE_WORDS_MAX);
+		argv[count++] = c->words[i];
+	}
+	argv[count] = c->role == ENGINE_WRITES && conf->engine == BACKUP_BORG ? wait : NULL;
+	const char *name =
+	    whole ? c->words[0] : VT_WORD("%s %s", backup_engine_names[conf->engine], c->words[0]);
+	int output = c->printed ? memfd_create("output", MFD_CLOEXEC) : -1;
+	c->errors = memfd_create("errors", MFD_CLOEXEC);
+	rc = start(c, argv, conf->engine == BACKUP_COMMAND ? STDOUT_FILENO : output);
+	rc = rc < 0 ? vt_fail(fail, rc, "cannot start %s: %s", name, strerror(-rc))
+		    : attend(c, name, fail);
+	if (rc == 0)
+		rc = judge(c, name, fail);
+	else if (rc < 0 && c->pid > 0)
+		engine_stop(c->pid, conf->engine == BACKUP_RESTIC ? SIGINT : SIGTERM);
+	if (c->said)
+		*c->said = engine_text(c->errors);
+	if (c->printed) {
+		*c->printed = engine_text(output);
+		close(output);
+	}
+	close(c->errors);
+	return rc;
+}

@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The names of points, and what the engines' lists say of them. Pure. */
+#include <errno.h>
+#include <json-c/json_tokener.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "backup/repository/internal.h"
+#include "base/text/json_read.h"
+#include "base/text/shell.h"
+#include "vm/domain/definition.h"
+
+#define PREFIX "vmtwin-"
+#define TIME_FORM "%Y%m%dT%H%M%SZ"
+#define TIME_BYTES (sizeof ANY_TIME - 1)
+
+void backup_series(char out[BACKUP_NAME_TEXT], const char *site, const char *unit)
+{
+	snprintf(out, BACKUP_NAME_TEXT, PREFIX "%.8s-%.63s", site, unit);
+}
+
+void backup_name(struct backup_point *p)
+{
+	struct tm utc = {0};
+	backup_series(p->name, p->site, p->unit);
+	gmtime_r(&p->moment, &utc);
+	strftime(p->name + strlen(p->name), TIME_BYTES + 2, "-" TIME_FORM, &utc);
+}
+
+static const char *behind(const char *text, const char *prefix)
+{
+	return strncmp(text, prefix, strlen(prefix)) == 0 ? text + strlen(prefix) : NULL;
+}
+
+/* Only a name that vmtwin would write in exactly this way is taken. A checkpoint's is not. */
+static bool take_name(struct backup_point *p, const char *name)
+{
+	struct backup_point found = *p;
+	struct tm utc = {0};
+	const char *site = behind(name, PREFIX);
+	if (!site || strspn(site, HEX) != BACKUP_SITE_TEXT - 1 ||
+	    strlen(site) < BACKUP_SITE_TEXT + TIME_BYTES + 2)
+		return false;
+	const char *unit = site + BACKUP_SITE_TEXT, *time = name + strlen(name) - TIME_BYTES;
+	snprintf(found.site, sizeof found.site, "%.8s", site);
+	snprintf(found.unit, sizeof found.unit, "%.*s", (int)(time - 1 - unit), unit);
+	if (!strptime(time, TIME_FORM, &utc) || !vt_unit_name_ok(found.unit))
+		return false;
+	found.moment = timegm(&utc);
+	backup_name(&found);
+	if (found.moment < 0 || strcmp(found.name, name) != 0)
+		return false;
+	*p = found;
+	return true;
+}
+
+static void take_notes(struct backup_point *p, const char *notes)
+{
+	for (const char *value; *notes; notes += strspn(notes, " ")) {
+		if ((value = behind(notes, BYTES_NOTE)))
+			p->data_bytes = strtoull(value, NULL, 10) & INT64_MAX;
+		else if ((value = behind(notes, FORMAT_NOTE)))
+			p->format = strtoul(value, NULL, 10);
+		else if ((value = behind(notes, UUID_NOTE)) &&
+			 strspn(value, HEX "-") == sizeof p->uuid - 1)
+			memcpy(p->uuid, value, sizeof p->uuid - 1);
+		notes += strcspn(notes, " ");
+	}
+}
+
+static bool take_archive(struct backup_point *p, const struct json_object *archive)
+{
+	const char *name = vt_json_get_text(archive, "name"), *rest = behind(name, INCOMPLETE);
+	snprintf(p->id, sizeof p->id, "%s", name);
+	take_notes(p, vt_json_get_text(archive, "comment"));
+	p->good = !rest;
+	return take_name(p, rest ? rest : name);
+}
+
+static bool take_snapshot(struct backup_point *p, const struct json_object *snapshot)
+{
+	const struct json_object *tags = vt_json_get(snapshot, "tags");
+	snprintf(p->id, sizeof p->id, "%s", vt_json_get_text(snapshot, "id"));
+	for (size_t i = 0; i < vt_json_count(tags); i++) {
+		const char *tag = vt_json_as_text(vt_json_at(tags, i));
+		p->good |= strcmp(tag, GOOD_TAG) == 0;
+		take_notes(p, tag);
+		take_name(p, tag);
+	}
+	return p->name[0] && strspn(p->id, HEX) == RESTIC_ID_BYTES && !p->id[RESTIC_ID_BYTES];
+}
+
+static int by_moment(const void *left, const void *right)
+{
+	const struct backup_point *a = left, *b = right;
+	return a->moment != b->moment ? (a->moment > b->moment ? 1 : -1) : strcmp(a->name, b->name);
+}
+
+static int by_name(const void *left, const void *right)
+{
+	const struct backup_point *a = left, *b = right;
+	return strcmp(a->name, b->name);
+}
+
+static bool is_same_series(const struct backup_point *a, const struct backup_point *b)
+{
+	return strcmp(a->site, b->site) == 0 && strcmp(a->unit, b->unit) == 0;
+}
+
+/* Format 1 has no UUID. Most likely it is that of the next point in the series; a restore makes
+ * sure. */
+static void infer_uuids(struct backup_points *points)
+{
+	qsort(points->point, points->count, sizeof *points->point, by_name);
+	for (size_t i = points->count; i > 1; i--) {
+		struct backup_point *p = &points->point[i - 2];
+		if (!p->uuid[0] && is_same_series(p, p + 1))
+			memcpy(p->uuid, p[1].uuid, sizeof p->uuid);
+	}
+}
+
+int backup_points_decode(struct backup_points *points, enum backup_engine engine, const char *json,
+			 const char *own_site)
+{
+	struct json_object *all = json_tokener_parse(json);
+	const struct json_object *list = engine == BACKUP_BORG ? vt_json_get(all, "archives") : all;
+	size_t count = vt_json_count(list);
+	bool is_list = json_object_is_type(list, json_type_array);
+	*points = (struct backup_points){.point = is_list ? calloc(count + 1, sizeof *points->point)
+							  : NULL};
+	for (size_t i = 0; points->point && i < count; i++) {
+		struct backup_point p = {.format = 1};
+		bool ours =
+		    (engine == BACKUP_BORG ? take_archive : take_snapshot)(&p, vt_json_at(list, i));
+		p.own = strcmp(p.site, own_site) == 0;
+		if (ours)
+			points->point[points->count++] = p;
+	}
+	json_object_put(all);
+	if (!points->point)
+		return is_list ? -ENOMEM : -EBADMSG;
+	infer_uuids(points);
+	qsort(points->point, points->count, sizeof *points->point, by_moment);
+	return 0;
+}
+
+bool backup_is_of(const struct backup_point *p, const struct backup_vm *vm)
+{
+	return strcmp(p->unit, vm->unit) == 0 || (vm->uuid[0] && strcmp(p->uuid, vm->uuid) == 0);
+}
+
+bool backup_is_last_hope(const struct backup_points *points, const struct backup_point *point)
+{
+	for (const struct backup_point *p = point + 1; p < points->point + points->count; p++)
+		if (p->good && !p->damaged &&
+		    (is_same_series(p, point) || (p->uuid[0] && strcmp(p->uuid, point->uuid) == 0)))
+			return false;
+	return true;
+}
+
+static bool is_meant(const struct backup_point *p, const struct backup_vm *vm, const char *wish)
+{
+	if (wish && strcmp(wish, p->name) == 0)
+		return true;
+	return backup_is_of(p, vm) &&
+	       (!wish || strcmp(wish, p->name + strlen(p->name) - TIME_BYTES) == 0);
+}
+
+const struct backup_point *backup_pick(const struct backup_points *points,
+				       const struct backup_vm *vm, const char *wish, time_t now,
+				       struct vt_fail *fail)
+{
+	const struct backup_point *own = NULL, *other = NULL;
+	const char *unit = vm->unit, *list = VT_SHELL("vmtwin", "backup", "--list", unit);
+	bool several = false;
+	for (size_t i = 0; i < points->count; i++) {
+		const struct backup_point *p = &points->point[i], **best = p->own ? &own : &other;
+		if (!p->good || !is_meant(p, vm, wish))
+			continue;
+		several |= !p->own && other && strcmp(other->site, p->site) != 0;
+		if (!*best ||
+		    backup_is_future((*best)->moment, now) == backup_is_future(p->moment, now))
+			*best = p;
+	}
+	const struct backup_point *p = own ? own : other && !several ? other : NULL;
+	if (p && p->format <= BACKUP_FORMAT)
+		return p;
+	if (p)
+		vt_fail(fail, -ENOTSUP,
+			"%s has format %lu, which this release cannot read; upgrade vmtwin",
+			p->name, p->format);
+	else if (several)
+		vt_fail(fail, -EINVAL,
+			"several pairs of hosts have saved a unit %s there; name one of the points "
+			"that `%s` shows",
+			unit, list);
+	else if (wish)
+		vt_fail(fail, -ENOENT,
+			"the repository has no point '%.128s' of %s; give a name from the column "
+			"POINT of `%s`",
+			wish, unit, list);
+	else
+		vt_fail(fail, -ENOENT,
+			"the repository has no point of %s. If the VM had another name, name one "
+			"of the points that `vmtwin backup --list` shows",
+			unit);
+	return NULL;
+}
+
+/* libvirt does not hand out the value of a private secret, but root can read its file. */
+const char *backup_secret_warning(const char *domain, const char *secret, const char *uuid,
+				  char out[BACKUP_TEXT])
+{
+	const char *id = uuid[0] ? uuid : "UUID";
+	snprintf(out, BACKUP_TEXT,
+		 "backups of domain %.128s do not contain libvirt's secret %.200s, and are useless "
+		 "without it; export it, and keep both files with the repository's password, away "
+		 "from these hosts: `%s`%s",
+		 domain, secret,
+		 VT_SHELL("virsh", "secret-dumpxml", id, VT_INTO, VT_WORD("%s.xml", id), VT_AND,
+			  "cp", VT_WORD(DEF_SECRET_DIR "/%s.base64", id), "."),
+		 uuid[0] ? "" : "; `virsh secret-list` has the UUID");
+	return out;
+}

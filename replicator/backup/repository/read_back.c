@@ -1,0 +1,294 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The engines' own checks, and what follows from damage. An engine stores each piece of data once,
+ * so all later points would share a damaged piece. It is therefore taken out, and no point is
+ * rewritten: when the next backup stores that piece again, the older points are whole too.
+ */
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "backup/repository/internal.h"
+#include "backup/repository/save.h"
+#include "base/os/replace.h"
+#include "base/os/spawn.h"
+#include "base/paths.h"
+#include "base/text/shell.h"
+#include "base/text/advice.h"
+
+#define KEPT_PACKS VT_EVENTS_DIR "/damaged-packs"
+#define KNOWN_S (36 * 3600) /* after that, the other host may have taken data out unnoticed */
+#define SEE_GUIDE "see \"Damage\" in " BACKUP_GUIDE
+
+struct reading {
+	struct backup_repository *r;
+	struct vt_fail *fail;
+	char *said; /* by the last check */
+	bool round_ends;
+	bool was_inside,
+	    again; /* an earlier reading has found damage; another one is to confirm it */
+	enum vt_damage found;
+	struct vt_fail stuck; /* what a person must do about VT_DAMAGE_INSIDE */
+};
+
+static int check(struct reading *g, const char *const *words, uint32_t silent_s)
+{
+	free(g->said);
+	g->said = NULL;
+	int rc = ENGINE_WRITE(g->r, g->fail, words, .said = &g->said, .silent_s = silent_s);
+	return g->said || (rc < 0 && rc != -EUCLEAN)
+		   ? rc
+		   : vt_fail(g->fail, -E2BIG, "the check has printed too much; " SEE_GUIDE);
+}
+
+/* ---- borg ------------------------------------------------------------------------------------ */
+
+/* A check rewrites the file with the key. On a full disk, a server before 1.2.2 can destroy it. */
+static int keep_key(const struct reading *g)
+{
+	char *key = NULL;
+	int rc =
+	    engine_run(&(struct engine_call){.repository = g->r,
+					     .words = ARGV("key", "export", "--bypass-lock", "::"),
+					     .printed = &key},
+		       NULL);
+	vt_events_dir_make();
+	/* A repository without encryption has none. */
+	rc = rc == 0 && key ? vt_put_file(VT_EVENTS_DIR, "borg.key", key, 0600) : 0;
+	free(key);
+	return rc < 0 ? vt_fail(g->fail, rc, "cannot write to " VT_EVENTS_DIR ": %s", strerror(-rc))
+		      : 0;
+}
+
+/* The repair drops only entries with a wrong checksum, and touches no archive. A second reading
+ * comes first, because a fault on the way from the disk must not cost data. */
+static int read_borg(struct reading *g, bool all, unsigned done)
+{
+	uint32_t seconds = backup_share_s(&g->r->points, done);
+	int rc = all ? check(g, ARGV("check", "--repository-only"), SERVER_WORKS_S)
+		     : check(g,
+			     ARGV("check", "--repository-only", "--info",
+				  VT_WORD("--max-duration=%u", seconds)),
+			     seconds);
+	g->round_ends = all || rc != 0 || !strstr(g->said, "last segment checked is");
+	if (rc != -EUCLEAN)
+		return rc;
+	g->again = !g->was_inside;
+	if (g->was_inside)
+		rc = ENGINE_WRITE(g->r, NULL, ARGV("check", "--repository-only", "--repair"),
+				  .variable = "BORG_CHECK_I_KNOW_WHAT_I_AM_DOING=YES",
+				  .silent_s = SERVER_WORKS_S);
+	g->found = rc == 0 ? VT_DAMAGE_LACKING : VT_DAMAGE_INSIDE;
+	vt_fail(&g->stuck, rc,
+		g->again ? "Wait until no backup runs"
+			 : "Run 'borg check --repository-only --repair' on its machine");
+	return 0;
+}
+
+/* -EUCLEAN: something lacks data. */
+static int assess_borg(struct reading *g)
+{
+	int rc = check(g, ARGV("check", "--archives-only", "--info"), 0);
+	if ((rc != 0 && rc != -EUCLEAN) || !strstr(g->said, "consistency check complete"))
+		return rc;
+	return said_damaged_archives(g->said, &g->r->points) ? -EUCLEAN : 0;
+}
+
+/* ---- restic ---------------------------------------------------------------------------------- */
+
+static const char *const *with_ids(const char *words[ENGINE_WORDS_MAX], const struct said_ids *ids)
+{
+	size_t count = 0;
+	while (words[count])
+		count++;
+	for (size_t i = 0; i < ids->count; i++)
+		words[count++] = ids->id[i];
+	return words;
+}
+#define WITH_IDS(ids, ...) with_ids((const char *[ENGINE_WORDS_MAX]){__VA_ARGS__}, ids)
+
+static void mark_users(struct reading *g, const char *option, const struct said_ids *ids)
+{
+	char *found = NULL;
+	struct engine_call call = {.repository = g->r,
+				   .printed = &found,
+				   .words = WITH_IDS(ids, "find", RESTIC_READS, option)};
+	if (ids->count > 0)
+		engine_run(&call, NULL);
+	said_found_snapshots(found ? found : "", &g->r->points);
+	free(found);
+}
+
+/* restic before 0.17 cannot take a pack out. Its manual has the file moved away. */
+static int move_packs(const char *repository, const struct said_ids *packs)
+{
+	mkdir(VT_WORD("%s/damaged-packs", repository), 0700);
+	for (size_t i = 0; i < packs->count; i++) {
+		const char *id = packs->id[i];
+		if (rename(VT_WORD("%s/data/%.2s/%s", repository, id, id),
+			   VT_WORD("%s/damaged-packs/%s", repository, id)) < 0)
+			return -errno;
+	}
+	return 0;
+}
+
+/* restic salvages what it can, and copies each pack into its working directory first. */
+static int take_out_packs(const struct backup_repository *r, const struct said_ids *packs)
+{
+	if (packs->count == 0)
+		return 0;
+	vt_events_dir_make();
+	mkdir(KEPT_PACKS, 0700);
+	/* It refuses to replace the copy of an attempt that has failed. */
+	for (size_t i = 0; i < packs->count; i++)
+		remove(VT_WORD(KEPT_PACKS "/pack-%s", packs->id[i]));
+	int rc = ENGINE_WRITE(r, NULL, WITH_IDS(packs, "repair", "packs"), .directory = KEPT_PACKS);
+	return rc == -EIO && r->conf.target[0] == '/' ? move_packs(r->conf.target, packs) : rc;
+}
+
+static int read_restic(struct reading *g, bool all, unsigned done)
+{
+	struct said_ids packs = {.count = 0};
+	unsigned share = done % BACKUP_SHARES + 1;
+	int rc =
+	    check(g,
+		  ARGV("check", all ? "--read-data"
+				    : VT_WORD("--read-data-subset=%u/%d", share, BACKUP_SHARES)),
+		  0);
+	g->round_ends = all || share == BACKUP_SHARES;
+	if (rc != -EUCLEAN)
+		return rc;
+	said_ids(g->said, SAID_BAD_PACK, &packs);
+	/* So many are a failing disk, on which nothing should be rewritten. */
+	rc = packs.count < SAID_IDS_MAX ? take_out_packs(g->r, &packs) : -E2BIG;
+	if (rc < 0)
+		vt_fail(&g->stuck, rc, "Move its file data/%.2s/%s away", packs.id[0], packs.id[0]);
+	said_ids(g->said, SAID_MISSING_PACK, &packs);
+	if (packs.count == 0 && strstr(g->said, "download"))
+		return vt_fail(g->fail, -EIO,
+			       "restic could not fetch some of the data; check the repository's "
+			       "disks and the network");
+	if (rc == 0 && (rc = ENGINE_WRITE(g->r, NULL, ARGV("rebuild-index"))) < 0)
+		vt_fail(&g->stuck, rc, "Run 'restic rebuild-index' on its machine");
+	g->found = rc == 0 ? VT_DAMAGE_LACKING : VT_DAMAGE_INSIDE;
+	if (rc < 0)
+		mark_users(g, "--pack", &packs);
+	return 0;
+}
+
+static int assess_restic(struct reading *g)
+{
+	struct said_ids trees = {.count = 0};
+	int rc = check(g, ARGV("check"), 0);
+	if (rc == -EUCLEAN)
+		said_ids(g->said, SAID_BAD_TREE, &trees);
+	mark_users(g, "--tree", &trees);
+	return rc;
+}
+
+/* ---- the result ------------------------------------------------------------------------------ */
+
+/* False: none is known to be damaged. */
+static bool name_damaged(const struct backup_points *points, char *out, size_t cap)
+{
+	const char *first = NULL, *last = NULL;
+	size_t count = 0;
+	for (size_t i = 0; i < points->count; i++)
+		if (points->point[i].good && points->point[i].damaged) {
+			last = points->point[i].name;
+			first = count++ ? first : last;
+		}
+	if (count > 1)
+		vt_message(out, cap, "%zu points cannot be restored, from %s to %s", count, first,
+			   last);
+	else
+		vt_message(out, cap, "%s",
+			   count ? VT_WORD("%s cannot be restored", first)
+				 : "any point may be affected");
+	return count > 0;
+}
+
+static void conclude(const struct reading *g, struct vt_outcome *state)
+{
+	char points[3 * BACKUP_NAME_TEXT];
+	bool named = name_damaged(&g->r->points, points, sizeof points);
+	state->damage = g->found;
+	state->text[0] = '\0';
+	if (g->found == VT_DAMAGE_HEALED)
+		vt_message(state->text, sizeof state->text,
+			   "the repository was damaged, and all its points are whole again. Check "
+			   "its disks, and then run `vmtwin backup --check`");
+	else if (g->found == VT_DAMAGE_INSIDE)
+		vt_message(state->text, sizeof state->text,
+			   "the repository is damaged: %s. %s, and then run `vmtwin backup "
+			   "--check`; " SEE_GUIDE,
+			   points, g->stuck.text);
+	else if (g->found == VT_DAMAGE_LACKING)
+		vt_message(state->text, sizeof state->text,
+			   "the repository is damaged: %s. Check its disks. `vmtwin backup` stores "
+			   "again what the VMs still have, and `vmtwin backup --delete-damaged` "
+			   "gives up the rest%s",
+			   points, named ? "" : "; " SEE_GUIDE);
+}
+
+/* If that fails, what was found so far stands. */
+static int assess(struct reading *g)
+{
+	int rc = g->r->conf.engine == BACKUP_BORG ? assess_borg(g) : assess_restic(g);
+	if (rc == -EUCLEAN)
+		g->found = VT_DAMAGE_LACKING;
+	else if (rc == 0 && g->found == VT_DAMAGE_LACKING)
+		g->found = VT_DAMAGE_HEALED;
+	return rc == -EUCLEAN ? 0 : rc;
+}
+
+int backup_assess(struct backup_repository *r, struct vt_outcome *state, struct vt_fail *fail)
+{
+	struct reading g = {.r = r, .fail = fail, .found = VT_DAMAGE_LACKING};
+	int rc = engine_unlock(r, fail);
+	if (rc == 0)
+		rc = backup_list(r, fail);
+	if (rc == 0 && (rc = assess(&g)) == 0)
+		conclude(&g, state);
+	free(g.said);
+	return rc;
+}
+
+int backup_read_back(struct backup_repository *r, struct vt_outcome *state, bool all,
+		     struct vt_fail *fail)
+{
+	struct reading g = {.r = r, .fail = fail};
+	bool borg = r->conf.engine == BACKUP_BORG;
+	g.was_inside = state->damage == VT_DAMAGE_INSIDE;
+	all |= g.was_inside || backup_is_small(&r->points);
+	int rc = borg ? keep_key(&g) : engine_unlock(r, fail);
+	if (rc == 0)
+		rc = (borg ? read_borg : read_restic)(&g, all, state->shares);
+	if (g.was_inside && !g.found) /* a person has taken it out, or it comes and goes */
+		g.found = VT_DAMAGE_LACKING;
+	/* restic's check has looked at the points too. borg's needs each one's list of chunks. */
+	bool due = borg && (g.round_ends || time(NULL) - state->time > KNOWN_S || state->damage);
+	if (rc == 0 && g.found == VT_DAMAGE_LACKING)
+		assess(&g);
+	else if (rc == 0 && !g.found && due)
+		rc = assess(&g);
+	free(g.said);
+	if (rc < 0)
+		return rc;
+	conclude(&g, state);
+	state->time = time(NULL);
+	state->shares = g.round_ends ? 0 : state->shares + 1;
+	state->round_time = g.round_ends ? state->time : state->round_time;
+	return g.again;
+}
+
+int backup_read_point(const struct backup_repository *r, const struct backup_point *point,
+		      struct vt_fail *fail)
+{
+	struct engine_call call = {.repository = r};
+	call.words = r->conf.engine == BACKUP_BORG
+			 ? ARGV("extract", "--bypass-lock", "--dry-run", VT_WORD("::%s", point->id))
+			 : ARGV("dump", RESTIC_READS, point->id, "/");
+	return engine_run(&call, fail);
+}

@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <errno.h>
+#include <limits.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mount.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "backup/repository/internal.h"
+#include "base/os/mount.h"
+#include "base/os/spawn.h"
+#include "base/paths.h"
+#include "base/text/shell.h"
+#include "vm/domain/definition.h"
+#include "vm/domain/file.h"
+
+static int list(struct backup_repository *r, bool notes, struct vt_fail *fail)
+{
+	const struct backup_conf *conf = &r->conf;
+	char site[BACKUP_SITE_TEXT], *json = NULL;
+	free(r->points.point);
+	r->points = (struct backup_points){.count = 0};
+	if (conf->engine == BACKUP_COMMAND)
+		return vt_fail(fail, -ENOTSUP,
+			       "the backups are made by %s, and vmtwin cannot read them; it reads "
+			       "borg's and restic's",
+			       conf->shown);
+	struct engine_call call = {.repository = r, .printed = &json};
+	call.words = conf->engine == BACKUP_BORG
+			 ? ARGV("list", "--bypass-lock", "--json", "--glob-archives",
+				("*vmtwin-*-" ANY_TIME), notes ? "--format={comment}" : NULL)
+			 : ARGV("snapshots", RESTIC_READS, "--json");
+	int rc = engine_run(&call, fail);
+	engine_site(site);
+	if (rc == 0 && (!json || backup_points_decode(&r->points, conf->engine, json, site) < 0))
+		rc = vt_fail(fail, -EBADMSG, "cannot read the list that %s has printed",
+			     backup_engine_names[conf->engine]);
+	free(json);
+	return rc;
+}
+
+int backup_list_names(struct backup_repository *r, struct vt_fail *fail)
+{
+	return list(r, false, fail);
+}
+
+/* For the notes borg opens each archive. One that is damaged must not hide the others. */
+int backup_list(struct backup_repository *r, struct vt_fail *fail)
+{
+	struct vt_fail why = {0};
+	int rc = list(r, true, &why);
+	if (rc == -EKEYREJECTED) {
+		r->old_tags = true;
+		rc = list(r, true, &why);
+	}
+	r->unopened = rc == -EUCLEAN;
+	if (r->unopened)
+		rc = list(r, false, &why);
+	return rc < 0 ? vt_fail(fail, rc, "%s", why.text) : 0;
+}
+
+struct backup_vm backup_vm_of(const char *unit)
+{
+	struct backup_vm vm = {.unit = unit};
+	struct vt_unitconf conf;
+	struct vt_fail doubt;
+	char *xml =
+	    vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) < 0
+		? NULL
+		: vm_read_file(VT_WORD("%s/data/%s.xml", conf.store, conf.domain), &doubt, NULL);
+	DEF_AUTO struct def_vm def = def_read(xml);
+	snprintf(vm.uuid, sizeof vm.uuid, "%s", def.uuid);
+	free(xml);
+	return vm;
+}
+
+int backup_find(struct backup_repository *r, const char *unit, const char *wish,
+		struct backup_point *point, struct vt_fail *fail)
+{
+	if (backup_list(r, fail) < 0)
+		return fail->code;
+	const struct backup_vm vm = backup_vm_of(unit);
+	const struct backup_point *found = backup_pick(&r->points, &vm, wish, time(NULL), fail);
+	const struct backup_point *last = backup_pick(&r->points, &vm, wish, LONG_MAX, NULL);
+	int rc = found ? 0 : fail->code;
+	if (found)
+		*point = *found;
+	if (found && last && last != found)
+		printf("%s: %s lies in the future, and is taken only if you name it. A clock was "
+		       "wrong then, or that of %s is now\n",
+		       unit, last->name, backup_host_name());
+	free(r->points.point);
+	r->points = (struct backup_points){.count = 0};
+	return rc;
+}
+
+static int until_probe_ends(void *end_ns, struct vt_fail *fail)
+{
+	return vt_boottime_ns() < *(uint64_t *)end_ns
+		   ? 0
+		   : vt_fail(fail, -ETIMEDOUT,
+			     "%s has had no answer from the repository for %d s; try `vmtwin "
+			     "backup --list` there",
+			     backup_host_name(), BACKUP_PROBE_S);
+}
+
+static int probe_mount(const struct backup_repository *r, struct vt_fail *fail)
+{
+	char *info = NULL;
+	if (r->conf.engine == BACKUP_BORG)
+		engine_run(&(struct engine_call){.repository = r,
+						 .words = ARGV("debug", "info"),
+						 .printed = &info},
+			   NULL);
+	const char *package = info && strstr(info, "fuse: None") ? "python3-pyfuse3"
+			      : r->conf.engine == BACKUP_RESTIC &&
+				      access("/bin/fusermount", X_OK) < 0 &&
+				      access("/bin/fusermount3", X_OK) < 0
+				  ? "fuse3"
+				  : NULL;
+	free(info);
+	return package ? said_cannot_mount(backup_host_name(), package, fail) : 0;
+}
+
+int backup_probe(struct backup_repository *r, struct vt_fail *fail)
+{
+	char program[VT_PATH_MAX];
+	uint64_t end_ns = vt_boottime_in_ms(BACKUP_PROBE_S * 1000L);
+	if (r->conf.engine == BACKUP_COMMAND)
+		return backup_conf_check_host(&r->conf, program, fail);
+	struct engine_call call = {.repository = r,
+				   .watch = &(struct backup_watch){until_probe_ends, &end_ns}};
+	call.words = r->conf.engine == BACKUP_BORG ? ARGV("list", "--bypass-lock", "--short")
+						   : ARGV("cat", RESTIC_READS, "config");
+	int rc = engine_run(&call, fail);
+	if (rc == 0 && r->conf.target[0] == '/' && access(r->conf.target, W_OK) < 0)
+		return vt_fail(fail, -errno,
+			       "%s cannot write to %s: %s; check how it is mounted there",
+			       backup_host_name(), r->conf.shown, strerror(errno));
+	return rc < 0 ? rc : probe_mount(r, fail);
+}
+
+static int until_mounted(void *at, struct vt_fail *fail)
+{
+	(void)fail;
+	return vt_mount_at(at, NULL, 0, NULL) == 1;
+}
+
+int backup_mount(struct backup_mount *m, const struct backup_repository *r,
+		 const struct backup_point *point, const char *at, bool for_all,
+		 struct vt_fail *fail)
+{
+	bool borg = r->conf.engine == BACKUP_BORG;
+	*m = (struct backup_mount){.pid = 0};
+	snprintf(m->at, sizeof m->at, "%s", at);
+	snprintf(m->directory, sizeof m->directory, "%s%s%.8s", at, borg ? "" : "/ids/",
+		 borg ? "" : point->id);
+	umount2(at, MNT_DETACH | UMOUNT_NOFOLLOW); /* what a killed command has left */
+	if (mkdir(at, 0700) < 0 && errno != EEXIST)
+		return vt_fail(fail, -errno, "cannot make %s: %s", at, strerror(errno));
+	struct engine_call call = {.repository = r,
+				   .role = ENGINE_SERVES,
+				   .watch = &(struct backup_watch){until_mounted, m->at},
+				   .words = borg ? ARGV("mount", "--bypass-lock", "--foreground",
+							VT_WORD("::%s", point->id), at,
+							for_all ? "-oallow_other,ignore_permissions"
+								: NULL)
+						 : ARGV("mount", RESTIC_READS, at,
+							for_all ? "--allow-other" : NULL,
+							"--no-default-permissions")};
+	int rc = engine_run(&call, fail);
+	m->pid = rc == 1 ? call.pid : 0;
+	if (rc == 1)
+		return 0;
+	backup_unmount(m);
+	return rc < 0 ? rc
+		      : vt_fail(fail, -EIO, "%s has mounted nothing",
+				backup_engine_names[r->conf.engine]);
+}
+
+void backup_unmount(struct backup_mount *m)
+{
+	if (m->pid > 0)
+		engine_stop(m->pid, SIGKILL);
+	m->pid = 0;
+	umount2(m->at, MNT_DETACH | UMOUNT_NOFOLLOW);
+	rmdir(m->at);
+}
+
+/* restic before 0.15 would write each hole of a thin image. */
+static int copy_from_mount(struct engine_call call, const struct backup_point *point,
+			   struct vt_fail *fail)
+{
+	struct backup_mount m;
+	mkdir(VT_CACHE_DIR, 0700);
+	int rc = backup_mount(&m, call.repository, point,
+			      VT_WORD(VT_CACHE_DIR "/fetch.%d", getpid()), false, fail);
+	if (rc < 0)
+		return rc;
+	call.words = ARGV("/bin/cp", "--archive", "--sparse=always",
+			  VT_WORD("%s/" BACKUP_FILES, m.directory),
+			  VT_WORD("%s/" BACKUP_UNIT_FILE, m.directory), ".");
+	rc = engine_run(&call, fail);
+	backup_unmount(&m);
+	return rc;
+}
+
+int backup_fetch(const struct backup_repository *r, const struct backup_point *point,
+		 const char *directory, struct vt_fail *fail)
+{
+	struct engine_call call = {.repository = r,
+				   .directory = directory,
+				   .words = ARGV("restore", "--sparse", "--help")};
+	if (r->conf.engine == BACKUP_RESTIC && engine_run(&call, NULL) == -EIO)
+		return copy_from_mount(call, point, fail);
+	call.words = r->conf.engine == BACKUP_BORG
+			 ? ARGV("extract", "--bypass-lock", "--sparse", VT_WORD("::%s", point->id))
+			 : ARGV("restore", RESTIC_READS, "--sparse", "--target", ".", point->id);
+	return engine_run(&call, fail);
+}

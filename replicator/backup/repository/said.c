@@ -1,0 +1,333 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* borg 1.2 and restic 0.14 end most failures with one exit code, so only their words tell more. */
+#include <errno.h>
+#include <string.h>
+
+#include "backup/repository/internal.h"
+#include "base/os/distribution.h"
+#include "base/paths.h"
+#include "base/text/shell.h"
+#include "base/text/text.h"
+
+#define LINE_BYTES 2048
+#define QUOTED_BYTES 170 /* beside a remedy */
+#define UNKNOWN_BYTES 300
+#define SHORT_ID_BYTES 8
+
+enum trouble {
+	OLD_TAGS,
+	HOST_KEY,
+	LOGIN,
+	UNREACHED,
+	NO_SERVER,
+	NO_FUSE,
+	NO_FUSERMOUNT,
+	FULL,
+	PANIC,
+	PASSWORD,
+	ROLLED_BACK,
+	MOVED,
+	BAD_CACHE,
+	DAMAGED,
+	NO_PLACE,
+	NO_REPOSITORY,
+	EXISTS,
+	NOT_EMPTY,
+	LOCKED
+};
+
+/* The first row that matches counts, so a cause stands before what follows from it. */
+static const struct sign {
+	enum trouble trouble;
+	const char *words[10];
+} signs[] = {
+    {OLD_TAGS, {"Archive authentication did not verify"}},
+    {HOST_KEY, {"Host key verification failed"}},
+    {LOGIN,
+     {"Permission denied (", "Permission denied, please try again",
+      "Too many authentication failures", "account is currently not available"}},
+    {UNREACHED, {"Could not resolve hostname", "ssh: connect to host"}},
+    {NO_SERVER, {"borg: command not found", "borg: not found", "command not found: borg"}},
+    {NO_FUSE, {"no FUSE support"}},
+    {NO_FUSERMOUNT, {"exec: \"fusermount", "failed to exec fusermount"}},
+    /* sftp has no code for a full disk. */
+    {FULL,
+     {"No space left", "Insufficient free space", "Not enough free space", "quota exceeded",
+      "The storage quota", "Insufficient Storage", "SSH_FX_FAILURE"}},
+    {PASSWORD, {"is incorrect", "wrong password"}},
+    {ROLLED_BACK, {"is newer than repository"}},
+    {MOVED, {"was previously located at"}},
+    {BAD_CACHE, {"failed integrity check: " VT_CACHE_DIR}},
+    {DAMAGED,
+     {"integrity error", "IntegrityError", "not found in repository", "check, errors found",
+      "complete, problems found", "Inconsistency detected", "Input/output error",
+      "has no manifest"}},
+    {DAMAGED,
+     {"ciphertext verification failed", "repository contains errors", "LoadIndex returned errors",
+      "invalid data returned", "not found in index"}},
+    {NO_PLACE,
+     {"Permission denied", "parent path of the repo", "Read-only file system",
+      "Repository path not allowed"}},
+    {NO_REPOSITORY,
+     {" does not exist.", "is not a valid repository", "unable to open config file"}},
+    {EXISTS, {"repository already exists", "config file already exists", "already initialized"}},
+    {NOT_EMPTY, {"There is already something at"}},
+    {LOCKED, {"acquire the lock", "already locked"}},
+    {DAMAGED, {"FileNotFoundError", "cannot dump file"}},
+    /* borg does not wait for all that ssh has to say. */
+    {UNREACHED, {"Connection closed by remote host"}},
+    {PANIC, {"panic: runtime error: invalid memory"}},
+};
+
+/* Copies a line, or its beginning, and returns the next one. NULL: there was none to copy. */
+static const char *take_line(const char *text, char line[LINE_BYTES])
+{
+	size_t len = strcspn(text, "\n");
+	snprintf(line, LINE_BYTES, "%.*s", (int)len, text);
+	return text[0] ? text + len + (text[len] == '\n') : NULL;
+}
+
+/* A traceback and its account of the platform would crowd out the reason. */
+static bool is_noise(const char *line)
+{
+	static const char *const starts[] = {" ",
+					     "\t",
+					     "Traceback",
+					     "Local Exception",
+					     "During handling",
+					     "Platform:",
+					     "Linux:",
+					     "Borg:",
+					     "Borg server:",
+					     "PID:",
+					     "sys.argv:",
+					     "SSH_ORIGINAL_COMMAND:",
+					     "goroutine ",
+					     "github.com/"};
+	for (size_t i = 0; i < sizeof starts / sizeof *starts; i++)
+		if (strncmp(line, starts[i], strlen(starts[i])) == 0)
+			return true;
+	return !line[0];
+}
+
+static bool find_line(const char *said, const char *words, char line[LINE_BYTES])
+{
+	while ((said = take_line(said, line)))
+		if (!is_noise(line) && strcasestr(line, words))
+			return true;
+	return false;
+}
+
+static const struct sign *find_sign(const char *said, char line[LINE_BYTES])
+{
+	for (const struct sign *s = signs; s < signs + sizeof signs / sizeof *signs; s++)
+		for (const char *const *words = s->words; *words; words++)
+			if (find_line(said, *words, line))
+				return s;
+	return NULL;
+}
+
+/* The account and server of a repository, as ssh's programs take them. */
+struct login {
+	char who[256], port[8];
+};
+
+static struct login login_of(const char *address)
+{
+	struct login l = {.port = ""};
+	const char *url = strstr(address, "://");
+	const char *who = url ? url + 3 : address + (strncmp(address, "sftp:", 5) == 0 ? 5 : 0);
+	const char *end = strchr(who, ']') ? strchr(who, ']') + 1 : who + strcspn(who, ":/");
+	for (size_t len = 0; who < end && len < sizeof l.who - 1; who++)
+		if (!strchr("[]", *who))
+			l.who[len++] = *who;
+	if (url && *end == ':')
+		snprintf(l.port, sizeof l.port, "-p%.*s", (int)(strcspn(end + 1, "/") % 6),
+			 end + 1);
+	return l;
+}
+
+#define SSH(program, l) \
+	((l).port[0] ? VT_SHELL(program, (l).port, (l).who) : VT_SHELL(program, (l).who))
+
+int said_cannot_mount(const char *host, const char *package, struct vt_fail *fail)
+{
+	return vt_fail(fail, -EIO, "%s cannot mount a point, as a drill does; run `%s` there", host,
+		       VT_INSTALL(package));
+}
+
+static int advise(const struct backup_conf *conf, const char *host, enum trouble trouble,
+		  struct vt_fail *f)
+{
+	const struct login l = login_of(conf->shown);
+	const char *home = strncmp(conf->shown, "ssh://", 6) == 0 && !strstr(conf->shown, "/./")
+			       ? ". A folder in the account's home is written with /./, as in "
+				 "ssh://backup@nas/./vms"
+			       : "";
+	switch (trouble) {
+	case OLD_TAGS:
+		return vt_fail(f, -EKEYREJECTED,
+			       "an older borg has renamed archives there; see \"Old tags\" "
+			       "in " BACKUP_GUIDE);
+	case HOST_KEY:
+		return vt_fail(f, -EIO,
+			       "root on %s does not know the server's present host key; run `%s` "
+			       "there once, and compare the fingerprint",
+			       host, SSH("ssh", l));
+	case LOGIN:
+		return vt_fail(f, -EIO,
+			       "root on %s cannot log in as %s; give it a key without a "
+			       "passphrase, and run `%s` there. The account needs a shell",
+			       host, l.who, SSH("ssh-copy-id", l));
+	case UNREACHED:
+		return vt_fail(f, -EIO,
+			       "%s does not reach the server; check the address in " VT_BACKUP_CONF
+			       ", and try `%s` there",
+			       host, SSH("ssh", l));
+	case NO_SERVER:
+		return vt_fail(f, -EIO,
+			       "the server %s has no borg; install the package borgbackup there",
+			       l.who);
+	case NO_FUSE:
+	case NO_FUSERMOUNT:
+		return said_cannot_mount(host, trouble == NO_FUSE ? "python3-pyfuse3" : "fuse3", f);
+	case FULL:
+		return vt_fail(f, -ENOSPC,
+			       "there is no free space in the repository, or on %s; make room, or "
+			       "lower 'keep' in " VT_BACKUP_CONF,
+			       host);
+	case PANIC:
+		return vt_fail(f, -ENOSPC,
+			       "restic has crashed, as 0.14 does when it cannot write. Most likely "
+			       "there is no free space in the repository; make room, or lower "
+			       "'keep' in " VT_BACKUP_CONF);
+	case PASSWORD:
+		return vt_fail(f, -EIO,
+			       "the password in %s on %s does not open it; check the program and "
+			       "the address in " VT_BACKUP_CONF
+			       ", and then the password. Keep a copy before you change it",
+			       conf->password_file, host);
+	case NOT_EMPTY:
+		return vt_fail(f, -EIO,
+			       "%s has other files; name a new folder below it in " VT_BACKUP_CONF,
+			       conf->shown);
+	case ROLLED_BACK:
+		return vt_fail(f, -EIO,
+			       "the repository is older than %s remembers. If you have rolled it "
+			       "back, delete " VT_CACHE_DIR
+			       "/borg and /root/.config/borg/security/ID/manifest-timestamp on "
+			       "both hosts; its file 'config' has the ID",
+			       host);
+	case MOVED:
+		return vt_fail(f, -EIO,
+			       "the repository had another address. If you have moved it, add "
+			       "'environment = BORG_RELOCATED_REPO_ACCESS_IS_OK=yes' "
+			       "to " VT_BACKUP_CONF " until both hosts have used it");
+	case BAD_CACHE:
+		return vt_fail(f, -EIO,
+			       "borg's cache on %s is damaged; run `rm -r " VT_CACHE_DIR
+			       "/borg` there",
+			       host);
+	case DAMAGED:
+		return vt_fail(f, -EUCLEAN,
+			       "the repository is damaged; `vmtwin backup --check` names the "
+			       "points and the way out");
+	case NO_PLACE:
+		return vt_fail(f, -EIO,
+			       "%s cannot write to %s; check that the folder above it exists, and "
+			       "the rights%s",
+			       host, conf->shown, home);
+	case NO_REPOSITORY:
+		return vt_fail(f, -EIO,
+			       "%s finds no repository at %s; check the address, and that a share "
+			       "is mounted%s. `vmtwin backup --init` makes a new one",
+			       host, conf->shown, home);
+	case EXISTS:
+		return vt_fail(f, -EIO,
+			       "there is one already; to use it, write its password into %s, with "
+			       "mode 600",
+			       conf->password_file);
+	case LOCKED:
+		break;
+	}
+	return vt_fail(f, -EIO,
+		       "somebody else has the repository's lock; try again later, or see \"Locks\" "
+		       "in " BACKUP_GUIDE);
+}
+
+int said_failure(const struct backup_conf *conf, const char *host, const char *what,
+		 const char *said, struct vt_fail *fail)
+{
+	char line[LINE_BYTES], quoted[UNKNOWN_BYTES], all[2 * LINE_BYTES] = "";
+	struct vt_fail advice;
+	const struct sign *sign = conf->engine == BACKUP_COMMAND ? NULL : find_sign(said, line);
+	if (sign) {
+		backup_conf_censor(conf, line);
+		vt_text_line(quoted, QUOTED_BYTES, line);
+		int rc = advise(conf, host, sign->trouble, &advice);
+		return vt_fail(fail, rc, "%s (%s: %s)", advice.text, what, vt_conf_trim(quoted));
+	}
+	for (size_t len = 0; len < UNKNOWN_BYTES && (said = take_line(said, line));)
+		if (!is_noise(line))
+			len += (size_t)snprintf(all + len, sizeof all - len, "%s\n", line);
+	backup_conf_censor(conf, all);
+	vt_text_line(quoted, sizeof quoted, all);
+	const char *why = vt_conf_trim(quoted);
+	return vt_fail(fail, -EIO, "%s%s%s", what, why[0] ? ": " : "", why);
+}
+
+/* Orphaned objects and a missing tag are problems for borg too, but cost no data. */
+bool said_damaged_archives(const char *said, struct backup_points *points)
+{
+	char line[LINE_BYTES], name[BACKUP_NAME_TEXT] = "";
+	bool any = false;
+	while ((said = take_line(said, line))) {
+		if (sscanf(line, "Analyzing archive %127s", name) == 1 ||
+		    !strstr(name, "vmtwin-") ||
+		    !(strstr(line, " missing") || strstr(line, " is corrupted") ||
+		      strstr(line, "[chunk: ")))
+			continue;
+		any = true;
+		for (size_t i = 0; i < points->count; i++)
+			points->point[i].damaged |= strcmp(points->point[i].id, name) == 0;
+		name[0] = '\0';
+	}
+	return any;
+}
+
+void said_found_snapshots(const char *said, struct backup_points *points)
+{
+	for (size_t i = 0; i < points->count; i++)
+		points->point[i].damaged |= strstr(said, VT_WORD(" snapshot %.*s", SHORT_ID_BYTES,
+								 points->point[i].id)) != NULL;
+}
+
+static void add_id(struct said_ids *ids, const char *id, size_t len)
+{
+	for (size_t i = 0; i < ids->count; i++)
+		if (strncmp(ids->id[i], id, len) == 0)
+			return;
+	if (ids->count < SAID_IDS_MAX)
+		snprintf(ids->id[ids->count++], sizeof ids->id[0], "%.*s", (int)len, id);
+}
+
+/* A pack that could not be fetched is not among them: it may be sound. */
+void said_ids(const char *said, enum said_kind kind, struct said_ids *ids)
+{
+	static const struct form {
+		enum said_kind kind;
+		const char *before, *after;
+	} forms[] = {{SAID_BAD_PACK, "Pack ID does not match, want ", ","},
+		     {SAID_BAD_PACK, "pack ", " contains "},
+		     {SAID_BAD_PACK, "pack ", ": unexpected file size"},
+		     {SAID_MISSING_PACK, "pack ", ": does not exist"},
+		     {SAID_BAD_TREE, "error for tree ", ":"}};
+	size_t len = kind == SAID_BAD_TREE ? SHORT_ID_BYTES : RESTIC_ID_BYTES;
+	for (const struct form *f = forms; f < forms + sizeof forms / sizeof *forms; f++)
+		for (const char *at = said; f->kind == kind && (at = strstr(at, f->before));) {
+			at += strlen(f->before);
+			if (strspn(at, HEX) == len &&
+			    strncmp(at + len, f->after, strlen(f->after)) == 0)
+				add_id(ids, at, len);
+		}
+}

@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Making a point. It is listed as good only after all of it has been read from a view that has
+ * lasted. */
+#include "backup/repository/save.h"
+
+#include <errno.h>
+#include <fnmatch.h>
+#include <fts.h>
+#include <inttypes.h>
+#include <linux/sockios.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/ioctl.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "backup/repository/internal.h"
+#include "base/os/spawn.h"
+#include "base/paths.h"
+#include "base/text/shell.h"
+#include "vm/domain/restoring.h"
+
+/* A guest changes blocks in place. Smaller chunks would save little more, and cost memory. */
+#define CHUNKS "fixed,262144"
+/* A restore leaves these in the unit. Each is a whole VM. */
+#define FETCHED (BACKUP_FILES "/" VM_RESTORE_WORK)
+#define REPLACED (BACKUP_FILES "/" VM_RESTORE_KEPT "*")
+#define LEFT_OUT "--exclude", FETCHED, "--exclude", REPLACED
+#define AGAIN_MS 2000
+#define WORDS_MAX 32
+
+static int run_command(const struct backup_save *s, const char *directory, struct vt_fail *fail)
+{
+	char line[BACKUP_TEXT], *rest = NULL;
+	const char *words[WORDS_MAX + 1] = {NULL};
+	size_t count = 0;
+	memcpy(line, s->repository->conf.target, sizeof line);
+	for (char *word = strtok_r(line, " \t", &rest); word; word = strtok_r(NULL, " \t", &rest)) {
+		if (count == WORDS_MAX)
+			return vt_fail(fail, -E2BIG,
+				       "the command in " VT_BACKUP_CONF
+				       " has more than %d words; put it into a script",
+				       WORDS_MAX);
+		words[count++] = word;
+	}
+	struct engine_call call = {.repository = s->repository,
+				   .words = words,
+				   .directory = directory,
+				   .point = &s->point};
+	int rc = engine_run(&call, fail);
+	return rc < 0 ? rc : s->confirm(s->ctx, fail);
+}
+
+/* restic reads holes too. */
+static void measure(struct backup_save *s, const char *directory)
+{
+	FTS *tree = fts_open((char *const *)ARGV(VT_WORD("%s/" BACKUP_FILES, directory)),
+			     FTS_PHYSICAL | FTS_NOCHDIR, NULL);
+	for (FTSENT *e; tree && (e = fts_read(tree));) {
+		const char *name = e->fts_path + strlen(directory) + 1;
+		if (e->fts_info == FTS_D &&
+		    (fnmatch(FETCHED, name, 0) == 0 || fnmatch(REPLACED, name, 0) == 0))
+			fts_set(tree, e, FTS_SKIP);
+		if (e->fts_info != FTS_F)
+			continue;
+		uint64_t data = (uint64_t)e->fts_statp->st_blocks * 512;
+		s->point.data_bytes += data;
+		s->read_bytes += s->repository->conf.engine == BACKUP_RESTIC
+				     ? (uint64_t)e->fts_statp->st_size
+				     : data;
+	}
+	if (tree)
+		fts_close(tree);
+}
+
+static const char *notes_of(const struct backup_point *p, char between, char out[BACKUP_NAME_TEXT])
+{
+	snprintf(out, BACKUP_NAME_TEXT,
+		 BYTES_NOTE "%" PRIu64 "%c" FORMAT_NOTE "%d%c" UUID_NOTE "%s", p->data_bytes,
+		 between, BACKUP_FORMAT, between, p->uuid);
+	return out;
+}
+
+/* ---- borg ------------------------------------------------------------------------------------ */
+
+/*
+ * An archive cannot be marked afterwards: what borg 1.2.4 renames, later releases refuse. So borg
+ * is held back before its commit. It reads the unit's file last, from a socket, and that file ends
+ * only when the rest is confirmed. borg has both ends of the socket, so our death is no end of
+ * file.
+ */
+struct gate {
+	struct backup_save *save;
+	struct engine_call call;
+	int socket[2];
+	bool open;
+};
+
+/* borg goes on without a file that it cannot read or store, and only lists it. */
+static int check_all_read(const struct gate *g, struct vt_fail *fail)
+{
+	char *said = engine_text(g->call.errors);
+	bool all = said && !strstr(said, "\nE " BACKUP_FILES);
+	int rc = all ? 0
+		     : said_failure(&g->save->repository->conf, backup_host_name(),
+				    "borg has left a file out", said ? said : "", fail);
+	free(said);
+	return rc;
+}
+
+static int keep_gate(void *ctx, struct vt_fail *fail)
+{
+	struct gate *g = ctx;
+	const struct backup_watch *watch = g->save->repository->watch;
+	int unread = 1, rc = watch ? watch->look(watch->ctx, fail) : 0;
+	if (rc < 0 || g->open || ioctl(g->socket[1], SIOCOUTQ, &unread) < 0 || unread > 0)
+		return rc;
+	rc = g->save->confirm(g->save->ctx, fail);
+	if (rc == 0)
+		rc = check_all_read(g, fail);
+	g->open = rc == 0;
+	if (g->open)
+		shutdown(g->socket[1], SHUT_WR);
+	return rc;
+}
+
+/* borg's cache believes that each chunk of an archive exists. Without one it asks the repository,
+ * and so stores a lost chunk again. */
+static int create_archive(struct backup_save *s, const char *directory, struct vt_fail *fail)
+{
+	char text[VT_CONF_FILE_MAX], notes[BACKUP_NAME_TEXT];
+	struct gate g = {.save = s};
+	int rc = vt_conf_read(VT_WORD("%s/" BACKUP_UNIT_FILE, directory), text, sizeof text, fail);
+	if (rc < 0)
+		return rc;
+	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, g.socket) < 0)
+		return vt_fail(fail, -errno, "cannot start borg: %s", strerror(errno));
+	g.call = (struct engine_call){.repository = s->repository,
+				      .directory = directory,
+				      .input = g.socket,
+				      .watch = &(struct backup_watch){keep_gate, &g}};
+	g.call.variable = s->damaged ? "BORG_CACHE_DIR=" VT_CACHE_DIR "/none" : NULL;
+	g.call.words = ARGV("create", "--chunker-params", CHUNKS, "--sparse",
+			    "--files-cache=disabled", "--noflags", LEFT_OUT, "--list", "--filter=E",
+			    "--comment", notes_of(&s->point, ' ', notes), "--stdin-name",
+			    BACKUP_UNIT_FILE, "--stdin-mode=0600", VT_WORD("::%s", s->point.name),
+			    BACKUP_FILES, "-", s->damaged ? "--no-cache-sync" : NULL);
+	const char *file =
+	    text[0] ? text : "\n"; /* without a byte it would seem to have been read */
+	rc = send(g.socket[1], file, strlen(file), MSG_DONTWAIT) == (ssize_t)strlen(file)
+		 ? engine_write(&g.call, fail)
+		 : vt_fail(fail, -ENOBUFS, "cannot pass the unit's file to borg");
+	close(g.socket[0]);
+	close(g.socket[1]);
+	return rc;
+}
+
+static int save_with_borg(struct backup_save *s, const char *directory, struct vt_fail *fail)
+{
+	memcpy(s->point.id, s->point.name, sizeof s->point.id);
+	int rc = create_archive(s, directory, fail);
+	if (rc < 0 || !s->reads_back)
+		return rc;
+	rc = backup_read_point(s->repository, &s->point, fail);
+	/* A command that is interrupted still has its turn. */
+	const struct backup_watch *watch = s->repository->watch;
+	s->repository->watch = rc == -EINTR ? NULL : watch;
+	if (rc == -EUCLEAN || (rc < 0 && s->damaged))
+		backup_delete(s->repository, &s->point, NULL);
+	s->repository->watch = watch;
+	return rc;
+}
+
+/* ---- restic ---------------------------------------------------------------------------------- */
+
+/* Finds the snapshot that has the point's name, with or without the mark. */
+static int find_snapshot(struct backup_save *s, bool good, struct vt_fail *fail)
+{
+	const struct backup_points *all = &s->repository->points;
+	unsigned found = 0;
+	int rc = backup_list(s->repository, fail);
+	for (size_t i = 0; i < all->count; i++)
+		if (all->point[i].good == good && strcmp(all->point[i].name, s->point.name) == 0 &&
+		    found++ == 0)
+			s->point = all->point[i];
+	return rc < 0 || found == 1 ? rc
+				    : vt_fail(fail, -EIO,
+					      "restic lists %u %ssnapshots with the tag %s, and "
+					      "not one; run `vmtwin backup --check`",
+					      found, good ? "good " : "", s->point.name);
+}
+
+/* restic does not wait for the lock of another user. In an append-only repository the snapshot
+ * without the tag stays beside the new one. Its exit code says little. */
+static int tag_snapshot(struct backup_save *s, struct vt_fail *fail)
+{
+	int rc = 0;
+	for (uint64_t end_ns = vt_boottime_in_ms(s->repository->conf.patience_s * 1000L);
+	     rc == 0;) {
+		rc = ENGINE_WRITE(s->repository, fail, ARGV("tag", "--add", GOOD_TAG, s->point.id));
+		if (rc != 0 && rc != -EIO && rc != -ETIMEDOUT)
+			return rc;
+		if (find_snapshot(s, true, rc == 0 ? fail : NULL) == 0)
+			return 0;
+		if (rc != -EIO || vt_boottime_ns() > end_ns)
+			return rc < 0 ? rc : -EIO;
+		poll(NULL, 0, AGAIN_MS);
+		rc = engine_unlock(s->repository, fail);
+	}
+	return rc;
+}
+
+/* restic groups by host, so the series stands in its place. */
+static int save_with_restic(struct backup_save *s, const char *directory, struct vt_fail *fail)
+{
+	char series[BACKUP_NAME_TEXT], notes[BACKUP_NAME_TEXT];
+	backup_series(series, s->point.site, s->point.unit);
+	int rc = engine_unlock(s->repository, fail);
+	if (rc == 0)
+		rc = ENGINE_WRITE(s->repository, fail,
+				  ARGV("backup", "--quiet", "--force", LEFT_OUT, "--host", series,
+				       "--tag", s->point.name, "--tag",
+				       notes_of(&s->point, ',', notes), BACKUP_FILES,
+				       BACKUP_UNIT_FILE),
+				  .directory = directory);
+	if (rc == 0)
+		rc = s->confirm(s->ctx, fail);
+	if (rc == 0)
+		rc = find_snapshot(s, false, fail);
+	if (rc == 0 && s->reads_back)
+		rc = backup_read_point(s->repository, &s->point, fail);
+	return rc < 0 ? rc : tag_snapshot(s, fail);
+}
+
+/* Neither engine may skip a file by its time, which says nothing of an image in a mirror. */
+int backup_save(struct backup_save *s, const char *directory, struct vt_fail *fail)
+{
+	enum backup_engine engine = s->repository->conf.engine;
+	measure(s, directory);
+	engine_site(s->point.site);
+	if (!s->point.site[0])
+		return vt_fail(fail, -ENOKEY,
+			       "cannot read " VT_AUTHKEY ", from which points get their names");
+	backup_name(&s->point);
+	return engine == BACKUP_BORG	 ? save_with_borg(s, directory, fail)
+	       : engine == BACKUP_RESTIC ? save_with_restic(s, directory, fail)
+					 : run_command(s, directory, fail);
+}

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The names of a view. Its files are held open, so they stay whatever becomes of their names. */
+#include <errno.h>
+#include <fcntl.h>
+#include <fts.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "backup/view/internal.h"
+
+static int take_file(struct view_server *s, struct view_name *n, const char *path)
+{
+	n->file = n->st.st_nlink > 1 ? view_file_of(s, n->st.st_ino) : NULL;
+	if (n->file)
+		return 0;
+	n->file = &s->file[s->files++];
+	s->shared->data_bytes += (uint64_t)n->st.st_blocks * 512;
+	return view_file_open(n->file, s->store, path, &n->st);
+}
+
+static int take_link(struct view_name *n, const char *path)
+{
+	char link[PATH_MAX];
+	ssize_t len = readlink(path, link, sizeof link);
+	n->link = len < 0 ? NULL : strndup(link, (size_t)len);
+	return n->link ? 0 : -errno;
+}
+
+static int take_name(struct view_server *s, const FTSENT *e)
+{
+	if (e->fts_info == FTS_DNR || e->fts_info == FTS_ERR || e->fts_info == FTS_NS)
+		return -e->fts_errno;
+	if (e->fts_info == FTS_DP || e->fts_info == FTS_DEFAULT) /* or a socket or a pipe */
+		return 0;
+	if (s->names == VIEW_NAMES_MAX)
+		return -EMFILE;
+	struct view_name *n = &s->name[s->names++];
+	n->st = *e->fts_statp;
+	n->path = strdup(e->fts_level == 0 ? "/" : e->fts_path + strlen("data"));
+	if (!n->path)
+		return -ENOMEM;
+	return S_ISREG(n->st.st_mode)	? take_file(s, n, e->fts_path)
+	       : S_ISLNK(n->st.st_mode) ? take_link(n, e->fts_path)
+					: 0;
+}
+
+static int by_path(const void *a, const void *b)
+{
+	return strcmp(((const struct view_name *)a)->path, ((const struct view_name *)b)->path);
+}
+
+int view_list_names(struct view_server *s)
+{
+	char *roots[] = {(char[]){"data"}, NULL};
+	FTS *walk = fchdir(s->store) < 0 ? NULL : fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
+	if (!walk)
+		return -errno;
+	int rc = 0;
+	for (const FTSENT *e; rc == 0; rc = e ? take_name(s, e) : errno ? -errno : 1) {
+		errno = 0;
+		e = fts_read(walk);
+	}
+	fts_close(walk);
+	qsort(s->name, s->names, sizeof *s->name, by_path);
+	return rc < 0 ? rc : 0;
+}
+
+const struct view_name *view_find_name(const struct view_server *s, const char *path)
+{
+	const struct view_name key = {.path = (char *)path};
+	return bsearch(&key, s->name, s->names, sizeof key, by_path);
+}

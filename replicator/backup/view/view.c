@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Starts and ends the server. Its mount stays until then, also if it is dead: a reader must not
+ * find an empty folder there. */
+#include <dirent.h>
+#include <errno.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/mount.h>
+#include <sys/prctl.h>
+#include <sys/socket.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/os/spawn.h"
+#include "base/paths.h"
+#include "backup/view/internal.h"
+
+#define TRIES 4
+#define AGAIN_MS 2000 /* each try holds writes up */
+#define END_MS 10000
+
+static void clear(const char *directory)
+{
+	umount2(directory, MNT_DETACH | UMOUNT_NOFOLLOW);
+	rmdir(directory);
+}
+
+/* It is named after this process, so that what a killed one has left is known. */
+static void choose_directory(char out[VT_PATH_MAX], const char *run_dir)
+{
+	snprintf(out, VT_PATH_MAX, "%s/views", run_dir);
+	mkdir(out, 0700);
+	DIR *all = opendir(out);
+	for (const struct dirent *e; all && (e = readdir(all));) {
+		pid_t owner = (pid_t)strtol(e->d_name, NULL, 10);
+		snprintf(out, VT_PATH_MAX, "%s/views/%d", run_dir, (int)owner);
+		if (owner > 0 && kill(owner, 0) < 0)
+			clear(out);
+	}
+	if (all)
+		closedir(all);
+	snprintf(out, VT_PATH_MAX, "%s/views/%d", run_dir, (int)getpid());
+}
+
+/* The terminal's signals and the caller's locks and connections are not for it. */
+static void __attribute__((noreturn))
+become_server(struct view *v, const struct view_wish *wish, int parent)
+{
+	static struct view_server s; /* large */
+	sigset_t all;
+	sigfillset(&all);
+	sigprocmask(SIG_BLOCK, &all, NULL);
+	setsid();
+	prctl(PR_SET_NAME, "vmtwin-view");
+	s.wish = wish;
+	s.directory = v->directory;
+	s.shared = v->shared;
+	s.parent = dup2(parent, STDERR_FILENO + 1);
+	syscall(SYS_close_range, STDERR_FILENO + 2, ~0u, 0);
+	view_serve(&s);
+}
+
+static int start(struct view *v, const struct view_wish *wish, struct vt_fail *fail)
+{
+	int ends[2];
+	clear(v->directory);
+	if (mkdir(v->directory, 0700) < 0)
+		return vt_fail(fail, -errno, "cannot make %s: %s", v->directory, strerror(errno));
+	v->shared = mmap(NULL, sizeof *v->shared, PROT_READ | PROT_WRITE,
+			 MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	if (v->shared == MAP_FAILED || socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) < 0)
+		return vt_fail(fail, -errno, "%s", strerror(errno));
+	vt_keep_children();
+	v->server = fork();
+	if (v->server == 0)
+		become_server(v, wish, ends[1]);
+	close(ends[1]);
+	v->end_fd = ends[0];
+	if (TEMP_FAILURE_RETRY(read(v->end_fd, &(char){0}, 1)) != 1) {
+		int rc = view_close(v, fail);
+		return rc < 0 ? rc : vt_fail(fail, -EIO, "its server does not answer");
+	}
+	v->moment = v->shared->moment;
+	v->data_bytes = v->shared->data_bytes;
+	return 0;
+}
+
+int view_open(struct view *v, const struct view_wish *wish, struct vt_fail *fail)
+{
+	int rc = -EAGAIN;
+	*v = (struct view){.end_fd = -1};
+	if (wish->directory)
+		snprintf(v->directory, sizeof v->directory, "%s", wish->directory);
+	else
+		choose_directory(v->directory, wish->run_dir ? wish->run_dir : VT_RUN_DIR);
+	for (int i = 0; i < TRIES && rc == -EAGAIN; i++) {
+		poll(NULL, 0, i ? AGAIN_MS : 0);
+		rc = start(v, wish, fail);
+	}
+	return rc;
+}
+
+uint64_t view_bytes_read(const struct view *v)
+{
+	return v->shared->read_bytes;
+}
+
+int view_close(struct view *v, struct vt_fail *fail)
+{
+	struct pollfd gone = {.fd = v->end_fd, .events = POLLRDHUP};
+	shutdown(v->end_fd, SHUT_WR);
+	/* One that hangs on its disk is not waited for. */
+	bool ended = TEMP_FAILURE_RETRY(poll(&gone, 1, END_MS)) == 1;
+	if (v->server > 0 && (ended || kill(v->server, SIGKILL) == 0))
+		waitpid(v->server, NULL, ended ? 0 : WNOHANG);
+	close(v->end_fd);
+	clear(v->directory);
+	const struct view_shared said = {.lasted = v->shared->lasted, .fail = v->shared->fail};
+	munmap(v->shared, sizeof *v->shared);
+	if (said.lasted)
+		return 0;
+	if (said.fail.code)
+		return vt_fail(fail, said.fail.code, "%s", said.fail.text);
+	return vt_fail(fail, -ECHILD, "the view's process was killed, or hangs");
+}

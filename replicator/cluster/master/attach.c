@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What workers are told: the present facts at attachment, and each change after it. */
+#include "cluster/master/ready.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/report/states.h"
+
+/* Both hosts of the unit as the cluster knows them. 0, or -EINVAL with the reason in
+ * unit->trouble. */
+static int find_hosts(struct ma_unit *unit, const struct vt_node **self,
+		      const struct vt_node **peer)
+{
+	struct ma_master *m = unit->m;
+	ma_unit_load_conf(unit);
+	if (!unit->has_conf)
+		return -EINVAL;
+	int own = strcmp(unit->conf.hosts[0], m->self_name) == 0   ? 0
+		  : strcmp(unit->conf.hosts[1], m->self_name) == 0 ? 1
+								   : -1;
+	if (own < 0) {
+		snprintf(unit->trouble, sizeof unit->trouble,
+			 "this host is %.100s in the cluster, but the unit's hosts are %.100s and "
+			 "%.100s: correct 'hosts' in %.60s/%s.conf",
+			 m->self_name, unit->conf.hosts[0], unit->conf.hosts[1], m->unit_dir,
+			 unit->name);
+		return -EINVAL;
+	}
+	*self = vt_nodes_by_id(&m->nodes, m->self_node);
+	*peer = ma_nodes_peer(m, unit->conf.hosts[1 - own]);
+	if (!*self || !*peer) {
+		snprintf(unit->trouble, sizeof unit->trouble,
+			 "corosync's nodelist has no node named %.100s: correct 'hosts' in "
+			 "%.60s/%s.conf, or give that host's node this name (name: in "
+			 "corosync.conf, on all hosts; then corosync-cfgtool -R)",
+			 unit->conf.hosts[*self ? 1 - own : own], m->unit_dir, unit->name);
+		return -EINVAL;
+	}
+	return 0;
+}
+
+int ma_check_hosts(struct ma_unit *unit)
+{
+	const struct vt_node *self, *peer;
+	return unit->m->ready ? find_hosts(unit, &self, &peer) : 0;
+}
+
+static void copy_address(char out[VW_ADDR_MAX], const struct vt_node *node, unsigned ring)
+{
+	const char *at = node->ip[ring][0] ? node->ip[ring] : node->addr[ring];
+	snprintf(out, VW_ADDR_MAX, "%.*s", VW_ADDR_MAX - 1, at);
+}
+
+static void fill_addresses(struct vw_addresses *a, const struct vt_node *self,
+			   const struct vt_node *peer)
+{
+	memset(a, 0, sizeof *a);
+	a->rings = (uint8_t)(self->rings > peer->rings ? self->rings : peer->rings);
+	for (unsigned ring = 0; ring < a->rings; ring++) {
+		copy_address(a->self[ring], self, ring);
+		copy_address(a->peer[ring], peer, ring);
+	}
+}
+
+static void send_attach(struct ma_unit *unit, const struct vt_node *self,
+			const struct vt_node *peer)
+{
+	struct vw_msg msg = {.type = VW_ATTACH};
+	struct vw_attach *a = &msg.u.attach;
+	a->self_node = self->id;
+	a->peer_node = peer->id;
+	a->master = unit->m->self;
+	memcpy(a->self_name, self->name, sizeof a->self_name);
+	memcpy(a->peer_name, peer->name, sizeof a->peer_name);
+	fill_addresses(&a->at, self, peer);
+	unit->at = a->at;
+	ma_worker_send(unit, &msg);
+}
+
+static void send_quorum(struct ma_unit *unit)
+{
+	struct ma_master *m = unit->m;
+	struct vw_msg msg = {
+	    .type = VW_QUORUM,
+	    .u.quorum = {.quorate = m->quorate, .peer_member = ma_is_member(m, unit->peer_node)},
+	};
+	ma_worker_send(unit, &msg);
+}
+
+static void send_group(struct ma_unit *unit, uint64_t member, enum vw_left how)
+{
+	struct vw_msg msg = {.type = VW_GROUP, .u.group = {.member = member, .how = how}};
+	if ((uint32_t)(member >> 32) == unit->peer_node)
+		ma_worker_send(unit, &msg);
+}
+
+static void send_fence(struct ma_unit *unit)
+{
+	struct vw_msg msg = {.type = VW_FENCE};
+	ma_fence_fill(unit, &msg.u.fence);
+	ma_worker_send(unit, &msg);
+}
+
+void ma_attach(struct ma_unit *unit)
+{
+	struct ma_master *m = unit->m;
+	const struct vt_node *self, *peer;
+	if (unit->state != MA_GREETED || !m->ready)
+		return;
+	if (find_hosts(unit, &self, &peer) < 0) {
+		vt_log(VT_ERR, unit->name, "the worker is not attached: %s", unit->trouble);
+		ma_control_refuse(unit, -EINVAL, unit->trouble);
+		return;
+	}
+	unit->state = MA_ATTACHED;
+	unit->trouble[0] = '\0';
+	unit->peer_node = peer->id;
+	memcpy(unit->peer_name, peer->name, sizeof unit->peer_name);
+	send_attach(unit, self, peer);
+	send_quorum(unit);
+	for (unsigned i = 0; i < m->group_size; i++)
+		send_group(unit, m->group[i], VW_JOINED);
+	send_fence(unit);
+	vt_log(VT_INFO, unit->name, "worker attached; the peer is %s (node %u)", peer->name,
+	       peer->id);
+	ma_control_pump(unit);
+}
+
+void ma_attach_all(struct ma_master *m)
+{
+	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
+		ma_attach(unit);
+}
+
+void ma_tell_addresses(struct ma_master *m)
+{
+	const struct vt_node *self = vt_nodes_by_id(&m->nodes, m->self_node);
+	for (struct ma_unit *unit = m->units; self && unit; unit = unit->next) {
+		struct vw_msg msg = {.type = VW_ADDRESSES};
+		const struct vt_node *peer = vt_nodes_by_id(&m->nodes, unit->peer_node);
+		if (unit->state != MA_ATTACHED || !peer)
+			continue;
+		fill_addresses(&msg.u.addresses, self, peer);
+		if (memcmp(&msg.u.addresses, &unit->at, sizeof unit->at) == 0)
+			continue;
+		unit->at = msg.u.addresses;
+		vt_log(VT_NOTICE, unit->name, "addresses have changed: this host %s, %s %s",
+		       unit->at.self[0], peer->name, unit->at.peer[0]);
+		ma_worker_send(unit, &msg);
+	}
+}
+
+void ma_tell_quorum(struct ma_master *m)
+{
+	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
+		if (unit->state == MA_ATTACHED)
+			send_quorum(unit);
+}
+
+void ma_tell_group(struct ma_master *m, uint64_t member, enum vw_left how)
+{
+	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
+		if (unit->state == MA_ATTACHED)
+			send_group(unit, member, how);
+}
+
+void ma_tell_fence(struct ma_master *m)
+{
+	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
+		if (unit->state == MA_ATTACHED)
+			send_fence(unit);
+}
+
+void ma_tell_proof(struct ma_master *m, uint64_t sent_ns)
+{
+	for (struct ma_unit *unit = m->units; unit; unit = unit->next) {
+		struct vw_msg msg = {.type = VW_PROOF};
+		if (unit->state != MA_ATTACHED)
+			continue;
+		msg.u.proof.sent_ns = ma_witness_proof(m, unit, sent_ns);
+		if (msg.u.proof.sent_ns)
+			ma_worker_send(unit, &msg);
+	}
+}
+
+/* For people at the other host: what this host knows of the unit. */
+void ma_send_status(struct ma_unit *unit)
+{
+	struct vg_msg msg = {.kind = VG_STATUS};
+	struct vt_kv *kv = &msg.u.status;
+	if (!unit->m->ready)
+		return;
+	memcpy(msg.unit, unit->name, sizeof msg.unit);
+	vt_kv_init(kv);
+	if (unit->silent) { /* of equal keys the first counts */
+		vt_kv_add(kv, "colour", "%s", vt_colour_names[VT_RED]);
+		vt_kv_add(kv, "text", "%.200s", unit->trouble);
+	}
+	ma_disk_put(unit, kv);
+	ma_ready_put(unit, kv);
+	vt_unprotected_put(&unit->m->unprotected, kv);
+	const char *key, *value;
+	for (size_t pos = 0; unit->has_status && vt_kv_next(&unit->status.kv, &pos, &key, &value);)
+		if (kv->len + strlen(key) + strlen(value) + 2 <= VG_STATUS_MAX)
+			vt_kv_add(kv, key, "%s", value);
+	if (!unit->has_status) {
+		vt_kv_add(kv, "state", "%s", vt_mirror_names[VT_MIRROR_STOP]);
+		vt_kv_add(kv, "colour", "%s", vt_colour_names[VT_RED]);
+	}
+	ma_group_send(unit->m, &msg);
+}

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Tells Pacemaker's attribute manager the units' values, the newest ones only. Its only public
+ * interface is a command for one value. Few of these run at a time, so that many units neither
+ * flood the host nor use up the jobs that a fencing needs. New scores come first, in the order in
+ * which they changed.
+ */
+#include "cluster/master/master.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "cluster/pacemaker/tools.h"
+
+/* It keeps a display out of the CIB for longer than display.c takes to write it there. */
+#define DISPLAY_DELAY "--delay=40s"
+
+enum {
+	COMMANDS_MAX = 4, /* at a time; all but one are kept free for new scores */
+	/* Values may be lost with Pacemaker, and an agent may withdraw a score: they are repeated.
+	 */
+	SCORE_REFRESH_MS = 60000,
+	DISPLAY_REFRESH_MS = 600000,
+	RETRY_MS = 2000, /* doubled with each failure, up to SCORE_REFRESH_MS */
+};
+
+const char *ma_attrd_name(const struct ma_published *p, char out[MA_ATTRIBUTE_MAX])
+{
+	static const char *const prefix[MA_KINDS] = {[MA_SCORE] = "master",
+						     [MA_STATE] = "vmtwin",
+						     [MA_PROGRESS] = "vmtwin.resync",
+						     [MA_LAG] = "vmtwin.lag"};
+	snprintf(out, MA_ATTRIBUTE_MAX, "%.16s-%.127s", prefix[p->kind],
+		 p->kind == MA_SCORE ? p->unit->rsc : p->unit->name);
+	return out;
+}
+
+static void on_due(void *data);
+
+/* Not at once: an event may change the values of all units. */
+static void look_in(struct ma_master *m, unsigned ms)
+{
+	ma_timer(m, &m->attrd.timer, ms, m, on_due);
+}
+
+static void failed(struct ma_master *m, struct ma_published *p, int result)
+{
+	char name[MA_ATTRIBUTE_MAX];
+	if (!m->attrd.failing)
+		vt_log(VT_WARN, p->unit->name,
+		       "the node attribute %s='%s' can't be given to Pacemaker (%s, result %d): "
+		       "trying again",
+		       ma_attrd_name(p, name), p->sent, ATTRD_UPDATER, result);
+	p->retry_ms = p->retry_ms ? 2 * p->retry_ms : RETRY_MS;
+	if (p->retry_ms > SCORE_REFRESH_MS)
+		p->retry_ms = SCORE_REFRESH_MS;
+	if (!p->due_ns)
+		p->due_ns = vt_boottime_in_ms(p->retry_ms);
+}
+
+static void taken(struct ma_master *m, struct ma_published *p)
+{
+	char name[MA_ATTRIBUTE_MAX];
+	if (m->attrd.failing)
+		vt_log(VT_INFO, p->unit->name, "Pacemaker takes values again");
+	vt_log(VT_DEBUG, p->unit->name, "%s is now '%s'", ma_attrd_name(p, name), p->sent);
+	p->retry_ms = 0;
+	if (p->is_new)
+		ma_display_follow(p);
+	if (p->due_ns)
+		return; /* it has changed meanwhile */
+	p->is_new = false;
+	if (p->unit->state != MA_DOWN && (p->kind == MA_SCORE || p->want[0]))
+		p->due_ns =
+		    vt_boottime_in_ms(p->kind == MA_SCORE ? SCORE_REFRESH_MS : DISPLAY_REFRESH_MS);
+}
+
+static void on_done(struct ma_master *m, void *arg, int result)
+{
+	struct ma_published *p = arg;
+	p->running = false;
+	m->attrd.commands--;
+	if (result == 0)
+		taken(m, p);
+	else
+		failed(m, p, result);
+	m->attrd.failing = result != 0;
+	look_in(m, 0);
+}
+
+static void tell(struct ma_master *m, struct ma_published *p)
+{
+	char name[MA_ATTRIBUTE_MAX], update[sizeof p->sent + 16];
+	bool delayed = p->kind != MA_SCORE && p->want[0];
+	memcpy(p->sent, p->want, sizeof p->sent);
+	snprintf(update, sizeof update, "--update%s=%s", delayed ? "-both" : "", p->sent);
+	const char *argv[] = {ATTRD_UPDATER,
+			      "--name",
+			      ma_attrd_name(p, name),
+			      "--node",
+			      m->self_name,
+			      p->sent[0] ? update : "--delete",
+			      delayed ? DISPLAY_DELAY : NULL,
+			      NULL};
+	p->due_ns = 0;
+	p->running = true;
+	m->attrd.commands++;
+	int rc = ma_job_start(m, (char *const *)(uintptr_t)argv, MA_PUBLISH_TIMEOUT_MS, on_done, p);
+	if (rc < 0)
+		on_done(m, p, rc);
+}
+
+/* The value that is due first; NULL: none is. A resource's name comes with its next start. */
+static struct ma_published *earliest(const struct ma_master *m, bool only_new_scores)
+{
+	struct ma_published *first = NULL;
+	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
+		for (struct ma_published *p = unit->published; p < unit->published + MA_KINDS;
+		     p++) {
+			bool score = p->kind == MA_SCORE;
+			if (!p->due_ns || p->running || (score && !unit->rsc[0]) ||
+			    (only_new_scores && !(score && p->is_new)))
+				continue;
+			if (!first || p->due_ns < first->due_ns)
+				first = p;
+		}
+	return first;
+}
+
+static void on_due(void *data)
+{
+	struct ma_master *m = data;
+	m->attrd.timer = 0;
+	while (m->self_name[0] && m->attrd.commands < COMMANDS_MAX) {
+		struct ma_published *p = earliest(m, true);
+		if (m->attrd.commands == 0 && (!p || p->due_ns > vt_boottime_ns()))
+			p = earliest(m, false);
+		if (!p)
+			return;
+		if (p->due_ns > vt_boottime_ns()) {
+			look_in(m, (unsigned)vt_ms_until(p->due_ns) + 1);
+			return;
+		}
+		tell(m, p);
+	}
+}
+
+void ma_attrd_repeat(struct ma_published *p)
+{
+	uint64_t now_ns = vt_boottime_ns();
+	if (!p->unit)
+		return;
+	if (!p->is_new || !p->due_ns || p->due_ns > now_ns) /* else it keeps its place */
+		p->due_ns = now_ns;
+	p->is_new = true;
+	p->retry_ms = 0;
+	look_in(p->unit->m, 0);
+}
+
+void ma_attrd_set(struct ma_unit *unit, enum ma_kind kind, const char *value)
+{
+	struct ma_published *p = &unit->published[kind];
+	if (p->unit && strcmp(p->want, value) == 0)
+		return;
+	p->unit = unit;
+	p->kind = kind;
+	snprintf(p->want, sizeof p->want, "%s", value);
+	ma_attrd_repeat(p);
+}

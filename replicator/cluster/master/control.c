@@ -1,0 +1,399 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The control socket's requests (their meaning: ipc/client.h). A request concerning a unit is held
+ * until the unit's worker is attached, then passed on; its answer, or what happened to the worker,
+ * or its time limit, whichever is first, is the reply.
+ */
+#include "cluster/master/master.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define REPLY_RESERVE_MS 200 /* our answer must be there before the client gives up */
+
+static void reply_to(struct vt_ipcs_conn *conn, int rc, const char *text)
+{
+	struct vt_kv kv;
+	if (!conn)
+		return;
+	vt_kv_init(&kv);
+	vt_kv_add(&kv, "rc", "%d", rc);
+	if (text && *text)
+		vt_kv_add(&kv, "text", "%s", text);
+	vt_ipcs_reply(conn, &kv);
+}
+
+static void remove_request(struct ma_request *request)
+{
+	struct ma_master *m = request->m;
+	struct ma_request **at = &m->requests;
+	while (*at != request)
+		at = &(*at)->next;
+	*at = request->next;
+	m->request_count--;
+	ma_timer_stop(m, &request->timer);
+	free(request);
+}
+
+static void finish(struct ma_request *request, int rc, const char *text)
+{
+	if (rc != 0)
+		vt_log(VT_WARN, request->unit->name, "%s failed: %s", request->cmd, text);
+	reply_to(request->conn, rc, text);
+	remove_request(request);
+}
+
+/* In place of a worker: none is there, or only for a moment none. */
+static void reply_role(struct vt_ipcs_conn *conn, const char *role, bool restarting)
+{
+	struct vt_kv kv;
+	if (!conn)
+		return;
+	vt_kv_init(&kv);
+	vt_kv_add(&kv, "rc", "0");
+	vt_kv_add(&kv, "role", "%s", role);
+	vt_kv_add(&kv, "failed", "0");
+	if (restarting)
+		vt_kv_add(&kv, "restarting", "1");
+	vt_ipcs_reply(conn, &kv);
+}
+
+/* What keeps a request of this unit from being answered, for people. */
+static void explain(const struct ma_unit *unit, char *out, size_t cap)
+{
+	const struct ma_master *m = unit->m;
+	if (unit->trouble[0])
+		snprintf(out, cap, "%s", unit->trouble);
+	else if (!m->ready)
+		snprintf(out, cap, "vmtwind is not in the cluster yet: %.300s", m->waiting);
+	else if (unit->state == MA_ATTACHED)
+		snprintf(out, cap, "the worker (pid %d) does not answer; see %s/%s.log",
+			 (int)unit->pid, VT_LOG_DIR, unit->name);
+	else
+		snprintf(out, cap, "the worker is not ready; see %s/%s.log", VT_LOG_DIR,
+			 unit->name);
+}
+
+static void on_overdue(void *data)
+{
+	struct ma_request *request = data;
+	char why[512], text[768];
+	request->timer = 0;
+	if (strcmp(request->cmd, "monitor") == 0 && request->state == MA_REQ_SENT)
+		ma_unit_silent(request->unit);
+	explain(request->unit, why, sizeof why);
+	snprintf(text, sizeof text, "unit %s: %s took too long: %s", request->unit->name,
+		 request->cmd, why);
+	finish(request, -ETIMEDOUT, text);
+}
+
+static void send_request(struct ma_request *request)
+{
+	struct vw_msg msg = {.type = VW_REQUEST};
+	msg.u.request.id = request->id;
+	msg.u.request.kv = request->kv;
+	request->state = MA_REQ_SENT;
+	ma_worker_send(request->unit, &msg);
+}
+
+static unsigned limit_ms(const char *cmd, const struct vt_kv *kv)
+{
+	long ms = vt_kv_long(kv, "timeout_ms", MA_REQUEST_TIMEOUT_MS);
+	if (ms < 1 || ms > 600000)
+		ms = MA_REQUEST_TIMEOUT_MS;
+	if (strcmp(cmd, "monitor") == 0 && ms > MA_MONITOR_TIMEOUT_MS)
+		ms = MA_MONITOR_TIMEOUT_MS;
+	return (unsigned)(ms > 2 * REPLY_RESERVE_MS ? ms - REPLY_RESERVE_MS : ms);
+}
+
+static void add_request(struct ma_unit *unit, struct vt_ipcs_conn *conn, const char *cmd,
+			const struct vt_kv *kv)
+{
+	struct ma_master *m = unit->m;
+	struct ma_request *r = m->request_count < MA_REQUESTS_MAX ? calloc(1, sizeof *r) : NULL;
+	if (!r) {
+		reply_to(conn, -EBUSY, "vmtwind has too many unanswered requests; try again later");
+		return;
+	}
+	r->m = m;
+	r->unit = unit;
+	r->conn = conn;
+	r->id = ++m->next_request_id;
+	snprintf(r->cmd, sizeof r->cmd, "%s", cmd);
+	r->kv = *kv;
+	struct ma_request **at = &m->requests;
+	while (*at)
+		at = &(*at)->next;
+	*at = r; /* in the order of their coming */
+	m->request_count++;
+	ma_timer(m, &r->timer, limit_ms(cmd, kv), r, on_overdue);
+	if (unit->state == MA_GREETED)
+		ma_attach(unit); /* refused before? perhaps its file was corrected */
+	else
+		ma_control_pump(unit);
+}
+
+/*
+ * A command stops a secondary's worker for a moment and starts it again (vmtwin discard-fork).
+ * Pacemaker is not to notice: a start that comes meanwhile waits for the new worker, and a monitor,
+ * whose time may be shorter than that moment, is answered here. A stop of Pacemaker's own ends
+ * this, and if the command is gone the worker is started when its time is over.
+ */
+static bool is_restarting(const struct ma_unit *unit)
+{
+	for (const struct ma_request *r = unit->m->requests; r; r = r->next)
+		if (r->unit == unit &&
+		    (vt_kv_get(&r->kv, "restart_ms") || vt_kv_get(&r->kv, "restart")))
+			return true; /* the old worker is ending, or the new one starting */
+	return unit->restarting || unit->disk.worker != MA_KEPT;
+}
+
+static void end_restart(struct ma_unit *unit)
+{
+	unit->restarting = false;
+	unit->disk.worker = MA_KEPT;
+	ma_timer_stop(unit->m, &unit->restart_timer);
+}
+
+static void on_restart_overdue(void *data)
+{
+	struct ma_unit *unit = data;
+	struct vt_fail fail = {0};
+	struct vt_kv start;
+	unit->restart_timer = 0;
+	unit->restarting = false;
+	vt_log(VT_WARN, unit->name,
+	       "the command that stopped the unit has not started it again; "
+	       "starting it");
+	if (ma_unit_start(unit, NULL, &fail) < 0) {
+		ma_control_refuse(unit, -EIO, fail.text);
+		return;
+	}
+	vt_kv_init(&start);
+	vt_kv_add(&start, "cmd", "start");
+	vt_kv_add(&start, "restart", "1");
+	add_request(unit, NULL, "start", &start);
+}
+
+static void begin_restart(struct ma_unit *unit, const struct vt_kv *stop)
+{
+	long ms = vt_kv_long(stop, "restart_ms", 0);
+	end_restart(unit);
+	if (ms < 1 || ms > MA_RESTART_MAX_MS)
+		return;
+	unit->restarting = true;
+	ma_timer(unit->m, &unit->restart_timer, (unsigned)ms, unit, on_restart_overdue);
+}
+
+void ma_control_pump(struct ma_unit *unit)
+{
+	if (unit->state != MA_ATTACHED)
+		return;
+	for (struct ma_request *r = unit->m->requests; r; r = r->next)
+		if (r->unit == unit && r->state == MA_REQ_WAITING)
+			send_request(r);
+}
+
+void ma_control_stand_in(struct ma_unit *unit, bool primary)
+{
+	struct ma_request *next;
+	for (struct ma_request *r = unit->m->requests; r; r = next) {
+		next = r->next;
+		if (r->unit != unit || strcmp(r->cmd, "monitor") != 0)
+			continue;
+		reply_role(r->conn, primary ? "primary" : "secondary", is_restarting(unit));
+		remove_request(r);
+	}
+}
+
+void ma_control_reply(struct ma_unit *unit, const struct vw_request *reply)
+{
+	struct ma_request *r = unit->m->requests;
+	while (r && (r->unit != unit || r->id != reply->id || r->state != MA_REQ_SENT))
+		r = r->next;
+	if (!r)
+		return; /* answered already: its time was over */
+	if (strcmp(r->cmd, "stop") == 0 && vt_kv_long(&reply->kv, "rc", -EBADMSG) == 0) {
+		unit->stopping = true;
+		begin_restart(unit, &r->kv);
+		r->state = MA_REQ_ENDING; /* stopped means that the process is gone */
+		return;
+	}
+	if (r->conn)
+		vt_ipcs_reply(r->conn, &reply->kv);
+	remove_request(r);
+}
+
+static void finish_gone(struct ma_request *r, const char *text)
+{
+	char full[768];
+	if (r->state == MA_REQ_ENDING && r->unit->state == MA_DOWN) {
+		finish(r, 0, "");
+		return;
+	}
+	if (r->unit->restarting) {
+		r->state = MA_REQ_WAITING;
+		return;
+	}
+	if (strcmp(r->cmd, "monitor") == 0 && r->unit->state == MA_DOWN) {
+		reply_role(r->conn, "stopped", false);
+		remove_request(r);
+		return;
+	}
+	snprintf(full, sizeof full, "unit %s: %s", r->unit->name,
+		 text[0] ? text : "the worker ended");
+	finish(r, -EPIPE, full);
+}
+
+void ma_control_gone(struct ma_unit *unit, const char *text)
+{
+	struct ma_request *next;
+	for (struct ma_request *r = unit->m->requests; r; r = next) {
+		next = r->next;
+		if (r->unit == unit)
+			finish_gone(r, text);
+	}
+}
+
+void ma_control_refuse(struct ma_unit *unit, int rc, const char *text)
+{
+	struct ma_request *next;
+	char full[768];
+	for (struct ma_request *r = unit->m->requests; r; r = next) {
+		next = r->next;
+		if (r->unit != unit || r->state != MA_REQ_WAITING)
+			continue;
+		snprintf(full, sizeof full, "unit %s: %s", unit->name, text);
+		finish(r, rc, full);
+	}
+}
+
+/* What a command may look like; whether there is such a one, the worker knows. */
+static bool command_ok(const char *cmd)
+{
+	size_t n = strlen(cmd);
+	return n >= 1 && n <= 15 && strspn(cmd, "abcdefghijklmnopqrstuvwxyz-") == n;
+}
+
+/* A unit without a worker. True: the request is answered. */
+static bool answer_down(struct ma_unit *unit, struct vt_ipcs_conn *conn, const char *cmd)
+{
+	char text[256];
+	if (strcmp(cmd, "stop") == 0)
+		end_restart(unit);
+	if (unit->state != MA_DOWN)
+		return false;
+	if (ma_unit_alive(unit)) { /* started by somebody else, or an old one: find out */
+		struct vt_fail fail = {0};
+		if (ma_unit_start(unit, NULL, &fail) == 0)
+			return false;
+		reply_to(conn, -EIO, fail.text);
+		return true;
+	}
+	if (strcmp(cmd, "monitor") == 0 || strcmp(cmd, "stop") == 0) {
+		reply_role(conn, "stopped", false);
+		return true;
+	}
+	snprintf(text, sizeof text, "unit %s is not started on this host", unit->name);
+	reply_to(conn, -ENOENT, text);
+	return true;
+}
+
+/* The other host's own word, which comes even where the two workers may not say hello (no fencer, a
+ * fence pending): what runs there is not overruled by mistake. */
+static bool peer_has_vm(const struct ma_unit *unit)
+{
+	const char *role = unit->has_peer_status ? vt_kv_get(&unit->peer_status, "role") : NULL;
+	return role && strcmp(role, "primary") == 0;
+}
+
+/* The requests that need no worker. False: it is none of them. */
+static bool answer_own(struct ma_master *m, struct vt_ipcs_conn *conn, const char *cmd,
+		       const struct vt_kv *kv)
+{
+	struct vt_kv reply;
+	if (strcmp(cmd, "status") == 0)
+		ma_status_reply(m, kv, &reply);
+	else if (strcmp(cmd, "node") == 0)
+		ma_node_reply(m, kv, &reply);
+	else if (!ma_fencing_request(m, cmd, kv, &reply))
+		return false;
+	vt_ipcs_reply(conn, &reply);
+	return true;
+}
+
+static void on_request(void *ctx, struct vt_ipcs_conn *conn, const struct vt_kv *kv)
+{
+	struct ma_master *m = ctx;
+	struct vt_fail fail = {0};
+	const char *cmd = vt_kv_get(kv, "cmd");
+	const char *name = vt_kv_get(kv, "unit");
+	if (cmd && answer_own(m, conn, cmd, kv))
+		return;
+	if (!cmd || !command_ok(cmd)) {
+		reply_to(conn, -EINVAL,
+			 "vmtwind does not know this request; are the agents or the "
+			 "command of another version than the daemon?");
+		return;
+	}
+	if (!name || !vt_unit_name_ok(name)) {
+		reply_to(conn, -EINVAL,
+			 "the request names no unit, or one that can't exist: unit "
+			 "names are made of a-z, 0-9, '.', '_' and '-'");
+		return;
+	}
+	struct ma_unit *unit = ma_unit_get(m, name);
+	if (!unit) {
+		reply_to(conn, -ENOSPC, "vmtwind has too many units");
+		return;
+	}
+	if (m->end.under_way && strcmp(cmd, "start") == 0) {
+		reply_to(conn, -ECANCELED,
+			 "this host is ending itself: it was ordered to, or its lease is over");
+		return;
+	}
+	if (strcmp(cmd, "monitor") == 0 && is_restarting(unit)) {
+		reply_role(conn, "secondary", true);
+		return;
+	}
+	if (strcmp(cmd, "start") == 0 && vt_kv_get(kv, "restart")) {
+		if (!unit->restarting) {
+			reply_to(conn, -ECANCELED,
+				 "the unit was stopped or started by somebody else meanwhile");
+			return;
+		}
+		end_restart(unit);
+	}
+	if (strcmp(cmd, "start") == 0 && !unit->restarting) {
+		int rc = ma_unit_start(unit, vt_kv_get(kv, "rsc"), &fail);
+		if (rc < 0) {
+			reply_to(conn, rc, fail.text);
+			return;
+		}
+	} else if (strcmp(cmd, "start") != 0 && answer_down(unit, conn, cmd)) {
+		return;
+	}
+	if (strcmp(cmd, "force") == 0 && peer_has_vm(unit)) {
+		snprintf(fail.text, sizeof fail.text, "unit %s: %s has the VM: stop it there first",
+			 name, unit->peer_name);
+		reply_to(conn, -EBUSY, fail.text);
+		return;
+	}
+	add_request(unit, conn, cmd, kv);
+}
+
+static void on_closed(void *ctx, struct vt_ipcs_conn *conn)
+{
+	struct ma_master *m = ctx;
+	for (struct ma_request *r = m->requests; r; r = r->next)
+		if (r->conn == conn)
+			r->conn = NULL;
+}
+
+int ma_control_open(struct ma_master *m, struct vt_fail *fail)
+{
+	static const struct vt_ipcs_ops ops = {.request = on_request, .closed = on_closed};
+	return vt_ipcs_open(&m->ipcs, m->run_dir, &ops, m, fail);
+}

@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cluster/master/master.h"
+
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/ioctl.h>
+
+#include <linux/sockios.h>
+
+#include "base/conf/conffile.h"
+#include "base/os/pidfd.h"
+#include "base/os/spawn.h"
+#include "base/report/disk.h"
+#include "base/report/states.h"
+#include "base/text/shell.h"
+#include "protocol/wire/coremsg.h"
+
+#define TICK_MS 500
+#define MOVE_MS ((VT_MOVE_OWN_S + 300) * 1000)
+#define MOVE_AGAIN_MS 600000
+
+static long seconds_since(uint64_t ns)
+{
+	return ns ? (long)((vt_boottime_ns() - ns) / (1000 * VT_NS_PER_MS)) : 0;
+}
+
+static long told(const struct ma_unit *unit, const char *key)
+{
+	return unit->has_status ? vt_kv_long(&unit->status.kv, key, 0) : 0;
+}
+
+static bool has_role(const struct ma_unit *unit, const char *role)
+{
+	const char *its = unit->has_status ? vt_kv_get(&unit->status.kv, "role") : NULL;
+	return its && strcmp(its, role) == 0;
+}
+
+/* ---- a worker that is blocked ---- */
+
+/* As in proc(5); 0: not known. */
+static char process_state(pid_t pid)
+{
+	char path[40], text[1024];
+	snprintf(path, sizeof path, "/proc/%d/stat", (int)pid);
+	const char *name_end =
+	    vt_conf_read(path, text, sizeof text, NULL) == 0 ? strrchr(text, ')') : NULL;
+	return (char)(name_end && name_end[1] ? name_end[2] : 0);
+}
+
+/* It takes no messages, and waits in the kernel. After minutes of that it is detached. A worker of
+ * an older release does not tell how long it would wait. */
+static bool is_blocked(const struct ma_unit *unit)
+{
+	int unread = 1;
+	if (unit->state == MA_ATTACHED)
+		ioctl(unit->fd, SIOCOUTQ, &unread);
+	return unread > 0 && unit->has_status && vt_kv_get(&unit->status.kv, "disk-limit_s") &&
+	       process_state(unit->pid) == 'D';
+}
+
+static long limit_s(const struct ma_unit *unit)
+{
+	return ma_is_member(unit->m, unit->peer_node) ? told(unit, "disk-limit_s") : 0;
+}
+
+static void follow_wait(struct ma_unit *unit)
+{
+	struct ma_disk *d = &unit->disk;
+	d->blocked_ns = !is_blocked(unit) ? 0 : d->blocked_ns ? d->blocked_ns : vt_boottime_ns();
+	long wait_s = d->worker == MA_KEPT
+			  ? told(unit, "disk-silent_s") + seconds_since(d->blocked_ns)
+			  : seconds_since(d->silent_ns);
+	if (seconds_since(d->blocked_ns) > 0 && (!limit_s(unit) || wait_s < limit_s(unit)))
+		ma_control_stand_in(unit, has_role(unit, "primary"));
+	wait_s -= wait_s % VT_DISK_STALL_S;
+	if (wait_s == d->wait_s)
+		return;
+	if (!wait_s || !d->wait_s)
+		vt_log(VT_WARN, unit->name, "the disk with %s %s", unit->conf.store,
+		       wait_s ? "does not answer" : "is no longer waited for");
+	d->wait_s = wait_s;
+	ma_send_status(unit);
+}
+
+/* ---- a secondary that cannot step back ---- */
+
+/* With SIGKILL pending it runs no further instruction, although its end waits for the disk. */
+static void on_consent_overdue(void *data)
+{
+	struct ma_unit *unit = data;
+	char state = process_state(unit->pid);
+	unit->disk.consent_timer = 0;
+	if (unit->state != MA_ATTACHED || !has_role(unit, "secondary") || unit->vm_since ||
+	    unit->stopping || (state != 'D' && state != 'S' && state != 'R') ||
+	    vt_pidfd_signal(unit->pidfd, SIGKILL) != 0)
+		return;
+	vt_log(VT_WARN, unit->name,
+	       "the disk does not record in time that this copy is left behind. The worker is "
+	       "ended "
+	       "instead, so that %s can go on, and is started again when the disk answers",
+	       unit->peer_name);
+	unit->disk.worker = MA_DISMISSED;
+	unit->disk.silent_ns = vt_boottime_ns() - (uint64_t)unit->disk.wait_s * 1000 * VT_NS_PER_MS;
+	ma_control_stand_in(unit, false);
+	ma_unit_killed(unit);
+}
+
+void ma_disk_overhear(struct ma_unit *unit, const struct vw_cpg *cpg, bool own)
+{
+	struct vc_msg msg;
+	if (vx_decode(&msg, cpg->payload, cpg->len) < 0)
+		return;
+	if (own && (msg.type == VC_M_OUTDATED || msg.type == VC_M_REFUSED))
+		ma_timer_stop(unit->m, &unit->disk.consent_timer);
+	else if (!own && msg.type == VC_M_OUTDATE && !unit->disk.consent_timer)
+		ma_timer(unit->m, &unit->disk.consent_timer, unit->conf.outdate_timeout_ms * 2 / 3,
+			 unit, on_consent_overdue);
+}
+
+/* If the new worker fails, Pacemaker hears of it. */
+static void recall(struct ma_unit *unit)
+{
+	struct ma_disk *d = &unit->disk;
+	if (d->worker == MA_DISMISSED && unit->state == MA_DOWN && !unit->m->end.under_way) {
+		d->worker = MA_RECALLED;
+		ma_unit_start(unit, NULL, &(struct vt_fail){0});
+	} else if (unit->has_status || unit->state == MA_DOWN) {
+		d->worker = MA_KEPT;
+	}
+}
+
+/* ---- bad sectors ---- */
+
+static void count_sectors(struct ma_master *m)
+{
+	struct ma_disks *all = &m->disks;
+	long count = seconds_since(all->bad_ns) > VT_DISK_MEMORY_S ? 0 : all->bad_sectors;
+	for (struct ma_unit *unit = m->units; unit; unit = unit->next) {
+		long errors = told(unit, "disk-errors");
+		if (errors > unit->disk.errors) {
+			count += errors - unit->disk.errors;
+			all->bad_ns = vt_boottime_ns();
+		}
+		unit->disk.errors = errors;
+	}
+	if (count == all->bad_sectors)
+		return;
+	all->bad_sectors = count;
+	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
+		if (unit->has_status) {
+			ma_publish(unit);
+			ma_send_status(unit);
+		}
+}
+
+static void on_moved(struct ma_master *m, void *arg, int result)
+{
+	struct ma_unit *unit = arg;
+	m->disks.moving = false;
+	unit->disk.move_ns = vt_boottime_in_ms(MOVE_AGAIN_MS);
+	if (result != 0)
+		vt_log(VT_ERR, unit->name,
+		       "the VM stays on its failing disk for now; see above why");
+}
+
+/* The command refuses if the guest would be restarted, or the other host is no better. */
+static void leave_if_failing(struct ma_unit *unit)
+{
+	struct ma_master *m = unit->m;
+	if (m->disks.bad_sectors < VT_DISK_FAILING || m->disks.moving || !unit->vm_since ||
+	    !limit_s(unit) || vt_boottime_ns() < unit->disk.move_ns)
+		return;
+	vt_log(VT_WARN, unit->name, "this host's disk keeps losing sectors: moving the VM to %s",
+	       unit->peer_name);
+	const char *const *argv = ARGV(VMTWIN, "move", unit->name, unit->peer_name, "--live");
+	m->disks.moving = true;
+	int rc = ma_job_start(m, (char *const *)argv, MOVE_MS, on_moved, unit);
+	if (rc < 0)
+		on_moved(m, unit, rc);
+}
+
+void ma_disk_judge(const struct ma_master *m, struct vt_ready *ready)
+{
+	if (m->disks.bad_sectors >= VT_DISK_FAILING)
+		vt_ready_note(ready, VT_READY_NO, VT_READY_HOST,
+			      VT_SHELL("vmtwin", "standby", m->self_name),
+			      "the disk of %s keeps losing sectors, and must be replaced",
+			      m->self_name);
+}
+
+/* ---- all of it ---- */
+
+void ma_disk_put(const struct ma_unit *unit, struct vt_kv *kv)
+{
+	char so[80] = "the VM waits for it, because no other host could take over";
+	vt_kv_add(kv, "bad_sectors", "%ld", unit->m->disks.bad_sectors);
+	if (!unit->disk.wait_s)
+		return;
+	if (limit_s(unit))
+		snprintf(so, sizeof so, "after %ld s the VM is restarted on the other host",
+			 limit_s(unit));
+	vt_kv_add(kv, "disk_wait_s", "%ld", unit->disk.wait_s);
+	if (unit->has_status && vt_colour_of(vt_kv_get(&unit->status.kv, "colour")) == VT_GREEN)
+		vt_kv_add(kv, "colour", "%s", vt_colour_names[VT_ORANGE]);
+	vt_kv_add(kv, "text", "its disk has not answered for %ld s; %s", unit->disk.wait_s,
+		  has_role(unit, "primary") ? so : "this copy catches up afterwards");
+}
+
+static void on_tick(void *data)
+{
+	struct ma_master *m = data;
+	m->disks.timer = 0;
+	m->disks.stall = false;
+	count_sectors(m);
+	for (struct ma_unit *unit = m->units; unit; unit = unit->next) {
+		recall(unit);
+		follow_wait(unit);
+		leave_if_failing(unit);
+		m->disks.stall |= unit->disk.wait_s || unit->disk.blocked_ns;
+	}
+	ma_disk_start(m);
+}
+
+void ma_disk_start(struct ma_master *m)
+{
+	ma_timer(m, &m->disks.timer, TICK_MS, m, on_tick);
+}

@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Brings the attributes that are only for people into the CIB, where crm_mon reads them. The
+ * attribute manager would write each one alone, and each write aborts Pacemaker's transition. So it
+ * is told to wait (attrd.c), and they are written from here, all in one change, when Pacemaker is
+ * at rest. They get the manager's own ids, so its later writes change nothing. Those also make up
+ * for whatever fails here.
+ */
+#include "cluster/master/master.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/pacemaker/tools.h"
+
+enum {
+	LOOK_MS = 500,
+	BUSY_MS = 2000, /* Pacemaker is not asked for so long after a new score, or after its no */
+	LATEST_MS = 30000, /* then they are written although Pacemaker is busy */
+};
+
+static void on_due(void *data);
+
+static void look_in(struct ma_master *m, unsigned ms)
+{
+	ma_timer(m, &m->display.timer, ms, m, on_due);
+}
+
+/* Prints the unwritten values as elements, or the deleted ones as conditions. False: it has none.
+ */
+static bool take_unwritten(struct ma_master *m, bool deleted, FILE *out)
+{
+	char name[MA_ATTRIBUTE_MAX];
+	bool any = false;
+	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
+		for (struct ma_published *p = unit->published; p < unit->published + MA_KINDS;
+		     p++) {
+			if (!p->unwritten || deleted != !p->sent[0])
+				continue;
+			ma_attrd_name(p, name);
+			if (deleted)
+				fprintf(out, "%s@name='%s'", any ? " or " : "", name);
+			else
+				fprintf(out,
+					"<nvpair id=\"status-%u-%s\" name=\"%s\" value=\"%s\"/>",
+					m->self_node, name, name, p->sent);
+			p->unwritten = false;
+			any = true;
+		}
+	return any;
+}
+
+static void on_written(struct ma_master *m, void *arg, int result)
+{
+	(void)m;
+	(void)arg;
+	vt_log(VT_DEBUG, NULL, "%s has written node attributes, with result %d", CIBADMIN, result);
+}
+
+static void write_together(struct ma_master *m, bool deleted)
+{
+	char *text = NULL;
+	size_t size;
+	FILE *out = open_memstream(&text, &size);
+	if (!out)
+		return;
+	if (deleted)
+		fprintf(out, "//instance_attributes[@id='status-%u']/nvpair[", m->self_node);
+	else
+		fprintf(out,
+			"<node_state id=\"%u\"><transient_attributes id=\"%u\">"
+			"<instance_attributes id=\"status-%u\">",
+			m->self_node, m->self_node, m->self_node);
+	bool any = take_unwritten(m, deleted, out);
+	fputs(deleted ? "]" : "</instance_attributes></transient_attributes></node_state>", out);
+	if (fclose(out) == 0 && any) {
+		const char *modify[] = {CIBADMIN,     "--modify", "--scope=status",
+					"--xml-text", text,	  NULL};
+		const char *erase[] = {CIBADMIN, "--delete-all", "--force", "--xpath", text, NULL};
+		ma_job_ask(m, (char *const *)(uintptr_t)(deleted ? erase : modify),
+			   MA_PUBLISH_TIMEOUT_MS, on_written, NULL);
+	}
+	free(text);
+}
+
+static void write_all(struct ma_master *m)
+{
+	m->display.latest_ns = 0;
+	write_together(m, false);
+	write_together(m, true);
+	ma_publish_held(m);
+}
+
+/* Only the DC knows. It is found by asking the nodes in turn. */
+static void on_controller(struct ma_master *m, void *arg, int result)
+{
+	char state[1024] = "";
+	(void)arg;
+	if (result == 0)
+		ma_run_read(m, "rest", state, sizeof state);
+	ma_run_remove(m, "rest");
+	bool other = strstr(state, "S_NOT_DC");
+	m->display.turn += other || result != 0;
+	if (strstr(state, "S_IDLE"))
+		write_all(m);
+	else
+		look_in(m, other ? LOOK_MS : BUSY_MS);
+}
+
+/* False: it can't be asked now. */
+static bool ask_controller(struct ma_master *m)
+{
+	char output[VT_PATH_MAX];
+	snprintf(output, sizeof output, "--output-to=%s/vmtwind.rest", m->run_dir);
+	for (unsigned i = 0; i < m->nodes.count; i++, m->display.turn++) {
+		const struct vt_node *node = &m->nodes.node[m->display.turn % m->nodes.count];
+		const char *argv[] = {CRMADMIN, "--status", node->name, output, NULL};
+		if (ma_is_member(m, node->id))
+			return ma_job_ask(m, (char *const *)(uintptr_t)argv, BUSY_MS, on_controller,
+					  NULL) == 0;
+	}
+	return false;
+}
+
+static void on_due(void *data)
+{
+	struct ma_master *m = data;
+	bool busy = m->attrd.commands > 0 || vt_boottime_ns() < m->display.busy_ns;
+	m->display.timer = 0;
+	if (vt_boottime_ns() >= m->display.latest_ns)
+		write_all(m);
+	else if (busy || !ask_controller(m))
+		look_in(m, LOOK_MS);
+}
+
+void ma_display_await_rest(struct ma_master *m)
+{
+	if (m->display.latest_ns)
+		return;
+	m->display.latest_ns = vt_boottime_in_ms(LATEST_MS);
+	look_in(m, LOOK_MS);
+}
+
+void ma_display_follow(struct ma_published *p)
+{
+	if (p->kind == MA_SCORE) {
+		p->unit->m->display.busy_ns = vt_boottime_in_ms(BUSY_MS);
+		return;
+	}
+	p->unwritten = true;
+	ma_display_await_rest(p->unit->m);
+}

@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The cluster's nodes as the helper tells them (tell_nodes.c), and their changes while units run: a
+ * new address, a new name. Nothing is restarted for them.
+ */
+#include "cluster/master/master.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/utsname.h>
+
+static void on_start_due(void *data);
+
+static void own_name(char *out, size_t cap)
+{
+	struct utsname host;
+	snprintf(out, cap, "%s", uname(&host) == 0 ? host.nodename : "");
+}
+
+/* What is known of a node goes with it when its place in the list changes. */
+static void keep_places(struct ma_master *m, const struct vt_nodes *now)
+{
+	static struct ma_seen seen[VT_NODES_MAX];
+	uint64_t heard_ns[VT_NODES_MAX] = {0}, odd_ns[VT_NODES_MAX] = {0};
+	memset(seen, 0, sizeof seen);
+	for (unsigned i = 0; i < now->count; i++) {
+		const struct vt_node *old = vt_nodes_by_id(&m->nodes, now->node[i].id);
+		if (!old)
+			continue;
+		seen[i] = m->seen[old - m->nodes.node];
+		heard_ns[i] = m->heard_ns[old - m->nodes.node];
+		odd_ns[i] = m->odd_ns[old - m->nodes.node];
+	}
+	memcpy(m->seen, seen, sizeof m->seen);
+	memcpy(m->heard_ns, heard_ns, sizeof m->heard_ns);
+	memcpy(m->odd_ns, odd_ns, sizeof m->odd_ns);
+}
+
+/* A node that corosync.conf gives no name keeps the one it was called by. */
+static void keep_names(const struct vt_nodes *before, struct vt_nodes *now)
+{
+	for (unsigned i = 0; i < now->count; i++) {
+		const struct vt_node *old = vt_nodes_by_id(before, now->node[i].id);
+		if (old && !now->node[i].name[0])
+			memcpy(now->node[i].name, old->name, sizeof old->name);
+	}
+}
+
+bool ma_corosync_answers(const struct ma_master *m)
+{
+	return m->teller.told_ns &&
+	       vt_boottime_ns() - m->teller.told_ns < MA_COROSYNC_SILENCE_MS * VT_NS_PER_MS;
+}
+
+int ma_nodes_take(struct ma_master *m, struct vt_fail *fail)
+{
+	if (m->teller.told.count == 0)
+		return vt_fail(fail, -EAGAIN, "%s",
+			       m->teller.told.trouble[0]
+				   ? m->teller.told.trouble
+				   : "corosync does not answer yet: has it formed a ring? See "
+				     "corosync-cfgtool -s");
+	if (!ma_corosync_answers(m))
+		return vt_fail(fail, -EAGAIN,
+			       "corosync does not answer: has it formed a ring? See "
+			       "corosync-cfgtool -s");
+	m->nodes = m->teller.told;
+	return 0;
+}
+
+int ma_nodes_own(struct ma_master *m, struct vt_fail *fail)
+{
+	char own[VT_HOST_NAME_MAX + 1];
+	own_name(own, sizeof own);
+	vt_nodes_call(&m->nodes, m->self_node, own, "");
+	const struct vt_node *node = vt_nodes_by_id(&m->nodes, m->self_node);
+	if (!node)
+		return vt_fail(fail, -EINVAL,
+			       "this host's node id %u is not in corosync's nodelist",
+			       m->self_node);
+	memcpy(m->self_name, node->name, sizeof m->self_name);
+	return 0;
+}
+
+const struct vt_node *ma_nodes_peer(struct ma_master *m, const char *name)
+{
+	return vt_nodes_call(&m->nodes, m->self_node, m->self_name, name);
+}
+
+static void follow(struct ma_master *m)
+{
+	static struct vt_nodes now; /* large */
+	struct vt_fail fail = {0};
+	now = m->teller.told;
+	if (!vt_nodes_by_id(&now, m->self_node)) {
+		vt_log(VT_WARN, NULL,
+		       "this host (node %u) is no longer in corosync's nodelist; going on with the "
+		       "one before",
+		       m->self_node);
+		return;
+	}
+	keep_names(&m->nodes, &now);
+	keep_places(m, &now);
+	m->nodes = now;
+	ma_nodes_own(m, &fail);
+	ma_fencing_quorum(m);
+	ma_witness_check(m);
+	ma_tell_addresses(m);
+	ma_attach_all(m); /* refused before? perhaps its hosts have names now */
+}
+
+static void on_overdue(void *data)
+{
+	struct ma_master *m = data;
+	m->teller.timer = 0;
+	if (!m->teller.silent)
+		vt_log(VT_WARN, NULL,
+		       "corosync has not answered for %d s: it answers nobody while it has no ring "
+		       "(corosync-cfgtool -s; is the MTU the same on the whole way?). Asking again "
+		       "all the time",
+		       MA_TELLER_SILENCE_MS / 1000);
+	m->teller.silent = true;
+	ma_helper_kill(&m->teller.helper); /* goes on in ma_nodes_child_ended */
+}
+
+static int32_t on_packet(int32_t fd, int32_t events, void *data)
+{
+	static char packet[VT_NODES_PACKET_MAX];
+	static struct vt_nodes told;
+	struct ma_master *m = data;
+	(void)fd;
+	(void)events;
+	ssize_t n = ma_helper_receive(m, &m->teller.helper, packet, sizeof packet);
+	if (n <= 0 || vt_nodes_decode(&told, packet, (size_t)n) < 0)
+		return 0;
+	ma_timer(m, &m->teller.timer, MA_TELLER_SILENCE_MS, m, on_overdue);
+	if (told.count > 0) {
+		if (m->teller.silent)
+			vt_log(VT_NOTICE, NULL, "corosync answers again");
+		m->teller.silent = false;
+		m->teller.told_ns = vt_boottime_ns();
+	}
+	if (told.count == 0 && m->teller.told.count > 0)
+		return 0; /* corosync is away: whoever is connected to it hears that otherwise */
+	bool news = memcmp(&told, &m->teller.told, sizeof told) != 0;
+	m->teller.told = told;
+	if (!news)
+		return 0;
+	if (m->cpg)
+		follow(m);
+	else
+		ma_cluster_try(m);
+	return 0;
+}
+
+static void on_start_due(void *data)
+{
+	static const char *const args[] = {"--tell-nodes", NULL};
+	struct ma_master *m = data;
+	m->teller.timer = 0;
+	if (m->closing)
+		return;
+	int rc = ma_helper_start(m, &m->teller.helper, "/proc/self/exe", args, on_packet);
+	if (rc < 0)
+		vt_log(VT_ERR, NULL, "vmtwind can't start its helper (%s): trying again",
+		       strerror(-rc));
+	ma_timer(m, &m->teller.timer, rc < 0 ? MA_RECONNECT_INTERVAL_MS : MA_TELLER_SILENCE_MS, m,
+		 rc < 0 ? on_start_due : on_overdue);
+}
+
+void ma_nodes_start(struct ma_master *m)
+{
+	on_start_due(m);
+}
+
+void ma_nodes_child_ended(struct ma_master *m)
+{
+	ma_helper_ended(m, &m->teller.helper);
+	if (!m->closing)
+		ma_timer(m, &m->teller.timer, MA_CLUSTER_RETRY_MS, m, on_start_due);
+}
+
+void ma_nodes_stop(struct ma_master *m)
+{
+	ma_helper_kill(&m->teller.helper);
+}

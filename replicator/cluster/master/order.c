@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * start_after: Pacemaker starts VMs in order if it starts them at the same time. After a power cut
+ * copies become usable one by one, and it would start each VM as its copy does. So the first score
+ * of a unit waits a while for those before it.
+ */
+#include "cluster/master/master.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/report/states.h"
+
+#define LOOK_MS 500
+#define BLANKS " \t"
+
+/* Its copy may be promoted here, or has been on the other host. */
+static bool is_ready(const struct ma_unit *unit)
+{
+	const char *state = unit->has_peer_status ? vt_kv_get(&unit->peer_status, "state") : NULL;
+	return (unit->has_status && unit->status.score >= 0) ||
+	       vt_mirror_is_primary(vt_mirror_of(state));
+}
+
+/* One that does not run is waited for only as long as Pacemaker needs to start it. */
+static bool waits_for(const struct ma_unit *unit, const char *name, uint64_t held_ms)
+{
+	const struct ma_unit *first = ma_unit_find(unit->m, name);
+	if (!first || is_ready(first))
+		return false;
+	return held_ms < (first->state == MA_DOWN ? MA_ORDER_START_MS : MA_ORDER_READY_MS);
+}
+
+static void on_look(void *data)
+{
+	struct ma_unit *unit = data;
+	unit->order_timer = 0;
+	if (unit->has_status)
+		ma_publish(unit);
+}
+
+bool ma_order_holds(struct ma_unit *unit)
+{
+	char name[VT_UNIT_NAME_MAX + 1];
+	uint64_t now_ns = vt_boottime_ns(),
+		 held_ms = unit->held_ns ? (now_ns - unit->held_ns) / VT_NS_PER_MS : 0;
+	if (!unit->fresh || !unit->has_conf)
+		return false;
+	for (const char *at = unit->conf.start_after; *at;
+	     at += strcspn(at, BLANKS), at += strspn(at, BLANKS)) {
+		snprintf(name, sizeof name, "%.*s", (int)strcspn(at, BLANKS), at);
+		if (!waits_for(unit, name, held_ms))
+			continue;
+		if (!unit->held_ns)
+			vt_log(VT_INFO, unit->name,
+			       "its copy may be promoted, but start_after names %s: waiting for "
+			       "that one, at most %d s",
+			       name, MA_ORDER_READY_MS / 1000);
+		unit->held_ns = unit->held_ns ? unit->held_ns : now_ns;
+		ma_timer(unit->m, &unit->order_timer, LOOK_MS, unit, on_look);
+		return true;
+	}
+	unit->fresh = false; /* only once: nobody waits again because another one fails later */
+	return false;
+}

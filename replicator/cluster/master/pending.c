@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * When a network is repaired, two of Pacemaker's controllers may write down this host's state at
+ * the same time. If the one that had it fenced is late, "expected to be down" stays in the CIB:
+ * crm_mon shows the host as "pending", nothing is started on it, and nothing ever corrects that.
+ * Its units have one copy then, or cannot take a VM over. So this looks for such a record, often
+ * while a unit is not started here, and puts right one that lasts. If the controller happens to
+ * write it anew, it does not decide anew what runs where, and has to be asked to.
+ */
+#include "cluster/master/master.h"
+
+#include <errno.h>
+#include <stdio.h>
+
+#include "cluster/pacemaker/tools.h"
+
+static void look_again(struct ma_master *m);
+
+/* The record of a host that has joined, although it is expected to be down: not because it is being
+ * shut down, which Pacemaker notes beside it. */
+static int run(struct ma_master *m, bool correct, ma_job_done done)
+{
+	char record[320], text[80];
+	snprintf(record, sizeof record,
+		 "//node_state[@id='%u'][@join='member'][@expected='down']"
+		 "[not(transient_attributes//nvpair[@name='shutdown'][@value!='0'])]",
+		 m->self_node);
+	snprintf(text, sizeof text, "<node_state id=\"%u\" expected=\"member\"/>", m->self_node);
+	const char *query[] = {CIBADMIN, "--query", "--xpath", record, NULL};
+	const char *modify[] = {CIBADMIN, "--modify", "--xpath", record, "--xml-text", text, NULL};
+	if (correct)
+		return ma_job_start(m, (char *const *)(uintptr_t)modify, MA_PUBLISH_TIMEOUT_MS,
+				    done, NULL);
+	return ma_job_ask(m, (char *const *)(uintptr_t)query, MA_PUBLISH_TIMEOUT_MS, done, NULL);
+}
+
+static void on_touched(struct ma_master *m, void *arg, int result)
+{
+	(void)arg;
+	if (result == 0) /* it has been made, or deleted again */
+		m->pending_touch =
+		    m->pending_touch == MA_TOUCH_MAKE ? MA_TOUCH_DELETE : MA_TOUCH_NONE;
+	look_again(m);
+}
+
+/* Pacemaker decides anew what runs where when an attribute of a node changes, not when its record
+ * does. So one is made for a moment. False: there is nothing to do, or it can't be done now. */
+static bool touch(struct ma_master *m)
+{
+	bool make = m->pending_touch == MA_TOUCH_MAKE;
+	const char *argv[] = {ATTRD_UPDATER,
+			      "--name=vmtwin-pending",
+			      make ? "--update=corrected" : "--delete",
+			      "--node",
+			      m->self_name,
+			      NULL};
+	return m->pending_touch != MA_TOUCH_NONE &&
+	       ma_job_start(m, (char *const *)(uintptr_t)argv, MA_PUBLISH_TIMEOUT_MS, on_touched,
+			    NULL) == 0;
+}
+
+static void on_corrected(struct ma_master *m, void *arg, int result)
+{
+	(void)arg;
+	m->pending_looks = result == 0 ? 0 : 1; /* if it is gone by now, the next look tells */
+	if (result == 0) {
+		vt_log(VT_WARN, NULL,
+		       "Pacemaker kept this host in the state 'pending' after the network was "
+		       "repaired, and would start nothing here. Its record is corrected; what is "
+		       "due starts by itself");
+		m->pending_touch = MA_TOUCH_MAKE;
+		if (touch(m))
+			return;
+	} else if (++m->pending_failures % MA_PENDING_FAILURES == 0) {
+		/* not at once: Pacemaker may have corrected it in the meantime */
+		vt_log(VT_ERR, NULL,
+		       "Pacemaker keeps this host in the state 'pending' and starts nothing here. "
+		       "Correcting that failed (%s, result %d). Run `systemctl restart pacemaker` "
+		       "on this host",
+		       CIBADMIN, result);
+	}
+	look_again(m);
+}
+
+static void on_looked(struct ma_master *m, void *arg, int result)
+{
+	(void)arg;
+	if (result != 0 && m->pending_looks > 0) {
+		vt_log(VT_NOTICE, NULL,
+		       "Pacemaker had this host in the state 'pending' for a while; it is asked to "
+		       "start what is due here");
+		m->pending_touch = MA_TOUCH_MAKE;
+	}
+	m->pending_looks = result == 0 ? m->pending_looks + 1 : 0;
+	if (result != 0)
+		m->pending_failures = 0;
+	if (m->pending_looks < MA_PENDING_LOOKS || run(m, true, on_corrected) < 0)
+		look_again(m);
+}
+
+static bool a_unit_is_down(const struct ma_master *m)
+{
+	for (const struct ma_unit *unit = m->units; unit; unit = unit->next)
+		if (unit->state == MA_DOWN)
+			return true;
+	return false;
+}
+
+/* Mirrors that outlived the fencing by lease give no sign of it. */
+static bool look_is_due(struct ma_master *m)
+{
+	return m->units && (a_unit_is_down(m) || m->pending_looks > 0 ||
+			    ++m->pending_intervals % MA_PENDING_SELDOM == 0);
+}
+
+static void on_due(void *data)
+{
+	struct ma_master *m = data;
+	m->pending_timer = 0;
+	if (touch(m))
+		return;
+	/* alone in the cluster, this host is its only controller */
+	if (!m->ready || !m->quorate || m->member_nodes < 2 || !look_is_due(m)) {
+		m->pending_looks = 0;
+		look_again(m);
+	} else if (run(m, false, on_looked) < 0) {
+		look_again(m);
+	}
+}
+
+static void look_again(struct ma_master *m)
+{
+	ma_timer(m, &m->pending_timer, MA_PENDING_INTERVAL_MS, m, on_due);
+}
+
+void ma_pending_start(struct ma_master *m)
+{
+	look_again(m);
+}

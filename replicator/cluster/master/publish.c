@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * What Pacemaker and its users see of a unit: the promotion score of the resource and the node
+ * attributes vmtwin-UNIT (its state), while this host is resynchronised vmtwin.resync-UNIT, and
+ * while the other one is behind (mode async) vmtwin.lag-UNIT.
+ */
+#include "cluster/master/ready.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/report/states.h"
+
+static bool is_uptodate(const struct vt_kv *kv)
+{
+	return vt_kv_long(kv, "uptodate", 0) == 1;
+}
+
+/* How far this host's copy is: its source, the other host, knows. */
+static struct vt_progress progress_of(const struct vt_kv *source)
+{
+	return (struct vt_progress){
+	    .percent = vt_kv_long(source, "progress", -1),
+	    .eta_s = vt_kv_long(source, "eta_s", -1),
+	    .total_bytes = (uint64_t)vt_kv_long(source, "total_bytes", 0),
+	    .done_bytes = (uint64_t)vt_kv_long(source, "done_bytes", 0),
+	    .bytes_per_s = (uint64_t)vt_kv_long(source, "bytes_per_s", 0),
+	};
+}
+
+/* In steps, because Pacemaker calculates anew after each change of an attribute. */
+static void publish_progress(struct ma_unit *unit)
+{
+	char text[MA_VALUE_MAX];
+	bool shown = unit->published[MA_PROGRESS].want[0];
+	bool behind = unit->has_status && !is_uptodate(&unit->status.kv);
+	const struct vt_progress now =
+	    behind && unit->has_peer_status ? progress_of(&unit->peer_status) : VT_PROGRESS_NONE;
+	uint64_t now_ns = vt_boottime_ns();
+	if (!vt_progress_runs(&now)) {
+		if (shown)
+			ma_attrd_set(unit, MA_PROGRESS, "");
+		return;
+	}
+	if (shown && !vt_progress_is_news(&now, &unit->progress_shown, now_ns - unit->progress_ns))
+		return;
+	unit->progress_shown = now;
+	unit->progress_ns = now_ns;
+	vt_progress_text(&now, text);
+	ma_attrd_set(unit, MA_PROGRESS, text);
+}
+
+/* Also in steps: 1, 2, 4 s and so on. */
+static void publish_lag(struct ma_unit *unit)
+{
+	char text[MA_VALUE_MAX] = "";
+	long s = unit->has_status ? vt_kv_long(&unit->status.kv, "lag_s", -1) : -1, step = 1;
+	while (2 * step <= s)
+		step *= 2;
+	if (s > 0)
+		snprintf(text, sizeof text, "%lds", step);
+	/* Without a lag too: an earlier vmtwind may have left one. */
+	if (s >= 0 || unit->published[MA_LAG].want[0])
+		ma_attrd_set(unit, MA_LAG, text);
+}
+
+static void publish_state(struct ma_unit *unit)
+{
+	char text[MA_VALUE_MAX];
+	snprintf(text, sizeof text, "%s %s", vt_mirror_names[VT_MIRROR_STOP],
+		 vt_colour_names[VT_RED]);
+	if (unit->has_status) {
+		const struct vt_kv *kv = &unit->status.kv;
+		const char *state = vt_kv_get(kv, "state");
+		const char *colour =
+		    ma_ready_lacks(unit) ? vt_colour_names[VT_ORANGE] : vt_kv_get(kv, "colour");
+		snprintf(text, sizeof text, "%.31s %.31s %s",
+			 state ? state : vt_mirror_names[VT_MIRROR_WAIT],
+			 colour && !unit->silent ? colour : vt_colour_names[VT_RED],
+			 is_uptodate(kv) ? "uptodate" : "not uptodate");
+	}
+	ma_attrd_set(unit, MA_STATE, text);
+}
+
+/*
+ * A promotion raises the score, which would abort the transition of a takeover once for each VM.
+ * While the other host is not in the cluster, the higher score decides nothing.
+ */
+static bool score_can_wait(const struct ma_unit *unit)
+{
+	const char *before = unit->published[MA_SCORE].want;
+	const char *role = vt_kv_get(&unit->status.kv, "role");
+	return before[0] && unit->status.score > strtol(before, NULL, 10) && role &&
+	       strcmp(role, "primary") == 0 && unit->peer_node &&
+	       !ma_is_member(unit->m, unit->peer_node);
+}
+
+static void publish_score(struct ma_unit *unit, bool may_hold)
+{
+	char text[MA_VALUE_MAX] = "";
+	if (unit->has_status && unit->status.score >= 0 && !ma_order_holds(unit))
+		snprintf(text, sizeof text, "%d", unit->status.score);
+	unit->score_held = may_hold && text[0] && score_can_wait(unit);
+	if (unit->score_held)
+		ma_display_await_rest(unit->m);
+	else
+		ma_attrd_set(unit, MA_SCORE, text);
+}
+
+void ma_publish(struct ma_unit *unit)
+{
+	ma_ready_look(unit);
+	publish_score(unit, true);
+	publish_state(unit);
+	publish_progress(unit);
+	publish_lag(unit);
+}
+
+void ma_publish_held(struct ma_master *m)
+{
+	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
+		if (unit->score_held)
+			publish_score(unit, false);
+}
+
+void ma_publish_all(struct ma_master *m)
+{
+	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
+		for (unsigned kind = 0; kind < MA_KINDS; kind++)
+			ma_attrd_repeat(&unit->published[kind]);
+}

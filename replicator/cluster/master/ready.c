@@ -1,0 +1,338 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cluster/master/ready.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+
+#include "base/report/states.h"
+#include "base/conf/digest.h"
+#include "base/report/conditions.h"
+#include "base/report/moving.h"
+#include "base/report/ready.h"
+#include "base/report/stopping.h"
+#include "base/report/story.h"
+#include "base/unit_paths.h"
+
+#define TICK_MS 500
+#define RESTART_MS 2000
+/* It speaks every minute, and gives each of its two parts half a minute. */
+#define SILENCE_MS 130000
+#define FIRST_MS 60000 /* for the verdict on a unit; then its lack is logged */
+
+/* A request to judge now. The numbers of rounds only grow. */
+struct request {
+	long number; /* as the host that asks counts them */
+	long round;  /* of the judge, that answers it */
+};
+
+struct entry {
+	const struct ma_unit *unit;
+	char state[16];	 /* of the mirror while that is green, else "" */
+	long round;	 /* that the verdict is from */
+	long valid_from; /* a verdict of an earlier round is of another state */
+	uint64_t since_ns;
+	struct vt_ready verdict;
+	char users[512];
+	char file[VT_DIGEST_MAX]; /* the digest of the unit's file; "": not known */
+	struct request own, peers;
+	long stop_s;
+	struct vt_conditions conditions;
+	struct vt_progress memory; /* of a VM that moves away live */
+	struct vt_ready logged[2]; /* of this host, of the other one */
+};
+
+struct ma_readiness {
+	struct ma_helper judge;
+	long round, sent_round;
+	bool hurry, users; /* of the round that is to be sent */
+	uint64_t heard_ns, start_ns;
+	qb_loop_timer_handle timer;
+	unsigned entries;
+	struct entry entry[VT_UNITS_MAX];
+};
+
+/* Units are never removed, so there is room for each. */
+static struct entry *entry_of(const struct ma_unit *unit)
+{
+	struct ma_readiness *r = unit->m->readiness;
+	for (unsigned i = 0; i < r->entries; i++)
+		if (r->entry[i].unit == unit)
+			return &r->entry[i];
+	r->entry[r->entries] =
+	    (struct entry){.unit = unit, .stop_s = -1, .memory = VT_PROGRESS_NONE};
+	return &r->entry[r->entries++];
+}
+
+/* ---- what is shown --------------------------------------------------------------------------- */
+
+static bool is_judged(const struct entry *e)
+{
+	return e->verdict.state != VT_READY_UNTOLD && e->round >= e->valid_from;
+}
+
+/* A mirror that is not green has its own reason, and its files may be incomplete. */
+static struct vt_ready shown(const struct entry *e)
+{
+	struct vt_ready r = {.state = VT_READY_UNTOLD};
+	if (!e->state[0])
+		return r;
+	if (is_judged(e)) {
+		r = e->verdict;
+		ma_disk_judge(e->unit->m, &r);
+		return r;
+	}
+	bool late = vt_boottime_ns() - e->since_ns > FIRST_MS * VT_NS_PER_MS;
+	r.checking = !late;
+	vt_ready_note(&r, VT_READY_DOUBT, VT_READY_HOST, late ? "vmtwin check" : "",
+		      late ? "vmtwin-ready on %s gives no verdict" : "vmtwin is still checking %s",
+		      e->unit->m->self_name);
+	return r;
+}
+
+bool ma_ready_lacks(const struct ma_unit *unit)
+{
+	return shown(entry_of(unit)).state > VT_READY_YES;
+}
+
+void ma_ready_put(const struct ma_unit *unit, struct vt_kv *kv)
+{
+	const struct entry *e = entry_of(unit);
+	const struct vt_ready r = shown(e);
+	vt_ready_put(&r, kv);
+	vt_conditions_put(&e->conditions, kv);
+	vt_kv_add(kv, "vm-runs", "%d", unit->vm_since != 0);
+	vt_kv_add(kv, "vm-since", "%lld", (long long)unit->vm_since);
+	if (e->stop_s >= 0)
+		vt_kv_add(kv, "stop_s", "%ld", e->stop_s);
+	if (vt_progress_runs(&e->memory))
+		vt_moving_put(&e->memory, kv);
+	if (e->own.number) {
+		vt_kv_add(kv, "ready-asked", "%ld", e->own.number);
+		vt_kv_add(kv, "ready-fresh", "%d", e->round >= e->own.round);
+	}
+	if (e->peers.number && e->round >= e->peers.round)
+		vt_kv_add(kv, "ready-answered", "%ld", e->peers.number);
+	if (e->users[0])
+		vt_kv_add(kv, "ready-users", "%s", e->users);
+	/* It must leave room for what matters more. */
+	if (e->file[0] && kv->len + strlen(e->file) < VG_STATUS_MAX / 2)
+		vt_kv_add(kv, "file", "%s", e->file);
+}
+
+/* That a host is ready is news only after it was not. */
+static void log_change(const struct ma_unit *unit, const char *host, const struct vt_ready *now,
+		       struct vt_ready *logged)
+{
+	char why[VT_READY_LINE], line[sizeof why + VT_HOST_NAME_MAX + 2];
+	bool well = now->state == VT_READY_YES;
+	if (now->state == VT_READY_UNTOLD || (well && logged->state <= VT_READY_YES) ||
+	    now->checking || (now->state == logged->state && strcmp(now->text, logged->text) == 0))
+		return;
+	*logged = *now;
+	snprintf(line, sizeof line, "%s: %s", host,
+		 well ? "ready again" : vt_ready_line(now, host, why));
+	vt_log(well ? VT_NOTICE : VT_WARN, unit->name, "%s", line);
+	if (!unit->m->disks.stall)
+		vt_story_add(VT_UNIT_LOG(unit->name), line);
+}
+
+static void announce(struct ma_unit *unit)
+{
+	if (unit->has_status)
+		ma_publish(unit);
+	ma_send_status(unit);
+}
+
+/* ---- the judge ------------------------------------------------------------------------------- */
+
+static void send_round(struct ma_master *m)
+{
+	struct ma_readiness *r = m->readiness;
+	struct vt_kv kv;
+	if (r->judge.fd < 0 || r->sent_round == r->round || !m->self_name[0])
+		return;
+	vt_kv_init(&kv);
+	vt_kv_add(&kv, "round", "%ld", r->round);
+	vt_kv_add(&kv, "host", "%s", m->self_name);
+	vt_kv_add(&kv, "hurry", "%d", r->hurry || r->users);
+	vt_kv_add(&kv, "users", "%d", r->users);
+	if (send(r->judge.fd, kv.bytes, kv.len, MSG_DONTWAIT | MSG_NOSIGNAL) < 0)
+		return; /* again at the next tick */
+	r->sent_round = r->round;
+	r->hurry = r->users = false;
+}
+
+static void take_verdict(struct ma_unit *unit, const struct vt_kv *kv)
+{
+	struct entry *e = entry_of(unit);
+	const char *users = vt_kv_get(kv, "users"), *file = vt_kv_get(kv, "file");
+	bool edited = strcmp(e->file, file ? file : "") != 0;
+	snprintf(e->file, sizeof e->file, "%s", file ? file : "");
+	struct vt_ready before = shown(e);
+	vt_ready_take(&e->verdict, kv, "");
+	e->round = vt_kv_long(kv, "round", 0);
+	if (users)
+		snprintf(e->users, sizeof e->users, "%s", users);
+	struct vt_ready now = shown(e);
+	if (users || edited || !vt_ready_same(&before, &now))
+		announce(unit);
+	log_change(unit, unit->m->self_name, &now, &e->logged[0]);
+}
+
+static int32_t on_packet(int32_t fd, int32_t revents, void *data)
+{
+	struct ma_master *m = data;
+	char packet[VT_KV_MAX];
+	struct vt_kv kv;
+	(void)fd;
+	(void)revents;
+	ssize_t n = ma_helper_receive(m, &m->readiness->judge, packet, sizeof packet);
+	if (n <= 0 || vt_kv_decode(&kv, packet, (size_t)n) != 0 || !vt_kv_get(&kv, "unit"))
+		return 0;
+	m->readiness->heard_ns = vt_boottime_ns();
+	struct ma_unit *unit = ma_unit_find(m, vt_kv_get(&kv, "unit"));
+	if (unit)
+		take_verdict(unit, &kv);
+	return 0;
+}
+
+/* Without a judge the last verdicts would stay, whatever happens. */
+static void forget_verdicts(struct ma_master *m)
+{
+	m->readiness->round++;
+	for (struct ma_unit *unit = m->units; unit; unit = unit->next) {
+		struct entry *e = entry_of(unit);
+		if (!is_judged(e))
+			continue;
+		e->valid_from = m->readiness->round;
+		e->since_ns = vt_boottime_ns();
+		announce(unit);
+	}
+}
+
+bool ma_ready_child_ended(struct ma_master *m, pid_t pid)
+{
+	if (pid != m->readiness->judge.pid)
+		return false;
+	ma_helper_ended(m, &m->readiness->judge);
+	forget_verdicts(m);
+	return true;
+}
+
+static void keep_judge(struct ma_master *m, bool needed)
+{
+	struct ma_readiness *r = m->readiness;
+	uint64_t now = vt_boottime_ns();
+	if (!needed)
+		r->heard_ns = now;
+	if (r->judge.pid && now - r->heard_ns > SILENCE_MS * VT_NS_PER_MS) {
+		ma_helper_kill(&r->judge);
+		forget_verdicts(m); /* it may hang in the kernel */
+		r->heard_ns = now;
+	}
+	if (r->judge.pid || !needed || now < r->start_ns)
+		return;
+	r->start_ns = vt_boottime_in_ms(RESTART_MS);
+	r->heard_ns = now;
+	r->round++;
+	ma_helper_start(m, &r->judge, VT_READY_PATH,
+			(const char *const[]){m->unit_dir, m->host_conf, NULL}, on_packet);
+}
+
+/* ---- when to judge --------------------------------------------------------------------------- */
+
+static long ask_judge(struct ma_master *m, bool users)
+{
+	m->readiness->users = m->readiness->users || users;
+	m->readiness->round++;
+	send_round(m);
+	return m->readiness->round;
+}
+
+/* A yes stays until the judge has looked again: that takes a moment, and is no news. */
+void ma_ready_look(struct ma_unit *unit)
+{
+	struct entry *e = entry_of(unit);
+	const char *colour = unit->has_status ? vt_kv_get(&unit->status.kv, "colour") : NULL;
+	const char *state =
+	    vt_colour_of(colour) == VT_GREEN ? vt_kv_get(&unit->status.kv, "state") : NULL;
+	if (strcmp(e->state, state ? state : "") == 0)
+		return;
+	snprintf(e->state, sizeof e->state, "%s", state ? state : "");
+	if (!state)
+		return;
+	unit->m->readiness->hurry |= e->verdict.state != VT_READY_YES;
+	long round = ask_judge(unit->m, false);
+	e->since_ns = vt_boottime_ns();
+	if (e->verdict.state != VT_READY_YES)
+		e->valid_from = round;
+}
+
+void ma_ready_ask(struct ma_unit *unit)
+{
+	struct entry *e = entry_of(unit);
+	/* By the clock, so that a restarted master does not repeat a number. */
+	long number = (long)(vt_boottime_ns() / VT_NS_PER_MS);
+	e->own = (struct request){.number = number, .round = ask_judge(unit->m, true)};
+	ma_send_status(unit);
+}
+
+static void follow_peer(struct ma_unit *unit, struct entry *e)
+{
+	struct vt_ready peer;
+	long asked = vt_kv_long(&unit->peer_status, "ready-asked", 0);
+	if (asked && asked != e->peers.number)
+		e->peers = (struct request){.number = asked, .round = ask_judge(unit->m, true)};
+	vt_ready_take(&peer, &unit->peer_status, "");
+	log_change(unit, unit->peer_name, &peer, &e->logged[1]);
+}
+
+static void follow_unit(struct ma_unit *unit)
+{
+	struct entry *e = entry_of(unit);
+	long stop_s = vt_stop_left_s(unit->name);
+	const struct vt_ready now = shown(e);
+	bool news =
+	    stop_s != e->stop_s || (now.command[0] && strcmp(now.text, e->logged[0].text) != 0);
+	e->stop_s = stop_s;
+	const struct vt_conditions before = e->conditions;
+	vt_conditions_load(&e->conditions, unit->name);
+	news |= memcmp(&before, &e->conditions, sizeof before) != 0;
+	news |= vt_progress_runs(&e->memory);
+	vt_moving_is_held(unit->name, &e->memory);
+	news |= vt_progress_runs(&e->memory);
+	log_change(unit, unit->m->self_name, &now, &e->logged[0]);
+	if (news)
+		ma_send_status(unit);
+	if (unit->has_peer_status && unit->peer_name[0])
+		follow_peer(unit, e);
+}
+
+static void on_tick(void *data)
+{
+	struct ma_master *m = data;
+	bool needed = false;
+	m->readiness->timer = 0;
+	ma_running_follow(m);
+	for (struct ma_unit *unit = m->units; unit; unit = unit->next) {
+		needed = needed || unit->has_status;
+		follow_unit(unit);
+	}
+	keep_judge(m, needed);
+	send_round(m);
+	ma_timer(m, &m->readiness->timer, TICK_MS, m, on_tick);
+}
+
+void ma_ready_start(struct ma_master *m)
+{
+	static struct ma_readiness readiness = {.judge.fd = -1}; /* large */
+	m->readiness = &readiness;
+	ma_timer(m, &readiness.timer, 0, m, on_tick);
+}
+
+void ma_ready_stop(struct ma_master *m)
+{
+	ma_helper_kill(&m->readiness->judge);
+}

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cluster/pacemaker/ask.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/text/xml.h"
+
+static char *ask(const char *const *argv, int limit_ms, struct vt_fail *fail)
+{
+	char *text = NULL;
+	pacemaker_run(&(struct pacemaker_call){.argv = argv, .limit_ms = limit_ms, .output = &text},
+		      fail);
+	return text;
+}
+
+/* They can only be the reason why a VM is off, and cost a second question. */
+static void add_ties(struct pacemaker_view *v, int limit_ms)
+{
+	bool off = false;
+	for (const struct pacemaker_resource *r = v->resource; r < v->resource + v->resources; r++)
+		off = off || (r->kind == PACEMAKER_VM && !r->node[0] && !r->disabled);
+	char *cib = off ? pacemaker_ask_cib(limit_ms, NULL) : NULL;
+	if (cib)
+		pacemaker_parse_ties(v, cib);
+	free(cib);
+}
+
+struct pacemaker_view *pacemaker_ask(int limit_ms, struct vt_fail *fail)
+{
+	char *text = ask(ARGV(CRM_MON, "-1", "--inactive", "--output-as=xml"), limit_ms, fail);
+	if (!text)
+		return NULL;
+	struct pacemaker_view *v = malloc(sizeof *v);
+	int rc = v ? pacemaker_parse(v, text) : -ENOMEM;
+	free(text);
+	if (rc < 0) {
+		vt_fail(fail, rc, "the answer of crm_mon can't be read: %s", strerror(-rc));
+		free(v);
+		return NULL;
+	}
+	add_ties(v, limit_ms);
+	return v;
+}
+
+char *pacemaker_ask_cib(int limit_ms, struct vt_fail *fail)
+{
+	return ask(ARGV(CIBADMIN, "--query"), limit_ms, fail);
+}
+
+time_t pacemaker_ask_started(const char *rsc, int limit_ms)
+{
+	char path[256];
+	time_t latest = 0;
+	snprintf(path, sizeof path,
+		 "//lrm_resource[@id='%.100s']/lrm_rsc_op[@operation='start' and @rc-code='0']",
+		 rsc);
+	char *text = ask(ARGV(CIBADMIN, "--query", "--xpath", path), limit_ms, NULL);
+	xmlDoc *doc = text ? vt_xml_read(text) : NULL;
+	const xmlNode *n = doc ? xmlDocGetRootElement(doc) : NULL;
+	if (n && !vt_xml_is(n, "lrm_rsc_op")) /* several matches come in a list */
+		n = n->children;
+	for (; n; n = n->next) {
+		time_t when = (time_t)strtoll(vt_xml_attr(n, "last-rc-change"), NULL, 10);
+		latest = when > latest ? when : latest;
+	}
+	xmlFreeDoc(doc);
+	free(text);
+	return latest;
+}
+
+int pacemaker_ask_name(char *name, size_t cap, int limit_ms, struct vt_fail *fail)
+{
+	char *text = NULL;
+	const struct pacemaker_call call = {.argv = ARGV(CRM_NODE, "--name"),
+					    .limit_ms = limit_ms,
+					    .output = &text};
+	int rc = pacemaker_run(&call, fail);
+	if (text)
+		snprintf(name, cap, "%.*s", (int)strcspn(text, "\n"), text);
+	free(text);
+	return rc;
+}
+
+/* The host that a rule of `crm_resource --move --lifetime` names; "": it has expired. */
+static const char *host_of_rule(const xmlNode *rule)
+{
+	struct tm end = {.tm_year = 0};
+	if (!strptime(vt_xml_attr(vt_xml_child(rule, "date_expression"), "end"), "%F %T %z", &end))
+		return "";
+	long east_s = end.tm_gmtoff;
+	return timegm(&end) - east_s > time(NULL)
+		   ? vt_xml_attr(vt_xml_child(rule, "expression"), "value")
+		   : "";
+}
+
+bool pacemaker_ask_tied(const char *rsc, char host[PACEMAKER_NAME_MAX], bool *expires)
+{
+	char id[PACEMAKER_NAME_MAX + 16], *cib = pacemaker_ask_cib(PACEMAKER_GLANCE_MS, NULL);
+	xmlDoc *doc = cib ? vt_xml_read(cib) : NULL;
+	const xmlNode *all =
+	    vt_xml_child(vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "configuration"),
+			 "constraints");
+	snprintf(id, sizeof id, "cli-prefer-%s", rsc);
+	host[0] = '\0';
+	for (const xmlNode *n = all ? all->children : NULL; n; n = n->next) {
+		if (strcmp(vt_xml_attr(n, "id"), id) != 0)
+			continue;
+		const xmlNode *rule = vt_xml_child(n, "rule");
+		*expires = rule != NULL;
+		vt_xml_copy(host, PACEMAKER_NAME_MAX,
+			    rule ? host_of_rule(rule) : vt_xml_attr(n, "node"));
+	}
+	xmlFreeDoc(doc);
+	free(cib);
+	return host[0] != '\0';
+}

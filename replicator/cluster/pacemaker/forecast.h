@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * What Pacemaker would do, by its own scheduler (crm_simulate). So groups, constraints and rules
+ * apply as they really would. Changes nothing. One run judges all resources: make one forecast for
+ * a job, not one for each VM.
+ */
+#ifndef VMTWIN_CLUSTER_PACEMAKER_FORECAST_H
+#define VMTWIN_CLUSTER_PACEMAKER_FORECAST_H
+
+#include "base/log.h"
+#include "cluster/pacemaker/state.h"
+
+#define FORECAST_SCORE \
+	"600" /* of a copy that is up to date: SCORE_INSYNC in protocol/core/summary.c */
+#define FORECAST_ACTIONS_MAX (2 * PACEMAKER_RESOURCES_MAX)
+
+enum forecast_verb {
+	FORECAST_OTHER,
+	FORECAST_START,
+	FORECAST_STOP, /* and it is started nowhere */
+	FORECAST_RESTART,
+	FORECAST_MOVE,	  /* by a stop and a start */
+	FORECAST_MIGRATE, /* by the agent's actions for a live move */
+	FORECAST_FENCE,
+};
+
+struct forecast_action {
+	enum forecast_verb verb;
+	char word[32], reason[128];	  /* in Pacemaker's words, for people: "restart" */
+	char subject[PACEMAKER_NAME_MAX]; /* a resource, an instance ("vm1-mirror:0") or a host */
+	char host[PACEMAKER_NAME_MAX], to[PACEMAKER_NAME_MAX]; /* to: "" unless it changes hosts */
+	bool blocked; /* it is wanted, but can't be done yet */
+};
+
+struct forecast {
+	unsigned actions;
+	struct forecast_action action[FORECAST_ACTIONS_MAX];
+	struct pacemaker_view then; /* only the resources, afterwards */
+};
+
+/* Each member but the first may be NULL. The lists end with NULL. */
+struct forecast_event {
+	const char *host;	    /* whose copies are taken to be up to date */
+	const char *failed;	    /* a host that dies */
+	const char *const *arrived; /* mirrors whose VM has moved to host live */
+	const char *const *promote; /* clones whose promoted instance is moved to host */
+	const char *const *start;   /* resources that are moved there */
+};
+
+/* For a CIB as it is; to be freed. NULL: it is unknown, and a guard must refuse. */
+struct forecast *forecast_of(const xmlDoc *cib, struct vt_fail *fail);
+/* The same after an event. now: the view of that CIB. */
+struct forecast *forecast_make(const char *cib, const struct pacemaker_view *now,
+			       const struct forecast_event *e, struct vt_fail *fail);
+/* Reads crm_simulate's XML. -EBADMSG: that is no whole forecast. */
+int forecast_parse(struct forecast *f, const char *xml);
+
+/* subject NULL: any. */
+bool forecast_has(const struct forecast *f, enum forecast_verb verb, const char *subject);
+bool forecast_runs_on(const struct pacemaker_view *then, const char *rsc, const char *host);
+
+#endif

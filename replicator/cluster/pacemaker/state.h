@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What Pacemaker says of the cluster (`crm_mon --output-as=xml`), as far as it tells why a unit's
+ * VM or mirror does not run. Pure. */
+#ifndef VMTWIN_CLUSTER_PACEMAKER_STATE_H
+#define VMTWIN_CLUSTER_PACEMAKER_STATE_H
+
+#include <libxml/tree.h>
+#include <stdbool.h>
+
+#include "base/report/update.h"
+
+#define PACEMAKER_NAME_MAX 256
+#define PACEMAKER_NODES_MAX 16
+/* Eight entries for each unit, which has a VM, two mirrors and a ping on each node. */
+#define PACEMAKER_RESOURCES_MAX 1024
+#define PACEMAKER_FAILURES_MAX PACEMAKER_RESOURCES_MAX
+#define PACEMAKER_BANS_MAX PACEMAKER_RESOURCES_MAX
+#define PACEMAKER_TIES_MAX PACEMAKER_RESOURCES_MAX
+
+struct pacemaker_node {
+	char name[PACEMAKER_NAME_MAX];
+	bool online, standby, maintenance, unclean;
+};
+
+enum pacemaker_kind { PACEMAKER_OTHER, PACEMAKER_VM, PACEMAKER_MIRROR, PACEMAKER_DEVICE };
+
+/* An instance of a resource. */
+struct pacemaker_resource {
+	char id[PACEMAKER_NAME_MAX],
+	    clone[PACEMAKER_NAME_MAX];	/* clone: that it lies in, "": none */
+	char group[PACEMAKER_NAME_MAX]; /* the same */
+	char node[PACEMAKER_NAME_MAX];	/* where it is active; "": nowhere */
+	/* what is being done with it: Starting, Stopping, ... */
+	char pending[32];
+	enum pacemaker_kind kind;
+	bool promoted, disabled, managed, blocked, failed;
+	bool well; /* the last monitor found it running, whatever is listed of earlier */
+};
+
+struct pacemaker_failure {
+	char rsc[PACEMAKER_NAME_MAX], node[PACEMAKER_NAME_MAX], task[32], reason[512];
+	char when[40]; /* in Pacemaker's words */
+	bool degraded; /* it runs all the same */
+	bool fatal;    /* it keeps the resource off all hosts */
+	bool forgiven; /* too few yet to keep it off that host */
+};
+
+/* Where a resource must not run. */
+struct pacemaker_ban {
+	char rsc[PACEMAKER_NAME_MAX], node[PACEMAKER_NAME_MAX], id[PACEMAKER_NAME_MAX];
+	bool of_role;	 /* it may run there, but not be promoted */
+	bool by_command; /* `pcs resource move` or `ban`: `clear` takes it back */
+};
+
+/* A resource, group or clone runs only if another one does. */
+struct pacemaker_tie {
+	char rsc[PACEMAKER_NAME_MAX], needs[PACEMAKER_NAME_MAX];
+	bool together; /* on the same host */
+};
+
+struct pacemaker_view {
+	bool coordinator; /* else the cluster is still coming up */
+	bool quorate, fencing, maintenance, stop_all;
+	unsigned fence_devices;
+	struct vt_update update;
+	unsigned nodes, resources, failures, bans, ties; /* what is beyond the limits is left out */
+	struct pacemaker_node node[PACEMAKER_NODES_MAX];
+	struct pacemaker_resource resource[PACEMAKER_RESOURCES_MAX];
+	struct pacemaker_failure
+	    failure[PACEMAKER_FAILURES_MAX]; /* the latest last, as Pacemaker lists them */
+	struct pacemaker_ban ban[PACEMAKER_BANS_MAX];
+	struct pacemaker_tie tie[PACEMAKER_TIES_MAX];
+};
+
+/* 0; -EBADMSG: that is no such answer, or one that says that the cluster can't be asked. Large: v
+ * belongs on the heap. */
+int pacemaker_parse(struct pacemaker_view *v, const char *xml);
+/* Makes v a view of nothing but the <resources> in that element, which may be NULL. */
+void pacemaker_read_resources(struct pacemaker_view *v, const xmlNode *status);
+/* Adds the ties of a CIB's mandatory constraints. Those of groups are there already. */
+void pacemaker_parse_ties(struct pacemaker_view *v, const char *cib);
+/* NULL: the cluster has no such node. */
+const struct pacemaker_node *pacemaker_node(const struct pacemaker_view *v, const char *name);
+
+#endif

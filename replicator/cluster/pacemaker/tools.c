@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cluster/pacemaker/tools.h"
+
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#define OUTPUT_MAX (16 << 20)
+#define RECONNECT_MS 3000
+
+/* Of crm_error --exit --list. */
+enum { EXIT_NOT_CONNECTED = 102, EXIT_TIMEOUT = 124 };
+
+struct result {
+	int code; /* the exit code, or negative errno */
+	char *output, *errors;
+};
+
+/* Closes the file. NULL: its text can't be read whole. */
+static char *take_text(int fd)
+{
+	if (fd < 0)
+		return NULL;
+	off_t size = lseek(fd, 0, SEEK_END);
+	char *text = size >= 0 && size < OUTPUT_MAX ? calloc(1, (size_t)size + 1) : NULL;
+	if (text && pread(fd, text, (size_t)size, 0) != size) {
+		free(text);
+		text = NULL;
+	}
+	close(fd);
+	return text;
+}
+
+static struct result run_once(const char *const *argv, int limit_ms)
+{
+	int output = memfd_create("output", MFD_CLOEXEC),
+	    errors = memfd_create("errors", MFD_CLOEXEC);
+	int code = output < 0 || errors < 0
+		       ? -errno
+		       : vt_run_to((char *const *)argv, limit_ms, output, errors);
+	struct result r = {code, take_text(output), take_text(errors)};
+	if (code >= 0 && !r.output)
+		r.code = -EFBIG;
+	return r;
+}
+
+static void forget(struct result r)
+{
+	free(r.output);
+	free(r.errors);
+}
+
+/* A tool can't connect either while pacemakerd starts one of its daemons again. */
+static bool pacemakerd_runs(void)
+{
+	struct result r = run_once(ARGV(CRMADMIN, "--pacemakerd"), PACEMAKER_GLANCE_MS);
+	forget(r);
+	return r.code == 0 || r.code == -ETIMEDOUT;
+}
+
+static struct result run_connected(const struct pacemaker_call *call)
+{
+	uint64_t end_ns = vt_boottime_in_ms(call->limit_ms);
+	for (;;) {
+		struct result r = run_once(call->argv, vt_ms_until(end_ns));
+		if (r.code != EXIT_NOT_CONNECTED || !pacemakerd_runs())
+			return r;
+		forget(r);
+		if (call->once || vt_ms_until(end_ns) <= RECONNECT_MS)
+			return (struct result){.code = -ETIMEDOUT};
+		poll(NULL, 0, RECONNECT_MS);
+	}
+}
+
+static int explain(const char *tool, struct result r, struct vt_fail *fail)
+{
+	const char *said = r.errors ? r.errors : "";
+	if (r.code == -ETIMEDOUT || r.code == EXIT_TIMEOUT)
+		return vt_fail(fail, PACEMAKER_LATE,
+			       "Pacemaker answers late on this host, which may be overloaded");
+	if (r.code == EXIT_NOT_CONNECTED && geteuid() != 0)
+		return vt_fail(fail, -EACCES,
+			       "Pacemaker does not answer this account; run this command as root");
+	if (r.code == EXIT_NOT_CONNECTED)
+		return vt_fail(fail, PACEMAKER_DOWN,
+			       "the cluster does not run on this host; run `pcs cluster start`");
+	if (r.code < 0)
+		return vt_fail(fail, -EIO, "%s has failed: %s", tool,
+			       r.code == -ECHILD ? "it was killed" : strerror(-r.code));
+	return vt_fail(fail, PACEMAKER_REFUSED, "%s has ended with exit code %d%s%.*s", tool,
+		       r.code, said[0] ? ": " : "", (int)strcspn(said, "\n"), said);
+}
+
+int pacemaker_run(const struct pacemaker_call *call, struct vt_fail *fail)
+{
+	struct result r = run_connected(call);
+	int rc = r.code == call->success ? 0 : explain(basename(call->argv[0]), r, fail);
+	if (call->output && rc == 0) {
+		*call->output = r.output;
+		r.output = NULL;
+	}
+	if (call->errors) {
+		*call->errors = r.errors;
+		r.errors = NULL;
+	}
+	forget(r);
+	return rc;
+}

@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Pacemaker's tools, and what it means when one fails. The commands run them only through this
+ * folder; vmtwind and the agents, which have their own ways to wait, take the paths. With CIB_file
+ * in the environment, that file takes the place of the cluster.
+ *
+ * Each function of this folder that runs a tool fails with one of these codes, and with a whole
+ * message in `fail`, which may be NULL:
+ *   PACEMAKER_DOWN     it does not run on this host
+ *   PACEMAKER_LATE     it has not answered within the limit; a change may still take effect
+ *   PACEMAKER_REFUSED  the tool has ended with another error
+ *   any other          the tool can't be run, or its answer is not understood
+ */
+#ifndef VMTWIN_CLUSTER_PACEMAKER_TOOLS_H
+#define VMTWIN_CLUSTER_PACEMAKER_TOOLS_H
+
+#include <errno.h>
+
+#include "base/log.h"
+#include "base/os/spawn.h"
+
+#define ATTRD_UPDATER "/usr/sbin/attrd_updater"
+#define CIBADMIN "/usr/sbin/cibadmin"
+#define CRMADMIN "/usr/sbin/crmadmin"
+#define CRM_ATTRIBUTE "/usr/sbin/crm_attribute"
+#define CRM_DIFF "/usr/sbin/crm_diff"
+#define CRM_MON "/usr/sbin/crm_mon"
+#define CRM_NODE "/usr/sbin/crm_node"
+#define CRM_RESOURCE "/usr/sbin/crm_resource"
+#define CRM_SIMULATE "/usr/sbin/crm_simulate"
+#define CRM_VERIFY "/usr/sbin/crm_verify"
+#define PACEMAKERD "/usr/sbin/pacemakerd"
+#define STONITH_ADMIN "/usr/sbin/stonith_admin"
+
+#define PACEMAKER_DOWN (-EHOSTDOWN)
+#define PACEMAKER_LATE (-ETIMEDOUT)
+#define PACEMAKER_REFUSED (-EREMOTEIO)
+
+/* The limits of a display and of a job. Asking again would only add to the load that makes
+ * Pacemaker late, so a job asks once and waits. */
+#define PACEMAKER_GLANCE_MS 3000
+#define PACEMAKER_PATIENT_MS 180000
+
+struct pacemaker_call {
+	const char *const *argv;
+	int limit_ms;
+	bool once;     /* it is not repeated while one of Pacemaker's daemons starts again */
+	int success;   /* the exit code that means it */
+	char **output; /* on success what it has printed, to be freed; NULL: not wanted */
+	char **errors; /* the same of its standard error, also on failure; it may become NULL */
+};
+
+/* For the files of this folder. */
+int pacemaker_run(const struct pacemaker_call *call, struct vt_fail *fail);
+
+#endif

@@ -1,0 +1,268 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* `vmtwin backup`: which unit is saved when and where. */
+#include "commands/backups/backup.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/os/dir.h"
+#include "base/report/task.h"
+#include "base/text/advice.h"
+#include "base/unit_paths.h"
+
+static void record(struct backup *b, enum vt_outcome_kind kind, time_t when, const char *why)
+{
+	struct vt_outcome o = {.time = when, .seconds = backup_took_s(b)};
+	snprintf(o.text, sizeof o.text, "%s", why);
+	backup_record(b, b->unit, kind, o);
+}
+
+static bool is_recorded(const struct backup *b)
+{
+	struct vt_outcome last;
+	return vt_outcome_load(b->job.subject, VT_GOOD_BACKUP, &last) &&
+	       backup_is_fresh(&b->repository.conf, last.time, time(NULL));
+}
+
+/* The host that has made this night's point may have died before it could tell. In a damaged
+ * repository it may not have read it back either. */
+static bool has_fresh_point(struct backup *b)
+{
+	const struct backup_points *points = &b->repository.points;
+	time_t fresh = 0;
+	for (size_t i = 0; i < points->count; i++) {
+		const struct backup_point *p = &points->point[i];
+		if (p->own && p->good && !b->reading.damage && strcmp(p->unit, b->unit) == 0 &&
+		    backup_is_fresh(&b->repository.conf, p->moment, time(NULL)))
+			fresh = p->moment;
+	}
+	if (fresh && !is_recorded(b))
+		record(b, VT_GOOD_BACKUP, fresh, "");
+	return fresh || is_recorded(b);
+}
+
+static int failed(const struct backup *b, const char *why)
+{
+	return vt_error(EX_FAILED, "%s: no backup was made: %s", b->job.subject, why);
+}
+
+/* The rules of `keep` would give up whole points for damaged ones. */
+static bool may_prune(const struct backup *b)
+{
+	return backup_prunes(&b->repository.conf) && b->reading.damage <= VT_DAMAGE_HEALED;
+}
+
+/* True: something was done about that error, so a second attempt may succeed. */
+static bool clear_the_way(struct backup *b, int error)
+{
+	struct vt_fail fail = {0};
+	if (error == -EUCLEAN && b->reading.damage != VT_DAMAGE_INSIDE)
+		return backup_read(b, true);
+	/* Without pruning, there is still what a failed attempt of borg has left in the way of the
+	 * next VM. */
+	bool tidies = b->repository.conf.engine == BACKUP_BORG && !b->reading.damage;
+	if (error != -ENOSPC || !(may_prune(b) || tidies))
+		return false;
+	int units = may_prune(b) && !b->has_made_room ? b->unit_count : 0;
+	b->has_made_room = true;
+	job_say(&b->job, "the repository is full; freeing what has expired or was left over");
+	int rc = backup_make_room(&b->repository, b->units, units, &fail);
+	if (rc < 0)
+		job_say(&b->job, "nothing was freed: %s", fail.text);
+	return rc == 0 && may_prune(b);
+}
+
+static void prune(struct backup *b)
+{
+	struct vt_fail fail = {0};
+	if (backup_prune(&b->repository, b->unit, &fail) == 0)
+		b->has_pruned = true;
+	else
+		job_say(&b->job,
+			"old points were not pruned: %s. If the repository is append-only, write "
+			"'keep = all' into " VT_BACKUP_CONF,
+			fail.text);
+}
+
+static int save_here(struct backup *b, const struct vt_unitconf *unit)
+{
+	char took[VT_DURATION_TEXT];
+	struct vt_fail fail = {0};
+	int rc = backup_look_at_repository(b, &fail);
+	if (rc == 0 && b->if_due && has_fresh_point(b))
+		return EX_DONE;
+	/* While it has waited for its turn, the VM may have moved. That is no failed attempt. */
+	if (rc == 0 && backup_may_go_on(b, true, &fail) < 0)
+		return failed(b, fail.text);
+	if (rc == 0 && (rc = backup_make_point(b, unit, &fail)) < 0 && clear_the_way(b, rc))
+		rc = backup_make_point(b, unit, &fail);
+	if (rc == -EUCLEAN && b->reading.damage != VT_DAMAGE_INSIDE)
+		backup_record_damage(b,
+				     VT_WORD("no whole point of %s can be made, and its older ones "
+					     "may be affected",
+					     b->unit),
+				     &fail);
+	if (rc == -ENOSPC && b->reading.damage > VT_DAMAGE_HEALED)
+		vt_fail(&fail, rc,
+			"the repository has no free space, and is not pruned while it is damaged; "
+			"make room on its disk, or begin a new one as \"Damage\" in " BACKUP_GUIDE
+			" describes");
+	record(b, rc == 0 ? VT_GOOD_BACKUP : VT_FAILED_BACKUP,
+	       rc == 0 ? b->save.point.moment : time(NULL), rc == 0 ? "" : fail.text);
+	if (rc < 0)
+		return failed(b, fail.text);
+	b->has_saved = true;
+	job_say(&b->job, "saved as %s, in %s", b->save.point.name,
+		vt_duration_text(backup_took_s(b), took));
+	if (may_prune(b))
+		prune(b);
+	return EX_DONE;
+}
+
+static int back_up(struct backup *b, const char *name, bool named)
+{
+	struct vt_unitconf conf;
+	struct vt_fail fail = {0};
+	struct sv_glance glance;
+	b->job.subject = name;
+	b->job.changed = false;
+	if (!named &&
+	    (backup_conf_skips(&b->repository.conf, name) || (b->if_due && is_recorded(b))))
+		return EX_DONE;
+	int rc = vt_unitconf_load(&conf, VT_UNIT_DIR, name, &fail);
+	if (rc == -ENOENT)
+		return vt_error(EX_NO_ANSWER,
+				"no unit '%s' on this host; `vmtwin status` lists the units", name);
+	if (rc < 0)
+		return failed(b, fail.text);
+	if (conf.drbd)
+		return named ? failed(b, "it is on DRBD, of which vmtwin has no view") : EX_DONE;
+	const struct sv_unit *unit = job_glance(&glance, name);
+	const char *host = unit ? job_view_host(unit) : NULL;
+	if (!host || (job_is_asked() && strcmp(host, b->job.self) != 0))
+		return failed(b, VT_ADVICE(.text = "no copy can be read now, as during a resync or "
+						   "a takeover",
+					   .command = VT_SHELL("vmtwin", "status", name)));
+	if (strcmp(host, b->job.self) != 0) {
+		job_if_interrupted(
+		    "the backup goes on on the other host; `vmtwin status` shows it");
+		return b->if_due ? EX_DONE : job_relay(&b->job, host, ARGV("backup", name));
+	}
+	if (backup_take_turn(b, name, &fail) < 0)
+		return failed(b, fail.text);
+	b->task = vt_task_begin(name, VT_TASK_BACKUP);
+	int code = save_here(b, &conf);
+	if (b->task >= 0)
+		close(b->task);
+	backup_end_turn(b);
+	return code;
+}
+
+/* It works on the whole repository, so once is enough for all units. */
+static void finish(struct backup *b)
+{
+	struct vt_fail fail = {0};
+	b->job.subject = b->unit;
+	int rc = backup_take_turn(b, b->unit, &fail);
+	if (rc == 0 && backup_reassess(b) && b->has_pruned && may_prune(b))
+		rc = backup_compact(&b->repository, &fail);
+	backup_end_turn(b);
+	if (rc < 0)
+		job_say(&b->job, "the space of old points was not freed: %s", fail.text);
+}
+
+/* unit: NULL for all. */
+static int back_up_units(struct backup *b, const char *unit)
+{
+	int code = unit ? back_up(b, unit, true) : EX_DONE;
+	if (!unit && b->unit_count <= 0 && !b->if_due)
+		code = vt_error(EX_NO_ANSWER, "this host has no units; `vmtwin protect` makes one");
+	for (int i = 0; !unit && i < b->unit_count && !backup_is_interrupted(); i++)
+		if (back_up(b, b->units[i], false) != EX_DONE)
+			code = EX_FAILED;
+	bool may_have_healed = b->has_saved && b->reading.damage == VT_DAMAGE_LACKING;
+	if ((b->has_pruned || may_have_healed) && !backup_is_interrupted())
+		finish(b);
+	return code;
+}
+
+static int make_repository(const struct backup_repository *r)
+{
+	struct vt_fail fail = {0};
+	if (backup_init(r, &fail) < 0)
+		return vt_error(EX_FAILED, "no repository was made: %s", fail.text);
+	printf("The repository %s is ready. Its password is in %s.\n\n"
+	       "1. Keep that password away from both hosts, on paper or in a password manager.\n"
+	       "   When the hosts are lost, nobody can read the backups without it.\n"
+	       "2. Copy that file and " VT_BACKUP_CONF " to the other host, with mode 600.\n"
+	       "3. Try it: `vmtwin check`, then `vmtwin backup`.\n"
+	       "   From then on each VM is saved once a night.\n",
+	       r->conf.shown, r->conf.password_file);
+	return EX_DONE;
+}
+
+/* The first line has the settings' digest, or "none"; the second one what is wrong. */
+static int probe(struct backup_repository *r)
+{
+	struct vt_fail fail = {0};
+	char digest[VT_HASH_MAX] = "";
+	int rc = backup_conf_load(&r->conf, VT_BACKUP_CONF, &fail);
+	if (rc == 0) {
+		backup_conf_digest(&r->conf, digest);
+		backup_probe(r, &fail);
+	}
+	printf("%s\n%s\n", rc == -ENOENT ? "none" : digest, rc == -ENOENT ? "" : fail.text);
+	return EX_DONE;
+}
+
+int backup_command(const struct vt_call *call)
+{
+	static struct backup b; /* its lists last until the command ends */
+	struct vt_fail fail = {0};
+	b.job = (struct job){.cmd = call->cmd, .subject = call->unit ? call->unit : "all units"};
+	b.if_due = vt_given(call, "due");
+	bool list = vt_given(call, "list"), init = vt_given(call, "init");
+	bool check = vt_given(call, "check"), deletes = vt_given(call, "delete-damaged");
+	int for_all = init + b.if_due + check + deletes + vt_given(call, "probe");
+	if (list + for_all > 1 || (vt_given(call, "json") && !list) || (call->unit && for_all))
+		return vt_error(EX_BAD_USAGE,
+				"these arguments do not go together; see `vmtwin backup --help`");
+	if (vt_given(call, "probe"))
+		return probe(&b.repository);
+	if (backup_conf_load(&b.repository.conf, VT_BACKUP_CONF, &fail) < 0)
+		return job_is_asked() && fail.code != -ENOENT
+			   ? vt_error(EX_FAILED, "on the other host: %s", fail.text)
+			   : vt_error(EX_FAILED, "%s", fail.text);
+	if (list)
+		return backup_print_list(&b.repository, call->unit, vt_given(call, "json"));
+	if (init)
+		return make_repository(&b.repository);
+	b.unit_count = vt_unit_files(VT_UNIT_DIR, &b.units);
+	int code = job_begin(&b.job);
+	if (code == EX_DONE)
+		code = check || deletes ? backup_check(&b, deletes) : back_up_units(&b, call->unit);
+	return job_end(&b.job, code);
+}
+
+const char backup_help[] =
+    "Usage: vmtwin backup [UNIT]\n"
+    "       vmtwin backup --list [UNIT] [--json]\n"
+    "       vmtwin backup --init\n"
+    "       vmtwin backup --check | --delete-damaged\n"
+    "       vmtwin backup --due\n\n"
+    "Saves the VM now, or all VMs one after the other, to the borg or restic repository "
+    "that\n" VT_BACKUP_CONF " names. The secondary does the work, and the VM keeps running.\n"
+    "Type it on either host. A timer does the same once a night; see vmtwin-backup.conf(5).\n\n"
+    "  --list   show the points that can be restored\n"
+    "  --json   print that list as JSON\n"
+    "  --init   make the repository, and a password if there is none\n"
+    "  --check  read all of the repository now, and name damaged points; each night reads a share\n"
+    "  --delete-damaged\n"
+    "           delete the points that still lack data after new backups\n"
+    "  --probe  what `vmtwin check` runs on the other host\n"
+    "  --due    what the timer runs: save the VMs that this host has to save, and that have\n"
+    "           no backup of this night yet\n\n"
+    "Exit codes: 0 done; 1 refused, failed or damage is left; 3 vmtwind does not run;\n"
+    "4 no such unit; 64 wrong usage.\n";

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* One attempt to save a unit: its view, and what a point must have. */
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "base/os/replace.h"
+#include "base/unit_paths.h"
+#include "vm/domain/file.h"
+#include "vm/domain/lacks.h"
+#include "vm/domain/restoring.h"
+#include "commands/backups/backup.h"
+
+/* One serves all units, since they take turns. */
+#define STAGE VT_RUN_DIR "/backup"
+
+static int open_view(struct backup *b, const struct vt_unitconf *unit, struct vt_fail *fail)
+{
+	char text[VT_CONF_FILE_MAX];
+	const struct view_wish wish = {.unit = unit,
+				       .directory = STAGE "/" BACKUP_FILES,
+				       .bytes_per_s = (uint64_t)b->repository.conf.rate_mib << 20};
+	mkdir(STAGE, 0700);
+	int rc = vt_conf_read(VT_UNIT_FILE(VT_UNIT_DIR, unit->name), text, sizeof text, NULL);
+	if (rc == 0)
+		vt_unitconf_make_plain(text, text);
+	if (rc < 0 || (rc = vt_put_file(STAGE, BACKUP_UNIT_FILE, text, 0600)) < 0)
+		return vt_fail(fail, rc, "cannot copy the unit's file to " STAGE ": %s",
+			       strerror(-rc));
+	rc = job_open_view(&b->job, &b->view, &wish, b->repository.conf.freeze, fail);
+	if (rc != -ENOTSUP || !b->repository.conf.freeze)
+		return rc;
+	job_say(&b->job, "%s. It is saved as a power cut would leave it", fail->text);
+	return job_open_view(&b->job, &b->view, &wish, false, fail);
+}
+
+/* A CD's image outside of the unit is no part of a point, and a shared disk is left out on purpose.
+ */
+static int check_layers(struct def_vm *def, const struct vt_unitconf *unit,
+			const struct vm_saved *saved, struct vt_fail *fail)
+{
+	const struct vt_disks where = {.directory = unit->directory, .at = STAGE "/" BACKUP_FILES};
+	const char *status = VT_SHELL("vmtwin", "status", unit->name);
+	for (const struct vm_lack *l = vm_lacks(def, where, saved); l; l = l->next)
+		if (l->place == VT_IN_UNIT && !(l->disk && l->disk->drive))
+			return vt_fail(fail, -ENODATA, "%s is missing, and %s needs it; see `%s`",
+				       l->name, l->of, status);
+	struct vt_walk walk = vt_layers_of(def, where);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (l->disk->lasting && l->place == VT_LOCAL && l->path[0] && l->error == 0 &&
+		    !l->copy)
+			return vt_fail(fail, -ENODATA, "%s of disk %s is not in the unit; see `%s`",
+				       l->name, l->target, status);
+	return 0;
+}
+
+/* A point without one of its files would displace those that have it (S14). */
+static int check_vm(struct backup *b, const struct vt_unitconf *unit, struct vt_fail *fail)
+{
+	struct vt_fail doubt;
+	struct vm_saved saved = {.intact = false};
+	char *xml =
+	    vm_read_file(VT_WORD(STAGE "/" BACKUP_FILES "/%s.xml", unit->domain), &doubt, NULL);
+	DEF_AUTO struct def_vm def = def_read(xml);
+	if (xml)
+		vm_saved_parse(xml, &saved);
+	int rc = def.valid ? check_layers(&def, unit, &saved, fail)
+			   : vt_fail(fail, -ENODATA,
+				     "the VM's definition %s/%s.xml is missing or damaged",
+				     unit->directory, unit->domain);
+	snprintf(b->save.point.uuid, sizeof b->save.point.uuid, "%.*s",
+		 (int)strspn(def.uuid, "0123456789abcdef-"), def.uuid);
+	for (const struct def_secret *s = def.secrets; s && rc == 0; s = s->next)
+		job_say(&b->job, "%s",
+			backup_secret_warning(def.name, s->name, s->by_usage ? "" : s->name,
+					      (char[BACKUP_TEXT]){""}));
+	vm_saved_free(&saved);
+	free(xml);
+	return rc;
+}
+
+/* It names no command: status still shows it later, when that would begin a new restore. */
+static int check_restored(const char *files, struct vt_fail *fail)
+{
+	return vm_is_half_restored(files)
+		   ? vt_fail(fail, -EBUSY, "a restore was under way or half done")
+		   : 0;
+}
+
+/* The engine's success is not enough: it may have saved what an ended view has left of the unit. */
+static int close_view(void *ctx, struct vt_fail *fail)
+{
+	struct backup *b = ctx;
+	b->viewing = false;
+	job_bar_end(&b->bar);
+	return view_close(&b->view, fail);
+}
+
+/* borg's shares show neither a lost file nor a chunk that was wrong before it got its checksum. */
+static bool reads_back(const struct backup *b)
+{
+	return b->reading.damage ||
+	       (b->repository.conf.engine == BACKUP_BORG && backup_is_day_of(b->unit, time(NULL)));
+}
+
+int backup_make_point(struct backup *b, const struct vt_unitconf *unit, struct vt_fail *fail)
+{
+	const struct backup_conf *conf = &b->repository.conf;
+	struct vt_fail ended = {0};
+	int rc = check_restored(VT_WORD("%s/data", unit->store), fail);
+	if (rc == 0)
+		rc = open_view(b, unit, fail);
+	if (rc < 0)
+		return rc;
+	job_say(&b->job, "saving the copy on %s %s %s", b->job.self,
+		conf->engine == BACKUP_COMMAND ? "with" : "to", conf->shown);
+	b->save = (struct backup_save){.repository = &b->repository,
+				       .point.moment = b->view.moment,
+				       .damaged = b->reading.damage > VT_DAMAGE_HEALED,
+				       .confirm = close_view,
+				       .ctx = b};
+	b->save.reads_back = reads_back(b);
+	memcpy(b->save.point.unit, unit->name, sizeof unit->name);
+	b->bar = (struct job_bar){.tenth = 0};
+	b->began_ns = vt_boottime_ns();
+	b->viewing = true;
+	rc = check_restored(b->view.directory, fail);
+	if (rc == 0)
+		rc = check_vm(b, unit, fail);
+	if (rc == 0)
+		rc = backup_save(&b->save, STAGE, fail);
+	if (b->viewing && close_view(b, &ended) < 0 && rc != -EINTR)
+		return vt_fail(fail, -ESTALE, "%s", ended.text);
+	return rc;
+}

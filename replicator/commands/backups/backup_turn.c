@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The turn at the repository, and what ends it while an engine works. */
+#include <errno.h>
+#include <poll.h>
+#include <signal.h>
+#include <string.h>
+
+#include "base/report/task.h"
+#include "commands/backups/backup.h"
+
+#define TURN_MS (24L * 3600 * 1000)
+#define LOST_TURN_MS 15000 /* within which a host that has lost its turn stops its engine */
+#define UNTOLD_LOOKS 5	   /* vmtwind may be busy, or be restarted */
+
+static volatile sig_atomic_t interrupted;
+
+static void on_signal(int number)
+{
+	interrupted = number;
+}
+
+bool backup_is_interrupted(void)
+{
+	return interrupted != 0;
+}
+
+static void show_progress(struct backup *b)
+{
+	uint64_t total = b->save.read_bytes, read = view_bytes_read(&b->view);
+	uint64_t ms = (vt_boottime_ns() - b->began_ns) / VT_NS_PER_MS + 1;
+	struct vt_progress p = {.total_bytes = total,
+				.done_bytes = read < total ? read : total,
+				.bytes_per_s = read * 1000 / ms};
+	p.percent = read < total ? (long)(read * 100 / total) : 99;
+	/* While the engine starts, it has read only a few bytes, whose rate tells nothing. */
+	p.eta_s =
+	    read >= 1 << 20 && p.bytes_per_s ? (long)((total - p.done_bytes) / p.bytes_per_s) : -1;
+	vt_task_show(b->task, &p);
+	job_bar_show(&b->bar, b->job.subject, &p);
+}
+
+/* When corosync ends or splits, the other host can get a turn too. The repository's lock does not
+ * keep it out. */
+static bool has_turn(struct backup *b, const struct sv_unit *unit)
+{
+	b->paired |= unit && !unit->host[1].gone;
+	return !(unit && b->paired && unit->host[1].gone) && hold_has_backup(b->holder);
+}
+
+int backup_may_go_on(struct backup *b, bool saves, struct vt_fail *fail)
+{
+	struct sv_glance glance;
+	const struct sv_unit *unit = job_glance(&glance, b->unit);
+	const char *host = unit ? job_view_host(unit) : NULL;
+	b->untold = unit ? 0 : b->untold + 1;
+	if (interrupted)
+		return vt_fail(fail, -EINTR, "it was interrupted");
+	if (b->viewing && poll(&(struct pollfd){.fd = b->view.end_fd, .events = POLLIN}, 1, 0) > 0)
+		return vt_fail(fail, -ESTALE, "the view has ended");
+	if (!has_turn(b, unit))
+		return vt_fail(fail, -ESTALE, "a host has left the cluster meanwhile");
+	if (saves &&
+	    (b->untold > UNTOLD_LOOKS || (unit && (!host || strcmp(host, b->job.self) != 0))))
+		return vt_fail(fail, -ESTALE, "the mirror's state has changed meanwhile; see `%s`",
+			       VT_SHELL("vmtwin", "log", b->job.subject));
+	return 0;
+}
+
+static int look(void *ctx, struct vt_fail *fail)
+{
+	struct backup *b = ctx;
+	int rc = backup_may_go_on(b, b->viewing, fail);
+	if (rc == 0 && b->viewing)
+		show_progress(b);
+	return rc;
+}
+
+/* Only while an engine runs is there something to put in order. */
+static void on_signals(void (*handler)(int))
+{
+	signal(SIGINT, handler);
+	signal(SIGTERM, handler);
+	signal(SIGHUP, handler);
+}
+
+int backup_take_turn(struct backup *b, const char *name, struct vt_fail *fail)
+{
+	char other[HOLD_NAME_MAX];
+	struct sv_glance glance;
+	bool waited = false;
+	int rc;
+	on_signals(SIG_DFL);
+	b->unit = name;
+	b->untold = 0;
+	b->watch = (struct backup_watch){look, b};
+	b->repository.watch = &b->watch;
+	vt_message(b->holder, sizeof b->holder, "the backup of %.32s on %.32s", b->job.subject,
+		   b->job.self);
+	for (uint64_t end_ns = vt_boottime_in_ms(TURN_MS);
+	     (rc = hold_take_backup(&b->job.hold, b->holder, fail)) == -EBUSY &&
+	     vt_boottime_ns() < end_ns;
+	     poll(NULL, 0, JOB_LOOK_MS), waited = true)
+		if (!waited && hold_find(HOLD_OF_BACKUP, "", other) == 1)
+			job_say(&b->job, "waiting for %s", other);
+	/* The other host may have lost its turn, and not given it up. */
+	const struct sv_unit *unit = job_glance(&glance, b->unit);
+	b->paired = unit && !unit->host[1].gone;
+	if (rc == 0 && (waited || !b->paired))
+		poll(NULL, 0, LOST_TURN_MS);
+	if (rc == 0)
+		on_signals(on_signal);
+	b->began_ns = vt_boottime_ns();
+	return rc;
+}
+
+void backup_end_turn(struct backup *b)
+{
+	on_signals(SIG_DFL);
+	backup_settle();
+	errand_group_leave(&b->job.hold);
+}

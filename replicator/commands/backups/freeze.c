@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The part of a view's --freeze that runs on the VM's host. It thaws the guest by itself, so that
+ * nothing that happens to the view or its host leaves the guest frozen.
+ */
+#include <libvirt/virterror.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/paths.h"
+#include "base/report/moving.h"
+#include "vm/domain/quiesce.h"
+#include "protocol/ipc/ask_worker.h"
+#include "commands/job/job.h"
+
+#define LOOK_MS 20
+#define WORKER_MS 1000
+
+static volatile sig_atomic_t ended;
+
+static void on_signal(int number)
+{
+	ended = number;
+}
+
+/* In mode async, what the guest has just flushed may still be on its way. */
+static bool has_arrived(const char *unit)
+{
+	struct vt_kv reply;
+	struct vt_fail ignored;
+	return worker_ask(unit, "monitor", WORKER_MS, &reply, &ignored) == 0 &&
+	       vt_kv_long(&reply, "ahead", 0) == 0;
+}
+
+/* Its line is what the view waits for. False: that has not come in time. */
+static bool hold(const char *unit, int handle, long ticket)
+{
+	uint64_t end_ns = vt_boottime_in_ms(VM_FROZEN_S * 1000);
+	for (bool told = false; !ended && vt_boottime_ns() < end_ns; poll(NULL, 0, LOOK_MS)) {
+		if (vm_frozen_is_released(handle, ticket))
+			return true;
+		if (!told && (told = has_arrived(unit)))
+			printf("%s: the guest's file systems are frozen\n", unit);
+		fflush(stdout);
+	}
+	return false;
+}
+
+static int freeze(const char *unit, virDomainPtr dom, long ticket)
+{
+	signal(SIGTERM, on_signal);
+	signal(SIGINT, on_signal);
+	signal(SIGHUP, on_signal);
+	int handle = vm_frozen_mark(unit);
+	if (handle < 0)
+		return vt_error(EX_FAILED, "%s: another view is freezing it", unit);
+	/* A move that begins later sees the mark. */
+	if (vt_moving_is_held(unit, NULL)) {
+		vm_frozen_thaw(handle, unit, NULL);
+		return vt_error(EX_FAILED, "%s: it is moving", unit);
+	}
+	int code = EX_DONE, frozen = virDomainFSFreeze(dom, NULL, 0, 0);
+	if (frozen < 0)
+		code = vt_error(EX_FAILED, "%s: %s", unit, virGetLastErrorMessage());
+	else if (!hold(unit, handle, ticket))
+		code = vt_error(EX_FAILED, "%s: no view was made within %d s", unit, VM_FROZEN_S);
+	int thawed = vm_frozen_thaw(handle, unit, dom);
+	if (thawed < 0)
+		return vt_error(EX_FAILED,
+				"%s: its guest may still be frozen, and the cluster goes on trying "
+				"to "
+				"thaw it: %s",
+				unit, virGetLastErrorMessage());
+	if (code == EX_DONE && frozen > 0 && thawed == 0)
+		return vt_error(EX_FAILED, "%s: its guest has thawed too early", unit);
+	return code;
+}
+
+static void quiet(void *data, virErrorPtr error)
+{
+	(void)data, (void)error;
+}
+
+int freeze_command(const struct vt_call *call)
+{
+	struct vt_unitconf conf;
+	struct vt_fail fail;
+	long ticket = strtol(call->argument[1], NULL, 10);
+	if (vt_given(call, "end")) {
+		vm_frozen_release(call->unit, ticket);
+		return EX_DONE;
+	}
+	if (vt_unitconf_load(&conf, VT_UNIT_DIR, call->unit, &fail) < 0)
+		return vt_error(EX_FAILED, "%s", fail.text);
+	virSetErrorFunc(NULL, quiet);
+	virConnectPtr conn = virConnectOpen(LIBVIRT_URI);
+	virDomainPtr dom = conn ? virDomainLookupByName(conn, conf.domain) : NULL;
+	int code = dom && vm_is_thawed(dom)
+		       ? freeze(call->unit, dom, ticket)
+		       : vt_error(EX_FAILED, "%s: a freeze needs qemu-guest-agent in the guest: %s",
+				  call->unit, virGetLastErrorMessage());
+	if (dom)
+		virDomainFree(dom);
+	if (conn)
+		virConnectClose(conn);
+	return code;
+}
+
+const char freeze_help[] = "vmtwin view --freeze runs this: freeze UNIT TICKET [--end]\n";

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vmtwin restore: its options, and which kind of restore they mean. */
+#include <stdlib.h>
+
+#include "base/conf/unit_names.h"
+#include "base/paths.h"
+#include "commands/job/ask.h"
+#include "commands/backups/restore/restore.h"
+
+/* The unit may be that of a new VM, whose restore was interrupted. */
+static bool is_in_place(struct restore *r)
+{
+	struct vt_unitconf conf;
+	struct restore_mark mark;
+	if (r->as || !protect_is_unit(r->unit))
+		return false;
+	return vt_unitconf_load(&conf, VT_UNIT_DIR, r->unit, NULL) < 0 ||
+	       !restore_mark_read(&mark, VT_WORD("%s/data", conf.store), VM_RESTORED) ||
+	       !mark.new_vm || !restore_is_same(r, &mark);
+}
+
+static int restore(struct restore *r, struct protect *p)
+{
+	if (!is_in_place(r))
+		return job_is_asked() ? job_fail(r->job, "type a new VM's restore on this host")
+				      : restore_new_vm(r, p);
+	return r->directory ? job_fail(r->job, "--directory is only for a new VM; add --as NAME")
+			    : restore_in_place(r);
+}
+
+int restore_command(const struct vt_call *call)
+{
+	static struct protect p; /* large */
+	static struct restore r;
+	const char *from = vt_value(call, "from", NULL);
+	p.job = (struct job){.cmd = call->cmd, .subject = call->unit};
+	r = (struct restore){.job = &p.job,
+			     .unit = call->unit,
+			     .wish = call->argument[1],
+			     .as = vt_value(call, "as", NULL),
+			     .directory = vt_value(call, "directory", NULL),
+			     .confirm = ask_confirmation,
+			     .yes = vt_given(call, "yes"),
+			     .task = -1};
+	if (from && r.wish)
+		return vt_error(EX_BAD_USAGE, "give either a point or --from");
+	if (r.as && (!vt_unit_name_ok(r.as) || vt_unit_name_is_reserved(r.as)))
+		return vt_error(EX_BAD_USAGE,
+				"'%s' can't be a unit's name (small letters, digits, '.', '_', "
+				"'-')",
+				r.as);
+	if (from && (!realpath(from, r.from) || dir_kind(r.from) != DIR_FILLED))
+		return vt_error(EX_FAILED,
+				"%s: %s is not a directory with files; nothing was changed", r.unit,
+				from);
+	int code = job_begin(&p.job);
+	return job_end(&p.job, code == EX_DONE ? restore(&r, &p) : code);
+}
+
+const char restore_help[] =
+    "Usage: vmtwin restore UNIT [POINT] [--from DIR] [--yes]\n"
+    "       vmtwin restore UNIT [POINT] [--from DIR] --as NAME [--directory DIR]\n\n"
+    "Fetches the VM's newest backup, or the POINT that `vmtwin backup --list` shows. Then it\n"
+    "shuts the VM down, moves its files aside, and starts it from the backup's. A pair that\n"
+    "lacks the unit gets the VM as it was. If the command was interrupted, run it again.\n\n"
+    "  --from DIR        take the files from this directory, not from the repository\n"
+    "  --as NAME         make a new VM with its own UUID and MAC addresses, and leave it off\n"
+    "  --directory DIR   a new VM's directory (default: beside the original's)\n"
+    "  --yes             do not ask; for scripts\n\n"
+    "Exit codes: 0 done, 1 refused, not confirmed or failed, 3 vmtwind does not run, 64 wrong\n"
+    "usage.\n";

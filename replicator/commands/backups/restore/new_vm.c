@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * A restore as a new VM. Its directory gets its name only when it is complete, and libvirt gets the
+ * VM only after that. From there on it is an ordinary VM, which is protected as any other.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/report/task.h"
+#include "base/unit_paths.h"
+#include "vm/domain/disks.h"
+#include "vm/domain/file.h"
+#include "vm/domain/tpm.h"
+#include "vm/domain/volume.h"
+#include "commands/backups/restore/restore.h"
+
+#define IMAGES_DIR "/var/lib/libvirt/images"
+
+struct making {
+	struct restore *r;
+	struct job *job;
+	const char *name;	     /* of the new unit */
+	struct vt_unitconf original; /* its name is "" if this host has none */
+	struct vt_unitconf conf;
+};
+
+static bool libvirt_has(struct job *job, const char *vm)
+{
+	return job_try(job, JOB_CALL_MS, VIRSH("domstate", "--domain", vm)) == 0;
+}
+
+static int plan(struct making *m, struct protect *p)
+{
+	struct vt_fail fail = {0};
+	char parent[DIR_PATH_MAX];
+	const struct pacemaker_node *self = job_node(m->job, m->job->self);
+	if (self && self->standby)
+		return job_fail(m->job,
+				"%s is in standby, and cannot mirror a new VM; first run `%s`",
+				m->job->self, VT_SHELL("vmtwin", "unstandby", m->job->self));
+	if (!protect_find_hosts(p))
+		return job_fail(m->job, "the other host is not known; run `vmtwin setup` first");
+	if (vt_unitconf_load(&m->original, VT_UNIT_DIR, m->r->unit, NULL) == 0) {
+		dir_parent(parent, m->original.directory);
+	} else {
+		m->original.name[0] = '\0';
+		vm_real_path(IMAGES_DIR, parent);
+	}
+	p->unit = m->name;
+	const struct adopt_wish wish = protect_wish(p);
+	int rc = protect_is_unit(m->name)
+		     ? vt_unitconf_load(&m->conf, VT_UNIT_DIR, m->name, &fail)
+		     : adopt_settings(&m->conf, &wish,
+				      m->r->directory ? m->r->directory
+						      : VT_WORD("%s/%s", parent, m->name),
+				      &fail);
+	return rc < 0 ? job_fail(m->job, "%s", fail.text) : job_need_online(m->job, p->peer);
+}
+
+static int refuse_name(const struct making *m, const char *what)
+{
+	return job_fail(m->job,
+			"%s exists already; choose another name with --as. If that is left from "
+			"a restore on the other host, finish it there",
+			what);
+}
+
+static int ask(const struct making *m)
+{
+	const struct restore *r = m->r;
+	if (r->as)
+		return EX_DONE;
+	if (!r->yes)
+		job_say(m->job,
+			"this pair has no such unit. %s will be started here with its old UUID and "
+			"MAC addresses, so the original must not run anywhere",
+			r->mark.source);
+	return r->confirm(m->name, r->yes);
+}
+
+static int fetch(struct making *m, const char *work)
+{
+	struct restore *r = m->r;
+	struct restore_files files = {.directory = m->conf.directory,
+				      .new_vm = true,
+				      .copy = r->as};
+	snprintf(files.domain, sizeof files.domain, "%s",
+		 m->original.name[0] ? m->original.domain : r->unit);
+	if (protect_is_unit(m->name) || job_has_mirror(m->job, m->name, &(bool){false}))
+		return refuse_name(m, "a unit of this name");
+	if (job_run(m->job, JOB_CALL_MS, VIRSH("uri")) != EX_DONE)
+		return EX_FAILED;
+	if (libvirt_has(m->job, m->name))
+		return refuse_name(m, "a VM of this name");
+	if (dir_kind(m->conf.directory) == DIR_EMPTY)
+		rmdir(m->conf.directory);
+	if (dir_kind(m->conf.directory) != DIR_ABSENT)
+		return refuse_name(m, m->conf.directory);
+	if (m->original.name[0] && strcmp(r->from, m->original.directory) == 0)
+		return job_fail(m->job, "%s is no backup, because its VM may write to it", r->from);
+	r->mark.new_vm = true;
+	if (restore_choose(r) != EX_DONE || ask(m) != EX_DONE)
+		return EX_FAILED;
+	return restore_fetch(r, &m->conf, &files, work, m->conf.directory);
+}
+
+/* A VM that has this UUID is ours only if an earlier run has defined it with these files. */
+static int define_as(struct making *m, const char *path, const char *uuid)
+{
+	struct vt_fail fail = {0};
+	const char *domain = m->r->mark.domain, *directory = m->conf.directory;
+	struct ad_vm vm = {.only_planned = true};
+	if (libvirt_has(m->job, uuid) || libvirt_has(m->job, domain)) {
+		bool ours =
+		    ad_vm_open(&vm, LIBVIRT_URI, domain, &fail) == 0 &&
+		    vm_disks_in_unit(vm.xml, vt_volume_walk(vm.conn, directory, directory)) > 0;
+		ad_vm_close(&vm);
+		return ours ? EX_DONE
+			    : job_fail(m->job,
+				       "libvirt has another VM with the name %s or the UUID %s; "
+				       "undefine it, or delete %s and restore with --as NAME",
+				       domain, uuid, directory);
+	}
+	int rc = dir_make_roots(directory);
+	if (rc < 0)
+		return job_fail(m->job, "cannot change %s: %s", directory, strerror(-rc));
+	if (vt_tpm_release(domain, uuid, directory, &fail) < 0)
+		return job_fail(m->job, "%s", fail.text);
+	if (job_try(m->job, JOB_CALL_MS, VIRSH("define", "--file", path)) == 0)
+		return EX_DONE;
+	return job_fail(m->job, "libvirt does not accept %s, which you can edit: %s", path,
+			vt_conf_trim(m->job->said));
+}
+
+static int define(struct making *m)
+{
+	struct vt_fail doubt, fail = {.text = "it is not XML"};
+	const char *path = VT_WORD("%s/%s.xml", m->conf.directory, m->r->mark.domain);
+	char *xml = vm_read_file(path, &doubt, &fail);
+	DEF_AUTO struct def_vm def = def_read(xml);
+	free(xml);
+	return def.valid ? define_as(m, path, def.uuid)
+			 : job_fail(m->job, "cannot read %s: %s", path, fail.text);
+}
+
+static int protect(struct making *m, struct protect *p)
+{
+	const struct restore *r = m->r;
+	const char *settings = VT_WORD("%s/" RESTORE_OLD_SETTINGS, m->conf.directory);
+	p->job.subject = r->mark.domain;
+	p->directory = m->conf.directory;
+	p->stays_off = r->as;
+	int code = protect_one(p);
+	p->job.subject = m->name;
+	if (code != EX_DONE)
+		return code;
+	unlink(VT_WORD("%s/" VM_RESTORED, m->conf.directory));
+	vt_task_note_restored(m->name, r->mark.source);
+	job_say(m->job, "is restored from %s", r->mark.source);
+	if (access(settings, F_OK) == 0)
+		job_say(m->job,
+			"has the default settings; the old ones, for `vmtwin set`, are in %s",
+			settings);
+	if (r->as)
+		job_say(m->job,
+			"is off, because its guest has the IP addresses of %s. To start it: %s",
+			r->unit, VT_SHELL("vmtwin", "start", m->name));
+	return EX_DONE;
+}
+
+int restore_new_vm(struct restore *r, struct protect *p)
+{
+	struct making m = {.r = r, .job = r->job, .name = r->as ? r->as : r->unit};
+	struct restore_mark old;
+	char parent[DIR_PATH_MAX];
+	m.job->subject = m.name;
+	job_if_interrupted(JOB_NOT_BEGUN);
+	if (plan(&m, p) != EX_DONE || job_hold(m.job, m.name) != EX_DONE ||
+	    job_lock(m.job, m.name) != EX_DONE)
+		return EX_FAILED;
+	r->task = vt_task_begin(r->unit, VT_TASK_RESTORE);
+	dir_parent(parent, m.conf.directory);
+	const char *work = VT_WORD("%s/.vmtwin-restoring-%s", parent, m.name);
+	bool is_unit = protect_is_unit(m.name);
+	const char *files = is_unit ? VT_WORD("%s/data", m.conf.store) : m.conf.directory;
+	if (restore_mark_read(&old, files, VM_RESTORED) && old.new_vm && restore_is_same(r, &old)) {
+		r->mark = old;
+		job_say(m.job, "finishing the restore of %s", old.source);
+	} else if (fetch(&m, work) != EX_DONE) {
+		return EX_FAILED;
+	}
+	job_begin_change(m.job);
+	dir_remove_tree(work, NULL);
+	int code = is_unit ? EX_DONE : define(&m);
+	job_unlock(m.job);
+	return code == EX_DONE ? protect(&m, p) : code;
+}

@@ -1,0 +1,453 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "commands/backups/restore/prepare.h"
+
+#include <dirent.h>
+#include <endian.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <sys/xattr.h>
+#include <unistd.h>
+
+#include "base/os/replace.h"
+#include "base/text/shell.h"
+#include "vm/domain/disks.h"
+#include "vm/domain/file.h"
+#include "vm/domain/lacks.h"
+#include "vm/domain/restoring.h"
+#include "vm/domain/spare.h"
+#include "vm/domain/tpm.h"
+#include "commands/backups/restore/rewrite.h"
+#include "vm/unit/dirs.h"
+
+/* No host has this name. So each takes the file for newer than what its own libvirt has. */
+#define NO_HOST "(restore)"
+#define QCOW2_NAME_LEN_AT 16
+
+struct preparing {
+	struct restore_files *files;
+	struct vt_fail *fail;
+	struct restore_change change;
+	struct vm_saved saved;
+	char uuid[40];
+	char expected[128]; /* the name that the VM is to have in place */
+	char *xml;
+	struct def_vm def; /* of xml */
+};
+
+static void note(const char *text)
+{
+	char line[2 * VT_SHELL_MAX];
+	vt_text_line(line, sizeof line, text);
+	printf("  %s\n", line);
+}
+
+static int failed(const struct preparing *p, int rc, const char *path)
+{
+	return rc < 0 ? vt_fail(p->fail, rc, "cannot prepare %s: %s", path, strerror(-rc)) : 0;
+}
+
+/* Without vmtwin's comment, to be freed. It says what root runs, so it must be root's. */
+static char *read_xml(const struct preparing *p, const char *name, struct vm_saved *saved)
+{
+	struct vt_fail doubt = {0}, why = {0};
+	char *text = vm_read_file(VT_WORD("%s/%s", p->files->at, name), &doubt, &why);
+	if (!text) {
+		vt_fail(p->fail, why.code, "cannot read %s of the backup: %s", name, why.text);
+	} else if (doubt.code != 0) {
+		vt_fail(p->fail, -EPERM,
+			"users other than root could change %s of the backup, or its directory. "
+			"Check a copy of the files, give both to root alone, and restore that copy "
+			"with --from",
+			name);
+		free(text);
+		return NULL;
+	} else {
+		vm_saved_parse(text, saved);
+		text[saved->xml_len] = '\0';
+	}
+	return text;
+}
+
+static int take_xml(struct preparing *p, char *xml)
+{
+	free(p->xml);
+	def_free(&p->def);
+	p->xml = xml;
+	p->def = def_read(xml);
+	return p->def.valid
+		   ? 0
+		   : vt_fail(p->fail, -EINVAL, "%s.xml of the backup is not a VM's definition",
+			     p->files->domain);
+}
+
+/* The backup's files, as if they were that directory. */
+static struct vt_disks seen_as(const struct preparing *p, const char *directory)
+{
+	return (struct vt_disks){.directory = directory, .at = p->files->at};
+}
+
+/* ---- which VM it was, and where -------------------------------------------------------------- */
+
+static int read_definition(struct preparing *p)
+{
+	vm_saved_free(&p->saved);
+	char *xml = read_xml(p, VT_WORD("%s.xml", p->files->domain), &p->saved);
+	int rc = xml ? take_xml(p, xml) : p->fail->code;
+	if (rc == 0 && strcmp(p->def.name, p->files->domain) != 0)
+		return vt_fail(p->fail, -EINVAL, "%s.xml of the backup describes the VM '%s'",
+			       p->files->domain, p->def.name);
+	return rc;
+}
+
+/* Without its unit, or after a rename, a VM's name is not known: it is that of the only definition.
+ */
+static int find_definition(struct preparing *p)
+{
+	struct restore_files *f = p->files;
+	char name[sizeof f->domain];
+	int rc = read_definition(p), count = 0;
+	const struct vt_fail first = *p->fail;
+	DIR *dir = rc == -ENOENT && (f->new_vm || f->uuid) ? opendir(f->at) : NULL;
+	if (!dir)
+		return rc;
+	for (const struct dirent *e; (e = readdir(dir));) {
+		const char *end = strrchr(e->d_name, '.');
+		if (!end || strcmp(end, ".xml") != 0 || strchr(".-", e->d_name[0]))
+			continue;
+		snprintf(f->domain, sizeof f->domain, "%.*s", (int)(end - e->d_name), e->d_name);
+		if (read_definition(p) == 0 && count++ == 0)
+			memcpy(name, f->domain, sizeof name);
+	}
+	closedir(dir);
+	*p->fail = first;
+	if (count != 1)
+		return rc;
+	memcpy(f->domain, name, sizeof name);
+	rc = read_definition(p);
+	if (rc < 0 || f->new_vm)
+		return rc;
+	if (!f->uuid[0] || strcmp(p->def.uuid, f->uuid) != 0)
+		return vt_fail(p->fail, -EINVAL,
+			       "the backup is of the VM '%s', which has another UUID than %s; add "
+			       "--as NAME to make a new VM of it",
+			       name, p->expected);
+	p->change.name = p->expected;
+	return 0;
+}
+
+/* The longest end of the image's path that is a file of the backup tells the old directory. */
+static void try_image(struct preparing *p, const char *path)
+{
+	struct stat st;
+	for (const char *end = path;
+	     path[0] == '/' && !p->change.from[0] && (end = strchr(end + 1, '/'));)
+		if (lstat(VT_WORD("%s%s", p->files->at, end), &st) == 0 && !S_ISDIR(st.st_mode))
+			snprintf(p->change.from, VT_PATH_MAX, "%.*s", (int)(end - path), path);
+}
+
+static int plan_change(struct preparing *p)
+{
+	struct vm_states states;
+	for (unsigned i = 0; i < p->saved.disk_count; i++)
+		try_image(p, p->saved.disk[i].image);
+	struct vt_walk walk = vt_layers_of(&p->def, seen_as(p, ""));
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (l->disk->lasting)
+			try_image(p, l->name);
+	if (!p->change.from[0])
+		return vt_fail(p->fail, -ENOENT,
+			       "the backup has none of the disks that %s.xml names",
+			       p->files->domain);
+	p->change.to = p->files->directory;
+	vm_spare_list(&p->def, p->change.from, &states);
+	if (p->files->new_vm && states.count > 0 &&
+	    !vt_path_inside(states.path[states.count - 1], p->change.from))
+		memcpy(p->change.nvram, states.path[states.count - 1], VT_PATH_MAX);
+	if (!p->files->copy)
+		return 0;
+	uint64_t a = vt_random_u64(), b = vt_random_u64();
+	snprintf(p->uuid, sizeof p->uuid,
+		 "%08" PRIx64 "-%04" PRIx64 "-4%03" PRIx64 "-8%03" PRIx64 "-%012" PRIx64, a >> 32,
+		 a >> 16 & 0xffff, a & 0xfff, b >> 52, b & 0xffffffffffff);
+	p->change.name = p->files->copy;
+	p->change.uuid = p->uuid;
+	return 0;
+}
+
+/* ---- each file ------------------------------------------------------------------------------- */
+
+static bool is_raw(const struct preparing *p, const char *image)
+{
+	struct vt_walk walk = vt_layers_of(&p->def, seen_as(p, p->change.from));
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (l->place == VT_IN_UNIT && strcmp(l->format, "raw") == 0 &&
+		    strcmp(l->path + strlen(p->change.from) + 1, image) == 0)
+			return true;
+	return false;
+}
+
+/* An absolute name leads to the original's base, which its VM may change. The head of a raw disk is
+ * the guest's data. The image keeps its time, by which the agent knows it. */
+static int name_base(struct preparing *p, int fd, const char *name, const struct stat *st)
+{
+	char old[VT_PATH_MAX], base[VT_PATH_MAX];
+	struct vt_image head;
+	int rc = strcmp(p->change.from, p->change.to) == 0 ? 0 : vt_image_read(fd, &head, old);
+	if (rc <= 0 || !restore_base_name(&p->change, name, old, base))
+		return rc < 0 ? rc : 0;
+	if (is_raw(p, name))
+		return 0;
+	ssize_t len = (ssize_t)strlen(base);
+	uint32_t number = htobe32((uint32_t)len);
+	errno = EIO;
+	return pwrite(fd, base, (size_t)len, (off_t)head.offset) == len &&
+		       pwrite(fd, &number, sizeof number, QCOW2_NAME_LEN_AT) == sizeof number &&
+		       futimens(fd, (const struct timespec[]){st->st_atim, st->st_mtim}) == 0
+		   ? 0
+		   : -errno;
+}
+
+/* libvirt counts an image's users in its attributes, and would count the VM that was backed up. */
+static int tidy_file(struct preparing *p, const FTSENT *e, const char *name)
+{
+	static const char *const labels[] = {"dac",	"ref_dac",     "timestamp_dac",
+					     "selinux", "ref_selinux", "timestamp_selinux"};
+	mode_t mode = e->fts_statp->st_mode;
+	int fd = open(e->fts_path, O_RDWR | O_NOFOLLOW | O_CLOEXEC);
+	if (fd < 0)
+		return errno == ENOENT ? 0 : -errno; /* a temporary one of vt_put_file() */
+	for (size_t i = 0; i < sizeof labels / sizeof *labels; i++)
+		fremovexattr(fd, VT_WORD("trusted.libvirt.security.%s", labels[i]));
+	fremovexattr(fd, "security.capability");
+	int rc = name_base(p, fd, name, e->fts_statp);
+	if (rc == 0 &&
+	    (((mode & (S_ISUID | S_ISGID)) && fchmod(fd, mode & 0777) < 0) || fsync(fd) < 0))
+		rc = -errno;
+	close(fd);
+	return rc;
+}
+
+/* Root writes into the VM's directory, so no link may lead out of it. */
+static int tidy_other(const struct preparing *p, const FTSENT *e, const char *name)
+{
+	char target[VT_PATH_MAX] = "";
+	ssize_t len = readlink(e->fts_path, target, sizeof target - 1);
+	bool link = len > 0 && len < VT_PATH_MAX - 1 && !strstr(target, "..");
+	if (link && target[0] != '/')
+		return 0;
+	if (unlink(e->fts_path) < 0)
+		return -errno;
+	if (link && vt_path_inside(target, p->change.from)) {
+		restore_move_path(&p->change, target);
+		return symlink(target, e->fts_path) < 0 ? -errno : 0;
+	}
+	note(VT_WORD("left out: %s, %s%s", name,
+		     target[0] ? "a symbolic link to " : "which is not a regular file", target));
+	return 0;
+}
+
+/* Without vmtwin's comment: with it, a host of the same name would take it for deleted since. */
+static int rewrite_history(struct preparing *p, const FTSENT *e, const char *name)
+{
+	struct vm_saved saved = {.intact = false};
+	char directory[DIR_PATH_MAX], *old = read_xml(p, name, &saved);
+	if (!old)
+		return p->fail->code;
+	char *xml = restore_rewrite(&p->change, old);
+	dir_parent(directory, e->fts_path);
+	int rc = vt_put_file(directory, e->fts_name, xml ? xml : old, 0600);
+	vm_saved_free(&saved);
+	free(xml);
+	free(old);
+	return failed(p, rc, e->fts_path);
+}
+
+static int tidy_entry(struct preparing *p, const FTSENT *e)
+{
+	const char *name = e->fts_path + strlen(p->files->at) + (e->fts_level > 0);
+	const char *end = strrchr(name, '.');
+	if (e->fts_info == FTS_D)
+		return 0;
+	if (e->fts_info == FTS_F && e->fts_level == 2 && end && strcmp(end, ".xml") == 0 &&
+	    (vt_path_inside(name, "snapshots") || vt_path_inside(name, "checkpoints")))
+		return rewrite_history(p, e, name);
+	return failed(p,
+		      e->fts_errno	      ? -e->fts_errno
+		      : e->fts_info == FTS_DP ? dir_flush(e->fts_path)
+		      : e->fts_info == FTS_F  ? tidy_file(p, e, name)
+					      : tidy_other(p, e, name),
+		      e->fts_path);
+}
+
+static int tidy_all(struct preparing *p)
+{
+	FTS *fts =
+	    fts_open((char *const[]){(char *)p->files->at, NULL}, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
+	int rc = 0;
+	for (const FTSENT *e; fts && rc == 0 && (e = dir_walk(fts));)
+		rc = tidy_entry(p, e);
+	if (rc == 0)
+		rc = failed(p, -errno, p->files->at);
+	if (fts)
+		fts_close(fts);
+	return rc;
+}
+
+/* ---- the new definition ---------------------------------------------------------------------- */
+
+static int check_place(const struct preparing *p, const struct vt_layer *l)
+{
+	const struct restore_change *c = &p->change;
+	bool outside = l->place != VT_IN_UNIT, shared = l->place == VT_SHARED;
+	bool foreign = shared ? p->files->copy != NULL : p->files->new_vm;
+	if (outside && (l->depth == 0 ? foreign : vt_path_inside(l->path, c->from)))
+		return vt_fail(p->fail, -EXDEV,
+			       "disk %s would use %s, which is not a file of the backup and may "
+			       "be another VM's",
+			       l->target, l->name);
+	if (outside && l->error == 0 && !l->pool[0])
+		note(VT_WORD("not restored: %s of disk %s, which is outside of the VM's directory",
+			     l->name, l->target));
+	return 0;
+}
+
+/* S14. No VM is replaced by one that lacks a disk. A new VM is still worth having without a disk
+ * that holds none of its data, and any VM without another file. */
+static int check_files(struct preparing *p)
+{
+	struct vt_walk walk = vt_layers_of(&p->def, seen_as(p, p->files->directory));
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (l->disk->lasting && check_place(p, l) < 0)
+			return p->fail->code;
+	for (const struct vm_lack *l = vm_lacks(&p->def, walk.where, &p->saved); l; l = l->next) {
+		const char *text =
+		    VT_WORD("%s needs %s, which %s", l->of, l->name,
+			    l->place == VT_IN_UNIT ? "the backup lacks"
+						   : "is neither in the backup nor on this host");
+		if (l->disk && (l->disk->lasting || !p->files->new_vm))
+			return vt_fail(p->fail, -l->error, "%s", text);
+		note(text);
+	}
+	return 0;
+}
+
+/* The record keeps what the agent needs to choose the images as in a takeover at that moment. */
+static int move_record(struct preparing *p)
+{
+	struct vm_saved *s = &p->saved;
+	char host[VT_HOST_NAME_MAX + 1];
+	const struct vm_disk *outside = vm_saved_outside(s);
+	vm_saved_host(host);
+	if (outside && strcmp(host, s->host) != 0)
+		return vt_fail(p->fail, -EXDEV,
+			       "the data of disk %s is not in the backup, but in %s on %s; restore "
+			       "it while the VM is on that host",
+			       outside->target, outside->outside, s->host);
+	for (struct vm_disk *d = s->disk; d < s->disk + s->disk_count; d++) {
+		const struct def_disk *disk = def_disk(&p->def, d->target);
+		/* A pool's volume would be the original's file. */
+		if (p->files->new_vm && disk && disk->image.pool[0] && d->image[0])
+			vm_disks_set_image(disk->image.node, d->image, d->format);
+		restore_move_path(&p->change, d->image);
+		d->outside[0] = '\0';
+	}
+	for (unsigned i = 0; i < s->unused_count; i++)
+		restore_move_path(&p->change, s->unused[i].path);
+	for (unsigned i = 0; i < s->states.count; i++)
+		restore_move_path(&p->change, s->states.path[i]);
+	snprintf(s->host, sizeof s->host, NO_HOST);
+	s->former[0] = '\0';
+	s->off = true;
+	return p->files->new_vm ? take_xml(p, vm_disks_print(p->def.doc)) : 0;
+}
+
+/* A new VM is libvirt's first, so it gets now what the agent does before a start. */
+static int fit_new_vm(struct preparing *p)
+{
+	const struct restore_files *f = p->files;
+	struct vm_changes changes;
+	struct vm_refusal refusal;
+	struct vm_states states;
+	vm_spare_list(&p->def, f->directory, &states);
+	for (unsigned i = 0; i < states.count; i++) {
+		if (!vt_path_inside(states.path[i], f->directory))
+			return vt_fail(p->fail, -EXDEV,
+				       "the VM would write to %s, which may be another VM's",
+				       states.path[i]);
+		const char *path = VT_WORD("%s%s", f->at, states.path[i] + strlen(f->directory));
+		if (vm_spare_is_missing(path) && failed(p, vm_spare_restore(f->at, path), path) < 0)
+			return p->fail->code;
+	}
+	char *xml = vm_disks_fit(p->xml, f->directory, f->at, &p->saved, &changes, &refusal);
+	if (!xml)
+		note(VT_WORD("the disks are those of the definition, although %s",
+			     refusal.why.text));
+	return !xml ? 0 : take_xml(p, xml);
+}
+
+/* With a file `current`, even an empty one, libvirt forgets what the unit does not have. */
+static int mark_history(const struct preparing *p, const char *kind)
+{
+	const char *path = VT_WORD("%s/%s", p->files->at, kind);
+	int rc = dir_make(path, 0755);
+	if (rc == 0 && access(VT_WORD("%s/current", path), F_OK) != 0)
+		rc = vt_put_file(path, "current", "", 0600);
+	return failed(p, rc, path);
+}
+
+static int write_definition(struct preparing *p)
+{
+	struct restore_files *f = p->files;
+	char *text = vm_saved_print(p->xml, &p->saved);
+	unlink(VT_WORD("%s/%s.xml", f->at, f->domain));
+	if (p->change.name)
+		snprintf(f->domain, sizeof f->domain, "%s", p->change.name);
+	int rc = text ? vt_put_file(f->at, VT_WORD("%s.xml", f->domain), text, 0600) : -ENOMEM;
+	free(text);
+	return failed(p, rc, "the definition");
+}
+
+/* The unit keeps its own unused/. The mark of a copied TPM would let libvirt's state win. */
+static int drop_leftovers(const struct preparing *p)
+{
+	const char *at = p->files->at, *unused = VT_WORD("%s/" VM_UNUSED_DIR, at);
+	if (vm_is_half_restored(at))
+		return vt_fail(p->fail, -EINVAL,
+			       "the backup was made while a restore was half done; choose another");
+	unlink(VT_WORD("%s/" VM_RESTORED, at));
+	if (dir_kind(VT_WORD("%s/" VT_TPM_DIR, at)) == DIR_FILLED)
+		unlink(VT_WORD("%s/" VT_TPM_DIR "/.copy", at));
+	return p->files->new_vm || dir_kind(unused) == DIR_ABSENT
+		   ? 0
+		   : dir_remove_tree(unused, p->fail);
+}
+
+static int prepare(struct preparing *p)
+{
+	const struct restore_files *f = p->files;
+	if (dir_kind(f->at) != DIR_FILLED)
+		return vt_fail(p->fail, -ENOENT, "the backup has no files");
+	if (drop_leftovers(p) < 0 || find_definition(p) < 0 || plan_change(p) < 0 ||
+	    tidy_all(p) < 0 || move_record(p) < 0 ||
+	    take_xml(p, restore_rewrite(&p->change, p->xml)) < 0 ||
+	    (f->new_vm && fit_new_vm(p) < 0))
+		return p->fail->code;
+	if (check_files(p) < 0 || mark_history(p, "snapshots") < 0 ||
+	    mark_history(p, "checkpoints") < 0)
+		return p->fail->code;
+	return write_definition(p);
+}
+
+int restore_prepare(struct restore_files *files, struct vt_fail *fail)
+{
+	struct preparing p = {.files = files, .fail = fail};
+	snprintf(p.expected, sizeof p.expected, "%s", files->domain);
+	int rc = prepare(&p);
+	vm_saved_free(&p.saved);
+	def_free(&p.def);
+	free(p.xml);
+	return rc;
+}

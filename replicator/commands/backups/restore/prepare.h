@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Checks the files of a backup, and makes them ready to be a VM's directory. */
+#ifndef VMTWIN_COMMANDS_BACKUPS_RESTORE_PREPARE_H
+#define VMTWIN_COMMANDS_BACKUPS_RESTORE_PREPARE_H
+
+#include "base/conf/unitconf.h"
+
+struct restore_files {
+	const char *at;	       /* where they are now; nobody but root reaches that */
+	const char *directory; /* where they will be */
+	bool new_vm;	       /* it must not write to anything outside of its directory */
+	const char *copy;      /* the name of a VM with an identity of its own, or NULL */
+	const char
+	    *uuid; /* in place: the backup may have another name if it has this one; or NULL */
+	char domain[128]; /* the name that is expected; afterwards the one that the VM has */
+};
+
+/* Prints what it leaves out. The result is durable. 0, or negative errno with fail. */
+int restore_prepare(struct restore_files *files, struct vt_fail *fail);
+
+#endif

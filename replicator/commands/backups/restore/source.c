@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Where a restore's files come from: a repository, or a directory. */
+#include <dirent.h>
+#include <errno.h>
+#include <fnmatch.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/data/rate.h"
+#include "base/os/dir.h"
+#include "base/os/space.h"
+#include "base/paths.h"
+#include "base/report/task.h"
+#include "commands/job/room.h"
+#include "commands/backups/restore/restore.h"
+
+#define COPY_MS (7 * 24 * 3600 * 1000)
+
+static int choose_point(struct restore *r)
+{
+	struct vt_fail fail = {0};
+	int rc = backup_conf_load(&r->backups.conf, VT_BACKUP_CONF, &fail);
+	if (rc == -ENOENT || (rc == 0 && r->backups.conf.engine == BACKUP_COMMAND))
+		return job_fail(r->job,
+				VT_BACKUP_CONF
+				" on %s names no repository; enter it there, or "
+				"give a directory with the backup's files with --from",
+				r->job->self);
+	if (rc == 0)
+		rc = backup_find(&r->backups, r->unit, r->wish, &r->point, &fail);
+	const struct backup_vm vm = backup_vm_of(r->unit);
+	if (rc == 0 && !r->as && !backup_is_of(&r->point, &vm) && (r->point.uuid[0] || !vm.uuid[0]))
+		return job_fail(r->job, "%s is a point of another VM; see `%s`", r->point.name,
+				VT_SHELL("vmtwin", "backup", "--list", r->unit));
+	r->bytes = r->point.data_bytes;
+	return rc == 0 ? EX_DONE : job_fail(r->job, "%s", fail.text);
+}
+
+static bool has_definition(const char *directory)
+{
+	struct dirent **names = NULL;
+	int count = scandir(directory, &names, NULL, NULL);
+	bool found = false;
+	for (int i = 0; i < count; i++) {
+		found |= fnmatch("*.xml", names[i]->d_name, 0) == 0;
+		free(names[i]);
+	}
+	free(names);
+	return found;
+}
+
+static int look_at_directory(struct restore *r)
+{
+	struct vt_fail fail = {0};
+	struct tree tree;
+	if (!has_definition(r->from) && !has_definition(VT_WORD("%s/" BACKUP_FILES, r->from)))
+		return job_fail(r->job,
+				"%s has no VM's definition; --from takes a VM's files. A "
+				"repository of borg "
+				"or restic is named in " VT_BACKUP_CONF,
+				r->from);
+	int rc = tree_scan_linked(&tree, r->from, &fail);
+	r->bytes = tree.bytes;
+	tree_free(&tree);
+	return rc < 0 ? job_fail(r->job, "%s", fail.text) : EX_DONE;
+}
+
+int restore_choose(struct restore *r)
+{
+	int code = r->from[0] ? look_at_directory(r) : choose_point(r);
+	snprintf(r->mark.source, sizeof r->mark.source, "%.*s", VT_PATH_MAX - 1,
+		 r->from[0] ? r->from : r->point.name);
+	snprintf(r->mark.unit, sizeof r->mark.unit, "%s", r->unit);
+	return code;
+}
+
+bool restore_is_same(const struct restore *r, const struct restore_mark *mark)
+{
+	size_t len = strlen(mark->source), end = r->wish ? strlen(r->wish) : 0;
+	if (strcmp(mark->unit, r->unit) != 0)
+		return false;
+	return r->from[0]
+		   ? strcmp(r->from, mark->source) == 0
+		   : !r->wish || (end <= len && strcmp(mark->source + len - end, r->wish) == 0);
+}
+
+struct fetching {
+	struct restore *r;
+	const char *into;
+	struct vt_rate rate;
+	struct job_bar bar;
+};
+
+static int show(void *ctx, struct vt_fail *fail)
+{
+	struct fetching *f = ctx;
+	struct tree tree;
+	uint64_t total = f->r->bytes, now_ns = vt_boottime_ns();
+	struct vt_space space;
+	/* Guests may have grown since the room was checked. */
+	if (vt_space_at(f->into, &space) && !vt_space_fits(&space, 0))
+		return vt_fail(fail, -ENOSPC,
+			       "the rest of the free space is needed by the running VMs; make "
+			       "room");
+	if (total == 0 || tree_scan_linked(&tree, f->into, NULL) < 0)
+		return 0;
+	uint64_t done = tree.bytes < total ? tree.bytes : total - 1;
+	tree_free(&tree);
+	vt_rate_note(&f->rate, now_ns, done);
+	const struct vt_progress now = {(long)(done * 100 / total),
+					vt_rate_left_s(&f->rate, now_ns, total - done), total, done,
+					vt_rate_per_s(&f->rate, now_ns)};
+	job_bar_show(&f->bar, f->r->job->subject, &now);
+	vt_task_show(f->r->task, &now);
+	return 0;
+}
+
+/* Afterwards `into` has what a point has. A directory may have that too, or only the VM's files. */
+static int get(struct restore *r, const char *into)
+{
+	struct vt_fail fail = {0};
+	struct fetching f = {.r = r, .into = into};
+	job_say(r->job, "fetching %s", r->mark.source);
+	if (r->from[0]) {
+		bool whole = access(VT_WORD("%s/" BACKUP_UNIT_FILE, r->from), F_OK) == 0 &&
+			     dir_kind(VT_WORD("%s/" BACKUP_FILES, r->from)) == DIR_FILLED;
+		return job_run(r->job, COPY_MS,
+			       ARGV("/bin/cp", "-RPT", "--sparse=always",
+				    "--preserve=mode,ownership,timestamps", "--", r->from,
+				    whole ? into : VT_WORD("%s/" BACKUP_FILES, into)));
+	}
+	r->backups.watch = &(struct backup_watch){show, &f};
+	int rc = backup_fetch(&r->backups, &r->point, into, &fail);
+	r->backups.watch = NULL;
+	job_bar_end(&f.bar);
+	return rc < 0 ? job_fail(r->job, "%s", fail.text) : EX_DONE;
+}
+
+/* Each run has a directory of its own, which the engine of a killed one does not know. */
+static int fetch_into(struct restore *r, struct restore_files *files, const char *work,
+		      const char *ready)
+{
+	struct vt_fail fail = {0};
+	char part[DIR_PATH_MAX], at[DIR_PATH_MAX];
+	int rc = dir_make(work, 0700);
+	if (rc == 0)
+		rc = dir_join(part, work, "part-XXXXXX");
+	if (rc == 0)
+		rc = mkdtemp(part) ? dir_join(at, part, BACKUP_FILES) : -errno;
+	if (rc < 0)
+		return job_fail(r->job, "cannot make a directory in %s: %s", work, strerror(-rc));
+	if (get(r, part) != EX_DONE)
+		return EX_FAILED;
+	if (files->new_vm && dir_kind(at) == DIR_FILLED)
+		rename(VT_WORD("%s/" BACKUP_UNIT_FILE, part),
+		       VT_WORD("%s/" RESTORE_OLD_SETTINGS, at));
+	struct restore_files prepared = *files;
+	const struct backup_vm vm = backup_vm_of(r->unit);
+	prepared.at = at;
+	prepared.uuid = vm.uuid;
+	if (restore_prepare(&prepared, &fail) < 0)
+		return job_fail(r->job, "%s", fail.text);
+	memcpy(r->mark.domain, prepared.domain, sizeof r->mark.domain);
+	if (files->new_vm && restore_mark_write(&r->mark, at, VM_RESTORED, &fail) < 0)
+		return job_fail(r->job, "%s", fail.text);
+	rc = dir_move(at, ready, false);
+	return rc < 0 ? job_fail(r->job, "cannot make %s: %s", ready, strerror(-rc)) : EX_DONE;
+}
+
+int restore_fetch(struct restore *r, const struct vt_unitconf *conf, struct restore_files *files,
+		  const char *work, const char *ready)
+{
+	struct vt_fail fail = {0};
+	if (r->from[0] && (vt_path_within(work, r->from) || vt_path_within(r->from, work)))
+		return job_fail(r->job,
+				"%s cannot be restored from, because the copy is made in %s",
+				r->from, work);
+	if (dir_kind(work) != DIR_ABSENT && dir_remove_tree(work, &fail) < 0)
+		return job_fail(r->job, "%s", fail.text);
+	if (room_check(r->job, &(struct room_need){conf, "the backup", r->bytes, r->bytes}) !=
+	    EX_DONE)
+		return EX_FAILED;
+	job_if_interrupted("no VM was changed. What was fetched takes space until the same command "
+			   "is run again");
+	int code = fetch_into(r, files, work, ready);
+	if (code != EX_DONE)
+		dir_remove_tree(work, &fail);
+	job_if_interrupted(JOB_HALF_DONE);
+	return code;
+}

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "commands/backups/viewing.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/text/advice.h"
+
+#define FREEZE_MS 120000 /* Windows may take a minute */
+#define FOLLOW_MS 50
+
+const char *job_view_host(const struct sv_unit *unit)
+{
+	const struct sv_host *primary = NULL, *secondary = NULL;
+	for (const struct sv_host *h = unit->host; h < unit->host + 2; h++) {
+		if (h->gone)
+			continue;
+		if (vt_progress_runs(&h->resync))
+			return NULL;
+		if (sv_is_primary(h))
+			primary = h;
+		/* Of two, both hosts choose the same. */
+		else if (h->state == VT_MIRROR_SECOND && h->uptodate == 1 &&
+			 (!secondary || strcmp(h->name, secondary->name) < 0))
+			secondary = h;
+	}
+	return secondary ? secondary->name : primary ? primary->name : NULL;
+}
+
+/* The exit code of the relayed job; -1: it goes on, and has spoken or the time is up. */
+static int follow(struct job *job, struct job_relay *relay, bool until_it_speaks)
+{
+	uint64_t end_ns = vt_boottime_in_ms(FREEZE_MS);
+	int code;
+	while ((code = job_relay_follow(job, relay, NULL)) < 0 && vt_boottime_ns() < end_ns &&
+	       !(until_it_speaks && relay->offset > 0))
+		poll(NULL, 0, FOLLOW_MS);
+	errand_group_leave(&relay->group);
+	return code;
+}
+
+static int open_frozen(struct job *job, struct view *v, const struct view_wish *wish,
+		       const char *host, struct vt_fail *fail)
+{
+	const char *unit = wish->unit->name, *ticket = VT_WORD("%d", (int)getpid());
+	struct job_relay relay, release;
+	int rc = -ENOTSUP;
+	if (job_relay_begin(job, &relay, host, ARGV("freeze", unit, ticket)) == EX_DONE &&
+	    follow(job, &relay, true) < 0) {
+		rc = relay.offset > 0 ? view_open(v, wish, fail) : rc;
+		job_relay_begin(job, &release, host, ARGV("freeze", unit, ticket, "--end"));
+		if (follow(job, &relay, false) != EX_DONE && rc == 0) {
+			view_close(v, NULL);
+			rc = -ENOTSUP;
+		}
+	}
+	if (rc == -ENOTSUP)
+		vt_fail(fail, rc, "its guest's file systems could not be frozen");
+	return rc;
+}
+
+int job_open_view(struct job *job, struct view *v, const struct view_wish *wish, bool freeze,
+		  struct vt_fail *fail)
+{
+	struct sv_glance glance;
+	const struct sv_unit *unit = job_glance(&glance, wish->unit->name);
+	const char *runs_on = NULL;
+	if (!unit)
+		return vt_fail(fail, -ECONNREFUSED, "vmtwind does not tell its state; run `%s`",
+			       VT_SHELL("vmtwin", "status", wish->unit->name));
+	for (const struct sv_host *h = unit->host; h < unit->host + 2; h++) {
+		if (h->ready.state == VT_READY_NO && h->ready.cause == VT_READY_DATA)
+			return vt_fail(fail, -ENODATA,
+				       "some of the VM's data is not in the unit: %s",
+				       VT_ADVICE(.text = h->ready.text, .command = h->ready.command,
+						 .host = h->name));
+		if (sv_is_primary(h) && h->vm_runs != 0 && !h->gone)
+			runs_on = h->name;
+	}
+	return freeze && runs_on ? open_frozen(job, v, wish, runs_on, fail)
+				 : view_open(v, wish, fail);
+}

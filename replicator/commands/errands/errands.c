@@ -1,0 +1,476 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The errands. Each is what root could type on this host. */
+#include "commands/errands/errands.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include "base/os/dir.h"
+#include "base/unit_paths.h"
+#include "base/os/space.h"
+#include "base/os/spawn.h"
+#include "base/report/outcome.h"
+#include "base/report/ready.h"
+#include "base/report/story_read.h"
+#include "base/text/base64.h"
+#include "base/conf/unitfile.h"
+#include "cluster/errand/ask.h"
+#include "protocol/ipc/ask_worker.h"
+#include "mirror/store/metafile.h"
+#include "vm/trial/record.h"
+#include "commands/command.h"
+#include "vm/unit/dirs.h"
+
+#define NOT_KNOWN "its release cannot do this; upgrade vmtwin there"
+#define NOT_OF_PAIR "only the unit's two hosts may ask for this"
+#define VIRSH "/usr/bin/virsh", "--connect", "qemu:///system", "--quiet"
+#define WORKER_MS 5000
+#define LOG_LINES_MAX 10000
+#define LOG_BYTES_MAX (ERRAND_TEXT_MAX - 128)
+
+struct task {
+	const struct errand_msg *request;
+	struct errands_host *self;
+	FILE *out;
+	struct relay_request command;
+	struct vt_unitconf conf;
+	char file[VT_CONF_FILE_MAX]; /* the unit's on this host; "": there is none */
+};
+
+/* A text as a file, for as long as fd is open. */
+struct input {
+	int fd;
+	char path[64];
+};
+
+static bool input_open(struct input *in, const char *text)
+{
+	in->fd = memfd_create("input", MFD_CLOEXEC);
+	snprintf(in->path, sizeof in->path, "/proc/%d/fd/%d", (int)getpid(), in->fd);
+	return in->fd >= 0 && dprintf(in->fd, "%s", text) >= 0;
+}
+
+static void input_close(const struct input *in)
+{
+	if (in->fd >= 0)
+		close(in->fd);
+}
+
+static int answer(const struct task *t, int code, const char *line)
+{
+	fprintf(t->out, "%s\n", line);
+	return code;
+}
+
+static int run(const struct task *t, const char *const argv[])
+{
+	int rc = vt_run_to((char *const *)argv, ERRAND_LIMIT_MS, fileno(t->out), fileno(t->out));
+	if (rc < 0)
+		fprintf(t->out, "%s: %s\n", argv[0], strerror(-rc));
+	return rc < 0 ? EX_FAILED : rc;
+}
+
+static int show_file(struct task *t)
+{
+	vt_unitconf_make_plain(t->file, t->file);
+	fputs(t->file, t->out);
+	return EX_DONE;
+}
+
+/* What an interrupted `vmtwin protect` has left here: that unit, without any data. */
+static bool is_created(const struct task *t)
+{
+	char data[DIR_PATH_MAX];
+	return strcmp(t->file, t->request->file) == 0 &&
+	       dir_join(data, t->conf.store, "data") == 0 && dir_kind(data) == DIR_EMPTY;
+}
+
+/* An empty copy, which the other host will fill. */
+static int run_create(const struct task *t, const char *option)
+{
+	struct input file = {.fd = -1};
+	const char *other = vt_unitconf_peer(&t->conf, t->self->name);
+	const char *const argv[] = {VMTWIN,    "create", t->conf.name,	"--from",
+				    file.path, "--host", t->self->name, "--good-host",
+				    other,     option,	 NULL};
+	if (is_created(t))
+		return EX_DONE;
+	int code = input_open(&file, t->request->file) ? run(t, argv)
+						       : answer(t, EX_FAILED, "out of memory");
+	input_close(&file);
+	return code;
+}
+
+static int create(struct task *t)
+{
+	return run_create(t, NULL);
+}
+
+static int try_create(struct task *t)
+{
+	return run_create(t, "--dry-run");
+}
+
+/* What this host lacks for the definition in the request's text. */
+static int lacks(struct task *t)
+{
+	struct input file = {.fd = -1}, xml = {.fd = -1};
+	const char *const judge = VT_READY_PATH;
+	const char *const argv[] = {judge,     "--lacks", t->self->name, t->conf.name,
+				    file.path, xml.path,  NULL};
+	int code = input_open(&file, t->request->file) && input_open(&xml, t->request->text)
+		       ? run(t, argv)
+		       : answer(t, EX_FAILED, "out of memory");
+	input_close(&file);
+	input_close(&xml);
+	return code;
+}
+
+/* Prints what keeps the VM from arriving here live. Its host asks every minute, so a libvirt that
+ * hangs must not keep other errands waiting. */
+static int judge_arrival(struct task *t)
+{
+	struct input needs = {.fd = -1};
+	const char *const judge = VT_READY_PATH;
+	const char *const argv[] = {judge, "--arrival", t->self->name, needs.path, NULL};
+	bool judged = input_open(&needs, t->request->text) &&
+		      vt_run_to((char *const *)argv, ERRAND_ARRIVAL_MS, fileno(t->out), -1) == 0;
+	input_close(&needs);
+	return judged ? EX_DONE : EX_FAILED;
+}
+
+static int ask_judge(struct task *t, int limit_ms, const char *option, const char *file)
+{
+	const char *const judge = VT_READY_PATH;
+	int code =
+	    vt_run_to((char *const *)ARGV(judge, option, t->self->name, t->request->unit, file),
+		      limit_ms, fileno(t->out), -1);
+	return code < 0
+		   ? answer(t, VT_READY_EXIT_UNKNOWN, "libvirt or a disk does not answer in time")
+		   : code;
+}
+
+/* crm-config/site/ready/stop.h describes these two. */
+static int may_stop(struct task *t)
+{
+	return ask_judge(t, t->request->unit[0] ? ERRAND_STOP_MS : ERRAND_STOP_ALL_MS, "--may-stop",
+			 NULL);
+}
+
+static int may_start(struct task *t)
+{
+	struct input xml = {.fd = -1};
+	int code = input_open(&xml, t->request->text)
+		       ? ask_judge(t, ERRAND_LIMIT_MS, "--may-start", xml.path)
+		       : answer(t, VT_READY_EXIT_UNKNOWN, "out of memory");
+	input_close(&xml);
+	return code;
+}
+
+static int make_trial(struct task *t)
+{
+	const char *const judge = VT_READY_PATH;
+	return run(t, ARGV(judge, "--try", t->conf.name));
+}
+
+/* The request's text is "CODE MESSAGE" of libvirt. */
+static int note_failed_move(struct task *t)
+{
+	char *said;
+	long code = strtol(t->request->text, &said, 10);
+	trial_note_failure(t->conf.name, TRIAL_MOVE_FAILED, (int)code, said + (*said == ' '));
+	return EX_DONE;
+}
+
+/* The request's text has lines of key=value. A worker reads its mode only if it is asked to. */
+static int set(struct task *t)
+{
+	struct vt_fail fail = {0};
+	struct vt_kv reply;
+	if (vt_unitfile_check_changes(t->request->text, &fail) < 0 ||
+	    vt_unitfile_set(t->self->unit_dir, t->conf.name, t->request->text, &fail) < 0)
+		return answer(t, EX_FAILED, fail.text);
+	int rc = worker_ask(t->conf.name, "mode", WORKER_MS, &reply, &fail);
+	return rc == 0 || rc == -ECONNREFUSED ? EX_DONE : answer(t, EX_FAILED, fail.text);
+}
+
+static int try_release(struct task *t)
+{
+	return run(t, ARGV(VMTWIN, "release", t->conf.name, "--dry-run"));
+}
+
+static int release(struct task *t)
+{
+	return run(t, ARGV(VMTWIN, "release", t->conf.name));
+}
+
+/* Prints what the store holds: "nothing", "old" or "newest". */
+static int show_copy(struct task *t)
+{
+	char data[DIR_PATH_MAX], meta[DIR_PATH_MAX];
+	struct metafile lock = {.fd = {-1, -1}, .lock_fd = -1};
+	struct vc_durable d;
+	struct vt_fail fail = {.text = "the store's path is too long"};
+	int damaged;
+	if (dir_join(data, t->conf.store, "data") < 0 || dir_join(meta, t->conf.store, "meta") < 0)
+		return answer(t, EX_FAILED, fail.text);
+	if (dir_kind(data) == DIR_EMPTY || dir_kind(data) == DIR_ABSENT)
+		return answer(t, EX_DONE, "nothing");
+	int rc = metafile_open(&lock, meta, &d, &damaged, &fail);
+	metafile_close(&lock);
+	if (rc < 0)
+		return answer(t, EX_FAILED, fail.text);
+	return answer(t, EX_DONE,
+		      d.standing == VC_SOLO || d.standing == VC_PAIRED ? "newest" : "old");
+}
+
+/* As `release` leaves them. */
+static int has_files(struct task *t)
+{
+	return !t->file[0] && dir_kind(t->conf.directory) == DIR_FILLED ? EX_DONE : EX_FAILED;
+}
+
+/* Refused while the unit runs here. The files stay. */
+static int destroy(struct task *t)
+{
+	return run(t, ARGV(VMTWIN, "destroy", t->conf.name, "--keep-data", "--force"));
+}
+
+/* The request's text is the name of one of libvirt's networks. */
+static int start_network(struct task *t)
+{
+	const char *name = t->request->text;
+	return run(t, ARGV(VIRSH, "net-start", "--network", name));
+}
+
+static int keep_network(struct task *t)
+{
+	const char *name = t->request->text;
+	return run(t, ARGV(VIRSH, "net-autostart", "--network", name));
+}
+
+/* The request's text is "LINES INODE OFFSET". Prints "INODE OFFSET CUT", then the lines. */
+static int show_log(struct task *t)
+{
+	struct vt_story_mark mark;
+	unsigned long lines;
+	char *text = NULL;
+	size_t len = 0;
+	if (sscanf(t->request->text, "%lu %llu %llu", &lines, &mark.inode, &mark.offset) != 3)
+		return answer(t, EX_FAILED, "the request is not understood");
+	FILE *all = open_memstream(&text, &len);
+	int rc = all ? vt_story_read(t->conf.name, lines < LOG_LINES_MAX ? lines : LOG_LINES_MAX,
+				     &mark, all)
+		     : -ENOMEM;
+	if (all && fclose(all) != 0)
+		rc = -ENOMEM;
+	if (rc == 0 || rc == -ENOENT) {
+		/* So many lines are longer than a reply, so either limit shows here. */
+		bool cut = len > LOG_BYTES_MAX;
+		const char *from =
+		    cut ? memchr(text + len - LOG_BYTES_MAX, '\n', LOG_BYTES_MAX) : NULL;
+		fprintf(t->out, "%llu %llu %d\n%s", mark.inode, mark.offset, cut,
+			from ? from + 1 : text);
+	}
+	free(text);
+	return rc == 0 || rc == -ENOENT ? EX_DONE : answer(t, EX_FAILED, strerror(-rc));
+}
+
+/* Prints the free and the spare bytes for the unit's store. If there is no such unit here, the
+ * request's text says where its store would be. */
+static int show_room(struct task *t)
+{
+	struct vt_space space;
+	bool known = vt_unitconf_load(&t->conf, t->self->unit_dir, t->request->unit, NULL) == 0;
+	if (!vt_space_at(known ? t->conf.store : t->request->text, &space))
+		return answer(t, EX_FAILED, "the free space is not known");
+	fprintf(t->out, "%" PRIu64 " %" PRIu64 "\n", space.free_bytes, space.spare_bytes);
+	return EX_DONE;
+}
+
+/* The request's text is the number of a piece. It is printed in base64; after the last, nothing. */
+static int show_picture(struct task *t)
+{
+	static char piece[VT_PICTURE_PIECE];
+	int fd = vt_outcome_open_picture(t->conf.name);
+	if (fd < 0)
+		return answer(t, EX_FAILED, "the picture of the last drill is not there");
+	off_t at = (off_t)(uint16_t)strtoul(t->request->text, NULL, 10) * VT_PICTURE_PIECE;
+	ssize_t n = pread(fd, piece, sizeof piece, at);
+	close(fd);
+	FILE *in = n > 0 ? fmemopen(piece, (size_t)n, "r") : NULL;
+	bool printed = n == 0 || (in && vt_base64_encode(in, t->out));
+	if (in)
+		fclose(in);
+	return printed ? EX_DONE : answer(t, EX_FAILED, "the picture cannot be read");
+}
+
+/* Older releases do not know such an errand. */
+static int affirm(struct task *t)
+{
+	(void)t;
+	return EX_DONE;
+}
+
+static int for_setup(struct task *t)
+{
+	const char *const program = VT_SETUP_PATH;
+	return run(t, ARGV(program, "--errand", t->request->what));
+}
+
+static int begin(struct task *t)
+{
+	return relay_begin(&t->self->relays, &t->command, t->out);
+}
+
+static int follow(struct task *t)
+{
+	return relay_follow(&t->self->relays, t->request->text, t->out);
+}
+
+enum subject {
+	UNIT,
+	NEW_UNIT, /* the request has its file */
+	HOST,
+	WORDS, /* of a command, whose row says what it is about */
+	SITE,  /* the site's file names who may ask */
+};
+
+static const struct errand_row {
+	const char *what;
+	int (*run)(struct task *t);
+	enum subject subject;
+	bool logged; /* it changes something */
+} errands[] = {
+    {"file", show_file, UNIT, false},
+    {"log", show_log, UNIT, false},
+    {"picture", show_picture, UNIT, false},
+    {"lacks", lacks, NEW_UNIT, false},
+    {"arrival", judge_arrival, UNIT, false},
+    {"may-stop", may_stop, HOST, false},
+    {"may-start", may_start, UNIT, false},
+    {"trial", make_trial, UNIT, false},
+    {"move-failed", note_failed_move, UNIT, false},
+    {"net-start", start_network, NEW_UNIT, true},
+    {"net-autostart", keep_network, NEW_UNIT, true},
+    {"try-create", try_create, NEW_UNIT, false},
+    {"create", create, NEW_UNIT, true},
+    {"set", set, UNIT, true},
+    {"copy", show_copy, UNIT, false},
+    {"has-files", has_files, NEW_UNIT, false},
+    {"try-release", try_release, UNIT, false},
+    {"release", release, UNIT, true},
+    {"destroy", destroy, UNIT, true},
+    {"room", show_room, HOST, false},
+    {"can-move", affirm, HOST, false},
+    {"can-pause", affirm, HOST, false},
+    {"setup-meet", for_setup, SITE, false},
+    {"setup-boot", for_setup, SITE, false},
+    {"setup-idle", for_setup, SITE, false},
+    {"setup-off", for_setup, SITE, true},
+    {"setup-fast", for_setup, SITE, true},
+    {"setup-normal", for_setup, SITE, true},
+    {"setup-vote", for_setup, SITE, true},
+    {"begin", begin, WORDS, true},
+    {"follow", follow, HOST, false},
+};
+
+/* This host is one of the unit's two, and so is the sender. */
+static bool is_of_pair(struct errands_host *self, uint32_t sender, const struct vt_unitconf *conf)
+{
+	if (vt_unitconf_slot(conf, self->name) < 0)
+		return false;
+	const char *other = vt_unitconf_peer(conf, self->name);
+	const struct vt_node *peer = vt_nodes_call(&self->nodes, self->node, self->name, other);
+	return sender == self->node || (peer && peer->id == sender);
+}
+
+/* The sender shares a unit with this host. One without units is of no pair yet, and takes part in
+ * making its first. */
+static bool is_of_any_pair(struct task *t, uint32_t sender, bool first)
+{
+	struct vt_unitconf conf;
+	char **names = NULL;
+	int count = vt_unit_files(t->self->unit_dir, &names);
+	bool found = (count == 0 && first) || sender == t->self->node;
+	for (int i = 0; i < count && !found; i++)
+		found = vt_unitconf_load(&conf, t->self->unit_dir, names[i], NULL) == 0 &&
+			is_of_pair(t->self, sender, &conf);
+	if (count >= 0)
+		vt_unit_files_free(names, count);
+	return found;
+}
+
+/* An exit code, or -1: go on. */
+static int read_unit(struct task *t, bool new_unit)
+{
+	struct vt_fail fail = {0};
+	const char *unit = t->request->unit;
+	const char *path = VT_UNIT_FILE(t->self->unit_dir, unit);
+	int rc = vt_conf_read(path, t->file, sizeof t->file, &fail);
+	if (!unit[0] || (rc == -ENOENT && !new_unit))
+		return answer(t, EX_NO_ANSWER, "there is no such unit");
+	if (rc == -ENOENT)
+		t->file[0] = '\0';
+	if (rc == 0 || rc == -ENOENT)
+		rc = vt_unitconf_parse(&t->conf, unit, new_unit ? t->request->file : t->file, path,
+				       &fail);
+	return rc < 0 ? answer(t, EX_FAILED, fail.text) : -1;
+}
+
+static int run_for_site(struct task *t, const struct errand_row *e, uint32_t sender)
+{
+	struct vt_fail fail = {.text = "vmtwin setup has not run there"};
+	if (vt_unitconf_load_site(&t->conf, t->self->site_conf, &fail) < 0)
+		return answer(t, EX_FAILED, fail.text);
+	if (!is_of_pair(t->self, sender, &t->conf))
+		return answer(t, EX_FAILED, "only the site's two hosts may ask for this");
+	return e->run(t);
+}
+
+/* If the unit has no valid file here, the command says so itself, or makes one. */
+static int run_for_words(struct task *t, const struct errand_row *e, uint32_t sender)
+{
+	bool allowed = relay_read(&t->command, t->request->text);
+	const char *unit = allowed ? t->command.unit : NULL;
+	bool known = unit && vt_unitconf_load(&t->conf, t->self->unit_dir, unit, NULL) == 0;
+	if (known ? !is_of_pair(t->self, sender, &t->conf)
+		  : !is_of_any_pair(t, sender, t->command.makes_unit))
+		return answer(t, EX_FAILED, NOT_OF_PAIR);
+	return allowed ? e->run(t) : answer(t, EX_FAILED, NOT_KNOWN);
+}
+
+static int run_row(struct task *t, const struct errand_row *e, uint32_t sender)
+{
+	if (e->subject == SITE)
+		return run_for_site(t, e, sender);
+	if (e->subject == WORDS)
+		return run_for_words(t, e, sender);
+	int code = e->subject == HOST ? -1 : read_unit(t, e->subject == NEW_UNIT);
+	if (code >= 0)
+		return code;
+	if ((e->subject != HOST && !is_of_pair(t->self, sender, &t->conf)) ||
+	    (e->subject != UNIT && !is_of_any_pair(t, sender, true)))
+		return answer(t, EX_FAILED, NOT_OF_PAIR);
+	return e->run(t);
+}
+
+int errands_run(struct errands_host *self, uint32_t sender, const struct errand_msg *request,
+		FILE *out)
+{
+	struct task t = {.request = request, .self = self, .out = out};
+	for (const struct errand_row *e = errands; e < errands + sizeof errands / sizeof *e; e++) {
+		if (strcmp(e->what, request->what) != 0)
+			continue;
+		int code = run_row(&t, e, sender);
+		if (e->logged)
+			vt_log(VT_INFO, request->unit[0] ? request->unit : NULL,
+			       "errand '%s' for node %u: exit code %d", e->what, sender, code);
+		return code;
+	}
+	return answer(&t, EX_FAILED, NOT_KNOWN);
+}

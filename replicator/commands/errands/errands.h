@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * vmtwin-errands, a helper of vmtwind: does on this host what a command on either host of the pair
+ * asks for. There is a fixed list of errands, and none of them overwrites or deletes a VM's data.
+ */
+#ifndef VMTWIN_COMMANDS_ERRANDS_ERRANDS_H
+#define VMTWIN_COMMANDS_ERRANDS_ERRANDS_H
+
+#include <stdio.h>
+
+#include "commands/errands/relay.h"
+#include "protocol/wire/errand.h"
+#include "protocol/wire/nodelist.h"
+
+struct errands_host {
+	const char *name, *unit_dir, *site_conf;
+	uint32_t node;
+	struct vt_nodes nodes; /* of the cluster */
+	struct relays relays;
+};
+
+/* Runs a request that came from that node, and prints to out, which is a file. Its exit code. */
+int errands_run(struct errands_host *self, uint32_t sender, const struct errand_msg *request,
+		FILE *out);
+
+#endif

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* For `vmtwin support`: the other host's part. An errand carries text, so it is sent as base64. */
+#include <stdio.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include "base/os/spawn.h"
+#include "base/text/base64.h"
+#include "commands/job/job.h"
+
+static int print_archive(struct job *job)
+{
+	int fd = memfd_create("archive", MFD_CLOEXEC);
+	FILE *archive = fd < 0 ? NULL : fdopen(fd, "r");
+	const char *const *collect =
+	    ARGV(VMTWIN, "support", job->subject, "--local", "--output", "-");
+	bool made = archive && vt_run_to((char *const *)collect, JOB_CALL_MS, fd, -1) == 0 &&
+		    lseek(fd, 0, SEEK_SET) == 0 && vt_base64_encode(archive, stdout);
+	if (archive)
+		fclose(archive);
+	return made ? EX_DONE : EX_FAILED;
+}
+
+static int fetch(struct job *job)
+{
+	const char *other = job_look(job) ? job_other_node(job) : NULL;
+	return other ? job_relay(job, other, ARGV(job->cmd->name, job->subject))
+		     : job_fail(job, "the cluster names no other host");
+}
+
+int peer_archive_command(const struct vt_call *call)
+{
+	struct job job = {.cmd = call->cmd, .subject = call->unit};
+	int code = job_begin_anyhow(&job);
+	if (code == EX_DONE)
+		code = job_is_asked() ? print_archive(&job) : fetch(&job);
+	return job_end(&job, code);
+}
+
+const char peer_archive_help[] =
+    "Run by vmtwin support: prints the other host's archive of a unit as base64.\n";

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vmtwin on: the commands that act on one host only, typed on the other one. The console needs
+ * it. */
+#include <string.h>
+
+#include "commands/job/job.h"
+
+/* Nothing can be asked there, so a decision needs --yes. None of these deletes anything. */
+static bool is_allowed(const char *command, bool yes)
+{
+	if (yes)
+		return strcmp(command, "force-primary") == 0 ||
+		       strcmp(command, "discard-fork") == 0;
+	return strcmp(command, "explain") == 0 || strcmp(command, "verify") == 0;
+}
+
+/* yes: "--yes", or NULL. */
+static int run_there(struct job *job, const char *host, const char *command, const char *yes)
+{
+	if (job_is_asked() || strcmp(host, job->self) == 0) {
+		char *argv[] = {(char *)"vmtwin", (char *)command, (char *)job->subject,
+				(char *)yes, NULL};
+		return vt_command_run(yes ? 4 : 3, argv);
+	}
+	if (!job_look(job))
+		return job_fail(job, "%s. You can also type the command on %s", job->no_view.text,
+				host);
+	return job_relay(job, host, ARGV("on", host, command, job->subject, yes));
+}
+
+int on_command(const struct vt_call *call)
+{
+	const char *host = call->argument[0], *command = call->argument[1];
+	const char *yes = vt_given(call, "yes") ? "--yes" : NULL;
+	if (!is_allowed(command, yes))
+		return vt_error(EX_BAD_USAGE, "this cannot be run on another host; for what can, "
+					      "see `vmtwin on --help`");
+	struct job job = {.cmd = call->cmd, .subject = call->unit};
+	int code = job_begin_anyhow(&job);
+	return job_end(&job, code == EX_DONE ? run_there(&job, host, command, yes) : code);
+}
+
+const char on_help[] =
+    "Usage: vmtwin on HOST explain UNIT\n"
+    "       vmtwin on HOST verify UNIT\n"
+    "       vmtwin on HOST force-primary UNIT --yes\n"
+    "       vmtwin on HOST discard-fork UNIT --yes\n\n"
+    "Runs the command on HOST, through the cluster, and prints its output. Ctrl-C does not\n"
+    "stop it there. The commands check, force-start, mode, seed, create, adopt, release and\n"
+    "destroy also act only on the host where they are typed; log in there for them.\n\n"
+    "Exit codes: those of the command; 1 HOST cannot be asked, 64 wrong usage.\n";

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "commands/hosts/power_off.h"
+
+#include <errno.h>
+#include <glob.h>
+#include <poll.h>
+#include <sys/reboot.h>
+#include <unistd.h>
+
+#include "base/os/spawn.h"
+
+/* What systemd runs last. NUT and apcupsd tell the UPS from there to cut the power, and only then
+ * does the host start again when power returns. */
+#define HOOKS "/usr/lib/systemd/system-shutdown/*"
+#define SYNC "/bin/sync"
+#define SYNC_MS 3000
+#define HOOKS_MS 4000
+#define KERNEL_MS 3000
+
+static int hooks_ms(const struct ups *ups)
+{
+	return ups->hook_ms > HOOKS_MS ? ups->hook_ms : HOOKS_MS;
+}
+
+int power_off_ms(const struct ups *ups)
+{
+	return SYNC_MS + hooks_ms(ups) + KERNEL_MS;
+}
+
+int power_off_now(const struct ups *ups)
+{
+	glob_t hooks = {.gl_pathc = 0};
+	vt_run((char *const[]){(char *)SYNC, NULL}, SYNC_MS, NULL, 0);
+	glob(HOOKS, 0, NULL, &hooks);
+	for (size_t i = 0; i < hooks.gl_pathc; i++)
+		vt_spawn((char *const[]){hooks.gl_pathv[i], (char *)"poweroff", NULL}, -1,
+			 VT_SPAWN_SILENT);
+	poll(NULL, 0, hooks.gl_pathc > 0 ? hooks_ms(ups) : 0);
+	globfree(&hooks);
+	reboot(RB_POWER_OFF);
+	return -errno;
+}

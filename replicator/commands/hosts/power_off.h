@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#ifndef VMTWIN_COMMANDS_HOSTS_POWER_OFF_H
+#define VMTWIN_COMMANDS_HOSTS_POWER_OFF_H
+
+#include "commands/hosts/ups.h"
+
+/* How long the following takes at most. */
+int power_off_ms(const struct ups *ups);
+/*
+ * Switches this host off, without waiting for its services: systemd waits for minutes if one hangs,
+ * also with --force. Returns only if the kernel refuses, with negative errno.
+ */
+int power_off_now(const struct ups *ups);
+
+#endif

@@ -1,0 +1,442 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * vmtwin shutdown --site. Each host does its part alone, since the other one may lose its power
+ * first, and any number of parts may run on a host, since each host may have its own UPS.
+ *
+ * Both hosts go into a standby that Pacemaker forgets when they are off, so nothing has to be taken
+ * back afterwards. The part asks the guests itself: Pacemaker stops only a few at a time, and none
+ * while it waits for another.
+ */
+#include <errno.h>
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/paths.h"
+#include "base/os/dir.h"
+#include "base/conf/quantity.h"
+#include "base/unit_paths.h"
+#include "base/report/site_down.h"
+#include "base/os/spawn.h"
+#include "base/report/story.h"
+#include "protocol/ipc/ask_daemon.h"
+#include "backup/drill/end.h"
+#include "commands/job/job.h"
+#include "commands/job/may_stop.h"
+#include "commands/hosts/power_off.h"
+#include "cluster/pacemaker/change.h"
+#include "cluster/pacemaker/note.h"
+#include "protocol/wire/errand.h"
+
+#define WITHIN "5min"
+#define WITHIN_MIN_MS 60000
+#define WITHIN_MAX_MS (24 * 3600 * 1000)
+#define HOSTS_MS 60000 /* of that time the guests do not get this, or one half */
+#define CALL_MS 5000   /* of another program: a libvirt that hangs must not use up the time */
+#define ANSWER_MS 9000 /* for Pacemaker's state: the battery does not wait for a late one */
+#define STANDBY_MS 8000
+#define NOTICE_MS 10000 /* until Pacemaker knows that a host has died */
+#define ASK_AGAIN_MS 5000
+#define UNNOTICED_MS 120000 /* so long Pacemaker takes a worker that has left for running */
+#define PCSD_MS 5000
+#define GUESTS_NOTE "vmtwin-guests-shut-down" /* that host still waits for some */
+#define GUESTS_MAX (2 * VT_UNITS_MAX)
+
+struct guest {
+	char name[256];
+	bool runs, pressed, forced; /* pressed: its power button, while its agent is being asked */
+	pid_t virsh; /* that is still asking it: with a guest agent that takes up to a minute */
+	uint64_t ask_ns;
+};
+
+struct site {
+	struct job job;
+	const char *other; /* NULL: it is not in the cluster */
+	bool late;	   /* Pacemaker runs, but has not answered the last look */
+	bool held;	   /* the standby is set */
+	bool noted;	   /* GUESTS_NOTE */
+	bool stay_off;
+	bool may_refuse; /* a person has typed it: a UPS has no terminal, and cannot wait */
+	struct ups ups;
+	uint64_t guests_end_ns, cluster_end_ns, end_ns;
+	unsigned guests;
+	struct guest guest[GUESTS_MAX];
+};
+
+/* ---- the cluster ----------------------------------------------------------------------------- */
+
+static bool is_idle(const struct job *job, const char *host)
+{
+	const struct pacemaker_node *node = host ? job_node(job, host) : NULL;
+	return !node || !node->online || node->standby;
+}
+
+/* False: Pacemaker does not answer. vmtwind may be away all the same. */
+static bool look(struct site *s)
+{
+	struct job *job = &s->job;
+	struct vt_fail fail = {0};
+	struct pacemaker_view *view = pacemaker_ask(ANSWER_MS, &fail);
+	s->late = !view && fail.code == PACEMAKER_LATE;
+	if (!view)
+		return false;
+	free(job->view);
+	job->view = view;
+	if (!job->self[0])
+		pacemaker_ask_name(job->self, sizeof job->self, CALL_MS, NULL);
+	const char *other = job_other_node(job);
+	const struct pacemaker_node *node = other ? job_node(job, other) : NULL;
+	s->other = node && node->online && !node->unclean ? other : NULL;
+	return job->self[0];
+}
+
+static void hold_cluster(struct site *s)
+{
+	struct job *job = &s->job;
+	uint64_t end_ns = vt_boottime_in_ms(STANDBY_MS);
+	s->held = pacemaker_standby_together(ARGV(job->self, s->other), CALL_MS, NULL) == 0;
+	while (s->held && !(is_idle(job, job->self) && is_idle(job, s->other)) &&
+	       vt_boottime_ns() < end_ns) {
+		poll(NULL, 0, JOB_LOOK_MS / 2);
+		look(s);
+	}
+}
+
+/* The other host's agent waits for this (ra/mirror/stop.c). A busy Pacemaker runs one action at a
+ * time, so its own stop on this host may come only after that wait. */
+static void leave_first(struct site *s)
+{
+	static struct sv_look seen; /* large */
+	struct vt_kv reply;
+	if (!s->other || strcmp(s->job.self, s->other) < 0 || s->job.view->maintenance ||
+	    !is_idle(&s->job, s->job.self) || sv_look_at_mirrors(&seen, "", NULL) < 0)
+		return;
+	for (const struct sv_unit *u = seen.list.unit; u < seen.list.unit + seen.list.count; u++)
+		if (u->host[0].state == VT_MIRROR_SECOND && u->host[1].uptodate == 1 &&
+		    u->host[0].vm_runs == 0 && u->host[1].vm_runs == 0 &&
+		    daemon_ask("stop", u->name, "restart_ms", UNNOTICED_MS, CALL_MS, &reply, NULL) <
+			0)
+			return;
+}
+
+/* On either host: the first one that is off may have the UPS cut the power of both. */
+static bool cluster_is_busy(struct site *s)
+{
+	const struct job *job = &s->job;
+	if (!look(s))
+		return s->late && s->held;
+	if (!s->held)
+		hold_cluster(s);
+	leave_first(s);
+	for (unsigned i = 0; i < job->view->resources; i++) {
+		const struct pacemaker_resource *r = &job->view->resource[i];
+		const struct pacemaker_node *node = job_node(job, r->node);
+		if (node && node->online && r->managed &&
+		    (r->kind == PACEMAKER_VM || r->kind == PACEMAKER_MIRROR))
+			return true;
+	}
+	return false;
+}
+
+/* To the log of each unit; or of the one whose domain is about to be destroyed. Its held writes are
+ * answered then, or libvirt would hang for all VMs. */
+static void tell_units(const char *domain, const char *text)
+{
+	struct vt_kv reply;
+	char **names = NULL;
+	struct vt_unitconf conf;
+	int count = vt_unit_files(VT_UNIT_DIR, &names);
+	for (int i = 0; i < count; i++) {
+		if (vt_unitconf_load(&conf, VT_UNIT_DIR, names[i], NULL) < 0 ||
+		    (domain && strcmp(domain, conf.domain) != 0))
+			continue;
+		const char *path = VT_UNIT_LOG(conf.name);
+		vt_story_add_new(path, text);
+		if (domain)
+			daemon_ask("fail-held", conf.name, NULL, 0, JOB_LOOK_MS, &reply, NULL);
+	}
+	if (count >= 0)
+		vt_unit_files_free(names, count);
+}
+
+/* ---- this host's guests, also those that are no units ---------------------------------------- */
+
+static struct guest *guest_of(struct site *s, const char *name)
+{
+	for (unsigned i = 0; i < s->guests; i++)
+		if (strcmp(s->guest[i].name, name) == 0)
+			return &s->guest[i];
+	if (s->guests == GUESTS_MAX)
+		return NULL;
+	snprintf(s->guest[s->guests].name, sizeof s->guest->name, "%s", name);
+	return &s->guest[s->guests++];
+}
+
+static pid_t run_virsh(const char *const argv[])
+{
+	return vt_spawn((char *const *)argv, -1, VT_SPAWN_SILENT);
+}
+
+static void ask(struct site *s, struct guest *g)
+{
+	bool late = vt_boottime_ns() >= s->guests_end_ns;
+	if (g->virsh > 0 && waitpid(g->virsh, NULL, WNOHANG) != 0)
+		g->virsh = 0;
+	if (late && !g->forced) {
+		job_say(&s->job, "%s has not shut down in time, and is ended by force", g->name);
+		tell_units(g->name,
+			   "the VM is stopped by force: the time of vmtwin shutdown is over");
+		g->forced = true;
+		run_virsh(VIRSH("destroy", "--domain", g->name));
+	} else if (vt_boottime_ns() < g->ask_ns) {
+		return;
+	} else if (g->virsh <= 0) {
+		if (g->ask_ns == 0) /* one that is paused hears nothing */
+			run_virsh(VIRSH("resume", "--domain", g->name));
+		g->virsh = run_virsh(VIRSH(late ? "destroy" : "shutdown", "--domain", g->name));
+	} else if (!g->pressed) {
+		g->pressed = true;
+		run_virsh(VIRSH("shutdown", "--mode", "acpi", "--domain", g->name));
+	}
+	g->ask_ns = vt_boottime_in_ms(ASK_AGAIN_MS);
+}
+
+/* True: some still run. If libvirt does not answer, those that ran before. */
+static bool ask_guests(struct site *s)
+{
+	bool listed[GUESTS_MAX] = {false}, any = false;
+	drill_end_all("the site is being shut down");
+	bool known = job_read(&s->job, CALL_MS, VIRSH("list", "--name")) == 0;
+	for (char *rest = s->job.said, *name; known && (name = strsep(&rest, "\n"));) {
+		/* The copy of a trial start ends by itself, and must not be resumed. */
+		const struct guest *g =
+		    name[0] && !vt_running_is_copy(name) ? guest_of(s, name) : NULL;
+		if (g)
+			listed[g - s->guest] = true;
+	}
+	for (struct guest *g = s->guest; g < s->guest + s->guests; g++) {
+		bool runs = known ? listed[g - s->guest] : g->runs;
+		if (runs != g->runs)
+			job_say(&s->job, "%s %s", g->name,
+				runs ? "is asked to shut down" : "is off");
+		g->runs = runs;
+		if (runs)
+			ask(s, g);
+		any |= runs;
+	}
+	return any;
+}
+
+/* ---- this host's part ------------------------------------------------------------------------ */
+
+/* Release 0.2.0 refuses this errand. It knows neither of a UPS nor of the note on guests. */
+static bool is_older(const char *host)
+{
+	char *said = NULL;
+	struct vt_fail ignored;
+	int code = errand_ask(ERRAND(host, "room", "", NULL, "/", CALL_MS), &said, &ignored);
+	free(said);
+	return code > 0;
+}
+
+/* Pacemaker knows nothing of the guests that are no units, so each host says whether it has any. */
+static void note_guests(struct site *s, bool some)
+{
+	if (s->noted != some && pacemaker_note(GUESTS_NOTE, some, CALL_MS) == 0)
+		s->noted = some;
+}
+
+static bool other_has_guests(const struct site *s)
+{
+	int rc = s->other ? pacemaker_has_note(s->other, GUESTS_NOTE, CALL_MS) : 0;
+	return rc > 0 || rc == PACEMAKER_LATE;
+}
+
+static void tell_ups(struct site *s)
+{
+	struct vt_fail fail = {0};
+	if (s->ups.program && !s->stay_off && ups_set_flag(&s->ups, &fail) < 0)
+		job_say(&s->job,
+			"%s will not cut the power, because %s; if this host stays off, switch it "
+			"on by hand",
+			s->ups.program, fail.text);
+}
+
+/* For the part that is vmtwind's child: systemd leaves those until the very end. */
+static int see_it_through(struct site *s)
+{
+	uint64_t force_ns = s->end_ns - (uint64_t)power_off_ms(&s->ups) * VT_NS_PER_MS;
+	/* Debian's pcsd-ruby may ignore SIGTERM, which costs 90 s of the battery. */
+	if (vt_ms_until(force_ns) > PCSD_MS + CALL_MS) {
+		poll(NULL, 0, PCSD_MS);
+		job_try(&s->job, CALL_MS,
+			ARGV(VT_SYSTEMCTL, "kill", "--signal=KILL", "pcsd-ruby.service"));
+	}
+	poll(NULL, 0, vt_ms_until(force_ns));
+	return job_fail(&s->job, "it does not power off: %s", strerror(-power_off_now(&s->ups)));
+}
+
+static int power_off(struct site *s)
+{
+	struct job *job = &s->job;
+	tell_ups(s);
+	job_say(job, "powers off; when both hosts are on again, the VMs start by themselves");
+	int rc = job_try(job, CALL_MS,
+			 ARGV(VT_SYSTEMCTL, "poweroff", "--no-block", "--check-inhibitors=no"));
+	if (job_is_asked())
+		return see_it_through(s);
+	if (rc == 0 || rc == -ECHILD)
+		return EX_DONE;
+	struct vt_fail why = {0};
+	vt_fail(&why, -EIO, "%.*s", (int)strcspn(job->said, "\n"), job->said);
+	/* Another part was faster. */
+	for (int i = 0; i < CALL_MS / JOB_LOOK_MS; i++, poll(NULL, 0, JOB_LOOK_MS))
+		if (job_try(job, CALL_MS, ARGV(VT_SYSTEMCTL, "is-system-running")) == -ECHILD ||
+		    strstr(job->said, "stopping"))
+			return EX_DONE;
+	return vt_error(EX_FAILED,
+			"%s: systemd does not power off (%s); it is switched off by force in %d s",
+			job->subject, why.text, vt_ms_until(s->end_ns) / 1000);
+}
+
+static int do_part(struct site *s)
+{
+	vt_site_down_begin();
+	tell_units(NULL, "the site is shut down (vmtwin shutdown --site)");
+	note_guests(s, true);
+	/* A shared UPS must not cut off a host that does not say when its guests are off. */
+	bool outlasts = s->other && s->ups.program && !s->stay_off && is_older(s->other);
+	for (;; poll(NULL, 0, JOB_LOOK_MS)) {
+		bool busy = cluster_is_busy(s); /* first: else it would start the guests again */
+		bool guests = ask_guests(s);
+		note_guests(s, guests);
+		if (!(guests || busy || (outlasts && s->other) || other_has_guests(s)) ||
+		    vt_boottime_ns() >= s->cluster_end_ns)
+			return power_off(s);
+	}
+}
+
+static bool start_part(struct site *s, const char *host, struct vt_fail *fail)
+{
+	char words[64], *said;
+	bool stay_off = s->stay_off && !is_older(host); /* which would end for the option */
+	snprintf(words, sizeof words, "shutdown\n--site\n--within\n%dms%s", vt_ms_until(s->end_ns),
+		 stay_off ? "\n--stay-off" : "");
+	int code = errand_ask(ERRAND(host, "begin", "", NULL, words, CALL_MS), &said, fail);
+	if (code > 0)
+		vt_fail(fail, -EIO, "on %s: %.*s", host, (int)strcspn(said, "\n"), said);
+	free(said);
+	return code == 0;
+}
+
+/* A host that does not answer may just have lost its power. Then this one goes on alone. */
+static int start_other_part(struct site *s)
+{
+	struct vt_fail fail = {0};
+	if (!s->other || start_part(s, s->other, &fail))
+		return EX_DONE;
+	for (uint64_t end_ns = vt_boottime_in_ms(NOTICE_MS); s->other && vt_boottime_ns() < end_ns;
+	     look(s))
+		poll(NULL, 0, JOB_LOOK_MS);
+	if (s->other && !start_part(s, s->other, &fail))
+		return job_fail(&s->job, "%s", fail.text);
+	return EX_DONE;
+}
+
+/* Beside this command, which may be killed, by the shutdown too. */
+static void start_own_part(struct site *s)
+{
+	char left[32];
+	struct vt_fail ignored = {0};
+	if (s->job.view && start_part(s, s->job.self, &ignored))
+		return;
+	snprintf(left, sizeof left, "%dms", vt_ms_until(s->end_ns));
+	setenv(ERRAND_ASKED, "1", 1);
+	vt_spawn((char *const *)ARGV(VMTWIN, "shutdown", "--site", "--within", left,
+				     s->stay_off ? "--stay-off" : NULL),
+		 -1, VT_SPAWN_DETACHED | VT_SPAWN_SILENT);
+	unsetenv(ERRAND_ASKED);
+}
+
+static int shut_down(struct site *s, bool dry_run)
+{
+	struct job *job = &s->job;
+	struct vt_unitconf conf;
+	ups_find(&s->ups);
+	if (job_is_asked())
+		return do_part(s);
+	if (!job_any_unit(&conf))
+		return job_fail(job, "it has no units; run this on a host that has some, or "
+				     "`systemctl poweroff`");
+	look(s);
+	bool loses = job_tell_loss(job, job->self, "");
+	loses |= s->other && job_tell_loss(job, s->other, "");
+	if (loses && s->may_refuse)
+		return job_fail(job, "save that data first, or add --force to give it up");
+	int code = !dry_run   ? start_other_part(s)
+		   : s->other ? job_errand(job, ERRAND(s->other, "file", conf.name))
+			      : EX_DONE;
+	if (code != EX_DONE)
+		return code;
+	job_say(job, "the guests get %d s, side by side; then %s",
+		(vt_ms_until(s->guests_end_ns) + 500) / 1000,
+		s->other ? "both hosts power off"
+			 : "this host powers off. The cluster does not reach the other one: if it "
+			   "is on, run this there too");
+	if (s->ups.program && s->ups.flag[0] && !s->stay_off)
+		job_say(job,
+			"at the end %s has the UPS cut the power, which returns with the mains",
+			s->ups.program);
+	if (dry_run) {
+		puts("nothing was changed (--dry-run)");
+		return EX_DONE;
+	}
+	start_own_part(s);
+	job_if_interrupted("the shutdown goes on");
+	return do_part(s);
+}
+
+int shutdown_command(const struct vt_call *call)
+{
+	static struct site s; /* large */
+	uint64_t ms = 0;
+	const char *within = vt_value(call, "within", WITHIN);
+	bool dry_run = vt_given(call, "dry-run");
+	if (!vt_given(call, "site"))
+		return vt_error(EX_BAD_USAGE, "%s", call->cmd->miscount);
+	if (!vt_duration_parse(within, 1000, &ms) || ms > WITHIN_MAX_MS ||
+	    (ms < WITHIN_MIN_MS && !job_is_asked()))
+		return vt_error(EX_BAD_USAGE,
+				"--within %s: must be a time from 1min to 24h, such as 90s or 5min",
+				within);
+	uint64_t hosts_ms = ms / 2 < HOSTS_MS ? ms / 2 : HOSTS_MS;
+	s.guests_end_ns = vt_boottime_in_ms(ms - hosts_ms);
+	s.cluster_end_ns = vt_boottime_in_ms(ms - hosts_ms / 2);
+	s.end_ns = vt_boottime_in_ms(ms);
+	s.stay_off = vt_given(call, "stay-off");
+	s.may_refuse = isatty(STDIN_FILENO) && !vt_given(call, "force");
+	s.job = (struct job){.cmd = call->cmd, .subject = "this host"};
+	int code = job_begin_anyhow(&s.job);
+	if (s.job.self[0])
+		s.job.subject = s.job.self;
+	return job_end(&s.job, code == EX_DONE ? shut_down(&s, dry_run) : code);
+}
+
+const char shutdown_help[] =
+    "Usage: vmtwin shutdown --site [--within TIME] [--stay-off] [--force] [--dry-run]\n\n"
+    "For a UPS that runs out. All guests of both hosts are shut down side by side, none is\n"
+    "moved, and both hosts power off. When both are on again, the VMs start by themselves.\n"
+    "Guests that still run one minute before the end of TIME are ended by force. If TIME is\n"
+    "less than two minutes, that happens after half of it.\n"
+    "Where NUT or apcupsd runs, the UPS then cuts the power, and restores it as soon as\n"
+    "there is mains power. So the hosts start again even if the mains has returned early.\n"
+    "Ctrl-C does not take it back. If the other host is away, only this one is shut down.\n\n"
+    "  --within TIME   until both hosts are off, at least 1min (default: " WITHIN ")\n"
+    "  --stay-off      for planned work: do not have the UPS cut the power\n"
+    "  --force         also if a VM runs on a deleted file, whose data is then lost. Without\n"
+    "                  a terminal, as for a UPS, the command only warns of that\n"
+    "  --dry-run       check that the other host answers, change nothing\n\n"
+    "Exit codes: 0 this host powers off, 1 refused or failed, 64 wrong usage.\n";

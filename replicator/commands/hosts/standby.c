@@ -1,0 +1,444 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vmtwin standby and unstandby: Pacemaker's standby, but only if no VM stays off because of it. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/conf/unitfile.h"
+#include "base/os/dir.h"
+#include "base/paths.h"
+#include "commands/job/may_stop.h"
+#include "commands/job/mover.h"
+#include "cluster/pacemaker/change.h"
+
+#define BOOT_MS (10 * 60 * 1000)
+
+struct standby {
+	struct job job; /* its subject is the host */
+	bool dry_run, live, restart;
+	const char *const *hosts; /* NULL ends them */
+	int count;
+	char **units;
+	/* These VMs move before the standby begins, so that a failure leaves them running. There is
+	 * a mover for each host that gets some. */
+	struct mover *ahead;
+	unsigned movers;
+	/* For each unit: its VM must run in the end; Pacemaker has to know of --restart. */
+	bool awaited[VT_UNITS_MAX], wish[VT_UNITS_MAX];
+	const char *shown_on[VT_UNITS_MAX]; /* where its mover has reported it */
+	long live_s, shutdown_s; /* that the live moves take together, and may take in a reboot */
+};
+
+static int set_standby(struct job *job, const char *lifetime, bool on)
+{
+	struct vt_fail fail = {0};
+	return job_ordered(job, pacemaker_standby(job->subject, lifetime, on, &fail), &fail);
+}
+
+/* ---- standby --------------------------------------------------------------------------------- */
+
+/* to: a node of the cluster. */
+static struct mover *mover_to(struct standby *s, const char *to)
+{
+	struct mover *m = s->ahead;
+	for (; m < s->ahead + s->movers; m++)
+		if (strcmp(m->to, to) == 0)
+			return m;
+	s->movers++;
+	*m = (struct mover){.job = &s->job, .live = s->live, .restart = s->restart};
+	snprintf(m->from, sizeof m->from, "%s", s->job.subject);
+	snprintf(m->to, sizeof m->to, "%s", to);
+	return m;
+}
+
+static void tell_live_move(struct standby *s, const struct sv_unit *unit, const char *to,
+			   bool by_cluster)
+{
+	char text[VT_DURATION_TEXT];
+	const struct vt_move_time *t = sv_move_time(unit);
+	long takes_s = vt_move_time_s(t);
+	job_say(&s->job, "%s moves to %s, live%s%s", unit->name, to, takes_s ? ", in about " : "",
+		takes_s ? vt_duration_text(takes_s, text) : "");
+	if (by_cluster && takes_s > t->cluster_s)
+		job_say(&s->job,
+			"that is too long for Pacemaker, which moves it: " SV_TOO_LONG_FOR_CLUSTER,
+			vt_duration_text(t->cluster_s, text));
+	s->live_s += takes_s;
+	s->shutdown_s = takes_s ? t->shutdown_s : s->shutdown_s;
+}
+
+static int choose_way(struct standby *s, struct mover *m, int i, const struct vt_unitconf *conf)
+{
+	struct job *job = &s->job;
+	char why[VT_ADVICE_MAX], obstacle[SV_LIVE_TEXT] = "it is on DRBD";
+	const struct sv_unit *unit = conf->drbd ? NULL : sv_find(&job->site->list, conf->name);
+	if (!unit && !conf->drbd)
+		return job_fail(job, "the state of %s is not known; see `vmtwin status`",
+				conf->name);
+	bool can = unit && sv_live(unit, obstacle) != SV_LIVE_NO;
+	bool by_cluster = !can || mover_would_return(m, conf->name);
+	const struct job_trip trip = {.to = m->to,
+				      .alone = true,
+				      .restart = m->restart,
+				      .any_state = by_cluster};
+	if (unit && !job_may_go(unit, job->view, &trip, why))
+		return job_fail(job, "%s cannot leave: %s", conf->name, why);
+	if (m->live && !can)
+		return job_fail(job, "%s cannot move live: %s", conf->name, obstacle);
+	if (m->live && by_cluster)
+		return job_fail(
+		    job,
+		    "%s prefers this host, so only Pacemaker can move it, and that shuts it "
+		    "down if the live move fails; leave out --live, or run `vmtwin set %s "
+		    "prefer=none`",
+		    conf->name, conf->name);
+	if (by_cluster && job_may_stop(job, &(struct job_stop){conf->name, !conf->drbd, .to = m->to,
+							       .judged = true}) != EX_DONE)
+		return EX_FAILED;
+	if (!by_cluster)
+		mover_add(m, unit);
+	s->shown_on[i] = by_cluster ? NULL : m->to;
+	s->awaited[i] = unit != NULL;
+	s->wish[i] = can && by_cluster && m->restart;
+	if (can && !m->restart)
+		tell_live_move(s, unit, m->to, by_cluster);
+	else
+		job_say(job, "%s moves to %s, by a shutdown and a start%s%s", conf->name, m->to,
+			can ? "" : ": ", obstacle);
+	return EX_DONE;
+}
+
+/* begun: by an interrupted run, so any VM may be on its way. */
+static int plan_unit(struct standby *s, int i, bool begun)
+{
+	struct job *job = &s->job;
+	struct vt_unitconf conf;
+	struct vt_fail fail = {0};
+	if (vt_unitconf_load(&conf, VT_UNIT_DIR, s->units[i], &fail) < 0)
+		return job_fail(job, "%s", fail.text);
+	const struct pacemaker_resource *vm = vm_find(job->view, conf.name, conf.domain);
+	const struct sv_unit *unit = sv_find(&job->site->list, conf.name);
+	if (unit && unit->host[strcmp(unit->host[0].name, job->subject) != 0].disk_wait_s > 0)
+		return job_fail(job,
+				"its disk does not answer, so %s could not stop there, and the "
+				"host would be fenced; wait for the disk, or switch the host off",
+				conf.name);
+	if (unit && unit->vm.stray && strcmp(unit->vm.host, job->subject) == 0)
+		return job_fail(
+		    job,
+		    "%s was started past the cluster, so it would be shut down and stay "
+		    "off. To have it moved, first run `%s`; to shut it down, run `vmtwin stop %s`",
+		    conf.name, unit->vm.command[0] ? unit->vm.command : "vmtwin status", conf.name);
+	if (!vm || vm->disabled)
+		return EX_DONE;
+	s->awaited[i] = begun && !conf.drbd;
+	if (begun || strcmp(vm->node, job->subject) != 0)
+		return EX_DONE;
+	const char *to = vt_unitconf_peer(&conf, job->subject);
+	if (!job_is_in_service(job->view, to))
+		return job_fail(job,
+				"%s has no other place: %s is offline, or in standby or "
+				"maintenance itself",
+				conf.name, to);
+	if (!vm->managed)
+		return job_fail(job, "the cluster does not manage %s at present; see `pcs status`",
+				conf.name);
+	if (conf.manual_failover)
+		return job_fail(job, "%s has failover = manual; first run `vmtwin move %s`",
+				conf.name, conf.name);
+	return choose_way(s, mover_to(s, to), i, &conf);
+}
+
+/* A VM that has just come here live is still on the other host for Pacemaker. */
+static void await_arrival(struct job *job, const char *unit, const struct pacemaker_resource *vm)
+{
+	struct job_watch w = {.unit = unit,
+			      .aim = {.goal = JOB_THERE, .host = job->subject},
+			      .quiet = true};
+	if (vm && vm->node[0] && strcmp(vm->node, job->subject) != 0)
+		job_watch(job, &w);
+}
+
+/* The cluster is judged once, for all VMs. */
+static int plan(struct standby *s)
+{
+	struct job *job = &s->job;
+	struct vt_fail fail = {0};
+	struct sv_glance glance;
+	const char *last = NULL;
+	if (!s->dry_run && job_hold(job, "") != EX_DONE)
+		return EX_FAILED;
+	bool begun = job_node(job, job->subject)->standby;
+	for (int i = 0; i < s->count && !begun; i++) {
+		const struct sv_unit *unit = job_glance(&glance, s->units[i]);
+		if (unit && sv_moves(unit))
+			return job_fail(job,
+					"%s is moving; wait for that. If a vmtwin command has "
+					"begun the move, you can run `vmtwin move %s --cancel`",
+					unit->name, unit->name);
+		if (!unit || !job_role_is_on(unit, job->subject))
+			continue;
+		last = s->units[i];
+		await_arrival(job, last, vm_find(job->view, last, unit->domain));
+	}
+	if (last)
+		mover_refresh(last);
+	if (job_survey(job, "", &fail) != 0)
+		return job_fail(job, "%s", fail.text);
+	if (!(s->ahead = calloc(PACEMAKER_NODES_MAX, sizeof *s->ahead)))
+		return job_fail(job, "out of memory");
+	for (int i = 0; i < s->count; i++)
+		if (plan_unit(s, i, begun) != EX_DONE)
+			return EX_FAILED;
+	for (unsigned i = 0; i < s->movers; i++)
+		if (mover_plan(&s->ahead[i]) != EX_DONE)
+			return EX_FAILED;
+	return EX_DONE;
+}
+
+static int move_ahead(struct standby *s)
+{
+	struct job *job = &s->job;
+	for (struct mover *m = s->ahead; m < s->ahead + s->movers; m++) {
+		if (mover_run(m) != EX_DONE)
+			return vt_error(EX_FAILED,
+					"%s is not in standby, because a VM has not moved",
+					job->subject);
+		/* pcs and older releases know nothing of the hold. */
+		if (m->count > 0 && job_look(job) && !job_is_in_service(job->view, m->to))
+			return job_fail(job,
+					"it is not in standby, because %s is out of service now",
+					m->to);
+	}
+	if (job_live_is_interrupted())
+		return vt_error(EX_FAILED, "%s is not in standby: it was cancelled", job->subject);
+	for (int i = 0; i < s->count; i++)
+		if (s->wish[i] &&
+		    job_live_step(job, "restart", s->units[i], job->subject) != EX_DONE)
+			return EX_FAILED;
+	return EX_DONE;
+}
+
+static int wait_until_empty(struct standby *s)
+{
+	struct job *job = &s->job;
+	struct job_watch w = {.unit = "", .aim = {.goal = JOB_EMPTY, .host = job->subject}};
+	if (!job_watch(job, &w)) {
+		const char *left = job_still_on(job->view, job->subject);
+		return job_fail(job, "%s was not seen to stop there: %s",
+				left ? left : "a resource", w.fail.text);
+	}
+	for (int i = 0; i < s->count; i++) {
+		w = (struct job_watch){.unit = s->units[i],
+				       .aim.goal = JOB_RUNS,
+				       .shared = true,
+				       .shown_on = s->shown_on[i]};
+		if (s->awaited[i] && job_wait_as(job, &w) != EX_DONE)
+			return EX_FAILED;
+	}
+	return EX_DONE;
+}
+
+/* Those that run on the host, by the last look. NULL: there are none. */
+static const char *unprotected(const struct job *job, char names[VT_UNPROTECTED_TEXT])
+{
+	const struct vt_unprotected *vms =
+	    &job->site->list.host[strcmp(job->subject, job->self) != 0].unprotected;
+	return vms->count > 0 ? vt_unprotected_text(vms, names) : NULL;
+}
+
+static int enter(struct standby *s)
+{
+	struct job *job = &s->job;
+	char names[VT_UNPROTECTED_TEXT];
+	if (job_need_online(job, job->subject) != EX_DONE || plan(s) != EX_DONE)
+		return EX_FAILED;
+	if (unprotected(job, names))
+		job_say(job, "these VMs are not protected, and stay on %s: %s", job->subject,
+			names);
+	if (s->dry_run && s->live_s > s->shutdown_s)
+		job_say(job,
+			"its VMs need about %s, too long for a reboot: " SV_TOO_LONG_FOR_SHUTDOWN,
+			vt_duration_text(s->live_s, (char[VT_DURATION_TEXT]){""}),
+			vt_duration_text(s->shutdown_s, (char[VT_DURATION_TEXT]){""}));
+	if (s->dry_run) {
+		puts("nothing was changed (--dry-run)");
+		return EX_DONE;
+	}
+	if (move_ahead(s) != EX_DONE || set_standby(job, "forever", true) != EX_DONE)
+		return EX_FAILED;
+	int code = wait_until_empty(s);
+	if (code == EX_DONE && unprotected(job, names))
+		job_say(job,
+			"is in standby, but VMs that are not protected still run there: %s. Shut "
+			"them "
+			"down before you reboot it or switch it off. The other VMs have one copy "
+			"until you run `vmtwin unstandby %s`",
+			names, job->subject);
+	else if (code == EX_DONE)
+		job_say(job,
+			"is in standby, and may be rebooted or switched off. The VMs have one copy "
+			"until you run `vmtwin unstandby %s`",
+			job->subject);
+	else
+		job_say(job, "is in standby; to take that back, run `vmtwin unstandby %s`",
+			job->subject);
+	return code;
+}
+
+/* ---- unstandby ------------------------------------------------------------------------------- */
+
+/* The cluster is to mirror it to this host. */
+static bool comes_back(const struct job *job, const char *unit)
+{
+	struct vt_unitconf conf;
+	bool disabled = false;
+	return vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) == 0 &&
+	       vt_unitconf_slot(&conf, job->subject) >= 0 && job_has_mirror(job, unit, &disabled) &&
+	       !disabled;
+}
+
+/* `vmtwin shutdown` sets a standby that ends with the host's next start. */
+static int end_standby(struct standby *s)
+{
+	struct job *job = &s->job;
+	int code = job_hold(job, HOLD_NO_UNIT);
+	for (const char *const *host = s->hosts; *host && code == EX_DONE; host++) {
+		job->subject = *host;
+		code = set_standby(job, "forever", false);
+		const struct pacemaker_node *node = job_node(job, *host);
+		if (code == EX_DONE && node && node->online)
+			code = set_standby(job, "reboot", false);
+	}
+	errand_group_leave(&job->hold); /* catching up may take hours */
+	return code;
+}
+
+/* Then nothing can turn green. */
+static bool stays_alone(struct standby *s)
+{
+	struct vt_unitconf conf;
+	if (!job_any_unit(&conf))
+		return false;
+	const struct pacemaker_node *other =
+	    job_node(&s->job, vt_unitconf_peer(&conf, s->job.subject));
+	if (!other || (other->online && (!other->standby || s->hosts[1])))
+		return false;
+	job_say(&s->job, "is in service, but %s is %s `vmtwin unstandby %s`", other->name,
+		other->online ? "in standby; run" : "off; switch it on, and run", other->name);
+	return true;
+}
+
+/* Pacemaker brings back the VMs that prefer the host, and stops one that cannot move live. */
+static int may_return(struct standby *s)
+{
+	char prefer[VT_HOST_NAME_MAX + 1];
+	for (int i = 0; i < s->count; i++) {
+		struct vt_unitconf conf;
+		/* The returning host's copy is old, so the start is judged where the VM falls back
+		 * to. */
+		const struct job_stop stop = {.unit = s->units[i],
+					      .starts = vt_unitconf_load(&conf, VT_UNIT_DIR,
+									 s->units[i], NULL) == 0 &&
+							!conf.drbd,
+					      .judged = true};
+		vt_unitfile_value(VT_UNIT_DIR, s->units[i], "prefer", prefer, sizeof prefer);
+		for (const char *const *host = s->hosts; *host; host++)
+			if (strcmp(prefer, *host) == 0 && !job_is_in_service(s->job.view, *host) &&
+			    job_may_stop(&s->job, &stop) != EX_DONE)
+				return EX_FAILED;
+	}
+	return EX_DONE;
+}
+
+static int leave(struct standby *s)
+{
+	struct job *job = &s->job;
+	for (const char *const *host = s->hosts; *host; host++)
+		if (vt_update_works_on(&job->view->update, *host))
+			return job_fail(job,
+					"%s is being updated, and returns by itself; to give that "
+					"up, run `vmtwin update --cancel`",
+					*host);
+	int code = may_return(s) == EX_DONE ? end_standby(s) : EX_FAILED;
+	if (code != EX_DONE || stays_alone(s))
+		return code;
+	struct job_watch w = {.aim = {.goal = JOB_GREEN, .host = job->subject},
+			      .shared = true,
+			      .booting_ns = vt_boottime_in_ms(BOOT_MS)};
+	for (int i = 0; i < s->count; i++) {
+		w.unit = s->units[i];
+		if (comes_back(job, w.unit) && job_wait_as(job, &w) != EX_DONE)
+			code = EX_FAILED;
+	}
+	if (code == EX_DONE)
+		job_say(job, "is in service, and all units are green");
+	return code;
+}
+
+/* ---- both ------------------------------------------------------------------------------------ */
+
+static int need_host(struct job *job, const char *host)
+{
+	const struct pacemaker_node *node = job_node(job, host);
+	job->subject = host;
+	if (node && node->maintenance)
+		return job_fail(job, "it is in maintenance mode; run `pcs node unmaintenance %s`",
+				host);
+	return node ? EX_DONE : job_need_online(job, host);
+}
+
+static int run(const struct vt_call *call, struct standby s, int (*change)(struct standby *s))
+{
+	struct job *job = &s.job;
+	const char *const self[] = {job->self, NULL};
+	*job = (struct job){.cmd = call->cmd, .subject = "this host"};
+	s.hosts = call->arguments > 0 ? call->argument : self;
+	int code = job_begin(job);
+	for (const char *const *host = s.hosts; *host && code == EX_DONE; host++)
+		code = need_host(job, *host);
+	if (code != EX_DONE)
+		return job_end(job, code);
+	s.count = vt_unit_files(VT_UNIT_DIR, &s.units);
+	if (s.count < 0)
+		return job_end(job, job_fail(job, "cannot read " VT_UNIT_DIR ": %s",
+					     strerror(-s.count)));
+	code = s.count <= VT_UNITS_MAX
+		   ? change(&s)
+		   : job_fail(job, VT_UNIT_DIR " has more than %d units", VT_UNITS_MAX);
+	free(s.ahead);
+	vt_unit_files_free(s.units, s.count);
+	return job_end(job, code);
+}
+
+int standby_command(const struct vt_call *call)
+{
+	const struct standby s = {.dry_run = vt_given(call, "dry-run"),
+				  .live = vt_given(call, "live"),
+				  .restart = vt_given(call, "restart")};
+	if (s.live && s.restart)
+		return vt_error(EX_BAD_USAGE, "give --live or --restart, not both");
+	return run(call, s, enter);
+}
+
+int unstandby_command(const struct vt_call *call)
+{
+	return run(call, (struct standby){.dry_run = false}, leave);
+}
+
+const char standby_help[] =
+    "Usage: vmtwin standby [HOST] [--live | --restart] [--dry-run]\n\n"
+    "Moves all VMs off HOST (default: this host), one after the other, and waits until HOST\n"
+    "may be rebooted. A VM moves live if it can, else by a shutdown and a start. The command\n"
+    "is refused if a VM could not run on its other host alone, and while another vmtwin\n"
+    "standby, move or restart is under way on either host.\n"
+    "Running VMs that are not protected are named, and stay on HOST.\n"
+    "HOST stays in standby, also after a reboot, until you run vmtwin unstandby.\n\n"
+    "  --live      refuse if a VM cannot move live\n"
+    "  --restart   move each VM by a shutdown and a start, also one that is paused\n"
+    "  --dry-run   show which VMs would move, change nothing\n\n"
+    "Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 64 wrong usage.\n";
+const char unstandby_help[] =
+    "Usage: vmtwin unstandby [HOST...]\n\n"
+    "Takes HOST (default: this host) into service again, and waits until it has caught up\n"
+    "and all units are green. A host that is rebooting gets 10 minutes to return.\n\n"
+    "Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 64 wrong usage.\n";

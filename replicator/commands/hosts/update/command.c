@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vmtwin update: shows the plan, begins or resumes the update, and follows it. */
+#include <poll.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/conf/quantity.h"
+#include "commands/hosts/update/update.h"
+
+#define BOOT_TIME "15min"
+#define BOOT_MIN_MS 60000
+#define BOOT_MAX_MS (24 * 3600 * 1000)
+#define HOST_S 600 /* a guess for a server's packages, reboot and resync */
+
+static unsigned count_vms(const struct job *job, const char *host)
+{
+	unsigned count = 0;
+	for (unsigned i = 0; i < job->site->list.count; i++)
+		count += update_runs_on(&job->site->list.unit[i], host);
+	return count;
+}
+
+static void tell_vm(const struct sv_unit *unit, const char *first, const char *second)
+{
+	char why[SV_LIVE_TEXT];
+	if (!sv_vm_is_up(unit))
+		return;
+	if (sv_live(unit, why) == SV_LIVE_NO)
+		printf("%s: is shut down and started for each move: %s\n", unit->name, why);
+	else
+		printf("%s: moves live, and runs on %s in the end\n", unit->name,
+		       update_prefers(unit, second) ? second : first);
+}
+
+static int tell_host(struct job *job, const char *host, const struct vt_update *u)
+{
+	char names[VT_UNPROTECTED_TEXT];
+	const struct vt_unprotected *vms =
+	    &job->site->list.host[strcmp(host, job->self) != 0].unprotected;
+	int code = job_relay(job, host, ARGV("update-host", "plan"));
+	job->changed = false;
+	if (code != EX_DONE)
+		return EX_FAILED;
+	printf("%s: reboots%s, catches up, and makes trial starts\n", host,
+	       u->reboot ? "" : " if that is needed");
+	if (vms->count > 0)
+		printf("%s: a reboot ends the VMs that are not protected: %s\n", host,
+		       vt_unprotected_text(vms, names));
+	return EX_DONE;
+}
+
+/* The first host's VMs move twice. If both have as many, the terminal is kept for longer. */
+static int plan(struct job *job, struct vt_update *u)
+{
+	char text[VT_DURATION_TEXT];
+	struct vt_fail fail = {0};
+	const char *first =
+	    count_vms(job, job->self) < count_vms(job, job->other) ? job->self : job->other;
+	const char *second = update_peer_of(job, first);
+	if (update_check_site(job, u->restart, &fail) < 0)
+		return job_fail(job, "%s", fail.text);
+	printf("%s is updated first, and %s only if that goes well.\n", first, second);
+	if (tell_host(job, first, u) != EX_DONE || tell_host(job, second, u) != EX_DONE)
+		return EX_FAILED;
+	for (unsigned i = 0; i < job->site->list.count; i++)
+		tell_vm(&job->site->list.unit[i], first, second);
+	long all_s = 2 * (HOST_S + update_moves_s(job, first)) + update_moves_s(job, second);
+	printf("With reboots this takes about %s. The VMs have one copy while a host is in "
+	       "standby.\n",
+	       vt_duration_text((all_s + 30) / 60 * 60, text));
+	snprintf(u->host, sizeof u->host, "%s", first);
+	return EX_DONE;
+}
+
+static int confirm(const struct job *job)
+{
+	char line[64] = "";
+	if (!isatty(STDIN_FILENO))
+		return job_fail(job, "to confirm, run this on a terminal, or add --yes");
+	job_if_interrupted(JOB_NOT_BEGUN);
+	fputs("Go on? [y/N] ", stderr);
+	if (fgets(line, sizeof line, stdin) && (line[0] == 'y' || line[0] == 'Y'))
+		return EX_DONE;
+	return job_fail(job, "it was not confirmed");
+}
+
+/* The same command may have been typed on the other host while this one asked. */
+static int begin(struct job *job, struct vt_update *u)
+{
+	struct vt_fail fail = {0};
+	long seen_due = job->view->update.due;
+	if (job_hold(job, "") != EX_DONE)
+		return EX_FAILED;
+	if (!job_look(job) || job->view->update.due != seen_due)
+		return job_fail(job, "the state has changed meanwhile; run the command again");
+	const struct pacemaker_node *node = job_node(job, u->host);
+	vt_update_resume(u, node && node->standby, time(NULL));
+	int code = job_ordered(job, update_store(job, u, &fail), &fail);
+	errand_group_leave(&job->hold);
+	return code;
+}
+
+/* While the cluster restarts on this host, the last record that was seen counts. */
+static int follow(struct job *job, struct vt_update last)
+{
+	char text[VT_UPDATE_TEXT], shown[VT_UPDATE_TEXT] = "";
+	puts("The update goes on without this terminal. `vmtwin status` shows it too.");
+	job_if_interrupted("the update goes on; to end it, run `vmtwin update --cancel`");
+	for (;;) {
+		poll(NULL, 0, UPDATE_LOOK_MS);
+		if (job_look(job) && job->view->update.step != VT_UPDATE_NONE)
+			last = job->view->update;
+		else if (job->view->update.step == VT_UPDATE_NONE &&
+			 update_is_online(job, job->self) && update_is_online(job, job->other))
+			break;
+		vt_update_text(&last, time(NULL), text);
+		if (vt_update_is_stuck(&last, time(NULL)))
+			return vt_error(EX_FAILED,
+					"%s. When that is corrected, the same command goes on",
+					text);
+		if (strcmp(text, shown) != 0)
+			puts(memcpy(shown, text, sizeof text));
+	}
+	if (!last.second || last.step < VT_UPDATE_INSTALL ||
+	    !job_is_in_service(job->view, last.host))
+		return vt_error(EX_FAILED, "the update was cancelled; see `vmtwin status`");
+	puts("Both hosts are updated and in service.");
+	return EX_DONE;
+}
+
+static int cancel(struct job *job)
+{
+	struct vt_fail fail = {0};
+	const struct vt_update *u = &job->view->update;
+	if (job_ordered(job, update_forget(job->self, &fail), &fail) != EX_DONE ||
+	    job_ordered(job, update_forget(job->other, &fail), &fail) != EX_DONE)
+		return EX_FAILED;
+	if (u->step == VT_UPDATE_NONE) {
+		puts("No update is under way.");
+		return EX_DONE;
+	}
+	puts("The update is cancelled.");
+	if (!u->why[0])
+		printf("%s finishes its present step. Wait until `systemctl status vmtwin-update` "
+		       "there shows its end.\n",
+		       u->host);
+	printf("If %s stays in standby, reboot it if its packages need that, and run `%s`.\n",
+	       u->host, VT_SHELL("vmtwin", "unstandby", u->host));
+	return update_is_online(job, u->host)
+		   ? job_relay(job, u->host, ARGV("update-host", "cancelled"))
+		   : EX_DONE;
+}
+
+static int update(struct job *job, const struct vt_call *call, long boot_s)
+{
+	char text[VT_UPDATE_TEXT];
+	struct vt_fail fail = {0};
+	if (job_survey(job, "", &fail) != 0)
+		return job_fail(job, "%s", fail.text);
+	if (!job_any_unit(&(struct vt_unitconf){.drbd = false}) || !job_other_node(job))
+		return job_fail(job, "no VM is protected; update each host as usual");
+	if (vt_given(call, "cancel"))
+		return cancel(job);
+	struct vt_update u = job->view->update;
+	bool fresh = u.step == VT_UPDATE_NONE, runs = !fresh && !vt_update_is_stuck(&u, time(NULL));
+	u.restart |= vt_given(call, "restart");
+	u.reboot |= vt_given(call, "reboot");
+	u.boot_s = fresh || vt_given(call, "boot-time") ? boot_s : u.boot_s;
+	if (!fresh)
+		printf("%s: %s\n",
+		       runs ? "An update is under way, and keeps its options"
+			    : "The last update is taken up again",
+		       vt_update_text(&u, time(NULL), text));
+	else if (plan(job, &u) != EX_DONE)
+		return EX_FAILED;
+	if (vt_given(call, "dry-run")) {
+		puts("nothing was changed (--dry-run)");
+		return EX_DONE;
+	}
+	if (!runs &&
+	    (job_need_online(job, u.host) != EX_DONE ||
+	     (!vt_given(call, "yes") && confirm(job) != EX_DONE) || begin(job, &u) != EX_DONE))
+		return EX_FAILED;
+	/* Also for an update that seems to run: its service may have ended unseen. */
+	if (update_is_online(job, u.host) &&
+	    job_relay(job, u.host, ARGV("update-host", "start")) != EX_DONE && !runs)
+		return EX_FAILED;
+	return follow(job, u);
+}
+
+int update_command(const struct vt_call *call)
+{
+	struct job job = {.cmd = call->cmd, .subject = "the site"};
+	const char *boot_time = vt_value(call, "boot-time", BOOT_TIME);
+	uint64_t ms = 0;
+	if (!vt_duration_parse(boot_time, 1000, &ms) || ms < BOOT_MIN_MS || ms > BOOT_MAX_MS)
+		return vt_error(EX_BAD_USAGE,
+				"--boot-time %s: must be a time from 1min to 24h, such as 30min",
+				boot_time);
+	if (vt_given(call, "cancel") && vt_given(call, "dry-run"))
+		return vt_error(EX_BAD_USAGE, "give --cancel or --dry-run, not both");
+	int code = job_begin(&job);
+	return job_end(&job, code == EX_DONE ? update(&job, call, (long)(ms / 1000)) : code);
+}
+
+const char update_help[] =
+    "Usage: vmtwin update [--dry-run] [--yes] [--restart] [--reboot] [--boot-time TIME]\n"
+    "       vmtwin update --cancel\n\n"
+    "Updates one host after the other, while the VMs keep running. A host goes into standby,\n"
+    "runs apt-get upgrade or its own " UPDATE_PROGRAM ", reboots if that is needed, and\n"
+    "catches up. The update goes on without the terminal. Any trouble stops it and raises\n"
+    "an alarm; the same command then goes on.\n\n"
+    "  --dry-run         show the plan, change nothing\n"
+    "  --yes             do not ask\n"
+    "  --restart         accept VMs that cannot move live, or are not protected\n"
+    "  --reboot          reboot both hosts in any case\n"
+    "  --boot-time TIME  how long a reboot may take (default: " BOOT_TIME ")\n"
+    "  --cancel          end the update after its present step\n\n"
+    "Exit codes: 0 done, 1 refused or stopped, 3 vmtwind does not run, 64 wrong usage.\n";

@@ -1,0 +1,323 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * vmtwin update-host: one host's part of an update. vmtwin-update.service runs it, so it outlives
+ * the terminal and vmtwind. Each step is a command that a person could type, and can be repeated.
+ */
+#include <limits.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/os/replace.h"
+#include "base/text/text.h"
+#include "commands/hosts/update/update.h"
+
+#define MARK "updating" /* in VT_EVENTS_DIR: the service runs, also after a boot */
+#define LIFTED VT_EVENTS_DIR "/" MARK ".%s" /* that unit is to prefer this host again */
+#define SETTLE_MS 60000			    /* for readiness to follow a move or a trial */
+
+struct part {
+	struct job job;
+	struct vt_update now;
+	struct vt_fail fail;
+};
+
+/* ---- the steps: 0, or negative errno with p->fail -------------------------------------------- */
+
+static int run(struct part *p, const char *const argv[])
+{
+	int rc = job_read(&p->job, INT_MAX, argv);
+	fputs(p->job.said, stdout);
+	return rc == 0
+		   ? 0
+		   : vt_fail(&p->fail, -EIO, "%.*s", (int)strcspn(p->job.said, "\n"), p->job.said);
+}
+
+static bool is_in_standby(const struct job *job)
+{
+	const struct pacemaker_node *node = job_node(job, job->self);
+	return node && node->standby;
+}
+
+static int await_site(struct part *p)
+{
+	uint64_t end_ns = vt_boottime_in_ms(SETTLE_MS);
+	while (job_survey(&p->job, "", &p->fail) != 0 ||
+	       update_check_site(&p->job, p->now.restart, &p->fail) < 0) {
+		if (vt_boottime_ns() > end_ns)
+			return -EBUSY;
+		poll(NULL, 0, UPDATE_LOOK_MS);
+	}
+	return 0;
+}
+
+static int move(struct part *p, const struct sv_unit *u, const char *to)
+{
+	return run(p, ARGV(VMTWIN, "move", u->name, to, p->now.restart ? NULL : "--live"));
+}
+
+/* Pacemaker would bring the VM back before the trial starts, and restart it if that move failed. */
+static int lift_preference(struct part *p, const struct sv_unit *u)
+{
+	int rc = vt_put_file(VT_EVENTS_DIR, VT_WORD(MARK ".%s", u->name), "", 0600);
+	if (rc < 0)
+		return vt_fail(&p->fail, rc, "cannot write in " VT_EVENTS_DIR ": %s",
+			       strerror(-rc));
+	return run(p, ARGV(VMTWIN, "set", u->name, "prefer=none"));
+}
+
+static bool is_lifted(const struct sv_unit *u)
+{
+	return access(VT_WORD(LIFTED, u->name), F_OK) == 0;
+}
+
+static int restore_preference(struct part *p, const struct sv_unit *u)
+{
+	const struct job *job = &p->job;
+	if ((update_runs_on(u, job->other) && move(p, u, job->self) < 0) ||
+	    run(p, ARGV(VMTWIN, "set", u->name, VT_WORD("prefer=%s", job->self))) < 0)
+		return -EIO;
+	unlink(VT_WORD(LIFTED, u->name));
+	return 0;
+}
+
+static int enter_standby(struct part *p)
+{
+	struct job *job = &p->job;
+	const struct sv_list *list = &job->site->list;
+	int rc = is_in_standby(job) ? 0 : await_site(p);
+	for (const struct sv_unit *u = list->unit; u < list->unit + list->count && rc == 0; u++) {
+		if (sv_vm_is_up(u) && (update_prefers(u, job->self) || is_lifted(u)))
+			rc = lift_preference(p, u);
+		if (rc == 0 && update_runs_on(u, job->self))
+			rc = move(p, u, job->other);
+	}
+	return rc < 0 ? rc : run(p, ARGV(VMTWIN, "standby"));
+}
+
+/* Other commands are not locked out: a person may need them. */
+static int check_idle(struct part *p)
+{
+	const struct job *job = &p->job;
+	if (!is_in_standby(job) || job_still_on(job->view, job->self))
+		return vt_fail(&p->fail, -EBUSY, "its standby was ended meanwhile");
+	if (job->site->list.host[0].unprotected.count > 0 && !p->now.restart)
+		return vt_fail(&p->fail, -EBUSY,
+			       "a VM that is not protected runs there; shut it down");
+	return 0;
+}
+
+static int make_trials(struct part *p)
+{
+	struct job *job = &p->job;
+	const struct sv_list *list = &job->site->list;
+	const char *const judge = VT_READY_PATH;
+	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
+		if (job_try(job, ERRAND_LIMIT_MS, ARGV(judge, "--try", u->name)) != 0)
+			return vt_fail(&p->fail, -EIO, "the trial start of %s has not passed: %.*s",
+				       u->name, (int)strcspn(job->said, "\n"), job->said);
+	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
+		if (is_lifted(u) && (await_site(p) < 0 || restore_preference(p, u) < 0))
+			return -EIO;
+	if ((p->now.late || time(NULL) > p->now.due) && !p->now.second)
+		return vt_fail(&p->fail, -ETIME,
+			       "it is updated and in service, but took longer than planned");
+	return 0;
+}
+
+/* 1: the host is going down. */
+static int take_step(struct part *p)
+{
+	bool booted = p->now.boot && p->now.boot != update_boot();
+	if (booted)
+		return p->now.step == VT_UPDATE_REBOOT
+			   ? 0
+			   : vt_fail(&p->fail, -EINTR, "the host was restarted");
+	switch (p->now.step) {
+	case VT_UPDATE_DOWNLOAD:
+		return update_download(is_in_standby(&p->job), &p->fail);
+	case VT_UPDATE_STANDBY:
+		return enter_standby(p);
+	case VT_UPDATE_INSTALL:
+		return check_idle(p) < 0 ? -EBUSY : update_install(&p->fail);
+	case VT_UPDATE_REBOOT:
+		return check_idle(p) < 0 || run(p, ARGV(VT_SYSTEMCTL, "reboot", "--no-block")) < 0
+			   ? -EBUSY
+			   : 1;
+	case VT_UPDATE_RETURN:
+		return run(p, ARGV(VMTWIN, "unstandby"));
+	case VT_UPDATE_TRIAL:
+		return make_trials(p);
+	default:
+		return 0;
+	}
+}
+
+/* ---- the record ------------------------------------------------------------------------------ */
+
+/* False: the record cannot be seen now. */
+static bool look(struct job *job)
+{
+	struct vt_fail ignored = {0};
+	if (job_survey(job, "", &ignored) != 0 || !job->view->coordinator ||
+	    !job->site->list.joined)
+		return false;
+	snprintf(job->self, sizeof job->self, "%s", job->site->list.host[0].name);
+	return job_other_node(job) && update_is_online(job, job->self) &&
+	       update_is_online(job, job->other);
+}
+
+/* Some sites do not have the cluster started at boot, and a package may leave it stopped. There is
+ * no limit: the other host raises the alarm when the step is overdue. */
+static void await_cluster(struct job *job)
+{
+	if (look(job))
+		return;
+	puts("waiting until both hosts are in the cluster");
+	job_try(job, JOB_CALL_MS,
+		ARGV(VT_SYSTEMCTL, "start", "--no-block", "--job-mode=fail", "pacemaker"));
+	while (!look(job))
+		poll(NULL, 0, UPDATE_LOOK_MS);
+}
+
+static bool has_turn(const struct job *job)
+{
+	const struct vt_update *u = &job->view->update;
+	return u->step != VT_UPDATE_NONE && !u->why[0] && strcmp(u->host, job->self) == 0;
+}
+
+static int stop(struct part *p, const char *why)
+{
+	char text[VT_UPDATE_TEXT];
+	vt_text_line(p->now.why, sizeof p->now.why, why[0] ? why : "a command has failed");
+	puts(vt_update_text(&p->now, time(NULL), text));
+	return update_store(&p->job, &p->now, &p->fail);
+}
+
+static int pass_turn(struct part *p)
+{
+	struct job *job = &p->job;
+	p->now.second = true;
+	p->now.boot = 0;
+	memcpy(p->now.host, job->other, sizeof job->other);
+	vt_update_enter(&p->now, VT_UPDATE_BEGIN, time(NULL), 0);
+	if (update_store(job, &p->now, &p->fail) < 0 || update_forget(job->other, &p->fail) < 0)
+		return -EIO;
+	if (job_relay(job, job->other, ARGV("update-host", "start")) != EX_DONE)
+		return stop(p, "its service vmtwin-update could not be started");
+	return 0;
+}
+
+static int advance(struct part *p)
+{
+	const struct job *job = &p->job;
+	enum vt_update_step next = p->now.step + 1;
+	if (next == VT_UPDATE_STEPS && !p->now.second)
+		return pass_turn(p);
+	if (next == VT_UPDATE_STEPS) /* a killed pass_turn() leaves a record on this node too */
+		return update_forget(job->self, &p->fail) < 0 ? -EIO
+							      : update_forget(job->other, &p->fail);
+	if (next == VT_UPDATE_REBOOT && !p->now.reboot && !update_needs_reboot())
+		next = VT_UPDATE_RETURN;
+	p->now.boot = update_boot();
+	vt_update_enter(&p->now, next, time(NULL),
+			next == VT_UPDATE_STANDBY ? 2 * update_moves_s(job, job->self) : 0);
+	return update_store(job, &p->now, &p->fail);
+}
+
+/* ---- the service ----------------------------------------------------------------------------- */
+
+static int serve(struct part *p)
+{
+	char text[VT_UPDATE_TEXT];
+	struct job *job = &p->job;
+	for (await_cluster(job); has_turn(job); await_cluster(job)) {
+		p->now = job->view->update;
+		puts(vt_update_text(&p->now, time(NULL), text));
+		int rc = take_step(p);
+		if (rc > 0)
+			return EX_DONE;
+		await_cluster(job);
+		if (!has_turn(job) || job->view->update.due != p->now.due)
+			continue; /* it was cancelled meanwhile, or taken up again */
+		if ((rc < 0 ? stop(p, p->fail.text) : advance(p)) < 0) {
+			printf("the step is repeated, because %s\n", p->fail.text);
+			poll(NULL, 0, SETTLE_MS);
+		}
+	}
+	unlink(VT_EVENTS_DIR "/" MARK);
+	return EX_DONE;
+}
+
+/* systemd says how the service has ended. The reboot itself may have killed it. */
+static int report_kill(struct part *p)
+{
+	const char *how = getenv("EXIT_CODE");
+	if (!how || strcmp(how, "exited") == 0 || !look(&p->job) || !has_turn(&p->job))
+		return EX_DONE;
+	p->now = p->job.view->update;
+	return p->now.step == VT_UPDATE_REBOOT || stop(p, "its service was killed") == 0
+		   ? EX_DONE
+		   : EX_FAILED;
+}
+
+static int start(struct job *job)
+{
+	int rc = vt_put_file(VT_EVENTS_DIR, MARK, "", 0600);
+	job->changed = true;
+	if (rc < 0)
+		return job_fail(job, "cannot write " VT_EVENTS_DIR "/" MARK ": %s", strerror(-rc));
+	return job_run(job, JOB_CALL_MS, ARGV(VT_SYSTEMCTL, "start", "vmtwin-update.service"));
+}
+
+static int tell_plan(struct part *p)
+{
+	int own = update_has_program(&p->fail);
+	if (own < 0)
+		return job_fail(&p->job, "%s", p->fail.text);
+	if (access(VT_SYSTEMD_RUNS, F_OK) != 0)
+		return job_fail(&p->job, "it does not run systemd; " VT_GUIDE
+					 "UPDATES.md has the single steps");
+	job_say(&p->job, "goes into standby, and runs %s",
+		own ? UPDATE_PROGRAM : "apt-get upgrade");
+	return EX_DONE;
+}
+
+/* After a cancellation the host may be broken, so a person decides when the VMs return. */
+static int tell_lifted(struct job *job)
+{
+	for (unsigned i = 0, count = look(job) ? job->site->list.count : 0; i < count; i++) {
+		const char *unit = job->site->list.unit[i].name;
+		if (unlink(VT_WORD(LIFTED, unit)) == 0)
+			printf("%s prefers no host now. To restore that, run `%s`.\n", unit,
+			       VT_SHELL("vmtwin", "set", unit, VT_WORD("prefer=%s", job->self)));
+	}
+	return EX_DONE;
+}
+
+static int act(struct part *p, const char *what)
+{
+	if (strcmp(what, "plan") == 0)
+		return tell_plan(p);
+	if (strcmp(what, "start") == 0)
+		return start(&p->job);
+	if (strcmp(what, "serve") == 0 && !job_is_asked())
+		return serve(p);
+	if (strcmp(what, "cancelled") == 0)
+		return tell_lifted(&p->job);
+	if (strcmp(what, "ended") == 0)
+		return report_kill(p);
+	return vt_error(EX_BAD_USAGE, "this is a part of `vmtwin update`");
+}
+
+int update_host_command(const struct vt_call *call)
+{
+	struct part p = {.job = {.cmd = call->cmd, .subject = p.job.self}};
+	int code = job_begin_anyhow(&p.job);
+	return job_end(&p.job, code == EX_DONE ? act(&p, call->argument[0]) : code);
+}
+
+const char update_host_help[] = "Usage: vmtwin update-host plan|start|serve|cancelled|ended\n\n"
+				"A part of vmtwin update.\n";

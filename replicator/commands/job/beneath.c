@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "commands/job/beneath.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <string.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <linux/openat2.h>
+
+static int open_beneath(int dir, const char *path, uint64_t flags)
+{
+	struct open_how how = {.flags = flags | O_CLOEXEC | O_NOFOLLOW,
+			       .resolve =
+				   RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_MAGICLINKS};
+	long fd = syscall(SYS_openat2, dir, path, &how, sizeof how);
+	return fd < 0 ? -errno : (int)fd;
+}
+
+int cb_stat(int dir, const char *path, struct stat *st)
+{
+	int fd = open_beneath(dir, path, O_PATH);
+	if (fd < 0)
+		return fd;
+	int rc = fstat(fd, st) < 0 ? -errno : 0;
+	close(fd);
+	return rc;
+}
+
+int cb_open(int dir, const char *path)
+{
+	/* The worker writes past the page cache as well. What we would leave there, its next write
+	 * would have to throw out first. */
+	const uint64_t flags = O_RDONLY | O_NONBLOCK | O_NOATIME;
+	struct stat st;
+	int fd = open_beneath(dir, path, flags | O_DIRECT);
+	if (fd == -EINVAL)
+		fd = open_beneath(dir, path, flags);
+	if (fd < 0)
+		return fd;
+	int rc = fstat(fd, &st) < 0 ? -errno : S_ISREG(st.st_mode) ? 0 : -EINVAL;
+	if (rc == 0)
+		return fd;
+	close(fd);
+	return rc;
+}
+
+int cb_open_writable(int dir, const char *path)
+{
+	return open_beneath(dir, path, O_RDWR | O_NONBLOCK);
+}
+
+ssize_t cb_read(int fd, uint8_t *mem, size_t length, uint64_t offset)
+{
+	size_t at = 0;
+	while (at < length) {
+		ssize_t n = pread(fd, mem + at, length - at, (off_t)(offset + at));
+		if (n < 0 && errno == EINTR)
+			continue;
+		if (n < 0)
+			return -errno;
+		at += (size_t)n;
+		if (n < CB_ALIGN)
+			break;	     /* the end of the file */
+		at -= at % CB_ALIGN; /* the end, or a read that was cut short: only again tells */
+	}
+	memset(mem + at, 0, length - at);
+	return (ssize_t)at;
+}

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "commands/job/configure.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/os/dir.h"
+#include "base/unit_paths.h"
+#include "crm-config/site/change/apply.h"
+#include "crm-config/site/change/remove.h"
+#include "vm/unit/dirs.h"
+
+int draft_begin(const struct job *job, struct draft *draft, const char *unit)
+{
+	char dir[] = VT_RUN_DIR "/draft-XXXXXX", **names = NULL;
+	if (!mkdtemp(dir))
+		return job_fail(job, "cannot make %s: %s", dir, strerror(errno));
+	snprintf(draft->dir, sizeof draft->dir, "%s", dir);
+	int count = vt_unit_files(VT_UNIT_DIR, &names),
+	    rc = count < 0 && count != -ENOENT ? count : 0;
+	for (int i = 0; i < count && rc == 0; i++)
+		if (strcmp(names[i], unit) != 0 &&
+		    symlink(VT_UNIT_FILE(VT_UNIT_DIR, names[i]), VT_UNIT_FILE(dir, names[i])) < 0)
+			rc = -errno;
+	if (count >= 0)
+		vt_unit_files_free(names, count);
+	if (rc < 0)
+		return job_fail(job, "cannot link the files of " VT_UNIT_DIR " into %s: %s", dir,
+				strerror(-rc));
+	return EX_DONE;
+}
+
+void draft_end(const struct draft *draft)
+{
+	struct vt_fail ignored = {0};
+	free(draft->plan);
+	if (draft->dir[0])
+		dir_remove_tree(draft->dir, &ignored);
+}
+
+char *draft_hide_lines(char *text, const char *unit)
+{
+	char file[VT_UNIT_NAME_MAX + 8];
+	int len = snprintf(file, sizeof file, "%s.conf:", unit);
+	for (char *at = text; (at = strstr(at, file)); at += len - 1) {
+		char *end = at + len + strspn(at + len, "0123456789");
+		if (end > at + len && (at == text || strchr("/ \n", at[-1])))
+			memmove(at + len - 1, end, strlen(end) + 1);
+	}
+	return text;
+}
+
+/* The directory is gone when the message is read. */
+static void hide_draft(const struct draft *draft, const char *unit, char *text)
+{
+	size_t len = strlen(draft->dir);
+	for (char *at; (at = strstr(text, draft->dir)) && at[len] == '/';)
+		memmove(at, at + len + 1, strlen(at + len + 1) + 1);
+	draft_hide_lines(text, unit);
+}
+
+static FILE *open_said(struct job *job)
+{
+	job->said[0] = '\0';
+	return fmemopen(job->said, JOB_SAID_MAX - 1, "w");
+}
+
+static int refuse(struct job *job, const struct vt_fail *fail)
+{
+	vt_plain(job->said);
+	fputs(job->said, stderr);
+	return job_fail(job, "%s", fail->text);
+}
+
+static int apply_units(struct job *job, struct draft *draft, const char *const units[],
+		       bool stays_off)
+{
+	struct vt_fail fail = {0};
+	struct cf_apply apply = {.unit_dir = draft ? draft->dir : NULL,
+				 .site_conf = VT_SITE_CONF,
+				 .units = units,
+				 .stays_off = stays_off,
+				 .dry_run = draft != NULL};
+	apply.out = apply.errors = open_said(job);
+	if (!apply.out)
+		return job_fail(job, "out of memory");
+	bool done = cf_apply(&apply, &fail) == CF_EXIT_OK;
+	fclose(apply.out);
+	job->changed |= apply.changed;
+	if (draft) {
+		draft->plan = apply.plan;
+		hide_draft(draft, job->subject, job->said);
+		hide_draft(draft, job->subject, fail.text);
+	} else {
+		free(apply.plan);
+	}
+	if (done)
+		return EX_DONE;
+	return draft && draft->quiet ? EX_FAILED : refuse(job, &fail);
+}
+
+int job_apply(struct job *job, struct draft *draft, const char *const units[])
+{
+	return apply_units(job, draft, units, false);
+}
+
+int job_add(struct job *job, const char *unit, bool stays_off)
+{
+	return apply_units(job, NULL, ARGV(unit), stays_off);
+}
+
+int job_remove(struct job *job, bool dry_run)
+{
+	struct vt_fail fail = {0};
+	struct cf_remove removal = {.unit = job->subject, .dry_run = dry_run};
+	removal.out = removal.errors = open_said(job);
+	if (!removal.out)
+		return job_fail(job, "out of memory");
+	bool done = cf_remove(&removal, &fail) == CF_EXIT_OK;
+	fclose(removal.out);
+	return done ? EX_DONE : refuse(job, &fail);
+}

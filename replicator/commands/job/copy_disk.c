@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "commands/job/copy_disk.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <libvirt/virterror.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/os/space.h"
+#include "base/text/shell.h"
+#include "base/text/xml.h"
+#include "vm/domain/definition.h"
+#include "vm/unit/dirs.h"
+
+#define LOOK_MS 500
+#define STUCK_MINUTES 30	 /* in which what is left to copy has not become less */
+#define QEMU_FILLS_HOLES 9001000 /* 9.1 */
+#define CONVERT_MS (24 * 3600 * 1000)
+
+/* What libvirt says of the running VM's disk. */
+struct seen {
+	bool known;    /* libvirt has answered, and the VM has the disk */
+	bool copying;  /* a block job has a copy of it */
+	bool ready;    /* that copy is whole */
+	bool switched; /* the VM uses the new file */
+	bool discards;
+};
+
+static struct seen look(const struct copy_disk *c)
+{
+	DEF_AUTO struct def_vm def = def_ask(c->dom, 0);
+	const struct def_disk *disk = def_disk(&def, c->target);
+	if (!disk)
+		return (struct seen){.known = false};
+	return (struct seen){.known = true,
+			     .copying = disk->mirror.node,
+			     .ready = disk->mirror_ready,
+			     .switched = strcmp(disk->image.file, c->to) == 0,
+			     .discards = disk->discards};
+}
+
+/* ---- its size -------------------------------------------------------------------------------- */
+
+/* As a qcow2 image, because qemu-img counts the holes of a raw one. */
+static bool measure(struct job *job, const struct copy_disk *c, uint64_t *bytes)
+{
+	return c->source[0] == '/' &&
+	       job_try(job, JOB_CALL_MS,
+		       ARGV(QEMU_IMG, "measure", "-U", "-f", c->source_format, "-O", "qcow2",
+			    c->source)) == 0 &&
+	       sscanf(job->said, "required size: %" SCNu64, bytes) == 1;
+}
+
+/* Newer QEMUs leave holes in a raw copy only if the disk may discard. */
+static bool fills_holes(const struct copy_disk *c)
+{
+	unsigned long version = 0;
+	virConnectGetVersion(virDomainGetConnect(c->dom), &version);
+	return version >= QEMU_FILLS_HOLES && !look(c).discards;
+}
+
+uint64_t copy_disk_bytes(struct job *job, const struct copy_disk *copy, bool live)
+{
+	virDomainBlockInfo info = {0};
+	uint64_t bytes;
+	bool known = virDomainGetBlockInfo(copy->dom, copy->target, &info, 0) == 0;
+	if (known && live && copy->shallow)
+		return info.physical;
+	if (known && live && strcmp(copy->format, "raw") == 0 && fills_holes(copy))
+		return info.capacity;
+	return measure(job, copy, &bytes) ? bytes : info.capacity;
+}
+
+/* ---- a disk that the guest uses -------------------------------------------------------------- */
+
+static int libvirt_fails(struct vt_fail *why, const char *doing)
+{
+	return vt_fail(why, -EIO, "libvirt does not %s: %s", doing, virGetLastErrorMessage());
+}
+
+static int begin(const struct copy_disk *c, struct vt_fail *why)
+{
+	char *xml = NULL;
+	xmlChar *file = xmlEncodeSpecialChars(NULL, (const xmlChar *)c->to);
+	int len =
+	    file ? asprintf(&xml,
+			    "<disk type='file'><driver type='%s'/><source file=\"%s\"/></disk>",
+			    c->format, file)
+		 : -1;
+	xmlFree(file);
+	if (len < 0)
+		return vt_fail(why, -ENOMEM, "out of memory");
+	int rc = virDomainBlockCopy(c->dom, c->target, xml, NULL, 0,
+				    VIR_DOMAIN_BLOCK_COPY_TRANSIENT_JOB |
+					(c->shallow ? VIR_DOMAIN_BLOCK_COPY_SHALLOW : 0));
+	free(xml);
+	return rc == 0 ? 0 : libvirt_fails(why, "copy the disk");
+}
+
+/* Others write to the file system too, so the room that was there at first may go. */
+static bool is_nearly_full(const char *path)
+{
+	struct vt_space space;
+	return vt_space_at(path, &space) && space.free_bytes < space.spare_bytes / 2;
+}
+
+static int wait_until_whole(struct job *job, const struct copy_disk *c, struct vt_fail *why)
+{
+	struct job_bar bar = {.shown = false};
+	virDomainBlockJobInfo info;
+	uint64_t least = UINT64_MAX, end_ns = vt_boottime_in_ms(STUCK_MINUTES * 60000L);
+	int rc;
+	while ((rc = virDomainGetBlockJobInfo(c->dom, c->target, &info, 0)) == 1 &&
+	       !look(c).ready && !is_nearly_full(c->to) && vt_boottime_ns() < end_ns) {
+		/* libvirt says 0 of 1 until QEMU knows the size. */
+		if (info.cur > 0 && info.end - info.cur < least) {
+			least = info.end - info.cur;
+			end_ns = vt_boottime_in_ms(STUCK_MINUTES * 60000L);
+		}
+		const struct vt_progress now = {.percent = info.end
+							       ? (long)(info.cur * 100 / info.end)
+							       : 0,
+						.eta_s = -1,
+						.total_bytes = info.end,
+						.done_bytes = info.cur};
+		job_bar_show(&bar, job->subject, &now);
+		poll(NULL, 0, LOOK_MS);
+	}
+	job_bar_end(&bar);
+	if (rc < 0)
+		return libvirt_fails(why, "report on the copy");
+	if (rc == 1 && look(c).ready)
+		return 0;
+	if (is_nearly_full(c->to))
+		return vt_fail(why, -ENOSPC,
+			       "the file system on %s became full while disk %s was copied; free "
+			       "some space there",
+			       job->self, c->target);
+	if (rc == 1)
+		return vt_fail(why, -ETIMEDOUT,
+			       "the copy of disk %s has gained nothing on the guest's writes for "
+			       "%d "
+			       "minutes; try again when the guest is quiet",
+			       c->target, STUCK_MINUTES);
+	return vt_fail(why, -EIO,
+		       "the copy of disk %s has ended early. It was cancelled, or a disk has "
+		       "failed "
+		       "or is full; see /var/log/libvirt/qemu/%s.log on %s",
+		       c->target, virDomainGetName(c->dom), job->self);
+}
+
+/* The file goes only if it is certain that the guest has never written to it alone. A VM that has
+ * ended no longer tells whether a switch that was asked for has happened. */
+static bool take_back(const struct copy_disk *c, bool may_have_switched)
+{
+	if (look(c).copying)
+		virDomainBlockJobAbort(c->dom, c->target, 0);
+	const struct seen seen = look(c);
+	return seen.known && !seen.copying && !seen.switched &&
+	       (!may_have_switched || virDomainIsActive(c->dom) == 1) &&
+	       (unlink(c->to) == 0 || errno == ENOENT);
+}
+
+static int give_up(struct job *job, const struct copy_disk *c, bool may_have_switched,
+		   const struct vt_fail *why)
+{
+	if (take_back(c, may_have_switched))
+		return job_fail(job, "%s. The partial copy was removed", why->text);
+	job->changed = true;
+	return job_fail(job, "%s. %s was kept; `%s` on %s shows whether the VM uses it", why->text,
+			c->to, VT_SHELL("virsh", "domblklist", virDomainGetName(c->dom)),
+			job->self);
+}
+
+static int refuse_existing(const struct job *job, const struct copy_disk *c)
+{
+	struct stat st;
+	if (lstat(c->to, &st) < 0 && errno == ENOENT)
+		return EX_DONE;
+	return job_fail(job, "disk %s cannot be copied to %s, which exists already; move it away",
+			c->target, c->to);
+}
+
+int copy_disk_live(struct job *job, const struct copy_disk *copy)
+{
+	struct vt_fail why = {0};
+	if (!copy->begun && refuse_existing(job, copy) != EX_DONE)
+		return EX_FAILED;
+	/* libvirt removes the file itself, and a block job that refuses this one is another's. */
+	if (!copy->begun && begin(copy, &why) < 0)
+		return job_fail(job, "%s", why.text);
+	job_say(job, "copying disk %s to %s, while the VM runs", copy->target, copy->to);
+	if (wait_until_whole(job, copy, &why) < 0 ||
+	    (copy->before_switch && copy->before_switch(copy, &why) < 0))
+		return give_up(job, copy, false, &why);
+	if (virDomainBlockJobAbort(copy->dom, copy->target, VIR_DOMAIN_BLOCK_JOB_ABORT_PIVOT) < 0) {
+		libvirt_fails(&why, "switch to the copy");
+		return give_up(job, copy, true, &why);
+	}
+	job->changed = true;
+	return EX_DONE;
+}
+
+/* ---- a disk that no running VM has ----------------------------------------------------------- */
+
+int copy_disk_idle(struct job *job, const struct copy_disk *copy)
+{
+	char dir[DIR_PATH_MAX], temp[DIR_PATH_MAX + 80];
+	if (refuse_existing(job, copy) != EX_DONE)
+		return EX_FAILED;
+	dir_parent(dir, copy->to);
+	/* The next run writes over what a killed one has left. */
+	snprintf(temp, sizeof temp, "%s/.import-%.63s", dir, copy->target);
+	job_say(job, "copying disk %s to %s", copy->target, copy->to);
+	mode_t mask = umask(0077);
+	int code = job_run(job, CONVERT_MS,
+			   ARGV(QEMU_IMG, "convert", "-t", "none", "-f", copy->source_format, "-O",
+				copy->format, copy->source, temp));
+	umask(mask);
+	int rc = code == EX_DONE ? dir_move(temp, copy->to, false) : 0;
+	if (rc < 0)
+		code = job_fail(job, "cannot rename %s: %s", temp, strerror(-rc));
+	if (code != EX_DONE)
+		unlink(temp);
+	job->changed |= code == EX_DONE;
+	return code;
+}

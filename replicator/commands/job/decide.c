@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "commands/job/decide.h"
+
+#include <string.h>
+
+#include "cluster/pacemaker/verdict.h"
+
+static bool is(const char *a, const char *b)
+{
+	return strcmp(a, b) == 0;
+}
+
+/* The index of that host in the unit. */
+static int side(const struct sv_unit *unit, const char *host)
+{
+	return is(unit->host[1].name, host);
+}
+
+static bool is_mirror_of(const struct pacemaker_resource *r, const struct sv_unit *unit)
+{
+	size_t len = strlen(unit->name);
+	return strncmp(r->id, unit->name, len) == 0 && is(r->id + len, "-mirror");
+}
+
+bool job_role_is_on(const struct sv_unit *unit, const char *host)
+{
+	int there = side(unit, host);
+	return sv_is_primary(&unit->host[there]) && !sv_is_primary(&unit->host[!there]);
+}
+
+bool job_has_company(const struct pacemaker_view *view, const char *vm, const char *clone)
+{
+	for (const struct pacemaker_tie *t = view->tie; t < view->tie + view->ties; t++)
+		if (t->together && (is(t->rsc, vm) || is(t->rsc, clone)) !=
+				       (is(t->needs, vm) || is(t->needs, clone)))
+			return true;
+	return false;
+}
+
+bool job_is_in_service(const struct pacemaker_view *view, const char *host)
+{
+	const struct pacemaker_node *node = pacemaker_node(view, host);
+	return node && node->online && !node->unclean && !node->standby && !node->maintenance;
+}
+
+const char *job_still_on(const struct pacemaker_view *view, const char *host)
+{
+	for (unsigned i = 0; i < view->resources; i++)
+		if (is(view->resource[i].node, host))
+			return view->resource[i].id;
+	return NULL;
+}
+
+/* ---- may the VM go there --------------------------------------------------------------------- */
+
+static bool no(char why[VT_ADVICE_MAX], const char *text, const char *command)
+{
+	vt_advice_line(why, VT_ADVICE_MAX, &(struct vt_advice){.text = text, .command = command});
+	return false;
+}
+
+static bool is_managed(const struct sv_unit *unit, const struct pacemaker_view *view,
+		       char why[VT_ADVICE_MAX])
+{
+	static const char text[] =
+	    "the cluster does not manage the VM or its mirror at present, so it cannot move them";
+	const struct pacemaker_resource *vm = vm_find(view, unit->name, unit->domain);
+	if (view->maintenance)
+		return no(why, text, "pcs property set maintenance-mode=false");
+	for (unsigned i = 0; i < view->resources; i++) {
+		const struct pacemaker_resource *r = &view->resource[i];
+		if (!r->managed && (r == vm || is_mirror_of(r, unit)))
+			return no(why, text, VT_SHELL("pcs", "resource", "manage", r->id));
+	}
+	return true;
+}
+
+static bool has_copy(const struct sv_unit *unit, const struct pacemaker_view *view,
+		     const struct sv_host *to, char why[VT_ADVICE_MAX])
+{
+	struct vm_cause cause;
+	if (to->state == VT_MIRROR_SECOND && to->uptodate == 1 && job_is_in_service(view, to->name))
+		return true;
+	if (vm_mirror_cause(view, unit->name, to->name, &cause))
+		return no(why, cause.text, cause.command);
+	vt_message(why, VT_ADVICE_MAX,
+		   "the copy on %s is not up to date; the VM can move when `vmtwin status` shows "
+		   "that host as SECOND and green",
+		   to->name);
+	return false;
+}
+
+/* A doubt refuses nothing. Fencing, quorum and placement are judged for the loss of the other host,
+ * so they matter only if that host is to go. */
+static bool is_ready(const struct sv_host *from, const struct sv_host *to, bool alone,
+		     char why[VT_ADVICE_MAX])
+{
+	char line[VT_READY_LINE];
+	bool astray = from->ready.state == VT_READY_NO && from->ready.cause == VT_READY_DATA;
+	const struct sv_host *h = astray ? from : to;
+	if (h->ready.state == VT_READY_NO && (alone || h->ready.cause >= VT_READY_HOST))
+		vt_message(why, VT_ADVICE_MAX, "it could not be started on %s: %s", to->name,
+			   vt_ready_line(&h->ready, h->name, line));
+	else if (from->users[0])
+		vt_message(why, VT_ADVICE_MAX, "on %s, %s", from->name, from->users);
+	else
+		return true;
+	return false;
+}
+
+bool job_may_go(const struct sv_unit *unit, const struct pacemaker_view *view,
+		const struct job_trip *trip, char why[VT_ADVICE_MAX])
+{
+	const struct sv_vm *vm = &unit->vm;
+	int to = side(unit, trip->to);
+	bool fit = trip->restart ? sv_vm_is_up(unit) : vm->state == VT_VM_RUNNING && !vm->untold;
+	if (vm->stray || (!fit && !trip->any_state)) {
+		const struct vt_advice advice =
+		    {.text = vm->text[0] ? vm->text : "the VM is being started or stopped",
+		     .command = vm->untold ? VT_SHELL("vmtwin", "move", unit->name, "--restart")
+					   : vm->command,
+		     .host = vm->conditions ? vm->condition->host : NULL};
+		vt_advice_line(why, VT_ADVICE_MAX, &advice);
+		return false;
+	}
+	if (!is_managed(unit, view, why))
+		return false;
+	if (job_role_is_on(unit, trip->to)) /* Pacemaker only has to follow an earlier move */
+		return true;
+	return has_copy(unit, view, &unit->host[to], why) &&
+	       is_ready(&unit->host[!to], &unit->host[to], trip->alone, why);
+}
+
+/* ---- is the goal reached --------------------------------------------------------------------- */
+
+static bool is_promoted(const struct sv_unit *unit, const struct pacemaker_view *view,
+			const char *host)
+{
+	for (unsigned i = 0; i < view->resources; i++) {
+		const struct pacemaker_resource *r = &view->resource[i];
+		if (r->promoted && is_mirror_of(r, unit) && is(r->node, host))
+			return true;
+	}
+	return false;
+}
+
+/* While Pacemaker follows a live move, it shows the VM on either host or on none. So only the role
+ * tells that the VM is back. */
+static enum job_outcome judge_move(struct job_aim *aim, const struct sv_unit *unit,
+				   const struct pacemaker_view *view)
+{
+	const struct pacemaker_resource *vm = vm_find(view, unit->name, unit->domain);
+	const struct pacemaker_node *node = pacemaker_node(view, aim->host);
+	bool up = sv_vm_is_up(unit) && !unit->vm.stray, off = unit->vm.state == VT_VM_OFF;
+	bool there = is(unit->vm.host, aim->host);
+	if (up && there && is_promoted(unit, view, aim->host))
+		return JOB_REACHED;
+	aim->left |= off || job_role_is_on(unit, aim->host);
+	bool back = aim->left && up && !there && job_role_is_on(unit, unit->vm.host);
+	bool unwanted = !vm || (off && vm->disabled) || !node || node->standby;
+	return back || unwanted ? JOB_MISSED : JOB_PENDING;
+}
+
+static bool is_reached(enum job_goal goal, const struct sv_unit *unit)
+{
+	bool runs = unit->vm.state == VT_VM_RUNNING && !unit->vm.stray,
+	     off = unit->vm.state == VT_VM_OFF;
+	if (goal != JOB_GREEN)
+		return goal == JOB_RUNS ? runs : off;
+	/* A VM that is off although it should run makes its host red. */
+	return (runs || off) && sv_colour_shown(unit, 0) == VT_GREEN &&
+	       sv_colour_shown(unit, 1) == VT_GREEN;
+}
+
+enum job_outcome job_judge(struct job_aim *aim, const struct sv_unit *unit,
+			   const struct pacemaker_view *view)
+{
+	if (aim->goal == JOB_EMPTY)
+		return job_still_on(view, aim->host) ? JOB_PENDING : JOB_REACHED;
+	if (!unit)
+		return JOB_PENDING;
+	if (aim->goal != JOB_THERE && is_reached(aim->goal, unit))
+		return JOB_REACHED;
+	if (unit->vm.wait == SV_WAIT_FAILED)
+		return JOB_MISSED;
+	return aim->goal == JOB_THERE ? judge_move(aim, unit, view) : JOB_PENDING;
+}

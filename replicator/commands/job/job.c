@@ -1,0 +1,393 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What all jobs need: the cluster, other programs, errands. */
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include "base/os/dir.h"
+#include "base/paths.h"
+#include "base/os/spawn.h"
+#include "base/text/advice.h"
+#include "protocol/ipc/client.h"
+#include "commands/job/job.h"
+
+#define ANSWER_MS 5000
+#define LINE_MAX_BYTES 8192
+#define STARTING_LOOKS 60
+
+int job_fail(const struct job *job, const char *fmt, ...)
+{
+	char why[LINE_MAX_BYTES];
+	va_list ap;
+	va_start(ap, fmt);
+	vt_vmessage(why, sizeof why, fmt, ap);
+	va_end(ap);
+	return vt_command_error(job->cmd, EX_FAILED, "%s: %s%s", job->subject, why,
+				job->changed ? ". When that is corrected, the same command "
+					       "finishes the job"
+					     : "; nothing was changed");
+}
+
+int job_ordered(struct job *job, int rc, const struct vt_fail *fail)
+{
+	job->changed |= rc == 0 || rc == PACEMAKER_LATE;
+	return rc == 0 ? EX_DONE : job_fail(job, "%s", fail->text);
+}
+
+void job_begin_change(struct job *job)
+{
+	job->changed = true;
+	job_if_interrupted(JOB_HALF_DONE);
+}
+
+void job_say(const struct job *job, const char *fmt, ...)
+{
+	char line[LINE_MAX_BYTES];
+	va_list ap;
+	va_start(ap, fmt);
+	vt_vmessage(line, sizeof line, fmt, ap);
+	va_end(ap);
+	printf("%s: %s\n", job->subject, line);
+}
+
+static const char *volatile if_interrupted;
+
+static void on_interrupt(int signal_number)
+{
+	static const char word[] = "\ninterrupted: ";
+	const char *text = if_interrupted;
+	bool ignored = write(STDERR_FILENO, word, sizeof word - 1) > 0 &&
+		       write(STDERR_FILENO, text, strlen(text)) > 0 &&
+		       write(STDERR_FILENO, "\n", 1) > 0;
+	(void)ignored;
+	signal(signal_number, SIG_DFL);
+	raise(signal_number);
+}
+
+void job_if_interrupted(const char *text)
+{
+	if_interrupted = text;
+	signal(SIGINT, on_interrupt);
+}
+
+/* ---- the cluster ----------------------------------------------------------------------------- */
+
+bool job_look(struct job *job)
+{
+	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, &job->no_view);
+	if (!view)
+		return false;
+	free(job->view);
+	job->view = view;
+	return true;
+}
+
+static int find_self(struct job *job, struct vt_fail *fail)
+{
+	struct vt_kv request, reply;
+	vt_kv_init(&request);
+	vt_kv_add(&request, "cmd", "status");
+	int rc = vt_ctl_call(&request, &reply, ANSWER_MS, fail);
+	const char *node = rc < 0 ? NULL : vt_kv_get(&reply, "node");
+	snprintf(job->self, sizeof job->self, "%s", node ? node : "");
+	return rc;
+}
+
+static int prepare(struct job *job)
+{
+	setvbuf(stdout, NULL, _IOLBF, 0);
+	job->said = calloc(1, JOB_SAID_MAX);
+	return job->said ? EX_DONE : job_fail(job, "out of memory");
+}
+
+int job_begin_anyhow(struct job *job)
+{
+	struct vt_fail ignored = {0};
+	if (prepare(job) != EX_DONE)
+		return EX_FAILED;
+	find_self(job, &ignored);
+	return EX_DONE;
+}
+
+int job_begin(struct job *job)
+{
+	struct vt_fail fail = {0};
+	if (prepare(job) != EX_DONE)
+		return EX_FAILED;
+	job_if_interrupted(JOB_NOT_BEGUN);
+	int rc = find_self(job, &fail);
+	if (rc < 0)
+		return vt_command_error(job->cmd, rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER,
+					"%s", fail.text);
+	if (!job->self[0])
+		return job_fail(job, "the cluster does not run on this host; run `pcs cluster "
+				     "start`");
+	if (!job_look(job))
+		return job_fail(job, "%s", job->no_view.text);
+	for (int i = 0; i < STARTING_LOOKS && !job->view->coordinator; i++) {
+		if (i == 0)
+			job_say(job, "waiting for the cluster, which is starting");
+		poll(NULL, 0, JOB_LOOK_MS);
+		job_look(job);
+	}
+	struct vm_cause cause;
+	if (job->view->coordinator && !job->view->quorate && vm_cluster_waits(job->view, &cause))
+		return job_fail(job, "%s", VT_ADVICE(.text = cause.text, .command = cause.command));
+	if (!job->view->coordinator)
+		return job_fail(job, "the cluster has no quorum on this host; if the other host is "
+				     "off, switch it on");
+	if (job->view->maintenance)
+		return job_fail(job, "the cluster is in maintenance mode; run `pcs property set "
+				     "maintenance-mode=false`");
+	job_if_interrupted(JOB_HALF_DONE);
+	return EX_DONE;
+}
+
+int job_try_lock(struct job *job, const char *unit)
+{
+	char path[sizeof VT_RUN_DIR + VT_UNIT_NAME_MAX + 16];
+	snprintf(path, sizeof path, VT_RUN_DIR "/%s.job", unit ? unit : "");
+	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
+	if (fd < 0)
+		return job_fail(job, "cannot open %s: %s", path, strerror(errno));
+	if (flock(fd, LOCK_EX | LOCK_NB) < 0) {
+		close(fd);
+		return -1;
+	}
+	job->lock = fd;
+	return EX_DONE;
+}
+
+int job_lock(struct job *job, const char *unit)
+{
+	int code = job_try_lock(job, unit);
+	if (code >= 0)
+		return code;
+	job_say(job, "waiting for another vmtwin command on %s to end", job->self);
+	for (uint64_t end_ns = vt_boottime_in_ms(JOB_GUEST_MS);
+	     (code = job_try_lock(job, unit)) < 0; poll(NULL, 0, JOB_LOOK_MS))
+		if (vt_boottime_ns() > end_ns)
+			return job_fail(job,
+					"that command is still running; `pgrep -a vmtwin` on %s "
+					"shows it",
+					job->self);
+	job_look(job);
+	return code;
+}
+
+void job_unlock(struct job *job)
+{
+	if (job->lock > 0)
+		close(job->lock);
+	job->lock = 0;
+}
+
+static int wait_for_steps(struct job *job, const char *unit)
+{
+	char step[HOLD_NAME_MAX];
+	if (hold_find(HOLD_OF_STEP, unit, step) != 1)
+		return EX_DONE;
+	job_say(job, "waiting for what an earlier command has begun: %s", step);
+	uint64_t end_ns = vt_boottime_in_ms(JOB_MOVE_MS);
+	/* The last pause lets the status catch up. */
+	for (bool runs = true; runs; poll(NULL, 0, JOB_LOOK_MS)) {
+		runs = hold_find(HOLD_OF_STEP, unit, step) == 1;
+		if (runs && vt_boottime_ns() > end_ns)
+			return job_fail(job, "%s does not end; see `vmtwin status`", step);
+	}
+	job_look(job);
+	return EX_DONE;
+}
+
+int job_hold(struct job *job, const char *unit)
+{
+	char holder[HOLD_NAME_MAX];
+	struct vt_fail fail = {0};
+	vt_message(holder, sizeof holder, "%s %s, typed on %s", job->cmd->name, job->subject,
+		   job->self);
+	return hold_take(&job->hold, unit, holder, &fail) == 0 ? wait_for_steps(job, unit)
+							       : job_fail(job, "%s", fail.text);
+}
+
+void job_become_step(struct job *job)
+{
+	char what[HOLD_NAME_MAX];
+	struct errand_group command = job->hold;
+	vt_message(what, sizeof what, "the move of %s", job->subject);
+	job->hold = (struct errand_group){.cpg = NULL};
+	hold_mark_step(&job->hold, job->subject, what);
+	errand_group_disown(&command);
+}
+
+bool job_none_at_work(const char *unit)
+{
+	char holder[HOLD_NAME_MAX];
+	return hold_find(HOLD_OF_COMMAND, unit, holder) == 0 &&
+	       hold_find(HOLD_OF_STEP, unit, holder) == 0;
+}
+
+int job_end(struct job *job, int code)
+{
+	errand_group_leave(&job->hold);
+	free(job->site);
+	job_unlock(job);
+	free(job->view);
+	free(job->said);
+	return code;
+}
+
+const struct pacemaker_node *job_node(const struct job *job, const char *host)
+{
+	return pacemaker_node(job->view, host);
+}
+
+int job_need_online(const struct job *job, const char *host)
+{
+	const struct pacemaker_node *node = job_node(job, host);
+	if (!node)
+		return job_fail(job, "the cluster has no host %s; `crm_node -l` lists its hosts",
+				host);
+	if (!node->online || node->unclean)
+		return job_fail(job,
+				"%s is needed for this, but is not in the cluster now; switch it "
+				"on, or run `pcs cluster start` there",
+				host);
+	return EX_DONE;
+}
+
+bool job_any_unit(struct vt_unitconf *conf)
+{
+	char **names = NULL;
+	int count = vt_unit_files(VT_UNIT_DIR, &names);
+	bool found = false;
+	for (int i = 0; i < count && !found; i++)
+		found = vt_unitconf_load(conf, VT_UNIT_DIR, names[i], NULL) == 0;
+	if (count >= 0)
+		vt_unit_files_free(names, count);
+	return found;
+}
+
+const char *job_other_node(struct job *job)
+{
+	const struct pacemaker_view *v = job->view;
+	struct vt_unitconf conf;
+	const char *other = NULL;
+	if (job_any_unit(&conf) && vt_unitconf_slot(&conf, job->self) >= 0)
+		other = vt_unitconf_peer(&conf, job->self);
+	else if (v && v->nodes == 2)
+		other = v->node[strcmp(v->node[0].name, job->self) == 0].name;
+	snprintf(job->other, sizeof job->other, "%s", other ? other : "");
+	return other ? job->other : NULL;
+}
+
+bool job_has_mirror(const struct job *job, const char *unit, bool *disabled)
+{
+	char mirror[VT_UNIT_NAME_MAX + 16];
+	snprintf(mirror, sizeof mirror, "%s-mirror", unit);
+	for (unsigned i = 0; i < job->view->resources; i++)
+		if (strcmp(job->view->resource[i].id, mirror) == 0) {
+			*disabled = job->view->resource[i].disabled;
+			return true;
+		}
+	return false;
+}
+
+int job_find_vm(const struct job *job, const char *unit, struct vt_unitconf *conf,
+		const struct pacemaker_resource **vm)
+{
+	struct vt_fail fail = {0};
+	int rc = vt_unitconf_load(conf, VT_UNIT_DIR, unit, &fail);
+	if (rc == -ENOENT)
+		return vt_command_error(job->cmd, EX_NO_ANSWER,
+					"no unit '%s' on this host; `vmtwin status` lists the "
+					"units",
+					unit);
+	if (rc < 0)
+		return job_fail(job, "%s", fail.text);
+	*vm = vm_find(job->view, unit, conf->domain);
+	if (!*vm)
+		return job_fail(job, "the cluster does not have this VM; run `vmtwin protect %s`",
+				unit);
+	if (!(*vm)->managed)
+		return job_fail(job,
+				"the cluster does not manage the VM at present; see `pcs status`");
+	return EX_DONE;
+}
+
+/* ---- other programs -------------------------------------------------------------------------- */
+
+static void cut_newlines(char *text)
+{
+	for (size_t len = strlen(text); len > 0 && text[len - 1] == '\n'; len--)
+		text[len - 1] = '\0';
+}
+
+static int run(struct job *job, int timeout_ms, const char *const argv[], bool apart)
+{
+	int output = memfd_create("said", MFD_CLOEXEC);
+	int errors =
+	    apart ? memfd_create("errors", MFD_CLOEXEC) : fcntl(output, F_DUPFD_CLOEXEC, 0);
+	const struct vt_run_files files = {.output = output,
+					   .errors = errors,
+					   .held = job->lock > 0 ? job->lock : 0};
+	int rc = output < 0 || errors < 0 ? -errno
+					  : vt_run_with((char *const *)argv, timeout_ms, &files);
+	ssize_t len = pread(rc == 0 ? output : errors, job->said, JOB_SAID_MAX - 1, 0);
+	job->said[len > 0 ? len : 0] = '\0';
+	close(output);
+	close(errors);
+	if (rc < 0)
+		snprintf(job->said, JOB_SAID_MAX, "%s: %s", argv[0],
+			 rc == -ECHILD ? "it was killed" : strerror(-rc));
+	return rc;
+}
+
+int job_try(struct job *job, int timeout_ms, const char *const argv[])
+{
+	return run(job, timeout_ms, argv, false);
+}
+
+int job_read(struct job *job, int timeout_ms, const char *const argv[])
+{
+	return run(job, timeout_ms, argv, true);
+}
+
+int job_run(struct job *job, int timeout_ms, const char *const argv[])
+{
+	if (job_try(job, timeout_ms, argv) == 0)
+		return EX_DONE;
+	cut_newlines(job->said);
+	/* The reason comes last. */
+	size_t len = strlen(job->said), most = LINE_MAX_BYTES / 2;
+	const char *why = job->said + (len > most ? len - most : 0);
+	return job_fail(job, "%s%s", strchr(why, '\n') ? "a step failed:\n" : "", why);
+}
+
+int job_try_errand(struct job *job, const struct errand *errand)
+{
+	struct vt_fail fail = {0};
+	char *output;
+	int code = errand_ask(errand, &output, &fail);
+	snprintf(job->said, JOB_SAID_MAX, "%s", output ? output : "");
+	free(output);
+	if (code < 0)
+		job_fail(job, "%s", fail.text);
+	return code < 0 ? -1 : code;
+}
+
+int job_errand(struct job *job, const struct errand *errand)
+{
+	int code = job_try_errand(job, errand);
+	if (code <= 0)
+		return code == 0 ? EX_DONE : EX_FAILED;
+	cut_newlines(job->said);
+	return job_fail(job, "on %s: %s", errand->host, job->said);
+}

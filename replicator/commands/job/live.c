@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The steps of vmtwin move that are done on the VM's host, typed on either. The VM's agent does the
+ * move, without Pacemaker: that would restart the VM after a move that fails or is cancelled.
+ */
+#include <errno.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/report/moving.h"
+#include "base/paths.h"
+#include "base/report/stopping.h"
+#include "commands/job/job.h"
+
+#define LOOK_MS 150
+#define AGENT_CANNOT 3	 /* OCF_ERR_UNIMPLEMENTED */
+#define AGENT_MUST_NOT 4 /* OCF_ERR_PERM */
+#define REASON "ocf-exit-reason:"
+
+enum sv_live job_moves_live(const char *unit, char why[SV_LIVE_TEXT])
+{
+	struct sv_glance glance;
+	const struct sv_unit *now = job_glance(&glance, unit);
+	why[0] = '\0';
+	return now ? sv_live(now, why) : SV_LIVE_UNKNOWN;
+}
+
+int job_live_refuse(const struct job *job)
+{
+	return job_fail(job,
+			"another move of it is under way; wait for that. If a vmtwin command has "
+			"begun it, you can run `vmtwin move %s --cancel`",
+			job->subject);
+}
+
+/* ---- on the VM's host ------------------------------------------------------------------------ */
+
+/* The rest of the last line with that key; NULL: there is none. */
+static const char *last_with(char *said, const char *key)
+{
+	char *found = NULL;
+	for (char *at = said; (at = strstr(at, key)); at++)
+		found = at + strlen(key);
+	if (found)
+		found[strcspn(found, "\n")] = '\0';
+	return found;
+}
+
+static int tell_cancelled(const struct job *job)
+{
+	return vt_command_error(job->cmd, EX_FAILED, "%s was not moved: it was cancelled",
+				job->subject);
+}
+
+/* One VM at a time. */
+static int wait_for_turn(struct job *job, int claim)
+{
+	int code = job_try_lock(job, ".move");
+	if (code < 0)
+		job_say(job, "waiting for another VM to leave %s", job->self);
+	for (; code < 0 && !vt_moving_is_cancelled(claim); code = job_try_lock(job, ".move"))
+		poll(NULL, 0, LOOK_MS);
+	return vt_moving_is_cancelled(claim) ? tell_cancelled(job) : code;
+}
+
+static int move(struct job *job, const char *rsc, int claim)
+{
+	const char *unit = job->subject;
+	job_become_step(job);
+	if (wait_for_turn(job, claim) != EX_DONE)
+		return EX_FAILED;
+	setenv("OCF_RESKEY_unit", unit, 1);
+	setenv("OCF_RESOURCE_INSTANCE", rsc, 1);
+	int code = job_try(job, JOB_MOVE_MS, ARGV(VT_VM_AGENT_PATH, "move"));
+	const char *said = last_with(job->said, code == 0 ? VT_MOVE_RESULT : REASON);
+	if (code == 0 && said)
+		job_say(job, "%s", said);
+	if (code == 0)
+		return EX_DONE;
+	if (vt_moving_is_cancelled(claim))
+		return tell_cancelled(job);
+	if (code == AGENT_CANNOT && said) {
+		job_say(job, "it cannot move live: %s", said);
+		return EX_NOT_LIVE;
+	}
+	if (code == AGENT_MUST_NOT && said)
+		return vt_command_error(job->cmd, EX_FAILED,
+					"%s was not moved: %s; see `vmtwin status %s`", unit, said,
+					unit);
+	return vt_command_error(job->cmd, EX_FAILED,
+				"%s was not moved: %s; see `vmtwin status %s`. To move it by a "
+				"shutdown and a start, run `vmtwin move %s --restart`",
+				unit, said ? said : job->said, unit, unit);
+}
+
+static int cancel(struct job *job, bool quietly)
+{
+	if (quietly)
+		vt_moving_take_wish(job->subject);
+	bool pacemakers = vt_agent_waits(VT_RUN_DIR, job->subject);
+	bool cancelled = !pacemakers && vt_moving_cancel_claim(job->subject);
+	cancelled |= !pacemakers && vt_moving_cancel(job->subject);
+	if (cancelled && !quietly)
+		job_say(job, "the move is being cancelled; `vmtwin status %s` shows where it runs",
+			job->subject);
+	if (cancelled || quietly)
+		return EX_DONE;
+	return job_fail(job, "%s",
+			pacemakers
+			    ? "the cluster is moving or stopping it, and cannot take that back"
+			    : "no live move is under way");
+}
+
+static int do_here(struct job *job, const char *step, const char *rsc)
+{
+	bool moves = strcmp(step, "move") == 0;
+	if (!moves && strcmp(step, "restart") != 0)
+		return cancel(job, strcmp(step, "interrupt") == 0);
+	int rc = vt_moving_claim(job->subject); /* until this process ends */
+	if (rc == -EBUSY)
+		return job_live_refuse(job);
+	if (rc >= 0 && moves)
+		return move(job, rsc, rc);
+	if (rc >= 0)
+		rc = vt_moving_wish_restart(job->subject);
+	return rc == 0 ? EX_DONE
+		       : job_fail(job, "cannot write in " VT_RUN_DIR ": %s", strerror(-rc));
+}
+
+/* ---- where it is typed ----------------------------------------------------------------------- */
+
+static volatile sig_atomic_t interrupted;
+
+static void on_interrupt(int signal_number)
+{
+	interrupted = 1;
+	signal(signal_number, SIG_DFL);
+}
+
+bool job_live_is_interrupted(void)
+{
+	return interrupted;
+}
+
+int job_live_step(struct job *job, const char *step, const char *unit, const char *host)
+{
+	return job_relay(job, host, ARGV("live", step, unit, job->cmd->name, "-"));
+}
+
+static void show_memory(const struct job *job, const char *host, struct job_bar *bar)
+{
+	struct sv_glance glance;
+	const struct sv_unit *now = job_glance(&glance, job->subject);
+	if (now)
+		job_bar_show(bar, job->subject, &now->host[strcmp(host, job->self) != 0].memory);
+}
+
+/* Ctrl-C is taken only in the pauses: it would make a call to corosync fail. */
+static int watch_move(struct job *job, const char *host, const char *const words[],
+		      const sigset_t *in_pauses)
+{
+	const struct timespec pause = {.tv_nsec = LOOK_MS * VT_NS_PER_MS};
+	struct job_relay relay;
+	struct job_bar bar = {.shown = false};
+	int code = job_relay_begin(job, &relay, host, words);
+	if (code != EX_DONE)
+		return code;
+	job->changed = true;
+	for (bool said = false; (code = job_relay_follow(job, &relay, &bar)) < 0;
+	     ppoll(NULL, 0, &pause, in_pauses)) {
+		if (!interrupted) {
+			show_memory(job, host, &bar);
+			continue;
+		}
+		job_bar_end(&bar);
+		if (!said)
+			job_say(job, "cancelling");
+		said = true;
+		/* A process can be in the group only once; the next look joins it anew. */
+		errand_group_leave(&relay.group);
+		/* Again and again: the move may not have begun yet. */
+		job_live_step(job, "interrupt", job->subject, host);
+	}
+	job_bar_end(&bar);
+	return code;
+}
+
+int job_live_move(struct job *job, const char *rsc, const char *host)
+{
+	bool changed = job->changed;
+	sigset_t ctrl_c, mask;
+	sigemptyset(&ctrl_c);
+	sigaddset(&ctrl_c, SIGINT);
+	sigprocmask(SIG_BLOCK, &ctrl_c, &mask);
+	sighandler_t before = signal(SIGINT, on_interrupt);
+	int code =
+	    watch_move(job, host, ARGV("live", "move", job->subject, job->cmd->name, rsc), &mask);
+	sigprocmask(SIG_SETMASK, &mask, NULL);
+	signal(SIGINT, before);
+	if (code == EX_NOT_LIVE)
+		job->changed = changed;
+	return interrupted && code == EX_NOT_LIVE ? tell_cancelled(job) : code;
+}
+
+int live_command(const struct vt_call *call)
+{
+	const char *const *words = call->argument;
+	/* Errors name the command that was typed. Older releases send a host's name instead. */
+	const struct vt_command typed = {.name =
+					     strcmp(words[2], "standby") == 0 ? "standby" : "move"};
+	struct job job = {.cmd = &typed, .subject = call->unit};
+	int code = job_begin_anyhow(&job);
+	return job_end(&job, code == EX_DONE ? do_here(&job, words[0], words[3]) : code);
+}
+
+const char live_help[] =
+    "vmtwin move runs this: live move|cancel|interrupt|restart UNIT COMMAND RESOURCE\n";

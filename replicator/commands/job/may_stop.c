@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "commands/job/may_stop.h"
+
+#include <libvirt/virterror.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/paths.h"
+#include "vm/domain/only_copy.h"
+#include "commands/job/mover.h"
+#include "commands/job/rules.h"
+
+/* The mirror knows before Pacemaker of a live move, and of `virsh start`. False: the VM is off. */
+static bool find_host(const struct job *job, const char *name, char host[VT_HOST_NAME_MAX + 1])
+{
+	struct sv_glance glance;
+	const struct sv_unit *unit = job_glance(&glance, name);
+	const struct pacemaker_resource *vm = vm_find(job->view, name, unit ? unit->domain : name);
+	const char *found = vm ? vm->node : "";
+	for (int i = 0; unit && i < 2; i++)
+		if (job_role_is_on(unit, unit->host[i].name) &&
+		    (found[0] || unit->host[i].vm_runs == 1))
+			found = unit->host[i].name;
+	snprintf(host, VT_HOST_NAME_MAX + 1, "%s", found);
+	const struct pacemaker_node *node = job_node(job, host);
+	return node && node->online;
+}
+
+/* As errand_ask(). The reason is in job->said. */
+static int ask(struct job *job, const struct errand *errand)
+{
+	struct vt_fail fail = {0};
+	char *said;
+	int code = errand_ask(errand, &said, &fail);
+	size_t len = said ? strlen(said) : 0;
+	if (len > 0 && said[len - 1] == '\n')
+		said[len - 1] = '\0';
+	snprintf(job->said, JOB_SAID_MAX, "%s", said ? said : fail.text);
+	free(said);
+	return code;
+}
+
+/* An older release has only its readiness, which does not tell a lost disk from one that is not
+ * mirrored. */
+static int ask_older(struct job *job, const char *name, const char *host)
+{
+	struct sv_glance glance;
+	mover_refresh(name);
+	const struct sv_unit *unit = job_glance(&glance, name);
+	const struct sv_host *h = unit ? &unit->host[strcmp(unit->host[1].name, host) == 0] : NULL;
+	if (!h || h->ready.state != VT_READY_NO || h->ready.cause < VT_READY_HOST)
+		return EX_DONE;
+	vt_ready_line(&h->ready, host, job->said);
+	return VT_READY_EXIT_NO;
+}
+
+static int ask_start(struct job *job, const struct job_stop *stop, const char *host)
+{
+	int code = ask(job, ERRAND(host, "may-start", stop->unit, NULL, stop->backup));
+	if (code < 0 && stop->judged)
+		return EX_DONE;
+	if (code != EX_FAILED)
+		return code;
+	/* That is also the answer if the unit's file has an error there. */
+	if (ask(job, ERRAND(host, "file", stop->unit)) != EX_DONE)
+		return VT_READY_EXIT_NO;
+	return stop->backup ? EX_DONE : ask_older(job, stop->unit, host);
+}
+
+static int refuse(struct job *job, const struct job_stop *stop, const char *what)
+{
+	return job_fail(job, "%s: %s. To stop it in spite of that, %s", what, job->said,
+			stop->has_force
+			    ? "add --force"
+			    : VT_WORD("first run `%s`",
+				      VT_SHELL("vmtwin", "stop", stop->unit, "--force")));
+}
+
+int job_may_stop(struct job *job, const struct job_stop *stop)
+{
+	char host[VT_HOST_NAME_MAX + 1];
+	if (!find_host(job, stop->unit, host))
+		return EX_DONE;
+	int code = stop->backup ? EX_DONE : ask(job, ERRAND(host, "may-stop", stop->unit));
+	if (stop_is_refused(code, stop->starts && !stop->judged))
+		return refuse(job, stop,
+			      code == VT_READY_EXIT_NO ? "a stop of the VM would lose data"
+						       : "the VM cannot be checked");
+	if (stop_is_refused(code, !stop->judged))
+		job_say(job, "it is not known whether all files of %s still exist: %s", stop->unit,
+			job->said);
+	code = stop->starts ? ask_start(job, stop, stop->to ? stop->to : host) : EX_DONE;
+	if (stop_is_refused(code, true))
+		return refuse(job, stop,
+			      code == VT_READY_EXIT_NO ? "the VM would not start again"
+						       : "the VM cannot be checked");
+	return EX_DONE;
+}
+
+static void ignore_error(void *ctx, virErrorPtr error)
+{
+	(void)ctx, (void)error;
+}
+
+int job_may_stop_plain(struct job *job, const char *domain)
+{
+	struct vt_unitconf vm = {.directory = ""};
+	struct vm_only_copy only;
+	snprintf(vm.domain, sizeof vm.domain, "%s", domain);
+	virSetErrorFunc(NULL, ignore_error);
+	virConnectPtr conn = virConnectOpen(LIBVIRT_URI);
+	bool loses = vm_only_copy_ask(conn, &vm, &only);
+	if (conn)
+		virConnectClose(conn);
+	return !loses ? EX_DONE
+		      : job_fail(job, "%s. To stop it in spite of that, first run `%s`",
+				 VT_ADVICE(.text = only.text, .command = only.command,
+					   .host = job->self),
+				 VT_SHELL("virsh", "shutdown", domain));
+}
+
+/* This host is asked without the cluster, which may be away when the UPS runs out. */
+bool job_tell_loss(struct job *job, const char *host, const char *unit)
+{
+	const char *const judge = VT_READY_PATH;
+	int limit_ms = unit[0] ? ERRAND_STOP_MS : ERRAND_STOP_ALL_MS;
+	int code = strcmp(host, job->self) == 0
+		       ? job_try(job, limit_ms, ARGV(judge, "--may-stop", host, unit))
+		       : ask(job, ERRAND(host, "may-stop", unit, NULL, NULL, limit_ms));
+	for (char *rest = job->said; code == VT_READY_EXIT_NO && rest && *rest;)
+		job_say(job, "WARNING: this loses data: %s", strsep(&rest, "\n"));
+	return code == VT_READY_EXIT_NO;
+}

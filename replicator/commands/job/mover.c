@@ -1,0 +1,347 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "commands/job/mover.h"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/conf/unitfile.h"
+#include "base/paths.h"
+#include "commands/job/may_stop.h"
+#include "cluster/pacemaker/change.h"
+#include "cluster/pacemaker/forecast.h"
+
+#define FRESH_MS 20000 /* for both hosts' readiness; then what is known applies */
+#define FRESH_LOOK_MS 100
+#define OFF_MS 5000	 /* for so long a VM is off before Pacemaker is asked what it intends */
+#define LIFETIME "PT30M" /* of a constraint, in case this host dies: longer than JOB_GUEST_MS */
+/* So many VMs may be ahead of Pacemaker. It follows them in the same transitions, and must have
+ * done so within a minute (ra/vm/move/receive.c). */
+#define AHEAD_MAX 4
+
+/* ---- before ---------------------------------------------------------------------------------- */
+
+void mover_refresh(const char *unit)
+{
+	struct sv_glance glance;
+	const struct sv_unit *now;
+	uint64_t end_ns = vt_boottime_in_ms(sv_ask_fresh(unit, NULL) == 0 ? FRESH_MS : 0);
+	while (vt_boottime_ns() < end_ns && (now = job_glance(&glance, unit)) && !sv_is_fresh(now))
+		poll(NULL, 0, FRESH_LOOK_MS);
+}
+
+bool mover_would_return(const struct mover *m, const char *unit)
+{
+	char prefer[VT_HOST_NAME_MAX + 1];
+	vt_unitfile_value(VT_UNIT_DIR, unit, "prefer", prefer, sizeof prefer);
+	return strcmp(prefer, m->from) == 0;
+}
+
+void mover_add(struct mover *m, const struct sv_unit *unit)
+{
+	struct mover_vm *vm = &m->vm[m->count++];
+	snprintf(vm->unit, sizeof vm->unit, "%s", unit->name);
+	snprintf(vm->mirror, sizeof vm->mirror, "%s-mirror", unit->name);
+	snprintf(vm->clone, sizeof vm->clone, "%s-mirror-clone", unit->name);
+	memcpy(vm->rsc, vm_find(m->job->view, unit->name, unit->domain)->id, sizeof vm->rsc);
+	vm->hands_over = unit->host[0].hands_over && unit->host[1].hands_over;
+	vm->pull =
+	    sv_live(unit, vm->obstacle) == SV_LIVE_NO || m->restart ? PULL_MIRROR : PULL_SCORE;
+}
+
+static struct forecast *foresee(const struct mover *m, const char *cib, struct vt_fail *fail)
+{
+	const char *arrived[VT_UNITS_MAX + 1] = {0}, *promote[VT_UNITS_MAX + 1] = {0},
+					   *start[VT_UNITS_MAX + 1] = {0};
+	unsigned arrivals = 0, promotions = 0, starts = 0;
+	for (const struct mover_vm *vm = m->vm; vm < m->vm + m->count; vm++) {
+		if (vm->pull == PULL_SCORE)
+			arrived[arrivals++] = vm->mirror;
+		else
+			promote[promotions++] = vm->clone;
+		if (vm->pull == PULL_VM)
+			start[starts++] = vm->rsc;
+	}
+	const struct forecast_event event = {.host = m->to,
+					     .arrived = arrived,
+					     .promote = promote,
+					     .start = start};
+	return cib ? forecast_make(cib, m->job->view, &event, fail) : NULL;
+}
+
+/* Pulls harder at each VM that would stay. An exit code, or -1: that needs another forecast. */
+static int strengthen(struct mover *m, const struct pacemaker_view *then)
+{
+	const struct pacemaker_view *view = m->job->view;
+	const struct mover_vm *stuck = NULL;
+	struct vm_cause cause;
+	int code = EX_DONE;
+	for (struct mover_vm *vm = m->vm; vm < m->vm + m->count; vm++) {
+		if (forecast_runs_on(then, vm->rsc, m->to))
+			continue;
+		stuck = vm;
+		if (vm->pull < PULL_VM) {
+			vm->pull++;
+			code = -1;
+		}
+	}
+	if (code < 0 || !stuck)
+		return code;
+	vm_host_cause(view, stuck->unit, vm_find(view, stuck->unit, stuck->rsc), m->to, &cause);
+	return job_fail(m->job, "the cluster would not start %s on %s: %s", stuck->unit, m->to,
+			VT_ADVICE(.text = cause.text, .command = cause.command));
+}
+
+int mover_plan(struct mover *m)
+{
+	struct vt_fail fail = {0};
+	int code = -1;
+	if (m->count == 0)
+		return EX_DONE;
+	char *cib = pacemaker_ask_cib(PACEMAKER_PATIENT_MS, &fail);
+	if (cib)
+		pacemaker_parse_ties(m->job->view, cib);
+	/* The forecast has all VMs arrive at once, but these must not wait for each other. */
+	for (struct mover_vm *vm = m->vm; vm < m->vm + m->count; vm++)
+		if (job_has_company(m->job->view, vm->rsc, vm->clone))
+			vm->pull = PULL_VM;
+	while (code < 0) {
+		struct forecast *plan = foresee(m, cib, &fail);
+		code = plan ? strengthen(m, &plan->then) : job_fail(m->job, "%s", fail.text);
+		free(plan);
+	}
+	free(cib);
+	return code;
+}
+
+/* ---- waiting for Pacemaker ------------------------------------------------------------------- */
+
+static struct job_watch watch_of(const struct mover *m, const struct mover_vm *vm)
+{
+	return (struct job_watch){.unit = vm->unit,
+				  .aim = {.goal = JOB_THERE, .host = m->to},
+				  .shared = m->count > 1,
+				  .quiet = vm->arrived};
+}
+
+static int tell_failure(const struct mover *m, const struct job_watch *w)
+{
+	const struct sv_unit *unit = w->seen;
+	if (!unit)
+		return vt_error(EX_FAILED, "it is not known where %s runs: %s", w->unit,
+				w->fail.text);
+	if (w->aim.left && sv_vm_is_up(unit) && job_role_is_on(unit, m->from))
+		return vt_error(EX_FAILED,
+				"%s could not be started on %s, and runs on %s again; to see why, "
+				"run `vmtwin log %s`",
+				w->unit, m->to, m->from, w->unit);
+	return vt_error(EX_FAILED,
+			"the cluster has not completed the move of %s to %s%s%s%s; to see why, run "
+			"`vmtwin explain %s`",
+			w->unit, m->to,
+			job_is_in_service(m->job->view, m->to) ? ""
+							       : ", which is out of service now",
+			unit->vm.text[0] ? ": " : "", unit->vm.text, w->unit);
+}
+
+/* ---- with constraints ------------------------------------------------------------------------ */
+
+struct haul {
+	const struct mover *m;
+	const struct mover_vm *vm;
+	bool lends_score;
+	bool hopeless; /* Pacemaker will not start the VM there */
+	uint64_t ask_ns;
+};
+
+static int constrain(const struct haul *h, const char *rsc)
+{
+	struct vt_fail fail = {0};
+	int rc = pacemaker_move(rsc, rsc == h->vm->clone, h->m->to, LIFETIME, &fail);
+	/* Pacemaker refuses if it has followed already. A late order may still take effect. */
+	if (rc == 0 || rc == PACEMAKER_LATE || h->vm->arrived)
+		return EX_DONE;
+	return vt_error(EX_FAILED, "%s: the cluster did not accept the move: %s", h->vm->unit,
+			fail.text);
+}
+
+static int unconstrain(const struct haul *h, const char *rsc)
+{
+	struct vt_fail fail = {0};
+	if (pacemaker_clear(rsc, h->m->to, &fail) == 0)
+		return EX_DONE;
+	return vt_error(EX_FAILED, "%s may still be tied to %s: %s; run `pcs resource clear %s`",
+			h->vm->unit, h->m->to, fail.text, rsc);
+}
+
+/*
+ * With failover = manual the other host has no promotion score, without which Pacemaker promotes
+ * nothing. It gets one for the move. vmtwind there takes it back within a minute, so it is given
+ * again until the mirror is promoted there. unit NULL: the VM may run there, and need the score.
+ */
+static void lend_score(const struct haul *h, const struct sv_unit *unit, bool yes)
+{
+	if (h->lends_score && unit && strcmp(unit->vm.host, h->m->to) != 0)
+		pacemaker_allow_promotion(h->vm->mirror, h->m->to, yes, NULL);
+}
+
+/* The constraint must not keep a VM off that could run where it was. */
+static bool goes_on(void *ctx, const struct sv_unit *unit)
+{
+	struct haul *h = ctx;
+	lend_score(h, unit, true);
+	bool off = unit->vm.state == VT_VM_OFF;
+	if (off && vt_boottime_ns() < h->ask_ns)
+		return true;
+	if (off) {
+		char *cib = pacemaker_ask_cib(PACEMAKER_PATIENT_MS, NULL);
+		struct forecast *plan = foresee(h->m, cib, NULL);
+		h->hopeless = plan && !forecast_runs_on(&plan->then, h->vm->rsc, h->m->to);
+		free(plan);
+		free(cib);
+	}
+	h->ask_ns = vt_boottime_in_ms(OFF_MS);
+	return !h->hopeless;
+}
+
+static int haul(const struct mover *m, const struct mover_vm *vm)
+{
+	char failover[16];
+	vt_unitfile_value(VT_UNIT_DIR, vm->unit, "failover", failover, sizeof failover);
+	struct haul h = {.m = m,
+			 .vm = vm,
+			 .lends_score = !vm->arrived && strcasecmp(failover, "manual") == 0};
+	struct job_watch w = watch_of(m, vm);
+	w.goes_on = goes_on;
+	w.ctx = &h;
+	bool wishes = m->restart && vm->hands_over && !vm->arrived, both = vm->pull == PULL_VM;
+	if (wishes && job_live_step(m->job, "restart", vm->unit, m->from) != EX_DONE)
+		return EX_FAILED;
+	bool accepted =
+	    constrain(&h, vm->clone) == EX_DONE && (!both || constrain(&h, vm->rsc) == EX_DONE);
+	bool there = accepted && job_watch(m->job, &w);
+	lend_score(&h, w.seen, false);
+	int code = unconstrain(&h, vm->clone);
+	if (both && unconstrain(&h, vm->rsc) != EX_DONE)
+		code = EX_FAILED;
+	if (wishes && !accepted)
+		job_live_step(m->job, "interrupt", vm->unit, m->from);
+	if (there || !accepted)
+		return there ? code : EX_FAILED;
+	if (h.hopeless) { /* now it may return */
+		w = (struct job_watch){.unit = vm->unit, .aim = {.goal = JOB_RUNS, .left = true}};
+		if (job_watch(m->job, &w) && job_role_is_on(w.seen, m->to))
+			return code;
+	}
+	return tell_failure(m, &w);
+}
+
+static void fall_silent(int signal_number)
+{
+	(void)signal_number;
+	int fd = open("/dev/null", O_WRONLY);
+	for (int standard = 0; standard <= STDERR_FILENO; standard++)
+		dup2(fd, standard);
+}
+
+/* In a process that outlives a killed command. So the constraints are neither left behind nor
+ * removed in the middle of the move. */
+static int haul_to_the_end(const struct mover *m, const struct mover_vm *vm)
+{
+	int status = 0;
+	vt_keep_children();
+	fflush(NULL);
+	pid_t pid = fork();
+	if (pid == 0) {
+		setsid();
+		signal(SIGTERM, SIG_IGN);
+		signal(SIGPIPE, SIG_IGN);
+		signal(SIGHUP, fall_silent);
+		prctl(PR_SET_PDEATHSIG, SIGHUP);
+		job_become_step(m->job);
+		_exit(haul(m, vm));
+	}
+	if (pid < 0)
+		return job_fail(m->job, "cannot start a process: %s", strerror(errno));
+	m->job->changed = true;
+	if (waitpid(pid, &status, 0) == pid && WIFEXITED(status))
+		return WEXITSTATUS(status);
+	return vt_error(EX_FAILED, "the move of %s was killed; run `pcs resource clear %s`",
+			vm->unit, vm->clone);
+}
+
+/* ---- one after the other --------------------------------------------------------------------- */
+
+static int try_live(struct mover *m, struct mover_vm *vm)
+{
+	int code = EX_NOT_LIVE;
+	if (vm->obstacle[0])
+		job_say(m->job, "it cannot move live: %s", vm->obstacle);
+	else {
+		job_say(m->job, "moving live from %s to %s; Ctrl-C cancels", m->from, m->to);
+		code = job_live_move(m->job, vm->rsc, m->from);
+	}
+	vm->arrived = code == EX_DONE;
+	if (code != EX_NOT_LIVE)
+		return vm->arrived ? EX_DONE : EX_FAILED;
+	if (m->live)
+		return job_fail(m->job, "--live is given, so it is not shut down");
+	job_say(m->job, "moving by a shutdown and a start");
+	if (vm->pull == PULL_SCORE)
+		vm->pull = PULL_MIRROR;
+	return EX_DONE;
+}
+
+/* Until Pacemaker has followed the VMs before that one. */
+static int await_before(struct mover *m, const struct mover_vm *end)
+{
+	for (; m->vm + m->followed < end; m->followed++) {
+		struct job_watch w = watch_of(m, &m->vm[m->followed]);
+		if (m->vm[m->followed].pull == PULL_SCORE && !job_watch(m->job, &w))
+			return tell_failure(m, &w);
+	}
+	return EX_DONE;
+}
+
+static int send_off(struct mover *m, struct mover_vm *vm)
+{
+	char why[VT_ADVICE_MAX];
+	const struct job_trip trip = {.to = m->to, .any_state = true};
+	struct sv_glance glance;
+	const struct sv_unit *now = job_glance(&glance, vm->unit);
+	if (job_live_is_interrupted())
+		return vt_error(EX_FAILED, "%s was not moved: it was cancelled", vm->unit);
+	/* Since the plan, Pacemaker may have taken it along, or its copy may have fallen behind. */
+	vm->arrived = now && (job_role_is_on(now, m->to) || sv_moves(now));
+	if (now && !vm->arrived && !job_may_go(now, m->job->view, &trip, why))
+		return job_fail(m->job, "%s", why);
+	if (!vm->arrived && !m->restart && try_live(m, vm) != EX_DONE)
+		return EX_FAILED;
+	if (vm->pull == PULL_SCORE)
+		return EX_DONE;
+	if (!vm->arrived && job_may_stop(m->job, &(struct job_stop){vm->unit, true, .to = m->to,
+								    .judged = true}) != EX_DONE)
+		return EX_FAILED;
+	/* A shutdown may keep Pacemaker from following the others for minutes. */
+	return await_before(m, vm) == EX_DONE ? haul_to_the_end(m, vm) : EX_FAILED;
+}
+
+int mover_run(struct mover *m)
+{
+	const char *subject = m->job->subject;
+	int code = EX_DONE;
+	for (unsigned i = 0; i < m->count && code == EX_DONE; i++) {
+		m->job->subject = m->vm[i].unit;
+		if (i >= AHEAD_MAX)
+			code = await_before(m, &m->vm[i - AHEAD_MAX + 1]);
+		if (code == EX_DONE)
+			code = send_off(m, &m->vm[i]);
+	}
+	m->job->subject = subject;
+	return code == EX_DONE ? await_before(m, m->vm + m->count) : code;
+}

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* A job that has to run on the other host: commands/errands/relay.h is that side. */
+#include <inttypes.h>
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "commands/job/job.h"
+#include "protocol/wire/errand.h"
+
+#define WORDS_BYTES_MAX 4096
+#define FOLLOW_MS 500
+
+bool job_is_asked(void)
+{
+	return getenv(ERRAND_ASKED) != NULL;
+}
+
+static int start_on(struct job *job, const char *host, const char *const words[])
+{
+	char text[WORDS_BYTES_MAX];
+	size_t len = 0;
+	for (const char *const *word = words; *word; word++) {
+		len +=
+		    (size_t)snprintf(text + len, sizeof text - len, "%s%s", len ? "\n" : "", *word);
+		if (len >= sizeof text || strchr(*word, '\n'))
+			return job_fail(job, "an argument is too long, or has several lines");
+	}
+	return job_errand(job, ERRAND(host, "begin", "", .text = text));
+}
+
+int job_relay_begin(struct job *job, struct job_relay *r, const char *host,
+		    const char *const words[])
+{
+	if (job_need_online(job, host) != EX_DONE || start_on(job, host, words) != EX_DONE)
+		return EX_FAILED;
+	char *streams;
+	*r = (struct job_relay){.host = host, .id = strtoull(job->said, &streams, 10)};
+	r->errors_last = strtol(streams, NULL, 10) == 2;
+	return EX_DONE;
+}
+
+int job_relay_follow(struct job *job, struct job_relay *r, struct job_bar *bar)
+{
+	char request[64];
+	snprintf(request, sizeof request, "%" PRIu64 " %zu", r->id, r->offset);
+	int code =
+	    job_try_errand(job, ERRAND(r->host, "follow", "", .text = request, .group = &r->group));
+	if (code != ERRAND_GOES_ON)
+		errand_group_leave(&r->group);
+	r->offset += strlen(job->said);
+	if (bar && job->said[0])
+		job_bar_end(bar);
+	vt_plain(job->said);
+	fputs(job->said, r->errors_last && code != ERRAND_GOES_ON ? stderr : stdout);
+	return code < 0 ? EX_FAILED : code == ERRAND_GOES_ON ? -1 : code;
+}
+
+int job_relay(struct job *job, const char *host, const char *const words[])
+{
+	struct job_relay r;
+	if (job_relay_begin(job, &r, host, words) != EX_DONE)
+		return EX_FAILED;
+	job->changed = true;
+	for (;;) {
+		size_t before = r.offset;
+		int code = job_relay_follow(job, &r, NULL);
+		if (code >= 0)
+			return code;
+		poll(NULL, 0, r.offset > before ? 0 : FOLLOW_MS);
+	}
+}

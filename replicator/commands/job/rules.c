@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "commands/job/rules.h"
+
+#include <string.h>
+
+#include "base/report/ready.h"
+
+enum protect_step protect_decide(const struct protect_facts *facts)
+{
+	if (facts->is_unit && facts->cluster_has_vm && (facts->drbd || facts->cluster_has_mirror))
+		return PROTECT_NOTHING;
+	if (facts->is_unit && facts->drbd)
+		return PROTECT_APPLY;
+	if (!facts->here)
+		return facts->asked ? PROTECT_NOWHERE : PROTECT_RELAY;
+	return facts->is_unit ? PROTECT_COMPLETE : PROTECT_MAKE;
+}
+
+enum protect_copy_step protect_copy_decide(const struct protect_copy_facts *facts)
+{
+	if (facts->being_made)
+		return COPY_GO_ON;
+	if (facts->defined || !facts->exists)
+		return COPY_FORGET;
+	if (facts->in_use)
+		return COPY_DEFINE;
+	return facts->switching ? COPY_ASK : COPY_REMOVE;
+}
+
+enum unprotect_copy unprotect_copy_of(const char *answer)
+{
+	if (strcmp(answer, "nothing\n") == 0)
+		return COPY_NOTHING;
+	return strcmp(answer, "old\n") == 0 ? COPY_OLD : COPY_MAY_BE_NEWEST;
+}
+
+bool unprotect_is_leftover(enum unprotect_copy copy, bool other_has_files)
+{
+	return copy == COPY_NOTHING || (copy == COPY_OLD && other_has_files);
+}
+
+const struct forecast_action *set_interruption(const struct forecast *plan,
+					       bool (*moves_live)(const char *unit))
+{
+	for (unsigned i = 0; plan && i < plan->actions; i++) {
+		const struct forecast_action *a = &plan->action[i];
+		if (a->verb == FORECAST_RESTART || a->verb == FORECAST_MOVE ||
+		    a->verb == FORECAST_STOP ||
+		    (a->verb == FORECAST_MIGRATE && !moves_live(a->subject)))
+			return a;
+	}
+	return NULL;
+}
+
+bool add_disk_is_untouched(uint64_t file_bytes, uint64_t disk_mib)
+{
+	const uint64_t cluster = 65536, table = (disk_mib / 512 * 8 / cluster + 1) * cluster;
+	return file_bytes <= 3 * cluster + table;
+}
+
+bool add_disk_has_made(const struct vt_unitconf *conf, const char *path)
+{
+	size_t len = strlen(conf->directory), name = strlen(conf->name);
+	return strncmp(path, conf->directory, len) == 0 && path[len] == '/' &&
+	       strncmp(path + len + 1, conf->name, name) == 0 && path[len + 1 + name] == '-';
+}
+
+static bool is_inside(const struct import_disk *disk)
+{
+	return !disk->outside && !disk->outside_below;
+}
+
+struct import_plan import_decide(const struct import_disk *live, const struct import_disk *defined)
+{
+	const struct import_disk *disk = live->found ? live : defined;
+	bool same = !defined->found || strcmp(defined->source, disk->source) == 0;
+	struct import_plan plan = {.copies = !is_inside(disk)};
+	/* What a backup's overlay is based on is in the unit already. */
+	plan.shallow = disk->has_backing && !disk->outside_below;
+	plan.defines_copy = plan.copies && same;
+	if (!disk->found)
+		plan.verdict = IMPORT_NO_DISK;
+	else if (!disk->lasting)
+		plan.verdict = IMPORT_NOT_LASTING;
+	else if (!same && !is_inside(defined))
+		plan.verdict = IMPORT_AMBIGUOUS;
+	return plan;
+}
+
+bool stop_is_refused(int answer, bool starts)
+{
+	return answer == VT_READY_EXIT_NO ||
+	       (starts && (answer < 0 || answer == VT_READY_EXIT_UNKNOWN));
+}

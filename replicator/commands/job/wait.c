@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* How the jobs look at the site, and wait. They see what `vmtwin status` would show. */
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "commands/job/job.h"
+#include "cluster/pacemaker/change.h"
+
+#define GLANCE_MS 5000
+/* Without any change while Pacemaker has nothing to do. More than start_after may wait. */
+#define PATIENCE_MS 30000
+#define IDLE_ASK_MS 15000 /* between two questions whether it has: they run its scheduler */
+#define BLIND_MS 60000	  /* for vmtwind or Pacemaker to come back */
+#define SLOW_MS (JOB_SLOW_LOOKS * JOB_LOOK_MS)
+/* A pause lasts some times as long as the look before it, so a busy Pacemaker is asked less. */
+#define PAUSE_FACTOR 4
+#define PAUSE_MIN_MS 250
+#define PAUSE_MAX_MS 5000
+#define SETBACKS_MAX 10
+#define BAR 20
+
+int job_survey(struct job *job, const char *unit, struct vt_fail *fail)
+{
+	if (!job->site && !(job->site = calloc(1, sizeof *job->site)))
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	job->site->list.count = 0;
+	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, fail);
+	if (!view)
+		return fail->code;
+	free(job->view);
+	job->view = view;
+	int rc = sv_look_at_mirrors(job->site, unit, fail);
+	if (rc == 0)
+		sv_look_at_vms(job->site, view);
+	return rc;
+}
+
+const struct sv_unit *job_glance(struct sv_glance *glance, const char *unit)
+{
+	struct vt_fail ignored = {0};
+	return sv_glance(glance, unit, GLANCE_MS, &ignored);
+}
+
+void job_tell_bmc_only(const char *unit)
+{
+	struct sv_glance glance;
+	const struct sv_unit *now = job_glance(&glance, unit);
+	if (now && (now->host[0].ready.bmc_only || now->host[1].ready.bmc_only))
+		puts(VT_BMC_NOTE);
+}
+
+/* ---- what is shown meanwhile ----------------------------------------------------------------- */
+
+void job_bar_end(struct job_bar *bar)
+{
+	if (bar->shown)
+		fputs("\r\033[K", stdout);
+	bar->shown = false;
+	fflush(stdout);
+}
+
+void job_bar_show(struct job_bar *bar, const char *subject, const struct vt_progress *now)
+{
+	char words[VT_PROGRESS_TEXT];
+	job_bar_end(bar);
+	long tenth = vt_progress_runs(now) ? now->percent / 10 + 1 : 0;
+	int done = (int)now->percent * BAR / 100;
+	bar->shown = tenth > 0 && isatty(STDOUT_FILENO) == 1;
+	if (bar->shown)
+		printf("%s: [%.*s%*s] %s", subject, done, "####################", BAR - done, "",
+		       vt_progress_text(now, words));
+	else if (tenth > 0 && tenth != bar->tenth)
+		printf("%s: copying, %s\n", subject, vt_progress_text(now, words));
+	bar->tenth = tenth;
+	fflush(stdout);
+}
+
+struct course {
+	struct job_bar bar;
+	bool away, slow; /* the host and the guest, as has been said */
+	char state[VT_HOST_NAME_MAX + 32];
+	struct vt_progress resync;
+	unsigned setbacks; /* a resync has begun again, or the VM has stopped running, so often */
+	uint64_t news_ns, answer_ns, idle_ask_ns, no_stop_ns; /* when each was last */
+};
+
+static uint64_t ms_since(uint64_t ns)
+{
+	return (vt_boottime_ns() - ns) / VT_NS_PER_MS;
+}
+
+static void name_state(char *out, size_t cap, enum vt_vm_state state, const char *host)
+{
+	vt_message(out, cap, "%s%s%s", vt_vm_names[state], host[0] ? " on " : "", host);
+}
+
+/* In a move, Pacemaker shows the VM on the destination before it has tried to start it there. */
+static bool only_seems_to_run(const struct sv_unit *unit)
+{
+	return unit->vm.state == VT_VM_RUNNING && unit->host[sv_row_of_vm(unit)].vm_runs == 0;
+}
+
+static void show_vm(struct course *c, const struct sv_unit *unit)
+{
+	char state[sizeof c->state];
+	const struct sv_vm *vm = &unit->vm;
+	name_state(state, sizeof state, vm->state, vm->state == VT_VM_OFF ? "" : vm->host);
+	if (vm->state == VT_VM_UNKNOWN || vm->stray || strcmp(state, c->state) == 0)
+		return;
+	job_bar_end(&c->bar);
+	c->setbacks += vm->state == VT_VM_OFF;
+	memcpy(c->state, state, sizeof state);
+	printf("%s: %s\n", unit->name, state);
+	c->news_ns = vt_boottime_ns();
+}
+
+/* As long as a guest has time, or its memory is being sent, nothing is stuck. */
+static void show_stops(struct course *c, const struct sv_list *list)
+{
+	bool any = false, slow = ms_since(c->no_stop_ns) > SLOW_MS;
+	for (const struct sv_unit *unit = list->unit; unit < list->unit + list->count; unit++) {
+		any |= unit->vm.stop_s > 0;
+		if (sv_moves(unit))
+			c->news_ns = vt_boottime_ns();
+		if (unit->vm.stop_s > 0 && slow && !c->slow)
+			printf("%s: its guest has not shut down yet; `vmtwin status` shows its "
+			       "time. "
+			       "To end it at once, run on %s: %s\n",
+			       unit->name, unit->vm.host,
+			       VT_SHELL("virsh", "destroy", unit->domain));
+	}
+	c->slow = any && slow;
+	if (any)
+		c->news_ns = vt_boottime_ns();
+	else
+		c->no_stop_ns = vt_boottime_ns();
+}
+
+static void show_resync(struct course *c, const struct sv_unit *unit)
+{
+	const struct vt_progress now = unit->host[!vt_progress_runs(&unit->host[0].resync)].resync;
+	if (now.percent == c->resync.percent && now.done_bytes == c->resync.done_bytes)
+		return;
+	c->setbacks += now.percent < c->resync.percent;
+	c->resync = now;
+	c->news_ns = vt_boottime_ns();
+	job_bar_show(&c->bar, unit->name, &now);
+}
+
+static void show_boot(struct course *c, const struct pacemaker_node *node)
+{
+	bool away = node && !node->online;
+	if (away && !c->away)
+		printf("%s: is not in the cluster; waiting for it to boot\n", node->name);
+	if (away)
+		c->news_ns = vt_boottime_ns();
+	c->away = away;
+}
+
+/* ---- waiting --------------------------------------------------------------------------------- */
+
+static enum job_outcome judge(struct job *job, struct job_watch *w, struct course *c)
+{
+	w->seen = sv_find(&job->site->list, w->unit);
+	enum job_outcome outcome = job_judge(&w->aim, w->seen, job->view);
+	show_stops(c, &job->site->list);
+	if (vt_boottime_ns() < w->booting_ns)
+		show_boot(c, job_node(job, w->aim.host));
+	if (!w->seen) {
+		vt_fail(&w->fail, -ENOENT, "see `vmtwin status`");
+		return outcome;
+	}
+	if ((!w->quiet && !only_seems_to_run(w->seen)) || outcome == JOB_REACHED)
+		show_vm(c, w->seen);
+	if (w->aim.goal == JOB_GREEN)
+		show_resync(c, w->seen);
+	if (outcome != JOB_PENDING)
+		return outcome;
+	bool over = c->setbacks > SETBACKS_MAX || (w->goes_on && !w->goes_on(w->ctx, w->seen));
+	return over ? JOB_MISSED : JOB_PENDING;
+}
+
+static bool is_stuck(struct course *c)
+{
+	if (ms_since(c->news_ns) < PATIENCE_MS || ms_since(c->idle_ask_ns) < IDLE_ASK_MS)
+		return false;
+	bool stuck = ms_since(c->news_ns) > JOB_GUEST_MS || pacemaker_wait_idle(3, NULL) == 0;
+	c->idle_ask_ns = vt_boottime_ns();
+	return stuck;
+}
+
+static enum job_outcome look(struct job *job, struct job_watch *w, struct course *c)
+{
+	/* Before the look, so that the look has the result of what Pacemaker was doing. */
+	bool stuck = is_stuck(c);
+	uint64_t news_ns = c->news_ns;
+	w->seen = NULL;
+	int rc = job_survey(job, w->shared ? "" : w->unit, &w->fail);
+	if (rc != 0)
+		return ms_since(c->answer_ns) < (rc == PACEMAKER_LATE ? JOB_GUEST_MS : BLIND_MS)
+			   ? JOB_PENDING
+			   : JOB_MISSED;
+	c->answer_ns = vt_boottime_ns();
+	enum job_outcome outcome = judge(job, w, c);
+	return outcome == JOB_PENDING && stuck && c->news_ns == news_ns ? JOB_MISSED : outcome;
+}
+
+bool job_watch(struct job *job, struct job_watch *w)
+{
+	struct course c = {.resync = VT_PROGRESS_NONE};
+	c.news_ns = c.answer_ns = c.no_stop_ns = vt_boottime_ns();
+	if (w->shown_on)
+		name_state(c.state, sizeof c.state, VT_VM_RUNNING, w->shown_on);
+	enum job_outcome outcome = w->shared && job->site ? judge(job, w, &c) : JOB_PENDING;
+	for (uint64_t pause_ms = 0; outcome == JOB_PENDING;) {
+		poll(NULL, 0, pause_ms < PAUSE_MAX_MS ? (int)pause_ms : PAUSE_MAX_MS);
+		uint64_t begun_ns = vt_boottime_ns();
+		outcome = look(job, w, &c);
+		pause_ms = PAUSE_MIN_MS + PAUSE_FACTOR * ms_since(begun_ns);
+	}
+	job_bar_end(&c.bar);
+	return outcome == JOB_REACHED;
+}
+
+int job_wait_as(struct job *job, struct job_watch *w)
+{
+	static const char *const missed[] = {[JOB_RUNS] = "does not run",
+					     [JOB_OFF] = "does not stop",
+					     [JOB_GREEN] = "is not green"};
+	if (job_watch(job, w))
+		return EX_DONE;
+	if (!w->seen)
+		return vt_error(EX_FAILED, "the state of %s is not known: %s", w->unit,
+				w->fail.text);
+	const struct sv_vm *vm = &w->seen->vm;
+	struct sv_health why = {.host = vm->host, .text = vm->text, .command = vm->command};
+	if (w->aim.goal == JOB_GREEN || vm->wait != SV_WAIT_NONE)
+		why = sv_health_of(w->seen);
+	return vt_error(EX_FAILED, "%s %s: %s", w->unit, missed[w->aim.goal],
+			VT_ADVICE(.text = why.text[0] ? why.text : "see `vmtwin status`",
+				  .command = why.command, .host = why.host));
+}
+
+int job_wait(struct job *job, const char *unit, enum job_goal goal)
+{
+	return job_wait_as(job, &(struct job_watch){.unit = unit, .aim.goal = goal});
+}

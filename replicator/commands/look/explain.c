@@ -1,0 +1,311 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vmtwin explain: why the unit is in its state, in the worker's own words; else what the disk
+ * says. */
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/conf/unitconf.h"
+#include "base/paths.h"
+#include "base/report/pause.h"
+#include "base/text/advice.h"
+#include "base/text/json.h"
+#include "base/text/text.h"
+#include "commands/job/ask.h"
+#include "vm/domain/live.h"
+#include "vm/domain/pause.h"
+#include "protocol/ipc/ask_worker.h"
+#include "protocol/ipc/client.h"
+#include "commands/job/job.h"
+#include "cluster/pacemaker/ask.h"
+#include "cluster/pacemaker/verdict.h"
+#include "monitoring/status/hosts.h"
+#include "monitoring/status/live.h"
+#include "monitoring/status/look.h"
+#include "monitoring/status/outlook.h"
+#include "monitoring/status/site.h"
+#include "commands/command.h"
+#include "vm/unit/record.h"
+
+#define ANSWER_MS 5000
+#define WORKER_MS 3000
+
+/* Nobody to ask: what the disk says of this host's copy, on standard output. */
+static void tell_record(FILE *out, const char *unit)
+{
+	struct vt_unitconf conf;
+	struct meta_record rec;
+	time_t when;
+	if (vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) == 0 &&
+	    cr_read(conf.store, &rec, &when) == 0) {
+		fputs("stored on this host: ", out);
+		cr_print_line(out, &rec, when);
+	}
+}
+
+/* The worker's words, with the names in its commands. */
+static void tell_text(FILE *out, const char *unit, const struct vt_kv *reply, const char *text)
+{
+	const char *host = vt_kv_get(reply, "host");
+	char *named = vt_with_names(text, unit, host ? host : "");
+	fprintf(out, "%s\n", named ? named : text);
+	free(named);
+}
+
+/* Vmtwind does not answer: the worker does, if there is one. */
+static void tell_without(FILE *out, const char *unit)
+{
+	struct vt_kv reply;
+	struct vt_fail fail = {0};
+	const char *text = worker_ask(unit, "explain", WORKER_MS, &reply, &fail) == 0
+			       ? vt_kv_get(&reply, "text")
+			       : NULL;
+	if (text)
+		tell_text(out, unit, &reply, text);
+	else
+		tell_record(out, unit);
+}
+
+static void tell_live_move(FILE *out, const struct vt_move_time *t)
+{
+	char text[VT_DURATION_TEXT];
+	long s = vt_move_time_s(t);
+	fputs("a move: live, the guest keeps running\n", out);
+	if (s > 0)
+		fprintf(out,
+			"its time: about %s, for %ld MiB of memory at %.1f MiB/s; longer if the "
+			"guest "
+			"is busy\n",
+			vt_duration_text(s, text), t->mib, (double)t->kib_per_s / 1024);
+	if (s > t->cluster_s)
+		fprintf(out, "too long for a move by Pacemaker: " SV_TOO_LONG_FOR_CLUSTER "\n",
+			vt_duration_text(t->cluster_s, text));
+	if (s > t->shutdown_s)
+		fprintf(out, "too long for a reboot of its host: " SV_TOO_LONG_FOR_SHUTDOWN "\n",
+			vt_duration_text(t->shutdown_s, text));
+}
+
+/* What a wish to move it would meet. */
+static void tell_move(FILE *out, const struct pacemaker_view *view, const struct sv_unit *u)
+{
+	char mirror[VT_UNIT_NAME_MAX + 16], host[PACEMAKER_NAME_MAX];
+	const char *unit = u->name;
+	if (sv_moves(u)) {
+		fprintf(out,
+			"the VM: running, and moving live to the other host; to see the progress, "
+			"run `vmtwin status %s`\n",
+			unit);
+		return;
+	}
+	snprintf(mirror, sizeof mirror, "%s-mirror-clone", unit);
+	for (const char *const *rsc = (const char *const[]){unit, mirror, NULL}; *rsc; rsc++) {
+		bool expires = false; /* as that of a vmtwin command does */
+		if (!pacemaker_ask_tied(*rsc, host, &expires) ||
+		    (expires && !job_none_at_work(unit)))
+			continue;
+		fprintf(out,
+			"the VM: running; an earlier move ties it to %s, so that it goes back "
+			"there "
+			"whenever that host can have it; run `pcs resource clear %s`\n",
+			host, *rsc);
+		return;
+	}
+	const char *to = u->host[strcmp(u->vm.host, u->host[0].name) == 0].name;
+	const struct pacemaker_node *node = pacemaker_node(view, to);
+	if (node && node->standby) {
+		fprintf(out, "the VM: running; it cannot move while %s is in standby\n", to);
+		return;
+	}
+	char why[SV_LIVE_TEXT] = "";
+	enum sv_live live = sv_live(u, why);
+	vt_plain(why);
+	fprintf(out, "the VM: running; to move it to the other host, run `vmtwin move %s`\n", unit);
+	if (live == SV_LIVE_YES)
+		tell_live_move(out, sv_move_time(u));
+	else if (live == SV_LIVE_NO)
+		fprintf(out, "a move: by a shutdown and a start, because %s\n", why);
+}
+
+/* As status sees it. view NULL: Pacemaker does not answer. NULL: vmtwind does not tell. */
+static struct sv_look *look_at(const struct pacemaker_view *view, const char *unit)
+{
+	static struct sv_look look; /* large */
+	if (sv_look_at_mirrors(&look, unit, NULL) != 0 || look.list.count == 0)
+		return NULL;
+	sv_look_at_vms(&look, view);
+	return &look;
+}
+
+static void tell_disks(FILE *out, const struct sv_look *look)
+{
+	for (int i = 0; look && i < 2; i++) {
+		const struct sv_host *h = &look->list.unit->host[i];
+		if (h->disk_wait_s > 0)
+			fprintf(out, "the disk of %s: no answer for %ld s\n", h->name,
+				h->disk_wait_s);
+	}
+}
+
+static void tell_vm(FILE *out, const struct pacemaker_view *view, const struct sv_look *look)
+{
+	if (!look)
+		return;
+	const struct sv_unit *u = look->list.unit;
+	/* Then the command that helps is the one that is running. */
+	bool circular = look->verdict->cause.wait == VM_WAIT_PROMOTION && !u->vm.wait;
+	for (unsigned i = 0; i < u->vm.conditions; i++) {
+		const struct sv_condition *c = &u->vm.condition[i];
+		if (i == 0)
+			fprintf(out, "the VM: %s%s%s", u->vm.state == VT_VM_UNKNOWN ? "state " : "",
+				sv_vm_word(u),
+				u->vm.wait && u->host[0].held >= 0 ? ", but its writes wait" : "");
+		fprintf(out, "%s: %s\n", i ? "also" : "",
+			VT_ADVICE(.text = c->text, .command = circular ? "" : c->command,
+				  .host = c->host));
+	}
+	if (!u->vm.conditions && view && u->vm.state == VT_VM_RUNNING && !u->host[1].gone)
+		tell_move(out, view, u);
+}
+
+/* The unit's mirror isn't started on this host: Pacemaker knows why. */
+static int tell_not_started(FILE *out, const struct pacemaker_view *view,
+			    const struct vt_fail *unseen, const char *unit, const char *text)
+{
+	struct ch_names names;
+	struct vm_cause cause;
+	struct vt_unitconf conf;
+	tell_record(out, unit);
+	if (vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) == -ENOENT)
+		return vt_error(EX_NO_ANSWER,
+				"no unit '%s' on this host; to list its units, run `vmtwin status`",
+				unit);
+	if (!view)
+		return vt_error(EX_NO_ANSWER, "%s; %s", text, unseen->text);
+	const struct sv_look *look = look_at(view, unit);
+	ch_find(unit, look ? look->list.host[0].name : "", &names);
+	vm_mirror_cause(view, unit, names.own, &cause);
+	tell_vm(out, view, look);
+	return vt_error(EX_NO_ANSWER, "%s: %s", text,
+			VT_ADVICE(.text = cause.text, .command = cause.command));
+}
+
+/* The question that matters most comes first. */
+static void tell_outlook(FILE *out, const struct sv_look *look)
+{
+	if (!look)
+		return;
+	int first = sv_is_primary(&look->list.unit->host[1]);
+	co_print(out, look->list.unit, first);
+	co_print(out, look->list.unit, !first);
+	sv_print_bmc_note(out, &look->list);
+}
+
+/* Only the VM's host knows its devices. */
+static void tell_outage(FILE *out, const struct sv_look *look)
+{
+	const struct sv_unit *u = look ? look->list.unit : NULL;
+	struct vt_unitconf conf;
+	struct vt_kv room;
+	if (!u || u->host[0].vm_runs != 1 || u->host[0].state != VT_MIRROR_PRIM ||
+	    vt_unitconf_load(&conf, VT_UNIT_DIR, u->name, NULL) != 0)
+		return;
+	char *status = vm_status_read(conf.domain);
+	const char *obstacle = vt_pause_obstacle(u->name, &room);
+	if (!obstacle && u->host[0].paused < 0)
+		obstacle = "its worker is of an older release, until this host has been in standby";
+	if (!obstacle)
+		obstacle = vm_pause_obstacle(status, conf.directory);
+	free(status);
+	fprintf(out, "if this host loses quorum or its lease: the VM is %s%s\n",
+		obstacle ? "ended, because "
+			 : "paused, and goes on unless the other host has taken it over",
+		obstacle ? obstacle : "");
+}
+
+/* What vmtwind or the worker behind it answers. */
+static int tell_answer(FILE *out, const char *unit, const struct vt_kv *reply)
+{
+	const char *text = vt_kv_get(reply, "text");
+	long refused = vt_kv_long(reply, "rc", -EBADMSG);
+	if (refused != 0 && refused != -ENOENT)
+		return vt_error(EX_NO_ANSWER, "%s: %s", unit, text ? text : DAEMON_NO_REASON);
+	struct vt_fail unseen = {0};
+	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_GLANCE_MS, &unseen);
+	int rc = EX_DONE;
+	if (refused == -ENOENT) {
+		rc = tell_not_started(out, view, &unseen, unit, text ? text : unit);
+	} else {
+		struct sv_look *look = look_at(view, unit);
+		tell_outlook(out, look);
+		tell_text(out, unit, reply, text && *text ? text : "vmtwind gave no explanation");
+		tell_outage(out, look);
+		tell_disks(out, look);
+		tell_vm(out, view, look);
+	}
+	free(view);
+	return rc;
+}
+
+static int explain(FILE *out, const char *unit, struct vt_kv *reply)
+{
+	struct vt_kv request;
+	struct vt_fail fail = {0};
+	vt_kv_init(&request);
+	vt_kv_add(&request, "cmd", "explain");
+	vt_kv_add(&request, "unit", "%s", unit);
+	int rc = vt_ctl_call(&request, reply, ANSWER_MS, &fail);
+	if (rc == 0)
+		return tell_answer(out, unit, reply);
+	vt_kv_init(reply);
+	tell_without(out, unit);
+	return vt_error(rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER, "%s: %s", unit,
+			fail.text);
+}
+
+/* The same text, and the worker's facts behind it (docs/internals/CONTROL.md). */
+static int explain_as_json(const char *unit)
+{
+	static const char *const facts[] = {"host", "peer",   "role",	  "state", "usable",
+					    "rule", "reason", "standing", "since", "loses"};
+	struct vt_kv reply;
+	char *text = NULL;
+	size_t len;
+	FILE *out = open_memstream(&text, &len);
+	if (!out)
+		return vt_error(EX_NO_ANSWER, "out of memory");
+	int code = explain(out, unit, &reply);
+	fclose(out);
+	struct json_object *document = vt_json_begin();
+	vt_json_text(document, "unit", unit);
+	for (size_t i = 0; i < sizeof facts / sizeof facts[0]; i++) {
+		const char *value = daemon_word(&reply, facts[i]);
+		char *named = vt_with_names(value, unit, daemon_word(&reply, "host"));
+		vt_json_text_or_null(document, facts[i], named ? named : value);
+		free(named);
+	}
+	vt_json_bool(document, "fork", vt_kv_long(&reply, "fork", 0) == 1);
+	vt_json_text(document, "text", text ? text : "");
+	vt_json_end(document, stdout);
+	free(text);
+	return code;
+}
+
+int explain_command(const struct vt_call *call)
+{
+	bool json = vt_given(call, "json");
+	struct vt_kv reply;
+	const char *unit = call->unit;
+	return json ? explain_as_json(unit) : explain(stdout, unit, &reply);
+}
+
+const char explain_help[] =
+    "Usage: vmtwin explain UNIT [--json]\n\n"
+    "First says, for each host, what becomes of the VM if that host fails now. Then it\n"
+    "shows whether this host's data may be used, why, which rule decides it, and since\n"
+    "when. It also shows what would change this, and what force-primary on this host would\n"
+    "lose. The facts follow. If the unit or its VM does not run, it shows why the cluster\n"
+    "does not start it, and the command that helps.\n\n"
+    "  --json   for programs\n\n"
+    "Exit codes: 0 printed, 3 vmtwind does not run, 4 unit not started or no answer, 64\n"
+    "wrong usage.\n";

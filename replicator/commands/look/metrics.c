@@ -1,0 +1,340 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vmtwin metrics: the state in Prometheus's text format. Each host tells its own part. */
+#include <errno.h>
+#include <libgen.h>
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/os/replace.h"
+#include "base/report/outcome.h"
+#include "base/report/ready.h"
+#include "base/report/state.h"
+#include "base/report/states.h"
+#include "commands/command.h"
+
+#define NAMES(...) ((const char *const[]){__VA_ARGS__, NULL})
+
+struct page {
+	FILE *out;
+	const struct json_object *state;
+	const char *name; /* of the family that is being printed */
+};
+
+/* ---- the format ------------------------------------------------------------------------------ */
+
+static void put_escaped(FILE *out, const char *text)
+{
+	for (; *text; text++)
+		if (strchr("\\\"\n", *text))
+			fprintf(out, "\\%c", *text == '\n' ? 'n' : *text);
+		else
+			fputc(*text, out);
+}
+
+static void put_label(FILE *out, const char *name, const char *value)
+{
+	if (!name || !value[0])
+		return;
+	fprintf(out, ",%s=\"", name);
+	put_escaped(out, value);
+	fputc('"', out);
+}
+
+static void begin_family(struct page *p, const char *name, const char *help)
+{
+	const char *suffix = strrchr(name, '_');
+	p->name = name;
+	fprintf(p->out, "# HELP vmtwin_%s %s\n# TYPE vmtwin_%s %s\n", name, help, name,
+		suffix && strcmp(suffix, "_total") == 0 ? "counter" : "gauge");
+}
+
+static const struct json_object *host_of(const struct json_object *object, size_t index)
+{
+	return vt_json_at(vt_json_get(object, "hosts"), index);
+}
+
+/* The label pair is the same on both hosts, so that a rule can raise one alert for the two. */
+static void put_sample(const struct page *p, const char *unit, const char *label, const char *word,
+		       double value)
+{
+	const char *host[2] = {vt_json_get_text(host_of(p->state, 0), "host"),
+			       vt_json_get_text(host_of(p->state, 1), "host")};
+	int first = host[1][0] && strcmp(host[1], host[0]) < 0;
+	if (isnan(value))
+		return;
+	fprintf(p->out, "vmtwin_%s{pair=\"", p->name);
+	put_escaped(p->out, host[first]);
+	fputs(host[1][0] ? "/" : "", p->out);
+	put_escaped(p->out, host[!first]);
+	fputc('"', p->out);
+	put_label(p->out, "host", host[0]);
+	put_label(p->out, "unit", unit);
+	put_label(p->out, label, word);
+	put_label(p->out, "cluster_name", vt_json_get_text(p->state, "cluster_name"));
+	fprintf(p->out, "} %.15g\n", value);
+}
+
+/* ---- of each unit ---------------------------------------------------------------------------- */
+
+/* A number, or true as 1. NAN: it is not known. */
+static double value_of(const struct json_object *object, const char *key)
+{
+	const struct json_object *value = vt_json_get(object, key);
+	return value ? json_object_get_double(value) : NAN;
+}
+
+static double of_unit(const struct json_object *unit, const char *key)
+{
+	return value_of(unit, key);
+}
+
+static double of_host(const struct json_object *unit, const char *key)
+{
+	return value_of(host_of(unit, 0), key);
+}
+
+static double of_figures(const struct json_object *unit, const char *key)
+{
+	return value_of(vt_json_get(host_of(unit, 0), "figures"), key);
+}
+
+static double is_state(const struct json_object *unit, const char *word)
+{
+	return strcmp(vt_json_get_text(host_of(unit, 0), "state"), word) == 0;
+}
+
+static double is_vm_state(const struct json_object *unit, const char *word)
+{
+	return strcmp(vt_json_get_text(vt_json_get(unit, "vm"), "state"), word) == 0;
+}
+
+static double colour_of(const struct json_object *unit, const char *key)
+{
+	enum vt_colour colour = vt_colour_of(vt_json_get_text(vt_json_get(unit, key), "colour"));
+	return colour == VT_UNKNOWN ? VT_ORANGE : colour;
+}
+
+static double readiness(const struct json_object *unit, const char *key)
+{
+	const char *state = vt_json_get_text(vt_json_get(host_of(unit, 0), key), "state");
+	return state[0] ? (double)(strcmp(state, vt_ready_word(VT_READY_YES)) == 0) : NAN;
+}
+
+static double resync_left(const struct json_object *unit, const char *key)
+{
+	const struct json_object *host = host_of(unit, 0);
+	if (vt_json_get_bool(host, "uptodate"))
+		return 0;
+	return value_of(host, key) - value_of(host, "done_bytes");
+}
+
+static const struct json_object *outcome_of(const struct json_object *unit, const char *key)
+{
+	return vt_json_get(vt_json_get(unit, "backups"), key);
+}
+
+static double of_backups(const struct json_object *unit, const char *key)
+{
+	return value_of(vt_json_get(unit, "backups"), key);
+}
+
+static double of_good_backup(const struct json_object *unit, const char *key)
+{
+	return value_of(outcome_of(unit, "good"), key);
+}
+
+static double of_read_back(const struct json_object *unit, const char *key)
+{
+	return value_of(outcome_of(unit, "read_back"), key);
+}
+
+static double has_failed(const struct json_object *unit, const char *key)
+{
+	return vt_json_get(unit, "backups") ? (double)(outcome_of(unit, key) != NULL) : NAN;
+}
+
+static double of_drill(const struct json_object *unit, const char *key)
+{
+	return value_of(outcome_of(unit, "drill"), key);
+}
+
+static double is_drill_result(const struct json_object *unit, const char *word)
+{
+	const char *result = vt_json_get_text(outcome_of(unit, "drill"), "result");
+	return result[0] ? (double)(strcmp(result, word) == 0) : NAN;
+}
+
+/* A family has a sample for each key; with a label, that has the word in the same place. */
+static const struct family {
+	const char *name, *help;
+	double (*value)(const struct json_object *unit, const char *key);
+	const char *const *keys;
+	double per_unit; /* of the values in one of the metric's; 0: 1 */
+	const char *label;
+	const char *const *words; /* NULL: the keys */
+} families[] = {
+    {"unit_health", "0 green: the VM runs and would survive the loss of a host. 1 orange, 2 red.",
+     colour_of, .keys = NAMES("health")},
+    {"unit_state", "1 for the state of the mirror on this host.", is_state,
+     vt_mirror_names + VT_MIRROR_STOP, .label = "state"},
+    {"unit_ready", "1 if this host could run the VM. Absent while its mirror is not green.",
+     readiness, .keys = NAMES("ready")},
+    {"unit_copies", "Copies that this host knows to be up to date.", of_unit,
+     .keys = NAMES("copies")},
+    {"unit_planned",
+     "1 during standby or maintenance, and during the resync after that or after protect.", of_unit,
+     .keys = NAMES("planned")},
+    {"unit_fork", "1 if this host knows of a fork.", of_figures, .keys = NAMES("fork")},
+    {"vm_state", "1 for the state of the VM, on whichever host.", is_vm_state,
+     vt_vm_names + VT_VM_RUNNING, .label = "state"},
+    {"vm_health",
+     "0 the VM runs. 1 it is in transition, paused or off on purpose. 2 it should run, and does "
+     "not.",
+     colour_of, .keys = NAMES("vm")},
+
+#define METRIC(name, metric, help) {metric, help, of_host, .keys = NAMES(#name)},
+#include "monitoring/status/fields.h"
+    {"resync_remaining_bytes", "What the resync of this host still has to compare.", resync_left,
+     .keys = NAMES("total_bytes")},
+    {"operations_total", "Operations answered on this host.", of_figures,
+     NAMES("reads", "writes", "flushes"), 1, "operation", NAMES("read", "write", "flush")},
+    {"operation_bytes_total", "Bytes of these operations.", of_figures,
+     NAMES("read_bytes", "write_bytes"), 1, "operation", NAMES("read", "write")},
+    {"operation_seconds_total", "Summed latency of these operations.", of_figures,
+     NAMES("read_us", "write_us", "flush_us"), 1e6, "operation", NAMES("read", "write", "flush")},
+    {"frozen_seconds_total", "Time for which writes were held on this host.", of_figures,
+     NAMES("frozen_ms"), .per_unit = 1e3},
+    {"store_free_bytes", "Free space on the file system of the unit on this host.", of_figures,
+     .keys = NAMES("free_bytes")},
+    {"store_size_bytes", "Size of that file system.", of_figures, .keys = NAMES("size_bytes")},
+    {"last_failover_timestamp_seconds", "When the last failover began.", of_unit,
+     .keys = NAMES("last_failover")},
+    {"last_verify_timestamp_seconds", "When the last comparison of the copies ended.", of_unit,
+     .keys = NAMES("last_verify")},
+    {"last_verify_differed", "1 if that comparison found differences.", of_unit,
+     .keys = NAMES("last_verify_differed")},
+    {"last_backup_timestamp_seconds", "The moment that the last good backup shows.", of_good_backup,
+     .keys = NAMES("time")},
+    {"last_backup_duration_seconds", "How long that backup took.", of_good_backup,
+     .keys = NAMES("seconds")},
+    {"backup_failed", "1 if a backup has failed since the last good one.", has_failed,
+     .keys = NAMES("failed")},
+    {"backup_overdue",
+     "1 if there has been no good backup for too long. Absent if none is configured.", of_backups,
+     .keys = NAMES("overdue")},
+    {"last_read_back_timestamp_seconds", "When a share of the backup repository was last read.",
+     of_read_back, .keys = NAMES("time")},
+    {"backup_repository_alarm",
+     "1 if the backup repository is damaged, or has been unreadable for days.", of_backups,
+     .keys = NAMES("repository_alarm")},
+    {"last_drill_timestamp_seconds", "When the last drill ended.", of_drill, .keys = NAMES("time")},
+    {"last_drill_result", "1 for the result of that drill.", is_drill_result, vt_drill_results,
+     .label = "result"},
+    {"drills_scheduled", "1 if a timer runs drills of the unit.", of_backups,
+     .keys = NAMES("drills_scheduled")},
+};
+
+static void put_family(struct page *p, const struct family *f)
+{
+	const struct json_object *units = vt_json_get(p->state, "units");
+	begin_family(p, f->name, f->help);
+	for (size_t u = 0; u < vt_json_count(units); u++) {
+		const struct json_object *unit = vt_json_at(units, u);
+		for (size_t k = 0; f->keys[k]; k++)
+			put_sample(p, vt_json_get_text(unit, "unit"), f->label,
+				   (f->words ? f->words : f->keys)[k],
+				   f->value(unit, f->keys[k]) /
+				       (f->per_unit > 0 ? f->per_unit : 1));
+	}
+}
+
+/* ---- of the host ----------------------------------------------------------------------------- */
+
+static void put_one(struct page *p, const char *name, const char *help, double value)
+{
+	begin_family(p, name, help);
+	put_sample(p, "", NULL, "", value);
+}
+
+static bool is_same_alarm(const struct json_object *a, const struct json_object *b)
+{
+	return strcmp(vt_json_get_text(a, "cause"), vt_json_get_text(b, "cause")) == 0 &&
+	       strcmp(vt_json_get_text(a, "unit"), vt_json_get_text(b, "unit")) == 0;
+}
+
+/* A second sample with the same labels would spoil the whole file. */
+static void put_alarms(struct page *p)
+{
+	const struct json_object *alarms = vt_json_get(p->state, "alarms");
+	begin_family(p, "alarm", "1 for each of vmtwin's own alarms that has not ended.");
+	for (size_t i = 0, first; i < vt_json_count(alarms); i++) {
+		const struct json_object *alarm = vt_json_at(alarms, i);
+		for (first = 0; !is_same_alarm(vt_json_at(alarms, first), alarm); first++)
+			;
+		if (first == i)
+			put_sample(p, vt_json_get_text(alarm, "unit"), "cause",
+				   vt_json_get_text(alarm, "cause"), 1);
+	}
+}
+
+/* Old values would hide that nothing is known. */
+static void put_all(FILE *out, const struct json_object *state)
+{
+	struct page p = {.out = out, .state = state};
+	bool fresh = state && vt_state_is_fresh(state, NULL);
+	put_one(&p, "up",
+		"1 if vmtwind answers on this host. Otherwise the other metrics are absent.",
+		fresh);
+	put_one(&p, "state_timestamp_seconds", "When vmtwind answered last.",
+		value_of(state, "time"));
+	if (!fresh)
+		return;
+	put_one(&p, "alert_targets_failing",
+		"Targets of alert.conf that this host could not send a waiting message to.",
+		value_of(vt_json_get(host_of(state, 0), "alerts"), "failing"));
+	put_one(&p, "alert_conf_error", "1 if alert.conf has an error on this host.",
+		value_of(vt_json_get(host_of(state, 0), "alerts"), "misconfigured"));
+	put_alarms(&p);
+	for (const struct family *f = families; f < families + sizeof families / sizeof *f; f++)
+		put_family(&p, f);
+}
+
+/* ---- the command ----------------------------------------------------------------------------- */
+
+static int write_file(const struct json_object *state, const char *path)
+{
+	char *text = NULL, *dir = strdup(path), *name = strdup(path);
+	size_t len = 0;
+	FILE *out = open_memstream(&text, &len);
+	if (out)
+		put_all(out, state);
+	int rc = out && fclose(out) == 0 && dir && name
+		     ? vt_publish_file(dirname(dir), basename(name), text)
+		     : -ENOMEM;
+	free(text);
+	free(dir);
+	free(name);
+	return rc == 0 ? EX_DONE : vt_error(EX_FAILED, "cannot write %s: %s", path, strerror(-rc));
+}
+
+int metrics_command(const struct vt_call *call)
+{
+	const char *path = vt_value(call, "output", NULL);
+	int code = EX_DONE;
+	struct json_object *state = vt_state_load(NULL);
+	if (path)
+		code = write_file(state, path);
+	else
+		put_all(stdout, state);
+	json_object_put(state);
+	return code;
+}
+
+const char metrics_help[] =
+    "Usage: vmtwin metrics [--output FILE]\n\n"
+    "Prints the state of this host's units in Prometheus's text format. Any account may run\n"
+    "it. If vmtwind does not answer, vmtwin_up is 0. For node_exporter's textfile\n"
+    "collector, enable vmtwin-metrics.timer.\n\n"
+    "  --output FILE   replace FILE with them, in one step\n\n"
+    "Exit codes: 0 printed, 1 FILE cannot be written, 64 wrong usage.\n";

@@ -1,0 +1,483 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * vmtwin protect. The other host gets its empty copy first, while the VM still runs. From then on
+ * that host is not needed: if it fails, the VM is adopted and started here all the same.
+ */
+#include "commands/protect/protect.h"
+
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/conf/unit_names.h"
+#include "base/os/dir.h"
+#include "base/text/shell.h"
+#include "base/unit_paths.h"
+#include "commands/job/configure.h"
+#include "commands/job/may_stop.h"
+#include "commands/protect/protect_disks.h"
+#include "commands/job/rules.h"
+#include "vm/trial/record.h"
+#include "vm/unit/dirs.h"
+
+#define ASK_AGAIN_LOOKS 5	    /* a guest that is booting misses the request to shut down */
+#define ADOPT_MS (24 * 3600 * 1000) /* it may copy images from another file system */
+#define WORDS_MAX 20
+
+/* Ends a command with these options, unless their values are NULL, and the VM's name. */
+static void add_words(const struct protect *p, const char *words[WORDS_MAX], const char *option,
+		      const char *value)
+{
+	const char *const more[][2] = {{"--unit", p->unit},
+				       {"--directory", p->directory},
+				       {"--port", p->port},
+				       {option, value}};
+	while (*words)
+		words++;
+	for (size_t i = 0; i < sizeof more / sizeof more[0]; i++)
+		if (more[i][1]) {
+			*words++ = more[i][0];
+			*words++ = more[i][1];
+		}
+	words[0] = "--";
+	words[1] = p->job.subject;
+}
+
+/* What Ctrl-C says from now on. */
+static void if_interrupted(const struct protect *p, const char *state)
+{
+	static char text[512];
+	job_if_interrupted(JOB_HALF_DONE);
+	vt_message(text, sizeof text, "%s %s; the same command finishes the job", p->job.subject,
+		   state);
+	vt_plain(text);
+	job_if_interrupted(text);
+}
+
+/* In a process of its own: a copy of hours is to outlive this command's terminal. */
+static int adopt(struct protect *p, bool ahead)
+{
+	const char *argv[WORDS_MAX] = {VMTWIN,	    "adopt",	    "--host",
+				       p->job.self, "--copy-bases", ahead ? "--ahead" : NULL};
+	add_words(p, argv, "--hosts", p->hosts);
+	return job_run(&p->job, ADOPT_MS, argv);
+}
+
+/* The VM is on that host, if anywhere. It does all but the waiting. */
+static int relay(struct protect *p, const char *host)
+{
+	const char *words[WORDS_MAX] = {"protect", p->dry_run ? "--dry-run" : NULL};
+	add_words(p, words, "--to", p->job.self);
+	job_unlock(&p->job);
+	job_say(&p->job, "is not on %s; asking %s", p->job.self, host);
+	if_interrupted(p, "is being protected by the other host, which goes on: it may be off for "
+			  "a moment, and the cluster starts it");
+	return job_relay(&p->job, host, words);
+}
+
+static int ask_peer(struct protect *p, const char *what)
+{
+	return job_errand(&p->job, ERRAND(p->peer, what, p->unit, p->file, p->definition));
+}
+
+/* ---- a VM that is no unit yet ---------------------------------------------------------------- */
+
+struct adopt_wish protect_wish(const struct protect *p)
+{
+	struct adopt_wish wish = {.domain = p->job.subject,
+				  .unit = p->unit,
+				  .directory = p->directory,
+				  .port = p->port,
+				  .host = p->job.self,
+				  .unit_dir = VT_UNIT_DIR};
+	snprintf(wish.hosts, sizeof wish.hosts, "%s", p->hosts);
+	return wish;
+}
+
+static int plan_adoption(struct protect *p, const struct draft *draft)
+{
+	char path[sizeof draft->dir + 16];
+	struct vt_fail fail = {.text = "adopt has saved no plan"};
+	struct adopt_wish wish = protect_wish(p);
+	wish.plan_into = draft->dir;
+	wish.outline = &p->outline;
+	wish.copy_bases = true;
+	wish.takes_back = !p->dry_run;
+	snprintf(path, sizeof path, "%s/definition", draft->dir);
+	if (adopt_vm(&wish, &fail) < 0 ||
+	    vt_conf_read(VT_UNIT_FILE(draft->dir, p->unit), p->file, sizeof p->file, &fail) < 0 ||
+	    vt_conf_read(path, p->definition, sizeof p->definition, &fail) < 0)
+		return job_fail(&p->job, "%s", fail.text);
+	return EX_DONE;
+}
+
+/* A network that is defined but off, as Debian leaves `default`, is no lack: it gets a step. */
+static bool take_lacks(struct protect *p, const char *host, bool failed)
+{
+	bool lacks = failed;
+	for (char *rest = p->job.said, *line; (line = strsep(&rest, "\n"));) {
+		size_t len = strlen(p->network_steps);
+		bool twin = strncmp(line, "twin ", 5) == 0;
+		vt_plain(line);
+		if (strncmp(line, "net-", 4) == 0) {
+			snprintf(p->network_steps + len, NETWORK_STEPS_MAX - len, "%s %s\n", host,
+				 line);
+		} else if (strncmp(line, "warning ", 8) == 0) {
+			printf("  warning on %s: %s\n", host, line + 8);
+		} else if (twin ? host == p->peer || p->twins : failed && line[0]) {
+			fprintf(stderr, "  on %s: %s\n", host, line + (twin ? 5 : 0));
+			p->twins |= twin;
+			lacks = true;
+		}
+	}
+	return lacks;
+}
+
+static int start_networks(struct protect *p)
+{
+	for (char *rest = p->network_steps, *line; (line = strsep(&rest, "\n")) && rest;) {
+		const char *host = strsep(&line, " "), *what = strsep(&line, " ");
+		printf("  on %s: %s\n", host, VT_SHELL("virsh", what, line));
+		if (!p->dry_run &&
+		    job_errand(&p->job, ERRAND(host, what, p->unit, p->file, line)) != EX_DONE)
+			return EX_FAILED;
+	}
+	return EX_DONE;
+}
+
+/* Says all that is in the way, not only the first thing. */
+static int find_lacks(struct protect *p)
+{
+	struct job *job = &p->job;
+	const struct errand checks[] =
+	    {{.host = p->peer, "try-create", p->unit, p->file},
+	     {.host = p->peer, "lacks", p->unit, p->file, p->definition},
+	     {.host = job->self, "lacks", p->unit, p->file, p->definition}};
+	p->network_steps[0] = '\0';
+	p->twins = false;
+	bool lacks = job->view->fencing && job->view->fence_devices == 0;
+	if (lacks)
+		fputs("  the cluster has no fence device, and starts nothing without one: run "
+		      "`vmtwin setup` on both hosts\n",
+		      stderr);
+	for (const struct errand *e = checks; e < checks + sizeof checks / sizeof *e; e++) {
+		int code = job_try_errand(job, e);
+		if (code < 0)
+			return EX_FAILED;
+		lacks |= take_lacks(p, e->host, code > 0);
+	}
+	if (p->twins)
+		return job_fail(job,
+				"both hosts have it. Keep the one that runs or was written last. "
+				"On the other host, move its files away, and run `%s`",
+				VT_SHELL("virsh", "undefine", job->subject, "--keep-nvram",
+					 "--keep-tpm"));
+	if (lacks)
+		return job_fail(job, "it cannot be protected yet, for the reasons above");
+	return EX_DONE;
+}
+
+static int plan(struct protect *p)
+{
+	struct draft draft = {.dir = ""};
+	int code = draft_begin(&p->job, &draft, p->unit);
+	if (code == EX_DONE)
+		code = plan_adoption(p, &draft);
+	if (code == EX_DONE)
+		code = find_lacks(p);
+	if (code == EX_DONE)
+		code = protect_disks_check(&p->job, &p->outline);
+	if (code == EX_DONE && !p->judged)
+		code = job_apply(&p->job, &draft, ARGV(p->unit));
+	draft_end(&draft);
+	return code;
+}
+
+/* By its number: the words of domstate are translated. */
+static bool runs(struct job *job)
+{
+	return job_read(job, JOB_CALL_MS, VIRSH("domid", "--domain", job->subject)) != 0 ||
+	       job->said[0] != '-';
+}
+
+/* Never by force: the guest may be installing updates. */
+static int shut_down(struct protect *p)
+{
+	struct job *job = &p->job;
+	uint64_t end_ns = vt_boottime_in_ms(JOB_GUEST_MS);
+	if_interrupted(p, "was told to shut down, so it is OFF or will be soon, and nothing starts "
+			  "it");
+	job_say(job, "shutting it down; the cluster starts it again");
+	for (unsigned looks = 0; runs(job); looks++) {
+		if (vt_boottime_ns() > end_ns)
+			return job_fail(job,
+					"the guest does not shut down; shut it down from inside");
+		if (looks == JOB_SLOW_LOOKS)
+			job_say(job,
+				"its guest has %d minutes for that; to end it at once, run on %s: "
+				"%s",
+				JOB_GUEST_MS / 60000, job->self,
+				VT_SHELL("virsh", "destroy", job->subject));
+		if (looks % ASK_AGAIN_LOOKS == 0)
+			job_try(job, JOB_CALL_MS, VIRSH("shutdown", "--domain", job->subject));
+		poll(NULL, 0, JOB_LOOK_MS);
+	}
+	p->left_off = true;
+	return EX_DONE;
+}
+
+bool protect_is_unit(const char *unit)
+{
+	return access(VT_UNIT_FILE(VT_UNIT_DIR, unit), F_OK) == 0;
+}
+
+bool protect_is_elsewhere(struct job *job, const char *vm)
+{
+	return job_try(job, JOB_CALL_MS, VIRSH("domid", "--domain", vm)) != 0 &&
+	       job_try(job, JOB_CALL_MS, VIRSH("uri")) == 0;
+}
+
+static int apply(struct protect *p)
+{
+	if_interrupted(p, "is OFF, unless the cluster has got it just now");
+	int code = job_add(&p->job, p->unit, p->stays_off);
+	p->left_off &= code != EX_DONE;
+	return code;
+}
+
+/* All that takes long, before the VM is shut down. */
+static int copy_ahead(struct protect *p)
+{
+	if (p->outline.disks > 0 && protect_disks_copy(&p->job, &p->outline) != EX_DONE)
+		return EX_FAILED;
+	if (!p->outline.has_bases)
+		return EX_DONE;
+	job_say(&p->job, "copying the images that it is based on, while it runs");
+	return adopt(p, true);
+}
+
+static bool store_has(const struct vt_unitconf *conf, const char *name, int kind)
+{
+	char path[DIR_PATH_MAX];
+	return conf->store[0] && dir_join(path, conf->store, name) == 0 && dir_kind(path) == kind;
+}
+
+/* They may be large, and are in a hidden directory. */
+static void tell_copies(struct protect *p)
+{
+	if (store_has(&p->outline.conf, AD_AHEAD, DIR_FILLED))
+		job_say(&p->job,
+			"the copies of its bases stay in %s/" AD_AHEAD
+			" for the next run; delete that "
+			"directory if there will be none",
+			p->outline.conf.store);
+}
+
+static int make_unit(struct protect *p)
+{
+	struct job *job = &p->job;
+	if_interrupted(p, runs(job) ? "still runs, and is not protected; a copy of a disk that has "
+				      "begun goes on"
+				    : "is OFF, as it was before, and is not protected");
+	if (job_need_online(job, p->peer) != EX_DONE ||
+	    (!p->dry_run && protect_disks_resume(job) != EX_DONE) ||
+	    job_may_stop_plain(job, job->subject) != EX_DONE || plan(p) != EX_DONE)
+		return EX_FAILED;
+	bool ran = runs(job);
+	if (ran && !p->dry_run &&
+	    (copy_ahead(p) != EX_DONE || job_may_stop_plain(job, job->subject) != EX_DONE))
+		return EX_FAILED;
+	job->changed = !p->dry_run;
+	if (start_networks(p) != EX_DONE)
+		return EX_FAILED;
+	if (p->dry_run) {
+		printf("  %s has all that the VM needs, and gets a copy\n"
+		       "  the cluster starts the VM%s\n",
+		       p->peer, ran ? ", after it has been shut down" : "");
+		return EX_DONE;
+	}
+	if (ask_peer(p, "create") != EX_DONE || (ran && shut_down(p) != EX_DONE))
+		return EX_FAILED;
+	if_interrupted(p, "is OFF, and nothing starts it");
+	int code = adopt(p, false);
+	if (code != EX_DONE && ran && !protect_is_unit(p->unit) &&
+	    job_try(job, JOB_CALL_MS, VIRSH("start", "--domain", job->subject)) == 0) {
+		job_say(job, "runs again as before, and is not protected");
+		p->left_off = false;
+	}
+	return code == EX_DONE ? apply(p) : code;
+}
+
+/* ---- one that is: after an interrupted run, adopt or create ---------------------------------- */
+
+static int complete_unit(struct protect *p)
+{
+	struct job *job = &p->job;
+	struct vt_fail fail = {0};
+	if (vt_conf_read(VT_UNIT_FILE(VT_UNIT_DIR, p->unit), p->file, sizeof p->file, &fail) < 0)
+		return job_fail(job, "%s", fail.text);
+	vt_unitconf_make_plain(p->file, p->file);
+	if (job_need_online(job, p->peer) != EX_DONE)
+		return EX_FAILED;
+	int there = job_try_errand(job, ERRAND(p->peer, "file", p->unit));
+	if (there != EX_DONE && there != EX_NO_ANSWER)
+		return there < 0 ? EX_FAILED : job_fail(job, "on %s: %s", p->peer, job->said);
+	if (there != EX_DONE && ask_peer(p, p->dry_run ? "try-create" : "create") != EX_DONE)
+		return EX_FAILED;
+	job_say(job, "is a unit already, and is given to the cluster");
+	job->changed = !p->dry_run;
+	if (p->dry_run)
+		return EX_DONE;
+	if_interrupted(p, "is not started by the cluster yet, so it is OFF");
+	int code = store_has(&p->conf, "adopting", DIR_OTHER) ? adopt(p, false) : EX_DONE;
+	return code == EX_DONE ? apply(p) : code;
+}
+
+/* ---- the job --------------------------------------------------------------------------------- */
+
+/* A unit's name stands for its VM, unless a VM has that name. */
+static bool means_other_vm(struct protect *p)
+{
+	const char *vm = p->job.subject;
+	return strcmp(vm, p->conf.domain) != 0 &&
+	       (strcmp(vm, p->unit) != 0 ||
+		job_try(&p->job, JOB_CALL_MS, VIRSH("domstate", "--domain", vm)) == 0);
+}
+
+/* The host that asks has derived the name without knowing the VMs of this one. */
+static bool takes_name_of_other_vm(struct protect *p)
+{
+	const char *vm = p->job.subject;
+	return job_is_asked() && strcmp(vm, p->unit) != 0 &&
+	       strcmp(vt_unit_name_for(VT_UNIT_DIR, vm, NULL, NULL).text, p->unit) == 0 &&
+	       !protect_is_elsewhere(&p->job, vm) &&
+	       job_try(&p->job, JOB_CALL_MS, VIRSH("domstate", "--domain", p->unit)) == 0;
+}
+
+/* In the cluster's order, so that all units agree on it: the keys ring0 and so on follow it. */
+bool protect_find_hosts(struct protect *p)
+{
+	struct job *job = &p->job;
+	if (!p->peer)
+		p->peer = job_other_node(job);
+	if (!p->peer || strcmp(p->peer, job->self) == 0)
+		return false;
+	bool first = job_node(job, job->self) < job_node(job, p->peer);
+	snprintf(p->hosts, sizeof p->hosts, "%s %s", first ? job->self : p->peer,
+		 first ? p->peer : job->self);
+	return true;
+}
+
+static int take_step(struct protect *p, bool exists)
+{
+	struct job *job = &p->job;
+	const struct protect_facts facts = {
+	    .is_unit = exists,
+	    .drbd = p->conf.drbd,
+	    .here = exists ? store_has(&p->conf, "data", DIR_FILLED)
+			   : !protect_is_elsewhere(job, job->subject),
+	    .cluster_has_vm = exists && vm_find(job->view, p->unit, p->conf.domain),
+	    .cluster_has_mirror = job_has_mirror(job, p->unit, &(bool){false}),
+	    .asked = job_is_asked(),
+	};
+	switch (protect_decide(&facts)) {
+	case PROTECT_MAKE:
+		return make_unit(p);
+	case PROTECT_COMPLETE:
+		return complete_unit(p);
+	case PROTECT_APPLY:
+		return p->dry_run ? EX_DONE : apply(p);
+	case PROTECT_NOTHING:
+		p->had_it = true;
+		job_say(job, "the cluster has it already");
+		return job_need_online(job, p->peer);
+	case PROTECT_RELAY:
+		return relay(p, p->peer);
+	case PROTECT_NOWHERE:
+		break;
+	}
+	return job_fail(job, "neither host has %s",
+			exists ? "any of its files"
+			       : "a VM of this name; `virsh list --all` lists a host's VMs");
+}
+
+/* Until the cluster has the VM. */
+static int protect(struct protect *p)
+{
+	struct job *job = &p->job;
+	struct vt_fail fail = {0};
+	if (!vt_unit_name_ok(p->unit))
+		return job_fail(job, "that cannot be a unit's name (small letters, digits, '.', "
+				     "'_', '-'); give another with --unit");
+	bool exists = protect_is_unit(p->unit);
+	if (exists && vt_unitconf_load(&p->conf, VT_UNIT_DIR, p->unit, &fail) < 0)
+		return job_fail(job, "%s", fail.text);
+	if (exists && means_other_vm(p))
+		return job_fail(job,
+				"the unit %s has another VM, %s; give another name with --unit",
+				p->unit, p->conf.domain);
+	if (!exists && takes_name_of_other_vm(p))
+		return job_fail(job,
+				"its unit would be called %s, as another VM on %s is; run the "
+				"command on that host, or give another name with --unit",
+				p->unit, job->self);
+	if (exists) {
+		job->subject = p->conf.domain;
+		p->peer = vt_unitconf_peer(&p->conf, job->self);
+	}
+	return protect_find_hosts(p) ? take_step(p, exists)
+				     : job_fail(job, "name the other host with --to HOST");
+}
+
+/* The VM's own host has nothing to try, and an older release refuses the errand. */
+static int try_on_both(struct protect *p)
+{
+	struct job *job = &p->job;
+	for (const char *const *host = ARGV(p->peer, job->self); *host; host++) {
+		int code = job_try_errand(job, ERRAND(*host, "trial", p->unit));
+		if (code < 0)
+			return EX_FAILED;
+		job->said[strcspn(job->said, "\n")] = '\0';
+		if (code == TRIAL_EXIT_UNSURE)
+			return job_fail(job,
+					"it is mirrored, but a trial start on %s has no result: %s",
+					*host, job->said);
+		if (code == TRIAL_EXIT_FAILED)
+			return job_fail(job, "it is mirrored, but would not start on %s: %s", *host,
+					job->said);
+	}
+	return EX_DONE;
+}
+
+int protect_one(struct protect *p)
+{
+	if_interrupted(p, "was not touched");
+	p->outline.conf.store[0] = '\0';
+	int code = job_lock(&p->job, NULL);
+	if (code == EX_DONE)
+		code = protect(p);
+	job_unlock(&p->job);
+	if (code != EX_DONE)
+		tell_copies(p);
+	if (p->left_off)
+		job_say(&p->job, "is off, and stays off until the job is finished");
+	if_interrupted(p, "is run by the cluster, and its copy to the other host goes on");
+	if (code != EX_DONE || job_is_asked())
+		return code;
+	if (p->dry_run) {
+		puts("nothing was changed (--dry-run)");
+		return EX_DONE;
+	}
+	if (p->conf.drbd) /* its mirror has no colours */
+		return job_wait(&p->job, p->unit, JOB_RUNS);
+	code = job_wait(&p->job, p->unit, JOB_GREEN);
+	if (code == EX_DONE)
+		code = try_on_both(p);
+	if (code != EX_DONE)
+		return code;
+	job_tell_bmc_only(p->unit);
+	job_say(&p->job, "is protected: both hosts are green");
+	return EX_DONE;
+}

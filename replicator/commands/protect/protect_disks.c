@@ -1,0 +1,322 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "commands/protect/protect_disks.h"
+
+#include <errno.h>
+#include <libvirt/virterror.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/paths.h"
+#include "base/text/shell.h"
+#include "vm/domain/disks.h"
+#include "vm/domain/volume.h"
+#include "commands/job/copy_disk.h"
+#include "commands/job/room.h"
+#include "commands/job/rules.h"
+
+#define DEFINITIONS_DIR "/etc/libvirt/qemu"
+#define SMALL_BYTES (1ull << 30) /* so much more space is worth a shorter outage */
+
+struct vm_at_hand {
+	struct job *job;
+	struct ad_vm vm;
+	struct def_vm defined, live; /* live is not valid if the VM is off */
+};
+
+static int open_vm(struct vm_at_hand *v, struct job *job)
+{
+	struct vt_fail fail = {0};
+	*v = (struct vm_at_hand){.job = job, .vm.only_planned = true};
+	if (ad_vm_open(&v->vm, LIBVIRT_URI, job->subject, &fail) < 0)
+		return job_fail(job, "%s", fail.text);
+	bool runs = virDomainIsActive(v->vm.dom) != 0;
+	v->defined = def_ask(v->vm.dom, VIR_DOMAIN_XML_INACTIVE);
+	v->live = runs ? def_ask(v->vm.dom, 0) : def_read(NULL);
+	if (!v->defined.valid || (runs && !v->live.valid))
+		return job_fail(job, "libvirt does not return the VM's definition: %s",
+				virGetLastErrorMessage());
+	return EX_DONE;
+}
+
+static int close_vm(struct vm_at_hand *v, int code)
+{
+	def_free(&v->defined);
+	def_free(&v->live);
+	ad_vm_close(&v->vm);
+	return code;
+}
+
+static const char *format_of(const struct def_disk *disk)
+{
+	return disk ? disk->image.format : "";
+}
+
+/* ---- one copy -------------------------------------------------------------------------------- */
+
+/* Between the switch and the new definition, libvirt might start the VM from the outdated disk. */
+static void defer_signals(int how)
+{
+	sigset_t set;
+	sigemptyset(&set);
+	sigaddset(&set, SIGINT);
+	sigaddset(&set, SIGTERM);
+	sigaddset(&set, SIGHUP);
+	sigprocmask(how, &set, NULL);
+}
+
+static int mark_switch(const struct copy_disk *c, struct vt_fail *why)
+{
+	char from[DIR_PATH_MAX], to[DIR_PATH_MAX], dir[DIR_PATH_MAX];
+	defer_signals(SIG_BLOCK);
+	ad_mark_path(c->dom, c->target, AD_COPYING, from);
+	ad_mark_path(c->dom, c->target, AD_SWITCHING, to);
+	dir_parent(dir, c->to);
+	int rc = dir_flush(dir);
+	if (rc == 0)
+		rc = rename(from, to) < 0 && errno != ENOENT ? -errno : dir_flush(VT_EVENTS_DIR);
+	return rc < 0 ? vt_fail(why, rc, "cannot write %s: %s", to, strerror(-rc)) : 0;
+}
+
+static int forget(const struct copy_disk *c)
+{
+	char mark[DIR_PATH_MAX];
+	for (enum ad_mark kind = AD_COPYING; kind <= AD_SWITCHING; kind++) {
+		ad_mark_path(c->dom, c->target, kind, mark);
+		unlink(mark);
+	}
+	dir_flush(VT_EVENTS_DIR);
+	return EX_DONE;
+}
+
+/* It is read anew, because a person may have changed it during a copy of hours. */
+static int define(struct vm_at_hand *v, const struct copy_disk *c)
+{
+	DEF_AUTO struct def_vm def =
+	    def_ask(c->dom, VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE);
+	const struct def_disk *disk = def_disk(&def, c->target);
+	if (disk)
+		vm_disks_set_image(disk->image.node, c->to, c->format);
+	char *xml = def.valid ? vm_disks_print(def.doc) : NULL;
+	virDomainPtr dom = xml ? virDomainDefineXML(v->vm.conn, xml) : NULL;
+	free(xml);
+	v->job->changed = true;
+	if (!dom)
+		return job_fail(v->job,
+				"disk %s is %s now, but libvirt does not accept that as the "
+				"definition: %s. Do not restart the VM yet, because it would use "
+				"its outdated disk",
+				c->target, c->to, virGetLastErrorMessage());
+	virDomainFree(dom);
+	dir_flush(DEFINITIONS_DIR);
+	job_say(v->job, "disk %s is %s now; the original is outdated, and stays as it is",
+		c->target, c->to);
+	return forget(c);
+}
+
+static int copy_and_define(struct vm_at_hand *v, struct copy_disk *c)
+{
+	c->before_switch = mark_switch;
+	int code = copy_disk_live(v->job, c);
+	if (code == EX_DONE)
+		code = define(v, c);
+	else if (access(c->to, F_OK) != 0)
+		forget(c);
+	defer_signals(SIG_UNBLOCK);
+	return code;
+}
+
+/* ---- after an interruption ------------------------------------------------------------------- */
+
+/* A person may have taken a snapshot since. */
+static bool has_below(const struct def_disk *disk, const char *path)
+{
+	const struct def_image *image = disk ? &disk->image : NULL;
+	while (image && strcmp(image->file, path) != 0)
+		image = image->below;
+	return image;
+}
+
+static bool read_mark(const struct copy_disk *c, enum ad_mark kind, char to[VT_PATH_MAX])
+{
+	char mark[DIR_PATH_MAX];
+	ad_mark_path(c->dom, c->target, kind, mark);
+	ssize_t len = readlink(mark, to, VT_PATH_MAX - 1);
+	to[len > 0 ? len : 0] = '\0';
+	return len > 0;
+}
+
+/* The mark is set before the switch, so it does not prove that the VM ever wrote to the copy. */
+static int ask_which(const struct vm_at_hand *v, const struct copy_disk *c)
+{
+	const struct def_disk *live = def_disk(&v->live, c->target);
+	const char *state =
+	    has_below(live, c->to)
+		? "The VM runs on a snapshot of the copy, which its definition lacks"
+	    : live ? "The VM runs on the original, so the copy lacks its latest writes"
+		   : "The VM has stopped since, and either may have its latest writes";
+	return job_fail(v->job,
+			"an earlier run was interrupted while disk %s switched to its copy %s. %s. "
+			"To keep the original, move the copy away; to keep the copy, enter it, or "
+			"its snapshot, with `%s`. Then run this command again",
+			c->target, c->to, state, VT_SHELL("virsh", "edit", v->job->subject));
+}
+
+static int resume(struct vm_at_hand *v, const struct def_disk *defined)
+{
+	char to[VT_PATH_MAX];
+	const char *target = defined->target;
+	const struct def_disk *live = def_disk(&v->live, target);
+	struct copy_disk c = {.dom = v->vm.dom,
+			      .target = target,
+			      .to = to,
+			      .format = format_of(live),
+			      .begun = true};
+	bool switching = read_mark(&c, AD_SWITCHING, to);
+	if (!switching && !read_mark(&c, AD_COPYING, to))
+		return EX_DONE;
+	const struct protect_copy_facts facts = {
+	    .exists = access(to, F_OK) == 0,
+	    .switching = switching || has_below(live, to),
+	    .defined = has_below(defined, to),
+	    .in_use = live && strcmp(live->image.file, to) == 0,
+	    .being_made = live && strcmp(live->mirror.file, to) == 0,
+	};
+	switch (protect_copy_decide(&facts)) {
+	case COPY_GO_ON:
+		return copy_and_define(v, &c);
+	case COPY_DEFINE:
+		return define(v, &c);
+	case COPY_REMOVE:
+		if (unlink(to) < 0)
+			return job_fail(v->job, "cannot remove the partial copy %s: %s", to,
+					strerror(errno));
+		job_say(v->job, "the partial copy %s of an interrupted run was removed", to);
+		return forget(&c);
+	case COPY_FORGET:
+		return forget(&c);
+	case COPY_ASK:
+		break;
+	}
+	return ask_which(v, &c);
+}
+
+int protect_disks_resume(struct job *job)
+{
+	struct vm_at_hand v;
+	int code = open_vm(&v, job);
+	for (const struct def_disk *d = v.defined.disks; d && code == EX_DONE; d = d->next)
+		code = resume(&v, d);
+	return close_vm(&v, code);
+}
+
+/* ---- which disks ----------------------------------------------------------------------------- */
+
+/* NULL: the running VM does not write to that image. */
+static const struct def_disk *find_live(const struct vm_at_hand *v, const struct adopt_disk *disk)
+{
+	struct vt_walk walk = vt_layers_of(&v->live, vt_volume_walk(v->vm.conn, "", ""));
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (vt_layer_is_top(l) && l->disk->lasting &&
+		    strcmp(l->target, disk->target) == 0 && strcmp(l->path, disk->path) == 0)
+			return l->disk;
+	return NULL;
+}
+
+static struct copy_disk copy_of(const struct vm_at_hand *v, const struct adopt_disk *disk)
+{
+	const char *format = format_of(def_disk(&v->live, disk->target));
+	return (struct copy_disk){.dom = v->vm.dom,
+				  .target = disk->target,
+				  .source = disk->path,
+				  .source_format = format,
+				  .format = format};
+}
+
+/* QEMU copies only what the guest sees now. NULL: that is all, and it takes so many bytes. */
+static const char *why_not_live(struct vm_at_hand *v, const struct adopt_disk *disk,
+				uint64_t *bytes)
+{
+	const struct def_disk *live = find_live(v, disk);
+	const struct copy_disk c = copy_of(v, disk);
+	bool qcow2 = strcmp(c.format, "qcow2") == 0;
+	if (!live)
+		return "the running VM does not write to it";
+	if ((!qcow2 && strcmp(c.format, "raw") != 0) || live->encrypted || live->image.sliced)
+		return "it is not a plain image of raw or qcow2";
+	if (virDomainSnapshotNum(c.dom, 0) != 0 ||
+	    virDomainListAllCheckpoints(c.dom, NULL, 0) > 0 ||
+	    (qcow2 && (job_read(v->job, JOB_CALL_MS,
+				ARGV(QEMU_IMG, "snapshot", "-l", "-U", disk->path)) != 0 ||
+		       v->job->said[0])))
+		return "a live copy would lose snapshots or checkpoints";
+	*bytes = copy_disk_bytes(v->job, &c, true);
+	return *bytes > 2 * disk->bytes + SMALL_BYTES ? "a live copy would take much more space"
+						      : NULL;
+}
+
+int protect_disks_check(struct job *job, const struct adopt_outline *outline)
+{
+	struct vm_at_hand v;
+	struct room_need need = {&outline->conf, "the VM", outline->copied_bytes,
+				 outline->all_bytes};
+	int code = open_vm(&v, job);
+	for (unsigned i = 0; code == EX_DONE && v.live.valid && i < outline->disks; i++) {
+		const struct adopt_disk *disk = &outline->disk[i];
+		uint64_t bytes = 0;
+		const char *why = why_not_live(&v, disk, &bytes);
+		uint64_t more = !why && bytes > disk->bytes ? bytes - disk->bytes : 0;
+		printf("  disk %s is copied while the VM %s%s\n", disk->target,
+		       why ? "is off, because " : "runs", why ? why : "");
+		need.here_bytes += more;
+		need.there_bytes += more;
+	}
+	return close_vm(&v, code == EX_DONE ? room_check(job, &need) : code);
+}
+
+/* In the VM's directory or beside it, so that a later plan chooses the same directory. */
+static int name_copy(const struct job *job, const struct vt_unitconf *conf,
+		     const struct copy_disk *c, char to[VT_PATH_MAX])
+{
+	char place[DIR_PATH_MAX], number[16] = "";
+	struct stat st;
+	snprintf(place, sizeof place, "%s", conf->directory);
+	if (dir_kind(place) == DIR_ABSENT)
+		dir_parent(place, conf->directory);
+	for (unsigned i = 2;; i++) {
+		int len = snprintf(to, VT_PATH_MAX, "%s/%s-%s%s.%s", place, conf->name, c->target,
+				   number, c->format);
+		int error = len >= VT_PATH_MAX ? ENAMETOOLONG : lstat(to, &st) < 0 ? errno : 0;
+		if (error)
+			return error == ENOENT ? EX_DONE
+					       : job_fail(job, "%s: %s", to, strerror(error));
+		snprintf(number, sizeof number, "-%u", i);
+	}
+}
+
+static int begin(struct vm_at_hand *v, const struct vt_unitconf *conf,
+		 const struct adopt_disk *disk)
+{
+	char to[VT_PATH_MAX], mark[DIR_PATH_MAX];
+	struct copy_disk c = copy_of(v, disk);
+	c.to = to;
+	if (name_copy(v->job, conf, &c, to) != EX_DONE)
+		return EX_FAILED;
+	ad_mark_path(c.dom, c.target, AD_COPYING, mark);
+	int rc = dir_make(VT_EVENTS_DIR, 0755);
+	if (rc == 0)
+		rc = symlink(to, mark) < 0 ? -errno : dir_flush(VT_EVENTS_DIR);
+	return rc < 0 ? job_fail(v->job, "cannot write %s: %s", mark, strerror(-rc))
+		      : copy_and_define(v, &c);
+}
+
+int protect_disks_copy(struct job *job, const struct adopt_outline *outline)
+{
+	struct vm_at_hand v;
+	int code = open_vm(&v, job);
+	for (unsigned i = 0; code == EX_DONE && v.live.valid && i < outline->disks; i++)
+		if (!why_not_live(&v, &outline->disk[i], &(uint64_t){0}))
+			code = begin(&v, &outline->conf, &outline->disk[i]);
+	return close_vm(&v, code);
+}

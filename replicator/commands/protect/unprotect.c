@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * vmtwin unprotect: out of the cluster, then back to libvirt on the host with the newest copy, and
+ * only then the end of the unit on the other host. No file of the VM is deleted.
+ */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/text/shell.h"
+#include "commands/job/configure.h"
+#include "commands/job/may_stop.h"
+#include "commands/job/rules.h"
+
+struct side {
+	char host[VT_HOST_NAME_MAX + 1];
+	bool has_unit, empty; /* empty: protect did not get further than this */
+	struct vt_unitconf conf;
+	char file[VT_CONF_FILE_MAX];
+};
+
+struct unprotect {
+	struct job job; /* its subject is the unit */
+	bool dry_run;
+	struct side side[2]; /* the one that should keep the VM first */
+};
+
+static int ask(struct unprotect *u, const struct side *side, const char *what)
+{
+	return job_errand(&u->job, ERRAND(side->host, what, u->job.subject));
+}
+
+static int look_at(struct unprotect *u, struct side *side, const char *host)
+{
+	struct job *job = &u->job;
+	struct vt_fail fail = {0};
+	snprintf(side->host, sizeof side->host, "%s", host);
+	if (job_need_online(job, host) != EX_DONE)
+		return EX_FAILED;
+	int code = job_try_errand(job, ERRAND(host, "file", job->subject));
+	side->has_unit = code == EX_DONE;
+	if (code == EX_NO_ANSWER)
+		return EX_DONE;
+	if (code != EX_DONE)
+		return code < 0 ? EX_FAILED : job_fail(job, "on %s: %s", host, job->said);
+	if (vt_unitconf_parse(&side->conf, job->subject, job->said, host, &fail) < 0)
+		return job_fail(job, "%s", fail.text);
+	snprintf(side->file, sizeof side->file, "%s", job->said);
+	if (side->conf.drbd)
+		return job_fail(job, "it is on DRBD; run `vmtwin-config remove %s`", job->subject);
+	return EX_DONE;
+}
+
+static int look_at_both(struct unprotect *u)
+{
+	struct job *job = &u->job;
+	struct side *here = &u->side[0], *there = &u->side[1];
+	if (look_at(u, here, job->self) != EX_DONE)
+		return EX_FAILED;
+	const char *peer =
+	    here->has_unit ? vt_unitconf_peer(&here->conf, job->self) : job_other_node(job);
+	if (peer && look_at(u, there, peer) != EX_DONE)
+		return EX_FAILED;
+	if (!here->has_unit && !there->has_unit)
+		return vt_error(EX_NO_ANSWER,
+				"no unit '%s' on %s host; `vmtwin status` lists the units",
+				job->subject, peer ? "either" : "this");
+	return EX_DONE;
+}
+
+static void swap_sides(struct unprotect *u)
+{
+	const struct side first = u->side[0];
+	u->side[0] = u->side[1];
+	u->side[1] = first;
+}
+
+/* Puts the host that has the VM first. False: the cluster has nothing of the unit. */
+static bool find_in_cluster(struct unprotect *u)
+{
+	const struct pacemaker_view *v = u->job.view;
+	char mirror[VT_UNIT_NAME_MAX + 16];
+	bool found = false;
+	snprintf(mirror, sizeof mirror, "%s-mirror", u->job.subject);
+	for (const struct pacemaker_resource *r = v->resource; r < v->resource + v->resources;
+	     r++) {
+		bool is_mirror = strcmp(r->id, mirror) == 0;
+		found |=
+		    is_mirror || (r->kind == PACEMAKER_VM && strcmp(r->id, u->job.subject) == 0);
+		if (is_mirror && r->promoted && strcmp(r->node, u->side[1].host) == 0)
+			swap_sides(u);
+	}
+	return found;
+}
+
+/* release refuses a copy that may be old. 1: the first side's is not; 0: none; -1: told. */
+static int find_newest(struct unprotect *u)
+{
+	for (int tries = 0; tries < 2; tries++, swap_sides(u)) {
+		const struct errand *try = ERRAND(u->side[0].host, "try-release", u->job.subject);
+		int code = u->side[0].has_unit ? job_try_errand(&u->job, try) : EX_FAILED;
+		if (code <= 0)
+			return code < 0 ? -1 : 1;
+	}
+	return 0;
+}
+
+/* One side has the unit. An earlier run has given the VM back on the other one, or it never left.
+ */
+static bool is_leftover(struct unprotect *u)
+{
+	struct job *job = &u->job;
+	if (u->side[0].has_unit)
+		swap_sides(u);
+	struct side *keeper = &u->side[0], *left = &u->side[1];
+	bool known = keeper->host[0] &&
+		     job_try_errand(job, ERRAND(left->host, "copy", job->subject)) == EX_DONE;
+	enum unprotect_copy copy = unprotect_copy_of(known ? job->said : "");
+	bool has_files =
+	    copy == COPY_OLD && job_try_errand(job, ERRAND(keeper->host, "has-files", job->subject,
+							   left->file)) == EX_DONE;
+	left->empty = copy == COPY_NOTHING;
+	if (unprotect_is_leftover(copy, has_files))
+		return true;
+	swap_sides(u); /* release says what is wrong */
+	return false;
+}
+
+static int give_back(struct unprotect *u)
+{
+	int found = find_newest(u);
+	if (found < 0)
+		return EX_FAILED;
+	bool done = found == 0 && !(u->side[0].has_unit && u->side[1].has_unit) && is_leftover(u);
+	struct side *keeper = &u->side[0];
+	const struct vt_unitconf *conf = &u->side[done].conf;
+	if (!done && ask(u, keeper, "release") != EX_DONE)
+		return EX_FAILED;
+	keeper->has_unit = false;
+	if (u->side[1].empty)
+		return EX_DONE;
+	job_say(&u->job,
+		"is an ordinary VM on %s now. To start it, now and with the host, run there:",
+		keeper->host);
+	printf("    %s\n", VT_SHELL("virsh", "start", conf->domain));
+	printf("    %s\n", VT_SHELL("virsh", "autostart", conf->domain));
+	return EX_DONE;
+}
+
+/* It tells first: afterwards no run would know these paths. */
+static int end_unit(struct unprotect *u, const struct side *side)
+{
+	if (side->empty) {
+		job_say(&u->job, "was never protected; its empty unit on %s is removed",
+			side->host);
+		return ask(u, side, "destroy");
+	}
+	job_say(&u->job,
+		"%s keeps a copy that may be old; do not start that. When you have seen the VM "
+		"run on %s, delete the copy, and its definition if it has one, on %s:",
+		side->host, vt_unitconf_peer(&side->conf, side->host), side->host);
+	printf("    %s\n", VT_SHELL("rm", "-r", side->conf.directory, side->conf.store));
+	printf("    %s\n", VT_SHELL("virsh", "undefine", side->conf.domain, "--nvram"));
+	return ask(u, side, "destroy");
+}
+
+static int unprotect(struct unprotect *u)
+{
+	struct job *job = &u->job;
+	job_if_interrupted(JOB_NOT_BEGUN);
+	int code = job_lock(job, NULL);
+	if (code == EX_DONE)
+		code = look_at_both(u);
+	if (code == EX_DONE && !u->dry_run)
+		code = job_hold(job, job->subject);
+	if (code != EX_DONE)
+		return code;
+	bool in_cluster = find_in_cluster(u);
+	if (in_cluster && (job_may_stop(job, &(struct job_stop){.unit = job->subject}) != EX_DONE ||
+			   job_remove(job, true) != EX_DONE))
+		return EX_FAILED;
+	if (in_cluster)
+		job_say(job,
+			"is shut down, for as long as its guest needs, and taken out of the "
+			"cluster; it stays on %s",
+			u->side[0].host);
+	if (u->dry_run) {
+		puts("nothing was changed (--dry-run)");
+		return EX_DONE;
+	}
+	job_begin_change(job);
+	if (in_cluster)
+		code = job_remove(job, false);
+	if (code == EX_DONE)
+		code = give_back(u);
+	for (int i = 0; i < 2 && code == EX_DONE; i++)
+		if (u->side[i].has_unit)
+			code = end_unit(u, &u->side[i]);
+	return code;
+}
+
+int unprotect_command(const struct vt_call *call)
+{
+	struct unprotect u = {.job.cmd = call->cmd};
+	u.dry_run = vt_given(call, "dry-run");
+	u.job.subject = call->unit;
+	int code = job_begin(&u.job);
+	return job_end(&u.job, code == EX_DONE ? unprotect(&u) : code);
+}
+
+const char unprotect_help[] =
+    "Usage: vmtwin unprotect UNIT [--dry-run]\n\n"
+    "Shuts the VM down, takes it out of the cluster, and leaves an ordinary libvirt VM on\n"
+    "the host that ran it. No file of the VM is deleted: the command says what remains on\n"
+    "the other host, and how to delete that. If it was interrupted, run it again.\n\n"
+    "  --dry-run   check, and change nothing\n\n"
+    "Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 4 no such unit, 64\n"
+    "wrong usage.\n";

@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vmtwin add-disk: an empty image in the unit, on the bus that the guest has a driver for. */
+#include <endian.h>
+#include <fcntl.h>
+#include <libvirt/virterror.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/conf/quantity.h"
+#include "commands/run/disks.h"
+#include "commands/job/room.h"
+#include "commands/job/rules.h"
+
+#define QCOW2_SIZE_AT 24
+#define EMPTY_BYTES (2u << 20) /* an empty image of the largest size takes less */
+#define SIZE_MAX_MIB (64ull << 20)
+
+static const char *first_bus(const struct disks *d)
+{
+	for (const struct def_disk *disk = d->live.disks; disk; disk = disk->next)
+		if (!disk->drive && !disk->lun)
+			return disk->bus;
+	return "virtio";
+}
+
+static bool find_target(const struct disks *d, const char *bus, char target[4])
+{
+	snprintf(target, 4, "%cda",
+		 strcmp(bus, "virtio") == 0 ? 'v'
+		 : strcmp(bus, "ide") == 0  ? 'h'
+					    : 's');
+	for (; target[2] <= 'z'; target[2]++)
+		if (!def_disk(&d->live, target) && !def_disk(&d->defined, target))
+			return true;
+	return false;
+}
+
+/* To be freed. */
+static char *describe(const char *path, const char *target, const char *bus)
+{
+	xmlChar *file = xmlEncodeSpecialChars(NULL, (const xmlChar *)path);
+	char *xml = NULL;
+	if (file && asprintf(&xml,
+			     "<disk type='file' device='disk'><driver name='qemu' type='qcow2' "
+			     "cache='none' discard='unmap'/><source file=\"%s\"/><target dev='%s' "
+			     "bus='%s'/></disk>",
+			     file, target, bus) < 0)
+		xml = NULL;
+	xmlFree(file);
+	return xml;
+}
+
+/* SATA and IDE cannot be plugged in, and a machine may have no free slot. */
+static int attach(struct disks *d, const char *xml, const char *path, const char *target)
+{
+	struct vt_fail why = {0};
+	if (virDomainAttachDeviceFlags(d->dom, xml,
+				       VIR_DOMAIN_AFFECT_LIVE | VIR_DOMAIN_AFFECT_CONFIG) < 0) {
+		vt_fail(&why, -1, "%s", virGetLastErrorMessage());
+		if (virDomainAttachDeviceFlags(d->dom, xml, VIR_DOMAIN_AFFECT_CONFIG) < 0)
+			return disks_fail(d, "add the disk");
+	}
+	job_say(&d->job,
+		"has the new disk %s of %s, in %s. It takes space on both hosts as the guest fills "
+		"it",
+		target, d->argument, path);
+	room_warn(&d->job, &d->conf, d->size_mib << 20);
+	if (why.code)
+		job_say(&d->job,
+			"the guest sees it after `vmtwin restart %s`, because it cannot be plugged "
+			"in: %s",
+			d->conf.name, why.text);
+	return EX_DONE;
+}
+
+/* If libvirt's answer was lost, the VM may have the image all the same. */
+static void drop_unused(struct disks *d, const char *path, const char *target)
+{
+	if (disks_look(d) == EX_DONE && !def_disk(&d->live, target) &&
+	    !def_disk(&d->defined, target))
+		unlink(path);
+}
+
+/* A qcow2 image of this size to which nothing was written. */
+static bool is_untouched(const char *path, unsigned long long mib)
+{
+	uint64_t size = 0;
+	struct stat st;
+	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+	bool untouched = fd >= 0 && fstat(fd, &st) == 0 &&
+			 add_disk_is_untouched((uint64_t)st.st_size, mib) &&
+			 pread(fd, &size, sizeof size, QCOW2_SIZE_AT) == sizeof size &&
+			 be64toh(size) == mib << 20;
+	if (fd >= 0)
+		close(fd);
+	return untouched;
+}
+
+/* The command may be typed again because its end was not seen. */
+static const char *find_earlier(const struct disks *d)
+{
+	for (const struct def_disk *disk = d->defined.disks; disk; disk = disk->next)
+		if (add_disk_has_made(&d->conf, disk->image.file) &&
+		    is_untouched(disk->image.file, d->size_mib))
+			return disk->target;
+	return NULL;
+}
+
+static int add(struct disks *d)
+{
+	char target[4], name[VT_UNIT_NAME_MAX + 16], path[VT_PATH_MAX];
+	const char *bus = first_bus(d), *earlier = find_earlier(d);
+	if (earlier) {
+		job_say(&d->job,
+			"has an empty disk of %s already: %s. To add another one, let the guest "
+			"partition that first",
+			d->argument, earlier);
+		return EX_DONE;
+	}
+	if (!find_target(d, bus, target))
+		return job_fail(&d->job, "it has 26 disks on the bus %s already", bus);
+	snprintf(name, sizeof name, "%s-%s.qcow2", d->conf.name, target);
+	const struct room_need need = {&d->conf, "a new disk", EMPTY_BYTES, EMPTY_BYTES};
+	if (room_check(&d->job, &need) != EX_DONE || disks_new_path(d, name, path) != EX_DONE)
+		return EX_FAILED;
+	char *xml = describe(path, target, bus);
+	umask(0077);
+	int code = xml ? job_run(&d->job, JOB_CALL_MS,
+				 ARGV(QEMU_IMG, "create", "-q", "-f", "qcow2", path, d->argument))
+		       : job_fail(&d->job, "out of memory");
+	if (code == EX_DONE)
+		code = attach(d, xml, path, target);
+	if (code != EX_DONE)
+		drop_unused(d, path, target);
+	free(xml);
+	return code;
+}
+
+int add_disk_command(const struct vt_call *call)
+{
+	char size[VT_QUANTITY_TEXT];
+	uint64_t mib = 0;
+	if (!vt_size_parse(call->argument[1], 0, &mib) || mib == 0 || mib > SIZE_MAX_MIB)
+		return vt_error(EX_BAD_USAGE,
+				"'%s' is no size for a disk, which must be a whole number of MiB, "
+				"from 1M to 64T. Give a number with M, G or T, as in 1100M, 1.5G "
+				"or 2T",
+				call->argument[1]);
+	/* A whole number, which every release on the other host reads. */
+	int unit = mib % 1024 ? 0 : mib % (1024 * 1024) ? 1 : 2;
+	snprintf(size, sizeof size, "%llu%c", (unsigned long long)mib >> 10 * unit, "MGT"[unit]);
+	return disks_run(call, (struct disks){.argument = size, .size_mib = mib}, add);
+}
+
+const char add_disk_help[] =
+    "Usage: vmtwin add-disk UNIT SIZE\n\n"
+    "Gives the running VM an empty disk of SIZE, such as 500M, 100G or 2T. It is a qcow2 "
+    "image\n"
+    "in the unit's directory, on the same bus as the VM's first disk. If the disk cannot be\n"
+    "plugged in while the VM runs, the command says so, and the guest gets it at its next "
+    "start.\n\n" DISKS_EXIT_CODES;

@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What add-disk and import-disk share. They run where the VM does, and its agent saves what they
+ * change in the definition. */
+#ifndef VMTWIN_COMMANDS_RUN_DISKS_H
+#define VMTWIN_COMMANDS_RUN_DISKS_H
+
+#include "vm/domain/definition.h"
+#include "commands/job/copy_disk.h"
+
+#define DISKS_EXIT_CODES                                                                    \
+	"Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 4 no such unit, " \
+	"64\nwrong usage.\n"
+
+struct disks {
+	struct job job; /* its subject is the unit */
+	const char *argument;
+	uint64_t size_mib; /* of a new disk */
+	struct vt_unitconf conf;
+	virConnectPtr conn;
+	virDomainPtr dom;
+	struct def_vm live, defined; /* as they were last read */
+};
+
+/* The whole command: `vmtwin NAME UNIT ARGUMENT`. d has the argument. */
+int disks_run(const struct vt_call *call, struct disks d, int (*change)(struct disks *d));
+/* Reads the VM's definitions again. */
+int disks_look(struct disks *d);
+/* Says what was being done, and libvirt's last error. */
+int disks_fail(const struct disks *d, const char *doing);
+/* A path in the unit's directory that no file has, as near to this name as possible. */
+int disks_new_path(const struct disks *d, const char *name, char path[VT_PATH_MAX]);
+
+#endif

@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * vmtwin import-disk: QEMU copies the disk into the unit and switches to the copy. No image that is
+ * there is written to, so a backup that still reads one is not harmed.
+ */
+#include <stdlib.h>
+
+#include "base/text/shell.h"
+#include "vm/domain/cache.h"
+#include "vm/domain/layers.h"
+#include "vm/domain/disks.h"
+#include "vm/domain/volume.h"
+#include "commands/run/disks.h"
+#include "commands/job/room.h"
+#include "commands/job/rules.h"
+
+static void take_layer(struct import_disk *disk, const struct vt_layer *l)
+{
+	if (l->copy) {
+		/* A commit has a <mirror> too, which is the VM's base image. */
+		if (l->place == VT_IN_UNIT && l->disk->mirror_is_copy)
+			vt_xml_copy(disk->copy, sizeof disk->copy, l->name);
+	} else if (l->depth > 0 || l->data_file) {
+		disk->has_backing |= l->depth > 0;
+		disk->outside_below |= l->place != VT_IN_UNIT;
+	} else {
+		disk->found = true;
+		disk->lasting = l->disk->lasting;
+		disk->outside = l->place != VT_IN_UNIT;
+		vt_xml_copy(disk->source, sizeof disk->source, l->path[0] ? l->path : l->name);
+		vt_xml_copy(disk->format, sizeof disk->format, l->format[0] ? l->format : "raw");
+	}
+}
+
+static void find(const struct disks *d, const struct def_vm *def, struct import_disk *disk)
+{
+	*disk = (struct import_disk){.target = d->argument};
+	struct vt_walk walk =
+	    vt_layers_of(def, vt_volume_walk(d->conn, d->conf.directory, d->conf.directory));
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (strcmp(l->target, disk->target) == 0)
+			take_layer(disk, l);
+}
+
+/* live: the guest uses the disk now. Else it gets it at its next start. */
+static int copy_in(struct disks *d, struct import_disk *disk, bool live, bool shallow)
+{
+	const char *slash = strrchr(disk->source, '/');
+	const struct copy_disk copy = {.dom = d->dom,
+				       .target = disk->target,
+				       .source = disk->source,
+				       .source_format = disk->format,
+				       .to = disk->copy,
+				       .format = disk->format,
+				       .shallow = shallow,
+				       .begun = live && disk->copy[0]};
+	if (!copy.begun) {
+		char what[80];
+		uint64_t bytes = copy_disk_bytes(&d->job, &copy, live);
+		snprintf(what, sizeof what, "disk %s", disk->target);
+		if (room_check(&d->job, &(struct room_need){&d->conf, what, bytes, bytes}) !=
+			EX_DONE ||
+		    disks_new_path(d, slash ? slash + 1 : disk->target, disk->copy) != EX_DONE)
+			return EX_FAILED;
+	}
+	int code = live ? copy_disk_live(&d->job, &copy) : copy_disk_idle(&d->job, &copy);
+	return code == EX_DONE ? disks_look(d) : code;
+}
+
+/* ---- the definition -------------------------------------------------------------------------- */
+
+/* libvirt's switch to the copy changes only some definitions, and never the cache. copied: NULL if
+ * the image stays. */
+static int redefine(struct disks *d, const struct import_disk *copied)
+{
+	const struct def_disk *defined = def_disk(&d->defined, d->argument),
+			      *live = def_disk(&d->live, d->argument);
+	xmlNode *node = defined ? defined->image.node : NULL;
+	if (!node && live)
+		node = xmlAddChild(d->defined.devices,
+				   xmlDocCopyNode(live->image.node, d->defined.doc, 1));
+	if (node && copied)
+		vm_disks_set_image(node, copied->copy, copied->format);
+	if (node)
+		vm_disks_bypass_cache(node);
+	char *xml = node ? vm_disks_print(d->defined.doc) : NULL;
+	virDomainPtr dom = xml ? virDomainDefineXML(d->conn, xml) : NULL;
+	free(xml);
+	if (!dom)
+		return disks_fail(d, "accept the new definition");
+	virDomainFree(dom);
+	return EX_DONE;
+}
+
+static void tell_cache(struct disks *d)
+{
+	const struct def_disk *disk = def_disk(&d->live, d->argument);
+	if (disk && vm_cache_of(disk->cache) != VM_CACHE_DIRECT)
+		job_say(&d->job,
+			"disk %s keeps cache='%s' until the VM is restarted: vmtwin restart %s",
+			d->argument, disk->cache[0] ? disk->cache : "default", d->conf.name);
+}
+
+/* Only a copy into the unit is taken for an earlier run's. */
+static int refuse_other_job(struct disks *d, const struct import_disk *live)
+{
+	virDomainBlockJobInfo info;
+	int jobs = live->found ? virDomainGetBlockJobInfo(d->dom, live->target, &info, 0) : 0;
+	if (jobs < 0 && virDomainIsActive(d->dom) != 0)
+		return disks_fail(d, "report on the disk's jobs");
+	if (jobs != 1 || (info.type == VIR_DOMAIN_BLOCK_JOB_TYPE_COPY && live->copy[0]))
+		return EX_DONE;
+	return job_fail(&d->job,
+			"another program, perhaps a backup, is at work on disk %s; wait until "
+			"`%s` on %s shows no job",
+			live->target, VT_SHELL("virsh", "blockjob", d->conf.domain, live->target),
+			d->job.self);
+}
+
+/* A copy has only the present content. */
+static int refuse_snapshots(struct disks *d, const struct import_disk *disk)
+{
+	if (disk->source[0] != '/' ||
+	    job_read(&d->job, JOB_CALL_MS, ARGV(QEMU_IMG, "snapshot", "-l", "-U", disk->source)) !=
+		0 ||
+	    !d->job.said[0])
+		return EX_DONE;
+	return job_fail(&d->job,
+			"%s holds snapshots, which a copy would lack; delete them first (`%s` on "
+			"%s)",
+			disk->source, VT_SHELL("virsh", "snapshot-list", d->conf.domain),
+			d->job.self);
+}
+
+static int import(struct disks *d)
+{
+	struct import_disk live, defined, *disk = &live;
+	find(d, &d->live, &live);
+	find(d, &d->defined, &defined);
+	if (!live.found)
+		disk = &defined;
+	const struct import_plan plan = import_decide(&live, &defined);
+	if (plan.verdict == IMPORT_NO_DISK)
+		return job_fail(&d->job,
+				"it has no disk '%s' with an image; `%s` on %s "
+				"lists its disks",
+				disk->target, VT_SHELL("virsh", "domblklist", d->conf.domain),
+				d->job.self);
+	if (plan.verdict == IMPORT_NOT_LASTING)
+		return job_fail(&d->job,
+				"%s is a CD, or read-only, shareable or transient, so it needs no "
+				"mirror; keep "
+				"it on both hosts",
+				disk->target);
+	if (plan.verdict == IMPORT_AMBIGUOUS)
+		return job_fail(&d->job,
+				"disk %s is %s now, but would be %s from the next start; say which "
+				"one you want "
+				"with `%s` on %s",
+				disk->target, live.source, defined.source,
+				VT_SHELL("virsh", "edit", d->conf.domain), d->job.self);
+	bool copies = plan.copies;
+	if (refuse_other_job(d, &live) != EX_DONE ||
+	    (copies && strcmp(disk->format, "qcow2") == 0 && refuse_snapshots(d, disk) != EX_DONE))
+		return EX_FAILED;
+	int code = copies ? copy_in(d, disk, live.found, plan.shallow) : EX_DONE;
+	if (code == EX_DONE)
+		code = redefine(d, plan.defines_copy ? disk : NULL);
+	if (code == EX_DONE && copies)
+		job_say(&d->job, "disk %s is in the unit now. The VM no longer uses %s on %s",
+			disk->target, disk->source, d->job.self);
+	else if (code == EX_DONE)
+		job_say(&d->job, "disk %s is in the unit already", disk->target);
+	if (code == EX_DONE)
+		tell_cache(d);
+	return code;
+}
+
+int import_disk_command(const struct vt_call *call)
+{
+	return disks_run(call, (struct disks){.argument = call->argument[1]}, import);
+}
+
+const char import_disk_help[] =
+    "Usage: vmtwin import-disk UNIT DISK\n\n"
+    "Copies a disk that is outside of the unit's directory into it, while the VM runs, and\n"
+    "has the VM use the copy. DISK is its name in `vmtwin status`, such as vdb. The old image\n"
+    "is neither changed nor deleted. Both hosts need room for the copy, and a copy that fails is\n"
+    "removed. If the command was interrupted, run it again.\n\n" DISKS_EXIT_CODES;

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vmtwin move: the VM goes to the other host. */
+#include <string.h>
+
+#include "commands/job/ask.h"
+#include "commands/job/mover.h"
+
+#define STATUS_MS 5000
+
+static int move(struct mover *m, const struct sv_unit *unit, const char *wish)
+{
+	struct job *job = m->job;
+	char why[VT_ADVICE_MAX];
+	const char *hosts[] = {unit->host[0].name, unit->host[1].name};
+	if (wish && strcmp(wish, hosts[0]) != 0 && strcmp(wish, hosts[1]) != 0)
+		return job_fail(job, "%.255s is not one of the unit's hosts, which are %s and %s",
+				wish, hosts[0], hosts[1]);
+	snprintf(m->from, sizeof m->from, "%s", unit->vm.host);
+	snprintf(m->to, sizeof m->to, "%s", wish ? wish : hosts[strcmp(hosts[0], m->from) == 0]);
+	if (unit->vm.state == VT_VM_RUNNING && strcmp(m->to, m->from) == 0) {
+		printf("%s already runs on %s\n", unit->name, m->to);
+		return EX_DONE;
+	}
+	const struct job_trip trip = {.to = m->to,
+				      .restart = m->restart && strcmp(m->to, m->from) != 0};
+	if (!job_may_go(unit, job->view, &trip, why))
+		return job_fail(job, "%s", why);
+	if (mover_would_return(m, unit->name))
+		return job_fail(job,
+				"its unit file has prefer = %s, so the VM would move back at once; "
+				"run `vmtwin set %s prefer=%s --restart`",
+				m->from, unit->name, m->to);
+	mover_add(m, unit);
+	job_if_interrupted("a move that has begun goes on");
+	return mover_plan(m) == EX_DONE ? mover_run(m) : EX_FAILED;
+}
+
+static int run(struct mover *m, const char *wish, bool cancel)
+{
+	struct job *job = m->job;
+	struct sv_glance glance;
+	struct vt_fail fail = {0};
+	const struct sv_unit *unit = sv_glance(&glance, job->subject, STATUS_MS, &fail);
+	if (!unit)
+		return vt_error(ask_exit_code(fail.code), "%s: %s", job->subject, fail.text);
+	if (!cancel) {
+		if (sv_moves(unit))
+			return job_live_refuse(job);
+		if (job_hold(job, job->subject) != EX_DONE)
+			return EX_FAILED;
+		mover_refresh(job->subject);
+	}
+	if (job_survey(job, job->subject, &fail) != 0 ||
+	    !(unit = sv_find(&job->site->list, job->subject)))
+		return job_fail(job, "%s",
+				fail.code ? fail.text : "the unit has just been removed");
+	if (!cancel)
+		return move(m, unit, wish);
+	const char *host = unit->vm.host[0] ? unit->vm.host : job->self;
+	return job_live_step(job, "cancel", job->subject, host) == EX_DONE ? EX_DONE : EX_FAILED;
+}
+
+int move_command(const struct vt_call *call)
+{
+	struct job job = {.cmd = call->cmd, .subject = call->unit};
+	struct mover m = {.job = &job,
+			  .live = vt_given(call, "live"),
+			  .restart = vt_given(call, "restart")};
+	bool cancel = vt_given(call, "cancel");
+	if (m.live + m.restart + cancel > 1)
+		return vt_error(EX_BAD_USAGE, "give only one of --live, --restart and --cancel");
+	int code = job_begin_anyhow(&job);
+	return job_end(&job, code == EX_DONE ? run(&m, call->argument[1], cancel) : code);
+}
+
+const char move_help[] =
+    "Usage: vmtwin move UNIT [HOST] [--live | --restart | --cancel]\n\n"
+    "Moves the VM to HOST (default: the other host), and returns when it runs there. Its\n"
+    "guest keeps running if that is possible (see vmtwin status); else it is shut down and\n"
+    "started again. A live move that fails, or that Ctrl-C cancels, leaves the guest running\n"
+    "where it was. What is in a group with the VM, or tied to it, goes along.\n"
+    "The move is refused, and nothing is changed, if that host's copy is not up to date, if\n"
+    "that host lacks something that the VM needs, if the cluster would not start the VM there,\n"
+    "or if another VM or process has the unit's files open. It is also refused during a\n"
+    "vmtwin standby. A move does not need fencing.\n\n"
+    "  --live      refuse if the VM cannot move live\n"
+    "  --restart   move it by a shutdown and a start, also if it is paused\n"
+    "  --cancel    cancel the live move that another vmtwin command has begun\n\n"
+    "Exit codes: 0 it runs there, 1 refused or failed, 3 vmtwind does not run, 4 no such\n"
+    "unit or no answer, 64 wrong usage.\n";

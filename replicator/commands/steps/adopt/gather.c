@@ -1,0 +1,341 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Which files come into the unit of a VM that is adopted, under which names, and how. */
+#include <errno.h>
+#include <fcntl.h>
+#include <fts.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "commands/steps/adopt/adopt.h"
+#include "base/text/shell.h"
+#include "base/text/xml.h"
+#include "vm/domain/overlays.h"
+#include "vm/domain/volume.h"
+
+struct gathering {
+	struct adopt *a;
+	struct vt_fail *fail;
+	/* of a walk through the layers */
+	bool of_snapshots;
+	unsigned above; /* 1 + the index of the image whose base comes next; 0: it is not wanted */
+	int rc;
+};
+
+static struct ad_file *last(const struct gathering *p)
+{
+	return &p->a->files.file[p->a->files.count - 1];
+}
+
+static int add(struct gathering *p, const char *from, const char *to)
+{
+	if (vt_text_look(from, NULL) != VT_TEXT_OK)
+		return vt_fail(p->fail, -EINVAL,
+			       "a file's name contains a control character or is not UTF-8; rename "
+			       "the file: %s",
+			       from);
+	int rc = ad_files_add(&p->a->files, from, to);
+	if (rc == -E2BIG)
+		return vt_fail(p->fail, rc,
+			       "%s contains more than %d files, so it is not the directory of a "
+			       "single VM; choose one that does not exist yet with --directory",
+			       p->a->job.conf.directory, AD_FILES_MAX);
+	return rc < 0 ? vt_fail(p->fail, rc, "%s: %s", from, strerror(-rc)) : 0;
+}
+
+/* Something has this name in the unit, or will have it: all that is in the VM's directory comes
+ * along. */
+static bool is_taken(const struct gathering *p, const char *to)
+{
+	char path[DIR_PATH_MAX];
+	struct stat st;
+	for (unsigned i = 0; i < p->a->files.count; i++)
+		if (strcmp(p->a->files.file[i].to, to) == 0)
+			return true;
+	return dir_join(path, p->a->job.conf.directory, to) == 0 && lstat(path, &st) == 0;
+}
+
+/* Adds the first number that makes the name a new one, if it needs one. */
+static void make_free(const struct gathering *p, char name[VT_PATH_MAX])
+{
+	size_t len = strnlen(name, VT_PATH_MAX - 16);
+	for (unsigned i = 2; is_taken(p, name); i++)
+		snprintf(name + len, VT_PATH_MAX - len, "-%u", i);
+}
+
+static int add_entry(struct gathering *p, const FTSENT *e)
+{
+	const char *directory = p->a->job.conf.directory, *to = e->fts_path + strlen(directory) + 1;
+	char name[VT_PATH_MAX], own[sizeof p->a->job.conf.domain + 4];
+	if (e->fts_info == FTS_DP || e->fts_level == FTS_ROOTLEVEL)
+		return 0;
+	if (e->fts_info == FTS_DNR || e->fts_info == FTS_ERR || e->fts_info == FTS_NS)
+		return vt_fail(p->fail, -e->fts_errno, "cannot read %s: %s", e->fts_path,
+			       strerror(e->fts_errno));
+	if (e->fts_info != FTS_D && e->fts_statp->st_nlink > 1)
+		return vt_fail(p->fail, -EMLINK,
+			       "%s has a second name (hard link), through which it could be "
+			       "changed without being mirrored; replace it by a copy: cp "
+			       "--sparse=always FILE NEW && mv NEW FILE",
+			       e->fts_path);
+	/* A definition that lies there already gives way to the new one. */
+	snprintf(own, sizeof own, "%s.xml", p->a->job.conf.domain);
+	snprintf(name, sizeof name, "%s", to);
+	if (strcmp(to, own) == 0) {
+		snprintf(name, sizeof name, "%s.replaced", own);
+		make_free(p, name);
+	}
+	int rc = add(p, e->fts_path, name);
+	if (rc < 0)
+		return rc;
+	last(p)->directory = e->fts_info == FTS_D;
+	last(p)->bytes = (uint64_t)e->fts_statp->st_blocks * 512;
+	return 0;
+}
+
+/* All that is in the VM's directory already. */
+static int add_directory(struct gathering *p)
+{
+	char *const roots[] = {p->a->job.conf.directory, NULL};
+	int rc = 0;
+	if (p->a->job.directory_kind != DIR_FILLED)
+		return 0;
+	rc = tree_scan(&p->a->job.tree, roots[0], p->fail);
+	if (rc < 0)
+		return rc;
+	FTS *fts = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
+	FTSENT *e = NULL;
+	while (fts && rc == 0 && (errno = 0, e = fts_read(fts)) != NULL)
+		rc = add_entry(p, e);
+	if (rc == 0 && errno != 0)
+		rc = vt_fail(p->fail, -errno, "cannot read %s: %s", roots[0], strerror(errno));
+	if (fts)
+		fts_close(fts);
+	return rc;
+}
+
+/* ---- what is outside of the directory -------------------------------------------------------- */
+
+static int measure(struct ad_file *f, const struct stat *st)
+{
+	f->bytes = (uint64_t)st->st_blocks * 512;
+	if (!f->device)
+		return 0;
+	int fd = open(f->from, O_RDONLY | O_CLOEXEC);
+	off_t end = fd < 0 ? -1 : lseek(fd, 0, SEEK_END);
+	int rc = end < 0 ? -errno : 0;
+	if (fd >= 0)
+		close(fd);
+	f->bytes = (uint64_t)end;
+	return rc;
+}
+
+/* A device is called as the definition calls it, because its real name is dm-3 or the like. */
+static int add_named(struct gathering *p, const char *what, const char *real, const char *called)
+{
+	char name[VT_PATH_MAX];
+	const char *base = strrchr(called, '/') + 1;
+	snprintf(name, sizeof name, "%s", base);
+	if (is_taken(p, name)) {
+		snprintf(name, sizeof name, "%.63s-%.*s", what, VT_PATH_MAX - 80, base);
+		make_free(p, name);
+	}
+	if (strlen(p->a->job.conf.directory) + 1 + strlen(name) >= VT_PATH_MAX)
+		return vt_fail(p->fail, -ENAMETOOLONG, "the new path of %s is too long", real);
+	return add(p, real, name);
+}
+
+static int add_outside(struct gathering *p, const char *what, const char *path, bool base)
+{
+	char real[VT_PATH_MAX];
+	struct dir_place here, there;
+	struct stat st;
+	vm_real_path(path, real);
+	if (stat(real, &st) < 0)
+		return vt_fail(p->fail, -errno, "%s: %s: %s", what, path, strerror(errno));
+	if (!S_ISREG(st.st_mode) && !S_ISBLK(st.st_mode))
+		return vt_fail(p->fail, -ENOTSUP,
+			       "%s: %s is neither a file nor a block device, so it cannot be "
+			       "mirrored",
+			       what, path);
+	int rc = add_named(p, what, real, S_ISBLK(st.st_mode) ? path : real);
+	if (rc < 0)
+		return rc;
+	struct ad_file *f = last(p);
+	f->base = base;
+	f->device = S_ISBLK(st.st_mode);
+	vt_xml_copy(f->called, sizeof f->called, f->device ? path : "");
+	f->firmware = strcmp(what, AD_LOADER) == 0;
+	if ((rc = measure(f, &st)) < 0 || (rc = dir_place(real, &there)) < 0 ||
+	    (rc = dir_place(p->a->job.parent, &here)) < 0)
+		return vt_fail(p->fail, rc, "cannot look at %s: %s", real, strerror(-rc));
+	f->copy = f->base || f->device || f->firmware || !dir_same_place(&here, &there);
+	if (!f->copy && st.st_nlink > 1)
+		return vt_fail(p->fail, -EMLINK,
+			       "%s has a second name (hard link), through which it could be "
+			       "changed without being mirrored; find it: %s",
+			       real, VT_SHELL("find", "/", "-xdev", "-samefile", real));
+	return 0;
+}
+
+static int add_source(struct gathering *p, const struct ad_source *s)
+{
+	char mark[DIR_PATH_MAX], real[VT_PATH_MAX];
+	struct stat st;
+	const char *domain = virDomainGetName(p->a->vm.dom);
+	ad_mark_path(p->a->vm.dom, s->what, AD_SWITCHING, mark);
+	if (!p->a->vm.only_planned && lstat(mark, &st) == 0)
+		return vt_fail(p->fail, -EINPROGRESS,
+			       "disk %s may be outdated, because the switch to its copy was "
+			       "interrupted; finish that with %s",
+			       s->what, VT_SHELL("vmtwin", "protect", domain));
+	int error = lstat(s->path, &st) < 0 ? errno : 0;
+	if (error == ENOENT && strcmp(s->what, AD_NVRAM) == 0) {
+		int rc = add_named(p, s->what, s->path, s->path);
+		if (rc == 0)
+			last(p)->absent = true;
+		return rc;
+	}
+	vm_real_path(s->path, real);
+	/* It would lead nowhere once the file has moved. */
+	if (!error && S_ISLNK(st.st_mode) && stat(real, &st) == 0 && S_ISREG(st.st_mode))
+		return vt_fail(p->fail, -ELOOP,
+			       "%s: %s is a symbolic link; enter the path of the file itself with "
+			       "%s: %s",
+			       s->what, s->path, VT_SHELL("virsh", "edit", domain), real);
+	return ad_files_find(&p->a->files, real) ? 0 : add_outside(p, s->what, s->path, false);
+}
+
+/* ---- the images below a disk's own, and those of snapshots ----------------------------------- */
+
+/* False: it is no image of qcow2. */
+static bool read_head(const struct ad_file *f, char base[VT_PATH_MAX])
+{
+	struct vt_image image;
+	int fd = open(f->from, O_RDONLY | O_CLOEXEC);
+	base[0] = '\0';
+	bool qcow2 = fd >= 0 && vt_image_read(fd, &image, base) == 1;
+	if (fd >= 0)
+		close(fd);
+	return qcow2;
+}
+
+/* Unless the name in the head of the image above will lead to the base as it is. */
+static int note_base(struct gathering *p, const struct vt_layer *l, struct ad_file *base)
+{
+	char name[VT_PATH_MAX], meant[VT_PATH_MAX], top[DIR_PATH_MAX], wanted[DIR_PATH_MAX];
+	const char *directory = p->a->job.conf.directory;
+	struct ad_file *above = &p->a->files.file[p->above - 1];
+	if ((vt_path_inside(above->from, directory) && vt_path_inside(base->from, directory)) ||
+	    !read_head(above, name) || dir_join(top, directory, above->to) < 0 ||
+	    dir_join(wanted, directory, base->to) < 0)
+		return 0;
+	if (name[0] && base->base && !p->a->copy_bases)
+		return vt_fail(p->fail, -ENOTSUP,
+			       "%s is based on %s, which is not in the VM's directory %s; add "
+			       "--copy-bases to give the unit a copy of it, or make the image "
+			       "independent while the VM is off: %s",
+			       above->from, l->name, directory,
+			       VT_SHELL("qemu-img", "rebase", "-f", "qcow2", "-b", "",
+					above->from));
+	if (vt_path_beside(top, name, meant) && strcmp(meant, wanted) == 0)
+		return 0;
+	if (l->disk->encrypted)
+		return vt_fail(p->fail, -ENOTSUP,
+			       "%s is encrypted, so it cannot be told the new name of its base %s; "
+			       "make it independent while the VM runs: %s",
+			       above->from, l->name,
+			       VT_SHELL("virsh", "blockpull", p->a->job.conf.domain, above->from,
+					"--wait"));
+	above->below = 1 + (unsigned)(base - p->a->files.file);
+	vt_xml_copy(base->format, sizeof base->format,
+		    l->format[0]	    ? l->format
+		    : read_head(base, name) ? "qcow2"
+					    : "raw");
+	return 0;
+}
+
+static int check_layer(const struct gathering *p, const struct vt_layer *l)
+{
+	const char *above = p->above ? p->a->files.file[p->above - 1].from : "";
+	if (l->data_file)
+		return vt_fail(p->fail, -ENOTSUP,
+			       "disk %s: %s keeps its data in another file; while the VM is off, "
+			       "convert both into one: "
+			       "%s, then enter FILE with %s",
+			       l->target, above,
+			       VT_SHELL("qemu-img", "convert", "-O", "qcow2", above, "FILE"),
+			       VT_SHELL("virsh", "edit", p->a->job.conf.domain));
+	if (!l->path[0] || l->error != 0)
+		return vt_fail(p->fail, l->error ? -l->error : -ENOTSUP,
+			       "disk %s: cannot read %s: %s", l->target, l->name,
+			       l->error ? strerror(l->error) : "it is not a file");
+	return 0;
+}
+
+/* 1: what is below it is wanted too. A snapshot may name files that were deleted long ago. */
+static int add_layer(struct gathering *p, const struct vt_layer *l)
+{
+	if (!l->path[0] ? l->place == VT_SHARED || p->of_snapshots
+			: p->of_snapshots && l->error == ENOENT)
+		return 0;
+	int rc = check_layer(p, l);
+	if (rc == 0 && !ad_files_find(&p->a->files, l->path))
+		rc = add_outside(p, l->target[0] ? l->target : "snapshot",
+				 l->name[0] == '/' ? l->name : l->path, true);
+	struct ad_file *f = rc == 0 ? ad_files_find(&p->a->files, l->path) : NULL;
+	if (f && l->depth > 0)
+		rc = note_base(p, l, f);
+	if (!f || rc < 0 || f->visited)
+		return rc;
+	f->visited = true;
+	p->above = 1 + (unsigned)(f - p->a->files.file);
+	return 1;
+}
+
+static void visit_layer(struct gathering *p, const struct vt_layer *l)
+{
+	if (p->rc < 0 || (l->disk && !l->disk->own) || (!vt_layer_is_top(l) && !p->above))
+		return;
+	p->rc = add_layer(p, l);
+	if (p->rc <= 0)
+		p->above = 0;
+}
+
+static void visit_definition(const struct def_vm *def, void *ctx)
+{
+	struct gathering *p = ctx;
+	const char *directory = p->a->job.conf.directory;
+	struct vt_walk walk =
+	    vt_layers_of(def, vt_volume_walk(p->a->vm.conn, directory, directory));
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		visit_layer(p, l);
+	if (!def->memory_file[0])
+		return;
+	const struct vt_layer memory = vt_layers_locate(walk.where, def->memory_file);
+	visit_layer(p, &memory);
+}
+
+static int add_layers(struct gathering *p)
+{
+	const struct ad_visitor visitor = {visit_definition, p};
+	DEF_AUTO struct def_vm def = def_read(p->a->vm.xml);
+	if (!def.valid)
+		return vt_fail(p->fail, -ENOMEM, "out of memory");
+	visit_definition(&def, p);
+	p->of_snapshots = true;
+	int rc = p->rc < 0 ? p->rc : ad_snapshots_visit(&p->a->vm, visitor, p->fail);
+	return p->rc < 0 ? p->rc : rc;
+}
+
+int ad_gather(struct adopt *a, struct vt_fail *fail)
+{
+	struct gathering p = {.a = a, .fail = fail};
+	a->files.count = 0;
+	int rc = ad_xml_sources(a->vm.conn, a->vm.xml, a->job.conf.domain, &a->sources, fail);
+	if (rc == 0)
+		rc = add_directory(&p);
+	for (unsigned i = 0; i < a->sources.count && rc == 0; i++)
+		rc = add_source(&p, &a->sources.source[i]);
+	return rc == 0 ? add_layers(&p) : rc;
+}

@@ -1,0 +1,426 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The steps of `vmtwin adopt`, in the order that adopt.h gives the reasons for, and back. */
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/os/replace.h"
+#include "base/text/shell.h"
+#include "base/unit_paths.h"
+#include "vm/domain/tpm.h"
+#include "commands/steps/adopt/adopt.h"
+#include "vm/domain/disks.h"
+#include "vm/domain/file.h"
+
+/* Complete or not at all, durable, for root alone. */
+static int write_file(const char *path, const char *text, struct vt_fail *fail)
+{
+	char parent[DIR_PATH_MAX];
+	dir_parent(parent, path);
+	int dir = open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	int rc =
+	    dir < 0 ? -errno : vt_replace_file(dir, strrchr(path, '/') + 1, text, strlen(text));
+	if (dir >= 0)
+		close(dir);
+	return rc < 0 ? vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc)) : 0;
+}
+
+static int below(char out[DIR_PATH_MAX], const char *dir, const struct ad_file *f)
+{
+	return dir_join(out, dir, f->to);
+}
+
+/* ---- 1: the files ---------------------------------------------------------------------------- */
+
+static int put(const struct adopt *a, const struct ad_file *f, struct vt_fail *fail)
+{
+	char to[DIR_PATH_MAX];
+	int rc = below(to, a->scratch, f);
+	if (f->absent)
+		return 0;
+	if (rc == 0 && f->copy)
+		return ad_copy(a, f, to, fail);
+	if (rc == 0 && f->directory) {
+		rc = dir_make(to, 0700);
+		if (rc == 0)
+			rc = dir_copy_owner(to, f->from);
+	} else if (rc == 0 && link(f->from, to) < 0) {
+		rc = -errno;
+	}
+	return rc < 0 ? vt_fail(fail, rc, "cannot put %s into the unit: %s", f->from, strerror(-rc))
+		      : 0;
+}
+
+static int drop_scratch(const struct adopt *a, struct vt_fail *fail)
+{
+	return dir_kind(a->scratch) == DIR_ABSENT ? 0 : dir_remove_tree(a->scratch, fail);
+}
+
+static int put_together(const struct adopt *a, struct vt_fail *fail)
+{
+	char xml[DIR_PATH_MAX + sizeof a->job.conf.domain + 8];
+	int rc = drop_scratch(a, fail);
+	if (rc < 0)
+		return rc;
+	rc = dir_make(a->scratch, 0711);
+	if (rc == 0 && dir_kind(a->job.conf.directory) != DIR_ABSENT)
+		rc = dir_copy_owner(a->scratch, a->job.conf.directory);
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot make %s: %s", a->scratch, strerror(-rc));
+	for (unsigned i = 0; i < a->files.count && rc == 0; i++)
+		rc = put(a, &a->files.file[i], fail);
+	if (rc == 0)
+		rc = ad_drop_copies(a, fail);
+	snprintf(xml, sizeof xml, "%s/%s.xml", a->scratch, a->job.conf.domain);
+	if (rc == 0)
+		rc = write_file(xml, a->xml, fail);
+	int fd = rc == 0 ? open(a->scratch, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
+	if (rc == 0 && (fd < 0 || syncfs(fd) < 0))
+		rc = vt_fail(fail, -errno, "cannot write %s to the disk: %s", a->scratch,
+			     strerror(errno));
+	if (fd >= 0)
+		close(fd);
+	return rc;
+}
+
+/* ---- 2: the list of old names ---------------------------------------------------------------- */
+
+static int write_list(const struct adopt *a, struct vt_fail *fail)
+{
+	char *text = NULL;
+	size_t len = 0;
+	FILE *out = open_memstream(&text, &len);
+	if (!out)
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	fprintf(out, "autostart\t%d\n", a->vm.autostart);
+	for (unsigned i = 0; i < a->files.count; i++) {
+		const struct ad_file *f = &a->files.file[i];
+		fprintf(out, "%s\t%s\t%s\n",
+			f->device      ? "device"
+			: f->copy      ? "copy"
+			: f->absent    ? "absent"
+			: f->directory ? "directory"
+				       : "link",
+			f->device ? f->called : f->from, f->to);
+	}
+	for (unsigned i = 0; i < a->files.count; i++) {
+		const struct ad_file *f = &a->files.file[i];
+		if (f->below)
+			fprintf(out, "base\t%u\t%u\t%s\n", i, f->below - 1,
+				a->files.file[f->below - 1].format);
+	}
+	int rc = fclose(out) == 0 ? write_file(a->list, text, fail)
+				  : vt_fail(fail, -ENOMEM, "out of memory");
+	free(text);
+	return rc;
+}
+
+/* By the places of the two files in the list. */
+static int take_base(struct ad_files *all, const char *image, char *rest)
+{
+	const char *base = strsep(&rest, "\t");
+	unsigned long above = strtoul(image, NULL, 10), below = rest ? strtoul(base, NULL, 10) : 0;
+	if (!rest || above >= all->count || below >= all->count)
+		return -EINVAL;
+	all->file[above].below = 1 + (unsigned)below;
+	snprintf(all->file[below].format, sizeof all->file[below].format, "%s", rest);
+	return 0;
+}
+
+static int take_line(struct adopt *a, char *line)
+{
+	char *kind = strsep(&line, "\t"), *from = strsep(&line, "\t");
+	if (!from)
+		return -EINVAL;
+	if (strcmp(kind, "autostart") == 0) {
+		a->vm.autostart = strcmp(from, "1") == 0;
+		return 0;
+	}
+	if (strcmp(kind, "base") == 0)
+		return take_base(&a->files, from, line);
+	int rc = line ? ad_files_add(&a->files, from, line) : -EINVAL;
+	if (rc < 0)
+		return rc;
+	struct ad_file *f = &a->files.file[a->files.count - 1];
+	f->device = strcmp(kind, "device") == 0;
+	f->copy = f->device || strcmp(kind, "copy") == 0;
+	f->absent = strcmp(kind, "absent") == 0;
+	f->directory = strcmp(kind, "directory") == 0;
+	if (f->device) {
+		memcpy(f->called, f->from, sizeof f->called);
+		vm_real_path(f->called, f->from);
+	}
+	return 0;
+}
+
+static int read_list(struct adopt *a, struct vt_fail *fail)
+{
+	char *line = NULL;
+	size_t cap = 0;
+	ssize_t n;
+	int rc = 0;
+	FILE *in = fopen(a->list, "re");
+	if (!in)
+		return vt_fail(fail, -errno, "cannot read %s: %s", a->list, strerror(errno));
+	a->files.count = 0;
+	while (rc == 0 && (n = getline(&line, &cap, in)) > 0) {
+		line[n - 1] = '\0';
+		rc = take_line(a, line);
+	}
+	free(line);
+	fclose(in);
+	return rc < 0 ? vt_fail(fail, rc, "%s is damaged: %s", a->list, strerror(-rc)) : 0;
+}
+
+/* ---- back ------------------------------------------------------------------------------------ */
+
+static bool same_file(const char *a, const char *b)
+{
+	struct stat x, y;
+	return lstat(a, &x) == 0 && lstat(b, &y) == 0 && x.st_dev == y.st_dev &&
+	       x.st_ino == y.st_ino;
+}
+
+/* What is in the unit is there under its old name too: only then it is deleted. */
+static int check_originals(const struct adopt *a, struct vt_fail *fail)
+{
+	char in_unit[DIR_PATH_MAX];
+	for (unsigned i = 0; i < a->files.count; i++) {
+		const struct ad_file *f = &a->files.file[i];
+		bool there = below(in_unit, a->job.data, f) == 0 &&
+			     (f->copy ? access(f->from, F_OK) == 0
+				      : f->directory || f->absent || same_file(f->from, in_unit));
+		if (!there)
+			return vt_fail(fail, -ENOENT,
+				       "an earlier adoption was interrupted, and %s has been "
+				       "changed since then; the VM's files are in %s. To finish, "
+				       "run 'vmtwin create' with the same --directory and this "
+				       "host as --good-host",
+				       f->from, a->job.data);
+	}
+	return 0;
+}
+
+/* Steps 3, 2, 1. 0, or what could not be taken back. */
+static int take_back(struct adopt *a, struct vt_fail *fail)
+{
+	int rc = dir_kind(a->job.data) == DIR_ABSENT ? 0 : check_originals(a, fail);
+	if (rc == 0 && a->vm.autostart && ad_vm_autostart(&a->vm, true, fail) < 0)
+		rc = fail->code;
+	if (rc == 0 && dir_kind(a->job.data) != DIR_ABSENT) {
+		rc = drop_scratch(a, fail);
+		if (rc == 0 && (rc = dir_move(a->job.data, a->scratch, false)) < 0)
+			vt_fail(fail, rc, "cannot rename %s: %s", a->job.data, strerror(-rc));
+	}
+	if (rc == 0)
+		rc = drop_scratch(a, fail);
+	if (rc == 0)
+		rc = ad_drop_copies(a, fail);
+	if (rc < 0)
+		return rc;
+	unlink(a->list);
+	create_take_back(&a->job);
+	return 0;
+}
+
+/* ---- 5 to 7: after the unit's file ----------------------------------------------------------- */
+
+/* Snapshots that the VM had done with before it was adopted would be in the way of its first
+ * start. */
+static int find_unused(const struct adopt *a, const char *xml, struct vm_saved *saved,
+		       struct vt_fail *fail)
+{
+	const struct vm_saved before = {.unused_count = 0};
+	struct vm_images *images = NULL;
+	struct vm_sources *used = calloc(2, sizeof *used);
+	int rc = used ? vm_images_find(a->job.conf.directory, a->job.data, &images, fail)
+		      : vt_fail(fail, -ENOMEM, "out of memory");
+	if (rc == 0) {
+		DEF_AUTO struct def_vm def = def_read(xml);
+		vm_disks_sources(&def, used);
+		vm_disks_unused(used, used + 1, images, &before, saved);
+	}
+	vm_images_free(images);
+	free(used);
+	return rc;
+}
+
+/* As the agent saves it: it does not look changed at the first start, and a later change in libvirt
+ * is seen to be newer. */
+static int save_definition(struct adopt *a, struct vt_fail *fail)
+{
+	struct vm_saved saved = {.unused_count = 0};
+	char path[DIR_PATH_MAX + sizeof a->job.conf.domain + 8];
+	char *xml = virDomainGetXMLDesc(a->vm.dom, VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE);
+	snprintf(path, sizeof path, "%s/%s.xml", a->job.data, a->job.conf.domain);
+	vm_saved_host(saved.host);
+	int rc = xml ? find_unused(a, xml, &saved, fail)
+		     : vt_fail(fail, -EIO, "libvirt does not return the new definition");
+	char *text = rc == 0 ? vm_saved_print(xml, &saved) : NULL;
+	if (rc == 0)
+		rc = text ? write_file(path, text, fail) : vt_fail(fail, -ENOMEM, "out of memory");
+	vm_saved_free(&saved);
+	free(text);
+	free(xml);
+	return rc;
+}
+
+static int remove_old_names(const struct adopt *a, struct vt_fail *fail)
+{
+	char in_unit[DIR_PATH_MAX];
+	for (unsigned i = a->files.count; i-- > 0;) {
+		const struct ad_file *f = &a->files.file[i];
+		int rc = 0;
+		if (f->directory)
+			rc = rmdir(f->from) < 0 && errno != ENOENT ? -errno : 0;
+		else if (!f->copy && below(in_unit, a->job.data, f) == 0 &&
+			 same_file(f->from, in_unit))
+			rc = unlink(f->from) < 0 ? -errno : 0;
+		if (rc < 0)
+			return vt_fail(fail, rc, "cannot remove the old name %s: %s", f->from,
+				       strerror(-rc));
+	}
+	return 0;
+}
+
+/* The VM is off, and libvirt's state of its emulated TPM is the newest. It stays there as well. */
+static int take_tpm(const struct adopt *a, struct vt_fail *fail)
+{
+	char uuid[VIR_UUID_STRING_BUFLEN] = "", place[VT_PATH_MAX], to[DIR_PATH_MAX];
+	if (virDomainGetUUIDString(a->vm.dom, uuid) < 0 || vt_tpm_place(place, uuid) < 0 ||
+	    dir_join(to, a->job.data, VT_TPM_DIR) < 0)
+		return vt_fail(fail, -EIO, "libvirt does not return the VM's uuid");
+	int rc = vt_tpm_copy(place, to, VT_TPM_KEPT, fail);
+	return rc < 0 ? rc : 0;
+}
+
+/* 0: all is done. Otherwise the next run goes on here. */
+static int finish(struct adopt *a, struct vt_fail *fail)
+{
+	const struct ad_rewrite how = {.conn = a->vm.conn,
+				       .files = &a->files,
+				       .directory = a->job.conf.directory};
+	int rc = ad_name_bases(a, fail);
+	if (rc == 0 && ad_files_move(&a->files, how.directory))
+		rc = ad_snapshots_rewrite(&a->vm, &how, fail);
+	if (rc == 0)
+		rc = save_definition(a, fail);
+	if (rc == 0)
+		rc = remove_old_names(a, fail);
+	if (rc == 0)
+		rc = take_tpm(a, fail);
+	if (rc == 0)
+		rc = create_make_directory(&a->job, &a->immutable, fail);
+	if (rc == 0)
+		ad_vm_refresh_pools(&a->vm);
+	if (rc == 0 && unlink(a->list) < 0)
+		rc = vt_fail(fail, -errno, "cannot remove %s: %s", a->list, strerror(errno));
+	size_t n = strlen(fail->text);
+	if (rc < 0)
+		snprintf(fail->text + n, sizeof fail->text - n,
+			 "; the VM is adopted already: correct this, and run the same command "
+			 "again to finish");
+	return rc < 0 ? rc : dir_flush(a->job.conf.store);
+}
+
+/* ---- all ------------------------------------------------------------------------------------- */
+
+/* Whoever started the VM, or opened a file, since the check. */
+static int check_unused(struct adopt *a, struct vt_fail *fail)
+{
+	struct tree tree = {0};
+	int rc = ad_vm_is_off(&a->vm, fail);
+	if (rc == 0)
+		rc = tree_scan_linked(&tree, a->job.data, fail);
+	if (rc == 0)
+		rc = tree_in_use(&tree, a->job.conf.directory, fail);
+	tree_free(&tree);
+	for (unsigned i = 0; i < a->files.count && rc == 0; i++)
+		if (a->files.file[i].copy)
+			rc = ad_unchanged(&a->files.file[i], a->files.file[i].stamp, fail);
+	return rc;
+}
+
+static int prepare(struct adopt *a, struct vt_fail *fail)
+{
+	for (unsigned i = 0; i < a->files.count; i++)
+		if (a->files.file[i].copy)
+			a->files.file[i].stamp = ad_stamp_of(&a->files.file[i]);
+	int rc = create_make_store(&a->job, fail);
+	if (rc == 0)
+		rc = put_together(a, fail);
+	if (rc == 0)
+		rc = write_list(a, fail);
+	if (rc == 0)
+		rc = create_make_meta(&a->job, fail);
+	if (rc == 0 && (rc = dir_move(a->scratch, a->job.data, false)) < 0)
+		vt_fail(fail, rc, "cannot rename %s to %s: %s", a->scratch, a->job.data,
+			strerror(-rc));
+	if (rc == 0)
+		rc = ad_vm_autostart(&a->vm, false, fail);
+	return rc == 0 ? check_unused(a, fail) : rc;
+}
+
+int ad_make(struct adopt *a, struct vt_fail *fail)
+{
+	struct vt_fail why = {0};
+	int rc = prepare(a, fail);
+	if (rc == 0)
+		rc = vt_unitconf_save(&a->job.conf, NULL, a->job.unit_dir, fail);
+	if (rc == 0) {
+		rc = ad_vm_define(&a->vm, a->xml, fail);
+		if (rc == 0)
+			return finish(a, fail);
+		const char *file = VT_UNIT_FILE(a->job.unit_dir, a->job.conf.name);
+		if (unlink(file) < 0 || dir_flush(a->job.unit_dir) < 0)
+			return rc;
+	}
+	int back = take_back(a, &why);
+	size_t n = strlen(fail->text);
+	if (back == 0)
+		snprintf(fail->text + n, sizeof fail->text - n, "; nothing was changed");
+	else
+		snprintf(fail->text + n, sizeof fail->text - n,
+			 "; the steps that were already done can't be undone: %s", why.text);
+	return rc;
+}
+
+int ad_recover(struct adopt *a, struct vt_fail *fail)
+{
+	char xml_path[DIR_PATH_MAX + sizeof a->job.conf.domain + 8];
+	struct vm_saved saved = {.intact = false};
+	const char *file = VT_UNIT_FILE(a->job.unit_dir, a->job.conf.name);
+	bool adopted = access(file, F_OK) == 0;
+	if (access(a->list, F_OK) != 0)
+		return adopted ? 0 : drop_scratch(a, fail);
+	int autostart = a->vm.autostart;
+	int rc = read_list(a, fail);
+	if (rc == 0 && !adopted) {
+		a->vm.autostart |= autostart;
+		rc = take_back(a, fail);
+		a->files.count = 0;
+		return rc;
+	}
+	if (rc == 0)
+		rc = ad_check_copies(a, fail);
+	snprintf(xml_path, sizeof xml_path, "%s/%s.xml", a->job.data, a->job.conf.domain);
+	char *xml = rc == 0 ? malloc(VM_FILE_MAX) : NULL;
+	if (rc == 0)
+		rc = xml ? vt_conf_read(xml_path, xml, VM_FILE_MAX, fail)
+			 : vt_fail(fail, -ENOMEM, "out of memory");
+	if (rc == 0)
+		vm_saved_parse(xml, &saved);
+	if (rc == 0 &&
+	    !saved
+		 .intact) /* else libvirt has it already, and may have been told of changes since */
+		rc = ad_vm_define(&a->vm, xml, fail);
+	vm_saved_free(&saved);
+	free(xml);
+	if (rc == 0)
+		rc = finish(a, fail);
+	return rc < 0 ? rc : 1;
+}

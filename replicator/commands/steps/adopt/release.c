@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vmtwin release: a unit becomes a VM of libvirt alone again, on this host. */
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/paths.h"
+#include "commands/steps/adopt/adopt.h"
+#include "base/text/shell.h"
+#include "vm/unit/apparmor.h"
+#include "commands/command.h"
+#include "vm/unit/destroy.h"
+#include "cluster/pacemaker/ask.h"
+#include "vm/domain/disks.h"
+#include "vm/domain/file.h"
+#include "vm/domain/volume.h"
+
+#define URI "qemu:///system"
+#define DRY_RUN 1
+
+struct release {
+	bool dry_run;
+	bool changed; /* libvirt's definition is newer than the unit's */
+};
+
+/* Without the cluster's word the VM may run on the other host, with newer data. */
+static int check_answer(const struct destroy_job *j, const struct pacemaker_view *view,
+			struct vt_fail *fail)
+{
+	if (j->force || (view && view->coordinator && view->quorate))
+		return 0;
+	return vt_fail(fail, -ENOTCONN,
+		       "%s, so the VM may be running on the other host with newer data. %s; then "
+		       "take the VM out of the cluster, and release it on the host that this "
+		       "command names: vmtwin-config remove %s. If the cluster is gone for good, "
+		       "and this host has the newest data, add --force; nothing was changed",
+		       view ? "the cluster has no quorum on this host"
+			    : "Pacemaker does not answer on this host",
+		       view ? "See why: pcs quorum status" : "Start it: pcs cluster start",
+		       j->conf.name);
+}
+
+/* As long as the cluster has its resources, it would start the VM without its files. */
+static int check_cluster(const struct destroy_job *j, struct vt_fail *fail)
+{
+	const char *unit = j->conf.name;
+	char mirror[VT_UNIT_NAME_MAX + 16];
+	struct vt_fail why = {0};
+	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, &why);
+	if (why.code == PACEMAKER_LATE && !j->force)
+		return vt_fail(fail, why.code, "%s; run this command again; nothing was changed",
+			       why.text);
+	int rc = check_answer(j, view, fail);
+	snprintf(mirror, sizeof mirror, "%s-mirror", unit);
+	for (unsigned i = 0; view && i < view->resources && rc == 0; i++) {
+		const char *id = view->resource[i].id;
+		if (strcmp(id, unit) == 0 || strcmp(id, mirror) == 0)
+			rc = vt_fail(fail, -EBUSY,
+				     "the cluster still has its resource %s; first take the VM out "
+				     "of the cluster, which shuts it down: vmtwin-config remove "
+				     "%s; nothing was changed",
+				     id, unit);
+	}
+	free(view);
+	return rc;
+}
+
+/* Changed here by virsh edit, say, since the unit's was saved: the rule by which the cluster would
+ * start the VM too (ra/vm/definition/definition.c). */
+static bool is_changed(const struct destroy_job *j, const char *files, const struct ad_vm *vm,
+		       const char *text)
+{
+	char host[VT_HOST_NAME_MAX + 1];
+	struct vm_saved saved;
+	vm_saved_host(host);
+	vm_saved_parse(text, &saved);
+	bool older = vm_saved_is_older(&saved, text, host, vm->xml);
+	vm_saved_free(&saved);
+	return older &&
+	       vm_disks_in_unit(vm->xml, vt_volume_walk(vm->conn, j->conf.directory, files)) > 0;
+}
+
+/* libvirt learns the VM as the unit has it; one without a saved definition, or with an older one,
+ * stays as libvirt knows it. */
+static int define(const struct destroy_job *j, const char *files, const char *xml,
+		  struct release *r, struct vt_fail *fail)
+{
+	struct ad_vm vm = {.conn = NULL};
+	int rc = ad_vm_open(&vm, URI, j->conf.domain, fail);
+	if (rc == -ENOENT && xml[0])
+		rc = 0;
+	r->changed = rc == 0 && vm.xml && is_changed(j, files, &vm, xml);
+	if (rc == 0 && !r->dry_run && xml[0] && !r->changed)
+		rc = ad_vm_define(&vm, xml, fail);
+	ad_vm_close(&vm);
+	return rc;
+}
+
+static int before(struct destroy_job *j, struct vt_fail *fail)
+{
+	struct release *r = j->ctx;
+	char path[DIR_PATH_MAX + sizeof j->conf.domain + 8], *xml = calloc(1, VM_FILE_MAX);
+	if (!xml)
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	int rc = check_cluster(j, fail);
+	snprintf(path, sizeof path, "%s/%s.xml", j->files, j->conf.domain);
+	if (rc == 0)
+		rc = vt_conf_read(path, xml, VM_FILE_MAX, fail);
+	if (rc == -ENOENT)
+		rc = 0;
+	if (rc == 0)
+		rc = define(j, j->files, xml, r, fail);
+	free(xml);
+	return rc == 0 && r->dry_run ? DRY_RUN : rc;
+}
+
+static void print_done(const struct destroy_job *j, const struct release *r)
+{
+	const struct vt_unitconf *c = &j->conf;
+	struct vt_fail why = {0};
+	if (r->dry_run) {
+		printf("%s: its files are moved back to %s, libvirt %s, and the unit file %s is "
+		       "removed\n"
+		       "nothing was changed (--dry-run)\n",
+		       c->name, c->directory,
+		       r->changed
+			   ? "keeps its definition, which was changed since it was saved there"
+			   : "gets the definition that is saved there",
+		       j->file);
+		return;
+	}
+	printf("%s is released: its files are in %s, and on this host only libvirt manages it "
+	       "now\n",
+	       c->domain, c->directory);
+	destroy_print_copies(j);
+	if (strcmp(j->unit_dir, VT_UNIT_DIR) == 0 && apparmor_allow(c->name, NULL, &why) < 0)
+		printf("  note: %s\n", why.text);
+	if (r->changed)
+		printf("  libvirt keeps its definition, which was changed since %s/%s.xml was "
+		       "saved\n",
+		       c->directory, c->domain);
+	printf("  start it: %s; with the host, each time: %s\n",
+	       VT_SHELL("virsh", "start", c->domain), VT_SHELL("virsh", "autostart", c->domain));
+	printf("  the other host still has its copy, which is outdated from now on; to remove the "
+	       "unit there: vmtwin destroy %s --keep-data --force\n",
+	       c->name);
+}
+
+int release_command(const struct vt_call *call)
+{
+	struct release r = {.dry_run = false};
+	struct destroy_job j = {.before = before, .ctx = &r};
+	struct vt_fail fail = {0};
+	r.dry_run = vt_given(call, "dry-run");
+	j.force = vt_given(call, "force");
+	j.copy = vt_value(call, "copy", NULL);
+	j.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
+	const char *unit = call->unit;
+	if (destroy_unit(&j, unit, &fail) < 0)
+		return vt_error(EX_FAILED, "%s: %s", unit, fail.text);
+	print_done(&j, &r);
+	return EX_DONE;
+}
+
+const char release_help[] =
+    "Usage: vmtwin release UNIT [--dry-run] [--force] [--copy older|incomplete]\n\n"
+    "The way back from adopt, on the host whose copy of the VM is to stay. First take the VM "
+    "out of the\n"
+    "cluster: vmtwin-config remove UNIT. Then its files are moved back to its directory, and "
+    "libvirt\n"
+    "gets the definition that is saved there, unless its own is newer. Interrupted, it can be "
+    "repeated.\n\n"
+    "  --dry-run         show what would be done, change nothing\n"
+    "  --force           proceed even if this host's files are old, unfinished or of unknown "
+    "state, or\n"
+    "                    if the cluster does not answer: for a cluster that is gone for good\n"
+    "  --copy WHICH      as for destroy, on a host that was being resynchronised\n"
+    "  --unit-dir DIR    where unit files are (default: " VT_UNIT_DIR ")\n\n"
+    "Exit codes: 0 done, 1 refused or failed, 64 usage.\n";

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The snapshots of a VM that is adopted. */
+#include <errno.h>
+#include <libvirt/virterror.h>
+#include <stdlib.h>
+
+#include "commands/steps/adopt/adopt.h"
+#include "base/text/shell.h"
+
+typedef int (*snapshot_step)(virDomainSnapshotPtr snapshot, const char *xml, const void *ctx,
+			     struct vt_fail *fail);
+
+static int for_each(const struct ad_vm *vm, snapshot_step step, const void *ctx,
+		    struct vt_fail *fail)
+{
+	virDomainSnapshotPtr *all = NULL;
+	int count = virDomainListAllSnapshots(vm->dom, &all, 0), rc = 0;
+	if (count < 0)
+		return vt_fail(fail, -EIO, "libvirt does not list the VM's snapshots: %s",
+			       virGetLastErrorMessage());
+	for (int i = 0; i < count; i++) {
+		char *xml = virDomainSnapshotGetXMLDesc(all[i], VIR_DOMAIN_SNAPSHOT_XML_SECURE);
+		if (rc == 0)
+			rc =
+			    xml ? step(all[i], xml, ctx, fail)
+				: vt_fail(fail, -EIO, "libvirt does not return the snapshot %s: %s",
+					  virDomainSnapshotGetName(all[i]),
+					  virGetLastErrorMessage());
+		free(xml);
+		virDomainSnapshotFree(all[i]);
+	}
+	free(all);
+	return rc;
+}
+
+static int visit(virDomainSnapshotPtr snapshot, const char *xml, const void *ctx,
+		 struct vt_fail *fail)
+{
+	const struct ad_visitor *visitor = ctx;
+	DEF_AUTO struct def_vm def = def_read_snapshot(xml);
+	if (!def.valid)
+		return vt_fail(fail, -EINVAL, "the XML of the snapshot %s cannot be read",
+			       virDomainSnapshotGetName(snapshot));
+	visitor->visit(&def, visitor->ctx);
+	return 0;
+}
+
+int ad_snapshots_visit(const struct ad_vm *vm, struct ad_visitor visitor, struct vt_fail *fail)
+{
+	return for_each(vm, visit, &visitor, fail);
+}
+
+static int rewrite(virDomainSnapshotPtr snapshot, const char *xml, const void *ctx,
+		   struct vt_fail *fail)
+{
+	virDomainPtr dom = virDomainSnapshotGetDomain(snapshot);
+	const char *name = virDomainSnapshotGetName(snapshot);
+	unsigned flags = VIR_DOMAIN_SNAPSHOT_CREATE_REDEFINE;
+	if (virDomainSnapshotIsCurrent(snapshot, 0) == 1)
+		flags |= VIR_DOMAIN_SNAPSHOT_CREATE_CURRENT;
+	char *fresh = ad_xml_rewrite(xml, ctx);
+	if (!fresh)
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	virDomainSnapshotPtr made = virDomainSnapshotCreateXML(dom, fresh, flags);
+	free(fresh);
+	if (!made)
+		return vt_fail(fail, -EIO,
+			       "libvirt does not accept the new paths in the snapshot %s: %s; to "
+			       "do without that snapshot: %s",
+			       name, virGetLastErrorMessage(),
+			       VT_SHELL("virsh", "snapshot-delete", virDomainGetName(dom), name,
+					"--metadata"));
+	virDomainSnapshotFree(made);
+	return 0;
+}
+
+int ad_snapshots_rewrite(const struct ad_vm *vm, const struct ad_rewrite *how, struct vt_fail *fail)
+{
+	return for_each(vm, rewrite, how, fail);
+}

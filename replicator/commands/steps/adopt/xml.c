@@ -1,0 +1,246 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The definition of a VM that becomes a unit's: which files belong to it, and what changes in
+ * it. */
+#include <errno.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+
+#include "base/text/advice.h"
+#include "vm/domain/cache.h"
+#include "vm/domain/disks.h"
+#include "vm/domain/volume.h"
+#include "base/text/xml.h"
+#include "commands/steps/adopt/adopt.h"
+
+static void say(ad_note note, void *ctx, const char *fmt, ...)
+    __attribute__((format(printf, 3, 4)));
+static void say(ad_note note, void *ctx, const char *fmt, ...)
+{
+	char text[3 * VT_PATH_MAX];
+	va_list ap;
+	if (!note)
+		return;
+	va_start(ap, fmt);
+	vt_vmessage(text, sizeof text, fmt, ap);
+	va_end(ap);
+	note(ctx, text);
+}
+
+/* ---- which files ----------------------------------------------------------------------------- */
+
+static int add_source(struct ad_sources *out, const char *what, const char *path,
+		      struct vt_fail *fail)
+{
+	if (out->count == AD_SOURCES_MAX)
+		return vt_fail(fail, -E2BIG, "the VM has more than %d disks", AD_SOURCES_MAX);
+	if (strlen(path) >= VT_PATH_MAX || path[0] != '/')
+		return vt_fail(fail, -EINVAL, "%s: the path %.200s is too long, or not absolute",
+			       what, path);
+	struct ad_source *s = &out->source[out->count++];
+	vt_xml_copy(s->what, sizeof s->what, what);
+	vt_xml_copy(s->path, sizeof s->path, path);
+	return 0;
+}
+
+/* VMs of this host may share such a file, but the other host could only get a stale copy. */
+static bool is_shared_here_only(const struct vt_layer *l)
+{
+	struct stat st;
+	return l->disk->written && l->disk->shareable && l->place != VT_SHARED &&
+	       stat(l->path, &st) == 0 && S_ISREG(st.st_mode);
+}
+
+struct taker {
+	virConnectPtr conn;
+	const char *name;
+	struct ad_sources *out;
+	struct vt_fail *fail;
+};
+
+/* A volume that is a device is called as its pool calls it. */
+static int take_source(const struct taker *t, const struct vt_layer *l)
+{
+	char called[VT_PATH_MAX];
+	struct stat st;
+	const char *path = l->pool[0] ? l->path : l->name;
+	if (l->pool[0] && stat(path, &st) == 0 && S_ISBLK(st.st_mode) &&
+	    vt_volume_path(t->conn, l->pool, l->name, called))
+		path = called;
+	return add_source(t->out, l->target, path, t->fail);
+}
+
+static int take_disk(const struct taker *t, const struct vt_layer *l)
+{
+	if (is_shared_here_only(l))
+		return vt_fail(t->fail, -ENOTSUP,
+			       "disk %s is <shareable/>, but the file %.200s is on this host "
+			       "alone; "
+			       "to have it mirrored, remove <shareable/> with %s. If other VMs "
+			       "need it too, put it on storage that both hosts reach",
+			       l->target, l->path, VT_SHELL("virsh", "edit", t->name));
+	if (!l->disk->own || (!l->path[0] && l->place == VT_SHARED))
+		return 0;
+	if (l->disk->lun)
+		return vt_fail(t->fail, -ENOTSUP,
+			       "disk %s passes SCSI commands on to %.200s, which a file cannot "
+			       "do; with %s, set device='disk' to have it copied, or add "
+			       "<shareable/> if both hosts reach that device",
+			       l->target, l->name, VT_SHELL("virsh", "edit", t->name));
+	if (!l->path[0] && l->pool[0])
+		return vt_fail(t->fail, -ENOENT,
+			       "disk %s: libvirt does not say where the volume %.200s is; to see "
+			       "why: %s",
+			       l->target, l->name, VT_SHELL("virsh", "vol-list", l->pool));
+	if (!l->path[0])
+		return vt_fail(t->fail, -ENOTSUP,
+			       "disk %s has the type '%s' and is on this host alone, but only "
+			       "files and block devices can be mirrored; give it a file with %s "
+			       "(type='file', <source file=...>)",
+			       l->target, l->disk->image.type, VT_SHELL("virsh", "edit", t->name));
+	return take_source(t, l);
+}
+
+static int take_nvram(const struct def_vm *def, const char *name, struct ad_sources *out,
+		      struct vt_fail *fail)
+{
+	const char *type = def->nvram.type, *path = def->nvram.place;
+	if (type[0] && strcmp(type, "file") != 0)
+		return vt_fail(fail, -ENOTSUP,
+			       "the VM's <nvram> has the type '%s', but only files are mirrored; "
+			       "change it with %s",
+			       type, VT_SHELL("virsh", "edit", name));
+	return path[0] ? add_source(out, AD_NVRAM, path, fail) : 0;
+}
+
+int ad_xml_sources(virConnectPtr conn, const char *xml, const char *name, struct ad_sources *out,
+		   struct vt_fail *fail)
+{
+	struct taker t = {.conn = conn, .name = name, .out = out, .fail = fail};
+	DEF_AUTO struct def_vm def = def_read(xml);
+	int rc = 0;
+	out->count = 0;
+	if (!def.valid)
+		return vt_fail(fail, -EINVAL, "the VM's definition is not the XML of a domain");
+	struct vt_walk walk = vt_layers_of(&def, vt_volume_walk(conn, "", ""));
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (rc == 0 && vt_layer_is_top(l))
+			rc = take_disk(&t, l);
+	if (rc == 0 && out->count == 0)
+		rc = vt_fail(fail, -ENOENT, "the VM has no disk that can be mirrored");
+	if (rc == 0)
+		rc = take_nvram(&def, name, out, fail);
+	if (rc == 0 && def.written_loader[0])
+		rc = add_source(out, AD_LOADER, def.written_loader, fail);
+	return rc;
+}
+
+void ad_xml_left_behind(virConnectPtr conn, const char *xml, const char *directory, ad_note note,
+			void *ctx)
+{
+	DEF_AUTO struct def_vm def = def_read(xml);
+	struct vt_walk walk = vt_layers_of(&def, vt_volume_walk(conn, directory, directory));
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
+		if (l->place == VT_IN_UNIT)
+			continue;
+		if (l->disk->shareable || (!l->path[0] && l->place == VT_SHARED))
+			say(note, ctx, "%s (disk %s), which both hosts must reach", l->name,
+			    l->target);
+		else if (!l->disk->own && l->path[0])
+			say(note, ctx, "%s; put it on the other host too, or %s",
+			    l->pool[0] ? l->path : l->name,
+			    l->disk->drive ? "eject it" : "take the disk out of the VM");
+	}
+}
+
+/* ---- the new definition ---------------------------------------------------------------------- */
+
+/* False: the file stays where it is, and as it is named. what: for the note; "": none. */
+static bool find_new(const struct ad_rewrite *how, const char *what, const char *path,
+		     char out[DIR_PATH_MAX])
+{
+	const struct ad_file *f = ad_files_find(how->files, path);
+	if (!f || dir_join(out, how->directory, f->to) < 0)
+		return false;
+	if (what[0] && strcmp(out, path) != 0)
+		say(how->note, how->ctx, "%s: %s instead of %s", what, out, path);
+	return true;
+}
+
+/* n: a disk, a backing file or an NVRAM. False: it names nothing that comes into the unit. */
+static bool rewrite_source(const struct ad_rewrite *how, xmlNode *n)
+{
+	static const char *const of_others[] = {"dev", "pool", "volume", "mode"};
+	char path[VT_PATH_MAX], next[DIR_PATH_MAX];
+	xmlNode *source = vt_xml_child(n, "source");
+	const char *file = vt_xml_attr(source, "file"), *pool = vt_xml_attr(source, "pool");
+	const char *target = vt_xml_attr(vt_xml_child(n, "target"), "dev");
+	vt_xml_copy(path, sizeof path, file[0] ? file : vt_xml_attr(source, "dev"));
+	if ((pool[0] && !vt_volume_path(how->conn, pool, vt_xml_attr(source, "volume"), path)) ||
+	    !find_new(how, vt_xml_is(n, AD_NVRAM) ? AD_NVRAM : target, path, next))
+		return false;
+	if (!file[0])
+		vt_xml_set(n, "type", "file");
+	for (size_t i = 0; i < sizeof of_others / sizeof of_others[0]; i++)
+		xmlUnsetProp(source, (const xmlChar *)of_others[i]);
+	vt_xml_set(source, "file", next);
+	return true;
+}
+
+static void rewrite_cache(const struct ad_rewrite *how, const struct def_vm *def, xmlNode *n)
+{
+	for (const struct def_disk *d = def->disks; d; d = d->next) {
+		if (d->image.node != n || !d->own || vm_cache_of(d->cache) == VM_CACHE_DIRECT)
+			continue;
+		say(how->note, how->ctx, "%s: cache='none' instead of %s%s%s", d->target,
+		    d->cache[0] ? "'" : "libvirt's default", d->cache, d->cache[0] ? "'" : "");
+		vm_disks_bypass_cache(n);
+	}
+}
+
+static void rewrite_firmware(const struct ad_rewrite *how, xmlNode *os, const char *what,
+			     const char *path)
+{
+	char next[DIR_PATH_MAX];
+	xmlNode *n = vt_xml_child(os, what);
+	if (vt_xml_child(n, "source") || !find_new(how, what, path, next))
+		return;
+	if (!n)
+		n = xmlNewChild(os, NULL, (const xmlChar *)what, NULL);
+	xmlNodeSetContent(n, NULL);
+	xmlNodeAddContent(n, (const xmlChar *)next);
+}
+
+/* def: the domain that n is in. A snapshot has up to two. */
+static void rewrite_node(const struct ad_rewrite *how, const struct def_vm *def, xmlNode *n)
+{
+	char next[DIR_PATH_MAX];
+	if (n->type != XML_ELEMENT_NODE || vt_xml_is(n, "metadata"))
+		return;
+	DEF_AUTO struct def_vm inner =
+	    def_of(vt_xml_is(n, "domain") || vt_xml_is(n, "inactiveDomain") ? n : NULL);
+	def = inner.valid || !def ? &inner : def;
+	if (vt_xml_is(n, "os")) {
+		rewrite_firmware(how, n, AD_NVRAM, def->nvram.place);
+		rewrite_firmware(how, n, AD_LOADER, def->written_loader);
+	} else if (vt_xml_is(n, "memory")) {
+		if (find_new(how, "", vt_xml_attr(n, "file"), next))
+			vt_xml_set(n, "file", next);
+	} else if (vt_xml_is(n, "disk") || vt_xml_is(n, "backingStore") || vt_xml_is(n, AD_NVRAM)) {
+		if (rewrite_source(how, n))
+			rewrite_cache(how, def, n);
+	}
+	for (xmlNode *child = n->children; child; child = child->next)
+		rewrite_node(how, def, child);
+}
+
+char *ad_xml_rewrite(const char *xml, const struct ad_rewrite *how)
+{
+	xmlDoc *doc = vt_xml_read(xml);
+	if (!doc)
+		return NULL;
+	rewrite_node(how, NULL, xmlDocGetRootElement(doc));
+	char *text = vm_disks_print(doc);
+	xmlFreeDoc(doc);
+	return text;
+}

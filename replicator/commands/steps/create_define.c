@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "commands/steps/create_define.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+#include <unistd.h>
+
+#include "base/os/spawn.h"
+
+#define VIRSH "/usr/bin/virsh"
+#define VIRSH_MS 20000
+
+static bool agrees(const struct vt_unitconf *c)
+{
+	char line[32];
+	printf("The cluster starts the VM from %s.xml among its files, and there is none. Save "
+	       "libvirt's definition of '%s' there now? [Y/n] ",
+	       c->domain, c->domain);
+	fflush(stdout);
+	if (!fgets(line, sizeof line, stdin))
+		return false;
+	line[strcspn(line, "\r\n")] = '\0';
+	return !line[0] || strcasecmp(line, "y") == 0 || strcasecmp(line, "yes") == 0;
+}
+
+/* Complete or not at all, for root alone: there may be passwords of consoles in it. */
+static int save(const struct create_job *job, const char *path)
+{
+	char temp[DIR_PATH_MAX + sizeof job->conf.domain + 16];
+	const char *argv[] =
+	    {VIRSH, "-q", "dumpxml", "--inactive", "--security-info", "--", job->conf.domain, NULL};
+	snprintf(temp, sizeof temp, "%s.new", path);
+	unlink(temp);
+	int fd = open(temp, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	int rc = fd < 0 ? -errno : vt_run_to((char *const *)argv, VIRSH_MS, fd, -1);
+	if (rc == 0 && fsync(fd) < 0)
+		rc = -errno;
+	if (fd >= 0)
+		close(fd);
+	if (rc == 0 && rename(temp, path) < 0)
+		rc = -errno;
+	if (rc != 0)
+		unlink(temp);
+	return rc == 0 ? dir_flush(job->data) : rc;
+}
+
+bool create_offer_definition(const struct create_job *job, const char *path)
+{
+	if (!isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO) || access(VIRSH, X_OK) != 0 ||
+	    !agrees(&job->conf))
+		return false;
+	int rc = save(job, path);
+	if (rc == 0)
+		printf("  the VM's definition is saved in %s\n", path);
+	else
+		printf("  note: the definition could not be saved%s%s\n", rc < 0 ? ": " : "",
+		       rc < 0 ? strerror(-rc) : "");
+	return rc == 0;
+}

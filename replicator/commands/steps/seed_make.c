@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The steps of `vmtwin seed`, in the order that seed.h gives the reasons for. */
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/os/spawn.h"
+#include "commands/failure/fork.h"
+#include "commands/steps/seed.h"
+#include "commands/job/work.h"
+
+#define CP "/bin/cp"
+#define LOOK_MS 500
+#define SAME_SECOND 100
+
+/* Holes stay holes. Its progress is what the copy occupies. */
+static int run_copy(const struct cs_job *j, struct vt_fail *fail)
+{
+	const char *argv[] = {CP,
+			      "--archive",
+			      "--sparse=always",
+			      "--reflink=auto",
+			      "--no-target-directory",
+			      "--",
+			      j->from,
+			      j->part,
+			      NULL};
+	const struct timespec wait = {.tv_nsec = LOOK_MS * 1000000};
+	struct cw_work work;
+	uint64_t bytes;
+	int status = 0;
+	cw_begin(&work, "copying", j->tree.bytes); /* guests first: it inherits that */
+	pid_t pid = vt_spawn((char *const *)argv, -1, VT_SPAWN_DETACHED);
+	if (pid < 0)
+		return vt_fail(fail, pid, "cannot start %s: %s", CP, strerror(-pid));
+	while (waitpid(pid, &status, WNOHANG) == 0) {
+		if (cw_stopped())
+			kill(pid, SIGKILL);
+		nanosleep(&wait, NULL);
+		if (fk_tree_bytes(j->part, &bytes) == 0 && bytes > work.done)
+			cw_add(&work, bytes - work.done);
+	}
+	cw_clear(&work);
+	if (cw_stopped())
+		return vt_fail(fail, -ECANCELED, "interrupted; to begin anew, run it again");
+	if (WIFSIGNALED(status))
+		return vt_fail(fail, -EIO,
+			       "%s could not be copied to %s: %s was ended by signal %d (%s); to "
+			       "begin anew, run it again",
+			       j->from, j->part, CP, WTERMSIG(status), strsignal(WTERMSIG(status)));
+	if (status != 0)
+		return vt_fail(fail, -EIO, "%s could not be copied to %s; see above", j->from,
+			       j->part);
+	return 0;
+}
+
+static int sync_tree(const char *dir, struct vt_fail *fail)
+{
+	int fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	int rc = fd < 0 || syncfs(fd) < 0 ? -errno : 0;
+	if (fd >= 0)
+		close(fd);
+	return rc < 0 ? vt_fail(fail, rc, "cannot write %s to the disk: %s", dir, strerror(-rc))
+		      : 0;
+}
+
+int cs_bring(struct cs_job *j, struct vt_fail *fail)
+{
+	int rc = 0;
+	if (j->resumed)
+		return 0;
+	if (dir_kind(j->part) != DIR_ABSENT)
+		rc = dir_remove_tree(j->part, fail);
+	if (rc == 0 && j->copies)
+		rc = run_copy(j, fail);
+	if (rc == 0)
+		rc = sync_tree(j->copies ? j->part : j->from, fail);
+	if (rc < 0 && dir_kind(j->part) != DIR_ABSENT)
+		dir_remove_tree(j->part, &(struct vt_fail){0}); /* else the next run does it */
+	if (rc < 0)
+		return rc;
+	rc = dir_move(j->copies ? j->part : j->from, j->fresh, false);
+	return rc < 0 ? vt_fail(fail, rc, "cannot rename %s to %s: %s",
+				j->copies ? j->part : j->from, j->fresh, strerror(-rc))
+		      : 0;
+}
+
+/* Durable. */
+static int exchange(const struct cs_job *j, const char *other, struct vt_fail *fail)
+{
+	int rc = renameat2(AT_FDCWD, j->data, AT_FDCWD, other, RENAME_EXCHANGE) < 0 ? -errno : 0;
+	if (rc == 0)
+		rc = dir_flush(j->conf.store);
+	return rc < 0 ? vt_fail(fail, rc, "cannot exchange %s and %s: %s", j->data, other,
+				strerror(-rc))
+		      : 0;
+}
+
+static int name_old(struct cs_job *j, struct vt_fail *fail)
+{
+	char stamp[48];
+	time_t now = time(NULL);
+	struct tm tm;
+	int rc = -EEXIST;
+	gmtime_r(&now, &tm);
+	for (int i = 0; i < SAME_SECOND && rc == -EEXIST; i++) {
+		size_t n = strftime(stamp, sizeof stamp, "data.old-%Y%m%d-%H%M%S", &tm);
+		if (i > 0)
+			snprintf(stamp + n, sizeof stamp - n, "-%d", i);
+		rc = dir_join(j->old, j->conf.store, stamp);
+		if (rc == 0)
+			rc = dir_move(j->empty, j->old, false);
+	}
+	return rc < 0 ? vt_fail(fail, rc, "cannot rename %s: %s", j->empty, strerror(-rc)) : 0;
+}
+
+/* Nothing is deleted, not even an incomplete copy: the other host may be lost. */
+static int put_aside(struct cs_job *j, struct vt_fail *fail)
+{
+	int rc = 0;
+	if (dir_kind(j->empty) == DIR_FILLED) /* an earlier run was killed before it had its name */
+		rc = name_old(j, fail);
+	if (rc < 0 || dir_kind(j->data) != DIR_FILLED)
+		return rc;
+	rc = dir_make(j->empty, 0700);
+	if (rc == 0)
+		rc = dir_copy_owner(j->empty, j->data);
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot create %s: %s", j->empty, strerror(-rc));
+	rc = exchange(j, j->empty, fail);
+	return rc < 0 ? rc : name_old(j, fail);
+}
+
+/* No map of changes speaks of the brought copy. The older one stays until the resync has ended. */
+static int forget_maps(struct metafile *meta, struct vc_durable *d, struct vt_fail *fail)
+{
+	if (d->map_base == 0)
+		return 0;
+	d->map_base = 0;
+	int rc = metafile_store(meta, d);
+	return rc < 0 ? vt_fail(fail, rc, "cannot write the unit's metadata: %s", strerror(-rc))
+		      : 0;
+}
+
+/* Files that were moved are still open in a program that had them open, and the unit's worker,
+ * which might have had them, has stopped. Nobody else gets at them from here on. */
+static int check_unused(struct cs_job *j, struct vt_fail *fail)
+{
+	struct vt_fail why = {0};
+	tree_free(&j->tree);
+	int rc = tree_scan(&j->tree, j->fresh, &why);
+	if (rc == 0)
+		rc = tree_in_use(&j->tree, j->fresh, &why);
+	return rc < 0 ? vt_fail(fail, rc, "%s; then run the command again; nothing was replaced",
+				why.text)
+		      : 0;
+}
+
+int cs_accept(struct cs_job *j, struct vt_fail *fail)
+{
+	struct metafile meta;
+	struct vc_durable d;
+	int damaged, rc = metafile_open(&meta, j->meta, &d, &damaged, fail);
+	if (rc < 0)
+		return rc;
+	if (d.standing != VC_SYNCING)
+		rc = vt_fail(fail, -EPERM,
+			     "this host's copy has become complete in the meantime and is kept; "
+			     "the copy that you brought is not needed: delete %s",
+			     j->fresh);
+	if (rc == 0 && !j->finished)
+		rc = check_unused(j, fail);
+	if (rc == 0)
+		rc = forget_maps(&meta, &d, fail);
+	if (rc == 0 && !j->finished)
+		rc = put_aside(j, fail);
+	if (rc == 0 && !j->finished &&
+	    (dir_copy_owner(j->fresh, j->data) < 0 || dir_make_roots(j->fresh) < 0))
+		rc = vt_fail(fail, -errno, "cannot set the owner of %s: %s", j->fresh,
+			     strerror(errno));
+	if (rc == 0 && !j->finished)
+		rc = exchange(j, j->fresh, fail);
+	if (rc == 0)
+		(void)rmdir(j->fresh); /* empty */
+	(void)rmdir(j->empty);
+	metafile_close(&meta);
+	return rc;
+}

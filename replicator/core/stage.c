@@ -1,8 +1,0 @@
-// SPDX-License-Identifier: GPL-2.0-or-later
-#include "core/stage.h"
-
-bool vc_stages_fit(const struct vc_stage_note *source, const struct vc_stage_note *target)
-{
-	bool same = target->id == source->id || (source->next && target->id == source->next);
-	return same && !(source->crashed && target->crashed);
-}

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* A stream begins, loses its link, turns or ends: what each part does then, and in which order. */
+#include "mirror/path/assembly/data_path.h"
+#include "mirror/path/changes/marks.h"
+#include "mirror/path/heal/heal.h"
+#include "mirror/path/stream/frames.h"
+#include "mirror/path/view/views.h"
+
+/* What belonged to the old stream must not touch the new one. */
+static void reset(struct data_path *path)
+{
+	stream_reset(path);
+	heal_cut(path);
+	resync_forget(path);
+	stream_forget_window(path);
+	tree_target_free(path);
+}
+
+void data_path_start_source(struct data_path *path, bool by_map)
+{
+	views_end(path, VIEW_RESYNC);
+	reset(path);
+	stream_begin(path, STREAM_STARTING);
+	resync_start(path, by_map);
+	path_finish_all(path);
+}
+
+void data_path_start_target(struct data_path *path)
+{
+	views_end(path, VIEW_RESYNC);
+	reset(path);
+	stream_begin(path, STREAM_TARGET);
+	path_finish_all(path);
+}
+
+void data_path_link_down(struct data_path *path)
+{
+	stream_disconnect(path);
+	heal_cut(path);
+	if (path->role == STREAM_STARTING) {
+		stream_call_off(path);
+		resync_forget(path);
+	}
+	path_finish_all(path);
+}
+
+void data_path_end_stream(struct data_path *path)
+{
+	reset(path);
+	vs_clear_ids(path->store);
+	stages_rest(path);
+	path_finish_all(path);
+}
+
+void data_path_turn_stream(struct data_path *path)
+{
+	enum stream_role was = path->role;
+	bool connected = path->connected;
+	reset(path);
+	stream_reverse(path, was, connected);
+	path_finish_all(path);
+}
+
+void data_path_frame(struct data_path *path, const struct vf_header *h, struct vp_buf *payload)
+{
+	const uint8_t *data = payload ? payload->data : NULL;
+	switch (h->type) {
+	case VF_ACK:
+		if (stream_on_acks(path, data, h->length))
+			resync_step(path);
+		break;
+	case VF_NEED:
+		resync_on_need(path, h, data);
+		break;
+	case VF_DIRTY:
+		resync_on_dirty(path, h, data);
+		break;
+	case VF_FETCH:
+		heal_on_fetch(path, h);
+		break;
+	case VF_BLOCK:
+		heal_on_block(path, h, data);
+		break;
+	default:
+		stream_apply_frame(path, h, payload); /* takes the payload over */
+		return;
+	}
+	vp_put(payload);
+}

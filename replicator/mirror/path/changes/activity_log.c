@@ -1,0 +1,295 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The file of the activity log. activity_log_write makes it durable, before the writes that wait
+ * start.
+ */
+#include "mirror/path/changes/activity_log.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "protocol/core/activity.h"
+#include "mirror/path/changes/internal.h"
+#include "mirror/store/activity_file.h"
+#include "protocol/wire/activity_block.h"
+
+struct activity_log *activity_log_open(const char *meta_dir, int dir, uint64_t place,
+				       uint64_t map_base)
+{
+	struct vt_fail why = {0};
+	struct activity_log *l = calloc(1, sizeof *l);
+	if (l)
+		l->regions = vs_activity_new();
+	if (!l || !l->regions) {
+		free(l);
+		return NULL;
+	}
+	l->meta_dir = meta_dir;
+	l->dir = dir;
+	l->place = place;
+	l->new_fd = -1;
+	l->waiting.tail = &l->waiting.head;
+	l->fd = vs_activity_open(l->regions, meta_dir, place, &why);
+	l->open = l->fd >= 0 && vc_log_counts(vs_activity_base(l->regions), map_base);
+	return l;
+}
+
+void activity_log_close(struct activity_log *l)
+{
+	if (!l)
+		return;
+	if (l->fd >= 0)
+		close(l->fd);
+	vs_activity_free(l->regions);
+	free(l);
+}
+
+/* ---- who waits ---- */
+
+static void go_on(struct activity_log *l)
+{
+	struct data_path *path = l->path;
+	struct path_queue q = l->waiting;
+	bool due = l->due;
+	l->waiting = (struct path_queue){.tail = &l->waiting.head};
+	for (struct path_op *next, *op = q.head; op; op = next) {
+		next = op->queue_next;
+		path_wait_none(op);
+	}
+	l->due = false; /* what was marked too late for this round says so again */
+	if (due)
+		path_finish_all(path);
+	else
+		path_pump(path);
+}
+
+static void begun(struct activity_log *l)
+{
+	void (*done)(void *ctx) = l->begun;
+	l->begun = NULL;
+	if (done)
+		done(l->begun_ctx);
+}
+
+void activity_log_wait(struct path_op *op)
+{
+	struct activity_log *l = changes_activity_log(op->path);
+	path_queue_push(&l->waiting, op);
+	activity_log_write(l);
+}
+
+bool activity_log_touch(struct data_path *path, uint64_t ino, uint64_t start, uint64_t end)
+{
+	struct activity_log *l = changes_activity_log(path);
+	/* When the pair has ended, what this host owes still belongs to it (mode
+	 * semi). */
+	if (!l || !l->open || (!l->marks && path->owed == 0))
+		return true;
+	return vs_activity_touch(l->regions, ino, start, end) || !l->marks;
+}
+
+/* ---- giving it up ---- */
+
+static void no_file(struct activity_log *l)
+{
+	/* A round that has not been handed to the kernel yet has the number only, which may soon be
+	 * an image's: end_round() comes here again. */
+	if (l->fd >= 0 && !l->writing) {
+		close(l->fd);
+		l->fd = -1;
+	}
+	l->open = l->marks = false;
+	l->next.id = 0;
+	checkpoint_stored(l, false);
+}
+
+/* What is changed from now on is not marked dirty, so the file must not count any more. */
+void activity_log_give_up(struct activity_log *l, int res, const char *why)
+{
+	struct data_path *path = l->path;
+	struct vt_fail fail = {0};
+	vt_log(res < 0 ? VT_WARN : VT_NOTICE, path->unit,
+	       "no activity log is kept until the two hosts pair again: %s%s%s. If this host "
+	       "crashes before, the next resynchronisation compares everything",
+	       why, res < 0 ? ": " : "", res < 0 ? strerror(-res) : "");
+	no_file(l);
+	res = vs_activity_remove(l->meta_dir, &fail);
+	if (res < 0) {
+		vt_log(VT_ERR, path->unit, "%s", fail.text);
+		path_disk_failed(path, -res, "a change of the activity log");
+		path_set_policy(path,
+				PATH_FAILED); /* the old file still counts: nothing may begin */
+	}
+}
+
+/* ---- the file ---- */
+
+static struct activity_log *activity_log_of(struct vr_op *io)
+{
+	return (struct activity_log *)((char *)io - offsetof(struct activity_log, io));
+}
+
+static void end_round(struct activity_log *l, int res)
+{
+	struct data_path *path = l->path;
+	bool was_new = l->new_fd >= 0;
+	l->writing = false;
+	path_aside_ends(path);
+	if (was_new) {
+		if (l->fd >= 0)
+			close(l->fd);
+		l->fd = l->new_fd;
+		l->new_fd = -1;
+	}
+	if (!l->open)
+		no_file(l); /* given up meanwhile */
+	else if (res < 0)
+		activity_log_give_up(l, res, "it cannot be written");
+	else
+		vs_activity_stored(l->regions);
+	if (was_new && res >= 0)
+		checkpoint_stored(l, true);
+	if ((was_new || res < 0) && !l->flushing && !l->next.id)
+		begun(l);
+	go_on(l);
+	if (l->next.id || l->waiting.head || l->due)
+		activity_log_write(l);
+}
+
+static void on_renamed(struct vr_op *io, int res, bool more)
+{
+	(void)more;
+	end_round(activity_log_of(io), res);
+}
+
+static void on_written(struct vr_op *io, int res, bool more)
+{
+	struct activity_log *l = activity_log_of(io);
+	(void)more;
+	if (l->error < 0)
+		res = l->error;
+	else if (res >= 0 && (size_t)res != l->len)
+		res = -ENOSPC; /* a part of it */
+	/* What was flushed may be lost all the same: see path_flush_result. */
+	if (res >= 0 && l->new_fd >= 0)
+		res = path_flush_result(l->path, l->open ? 0 : -ECANCELED);
+	if (res >= 0 && l->new_fd >= 0)
+		res = vs_activity_name(l->dir);
+	if (res < 0 || l->new_fd < 0) {
+		end_round(l, res);
+		return;
+	}
+	struct io_uring_sqe *sqe = vr_sqe(l->path->ring);
+	io_uring_prep_fsync(sqe, l->dir, 0);
+	l->io.done = on_renamed;
+	vr_attach(sqe, &l->io);
+}
+
+static void mark_too(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
+{
+	vs_activity_touch(ctx, ino, start, end);
+}
+
+/* It has what was touched since the checkpoint's flush began, and where the hosts are known to
+ * differ. */
+static void renew(struct activity_log *l)
+{
+	uint64_t place = l->place;
+	l->new_fd = vs_activity_make(l->dir, &place);
+	l->error = l->new_fd < 0 ? l->new_fd : 0;
+	vs_activity_renew(l->regions, place, l->next.base, l->next.id);
+	if (changes_map(l->path))
+		vs_map_each(changes_map(l->path), mark_too, l->regions);
+	l->next.id = 0;
+}
+
+void activity_log_write(struct activity_log *l)
+{
+	struct data_path *path = l->path;
+	const uint8_t *bytes;
+	uint64_t offset;
+	if (l->writing || !l->open)
+		return;
+	if (!l->next.id && (l->fd < 0 || !vs_activity_is_behind(l->regions)))
+		return;
+	l->error = 0;
+	if (l->next.id)
+		renew(l);
+	l->writing = true;
+	path_aside_begins(path);
+	bytes = vs_activity_gather(l->regions, &l->len, &offset);
+	struct io_uring_sqe *sqe = vr_sqe(path->ring);
+	if (l->error < 0) { /* told from the loop: who asks is in the middle of something */
+		io_uring_prep_nop(sqe);
+	} else {
+		io_uring_prep_write(sqe, l->new_fd >= 0 ? l->new_fd : l->fd, bytes,
+				    (unsigned)l->len, offset);
+		sqe->rw_flags = RWF_DSYNC;
+	}
+	l->io.done = on_written;
+	vr_attach(sqe, &l->io);
+}
+
+/* ---- eras ---- */
+
+/* What came before is in no activity log, so it has to be durable. */
+static void flushed(struct path_op *op, int res)
+{
+	struct data_path *path = op->path;
+	struct activity_log *l = changes_activity_log(path);
+	l->next.base = op->offset;
+	path_op_free(op);
+	l->flushing = false;
+	res = path_flush_result(path, res);
+	if (res < 0) {
+		path_disk_failed(path, -res, "a flush");
+		activity_log_give_up(l, res, "a flush failed");
+	}
+	if (l->marks) {
+		l->next.id = activity_id_of(l->next.base); /* the same on both hosts */
+		activity_log_write(l);
+	} else {
+		begun(l);
+		go_on(l);
+	}
+}
+
+void activity_log_begin(struct data_path *path, uint64_t map_base, void (*done)(void *ctx),
+			void *ctx)
+{
+	struct activity_log *l = changes_activity_log(path);
+	struct path_op *op = l && changes_map(path) ? path_op_get(path) : NULL;
+	if (!op) {
+		activity_log_forget(path);
+		done(ctx);
+		return;
+	}
+	l->checkpoint.gen = l->checkpoint.began_ns = 0; /* answers of an older one count no more */
+	l->checkpoint.unfinished = false;
+	l->begun = done;
+	l->begun_ctx = ctx;
+	l->open = l->marks = l->flushing = true;
+	vs_activity_mark(l->regions);
+	changes_touch_all(path);
+	op->offset = map_base;
+	path_flush_inodes(op, flushed);
+}
+
+void activity_log_rest(struct data_path *path)
+{
+	struct activity_log *l = changes_activity_log(path);
+	if (!l || !l->marks)
+		return;
+	l->marks = false;
+	go_on(l);
+}
+
+void activity_log_forget(struct data_path *path)
+{
+	struct activity_log *l = changes_activity_log(path);
+	if (!l)
+		return;
+	activity_log_rest(path);
+	l->open = false;
+}

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What is known of the other host when the worker starts. */
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#include "protocol/core/activity.h"
+#include "mirror/path/changes/internal.h"
+#include "mirror/path/changes/activity_log.h"
+#include "mirror/store/mapfile.h"
+#include "mirror/store/placed.h"
+
+#define REGION (4u << 20) /* that one record stands for */
+#define RECORDS_LEAST 4096u
+
+/* Enough for all that the disk can hold, within the map's own limit. */
+static uint32_t records_for(const char *data_dir)
+{
+	struct statvfs fs;
+	if (statvfs(data_dir, &fs) < 0)
+		return VS_MAP_RECORDS;
+	uint64_t n = fs.f_blocks * fs.f_frsize / REGION + RECORDS_LEAST;
+	return n < VS_MAP_RECORDS ? (uint32_t)n : VS_MAP_RECORDS;
+}
+
+static void mark_logged(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
+{
+	vs_map_add_unsure(ctx, ino, start, end);
+}
+
+/* The host or its worker has crashed in a pair. */
+static bool take_activity_log(struct changes *c, const struct vc_durable *durable)
+{
+	if (!c->activity_log || !c->activity_log->open ||
+	    !vc_log_becomes_map(vs_activity_base(c->activity_log->regions), durable))
+		return false;
+	c->map = vs_map_new(c->place, durable->map_base, c->records);
+	if (!c->map)
+		return false;
+	vs_activity_each(c->activity_log->regions, mark_logged, c->map);
+	vs_map_take_log(c->map);
+	if (!vc_ran_ahead(durable))
+		c->since_crash = vs_map_new(0, 0, RECORDS_LEAST);
+	return true;
+}
+
+static int read_file(struct changes *c, const struct vc_durable *durable, struct vt_fail *fail)
+{
+	int rc = vs_map_open(&c->map, &c->fd, c->meta_dir, c->place, fail);
+	if (rc == 0 && vs_map_covers(c->map, durable->map_base))
+		return 0;
+	if (rc < 0 && rc != -ENOENT)
+		return rc;
+	vs_map_free(c->map);
+	c->map = NULL;
+	if (c->fd >= 0)
+		close(c->fd);
+	c->fd = -1;
+	if (take_activity_log(c, durable))
+		return 0;
+	return vt_fail(fail, -ESTALE,
+		       "this host did not stop in order while the two were in sync, or its disk "
+		       "was "
+		       "replaced by an older copy");
+}
+
+int changes_open(struct changes **out, const char *meta_dir, const char *data_dir,
+		 const struct vc_durable *durable, struct vt_fail *fail)
+{
+	uint64_t since = durable ? durable->map_base : 0;
+	struct changes *c = calloc(1, sizeof *c);
+	*out = NULL;
+	if (!c || strlen(meta_dir) >= sizeof c->meta_dir) {
+		free(c);
+		return vt_fail(fail, -ENOMEM, "no memory for the map of changes");
+	}
+	strcpy(c->meta_dir, meta_dir);
+	c->fd = c->left_fd = -1;
+	c->waiting.tail = &c->waiting.head;
+	c->records = records_for(data_dir);
+	c->dir = open(meta_dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	int rc = c->dir < 0 ? -errno : vs_place_of(data_dir, &c->place);
+	if (rc < 0) {
+		if (c->dir >= 0)
+			close(c->dir);
+		free(c);
+		return vt_fail(fail, rc, "no map of changes can be kept in %s: %s", meta_dir,
+			       strerror(-rc));
+	}
+	c->activity_log = activity_log_open(c->meta_dir, c->dir, c->place, since);
+	*out = c;
+	return since ? read_file(c, durable, fail) : 0;
+}
+
+struct newer {
+	struct vs_map *map;
+	struct statx_timestamp than;
+};
+
+static bool is_after(const struct statx_timestamp *a, const struct statx_timestamp *b)
+{
+	return a->tv_sec != b->tv_sec ? a->tv_sec > b->tv_sec : a->tv_nsec > b->tv_nsec;
+}
+
+static int mark_newer(void *ctx, struct vs_inode *parent, const char *name, struct vs_inode *inode,
+		      const struct stat *st)
+{
+	struct newer *n = ctx;
+	struct statx sx;
+	(void)parent, (void)name;
+	if (!S_ISREG(st->st_mode))
+		return 0;
+	int rc = statx(vs_fd(inode), "", AT_EMPTY_PATH, STATX_BTIME, &sx);
+	if (rc == 0 && sx.stx_mask & STATX_BTIME && !is_after(&sx.stx_btime, &n->than))
+		return 0;
+	vs_map_add(n->map, inode->ino, 0, VS_MAP_TO_END);
+	return 0;
+}
+
+/* A file that somebody has put there, from a backup perhaps, while the worker did not run: whole.
+ * The map's file is as old as the map; the activity log's is used again, but written for each new
+ * file. */
+static void mark_strangers(struct data_path *path, const struct changes *c)
+{
+	struct newer n = {.map = changes_map(path)};
+	struct statx sx;
+	bool logged = c->fd < 0 && c->activity_log;
+	if (statx(logged ? c->activity_log->fd : c->fd, "", AT_EMPTY_PATH,
+		  STATX_BTIME | STATX_MTIME, &sx) == 0)
+		n.than = logged ? sx.stx_mtime : sx.stx_btime;
+	if (vs_walk(path->store, mark_newer, &n) < 0)
+		vs_map_all(changes_map(path));
+}
+
+void changes_attach(struct data_path *path, struct changes *c)
+{
+	path->changes = c;
+	if (!c)
+		return;
+	c->path = path;
+	c->turn = 1;
+	if (c->activity_log)
+		c->activity_log->path = path;
+	if (!changes_map(path))
+		return;
+	c->stages.forgets = vs_map_stage(changes_map(path)).crashed;
+	mark_strangers(path, c);
+}

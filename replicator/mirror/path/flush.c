@@ -1,0 +1,273 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Making things durable: one fsync an inode, all at once through the ring. An inode whose earlier
+ * flush is still under way is flushed again: that flush may have begun before the last write. If
+ * there are more than the store lists, the whole store is flushed (flush_store.c).
+ */
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "mirror/path/internal.h"
+
+/* In flight for one that asks; a unit may have any number of files. */
+#define AT_ONCE 256u
+/* In flight for nobody but the store, which has too many files open. */
+#define ASIDE 64u
+/* Between messages about the same shortage. */
+#define TELL_NS 60000000000u
+
+struct flush_todo {
+	uint32_t len, cap, at;
+	struct vs_inode *inode[]; /* kept */
+};
+
+static void flush_one(struct path_op *op, struct vs_inode *inode, bool datasync);
+
+static void first_error(struct path_op *op, int res)
+{
+	if (res < 0 && (op->local_res == 0 || path_short(op->local_res)))
+		op->local_res =
+		    res; /* the kernel tells it once: it must not hide behind what passes */
+}
+
+static void child_done(struct path_op *op)
+{
+	struct flush_todo *todo = op->todo;
+	while (todo && todo->at < todo->len && op->pending <= AT_ONCE) {
+		struct vs_inode *inode = todo->inode[todo->at++];
+		if (inode->in_dirty) /* else it became durable, or lost its name, meanwhile */
+			flush_one(op, inode, true);
+		op->path->hooks->releases(op->path, inode);
+		vs_unkeep(inode);
+	}
+	if (--op->pending > 0)
+		return;
+	free(todo);
+	op->todo = NULL;
+	op->rw_done(op, op->local_res);
+}
+
+/* Its turn comes when others are done. */
+static bool flush_later(struct path_op *op, struct vs_inode *inode)
+{
+	struct flush_todo *todo = op->todo;
+	if (!todo || todo->len == todo->cap) {
+		uint32_t cap = todo ? todo->cap * 2 : 1024;
+		todo = realloc(todo, sizeof *todo + cap * sizeof(struct vs_inode *));
+		if (!todo)
+			return false;
+		if (!op->todo)
+			todo->len = todo->at = 0;
+		todo->cap = cap;
+		op->todo = todo;
+	}
+	vs_keep(inode);
+	todo->inode[todo->len++] = inode;
+	return true;
+}
+
+static void flush_cqe(struct vr_op *io, int res, bool more)
+{
+	struct path_op *child = (struct path_op *)io, *op = child->owner;
+	(void)more;
+	path_disk_did(child);
+	vs_flush_end(child->inode, child->dirt, res >= 0);
+	first_error(op,
+		    res == -ENOMEM ? -EIO : res); /* a write was lost for it, and it is told once */
+	path_op_free(child);
+	child_done(op);
+}
+
+static void flush_one(struct path_op *op, struct vs_inode *inode, bool datasync)
+{
+	int fd = vs_data_fd(inode);
+	struct path_op *child = fd >= 0 ? path_op_get(op->path) : NULL;
+	if (!child) {
+		first_error(op, fd < 0 ? fd : -ENOMEM);
+		return;
+	}
+	child->owner = op;
+	child->inode = vs_ref(inode);
+	child->dirt = vs_flush_begin(inode);
+	op->pending++;
+	struct io_uring_sqe *sqe = vr_sqe(op->path->ring);
+	bool only_data = datasync && !(child->dirt & VS_META);
+	io_uring_prep_fsync(sqe, fd, only_data ? IORING_FSYNC_DATASYNC : 0);
+	child->io.done = flush_cqe;
+	path_disk_gets(child, sqe);
+}
+
+/* All directories, or all other inodes, that are dirty now. */
+static void flush_list(struct path_op *op, bool dirs)
+{
+	struct vs_inode *next;
+	for (struct vs_inode *i = vs_dirty_first(op->path->store, dirs); i; i = next) {
+		next = i->dirty_next;
+		if (i == op->inode)
+			continue;
+		if (op->pending <= AT_ONCE)
+			flush_one(op, i, true);
+		else if (!flush_later(op, i))
+			first_error(op, -ENOMEM);
+	}
+}
+
+static void whole_flushed(struct path_op *child, int res)
+{
+	struct path_op *op = child->owner;
+	first_error(op, res);
+	path_op_free(child);
+	child_done(op);
+}
+
+static void flush_whole(struct path_op *op)
+{
+	struct path_op *child = path_op_get(op->path);
+	if (!child) {
+		first_error(op, -ENOMEM);
+		return;
+	}
+	child->owner = op;
+	child->rw_done = whole_flushed;
+	op->pending++;
+	path_flush_store(child);
+}
+
+static void begin(struct path_op *op);
+
+static void begin_again(struct vr_op *io, int res, bool more)
+{
+	(void)res, (void)more;
+	begin((struct path_op *)io);
+}
+
+static void tell_shortage(struct data_path *path, int res)
+{
+	uint64_t now = vt_boottime_ns();
+	if (path->pipeline->short_ns == 0 || now - path->pipeline->short_ns > TELL_NS)
+		vt_log(VT_WARN, path->unit, "a flush has to wait: %s. It is tried again",
+		       strerror(-res));
+	path->pipeline->short_ns = now;
+}
+
+/* A shortage says nothing about the disk. If it lasts, path_disk_overdue or the caller's limit ends
+ * the wait. */
+static void settled(struct path_op *op, int res)
+{
+	static struct __kernel_timespec soon = {.tv_nsec = 100000000};
+	struct data_path *path = op->path;
+	if (!path_short(res) || path->closing) {
+		op->flushed(op, res);
+		return;
+	}
+	tell_shortage(path, res);
+	struct io_uring_sqe *sqe = vr_sqe(path->ring);
+	io_uring_prep_timeout(sqe, &soon, 0, 0);
+	op->io.done = begin_again;
+	vr_attach(sqe, &op->io);
+}
+
+static void begin(struct path_op *op)
+{
+	struct data_path *path = op->path;
+	op->rw_done = settled;
+	op->local_res = 0;
+	op->pending = 1; /* until all are started */
+	if (!op->inode && path->undurable) {
+		int rc = vs_dirty_tree(path->store);
+		path->undurable = rc < 0;
+		first_error(op, rc);
+	}
+	if (vs_whole_due(path->store) || path->pipeline->whole_now)
+		flush_whole(op);
+	if (op->inode)
+		flush_one(op, op->inode, op->datasync);
+	/* Also for a flush of one file. It takes the new names and sizes of all others to the disk,
+	 * which must not be there without their data. */
+	flush_list(op, false);
+	flush_list(op, true);
+	child_done(op);
+}
+
+void path_flush_inodes(struct path_op *op, void (*done)(struct path_op *op, int res))
+{
+	op->flushed = done;
+	begin(op);
+}
+
+int path_flush_result(const struct data_path *path, int res)
+{
+	return res >= 0 && path->disk_error ? -path->disk_error : res;
+}
+
+static void aside_done(struct path_op *op, int res)
+{
+	struct data_path *path = op->path;
+	path_aside_ends(path);
+	if (res < 0)
+		path_disk_failed(path, -res, "a flush");
+	path_op_free(op);
+	path_pump(path); /* what waited because of too many open files */
+}
+
+void path_flush_aside(void *ctx, struct vs_inode *inode)
+{
+	struct data_path *path = ctx;
+	struct path_op *op =
+	    path->closing || path->pipeline->asides >= ASIDE ? NULL : path_op_get(path);
+	if (!op)
+		return;
+	path_aside_begins(path);
+	op->rw_done = aside_done;
+	flush_one(op, inode, true);
+	/* Not started. Whoever wanted a descriptor must not find others at work here. */
+	if (op->pending == 0) {
+		path->pipeline->asides--;
+		path_op_free(op);
+	}
+}
+
+/* ---- for the core, and for a checkpoint ---- */
+
+static void flushed(struct path_op *op, int res)
+{
+	struct data_path *path = op->path;
+	void (*done)(void *ctx, int res) = op->flush_done;
+	void *ctx = op->ctx;
+	if (res < 0)
+		path_disk_failed(path, -res, "a flush");
+	path_op_free(op);
+	done(ctx, res < 0 ? res : 0);
+}
+
+void path_flush(struct data_path *path, void (*done)(void *ctx, int res), void *ctx)
+{
+	struct path_op *op = path->pipeline->core_flushes
+				 ? path_op_get(path)
+				 : path_op_init(path, &path->pipeline->core_flush);
+	if (!op) {
+		done(ctx, -ENOMEM);
+		return;
+	}
+	path->pipeline->core_flushes = true;
+	op->flush_done = done;
+	op->ctx = ctx;
+	if (path->owed > 0)
+		path_queue_push(&path->pipeline->held_flushes, op);
+	else
+		path_flush_inodes(op, flushed);
+}
+
+void path_flush_begin(struct data_path *path)
+{
+	struct path_op *next, *op = path->owed == 0 ? path->pipeline->held_flushes.head : NULL;
+	if (!op)
+		return;
+	path->pipeline->held_flushes.head = NULL;
+	path->pipeline->held_flushes.tail = &path->pipeline->held_flushes.head;
+	for (; op; op = next) {
+		next = op->queue_next;
+		path_flush_inodes(op, flushed);
+	}
+}

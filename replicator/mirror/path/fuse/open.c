@@ -1,0 +1,262 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Opening and closing files. In a live move the role follows these (core/move.c): QEMU closes most
+ * images at the source, and opens them again for writing at the destination. Others it has open for
+ * writing on both hosts all the time: raw ones and NVRAM, with Debian 13's libvirt. These are
+ * parked, and count as closed, and the first write to one waits for the role.
+ */
+#include "mirror/path/fuse/open.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "mirror/path/fuse/internal.h"
+#include "mirror/path/stream/frames.h"
+
+#define WAITING_MAX 4096
+
+/* A handle is its kind, and above that the life of the QEMU that has it. */
+enum { FH_UNCOUNTED, FH_WRITER, FH_QEMU, FH_KINDS = 4 };
+
+struct front_waiter {
+	struct front_waiter *next;
+	struct front_call call;
+	struct vp_buf *request; /* has the call's bytes */
+};
+
+/* ---- who asks -------------------------------------------------------------------------------- */
+
+static bool comes_from(fuse_req_t req, const char *program)
+{
+	char link[32], path[256];
+	snprintf(link, sizeof link, "/proc/%d/exe", (int)fuse_req_ctx(req)->pid);
+	ssize_t n = readlink(link, path, sizeof path - 1);
+	path[n > 0 ? n : 0] = '\0';
+	const char *slash = strrchr(path, '/');
+	return slash && strncmp(slash + 1, program, strlen(program)) == 0;
+}
+
+/* Not libvirtd: it opens each image for a lock, and does without if it is refused. */
+static bool comes_from_qemu(fuse_req_t req)
+{
+	return comes_from(req, "qemu-system-") || comes_from(req, "qemu-kvm");
+}
+
+static uint64_t qemus_handle(const struct front *front)
+{
+	return FH_QEMU + (uint64_t)front->life * FH_KINDS;
+}
+
+/* ---- writers --------------------------------------------------------------------------------- */
+
+bool front_is_writable(const struct data_path *path)
+{
+	return path->policy != PATH_READONLY && !path->move.shut;
+}
+
+bool front_has_writers(const struct data_path *path)
+{
+	const struct front *front = path->front;
+	return front->writers > 0 || (front->qemu_writers > 0 && !front->parked);
+}
+
+uint32_t front_changes(const struct data_path *path)
+{
+	return path->front->changes;
+}
+
+/* QEMU 10 asks swtpm for its state when the disks are closed, and swtpm writes it to a file for
+ * that. It goes along with the guest's memory. */
+void front_count_change(fuse_req_t req)
+{
+	struct data_path *path = front_path_of(req);
+	if (!path->move.under_way || front_has_writers(path) || !comes_from(req, "swtpm"))
+		path->front->changes++;
+}
+
+void front_set_move(struct data_path *path, struct path_move move)
+{
+	struct front *front = path->front;
+	bool ends = path->move.under_way && !move.under_way;
+	path->move = move;
+	if (ends && !front_is_writable(path)) {
+		/* A QEMU that is left here never writes again, even if the role returns (S12). */
+		front->life++;
+		front->qemu_writers = 0;
+	}
+	front->parked &= move.under_way;
+	if (!move.under_way && path->policy == PATH_READONLY)
+		front_forget_owners(front);
+}
+
+static void tell_if_closed(struct data_path *path, bool had_writers)
+{
+	if (had_writers && !front_has_writers(path) && path->move.under_way)
+		path->events.closed(path->events.ctx);
+}
+
+void front_park(struct data_path *path)
+{
+	bool had_writers = front_has_writers(path);
+	path->front->parked = true;
+	tell_if_closed(path, had_writers);
+}
+
+/* swtpm keeps its lock file open until it ends, which is after the move. It is idle from the moment
+ * when QEMU has fetched its state. */
+struct fuse_open_out front_open_out(fuse_req_t req, bool writes)
+{
+	return (struct fuse_open_out){
+	    .fh = !writes || comes_from(req, "swtpm") ? FH_UNCOUNTED
+		  : comes_from_qemu(req)	      ? qemus_handle(front_path_of(req)->front)
+						      : FH_WRITER,
+	    .open_flags = FOPEN_DIRECT_IO | FOPEN_PARALLEL_DIRECT_WRITES,
+	};
+}
+
+void front_opened(struct data_path *path, struct vs_inode *inode, const struct fuse_open_out *out)
+{
+	inode->opens++;
+	path->front->writers += out->fh == FH_WRITER;
+	path->front->qemu_writers += out->fh == qemus_handle(path->front);
+}
+
+static void open_file(fuse_req_t req, fuse_ino_t ino, bool writes)
+{
+	struct data_path *path = front_path_of(req);
+	struct vs_inode *inode = front_inode_of(req, ino);
+	int fd = writes ? vs_write_fd(inode) : vs_data_fd(inode);
+	if (fd < 0) {
+		fuse_reply_err(req, -fd);
+		return;
+	}
+	if (inode->opens == 0)
+		local_uncache(path, inode);
+	/* By hand: libfuse's own reply can't say that writes may run in parallel. */
+	const struct fuse_open_out out = front_open_out(req, writes);
+	if (fuse_reply_buf(req, (const char *)&out, sizeof out) == 0)
+		front_opened(path, inode, &out);
+}
+
+static void ll_release(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi)
+{
+	struct data_path *path = front_path_of(req);
+	struct vs_inode *inode = front_inode_of(req, ino);
+	bool had_writers = front_has_writers(path);
+	path->front->writers -= fi->fh == FH_WRITER;
+	path->front->qemu_writers -= fi->fh == qemus_handle(path->front);
+	if (inode->opens > 0)
+		inode->opens--;
+	if (inode->opens == 0) {
+		inode->reopens = false;
+		stream_note_times(path, inode);
+		vs_release_data(inode);
+	}
+	fuse_reply_err(req, 0);
+	tell_if_closed(path, had_writers);
+}
+
+/* ---- waiting for the role -------------------------------------------------------------------- */
+
+static bool lacks_role(const struct data_path *path)
+{
+	return path->move.under_way && !front_is_writable(path);
+}
+
+static void wait_for_role(const struct front_call *call)
+{
+	struct data_path *path = front_path_of(call->req);
+	struct front *front = path->front;
+	struct front_waiter *w = front->waiting < WAITING_MAX ? malloc(sizeof *w) : NULL;
+	if (!w) {
+		fuse_reply_err(call->req, EROFS);
+		return;
+	}
+	*w = (struct front_waiter){front->waiter, *call,
+				   call->bytes ? vp_ref(front->current) : NULL};
+	front->waiter = w;
+	if (front->waiting++ == 0)
+		path->events.open_waits(path->events.ctx);
+}
+
+void front_answer_opens(struct data_path *path, bool granted)
+{
+	struct front *front = path->front;
+	struct vp_buf *dispatched = front->current;
+	front->parked &= !granted;
+	for (struct front_waiter *w; (w = front->waiter); free(w)) {
+		front->waiter = w->next;
+		front->waiting--;
+		front->current = w->request;
+		if (granted && front_is_writable(path))
+			w->call.run(&w->call);
+		else
+			fuse_reply_err(w->call.req, EROFS);
+		if (w->request)
+			vp_put(w->request);
+	}
+	front->current = dispatched;
+}
+
+void front_change_through(uint64_t fh, const struct front_call *call)
+{
+	const struct data_path *path = front_path_of(call->req);
+	if (fh % FH_KINDS == FH_QEMU && fh != qemus_handle(path->front))
+		fuse_reply_err(call->req, EROFS);
+	else if (fh % FH_KINDS == FH_QEMU && lacks_role(path))
+		wait_for_role(call);
+	else
+		call->run(call);
+}
+
+static void open_to_write(const struct front_call *call)
+{
+	open_file(call->req, call->ino, true);
+}
+
+static void ll_open(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi)
+{
+	struct data_path *path = front_path_of(req);
+	struct vs_inode *inode = front_inode_of(req, ino);
+	bool writes = (fi->flags & O_ACCMODE) != O_RDONLY;
+	bool qemu = path->move.under_way && comes_from_qemu(req);
+	inode->reopens |= qemu && !writes;
+	if (!writes || front_is_writable(path)) {
+		path->front->parked &= !(qemu && writes);
+		open_file(req, ino, writes);
+	} else if (qemu && !inode->reopens) {
+		path->front->parked = true;
+		open_file(req, ino, true);
+	} else if (qemu || (lacks_role(path) && comes_from(req, "swtpm"))) {
+		wait_for_role(&(struct front_call){.run = open_to_write, .req = req, .ino = ino});
+	} else {
+		fuse_reply_err(req, EROFS);
+	}
+}
+
+static void create(const struct front_call *call)
+{
+	front_create_file(call->req, call->ino, call->bytes, (mode_t)call->mode);
+}
+
+static void ll_create(fuse_req_t req, fuse_ino_t parent, const char *name, mode_t mode,
+		      struct fuse_file_info *fi)
+{
+	const struct front_call call = {create, req, parent, .bytes = name, .mode = (int)mode};
+	(void)fi;
+	if (lacks_role(front_path_of(req)) && comes_from(req, "swtpm"))
+		wait_for_role(&call);
+	else
+		create(&call);
+}
+
+void front_open_ops(struct fuse_lowlevel_ops *ops)
+{
+	ops->open = ll_open;
+	ops->create = ll_create;
+	ops->release = ll_release;
+}

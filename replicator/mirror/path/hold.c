@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * When a guest's write is held: before it starts, and before it is answered. If the link is lost,
+ * the core sets the policy PATH_FROZEN, under which no write does either. The write stays in the
+ * stream's window meanwhile, and path_set_policy looks at each one again when the link is back or
+ * the core has decided. In mode async the policy stays PATH_PAIR at first, and lag.c holds writes
+ * at the bound. docs/internals/WRITE.md has the states.
+ */
+#include <string.h>
+
+#include "mirror/path/internal.h"
+#include "mirror/path/withhold.h"
+
+#define BACKLOG_MAX (16u << 20)
+/* Bytes: a guest that writes more than the link carries leaves it room. */
+#define AHEAD_OF_COPIES (2u << 20)
+
+void path_set_policy(struct data_path *path, enum path_policy policy)
+{
+	path->policy = policy;
+	if (policy != PATH_FROZEN)
+		path_finish_all(path);
+}
+
+/* ---- before it starts ---- */
+
+/* What waits in the link is in memory twice. In mode async, the lag has a bound of its own. */
+static bool link_is_full(const struct data_path *path)
+{
+	return path->connected && vl_backlog(path->link) > BACKLOG_MAX && !lag_is_on(path);
+}
+
+/* Nothing of the guest starts when frozen, nor in a pair without a stream (S1). */
+bool hold_may_start(const struct path_op *op)
+{
+	const struct data_path *path = op->path;
+	if (path_is_answered(op) || (path_is_content(op) && path_withholds(path)))
+		return true;
+	if (path->role == STREAM_STARTING)
+		return false; /* the tree comes first, and that waits for what runs */
+	if (path->policy != PATH_SOLO && !(path->policy == PATH_PAIR && path_stream_live(path)))
+		return false;
+	return !path_stream_live(path) ||
+	       (path_window_room(path, PATH_WINDOW_KEEP) && !link_is_full(path));
+}
+
+/* ---- before it is answered ---- */
+
+static bool is_unconfirmed(const struct path_op *op)
+{
+	return op->life.peer == PEER_SENT || op->life.peer == PEER_FAILED;
+}
+
+static bool needs_peer(const struct path_op *op)
+{
+	const struct data_path *path = op->path;
+	if (!is_unconfirmed(op) || path->role != STREAM_SOURCE)
+		return false;
+	return path->policy == PATH_PAIR || (path->connected && !path->broken);
+}
+
+/* Only the other host of the pair can't do it. Its trouble is not the guest's: this host goes on
+ * alone, and a resync brings the other one what it lacks. */
+static bool peer_falls_behind(struct path_op *op)
+{
+	struct data_path *path = op->path;
+	if (path->policy == PATH_SOLO && (op->frame == VF_WRITE || op->frame == VF_ZERO))
+		return false; /* it is repaired when it ends */
+	if (!(path->policy == PATH_PAIR || op->life.guest == GUEST_ANSWERED_EARLY) ||
+	    op->life.peer != PEER_CONFIRMED || op->local_res < 0 || op->peer_res >= 0)
+		return false;
+	path_take(op, WRITE_PEER_FAILS);
+	path_broken(path, "a write that succeeds here fails there: %s", strerror(-op->peer_res));
+	return true;
+}
+
+/*
+ * Mode semi: both hosts have it, the other one in memory. Modes async and flush: this one has it.
+ * And during a resync this one is alone, so nobody waits until the target has taken over the tree,
+ * or for the copies that were sent before.
+ */
+static bool counts_early(struct path_op *op, enum write_transition *how)
+{
+	const struct data_path *path = op->path;
+	const struct pipeline *pipeline = path->pipeline;
+	*how = WRITE_ANSWERED_IN_RESYNC;
+	if (path_withholds(path))
+		return pipeline->early < PATH_EARLY_MAX;
+	/* It was sent before the resync's last flush, so the target has it when the resync ends. */
+	if (path->policy == PATH_SOLO && path_is_content(op) && path->phase == RESYNC_COPY)
+		return pipeline->early < PATH_EARLY_MAX && pipeline->early_bytes < AHEAD_OF_COPIES;
+	if (op->local_res < 0 || path->policy != PATH_PAIR)
+		return false;
+	bool room = pipeline->early < PATH_EARLY_MAX && pipeline->early_bytes < PATH_EARLY_BYTES;
+	bool in_memory = op->life.owed == OWED_YES && room;
+	*how = in_memory ? WRITE_ANSWERED_SEMI : WRITE_ANSWERED_AHEAD;
+	return in_memory || lag_keeps(op);
+}
+
+bool hold_may_answer(struct path_op *op, enum write_transition *how)
+{
+	const struct data_path *path = op->path;
+	if (path->policy != PATH_PAIR && path->policy != PATH_SOLO)
+		return false;
+	if (needs_peer(op))
+		return counts_early(op, how);
+	if (peer_falls_behind(op))
+		return false;
+	if (path->policy == PATH_SOLO) {
+		*how = WRITE_ANSWERED_ALONE;
+		return true;
+	}
+	if (op->life.peer == PEER_LOST || is_unconfirmed(op))
+		return false; /* its stream ended; the next resync carries it over (S1) */
+	if (op->frame == VF_FLUSH && path->broken)
+		return false; /* the peer may have refused what was answered before it (S1F) */
+	bool both = op->life.peer == PEER_CONFIRMED || op->life.peer == PEER_RESYNCED;
+	*how = both ? WRITE_ANSWERED_BY_BOTH : WRITE_ANSWERED_UNSENT;
+	return true;
+}
+
+/* ---- before it ends ---- */
+
+/* If it was answered early, the peer may still fail to write it: until then it can be sent again.
+ */
+bool hold_may_end(struct path_op *op)
+{
+	const struct data_path *path = op->path;
+	if (op->life.guest != GUEST_ANSWERED_EARLY || path->role != STREAM_SOURCE ||
+	    path->policy == PATH_FAILED || path->policy == PATH_READONLY)
+		return true;
+	return !is_unconfirmed(op) && !peer_falls_behind(op);
+}

@@ -1,0 +1,354 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * What the target lacks: for want of space there, or because ours can't be read. One range a file,
+ * copied from ours each second, or now and then, until it worked. Bounded: further ranges of a file
+ * widen its one range, and a map says which grains of it have failed. During a resync a repair is a
+ * part of it: it sends only what differs, keeps to the limit, and counts as progress.
+ */
+#include <errno.h>
+#include <string.h>
+
+#include "mirror/path/resync/internal.h"
+#include "mirror/path/withhold.h"
+#include "mirror/store/map.h"
+
+/* A drive may try for seconds to read a bad sector, and everybody waits for it meanwhile. */
+#define UNREAD_AGAIN_NS 600000000000u
+#define RETRY_NS 1000000000u  /* between tries of what failed for lack of space */
+#define FAILED_RECORDS 65536u /* regions of 4 MiB; with more, everything counts as failed */
+#define RANGES_MOST 65536u    /* separate ranges of a stage: the guest waits meanwhile */
+
+static void arm(struct data_path *path);
+
+static bool can_repair(const struct data_path *path, const struct vs_inode *inode)
+{
+	bool source = path->role == STREAM_SOURCE || path->role == STREAM_STARTING;
+	return inode->id && source && !path->closing;
+}
+
+static void widen(struct data_path *path, struct vs_inode *inode, uint64_t start, uint64_t end,
+		  uint64_t after_ns)
+{
+	if (!inode->in_repair || inode->repair_after_ns < after_ns)
+		inode->repair_after_ns = after_ns;
+	if (inode->in_repair) {
+		inode->repair_start = start < inode->repair_start ? start : inode->repair_start;
+		inode->repair_end = end > inode->repair_end ? end : inode->repair_end;
+		return;
+	}
+	inode->in_repair = true;
+	path->repairs_due++;
+	inode->repair_start = start;
+	inode->repair_end = end;
+	inode->repair_next = path->resync->repairs.waiting;
+	path->resync->repairs.waiting = inode;
+	vs_keep(inode);
+	arm(path);
+}
+
+static void add(struct data_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length,
+		uint64_t after_ns)
+{
+	uint64_t start = offset & ~(uint64_t)(PATH_GRAIN - 1), end = offset + length;
+	if (!can_repair(path, inode))
+		return;
+	changes_differ(path, inode, start, end - start); /* if the stream ends before */
+	if (!path_repairing(path)) /* a map that began later would not know of all */
+		path->resync->repairs.failed = vs_map_new(0, 0, FAILED_RECORDS);
+	if (path->resync->repairs.failed)
+		vs_map_add_exact(path->resync->repairs.failed, inode->ino, start, end);
+	widen(path, inode, start, end, after_ns);
+}
+
+/* Narrows [*start, *end) to its first part that has failed. False: none has. */
+static bool first_failed(const struct data_path *path, const struct vs_inode *inode,
+			 uint64_t *start, uint64_t *end)
+{
+	uint64_t from = *start, to = *end;
+	if ((path->resync->repairs.failed &&
+	     !vs_map_next(path->resync->repairs.failed, inode->ino, *start, &from, &to)) ||
+	    from >= *end)
+		return false;
+	*start = from;
+	*end = to < *end ? to : *end;
+	return true;
+}
+
+bool repair_is_due(const struct data_path *path, const struct vs_inode *inode, uint64_t offset)
+{
+	return path_repairing(path) &&
+	       first_failed(path, inode, &offset, &(uint64_t){offset + PATH_BLOCK});
+}
+
+static void nothing_is_left(struct data_path *path)
+{
+	path->resync->repairs.unread_text[0] = 0;
+	vs_map_free(path->resync->repairs.failed);
+	path->resync->repairs.failed = NULL;
+}
+
+void repair_range(struct data_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length)
+{
+	add(path, inode, offset, length, 0);
+}
+
+/* One host has the bytes and the other may not: ours count. If both refused it as invalid or
+ * unsupported, neither has written anything. */
+void repair_if_unequal(struct path_op *op)
+{
+	bool data = op->frame == VF_WRITE || op->frame == VF_ZERO;
+	bool neither = op->local_res == op->peer_res &&
+		       (op->local_res == -EINVAL || op->local_res == -EOPNOTSUPP);
+	if (data && op->life.peer == PEER_CONFIRMED && !neither &&
+	    (op->local_res < 0 || op->peer_res < 0))
+		repair_range(op->path, op->inode, op->offset, op->length);
+}
+
+void repair_unread(struct data_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length,
+		   int res)
+{
+	bool alone = path->policy == PATH_SOLO || path_resyncing(path);
+	bool later = alone && !path_short(res);
+	path_read_failed(path, inode, offset, length, res, UNREAD_PEER_LACKS);
+	if (!alone && path_unreadable(res))
+		path_broken(path, "this host cannot read what the peer lacks");
+	add(path, inode, offset, length, later ? vt_boottime_ns() + UNREAD_AGAIN_NS : 0);
+	if (later)
+		path_describe_unread(path, inode, offset, length, res,
+				     path->resync->repairs.unread_text);
+}
+
+static struct vs_inode *take(struct data_path *path, struct vs_inode **list)
+{
+	struct vs_inode *inode = *list;
+	if (inode) {
+		*list = inode->repair_next;
+		inode->repair_next = NULL;
+		inode->in_repair = false;
+		path->repairs_due--;
+	}
+	return inode;
+}
+
+static void mark_all(struct data_path *path, const struct vs_inode *list)
+{
+	for (uint32_t ranges = 0; list; list = list->repair_next) {
+		for (uint64_t start = list->repair_start, end; start < list->repair_end;
+		     start = end) {
+			end = list->repair_end;
+			if (ranges++ >= RANGES_MOST || first_failed(path, list, &start, &end))
+				changes_differ(path, list, start, end - start);
+		}
+	}
+}
+
+void repair_mark_dirty(struct data_path *path)
+{
+	mark_all(path, path->resync->repairs.waiting);
+	mark_all(path, path->resync->repairs.round);
+}
+
+void repair_forget(struct data_path *path)
+{
+	nothing_is_left(path);
+	for (struct vs_inode *i = take(path, &path->resync->repairs.waiting); i;
+	     i = take(path, &path->resync->repairs.waiting))
+		vs_unkeep(i);
+	for (struct vs_inode *i = take(path, &path->resync->repairs.round); i;
+	     i = take(path, &path->resync->repairs.round))
+		vs_unkeep(i);
+	repair_step(path); /* one that waits for the limit ends */
+}
+
+/* A running repair: job->inode, [job->offset, job->length) is what is left. */
+static void next_piece(struct path_op *job);
+static void run_one(struct data_path *path);
+
+/*
+ * Whether it compares first, and gives up its round at a failure. In a resync a whole image may
+ * have failed, and all that is overwritten takes space in the older copy.
+ */
+static bool is_sparing(const struct data_path *path, const struct vs_inode *inode)
+{
+	return inode->repair_after_ns != 0 || path_resyncing(path);
+}
+
+/* What is left of it waits for the next round. It is dirty in the maps already. */
+static void put_off(const struct path_op *job)
+{
+	if (can_repair(job->path, job->inode))
+		widen(job->path, job->inode, job->offset, job->length, 0);
+}
+
+static void job_end(struct path_op *job)
+{
+	struct data_path *path = job->path;
+	if (job->gen == path->gen)
+		withheld_repaired(path, job->inode);
+	path_op_free(job);
+	run_one(path); /* the next of this round; what failed again is for the next round */
+	path->resync->repairs.running--;
+	path->repairs_due--;
+	if (path->resync->repairs.waiting || path->resync->repairs.round)
+		arm(path);
+	if (!path_repairing(path))
+		nothing_is_left(path);
+	path_check_drained(path);
+}
+
+static void piece_done(struct path_op *batch)
+{
+	struct path_op *job = batch->owner;
+	resync_repaired(batch);
+	path_op_free(batch);
+	next_piece(job);
+}
+
+static void next_piece(struct path_op *job)
+{
+	struct data_path *path = job->path;
+	uint64_t length = 0, end = job->length;
+	bool live = job->gen == path->gen && path->connected && !path->broken;
+	if (live && path_resyncing(path) && pace_holds(path)) {
+		path->resync->repairs.held = job;
+		return;
+	}
+	bool more = live && first_failed(path, job->inode, &job->offset, &end);
+	int plan = more ? batch_plan_next(job->inode, job->offset, end, &length) : PLAN_END;
+	struct path_op *batch = NULL;
+	if (plan < 0 && !path_short(plan)) {
+		repair_unread(path, job->inode, job->offset, job->length - job->offset, plan);
+		plan = PLAN_END;
+	}
+	if (plan > PLAN_END && job->inode->in_repair && is_sparing(path, job->inode)) {
+		/* It has just failed again: the rest waits as well. */
+		put_off(job);
+		plan = PLAN_END;
+	}
+	if (plan > PLAN_END)
+		batch = batch_new(path, job->inode, job->offset, length, piece_done);
+	if (!batch) {
+		if (plan != PLAN_END)
+			put_off(job);
+		job_end(job);
+		return;
+	}
+	batch->owner = job;
+	/* A file that grows meanwhile does so in the stream: what was its end is done with. */
+	job->offset += (length + PATH_GRAIN - 1) & ~(uint64_t)(PATH_GRAIN - 1);
+	/* Much of it may be on the target by now: compared, as far as there is room. */
+	batch->buf =
+	    batch_of(job)->compares && plan == PLAN_DATA ? vp_get(path->pool, false) : NULL;
+	if (plan == PLAN_HOLE) {
+		batch_hole(batch);
+	} else if (batch->buf) {
+		batch_hash(batch);
+	} else {
+		batch_of(batch)->need = BATCH_NEED_ALL;
+		batch_copy(batch);
+	}
+}
+
+void repair_step(struct data_path *path)
+{
+	struct path_op *job = path->resync->repairs.held;
+	path->resync->repairs.held = NULL;
+	if (job)
+		next_piece(job);
+}
+
+static void size_acked(struct path_op *job)
+{
+	if (path_no_space(job->peer_res))
+		put_off(job);
+	else if (job->peer_res < 0 && !path_is_lost(job))
+		path_broken(job->path, "the peer failed to set a size: %s",
+			    strerror(-job->peer_res));
+	job->seq = 0;
+	job->on_ack = NULL;
+	if (path_is_lost(job) || job->peer_res < 0)
+		job_end(job);
+	else
+		next_piece(job);
+}
+
+/* Nothing else runs: our size is what the stream up to here makes of the file. */
+static void size_start(struct path_op *job)
+{
+	struct stat st;
+	bool live = job->gen == job->path->gen && job->path->connected;
+	if (live && !path_window_room(job->path, 0)) {
+		put_off(job);
+	} else if (live && vs_stat(job->inode, &st) == 0 && st.st_nlink > 0) {
+		job->frame = VF_META;
+		job->meta = (struct mo_op){.kind = MO_SETATTR,
+					   .flags = MO_SET_SIZE,
+					   .file = job->inode->id,
+					   .size = (uint64_t)st.st_size};
+		job->on_ack = size_acked;
+		stream_emit(job);
+	}
+	path_unrange(job);
+	if (!job->seq)
+		job_end(job);
+}
+
+static void run_one(struct data_path *path)
+{
+	struct path_op *job = path->resync->repairs.round ? path_op_get(path) : NULL;
+	if (!job)
+		return;
+	struct vs_inode *inode = take(path, &path->resync->repairs.round);
+	job->inode = vs_ref(inode);
+	vs_unkeep(inode);
+	job->offset = inode->repair_start;
+	job->length = inode->repair_end;
+	batch_of(job)->compares = is_sparing(path, inode);
+	job->start = size_start;
+	path->resync->repairs.running++;
+	path->repairs_due++;
+	path_wait_all(job);
+}
+
+/* With all whose time has come. */
+static void begin_round(struct data_path *path)
+{
+	uint64_t now = vt_boottime_ns();
+	struct vs_inode *next, *inode = path->resync->repairs.waiting;
+	path->resync->repairs.waiting = NULL;
+	for (; inode; inode = next) {
+		next = inode->repair_next;
+		struct vs_inode **list = now < inode->repair_after_ns
+					     ? &path->resync->repairs.waiting
+					     : &path->resync->repairs.round;
+		inode->repair_next = *list;
+		*list = inode;
+	}
+}
+
+static void fire(struct vr_timer *t)
+{
+	struct data_path *path =
+	    ((struct resync *)((char *)t - offsetof(struct resync, repairs.timer)))->path;
+	if (!path->connected || path->broken || path->resync->repairs.running > 0 ||
+	    path_withholds(path)) {
+		if (path->resync->repairs.waiting || path->resync->repairs.round)
+			arm(path);
+		return;
+	}
+	if (!path->resync->repairs.round)
+		begin_round(path);
+	run_one(path);
+	if ((path->resync->repairs.waiting || path->resync->repairs.round) &&
+	    path->resync->repairs.running == 0)
+		arm(path);
+	path_pump(path);
+}
+
+static void arm(struct data_path *path)
+{
+	if (path->resync->repairs.timer.at_ns || path->closing)
+		return;
+	path->resync->repairs.timer.fire = fire;
+	vr_timer_arm(path->ring, &path->resync->repairs.timer, vt_boottime_ns() + RETRY_NS);
+}

@@ -1,0 +1,269 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The beginning of a resync at its source: names and attributes of the whole tree at one moment. */
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/xattr.h>
+
+#include "mirror/path/resync/internal.h"
+
+#define TREE_FRAME_MAX (1u << 20)
+#define TREE_FRAMES_MAX 1000u	   /* the link holds 1 GiB: some ten million names */
+#define TOO_LARGE_NS 600000000000u /* then a tree that did not fit is read again */
+#define PIECE_NS 1000000u	   /* guests write in between */
+
+/* Goes out when the whole tree has been read. */
+struct tree_frame {
+	struct tree_frame *next;
+	size_t len;
+	uint8_t payload[];
+};
+
+void tree_read_free(struct tree_read *tree)
+{
+	vs_walk_end(tree->walker);
+	free(tree->w.data);
+	while (tree->first) {
+		struct tree_frame *frame = tree->first;
+		tree->first = frame->next;
+		free(frame);
+	}
+	*tree = (struct tree_read){0};
+}
+
+static void plain_acked(struct path_op *op)
+{
+	struct data_path *path = op->path;
+	if (op->peer_res < 0 && !path_is_lost(op))
+		path_broken(path, "the peer can't take over the tree of files: %s",
+			    strerror(-op->peer_res));
+	path_op_free(op);
+}
+
+static int add_file(struct resync_source *source, struct vs_inode *inode, uint64_t data)
+{
+	if (source->files_len == source->files_cap) {
+		uint32_t cap = source->files_cap ? source->files_cap * 2 : 64;
+		struct resync_file *files = realloc(source->files, cap * sizeof *files);
+		if (!files)
+			return -ENOMEM;
+		source->files = files;
+		source->files_cap = cap;
+	}
+	vs_keep(inode);
+	source->files[source->files_len++] = (struct resync_file){.inode = inode, .data = data};
+	return 0;
+}
+
+/* Those that can't be read are not left out: the target would delete its own. */
+static int put_xattrs(struct vt_wbuf *w, struct mo_entry *e, struct vs_inode *inode)
+{
+	char path[VS_PROC_PATH], list[MO_VALUE_MAX];
+	uint8_t value[MO_VALUE_MAX];
+	vs_proc_path(inode, path);
+	ssize_t n = listxattr(path, list, sizeof list);
+	if (n < 0 && path_xattr_unread(errno))
+		return -errno;
+	e->xattr_count = 0;
+	for (ssize_t at = 0; at < n; at += (ssize_t)strlen(list + at) + 1)
+		if (getxattr(path, list + at, NULL, 0) >= 0)
+			e->xattr_count++;
+		else if (path_xattr_unread(errno))
+			return -errno;
+	mo_put_entry(w, e);
+	for (ssize_t at = 0; at < n; at += (ssize_t)strlen(list + at) + 1) {
+		ssize_t len = getxattr(path, list + at, value, sizeof value);
+		if (len < 0 && path_xattr_unread(errno))
+			return -errno;
+		if (len < 0)
+			continue;
+		struct mo_xattr x = {.name = list + at, .value = value, .len = (uint32_t)len};
+		mo_put_xattr(w, &x);
+	}
+	return 0;
+}
+
+static int put_entry(struct vt_wbuf *w, struct vs_inode *parent, const char *name,
+		     struct vs_inode *inode, const struct stat *st, bool link)
+{
+	char target[MO_TARGET_MAX + 1] = "";
+	if (S_ISLNK(st->st_mode)) {
+		ssize_t n = readlinkat(vs_fd(inode), "", target, sizeof target);
+		if (n < 0 || (size_t)n == sizeof target)
+			return n < 0 ? -errno : -ENAMETOOLONG;
+		target[n] = 0;
+	}
+	struct mo_entry e = {
+	    .file = inode->id,
+	    .parent = parent ? parent->id : 0,
+	    .link = link,
+	    .mode = st->st_mode & (S_IFMT | 07777),
+	    .uid = st->st_uid,
+	    .gid = st->st_gid,
+	    .size = S_ISREG(st->st_mode) ? (uint64_t)st->st_size : 0,
+	    .atime = {.sec = st->st_atim.tv_sec, .nsec = (uint32_t)st->st_atim.tv_nsec},
+	    .mtime = {.sec = st->st_mtim.tv_sec, .nsec = (uint32_t)st->st_mtim.tv_nsec},
+	    .name = name,
+	    .target = target,
+	};
+	return put_xattrs(w, &e, inode);
+}
+
+static int end_frame(struct tree_read *tree)
+{
+	if (tree->w.len == 0)
+		return 0;
+	struct tree_frame *frame =
+	    ++tree->frames > TREE_FRAMES_MAX ? NULL : malloc(sizeof *frame + tree->w.len);
+	if (!frame)
+		return tree->frames > TREE_FRAMES_MAX ? -E2BIG : -ENOMEM;
+	frame->next = NULL;
+	frame->len = tree->w.len;
+	memcpy(frame->payload, tree->w.data, tree->w.len);
+	*tree->last = frame;
+	tree->last = &frame->next;
+	vt_wbuf_init(&tree->w, tree->w.data, tree->w.cap);
+	return 0;
+}
+
+static int visit(void *ctx, struct vs_inode *parent, const char *name, struct vs_inode *inode,
+		 const struct stat *st)
+{
+	struct data_path *path = ctx;
+	struct tree_read *tree = &path->resync->source->tree;
+	bool link = inode->id != 0;
+	if (!link) {
+		vs_set_id(inode, path->next_id++);
+		inode->timed = false;
+	}
+	size_t before = tree->w.len;
+	int rc = put_entry(&tree->w, parent, name, inode, st, link);
+	if (rc >= 0 && tree->w.failed && before > 0) { /* full: it begins the next one */
+		tree->w.failed = false;
+		tree->w.len = before;
+		rc = end_frame(tree);
+		if (rc >= 0)
+			rc = put_entry(&tree->w, parent, name, inode, st, link);
+	}
+	if (rc >= 0 && tree->w.failed)
+		rc = -E2BIG;
+	if (rc < 0 || link || !S_ISREG(st->st_mode))
+		return rc;
+	uint64_t data = (uint64_t)st->st_blocks * 512, size = (uint64_t)st->st_size;
+	data = data < size ? data : size;
+	if (!path->resync->source->by_map)
+		path->resync->total_bytes += data; /* else it is less, and not known yet */
+	return add_file(path->resync->source, inode, data);
+}
+
+static int tree_begin(struct data_path *path)
+{
+	struct vs_inode *root = vs_root(path->store);
+	struct stat st;
+	path->resync->source = calloc(1, sizeof *path->resync->source);
+	if (!path->resync->source)
+		return -ENOMEM;
+	path->phase = RESYNC_TREE;
+	path->first_new = UINT64_MAX;
+	uint8_t *mem = malloc(TREE_FRAME_MAX);
+	if (!mem)
+		return -ENOMEM;
+	path->resync->source->by_map = path->resync->by_map && changes_map(path);
+	struct tree_read *tree = &path->resync->source->tree;
+	vt_wbuf_init(&tree->w, mem, TREE_FRAME_MAX);
+	tree->last = &tree->first;
+	int rc = vs_stat(root, &st);
+	if (rc >= 0)
+		rc = visit(path, NULL, "", root, &st);
+	return rc < 0 ? rc : vs_walk_begin(&tree->walker, path->store, visit, path);
+}
+
+/* The target has said what is dirty there before this. */
+static void end_acked(struct path_op *op)
+{
+	struct data_path *path = op->path;
+	bool good = op->gen == path->gen && !path_is_lost(op) && op->peer_res >= 0;
+	plain_acked(op);
+	if (good && path->phase == RESYNC_TAKING_OVER)
+		withheld_no_more(path);
+}
+
+static int send_tree(struct data_path *path)
+{
+	struct tree_read *tree = &path->resync->source->tree;
+	int rc = end_frame(tree);
+	if (rc >= 0)
+		rc = renamed_send(path);
+	while (tree->first && rc >= 0) {
+		struct tree_frame *f = tree->first;
+		rc = stream_emit_plain(path, VF_TREE, 0, f->payload, f->len, plain_acked);
+		tree->first = f->next;
+		free(f); /* the link has it now */
+	}
+	if (rc < 0)
+		return rc;
+	return stream_emit_plain(path, VF_TREE_END,
+				 path->resync->source->by_map ? activity_log_note(path) : 0, NULL,
+				 0, end_acked);
+}
+
+/* The stream begins; guests go on. rc: what became of reading the tree. */
+static void tree_read(struct data_path *path, int rc)
+{
+	stream_flows(path);
+	if (rc >= 0)
+		rc = send_tree(path);
+	if (rc == -E2BIG) {
+		path->resync->too_large_ns =
+		    path->resync->too_large_ns ? path->resync->too_large_ns : vt_boottime_ns();
+		path_broken(path, "too many files: their names and attributes take more than 1 GB. "
+				  "Pack or delete some; they are counted every 10 minutes");
+		return;
+	}
+	if (rc < 0) {
+		path_broken(path, "can't read the tree of the store: %s", strerror(-rc));
+		return;
+	}
+	tree_read_free(&path->resync->source->tree);
+	path->first_new = path->next_id;
+	path->phase = RESYNC_TAKING_OVER;
+	path_pump(path);
+}
+
+static bool link_lost(struct data_path *path)
+{
+	if (vl_is_up(path->link))
+		return false;
+	stream_call_off(path);
+	resync_forget(path);
+	path_pump(path);
+	return true;
+}
+
+void tree_read_step(struct data_path *path)
+{
+	if (path->role != STREAM_STARTING || link_lost(path))
+		return;
+	int rc = vs_walk_on(path->resync->source->tree.walker, vt_boottime_ns() + PIECE_NS);
+	if (rc > 0)
+		vr_again(path->ring); /* the idle hook goes on */
+	else
+		tree_read(path, rc);
+}
+
+void resync_try_tree(struct data_path *path)
+{
+	if (path->role != STREAM_STARTING || path->running > 0 || path->resync->source ||
+	    link_lost(path))
+		return;
+	path->resync->total_bytes = path->resync->done_bytes = path->resync->sent_bytes = 0;
+	if (path->resync->too_large_ns &&
+	    vt_boottime_ns() - path->resync->too_large_ns > TOO_LARGE_NS)
+		path->resync->too_large_ns = 0;
+	int rc = path->resync->too_large_ns ? -E2BIG
+					    : tree_begin(path); /* guests would wait for nothing */
+	if (rc < 0)
+		tree_read(path, rc);
+	else
+		vr_again(path->ring);
+}

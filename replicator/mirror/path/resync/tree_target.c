@@ -1,0 +1,526 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The target of a resync takes over the source's tree of names and attributes. Content comes after
+ * it, as VF_COPY and VF_ZERO (need.c says which is needed).
+ */
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/xattr.h>
+#include <unistd.h>
+
+#include "base/data/hash.h"
+#include "mirror/path/resync/internal.h"
+#include "mirror/store/map.h"
+
+#define NAMED_BITS 20 /* 8 MiB during a resync: chains stay short with millions of names */
+
+struct named {
+	struct vt_hash_link link;
+	uint64_t parent_ino;
+	char name[];
+};
+
+/* Names lie in large pieces of memory: a million of them are freed at once. */
+#define NAMES_BLOCK (1u << 20)
+struct block {
+	struct block *next;
+	size_t used;
+	_Alignas(struct named) uint8_t mem[];
+};
+
+struct dir_times {
+	struct vs_inode *dir; /* kept */
+	struct mo_time atime, mtime;
+};
+
+/* A name that the source does not have. */
+struct extra {
+	struct extra *next;
+	struct vs_inode *parent; /* kept */
+	char name[];
+};
+
+/* A large file that is to become shorter: once the tree is there, for it may take seconds. */
+struct cut {
+	struct cut *next;
+	struct vs_inode *inode; /* kept */
+	struct mo_op op;
+	bool at_once; /* its tail can't be freed before */
+};
+
+struct tree {
+	struct cut *cuts;
+	struct vs_walker *walker; /* looks for them */
+	struct extra *extras;	  /* what is in a directory before the directory */
+	uint32_t dirs_len, dirs_cap;
+	struct dir_times *dirs;
+	struct block *blocks;
+	struct vt_hash named;
+};
+
+static void free_extra(struct tree *t)
+{
+	struct extra *x = t->extras;
+	t->extras = x->next;
+	vs_unkeep(x->parent);
+	free(x);
+}
+
+static void free_cut(struct tree *t)
+{
+	struct cut *c = t->cuts;
+	t->cuts = c->next;
+	vs_unkeep(c->inode);
+	free(c);
+}
+
+static struct tree *new_tree(void)
+{
+	struct tree *t = calloc(1, sizeof *t);
+	if (!t || vt_hash_init(&t->named, NAMED_BITS, NULL) == 0)
+		return t;
+	free(t);
+	return NULL;
+}
+
+void tree_target_free(struct data_path *path)
+{
+	struct tree *t = path->resync->tree;
+	path->resync->tree = NULL;
+	if (!t)
+		return;
+	vs_walk_end(t->walker);
+	while (t->extras)
+		free_extra(t);
+	while (t->cuts)
+		free_cut(t);
+	for (uint32_t i = 0; i < t->dirs_len; i++)
+		vs_unkeep(t->dirs[i].dir);
+	free(t->dirs);
+	vt_hash_free(&t->named);
+	while (t->blocks) {
+		struct block *b = t->blocks;
+		t->blocks = b->next;
+		free(b);
+	}
+	free(t);
+}
+
+static bool is_named(struct tree *t, uint64_t parent_ino, const char *name)
+{
+	VT_HASH_EACH (struct named, n, link, &t->named, vt_hash_with_text(parent_ino, name))
+		if (n->parent_ino == parent_ino && strcmp(n->name, name) == 0)
+			return true;
+	return false;
+}
+
+static struct named *new_named(struct tree *t, size_t name_len)
+{
+	const size_t align = _Alignof(struct named);
+	size_t size = (sizeof(struct named) + name_len + align - 1) / align * align;
+	struct block *b = t->blocks;
+	if (!b || b->used + size > NAMES_BLOCK) {
+		b = malloc(sizeof *b + NAMES_BLOCK);
+		if (!b)
+			return NULL;
+		b->next = t->blocks;
+		b->used = 0;
+		t->blocks = b;
+	}
+	b->used += size;
+	return (struct named *)(void *)(b->mem + b->used - size);
+}
+
+static int add_named(struct tree *t, uint64_t parent_ino, const char *name)
+{
+	size_t len = strlen(name) + 1;
+	struct named *n = new_named(t, len);
+	if (!n)
+		return -ENOMEM;
+	n->parent_ino = parent_ino;
+	memcpy(n->name, name, len);
+	vt_hash_add(&t->named, &n->link, vt_hash_with_text(parent_ino, name));
+	return 0;
+}
+
+static int remember_times(struct tree *t, struct vs_inode *dir, const struct mo_entry *e)
+{
+	if (t->dirs_len == t->dirs_cap) {
+		uint32_t cap = t->dirs_cap ? t->dirs_cap * 2 : 16;
+		struct dir_times *dirs = realloc(t->dirs, cap * sizeof *dirs);
+		if (!dirs)
+			return -ENOMEM;
+		t->dirs = dirs;
+		t->dirs_cap = cap;
+	}
+	vs_keep(dir);
+	t->dirs[t->dirs_len++] =
+	    (struct dir_times){.dir = dir, .atime = e->atime, .mtime = e->mtime};
+	return 0;
+}
+
+/* ---- attributes ---- */
+
+/* What a file system or kernel won't have isn't worth failing a whole resync. */
+static bool xattr_tolerable(int err)
+{
+	return err == ENODATA || err == EOPNOTSUPP || err == EPERM;
+}
+
+static int set_xattrs(const char *path, const struct mo_entry *e)
+{
+	uint8_t have[MO_VALUE_MAX];
+	struct mo_xattr x;
+	struct vt_rbuf r;
+	vt_rbuf_init(&r, e->xattrs, e->xattrs_len);
+	for (uint32_t i = 0; i < e->xattr_count; i++) {
+		if (mo_next_xattr(&x, &r) < 0)
+			return -EBADMSG;
+		ssize_t n = getxattr(path, x.name, have, sizeof have);
+		if (n == (ssize_t)x.len && memcmp(have, x.value, x.len) == 0)
+			continue;
+		if (setxattr(path, x.name, x.value, x.len, 0) < 0 && !xattr_tolerable(errno))
+			return -errno;
+	}
+	return 0;
+}
+
+static bool has_xattr(const struct mo_entry *e, const char *name)
+{
+	struct mo_xattr x;
+	struct vt_rbuf r;
+	vt_rbuf_init(&r, e->xattrs, e->xattrs_len);
+	for (uint32_t i = 0; i < e->xattr_count; i++)
+		if (mo_next_xattr(&x, &r) == 0 && strcmp(x.name, name) == 0)
+			return true;
+	return false;
+}
+
+static int take_xattrs(struct vs_inode *inode, const struct mo_entry *e)
+{
+	char path[VS_PROC_PATH], list[MO_VALUE_MAX];
+	vs_proc_path(inode, path);
+	ssize_t n = listxattr(path, list, sizeof list);
+	if (n < 0 && errno != EOPNOTSUPP)
+		return -errno;
+	for (ssize_t at = 0; at < n; at += (ssize_t)strlen(list + at) + 1)
+		if (!has_xattr(e, list + at) && removexattr(path, list + at) < 0 &&
+		    !xattr_tolerable(errno))
+			return -errno;
+	return set_xattrs(path, e);
+}
+
+static int cut_later(struct tree *t, struct vs_inode *inode, const struct mo_op *op)
+{
+	struct cut *c = calloc(1, sizeof *c);
+	if (!c)
+		return -ENOMEM;
+	vs_keep(inode);
+	c->inode = inode;
+	c->op = *op;
+	c->op.flags = MO_SET_SIZE | MO_SET_ATIME | MO_SET_MTIME;
+	c->next = t->cuts;
+	t->cuts = c;
+	return 0;
+}
+
+static int take_attributes(struct data_path *path, struct vs_inode *inode, const struct mo_entry *e)
+{
+	uint64_t offset, length;
+	struct vs_inode *made;
+	struct stat st;
+	int rc = vs_stat(inode, &st);
+	if (rc < 0)
+		return rc;
+	struct mo_op op = {.kind = MO_SETATTR,
+			   .flags = MO_SET_ATIME | MO_SET_MTIME,
+			   .mode = e->mode & 07777,
+			   .uid = e->uid,
+			   .gid = e->gid,
+			   .size = e->size,
+			   .atime = e->atime,
+			   .mtime = e->mtime};
+	bool owner = st.st_uid != e->uid || st.st_gid != e->gid;
+	if (owner)
+		op.flags |= MO_SET_UID | MO_SET_GID;
+	if (!S_ISLNK(e->mode) && (owner || (st.st_mode & 07777) != op.mode))
+		op.flags |= MO_SET_MODE;
+	if (S_ISREG(e->mode) && (uint64_t)st.st_size != e->size)
+		op.flags |= MO_SET_SIZE;
+	/* It was made just now. Or a power cut has left a new file that nobody had marked dirty
+	 * yet: it was empty, and the other host may have an older file's data under this name. */
+	if (S_ISREG(e->mode) && (uint64_t)st.st_size < e->size)
+		changes_differ(path, inode, (uint64_t)st.st_size,
+			       VS_MAP_TO_END - (uint64_t)st.st_size);
+	if (vs_is_protected(inode)) {
+		/* chattr +i: a base image that is the same on both hosts stays protected */
+		bool same = st.st_mtim.tv_sec == e->mtime.sec &&
+			    (uint32_t)st.st_mtim.tv_nsec == e->mtime.nsec;
+		if (S_ISREG(e->mode) && same && op.flags == (MO_SET_ATIME | MO_SET_MTIME))
+			return 0;
+		vs_unprotect(inode);
+	}
+	rc = take_xattrs(inode, e);
+	if (rc >= 0 && op.flags & MO_SET_SIZE &&
+	    local_tail_next(inode, e->size, &offset, &length)) {
+		rc = cut_later(path->resync->tree, inode, &op);
+		op.flags &= ~(uint32_t)MO_SET_SIZE;
+	}
+	return rc < 0 ? rc : vs_exec(path->store, &op, NULL, NULL, inode, &made);
+}
+
+/* ---- names ---- */
+
+static bool same_target(struct vs_inode *inode, const char *target)
+{
+	char have[MO_TARGET_MAX + 1];
+	ssize_t n = readlinkat(vs_fd(inode), "", have, sizeof have);
+	return n >= 0 && (size_t)n == strlen(target) && memcmp(have, target, (size_t)n) == 0;
+}
+
+/* Whether what is here under the name can become the entry's file. */
+static bool usable(struct vs_inode *have, const struct mo_entry *e)
+{
+	if (e->link)
+		return have->id == e->file;
+	if ((have->mode & S_IFMT) != (e->mode & S_IFMT) || have->id != 0)
+		return false;
+	return !S_ISLNK(e->mode) || same_target(have, e->target);
+}
+
+static int make_entry(struct data_path *path, struct vs_inode *parent, const struct mo_entry *e,
+		      struct vs_inode **out)
+{
+	struct vs_inode *file = NULL;
+	struct mo_op op = {.kind = e->link ? MO_LINK : MO_CREATE,
+			   .name = e->name,
+			   .target = e->target,
+			   .mode = e->mode,
+			   .uid = e->uid,
+			   .gid = e->gid};
+	if (e->link) {
+		file = vs_by_id(path->store, e->file);
+		if (!file)
+			return -ESTALE;
+	}
+	return vs_exec(path->store, &op, parent, NULL, file, out);
+}
+
+/*
+ * What can't become the entry's file loses its name. A directory, however much is in it, only gets
+ * another one, which the source does not have: the end of the tree removes it in pieces.
+ */
+static int make_way(struct data_path *path, struct vs_inode *parent, const char *name,
+		    struct vs_inode *have)
+{
+	char aside[40];
+	struct vs_inode *made;
+	struct mo_op op = {.kind = MO_RENAME,
+			   .name = name,
+			   .name2 = aside,
+			   .flags = RENAME_NOREPLACE};
+	snprintf(aside, sizeof aside, ".vmtwin-old-%llu", (unsigned long long)have->ino);
+	if (S_ISDIR(have->mode) && vs_exec(path->store, &op, parent, parent, NULL, &made) >= 0)
+		return 0;
+	return vs_remove_tree(path->store, parent, name);
+}
+
+static int find_or_make(struct data_path *path, struct vs_inode *parent, const struct mo_entry *e,
+			struct vs_inode **out)
+{
+	struct stat st;
+	int rc = vs_lookup(path->store, parent, e->name, out, &st);
+	if (rc == 0 && usable(*out, e))
+		return 0;
+	if (rc == 0) {
+		rc = make_way(path, parent, e->name, *out);
+		vs_unref(*out);
+	}
+	if (rc < 0 && rc != -ENOENT)
+		return rc;
+	return make_entry(path, parent, e, out);
+}
+
+static int apply_entry(struct data_path *path, const struct mo_entry *e)
+{
+	struct vs_inode *inode, *parent;
+	int rc = 0;
+	if (e->parent == 0) {
+		inode = vs_ref(vs_root(path->store));
+	} else {
+		parent = vs_by_id(path->store, e->parent);
+		if (!parent || !S_ISDIR(parent->mode))
+			return -ESTALE;
+		rc = add_named(path->resync->tree, parent->ino, e->name);
+		if (rc >= 0)
+			rc = find_or_make(path, parent, e, &inode);
+		if (rc < 0)
+			return rc;
+	}
+	if (!e->link) {
+		vs_set_id(inode, e->file);
+		if (e->file >= path->next_id)
+			path->next_id = e->file + 1;
+		rc = take_attributes(path, inode, e);
+	}
+	if (rc >= 0 && S_ISDIR(e->mode))
+		rc = remember_times(path->resync->tree, inode, e);
+	vs_unref(inode);
+	return rc;
+}
+
+/* op->rw_pos: how much of the frame has been applied. */
+static int tree_entries(struct path_op *op, uint64_t until_ns)
+{
+	struct data_path *path = op->path;
+	struct vt_rbuf r;
+	struct mo_entry e;
+	if (!path->resync->tree)
+		path->resync->tree = new_tree();
+	if (!path->resync->tree)
+		return -ENOMEM;
+	vt_rbuf_init(&r, op->payload + op->rw_pos, op->length - op->rw_pos);
+	while (vt_rbuf_left(&r) > 0) {
+		int rc = mo_get_entry(&e, &r);
+		if (rc >= 0)
+			rc = apply_entry(path, &e);
+		if (rc < 0)
+			return rc;
+		if (vt_boottime_ns() >= until_ns)
+			break;
+	}
+	op->rw_pos += r.pos;
+	return op->rw_pos < op->length;
+}
+
+/* ---- the end: what the tree does not have is removed ---- */
+
+/* Collected first: removing below the walker's feet confuses it. */
+static int collect(void *ctx, struct vs_inode *parent, const char *name, struct vs_inode *inode,
+		   const struct stat *st)
+{
+	struct tree *t = ctx;
+	(void)inode;
+	(void)st;
+	if (is_named(t, parent->ino, name))
+		return 0;
+	size_t len = strlen(name) + 1;
+	struct extra *x = malloc(sizeof *x + len);
+	if (!x)
+		return -ENOMEM;
+	vs_keep(parent);
+	x->parent = parent;
+	memcpy(x->name, name, len);
+	x->next = t->extras;
+	t->extras = x;
+	return 0;
+}
+
+static int set_times(struct vs_store *s, const struct dir_times *d)
+{
+	struct vs_inode *made;
+	struct mo_op op = {.kind = MO_SETATTR,
+			   .flags = MO_SET_ATIME | MO_SET_MTIME,
+			   .atime = d->atime,
+			   .mtime = d->mtime};
+	return vs_exec(s, &op, NULL, NULL, d->dir, &made);
+}
+
+static void tail_freed(struct path_op *op, int res)
+{
+	struct data_path *path = op->path;
+	path->resync->cutting = false;
+	vs_dirty(op->inode, VS_DATA);
+	if (res < 0 && op->gen == path->gen)
+		path->resync->tree->cuts->at_once = true;
+	path_op_free(op);
+	vr_again(path->ring);
+}
+
+/* 0: all are as long as they should be; 1: it goes on later. */
+static int cut_files(struct data_path *path)
+{
+	struct tree *t = path->resync->tree;
+	struct cut *c = t->cuts;
+	struct vs_inode *made;
+	uint64_t offset, length;
+	if (!c)
+		return 0;
+	bool due = !c->at_once && local_tail_next(c->inode, c->op.size, &offset, &length);
+	struct path_op *op = due ? path_op_get(path) : NULL;
+	if (op) {
+		op->inode = vs_ref(c->inode);
+		op->offset = offset;
+		op->length = length;
+		op->zero_mode = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE;
+		path->resync->cutting = true;
+		local_zero(op, tail_freed);
+		return 1;
+	}
+	int rc = vs_exec(path->store, &c->op, NULL, NULL, c->inode, &made);
+	free_cut(t);
+	return rc < 0 ? rc : 1;
+}
+
+static int tree_end(struct data_path *path, uint64_t until_ns)
+{
+	struct tree *t = path->resync->tree;
+	if (!t)
+		return -EPROTO;
+	int rc = cut_files(path);
+	if (rc > 0)
+		return rc;
+	if (rc == 0 && !t->walker)
+		rc = vs_walk_begin(&t->walker, path->store, collect, t);
+	if (rc >= 0)
+		rc = vs_walk_on(t->walker, until_ns);
+	while (rc == 0 && t->extras && vt_boottime_ns() < until_ns) {
+		rc = vs_remove_tree(path->store, t->extras->parent, t->extras->name);
+		free_extra(t);
+	}
+	/* Only now: removing changes them. */
+	while (rc == 0 && !t->extras && t->dirs_len > 0 && vt_boottime_ns() < until_ns) {
+		const struct dir_times *d = &t->dirs[--t->dirs_len];
+		rc = set_times(path->store, d);
+		vs_unkeep(d->dir);
+	}
+	if (rc == 0 && (t->extras || t->dirs_len > 0))
+		return 1;
+	if (rc == 0)
+		path->undurable = false; /* each file that is left had its attributes set, and is
+					    flushed for that */
+	if (rc <= 0)
+		tree_target_free(path);
+	return rc;
+}
+
+/* ---- in pieces: a tree of many files takes longer than the other host may hear nothing of us
+ * ---- */
+
+void tree_target_step(struct data_path *path)
+{
+	struct path_op *op = path->resync->tree_op;
+	/* Also if its stream has ended: the next one must not meet it. */
+	if (!op || path->resync->cutting)
+		return;
+	uint64_t until_ns = vt_boottime_ns() + PATH_PIECE_NS;
+	int rc = 0; /* if its stream has ended */
+	if (op->gen == path->gen && op->frame == VF_TREE && op->offset == VF_RENAMES)
+		rc = renamed_repeat(op, until_ns);
+	else if (op->gen == path->gen)
+		rc = op->frame == VF_TREE ? tree_entries(op, until_ns) : tree_end(path, until_ns);
+	if (rc > 0) {
+		vr_again(path->ring); /* the idle hook goes on */
+		return;
+	}
+	if (rc == 0 && op->gen == path->gen && op->frame == VF_TREE_END &&
+	    op->offset & VF_ASKS_NAMED)
+		scope_send(path, op->offset);
+	if (rc < 0) /* what was not reached would be deleted at the tree's end */
+		stream_apply_halt(op);
+	path->resync->tree_op = NULL;
+	stream_apply_done(op, rc);
+}

@@ -1,0 +1,452 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Comparing content, a range at a time. A first look takes no heed of writes in flight. Grains that
+ * differ then are looked at again, one by one, while the source holds them: what was written before
+ * is in the stream before the question, and what comes later waits. Only that counts.
+ */
+#include "mirror/path/changes/marks.h"
+#include "mirror/path/heal/heal.h"
+#include "mirror/path/verify/internal.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include <xxhash.h>
+
+static bool look(struct verify_job *job);
+static bool look_again(struct verify_job *job);
+static bool look_at_hole(struct verify_job *job);
+
+static uint64_t all_grains(const struct verify_data *d)
+{
+	return (1ull << ((d->length + PATH_GRAIN - 1) / PATH_GRAIN)) - 1;
+}
+
+/* ---- which range ---- */
+
+bool verify_data_take(struct verify_job *job)
+{
+	struct verify_data *d = (struct verify_data *)job;
+	struct verify *v = job->v;
+	uint64_t length = 0;
+	if (v->at == v->files_len) {
+		job->next = NULL;
+		return true;
+	}
+	struct vs_inode *inode = v->files[v->at];
+	int plan = batch_plan_next(inode, v->pos, UINT64_MAX, &length);
+	if (path_short(plan))
+		return false;
+	if (plan <= PLAN_END) {
+		struct verify_finding *f =
+		    plan < 0 ? verify_found(v, FINDING_UNREAD, verify_name(v, inode, "")) : NULL;
+		if (f)
+			f->error = plan;
+		v->at++;
+		v->pos = 0;
+		return true;
+	}
+	d->inode = inode;
+	d->offset = v->pos;
+	d->length = length;
+	d->end = v->pos + length;
+	v->pos = (d->end + PATH_GRAIN - 1) & ~(uint64_t)(PATH_GRAIN - 1);
+	job->next = plan == PLAN_HOLE ? look_at_hole : look;
+	return true;
+}
+
+/* The range up to here is done: the rest of a hole, or another range. */
+static void advance(struct verify_data *d, uint64_t to)
+{
+	d->job.v->done += to - d->offset;
+	d->offset = to;
+	verify_go_on(&d->job, d->offset < d->end ? look_at_hole : verify_data_take);
+}
+
+static void hole_answered(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
+{
+	struct verify_data *d = (struct verify_data *)job;
+	uint64_t data = m->error ? d->offset : m->value & ~(uint64_t)(PATH_GRAIN - 1);
+	(void)payload;
+	if (data >= d->end) {
+		advance(d, d->end);
+		return;
+	}
+	if (data > d->offset) {
+		job->v->done += data - d->offset;
+		d->offset = data;
+	}
+	d->length = d->end - d->offset < PATH_BATCH ? d->end - d->offset : PATH_BATCH;
+	verify_go_on(job, look);
+}
+
+static bool look_at_hole(struct verify_job *job)
+{
+	struct verify_data *d = (struct verify_data *)job;
+	struct vy_msg question = {.value = d->end - d->offset};
+	verify_ask(job, d->inode, d->offset, &question, VY_HOLE, hole_answered);
+	return job->busy;
+}
+
+/* ---- the first look ---- */
+
+static void look_answered(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
+{
+	struct verify_data *d = (struct verify_data *)job;
+	(void)payload;
+	verify_rest(job->v, d->began_ns);
+	d->need = m->error ? all_grains(d) : m->value & all_grains(d);
+	verify_go_on(job, look_again);
+}
+
+static void look_read(struct path_op *op, int res)
+{
+	struct verify_data *d = (struct verify_data *)verify_job_of(op);
+	uint8_t hashes[PATH_BATCH_GRAINS * PATH_HASH_SIZE];
+	uint32_t len = 0;
+	if (res >= 0) {
+		memset(op->buf->mem + res, 0, PATH_BATCH - (size_t)res);
+		for (uint64_t at = 0; at < d->length; at += PATH_GRAIN, len += PATH_HASH_SIZE)
+			batch_grain_hash(op->buf->mem + at, hashes + len);
+	}
+	verify_op_end(op);
+	if (!verify_runs(&d->job))
+		return;
+	if (res < 0) { /* which of them? */
+		d->need = all_grains(d);
+		verify_go_on(&d->job, look_again);
+		return;
+	}
+	struct vy_msg question = {.rest = hashes, .rest_len = len};
+	verify_ask(&d->job, d->inode, d->offset, &question, VY_GRAINS, look_answered);
+}
+
+static struct path_op *op_with_buffer(struct verify_data *d, uint64_t offset, uint64_t length)
+{
+	struct vp_buf *buf = vp_get(d->job.v->path->pool, false);
+	struct path_op *op = buf ? verify_op(&d->job, d->inode) : NULL;
+	if (!op) {
+		vp_put(buf);
+		return NULL;
+	}
+	op->buf = buf;
+	op->offset = offset;
+	op->length = length;
+	return op;
+}
+
+static bool look(struct verify_job *job)
+{
+	struct verify_data *d = (struct verify_data *)job;
+	struct path_op *op = verify_rests(job->v) ? NULL : op_with_buffer(d, d->offset, d->length);
+	d->began_ns = vt_boottime_ns();
+	if (op)
+		local_read(op, look_read);
+	return op != NULL;
+}
+
+/* ---- again, at one point of the stream ---- */
+
+static uint64_t grain_at(const struct verify_data *d)
+{
+	return d->offset + (uint64_t)__builtin_ctzll(d->need) * PATH_GRAIN;
+}
+
+static void forget_mine(struct verify_data *d)
+{
+	vp_put(d->mine);
+	d->mine = NULL;
+}
+
+static void next_grain(struct verify_data *d)
+{
+	d->need &= d->need - 1;
+	if (d->finding)
+		verify_repair_done(d->job.v);
+	d->finding = d->unread = NULL;
+	forget_mine(d);
+	verify_go_on(&d->job, look_again);
+}
+
+static bool copy(struct verify_job *job);
+
+static void copied(struct path_op *batch)
+{
+	struct verify_job *job = verify_job_of(batch);
+	const struct data_path *path = batch->path;
+	/* Without the link nothing may have been sent. */
+	bool sent = path->connected && !path->broken;
+	verify_op_end(batch);
+	if (verify_runs(job)) /* only if it is equal now, it is repaired */
+		verify_go_on(job, sent ? look_again : copy);
+}
+
+static bool copy(struct verify_job *job)
+{
+	struct verify_data *d = (struct verify_data *)job;
+	struct path_op *op =
+	    path_window_room(job->v->path, PATH_WINDOW_KEEP) ? verify_op(job, d->inode) : NULL;
+	if (!op)
+		return false;
+	job->v->repaired = true;
+	batch_copy_grain(op, grain_at(d), copied);
+	return true;
+}
+
+static bool next_range(struct verify_job *job)
+{
+	struct verify_data *d = (struct verify_data *)job;
+	d->need = 0;
+	next_grain(d);
+	return true;
+}
+
+/* It can't be repaired in place: the target keeps the whole file, and a resync copies it anew. */
+static void give_file_up(struct verify_data *d)
+{
+	struct verify *v = d->job.v;
+	const struct verify_aside aside = {.inode = d->inode,
+					   .name = "",
+					   .finding = d->finding,
+					   .then = next_range};
+	if (v->at < v->files_len && v->files[v->at] == d->inode) {
+		v->at++;
+		v->pos = 0;
+	}
+	d->finding = NULL;
+	verify_repair_done(v);
+	verify_for_resync(&d->job, &aside);
+}
+
+/* If it has no room for them, the copy on this host has to do. */
+static void kept_there(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
+{
+	(void)payload;
+	job->v->kept_there += m->error == 0;
+	verify_go_on(job, copy);
+}
+
+/* It may be this host's disk that is wrong, so the other one keeps its own bytes too. */
+static bool keep_there(struct verify_job *job)
+{
+	struct verify_data *d = (struct verify_data *)job;
+	uint8_t rest[VERIFY_REST_MAX];
+	struct vt_wbuf w;
+	if (!job->v->peer_records || !vl_peer_heals(job->v->path->link))
+		return copy(job);
+	vt_wbuf_init(&w, rest, sizeof rest);
+	vt_put_str(&w, strrchr(job->v->keep_dir, '/') + 1);
+	vy_put_repair(&w, &d->repair);
+	vt_put_bytes(&w, d->theirs, d->repair.length);
+	struct vy_msg question = {.value = d->finding->kept,
+				  .rest = rest,
+				  .rest_len = (uint32_t)w.len};
+	verify_ask(job, d->inode, 0, &question, VY_KEEP, kept_there);
+	return job->busy;
+}
+
+static void kept(struct path_op *op, int res)
+{
+	struct verify_data *d = (struct verify_data *)verify_job_of(op);
+	verify_op_end(op);
+	if (!verify_runs(&d->job))
+		return;
+	if (res == 0) {
+		d->job.v->kept++;
+		verify_record_flaw(&d->job, keep_there);
+		return;
+	}
+	d->finding->error = res;
+	d->finding->kept = 0;
+	give_file_up(d);
+}
+
+static void keep(struct verify_data *d, const uint8_t *theirs, const uint8_t *mine)
+{
+	struct verify *v = d->job.v;
+	struct verify_finding *f = d->finding;
+	uint32_t length = (uint32_t)(f->to - f->from), before = f->from % VY_REPAIR_BLOCK;
+	struct path_op *op = verify_op(&d->job, NULL);
+	if (!op) {
+		give_file_up(d);
+		return;
+	}
+	d->repair =
+	    (struct vy_repair){.offset = f->from,
+			       .length = length,
+			       .old_sum = XXH3_64bits(theirs, length),
+			       .new_sum = XXH3_64bits(mine - before,
+						      roundup(before + length, VY_REPAIR_BLOCK))};
+	snprintf(d->repair.file, sizeof d->repair.file, "%s", f->name);
+	memcpy(d->theirs, theirs, length);
+	f->kept = ++v->asides;
+	const struct verify_replaced what = {.dir = v->keep_dir,
+					     .number = f->kept,
+					     .bytes = d->theirs,
+					     .repair = &d->repair};
+	int rc = verify_save_range(op, &what, v->peer, kept);
+	if (rc < 0)
+		kept(op, rc);
+}
+
+/* The first and the last byte that differ. */
+static void span(struct verify_data *d, const uint8_t *theirs, uint32_t *from, uint32_t *to)
+{
+	const uint8_t *mine = d->mine->mem;
+	*from = 0;
+	*to = PATH_GRAIN;
+	while (*from < PATH_GRAIN && mine[*from] == theirs[*from])
+		++*from;
+	while (*to > *from && mine[*to - 1] == theirs[*to - 1])
+		--*to;
+}
+
+static void differs(struct verify_data *d, const struct vy_msg *m)
+{
+	struct verify *v = d->job.v;
+	uint32_t from = 0, to = PATH_GRAIN;
+	bool readable = m->error == 0 && m->rest_len == PATH_GRAIN;
+	/* Repaired or not, the next resync looks at it. */
+	changes_differ(v->path, d->inode, grain_at(d), PATH_GRAIN);
+	if (readable)
+		span(d, m->rest, &from, &to);
+	struct verify_finding *f = verify_found(v, readable ? FINDING_CONTENT : FINDING_UNREADABLE,
+						verify_name(v, d->inode, ""));
+	if (f) {
+		f->from = grain_at(d) + from;
+		f->to = grain_at(d) + to;
+		f->error = m->error;
+	}
+	d->finding = f;
+	v->repairing++;
+	if (!f)
+		give_file_up(d);
+	else if (readable)
+		keep(d, m->rest + from, d->mine->mem + from);
+	else
+		verify_record_flaw(&d->job, copy);
+}
+
+static void again_answered(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
+{
+	struct verify_data *d = (struct verify_data *)job;
+	bool equal = m->error == 0 && m->value == 0;
+	(void)payload;
+	if (path_repairing(job->v->path)) { /* a difference that is known: after that */
+		verify_go_on(job, look_again);
+		return;
+	}
+	if (equal) {
+		if (d->finding)
+			d->finding->repaired = true;
+		next_grain(d);
+	} else if (d->finding) {
+		d->finding->error = m->error ? m->error : -EIO;
+		give_file_up(d);
+	} else {
+		differs(d, m);
+	}
+}
+
+static void healed(struct path_op *op, int res)
+{
+	struct verify_data *d = (struct verify_data *)verify_job_of(op);
+	verify_op_end(op);
+	if (!verify_runs(&d->job))
+		return;
+	d->unread->repaired = res >= 0;
+	if (res >= 0)
+		verify_go_on(&d->job, look_again);
+	else
+		next_grain(d);
+}
+
+static bool heal(struct verify_job *job)
+{
+	struct verify_data *d = (struct verify_data *)job;
+	struct path_op *op = op_with_buffer(d, grain_at(d), PATH_GRAIN);
+	if (op)
+		heal_read(op, d->unread->error, healed);
+	return op != NULL;
+}
+
+static void unreadable_here(struct verify_data *d, int res)
+{
+	struct verify *v = d->job.v;
+	bool again = d->unread != NULL;
+	if (!again)
+		d->unread = verify_found(v, FINDING_UNREAD, verify_name(v, d->inode, ""));
+	if (d->unread) {
+		d->unread->from = grain_at(d);
+		d->unread->to = grain_at(d) + PATH_GRAIN;
+		d->unread->error = res;
+		d->unread->repaired = false;
+	}
+	v->resync |= d->finding != NULL; /* whether that was repaired is not known */
+	if (d->unread && !again && !v->resync && path_unreadable(res) &&
+	    vl_peer_heals(v->path->link))
+		verify_go_on(&d->job, heal);
+	else
+		next_grain(d);
+}
+
+/* The range is ours. */
+static void again_read(struct path_op *op, int res)
+{
+	struct verify_data *d = (struct verify_data *)verify_job_of(op);
+	uint8_t hash[PATH_HASH_SIZE];
+	if (verify_runs(&d->job) && res >= 0) {
+		memset(op->buf->mem + res, 0, PATH_GRAIN - (size_t)res);
+		batch_grain_hash(op->buf->mem, hash);
+		forget_mine(d);
+		d->mine = vp_ref(op->buf);
+		struct vy_msg question = {.rest = hash, .rest_len = sizeof hash};
+		verify_ask(&d->job, d->inode, op->offset, &question, VY_BYTES, again_answered);
+	}
+	verify_op_end(op);
+	if (!verify_runs(&d->job) || res >= 0)
+		return;
+	if (path_short(res)) { /* again at the next tick */
+		d->job.busy = false;
+		return;
+	}
+	unreadable_here(d, res);
+}
+
+static void again_start(struct path_op *op)
+{
+	struct verify_data *d = (struct verify_data *)verify_job_of(op);
+	struct stat st;
+	if (verify_runs(&d->job) && vs_stat(op->inode, &st) == 0 && st.st_nlink > 0) {
+		local_read(op, again_read);
+		return;
+	}
+	verify_op_end(op);
+	if (verify_runs(&d->job)) /* deleted */
+		next_grain(d);
+}
+
+static bool look_again(struct verify_job *job)
+{
+	struct verify_data *d = (struct verify_data *)job;
+	if (!d->need) {
+		advance(d, d->offset + d->length);
+		return true;
+	}
+	struct path_op *op = op_with_buffer(d, grain_at(d), PATH_GRAIN);
+	if (!op)
+		return false;
+	op->start = again_start;
+	path_wait_range(op, path_key(d->inode), op->offset, op->length);
+	return true;
+}
+
+void verify_data_end(struct verify_data *d)
+{
+	forget_mine(d);
+	d->inode = NULL;
+	d->finding = NULL;
+}

@@ -1,0 +1,369 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "mirror/store/clone.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <linux/fs.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/ioctl.h>
+#include <sys/stat.h>
+#include <sys/xattr.h>
+#include <unistd.h>
+
+#include "mirror/store/store.h"
+
+/* Beside the copy while it is made: a name for each file that has several. */
+#define LINKS "links"
+#define PATH_CAP (VS_PROC_PATH + NAME_MAX + 2)
+#define XATTRS_MAX 65536 /* the kernel's limit for a list of names, and for a value */
+
+struct cloner {
+	int links;
+	int files, twins; /* -1: blocks are shared */
+	int64_t last_write_s;
+	dev_t dev;
+	struct vt_fail *fail;
+	char names[XATTRS_MAX], value[XATTRS_MAX];
+};
+
+static int failed(struct vt_fail *fail, const char *what, const char *name)
+{
+	int err = errno;
+	return vt_fail(fail, -err, "%s %s: %s", what, name, strerror(err));
+}
+
+/* A path of any depth, for calls that take no descriptor of a directory. The name itself is not
+ * followed by those that are used here. */
+static const char *path_at(char out[PATH_CAP], int dir, const char *name)
+{
+	snprintf(out, PATH_CAP, "/proc/self/fd/%d/%s", dir, name);
+	return out;
+}
+
+bool vs_can_clone(int dir)
+{
+	int a = openat(dir, ".", O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
+	int b = openat(dir, ".", O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
+	bool can = a >= 0 && b >= 0 && ftruncate(a, 65536) == 0 && ioctl(b, FICLONE, a) == 0;
+	if (a >= 0)
+		close(a);
+	if (b >= 0)
+		close(b);
+	return can;
+}
+
+/* ---- copying --------------------------------------------------------------------------------- */
+
+/* A new file may have some already: of its directory's default ACL. */
+static int drop_xattrs(struct cloner *c, const char *from, const char *to)
+{
+	ssize_t len = llistxattr(to, c->names, sizeof c->names);
+	for (const char *at = c->names; at < c->names + len; at += strlen(at) + 1)
+		if (lgetxattr(from, at, NULL, 0) < 0 && errno == ENODATA &&
+		    lremovexattr(to, at) < 0)
+			return -1;
+	return 0;
+}
+
+static int copy_xattrs(struct cloner *c, const char *from, const char *to)
+{
+	if (drop_xattrs(c, from, to) < 0)
+		return -1;
+	ssize_t len = llistxattr(from, c->names, sizeof c->names);
+	if (len < 0)
+		return errno == EOPNOTSUPP ? 0 : -1;
+	for (const char *at = c->names; at < c->names + len; at += strlen(at) + 1) {
+		ssize_t n = lgetxattr(from, at, c->value, sizeof c->value);
+		if (n < 0 || lsetxattr(to, at, c->value, (size_t)n, 0) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+/* The owner first: a change of it takes set-id bits and capabilities away. */
+static int copy_attributes(struct cloner *c, int from, int to, const char *name, const char *made,
+			   const struct stat *st)
+{
+	char source[PATH_CAP], copy[PATH_CAP];
+	const struct timespec times[2] = {st->st_atim, st->st_mtim};
+	if (fchownat(to, made, st->st_uid, st->st_gid, AT_SYMLINK_NOFOLLOW) < 0 ||
+	    (!S_ISLNK(st->st_mode) && fchmodat(to, made, st->st_mode & 07777, 0) < 0) ||
+	    copy_xattrs(c, path_at(source, from, name), path_at(copy, to, made)) < 0 ||
+	    utimensat(to, made, times, AT_SYMLINK_NOFOLLOW) < 0)
+		return failed(c->fail, "cannot copy the attributes of", name);
+	return 0;
+}
+
+/* btrfs shares blocks only between files that are alike in this. */
+static void copy_nocow(int from, int to)
+{
+	int source = 0, flags = 0;
+	if (ioctl(from, FS_IOC_GETFLAGS, &source) < 0 || ioctl(to, FS_IOC_GETFLAGS, &flags) < 0 ||
+	    !((source ^ flags) & FS_NOCOW_FL))
+		return;
+	flags ^= FS_NOCOW_FL;
+	(void)ioctl(to, FS_IOC_SETFLAGS, &flags); /* refused: the sharing is, too, and says so */
+}
+
+static int clone_file(struct cloner *c, int from, int to, const char *name, const struct stat *st)
+{
+	int in = openat(from, name, O_RDONLY | O_NOFOLLOW | O_NOATIME | O_CLOEXEC);
+	int out = openat(to, name, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600);
+	int rc = in < 0 || out < 0 ? failed(c->fail, "cannot open", name) : 0;
+	if (rc == 0 && st->st_size > 0) {
+		copy_nocow(in, out);
+		if (ioctl(out, FICLONE, in) < 0)
+			rc = failed(c->fail, "cannot share the blocks of", name);
+	}
+	if (in >= 0)
+		close(in);
+	if (out >= 0)
+		close(out);
+	if (st->st_mtim.tv_sec > c->last_write_s)
+		c->last_write_s = st->st_mtim.tv_sec;
+	return rc;
+}
+
+/* A file that is protected gets no further name. */
+static int link_protected(int from, const char *name, int to, const char *number)
+{
+	int flags = 0, fd = openat(from, name, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+	if (fd < 0 || ioctl(fd, FS_IOC_GETFLAGS, &flags) < 0) {
+		if (fd >= 0)
+			close(fd);
+		return -1;
+	}
+	int open_flags = flags & ~(FS_IMMUTABLE_FL | FS_APPEND_FL);
+	(void)ioctl(fd, FS_IOC_SETFLAGS, &open_flags);
+	int rc = linkat(from, name, to, number, 0), err = errno;
+	(void)ioctl(fd, FS_IOC_SETFLAGS, &flags);
+	close(fd);
+	errno = err;
+	return rc;
+}
+
+static int link_to(int from, const char *name, int to, const char *number)
+{
+	if (linkat(from, name, to, number, 0) == 0 || errno == EEXIST)
+		return 0;
+	return errno == EPERM ? link_protected(from, name, to, number) : -1;
+}
+
+static int not_linked(struct vt_fail *fail, const char *name)
+{
+	if (errno != EXDEV)
+		return failed(fail, "cannot link", name);
+	return vt_fail(fail, -EXDEV, "cannot link %s of a subvolume; see undo in vmtwin-unit(5)",
+		       name);
+}
+
+/* Another name of the same file, and what its attributes are now. */
+static int link_file(struct cloner *c, int from, int to, const char *name, const struct stat *st)
+{
+	char number[24];
+	snprintf(number, sizeof number, "%llu", (unsigned long long)st->st_ino);
+	if (st->st_mtim.tv_sec > c->last_write_s)
+		c->last_write_s = st->st_mtim.tv_sec;
+	if (link_to(from, name, to, name) < 0 || link_to(from, name, c->files, number) < 0)
+		return not_linked(c->fail, name);
+	int twin =
+	    openat(c->twins, number, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600);
+	if (twin < 0)
+		return errno == EEXIST ? 0 : failed(c->fail, "cannot create", number);
+	int rc = ftruncate(twin, st->st_size) < 0 ? failed(c->fail, "cannot create", number) : 0;
+	close(twin);
+	return rc < 0 ? rc : copy_attributes(c, from, c->twins, name, number, st);
+}
+
+static int clone_symlink(struct cloner *c, int from, int to, const char *name)
+{
+	char target[PATH_MAX];
+	ssize_t n = readlinkat(from, name, target, sizeof target - 1);
+	if (n < 0)
+		return failed(c->fail, "cannot read", name);
+	target[n] = '\0';
+	return symlinkat(target, to, name) < 0 ? failed(c->fail, "cannot create", name) : 0;
+}
+
+static int clone_what_is_in(struct cloner *c, int from, int to, unsigned depth);
+
+static int clone_dir(struct cloner *c, int from, int to, const char *name, unsigned depth)
+{
+	const int flags = O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC;
+	if (depth > VS_DEPTH_MAX)
+		return vt_fail(c->fail, -ELOOP, "%s lies too deep", name);
+	int in = openat(from, name, flags);
+	int out = mkdirat(to, name, 0700) < 0 ? -1 : openat(to, name, flags);
+	int rc = in < 0 || out < 0 ? failed(c->fail, "cannot open", name)
+				   : clone_what_is_in(c, in, out, depth);
+	if (in >= 0)
+		close(in);
+	if (out >= 0)
+		close(out);
+	return rc;
+}
+
+/* 1: the file was there already, under another name. */
+static int clone_link(struct cloner *c, int to, const char *name, const char *number)
+{
+	if (linkat(c->links, number, to, name, 0) == 0)
+		return 1;
+	return errno == ENOENT ? 0 : failed(c->fail, "cannot create", name);
+}
+
+static int clone_entry(struct cloner *c, int from, int to, const char *name, unsigned depth)
+{
+	struct stat st;
+	char number[24];
+	int rc = 0;
+	if (fstatat(from, name, &st, AT_SYMLINK_NOFOLLOW) < 0)
+		return failed(c->fail, "cannot read", name);
+	if (st.st_dev != c->dev)
+		return vt_fail(c->fail, -EXDEV, "%s is on another file system", name);
+	if (S_ISREG(st.st_mode) && c->files >= 0)
+		return link_file(c, from, to, name, &st);
+	bool linked = !S_ISDIR(st.st_mode) && st.st_nlink > 1;
+	snprintf(number, sizeof number, "%llu", (unsigned long long)st.st_ino);
+	if (linked)
+		rc = clone_link(c, to, name, number);
+	if (rc != 0)
+		return rc < 0 ? rc : 0;
+	if (S_ISREG(st.st_mode))
+		rc = clone_file(c, from, to, name, &st);
+	else if (S_ISDIR(st.st_mode))
+		rc = clone_dir(c, from, to, name, depth + 1);
+	else if (S_ISLNK(st.st_mode))
+		rc = clone_symlink(c, from, to, name);
+	else if (mknodat(to, name, st.st_mode, st.st_rdev) < 0)
+		rc = failed(c->fail, "cannot create", name);
+	if (rc == 0)
+		rc = copy_attributes(c, from, to, name, name, &st);
+	if (rc == 0 && linked && linkat(to, name, c->links, number, 0) < 0)
+		rc = failed(c->fail, "cannot link", name);
+	return rc;
+}
+
+static bool is_dots(const char *name)
+{
+	return strcmp(name, ".") == 0 || strcmp(name, "..") == 0;
+}
+
+/* Another descriptor of the directory: the stream closes it. */
+static DIR *read_dir(int dir)
+{
+	int fd = openat(dir, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	DIR *d = fd < 0 ? NULL : fdopendir(fd);
+	if (!d && fd >= 0)
+		close(fd);
+	return d;
+}
+
+static int clone_what_is_in(struct cloner *c, int from, int to, unsigned depth)
+{
+	const struct dirent *e;
+	DIR *d = read_dir(from);
+	int rc = d ? 0 : failed(c->fail, "cannot read", "a directory");
+	while (d && rc == 0 && (errno = 0, e = readdir(d)) != NULL)
+		if (!is_dots(e->d_name))
+			rc = clone_entry(c, from, to, e->d_name, depth);
+	if (d && rc == 0 && errno != 0)
+		rc = failed(c->fail, "cannot read", "a directory");
+	if (d)
+		closedir(d);
+	return rc;
+}
+
+static int clone_root(struct cloner *c, int from, int into, const char *name)
+{
+	char path[PATH_CAP];
+	struct stat st;
+	if (fstat(from, &st) < 0 || mkdirat(into, name, 0700) < 0)
+		return failed(c->fail, "cannot create", name);
+	/* What is made in it gets the attributes that it has in the original, and no others. */
+	(void)removexattr(path_at(path, into, name), "system.posix_acl_default");
+	int to = openat(into, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+	if (to < 0)
+		return failed(c->fail, "cannot open", name);
+	c->dev = st.st_dev;
+	int rc = clone_what_is_in(c, from, to, 0);
+	close(to);
+	return rc < 0 ? rc : copy_attributes(c, from, into, ".", name, &st);
+}
+
+static int copy_tree(int from, int into, const char *name, int files, int twins,
+		     int64_t *last_write_s, struct vt_fail *fail)
+{
+	struct cloner *c = calloc(1, sizeof *c);
+	if (!c)
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	c->fail = fail;
+	c->files = files;
+	c->twins = twins;
+	int rc = vs_delete_tree(into, LINKS, fail);
+	if (rc == 0 && mkdirat(into, LINKS, 0700) < 0)
+		rc = failed(fail, "cannot create", LINKS);
+	c->links = openat(into, LINKS, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (rc == 0 && c->links < 0)
+		rc = failed(fail, "cannot open", LINKS);
+	if (rc == 0)
+		rc = clone_root(c, from, into, name);
+	if (c->links >= 0)
+		close(c->links);
+	if (rc == 0)
+		rc = vs_delete_tree(into, LINKS, fail);
+	*last_write_s = c->last_write_s;
+	free(c);
+	return rc;
+}
+
+int vs_clone_tree(int from, int into, const char *name, int64_t *last_write_s, struct vt_fail *fail)
+{
+	return copy_tree(from, into, name, -1, -1, last_write_s, fail);
+}
+
+static int make_dir(int into, const char *name, struct vt_fail *fail)
+{
+	int fd = mkdirat(into, name, 0700) < 0
+		     ? -1
+		     : openat(into, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+	return fd < 0 ? failed(fail, "cannot create", name) : fd;
+}
+
+int vs_link_tree(int from, int into, const char *name, int64_t *last_write_s, struct vt_fail *fail)
+{
+	int files = make_dir(into, VS_FILES, fail);
+	int twins = files < 0 ? files : make_dir(into, VS_TWINS, fail);
+	int rc = twins < 0 ? twins : copy_tree(from, into, name, files, twins, last_write_s, fail);
+	if (files >= 0)
+		close(files);
+	if (twins >= 0)
+		close(twins);
+	return rc;
+}
+
+int vs_copy_attributes(int from, int to, const char *name, struct vt_fail *fail)
+{
+	struct stat st;
+	struct cloner *c = calloc(1, sizeof *c);
+	if (!c)
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	c->fail = fail;
+	int rc = fstatat(from, name, &st, AT_SYMLINK_NOFOLLOW) < 0
+		     ? failed(fail, "cannot read", name)
+		     : copy_attributes(c, from, to, name, name, &st);
+	free(c);
+	return rc;
+}
+
+bool vs_is_immutable(int dir, const char *name)
+{
+	int flags = 0, fd = openat(dir, name, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+	bool is = fd >= 0 && ioctl(fd, FS_IOC_GETFLAGS, &flags) == 0 &&
+		  flags & (FS_IMMUTABLE_FL | FS_APPEND_FL);
+	if (fd >= 0)
+		close(fd);
+	return is;
+}

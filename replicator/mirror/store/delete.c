@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The end of a whole directory (store/clone.h). */
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <linux/fs.h>
+#include <string.h>
+#include <sys/ioctl.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/os/dir.h"
+#include "mirror/store/clone.h"
+
+/* Freed at once, and the pause after it. To free many extents holds up who writes meanwhile. */
+#define PIECE (1ll << 30)
+#define PAUSE_NS 5000000
+
+static int failed(struct vt_fail *fail, const char *name)
+{
+	int err = errno;
+	return vt_fail(fail, -err, "cannot delete %s: %s", name, strerror(err));
+}
+
+static void shorten(int dir, const char *name, const struct stat *st)
+{
+	const struct timespec pause = {.tv_nsec = PAUSE_NS};
+	if (!S_ISREG(st->st_mode) || st->st_nlink > 1 || st->st_blocks * 512 <= PIECE)
+		return;
+	int fd = openat(dir, name, O_WRONLY | O_NOFOLLOW | O_CLOEXEC);
+	for (off_t size = st->st_size; fd >= 0 && size > PIECE; nanosleep(&pause, NULL)) {
+		size -= PIECE;
+		if (ftruncate(fd, size) < 0)
+			break; /* then it is freed at once */
+	}
+	if (fd >= 0)
+		close(fd);
+}
+
+/* Takes chattr +i and +a away. Returns a descriptor of the file, and what it had. */
+static int unprotect(int dir, const char *name, int *had)
+{
+	int flags = 0;
+	int fd = openat(dir, name, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+	*had = 0;
+	if (fd < 0)
+		return fd;
+	if (ioctl(fd, FS_IOC_GETFLAGS, &flags) == 0 && flags & (FS_IMMUTABLE_FL | FS_APPEND_FL)) {
+		*had = flags;
+		flags &= ~(FS_IMMUTABLE_FL | FS_APPEND_FL);
+		(void)ioctl(fd, FS_IOC_SETFLAGS, &flags);
+	}
+	return fd;
+}
+
+static int unlink_at(int dir, const char *name, int flags)
+{
+	if (unlinkat(dir, name, flags) == 0)
+		return 0;
+	if (errno != EPERM && errno != EACCES)
+		return -1;
+	int had, parent = unprotect(dir, ".", &had), fd = unprotect(dir, name, &had);
+	int rc = unlinkat(dir, name, flags), err = errno;
+	if (had) /* the file may have another name, where it stays protected */
+		(void)ioctl(fd, FS_IOC_SETFLAGS, &had);
+	if (fd >= 0)
+		close(fd);
+	if (parent >= 0)
+		close(parent);
+	errno = err;
+	return rc;
+}
+
+static int empty(int dir, bool linked, struct vt_fail *fail);
+
+/* linked: the VM may have these very files open, also one that has no other name any more. */
+static int delete_entry(int dir, const char *name, bool linked, struct vt_fail *fail)
+{
+	struct stat st;
+	int rc = 0;
+	if (fstatat(dir, name, &st, AT_SYMLINK_NOFOLLOW) < 0)
+		return errno == ENOENT ? 0 : failed(fail, name);
+	if (vt_is_mount(dir, name))
+		return vt_fail(fail, -EBUSY,
+			       "cannot delete %s: something is mounted on it; unmount it", name);
+	if (S_ISDIR(st.st_mode)) {
+		int fd = openat(dir, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+		linked |= strcmp(name, VS_FILES) == 0;
+		rc = fd < 0 ? failed(fail, name) : empty(fd, linked, fail);
+		if (fd >= 0)
+			close(fd);
+	} else if (!linked) {
+		shorten(dir, name, &st);
+	}
+	if (rc == 0 && unlink_at(dir, name, S_ISDIR(st.st_mode) ? AT_REMOVEDIR : 0) < 0)
+		rc = failed(fail, name);
+	return rc;
+}
+
+/* Deletes what is in it. Takes dir's place in the file table for reading only. */
+static int empty(int dir, bool linked, struct vt_fail *fail)
+{
+	const struct dirent *e;
+	int fd = openat(dir, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	DIR *d = fd < 0 ? NULL : fdopendir(fd);
+	int rc = d ? 0 : failed(fail, "a directory");
+	while (d && rc == 0 && (errno = 0, e = readdir(d)) != NULL)
+		if (strcmp(e->d_name, ".") != 0 && strcmp(e->d_name, "..") != 0)
+			rc = delete_entry(dir, e->d_name, linked, fail);
+	if (d && rc == 0 && errno != 0)
+		rc = failed(fail, "a directory");
+	if (d)
+		closedir(d);
+	else if (fd >= 0)
+		close(fd);
+	return rc;
+}
+
+int vs_delete_tree(int dir, const char *name, struct vt_fail *fail)
+{
+	return delete_entry(dir, name, false, fail);
+}

@@ -1,0 +1,384 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Descriptors of the store's inodes. They are a cache: above VS_FDS_MAX those that were used
+ * longest ago are closed, and opened again by the file system's handle. Three kinds of inodes keep
+ * theirs:
+ * - those that an operation refers to;
+ * - those without a name, which would end with the last descriptor; whoever takes a name away opens
+ *   its inode first (exec.c);
+ * - those with data that no flush has made durable: the kernel forgets a failed write with the
+ *   inode, and the next fsync would succeed. There may be any number of them, so they are flushed.
+ */
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/ioctl.h>
+#include <unistd.h>
+#include <linux/fs.h>
+
+#include "mirror/store/internal.h"
+
+/* Used where the kernel doesn't tell the alignment: right for every disk there is. */
+#define ALIGN_SAFE 4096u
+#define NOT_POSSIBLE (-2)
+
+/* Inodes looked at when there are too many descriptors; half of the open ones at most, so that what
+ * was just used stays. */
+#define LOOK_AT 256u
+
+/* ---- by last use ---- */
+
+static void take_out(struct vs_inode *inode)
+{
+	struct vs_store *s = inode->store;
+	*(inode->hotter ? &inode->hotter->colder : &s->hot) = inode->colder;
+	*(inode->colder ? &inode->colder->hotter : &s->cold) = inode->hotter;
+	inode->hotter = inode->colder = NULL;
+}
+
+static void put_first(struct vs_inode *inode)
+{
+	struct vs_store *s = inode->store;
+	inode->colder = s->hot;
+	*(s->hot ? &s->hot->hotter : &s->cold) = inode;
+	s->hot = inode;
+}
+
+static bool listed(const struct vs_inode *inode)
+{
+	return inode->hotter || inode->store->hot == inode;
+}
+
+static void used(struct vs_inode *inode)
+{
+	struct vs_store *s = inode->store;
+	if (!s || s->hot == inode || !listed(inode))
+		return;
+	take_out(inode);
+	put_first(inode);
+}
+
+/* ---- closing ---- */
+
+static void close_data(struct vs_inode *inode)
+{
+	struct vs_store *s = inode->store;
+	if (inode->direct_fd >= 0) {
+		close(inode->direct_fd);
+		s->fds--;
+	}
+	if (inode->buffered_fd >= 0) {
+		close(inode->buffered_fd);
+		s->fds--;
+	}
+	inode->direct_fd = -1;
+	inode->buffered_fd = -1;
+	inode->read_only = false;
+}
+
+void vs_release_data(struct vs_inode *inode)
+{
+	if (inode->opens == 0 && inode->refs == 0 && inode->syncing == 0)
+		close_data(inode);
+}
+
+union handle {
+	struct file_handle h;
+	uint8_t bytes[sizeof(struct file_handle) + VS_HANDLE_MAX];
+};
+
+static bool remember_handle(struct vs_inode *inode)
+{
+	union handle u = {.h.handle_bytes = VS_HANDLE_MAX};
+	int mount_id;
+	if (name_to_handle_at(inode->fd, "", &u.h, &mount_id, AT_EMPTY_PATH) < 0)
+		return false;
+	inode->handle_len = (uint8_t)u.h.handle_bytes;
+	inode->handle_type = u.h.handle_type;
+	memcpy(inode->handle, u.h.f_handle, u.h.handle_bytes);
+	return true;
+}
+
+static int open_handle(const struct vs_inode *inode)
+{
+	union handle u = {.h.handle_bytes = inode->handle_len, .h.handle_type = inode->handle_type};
+	memcpy(u.h.f_handle, inode->handle, inode->handle_len);
+	int fd = open_by_handle_at(inode->store->mount_fd, &u.h, O_PATH | O_NOFOLLOW | O_CLOEXEC);
+	return fd < 0 ? -errno : fd;
+}
+
+static void close_inode(struct vs_inode *inode)
+{
+	struct vs_store *s = inode->store;
+	struct stat st;
+	if (inode->refs > 0 || inode->opens > 0 || inode->syncing > 0)
+		return;
+	if (inode->dirt & VS_DATA) {
+		if (s->flush_file)
+			s->flush_file(s->flush_ctx, inode);
+		return;
+	}
+	close_data(inode);
+	if (s->mount_fd < 0)
+		return;
+	if (fstat(inode->fd, &st) < 0 || st.st_nlink == 0 || !remember_handle(inode))
+		return;
+	close(inode->fd);
+	inode->fd = -1;
+	s->fds--;
+	s->open_inodes--;
+	take_out(inode);
+}
+
+static void make_room(struct vs_store *s)
+{
+	if (s->making_room) /* a flush opens its file */
+		return;
+	s->making_room = true;
+	for (unsigned n = s->open_inodes / 2 < LOOK_AT ? s->open_inodes / 2 : LOOK_AT; n > 0; n--) {
+		struct vs_inode *inode = s->cold;
+		take_out(inode);
+		put_first(inode);
+		close_inode(inode);
+	}
+	/* If all of these are in use, a few more are opened before the next ones are looked at. */
+	unsigned next = s->fds + LOOK_AT / 4;
+	s->fds_limit = next > VS_FDS_MAX ? next : VS_FDS_MAX;
+	s->making_room = false;
+}
+
+/* True if the caller shall try once more: the process, or the host, had no descriptor left. */
+static bool made_room(struct vs_store *s, int err, bool *tried)
+{
+	if ((err != EMFILE && err != ENFILE) || *tried)
+		return false;
+	*tried = true;
+	make_room(s);
+	return true;
+}
+
+/* ---- O_PATH ---- */
+
+void vs_fd_take(struct vs_inode *inode, int fd)
+{
+	struct vs_store *s = inode->store;
+	inode->fd = fd;
+	s->fds++;
+	if (s->root) { /* the first one is the root itself, which stays */
+		s->open_inodes++;
+		put_first(inode);
+	}
+	if (s->fds >= s->fds_limit)
+		make_room(s);
+}
+
+int vs_fd_leave(struct vs_inode *inode)
+{
+	struct vs_store *s = inode->store;
+	int fd = inode->fd;
+	close_data(inode);
+	if (fd < 0)
+		return fd;
+	if (listed(inode)) {
+		s->open_inodes--;
+		take_out(inode);
+	}
+	s->fds--;
+	return fd;
+}
+
+void vs_fd_probe(struct vs_store *s)
+{
+	int fd = s->mount_fd >= 0 && remember_handle(s->root) ? open_handle(s->root) : -1;
+	if (fd >= 0) {
+		close(fd);
+	} else if (s->mount_fd >= 0) {
+		close(s->mount_fd);
+		s->mount_fd = -1;
+	}
+}
+
+int vs_fd(struct vs_inode *inode)
+{
+	bool tried = false;
+	if (inode->fd >= 0) {
+		used(inode);
+		return inode->fd;
+	}
+	int fd;
+	do
+		fd = open_handle(inode);
+	while (fd < 0 && made_room(inode->store, -fd, &tried));
+	if (fd >= 0)
+		vs_fd_take(inode, fd);
+	return fd;
+}
+
+int vs_fd_at(struct vs_inode *dir, const char *name, int flags, mode_t mode)
+{
+	bool tried = false;
+	int at = vs_fd(dir), fd;
+	if (at < 0)
+		return at;
+	dir->refs++; /* making room must not close it */
+	do
+		fd = openat(at, name, flags | O_CLOEXEC, mode);
+	while (fd < 0 && made_room(dir->store, errno, &tried));
+	int err = errno;
+	dir->refs--;
+	return fd < 0 ? -err : fd;
+}
+
+const char *vs_proc_path(struct vs_inode *inode, char *out)
+{
+	snprintf(out, VS_PROC_PATH, "/proc/self/fd/%d", vs_fd(inode));
+	return out;
+}
+
+/* ---- data ---- */
+
+static int open_for(struct vs_inode *inode, int access, int extra)
+{
+	char path[VS_PROC_PATH];
+	struct vs_store *s = inode->store;
+	int flags = S_ISDIR(inode->mode) ? O_RDONLY | O_DIRECTORY : access;
+	bool tried = false;
+	int fd = vs_fd(inode);
+	if (fd < 0)
+		return fd;
+	inode->refs++; /* making room must not close it */
+	if (s->fds >= s->fds_limit)
+		make_room(s);
+	vs_proc_path(inode, path);
+	do
+		fd = open(path, flags | extra | O_CLOEXEC);
+	while (fd < 0 && made_room(s, errno, &tried));
+	int err = errno;
+	inode->refs--;
+	if (fd < 0)
+		return -err;
+	s->fds++;
+	return fd;
+}
+
+/* What nobody may write can still be read, and flushed. */
+static int open_data(struct vs_inode *inode, int extra)
+{
+	int fd = open_for(inode, O_RDWR, extra);
+	if (!vs_protected(fd) && fd != -EROFS)
+		return fd;
+	fd = open_for(inode, O_RDONLY, extra);
+	if (fd >= 0)
+		inode->read_only = true;
+	return fd;
+}
+
+int vs_data_fd(struct vs_inode *inode)
+{
+	if (inode->buffered_fd < 0) {
+		if (!S_ISREG(inode->mode) && !S_ISDIR(inode->mode))
+			return -EINVAL;
+		int fd = open_data(inode, 0);
+		if (fd < 0)
+			return fd;
+		inode->buffered_fd = fd;
+	}
+	used(inode);
+	return inode->buffered_fd;
+}
+
+/* The descriptor keeps its number: reads may be using it. */
+static int open_again(struct vs_inode *inode, int old, int extra)
+{
+	int fd = open_for(inode, O_RDWR, extra);
+	if (fd < 0)
+		return fd;
+	int rc = dup3(fd, old, O_CLOEXEC) < 0 ? -errno : 0;
+	close(fd);
+	inode->store->fds--;
+	return rc;
+}
+
+int vs_write_fd(struct vs_inode *inode)
+{
+	int fd = vs_data_fd(inode);
+	if (fd < 0 || !inode->read_only)
+		return fd;
+	int rc = open_again(inode, fd, 0); /* the protection may have been taken away */
+	if (rc >= 0 && inode->direct_fd >= 0)
+		rc = open_again(inode, inode->direct_fd, O_DIRECT);
+	if (rc < 0)
+		return rc;
+	inode->read_only = false;
+	return fd;
+}
+
+bool vs_is_protected(struct vs_inode *inode)
+{
+	struct statx stx;
+	int fd = vs_fd(inode);
+	return fd >= 0 && statx(fd, "", AT_EMPTY_PATH, 0, &stx) == 0 &&
+	       (stx.stx_attributes & (STATX_ATTR_IMMUTABLE | STATX_ATTR_APPEND)) != 0;
+}
+
+bool vs_unprotect(struct vs_inode *inode)
+{
+	char path[VS_PROC_PATH];
+	int flags = 0;
+	if ((!S_ISREG(inode->mode) && !S_ISDIR(inode->mode)) || !vs_is_protected(inode))
+		return false;
+	int fd = open(vs_proc_path(inode, path), O_RDONLY | O_CLOEXEC);
+	if (fd < 0)
+		return false;
+	bool done = ioctl(fd, FS_IOC_GETFLAGS, &flags) == 0;
+	flags &= ~(FS_IMMUTABLE_FL | FS_APPEND_FL);
+	done = done && ioctl(fd, FS_IOC_SETFLAGS, &flags) == 0;
+	close(fd);
+	return done;
+}
+
+static void probe_align(struct vs_inode *inode)
+{
+	struct statx stx = {0};
+	inode->align = ALIGN_SAFE;
+	inode->mem_align = ALIGN_SAFE;
+	if (statx(inode->direct_fd, "", AT_EMPTY_PATH, STATX_DIOALIGN, &stx) < 0 ||
+	    !(stx.stx_mask & STATX_DIOALIGN))
+		return;
+	if (stx.stx_dio_offset_align == 0 || stx.stx_dio_offset_align > ALIGN_SAFE) {
+		close(inode->direct_fd);
+		inode->store->fds--;
+		inode->direct_fd = NOT_POSSIBLE;
+		inode->align = 0;
+		return;
+	}
+	inode->align = stx.stx_dio_offset_align;
+	inode->mem_align = stx.stx_dio_mem_align;
+}
+
+uint32_t vs_direct_align(struct vs_inode *inode)
+{
+	if (inode->direct_fd == -1) {
+		int fd = S_ISREG(inode->mode) ? open_data(inode, O_DIRECT) : -EINVAL;
+		bool later = fd == -EMFILE || fd == -ENFILE;
+		inode->direct_fd = fd >= 0 ? fd : later ? -1 : NOT_POSSIBLE;
+		inode->align = 0;
+		if (fd >= 0)
+			probe_align(inode);
+	}
+	used(inode);
+	return inode->direct_fd >= 0 ? inode->align : 0;
+}
+
+int vs_direct_fd(struct vs_inode *inode, uint64_t offset, uint64_t length, const void *mem)
+{
+	uint32_t align = vs_direct_align(inode);
+	if (align == 0 || ((offset | length) & (align - 1)) != 0)
+		return -1;
+	if (inode->read_only && vs_write_fd(inode) < 0)
+		return -1;
+	if (((uintptr_t)mem & (inode->mem_align - 1)) != 0)
+		return -1;
+	return inode->direct_fd;
+}

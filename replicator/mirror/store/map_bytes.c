@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* A map's beginning and end, and the bytes of its file. */
+#include <assert.h>
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "mirror/store/map_internal.h"
+
+/* ---- the file ---- */
+
+static void fill_block(const struct vs_map *m, uint32_t number, uint8_t *out)
+{
+	struct mb_block block = {.map = m->head.map, .number = number};
+	if (number == 0) {
+		mb_put_head(&m->head, out);
+		return;
+	}
+	for (uint32_t i = 0; i < MB_RECORDS; i++) {
+		const struct vs_change *r = &m->records[(number - 1) * MB_RECORDS + i];
+		if (r->around)
+			block.record[i] = (struct mb_record){
+			    .file = r->file,
+			    .region = r->region,
+			    .level = r->level,
+			    .dirty = r->dirty,
+			    .around = r->around,
+			};
+	}
+	mb_put_block(&block, out);
+}
+
+static bool is_changed(const struct vs_map *m, uint32_t block)
+{
+	return block <= m->head.blocks && m->changed[block / 64] >> block % 64 & 1;
+}
+
+size_t vs_map_gather(struct vs_map *m, uint8_t *bytes, size_t cap, uint64_t *offset)
+{
+	size_t len = 0;
+	assert(cap >= MB_SIZE);
+	if (!m->running) {
+		m->running = true;
+		m->rounds++;
+		m->at = 0;
+	}
+	while (m->at <= m->head.blocks && !is_changed(m, m->at))
+		m->at += m->changed[m->at / 64] ? 1 : 64 - m->at % 64;
+	*offset = (uint64_t)m->at * MB_SIZE;
+	for (; is_changed(m, m->at) && len + MB_SIZE <= cap; m->at++, len += MB_SIZE) {
+		fill_block(m, m->at, bytes + len);
+		m->changed[m->at / 64] &= ~(1ull << m->at % 64);
+	}
+	return len;
+}
+
+void vs_map_stored(struct vs_map *m)
+{
+	assert(m->running);
+	m->running = false;
+	m->stored = m->rounds;
+}
+
+uint64_t vs_map_stored_to(const struct vs_map *m)
+{
+	return m->stored;
+}
+
+size_t vs_map_size(const struct vs_map *m)
+{
+	return (size_t)(m->head.blocks + 1) * MB_SIZE;
+}
+
+void vs_map_take_log(struct vs_map *m)
+{
+	m->head.from_log = true;
+	vs_map_touch_block(m, 0);
+}
+
+bool vs_map_is_from_log(const struct vs_map *m)
+{
+	return m->head.from_log;
+}
+
+struct vc_stage_note vs_map_stage(const struct vs_map *m)
+{
+	return m->head.stage;
+}
+
+void vs_map_set_stage(struct vs_map *m, struct vc_stage_note stage)
+{
+	m->head.stage = stage;
+	vs_map_touch_block(m, 0);
+}
+
+uint64_t vs_map_at(const struct vs_map *m)
+{
+	return m->head.place;
+}
+
+void vs_map_move(struct vs_map *m, uint64_t place)
+{
+	m->head.place = place;
+	for (uint32_t i = 0; i <= m->head.blocks; i++)
+		vs_map_touch_block(m, i);
+}
+
+/* ---- beginning and end ---- */
+
+void vs_map_free(struct vs_map *m)
+{
+	if (!m)
+		return;
+	free(m->records);
+	vt_hash_free(&m->table);
+	free(m->changed);
+	free(m);
+}
+
+static struct vs_map *new_map(const struct mb_head *head)
+{
+	struct vs_map *m = calloc(1, sizeof *m);
+	if (!m)
+		return NULL;
+	unsigned bits = 5;
+	m->head = *head;
+	m->count = head->blocks * MB_RECORDS;
+	while (2u << bits < m->count) /* two records in a chain when it is full */
+		bits++;
+	m->records = calloc(m->count, sizeof *m->records);
+	m->changed = calloc(head->blocks / 64 + 1, sizeof *m->changed);
+	if (!m->records || !m->changed || vt_hash_init(&m->table, bits, NULL) < 0) {
+		vs_map_free(m);
+		return NULL;
+	}
+	m->root = VS_MAP_NONE;
+	m->used = 1; /* everything() */
+	return m;
+}
+
+struct vs_map *vs_map_copy(const struct vs_map *m)
+{
+	struct vs_map *copy = malloc(sizeof *copy);
+	if (!copy)
+		return NULL;
+	*copy = *m;
+	copy->table = (struct vt_hash){0};
+	copy->changed = NULL;
+	copy->records = malloc(m->used * sizeof *m->records);
+	if (!copy->records) {
+		free(copy);
+		return NULL;
+	}
+	memcpy(copy->records, m->records, m->used * sizeof *m->records);
+	return copy;
+}
+
+struct vs_map *vs_map_new(uint64_t place, uint64_t since, uint32_t records)
+{
+	struct mb_head head = {.map = vt_random_u64(),
+			       .place = place,
+			       .since = {since, since},
+			       .blocks = records / MB_RECORDS + 1};
+	assert(head.blocks <= MB_BLOCKS_MAX);
+	struct vs_map *m = new_map(&head);
+	if (m)
+		vs_map_move(m, place);
+	return m;
+}
+
+/*
+ * Of what surrounds a change nobody knows any more whether it was changed too. A power cut while
+ * the file was being written may have left a region twice: then both count.
+ */
+static void load_record(struct vs_map *m, uint32_t index, const struct mb_record *in)
+{
+	struct vs_change *r = &m->records[index];
+	if (index >= m->used)
+		m->used = index + 1;
+	vs_map_put(m, r, in->file, in->region, in->level);
+	r->dirty = r->recent = r->around = in->around | in->dirty;
+	r->unsure = true;
+}
+
+static int load_block(struct vs_map *m, const struct mb_block *block)
+{
+	uint32_t first = (block->number - 1) * MB_RECORDS;
+	for (uint32_t i = MB_RECORDS; i-- > 0;) {
+		const struct mb_record *in = &block->record[i];
+		bool taken = in->around | in->dirty;
+		if (taken && (in->file == 0) != (first + i == 0))
+			return -EBADMSG;
+		if (taken)
+			load_record(m, first + i, in);
+	}
+	return 0;
+}
+
+/* From the end, so that what was never taken stays so. */
+static int load(struct vs_map *m, const uint8_t *bytes)
+{
+	struct mb_block block;
+	int rc = 0;
+	for (uint32_t n = m->head.blocks; n > 0 && rc == 0; n--) {
+		rc = mb_get_block(&block, bytes + (size_t)n * MB_SIZE);
+		if (rc == 0 && (block.number != n || block.map != m->head.map))
+			rc = -EBADMSG;
+		if (rc == 0)
+			rc = load_block(m, &block);
+	}
+	return rc;
+}
+
+int vs_map_load(struct vs_map **out, const uint8_t *bytes, size_t size, uint64_t place,
+		struct vt_fail *fail)
+{
+	struct mb_head head;
+	int rc = size < MB_SIZE ? -EBADMSG : mb_get_head(&head, bytes);
+	if (rc == -EPROTONOSUPPORT)
+		return vt_fail(fail, rc, "it was written by another version of vmtwin");
+	if (rc < 0 || size != (size_t)(head.blocks + 1) * MB_SIZE)
+		return vt_fail(fail, -EBADMSG, "it is damaged or incomplete");
+	if (head.place != place)
+		return vt_fail(fail, -ESTALE, "it is about other files: the store was copied");
+	struct vs_map *m = new_map(&head);
+	if (!m)
+		return vt_fail(fail, -ENOMEM, "there is no memory for it");
+	rc = load(m, bytes);
+	if (rc < 0) {
+		vs_map_free(m);
+		return vt_fail(fail, rc, "it is damaged");
+	}
+	*out = m;
+	return 0;
+}

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What is done for convenience, such as older copies and early allocation, leaves space to others.
+ */
+#ifndef VMTWIN_MIRROR_STORE_ROOM_H
+#define VMTWIN_MIRROR_STORE_ROOM_H
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <sys/statvfs.h>
+
+/* How much: 2 GiB, or a twentieth of a small disk. Mode semi needs some of it (PATH_ROOM). */
+static inline uint64_t vs_room_kept(const struct statvfs *fs)
+{
+	const uint64_t most = 2ull << 30;
+	uint64_t part = (uint64_t)fs->f_blocks * fs->f_frsize / 20;
+	return part < most ? part : most;
+}
+
+/* Is less than that free? Never on a file system without a size. */
+static inline bool vs_room_lacks(const struct statvfs *fs)
+{
+	return fs->f_blocks > 0 && (uint64_t)fs->f_bavail * fs->f_frsize < vs_room_kept(fs);
+}
+
+#endif

@@ -1,0 +1,421 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "mirror/store/store.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "mirror/store/internal.h"
+
+static uint64_t ino_of(const struct vt_hash_link *link)
+{
+	return VT_HASH_ENTRY(link, struct vs_inode, by_ino)->ino;
+}
+
+static uint64_t id_of(const struct vt_hash_link *link)
+{
+	return VT_HASH_ENTRY(link, struct vs_inode, by_id)->id;
+}
+
+/* Takes over fd. */
+static struct vs_inode *inode_new(struct vs_store *s, int fd, const struct stat *st)
+{
+	struct vs_inode *inode = calloc(1, sizeof *inode);
+	if (!inode)
+		return NULL;
+	inode->store = s;
+	inode->ino = st->st_ino;
+	inode->mode = st->st_mode;
+	inode->direct_fd = -1;
+	inode->buffered_fd = -1;
+	vs_fd_take(inode, fd);
+	vt_hash_add(&s->by_ino, &inode->by_ino, inode->ino);
+	return inode;
+}
+
+static bool takes_long(const struct vs_inode *inode)
+{
+	struct stat st;
+	return inode->fd >= 0 && S_ISREG(inode->mode) && fstat(inode->fd, &st) == 0 &&
+	       st.st_nlink == 0 && st.st_blocks >= VS_LARGE_BLOCKS;
+}
+
+static void inode_end(struct vs_inode *inode)
+{
+	const struct vs_store *s = inode->store;
+	bool later = s->end_file && takes_long(inode);
+	int fd = vs_fd_leave(inode);
+	if (later)
+		s->end_file(s->end_ctx, fd);
+	else if (fd >= 0)
+		close(fd);
+	free(inode);
+}
+
+static void inode_free(struct vs_inode *inode)
+{
+	vt_hash_remove(&inode->store->by_ino, &inode->by_ino, inode->ino);
+	inode_end(inode);
+}
+
+static void maybe_free(struct vs_inode *inode)
+{
+	if (inode->refs == 0 && inode->kept == 0 && inode->lookups == 0 && inode->id == 0 &&
+	    !inode->in_dirty)
+		inode_free(inode);
+}
+
+struct vs_inode *vs_ref(struct vs_inode *inode)
+{
+	inode->refs++;
+	return inode;
+}
+
+void vs_unref(struct vs_inode *inode)
+{
+	if (!inode)
+		return;
+	assert(inode->refs > 0);
+	inode->refs--;
+	maybe_free(inode);
+}
+
+void vs_keep(struct vs_inode *inode)
+{
+	inode->kept++;
+}
+
+void vs_unkeep(struct vs_inode *inode)
+{
+	assert(inode->kept > 0);
+	inode->kept--;
+	maybe_free(inode);
+}
+
+void vs_forget(struct vs_inode *inode, uint64_t n)
+{
+	inode->lookups -= n < inode->lookups ? n : inode->lookups;
+	maybe_free(inode);
+}
+
+struct vs_inode *vs_root(struct vs_store *s)
+{
+	return s->root;
+}
+
+struct vs_inode *vs_by_ino(const struct vs_store *s, uint64_t ino)
+{
+	VT_HASH_EACH (struct vs_inode, inode, by_ino, &s->by_ino, ino)
+		if (inode->ino == ino)
+			return inode;
+	return NULL;
+}
+
+/* Finds or makes the inode of an O_PATH descriptor, which is taken over. */
+int vs_adopt(struct vs_store *s, int fd, struct vs_inode **out, struct stat *st)
+{
+	if (fstatat(fd, "", st, AT_EMPTY_PATH | AT_SYMLINK_NOFOLLOW) < 0) {
+		int rc = -errno;
+		close(fd);
+		return rc;
+	}
+	if (st->st_dev != s->dev) {
+		close(fd);
+		return -EXDEV;
+	}
+	struct vs_inode *inode = vs_by_ino(s, st->st_ino);
+	if (inode && inode->fd >= 0)
+		close(fd);
+	else if (inode)
+		vs_fd_take(inode, fd);
+	else
+		inode = inode_new(s, fd, st);
+	if (!inode) {
+		close(fd);
+		return -ENOMEM;
+	}
+	inode->mode = st->st_mode;
+	*out = vs_ref(inode);
+	return 0;
+}
+
+int vs_lookup(struct vs_store *s, struct vs_inode *parent, const char *name, struct vs_inode **out,
+	      struct stat *st)
+{
+	if (!mo_name_ok(name))
+		return strlen(name) > MO_NAME_MAX ? -ENAMETOOLONG : -EINVAL;
+	int fd = vs_fd_at(parent, name, O_PATH | O_NOFOLLOW, 0);
+	return fd < 0 ? fd : vs_adopt(s, fd, out, st);
+}
+
+int vs_stat(struct vs_inode *inode, struct stat *st)
+{
+	int fd = vs_fd(inode);
+	if (fd < 0)
+		return fd;
+	return fstatat(fd, "", st, AT_EMPTY_PATH | AT_SYMLINK_NOFOLLOW) < 0 ? -errno : 0;
+}
+
+struct vs_inode *vs_by_id(struct vs_store *s, uint64_t id)
+{
+	VT_HASH_EACH (struct vs_inode, inode, by_id, &s->by_id, id)
+		if (inode->id == id)
+			return inode;
+	return NULL;
+}
+
+void vs_set_id(struct vs_inode *inode, uint64_t id)
+{
+	struct vt_hash *table = &inode->store->by_id;
+	if (inode->id)
+		vt_hash_remove(table, &inode->by_id, inode->id);
+	inode->id = id;
+	if (id)
+		vt_hash_add(table, &inode->by_id, id);
+	else
+		maybe_free(inode);
+}
+
+static void clear_id(struct vt_hash_link *link)
+{
+	vs_set_id(VT_HASH_ENTRY(link, struct vs_inode, by_id), 0);
+}
+
+void vs_clear_ids(struct vs_store *s)
+{
+	vt_hash_drain(&s->by_id, clear_id);
+}
+
+static struct vs_inode **dirty_list(struct vs_store *s, bool dirs)
+{
+	return dirs ? &s->dirty_dirs : &s->dirty_files;
+}
+
+void vs_dirty(struct vs_inode *inode, uint8_t dirt)
+{
+	struct vs_store *s = inode->store;
+	if (!inode->in_dirty && !(dirt & VS_DATA) && s->listed >= VS_LISTED_MAX) {
+		s->unlisted = true;
+		return;
+	}
+	inode->dirt |= dirt;
+	if (inode->in_dirty)
+		return;
+	inode->in_dirty = true;
+	s->listed++;
+	inode->dirty_prev = NULL;
+	struct vs_inode **list = dirty_list(s, S_ISDIR(inode->mode));
+	inode->dirty_next = *list;
+	if (*list)
+		(*list)->dirty_prev = inode;
+	*list = inode;
+}
+
+struct vs_inode *vs_dirty_first(struct vs_store *s, bool dirs)
+{
+	return *dirty_list(s, dirs);
+}
+
+uint8_t vs_flush_begin(struct vs_inode *inode)
+{
+	uint8_t dirt = inode->dirt;
+	inode->dirt = 0;
+	inode->syncing++;
+	return dirt;
+}
+
+static void leave_dirty(struct vs_inode *inode)
+{
+	if (inode->dirt || inode->syncing || !inode->in_dirty)
+		return;
+	if (inode->dirty_prev)
+		inode->dirty_prev->dirty_next = inode->dirty_next;
+	else
+		*dirty_list(inode->store, S_ISDIR(inode->mode)) = inode->dirty_next;
+	if (inode->dirty_next)
+		inode->dirty_next->dirty_prev = inode->dirty_prev;
+	inode->in_dirty = false;
+	inode->store->listed--;
+	maybe_free(inode);
+}
+
+bool vs_whole_due(const struct vs_store *s)
+{
+	return s->unlisted;
+}
+
+static void clean_listed(struct vs_inode *list)
+{
+	for (struct vs_inode *next; list; list = next) {
+		next = list->dirty_next;
+		/* One that is kept waits in another flush, which ends only after it. */
+		if (!(list->dirt & VS_DATA) && list->syncing == 0 && list->kept == 0)
+			vs_clean(list);
+	}
+}
+
+/* Those with data keep their descriptors, and have flushes of their own: see fd.c. */
+void vs_whole_begin(struct vs_store *s)
+{
+	s->unlisted = false;
+	clean_listed(s->dirty_files);
+	clean_listed(s->dirty_dirs);
+}
+
+void vs_whole_end(struct vs_store *s, bool ok)
+{
+	if (!ok)
+		s->unlisted = true;
+}
+
+int vs_whole_fd(const struct vs_store *s)
+{
+	int fd = fcntl(s->whole_fd, F_DUPFD_CLOEXEC, 0);
+	return fd < 0 ? -errno : fd;
+}
+
+void vs_flush_end(struct vs_inode *inode, uint8_t dirt, bool ok)
+{
+	assert(inode->syncing > 0);
+	inode->syncing--;
+	if (!ok)
+		inode->dirt |= dirt;
+	leave_dirty(inode);
+}
+
+void vs_clean(struct vs_inode *inode)
+{
+	inode->dirt = 0;
+	leave_dirty(inode);
+}
+
+static int check_entry(void *ctx, struct vs_inode *parent, const char *name, struct vs_inode *inode,
+		       const struct stat *st)
+{
+	struct vs_check *check = ctx;
+	(void)parent;
+	inode->store->names++;
+	if (!S_ISBLK(st->st_mode) && !S_ISCHR(st->st_mode))
+		return 0;
+	snprintf(check->bad, sizeof check->bad, "%s", name);
+	return -ENOTBLK;
+}
+
+static int check_tree(struct vs_store *s, const char *unit, const char *dir, struct vt_fail *fail)
+{
+	struct vs_check check = {0};
+	int rc = vs_walk(s, check_entry, &check);
+	if (rc == -ENOTBLK)
+		return vt_fail(fail, -EINVAL,
+			       "unit %s: the store %s holds a device node '%s', which can't be "
+			       "mirrored; "
+			       "remove it or move it out of the unit",
+			       unit, dir, check.bad);
+	if (rc == -EXDEV)
+		return vt_fail(fail, rc,
+			       "unit %s: something is mounted inside the store %s; unmount it, a "
+			       "unit "
+			       "must be one file system",
+			       unit, dir);
+	if (rc == -ELOOP)
+		return vt_fail(fail, -EINVAL,
+			       "unit %s: the store %s holds more than %d directories inside each "
+			       "other; move the innermost out",
+			       unit, dir, VS_DEPTH_MAX);
+	if (rc < 0)
+		return vt_fail(fail, rc, "unit %s: can't read the store %s: %s; check the disk",
+			       unit, dir, strerror(-rc));
+	return 0;
+}
+
+static void store_free(struct vs_store *s)
+{
+	if (s->mount_fd >= 0)
+		close(s->mount_fd);
+	if (s->whole_fd >= 0)
+		close(s->whole_fd);
+	vt_hash_free(&s->by_ino);
+	vt_hash_free(&s->by_id);
+	free(s);
+}
+
+/* Takes over fd unless it returns NULL. */
+static struct vs_store *store_new(int fd, const struct stat *st)
+{
+	struct vs_store *s = calloc(1, sizeof *s);
+	if (!s)
+		return NULL;
+	s->dev = st->st_dev;
+	s->fds_limit = VS_FDS_MAX;
+	s->mount_fd = openat(fd, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	s->whole_fd = openat(fd, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (s->whole_fd >= 0 && vt_hash_init(&s->by_ino, VS_TABLE_BITS, ino_of) == 0 &&
+	    vt_hash_init(&s->by_id, VS_TABLE_BITS, id_of) == 0)
+		s->root = inode_new(s, fd, st);
+	if (s->root)
+		return s;
+	store_free(s);
+	return NULL;
+}
+
+int vs_open(struct vs_store **out, const char *unit, const char *data_dir, struct vt_fail *fail)
+{
+	int fd = open(data_dir, O_PATH | O_DIRECTORY | O_CLOEXEC);
+	if (fd < 0) {
+		int err = errno;
+		return vt_fail(fail, -err,
+			       "unit %s: can't open the store %s: %s; mount its file system, or "
+			       "create "
+			       "the unit on this host",
+			       unit, data_dir, strerror(err));
+	}
+	struct stat st;
+	struct vs_store *s = fstat(fd, &st) < 0 ? NULL : store_new(fd, &st);
+	if (!s) {
+		close(fd);
+		return vt_fail(fail, -ENOMEM, "unit %s: no memory for the store's table", unit);
+	}
+	vs_ref(s->root);
+	vs_fd_probe(s);
+	int rc = check_tree(s, unit, data_dir, fail);
+	if (rc < 0) {
+		vs_close(s);
+		return rc;
+	}
+	*out = s;
+	return 0;
+}
+
+void vs_on_end(struct vs_store *s, void (*end)(void *ctx, int fd), void *ctx)
+{
+	s->end_file = end;
+	s->end_ctx = ctx;
+}
+
+void vs_on_crowd(struct vs_store *s, void (*flush)(void *ctx, struct vs_inode *inode), void *ctx)
+{
+	s->flush_file = flush;
+	s->flush_ctx = ctx;
+}
+
+bool vs_crowded(const struct vs_store *s)
+{
+	return s->fds >= VS_FDS_CROWD;
+}
+
+static void close_inode(struct vt_hash_link *link)
+{
+	inode_free(VT_HASH_ENTRY(link, struct vs_inode, by_ino));
+}
+
+void vs_close(struct vs_store *s)
+{
+	if (!s)
+		return;
+	vt_hash_drain(&s->by_ino, close_inode);
+	store_free(s);
+}

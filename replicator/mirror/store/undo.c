@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "mirror/store/undo.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <pthread.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#include "mirror/store/undo_record.h"
+#include "mirror/store/room.h"
+
+#define BLOCK 4096u		  /* that a disk loses at once */
+#define SPARE 64		  /* grains between two looks at the free space */
+#define SHORT (4 * VS_UNDO_GRAIN) /* the longest range that is read ahead */
+
+struct vs_undo {
+	pthread_mutex_t lock; /* held from the first byte until all are durable */
+	int fd;
+	uint64_t end;
+	unsigned looked;
+	int failed; /* what is kept may not be durable: nothing may be overwritten any more */
+	struct undo_table kept;
+	uint8_t buf[UNDO_HEAD + VS_UNDO_GRAIN];
+};
+
+/* All before it is durable. 0 or negative errno. */
+static int mark(struct vs_undo *old)
+{
+	undo_encode_mark(old->buf, old->end);
+	ssize_t n = pwrite(old->fd, old->buf, UNDO_HEAD, (off_t)old->end);
+	if (n != UNDO_HEAD)
+		return n < 0 ? -errno : -ENOSPC;
+	old->end += UNDO_HEAD;
+	return 0;
+}
+
+int vs_undo_open(struct vs_undo **out, const char *store)
+{
+	char path[4096];
+	struct vs_undo *old = calloc(1, sizeof *old);
+	if (!old)
+		return -ENOMEM;
+	pthread_mutex_init(&old->lock, NULL);
+	old->fd = -1;
+	for (unsigned i = 0; old->fd < 0 && i < UNDO_FILES_MAX; i++) {
+		snprintf(path, sizeof path, "%s/" UNDO_NAME, store, i);
+		old->fd = open(path, O_RDWR | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600);
+		if (old->fd < 0 && errno != EEXIST)
+			break;
+	}
+	int rc = old->fd < 0 ? -errno : 0;
+	/* The first one tells the reader that there are marks. A full disk does without. */
+	if (rc == 0 && mark(old) == 0 && fdatasync(old->fd) < 0)
+		rc = -errno;
+	if (rc == 0) { /* the name, too */
+		snprintf(path, sizeof path, "%s/before", store);
+		int dir = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+		rc = dir < 0 || fsync(dir) < 0 ? -errno : 0;
+		if (dir >= 0)
+			close(dir);
+	}
+	if (rc < 0) {
+		vs_undo_close(old);
+		return rc;
+	}
+	*out = old;
+	return 0;
+}
+
+void vs_undo_close(struct vs_undo *old)
+{
+	if (!old)
+		return;
+	if (old->fd >= 0)
+		close(old->fd);
+	undo_table_free(&old->kept);
+	pthread_mutex_destroy(&old->lock);
+	free(old);
+}
+
+bool vs_undo_has(struct vs_undo *old, uint64_t inode, uint64_t offset, uint64_t length)
+{
+	uint64_t grain = offset / VS_UNDO_GRAIN, end = (offset + length - 1) / VS_UNDO_GRAIN;
+	if (pthread_mutex_trylock(&old->lock) != 0)
+		return false;
+	bool all = old->failed == 0;
+	while (all && grain <= end)
+		all = undo_table_has(&old->kept, inode, grain++);
+	pthread_mutex_unlock(&old->lock);
+	return all;
+}
+
+static int append(struct vs_undo *old, uint64_t inode, uint64_t offset, uint32_t length)
+{
+	struct statvfs fs;
+	if (old->looked++ % SPARE == 0 && fstatvfs(old->fd, &fs) == 0 && vs_room_lacks(&fs)) {
+		old->looked = 0;
+		return -ENOSPC;
+	}
+	size_t size = undo_encode(old->buf, inode, offset, length);
+	ssize_t n = pwrite(old->fd, old->buf, size, (off_t)old->end);
+	if (n != (ssize_t)size)
+		return n < 0 ? -errno : -ENOSPC;
+	old->end += size;
+	return 0;
+}
+
+/* Zeroes stand for bad sectors. Directly, since the page cache fails their neighbours with them. */
+static ssize_t salvage(struct vs_undo_range *r, uint8_t *out, uint64_t offset)
+{
+	_Alignas(BLOCK) uint8_t block[BLOCK];
+	char link[32];
+	struct stat st;
+	size_t got = 0;
+	snprintf(link, sizeof link, "/proc/self/fd/%d", r->fd);
+	int fd = fstat(r->fd, &st) < 0 ? -1 : open(link, O_RDONLY | O_DIRECT | O_CLOEXEC);
+	if (fd < 0)
+		return -1;
+	while (got < VS_UNDO_GRAIN && offset + got < (uint64_t)st.st_size) {
+		size_t length = MIN(BLOCK, (uint64_t)st.st_size - offset - got);
+		if (pread(fd, block, BLOCK, (off_t)(offset + got)) < (ssize_t)length) {
+			memset(block, 0, BLOCK);
+			r->lost_from = r->lost_to ? r->lost_from : offset + got;
+			r->lost_to = offset + got + length;
+		}
+		memcpy(out + got, block, length);
+		got += length;
+	}
+	close(fd);
+	return (ssize_t)got;
+}
+
+/* Behind the end of the file there is nothing. That is kept, too: the file may have been longer,
+ * and had a hole there. */
+static int keep_grain(struct vs_undo *old, struct vs_undo_range *r, uint64_t offset)
+{
+	ssize_t n = pread(r->fd, old->buf + UNDO_HEAD, VS_UNDO_GRAIN, (off_t)offset);
+	if (n < 0 && errno == EIO)
+		n = salvage(r, old->buf + UNDO_HEAD, offset);
+	if (n < 0)
+		return -errno;
+	int rc = append(old, r->inode, offset, (uint32_t)n);
+	return rc < 0 ? rc : undo_table_add(&old->kept, r->inode, offset / VS_UNDO_GRAIN);
+}
+
+static int keep_range(struct vs_undo *old, struct vs_undo_range *r)
+{
+	uint64_t end = r->offset + r->length;
+	int rc = 0;
+	for (uint64_t at = r->offset - r->offset % VS_UNDO_GRAIN; rc == 0 && at < end;
+	     at += VS_UNDO_GRAIN) {
+		off_t data = r->zeroes ? lseek(r->fd, (off_t)at, SEEK_DATA) : (off_t)at;
+		if (data < 0)
+			return errno == ENXIO ? 0 : -errno; /* holes to the end */
+		at = (uint64_t)data - (uint64_t)data % VS_UNDO_GRAIN;
+		if (at < end && !undo_table_has(&old->kept, r->inode, at / VS_UNDO_GRAIN))
+			rc = keep_grain(old, r, at);
+	}
+	return rc;
+}
+
+/* In a long range the kernel reads ahead by itself, and more cheaply. Not for zeroes: preallocated
+ * space counts as data once it is in the cache. */
+uint32_t vs_undo_ahead(const struct vs_undo_range *r, uint64_t *offset)
+{
+	uint64_t end = (r->offset + r->length + VS_UNDO_GRAIN - 1) / VS_UNDO_GRAIN * VS_UNDO_GRAIN;
+	*offset = r->offset - r->offset % VS_UNDO_GRAIN;
+	return r->length > SHORT || r->zeroes ? 0 : (uint32_t)(end - *offset);
+}
+
+/* The disk gets all scattered reads at once, not each after the answer to the one before. */
+static void read_ahead(const struct vs_undo *old, const struct vs_undo_range *r)
+{
+	uint64_t first;
+	uint32_t length = vs_undo_ahead(r, &first);
+	for (uint64_t at = first; at < first + length; at += VS_UNDO_GRAIN)
+		if (!undo_table_has(&old->kept, r->inode, at / VS_UNDO_GRAIN))
+			(void)posix_fadvise(r->fd, (off_t)at, VS_UNDO_GRAIN, POSIX_FADV_WILLNEED);
+}
+
+void vs_undo_keep(struct vs_undo *old, struct vs_undo_range *ranges, uint32_t count)
+{
+	pthread_mutex_lock(&old->lock);
+	uint64_t end = old->end;
+	for (uint32_t i = 0; i < count; i++)
+		read_ahead(old, &ranges[i]);
+	for (uint32_t i = 0; i < count; i++) {
+		ranges[i].res = old->failed ? old->failed : keep_range(old, &ranges[i]);
+		close(ranges[i].fd);
+	}
+	if (old->end > end && fdatasync(old->fd) < 0)
+		old->failed = -errno;
+	else if (old->end > end)
+		(void)mark(old); /* durable with the next batch, whose mark also stands in for it */
+	for (uint32_t i = 0; old->failed && i < count; i++)
+		ranges[i].res = old->failed;
+	pthread_mutex_unlock(&old->lock);
+}

@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Reads a file of old bytes, and tells its torn end from damage (docs/internals/DISK-FORMAT.md). */
+#ifndef VMTWIN_MIRROR_STORE_UNDO_READ_H
+#define VMTWIN_MIRROR_STORE_UNDO_READ_H
+
+#include <sys/types.h>
+
+#include "mirror/store/undo.h"
+#include "mirror/store/undo_record.h"
+
+struct undo_reader {
+	/* As many bytes as the file has there, or negative errno. */
+	ssize_t (*read)(void *ctx, uint8_t *out, size_t length, uint64_t at);
+	void *ctx;
+	uint64_t at; /* where the next record begins; 0 at first */
+	bool marked; /* the file has marks; false at first */
+	struct undo_head head;
+	uint8_t record[UNDO_HEAD + VS_UNDO_GRAIN];
+	uint8_t window[VS_UNDO_GRAIN];
+};
+
+enum undo_found {
+	UNDO_END,    /* perhaps a torn one: nothing was overwritten for the rest */
+	UNDO_GRAIN,  /* head describes it, and its content is at record + UNDO_HEAD */
+	UNDO_DAMAGED /* at `at`: something was overwritten whose old content is lost */
+};
+
+/* enum undo_found, or the error of a read. */
+int undo_next(struct undo_reader *r);
+
+#endif

@@ -1,0 +1,259 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "mirror/store/internal.h"
+
+/* Where a walk is: the directories it is in, from the outermost. */
+struct vs_walker {
+	struct vs_store *store;
+	vs_visit visit;
+	void *ctx;
+	unsigned open;
+	struct {
+		DIR *dir;
+		struct vs_inode *inode; /* referenced */
+	} at[VS_DEPTH_MAX + 1];
+};
+
+static DIR *open_dir(struct vs_inode *dir)
+{
+	int fd = vs_fd_at(dir, ".", O_RDONLY | O_DIRECTORY | O_NOFOLLOW, 0);
+	if (fd < 0) {
+		errno = -fd;
+		return NULL;
+	}
+	DIR *d = fdopendir(fd);
+	if (!d)
+		close(fd);
+	return d;
+}
+
+static int enter(struct vs_walker *w, struct vs_inode *dir)
+{
+	if (w->open > VS_DEPTH_MAX)
+		return -ELOOP;
+	DIR *d = open_dir(dir);
+	if (!d)
+		return -errno;
+	w->at[w->open].dir = d;
+	w->at[w->open++].inode = vs_ref(dir);
+	return 0;
+}
+
+static void leave(struct vs_walker *w)
+{
+	w->open--;
+	closedir(w->at[w->open].dir);
+	vs_unref(w->at[w->open].inode);
+}
+
+/* Takes one name. */
+static int walk_next(struct vs_walker *w)
+{
+	struct vs_inode *dir = w->at[w->open - 1].inode, *inode;
+	struct stat st;
+	errno = 0;
+	const struct dirent *e = readdir(w->at[w->open - 1].dir);
+	if (!e) {
+		int rc = -errno;
+		leave(w);
+		return rc;
+	}
+	if (strcmp(e->d_name, ".") == 0 || strcmp(e->d_name, "..") == 0)
+		return 0;
+	int rc = vs_lookup(w->store, dir, e->d_name, &inode, &st);
+	if (rc < 0)
+		return rc;
+	rc = w->visit(w->ctx, dir, e->d_name, inode, &st);
+	if (rc >= 0 && S_ISDIR(st.st_mode))
+		rc = enter(w, inode);
+	vs_unref(inode);
+	return rc < 0 ? rc : 0;
+}
+
+int vs_walk_on(struct vs_walker *w, uint64_t until_ns)
+{
+	while (w->open > 0) {
+		int rc = walk_next(w);
+		if (rc < 0)
+			return rc;
+		if (vt_boottime_ns() >= until_ns)
+			return w->open > 0;
+	}
+	return 0;
+}
+
+int vs_walk(struct vs_store *s, vs_visit visit, void *ctx)
+{
+	struct vs_walker w = {.store = s, .visit = visit, .ctx = ctx};
+	int rc = enter(&w, s->root);
+	if (rc >= 0)
+		rc = vs_walk_on(&w, UINT64_MAX);
+	while (w.open > 0)
+		leave(&w);
+	return rc;
+}
+
+int vs_walk_begin(struct vs_walker **out, struct vs_store *s, vs_visit visit, void *ctx)
+{
+	struct vs_walker *w = calloc(1, sizeof *w);
+	if (!w)
+		return -ENOMEM;
+	w->store = s;
+	w->visit = visit;
+	w->ctx = ctx;
+	int rc = enter(w, s->root);
+	if (rc < 0)
+		free(w);
+	else
+		*out = w;
+	return rc;
+}
+
+void vs_walk_end(struct vs_walker *w)
+{
+	while (w && w->open > 0)
+		leave(w);
+	free(w);
+}
+
+/* How many directories dir is in, counted to VS_DEPTH_MAX + 1. */
+static unsigned level_of(struct vs_inode *dir)
+{
+	struct stat st;
+	unsigned level = 0;
+	int fd = vs_fd_at(dir, ".", O_PATH | O_DIRECTORY, 0);
+	while (fd >= 0 && level <= VS_DEPTH_MAX && fstat(fd, &st) == 0 &&
+	       st.st_ino != dir->store->root->ino) {
+		int up = openat(fd, "..", O_PATH | O_DIRECTORY | O_CLOEXEC);
+		close(fd);
+		fd = up;
+		level++;
+	}
+	if (fd >= 0)
+		close(fd);
+	return level;
+}
+
+/*
+ * Whether there are directories in dir, so many inside each other. Where the file system counts
+ * them (nlink), the many files beside and below them are not looked at.
+ */
+static bool holds_levels(int at, const char *name, unsigned levels)
+{
+	struct stat st;
+	bool found = levels == 0;
+	int fd = found ? -1 : openat(at, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+	if (fd < 0)
+		return found;
+	unsigned long dirs = fstat(fd, &st) == 0 && st.st_nlink >= 2 ? st.st_nlink - 2 : ULONG_MAX;
+	DIR *d = dirs > 0 ? fdopendir(fd) : NULL;
+	if (!d) {
+		close(fd);
+		return false;
+	}
+	for (struct dirent *e = readdir(d); e && dirs > 0 && !found; e = readdir(d)) {
+		if (strcmp(e->d_name, ".") == 0 || strcmp(e->d_name, "..") == 0 ||
+		    vs_entry_type(fd, e) != DT_DIR)
+			continue;
+		found = holds_levels(fd, e->d_name, levels - 1);
+		dirs--;
+	}
+	closedir(d);
+	return found;
+}
+
+bool vs_fits(struct vs_inode *from, const char *name, struct vs_inode *parent)
+{
+	struct vs_inode *inode;
+	struct stat st;
+	if (from == parent)
+		return true;
+	unsigned level = level_of(parent) + 1;
+	if (!from)
+		return level <= VS_DEPTH_MAX;
+	/* No deeper than it is: fits, however much is below it. */
+	if (level <= level_of(from) + 1 || vs_lookup(from->store, from, name, &inode, &st) < 0)
+		return true;
+	bool fits =
+	    !S_ISDIR(st.st_mode) ||
+	    (level <= VS_DEPTH_MAX && !holds_levels(vs_fd(from), name, VS_DEPTH_MAX + 1 - level));
+	vs_unref(inode);
+	return fits;
+}
+
+static int mark(void *ctx, struct vs_inode *parent, const char *name, struct vs_inode *inode,
+		const struct stat *st)
+{
+	(void)ctx;
+	(void)parent;
+	(void)name;
+	if (S_ISREG(st->st_mode) || S_ISDIR(st->st_mode))
+		vs_dirty(inode, VS_META); /* its flush takes the data as well. What we have not
+					     written need not stay open */
+	return vs_whole_due(inode->store) ? -E2BIG : 0;
+}
+
+int vs_dirty_tree(struct vs_store *s)
+{
+	if (s->names > VS_LISTED_MAX)
+		s->unlisted = true;
+	vs_dirty(s->root, VS_META);
+	int rc = vs_whole_due(s) ? 0 : vs_walk(s, mark, NULL);
+	return vs_whole_due(s) ? 0 : rc;
+}
+
+static int remove_name(struct vs_inode *parent, const char *name, unsigned depth);
+
+static int remove_below(struct vs_inode *dir, unsigned depth)
+{
+	if (depth > VS_DEPTH_MAX)
+		return -ELOOP;
+	DIR *d = open_dir(dir);
+	if (!d)
+		return -errno;
+	int rc = 0;
+	for (struct dirent *e = readdir(d); e && rc >= 0; e = readdir(d))
+		if (strcmp(e->d_name, ".") != 0 && strcmp(e->d_name, "..") != 0)
+			rc = remove_name(dir, e->d_name, depth);
+	closedir(d);
+	return rc;
+}
+
+static int remove_name(struct vs_inode *parent, const char *name, unsigned depth)
+{
+	struct vs_inode *inode;
+	struct stat st;
+	int rc = vs_lookup(parent->store, parent, name, &inode, &st);
+	if (rc < 0)
+		return rc;
+	bool is_dir = S_ISDIR(st.st_mode);
+	if (is_dir)
+		rc = remove_below(inode, depth + 1);
+	int flags = is_dir ? AT_REMOVEDIR : 0;
+	if (rc >= 0 && unlinkat(vs_fd(parent), name, flags) < 0)
+		rc = -errno;
+	if (rc == -EPERM) { /* chattr +i: of either */
+		bool free = vs_unprotect(inode);
+		free = vs_unprotect(parent) || free;
+		rc = free && unlinkat(vs_fd(parent), name, flags) == 0 ? 0 : -EPERM;
+	}
+	vs_dirty(parent, VS_META);
+	/* If it waited for a flush, it would keep its space until then. */
+	if (rc >= 0 && vs_stat(inode, &st) == 0 && (is_dir || st.st_nlink == 0))
+		vs_clean(inode);
+	vs_unref(inode);
+	return rc;
+}
+
+int vs_remove_tree(struct vs_store *s, struct vs_inode *parent, const char *name)
+{
+	(void)s;
+	return remove_name(parent, name, 0);
+}

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The whole store made durable by one call: of many thousand files, each fsync may wait for the
+ * disk. */
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "mirror/store/internal.h"
+
+#define SHORT_US 100000 /* between tries while files or memory are short */
+
+static int sync_below(int at, const char *name, bool one);
+
+unsigned char vs_entry_type(int dir, const struct dirent *e)
+{
+	struct stat st;
+	if (e->d_type != DT_UNKNOWN || fstatat(dir, e->d_name, &st, AT_SYMLINK_NOFOLLOW) < 0)
+		return e->d_type;
+	return IFTODT(st.st_mode);
+}
+
+/* What is gone meanwhile need not become durable. */
+static int open_error(void)
+{
+	return errno == ENOENT || errno == ELOOP || errno == ENOTDIR ? 0 : -errno;
+}
+
+/* Lack of memory means that a write was lost for it. That is told once, so it must not look like a
+ * shortage, after which the flush is tried again. */
+static int sync_fd(int fd)
+{
+	return fsync(fd) == 0 ? 0 : errno == ENOMEM ? -EIO : -errno;
+}
+
+static int sync_entry(int dir, const struct dirent *e, bool one)
+{
+	if (strcmp(e->d_name, ".") == 0 || strcmp(e->d_name, "..") == 0)
+		return 0;
+	unsigned char type = vs_entry_type(dir, e);
+	if (type == DT_DIR)
+		return sync_below(dir, e->d_name, one);
+	if (type != DT_REG)
+		return 0;
+	int fd = openat(dir, e->d_name, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+	if (fd < 0)
+		return open_error();
+	int rc = sync_fd(fd);
+	if (rc == 0)
+		rc = one;
+	close(fd);
+	return rc;
+}
+
+/* Each file and directory; with one: the first file that is found, and then 1. */
+static int sync_below(int at, const char *name, bool one)
+{
+	int fd = openat(at, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC), rc = 0;
+	if (fd < 0)
+		return open_error();
+	DIR *d = fdopendir(fd);
+	if (!d) {
+		close(fd);
+		return -ENOMEM;
+	}
+	if (!one)
+		rc = sync_fd(fd);
+	errno = 0;
+	for (struct dirent *e = readdir(d); e && rc == 0; e = readdir(d)) {
+		rc = sync_entry(fd, e, one);
+		errno = 0;
+	}
+	if (rc == 0)
+		rc = -errno;
+	closedir(d);
+	return rc;
+}
+
+/*
+ * Its error may be about a file of somebody else on the same file system, even one from before our
+ * start: then each of ours is asked. XFS does not empty the disk's cache if it has nothing to write
+ * itself, but it does for the fsync of a file.
+ */
+int vs_flush_whole(int fd)
+{
+	bool whole = syncfs(fd) == 0;
+	int rc = sync_below(fd, ".", whole);
+	/* syncfs has told its error, once: the files must be asked now, whatever is short. How long
+	 * a flush may take is the worker's to say (path_disk_overdue). */
+	while (!whole && (rc == -EMFILE || rc == -ENFILE || rc == -ENOMEM)) {
+		usleep(SHORT_US);
+		rc = sync_below(fd, ".", false);
+	}
+	return rc < 0 ? rc : 0;
+}

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The worker's answer to `figures` (base/report/figures.h). No decision depends on any of it. */
+#ifndef VMTWIN_MIRROR_WORKER_FIGURES_H
+#define VMTWIN_MIRROR_WORKER_FIGURES_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct worker;
+
+struct wk_figures {
+	uint64_t frozen_ns, frozen_since_ns; /* the latter 0: it is not frozen */
+	bool verifying;
+	uint64_t verify_time, verify_found, pause_time, pause_ms;
+	char loss[400]; /* what the last promotion has cost; "": not known */
+};
+
+/* After each step of the core. */
+void wk_figures_follow(struct worker *w, uint64_t now);
+void wk_answer_figures(struct worker *w, uint32_t id);
+
+#endif

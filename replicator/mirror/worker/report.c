@@ -1,0 +1,384 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What the worker says: answers to requests, its state for everybody, and the unit's story. */
+#include "mirror/worker/worker.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/report/story.h"
+#include "base/text/text.h"
+#include "protocol/core/advice.h"
+#include "mirror/worker/verify.h"
+
+/* The core takes it for a missing link as long as it has not got the source's GO. */
+static const char *plain_reason(const struct worker *w, enum vc_reason reason)
+{
+	const struct vc_state *s = &w->core;
+	if (reason != VC_R_NOT_CONNECTED || s->phase != VC_LINKING || s->sender || s->resuming ||
+	    !vl_is_up(w->link))
+		return vc_reason_text(reason);
+	return w->undo.go_waits
+		   ? "keeping the data as it is now, before the resynchronisation from %P begins"
+		   : "waiting for %P to begin the resynchronisation; if this lasts, its status "
+		     "says why";
+}
+
+void wk_reason_text(const struct worker *w, enum vc_reason reason, char *out, size_t cap)
+{
+	const char *peer = w->who.peer_name[0] ? w->who.peer_name : "the other host";
+	vc_expand(out, cap, plain_reason(w, reason), peer, "");
+	/* in commands that it recommends */
+	char *named = vt_with_names(out, w->conf.name, w->who.self_name);
+	if (named)
+		snprintf(out, cap, "%s", named);
+	free(named);
+}
+
+void wk_tell(const struct worker *w, const char *text)
+{
+	vt_log(VT_NOTICE, w->conf.name, "%s", text);
+	vt_story_add(w->paths.story, text);
+}
+
+void wk_story(struct worker *w, enum vc_reason reason)
+{
+	char text[400];
+	wk_reason_text(w, reason, text, sizeof text);
+	wk_tell(w, text);
+	if (reason != VC_R_PROMOTED_SOLO && reason != VC_R_PROMOTED_PAIR)
+		return;
+	/* In mode async a pair may have agreed on a copy that lacks the last writes. */
+	w->figures.loss[0] = '\0';
+	if (reason == VC_R_PROMOTED_SOLO || w->core.pair_mode != VT_ASYNC)
+		wk_loss_words(w, w->figures.loss, sizeof w->figures.loss);
+	if (reason == VC_R_PROMOTED_SOLO)
+		wk_tell(w, w->figures.loss);
+}
+
+/* ---- replies --------------------------------------------------------------------------------- */
+
+struct vt_kv *wk_begin_reply(struct worker *w, uint32_t id, int rc)
+{
+	w->master.out.type = VW_REPLY;
+	w->master.out.u.request.id = id;
+	struct vt_kv *kv = &w->master.out.u.request.kv;
+	vt_kv_init(kv);
+	vt_kv_add(kv, "rc", "%d", rc);
+	return kv;
+}
+
+void wk_reply(struct worker *w, uint32_t id, int rc, const char *text)
+{
+	struct vt_kv *kv = wk_begin_reply(w, id, rc);
+	if (text && *text)
+		vt_kv_add(kv, "text", "%s", text);
+	wk_send_reply(w);
+}
+
+static uint32_t *slot_of(struct worker *w, enum vc_event_type request)
+{
+	switch (request) {
+	case VC_E_PROMOTE:
+		return &w->promote_id;
+	case VC_E_DEMOTE:
+		return &w->demote_id;
+	case VC_E_STOP:
+		return &w->stop_id;
+	case VC_E_FORCE:
+	case VC_E_UNDO:
+		return &w->force_id;
+	case VC_E_MOVE:
+		return &w->move_id;
+	default:
+		return &w->fail_id;
+	}
+}
+
+void wk_reply_core(struct worker *w, enum vc_event_type request, int rc, enum vc_reason reason)
+{
+	char reason_part[400], text[512] = "";
+	uint32_t *id = slot_of(w, request);
+	if (*id == 0)
+		return;
+	if (request == VC_E_UNDO && rc == 0) { /* the first half of it */
+		wk_event_type(w, VC_E_FORCE);
+		return;
+	}
+	wk_reason_text(w, reason, reason_part, sizeof reason_part);
+	if (rc != 0)
+		snprintf(text, sizeof text, "unit %s: %s", w->conf.name, reason_part);
+	wk_reply(w, *id, rc, text);
+	*id = 0;
+}
+
+void wk_forget_master(struct worker *w)
+{
+	uint32_t *const waiting[] = {&w->promote_id, &w->demote_id, &w->stop_id,
+				     &w->fail_id,    &w->force_id,  &w->move_id};
+	for (size_t i = 0; i < sizeof waiting / sizeof waiting[0]; i++)
+		if (!(*waiting[i] & WK_ASKED_HERE))
+			*waiting[i] = 0;
+}
+
+void wk_ask_core(struct worker *w, uint32_t id, struct vc_event *request)
+{
+	uint32_t *waiting = slot_of(w, request->type);
+	if (*waiting)
+		wk_reply(w, *waiting, -EBUSY,
+			 "the same request was made again; that one is answered");
+	*waiting = id;
+	wk_event(w, request);
+}
+
+static void ask_core(struct worker *w, uint32_t id, enum vc_event_type request)
+{
+	wk_ask_core(w, id, &(struct vc_event){.type = request});
+}
+
+const char *wk_role_name(const struct worker *w)
+{
+	return w->core.role == VC_PRIMARY || w->core.role == VC_DEMOTING ? "primary" : "secondary";
+}
+
+static void answer_monitor(struct worker *w, uint32_t id)
+{
+	char text[400];
+	uint64_t now = vt_boottime_ns();
+	struct vc_view v = vc_look(&w->core, now);
+	bool failed = w->core.failed || w->core.disk_failed;
+	wk_reason_text(w, v.reason, text, sizeof text);
+	struct vt_kv *kv = wk_begin_reply(w, id, 0);
+	vt_kv_add(kv, "role", "%s", wk_role_name(w));
+	vt_kv_add(kv, "failed", "%d", failed);
+	vt_kv_add(kv, "paused", "%d", w->core.paused);
+	vt_kv_add(kv, "stalled", "%d", w->disk.wait_s > 0 && !failed);
+	vt_kv_add(kv, "resuming", "%d", wk_vm_is_resuming(w));
+	vt_kv_add(kv, "state", "%s", vt_mirror_names[v.show]);
+	if (text[0])
+		vt_kv_add(kv, "reason", "unit %s: %s", w->conf.name, text);
+	/* For who asks while vmtwind is away: how long it has been, and whether the other host
+	 * could have the VM. */
+	vt_kv_add(kv, "silent-ms", "%llu",
+		  (unsigned long long)((now - w->master.heard_ns) / VT_NS_PER_MS));
+	vt_kv_add(kv, "peer", "%s", w->who.peer_name);
+	vt_kv_add(kv, "spare", "%d",
+		  w->core.phase == VC_INSYNC && w->core.link_up && !wk_verify_flawed(w));
+	vt_kv_add(kv, "ahead", "%d", wk_is_ahead(w));
+	wk_move_put(w, kv);
+	wk_send_reply(w);
+}
+
+/* The pair's, or what the unit's file says. */
+static enum vt_mode mode_of(const struct worker *w)
+{
+	bool paired = w->core.phase == VC_INSYNC || w->core.phase == VC_LOST;
+	return paired ? w->core.pair_mode : w->conf.mode;
+}
+
+/* The unit's file was changed. Its mode and compress count at once. */
+static void take_mode(struct worker *w, uint32_t id)
+{
+	struct vt_unitconf conf;
+	struct vt_fail fail = {0};
+	if (vt_unitconf_load(&conf, w->conf_dir, w->conf.name, &fail) < 0) {
+		wk_reply(w, id, -EINVAL, fail.text);
+		return;
+	}
+	w->conf.compress = conf.compress;
+	if (w->link)
+		vl_set_packing(w->link, conf.compress);
+	if (conf.mode != w->conf.mode) {
+		struct vc_event e = {.type = VC_E_MODE, .u.mode = conf.mode};
+		w->conf.mode = conf.mode;
+		wk_event(w, &e);
+	}
+	struct vt_kv *kv = wk_begin_reply(w, id, 0);
+	vt_kv_add(kv, "mode", "%s", vt_mode_name(mode_of(w)));
+	vt_kv_add(kv, "connected", "%d", w->core.phase == VC_INSYNC && w->core.link_up);
+	vt_kv_add(kv, "peer", "%s", w->who.peer_name);
+	wk_send_reply(w);
+}
+
+void wk_request(struct worker *w, uint32_t id, const struct vt_kv *request)
+{
+	const char *cmd = vt_kv_get(request, "cmd");
+	if (!w->opened) {
+		wk_reply(w, id, -EAGAIN, "the unit is being started");
+	} else if (!cmd) {
+		wk_reply(w, id, -EINVAL, "a request without cmd");
+	} else if (strcmp(cmd, "start") == 0) {
+		wk_reply(w, id, 0, NULL);
+	} else if (strcmp(cmd, "monitor") == 0) {
+		answer_monitor(w, id);
+	} else if (strcmp(cmd, "explain") == 0) {
+		wk_answer_explain(w, id);
+	} else if (strcmp(cmd, "figures") == 0) {
+		wk_answer_figures(w, id);
+	} else if (strcmp(cmd, "promote") == 0) {
+		bool take = vt_kv_long(request, "take", 0) != 0;
+		wk_ask_core(w, id, &(struct vc_event){.type = VC_E_PROMOTE, .u.take = take});
+	} else if (strcmp(cmd, "demote") == 0) {
+		ask_core(w, id, VC_E_DEMOTE);
+	} else if (strcmp(cmd, "stop") == 0) {
+		ask_core(w, id, VC_E_STOP);
+	} else if (strcmp(cmd, "fail-held") == 0) {
+		ask_core(w, id, VC_E_FAIL_HELD);
+	} else if (strcmp(cmd, "mode") == 0) {
+		take_mode(w, id);
+	} else if (strcmp(cmd, "force") == 0) {
+		ask_core(w, id, wk_undo_request(w));
+	} else if (!wk_answer_move(w, id, cmd) &&
+		   !wk_answer_verify(w, &w->verify, id, cmd, request)) {
+		wk_reply(w, id, -ENOSYS, "this request is not known");
+	}
+}
+
+/* ---- state for everybody --------------------------------------------------------------------- */
+
+/* At the end of a resync writes are held for a moment, which is no news. */
+bool wk_is_frozen(const struct worker *w)
+{
+	return w->core.policy == VC_POLICY_FROZEN && w->core.phase != VC_SRC_END;
+}
+
+static void add_progress(const struct worker *w, struct vt_kv *kv, uint64_t now)
+{
+	struct path_progress p;
+	data_path_progress(w->path, &p);
+	/* Else what is in flight at this moment would be shown as held until the next report. */
+	bool frozen = wk_is_frozen(w);
+	if (frozen)
+		vt_kv_add(kv, "held", "%llu", (unsigned long long)p.held);
+	if (frozen && p.oldest_ns)
+		vt_kv_add(kv, "oldest_ms", "%llu",
+			  (unsigned long long)((now - p.oldest_ns) / VT_NS_PER_MS));
+	bool syncing = w->core.phase == VC_SOURCE || w->core.phase == VC_TARGET;
+	if (!syncing || p.total_bytes == 0)
+		return;
+	uint64_t done = p.done_bytes < p.total_bytes ? p.done_bytes : p.total_bytes;
+	vt_kv_add(kv, "progress", "%llu", (unsigned long long)(done * 100 / p.total_bytes));
+	if (p.left_s >= 0)
+		vt_kv_add(kv, "eta_s", "%ld", p.left_s);
+	vt_kv_add(kv, "total_bytes", "%llu", (unsigned long long)p.total_bytes);
+	vt_kv_add(kv, "done_bytes", "%llu", (unsigned long long)done);
+	vt_kv_add(kv, "bytes_per_s", "%llu", (unsigned long long)p.bytes_per_s);
+}
+
+static bool same_view(const struct vc_view *a, const struct vc_view *b)
+{
+	return a->show == b->show && a->colour == b->colour && a->uptodate == b->uptodate &&
+	       a->score == b->score && a->reason == b->reason;
+}
+
+/* For people: when this came to be. Not told to the other host, and no part of any decision. */
+static void note_since(struct worker *w, const struct vc_view *v)
+{
+	if (w->since_text[0] && same_view(v, &w->since_view))
+		return;
+	w->since_view = *v;
+	vt_wall_text(w->since_text, sizeof w->since_text);
+}
+
+/* A resync that can't end is told by its cause. */
+static void cause_text(const struct worker *w, char *out, size_t cap)
+{
+	struct path_progress p;
+	char pause[400];
+	data_path_progress(w->path, &p);
+	wk_pause_words(w, pause, sizeof pause);
+	bool source = w->core.phase == VC_SOURCE;
+	if (p.no_space && (source || w->core.phase == VC_TARGET))
+		snprintf(out, cap, "%s has no space for the rest of the copy",
+			 source ? w->who.peer_name : w->who.self_name);
+	else if (source && p.unread[0])
+		snprintf(out, cap, "the copy on %s cannot become complete: %s", w->who.peer_name,
+			 p.unread);
+	else if (wk_undo_why(w)[0])
+		snprintf(out, cap, "%s", wk_undo_why(w));
+	else if (pause[0])
+		snprintf(out, cap, "%s", pause);
+	else if (!out[0])
+		wk_mode_words(w, mode_of(w), out, cap);
+}
+
+void wk_report(struct worker *w)
+{
+	char text[400];
+	uint64_t now = vt_boottime_ns();
+	if (!w->opened || !w->path)
+		return;
+	struct vc_view v = vc_look(&w->core, now);
+	wk_resync_limit(w, now);
+	note_since(w, &v);
+	wk_figures_follow(w, now);
+	if (!wk_master_there(w))
+		return;
+	bool syncing = w->core.phase == VC_SOURCE || w->core.phase == VC_TARGET;
+	struct wk_lag lag;
+	wk_lag(w, &lag);
+	bool busy = syncing || w->core.policy == VC_POLICY_FROZEN || lag.s > 0;
+	bool due =
+	    busy != w->shown_busy || (busy && now - w->shown_ns >= WK_REPORT_MS * VT_NS_PER_MS);
+	int ring = vl_ring(w->link);
+	enum vt_mode mode = mode_of(w);
+	/* A change of these is news. */
+	const long values[WK_SHOWN_MAX] =
+	    {ring, mode, w->conf.mode, w->disk.wait_s, w->disk.bad_sectors, wk_disk_limit_s(w)};
+	if (w->shown_valid && same_view(&v, &w->shown) &&
+	    memcmp(values, w->shown_values, sizeof values) == 0 && !due)
+		return;
+	wk_reason_text(w, v.reason, text, sizeof text);
+	w->reported.score = v.score;
+	struct vt_kv *kv = &w->reported.kv;
+	vt_kv_init(kv);
+	vt_kv_add(kv, "state", "%s", vt_mirror_names[v.show]);
+	vt_kv_add(kv, "colour", "%s", vt_colour_names[v.colour]);
+	vt_kv_add(kv, "uptodate", "%d", v.uptodate);
+	vt_kv_add(kv, "role", "%s", wk_role_name(w));
+	vt_kv_add(kv, "mode", "%s", vt_mode_name(mode));
+	uint32_t agreed_ms =
+	    w->core.d.lease_ms > w->core.pair_lease_ms ? w->core.d.lease_ms : w->core.pair_lease_ms;
+	vt_kv_add(kv, "lease_ms", "%u",
+		  agreed_ms > w->conf.lease_ms ? agreed_ms : w->conf.lease_ms);
+	/* workers outlive an upgrade: those of older releases don't say these */
+	vt_kv_add(kv, "promises", "1");
+	vt_kv_add(kv, "hands_over", "1");
+	vt_kv_add(kv, "paused", "%d", w->core.paused);
+	if (v.reason == VC_R_UNCERTAIN)
+		vt_kv_add(kv, "uncertain", "1");
+	if (ring >= 0)
+		vt_kv_add(kv, "ring", "%d", ring);
+	cause_text(w, text, sizeof text);
+	if (text[0])
+		vt_kv_add(kv, "text", "%s", text);
+	if (wk_undo_usable(w))
+		vt_kv_add(kv, "older_copy", "%lld", (long long)w->undo.older.last_write_s);
+	if (vc_lags(mode) && w->core.role != VC_SECONDARY) {
+		vt_kv_add(kv, "lag_s", "%u", lag.s);
+		vt_kv_add(kv, "lag_bytes", "%llu", (unsigned long long)lag.bytes);
+	}
+	add_progress(w, kv, now);
+	if (w->shown_valid && mode != w->shown_mode && w->core.phase == VC_INSYNC) {
+		snprintf(text, sizeof text, "the unit works in mode %s now", vt_mode_name(mode));
+		wk_tell(w, text);
+	}
+	w->shown = v;
+	memcpy(w->shown_values, values, sizeof values);
+	w->shown_mode = mode;
+	w->shown_busy = busy;
+	w->shown_ns = now;
+	w->shown_valid = true;
+	wk_report_again(w);
+}
+
+void wk_report_again(struct worker *w)
+{
+	if (!w->shown_valid)
+		return;
+	w->master.out.type = VW_STATUS;
+	w->master.out.u.status = w->reported;
+	wk_disk_put(w, &w->master.out.u.status.kv);
+	wk_master_send(w);
+}

@@ -1,0 +1,519 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "mirror/worker/undo.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/statvfs.h>
+#include <sys/wait.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/os/spawn.h"
+#include "base/text/advice.h"
+#include "protocol/core/eralog.h"
+#include "mirror/worker/worker.h"
+#include "mirror/path/resync/older_copy.h"
+#include "mirror/path/verify/verify.h"
+#include "mirror/store/clone.h"
+#include "mirror/store/room.h"
+
+/* Between two looks whether the process has ended. The source waits for it, and mostly it takes a
+ * few milliseconds: so the pause begins short, and grows by a part of the time that has passed. */
+#define LOOK_FIRST_NS 1000000u
+#define LOOK_PART 16
+#define LOOK_MOST_NS 20000000u
+#define SECOND_NS 1000000000u
+#define AGAIN_NS 60000000000u	      /* undo = required */
+#define DELETE_AGAIN_NS 600000000000u /* what could not be deleted */
+
+static struct worker *worker_of(struct vr_timer *t)
+{
+	return (struct worker *)((char *)t - offsetof(struct worker, undo.timer));
+}
+
+bool wk_undo_usable(const struct worker *w)
+{
+	return w->undo.there && w->core.d.standing == VC_SYNCING && w->core.d.undo != 0 &&
+	       w->core.d.undo == w->undo.older.era;
+}
+
+/* Most of the time there is nothing to look after. */
+static void look_again(struct worker *w)
+{
+	struct wk_undo *u = &w->undo;
+	uint64_t now = vt_boottime_ns(), soon = LOOK_FIRST_NS + (now - u->begun_ns) / LOOK_PART;
+	if (u->busy)
+		vr_timer_arm(w->ring, &u->timer, now + (soon < LOOK_MOST_NS ? soon : LOOK_MOST_NS));
+	else if (u->go_waits || u->there || u->rest)
+		vr_timer_arm(w->ring, &u->timer, now + SECOND_NS);
+}
+
+/* ---- the process that does it ---------------------------------------------------------------- */
+
+static int start_job(struct worker *w, const char *what)
+{
+	struct wk_undo *u = &w->undo;
+	const struct vc_era *last = vc_eralog_last(&w->core.d.log);
+	char self[16], era[24];
+	snprintf(self, sizeof self, "%d", (int)getpid());
+	snprintf(era, sizeof era, "%llu", last ? (unsigned long long)last->number : 0ull);
+	const char *argv[] = {"/proc/self/exe",
+			      WK_JOB_OPTION,
+			      self,
+			      w->conf.name,
+			      what,
+			      w->conf.store,
+			      u->job == WK_KEEPS ? era : NULL,
+			      NULL};
+	pid_t pid = vt_spawn((char *const *)(uintptr_t)argv, -1, VT_SPAWN_DETACHED);
+	u->pid = pid > 0 ? pid : 0;
+	u->busy = pid > 0;
+	u->begun_ns = vt_boottime_ns();
+	if (pid < 0)
+		vt_log(VT_WARN, w->conf.name,
+		       "cannot start a process for the older copy of the data: %s", strerror(-pid));
+	return pid < 0 ? pid : 0;
+}
+
+/* What it deletes can wait. */
+static void stop_deleting(const struct wk_undo *u)
+{
+	if (u->pid && u->job == WK_DELETES)
+		kill(u->pid, SIGKILL);
+}
+
+/* ---- space ---------------------------------------------------------------------------------- */
+
+/* Unless the unit's file insists on an older copy. */
+static bool needs_the_space(const struct worker *w)
+{
+	struct path_progress p;
+	struct statvfs fs;
+	data_path_progress(w->path, &p);
+	return w->conf.undo != VT_UNDO_REQUIRED &&
+	       (p.no_space || (statvfs(w->conf.store, &fs) == 0 && vs_room_lacks(&fs)));
+}
+
+/* What is overwritten is kept until the disk says that the older copy does not count any more. */
+static void make_room(struct worker *w)
+{
+	struct wk_undo *u = &w->undo;
+	struct vt_fail fail = {0};
+	if (!wk_undo_usable(w) || !needs_the_space(w))
+		return;
+	if (vs_older_give_up(w->conf.store, &fail) < 0)
+		wk_die(w, "unit %s: the older copy in %s cannot be deleted: %s. Check the disk",
+		       w->conf.name, w->conf.store, fail.text);
+	older_copy_end(w->path);
+	u->there = false;
+	u->rest = true;
+	u->tidy_ns = 0;
+	snprintf(u->why, sizeof u->why,
+		 "the older copy was deleted during this resynchronisation, because the disk is "
+		 "nearly full");
+	w->shown_valid = false;
+	vt_log(VT_WARN, w->conf.name, "%s: %s", u->why, w->conf.store);
+}
+
+/* ---- before the first overwrite -------------------------------------------------------------- */
+
+/* Nothing was written to the copy since it was begun: an era would tell. */
+static bool is_as_it_was(const struct worker *w)
+{
+	const struct vc_era *last = vc_eralog_last(&w->core.d.log);
+	return last && last->id == w->undo.era_id && w->core.d.standing != VC_SYNCING &&
+	       w->core.role == VC_SECONDARY;
+}
+
+/* The source goes on, unless the unit's file insists. */
+static void go_on(struct worker *w)
+{
+	struct wk_undo *u = &w->undo;
+	if (!u->go_waits)
+		return;
+	if (!u->there && w->conf.undo == VT_UNDO_REQUIRED) {
+		u->again_ns = vt_boottime_ns() + AGAIN_NS;
+		return;
+	}
+	u->go_waits = false;
+	w->core.config.keeps_undo = u->there;
+	wk_event(w, &u->go);
+}
+
+static void none_kept(struct worker *w, const char *why)
+{
+	struct wk_undo *u = &w->undo;
+	bool required = w->conf.undo == VT_UNDO_REQUIRED;
+	snprintf(u->why, sizeof u->why, "%s%s",
+		 required ? "the unit's file says undo = required, but no older copy can be kept: "
+			  : "no older copy is kept during this resynchronisation: ",
+		 why);
+	w->shown_valid = false;
+	vt_log(VT_WARN, w->conf.name, "%s%s", u->why, required ? "; trying again each minute" : "");
+	go_on(w);
+}
+
+static bool had_no_space(int status)
+{
+	return WIFEXITED(status) && WEXITSTATUS(status) == WK_JOB_NO_SPACE;
+}
+
+static bool took_too_long(int status)
+{
+	return WIFSIGNALED(status) && WTERMSIG(status) == SIGALRM;
+}
+
+/* Why the process has made none that can be used. */
+static const char *reason_of(int status)
+{
+	if (status == 0)
+		return "the store has changed while it was made";
+	if (took_too_long(status))
+		return "it took too long";
+	return had_no_space(status) ? "the disk is full" : "the log has the reason";
+}
+
+static bool shares(const struct wk_undo *u)
+{
+	return u->can && !u->use_links;
+}
+
+/*
+ * Sharing takes time for each extent, and an image may have millions. And a file system may refuse
+ * it for single files, with all kinds of errors. Links have neither trouble, so the next try
+ * (look_after) is with them. If they fail too, nothing speaks for them any more.
+ */
+static bool turns_to_links(struct worker *w, int status)
+{
+	if (status == 0 || had_no_space(status))
+		return false;
+	w->undo.use_links = shares(&w->undo);
+	if (!w->undo.use_links)
+		return false;
+	vt_log(VT_NOTICE, w->conf.name,
+	       "no reflinks for the older copy of the data: %s. Trying a file instead",
+	       reason_of(status));
+	return true;
+}
+
+static void copied(struct worker *w, int status)
+{
+	struct wk_undo *u = &w->undo;
+	u->there = status == 0 && is_as_it_was(w) &&
+		   vs_older_look(w->conf.store, &u->older, NULL) == VS_OLDER_KEPT;
+	u->rest = true; /* an earlier one, or this */
+	u->foreign = false;
+	u->tidy_ns = 0;
+	if (!u->there) {
+		if (!turns_to_links(w, status))
+			none_kept(w, reason_of(status));
+		return;
+	}
+	u->why[0] = '\0';
+	vt_log(VT_NOTICE, w->conf.name,
+	       "the data as it is now is kept until the resynchronisation has ended");
+	go_on(w);
+}
+
+/* What was received and not written yet belongs to the copy. */
+static void on_flushed(void *ctx, int res)
+{
+	struct worker *w = ctx;
+	w->undo.busy = false;
+	if (w->ending || !w->undo.go_waits)
+		return;
+	if (res < 0 || stream_lacks(w->path) || !is_as_it_was(w))
+		none_kept(w, "this host's copy is incomplete");
+	else if (needs_the_space(w))
+		none_kept(w, "the disk is nearly full");
+	else if (start_job(w, shares(&w->undo) ? "keep" : "link") < 0)
+		none_kept(w, "the log has the reason");
+}
+
+static void begin(struct worker *w)
+{
+	struct wk_undo *u = &w->undo;
+	const struct vc_era *last = vc_eralog_last(&w->core.d.log);
+	older_copy_end(w->path); /* of the last resync, if that copy could not be deleted yet */
+	u->there = false;
+	u->job = WK_KEEPS;
+	u->busy = true;
+	u->begun_ns = vt_boottime_ns();
+	u->era_id = last ? last->id : 0;
+	path_flush(w->path, on_flushed, w);
+}
+
+bool wk_undo_holds(struct worker *w, const struct vc_event *e)
+{
+	struct wk_undo *u = &w->undo;
+	const struct vc_state *s = &w->core;
+	if (e->u.msg.msg.type != VC_M_GO)
+		return false;
+	w->core.config.keeps_undo = false;
+	u->why[0] = '\0';
+	make_room(w);
+	/* A VM that runs on this copy is ended at once. A copy that is incomplete already is not
+	 * worth it; the older one stays. */
+	if (s->role != VC_SECONDARY || s->d.standing == VC_SYNCING || s->d.log.count == 0 ||
+	    w->conf.undo == VT_UNDO_OFF)
+		return false;
+	u->go = *e;
+	u->go_waits = true;
+	w->shown_valid = false;
+	u->again_ns = 0;
+	stop_deleting(u);
+	if (!u->busy)
+		begin(w);
+	look_again(w);
+	return true;
+}
+
+/* ---- until it is not needed any more --------------------------------------------------------- */
+
+/* all: the older copy too. */
+static void discard(struct worker *w, bool all)
+{
+	struct wk_undo *u = &w->undo;
+	u->job = WK_DELETES;
+	u->there &= !all;
+	u->rest = start_job(w, all ? "drop" : "tidy") < 0;
+	u->tidy_ns = vt_boottime_ns() + DELETE_AGAIN_NS;
+}
+
+/* The data path can't be closed in a callback. */
+static void exchange_soon(struct worker *w)
+{
+	w->undo.returns = false;
+	w->undo.back = true;
+	vr_stop(w->ring);
+}
+
+/* The core is in the middle of its step, so the worker ends. The operator learns why before. */
+static void not_restored(struct worker *w, int status)
+{
+	char text[512 + 3 * VT_PATH_MAX];
+	const char *store = w->conf.store;
+	bool damaged = WIFEXITED(status) && WEXITSTATUS(status) == WK_JOB_DAMAGED;
+	vt_message(text, sizeof text,
+		   "unit %s: the older copy %s; the unit's log has the details. This host was not "
+		   "forced. %s To give the older copy up and use the incomplete one, run `%s`, "
+		   "then "
+		   "force-primary again",
+		   w->conf.name,
+		   damaged ? "is damaged, so no file was changed" : "cannot be restored",
+		   damaged ? "If you can, start the other host instead."
+			   : "Correct the cause, then run the command again.",
+		   VT_SHELL("mv", VT_WORD("%s/before", store),
+			    VT_WORD("%s/before.damaged", store)));
+	if (w->force_id)
+		wk_reply(w, w->force_id, -EIO, text);
+	wk_die(w, "%s", text);
+}
+
+static void job_ended(struct worker *w, int status)
+{
+	struct wk_undo *u = &w->undo;
+	u->pid = 0;
+	u->busy = false;
+	/* It could not say why. Not after its alarm, nor after stop_deleting. */
+	if (WIFSIGNALED(status) && !took_too_long(status) && u->job != WK_DELETES)
+		vt_log(VT_WARN, w->conf.name,
+		       "the process for the older copy in %s was ended by signal %d (%s)",
+		       w->conf.store, WTERMSIG(status), strsignal(WTERMSIG(status)));
+	if (u->job == WK_KEEPS)
+		copied(w, status);
+	else if (u->job == WK_DELETES)
+		u->rest |= status != 0;
+	else if (status == 0)
+		exchange_soon(w);
+	else
+		not_restored(w, status);
+}
+
+/* What was overwritten is put back first, which may take as long as the disk needs. */
+static void restore(struct worker *w)
+{
+	struct wk_undo *u = &w->undo;
+	w->actions.since_ns = vt_boottime_ns();
+	stop_deleting(u);
+	if (u->busy)
+		return;
+	vt_log(VT_NOTICE, w->conf.name, "putting back what the resynchronisation has overwritten");
+	u->job = WK_RESTORES;
+	if (start_job(w, "restore") < 0)
+		job_ended(w, -1);
+}
+
+static void look_after(struct worker *w, uint64_t now)
+{
+	const struct wk_undo *u = &w->undo;
+	/* In the middle of a decision it may be about to count. */
+	if (!w->opened || w->ending || w->actions.waiting || w->event_count > 0)
+		return;
+	if (w->core.phase == VC_TARGET)
+		make_room(w); /* also while something else is deleted, which may take long */
+	if (!wk_undo_usable(w))
+		older_copy_end(w->path); /* the same: no write is to wait or fail for it any more */
+	if (u->busy)
+		return;
+	if (u->go_waits && w->core.phase != VC_LINKING) {
+		w->undo.go_waits = false; /* the source is gone, or this host is to have the VM */
+	} else if (u->go_waits) {
+		if (now >= u->again_ns)
+			begin(w);
+	} else if (u->there && !wk_undo_usable(w)) {
+		vt_log(VT_NOTICE, w->conf.name,
+		       "the older copy of the data is not needed any more, and is deleted");
+		discard(w, true);
+	} else if (u->rest && now >= u->tidy_ns && !u->foreign) {
+		discard(w, !u->there);
+	}
+}
+
+static void on_timer(struct vr_timer *t)
+{
+	struct worker *w = worker_of(t);
+	int status;
+	if (w->undo.pid && waitpid(w->undo.pid, &status, WNOHANG) == w->undo.pid)
+		job_ended(w, status);
+	if (w->undo.returns)
+		restore(w);
+	else
+		look_after(w, vt_boottime_ns());
+	look_again(w);
+}
+
+/* ---- the way back ---------------------------------------------------------------------------- */
+
+static void exchange(struct worker *w)
+{
+	struct vt_fail fail = {0};
+	if (vs_older_exchange(w->conf.store, &fail) < 0)
+		wk_die(w, "unit %s: the older copy in %s: %s. Check the disk", w->conf.name,
+		       w->conf.store, fail.text);
+}
+
+void wk_undo_start(struct worker *w, bool damaged)
+{
+	struct wk_undo *u = &w->undo;
+	struct vt_fail fail = {0};
+	bool leads_back = w->first.standing == VC_SYNCING && w->first.undo != 0;
+	int dir = open(w->conf.store, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	u->can = dir >= 0 && w->conf.undo != VT_UNDO_OFF && vs_can_clone(dir);
+	if (dir >= 0)
+		close(dir);
+	int place = vs_older_look(w->conf.store, &u->older, &fail);
+	/* The resync would overwrite its files and keep nothing. A later worker that can read it
+	 * would return to that. */
+	if (leads_back && place < 0 && place != -ESTALE && place != -EBADMSG)
+		wk_die(w,
+		       "unit %s: the older copy in %s cannot be read: %s. Check the disk. To give "
+		       "it up, run `%s`",
+		       w->conf.name, w->conf.store, fail.text,
+		       VT_SHELL("mv", VT_WORD("%s/before", w->conf.store),
+				VT_WORD("%s/before.damaged", w->conf.store)));
+	if (place < 0)
+		vt_log(VT_WARN, w->conf.name, "the older copy in %s is not used: %s", w->conf.store,
+		       fail.text);
+	/* The exchange was not recorded, and the operator got no answer: as if it had not been. */
+	if (place == VS_OLDER_IN_USE && leads_back)
+		exchange(w);
+	/* The lost record may have said that `data` is being overwritten. A later era would say
+	 * that this has ended. */
+	const struct vc_era *last = vc_eralog_last(&w->first.log);
+	if (damaged && place == VS_OLDER_KEPT && last && last->number == u->older.era) {
+		w->first.standing = VC_SYNCING;
+		w->first.undo = u->older.era;
+	}
+	u->there = place > VS_OLDER_NONE;
+	u->foreign = place < 0;
+	u->rest = vs_older_leftovers(w->conf.store);
+	u->timer.fire = on_timer;
+	look_again(w);
+}
+
+void wk_undo_look(struct worker *w)
+{
+	struct vs_older older;
+	if (wk_undo_usable(w) && vs_older_look(w->conf.store, &older, NULL) == VS_OLDER_NONE) {
+		w->undo.there = false;
+		w->shown_valid = false;
+	}
+}
+
+enum vc_event_type wk_undo_request(struct worker *w)
+{
+	enum vc_reason why;
+	bool back = wk_undo_usable(w) && wk_try_force(w, vt_boottime_ns(), &why) == 0;
+	return back ? VC_E_UNDO : VC_E_FORCE;
+}
+
+void wk_undo_target(struct worker *w)
+{
+	if (!wk_undo_usable(w))
+		older_copy_end(w->path);
+	else if (w->undo.older.linked)
+		older_copy_begin(w->path, w->conf.store);
+}
+
+void wk_undo_back(struct worker *w)
+{
+	w->undo.returns = w->undo.older.linked;
+	if (w->undo.returns)
+		look_again(w);
+	else
+		exchange_soon(w);
+}
+
+bool wk_undo_exchange(struct worker *w)
+{
+	struct wk_undo *u = &w->undo;
+	if (!u->back)
+		return false;
+	u->back = false;
+	verify_stop(w->verify, "the unit returns to its older copy");
+	older_copy_end(w->path);
+	data_path_close(w->path);
+	verify_free(w->verify);
+	w->verify = NULL;
+	w->path = NULL;
+	exchange(w);
+	wk_open_path(w);
+	w->incomplete = false;
+	wk_action_done(w);
+	return true;
+}
+
+/* ---- what is said of it ---------------------------------------------------------------------- */
+
+const char *wk_undo_why(const struct worker *w)
+{
+	bool waits = w->undo.go_waits && w->core.phase == VC_LINKING;
+	return waits || w->core.phase == VC_TARGET ? w->undo.why : "";
+}
+
+void wk_undo_tell(const struct worker *w, char *changes, char *loses, size_t cap)
+{
+	char when[32] = "a time not known";
+	struct tm tm;
+	time_t at = w->undo.older.last_write_s;
+	if (!wk_undo_usable(w))
+		return;
+	if (gmtime_r(&at, &tm))
+		strftime(when, sizeof when, "%Y-%m-%dT%H:%M:%SZ", &tm);
+	long minutes = (long)(time(NULL) - at) / 60;
+	snprintf(changes, cap,
+		 "the end of the resynchronisation, which continues by itself when %s is "
+		 "available. "
+		 "If %s is lost for good, run `vmtwin lost %s`: it returns to the copy "
+		 "from before the resynchronisation",
+		 w->who.peer_name, w->who.peer_name, w->who.peer_name);
+	snprintf(loses, cap,
+		 "all that the VM has written since %s, %ld h %ld min ago. This host's copy is "
+		 "incomplete, so it returns to the one from before the resynchronisation, which is "
+		 "consistent",
+		 when, minutes / 60, minutes % 60);
+}

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The socket at which the server of a view asks for its moment, and whether it gets one. */
+#include <sys/socket.h>
+
+#include "mirror/worker/verify.h"
+#include "mirror/path/view/views.h"
+
+static bool is_fit(void *ctx)
+{
+	const struct worker *w = ctx;
+	return !w->core.failed && !w->core.disk_failed &&
+	       (w->core.role == VC_PRIMARY ||
+		(w->core.phase == VC_INSYNC && w->core.link_up && !wk_verify_flawed(w)));
+}
+
+static void accept_next(struct worker *w);
+
+static void on_accepted(struct vr_op *op, int res, bool more)
+{
+	struct worker *w = (struct worker *)((char *)op - offsetof(struct worker, views.accept_op));
+	(void)more;
+	accept_next(w);
+	if (res >= 0)
+		views_add(w->path, res, is_fit, w);
+}
+
+static void accept_next(struct worker *w)
+{
+	struct io_uring_sqe *sqe = vr_sqe(w->ring);
+	io_uring_prep_accept(sqe, w->views.listen_fd, NULL, NULL, SOCK_CLOEXEC);
+	w->views.accept_op.done = on_accepted;
+	vr_attach(sqe, &w->views.accept_op);
+}
+
+void wk_views_listen(struct worker *w)
+{
+	w->views.listen_fd = wk_listen(w, w->paths.view);
+	accept_next(w);
+}

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "mirror/worker/vmpause.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/os/spawn.h"
+#include "base/paths.h"
+#include "base/report/pause.h"
+#include "mirror/worker/worker.h"
+
+#define RESUME_MS 60000
+
+bool wk_may_pause(const struct worker *w)
+{
+	struct vt_kv room;
+	bool matters = w->core.role == VC_PRIMARY && w->core.d.standing == VC_PAIRED &&
+		       !w->core.paused && vt_boottime_ns() >= w->core.lease_end_ns;
+	return matters && !vt_pause_obstacle(w->conf.name, &room);
+}
+
+static int start_helper(struct worker *w)
+{
+	const char *const program = VT_VMPAUSE_PATH;
+	char number[16];
+	int end[2];
+	if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, end) < 0)
+		return -errno;
+	snprintf(number, sizeof number, "%d", end[1]);
+	pid_t pid = vt_spawn((char *const *)ARGV(program, number, w->conf.name, w->conf.domain,
+						 w->conf.directory),
+			     end[1], VT_SPAWN_DETACHED);
+	close(end[1]);
+	w->vmpause.fd = end[0];
+	w->vmpause.pid = pid > 0 ? pid : 0;
+	return pid > 0 ? 0 : pid;
+}
+
+static int order(const struct worker *w, uint64_t by_ns)
+{
+	return send(w->vmpause.fd, &by_ns, sizeof by_ns, MSG_DONTWAIT | MSG_NOSIGNAL) < 0 ? -errno
+											  : 0;
+}
+
+static void hang_up(struct wk_vmpause *p)
+{
+	if (p->fd)
+		close(p->fd);
+	p->fd = 0;
+}
+
+void wk_vm_pause(struct worker *w)
+{
+	w->vmpause.since_ns = vt_boottime_ns();
+	int rc = w->vmpause.fd ? 0 : start_helper(w);
+	if (rc == 0)
+		rc = order(w, w->vmpause.since_ns + wk_libvirt_ms(w) * VT_NS_PER_MS);
+	if (rc == 0)
+		return;
+	vt_log(VT_ERR, w->conf.name, VT_VMPAUSE_PATH " cannot pause domain %s: %s", w->conf.domain,
+	       strerror(-rc));
+	wk_event_type(w, VC_E_PAUSE_FAILED);
+}
+
+void wk_vm_resume(struct worker *w)
+{
+	char text[80];
+	if (!w->vmpause.fd || order(w, 0) < 0) {
+		wk_vm_down(w); /* it would stand still for ever; Pacemaker starts it again */
+		return;
+	}
+	w->vmpause.resumed_ns = vt_boottime_ns();
+	uint64_t ms = (w->vmpause.resumed_ns - w->vmpause.since_ns) / VT_NS_PER_MS;
+	w->vmpause.since_ns = 0;
+	if (!wk_use(w).writers)
+		return; /* the VM is off */
+	w->figures.pause_ms = ms;
+	w->figures.pause_time = (uint64_t)time(NULL) - ms / 1000;
+	snprintf(text, sizeof text, "the VM goes on after a pause of %.1f s", (double)ms / 1000);
+	wk_tell(w, text);
+}
+
+bool wk_vm_is_resuming(const struct worker *w)
+{
+	return !w->core.paused && w->vmpause.fd &&
+	       vt_boottime_ns() < w->vmpause.resumed_ns + RESUME_MS * VT_NS_PER_MS;
+}
+
+bool wk_vm_pause_end(struct worker *w)
+{
+	bool paused = w->vmpause.since_ns != 0;
+	w->vmpause.since_ns = 0;
+	hang_up(&w->vmpause);
+	return paused;
+}
+
+void wk_vm_pause_follow(struct worker *w)
+{
+	struct wk_vmpause *p = &w->vmpause;
+	char byte;
+	if (p->pid && waitpid(p->pid, NULL, WNOHANG) != 0)
+		p->pid = 0;
+	if (!p->fd)
+		return;
+	ssize_t n = recv(p->fd, &byte, 1, MSG_DONTWAIT);
+	bool of_earlier_pause = n > 0 && p->since_ns;
+	if ((n < 0 && errno == EAGAIN) || of_earlier_pause)
+		return;
+	hang_up(p);
+	if (p->since_ns)
+		wk_event_type(w, VC_E_PAUSE_FAILED);
+}

@@ -1,0 +1,259 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The worker: one process a unit, one thread, one ring. It drives the decision core and carries out
+ * its actions in order; data path and link do the work (docs/internals/ARCHITECTURE.md).
+ */
+#ifndef VMTWIN_MIRROR_WORKER_WORKER_H
+#define VMTWIN_MIRROR_WORKER_WORKER_H
+
+#include "base/conf/unitconf.h"
+#include "protocol/core/core.h"
+#include "mirror/worker/disk.h"
+#include "mirror/worker/figures.h"
+#include "mirror/worker/move.h"
+#include "mirror/worker/pause.h"
+#include "mirror/worker/undo.h"
+#include "mirror/worker/vmpause.h"
+#include "mirror/path/assembly/data_path.h"
+#include "protocol/link/link.h"
+#include "mirror/store/metafile.h"
+#include "protocol/wire/coremsg.h"
+#include "protocol/wire/wmsg.h"
+
+#define WK_EVENTS 256  /* events waiting for the core; more: the process ends */
+#define WK_TICK_MS 100 /* how often the core looks at the time */
+/* The same while both hosts hold the same: then only the lease can run out, which lasts seconds.
+ * With fifty idle units it is what costs most. */
+#define WK_CALM_TICK_MS 300
+/* with no tick for so long the thread was blocked, and proofs of quorum may lie unread */
+#define WK_BLOCKED_MS 1000
+/* the peer's time for one operation of a guest; then it's given up */
+#define WK_PEER_MS 30000
+#define WK_PEER_SYNC_MS 120000 /* the same while it is resynchronised: beginning anew is dear */
+#define WK_SHOWN_MAX 8
+#define WK_REPORT_MS 1000	  /* progress is published at most this often */
+#define WK_VM_DOWN_AGAIN_MS 10000 /* the domain is not ended again sooner */
+#define WK_PROMOTE_WAIT_MS 8000
+/* agents that ask at once; further ones are turned away and ask again */
+#define WK_ASKERS 4
+#define WK_ASK_MS 5000 /* who is connected so long without a request may be turned away */
+
+struct wk_paths {
+	char sock[VT_PATH_MAX + 128], ask[VT_PATH_MAX + 128], pid[VT_PATH_MAX + 128],
+	    error[VT_PATH_MAX + 128];
+	char view[VT_PATH_MAX + 128], commits[VT_PATH_MAX + 128];
+	char story[VT_PATH_MAX + 128], data[VT_PATH_MAX + 8], meta[VT_PATH_MAX + 8];
+};
+
+/* The connection to the master. */
+struct wk_master {
+	int listen_fd, fd, dying_fd;
+	struct vr_op accept_op, recv_op;
+	bool receiving;
+	uint8_t packet[VW_PACKET_MAX];
+	struct vw_msg in, out; /* too large for the stack of a callback */
+	bool attached;	       /* it has said so: until then it may be waiting for the cluster */
+	/* when a master that had attached us last said anything; 0: none has yet */
+	uint64_t heard_ns;
+};
+
+/* A reply's id says whose request it answers: the master's count from 1 and never reach this
+ * bit. */
+#define WK_ASKED_HERE 0x80000000u
+
+/* An agent that asks while vmtwind is away. */
+struct wk_asker {
+	struct worker *worker;
+	int fd;	       /* -1: the place is free */
+	uint32_t turn; /* counts who had this place */
+	bool asked;    /* its request is here; else it is being received */
+	uint64_t since_ns;
+	struct vr_op recv_op;
+	uint8_t packet[VW_PACKET_MAX];
+};
+
+struct wk_ask {
+	int listen_fd;
+	struct vr_op accept_op;
+	struct wk_asker asker[WK_ASKERS];
+	struct vw_msg in;
+};
+
+/* The list of actions of the current step; the next event waits for its end. */
+struct wk_actions {
+	struct vc_out out;
+	unsigned at;
+	bool waiting; /* for a persist or flush */
+	uint64_t since_ns;
+};
+
+/* Mode async: how far the guest is ahead of the other host, from one second on. 0: not so far. */
+struct wk_lag {
+	uint32_t s;
+	uint64_t bytes;
+};
+
+struct worker {
+	struct vt_unitconf conf;
+	const char *conf_dir;
+	struct wk_paths paths;
+	struct vr_ring *ring;
+	struct vp_pool *pool;
+	struct data_path *path;
+	struct vl_link *link;
+	struct verify *verify; /* the last one, running or not; NULL: none */
+	int64_t verify_s;      /* the time that names it */
+	uint8_t link_unit[16]; /* the unit id the link's key was made for */
+	uint64_t link_pairing; /* for which its key was read */
+
+	struct wk_master master;
+	struct wk_ask ask;
+	struct {
+		int listen_fd;
+		struct vr_op accept_op;
+	} views;
+	struct vw_attach who; /* as told at the first attach */
+	bool opened;	      /* attached once: core, mount and link are there */
+	uint64_t started_ns;
+
+	struct metafile meta;
+	struct vc_durable first; /* as read at the start */
+	struct vc_durable last;	 /* as written last */
+	uint64_t map_base;	 /* as the core wanted it last */
+	struct changes *changes; /* until the data path is open */
+	bool incomplete; /* the disk says so of this copy, since it began to lack something */
+	bool gives_up;	 /* word of that is being left on the disk; then the process ends */
+	struct vr_op write_op, sync_op;
+	struct wk_disk disk;
+	uint8_t slot_bytes[META_SLOT_SIZE];
+
+	struct wk_undo undo;
+	struct wk_pause pause;
+	struct wk_vmpause vmpause;
+	struct wk_figures figures;
+	struct vc_state core;
+	struct wk_actions actions;
+	struct vc_event events[WK_EVENTS];
+	unsigned event_head, event_count;
+	bool stepping;
+	uint64_t awake_ns; /* the last tick, or when it had caught up after being blocked */
+	bool read_all;	   /* while it catches up: the last tick found nothing unread */
+
+	/* control requests not answered yet, by the core's event type; 0: none */
+	uint32_t promote_id, demote_id, stop_id, fail_id, force_id, move_id;
+	struct vr_timer tick;
+	struct vc_view shown;
+	struct vw_status reported; /* without the disk's keys */
+	/* what the data link last complained of; "": of nothing since it was up */
+	char link_note[256];
+	long shown_values[WK_SHOWN_MAX];
+	enum vt_mode shown_mode; /* the pair's */
+	bool shown_busy;	 /* what is shown has numbers that are over when it is done */
+	uint64_t shown_ns;
+	uint64_t limit_ns; /* when resync_max_mbps was read; 0: not in this resync */
+	bool limit_unread; /* the file was wrong then, and that was logged */
+	bool shown_valid;
+	struct vc_view since_view; /* what has been so since since_text, by the wall clock */
+	char since_text[32];	   /* "": nothing seen yet */
+	struct vc_out trial;	   /* explain: what the core would answer to a force */
+	const char *vmdown_path;
+	uint64_t vm_down_ns; /* when that was started last; 0: never */
+	pid_t vm_down_pid;   /* its process; 0: none that is to be waited for */
+	pid_t receiver_pid;  /* of a VM that moves here, until that has detached itself */
+	struct wk_hand_over hand_over;
+	bool ending; /* the core has left; the ring is being stopped */
+};
+
+/* main.c */
+/* Ends the process at once; the error is left for the master to tell (never returns). */
+void wk_die(struct worker *w, const char *fmt, ...) __attribute__((format(printf, 2, 3), noreturn));
+/* First attach: mounts, listens for the peer, begins the core. */
+void wk_open(struct worker *w);
+/* Opens the store and mounts. */
+void wk_open_path(struct worker *w);
+
+/* master.c */
+/* A listening socket of ours at path; ends the process if there can't be one. */
+int wk_listen(struct worker *w, const char *path);
+void wk_master_listen(struct worker *w);
+/* Sends w->master.out; a master that doesn't take it is dropped. */
+void wk_master_send(struct worker *w);
+bool wk_master_there(const struct worker *w);
+bool wk_master_unread(const struct worker *w);
+void wk_master_close(struct worker *w);
+
+/* ask.c */
+void wk_ask_listen(struct worker *w);
+/* Sends w->master.out, a reply, to whose request it answers. */
+void wk_send_reply(struct worker *w);
+
+/* views.c */
+void wk_views_listen(struct worker *w);
+
+/* drive.c */
+/* Hands e to the core as soon as the actions before it are done; fills in time and randomness. */
+void wk_event(struct worker *w, struct vc_event *e);
+void wk_event_type(struct worker *w, enum vc_event_type type);
+/* The action that was waited for is done: the next one. */
+void wk_action_done(struct worker *w);
+void wk_tick_start(struct worker *w);
+
+/* events.c */
+void wk_link_open(struct worker *w);
+struct path_events wk_path_events(struct worker *w);
+
+/* report.c */
+void wk_request(struct worker *w, uint32_t id, const struct vt_kv *request);
+/* The core's VC_A_REPLY answers it. */
+void wk_ask_core(struct worker *w, uint32_t id, struct vc_event *request);
+/* What a master that is gone has asked is not answered: its successor counts its requests anew. */
+void wk_forget_master(struct worker *w);
+/* The reply being made, with rc in it; wk_send_reply() sends it. */
+struct vt_kv *wk_begin_reply(struct worker *w, uint32_t id, int rc);
+void wk_reply(struct worker *w, uint32_t id, int rc, const char *text);
+void wk_reply_core(struct worker *w, enum vc_event_type request, int rc, enum vc_reason reason);
+/* A line for the journal and the unit's log. */
+void wk_tell(const struct worker *w, const char *text);
+void wk_story(struct worker *w, enum vc_reason reason);
+/* The reason's text with the peer's name in it. */
+void wk_reason_text(const struct worker *w, enum vc_reason reason, char *out, size_t cap);
+const char *wk_role_name(const struct worker *w);
+bool wk_is_frozen(const struct worker *w);
+/* Publishes what is shown if it changed, or if progress is due. */
+void wk_report(struct worker *w);
+/* During a step, whose state may not be durable yet: the last report, with news of the disk. */
+void wk_report_again(struct worker *w);
+/* While this host is the source of a resync: applies the limit in the unit's file, also a new one.
+ */
+void wk_resync_limit(struct worker *w, uint64_t now);
+
+/* ahead.c: modes async and flush */
+void wk_set_ahead(struct worker *w, enum vt_mode mode);
+/* After each decision: until when the guest may be told ahead of the other host. */
+void wk_trust_ahead(struct worker *w);
+/* The guest was told of something that the other host has not confirmed. */
+bool wk_is_ahead(const struct worker *w);
+void wk_lag(const struct worker *w, struct wk_lag *out);
+/* For `status`: what may be missing here after a failover; or why the mode in use is stricter than
+ * the file's. "": nothing to say. */
+void wk_mode_words(const struct worker *w, enum vt_mode used, char *out, size_t cap);
+/* For the log, when it is promoted alone: whether anything is lost. */
+void wk_loss_words(const struct worker *w, char *out, size_t cap);
+/* For `explain`: how far the other host is behind, and what a failover would cost or has cost. */
+void wk_lag_words(const struct worker *w, char *out, size_t cap);
+
+/* vmdown.c */
+/* For libvirt, before QEMU gets a signal: within what a host keeps of its lease for this
+ * (vt_timing_own_ms), with time to spare. */
+unsigned wk_libvirt_ms(const struct worker *w);
+void wk_vm_down(struct worker *w);
+/* Collects the process that ended the domain, once it is over. */
+void wk_vm_down_reap(struct worker *w);
+
+/* explain.c */
+/* What the core would answer to a force now. */
+int wk_try_force(struct worker *w, uint64_t now, enum vc_reason *why);
+bool wk_knows_fork(const struct worker *w);
+void wk_answer_explain(struct worker *w, uint32_t id);
+
+#endif

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Do two events say the same of two VMs? Their words are compared, because the history has nothing
+ * else of an event, also when it comes from a host with another release.
+ */
+#include <ctype.h>
+#include <strings.h>
+
+#include "monitoring/alarm/internal.h"
+
+#define DIGITS "0123456789"
+
+struct reader {
+	const char *at, *unit;
+};
+
+/* Bytes of the unit's name at that place. A VM's own name may differ from it in its case. */
+static size_t name_bytes(const struct reader *r)
+{
+	size_t len = strlen(r->unit);
+	return strncasecmp(r->at, r->unit, len) == 0 && !isalnum((unsigned char)r->at[len]) ? len
+											    : 0;
+}
+
+static size_t time_bytes(const struct reader *r)
+{
+	size_t len = strspn(r->at, DIGITS ":");
+	return len == strlen("23:59:59") && r->at[2] == ':' && r->at[5] == ':' ? len : 0;
+}
+
+static size_t figure_bytes(const struct reader *r)
+{
+	return strspn(r->at, DIGITS);
+}
+
+/* True: both are at such a word, and have passed it. */
+static bool pass(struct reader *a, struct reader *b, size_t (*bytes)(const struct reader *))
+{
+	size_t of_a = bytes(a), of_b = bytes(b);
+	if (of_a == 0 || of_b == 0)
+		return false;
+	a->at += of_a;
+	b->at += of_b;
+	return true;
+}
+
+static enum al_likeness compare(struct reader a, struct reader b)
+{
+	enum al_likeness likeness = AL_SAME;
+	for (bool in_word = false; *a.at || *b.at; in_word = isalnum((unsigned char)a.at[-1])) {
+		if (!in_word && (pass(&a, &b, name_bytes) || pass(&a, &b, time_bytes)))
+			continue;
+		size_t len = figure_bytes(&a);
+		bool equal = len == figure_bytes(&b) && strncmp(a.at, b.at, len) == 0;
+		if (!in_word && pass(&a, &b, figure_bytes))
+			likeness = equal ? likeness : AL_OTHER_FIGURES;
+		else if (*a.at++ != *b.at++)
+			return AL_UNLIKE;
+	}
+	return likeness;
+}
+
+#define COMPARE(a, b, member) \
+	compare((struct reader){(a)->member, (a)->unit}, (struct reader){(b)->member, (b)->unit})
+
+enum al_likeness al_alike(const struct al_event *a, const struct al_event *b, enum al_told tells)
+{
+	if (a->cause != b->cause || !a->unit[0] || !b->unit[0] || al_is(a->unit, b->unit))
+		return AL_UNLIKE;
+	if (tells == AL_TOLD_END)
+		return COMPARE(a, b, end_text);
+	if (!al_is(a->host, b->host) || !a->ended != !b->ended || COMPARE(a, b, command) != AL_SAME)
+		return AL_UNLIKE;
+	return COMPARE(a, b, text);
+}

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The causes that backups and drills give. Both take one VM after the other, so a common cause
+ * shows at another time for each VM. It still has to be one message. */
+#include <stdlib.h>
+
+#include "monitoring/alarm/internal.h"
+#include "base/text/shell.h"
+
+/* Backups belong to one round if they are no further apart than this part of their greatest age. */
+#define ROUND_PARTS 3
+#define DRILL_WAIT_S 3600
+
+static const struct sv_backups *backups_of(const struct sv_unit *unit)
+{
+	static const struct sv_backups none;
+	return unit->backups ? unit->backups : &none;
+}
+
+/* The other host may be the one that has it configured. */
+static enum al_answer not_wanted(struct al_case *c, const char *what)
+{
+	if (!c->site->news[1] || !c->site->news[1]->vmtwind)
+		return AL_UNKNOWN;
+	al_say(&c->event, "%s of %s have been switched off.", what,
+	       c->unit ? c->unit->name : "all VMs");
+	return AL_NO;
+}
+
+static bool round_is_overdue(const struct al_site *site, const struct sv_backups *b)
+{
+	for (const struct sv_unit *u = site->list->unit; u < site->list->unit + site->list->count;
+	     u++)
+		if (sv_backup_is_overdue(backups_of(u), site->now) &&
+		    llabs(sv_backup_awaited_since(b) - sv_backup_awaited_since(backups_of(u))) <=
+			b->max_age_s / ROUND_PARTS)
+			return true;
+	return false;
+}
+
+enum al_answer al_backup_missing(struct al_case *c)
+{
+	char time[AL_TIME_TEXT];
+	const struct sv_backups *b = backups_of(c->unit);
+	const struct vt_outcome *good = &b->last[VT_GOOD_BACKUP],
+				*failed = sv_outcome(b, VT_FAILED_BACKUP);
+	int64_t now = c->site->now, fresh_s = b->max_age_s - b->max_age_s / ROUND_PARTS;
+	if (!b->since)
+		return not_wanted(c, "Backups");
+	if (good->time && llabs(now - good->time) < fresh_s) {
+		al_say(&c->event, "%s has a good backup again, of %s.", b->unit,
+		       al_time_text(good->time, 0, time));
+		return AL_NO;
+	}
+	if (!round_is_overdue(c->site, b))
+		return AL_UNKNOWN;
+	c->delay = AL_SLOW;
+	VT_SHELL_TO(c->event.command, sizeof c->event.command, "vmtwin", "backup", b->unit);
+	al_say(&c->event,
+	       good->time
+		   ? "%s has had no good backup since %s."
+		   : "%s has no good backup, although backups have been configured since %s.",
+	       b->unit, al_time_text(good->time ? good->time : b->since, 0, time));
+	if (b->task[VT_TASK_BACKUP].host[0])
+		al_say(&c->event, " One is still running on %s.", b->task[VT_TASK_BACKUP].host);
+	else if (failed)
+		al_say(&c->event, " The last attempt, on %s, has failed: %s.", failed->host,
+		       failed->text);
+	else
+		al_say(&c->event, " No later attempt has ended. Check vmtwin-backup.timer and "
+				  "backup.conf on both hosts.");
+	return AL_YES;
+}
+
+enum al_answer al_repository_trouble(struct al_case *c)
+{
+	struct sv_backups all = {.since = 0};
+	for (unsigned i = 0; i < c->site->list->count; i++)
+		sv_backups_add(&all, backups_of(&c->site->list->unit[i]));
+	const struct vt_outcome *trouble = sv_repository_trouble(&all);
+	if (!all.since)
+		return not_wanted(c, "Backups");
+	if (!trouble) {
+		al_say(&c->event,
+		       "The backup repository has been read back, and no damage was found.");
+		return all.last[VT_READ_BACK].time ? AL_NO : AL_UNKNOWN;
+	}
+	c->delay = AL_QUICK;
+	/* The points get their names only when the damage is confirmed and taken out. */
+	c->excused = trouble->damage == VT_DAMAGE_INSIDE && all.task[VT_TASK_BACKUP].host[0];
+	snprintf(c->event.host, sizeof c->event.host, "%s", trouble->host);
+	VT_SHELL_TO(c->event.command, sizeof c->event.command, "vmtwin", "backup",
+		    trouble->damage == VT_DAMAGE_LACKING ? NULL : "--check");
+	al_say(&c->event,
+	       trouble->damage ? "Reading the backups has shown that %s."
+			       : "The backups could not be read back for days: %s.",
+	       trouble->text);
+	return AL_YES;
+}
+
+/* A drill that a person keeps may run all day, and is no round. */
+static bool drills_go_on(const struct al_site *site)
+{
+	bool runs = false, recent = false;
+	for (unsigned i = 0; i < site->list->count; i++) {
+		const struct sv_backups *b = backups_of(&site->list->unit[i]);
+		runs = runs || b->task[VT_TASK_DRILL].host[0];
+		recent = recent || llabs(site->now - b->last[VT_LAST_DRILL].time) < DRILL_WAIT_S;
+	}
+	return runs && recent;
+}
+
+enum al_answer al_drill_failed(struct al_case *c)
+{
+	char time[AL_TIME_TEXT];
+	const struct sv_backups *b = backups_of(c->unit);
+	const struct vt_outcome *drill = &b->last[VT_LAST_DRILL];
+	if (!b->drills)
+		return not_wanted(c, "Scheduled drills");
+	if (!drill->time)
+		return AL_UNKNOWN;
+	if (drill->result != VT_DRILL_FAILED) {
+		al_say(&c->event,
+		       drill->result == VT_DRILL_BOOTED ? "%s has booted in a drill again."
+							: "The last drill of %s has not failed, "
+							  "but only its picture shows whether "
+							  "the guest boots.",
+		       b->unit);
+		return AL_NO;
+	}
+	c->delay = AL_QUICK;
+	c->excused = drills_go_on(c->site);
+	VT_SHELL_TO(c->event.command, sizeof c->event.command, "vmtwin", "drill", b->unit);
+	al_say(&c->event, "%s has not booted in its drill of %s, from %s: %s.", b->unit,
+	       al_time_text(drill->time, 0, time), drill->source, drill->text);
+	return AL_YES;
+}

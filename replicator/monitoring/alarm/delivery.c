@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "monitoring/alarm/delivery.h"
+
+#include <errno.h>
+#include <signal.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/param.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/paths.h"
+#include "base/os/spawn.h"
+#include "base/text/json_read.h"
+#include "base/text/text.h"
+
+#define HELPER VT_LIBEXEC_DIR "/vmtwin-alert"
+
+int al_delivery_start(struct al_delivery *d, const struct vt_alertconf *conf,
+		      const struct vt_target *target, struct json_object *message,
+		      struct vt_fail *fail)
+{
+	char number[16];
+	char *const argv[] = {(char *)HELPER, (char *)"--fd", number, NULL};
+	struct json_object *order = vt_json_begin();
+	vt_json_number(order, "kind", target->kind);
+	vt_json_text(order, "to", target->text);
+	vt_json_text(order, "from", conf->from);
+	vt_json_text(order, "proxy", conf->proxy.text);
+	vt_json_text(order, "no_proxy", conf->no_proxy);
+	json_object_object_add(order, "message", message);
+	int fd = memfd_create("delivery", MFD_CLOEXEC);
+	snprintf(number, sizeof number, "%d", fd);
+	pid_t pid = fd < 0 || dprintf(fd, "%s", vt_json_line(order)) < 0
+			? -errno
+			: vt_spawn(argv, fd, VT_SPAWN_DETACHED);
+	json_object_put(order);
+	*d = (struct al_delivery){.pid = 0};
+	if (pid < 0 && fd >= 0)
+		close(fd);
+	if (pid < 0)
+		return vt_fail(fail, pid, HELPER " cannot be started: %s", strerror(-pid));
+	*d = (struct al_delivery){.pid = pid,
+				  .fd = fd,
+				  .end_ns = vt_boottime_in_ms(AL_DELIVERY_S * 1000L)};
+	return 0;
+}
+
+void al_receipt_print(const struct al_receipt *receipt, FILE *out)
+{
+	struct json_object *json = vt_json_begin(), *to = vt_json_object(json, "receipt");
+	vt_json_text(to, "answer", receipt->answer);
+	vt_json_bool(to, "refused", receipt->refused);
+	vt_json_number(to, "retry_after_s", (uint64_t)receipt->retry_after_s);
+	vt_json_text(to, "shortened", receipt->shortened);
+	vt_json_end(json, out);
+}
+
+/* If the helper died before it had taken its order, that is still there. */
+static void take_receipt(struct al_receipt *r, int fd)
+{
+	char said[4 * sizeof *r] = "";
+	ssize_t len = pread(fd, said, sizeof said - 1, 0);
+	while (len > 0 && said[len - 1] == '\n')
+		said[--len] = '\0';
+	struct json_object *json = vt_json_parse(said, strlen(said)),
+			   *from = vt_json_get(json, "receipt");
+	vt_text_line(r->answer, sizeof r->answer,
+		     from				   ? vt_json_get_text(from, "answer")
+		     : strncmp(said, "{ \"kind\"", 8) == 0 ? ""
+							   : said);
+	vt_text_line(r->shortened, sizeof r->shortened, vt_json_get_text(from, "shortened"));
+	r->refused = vt_json_get_bool(from, "refused");
+	r->retry_after_s = MIN(vt_json_get_number(from, "retry_after_s"), AL_RETRY_AFTER_MAX_S);
+	json_object_put(json);
+}
+
+static int tell_failure(const struct al_delivery *d, int status, struct vt_fail *fail)
+{
+	if (vt_ms_until(d->end_ns) == 0)
+		return vt_fail(fail, -ETIMEDOUT, "no answer within %d s", AL_DELIVERY_S);
+	if (d->receipt.answer[0])
+		return vt_fail(fail, -EIO, "%s", d->receipt.answer);
+	return WIFEXITED(status) ? vt_fail(fail, -EIO, "exit code %d", WEXITSTATUS(status))
+				 : vt_fail(fail, -EIO, "killed by signal %d", WTERMSIG(status));
+}
+
+int al_delivery_poll(struct al_delivery *d, struct vt_fail *fail)
+{
+	int status = -1;
+	if (waitpid(d->pid, &status, WNOHANG) == 0) {
+		if (vt_ms_until(d->end_ns) == 0)
+			kill(-d->pid, SIGKILL);
+		return -EINPROGRESS;
+	}
+	take_receipt(&d->receipt, d->fd);
+	int rc = status == 0 ? 0 : tell_failure(d, status, fail);
+	close(d->fd);
+	d->pid = 0;
+	return rc;
+}

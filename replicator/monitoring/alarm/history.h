@@ -1,0 +1,112 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The history of events, and who has been told of each. Both hosts keep it, and merge what the
+ * other one has. An event only moves forward (it ends, a target is told), so they arrive at the
+ * same history in whichever order they hear of it. Pure.
+ */
+#ifndef VMTWIN_MONITORING_ALARM_HISTORY_H
+#define VMTWIN_MONITORING_ALARM_HISTORY_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/text/json.h"
+#include "base/conf/unitconf.h"
+
+#define AL_FORMAT 1
+#define AL_RECENT 200	   /* events that are kept although nothing depends on them */
+#define AL_EVENTS_MAX 1500 /* then the oldest that has ended is dropped in any case */
+#define AL_MARKS_MAX 16
+
+enum al_cause {
+	AL_FAILOVER,
+	AL_DOWN,
+	AL_PAUSED,
+	AL_INTERRUPTED,
+	AL_FORK,
+	AL_DIFFERENCES,
+	AL_STALL,
+	AL_ONE_COPY,
+	AL_NOT_READY,
+	AL_BACKUP,
+	AL_DRILL,
+	AL_FENCING,
+	AL_REPOSITORY,
+	AL_UPDATE,
+	AL_SPACE,
+	AL_DISK,
+	AL_AWAY,
+	AL_ALARMS, /* what follows is only recorded */
+	AL_MOVE = AL_ALARMS,
+	AL_RESTART,
+	AL_VERIFIED,
+	AL_RESTORED,
+	AL_CAUSES
+};
+
+/* A release drops the events of causes that came later, so it neither judges, sends nor counts
+ * them. 1 is release 0.2.0, 2 is 0.3.0. */
+#define AL_EDITION 6
+
+struct al_cause_names {
+	const char *key, *headline;
+	unsigned edition; /* that has added it */
+};
+extern const struct al_cause_names al_cause[AL_CAUSES];
+
+/* Of a failover, in their usual order. */
+enum al_step { AL_SILENT, AL_LEFT, AL_FAILED, AL_FENCED, AL_PROMOTED, AL_RUNNING, AL_STEPS };
+
+enum al_told { AL_UNTOLD, AL_TOLD_ALARM, AL_TOLD_END };
+
+struct al_mark {
+	uint32_t target;
+	enum al_told told;
+};
+
+/* Times are seconds since 1970; 0: that has not happened. */
+struct al_event {
+	uint64_t id;
+	enum al_cause cause;
+	char unit[VT_UNIT_NAME_MAX + 1]; /* "": it is about a host, or both */
+	char host[VT_HOST_NAME_MAX + 1]; /* where the trouble is */
+	int64_t began, raised, ended;
+	int64_t step[AL_STEPS];
+	char text[960], command[768], end_text[400];
+	unsigned marks;
+	struct al_mark mark[AL_MARKS_MAX]; /* by target */
+	bool shared;			   /* the other host has been sent it as it is */
+};
+
+/* Large. The oldest comes first. */
+struct al_history {
+	unsigned count;
+	bool changed; /* since it was stored */
+	struct al_event event[AL_EVENTS_MAX];
+};
+
+/* Adds the event, or advances the one with its id. Pointers to events are void afterwards. */
+void al_merge(struct al_history *h, const struct al_event *e);
+void al_end(struct al_history *h, struct al_event *e, int64_t now, const char *text);
+/* The target is to be told, or has been. */
+void al_mark(struct al_history *h, struct al_event *e, uint32_t target, enum al_told told);
+/* NULL: the event is not for that target. */
+const struct al_mark *al_mark_of(const struct al_event *e, uint32_t target);
+/* Drops old events, unless one is open, waits to be told, or is its unit's last of its kind. */
+void al_trim(struct al_history *h);
+
+struct al_event *al_find(struct al_history *h, uint64_t id);
+/* The newest; NULL: there is none. host NULL: any. */
+const struct al_event *al_last(const struct al_history *h, enum al_cause cause, const char *unit,
+			       const char *host);
+/* Equal on both hosts if their histories are, as far as that edition knows the causes. */
+uint64_t al_digest(const struct al_history *h, unsigned edition);
+/* It is about neither one unit nor one host. */
+bool al_is_of_site(enum al_cause cause);
+
+/* As docs/reference/STATE.md has it. */
+void al_event_put(const struct al_event *e, struct json_object *to);
+/* Merges an array of them. What is not understood is left out. */
+void al_events_take(struct al_history *h, const struct json_object *array);
+
+#endif

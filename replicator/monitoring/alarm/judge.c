@@ -1,0 +1,325 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "monitoring/alarm/internal.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/param.h>
+
+#define XXH_INLINE_ALL
+#include <xxhash.h>
+
+#define PLANNED_MAX_S 86400 /* a standby that was forgotten is no planned work */
+#define FLAP_WINDOW_S 3600
+#define FLAP_FACTOR 4
+#define TAKEOVER_MAX_S (VT_PATIENCE_S * AL_TAKEOVER / AL_SLOW)
+#define LOOK_MAX_S 10 /* a longer gap between two looks proves nothing */
+
+struct round {
+	struct al_judge *j;
+	const struct al_site *site;
+	struct al_history *history;
+	int64_t elapsed_s;
+};
+
+static struct al_case case_of(const struct round *r, struct al_memory *memory,
+			      const struct sv_unit *unit)
+{
+	return (struct al_case){.site = r->site,
+				.history = r->history,
+				.memory = memory,
+				.unit = unit,
+				.host = memory == &r->j->host[1]};
+}
+
+static bool judges(const struct round *r, enum al_cause cause)
+{
+	return r->site->judges ||
+	       (r->site->judges_after && al_cause[cause].edition > r->site->judges_after);
+}
+
+static void record(struct round *r, struct al_case *c)
+{
+	struct al_event *e = &c->event;
+	e->id = XXH3_64bits_withSeed(&r->j->made, sizeof r->j->made, r->site->random) | 1;
+	r->j->made++;
+	e->raised = r->site->now;
+	e->ended = e->cause < AL_ALARMS ? 0 : e->raised;
+	snprintf(e->unit, sizeof e->unit, "%s", c->memory->unit);
+	al_merge(r->history, e);
+}
+
+static bool is_about(const struct al_event *e, enum al_cause cause, const struct al_case *c)
+{
+	return e->cause == cause && al_is(e->unit, c->memory->unit) &&
+	       (c->unit || al_is_of_site(cause) || al_is(e->host, c->site->host[c->host]));
+}
+
+/* A cause that keeps returning needs a longer calm each time, so it stays one alarm. Failovers,
+ * interruptions, differences and updates are reported each time, so waiting would only delay their
+ * all-clear. */
+static int64_t calm_needed_s(const struct round *r, const struct al_event *open,
+			     const struct al_case *c)
+{
+	int64_t calm_s = al_delay_s(r->site, AL_CALM);
+	if (open->cause == AL_FAILOVER || open->cause == AL_INTERRUPTED ||
+	    open->cause == AL_DIFFERENCES || open->cause == AL_UPDATE)
+		return calm_s;
+	for (const struct al_event *e = r->history->event; e < open; e++)
+		if (is_about(e, open->cause, c) && open->raised - e->raised < FLAP_WINDOW_S &&
+		    calm_s * FLAP_FACTOR <= FLAP_WINDOW_S)
+			calm_s *= FLAP_FACTOR;
+	return calm_s;
+}
+
+static bool is_open(const struct round *r, enum al_cause cause, const struct al_case *c)
+{
+	for (const struct al_event *e = r->history->event;
+	     e < r->history->event + r->history->count; e++)
+		if (!e->ended && is_about(e, cause, c))
+			return true;
+	return false;
+}
+
+/* Little patience does not make a takeover that keeps to its forecast a series of alarms. */
+static int64_t takeover_time_s(const struct al_site *site, const struct al_memory *m)
+{
+	return MAX(al_delay_s(site, AL_TAKEOVER), MIN(m->takeover_s * 3 / 2, TAKEOVER_MAX_S));
+}
+
+/* The forecasts end with the loss of a host, so they are remembered. */
+static void follow_forecast(struct al_memory *m, const struct sv_unit *u)
+{
+	int64_t longer_s = MAX(u->host[0].ready.takeover_s, u->host[1].ready.takeover_s);
+	if (longer_s > 0 && !u->host[1].gone)
+		m->takeover_s = longer_s;
+}
+
+static void holds(struct round *r, enum al_cause cause, struct al_case *c)
+{
+	struct al_timer *t = &c->memory->timer[cause];
+	int64_t elapsed_s = t->began ? r->elapsed_s : 0;
+	*t = (struct al_timer){.began = t->began ? t->began : r->site->now,
+			       .held_s = t->held_s + elapsed_s,
+			       .counted_s = c->excused ? 0 : t->counted_s + elapsed_s};
+	int64_t delay_s = c->delay == AL_TAKEOVER && cause != AL_STALL
+			      ? takeover_time_s(r->site, c->memory)
+			      : al_delay_s(r->site, c->delay);
+	bool due = (!c->excused && t->counted_s >= delay_s) || t->held_s >= PLANNED_MAX_S;
+	if (!due || c->covered || !judges(r, cause) || is_open(r, cause, c))
+		return;
+	c->event.cause = cause;
+	c->event.began = t->began;
+	record(r, c);
+}
+
+static void is_over(struct round *r, enum al_cause cause, struct al_case *c)
+{
+	struct al_timer *t = &c->memory->timer[cause];
+	t->calm_s += r->elapsed_s;
+	int64_t calm_since = r->site->now - t->calm_s;
+	/* A VM that has run in between is not down since the first time. */
+	if (cause == AL_DOWN || t->calm_s >= al_delay_s(r->site, AL_CALM))
+		*t = (struct al_timer){.calm_s = t->calm_s};
+	for (struct al_event *e = r->history->event;
+	     judges(r, cause) && e < r->history->event + r->history->count; e++) {
+		if (e->ended || !is_about(e, cause, c))
+			continue;
+		/* A failover may leave two copies, so that it has been calm since before. */
+		int64_t needed_s = calm_needed_s(r, e, c);
+		if (t->calm_s >= needed_s && llabs(r->site->now - e->raised) >= needed_s)
+			al_end(r->history, e, calm_since > e->raised ? calm_since : e->raised,
+			       c->event.text);
+	}
+}
+
+static void judge_cause(struct round *r, enum al_cause cause, struct al_memory *memory,
+			const struct sv_unit *unit)
+{
+	struct al_case c = case_of(r, memory, unit);
+	int64_t began = memory->timer[cause].began;
+	al_time_text(began ? began : r->site->now, r->site->now, c.since);
+	enum al_answer answer = al_ask(cause, &c);
+	if (answer == AL_YES)
+		holds(r, cause, &c);
+	else if (answer == AL_NO)
+		is_over(r, cause, &c);
+	else
+		memory->timer[cause].calm_s = 0;
+}
+
+/* The worker tells its last one for as long as it runs. */
+static void follow_verify(struct round *r, struct al_memory *memory, const struct sv_unit *unit)
+{
+	const struct al_figures *f = al_figures_of(r->site->news[0], unit->name);
+	if (!f || !f->value[VT_VERIFY_TIME])
+		return;
+	struct al_case c = case_of(r, memory, unit);
+	struct al_event *e = &c.event;
+	unsigned long long found = f->value[VT_VERIFY_FOUND];
+	e->cause = found ? AL_DIFFERENCES : AL_VERIFIED;
+	e->began = (int64_t)f->value[VT_VERIFY_TIME];
+	const struct al_event *last = al_last(r->history, e->cause, unit->name, NULL);
+	if (last && last->began >= e->began)
+		return;
+	snprintf(e->host, sizeof e->host, "%s", unit->host[1].name);
+	al_say(e, "The comparison of %s that ended at %s found ", unit->name,
+	       al_time_text(e->began, r->site->now, c.since));
+	if (found)
+		al_say(e,
+		       "%llu difference%s between the copies on %s and %s. vmtwin repairs the copy "
+		       "on %s, and what either disk cannot read. Check the disks and the memory of "
+		       "both hosts.",
+		       found, found == 1 ? "" : "s", unit->host[0].name, e->host, e->host);
+	else
+		al_say(e, "both copies equal.");
+	record(r, &c);
+}
+
+/* The same for a pause, which may be shorter than the time between two looks. */
+static void follow_pause(struct round *r, struct al_memory *memory, const struct sv_unit *unit)
+{
+	char length[VT_DURATION_TEXT];
+	const struct al_figures *f = al_figures_of(r->site->news[0], unit->name);
+	const struct al_event *last = al_last(r->history, AL_INTERRUPTED, unit->name, NULL);
+	int64_t began = f ? (int64_t)f->value[VT_PAUSE_TIME] : 0;
+	if (!began || (last && last->began >= began))
+		return;
+	struct al_case c = case_of(r, memory, unit);
+	c.event.cause = AL_INTERRUPTED;
+	c.event.began = began;
+	snprintf(c.event.host, sizeof c.event.host, "%s", unit->host[0].name);
+	al_say(&c.event,
+	       "%s was paused on %s at %s for %s, because that host was cut off from the cluster, "
+	       "or stood still. It was not restarted. Check the network.",
+	       unit->name, c.event.host, al_time_text(began, r->site->now, c.since),
+	       vt_duration_text((long)(f->value[VT_PAUSE_MS] + 999) / 1000, length));
+	record(r, &c);
+}
+
+/* Beside its record, which is all that older releases know. A long outage has its alarm already. */
+static void raise_restart(struct round *r, struct al_case *c)
+{
+	const struct al_event *down = al_last(r->history, AL_DOWN, c->unit->name, NULL);
+	c->event.cause = AL_INTERRUPTED;
+	if (!down || down->raised < c->event.began)
+		record(r, c);
+}
+
+static void forget_removed(struct round *r)
+{
+	struct al_judge *j = r->j;
+	char text[VT_UNIT_NAME_MAX + 32];
+	for (unsigned i = j->units; i > 0; i--)
+		if (!sv_find(r->site->list, j->unit[i - 1].unit))
+			j->unit[i - 1] = j->unit[--j->units];
+	for (struct al_event *e = r->history->event; e < r->history->event + r->history->count;
+	     e++) {
+		if (e->ended || !e->unit[0] || !judges(r, e->cause) ||
+		    sv_find(r->site->list, e->unit))
+			continue;
+		snprintf(text, sizeof text, "%s is no longer protected.", e->unit);
+		al_end(r->history, e, r->site->now, text);
+	}
+}
+
+/* There is room: those of removed units are gone. */
+static struct al_memory *memory_of(struct al_judge *j, const char *unit)
+{
+	for (struct al_memory *m = j->unit; m < j->unit + j->units; m++)
+		if (al_is(m->unit, unit))
+			return m;
+	struct al_memory *m = &j->unit[j->units++];
+	*m = (struct al_memory){.excused = true};
+	snprintf(m->unit, sizeof m->unit, "%s", unit);
+	return m;
+}
+
+static void judge_units(struct round *r)
+{
+	const struct sv_list *list = r->site->list;
+	forget_removed(r);
+	al_follow_fencing(r->j, r->site);
+	r->j->looked = true;
+	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++) {
+		struct al_case c = case_of(r, memory_of(r->j, u->name), u);
+		follow_forecast(c.memory, u);
+		if (al_follow_trip(r->j, &c))
+			record(r, &c);
+		if (c.event.cause == AL_RESTART)
+			raise_restart(r, &c);
+		follow_pause(r, c.memory, u);
+		follow_verify(r, c.memory, u);
+		for (enum al_cause cause = 0; cause < AL_FENCING; cause++)
+			judge_cause(r, cause, c.memory, u);
+	}
+	judge_cause(r, AL_FENCING, &r->j->host[0], NULL);
+	judge_cause(r, AL_REPOSITORY, &r->j->host[0], NULL);
+	judge_cause(r, AL_UPDATE, &r->j->host[0], NULL);
+}
+
+/* It waits only for targets that have been replaced, perhaps because they were wrong. */
+static bool is_stranded(const struct al_site *site, const struct al_event *e)
+{
+	bool waits = false;
+	for (const struct al_mark *m = e->mark; m < e->mark + e->marks; m++) {
+		if (m->told != AL_UNTOLD || al_turn_of(site->news[0], m->target) ||
+		    al_turn_of(site->news[1], m->target))
+			return false;
+		waits = true;
+	}
+	return waits;
+}
+
+/* A target that is new hears of what is open, and not of the past. */
+static void address(struct round *r)
+{
+	for (struct al_event *e = r->history->event; e < r->history->event + r->history->count;
+	     e++) {
+		bool wanted = !e->ended || is_stranded(r->site, e);
+		for (int i = 0; i < 2 && wanted && r->site->news[i]; i++)
+			for (unsigned t = 0; t < r->site->news[i]->targets; t++)
+				al_mark(r->history, e, r->site->news[i]->target[t].target,
+					AL_UNTOLD);
+	}
+}
+
+void al_judge(struct al_judge *j, const struct al_site *site, struct al_history *h)
+{
+	struct round r = {.j = j,
+			  .site = site,
+			  .history = h,
+			  .elapsed_s = site->clock_s - j->clock_s};
+	if (r.elapsed_s > LOOK_MAX_S)
+		r.elapsed_s = LOOK_MAX_S;
+	j->clock_s = site->clock_s;
+	if (site->news[0]->vmtwind && site->joined)
+		judge_units(&r);
+	al_follow_disk_speed(j, site);
+	for (int i = 0; i < 2; i++) {
+		judge_cause(&r, AL_DISK, &j->host[i], NULL);
+		judge_cause(&r, AL_SPACE, &j->host[i], NULL);
+		judge_cause(&r, AL_AWAY, &j->host[i], NULL);
+	}
+	address(&r);
+	al_trim(h);
+}
+
+bool al_unsettled(const struct al_judge *j, const struct al_site *site)
+{
+	for (unsigned i = 0; i < site->list->count; i++)
+		if (site->list->unit[i].vm.wait == SV_WAIT_FAILED)
+			return false;
+	for (const struct al_memory *m = j->unit; m < j->unit + j->units; m++)
+		if (al_trip_lost(&m->trip) &&
+		    site->clock_s - m->trip.began_s < takeover_time_s(site, m))
+			return true;
+	return false;
+}
+
+bool al_is_planned(const struct al_judge *j, const struct al_site *site, const char *unit)
+{
+	for (const struct al_memory *m = j->unit; m < j->unit + j->units; m++)
+		if (al_is(m->unit, unit) && m->planned)
+			return true;
+	return al_planned(site);
+}

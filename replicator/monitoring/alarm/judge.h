@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * From looks at the site to events: which trouble has lasted long enough to be an alarm, and which
+ * has been over for long enough. docs/guide/MONITORING.md has the rules. Pure.
+ *
+ *   causes.c  does a cause hold now, and in which words     trip.c  a VM's way to the other host
+ *   judge.c   for how long; raising and ending events       disk.c  the signs of a sick disk
+ *   backups.c  the causes of backups and drills
+ */
+#ifndef VMTWIN_MONITORING_ALARM_JUDGE_H
+#define VMTWIN_MONITORING_ALARM_JUDGE_H
+
+#include "monitoring/alarm/history.h"
+#include "monitoring/alarm/news.h"
+#include "cluster/pacemaker/state.h"
+#include "monitoring/status/site.h"
+
+/* One look. Of two hosts, this one comes first. */
+struct al_site {
+	int64_t now;	 /* since 1970 */
+	int64_t clock_s; /* of a clock that nobody sets */
+	long patience_s;
+	const char *host[2];
+	const struct al_news *news[2];	   /* the second NULL: that host is not heard */
+	const struct sv_list *list;	   /* means nothing unless news[0]->vmtwind */
+	const struct pacemaker_view *view; /* NULL: Pacemaker does not answer */
+	bool joined, quorate;		   /* vmtwind is in the cluster; that has quorum */
+	bool met; /* the other host has been heard at some time: its release has vmtwin-watch */
+	bool standby[2], maintenance; /* as Pacemaker said last */
+	bool judges;		      /* else only what happens on this host is recorded */
+	unsigned
+	    judges_after; /* all the same, the causes after the other host's edition; 0: none */
+	uint64_t random;
+};
+
+struct al_timer {
+	int64_t began;	   /* 0: the cause has not held lately */
+	int64_t held_s;	   /* so long it has held */
+	int64_t counted_s; /* so much of that was no planned work */
+	int64_t calm_s;	   /* so long it has not */
+};
+
+/* Where the VM ran last, and what has happened since. */
+struct al_trip {
+	bool known; /* it has run, and was not stopped on purpose since */
+	int from;
+	bool stepped_down; /* that host was seen without the VM's mirror, in the cluster */
+	int64_t began_s;   /* by clock_s; 0: it still runs there */
+	int64_t step[AL_STEPS];
+	long boot; /* its sv_host.vm_since there */
+	int64_t seen,
+	    back_s;   /* when that boot was seen last; by clock_s, when another one was there */
+	bool cut_off; /* this host has been without quorum */
+};
+
+/* Of a host's disks. */
+struct al_speed {
+	uint64_t requests, busy_us; /* its workers' sums when the present sample began */
+	uint64_t us, other_us;	    /* for a request in the last sample, and on the other host */
+	unsigned slow;		    /* samples in a row */
+	bool unknown;		    /* other work disturbs the samples, or a host is missing */
+};
+
+struct al_memory {
+	char unit[VT_UNIT_NAME_MAX + 1];
+	struct al_timer timer[AL_ALARMS];
+	struct al_trip trip;
+	bool excused; /* the second copy is missing because of planned work, or was never seen */
+	bool planned; /* so it is no trouble now */
+	char fullest[VT_UNIT_NAME_MAX + 1]; /* of a host: the unit whose space ran out */
+	struct al_speed speed;
+	struct sv_disk disk;
+	uint64_t done_bytes;
+	int64_t takeover_s;	  /* the longer one of the last forecasts */
+	uint64_t failure[8];	  /* what stands for Pacemaker's last failures of the unit */
+	int64_t failed, failed_s; /* when one was added, by both clocks */
+};
+
+/* Large. All zero at first. */
+struct al_judge {
+	int64_t clock_s; /* of the last look */
+	uint64_t made;	 /* events */
+	char record[24]; /* of the other host's last fencing */
+	int64_t fenced, fenced_s;
+	int64_t cut_off_s; /* when this host was without quorum last */
+	int64_t sample_s;  /* when the present sample of the disks' speed began */
+	bool looked;	   /* at the units */
+	struct al_memory host[2];
+	unsigned units;
+	struct al_memory unit[VT_UNITS_MAX];
+};
+
+/* To be called about once a second. */
+void al_judge(struct al_judge *j, const struct al_site *site, struct al_history *h);
+/* A VM is on its way from a lost host: what is told now would be told again for it. */
+bool al_unsettled(const struct al_judge *j, const struct al_site *site);
+/* Copies that are up to date, as far as it is known. */
+unsigned al_copies(const struct sv_unit *unit);
+/* Planned work explains it if the unit lacks a copy, or a host is not ready. */
+bool al_is_planned(const struct al_judge *j, const struct al_site *site, const char *unit);
+
+#endif

@@ -1,0 +1,248 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* A message in words. They have a bounded size, and say once what is true of many VMs. */
+#include <stdarg.h>
+#include <stdio.h>
+
+#include "monitoring/alarm/internal.h"
+#include "monitoring/alarm/message.h"
+#include "base/text/text.h"
+
+#define NAMES_SHOWN 3 /* of each cause in a summary */
+#define ALIKE_MIN 3   /* two events are listed one by one */
+#define NAMES_MAX 600 /* bytes of the names of VMs that are alike */
+#define HOST_SHOWN 64
+#define SUMMARY_MIN 24 /* bytes of a subject that the names leave for its causes */
+#define BODY_MAX (AL_TEXT_MAX - AL_SUBJECT_MAX - 2)
+#define OPEN_MAX 64	 /* bytes of the summary of open alarms, in the subject of an all-clear */
+#define LEFT_OUT_MAX 160 /* bytes of the summary of what has no room */
+#define LEFT_OUT "Without room for the details: %s.\n\n"
+
+/* Has room for more than a message may have, so that its length tells whether something fits. */
+struct words {
+	size_t len;
+	char text[2 * AL_TEXT_MAX];
+};
+
+/* By cause: the worst first. */
+struct events {
+	unsigned count;
+	const struct al_event *event[AL_EVENTS_MAX];
+};
+
+struct letter {
+	enum al_told tells;
+	struct events all;
+	struct events open; /* of an all-clear: the alarms that go on */
+	const char *const *host;
+	const char *cluster;
+	int64_t now;
+};
+
+static __attribute__((format(printf, 2, 3))) void add(struct words *w, const char *fmt, ...)
+{
+	va_list ap;
+	va_start(ap, fmt);
+	vsnprintf(w->text + w->len, sizeof w->text - w->len, fmt, ap);
+	va_end(ap);
+	w->len += strlen(w->text + w->len);
+}
+
+/* "vm1, vm2, vm3 and 7 more", or only "10". */
+static void add_names(struct words *w, const struct al_event *const *event, unsigned count,
+		      unsigned shown)
+{
+	for (unsigned i = 0; i < count && i < shown; i++)
+		add(w, "%s%s", i ? ", " : "", event[i]->unit[0] ? event[i]->unit : event[i]->host);
+	if (shown == 0)
+		add(w, "%u", count);
+	else if (count > shown)
+		add(w, " and %u more", count - shown);
+}
+
+/* "failover (vm1, vm2, vm3 and 7 more), one copy only (vm11)", with as many names as fit. */
+static void summarise(char *out, size_t cap, const struct events *s)
+{
+	struct words w = {.len = cap};
+	for (int shown = NAMES_SHOWN; shown >= 0 && w.len >= cap; shown--) {
+		w = (struct words){.len = 0};
+		for (unsigned first = 0, end = 0; first < s->count; first = end) {
+			while (end < s->count && s->event[end]->cause == s->event[first]->cause)
+				end++;
+			add(&w, "%s%s (", first ? ", " : "",
+			    al_cause[s->event[first]->cause].headline);
+			add_names(&w, s->event + first, end - first, (unsigned)shown);
+			add(&w, ")");
+		}
+	}
+	vt_text_line(out, cap, w.text);
+}
+
+static void write_subject(char out[AL_SUBJECT_MAX + 1], const struct letter *l)
+{
+	int first = l->host[1][0] && strcmp(l->host[1], l->host[0]) < 0;
+	int len = snprintf(out, AL_SUBJECT_MAX + 1, "vmtwin %s on %.*s%s%.*s: ",
+			   l->tells == AL_TOLD_ALARM ? "ALARM" : "all clear", HOST_SHOWN,
+			   l->host[first], l->host[1][0] ? "/" : "", HOST_SHOWN, l->host[!first]);
+	char open[OPEN_MAX], cluster[HOST_SHOWN + 1];
+	struct words end = {.len = 0};
+	summarise(open, sizeof open, &l->open);
+	if (open[0])
+		add(&end, "; still open: %s", open);
+	vt_text_line(cluster, sizeof cluster, l->cluster);
+	if (cluster[0] && (size_t)len + end.len + strlen(cluster) + SUMMARY_MIN <= AL_SUBJECT_MAX)
+		add(&end, " [%s]", cluster);
+	summarise(out + len, AL_SUBJECT_MAX + 1 - (size_t)len - end.len, &l->all);
+	memcpy(out + strlen(out), end.text, end.len + 1);
+}
+
+static void add_event(struct words *w, const struct letter *l, const struct al_event *e,
+		      bool with_command)
+{
+	char began[AL_TIME_TEXT], ended[AL_TIME_TEXT];
+	al_time_text(e->began, l->now, began);
+	al_time_text(e->ended, l->now, ended);
+	if (l->tells == AL_TOLD_END)
+		add(w, "%s This ends the alarm \"%s\", which lasted from %s to %s.\n", e->end_text,
+		    al_cause[e->cause].headline, began, ended);
+	else if (e->ended)
+		add(w, "%s\nThis message is late: the alarm ended at %s. Its all-clear follows.\n",
+		    e->text, ended);
+	else if (e->command[0] && with_command)
+		add(w, "%s\nRun on %s:\n    %s\n", e->text, e->host[0] ? e->host : "either host",
+		    e->command);
+	else
+		add(w, "%s\n", e->text);
+}
+
+/* The first event in full, and of the others their names. */
+static void add_paragraph(struct words *w, const struct letter *l, const struct events *alike,
+			  bool in_full)
+{
+	const struct al_event *first = alike->event[0];
+	enum al_likeness least = AL_SAME;
+	unsigned shown = 0;
+	size_t bytes = 0;
+	add_event(w, l, first, in_full);
+	for (unsigned i = 1; i < alike->count; i++) {
+		if (al_alike(first, alike->event[i], l->tells) != AL_SAME)
+			least = AL_OTHER_FIGURES;
+		bytes += strlen(alike->event[i]->unit) + strlen(", ");
+		shown += i == 1 || (in_full && bytes <= NAMES_MAX);
+	}
+	if (alike->count > 1) {
+		add(w, "Apart from the times%s, the same is true of %u more VMs: ",
+		    least == AL_SAME ? "" : " and figures", alike->count - 1);
+		add_names(w, alike->event + 1, alike->count - 1, shown);
+		add(w, ".\n");
+	}
+	add(w, "\n");
+}
+
+/* A command is left out rather than cut. */
+static bool add_if_it_fits(struct words *body, size_t most, const struct letter *l,
+			   const struct events *alike)
+{
+	for (int in_full = 1; in_full >= 0; in_full--) {
+		struct words paragraph = {.len = 0};
+		add_paragraph(&paragraph, l, alike, in_full);
+		if (body->len + paragraph.len <= most) {
+			add(body, "%s", paragraph.text);
+			return true;
+		}
+	}
+	return false;
+}
+
+enum place { UNPLACED, PLACED, NO_ROOM };
+
+/* Places the event at first, with the later ones that are like it. */
+static void place_event(struct words *body, size_t most, const struct letter *l, unsigned first,
+			enum place place[])
+{
+	struct events alike = {.count = 1, .event[0] = l->all.event[first]};
+	unsigned at[AL_EVENTS_MAX] = {first};
+	for (unsigned i = first + 1; i < l->all.count; i++)
+		if (place[i] == UNPLACED && al_alike(alike.event[0], l->all.event[i], l->tells)) {
+			at[alike.count] = i;
+			alike.event[alike.count++] = l->all.event[i];
+		}
+	if (alike.count < ALIKE_MIN)
+		alike.count = 1;
+	bool fits = add_if_it_fits(body, most, l, &alike);
+	for (unsigned i = 0; i < alike.count; i++)
+		place[at[i]] = fits ? PLACED : NO_ROOM;
+}
+
+/* Within most bytes. Those that have no room there are left in rest. */
+static void write_paragraphs(struct words *body, size_t most, const struct letter *l,
+			     struct events *rest)
+{
+	enum place place[AL_EVENTS_MAX] = {UNPLACED};
+	*body = (struct words){.len = 0};
+	rest->count = 0;
+	for (unsigned i = 0; i < l->all.count; i++) {
+		if (place[i] == UNPLACED)
+			place_event(body, most, l, i, place);
+		if (place[i] == NO_ROOM)
+			rest->event[rest->count++] = l->all.event[i];
+	}
+}
+
+static void write_body(struct words *body, const struct letter *l)
+{
+	char now[AL_TIME_TEXT], summary[LEFT_OUT_MAX];
+	struct words sender = {.len = 0};
+	struct events rest;
+	add(&sender, "Sent by %.*s at %s. `vmtwin status` shows how things are now.\n", HOST_SHOWN,
+	    l->host[0], al_time_text(l->now, 0, now));
+	write_paragraphs(body, BODY_MAX - sender.len, l, &rest);
+	if (rest.count > 0)
+		write_paragraphs(body, BODY_MAX - sender.len - sizeof LEFT_OUT - sizeof summary, l,
+				 &rest);
+	if (rest.count > 0) {
+		summarise(summary, sizeof summary, &rest);
+		add(body, LEFT_OUT, summary);
+	}
+	add(body, "%s", sender.text);
+}
+
+static void find_open(struct events *open, const struct al_history *h)
+{
+	for (enum al_cause cause = 0; cause < AL_ALARMS; cause++)
+		for (const struct al_event *e = h->event; e < h->event + h->count; e++)
+			if (e->cause == cause && !e->ended)
+				open->event[open->count++] = e;
+}
+
+struct json_object *al_message_json(const struct al_message *m, struct al_history *h,
+				    const char *const host[2], const char *cluster, int64_t now)
+{
+	struct letter l = {.tells = m->tells, .host = host, .cluster = cluster, .now = now};
+	char subject[AL_SUBJECT_MAX + 1];
+	struct words body, text = {.len = 0};
+	struct json_object *to = vt_json_begin();
+	uint64_t id = (uint64_t)m->target << 2 | m->tells;
+	for (enum al_cause cause = 0; cause < AL_CAUSES; cause++)
+		for (unsigned i = 0; i < m->count; i++) {
+			const struct al_event *e = al_find(h, m->id[i]);
+			if (e && e->cause == cause)
+				l.all.event[l.all.count++] = e;
+		}
+	for (unsigned i = 0; i < m->count; i++)
+		id += m->id[i];
+	if (m->tells == AL_TOLD_END)
+		find_open(&l.open, h);
+	write_subject(subject, &l);
+	write_body(&body, &l);
+	add(&text, "%s\n\n%s", subject, body.text);
+	vt_json_id(to, "id", id);
+	vt_json_text(to, "kind", m->tells == AL_TOLD_ALARM ? "alarm" : "all-clear");
+	vt_json_text(to, "host", host[0]);
+	vt_json_text(to, "subject", subject);
+	vt_json_text(to, "body", body.text);
+	vt_json_text(to, "text", text.text);
+	struct json_object *events = vt_json_array(to, "events");
+	for (unsigned i = 0; i < l.all.count; i++)
+		al_event_put(l.all.event[i], vt_json_element(events));
+	return to;
+}

@@ -1,0 +1,74 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * What a target is told next. All that is new goes into one message. A message that has failed is
+ * not joined by later events, and takes turns with other failed ones, so it blocks nothing. Pure.
+ */
+#ifndef VMTWIN_MONITORING_ALARM_MESSAGE_H
+#define VMTWIN_MONITORING_ALARM_MESSAGE_H
+
+#include "monitoring/alarm/history.h"
+
+/* Bytes of a message. The subject and the text fit into a chat's message; Discord takes 2000. */
+#define AL_SUBJECT_MAX 250
+#define AL_TEXT_MAX 1900
+#define AL_JSON_MAX 65536
+
+#define AL_RETRY_S 5	   /* the pause after a first failure; it doubles */
+#define AL_REFUSALS_MAX 15 /* with those pauses, about a day */
+
+/* Either alarms or all-clears, and the alarms first. */
+struct al_message {
+	uint32_t target;
+	enum al_told tells;
+	unsigned count;
+	uint64_t id[AL_EVENTS_MAX];
+};
+
+/* An event whose message has failed. */
+struct al_failure {
+	uint64_t id;
+	enum al_told tells;
+	uint64_t attempt; /* the last one; the same for all events of that message */
+	unsigned refusals;
+	int64_t next_s;
+	bool overtaken; /* the target has accepted another message since it refused this one */
+};
+
+/* What this host has tried with one target. Large. All zero at first. */
+struct al_outbox {
+	struct al_message message; /* the one that was due last */
+	unsigned only_after;	   /* the other host sends the causes up to this edition */
+	uint64_t attempts;
+	unsigned failures;
+	struct al_failure failure[AL_EVENTS_MAX];
+};
+
+struct al_moment {
+	int64_t now;	 /* since 1970 */
+	int64_t clock_s; /* of a clock that nobody sets */
+	bool repeats;	 /* a message that has failed may be tried again */
+};
+
+/* What becomes of a message that was not delivered. */
+enum al_fate {
+	AL_REPEATED,
+	AL_SHELVED, /* until the target accepts another one */
+	AL_DROPPED, /* the target accepts others, so the message itself is the reason */
+};
+
+/* Fills o->message. False: nothing is due now. */
+bool al_message_due(struct al_outbox *o, const struct al_history *h, uint32_t target,
+		    struct al_moment at);
+void al_message_delivered(struct al_outbox *o, struct al_history *h);
+/* refused: the target has said that the same request would fail again. */
+enum al_fate al_message_failed(struct al_outbox *o, struct al_history *h, bool refused,
+			       int64_t clock_s);
+/* Events of which the target has not heard all. */
+unsigned al_waiting(const struct al_history *h, uint32_t target);
+
+/* letter.c: its JSON, which is also a webhook's (docs/reference/STATE.md). host[0] sends it. To be
+ * freed. */
+struct json_object *al_message_json(const struct al_message *m, struct al_history *h,
+				    const char *const host[2], const char *cluster, int64_t now);
+
+#endif

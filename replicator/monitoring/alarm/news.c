@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "monitoring/alarm/news.h"
+
+#include <string.h>
+
+#include "base/text/json_read.h"
+#include "base/text/text.h"
+
+const struct al_figures *al_figures_of(const struct al_news *news, const char *unit)
+{
+	for (unsigned i = 0; news && i < news->units; i++)
+		if (strcmp(news->unit[i].unit, unit) == 0)
+			return &news->unit[i];
+	return NULL;
+}
+
+const struct sv_backups *al_backups_of(const struct al_news *news, const char *unit)
+{
+	for (unsigned i = 0; news && i < news->backups; i++)
+		if (strcmp(news->backup[i].unit, unit) == 0)
+			return &news->backup[i];
+	return NULL;
+}
+
+const struct al_turn *al_turn_of(const struct al_news *news, uint32_t target)
+{
+	for (unsigned i = 0; news && i < news->targets; i++)
+		if (news->target[i].target == target)
+			return &news->target[i];
+	return NULL;
+}
+
+static bool is_older(const struct al_news *own, const struct al_news *other)
+{
+	return own->started != other->started ? own->started < other->started
+					      : strcmp(own->host, other->host) < 0;
+}
+
+/* The one that sees more; else the one that has seen more. */
+bool al_judges(const struct al_news *own, const struct al_news *other)
+{
+	if (!other)
+		return true;
+	if (own->vmtwind != other->vmtwind)
+		return own->vmtwind;
+	return own->pacemaker != other->pacemaker ? own->pacemaker : is_older(own, other);
+}
+
+bool al_sends(const struct al_news *own, const struct al_news *other, uint32_t target)
+{
+	const struct al_turn *ours = al_turn_of(own, target), *theirs = al_turn_of(other, target);
+	if (!ours || (other && other->busy))
+		return false;
+	return !other || !theirs ||
+	       (ours->turn != theirs->turn ? ours->turn < theirs->turn : is_older(own, other));
+}
+
+void al_sent(struct al_turn *own, const struct al_news *other, bool delivered)
+{
+	const struct al_turn *theirs = al_turn_of(other, own->target);
+	own->failing = !delivered;
+	if (!delivered)
+		own->turn = (theirs && theirs->turn > own->turn ? theirs->turn : own->turn) + 1;
+}
+
+void al_figures_put(const struct al_figures *figures, struct json_object *to)
+{
+	for (unsigned i = 0; i < VT_FIGURES; i++)
+		vt_json_number(to, vt_figure_name[i], figures->value[i]);
+	vt_json_number(to, "write_bytes_per_s", figures->write_bytes_per_s);
+}
+
+void al_news_put(const struct al_news *news, struct json_object *to)
+{
+	vt_json_text(to, "host", news->host);
+	vt_json_number(to, "started", (uint64_t)news->started);
+	vt_json_bool(to, "vmtwind", news->vmtwind);
+	vt_json_bool(to, "pacemaker", news->pacemaker);
+	vt_json_bool(to, "busy", news->busy);
+	vt_json_bool(to, "misconfigured", news->misconfigured);
+	vt_json_text(to, "drives", news->drives);
+	vt_json_id(to, "digest", news->digest);
+	vt_json_id(to, "stir", news->stir);
+	struct json_object *targets = vt_json_array(to, "targets"),
+			   *units = vt_json_array(to, "units"), *vms = vt_json_array(to, "vms");
+	for (const struct al_turn *t = news->target; t < news->target + news->targets; t++) {
+		struct json_object *target = vt_json_element(targets);
+		vt_json_id(target, "id", t->target);
+		vt_json_number(target, "turn", (uint64_t)t->turn);
+		vt_json_bool(target, "failing", t->failing);
+	}
+	for (const struct al_figures *f = news->unit; f < news->unit + news->units; f++) {
+		struct json_object *unit = vt_json_element(units);
+		vt_json_text(unit, "unit", f->unit);
+		al_figures_put(f, unit);
+	}
+	for (unsigned i = 0; i < news->vms; i++)
+		vt_json_append_text(vms, news->vm[i]);
+	vt_json_number(to, "edition", AL_EDITION);
+	struct json_object *backups = vt_json_array(to, "backups");
+	for (const struct sv_backups *b = news->backup; b < news->backup + news->backups; b++) {
+		struct json_object *unit = vt_json_element(backups);
+		vt_json_text(unit, "unit", b->unit);
+		sv_backups_put(b, 0, unit);
+	}
+}
+
+static unsigned count_of(const struct json_object *array, unsigned most)
+{
+	return vt_json_count(array) < most ? (unsigned)vt_json_count(array) : most;
+}
+
+static void take_figures(struct al_figures *figures, const struct json_object *from)
+{
+	vt_text_line(figures->unit, sizeof figures->unit, vt_json_get_text(from, "unit"));
+	for (unsigned i = 0; i < VT_FIGURES; i++)
+		figures->value[i] = (uint64_t)vt_json_get_number(from, vt_figure_name[i]);
+	figures->write_bytes_per_s = (uint64_t)vt_json_get_number(from, "write_bytes_per_s");
+}
+
+void al_news_take(struct al_news *news, const struct json_object *from)
+{
+	const struct json_object *targets = vt_json_get(from, "targets"),
+				 *units = vt_json_get(from, "units"),
+				 *vms = vt_json_get(from, "vms"),
+				 *backups = vt_json_get(from, "backups");
+	vt_text_line(news->host, sizeof news->host, vt_json_get_text(from, "host"));
+	news->started = vt_json_get_number(from, "started");
+	news->vmtwind = vt_json_get_bool(from, "vmtwind");
+	news->pacemaker = vt_json_get_bool(from, "pacemaker");
+	news->busy = vt_json_get_bool(from, "busy");
+	news->misconfigured = vt_json_get_bool(from, "misconfigured");
+	vt_text_line(news->drives, sizeof news->drives, vt_json_get_text(from, "drives"));
+	news->digest = vt_json_get_id(from, "digest");
+	news->stir = vt_json_get_id(from, "stir");
+	news->targets = count_of(targets, VT_TARGETS_MAX);
+	news->units = count_of(units, VT_UNITS_MAX);
+	news->vms = count_of(vms, AL_VMS_MAX);
+	for (unsigned i = 0; i < news->targets; i++) {
+		const struct json_object *t = vt_json_at(targets, i);
+		news->target[i] =
+		    (struct al_turn){(uint32_t)vt_json_get_id(t, "id"),
+				     vt_json_get_number(t, "turn"), vt_json_get_bool(t, "failing")};
+	}
+	for (unsigned i = 0; i < news->units; i++)
+		take_figures(&news->unit[i], vt_json_at(units, i));
+	for (unsigned i = 0; i < news->vms; i++)
+		vt_text_line(news->vm[i], sizeof news->vm[i], vt_json_as_text(vt_json_at(vms, i)));
+	news->edition = (unsigned)vt_json_get_number(from, "edition");
+	if (!news->edition)
+		news->edition = backups ? 2 : 1;
+	news->backups = count_of(backups, VT_UNITS_MAX);
+	for (unsigned i = 0; i < news->backups; i++)
+		sv_backups_take(&news->backup[i], vt_json_get_text(vt_json_at(backups, i), "unit"),
+				vt_json_at(backups, i));
+}

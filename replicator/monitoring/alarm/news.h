@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * What each host's vmtwin-watch says of itself. From the same two pieces of news, both work out
+ * which of them judges, and which of them sends to a target. Pure.
+ */
+#ifndef VMTWIN_MONITORING_ALARM_NEWS_H
+#define VMTWIN_MONITORING_ALARM_NEWS_H
+
+#include "monitoring/alarm/history.h"
+#include "base/conf/alertconf.h"
+#include "base/report/figures.h"
+#include "base/text/json.h"
+#include "base/conf/unitconf.h"
+#include "monitoring/status/backups.h"
+
+#define AL_VMS_MAX 256 /* further ones are not listed */
+#define AL_VM_TEXT 256
+#define AL_DRIVES_TEXT 300
+
+struct al_figures {
+	char unit[VT_UNIT_NAME_MAX + 1];
+	uint64_t value[VT_FIGURES];
+	uint64_t write_bytes_per_s; /* in the last few seconds */
+	char loss[400];		    /* of this host only */
+};
+
+struct al_turn {
+	uint32_t target;
+	int64_t turn; /* grows with each failure: the lower one tries next */
+	bool failing;
+};
+
+/* Large. */
+struct al_news {
+	char host[VT_HOST_NAME_MAX + 1];
+	int64_t started;
+	bool vmtwind, pacemaker; /* they answer */
+	bool busy; /* it sends a message, or knows that more belongs in the next one */
+	bool misconfigured;
+	char drives[AL_DRIVES_TEXT]; /* what mdraid and SMART find wrong */
+	unsigned edition;	     /* of the other host: AL_EDITION of its release */
+	uint64_t digest;	     /* of its history */
+	uint64_t stir;		     /* changes when libvirt starts, stops or pauses a VM there */
+	unsigned targets, units, vms, backups;
+	struct al_turn target[VT_TARGETS_MAX];
+	struct al_figures unit[VT_UNITS_MAX];
+	struct sv_backups backup[VT_UNITS_MAX]; /* as that host knows them without the other */
+	char vm[AL_VMS_MAX][AL_VM_TEXT];	/* libvirt's VMs that are in no unit */
+};
+
+/* NULL: there are none, or news is NULL. */
+const struct al_figures *al_figures_of(const struct al_news *news, const char *unit);
+const struct sv_backups *al_backups_of(const struct al_news *news, const char *unit);
+const struct al_turn *al_turn_of(const struct al_news *news, uint32_t target);
+
+/* In all three, other is NULL while that host is not heard. */
+bool al_judges(const struct al_news *own, const struct al_news *other);
+bool al_sends(const struct al_news *own, const struct al_news *other, uint32_t target);
+/* After a failure it is the other host's turn. */
+void al_sent(struct al_turn *own, const struct al_news *other, bool delivered);
+
+void al_figures_put(const struct al_figures *figures, struct json_object *to);
+void al_news_put(const struct al_news *news, struct json_object *to);
+void al_news_take(struct al_news *news, const struct json_object *from);
+
+#endif

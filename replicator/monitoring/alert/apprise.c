@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Chat and push services, and mail by SMTP, through Apprise. Its URL has a token or a password, so
+ * Apprise reads it from a file without a name.
+ */
+#include "monitoring/alert/alert.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include "base/os/senders.h"
+#include "base/os/spawn.h"
+#include "base/text/json_read.h"
+#include "base/text/text.h"
+
+#define LOG_READ 65536 /* it has the message too */
+
+enum { CONFIG, BODY, LOG, FILES };
+
+static const char *type_of(const struct json_object *message)
+{
+	const char *kind = vt_json_get_text(message, "kind");
+	return strcmp(kind, "alarm") == 0  ? "failure"
+	       : strcmp(kind, "test") == 0 ? "info"
+					   : "success";
+}
+
+/* Left to itself, Apprise sends more than a service takes. The tag keeps it from taking the URL's
+ * own beginning for one. */
+static bool write_config(int fd, const char *url)
+{
+	const char *overflow = strstr(url, "overflow=") ? ""
+			       : strchr(url, '?')	? "&overflow=truncate"
+							: "?overflow=truncate";
+	return dprintf(fd, "vmtwin=%s%s\n", url, overflow) > 0;
+}
+
+/* Apprise takes a proxy only from its environment. alert.conf lets no password get here. */
+static bool set_proxy(const struct alert_order *order)
+{
+	return !order->proxy[0] || (setenv("http_proxy", order->proxy, 1) == 0 &&
+				    setenv("https_proxy", order->proxy, 1) == 0 &&
+				    setenv("no_proxy", order->no_proxy, 1) == 0);
+}
+
+/* Its exit code, or negative errno. */
+static int run(const struct alert_order *order, const struct json_object *message,
+	       const int fd[FILES])
+{
+	char config[32];
+	const char *apprise = vt_apprise();
+	if (!apprise || fd[CONFIG] < 0 || fd[BODY] < 0 || fd[LOG] < 0 || !set_proxy(order) ||
+	    !write_config(fd[CONFIG], order->to) ||
+	    dprintf(fd[BODY], "%s", vt_json_get_text(message, "body")) < 0 ||
+	    lseek(fd[BODY], 0, SEEK_SET) != 0)
+		return -errno;
+	snprintf(config, sizeof config, "/proc/self/fd/%d", fd[CONFIG]);
+	const char *const *argv =
+	    ARGV(apprise, "-vvv", "--config", config, "--tag", "vmtwin", "--notification-type",
+		 type_of(message), "--title", vt_json_get_text(message, "subject"));
+	return vt_run_with((char *const *)argv, vt_ms_until(order->end_ns),
+			   &(struct vt_run_files){.input = fd[BODY],
+						  .held = fd[CONFIG],
+						  .output = fd[LOG],
+						  .errors = fd[LOG]});
+}
+
+enum alert_result alert_by_apprise(const struct alert_order *order, struct json_object *message,
+				   struct al_receipt *receipt)
+{
+	char log[LOG_READ] = "", text[ALERT_ANSWER_READ];
+	int fd[FILES];
+	for (int i = 0; i < FILES; i++)
+		fd[i] = memfd_create("apprise", MFD_CLOEXEC);
+	int rc = run(order, message, fd);
+	if (rc < 0 || pread(fd[LOG], log, sizeof log - 1, 0) <= 0)
+		snprintf(log, sizeof log, "%s", rc < 0 ? strerror(-rc) : "no output");
+	for (int i = 0; i < FILES; i++)
+		if (fd[i] >= 0)
+			close(fd[i]);
+	enum alert_result refusal = alert_read_apprise(log);
+	alert_blank(log, order->to);
+	snprintf(text, sizeof text, "Apprise reports: %.1000s", log);
+	vt_text_line(receipt->answer, sizeof receipt->answer, text);
+	return rc == 0 ? ALERT_DELIVERED : refusal;
+}

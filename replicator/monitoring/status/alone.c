@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "monitoring/status/alone.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/os/dir.h"
+#include "base/paths.h"
+#include "base/report/states.h"
+#include "base/conf/unitconf.h"
+#include "protocol/ipc/ask_daemon.h"
+#include "monitoring/status/hosts.h"
+#include "protocol/ipc/ask_worker.h"
+
+enum { WORKER_MS = 1000, ALL_MS = 4000 };
+
+static void add(struct vt_kv *reply, unsigned n, const char *key, const char *value)
+{
+	char full[32];
+	snprintf(full, sizeof full, "unit%u.%s", n, key);
+	if (value[0])
+		vt_kv_add(reply, full, "%s", value);
+}
+
+static void add_unit(struct vt_kv *reply, unsigned n, const char *unit, int limit_ms)
+{
+	struct vt_kv said;
+	struct vt_fail fail = {0};
+	struct ch_names names = {0};
+	int rc = limit_ms > 0 ? worker_ask(unit, "monitor", limit_ms, &said, &fail) : -ETIMEDOUT;
+	add(reply, n, "name", unit);
+	ch_find(unit, "", &names);
+	add(reply, n, "host", names.own);
+	if (rc == 0) {
+		add(reply, n, "state", daemon_word(&said, "state"));
+		add(reply, n, "text", daemon_word(&said, "reason"));
+	} else {
+		add(reply, n, "state", vt_mirror_names[VT_MIRROR_UNKNOWN]);
+		add(reply, n, "text",
+		    fail.text[0] ? fail.text : "not asked, because the others took too long");
+	}
+	add(reply, n, "peer.host", rc == 0 ? daemon_word(&said, "peer") : names.peer);
+	add(reply, n, "peer.state", vt_mirror_names[VT_MIRROR_UNKNOWN]);
+}
+
+unsigned sa_ask_workers(struct vt_kv *reply, const char *only)
+{
+	uint64_t end_ns = vt_boottime_in_ms(ALL_MS);
+	unsigned n = 0;
+	vt_kv_init(reply);
+	char **names;
+	int count = vt_unit_files(VT_UNIT_DIR, &names);
+	for (int i = 0; i < count && !reply->failed; i++)
+		if (vt_unit_name_ok(names[i]) && (!only[0] || strcmp(only, names[i]) == 0))
+			add_unit(reply, n++, names[i], vt_boottime_ns() < end_ns ? WORKER_MS : 0);
+	if (count >= 0)
+		vt_unit_files_free(names, count);
+	return n;
+}

@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "monitoring/status/backups.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+#include <time.h>
+
+#include "base/text/json_read.h"
+#include "base/text/text.h"
+#include "monitoring/status/site.h"
+
+#define DAY_S 86400
+#define UNREAD_MAX_S (3 * DAY_S)
+
+static const char *const outcome_keys[VT_OUTCOMES] = {"good", "failed", "drill", "read_back",
+						      "failed_read_back"};
+
+void sv_backups_load(struct sv_backups *b, const char *unit, const char *host)
+{
+	*b = (struct sv_backups){.since = 0};
+	snprintf(b->unit, sizeof b->unit, "%s", unit);
+	/* The tasks first: one that has ended by then has recorded its outcome. */
+	for (enum vt_task t = 0; t < VT_TASKS; t++)
+		if (vt_task_runs(unit, t, &b->task[t].progress))
+			snprintf(b->task[t].host, sizeof b->task[t].host, "%s", host);
+	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
+		vt_outcome_load(unit, k, &b->last[k]);
+}
+
+void sv_backups_add(struct sv_backups *b, const struct sv_backups *other)
+{
+	if (other->since) {
+		b->max_age_s = b->since ? MIN(b->max_age_s, other->max_age_s) : other->max_age_s;
+		b->since = b->since ? MIN(b->since, other->since) : other->since;
+	}
+	b->drills = b->drills || other->drills;
+	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
+		if (other->last[k].order > b->last[k].order)
+			b->last[k] = other->last[k];
+	for (enum vt_task t = 0; t < VT_TASKS; t++)
+		if (!b->task[t].host[0])
+			b->task[t] = other->task[t];
+}
+
+bool sv_backups_exist(const struct sv_backups *b)
+{
+	bool any = b->since || b->drills;
+	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
+		any = any || b->last[k].time;
+	for (enum vt_task t = 0; t < VT_TASKS; t++)
+		any = any || b->task[t].host[0];
+	return any;
+}
+
+int64_t sv_backup_awaited_since(const struct sv_backups *b)
+{
+	return b->since ? MAX(b->since, b->last[VT_GOOD_BACKUP].time) : 0;
+}
+
+/* A time far in the future is that of a wrong clock, and must not silence the alarm. */
+bool sv_backup_is_overdue(const struct sv_backups *b, int64_t now)
+{
+	return b->since && llabs(now - sv_backup_awaited_since(b)) > b->max_age_s;
+}
+
+const struct vt_outcome *sv_outcome(const struct sv_backups *b, enum vt_outcome_kind kind)
+{
+	int64_t success = kind == VT_FAILED_BACKUP	? b->last[VT_GOOD_BACKUP].order
+			  : kind == VT_FAILED_READ_BACK ? b->last[VT_READ_BACK].order
+							: -1;
+	return b->last[kind].time && b->last[kind].order > success ? &b->last[kind] : NULL;
+}
+
+const struct vt_outcome *sv_repository_trouble(const struct sv_backups *b)
+{
+	const struct vt_outcome *read = &b->last[VT_READ_BACK],
+				*failed = sv_outcome(b, VT_FAILED_READ_BACK);
+	if (read->damage)
+		return read;
+	return failed && failed->time - MAX(read->time, b->since) > UNREAD_MAX_S ? failed : NULL;
+}
+
+/* ---- JSON ------------------------------------------------------------------------------------ */
+
+void sv_backups_put(const struct sv_backups *b, int64_t now, struct json_object *to)
+{
+	if (b->since) {
+		vt_json_number(to, "configured_since", (uint64_t)b->since);
+		vt_json_number(to, "max_age_s", (uint64_t)b->max_age_s);
+		vt_json_bool(to, "overdue", sv_backup_is_overdue(b, now));
+		vt_json_bool(to, "repository_alarm", sv_repository_trouble(b) != NULL);
+	}
+	vt_json_bool(to, "drills_scheduled", b->drills);
+	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
+		if (sv_outcome(b, k))
+			vt_outcome_put(&b->last[k], k, vt_json_object(to, outcome_keys[k]));
+	struct json_object *running = vt_json_object(to, "running");
+	for (enum vt_task t = 0; t < VT_TASKS; t++) {
+		if (!b->task[t].host[0])
+			continue;
+		struct json_object *task = vt_json_object(running, vt_task_names[t]);
+		vt_json_text(task, "host", b->task[t].host);
+		sv_json_progress(task, &b->task[t].progress);
+	}
+}
+
+static struct vt_progress take_progress(const struct json_object *from)
+{
+	return (
+	    struct vt_progress){.percent = vt_json_get(from, "progress")
+					       ? vt_json_get_number(from, "progress")
+					       : -1,
+				.eta_s = vt_json_get(from, "eta_s")
+					     ? vt_json_get_number(from, "eta_s")
+					     : -1,
+				.total_bytes = (uint64_t)vt_json_get_number(from, "total_bytes"),
+				.done_bytes = (uint64_t)vt_json_get_number(from, "done_bytes"),
+				.bytes_per_s = (uint64_t)vt_json_get_number(from, "bytes_per_s")};
+}
+
+void sv_backups_take(struct sv_backups *b, const char *unit, const struct json_object *from)
+{
+	*b = (struct sv_backups){.since = vt_json_get_number(from, "configured_since"),
+				 .max_age_s = vt_json_get_number(from, "max_age_s"),
+				 .drills = vt_json_get_bool(from, "drills_scheduled")};
+	vt_text_line(b->unit, sizeof b->unit, unit);
+	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
+		vt_outcome_take(&b->last[k], vt_json_get(from, outcome_keys[k]));
+	for (enum vt_task t = 0; t < VT_TASKS; t++) {
+		const struct json_object *task =
+		    vt_json_get(vt_json_get(from, "running"), vt_task_names[t]);
+		vt_text_line(b->task[t].host, sizeof b->task[t].host,
+			     vt_json_get_text(task, "host"));
+		b->task[t].progress = take_progress(task);
+	}
+}
+
+/* ---- for people ------------------------------------------------------------------------------ */
+
+/* "2026-03-01 01:00 (9 h 12 min ago)" */
+static void print_time(FILE *out, int64_t time, int64_t now)
+{
+	char text[VT_DURATION_TEXT] = "";
+	struct tm local = {0};
+	localtime_r(&(time_t){time}, &local);
+	strftime(text, sizeof text, "%F %R", &local);
+	fputs(text, out);
+	if (now - time >= 2 * DAY_S)
+		fprintf(out, " (%lld days ago)", (long long)(now - time) / DAY_S);
+	else if (now >= time)
+		fprintf(out, " (%s ago)", vt_duration_text((long)(now - time), text));
+}
+
+static void end_line(FILE *out, const struct vt_outcome *failed, int64_t now)
+{
+	if (failed) {
+		fprintf(out, "; FAILED on %s ", failed->host);
+		print_time(out, failed->time, now);
+		fprintf(out, ": %s", failed->text);
+	}
+	fputc('\n', out);
+}
+
+static void print_backup(FILE *out, const struct sv_backups *b, int64_t now)
+{
+	const struct vt_outcome *good = &b->last[VT_GOOD_BACKUP],
+				*failed = sv_outcome(b, VT_FAILED_BACKUP);
+	if (!b->since && !good->time && !failed)
+		return;
+	fprintf(out, "backup of %s: %s%s", b->unit, sv_backup_is_overdue(b, now) ? "OVERDUE, " : "",
+		good->time ? "last good one " : "no good one yet");
+	if (good->time)
+		print_time(out, good->time, now);
+	end_line(out, failed, now);
+}
+
+void sv_repository_print(FILE *out, const struct sv_backups *b, int64_t now)
+{
+	const struct vt_outcome *read = &b->last[VT_READ_BACK],
+				*failed = sv_outcome(b, VT_FAILED_READ_BACK);
+	if (!read->time && !failed)
+		return;
+	fprintf(out, "backup repository: %s%s", read->damage > VT_DAMAGE_HEALED ? "DAMAGED, " : "",
+		!read->time    ? "not read back yet"
+		: read->shares ? "a share was read back "
+			       : "all was read back by ");
+	if (read->time)
+		print_time(out, read->time, now);
+	if (read->shares && read->round_time) {
+		fputs(", and all by ", out);
+		print_time(out, read->round_time, now);
+	}
+	if (read->damage)
+		fprintf(out, ": %s", read->text);
+	end_line(out, failed, now);
+}
+
+static void print_drill(FILE *out, const struct sv_backups *b, int64_t now)
+{
+	char took[VT_DURATION_TEXT];
+	const struct vt_outcome *drill = &b->last[VT_LAST_DRILL];
+	if (!drill->time)
+		return;
+	fprintf(out, "drill of %s: ", b->unit);
+	if (drill->result == VT_DRILL_BOOTED)
+		fprintf(out, "booted in %s, ", vt_duration_text(drill->seconds, took));
+	else
+		fputs(drill->result == VT_DRILL_FAILED ? "FAILED, " : "unproven, ", out);
+	print_time(out, drill->time, now);
+	fprintf(out, ", from %s%s%s\n", drill->source, drill->text[0] ? ": " : "", drill->text);
+}
+
+void sv_backups_print(FILE *out, const struct sv_backups *b, int64_t now)
+{
+	char words[VT_PROGRESS_TEXT];
+	print_backup(out, b, now);
+	print_drill(out, b, now);
+	for (enum vt_task t = 0; t < VT_TASKS; t++) {
+		const struct sv_task *task = &b->task[t];
+		bool told = task->progress.percent >= 0;
+		if (task->host[0])
+			fprintf(out, "%s of %s: running on %s%s%s\n", vt_task_names[t], b->unit,
+				task->host, told ? ", " : "",
+				told ? vt_progress_text(&task->progress, words) : "");
+	}
+}

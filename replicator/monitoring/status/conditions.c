@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "monitoring/status/conditions.h"
+
+#include <string.h>
+
+#include "base/text/advice.h"
+#include "monitoring/status/missing.h"
+
+static struct sv_condition *add(struct sv_conditions *all, const char *name, const char *text,
+				const char *command)
+{
+	struct sv_condition *c = &all->item[all->count++];
+	c->name = name;
+	c->host = "";
+	vt_message(c->text, sizeof c->text, "%s", text);
+	vt_advice_keep(c->command, sizeof c->command, command);
+	return c;
+}
+
+static void describe(struct sv_condition *c, enum vt_condition which, const char *detail,
+		     const char *domain)
+{
+	switch (which) {
+	case VT_NO_SPACE:
+		vt_message(c->text, sizeof c->text,
+			   "domain %s is paused until there is space for its disk on %s; free some "
+			   "space for %s",
+			   domain, c->host, detail);
+		break;
+	case VT_PAUSED:
+	case VT_ASLEEP:
+		vt_message(c->text, sizeof c->text, "domain %s is %s", domain, detail);
+		VT_SHELL_TO(c->command, sizeof c->command, "virsh",
+			    which == VT_ASLEEP ? "dompmwakeup" : "resume", domain);
+		break;
+	case VT_UNWATCHED:
+		vt_message(c->text, sizeof c->text,
+			   "libvirt (%s) does not answer on %s, so only the VM's process is "
+			   "watched",
+			   detail, c->host);
+		vt_advice_keep(c->command, sizeof c->command,
+			       "systemctl status libvirtd virtqemud");
+		break;
+	case VT_UNMIRRORED: /* readiness has the command */
+		vt_message(c->text, sizeof c->text, "disk %s is not mirrored", detail);
+		break;
+	case VT_CONDITIONS:
+		break;
+	}
+}
+
+/* The other host has what the guest has written, and may have space. */
+static void offer_restart(struct sv_condition *c, const struct sv_unit *unit,
+			  const struct sv_host *full)
+{
+	const struct sv_host *other = &unit->host[full == unit->host];
+	size_t len = strlen(c->text);
+	if (other->state != VT_MIRROR_SECOND || other->uptodate != 1 || other->gone ||
+	    other->ready.state == VT_READY_NO || full->ready.state == VT_READY_NO)
+		return;
+	vt_message(c->text + len, sizeof c->text - len,
+		   ", or restart it on %s, which is like a power cut for its guest", other->name);
+	VT_SHELL_TO(c->command, sizeof c->command, "vmtwin", "move", unit->name, "--restart");
+}
+
+/* True: the guest stands still. */
+static bool add_degraded(struct sv_conditions *all, const struct sv_unit *unit,
+			 const struct vm_verdict *v)
+{
+	const struct sv_host *h = &unit->host[strcmp(v->host, unit->host[1].name) == 0];
+	bool paused = false;
+	for (unsigned i = 0; i < VT_CONDITIONS; i++) {
+		if (!h->conditions.detail[i][0])
+			continue;
+		struct sv_condition *c = add(all, vt_condition_names[i], "", "");
+		c->host = h->name;
+		describe(c, i, h->conditions.detail[i], unit->domain);
+		if (i == VT_NO_SPACE)
+			offer_restart(c, unit, h);
+		if (h->gone)
+			c->command[0] = '\0';
+		paused = paused || i <= VT_ASLEEP;
+	}
+	return paused;
+}
+
+/* A missing host is worse than all that the agent finds, and a forgotten ban is not. */
+static void add_cluster(struct sv_conditions *all, const struct vm_cause *cause, bool waits,
+			const char *here)
+{
+	struct sv_condition c = *add(all, waits ? "waits" : "cluster", cause->text, cause->command);
+	if (!waits)
+		return;
+	c.host = here;
+	memmove(all->item + 1, all->item, (all->count - 1) * sizeof c);
+	all->item[0] = c;
+}
+
+/* Pacemaker does not watch a VM that it keeps off, so it misses `virsh start`. What lets the
+ * cluster start the VM makes it take the running one over. */
+static bool add_stray(struct sv_conditions *all, struct sv_unit *unit, struct vm_verdict *v)
+{
+	int host = unit->host[0].vm_runs != 1;
+	const struct sv_host *h = &unit->host[host];
+	if (!v->kept_off || h->vm_runs != 1 || h->gone)
+		return false;
+	struct sv_condition *c = add(all, "stray", "", v->cause.command);
+	vt_message(c->text, sizeof c->text,
+		   "domain %s was started on %s past the cluster, which does not watch it and "
+		   "would "
+		   "not restart it, because %s",
+		   unit->domain, h->name, v->cause.text);
+	vt_ready_note(&unit->host[!host].ready, VT_READY_NO, VT_READY_PLACE, v->cause.command,
+		      "%s was started past the cluster, which would not restart it here",
+		      unit->name);
+	v->state = VT_VM_RUNNING;
+	v->colour = VT_ORANGE;
+	snprintf(v->host, sizeof v->host, "%s", h->name);
+	return true;
+}
+
+/* Its monitor reports nothing, so that Pacemaker leaves it alone. */
+static void add_cut_off(struct sv_conditions *all, const struct sv_unit *unit, struct vm_verdict *v)
+{
+	const struct sv_host *h = &unit->host[unit->host[0].paused != 1];
+	if (h->paused != 1 || h->vm_runs != 1 || v->state != VT_VM_RUNNING ||
+	    (v->host[0] && strcmp(v->host, h->name) != 0))
+		return;
+	v->state = VT_VM_PAUSED;
+	v->colour = VT_ORANGE;
+	if (all->count == 0)
+		add(all, "cut-off", h->text, "");
+}
+
+/* Neither a start nor a cleanup helps then. */
+static void blame_restore(const struct sv_unit *unit, struct vm_cause *cause)
+{
+	const struct sv_host *h = &unit->host[!sv_is_primary(&unit->host[0])];
+	if (!h->ready.restoring || h->gone)
+		return;
+	vt_message(cause->text, sizeof cause->text, "the restore of %s is not finished",
+		   unit->name);
+	vt_advice_keep(cause->command, sizeof cause->command, h->ready.command);
+}
+
+void sv_judge_vm(struct sv_unit *unit, const struct pacemaker_view *view, struct vm_verdict *v,
+		 struct sv_conditions *all)
+{
+	all->count = 0;
+	if (v->degraded && add_degraded(all, unit, v))
+		v->state = VT_VM_PAUSED;
+	/* That host has an older release, or its vmtwind is away. Its words are only passed on. */
+	bool untold = v->degraded && all->count == 0;
+	if (untold)
+		add(all, "degraded", v->degraded, "");
+	enum sv_wait wait = view ? sv_judge_missing(unit, view, v) : SV_WAIT_NONE;
+	if (v->cause.text[0] && wait == SV_WAIT_NONE)
+		blame_restore(unit, &v->cause);
+	bool stray = add_stray(all, unit, v);
+	if (v->cause.text[0] && !stray)
+		add_cluster(all, &v->cause, wait != SV_WAIT_NONE, unit->host[0].name);
+	add_cut_off(all, unit, v);
+	sv_take_vm(unit, &(struct sv_vm){.state = v->state,
+					 .host = v->host,
+					 .text = all->count ? all->item->text : "",
+					 .command = all->count ? all->item->command : "",
+					 .conditions = all->count,
+					 .condition = all->item,
+					 .colour = v->colour,
+					 .full = all->count &&
+						 all->item->name == vt_condition_names[VT_NO_SPACE],
+					 .stray = stray,
+					 .untold = untold,
+					 .wait = wait});
+}

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* All that is wrong with a VM, from its agent and from Pacemaker. Pure. */
+#ifndef VMTWIN_MONITORING_STATUS_CONDITIONS_H
+#define VMTWIN_MONITORING_STATUS_CONDITIONS_H
+
+#include "cluster/pacemaker/verdict.h"
+#include "monitoring/status/site.h"
+
+/* Fills unit->vm, which then points into v and all. view NULL: Pacemaker does not answer. */
+void sv_judge_vm(struct sv_unit *unit, const struct pacemaker_view *view, struct vm_verdict *v,
+		 struct sv_conditions *all);
+
+#endif

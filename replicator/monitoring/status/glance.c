@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Apart from look.c, so that an agent need not link what asks Pacemaker. */
+#include <errno.h>
+
+#include "protocol/ipc/ask_daemon.h"
+#include "monitoring/status/look.h"
+
+const struct sv_unit *sv_glance(struct sv_glance *glance, const char *unit, int limit_ms,
+				struct vt_fail *fail)
+{
+	if (daemon_ask("status", unit, NULL, 0, limit_ms, &glance->page, fail) != 0)
+		return NULL;
+	if (sv_read_unit(&glance->unit, &glance->page, 0))
+		return &glance->unit;
+	vt_fail(fail, -ENOENT, "vmtwind says nothing of unit %s", unit);
+	return NULL;
+}

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "monitoring/status/hosts.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <sys/utsname.h>
+
+#include "base/paths.h"
+
+static bool same_label(const char *a, const char *b)
+{
+	size_t n = strcspn(a, ".");
+	return n == strcspn(b, ".") && strncmp(a, b, n) == 0;
+}
+
+/* The index in the unit file's order, or -1. */
+static int index_of(const struct vt_unitconf *conf, const char *name)
+{
+	for (int i = 0; i < 2; i++)
+		if (strcmp(conf->hosts[i], name) == 0)
+			return i;
+	bool first = same_label(conf->hosts[0], name), second = same_label(conf->hosts[1], name);
+	return first == second ? -1 : first ? 0 : 1;
+}
+
+void ch_find(const char *unit, const char *node, struct ch_names *out)
+{
+	struct vt_unitconf conf;
+	struct utsname host;
+	const char *name = node[0] ? node : uname(&host) == 0 ? host.nodename : "";
+	int own =
+	    vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) == 0 ? index_of(&conf, name) : -1;
+	snprintf(out->own, sizeof out->own, "%s", own >= 0 ? conf.hosts[own] : name);
+	snprintf(out->peer, sizeof out->peer, "%s", own >= 0 ? conf.hosts[1 - own] : "");
+}
+
+/* vmtwind misses a host sooner than Pacemaker does, and knows how its fencing goes. */
+static enum sv_host_state state_of(const struct sv_host *h, bool joined,
+				   const struct pacemaker_view *view)
+{
+	const struct pacemaker_node *node = view ? pacemaker_node(view, h->name) : NULL;
+	if (node && !node->online && !node->unclean)
+		return h->gone ? SV_HOST_OFFLINE : SV_HOST_STOPPED;
+	if (h->fence_failed && h->fence_left_s <= 0)
+		return SV_HOST_FENCING_FAILED;
+	if (h->fencing)
+		return SV_HOST_FENCING;
+	if (!node)
+		return SV_HOST_UNKNOWN;
+	if ((h->gone && joined) || node->unclean)
+		return SV_HOST_LOST;
+	if (node->maintenance || view->maintenance)
+		return SV_HOST_MAINTENANCE;
+	return node->standby ? SV_HOST_STANDBY : SV_HOST_IN_SERVICE;
+}
+
+void sv_judge_hosts(struct sv_list *list, const struct pacemaker_view *view)
+{
+	list->update = view ? view->update : (struct vt_update){.step = VT_UPDATE_NONE};
+	for (int i = 0; i < 2; i++) {
+		/* vmtwind repeats these facts for each unit whose file it can read. */
+		const struct sv_unit *u = list->unit, *end = u + list->count;
+		while (u < end && !u->host[i].name[0])
+			u++;
+		list->host[i].name = u < end ? u->host[i].name : "";
+		list->host[i].state =
+		    u < end ? state_of(&u->host[i], list->joined, view) : SV_HOST_UNKNOWN;
+	}
+}

@@ -1,0 +1,205 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "monitoring/status/look.h"
+
+#include <errno.h>
+#include <stddef.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define XXH_INLINE_ALL
+#include <xxhash.h>
+
+#include "base/report/state.h"
+#include "base/text/text.h"
+#include "vm/domain/qemu_proc.h"
+#include "protocol/ipc/ask_daemon.h"
+#include "protocol/ipc/client.h"
+#include "cluster/pacemaker/ask.h"
+#include "monitoring/status/alone.h"
+#include "monitoring/status/conditions.h"
+
+#define ANSWER_MS 5000
+
+static int ask(const char *unit, long from, struct vt_kv *reply, struct vt_fail *fail)
+{
+	struct vt_kv request;
+	vt_kv_init(&request);
+	vt_kv_add(&request, "cmd", "status");
+	if (unit[0])
+		vt_kv_add(&request, "unit", "%s", unit);
+	if (from > 0)
+		vt_kv_add(&request, "from", "%ld", from);
+	int rc = vt_ctl_call(&request, reply, ANSWER_MS, fail);
+	if (rc < 0 || vt_kv_long(reply, "rc", 0) == 0)
+		return rc;
+	const char *text = vt_kv_get(reply, "text");
+	return vt_fail(fail, -EREMOTEIO, "%s", text ? text : DAEMON_NO_REASON);
+}
+
+/* Without corosync vmtwind doesn't know its own host's name, and so not which one the other is. */
+static void name_hosts(struct sv_look *look)
+{
+	for (unsigned i = 0; i < look->list.count; i++) {
+		struct sv_unit *unit = &look->list.unit[i];
+		if (unit->host[0].name[0])
+			continue;
+		ch_find(unit->name, "", &look->names[i]);
+		unit->host[0].name = look->names[i].own;
+		if (look->names[i].peer[0])
+			unit->host[1].name = look->names[i].peer;
+	}
+}
+
+/* Taking the pages apart costs more than asking for them, and they are mostly the same as before.
+ */
+int sv_look_at_mirrors(struct sv_look *look, const char *unit, struct vt_fail *fail)
+{
+	long from[VT_UNITS_MAX + 1] = {0};
+	uint64_t before = look->signature, signature = 0;
+	unsigned pages = 0;
+	look->list.count = look->signature = 0;
+	do {
+		struct vt_kv *reply = &look->page[pages];
+		int rc = ask(unit, from[pages], reply, fail);
+		if (rc < 0)
+			return rc;
+		signature = XXH3_64bits_withSeed(reply->bytes, reply->len, signature) | 1;
+		from[++pages] = vt_kv_long(reply, "next", 0);
+	} while (pages < VT_UNITS_MAX && from[pages] > from[pages - 1]);
+	if (signature != before) {
+		look->told.count = 0;
+		for (unsigned i = 0; i < pages; i++)
+			sv_add_page(&look->told, &look->page[i], (unsigned)from[i], unit);
+	}
+	look->signature = signature;
+	memcpy(&look->list, &look->told,
+	       offsetof(struct sv_list, unit) + look->told.count * sizeof *look->told.unit);
+	name_hosts(look);
+	sv_judge_hosts(&look->list, NULL);
+	return 0;
+}
+
+int sv_ask_fresh(const char *unit, struct vt_fail *fail)
+{
+	struct vt_kv reply;
+	return daemon_ask("status", unit, "fresh", 1, ANSWER_MS, &reply, fail);
+}
+
+void sv_look_at_workers(struct sv_look *look, const char *unit)
+{
+	look->list.count = look->signature = 0;
+	sa_ask_workers(look->page, unit);
+	sv_add_page(&look->list, look->page, 0, unit);
+	sv_judge_hosts(&look->list, NULL);
+}
+
+/* A host on which the unit does not run judges nothing; Pacemaker may know why. While the VM does
+ * not run, its own cause comes first. */
+static void judge_stopped(const struct pacemaker_view *view, struct sv_unit *unit)
+{
+	struct vm_cause cause;
+	for (struct sv_host *h = unit->host; h < unit->host + 2; h++)
+		if ((h->state == VT_MIRROR_STOP || h->state == VT_MIRROR_UNKNOWN) && h->name[0] &&
+		    !h->text[0] && !unit->vm.text[0] &&
+		    vm_mirror_cause(view, unit->name, h->name, &cause) &&
+		    cause.wait == VM_WAIT_OTHER) {
+			vt_ready_note(&h->ready, VT_READY_NO, VT_READY_PLACE, cause.command, "%s",
+				      cause.text);
+			if (h->gone)
+				vt_ready_redirect(&h->ready, h->name, unit->host[0].name);
+		}
+}
+
+static unsigned count_neighbours(const struct pacemaker_view *view, const struct sv_unit *unit)
+{
+	const struct pacemaker_resource *vm = vm_find(view, unit->name, unit->domain);
+	unsigned count = 0;
+	for (const struct pacemaker_resource *r = view->resource;
+	     vm && vm->node[0] && r < view->resource + view->resources; r++)
+		count += r != vm && r->kind == PACEMAKER_VM && strcmp(r->node, vm->node) == 0;
+	return count;
+}
+
+/* Not only slow to answer, perhaps because it is starting the VMs. */
+static bool pacemaker_is_absent(void)
+{
+	struct vt_fail why = {0};
+	free(pacemaker_ask(PACEMAKER_GLANCE_MS, &why));
+	return why.code != 0 && why.code != PACEMAKER_LATE;
+}
+
+/* Without Pacemaker: is there a QEMU on this host? False: that tells nothing. */
+static bool judge_alone(const struct sv_unit *unit, int *absent, struct vm_verdict *out)
+{
+	*out = (struct vm_verdict){.state = VT_VM_RUNNING, .colour = VT_GREEN};
+	if (!unit->domain[0] || !sv_is_primary(&unit->host[0]))
+		return false;
+	pid_t pid = qemu_proc_find(unit->domain);
+	if (pid != 0)
+		return pid > 0;
+	if (*absent < 0)
+		*absent = pacemaker_is_absent();
+	if (!*absent)
+		return false;
+	*out = (struct vm_verdict){.state = VT_VM_OFF,
+				   .colour = VT_RED,
+				   .cause = {.text = "Pacemaker does not answer on this host, and "
+						     "nothing else starts the VM",
+					     .command = "pcs cluster start"}};
+	return true;
+}
+
+void sv_look_at_vms(struct sv_look *look, const struct pacemaker_view *view)
+{
+	int absent = -1; /* Pacemaker; asked at most once for all units */
+	sv_judge_hosts(&look->list, view);
+	for (unsigned i = 0; i < look->list.count; i++) {
+		struct sv_unit *unit = &look->list.unit[i];
+		struct vm_verdict *v = &look->verdict[i];
+		if (view)
+			vm_judge(view, unit->name, unit->domain, v);
+		else if (!judge_alone(unit, &absent, v))
+			continue;
+		sv_judge_vm(unit, view, v, &look->conditions[i]);
+		if (!view)
+			continue;
+		unit->neighbours = count_neighbours(view, unit);
+		judge_stopped(view, unit);
+	}
+}
+
+static void add_watched(struct sv_backups *b, const struct json_object *unit, const char *self)
+{
+	struct sv_backups watched;
+	sv_backups_take(&watched, b->unit, vt_json_get(unit, "backups"));
+	for (struct sv_task *t = watched.task; t < watched.task + VT_TASKS; t++)
+		if (strcmp(t->host, self) == 0)
+			t->host[0] = '\0'; /* it may have ended since */
+	sv_backups_add(b, &watched);
+}
+
+static void take_disk(struct sv_disk *disk, const struct json_object *host)
+{
+	const struct json_object *from = vt_json_get(host, "disk");
+	vt_text_line(disk->text, sizeof disk->text, vt_json_get_text(from, "text"));
+	vt_text_line(disk->command, sizeof disk->command, vt_json_get_text(from, "command"));
+}
+
+void sv_look_at_watch(struct sv_look *look)
+{
+	struct json_object *state = vt_state_load(NULL);
+	const struct json_object *units =
+	    state && vt_state_is_fresh(state, NULL) ? vt_json_get(state, "units") : NULL;
+	for (size_t i = 0; units && i < 2; i++)
+		take_disk(&look->list.host[i].disk, vt_json_at(vt_json_get(state, "hosts"), i));
+	for (unsigned i = 0; i < look->list.count; i++) {
+		struct sv_unit *unit = &look->list.unit[i];
+		struct sv_backups *b = &look->backups[i];
+		sv_backups_load(b, unit->name, unit->host[0].name);
+		for (size_t u = 0; u < vt_json_count(units); u++)
+			if (strcmp(vt_json_get_text(vt_json_at(units, u), "unit"), unit->name) == 0)
+				add_watched(b, vt_json_at(units, u), unit->host[0].name);
+		unit->backups = sv_backups_exist(b) ? b : NULL;
+	}
+	json_object_put(state);
+}

@@ -1,0 +1,172 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The site as values: its hosts, units and VMs. status/look.h gets them. */
+#ifndef VMTWIN_MONITORING_STATUS_SITE_H
+#define VMTWIN_MONITORING_STATUS_SITE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <stdio.h>
+
+#include "base/report/states.h"
+#include "base/text/json.h"
+#include "base/data/kv.h"
+#include "base/report/conditions.h"
+#include "base/report/progress.h"
+#include "base/report/ready.h"
+#include "base/report/update.h"
+#include "base/report/running.h"
+#include "base/conf/unitconf.h"
+#include "monitoring/status/backups.h"
+
+/* What one host says of a unit. Strings point into the reply. */
+struct sv_host {
+	enum vt_mirror_state state;
+	enum vt_mode mode;     /* VT_MODES: not told */
+	enum vt_colour colour; /* of the mirror alone */
+	struct vt_ready ready;
+	struct vt_conditions
+	    conditions; /* of the VM here; valid while Pacemaker calls it degraded */
+	struct vt_progress resync;
+	struct vt_progress memory; /* of the VM, while that moves away live */
+#define TEXT(member, key) const char *member;
+#define FLAG(member, key, word) bool member;
+#define NUMBER(member, key) long member;
+#include "monitoring/status/fields.h"
+};
+
+/* How the VM waits because the other host is missing. */
+enum sv_wait {
+	SV_WAIT_NONE,
+	SV_WAIT_BOOT, /* for a while; then this host starts alone */
+	SV_WAIT_FENCING,
+	SV_WAIT_FAILED, /* its fencing has failed */
+	SV_WAIT_PERSON, /* for its return, or for a person's word */
+};
+
+/* One thing that is wrong with a VM, and what helps. */
+struct sv_condition {
+	const char *name;
+	const char *host; /* on which to type the command; "": on either */
+	char text[768], command[640];
+};
+
+struct sv_conditions {
+	unsigned count;
+	struct sv_condition item[VT_CONDITIONS + 1]; /* the agent's, and the cluster's */
+};
+
+/* The unit's VM, as Pacemaker and its agent say. */
+struct sv_vm {
+	enum vt_vm_state state;
+	const char *host; /* that has it, "": none */
+	unsigned conditions;
+	const struct sv_condition *condition; /* the worst first */
+	const char *text, *command;	      /* of the worst; "": nothing to say */
+	enum vt_colour colour;
+	long stop_s; /* as in struct sv_host */
+	bool full;   /* it is paused because its host has no space */
+	bool untold; /* it is degraded, and may be paused: its host does not tell the condition */
+	bool stray;  /* it runs, but the cluster has not started it and keeps it off */
+	enum sv_wait wait; /* then text and command are about that, and for this host */
+};
+
+struct sv_unit {
+	const char *name, *domain;
+	char differ[128]; /* keys that the two unit files do not have alike, as in
+			     base/conf/digest.h */
+	struct sv_vm vm;
+	unsigned neighbours;		  /* the other VMs that run on the host of this one */
+	struct sv_host host[2];		  /* this host, the other one */
+	const struct sv_backups *backups; /* NULL: there is nothing to say, or it was not asked */
+};
+
+/* From SV_HOST_OFFLINE on, the host is not in the cluster, and may be off. */
+enum sv_host_state {
+	SV_HOST_UNKNOWN, /* Pacemaker does not tell */
+	SV_HOST_IN_SERVICE,
+	SV_HOST_STANDBY,
+	SV_HOST_MAINTENANCE,
+	SV_HOST_STOPPED, /* it answers, but Pacemaker does not run there */
+	SV_HOST_OFFLINE, /* it has left in order, or has been fenced */
+	SV_HOST_LOST,	 /* it does not answer, and has not been fenced */
+	SV_HOST_FENCING,
+	SV_HOST_FENCING_FAILED,
+};
+
+extern const char *const sv_host_state_names[];
+
+/* What is wrong with a host's disks, as vmtwin-watch judges it. It changes no colour. */
+struct sv_disk {
+	char text[700], command[320]; /* "": nothing is */
+};
+
+struct sv_list {
+	struct {
+		const char *name; /* "": there is no unit to name it */
+		enum sv_host_state state;
+		struct vt_unprotected unprotected;
+		struct sv_disk disk;
+	} host[2]; /* this one, the other one */
+	struct vt_update update;
+	const struct vt_kv *facts; /* the first page: what concerns no unit is taken from it */
+	bool joined; /* vmtwind is in the cluster; else it takes the other host for gone */
+	unsigned count;
+	struct sv_unit unit[VT_UNITS_MAX];
+};
+
+/* Takes the unit with that number from a reply, which must outlive it. False: there is none. */
+bool sv_read_unit(struct sv_unit *unit, const struct vt_kv *reply, unsigned index);
+/*
+ * Adds the units of one page of a reply, numbered from `from`, or only the one called only ("":
+ * all). The reply must outlive the list. How many units the page held.
+ */
+unsigned sv_add_page(struct sv_list *list, const struct vt_kv *reply, unsigned from,
+		     const char *only);
+/* Takes what Pacemaker says of the VM, unless a host knows of a stop that is under way. */
+void sv_take_vm(struct sv_unit *unit, const struct sv_vm *vm);
+/* NULL: there is none. */
+const struct sv_unit *sv_find(const struct sv_list *list, const char *name);
+/* It runs, or is paused. */
+bool sv_vm_is_up(const struct sv_unit *unit);
+/* The host whose row tells of the VM: the one that has it, else this one. */
+int sv_row_of_vm(const struct sv_unit *unit);
+/* For people. JSON has "?" for "unknown". */
+const char *sv_vm_word(const struct sv_unit *unit);
+/* The host that the VM's text is about, and on which its command can be typed now. */
+const char *sv_vm_place(const struct sv_unit *unit);
+/* Both hosts see some causes of readiness. Then the one with the command speaks. */
+bool sv_repeats_other(const struct sv_unit *unit, int host);
+/* Seconds until h has started this VM, if that is the last in a takeover. 0: not known. */
+long sv_takeover_all_s(const struct sv_unit *unit, const struct sv_host *h);
+/* Both hosts have judged their readiness since sv_ask_fresh(). */
+bool sv_is_fresh(const struct sv_unit *unit);
+bool sv_is_primary(const struct sv_host *h);
+/* The colour that is shown for a host: that of its mirror, its readiness and its VM together. */
+enum vt_colour sv_colour_shown(const struct sv_unit *unit, int host);
+
+/* All about a unit in one: the worst colour, and the cause that matters most. */
+struct sv_health {
+	enum vt_colour colour;
+	const char *host, *text, *command; /* where, what, what helps there; "": nothing */
+};
+struct sv_health sv_health_of(const struct sv_unit *unit);
+/* The exit code: the worst of all hosts (EX_DONE, EX_ORANGE, EX_RED). */
+int sv_exit_code(const struct sv_list *list);
+void sv_print_table(FILE *out, const struct sv_list *list, bool ansi);
+/* A line if the site has BMCs alone, while both hosts are there to change that. */
+void sv_print_bmc_note(FILE *out, const struct sv_list *list);
+/* A line about the quorum device, and one about the witnesses, if the site has them. */
+void sv_print_third(FILE *out, const struct sv_list *list);
+/* A line for each host on which VMs run that are in no unit. */
+void sv_print_unprotected(FILE *out, const struct sv_list *list);
+/* The same for one host, as the key "running_unprotected" of its JSON. */
+void sv_json_unprotected(struct json_object *host, const struct vt_unprotected *vms);
+/* As the key "disk" of a host. */
+void sv_json_disk(struct json_object *host, const struct sv_disk *disk);
+/* As the keys "progress", "eta_s" and so on, as far as they are known. */
+void sv_json_progress(struct json_object *to, const struct vt_progress *p);
+/* {"units": [...], "hosts": [...], "facts": {...}} */
+struct json_object *sv_json(const struct sv_list *list);
+void sv_print_json(FILE *out, const struct sv_list *list);
+
+#endif

@@ -1,0 +1,245 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The status for people. */
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "base/text/advice.h"
+#include "base/text/text.h"
+#include "monitoring/status/live.h"
+
+static int larger(int a, const char *s)
+{
+	int n = (int)strnlen(s, 255);
+	return n > a ? n : a;
+}
+
+/* Prints s with control characters replaced: a reply never moves the cursor. */
+static void put_plain(FILE *out, const char *s)
+{
+	char line[VT_ADVICE_MAX];
+	vt_text_line(line, sizeof line, s);
+	fputs(line, out);
+}
+
+/* The same as a column of width bytes, and two spaces. */
+static void put_column(FILE *out, const char *s, int width)
+{
+	put_plain(out, s);
+	fprintf(out, "%*s", larger(width, s) - larger(0, s) + 2, "");
+}
+
+static void put_details(FILE *out, const char *unit, const struct sv_host *h)
+{
+	char words[VT_PROGRESS_TEXT];
+	if (vt_progress_runs(&h->resync))
+		fprintf(out, "  resync %s", vt_progress_text(&h->resync, words));
+	if (h->older_copy > 0) {
+		int64_t age = (int64_t)time(NULL) - (int64_t)h->older_copy;
+		fprintf(out, "  older copy kept, %s old",
+			vt_duration_text(age > 0 ? (long)age : 0, words));
+	}
+	if (h->mode != VT_SYNC && h->mode != VT_MODES)
+		fprintf(out, "  mode %s", vt_mode_name(h->mode));
+	if (h->lag_s > 0)
+		fprintf(out, ", %.1f MiB from %ld s not confirmed",
+			(double)(h->lag_bytes > 0 ? h->lag_bytes : 0) / (1 << 20), h->lag_s);
+	if (h->held > 0)
+		fprintf(out, "  %ld write%s held", h->held, h->held == 1 ? "" : "s");
+	if (h->text[0]) {
+		char *text = vt_with_names(h->text, unit, h->name);
+		fputs("  ", out);
+		put_plain(out, text ? text : h->text);
+		free(text);
+	}
+}
+
+/* In the order of their names, so that the table is the same on both hosts. One that is not heard
+ * comes last. */
+static int first_row(const struct sv_unit *unit)
+{
+	const struct sv_host *other = &unit->host[1];
+	return other->state > VT_MIRROR_UNKNOWN && strverscmp(other->name, unit->host[0].name) < 0;
+}
+
+static void put_ready(FILE *out, const struct sv_unit *unit, int host)
+{
+	const struct sv_host *h = &unit->host[host];
+	char line[VT_READY_LINE];
+	if (h->ready.state <= VT_READY_YES)
+		return;
+	fputs("  ", out);
+	if (sv_repeats_other(unit, host))
+		put_plain(out, host != first_row(unit) ? "not ready: see above"
+						       : "not ready: see below");
+	else
+		put_plain(out, vt_ready_line(&h->ready, h->name, line));
+}
+
+/* What is wrong with a VM that runs, readiness says better. */
+static void put_vm(FILE *out, const struct sv_unit *unit)
+{
+	const struct sv_vm *vm = &unit->vm;
+	if (vm->stop_s > 0)
+		fprintf(out, "  the guest has %ld s left to shut down", vm->stop_s);
+	if (!vm->text[0] || (!vm->wait && !vm->stray && vm->state == VT_VM_RUNNING &&
+			     (unit->host[0].ready.state == VT_READY_NO ||
+			      unit->host[1].ready.state == VT_READY_NO)))
+		return;
+	fprintf(out, "  VM: %s: ", sv_vm_word(unit));
+	for (unsigned i = 0; i < vm->conditions; i++) {
+		const struct sv_condition *c = &vm->condition[i];
+		fputs(i ? "; also: " : "", out);
+		put_plain(out, VT_ADVICE(.text = c->text, .command = c->command, .host = c->host));
+	}
+}
+
+static void put_move(FILE *out, const struct sv_unit *unit, int host)
+{
+	const struct sv_host *h = &unit->host[host];
+	char words[VT_PROGRESS_TEXT], why[SV_LIVE_TEXT];
+	if (vt_progress_runs(&h->memory)) {
+		fprintf(out, "  moving live: %s", vt_progress_text(&h->memory, words));
+	} else if (sv_is_primary(h) && sv_live_shown(unit, why) == SV_LIVE_NO) {
+		fputs("  no live move: ", out);
+		put_plain(out, why);
+	}
+}
+
+static void print_rows(FILE *out, const struct sv_unit *unit, int unit_width, int host_width,
+		       bool ansi)
+{
+	static const char *const escape[] = {"\033[32m", "\033[33m", "\033[31m", ""};
+	for (int row = 0; row < 2; row++) {
+		int i = row ^ first_row(unit);
+		const struct sv_host *h = &unit->host[i];
+		const char *uptodate = h->uptodate < 0 ? "-"
+				       : h->uptodate   ? "uptodate"
+						       : "not uptodate";
+		const struct sv_vm *vm = i == sv_row_of_vm(unit) ? &unit->vm : NULL;
+		enum vt_colour shown = sv_colour_shown(unit, i);
+		bool colour = ansi && shown != VT_UNKNOWN;
+		put_column(out, row == 0 ? unit->name : "", unit_width);
+		put_column(out, h->name[0] ? h->name : "-", host_width);
+		put_column(out, vt_mirror_names[h->state ? h->state : VT_MIRROR_UNKNOWN], 7);
+		fprintf(out, "%s%-7s%s  %-12s  %-8s", colour ? escape[shown] : "",
+			vt_colour_names[shown], colour ? "\033[0m" : "", uptodate,
+			vm && vm->state ? sv_vm_word(unit) : "-");
+		put_details(out, unit->name, h);
+		if (vm)
+			put_vm(out, unit);
+		put_ready(out, unit, i);
+		put_move(out, unit, i);
+		fputc('\n', out);
+	}
+}
+
+static void print_differ(FILE *out, const struct sv_unit *unit)
+{
+	char line[sizeof unit->differ * 2 + 256], change[sizeof unit->differ + 8];
+	if (!unit->differ[0])
+		return;
+	snprintf(change, sizeof change, "%.*s=VALUE", (int)strcspn(unit->differ, ","),
+		 unit->differ);
+	snprintf(line, sizeof line,
+		 "%s: the hosts' unit files differ in %s; to make them equal, run `vmtwin set %s "
+		 "%s`",
+		 unit->name, unit->differ, unit->name, change);
+	put_plain(out, line);
+	fputc('\n', out);
+}
+
+/* Only if it is not as it should be. */
+static void print_witness(FILE *out, const struct vt_kv *facts)
+{
+	const char *witness = facts ? vt_kv_get(facts, "witness") : NULL;
+	const char *text = facts ? vt_kv_get(facts, "witness-text") : NULL;
+	if (!witness || strcmp(witness, "reached") == 0)
+		return;
+	fputs("witness of this host: ", out);
+	put_plain(out, text ? text : witness);
+	fputc('\n', out);
+}
+
+static void print_disk(FILE *out, const char *host, const struct sv_disk *disk)
+{
+	if (!disk->text[0])
+		return;
+	fputs("disk of ", out);
+	put_plain(out, host);
+	fputs(": ", out);
+	put_plain(out, VT_ADVICE(.text = disk->text, .command = disk->command));
+	fputc('\n', out);
+}
+
+static void print_update(FILE *out, const struct vt_update *update)
+{
+	char text[VT_UPDATE_TEXT];
+	if (update->step != VT_UPDATE_NONE)
+		fprintf(out, "update: %s%s\n", vt_update_text(update, time(NULL), text),
+			update->why[0] ? ". To go on, run `vmtwin update`" : "");
+}
+
+void sv_print_third(FILE *out, const struct sv_list *list)
+{
+	const char *device = vt_kv_get(list->facts, "device"),
+		   *votes = vt_kv_get(list->facts, "device-votes"),
+		   *witness = vt_kv_get(list->facts, "witness");
+	if (device && votes)
+		fprintf(out, "third machine: the quorum device %s gives %s\n", device,
+			strcmp(votes, "yes") == 0 ? "its vote" : "this host no vote");
+	if (witness && strcmp(witness, "reached") == 0) /* else print_witness has told more */
+		fputs("third machine: the witness is reached\n", out);
+}
+
+void sv_print_bmc_note(FILE *out, const struct sv_list *list)
+{
+	bool bmc_only = false;
+	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
+		bmc_only |=
+		    !u->host[1].gone && (u->host[0].ready.bmc_only || u->host[1].ready.bmc_only);
+	if (bmc_only)
+		fputs(VT_BMC_NOTE "\n", out);
+}
+
+void sv_print_unprotected(FILE *out, const struct sv_list *list)
+{
+	char names[VT_UNPROTECTED_TEXT];
+	for (int i = 0; i < 2; i++) {
+		const struct vt_unprotected *vms = &list->host[i].unprotected;
+		if (vms->count == 0)
+			continue;
+		fputs("not protected, and running only on ", out);
+		put_plain(out, list->host[i].name[0] ? list->host[i].name : "this host");
+		fprintf(out, ": %s; see `vmtwin protect --help`\n",
+			vt_unprotected_text(vms, names));
+	}
+}
+
+void sv_print_table(FILE *out, const struct sv_list *list, bool ansi)
+{
+	int unit_width = 4, host_width = 4;
+	for (unsigned i = 0; i < list->count; i++) {
+		const struct sv_unit *unit = &list->unit[i];
+		unit_width = larger(unit_width, unit->name);
+		host_width = larger(larger(host_width, unit->host[0].name), unit->host[1].name);
+	}
+	fprintf(out, "%-*s  %-*s  STATE    COLOUR   DATA          VM\n", unit_width, "UNIT",
+		host_width, "HOST");
+	for (unsigned i = 0; i < list->count; i++)
+		print_rows(out, &list->unit[i], unit_width, host_width, ansi);
+	for (unsigned i = 0; i < list->count; i++)
+		print_differ(out, &list->unit[i]);
+	struct sv_backups newest = {.since = 0};
+	for (unsigned i = 0; i < list->count; i++)
+		if (list->unit[i].backups) {
+			sv_backups_print(out, list->unit[i].backups, time(NULL));
+			sv_backups_add(&newest, list->unit[i].backups);
+		}
+	sv_repository_print(out, &newest, time(NULL));
+	for (int i = 0; i < 2; i++)
+		print_disk(out, list->host[i].name, &list->host[i].disk);
+	print_update(out, &list->update);
+	print_witness(out, list->facts);
+	sv_print_bmc_note(out, list);
+}

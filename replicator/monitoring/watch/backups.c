@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Backups and drills. What is configured is read here, and is not told by their commands: a timer
+ * that never fires must be noticed too. The other host's outcomes are stored, so they outlast it.
+ */
+#include "monitoring/watch/watch.h"
+
+#include <errno.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#define XXH_INLINE_ALL
+#include <xxhash.h>
+
+#include "backup/repository/conf.h"
+#include "base/paths.h"
+#include "base/report/run_file.h"
+#include "base/text/advice.h"
+
+#define MAX_AGE_S (36 * 3600) /* while the file has an error */
+#define NEWS_S 3600	      /* an older restore may have been dropped from the history */
+#define DRILL_TIMER "/etc/systemd/system/timers.target.wants/vmtwin-drill.timer"
+
+static bool has_drill_timer(void)
+{
+	struct stat link;
+	return lstat(DRILL_TIMER, &link) == 0;
+}
+
+static void record_restore(struct watch *w, const char *unit)
+{
+	struct vt_kv kv;
+	vt_run_file_load(&kv, unit, VT_TASK_RESTORED);
+	int64_t when = vt_kv_long(&kv, "time", 0);
+	const char *source = vt_kv_get(&kv, "source");
+	struct al_event e = {.id = XXH3_64bits_withSeed(unit, strlen(unit), (uint64_t)when) | 1,
+			     .cause = AL_RESTORED,
+			     .began = when,
+			     .raised = when,
+			     .ended = when};
+	if (!source || when < w->site.now - NEWS_S || al_find(&w->history, e.id))
+		return;
+	snprintf(e.unit, sizeof e.unit, "%s", unit);
+	snprintf(e.host, sizeof e.host, "%s", w->news[0].host);
+	vt_message(e.text, sizeof e.text, "%s was restored from %s.", unit, source);
+	al_merge(&w->history, &e);
+}
+
+/* A file with an error makes no backups, but shows that they are wanted. */
+static void look(struct watch *w)
+{
+	static struct backup_conf conf; /* large */
+	struct al_news *own = &w->news[0];
+	struct vt_fail fail = {0};
+	int rc = backup_conf_load(&conf, VT_BACKUP_CONF, &fail);
+	bool drills = has_drill_timer();
+	own->backups = 0;
+	for (unsigned i = 0; i < w->site.list->count; i++) {
+		const char *unit = w->site.list->unit[i].name;
+		struct sv_backups *b = &own->backup[own->backups];
+		sv_backups_load(b, unit, own->host);
+		b->since = vt_outcome_awaited(unit, rc == 0 ? !backup_conf_skips(&conf, unit)
+							    : rc != -ENOENT);
+		b->max_age_s = rc == 0 ? conf.alarm_after_s : MAX_AGE_S;
+		b->drills = drills;
+		record_restore(w, unit);
+		own->backups += sv_backups_exist(b);
+	}
+	explicit_bzero(&conf, sizeof conf);
+}
+
+static void keep(struct watch *w, const struct sv_backups *own, const struct sv_backups *other)
+{
+	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++) {
+		if (other->last[k].order <= own->last[k].order)
+			continue;
+		int rc = vt_outcome_merge(other->unit, k, &other->last[k]);
+		if (rc < 0 && rc != w->backups.error)
+			vt_log(VT_ERR, other->unit, "cannot write to " VT_OUTCOME_DIR ": %s",
+			       strerror(-rc));
+		w->backups.error = rc;
+	}
+}
+
+static uint64_t sign(const struct sv_backups *b, uint64_t seed)
+{
+	int64_t facts[2 + VT_OUTCOMES + VT_TASKS] = {b->since, b->drills};
+	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
+		facts[2 + k] = b->last[k].order;
+	for (enum vt_task t = 0; t < VT_TASKS; t++)
+		facts[2 + VT_OUTCOMES + t] = b->task[t].host[0] != 0;
+	return XXH3_64bits_withSeed(facts, sizeof facts, seed);
+}
+
+/* What a host that is not heard has configured still counts, but nothing runs there. */
+static void add_other(struct watch *w, struct sv_backups *b)
+{
+	const struct sv_backups *told = al_backups_of(&w->news[1], b->unit);
+	if (!told)
+		return;
+	struct sv_backups other = *told;
+	if (w->site.news[1])
+		keep(w, b, &other);
+	else
+		memset(other.task, 0, sizeof other.task);
+	sv_backups_add(b, &other);
+}
+
+void wa_follow_backups(struct watch *w)
+{
+	struct sv_look *seen = &w->observer.look;
+	const struct wa_backups before = w->backups;
+	w->backups.files = wa_sign_file(VT_OUTCOME_DIR, wa_sign_file(VT_RUN_DIR, seen->list.count));
+	if (w->measured || w->backups.files != before.files)
+		look(w);
+	w->backups.own = w->backups.pair = 0;
+	for (unsigned i = 0; i < seen->list.count; i++) {
+		struct sv_unit *unit = &seen->list.unit[i];
+		struct sv_backups *b = &seen->backups[i];
+		const struct sv_backups *own = al_backups_of(&w->news[0], unit->name);
+		*b = own ? *own : (struct sv_backups){.since = 0};
+		snprintf(b->unit, sizeof b->unit, "%s", unit->name);
+		w->backups.own = sign(b, w->backups.own);
+		add_other(w, b);
+		w->backups.pair = sign(b, w->backups.pair);
+		unit->backups = sv_backups_exist(b) ? b : NULL;
+	}
+	w->changed = w->changed || w->backups.pair != before.pair;
+}

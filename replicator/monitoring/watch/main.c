@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "monitoring/watch/watch.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/paths.h"
+#include "base/report/site_down.h"
+#include "base/os/spawn.h"
+
+#define TICK_MS 1000
+#define DELIVERY_LOOK_MS 10
+#define STUCK_S \
+	90 /* in a call of corosync, or on a disk: then it ends, and systemd starts it again */
+
+/* The lock is kept until the process ends. */
+static bool is_only_one(void)
+{
+	umask(022);
+	mkdir(VT_STATE_DIR, 0755);
+	mkdir(VT_EVENTS_DIR, 0755);
+	int fd = open(VT_STATE_DIR "/lock", O_RDONLY | O_CREAT | O_CLOEXEC, 0600);
+	if (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) == 0)
+		return true;
+	vt_log(VT_ERR, NULL, "cannot lock " VT_STATE_DIR "/lock: %s",
+	       errno == EWOULDBLOCK ? "another vmtwin-watch runs" : strerror(errno));
+	return false;
+}
+
+static void tick(struct watch *w)
+{
+	wa_post_configure(w);
+	wa_observe(w);
+	wa_peer_follow(w);
+	wa_follow_backups(w);
+	wa_follow_drives(w);
+	w->site.judges =
+	    w->peer.speaks && al_judges(w->site.news[0], w->site.news[1]) && !vt_site_goes_down();
+	w->site.judges_after = w->peer.speaks ? wa_peer_edition(w) : 0;
+	al_judge(&w->judge, &w->site, &w->history);
+	wa_post(w);
+	wa_peer_tell(w);
+	wa_publish(w);
+}
+
+/* If this host died before the other one has heard of a delivery, that would be repeated. */
+static void rest(struct watch *w)
+{
+	uint64_t end_ns = vt_boottime_in_ms(TICK_MS);
+	w->measured = false;
+	for (bool sending = w->news[0].busy; sending && vt_ms_until(end_ns) > 0;) {
+		wa_peer_listen(w, vt_boottime_in_ms(DELIVERY_LOOK_MS));
+		sending = wa_post_follow(w);
+		wa_peer_tell(w);
+	}
+	wa_peer_listen(w, end_ns);
+}
+
+int main(int argc, char **argv)
+{
+	static struct watch w = {.post.conf.patience_s = VT_PATIENCE_S};
+	(void)argv;
+	if (argc != 1) {
+		fputs("vmtwin-watch has no options, and is started by systemd: vmtwin-watch(8)\n",
+		      stderr);
+		return 2;
+	}
+	vt_log_setup("vmtwin-watch", VT_INFO);
+	if (!is_only_one())
+		return 1;
+	signal(SIGPIPE, SIG_IGN);
+	vt_keep_children();
+	w.site = (struct al_site){.news[0] = &w.news[0],
+				  .host = {w.observer.host[0], w.observer.host[1]},
+				  .list = &w.observer.look.list,
+				  .random = vt_random_u64()};
+	w.news[0].started = time(NULL);
+	wa_history_load(&w);
+	for (;;) {
+		alarm(STUCK_S);
+		tick(&w);
+		rest(&w);
+	}
+}

@@ -1,0 +1,263 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * One look at the site. vmtwind is cheap to ask, and is asked each time. Pacemaker is not: it is
+ * asked when something stirs, and then after longer and longer pauses.
+ */
+#include "monitoring/watch/watch.h"
+
+#include <dirent.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#define XXH_INLINE_ALL
+#include <xxhash.h>
+
+#include "base/paths.h"
+#include "base/text/text.h"
+#include "protocol/ipc/ask_daemon.h"
+#include "protocol/ipc/ask_worker.h"
+#include "cluster/pacemaker/ask.h"
+
+#define CIB_FILE "/var/lib/pacemaker/cib/cib.xml"
+#define DEFINED_VMS "/etc/libvirt/qemu"
+#define VIEW_PAUSE_MAX_S 30
+#define VIEW_REST_FACTOR 10 /* times as long as Pacemaker took, it is left alone */
+#define VIEW_REST_MAX_MS 3000
+#define VIEW_LATE_MAX 8 /* in a row, which take about a minute */
+#define WORKER_MS 500
+#define WORKERS_MS 3000
+#define NS_PER_S (1000 * VT_NS_PER_MS)
+
+uint64_t wa_sign_file(const char *path, uint64_t seed)
+{
+	struct stat st = {.st_ino = 0};
+	stat(path, &st);
+	const int64_t facts[] = {(int64_t)st.st_ino, st.st_ctim.tv_sec, st.st_ctim.tv_nsec};
+	return XXH3_64bits_withSeed(facts, sizeof facts, seed);
+}
+
+static uint64_t sign_text(const char *text, uint64_t seed)
+{
+	return XXH3_64bits_withSeed(text, strlen(text), seed);
+}
+
+/* Without the numbers and texts that change all the time. */
+static uint64_t sign_states(const struct watch *w)
+{
+	uint64_t sum = wa_sign_file(CIB_FILE, w->news[0].stir ^ w->news[1].stir);
+	for (const struct sv_unit *u = w->site.list->unit;
+	     u < w->site.list->unit + w->site.list->count; u++)
+		for (const struct sv_host *h = u->host; h < u->host + 2; h++) {
+			const long facts[] = {h->state,
+					      h->colour,
+					      h->uptodate,
+					      h->ready.state,
+					      h->gone,
+					      h->stop_s >= 0,
+					      vt_progress_runs(&h->memory)};
+			sum = XXH3_64bits_withSeed(facts, sizeof facts, sign_text(h->fenced, sum));
+			sum = XXH3_64bits_withSeed(&h->conditions, sizeof h->conditions, sum);
+		}
+	return sum;
+}
+
+/* ---- vmtwind --------------------------------------------------------------------------------- */
+
+/* They are remembered: the other host is still that when the last unit is gone. */
+static void learn_names(struct watch *w)
+{
+	struct wa_observer *o = &w->observer;
+	for (int i = 0; i < 2; i++)
+		if (o->look.list.host[i].name[0])
+			snprintf(o->host[i], sizeof o->host[i], "%s", o->look.list.host[i].name);
+	if (!o->host[0][0])
+		gethostname(o->host[0], sizeof o->host[0] - 1);
+	memcpy(w->news[0].host, o->host[0], sizeof o->host[0]);
+}
+
+/* Its name tells cloned sites apart. It is needed also while corosync does not run. */
+static void learn_cluster(struct wa_observer *o)
+{
+	char text[VT_CONF_FILE_MAX];
+	uint64_t signature = wa_sign_file(VT_COROSYNC_CONF, 0);
+	if (signature != o->corosync_signature &&
+	    (vt_conf_read(VT_COROSYNC_CONF, text, sizeof text, NULL) < 0 ||
+	     cf_corosync_parse(&o->corosync, text, VT_COROSYNC_CONF, NULL) < 0))
+		o->corosync.name[0] = '\0';
+	o->corosync_signature = signature;
+}
+
+static void ask_daemon(struct watch *w)
+{
+	struct wa_observer *o = &w->observer;
+	uint64_t before = o->look.signature;
+	bool answers = sv_look_at_mirrors(&o->look, "", NULL) == 0;
+	if (!answers)
+		sv_look_at_workers(&o->look, "");
+	w->changed = w->changed || o->look.signature != before;
+	w->news[0].vmtwind = answers;
+	w->site.joined = answers && o->look.list.joined;
+	w->site.quorate = answers && strcmp(daemon_word(o->look.page, "quorate"), "yes") == 0;
+	learn_names(w);
+}
+
+/* ---- Pacemaker ------------------------------------------------------------------------------- */
+
+static void note_planned(struct al_site *site, const struct pacemaker_view *view)
+{
+	site->maintenance = view->maintenance;
+	for (const struct pacemaker_node *n = view->node; n < view->node + view->nodes; n++)
+		for (int i = 0; i < 2; i++)
+			if (strcmp(n->name, site->host[i]) == 0) {
+				site->standby[i] = n->standby;
+				site->maintenance = site->maintenance || n->maintenance;
+			}
+}
+
+static bool is_changing(const struct pacemaker_view *view)
+{
+	for (const struct pacemaker_resource *r = view->resource;
+	     r < view->resource + view->resources; r++)
+		if (r->kind == PACEMAKER_VM && r->pending[0])
+			return true;
+	return false;
+}
+
+/* The last view outlasts one missing answer, and several that are only late: the host is busy. */
+static void ask_pacemaker(struct watch *w)
+{
+	struct wa_observer *o = &w->observer;
+	uint64_t begun_ns = vt_boottime_ns();
+	struct vt_fail why = {0};
+	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_GLANCE_MS, &why);
+	o->view_late = why.code == PACEMAKER_LATE;
+	o->view_misses = view ? 0 : o->view_misses + 1;
+	if (view || o->view_misses > (o->view_late ? VIEW_LATE_MAX : 1)) {
+		free(o->view);
+		o->view = view;
+	}
+	if (view)
+		note_planned(&w->site, view);
+	if (view ? is_changing(view) : o->view != NULL)
+		o->view_pause_s = 0;
+	long rest_ms = (long)((vt_boottime_ns() - begun_ns) / VT_NS_PER_MS) * VIEW_REST_FACTOR;
+	o->view_rest_ns =
+	    vt_boottime_in_ms(rest_ms < VIEW_REST_MAX_MS ? rest_ms : VIEW_REST_MAX_MS);
+	o->view_due_ns = vt_boottime_in_ms(o->view_pause_s * 1000);
+	o->view_pause_s = o->view_pause_s < VIEW_PAUSE_MAX_S
+			      ? o->view_pause_s + o->view_pause_s / 2 + 1
+			      : VIEW_PAUSE_MAX_S;
+	w->changed = true;
+}
+
+static void follow_pacemaker(struct watch *w, bool stirred)
+{
+	const struct sv_vm unseen = {.state = VT_VM_UNKNOWN,
+				     .host = "",
+				     .text = "Pacemaker does not answer on this host",
+				     .command = w->observer.view_late ? "" : "pcs cluster start",
+				     .colour = VT_ORANGE};
+	struct wa_observer *o = &w->observer;
+	uint64_t now = vt_boottime_ns();
+	if (stirred)
+		o->view_due_ns = o->view_pause_s = 0;
+	if (o->look.list.count > 0 && now >= o->view_due_ns && now >= o->view_rest_ns)
+		ask_pacemaker(w);
+	if (o->view)
+		sv_look_at_vms(&o->look, o->view);
+	for (unsigned i = 0; !o->view && i < o->look.list.count; i++)
+		sv_take_vm(&o->look.list.unit[i], &unseen);
+	w->site.view = o->view;
+	w->news[0].pacemaker = o->view != NULL;
+}
+
+/* ---- the workers, and libvirt ---------------------------------------------------------------- */
+
+static void take_figures(struct al_figures *f, const struct al_figures *before,
+			 const struct vt_kv *reply, uint64_t elapsed_ms)
+{
+	for (unsigned i = 0; i < VT_FIGURES; i++)
+		f->value[i] = strtoull(daemon_word(reply, vt_figure_name[i]), NULL, 10);
+	vt_text_line(f->loss, sizeof f->loss, daemon_word(reply, "loss"));
+	if (before && f->value[VT_WRITE_BYTES] >= before->value[VT_WRITE_BYTES])
+		f->write_bytes_per_s = (f->value[VT_WRITE_BYTES] - before->value[VT_WRITE_BYTES]) *
+				       1000 / (elapsed_ms + 1);
+}
+
+static void ask_workers(struct watch *w)
+{
+	static struct al_figures fresh[VT_UNITS_MAX]; /* large */
+	struct al_news *own = &w->news[0];
+	struct vt_kv reply;
+	uint64_t now = vt_boottime_ns(), end_ns = vt_boottime_in_ms(WORKERS_MS);
+	unsigned count = 0;
+	for (unsigned i = 0; i < w->site.list->count && vt_ms_until(end_ns) > 0; i++) {
+		const char *unit = w->site.list->unit[i].name;
+		if (worker_ask(unit, "figures", WORKER_MS, &reply, NULL) != 0)
+			continue;
+		struct al_figures *f = &fresh[count++];
+		*f = (struct al_figures){.write_bytes_per_s = 0};
+		snprintf(f->unit, sizeof f->unit, "%s", unit);
+		take_figures(f, al_figures_of(own, unit), &reply,
+			     (now - w->observer.measured_ns) / VT_NS_PER_MS);
+	}
+	memcpy(own->unit, fresh, count * sizeof *fresh);
+	own->units = count;
+	w->observer.measured_ns = now;
+}
+
+static bool is_protected(const struct sv_list *list, const char *domain)
+{
+	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
+		if (strcmp(u->domain, domain) == 0)
+			return true;
+	return false;
+}
+
+/* By their files: libvirtd may hang, or sleep until it is asked. */
+static void list_vms(struct watch *w)
+{
+	struct al_news *own = &w->news[0];
+	struct dirent **entries = NULL;
+	int count = own->vmtwind ? scandir(DEFINED_VMS, &entries, NULL, alphasort) : 0;
+	own->vms = 0;
+	for (int i = 0; i < count; i++) {
+		char *name = entries[i]->d_name, *suffix = strrchr(name, '.');
+		if (suffix && suffix > name && strcmp(suffix, ".xml") == 0 &&
+		    own->vms < AL_VMS_MAX) {
+			*suffix = '\0';
+			if (!is_protected(w->site.list, name))
+				vt_text_line(own->vm[own->vms++], AL_VM_TEXT, name);
+		}
+		free(entries[i]);
+	}
+	free(entries);
+}
+
+void wa_observe(struct watch *w)
+{
+	struct wa_observer *o = &w->observer;
+	ask_daemon(w);
+	learn_cluster(o);
+	w->site.now = time(NULL);
+	w->site.clock_s = (int64_t)(vt_boottime_ns() / NS_PER_S);
+	if (w->news[0].vmtwind)
+		o->answered = w->site.now;
+	/* A file in it is replaced at each change of a VM's state. */
+	w->news[0].stir = wa_sign_file(VT_RUNNING_DIR, 0);
+	uint64_t signature = sign_states(w);
+	bool stirred = signature != o->signature;
+	o->signature = signature;
+	follow_pacemaker(w, stirred);
+	w->measured = w->site.clock_s >= o->figures_due_s;
+	if (w->measured)
+		o->figures_due_s = w->site.clock_s + WA_FIGURES_S;
+	if (!w->measured && !stirred)
+		return;
+	ask_workers(w);
+	list_vms(w);
+	w->changed = true;
+}

@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The two hosts' vmtwin-watch, in a group of corosync. A message is JSON, with the sender's name
+ * and either its news or some events. Each event is sent when it has changed, and all of them when
+ * the digests in the news differ.
+ */
+#include "monitoring/watch/watch.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <string.h>
+
+#define XXH_INLINE_ALL
+#include <xxhash.h>
+
+#include "base/text/json_read.h"
+
+#define GROUP "vmtwin-watch"
+#define EVENTS_AT_ONCE 16
+/* After a boot, the other host may have sent what still waits here. */
+#define MEETING_S 20
+#define SILENCE_S 30
+#define UNEQUAL_S 10 /* longer than news takes */
+#define RESEND_S 60
+
+static void lose_peer(struct watch *w)
+{
+	w->peer.member = 0;
+	w->site.news[1] = NULL;
+	w->changed = true;
+}
+
+static void take_news(struct watch *w, uint64_t sender, const struct json_object *news)
+{
+	struct wa_peer *p = &w->peer;
+	if (p->member != sender) {
+		p->member = sender;
+		p->met_s = w->site.clock_s;
+		p->synced = false;
+		p->equal_s = p->resent_s = p->said = 0;
+		w->changed = true;
+	}
+	p->heard_s = w->site.clock_s;
+	al_news_take(&w->news[1], news);
+	w->site.news[1] = &w->news[1];
+	w->site.met = true;
+}
+
+static void on_message(void *ctx, uint64_t sender, const void *data, size_t len)
+{
+	struct watch *w = ctx;
+	if (sender >> 32 == vt_cpg_self_node(w->peer.cpg) || !w->site.host[1][0])
+		return;
+	struct json_object *message = vt_json_parse(data, len);
+	if (vt_json_get_number(message, "format") == AL_FORMAT &&
+	    strcmp(vt_json_get_text(message, "host"), w->site.host[1]) == 0) {
+		al_events_take(&w->history, vt_json_get(message, "events"));
+		if (vt_json_get(message, "news"))
+			take_news(w, sender, vt_json_get(message, "news"));
+	}
+	json_object_put(message);
+}
+
+static void on_change(void *ctx, uint64_t member, enum vt_cpg_change how)
+{
+	struct watch *w = ctx;
+	if (how != VT_CPG_JOINED && member == w->peer.member)
+		lose_peer(w);
+	else if (how == VT_CPG_JOINED)
+		w->peer.said = 0;
+}
+
+/* Outside the cluster nothing is known of the other host. If it was there until now, it speaks. */
+static void leave(struct watch *w)
+{
+	w->peer.speaks = w->peer.speaks && !w->peer.member;
+	lose_peer(w);
+	vt_cpg_close(w->peer.cpg);
+	w->peer.cpg = NULL;
+}
+
+unsigned wa_peer_edition(const struct watch *w)
+{
+	return w->site.news[1] ? w->news[1].edition : AL_EDITION;
+}
+
+static uint64_t common_digest(const struct watch *w)
+{
+	return al_digest(&w->history, wa_peer_edition(w));
+}
+
+static void compare_histories(struct watch *w)
+{
+	struct wa_peer *p = &w->peer;
+	int64_t now_s = w->site.clock_s;
+	if (w->news[1].digest == common_digest(w))
+		p->equal_s = now_s;
+	p->synced = p->synced || p->equal_s || now_s - p->met_s >= SILENCE_S;
+	if ((p->equal_s && now_s - p->equal_s < UNEQUAL_S) ||
+	    (p->resent_s && now_s - p->resent_s < RESEND_S))
+		return;
+	p->resent_s = now_s;
+	for (struct al_event *e = w->history.event; e < w->history.event + w->history.count; e++)
+		e->shared = false;
+}
+
+void wa_peer_follow(struct watch *w)
+{
+	static const struct vt_cpg_ops ops = {on_message, on_change};
+	struct wa_peer *p = &w->peer;
+	if (!p->cpg && vt_cpg_open(&p->cpg, GROUP, &ops, w, NULL) == 0)
+		p->joined_s = w->site.clock_s;
+	wa_peer_listen(w, 0); /* the look may have taken long */
+	if (p->member && w->site.clock_s - p->heard_s > SILENCE_S)
+		lose_peer(w);
+	if (p->member)
+		compare_histories(w);
+	if (p->cpg)
+		p->speaks = w->site.host[1][0] &&
+			    (p->member ? p->synced : w->site.clock_s - p->joined_s >= MEETING_S);
+}
+
+static struct json_object *begin_message(const struct watch *w)
+{
+	struct json_object *message = vt_json_begin();
+	vt_json_number(message, "format", AL_FORMAT);
+	vt_json_text(message, "host", w->site.host[0]);
+	return message;
+}
+
+/* Frees it. False: it is sent at a later tick. */
+static bool send_message(struct watch *w, struct json_object *message)
+{
+	const char *text = vt_json_line(message);
+	int rc = vt_cpg_send(w->peer.cpg, text, strlen(text));
+	json_object_put(message);
+	if (rc == -ECONNRESET)
+		leave(w);
+	return rc == 0;
+}
+
+static bool tell_events(struct watch *w)
+{
+	struct al_event *e = w->history.event, *end = e + w->history.count;
+	while (e < end) {
+		struct al_event *first = e;
+		struct json_object *message = begin_message(w),
+				   *events = vt_json_array(message, "events");
+		for (; e < end && vt_json_count(events) < EVENTS_AT_ONCE; e++)
+			if (!e->shared)
+				al_event_put(e, vt_json_element(events));
+		if (vt_json_count(events) == 0)
+			json_object_put(message);
+		else if (!send_message(w, message))
+			return false;
+		while (first < e)
+			(first++)->shared = true;
+	}
+	return true;
+}
+
+/* All but the figures and the VMs, which can wait. */
+static uint64_t sign_news(const struct al_news *n)
+{
+	uint64_t facts[3 + VT_TARGETS_MAX] = {n->digest, n->stir,
+					      n->vmtwind | n->pacemaker << 1 | n->busy << 2};
+	for (unsigned i = 0; i < n->targets; i++)
+		facts[3 + i] = n->target[i].target + ((uint64_t)n->target[i].turn << 32);
+	return XXH3_64bits(facts, sizeof facts);
+}
+
+void wa_peer_tell(struct watch *w)
+{
+	struct wa_peer *p = &w->peer;
+	if (!p->cpg || !w->site.host[1][0] || !tell_events(w))
+		return;
+	w->news[0].digest = common_digest(w);
+	uint64_t signature = sign_news(&w->news[0]) ^ w->backups.own;
+	if (signature == p->said && !w->measured)
+		return;
+	struct json_object *message = begin_message(w);
+	al_news_put(&w->news[0], vt_json_object(message, "news"));
+	p->said = send_message(w, message) ? signature : 0;
+}
+
+void wa_peer_listen(struct watch *w, uint64_t end_ns)
+{
+	do {
+		struct pollfd p = {.fd = w->peer.cpg ? vt_cpg_fd(w->peer.cpg) : -1,
+				   .events = POLLIN};
+		if (poll(&p, 1, vt_ms_until(end_ns)) == 1 && vt_cpg_dispatch(w->peer.cpg) < 0)
+			leave(w);
+	} while (vt_ms_until(end_ns) > 0);
+}

@@ -1,0 +1,137 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * vmtwin-watch: keeps the state and the history that people read (docs/reference/STATE.md), and has
+ * alarms delivered. It is a service of its own, so that it can tell when vmtwind is gone. It only
+ * reads, and no VM depends on it.
+ *
+ *   main.c     the loop                                     post.c     deliveries and the heartbeat
+ *   observe.c  asks vmtwind, the workers and Pacemaker      publish.c  state.json and events.json
+ *   peer.c     news and events, to and from the other host   backups.c  backups and drills
+ *   drives.c   what mdraid and SMART say
+ */
+#ifndef VMTWIN_MONITORING_WATCH_WATCH_H
+#define VMTWIN_MONITORING_WATCH_WATCH_H
+
+#include "monitoring/alarm/delivery.h"
+#include "monitoring/alarm/judge.h"
+#include "monitoring/alarm/message.h"
+#include "crm-config/plan/model/corosync_conf.h"
+#include "monitoring/status/look.h"
+#include "protocol/system/cpg.h"
+
+#define WA_FIGURES_S 5 /* how often they are fetched; state and news are never older */
+#define WA_POINTS 60   /* of the series of recent figures */
+
+struct wa_observer {
+	struct sv_look look;
+	struct pacemaker_view *view;
+	char host[2][VT_HOST_NAME_MAX + 1];
+	struct cf_corosync corosync;
+	uint64_t corosync_signature;
+	int64_t answered;     /* when vmtwind did so last */
+	uint64_t signature;   /* of what makes Pacemaker worth asking */
+	long view_pause_s;    /* grows while nothing stirs */
+	unsigned view_misses; /* in a row */
+	bool view_late;	      /* Pacemaker runs, but its last answer did not come in time */
+	uint64_t view_due_ns, view_rest_ns, measured_ns;
+	int64_t figures_due_s;
+};
+
+struct wa_peer {
+	struct vt_cpg *cpg; /* NULL: corosync does not run */
+	uint64_t member;    /* 0: the other host is not heard */
+	int64_t joined_s, met_s, heard_s;
+	bool synced;	  /* our histories have been equal since we met */
+	bool speaks;	  /* this host may judge and send */
+	int64_t equal_s;  /* when they were so last */
+	int64_t resent_s; /* when the whole history was sent last */
+	uint64_t said;	  /* a hash of the last news; 0: it is due */
+};
+
+struct wa_courier {
+	struct al_delivery delivery;
+	struct al_outbox outbox;
+	int64_t next_s;	   /* until then nothing that has failed is repeated */
+	int64_t quiet_s;   /* until then the target wants nothing at all */
+	unsigned failures; /* in a row */
+};
+
+struct wa_post {
+	struct vt_alertconf conf;
+	uint64_t conf_signature;
+	struct wa_courier courier[VT_TARGETS_MAX], heartbeat;
+};
+
+struct wa_series {
+	char unit[VT_UNIT_NAME_MAX + 1];
+	unsigned points;
+	uint64_t write_bytes_per_s[WA_POINTS], lag_s[WA_POINTS];
+};
+
+struct wa_publisher {
+	int state_error, events_error; /* that was logged last */
+	struct wa_series series[VT_UNITS_MAX];
+};
+
+/* Signatures. */
+struct wa_backups {
+	uint64_t files;	    /* of the directories, when they were read last */
+	uint64_t own, pair; /* of what this host knows by itself, and with the other one */
+	int error;	    /* that was logged last */
+};
+
+struct wa_drives {
+	pid_t child; /* asks smartctl; 0: none does */
+	int answer;
+	int64_t due_s;
+	char failed[100]; /* the drives whose verdict is bad */
+};
+
+/* Large. */
+struct watch {
+	struct al_site site;
+	struct al_news news[2];
+	struct al_history history;
+	struct al_judge judge;
+	bool changed;  /* something that state.json has */
+	bool measured; /* the figures of this second are the regular ones */
+	struct wa_observer observer;
+	struct wa_peer peer;
+	struct wa_backups backups;
+	struct wa_drives drives;
+	struct wa_post post;
+	struct wa_publisher publisher;
+};
+
+/* observe.c: fills site and this host's news. */
+void wa_observe(struct watch *w);
+/* Changes when the file does. */
+uint64_t wa_sign_file(const char *path, uint64_t seed);
+
+/* peer.c */
+/* Joins if need be, and finds out whether this host speaks. */
+void wa_peer_follow(struct watch *w);
+/* Events first: whoever has the news has all that happened before it. */
+void wa_peer_tell(struct watch *w);
+/* Takes what the other host says until that moment. */
+void wa_peer_listen(struct watch *w, uint64_t end_ns);
+/* Of the causes that the other host knows. */
+unsigned wa_peer_edition(const struct watch *w);
+
+/* backups.c: adds them to the units and to this host's news, and keeps the other host's. */
+void wa_follow_backups(struct watch *w);
+
+/* drives.c: adds them to this host's news. */
+void wa_follow_drives(struct watch *w);
+
+/* post.c */
+void wa_post_configure(struct watch *w);
+void wa_post(struct watch *w);
+/* Only takes the results of messages. True: one is still under way. */
+bool wa_post_follow(struct watch *w);
+
+/* publish.c */
+void wa_history_load(struct watch *w);
+void wa_publish(struct watch *w);
+
+#endif

@@ -1,0 +1,400 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The decision core: what one host does for one unit. A pure function of (state, event) to (state,
+ * actions): no system call, clock, allocation or log. The worker, the simulator and the model
+ * checker run this same code. Rules and their reasons: docs/internals/PROTOCOL.md.
+ *
+ * The shell's duties: it carries out the actions of a step in order, each one done before the next
+ * begins (persist before send before acknowledge is an order on actions, S5), hands over the next
+ * event only then, and ends the process if a persist or a flush fails. Only proofs of quorum do not
+ * wait: see vc_prove.
+ */
+#ifndef VMTWIN_PROTOCOL_CORE_CORE_H
+#define VMTWIN_PROTOCOL_CORE_CORE_H
+
+#include "base/conf/timing.h"
+#include "base/report/states.h"
+#include "protocol/core/ahead.h"
+#include "protocol/core/msg.h"
+#include "protocol/core/reason.h"
+#include "protocol/core/transition.h"
+#include "protocol/core/types.h"
+
+/* Where the two hosts stand with each other. How each state changes: transition.h. */
+enum vc_phase {
+	VC_APART,    /* no agreed pairing, or it can't be used */
+	VC_LINKING,  /* pairing agreed, waiting for the data link */
+	VC_SRC_WAIT, /* linked, to be the source; the target prepares */
+	VC_SOURCE,   /* resync runs from here */
+	VC_SRC_END,  /* recorded as paired here, waiting for the target to have done so */
+	VC_TARGET,   /* resync runs to here */
+	VC_INSYNC,   /* both hold the same */
+	VC_LOST,     /* in sync until the link went; nothing forgotten yet */
+	VC_PHASES
+};
+
+enum vc_policy {
+	VC_POLICY_READONLY,
+	VC_POLICY_PAIR,
+	VC_POLICY_SOLO,
+	VC_POLICY_FROZEN,
+	VC_POLICY_FAILED
+};
+
+/* What a resync compares: everything, or what either host's activity log and dirty map name. */
+enum vc_scope { VC_SCOPE_ALL, VC_SCOPE_MAPS };
+
+enum vc_event_type {
+	VC_E_TICK,
+	VC_E_ATTACHED,	  /* a master is there; nothing known yet of quorum or peer */
+	VC_E_MASTER_LOST, /* the master's connection ended: our place in CPG is gone */
+	VC_E_QUORUM,
+	VC_E_GROUP,	/* a master of the peer's host joined or left the group */
+	VC_E_UNIT_DOWN, /* the peer's worker of this incarnation is dead */
+	VC_E_MSG,	/* a CPG message, own or the peer's */
+	VC_E_PROOF,
+	VC_E_FENCE,
+	VC_E_LINK_UP,
+	VC_E_LINK_DOWN,
+	VC_E_LINK_MSG,
+	VC_E_SYNC_DONE, /* source: all is durable on the target */
+	/* source, after RESUME: the peer acknowledged something that was held, or nothing was */
+	VC_E_CARRIED,
+	VC_E_STREAM_BROKEN,
+	VC_E_DISK_FAILED,
+	VC_E_LACKS, /* semi: a write that was acknowledged in memory can't be written here */
+	VC_E_MODE,  /* the unit's file says another mode */
+	/* no changing operation is in flight or held; async: nor is one that the peer has not
+	   confirmed */
+	VC_E_DRAINED,
+	VC_E_PROMOTE, /* requests; each is answered by one VC_A_REPLY */
+	VC_E_DEMOTE,
+	VC_E_STOP,
+	VC_E_FAIL_HELD,
+	VC_E_FORCE,    /* the operator's: go on with this copy, whatever the other holds */
+	VC_E_UNDO,     /* the operator's: go back to the copy from before the resync */
+	VC_E_FLAWED,   /* the peer's verification has found that this copy differs */
+	VC_E_REPAIRED, /* and has repaired all of that, durably */
+	VC_E_MOVE,     /* a request: a live move from here begins, or is still under way */
+	VC_E_MOVE_END, /* it is over, however it went */
+	VC_E_CLOSED,   /* the last file that was open for writing is closed */
+	VC_E_OPEN,     /* the VM's open for writing waits for VC_A_OPEN */
+	/* it is not certain that the guest stands still since VC_A_VM_PAUSE */
+	VC_E_PAUSE_FAILED,
+};
+
+/* How this host's programs use the unit. */
+struct vc_use {
+	uint32_t changes; /* counts their operations that change something */
+	bool writers;	  /* one of them has a file open for writing */
+	bool ahead;	  /* async: something was acknowledged that the peer has not confirmed */
+	bool may_pause;	  /* at the end of the lease: the cluster leaves a paused guest alone */
+};
+
+enum vc_departure { VC_JOINED, VC_LEFT_CLEAN, VC_LEFT_PROCDOWN, VC_LEFT_NODEDOWN };
+
+struct vc_event {
+	enum vc_event_type type;
+	uint64_t now_ns;   /* CLOCK_BOOTTIME */
+	uint64_t rnd;	   /* fresh random bits, not 0 */
+	struct vc_use use; /* as now_ns: when the core gets the event, not when it happened */
+	union {
+		struct {
+			bool quorate, peer_member;
+		} quorum;
+		struct {
+			uint64_t member; /* the peer's master */
+			enum vc_departure how;
+		} group;
+		uint64_t incarnation; /* UNIT_DOWN */
+		struct {
+			bool own;
+			uint64_t sender; /* the sending master */
+			struct vc_msg msg;
+		} msg;			      /* MSG, LINK_MSG (own and sender unused) */
+		uint64_t sent_ns;	      /* PROOF */
+		struct {		      /* LINK_UP: the peer's release knows ... */
+			bool peer_promises;   /* ASK and PROMISE */
+			bool peer_modes;      /* VC_MODE_NEWS */
+			bool peer_hands_over; /* MOVE, WANT, GIVE and REFUSE */
+		};
+		struct {
+			uint64_t read_ns, record;
+			bool known, pending;
+		} fence;
+		enum vt_mode mode; /* MODE */
+		bool take;	   /* PROMOTE: the VM's agent asks, not the cluster manager */
+		uint64_t move;	   /* MOVE: its id; 0: a new one */
+		uint32_t changes;  /* CLOSED: use.changes at that moment */
+	} u;
+};
+
+/*
+ * The map of changes (config.keeps_maps) names each change that is not known to have succeeded on
+ * both hosts since the moment that `durable.map_base` stands for. The map's file counts only if it
+ * is of that id, and without it the activity log (core/activity.h): has_map. VC_A_FOLD and a clean
+ * exit write the file. Within VC_A_PERSIST, if map_base has changed:
+ * - to 0: there is no map any more;
+ * - in standing `paired`: a new map begins, which names nothing but what is still under way. It is
+ *   in memory only: the old file does not count any more. The activity log begins anew too;
+ * - in standing `syncing`: the map stays, but in memory only, until the first stage (core/stage.h);
+ * - in standing `solo`: the map stays. Its file is written under the new id first, then `durable`.
+ * In the last two, a map that is missing begins, and names everything. The source of a resync that
+ * compares everything names everything too. Names leave the maps only at a stage.
+ */
+enum vc_action_type {
+	VC_A_PERSIST,	  /* make `durable` durable (file and directory) */
+	VC_A_FLUSH,	  /* make the store durable */
+	VC_A_CPG_SEND,	  /* msg */
+	VC_A_LINK_ENABLE, /* in this pairing, with the peer's incarnation and port */
+	VC_A_LINK_DISABLE,
+	VC_A_LINK_SEND, /* msg */
+	VC_A_POLICY,	/* policy */
+	VC_A_DRAIN,	/* begin to; VC_E_DRAINED tells the end */
+	VC_A_FOLD, /* the map names what is under way too, and its file is durable: see above */
+	VC_A_SOURCE_START, /* scope: what is compared */
+	VC_A_TARGET_START, /* keep_older: before a grain is overwritten, its old content is kept */
+	VC_A_RESUME,	   /* send again what is not acknowledged */
+	VC_A_STREAM_END,   /* forget the stream */
+	VC_A_STREAM_TURN,  /* the other end sends from now on */
+	/* mode, until the stream ends or turns. Receiver, semi: a write is acknowledged when it is
+	   in memory. Sender, async or flush: the guest is told ahead of the peer, until
+	   vc_ahead_until at the latest. A new stream begins in sync */
+	VC_A_MODE,
+	VC_A_ASK_FENCE, /* a VC_E_FENCE read after now */
+	VC_A_FENCE_PEER,
+	VC_A_VM_DOWN,
+	VC_A_VM_PAUSE, /* it runs no instruction until VC_A_VM_RESUME, whoever asks for that */
+	VC_A_VM_RESUME,
+	VC_A_UNDO_BACK, /* put the kept grains back and make them dirty, durably */
+	VC_A_UNDO_DROP, /* forget them */
+	VC_A_RECEIVE,	/* a VM is about to move here: start what receives it */
+	VC_A_OPEN,	/* granted: the answer to the opens that wait */
+	VC_A_REPLY,	/* to request: rc, reason */
+	VC_A_STORY,	/* reason: a line for the unit's log */
+	VC_A_EXIT,
+};
+
+struct vc_action {
+	enum vc_action_type type;
+	union {
+		struct vc_durable durable;
+		struct vc_msg msg;
+		struct {
+			uint64_t pairing, peer_incarnation;
+			uint16_t peer_port;
+		} link;
+		enum vc_policy policy;
+		enum vc_scope scope;
+		bool keep_older, granted;
+		enum vt_mode mode;
+		struct {
+			enum vc_event_type request; /* PROMOTE and what follows it */
+			/* 0, -EAGAIN, -EPERM, -EIO, -EBUSY, -EALREADY */
+			int rc;
+			enum vc_reason reason;
+		} reply;
+		enum vc_reason story;
+	} u;
+};
+
+#define VC_ACTIONS_MAX 24
+#define VC_TAKEN_MAX 16
+
+struct vc_out {
+	unsigned count;
+	struct vc_action action[VC_ACTIONS_MAX];
+	unsigned taken_count; /* transitions made in this step, in order: for tests and traces */
+	struct vc_taken taken[VC_TAKEN_MAX];
+};
+
+struct vc_config {
+	unsigned slot; /* ours */
+	uint64_t incarnation;
+	uint8_t boot_id[16];
+	uint16_t port;
+	uint32_t lease_ms;
+	uint32_t outdate_timeout_ms;
+	uint32_t promote_wait_ms; /* how long a promote request waits for evidence before -EAGAIN */
+	enum vt_mode mode;	  /* what the unit's file says; the pair's may be stricter */
+	/* activity log and dirty map are written; else all is compared each time */
+	bool keeps_maps;
+	bool has_map;	 /* one was found, or a log, of the map_base that is on disk */
+	bool keeps_undo; /* a target keeps what it overwrites */
+	/* who did not write last is promoted by the operator only: it gives no promotion score */
+	bool manual_failover;
+};
+
+/* What the gate of docs/internals/PROTOCOL.md has reached. */
+enum vc_stage { VC_S_EVIDENCE, VC_S_ROUNDTRIP };
+
+/* A live move (move.c). Times of 0 mean: nothing waits. */
+struct vc_move {
+	uint64_t id;		  /* 0: none */
+	uint64_t until_ns;	  /* source: it ends then, unless it is asked for again */
+	uint64_t open_until_ns;	  /* an open for writing waits here */
+	uint64_t wanted_until_ns; /* one waits on the peer */
+	uint32_t changes;	  /* use.changes when both QEMUs had the same memory */
+	enum vc_move_stage stage;
+	bool from_here;
+	bool asked;	  /* WANT was sent for the open that waits */
+	bool giving;	  /* this demotion is because the peer wants the role */
+	bool unannounced; /* the cluster manager has asked for no role since it began */
+};
+
+struct vc_state {
+	struct vc_config config;
+	struct vc_durable d;
+
+	/* The world as last told. */
+	bool attached, quorate, peer_member;
+	uint64_t attached_ns;
+	/* the group says that the peer's node is gone; the quorum service has yet to speak */
+	bool peer_dropped;
+	uint64_t peer_master; /* 0: not in the group */
+	uint64_t peer_since_ns;
+	struct {
+		uint64_t read_ns, record;
+		bool known, pending;
+	} fence;
+
+	/* Hellos: what we said last and what the peer said last in this view. */
+	struct vc_hello mine, theirs;
+	bool mine_delivered;	/* nonces of 0 mean: none */
+	enum vc_reason verdict; /* why hellos that met led to no link; NONE otherwise */
+	enum vc_reason fork;	/* why d.fork: DIVERGED, UNRELATED or ROLLED_BACK */
+
+	/* The pairing: kept as the frame of evidence after the peer is gone. */
+	uint64_t pairing, pair_incarnation, pair_master;
+	uint64_t pair_fence; /* the peer's fence record when the pairing was made */
+	uint64_t pair_nonce; /* of the hello that the pairing was made on */
+	uint16_t pair_port;
+	uint32_t pair_lease_ms; /* the longer of both, for the whole pair */
+	bool resuming;		/* LINKING in the pairing that was lost, nothing forgotten */
+	bool forgot;	    /* a resume is impossible: frames were dropped or the stream broke */
+	bool maps_given_up; /* no maps are kept any more, which is not on disk yet */
+	enum vt_mode pair_mode; /* agreed with the last pair era */
+	bool in_memory; /* receiver in mode semi: what it has acknowledged may not be written yet */
+	bool mode_asked;     /* to agree on the mode anew; not again before something changes */
+	bool mode_open;	     /* asked, not answered yet */
+	bool mode_closing;   /* to be asked once the peer has all that the guest was told of */
+	enum vc_scope scope; /* of the resync of this pairing */
+
+	enum vc_phase phase;
+	enum vc_role role;
+	enum vc_policy policy;
+	bool link_up;
+	bool era_asked;	  /* a hand-over on this connection is unanswered, even if given up since */
+	bool sender;	  /* we are the sending end of the stream */
+	bool sync_done;	  /* SOURCE: all sent, but the lease was not proven yet */
+	bool failed;	  /* primary whose writes fail (lease end, FAIL_HELD, disk) until demoted */
+	bool vm_down_due; /* VM_DOWN was said, and nobody has demoted us since */
+	bool paused;	  /* the guest, since the end of the lease (pause.c) */
+	bool disk_failed;
+	bool flawed; /* it stands paired and receives, but its disk says syncing (flaw.c) */
+
+	bool certain;
+	uint64_t lease_end_ns; /* last proof's sending + lease, less a rest: vt_timing_own_ms */
+
+	/* The lease from the peer (promise.c). */
+	bool peer_promises;
+	bool peer_modes;		   /* mode.c */
+	uint64_t asked_ns, promise_end_ns; /* primary */
+	/* secondary: it doesn't go alone before, whatever the evidence */
+	uint64_t promised_until_ns;
+
+	bool peer_hands_over;
+	struct vc_move move;
+
+	/* Evidence about the incarnation of the pairing. */
+	bool consent, procdown;
+	bool split; /* the peer's node left and nothing was heard of its worker since: it may have
+		     * gone alone by a fencing that failed to kill us, so that its end proves
+		     * nothing */
+	enum vc_stage stage;
+	uint64_t ping_nonce;
+	uint64_t lost_since_ns; /* when we began to need the gate; 0: we don't */
+	/* primary: the link is back, but nothing held was acknowledged since; lost_since_ns counts
+	 * on */
+	bool unproven;
+	uint64_t outdate_sent_ns, fence_asked_ns;
+	uint64_t outdate_request; /* names our OUTDATE; 0: an answer would be too late */
+	bool outdate_live;	  /* our OUTDATE was delivered and not answered */
+
+	/* The request being worked on. */
+	bool want_promote, want_demote, want_stop;
+	uint64_t promote_until_ns, drain_until_ns, leave_until_ns;
+	uint64_t fail_until_ns; /* FAIL_HELD: a freeze before this fails writes at once */
+	bool leave_sent;
+	bool exited;
+};
+
+/* Begins with what the disk says. Not certain (docs/internals/PROTOCOL.md). Actions: none. */
+void vc_init(struct vc_state *s, const struct vc_config *config, const struct vc_durable *durable);
+/* One step. out is overwritten. */
+void vc_step(struct vc_state *s, const struct vc_event *e, struct vc_out *out);
+/*
+ * A proof of quorum that comes while an action is waited for: a flush may take longer than the
+ * lease. True: it is counted. False: it is an event like any other, in its turn. Only an unbroken
+ * chain of proofs counts, each sent before the lease of the one before it had ended: in a gap the
+ * other host may have gone alone (S6).
+ */
+bool vc_prove(struct vc_state *s, uint64_t sent_ns);
+/* This event came before a proof and waits: the proof waits behind it. */
+bool vc_holds_proofs(const struct vc_event *e);
+
+/* ---- what is shown and asked, derived from the state ----------------------------------------- */
+
+struct vc_view {
+	enum vt_mirror_state show;
+	enum vt_colour colour;
+	bool uptodate;
+	int score;	       /* promotion score; -1: must not be promoted */
+	enum vc_reason reason; /* why not promotable or not green; NONE */
+};
+
+/* On the shell's clock: until when the guest may be told ahead of the peer. A shell
+ * that was stopped must not find out by an event that comes later. */
+uint64_t vc_ahead_until(const struct vc_state *s);
+/* The other host wrote last, and may have acknowledged more than this one has. */
+bool vc_may_lack(const struct vc_state *s);
+/* Why the pair's mode is stricter than the one that this host's file says. */
+enum vc_reason vc_stricter_reason(enum vt_mode wanted);
+
+/* In a live move: nothing may be changed or opened for writing here, whatever the policy still is.
+ */
+bool vc_shuts_out_writers(const struct vc_state *s);
+/* A live move has taken the role to the peer, and the cluster manager has not followed yet. */
+bool vc_has_left(const struct vc_state *s);
+
+/* The state in the operators' words and the promotion score (docs/internals/PROTOCOL.md). */
+struct vc_view vc_look(const struct vc_state *s, uint64_t now_ns);
+
+/* Time after which a lost link is not waited for any more before OUTDATE is sent. */
+#define VC_RECONNECT_MS 1500
+/* A solo host that begins waits so long for what the peer, if its master is there, has to say. */
+#define VC_HEAR_MS 3000
+/* Limits of a drain and of a leave. */
+#define VC_DRAIN_MS 3000
+/* Semi: the guest was told of what is drained; giving it up costs a resync. */
+#define VC_DRAIN_TOLD_MS 10000
+/* Async: it may cost the writes themselves. The agent's demote has 60 s. */
+#define VC_DRAIN_AHEAD_MS 40000
+#define VC_LEAVE_MS 3000
+/* A fence request is repeated at the earliest after this. */
+#define VC_FENCE_AGAIN_MS 60000
+/* A primary without proofs asks its secondary so often. */
+#define VC_ASK_MS 1000
+/* The promotion score of a host that a live move has brought the VM to: more than stickiness and
+ * prefer together. */
+#define VC_SCORE_ARRIVED 10000
+/* A live move ends so long after its agent has last asked for it. */
+#define VC_MOVE_MS 15000
+/* An open waits so long for the role: at the destination, where the guest is paused meanwhile; at
+ * the source, where it would be restarted otherwise. */
+#define VC_HAND_OVER_MS 5000
+#define VC_WAY_BACK_MS 20000
+/* How long a FAIL_HELD request covers freezes that are noticed after it. */
+#define VC_FAIL_HELD_MS 20000
+
+#endif

@@ -1,0 +1,280 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Which mode a pair works in: the stricter one of what the two unit files say. It is agreed with
+ * each pair era, and anew when a file changes. Semi: only the host that receives may acknowledge a
+ * write that is still in its memory, and only once its disk says that this memory counts. Async:
+ * a write is acknowledged before the other host has it, once both disks record the mode. Flush:
+ * the same, but only for writes that the guest will flush. No disk needs to record that mode,
+ * because a guest relies on no unflushed write after a crash.
+ */
+#include <string.h>
+
+#include "protocol/core/eralog.h"
+#include "protocol/core/internal.h"
+
+/* PAIR, ERA: what the speaker's file says; PAIRED, ERA_OK: what is agreed. A release that knows
+ * only sync says 0; one that does not know a mode takes it for sync. */
+static enum vt_mode known(uint64_t mode)
+{
+	return mode < VT_MODES ? (enum vt_mode)mode : VT_SYNC;
+}
+
+static enum vt_mode stricter(const struct vc_state *s, uint64_t theirs)
+{
+	/* An older release never says flush, and would take it for sync as an answer. */
+	if ((known(theirs) == VT_FLUSH) != (s->config.mode == VT_FLUSH))
+		return VT_SYNC;
+	return known(theirs) < s->config.mode ? known(theirs) : s->config.mode;
+}
+
+/* The page cache, which lasts as long as the boot; or this very process. */
+static void memory_id(const struct vc_state *s, bool process, uint8_t id[16])
+{
+	memcpy(id, s->config.boot_id, 16);
+	if (!process)
+		return;
+	memcpy(id, &s->config.incarnation, 8);
+	memset(id + 8, 0x5e, 8);
+}
+
+bool vc_may_lack(const struct vc_state *s)
+{
+	return s->d.standing == VC_PAIRED && tail_flag(s, VC_T_SOLO_BY_FENCE) != 0;
+}
+
+/* The other host goes alone only once this one's lease is over, or its own promise. */
+uint64_t vc_ahead_until(const struct vc_state *s)
+{
+	uint64_t lease_ns = s->certain ? s->lease_end_ns : 0;
+	if (!vc_lags(s->pair_mode))
+		return 0;
+	return lease_ns > s->promise_end_ns ? lease_ns : s->promise_end_ns;
+}
+
+enum vc_reason vc_stricter_reason(enum vt_mode wanted)
+{
+	if (wanted == VT_FLUSH)
+		return VC_R_MODE_NOT_FLUSH;
+	return wanted == VT_ASYNC ? VC_R_MODE_NOT_ASYNC : VC_R_MODE_STRICTER;
+}
+
+void mode_note_memory(struct vc_state *s)
+{
+	memory_id(s, s->in_memory, s->d.boot_id);
+	if (s->pair_mode == VT_ASYNC)
+		memset(s->d.boot_id + 8, VC_BOOT_AHEAD, 8);
+}
+
+bool vc_ran_ahead(const struct vc_durable *d)
+{
+	uint8_t ahead[8];
+	memset(ahead, VC_BOOT_AHEAD, sizeof ahead);
+	return memcmp(d->boot_id + 8, ahead, sizeof ahead) == 0;
+}
+
+bool mode_ahead(const struct vc_state *s)
+{
+	return vc_ran_ahead(&s->d);
+}
+
+bool mode_has_tail(const struct vc_state *s)
+{
+	return mode_ahead(s) || s->pair_mode == VT_FLUSH;
+}
+
+bool mode_memory_survived(const struct vc_state *s)
+{
+	uint8_t boot[16], process[16];
+	/* Async: what the last writer has flushed is the newest, whatever became of its cache. */
+	if (mode_ahead(s))
+		return vc_eralog_last_writer(&s->d.log) == s->config.slot ||
+		       memcmp(s->d.boot_id, s->config.boot_id, 8) == 0;
+	memory_id(s, false, boot);
+	memory_id(s, true, process);
+	return memcmp(s->d.boot_id, boot, 16) == 0 || memcmp(s->d.boot_id, process, 16) == 0;
+}
+
+void mode_written(struct step *x)
+{
+	if (!x->s->in_memory)
+		return;
+	x->s->in_memory = false;
+	mode_note_memory(x->s);
+	act_persist(x);
+}
+
+void mode_say(struct step *x)
+{
+	x->out->action[x->out->count - 1].u.msg.request = x->s->config.mode;
+	x->s->mode_asked = true;
+}
+
+static void tell_difference(struct step *x)
+{
+	if (x->s->pair_mode < x->s->config.mode)
+		story(x, vc_stricter_reason(x->s->config.mode));
+}
+
+/* Sender: acknowledges writes before the peer has them. */
+static void go_ahead(struct step *x)
+{
+	if (vc_lags(x->s->pair_mode) && x->s->sender && x->s->move.stage == VC_MOVE_NONE)
+		act(x, VC_A_MODE)->u.mode = x->s->pair_mode;
+}
+
+void mode_wish(struct vc_state *s)
+{
+	s->pair_mode = s->config.mode;
+	s->in_memory = false;
+	s->mode_open = s->mode_closing = false;
+}
+
+void mode_receive(struct step *x, uint64_t theirs)
+{
+	struct vc_state *s = x->s;
+	bool was = s->in_memory;
+	s->pair_mode = stricter(s, theirs);
+	s->mode_asked = true; /* both files are known */
+	s->mode_open = s->mode_closing = false;
+	s->in_memory = s->pair_mode == VT_SEMI;
+	if (!was || s->in_memory)
+		return;
+	/* What was acknowledged in memory gets to the disk before a record says that the page cache
+	 * has it. */
+	act(x, VC_A_MODE)->u.mode = VT_SYNC;
+	act(x, VC_A_FLUSH);
+}
+
+void mode_received(struct step *x, enum vc_msg_type answer)
+{
+	struct vc_state *s = x->s;
+	if (s->pair_mode == VT_SEMI)
+		act(x, VC_A_MODE)->u.mode = VT_SEMI;
+	act_link_msg(x, answer);
+	x->out->action[x->out->count - 1].u.msg.request = s->pair_mode;
+	tell_difference(x);
+}
+
+/*
+ * What was acknowledged when both hosts had it gets to the disk before that says async: from then
+ * on the last writer's copy counts, whatever a power cut takes from its cache. Nothing more is
+ * acknowledged in between.
+ */
+static void record_mode(struct step *x)
+{
+	struct vc_state *s = x->s;
+	bool begins = s->pair_mode == VT_ASYNC, open = s->policy == VC_POLICY_PAIR;
+	if (begins && open)
+		take(x, VC_T_POLICY_FROZEN);
+	if (begins)
+		act(x, VC_A_FLUSH);
+	mode_note_memory(s);
+	act_persist(x);
+	if (begins && open)
+		take(x, VC_T_POLICY_PAIR);
+}
+
+void mode_agreed(struct step *x, uint64_t agreed)
+{
+	struct vc_state *s = x->s;
+	s->pair_mode = known(agreed);
+	s->mode_open = s->mode_closing = false;
+	if (mode_ahead(s) != (s->pair_mode == VT_ASYNC))
+		record_mode(x);
+	go_ahead(x);
+	tell_difference(x);
+}
+
+void mode_resumed(struct step *x)
+{
+	/* An answer may have been lost, and the peer's disk already says that it has all. */
+	if (x->s->mode_open && vc_lags(x->s->pair_mode))
+		x->s->pair_mode = VT_SYNC;
+	x->s->mode_asked = x->s->mode_open = x->s->mode_closing = false;
+	go_ahead(x);
+}
+
+static bool in_use(const struct vc_state *s)
+{
+	return s->phase == VC_INSYNC && s->link_up;
+}
+
+void mode_go_on(struct step *x)
+{
+	const struct vc_state *s = x->s;
+	if (in_use(s) && s->role == VC_PRIMARY && !s->failed && !s->mode_open && !s->mode_closing)
+		go_ahead(x);
+}
+
+/*
+ * The pair era goes on; the secondary records with it in which memory it holds what it has. Its
+ * answer may end mode async, and its disk says so first: by then it must have everything.
+ */
+static void ask(struct step *x)
+{
+	struct vc_state *s = x->s;
+	s->mode_closing = vc_lags(s->pair_mode) && !s->mode_closing;
+	if (s->mode_closing) {
+		act(x, VC_A_MODE)->u.mode = VT_SYNC;
+		return;
+	}
+	s->mode_open = true;
+	act_link_log(x, VC_M_ERA);
+	mode_say(x);
+}
+
+/* A question that is open reaches the peer after it said this, and is answered by its new file. */
+static void on_news(struct step *x)
+{
+	if (in_use(x->s) && x->s->role == VC_PRIMARY && !x->s->mode_open && !x->s->mode_closing)
+		ask(x);
+}
+
+bool mode_on_msg(struct step *x, const struct vc_msg *msg)
+{
+	struct vc_state *s = x->s;
+	bool answer = msg->type == VC_M_ERA_OK || msg->type == VC_M_ERA_NO;
+	if (!answer || !s->link_up || msg->pairing != s->pairing)
+		return false;
+	if (msg->type == VC_M_ERA_NO && msg->request == VC_MODE_NEWS) {
+		on_news(x);
+		return true;
+	}
+	if (!s->mode_open || s->phase != VC_INSYNC)
+		return false;
+	/* The link keeps the order: this belongs to the question, not to a later hand-over. */
+	if (msg->type == VC_M_ERA_OK)
+		mode_agreed(x, msg->request);
+	else
+		mode_resumed(x); /* it was busy: asked again */
+	return true;
+}
+
+void mode_on_file(struct step *x)
+{
+	x->s->config.mode = x->e->u.mode;
+	x->s->mode_asked = false;
+}
+
+void mode_pursue(struct step *x)
+{
+	struct vc_state *s = x->s;
+	if (s->mode_closing) {
+		if (in_use(s) && s->role == VC_PRIMARY && x->e->type == VC_E_TICK &&
+		    !x->e->use.ahead)
+			ask(x);
+		return;
+	}
+	bool settled =
+	    s->config.mode == s->pair_mode && mode_ahead(s) == (s->pair_mode == VT_ASYNC);
+	if (!in_use(s) || s->mode_asked || s->mode_open || settled)
+		return;
+	if (s->role == VC_PRIMARY) {
+		ask(x);
+	} else if (s->role == VC_SECONDARY && s->peer_modes) {
+		/* An older release would take it for a refusal, and knows only sync anyway. */
+		s->mode_asked = true;
+		act_link_msg(x, VC_M_ERA_NO);
+		x->out->action[x->out->count - 1].u.msg.request = VC_MODE_NEWS;
+	}
+}

@@ -1,0 +1,255 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * A live move of the VM: the role follows QEMU's open for writing. The source's QEMU closes its
+ * files when its memory has gone to the other host. From then on there are two paused QEMUs, and
+ * either may get the role, until one of them writes (S12). The role itself changes as always: by a
+ * demotion there, then a pair era here. docs/internals/PROTOCOL.md has the rules.
+ */
+#include <errno.h>
+
+#include "protocol/core/eralog.h"
+#include "protocol/core/internal.h"
+
+static bool connected(const struct vc_state *s)
+{
+	return s->phase == VC_INSYNC && s->link_up;
+}
+
+static bool well(const struct vc_state *s)
+{
+	return connected(s) && !s->failed && !s->disk_failed && !s->flawed && !s->want_stop;
+}
+
+static void say(struct step *x, enum vc_msg_type type, uint64_t id)
+{
+	act_link_msg(x, type);
+	x->out->action[x->out->count - 1].u.msg.request = id;
+}
+
+static void answer_opens(struct step *x, bool granted)
+{
+	x->s->move.open_until_ns = 0;
+	x->s->move.asked = false;
+	act(x, VC_A_OPEN)->u.granted = granted;
+}
+
+/* ---- beginning and end ----------------------------------------------------------------------- */
+
+static void begin(struct step *x, enum vc_transition by, uint64_t id)
+{
+	x->s->move = (struct vc_move){
+	    .id = id,
+	    .changes = x->e->use.changes,
+	    .from_here = by == VC_T_MOVE_BEGUN,
+	    .unannounced = true,
+	};
+	take(x, by);
+}
+
+static void forget(struct step *x)
+{
+	struct vc_move *m = &x->s->move;
+	if (m->open_until_ns)
+		answer_opens(x, false);
+	m->id = m->until_ns = m->wanted_until_ns = 0;
+	m->changes = 0;
+	take(x, VC_T_MOVE_ENDED);
+	mode_go_on(x);
+}
+
+void move_end(struct step *x)
+{
+	if (x->s->move.stage == VC_MOVE_NONE)
+		return;
+	if (connected(x->s))
+		say(x, VC_M_REFUSE, x->s->move.id);
+	forget(x);
+}
+
+static enum vc_reason obstacle(const struct step *x)
+{
+	const struct vc_state *s = x->s;
+	if (s->role != VC_PRIMARY || !x->e->use.writers)
+		return VC_R_MOVE_NO_WRITER;
+	if (!well(s))
+		return VC_R_MOVE_APART;
+	return s->peer_hands_over ? VC_R_NONE : VC_R_MOVE_OLD_PEER;
+}
+
+void move_on_request(struct step *x)
+{
+	struct vc_state *s = x->s;
+	uint64_t id = x->e->u.move;
+	enum vc_reason why = id == 0 ? obstacle(x) : id == s->move.id ? VC_R_NONE : VC_R_MOVE_OVER;
+	if (why == VC_R_NONE && id == 0) {
+		move_end(x); /* one whose agent was killed */
+		begin(x, VC_T_MOVE_BEGUN, draw(x));
+		say(x, VC_M_MOVE, s->move.id);
+		/* The peer catches up during the copy, not during the guest's pause. */
+		if (vc_lags(s->pair_mode))
+			act(x, VC_A_MODE)->u.mode = VT_SYNC;
+	}
+	if (why == VC_R_NONE)
+		s->move.until_ns = x->now + VC_MOVE_MS * VT_NS_PER_MS;
+	act_reply(x, VC_E_MOVE, why == VC_R_NONE ? 0 : -EAGAIN, why);
+}
+
+static void on_move(struct step *x, uint64_t id)
+{
+	struct vc_state *s = x->s;
+	if (s->role != VC_SECONDARY || s->want_promote || !well(s) || id == 0) {
+		say(x, VC_M_REFUSE, id);
+		return;
+	}
+	move_end(x);
+	begin(x, VC_T_MOVE_ANNOUNCED, id);
+	act(x, VC_A_RECEIVE);
+}
+
+/* ---- the host that has the role -------------------------------------------------------------- */
+
+void move_on_closed(struct step *x)
+{
+	if (x->s->move.stage != VC_MOVE_COPYING)
+		return;
+	x->s->move.changes = x->e->u.changes;
+	take(x, VC_T_MOVE_CLOSED);
+}
+
+static void step_down(struct step *x)
+{
+	x->s->move.giving = true;
+	request_begin_demote(x);
+}
+
+static void on_want(struct step *x, uint64_t id)
+{
+	struct vc_state *s = x->s;
+	if (id == 0) {
+		/* The cluster manager knows nothing of our role, so it will not demote us. */
+		if (s->role == VC_PRIMARY && s->move.unannounced && !x->e->use.writers &&
+		    s->move.stage == VC_MOVE_NONE)
+			step_down(x);
+	} else if (id != s->move.id) {
+		say(x, VC_M_REFUSE, id);
+	} else if (!s->move.from_here || !s->move.open_until_ns) {
+		/* If both want it, the VM stays: the source has given the move up. */
+		if (s->move.open_until_ns && s->role == VC_SECONDARY)
+			answer_opens(x, false);
+		s->move.wanted_until_ns = x->now + VC_HAND_OVER_MS * VT_NS_PER_MS;
+	}
+}
+
+static void pursue_give(struct step *x)
+{
+	struct vc_state *s = x->s;
+	struct vc_move *m = &s->move;
+	bool unused = m->stage == VC_MOVE_PAUSED && !x->e->use.writers && !x->e->use.ahead;
+	if (m->stage == VC_MOVE_DECIDED) {
+		move_end(x);
+	} else if (x->now >= m->wanted_until_ns) {
+		m->wanted_until_ns = 0;
+	} else if (unused && s->role == VC_PRIMARY) {
+		step_down(x);
+	} else if (unused && s->role == VC_SECONDARY) {
+		m->wanted_until_ns = 0;
+		say(x, VC_M_GIVE, m->id);
+	}
+}
+
+/* ---- the host that wants it ------------------------------------------------------------------ */
+
+void move_on_open(struct step *x)
+{
+	struct vc_move *m = &x->s->move;
+	if (m->stage == VC_MOVE_NONE) {
+		answer_opens(x, x->s->role == VC_PRIMARY);
+	} else if (!m->open_until_ns) {
+		uint64_t limit_ms = m->from_here ? VC_WAY_BACK_MS : VC_HAND_OVER_MS;
+		m->open_until_ns = x->now + limit_ms * VT_NS_PER_MS;
+		if (m->from_here)
+			m->wanted_until_ns = 0;
+	}
+}
+
+static void on_give(struct step *x, uint64_t id)
+{
+	struct vc_state *s = x->s;
+	/* At once or never: it says that nothing was written until now. */
+	if (id == s->move.id && s->move.asked && s->role == VC_SECONDARY &&
+	    x->now < s->lease_end_ns)
+		request_ask_era(x);
+}
+
+static void pursue_open(struct step *x)
+{
+	struct vc_state *s = x->s;
+	struct vc_move *m = &s->move;
+	if (s->role == VC_PRIMARY) {
+		answer_opens(x, true);
+	} else if (x->now >= m->open_until_ns) {
+		answer_opens(x, false);
+	} else if (s->role == VC_SECONDARY && !m->asked) {
+		m->asked = true;
+		say(x, VC_M_WANT, m->id);
+	}
+}
+
+void move_on_role_request(struct step *x)
+{
+	struct vc_state *s = x->s;
+	bool promote = x->e->type == VC_E_PROMOTE;
+	bool own = promote && x->e->u.take;
+	if (promote && s->role == VC_PRIMARY) {
+		s->move.unannounced &= own;
+		return;
+	}
+	move_end(x);
+	s->move.unannounced = own;
+	s->move.from_here = false;
+	if (promote && connected(s) && s->peer_hands_over)
+		say(x, VC_M_WANT, 0);
+}
+
+/* ---- for the rest of the core ---------------------------------------------------------------- */
+
+void move_on_msg(struct step *x, const struct vc_msg *msg)
+{
+	if (msg->type == VC_M_MOVE)
+		on_move(x, msg->request);
+	else if (msg->type == VC_M_WANT)
+		on_want(x, msg->request);
+	else if (msg->type == VC_M_GIVE)
+		on_give(x, msg->request);
+	else if (x->s->move.stage != VC_MOVE_NONE && msg->request == x->s->move.id)
+		forget(x);
+}
+
+void move_pursue(struct step *x)
+{
+	struct vc_state *s = x->s;
+	struct vc_move *m = &s->move;
+	m->giving &= s->role == VC_DEMOTING;
+	if (!well(s) || (m->from_here && !m->open_until_ns && x->now >= m->until_ns))
+		move_end(x);
+	if (m->stage == VC_MOVE_PAUSED && x->e->use.changes != m->changes)
+		take(x, VC_T_MOVE_WRITTEN);
+	if (m->open_until_ns) {
+		pursue_open(x);
+		if (s->role == VC_PRIMARY)
+			return; /* it has a writer now, which this event does not show */
+	}
+	if (m->wanted_until_ns)
+		pursue_give(x);
+}
+
+bool vc_shuts_out_writers(const struct vc_state *s)
+{
+	return s->move.giving || (s->move.stage != VC_MOVE_NONE && s->role != VC_PRIMARY);
+}
+
+bool vc_has_left(const struct vc_state *s)
+{
+	return s->move.unannounced && s->move.from_here && s->role == VC_SECONDARY &&
+	       connected(s) && vc_eralog_last_writer(&s->d.log) == peer_slot(s);
+}

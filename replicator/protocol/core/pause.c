@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * A guest whose lease is over is paused, with its writes held. To the other host that is as good as
+ * its end. It goes on only in a solo era of this host, and no token is left for that: the peer has
+ * given its copy up after both have compared their eras, or the operator has decided (S12).
+ */
+#include "protocol/core/internal.h"
+
+static void end_guest(struct step *x)
+{
+	fail_writes(x, VC_R_LEASE_END);
+	vm_down(x);
+}
+
+void pause_at_lease_end(struct step *x)
+{
+	struct vc_state *s = x->s;
+	if (s->paused)
+		return;
+	if (s->role != VC_PRIMARY || !x->e->use.may_pause) {
+		end_guest(x);
+		return;
+	}
+	s->paused = true;
+	act(x, VC_A_VM_PAUSE);
+	story(x, VC_R_PAUSED);
+}
+
+void pause_on_failed(struct step *x)
+{
+	if (x->s->paused)
+		end_guest(x);
+}
+
+void pause_pursue(struct step *x)
+{
+	struct vc_state *s = x->s;
+	if (!s->paused)
+		return;
+	if (s->failed) {
+		vm_down(x);
+	} else if (s->policy == VC_POLICY_SOLO) {
+		s->paused = false;
+		act(x, VC_A_VM_RESUME);
+	}
+}

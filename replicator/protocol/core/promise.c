@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * A lease from the peer. A primary whose proofs of quorum stay away (corosync or vmtwind is
+ * stopped, on either host) asks its secondary over the data link, and goes on for as long as that
+ * has promised not to go alone. No token comes with it: the primary can't go alone either.
+ */
+#include "base/conf/timing.h"
+#include "protocol/core/internal.h"
+
+/* The secondary's clock counts from later on, and longer: the primary ends its VM within that. */
+static uint64_t bound_ns(uint32_t lease_ms)
+{
+	return vt_timing_fence_ms(&(struct vt_cluster_timing){0}, lease_ms) * VT_NS_PER_MS;
+}
+
+/* The cluster ends the peer, or has: it is not kept alive here. */
+static bool doomed(const struct vc_state *s)
+{
+	return (s->fence.known && s->fence.pending) || fenced_since_pairing(s);
+}
+
+static void on_ask(struct step *x, uint64_t asked_ns)
+{
+	struct vc_state *s = x->s;
+	if (s->role != VC_SECONDARY || doomed(s))
+		return; /* it asks again */
+	if (!promise_binds(s, x->now))
+		story(x, VC_R_GAVE_PROMISE);
+	s->promised_until_ns = x->now + bound_ns(s->d.lease_ms);
+	act_link_msg(x, VC_M_PROMISE);
+	x->out->action[x->out->count - 1].u.msg.request = asked_ns;
+}
+
+void promise_on_msg(struct step *x, const struct vc_msg *msg)
+{
+	struct vc_state *s = x->s;
+	if (msg->type == VC_M_ASK) {
+		on_ask(x, msg->request);
+		return;
+	}
+	/* It counts from the asking, as a proof does from its sending (TRAPS 20). */
+	uint64_t end = msg->request + lease_own_ns(s->d.lease_ms);
+	if (msg->request > x->now || end <= s->promise_end_ns)
+		return;
+	if (!promise_counts(s, x->now))
+		story(x, VC_R_HAS_PROMISE);
+	s->promise_end_ns = end;
+}
+
+bool promise_counts(const struct vc_state *s, uint64_t now)
+{
+	return now < s->promise_end_ns;
+}
+
+bool promise_binds(const struct vc_state *s, uint64_t now)
+{
+	return now < s->promised_until_ns;
+}
+
+void promise_pursue(struct step *x)
+{
+	struct vc_state *s = x->s;
+	bool writes = (s->role == VC_PRIMARY || s->role == VC_DEMOTING) && !s->failed;
+	uint64_t half_ns = s->d.lease_ms / 2 * VT_NS_PER_MS;
+	if (!writes || s->phase != VC_INSYNC || !s->link_up || !s->peer_promises ||
+	    x->now + half_ns < s->lease_end_ns)
+		return;
+	if (s->asked_ns && x->now - s->asked_ns < VC_ASK_MS * VT_NS_PER_MS)
+		return;
+	s->asked_ns = x->now;
+	act_link_msg(x, VC_M_ASK);
+	x->out->action[x->out->count - 1].u.msg.request = x->now;
+}

@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "protocol/ipc/client.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <stdbool.h>
+#include <string.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#include "base/paths.h"
+#include "base/os/peer.h"
+#include "protocol/ipc/client_int.h"
+#include "protocol/wire/ctl.h"
+
+static int explain(struct vt_fail *fail, int rc, int timeout_ms, const struct ucred *who)
+{
+	switch (rc) {
+	case -EKEYREJECTED:
+		return vt_fail(fail, -ECONNREFUSED,
+			       "vmtwind does not run, and process %d of user %u, who is not root, "
+			       "answers in its place: it was not asked. Start vmtwind: systemctl "
+			       "start vmtwind; and find out what that process is: ps -fp %d",
+			       (int)who->pid, (unsigned)who->uid, (int)who->pid);
+	case -ECONNREFUSED:
+		return vt_fail(fail, rc, "vmtwind does not run, start it: systemctl start vmtwind");
+	case -ETIMEDOUT:
+		return vt_fail(fail, rc,
+			       "vmtwind did not answer within %d ms; look at it: systemctl status "
+			       "vmtwind",
+			       timeout_ms);
+	case -EACCES:
+		return vt_fail(fail, rc, "vmtwind talks to root only: run this as root");
+	case -EMSGSIZE:
+		return vt_fail(fail, rc, "the request to vmtwind is too long");
+	case -EBADMSG:
+		return vt_fail(fail, rc,
+			       "vmtwind's answer makes no sense: do vmtwind and this program come "
+			       "from the same version? Then restart it: systemctl restart vmtwind");
+	default:
+		return vt_fail(fail, rc,
+			       "can't talk to vmtwind: %s; look at it: systemctl status vmtwind",
+			       strerror(-rc));
+	}
+}
+
+int vt_ctl_connect_error(int err)
+{
+	switch (err) {
+	case ENOENT:
+	case ECONNREFUSED:
+	case ECONNRESET:
+	case ENOTCONN:
+	case ESHUTDOWN:
+	case EPIPE:
+		return -ECONNREFUSED;
+	case EPERM:
+		return -EACCES;
+	case 0:
+		return -EIO;
+	default:
+		return -err;
+	}
+}
+
+/* The socket, or negative errno. A server that hangs accepts nobody, and its queue fills up: to be
+ * waited for like an answer. */
+static int connect_limited(uint64_t deadline_ns)
+{
+	static const struct sockaddr_un at = {.sun_family = AF_UNIX,
+					      .sun_path = VT_RUN_DIR "/" VT_CTL_SOCKET};
+	int fd = socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+	if (fd < 0)
+		return -errno;
+	while (connect(fd, (const struct sockaddr *)&at, sizeof at) != 0) {
+		int left = vt_ms_until(deadline_ns), err = errno;
+		if (err == EAGAIN && left > 0) {
+			poll(NULL, 0, left < VT_CTL_PAUSE_MS ? left : VT_CTL_PAUSE_MS);
+		} else if (err != EINTR) {
+			close(fd);
+			return err == EAGAIN ? -ETIMEDOUT : vt_ctl_connect_error(err);
+		}
+	}
+	return fd;
+}
+
+/* Sends msg[len] on fd and puts the reply into msg[cap]: its length or negative errno. */
+static ssize_t exchange(int fd, void *msg, size_t len, size_t cap, uint64_t deadline_ns)
+{
+	struct pollfd p = {.fd = fd, .events = POLLIN};
+	if (send(fd, msg, len, MSG_NOSIGNAL) < 0)
+		return vt_ctl_connect_error(errno);
+	for (;;) {
+		int left = vt_ms_until(deadline_ns);
+		int n = poll(&p, 1, left);
+		if (n > 0)
+			break;
+		if (n < 0 && errno != EINTR)
+			return -errno;
+		if (left == 0)
+			return -ETIMEDOUT;
+	}
+	ssize_t n = recv(fd, msg, cap, 0);
+	return n > 0 ? n : vt_ctl_connect_error(n < 0 ? errno : ECONNRESET);
+}
+
+int vt_ctl_call(const struct vt_kv *request, struct vt_kv *reply, int timeout_ms,
+		struct vt_fail *fail)
+{
+	uint8_t msg[VT_CTL_MSG_MAX] __attribute__((aligned(8)));
+	uint64_t deadline_ns = vt_boottime_in_ms(timeout_ms);
+	struct ucred who = {0};
+	vt_kv_init(reply);
+	ssize_t len = vt_ctl_encode_request(request, msg, sizeof msg);
+	if (len < 0)
+		return explain(fail, (int)len, timeout_ms, &who);
+	int fd = connect_limited(deadline_ns);
+	ssize_t n = fd;
+	if (fd == -ECONNREFUSED)
+		n = vt_ctl_old_exchange(msg, (size_t)len, sizeof msg, deadline_ns, &who);
+	else if (fd >= 0)
+		n = vt_peer_is_root(fd, &who)
+			? exchange(fd, msg, (size_t)len, sizeof msg, deadline_ns)
+			: -EKEYREJECTED;
+	if (fd >= 0)
+		close(fd);
+	int rc = n < 0 ? (int)n : vt_ctl_decode_reply(reply, msg, (size_t)n);
+	return rc == 0 ? 0 : explain(fail, rc, timeout_ms - vt_ms_until(deadline_ns), &who);
+}

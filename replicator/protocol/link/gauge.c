@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Measures the network while frames wait for it. Codec and window follow its speed. */
+#include "protocol/link/internal.h"
+
+#include <linux/tcp.h> /* the C library's struct tcp_info lacks the sums */
+
+#define SAMPLE_NS (20 * VT_NS_PER_MS)
+#define SAMPLE_BYTES (256u << 10) /* a burst of large frames is over within that time */
+
+/* A small window leaves the network idle whenever this thread is late. So it is small only while
+ * somebody gains by that. bytes_per_s is 0 if there is no new measurement. */
+static void give_way(struct vl_conn *c, const struct window_network *net, uint64_t now_ns)
+{
+	uint64_t was = c->window.bytes;
+	if (was == 0 && net->bytes_per_s == 0)
+		return;
+	if (!neighbours_commit(&c->link->neighbours, now_ns))
+		c->window.bytes = 0;
+	else if (net->bytes_per_s > 0)
+		window_fit(&c->window, net, window_most(), now_ns);
+	if (c->window.bytes != was)
+		window_set(c->fd, &c->window);
+}
+
+void vl_gauge(struct vl_conn *c, size_t sent, uint64_t now_ns)
+{
+	struct tcp_info info;
+	socklen_t length = sizeof info;
+	if (now_ns - c->gauged_ns < SAMPLE_NS && sent < SAMPLE_BYTES)
+		return;
+	c->gauged_ns = now_ns;
+	if (getsockopt(c->fd, IPPROTO_TCP, TCP_INFO, &info, &length) < 0 ||
+	    length < offsetof(struct tcp_info, tcpi_sndbuf_limited))
+		return;
+	/* With a small window, frames wait before the socket and not in it. */
+	bool waits = info.tcpi_notsent_bytes > 0 || c->send.busy;
+	const struct squeeze_sample sample = {info.tcpi_bytes_acked, info.tcpi_busy_time,
+					      info.tcpi_rwnd_limited, waits};
+	const struct window_network net = {squeeze_note(&c->squeeze, &sample, now_ns),
+					   info.tcpi_min_rtt, info.tcpi_rtt};
+	give_way(c, &net, now_ns);
+}

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Moving the link to a better ring while it is in use. The connector makes a spare connection
+ * there, both ends keep it alive for a while, and only then does it take over: each end says on the
+ * old connection that nothing more comes there (a ping, VF_LAST), and goes on with the spare one.
+ * The other end reads from it only after that word, so no frame is lost, doubled or out of order,
+ * and nobody waits. A ring that does not keep what it promised must be good for longer the next
+ * time.
+ */
+#include "protocol/link/internal.h"
+
+#include <string.h>
+
+/* The ring at whose address the connection ends; -1: at none any more. */
+static int ring_in_use(const struct vl_link *link)
+{
+	for (int i = 0; i < link->config.rings; i++)
+		if (strcmp(link->config.peer_addr[i], link->up->who) == 0)
+			return i;
+	return -1;
+}
+
+/* One of the rings that are better than the one in use, in turn; -1: there is none. */
+static int better_ring(const struct vl_link *link)
+{
+	int rings[VW_RINGS];
+	unsigned n = 0;
+	int used = ring_in_use(link);
+	for (int i = 0; i < (used < 0 ? link->config.rings : used); i++)
+		if (vl_is_address(link->config.peer_addr[i]))
+			rings[n++] = i;
+	return n == 0 ? -1 : rings[link->better_try % n];
+}
+
+void vl_move_look(struct vr_timer *timer)
+{
+	struct vl_link *link = (struct vl_link *)((char *)timer - offsetof(struct vl_link, look));
+	vr_timer_arm(link->ring, timer, vt_boottime_ns() + link->look_ns);
+	if (!link->up || !link->up->peer_moves || link->spare || link->leaving)
+		return;
+	for (const struct vl_conn *c = link->conns; c; c = c->next)
+		if (c->state < CONN_SPARE)
+			return; /* one is being made */
+	int ring = better_ring(link);
+	if (ring >= 0)
+		vl_connect(link, ring, true);
+}
+
+void vl_spare_made(struct vl_conn *c)
+{
+	struct vl_link *link = c->link;
+	if (!link->up || link->leaving) {
+		vl_conn_fail(c, "there is no connection that it could take over from");
+		return;
+	}
+	if (link->spare)
+		vl_conn_fail(link->spare, "a newer spare connection was made");
+	link->spare = c;
+	c->held = true;
+	c->since_ns = vt_boottime_ns();
+	vl_conn_watch(c, CONN_SPARE);
+}
+
+static void say_last(struct vl_conn *c)
+{
+	struct vf_header last = {.type = VF_PING, .flags = VF_LAST};
+	vl_conn_send(c, &last, NULL);
+	c->sent_last = true;
+	vr_again(c->link->ring);
+}
+
+/* What comes on it may be read now. */
+static void release(struct vl_conn *c)
+{
+	c->held = false;
+	vr_again(c->link->ring); /* the idle hook goes on reading */
+}
+
+static void take_over(struct vl_link *link)
+{
+	struct vl_conn *c = link->spare;
+	link->leaving = link->up;
+	link->up = c;
+	link->spare = NULL;
+	c->spare = false;
+	c->state = CONN_UP;
+	say_last(link->leaving);
+	link->moved_ns = vt_boottime_ns();
+	link->better_try = 0;
+	if (link->events.moved)
+		link->events.moved(link->events.ctx);
+}
+
+void vl_spare_tick(struct vl_conn *c, uint64_t now)
+{
+	const struct vl_link *link = c->link;
+	if (link->config.connector && c == link->spare && now - c->since_ns >= link->good_ns)
+		take_over(c->link);
+}
+
+void vl_on_last(struct vl_conn *c)
+{
+	struct vl_link *link = c->link;
+	if (c->got_last || (c != link->leaving && (c != link->up || !link->spare))) {
+		vl_conn_fail(c, "the peer at %s moved to a connection that is not there", c->who);
+		return;
+	}
+	c->got_last = true;
+	if (c == link->up)
+		take_over(link); /* the listener follows */
+	release(link->up);
+	if (link->config.connector)
+		vl_conn_fail(c, "it is not needed any more"); /* both ends have said their last
+								 word: no loss */
+}
+
+void vl_move_lost(struct vl_link *link)
+{
+	uint64_t now = vt_boottime_ns();
+	bool soon = link->moved_ns && now - link->moved_ns < VL_KEPT_NS;
+	link->good_ns = soon ? link->good_ns * 2 : link->good_first_ns;
+	if (link->good_ns > VL_GOOD_MAX_NS)
+		link->good_ns = VL_GOOD_MAX_NS;
+	link->moved_ns = 0;
+}
+
+void vl_blame_ring(const struct vl_conn *c)
+{
+	c->link->bad_ring = (unsigned)c->ring;
+	c->link->bad_ns = vt_boottime_ns();
+}
+
+void vl_begin_with(struct vl_link *link)
+{
+	bool bad = link->bad_ns && vt_boottime_ns() - link->bad_ns < VL_KEPT_NS;
+	link->try_ring = bad ? link->bad_ring + 1 : 0;
+}

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "protocol/link/neighbours.h"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include "base/os/clock.h"
+
+#define TELL_NS (100 * VT_NS_PER_MS)
+/* Longer than a commit takes behind a full queue. */
+#define LASTS_NS (500 * VT_NS_PER_MS)
+
+struct last_flush {
+	uint64_t who, ns;
+};
+
+/* It reads before it writes, or a unit that flushes its bulk would only ever find itself. */
+static void exchange(struct neighbours *n, uint64_t now_ns, bool flushes)
+{
+	struct last_flush last;
+	int fd = n->file ? open(n->file, O_RDWR | O_CREAT | O_CLOEXEC, 0600) : -1;
+	if (fd < 0)
+		return;
+	if (pread(fd, &last, sizeof last, 0) == sizeof last && last.who != n->self &&
+	    last.ns < now_ns + TELL_NS)
+		n->heard_ns = last.ns;
+	if (flushes)
+		(void)!pwrite(fd, &(struct last_flush){n->self, now_ns}, sizeof last, 0);
+	close(fd);
+}
+
+void neighbours_tell(struct neighbours *n, uint64_t now_ns)
+{
+	if (now_ns - n->told_ns < TELL_NS)
+		return;
+	n->told_ns = now_ns;
+	exchange(n, now_ns, true);
+}
+
+bool neighbours_commit(struct neighbours *n, uint64_t now_ns)
+{
+	exchange(n, now_ns, false);
+	return now_ns < n->heard_ns + LASTS_NS;
+}

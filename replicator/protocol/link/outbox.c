@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Frames on their way to the connection. A large payload is compressed by a thread, so that the
+ * VM's reads go on meanwhile. The frames that follow it wait, in their order.
+ */
+#include "protocol/link/internal.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* A smaller payload is compressed in less than half a millisecond, which is not worth a thread. */
+static const uint32_t thread_from[PACK_CODECS] = {[PACK_LZ4] = 256u << 10, [PACK_ZSTD] = 64u << 10};
+
+struct vl_parcel {
+	struct vl_parcel *next;
+	struct vf_header h;
+	uint8_t payload[];
+};
+
+static bool is_bulk(const struct vf_header *h)
+{
+	return (h->type == VF_WRITE || h->type == VF_COPY || h->type == VF_TREE) && h->length > 0;
+}
+
+static bool may_pack(const struct vl_conn *c, const struct vf_header *h)
+{
+	return is_bulk(h) && c->link->config.packs && c->peer_unpacks && c->sealed;
+}
+
+static enum pack_codec choose(struct vl_conn *c, const struct vf_header *h, const void *payload)
+{
+	if (!may_pack(c, h))
+		return PACK_NONE;
+	if (pack_is_zeroes(payload, h->length))
+		return PACK_ZEROES;
+	return squeeze_choose(&c->squeeze, vt_boottime_ns());
+}
+
+static bool needs_thread(const struct vf_header *h)
+{
+	return h->codec > PACK_ZEROES && h->length >= thread_from[h->codec];
+}
+
+static uint32_t shrink(struct vl_link *link, const struct vf_header *h, const void *payload)
+{
+	if (h->codec <= PACK_ZEROES)
+		return 0;
+	return (uint32_t)pack_shrink(&link->packer, h->codec, payload, h->length);
+}
+
+/* packed: what shrink has said. */
+static void post(struct vl_conn *c, struct vf_header h, const void *payload, uint32_t packed)
+{
+	if (h.codec > PACK_ZEROES) {
+		squeeze_tried(&c->squeeze, packed > 0);
+		h.packed = packed;
+		h.codec = packed > 0 ? h.codec : PACK_NONE;
+	}
+	vl_conn_send(c, &h, packed > 0 ? c->link->packer.packed : payload);
+	if (is_bulk(&h))
+		vl_gauge(c, h.length, vt_boottime_ns());
+}
+
+/* ---- those that wait ---- */
+
+static size_t size_of(const struct vl_parcel *p)
+{
+	return VF_HEADER_SIZE + p->h.length;
+}
+
+/* False: the link is down now. */
+static bool add(struct vl_link *link, const struct vf_header *h, const void *payload)
+{
+	struct vl_outbox *box = &link->outbox;
+	struct vl_parcel *p = box->bytes < TL_OUT_MAX ? malloc(sizeof *p + h->length) : NULL;
+	if (!p) {
+		vl_conn_fail(link->up,
+			     "cannot queue for the peer at %s: %zu bytes wait for compression "
+			     "already, or out of memory",
+			     link->up->who, box->bytes);
+		return false;
+	}
+	p->next = NULL;
+	p->h = *h;
+	if (h->length > 0)
+		memcpy(p->payload, payload, h->length);
+	*(box->first ? &box->last->next : &box->first) = p;
+	box->last = p;
+	box->bytes += size_of(p);
+	return true;
+}
+
+static struct vl_parcel *take_first(struct vl_outbox *box)
+{
+	struct vl_parcel *p = box->first;
+	box->first = p->next;
+	box->bytes -= size_of(p);
+	return p;
+}
+
+static int work(void *arg)
+{
+	struct vl_link *link = arg;
+	const struct vl_parcel *p = link->outbox.packing;
+	return (int)shrink(link, &p->h, p->payload);
+}
+
+static void worked(struct vr_thread *thread, int res, bool ran);
+
+static void pack_first(struct vl_link *link)
+{
+	struct vl_outbox *box = &link->outbox;
+	box->packing = take_first(box);
+	box->dropped = false;
+	box->thread.done = worked;
+	vr_thread_run(link->ring, &box->thread, work, link);
+}
+
+/* Each may find the link down, which empties the outbox. */
+static void post_waiting(struct vl_link *link)
+{
+	for (struct vl_parcel *p; (p = link->outbox.first);) {
+		p->h.codec = choose(link->up, &p->h, p->payload);
+		if (needs_thread(&p->h)) {
+			pack_first(link);
+			return;
+		}
+		take_first(&link->outbox);
+		post(link->up, p->h, p->payload, shrink(link, &p->h, p->payload));
+		free(p);
+	}
+}
+
+static void worked(struct vr_thread *thread, int res, bool ran)
+{
+	struct vl_link *link =
+	    (struct vl_link *)((char *)thread - offsetof(struct vl_link, outbox.thread));
+	struct vl_parcel *p = link->outbox.packing;
+	link->outbox.packing = NULL;
+	if (!link->outbox.dropped)
+		post(link->up, p->h, p->payload, ran && res > 0 ? (uint32_t)res : 0);
+	free(p);
+	post_waiting(link);
+}
+
+void vl_outbox_put(struct vl_link *link, struct vf_header h, const void *payload)
+{
+	if (h.type == VF_FLUSH)
+		neighbours_tell(&link->neighbours, vt_boottime_ns());
+	if (link->outbox.packing) {
+		add(link, &h, payload);
+		return;
+	}
+	h.codec = choose(link->up, &h, payload);
+	if (!needs_thread(&h))
+		post(link->up, h, payload, shrink(link, &h, payload));
+	else if (add(link, &h, payload))
+		pack_first(link);
+}
+
+size_t vl_outbox_bytes(const struct vl_outbox *box)
+{
+	return box->bytes + (box->packing && !box->dropped ? size_of(box->packing) : 0);
+}
+
+void vl_outbox_drop(struct vl_outbox *box)
+{
+	box->dropped = true;
+	while (box->first)
+		free(take_first(box));
+}

@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "protocol/system/names.h"
+
+#include <errno.h>
+#include <netdb.h>
+#include <pthread.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/eventfd.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "base/conf/unitconf.h"
+#include "protocol/wire/wmsg.h"
+
+struct name {
+	struct vt_names *all;
+	char text[VT_HOST_NAME_MAX + 1];
+	enum vt_family family;
+	char ip[VW_ADDR_MAX];
+	int error;
+	bool asking;
+};
+
+struct vt_names {
+	pthread_mutex_t lock;
+	vt_names_find find;
+	int event_fd;
+	unsigned count;
+	struct name name[VT_NAMES_MAX];
+};
+
+/* The first address of the family that is wanted, else the first one of the other, if that will
+ * do. */
+static const struct addrinfo *choose(const struct addrinfo *found, enum vt_family family)
+{
+	int wanted = family == VT_FOUR_SIX || family == VT_FOUR ? AF_INET : AF_INET6;
+	for (const struct addrinfo *a = found; a; a = a->ai_next)
+		if (a->ai_family == wanted)
+			return a;
+	return family == VT_FOUR || family == VT_SIX ? NULL : found;
+}
+
+int vt_names_getaddrinfo(const char *name, enum vt_family family, char *ip, size_t cap)
+{
+	const struct addrinfo hints = {
+	    .ai_family = family == VT_FOUR  ? AF_INET
+			 : family == VT_SIX ? AF_INET6
+					    : AF_UNSPEC,
+	    .ai_socktype = SOCK_DGRAM, /* as corosync asks */
+	    .ai_protocol = IPPROTO_UDP,
+	};
+	struct addrinfo *found = NULL;
+	int rc = getaddrinfo(name, NULL, &hints, &found);
+	if (rc != 0)
+		return rc;
+	const struct addrinfo *a = choose(found, family);
+	rc = a ? getnameinfo(a->ai_addr, a->ai_addrlen, ip, (socklen_t)cap, NULL, 0, NI_NUMERICHOST)
+	       : EAI_NONAME;
+	freeaddrinfo(found);
+	return rc;
+}
+
+int vt_names_open(struct vt_names **out, vt_names_find find)
+{
+	struct vt_names *names = calloc(1, sizeof *names);
+	if (!names)
+		return -ENOMEM;
+	names->find = find ? find : vt_names_getaddrinfo;
+	names->event_fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
+	if (names->event_fd < 0) {
+		int rc = -errno;
+		free(names);
+		return rc;
+	}
+	pthread_mutex_init(&names->lock, NULL);
+	*out = names;
+	return 0;
+}
+
+int vt_names_fd(const struct vt_names *names)
+{
+	return names->event_fd;
+}
+
+void vt_names_hear(struct vt_names *names)
+{
+	uint64_t times;
+	ssize_t ignored = read(names->event_fd, &times, sizeof times);
+	(void)ignored;
+}
+
+static void *ask(void *arg)
+{
+	struct name *name = arg;
+	struct vt_names *all = name->all;
+	char text[sizeof name->text], ip[VW_ADDR_MAX] = "";
+	const uint64_t once = 1;
+	pthread_mutex_lock(&all->lock);
+	memcpy(text, name->text, sizeof text);
+	enum vt_family family = name->family;
+	pthread_mutex_unlock(&all->lock);
+	int rc = all->find(text, family, ip, sizeof ip);
+	pthread_mutex_lock(&all->lock);
+	bool news = rc != name->error || (rc == 0 && strcmp(ip, name->ip) != 0);
+	name->error = rc;
+	if (rc == 0) /* a name server that is away takes nothing back */
+		memcpy(name->ip, ip, sizeof name->ip);
+	name->asking = false;
+	pthread_mutex_unlock(&all->lock);
+	if (news) {
+		ssize_t ignored = write(all->event_fd, &once, sizeof once);
+		(void)ignored;
+	}
+	return NULL;
+}
+
+/* With the lock held. NULL: unknown, and no room to make it. */
+static struct name *find_entry(struct vt_names *names, const char *text, bool make)
+{
+	for (unsigned i = 0; i < names->count; i++)
+		if (strcmp(names->name[i].text, text) == 0)
+			return &names->name[i];
+	if (!make || names->count == VT_NAMES_MAX || strlen(text) > VT_HOST_NAME_MAX)
+		return NULL;
+	struct name *name = &names->name[names->count++];
+	name->all = names;
+	memcpy(name->text, text, strlen(text) + 1);
+	return name;
+}
+
+void vt_names_ask(struct vt_names *names, const char *text, enum vt_family family)
+{
+	pthread_t thread;
+	pthread_attr_t attr;
+	pthread_mutex_lock(&names->lock);
+	struct name *name = find_entry(names, text, true);
+	bool begin = name && !name->asking;
+	if (begin) {
+		name->asking = true;
+		name->family = family;
+	}
+	pthread_mutex_unlock(&names->lock);
+	if (!begin)
+		return;
+	pthread_attr_init(&attr);
+	pthread_attr_setdetachstate(&attr, PTHREAD_CREATE_DETACHED);
+	if (pthread_create(&thread, &attr, ask, name) != 0) {
+		pthread_mutex_lock(&names->lock);
+		name->asking = false; /* the next question may have more luck */
+		pthread_mutex_unlock(&names->lock);
+	}
+	pthread_attr_destroy(&attr);
+}
+
+void vt_names_get(struct vt_names *names, const char *text, char *ip, size_t cap, int *error)
+{
+	pthread_mutex_lock(&names->lock);
+	const struct name *name = find_entry(names, text, false);
+	snprintf(ip, cap, "%s", name ? name->ip : "");
+	*error = name ? name->error : 0;
+	pthread_mutex_unlock(&names->lock);
+}

@@ -1,0 +1,329 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "protocol/system/ring.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <stdlib.h>
+
+#include "base/log.h"
+#include "protocol/system/old_liburing.h"
+
+/* Completions handled before idle callbacks get their turn. */
+#define BATCH_MAX 512
+/* Calls to the kernel for them. */
+#define TAKES_MAX 25
+/* Times idle hooks are called before one wait, if one asks for it. */
+#define HOOK_ROUNDS 2
+/* Timers fired in one round; one that arms itself again in the past can't starve the rest. */
+#define FIRE_MAX 64
+/* The kernel counts a wait in CLOCK_MONOTONIC, which stands still in suspend; timers are BOOTTIME.
+ * No wait is longer than this, so a timer that came due in suspend fires soon after. */
+#define WAIT_MAX_NS 1000000000u
+/*
+ * To be woken takes longer than a fast disk needs for a read. So before the thread sleeps, it looks
+ * out for the next completion, if the last one came within this time.
+ */
+#define LOOK_NS 20000u
+#define LOOKS 64 /* between two looks at the clock */
+/* If more time than this has passed in between, somebody else needs the processor. */
+#define PREEMPTED_NS 10000u
+#define GIVE_WAY_NS 20000000u
+/* Tries to hand over a full submission queue before the kernel is taken for broken. */
+#define SUBMIT_TRIES 1000
+
+struct idle_hook {
+	void (*idle)(void *ctx);
+	void *ctx;
+};
+
+struct vr_ring {
+	struct io_uring uring;
+	struct vr_timer *timers; /* sorted by at_ns */
+	struct idle_hook idle[VR_IDLE_MAX];
+	unsigned idle_len;
+	unsigned in_flight;
+	bool stopped;
+	bool again;	      /* don't block in the coming wait */
+	bool soon;	      /* the last wait was shorter than LOOK_NS */
+	uint64_t give_way_ns; /* nobody looks out until then */
+};
+
+static int init_uring(struct io_uring *uring, unsigned entries)
+{
+	/* Best first; an older kernel answers EINVAL to a flag it doesn't know. TASKRUN_FLAG: see
+	 * take_all(). */
+	static const unsigned flags[] = {
+	    IORING_SETUP_SINGLE_ISSUER | IORING_SETUP_DEFER_TASKRUN | IORING_SETUP_TASKRUN_FLAG,
+	    IORING_SETUP_COOP_TASKRUN | IORING_SETUP_TASKRUN_FLAG,
+	    0,
+	};
+	int rc = -EINVAL;
+	for (size_t i = 0; rc == -EINVAL && i < sizeof flags / sizeof flags[0]; i++) {
+		struct io_uring_params params = {
+		    .flags = flags[i] | IORING_SETUP_CQSIZE,
+		    .cq_entries = entries * 8,
+		};
+		rc = io_uring_queue_init_params(entries, uring, &params);
+	}
+	return rc;
+}
+
+int vr_open(struct vr_ring **out, unsigned entries)
+{
+	struct vr_ring *ring = calloc(1, sizeof *ring);
+	if (!ring)
+		return -ENOMEM;
+	int rc = init_uring(&ring->uring, entries);
+	if (rc < 0) {
+		free(ring);
+		return rc;
+	}
+	*out = ring;
+	return 0;
+}
+
+void vr_close(struct vr_ring *ring)
+{
+	if (!ring)
+		return;
+	io_uring_queue_exit(&ring->uring);
+	free(ring);
+}
+
+int vr_keep_open(struct vr_ring *ring, int fd)
+{
+	return io_uring_register_files(&ring->uring, &fd, 1);
+}
+
+static struct io_uring_sqe *get_sqe(struct vr_ring *ring)
+{
+	struct io_uring_sqe *sqe = io_uring_get_sqe(&ring->uring);
+	for (int tries = 0; !sqe; tries++) {
+		/* Completions are only dispatched by vr_run: this never calls back. */
+		int rc = io_uring_submit(&ring->uring);
+		bool again = rc >= 0 || rc == -EINTR || rc == -EAGAIN || rc == -EBUSY;
+		if (!again || tries > SUBMIT_TRIES)
+			abort();
+		sqe = io_uring_get_sqe(&ring->uring);
+	}
+	return sqe;
+}
+
+struct io_uring_sqe *vr_sqe(struct vr_ring *ring)
+{
+	ring->in_flight++;
+	return get_sqe(ring);
+}
+
+void vr_cancel(struct vr_ring *ring, struct vr_op *op)
+{
+	struct io_uring_sqe *sqe = get_sqe(ring);
+	io_uring_prep_cancel(sqe, op, 0);
+	io_uring_sqe_set_data(sqe, NULL); /* the answer that counts is op's own */
+}
+
+void vr_timer_arm(struct vr_ring *ring, struct vr_timer *t, uint64_t at_ns)
+{
+	vr_timer_cancel(ring, t);
+	t->at_ns = at_ns ? at_ns : 1;
+	struct vr_timer **at = &ring->timers;
+	while (*at && (*at)->at_ns <= t->at_ns)
+		at = &(*at)->next;
+	t->next = *at;
+	*at = t;
+}
+
+void vr_timer_cancel(struct vr_ring *ring, struct vr_timer *t)
+{
+	if (!t->at_ns)
+		return;
+	struct vr_timer **at = &ring->timers;
+	while (*at && *at != t)
+		at = &(*at)->next;
+	assert(*at == t);
+	*at = t->next;
+	t->next = NULL;
+	t->at_ns = 0;
+}
+
+void vr_on_idle(struct vr_ring *ring, void (*idle)(void *ctx), void *ctx)
+{
+	unsigned kept = 0;
+	for (unsigned i = 0; i < ring->idle_len; i++)
+		if (ring->idle[i].ctx != ctx)
+			ring->idle[kept++] = ring->idle[i];
+	ring->idle_len = kept;
+	if (!idle)
+		return;
+	assert(ring->idle_len < VR_IDLE_MAX);
+	ring->idle[ring->idle_len++] = (struct idle_hook){.idle = idle, .ctx = ctx};
+}
+
+static void fire_timers(struct vr_ring *ring)
+{
+	if (!ring->timers)
+		return;
+	uint64_t now = vt_boottime_ns();
+	for (int n = 0; n < FIRE_MAX; n++) {
+		struct vr_timer *t = ring->timers;
+		if (!t || t->at_ns > now)
+			return;
+		ring->timers = t->next;
+		t->next = NULL;
+		t->at_ns = 0;
+		t->fire(t);
+	}
+}
+
+/* The kernel has work for this thread. Linux 7.3 sometimes goes on saying so when it is done. */
+static bool is_announced(const struct vr_ring *ring)
+{
+	return IO_URING_READ_ONCE(*ring->uring.sq.kflags) & IORING_SQ_TASKRUN;
+}
+
+/*
+ * Since Linux 6.13 a process that was woken gets one completion, however many there are, and 20
+ * with each further call. What is answered together must be taken together: each acknowledgement
+ * that is sent alone costs as much as one of all.
+ */
+static unsigned take_all(struct vr_ring *ring)
+{
+	unsigned ready = io_uring_cq_ready(&ring->uring);
+	for (int n = 0; n < TAKES_MAX && is_announced(ring); n++) {
+		unsigned had = ready;
+		io_uring_get_events(&ring->uring); /* the next wait tells an error */
+		ready = io_uring_cq_ready(&ring->uring);
+		if (ready == had)
+			break;
+	}
+	return ready;
+}
+
+static void dispatch(struct vr_ring *ring)
+{
+	struct io_uring_cqe *cqe;
+	unsigned ready = take_all(ring);
+	ring->soon &= ready > 0; /* announced in vain: the next wait sleeps */
+	if (ready > BATCH_MAX)
+		ready = BATCH_MAX;
+	for (; ready > 0 && io_uring_peek_cqe(&ring->uring, &cqe) == 0; ready--) {
+		struct vr_op *op = io_uring_cqe_get_data(cqe);
+		int res = cqe->res;
+		bool more = cqe->flags & IORING_CQE_F_MORE;
+		io_uring_cqe_seen(&ring->uring, cqe);
+		if (!op)
+			continue;
+		if (!more)
+			ring->in_flight--;
+		op->done(op, res, more);
+	}
+}
+
+static uint64_t wait_ns(const struct vr_ring *ring, uint64_t until_ns)
+{
+	uint64_t now = vt_boottime_ns();
+	if (ring->timers && ring->timers->at_ns < until_ns)
+		until_ns = ring->timers->at_ns;
+	if (until_ns <= now)
+		return 0;
+	return until_ns - now < WAIT_MAX_NS ? until_ns - now : WAIT_MAX_NS;
+}
+
+/* Owners may have queued data since the last round, outside of any callback. What one hook leaves
+ * for another is done in the next turn: a trip to the kernel for that costs more than a write has
+ * to spare. */
+static void run_hooks(struct vr_ring *ring)
+{
+	bool stopped = ring->stopped;
+	for (int turn = 0; turn < HOOK_ROUNDS; turn++) {
+		ring->again = false;
+		for (unsigned i = 0; i < ring->idle_len; i++)
+			ring->idle[i].idle(ring->idle[i].ctx);
+		if (!ring->again)
+			break;
+	}
+	if (ring->stopped && !stopped)
+		ring->again = true;
+}
+
+static bool is_there(const struct vr_ring *ring)
+{
+	return io_uring_cq_ready(&ring->uring) > 0 || is_announced(ring);
+}
+
+/* True: a completion is there, and nobody has to sleep. */
+static bool look_out(struct vr_ring *ring)
+{
+	uint64_t began = vt_boottime_ns(), last = began, now = began;
+	if (!ring->soon || began < ring->give_way_ns ||
+	    (io_uring_sq_ready(&ring->uring) > 0 &&
+	     io_uring_submit_and_get_events(&ring->uring) < 0))
+		return false; /* the wait that follows tells an error */
+	for (; now - began < LOOK_NS; last = now) {
+		for (int i = 0; i < LOOKS; i++)
+			if (is_there(ring))
+				return true;
+		now = vt_boottime_ns();
+		if (now - last > PREEMPTED_NS) {
+			ring->give_way_ns = now + GIVE_WAY_NS;
+			break;
+		}
+	}
+	return is_there(ring);
+}
+
+static int wait_for_one(struct vr_ring *ring, uint64_t ns)
+{
+	uint64_t began = vt_boottime_ns();
+	struct __kernel_timespec ts = {
+	    .tv_sec = (long long)(ns / 1000000000u),
+	    .tv_nsec = (long long)(ns % 1000000000u),
+	};
+	struct io_uring_cqe *cqe;
+	int rc = ns > LOOK_NS && look_out(ring)
+		     ? 0
+		     : io_uring_submit_and_wait_timeout(&ring->uring, &cqe, 1, &ts, NULL);
+	ring->soon = vt_boottime_ns() - began < LOOK_NS;
+	return rc;
+}
+
+int vr_step(struct vr_ring *ring, uint64_t until_ns)
+{
+	run_hooks(ring);
+	uint64_t ns = ring->again ? 0 : wait_ns(ring, until_ns);
+	int rc = ns ? wait_for_one(ring, ns) : io_uring_submit_and_get_events(&ring->uring);
+	if (rc < 0 && rc != -ETIME && rc != -EINTR && rc != -EAGAIN && rc != -EBUSY)
+		return rc;
+	/* After a stall of our own, what the peer sent meanwhile counts before timers say it was
+	 * silent. */
+	dispatch(ring);
+	fire_timers(ring);
+	return 0;
+}
+
+int vr_run(struct vr_ring *ring)
+{
+	ring->stopped = false;
+	while (!ring->stopped) {
+		int rc = vr_step(ring, UINT64_MAX);
+		if (rc < 0)
+			return rc;
+	}
+	return 0;
+}
+
+void vr_stop(struct vr_ring *ring)
+{
+	ring->stopped = true;
+	ring->again = true;
+}
+
+void vr_again(struct vr_ring *ring)
+{
+	ring->again = true;
+}
+
+unsigned vr_in_flight(const struct vr_ring *ring)
+{
+	return ring->in_flight;
+}

@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The messages of an errand, in the CPG group VT_ERRAND_GROUP (docs/internals/PROTOCOL.md): version
+ * u8, kind u8, then all fields in the order of the struct. A text is its length u32, its bytes and
+ * a NUL.
+ */
+#ifndef VMTWIN_PROTOCOL_WIRE_ERRAND_H
+#define VMTWIN_PROTOCOL_WIRE_ERRAND_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/conf/unitconf.h"
+
+#define ERRAND_TEXT_MAX (256u << 10) /* bytes of a text, its NUL included */
+#define ERRAND_PACKET_MAX (2 * ERRAND_TEXT_MAX + 1024)
+
+/* In the place of an exit code: the job that the errand "follow" asks about is still running. */
+#define ERRAND_GOES_ON 255
+/* Set for a job that the errand "begin" has started. */
+#define ERRAND_ASKED "VMTWIN_ERRAND"
+
+enum errand_kind {
+	ERRAND_CALL = 1, /* a command looks for a host */
+	ERRAND_TICKET,	 /* that host allows one request */
+	ERRAND_REQUEST,
+	ERRAND_REPLY,
+};
+
+struct errand_msg {
+	enum errand_kind kind;
+	uint64_t call;			 /* chosen by the command, and repeated in the answers */
+	uint64_t ticket;		 /* chosen by the host */
+	uint8_t code;			 /* of a reply: an exit code */
+	char host[VT_HOST_NAME_MAX + 1]; /* that is asked */
+	char what[16];			 /* the errand's name */
+	char unit[VT_UNIT_NAME_MAX + 1];
+	/* A unit's file; the errand's input or output. NULL is encoded as "". Decoded ones point
+	 * into the packet. */
+	const char *file, *text;
+};
+
+/* Encodes into out[ERRAND_PACKET_MAX]; returns the length in bytes, or -EMSGSIZE. */
+int errand_encode(const struct errand_msg *msg, uint8_t *out);
+/* 0; -EPROTONOSUPPORT: another version; -EBADMSG. A unit's name is valid, or "". */
+int errand_decode(struct errand_msg *msg, const void *packet, size_t len);
+
+#endif

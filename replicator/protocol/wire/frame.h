@@ -1,0 +1,113 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The data link's frames: a header of VF_HEADER_SIZE bytes, then `length` bytes of payload. What
+ * covers them from the buffer that was written locally to the buffer that the peer writes (S3) is
+ * the authentication of TLS, and a checksum: of the header, and for older releases of the payload
+ * as well. See docs/internals/PROTOCOL.md.
+ */
+#ifndef VMTWIN_PROTOCOL_WIRE_FRAME_H
+#define VMTWIN_PROTOCOL_WIRE_FRAME_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#define VF_HEADER_SIZE 56
+#ifndef VF_VERSION /* tests build a program of another one */
+#define VF_VERSION 1
+#endif
+#define VF_PAYLOAD_MAX (1u << 20)
+
+enum vf_type {
+	/* first on a new connection, both ways: version, unit, pairing, incarnation */
+	VF_HELLO = 1,
+	VF_PING, /* keeps the link alive; no sequence number */
+	VF_CORE, /* a message of the decision core (wire/coremsg.h) */
+	VF_ACK,	 /* payload: any number of (u64 seq, i32 result) */
+	/* in stream order, each with a sequence number, each acknowledged once */
+	VF_WRITE,    /* file, offset, payload: bytes written by the guest */
+	VF_COPY,     /* the same from resync or repair */
+	VF_ZERO,     /* file, offset, u64 length in payload: hole, or zero range (flags) */
+	VF_FLUSH,    /* barrier: all before it durable, nothing after it durable before (S2) */
+	VF_META,     /* create, rename, truncate, ... (payload: wire/metaop.h) */
+	VF_TREE,     /* resync: one entry of the source's tree */
+	VF_TREE_END, /* resync: what was not named is gone; sizes and attributes are final */
+	/* resync: hashes of grains; result: acked with a VF_NEED list before the ack */
+	VF_HASH,
+	VF_NEED, /* target -> source: grains that differ; no sequence number */
+	/* verification (wire/compare.h): a question in the order of the stream, and its answer; no
+	 * sequence numbers. Only for a peer that said VF_COMPARES */
+	VF_CHECK,
+	VF_FOUND,
+	/* resync by maps: what is dirty in the target's map (wire/dirty_range.h), before it
+	 * acknowledges VF_TREE_END. No sequence number. Only for a source that asks */
+	VF_DIRTY,
+	/* Either host asks for the block at file and offset, which it cannot read. The answer
+	 * repeats these and seq, which is no number of the stream. Only for a peer that said
+	 * VF_HEALS */
+	VF_FETCH,
+	VF_BLOCK,
+	VF_TYPES
+};
+
+/* flags of VF_HELLO: */
+#define VF_CAN_MOVE 1 /* the speaker understands the next two */
+#define VF_SPARE 2    /* this connection is to take over from the one in use */
+#define VF_PROMISES 4 /* the speaker's core knows ASK and PROMISE */
+#define VF_COMPARES 8 /* the speaker answers VF_CHECK */
+#define VF_SEALED 16  /* the speaker leaves payloads to TLS: checksums cover headers only */
+#define VF_LOGS 32 /* the speaker keeps an activity log, and knows the next offsets of VF_FLUSH */
+#define VF_HANDS_OVER 64 /* the speaker's core knows MOVE, WANT, GIVE and REFUSE */
+#define VF_UNPACKS 128	 /* the speaker takes packed payloads, and VF_RENAMES */
+/* offset of VF_HELLO: */
+#define VF_HEALS 1 /* the speaker answers VF_FETCH and VY_KEEP */
+/* flags of VF_BLOCK, which then has no payload: */
+#define VF_UNREADABLE 1 /* here too */
+#define VF_NOT_NOW 2	/* the copies may differ, or memory is short */
+/* offset of VF_TREE: */
+#define VF_RENAMES 1 /* its payload is a list of renames (wire/renames.h); before all entries */
+/* flags of VF_ZERO: FALLOC_FL_*, or with FALLOC_FL_KEEP_SIZE this one. Only for a peer that said
+ * VF_COMPARES: */
+#define VF_IF_ROOM 0x80 /* the range gets its space only if enough remains for others */
+/* flags of VF_DIRTY: */
+#define VF_DIRTY_ALL 1 /* that was the last one */
+/* offset of VF_TREE_END and of VF_DIRTY: the id of the speaker's activity log or 0, and in its
+ * lowest bits: */
+#define VF_ASKS_NAMED 1 /* the speaker wants VF_DIRTY, or sends it */
+#define VF_FROM_LOG 2	/* its map of changes was made from the log */
+/* offset of VF_FLUSH, only for a peer that said VF_LOGS: the checkpoint of this id is complete, and
+ * the log begins anew. Or: */
+#define VF_MARKS_LOG 1 /* a checkpoint begins with this flush */
+/* file of VF_FLUSH: if not 0, the id of a stage of the resync, which the target records after the
+ * flush. file of VF_DIRTY: the id of its last one, and in the lowest bit: */
+#define VF_CRASHED 1 /* it has forgotten what it received since */
+/* flags of VF_WRITE and VF_ZERO: the guest may have been told already. The peer does it although
+ * the stream ends, or nothing that comes after it. Only in mode async, which older releases don't
+ * know: */
+#define VF_TOLD 0x40
+/* flags of VF_PING: */
+#define VF_LAST 1 /* the last frame on this connection; the next ones come on the spare one */
+
+struct vf_header {
+	uint8_t type;
+	uint8_t flags;
+	uint32_t length;   /* of the payload, <= VF_PAYLOAD_MAX */
+	uint64_t seq;	   /* 0 for frames outside the stream */
+	uint64_t file;	   /* session's id of the file, 0 for none */
+	uint64_t offset;   /* bytes */
+	uint64_t checksum; /* XXH3-64 of the header with this field 0, perhaps the payload */
+	/* Between the two links only, and to a peer that said VF_UNPACKS: */
+	uint8_t codec;	 /* enum pack_codec */
+	uint32_t packed; /* unless that is PACK_NONE: so many bytes follow, fewer than `length` */
+};
+
+/* Encodes h into out[VF_HEADER_SIZE], computing the checksum over header and payload[h->length].
+ * payload NULL: of the header alone. */
+void vf_encode(struct vf_header *h, const void *payload, uint8_t *out);
+/* 0, or -EBADMSG: unknown type, lengths out of bounds, reserved bytes not zero. Checksum: see
+ * below. */
+int vf_decode(struct vf_header *h, const uint8_t *in);
+/* 0, or -EBADMSG if the checksum of in (the encoded header) and payload is wrong; payload NULL: of
+ * the header alone. */
+int vf_verify(const struct vf_header *h, const uint8_t *in, const void *payload);
+
+#endif

@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The file of the map of changes as bytes: blocks of one disk sector, each with its own
+ * checksum, so that each is written as a whole or not at all. Block 0 is the head, the others hold
+ * records. Layout: docs/internals/DISK-FORMAT.md.
+ */
+#ifndef VMTWIN_PROTOCOL_WIRE_MAPBLOCK_H
+#define VMTWIN_PROTOCOL_WIRE_MAPBLOCK_H
+
+#include <stdint.h>
+
+#include "protocol/core/stage.h"
+#include "protocol/wire/sector.h"
+
+#define MB_SIZE SC_SIZE
+#define MB_FORMAT 2u
+#define MB_RECORDS 15u
+#define MB_BLOCKS_MAX 65536u /* of records */
+
+#define MB_GRAIN 65536u	 /* bytes that a bit stands for at level 0 */
+#define MB_LEVEL_BITS 6u /* at the next level it stands for 64 times as much */
+#define MB_LEVELS 8u	 /* a record of the last one covers any file */
+
+struct mb_head {
+	uint64_t map;	   /* random: which blocks belong to this file */
+	uint64_t place;	   /* of the store whose files are meant */
+	uint64_t since[2]; /* the last two moments since which every difference is named: map_base
+			    * in the metadata is one of them */
+	uint32_t blocks;   /* of records, behind the head */
+	bool from_log;	   /* it was made of the activity log (wire/activity_block.h) */
+	/* crashed: a resync is running, so that is true for who reads this file */
+	struct vc_stage_note stage;
+};
+
+/* 64 pieces of a file. Nothing set: the place is free, and all of it is zero. */
+struct mb_record {
+	uint64_t file;	 /* inode number; 0: every file, only with the last level */
+	uint64_t region; /* number of these 64 pieces in the file */
+	uint8_t level;
+	uint64_t dirty;	 /* the other host may have something else there */
+	uint64_t around; /* so may it here, as far as the disk says: no write there waits for it */
+};
+
+struct mb_block {
+	uint64_t map;
+	uint32_t number;
+	struct mb_record record[MB_RECORDS];
+};
+
+/* How many regions a file can have at a level. */
+static inline uint64_t mb_regions(unsigned level)
+{
+	return 1ull << (MB_LEVEL_BITS * (MB_LEVELS - 1 - level));
+}
+
+/* Encode into out[MB_SIZE]. */
+void mb_put_head(const struct mb_head *head, uint8_t *out);
+void mb_put_block(const struct mb_block *block, uint8_t *out);
+/* 0; -EBADMSG: damaged (checksum, bounds); -EPROTONOSUPPORT: a format of another version. */
+int mb_get_head(struct mb_head *head, const uint8_t *in);
+int mb_get_block(struct mb_block *block, const uint8_t *in);
+
+#endif

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * A VM's generation id. By a new one, Windows learns that its time has been turned back. The second
+ * half of the id names that event, so the definition itself says whether it has been renewed.
+ */
+#ifndef VMTWIN_VM_DOMAIN_GENID_H
+#define VMTWIN_VM_DOMAIN_GENID_H
+
+#include <stdint.h>
+
+/* The definition with a new id, to be freed. NULL: it has no id, or one for that event already. */
+char *vm_genid_renew(const char *xml, uint64_t event, uint64_t random);
+
+#endif

@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* S14: whatever vmtwin saves, restores or calls ready has every file that the VM needs. */
+#ifndef VMTWIN_VM_DOMAIN_LACKS_H
+#define VMTWIN_VM_DOMAIN_LACKS_H
+
+#include "vm/domain/layers.h"
+#include "vm/domain/saved.h"
+
+struct vm_lack {
+	const struct vm_lack *next;
+	const struct def_disk *disk; /* whose layer it is; NULL: it is another file */
+	bool state;		     /* it is the NVRAM or the TPM's state */
+	const char *of;		     /* for people: "disk vda", "the VM" */
+	const char *name;	     /* its path, as the VM knows it */
+	enum vt_place place;
+	int error; /* errno */
+};
+
+/*
+ * What the VM would not start without, and is missing or unreadable; NULL: nothing. The list is
+ * freed with def. It covers:
+ *  - each layer and data file of each disk, in the unit or not, whether the XML or an image names
+ * it;
+ *  - a firmware, kernel, ROM or persistent memory in the unit;
+ *  - an NVRAM or TPM state that the VM has had, unless the unit has its spare copy.
+ * A file that exists outside of the unit is no lack; vt_layers_of() tells which those are.
+ *
+ * where: the unit's directory, and where its files are now: a view, a fetched point, the store.
+ * saved: the record of the saved definition, or NULL. It tells which states the VM has had, and
+ * which file a volume is if libvirt cannot be asked.
+ */
+const struct vm_lack *vm_lacks(struct def_vm *def, struct vt_disks where,
+			       const struct vm_saved *saved);
+/* The rule for one layer, for those who walk them anyway. */
+bool vm_lacks_layer(const struct vt_layer *layer);
+
+#endif

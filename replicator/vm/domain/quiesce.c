@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "vm/domain/quiesce.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/unit_paths.h"
+
+#define MARK(unit) vt_unit_path((char[PATH_MAX + 1]){""}, VT_RUN_DIR, unit, "frozen")
+
+static int take(const char *unit, int flags)
+{
+	struct stat st;
+	int fd = open(MARK(unit), O_RDWR | O_CLOEXEC | O_NOFOLLOW | flags, 0600);
+	if (fd < 0)
+		return -errno;
+	if (flock(fd, LOCK_EX | LOCK_NB) == 0 && fstat(fd, &st) == 0 && st.st_nlink > 0 &&
+	    ftruncate(fd, 0) == 0)
+		return fd;
+	close(fd);
+	return -EBUSY;
+}
+
+/* The agent refuses this while they are frozen. */
+bool vm_is_thawed(virDomainPtr dom)
+{
+	virDomainFSInfoPtr *all = NULL;
+	int count = virDomainGetFSInfo(dom, &all, 0);
+	for (int i = 0; i < count; i++)
+		virDomainFSInfoFree(all[i]);
+	free(all);
+	return count >= 0;
+}
+
+int vm_frozen_mark(const char *unit)
+{
+	return take(unit, O_CREAT);
+}
+
+void vm_frozen_release(const char *unit, long ticket)
+{
+	int ignored = truncate(MARK(unit), ticket); /* it may have ended by itself */
+	(void)ignored;
+}
+
+bool vm_frozen_is_released(int handle, long ticket)
+{
+	struct stat st;
+	return fstat(handle, &st) != 0 || st.st_size == ticket;
+}
+
+int vm_frozen_thaw(int handle, const char *unit, virDomainPtr dom)
+{
+	int thawed = dom ? virDomainFSThaw(dom, NULL, 0, 0) : 0;
+	if (thawed < 0 && vm_is_thawed(dom)) /* an agent may be told to refuse freezes */
+		thawed = 0;
+	if (thawed >= 0)
+		unlink(MARK(unit));
+	close(handle);
+	return thawed;
+}
+
+bool vm_frozen_tidy(const char *unit, virDomainPtr dom)
+{
+	int handle = unit ? take(unit, 0) : -ENOENT;
+	return handle < 0 ? handle != -EBUSY : vm_frozen_thaw(handle, unit, dom) >= 0;
+}

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * A guest whose file systems vmtwin may have frozen has the file VT_RUN_DIR/UNIT.frozen. Whoever
+ * freezes them holds a lock on it. If that process is killed, the VM's agent thaws them.
+ */
+#ifndef VMTWIN_VM_DOMAIN_QUIESCE_H
+#define VMTWIN_VM_DOMAIN_QUIESCE_H
+
+#include <libvirt/libvirt.h>
+#include <stdbool.h>
+
+#define VM_FROZEN_S 20 /* at most, from the end of the freeze */
+
+/* Its guest agent answers, and nobody has frozen them. */
+bool vm_is_thawed(virDomainPtr dom);
+/* Before the freeze. A handle, or negative errno; -EBUSY: another process has one. */
+int vm_frozen_mark(const char *unit);
+/* Tells that process that it may thaw them now. The ticket, above 0, tells two freezes apart. */
+void vm_frozen_release(const char *unit, long ticket);
+bool vm_frozen_is_released(int handle, long ticket);
+/* Closes the handle. How many file systems were still frozen; -1: they may stay so. dom NULL: they
+ * were not frozen after all. */
+int vm_frozen_thaw(int handle, const char *unit, virDomainPtr dom);
+/* Thaws what a killed process has left. False: the guest may be frozen. dom NULL: it is off. */
+bool vm_frozen_tidy(const char *unit, virDomainPtr dom);
+
+#endif

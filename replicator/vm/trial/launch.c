@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "vm/trial/launch.h"
+
+#include <fcntl.h>
+#include <grp.h>
+#include <libvirt/virterror.h>
+#include <poll.h>
+#include <pwd.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <sys/prctl.h>
+#include <sys/sendfile.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/os/spawn.h"
+#include "vm/domain/disks.h"
+
+#define FILE_BYTES_MAX (1 << 30)
+#define GONE_MS 5000
+#define LOOK_MS 100
+
+pid_t trial_fork(void)
+{
+	pid_t parent = getpid();
+	vt_keep_children();
+	pid_t pid = fork();
+	if (pid == 0 && (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || getppid() != parent))
+		_exit(1);
+	return pid;
+}
+
+/*
+ * An earlier copy may be stuck in a hook. To start another one of its name, libvirt would wait for
+ * it with its list of domains locked, and keep all VMs from starting. Listing them waits without.
+ */
+static bool last_copy_is_gone(const struct trial_launch *t)
+{
+	for (uint64_t end_ns = vt_boottime_in_ms(GONE_MS);; poll(NULL, 0, LOOK_MS)) {
+		virDomainPtr *all = NULL;
+		int count = virConnectListAllDomains(t->conn, &all, 0);
+		bool there = count < 0;
+		for (int i = 0; i < count; i++) {
+			there |= strcmp(virDomainGetName(all[i]), t->how.name) == 0;
+			virDomainFree(all[i]);
+		}
+		free(all);
+		if (!there || vt_boottime_ns() >= end_ns)
+			return !there;
+	}
+}
+
+static void quiet(void *data, virErrorPtr error)
+{
+	(void)data;
+	(void)error;
+}
+
+bool trial_connect(struct trial_launch *t)
+{
+	virSetErrorFunc(NULL, quiet);
+	t->conn = virConnectOpen("qemu:///system");
+	return t->conn && last_copy_is_gone(t);
+}
+
+void trial_disconnect(struct trial_launch *t)
+{
+	if (t->conn)
+		virConnectClose(t->conn); /* or libvirt logs an error */
+}
+
+static xmlDoc *take_xml(char *text)
+{
+	xmlDoc *doc = text ? vt_xml_read(text) : NULL;
+	free(text);
+	return doc;
+}
+
+static bool has_devices(void *ctx, const char *name)
+{
+	virNetworkPtr network = virNetworkLookupByName(ctx, name);
+	xmlDoc *doc = network ? take_xml(virNetworkGetXMLDesc(network, 0)) : NULL;
+	const char *mode =
+	    vt_xml_attr(vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "forward"), "mode");
+	bool has = strcmp(mode, "hostdev") == 0 || strcmp(mode, "passthrough") == 0;
+	xmlFreeDoc(doc);
+	if (network)
+		virNetworkFree(network);
+	return has;
+}
+
+/* A label is "+64055:+64055", or has names. */
+static void take_user(struct trial_launch *t, const char *label)
+{
+	char user[128];
+	const char *group = label + strcspn(label, ":");
+	snprintf(user, sizeof user, "%.*s", (int)(group - label), label);
+	if (!*group++)
+		return;
+	const struct passwd *pw = getpwnam(user);
+	const struct group *gr = getgrnam(group);
+	t->user = pw ? pw->pw_uid : (uid_t)strtoul(user, NULL, 10);
+	t->group = gr ? gr->gr_gid : (gid_t)strtoul(group, NULL, 10);
+}
+
+static void ask_security(struct trial_launch *t)
+{
+	xmlDoc *doc = take_xml(virConnectGetCapabilities(t->conn));
+	const xmlNode *host = vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "host");
+	for (const xmlNode *n = host ? host->children : NULL; n; n = n->next) {
+		const char *model = vt_xml_text(vt_xml_child(n, "model"));
+		t->how.selinux |= strcmp(model, "selinux") == 0;
+		if (strcmp(model, "dac") == 0)
+			take_user(t, vt_xml_text(vt_xml_child(n, "baselabel")));
+	}
+	xmlFreeDoc(doc);
+}
+
+bool trial_fit(struct trial_launch *t, const struct def_vm *real)
+{
+	xmlDoc *doc = xmlCopyDoc(real->doc, 1);
+	if (!doc)
+		return false;
+	t->copy = xmlDocGetRootElement(doc);
+	t->how.has_devices = has_devices;
+	t->how.ctx = t->conn;
+	trial_make_copy(t->copy, &t->how);
+	ask_security(t);
+	take_user(t, real->user);
+	return true;
+}
+
+virDomainPtr trial_create(const struct trial_launch *t)
+{
+	char *xml = vm_disks_print(t->copy->doc);
+	virDomainPtr dom =
+	    virDomainCreateXML(t->conn, xml,
+			       VIR_DOMAIN_START_PAUSED | VIR_DOMAIN_START_AUTODESTROY);
+	free(xml);
+	return dom;
+}
+
+bool trial_copy_file(const char *from, const char *to)
+{
+	int in = open(from, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+	int out = in < 0 ? -1 : open(to, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	struct stat st;
+	bool whole = out >= 0 && fstat(in, &st) == 0 && st.st_size > 0 &&
+		     sendfile(out, in, NULL, FILE_BYTES_MAX) == st.st_size;
+	if (in >= 0)
+		close(in);
+	if (out >= 0)
+		close(out);
+	if (!whole)
+		unlink(to);
+	return whole;
+}

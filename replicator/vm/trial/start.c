@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "vm/trial/start.h"
+
+#include <fcntl.h>
+#include <libvirt/virterror.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <sys/file.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/os/space.h"
+#include "base/os/pidfd.h"
+#include "vm/domain/lacks.h"
+#include "vm/domain/qemu_proc.h"
+#include "vm/domain/volume.h"
+#include "vm/trial/launch.h"
+
+#define NAME_BYTES (sizeof VT_TRIAL_PREFIX + VT_UNIT_NAME_MAX)
+#define KILL_MS 5000
+#define LOOK_MS 100
+
+struct trial {
+	const struct vt_unitconf *unit;
+	char name[NAME_BYTES], nvram[sizeof DEF_NVRAM_DIR + NAME_BYTES + 16];
+	struct trial_result *result; /* in memory that the parent shares */
+	struct trial_launch launch;
+	bool partly;
+};
+
+int trial_take_turn(int limit_ms)
+{
+	int fd = open(VT_RUN_DIR "/" TRIAL_SUFFIX, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
+	for (uint64_t end_ns = vt_boottime_in_ms(limit_ms); fd >= 0; poll(NULL, 0, LOOK_MS)) {
+		if (flock(fd, LOCK_EX | LOCK_NB) == 0)
+			return fd;
+		if (vt_boottime_ns() >= end_ns) {
+			close(fd);
+			break;
+		}
+	}
+	return -1;
+}
+
+void trial_tidy(const char *unit)
+{
+	char name[NAME_BYTES];
+	struct vt_fail ignored;
+	snprintf(name, sizeof name, VT_TRIAL_PREFIX "%s", unit);
+	if (qemu_proc_find(name) > 0)
+		qemu_proc_kill(name, KILL_MS, &ignored);
+}
+
+/* ---- the copy -------------------------------------------------------------------------------- */
+
+static bool qemu_may_read(const struct trial *t, const struct stat *st)
+{
+	return st->st_mode & (st->st_uid == t->launch.user    ? S_IRUSR
+			      : st->st_gid == t->launch.group ? S_IRGRP
+							      : S_IROTH);
+}
+
+/*
+ * A real start gives the unit's images to QEMU's user, and a trial must not. They are that user's
+ * while the VM runs on the other host. Outside the unit, only this host's files that the VM would
+ * never write to are opened.
+ */
+static void take_layer(struct trial *t, const struct vt_layer *l)
+{
+	struct stat st;
+	bool of_unit = l->place == VT_IN_UNIT;
+	bool only_read = l->depth > 0 || l->disk->readonly;
+	if (l->error != 0 || (!of_unit && (l->place != VT_LOCAL || !only_read)) ||
+	    stat(l->path, &st) != 0 || !S_ISREG(st.st_mode))
+		return;
+	if (of_unit && !qemu_may_read(t, &st))
+		t->partly = true;
+	else
+		trial_add_disk(t->launch.copy, &t->launch.how, l->path, l->disk->image.node,
+			       of_unit);
+}
+
+/* False: there is no memory. */
+static bool make_copy(struct trial *t, struct def_vm *real)
+{
+	char files[VT_PATH_MAX + 8];
+	t->launch.how.nvram = trial_copy_file(real->nvram.file, t->nvram) ? t->nvram : NULL;
+	if (!trial_fit(&t->launch, real))
+		return false;
+	snprintf(files, sizeof files, "%s/data", t->unit->store);
+	struct vt_walk walk =
+	    vt_layers_of(real, vt_volume_walk(t->launch.conn, t->unit->directory, files));
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		take_layer(t, l);
+	t->partly |= vm_lacks(real, walk.where, NULL) != NULL; /* readiness says what is missing */
+	return true;
+}
+
+/* ---- its start ------------------------------------------------------------------------------- */
+
+static void conclude(struct trial *t, enum trial_outcome outcome, const char *reason)
+{
+	t->result->outcome = outcome;
+	trial_reason(t->result->reason, reason);
+}
+
+static void start_once(struct trial *t)
+{
+	char late[80];
+	snprintf(late, sizeof late, "libvirt has not started it within %d s", TRIAL_LIMIT_S);
+	conclude(t, TRIAL_FAILED, late); /* if this process is killed now */
+	virDomainPtr dom = trial_create(&t->launch);
+	if (dom) {
+		conclude(t, t->partly ? TRIAL_PARTLY : TRIAL_PASSED, "");
+		virDomainDestroy(dom);
+		virDomainFree(dom);
+		return;
+	}
+	conclude(t, TRIAL_FAILED, virGetLastErrorMessage());
+	if (virConnectIsAlive(t->launch.conn) != 1)
+		t->result->outcome = TRIAL_UNSURE;
+}
+
+static void run_child(struct trial *t, const char *xml)
+{
+	DEF_AUTO struct def_vm real = def_read(xml);
+	if (!real.valid) {
+		conclude(t, TRIAL_UNSURE, "the definition is not the XML of a domain");
+		return;
+	}
+	t->launch.how = (struct trial_copy){.name = t->name, .directory = t->unit->directory};
+	bool made = trial_connect(&t->launch) && make_copy(t, &real);
+	if (made)
+		start_once(t);
+	/* A host does not turn orange for a mishap. */
+	if (made && t->result->outcome == TRIAL_FAILED)
+		start_once(t);
+	trial_disconnect(&t->launch);
+}
+
+void trial_start(const struct vt_unitconf *unit, const char *xml, struct trial_result *out)
+{
+	struct trial t = {.unit = unit};
+	long begun_ms = trial_now_ms();
+	*out = (struct trial_result){.outcome = TRIAL_UNSURE, .reason = "libvirt does not answer"};
+	if (vt_run_is_full()) {
+		snprintf(out->reason, sizeof out->reason, "/run is nearly full");
+		return;
+	}
+	t.result =
+	    mmap(NULL, sizeof *out, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	if (t.result == MAP_FAILED)
+		return;
+	*t.result = *out;
+	snprintf(t.name, sizeof t.name, VT_TRIAL_PREFIX "%s", unit->name);
+	snprintf(t.nvram, sizeof t.nvram, DEF_NVRAM_DIR "/%s_VARS.fd",
+		 t.name); /* as libvirt names it */
+	trial_tidy(unit->name);
+	unlink(t.nvram);
+	pid_t pid = trial_fork();
+	if (pid == 0) {
+		run_child(&t, xml);
+		_exit(0);
+	}
+	struct pollfd end = {.fd = pid > 0 ? vt_pidfd_open(pid) : -1, .events = POLLIN};
+	if (pid > 0 && poll(&end, 1, TRIAL_LIMIT_S * 1000) != 1)
+		kill(pid, SIGKILL);
+	if (pid > 0)
+		waitpid(pid, NULL, WNOHANG);
+	if (end.fd >= 0)
+		close(end.fd);
+	unlink(t.nvram);
+	*out = *t.result;
+	out->reason[sizeof out->reason - 1] = '\0';
+	out->took_ms = trial_now_ms() - begun_ms;
+	munmap(t.result, sizeof *out);
+}

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The trial of a unit on this host: when it is possible, and what its record means. */
+#ifndef VMTWIN_VM_TRIAL_UNIT_H
+#define VMTWIN_VM_TRIAL_UNIT_H
+
+#include "base/conf/unitconf.h"
+#include "base/report/ready.h"
+#include "vm/trial/record.h"
+
+/* For a command to wait for another trial. Both fit into the time of an errand. */
+#define TRIAL_TURN_MS 60000
+#define TRIAL_PATH (VT_PATH_MAX + 160)
+
+/* trial_start in that vmtwind.conf. A file with an error allows none. */
+bool trial_is_allowed(const char *host_conf);
+/* The file that the VM would be started from. config: its resource's parameter, or "". */
+const char *trial_definition(const struct vt_unitconf *unit, const char *config,
+			     char path[TRIAL_PATH]);
+struct trial_basis trial_basis_of(long host, const char *definition);
+
+enum trial_place {
+	TRIAL_NOWHERE, /* the VM runs here or is moving, or this copy is not whole */
+	TRIAL_STANDBY,
+	TRIAL_PRIMARY, /* the VM is off, but may start here at any time */
+};
+/* Waits for a worker that hangs for half a second. */
+enum trial_place trial_place_of(const struct vt_unitconf *unit);
+
+/* With the turn. Makes the trial, and records it. asked: by a command. False: it is not possible
+ * now. */
+bool trial_of_unit(const struct vt_unitconf *unit, const char *definition, bool asked,
+		   struct trial_result *out);
+
+/* Adds a recorded failure to the verdict on this host. Pure. */
+void trial_judge(const struct trial_record *r, const char *unit, const char *host, bool allowed,
+		 struct vt_ready *verdict);
+
+#endif

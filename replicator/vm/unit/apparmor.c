@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "vm/unit/apparmor.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/conf/conffile.h"
+#include "base/os/spawn.h"
+#include "vm/unit/dirs.h"
+
+#define PROFILE "usr.lib.libvirt.virt-aa-helper"
+#define PARSER_LIMIT_MS 30000
+
+/* A path in quotes, in which only these characters have a meaning. */
+static void put_path(FILE *out, const char *path)
+{
+	for (; *path; path++) {
+		if (strchr("\"\\?*[]{}^", *path))
+			fputc('\\', out);
+		fputc(*path, out);
+	}
+}
+
+static bool ends_with(const char *line, size_t size, const char *end)
+{
+	size_t n = strlen(end);
+	return size >= n && memcmp(line + size - n, end, n) == 0;
+}
+
+/* All lines but this unit's, which comes last if it has a directory. */
+static void put_rules(FILE *out, const char *old, const char *unit, const char *directory)
+{
+	char mark[128];
+	snprintf(mark, sizeof mark, " # vmtwin: unit %s", unit);
+	for (size_t size; *old; old += size + (old[size] == '\n')) {
+		size = strcspn(old, "\n");
+		if (!ends_with(old, size, mark))
+			fprintf(out, "%.*s\n", (int)size, old);
+	}
+	if (!directory)
+		return;
+	fputc('"', out);
+	put_path(out, directory);
+	fprintf(out, "/{,**}\" r,%s\n", mark);
+}
+
+/* Whole or not at all: the profile can't be loaded with half a line in it. */
+static int replace(const char *path, const char *text)
+{
+	char temp[DIR_PATH_MAX + 8];
+	snprintf(temp, sizeof temp, "%s.new", path);
+	unlink(temp); /* of an earlier attempt that was killed */
+	int fd = open(temp, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
+	if (fd < 0)
+		return -errno;
+	ssize_t n = write(fd, text, strlen(text));
+	int rc = n < 0 ? -errno : (size_t)n < strlen(text) ? -ENOSPC : 0;
+	if (rc == 0 && (fchmod(fd, 0644) < 0 || fsync(fd) < 0))
+		rc = -errno;
+	close(fd);
+	if (rc == 0 && rename(temp, path) < 0)
+		rc = -errno;
+	if (rc < 0)
+		unlink(temp);
+	return rc;
+}
+
+int apparmor_write(const char *dir, const char *unit, const char *directory, struct vt_fail *fail)
+{
+	static char old[VT_CONF_FILE_MAX];
+	char path[DIR_PATH_MAX], *text = NULL;
+	size_t size;
+	snprintf(path, sizeof path, "%s/" PROFILE, dir);
+	if (access(path, F_OK) < 0)
+		return 0;
+	snprintf(path, sizeof path, "%s/local", dir);
+	int rc = dir_make(path, 0755);
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot make %s: %s", path, strerror(-rc));
+	snprintf(path, sizeof path, "%s/local/" PROFILE, dir);
+	old[0] = '\0';
+	rc = vt_conf_read(path, old, sizeof old, fail);
+	if (rc < 0 && rc != -ENOENT)
+		return rc;
+	FILE *out = open_memstream(&text, &size);
+	if (!out)
+		return vt_fail(fail, -ENOMEM, "out of memory writing %s", path);
+	put_rules(out, old, unit, directory);
+	rc = fclose(out) == 0 ? 0 : -ENOMEM;
+	bool changed = rc == 0 && strcmp(text, old) != 0;
+	if (changed)
+		rc = replace(path, text);
+	free(text);
+	return rc < 0 ? vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc)) : changed;
+}
+
+static bool kernel_confines(void)
+{
+	char answer = 'N';
+	int fd = open("/sys/module/apparmor/parameters/enabled", O_RDONLY | O_CLOEXEC);
+	if (fd < 0)
+		return false;
+	bool yes = read(fd, &answer, 1) == 1 && answer == 'Y';
+	close(fd);
+	return yes;
+}
+
+int apparmor_allow(const char *unit, const char *directory, struct vt_fail *fail)
+{
+	static const char profile[] = APPARMOR_DIR "/" PROFILE;
+	const char *const parser[] = {"/sbin/apparmor_parser", "--replace", "--skip-read-cache",
+				      "--write-cache",	       profile,	    NULL};
+	int rc = apparmor_write(APPARMOR_DIR, unit, directory, fail);
+	if (rc <= 0 || !kernel_confines())
+		return rc;
+	int code = vt_run((char *const *)(uintptr_t)parser, PARSER_LIMIT_MS, NULL, 0);
+	if (code != 0)
+		return vt_fail(fail, code < 0 ? code : -EINVAL,
+			       "AppArmor refuses the rules in " APPARMOR_DIR "/local/" PROFILE
+			       "; correct that file, then run `systemctl reload apparmor`");
+	return rc;
+}

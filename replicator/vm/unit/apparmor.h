@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * AppArmor: libvirt gives each VM a profile that names its disk images. virt-aa-helper writes it,
+ * and looks into the images for the ones below them. It is confined itself: outside
+ * /var/lib/libvirt/images and a few other places it may read only names like *.qcow2. A snapshot's
+ * image mostly has another name. The VM runs on, since libvirt adds new images by itself; but its
+ * next start, on either host, ends with "Permission denied". So each unit's directory gets a rule
+ * among the site's own.
+ */
+#ifndef VMTWIN_VM_UNIT_APPARMOR_H
+#define VMTWIN_VM_UNIT_APPARMOR_H
+
+#include "base/log.h"
+
+#define APPARMOR_DIR "/etc/apparmor.d"
+
+/*
+ * Lets virt-aa-helper read a unit's directory; directory NULL takes that back. dir: APPARMOR_DIR
+ * but for tests. 1: the rules have changed; 0: they were so already, or there is no such profile;
+ * or negative errno, and fail says what to do.
+ */
+int apparmor_write(const char *dir, const char *unit, const char *directory, struct vt_fail *fail);
+/* The same in APPARMOR_DIR, and the kernel follows if it has AppArmor. */
+int apparmor_allow(const char *unit, const char *directory, struct vt_fail *fail);
+
+#endif

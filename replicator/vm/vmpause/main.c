@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * vmtwin-vmpause FD UNIT DOMAIN DIRECTORY: keeps a guest paused for the unit's worker (S6, S12).
+ * What makes that certain is SIGSTOP, which needs no libvirt, and which `virsh resume` does not
+ * undo.
+ *
+ * Each packet of the worker is a uint64_t: the time by which the guest must stand still, or 0: it
+ * may go on. A byte answers that it does. If the worker hangs up during a pause, QEMU is killed. If
+ * this program ends during a pause, the worker takes that for a failure, and ends the VM.
+ */
+#include <poll.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "base/conf/unitconf.h"
+#include "base/os/clock.h"
+#include "vm/vmpause/suspend.h"
+#include "vm/domain/live.h"
+#include "vm/domain/pause.h"
+#include "vm/domain/qemu_proc.h"
+
+enum { LOOK_MS = 100, KILL_MS = 5000 };
+
+struct pause {
+	int fd;
+	const char *unit, *domain, *directory;
+	pid_t qemu;	/* 0: the VM is off */
+	uint64_t by_ns; /* the last order */
+	bool hung_up;
+};
+
+static void take_orders(struct pause *p, int wait_ms)
+{
+	struct pollfd worker = {.fd = p->hung_up ? -1 : p->fd, .events = POLLIN};
+	for (; poll(&worker, 1, wait_ms) == 1 && !p->hung_up; wait_ms = 0)
+		p->hung_up = recv(p->fd, &p->by_ns, sizeof p->by_ns, 0) != sizeof p->by_ns;
+}
+
+/* Until the guest may go on. NULL, or why it must be ended. */
+static const char *hold(struct pause *p)
+{
+	char *status = vm_status_read(p->domain);
+	const char *obstacle = vm_pause_obstacle(status, p->directory);
+	free(status);
+	if (obstacle)
+		return obstacle;
+	p->qemu = qemu_proc_find(p->domain);
+	suspend_want(true);
+	while (p->by_ns) {
+		int left_ms = vt_ms_until(p->by_ns);
+		if (p->hung_up)
+			return "this host may not go on with its copy";
+		if (p->qemu < 0 || qemu_proc_find(p->domain) != p->qemu)
+			return "it was started or ended meanwhile";
+		/* Again and again, because others may send SIGCONT. */
+		if (left_ms == 0 && p->qemu && qemu_proc_stop(p->qemu) < 0)
+			return "its QEMU cannot be stopped";
+		take_orders(p, left_ms ? left_ms : LOOK_MS);
+	}
+	return NULL;
+}
+
+/* Until the next pause, or until all is done and the worker has hung up. */
+static void release(struct pause *p)
+{
+	if (p->qemu > 0)
+		kill(p->qemu, SIGCONT);
+	suspend_want(false);
+	while (!p->by_ns) {
+		bool done = suspend_is_undone() || qemu_proc_find(p->domain) != p->qemu;
+		if (done && p->hung_up)
+			return;
+		if (done)
+			send(p->fd, "", 1, MSG_NOSIGNAL | MSG_DONTWAIT);
+		take_orders(p, done ? -1 : LOOK_MS);
+	}
+}
+
+static int run(struct pause *p)
+{
+	struct vt_fail fail = {0};
+	const char *why = NULL;
+	take_orders(p, -1);
+	suspend_start(p->domain);
+	while (!(why = p->by_ns ? hold(p) : NULL)) {
+		release(p);
+		if (!p->by_ns)
+			return 0;
+	}
+	close(p->fd); /* QEMU cannot end before the worker has failed its writes */
+	int rc = qemu_proc_kill(p->domain, KILL_MS, &fail);
+	vt_log(VT_WARN, p->unit, "domain %s is ended instead of paused: %s", p->domain, why);
+	if (rc < 0)
+		vt_log(VT_ERR, p->unit, "%s", fail.text);
+	return 1;
+}
+
+int main(int argc, char **argv)
+{
+	vt_log_setup("vmtwin-vmpause", VT_INFO);
+	if (argc != 5 || !vt_unit_name_ok(argv[2])) {
+		vt_log(VT_ERR, NULL, "usage: vmtwin-vmpause FD UNIT DOMAIN DIRECTORY");
+		return 2;
+	}
+	/* The other thread may be inside libvirt, which exit() would take apart. */
+	_exit(run(&(struct pause){.fd = atoi(argv[1]),
+				  .unit = argv[2],
+				  .domain = argv[3],
+				  .directory = argv[4]}));
+}

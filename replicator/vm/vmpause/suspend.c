@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "vm/vmpause/suspend.h"
+
+#include <libvirt/libvirt.h>
+#include <libvirt/virterror.h>
+#include <poll.h>
+#include <pthread.h>
+#include <time.h>
+
+#define LOOK_MS 50
+#define AGAIN_MS 1000
+
+static _Atomic bool wanted, begun;
+
+static void be_quiet(void *ctx, virErrorPtr error)
+{
+	(void)ctx;
+	(void)error;
+}
+
+static int state_of(virDomainPtr dom)
+{
+	int state;
+	return virDomainGetState(dom, &state, NULL, 0) == 0 ? state : -1;
+}
+
+/* True: it has to be resumed, also if libvirt has ended before it answered. */
+static bool suspend(virDomainPtr dom)
+{
+	if (state_of(dom) != VIR_DOMAIN_RUNNING)
+		return false;
+	virDomainSuspend(dom);
+	return true;
+}
+
+/* Only a guest with an agent can be told the time. */
+static bool resume(virDomainPtr dom)
+{
+	struct timespec now;
+	int state = virDomainResume(dom) == 0 ? VIR_DOMAIN_RUNNING : state_of(dom);
+	if (state == VIR_DOMAIN_RUNNING && clock_gettime(CLOCK_REALTIME, &now) == 0)
+		virDomainSetTime(dom, now.tv_sec, (unsigned)now.tv_nsec, 0);
+	return state >= 0 && state != VIR_DOMAIN_PAUSED;
+}
+
+/* libvirt may have been restarted since the last step. */
+static bool take_step(const char *domain, bool (*step)(virDomainPtr dom))
+{
+	virConnectPtr conn = virConnectOpen("qemu:///system");
+	virDomainPtr dom = conn ? virDomainLookupByName(conn, domain) : NULL;
+	bool done = dom && step(dom);
+	if (dom)
+		virDomainFree(dom);
+	if (conn)
+		virConnectClose(conn);
+	return done;
+}
+
+static void *follow(void *domain)
+{
+	virSetErrorFunc(NULL, be_quiet);
+	for (;; poll(NULL, 0, LOOK_MS)) {
+		begun = true; /* before the look, so that nobody ends the process in between */
+		bool suspended = wanted && take_step(domain, suspend);
+		while (wanted)
+			poll(NULL, 0, LOOK_MS);
+		while (suspended && !take_step(domain, resume))
+			poll(NULL, 0, AGAIN_MS);
+		begun = false;
+	}
+	return NULL;
+}
+
+void suspend_start(const char *domain)
+{
+	pthread_t thread;
+	wanted = true;
+	pthread_create(&thread, NULL, follow, (void *)domain);
+}
+
+void suspend_want(bool suspended)
+{
+	wanted = suspended;
+}
+
+bool suspend_is_undone(void)
+{
+	return !wanted && !begun;
+}

@@ -1,0 +1,271 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* backup.conf, when a backup is due, and which points are offered. */
+#include "tests/unit/unit.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "backup/repository/internal.h"
+#include "backup/repository/save.h"
+
+#define HOUR ((time_t)3600)
+#define NOW ((time_t)1780000000) /* in May 2026 */
+#define UUID "11111111-2222-4333-8444-555555555555"
+#define OWN "vmtwin-0000000a-"
+#define ID "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"
+
+static struct backup_conf conf;
+static struct vt_fail why;
+static const struct backup_vm vm1 = {.unit = "vm1"};
+
+static void parse(const char *text)
+{
+	assert_int_equal(backup_conf_parse(&conf, text, "f", &why), 0);
+}
+
+static void one_line_is_enough(void **state)
+{
+	(void)state;
+	parse("borg = /nas/my vms\n");
+	assert_string_equal(conf.target, "/nas/my vms");
+	assert_true(conf.engine == BACKUP_BORG && conf.keep[BACKUP_DAYS] == 7 && conf.hour == 1 &&
+		    !conf.freeze);
+	parse("restic = /r\nkeep = 3m, 2d\nskip = vm10,a.vm1 db\nfreeze = yes\nrate_mib = "
+	      "1G\npatience_s = 1h\n");
+	assert_memory_equal(conf.keep, ((uint32_t[]){2, 0, 3, 0}), sizeof conf.keep);
+	assert_true(conf.engine == BACKUP_RESTIC && conf.freeze && conf.rate_mib == 1024 &&
+		    conf.patience_s == HOUR);
+	assert_true(backup_conf_skips(&conf, "vm10") && backup_conf_skips(&conf, "db"));
+	assert_false(backup_conf_skips(&conf, "vm1"));
+	parse("borg = /r\nkeep = 7d 0w\nhour = Midnight\n");
+	assert_true(conf.keep[BACKUP_DAYS] == 7 && conf.keep[BACKUP_WEEKS] == 0 && conf.hour == 0);
+	parse("command = /bin/save --to x\nkeep = all\n");
+	assert_memory_equal(conf.keep, (uint32_t[BACKUP_PERIODS]){0}, sizeof conf.keep);
+}
+
+static void typed_forms_mean_the_same(void **state)
+{
+	static const char *const cases[][2] = {
+	    {"Freeze = Yes", "freeze = yes"},
+	    {"freeze = TRUE", "freeze = yes"},
+	    {"keep = 7D 4W", "keep = 7d 4w"},
+	    {"keep = 7 days, 1 Month and 2years", "keep = 7d 1m 2y"},
+	    {"keep = All", "keep = all"},
+	    {"hour = 02:00", "hour = 2"},
+	    {"hour = 10 PM", "hour = 22"},
+	    {"hour = 12:00am", "hour = 0"},
+	    {"rate-mib = 50 MiB/s", "rate_mib = 50"},
+	    {"alarm_after_s = 1 Week", "alarm_after_s = 7d"},
+	};
+	static struct backup_conf typed;
+	char text[128];
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+		snprintf(text, sizeof text, "BORG = /R\n%s", cases[i][0]);
+		assert_int_equal(backup_conf_parse(&typed, text, "f", &why), 0);
+		snprintf(text, sizeof text, "borg = /R\n%s", cases[i][1]);
+		parse(text);
+		assert_memory_equal(&typed, &conf, sizeof conf);
+	}
+}
+
+static void mistakes_are_named(void **state)
+{
+	static const char *const cases[][2] = {
+	    {"# nothing", "f names no repository"},
+	    {"borg =", "f:1: borg must be"},
+	    {"borg = vms", "f:1: borg must be"},
+	    {"command = save", "f:1: command must"},
+	    {"borg = /a\nrestic = /b", "f:2: only one of"},
+	    {"brog = /a", "did you mean 'borg'"},
+	    {"hour = 1\nhour = 2", "f:2: 'hour' is already set in line 1"},
+	    {"hour = 24", "from 0 to 23"},
+	    {"hour = 02:30", "full hour"},
+	    {"hour = 13pm", "full hour"},
+	    {"hour = 1\nHOUR = 2", "already set"},
+	    {"hour =", "needs a value"},
+	    {"keep =", "f:1: keep must"},
+	    {"keep = 7", "f:1: keep must"},
+	    {"keep = 0d", "f:1: keep must"},
+	    {"keep = 7 minutes", "f:1: keep must"},
+	    {"keep = 7d 1d", "f:1: keep must"},
+	    {"skip = /vm1", "names of units"},
+	    {"environment = KEY", "NAME=VALUE"},
+	    {"password_file = word", "full path"},
+	};
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+		why = (struct vt_fail){.code = 0};
+		if (backup_conf_parse(&conf, cases[i][0], "f", &why) != -EINVAL ||
+		    !strstr(why.text, cases[i][1]))
+			fail_msg("%s: %s", cases[i][0], why.text);
+	}
+}
+
+static void secrets_are_not_shown(void **state)
+{
+	char said[] = "GET https://me:p@ss@nas/x with longsecret: yes";
+	(void)state;
+	parse("restic = rest:https://me:p@ss@nas:8000/\nenvironment = A=longsecret\nenvironment = "
+	      "B=yes\n");
+	assert_string_equal(conf.shown, "rest:https://me:****@nas:8000/");
+	backup_conf_censor(&conf, said);
+	assert_string_equal(said, "GET https://me:****@nas/x with **********: yes");
+}
+
+/* Each hour of a year the timer looks, in a place whose clocks change at that hour. */
+static void one_backup_a_night(void **state)
+{
+	const time_t new_year = 1767225600 + 12 * HOUR;
+	time_t last = new_year;
+	unsigned backups = 0;
+	(void)state;
+	setenv("TZ", "CET-1CEST,M3.5.0,M10.5.0/3", 1);
+	tzset();
+	parse("borg = /r\nhour = 2\n");
+	for (time_t now = new_year; now < new_year + HOUR * 24 * 365; now += HOUR)
+		if (!backup_is_fresh(&conf, last, now)) {
+			assert_in_range(localtime(&now)->tm_hour, 2, 3);
+			last = now;
+			backups++;
+		}
+	assert_int_equal(backups, 365);
+	assert_true(backup_is_fresh(&conf, new_year + 5, new_year));
+	assert_false(backup_is_fresh(&conf, new_year + HOUR * 48, new_year));
+}
+
+static struct backup_points decode(enum backup_engine engine, const char *json, const char *own)
+{
+	struct backup_points points;
+	assert_int_equal(backup_points_decode(&points, engine, json, own), 0);
+	return points;
+}
+
+static const char archives[] =
+    "{\"archives\": ["
+    "{\"name\": \"" OWN "vm1-20260102T010000Z\", \"comment\": \"bytes=42\"},"
+    "{\"name\": \"" OWN "vm1-20260101T010000Z\"},"
+    "{\"name\": \"incomplete-" OWN "vm1-20260105T010000Z\"},"
+    "{\"name\": \"" OWN "vm1-20260106T010000Z.checkpoint\"},"
+    "{\"name\": \"" OWN "vm10-20260107T010000Z\"},"
+    "{\"name\": \"" OWN "vm1-20260231T010000Z\"},"
+    "{\"name\": \"vmtwin-0000000b-vm1-20260103T010000Z\"}, {\"name\": \"private\"}, 7]}";
+
+static void only_marked_points_are_good(void **state)
+{
+	struct backup_points p = decode(BACKUP_BORG, archives, "0000000a");
+	(void)state;
+	assert_int_equal(p.count, 5);
+	assert_true(p.point[0].good && p.point[0].moment == 1767229200 &&
+		    p.point[1].data_bytes == 42);
+	assert_true(p.point[1].own && !p.point[2].own && !p.point[3].good);
+	free(p.point);
+	p = decode(BACKUP_RESTIC,
+		   "[{\"id\": \"" ID "\", \"tags\": [\"" OWN "vm1-20260101T010000Z\", \"good\"]},"
+		   "{\"id\": \"" ID "\", \"tags\": [\"" OWN "vm1-20260102T010000Z\", \"bytes=1\"]},"
+		   "{\"id\": \"--all\", \"tags\": [\"" OWN "vm1-20260103T010000Z\", \"good\"]},"
+		   "{\"id\": \"" ID "\", \"tags\": [\"good\"]}]",
+		   "");
+	assert_true(p.count == 2 && p.point[0].good && !p.point[1].good);
+	free(p.point);
+	assert_int_equal(backup_points_decode(&p, BACKUP_RESTIC, "[{", ""), -EBADMSG);
+}
+
+static void another_pairs_point_is_not_guessed(void **state)
+{
+	struct backup_points p = decode(BACKUP_BORG, archives, "0000000a");
+	(void)state;
+	assert_ptr_equal(backup_pick(&p, &vm1, NULL, NOW, &why), &p.point[1]);
+	assert_ptr_equal(backup_pick(&p, &vm1, "20260103T010000Z", NOW, &why), &p.point[2]);
+	assert_ptr_equal(backup_pick(&p, &vm1, OWN "vm1-20260101T010000Z", NOW, &why), &p.point[0]);
+	assert_null(backup_pick(&p, &vm1, "20260105T010000Z", NOW, &why));
+	assert_non_null(strstr(why.text, "the column POINT"));
+	free(p.point);
+	p = decode(BACKUP_BORG, archives, "0000000c");
+	assert_null(backup_pick(&p, &vm1, NULL, NOW, &why));
+	p.count = 2;
+	assert_ptr_equal(backup_pick(&p, &vm1, NULL, NOW, &why), &p.point[1]);
+	free(p.point);
+}
+
+#define ARCHIVE(name, notes) "{\"name\": \"" OWN name "T010000Z\", \"comment\": \"" notes "\"},"
+#define ARCHIVES(all) decode(BACKUP_BORG, "{\"archives\": [" all "0]}", "0000000a")
+
+static void a_wrong_clock_makes_no_newest_point(void **state)
+{
+	struct backup_points p = ARCHIVES(ARCHIVE("vm1-20260101", "") ARCHIVE("vm1-20360101", ""));
+	(void)state;
+	assert_ptr_equal(backup_pick(&p, &vm1, NULL, NOW, &why), &p.point[0]);
+	assert_ptr_equal(backup_pick(&p, &vm1, "20360101T010000Z", NOW, &why), &p.point[1]);
+	assert_ptr_equal(backup_pick(&p, &vm1, NULL, 0, &why), &p.point[1]); /* a host in 1970 */
+	free(p.point);
+}
+
+static void a_renamed_vm_keeps_its_points(void **state)
+{
+	const struct backup_vm erp = {"erp", UUID};
+	struct backup_points p =
+	    ARCHIVES(ARCHIVE("vm1-20260101", "bytes=1")
+			 ARCHIVE("vm1-20260102", "bytes=2 format=2 uuid=" UUID)
+			     ARCHIVE("db-20260103", "") ARCHIVE("web-20260104", "format=3"));
+	(void)state;
+	assert_ptr_equal(backup_pick(&p, &erp, NULL, NOW, &why), &p.point[1]);
+	assert_ptr_equal(backup_pick(&p, &erp, "20260101T010000Z", NOW, &why), &p.point[0]);
+	assert_null(backup_pick(&p, &erp, "20260103T010000Z", NOW, &why));
+	assert_ptr_equal(backup_pick(&p, &erp, p.point[2].name, NOW, &why), &p.point[2]);
+	assert_null(backup_pick(&p, &(struct backup_vm){.unit = "erp"}, NULL, NOW, &why));
+	assert_null(backup_pick(&p, &erp, p.point[3].name, NOW, &why));
+	assert_int_equal(why.code, -ENOTSUP);
+	free(p.point);
+}
+
+static void a_damaged_point_is_better_than_none(void **state)
+{
+	struct backup_points p = ARCHIVES(ARCHIVE("vm1-20260101", "") ARCHIVE("vm1-20260102", "")
+					      ARCHIVE("db-20260103", ""));
+	(void)state;
+	assert_false(backup_is_last_hope(&p, &p.point[0]));
+	p.point[1].damaged = true;
+	assert_true(backup_is_last_hope(&p, &p.point[0]));
+	free(p.point);
+}
+
+/* A TiB of VMs, and as much again in older points. */
+static void all_is_read_in_about_a_month(void **state)
+{
+	struct backup_points p = ARCHIVES(ARCHIVE("vm1-20260101", "bytes=1099511627776")
+					      ARCHIVE("vm1-20260102", "bytes=1099511627776"));
+	unsigned days = 0;
+	(void)state;
+	assert_false(backup_is_small(&p));
+	for (long mib_per_s = 12; mib_per_s < 200; mib_per_s *= 2) {
+		unsigned nights = 0;
+		for (long mib = 2 << 20; mib > 0; nights++)
+			mib -= mib_per_s * backup_share_s(&p, nights);
+		assert_in_range(nights, 7, 35);
+	}
+	for (int day = 0; day < BACKUP_SHARES; day++)
+		days += backup_is_day_of("vm1", NOW + HOUR * 24 * day);
+	assert_int_equal(days, 1);
+	free(p.point);
+}
+
+int main(void)
+{
+	static const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(one_line_is_enough),
+	    cmocka_unit_test(typed_forms_mean_the_same),
+	    cmocka_unit_test(mistakes_are_named),
+	    cmocka_unit_test(secrets_are_not_shown),
+	    cmocka_unit_test(one_backup_a_night),
+	    cmocka_unit_test(only_marked_points_are_good),
+	    cmocka_unit_test(another_pairs_point_is_not_guessed),
+	    cmocka_unit_test(a_wrong_clock_makes_no_newest_point),
+	    cmocka_unit_test(a_renamed_vm_keeps_its_points),
+	    cmocka_unit_test(a_damaged_point_is_better_than_none),
+	    cmocka_unit_test(all_is_read_in_about_a_month),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

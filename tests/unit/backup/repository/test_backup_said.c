@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What the messages of borg and restic mean. The lab's topics have the real programs print them. */
+#include "tests/unit/unit.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include "backup/repository/internal.h"
+
+#define ID(c) c "123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"
+#define CLOSED "\nConnection closed by remote host. Is borg working on the server?\n"
+#define TRACE "Traceback (most recent call last):\n  File \"x.py\"\n    raise IntegrityError\n"
+
+static void failures_name_a_remedy(void **state)
+{
+	static const struct {
+		const char *conf, *said;
+		int code;
+		const char *advice;
+	} cases[] = {
+	    {"borg = ssh://ops@nas:2222/./vms",
+	     "Remote: ops@nas: Permission denied (publickey)." CLOSED, -EIO,
+	     "`ssh-copy-id -p2222 ops@nas`"},
+	    {"restic = sftp:ops@nas:vms", "subprocess ssh: Host key verification failed.", -EIO,
+	     "`ssh ops@nas`"},
+	    {"borg = ops@[fd00::1]:vms", "Remote: sh: 1: borg: not found" CLOSED, -EIO,
+	     "ops@fd00::1 has no borg"},
+	    {"borg = ssh://ops@nas/vms",
+	     TRACE "PermissionError: [Errno 13] Permission denied: '/vms'", -EIO, "with /./"},
+	    {"borg = /r", "borg mount not available: no FUSE support", -EIO, "python3-pyfuse3"},
+	    {"borg = /r", "Data integrity error: Archive authentication did not verify",
+	     -EKEYREJECTED, "Old tags"},
+	    {"borg = /r", "Data integrity error: Segment entry checksum mismatch\n" TRACE, -EUCLEAN,
+	     "--check"},
+	    {"borg = /r",
+	     "Failed to create/acquire the lock /r/lock ([Errno 28] No space left on device)",
+	     -ENOSPC, "'keep'"},
+	    {"restic = rest:http://me:secret@nas/",
+	     "http://me:secret@nas/: 507 Insufficient Storage", -ENOSPC, "me:******@"},
+	    {"borg = /r", "Local Exception\n" TRACE "KeyError: 7\n\nPlatform: Linux\n", -EIO,
+	     "it: KeyError: 7"},
+	    {"restic = /r", "panic: runtime error: invalid memory address", -ENOSPC,
+	     "no free space"},
+	    {"borg = ops@nas:vms", "Remote: Permission denied, please try again." CLOSED, -EIO,
+	     "`ssh-copy-id ops@nas`"},
+	    {"borg = ops@nas:vms", CLOSED, -EIO, "`ssh ops@nas`"},
+	    {"command = /save", "No space left on device", -EIO, "it: No space"},
+	};
+	static struct backup_conf conf;
+	struct vt_fail why;
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		assert_int_equal(backup_conf_parse(&conf, cases[i].conf, "f", &why), 0);
+		if (said_failure(&conf, "host2", "it", cases[i].said, &why) != cases[i].code ||
+		    !strstr(why.text, cases[i].advice) || strstr(why.text, "Platform"))
+			fail_msg("%s: %s", cases[i].said, why.text);
+	}
+}
+
+static void damage_has_names(void **state)
+{
+	struct backup_point p[] = {{.id = "vmtwin-a"},
+				   {.id = "vmtwin-b"},
+				   {.id = "vmtwin-c"},
+				   {.id = ID("0")}};
+	struct backup_points points = {p, 4};
+	(void)state;
+	assert_false(
+	    said_damaged_archives("Analyzing archive private (1/2)\nprivate: f: New missing file "
+				  "chunk\n"
+				  "Analyzing archive vmtwin-a (2/2)\n3 orphaned objects found!\n",
+				  &points));
+	assert_true(said_damaged_archives("Analyzing archive vmtwin-a (1/3)\n"
+					  "vmtwin-a: f: New missing file chunk detected\n"
+					  "Analyzing archive vmtwin-b (2/3)\n"
+					  "Analyzing archive vmtwin-c (3/3)\n"
+					  "Archive metadata block 12 is missing!\n",
+					  &points));
+	assert_true(p[0].damaged && !p[1].damaged && p[2].damaged && !p[3].damaged);
+	said_found_snapshots(" ... in snapshot 01234567 (2026-12-31 17:12:50)\n", &points);
+	assert_true(p[3].damaged && !p[1].damaged);
+}
+
+static void only_bad_packs_are_taken_out(void **state)
+{
+	static struct said_ids ids;
+	(void)state;
+	said_ids("Pack ID does not match, want " ID("a") ", got " ID("b") "\n", SAID_BAD_PACK,
+		 &ids);
+	said_ids("pack " ID("a") " contains 2 errors\npack ../../x contains 1 errors\n",
+		 SAID_BAD_PACK, &ids);
+	said_ids("pack " ID("c") " failed to download\n", SAID_BAD_PACK, &ids);
+	assert_int_equal(ids.count, 1);
+	assert_string_equal(ids.id[0], ID("a"));
+}
+
+int main(void)
+{
+	static const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(failures_name_a_remedy),
+	    cmocka_unit_test(damage_has_names),
+	    cmocka_unit_test(only_bad_packs_are_taken_out),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The order in which VMs are moved and waited for. The agent and Pacemaker are played. */
+#include <sys/mman.h>
+
+#include "commands/job/may_stop.h"
+#include "commands/job/mover.h"
+#include "cluster/pacemaker/change.h"
+#include "tests/unit/unit.h"
+
+#define STEPS_MAX 512
+
+static char *steps; /* shared with the process that sets the constraints */
+
+static int note(const char *step, const char *name)
+{
+	size_t len = strlen(steps);
+	snprintf(steps + len, STEPS_MAX - len, "%s%s %s", len ? ", " : "", step, name);
+	return 0;
+}
+
+const struct sv_unit *job_glance(struct sv_glance *glance, const char *unit)
+{
+	(void)glance, (void)unit;
+	return NULL;
+}
+
+bool job_watch(struct job *job, struct job_watch *w)
+{
+	(void)job;
+	note("wait", w->unit);
+	return true;
+}
+
+/* The VM x turns out not to move live. */
+int job_live_move(struct job *job, const char *rsc, const char *host)
+{
+	(void)rsc, (void)host;
+	return job->subject[0] == 'x' ? EX_NOT_LIVE : note("live", job->subject);
+}
+
+int job_live_step(struct job *job, const char *step, const char *unit, const char *host)
+{
+	(void)job, (void)host;
+	return note(step, unit);
+}
+
+int job_may_stop(struct job *job, const struct job_stop *stop)
+{
+	(void)job;
+	return note("check", stop->unit);
+}
+
+bool job_live_is_interrupted(void)
+{
+	return false;
+}
+
+int pacemaker_run(const struct pacemaker_call *call, struct vt_fail *fail)
+{
+	(void)fail;
+	return note(call->argv[5], call->argv[2]);
+}
+
+/* Each letter is a VM. */
+static const char *steps_for(const char *vms)
+{
+	static struct job job;
+	static struct mover m;
+	m = (struct mover){.job = &job, .from = "h1", .to = "h2"};
+	for (; vms[m.count]; m.count++)
+		m.vm[m.count].unit[0] = m.vm[m.count].clone[0] = vms[m.count];
+	steps = mmap(NULL, STEPS_MAX, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	assert_true(steps != MAP_FAILED);
+	assert_int_equal(mover_run(&m), EX_DONE);
+	return steps;
+}
+
+static void test_four_are_ahead_at_most(void **state)
+{
+	(void)state;
+	assert_string_equal(steps_for("abcde"), "live a, live b, live c, live d, wait a, live e, "
+						"wait b, wait c, wait d, wait e");
+}
+
+static void test_none_is_ahead_during_a_shutdown(void **state)
+{
+	(void)state;
+	assert_string_equal(steps_for("axb"),
+			    "live a, check x, wait a, --move x, wait x, --clear x, live b, wait b");
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(test_four_are_ahead_at_most),
+	    cmocka_unit_test(test_none_is_ahead_during_a_shutdown),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What protect, unprotect, set and the disk commands decide. */
+#include "tests/unit/unit.h"
+
+#include "base/report/ready.h"
+#include "commands/job/rules.h"
+
+#define PROTECT(step, ...) \
+	assert_int_equal(protect_decide(&(struct protect_facts){__VA_ARGS__}), PROTECT_##step)
+
+static void protect_goes_on_where_it_was_interrupted(void **state)
+{
+	(void)state;
+	PROTECT(MAKE, .here = true);
+	PROTECT(COMPLETE, .here = true, .is_unit = true);
+	PROTECT(COMPLETE, .here = true, .is_unit = true, .cluster_has_vm = true);
+	PROTECT(COMPLETE, .here = true, .is_unit = true, .cluster_has_mirror = true);
+	PROTECT(NOTHING, .is_unit = true, .cluster_has_vm = true, .cluster_has_mirror = true);
+	PROTECT(APPLY, .is_unit = true, .drbd = true);
+	PROTECT(NOTHING, .is_unit = true, .drbd = true, .cluster_has_vm = true);
+}
+
+#define COPY(step, ...)                                                                  \
+	assert_int_equal(protect_copy_decide(&(struct protect_copy_facts){__VA_ARGS__}), \
+			 COPY_##step)
+
+static void protect_keeps_a_copy_that_may_be_the_newest(void **state)
+{
+	(void)state;
+	COPY(REMOVE, .exists = true);
+	COPY(ASK, .exists = true, .switching = true);
+	COPY(DEFINE, .exists = true, .in_use = true);
+	COPY(DEFINE, .exists = true, .switching = true, .in_use = true);
+	COPY(FORGET, .exists = true, .defined = true);
+	COPY(FORGET, .switching = true);
+	COPY(GO_ON, .exists = true, .switching = true, .being_made = true);
+}
+
+static void protect_runs_where_the_data_is(void **state)
+{
+	(void)state;
+	PROTECT(RELAY, .is_unit = false);
+	PROTECT(RELAY, .is_unit = true);
+	PROTECT(MAKE, .asked = true, .here = true);
+	PROTECT(NOWHERE, .asked = true);
+}
+
+static void unprotect_never_drops_the_newest_or_the_only_copy(void **state)
+{
+	(void)state;
+	assert_true(unprotect_is_leftover(unprotect_copy_of("nothing\n"), false));
+	assert_true(unprotect_is_leftover(unprotect_copy_of("old\n"), true));
+	assert_false(unprotect_is_leftover(unprotect_copy_of("old\n"), false));
+	assert_false(unprotect_is_leftover(unprotect_copy_of("newest\n"), true));
+	assert_false(unprotect_is_leftover(unprotect_copy_of(""), true));
+}
+
+static bool only_vm1(const char *unit)
+{
+	return strcmp(unit, "vm1") == 0;
+}
+
+static void set_finds_what_takes_a_vm_down(void **state)
+{
+	static struct forecast plan;
+	const enum forecast_verb down[] = {FORECAST_STOP, FORECAST_RESTART, FORECAST_MOVE,
+					   FORECAST_MIGRATE};
+	(void)state;
+	assert_null(set_interruption(NULL, only_vm1));
+	plan.action[0] = (struct forecast_action){.verb = FORECAST_START, .subject = "vm1-ping:0"};
+	plan.action[1] = (struct forecast_action){.verb = FORECAST_MIGRATE, .subject = "vm1"};
+	plan.actions = 2;
+	assert_null(set_interruption(&plan, only_vm1));
+	plan.actions = 3;
+	for (size_t i = 0; i < sizeof down / sizeof down[0]; i++) {
+		plan.action[2] = (struct forecast_action){.verb = down[i], .subject = "vm2"};
+		assert_ptr_equal(set_interruption(&plan, only_vm1), &plan.action[2]);
+	}
+}
+
+static void add_disk_knows_its_empty_image(void **state)
+{
+	const struct vt_unitconf conf = {.name = "vm1", .directory = "/srv/vm1"};
+	(void)state;
+	assert_true(add_disk_is_untouched(196624, 1024));
+	assert_true(add_disk_is_untouched(1245184, 64 << 20));
+	assert_false(add_disk_is_untouched(393216, 1024)); /* one cluster of data */
+	assert_true(add_disk_has_made(&conf, "/srv/vm1/vm1-vdb.qcow2"));
+	assert_false(add_disk_has_made(&conf, "/srv/vm1/vm1.qcow2"));
+	assert_false(add_disk_has_made(&conf, "/srv/vm1-vm1-vdb.qcow2"));
+	assert_false(add_disk_has_made(&conf, ""));
+}
+
+#define DISK(...)                                           \
+	{                                                   \
+		.found = true, .lasting = true, __VA_ARGS__ \
+	}
+static const struct import_disk none = {.found = false}, cd = {.found = true, .outside = true};
+static const struct import_disk inside = DISK(.source = "/unit/a");
+static const struct import_disk outside = DISK(.source = "/a", .outside = true);
+static const struct import_disk overlay =
+    DISK(.source = "/b", .outside = true, .has_backing = true);
+static const struct import_disk linked =
+    DISK(.source = "/unit/a", .outside_below = true, .has_backing = true);
+
+static void import_refuses_what_is_unclear(void **state)
+{
+	(void)state;
+	assert_int_equal(import_decide(&none, &none).verdict, IMPORT_NO_DISK);
+	assert_int_equal(import_decide(&cd, &cd).verdict, IMPORT_NOT_LASTING);
+	assert_int_equal(import_decide(&overlay, &outside).verdict, IMPORT_AMBIGUOUS);
+	assert_int_equal(import_decide(&overlay, &inside).verdict, IMPORT_POSSIBLE);
+	assert_int_equal(import_decide(&none, &outside).verdict, IMPORT_POSSIBLE);
+}
+
+static void import_leaves_nothing_outside(void **state)
+{
+	(void)state;
+	assert_false(import_decide(&inside, &inside).copies);
+	assert_true(import_decide(&linked, &linked).copies);
+	assert_false(import_decide(&linked, &linked).shallow);
+	assert_true(import_decide(&overlay, &overlay).shallow);
+	assert_true(import_decide(&outside, &none).defines_copy);
+	assert_true(import_decide(&none, &outside).defines_copy);
+	assert_false(import_decide(&outside, &inside).defines_copy);
+}
+
+static void only_a_restart_needs_an_answer(void **state)
+{
+	(void)state;
+	assert_false(stop_is_refused(0, true));
+	assert_true(stop_is_refused(VT_READY_EXIT_NO, false));
+	assert_true(stop_is_refused(VT_READY_EXIT_UNKNOWN, true));
+	assert_false(stop_is_refused(VT_READY_EXIT_UNKNOWN, false));
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(protect_goes_on_where_it_was_interrupted),
+	    cmocka_unit_test(only_a_restart_needs_an_answer),
+	    cmocka_unit_test(protect_keeps_a_copy_that_may_be_the_newest),
+	    cmocka_unit_test(protect_runs_where_the_data_is),
+	    cmocka_unit_test(unprotect_never_drops_the_newest_or_the_only_copy),
+	    cmocka_unit_test(set_finds_what_takes_a_vm_down),
+	    cmocka_unit_test(add_disk_knows_its_empty_image),
+	    cmocka_unit_test(import_refuses_what_is_unclear),
+	    cmocka_unit_test(import_leaves_nothing_outside),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* A host on which all is well, for the check's verdict: each test breaks one thing, and asks for
+ * its diagnosis and no other. */
+#ifndef VMTWIN_TESTS_UNIT_CRM_CONFIG_SITE_HOST_HEALTHY_HOST_H
+#define VMTWIN_TESTS_UNIT_CRM_CONFIG_SITE_HOST_HEALTHY_HOST_H
+
+#include "tests/unit/unit.h"
+
+#include "crm-config/site/host/parts.h"
+
+extern struct cf_corosync corosync;
+extern struct vt_hostconf hostconf;
+extern struct vt_unitconf unit[2];
+extern unsigned units;
+extern struct hc_host host;
+extern struct hc_facts other;
+extern struct hc_peer peer;
+extern const struct cf_model *model; /* NULL */
+extern const char *model_trouble;
+extern struct cf_findings found; /* of the last judge() */
+
+void text(char *out, const char *value);
+void good_facts(struct hc_facts *f, const char *name);
+void good_path(struct hc_path *p);
+void good_domain(struct hc_domain *d);
+/* All of the above as it should be; a cmocka setup. */
+int well(void **state);
+
+void judge(void);
+/* Prints what isn't ok. */
+void show(void);
+/* One finding that isn't ok, and it says that. */
+void only(enum cf_severity severity, const char *words);
+bool has_ok(const char *words);
+
+#define CASE(f) cmocka_unit_test_setup(f, well)
+
+#endif

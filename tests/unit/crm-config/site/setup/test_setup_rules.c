@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What vmtwin setup may remove, which BMC it trusts, and what it changes in /etc/hosts. */
+#include "tests/unit/unit.h"
+
+#include "crm-config/site/setup/rules.h"
+
+#define NODE(name, address) "node {\nname: " name "\nring0_addr: " address "\n}\n"
+#define CONF(name, nodes) "totem {\ncluster_name: " name "\n}\nnodelist {\n" nodes "}\n"
+#define DEBIANS NODE("node1", "127.0.0.1")
+
+static enum setup_found judge(const char *text, unsigned resources)
+{
+	static struct cf_corosync conf;
+	assert_int_equal(cf_corosync_parse(&conf, text, "corosync.conf", NULL), 0);
+	return setup_judge_cluster(&conf, resources, "a", "b");
+}
+
+static void only_debians_empty_cluster_may_go(void **state)
+{
+	(void)state;
+	assert_int_equal(judge(CONF("debian", DEBIANS), 0), SETUP_DEBIAN);
+	assert_int_equal(judge(CONF("debian", DEBIANS), 1), SETUP_FOREIGN);
+	assert_int_equal(judge(CONF("mine", DEBIANS), 0), SETUP_FOREIGN);
+	assert_int_equal(judge(CONF("debian", NODE("a", "192.0.2.1")), 0), SETUP_FOREIGN);
+	assert_int_equal(judge(CONF("debian", DEBIANS NODE("c", "192.0.2.3")), 0), SETUP_FOREIGN);
+	assert_int_equal(judge(CONF("debian", NODE("b", "192.0.2.2") NODE("a", "192.0.2.1")), 3),
+			 SETUP_PAIR);
+	assert_int_equal(setup_judge_cluster(NULL, 0, "a", "b"), SETUP_NOTHING);
+	assert_int_equal(setup_judge_cluster(NULL, 1, "a", "b"), SETUP_FOREIGN);
+}
+
+static void a_bmc_is_right_if_it_alone_has_noticed(void **state)
+{
+	static const enum setup_wiring wanted[3][3] = {
+	    [SETUP_OFF][SETUP_ON] = SETUP_RIGHT,
+	    [SETUP_OFF][SETUP_SILENT] = SETUP_RIGHT,
+	    [SETUP_ON][SETUP_OFF] = SETUP_SWAPPED,
+	};
+	(void)state;
+	for (int stopped = SETUP_SILENT; stopped <= SETUP_OFF; stopped++)
+		for (int running = SETUP_SILENT; running <= SETUP_OFF; running++)
+			assert_int_equal(setup_judge_bmcs(stopped, running),
+					 wanted[stopped][running]);
+}
+
+static void corrects(const char *before, const char *after)
+{
+	char text[256] = "";
+	FILE *out = fmemopen(text, sizeof text, "w");
+	assert_non_null(out);
+	bool found = setup_correct_hosts(out, before, "host1", "192.0.2.1");
+	fclose(out);
+	assert_int_equal(found, after != NULL);
+	assert_string_equal(text, after ? after : before);
+}
+
+static void only_the_installers_line_is_corrected(void **state)
+{
+	(void)state;
+	corrects("127.0.0.1 localhost\n127.0.1.1\thost1.example.org\tHost1 # me\n\n::1 six",
+		 "127.0.0.1 localhost\n192.0.2.1\thost1.example.org\tHost1 # me\n\n::1 six");
+	corrects("127.0.1.1 host1", "192.0.2.1 host1");
+	corrects("127.0.0.1 localhost host1\n", NULL);
+	corrects("127.0.1.1 host10 # host1\n# 127.0.1.1 host1\n127.0.1.10 host1\n", NULL);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(only_debians_empty_cluster_may_go),
+	    cmocka_unit_test(a_bmc_is_right_if_it_alone_has_noticed),
+	    cmocka_unit_test(only_the_installers_line_is_corrected),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* A data path without FUSE, for unit tests: its store is a new directory. */
+#ifndef VMTWIN_TESTS_UNIT_MIRROR_PATH_DATA_PATH_H
+#define VMTWIN_TESTS_UNIT_MIRROR_PATH_DATA_PATH_H
+
+#include "tests/unit/unit.h"
+
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "mirror/path/assembly/parts.h"
+#include "mirror/path/changes/internal.h"
+#include "mirror/path/fuse/internal.h"
+#include "mirror/path/internal.h"
+#include "mirror/path/resync/internal.h"
+#include "mirror/path/stream/internal.h"
+
+/* home: for mkdtemp. Without a ring of the caller's, it gets one, and that many buffers. */
+static inline int path_begin(struct data_path *path, char *home, uint32_t buffers)
+{
+	struct vt_fail fail = {0};
+	if (!path->ring && vr_open(&path->ring, 64) < 0)
+		return -1;
+	if (!path->pool)
+		path->pool = vp_create(buffers);
+	if (!path->pool || !mkdtemp(home) || data_path_open_parts(path) < 0)
+		return -1;
+	return vs_open(&path->store, "vm1", home, &fail);
+}
+
+/* Its stream has ended, and home is empty. Ring and buffers stay. */
+static inline int path_end(struct data_path *path, const char *home)
+{
+	for (int dirs = 0; dirs < 2; dirs++)
+		while (vs_dirty_first(path->store, dirs))
+			vs_clean(vs_dirty_first(path->store, dirs));
+	vs_close(path->store);
+	data_path_stop_parts(path);
+	data_path_free_parts(path);
+	return rmdir(home);
+}
+
+/* The same, with a ring and buffers of its own. */
+static inline int path_end_all(struct data_path *path, const char *home)
+{
+	int rc = path_end(path, home);
+	vr_close(path->ring);
+	vp_destroy(path->pool);
+	return rc;
+}
+
+#endif

@@ -1,0 +1,189 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The source of a stream, with one file. The test plays its guest and its peer. */
+#ifndef VMTWIN_TESTS_UNIT_MIRROR_PATH_SOURCE_H
+#define VMTWIN_TESTS_UNIT_MIRROR_PATH_SOURCE_H
+
+#include "tests/unit/mirror/path/data_path.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "protocol/link/internal.h"
+
+#define SIZE 4096
+#define BLOCKS 8
+#define ROOM ((size_t)3 * (SIZE + 16)) /* three writes with what the ring says of them */
+#define HOUR_NS 3600000000000u
+
+static char home[] = "/tmp/vmtwin-test-source-XXXXXX";
+static struct data_path path;
+static struct vl_conn conn;
+static struct vl_link link_up = {.up = &conn};
+static struct vs_inode *file, *none;
+static unsigned answers;
+
+/* What the guest hears: instead of libfuse's. */
+int fuse_reply_write(fuse_req_t req, size_t count)
+{
+	(void)req;
+	assert_int_equal(count, SIZE);
+	answers++;
+	return 0;
+}
+
+int fuse_reply_err(fuse_req_t req, int err)
+{
+	(void)req;
+	assert_int_equal(err, 0);
+	answers++;
+	return 0;
+}
+
+static inline void ignore(struct vr_timer *t)
+{
+	(void)t;
+}
+
+static inline int setup(void **state)
+{
+	struct mo_op op = {.kind = MO_CREATE, .mode = S_IFREG | 0600, .name = "disk"};
+	(void)state;
+	path.link = &link_up;
+	if (path_begin(&path, home, BLOCKS) < 0 ||
+	    vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &file) < 0)
+		return -1;
+	path.pipeline->defer_timer.fire = ignore;
+	op = (struct mo_op){.kind = MO_SETATTR, .flags = MO_SET_SIZE, .size = BLOCKS * SIZE};
+	return vs_exec(path.store, &op, NULL, NULL, file, &none);
+}
+
+static inline int teardown(void **state)
+{
+	struct mo_op op = {.kind = MO_UNLINK, .name = "disk"};
+	struct vs_inode *gone;
+	(void)state;
+	path.closing = true;
+	data_path_end_stream(&path);
+	vs_clean(file);
+	vs_unref(file);
+	if (vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &gone) < 0)
+		return -1;
+	return path_end_all(&path, home);
+}
+
+static inline void run_until(const uint32_t *count, uint32_t value)
+{
+	for (uint64_t until = vt_boottime_ns() + 60000000000ull;
+	     *count != value && vt_boottime_ns() < until;)
+		assert_int_equal(vr_step(path.ring, until), 0);
+	assert_int_equal(*count, value);
+}
+
+/* A pair in sync whose link is away for a moment: nothing is confirmed, frames are kept. */
+static inline int source(void **state)
+{
+	(void)state;
+	data_path_end_stream(&path);
+	data_path_turn_stream(&path);
+	path.role = STREAM_SOURCE;
+	path.resumable = true;
+	path.policy = PATH_PAIR;
+	path.pipeline->room_ns = UINT64_MAX; /* there is room, as the test says */
+	path.pipeline->room = true;
+	vs_set_id(file, 7);
+	answers = 0;
+	path_limit_ahead(&path, ROOM, HOUR_NS);
+	path_trust_ahead(&path, UINT64_MAX);
+	path_set_ahead(&path, VT_ASYNC);
+	return 0;
+}
+
+/* The other host is given up: what it lacks is for a resync. Nothing is left of it here. */
+static inline int alone(void **state)
+{
+	struct path_ahead ahead;
+	(void)state;
+	data_path_end_stream(&path);
+	path_set_policy(&path, PATH_SOLO);
+	run_until(&path.guest_count, 0);
+	path_look_ahead(&path, &ahead);
+	return ahead.writes + (unsigned)path.pipeline->lag.ring.size + path.pipeline->early;
+}
+
+static inline void nothing_more(struct path_op *op, int res)
+{
+	path_local_done(op, res);
+}
+
+static inline void start(struct path_op *op)
+{
+	stream_emit(op);
+	if (op->frame == VF_FLUSH)
+		path_flush_inodes(op, nothing_more);
+	else if (op->frame == VF_ZERO)
+		local_zero(op, nothing_more);
+	else
+		local_write(op, nothing_more);
+}
+
+static inline struct path_op *guest(uint8_t frame)
+{
+	struct path_op *op = path_op_get(&path);
+	op->inode = vs_ref(file);
+	op->frame = frame;
+	op->start = start;
+	front_request_of(op)->reply = frame == VF_FLUSH ? REPLY_ERR : REPLY_WRITE;
+	return op;
+}
+
+static inline void write_to(bool disk, unsigned block, uint8_t fill)
+{
+	struct path_op *op = guest(VF_WRITE);
+	op->buf = vp_get(path.pool, false);
+	assert_non_null(op->buf);
+	memset(op->buf->mem, fill, SIZE);
+	op->payload = op->buf->mem;
+	op->offset = (uint64_t)block * SIZE;
+	op->length = SIZE;
+	op->of_disk = disk;
+	path_guest_submit(op);
+}
+
+static inline void guest_write(unsigned block, uint8_t fill)
+{
+	write_to(false, block, fill);
+}
+
+static inline void settle(void)
+{
+	bool busy = true;
+	for (uint64_t until = vt_boottime_ns() + 60000000000ull;
+	     busy && vt_boottime_ns() < until;) {
+		busy = false;
+		for (const struct path_op *op = path.oldest_op; op; op = op->list_next)
+			busy |= op->life.local != LOCAL_DONE;
+		if (busy)
+			assert_int_equal(vr_step(path.ring, until), 0);
+	}
+	assert_false(busy);
+}
+
+static inline void acknowledge(uint64_t seq, int32_t result)
+{
+	uint8_t ack[12];
+	struct vt_wbuf w;
+	vt_wbuf_init(&w, ack, sizeof ack);
+	vt_put_u64(&w, seq);
+	vt_put_u32(&w, (uint32_t)result);
+	stream_on_acks(&path, ack, sizeof ack);
+}
+
+static inline void confirm(uint64_t seq)
+{
+	acknowledge(seq, 0);
+}
+
+#endif

@@ -1,0 +1,435 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The store's files: any number of them by few descriptors, what becomes of one that is deleted,
+ * how deep directories may be. */
+#include "tests/unit/unit.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/ioctl.h>
+#include <sys/resource.h>
+#include <sys/stat.h>
+#include <unistd.h>
+#include <linux/fs.h>
+
+#include "mirror/store/internal.h"
+
+static char home[] = "/tmp/vmtwin-test-store-XXXXXX";
+static struct vs_store *store;
+static int given; /* descriptors that are to be closed elsewhere */
+
+static void end(void *ctx, int fd)
+{
+	struct stat st;
+	(void)ctx;
+	assert_int_equal(fstat(fd, &st), 0);
+	assert_int_equal(st.st_nlink, 0);
+	assert_int_equal(close(fd), 0);
+	given++;
+}
+
+static int setup(void **state)
+{
+	struct vt_fail fail = {.code = 0};
+	struct rlimit files;
+	(void)state;
+	getrlimit(RLIMIT_NOFILE, &files);
+	files.rlim_cur = files.rlim_max;
+	setrlimit(RLIMIT_NOFILE, &files);
+	if (!mkdtemp(home) || vs_open(&store, "vm1", home, &fail) != 0)
+		return -1;
+	vs_on_end(store, end, NULL);
+	return 0;
+}
+
+static int teardown(void **state)
+{
+	(void)state;
+	vs_close(store);
+	return rmdir(home);
+}
+
+/* A file of so many bytes that the store knows. */
+static struct vs_inode *make(size_t size)
+{
+	static const char bytes[4 << 20] = "x";
+	struct vs_inode *inode = NULL;
+	struct stat st;
+	char path[64];
+	snprintf(path, sizeof path, "%s/file", home);
+	int fd = open(path, O_WRONLY | O_CREAT | O_EXCL, 0600);
+	assert_int_equal(write(fd, bytes, size), size);
+	close(fd);
+	assert_int_equal(vs_lookup(store, vs_root(store), "file", &inode, &st), 0);
+	assert_true(vs_data_fd(inode) >= 0);
+	given = 0;
+	return inode;
+}
+
+static void delete (void)
+{
+	char path[64];
+	snprintf(path, sizeof path, "%s/file", home);
+	assert_int_equal(unlink(path), 0);
+}
+
+static void blocks_are_freed_elsewhere(void **state)
+{
+	(void)state;
+	struct vs_inode *inode = make(4 << 20);
+	delete ();
+	assert_int_equal(given, 0); /* somebody still has it */
+	vs_unref(inode);
+	assert_int_equal(given, 1);
+}
+
+static void what_is_quick_is_done_at_once(void **state)
+{
+	(void)state;
+	struct vs_inode *inode = make(4096);
+	delete ();
+	vs_unref(inode);
+	assert_int_equal(given, 0);
+	inode = make(4 << 20); /* and one that keeps its name */
+	vs_unref(inode);
+	assert_int_equal(given, 0);
+	delete ();
+}
+
+/* The last of so many directories inside each other, the first of them named name. */
+static struct vs_inode *nest(const char *name, unsigned count)
+{
+	struct vs_inode *at = vs_ref(vs_root(store)), *next;
+	struct stat st;
+	for (unsigned i = 0; i < count; i++) {
+		const char *own = i == 0 ? name : "d";
+		assert_int_equal(mkdirat(at->fd, own, 0700), 0);
+		assert_int_equal(vs_lookup(store, at, own, &next, &st), 0);
+		vs_unref(at);
+		at = next;
+	}
+	return at;
+}
+
+/* Whoever reads a directory leaves a time in it. */
+static bool was_read(int dir, const char *name)
+{
+	struct stat st;
+	assert_int_equal(fstatat(dir, name, &st, 0), 0);
+	return st.st_atim.tv_sec != 1;
+}
+
+/* A directory of any size gets another place at once, unless that is deeper: then other directories
+ * in it count, but no files. */
+static void a_move_does_not_look_at_files(void **state)
+{
+	const struct timespec long_ago[2] = {{.tv_sec = 1}, {.tv_sec = 2}};
+	struct vs_inode *root = vs_root(store), *from, *to, *deeper;
+	struct stat st;
+	(void)state;
+	from = nest("from", 2);
+	to = nest("to", 1);
+	deeper = nest("deeper", 3);
+	int dir = from->fd;
+	assert_int_equal(mkdirat(dir, "large", 0700), 0);
+	assert_int_equal(mkdirat(dir, "large/below", 0700), 0);
+	close(openat(dir, "large/below/file", O_WRONLY | O_CREAT, 0600));
+	assert_int_equal(utimensat(dir, "large", long_ago, 0), 0);
+	assert_int_equal(utimensat(dir, "large/below", long_ago, 0), 0);
+	assert_true(vs_fits(from, "large", to));
+	assert_false(was_read(dir, "large"));
+	assert_true(vs_fits(from, "large", deeper));
+	bool counted = fstatat(dir, "large", &st, 0) == 0 && st.st_nlink == 3; /* not on btrfs */
+	assert_false(counted && was_read(dir, "large/below"));
+	vs_unref(from);
+	vs_unref(to);
+	vs_unref(deeper);
+	assert_int_equal(vs_remove_tree(store, root, "from"), 0);
+	assert_int_equal(vs_remove_tree(store, root, "to"), 0);
+	assert_int_equal(vs_remove_tree(store, root, "deeper"), 0);
+}
+
+static void no_deeper_than_can_be_read(void **state)
+{
+	struct vs_inode *root = vs_root(store), *half = nest("half", VS_DEPTH_MAX / 2),
+			*rest = nest("rest", VS_DEPTH_MAX - 1), *last;
+	struct stat st;
+	(void)state;
+	assert_true(vs_fits(NULL, NULL, root));
+	assert_true(vs_fits(NULL, NULL, rest));
+	assert_int_equal(mkdirat(rest->fd, "d", 0700), 0);
+	assert_int_equal(vs_lookup(store, rest, "d", &last, &st), 0);
+	assert_int_equal(vs_dirty_tree(store), 0); /* it can still be read */
+	assert_false(vs_fits(NULL, NULL, last));
+	assert_false(vs_fits(root, "rest", half)); /* moved with all that is in it */
+	assert_true(vs_fits(root, "half", root));
+	assert_true(vs_fits(root, "not there", half));
+	vs_unref(last);
+	vs_unref(rest);
+	last = nest("other", VS_DEPTH_MAX / 2);
+	assert_true(vs_fits(root, "half", last));
+	vs_unref(last);
+	vs_unref(half);
+	assert_int_equal(vs_remove_tree(store, root, "half"), 0);
+	assert_int_equal(vs_remove_tree(store, root, "rest"), 0);
+	assert_int_equal(vs_remove_tree(store, root, "other"), 0);
+}
+
+static unsigned open_files(void)
+{
+	unsigned n = 0;
+	DIR *d = opendir("/proc/self/fd");
+	while (readdir(d))
+		n++;
+	closedir(d);
+	return n;
+}
+
+enum { MANY = 6000 };
+static struct vs_inode *file[MANY];
+static unsigned flushed;
+
+/* As the data path does it, but at once and without a disk. */
+static void flush(void *ctx, struct vs_inode *inode)
+{
+	(void)ctx;
+	vs_flush_end(inode, vs_flush_begin(inode), vs_data_fd(inode) >= 0);
+	flushed++;
+}
+
+static void do_op(struct mo_op *op, const char *name, struct vs_inode **made)
+{
+	op->name = name;
+	assert_int_equal(vs_exec(store, op, vs_root(store), vs_root(store), NULL, made), 0);
+}
+
+/* All are known, as they are to a peer or to the kernel. */
+static void make_files(unsigned n, bool written)
+{
+	char name[32];
+	for (unsigned i = 0; i < n; i++) {
+		snprintf(name, sizeof name, "n%u", i);
+		do_op(&(struct mo_op){.kind = MO_CREATE, .mode = S_IFREG | 0600}, name, &file[i]);
+		vs_set_id(file[i], i + 1);
+		if (written) {
+			assert_int_equal(write(vs_data_fd(file[i]), &i, sizeof i), sizeof i);
+			vs_dirty(file[i], VS_DATA);
+		}
+		vs_unref(file[i]);
+	}
+}
+
+static void delete_files(void)
+{
+	struct vs_inode *none;
+	char name[32];
+	vs_clear_ids(store);
+	while (vs_dirty_first(store, false))
+		vs_clean(vs_dirty_first(store, false));
+	for (unsigned i = 0; i < MANY; i++) {
+		struct stat st;
+		snprintf(name, sizeof name, "n%u", i);
+		if (vs_lookup(store, vs_root(store), name, &none, &st) < 0)
+			continue;
+		vs_unref(none);
+		do_op(&(struct mo_op){.kind = MO_UNLINK}, name, &none);
+	}
+}
+
+/* Each can be used at any time, also without a name. */
+static void many_files_few_descriptors(void **state)
+{
+	struct vs_inode *none;
+	struct stat st;
+	(void)state;
+	if (store->mount_fd < 0) /* a container may not open files by handle */
+		skip();
+	vs_on_crowd(store, flush, NULL);
+	flushed = 0;
+	make_files(MANY, true);
+	assert_in_range(open_files(), 1, 2500);
+	assert_true(flushed >= MANY - 2500);
+	/* The first ones were closed long ago. One is deleted, one is replaced. */
+	do_op(&(struct mo_op){.kind = MO_UNLINK}, "n0", &none);
+	do_op(&(struct mo_op){.kind = MO_RENAME, .name2 = "n1"}, "n2", &none);
+	for (unsigned i = 0; i < MANY; i++) {
+		unsigned content = MANY;
+		assert_int_equal(vs_stat(file[i], &st), 0);
+		assert_int_equal(st.st_nlink, i > 1);
+		assert_int_equal(pread(vs_data_fd(file[i]), &content, sizeof content, 0),
+				 sizeof content);
+		assert_int_equal(content, i);
+	}
+	assert_in_range(open_files(), 1, 2500);
+	delete_files();
+}
+
+static void ignore(void *ctx, struct vs_inode *inode)
+{
+	(void)ctx, (void)inode;
+}
+
+/* The kernel would forget that a write of theirs had failed. */
+static void what_is_not_durable_stays_open(void **state)
+{
+	(void)state;
+	vs_on_crowd(store, ignore, NULL);
+	make_files(MANY / 2, true);
+	for (unsigned i = 0; i < MANY / 2; i++)
+		assert_true(file[i]->fd >= 0);
+	delete_files();
+}
+
+static void process_has_no_descriptor_left(void **state)
+{
+	struct rlimit was, few;
+	(void)state;
+	if (store->mount_fd < 0)
+		skip();
+	getrlimit(RLIMIT_NOFILE, &was);
+	few = (struct rlimit){.rlim_cur = 120, .rlim_max = was.rlim_max};
+	setrlimit(RLIMIT_NOFILE, &few);
+	make_files(200, false);
+	delete_files();
+	setrlimit(RLIMIT_NOFILE, &was);
+}
+
+/* A flush of the whole store makes all durable whose names or attributes changed. One that is kept
+ * waits in another flush, which must not miss it. */
+static void kept_file_waits_for_its_own_flush(void **state)
+{
+	(void)state;
+	make_files(MANY, false);
+	struct vs_inode *kept = vs_ref(file[0]), *other = vs_ref(file[1]);
+	vs_keep(kept);
+	assert_true(vs_whole_due(store)); /* there are more than are listed */
+	assert_true(kept->in_dirty && other->in_dirty);
+	vs_whole_begin(store);
+	assert_false(other->in_dirty);
+	assert_true(kept->in_dirty);
+	vs_whole_end(store, true);
+	vs_unkeep(kept);
+	vs_unref(kept);
+	vs_unref(other);
+	delete_files();
+}
+
+static int count(void *ctx, struct vs_inode *parent, const char *name, struct vs_inode *inode,
+		 const struct stat *st)
+{
+	(void)parent, (void)name, (void)inode, (void)st;
+	++*(unsigned *)ctx;
+	return 0;
+}
+
+/* However short the time is, it gets on, and not by more than a name. */
+static void walk_in_pieces(void **state)
+{
+	struct vs_walker *walker;
+	unsigned seen = 0, pieces = 0;
+	int rc;
+	(void)state;
+	vs_unref(nest("a", 3));
+	vs_unref(nest("b", 2));
+	assert_int_equal(vs_walk_begin(&walker, store, count, &seen), 0);
+	while ((rc = vs_walk_on(walker, 0)) > 0)
+		assert_true(seen <= ++pieces);
+	assert_int_equal(rc, 0);
+	assert_int_equal(seen, 5);
+	assert_int_equal(vs_walk_on(walker, 0), 0);
+	vs_walk_end(walker);
+	assert_int_equal(vs_walk_begin(&walker, store, count, &seen), 0);
+	vs_walk_on(walker, 0);
+	vs_walk_end(walker); /* in the middle */
+	assert_int_equal(vs_remove_tree(store, vs_root(store), "a"), 0);
+	assert_int_equal(vs_remove_tree(store, vs_root(store), "b"), 0);
+}
+
+static void names_that_cannot_be(void **state)
+{
+	char name[MO_NAME_MAX + 2];
+	struct vs_inode *none;
+	struct stat st;
+	(void)state;
+	memset(name, 'n', sizeof name);
+	name[MO_NAME_MAX + 1] = 0;
+	assert_int_equal(vs_lookup(store, vs_root(store), name, &none, &st), -ENAMETOOLONG);
+	name[MO_NAME_MAX] = 0;
+	assert_int_equal(vs_lookup(store, vs_root(store), name, &none, &st), -ENOENT);
+	assert_int_equal(vs_lookup(store, vs_root(store), "..", &none, &st), -EINVAL);
+}
+
+/* chattr; false: this file system can't. */
+static bool protect(const char *name, int flag)
+{
+	char path[64];
+	int flags = 0;
+	snprintf(path, sizeof path, "%s/%s", home, name);
+	int fd = open(path, O_RDONLY);
+	bool done = ioctl(fd, FS_IOC_GETFLAGS, &flags) == 0;
+	flags = (flags & ~(FS_IMMUTABLE_FL | FS_APPEND_FL)) | flag;
+	done = done && ioctl(fd, FS_IOC_SETFLAGS, &flags) == 0;
+	close(fd);
+	return done;
+}
+
+/* People protect base images so. They are read and flushed like any other file. */
+static void protected_file(void **state)
+{
+	static const int flag[] = {FS_IMMUTABLE_FL, FS_APPEND_FL};
+	struct mo_op cut = {.kind = MO_SETATTR, .flags = MO_SET_SIZE};
+	struct vs_inode *none;
+	char byte = 0;
+	(void)state;
+	for (int i = 0; i < 2; i++) {
+		struct vs_inode *inode = make(4096);
+		vs_release_data(inode);
+		vs_unref(inode); /* whoever knew it had it open for writing */
+		if (!protect("file", flag[i])) {
+			delete ();
+			skip();
+		}
+		struct stat st;
+		assert_int_equal(vs_lookup(store, vs_root(store), "file", &inode, &st), 0);
+		int fd = vs_data_fd(inode);
+		assert_true(fd >= 0);
+		assert_int_equal(pread(fd, &byte, 1, 0), 1);
+		assert_int_equal(byte, 'x');
+		assert_int_equal(fsync(fd), 0);
+		vs_direct_align(inode);
+		assert_int_equal(vs_write_fd(inode), -EPERM);
+		assert_int_equal(vs_direct_fd(inode, 0, 4096, NULL), -1);
+		assert_int_equal(vs_exec(store, &cut, NULL, NULL, inode, &none), -EPERM);
+		assert_true(protect("file", 0)); /* reads in flight still use the number */
+		assert_int_equal(vs_write_fd(inode), fd);
+		assert_int_equal(pwrite(fd, "y", 1, 0), 1);
+		assert_true(inode->direct_fd < 0 ||
+			    (fcntl(inode->direct_fd, F_GETFL) & O_ACCMODE) == O_RDWR);
+		assert_false(vs_unprotect(inode));
+		assert_true(protect("file", flag[i]));
+		assert_true(vs_unprotect(inode));
+		assert_true(protect("file", flag[i]));
+		vs_unref(inode);
+		assert_int_equal(vs_remove_tree(store, vs_root(store), "file"), 0);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(blocks_are_freed_elsewhere),
+	    cmocka_unit_test(what_is_quick_is_done_at_once),
+	    cmocka_unit_test(no_deeper_than_can_be_read),
+	    cmocka_unit_test(a_move_does_not_look_at_files),
+	    cmocka_unit_test(many_files_few_descriptors),
+	    cmocka_unit_test(what_is_not_durable_stays_open),
+	    cmocka_unit_test(process_has_no_descriptor_left),
+	    cmocka_unit_test(kept_file_waits_for_its_own_flush),
+	    cmocka_unit_test(walk_in_pieces),
+	    cmocka_unit_test(names_that_cannot_be),
+	    cmocka_unit_test(protected_file),
+	};
+	return cmocka_run_group_tests(tests, setup, teardown);
+}

@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The alarms of backups and drills. */
+#include "tests/unit/monitoring/alarm/mail.h"
+
+static struct sv_backups backups[25];
+
+static void record_outcome(unsigned unit, enum vt_outcome_kind kind, enum vt_drill_result result)
+{
+	backups[unit].last[kind] = (struct vt_outcome){.time = site.now,
+						       .order = site.now,
+						       .result = result,
+						       .host = "host2",
+						       .source = "the copy on host2",
+						       .text = "it is broken"};
+}
+
+static void begin_with_backups(unsigned units)
+{
+	begin(units);
+	for (unsigned i = 0; i < units; i++) {
+		backups[i] = (struct sv_backups){.since = site.now, .max_age_s = 6 * HOUR};
+		strcpy(backups[i].unit, names[i]);
+		list.unit[i].backups = &backups[i];
+	}
+}
+
+/* The judge looks every 10 s. */
+static void pass_long(long seconds)
+{
+	for (; seconds > 0; seconds -= 10) {
+		site.now += 9;
+		site.clock_s += 9;
+		pass(1);
+	}
+}
+
+static void a_night_of_backups(void)
+{
+	for (unsigned i = 0; i < list.count; i++) {
+		record_outcome(i, VT_GOOD_BACKUP, 0);
+		pass_long(4 * MINUTE);
+	}
+}
+
+static void a_silent_timer_is_one_message(void **state)
+{
+	(void)state;
+	begin_with_backups(25);
+	a_night_of_backups();
+	pass_long(4 * HOUR);
+	nothing_told();
+	pass_long(HOUR);
+	told_only("no recent backup (vm");
+	last_has("Check vmtwin-backup.timer");
+	last_has("the same is true of 24 more VMs");
+	a_night_of_backups();
+	told_only("has a good backup again");
+	last_has("the same is true of 24 more VMs");
+}
+
+static void one_vm_never_gets_a_backup(void **state)
+{
+	(void)state;
+	begin_with_backups(2);
+	pass_long(3 * HOUR);
+	record_outcome(0, VT_GOOD_BACKUP, 0);
+	record_outcome(1, VT_FAILED_BACKUP, 0);
+	pass_long(4 * HOUR);
+	told_only("no recent backup (vm2)\n");
+	last_has("on host2, has failed: it is broken.\nRun on either host:\n    vmtwin backup vm2");
+	backups[1].since = site.now; /* its file was away for a moment */
+	pass(HOUR);
+	backups[1].since = 0;
+	site.news[THERE] = NULL;
+	pass(HOUR);
+	nothing_told();
+	site.news[THERE] = &news[THERE];
+	pass(MINUTE);
+	told_only("Backups of vm2 have been switched off.");
+}
+
+static void a_round_of_drills(enum vt_drill_result result)
+{
+	for (unsigned i = 0; i < list.count; i++) {
+		strcpy(backups[i].task[VT_TASK_DRILL].host, "host2");
+		pass_long(70);
+		record_outcome(i, VT_LAST_DRILL, result);
+		backups[i].task[VT_TASK_DRILL].host[0] = '\0';
+		pass(5);
+	}
+	pass(2 * MINUTE);
+}
+
+static void failed_drills_are_one_message_where_they_are_scheduled(void **state)
+{
+	(void)state;
+	begin_with_backups(25);
+	a_round_of_drills(VT_DRILL_FAILED);
+	a_round_of_drills(VT_DRILL_UNPROVEN);
+	for (unsigned i = 0; i < 25; i++)
+		backups[i].drills = true;
+	pass(10 * MINUTE);
+	nothing_told();
+	a_round_of_drills(VT_DRILL_FAILED);
+	told_only("from the copy on host2: it is broken.");
+	last_has("the same is true of 24 more VMs");
+	a_round_of_drills(VT_DRILL_BOOTED);
+	told_only("has booted in a drill again");
+	strcpy(backups[1].task[VT_TASK_DRILL].host, "host2"); /* a person keeps it */
+	record_outcome(0, VT_LAST_DRILL, VT_DRILL_FAILED);
+	pass_long(HOUR + 2 * MINUTE);
+	told_only("drill failed (vm1)");
+}
+
+static void damage_is_one_alarm(void **state)
+{
+	(void)state;
+	begin_with_backups(25);
+	record_outcome(0, VT_READ_BACK, 0);
+	backups[0].last[VT_READ_BACK].damage = VT_DAMAGE_INSIDE;
+	strcpy(backups[0].task[VT_TASK_BACKUP].host, "host2");
+	pass(10 * MINUTE);
+	nothing_told();
+	for (unsigned i = 0; i < 25; i++) {
+		record_outcome(i, VT_READ_BACK, 0);
+		backups[i].last[VT_READ_BACK].damage = VT_DAMAGE_LACKING;
+	}
+	a_night_of_backups();
+	told_only("backup repository");
+	last_has("it is broken");
+	record_outcome(3, VT_READ_BACK, 0);
+	pass(10 * MINUTE);
+	told_only("no damage was found");
+}
+
+static void a_reading_may_fail_for_a_night(void **state)
+{
+	(void)state;
+	begin_with_backups(1);
+	record_outcome(0, VT_FAILED_READ_BACK, 0);
+	pass(10 * MINUTE);
+	nothing_told();
+	backups[0].last[VT_FAILED_READ_BACK].time += 80 * HOUR;
+	pass(10 * MINUTE);
+	told_only("could not be read back for days");
+}
+
+/* It judges and sends all else, and drops these events. */
+static void beside_a_host_that_knows_no_backups(void **state)
+{
+	(void)state;
+	begin_with_backups(1);
+	outbox.only_after = 1;
+	news[HERE].unit[0].value[VT_FORK] = 1;
+	pass(MINUTE);
+	uint64_t its_digest = al_digest(&history, AL_EDITION);
+	site.judges = false;
+	backups[0].since -= 40 * HOUR;
+	pass(10 * MINUTE);
+	nothing_told();
+	site.judges_after = 1;
+	pass(MINUTE);
+	told_only(": no recent backup (vm1)\n");
+	assert_int_equal(al_digest(&history, 1), its_digest);
+	assert_int_not_equal(al_digest(&history, AL_EDITION), its_digest);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(a_silent_timer_is_one_message),
+	    cmocka_unit_test(one_vm_never_gets_a_backup),
+	    cmocka_unit_test(failed_drills_are_one_message_where_they_are_scheduled),
+	    cmocka_unit_test(damage_is_one_alarm),
+	    cmocka_unit_test(a_reading_may_fail_for_a_night),
+	    cmocka_unit_test(beside_a_host_that_knows_no_backups),
+	};
+	setenv("TZ", "UTC", 1);
+	tzset();
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

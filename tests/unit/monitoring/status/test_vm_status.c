@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The view of a site whose VM runs on host2, as host1 makes it from vmtwind and Pacemaker. */
+#include "tests/unit/unit.h"
+
+#include "base/text/json_read.h"
+#include "monitoring/status/look.h"
+#include "monitoring/status/outlook.h"
+
+static struct sv_look look;
+static struct pacemaker_view view;
+static const struct sv_unit *const unit = look.list.unit;
+static struct pacemaker_node *const host2 = &view.node[1];
+
+static int well(void **state)
+{
+	(void)state;
+	memset(&view, 0, sizeof view);
+	view.coordinator = view.quorate = true;
+	view.node[view.nodes++] = (struct pacemaker_node){.name = "host1", .online = true};
+	view.node[view.nodes++] = (struct pacemaker_node){.name = "host2", .online = true};
+	view.resource[view.resources++] = (struct pacemaker_resource){.id = "vm1",
+								      .node = "host2",
+								      .kind = PACEMAKER_VM,
+								      .managed = true};
+	return 0;
+}
+
+static void degrade(const char *reason)
+{
+	view.failures = 1;
+	view.failure[0] =
+	    (struct pacemaker_failure){.rsc = "vm1", .node = "host2", .degraded = true};
+	snprintf(view.failure[0].reason, sizeof view.failure[0].reason, "%s", reason);
+}
+
+/* "KEY=VALUE;..." */
+static void add(const char *prefix, const char *pairs)
+{
+	char name[20], key[64], value[80];
+	for (int n = 0; sscanf(pairs, "%19[^=]=%79[^;];%n", name, value, &n) == 2; pairs += n) {
+		snprintf(key, sizeof key, "%s%s", prefix, name);
+		vt_kv_add(look.page, key, "%s", value);
+	}
+}
+
+static void see(const char *of_host2)
+{
+	vt_kv_init(look.page);
+	add("", "cluster=joined;");
+	add("unit0.",
+	    "name=vm1;domain=my "
+	    "vm;host=host1;state=SECOND;colour=green;uptodate=1;ready=yes;ready-takeover_s=12;");
+	add("unit0.peer.", of_host2);
+	add("unit0.peer.", "host=host2;state=PRIM;colour=green;uptodate=1;");
+	look.list.count = 0;
+	assert_int_equal(sv_add_page(&look.list, look.page, 0, ""), 1);
+	sv_look_at_vms(&look, &view);
+}
+
+static bool is_shown(const char *words)
+{
+	char text[8192] = "";
+	FILE *out = fmemopen(text, sizeof text - 1, "w");
+	sv_print_table(out, &look.list, false);
+	sv_print_unprotected(out, &look.list);
+	sv_print_json(out, &look.list);
+	co_print(out, unit, 1);
+	fclose(out);
+	return strstr(text, words) != NULL;
+}
+
+static void the_worst_condition_is_first(void **state)
+{
+	(void)state;
+	degrade("disk vdc is not mirrored");
+	see("vm-unmirrored=vdc;vm-paused=paused by a user;");
+	assert_int_equal(unit->vm.state, VT_VM_PAUSED);
+	assert_true(
+	    is_shown("paused by a user; run `virsh resume 'my vm'` on host2; also: disk vdc"));
+	see("vm-no-space=/srv/vm1;ready=no;ready-cause=data;ready-text=astray;");
+	assert_int_equal(unit->vm.state, VT_VM_PAUSED);
+	assert_true(is_shown("free some space for /srv/vm1  not ready: astray"));
+	assert_string_equal(sv_health_of(unit).text, unit->vm.text);
+	assert_false(is_shown("vdc"));
+}
+
+static void a_full_host_offers_the_other_one(void **state)
+{
+	(void)state;
+	degrade("domain vm1 is paused until there is space");
+	see("vm-no-space=/srv/vm1;");
+	assert_string_equal(unit->vm.command, "vmtwin move vm1 --restart");
+	assert_int_equal(sv_colour_shown(unit, 1), VT_ORANGE);
+	assert_int_equal(sv_colour_shown(unit, 0), VT_GREEN);
+}
+
+static void a_vm_may_run_past_the_cluster(void **state)
+{
+	(void)state;
+	see("vm-runs=1;");
+	assert_false(unit->vm.stray);
+	view.resource[0].node[0] = '\0';
+	see("vm-runs=1;"); /* as while Pacemaker follows a live move */
+	assert_false(unit->vm.stray);
+	view.resource[0].disabled = true;
+	see("");
+	assert_int_equal(unit->vm.state, VT_VM_OFF);
+	see("vm-runs=1;member=no;");
+	assert_false(unit->vm.stray);
+	see("vm-runs=1;");
+	assert_true(is_shown("VM: running: domain my vm was started on host2 past the cluster"));
+	assert_true(is_shown("vm1 does not start on host1"));
+	assert_string_equal(sv_health_of(unit).command, "vmtwin start vm1");
+	assert_int_equal(sv_colour_shown(unit, 0), VT_ORANGE);
+	assert_int_equal(sv_colour_shown(unit, 1), VT_ORANGE);
+}
+
+static void unprotected_vms_are_named(void **state)
+{
+	(void)state;
+	see("unprotected=3;unprotected-names=DC01/a b/;");
+	assert_true(is_shown("running only on host2: DC01, a b and 1 more;"));
+	assert_true(is_shown("\"running_unprotected\""));
+	assert_int_equal(sv_exit_code(&look.list), 0);
+	see("");
+	assert_false(is_shown("protected"));
+}
+
+static void the_table_is_the_same_on_both_hosts(void **state)
+{
+	(void)state;
+	see("host=host0;");
+	assert_true(is_shown("vm1   host0"));
+	see("");
+	assert_true(is_shown("vm1   host1"));
+}
+
+static void a_pause_ends(void **state)
+{
+	(void)state;
+	see("vm-paused=paused by a user;");
+	assert_int_equal(unit->vm.state, VT_VM_RUNNING);
+	degrade("domain vm1 is paused by a user");
+	see("vm-unmirrored=vdc;");
+	assert_int_equal(unit->vm.state, VT_VM_RUNNING);
+	assert_int_equal(unit->vm.colour, VT_ORANGE);
+}
+
+static void an_older_host_has_only_the_reason(void **state)
+{
+	(void)state;
+	degrade("domain vm1 is paused by a user");
+	see("");
+	assert_true(unit->vm.untold);
+	assert_int_equal(unit->vm.colour, VT_ORANGE);
+	assert_true(is_shown("VM: degraded: domain vm1 is paused by a user"));
+	see("vm-unmirrored=vdc;");
+	assert_false(unit->vm.untold);
+}
+
+static void host2_is(const char *facts, const char *word)
+{
+	see(facts);
+	struct json_object *json = sv_json(&look.list);
+	assert_string_equal(vt_json_get_text(vt_json_at(vt_json_get(json, "hosts"), 1), "state"),
+			    word);
+	json_object_put(json);
+}
+
+static void a_host_has_a_state(void **state)
+{
+	(void)state;
+	host2_is("", "in-service");
+	host2->standby = true;
+	host2_is("", "standby");
+	view.maintenance = true;
+	host2_is("", "maintenance");
+	host2_is("member=no;", "lost");
+	host2->online = false;
+	host2->unclean = true;
+	host2_is("member=no;fencing=pending;", "fencing");
+	host2_is("member=no;fencing=pending;fence-failed=1;", "fencing-failed");
+	host2->unclean = false;
+	host2_is("member=no;fence-failed=1;", "offline");
+	host2_is("", "stopped");
+}
+
+static void nothing_is_typed_on_a_dead_host(void **state)
+{
+	(void)state;
+	see("member=no;ready=no;ready-text=no network;ready-command=start it;");
+	assert_true(is_shown("when host2 is back, run `start it` there"));
+	assert_string_equal(sv_health_of(unit).command, "");
+	host2->unclean = true;
+	see("");
+	assert_string_equal(sv_health_of(unit).command, "pcs stonith history");
+	assert_string_equal(sv_health_of(unit).host, "host1");
+}
+
+static void a_takeover_starts_the_other_vms_too(void **state)
+{
+	(void)state;
+	view.resource[view.resources++] =
+	    (struct pacemaker_resource){.node = "host1", .kind = PACEMAKER_VM};
+	see("");
+	assert_true(is_shown("after about 12 s, and no"));
+	for (int i = 0; i < 20; i++)
+		view.resource[view.resources++] =
+		    (struct pacemaker_resource){.node = "host2", .kind = PACEMAKER_VM};
+	see("");
+	assert_true(is_shown("after about 12 s, or 52 s if it is the last of 21 VMs"));
+}
+
+static void a_half_restored_vm_is_not_to_be_started(void **state)
+{
+	(void)state;
+	view.resource[0].disabled = true;
+	view.resource[0].node[0] = '\0';
+	see("ready=no;ready-restoring=1;ready-command=vmtwin restore vm1;");
+	assert_string_equal(unit->vm.command, "vmtwin restore vm1");
+	assert_false(is_shown("vmtwin start"));
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test_setup(the_worst_condition_is_first, well),
+	    cmocka_unit_test_setup(a_half_restored_vm_is_not_to_be_started, well),
+	    cmocka_unit_test_setup(a_full_host_offers_the_other_one, well),
+	    cmocka_unit_test_setup(a_vm_may_run_past_the_cluster, well),
+	    cmocka_unit_test_setup(unprotected_vms_are_named, well),
+	    cmocka_unit_test_setup(the_table_is_the_same_on_both_hosts, well),
+	    cmocka_unit_test_setup(a_pause_ends, well),
+	    cmocka_unit_test_setup(an_older_host_has_only_the_reason, well),
+	    cmocka_unit_test_setup(a_host_has_a_state, well),
+	    cmocka_unit_test_setup(nothing_is_typed_on_a_dead_host, well),
+	    cmocka_unit_test_setup(a_takeover_starts_the_other_vms_too, well),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

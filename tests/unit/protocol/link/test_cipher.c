@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Sealed in place or from another buffer, a record has the bytes of one plain call of GnuTLS. */
+#include "tests/unit/unit.h"
+
+#include "protocol/link/tls.h"
+
+#define RECORD_MOST (TL_HEAD + TL_RECORD + TL_TAIL)
+#define GUARD 64 /* bytes behind a record or a plaintext: no sanitizer sees into the library */
+/* Up to here each length is tried: it has code for up to 64 blocks at once. */
+#define SMALL 1100
+
+static const gnutls_cipher_algorithm_t algorithms[] = {GNUTLS_CIPHER_AES_128_GCM,
+						       GNUTLS_CIPHER_CHACHA20_POLY1305};
+static const uint8_t nonce[TL_NONCE] = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12};
+static uint8_t secret[32] = {7, 6, 5};
+static uint8_t plain[TL_RECORD + 1];
+
+static gnutls_datum_t key_of(gnutls_cipher_algorithm_t algorithm)
+{
+	return (gnutls_datum_t){secret, (unsigned)gnutls_cipher_get_key_size(algorithm)};
+}
+
+static int fill(void **state)
+{
+	(void)state;
+	for (size_t i = 0; i < sizeof plain; i++)
+		plain[i] = (uint8_t)(i * 2654435761u >> 11);
+	return 0;
+}
+
+static void blank(uint8_t record[RECORD_MOST + GUARD])
+{
+	static const uint8_t head[TL_HEAD] = {23, 3, 3, 0x40, 0x11};
+	memset(record, 0xa5, RECORD_MOST + GUARD);
+	memcpy(record, head, sizeof head);
+}
+
+static void of_length(const struct tl_cipher *c, gnutls_aead_cipher_hd_t judge, size_t length)
+{
+	static uint8_t right[RECORD_MOST + GUARD], made[RECORD_MOST + GUARD];
+	size_t sealed = length + TL_TAIL;
+	blank(right);
+	assert_int_equal(gnutls_aead_cipher_encrypt(judge, nonce, TL_NONCE, right, TL_HEAD, TL_TAG,
+						    plain, length + 1, right + TL_HEAD, &sealed),
+			 0);
+	for (int in_place = 0; in_place < 2; in_place++) {
+		blank(made);
+		const uint8_t *data = in_place ? memcpy(made + TL_HEAD, plain, length) : plain;
+		assert_int_equal(tl_cipher_seal(c, nonce, made, data, length, plain[length]), 0);
+		assert_memory_equal(made, right, TL_HEAD + sealed + GUARD);
+	}
+	memset(made, 0xa5, sizeof made);
+	assert_true(tl_cipher_open(c, nonce, right, length + 1, made));
+	assert_memory_equal(made, plain, length + 1);
+	assert_memory_equal(made + length + 1, right + TL_HEAD + sealed, GUARD);
+}
+
+static void the_bytes_of_gnutls(void **state)
+{
+	struct tl_cipher c = {0};
+	gnutls_aead_cipher_hd_t judge;
+	(void)state;
+	for (size_t i = 0; i < sizeof algorithms / sizeof algorithms[0]; i++) {
+		gnutls_datum_t key = key_of(algorithms[i]);
+		assert_int_equal(tl_cipher_begin(&c, algorithms[i], &key), 0);
+		assert_int_equal(gnutls_aead_cipher_init(&judge, algorithms[i], &key), 0);
+		for (size_t length = 1; length < TL_RECORD; length += length < SMALL ? 1 : 61)
+			of_length(&c, judge, length);
+		of_length(&c, judge, TL_RECORD);
+		gnutls_aead_cipher_deinit(judge);
+	}
+	assert_true(tl_cipher_has_key(&c));
+	tl_cipher_end(&c);
+	assert_false(tl_cipher_has_key(&c));
+}
+
+static void each_bit_counts(void **state)
+{
+	enum { LENGTH = 300, SIZE = TL_HEAD + LENGTH + TL_TAIL };
+	uint8_t record[SIZE] = {0}, to[LENGTH + 1], other[TL_NONCE] = {0};
+	struct tl_cipher c = {0};
+	(void)state;
+	for (size_t i = 0; i < sizeof algorithms / sizeof algorithms[0]; i++) {
+		gnutls_datum_t key = key_of(algorithms[i]);
+		assert_int_equal(tl_cipher_begin(&c, algorithms[i], &key), 0);
+		assert_int_equal(tl_cipher_seal(&c, nonce, record, plain, LENGTH, 23), 0);
+		for (unsigned bit = 0; bit < SIZE * 8; bit++) {
+			record[bit / 8] ^= 1 << bit % 8;
+			if (tl_cipher_open(&c, nonce, record, sizeof to, to))
+				fail_msg("bit %u was altered, and it is not noticed", bit);
+			record[bit / 8] ^= 1 << bit % 8;
+		}
+		assert_false(tl_cipher_open(&c, other, record, sizeof to, to));
+		assert_true(tl_cipher_open(&c, nonce, record, sizeof to, to));
+	}
+	tl_cipher_end(&c);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(the_bytes_of_gnutls),
+	    cmocka_unit_test(each_bit_counts),
+	};
+	return cmocka_run_group_tests(tests, fill, NULL);
+}

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The connection of a live move, between two processes on loopback. */
+#include "tests/unit/unit.h"
+
+#include <errno.h>
+#include <netinet/in.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/mman.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "protocol/link/tunnel.h"
+
+#define ID "0123456789abcdef"
+#define LIMIT_MS 30000
+#define BYTES (8u << 20) /* more than all buffers on the way hold */
+
+static char authkey[64];
+static struct vl_tunnel_config config = {.authkey = authkey,
+					 .self = "127.0.0.1",
+					 .peer = "127.0.0.1"};
+
+static int set_up(void **state)
+{
+	struct sockaddr_in at = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
+	int key = memfd_create("authkey", 0), fd = socket(AF_INET, SOCK_STREAM, 0);
+	(void)state;
+	signal(SIGPIPE, SIG_IGN);
+	assert_int_equal(dprintf(key, "%0128d", 7), 128);
+	snprintf(authkey, sizeof authkey, "/proc/self/fd/%d", key);
+	assert_int_equal(bind(fd, (struct sockaddr *)&at, sizeof at), 0);
+	assert_int_equal(getsockname(fd, (struct sockaddr *)&at, &(socklen_t){sizeof at}), 0);
+	config.port = ntohs(at.sin_port);
+	return close(fd);
+}
+
+static int open_end(struct vl_tunnel *t, bool listens, const char *id, int limit_ms)
+{
+	struct vt_fail fail;
+	config.listens = listens;
+	config.id = id;
+	return vl_tunnel_open(t, &config, limit_ms, &fail);
+}
+
+static bool always(void *ctx)
+{
+	return !ctx;
+}
+
+/* A process carries; returns this one's end of its socket. */
+static int carried(struct vl_tunnel *t)
+{
+	struct vt_fail fail;
+	int fd[2];
+	if (socketpair(AF_UNIX, SOCK_STREAM, 0, fd) < 0)
+		abort();
+	if (fork() == 0) {
+		close(fd[0]);
+		_exit(vl_tunnel_carry(t, fd[1], always, NULL, 0, &fail) != 0);
+	}
+	close(fd[1]);
+	vl_tunnel_close(t);
+	return fd[0];
+}
+
+/* Says back all that it hears. */
+static pid_t echo(void)
+{
+	struct vl_tunnel t;
+	struct vt_fail fail;
+	struct vt_kv kv;
+	char bytes[5000];
+	pid_t pid = fork();
+	if (pid != 0)
+		return pid;
+	if (open_end(&t, true, ID, LIMIT_MS) < 0 || vl_tunnel_hear(&t, &kv, LIMIT_MS, &fail) < 0 ||
+	    vl_tunnel_say(&t, &kv, LIMIT_MS, &fail) < 0)
+		_exit(1);
+	int fd = carried(&t);
+	for (ssize_t n; (n = read(fd, bytes, sizeof bytes)) > 0;)
+		if (send(fd, bytes, (size_t)n, 0) != n)
+			_exit(1);
+	_exit(0);
+}
+
+static void only_its_own_move_gets_through_and_all_of_it(void **state)
+{
+	static unsigned char sent[BYTES], back[BYTES];
+	struct vl_tunnel t;
+	struct vt_fail fail;
+	struct vt_kv kv;
+	int status = -1;
+	(void)state;
+	pid_t other = echo();
+	assert_true(open_end(&t, false, "fedcba9876543210", 500) < 0);
+	vl_tunnel_close(&t);
+
+	assert_int_equal(open_end(&t, false, ID, LIMIT_MS), 0);
+	vt_kv_init(&kv);
+	vt_kv_add(&kv, "domain", "vm1");
+	assert_int_equal(vl_tunnel_say(&t, &kv, LIMIT_MS, &fail), 0);
+	vt_kv_init(&kv);
+	assert_int_equal(vl_tunnel_hear(&t, &kv, LIMIT_MS, &fail), 0);
+	assert_string_equal(vt_kv_get(&kv, "domain"), "vm1");
+	int fd = carried(&t);
+	for (unsigned i = 0; i < BYTES; i++)
+		sent[i] = (unsigned char)(i + i / 251);
+	if (fork() == 0)
+		_exit(send(fd, sent, BYTES, 0) != BYTES);
+	assert_int_equal(recv(fd, back, BYTES, MSG_WAITALL), BYTES);
+	assert_memory_equal(sent, back, BYTES);
+	close(fd);
+	assert_int_equal(waitpid(other, &status, 0), other);
+	assert_int_equal(status, 0);
+}
+
+/* The first of the other addresses is none. */
+static void the_other_host_may_come_on_another_ring(void **state)
+{
+	struct vl_tunnel t;
+	(void)state;
+	config.self = "127.0.0.2";
+	config.others = " x 127.0.0.3 127.0.0.1";
+	pid_t other = echo();
+	int rc = open_end(&t, false, ID, LIMIT_MS);
+	vl_tunnel_close(&t);
+	assert_int_equal(waitpid(other, NULL, 0), other);
+	assert_int_equal(rc, 0);
+}
+
+static void what_is_on_its_way_follows_the_rate(void **state)
+{
+	(void)state;
+	assert_int_equal(window_bytes(125000000, 200), 300000);	    /* 2.4 ms at 1 Gbit/s */
+	assert_true(window_bytes(125000000, 20000) >= 2 * 2500000); /* it can grow on a long way */
+	assert_int_equal(window_bytes(0, 0), window_bytes(1000000, 1000));
+	assert_true(window_bytes(UINT64_MAX / 1000, UINT32_MAX) <= INT32_MAX);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(only_its_own_move_gets_through_and_all_of_it),
+	    cmocka_unit_test(the_other_host_may_come_on_another_ring),
+	    cmocka_unit_test(what_is_on_its_way_follows_the_rate),
+	};
+	return cmocka_run_group_tests(tests, set_up, NULL);
+}

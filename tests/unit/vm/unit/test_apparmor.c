@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What vmtwin writes among the site's own rules for virt-aa-helper. tests/ctl lets AppArmor's
+ * parser read it. */
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/conf/conffile.h"
+#include "vm/unit/apparmor.h"
+#include "tests/unit/unit.h"
+
+static char dir[64], profile[128], local[128];
+
+static void put(const char *path, const char *text)
+{
+	FILE *f = fopen(path, "w");
+	assert_non_null(f);
+	fputs(text, f);
+	int closed = fclose(f);
+	assert_int_equal(closed, 0);
+}
+
+static int setup(void **state)
+{
+	(void)state;
+	snprintf(dir, sizeof dir, "/tmp/vmtwin-apparmor-XXXXXX");
+	assert_non_null(mkdtemp(dir));
+	snprintf(profile, sizeof profile, "%s/usr.lib.libvirt.virt-aa-helper", dir);
+	snprintf(local, sizeof local, "%s/local/usr.lib.libvirt.virt-aa-helper", dir);
+	put(profile, "");
+	return 0;
+}
+
+static int teardown(void **state)
+{
+	char path[80];
+	(void)state;
+	unlink(local);
+	unlink(profile);
+	snprintf(path, sizeof path, "%s/local", dir);
+	rmdir(path);
+	return rmdir(dir);
+}
+
+static void wrote(int rc, const char *unit, const char *directory, const char *rules)
+{
+	struct vt_fail fail = {0};
+	char text[1000];
+	assert_int_equal(apparmor_write(dir, unit, directory, &fail), rc);
+	assert_int_equal(vt_conf_read(local, text, sizeof text, &fail), 0);
+	assert_string_equal(text, rules);
+}
+
+static void test_units_and_site(void **state)
+{
+	(void)state;
+	wrote(1, "vm1", "/vm/1", "\"/vm/1/{,**}\" r, # vmtwin: unit vm1\n");
+	put(local,
+	    "/site/** r,\n\"/vm/1/{,**}\" r, # vmtwin: unit vm1\n# the end"); /* an editor left no
+										 line end */
+	wrote(1, "vm", "/vm/0",
+	      "/site/** r,\n\"/vm/1/{,**}\" r, # vmtwin: unit vm1\n# the end\n\"/vm/0/{,**}\" r, # "
+	      "vmtwin: unit vm\n");
+	wrote(0, "vm", "/vm/0",
+	      "/site/** r,\n\"/vm/1/{,**}\" r, # vmtwin: unit vm1\n# the end\n\"/vm/0/{,**}\" r, # "
+	      "vmtwin: unit vm\n");
+	wrote(1, "vm1", NULL, "/site/** r,\n# the end\n\"/vm/0/{,**}\" r, # vmtwin: unit vm\n");
+	wrote(0, "vm1", NULL, "/site/** r,\n# the end\n\"/vm/0/{,**}\" r, # vmtwin: unit vm\n");
+}
+
+static void test_any_path(void **state)
+{
+	(void)state;
+	wrote(1, "vm1", "/a b/[1]{x}*?^\"\\@#",
+	      "\"/a b/\\[1\\]\\{x\\}\\*\\?\\^\\\"\\\\@#/{,**}\" r, # vmtwin: unit vm1\n");
+}
+
+static void test_without_apparmor(void **state)
+{
+	struct vt_fail fail = {0};
+	(void)state;
+	unlink(profile);
+	assert_int_equal(apparmor_write(dir, "vm1", "/vm/1", &fail), 0);
+	assert_int_equal(access(local, F_OK), -1);
+}
+
+int main(void)
+{
+	static const struct CMUnitTest tests[] = {
+	    cmocka_unit_test_setup_teardown(test_units_and_site, setup, teardown),
+	    cmocka_unit_test_setup_teardown(test_any_path, setup, teardown),
+	    cmocka_unit_test_setup_teardown(test_without_apparmor, setup, teardown),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
