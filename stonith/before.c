@@ -40,8 +40,8 @@ static bool stands_before_device(const struct fa_options *o)
 		 "//fencing-level[@target='%s'][starts-with(concat(@devices,','),'" VT_WAIT_DEVICE
 		 "%s,%s,')]",
 		 fa_options_node(o), o->before, o->before);
-	return vt_run((char *const *)ARGV(CIBADMIN, "--query", "--xpath", level), ANSWER_MS, said,
-		      sizeof said) == 0;
+	return vt_run(ARGV(CIBADMIN, "--query", "--xpath", level), ANSWER_MS, said, sizeof said) ==
+	       0;
 }
 
 /* A device that has been given more time to switch needs more for an answer too. */
@@ -51,8 +51,7 @@ static int answer_ms_of(const char *device)
 	char pair[4 * FA_NODE_MAX], said[1024] = "";
 	snprintf(pair, sizeof pair, "//primitive[@id='%s']//nvpair[@name='pcmk_off_timeout']",
 		 device);
-	vt_run((char *const *)ARGV(CIBADMIN, "--query", "--xpath", pair), ANSWER_MS, said,
-	       sizeof said);
+	vt_run(ARGV(CIBADMIN, "--query", "--xpath", pair), ANSWER_MS, said, sizeof said);
 	const char *value = strstr(said, " value=\"");
 	unsigned long limit_s = value ? strtoul(value + strlen(" value=\""), NULL, 10) : 0;
 	return MAX(ANSWER_MS, (int)MIN(limit_s, MOST_S) * 1000 / CALLS);
@@ -66,10 +65,9 @@ static void probe_device(struct probe *p, const char *device, int answer_ms)
 		*p = (struct probe){.next_ns = vt_boottime_in_ms(PROBE_AGAIN_MS),
 				    .answered = status == 0};
 	if (p->pid <= 0 && !p->answered && vt_ms_until(p->next_ns) == 0)
-		p->pid =
-		    vt_spawn((char *const *)ARGV(program, "--monitor", device,
-						 VT_WORD("%d", answer_ms / 1000 + PROBE_SPARE_S)),
-			     -1, VT_SPAWN_SILENT);
+		p->pid = vt_spawn(ARGV(program, "--monitor", device,
+				       VT_WORD("%d", answer_ms / 1000 + PROBE_SPARE_S)),
+				  -1, VT_SPAWN_SILENT);
 }
 
 static int decide(const struct fa_options *o, bool used, const char *why)

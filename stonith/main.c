@@ -39,7 +39,7 @@ static int fence(const struct fa_options *o)
 	const char *const setup = VT_SETUP_PATH;
 	int code = fa_fence(o);
 	if (code == FA_EXIT_OK && o->action == FA_REBOOT && access(VT_SITE_CONF, F_OK) == 0)
-		vt_spawn((char *const *)ARGV(setup, "--switch-on", fa_options_node(o)), -1,
+		vt_spawn(ARGV(setup, "--switch-on", fa_options_node(o)), -1,
 			 VT_SPAWN_DETACHED | VT_SPAWN_SILENT);
 	return code;
 }

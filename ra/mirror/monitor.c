@@ -191,7 +191,7 @@ static bool is_under_way(const struct mirror *m)
 {
 	struct vt_kv reply;
 	struct vt_fail fail = {.code = 0};
-	if (vt_moving_is_held(m->unit, NULL) ||
+	if (vt_moving_is_locked(m->unit, NULL) ||
 	    worker_ask(m->unit, "monitor", WORKER_MS, &reply, &fail) != 0)
 		return true;
 	const char *move = vt_kv_get(&reply, "move");

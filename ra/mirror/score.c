@@ -17,8 +17,7 @@ static int call(const struct ocf_run *run, const char *const argv[], char *out, 
 	int left_ms = ocf_ms_left(run, CALL_SHARE);
 	if (left_ms == 0)
 		return -ETIMEDOUT;
-	return vt_run((char *const *)(uintptr_t)argv, left_ms < CALL_MS ? left_ms : CALL_MS, out,
-		      cap);
+	return vt_run(argv, left_ms < CALL_MS ? left_ms : CALL_MS, out, cap);
 }
 
 static int crm_attribute(const struct ocf_run *run, const char *node, const char *what, char *out,

@@ -25,7 +25,7 @@ static bool shows(const char *text, const char *line)
 
 static int systemctl(const char *const argv[], char *out, size_t cap)
 {
-	return vt_run((char *const *)(uintptr_t)argv, SYSTEMCTL_MS, out, cap);
+	return vt_run(argv, SYSTEMCTL_MS, out, cap);
 }
 
 /* A pending stop, as in a restart or a shutdown, is not undone: the start is refused then, and

@@ -95,13 +95,13 @@ void mirror_end_vm(const struct mirror *m, unsigned share)
 	char limit[64];
 	const char *argv[] = {"/usr/bin/env", limit, VT_VM_AGENT_PATH, "stop", NULL};
 	if (!m->have_conf || qemu_proc_find(m->conf.domain) <= 0 ||
-	    vt_moving_is_held(m->unit, NULL) || !score_vm_may_migrate(m->run))
+	    vt_moving_is_locked(m->unit, NULL) || !score_vm_may_migrate(m->run))
 		return;
 	int limit_ms = ocf_ms_left(m->run, share);
 	ocf_log(m->run, "warning", "stopping domain %s: it has no disk here any more",
 		m->conf.domain);
 	snprintf(limit, sizeof limit, "OCF_RESKEY_CRM_meta_timeout=%d", limit_ms);
-	vt_run((char *const *)(uintptr_t)argv, limit_ms, NULL, 0);
+	vt_run(argv, limit_ms, NULL, 0);
 }
 
 /* The host that leaves last may start alone. So when the site goes down, that is the same one for

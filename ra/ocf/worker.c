@@ -28,7 +28,7 @@
 /* ---- the lock on the pid file ---------------------------------------------------------------- */
 
 /* 1: somebody holds the pid file's lock, 0: nobody, or there is no pid file; negative errno. */
-static int pid_file_held(const char *unit)
+static int pid_file_locked(const char *unit)
 {
 	char path[512];
 	snprintf(path, sizeof path, "%s/%s.pid", VT_RUN_DIR, unit);
@@ -193,7 +193,7 @@ static int find_worker(const char *unit)
 
 int worker_alive(const char *unit)
 {
-	int held = pid_file_held(unit);
+	int held = pid_file_locked(unit);
 	if (held != 0)
 		return held;
 	int pidfd = find_worker(unit);
@@ -227,7 +227,7 @@ int worker_kill(const char *unit, int limit_ms, struct vt_fail *fail)
 		return vt_fail(fail, -EBUSY, "its workers are started again and again");
 	if (pidfd != -ESRCH)
 		return vt_fail(fail, pidfd, "can't look for its worker: %s", strerror(-pidfd));
-	int held = pid_file_held(unit);
+	int held = pid_file_locked(unit);
 	if (held < 0)
 		return vt_fail(fail, held, "can't look at %s/%s.pid: %s", VT_RUN_DIR, unit,
 			       strerror(-held));

@@ -209,7 +209,7 @@ static enum vm_seen paused(int reason, const char **note)
 		return VM_PAUSED;
 	default:
 		*note = "paused by libvirt for a snapshot, dump, save or the like";
-		return VM_HELD;
+		return VM_IN_JOB;
 	}
 }
 
@@ -309,7 +309,7 @@ enum vm_seen vm_look(struct vm *vm, virDomainPtr *dom, const char **note, struct
 		*dom = NULL;
 	}
 	vm->dom = *dom;
-	if (!vm_held_long(vm, seen == VM_HELD))
+	if (!vm_in_job_long(vm, seen == VM_IN_JOB))
 		return seen;
 	*note = "paused by libvirt for a snapshot, dump, save or the like, for minutes now";
 	return VM_PAUSED;

@@ -59,7 +59,7 @@ enum vm_seen {
 	VM_RUNNING,
 	/* by a person or by its guest, or libvirt did not resume it; note tells which */
 	VM_PAUSED,
-	VM_HELD,   /* by libvirt for a moment: a snapshot, a dump; it goes on by itself */
+	VM_IN_JOB, /* by libvirt for a moment: a snapshot, a dump; it goes on by itself */
 	VM_FULL,   /* paused by QEMU: its disk has no space */
 	VM_BROKEN, /* active but of no use: note tells why */
 };

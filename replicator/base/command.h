@@ -11,6 +11,18 @@
 
 #define VT_GIVEN_MAX 64 /* options in one call */
 
+/* Exit codes, as vmtwin(8) documents them. */
+enum {
+	EX_DONE = 0,
+	EX_FAILED = 1,	   /* refused or failed; the message says why */
+	EX_ORANGE = 1,	   /* status: a host is orange or its state unknown */
+	EX_RED = 2,	   /* status: a host is red */
+	EX_NOT_LIVE = 2,   /* live: the VM cannot move that way */
+	EX_NO_DAEMON = 3,  /* vmtwind does not run on this host */
+	EX_NO_ANSWER = 4,  /* vmtwind refused, did not answer, or knows no such unit */
+	EX_BAD_USAGE = 64, /* unknown option or subcommand, argument missing */
+};
+
 struct vt_call;
 
 struct vt_command {

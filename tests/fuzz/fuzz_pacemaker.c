@@ -7,7 +7,7 @@
 
 #define ENDS(text) require(memchr(text, '\0', sizeof(text)) != NULL)
 
-static void check_view(const struct pacemaker_view *v)
+static void check_view(const struct pacemaker_state *v)
 {
 	require(v->nodes <= PACEMAKER_NODES_MAX && v->resources <= PACEMAKER_RESOURCES_MAX &&
 		v->failures <= PACEMAKER_FAILURES_MAX && v->bans <= PACEMAKER_BANS_MAX &&
@@ -38,7 +38,7 @@ static void check_verdict(const struct vm_verdict *v)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-	static struct pacemaker_view v;
+	static struct pacemaker_state v;
 	static struct forecast forecast;
 	static struct vm_verdict verdict;
 	struct vm_cause cause;

@@ -20,7 +20,7 @@
 #define WITNESS_ROUNDS 3
 #define WITNESS_ANSWER_MS 900 /* what vmtwin-witness allows */
 
-/* What has failed its trial: a refusal, or a warning. */
+/* What has failed its check: a refusal, or a warning. */
 static int failed(bool in_force, FILE *warnings, const struct vt_fail *why, struct vt_fail *fail)
 {
 	if (!in_force)
@@ -92,7 +92,7 @@ static bool answers(const char *word, char address[CF_ADDRESS_MAX])
 {
 	const char *const argv[] = {PING, "-n", "-q", "-c", "1", "-w", PING_WAIT_S, word, NULL};
 	char said[512] = "";
-	int rc = vt_run((char *const *)(uintptr_t)argv, PING_LIMIT_MS, said, sizeof said);
+	int rc = vt_run(argv, PING_LIMIT_MS, said, sizeof said);
 	if (sscanf(said, "PING %*[^(](%63[^)%]", address) != 1)
 		snprintf(address, CF_ADDRESS_MAX, "%s", word);
 	return rc == 0;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What can stop a VM is tried before it is applied. A trial that fails refuses what is new: -EPERM,
+ * What can stop a VM is tried before it is applied. A check that fails refuses what is new: -EPERM,
  * and fail says why. Of what is in force already it only warns, so that it holds
  * up no other change.
  */

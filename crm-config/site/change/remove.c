@@ -18,7 +18,7 @@ struct removal {
 	const char *unit;
 	struct cf_owned owned;
 	xmlDoc *before, *after;
-	struct pacemaker_view *view;
+	struct pacemaker_state *crm;
 };
 
 /* Each stop changes the CIB, so it is read anew for each step. after is a copy to work on. */
@@ -35,9 +35,9 @@ static int read_cib(struct removal *r, struct vt_fail *fail)
 
 static int look(struct removal *r, struct vt_fail *fail)
 {
-	free(r->view);
-	r->view = pacemaker_ask(PACEMAKER_PATIENT_MS, fail);
-	return r->view ? 0 : -EIO;
+	free(r->crm);
+	r->crm = pacemaker_ask(PACEMAKER_PATIENT_MS, fail);
+	return r->crm ? 0 : -EIO;
 }
 
 static int settle(struct removal *r, struct vt_fail *fail)
@@ -47,7 +47,7 @@ static int settle(struct removal *r, struct vt_fail *fail)
 }
 
 /* A host on which the resource or clone is active, or promoted. NULL: there is none. */
-static const char *host_of(const struct pacemaker_view *v, const char *id, bool promoted)
+static const char *host_of(const struct pacemaker_state *v, const char *id, bool promoted)
 {
 	for (const struct pacemaker_resource *i = v->resource; i < v->resource + v->resources; i++)
 		if ((strcmp(i->id, id) == 0 || strcmp(i->clone, id) == 0) && i->node[0] &&
@@ -60,10 +60,10 @@ static const char *host_of(const struct pacemaker_view *v, const char *id, bool 
 static void note_results(const struct removal *r)
 {
 	char drbd[VT_UNIT_NAME_MAX + 16];
-	const char *last = host_of(r->view, r->unit, false);
+	const char *last = host_of(r->crm, r->unit, false);
 	snprintf(drbd, sizeof drbd, CF_DRBD, r->unit);
 	for (const char *const *id = r->owned.id; *id; id++) {
-		last = last ? last : host_of(r->view, *id, true);
+		last = last ? last : host_of(r->crm, *id, true);
 		r->job->drbd |= strcmp(*id, drbd) == 0;
 	}
 	vt_xml_copy(r->job->last, sizeof r->job->last, last ? last : "");
@@ -84,7 +84,7 @@ static int disable(const struct removal *r, const char *id, struct vt_fail *fail
 static int need_stopped(const struct removal *r, const char *id, struct vt_fail *fail)
 {
 	const char *clone = r->job->drbd ? "drbd-clone" : "mirror-clone";
-	if (!host_of(r->view, id, false))
+	if (!host_of(r->crm, id, false))
 		return 0;
 	fprintf(r->job->errors,
 		"To start the unit again, run:\n"
@@ -120,7 +120,7 @@ static int let_followers_go(struct removal *r, struct vt_fail *fail)
 /* The bans are deleted with the unit. */
 static int stop_secondaries(struct removal *r, struct vt_fail *fail)
 {
-	const struct pacemaker_view *v = r->view;
+	const struct pacemaker_state *v = r->crm;
 	bool any = false;
 	for (const char *const *id = r->owned.id; *id; id++)
 		for (const struct pacemaker_resource *i = v->resource;
@@ -240,6 +240,6 @@ enum cf_exit cf_remove(struct cf_remove *job, struct vt_fail *fail)
 	cf_owned_free(&r.owned);
 	xmlFreeDoc(r.before);
 	xmlFreeDoc(r.after);
-	free(r.view);
+	free(r.crm);
 	return code;
 }

@@ -101,7 +101,7 @@ void hc_ask_drbd(const struct hc_ask *a, unsigned number)
 /* Whether drbdadm takes the file, and all others beside it. */
 static void ask_drbdadm(struct hc_volume *v, const char *unit)
 {
-	char *const argv[] = {(char[]){DRBDADM}, (char[]){"dump"}, (char *)unit, NULL};
+	const char *const argv[] = {DRBDADM, "dump", unit, NULL};
 	char text[4096];
 	int out = open("/dev/null", O_WRONLY | O_CLOEXEC), said = memfd_create("said", MFD_CLOEXEC);
 	if (out >= 0 && said >= 0 && access(DRBDADM, X_OK) == 0 &&

@@ -33,8 +33,8 @@ const char *hc_mains_warning(const struct cf_power *bmc, const char *host, char 
 		     : -1;
 	if (fd < 0)
 		return NULL;
-	bool answers = vt_run_to((char *const *)argv, ANSWER_MS, fd, fd) == 0 &&
-		       pread(fd, said, sizeof said - 1, 0) > 0;
+	bool answers =
+	    vt_run_to(argv, ANSWER_MS, fd, fd) == 0 && pread(fd, said, sizeof said - 1, 0) > 0;
 	close(fd);
 	if (!answers || !(strstr(said, POLICY "always-off") || strstr(said, POLICY "previous")))
 		return NULL;

@@ -212,7 +212,7 @@ static void look_at_security(struct hc_system *s)
 
 int hc_run(const char *program, const char *word1, const char *word2, char *out, size_t cap)
 {
-	char *const argv[] = {(char *)program, (char *)word1, (char *)word2, NULL};
+	const char *const argv[] = {program, word1, word2, NULL};
 	if (access(program, X_OK) != 0)
 		return -errno;
 	return vt_run(argv, PROGRAM_LIMIT_MS, out, cap);

@@ -12,7 +12,7 @@
 #define SWITCH_MS 2000 /* that a power switch takes */
 #define START_MS 2000  /* from the fencing to a QEMU that runs */
 
-static bool is_online(const struct pacemaker_view *v, const char *host)
+static bool is_online(const struct pacemaker_state *v, const char *host)
 {
 	const struct pacemaker_node *n = pacemaker_node(v, host);
 	return n && n->online;
@@ -36,7 +36,7 @@ static void check_configuration(const struct rd_cluster *c, struct vt_ready *out
 }
 
 /* It is stopped because of this failure; NULL: it runs, or is about to. */
-static const struct pacemaker_failure *failure_of(const struct pacemaker_view *v,
+static const struct pacemaker_failure *failure_of(const struct pacemaker_state *v,
 						  const char *device)
 {
 	const struct pacemaker_failure *found = NULL;
@@ -50,7 +50,7 @@ static const struct pacemaker_failure *failure_of(const struct pacemaker_view *v
 }
 
 /* Pacemaker forgets a failure before it tries a device again, and a dead BMC takes long to fail. */
-static bool is_being_tried(const struct pacemaker_view *v, const struct cf_device *d)
+static bool is_being_tried(const struct pacemaker_state *v, const struct cf_device *d)
 {
 	for (const struct pacemaker_resource *r = v->resource; r < v->resource + v->resources; r++)
 		if (strcmp(r->id, d->id) == 0 && strcmp(r->pending, "Starting") == 0)

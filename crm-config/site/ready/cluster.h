@@ -10,8 +10,8 @@
 struct rd_cluster {
 	const char *self, *peer;
 	const struct cf_facts *facts;
-	const struct pacemaker_view *now;
-	const struct pacemaker_view *then; /* after the peer's death; NULL: it can't be told */
+	const struct pacemaker_state *now;
+	const struct pacemaker_state *then; /* after the peer's death; NULL: it can't be told */
 	/* Votes that this host would have without the peer, and that it needs; 0: not known. */
 	unsigned votes_left, quorum;
 	const char *witness_trouble; /* "": they answer, or there are none */

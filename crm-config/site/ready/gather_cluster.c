@@ -30,7 +30,7 @@ struct work {
 	struct cf_cib cib;
 	struct vt_hostconf host;
 	struct cf_facts facts;
-	struct pacemaker_view *now;
+	struct pacemaker_state *now;
 	char *cib_text;
 	struct vt_kv status;
 	struct vt_fail twin;
@@ -160,8 +160,8 @@ static const char *peer_of(const struct rd_site *site, unsigned unit)
 
 /* The same CIB has the same forecast, unless a rule in it asks for the time. NULL: it is unknown.
  */
-static const struct pacemaker_view *without_peer(struct rd_site *site, const struct work *w,
-						 const char *peer)
+static const struct pacemaker_state *without_peer(struct rd_site *site, const struct work *w,
+						  const char *peer)
 {
 	uint64_t signature =
 	    XXH3_64bits_withSeed(w->cib_text, strlen(w->cib_text), XXH3_64bits(peer, strlen(peer)));

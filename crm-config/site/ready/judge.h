@@ -42,7 +42,7 @@ struct rd_site {
 	} answer[VT_UNITS_MAX];
 	unsigned first_asked; /* another unit each time, in case there is no time for all */
 	/* The last forecast, and the hash of what it was made from; 0: there is none. */
-	struct pacemaker_view then;
+	struct pacemaker_state then;
 	uint64_t then_signature;
 };
 

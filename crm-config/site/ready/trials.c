@@ -32,7 +32,7 @@ static bool is_calm(struct rd_trials *t, const struct rd_site *site, long round,
 static bool any_moves(const struct rd_site *site)
 {
 	for (unsigned i = 0; i < site->units; i++)
-		if (vt_moving_is_held(site->unit[i].name, NULL))
+		if (vt_moving_is_locked(site->unit[i].name, NULL))
 			return true;
 	return false;
 }

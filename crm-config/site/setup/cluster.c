@@ -102,14 +102,14 @@ int setup_start_cluster(struct setup *s)
 
 int setup_both_are_online(struct setup *s)
 {
-	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, NULL);
+	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_PATIENT_MS, NULL);
 	int online = 0;
-	for (unsigned i = 0; view && view->coordinator && i < view->nodes; i++) {
-		const struct pacemaker_node *n = &view->node[i];
+	for (unsigned i = 0; crm && crm->coordinator && i < crm->nodes; i++) {
+		const struct pacemaker_node *n = &crm->node[i];
 		online +=
 		    n->online && (strcmp(n->name, s->self) == 0 || strcmp(n->name, s->peer) == 0);
 	}
-	free(view);
+	free(crm);
 	return online == CF_HOSTS
 		   ? 0
 		   : vt_fail(&s->fail, -EAGAIN, "Pacemaker does not have both hosts yet");
@@ -170,15 +170,15 @@ int setup_preview(struct setup *s)
 {
 	static const char corosync[] = SETUP_DRAFT, site[] = SETUP_SCRATCH "/site.conf",
 			  host[] = SETUP_SCRATCH "/vmtwind.conf";
-	const struct cf_apply trial = {.dry_run = true,
-				       .site_conf = site,
-				       .host_conf = host,
-				       .corosync_conf = corosync};
+	const struct cf_apply dry_run = {.dry_run = true,
+					 .site_conf = site,
+					 .host_conf = host,
+					 .corosync_conf = corosync};
 	if (!s->running || s->cib.devices + s->cib.resources + s->cib.others == 0)
 		return 0;
 	if (setup_write(s, site, s->site, 0600) < 0 || setup_write_host_conf(s, host) < 0 ||
 	    setup_device_draft(s) < 0 || (setup_hastens(s) && setup_draft_times(s) < 0) ||
-	    apply_site(s, trial) < 0)
+	    apply_site(s, dry_run) < 0)
 		return -EINVAL;
 	printf("\nA trial on a copy of the cluster's configuration:\n%s", s->said);
 	return 0;
@@ -186,20 +186,20 @@ int setup_preview(struct setup *s)
 
 static int devices_run(struct setup *s)
 {
-	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, &s->fail);
-	int rc = view ? 0 : -EAGAIN;
-	bool serving = view && !view->maintenance;
-	for (unsigned i = 0; serving && i < view->nodes; i++)
-		serving = !view->node[i].standby && !view->node[i].maintenance;
-	for (unsigned i = 0; serving && i < view->resources; i++) {
-		const struct pacemaker_resource *r = &view->resource[i];
+	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_PATIENT_MS, &s->fail);
+	int rc = crm ? 0 : -EAGAIN;
+	bool serving = crm && !crm->maintenance;
+	for (unsigned i = 0; serving && i < crm->nodes; i++)
+		serving = !crm->node[i].standby && !crm->node[i].maintenance;
+	for (unsigned i = 0; serving && i < crm->resources; i++) {
+		const struct pacemaker_resource *r = &crm->resource[i];
 		if (r->kind == PACEMAKER_DEVICE && !r->disabled &&
 		    (!r->node[0] || r->failed || r->pending[0]))
 			rc =
 			    vt_fail(&s->fail, -EAGAIN,
 				    "the fence device %s has not started; see `pcs status`", r->id);
 	}
-	free(view);
+	free(crm);
 	return rc;
 }
 

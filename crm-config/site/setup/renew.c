@@ -51,9 +51,9 @@ static int all_move_live(struct setup *s)
 	char why[SV_LIVE_TEXT];
 	if (sv_look_at_mirrors(&look, "", &s->fail) < 0)
 		return -EAGAIN;
-	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, NULL);
-	sv_look_at_vms(&look, view);
-	free(view);
+	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_PATIENT_MS, NULL);
+	sv_look_at_vms(&look, crm);
+	free(crm);
 	for (int i = 0; i < CF_HOSTS; i++)
 		if (look.list.host[i].state != SV_HOST_IN_SERVICE)
 			return setup_fail(s, "%s is not in service", look.list.host[i].name);
@@ -72,7 +72,7 @@ static int all_move_live(struct setup *s)
 
 static int command(struct setup *s, const char *verb, const char *subject, const char *to)
 {
-	if (vt_run_to((char *const *)ARGV(VMTWIN, verb, subject, to), MOVES_MS, -1, -1) == 0)
+	if (vt_run_to(ARGV(VMTWIN, verb, subject, to), MOVES_MS, -1, -1) == 0)
 		return 0;
 	return setup_fail(s, "`vmtwin %s %s` has failed: see its words above", verb, subject);
 }

@@ -26,7 +26,7 @@ static int run_with(struct setup *s, const char *input, int output, const char *
 					   .errors = said,
 					   .terminal = strcmp(argv[0], SSH) == 0};
 	bool ready = said >= 0 && in >= 0 && (!input || pwrite(in, input, strlen(input), 0) >= 0);
-	int code = ready ? vt_run_with((char *const *)argv, SETUP_CALL_MS, &files) : -ENOMEM;
+	int code = ready ? vt_run_with(argv, SETUP_CALL_MS, &files) : -ENOMEM;
 	ssize_t len = pread(said, s->said, sizeof s->said - 1, 0);
 	s->said[len > 0 ? len : 0] = '\0';
 	for (char *at = s->said; (at = strchr(at, '\r'));)

@@ -29,7 +29,7 @@
 #include "crm-config/site/host/host.h"
 #include "crm-config/plan/model/model.h"
 #include "crm-config/site/setup/rules.h"
-#include "commands/command.h"
+#include "base/command.h"
 
 #define COROSYNC_DIR "/etc/corosync"
 #define CIB_FILE "/var/lib/pacemaker/cib/cib.xml"

@@ -226,7 +226,7 @@ void vm_follow(struct vm *vm, virDomainPtr dom, int limit_ms)
 	guard_doing(vm->note, "comparing %s with libvirt's definition", vm->config);
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
 	vm_tpm_keep(vm, dom);
-	int turn = vm_watch_turn(vm, limit_ms);
+	int turn = vm_saver_turn(vm, limit_ms);
 	struct reports *reports =
 	    mmap(NULL, sizeof *reports, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 	if (reports != MAP_FAILED) {
@@ -237,6 +237,6 @@ void vm_follow(struct vm *vm, virDomainPtr dom, int limit_ms)
 		vm->followed = reports->followed;
 		munmap(reports, sizeof *reports);
 	}
-	vm_watch_done(turn);
-	vm_watch(vm);
+	vm_saver_done(turn);
+	vm_saver_start(vm);
 }

@@ -83,9 +83,9 @@ int vm_unsettle(struct vm *vm, virDomainPtr dom, struct vt_fail *fail)
 		return vt_fail(fail, -EIO,
 			       "its definition, snapshots or checkpoints can't be saved in %s",
 			       vm->directory);
-	int turn = vm_watch_turn(vm, FOLLOW_MS), dir = vm_open_directory(mark_path(vm, mark));
+	int turn = vm_saver_turn(vm, FOLLOW_MS), dir = vm_open_directory(mark_path(vm, mark));
 	int rc = turn < 0 ? -EBUSY : dir < 0 ? dir : vt_replace_file(dir, MARK, "", 0);
-	vm_watch_done(turn);
+	vm_saver_done(turn);
 	if (dir >= 0)
 		close(dir);
 	if (rc < 0)

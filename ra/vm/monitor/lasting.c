@@ -32,7 +32,7 @@ uint64_t vm_lasted_ms(const struct vm *vm, const char *state, bool is)
 	return since_ms > 0 && now_ms > since_ms ? now_ms - since_ms : 0;
 }
 
-bool vm_held_long(const struct vm *vm, bool held)
+bool vm_in_job_long(const struct vm *vm, bool in_job)
 {
-	return vm_lasted_ms(vm, "held", held) > (uint64_t)VM_HELD_MAX_MS;
+	return vm_lasted_ms(vm, "held", in_job) > (uint64_t)VM_IN_JOB_MAX_MS;
 }

@@ -5,13 +5,13 @@
 #include "ra/vm/vm.h"
 
 /* What libvirt pauses a VM for takes less, mostly. */
-#define VM_HELD_MAX_MS (5 * 60 * 1000)
+#define VM_IN_JOB_MAX_MS (5 * 60 * 1000)
 
 /*
- * To be told each time whether libvirt holds the VM paused (VM_HELD). True: it has done so at each
- * call for longer than VM_HELD_MAX_MS, so nobody can rely on its going on by itself.
+ * To be told each time whether libvirt holds the VM paused (VM_IN_JOB). True: it has done so at
+ * each call for longer than VM_IN_JOB_MAX_MS, so nobody can rely on its going on by itself.
  */
-bool vm_held_long(const struct vm *vm, bool held);
+bool vm_in_job_long(const struct vm *vm, bool in_job);
 /* The same for any state, whose name is that of a file: milliseconds since it was first told. */
 uint64_t vm_lasted_ms(const struct vm *vm, const char *state, bool is);
 

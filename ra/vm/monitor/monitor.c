@@ -51,8 +51,7 @@ static bool disable(const struct vm *vm)
 	    {CRM_RESOURCE,  "--resource",	 vm->run->instance, "--meta", "--set-parameter",
 	     "target-role", "--parameter-value", "Stopped",	    NULL};
 	guard_doing(vm->note, "disabling the resource %s", vm->run->instance);
-	int rc =
-	    vt_run((char *const *)argv, ocf_ms_left(vm->run, DISABLE_SHARE), said, sizeof said);
+	int rc = vt_run(argv, ocf_ms_left(vm->run, DISABLE_SHARE), said, sizeof said);
 	if (rc == 0)
 		vm_story(vm,
 			 "the guest has shut down, and the VM stays off (on_guest_shutdown); to "
@@ -82,7 +81,7 @@ static void follow(struct vm *vm, virDomainPtr dom)
  * it. */
 static enum ocf_code monitor_running(struct vm *vm, virDomainPtr dom)
 {
-	vm_frozen_tidy(vm->unit, dom);
+	vm_quiesce_tidy(vm->unit, dom);
 	follow(vm, dom);
 	if (!vm->unmirrored[0])
 		return OCF_SUCCESS;
@@ -126,7 +125,7 @@ static bool is_moving(const struct vm *vm, enum ocf_code *code)
 	long age_s = vt_moving_age_s(vm->unit);
 	if (age_s < 0)
 		return false;
-	bool held = vt_moving_is_held(vm->unit, NULL);
+	bool held = vt_moving_is_locked(vm->unit, NULL);
 	vm_role_look(vm, &seen);
 	bool arrives = vm_role_says(&seen, "move", "arrives"),
 	     left = vm_role_says(&seen, "move-left", "1");
@@ -161,7 +160,7 @@ static enum ocf_code look(struct vm *vm)
 	case VM_FULL:
 		return run->probe ? OCF_SUCCESS : monitor_full(vm, dom, what);
 	case VM_RUNNING:
-	case VM_HELD:
+	case VM_IN_JOB:
 		if (seen != VM_RUNNING)
 			ocf_log(run, "notice", "domain %s is %s", vm->domain, what);
 		return run->probe ? OCF_SUCCESS : monitor_running(vm, dom);

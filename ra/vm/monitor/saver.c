@@ -36,7 +36,7 @@ enum place { DEFINITIONS, STATUS, SNAPSHOT_DIRS, CHECKPOINT_DIRS, SNAPSHOTS, CHE
  * just making. */
 #define IMAGES (IN_CREATE | IN_MOVED_TO | IN_DELETE)
 
-struct watch {
+struct saver {
 	struct vm *vm;
 	int pidfd;   /* QEMU */
 	int changes; /* inotify */
@@ -71,7 +71,7 @@ static void pass_on(int fd)
 		return; /* it is told again */
 }
 
-int vm_watch_turn(const struct vm *vm, int limit_ms)
+int vm_saver_turn(const struct vm *vm, int limit_ms)
 {
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
 	int fd = open_said(vm, 0);
@@ -88,7 +88,7 @@ int vm_watch_turn(const struct vm *vm, int limit_ms)
 }
 
 /* A child that hangs may have the lock too: it is not to keep it. */
-void vm_watch_done(int turn)
+void vm_saver_done(int turn)
 {
 	if (turn < 0)
 		return;
@@ -99,7 +99,7 @@ void vm_watch_done(int turn)
 /* ---- the process between the monitors -------------------------------------------------------- */
 
 /* Each time: libvirt makes a directory with the first snapshot, and deletes it with the last. */
-static void look_for_changes(struct watch *w)
+static void look_for_changes(struct saver *w)
 {
 	static const struct {
 		const char *directory;
@@ -130,7 +130,7 @@ static void look_for_changes(struct watch *w)
 }
 
 /* Most directories have files of other domains too. */
-static bool is_ours(const struct watch *w, const struct inotify_event *e)
+static bool is_ours(const struct saver *w, const struct inotify_event *e)
 {
 	size_t len = strlen(w->vm->domain);
 	const char *name = e->len ? e->name : "";
@@ -152,7 +152,7 @@ static bool is_image(const char *name)
 }
 
 /* Takes all that are there. *images: of the unit's directory. */
-static bool has_changed(const struct watch *w, bool *images)
+static bool has_changed(const struct saver *w, bool *images)
 {
 	_Alignas(struct inotify_event) char events[4096];
 	bool ours = false;
@@ -183,7 +183,7 @@ static bool is_replaced(void)
 enum waited { ENDED, CHANGED, QUIET };
 
 /* ENDED: QEMU has, or there is nothing to wait for. */
-static enum waited wait_for_change(const struct watch *w, int limit_ms)
+static enum waited wait_for_change(const struct saver *w, int limit_ms)
 {
 	struct pollfd p[] = {{.fd = w->pidfd, .events = POLLIN},
 			     {.fd = w->changes, .events = POLLIN}};
@@ -234,10 +234,10 @@ static void keep_last_states(const struct vm *vm)
 	if (vm->states.count == 0)
 		return;
 	alarm(2 * FOLLOW_MS / 1000);
-	int turn = vm_watch_turn(vm, FOLLOW_MS);
+	int turn = vm_saver_turn(vm, FOLLOW_MS);
 	if (vm_directory_is_here(vm->directory) && !vm_is_unsettled(vm))
 		vm_states_keep(vm, &vm->states);
-	vm_watch_done(turn);
+	vm_saver_done(turn);
 	alarm(0);
 }
 
@@ -273,7 +273,7 @@ static void run(struct vm *vm, int pidfd, int lock)
 	dup2(null, STDOUT_FILENO);
 	dup2(said, STDERR_FILENO);
 	prctl(PR_SET_NAME, "vmtwin-follow");
-	struct watch w = {.vm = vm, .pidfd = pidfd};
+	struct saver w = {.vm = vm, .pidfd = pidfd};
 	w.changes = inotify_init1(IN_CLOEXEC | IN_NONBLOCK);
 	if (w.changes < 0 || !keep_only((int *[]){&w.pidfd, &w.changes, &lock}, 3))
 		return;
@@ -297,7 +297,7 @@ static void run(struct vm *vm, int pidfd, int lock)
 	tell_end(vm);
 }
 
-void vm_watch(struct vm *vm)
+void vm_saver_start(struct vm *vm)
 {
 	char path[QEMU_PID_FILE_MAX];
 	pid_t qemu = vm_is_local_qemu(vm) ? qemu_proc_find(vm->domain) : 0;

@@ -12,12 +12,12 @@
 
 /*
  * One process at a time follows. Waits for its turn, at most limit_ms, and passes on to Pacemaker's
- * log what the process between the monitors had to say. Returns what vm_watch_done() takes; -1,
+ * log what the process between the monitors had to say. Returns what vm_saver_done() takes; -1,
  * which that takes too: it was too late, or there is no place for the lock.
  */
-int vm_watch_turn(const struct vm *vm, int limit_ms);
-void vm_watch_done(int turn);
+int vm_saver_turn(const struct vm *vm, int limit_ms);
+void vm_saver_done(int turn);
 /* Starts the process if the VM runs here and has none. Only from a process without threads. */
-void vm_watch(struct vm *vm);
+void vm_saver_start(struct vm *vm);
 
 #endif

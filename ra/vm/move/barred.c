@@ -11,9 +11,9 @@
 int vm_check_barred(const struct vm *vm, const char *host, struct vt_fail *fail)
 {
 	struct vm_cause cause;
-	struct pacemaker_view *view = pacemaker_ask(ASK_MS, NULL);
+	struct pacemaker_state *crm = pacemaker_ask(ASK_MS, NULL);
 	bool barred =
-	    view && vm_is_barred(view, vm->unit, vm_find(view, vm->unit, vm->domain), host, &cause);
-	free(view);
+	    crm && vm_is_barred(crm, vm->unit, vm_find(crm, vm->unit, vm->domain), host, &cause);
+	free(crm);
 	return barred ? vt_fail(fail, -ECANCELED, "%s", cause.text) : 0;
 }

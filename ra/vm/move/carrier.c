@@ -41,7 +41,7 @@ struct carrier {
 	uint64_t alive_ns; /* when the worker is next told that the move goes on */
 };
 
-/* The watcher does that too, but it waits for libvirt, and libvirt for a QEMU that may be busy with
+/* The saver does that too, but it waits for libvirt, and libvirt for a QEMU that may be busy with
  * a large guest's memory for longer than the worker waits. */
 static void keep_alive(struct carrier *c)
 {

@@ -43,8 +43,8 @@ static int check_mirror(const struct vt_kv *seen, const char *peer, struct vt_fa
 /* Nobody would thaw it on the other host. */
 static bool is_thawed(const struct vm *vm, virDomainPtr dom)
 {
-	uint64_t end_ns = vt_boottime_in_ms((VM_FROZEN_S + 5) * 1000);
-	for (; !vm_frozen_tidy(vm->unit, dom); poll(NULL, 0, 500))
+	uint64_t end_ns = vt_boottime_in_ms((VM_QUIESCE_S + 5) * 1000);
+	for (; !vm_quiesce_tidy(vm->unit, dom); poll(NULL, 0, 500))
 		if (vt_boottime_ns() > end_ns)
 			return false;
 	return true;

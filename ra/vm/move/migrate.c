@@ -259,7 +259,7 @@ static int look(struct migration *m, struct vt_fail *why)
 }
 
 /* Until libvirt's call has returned. why: this process has given up, for that reason. */
-static void watch(struct migration *m, struct vt_fail *why)
+static void supervise(struct migration *m, struct vt_fail *why)
 {
 	struct pollfd call = {.fd = vt_pidfd_open(m->caller), .events = POLLIN};
 	uint64_t cut_ns = UINT64_MAX, end_ns = UINT64_MAX;
@@ -292,7 +292,7 @@ int vm_migrate(struct vm *vm, struct vl_tunnel *libvirt, struct vm_stream *strea
 	guard_doing(vm->note, "migrating domain %s", vm->domain);
 	*fail = (struct vt_fail){.code = 0};
 	if (begin(&m, libvirt, stream, fail) == 0) {
-		watch(&m, fail);
+		supervise(&m, fail);
 		if (fail->code == 0 && m.result->fail.code == -EIO && !m.progress.last.sent)
 			asked->error = m.result->error;
 		if (m.result->fail.code == 0 || fail->code == 0)

@@ -67,7 +67,7 @@ static enum vm_claim recall_move(const struct vm *vm)
 				    NULL};
 	vm_story(vm, "the cluster has forgotten that the VM has moved to the other host, and is "
 		     "asked to look for it");
-	vt_run((char *const *)argv, ASK_MS, NULL, 0); /* its answer waits for this very start */
+	vt_run(argv, ASK_MS, NULL, 0); /* its answer waits for this very start */
 	return VM_CLAIM_ELSEWHERE;
 }
 
@@ -196,7 +196,7 @@ static void await_score(const struct vm *vm)
 				    NULL};
 	uint64_t end_ns = vt_boottime_in_ms(MIN(SCORE_MS, ocf_ms_left(vm->run, 90)));
 	for (; vt_kv_get(&seen, "peer") && vt_boottime_ns() < end_ns; poll(NULL, 0, SCORE_LOOK_MS))
-		if (vt_run((char *const *)argv, vt_ms_until(end_ns), text, sizeof text) == 0 &&
+		if (vt_run(argv, vt_ms_until(end_ns), text, sizeof text) == 0 &&
 		    strtol(text, NULL, 10) >= VC_SCORE_ARRIVED)
 			return;
 	vm_story(vm, "the other host has not told the cluster of the VM's arrival in time");

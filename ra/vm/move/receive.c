@@ -223,8 +223,7 @@ static void wait_for_pacemaker(const struct arrival *a)
 				 "the cluster has not followed the move for %d s, and is asked "
 				 "to look for the VM",
 				 CLAIM_S);
-		if (waited_s >= CLAIM_S &&
-		    vt_run((char *const *)argv, CLAIM_S * 1000, NULL, 0) == 0)
+		if (waited_s >= CLAIM_S && vt_run(argv, CLAIM_S * 1000, NULL, 0) == 0)
 			return;
 		if (waited_s == CLAIM_S + CLAIM_TRIES) {
 			vm_story(a->vm,

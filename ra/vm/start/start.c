@@ -271,7 +271,7 @@ enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg)
 	if (seen == VM_BROKEN)
 		return ocf_fail(OCF_ERR_GENERIC, "domain %s is active but %s; stop it first",
 				vm->domain, what);
-	if (seen == VM_RUNNING || seen == VM_PAUSED || seen == VM_HELD || seen == VM_FULL) {
+	if (seen == VM_RUNNING || seen == VM_PAUSED || seen == VM_IN_JOB || seen == VM_FULL) {
 		vm_settle(vm, dom);
 		return OCF_SUCCESS;
 	}

@@ -111,7 +111,7 @@ bool vm_is_active(enum vm_seen seen)
 /* It may still hear a request. */
 static bool may_end_itself(enum vm_seen seen)
 {
-	return seen == VM_RUNNING || seen == VM_HELD;
+	return seen == VM_RUNNING || seen == VM_IN_JOB;
 }
 
 enum vm_seen vm_wait_off(struct vm *vm, virDomainPtr dom, int limit_ms, const char **what,

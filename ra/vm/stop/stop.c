@@ -204,7 +204,7 @@ static enum vm_seen end_domain(struct vm *vm, virDomainPtr dom, enum vm_seen see
 	const struct vm_patience patience = {.limit_ms = polite_ms_left(vm),
 					     .shown = shown,
 					     .give_up = must_give_up};
-	if (!no_disk && (seen == VM_RUNNING || seen == VM_HELD)) {
+	if (!no_disk && (seen == VM_RUNNING || seen == VM_IN_JOB)) {
 		vt_stop_set_left(shown, guest_ms_left(vm));
 		vm_story(vm,
 			 "the cluster stops the VM: its guest has %ld s to shut down; to stop it "
@@ -295,6 +295,6 @@ enum ocf_code vm_stop(struct vm *vm)
 		vm_default_numbers(vm);
 	enum ocf_code code = guard_run(vm->run, VM_GUARD_SHARE, stop, vm);
 	if (code == OCF_SUCCESS)
-		vm_frozen_tidy(vm->unit, NULL);
+		vm_quiesce_tidy(vm->unit, NULL);
 	return code;
 }

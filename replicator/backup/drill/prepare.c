@@ -165,8 +165,7 @@ static int make_overlay(const struct making *m, const char *base, bool qcow2, co
 		return vt_fail(m->fail, DRILL_BROKEN, "the image %s is damaged or cannot be read",
 			       vm_file_name(base));
 	snprintf(size, sizeof size, "%" PRIu64, qcow2 ? be64toh(said) : (uint64_t)st.st_size);
-	if (vt_run((char *const *)ARGV("/usr/bin/qemu-img", "create", "-q", "-f", "qcow2", path,
-				       size),
+	if (vt_run(ARGV("/usr/bin/qemu-img", "create", "-q", "-f", "qcow2", path, size),
 		   QEMU_IMG_MS, NULL, 0) != 0)
 		return vt_fail(m->fail, -EIO, "the overlay %s cannot be made", path);
 	return 0;

@@ -186,7 +186,7 @@ void engine_stop(pid_t pid, int signal_number)
 static int attend(const struct engine_call *c, const char *name, struct vt_fail *fail)
 {
 	const struct backup_conf *conf = &c->repository->conf;
-	const struct backup_watch *watch = c->watch ? c->watch : c->repository->watch;
+	const struct backup_tick *tick = c->tick ? c->tick : c->repository->tick;
 	bool has_server = conf->engine == BACKUP_BORG && conf->target[0] != '/';
 	uint32_t patience_s = conf->patience_s + (has_server ? c->silent_s : 0);
 	int pidfd = vt_pidfd_open(c->pid), rc = 0;
@@ -204,8 +204,8 @@ static int attend(const struct engine_call *c, const char *name, struct vt_fail 
 				     "that %s reaches %s",
 				     name, patience_s, backup_host_name(),
 				     conf->engine == BACKUP_COMMAND ? "its target" : conf->shown);
-		else if (watch)
-			rc = watch->look(watch->ctx, fail);
+		else if (tick)
+			rc = tick->look(tick->ctx, fail);
 	}
 	close(pidfd);
 	return rc;

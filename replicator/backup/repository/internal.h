@@ -71,7 +71,7 @@ struct engine_call {
 	const char *directory;	  /* NULL: the root */
 	const struct backup_point *point; /* of which a site's command is told; may be NULL */
 	/* NULL: the repository's. Its result 1 leaves the engine running. */
-	const struct backup_watch *watch;
+	const struct backup_tick *tick;
 	const char *variable; /* one more NAME=VALUE; may be NULL */
 	uint32_t silent_s;    /* a server may work so much longer than patience_s without a sign */
 	/* A pair of sockets, or NULL. It reads the first, and keeps the second open. */

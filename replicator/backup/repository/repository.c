@@ -131,7 +131,7 @@ int backup_probe(struct backup_repository *r, struct vt_fail *fail)
 	if (r->conf.engine == BACKUP_COMMAND)
 		return backup_conf_check_host(&r->conf, program, fail);
 	struct engine_call call = {.repository = r,
-				   .watch = &(struct backup_watch){until_probe_ends, &end_ns}};
+				   .tick = &(struct backup_tick){until_probe_ends, &end_ns}};
 	call.words = r->conf.engine == BACKUP_BORG ? ARGV("list", "--bypass-lock", "--short")
 						   : ARGV("cat", RESTIC_READS, "config");
 	int rc = engine_run(&call, fail);
@@ -162,7 +162,7 @@ int backup_mount(struct backup_mount *m, const struct backup_repository *r,
 		return vt_fail(fail, -errno, "cannot make %s: %s", at, strerror(errno));
 	struct engine_call call = {.repository = r,
 				   .role = ENGINE_SERVES,
-				   .watch = &(struct backup_watch){until_mounted, m->at},
+				   .tick = &(struct backup_tick){until_mounted, m->at},
 				   .words = borg ? ARGV("mount", "--bypass-lock", "--foreground",
 							VT_WORD("::%s", point->id), at,
 							for_all ? "-oallow_other,ignore_permissions"

@@ -69,14 +69,14 @@ const char *backup_secret_warning(const char *domain, const char *secret, const 
 
 /* Is called about once a second while an engine works. To stop it, return negative errno with
  * fail. */
-struct backup_watch {
+struct backup_tick {
 	int (*look)(void *ctx, struct vt_fail *fail);
 	void *ctx;
 };
 
 struct backup_repository {
 	struct backup_conf conf;
-	const struct backup_watch *watch; /* may be NULL */
+	const struct backup_tick *tick; /* may be NULL */
 	/* Set by backup_list(), which precedes all other calls: */
 	struct backup_points points; /* of all units and pairs, good or not, the oldest first */
 	bool unopened; /* some archive is damaged, so their notes and tags are not known */

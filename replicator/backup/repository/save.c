@@ -113,8 +113,8 @@ static int check_all_read(const struct gate *g, struct vt_fail *fail)
 static int keep_gate(void *ctx, struct vt_fail *fail)
 {
 	struct gate *g = ctx;
-	const struct backup_watch *watch = g->save->repository->watch;
-	int unread = 1, rc = watch ? watch->look(watch->ctx, fail) : 0;
+	const struct backup_tick *tick = g->save->repository->tick;
+	int unread = 1, rc = tick ? tick->look(tick->ctx, fail) : 0;
 	if (rc < 0 || g->open || ioctl(g->socket[1], SIOCOUTQ, &unread) < 0 || unread > 0)
 		return rc;
 	rc = g->save->confirm(g->save->ctx, fail);
@@ -140,7 +140,7 @@ static int create_archive(struct backup_save *s, const char *directory, struct v
 	g.call = (struct engine_call){.repository = s->repository,
 				      .directory = directory,
 				      .input = g.socket,
-				      .watch = &(struct backup_watch){keep_gate, &g}};
+				      .tick = &(struct backup_tick){keep_gate, &g}};
 	g.call.variable = s->damaged ? "BORG_CACHE_DIR=" VT_CACHE_DIR "/none" : NULL;
 	g.call.words = ARGV("create", "--chunker-params", CHUNKS, "--sparse",
 			    "--files-cache=disabled", "--noflags", LEFT_OUT, "--list", "--filter=E",
@@ -165,11 +165,11 @@ static int save_with_borg(struct backup_save *s, const char *directory, struct v
 		return rc;
 	rc = backup_read_point(s->repository, &s->point, fail);
 	/* A command that is interrupted still has its turn. */
-	const struct backup_watch *watch = s->repository->watch;
-	s->repository->watch = rc == -EINTR ? NULL : watch;
+	const struct backup_tick *tick = s->repository->tick;
+	s->repository->tick = rc == -EINTR ? NULL : tick;
 	if (rc == -EUCLEAN || (rc < 0 && s->damaged))
 		backup_delete(s->repository, &s->point, NULL);
-	s->repository->watch = watch;
+	s->repository->tick = tick;
 	return rc;
 }
 

@@ -34,8 +34,7 @@ static int use_cache(struct vt_fail *fail)
 	if (is_of_this_boot(VT_CACHE_DIR "/" CACHE_IN_USE, boot))
 		return 0;
 	if (access(VT_CACHE_DIR "/" CACHE_IN_USE, F_OK) == 0)
-		vt_run((char *const *)ARGV("/bin/rm", "-rf", (VT_CACHE_DIR "/borg"),
-					   (VT_CACHE_DIR "/restic")),
+		vt_run(ARGV("/bin/rm", "-rf", (VT_CACHE_DIR "/borg"), (VT_CACHE_DIR "/restic")),
 		       REMOVE_MS, NULL, 0);
 	mkdir(VT_CACHE_DIR, 0700);
 	int rc = vt_put_file(VT_CACHE_DIR, CACHE_IN_USE, boot, 0600);

@@ -31,8 +31,7 @@ static bool exim_drops(const char *address, int limit_ms)
 	if (!realpath(VT_SENDMAIL, path) || !strstr(strrchr(path, '/'), "exim"))
 		return false;
 	int null = open("/dev/null", O_WRONLY | O_CLOEXEC);
-	int rc =
-	    vt_run_to((char *const *)ARGV(VT_SENDMAIL, "-bt", "--", address), limit_ms, null, null);
+	int rc = vt_run_to(ARGV(VT_SENDMAIL, "-bt", "--", address), limit_ms, null, null);
 	if (null >= 0)
 		close(null);
 	return rc == EXIM_UNDELIVERABLE;
@@ -43,9 +42,8 @@ static bool postfix_drops(const char *address, int limit_ms)
 {
 	char said[1024], *rest = said;
 	const char *at = strchr(address, '@');
-	if (!at || vt_run((char *const *)ARGV(POSTCONF, "-xh", "default_transport",
-					      "transport_maps", "virtual_alias_maps",
-					      "virtual_mailbox_domains", "mydestination"),
+	if (!at || vt_run(ARGV(POSTCONF, "-xh", "default_transport", "transport_maps",
+			       "virtual_alias_maps", "virtual_mailbox_domains", "mydestination"),
 			  limit_ms, said, sizeof said) != 0)
 		return false;
 	const char *transport = strsep(&rest, "\n");

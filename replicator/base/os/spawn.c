@@ -19,7 +19,7 @@
 
 /* What the child does between fork and exec. */
 struct child_plan {
-	char *const *argv;
+	const char *const *argv;
 	int keep_fd;   /* -1: none */
 	int stdin_fd;  /* 0: /dev/null */
 	int stdout_fd; /* -1: inherited */
@@ -74,7 +74,7 @@ static void child_exec(const struct child_plan *plan)
 	if (plan->keep_fd >= 3 && fcntl(plan->keep_fd, F_SETFD, 0) != 0)
 		return;
 	reset_signals();
-	execv(plan->argv[0], plan->argv);
+	execv(plan->argv[0], (char *const *)plan->argv);
 }
 
 /* The exec's result: 0, or the errno the child reported. */
@@ -116,7 +116,7 @@ static pid_t spawn(struct child_plan *plan)
 	return code != 0 ? -code : pid;
 }
 
-pid_t vt_spawn(char *const argv[], int keep_fd, unsigned flags)
+pid_t vt_spawn(const char *const argv[], int keep_fd, unsigned flags)
 {
 	struct child_plan plan = {
 	    .argv = argv,
@@ -200,7 +200,7 @@ static int finish(pid_t pid, int pipe_fd, char *out, size_t cap, uint64_t deadli
 	return rc == 0 ? end : rc;
 }
 
-int vt_run(char *const argv[], int timeout_ms, char *out, size_t cap)
+int vt_run(const char *const argv[], int timeout_ms, char *out, size_t cap)
 {
 	int pipefd[2] = {-1, -1};
 	uint64_t deadline_ns = vt_boottime_in_ms(timeout_ms);
@@ -224,7 +224,7 @@ int vt_run(char *const argv[], int timeout_ms, char *out, size_t cap)
 	return rc;
 }
 
-int vt_run_with(char *const argv[], int timeout_ms, const struct vt_run_files *files)
+int vt_run_with(const char *const argv[], int timeout_ms, const struct vt_run_files *files)
 {
 	uint64_t deadline_ns = vt_boottime_in_ms(timeout_ms);
 	struct child_plan plan = {.argv = argv,
@@ -237,13 +237,13 @@ int vt_run_with(char *const argv[], int timeout_ms, const struct vt_run_files *f
 	return pid > 0 ? finish(pid, -1, NULL, 0, deadline_ns) : pid;
 }
 
-int vt_run_to(char *const argv[], int timeout_ms, int out_fd, int error_fd)
+int vt_run_to(const char *const argv[], int timeout_ms, int out_fd, int error_fd)
 {
 	const struct vt_run_files files = {.output = out_fd, .errors = error_fd};
 	return vt_run_with(argv, timeout_ms, &files);
 }
 
-pid_t vt_spawn_to(char *const argv[], int out_fd, int error_fd)
+pid_t vt_spawn_to(const char *const argv[], int out_fd, int error_fd)
 {
 	return spawn(&(struct child_plan){.argv = argv,
 					  .keep_fd = -1,

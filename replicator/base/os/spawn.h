@@ -23,15 +23,15 @@ enum {
  * Starts argv[0] (an absolute path) with stdin from /dev/null, stdout and stderr inherited, all
  * other descriptors closed except keep_fd (-1: none). Returns the pid or negative errno.
  */
-pid_t vt_spawn(char *const argv[], int keep_fd, unsigned flags);
+pid_t vt_spawn(const char *const argv[], int keep_fd, unsigned flags);
 /*
  * Runs argv to its end, at most timeout_ms, then kills it. Its standard output goes to out (cut at
  * cap-1, terminated) unless out is NULL. Returns its exit code, -ETIMEDOUT, or negative errno
  * (-ECHILD: died by a signal).
  */
-int vt_run(char *const argv[], int timeout_ms, char *out, size_t cap);
+int vt_run(const char *const argv[], int timeout_ms, char *out, size_t cap);
 /* The same with its standard output going to out_fd and its errors to error_fd (-1: inherited). */
-int vt_run_to(char *const argv[], int timeout_ms, int out_fd, int error_fd);
+int vt_run_to(const char *const argv[], int timeout_ms, int out_fd, int error_fd);
 /* The same with all that can be chosen. */
 struct vt_run_files {
 	int input; /* 0: none */
@@ -40,8 +40,8 @@ struct vt_run_files {
 	int output, errors; /* -1: inherited */
 	bool terminal;	    /* the child may ask on the terminal, and gets its Ctrl-C */
 };
-int vt_run_with(char *const argv[], int timeout_ms, const struct vt_run_files *files);
+int vt_run_with(const char *const argv[], int timeout_ms, const struct vt_run_files *files);
 /* As vt_spawn, detached, with its output going to out_fd and its errors to error_fd. */
-pid_t vt_spawn_to(char *const argv[], int out_fd, int error_fd);
+pid_t vt_spawn_to(const char *const argv[], int out_fd, int error_fd);
 
 #endif

@@ -46,7 +46,7 @@ static bool lock(int fd)
 	return fcntl(fd, F_OFD_SETLK, &all) == 0 && fstat(fd, &st) == 0 && st.st_nlink > 0;
 }
 
-static int open_if_held(const char *unit, const char *kind)
+static int open_if_locked(const char *unit, const char *kind)
 {
 	char path[PATH_MAX];
 	struct flock any = {.l_type = F_RDLCK, .l_whence = SEEK_SET};
@@ -91,7 +91,7 @@ int vt_moving_claim(const char *unit)
 	struct vt_progress memory;
 	uint64_t end_ns = vt_boottime_in_ms(TIDY_MS);
 	int claim = hold(unit, CLAIM);
-	while (claim >= 0 && vt_moving_is_held(unit, &memory)) {
+	while (claim >= 0 && vt_moving_is_locked(unit, &memory)) {
 		if (memory.percent >= 0 || vt_boottime_ns() >= end_ns) {
 			close(claim);
 			return -EBUSY;
@@ -113,9 +113,9 @@ bool vt_moving_is_cancelled(int handle)
 	return pread(handle, &c, sizeof c, 0) == sizeof c && c.cancelled;
 }
 
-bool vt_moving_is_held(const char *unit, struct vt_progress *memory)
+bool vt_moving_is_locked(const char *unit, struct vt_progress *memory)
 {
-	int fd = open_if_held(unit, MOVING);
+	int fd = open_if_locked(unit, MOVING);
 	if (memory && (fd < 0 || pread(fd, memory, sizeof *memory, 0) != sizeof *memory))
 		*memory = VT_PROGRESS_NONE;
 	if (fd >= 0)
@@ -125,7 +125,7 @@ bool vt_moving_is_held(const char *unit, struct vt_progress *memory)
 
 static bool cancel(const char *unit, const char *kind)
 {
-	int fd = open_if_held(unit, kind);
+	int fd = open_if_locked(unit, kind);
 	if (fd < 0)
 		return false;
 	bool asked = pwrite(fd, "1", 1, offsetof(struct content, cancelled)) == 1;

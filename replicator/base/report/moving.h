@@ -26,7 +26,7 @@ int vt_moving_claim(const char *unit);
 bool vt_moving_cancel_claim(const char *unit);
 
 /* An agent is at work. memory may be NULL; its percent is -1 where none is sent. */
-bool vt_moving_is_held(const char *unit, struct vt_progress *memory);
+bool vt_moving_is_locked(const char *unit, struct vt_progress *memory);
 /* Asks that agent to give up. False: there is none. */
 bool vt_moving_cancel(const char *unit);
 /* Seconds since an agent was last at work; -1: there is no file. */

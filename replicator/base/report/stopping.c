@@ -28,8 +28,8 @@ static off_t now_ms(void)
 }
 
 /* The file, if an agent holds it; else -1. */
-static int open_if_held(const char *dir, const char *unit, const char *kind, int mode,
-			struct flock *lock)
+static int open_if_locked(const char *dir, const char *unit, const char *kind, int mode,
+			  struct flock *lock)
 {
 	char path[PATH_MAX];
 	*lock = (struct flock){.l_type = F_RDLCK, .l_whence = SEEK_SET};
@@ -45,7 +45,7 @@ static int open_if_held(const char *dir, const char *unit, const char *kind, int
 long vt_stop_left_s_in(const char *dir, const char *unit)
 {
 	struct flock lock;
-	int fd = open_if_held(dir, unit, STOPPING, O_RDONLY, &lock);
+	int fd = open_if_locked(dir, unit, STOPPING, O_RDONLY, &lock);
 	if (fd < 0)
 		return -1;
 	close(fd);
@@ -129,8 +129,8 @@ bool vt_agent_hurried(int handle, char why[VT_HURRY_TEXT])
 static int open_agent(const char *dir, const char *unit)
 {
 	struct flock lock;
-	int fd = open_if_held(dir, unit, STOPPING, O_RDWR, &lock);
-	return fd >= 0 ? fd : open_if_held(dir, unit, STARTING, O_RDWR, &lock);
+	int fd = open_if_locked(dir, unit, STOPPING, O_RDWR, &lock);
+	return fd >= 0 ? fd : open_if_locked(dir, unit, STARTING, O_RDWR, &lock);
 }
 
 bool vt_agent_waits(const char *dir, const char *unit)

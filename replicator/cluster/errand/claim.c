@@ -13,39 +13,39 @@
 #define ROUNDS 8
 #define PAUSE_MAX_MS 250
 
-static const char *const prefixes[] = {[HOLD_OF_COMMAND] = "vmtwin-hold/",
-				       [HOLD_OF_STEP] = "vmtwin-step/",
-				       [HOLD_OF_BACKUP] = "vmtwin-backup/"};
+static const char *const prefixes[] = {[CLAIM_OF_COMMAND] = "vmtwin-hold/",
+				       [CLAIM_OF_STEP] = "vmtwin-step/",
+				       [CLAIM_OF_BACKUP] = "vmtwin-backup/"};
 
-void hold_name(char out[HOLD_NAME_MAX], enum hold_kind kind, const char *unit, uint32_t number,
-	       const char *holder)
+void claim_name(char out[CLAIM_NAME_MAX], enum claim_kind kind, const char *unit, uint32_t number,
+		const char *holder)
 {
-	vt_message(out, HOLD_NAME_MAX, "%s%s/%x %s", prefixes[kind], unit, number, holder);
+	vt_message(out, CLAIM_NAME_MAX, "%s%s/%x %s", prefixes[kind], unit, number, holder);
 }
 
-const char *hold_rival(const char *group, enum hold_kind kind, const char *unit)
+const char *claim_rival(const char *group, enum claim_kind kind, const char *unit)
 {
 	const char *holder = strchr(group, ' '), *prefix = prefixes[kind];
 	if (strncmp(group, prefix, strlen(prefix)) != 0 || !holder)
 		return NULL;
-	const char *held = group + strlen(prefix);
-	size_t len = strcspn(held, "/");
-	bool same = len == strlen(unit) && strncmp(held, unit, len) == 0;
-	return (same && strcmp(unit, HOLD_NO_UNIT) != 0) || len == 0 || !unit[0] ? holder + 1
-										 : NULL;
+	const char *claimed = group + strlen(prefix);
+	size_t len = strcspn(claimed, "/");
+	bool same = len == strlen(unit) && strncmp(claimed, unit, len) == 0;
+	return (same && strcmp(unit, CLAIM_NO_UNIT) != 0) || len == 0 || !unit[0] ? holder + 1
+										  : NULL;
 }
 
 struct attempt {
-	enum hold_kind kind;
+	enum claim_kind kind;
 	const char *unit;
-	char name[HOLD_NAME_MAX], rival[HOLD_NAME_MAX];
+	char name[CLAIM_NAME_MAX], rival[CLAIM_NAME_MAX];
 	bool joined;
 };
 
 static void on_group(void *ctx, const char *group)
 {
 	struct attempt *a = ctx;
-	const char *rival = hold_rival(group, a->kind, a->unit);
+	const char *rival = claim_rival(group, a->kind, a->unit);
 	if (strcmp(group, a->name) == 0)
 		a->joined = true;
 	else if (rival)
@@ -53,7 +53,7 @@ static void on_group(void *ctx, const char *group)
 }
 
 /* Both hosts see all joins in one order. So whoever sees its own sees each earlier one. */
-static int try_once(struct errand_group *hold, struct attempt *a, struct vt_fail *fail)
+static int try_once(struct errand_group *claim, struct attempt *a, struct vt_fail *fail)
 {
 	for (uint64_t end_ns = vt_boottime_in_ms(JOIN_MS); vt_boottime_ns() < end_ns;
 	     poll(NULL, 0, AGAIN_MS)) {
@@ -64,65 +64,66 @@ static int try_once(struct errand_group *hold, struct attempt *a, struct vt_fail
 				       a->rival);
 		if (rc == -ECONNREFUSED || (rc == 0 && a->joined))
 			return 0;
-		if (!hold->cpg)
-			errand_group_join_named(hold, a->name, NULL);
+		if (!claim->cpg)
+			errand_group_join_named(claim, a->name, NULL);
 	}
 	return vt_fail(fail, -ETIMEDOUT,
 		       "corosync does not answer on this host; see `systemctl status corosync`");
 }
 
 /* Two that begin at once may see each other. Both step back, and chance lets one be first. */
-static int take(struct errand_group *hold, enum hold_kind kind, const char *unit,
+static int take(struct errand_group *claim, enum claim_kind kind, const char *unit,
 		const char *holder, struct vt_fail *fail)
 {
 	for (int round = 1;; round++) {
 		struct attempt a = {.kind = kind, .unit = unit};
 		uint32_t number = (uint32_t)vt_random_u64();
-		hold_name(a.name, a.kind, unit, number, holder);
-		int rc = try_once(hold, &a, fail);
+		claim_name(a.name, a.kind, unit, number, holder);
+		int rc = try_once(claim, &a, fail);
 		if (rc < 0)
-			errand_group_leave(hold);
+			errand_group_leave(claim);
 		if (rc != -EBUSY || round == ROUNDS)
 			return rc;
 		poll(NULL, 0, (int)(number % PAUSE_MAX_MS));
 	}
 }
 
-int hold_take(struct errand_group *hold, const char *unit, const char *holder, struct vt_fail *fail)
+int claim_take(struct errand_group *claim, const char *unit, const char *holder,
+	       struct vt_fail *fail)
 {
-	return take(hold, HOLD_OF_COMMAND, unit, holder, fail);
+	return take(claim, CLAIM_OF_COMMAND, unit, holder, fail);
 }
 
-int hold_take_backup(struct errand_group *hold, const char *holder, struct vt_fail *fail)
+int claim_take_backup(struct errand_group *claim, const char *holder, struct vt_fail *fail)
 {
-	return take(hold, HOLD_OF_BACKUP, "", holder, fail);
+	return take(claim, CLAIM_OF_BACKUP, "", holder, fail);
 }
 
 static void on_backup(void *ctx, const char *group)
 {
 	struct attempt *a = ctx;
-	const char *holder = hold_rival(group, HOLD_OF_BACKUP, "");
+	const char *holder = claim_rival(group, CLAIM_OF_BACKUP, "");
 	a->joined |= holder && strcmp(holder, a->name) == 0;
 }
 
-bool hold_has_backup(const char *holder)
+bool claim_has_backup(const char *holder)
 {
 	struct attempt a = {.joined = false};
 	snprintf(a.name, sizeof a.name, "%s", holder);
 	return errand_groups(on_backup, &a) == 0 && a.joined;
 }
 
-void hold_mark_step(struct errand_group *step, const char *unit, const char *what)
+void claim_mark_step(struct errand_group *step, const char *unit, const char *what)
 {
-	char name[HOLD_NAME_MAX];
-	hold_name(name, HOLD_OF_STEP, unit, (uint32_t)vt_random_u64(), what);
+	char name[CLAIM_NAME_MAX];
+	claim_name(name, CLAIM_OF_STEP, unit, (uint32_t)vt_random_u64(), what);
 	errand_group_join_named(step, name, NULL);
 }
 
-int hold_find(enum hold_kind kind, const char *unit, char holder[HOLD_NAME_MAX])
+int claim_find(enum claim_kind kind, const char *unit, char holder[CLAIM_NAME_MAX])
 {
 	struct attempt a = {.kind = kind, .unit = unit};
 	int rc = errand_groups(on_group, &a);
-	memcpy(holder, a.rival, HOLD_NAME_MAX);
+	memcpy(holder, a.rival, CLAIM_NAME_MAX);
 	return a.rival[0] ? 1 : rc;
 }

@@ -105,7 +105,7 @@ static void tell(struct ma_master *m, struct ma_published *p)
 	p->due_ns = 0;
 	p->running = true;
 	m->attrd.commands++;
-	int rc = ma_job_start(m, (char *const *)(uintptr_t)argv, MA_PUBLISH_TIMEOUT_MS, on_done, p);
+	int rc = ma_job_start(m, argv, MA_PUBLISH_TIMEOUT_MS, on_done, p);
 	if (rc < 0)
 		on_done(m, p, rc);
 }

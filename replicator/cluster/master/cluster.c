@@ -102,7 +102,7 @@ static void on_quorum(void *ctx, bool quorate, const uint32_t *node, unsigned no
 		m->member_node[m->member_nodes++] = node[i];
 	ma_fencing_quorum(m);
 	ma_stall_quorum(m);
-	ma_publish_held(m);
+	ma_publish_deferred(m);
 	ma_tell_quorum(m);
 	ma_missing_follow(m);
 }

@@ -175,7 +175,7 @@ static void leave_if_failing(struct ma_unit *unit)
 	       unit->peer_name);
 	const char *const *argv = ARGV(VMTWIN, "move", unit->name, unit->peer_name, "--live");
 	m->disks.moving = true;
-	int rc = ma_job_start(m, (char *const *)argv, MOVE_MS, on_moved, unit);
+	int rc = ma_job_start(m, argv, MOVE_MS, on_moved, unit);
 	if (rc < 0)
 		on_moved(m, unit, rc);
 }

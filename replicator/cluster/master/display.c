@@ -78,8 +78,7 @@ static void write_together(struct ma_master *m, bool deleted)
 		const char *modify[] = {CIBADMIN,     "--modify", "--scope=status",
 					"--xml-text", text,	  NULL};
 		const char *erase[] = {CIBADMIN, "--delete-all", "--force", "--xpath", text, NULL};
-		ma_job_ask(m, (char *const *)(uintptr_t)(deleted ? erase : modify),
-			   MA_PUBLISH_TIMEOUT_MS, on_written, NULL);
+		ma_job_ask(m, (deleted ? erase : modify), MA_PUBLISH_TIMEOUT_MS, on_written, NULL);
 	}
 	free(text);
 }
@@ -89,7 +88,7 @@ static void write_all(struct ma_master *m)
 	m->display.latest_ns = 0;
 	write_together(m, false);
 	write_together(m, true);
-	ma_publish_held(m);
+	ma_publish_deferred(m);
 }
 
 /* Only the DC knows. It is found by asking the nodes in turn. */
@@ -117,8 +116,7 @@ static bool ask_controller(struct ma_master *m)
 		const struct vt_node *node = &m->nodes.node[m->display.turn % m->nodes.count];
 		const char *argv[] = {CRMADMIN, "--status", node->name, output, NULL};
 		if (ma_is_member(m, node->id))
-			return ma_job_ask(m, (char *const *)(uintptr_t)argv, BUSY_MS, on_controller,
-					  NULL) == 0;
+			return ma_job_ask(m, argv, BUSY_MS, on_controller, NULL) == 0;
 	}
 	return false;
 }

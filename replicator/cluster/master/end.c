@@ -48,8 +48,7 @@ static void kill_units(struct ma_master *m)
 		if (!unit->has_conf)
 			continue;
 		const char *argv[] = {m->vmdown_path, unit->name, unit->conf.domain, "0", NULL};
-		if (ma_job_start(m, (char *const *)(uintptr_t)argv, MA_END_UNITS_MS, on_vm_gone,
-				 unit) == 0)
+		if (ma_job_start(m, argv, MA_END_UNITS_MS, on_vm_gone, unit) == 0)
 			m->end.vms++;
 	}
 }
@@ -194,7 +193,7 @@ void ma_end_ordered(struct ma_master *m, uint32_t from, const struct vg_msg *msg
 /* ---- the master's life ----------------------------------------------------------------------- */
 
 /* The master's end would be that of the end of the host. */
-bool ma_end_holds(struct ma_master *m)
+bool ma_end_is_running(struct ma_master *m)
 {
 	if (m->end.under_way && !m->end.pressed) {
 		ma_timer_stop(m, &m->end.timer);

@@ -153,8 +153,7 @@ int ma_fence_run(struct ma_master *m, const struct ma_fence_order *order, ma_job
 	const char *argv[] = {STONITH_ADMIN, order->off ? "--fence" : "--reboot",
 			      order->node,   timeout,
 			      tolerance,     NULL};
-	int rc = ma_job_start(m, (char *const *)(uintptr_t)argv,
-			      order->timeout_s * 1000 + MA_FENCE_EXTRA_MS, done, arg);
+	int rc = ma_job_start(m, argv, order->timeout_s * 1000 + MA_FENCE_EXTRA_MS, done, arg);
 	if (rc < 0)
 		vt_log(VT_ERR, NULL, "%s can't be started: %s", STONITH_ADMIN, strerror(-rc));
 	return rc;

@@ -35,7 +35,7 @@ int ma_helper_start(struct ma_master *m, struct ma_helper *h, const char *path,
 	argv[2] = number;
 	for (unsigned i = 0; i < MA_HELPER_ARGS_MAX && args[i]; i++)
 		argv[3 + i] = args[i];
-	pid_t pid = vt_spawn((char *const *)(uintptr_t)argv, pair[1], 0);
+	pid_t pid = vt_spawn(argv, pair[1], 0);
 	close(pair[1]);
 	if (pid < 0) {
 		close(pair[0]);

@@ -29,7 +29,7 @@ static void on_overdue(void *data)
 	kill(-job->pid, SIGKILL);
 }
 
-static int start(struct ma_master *m, char *const argv[], unsigned flags, unsigned timeout_ms,
+static int start(struct ma_master *m, const char *const argv[], unsigned flags, unsigned timeout_ms,
 		 ma_job_done done, void *arg)
 {
 	if (m->job_count == MA_JOBS_MAX)
@@ -53,13 +53,13 @@ static int start(struct ma_master *m, char *const argv[], unsigned flags, unsign
 	return 0;
 }
 
-int ma_job_start(struct ma_master *m, char *const argv[], unsigned timeout_ms, ma_job_done done,
-		 void *arg)
+int ma_job_start(struct ma_master *m, const char *const argv[], unsigned timeout_ms,
+		 ma_job_done done, void *arg)
 {
 	return start(m, argv, 0, timeout_ms, done, arg);
 }
 
-int ma_job_ask(struct ma_master *m, char *const argv[], unsigned timeout_ms, ma_job_done done,
+int ma_job_ask(struct ma_master *m, const char *const argv[], unsigned timeout_ms, ma_job_done done,
 	       void *arg)
 {
 	return start(m, argv, VT_SPAWN_SILENT, timeout_ms, done, arg);

@@ -33,7 +33,7 @@ void ma_timer_stop(struct ma_master *m, qb_loop_timer_handle *timer)
 
 void ma_exit(struct ma_master *m, int code)
 {
-	if (ma_end_holds(m))
+	if (ma_end_is_running(m))
 		return;
 	if (!m->closing)
 		m->exit_code = code;

@@ -206,11 +206,11 @@ struct ma_unit {
 	struct vw_status status;
 	struct vt_kv peer_status;
 	struct ma_published published[MA_KINDS];
-	bool score_held;		   /* a higher one waits for Pacemaker's rest */
+	bool score_deferred;		   /* a higher one waits for Pacemaker's rest */
 	struct vt_progress progress_shown; /* what MA_PROGRESS says, and since when */
 	uint64_t progress_ns;
-	bool fresh;	  /* we have started its worker, and it has had no score since */
-	uint64_t held_ns; /* since when its first score waits; 0: it does not */
+	bool fresh;	      /* we have started its worker, and it has had no score since */
+	uint64_t deferred_ns; /* since when its first score waits; 0: it does not */
 	qb_loop_timer_handle order_timer;
 	uint64_t orphaned_ns; /* when its peer was lost while it was not primary here; 0: never */
 	uint64_t waits_ns;    /* since when its VM is seen to wait for Pacemaker; 0: it does not */
@@ -442,10 +442,10 @@ void ma_queue_pop(struct ma_queue *q);
 void ma_queue_clear(struct ma_queue *q);
 
 /* jobs.c */
-int ma_job_start(struct ma_master *m, char *const argv[], unsigned timeout_ms, ma_job_done done,
-		 void *arg);
+int ma_job_start(struct ma_master *m, const char *const argv[], unsigned timeout_ms,
+		 ma_job_done done, void *arg);
 /* The same for a question that the exit code answers: "no" is no error for the log. */
-int ma_job_ask(struct ma_master *m, char *const argv[], unsigned timeout_ms, ma_job_done done,
+int ma_job_ask(struct ma_master *m, const char *const argv[], unsigned timeout_ms, ma_job_done done,
 	       void *arg);
 void ma_reap(struct ma_master *m); /* after SIGCHLD */
 
@@ -519,12 +519,12 @@ void ma_status_reply(struct ma_master *m, const struct vt_kv *request, struct vt
 #define MA_ORDER_READY_MS 20000
 /* The unit could have its first score, but waits for those that are to be started before it. It is
  * published again by itself. */
-bool ma_order_holds(struct ma_unit *unit);
+bool ma_order_defers(struct ma_unit *unit);
 
 /* publish.c */
 void ma_publish(struct ma_unit *unit);
-void ma_publish_all(struct ma_master *m);  /* Pacemaker is back: it may have forgotten */
-void ma_publish_held(struct ma_master *m); /* it is at rest, or the membership has changed */
+void ma_publish_all(struct ma_master *m);      /* Pacemaker is back: it may have forgotten */
+void ma_publish_deferred(struct ma_master *m); /* it is at rest, or the membership has changed */
 
 /* attrd.c */
 void ma_attrd_set(struct ma_unit *unit, enum ma_kind kind, const char *value); /* "": delete */
@@ -533,7 +533,7 @@ const char *ma_attrd_name(const struct ma_published *p, char out[MA_ATTRIBUTE_MA
 
 /* display.c */
 void ma_display_follow(struct ma_published *p);	 /* the attribute manager has taken a new value */
-void ma_display_await_rest(struct ma_master *m); /* ma_publish_held is called then */
+void ma_display_await_rest(struct ma_master *m); /* ma_publish_deferred is called then */
 
 /* pending.c */
 void ma_pending_start(struct ma_master *m);
@@ -648,7 +648,8 @@ void ma_end_start(struct ma_master *m);
 /* Units and VMs die, then the machine is reset, or switched off. request: whose order it is,
  * answered to the group; 0: nobody's. */
 void ma_end_host(struct ma_master *m, bool off, uint64_t request);
-bool ma_end_holds(struct ma_master *m); /* the host is being ended: the master stays for that */
+bool ma_end_is_running(
+    struct ma_master *m); /* the host is being ended: the master stays for that */
 void ma_end_ordered(struct ma_master *m, uint32_t from, const struct vg_msg *msg);
 
 /* self_fence.c; ma_guard_start after ma_end_start */

@@ -39,11 +39,11 @@ static void on_look(void *data)
 		ma_publish(unit);
 }
 
-bool ma_order_holds(struct ma_unit *unit)
+bool ma_order_defers(struct ma_unit *unit)
 {
 	char name[VT_UNIT_NAME_MAX + 1];
 	uint64_t now_ns = vt_boottime_ns(),
-		 held_ms = unit->held_ns ? (now_ns - unit->held_ns) / VT_NS_PER_MS : 0;
+		 held_ms = unit->deferred_ns ? (now_ns - unit->deferred_ns) / VT_NS_PER_MS : 0;
 	if (!unit->fresh || !unit->has_conf)
 		return false;
 	for (const char *at = unit->conf.start_after; *at;
@@ -51,12 +51,12 @@ bool ma_order_holds(struct ma_unit *unit)
 		snprintf(name, sizeof name, "%.*s", (int)strcspn(at, BLANKS), at);
 		if (!waits_for(unit, name, held_ms))
 			continue;
-		if (!unit->held_ns)
+		if (!unit->deferred_ns)
 			vt_log(VT_INFO, unit->name,
 			       "its copy may be promoted, but start_after names %s: waiting for "
 			       "that one, at most %d s",
 			       name, MA_ORDER_READY_MS / 1000);
-		unit->held_ns = unit->held_ns ? unit->held_ns : now_ns;
+		unit->deferred_ns = unit->deferred_ns ? unit->deferred_ns : now_ns;
 		ma_timer(unit->m, &unit->order_timer, LOOK_MS, unit, on_look);
 		return true;
 	}

@@ -29,9 +29,8 @@ static int run(struct ma_master *m, bool correct, ma_job_done done)
 	const char *query[] = {CIBADMIN, "--query", "--xpath", record, NULL};
 	const char *modify[] = {CIBADMIN, "--modify", "--xpath", record, "--xml-text", text, NULL};
 	if (correct)
-		return ma_job_start(m, (char *const *)(uintptr_t)modify, MA_PUBLISH_TIMEOUT_MS,
-				    done, NULL);
-	return ma_job_ask(m, (char *const *)(uintptr_t)query, MA_PUBLISH_TIMEOUT_MS, done, NULL);
+		return ma_job_start(m, modify, MA_PUBLISH_TIMEOUT_MS, done, NULL);
+	return ma_job_ask(m, query, MA_PUBLISH_TIMEOUT_MS, done, NULL);
 }
 
 static void on_touched(struct ma_master *m, void *arg, int result)
@@ -55,8 +54,7 @@ static bool touch(struct ma_master *m)
 			      m->self_name,
 			      NULL};
 	return m->pending_touch != MA_TOUCH_NONE &&
-	       ma_job_start(m, (char *const *)(uintptr_t)argv, MA_PUBLISH_TIMEOUT_MS, on_touched,
-			    NULL) == 0;
+	       ma_job_start(m, argv, MA_PUBLISH_TIMEOUT_MS, on_touched, NULL) == 0;
 }
 
 static void on_corrected(struct ma_master *m, void *arg, int result)

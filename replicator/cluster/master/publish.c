@@ -96,13 +96,13 @@ static bool score_can_wait(const struct ma_unit *unit)
 	       !ma_is_member(unit->m, unit->peer_node);
 }
 
-static void publish_score(struct ma_unit *unit, bool may_hold)
+static void publish_score(struct ma_unit *unit, bool may_defer)
 {
 	char text[MA_VALUE_MAX] = "";
-	if (unit->has_status && unit->status.score >= 0 && !ma_order_holds(unit))
+	if (unit->has_status && unit->status.score >= 0 && !ma_order_defers(unit))
 		snprintf(text, sizeof text, "%d", unit->status.score);
-	unit->score_held = may_hold && text[0] && score_can_wait(unit);
-	if (unit->score_held)
+	unit->score_deferred = may_defer && text[0] && score_can_wait(unit);
+	if (unit->score_deferred)
 		ma_display_await_rest(unit->m);
 	else
 		ma_attrd_set(unit, MA_SCORE, text);
@@ -117,10 +117,10 @@ void ma_publish(struct ma_unit *unit)
 	publish_lag(unit);
 }
 
-void ma_publish_held(struct ma_master *m)
+void ma_publish_deferred(struct ma_master *m)
 {
 	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
-		if (unit->score_held)
+		if (unit->score_deferred)
 			publish_score(unit, false);
 }
 

@@ -301,7 +301,7 @@ static void follow_unit(struct ma_unit *unit)
 	vt_conditions_load(&e->conditions, unit->name);
 	news |= memcmp(&before, &e->conditions, sizeof before) != 0;
 	news |= vt_progress_runs(&e->memory);
-	vt_moving_is_held(unit->name, &e->memory);
+	vt_moving_is_locked(unit->name, &e->memory);
 	news |= vt_progress_runs(&e->memory);
 	log_change(unit, unit->m->self_name, &now, &e->logged[0]);
 	if (news)

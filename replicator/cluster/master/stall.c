@@ -258,7 +258,7 @@ static void simulate(struct ma_master *m, bool stuck)
 			      output_option(m, "--output-to", "report", report),
 			      output_option(m, "--save-graph", "graph", graph),
 			      NULL};
-	int rc = ma_job_start(m, (char *const *)(uintptr_t)argv, PROGRAM_MS, on_simulated, NULL);
+	int rc = ma_job_start(m, argv, PROGRAM_MS, on_simulated, NULL);
 	if (rc < 0)
 		on_simulated(m, NULL, rc);
 }
@@ -313,7 +313,7 @@ static void on_due(void *data)
 	}
 	const char *argv[] = {CRMADMIN, "--status", m->self_name,
 			      output_option(m, "--output-to", "controller", output), NULL};
-	int rc = ma_job_start(m, (char *const *)(uintptr_t)argv, PROGRAM_MS, on_controller, NULL);
+	int rc = ma_job_start(m, argv, PROGRAM_MS, on_controller, NULL);
 	if (rc < 0)
 		on_controller(m, NULL, rc);
 }

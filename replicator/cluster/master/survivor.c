@@ -113,8 +113,7 @@ static void unblock(struct ma_master *m)
 		      peer_name(m), peer_name(m));
 	int rc = mark(&m->survivor);
 	if (rc == 0)
-		rc =
-		    ma_job_start(m, (char *const *)(uintptr_t)argv, PROGRAM_MS, on_unblocked, NULL);
+		rc = ma_job_start(m, argv, PROGRAM_MS, on_unblocked, NULL);
 	if (rc < 0)
 		on_unblocked(m, NULL, rc);
 }
@@ -176,7 +175,7 @@ static void on_vote_set(struct ma_master *m, void *arg, int result)
 {
 	const char *argv[] = {VT_SYSTEMCTL, "start", "--no-block", "corosync-qdevice", NULL};
 	if (result == 0 && access(VT_SYSTEMD_RUNS, F_OK) == 0)
-		ma_job_start(m, (char *const *)(uintptr_t)argv, PROGRAM_MS, on_vote_back, NULL);
+		ma_job_start(m, argv, PROGRAM_MS, on_vote_back, NULL);
 	else
 		on_vote_back(m, arg, result);
 }
@@ -186,7 +185,7 @@ static void put_vote_back(struct ma_master *m)
 {
 	const char *argv[] = {VT_CMAPCTL, "-s", "quorum.device.votes", "u32", "1", NULL};
 	if (m->member_nodes > 1 && access(VT_VOTE_ASIDE, F_OK) == 0)
-		ma_job_start(m, (char *const *)(uintptr_t)argv, PROGRAM_MS, on_vote_set, NULL);
+		ma_job_start(m, argv, PROGRAM_MS, on_vote_set, NULL);
 }
 
 /* A helper reads the stores, whose disks may hang: early, for people, and again to decide. */
@@ -204,7 +203,7 @@ static void on_tick(void *data)
 		unmark(s);
 	put_vote_back(m);
 	bool due = lasts && (!s->looked || ma_survivor_left_s(m) == 0);
-	if (!due || ma_job_ask(m, (char *const *)(uintptr_t)argv, PROGRAM_MS, on_looked, NULL) < 0)
+	if (!due || ma_job_ask(m, argv, PROGRAM_MS, on_looked, NULL) < 0)
 		ma_survivor_start(m);
 }
 

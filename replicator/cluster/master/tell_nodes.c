@@ -32,7 +32,7 @@ enum {
 struct teller {
 	int fd;
 	struct vt_names *names;
-	struct vt_nodes_watch *watch;
+	struct vt_nodes_feed *watch;
 	struct vt_nodes nodes, told;
 	enum vt_family family;
 	uint64_t asked_ns, told_ns;
@@ -122,15 +122,15 @@ static bool worth_waiting(struct teller *t)
 static void read_nodes(struct teller *t)
 {
 	struct vt_fail fail = {0};
-	int rc = t->watch ? 0 : vt_nodes_watch_open(&t->watch, &fail);
+	int rc = t->watch ? 0 : vt_nodes_feed_open(&t->watch, &fail);
 	if (rc == 0)
-		rc = vt_nodes_watch_read(t->watch, &t->nodes, &t->family, &fail);
+		rc = vt_nodes_feed_read(t->watch, &t->nodes, &t->family, &fail);
 	if (rc == -EBUSY) {
 		t->nodes = t->told;
 		return;
 	}
 	if (rc == -ECONNRESET) {
-		vt_nodes_watch_close(t->watch);
+		vt_nodes_feed_close(t->watch);
 		t->watch = NULL;
 	}
 	if (rc < 0)
@@ -168,8 +168,7 @@ static bool wait_for_news(const struct teller *t)
 {
 	struct pollfd p[3] = {{.fd = t->fd, .events = POLLIN},
 			      {.fd = vt_names_fd(t->names), .events = POLLIN},
-			      {.fd = t->watch ? vt_nodes_watch_fd(t->watch) : -1,
-			       .events = POLLIN}};
+			      {.fd = t->watch ? vt_nodes_feed_fd(t->watch) : -1, .events = POLLIN}};
 	int n = poll(p, 3, t->nodes.count && !t->asking ? SPEAK_MS : RETRY_MS);
 	if (n > 0 && p[1].revents)
 		vt_names_hear(t->names);

@@ -278,18 +278,18 @@ void ma_unit_child_ended(struct ma_unit *unit, int status)
 static int spawn_worker(struct ma_unit *unit, struct vt_fail *fail)
 {
 	struct ma_master *m = unit->m;
-	char *argv[10];
+	const char *argv[10];
 	int n = 0;
-	argv[n++] = (char *)(uintptr_t)m->worker_path;
+	argv[n++] = m->worker_path;
 	if (strcmp(m->run_dir, VT_RUN_DIR) != 0) { /* tests */
-		argv[n++] = (char *)(uintptr_t) "--run-dir";
-		argv[n++] = (char *)(uintptr_t)m->run_dir;
-		argv[n++] = (char *)(uintptr_t) "--conf-dir";
-		argv[n++] = (char *)(uintptr_t)m->unit_dir;
+		argv[n++] = "--run-dir";
+		argv[n++] = m->run_dir;
+		argv[n++] = "--conf-dir";
+		argv[n++] = m->unit_dir;
 	}
 	if (strcmp(m->vmdown_path, VT_VMDOWN_PATH) != 0) {
-		argv[n++] = (char *)(uintptr_t) "--vmdown";
-		argv[n++] = (char *)(uintptr_t)m->vmdown_path;
+		argv[n++] = "--vmdown";
+		argv[n++] = m->vmdown_path;
 	}
 	argv[n++] =
 	    unit->name; /* last: by that the agents know whose worker it is (ra/ocf/worker.h) */
@@ -302,7 +302,7 @@ static int spawn_worker(struct ma_unit *unit, struct vt_fail *fail)
 			       m->worker_path, strerror(-pid));
 	unit->child = pid;
 	unit->fresh = true;
-	unit->held_ns = 0;
+	unit->deferred_ns = 0;
 	unit->pid = pid;
 	unit->stopping = false;
 	unit->incarnation = 0;

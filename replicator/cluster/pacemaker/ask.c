@@ -16,7 +16,7 @@ static char *ask(const char *const *argv, int limit_ms, struct vt_fail *fail)
 }
 
 /* They can only be the reason why a VM is off, and cost a second question. */
-static void add_ties(struct pacemaker_view *v, int limit_ms)
+static void add_ties(struct pacemaker_state *v, int limit_ms)
 {
 	bool off = false;
 	for (const struct pacemaker_resource *r = v->resource; r < v->resource + v->resources; r++)
@@ -27,12 +27,12 @@ static void add_ties(struct pacemaker_view *v, int limit_ms)
 	free(cib);
 }
 
-struct pacemaker_view *pacemaker_ask(int limit_ms, struct vt_fail *fail)
+struct pacemaker_state *pacemaker_ask(int limit_ms, struct vt_fail *fail)
 {
 	char *text = ask(ARGV(CRM_MON, "-1", "--inactive", "--output-as=xml"), limit_ms, fail);
 	if (!text)
 		return NULL;
-	struct pacemaker_view *v = malloc(sizeof *v);
+	struct pacemaker_state *v = malloc(sizeof *v);
 	int rc = v ? pacemaker_parse(v, text) : -ENOMEM;
 	free(text);
 	if (rc < 0) {

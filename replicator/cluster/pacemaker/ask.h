@@ -10,7 +10,7 @@
 #include "cluster/pacemaker/verdict.h"
 
 /* What it says, to be freed. NULL: fail has the code. */
-struct pacemaker_view *pacemaker_ask(int limit_ms, struct vt_fail *fail);
+struct pacemaker_state *pacemaker_ask(int limit_ms, struct vt_fail *fail);
 /* The same for the whole CIB as text. */
 char *pacemaker_ask_cib(int limit_ms, struct vt_fail *fail);
 /* When it last started the resource, on whichever host. 0: never, or it can't be told. */

@@ -84,7 +84,7 @@ static void fail_node(xmlNode *node)
 	set(node, "expected", "member");
 }
 
-static void change(xmlNode *cib, const struct pacemaker_view *now, const struct forecast_event *e)
+static void change(xmlNode *cib, const struct pacemaker_state *now, const struct forecast_event *e)
 {
 	xmlNode *status = vt_xml_child(cib, "status"), *node = child_with(status, "uname", e->host),
 		*constraints = vt_xml_child(vt_xml_child(cib, "configuration"), "constraints");
@@ -136,7 +136,7 @@ struct forecast *forecast_of(const xmlDoc *cib, struct vt_fail *fail)
 	return NULL;
 }
 
-struct forecast *forecast_make(const char *cib, const struct pacemaker_view *now,
+struct forecast *forecast_make(const char *cib, const struct pacemaker_state *now,
 			       const struct forecast_event *e, struct vt_fail *fail)
 {
 	xmlDoc *doc = vt_xml_read(cib);

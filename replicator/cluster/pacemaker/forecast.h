@@ -35,7 +35,7 @@ struct forecast_action {
 struct forecast {
 	unsigned actions;
 	struct forecast_action action[FORECAST_ACTIONS_MAX];
-	struct pacemaker_view then; /* only the resources, afterwards */
+	struct pacemaker_state then; /* only the resources, afterwards */
 };
 
 /* Each member but the first may be NULL. The lists end with NULL. */
@@ -49,14 +49,14 @@ struct forecast_event {
 
 /* For a CIB as it is; to be freed. NULL: it is unknown, and a guard must refuse. */
 struct forecast *forecast_of(const xmlDoc *cib, struct vt_fail *fail);
-/* The same after an event. now: the view of that CIB. */
-struct forecast *forecast_make(const char *cib, const struct pacemaker_view *now,
+/* The same after an event. now: the state of that CIB. */
+struct forecast *forecast_make(const char *cib, const struct pacemaker_state *now,
 			       const struct forecast_event *e, struct vt_fail *fail);
 /* Reads crm_simulate's XML. -EBADMSG: that is no whole forecast. */
 int forecast_parse(struct forecast *f, const char *xml);
 
 /* subject NULL: any. */
 bool forecast_has(const struct forecast *f, enum forecast_verb verb, const char *subject);
-bool forecast_runs_on(const struct pacemaker_view *then, const char *rsc, const char *host);
+bool forecast_runs_on(const struct pacemaker_state *then, const char *rsc, const char *host);
 
 #endif

@@ -35,7 +35,7 @@ static void read_action(struct forecast_action *a, const xmlNode *n)
 }
 
 /* The instances of a clone have one name, and differ by their hosts. */
-static struct pacemaker_resource *instance_on(struct pacemaker_view *v, const char *id,
+static struct pacemaker_resource *instance_on(struct pacemaker_state *v, const char *id,
 					      const char *host)
 {
 	size_t len = strcspn(id, ":");
@@ -48,7 +48,7 @@ static struct pacemaker_resource *instance_on(struct pacemaker_view *v, const ch
 
 /* crm_simulate would do this too (--simulate), but copies the CIB for each step: with 25 units that
  * takes fifty times as long as the plan. */
-static void carry_out(struct pacemaker_view *v, const struct forecast_action *a, const xmlNode *n)
+static void carry_out(struct pacemaker_state *v, const struct forecast_action *a, const xmlNode *n)
 {
 	bool stops = a->verb == FORECAST_STOP;
 	const char *role = vt_xml_attr(n, "next-role");
@@ -91,7 +91,7 @@ bool forecast_has(const struct forecast *f, enum forecast_verb verb, const char 
 	return false;
 }
 
-bool forecast_runs_on(const struct pacemaker_view *then, const char *rsc, const char *host)
+bool forecast_runs_on(const struct pacemaker_state *then, const char *rsc, const char *host)
 {
 	for (const struct pacemaker_resource *r = then->resource;
 	     r < then->resource + then->resources; r++)

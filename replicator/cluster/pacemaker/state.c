@@ -18,7 +18,7 @@
 #define REASON_MAX 128	 /* Pacemaker keeps so much of an agent's reason */
 #define NEVER "-1000000" /* a score of -INFINITY */
 
-static_assert(PACEMAKER_RESOURCES_MAX >= 8 * VT_UNITS_MAX, "the view holds all units");
+static_assert(PACEMAKER_RESOURCES_MAX >= 8 * VT_UNITS_MAX, "the state holds all units");
 
 #define COPY(to, node, name) vt_xml_copy(to, sizeof(to), vt_xml_attr(node, name))
 
@@ -27,7 +27,7 @@ static bool is_true(const xmlNode *n, const char *name)
 	return strcmp(vt_xml_attr(n, name), "true") == 0;
 }
 
-static void read_summary(struct pacemaker_view *v, const xmlNode *summary)
+static void read_summary(struct pacemaker_state *v, const xmlNode *summary)
 {
 	const xmlNode *options = vt_xml_child(summary, "cluster_options");
 	v->coordinator = is_true(vt_xml_child(summary, "current_dc"), "present");
@@ -37,7 +37,7 @@ static void read_summary(struct pacemaker_view *v, const xmlNode *summary)
 	v->stop_all = is_true(options, "stop-all-resources");
 }
 
-static void read_nodes(struct pacemaker_view *v, const xmlNode *nodes)
+static void read_nodes(struct pacemaker_state *v, const xmlNode *nodes)
 {
 	for (const xmlNode *n = nodes ? nodes->children : NULL; n && v->nodes < PACEMAKER_NODES_MAX;
 	     n = n->next) {
@@ -60,7 +60,7 @@ static enum pacemaker_kind kind_of(const char *agent)
 						       : PACEMAKER_OTHER;
 }
 
-static void add_tie(struct pacemaker_view *v, const char *rsc, const char *needs, bool together)
+static void add_tie(struct pacemaker_state *v, const char *rsc, const char *needs, bool together)
 {
 	if (v->ties == PACEMAKER_TIES_MAX || !rsc[0] || !needs[0])
 		return;
@@ -70,7 +70,7 @@ static void add_tie(struct pacemaker_view *v, const char *rsc, const char *needs
 	t->together = together;
 }
 
-static void read_resource(struct pacemaker_view *v, const xmlNode *n, const char *clone)
+static void read_resource(struct pacemaker_state *v, const xmlNode *n, const char *clone)
 {
 	const char *target = vt_xml_attr(n, "target_role"), *role = vt_xml_attr(n, "role");
 	enum pacemaker_kind kind = kind_of(vt_xml_attr(n, "resource_agent"));
@@ -98,7 +98,7 @@ static void read_resource(struct pacemaker_view *v, const xmlNode *n, const char
 }
 
 /* Groups and clones hold others. */
-static void read_resources(struct pacemaker_view *v, const xmlNode *in, const char *clone,
+static void read_resources(struct pacemaker_state *v, const xmlNode *in, const char *clone,
 			   unsigned depth)
 {
 	for (const xmlNode *n = in ? in->children : NULL; n && depth < DEPTH_MAX; n = n->next) {
@@ -111,7 +111,7 @@ static void read_resources(struct pacemaker_view *v, const xmlNode *in, const ch
 	}
 }
 
-static void note_well(struct pacemaker_view *v, const char *id, const char *node)
+static void note_well(struct pacemaker_state *v, const char *id, const char *node)
 {
 	for (unsigned i = 0; i < v->resources; i++)
 		if (strcmp(v->resource[i].id, id) == 0 && strcmp(v->resource[i].node, node) == 0)
@@ -146,7 +146,7 @@ static bool has_good_monitor(const xmlNode *history)
 	return good > bad;
 }
 
-static void read_history(struct pacemaker_view *v, const xmlNode *nodes)
+static void read_history(struct pacemaker_state *v, const xmlNode *nodes)
 {
 	for (const xmlNode *n = nodes ? nodes->children : NULL; n; n = n->next)
 		for (const xmlNode *h = n->children; h; h = h->next)
@@ -214,7 +214,7 @@ static bool is_forgiven(const struct pacemaker_failure *f, const xmlNode *nodes)
 	return false;
 }
 
-static void read_failures(struct pacemaker_view *v, const xmlNode *failures, const xmlNode *nodes)
+static void read_failures(struct pacemaker_state *v, const xmlNode *failures, const xmlNode *nodes)
 {
 	for (const xmlNode *n = failures ? failures->children : NULL;
 	     n && v->failures < PACEMAKER_FAILURES_MAX; n = n->next) {
@@ -233,7 +233,7 @@ static void read_failures(struct pacemaker_view *v, const xmlNode *failures, con
 	}
 }
 
-static void read_bans(struct pacemaker_view *v, const xmlNode *bans)
+static void read_bans(struct pacemaker_state *v, const xmlNode *bans)
 {
 	for (const xmlNode *n = bans ? bans->children : NULL; n && v->bans < PACEMAKER_BANS_MAX;
 	     n = n->next) {
@@ -251,7 +251,7 @@ static void read_bans(struct pacemaker_view *v, const xmlNode *bans)
 }
 
 /* Both nodes have a record for a moment, when the turn passes to the second host. */
-static void read_update(struct pacemaker_view *v, const xmlNode *nodes)
+static void read_update(struct pacemaker_state *v, const xmlNode *nodes)
 {
 	for (const xmlNode *n = nodes ? nodes->children : NULL; n; n = n->next)
 		for (const xmlNode *a = n->children; a && !v->update.second; a = a->next)
@@ -259,14 +259,14 @@ static void read_update(struct pacemaker_view *v, const xmlNode *nodes)
 				v->update = vt_update_read(vt_xml_attr(a, "value"));
 }
 
-void pacemaker_read_resources(struct pacemaker_view *v, const xmlNode *status)
+void pacemaker_read_resources(struct pacemaker_state *v, const xmlNode *status)
 {
 	/* The long lists take no memory beyond what is used of them. */
-	memset(v, 0, offsetof(struct pacemaker_view, resource));
+	memset(v, 0, offsetof(struct pacemaker_state, resource));
 	read_resources(v, vt_xml_child(status, "resources"), "", 0);
 }
 
-int pacemaker_parse(struct pacemaker_view *v, const char *xml)
+int pacemaker_parse(struct pacemaker_state *v, const char *xml)
 {
 	xmlDoc *doc = vt_xml_read(xml);
 	const xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL;
@@ -285,7 +285,7 @@ int pacemaker_parse(struct pacemaker_view *v, const char *xml)
 	return summary ? 0 : -EBADMSG;
 }
 
-void pacemaker_parse_ties(struct pacemaker_view *v, const char *cib)
+void pacemaker_parse_ties(struct pacemaker_state *v, const char *cib)
 {
 	xmlDoc *doc = vt_xml_read(cib);
 	struct cf_ties *all = doc ? malloc(sizeof *all) : NULL;
@@ -301,7 +301,7 @@ void pacemaker_parse_ties(struct pacemaker_view *v, const char *cib)
 	xmlFreeDoc(doc);
 }
 
-const struct pacemaker_node *pacemaker_node(const struct pacemaker_view *v, const char *name)
+const struct pacemaker_node *pacemaker_node(const struct pacemaker_state *v, const char *name)
 {
 	for (unsigned i = 0; i < v->nodes; i++)
 		if (strcmp(v->node[i].name, name) == 0)

@@ -58,7 +58,7 @@ struct pacemaker_tie {
 	bool together; /* on the same host */
 };
 
-struct pacemaker_view {
+struct pacemaker_state {
 	bool coordinator; /* else the cluster is still coming up */
 	bool quorate, fencing, maintenance, stop_all;
 	unsigned fence_devices;
@@ -74,12 +74,12 @@ struct pacemaker_view {
 
 /* 0; -EBADMSG: that is no such answer, or one that says that the cluster can't be asked. Large: v
  * belongs on the heap. */
-int pacemaker_parse(struct pacemaker_view *v, const char *xml);
-/* Makes v a view of nothing but the <resources> in that element, which may be NULL. */
-void pacemaker_read_resources(struct pacemaker_view *v, const xmlNode *status);
+int pacemaker_parse(struct pacemaker_state *v, const char *xml);
+/* Makes v a state of nothing but the <resources> in that element, which may be NULL. */
+void pacemaker_read_resources(struct pacemaker_state *v, const xmlNode *status);
 /* Adds the ties of a CIB's mandatory constraints. Those of groups are there already. */
-void pacemaker_parse_ties(struct pacemaker_view *v, const char *cib);
+void pacemaker_parse_ties(struct pacemaker_state *v, const char *cib);
 /* NULL: the cluster has no such node. */
-const struct pacemaker_node *pacemaker_node(const struct pacemaker_view *v, const char *name);
+const struct pacemaker_node *pacemaker_node(const struct pacemaker_state *v, const char *name);
 
 #endif

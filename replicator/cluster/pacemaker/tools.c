@@ -37,9 +37,7 @@ static struct result run_once(const char *const *argv, int limit_ms)
 {
 	int output = memfd_create("output", MFD_CLOEXEC),
 	    errors = memfd_create("errors", MFD_CLOEXEC);
-	int code = output < 0 || errors < 0
-		       ? -errno
-		       : vt_run_to((char *const *)argv, limit_ms, output, errors);
+	int code = output < 0 || errors < 0 ? -errno : vt_run_to(argv, limit_ms, output, errors);
 	struct result r = {code, take_text(output), take_text(errors)};
 	if (code >= 0 && !r.output)
 		r.code = -EFBIG;

@@ -11,7 +11,7 @@
 
 /* What is asked: a resource, on one host, or ("") on any. */
 struct question {
-	const struct pacemaker_view *v;
+	const struct pacemaker_state *v;
 	const struct pacemaker_resource *r;
 	const char *host;
 	const char *unit; /* whose VM it is; NULL: it is another resource */
@@ -52,7 +52,7 @@ static bool is_asked(const struct question *q, const struct pacemaker_node *n)
 
 static bool by_cluster(const struct question *q, struct vm_cause *c)
 {
-	const struct pacemaker_view *v = q->v;
+	const struct pacemaker_state *v = q->v;
 	if (!v->coordinator)
 		return because(c, false, "crm_mon -1",
 			       "the cluster is starting: its hosts have not chosen a coordinator "
@@ -73,7 +73,7 @@ static bool by_operator(const struct question *q, struct vm_cause *c)
 }
 
 /* One that is unclean comes first. NULL: all are there. */
-static const struct pacemaker_node *missing_node(const struct pacemaker_view *v)
+static const struct pacemaker_node *missing_node(const struct pacemaker_state *v)
 {
 	const struct pacemaker_node *found = NULL;
 	for (const struct pacemaker_node *n = v->node; n < v->node + v->nodes; n++) {
@@ -85,7 +85,7 @@ static const struct pacemaker_node *missing_node(const struct pacemaker_view *v)
 	return found;
 }
 
-bool vm_cluster_waits(const struct pacemaker_view *v, struct vm_cause *out)
+bool vm_cluster_waits(const struct pacemaker_state *v, struct vm_cause *out)
 {
 	const struct pacemaker_node *n = missing_node(v);
 	if (v->quorate && !(n && n->unclean))
@@ -305,7 +305,7 @@ static bool by_partner(const struct question *q, const struct pacemaker_resource
 static bool by_ties(const struct question *q, struct vm_cause *c,
 		    const struct pacemaker_resource **apart)
 {
-	const struct pacemaker_view *v = q->v;
+	const struct pacemaker_state *v = q->v;
 	struct {
 		const struct pacemaker_resource *r;
 		bool together;
@@ -346,7 +346,7 @@ static bool by_company(const struct question *q, const char *unit, struct vm_cau
 
 /* ---- the VM ---------------------------------------------------------------------------------- */
 
-const struct pacemaker_resource *vm_find(const struct pacemaker_view *v, const char *unit,
+const struct pacemaker_resource *vm_find(const struct pacemaker_state *v, const char *unit,
 					 const char *domain)
 {
 	const struct pacemaker_resource *found = NULL;
@@ -361,7 +361,7 @@ const struct pacemaker_resource *vm_find(const struct pacemaker_view *v, const c
 }
 
 /* An instance of the unit's mirror: the promoted one, else any. */
-static const struct pacemaker_resource *find_mirror(const struct pacemaker_view *v, const char *id)
+static const struct pacemaker_resource *find_mirror(const struct pacemaker_state *v, const char *id)
 {
 	const struct pacemaker_resource *found = NULL;
 	for (unsigned i = 0; i < v->resources; i++) {
@@ -373,7 +373,7 @@ static const struct pacemaker_resource *find_mirror(const struct pacemaker_view 
 	return found;
 }
 
-static const struct pacemaker_failure *degraded_on(const struct pacemaker_view *v,
+static const struct pacemaker_failure *degraded_on(const struct pacemaker_state *v,
 						   const struct pacemaker_resource *r)
 {
 	for (unsigned i = r->well ? 0 : v->failures; i > 0; i--) {
@@ -431,7 +431,7 @@ static void judge_active(const struct question *q, struct vm_verdict *out)
 	}
 }
 
-void vm_judge(const struct pacemaker_view *v, const char *unit, const char *domain,
+void vm_judge(const struct pacemaker_state *v, const char *unit, const char *domain,
 	      struct vm_verdict *out)
 {
 	char mirror_id[PACEMAKER_NAME_MAX + 8];
@@ -475,7 +475,7 @@ void vm_judge(const struct pacemaker_view *v, const char *unit, const char *doma
 	say(out, VT_VM_OFF, out->cause.wanted ? VT_ORANGE : VT_RED);
 }
 
-bool vm_host_cause(const struct pacemaker_view *v, const char *unit,
+bool vm_host_cause(const struct pacemaker_state *v, const char *unit,
 		   const struct pacemaker_resource *vm, const char *host, struct vm_cause *out)
 {
 	char mirror[PACEMAKER_NAME_MAX + 8];
@@ -500,7 +500,7 @@ static bool by_ban(const struct question *q, struct vm_cause *c)
 	return b && tell_ban(q, b, c);
 }
 
-bool vm_is_barred(const struct pacemaker_view *v, const char *unit,
+bool vm_is_barred(const struct pacemaker_state *v, const char *unit,
 		  const struct pacemaker_resource *vm, const char *host, struct vm_cause *out)
 {
 	char mirror[PACEMAKER_NAME_MAX + 8];
@@ -510,7 +510,7 @@ bool vm_is_barred(const struct pacemaker_view *v, const char *unit,
 	return by_standby(&q, NULL, out) || by_ban(&q, out) || by_ban(&copy, out);
 }
 
-bool vm_mirror_cause(const struct pacemaker_view *v, const char *unit, const char *host,
+bool vm_mirror_cause(const struct pacemaker_state *v, const char *unit, const char *host,
 		     struct vm_cause *out)
 {
 	char mirror[PACEMAKER_NAME_MAX + 8];

@@ -19,7 +19,7 @@ struct vm_cause {
 
 struct vm_verdict {
 	enum vt_vm_state state; /* Pacemaker knows of no pause: see status/conditions.h */
-	const char *degraded;	/* the first reason for that, in the view; NULL: it is not */
+	const char *degraded;	/* the first reason for that, in the state; NULL: it is not */
 	bool kept_off;		/* it is off, and the cause keeps the cluster from starting it */
 	enum vt_colour colour;	/* red: it should run, and does not; VT_UNKNOWN: can't be told */
 	char host[PACEMAKER_NAME_MAX]; /* that has it, or where it would start; "": none */
@@ -27,22 +27,22 @@ struct vm_verdict {
 };
 
 /* The VM of a unit: its resource has the unit's name, or the domain's. NULL: there is none. */
-const struct pacemaker_resource *vm_find(const struct pacemaker_view *v, const char *unit,
+const struct pacemaker_resource *vm_find(const struct pacemaker_state *v, const char *unit,
 					 const char *domain);
-void vm_judge(const struct pacemaker_view *v, const char *unit, const char *domain,
+void vm_judge(const struct pacemaker_state *v, const char *unit, const char *domain,
 	      struct vm_verdict *out);
 /* The whole cluster waits, for quorum or for a fencing. False: it does not, and out is unchanged.
  */
-bool vm_cluster_waits(const struct pacemaker_view *v, struct vm_cause *out);
+bool vm_cluster_waits(const struct pacemaker_state *v, struct vm_cause *out);
 /* Why Pacemaker would not start the VM on that host, as a forecast has shown. False: v shows no
  * cause, and out is a guess. */
-bool vm_host_cause(const struct pacemaker_view *v, const char *unit,
+bool vm_host_cause(const struct pacemaker_state *v, const char *unit,
 		   const struct pacemaker_resource *vm, const char *host, struct vm_cause *out);
 /* A person keeps the VM off that host, by its standby or by a ban. False: out is unchanged. */
-bool vm_is_barred(const struct pacemaker_view *v, const char *unit,
+bool vm_is_barred(const struct pacemaker_state *v, const char *unit,
 		  const struct pacemaker_resource *vm, const char *host, struct vm_cause *out);
 /* Why the unit's mirror isn't started on that host. False: no reason is known, as out says. */
-bool vm_mirror_cause(const struct pacemaker_view *v, const char *unit, const char *host,
+bool vm_mirror_cause(const struct pacemaker_state *v, const char *unit, const char *host,
 		     struct vm_cause *out);
 
 #endif

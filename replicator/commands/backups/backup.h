@@ -16,9 +16,9 @@ struct backup {
 	struct vt_outcome reading; /* the last VT_READ_BACK of this repository */
 	/* Of the turn: */
 	const char *unit; /* that is saved, or any by which the other host is seen */
-	char holder[HOLD_NAME_MAX];
+	char holder[CLAIM_NAME_MAX];
 	bool paired; /* the other host has been there */
-	struct backup_watch watch;
+	struct backup_tick tick;
 	/* Of the unit that is being saved: */
 	struct backup_save save;
 	struct view view;

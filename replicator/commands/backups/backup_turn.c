@@ -44,7 +44,7 @@ static void show_progress(struct backup *b)
 static bool has_turn(struct backup *b, const struct sv_unit *unit)
 {
 	b->paired |= unit && !unit->host[1].gone;
-	return !(unit && b->paired && unit->host[1].gone) && hold_has_backup(b->holder);
+	return !(unit && b->paired && unit->host[1].gone) && claim_has_backup(b->holder);
 }
 
 int backup_may_go_on(struct backup *b, bool saves, struct vt_fail *fail)
@@ -85,22 +85,22 @@ static void on_signals(void (*handler)(int))
 
 int backup_take_turn(struct backup *b, const char *name, struct vt_fail *fail)
 {
-	char other[HOLD_NAME_MAX];
+	char other[CLAIM_NAME_MAX];
 	struct sv_glance glance;
 	bool waited = false;
 	int rc;
 	on_signals(SIG_DFL);
 	b->unit = name;
 	b->untold = 0;
-	b->watch = (struct backup_watch){look, b};
-	b->repository.watch = &b->watch;
+	b->tick = (struct backup_tick){look, b};
+	b->repository.tick = &b->tick;
 	vt_message(b->holder, sizeof b->holder, "the backup of %.32s on %.32s", b->job.subject,
 		   b->job.self);
 	for (uint64_t end_ns = vt_boottime_in_ms(TURN_MS);
-	     (rc = hold_take_backup(&b->job.hold, b->holder, fail)) == -EBUSY &&
+	     (rc = claim_take_backup(&b->job.claim, b->holder, fail)) == -EBUSY &&
 	     vt_boottime_ns() < end_ns;
 	     poll(NULL, 0, JOB_LOOK_MS), waited = true)
-		if (!waited && hold_find(HOLD_OF_BACKUP, "", other) == 1)
+		if (!waited && claim_find(CLAIM_OF_BACKUP, "", other) == 1)
 			job_say(&b->job, "waiting for %s", other);
 	/* The other host may have lost its turn, and not given it up. */
 	const struct sv_unit *unit = job_glance(&glance, b->unit);
@@ -117,5 +117,5 @@ void backup_end_turn(struct backup *b)
 {
 	on_signals(SIG_DFL);
 	backup_settle();
-	errand_group_leave(&b->job.hold);
+	errand_group_leave(&b->job.claim);
 }

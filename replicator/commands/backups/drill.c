@@ -89,7 +89,7 @@ static int relay(struct job *job, const char *host, const struct vt_call *call)
 			*word++ = call->option[i].value;
 	}
 	if (!job_look(job))
-		return job_fail(job, "%s. You can also type the command on %s", job->no_view.text,
+		return job_fail(job, "%s. You can also type the command on %s", job->no_crm.text,
 				host);
 	if (job_relay_begin(job, &drill, host, words) != EX_DONE)
 		return EX_FAILED;

@@ -35,11 +35,11 @@ static bool has_arrived(const char *unit)
 }
 
 /* Its line is what the view waits for. False: that has not come in time. */
-static bool hold(const char *unit, int handle, long ticket)
+static bool claim(const char *unit, int handle, long ticket)
 {
-	uint64_t end_ns = vt_boottime_in_ms(VM_FROZEN_S * 1000);
+	uint64_t end_ns = vt_boottime_in_ms(VM_QUIESCE_S * 1000);
 	for (bool told = false; !ended && vt_boottime_ns() < end_ns; poll(NULL, 0, LOOK_MS)) {
-		if (vm_frozen_is_released(handle, ticket))
+		if (vm_quiesce_is_released(handle, ticket))
 			return true;
 		if (!told && (told = has_arrived(unit)))
 			printf("%s: the guest's file systems are frozen\n", unit);
@@ -53,27 +53,27 @@ static int freeze(const char *unit, virDomainPtr dom, long ticket)
 	signal(SIGTERM, on_signal);
 	signal(SIGINT, on_signal);
 	signal(SIGHUP, on_signal);
-	int handle = vm_frozen_mark(unit);
+	int handle = vm_quiesce_mark(unit);
 	if (handle < 0)
 		return vt_error(EX_FAILED, "%s: another view is freezing it", unit);
 	/* A move that begins later sees the mark. */
-	if (vt_moving_is_held(unit, NULL)) {
-		vm_frozen_thaw(handle, unit, NULL);
+	if (vt_moving_is_locked(unit, NULL)) {
+		vm_quiesce_thaw(handle, unit, NULL);
 		return vt_error(EX_FAILED, "%s: it is moving", unit);
 	}
-	int code = EX_DONE, frozen = virDomainFSFreeze(dom, NULL, 0, 0);
-	if (frozen < 0)
+	int code = EX_DONE, quiesced = virDomainFSFreeze(dom, NULL, 0, 0);
+	if (quiesced < 0)
 		code = vt_error(EX_FAILED, "%s: %s", unit, virGetLastErrorMessage());
-	else if (!hold(unit, handle, ticket))
-		code = vt_error(EX_FAILED, "%s: no view was made within %d s", unit, VM_FROZEN_S);
-	int thawed = vm_frozen_thaw(handle, unit, dom);
+	else if (!claim(unit, handle, ticket))
+		code = vt_error(EX_FAILED, "%s: no view was made within %d s", unit, VM_QUIESCE_S);
+	int thawed = vm_quiesce_thaw(handle, unit, dom);
 	if (thawed < 0)
 		return vt_error(EX_FAILED,
 				"%s: its guest may still be frozen, and the cluster goes on trying "
 				"to "
 				"thaw it: %s",
 				unit, virGetLastErrorMessage());
-	if (code == EX_DONE && frozen > 0 && thawed == 0)
+	if (code == EX_DONE && quiesced > 0 && thawed == 0)
 		return vt_error(EX_FAILED, "%s: its guest has thawed too early", unit);
 	return code;
 }
@@ -89,7 +89,7 @@ int freeze_command(const struct vt_call *call)
 	struct vt_fail fail;
 	long ticket = strtol(call->argument[1], NULL, 10);
 	if (vt_given(call, "end")) {
-		vm_frozen_release(call->unit, ticket);
+		vm_quiesce_release(call->unit, ticket);
 		return EX_DONE;
 	}
 	if (vt_unitconf_load(&conf, VT_UNIT_DIR, call->unit, &fail) < 0)

@@ -41,8 +41,8 @@ static int follow(struct job *job, struct job_relay *relay, bool until_it_speaks
 	return code;
 }
 
-static int open_frozen(struct job *job, struct view *v, const struct view_wish *wish,
-		       const char *host, struct vt_fail *fail)
+static int open_quiesced(struct job *job, struct view *v, const struct view_wish *wish,
+			 const char *host, struct vt_fail *fail)
 {
 	const char *unit = wish->unit->name, *ticket = VT_WORD("%d", (int)getpid());
 	struct job_relay relay, release;
@@ -79,6 +79,6 @@ int job_open_view(struct job *job, struct view *v, const struct view_wish *wish,
 		if (sv_is_primary(h) && h->vm_runs != 0 && !h->gone)
 			runs_on = h->name;
 	}
-	return freeze && runs_on ? open_frozen(job, v, wish, runs_on, fail)
+	return freeze && runs_on ? open_quiesced(job, v, wish, runs_on, fail)
 				 : view_open(v, wish, fail);
 }

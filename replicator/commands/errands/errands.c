@@ -68,7 +68,7 @@ static int answer(const struct task *t, int code, const char *line)
 
 static int run(const struct task *t, const char *const argv[])
 {
-	int rc = vt_run_to((char *const *)argv, ERRAND_LIMIT_MS, fileno(t->out), fileno(t->out));
+	int rc = vt_run_to(argv, ERRAND_LIMIT_MS, fileno(t->out), fileno(t->out));
 	if (rc < 0)
 		fprintf(t->out, "%s: %s\n", argv[0], strerror(-rc));
 	return rc < 0 ? EX_FAILED : rc;
@@ -138,7 +138,7 @@ static int judge_arrival(struct task *t)
 	const char *const judge = VT_READY_PATH;
 	const char *const argv[] = {judge, "--arrival", t->self->name, needs.path, NULL};
 	bool judged = input_open(&needs, t->request->text) &&
-		      vt_run_to((char *const *)argv, ERRAND_ARRIVAL_MS, fileno(t->out), -1) == 0;
+		      vt_run_to(argv, ERRAND_ARRIVAL_MS, fileno(t->out), -1) == 0;
 	input_close(&needs);
 	return judged ? EX_DONE : EX_FAILED;
 }
@@ -146,9 +146,8 @@ static int judge_arrival(struct task *t)
 static int ask_judge(struct task *t, int limit_ms, const char *option, const char *file)
 {
 	const char *const judge = VT_READY_PATH;
-	int code =
-	    vt_run_to((char *const *)ARGV(judge, option, t->self->name, t->request->unit, file),
-		      limit_ms, fileno(t->out), -1);
+	int code = vt_run_to(ARGV(judge, option, t->self->name, t->request->unit, file), limit_ms,
+			     fileno(t->out), -1);
 	return code < 0
 		   ? answer(t, VT_READY_EXIT_UNKNOWN, "libvirt or a disk does not answer in time")
 		   : code;

@@ -18,7 +18,7 @@ struct server {
 	struct errand_group group;
 	struct errand_tickets tickets;
 	struct errands_host self;
-	struct vt_nodes_watch *nodes;
+	struct vt_nodes_feed *nodes;
 	char output[ERRAND_TEXT_MAX];
 };
 
@@ -26,7 +26,7 @@ struct server {
 static bool know_nodes(struct server *s, struct vt_fail *fail)
 {
 	enum vt_family family;
-	int rc = vt_nodes_watch_read(s->nodes, &s->self.nodes, &family, fail);
+	int rc = vt_nodes_feed_read(s->nodes, &s->self.nodes, &family, fail);
 	return rc == 0 || rc == -EBUSY;
 }
 
@@ -83,7 +83,7 @@ int main(int argc, char **argv)
 	s.self.site_conf = VT_SITE_CONF;
 	s.self.unit_dir = VT_UNIT_DIR;
 	/* That corosync is away, vmtwind logs. */
-	if (vt_nodes_watch_open(&s.nodes, &fail) < 0 || errand_group_join(&s.group, &fail) < 0)
+	if (vt_nodes_feed_open(&s.nodes, &fail) < 0 || errand_group_join(&s.group, &fail) < 0)
 		return EX_FAILED;
 	s.self.node = vt_cpg_self_node(s.group.cpg);
 	while (errand_group_listen(&s.group, -1, &fail) == 0)

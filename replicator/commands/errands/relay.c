@@ -72,7 +72,7 @@ static int start(struct relay *r, char *const argv[])
 	if (output < 0)
 		return -errno;
 	int errors = memfd_create("errors", MFD_CLOEXEC);
-	pid_t pid = errors < 0 ? -errno : vt_spawn_to(argv, output, errors);
+	pid_t pid = errors < 0 ? -errno : vt_spawn_to((const char *const *)argv, output, errors);
 	if (pid < 0) {
 		close(output);
 		if (errors >= 0)

@@ -29,14 +29,14 @@ static int look(struct lost *l)
 	int rc = sv_look_at_mirrors(&l->look, "", &fail);
 	if (rc < 0)
 		return vt_error(ask_exit_code(rc), "%s", fail.text);
-	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, &fail);
-	if (!view && fail.code == PACEMAKER_LATE)
+	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_PATIENT_MS, &fail);
+	if (!crm && fail.code == PACEMAKER_LATE)
 		return vt_error(EX_FAILED, "%s; run this command again", fail.text);
-	l->answers = view != NULL;
-	l->coordinator = view && view->coordinator;
-	if (view)
-		sv_look_at_vms(&l->look, view);
-	free(view);
+	l->answers = crm != NULL;
+	l->coordinator = crm && crm->coordinator;
+	if (crm)
+		sv_look_at_vms(&l->look, crm);
+	free(crm);
 	return EX_DONE;
 }
 

@@ -51,8 +51,7 @@ static bool reaches_quorum_device(void)
 {
 	char said[4096] = "";
 	return access(QDEVICE_SOCKET, F_OK) == 0 &&
-	       vt_run((char *const *)ARGV(QDEVICE_TOOL, "-s"), LOST_ANSWER_MS, said, sizeof said) ==
-		   0 &&
+	       vt_run(ARGV(QDEVICE_TOOL, "-s"), LOST_ANSWER_MS, said, sizeof said) == 0 &&
 	       strstr(said, "\tConnected\n");
 }
 
@@ -130,7 +129,7 @@ static bool gets_quorum(const char *host, int looks)
 static bool run(const char *const argv[])
 {
 	char said[256];
-	return vt_run((char *const *)argv, PROGRAM_MS, said, sizeof said) == 0;
+	return vt_run(argv, PROGRAM_MS, said, sizeof said) == 0;
 }
 
 /* Corosync expects at least the votes of its members and its device, even of one that is away. */

@@ -121,18 +121,18 @@ static int unpack_peer(const struct sp_job *j, const char *archive, struct vt_fa
 		return vt_fail(fail, -ENOENT, "the program tar is missing");
 	snprintf(to, sizeof to, "%.*s", (int)(strlen(j->dir) - strlen(j->host) - 1), j->dir);
 	snprintf(pattern, sizeof pattern, "vmtwin-support-%s-*/%s/*", j->unit, j->peer);
-	char *argv[] = {tar,
-			(char *)(uintptr_t) "-xz",
-			(char *)(uintptr_t) "-f",
-			(char *)(uintptr_t)archive,
-			(char *)(uintptr_t) "-C",
-			to,
-			(char *)(uintptr_t) "--no-same-owner",
-			(char *)(uintptr_t) "--no-same-permissions",
-			(char *)(uintptr_t) "--strip-components=1",
-			(char *)(uintptr_t) "--wildcards",
-			pattern,
-			NULL};
+	const char *argv[] = {tar,
+			      "-xz",
+			      "-f",
+			      archive,
+			      "-C",
+			      to,
+			      "--no-same-owner",
+			      "--no-same-permissions",
+			      "--strip-components=1",
+			      "--wildcards",
+			      pattern,
+			      NULL};
 	int null = open("/dev/null", O_WRONLY | O_CLOEXEC);
 	int rc = vt_run_to(argv, TAR_MS, null, null);
 	close(null);
@@ -151,7 +151,7 @@ static int run_into_file(const char *const argv[], const char *path)
 	if (fd < 0)
 		return -errno;
 	int null = open("/dev/null", O_WRONLY | O_CLOEXEC);
-	int rc = vt_run_to((char *const *)argv, FETCH_MS, fd, null);
+	int rc = vt_run_to(argv, FETCH_MS, fd, null);
 	close(null);
 	close(fd);
 	return rc;
@@ -258,16 +258,8 @@ static int pack(const struct sp_job *j, int fd, struct vt_fail *fail)
 	if (sp_find_program("tar", tar) < 0)
 		return vt_fail(fail, -ENOENT, "the program tar is missing; install it");
 	snprintf(work, sizeof work, "%s", j->work);
-	char *argv[] = {tar,
-			(char *)(uintptr_t) "-cz",
-			(char *)(uintptr_t) "-f",
-			(char *)(uintptr_t) "-",
-			(char *)(uintptr_t) "--owner=0",
-			(char *)(uintptr_t) "--group=0",
-			(char *)(uintptr_t) "-C",
-			work,
-			(char *)(uintptr_t)j->name,
-			NULL};
+	const char *argv[] = {tar,	   "-cz", "-f", "-",	 "--owner=0",
+			      "--group=0", "-C",  work, j->name, NULL};
 	int rc = vt_run_to(argv, TAR_MS, fd, -1);
 	if (rc == 0 && fsync(fd) < 0 && errno != EINVAL && errno != EROFS)
 		return vt_fail(fail, -errno, "cannot write the archive: %s", strerror(errno));

@@ -156,7 +156,7 @@ static int take_blanked(struct sp_job *j, const char *path, const char *name, co
 static int run_into(const char *path, const char *const *words, size_t count)
 {
 	char program[DIR_PATH_MAX];
-	char *argv[12] = {program};
+	const char *argv[12] = {program};
 	if (sp_interrupted())
 		return -EINTR;
 	if (words[0][0] == '/')
@@ -164,7 +164,7 @@ static int run_into(const char *path, const char *const *words, size_t count)
 	else if (sp_find_program(words[0], program) < 0)
 		return -ENOENT;
 	for (size_t i = 1; i < count && i < 11; i++)
-		argv[i] = (char *)(uintptr_t)words[i];
+		argv[i] = words[i];
 	int fd = open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
 	if (fd < 0)
 		return -errno;

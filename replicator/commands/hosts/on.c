@@ -23,7 +23,7 @@ static int run_there(struct job *job, const char *host, const char *command, con
 		return vt_command_run(yes ? 4 : 3, argv);
 	}
 	if (!job_look(job))
-		return job_fail(job, "%s. You can also type the command on %s", job->no_view.text,
+		return job_fail(job, "%s. You can also type the command on %s", job->no_crm.text,
 				host);
 	return job_relay(job, host, ARGV("on", host, command, job->subject, yes));
 }

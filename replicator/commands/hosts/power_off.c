@@ -30,11 +30,10 @@ int power_off_ms(const struct ups *ups)
 int power_off_now(const struct ups *ups)
 {
 	glob_t hooks = {.gl_pathc = 0};
-	vt_run((char *const[]){(char *)SYNC, NULL}, SYNC_MS, NULL, 0);
+	vt_run(ARGV(SYNC), SYNC_MS, NULL, 0);
 	glob(HOOKS, 0, NULL, &hooks);
 	for (size_t i = 0; i < hooks.gl_pathc; i++)
-		vt_spawn((char *const[]){hooks.gl_pathv[i], (char *)"poweroff", NULL}, -1,
-			 VT_SPAWN_SILENT);
+		vt_spawn(ARGV(hooks.gl_pathv[i], "poweroff"), -1, VT_SPAWN_SILENT);
 	poll(NULL, 0, hooks.gl_pathc > 0 ? hooks_ms(ups) : 0);
 	globfree(&hooks);
 	reboot(RB_POWER_OFF);

@@ -79,12 +79,12 @@ static bool look(struct site *s)
 {
 	struct job *job = &s->job;
 	struct vt_fail fail = {0};
-	struct pacemaker_view *view = pacemaker_ask(ANSWER_MS, &fail);
-	s->late = !view && fail.code == PACEMAKER_LATE;
-	if (!view)
+	struct pacemaker_state *crm = pacemaker_ask(ANSWER_MS, &fail);
+	s->late = !crm && fail.code == PACEMAKER_LATE;
+	if (!crm)
 		return false;
-	free(job->view);
-	job->view = view;
+	free(job->crm);
+	job->crm = crm;
 	if (!job->self[0])
 		pacemaker_ask_name(job->self, sizeof job->self, CALL_MS, NULL);
 	const char *other = job_other_node(job);
@@ -111,7 +111,7 @@ static void leave_first(struct site *s)
 {
 	static struct sv_look seen; /* large */
 	struct vt_kv reply;
-	if (!s->other || strcmp(s->job.self, s->other) < 0 || s->job.view->maintenance ||
+	if (!s->other || strcmp(s->job.self, s->other) < 0 || s->job.crm->maintenance ||
 	    !is_idle(&s->job, s->job.self) || sv_look_at_mirrors(&seen, "", NULL) < 0)
 		return;
 	for (const struct sv_unit *u = seen.list.unit; u < seen.list.unit + seen.list.count; u++)
@@ -131,8 +131,8 @@ static bool cluster_is_busy(struct site *s)
 	if (!s->held)
 		hold_cluster(s);
 	leave_first(s);
-	for (unsigned i = 0; i < job->view->resources; i++) {
-		const struct pacemaker_resource *r = &job->view->resource[i];
+	for (unsigned i = 0; i < job->crm->resources; i++) {
+		const struct pacemaker_resource *r = &job->crm->resource[i];
 		const struct pacemaker_node *node = job_node(job, r->node);
 		if (node && node->online && r->managed &&
 		    (r->kind == PACEMAKER_VM || r->kind == PACEMAKER_MIRROR))
@@ -177,7 +177,7 @@ static struct guest *guest_of(struct site *s, const char *name)
 
 static pid_t run_virsh(const char *const argv[])
 {
-	return vt_spawn((char *const *)argv, -1, VT_SPAWN_SILENT);
+	return vt_spawn(argv, -1, VT_SPAWN_SILENT);
 }
 
 static void ask(struct site *s, struct guest *g)
@@ -351,12 +351,12 @@ static void start_own_part(struct site *s)
 {
 	char left[32];
 	struct vt_fail ignored = {0};
-	if (s->job.view && start_part(s, s->job.self, &ignored))
+	if (s->job.crm && start_part(s, s->job.self, &ignored))
 		return;
 	snprintf(left, sizeof left, "%dms", vt_ms_until(s->end_ns));
 	setenv(ERRAND_ASKED, "1", 1);
-	vt_spawn((char *const *)ARGV(VMTWIN, "shutdown", "--site", "--within", left,
-				     s->stay_off ? "--stay-off" : NULL),
+	vt_spawn(ARGV(VMTWIN, "shutdown", "--site", "--within", left,
+		      s->stay_off ? "--stay-off" : NULL),
 		 -1, VT_SPAWN_DETACHED | VT_SPAWN_SILENT);
 	unsetenv(ERRAND_ASKED);
 }

@@ -80,7 +80,7 @@ static int choose_way(struct standby *s, struct mover *m, int i, const struct vt
 				      .alone = true,
 				      .restart = m->restart,
 				      .any_state = by_cluster};
-	if (unit && !job_may_go(unit, job->view, &trip, why))
+	if (unit && !job_may_go(unit, job->crm, &trip, why))
 		return job_fail(job, "%s cannot leave: %s", conf->name, why);
 	if (m->live && !can)
 		return job_fail(job, "%s cannot move live: %s", conf->name, obstacle);
@@ -115,7 +115,7 @@ static int plan_unit(struct standby *s, int i, bool begun)
 	struct vt_fail fail = {0};
 	if (vt_unitconf_load(&conf, VT_UNIT_DIR, s->units[i], &fail) < 0)
 		return job_fail(job, "%s", fail.text);
-	const struct pacemaker_resource *vm = vm_find(job->view, conf.name, conf.domain);
+	const struct pacemaker_resource *vm = vm_find(job->crm, conf.name, conf.domain);
 	const struct sv_unit *unit = sv_find(&job->site->list, conf.name);
 	if (unit && unit->host[strcmp(unit->host[0].name, job->subject) != 0].disk_wait_s > 0)
 		return job_fail(job,
@@ -134,7 +134,7 @@ static int plan_unit(struct standby *s, int i, bool begun)
 	if (begun || strcmp(vm->node, job->subject) != 0)
 		return EX_DONE;
 	const char *to = vt_unitconf_peer(&conf, job->subject);
-	if (!job_is_in_service(job->view, to))
+	if (!job_is_in_service(job->crm, to))
 		return job_fail(job,
 				"%s has no other place: %s is offline, or in standby or "
 				"maintenance itself",
@@ -151,11 +151,11 @@ static int plan_unit(struct standby *s, int i, bool begun)
 /* A VM that has just come here live is still on the other host for Pacemaker. */
 static void await_arrival(struct job *job, const char *unit, const struct pacemaker_resource *vm)
 {
-	struct job_watch w = {.unit = unit,
-			      .aim = {.goal = JOB_THERE, .host = job->subject},
-			      .quiet = true};
+	struct job_waiting w = {.unit = unit,
+				.aim = {.goal = JOB_THERE, .host = job->subject},
+				.quiet = true};
 	if (vm && vm->node[0] && strcmp(vm->node, job->subject) != 0)
-		job_watch(job, &w);
+		job_await(job, &w);
 }
 
 /* The cluster is judged once, for all VMs. */
@@ -165,7 +165,7 @@ static int plan(struct standby *s)
 	struct vt_fail fail = {0};
 	struct sv_glance glance;
 	const char *last = NULL;
-	if (!s->dry_run && job_hold(job, "") != EX_DONE)
+	if (!s->dry_run && job_claim(job, "") != EX_DONE)
 		return EX_FAILED;
 	bool begun = job_node(job, job->subject)->standby;
 	for (int i = 0; i < s->count && !begun; i++) {
@@ -178,7 +178,7 @@ static int plan(struct standby *s)
 		if (!unit || !job_role_is_on(unit, job->subject))
 			continue;
 		last = s->units[i];
-		await_arrival(job, last, vm_find(job->view, last, unit->domain));
+		await_arrival(job, last, vm_find(job->crm, last, unit->domain));
 	}
 	if (last)
 		mover_refresh(last);
@@ -203,8 +203,8 @@ static int move_ahead(struct standby *s)
 			return vt_error(EX_FAILED,
 					"%s is not in standby, because a VM has not moved",
 					job->subject);
-		/* pcs and older releases know nothing of the hold. */
-		if (m->count > 0 && job_look(job) && !job_is_in_service(job->view, m->to))
+		/* pcs and older releases know nothing of the claim. */
+		if (m->count > 0 && job_look(job) && !job_is_in_service(job->crm, m->to))
 			return job_fail(job,
 					"it is not in standby, because %s is out of service now",
 					m->to);
@@ -221,17 +221,17 @@ static int move_ahead(struct standby *s)
 static int wait_until_empty(struct standby *s)
 {
 	struct job *job = &s->job;
-	struct job_watch w = {.unit = "", .aim = {.goal = JOB_EMPTY, .host = job->subject}};
-	if (!job_watch(job, &w)) {
-		const char *left = job_still_on(job->view, job->subject);
+	struct job_waiting w = {.unit = "", .aim = {.goal = JOB_EMPTY, .host = job->subject}};
+	if (!job_await(job, &w)) {
+		const char *left = job_still_on(job->crm, job->subject);
 		return job_fail(job, "%s was not seen to stop there: %s",
 				left ? left : "a resource", w.fail.text);
 	}
 	for (int i = 0; i < s->count; i++) {
-		w = (struct job_watch){.unit = s->units[i],
-				       .aim.goal = JOB_RUNS,
-				       .shared = true,
-				       .shown_on = s->shown_on[i]};
+		w = (struct job_waiting){.unit = s->units[i],
+					 .aim.goal = JOB_RUNS,
+					 .shared = true,
+					 .shown_on = s->shown_on[i]};
 		if (s->awaited[i] && job_wait_as(job, &w) != EX_DONE)
 			return EX_FAILED;
 	}
@@ -301,7 +301,7 @@ static bool comes_back(const struct job *job, const char *unit)
 static int end_standby(struct standby *s)
 {
 	struct job *job = &s->job;
-	int code = job_hold(job, HOLD_NO_UNIT);
+	int code = job_claim(job, CLAIM_NO_UNIT);
 	for (const char *const *host = s->hosts; *host && code == EX_DONE; host++) {
 		job->subject = *host;
 		code = set_standby(job, "forever", false);
@@ -309,7 +309,7 @@ static int end_standby(struct standby *s)
 		if (code == EX_DONE && node && node->online)
 			code = set_standby(job, "reboot", false);
 	}
-	errand_group_leave(&job->hold); /* catching up may take hours */
+	errand_group_leave(&job->claim); /* catching up may take hours */
 	return code;
 }
 
@@ -343,7 +343,7 @@ static int may_return(struct standby *s)
 					      .judged = true};
 		vt_unitfile_value(VT_UNIT_DIR, s->units[i], "prefer", prefer, sizeof prefer);
 		for (const char *const *host = s->hosts; *host; host++)
-			if (strcmp(prefer, *host) == 0 && !job_is_in_service(s->job.view, *host) &&
+			if (strcmp(prefer, *host) == 0 && !job_is_in_service(s->job.crm, *host) &&
 			    job_may_stop(&s->job, &stop) != EX_DONE)
 				return EX_FAILED;
 	}
@@ -354,7 +354,7 @@ static int leave(struct standby *s)
 {
 	struct job *job = &s->job;
 	for (const char *const *host = s->hosts; *host; host++)
-		if (vt_update_works_on(&job->view->update, *host))
+		if (vt_update_works_on(&job->crm->update, *host))
 			return job_fail(job,
 					"%s is being updated, and returns by itself; to give that "
 					"up, run `vmtwin update --cancel`",
@@ -362,9 +362,9 @@ static int leave(struct standby *s)
 	int code = may_return(s) == EX_DONE ? end_standby(s) : EX_FAILED;
 	if (code != EX_DONE || stays_alone(s))
 		return code;
-	struct job_watch w = {.aim = {.goal = JOB_GREEN, .host = job->subject},
-			      .shared = true,
-			      .booting_ns = vt_boottime_in_ms(BOOT_MS)};
+	struct job_waiting w = {.aim = {.goal = JOB_GREEN, .host = job->subject},
+				.shared = true,
+				.booting_ns = vt_boottime_in_ms(BOOT_MS)};
 	for (int i = 0; i < s->count; i++) {
 		w.unit = s->units[i];
 		if (comes_back(job, w.unit) && job_wait_as(job, &w) != EX_DONE)

@@ -18,8 +18,8 @@
 
 static bool is_active(const char *service)
 {
-	return vt_run((char *const *)ARGV(VT_SYSTEMCTL, "is-active", "--quiet", service),
-		      SYSTEMCTL_MS, NULL, 0) == 0;
+	return vt_run(ARGV(VT_SYSTEMCTL, "is-active", "--quiet", service), SYSTEMCTL_MS, NULL, 0) ==
+	       0;
 }
 
 /* What follows the key in the next line that begins with it; NULL: there is none. */

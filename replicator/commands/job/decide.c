@@ -28,26 +28,26 @@ bool job_role_is_on(const struct sv_unit *unit, const char *host)
 	return sv_is_primary(&unit->host[there]) && !sv_is_primary(&unit->host[!there]);
 }
 
-bool job_has_company(const struct pacemaker_view *view, const char *vm, const char *clone)
+bool job_has_company(const struct pacemaker_state *crm, const char *vm, const char *clone)
 {
-	for (const struct pacemaker_tie *t = view->tie; t < view->tie + view->ties; t++)
+	for (const struct pacemaker_tie *t = crm->tie; t < crm->tie + crm->ties; t++)
 		if (t->together && (is(t->rsc, vm) || is(t->rsc, clone)) !=
 				       (is(t->needs, vm) || is(t->needs, clone)))
 			return true;
 	return false;
 }
 
-bool job_is_in_service(const struct pacemaker_view *view, const char *host)
+bool job_is_in_service(const struct pacemaker_state *crm, const char *host)
 {
-	const struct pacemaker_node *node = pacemaker_node(view, host);
+	const struct pacemaker_node *node = pacemaker_node(crm, host);
 	return node && node->online && !node->unclean && !node->standby && !node->maintenance;
 }
 
-const char *job_still_on(const struct pacemaker_view *view, const char *host)
+const char *job_still_on(const struct pacemaker_state *crm, const char *host)
 {
-	for (unsigned i = 0; i < view->resources; i++)
-		if (is(view->resource[i].node, host))
-			return view->resource[i].id;
+	for (unsigned i = 0; i < crm->resources; i++)
+		if (is(crm->resource[i].node, host))
+			return crm->resource[i].id;
 	return NULL;
 }
 
@@ -59,29 +59,29 @@ static bool no(char why[VT_ADVICE_MAX], const char *text, const char *command)
 	return false;
 }
 
-static bool is_managed(const struct sv_unit *unit, const struct pacemaker_view *view,
+static bool is_managed(const struct sv_unit *unit, const struct pacemaker_state *crm,
 		       char why[VT_ADVICE_MAX])
 {
 	static const char text[] =
 	    "the cluster does not manage the VM or its mirror at present, so it cannot move them";
-	const struct pacemaker_resource *vm = vm_find(view, unit->name, unit->domain);
-	if (view->maintenance)
+	const struct pacemaker_resource *vm = vm_find(crm, unit->name, unit->domain);
+	if (crm->maintenance)
 		return no(why, text, "pcs property set maintenance-mode=false");
-	for (unsigned i = 0; i < view->resources; i++) {
-		const struct pacemaker_resource *r = &view->resource[i];
+	for (unsigned i = 0; i < crm->resources; i++) {
+		const struct pacemaker_resource *r = &crm->resource[i];
 		if (!r->managed && (r == vm || is_mirror_of(r, unit)))
 			return no(why, text, VT_SHELL("pcs", "resource", "manage", r->id));
 	}
 	return true;
 }
 
-static bool has_copy(const struct sv_unit *unit, const struct pacemaker_view *view,
+static bool has_copy(const struct sv_unit *unit, const struct pacemaker_state *crm,
 		     const struct sv_host *to, char why[VT_ADVICE_MAX])
 {
 	struct vm_cause cause;
-	if (to->state == VT_MIRROR_SECOND && to->uptodate == 1 && job_is_in_service(view, to->name))
+	if (to->state == VT_MIRROR_SECOND && to->uptodate == 1 && job_is_in_service(crm, to->name))
 		return true;
-	if (vm_mirror_cause(view, unit->name, to->name, &cause))
+	if (vm_mirror_cause(crm, unit->name, to->name, &cause))
 		return no(why, cause.text, cause.command);
 	vt_message(why, VT_ADVICE_MAX,
 		   "the copy on %s is not up to date; the VM can move when `vmtwin status` shows "
@@ -108,7 +108,7 @@ static bool is_ready(const struct sv_host *from, const struct sv_host *to, bool 
 	return false;
 }
 
-bool job_may_go(const struct sv_unit *unit, const struct pacemaker_view *view,
+bool job_may_go(const struct sv_unit *unit, const struct pacemaker_state *crm,
 		const struct job_trip *trip, char why[VT_ADVICE_MAX])
 {
 	const struct sv_vm *vm = &unit->vm;
@@ -123,21 +123,21 @@ bool job_may_go(const struct sv_unit *unit, const struct pacemaker_view *view,
 		vt_advice_line(why, VT_ADVICE_MAX, &advice);
 		return false;
 	}
-	if (!is_managed(unit, view, why))
+	if (!is_managed(unit, crm, why))
 		return false;
 	if (job_role_is_on(unit, trip->to)) /* Pacemaker only has to follow an earlier move */
 		return true;
-	return has_copy(unit, view, &unit->host[to], why) &&
+	return has_copy(unit, crm, &unit->host[to], why) &&
 	       is_ready(&unit->host[!to], &unit->host[to], trip->alone, why);
 }
 
 /* ---- is the goal reached --------------------------------------------------------------------- */
 
-static bool is_promoted(const struct sv_unit *unit, const struct pacemaker_view *view,
+static bool is_promoted(const struct sv_unit *unit, const struct pacemaker_state *crm,
 			const char *host)
 {
-	for (unsigned i = 0; i < view->resources; i++) {
-		const struct pacemaker_resource *r = &view->resource[i];
+	for (unsigned i = 0; i < crm->resources; i++) {
+		const struct pacemaker_resource *r = &crm->resource[i];
 		if (r->promoted && is_mirror_of(r, unit) && is(r->node, host))
 			return true;
 	}
@@ -147,13 +147,13 @@ static bool is_promoted(const struct sv_unit *unit, const struct pacemaker_view 
 /* While Pacemaker follows a live move, it shows the VM on either host or on none. So only the role
  * tells that the VM is back. */
 static enum job_outcome judge_move(struct job_aim *aim, const struct sv_unit *unit,
-				   const struct pacemaker_view *view)
+				   const struct pacemaker_state *crm)
 {
-	const struct pacemaker_resource *vm = vm_find(view, unit->name, unit->domain);
-	const struct pacemaker_node *node = pacemaker_node(view, aim->host);
+	const struct pacemaker_resource *vm = vm_find(crm, unit->name, unit->domain);
+	const struct pacemaker_node *node = pacemaker_node(crm, aim->host);
 	bool up = sv_vm_is_up(unit) && !unit->vm.stray, off = unit->vm.state == VT_VM_OFF;
 	bool there = is(unit->vm.host, aim->host);
-	if (up && there && is_promoted(unit, view, aim->host))
+	if (up && there && is_promoted(unit, crm, aim->host))
 		return JOB_REACHED;
 	aim->left |= off || job_role_is_on(unit, aim->host);
 	bool back = aim->left && up && !there && job_role_is_on(unit, unit->vm.host);
@@ -173,15 +173,15 @@ static bool is_reached(enum job_goal goal, const struct sv_unit *unit)
 }
 
 enum job_outcome job_judge(struct job_aim *aim, const struct sv_unit *unit,
-			   const struct pacemaker_view *view)
+			   const struct pacemaker_state *crm)
 {
 	if (aim->goal == JOB_EMPTY)
-		return job_still_on(view, aim->host) ? JOB_PENDING : JOB_REACHED;
+		return job_still_on(crm, aim->host) ? JOB_PENDING : JOB_REACHED;
 	if (!unit)
 		return JOB_PENDING;
 	if (aim->goal != JOB_THERE && is_reached(aim->goal, unit))
 		return JOB_REACHED;
 	if (unit->vm.wait == SV_WAIT_FAILED)
 		return JOB_MISSED;
-	return aim->goal == JOB_THERE ? judge_move(aim, unit, view) : JOB_PENDING;
+	return aim->goal == JOB_THERE ? judge_move(aim, unit, crm) : JOB_PENDING;
 }

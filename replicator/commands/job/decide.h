@@ -15,15 +15,15 @@ struct job_trip {
 };
 
 /* May the VM go there? Constraints are judged afterwards, by one forecast for the whole job. */
-bool job_may_go(const struct sv_unit *unit, const struct pacemaker_view *view,
+bool job_may_go(const struct sv_unit *unit, const struct pacemaker_state *crm,
 		const struct job_trip *trip, char why[VT_ADVICE_MAX]);
 /* That host alone has the unit's primary, whatever Pacemaker believes. */
 bool job_role_is_on(const struct sv_unit *unit, const char *host);
-/* The VM or its mirror must be on one host with some other resource. The view has its ties. */
-bool job_has_company(const struct pacemaker_view *view, const char *vm, const char *clone);
-bool job_is_in_service(const struct pacemaker_view *view, const char *host);
+/* The VM or its mirror must be on one host with some other resource. The state has its ties. */
+bool job_has_company(const struct pacemaker_state *crm, const char *vm, const char *clone);
+bool job_is_in_service(const struct pacemaker_state *crm, const char *host);
 /* A resource that is active there; NULL: none is. */
-const char *job_still_on(const struct pacemaker_view *view, const char *host);
+const char *job_still_on(const struct pacemaker_state *crm, const char *host);
 
 enum job_goal {
 	JOB_RUNS,
@@ -43,6 +43,6 @@ enum job_outcome { JOB_PENDING, JOB_REACHED, JOB_MISSED };
 
 /* unit NULL: vmtwind does not know it. */
 enum job_outcome job_judge(struct job_aim *aim, const struct sv_unit *unit,
-			   const struct pacemaker_view *view);
+			   const struct pacemaker_state *crm);
 
 #endif

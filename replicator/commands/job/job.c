@@ -82,11 +82,11 @@ void job_if_interrupted(const char *text)
 
 bool job_look(struct job *job)
 {
-	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, &job->no_view);
-	if (!view)
+	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_PATIENT_MS, &job->no_crm);
+	if (!crm)
 		return false;
-	free(job->view);
-	job->view = view;
+	free(job->crm);
+	job->crm = crm;
 	return true;
 }
 
@@ -131,20 +131,20 @@ int job_begin(struct job *job)
 		return job_fail(job, "the cluster does not run on this host; run `pcs cluster "
 				     "start`");
 	if (!job_look(job))
-		return job_fail(job, "%s", job->no_view.text);
-	for (int i = 0; i < STARTING_LOOKS && !job->view->coordinator; i++) {
+		return job_fail(job, "%s", job->no_crm.text);
+	for (int i = 0; i < STARTING_LOOKS && !job->crm->coordinator; i++) {
 		if (i == 0)
 			job_say(job, "waiting for the cluster, which is starting");
 		poll(NULL, 0, JOB_LOOK_MS);
 		job_look(job);
 	}
 	struct vm_cause cause;
-	if (job->view->coordinator && !job->view->quorate && vm_cluster_waits(job->view, &cause))
+	if (job->crm->coordinator && !job->crm->quorate && vm_cluster_waits(job->crm, &cause))
 		return job_fail(job, "%s", VT_ADVICE(.text = cause.text, .command = cause.command));
-	if (!job->view->coordinator)
+	if (!job->crm->coordinator)
 		return job_fail(job, "the cluster has no quorum on this host; if the other host is "
 				     "off, switch it on");
-	if (job->view->maintenance)
+	if (job->crm->maintenance)
 		return job_fail(job, "the cluster is in maintenance mode; run `pcs property set "
 				     "maintenance-mode=false`");
 	job_if_interrupted(JOB_HALF_DONE);
@@ -192,14 +192,14 @@ void job_unlock(struct job *job)
 
 static int wait_for_steps(struct job *job, const char *unit)
 {
-	char step[HOLD_NAME_MAX];
-	if (hold_find(HOLD_OF_STEP, unit, step) != 1)
+	char step[CLAIM_NAME_MAX];
+	if (claim_find(CLAIM_OF_STEP, unit, step) != 1)
 		return EX_DONE;
 	job_say(job, "waiting for what an earlier command has begun: %s", step);
 	uint64_t end_ns = vt_boottime_in_ms(JOB_MOVE_MS);
 	/* The last pause lets the status catch up. */
 	for (bool runs = true; runs; poll(NULL, 0, JOB_LOOK_MS)) {
-		runs = hold_find(HOLD_OF_STEP, unit, step) == 1;
+		runs = claim_find(CLAIM_OF_STEP, unit, step) == 1;
 		if (runs && vt_boottime_ns() > end_ns)
 			return job_fail(job, "%s does not end; see `vmtwin status`", step);
 	}
@@ -207,46 +207,46 @@ static int wait_for_steps(struct job *job, const char *unit)
 	return EX_DONE;
 }
 
-int job_hold(struct job *job, const char *unit)
+int job_claim(struct job *job, const char *unit)
 {
-	char holder[HOLD_NAME_MAX];
+	char holder[CLAIM_NAME_MAX];
 	struct vt_fail fail = {0};
 	vt_message(holder, sizeof holder, "%s %s, typed on %s", job->cmd->name, job->subject,
 		   job->self);
-	return hold_take(&job->hold, unit, holder, &fail) == 0 ? wait_for_steps(job, unit)
-							       : job_fail(job, "%s", fail.text);
+	return claim_take(&job->claim, unit, holder, &fail) == 0 ? wait_for_steps(job, unit)
+								 : job_fail(job, "%s", fail.text);
 }
 
 void job_become_step(struct job *job)
 {
-	char what[HOLD_NAME_MAX];
-	struct errand_group command = job->hold;
+	char what[CLAIM_NAME_MAX];
+	struct errand_group command = job->claim;
 	vt_message(what, sizeof what, "the move of %s", job->subject);
-	job->hold = (struct errand_group){.cpg = NULL};
-	hold_mark_step(&job->hold, job->subject, what);
+	job->claim = (struct errand_group){.cpg = NULL};
+	claim_mark_step(&job->claim, job->subject, what);
 	errand_group_disown(&command);
 }
 
 bool job_none_at_work(const char *unit)
 {
-	char holder[HOLD_NAME_MAX];
-	return hold_find(HOLD_OF_COMMAND, unit, holder) == 0 &&
-	       hold_find(HOLD_OF_STEP, unit, holder) == 0;
+	char holder[CLAIM_NAME_MAX];
+	return claim_find(CLAIM_OF_COMMAND, unit, holder) == 0 &&
+	       claim_find(CLAIM_OF_STEP, unit, holder) == 0;
 }
 
 int job_end(struct job *job, int code)
 {
-	errand_group_leave(&job->hold);
+	errand_group_leave(&job->claim);
 	free(job->site);
 	job_unlock(job);
-	free(job->view);
+	free(job->crm);
 	free(job->said);
 	return code;
 }
 
 const struct pacemaker_node *job_node(const struct job *job, const char *host)
 {
-	return pacemaker_node(job->view, host);
+	return pacemaker_node(job->crm, host);
 }
 
 int job_need_online(const struct job *job, const char *host)
@@ -277,7 +277,7 @@ bool job_any_unit(struct vt_unitconf *conf)
 
 const char *job_other_node(struct job *job)
 {
-	const struct pacemaker_view *v = job->view;
+	const struct pacemaker_state *v = job->crm;
 	struct vt_unitconf conf;
 	const char *other = NULL;
 	if (job_any_unit(&conf) && vt_unitconf_slot(&conf, job->self) >= 0)
@@ -292,9 +292,9 @@ bool job_has_mirror(const struct job *job, const char *unit, bool *disabled)
 {
 	char mirror[VT_UNIT_NAME_MAX + 16];
 	snprintf(mirror, sizeof mirror, "%s-mirror", unit);
-	for (unsigned i = 0; i < job->view->resources; i++)
-		if (strcmp(job->view->resource[i].id, mirror) == 0) {
-			*disabled = job->view->resource[i].disabled;
+	for (unsigned i = 0; i < job->crm->resources; i++)
+		if (strcmp(job->crm->resource[i].id, mirror) == 0) {
+			*disabled = job->crm->resource[i].disabled;
 			return true;
 		}
 	return false;
@@ -312,7 +312,7 @@ int job_find_vm(const struct job *job, const char *unit, struct vt_unitconf *con
 					unit);
 	if (rc < 0)
 		return job_fail(job, "%s", fail.text);
-	*vm = vm_find(job->view, unit, conf->domain);
+	*vm = vm_find(job->crm, unit, conf->domain);
 	if (!*vm)
 		return job_fail(job, "the cluster does not have this VM; run `vmtwin protect %s`",
 				unit);
@@ -338,8 +338,7 @@ static int run(struct job *job, int timeout_ms, const char *const argv[], bool a
 	const struct vt_run_files files = {.output = output,
 					   .errors = errors,
 					   .held = job->lock > 0 ? job->lock : 0};
-	int rc = output < 0 || errors < 0 ? -errno
-					  : vt_run_with((char *const *)argv, timeout_ms, &files);
+	int rc = output < 0 || errors < 0 ? -errno : vt_run_with(argv, timeout_ms, &files);
 	ssize_t len = pread(rc == 0 ? output : errors, job->said, JOB_SAID_MAX - 1, 0);
 	job->said[len > 0 ? len : 0] = '\0';
 	close(output);

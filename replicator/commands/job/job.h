@@ -41,11 +41,11 @@ struct job {
 	bool changed;			  /* something: a failure leaves the job half done */
 	char self[VT_HOST_NAME_MAX + 1];  /* this host */
 	char other[VT_HOST_NAME_MAX + 1]; /* see job_other_node */
-	struct pacemaker_view *view;	  /* as it was last asked */
-	struct vt_fail no_view;		  /* why job_look has failed */
+	struct pacemaker_state *crm;	  /* as it was last asked */
+	struct vt_fail no_crm;		  /* why job_look has failed */
 	char *said;			  /* by the last program or errand; never NULL after one */
 	struct sv_look *site;		  /* of the last job_survey(); NULL: there was none */
-	struct errand_group hold;
+	struct errand_group claim;
 	int lock; /* 0: none is held */
 };
 
@@ -62,15 +62,15 @@ int job_lock(struct job *job, const char *unit);
 /* The same without waiting. -1: another job has the lock. */
 int job_try_lock(struct job *job, const char *unit);
 void job_unlock(struct job *job);
-/* Refuses while a job on either host holds that unit or ("") any; else holds it until the job ends.
- * Then it waits for the steps that killed jobs have left. What may be needed in an emergency holds
- * nothing, so it is never refused. */
-int job_hold(struct job *job, const char *unit);
+/* Refuses while a job on either host claims that unit or ("") any; else claims it until the job
+ * ends. Then it waits for the steps that killed jobs have left. What may be needed in an emergency
+ * claims nothing, so it is never refused. */
+int job_claim(struct job *job, const char *unit);
 /* This process moves the subject's VM, and goes on if its command is killed. */
 void job_become_step(struct job *job);
-/* It is certain that no job or step holds the unit. */
+/* It is certain that no job or step claims the unit. */
 bool job_none_at_work(const char *unit);
-/* Asks Pacemaker again. False: it does not answer, and the view stays. */
+/* Asks Pacemaker again. False: it does not answer, and the state stays. */
 bool job_look(struct job *job);
 /* Says why, and whether anything was changed. Returns EX_FAILED. */
 int job_fail(const struct job *job, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
@@ -100,18 +100,18 @@ bool job_any_unit(struct vt_unitconf *conf);
 /* The other host of this host's units, or else of the cluster's two; NULL: not known. */
 const char *job_other_node(struct job *job);
 bool job_has_mirror(const struct job *job, const char *unit, bool *disabled);
-/* Reads the unit's file on this host, and finds its VM in job->view, which the cluster manages. */
+/* Reads the unit's file on this host, and finds its VM in job->crm, which the cluster manages. */
 int job_find_vm(const struct job *job, const char *unit, struct vt_unitconf *conf,
 		const struct pacemaker_resource **vm);
 
-/* ---- watch.c ---- */
+/* ---- wait.c ---- */
 
-/* Looks at one unit or ("") all: job->view and job->site. 0, or negative errno with fail. */
+/* Looks at one unit or ("") all: job->crm and job->site. 0, or negative errno with fail. */
 int job_survey(struct job *job, const char *unit, struct vt_fail *fail);
 /* Only the mirrors of one unit, which costs Pacemaker nothing. NULL: vmtwind does not tell. */
 const struct sv_unit *job_glance(struct sv_glance *glance, const char *unit);
 
-struct job_watch {
+struct job_waiting {
 	const char *unit; /* "" for JOB_EMPTY */
 	struct job_aim aim;
 	bool shared; /* one of a series: it looks at all units, and begins with the last look */
@@ -125,9 +125,9 @@ struct job_watch {
 	struct vt_fail fail;
 };
 /* Waits for as long as something moves, and shows it. True: the goal is reached. */
-bool job_watch(struct job *job, struct job_watch *w);
+bool job_await(struct job *job, struct job_waiting *w);
 /* The same, and a failure is reported. Not for JOB_THERE and JOB_EMPTY. */
-int job_wait_as(struct job *job, struct job_watch *w);
+int job_wait_as(struct job *job, struct job_waiting *w);
 int job_wait(struct job *job, const char *unit, enum job_goal goal);
 /* Says so if the site has BMCs alone. */
 void job_tell_bmc_only(const char *unit);
@@ -143,7 +143,8 @@ void job_bar_end(struct job_bar *bar);
 
 /* ---- start_stop.c ---- */
 
-/* Has the cluster start or stop the subject's VM, and waits. vm is a copy: the view is replaced. */
+/* Has the cluster start or stop the subject's VM, and waits. vm is a copy: the state is replaced.
+ */
 int job_bring(struct job *job, const struct pacemaker_resource *vm, enum job_goal goal);
 
 /* ---- relay.c ---- */

@@ -15,7 +15,7 @@ static bool find_host(const struct job *job, const char *name, char host[VT_HOST
 {
 	struct sv_glance glance;
 	const struct sv_unit *unit = job_glance(&glance, name);
-	const struct pacemaker_resource *vm = vm_find(job->view, name, unit ? unit->domain : name);
+	const struct pacemaker_resource *vm = vm_find(job->crm, name, unit ? unit->domain : name);
 	const char *found = vm ? vm->node : "";
 	for (int i = 0; unit && i < 2; i++)
 		if (job_role_is_on(unit, unit->host[i].name) &&

@@ -48,7 +48,7 @@ void mover_add(struct mover *m, const struct sv_unit *unit)
 	snprintf(vm->unit, sizeof vm->unit, "%s", unit->name);
 	snprintf(vm->mirror, sizeof vm->mirror, "%s-mirror", unit->name);
 	snprintf(vm->clone, sizeof vm->clone, "%s-mirror-clone", unit->name);
-	memcpy(vm->rsc, vm_find(m->job->view, unit->name, unit->domain)->id, sizeof vm->rsc);
+	memcpy(vm->rsc, vm_find(m->job->crm, unit->name, unit->domain)->id, sizeof vm->rsc);
 	vm->hands_over = unit->host[0].hands_over && unit->host[1].hands_over;
 	vm->pull =
 	    sv_live(unit, vm->obstacle) == SV_LIVE_NO || m->restart ? PULL_MIRROR : PULL_SCORE;
@@ -71,13 +71,13 @@ static struct forecast *foresee(const struct mover *m, const char *cib, struct v
 					     .arrived = arrived,
 					     .promote = promote,
 					     .start = start};
-	return cib ? forecast_make(cib, m->job->view, &event, fail) : NULL;
+	return cib ? forecast_make(cib, m->job->crm, &event, fail) : NULL;
 }
 
 /* Pulls harder at each VM that would stay. An exit code, or -1: that needs another forecast. */
-static int strengthen(struct mover *m, const struct pacemaker_view *then)
+static int strengthen(struct mover *m, const struct pacemaker_state *then)
 {
-	const struct pacemaker_view *view = m->job->view;
+	const struct pacemaker_state *crm = m->job->crm;
 	const struct mover_vm *stuck = NULL;
 	struct vm_cause cause;
 	int code = EX_DONE;
@@ -92,7 +92,7 @@ static int strengthen(struct mover *m, const struct pacemaker_view *then)
 	}
 	if (code < 0 || !stuck)
 		return code;
-	vm_host_cause(view, stuck->unit, vm_find(view, stuck->unit, stuck->rsc), m->to, &cause);
+	vm_host_cause(crm, stuck->unit, vm_find(crm, stuck->unit, stuck->rsc), m->to, &cause);
 	return job_fail(m->job, "the cluster would not start %s on %s: %s", stuck->unit, m->to,
 			VT_ADVICE(.text = cause.text, .command = cause.command));
 }
@@ -105,10 +105,10 @@ int mover_plan(struct mover *m)
 		return EX_DONE;
 	char *cib = pacemaker_ask_cib(PACEMAKER_PATIENT_MS, &fail);
 	if (cib)
-		pacemaker_parse_ties(m->job->view, cib);
+		pacemaker_parse_ties(m->job->crm, cib);
 	/* The forecast has all VMs arrive at once, but these must not wait for each other. */
 	for (struct mover_vm *vm = m->vm; vm < m->vm + m->count; vm++)
-		if (job_has_company(m->job->view, vm->rsc, vm->clone))
+		if (job_has_company(m->job->crm, vm->rsc, vm->clone))
 			vm->pull = PULL_VM;
 	while (code < 0) {
 		struct forecast *plan = foresee(m, cib, &fail);
@@ -121,15 +121,15 @@ int mover_plan(struct mover *m)
 
 /* ---- waiting for Pacemaker ------------------------------------------------------------------- */
 
-static struct job_watch watch_of(const struct mover *m, const struct mover_vm *vm)
+static struct job_waiting tick_of(const struct mover *m, const struct mover_vm *vm)
 {
-	return (struct job_watch){.unit = vm->unit,
-				  .aim = {.goal = JOB_THERE, .host = m->to},
-				  .shared = m->count > 1,
-				  .quiet = vm->arrived};
+	return (struct job_waiting){.unit = vm->unit,
+				    .aim = {.goal = JOB_THERE, .host = m->to},
+				    .shared = m->count > 1,
+				    .quiet = vm->arrived};
 }
 
-static int tell_failure(const struct mover *m, const struct job_watch *w)
+static int tell_failure(const struct mover *m, const struct job_waiting *w)
 {
 	const struct sv_unit *unit = w->seen;
 	if (!unit)
@@ -144,8 +144,8 @@ static int tell_failure(const struct mover *m, const struct job_watch *w)
 			"the cluster has not completed the move of %s to %s%s%s%s; to see why, run "
 			"`vmtwin explain %s`",
 			w->unit, m->to,
-			job_is_in_service(m->job->view, m->to) ? ""
-							       : ", which is out of service now",
+			job_is_in_service(m->job->crm, m->to) ? ""
+							      : ", which is out of service now",
 			unit->vm.text[0] ? ": " : "", unit->vm.text, w->unit);
 }
 
@@ -216,7 +216,7 @@ static int haul(const struct mover *m, const struct mover_vm *vm)
 	struct haul h = {.m = m,
 			 .vm = vm,
 			 .lends_score = !vm->arrived && strcasecmp(failover, "manual") == 0};
-	struct job_watch w = watch_of(m, vm);
+	struct job_waiting w = tick_of(m, vm);
 	w.goes_on = goes_on;
 	w.ctx = &h;
 	bool wishes = m->restart && vm->hands_over && !vm->arrived, both = vm->pull == PULL_VM;
@@ -224,7 +224,7 @@ static int haul(const struct mover *m, const struct mover_vm *vm)
 		return EX_FAILED;
 	bool accepted =
 	    constrain(&h, vm->clone) == EX_DONE && (!both || constrain(&h, vm->rsc) == EX_DONE);
-	bool there = accepted && job_watch(m->job, &w);
+	bool there = accepted && job_await(m->job, &w);
 	lend_score(&h, w.seen, false);
 	int code = unconstrain(&h, vm->clone);
 	if (both && unconstrain(&h, vm->rsc) != EX_DONE)
@@ -234,8 +234,8 @@ static int haul(const struct mover *m, const struct mover_vm *vm)
 	if (there || !accepted)
 		return there ? code : EX_FAILED;
 	if (h.hopeless) { /* now it may return */
-		w = (struct job_watch){.unit = vm->unit, .aim = {.goal = JOB_RUNS, .left = true}};
-		if (job_watch(m->job, &w) && job_role_is_on(w.seen, m->to))
+		w = (struct job_waiting){.unit = vm->unit, .aim = {.goal = JOB_RUNS, .left = true}};
+		if (job_await(m->job, &w) && job_role_is_on(w.seen, m->to))
 			return code;
 	}
 	return tell_failure(m, &w);
@@ -301,8 +301,8 @@ static int try_live(struct mover *m, struct mover_vm *vm)
 static int await_before(struct mover *m, const struct mover_vm *end)
 {
 	for (; m->vm + m->followed < end; m->followed++) {
-		struct job_watch w = watch_of(m, &m->vm[m->followed]);
-		if (m->vm[m->followed].pull == PULL_SCORE && !job_watch(m->job, &w))
+		struct job_waiting w = tick_of(m, &m->vm[m->followed]);
+		if (m->vm[m->followed].pull == PULL_SCORE && !job_await(m->job, &w))
 			return tell_failure(m, &w);
 	}
 	return EX_DONE;
@@ -318,7 +318,7 @@ static int send_off(struct mover *m, struct mover_vm *vm)
 		return vt_error(EX_FAILED, "%s was not moved: it was cancelled", vm->unit);
 	/* Since the plan, Pacemaker may have taken it along, or its copy may have fallen behind. */
 	vm->arrived = now && (job_role_is_on(now, m->to) || sv_moves(now));
-	if (now && !vm->arrived && !job_may_go(now, m->job->view, &trip, why))
+	if (now && !vm->arrived && !job_may_go(now, m->job->crm, &trip, why))
 		return job_fail(m->job, "%s", why);
 	if (!vm->arrived && !m->restart && try_live(m, vm) != EX_DONE)
 		return EX_FAILED;

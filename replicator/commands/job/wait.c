@@ -27,14 +27,14 @@ int job_survey(struct job *job, const char *unit, struct vt_fail *fail)
 	if (!job->site && !(job->site = calloc(1, sizeof *job->site)))
 		return vt_fail(fail, -ENOMEM, "out of memory");
 	job->site->list.count = 0;
-	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, fail);
-	if (!view)
+	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_PATIENT_MS, fail);
+	if (!crm)
 		return fail->code;
-	free(job->view);
-	job->view = view;
+	free(job->crm);
+	job->crm = crm;
 	int rc = sv_look_at_mirrors(job->site, unit, fail);
 	if (rc == 0)
-		sv_look_at_vms(job->site, view);
+		sv_look_at_vms(job->site, crm);
 	return rc;
 }
 
@@ -162,10 +162,10 @@ static void show_boot(struct course *c, const struct pacemaker_node *node)
 
 /* ---- waiting --------------------------------------------------------------------------------- */
 
-static enum job_outcome judge(struct job *job, struct job_watch *w, struct course *c)
+static enum job_outcome judge(struct job *job, struct job_waiting *w, struct course *c)
 {
 	w->seen = sv_find(&job->site->list, w->unit);
-	enum job_outcome outcome = job_judge(&w->aim, w->seen, job->view);
+	enum job_outcome outcome = job_judge(&w->aim, w->seen, job->crm);
 	show_stops(c, &job->site->list);
 	if (vt_boottime_ns() < w->booting_ns)
 		show_boot(c, job_node(job, w->aim.host));
@@ -192,7 +192,7 @@ static bool is_stuck(struct course *c)
 	return stuck;
 }
 
-static enum job_outcome look(struct job *job, struct job_watch *w, struct course *c)
+static enum job_outcome look(struct job *job, struct job_waiting *w, struct course *c)
 {
 	/* Before the look, so that the look has the result of what Pacemaker was doing. */
 	bool stuck = is_stuck(c);
@@ -208,7 +208,7 @@ static enum job_outcome look(struct job *job, struct job_watch *w, struct course
 	return outcome == JOB_PENDING && stuck && c->news_ns == news_ns ? JOB_MISSED : outcome;
 }
 
-bool job_watch(struct job *job, struct job_watch *w)
+bool job_await(struct job *job, struct job_waiting *w)
 {
 	struct course c = {.resync = VT_PROGRESS_NONE};
 	c.news_ns = c.answer_ns = c.no_stop_ns = vt_boottime_ns();
@@ -225,12 +225,12 @@ bool job_watch(struct job *job, struct job_watch *w)
 	return outcome == JOB_REACHED;
 }
 
-int job_wait_as(struct job *job, struct job_watch *w)
+int job_wait_as(struct job *job, struct job_waiting *w)
 {
 	static const char *const missed[] = {[JOB_RUNS] = "does not run",
 					     [JOB_OFF] = "does not stop",
 					     [JOB_GREEN] = "is not green"};
-	if (job_watch(job, w))
+	if (job_await(job, w))
 		return EX_DONE;
 	if (!w->seen)
 		return vt_error(EX_FAILED, "the state of %s is not known: %s", w->unit,
@@ -246,5 +246,5 @@ int job_wait_as(struct job *job, struct job_watch *w)
 
 int job_wait(struct job *job, const char *unit, enum job_goal goal)
 {
-	return job_wait_as(job, &(struct job_watch){.unit = unit, .aim.goal = goal});
+	return job_wait_as(job, &(struct job_waiting){.unit = unit, .aim.goal = goal});
 }

@@ -87,7 +87,7 @@ static void tell_live_move(FILE *out, const struct vt_move_time *t)
 }
 
 /* What a wish to move it would meet. */
-static void tell_move(FILE *out, const struct pacemaker_view *view, const struct sv_unit *u)
+static void tell_move(FILE *out, const struct pacemaker_state *crm, const struct sv_unit *u)
 {
 	char mirror[VT_UNIT_NAME_MAX + 16], host[PACEMAKER_NAME_MAX];
 	const char *unit = u->name;
@@ -112,7 +112,7 @@ static void tell_move(FILE *out, const struct pacemaker_view *view, const struct
 		return;
 	}
 	const char *to = u->host[strcmp(u->vm.host, u->host[0].name) == 0].name;
-	const struct pacemaker_node *node = pacemaker_node(view, to);
+	const struct pacemaker_node *node = pacemaker_node(crm, to);
 	if (node && node->standby) {
 		fprintf(out, "the VM: running; it cannot move while %s is in standby\n", to);
 		return;
@@ -127,13 +127,13 @@ static void tell_move(FILE *out, const struct pacemaker_view *view, const struct
 		fprintf(out, "a move: by a shutdown and a start, because %s\n", why);
 }
 
-/* As status sees it. view NULL: Pacemaker does not answer. NULL: vmtwind does not tell. */
-static struct sv_look *look_at(const struct pacemaker_view *view, const char *unit)
+/* As status sees it. crm NULL: Pacemaker does not answer. NULL: vmtwind does not tell. */
+static struct sv_look *look_at(const struct pacemaker_state *crm, const char *unit)
 {
 	static struct sv_look look; /* large */
 	if (sv_look_at_mirrors(&look, unit, NULL) != 0 || look.list.count == 0)
 		return NULL;
-	sv_look_at_vms(&look, view);
+	sv_look_at_vms(&look, crm);
 	return &look;
 }
 
@@ -147,7 +147,7 @@ static void tell_disks(FILE *out, const struct sv_look *look)
 	}
 }
 
-static void tell_vm(FILE *out, const struct pacemaker_view *view, const struct sv_look *look)
+static void tell_vm(FILE *out, const struct pacemaker_state *crm, const struct sv_look *look)
 {
 	if (!look)
 		return;
@@ -164,12 +164,12 @@ static void tell_vm(FILE *out, const struct pacemaker_view *view, const struct s
 			VT_ADVICE(.text = c->text, .command = circular ? "" : c->command,
 				  .host = c->host));
 	}
-	if (!u->vm.conditions && view && u->vm.state == VT_VM_RUNNING && !u->host[1].gone)
-		tell_move(out, view, u);
+	if (!u->vm.conditions && crm && u->vm.state == VT_VM_RUNNING && !u->host[1].gone)
+		tell_move(out, crm, u);
 }
 
 /* The unit's mirror isn't started on this host: Pacemaker knows why. */
-static int tell_not_started(FILE *out, const struct pacemaker_view *view,
+static int tell_not_started(FILE *out, const struct pacemaker_state *crm,
 			    const struct vt_fail *unseen, const char *unit, const char *text)
 {
 	struct ch_names names;
@@ -180,12 +180,12 @@ static int tell_not_started(FILE *out, const struct pacemaker_view *view,
 		return vt_error(EX_NO_ANSWER,
 				"no unit '%s' on this host; to list its units, run `vmtwin status`",
 				unit);
-	if (!view)
+	if (!crm)
 		return vt_error(EX_NO_ANSWER, "%s; %s", text, unseen->text);
-	const struct sv_look *look = look_at(view, unit);
+	const struct sv_look *look = look_at(crm, unit);
 	ch_find(unit, look ? look->list.host[0].name : "", &names);
-	vm_mirror_cause(view, unit, names.own, &cause);
-	tell_vm(out, view, look);
+	vm_mirror_cause(crm, unit, names.own, &cause);
+	tell_vm(out, crm, look);
 	return vt_error(EX_NO_ANSWER, "%s: %s", text,
 			VT_ADVICE(.text = cause.text, .command = cause.command));
 }
@@ -231,19 +231,19 @@ static int tell_answer(FILE *out, const char *unit, const struct vt_kv *reply)
 	if (refused != 0 && refused != -ENOENT)
 		return vt_error(EX_NO_ANSWER, "%s: %s", unit, text ? text : DAEMON_NO_REASON);
 	struct vt_fail unseen = {0};
-	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_GLANCE_MS, &unseen);
+	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_GLANCE_MS, &unseen);
 	int rc = EX_DONE;
 	if (refused == -ENOENT) {
-		rc = tell_not_started(out, view, &unseen, unit, text ? text : unit);
+		rc = tell_not_started(out, crm, &unseen, unit, text ? text : unit);
 	} else {
-		struct sv_look *look = look_at(view, unit);
+		struct sv_look *look = look_at(crm, unit);
 		tell_outlook(out, look);
 		tell_text(out, unit, reply, text && *text ? text : "vmtwind gave no explanation");
 		tell_outage(out, look);
 		tell_disks(out, look);
-		tell_vm(out, view, look);
+		tell_vm(out, crm, look);
 	}
-	free(view);
+	free(crm);
 	return rc;
 }
 

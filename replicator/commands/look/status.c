@@ -58,10 +58,10 @@ static int look(const char *unit, bool json)
 			show_without(&seen, unit, json);
 		return rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER;
 	}
-	struct pacemaker_view *view =
+	struct pacemaker_state *crm =
 	    seen.list.count > 0 ? pacemaker_ask(PACEMAKER_GLANCE_MS, NULL) : NULL;
-	sv_look_at_vms(&seen, view);
-	free(view);
+	sv_look_at_vms(&seen, crm);
+	free(crm);
 	sv_look_at_watch(&seen);
 	return show(unit, &seen.list, json);
 }

@@ -128,7 +128,7 @@ static int undo_all(struct undo *u, struct dirent **records, int count, bool yes
 	puts("These ranges will get those bytes again on both hosts, unless they were written "
 	     "since.");
 	if ((code = ask_confirmation(u->conf.name, yes)) != EX_DONE ||
-	    (code = job_hold(&u->job, u->conf.name)) != EX_DONE ||
+	    (code = job_claim(&u->job, u->conf.name)) != EX_DONE ||
 	    (code = need_stopped_here(u)) != EX_DONE)
 		return code;
 	u->unit = open(u->conf.directory, O_PATH | O_CLOEXEC);

@@ -157,7 +157,7 @@ static int find_lacks(struct protect *p)
 	     {.host = job->self, "lacks", p->unit, p->file, p->definition}};
 	p->network_steps[0] = '\0';
 	p->twins = false;
-	bool lacks = job->view->fencing && job->view->fence_devices == 0;
+	bool lacks = job->crm->fencing && job->crm->fence_devices == 0;
 	if (lacks)
 		fputs("  the cluster has no fence device, and starts nothing without one: run "
 		      "`vmtwin setup` on both hosts\n",
@@ -378,7 +378,7 @@ static int take_step(struct protect *p, bool exists)
 	    .drbd = p->conf.drbd,
 	    .here = exists ? store_has(&p->conf, "data", DIR_FILLED)
 			   : !protect_is_elsewhere(job, job->subject),
-	    .cluster_has_vm = exists && vm_find(job->view, p->unit, p->conf.domain),
+	    .cluster_has_vm = exists && vm_find(job->crm, p->unit, p->conf.domain),
 	    .cluster_has_mirror = job_has_mirror(job, p->unit, &(bool){false}),
 	    .asked = job_is_asked(),
 	};

@@ -77,7 +77,7 @@ static void swap_sides(struct unprotect *u)
 /* Puts the host that has the VM first. False: the cluster has nothing of the unit. */
 static bool find_in_cluster(struct unprotect *u)
 {
-	const struct pacemaker_view *v = u->job.view;
+	const struct pacemaker_state *v = u->job.crm;
 	char mirror[VT_UNIT_NAME_MAX + 16];
 	bool found = false;
 	snprintf(mirror, sizeof mirror, "%s-mirror", u->job.subject);
@@ -171,7 +171,7 @@ static int unprotect(struct unprotect *u)
 	if (code == EX_DONE)
 		code = look_at_both(u);
 	if (code == EX_DONE && !u->dry_run)
-		code = job_hold(job, job->subject);
+		code = job_claim(job, job->subject);
 	if (code != EX_DONE)
 		return code;
 	bool in_cluster = find_in_cluster(u);

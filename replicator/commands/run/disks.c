@@ -56,7 +56,7 @@ static int change_here(struct disks *d, int (*change)(struct disks *d))
 	d->dom = d->conn ? virDomainLookupByName(d->conn, d->conf.domain) : NULL;
 	int code = d->dom ? job_lock(&d->job, d->conf.name) : disks_fail(d, "find the VM");
 	if (code == EX_DONE)
-		code = job_hold(&d->job, d->conf.name);
+		code = job_claim(&d->job, d->conf.name);
 	if (code == EX_DONE && virDomainIsActive(d->dom) != 1)
 		code = job_fail(&d->job, "the VM does not run now; see `vmtwin status`");
 	if (code == EX_DONE)

@@ -23,7 +23,7 @@ static int move(struct mover *m, const struct sv_unit *unit, const char *wish)
 	}
 	const struct job_trip trip = {.to = m->to,
 				      .restart = m->restart && strcmp(m->to, m->from) != 0};
-	if (!job_may_go(unit, job->view, &trip, why))
+	if (!job_may_go(unit, job->crm, &trip, why))
 		return job_fail(job, "%s", why);
 	if (mover_would_return(m, unit->name))
 		return job_fail(job,
@@ -46,7 +46,7 @@ static int run(struct mover *m, const char *wish, bool cancel)
 	if (!cancel) {
 		if (sv_moves(unit))
 			return job_live_refuse(job);
-		if (job_hold(job, job->subject) != EX_DONE)
+		if (job_claim(job, job->subject) != EX_DONE)
 			return EX_FAILED;
 		mover_refresh(job->subject);
 	}

@@ -52,10 +52,10 @@ static int run(const struct vt_call *call, bool stops, bool starts)
 		code = job_find_vm(&job, job.subject, &conf, &found);
 	if (code != EX_DONE || !found)
 		return job_end(&job, code);
-	const struct pacemaker_resource vm = *found; /* a wait replaces the view */
+	const struct pacemaker_resource vm = *found; /* a wait replaces the state */
 	job_if_interrupted(JOB_NOT_BEGUN);
 	if (stops && starts)
-		code = job_hold(&job, job.subject);
+		code = job_claim(&job, job.subject);
 	if (code == EX_DONE && starts && is_half_restored(&conf))
 		code = job_fail(&job, "its restore is half done; to finish it, run `%s`",
 				VT_SHELL("vmtwin", "restore", job.subject));

@@ -35,7 +35,7 @@ static int run_copy(const struct cs_job *j, struct vt_fail *fail)
 	uint64_t bytes;
 	int status = 0;
 	cw_begin(&work, "copying", j->tree.bytes); /* guests first: it inherits that */
-	pid_t pid = vt_spawn((char *const *)argv, -1, VT_SPAWN_DETACHED);
+	pid_t pid = vt_spawn(argv, -1, VT_SPAWN_DETACHED);
 	if (pid < 0)
 		return vt_fail(fail, pid, "cannot start %s: %s", CP, strerror(-pid));
 	while (waitpid(pid, &status, WNOHANG) == 0) {

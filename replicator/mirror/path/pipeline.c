@@ -76,15 +76,15 @@ void path_unrange(struct path_op *op)
 	range_remove(&op->path->pipeline->ranges, &op->range, node_ready, NULL);
 }
 
-bool path_watch(struct path_op *op)
+bool path_track(struct path_op *op)
 {
-	return range_watch(&op->path->pipeline->ranges, &op->range, path_key(op->inode), op->offset,
+	return range_track(&op->path->pipeline->ranges, &op->range, path_key(op->inode), op->offset,
 			   op->length) >= 0;
 }
 
-bool path_unwatch(struct path_op *op)
+bool path_untrack(struct path_op *op)
 {
-	return range_unwatch(&op->path->pipeline->ranges, &op->range);
+	return range_untrack(&op->path->pipeline->ranges, &op->range);
 }
 
 void path_each_in_ranges(struct data_path *path, void (*visit)(const struct path_op *op))

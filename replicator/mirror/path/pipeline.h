@@ -358,10 +358,10 @@ void path_wait_range(struct path_op *op, uint64_t key, uint64_t offset, uint64_t
 void path_wait_all(struct path_op *op);
 void path_wait_none(struct path_op *op);
 void path_unrange(struct path_op *op); /* lets those behind it go */
-/* range_watch and range_unwatch, of the operation's own range. path_watch is false if there is no
+/* range_track and range_untrack, of the operation's own range. path_track is false if there is no
  * room. */
-bool path_watch(struct path_op *op);
-bool path_unwatch(struct path_op *op);
+bool path_track(struct path_op *op);
+bool path_untrack(struct path_op *op);
 /* Each operation that holds or watches a range, or waits for one. */
 void path_each_in_ranges(struct data_path *path, void (*visit)(const struct path_op *op));
 /* Starts those that may start. */

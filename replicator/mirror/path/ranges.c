@@ -25,7 +25,7 @@ static bool overlap(const struct range_entry *a, const struct range_entry *b)
 	return same && a->start < b->end && b->start < a->end;
 }
 
-static bool is_watch(const struct range_entry *e)
+static bool is_tracking(const struct range_entry *e)
 {
 	return e->order == 0;
 }
@@ -38,9 +38,9 @@ static int add(struct range_table *t, struct range_node *n, struct range_entry e
 	for (uint32_t i = 0; i < t->count; i++) {
 		if (!overlap(&t->entries[i], &e))
 			continue;
-		if (!is_watch(&t->entries[i]))
+		if (!is_tracking(&t->entries[i]))
 			blockers++;
-		else if (!is_watch(&e))
+		else if (!is_tracking(&e))
 			t->entries[i].node->blockers++;
 	}
 	e.node = n;
@@ -75,7 +75,7 @@ int range_add_all(struct range_table *t, struct range_node *n)
 	return add(t, n, e);
 }
 
-int range_watch(struct range_table *t, struct range_node *n, uint64_t file, uint64_t start,
+int range_track(struct range_table *t, struct range_node *n, uint64_t file, uint64_t start,
 		uint64_t length)
 {
 	return add(t, n, rounded(file, start, length));
@@ -93,10 +93,10 @@ static struct range_entry take_out(struct range_table *t, const struct range_nod
 	return gone;
 }
 
-bool range_unwatch(struct range_table *t, struct range_node *n)
+bool range_untrack(struct range_table *t, struct range_node *n)
 {
 	struct range_entry gone = take_out(t, n);
-	assert(is_watch(&gone));
+	assert(is_tracking(&gone));
 	return n->blockers == 0;
 }
 

@@ -16,12 +16,12 @@
 /* Embedded in the operation; private but for reading `blockers`. */
 struct range_node {
 	uint32_t index;
-	uint32_t blockers; /* earlier ones that must end first; 0: may run. A watch: see below */
+	uint32_t blockers; /* earlier ones that must end first; 0: may run. Tracking: see below */
 };
 
 struct range_entry {
 	uint64_t file, start, end; /* end is exclusive, rounded; file 0: every file */
-	uint64_t order;		   /* 0: a watch */
+	uint64_t order;		   /* 0: it only tracks */
 	struct range_node *node;
 };
 
@@ -51,11 +51,11 @@ void range_remove(struct range_table *t, struct range_node *n,
 		  void (*ready)(void *ctx, struct range_node *n), void *ctx);
 /*
  * Notes in n whether anything overlaps this range from now on, or does so already. It waits for
- * nobody, and nobody waits for it. -ENOSPC if the table is full. range_unwatch ends it; true:
+ * nobody, and nobody waits for it. -ENOSPC if the table is full. range_untrack ends it; true:
  * nothing came.
  */
-int range_watch(struct range_table *t, struct range_node *n, uint64_t file, uint64_t start,
+int range_track(struct range_table *t, struct range_node *n, uint64_t file, uint64_t start,
 		uint64_t length);
-bool range_unwatch(struct range_table *t, struct range_node *n);
+bool range_untrack(struct range_table *t, struct range_node *n);
 
 #endif

@@ -56,9 +56,9 @@ int wk_try_force(struct worker *w, uint64_t now, enum vc_reason *why)
 {
 	struct vc_state copy = w->core;
 	struct vc_event e = {.type = VC_E_FORCE, .now_ns = now, .rnd = 1};
-	vc_step(&copy, &e, &w->trial);
-	for (unsigned i = 0; i < w->trial.count; i++) {
-		const struct vc_action *a = &w->trial.action[i];
+	vc_step(&copy, &e, &w->dry_run);
+	for (unsigned i = 0; i < w->dry_run.count; i++) {
+		const struct vc_action *a = &w->dry_run.action[i];
 		if (a->type != VC_A_REPLY || a->u.reply.request != VC_E_FORCE)
 			continue;
 		*why = a->u.reply.reason;
@@ -84,7 +84,7 @@ static long seconds_left(uint64_t end_ns, uint64_t now)
 }
 
 /* The facts, as they have always been told. */
-static void fact_words(struct worker *w, const struct vc_view *v, uint64_t now, char *out,
+static void fact_words(struct worker *w, const struct vc_summary *v, uint64_t now, char *out,
 		       size_t cap)
 {
 	char text[400], eras[512], link[VW_ADDR_MAX + 64];
@@ -128,7 +128,7 @@ bool wk_knows_fork(const struct worker *w)
 }
 
 /* For programs: short words, no sentences but the three that are shown again. */
-static void add_keys(struct worker *w, struct vt_kv *kv, const struct vc_view *v,
+static void add_keys(struct worker *w, struct vt_kv *kv, const struct vc_summary *v,
 		     const struct vc_advice *a, uint64_t now)
 {
 	const struct vc_state *s = &w->core;
@@ -173,7 +173,7 @@ static void hindrance_words(const struct worker *w, char *out, size_t cap)
 void wk_answer_explain(struct worker *w, uint32_t id)
 {
 	uint64_t now = vt_boottime_ns();
-	struct vc_view v = vc_look(&w->core, now);
+	struct vc_summary v = vc_look(&w->core, now);
 	struct vc_advice a = vc_advise(&w->core, now);
 	char because[SENTENCE], changes[SENTENCE], loses[SENTENCE], recorded[48], facts[2048],
 	    hindrance[900], lag[480];

@@ -76,7 +76,7 @@ void wk_move_receive(struct worker *w)
 	snprintf(unit, sizeof unit, "OCF_RESKEY_unit=%s", w->conf.name);
 	const char *argv[] = {"/usr/bin/env", unit, VT_VM_AGENT_PATH, "receive", NULL};
 	wk_move_reap(w);
-	pid_t pid = vt_spawn((char *const *)(uintptr_t)argv, -1, VT_SPAWN_DETACHED);
+	pid_t pid = vt_spawn(argv, -1, VT_SPAWN_DETACHED);
 	w->receiver_pid = pid > 0 ? pid : 0;
 	if (pid < 0)
 		vt_log(VT_ERR, w->conf.name, "the VM cannot move here: %s can't be started: %s",

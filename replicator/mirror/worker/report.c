@@ -146,7 +146,7 @@ static void answer_monitor(struct worker *w, uint32_t id)
 {
 	char text[400];
 	uint64_t now = vt_boottime_ns();
-	struct vc_view v = vc_look(&w->core, now);
+	struct vc_summary v = vc_look(&w->core, now);
 	bool failed = w->core.failed || w->core.disk_failed;
 	wk_reason_text(w, v.reason, text, sizeof text);
 	struct vt_kv *kv = wk_begin_reply(w, id, 0);
@@ -266,18 +266,18 @@ static void add_progress(const struct worker *w, struct vt_kv *kv, uint64_t now)
 	vt_kv_add(kv, "bytes_per_s", "%llu", (unsigned long long)p.bytes_per_s);
 }
 
-static bool same_view(const struct vc_view *a, const struct vc_view *b)
+static bool same_summary(const struct vc_summary *a, const struct vc_summary *b)
 {
 	return a->show == b->show && a->colour == b->colour && a->uptodate == b->uptodate &&
 	       a->score == b->score && a->reason == b->reason;
 }
 
 /* For people: when this came to be. Not told to the other host, and no part of any decision. */
-static void note_since(struct worker *w, const struct vc_view *v)
+static void note_since(struct worker *w, const struct vc_summary *v)
 {
-	if (w->since_text[0] && same_view(v, &w->since_view))
+	if (w->since_text[0] && same_summary(v, &w->since_summary))
 		return;
-	w->since_view = *v;
+	w->since_summary = *v;
 	vt_wall_text(w->since_text, sizeof w->since_text);
 }
 
@@ -309,7 +309,7 @@ void wk_report(struct worker *w)
 	uint64_t now = vt_boottime_ns();
 	if (!w->opened || !w->path)
 		return;
-	struct vc_view v = vc_look(&w->core, now);
+	struct vc_summary v = vc_look(&w->core, now);
 	wk_resync_limit(w, now);
 	note_since(w, &v);
 	wk_figures_follow(w, now);
@@ -326,7 +326,7 @@ void wk_report(struct worker *w)
 	/* A change of these is news. */
 	const long values[WK_SHOWN_MAX] =
 	    {ring, mode, w->conf.mode, w->disk.wait_s, w->disk.bad_sectors, wk_disk_limit_s(w)};
-	if (w->shown_valid && same_view(&v, &w->shown) &&
+	if (w->shown_valid && same_summary(&v, &w->shown) &&
 	    memcmp(values, w->shown_values, sizeof values) == 0 && !due)
 		return;
 	wk_reason_text(w, v.reason, text, sizeof text);

@@ -68,7 +68,7 @@ static int start_job(struct worker *w, const char *what)
 			      w->conf.store,
 			      u->job == WK_KEEPS ? era : NULL,
 			      NULL};
-	pid_t pid = vt_spawn((char *const *)(uintptr_t)argv, -1, VT_SPAWN_DETACHED);
+	pid_t pid = vt_spawn(argv, -1, VT_SPAWN_DETACHED);
 	u->pid = pid > 0 ? pid : 0;
 	u->busy = pid > 0;
 	u->begun_ns = vt_boottime_ns();

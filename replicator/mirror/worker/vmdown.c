@@ -41,7 +41,7 @@ void wk_vm_down(struct worker *w)
 	const char *argv[] = {w->vmdown_path, w->conf.name, w->conf.domain, limit, NULL};
 	vt_log(VT_WARN, w->conf.name, "ending domain %s: this host may not go on with its copy",
 	       w->conf.domain);
-	pid_t pid = vt_spawn((char *const *)(uintptr_t)argv, -1, VT_SPAWN_DETACHED);
+	pid_t pid = vt_spawn(argv, -1, VT_SPAWN_DETACHED);
 	w->vm_down_pid = pid > 0 ? pid : 0;
 	if (pid < 0)
 		vt_log(VT_ERR, w->conf.name,

@@ -142,7 +142,7 @@ struct worker {
 	/* control requests not answered yet, by the core's event type; 0: none */
 	uint32_t promote_id, demote_id, stop_id, fail_id, force_id, move_id;
 	struct vr_timer tick;
-	struct vc_view shown;
+	struct vc_summary shown;
 	struct vw_status reported; /* without the disk's keys */
 	/* what the data link last complained of; "": of nothing since it was up */
 	char link_note[256];
@@ -153,9 +153,9 @@ struct worker {
 	uint64_t limit_ns; /* when resync_max_mbps was read; 0: not in this resync */
 	bool limit_unread; /* the file was wrong then, and that was logged */
 	bool shown_valid;
-	struct vc_view since_view; /* what has been so since since_text, by the wall clock */
-	char since_text[32];	   /* "": nothing seen yet */
-	struct vc_out trial;	   /* explain: what the core would answer to a force */
+	struct vc_summary since_summary; /* what has been so since since_text, by the wall clock */
+	char since_text[32];		 /* "": nothing seen yet */
+	struct vc_out dry_run;		 /* explain: what the core would answer to a force */
 	const char *vmdown_path;
 	uint64_t vm_down_ns; /* when that was started last; 0: never */
 	pid_t vm_down_pid;   /* its process; 0: none that is to be waited for */

@@ -56,8 +56,8 @@ bool al_planned(const struct al_site *site)
 bool al_disabled(const struct al_site *site, const struct sv_unit *unit)
 {
 	const struct pacemaker_resource *vm =
-	    site->view ? vm_find(site->view, unit->name, unit->domain) : NULL;
-	return vm && (vm->disabled || site->view->stop_all);
+	    site->crm ? vm_find(site->crm, unit->name, unit->domain) : NULL;
+	return vm && (vm->disabled || site->crm->stop_all);
 }
 
 static void blame(struct al_case *c, const char *host, const char *command, enum al_delay delay)
@@ -339,11 +339,11 @@ static enum al_answer update(struct al_case *c)
 {
 	char text[VT_UPDATE_TEXT];
 	const struct al_site *site = c->site;
-	if (!site->view)
+	if (!site->crm)
 		return AL_UNKNOWN;
-	const struct vt_update *u = &site->view->update;
+	const struct vt_update *u = &site->crm->update;
 	if (!vt_update_is_stuck(u, site->now)) {
-		const struct pacemaker_node *peer = pacemaker_node(site->view, site->host[1]);
+		const struct pacemaker_node *peer = pacemaker_node(site->crm, site->host[1]);
 		al_say(&c->event, "The update %s.", u->step ? "goes on" : "has ended");
 		return !u->late && peer && peer->online ? AL_NO : AL_UNKNOWN;
 	}

@@ -21,7 +21,7 @@ int al_delivery_start(struct al_delivery *d, const struct vt_alertconf *conf,
 		      struct vt_fail *fail)
 {
 	char number[16];
-	char *const argv[] = {(char *)HELPER, (char *)"--fd", number, NULL};
+	const char *const argv[] = {HELPER, "--fd", number, NULL};
 	struct json_object *order = vt_json_begin();
 	vt_json_number(order, "kind", target->kind);
 	vt_json_text(order, "to", target->text);

@@ -23,7 +23,7 @@ struct al_site {
 	const char *host[2];
 	const struct al_news *news[2];	   /* the second NULL: that host is not heard */
 	const struct sv_list *list;	   /* means nothing unless news[0]->vmtwind */
-	const struct pacemaker_view *view; /* NULL: Pacemaker does not answer */
+	const struct pacemaker_state *crm; /* NULL: Pacemaker does not answer */
 	bool joined, quorate;		   /* vmtwind is in the cluster; that has quorum */
 	bool met; /* the other host has been heard at some time: its release has vmtwin-watch */
 	bool standby[2], maintenance; /* as Pacemaker said last */

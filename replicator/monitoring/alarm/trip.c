@@ -34,13 +34,13 @@ bool al_trip_lost(const struct al_trip *trip)
 /* Of its VM or its mirror, on the host that had the VM, with so many later ones left out. */
 static const struct pacemaker_failure *last_failure(const struct al_case *c, unsigned later)
 {
-	const struct pacemaker_view *view = c->site->view;
+	const struct pacemaker_state *crm = c->site->crm;
 	const struct pacemaker_resource *vm =
-	    view ? vm_find(view, c->unit->name, c->unit->domain) : NULL;
+	    crm ? vm_find(crm, c->unit->name, c->unit->domain) : NULL;
 	char mirror[VT_UNIT_NAME_MAX + 8];
 	snprintf(mirror, sizeof mirror, "%s-mirror", c->unit->name);
-	for (unsigned i = vm ? view->failures : 0; i > 0; i--) {
-		const struct pacemaker_failure *f = &view->failure[i - 1];
+	for (unsigned i = vm ? crm->failures : 0; i > 0; i--) {
+		const struct pacemaker_failure *f = &crm->failure[i - 1];
 		if (!f->degraded && al_is(f->node, c->unit->host[c->memory->trip.from].name) &&
 		    (al_is(f->rsc, vm->id) || al_is(f->rsc, mirror)) && later-- == 0)
 			return f;
@@ -63,7 +63,7 @@ static void follow_failures(struct al_case *c, bool news)
 			m->failed_s = c->site->clock_s;
 		}
 	}
-	if (c->site->view)
+	if (c->site->crm)
 		memcpy(m->failure, listed, sizeof listed);
 }
 
@@ -206,7 +206,7 @@ bool al_follow_trip(const struct al_judge *j, struct al_case *c)
 					 .from = host,
 					 .boot = boot,
 					 .seen = c->site->now};
-		if (elsewhere || anew || (c->site->view && !last_failure(c, 0))) {
+		if (elsewhere || anew || (c->site->crm && !last_failure(c, 0))) {
 			c->memory->failed = 0;
 			follow_failures(c, false);
 		}

@@ -61,7 +61,7 @@ static int run(const struct alert_order *order, const struct json_object *messag
 	const char *const *argv =
 	    ARGV(apprise, "-vvv", "--config", config, "--tag", "vmtwin", "--notification-type",
 		 type_of(message), "--title", vt_json_get_text(message, "subject"));
-	return vt_run_with((char *const *)argv, vt_ms_until(order->end_ns),
+	return vt_run_with(argv, vt_ms_until(order->end_ns),
 			   &(struct vt_run_files){.input = fd[BODY],
 						  .held = fd[CONFIG],
 						  .output = fd[LOG],

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "commands/command.h"
+#include "base/command.h"
 
 int main(int argc, char **argv)
 {

@@ -12,7 +12,7 @@
 #include "base/paths.h"
 #include "base/report/state.h"
 #include "base/conf/unitconf.h"
-#include "commands/command.h"
+#include "base/command.h"
 
 #define LOOK_MS 20
 #define FILLER "This line makes the test as long as the longest alarm.\n"

@@ -143,7 +143,7 @@ static void blame_restore(const struct sv_unit *unit, struct vm_cause *cause)
 	vt_advice_keep(cause->command, sizeof cause->command, h->ready.command);
 }
 
-void sv_judge_vm(struct sv_unit *unit, const struct pacemaker_view *view, struct vm_verdict *v,
+void sv_judge_vm(struct sv_unit *unit, const struct pacemaker_state *crm, struct vm_verdict *v,
 		 struct sv_conditions *all)
 {
 	all->count = 0;
@@ -153,7 +153,7 @@ void sv_judge_vm(struct sv_unit *unit, const struct pacemaker_view *view, struct
 	bool untold = v->degraded && all->count == 0;
 	if (untold)
 		add(all, "degraded", v->degraded, "");
-	enum sv_wait wait = view ? sv_judge_missing(unit, view, v) : SV_WAIT_NONE;
+	enum sv_wait wait = crm ? sv_judge_missing(unit, crm, v) : SV_WAIT_NONE;
 	if (v->cause.text[0] && wait == SV_WAIT_NONE)
 		blame_restore(unit, &v->cause);
 	bool stray = add_stray(all, unit, v);

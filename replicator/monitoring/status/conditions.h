@@ -6,8 +6,8 @@
 #include "cluster/pacemaker/verdict.h"
 #include "monitoring/status/site.h"
 
-/* Fills unit->vm, which then points into v and all. view NULL: Pacemaker does not answer. */
-void sv_judge_vm(struct sv_unit *unit, const struct pacemaker_view *view, struct vm_verdict *v,
+/* Fills unit->vm, which then points into v and all. crm NULL: Pacemaker does not answer. */
+void sv_judge_vm(struct sv_unit *unit, const struct pacemaker_state *crm, struct vm_verdict *v,
 		 struct sv_conditions *all);
 
 #endif

@@ -36,9 +36,9 @@ void ch_find(const char *unit, const char *node, struct ch_names *out)
 
 /* vmtwind misses a host sooner than Pacemaker does, and knows how its fencing goes. */
 static enum sv_host_state state_of(const struct sv_host *h, bool joined,
-				   const struct pacemaker_view *view)
+				   const struct pacemaker_state *crm)
 {
-	const struct pacemaker_node *node = view ? pacemaker_node(view, h->name) : NULL;
+	const struct pacemaker_node *node = crm ? pacemaker_node(crm, h->name) : NULL;
 	if (node && !node->online && !node->unclean)
 		return h->gone ? SV_HOST_OFFLINE : SV_HOST_STOPPED;
 	if (h->fence_failed && h->fence_left_s <= 0)
@@ -49,14 +49,14 @@ static enum sv_host_state state_of(const struct sv_host *h, bool joined,
 		return SV_HOST_UNKNOWN;
 	if ((h->gone && joined) || node->unclean)
 		return SV_HOST_LOST;
-	if (node->maintenance || view->maintenance)
+	if (node->maintenance || crm->maintenance)
 		return SV_HOST_MAINTENANCE;
 	return node->standby ? SV_HOST_STANDBY : SV_HOST_IN_SERVICE;
 }
 
-void sv_judge_hosts(struct sv_list *list, const struct pacemaker_view *view)
+void sv_judge_hosts(struct sv_list *list, const struct pacemaker_state *crm)
 {
-	list->update = view ? view->update : (struct vt_update){.step = VT_UPDATE_NONE};
+	list->update = crm ? crm->update : (struct vt_update){.step = VT_UPDATE_NONE};
 	for (int i = 0; i < 2; i++) {
 		/* vmtwind repeats these facts for each unit whose file it can read. */
 		const struct sv_unit *u = list->unit, *end = u + list->count;
@@ -64,6 +64,6 @@ void sv_judge_hosts(struct sv_list *list, const struct pacemaker_view *view)
 			u++;
 		list->host[i].name = u < end ? u->host[i].name : "";
 		list->host[i].state =
-		    u < end ? state_of(&u->host[i], list->joined, view) : SV_HOST_UNKNOWN;
+		    u < end ? state_of(&u->host[i], list->joined, crm) : SV_HOST_UNKNOWN;
 	}
 }

@@ -15,7 +15,7 @@ struct ch_names {
  * has this machine's host name, with or without a domain; else the host name.
  */
 void ch_find(const char *unit, const char *node, struct ch_names *out);
-/* Fills list->host. view NULL: Pacemaker does not answer. */
-void sv_judge_hosts(struct sv_list *list, const struct pacemaker_view *view);
+/* Fills list->host. crm NULL: Pacemaker does not answer. */
+void sv_judge_hosts(struct sv_list *list, const struct pacemaker_state *crm);
 
 #endif

@@ -95,13 +95,13 @@ void sv_look_at_workers(struct sv_look *look, const char *unit)
 
 /* A host on which the unit does not run judges nothing; Pacemaker may know why. While the VM does
  * not run, its own cause comes first. */
-static void judge_stopped(const struct pacemaker_view *view, struct sv_unit *unit)
+static void judge_stopped(const struct pacemaker_state *crm, struct sv_unit *unit)
 {
 	struct vm_cause cause;
 	for (struct sv_host *h = unit->host; h < unit->host + 2; h++)
 		if ((h->state == VT_MIRROR_STOP || h->state == VT_MIRROR_UNKNOWN) && h->name[0] &&
 		    !h->text[0] && !unit->vm.text[0] &&
-		    vm_mirror_cause(view, unit->name, h->name, &cause) &&
+		    vm_mirror_cause(crm, unit->name, h->name, &cause) &&
 		    cause.wait == VM_WAIT_OTHER) {
 			vt_ready_note(&h->ready, VT_READY_NO, VT_READY_PLACE, cause.command, "%s",
 				      cause.text);
@@ -110,12 +110,12 @@ static void judge_stopped(const struct pacemaker_view *view, struct sv_unit *uni
 		}
 }
 
-static unsigned count_neighbours(const struct pacemaker_view *view, const struct sv_unit *unit)
+static unsigned count_neighbours(const struct pacemaker_state *crm, const struct sv_unit *unit)
 {
-	const struct pacemaker_resource *vm = vm_find(view, unit->name, unit->domain);
+	const struct pacemaker_resource *vm = vm_find(crm, unit->name, unit->domain);
 	unsigned count = 0;
-	for (const struct pacemaker_resource *r = view->resource;
-	     vm && vm->node[0] && r < view->resource + view->resources; r++)
+	for (const struct pacemaker_resource *r = crm->resource;
+	     vm && vm->node[0] && r < crm->resource + crm->resources; r++)
 		count += r != vm && r->kind == PACEMAKER_VM && strcmp(r->node, vm->node) == 0;
 	return count;
 }
@@ -149,22 +149,22 @@ static bool judge_alone(const struct sv_unit *unit, int *absent, struct vm_verdi
 	return true;
 }
 
-void sv_look_at_vms(struct sv_look *look, const struct pacemaker_view *view)
+void sv_look_at_vms(struct sv_look *look, const struct pacemaker_state *crm)
 {
 	int absent = -1; /* Pacemaker; asked at most once for all units */
-	sv_judge_hosts(&look->list, view);
+	sv_judge_hosts(&look->list, crm);
 	for (unsigned i = 0; i < look->list.count; i++) {
 		struct sv_unit *unit = &look->list.unit[i];
 		struct vm_verdict *v = &look->verdict[i];
-		if (view)
-			vm_judge(view, unit->name, unit->domain, v);
+		if (crm)
+			vm_judge(crm, unit->name, unit->domain, v);
 		else if (!judge_alone(unit, &absent, v))
 			continue;
-		sv_judge_vm(unit, view, v, &look->conditions[i]);
-		if (!view)
+		sv_judge_vm(unit, crm, v, &look->conditions[i]);
+		if (!crm)
 			continue;
-		unit->neighbours = count_neighbours(view, unit);
-		judge_stopped(view, unit);
+		unit->neighbours = count_neighbours(crm, unit);
+		judge_stopped(crm, unit);
 	}
 }
 

@@ -25,8 +25,8 @@ int sv_look_at_mirrors(struct sv_look *look, const char *unit, struct vt_fail *f
 int sv_ask_fresh(const char *unit, struct vt_fail *fail);
 /* In vmtwind's place: this host's part, as its workers know it. */
 void sv_look_at_workers(struct sv_look *look, const char *unit);
-/* Adds the VMs' part. view NULL: Pacemaker does not answer. */
-void sv_look_at_vms(struct sv_look *look, const struct pacemaker_view *view);
+/* Adds the VMs' part. crm NULL: Pacemaker does not answer. */
+void sv_look_at_vms(struct sv_look *look, const struct pacemaker_state *crm);
 /* Adds backups, drills and sick disks, of which vmtwin-watch knows most. */
 void sv_look_at_watch(struct sv_look *look);
 

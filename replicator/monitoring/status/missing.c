@@ -82,14 +82,14 @@ static enum sv_wait for_data(const struct sv_host *own, const struct sv_host *pe
 	return SV_WAIT_PERSON;
 }
 
-enum sv_wait sv_judge_missing(const struct sv_unit *unit, const struct pacemaker_view *view,
+enum sv_wait sv_judge_missing(const struct sv_unit *unit, const struct pacemaker_state *crm,
 			      struct vm_verdict *v)
 {
 	const struct sv_host *own = &unit->host[0], *peer = &unit->host[1];
 	if (!peer->gone)
 		return SV_WAIT_NONE;
-	if (v->state == VT_VM_RUNNING && view->coordinator)
-		vm_cluster_waits(view,
+	if (v->state == VT_VM_RUNNING && crm->coordinator)
+		vm_cluster_waits(crm,
 				 &v->cause); /* to Pacemaker it is well, but it may not write */
 	switch (v->cause.wait) {
 	case VM_WAIT_QUORUM:

@@ -7,7 +7,7 @@
 #include "monitoring/status/site.h"
 
 /* Adds what vmtwind knows to the cause in Pacemaker's verdict. */
-enum sv_wait sv_judge_missing(const struct sv_unit *unit, const struct pacemaker_view *view,
+enum sv_wait sv_judge_missing(const struct sv_unit *unit, const struct pacemaker_state *crm,
 			      struct vm_verdict *v);
 /* The outage is so young that nobody is advised to give that host up. */
 bool sv_is_just_missed(const struct sv_host *peer);

@@ -4,7 +4,7 @@
 #include <limits.h>
 #include <string.h>
 
-#include "commands/command.h"
+#include "base/command.h"
 
 /* What each further VM adds to a takeover, on a small host (docs/reference/PERFORMANCE.md). */
 #define NEXT_START_MS 2000

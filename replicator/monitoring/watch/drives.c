@@ -23,7 +23,7 @@
 static struct json_object *smartctl(const char *const argv[])
 {
 	static char said[65536];
-	int rc = vt_run((char *const *)argv, SMART_MS, said, sizeof said);
+	int rc = vt_run(argv, SMART_MS, said, sizeof said);
 	return rc < 0 ? NULL : vt_json_parse(said, strlen(said));
 }
 

@@ -23,10 +23,10 @@
 
 #define CIB_FILE "/var/lib/pacemaker/cib/cib.xml"
 #define DEFINED_VMS "/etc/libvirt/qemu"
-#define VIEW_PAUSE_MAX_S 30
-#define VIEW_REST_FACTOR 10 /* times as long as Pacemaker took, it is left alone */
-#define VIEW_REST_MAX_MS 3000
-#define VIEW_LATE_MAX 8 /* in a row, which take about a minute */
+#define CRM_PAUSE_MAX_S 30
+#define CRM_REST_FACTOR 10 /* times as long as Pacemaker took, it is left alone */
+#define CRM_REST_MAX_MS 3000
+#define CRM_LATE_MAX 8 /* in a row, which take about a minute */
 #define WORKER_MS 500
 #define WORKERS_MS 3000
 #define NS_PER_S (1000 * VT_NS_PER_MS)
@@ -106,10 +106,10 @@ static void ask_daemon(struct watch *w)
 
 /* ---- Pacemaker ------------------------------------------------------------------------------- */
 
-static void note_planned(struct al_site *site, const struct pacemaker_view *view)
+static void note_planned(struct al_site *site, const struct pacemaker_state *crm)
 {
-	site->maintenance = view->maintenance;
-	for (const struct pacemaker_node *n = view->node; n < view->node + view->nodes; n++)
+	site->maintenance = crm->maintenance;
+	for (const struct pacemaker_node *n = crm->node; n < crm->node + crm->nodes; n++)
 		for (int i = 0; i < 2; i++)
 			if (strcmp(n->name, site->host[i]) == 0) {
 				site->standby[i] = n->standby;
@@ -117,39 +117,37 @@ static void note_planned(struct al_site *site, const struct pacemaker_view *view
 			}
 }
 
-static bool is_changing(const struct pacemaker_view *view)
+static bool is_changing(const struct pacemaker_state *crm)
 {
-	for (const struct pacemaker_resource *r = view->resource;
-	     r < view->resource + view->resources; r++)
+	for (const struct pacemaker_resource *r = crm->resource; r < crm->resource + crm->resources;
+	     r++)
 		if (r->kind == PACEMAKER_VM && r->pending[0])
 			return true;
 	return false;
 }
 
-/* The last view outlasts one missing answer, and several that are only late: the host is busy. */
+/* The last state outlasts one missing answer, and several that are only late: the host is busy. */
 static void ask_pacemaker(struct watch *w)
 {
 	struct wa_observer *o = &w->observer;
 	uint64_t begun_ns = vt_boottime_ns();
 	struct vt_fail why = {0};
-	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_GLANCE_MS, &why);
-	o->view_late = why.code == PACEMAKER_LATE;
-	o->view_misses = view ? 0 : o->view_misses + 1;
-	if (view || o->view_misses > (o->view_late ? VIEW_LATE_MAX : 1)) {
-		free(o->view);
-		o->view = view;
+	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_GLANCE_MS, &why);
+	o->crm_late = why.code == PACEMAKER_LATE;
+	o->crm_misses = crm ? 0 : o->crm_misses + 1;
+	if (crm || o->crm_misses > (o->crm_late ? CRM_LATE_MAX : 1)) {
+		free(o->crm);
+		o->crm = crm;
 	}
-	if (view)
-		note_planned(&w->site, view);
-	if (view ? is_changing(view) : o->view != NULL)
-		o->view_pause_s = 0;
-	long rest_ms = (long)((vt_boottime_ns() - begun_ns) / VT_NS_PER_MS) * VIEW_REST_FACTOR;
-	o->view_rest_ns =
-	    vt_boottime_in_ms(rest_ms < VIEW_REST_MAX_MS ? rest_ms : VIEW_REST_MAX_MS);
-	o->view_due_ns = vt_boottime_in_ms(o->view_pause_s * 1000);
-	o->view_pause_s = o->view_pause_s < VIEW_PAUSE_MAX_S
-			      ? o->view_pause_s + o->view_pause_s / 2 + 1
-			      : VIEW_PAUSE_MAX_S;
+	if (crm)
+		note_planned(&w->site, crm);
+	if (crm ? is_changing(crm) : o->crm != NULL)
+		o->crm_pause_s = 0;
+	long rest_ms = (long)((vt_boottime_ns() - begun_ns) / VT_NS_PER_MS) * CRM_REST_FACTOR;
+	o->crm_rest_ns = vt_boottime_in_ms(rest_ms < CRM_REST_MAX_MS ? rest_ms : CRM_REST_MAX_MS);
+	o->crm_due_ns = vt_boottime_in_ms(o->crm_pause_s * 1000);
+	o->crm_pause_s = o->crm_pause_s < CRM_PAUSE_MAX_S ? o->crm_pause_s + o->crm_pause_s / 2 + 1
+							  : CRM_PAUSE_MAX_S;
 	w->changed = true;
 }
 
@@ -158,20 +156,20 @@ static void follow_pacemaker(struct watch *w, bool stirred)
 	const struct sv_vm unseen = {.state = VT_VM_UNKNOWN,
 				     .host = "",
 				     .text = "Pacemaker does not answer on this host",
-				     .command = w->observer.view_late ? "" : "pcs cluster start",
+				     .command = w->observer.crm_late ? "" : "pcs cluster start",
 				     .colour = VT_ORANGE};
 	struct wa_observer *o = &w->observer;
 	uint64_t now = vt_boottime_ns();
 	if (stirred)
-		o->view_due_ns = o->view_pause_s = 0;
-	if (o->look.list.count > 0 && now >= o->view_due_ns && now >= o->view_rest_ns)
+		o->crm_due_ns = o->crm_pause_s = 0;
+	if (o->look.list.count > 0 && now >= o->crm_due_ns && now >= o->crm_rest_ns)
 		ask_pacemaker(w);
-	if (o->view)
-		sv_look_at_vms(&o->look, o->view);
-	for (unsigned i = 0; !o->view && i < o->look.list.count; i++)
+	if (o->crm)
+		sv_look_at_vms(&o->look, o->crm);
+	for (unsigned i = 0; !o->crm && i < o->look.list.count; i++)
 		sv_take_vm(&o->look.list.unit[i], &unseen);
-	w->site.view = o->view;
-	w->news[0].pacemaker = o->view != NULL;
+	w->site.crm = o->crm;
+	w->news[0].pacemaker = o->crm != NULL;
 }
 
 /* ---- the workers, and libvirt ---------------------------------------------------------------- */

@@ -142,7 +142,7 @@ static void tend_heartbeat(struct watch *w)
 	struct wa_courier *c = &w->post.heartbeat;
 	const struct vt_target *target = &w->post.conf.heartbeat;
 	struct vt_fail fail = {0};
-	bool due = target->text[0] && w->site.quorate && w->site.view &&
+	bool due = target->text[0] && w->site.quorate && w->site.crm &&
 		   w->site.clock_s >= c->next_s && w->site.clock_s >= c->quiet_s;
 	if (c->delivery.pid
 		? al_delivery_poll(&c->delivery, &fail) == -EINPROGRESS

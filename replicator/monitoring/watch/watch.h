@@ -24,16 +24,16 @@
 
 struct wa_observer {
 	struct sv_look look;
-	struct pacemaker_view *view;
+	struct pacemaker_state *crm;
 	char host[2][VT_HOST_NAME_MAX + 1];
 	struct cf_corosync corosync;
 	uint64_t corosync_signature;
-	int64_t answered;     /* when vmtwind did so last */
-	uint64_t signature;   /* of what makes Pacemaker worth asking */
-	long view_pause_s;    /* grows while nothing stirs */
-	unsigned view_misses; /* in a row */
-	bool view_late;	      /* Pacemaker runs, but its last answer did not come in time */
-	uint64_t view_due_ns, view_rest_ns, measured_ns;
+	int64_t answered;    /* when vmtwind did so last */
+	uint64_t signature;  /* of what makes Pacemaker worth asking */
+	long crm_pause_s;    /* grows while nothing stirs */
+	unsigned crm_misses; /* in a row */
+	bool crm_late;	     /* Pacemaker runs, but its last answer did not come in time */
+	uint64_t crm_due_ns, crm_rest_ns, measured_ns;
 	int64_t figures_due_s;
 };
 

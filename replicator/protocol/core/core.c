@@ -161,7 +161,7 @@ static void on_msg(struct step *x)
 	const struct vc_msg *msg = &x->e->u.msg.msg;
 	bool own = x->e->u.msg.own;
 	if (!own && x->e->u.msg.sender != x->s->peer_master)
-		return; /* from a master that has left, or not joined, in this view */
+		return; /* from a master that has left, or not joined, in this membership */
 	if (msg->type == VC_M_HELLO)
 		handshake_on_hello(x, own, x->e->u.msg.sender, &msg->u.hello);
 	else if (msg->type == VC_M_LEAVE)

@@ -258,7 +258,7 @@ struct vc_state {
 		bool known, pending;
 	} fence;
 
-	/* Hellos: what we said last and what the peer said last in this view. */
+	/* Hellos: what we said last and what the peer said last in this membership. */
 	struct vc_hello mine, theirs;
 	bool mine_delivered;	/* nonces of 0 mean: none */
 	enum vc_reason verdict; /* why hellos that met led to no link; NONE otherwise */
@@ -345,7 +345,7 @@ bool vc_holds_proofs(const struct vc_event *e);
 
 /* ---- what is shown and asked, derived from the state ----------------------------------------- */
 
-struct vc_view {
+struct vc_summary {
 	enum vt_mirror_state show;
 	enum vt_colour colour;
 	bool uptodate;
@@ -368,7 +368,7 @@ bool vc_shuts_out_writers(const struct vc_state *s);
 bool vc_has_left(const struct vc_state *s);
 
 /* The state in the operators' words and the promotion score (docs/internals/PROTOCOL.md). */
-struct vc_view vc_look(const struct vc_state *s, uint64_t now_ns);
+struct vc_summary vc_look(const struct vc_state *s, uint64_t now_ns);
 
 /* Time after which a lost link is not waited for any more before OUTDATE is sent. */
 #define VC_RECONNECT_MS 1500

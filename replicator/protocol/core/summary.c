@@ -19,11 +19,11 @@ static bool lease_is_over(const struct vc_state *s, uint64_t now)
 	return s->failed && s->d.standing == VC_PAIRED && !s->certain && now >= s->lease_end_ns;
 }
 
-static struct vc_view look_primary(const struct vc_state *s, uint64_t now)
+static struct vc_summary look_primary(const struct vc_state *s, uint64_t now)
 {
 	bool alone = s->d.standing != VC_PAIRED && s->phase != VC_INSYNC && s->phase != VC_SOURCE &&
 		     s->phase != VC_SRC_END && s->phase != VC_LOST;
-	struct vc_view v = {
+	struct vc_summary v = {
 	    .show = alone ? VT_MIRROR_ALONE : VT_MIRROR_PRIM,
 	    .colour = VT_GREEN,
 	    .uptodate = true,
@@ -62,13 +62,13 @@ static struct vc_view look_primary(const struct vc_state *s, uint64_t now)
 	return v;
 }
 
-static struct vc_view look_paired(const struct vc_state *s, uint64_t now)
+static struct vc_summary look_paired(const struct vc_state *s, uint64_t now)
 {
 	const struct vc_era *last = vc_eralog_last(&s->d.log);
 	bool writer = last && last->writer == s->config.slot;
 	bool waits = vc_waits_for_operator(s);
 	if (s->flawed)
-		return (struct vc_view){
+		return (struct vc_summary){
 		    .show = VT_MIRROR_SECOND,
 		    .colour = VT_ORANGE,
 		    .score = SCORE_NONE,
@@ -77,7 +77,7 @@ static struct vc_view look_paired(const struct vc_state *s, uint64_t now)
 	/* Not certain: it holds all, and may be handed the VM, but can't take over from a host that
 	 * is gone. */
 	if (s->phase == VC_INSYNC || s->phase == VC_SRC_END)
-		return (struct vc_view){
+		return (struct vc_summary){
 		    .show = VT_MIRROR_SECOND,
 		    .colour = s->certain ? VT_GREEN : VT_ORANGE,
 		    .uptodate = true,
@@ -85,13 +85,13 @@ static struct vc_view look_paired(const struct vc_state *s, uint64_t now)
 		    .reason = s->certain ? VC_R_NONE : VC_R_TO_COMPARE,
 		};
 	if (!has_token(s, now))
-		return (struct vc_view){
+		return (struct vc_summary){
 		    .show = VT_MIRROR_WAIT,
 		    .colour = VT_RED,
 		    .score = SCORE_NONE,
 		    .reason = s->verdict != VC_R_NONE ? s->verdict : VC_R_UNCERTAIN,
 		};
-	return (struct vc_view){
+	return (struct vc_summary){
 	    .show = s->phase == VC_LOST ? VT_MIRROR_SECOND : VT_MIRROR_WAIT,
 	    .colour = VT_ORANGE,
 	    .uptodate = true,
@@ -111,14 +111,15 @@ static enum vc_reason why_not(const struct vc_state *s, enum vc_reason standing)
 	return s->phase == VC_LINKING ? VC_R_NOT_CONNECTED : standing;
 }
 
-static struct vc_view look(const struct vc_state *s, uint64_t now_ns)
+static struct vc_summary look(const struct vc_state *s, uint64_t now_ns)
 {
 	if (s->exited)
-		return (
-		    struct vc_view){.show = VT_MIRROR_STOP, .colour = VT_RED, .score = SCORE_NONE};
+		return (struct vc_summary){.show = VT_MIRROR_STOP,
+					   .colour = VT_RED,
+					   .score = SCORE_NONE};
 	if (s->role == VC_PRIMARY || s->role == VC_DEMOTING)
 		return look_primary(s, now_ns);
-	struct vc_view v = {.show = VT_MIRROR_WAIT, .colour = VT_RED, .score = SCORE_NONE};
+	struct vc_summary v = {.show = VT_MIRROR_WAIT, .colour = VT_RED, .score = SCORE_NONE};
 	switch (s->d.standing) {
 	case VC_SYNCING:
 		v.reason = why_not(s, VC_R_SYNCING);
@@ -153,9 +154,9 @@ static struct vc_view look(const struct vc_state *s, uint64_t now_ns)
 }
 
 /* The cluster manager follows a live move by the scores, and only when it is over. */
-struct vc_view vc_look(const struct vc_state *s, uint64_t now_ns)
+struct vc_summary vc_look(const struct vc_state *s, uint64_t now_ns)
 {
-	struct vc_view v = look(s, now_ns);
+	struct vc_summary v = look(s, now_ns);
 	bool moves = s->move.stage != VC_MOVE_NONE;
 	if (moves && s->move.from_here)
 		v.score = SCORE_PRIMARY;

@@ -101,7 +101,7 @@ int vt_nodes_load(struct vt_nodes *nodes, struct vt_fail *fail)
 
 /* ---- changes --------------------------------------------------------------------------------- */
 
-struct vt_nodes_watch {
+struct vt_nodes_feed {
 	cmap_handle_t map;
 	int fd;
 };
@@ -113,11 +113,11 @@ static void on_change(cmap_handle_t map, cmap_track_handle_t track, int32_t even
 	(void)map, (void)track, (void)event, (void)key, (void)now, (void)before, (void)ctx;
 }
 
-int vt_nodes_watch_open(struct vt_nodes_watch **out, struct vt_fail *fail)
+int vt_nodes_feed_open(struct vt_nodes_feed **out, struct vt_fail *fail)
 {
 	static const char *const watched[] = {"nodelist.", "config.reload_in_progress"};
 	cmap_track_handle_t track;
-	struct vt_nodes_watch *watch = calloc(1, sizeof *watch);
+	struct vt_nodes_feed *watch = calloc(1, sizeof *watch);
 	if (!watch)
 		return vt_fail(fail, -ENOMEM, "out of memory");
 	cs_error_t rc = cmap_initialize(&watch->map);
@@ -133,7 +133,7 @@ int vt_nodes_watch_open(struct vt_nodes_watch **out, struct vt_fail *fail)
 	if (rc == CS_OK)
 		rc = cmap_fd_get(watch->map, &watch->fd);
 	if (rc != CS_OK) {
-		vt_nodes_watch_close(watch);
+		vt_nodes_feed_close(watch);
 		return vt_fail(fail, -EAGAIN,
 			       "corosync does not tell changes of its configuration: %s",
 			       cs_strerror(rc));
@@ -142,7 +142,7 @@ int vt_nodes_watch_open(struct vt_nodes_watch **out, struct vt_fail *fail)
 	return 0;
 }
 
-void vt_nodes_watch_close(struct vt_nodes_watch *watch)
+void vt_nodes_feed_close(struct vt_nodes_feed *watch)
 {
 	if (!watch)
 		return;
@@ -150,7 +150,7 @@ void vt_nodes_watch_close(struct vt_nodes_watch *watch)
 	free(watch);
 }
 
-int vt_nodes_watch_fd(const struct vt_nodes_watch *watch)
+int vt_nodes_feed_fd(const struct vt_nodes_feed *watch)
 {
 	return watch->fd;
 }
@@ -171,8 +171,8 @@ static enum vt_family family_of(cmap_handle_t map)
 	return strcmp(text, "udp") == 0 ? VT_FOUR : VT_SIX_FOUR;
 }
 
-int vt_nodes_watch_read(struct vt_nodes_watch *watch, struct vt_nodes *nodes,
-			enum vt_family *family, struct vt_fail *fail)
+int vt_nodes_feed_read(struct vt_nodes_feed *watch, struct vt_nodes *nodes, enum vt_family *family,
+		       struct vt_fail *fail)
 {
 	uint8_t busy = 0;
 	if (cmap_dispatch(watch->map, CS_DISPATCH_ALL) != CS_OK)

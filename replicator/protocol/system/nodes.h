@@ -14,15 +14,15 @@
 int vt_nodes_load(struct vt_nodes *nodes, struct vt_fail *fail);
 
 /* The same by a connection that stays and hears of changes. */
-struct vt_nodes_watch;
-int vt_nodes_watch_open(struct vt_nodes_watch **out, struct vt_fail *fail); /* 0 or -EAGAIN */
-void vt_nodes_watch_close(struct vt_nodes_watch *watch);		    /* NULL is fine */
-/* Readable when something changed: vt_nodes_watch_read then, also if it had nothing to say. */
-int vt_nodes_watch_fd(const struct vt_nodes_watch *watch);
+struct vt_nodes_feed;
+int vt_nodes_feed_open(struct vt_nodes_feed **out, struct vt_fail *fail); /* 0 or -EAGAIN */
+void vt_nodes_feed_close(struct vt_nodes_feed *watch);			  /* NULL is fine */
+/* Readable when something changed: vt_nodes_feed_read then, also if it had nothing to say. */
+int vt_nodes_feed_fd(const struct vt_nodes_feed *watch);
 /* The list as it is now, and in *family which address of a name corosync takes (totem.ip_version).
  * As vt_nodes_load; -EBUSY: corosync is reading its file again, ask again soon; -ECONNRESET:
  * corosync is gone. */
-int vt_nodes_watch_read(struct vt_nodes_watch *watch, struct vt_nodes *nodes,
-			enum vt_family *family, struct vt_fail *fail);
+int vt_nodes_feed_read(struct vt_nodes_feed *watch, struct vt_nodes *nodes, enum vt_family *family,
+		       struct vt_fail *fail);
 
 #endif

@@ -25,7 +25,7 @@ enum vg_kind {
 	VG_UNIT_MESSAGE = 1, /* from a worker to the workers of the unit on both hosts */
 	VG_UNIT_DOWN,	     /* the sender's worker of this unit is dead beyond doubt */
 	VG_PROOF,	     /* a master to itself: it came back, so the group is alive (lease) */
-	VG_STATUS,	     /* the sender's view of a unit, for people */
+	VG_STATUS,	     /* the sender's summary of a unit, for people */
 	/* fencing of a member: this node is to end its VMs and itself (docs/guide/FENCING.md) */
 	VG_END_NODE,
 	VG_ENDING, /* its answer, the last that it says */

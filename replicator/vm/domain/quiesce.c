@@ -36,24 +36,24 @@ bool vm_is_thawed(virDomainPtr dom)
 	return count >= 0;
 }
 
-int vm_frozen_mark(const char *unit)
+int vm_quiesce_mark(const char *unit)
 {
 	return take(unit, O_CREAT);
 }
 
-void vm_frozen_release(const char *unit, long ticket)
+void vm_quiesce_release(const char *unit, long ticket)
 {
 	int ignored = truncate(MARK(unit), ticket); /* it may have ended by itself */
 	(void)ignored;
 }
 
-bool vm_frozen_is_released(int handle, long ticket)
+bool vm_quiesce_is_released(int handle, long ticket)
 {
 	struct stat st;
 	return fstat(handle, &st) != 0 || st.st_size == ticket;
 }
 
-int vm_frozen_thaw(int handle, const char *unit, virDomainPtr dom)
+int vm_quiesce_thaw(int handle, const char *unit, virDomainPtr dom)
 {
 	int thawed = dom ? virDomainFSThaw(dom, NULL, 0, 0) : 0;
 	if (thawed < 0 && vm_is_thawed(dom)) /* an agent may be told to refuse freezes */
@@ -64,8 +64,8 @@ int vm_frozen_thaw(int handle, const char *unit, virDomainPtr dom)
 	return thawed;
 }
 
-bool vm_frozen_tidy(const char *unit, virDomainPtr dom)
+bool vm_quiesce_tidy(const char *unit, virDomainPtr dom)
 {
 	int handle = unit ? take(unit, 0) : -ENOENT;
-	return handle < 0 ? handle != -EBUSY : vm_frozen_thaw(handle, unit, dom) >= 0;
+	return handle < 0 ? handle != -EBUSY : vm_quiesce_thaw(handle, unit, dom) >= 0;
 }

@@ -9,19 +9,19 @@
 #include <libvirt/libvirt.h>
 #include <stdbool.h>
 
-#define VM_FROZEN_S 20 /* at most, from the end of the freeze */
+#define VM_QUIESCE_S 20 /* at most, from the end of the freeze */
 
 /* Its guest agent answers, and nobody has frozen them. */
 bool vm_is_thawed(virDomainPtr dom);
 /* Before the freeze. A handle, or negative errno; -EBUSY: another process has one. */
-int vm_frozen_mark(const char *unit);
+int vm_quiesce_mark(const char *unit);
 /* Tells that process that it may thaw them now. The ticket, above 0, tells two freezes apart. */
-void vm_frozen_release(const char *unit, long ticket);
-bool vm_frozen_is_released(int handle, long ticket);
+void vm_quiesce_release(const char *unit, long ticket);
+bool vm_quiesce_is_released(int handle, long ticket);
 /* Closes the handle. How many file systems were still frozen; -1: they may stay so. dom NULL: they
  * were not frozen after all. */
-int vm_frozen_thaw(int handle, const char *unit, virDomainPtr dom);
+int vm_quiesce_thaw(int handle, const char *unit, virDomainPtr dom);
 /* Thaws what a killed process has left. False: the guest may be frozen. dom NULL: it is off. */
-bool vm_frozen_tidy(const char *unit, virDomainPtr dom);
+bool vm_quiesce_tidy(const char *unit, virDomainPtr dom);
 
 #endif

@@ -47,7 +47,7 @@ enum trial_place trial_place_of(const struct vt_unitconf *unit)
 	struct vt_kv reply;
 	struct vt_fail ignored = {.code = 0};
 	if (unit->drbd || qemu_proc_find(unit->domain) != 0 ||
-	    vt_moving_is_held(unit->name, NULL) ||
+	    vt_moving_is_locked(unit->name, NULL) ||
 	    worker_ask(unit->name, "monitor", WORKER_MS, &reply, &ignored) != 0 ||
 	    vt_kv_long(&reply, "failed", 1) != 0 ||
 	    vt_mount_at(unit->directory, NULL, 0, NULL) != 1)

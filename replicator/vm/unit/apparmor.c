@@ -119,7 +119,7 @@ int apparmor_allow(const char *unit, const char *directory, struct vt_fail *fail
 	int rc = apparmor_write(APPARMOR_DIR, unit, directory, fail);
 	if (rc <= 0 || !kernel_confines())
 		return rc;
-	int code = vt_run((char *const *)(uintptr_t)parser, PARSER_LIMIT_MS, NULL, 0);
+	int code = vt_run(parser, PARSER_LIMIT_MS, NULL, 0);
 	if (code != 0)
 		return vt_fail(fail, code < 0 ? code : -EINVAL,
 			       "AppArmor refuses the rules in " APPARMOR_DIR "/local/" PROFILE

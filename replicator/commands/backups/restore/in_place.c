@@ -220,7 +220,7 @@ int restore_in_place(struct restore *r)
 		return relay(&p);
 	/* A person may have taken long to answer. */
 	unsigned planned = p.step;
-	if (job_hold(p.job, r->unit) != EX_DONE || job_lock(p.job, r->unit) != EX_DONE)
+	if (job_claim(p.job, r->unit) != EX_DONE || job_lock(p.job, r->unit) != EX_DONE)
 		return EX_FAILED;
 	job_look(p.job);
 	if (look(&p) != EX_DONE)

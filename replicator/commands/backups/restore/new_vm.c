@@ -175,7 +175,7 @@ int restore_new_vm(struct restore *r, struct protect *p)
 	char parent[DIR_PATH_MAX];
 	m.job->subject = m.name;
 	job_if_interrupted(JOB_NOT_BEGUN);
-	if (plan(&m, p) != EX_DONE || job_hold(m.job, m.name) != EX_DONE ||
+	if (plan(&m, p) != EX_DONE || job_claim(m.job, m.name) != EX_DONE ||
 	    job_lock(m.job, m.name) != EX_DONE)
 		return EX_FAILED;
 	r->task = vt_task_begin(r->unit, VT_TASK_RESTORE);

@@ -129,9 +129,9 @@ static int get(struct restore *r, const char *into)
 				    "--preserve=mode,ownership,timestamps", "--", r->from,
 				    whole ? into : VT_WORD("%s/" BACKUP_FILES, into)));
 	}
-	r->backups.watch = &(struct backup_watch){show, &f};
+	r->backups.tick = &(struct backup_tick){show, &f};
 	int rc = backup_fetch(&r->backups, &r->point, into, &fail);
-	r->backups.watch = NULL;
+	r->backups.tick = NULL;
 	job_bar_end(&f.bar);
 	return rc < 0 ? job_fail(r->job, "%s", fail.text) : EX_DONE;
 }

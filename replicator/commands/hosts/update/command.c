@@ -89,15 +89,15 @@ static int confirm(const struct job *job)
 static int begin(struct job *job, struct vt_update *u)
 {
 	struct vt_fail fail = {0};
-	long seen_due = job->view->update.due;
-	if (job_hold(job, "") != EX_DONE)
+	long seen_due = job->crm->update.due;
+	if (job_claim(job, "") != EX_DONE)
 		return EX_FAILED;
-	if (!job_look(job) || job->view->update.due != seen_due)
+	if (!job_look(job) || job->crm->update.due != seen_due)
 		return job_fail(job, "the state has changed meanwhile; run the command again");
 	const struct pacemaker_node *node = job_node(job, u->host);
 	vt_update_resume(u, node && node->standby, time(NULL));
 	int code = job_ordered(job, update_store(job, u, &fail), &fail);
-	errand_group_leave(&job->hold);
+	errand_group_leave(&job->claim);
 	return code;
 }
 
@@ -109,9 +109,9 @@ static int follow(struct job *job, struct vt_update last)
 	job_if_interrupted("the update goes on; to end it, run `vmtwin update --cancel`");
 	for (;;) {
 		poll(NULL, 0, UPDATE_LOOK_MS);
-		if (job_look(job) && job->view->update.step != VT_UPDATE_NONE)
-			last = job->view->update;
-		else if (job->view->update.step == VT_UPDATE_NONE &&
+		if (job_look(job) && job->crm->update.step != VT_UPDATE_NONE)
+			last = job->crm->update;
+		else if (job->crm->update.step == VT_UPDATE_NONE &&
 			 update_is_online(job, job->self) && update_is_online(job, job->other))
 			break;
 		vt_update_text(&last, time(NULL), text);
@@ -123,7 +123,7 @@ static int follow(struct job *job, struct vt_update last)
 			puts(memcpy(shown, text, sizeof text));
 	}
 	if (!last.second || last.step < VT_UPDATE_INSTALL ||
-	    !job_is_in_service(job->view, last.host))
+	    !job_is_in_service(job->crm, last.host))
 		return vt_error(EX_FAILED, "the update was cancelled; see `vmtwin status`");
 	puts("Both hosts are updated and in service.");
 	return EX_DONE;
@@ -132,7 +132,7 @@ static int follow(struct job *job, struct vt_update last)
 static int cancel(struct job *job)
 {
 	struct vt_fail fail = {0};
-	const struct vt_update *u = &job->view->update;
+	const struct vt_update *u = &job->crm->update;
 	if (job_ordered(job, update_forget(job->self, &fail), &fail) != EX_DONE ||
 	    job_ordered(job, update_forget(job->other, &fail), &fail) != EX_DONE)
 		return EX_FAILED;
@@ -162,7 +162,7 @@ static int update(struct job *job, const struct vt_call *call, long boot_s)
 		return job_fail(job, "no VM is protected; update each host as usual");
 	if (vt_given(call, "cancel"))
 		return cancel(job);
-	struct vt_update u = job->view->update;
+	struct vt_update u = job->crm->update;
 	bool fresh = u.step == VT_UPDATE_NONE, runs = !fresh && !vt_update_is_stuck(&u, time(NULL));
 	u.restart |= vt_given(call, "restart");
 	u.reboot |= vt_given(call, "reboot");

@@ -101,7 +101,7 @@ static int enter_standby(struct part *p)
 static int check_idle(struct part *p)
 {
 	const struct job *job = &p->job;
-	if (!is_in_standby(job) || job_still_on(job->view, job->self))
+	if (!is_in_standby(job) || job_still_on(job->crm, job->self))
 		return vt_fail(&p->fail, -EBUSY, "its standby was ended meanwhile");
 	if (job->site->list.host[0].unprotected.count > 0 && !p->now.restart)
 		return vt_fail(&p->fail, -EBUSY,
@@ -161,8 +161,7 @@ static int take_step(struct part *p)
 static bool look(struct job *job)
 {
 	struct vt_fail ignored = {0};
-	if (job_survey(job, "", &ignored) != 0 || !job->view->coordinator ||
-	    !job->site->list.joined)
+	if (job_survey(job, "", &ignored) != 0 || !job->crm->coordinator || !job->site->list.joined)
 		return false;
 	snprintf(job->self, sizeof job->self, "%s", job->site->list.host[0].name);
 	return job_other_node(job) && update_is_online(job, job->self) &&
@@ -184,7 +183,7 @@ static void await_cluster(struct job *job)
 
 static bool has_turn(const struct job *job)
 {
-	const struct vt_update *u = &job->view->update;
+	const struct vt_update *u = &job->crm->update;
 	return u->step != VT_UPDATE_NONE && !u->why[0] && strcmp(u->host, job->self) == 0;
 }
 
@@ -234,13 +233,13 @@ static int serve(struct part *p)
 	char text[VT_UPDATE_TEXT];
 	struct job *job = &p->job;
 	for (await_cluster(job); has_turn(job); await_cluster(job)) {
-		p->now = job->view->update;
+		p->now = job->crm->update;
 		puts(vt_update_text(&p->now, time(NULL), text));
 		int rc = take_step(p);
 		if (rc > 0)
 			return EX_DONE;
 		await_cluster(job);
-		if (!has_turn(job) || job->view->update.due != p->now.due)
+		if (!has_turn(job) || job->crm->update.due != p->now.due)
 			continue; /* it was cancelled meanwhile, or taken up again */
 		if ((rc < 0 ? stop(p, p->fail.text) : advance(p)) < 0) {
 			printf("the step is repeated, because %s\n", p->fail.text);
@@ -257,7 +256,7 @@ static int report_kill(struct part *p)
 	const char *how = getenv("EXIT_CODE");
 	if (!how || strcmp(how, "exited") == 0 || !look(&p->job) || !has_turn(&p->job))
 		return EX_DONE;
-	p->now = p->job.view->update;
+	p->now = p->job.crm->update;
 	return p->now.step == VT_UPDATE_REBOOT || stop(p, "its service was killed") == 0
 		   ? EX_DONE
 		   : EX_FAILED;

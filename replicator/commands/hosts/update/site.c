@@ -60,7 +60,7 @@ static int check_host(const struct job *job, int i, bool restart, struct vt_fail
 	if (node && node->standby)
 		return vt_fail(fail, -EBUSY, "%s is in standby; run `%s`", host,
 			       VT_SHELL("vmtwin", "unstandby", host));
-	if (!job_is_in_service(job->view, host))
+	if (!job_is_in_service(job->crm, host))
 		return vt_fail(fail, -EBUSY, "%s is not in service; see `vmtwin status`", host);
 	if (vms->count > 0 && !restart)
 		return vt_fail(fail, -EBUSY,
@@ -85,8 +85,7 @@ static int check_unit(const struct job *job, const char *name, bool restart, str
 			       name);
 	if (!job_has_mirror(job, name, &disabled) || disabled)
 		return 0;
-	if (!unit ||
-	    job_judge(&(struct job_aim){.goal = JOB_GREEN}, unit, job->view) != JOB_REACHED)
+	if (!unit || job_judge(&(struct job_aim){.goal = JOB_GREEN}, unit, job->crm) != JOB_REACHED)
 		return vt_fail(fail, -EBUSY, "%s is not green; see `vmtwin status`", name);
 	if (sv_vm_is_up(unit) && !restart && sv_live(unit, why) == SV_LIVE_NO)
 		return vt_fail(fail, -EBUSY,

@@ -42,7 +42,7 @@ int update_has_program(struct vt_fail *fail)
 /* The output stays in the journal: it may have secrets, and everybody can read the reason. */
 static int run(const char *const argv[], struct vt_fail *fail)
 {
-	int rc = vt_run_to((char *const *)argv, NO_LIMIT_MS, -1, -1);
+	int rc = vt_run_to(argv, NO_LIMIT_MS, -1, -1);
 	if (rc == -ENOEXEC || rc == -ENOENT)
 		return vt_fail(fail, rc,
 			       "%s cannot be run; a script must begin with #!/bin/sh, and have "
@@ -63,8 +63,8 @@ static long number_after(const char *text, const char *label)
 static int check_release(struct vt_fail *fail)
 {
 	char policy[1024] = "";
-	vt_run((char *const *)ARGV("/usr/bin/apt-cache", "policy", "base-files"), JOB_CALL_MS,
-	       policy, sizeof policy);
+	vt_run(ARGV("/usr/bin/apt-cache", "policy", "base-files"), JOB_CALL_MS, policy,
+	       sizeof policy);
 	if (number_after(policy, "Candidate:") <= number_after(policy, "Installed:"))
 		return 0;
 	return vt_fail(fail, -ENOTSUP,

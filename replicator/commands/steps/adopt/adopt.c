@@ -27,12 +27,12 @@
 /* The two nodes of the cluster, if it has two. */
 static int find_hosts(struct adopt_wish *a, struct vt_fail *fail)
 {
-	struct pacemaker_view *view =
+	struct pacemaker_state *crm =
 	    a->hosts[0] ? NULL : pacemaker_ask(PACEMAKER_PATIENT_MS, NULL);
-	if (view && view->nodes == 2)
-		snprintf(a->hosts, sizeof a->hosts, "%.255s %.255s", view->node[0].name,
-			 view->node[1].name);
-	free(view);
+	if (crm && crm->nodes == 2)
+		snprintf(a->hosts, sizeof a->hosts, "%.255s %.255s", crm->node[0].name,
+			 crm->node[1].name);
+	free(crm);
 	for (char *at = a->hosts; (at = strchr(at, ',')) != NULL;)
 		*at = ' ';
 	return a->hosts[0] ? 0

@@ -75,7 +75,7 @@ static int copy(const struct ad_file *f, const char *to, struct vt_fail *fail)
 			      to,
 			      NULL};
 	const struct ad_stamp before = ad_stamp_of(f);
-	int rc = vt_run((char *const *)argv, COPY_MS, NULL, 0);
+	int rc = vt_run(argv, COPY_MS, NULL, 0);
 	if (rc != 0)
 		return vt_fail(fail, -EIO, "cannot copy %s to %s%s%s", f->from, to,
 			       rc < 0 ? ": " : "", rc < 0 ? strerror(-rc) : "");
@@ -166,8 +166,7 @@ static int check_copy(struct adopt *a, const struct ad_file *f, struct vt_fail *
 	if (!f->copy || dir_join(in_unit, a->job.data, f->to) < 0 ||
 	    (f->device && !has_old_definition(a)))
 		return 0;
-	int differs = f->device ? vt_run((char *const *)ARGV(CMP, "-s", "--", from, in_unit),
-					 COPY_MS, NULL, 0)
+	int differs = f->device ? vt_run(ARGV(CMP, "-s", "--", from, in_unit), COPY_MS, NULL, 0)
 				: is_newer(from, in_unit);
 	if (differs == 1)
 		return vt_fail(fail, -ESTALE,
@@ -218,8 +217,8 @@ static int name_base(const struct adopt *a, const struct ad_file *f, struct vt_f
 	/* QEMU takes what stands before a colon for a protocol. */
 	snprintf(end, VT_PATH_MAX + 2, "%s%s", strchr(base->to, ':') ? "./" : "", base->to);
 	if (dir_join(image, a->job.data, f->to) < 0 ||
-	    vt_run((char *const *)ARGV(QEMU_IMG, "rebase", "-u", "-f", "qcow2", "-F", base->format,
-				       "-b", name, image),
+	    vt_run(ARGV(QEMU_IMG, "rebase", "-u", "-f", "qcow2", "-F", base->format, "-b", name,
+			image),
 		   REBASE_MS, NULL, 0) != 0)
 		return vt_fail(fail, -EIO, "cannot enter %s as the base of %s", name, image);
 	return 0;

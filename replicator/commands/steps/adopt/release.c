@@ -26,19 +26,19 @@ struct release {
 };
 
 /* Without the cluster's word the VM may run on the other host, with newer data. */
-static int check_answer(const struct destroy_job *j, const struct pacemaker_view *view,
+static int check_answer(const struct destroy_job *j, const struct pacemaker_state *crm,
 			struct vt_fail *fail)
 {
-	if (j->force || (view && view->coordinator && view->quorate))
+	if (j->force || (crm && crm->coordinator && crm->quorate))
 		return 0;
 	return vt_fail(fail, -ENOTCONN,
 		       "%s, so the VM may be running on the other host with newer data. %s; then "
 		       "take the VM out of the cluster, and release it on the host that this "
 		       "command names: vmtwin-config remove %s. If the cluster is gone for good, "
 		       "and this host has the newest data, add --force; nothing was changed",
-		       view ? "the cluster has no quorum on this host"
-			    : "Pacemaker does not answer on this host",
-		       view ? "See why: pcs quorum status" : "Start it: pcs cluster start",
+		       crm ? "the cluster has no quorum on this host"
+			   : "Pacemaker does not answer on this host",
+		       crm ? "See why: pcs quorum status" : "Start it: pcs cluster start",
 		       j->conf.name);
 }
 
@@ -48,14 +48,14 @@ static int check_cluster(const struct destroy_job *j, struct vt_fail *fail)
 	const char *unit = j->conf.name;
 	char mirror[VT_UNIT_NAME_MAX + 16];
 	struct vt_fail why = {0};
-	struct pacemaker_view *view = pacemaker_ask(PACEMAKER_PATIENT_MS, &why);
+	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_PATIENT_MS, &why);
 	if (why.code == PACEMAKER_LATE && !j->force)
 		return vt_fail(fail, why.code, "%s; run this command again; nothing was changed",
 			       why.text);
-	int rc = check_answer(j, view, fail);
+	int rc = check_answer(j, crm, fail);
 	snprintf(mirror, sizeof mirror, "%s-mirror", unit);
-	for (unsigned i = 0; view && i < view->resources && rc == 0; i++) {
-		const char *id = view->resource[i].id;
+	for (unsigned i = 0; crm && i < crm->resources && rc == 0; i++) {
+		const char *id = crm->resource[i].id;
 		if (strcmp(id, unit) == 0 || strcmp(id, mirror) == 0)
 			rc = vt_fail(fail, -EBUSY,
 				     "the cluster still has its resource %s; first take the VM out "
@@ -63,7 +63,7 @@ static int check_cluster(const struct destroy_job *j, struct vt_fail *fail)
 				     "%s; nothing was changed",
 				     id, unit);
 	}
-	free(view);
+	free(crm);
 	return rc;
 }
 

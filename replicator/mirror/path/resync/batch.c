@@ -67,17 +67,17 @@ struct path_op *batch_new(struct data_path *path, struct vs_inode *inode, uint64
 	return op;
 }
 
-/* True: what was read since the watch began is still what the file has. */
-static bool unwatch(struct path_op *op)
+/* True: what was read since tracking began is still what the file has. */
+static bool untrack(struct path_op *op)
 {
-	bool watched = batch_of(op)->watched;
-	batch_of(op)->watched = false;
-	return watched && path_unwatch(op);
+	bool tracked = batch_of(op)->tracked;
+	batch_of(op)->tracked = false;
+	return tracked && path_untrack(op);
 }
 
 static void batch_end(struct path_op *op)
 {
-	unwatch(op);
+	untrack(op);
 	path_unrange(op);
 	vp_put(op->buf);
 	op->buf = NULL;
@@ -297,7 +297,7 @@ static bool copy_try(struct path_op *op)
 		batch_end(op);
 		return true;
 	}
-	op->payload = unwatch(op) ? op->buf->mem : NULL;
+	op->payload = untrack(op) ? op->buf->mem : NULL;
 	if (!op->buf)
 		op->buf = vp_get(op->path->pool, false);
 	if (!op->buf)
@@ -399,7 +399,7 @@ static void hash_tried(struct path_op *op, int res)
 void batch_hash(struct path_op *op)
 {
 	assert(op->offset % PATH_GRAIN == 0 && op->length <= PATH_BATCH && op->buf);
-	batch_of(op)->watched = path_watch(op);
+	batch_of(op)->tracked = path_track(op);
 	read_batch(op, hash_tried);
 }
 

@@ -27,7 +27,7 @@
 struct __attribute__((may_alias)) batch {
 	uint64_t need;	 /* grains the target asked for */
 	uint64_t number; /* in a resync, see `begun` */
-	bool watched;	 /* path_unwatch tells whether what was read is still so */
+	bool tracked;	 /* path_untrack tells whether what was read is still so */
 	bool compares;	 /* of a repair */
 	bool refused;	 /* the target had no space for a piece */
 	void (*batch_read)(struct path_op *batch); /* its first read has ended; NULL: nobody asks */

@@ -19,7 +19,7 @@
 
 static int run(char *out, size_t cap, int timeout_ms, const char *script)
 {
-	char *argv[] = {(char *)"/bin/sh", (char *)"-c", (char *)script, NULL};
+	const char *argv[] = {"/bin/sh", "-c", script, NULL};
 	return vt_run(argv, timeout_ms, out, cap);
 }
 
@@ -82,9 +82,9 @@ static void death_by_signal(void **state)
 
 static void errors_of_exec(void **state)
 {
-	char *missing[] = {(char *)"/nonexistent/program", NULL};
-	char *relative[] = {(char *)"true", NULL};
-	char *directory[] = {(char *)"/", NULL};
+	const char *missing[] = {"/nonexistent/program", NULL};
+	const char *relative[] = {"true", NULL};
+	const char *directory[] = {"/", NULL};
 	(void)state;
 	assert_int_equal(vt_run(missing, 1000, NULL, 0), -ENOENT);
 	assert_int_equal(vt_spawn(missing, -1, 0), -ENOENT);
@@ -95,7 +95,7 @@ static void errors_of_exec(void **state)
 static void no_shell_between(void **state)
 {
 	char out[64];
-	char *argv[] = {(char *)"/bin/echo", (char *)"$HOME; `id`", NULL};
+	const char *argv[] = {"/bin/echo", "$HOME; `id`", NULL};
 	(void)state;
 	assert_int_equal(vt_run(argv, 5000, out, sizeof out), 0);
 	assert_string_equal(out, "$HOME; `id`\n");
@@ -112,7 +112,7 @@ static void only_keep_fd_is_inherited(void **state)
 		 "test -e /proc/self/fd/%d && ! test -e /proc/self/fd/%d && "
 		 "test \"$(readlink /proc/self/fd/0)\" = /dev/null",
 		 kept, other);
-	char *argv[] = {(char *)"/bin/sh", (char *)"-c", script, NULL};
+	const char *argv[] = {"/bin/sh", "-c", script, NULL};
 	int status = 0;
 	pid_t pid = vt_spawn(argv, kept, 0);
 	assert_true(pid > 0);
@@ -125,9 +125,9 @@ static void only_keep_fd_is_inherited(void **state)
 
 static void a_silent_child_writes_nowhere(void **state)
 {
-	char *argv[] = {(char *)"/bin/sh", (char *)"-c",
-			(char *)"test /proc/$$/fd/1 -ef /dev/null -a /proc/$$/fd/2 -ef /dev/null",
-			NULL};
+	const char *argv[] = {"/bin/sh", "-c",
+			      "test /proc/$$/fd/1 -ef /dev/null -a /proc/$$/fd/2 -ef /dev/null",
+			      NULL};
 	int status = 1;
 	(void)state;
 	pid_t pid = vt_spawn(argv, -1, VT_SPAWN_SILENT);
@@ -139,7 +139,7 @@ static void a_silent_child_writes_nowhere(void **state)
 static void new_session_and_signals_reset(void **state)
 {
 	int status = 0;
-	char *argv[] = {(char *)"/bin/sleep", (char *)"30", NULL};
+	const char *argv[] = {"/bin/sleep", "30", NULL};
 	sigset_t block;
 	(void)state;
 	sigemptyset(&block);

@@ -66,7 +66,7 @@ static void a_part_of_a_plan_is_none(void **state)
 static void every_vm_and_mirror_may_fail_on_both_hosts(void **state)
 {
 	(void)state;
-	static struct pacemaker_view view;
+	static struct pacemaker_state crm;
 	char *xml;
 	size_t size;
 	FILE *out = open_memstream(&xml, &size);
@@ -75,9 +75,9 @@ static void every_vm_and_mirror_may_fail_on_both_hosts(void **state)
 		fputs("<failure op_key='my_vm_migrate_to_0' task='migrate_to'/>", out);
 	fputs("</failures></r>", out);
 	fclose(out);
-	assert_int_equal(pacemaker_parse(&view, xml), 0);
-	assert_int_equal(view.failures, 4 * VT_UNITS_MAX);
-	assert_string_equal(view.failure[view.failures - 1].rsc, "my_vm");
+	assert_int_equal(pacemaker_parse(&crm, xml), 0);
+	assert_int_equal(crm.failures, 4 * VT_UNITS_MAX);
+	assert_string_equal(crm.failure[crm.failures - 1].rsc, "my_vm");
 	free(xml);
 }
 

@@ -17,7 +17,7 @@ struct cluster {
 	const char *devices, *failures, *bans, *history;
 };
 
-static struct pacemaker_view the_view, *const view = &the_view;
+static struct pacemaker_state the_view, *const crm = &the_view;
 static struct vm_verdict verdict;
 
 static void put_resource(FILE *out, const char *id, const char *agent, const char *role,
@@ -69,8 +69,8 @@ static char *print(const struct cluster *c)
 static void judge(const struct cluster *c)
 {
 	char *text = print(c);
-	assert_int_equal(pacemaker_parse(view, text), 0);
-	vm_judge(view, "vm1", "vm1", &verdict);
+	assert_int_equal(pacemaker_parse(crm, text), 0);
+	vm_judge(crm, "vm1", "vm1", &verdict);
 	free(text);
 }
 
@@ -119,8 +119,8 @@ static void test_under_way(void **state)
 			 "<failures><failure op_key='vm1_start_0' node='h' "
 			 "exitcode='1'/></failures></r>",
 			 cases[i][0]);
-		assert_int_equal(pacemaker_parse(view, xml), 0);
-		vm_judge(view, "vm1", "vm1", &verdict);
+		assert_int_equal(pacemaker_parse(crm, xml), 0);
+		vm_judge(crm, "vm1", "vm1", &verdict);
 		assert_string_equal(vt_vm_names[verdict.state], cases[i][1]);
 	}
 }
@@ -130,12 +130,12 @@ static void test_tied(void **state)
 	(void)state;
 	judge(OFF(.devices = "<resource id='power' resource_agent='stonith:x'/><resource id='vip' "
 			     "managed='true' active='true'><node name='host2'/></resource>"));
-	pacemaker_parse_ties(view, "<cib><configuration><resources><primitive id='vm1'/>"
-				   "<primitive id='vip'/></resources>"
-				   "<constraints><rsc_colocation rsc='vm1' "
-				   "with-rsc='vip' "
-				   "score='INFINITY'/></constraints></configuration></cib>");
-	vm_judge(view, "vm1", "vm1", &verdict);
+	pacemaker_parse_ties(crm, "<cib><configuration><resources><primitive id='vm1'/>"
+				  "<primitive id='vip'/></resources>"
+				  "<constraints><rsc_colocation rsc='vm1' "
+				  "with-rsc='vip' "
+				  "score='INFINITY'/></constraints></configuration></cib>");
+	vm_judge(crm, "vm1", "vm1", &verdict);
 	assert_non_null(
 	    strstr(verdict.cause.text,
 		   "together with vip, which is on host2, but its mirror is promoted on host1"));
@@ -251,7 +251,7 @@ static void test_history(void **state)
 	   "off", VT_RED, "start of vm1-mirror failed", "pcs resource cleanup vm1-mirror-clone");
 	const char *both = FAILED("vm1-mirror", "host1") FAILED("vm1-mirror", "host2");
 	judge(RUNS("host1", .failures = both));
-	assert_true(vm_mirror_cause(view, "vm1", "host2", &verdict.cause));
+	assert_true(vm_mirror_cause(crm, "vm1", "host2", &verdict.cause));
 	assert_string_equal(verdict.cause.command,
 			    "pcs resource cleanup vm1-mirror-clone node=host2");
 	is(RUNS("host1", .vm = "managed='true' blocked='true'",
@@ -339,11 +339,11 @@ static void test_mirror(void **state)
 	struct vm_cause cause;
 	(void)state;
 	judge(OFF(.host2 = "online='true' standby='true'"));
-	vm_mirror_cause(view, "vm1", "host2", &cause);
+	vm_mirror_cause(crm, "vm1", "host2", &cause);
 	assert_string_equal(cause.command, "vmtwin unstandby host2");
-	vm_mirror_cause(view, "vm1", "host1", &cause);
+	vm_mirror_cause(crm, "vm1", "host1", &cause);
 	assert_non_null(strstr(cause.text, "no reason is known"));
-	vm_mirror_cause(view, "vm2", "host1", &cause);
+	vm_mirror_cause(crm, "vm2", "host1", &cause);
 	assert_non_null(strstr(cause.text, "no resource vm2-mirror"));
 	assert_string_equal(cause.command, "vmtwin protect vm2");
 }
@@ -351,15 +351,15 @@ static void test_mirror(void **state)
 static void test_unknown(void **state)
 {
 	(void)state;
-	assert_int_equal(pacemaker_parse(view, ""), -EBADMSG);
-	assert_int_equal(pacemaker_parse(view, "<pacemaker-result><status code='102' message='Not "
-					       "connected'/></pacemaker-result>"),
+	assert_int_equal(pacemaker_parse(crm, ""), -EBADMSG);
+	assert_int_equal(pacemaker_parse(crm, "<pacemaker-result><status code='102' message='Not "
+					      "connected'/></pacemaker-result>"),
 			 -EBADMSG);
 	judge(RUNS("host1"));
-	vm_judge(view, "vm2", "win", &verdict);
+	vm_judge(crm, "vm2", "win", &verdict);
 	assert_int_equal(verdict.colour, VT_UNKNOWN);
 	assert_string_equal(verdict.cause.command, "vmtwin protect vm2");
-	vm_judge(view, "unit", "vm1", &verdict); /* a resource with the domain's name */
+	vm_judge(crm, "unit", "vm1", &verdict); /* a resource with the domain's name */
 	assert_string_equal(vt_vm_names[verdict.state], "running");
 }
 
@@ -367,8 +367,8 @@ static const char *barred_from_host2(const struct cluster *c)
 {
 	static struct vm_cause cause;
 	judge(c);
-	return vm_is_barred(view, "vm1", vm_find(view, "vm1", "vm1"), "host2", &cause) ? cause.text
-										       : "";
+	return vm_is_barred(crm, "vm1", vm_find(crm, "vm1", "vm1"), "host2", &cause) ? cause.text
+										     : "";
 }
 
 #define BAN_OF(id, rsc, node, of_role)                    \

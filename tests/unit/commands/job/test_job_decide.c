@@ -6,10 +6,10 @@
 #include "commands/job/decide.h"
 #include "commands/backups/viewing.h"
 
-static struct pacemaker_view view;
+static struct pacemaker_state crm;
 static struct sv_unit unit;
 static struct sv_host *const from = &unit.host[0], *const to = &unit.host[1];
-static struct pacemaker_resource *const vm = &view.resource[0], *const copy = &view.resource[2];
+static struct pacemaker_resource *const vm = &crm.resource[0], *const copy = &crm.resource[2];
 static struct job_trip trip;
 static struct job_aim aim;
 static char why[VT_ADVICE_MAX];
@@ -29,12 +29,12 @@ static int all_is_well(void **state)
 	};
 	static struct vt_kv reply;
 	(void)state;
-	memset(&view, 0, sizeof view);
-	memcpy(view.resource, resources, sizeof resources);
-	view.resources = 4;
-	view.node[view.nodes++] = (struct pacemaker_node){.name = "h1", .online = true};
-	view.node[view.nodes++] = (struct pacemaker_node){.name = "h2", .online = true};
-	view.coordinator = view.quorate = true;
+	memset(&crm, 0, sizeof crm);
+	memcpy(crm.resource, resources, sizeof resources);
+	crm.resources = 4;
+	crm.node[crm.nodes++] = (struct pacemaker_node){.name = "h1", .online = true};
+	crm.node[crm.nodes++] = (struct pacemaker_node){.name = "h2", .online = true};
+	crm.coordinator = crm.quorate = true;
 	vt_kv_init(&reply);
 	vt_kv_add(&reply, "unit0.name", "vm1");
 	vt_kv_add(&reply, "unit0.host", "h1");
@@ -54,9 +54,9 @@ static int all_is_well(void **state)
 	return 0;
 }
 
-#define assert_goes() assert_true(job_may_go(&unit, &view, &trip, why))
-#define assert_stays(text) assert_true(!job_may_go(&unit, &view, &trip, why) && strstr(why, text))
-#define assert_outcome(outcome) assert_int_equal(job_judge(&aim, &unit, &view), outcome)
+#define assert_goes() assert_true(job_may_go(&unit, &crm, &trip, why))
+#define assert_stays(text) assert_true(!job_may_go(&unit, &crm, &trip, why) && strstr(why, text))
+#define assert_outcome(outcome) assert_int_equal(job_judge(&aim, &unit, &crm), outcome)
 
 static void give_role(int host)
 {
@@ -71,7 +71,7 @@ static void test_needs_a_copy_in_service(void **state)
 	to->uptodate = 0;
 	assert_stays("the copy on h2 is not up to date");
 	to->uptodate = 1;
-	view.node[1].standby = true; /* its mirror has not been stopped yet */
+	crm.node[1].standby = true; /* its mirror has not been stopped yet */
 	assert_stays("vmtwin unstandby h2");
 	copy->managed = false;
 	assert_stays("pcs resource manage vm1-mirror");
@@ -191,7 +191,7 @@ static void test_vm_returns(void **state)
 
 static void test_move_is_overruled(void **state)
 {
-	view.node[1].standby = true;
+	crm.node[1].standby = true;
 	assert_outcome(JOB_MISSED);
 	all_is_well(state);
 	unit.vm.state = VT_VM_OFF;
@@ -204,7 +204,7 @@ static void test_other_goals(void **state)
 	(void)state;
 	aim.goal = JOB_GREEN;
 	assert_outcome(JOB_REACHED);
-	assert_int_equal(job_judge(&aim, NULL, &view), JOB_PENDING);
+	assert_int_equal(job_judge(&aim, NULL, &crm), JOB_PENDING);
 	to->colour = VT_ORANGE;
 	assert_outcome(JOB_PENDING);
 	aim.goal = JOB_OFF;
@@ -213,43 +213,43 @@ static void test_other_goals(void **state)
 	assert_outcome(JOB_MISSED);
 	aim.goal = JOB_EMPTY;
 	assert_outcome(JOB_PENDING);
-	view.resources = 2;
+	crm.resources = 2;
 	assert_outcome(JOB_REACHED);
 }
 
 static void test_company(void **state)
 {
 	(void)state;
-	view.tie[view.ties++] = (struct pacemaker_tie){"vm1", "clone", true};
-	view.tie[view.ties++] = (struct pacemaker_tie){"vm1", "database", false};
-	assert_false(job_has_company(&view, "vm1", "clone"));
-	view.tie[view.ties++] = (struct pacemaker_tie){"address", "vm1", true};
-	assert_true(job_has_company(&view, "vm1", "clone"));
+	crm.tie[crm.ties++] = (struct pacemaker_tie){"vm1", "clone", true};
+	crm.tie[crm.ties++] = (struct pacemaker_tie){"vm1", "database", false};
+	assert_false(job_has_company(&crm, "vm1", "clone"));
+	crm.tie[crm.ties++] = (struct pacemaker_tie){"address", "vm1", true};
+	assert_true(job_has_company(&crm, "vm1", "clone"));
 }
 
-static void test_holds(void **state)
+static void test_claims(void **state)
 {
-	char one[HOLD_NAME_MAX], all[HOLD_NAME_MAX];
+	char one[CLAIM_NAME_MAX], all[CLAIM_NAME_MAX];
 	(void)state;
-	hold_name(one, HOLD_OF_COMMAND, "vm1", 1, "move vm1");
-	hold_name(all, HOLD_OF_COMMAND, "", 2, "standby h1");
-	assert_string_equal(hold_rival(one, HOLD_OF_COMMAND, "vm1"), "move vm1");
-	assert_non_null(hold_rival(one, HOLD_OF_COMMAND, ""));
-	assert_non_null(hold_rival(all, HOLD_OF_COMMAND, "vm1"));
-	assert_non_null(hold_rival(all, HOLD_OF_COMMAND, ""));
-	assert_null(hold_rival(one, HOLD_OF_COMMAND, "vm10"));
-	assert_null(hold_rival(one, HOLD_OF_COMMAND, "vm"));
-	assert_null(hold_rival("a group of another program", HOLD_OF_COMMAND, ""));
-	assert_null(hold_rival("vmtwin-hold/", HOLD_OF_COMMAND, ""));
-	assert_null(hold_rival(one, HOLD_OF_COMMAND, HOLD_NO_UNIT));
-	assert_non_null(hold_rival(all, HOLD_OF_COMMAND, HOLD_NO_UNIT));
-	assert_null(hold_rival(one, HOLD_OF_STEP, "vm1"));
-	hold_name(one, HOLD_OF_STEP, "vm1", 4, "the move of vm1");
-	assert_null(hold_rival(one, HOLD_OF_COMMAND, ""));
-	assert_string_equal(hold_rival(one, HOLD_OF_STEP, ""), "the move of vm1");
-	hold_name(one, HOLD_OF_COMMAND, HOLD_NO_UNIT, 3, "unstandby h1");
-	assert_null(hold_rival(one, HOLD_OF_COMMAND, HOLD_NO_UNIT));
-	assert_non_null(hold_rival(one, HOLD_OF_COMMAND, ""));
+	claim_name(one, CLAIM_OF_COMMAND, "vm1", 1, "move vm1");
+	claim_name(all, CLAIM_OF_COMMAND, "", 2, "standby h1");
+	assert_string_equal(claim_rival(one, CLAIM_OF_COMMAND, "vm1"), "move vm1");
+	assert_non_null(claim_rival(one, CLAIM_OF_COMMAND, ""));
+	assert_non_null(claim_rival(all, CLAIM_OF_COMMAND, "vm1"));
+	assert_non_null(claim_rival(all, CLAIM_OF_COMMAND, ""));
+	assert_null(claim_rival(one, CLAIM_OF_COMMAND, "vm10"));
+	assert_null(claim_rival(one, CLAIM_OF_COMMAND, "vm"));
+	assert_null(claim_rival("a group of another program", CLAIM_OF_COMMAND, ""));
+	assert_null(claim_rival("vmtwin-hold/", CLAIM_OF_COMMAND, ""));
+	assert_null(claim_rival(one, CLAIM_OF_COMMAND, CLAIM_NO_UNIT));
+	assert_non_null(claim_rival(all, CLAIM_OF_COMMAND, CLAIM_NO_UNIT));
+	assert_null(claim_rival(one, CLAIM_OF_STEP, "vm1"));
+	claim_name(one, CLAIM_OF_STEP, "vm1", 4, "the move of vm1");
+	assert_null(claim_rival(one, CLAIM_OF_COMMAND, ""));
+	assert_string_equal(claim_rival(one, CLAIM_OF_STEP, ""), "the move of vm1");
+	claim_name(one, CLAIM_OF_COMMAND, CLAIM_NO_UNIT, 3, "unstandby h1");
+	assert_null(claim_rival(one, CLAIM_OF_COMMAND, CLAIM_NO_UNIT));
+	assert_non_null(claim_rival(one, CLAIM_OF_COMMAND, ""));
 }
 
 int main(void)
@@ -267,7 +267,7 @@ int main(void)
 	    cmocka_unit_test_setup(test_move_is_overruled, all_is_well),
 	    cmocka_unit_test_setup(test_other_goals, all_is_well),
 	    cmocka_unit_test_setup(test_company, all_is_well),
-	    cmocka_unit_test_setup(test_holds, all_is_well),
+	    cmocka_unit_test_setup(test_claims, all_is_well),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

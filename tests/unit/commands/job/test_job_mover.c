@@ -24,7 +24,7 @@ const struct sv_unit *job_glance(struct sv_glance *glance, const char *unit)
 	return NULL;
 }
 
-bool job_watch(struct job *job, struct job_watch *w)
+bool job_await(struct job *job, struct job_waiting *w)
 {
 	(void)job;
 	note("wait", w->unit);

@@ -144,20 +144,20 @@ static void watch(void **state)
 	struct range_node before, after, beside, barred;
 	(void)state;
 	add(0, 1, 0, 4096);
-	assert_int_equal(range_watch(&table, &before, 1, 0, 8192), 1);
+	assert_int_equal(range_track(&table, &before, 1, 0, 8192), 1);
 	end(0);
-	assert_false(range_unwatch(&table, &before)); /* it was there already */
-	assert_int_equal(range_watch(&table, &after, 1, 0, 8192), 0);
-	assert_int_equal(range_watch(&table, &beside, 1, 8192, 4096), 0);
-	assert_int_equal(range_watch(&table, &barred, 1, 4096, 65536), 0);
+	assert_false(range_untrack(&table, &before)); /* it was there already */
+	assert_int_equal(range_track(&table, &after, 1, 0, 8192), 0);
+	assert_int_equal(range_track(&table, &beside, 1, 8192, 4096), 0);
+	assert_int_equal(range_track(&table, &barred, 1, 4096, 65536), 0);
 	add(1, 1, 4096, 512);
 	assert_true(ops[1].ready);
 	end(1);
-	assert_false(range_unwatch(&table, &after));
-	assert_true(range_unwatch(&table, &beside));
+	assert_false(range_untrack(&table, &after));
+	assert_true(range_untrack(&table, &beside));
 	add(2, 0, 0, 0);
 	assert_true(ops[2].ready);
-	assert_false(range_unwatch(&table, &barred));
+	assert_false(range_untrack(&table, &barred));
 	assert_int_equal(table.count, 1);
 }
 

@@ -15,7 +15,7 @@ static struct al_judge judge;
 static struct al_history history;
 static struct al_news news[2];
 static struct sv_list list;
-static struct pacemaker_view view;
+static struct pacemaker_state crm;
 static char names[VT_UNITS_MAX][16];
 
 /* What the program that plays does after each second. */
@@ -69,7 +69,7 @@ static void pass(long seconds)
 static void play_begins(unsigned units)
 {
 	memset(&judge, 0, sizeof judge);
-	memset(&view, 0, sizeof view);
+	memset(&crm, 0, sizeof crm);
 	memset(news, 0, sizeof news);
 	history.count = 0;
 	site = (struct al_site){.now = 1800000000,
@@ -78,11 +78,11 @@ static void play_begins(unsigned units)
 				.host = {"host2", "host1"},
 				.news = {&news[HERE], &news[THERE]},
 				.list = &list,
-				.view = &view,
+				.crm = &crm,
 				.joined = true,
 				.quorate = true,
 				.judges = true};
-	list.count = view.resources = units;
+	list.count = crm.resources = units;
 	for (int h = 0; h < 2; h++) {
 		snprintf(news[h].host, sizeof news[h].host, "%s", site.host[h]);
 		news[h].vmtwind = news[h].pacemaker = true;
@@ -95,8 +95,8 @@ static void play_begins(unsigned units)
 						.host = {{.name = "host2", .fenced = ""},
 							 {.name = "host1", .fenced = ""}}};
 		runs_on(&list.unit[i], THERE);
-		view.resource[i].kind = PACEMAKER_VM;
-		strcpy(view.resource[i].id, names[i]);
+		crm.resource[i].kind = PACEMAKER_VM;
+		strcpy(crm.resource[i].id, names[i]);
 		for (int h = 0; h < 2; h++) {
 			news[h].unit[i] =
 			    (struct al_figures){.value =

@@ -126,7 +126,7 @@ static void a_move_is_only_recorded(void **state)
 {
 	(void)state;
 	begin(1);
-	view.failure[view.failures++] =
+	crm.failure[crm.failures++] =
 	    (struct pacemaker_failure){.rsc = "vm1", .node = "host1", .when = "last week"};
 	list.unit[0].host[THERE].fenced = "last week";
 	pass(HOUR);
@@ -149,11 +149,11 @@ static void a_failure_is_no_move(void **state)
 {
 	(void)state;
 	begin(1);
-	view.failure[view.failures++] = (struct pacemaker_failure){.rsc = "vm1",
-								   .node = "host1",
-								   .task = "start",
-								   .reason = "no image",
-								   .when = "now"};
+	crm.failure[crm.failures++] = (struct pacemaker_failure){.rsc = "vm1",
+								 .node = "host1",
+								 .task = "start",
+								 .reason = "no image",
+								 .when = "now"};
 	set_vm(list.unit, "off", THERE, VT_RED);
 	pass(10);
 	runs_on(list.unit, HERE);
@@ -217,7 +217,7 @@ static void the_only_host_in_service_dies(void **state)
 	set_vm(list.unit, "off", HERE, VT_ORANGE);
 	pass(4 * MINUTE);
 	told_only("VM down (vm1)");
-	view.resource[0].disabled = true;
+	crm.resource[0].disabled = true;
 	pass(MINUTE);
 	told_only("vm1 has been stopped on purpose");
 }
@@ -366,7 +366,7 @@ static void services_are_away(void **state)
 {
 	(void)state;
 	begin(1);
-	site.view = NULL;
+	site.crm = NULL;
 	news[HERE].pacemaker = news[THERE].pacemaker = false;
 	set_vm(list.unit, "?", THERE, VT_ORANGE);
 	pass(HOUR);
@@ -427,11 +427,11 @@ static void a_restart_is_an_alarm(void **state)
 	begin(1);
 	runs_on(list.unit, HERE);
 	pass(MINUTE);
-	view.failure[view.failures++] = (struct pacemaker_failure){.rsc = "vm1",
-								   .node = "host2",
-								   .task = "monitor",
-								   .reason = "gone",
-								   .when = "now"};
+	crm.failure[crm.failures++] = (struct pacemaker_failure){.rsc = "vm1",
+								 .node = "host2",
+								 .task = "monitor",
+								 .reason = "gone",
+								 .when = "now"};
 	set_vm(list.unit, "off", HERE, VT_RED);
 	pass(10);
 	runs_on(list.unit, HERE);
@@ -521,12 +521,12 @@ static void a_cleanup_is_no_failure(void **state)
 {
 	(void)state;
 	begin(1);
-	view.failure[view.failures++] =
+	crm.failure[crm.failures++] =
 	    (struct pacemaker_failure){.rsc = "vm1-mirror", .node = "host1", .when = "Monday"};
-	view.failure[view.failures++] =
+	crm.failure[crm.failures++] =
 	    (struct pacemaker_failure){.rsc = "vm1", .node = "host1", .when = "Tuesday"};
 	pass(HOUR);
-	view.failures--;
+	crm.failures--;
 	pass(10);
 	runs_on(list.unit, HERE);
 	pass(HOUR);

@@ -20,12 +20,12 @@ static void the_record_keeps_its_form(void **state)
 static void the_second_turn_counts(void **state)
 {
 	(void)state;
-	pacemaker_parse(&view, ANSWER(NODE("1 b begin 2 9 9 0") NODE("1 a trial 1 9 9 1")));
-	assert_string_equal(view.update.host, "b");
-	pacemaker_parse(&view, ANSWER(NODE("1 a trial 1 9 9 1") NODE("1 b begin 2 9 9 0")));
-	assert_string_equal(view.update.host, "b");
-	pacemaker_parse(&view, ANSWER(""));
-	assert_int_equal(view.update.step, VT_UPDATE_NONE);
+	pacemaker_parse(&crm, ANSWER(NODE("1 b begin 2 9 9 0") NODE("1 a trial 1 9 9 1")));
+	assert_string_equal(crm.update.host, "b");
+	pacemaker_parse(&crm, ANSWER(NODE("1 a trial 1 9 9 1") NODE("1 b begin 2 9 9 0")));
+	assert_string_equal(crm.update.host, "b");
+	pacemaker_parse(&crm, ANSWER(""));
+	assert_int_equal(crm.update.step, VT_UPDATE_NONE);
 }
 
 static void no_package_is_installed_without_a_new_standby(void **state)
@@ -46,20 +46,20 @@ static void a_late_host_is_one_alarm_until_a_person_goes_on(void **state)
 {
 	(void)state;
 	begin(2);
-	view.nodes = 1;
-	view.node[0] = (struct pacemaker_node){.name = "host1", .online = true};
-	view.update = (struct vt_update){.host = "host1", .boot_s = 15 * MINUTE};
+	crm.nodes = 1;
+	crm.node[0] = (struct pacemaker_node){.name = "host1", .online = true};
+	crm.update = (struct vt_update){.host = "host1", .boot_s = 15 * MINUTE};
 	site.standby[1] = true;
-	vt_update_enter(&view.update, VT_UPDATE_REBOOT, site.now, 0);
+	vt_update_enter(&crm.update, VT_UPDATE_REBOOT, site.now, 0);
 	pass(14 * MINUTE);
 	nothing_told();
 	pass(2 * MINUTE);
 	told_only("host1 (first of two) is still rebooting");
 	last_has("only one copy");
-	vt_update_enter(&view.update, VT_UPDATE_RETURN, site.now, 0);
+	vt_update_enter(&crm.update, VT_UPDATE_RETURN, site.now, 0);
 	pass(10 * MINUTE);
 	nothing_told();
-	vt_update_resume(&view.update, false, site.now);
+	vt_update_resume(&crm.update, false, site.now);
 	pass(MINUTE);
 	told_only("The update goes on");
 }

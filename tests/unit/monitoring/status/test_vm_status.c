@@ -7,30 +7,30 @@
 #include "monitoring/status/outlook.h"
 
 static struct sv_look look;
-static struct pacemaker_view view;
+static struct pacemaker_state crm;
 static const struct sv_unit *const unit = look.list.unit;
-static struct pacemaker_node *const host2 = &view.node[1];
+static struct pacemaker_node *const host2 = &crm.node[1];
 
 static int well(void **state)
 {
 	(void)state;
-	memset(&view, 0, sizeof view);
-	view.coordinator = view.quorate = true;
-	view.node[view.nodes++] = (struct pacemaker_node){.name = "host1", .online = true};
-	view.node[view.nodes++] = (struct pacemaker_node){.name = "host2", .online = true};
-	view.resource[view.resources++] = (struct pacemaker_resource){.id = "vm1",
-								      .node = "host2",
-								      .kind = PACEMAKER_VM,
-								      .managed = true};
+	memset(&crm, 0, sizeof crm);
+	crm.coordinator = crm.quorate = true;
+	crm.node[crm.nodes++] = (struct pacemaker_node){.name = "host1", .online = true};
+	crm.node[crm.nodes++] = (struct pacemaker_node){.name = "host2", .online = true};
+	crm.resource[crm.resources++] = (struct pacemaker_resource){.id = "vm1",
+								    .node = "host2",
+								    .kind = PACEMAKER_VM,
+								    .managed = true};
 	return 0;
 }
 
 static void degrade(const char *reason)
 {
-	view.failures = 1;
-	view.failure[0] =
+	crm.failures = 1;
+	crm.failure[0] =
 	    (struct pacemaker_failure){.rsc = "vm1", .node = "host2", .degraded = true};
-	snprintf(view.failure[0].reason, sizeof view.failure[0].reason, "%s", reason);
+	snprintf(crm.failure[0].reason, sizeof crm.failure[0].reason, "%s", reason);
 }
 
 /* "KEY=VALUE;..." */
@@ -54,7 +54,7 @@ static void see(const char *of_host2)
 	add("unit0.peer.", "host=host2;state=PRIM;colour=green;uptodate=1;");
 	look.list.count = 0;
 	assert_int_equal(sv_add_page(&look.list, look.page, 0, ""), 1);
-	sv_look_at_vms(&look, &view);
+	sv_look_at_vms(&look, &crm);
 }
 
 static bool is_shown(const char *words)
@@ -99,10 +99,10 @@ static void a_vm_may_run_past_the_cluster(void **state)
 	(void)state;
 	see("vm-runs=1;");
 	assert_false(unit->vm.stray);
-	view.resource[0].node[0] = '\0';
+	crm.resource[0].node[0] = '\0';
 	see("vm-runs=1;"); /* as while Pacemaker follows a live move */
 	assert_false(unit->vm.stray);
-	view.resource[0].disabled = true;
+	crm.resource[0].disabled = true;
 	see("");
 	assert_int_equal(unit->vm.state, VT_VM_OFF);
 	see("vm-runs=1;member=no;");
@@ -173,7 +173,7 @@ static void a_host_has_a_state(void **state)
 	host2_is("", "in-service");
 	host2->standby = true;
 	host2_is("", "standby");
-	view.maintenance = true;
+	crm.maintenance = true;
 	host2_is("", "maintenance");
 	host2_is("member=no;", "lost");
 	host2->online = false;
@@ -200,12 +200,12 @@ static void nothing_is_typed_on_a_dead_host(void **state)
 static void a_takeover_starts_the_other_vms_too(void **state)
 {
 	(void)state;
-	view.resource[view.resources++] =
+	crm.resource[crm.resources++] =
 	    (struct pacemaker_resource){.node = "host1", .kind = PACEMAKER_VM};
 	see("");
 	assert_true(is_shown("after about 12 s, and no"));
 	for (int i = 0; i < 20; i++)
-		view.resource[view.resources++] =
+		crm.resource[crm.resources++] =
 		    (struct pacemaker_resource){.node = "host2", .kind = PACEMAKER_VM};
 	see("");
 	assert_true(is_shown("after about 12 s, or 52 s if it is the last of 21 VMs"));
@@ -214,8 +214,8 @@ static void a_takeover_starts_the_other_vms_too(void **state)
 static void a_half_restored_vm_is_not_to_be_started(void **state)
 {
 	(void)state;
-	view.resource[0].disabled = true;
-	view.resource[0].node[0] = '\0';
+	crm.resource[0].disabled = true;
+	crm.resource[0].node[0] = '\0';
 	see("ready=no;ready-restoring=1;ready-command=vmtwin restore vm1;");
 	assert_string_equal(unit->vm.command, "vmtwin restore vm1");
 	assert_false(is_shown("vmtwin start"));

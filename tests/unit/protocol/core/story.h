@@ -13,7 +13,7 @@
 
 static struct world w;
 
-static inline struct vc_view look(unsigned h)
+static inline struct vc_summary look(unsigned h)
 {
 	return vc_look(&w.host[h].core, w.now);
 }

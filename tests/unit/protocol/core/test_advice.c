@@ -12,7 +12,7 @@ static struct world w;
 static void look_at(unsigned h)
 {
 	const struct vc_state *s = &w.host[h].core;
-	struct vc_view v = vc_look(s, w.now);
+	struct vc_summary v = vc_look(s, w.now);
 	struct vc_advice a = vc_advise(s, w.now);
 	/* the promotion score and the answer must never contradict each other */
 	if (v.score >= 0)
@@ -169,7 +169,7 @@ static void waits_for_its_operator(void **state)
 	world_fence(&w, 1);
 	world_pass(&w, 100);
 	world_settle(&w);
-	struct vc_view v = vc_look(s, w.now);
+	struct vc_summary v = vc_look(s, w.now);
 	struct vc_advice a = vc_advise(s, w.now);
 	assert_true(v.score < 0);
 	assert_int_equal(v.reason, VC_R_MANUAL);

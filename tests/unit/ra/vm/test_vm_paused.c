@@ -119,7 +119,7 @@ static void what_goes_on_by_itself_is_held(void **state)
 		skip();
 	for (size_t i = 0; i < sizeof passing / sizeof passing[0]; i++) {
 		pause_for(passing[i]);
-		assert_int_equal(look(), VM_HELD);
+		assert_int_equal(look(), VM_IN_JOB);
 	}
 	pause_for(VIR_DOMAIN_PAUSED_MIGRATION); /* it must not be resumed */
 	assert_int_equal(look(), VM_BROKEN);
@@ -139,19 +139,19 @@ static void held_since(uint64_t ago_ms)
 
 static void held_for_minutes_is_paused(void **state)
 {
-	if (!*state || vt_boottime_ns() / VT_NS_PER_MS < 2 * VM_HELD_MAX_MS)
+	if (!*state || vt_boottime_ns() / VT_NS_PER_MS < 2 * VM_IN_JOB_MAX_MS)
 		skip();
 	pause_for(VIR_DOMAIN_PAUSED_SNAPSHOT);
 	look();
-	assert_int_equal(look(), VM_HELD);
-	held_since(VM_HELD_MAX_MS - 60000);
-	assert_int_equal(look(), VM_HELD);
-	held_since(VM_HELD_MAX_MS + 1000);
+	assert_int_equal(look(), VM_IN_JOB);
+	held_since(VM_IN_JOB_MAX_MS - 60000);
+	assert_int_equal(look(), VM_IN_JOB);
+	held_since(VM_IN_JOB_MAX_MS + 1000);
 	assert_int_equal(look(), VM_PAUSED);
 	dom.state = VIR_DOMAIN_RUNNING; /* in between: it counts anew */
 	assert_int_equal(look(), VM_RUNNING);
 	pause_for(VIR_DOMAIN_PAUSED_SNAPSHOT);
-	assert_int_equal(look(), VM_HELD);
+	assert_int_equal(look(), VM_IN_JOB);
 }
 
 static void it_is_resumed_or_woken(void **state)

@@ -39,12 +39,12 @@ static pid_t qemu;
 void vm_follow(struct vm *v, virDomainPtr dom, int limit_ms)
 {
 	(void)dom;
-	int turn = vm_watch_turn(v, limit_ms);
+	int turn = vm_saver_turn(v, limit_ms);
 	fprintf(stderr, "followed\n");
 	followed->by = getpid();
 	followed->count++;
-	vm_watch_done(turn);
-	vm_watch(v);
+	vm_saver_done(turn);
+	vm_saver_start(v);
 }
 
 bool vm_is_unsettled(const struct vm *v)
@@ -185,11 +185,11 @@ static void it_follows_until_qemu_ends(void **state)
 {
 	if (!*state)
 		skip();
-	vm_watch(&vm);
+	vm_saver_start(&vm);
 	wait_for_more_than(0);
 	pid_t by = followed->by;
 	int count = settled();
-	vm_watch(&vm);
+	vm_saver_start(&vm);
 	put(CONF "/vm1.xml");
 	wait_for_more_than(count);
 	count = settled();
@@ -256,10 +256,10 @@ static void what_it_said_is_passed_on_once(void **state)
 	int old = dup(STDERR_FILENO);
 	assert_non_null(out);
 	dup2(fileno(out), STDERR_FILENO);
-	vm_watch_done(vm_watch_turn(&vm, LIMIT_MS));
+	vm_saver_done(vm_saver_turn(&vm, LIMIT_MS));
 	fflush(stderr);
 	off_t end = lseek(fileno(out), 0, SEEK_END);
-	vm_watch_done(vm_watch_turn(&vm, LIMIT_MS));
+	vm_saver_done(vm_saver_turn(&vm, LIMIT_MS));
 	fflush(stderr);
 	off_t again = lseek(fileno(out), 0, SEEK_END);
 	dup2(old, STDERR_FILENO);

@@ -262,7 +262,7 @@ static void shell_reads(const char *words)
 		 "eval \"$*\"; }; %s",
 		 strrchr(found.list[0].text, '`') + 1);
 	const char *const argv[] = {"/bin/sh", "-c", script, NULL};
-	assert_int_equal(vt_run((char *const *)argv, 60000, read, sizeof read), 0);
+	assert_int_equal(vt_run(argv, 60000, read, sizeof read), 0);
 	assert_non_null(strstr(read, words));
 }
 

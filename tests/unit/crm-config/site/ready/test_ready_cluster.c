@@ -23,7 +23,7 @@ static struct cf_corosync corosync;
 static struct cf_cib cib;
 static struct vt_hostconf host;
 static struct vt_unitconf unit;
-static struct pacemaker_view now, then;
+static struct pacemaker_state now, then;
 static struct rd_cluster cluster;
 static struct vt_ready ready;
 
