@@ -2,18 +2,15 @@
 #include "ra/ocf/guard.h"
 
 #include <errno.h>
-#include <poll.h>
 #include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/os/pidfd.h"
-#include "base/os/spawn.h"
+#include "base/os/child.h"
 
 #define EXIT_MS 600   /* to tell the reason and end, on a busy machine; */
 #define EXIT_SHARE 90 /* ... of a short limit no more than the rest of this, in percent */
@@ -43,7 +40,6 @@ void guard_decided(struct guard_note *note, enum ocf_code code)
 
 static void run_child(struct ocf_run *run, guard_fn fn, struct guard_note *note, void *arg)
 {
-	prctl(PR_SET_PDEATHSIG, SIGKILL); /* Pacemaker may kill the agent at its own limit */
 	enum ocf_code code = fn(run, note, arg);
 	fflush(NULL);
 	_exit((int)code);
@@ -52,10 +48,7 @@ static void run_child(struct ocf_run *run, guard_fn fn, struct guard_note *note,
 static enum ocf_code collect(pid_t pid, const struct guard_note *note)
 {
 	int status = 0;
-	pid_t got;
-	do
-		got = waitpid(pid, &status, 0);
-	while (got < 0 && errno == EINTR);
+	pid_t got = waitpid(pid, &status, 0);
 	if (note->decided)
 		return note->code;
 	if (got < 0) /* never success by default */
@@ -83,12 +76,11 @@ static int ms_to_wait(const struct ocf_run *run, unsigned share, const struct gu
 
 /* True once the child has ended, false at the time limit, or when it hangs. */
 static bool wait_child(const struct ocf_run *run, unsigned share, const struct guard_note *note,
-		       int pidfd)
+		       pid_t pid)
 {
 	for (;;) {
-		struct pollfd p = {.fd = pidfd, .events = POLLIN};
 		int left = ms_to_wait(run, share, note);
-		if (poll(&p, 1, left < LOOK_MS ? left : LOOK_MS) > 0)
+		if (vt_child_ends(pid, left < LOOK_MS ? left : LOOK_MS))
 			return true;
 		if (left == 0)
 			return false;
@@ -97,29 +89,25 @@ static bool wait_child(const struct ocf_run *run, unsigned share, const struct g
 
 enum ocf_code guard_run(struct ocf_run *run, unsigned share, guard_fn fn, void *arg)
 {
-	struct guard_note *note =
-	    mmap(NULL, sizeof *note, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-	if (note == MAP_FAILED)
+	struct guard_note *note = vt_child_memory(sizeof *note);
+	if (!note)
 		return ocf_fail(OCF_ERR_GENERIC, "no memory: %s", strerror(errno));
 	guard_doing(note, "starting");
 	note->if_stuck = OCF_ERR_GENERIC;
-	fflush(NULL);
-	vt_keep_children();
-	pid_t pid = fork();
+	pid_t pid = vt_child_fork();
 	if (pid < 0)
-		return ocf_fail(OCF_ERR_GENERIC, "can't start a process: %s", strerror(errno));
+		return ocf_fail(OCF_ERR_GENERIC, "can't start a process: %s", strerror(-pid));
 	if (pid == 0)
 		run_child(run, fn, note, arg);
 	enum ocf_code code;
-	int pidfd = vt_pidfd_open(pid);
-	if (pidfd >= 0 && wait_child(run, share, note, pidfd)) {
+	if (wait_child(run, share, note, pid)) {
 		code = collect(pid, note);
 	} else if (note->decided) {
-		kill(pid, SIGKILL);
+		vt_child_kill(pid, 0);
 		code = note->code;
 	} else {
 		char doing[sizeof note->text];
-		kill(pid, SIGKILL); /* not waited for: it may be stuck in the kernel */
+		vt_child_kill(pid, 0);
 		memcpy(doing, note->text, sizeof doing);
 		doing[sizeof doing - 1] = '\0';
 		code =
@@ -130,8 +118,6 @@ enum ocf_code guard_run(struct ocf_run *run, unsigned share, guard_fn fn, void *
 						  VT_NS_PER_MS),
 			     doing);
 	}
-	if (pidfd >= 0)
-		close(pidfd);
 	munmap(note, sizeof *note);
 	return code;
 }

@@ -9,18 +9,15 @@
 #include <arpa/inet.h>
 #include <errno.h>
 #include <ifaddrs.h>
-#include <poll.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
 
-#include "base/os/pidfd.h"
-#include "base/os/spawn.h"
+#include "base/os/child.h"
 #include "base/version.h"
 #include "crm-config/site/host/parts.h"
 
@@ -34,7 +31,6 @@ struct part {
 	unsigned number;
 	enum hc_told *told; /* in shared memory */
 	pid_t pid;
-	int pidfd;
 };
 
 struct parts {
@@ -53,50 +49,34 @@ static void add(struct parts *all, void (*run)(const struct hc_ask *, unsigned),
 		enum hc_told *told)
 {
 	if (all->count < PARTS_MAX)
-		all->part[all->count++] =
-		    (struct part){.run = run, .number = number, .told = told, .pidfd = -1};
+		all->part[all->count++] = (struct part){.run = run, .number = number, .told = told};
 }
 
 static void begin(const struct hc_ask *a, struct part *p)
 {
 	*p->told = HC_LATE;
-	p->pid = fork();
+	p->pid = vt_child_fork();
 	if (p->pid == 0) {
 		setpgid(0, 0); /* its own programs are killed with it */
 		p->run(a, p->number);
 		__atomic_store_n(p->told, HC_TOLD, __ATOMIC_RELEASE);
 		_exit(0);
 	}
-	if (p->pid > 0) {
+	if (p->pid > 0)
 		setpgid(p->pid, p->pid);
-		p->pidfd = vt_pidfd_open(p->pid);
-	}
 }
 
-/* Waits until it has ended or the time is over; then it is killed. One that hangs in the kernel is
- * not waited for. */
-static void end(struct part *p, uint64_t end_ns)
+/* One that has ended may have left programs in its group. */
+static void end(const struct part *p, uint64_t end_ns)
 {
-	struct pollfd fd = {.fd = p->pidfd, .events = POLLIN};
-	if (p->pid <= 0)
-		return;
-	for (int rc = -1; rc < 0;) {
-		rc = poll(&fd, 1, vt_ms_until(end_ns));
-		if (rc < 0 && errno != EINTR)
-			break;
-	}
-	kill(-p->pid, SIGKILL);
-	poll(&fd, 1, 100);
-	waitpid(p->pid, NULL, WNOHANG);
-	if (p->pidfd >= 0)
-		close(p->pidfd);
+	if (p->pid > 0)
+		vt_child_ends(p->pid, vt_ms_until(end_ns));
+	vt_child_kill(p->pid, VT_CHILD_DEATH_MS);
 }
 
 static void run(const struct hc_ask *a, struct parts *all, int limit_ms)
 {
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
-	/* else a process id may belong to another one by the time it is killed */
-	vt_keep_children();
 	for (unsigned i = 0; i < all->count; i++)
 		begin(a, &all->part[i]);
 	for (unsigned i = 0; i < all->count; i++)
@@ -265,9 +245,8 @@ static void finish_facts(const struct hc_ask *a)
 struct hc_host *hc_gather(const struct cf_facts *f, const struct hc_wish *wish,
 			  struct vt_fail *fail)
 {
-	struct hc_host *h =
-	    mmap(NULL, sizeof *h, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-	if (h == MAP_FAILED) {
+	struct hc_host *h = vt_child_memory(sizeof *h);
+	if (!h) {
 		vt_fail(fail, -errno, "no memory for the host's facts: %s", strerror(errno));
 		return NULL;
 	}

@@ -9,7 +9,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
-#include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
 #include <sys/utsname.h>
@@ -101,19 +100,10 @@ void hc_ask_drbd(const struct hc_ask *a, unsigned number)
 /* Whether drbdadm takes the file, and all others beside it. */
 static void ask_drbdadm(struct hc_volume *v, const char *unit)
 {
-	const char *const argv[] = {DRBDADM, "dump", unit, NULL};
 	char text[4096];
-	int out = open("/dev/null", O_WRONLY | O_CLOEXEC), said = memfd_create("said", MFD_CLOEXEC);
-	if (out >= 0 && said >= 0 && access(DRBDADM, X_OK) == 0 &&
-	    vt_run_to(argv, RUN_MS, out, said) > 0) {
-		ssize_t n = pread(said, text, sizeof text - 1, 0);
-		text[n > 0 ? n : 0] = '\0';
+	const struct vt_run how = {VT_DROP, VT_KEEP, .said = text, .cap = sizeof text};
+	if (vt_run_with(ARGV(DRBDADM, "dump", unit), RUN_MS, &how) > 0)
 		hc_complaint(text, v->refused, sizeof v->refused);
-	}
-	if (out >= 0)
-		close(out);
-	if (said >= 0)
-		close(said);
 }
 
 /* errno of reading it; 0, and its hash. */

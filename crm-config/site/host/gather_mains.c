@@ -2,7 +2,6 @@
 #include "crm-config/site/host/mains.h"
 
 #include <string.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
 #include "base/os/spawn.h"
@@ -28,14 +27,9 @@ const char *hc_mains_warning(const struct cf_power *bmc, const char *host, char 
 			word[0] = flags[i][1];
 			word += 2;
 		}
-	int fd = argv[0] && strncmp(argv[0], VT_BMC_DIR, strlen(VT_BMC_DIR)) == 0
-		     ? memfd_create("said", MFD_CLOEXEC)
-		     : -1;
-	if (fd < 0)
-		return NULL;
-	bool answers =
-	    vt_run_to(argv, ANSWER_MS, fd, fd) == 0 && pread(fd, said, sizeof said - 1, 0) > 0;
-	close(fd);
+	const struct vt_run how = {VT_KEEP, VT_DROP, .said = said, .cap = sizeof said};
+	bool answers = argv[0] && strncmp(argv[0], VT_BMC_DIR, strlen(VT_BMC_DIR)) == 0 &&
+		       vt_run_with(argv, ANSWER_MS, &how) == 0;
 	if (!answers || !(strstr(said, POLICY "always-off") || strstr(said, POLICY "previous")))
 		return NULL;
 	vt_message(out, VT_ADVICE_MAX,

@@ -18,19 +18,17 @@
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/param.h>
-#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/os/child.h"
 #include "base/os/space.h"
 #include "base/os/distribution.h"
 #include "base/text/shell.h"
 #include "base/os/clock.h"
 #include "base/conf/digest.h"
 #include "base/os/dir.h"
-#include "base/os/pidfd.h"
-#include "base/os/spawn.h"
 #include "base/os/stamp.h"
 #include "crm-config/site/ready/judge.h"
 #include "crm-config/site/ready/lacks.h"
@@ -239,23 +237,17 @@ static void follow_units(struct judge *j)
 static void ask_child(const struct judge *j, const struct part *p, struct answer *a)
 {
 	vt_fail(&a->fail, -ECHILD, "vmtwin-ready on %s gives no verdict", j->site->self);
-	pid_t pid = fork();
+	pid_t pid = vt_child_fork();
 	if (pid == 0) {
-		prctl(PR_SET_PDEATHSIG, SIGKILL);
 		close(j->fd);
 		/* Pacemaker's tools would complain every few seconds while it is stopped. */
 		dup2(open("/dev/null", O_WRONLY | O_CLOEXEC), STDERR_FILENO);
 		a->done = p->judge(j->site, a->verdict, &a->fail);
 		_exit(0);
 	}
-	struct pollfd end = {.fd = pid > 0 ? vt_pidfd_open(pid) : -1, .events = POLLIN};
-	if (pid > 0 && poll(&end, 1, RD_LIMIT_MS) != 1) {
-		kill(pid, SIGKILL);
+	if (vt_child_finish(pid, RD_LIMIT_MS) == -ETIMEDOUT)
 		vt_fail(&a->fail, -ETIMEDOUT, "%s on %s does not answer in time", p->who,
 			j->site->self);
-	}
-	if (end.fd >= 0)
-		close(end.fd);
 	while (waitpid(-1, NULL, WNOHANG) > 0)
 		;
 }
@@ -290,9 +282,8 @@ static bool run_part(struct judge *j, struct part *p)
 	p->signature = signature;
 	if (!rd_pace_is_due(&p->pace, begun_ms))
 		return false;
-	struct answer *a =
-	    mmap(NULL, sizeof *a, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-	if (a == MAP_FAILED)
+	struct answer *a = vt_child_memory(sizeof *a);
+	if (!a)
 		exit(1);
 	ask_child(j, p, a);
 	bool kept = rd_pace_judged(&p->pace, outcome_of(a, j->site->units), begun_ms, now_ms());
@@ -377,9 +368,8 @@ int main(int argc, char **argv)
 	}
 	j.fd = atoi(argv[2]);
 	j.unit_dir = argv[3];
-	j.site =
-	    mmap(NULL, sizeof *j.site, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-	if (j.site == MAP_FAILED)
+	j.site = vt_child_memory(sizeof *j.site);
+	if (!j.site)
 		return 1;
 	j.site->host_conf = argv[4];
 	vt_log_setup("vmtwin-ready", VT_INFO);

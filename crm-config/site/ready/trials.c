@@ -3,10 +3,10 @@
 
 #include <signal.h>
 #include <stdio.h>
-#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/os/child.h"
 #include "base/os/stamp.h"
 #include "base/report/moving.h"
 #include "base/report/site_down.h"
@@ -65,9 +65,8 @@ static bool is_wanted(const struct vt_unitconf *unit, const struct trial_record 
 static void begin(const struct vt_unitconf *unit, const char *definition, int master_fd)
 {
 	struct trial_result result;
-	if (fork() != 0)
+	if (vt_child_fork() != 0)
 		return;
-	prctl(PR_SET_PDEATHSIG, SIGKILL);
 	close(master_fd);
 	if (trial_of_unit(unit, definition, false, &result) && result.outcome >= TRIAL_PARTLY)
 		vt_log(VT_INFO, unit->name, "a trial start has succeeded in %ld ms",

@@ -72,7 +72,7 @@ static int all_move_live(struct setup *s)
 
 static int command(struct setup *s, const char *verb, const char *subject, const char *to)
 {
-	if (vt_run_to(ARGV(VMTWIN, verb, subject, to), MOVES_MS, -1, -1) == 0)
+	if (vt_run_to(ARGV(VMTWIN, verb, subject, to), MOVES_MS, VT_INHERIT, VT_INHERIT) == 0)
 		return 0;
 	return setup_fail(s, "`vmtwin %s %s` has failed: see its words above", verb, subject);
 }

@@ -4,7 +4,6 @@
 #include <poll.h>
 #include <stdlib.h>
 #include <sys/file.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
 #include "base/os/replace.h"
@@ -19,21 +18,17 @@
 /* Passwords reach a program this way only. */
 static int run_with(struct setup *s, const char *input, int output, const char *const argv[])
 {
-	int said = memfd_create("said", MFD_CLOEXEC), in = memfd_create("input", MFD_CLOEXEC);
-	const struct vt_run_files files = {.input = in,
-					   .held = s->lock,
-					   .output = output < 0 ? said : output,
-					   .errors = said,
-					   .terminal = strcmp(argv[0], SSH) == 0};
-	bool ready = said >= 0 && in >= 0 && (!input || pwrite(in, input, strlen(input), 0) >= 0);
-	int code = ready ? vt_run_with(argv, SETUP_CALL_MS, &files) : -ENOMEM;
-	ssize_t len = pread(said, s->said, sizeof s->said - 1, 0);
-	s->said[len > 0 ? len : 0] = '\0';
+	const struct vt_run how = {.output = output < 0 ? VT_KEEP : output,
+				   .errors = VT_KEEP,
+				   .said = s->said,
+				   .cap = sizeof s->said,
+				   .input = input,
+				   .keep_fd = s->lock,
+				   .terminal = strcmp(argv[0], SSH) == 0};
+	int code = vt_run_with(argv, SETUP_CALL_MS, &how);
 	for (char *at = s->said; (at = strchr(at, '\r'));)
 		*at = ' ';
 	vt_plain(s->said);
-	close(said);
-	close(in);
 	return code;
 }
 

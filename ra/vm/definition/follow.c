@@ -15,12 +15,10 @@
 #include <string.h>
 #include <sys/file.h>
 #include <sys/mman.h>
-#include <sys/prctl.h>
 #include <sys/socket.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/os/pidfd.h"
+#include "base/os/child.h"
 #include "ra/vm/definition/definition.h"
 #include "vm/domain/file.h"
 #include "ra/vm/history/history.h"
@@ -100,7 +98,6 @@ static void save(const struct vm *vm, struct vm_kept *kept, struct reports *repo
 static void run_child(const struct vm *vm, struct reports *reports, int fd)
 {
 	int null = open("/dev/null", O_RDWR | O_CLOEXEC);
-	prctl(PR_SET_PDEATHSIG, SIGKILL);
 	for (int i = 0; null >= 0 && i < 3; i++)
 		dup2(null, i); /* it must not keep the action's output open */
 	if (vm_is_unsettled(vm)) {
@@ -179,19 +176,10 @@ static bool serve_child(const struct vm *vm, virDomainPtr dom, pid_t pid, int fd
 {
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
 	char ready;
-	int pidfd = vt_pidfd_open(pid);
-	bool ended = pidfd >= 0 && wait_for(fd, end_ns);
-	if (ended && recv(fd, &ready, 1, 0) == 1)
+	if (wait_for(fd, end_ns) && recv(fd, &ready, 1, 0) == 1)
 		send_texts(vm, dom, fd);
 	shutdown(fd, SHUT_WR);
-	ended = ended && wait_for(pidfd, end_ns);
-	if (ended)
-		waitpid(pid, NULL, 0);
-	else
-		kill(pid, SIGKILL); /* not waited for: it may be stuck in the kernel */
-	if (pidfd >= 0)
-		close(pidfd);
-	return ended;
+	return vt_child_finish(pid, vt_ms_until(end_ns)) != -ETIMEDOUT;
 }
 
 static void follow_in_child(struct vm *vm, virDomainPtr dom, struct reports *reports, int limit_ms)
@@ -199,8 +187,7 @@ static void follow_in_child(struct vm *vm, virDomainPtr dom, struct reports *rep
 	int fd[2];
 	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, fd) != 0)
 		return;
-	fflush(NULL);
-	pid_t pid = fork();
+	pid_t pid = vt_child_fork();
 	if (pid == 0) {
 		close(fd[0]);
 		run_child(vm, reports, fd[1]);
@@ -227,9 +214,8 @@ void vm_follow(struct vm *vm, virDomainPtr dom, int limit_ms)
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
 	vm_tpm_keep(vm, dom);
 	int turn = vm_saver_turn(vm, limit_ms);
-	struct reports *reports =
-	    mmap(NULL, sizeof *reports, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-	if (reports != MAP_FAILED) {
+	struct reports *reports = vt_child_memory(sizeof *reports);
+	if (reports) {
 		reports->states = vm->states;
 		follow_in_child(vm, dom, reports, vt_ms_until(end_ns));
 		memcpy(vm->unmirrored, reports->unmirrored, sizeof vm->unmirrored);

@@ -5,11 +5,11 @@
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/os/child.h"
 #include "base/os/clock.h"
 #include "base/paths.h"
 #include "protocol/ipc/ask_worker.h"
@@ -17,15 +17,6 @@
 #include "ra/vm/move/role.h"
 
 #define SAY_MS 10000
-
-bool vm_is_child(pid_t *pid)
-{
-	fflush(NULL);
-	*pid = fork();
-	if (*pid == 0)
-		prctl(PR_SET_PDEATHSIG, SIGKILL);
-	return *pid == 0;
-}
 
 void vm_end_child(pid_t *pid)
 {
@@ -95,7 +86,7 @@ static int begin(pid_t *pid, const struct vm *vm, const struct sockaddr_un *at,
 	if (listener < 0 || bind(listener, (const struct sockaddr *)at, sizeof *at) < 0 ||
 	    listen(listener, 1) < 0) {
 		rc = vt_fail(fail, -EIO, "can't listen at %s: %s", at->sun_path, strerror(errno));
-	} else if (vm_is_child(pid)) {
+	} else if ((*pid = vt_child_fork()) == 0) {
 		if (other)
 			vl_tunnel_close(other);
 		carry(vm, tunnel, listener, !other);

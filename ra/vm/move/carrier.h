@@ -6,8 +6,7 @@
 #include "ra/vm/move/stream.h"
 #include "ra/vm/vm.h"
 
-/* Forks. *pid is negative if that fails. */
-bool vm_is_child(pid_t *pid);
+/* Returns when the child is gone, and its connections with it. */
 void vm_end_child(pid_t *pid);
 
 /* At the source: one for libvirt's connection, and one for QEMU's if that is used. */

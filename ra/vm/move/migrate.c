@@ -13,6 +13,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include "base/os/child.h"
 #include "base/os/distribution.h"
 #include "base/os/pidfd.h"
 #include "base/report/move_time.h"
@@ -134,7 +135,8 @@ static int begin(struct migration *m, struct vl_tunnel *libvirt, struct vm_strea
 	if (vm_carriers_begin(&m->carriers, m->vm, libvirt, stream, fail) != 0)
 		return fail->code;
 	vt_fail(&m->result->fail, -EIO, "libvirt's call was killed, or did not end");
-	if (vm_is_child(&m->caller))
+	m->caller = vt_child_fork();
+	if (m->caller == 0)
 		call(m, stream);
 	return m->caller > 0 ? 0
 			     : vt_fail(fail, -EIO, "can't start a process: %s", strerror(errno));
@@ -285,9 +287,8 @@ int vm_migrate(struct vm *vm, struct vl_tunnel *libvirt, struct vm_stream *strea
 {
 	struct migration m = {.vm = vm, .dom = vm->dom, .asked = asked};
 	struct vm_figures f;
-	m.result =
-	    mmap(NULL, sizeof *m.result, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-	if (m.result == MAP_FAILED)
+	m.result = vt_child_memory(sizeof *m.result);
+	if (!m.result)
 		return vt_fail(fail, -ENOMEM, "out of memory");
 	guard_doing(vm->note, "migrating domain %s", vm->domain);
 	*fail = (struct vt_fail){.code = 0};

@@ -144,7 +144,7 @@ static void carry(struct arrival *a, struct vl_tunnel *tunnel, int libvirt, stru
 	bool direct = vm_stream_is_used(&a->stream);
 	if (direct && vm_role_tunnel(&a->move, &a->stream.tunnel, fail) != 0)
 		return;
-	if (direct && vm_is_child(&child)) {
+	if (direct && (child = vt_child_fork()) == 0) {
 		vm_stream_receive(&a->stream, a->vm->domain);
 		_exit(0);
 	}

@@ -4,18 +4,16 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <poll.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/statfs.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/os/child.h"
 #include "base/os/mount.h"
 #include "base/os/mountinfo.h"
-#include "base/os/pidfd.h"
 #include "protocol/ipc/ask_worker.h"
 #include "protocol/ipc/client.h"
 #include "vm/domain/qemu_proc.h"
@@ -132,20 +130,11 @@ static _Noreturn void exit_1_if_dead(char files[FILES_MAX][PROC_PATH], unsigned 
 static bool holds_dead_file(pid_t qemu, int limit_ms)
 {
 	char files[FILES_MAX][PROC_PATH];
-	int status = 0;
 	unsigned count = qemu > 0 ? find_files(qemu, files) : 0;
-	pid_t pid = count > 0 ? fork() : -1;
+	pid_t pid = count > 0 ? vt_child_fork() : -ENOENT;
 	if (pid == 0)
 		exit_1_if_dead(files, count);
-	if (pid < 0)
-		return false;
-	struct pollfd end = {.fd = vt_pidfd_open(pid), .events = POLLIN};
-	if (poll(&end, 1, limit_ms) != 1)
-		kill(pid, SIGKILL);
-	if (end.fd >= 0)
-		close(end.fd);
-	return waitpid(pid, &status, WNOHANG) == pid && WIFEXITED(status) &&
-	       WEXITSTATUS(status) == 1;
+	return vt_child_finish(pid, limit_ms) == 1;
 }
 
 enum vm_disk_state vm_disk_look(const struct vm *vm, int limit_ms, const char **why)

@@ -6,8 +6,8 @@
 #include <signal.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 
+#include "base/os/child.h"
 #include "base/os/pidfd.h"
 #include "backup/drill/internal.h"
 #include "backup/drill/rules.h"
@@ -50,7 +50,7 @@ static int look(struct drill *d, uint64_t end_ns)
 	return 0;
 }
 
-static void watch(struct drill *d, pid_t child)
+static void supervise(struct drill *d, pid_t child)
 {
 	long limit_s =
 	    d->keep ? DRILL_KEEP_S : LIBVIRT_S + (d->limit_s ? d->limit_s : DRILL_AGENT_S);
@@ -61,9 +61,7 @@ static void watch(struct drill *d, pid_t child)
 		;
 	if (p[1].revents)
 		vt_fail(&d->end, -ESTALE, "the program that serves its files has ended");
-	kill(child, SIGKILL);
-	poll(p, 1, LOOK_MS);
-	waitpid(child, NULL, WNOHANG);
+	vt_child_kill(child, LOOK_MS);
 	close(p[0].fd);
 	/* It is killed again and again, because libvirt may still be starting it. */
 	for (end_ns = vt_boottime_in_ms(KILL_MS);
@@ -76,9 +74,8 @@ void drill_run(struct drill *d)
 	struct sigaction before[SIGNALS];
 	if (look(d, UINT64_MAX) < 0)
 		return;
-	struct drill *shared =
-	    mmap(NULL, sizeof *d, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-	if (shared == MAP_FAILED) {
+	struct drill *shared = vt_child_memory(sizeof *d);
+	if (!shared) {
 		vt_fail(&d->end, -ENOMEM, "out of memory");
 		return;
 	}
@@ -87,14 +84,14 @@ void drill_run(struct drill *d)
 		sigaction(signals[i],
 			  &(struct sigaction){.sa_handler = on_signal, .sa_flags = SA_RESTART},
 			  &before[i]);
-	pid_t child = trial_fork();
+	pid_t child = vt_child_fork();
 	if (child == 0) {
 		umask(077);
 		drill_boot(shared);
 		_exit(0);
 	}
 	if (child > 0)
-		watch(d, child);
+		supervise(d, child);
 	drill_place_hide(d->unit);
 	d->judged = shared->judged;
 	d->outcome = shared->outcome;

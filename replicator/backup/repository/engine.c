@@ -213,14 +213,7 @@ static int attend(const struct engine_call *c, const char *name, struct vt_fail 
 
 char *engine_text(int fd)
 {
-	struct stat st;
-	char *text = fstat(fd, &st) == 0 && st.st_size < TEXT_BYTES_MAX
-			 ? calloc(1, (size_t)st.st_size + 1)
-			 : NULL;
-	if (text && pread(fd, text, (size_t)st.st_size, 0) == st.st_size)
-		return text;
-	free(text);
-	return NULL;
+	return vt_file_text(fd, TEXT_BYTES_MAX);
 }
 
 static int judge(const struct engine_call *c, const char *name, struct vt_fail *fail)

@@ -16,7 +16,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/os/spawn.h"
+#include "base/os/child.h"
 #include "base/paths.h"
 #include "backup/view/internal.h"
 
@@ -71,9 +71,8 @@ static int start(struct view *v, const struct view_wish *wish, struct vt_fail *f
 	clear(v->directory);
 	if (mkdir(v->directory, 0700) < 0)
 		return vt_fail(fail, -errno, "cannot make %s: %s", v->directory, strerror(errno));
-	v->shared = mmap(NULL, sizeof *v->shared, PROT_READ | PROT_WRITE,
-			 MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-	if (v->shared == MAP_FAILED || socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) < 0)
+	v->shared = vt_child_memory(sizeof *v->shared);
+	if (!v->shared || socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) < 0)
 		return vt_fail(fail, -errno, "%s", strerror(errno));
 	vt_keep_children();
 	v->server = fork();

@@ -30,10 +30,7 @@ static bool exim_drops(const char *address, int limit_ms)
 	char path[PATH_MAX];
 	if (!realpath(VT_SENDMAIL, path) || !strstr(strrchr(path, '/'), "exim"))
 		return false;
-	int null = open("/dev/null", O_WRONLY | O_CLOEXEC);
-	int rc = vt_run_to(ARGV(VT_SENDMAIL, "-bt", "--", address), limit_ms, null, null);
-	if (null >= 0)
-		close(null);
+	int rc = vt_run_to(ARGV(VT_SENDMAIL, "-bt", "--", address), limit_ms, VT_DROP, VT_DROP);
 	return rc == EXIM_UNDELIVERABLE;
 }
 

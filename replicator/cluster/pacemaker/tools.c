@@ -4,7 +4,6 @@
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
 #define OUTPUT_MAX (16 << 20)
@@ -18,30 +17,12 @@ struct result {
 	char *output, *errors;
 };
 
-/* Closes the file. NULL: its text can't be read whole. */
-static char *take_text(int fd)
-{
-	if (fd < 0)
-		return NULL;
-	off_t size = lseek(fd, 0, SEEK_END);
-	char *text = size >= 0 && size < OUTPUT_MAX ? calloc(1, (size_t)size + 1) : NULL;
-	if (text && pread(fd, text, (size_t)size, 0) != size) {
-		free(text);
-		text = NULL;
-	}
-	close(fd);
-	return text;
-}
-
 static struct result run_once(const char *const *argv, int limit_ms)
 {
-	int output = memfd_create("output", MFD_CLOEXEC),
-	    errors = memfd_create("errors", MFD_CLOEXEC);
-	int code = output < 0 || errors < 0 ? -errno : vt_run_to(argv, limit_ms, output, errors);
-	struct result r = {code, take_text(output), take_text(errors)};
-	if (code >= 0 && !r.output)
-		r.code = -EFBIG;
-	return r;
+	struct vt_words said;
+	const struct vt_run how = {VT_KEEP, VT_KEEP_APART, .whole = &said, .cap = OUTPUT_MAX};
+	int code = vt_run_with(argv, limit_ms, &how);
+	return (struct result){code >= 0 && !said.output ? -EFBIG : code, said.output, said.errors};
 }
 
 static void forget(struct result r)

@@ -138,7 +138,7 @@ static int judge_arrival(struct task *t)
 	const char *const judge = VT_READY_PATH;
 	const char *const argv[] = {judge, "--arrival", t->self->name, needs.path, NULL};
 	bool judged = input_open(&needs, t->request->text) &&
-		      vt_run_to(argv, ERRAND_ARRIVAL_MS, fileno(t->out), -1) == 0;
+		      vt_run_to(argv, ERRAND_ARRIVAL_MS, fileno(t->out), VT_INHERIT) == 0;
 	input_close(&needs);
 	return judged ? EX_DONE : EX_FAILED;
 }
@@ -147,7 +147,7 @@ static int ask_judge(struct task *t, int limit_ms, const char *option, const cha
 {
 	const char *const judge = VT_READY_PATH;
 	int code = vt_run_to(ARGV(judge, option, t->self->name, t->request->unit, file), limit_ms,
-			     fileno(t->out), -1);
+			     fileno(t->out), VT_INHERIT);
 	return code < 0
 		   ? answer(t, VT_READY_EXIT_UNKNOWN, "libvirt or a disk does not answer in time")
 		   : code;

@@ -14,7 +14,7 @@ static int print_archive(struct job *job)
 	FILE *archive = fd < 0 ? NULL : fdopen(fd, "r");
 	const char *const *collect =
 	    ARGV(VMTWIN, "support", job->subject, "--local", "--output", "-");
-	bool made = archive && vt_run_to(collect, JOB_CALL_MS, fd, -1) == 0 &&
+	bool made = archive && vt_run_to(collect, JOB_CALL_MS, fd, VT_INHERIT) == 0 &&
 		    lseek(fd, 0, SEEK_SET) == 0 && vt_base64_encode(archive, stdout);
 	if (archive)
 		fclose(archive);

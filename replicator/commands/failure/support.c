@@ -121,21 +121,10 @@ static int unpack_peer(const struct sp_job *j, const char *archive, struct vt_fa
 		return vt_fail(fail, -ENOENT, "the program tar is missing");
 	snprintf(to, sizeof to, "%.*s", (int)(strlen(j->dir) - strlen(j->host) - 1), j->dir);
 	snprintf(pattern, sizeof pattern, "vmtwin-support-%s-*/%s/*", j->unit, j->peer);
-	const char *argv[] = {tar,
-			      "-xz",
-			      "-f",
-			      archive,
-			      "-C",
-			      to,
-			      "--no-same-owner",
-			      "--no-same-permissions",
-			      "--strip-components=1",
-			      "--wildcards",
-			      pattern,
-			      NULL};
-	int null = open("/dev/null", O_WRONLY | O_CLOEXEC);
-	int rc = vt_run_to(argv, TAR_MS, null, null);
-	close(null);
+	const char *const *argv =
+	    ARGV(tar, "-xz", "-f", archive, "-C", to, "--no-same-owner", "--no-same-permissions",
+		 "--strip-components=1", "--wildcards", pattern);
+	int rc = vt_run_to(argv, TAR_MS, VT_DROP, VT_DROP);
 	if (dir_join(found, to, j->peer) < 0 || dir_kind(found) != DIR_FILLED)
 		return vt_fail(fail, -EINVAL,
 			       "it contains nothing of unit %s from %s (tar ended with %d); it "
@@ -150,9 +139,7 @@ static int run_into_file(const char *const argv[], const char *path)
 	int fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
 	if (fd < 0)
 		return -errno;
-	int null = open("/dev/null", O_WRONLY | O_CLOEXEC);
-	int rc = vt_run_to(argv, FETCH_MS, fd, null);
-	close(null);
+	int rc = vt_run_to(argv, FETCH_MS, fd, VT_DROP);
 	close(fd);
 	return rc;
 }
@@ -254,13 +241,12 @@ static int add_peer(const struct sp_job *j, const struct args *a, struct vt_fail
 
 static int pack(const struct sp_job *j, int fd, struct vt_fail *fail)
 {
-	char tar[DIR_PATH_MAX], work[DIR_PATH_MAX];
+	char tar[DIR_PATH_MAX];
 	if (sp_find_program("tar", tar) < 0)
 		return vt_fail(fail, -ENOENT, "the program tar is missing; install it");
-	snprintf(work, sizeof work, "%s", j->work);
-	const char *argv[] = {tar,	   "-cz", "-f", "-",	 "--owner=0",
-			      "--group=0", "-C",  work, j->name, NULL};
-	int rc = vt_run_to(argv, TAR_MS, fd, -1);
+	const char *const *argv =
+	    ARGV(tar, "-cz", "-f", "-", "--owner=0", "--group=0", "-C", j->work, j->name);
+	int rc = vt_run_to(argv, TAR_MS, fd, VT_INHERIT);
 	if (rc == 0 && fsync(fd) < 0 && errno != EINVAL && errno != EROFS)
 		return vt_fail(fail, -errno, "cannot write the archive: %s", strerror(errno));
 	return rc == 0 ? 0 : vt_fail(fail, -EIO, "cannot write the archive: tar failed (%d)", rc);

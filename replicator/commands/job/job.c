@@ -9,7 +9,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
 #include "base/os/dir.h"
@@ -330,19 +329,11 @@ static void cut_newlines(char *text)
 		text[len - 1] = '\0';
 }
 
-static int run(struct job *job, int timeout_ms, const char *const argv[], bool apart)
+static int run(struct job *job, int timeout_ms, const char *const argv[], int errors)
 {
-	int output = memfd_create("said", MFD_CLOEXEC);
-	int errors =
-	    apart ? memfd_create("errors", MFD_CLOEXEC) : fcntl(output, F_DUPFD_CLOEXEC, 0);
-	const struct vt_run_files files = {.output = output,
-					   .errors = errors,
-					   .held = job->lock > 0 ? job->lock : 0};
-	int rc = output < 0 || errors < 0 ? -errno : vt_run_with(argv, timeout_ms, &files);
-	ssize_t len = pread(rc == 0 ? output : errors, job->said, JOB_SAID_MAX - 1, 0);
-	job->said[len > 0 ? len : 0] = '\0';
-	close(output);
-	close(errors);
+	const struct vt_run how = {VT_KEEP, errors, .said = job->said, .cap = JOB_SAID_MAX,
+				   .keep_fd = job->lock};
+	int rc = vt_run_with(argv, timeout_ms, &how);
 	if (rc < 0)
 		snprintf(job->said, JOB_SAID_MAX, "%s: %s", argv[0],
 			 rc == -ECHILD ? "it was killed" : strerror(-rc));
@@ -351,12 +342,12 @@ static int run(struct job *job, int timeout_ms, const char *const argv[], bool a
 
 int job_try(struct job *job, int timeout_ms, const char *const argv[])
 {
-	return run(job, timeout_ms, argv, false);
+	return run(job, timeout_ms, argv, VT_KEEP);
 }
 
 int job_read(struct job *job, int timeout_ms, const char *const argv[])
 {
-	return run(job, timeout_ms, argv, true);
+	return run(job, timeout_ms, argv, VT_KEEP_APART);
 }
 
 int job_run(struct job *job, int timeout_ms, const char *const argv[])

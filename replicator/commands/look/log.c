@@ -7,13 +7,11 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/os/child.h"
 #include "base/text/json.h"
 #include "base/paths.h"
-#include "base/os/pidfd.h"
-#include "base/os/spawn.h"
 #include "base/report/story_read.h"
 #include "protocol/ipc/ask_daemon.h"
 #include "commands/job/job.h"
@@ -74,25 +72,18 @@ static int ask_apart(const struct errand *errand, char **output, struct vt_fail 
 		int code;
 		struct vt_fail fail;
 		char text[ERRAND_TEXT_MAX];
-	} *r = mmap(NULL, sizeof *r, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-	if (r == MAP_FAILED)
+	} *r = vt_child_memory(sizeof *r);
+	if (!r)
 		return vt_fail(fail, -ENOMEM, "out of memory");
 	r->code = vt_fail(&r->fail, -ETIMEDOUT, "corosync on this host does not answer");
-	vt_keep_children();
-	pid_t pid = fork();
+	pid_t pid = vt_child_fork();
 	if (pid == 0) {
 		int code = errand_ask(errand, output, &r->fail);
 		snprintf(r->text, sizeof r->text, "%s", *output ? *output : "");
 		r->code = code;
 		_exit(0);
 	}
-	struct pollfd end = {.fd = pid > 0 ? vt_pidfd_open(pid) : -1, .events = POLLIN};
-	if (pid > 0 && poll(&end, 1, 3 * PATIENCE_MS) != 1)
-		kill(pid, SIGKILL);
-	if (pid > 0)
-		waitpid(pid, NULL, 0);
-	if (end.fd >= 0)
-		close(end.fd);
+	vt_child_finish(pid, 3 * PATIENCE_MS);
 	*fail = r->fail;
 	*output = strdup(r->text);
 	int code = *output ? r->code : vt_fail(fail, -ENOMEM, "out of memory");

@@ -35,7 +35,7 @@ static int save(const struct create_job *job, const char *path)
 	snprintf(temp, sizeof temp, "%s.new", path);
 	unlink(temp);
 	int fd = open(temp, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-	int rc = fd < 0 ? -errno : vt_run_to(argv, VIRSH_MS, fd, -1);
+	int rc = fd < 0 ? -errno : vt_run_to(argv, VIRSH_MS, fd, VT_INHERIT);
 	if (rc == 0 && fsync(fd) < 0)
 		rc = -errno;
 	if (fd >= 0)

@@ -18,8 +18,6 @@
 
 #define LOG_READ 65536 /* it has the message too */
 
-enum { CONFIG, BODY, LOG, FILES };
-
 static const char *type_of(const struct json_object *message)
 {
 	const char *kind = vt_json_get_text(message, "kind");
@@ -47,40 +45,35 @@ static bool set_proxy(const struct alert_order *order)
 }
 
 /* Its exit code, or negative errno. */
-static int run(const struct alert_order *order, const struct json_object *message,
-	       const int fd[FILES])
+static int run(const struct alert_order *order, const struct json_object *message, int fd,
+	       char log[LOG_READ])
 {
 	char config[32];
 	const char *apprise = vt_apprise();
-	if (!apprise || fd[CONFIG] < 0 || fd[BODY] < 0 || fd[LOG] < 0 || !set_proxy(order) ||
-	    !write_config(fd[CONFIG], order->to) ||
-	    dprintf(fd[BODY], "%s", vt_json_get_text(message, "body")) < 0 ||
-	    lseek(fd[BODY], 0, SEEK_SET) != 0)
+	if (!apprise || fd < 0 || !set_proxy(order) || !write_config(fd, order->to))
 		return -errno;
-	snprintf(config, sizeof config, "/proc/self/fd/%d", fd[CONFIG]);
+	snprintf(config, sizeof config, "/proc/self/fd/%d", fd);
 	const char *const *argv =
 	    ARGV(apprise, "-vvv", "--config", config, "--tag", "vmtwin", "--notification-type",
 		 type_of(message), "--title", vt_json_get_text(message, "subject"));
-	return vt_run_with(argv, vt_ms_until(order->end_ns),
-			   &(struct vt_run_files){.input = fd[BODY],
-						  .held = fd[CONFIG],
-						  .output = fd[LOG],
-						  .errors = fd[LOG]});
+	const struct vt_run how = {.output = VT_KEEP,
+				   .errors = VT_KEEP,
+				   .said = log,
+				   .cap = LOG_READ,
+				   .input = vt_json_get_text(message, "body"),
+				   .keep_fd = fd};
+	return vt_run_with(argv, vt_ms_until(order->end_ns), &how);
 }
 
 enum alert_result alert_by_apprise(const struct alert_order *order, struct json_object *message,
 				   struct al_receipt *receipt)
 {
 	char log[LOG_READ] = "", text[ALERT_ANSWER_READ];
-	int fd[FILES];
-	for (int i = 0; i < FILES; i++)
-		fd[i] = memfd_create("apprise", MFD_CLOEXEC);
-	int rc = run(order, message, fd);
-	if (rc < 0 || pread(fd[LOG], log, sizeof log - 1, 0) <= 0)
+	int config = memfd_create("apprise", MFD_CLOEXEC), rc = run(order, message, config, log);
+	if (rc < 0 || !log[0])
 		snprintf(log, sizeof log, "%s", rc < 0 ? strerror(-rc) : "no output");
-	for (int i = 0; i < FILES; i++)
-		if (fd[i] >= 0)
-			close(fd[i]);
+	if (config >= 0)
+		close(config);
 	enum alert_result refusal = alert_read_apprise(log);
 	alert_blank(log, order->to);
 	snprintf(text, sizeof text, "Apprise reports: %.1000s", log);

@@ -52,8 +52,8 @@ static bool is_open(pid_t qemu, const struct vt_layer *l, char deleted[PROC_PATH
 
 static bool is_copy(const char *deleted, const char *file)
 {
-	return deleted[0] &&
-	       vt_run_to(ARGV("/usr/bin/cmp", "--silent", deleted, file), COMPARE_MS, -1, -1) == 0;
+	return deleted[0] && vt_run_to(ARGV("/usr/bin/cmp", "--silent", deleted, file), COMPARE_MS,
+				       VT_INHERIT, VT_INHERIT) == 0;
 }
 
 /* A base does not change, so a copy of it is as good. */

@@ -6,9 +6,7 @@
 #include <libvirt/virterror.h>
 #include <poll.h>
 #include <pwd.h>
-#include <signal.h>
 #include <stdlib.h>
-#include <sys/prctl.h>
 #include <sys/sendfile.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -19,16 +17,6 @@
 #define FILE_BYTES_MAX (1 << 30)
 #define GONE_MS 5000
 #define LOOK_MS 100
-
-pid_t trial_fork(void)
-{
-	pid_t parent = getpid();
-	vt_keep_children();
-	pid_t pid = fork();
-	if (pid == 0 && (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || getppid() != parent))
-		_exit(1);
-	return pid;
-}
 
 /*
  * An earlier copy may be stuck in a hook. To start another one of its name, libvirt would wait for

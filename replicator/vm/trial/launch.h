@@ -19,8 +19,6 @@ struct trial_launch {
 	gid_t group;
 };
 
-/* As fork(). The child ends with this process, and libvirt ends the copy with the child. */
-pid_t trial_fork(void);
 /* False: libvirt does not answer, or still has an earlier copy of that name. */
 bool trial_connect(struct trial_launch *t);
 /* Makes the copy's definition, without disks. False: there is no memory. */

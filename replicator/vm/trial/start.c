@@ -9,11 +9,10 @@
 #include <sys/file.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/os/child.h"
 #include "base/os/space.h"
-#include "base/os/pidfd.h"
 #include "vm/domain/lacks.h"
 #include "vm/domain/qemu_proc.h"
 #include "vm/domain/volume.h"
@@ -150,9 +149,8 @@ void trial_start(const struct vt_unitconf *unit, const char *xml, struct trial_r
 		snprintf(out->reason, sizeof out->reason, "/run is nearly full");
 		return;
 	}
-	t.result =
-	    mmap(NULL, sizeof *out, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-	if (t.result == MAP_FAILED)
+	t.result = vt_child_memory(sizeof *out);
+	if (!t.result)
 		return;
 	*t.result = *out;
 	snprintf(t.name, sizeof t.name, VT_TRIAL_PREFIX "%s", unit->name);
@@ -160,18 +158,12 @@ void trial_start(const struct vt_unitconf *unit, const char *xml, struct trial_r
 		 t.name); /* as libvirt names it */
 	trial_tidy(unit->name);
 	unlink(t.nvram);
-	pid_t pid = trial_fork();
+	pid_t pid = vt_child_fork(); /* libvirt ends the copy with it */
 	if (pid == 0) {
 		run_child(&t, xml);
 		_exit(0);
 	}
-	struct pollfd end = {.fd = pid > 0 ? vt_pidfd_open(pid) : -1, .events = POLLIN};
-	if (pid > 0 && poll(&end, 1, TRIAL_LIMIT_S * 1000) != 1)
-		kill(pid, SIGKILL);
-	if (pid > 0)
-		waitpid(pid, NULL, WNOHANG);
-	if (end.fd >= 0)
-		close(end.fd);
+	vt_child_finish(pid, TRIAL_LIMIT_S * 1000);
 	unlink(t.nvram);
 	*out = *t.result;
 	out->reason[sizeof out->reason - 1] = '\0';

@@ -6,20 +6,17 @@
  * neither would end. Exit status: 0 the domain does not run now, 1 it could not be ended, 2 usage.
  */
 #include <errno.h>
-#include <poll.h>
 #include <signal.h>
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <libvirt/libvirt.h>
 #include <libvirt/virterror.h>
 
 #include "base/log.h"
-#include "base/os/pidfd.h"
-#include "base/os/spawn.h"
+#include "base/os/child.h"
 #include "base/conf/unitconf.h"
 #include "vm/domain/qemu_proc.h"
 
@@ -81,27 +78,17 @@ static int by_libvirt(const char *unit, const char *domain)
  * domain; NOT_RUNNING; else it has not. */
 static int by_libvirt_within(const char *unit, const char *domain, int limit_ms)
 {
-	int status = 1;
-	pid_t pid = fork();
+	pid_t pid = vt_child_fork();
 	if (pid == 0)
 		_exit(by_libvirt(unit, domain));
-	int fd = pid < 0 ? -1 : vt_pidfd_open(pid);
-	if (fd < 0) {
-		if (pid > 0)
-			kill(pid, SIGKILL);
+	int code = vt_child_finish(pid, limit_ms);
+	if (pid < 0)
 		vt_log(VT_ERR, unit, "libvirt can't be asked to end domain %s: %s", domain,
-		       strerror(errno));
-		return 1;
-	}
-	struct pollfd p = {.fd = fd, .events = POLLIN};
-	if (poll(&p, 1, limit_ms) != 1) {
+		       strerror(-pid));
+	else if (code == -ETIMEDOUT)
 		vt_log(VT_WARN, unit, "libvirt has not ended domain %s within %d ms", domain,
 		       limit_ms);
-		kill(pid, SIGKILL);
-	}
-	close(fd);
-	waitpid(pid, &status, 0);
-	return WIFEXITED(status) ? WEXITSTATUS(status) : 1;
+	return code < 0 ? 1 : code;
 }
 
 int main(int argc, char **argv)

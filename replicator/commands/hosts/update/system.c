@@ -42,7 +42,7 @@ int update_has_program(struct vt_fail *fail)
 /* The output stays in the journal: it may have secrets, and everybody can read the reason. */
 static int run(const char *const argv[], struct vt_fail *fail)
 {
-	int rc = vt_run_to(argv, NO_LIMIT_MS, -1, -1);
+	int rc = vt_run_to(argv, NO_LIMIT_MS, VT_INHERIT, VT_INHERIT);
 	if (rc == -ENOEXEC || rc == -ENOENT)
 		return vt_fail(fail, rc,
 			       "%s cannot be run; a script must begin with #!/bin/sh, and have "

@@ -32,6 +32,35 @@ static void output_and_exit_code(void **state)
 	assert_int_equal(run(NULL, 0, 10000, "exit 0"), 0);
 }
 
+static void errors_are_kept_as_wished(void **state)
+{
+	const char *const *argv = ARGV("/bin/sh", "-c", "printf out; printf err >&2; exit $(cat)");
+	static const struct {
+		int output, errors;
+		const char *code, *said;
+	} cases[] = {
+	    {VT_KEEP, VT_KEEP, "0", "outerr"},	  {VT_KEEP, VT_DROP, "1", "out"},
+	    {VT_DROP, VT_KEEP, "0", "err"},	  {VT_KEEP, VT_KEEP_APART, "0", "out"},
+	    {VT_KEEP, VT_KEEP_APART, "1", "err"},
+	};
+	char said[16];
+	struct vt_words whole;
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		const struct vt_run how = {cases[i].output, cases[i].errors, .said = said,
+					   .cap = sizeof said, .input = cases[i].code};
+		assert_int_equal(vt_run_with(argv, 10000, &how), atoi(cases[i].code));
+		assert_string_equal(said, cases[i].said);
+	}
+	const struct vt_run how = {VT_KEEP, VT_KEEP_APART, .whole = &whole, .cap = 4};
+	assert_int_equal(vt_run_with(ARGV("/bin/sh", "-c", "printf out; printf long >&2"), 10000,
+				     &how),
+			 0);
+	assert_string_equal(whole.output, "out");
+	assert_null(whole.errors);
+	free(whole.output);
+}
+
 static void long_output_is_cut(void **state)
 {
 	char out[16];
@@ -64,7 +93,7 @@ static void timeout_kills_it_and_its_children(void **state)
 	assert_int_not_equal(kill(pid, 0), 0);
 }
 
-static void a_child_that_holds_the_pipe_does_not_delay(void **state)
+static void a_child_that_keeps_the_output_does_not_delay(void **state)
 {
 	char out[64];
 	(void)state;
@@ -198,9 +227,10 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(output_and_exit_code),
+	    cmocka_unit_test(errors_are_kept_as_wished),
 	    cmocka_unit_test(long_output_is_cut),
 	    cmocka_unit_test(timeout_kills_it_and_its_children),
-	    cmocka_unit_test(a_child_that_holds_the_pipe_does_not_delay),
+	    cmocka_unit_test(a_child_that_keeps_the_output_does_not_delay),
 	    cmocka_unit_test(death_by_signal),
 	    cmocka_unit_test(errors_of_exec),
 	    cmocka_unit_test(no_shell_between),
