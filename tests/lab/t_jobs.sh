@@ -47,8 +47,8 @@ check "set: on both hosts at once" job host2 set vm1 restarts=6
 wait $!
 check "set: the other one too" test $? = 0
 check "set: one of them counts everywhere" eval 'both_have "restarts = 5" || both_have "restarts = 6"'
-check "set: a wrong key" refuses "vm1.conf: unknown.*did you mean 'restarts'" "$first" set vm1 restart=3
-check "set: a wrong value" refuses "vm1.conf: restarts.*1 to 1000" "$first" set vm1 restarts = 0
+check "set: a wrong key" refuses "vm1: the unit.s new file: unknown.*did you mean 'restarts'" "$first" set vm1 restart=3
+check "set: a wrong value" refuses "vm1: the unit.s new file: restarts.*1 to 1000" "$first" set vm1 restarts = 0
 check "set: a move would be live" says 0 "Migrate +vm1" job "$first" set vm1 prefer="$second" --dry-run
 on "$second" bash -c 'echo "start_tries = 7" >>"$1"' - $file
 check "status shows that they differ" wait_for 30 shows "$first" "unit files differ in start_tries"

@@ -13,7 +13,7 @@ int main(int argc, char **argv)
 		return 2;
 	struct cf_lines l = cf_normal(doc);
 	for (unsigned i = 0; i < l.count; i++)
-		puts(l.line[i]);
+		puts(l.line[i].text);
 	int code = l.failed ? 1 : 0;
 	cf_lines_free(&l);
 	xmlFreeDoc(doc);

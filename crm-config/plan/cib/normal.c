@@ -20,7 +20,7 @@ static void say(struct cf_lines *l, const char *fmt, ...)
 	va_end(ap);
 	if (l->count == l->room) {
 		unsigned room = l->room ? l->room * 2 : 64;
-		char **more = reallocarray(l->line, room, sizeof *more);
+		struct cf_line *more = reallocarray(l->line, room, sizeof *more);
 		if (!more) {
 			l->failed = true;
 			return;
@@ -28,8 +28,8 @@ static void say(struct cf_lines *l, const char *fmt, ...)
 		l->line = more;
 		l->room = room;
 	}
-	l->line[l->count] = strdup(text);
-	if (l->line[l->count])
+	l->line[l->count] = (struct cf_line){.text = strdup(text)};
+	if (l->line[l->count].text)
 		l->count++;
 	else
 		l->failed = true;
@@ -37,7 +37,7 @@ static void say(struct cf_lines *l, const char *fmt, ...)
 
 static int by_text(const void *a, const void *b)
 {
-	return strcmp(*(char *const *)a, *(char *const *)b);
+	return strcmp(((const struct cf_line *)a)->text, ((const struct cf_line *)b)->text);
 }
 
 static struct cf_lines sorted(struct cf_lines l)
@@ -50,7 +50,7 @@ static struct cf_lines sorted(struct cf_lines l)
 void cf_lines_free(struct cf_lines *l)
 {
 	for (unsigned i = 0; i < l->count; i++)
-		free(l->line[i]);
+		free(l->line[i].text);
 	free(l->line);
 	*l = (struct cf_lines){0};
 }
@@ -60,26 +60,17 @@ bool cf_lines_same(const struct cf_lines *a, const struct cf_lines *b)
 	if (a->count != b->count || a->failed || b->failed)
 		return false;
 	for (unsigned i = 0; i < a->count; i++)
-		if (strcmp(a->line[i], b->line[i]) != 0)
+		if (by_text(&a->line[i], &b->line[i]) != 0)
 			return false;
 	return true;
 }
 
-/* For people: the value of a secret is not shown. */
-static void show(FILE *out, char sign, const char *line)
+static void show(FILE *out, char sign, struct cf_line line)
 {
-	const char *name = strstr(line, ": param ");
-	size_t size = name ? strcspn(name + 8, "=") : 0;
-	char text[128];
-	if (size > 0 && size < sizeof text) {
-		snprintf(text, sizeof text, "%.*s", (int)size, name + 8);
-		if (vt_is_secret(text)) {
-			fprintf(out, "%c %.*s=(not shown)\n", sign, (int)(name + 8 + size - line),
-				line);
-			return;
-		}
-	}
-	fprintf(out, "%c %s\n", sign, line);
+	if (line.secret_at)
+		fprintf(out, "%c %.*s(not shown)\n", sign, line.secret_at, line.text);
+	else
+		fprintf(out, "%c %s\n", sign, line.text);
 }
 
 unsigned cf_lines_diff(FILE *out, const struct cf_lines *before, const struct cf_lines *after)
@@ -88,7 +79,7 @@ unsigned cf_lines_diff(FILE *out, const struct cf_lines *before, const struct cf
 	while (i < before->count || k < after->count) {
 		int order = i == before->count	? 1
 			    : k == after->count ? -1
-						: strcmp(before->line[i], after->line[k]);
+						: by_text(&before->line[i], &after->line[k]);
 		if (order < 0)
 			show(out, '-', before->line[i++]);
 		else if (order > 0)
@@ -155,6 +146,19 @@ static void rule_of(char *out, size_t cap, const xmlNode *set)
 	snprintf(out, cap, " where %s (set %s)", text, vt_xml_attr(set, "id"));
 }
 
+static void say_pair(struct cf_lines *l, const xmlNode *owner, const char *word,
+		     const xmlNode *pair, const char *rule)
+{
+	char head[LINE_MAX_BYTES];
+	const char *name = vt_xml_attr(pair, "name");
+	unsigned at = l->count;
+	int len = snprintf(head, sizeof head, "%s %s: %s %s=", owner->name,
+			   vt_xml_attr(owner, "id"), word, name);
+	say(l, "%s%s%s", head, vt_xml_attr(pair, "value"), rule);
+	if (l->count > at && vt_xml_is(pair->parent, "instance_attributes") && vt_is_secret(name))
+		l->line[at].secret_at = len;
+}
+
 static void say_pairs(struct cf_lines *l, const xmlNode *n, const char *kind, const char *word)
 {
 	for (const xmlNode *in = n->children; in; in = in->next) {
@@ -164,8 +168,7 @@ static void say_pairs(struct cf_lines *l, const xmlNode *n, const char *kind, co
 		rule_of(rule, sizeof rule, in);
 		for (const xmlNode *p = in->children; p; p = p->next)
 			if (vt_xml_is(p, "nvpair"))
-				say(l, "%s %s: %s %s=%s%s", n->name, vt_xml_attr(n, "id"), word,
-				    vt_xml_attr(p, "name"), vt_xml_attr(p, "value"), rule);
+				say_pair(l, n, word, p, rule);
 	}
 }
 

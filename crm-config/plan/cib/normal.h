@@ -11,10 +11,14 @@
 
 #include "crm-config/plan/cib/tree.h"
 
+struct cf_line {
+	char *text;
+	int secret_at; /* from here on it is not shown to people; 0: it has no secret */
+};
 struct cf_lines {
 	unsigned count, room;
-	char **line; /* sorted */
-	bool failed; /* out of memory: lines are missing */
+	struct cf_line *line; /* sorted */
+	bool failed;	      /* out of memory: lines are missing */
 };
 
 /* All of the configuration; free it with cf_lines_free. */

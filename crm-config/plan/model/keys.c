@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/text/place.h"
 #include "base/os/address.h"
 #include "base/conf/key.h"
 #include "base/conf/witness.h"
@@ -20,8 +21,8 @@
 
 static int bad(struct cf_model_reader *r, const char *key, const char *value, const char *what)
 {
-	return vt_fail(r->fail, -EINVAL, "%s:%u: %s = '%.80s': %s", r->path, r->line, key, value,
-		       what);
+	return vt_fail(r->fail, -EINVAL, "%s: %s = '%.80s': %s", VT_PLACE(r->path, r->line), key,
+		       value, what);
 }
 
 static int put(struct cf_model_reader *r, char *out, size_t cap, const char *key, const char *value)
@@ -68,9 +69,9 @@ static int look_at_address(struct cf_model_reader *r, const char *key, const cha
 	if (!fault)
 		return 0;
 	return vt_fail(r->fail, -EINVAL,
-		       "%s:%u: %s: '%s' %s: the other host could not reach it there; give the "
+		       "%s: %s: '%s' %s: the other host could not reach it there; give the "
 		       "address of the interface in that network",
-		       r->path, r->line, key, text, fault);
+		       VT_PLACE(r->path, r->line), key, text, fault);
 }
 
 static bool same_family(const char *a, const char *b)
@@ -122,15 +123,16 @@ static int read_witness(void *reader, const char *key, const char *value)
 				   "qdevice:192.0.2.5");
 		if (vt_address_fault(host))
 			return vt_fail(r->fail, -EINVAL,
-				       "%s:%u: %s: '%s' %s: a quorum device must be on a third "
+				       "%s: %s: '%s' %s: a quorum device must be on a third "
 				       "machine",
-				       r->path, r->line, key, host, vt_address_fault(host));
+				       VT_PLACE(r->path, r->line), key, host,
+				       vt_address_fault(host));
 		return put(r, site->device_host, sizeof site->device_host, key, host);
 	}
 	if (vt_witness_list_parse(&conf, value, &why) < 0)
 		return vt_fail(r->fail, -EINVAL,
-			       "%s:%u: %s: %.200s; or a quorum device: qdevice:HOST; or none",
-			       r->path, r->line, key, why.text);
+			       "%s: %s: %.200s; or a quorum device: qdevice:HOST; or none",
+			       VT_PLACE(r->path, r->line), key, why.text);
 	return put(r, site->witness, sizeof site->witness, key, value);
 }
 
@@ -145,12 +147,12 @@ static int read_power(void *reader, const char *key, const char *value)
 		if (strcmp(host, site->host[i]) != 0)
 			continue;
 		int rc = cf_power_parse(&site->power[level][i], value, host, &why);
-		return rc < 0
-			   ? vt_fail(r->fail, rc, "%s:%u: %s: %s", r->path, r->line, key, why.text)
-			   : 0;
+		return rc < 0 ? vt_fail(r->fail, rc, "%s: %s: %s", VT_PLACE(r->path, r->line), key,
+					why.text)
+			      : 0;
 	}
-	return vt_fail(r->fail, -EINVAL, "%s:%u: %s: the hosts are %s and %s, not '%.64s'", r->path,
-		       r->line, key, site->host[0], site->host[1], host);
+	return vt_fail(r->fail, -EINVAL, "%s: %s: the hosts are %s and %s, not '%.64s'",
+		       VT_PLACE(r->path, r->line), key, site->host[0], site->host[1], host);
 }
 
 static const char *cluster_fault(const char *text)
@@ -204,7 +206,7 @@ static int read_ping(void *reader, const char *key, const char *value)
 			return bad(r, key, value,
 				   "must be addresses or names, separated by spaces, or none");
 	if (cf_ping_fits(value, &why) < 0)
-		return vt_fail(r->fail, -EINVAL, "%s:%u: %s", r->path, r->line, why.text);
+		return vt_fail(r->fail, -EINVAL, "%s: %s", VT_PLACE(r->path, r->line), why.text);
 	return put(r, r->unit->ping, sizeof r->unit->ping, key, value);
 }
 
@@ -335,9 +337,9 @@ static int site_pair(struct cf_model_reader *r, const struct row *row, const cha
 		if (strcmp(s->value, text) == 0)
 			return 0;
 		return vt_fail(r->fail, -EINVAL,
-			       "%s:%u: %s differs from %s:%u; this setting applies to both hosts: "
+			       "%s: %s differs from %s; this setting applies to both hosts: "
 			       "set it in one file only, or to the same value in all files",
-			       r->path, r->line, key, s->path, s->line);
+			       VT_PLACE(r->path, r->line), key, VT_PLACE(s->path, s->line));
 	}
 	if (r->saids == CF_SITE_KEYS_MAX)
 		return bad(r, key, value, "too many keys");

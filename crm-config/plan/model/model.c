@@ -9,6 +9,7 @@
 #include "base/conf/conffile.h"
 #include "base/os/dir.h"
 #include "base/paths.h"
+#include "base/text/place.h"
 #include "crm-config/plan/model/keys.h"
 
 #define VM_MONITOR_S 10 /* of cib/build.c */
@@ -168,7 +169,7 @@ static int add_file(struct cf_model_reader *r, const char *dir, const char *name
 			       "no unit '%s' in %s: create %s (vmtwin-unit(5)), or give another "
 			       "directory with --unit-dir DIR",
 			       name, dir, path);
-	return rc < 0 ? rc : cf_model_add(r, name, text, path, fail);
+	return rc < 0 ? rc : cf_model_add(r, name, text, VT_SOURCE(path), fail);
 }
 
 static int add_all(struct cf_model_reader *r, const char *dir, char *text, struct vt_fail *fail)

@@ -21,9 +21,7 @@ struct work {
 /* On either host. A command that has ended since the first look has taken its mark away. */
 static bool is_being_restored(const struct vt_unitconf *unit)
 {
-	char holder[CLAIM_NAME_MAX];
-	return (claim_find(CLAIM_OF_COMMAND, unit->name, holder) == 1 &&
-		strncmp(holder, "restore ", 8) == 0) ||
+	return claim_is_by("restore", unit->name) ||
 	       !vm_is_half_restored(VT_WORD("%s/data", unit->store));
 }
 

@@ -11,6 +11,7 @@
 
 #include "base/text/shell.h"
 #include "base/text/xml.h"
+#include "cluster/errand/lack.h"
 #include "crm-config/site/host/parts.h"
 #include "crm-config/site/ready/lacks.h"
 #include "vm/domain/lacks.h"
@@ -44,11 +45,12 @@ static void tell_twin(struct hc_libvirt *libvirt, struct work *w)
 	struct tm tm;
 	char when[32];
 	if (live)
-		puts("twin a VM of this name runs there");
+		lack_print(LACK_TWIN, "a VM of this name runs there");
 	else if (image[0] && stat(image, &st) == 0 &&
 		 strftime(when, sizeof when, "%F %T UTC", gmtime_r(&st.st_mtime, &tm)))
-		printf("twin a VM of this name is off there; %s was last written %s\n", image,
-		       when);
+		lack_print(LACK_TWIN,
+			   VT_WORD("a VM of this name is off there; %s was last written %s", image,
+				   when));
 	w->domain.autostart = HC_UNKNOWN; /* adopt switches it off */
 	w->untried = w->domain.running;
 	w->domain.running = false;
@@ -99,14 +101,14 @@ static void pass_networks(struct work *w)
 	for (struct hc_need *n = d->need; n < d->need + d->needs; n++) {
 		char caveat[VT_ADVICE_MAX];
 		if (hc_network_caveat(n, w->unit.domain, caveat))
-			printf("warning %s\n", caveat);
+			lack_print(LACK_WARNING, caveat);
 		if (n->kind != DEF_NETWORK || n->here != HC_YES)
 			continue;
 		w->untried |= n->active == HC_NO;
 		if (n->active == HC_NO)
-			printf("net-start %s\n", n->name);
+			lack_print(LACK_NET_START, n->name);
 		if (n->at_boot == HC_NO)
-			printf("net-autostart %s\n", n->name);
+			lack_print(LACK_NET_AUTOSTART, n->name);
 		n->active = n->at_boot = HC_YES;
 	}
 }

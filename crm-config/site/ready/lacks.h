@@ -4,7 +4,7 @@
 
 /* vmtwin-ready --lacks, for `vmtwin protect`: prints a line for each reason why the VM could not
  * start on this host. file and definition are paths. The exit code: 1 if there is one.
- * Lines that begin with "net-" or "twin " are for `vmtwin protect` to judge. */
+ * cluster/errand/lack.h has the format. */
 int rd_print_lacks(const char *host, const char *unit, const char *file, const char *definition);
 
 #endif

@@ -12,6 +12,7 @@
 
 #include "base/conf/duration.h"
 #include "base/conf/plain.h"
+#include "base/text/place.h"
 #include "base/text/text.h"
 
 char *vt_conf_trim(char *s)
@@ -188,8 +189,8 @@ static int parse_line(struct file *f, char *line, struct vt_fail *fail)
 		return rc;
 	char *equals = strchr(text, '=');
 	if (!equals)
-		return vt_fail(fail, -EINVAL, "%s:%u: '%.64s' is not of the form 'key = value'",
-			       f->path, f->line, text);
+		return vt_fail(fail, -EINVAL, "%s: '%.64s' is not of the form 'key = value'",
+			       VT_PLACE(f->path, f->line), text);
 	*equals = '\0';
 	char *key = vt_conf_trim(text), *value = vt_conf_trim(equals + 1);
 	if (f->row_of)
@@ -206,9 +207,8 @@ static int parse_lines(struct file *f, const char *text, struct vt_fail *fail)
 		size_t len = strcspn(text, "\n");
 		f->source = text;
 		if (len >= sizeof line)
-			return vt_fail(fail, -EINVAL,
-				       "%s:%u: the line is too long (at most %d bytes)", f->path,
-				       f->line, VT_CONF_LINE_MAX - 1);
+			return vt_fail(fail, -EINVAL, "%s: the line is too long (at most %d bytes)",
+				       VT_PLACE(f->path, f->line), VT_CONF_LINE_MAX - 1);
 		memcpy(line, text, len);
 		line[len] = '\0';
 		if (len > 0 && line[len - 1] == '\r') /* of Windows */

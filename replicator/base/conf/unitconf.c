@@ -14,12 +14,11 @@
 #include "base/os/dir.h"
 #include "base/conf/key.h"
 #include "base/text/nearest.h"
+#include "base/text/place.h"
 #include "base/unit_paths.h"
 #include "base/text/text.h"
 #include "base/conf/timing.h"
 
-#define NO_LINE 0xffffffffu /* a value that comes from an option, not from a line */
-#define WHERE_MAX (VT_PATH_MAX + 96)
 #define CONFIG_LINES_MAX 64
 
 static const char *path_fault(const char *text);
@@ -81,21 +80,10 @@ int vt_unit_name_ok(const char *name)
 	       name[0] != '-' && strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789._-") == n;
 }
 
-/* "path:line", or only the path if the values come from options. */
-static const char *where(const struct parser *p, unsigned line, char *out, size_t cap)
-{
-	if (line == NO_LINE)
-		snprintf(out, cap, "%s", p->path);
-	else
-		snprintf(out, cap, "%s:%u", p->path, line);
-	return out;
-}
-
 static int bad(struct parser *p, const char *key, const char *value, const char *what)
 {
-	char at[WHERE_MAX];
-	return vt_fail(p->fail, -EINVAL, "%s: %s = '%.80s': %s", where(p, p->line, at, sizeof at),
-		       key, value, what);
+	return vt_fail(p->fail, -EINVAL, "%s: %s = '%.80s': %s", VT_PLACE(p->path, p->line), key,
+		       value, what);
 }
 
 /* NULL, or what keeps text from being a path that means one thing only. */
@@ -225,13 +213,14 @@ static int config_pair(struct parser *p, const char *key, const char *value)
 {
 	for (unsigned i = 0; i < p->others; i++)
 		if (strcmp(p->other[i].key, key) == 0)
-			return vt_fail(p->fail, -EINVAL, "%s:%u: '%s' is already set in line %u",
-				       p->path, p->line, key, p->other[i].line);
+			return vt_fail(p->fail, -EINVAL, "%s: '%s' is already set in line %u",
+				       VT_PLACE(p->path, p->line), key, p->other[i].line);
 	if (value[0] == '\0')
-		return vt_fail(p->fail, -EINVAL, "%s:%u: '%s' has no value", p->path, p->line, key);
+		return vt_fail(p->fail, -EINVAL, "%s: '%s' has no value",
+			       VT_PLACE(p->path, p->line), key);
 	if (p->others == CONFIG_LINES_MAX)
-		return vt_fail(p->fail, -EINVAL, "%s:%u: more than %d keys", p->path, p->line,
-			       CONFIG_LINES_MAX);
+		return vt_fail(p->fail, -EINVAL, "%s: more than %d keys",
+			       VT_PLACE(p->path, p->line), CONFIG_LINES_MAX);
 	if (strcmp(key, "storage") == 0)
 		p->conf->drbd = strcmp(value, "drbd") == 0;
 	if (strcmp(key, "start_after") == 0 && strcmp(value, "none") != 0)
@@ -248,12 +237,12 @@ static int unknown_key(struct parser *p, const char *key)
 		known[row] = keys[row].name;
 	const char *near = vt_nearest(key, known, KEYS);
 	if (near)
-		return vt_fail(p->fail, -EINVAL, "%s:%u: unknown key '%.64s': did you mean '%s'?",
-			       p->path, p->line, key, near);
+		return vt_fail(p->fail, -EINVAL, "%s: unknown key '%.64s': did you mean '%s'?",
+			       VT_PLACE(p->path, p->line), key, near);
 	return vt_fail(p->fail, -EINVAL,
-		       "%s:%u: unknown key '%.64s'; the keys are described in "
+		       "%s: unknown key '%.64s'; the keys are described in "
 		       "vmtwin-unit(5)",
-		       p->path, p->line, key);
+		       VT_PLACE(p->path, p->line), key);
 }
 
 static int set_value(struct parser *p, const struct vt_key *key, const char *value)
@@ -267,18 +256,17 @@ static int set_value(struct parser *p, const struct vt_key *key, const char *val
 
 static int set_pair(struct parser *p, const char *key, const char *value)
 {
-	char at[WHERE_MAX];
 	size_t k = row_of(key);
-	if (k == KEYS || (!has_field(&keys[k]) && p->line == NO_LINE))
+	if (k == KEYS || (!has_field(&keys[k]) && p->line == VT_NO_LINE))
 		return unknown_key(p, key);
 	if (!has_field(&keys[k]))
 		return config_pair(p, key, value);
-	if (p->seen[k] && p->line != NO_LINE)
-		return vt_fail(p->fail, -EINVAL, "%s:%u: '%s' is already set in line %u", p->path,
-			       p->line, key, p->seen[k]);
+	if (p->seen[k] && p->line != VT_NO_LINE)
+		return vt_fail(p->fail, -EINVAL, "%s: '%s' is already set in line %u",
+			       VT_PLACE(p->path, p->line), key, p->seen[k]);
 	if (value[0] == '\0')
 		return vt_fail(p->fail, -EINVAL, "%s: '%s' has no value",
-			       where(p, p->line, at, sizeof at), key);
+			       VT_PLACE(p->path, p->line), key);
 	p->seen[k] = p->line;
 	return set_value(p, &keys[k], value);
 }
@@ -310,7 +298,6 @@ static void hasten(struct vt_unitconf *conf)
 /* Those that depend on other keys. */
 static int fill_defaults(struct parser *p)
 {
-	char at[WHERE_MAX];
 	struct vt_unitconf *c = p->conf;
 	unsigned directory_line = p->seen[row_of("directory")],
 		 store_line = p->seen[row_of("store")];
@@ -330,12 +317,12 @@ static int fill_defaults(struct parser *p)
 				       "%s: directory: the path is too long for the store beside "
 				       "it; "
 				       "set 'store'",
-				       where(p, directory_line, at, sizeof at));
+				       VT_PLACE(p->path, directory_line));
 	}
 	if (vt_path_within(c->store, c->directory) || vt_path_within(c->directory, c->store))
 		return vt_fail(p->fail, -EINVAL,
 			       "%s: the directory and the store must not be inside each other",
-			       where(p, store_line ? store_line : directory_line, at, sizeof at));
+			       VT_PLACE(p->path, store_line ? store_line : directory_line));
 	if (!p->seen[row_of("domain")])
 		snprintf(c->domain, sizeof c->domain, "%s", c->name);
 	hasten(c);
@@ -380,9 +367,9 @@ static int take_site_pair(void *ctx, unsigned line, const char *key, const char 
 	size_t row = row_of(key);
 	if (row < KEYS && !keys[row].of_site)
 		return vt_fail(fail, -EINVAL,
-			       "%s:%u: '%s' is a setting of one unit; remove the line, and use "
+			       "%s: '%s' is a setting of one unit; remove the line, and use "
 			       "`vmtwin set`",
-			       p->path, line, key);
+			       VT_PLACE(p->path, line), key);
 	return take_pair(ctx, line, key, value, fail);
 }
 
@@ -408,7 +395,7 @@ int vt_unitconf_build(struct vt_unitconf *conf, const char *name,
 		      const struct vt_unitconf_value *values, size_t count, const char *source,
 		      struct vt_fail *fail)
 {
-	struct parser p = {.conf = conf, .path = source, .line = NO_LINE, .fail = fail};
+	struct parser p = {.conf = conf, .path = source, .line = VT_NO_LINE, .fail = fail};
 	int rc = begin(&p, name);
 	for (size_t i = 0; i < count && rc == 0; i++) {
 		enum vt_text fault = vt_text_look(values[i].value, NULL);
@@ -448,7 +435,7 @@ int vt_unitconf_load(struct vt_unitconf *conf, const char *dir, const char *name
 			     "create %s ...",
 			     name, path, name);
 	else if (rc == 0)
-		rc = vt_unitconf_parse(conf, name, text, path, fail);
+		rc = vt_unitconf_parse(conf, name, text, VT_SOURCE(path), fail);
 	free(text);
 	return rc;
 }

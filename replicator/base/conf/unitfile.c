@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/text/place.h"
 #include "base/text/text.h"
 #include "base/conf/plain.h"
 #include "base/conf/unitconf.h"
@@ -161,7 +162,7 @@ int vt_unitfile_edit(char *text, const char *unit, const char *path, const char 
 	if (rc == 0)
 		rc = each_change(changes, edit_key, text, fail);
 	if (rc == 0)
-		rc = vt_unitconf_parse(&conf, unit, text, path, fail);
+		rc = vt_unitconf_parse(&conf, unit, text, VT_DRAFT, fail);
 	if (rc == 0 && conf.fast)
 		rc = each_change(changes, refuse_hastened, NULL, fail);
 	return rc == 0 && conf.fast ? remove_hastened(text, fail) : rc;

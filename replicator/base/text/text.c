@@ -7,6 +7,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/text/place.h"
+
 /* Bytes of the character that begins with c, 0: none does. */
 static unsigned length_of(unsigned char c)
 {
@@ -149,9 +151,9 @@ int vt_text_check_comment(const char *text, const char *path, unsigned line, str
 	if (!strchr(text, '\r'))
 		return 0;
 	return vt_fail(fail, -EINVAL,
-		       "%s:%u: control character 0x0d in the line; remove it, or if it ends the "
+		       "%s: control character 0x0d in the line; remove it, or if it ends the "
 		       "lines, as in files of old Macs, convert them: tr '\\r' '\\n' <FILE >NEW",
-		       path, line);
+		       VT_PLACE(path, line));
 }
 
 int vt_text_check(const char *text, const char *path, unsigned line, struct vt_fail *fail)
@@ -162,21 +164,21 @@ int vt_text_check(const char *text, const char *path, unsigned line, struct vt_f
 		return 0;
 	if (fault == VT_TEXT_OK)
 		return vt_fail(fail, -EINVAL,
-			       "%s:%u: the line contains an invisible character (U+%04X), as text "
+			       "%s: the line contains an invisible character (U+%04X), as text "
 			       "copied from a web page or a PDF may; type the line again",
-			       path, line, unseen(text));
+			       VT_PLACE(path, line), unseen(text));
 	if (fault == VT_TEXT_NOT_UTF8)
 		return vt_fail(fail, -EINVAL,
-			       "%s:%u: byte 0x%02x is not UTF-8, but all files of the cluster must "
+			       "%s: byte 0x%02x is not UTF-8, but all files of the cluster must "
 			       "be in UTF-8; save the file as UTF-8 (from Latin-1: iconv -f latin1 "
 			       "-t utf-8)",
-			       path, line, (unsigned char)text[at]);
+			       VT_PLACE(path, line), (unsigned char)text[at]);
 	if (text[at] == '\r')
 		return vt_text_check_comment(text, path, line, fail);
 	return vt_fail(fail, -EINVAL,
-		       "%s:%u: control character 0x%02x in the line; remove it (all of them: tr -d "
+		       "%s: control character 0x%02x in the line; remove it (all of them: tr -d "
 		       "'\\000-\\010\\013-\\037' <FILE >NEW)",
-		       path, line, decode(text + at, length_of((unsigned char)text[at])));
+		       VT_PLACE(path, line), decode(text + at, length_of((unsigned char)text[at])));
 }
 
 static size_t name_at(const char *at, const char *word, const char *name)

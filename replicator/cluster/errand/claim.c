@@ -127,3 +127,10 @@ int claim_find(enum claim_kind kind, const char *unit, char holder[CLAIM_NAME_MA
 	memcpy(holder, a.rival, CLAIM_NAME_MAX);
 	return a.rival[0] ? 1 : rc;
 }
+
+bool claim_is_by(const char *command, const char *unit)
+{
+	char holder[CLAIM_NAME_MAX], *rest = holder;
+	return claim_find(CLAIM_OF_COMMAND, unit, holder) == 1 &&
+	       strcmp(strsep(&rest, " "), command) == 0;
+}

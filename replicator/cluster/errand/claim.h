@@ -15,8 +15,8 @@
 #define CLAIM_NAME_MAX 128 /* corosync's limit */
 #define CLAIM_NO_UNIT "."  /* contradicts only a claim of all units */
 
-/* Claims a unit, or ("") all, until errand_group_leave(). holder: for those who are refused. 0,
- * also if corosync does not run; or negative errno with fail. */
+/* Claims a unit, or ("") all, until errand_group_leave(). holder: the command's name, a blank, and
+ * more for those who are refused. 0, also if corosync does not run; or negative errno with fail. */
 int claim_take(struct errand_group *claim, const char *unit, const char *holder,
 	       struct vt_fail *fail);
 
@@ -33,6 +33,8 @@ enum claim_kind { CLAIM_OF_COMMAND, CLAIM_OF_STEP, CLAIM_OF_BACKUP };
 /* 1: one of that kind contradicts a claim of the unit, and holder says which. 0: none does. Or
  * negative errno. */
 int claim_find(enum claim_kind kind, const char *unit, char holder[CLAIM_NAME_MAX]);
+/* That command claims the unit. */
+bool claim_is_by(const char *command, const char *unit);
 
 /* The pure part. number tells equal claims apart. */
 void claim_name(char out[CLAIM_NAME_MAX], enum claim_kind kind, const char *unit, uint32_t number,

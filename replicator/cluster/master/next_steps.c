@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/conf/quantity.h"
+
 #define DEFAULT_TIMEOUT_S 60 /* Pacemaker's */
 #define VALUE_MAX 256
 
@@ -38,22 +40,11 @@ static bool has(const char *tag, const char *name, const char *value)
 /* "90", "90s", "2min": the seconds. */
 static unsigned seconds(const char *tag, const char *name, unsigned fallback_s)
 {
-	static const struct {
-		const char *unit;
-		unsigned ms;
-	} units[] = {{"", 1000},   {"s", 1000},	   {"sec", 1000},  {"ms", 1},	   {"msec", 1},
-		     {"m", 60000}, {"min", 60000}, {"h", 3600000}, {"hr", 3600000}};
-	char text[32], *unit;
-	if (!attribute(tag, name, text, sizeof text) || text[0] < '0' || text[0] > '9')
+	char text[32];
+	uint64_t ms;
+	if (!attribute(tag, name, text, sizeof text) || !vt_duration_parse(text, 1000, &ms))
 		return fallback_s;
-	uint64_t count = strtoull(text, &unit, 10);
-	for (size_t i = 0; i < sizeof units / sizeof units[0]; i++)
-		if (strcasecmp(unit + strspn(unit, " "), units[i].unit) == 0) {
-			uint64_t s =
-			    count > UINT32_MAX ? MA_NEXT_MAX_S : count * units[i].ms / 1000;
-			return s < MA_NEXT_MAX_S ? (unsigned)s : MA_NEXT_MAX_S;
-		}
-	return fallback_s;
+	return ms / 1000 < MA_NEXT_MAX_S ? (unsigned)(ms / 1000) : MA_NEXT_MAX_S;
 }
 
 /* The tag of the next action after `at`. The same tags also name what other actions wait for. */

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "base/os/dir.h"
+#include "base/text/place.h"
 #include "base/unit_paths.h"
 #include "crm-config/site/change/apply.h"
 #include "crm-config/site/change/remove.h"
@@ -15,7 +16,7 @@
 
 int draft_begin(const struct job *job, struct draft *draft, const char *unit)
 {
-	char dir[] = VT_RUN_DIR "/draft-XXXXXX", **names = NULL;
+	char dir[] = VT_DRAFT_DIR "XXXXXX", **names = NULL;
 	if (!mkdtemp(dir))
 		return job_fail(job, "cannot make %s: %s", dir, strerror(errno));
 	snprintf(draft->dir, sizeof draft->dir, "%s", dir);
@@ -39,27 +40,6 @@ void draft_end(const struct draft *draft)
 	free(draft->plan);
 	if (draft->dir[0])
 		dir_remove_tree(draft->dir, &ignored);
-}
-
-char *draft_hide_lines(char *text, const char *unit)
-{
-	char file[VT_UNIT_NAME_MAX + 8];
-	int len = snprintf(file, sizeof file, "%s.conf:", unit);
-	for (char *at = text; (at = strstr(at, file)); at += len - 1) {
-		char *end = at + len + strspn(at + len, "0123456789");
-		if (end > at + len && (at == text || strchr("/ \n", at[-1])))
-			memmove(at + len - 1, end, strlen(end) + 1);
-	}
-	return text;
-}
-
-/* The directory is gone when the message is read. */
-static void hide_draft(const struct draft *draft, const char *unit, char *text)
-{
-	size_t len = strlen(draft->dir);
-	for (char *at; (at = strstr(text, draft->dir)) && at[len] == '/';)
-		memmove(at, at + len + 1, strlen(at + len + 1) + 1);
-	draft_hide_lines(text, unit);
 }
 
 static FILE *open_said(struct job *job)
@@ -90,13 +70,10 @@ static int apply_units(struct job *job, struct draft *draft, const char *const u
 	bool done = cf_apply(&apply, &fail) == CF_EXIT_OK;
 	fclose(apply.out);
 	job->changed |= apply.changed;
-	if (draft) {
+	if (draft)
 		draft->plan = apply.plan;
-		hide_draft(draft, job->subject, job->said);
-		hide_draft(draft, job->subject, fail.text);
-	} else {
+	else
 		free(apply.plan);
-	}
 	if (done)
 		return EX_DONE;
 	return draft && draft->quiet ? EX_FAILED : refuse(job, &fail);

@@ -15,8 +15,6 @@ struct draft {
 /* It gets this host's files, except for that unit's. draft_end follows in any case. */
 int draft_begin(const struct job *job, struct draft *draft, const char *unit);
 void draft_end(const struct draft *draft);
-/* Takes the line numbers of that unit's file out of a message: they are a draft's. Returns text. */
-char *draft_hide_lines(char *text, const char *unit);
 
 /* Puts the files of these units into force, or only judges those of a draft. job->said gets what
  * changes, for people. */

@@ -15,6 +15,7 @@
 #include "base/os/dir.h"
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
+#include "cluster/errand/lack.h"
 #include "commands/job/configure.h"
 #include "commands/job/may_stop.h"
 #include "commands/protect/protect_disks.h"
@@ -118,16 +119,17 @@ static bool take_lacks(struct protect *p, const char *host, bool failed)
 {
 	bool lacks = failed;
 	for (char *rest = p->job.said, *line; (line = strsep(&rest, "\n"));) {
-		size_t len = strlen(p->network_steps);
-		bool twin = strncmp(line, "twin ", 5) == 0;
 		vt_plain(line);
-		if (strncmp(line, "net-", 4) == 0) {
-			snprintf(p->network_steps + len, NETWORK_STEPS_MAX - len, "%s %s\n", host,
-				 line);
-		} else if (strncmp(line, "warning ", 8) == 0) {
-			printf("  warning on %s: %s\n", host, line + 8);
+		struct lack lack = lack_decode(line);
+		bool twin = lack.kind == LACK_TWIN;
+		if (lack.kind <= LACK_NET_AUTOSTART && p->network_steps < NETWORK_STEPS_MAX) {
+			struct network_step *step = &p->network_step[p->network_steps++];
+			*step = (struct network_step){.host = host, .errand = lack_tags[lack.kind]};
+			snprintf(step->network, sizeof step->network, "%s", lack.text);
+		} else if (lack.kind == LACK_WARNING) {
+			printf("  warning on %s: %s\n", host, lack.text);
 		} else if (twin ? host == p->peer || p->twins : failed && line[0]) {
-			fprintf(stderr, "  on %s: %s\n", host, line + (twin ? 5 : 0));
+			fprintf(stderr, "  on %s: %s\n", host, lack.text);
 			p->twins |= twin;
 			lacks = true;
 		}
@@ -137,11 +139,11 @@ static bool take_lacks(struct protect *p, const char *host, bool failed)
 
 static int start_networks(struct protect *p)
 {
-	for (char *rest = p->network_steps, *line; (line = strsep(&rest, "\n")) && rest;) {
-		const char *host = strsep(&line, " "), *what = strsep(&line, " ");
-		printf("  on %s: %s\n", host, VT_SHELL("virsh", what, line));
-		if (!p->dry_run &&
-		    job_errand(&p->job, ERRAND(host, what, p->unit, p->file, line)) != EX_DONE)
+	for (unsigned i = 0; i < p->network_steps; i++) {
+		const struct network_step *s = &p->network_step[i];
+		printf("  on %s: %s\n", s->host, VT_SHELL("virsh", s->errand, s->network));
+		if (!p->dry_run && job_errand(&p->job, ERRAND(s->host, s->errand, p->unit, p->file,
+							      s->network)) != EX_DONE)
 			return EX_FAILED;
 	}
 	return EX_DONE;
@@ -155,7 +157,7 @@ static int find_lacks(struct protect *p)
 	    {{.host = p->peer, "try-create", p->unit, p->file},
 	     {.host = p->peer, "lacks", p->unit, p->file, p->definition},
 	     {.host = job->self, "lacks", p->unit, p->file, p->definition}};
-	p->network_steps[0] = '\0';
+	p->network_steps = 0;
 	p->twins = false;
 	bool lacks = job->crm->fencing && job->crm->fence_devices == 0;
 	if (lacks)

@@ -7,7 +7,12 @@
 #include "commands/job/job.h"
 #include "protocol/wire/errand.h"
 
-#define NETWORK_STEPS_MAX 4096 /* bytes */
+#define NETWORK_STEPS_MAX 128
+
+struct network_step {
+	const char *host, *errand;
+	char network[NAME_MAX + 1];
+};
 
 struct protect {
 	struct job job; /* its subject is the VM */
@@ -22,7 +27,8 @@ struct protect {
 	struct vt_unitconf conf;
 	struct adopt_outline outline;
 	char file[VT_CONF_FILE_MAX], definition[ERRAND_TEXT_MAX];
-	char network_steps[NETWORK_STEPS_MAX]; /* lines of "HOST ERRAND NETWORK" */
+	struct network_step network_step[NETWORK_STEPS_MAX];
+	unsigned network_steps;
 };
 
 /* The subject becomes p->unit, and is green. */

@@ -62,7 +62,7 @@ static int edit_files(struct set *s)
 			return code;
 		snprintf(s->file[i], sizeof s->file[i], "%s", job->said);
 		if (vt_unitfile_edit(s->file[i], job->subject, path, s->changes, &fail) < 0)
-			return job_fail(job, "%s", draft_hide_lines(fail.text, job->subject));
+			return job_fail(job, "%s", fail.text);
 	}
 	if (vt_unitfile_differ(s->file[0], s->file[1], key))
 		return job_fail(job,

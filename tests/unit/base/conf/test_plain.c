@@ -53,6 +53,17 @@ static void a_change_makes_the_file_plain(void **state)
 	assert_int_equal(vt_unitfile_check_changes("STORE=/a\n", NULL), -EINVAL);
 }
 
+static void only_lines_that_exist_are_named(void **state)
+{
+	struct vt_fail fail = {0};
+	(void)state;
+	strcpy(text, "directory = /vm\nhosts = a b\n");
+	assert_int_equal(vt_unitfile_edit(text, "vm1", "f", "mode=x\n", &fail), -EINVAL);
+	assert_non_null(strstr(fail.text, "new file: mode = 'x'"));
+	assert_int_equal(vt_unitfile_edit(text, "vm1", "f", "undo=off\n", &fail), -EINVAL);
+	assert_non_null(strstr(fail.text, "f:3: mode = 'x'"));
+}
+
 static void the_other_files(void **state)
 {
 	struct vt_hostconf host;
@@ -109,6 +120,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(is_rewritten_and_compared),
 	    cmocka_unit_test(a_change_makes_the_file_plain),
+	    cmocka_unit_test(only_lines_that_exist_are_named),
 	    cmocka_unit_test(the_other_files),
 	    cmocka_unit_test(vms_stand_for_their_units),
 	};
