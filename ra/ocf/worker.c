@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ra/ocf/worker.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -14,6 +13,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/os/dir.h"
 #include "base/paths.h"
 #include "base/os/pidfd.h"
 #include "base/text/shell.h"
@@ -161,20 +161,10 @@ static int open_if_worker(const char *unit, int proc, const char *pid)
 static int look_at_all(const char *unit)
 {
 	int found = -ESRCH;
-	DIR *proc = opendir("/proc");
-	if (!proc)
-		return -errno;
-	while (found == -ESRCH) {
-		errno = 0;
-		const struct dirent *e = readdir(proc);
-		if (!e) {
-			found = errno ? -errno : -ESRCH;
+	VT_DIR_EACH_AT (e, AT_FDCWD, "/proc", &found)
+		if (e.name[0] >= '1' && e.name[0] <= '9' &&
+		    (found = open_if_worker(unit, e.dir, e.name)) != -ESRCH)
 			break;
-		}
-		if (e->d_name[0] >= '1' && e->d_name[0] <= '9')
-			found = open_if_worker(unit, dirfd(proc), e->d_name);
-	}
-	closedir(proc);
 	return found;
 }
 

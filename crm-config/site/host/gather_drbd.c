@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* DRBD on this host: its programs, its module, what runs; and each unit's file and volume. Nothing
  * is changed, no volume is claimed. */
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/fs.h>
@@ -15,6 +14,7 @@
 #include <unistd.h>
 
 #include "base/conf/conffile.h"
+#include "base/os/dir.h"
 #include "base/os/spawn.h"
 #include "crm-config/plan/emit/emit.h"
 #include "crm-config/site/host/parts.h"
@@ -143,16 +143,12 @@ static bool find_holder(dev_t device, char *out, size_t cap)
 {
 	char path[128];
 	snprintf(path, sizeof path, "/sys/dev/block/%u:%u/holders", major(device), minor(device));
-	DIR *dir = opendir(path);
-	bool found = false;
-	for (const struct dirent *e; dir && !found && (e = readdir(dir));) {
-		found = e->d_name[0] != '.' && strncmp(e->d_name, "drbd", 4) != 0;
-		if (found)
-			snprintf(out, cap, "part of %.64s", e->d_name);
-	}
-	if (dir)
-		closedir(dir);
-	return found;
+	VT_DIR_EACH (e, path)
+		if (strncmp(e.name, "drbd", 4) != 0) {
+			snprintf(out, cap, "part of %.64s", e.name);
+			return true;
+		}
+	return false;
 }
 
 static void look_at_use(struct hc_volume *v, const char *path, dev_t device)

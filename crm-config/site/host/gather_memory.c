@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The memory that this host has left, and what VMs would need of it. */
-#include <dirent.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/os/dir.h"
 #include "crm-config/site/host/parts.h"
 #include "vm/domain/memory.h"
 #include "backup/drill/end.h"
@@ -37,15 +37,12 @@ void hc_look_at_memory(struct hc_memory *m)
 				.available =
 				    vm_number_in(info, "MemAvailable:") + drill_memory_kib(),
 				.pages = {look_at_pages(vm_number_in(info, "Hugepagesize:"))}};
-	DIR *dir = opendir(PAGES_DIR);
-	for (struct dirent *e; dir && sizes < HC_PAGE_SIZES && (e = readdir(dir));) {
-		bool pages = strncmp(e->d_name, PAGES_PREFIX, strlen(PAGES_PREFIX)) == 0;
-		uint64_t size = pages ? strtoull(e->d_name + strlen(PAGES_PREFIX), NULL, 10) : 0;
-		if (size && size != m->pages[0].size)
+	VT_DIR_EACH (e, PAGES_DIR) {
+		bool pages = strncmp(e.name, PAGES_PREFIX, strlen(PAGES_PREFIX)) == 0;
+		uint64_t size = pages ? strtoull(e.name + strlen(PAGES_PREFIX), NULL, 10) : 0;
+		if (size && sizes < HC_PAGE_SIZES && size != m->pages[0].size)
 			m->pages[sizes++] = look_at_pages(size);
 	}
-	if (dir)
-		closedir(dir);
 }
 
 const struct hc_pages *hc_pages_of(const struct hc_memory *m, const struct hc_domain *d)

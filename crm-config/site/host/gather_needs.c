@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Whether what a domain needs is on this host. A path inside the unit's directory is looked up in
  * the store, since the directory may not be mounted here now. Reads only. */
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <netdb.h>
@@ -11,6 +10,7 @@
 #include <sys/sysinfo.h>
 #include <unistd.h>
 
+#include "base/os/dir.h"
 #include "base/os/space.h"
 #include "base/conf/conffile.h"
 #include "vm/domain/lacks.h"
@@ -67,14 +67,11 @@ static long number_in(const char *dir, const char *device, const char *file, int
 
 static enum hc_truth has_usb(const char *file_a, long a, const char *file_b, long b, int base)
 {
-	bool found = false;
-	DIR *dir = opendir(USB_DIR);
-	for (struct dirent *e; dir && !found && (e = readdir(dir));)
-		found = number_in(USB_DIR, e->d_name, file_a, base) == a &&
-			number_in(USB_DIR, e->d_name, file_b, base) == b;
-	if (dir)
-		closedir(dir);
-	return found ? HC_YES : HC_NO;
+	VT_DIR_EACH (e, USB_DIR)
+		if (number_in(USB_DIR, e.name, file_a, base) == a &&
+		    number_in(USB_DIR, e.name, file_b, base) == b)
+			return HC_YES;
+	return HC_NO;
 }
 
 static enum hc_truth has_device(const struct hc_need *n)
@@ -294,18 +291,16 @@ void hc_list_interfaces(char *out, size_t cap)
 {
 	/* those that come and go with VMs */
 	static const char *const passing[] = {"lo", "vnet", "macvtap"};
-	DIR *dir = opendir(NET_DIR);
-	for (struct dirent *e = dir ? readdir(dir) : NULL; e; e = readdir(dir)) {
-		bool pass = e->d_name[0] == '.' || strcmp(e->d_name, passing[0]) == 0;
+	int error = 0;
+	VT_DIR_EACH_AT (e, AT_FDCWD, NET_DIR, &error) {
+		bool pass = strcmp(e.name, passing[0]) == 0;
 		for (size_t i = 1; i < sizeof passing / sizeof passing[0]; i++)
-			pass = pass || strncmp(e->d_name, passing[i], strlen(passing[i])) == 0;
+			pass = pass || strncmp(e.name, passing[i], strlen(passing[i])) == 0;
 		if (!pass)
-			hc_word_add(out, cap, e->d_name);
+			hc_word_add(out, cap, e.name);
 	}
-	if (dir && !out[0])
+	if (!error && !out[0])
 		snprintf(out, cap, "none");
-	if (dir)
-		closedir(dir);
 }
 
 void hc_list_programs(char *out, size_t cap)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* This host: kernel, FUSE, io_uring, clock, services, security modules, packet filters; versions
  * and digests. */
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/io_uring.h>
@@ -17,6 +16,7 @@
 
 #include "backup/repository/conf.h"
 #include "base/conf/alertconf.h"
+#include "base/os/dir.h"
 #include "base/paths.h"
 #include "base/report/state.h"
 #include "base/conf/conffile.h"
@@ -148,15 +148,12 @@ bool hc_wanted_at_boot(const char *name)
 	char path[512];
 	bool found = false;
 	struct stat st;
-	DIR *dir = opendir("/etc/systemd/system");
-	for (const struct dirent *e; dir && !found && (e = readdir(dir));) {
-		if (!ends_with(e->d_name, ".wants") && !ends_with(e->d_name, ".requires"))
+	VT_DIR_EACH (e, "/etc/systemd/system") {
+		if (!ends_with(e.name, ".wants") && !ends_with(e.name, ".requires"))
 			continue;
-		snprintf(path, sizeof path, "/etc/systemd/system/%s/%s", e->d_name, name);
-		found = lstat(path, &st) == 0;
+		snprintf(path, sizeof path, "/etc/systemd/system/%s/%s", e.name, name);
+		found |= lstat(path, &st) == 0;
 	}
-	if (dir)
-		closedir(dir);
 	return found;
 }
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ra/vm/move/locks.h"
 
-#include <dirent.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/os/dir.h"
 #include "vm/domain/qemu_proc.h"
 
 #define WRITE_BYTE 101 /* QEMU's protocol between its processes: 100 and the permission's bit */
@@ -22,20 +22,18 @@ void vm_locks_find(const struct vm *vm, struct vm_locks *locks)
 	char path[64];
 	struct stat unit, st;
 	snprintf(path, sizeof path, "/proc/%d/fd", (int)qemu_proc_find(vm->domain));
-	DIR *open_files = stat(vm->directory, &unit) == 0 ? opendir(path) : NULL;
 	locks->count = 0;
-	if (!open_files)
+	if (stat(vm->directory, &unit) != 0)
 		return;
-	for (const struct dirent *e; (e = readdir(open_files)) && locks->count < VM_LOCKS_MAX;) {
-		bool ours = fstatat(dirfd(open_files), e->d_name, &st, 0) == 0 &&
+	VT_DIR_EACH (e, path) {
+		bool ours = locks->count < VM_LOCKS_MAX && fstatat(e.dir, e.name, &st, 0) == 0 &&
 			    st.st_dev == unit.st_dev && S_ISREG(st.st_mode);
-		int fd = ours ? openat(dirfd(open_files), e->d_name, O_RDONLY | O_CLOEXEC) : -1;
+		int fd = ours ? openat(e.dir, e.name, O_RDONLY | O_CLOEXEC) : -1;
 		if (fd >= 0 && is_locked(fd))
 			locks->fd[locks->count++] = fd;
 		else if (fd >= 0)
 			close(fd);
 	}
-	closedir(open_files);
 }
 
 bool vm_locks_are_gone(const struct vm_locks *locks)

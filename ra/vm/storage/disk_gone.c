@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ra/vm/storage/disk_gone.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
@@ -12,6 +11,7 @@
 #include <unistd.h>
 
 #include "base/os/child.h"
+#include "base/os/dir.h"
 #include "base/os/mount.h"
 #include "base/os/mountinfo.h"
 #include "protocol/ipc/ask_worker.h"
@@ -99,17 +99,15 @@ static unsigned find_files(pid_t pid, char files[FILES_MAX][PROC_PATH])
 	snprintf(path, sizeof path, "/proc/%d/mountinfo", (int)pid);
 	FILE *mounts = fopen(path, "re");
 	snprintf(path, sizeof path, "/proc/%d/fd", (int)pid);
-	DIR *fds = mounts ? opendir(path) : NULL;
-	for (const struct dirent *e; fds && count < FILES_MAX && (e = readdir(fds));) {
-		int fd = (int)strtol(e->d_name, NULL, 10);
-		if (readlinkat(dirfd(fds), e->d_name, &first, 1) == 1 && first == '/' &&
-		    may_be_ours(mounts, mount_of(pid, fd)))
+	if (!mounts)
+		return 0;
+	VT_DIR_EACH (e, path) {
+		int fd = (int)strtol(e.name, NULL, 10);
+		if (count < FILES_MAX && readlinkat(e.dir, e.name, &first, 1) == 1 &&
+		    first == '/' && may_be_ours(mounts, mount_of(pid, fd)))
 			snprintf(files[count++], PROC_PATH, "/proc/%d/fd/%d", (int)pid, fd);
 	}
-	if (fds)
-		closedir(fds);
-	if (mounts)
-		fclose(mounts);
+	fclose(mounts);
 	return count;
 }
 

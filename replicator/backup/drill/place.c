@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "backup/drill/place.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/os/dir.h"
 #include "base/os/mount.h"
 #include "base/report/task.h"
 #include "vm/domain/tpm.h"
@@ -92,12 +92,9 @@ uint64_t drill_place_bytes(const char *unit)
 	char path[DIR_PATH_MAX];
 	struct stat st;
 	uint64_t bytes = 0;
-	DIR *dir = opendir(drill_path(unit, "", path));
-	for (const struct dirent *e; dir && (e = readdir(dir));)
-		if (strstr(e->d_name, ".qcow2") && fstatat(dirfd(dir), e->d_name, &st, 0) == 0)
+	VT_DIR_EACH (e, drill_path(unit, "", path))
+		if (strstr(e.name, ".qcow2") && fstatat(e.dir, e.name, &st, 0) == 0)
 			bytes += (uint64_t)st.st_blocks * 512;
-	if (dir)
-		closedir(dir);
 	return bytes;
 }
 
@@ -115,14 +112,11 @@ void drill_tidy(const char *unit)
 
 void drill_tidy_all(void)
 {
-	DIR *dir = opendir(VT_DRILL_DIR);
-	for (const struct dirent *e; dir && (e = readdir(dir));) {
-		int task = vt_task_begin(e->d_name, VT_TASK_DRILL);
+	VT_DIR_EACH (e, VT_DRILL_DIR) {
+		int task = vt_task_begin(e.name, VT_TASK_DRILL);
 		if (task < 0)
 			continue;
-		drill_tidy(e->d_name);
+		drill_tidy(e.name);
 		close(task);
 	}
-	if (dir)
-		closedir(dir);
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Runs borg, restic or a site's command: behind the guests, and only as long as it gets on (S7). */
 #include <assert.h>
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -16,6 +15,7 @@
 #include <sys/wait.h>
 
 #include "backup/repository/internal.h"
+#include "base/os/dir.h"
 #include "base/os/pidfd.h"
 #include "base/os/spawn.h"
 #include "base/paths.h"
@@ -145,22 +145,19 @@ static uint64_t work_of(pid_t session, uint32_t patience_s)
 {
 	unsigned long long bytes = 0, ticks = 0, a, b;
 	char text[1024];
-	DIR *all = opendir("/proc");
-	for (const struct dirent *e; all && (e = readdir(all));) {
-		pid_t pid = (pid_t)strtol(e->d_name, NULL, 10);
+	VT_DIR_EACH (e, "/proc") {
+		pid_t pid = (pid_t)strtol(e.name, NULL, 10);
 		if (pid <= 0 || getsid(pid) != session)
 			continue;
-		read_proc(e->d_name, "io", text);
+		read_proc(e.name, "io", text);
 		if (sscanf(text, "rchar: %llu wchar: %llu", &a, &b) == 2) // NOLINT(cert-err34-c)
 			bytes += a + b;
-		read_proc(e->d_name, "stat", text);
+		read_proc(e.name, "stat", text);
 		const char *rest = strrchr(text, ')');
 		if (rest && sscanf(rest, ") %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %llu %llu",
 				   &a, &b) == 2) // NOLINT(cert-err34-c)
 			ticks += a + b;
 	}
-	if (all)
-		closedir(all);
 	return (bytes >> 20) + ticks * 50 / patience_s / (uint64_t)sysconf(_SC_CLK_TCK);
 }
 

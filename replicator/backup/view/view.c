@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Starts and ends the server. Its mount stays until then, also if it is dead: a reader must not
  * find an empty folder there. */
-#include <dirent.h>
 #include <errno.h>
 #include <poll.h>
 #include <signal.h>
@@ -17,6 +16,7 @@
 #include <unistd.h>
 
 #include "base/os/child.h"
+#include "base/os/dir.h"
 #include "base/paths.h"
 #include "backup/view/internal.h"
 
@@ -35,15 +35,12 @@ static void choose_directory(char out[VT_PATH_MAX], const char *run_dir)
 {
 	snprintf(out, VT_PATH_MAX, "%s/views", run_dir);
 	mkdir(out, 0700);
-	DIR *all = opendir(out);
-	for (const struct dirent *e; all && (e = readdir(all));) {
-		pid_t owner = (pid_t)strtol(e->d_name, NULL, 10);
+	VT_DIR_EACH (e, out) {
+		pid_t owner = (pid_t)strtol(e.name, NULL, 10);
 		snprintf(out, VT_PATH_MAX, "%s/views/%d", run_dir, (int)owner);
 		if (owner > 0 && kill(owner, 0) < 0)
 			clear(out);
 	}
-	if (all)
-		closedir(all);
 	snprintf(out, VT_PATH_MAX, "%s/views/%d", run_dir, (int)getpid());
 }
 

@@ -7,9 +7,41 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #define SUFFIX ".conf"
 #define SUFFIX_BYTES (sizeof SUFFIX - 1)
+
+struct vt_dir_entry vt_dir_open(int at, const char *path, int *error)
+{
+	int fd = openat(at, path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	DIR *stream = fd < 0 ? NULL : fdopendir(fd);
+	if (!stream && error)
+		*error = -errno;
+	if (!stream && fd >= 0)
+		close(fd);
+	return (struct vt_dir_entry){.name = "", .dir = fd, .stream = stream, .error = error};
+}
+
+bool vt_dir_next(struct vt_dir_entry *e)
+{
+	if (!e->stream)
+		return false;
+	for (const struct dirent *found; (errno = 0, found = readdir(e->stream));) {
+		e->name = found->d_name;
+		if (strcmp(e->name, ".") != 0 && strcmp(e->name, "..") != 0)
+			return true;
+	}
+	if (errno && e->error)
+		*e->error = -errno;
+	return false;
+}
+
+void vt_dir_close(struct vt_dir_entry *e)
+{
+	if (e->stream)
+		closedir(e->stream);
+}
 
 bool vt_path_within(const char *path, const char *dir)
 {

@@ -6,7 +6,6 @@
  */
 #include "cluster/master/master.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -14,6 +13,8 @@
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
+
+#include "base/os/dir.h"
 
 /* In the run directory. */
 #define PROOF "proof" /* the last one: also a host whose corosync is dead has to end */
@@ -217,23 +218,20 @@ static void on_shutdown(void *ctx)
 
 static bool pacemaker_runs(void)
 {
-	bool found = false;
-	DIR *dir = opendir("/proc");
-	for (struct dirent *e; dir && !found && (e = readdir(dir)) != NULL;) {
+	int error = 0;
+	VT_DIR_EACH_AT (e, AT_FDCWD, "/proc", &error) {
 		char path[300], name[32] = "";
-		if (strspn(e->d_name, "0123456789") != strlen(e->d_name))
+		if (strspn(e.name, "0123456789") != strlen(e.name))
 			continue;
-		snprintf(path, sizeof path, "/proc/%s/comm", e->d_name);
+		snprintf(path, sizeof path, "/proc/%s/comm", e.name);
 		int fd = open(path, O_RDONLY | O_CLOEXEC);
 		ssize_t n = fd < 0 ? -1 : read(fd, name, sizeof name - 1);
 		if (fd >= 0)
 			close(fd);
-		found = n > 0 && strncmp(name, "pacemakerd", 10) == 0;
+		if (n > 0 && strncmp(name, "pacemakerd", 10) == 0)
+			return true;
 	}
-	if (!dir)
-		return true;
-	closedir(dir);
-	return found;
+	return error != 0;
 }
 
 static void disarm(struct ma_master *m)

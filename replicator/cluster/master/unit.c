@@ -6,7 +6,6 @@
  */
 #include "cluster/master/master.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -15,9 +14,9 @@
 #include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/os/dir.h"
 #include "base/os/spawn.h"
 
 #define RUN_PATH_MAX 512
@@ -417,11 +416,8 @@ static struct ma_unit *unit_of_file(struct ma_master *m, const char *file)
 
 void ma_units_scan(struct ma_master *m)
 {
-	DIR *dir = opendir(m->run_dir);
-	if (!dir)
-		return;
-	for (const struct dirent *entry; (entry = readdir(dir));) {
-		struct ma_unit *unit = unit_of_file(m, entry->d_name);
+	VT_DIR_EACH (e, m->run_dir) {
+		struct ma_unit *unit = unit_of_file(m, e.name);
 		if (!unit || unit->state != MA_DOWN)
 			continue;
 		if (ma_unit_alive(unit)) {
@@ -432,5 +428,4 @@ void ma_units_scan(struct ma_master *m)
 			ma_publish(unit); /* what an earlier master published is no longer true */
 		}
 	}
-	closedir(dir);
 }

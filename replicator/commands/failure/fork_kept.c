@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Branches that were given up: listed, and deleted by name, never otherwise (S9). */
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <fts.h>
@@ -10,6 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/os/dir.h"
 #include "base/os/mount.h"
 #include "base/unit_paths.h"
 #include "commands/failure/fork.h"
@@ -183,26 +183,21 @@ static void print_kept(const struct fk_job *j, const char *path, const char *nam
 int fk_list(const struct fk_job *j, enum fk_detail detail, struct vt_fail *fail)
 {
 	char parent[DIR_PATH_MAX], path[DIR_PATH_MAX];
-	int found = 0, rc = 0;
+	int found = 0, rc = 0, error = 0;
 	dir_parent(parent, j->conf.store);
-	DIR *d = opendir(parent);
-	if (!d)
-		return vt_fail(fail, -errno, "cannot read %s: %s", parent, strerror(errno));
-	for (const struct dirent *e; (errno = 0, e = readdir(d)) != NULL;) {
-		if (!is_kept(j, e->d_name) || dir_join(path, parent, e->d_name) < 0)
+	VT_DIR_EACH_AT (e, AT_FDCWD, parent, &error) {
+		if (!is_kept(j, e.name) || dir_join(path, parent, e.name) < 0)
 			continue;
 		if (found++ == 0)
 			printf("kept branches of %s, in %s:\n", j->conf.name, parent);
-		print_kept(j, path, e->d_name);
-		if (rc != -ECANCELED && detail != FK_BRIEF && !strstr(e->d_name, deleting)) {
+		print_kept(j, path, e.name);
+		if (rc != -ECANCELED && detail != FK_BRIEF && !strstr(e.name, deleting)) {
 			int now = fk_compare(j, path, detail == FK_ALL_RANGES);
 			rc = now < 0 ? now : rc;
 		}
 	}
-	int err = errno;
-	closedir(d);
-	if (err)
-		return vt_fail(fail, -err, "cannot read %s: %s", parent, strerror(err));
+	if (error)
+		return vt_fail(fail, error, "cannot read %s: %s", parent, strerror(-error));
 	if (rc < 0)
 		return vt_fail(fail, rc, "%s",
 			       rc == -ECANCELED ? "interrupted; nothing was changed"

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Bytes that repairs have replaced: shown, and deleted by name, never otherwise (S9). */
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -8,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/os/dir.h"
 #include "base/os/torn.h"
 #include "base/conf/unitconf.h"
 #include "commands/job/ask.h"
@@ -63,22 +63,17 @@ int cv_list(const char *unit, const struct cv_kept *kept)
 	int code = find_dir(unit, kept, dir);
 	if (code != EX_DONE)
 		return code;
-	DIR *d = opendir(dir);
-	if (!d && errno != ENOENT)
-		return vt_error(EX_FAILED, "%s: cannot read %s: %s", unit, dir, strerror(errno));
-	for (const struct dirent *e; d && (errno = 0, e = readdir(d)) != NULL;) {
-		if (!name_ok(e->d_name) || dir_join(path, dir, e->d_name) < 0)
+	int error = 0;
+	VT_DIR_EACH_AT (e, AT_FDCWD, dir, &error) {
+		if (!name_ok(e.name) || dir_join(path, dir, e.name) < 0)
 			continue;
 		if (found++ == 0)
 			printf("replaced bytes of %s, in %s:\n", unit, dir);
-		printf("%s\n", e->d_name);
+		printf("%s\n", e.name);
 		print_list(path);
 	}
-	int err = d ? errno : 0;
-	if (d)
-		closedir(d);
-	if (err)
-		return vt_error(EX_FAILED, "%s: cannot read %s: %s", unit, dir, strerror(err));
+	if (error && error != -ENOENT)
+		return vt_error(EX_FAILED, "%s: cannot read %s: %s", unit, dir, strerror(-error));
 	if (found == 0)
 		printf("no replaced bytes of %s are kept on this host\n", unit);
 	return EX_DONE;

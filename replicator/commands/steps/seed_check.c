@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What `vmtwin seed` looks at before it changes anything. */
-#include <dirent.h>
 #include <errno.h>
 #include <fts.h>
 #include <stdio.h>
@@ -193,16 +192,13 @@ static int defined_below(const struct cs_job *j, char *below)
 {
 	char path[DIR_PATH_MAX];
 	int found = 0;
-	DIR *d = opendir(j->from);
-	for (const struct dirent *e; d && (e = readdir(d));) {
-		if (e->d_name[0] == '.' || dir_join(path, j->from, e->d_name) < 0 ||
+	VT_DIR_EACH (e, j->from) {
+		if (e.name[0] == '.' || dir_join(path, j->from, e.name) < 0 ||
 		    !has_definition(j, path))
 			continue;
 		snprintf(below, DIR_PATH_MAX, "%s", path);
 		found++;
 	}
-	if (d)
-		closedir(d);
 	return found;
 }
 

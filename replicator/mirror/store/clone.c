@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "mirror/store/clone.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/fs.h>
@@ -13,6 +12,7 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
+#include "base/os/dir.h"
 #include "mirror/store/store.h"
 
 /* Beside the copy while it is made: a name for each file that has several. */
@@ -246,34 +246,14 @@ static int clone_entry(struct cloner *c, int from, int to, const char *name, uns
 	return rc;
 }
 
-static bool is_dots(const char *name)
-{
-	return strcmp(name, ".") == 0 || strcmp(name, "..") == 0;
-}
-
-/* Another descriptor of the directory: the stream closes it. */
-static DIR *read_dir(int dir)
-{
-	int fd = openat(dir, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	DIR *d = fd < 0 ? NULL : fdopendir(fd);
-	if (!d && fd >= 0)
-		close(fd);
-	return d;
-}
-
 static int clone_what_is_in(struct cloner *c, int from, int to, unsigned depth)
 {
-	const struct dirent *e;
-	DIR *d = read_dir(from);
-	int rc = d ? 0 : failed(c->fail, "cannot read", "a directory");
-	while (d && rc == 0 && (errno = 0, e = readdir(d)) != NULL)
-		if (!is_dots(e->d_name))
-			rc = clone_entry(c, from, to, e->d_name, depth);
-	if (d && rc == 0 && errno != 0)
-		rc = failed(c->fail, "cannot read", "a directory");
-	if (d)
-		closedir(d);
-	return rc;
+	int rc, error = 0;
+	VT_DIR_EACH_AT (e, from, ".", &error)
+		if ((rc = clone_entry(c, from, to, e.name, depth)) != 0)
+			return rc;
+	errno = -error;
+	return error ? failed(c->fail, "cannot read", "a directory") : 0;
 }
 
 static int clone_root(struct cloner *c, int from, int into, const char *name)

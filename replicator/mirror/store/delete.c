@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The end of a whole directory (store/clone.h). */
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/fs.h>
@@ -101,20 +100,12 @@ static int delete_entry(int dir, const char *name, bool linked, struct vt_fail *
 /* Deletes what is in it. Takes dir's place in the file table for reading only. */
 static int empty(int dir, bool linked, struct vt_fail *fail)
 {
-	const struct dirent *e;
-	int fd = openat(dir, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	DIR *d = fd < 0 ? NULL : fdopendir(fd);
-	int rc = d ? 0 : failed(fail, "a directory");
-	while (d && rc == 0 && (errno = 0, e = readdir(d)) != NULL)
-		if (strcmp(e->d_name, ".") != 0 && strcmp(e->d_name, "..") != 0)
-			rc = delete_entry(dir, e->d_name, linked, fail);
-	if (d && rc == 0 && errno != 0)
-		rc = failed(fail, "a directory");
-	if (d)
-		closedir(d);
-	else if (fd >= 0)
-		close(fd);
-	return rc;
+	int rc, error = 0;
+	VT_DIR_EACH_AT (e, dir, ".", &error)
+		if ((rc = delete_entry(dir, e.name, linked, fail)) != 0)
+			return rc;
+	errno = -error;
+	return error ? failed(fail, "a directory") : 0;
 }
 
 int vs_delete_tree(int dir, const char *name, struct vt_fail *fail)

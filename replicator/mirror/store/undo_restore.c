@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The way back to the old bytes (store/undo.h): content, then sizes, then attributes. */
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -9,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/os/dir.h"
 #include "mirror/store/clone.h"
 #include "mirror/store/undo.h"
 #include "mirror/store/undo_read.h"
@@ -32,18 +32,12 @@ static int failed(struct vt_fail *fail, const char *what)
 
 static int each_file(struct restorer *r, int dir, int (*act)(struct restorer *r, const char *name))
 {
-	const struct dirent *e;
-	int rc = 0, fd = openat(dir, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	DIR *d = fd < 0 ? NULL : fdopendir(fd);
-	if (!d)
-		return failed(r->fail, "a directory");
-	while (rc == 0 && (errno = 0, e = readdir(d)) != NULL)
-		if (e->d_name[0] != '.')
-			rc = act(r, e->d_name);
-	if (rc == 0 && errno != 0)
-		rc = failed(r->fail, "a directory");
-	closedir(d);
-	return rc;
+	int rc, error = 0;
+	VT_DIR_EACH_AT (e, dir, ".", &error)
+		if (e.name[0] != '.' && (rc = act(r, e.name)) != 0)
+			return rc;
+	errno = -error;
+	return error ? failed(r->fail, "a directory") : 0;
 }
 
 static int is_in(struct restorer *r, int dir, const char *dir_name, const char *number)

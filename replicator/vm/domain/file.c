@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "vm/domain/file.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -10,6 +9,7 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
+#include "base/os/dir.h"
 #include "base/os/kernel.h"
 #include "base/conf/trust.h"
 #include "base/conf/unitconf.h"
@@ -46,13 +46,9 @@ bool vm_directory_is_here(const char *directory)
 	struct statfs fs;
 	if (statfs(directory, &fs) == 0 && fs.f_type == FUSE_SUPER_MAGIC)
 		return true;
-	unsigned entries = 0; /* with "." and ".." */
-	DIR *dir = opendir(directory);
-	while (dir && entries < 3 && readdir(dir))
-		entries++;
-	if (dir)
-		closedir(dir);
-	return entries == 3;
+	VT_DIR_EACH (e, directory)
+		return true;
+	return false;
 }
 
 int vm_open_directory(const char *path)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "vm/domain/only_copy.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
@@ -9,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/os/dir.h"
 #include "base/os/spawn.h"
 #include "base/text/advice.h"
 #include "vm/domain/file.h"
@@ -30,23 +30,22 @@ static bool is_open(pid_t qemu, const struct vt_layer *l, char deleted[PROC_PATH
 	struct statx held;
 	bool exists = stat(l->now, &named) == 0, seen = false,
 	     found = exists && !S_ISREG(named.st_mode);
-	DIR *fds = opendir(VT_WORD("/proc/%d/fd", (int)qemu));
 	deleted[0] = '\0';
-	for (const struct dirent *e; fds && !found && (e = readdir(fds));) {
+	VT_DIR_EACH (e, VT_WORD("/proc/%d/fd", (int)qemu)) {
+		if (found)
+			break;
 		char link[VT_PATH_MAX + 16] = "";
-		if (readlinkat(dirfd(fds), e->d_name, link, sizeof link - 1) < 0 || link[0] != '/')
+		if (readlinkat(e.dir, e.name, link, sizeof link - 1) < 0 || link[0] != '/')
 			continue;
 		seen = true;
 		if (strcmp(link, VT_WORD("%s (deleted)", l->path)) == 0)
-			snprintf(deleted, PROC_PATH, "/proc/%d/fd/%.16s", (int)qemu, e->d_name);
-		found = strcmp(link, l->path) == 0 ||
-			(exists &&
-			 statx(dirfd(fds), e->d_name, AT_STATX_DONT_SYNC, STATX_INO | STATX_TYPE,
-			       &held) == 0 &&
-			 S_ISREG(held.stx_mode) && held.stx_ino == named.st_ino);
+			snprintf(deleted, PROC_PATH, "/proc/%d/fd/%.16s", (int)qemu, e.name);
+		found =
+		    strcmp(link, l->path) == 0 ||
+		    (exists &&
+		     statx(e.dir, e.name, AT_STATX_DONT_SYNC, STATX_INO | STATX_TYPE, &held) == 0 &&
+		     S_ISREG(held.stx_mode) && held.stx_ino == named.st_ino);
 	}
-	if (fds)
-		closedir(fds);
 	return found || !seen;
 }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "vm/domain/qemu_proc.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -12,6 +11,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/os/dir.h"
 #include "base/os/pidfd.h"
 
 #define PID_DIR "/run/libvirt/qemu"
@@ -153,13 +153,8 @@ int qemu_proc_stop(pid_t pid)
 	char path[64];
 	int rc = 0;
 	snprintf(path, sizeof path, "/proc/%d/task", (int)pid);
-	DIR *threads = opendir(path);
-	if (!threads)
-		return -errno;
-	for (const struct dirent *e; (e = readdir(threads));)
-		if (e->d_name[0] != '.' && tgkill(pid, atoi(e->d_name), SIGSTOP) < 0 &&
-		    errno != ESRCH)
+	VT_DIR_EACH_AT (e, AT_FDCWD, path, &rc)
+		if (tgkill(pid, atoi(e.name), SIGSTOP) < 0 && errno != ESRCH)
 			rc = -errno;
-	closedir(threads);
 	return rc;
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "vm/domain/tpm.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -13,6 +12,7 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
+#include "base/os/dir.h"
 #include "base/os/mount.h"
 #include "base/paths.h"
 #include "base/os/replace.h"
@@ -135,21 +135,23 @@ static int open_target(const char *to, const char *version)
 	return rc == 0 && fd < 0 ? -errno : rc == 0 ? fd : rc;
 }
 
-static int copy_all(DIR *from, const char *to, const char *version, enum vt_tpm_old old)
+static int copy_all(const char *from, const char *to, const char *version, enum vt_tpm_old old)
 {
-	int copied = 0, at = -1, rc = 0;
-	for (struct dirent *e; rc >= 0 && (e = readdir(from)) != NULL;) {
-		size_t n = strlen(e->d_name), end = sizeof STATE_END - 1;
-		if (n <= end || strcmp(e->d_name + n - end, STATE_END) != 0)
+	int copied = 0, at = -1, rc = 0, error = 0;
+	VT_DIR_EACH_AT (e, AT_FDCWD, from, &error) {
+		size_t n = strlen(e.name), end = sizeof STATE_END - 1;
+		if (n <= end || strcmp(e.name + n - end, STATE_END) != 0)
 			continue;
 		if (at < 0)
 			at = open_target(to, version);
-		rc = at < 0 ? at : vt_tpm_copy_file(dirfd(from), at, e->d_name, old);
+		rc = at < 0 ? at : vt_tpm_copy_file(e.dir, at, e.name, old);
+		if (rc < 0)
+			break;
 		copied += rc > 0;
 	}
 	if (at >= 0)
 		close(at);
-	return rc < 0 ? rc : copied;
+	return rc < 0 ? rc : error && error != -ENOENT ? error : copied;
 }
 
 int vt_tpm_copy(const char *from, const char *to, enum vt_tpm_old old, struct vt_fail *fail)
@@ -159,10 +161,7 @@ int vt_tpm_copy(const char *from, const char *to, enum vt_tpm_old old, struct vt
 	int copied = 0;
 	for (size_t i = 0; i < sizeof versions / sizeof versions[0]; i++) {
 		snprintf(source, sizeof source, "%s/%s", from, versions[i]);
-		DIR *dir = opendir(source);
-		int rc = dir ? copy_all(dir, to, versions[i], old) : errno == ENOENT ? 0 : -errno;
-		if (dir)
-			closedir(dir);
+		int rc = copy_all(source, to, versions[i], old);
 		if (rc < 0)
 			return vt_fail(fail, rc,
 				       "cannot copy the state of the TPM from %s to %s: %s", source,

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "vm/unit/dirs.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/fs.h>
@@ -41,18 +40,10 @@ int dir_kind(const char *path)
 		return errno == ENOENT ? DIR_ABSENT : -errno;
 	if (!S_ISDIR(st.st_mode))
 		return DIR_OTHER;
-	DIR *d = opendir(path);
-	if (!d)
-		return -errno;
-	int kind = DIR_EMPTY;
-	struct dirent *e;
-	while (kind == DIR_EMPTY && (errno = 0, e = readdir(d)) != NULL)
-		if (strcmp(e->d_name, ".") != 0 && strcmp(e->d_name, "..") != 0)
-			kind = DIR_FILLED;
-	if (kind == DIR_EMPTY && errno != 0)
-		kind = -errno;
-	closedir(d);
-	return kind;
+	int error = 0;
+	VT_DIR_EACH_AT (e, AT_FDCWD, path, &error)
+		return DIR_FILLED;
+	return error ? error : DIR_EMPTY;
 }
 
 int dir_place(const char *path, struct dir_place *out)

@@ -3,7 +3,6 @@
  * Who has files of a tree open. Compared by inode, not by name: QEMU sees the files through a mount
  * namespace of its own, where the names differ.
  */
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdbool.h>
@@ -13,6 +12,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/os/dir.h"
 #include "vm/unit/tree.h"
 #include "vm/domain/qemu_proc.h"
 
@@ -78,27 +78,19 @@ static int tell(const struct look *l, int dir, const char *pid, const char *name
 
 static int look_at_files(struct look *l, int process, const char *pid)
 {
-	int fd = openat(process, "fd", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	DIR *d = fd < 0 ? NULL : fdopendir(fd);
 	int rc = 0;
-	struct dirent *e;
-	if (!d) {
-		if (fd >= 0)
-			close(fd);
-		return 0; /* ended meanwhile, or a kernel thread */
-	}
-	while (rc == 0 && (e = readdir(d)) != NULL) {
-		if (e->d_name[0] == '.')
-			continue;
+	/* There are none if it has ended meanwhile, or is a kernel thread. */
+	VT_DIR_EACH_AT (e, process, "fd", NULL) {
 		if (++l->looks > LOOKS_MAX)
 			rc = vt_fail(l->fail, -EOVERFLOW,
 				     "there are more than %d open files on this host, so it is not "
 				     "certain that nobody uses %s; try again when there are fewer",
 				     LOOKS_MAX, l->dir);
-		else if (of_tree(l->tree, dirfd(d), e->d_name))
-			rc = tell(l, dirfd(d), pid, e->d_name, "open: ");
+		else if (of_tree(l->tree, e.dir, e.name))
+			rc = tell(l, e.dir, pid, e.name, "open: ");
+		if (rc != 0)
+			break;
 	}
-	closedir(d);
 	return rc;
 }
 
@@ -119,16 +111,11 @@ static int look_at_process(struct look *l, int proc, const char *pid)
 /* Loop devices hold files open without any process. */
 static int look_at_loops(const struct look *l)
 {
-	DIR *d = opendir("/sys/block");
-	struct dirent *e;
-	int rc = 0;
-	if (!d)
-		return 0;
-	while (rc == 0 && (e = readdir(d)) != NULL) {
+	VT_DIR_EACH (e, "/sys/block") {
 		char name[300], backing[4096] = "";
-		if (strncmp(e->d_name, "loop", 4) != 0)
+		if (strncmp(e.name, "loop", 4) != 0)
 			continue;
-		snprintf(name, sizeof name, "/sys/block/%s/loop/backing_file", e->d_name);
+		snprintf(name, sizeof name, "/sys/block/%s/loop/backing_file", e.name);
 		FILE *f = fopen(name, "re");
 		if (!f)
 			continue;
@@ -136,32 +123,28 @@ static int look_at_loops(const struct look *l)
 		fclose(f);
 		backing[strcspn(backing, "\n")] = '\0';
 		if (got && of_tree(l->tree, AT_FDCWD, backing))
-			rc = vt_fail(l->fail, -EBUSY,
-				     "%s is in use: /dev/%s is a loop device of %.200s; detach it "
-				     "first: `losetup -d /dev/%s`",
-				     l->dir, e->d_name, backing, e->d_name);
+			return vt_fail(l->fail, -EBUSY,
+				       "%s is in use: /dev/%s is a loop device of %.200s; detach "
+				       "it "
+				       "first: `losetup -d /dev/%s`",
+				       l->dir, e.name, backing, e.name);
 	}
-	closedir(d);
-	return rc;
+	return 0;
 }
 
 static int look_at_all(struct look l)
 {
-	struct dirent *e;
-	int rc = 0;
-	DIR *d = opendir("/proc");
-	if (!d)
-		return vt_fail(l.fail, -errno,
-			       "cannot read /proc: %s; so it is not certain that nobody uses %s",
-			       strerror(errno), l.dir);
-	long self = (long)getpid();
-	while (rc == 0 && (e = readdir(d)) != NULL) {
-		if (e->d_name[0] < '1' || e->d_name[0] > '9' || strtol(e->d_name, NULL, 10) == self)
-			continue;
-		rc = look_at_process(&l, dirfd(d), e->d_name);
+	int rc, error = 0;
+	VT_DIR_EACH_AT (e, AT_FDCWD, "/proc", &error) {
+		long pid = strtol(e.name, NULL, 10);
+		if (pid > 0 && pid != getpid() && (rc = look_at_process(&l, e.dir, e.name)) != 0)
+			return rc;
 	}
-	closedir(d);
-	return rc == 0 ? look_at_loops(&l) : rc;
+	if (error)
+		return vt_fail(l.fail, error,
+			       "cannot read /proc: %s; so it is not certain that nobody uses %s",
+			       strerror(-error), l.dir);
+	return look_at_loops(&l);
 }
 
 int tree_in_use(const struct tree *tree, const char *dir, struct vt_fail *fail)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "commands/backups/restore/prepare.h"
 
-#include <dirent.h>
 #include <endian.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -11,6 +10,7 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
+#include "base/os/dir.h"
 #include "base/os/replace.h"
 #include "base/text/shell.h"
 #include "vm/domain/disks.h"
@@ -110,18 +110,16 @@ static int find_definition(struct preparing *p)
 	char name[sizeof f->domain];
 	int rc = read_definition(p), count = 0;
 	const struct vt_fail first = *p->fail;
-	DIR *dir = rc == -ENOENT && (f->new_vm || f->uuid) ? opendir(f->at) : NULL;
-	if (!dir)
+	if (rc != -ENOENT || !(f->new_vm || f->uuid))
 		return rc;
-	for (const struct dirent *e; (e = readdir(dir));) {
-		const char *end = strrchr(e->d_name, '.');
-		if (!end || strcmp(end, ".xml") != 0 || strchr(".-", e->d_name[0]))
+	VT_DIR_EACH (e, f->at) {
+		const char *end = strrchr(e.name, '.');
+		if (!end || strcmp(end, ".xml") != 0 || strchr(".-", e.name[0]))
 			continue;
-		snprintf(f->domain, sizeof f->domain, "%.*s", (int)(end - e->d_name), e->d_name);
+		snprintf(f->domain, sizeof f->domain, "%.*s", (int)(end - e.name), e.name);
 		if (read_definition(p) == 0 && count++ == 0)
 			memcpy(name, f->domain, sizeof name);
 	}
-	closedir(dir);
 	*p->fail = first;
 	if (count != 1)
 		return rc;

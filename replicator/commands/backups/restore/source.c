@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Where a restore's files come from: a repository, or a directory. */
-#include <dirent.h>
 #include <errno.h>
 #include <fnmatch.h>
 #include <stdlib.h>
@@ -38,15 +37,10 @@ static int choose_point(struct restore *r)
 
 static bool has_definition(const char *directory)
 {
-	struct dirent **names = NULL;
-	int count = scandir(directory, &names, NULL, NULL);
-	bool found = false;
-	for (int i = 0; i < count; i++) {
-		found |= fnmatch("*.xml", names[i]->d_name, 0) == 0;
-		free(names[i]);
-	}
-	free(names);
-	return found;
+	VT_DIR_EACH (e, directory)
+		if (fnmatch("*.xml", e.name, 0) == 0)
+			return true;
+	return false;
 }
 
 static int look_at_directory(struct restore *r)

@@ -4,7 +4,6 @@
  * payload is page-aligned; whoever needs the bytes longer keeps a reference to the buffer (S3).
  */
 #include <assert.h>
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -17,6 +16,7 @@
 #include <unistd.h>
 #include <linux/fs.h>
 
+#include "base/os/dir.h"
 #include "base/os/mount.h"
 #include "base/os/spawn.h"
 #include "mirror/path/fuse/internal.h"
@@ -201,23 +201,18 @@ static void guard_dir(const char *dir)
 
 static int check_empty(struct data_path *path, struct vt_fail *fail)
 {
-	DIR *dir = opendir(path->front->mount_dir);
-	if (!dir) {
-		int err = errno;
-		return vt_fail(fail, -err,
+	const char *dir = path->front->mount_dir;
+	int error = 0;
+	VT_DIR_EACH_AT (e, AT_FDCWD, dir, &error)
+		return vt_fail(fail, -ENOTEMPTY,
+			       "unit %s: the mount directory %s isn't empty ('%.64s'); move what "
+			       "is in it to the store or away",
+			       path->unit, dir, e.name);
+	if (error)
+		return vt_fail(fail, error,
 			       "unit %s: can't open the mount directory %s: %s; create it",
-			       path->unit, path->front->mount_dir, strerror(err));
-	}
-	int rc = 0;
-	for (struct dirent *e = readdir(dir); e && rc == 0; e = readdir(dir))
-		if (strcmp(e->d_name, ".") != 0 && strcmp(e->d_name, "..") != 0)
-			rc = vt_fail(fail, -ENOTEMPTY,
-				     "unit %s: the mount directory %s isn't empty ('%.64s'); move "
-				     "what "
-				     "is in it to the store or away",
-				     path->unit, path->front->mount_dir, e->d_name);
-	closedir(dir);
-	return rc;
+			       path->unit, dir, strerror(-error));
+	return 0;
 }
 
 static int check_mount_dir(struct data_path *path, struct vt_fail *fail)

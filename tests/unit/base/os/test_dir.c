@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* One directory in another, and the files of units. */
+/* A directory's entries, one directory in another, and the files of units. */
 #include "tests/unit/unit.h"
 
 #include <errno.h>
@@ -56,9 +56,29 @@ static void test_files(void **state)
 	assert_null(names);
 }
 
+static void test_each(void **state)
+{
+	int error = 0, count = 0, fd = -1;
+	(void)state;
+	VT_DIR_EACH_AT (e, AT_FDCWD, "/proc/self/task", &error) {
+		assert_int_equal(atoi(e.name), getpid());
+		count++;
+	}
+	VT_DIR_EACH (e, "/") {
+		fd = e.dir;
+		break;
+	}
+	assert_true(fd >= 0 && fcntl(fd, F_GETFD) < 0 && error == 0);
+	VT_DIR_EACH_AT (e, AT_FDCWD, "/dev/null", &error)
+		count++;
+	assert_int_equal(error, -ENOTDIR);
+	assert_int_equal(count, 1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {cmocka_unit_test(test_within),
+					   cmocka_unit_test(test_each),
 					   cmocka_unit_test(test_files)};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
