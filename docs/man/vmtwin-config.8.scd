@@ -82,6 +82,9 @@ A new unit gets the configuration with which its VM can move live, unless the ot
 allow-migrate keeps moving by a shutdown and a start. *--live* enables live moves for it, while its VM keeps running. *apply* sets
 migration-limit to 1 if the cluster has none.
 
+*Always name the unit after --live.* Otherwise it enables live moves for all VMs, including one that you have excluded because QEMU can
+lose its memory in a move: see /usr/share/doc/vmtwin/docs/guide/MOVES.md.
+
 *apply* does not change these things:
 
 - Resources that do not belong to the named units.

@@ -38,7 +38,7 @@ for way in "${ways[@]}"; do
 	reads=$(founds)
 	goal=$(other "$(vm_host)")
 	# shellcheck disable=SC2086 # words
-	check "$way" says 0 "cannot move live: .*vmtwin-config apply --live" on host1 timeout "$start_limit_s" $way
+	check "$way" says 0 "cannot move live: .*vmtwin-config apply --live vm1" on host1 timeout "$start_limit_s" $way
 	check "$way: the VM reads back" read_back $((reads + 1)) || exit
 	check "$way: it runs on $goal" vm_runs_on "$goal"
 	check "$way: PRIM and SECOND green" becomes_green || exit

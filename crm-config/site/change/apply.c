@@ -11,6 +11,7 @@
 
 #include "base/conf/conffile.h"
 #include "base/conf/digest.h"
+#include "base/text/shell.h"
 #include "base/unit_paths.h"
 #include "crm-config/site/change/files.h"
 #include "crm-config/site/change/live.h"
@@ -181,8 +182,9 @@ static int look_at_moves(struct apply *a, struct vt_fail *fail)
 		if (older && !vm)
 			fprintf(a->job->out,
 				"%s will move only by a shutdown and a start: " OLDER
-				". Later, run: vmtwin-config apply --live\n",
-				u->name, older);
+				". Later, run: %s\n",
+				u->name, older,
+				VT_SHELL("vmtwin-config", "apply", "--live", u->name));
 	}
 	a->wanted.one_move = !cf_pair_find(cf_section(a->before, "crm_config"),
 					   "cluster_property_set", "migration-limit");

@@ -11,6 +11,7 @@
 #include "base/conf/conffile.h"
 #include "base/os/clock.h"
 #include "base/os/stamp.h"
+#include "base/text/shell.h"
 #include "base/text/text.h"
 #include "base/version.h"
 #include "crm-config/site/host/parts.h"
@@ -81,8 +82,6 @@ static void ask_peer(struct round *r, unsigned unit, const char *status)
 
 static const char *own_obstacle(const struct rd_resource *r, const struct vm_live *live)
 {
-	if (!r->migrates)
-		return "its resource has no allow-migrate; run `vmtwin-config apply --live`";
 	if (r->config[0]) /* the agents that Pacemaker does not start would not know it */
 		return "its resource has the parameter config; " VT_GUIDE
 		       "BY-HAND.md says where the definition belongs";
@@ -174,7 +173,12 @@ static void judge(struct round *r, unsigned unit)
 	static_assert(sizeof out->cpu >= VM_CPU_TEXT, "it has room");
 	vm_live_cpu(out->cpu);
 	out->own_cpu = live.own_cpu;
-	if (obstacle) {
+	if (!r->site->resource[unit].migrates) {
+		/* Without the unit, the command would include VMs that must not move live. */
+		snprintf(out->obstacle, sizeof out->obstacle,
+			 "its resource has no allow-migrate; run `%s`",
+			 VT_SHELL("vmtwin-config", "apply", "--live", r->site->unit[unit].name));
+	} else if (obstacle) {
 		snprintf(out->obstacle, sizeof out->obstacle, "%s", obstacle);
 	} else if (runs && could_leave(r->site->unit[unit].name, &worker)) {
 		estimate(r, unit, &worker);
