@@ -126,7 +126,8 @@ pcs stonith create twin fence_vmtwin pcmk_host_check=static-list pcmk_host_list=
 ```
 
 pcmk_reboot_timeout and pcmk_off_timeout must be longer than the agent's wait, which the first line of its output shows.
-/usr/share/doc/vmtwin/docs/guide/FENCING.md explains the sum, and *vmtwin check* verifies it. If you set wait_timeout to the same
+/usr/share/doc/vmtwin/docs/reference/FENCING-DETAILS.md explains the sum, and *vmtwin check* verifies it.
+If you set wait_timeout to the same
 value as pcmk_reboot_timeout, monitor fails when that value is too short.
 
 To test it by hand, cut the network of host2 and run this on the other host:

@@ -55,7 +55,8 @@ Exactly one of the first three is needed.
 
 *freeze*
 	*yes*: the guest agent freezes the guest's file systems for the moment of the backup. If it does not, the VM is saved without
-	that. In a Windows guest with backups of its own, set the registry value VssOption to 5, as the guide describes. Default: no.
+	that. In a Windows guest with backups of its own, set the registry value VssOption to 5: see
+	/usr/share/doc/vmtwin/docs/reference/BACKUP-DETAILS.md. Default: no.
 
 *rate_mib*
 	How much of a VM is read in a second at most, in MiB or as a size such as 1G. Default: 0, which keeps the backup to half of the

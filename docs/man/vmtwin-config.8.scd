@@ -122,7 +122,7 @@ If the cluster already contains other settings, *apply* treats them like this:
 
 *A longer priority-fencing-delay*
 	A value that is longer than 2 s is kept (longer than 4 s if both hosts may have the same weight). Set a longer value if fence
-	devices are slow, see /usr/share/doc/vmtwin/docs/guide/FENCING.md.
+	devices are slow, see /usr/share/doc/vmtwin/docs/reference/FENCING-DETAILS.md.
 
 *Times of corosync*
 	If corosync's times (token, the quorum device's) are longer than those in the unit files, the longer ones are used. The device of

@@ -16,7 +16,7 @@ It also copies the outcomes of backups and drills to the other host, and reads *
 It changes nothing in the cluster, and no VM depends on it. You may restart it at any time. Its log is in the journal:
 *journalctl -u vmtwin-watch*.
 
-/usr/share/doc/vmtwin/docs/guide/MONITORING.md lists the alarms. /usr/share/doc/vmtwin/docs/reference/STATE.md describes the files.
+/usr/share/doc/vmtwin/docs/reference/ALARMS.md lists the alarms. /usr/share/doc/vmtwin/docs/reference/STATE.md describes the files.
 
 # FILES
 

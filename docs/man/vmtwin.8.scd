@@ -266,8 +266,8 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	Boots a copy of the VM beside the real one, without a network, and throws away what it writes. The result is _booted_ (exit code 0)
 	if the guest agent answers, _unproven_ (5) if the VM has no channel for an agent, and otherwise _failed_ (2). There is no result if
 	the drill is refused or meets an error (1), or if it is interrupted or a VM needs the host (6). Type it on either host. Without an
-	option it boots the secondary's copy, or that of a host that is alone. /usr/share/doc/vmtwin/docs/guide/DRILLS.md says how the copy
-	differs from the VM, and what a drill does not prove.
+	option it boots the secondary's copy, or that of a host that is alone. /usr/share/doc/vmtwin/docs/guide/DRILLS.md says what a drill
+	does not prove, and /usr/share/doc/vmtwin/docs/reference/BACKUP-DETAILS.md how the copy differs from the VM.
 
 	*--backup*, *--point* _POINT_
 		Boot the newest backup, or that one.
@@ -455,7 +455,7 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	Moves the VM to _HOST_. Default: the other host. Its guest keeps running if that is possible; *status* says beforehand if not, and
 	why. Otherwise it is shut down and started. A live move that fails, or that Ctrl-C cancels, leaves the guest running where it was.
 	The command returns when the VM runs there. Resources that are in a group with the VM, or colocated with it, go along.
-	/usr/share/doc/vmtwin/docs/guide/MOVES.md has the details.
+	/usr/share/doc/vmtwin/docs/guide/MOVES.md is the guide, and /usr/share/doc/vmtwin/docs/reference/LIVE-MOVES.md has the details.
 
 	The move is refused, and nothing is changed, if that host's copy is not up to date, if that host lacks something that the VM needs,
 	if a disk is not mirrored, if the cluster would not start the VM there, or if another VM or process has a file of the unit open. If
@@ -507,7 +507,7 @@ nothing if that host is unreachable, or has a release without these commands. /u
 
 	*--repair*
 		Has no effect, except on a worker of a release before 0.2.0, which repairs only with this option. See
-		/usr/share/doc/vmtwin/docs/guide/UPGRADING.md.
+		/usr/share/doc/vmtwin/docs/reference/RELEASES.md.
 
 	*--json*
 		For programs.

@@ -27,7 +27,8 @@ Its helper *vmtwin-ready* judges all the time whether this host could run each u
 and in the node attribute. That changes no score.
 
 Pacemaker does nothing else while one of its actions is under way. If a host is lost during that time, vmtwind requests the fencing itself,
-and cuts a slow start or stop short if another VM is down because of it. /usr/share/doc/vmtwin/docs/guide/FENCING.md has the rules.
+and cuts a slow start or stop short if another VM is down because of it.
+/usr/share/doc/vmtwin/docs/reference/FENCING-DETAILS.md has the rules.
 
 systemd starts it (vmtwind.service). It waits for corosync as long as necessary. It does not start any VM by itself. If it ends, the
 workers continue to serve their VMs, and connect to the next *vmtwind*. So you can restart or upgrade it while VMs run.
