@@ -10,7 +10,7 @@ vmtwin-config - create and check the configuration of a cluster that mirrors vir
 *vmtwin-config generate* pcs|crm|cib|corosync|vmtwind|drbd [--drbd 8.4|9] [--unit-dir _DIR_] [--site-conf _FILE_] [_UNIT_...]++
 *vmtwin-config apply* [--dry-run] [--force] [--live] [--unit-dir _DIR_] [--site-conf _FILE_] [--corosync-conf _FILE_] [--host-conf _FILE_] [--site | _UNIT_...]++
 *vmtwin-config remove* [--dry-run] _UNIT_++
-*vmtwin-config check* [--corosync-conf _FILE_] [--cib _FILE_] [--host-conf _FILE_] [--unit-dir _DIR_] [--site-conf _FILE_] [--host|--no-host] [--peer _HOST_] [--peer-facts _FILE_] [--json] [_UNIT_...]++
+*vmtwin-config check* [--corosync-conf _FILE_] [--cib _FILE_] [--host-conf _FILE_] [--unit-dir _DIR_] [--site-conf _FILE_] [--host|--no-host] [--peer _HOST_] [--peer-facts _FILE_] [--verbose] [--json] [_UNIT_...]++
 *vmtwin-config check --facts*
 
 # DESCRIPTION
@@ -25,7 +25,7 @@ When a host is lost, several times must fit together:
 - how long Pacemaker waits for the fencing.
 
 If they do not fit, fencing fails each time it is needed, or VMs are ended with every change of the membership. In the worst case two
-copies of a VM run. *vmtwin-config check* calculates these times, shows the sums, and reports unsafe settings as errors. It also checks
+copies of a VM run. *vmtwin-config check* calculates these times, and reports unsafe settings as errors. It also checks
 the host on which it runs, and the network to the other host.
 
 Run *vmtwin-config check* after *pcs* has created the cluster, and again after any change of corosync.conf, fence devices or units. It
@@ -188,6 +188,10 @@ longest lease of all units is used in both cases, because fencing waits for it.
 *--facts*
 	Prints only what the other host needs for a comparison, as lines _key_ = _value_. Configuration is not printed itself, only a
 	digest for each key.
+
+*--verbose*
+	Also shows the results that are *ok*, with their sums and measurements. Without it, a terminal gets only warnings, errors and their
+	count. A pipe or a file always gets everything.
 
 *--json*
 	For programs: see /usr/share/doc/vmtwin/docs/reference/JSON.md.

@@ -161,8 +161,9 @@ All other keys
 	fast: a takeover by *fence_vmtwin*(8) takes about a third of the time. It sets *lease_ms* to 8000, *link_timeout_ms* to
 	2000, *outdate_timeout_ms* to 3000, *token_ms* to 1000, and both timeouts of a quorum device to 2000. If you have set one of these
 	keys to something other than its default, your value is kept. Set *timing* = fast in all units, and only where hosts and network
-	never stall for a second: *vmtwin check* shows the delays. /usr/share/doc/vmtwin/docs/guide/FENCING.md has the steps for a running
-	cluster. Default: normal; *vmtwin protect* writes the value of *vmtwin-site.conf*(5).
+	never stall for a second: *vmtwin check --verbose* shows the delays.
+	/usr/share/doc/vmtwin/docs/guide/FENCING.md has the steps for a running cluster.
+	Default: normal; *vmtwin protect* writes the value of *vmtwin-site.conf*(5).
 
 *link_timeout_ms*
 	If nothing arrives on the data link for this time, the link counts as broken. 1000 to 60000. Default: 5000.

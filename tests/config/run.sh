@@ -135,6 +135,24 @@ test_named() {
 	expect 1 "warning  resource vm1-mirror belongs to unit 'vm1', which has no file on this host" config_check "$work/other"
 }
 
+on_terminal() { # DIRECTORY ARGUMENT...
+	config=$config SHELL=/bin/bash script -qec "$(declare -f config_check); config_check ${*@Q}" /dev/null </dev/null | tr -d '\r'
+	return "${PIPESTATUS[0]}"
+}
+
+# A terminal gets all that is wrong, and nothing else.
+test_terminal() {
+	local dir hint=' (--verbose also shows what is fine)'
+	expect 0 "0 errors, 0 warnings$hint" on_terminal "$work/safe-qdevice"
+	expect 1 "error  " on_terminal "$work/unsafe-longest-lease"
+	for dir in "$work"/{safe-qdevice,safe-nothing-moves,unsafe-longest-lease}; do
+		check "${dir##*/}: brief" diff <(config_check "$dir" | sed "/^ok /d; \$s/\$/$hint/") <(on_terminal "$dir")
+		check "${dir##*/}: --verbose" diff <(config_check "$dir") <(on_terminal "$dir" --verbose)
+		check "${dir##*/}: --verbose in a pipe" diff <(config_check "$dir") <(config_check "$dir" --verbose)
+		check "${dir##*/}: --json" diff <(config_check "$dir" --json) <(on_terminal "$dir" --json)
+	done
+}
+
 # The running cluster's CIB: cibadmin takes it from CIB_file.
 test_live() {
 	local good=$work/safe-qdevice
@@ -231,6 +249,7 @@ done
 test_input
 test_limits
 test_named
+test_terminal
 test_host
 test_live
 test_example

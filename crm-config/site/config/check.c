@@ -28,6 +28,7 @@ struct input {
 	const char *peer, *peer_facts; /* NULL: not given */
 	/* described: a file takes the place of the running cluster */
 	bool facts_only, want_host, no_host, described, json;
+	bool brief; /* without the findings that are fine */
 	struct cf_cib cib;
 	struct hc_facts peer_told;
 	int64_t peer_told_ms; /* this host's clock then */
@@ -40,14 +41,14 @@ static const char help[] =
     "Usage: vmtwin check [--corosync-conf FILE] [--cib FILE]\n"
     "                    [--host-conf FILE] [--unit-dir DIR] [--site-conf FILE]\n"
     "                    [--host | --no-host] [--peer HOST]\n"
-    "                    [--peer-facts FILE] [--json] [UNIT...]\n"
+    "                    [--peer-facts FILE] [--verbose] [--json] [UNIT...]\n"
     "       vmtwin check --facts\n\n"
     "Calculates whether the times of leases, fencing, quorum and operations fit\n"
-    "together, shows each sum, and reports what is unsafe. Also checks this host and\n"
-    "its connection to the other one: versions, clock, names, rings, disks, VMs,\n"
-    "services. For each VM that would come to this host, libvirt starts and ends a\n"
-    "paused copy. Nothing is changed. With UNIT: only the findings about these units\n"
-    "and about the whole cluster. `vmtwin-config check` is the same command.\n\n"
+    "together, and reports what is unsafe. Also checks this host and its connection\n"
+    "to the other one: versions, clock, names, rings, disks, VMs, services. For each\n"
+    "VM that would come to this host, libvirt starts and ends a paused copy. Nothing\n"
+    "is changed. With UNIT: only the findings about these units and about the whole\n"
+    "cluster. `vmtwin-config check` is the same command.\n\n"
     "  --corosync-conf FILE  default " VT_COROSYNC_CONF "\n"
     "  --cib FILE            output of `cibadmin -Q`; default: the running cluster's\n"
     "  --host-conf FILE      default " VT_HOST_CONF "\n"
@@ -57,6 +58,8 @@ static const char help[] =
     "                        --corosync-conf\n"
     "  --host                check this host even then\n"
     "  --peer HOST           check the connection to this host only\n"
+    "  --verbose             also show what is fine, with its sums and measurements;\n"
+    "                        a pipe or a file always gets that\n"
     "  --json                for programs\n"
     "  --facts               only print this host's facts, which the other host can\n"
     "                        compare with its own\n"
@@ -108,20 +111,31 @@ static void print_json(const struct cf_findings *found)
 	vt_json_end(document, stdout);
 }
 
-static void print_text(const struct cf_findings *found)
+static void print_text(const struct cf_findings *found, bool brief)
 {
-	for (unsigned i = 0; i < found->count; i++)
-		printf("%-8s %s\n", severity[found->list[i].severity], found->list[i].text);
-	if (found->count == CF_FINDINGS_MAX)
+	bool hidden = false;
+	for (unsigned i = 0; i < found->count; i++) {
+		const struct cf_finding *f = &found->list[i];
+		if (brief && f->severity == CF_OK)
+			hidden = true;
+		else
+			printf("%-8s %s\n", severity[f->severity], f->text);
+	}
+	/* A full table drops what is fine first: while it has any of that, no fault is missing. */
+	if (found->count == CF_FINDINGS_MAX && !hidden)
 		printf("%-8s more findings than can be shown; correct these first, or check single "
 		       "units\n",
 		       "warning");
-	printf("%u errors, %u warnings\n", found->errors, found->warnings);
+	printf("%u errors, %u warnings%s\n", found->errors, found->warnings,
+	       hidden ? " (--verbose also shows what is fine)" : "");
 }
 
 static int print(const struct input *in)
 {
-	(in->json ? print_json : print_text)(&in->findings);
+	if (in->json)
+		print_json(&in->findings);
+	else
+		print_text(&in->findings, in->brief);
 	return in->findings.errors ? CF_EXIT_REFUSED : CF_EXIT_OK;
 }
 
@@ -258,6 +272,7 @@ static int run_check(const struct vt_call *call)
 	in->facts_only = vt_given(call, "facts");
 	in->want_host = vt_given(call, "host") || in->peer_facts;
 	in->json = vt_given(call, "json");
+	in->brief = isatty(STDOUT_FILENO) && !vt_given(call, "verbose");
 	in->no_host = vt_given(call, "no-host");
 	in->described = in->cib_path || vt_given(call, "corosync-conf");
 	in->files.site_path = cf_site_path(vt_value(call, "site-conf", NULL), in->files.unit_dir);
@@ -271,7 +286,7 @@ const struct vt_command cf_cmd_check = {
     .summary = "checks times, fencing, quorum and this host, and reports what is unsafe",
     .arguments = "[ANY_UNIT...]",
     .options = "corosync-conf=FILE cib=FILE host-conf=FILE unit-dir=DIR site-conf=FILE peer=HOST "
-	       "peer-facts=FILE facts host json no-host",
+	       "peer-facts=FILE facts host json no-host verbose",
     .help = help,
     .function = run_check,
 };
