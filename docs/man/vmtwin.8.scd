@@ -32,8 +32,8 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin metrics* [--output _FILE_]++
 *vmtwin drill-picture* _UNIT_ >_FILE_++
 *vmtwin alert* --test++
-*vmtwin on* _HOST_ _COMMAND_ _UNIT_ [--yes]++
-*vmtwin explain* _UNIT_ [--json]++
+*vmtwin on* _HOST_ _COMMAND_ _UNIT_ [--yes|--verbose]++
+*vmtwin explain* _UNIT_ [--verbose] [--json]++
 *vmtwin log* _UNIT_ [-n _LINES_] [-f] [--local] [--json]++
 *vmtwin move* _UNIT_ [_HOST_] [--live | --restart | --cancel]++
 *vmtwin mode* _UNIT_ sync|semi|flush|async++
@@ -229,6 +229,7 @@ nothing if that host is unreachable, or has a release without these commands. /u
 
 *check*
 	Checks the cluster's timeouts and fencing, this host and the network, and makes a trial start of each VM that does not run here.
+	On a terminal it shows only warnings and errors, and the rest with *--verbose*.
 	*vmtwin-config*(8) describes the checks, the options and the exit codes, which differ from those below. *vmtwin-config check* is another name for this command.
 
 # BACKUPS
@@ -427,17 +428,22 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	Sends a test message to each target of *vmtwin-alert.conf*(5), and one heartbeat, in the same way as real ones. The message is as
 	large as the largest alarm, and each server's answer is shown. It fails if one could not be sent, or if no target is configured.
 
-*on* _HOST_ _COMMAND_ _UNIT_ [*--yes*]
-	Runs *explain*, *verify*, *force-primary* or *discard-fork* on _HOST_, through the cluster. The last two need *--yes*, and no
-	other option is possible. Ctrl-C does not stop the command on the other host.
+*on* _HOST_ _COMMAND_ _UNIT_ [*--yes*|*--verbose*]
+	Runs *explain*, *verify*, *force-primary* or *discard-fork* on _HOST_, through the cluster. The last two need *--yes*. *explain* shows
+	everything, with or without *--verbose*. No other option is possible. Ctrl-C does not stop the command on the other host.
 
 *explain* _UNIT_
 	First says, in one sentence for each host, what becomes of the VM if that host fails now, and after what time.
 
-	Then it shows whether this host's data may be used, why, which rule decides it, and since when. It also shows what would change
-	this, and what *force-primary* on this host would lose. The facts behind the answer follow. If the unit or its VM does not run, the
+	Then it shows whether this host's data may be used, why, and since when. If something is wrong, it also shows what would change
+	this, and what *force-primary* on this host would lose. If the unit or its VM does not run, the
 	command also shows why the cluster does not start it (disabled, banned, no quorum, no fencing, a failed start, a resource that it
 	is tied to), and the command that helps. *--json* is for programs: see /usr/share/doc/vmtwin/docs/reference/JSON.md.
+
+	*--verbose*
+		Also shows the rule that decides, the facts behind it (such as eras, token and quorum), and how long a move takes. A pipe or
+		a file always gets these. A terminal gets the rule and the facts anyway if vmtwind does not answer, or if the unit's worker
+		is of an older release.
 
 *log* _UNIT_
 	Prints what happened to the unit and its VM on both hosts: starts, stops, crashes and restarts with their reasons, each change of
@@ -732,7 +738,7 @@ data is right, you decide. First run *vmtwin explain* _UNIT_ on each host. It sh
 
 ## Both hosts wrote without each other (a fork)
 
-This also applies if both hosts were created as the good host. Compare *vmtwin explain* and *vmtwin log* of both hosts, and decide whose
+This also applies if both hosts were created as the good host. Compare *vmtwin explain --verbose* and *vmtwin log* of both hosts, and decide whose
 data you keep. On the other host run:
 
 	vmtwin discard-fork _UNIT_

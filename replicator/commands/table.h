@@ -30,7 +30,7 @@ COMMAND(unprotect, "unprotect", GROUP_SET_UP, "UNIT", "dry-run",
 #define GROUP_LOOK "Looking"
 COMMAND(status, "status", GROUP_LOOK, "[UNIT]", "json|j watch|w nagios",
 	"show the state of all units, or of one, on both hosts", .runs_if_wrong = true)
-COMMAND(explain, "explain", GROUP_LOOK, "UNIT", "json",
+COMMAND(explain, "explain", GROUP_LOOK, "UNIT", "json verbose",
 	"why the unit is in its state on this host, and what it waits for")
 COMMAND(log, "log", GROUP_LOOK, "UNIT", "lines|n=NUMBER follow|f json local",
 	"what happened to the unit on both hosts, when and why")
@@ -84,7 +84,7 @@ COMMAND(shutdown, "shutdown", GROUP_HOSTS, "", "site within=TIME stay-off dry-ru
 	"shut all guests down, and power both hosts off", .root = true, .relayed = true,
 	.miscount = "this powers both hosts off, and needs --site and no other argument. "
 		    "To shut one VM down, run `vmtwin stop UNIT`")
-COMMAND(on, "on", GROUP_HOSTS, "HOST explain,verify,force-primary,discard-fork UNIT", "yes",
+COMMAND(on, "on", GROUP_HOSTS, "HOST explain,verify,force-primary,discard-fork UNIT", "yes verbose",
 	"run explain, verify or a decision on the other host", .root = true, .relayed = true,
 	.miscount = "name a host, a command and a unit; see `vmtwin on --help`")
 

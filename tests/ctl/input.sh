@@ -104,6 +104,8 @@ test_completion() {
 	check "options" completes --directory vmtwin create vm1 --di
 	check "options that need another word first" completes "--peer --peer-facts" vmtwin-config check --pe
 	check "units" completes "vm1 web" vmtwin explain ""
+	check "explain's details" completes --verbose vmtwin explain vm1 --verb
+	check "check's details" completes --verbose vmtwin check --verb
 	check "a unit after an option without a value" completes vm1 vmtwin status --json v
 	check "no unit where an option wants a number" completes "" vmtwin log -n ""
 	check "a file where an option wants one" completes 'a file' vmtwin create vm1 --from ""

@@ -132,6 +132,33 @@ status_of_readiness() { # REPLY
 	with
 }
 
+explain_on_terminal() { # DIRECTORY of the replies
+	local explain=("$vmtwin" explain vm1) before
+	before=$(cat "$1/status")
+	shown() { typed "" "${explain[@]}" "$@" | tr -d '\r' | sed '/^$/d; /^exit 0$/d'; }
+	move_takes() { # SECONDS, of which Pacemaker allows 600
+		printf '%s\n' "$before" unit0.{,peer.}{ready=yes,hands_over=1,ready-cpu=same} \
+			unit0.peer.ready-{move_mib="$1",move_rate=1024,move_s=600,leave_s=900} >"$reply"
+	}
+	local reply=$1/status
+	move_takes 10
+	printf 'rc=0\ntext=all facts\n' >"$1/explain"
+	expect 0 "all facts" shown # an older worker
+	echo 'brief=the verdict' >>"$1/explain"
+	same "the outlook comes first" "If host2 If host1 the verdict" "$(shown | head -3 | cut -d ' ' -f 1,2 | xargs)"
+	expect 0 $'the guest keeps running\n(--verbose shows the details)' shown
+	check "no details" lacks 'all facts|its time' shown
+	check "a pipe gets nothing new" lacks 'the verdict|verbose' "${explain[@]}"
+	expect 0 "its time: about" shown --verbose
+	same "--verbose" "$("${explain[@]}")" "$(shown --verbose)"
+	same "--verbose in a pipe" "$("${explain[@]}")" "$("${explain[@]}" --verbose)"
+	same "--json" "$("${explain[@]}" --json)" "$(shown --json)"
+	move_takes 700
+	expect 0 "its time: about" shown
+	expect 0 "too long for a move by Pacemaker" shown
+	echo "$before" >"$reply"
+}
+
 # The VM's part, from what Pacemaker says.
 test_status_vm() {
 	local dir=$work/vm-replies json
@@ -160,6 +187,7 @@ test_status_vm() {
 	expect 0 "host2  PRIM     green    uptodate      running" "$vmtwin" status
 	expect 0 "host1  SECOND   green    uptodate      -" "$vmtwin" status
 	status_of_readiness "$dir/status"
+	explain_on_terminal "$dir"
 	answer 'active="false" target_role="Stopped"/>' ""
 	expect 1 "host2  PRIM     green    uptodate      off       VM: off: vm1 is disabled; run \`vmtwin start vm1\`" "$vmtwin" status
 	local no_image
@@ -173,6 +201,7 @@ test_status_vm() {
 	fi
 	printf 'rc=0\ntext=it is so\n' >"$dir/explain"
 	expect 0 "the VM: off: start of vm1 failed on host2: no image; run \`pcs resource cleanup vm1\`" "$vmtwin" explain vm1
+	expect 0 "the VM: off: start of vm1 failed on host2: no image; run" typed "" "$vmtwin" explain vm1
 	echo "<pacemaker-result><status code='102'/></pacemaker-result>" >"$dir/answer"
 	expect 0 "host2  PRIM     green    uptodate      -" "$vmtwin" status
 	# nobody would start it again: the host that has its mirror looks for its process

@@ -157,4 +157,5 @@ test_on() {
 	expect 64 "unknown option '--delete'" "$vmtwin" on h2 discard-fork vm1 --delete x
 	expect 64 'cannot be run on another host' "$vmtwin" on h2 force-primary vm1
 	expect 64 "unknown option '--list'" "$vmtwin" on h2 verify --list
+	expect 64 "only explain has --verbose" "$vmtwin" on h2 verify vm1 --verbose
 }

@@ -64,6 +64,7 @@ test_flaws_are_repaired() { each_finding_is_repaired; workers_end; }
 # b can't keep what a resync would delete, so none begins.
 b_stays_flawed() {
 	FILL=some_files workers_up || return
+	answered a explain 'brief=state: PRIM green, uptodate, since [^ ]* May .*: this host is primary$' || return
 	touch "$(store b)/replaced" "$(data b)/extra" && rm "$(data b)/lost"
 	verified 'flawed=1 resync=0 .*found=2' && shown b "SECOND orange older=- this copy differs" &&
 		answered b explain 'not uptodate.*usable=no' && answered a monitor spare=0 || return

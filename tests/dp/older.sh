@@ -162,6 +162,7 @@ older_copy_is_used() {
 	source_is_lost
 	shown b "WAIT red older=[0-9]" || return
 	answered b explain 'loses=all that the VM has written since 20.* returns to the one from before' || return
+	answered b explain 'brief=state: WAIT red.*link is down.*used: no, because.*what changes it: .*would lose: all that the VM' || return
 	answered b force rc=0 && shown b "WAIT orange older=-" && answered b promote rc=0 && shown b "ALONE green" || return
 	[ "$old" = "$(sum "$(mounted b)")" ] || fail "it is not the older copy" || return
 	echo x >"$(mounted b)/x" || fail "it can't be written to" || return

@@ -18,9 +18,11 @@ static bool is_allowed(const char *command, bool yes)
 static int run_there(struct job *job, const char *host, const char *command, const char *yes)
 {
 	if (job_is_asked() || strcmp(host, job->self) == 0) {
+		/* The other host sees no terminal, and tells all. So does this one. */
+		const char *option = strcmp(command, "explain") == 0 ? "--verbose" : yes;
 		char *argv[] = {(char *)"vmtwin", (char *)command, (char *)job->subject,
-				(char *)yes, NULL};
-		return vt_command_run(yes ? 4 : 3, argv);
+				(char *)option, NULL};
+		return vt_command_run(option ? 4 : 3, argv);
 	}
 	if (!job_look(job))
 		return job_fail(job, "%s. You can also type the command on %s", job->no_crm.text,
@@ -35,17 +37,20 @@ int on_command(const struct vt_call *call)
 	if (!is_allowed(command, yes))
 		return vt_error(EX_BAD_USAGE, "this cannot be run on another host; for what can, "
 					      "see `vmtwin on --help`");
+	if (vt_given(call, "verbose") && strcmp(command, "explain") != 0)
+		return vt_error(EX_BAD_USAGE, "only explain has --verbose");
 	struct job job = {.cmd = call->cmd, .subject = call->unit};
 	int code = job_begin_anyhow(&job);
 	return job_end(&job, code == EX_DONE ? run_there(&job, host, command, yes) : code);
 }
 
 const char on_help[] =
-    "Usage: vmtwin on HOST explain UNIT\n"
+    "Usage: vmtwin on HOST explain UNIT [--verbose]\n"
     "       vmtwin on HOST verify UNIT\n"
     "       vmtwin on HOST force-primary UNIT --yes\n"
     "       vmtwin on HOST discard-fork UNIT --yes\n\n"
     "Runs the command on HOST, through the cluster, and prints its output. Ctrl-C does not\n"
     "stop it there. The commands check, force-start, mode, seed, create, adopt, release and\n"
     "destroy also act only on the host where they are typed; log in there for them.\n\n"
+    "Here, explain always shows everything, as with --verbose.\n\n"
     "Exit codes: those of the command; 1 HOST cannot be asked, 64 wrong usage.\n";

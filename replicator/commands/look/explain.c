@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/conf/unitconf.h"
 #include "base/paths.h"
@@ -44,6 +45,13 @@ static void tell_record(FILE *out, const char *unit)
 	}
 }
 
+/* A worker of an older release has only the whole text. NULL: it has none. */
+static const char *worker_text(const struct vt_kv *reply, bool brief)
+{
+	const char *text = brief ? vt_kv_get(reply, "brief") : NULL;
+	return text ? text : vt_kv_get(reply, "text");
+}
+
 /* The worker's words, with the names in its commands. */
 static void tell_text(FILE *out, const char *unit, const struct vt_kv *reply, const char *text)
 {
@@ -53,7 +61,8 @@ static void tell_text(FILE *out, const char *unit, const struct vt_kv *reply, co
 	free(named);
 }
 
-/* Vmtwind does not answer: the worker does, if there is one. */
+/* Vmtwind does not answer: the worker does, if there is one. Its facts are all that is known then,
+ * so none is left out. */
 static void tell_without(FILE *out, const char *unit)
 {
 	struct vt_kv reply;
@@ -67,12 +76,12 @@ static void tell_without(FILE *out, const char *unit)
 		tell_record(out, unit);
 }
 
-static void tell_live_move(FILE *out, const struct vt_move_time *t)
+static void tell_live_move(FILE *out, const struct vt_move_time *t, bool brief)
 {
 	char text[VT_DURATION_TEXT];
 	long s = vt_move_time_s(t);
 	fputs("a move: live, the guest keeps running\n", out);
-	if (s > 0)
+	if (s > 0 && (!brief || s > t->cluster_s || s > t->shutdown_s))
 		fprintf(out,
 			"its time: about %s, for %ld MiB of memory at %.1f MiB/s; longer if the "
 			"guest "
@@ -87,7 +96,8 @@ static void tell_live_move(FILE *out, const struct vt_move_time *t)
 }
 
 /* What a wish to move it would meet. */
-static void tell_move(FILE *out, const struct pacemaker_state *crm, const struct sv_unit *u)
+static void tell_move(FILE *out, const struct pacemaker_state *crm, const struct sv_unit *u,
+		      bool brief)
 {
 	char mirror[VT_UNIT_NAME_MAX + 16], host[PACEMAKER_NAME_MAX];
 	const char *unit = u->name;
@@ -122,7 +132,7 @@ static void tell_move(FILE *out, const struct pacemaker_state *crm, const struct
 	vt_plain(why);
 	fprintf(out, "the VM: running; to move it to the other host, run `vmtwin move %s`\n", unit);
 	if (live == SV_LIVE_YES)
-		tell_live_move(out, sv_move_time(u));
+		tell_live_move(out, sv_move_time(u), brief);
 	else if (live == SV_LIVE_NO)
 		fprintf(out, "a move: by a shutdown and a start, because %s\n", why);
 }
@@ -147,7 +157,8 @@ static void tell_disks(FILE *out, const struct sv_look *look)
 	}
 }
 
-static void tell_vm(FILE *out, const struct pacemaker_state *crm, const struct sv_look *look)
+static void tell_vm(FILE *out, const struct pacemaker_state *crm, const struct sv_look *look,
+		    bool brief)
 {
 	if (!look)
 		return;
@@ -165,7 +176,7 @@ static void tell_vm(FILE *out, const struct pacemaker_state *crm, const struct s
 				  .host = c->host));
 	}
 	if (!u->vm.conditions && crm && u->vm.state == VT_VM_RUNNING && !u->host[1].gone)
-		tell_move(out, crm, u);
+		tell_move(out, crm, u, brief);
 }
 
 /* The unit's mirror isn't started on this host: Pacemaker knows why. */
@@ -185,7 +196,7 @@ static int tell_not_started(FILE *out, const struct pacemaker_state *crm,
 	const struct sv_look *look = look_at(crm, unit);
 	ch_find(unit, look ? look->list.host[0].name : "", &names);
 	vm_mirror_cause(crm, unit, names.own, &cause);
-	tell_vm(out, crm, look);
+	tell_vm(out, crm, look, false);
 	return vt_error(EX_NO_ANSWER, "%s: %s", text,
 			VT_ADVICE(.text = cause.text, .command = cause.command));
 }
@@ -224,9 +235,9 @@ static void tell_outage(FILE *out, const struct sv_look *look)
 }
 
 /* What vmtwind or the worker behind it answers. */
-static int tell_answer(FILE *out, const char *unit, const struct vt_kv *reply)
+static int tell_answer(FILE *out, const char *unit, const struct vt_kv *reply, bool brief)
 {
-	const char *text = vt_kv_get(reply, "text");
+	const char *text = worker_text(reply, brief);
 	long refused = vt_kv_long(reply, "rc", -EBADMSG);
 	if (refused != 0 && refused != -ENOENT)
 		return vt_error(EX_NO_ANSWER, "%s: %s", unit, text ? text : DAEMON_NO_REASON);
@@ -241,13 +252,15 @@ static int tell_answer(FILE *out, const char *unit, const struct vt_kv *reply)
 		tell_text(out, unit, reply, text && *text ? text : "vmtwind gave no explanation");
 		tell_outage(out, look);
 		tell_disks(out, look);
-		tell_vm(out, crm, look);
+		tell_vm(out, crm, look, brief);
+		if (brief)
+			fputs("(--verbose shows the details)\n", out);
 	}
 	free(crm);
 	return rc;
 }
 
-static int explain(FILE *out, const char *unit, struct vt_kv *reply)
+static int explain(FILE *out, const char *unit, struct vt_kv *reply, bool brief)
 {
 	struct vt_kv request;
 	struct vt_fail fail = {0};
@@ -256,7 +269,7 @@ static int explain(FILE *out, const char *unit, struct vt_kv *reply)
 	vt_kv_add(&request, "unit", "%s", unit);
 	int rc = vt_ctl_call(&request, reply, ANSWER_MS, &fail);
 	if (rc == 0)
-		return tell_answer(out, unit, reply);
+		return tell_answer(out, unit, reply, brief);
 	vt_kv_init(reply);
 	tell_without(out, unit);
 	return vt_error(rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER, "%s: %s", unit,
@@ -274,7 +287,7 @@ static int explain_as_json(const char *unit)
 	FILE *out = open_memstream(&text, &len);
 	if (!out)
 		return vt_error(EX_NO_ANSWER, "out of memory");
-	int code = explain(out, unit, &reply);
+	int code = explain(out, unit, &reply, false);
 	fclose(out);
 	struct json_object *document = vt_json_begin();
 	vt_json_text(document, "unit", unit);
@@ -294,18 +307,21 @@ static int explain_as_json(const char *unit)
 int explain_command(const struct vt_call *call)
 {
 	bool json = vt_given(call, "json");
+	bool brief = isatty(STDOUT_FILENO) && !vt_given(call, "verbose");
 	struct vt_kv reply;
 	const char *unit = call->unit;
-	return json ? explain_as_json(unit) : explain(stdout, unit, &reply);
+	return json ? explain_as_json(unit) : explain(stdout, unit, &reply, brief);
 }
 
 const char explain_help[] =
-    "Usage: vmtwin explain UNIT [--json]\n\n"
+    "Usage: vmtwin explain UNIT [--verbose] [--json]\n\n"
     "First says, for each host, what becomes of the VM if that host fails now. Then it\n"
-    "shows whether this host's data may be used, why, which rule decides it, and since\n"
-    "when. It also shows what would change this, and what force-primary on this host would\n"
-    "lose. The facts follow. If the unit or its VM does not run, it shows why the cluster\n"
-    "does not start it, and the command that helps.\n\n"
-    "  --json   for programs\n\n"
+    "shows whether this host's data may be used, and why. If something is wrong, it also\n"
+    "shows since when, what would change it, and what force-primary on this host would\n"
+    "lose. If the unit or its VM does not run, it shows why the cluster does not start it,\n"
+    "and the command that helps.\n\n"
+    "  --verbose   also the rule that decides, the facts behind it, and how long a move\n"
+    "              takes; a pipe or a file always gets these\n"
+    "  --json      for programs\n\n"
     "Exit codes: 0 printed, 3 vmtwind does not run, 4 unit not started or no answer, 64\n"
     "wrong usage.\n";

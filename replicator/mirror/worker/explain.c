@@ -170,23 +170,63 @@ static void hindrance_words(const struct worker *w, char *out, size_t cap)
 			 w->who.peer_name, p.unread, w->who.self_name);
 }
 
+/* Those of the facts that point to a fault. Each begins with a line break. */
+static void fault_words(struct worker *w, const struct vc_summary *v, char *out, size_t cap)
+{
+	const struct vc_state *s = &w->core;
+	const char *note = s->link_up ? "" : w->link_note;
+	char reason[400];
+	wk_reason_text(w, v->reason, reason, sizeof reason);
+	snprintf(out, cap, "%s%s%s%s%s%s%s%s", reason[0] ? "\nnow: " : "", reason,
+		 s->link_up ? "" : "\nthe data link is down", note[0] ? ": " : "", note,
+		 s->quorate ? "" : "\nthis host has no quorum",
+		 !s->peer_member   ? "\nthe other host is not in the cluster"
+		 : !s->peer_master ? "\nvmtwind does not run on the other host"
+				   : "",
+		 s->fence.pending ? "\na fencing is pending" : "");
+}
+
+/* What the whole text and the brief one share. */
+struct sentences {
+	char because[SENTENCE], changes[SENTENCE], loses[SENTENCE];
+	char hindrance[900], lag[480]; /* whole lines, or empty */
+};
+
+/* For a terminal: the verdict, and what needs doing. */
+static void add_brief(struct worker *w, struct vt_kv *kv, const struct vc_summary *v,
+		      const struct vc_advice *a, const struct sentences *say)
+{
+	char faults[1024];
+	bool settled = a->rule == VC_RULE_USED || a->rule == VC_RULE_PAIR;
+	bool loses = a->loss != VC_LOSS_NONE;
+	fault_words(w, v, faults, sizeof faults);
+	vt_kv_add(kv, "brief",
+		  "state: %s %s, %s, since %s%s\n"
+		  "%s%sMay this host's data be used: %s, because %s%s%s%s%s",
+		  vt_mirror_names[v->show], vt_colour_names[v->colour],
+		  v->uptodate ? "uptodate" : "not uptodate", w->since_text, faults, say->hindrance,
+		  say->lag, answer_names[a->answer], say->because,
+		  settled ? "" : "\nwhat changes it: ", settled ? "" : say->changes,
+		  loses ? "\nforce-primary here would lose: " : "", loses ? say->loses : "");
+}
+
 void wk_answer_explain(struct worker *w, uint32_t id)
 {
 	uint64_t now = vt_boottime_ns();
 	struct vc_summary v = vc_look(&w->core, now);
 	struct vc_advice a = vc_advise(&w->core, now);
-	char because[SENTENCE], changes[SENTENCE], loses[SENTENCE], recorded[48], facts[2048],
-	    hindrance[900], lag[480];
+	struct sentences say;
+	char recorded[48], facts[2048];
 	const char *peer = w->who.peer_name;
 	recorded_text(w, recorded, sizeof recorded);
-	vc_expand(because, sizeof because, a.because, peer, recorded);
-	vc_expand(changes, sizeof changes, a.changes, peer, recorded);
-	vc_expand(loses, sizeof loses, a.loses, peer, recorded);
+	vc_expand(say.because, sizeof say.because, a.because, peer, recorded);
+	vc_expand(say.changes, sizeof say.changes, a.changes, peer, recorded);
+	vc_expand(say.loses, sizeof say.loses, a.loses, peer, recorded);
 	wk_undo_look(w);
-	wk_undo_tell(w, changes, loses, SENTENCE);
+	wk_undo_tell(w, say.changes, say.loses, SENTENCE);
 	fact_words(w, &v, now, facts, sizeof facts);
-	hindrance_words(w, hindrance, sizeof hindrance);
-	wk_lag_words(w, lag, sizeof lag);
+	hindrance_words(w, say.hindrance, sizeof say.hindrance);
+	wk_lag_words(w, say.lag, sizeof say.lag);
 	struct vt_kv *kv = wk_begin_reply(w, id, 0);
 	vt_kv_add(kv, "text",
 		  "state: %s %s, %s\n"
@@ -196,9 +236,10 @@ void wk_answer_explain(struct worker *w, uint32_t id)
 		  "force-primary here would lose: %s\n"
 		  "%s%s%s",
 		  vt_mirror_names[v.show], vt_colour_names[v.colour],
-		  v.uptodate ? "uptodate" : "not uptodate", answer_names[a.answer], because, a.name,
-		  w->since_text, changes, loses, hindrance, lag, facts);
-	vt_kv_add(kv, "loses", "%s", loses);
+		  v.uptodate ? "uptodate" : "not uptodate", answer_names[a.answer], say.because,
+		  a.name, w->since_text, say.changes, say.loses, say.hindrance, say.lag, facts);
+	vt_kv_add(kv, "loses", "%s", say.loses);
 	add_keys(w, kv, &v, &a, now);
+	add_brief(w, kv, &v, &a, &say);
 	wk_send_reply(w);
 }
