@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwin metrics: the state in Prometheus's text format. Each host tells its own part. */
 #include <errno.h>
+#include <json-c/json_pointer.h>
 #include <libgen.h>
 #include <math.h>
 #include <stdlib.h>
@@ -84,154 +85,120 @@ static double value_of(const struct json_object *object, const char *key)
 	return value ? json_object_get_double(value) : NAN;
 }
 
-static double of_unit(const struct json_object *unit, const char *key)
+static double is_word(const struct json_object *object, const char *key, const char *word)
 {
-	return value_of(unit, key);
+	const char *text = vt_json_get_text(object, key);
+	return text[0] ? (double)(strcmp(text, word) == 0) : NAN;
 }
 
-static double of_host(const struct json_object *unit, const char *key)
+/* A state that is not known is none of them. */
+static double is_state(const struct json_object *object, const char *word)
 {
-	return value_of(host_of(unit, 0), key);
+	return strcmp(vt_json_get_text(object, "state"), word) == 0;
 }
 
-static double of_figures(const struct json_object *unit, const char *key)
+static double is_result(const struct json_object *outcome, const char *word)
 {
-	return value_of(vt_json_get(host_of(unit, 0), "figures"), key);
+	return is_word(outcome, "result", word);
 }
 
-static double is_state(const struct json_object *unit, const char *word)
+static double is_ready(const struct json_object *ready, const char *key)
 {
-	return strcmp(vt_json_get_text(host_of(unit, 0), "state"), word) == 0;
+	return is_word(ready, key, vt_ready_word(VT_READY_YES));
 }
 
-static double is_vm_state(const struct json_object *unit, const char *word)
+static double has_key(const struct json_object *object, const char *key)
 {
-	return strcmp(vt_json_get_text(vt_json_get(unit, "vm"), "state"), word) == 0;
+	return object ? (double)(vt_json_get(object, key) != NULL) : NAN;
 }
 
-static double colour_of(const struct json_object *unit, const char *key)
+static double colour_of(const struct json_object *object, const char *key)
 {
-	enum vt_colour colour = vt_colour_of(vt_json_get_text(vt_json_get(unit, key), "colour"));
+	enum vt_colour colour = vt_colour_of(vt_json_get_text(object, key));
 	return colour == VT_UNKNOWN ? VT_ORANGE : colour;
 }
 
-static double readiness(const struct json_object *unit, const char *key)
+static double resync_left(const struct json_object *host, const char *key)
 {
-	const char *state = vt_json_get_text(vt_json_get(host_of(unit, 0), key), "state");
-	return state[0] ? (double)(strcmp(state, vt_ready_word(VT_READY_YES)) == 0) : NAN;
-}
-
-static double resync_left(const struct json_object *unit, const char *key)
-{
-	const struct json_object *host = host_of(unit, 0);
 	if (vt_json_get_bool(host, "uptodate"))
 		return 0;
 	return value_of(host, key) - value_of(host, "done_bytes");
 }
 
-static const struct json_object *outcome_of(const struct json_object *unit, const char *key)
-{
-	return vt_json_get(vt_json_get(unit, "backups"), key);
-}
-
-static double of_backups(const struct json_object *unit, const char *key)
-{
-	return value_of(vt_json_get(unit, "backups"), key);
-}
-
-static double of_good_backup(const struct json_object *unit, const char *key)
-{
-	return value_of(outcome_of(unit, "good"), key);
-}
-
-static double of_read_back(const struct json_object *unit, const char *key)
-{
-	return value_of(outcome_of(unit, "read_back"), key);
-}
-
-static double has_failed(const struct json_object *unit, const char *key)
-{
-	return vt_json_get(unit, "backups") ? (double)(outcome_of(unit, key) != NULL) : NAN;
-}
-
-static double of_drill(const struct json_object *unit, const char *key)
-{
-	return value_of(outcome_of(unit, "drill"), key);
-}
-
-static double is_drill_result(const struct json_object *unit, const char *word)
-{
-	const char *result = vt_json_get_text(outcome_of(unit, "drill"), "result");
-	return result[0] ? (double)(strcmp(result, word) == 0) : NAN;
-}
+#define UNIT ""
+#define HOST "/hosts/0"
+#define FIGURES HOST "/figures"
 
 /* A family has a sample for each key; with a label, that has the word in the same place. */
 static const struct family {
 	const char *name, *help;
-	double (*value)(const struct json_object *unit, const char *key);
+	const char *path; /* a JSON pointer from the unit to the object that has the keys */
 	const char *const *keys;
 	double per_unit; /* of the values in one of the metric's; 0: 1 */
 	const char *label;
 	const char *const *words; /* NULL: the keys */
+	/* NULL: value_of */
+	double (*value)(const struct json_object *object, const char *key);
 } families[] = {
     {"unit_health", "0 green: the VM runs and would survive the loss of a host. 1 orange, 2 red.",
-     colour_of, .keys = NAMES("health")},
-    {"unit_state", "1 for the state of the mirror on this host.", is_state,
-     vt_mirror_names + VT_MIRROR_STOP, .label = "state"},
+     "/health", NAMES("colour"), .value = colour_of},
+    {"unit_state", "1 for the state of the mirror on this host.", HOST,
+     vt_mirror_names + VT_MIRROR_STOP, .value = is_state, .label = "state"},
     {"unit_ready", "1 if this host could run the VM. Absent while its mirror is not green.",
-     readiness, .keys = NAMES("ready")},
-    {"unit_copies", "Copies that this host knows to be up to date.", of_unit,
-     .keys = NAMES("copies")},
+     HOST "/ready", NAMES("state"), .value = is_ready},
+    {"unit_copies", "Copies that this host knows to be up to date.", UNIT, .keys = NAMES("copies")},
     {"unit_planned",
-     "1 during standby or maintenance, and during the resync after that or after protect.", of_unit,
+     "1 during standby or maintenance, and during the resync after that or after protect.", UNIT,
      .keys = NAMES("planned")},
-    {"unit_fork", "1 if this host knows of a fork.", of_figures, .keys = NAMES("fork")},
-    {"vm_state", "1 for the state of the VM, on whichever host.", is_vm_state,
-     vt_vm_names + VT_VM_RUNNING, .label = "state"},
+    {"unit_fork", "1 if this host knows of a fork.", FIGURES, .keys = NAMES("fork")},
+    {"vm_state", "1 for the state of the VM, on whichever host.", "/vm",
+     vt_vm_names + VT_VM_RUNNING, .value = is_state, .label = "state"},
     {"vm_health",
      "0 the VM runs. 1 it is in transition, paused or off on purpose. 2 it should run, and does "
      "not.",
-     colour_of, .keys = NAMES("vm")},
+     "/vm", NAMES("colour"), .value = colour_of},
 
-#define METRIC(name, metric, help) {metric, help, of_host, .keys = NAMES(#name)},
+#define METRIC(name, metric, help) {metric, help, HOST, .keys = NAMES(#name)},
 #include "monitoring/status/fields.h"
-    {"resync_remaining_bytes", "What the resync of this host still has to compare.", resync_left,
-     .keys = NAMES("total_bytes")},
-    {"operations_total", "Operations answered on this host.", of_figures,
-     NAMES("reads", "writes", "flushes"), 1, "operation", NAMES("read", "write", "flush")},
-    {"operation_bytes_total", "Bytes of these operations.", of_figures,
-     NAMES("read_bytes", "write_bytes"), 1, "operation", NAMES("read", "write")},
-    {"operation_seconds_total", "Summed latency of these operations.", of_figures,
-     NAMES("read_us", "write_us", "flush_us"), 1e6, "operation", NAMES("read", "write", "flush")},
-    {"frozen_seconds_total", "Time for which writes were held on this host.", of_figures,
+    {"resync_remaining_bytes", "What the resync of this host still has to compare.", HOST,
+     NAMES("total_bytes"), .value = resync_left},
+    {"operations_total", "Operations answered on this host.", FIGURES,
+     NAMES("reads", "writes", "flushes"), 1, "operation", .words = NAMES("read", "write", "flush")},
+    {"operation_bytes_total", "Bytes of these operations.", FIGURES,
+     NAMES("read_bytes", "write_bytes"), 1, "operation", .words = NAMES("read", "write")},
+    {"operation_seconds_total", "Summed latency of these operations.", FIGURES,
+     NAMES("read_us", "write_us", "flush_us"), 1e6, "operation",
+     .words = NAMES("read", "write", "flush")},
+    {"frozen_seconds_total", "Time for which writes were held on this host.", FIGURES,
      NAMES("frozen_ms"), .per_unit = 1e3},
-    {"store_free_bytes", "Free space on the file system of the unit on this host.", of_figures,
+    {"store_free_bytes", "Free space on the file system of the unit on this host.", FIGURES,
      .keys = NAMES("free_bytes")},
-    {"store_size_bytes", "Size of that file system.", of_figures, .keys = NAMES("size_bytes")},
-    {"last_failover_timestamp_seconds", "When the last failover began.", of_unit,
+    {"store_size_bytes", "Size of that file system.", FIGURES, .keys = NAMES("size_bytes")},
+    {"last_failover_timestamp_seconds", "When the last failover began.", UNIT,
      .keys = NAMES("last_failover")},
-    {"last_verify_timestamp_seconds", "When the last comparison of the copies ended.", of_unit,
+    {"last_verify_timestamp_seconds", "When the last comparison of the copies ended.", UNIT,
      .keys = NAMES("last_verify")},
-    {"last_verify_differed", "1 if that comparison found differences.", of_unit,
+    {"last_verify_differed", "1 if that comparison found differences.", UNIT,
      .keys = NAMES("last_verify_differed")},
-    {"last_backup_timestamp_seconds", "The moment that the last good backup shows.", of_good_backup,
-     .keys = NAMES("time")},
-    {"last_backup_duration_seconds", "How long that backup took.", of_good_backup,
+    {"last_backup_timestamp_seconds", "The moment that the last good backup shows.",
+     "/backups/good", .keys = NAMES("time")},
+    {"last_backup_duration_seconds", "How long that backup took.", "/backups/good",
      .keys = NAMES("seconds")},
-    {"backup_failed", "1 if a backup has failed since the last good one.", has_failed,
-     .keys = NAMES("failed")},
+    {"backup_failed", "1 if a backup has failed since the last good one.", "/backups",
+     NAMES("failed"), .value = has_key},
     {"backup_overdue",
-     "1 if there has been no good backup for too long. Absent if none is configured.", of_backups,
+     "1 if there has been no good backup for too long. Absent if none is configured.", "/backups",
      .keys = NAMES("overdue")},
     {"last_read_back_timestamp_seconds", "When a share of the backup repository was last read.",
-     of_read_back, .keys = NAMES("time")},
+     "/backups/read_back", .keys = NAMES("time")},
     {"backup_repository_alarm",
-     "1 if the backup repository is damaged, or has been unreadable for days.", of_backups,
+     "1 if the backup repository is damaged, or has been unreadable for days.", "/backups",
      .keys = NAMES("repository_alarm")},
-    {"last_drill_timestamp_seconds", "When the last drill ended.", of_drill, .keys = NAMES("time")},
-    {"last_drill_result", "1 for the result of that drill.", is_drill_result, vt_drill_results,
-     .label = "result"},
-    {"drills_scheduled", "1 if a timer runs drills of the unit.", of_backups,
+    {"last_drill_timestamp_seconds", "When the last drill ended.", "/backups/drill",
+     .keys = NAMES("time")},
+    {"last_drill_result", "1 for the result of that drill.", "/backups/drill", vt_drill_results,
+     .value = is_result, .label = "result"},
+    {"drills_scheduled", "1 if a timer runs drills of the unit.", "/backups",
      .keys = NAMES("drills_scheduled")},
 };
 
@@ -240,11 +207,13 @@ static void put_family(struct page *p, const struct family *f)
 	const struct json_object *units = vt_json_get(p->state, "units");
 	begin_family(p, f->name, f->help);
 	for (size_t u = 0; u < vt_json_count(units); u++) {
-		const struct json_object *unit = vt_json_at(units, u);
+		struct json_object *unit = vt_json_at(units, u), *object = NULL;
+		if (json_pointer_get(unit, f->path, &object) < 0)
+			object = NULL;
 		for (size_t k = 0; f->keys[k]; k++)
 			put_sample(p, vt_json_get_text(unit, "unit"), f->label,
 				   (f->words ? f->words : f->keys)[k],
-				   f->value(unit, f->keys[k]) /
+				   (f->value ? f->value : value_of)(object, f->keys[k]) /
 				       (f->per_unit > 0 ? f->per_unit : 1));
 	}
 }
