@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Do two events say the same of two VMs? Their words are compared, because the history has nothing
- * else of an event, also when it comes from a host with another release.
+ * Do two events say the same of two VMs? Their words are compared, because format 1 of the history
+ * has an event's reason and figures only there, and a message may be made from the other host's
+ * events or from stored ones. A new member would not help: an older release does not make it, and
+ * drops it from what it passes on. No phrase is searched for, so any text may be reworded. The
+ * answer only decides which events share a paragraph.
  */
 #include <ctype.h>
 #include <strings.h>
