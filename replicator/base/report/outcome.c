@@ -21,8 +21,8 @@
 #define PICTURE "png"
 #define AWAITED "awaited" /* an empty file, whose time counts */
 
-const char *const vt_outcome_names[] = {"backup", "failed_backup", "drill", "read_back",
-					"failed_read_back"};
+#define ROW(kind, ...) {__VA_ARGS__},
+const struct vt_outcome_row vt_outcome_table[] = {VT_OUTCOME_TABLE(ROW)};
 static const char *const damages[] = {"none", "healed", "lacking", "inside", NULL};
 const char *const vt_drill_results[] = {"unproven", "booted", "failed", NULL};
 
@@ -80,7 +80,8 @@ static const char *path_of(const char *unit, const char *suffix, char path[PATH_
 bool vt_outcome_load(const char *unit, enum vt_outcome_kind kind, struct vt_outcome *outcome)
 {
 	char path[PATH_MAX];
-	struct json_object *document = vt_json_load(path_of(unit, vt_outcome_names[kind], path));
+	struct json_object *document =
+	    vt_json_load(path_of(unit, vt_outcome_table[kind].suffix, path));
 	bool found = vt_outcome_take(outcome, document);
 	json_object_put(document);
 	return found;
@@ -122,7 +123,7 @@ static int store(int dir, const char *unit, enum vt_outcome_kind kind, const str
 	struct json_object *document = vt_json_begin();
 	vt_outcome_put(o, kind, document);
 	const char *line = vt_json_line(document);
-	int rc = put_file(dir, unit, vt_outcome_names[kind], line, strlen(line));
+	int rc = put_file(dir, unit, vt_outcome_table[kind].suffix, line, strlen(line));
 	json_object_put(document);
 	return rc;
 }
@@ -216,7 +217,7 @@ void vt_outcome_forget(const char *unit)
 {
 	char path[PATH_MAX];
 	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
-		unlink(path_of(unit, vt_outcome_names[k], path));
+		unlink(path_of(unit, vt_outcome_table[k].suffix, path));
 	unlink(path_of(unit, PICTURE, path));
 	unlink(path_of(unit, AWAITED, path));
 }

@@ -14,14 +14,25 @@
 #define VT_PICTURE_MAX (16 << 20)    /* bytes */
 #define VT_PICTURE_PIECE (57 * 2048) /* that one errand fetches: whole lines of base64 */
 
-enum vt_outcome_kind {
-	VT_GOOD_BACKUP,	  /* the last one that is complete */
-	VT_FAILED_BACKUP, /* the last one that is not; it is shown until a good one follows */
-	VT_LAST_DRILL,
-	VT_READ_BACK,	     /* of the repository, so all units have the same */
-	VT_FAILED_READ_BACK, /* one without a result; it is shown until one has a result */
-	VT_OUTCOMES
-};
+/*
+ * With its row, an outcome is stored, sent to the other host, shown in JSON, and forgotten with its
+ * unit. The columns: the kind, its file's suffix, its key in JSON, and of a failure the success
+ * that ends it (VT_OUTCOMES: none). A reading is of the repository, so all units have the same.
+ */
+#define VT_OUTCOME_TABLE(ROW)                                            \
+	ROW(VT_GOOD_BACKUP, "backup", "good", VT_OUTCOMES)               \
+	ROW(VT_FAILED_BACKUP, "failed_backup", "failed", VT_GOOD_BACKUP) \
+	ROW(VT_LAST_DRILL, "drill", "drill", VT_OUTCOMES)                \
+	ROW(VT_READ_BACK, "read_back", "read_back", VT_OUTCOMES)         \
+	ROW(VT_FAILED_READ_BACK, "failed_read_back", "failed_read_back", VT_READ_BACK)
+
+#define VT_OUTCOME_KIND(kind, ...) kind,
+enum vt_outcome_kind { VT_OUTCOME_TABLE(VT_OUTCOME_KIND) VT_OUTCOMES };
+
+extern const struct vt_outcome_row {
+	const char *suffix, *key;
+	enum vt_outcome_kind ended_by;
+} vt_outcome_table[VT_OUTCOMES];
 
 enum vt_drill_result { VT_DRILL_UNPROVEN, VT_DRILL_BOOTED, VT_DRILL_FAILED };
 
@@ -50,7 +61,7 @@ struct vt_outcome {
 	int64_t order; /* higher than that of all before it, even if a clock was wrong */
 };
 
-extern const char *const vt_outcome_names[VT_OUTCOMES], *const vt_drill_results[];
+extern const char *const vt_drill_results[];
 
 /*
  * This host has just done that. picture: a PNG file, which is copied; NULL: there is none. It is

@@ -13,9 +13,6 @@
 #define DAY_S 86400
 #define UNREAD_MAX_S (3 * DAY_S)
 
-static const char *const outcome_keys[VT_OUTCOMES] = {"good", "failed", "drill", "read_back",
-						      "failed_read_back"};
-
 void sv_backups_load(struct sv_backups *b, const char *unit, const char *host)
 {
 	*b = (struct sv_backups){.since = 0};
@@ -66,9 +63,8 @@ bool sv_backup_is_overdue(const struct sv_backups *b, int64_t now)
 
 const struct vt_outcome *sv_outcome(const struct sv_backups *b, enum vt_outcome_kind kind)
 {
-	int64_t success = kind == VT_FAILED_BACKUP	? b->last[VT_GOOD_BACKUP].order
-			  : kind == VT_FAILED_READ_BACK ? b->last[VT_READ_BACK].order
-							: -1;
+	enum vt_outcome_kind ended_by = vt_outcome_table[kind].ended_by;
+	int64_t success = ended_by < VT_OUTCOMES ? b->last[ended_by].order : -1;
 	return b->last[kind].time && b->last[kind].order > success ? &b->last[kind] : NULL;
 }
 
@@ -94,7 +90,7 @@ void sv_backups_put(const struct sv_backups *b, int64_t now, struct json_object 
 	vt_json_bool(to, "drills_scheduled", b->drills);
 	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
 		if (sv_outcome(b, k))
-			vt_outcome_put(&b->last[k], k, vt_json_object(to, outcome_keys[k]));
+			vt_outcome_put(&b->last[k], k, vt_json_object(to, vt_outcome_table[k].key));
 	struct json_object *running = vt_json_object(to, "running");
 	for (enum vt_task t = 0; t < VT_TASKS; t++) {
 		if (!b->task[t].host[0])
@@ -126,7 +122,7 @@ void sv_backups_take(struct sv_backups *b, const char *unit, const struct json_o
 				 .drills = vt_json_get_bool(from, "drills_scheduled")};
 	vt_text_line(b->unit, sizeof b->unit, unit);
 	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
-		vt_outcome_take(&b->last[k], vt_json_get(from, outcome_keys[k]));
+		vt_outcome_take(&b->last[k], vt_json_get(from, vt_outcome_table[k].key));
 	for (enum vt_task t = 0; t < VT_TASKS; t++) {
 		const struct json_object *task =
 		    vt_json_get(vt_json_get(from, "running"), vt_task_names[t]);
