@@ -10,7 +10,7 @@ groups:
         annotations:
           summary: "vmtwind or vmtwin-watch does not answer on {{ $labels.host }}"
       # A dead host has no series, so no other rule fires for it. One that is removed for good is forgotten after a week.
-      # The second "unless" is for series from before 0.3.1, which lack cluster_name.
+      # The second "unless" is for series from before 0.4.0, which lack cluster_name.
       - alert: VmtwinSiteSilent
         expr: >-
           group by (cluster_name, pair) (last_over_time(vmtwin_up{pair=~".+/.+"}[7d]))
