@@ -36,10 +36,10 @@ static enum ocf_code run_start(struct ocf_run *run)
 		code = vm_init_numbers(&vm);
 	if (code == OCF_SUCCESS) {
 		struct vt_fail fail = {.code = 0};
-		enum vm_claim claim = vm_claim_role(&vm, arrives, &fail);
-		if (claim == VM_CLAIM_ELSEWHERE)
+		enum vm_role_place role = vm_fetch_role(&vm, arrives, &fail);
+		if (role == VM_ROLE_ELSEWHERE)
 			return OCF_SUCCESS;
-		if (claim == VM_CLAIM_FAILED)
+		if (role == VM_ROLE_FAILED)
 			code = ocf_fail(OCF_ERR_GENERIC, "can't start domain %s: %s", vm.domain,
 					fail.text);
 	}

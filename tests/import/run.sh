@@ -46,7 +46,7 @@ test_case() { # CASE
 	if [ -n "$wrong" ]; then fail "$case: $wrong"; else pass; fi
 }
 
-# Each attribute that the table of docs/guide/IMPORT.md is about is in some case, with a line in the report.
+# Each attribute that the import knows is in some case, with a line in the report.
 test_rows() {
 	local row
 	for row in 'macro name=' 'service mode=' 'defaultprim="alone"' 'defaultprim="lastprim"' 'defaultprim="host2"' maxloop= loop_interval= \

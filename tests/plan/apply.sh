@@ -380,7 +380,7 @@ live
 says "a long lease" 0 "Done." apply
 check "a long lease: nobody warns of the promotion" not said_line "promote timeout"
 
-# The short row of docs/guide/FENCING.md.
+# The short row of docs/reference/FENCING-DETAILS.md.
 unit_files qdevice
 sed -i 's/^\t\tmodel: net/&\n\t\ttimeout: 5000\n\t\tsync_timeout: 5000/; s/token: 3000/token: 2000/' "$work/corosync"
 set_key vm1 token_ms 2000

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The check's verdict: a cluster's facts in, findings out, each with its sum. Pure. Times:
- * base/conf/timing.h; reasons: docs/guide/FENCING.md.
+ * base/conf/timing.h; reasons: docs/reference/FENCING-DETAILS.md.
  */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_CLUSTER_CHECK_H
 #define VMTWIN_CRM_CONFIG_PLAN_CLUSTER_CHECK_H

@@ -61,28 +61,28 @@ static bool comes_true(const struct vm *vm, bool (*news)(const struct vm *))
 	return false;
 }
 
-static enum vm_claim recall_move(const struct vm *vm)
+static enum vm_role_place recall_move(const struct vm *vm)
 {
 	const char *const argv[] = {CRM_RESOURCE, "--refresh", "--resource", vm->run->instance,
 				    NULL};
 	vm_story(vm, "the cluster has forgotten that the VM has moved to the other host, and is "
 		     "asked to look for it");
 	vt_run(argv, ASK_MS, NULL, 0); /* its answer waits for this very start */
-	return VM_CLAIM_ELSEWHERE;
+	return VM_ROLE_ELSEWHERE;
 }
 
-enum vm_claim vm_claim_role(const struct vm *vm, bool arrives, struct vt_fail *fail)
+enum vm_role_place vm_fetch_role(const struct vm *vm, bool arrives, struct vt_fail *fail)
 {
 	if (!vm->unit || (!arrives && vt_moving_age_s(vm->unit) < 0))
-		return VM_CLAIM_HERE;
+		return VM_ROLE_HERE;
 	if (!arrives && !comes_true(vm, may_start_here))
 		return recall_move(vm);
 	vm_end_move(vm);
 	vm_role_end_stale(vm);
 	if (vm_role_take(vm, !arrives, ocf_ms_left(vm->run, ROLE_SHARE), fail) == 0)
-		return VM_CLAIM_HERE;
+		return VM_ROLE_HERE;
 	/* A vmtwind that was held up tells only now that the VM has arrived on its host. */
-	return !arrives && comes_true(vm, runs_over_there) ? recall_move(vm) : VM_CLAIM_FAILED;
+	return !arrives && comes_true(vm, runs_over_there) ? recall_move(vm) : VM_ROLE_FAILED;
 }
 
 /* Within the time limit of run. */

@@ -8,17 +8,17 @@
 /* Cancels a move that is under way. No other one begins until this process ends. */
 void vm_end_move(const struct vm *vm);
 
-enum vm_claim {
-	VM_CLAIM_HERE,
+enum vm_role_place {
+	VM_ROLE_HERE,
 	/* The VM runs on the other host after a move that Pacemaker has forgotten, and Pacemaker
 	 * was asked to look for it. The start has to succeed, for a failure would keep the VM off
 	 * this host for good. */
-	VM_CLAIM_ELSEWHERE,
-	VM_CLAIM_FAILED,
+	VM_ROLE_ELSEWHERE,
+	VM_ROLE_FAILED,
 };
 /* For a start: after a move the role may not be where Pacemaker believes. arrives: Pacemaker
  * promotes later. */
-enum vm_claim vm_claim_role(const struct vm *vm, bool arrives, struct vt_fail *fail);
+enum vm_role_place vm_fetch_role(const struct vm *vm, bool arrives, struct vt_fail *fail);
 
 /* Pacemaker answers a failure by restarting the VM, and counts it. So this succeeds by a shutdown
  * where it cannot do so live. */

@@ -33,8 +33,8 @@
 #define KILL_MS 5000
 #define ASK_MS 1000
 #define LOOK_MS 50
-#define CLAIM_S 60	/* for Pacemaker to follow; then it is made to look, */
-#define CLAIM_TRIES 600 /* once a second. A Pacemaker that starts later looks by itself */
+#define FOLLOW_S 60	 /* for Pacemaker to follow; then it is made to look, */
+#define FOLLOW_TRIES 600 /* once a second. A Pacemaker that starts later looks by itself */
 
 struct arrival {
 	struct vm *vm;
@@ -218,14 +218,14 @@ static void wait_for_pacemaker(const struct arrival *a)
 	for (int waited_s = 0;
 	     rsc && vm_is_unsettled(a->vm) && qemu_proc_find(a->vm->domain) == qemu; waited_s++) {
 		alarm(HANG_S);
-		if (waited_s == CLAIM_S)
+		if (waited_s == FOLLOW_S)
 			vm_story(a->vm,
 				 "the cluster has not followed the move for %d s, and is asked "
 				 "to look for the VM",
-				 CLAIM_S);
-		if (waited_s >= CLAIM_S && vt_run(argv, CLAIM_S * 1000, NULL, 0) == 0)
+				 FOLLOW_S);
+		if (waited_s >= FOLLOW_S && vt_run(argv, FOLLOW_S * 1000, NULL, 0) == 0)
 			return;
-		if (waited_s == CLAIM_S + CLAIM_TRIES) {
+		if (waited_s == FOLLOW_S + FOLLOW_TRIES) {
 			vm_story(a->vm,
 				 "the cluster does not answer; if it runs and does not know that "
 				 "the VM is here, run `pcs resource refresh %s`",

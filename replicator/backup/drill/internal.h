@@ -8,7 +8,7 @@
 #include "backup/drill/place.h"
 #include "vm/trial/launch.h"
 
-/* docs/guide/DRILLS.md states these. */
+/* docs/reference/BACKUP-DETAILS.md states these. */
 #define DRILL_AGENT_S 600
 #define DRILL_NO_AGENT_S 120
 

@@ -2,7 +2,7 @@
 /*
  * How long it takes until a host that nobody hears any more has surely ended its VMs: the
  * arithmetic of fence_vmtwin, of the host's own end, and of the check. Pure; all times in
- * milliseconds. Reasons: docs/guide/FENCING.md.
+ * milliseconds. Reasons: docs/reference/FENCING-DETAILS.md.
  */
 #ifndef VMTWIN_BASE_CONF_TIMING_H
 #define VMTWIN_BASE_CONF_TIMING_H

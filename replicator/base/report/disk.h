@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* When a host's disk counts as sick. docs/guide/DISKS.md states these. */
+/* When a host's disk counts as sick. docs/reference/ALARMS.md states these. */
 #ifndef VMTWIN_BASE_REPORT_DISK_H
 #define VMTWIN_BASE_REPORT_DISK_H
 

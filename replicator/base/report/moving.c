@@ -18,7 +18,7 @@
 #include "base/conf/unitconf.h"
 
 #define MOVING "moving"
-#define CLAIM "claim"
+#define BOOKING "claim"
 #define RESTART "restart"
 #define WISH_S 600
 #define TIDY_MS 20000 /* for an agent that tidies up after the last move */
@@ -68,7 +68,7 @@ static long age_s(const char *unit, const char *kind, char path[PATH_MAX])
 	return age;
 }
 
-static int hold(const char *unit, const char *kind)
+static int lock_file(const char *unit, const char *kind)
 {
 	char path[PATH_MAX];
 	const struct content none = {.memory = VT_PROGRESS_NONE};
@@ -83,22 +83,22 @@ static int hold(const char *unit, const char *kind)
 
 int vt_moving_begin(const char *unit)
 {
-	return hold(unit, MOVING);
+	return lock_file(unit, MOVING);
 }
 
-int vt_moving_claim(const char *unit)
+int vt_moving_book(const char *unit)
 {
 	struct vt_progress memory;
 	uint64_t end_ns = vt_boottime_in_ms(TIDY_MS);
-	int claim = hold(unit, CLAIM);
-	while (claim >= 0 && vt_moving_is_locked(unit, &memory)) {
+	int booking = lock_file(unit, BOOKING);
+	while (booking >= 0 && vt_moving_is_locked(unit, &memory)) {
 		if (memory.percent >= 0 || vt_boottime_ns() >= end_ns) {
-			close(claim);
+			close(booking);
 			return -EBUSY;
 		}
 		poll(NULL, 0, LOOK_MS);
 	}
-	return claim;
+	return booking;
 }
 
 void vt_moving_show(int handle, const struct vt_progress *memory)
@@ -138,9 +138,9 @@ bool vt_moving_cancel(const char *unit)
 	return cancel(unit, MOVING);
 }
 
-bool vt_moving_cancel_claim(const char *unit)
+bool vt_moving_cancel_booking(const char *unit)
 {
-	return cancel(unit, CLAIM);
+	return cancel(unit, BOOKING);
 }
 
 long vt_moving_age_s(const char *unit)

@@ -21,9 +21,9 @@ bool vt_moving_is_cancelled(int handle);
 /* For a command, which may have to wait for other VMs before it runs the agent: such a handle too.
  * -EBUSY: another command or an agent has one. An agent that sends no memory is waited for a while:
  * a monitor takes the handle too, to finish what a broken move has left. */
-int vt_moving_claim(const char *unit);
+int vt_moving_book(const char *unit);
 /* Asks that command to give up. False: there is none. */
-bool vt_moving_cancel_claim(const char *unit);
+bool vt_moving_cancel_booking(const char *unit);
 
 /* An agent is at work. memory may be NULL; its percent is -1 where none is sent. */
 bool vt_moving_is_locked(const char *unit, struct vt_progress *memory);

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Ending this host, so that another one may be told that nothing of it runs any more
- * (docs/guide/FENCING.md): because it was ordered to (fencing of a member), or because its proofs
- * of quorum have run out (self_fence.c). Units die first, as in a power cut; then the kernel is
- * told to reset the machine.
+ * (docs/reference/FENCING-DETAILS.md): because it was ordered to (fencing of a member), or because
+ * its proofs of quorum have run out (self_fence.c). Units die first, as in a power cut; then the
+ * kernel is told to reset the machine.
  */
 #include "cluster/master/master.h"
 

@@ -2,7 +2,7 @@
 /*
  * The master's part of fence_vmtwin: what it has seen of the other hosts without a break, the
  * verdict made of it (core/verdict.h), and the order to a member to end itself.
- * docs/guide/FENCING.md.
+ * docs/reference/FENCING-DETAILS.md.
  */
 #include "cluster/master/master.h"
 

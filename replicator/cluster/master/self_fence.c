@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * self_fence and the watchdog (vmtwind.conf(5)): this host ends itself when it has had no proof of
- * quorum for so long that others may be told that nothing of it runs (docs/guide/FENCING.md). When
- * is decided in core/guard.h.
+ * quorum for so long that others may be told that nothing of it runs
+ * (docs/reference/FENCING-DETAILS.md). When is decided in core/guard.h.
  */
 #include "cluster/master/master.h"
 

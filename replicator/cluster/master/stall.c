@@ -2,7 +2,7 @@
 /*
  * Pacemaker begins no new transition while an action of the last one is under way, and a guest may
  * take a quarter of an hour to shut down. Two things must not wait for that
- * (docs/guide/FENCING.md):
+ * (docs/reference/FENCING-DETAILS.md):
  *
  * - the fencing of a lost host, since writes are held until then. It is asked for from here.
  * - the start of a VM that is down because its host was lost, or because it failed. The agents that

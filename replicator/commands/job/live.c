@@ -56,21 +56,21 @@ static int tell_cancelled(const struct job *job)
 }
 
 /* One VM at a time. */
-static int wait_for_turn(struct job *job, int claim)
+static int wait_for_turn(struct job *job, int booking)
 {
 	int code = job_try_lock(job, ".move");
 	if (code < 0)
 		job_say(job, "waiting for another VM to leave %s", job->self);
-	for (; code < 0 && !vt_moving_is_cancelled(claim); code = job_try_lock(job, ".move"))
+	for (; code < 0 && !vt_moving_is_cancelled(booking); code = job_try_lock(job, ".move"))
 		poll(NULL, 0, LOOK_MS);
-	return vt_moving_is_cancelled(claim) ? tell_cancelled(job) : code;
+	return vt_moving_is_cancelled(booking) ? tell_cancelled(job) : code;
 }
 
-static int move(struct job *job, const char *rsc, int claim)
+static int move(struct job *job, const char *rsc, int booking)
 {
 	const char *unit = job->subject;
 	job_become_step(job);
-	if (wait_for_turn(job, claim) != EX_DONE)
+	if (wait_for_turn(job, booking) != EX_DONE)
 		return EX_FAILED;
 	setenv("OCF_RESKEY_unit", unit, 1);
 	setenv("OCF_RESOURCE_INSTANCE", rsc, 1);
@@ -80,7 +80,7 @@ static int move(struct job *job, const char *rsc, int claim)
 		job_say(job, "%s", said);
 	if (code == 0)
 		return EX_DONE;
-	if (vt_moving_is_cancelled(claim))
+	if (vt_moving_is_cancelled(booking))
 		return tell_cancelled(job);
 	if (code == AGENT_CANNOT && said) {
 		job_say(job, "it cannot move live: %s", said);
@@ -101,7 +101,7 @@ static int cancel(struct job *job, bool quietly)
 	if (quietly)
 		vt_moving_take_wish(job->subject);
 	bool pacemakers = vt_agent_waits(VT_RUN_DIR, job->subject);
-	bool cancelled = !pacemakers && vt_moving_cancel_claim(job->subject);
+	bool cancelled = !pacemakers && vt_moving_cancel_booking(job->subject);
 	cancelled |= !pacemakers && vt_moving_cancel(job->subject);
 	if (cancelled && !quietly)
 		job_say(job, "the move is being cancelled; `vmtwin status %s` shows where it runs",
@@ -119,7 +119,7 @@ static int do_here(struct job *job, const char *step, const char *rsc)
 	bool moves = strcmp(step, "move") == 0;
 	if (!moves && strcmp(step, "restart") != 0)
 		return cancel(job, strcmp(step, "interrupt") == 0);
-	int rc = vt_moving_claim(job->subject); /* until this process ends */
+	int rc = vt_moving_book(job->subject); /* until this process ends */
 	if (rc == -EBUSY)
 		return job_live_refuse(job);
 	if (rc >= 0 && moves)

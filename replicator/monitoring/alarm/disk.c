@@ -12,7 +12,7 @@
 #include "base/text/shell.h"
 #include "base/text/text.h"
 
-/* docs/guide/DISKS.md states these. */
+/* docs/reference/ALARMS.md states these. */
 #define SLOW_FACTOR 10
 #define SLOW_SAMPLES 2
 #define SAMPLE_S 10

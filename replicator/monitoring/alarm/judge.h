@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * From looks at the site to events: which trouble has lasted long enough to be an alarm, and which
- * has been over for long enough. docs/guide/MONITORING.md has the rules. Pure.
+ * has been over for long enough. docs/reference/ALARMS.md has the rules. Pure.
  *
  *   causes.c  does a cause hold now, and in which words     trip.c  a VM's way to the other host
  *   judge.c   for how long; raising and ending events       disk.c  the signs of a sick disk

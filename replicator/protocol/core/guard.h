@@ -2,7 +2,7 @@
 /*
  * When a host ends itself because it has no proof any more that the cluster is with it (self_fence
  * and watchdog, vmtwind.conf(5)). Pure. Times are CLOCK_BOOTTIME in nanoseconds. Reasons:
- * docs/guide/FENCING.md.
+ * docs/reference/FENCING-DETAILS.md.
  */
 #ifndef VMTWIN_PROTOCOL_CORE_GUARD_H
 #define VMTWIN_PROTOCOL_CORE_GUARD_H

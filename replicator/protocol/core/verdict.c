@@ -227,7 +227,7 @@ bool vc_order_is_late(const struct vc_seen *s, uint64_t now)
 {
 	if (s->left_ns == 0)
 		return false; /* no break: one that hung gets it late, and obeys
-			       * (docs/guide/FENCING.md) */
+			       * (docs/reference/FENCING-DETAILS.md) */
 	return s->member_ns == 0 ||
 	       now - s->member_ns < (VC_RETURN_GRACE_MS - VC_RETURN_APART_MS) * VT_NS_PER_MS;
 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * May fence_vmtwin say that another host has ended its VMs? A pure function of what this host's
- * master has seen. Rules and reasons: docs/guide/FENCING.md; TRAPS 16. Times are CLOCK_BOOTTIME in
- * nanoseconds, 0: not so.
+ * master has seen. Rules and reasons: docs/reference/FENCING-DETAILS.md; TRAPS 16. Times are
+ * CLOCK_BOOTTIME in nanoseconds, 0: not so.
  */
 #ifndef VMTWIN_PROTOCOL_CORE_VERDICT_H
 #define VMTWIN_PROTOCOL_CORE_VERDICT_H

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034,SC2154 # sourced after lib/test.sh
-# A running cluster goes from the default times to timing = fast, as docs/guide/FENCING.md has it, and its guest keeps running.
+# A running cluster goes from the default times to timing = fast, as docs/reference/FENCING-DETAILS.md has it, and its guest keeps running.
 
 # What `pcs cluster config update` does where pcsd runs.
 token_is_changed() {

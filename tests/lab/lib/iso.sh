@@ -56,7 +56,7 @@ wait_s() {
 	fi
 	echo $(((lease_ms + $(token_ms) * 22 / 10 + device + lease_ms / 500 + 1000) / 1000 + 1))
 }
-# Beyond that wait: when a test gives up on a takeover, and by when the other host should go on alone (docs/guide/FENCING.md).
+# Beyond that wait: when a test gives up on a takeover, and by when the other host should go on alone (docs/reference/FENCING-DETAILS.md).
 readonly takeover_more_s=75
 alone_within_ms() { echo $(($(wait_s) * 1000 + $(token_ms) * 22 / 10 + 2 * hiccup_ms)); }
 
