@@ -10,10 +10,10 @@
 #define VT_HOST_CONF VT_CONF_DIR "/vmtwind.conf" /* the host's: vmtwind.conf(5) */
 #define VT_SITE_NAME "site"
 #define VT_SITE_CONF VT_CONF_DIR "/" VT_SITE_NAME ".conf" /* vmtwin-site.conf(5) */
-#define VT_BMC_DIR VT_CONF_DIR "/bmc"		/* passwords, and the scripts that read them */
-#define VT_RUN_DIR "/run/vmtwin"		/* NAME.sock, NAME.pid of each worker; root only */
-#define VT_LOG_DIR "/var/log/vmtwin"		/* NAME.log: the unit's story */
-#define VT_ALERT_CONF VT_CONF_DIR "/alert.conf" /* vmtwin-alert.conf(5) */
+#define VT_BMC_DIR VT_CONF_DIR "/bmc"		  /* passwords, and the scripts that read them */
+#define VT_RUN_DIR "/run/vmtwin"		  /* root only; ARCHITECTURE.md lists its files */
+#define VT_LOG_DIR "/var/log/vmtwin"		  /* NAME.log: the unit's story */
+#define VT_ALERT_CONF VT_CONF_DIR "/alert.conf"	  /* vmtwin-alert.conf(5) */
 #define VT_BACKUP_CONF VT_CONF_DIR "/backup.conf" /* vmtwin-backup.conf(5) */
 #define VT_BACKUP_PASSWORD VT_CONF_DIR "/backup.password"
 #define VT_CACHE_DIR "/var/cache/vmtwin" /* of borg and restic */

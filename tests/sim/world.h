@@ -32,7 +32,7 @@
 #define SIM_LINK_TIMEOUT_MS 5000
 #define SIM_FENCER_READ_MS 5000
 #define SIM_FENCER_SETTLE_MS \
-	2000 /* as daemon/fencewatch: a fencer that just started is not believed */
+	2000 /* as cluster/fencewatch: a fencer that just started is not believed */
 #define SIM_CLASS_DRIFT_MS 5000 /* the reserve of fence_vmtwin where clocks are wild */
 
 struct cells {

@@ -285,6 +285,7 @@ int vt_conf_read(const char *path, char *out, size_t cap, struct vt_fail *fail)
 	ssize_t n = slurp(path, out, cap);
 	if (n == -ENOENT)
 		return -ENOENT;
+	path = VT_SOURCE(path);
 	if (n == -EFBIG)
 		return vt_fail(fail, -EINVAL, "%s: the file is too long (at most %zu bytes)", path,
 			       cap - 1);

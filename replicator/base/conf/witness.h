@@ -2,7 +2,7 @@
 /*
  * Witnesses: addresses that a host can ask whether it is the one that is cut off, where no third
  * vote tells (a cluster of two without quorum device). Who they are (vmtwind.conf(5)), and what the
- * prober (daemon/witness) says of them. Pure.
+ * prober (cluster/witness) says of them. Pure.
  */
 #ifndef VMTWIN_BASE_CONF_WITNESS_H
 #define VMTWIN_BASE_CONF_WITNESS_H

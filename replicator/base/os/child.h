@@ -27,8 +27,8 @@ void vt_keep_children(void);
 void *vt_child_memory(size_t size);
 /* As fork(), but the child ends with this process, and a failure is a negative errno. */
 pid_t vt_child_fork(void);
-/* Its exit code. -ETIMEDOUT: it was late, and is killed. -ECHILD: it died by a signal. A negative
- * pid is returned as it is. */
+/* Its exit code. -ETIMEDOUT: it was late, and is killed, which may take VT_CHILD_DEATH_MS more.
+ * -ECHILD: it died by a signal. A negative pid is returned as it is. */
 int vt_child_finish(pid_t pid, int limit_ms);
 
 /* The steps of that. This one leaves the child to be collected. */

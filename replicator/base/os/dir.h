@@ -16,6 +16,8 @@
  *
  * One that cannot be read looks empty. Where that matters, use the second form: it finds the path
  * as openat() does, and on a failure sets *error to a negative errno.
+ *
+ * Where the order matters, use scandir(). The data path has its own walks, which can pause.
  */
 #define VT_DIR_EACH(e, path) VT_DIR_EACH_AT (e, AT_FDCWD, path, NULL)
 #define VT_DIR_EACH_AT(e, at, path, error)                                   \

@@ -23,7 +23,7 @@ pid_t vt_spawn_to(const char *const argv[], int out_fd, int error_fd);
 enum {
 	VT_INHERIT = -1,
 	VT_DROP = -2,
-	VT_KEEP = -3,
+	VT_KEEP = -3,	    /* all of it is in memory until the program ends */
 	VT_KEEP_APART = -4, /* errors only: they are said instead of the output if it fails */
 };
 struct vt_words {

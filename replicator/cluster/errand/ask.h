@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Has a host of the pair, this one or the other, run one of the errands in daemon/errands/. */
+/* Has a host of the pair, this one or the other, run one of the errands in commands/errands/. */
 #ifndef VMTWIN_CLUSTER_ERRAND_ASK_H
 #define VMTWIN_CLUSTER_ERRAND_ASK_H
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The helper that does what commands on either host ask of this one (daemon/errands/). It ends with
- * the master. */
+/* The helper that does what commands on either host ask of this one (commands/errands/). It ends
+ * with the master. */
 #ifndef VMTWIN_CLUSTER_MASTER_ERRANDS_H
 #define VMTWIN_CLUSTER_MASTER_ERRANDS_H
 

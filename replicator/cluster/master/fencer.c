@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The fencing watcher (daemon/fencewatch), and asking for fencing. The watcher's lines come as
+ * The fencing watcher (cluster/fencewatch), and asking for fencing. The watcher's lines come as
  * packets of one socket; a watcher that does not answer in time is killed and started again, and
  * meanwhile workers are told that fencing is unknown.
  */

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/conf/quantity.h"
+#include "base/conf/duration.h"
 
 #define DEFAULT_TIMEOUT_S 60 /* Pacemaker's */
 #define VALUE_MAX 256
@@ -41,10 +41,9 @@ static bool has(const char *tag, const char *name, const char *value)
 static unsigned seconds(const char *tag, const char *name, unsigned fallback_s)
 {
 	char text[32];
-	uint64_t ms;
-	if (!attribute(tag, name, text, sizeof text) || !vt_duration_parse(text, 1000, &ms))
-		return fallback_s;
-	return ms / 1000 < MA_NEXT_MAX_S ? (unsigned)(ms / 1000) : MA_NEXT_MAX_S;
+	uint32_t ms;
+	return attribute(tag, name, text, sizeof text) && vt_time_parse(text, &ms) ? ms / 1000
+										   : fallback_s;
 }
 
 /* The tag of the next action after `at`. The same tags also name what other actions wait for. */

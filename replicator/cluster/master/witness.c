@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The host's witnesses (vmtwind.conf(5)), asked by the prober (daemon/witness). In a cluster of two
- * without a third vote both sides of a split are quorate; a proof of that is worth nothing then.
- * With witnesses, a unit whose other host is no member has its lease renewed only as far as enough
- * of them answered. While both hosts are members nobody is asked for more.
+ * The host's witnesses (vmtwind.conf(5)), asked by the prober (cluster/witness). In a cluster of
+ * two without a third vote both sides of a split are quorate; a proof of that is worth nothing
+ * then. With witnesses, a unit whose other host is no member has its lease renewed only as far as
+ * enough of them answered. While both hosts are members nobody is asked for more.
  */
 #include "cluster/master/master.h"
 

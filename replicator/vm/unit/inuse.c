@@ -125,8 +125,7 @@ static int look_at_loops(const struct look *l)
 		if (got && of_tree(l->tree, AT_FDCWD, backing))
 			return vt_fail(l->fail, -EBUSY,
 				       "%s is in use: /dev/%s is a loop device of %.200s; detach "
-				       "it "
-				       "first: `losetup -d /dev/%s`",
+				       "it first: `losetup -d /dev/%s`",
 				       l->dir, e.name, backing, e.name);
 	}
 	return 0;

@@ -31,7 +31,7 @@ static void fencing_is_as_configured(void **state)
 	assert_true(f.off && f.delay_s == 15 && f.timeout_s == 120);
 	assert_true(ma_next_fences(GRAPH("99999999999999999999h") FENCING(""), 2, &f));
 	assert_int_equal(f.timeout_s, 60);
-	assert_true(ma_next_fences(GRAPH("999999999h") FENCING(""), 2, &f));
+	assert_true(ma_next_fences(GRAPH("24h") FENCING(""), 2, &f));
 	assert_int_equal(f.timeout_s, MA_NEXT_MAX_S);
 	assert_true(ma_next_fences(GRAPH("15sek") FENCING(""), 2, &f));
 	assert_int_equal(f.timeout_s, 60);

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The differences of two configurations, as people see them. */
+#include "tests/unit/unit.h"
+
+#include <libxml/parser.h>
+
+#include "crm-config/plan/cib/normal.h"
+
+#define PAIR(name, value) "<nvpair name='" name "' value='" value "'/>"
+#define HEAD "<resources><primitive id='f'><instance_attributes>"
+#define TAIL "</instance_attributes></primitive></resources>"
+#define DEVICE(ip, password) HEAD PAIR("ip", ip) PAIR("password", password) TAIL
+
+static struct cf_lines lines_of(const char *xml)
+{
+	xmlDoc *doc = xmlParseDoc((const xmlChar *)xml);
+	struct cf_lines lines = cf_normal_of(xmlDocGetRootElement(doc)->children);
+	xmlFreeDoc(doc);
+	return lines;
+}
+
+static void a_secret_is_compared_but_not_shown(void **state)
+{
+	char text[512] = "";
+	(void)state;
+	struct cf_lines before = lines_of(DEVICE("a", "x")), after = lines_of(DEVICE("b", "y"));
+	FILE *out = fmemopen(text, sizeof text, "w");
+	cf_lines_diff(out, &before, &after);
+	fclose(out);
+	assert_string_equal(text, "- primitive f: param ip=a\n"
+				  "+ primitive f: param ip=b\n"
+				  "- primitive f: param password=(not shown)\n"
+				  "+ primitive f: param password=(not shown)\n");
+	cf_lines_free(&before);
+	cf_lines_free(&after);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {cmocka_unit_test(a_secret_is_compared_but_not_shown)};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
