@@ -19,7 +19,7 @@ struct result {
 
 static struct result run_once(const char *const *argv, int limit_ms)
 {
-	struct vt_words said;
+	struct vt_words said = {NULL};
 	const struct vt_run how = {VT_KEEP, VT_KEEP_APART, .whole = &said, .cap = OUTPUT_MAX};
 	int code = vt_run_with(argv, limit_ms, &how);
 	return (struct result){code >= 0 && !said.output ? -EFBIG : code, said.output, said.errors};
