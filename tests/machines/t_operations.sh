@@ -118,8 +118,11 @@ block_the_ups_runs_out_3() {
 }
 after_the_ups_runs_out() {
 	find_vms
+	check "the planned work and the shutdowns have raised no alarm" no_alarm
 	need "vm3 obeys again" host "${ran_on[vm3]}" "EDITOR='sed -i s/vmtwin.ignore_button=1//' virsh edit vm3 && virsh destroy vm3"
 	need "the cluster starts it" of vm3 read_back $(($(of vm3 founds) + 1)) 300
+	check "that restart was an alarm" wait_for 60 says fail 'vm3 runs on host. again' no_alarm
+	day_began=$(($(date +%s) + 1))
 	type_line host1 "pcs resource cleanup" >/dev/null
 }
 
@@ -131,7 +134,7 @@ block_backup_and_restore_1() {
 	all_are_well moved
 	type_block "$@"
 	check "that backup is incremental" compgen -G "$world/backup/vm3/vda.inc.*"
-	check "the planned work until now has raised no alarm" no_alarm
+	check "the move has raised no alarm" no_alarm
 	need "vm3's host dies" machine_kill "${ran_on[vm3]}"
 	need "it is back" wait_for 120 machine_is_up "${ran_on[vm3]}"
 	all_are_well "after the failover"

@@ -194,7 +194,9 @@ bool al_follow_trip(const struct al_judge *j, struct al_case *c)
 		trip->back_s = c->site->clock_s;
 		trip->step[AL_RUNNING] = c->site->now;
 	}
-	bool settled = anew && c->site->clock_s - trip->back_s >= SETTLE_S;
+	/* Its own host tells that. To wait would make a failover of a move that follows. */
+	bool only_failed = trip->step[AL_FAILED] && !trip->step[AL_LEFT] && !trip->step[AL_FENCED];
+	bool settled = anew && (only_failed || c->site->clock_s - trip->back_s >= SETTLE_S);
 	bool restarted = anew && (host == 0 || settled) && tell_restart(c);
 	if (anew && !restarted && !settled)
 		return false;

@@ -478,6 +478,33 @@ static void a_restart_is_told_unless_planned(void **state)
 	told_only("after host2 had no quorum");
 }
 
+/* The VM fails on host1, is restarted there, and comes here seconds later. */
+static void arrives_after_a_restart(bool fails_again)
+{
+	begin(1);
+	pass(MINUTE);
+	crm.failure[crm.failures++] =
+	    (struct pacemaker_failure){.rsc = "vm1", .node = "host1", .when = "now"};
+	set_vm(list.unit, "off", THERE, VT_RED);
+	pass(5);
+	runs_on(list.unit, THERE);
+	list.unit->host[THERE].vm_since++;
+	pass(5);
+	if (fails_again)
+		strcpy(crm.failure->when, "again");
+	runs_on(list.unit, HERE);
+	pass(5);
+}
+
+static void a_failure_explains_only_one_start(void **state)
+{
+	(void)state;
+	arrives_after_a_restart(false);
+	assert_int_equal(history.event[0].cause, AL_MOVE);
+	arrives_after_a_restart(true);
+	assert_int_equal(history.event[0].cause, AL_FAILOVER);
+}
+
 static void a_host_returns_with_its_vm(void **state)
 {
 	(void)state;
@@ -537,6 +564,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_restart_is_told_unless_planned),
+	    cmocka_unit_test(a_failure_explains_only_one_start),
 	    cmocka_unit_test(a_host_returns_with_its_vm),
 	    cmocka_unit_test(a_pause_is_told_once),
 	    cmocka_unit_test(short_outages_are_not_one_long_one),
