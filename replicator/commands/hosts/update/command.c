@@ -109,10 +109,11 @@ static int follow(struct job *job, struct vt_update last)
 	job_if_interrupted("the update goes on; to end it, run `vmtwin update --cancel`");
 	for (;;) {
 		poll(NULL, 0, UPDATE_LOOK_MS);
-		if (job_look(job) && job->crm->update.step != VT_UPDATE_NONE)
+		bool seen = job_look(job);
+		if (seen && job->crm->update.step != VT_UPDATE_NONE)
 			last = job->crm->update;
-		else if (job->crm->update.step == VT_UPDATE_NONE &&
-			 update_is_online(job, job->self) && update_is_online(job, job->other))
+		else if (seen && update_is_online(job, job->self) &&
+			 update_is_online(job, job->other))
 			break;
 		vt_update_text(&last, time(NULL), text);
 		if (vt_update_is_stuck(&last, time(NULL)))
