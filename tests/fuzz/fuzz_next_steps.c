@@ -2,6 +2,7 @@
 /* What vmtwind reads of crm_simulate's graph and report. */
 #include "tests/fuzz/fuzz.h"
 
+#include "base/conf/duration.h"
 #include "cluster/master/next_steps.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -11,7 +12,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	require(text != NULL);
 	if (ma_next_fences(text, 2, &f)) {
 		require(ma_next_fences(text, 0, &any));
-		require(f.node[0] && f.delay_s <= MA_NEXT_MAX_S && f.timeout_s <= MA_NEXT_MAX_S);
+		require(f.node[0] && f.delay_s <= VT_TIME_MAX_S && f.timeout_s <= VT_TIME_MAX_S);
 	}
 	if (ma_next_starts_vm(text, "vm1", id))
 		require(strstr(text, id) != NULL);

@@ -41,9 +41,8 @@ static bool has(const char *tag, const char *name, const char *value)
 static unsigned seconds(const char *tag, const char *name, unsigned fallback_s)
 {
 	char text[32];
-	uint32_t ms;
-	return attribute(tag, name, text, sizeof text) && vt_time_parse(text, &ms) ? ms / 1000
-										   : fallback_s;
+	attribute(tag, name, text, sizeof text);
+	return vt_time_capped_s(text, fallback_s);
 }
 
 /* The tag of the next action after `at`. The same tags also name what other actions wait for. */

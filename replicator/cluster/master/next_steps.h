@@ -13,7 +13,6 @@
 #include "base/conf/unitconf.h"
 
 #define MA_NEXT_ID 128
-#define MA_NEXT_MAX_S 86400 /* of vt_time_parse(); a longer time counts as not given */
 
 struct ma_next_fencing {
 	char node[VT_HOST_NAME_MAX + 1];

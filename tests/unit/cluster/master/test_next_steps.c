@@ -7,6 +7,7 @@
 
 #include <cmocka.h>
 
+#include "base/conf/duration.h"
 #include "cluster/master/next_steps.h"
 
 #define GRAPH(timeout) "<transition_graph cluster-delay=\"60s\" stonith-timeout=\"" timeout "\">\n"
@@ -30,9 +31,9 @@ static void fencing_is_as_configured(void **state)
 				   0, &f));
 	assert_true(f.off && f.delay_s == 15 && f.timeout_s == 120);
 	assert_true(ma_next_fences(GRAPH("99999999999999999999h") FENCING(""), 2, &f));
-	assert_int_equal(f.timeout_s, 60);
-	assert_true(ma_next_fences(GRAPH("24h") FENCING(""), 2, &f));
-	assert_int_equal(f.timeout_s, MA_NEXT_MAX_S);
+	assert_int_equal(f.timeout_s, VT_TIME_MAX_S);
+	assert_true(ma_next_fences(GRAPH("25h") FENCING(""), 2, &f));
+	assert_int_equal(f.timeout_s, VT_TIME_MAX_S);
 	assert_true(ma_next_fences(GRAPH("15sek") FENCING(""), 2, &f));
 	assert_int_equal(f.timeout_s, 60);
 	assert_true(ma_next_fences(GRAPH("-5") FENCING(""), 2, &f));
