@@ -25,9 +25,15 @@ bool fenced_since_pairing(const struct vc_state *s)
 	return s->fence.known && s->fence.record != 0 && s->fence.record != s->pair_fence;
 }
 
+/*
+ * A member with the vmtwind of the pairing shows that the fencer is wrong. One with another vmtwind
+ * does not: a host may boot before its BMC has confirmed the reboot. It can't be waited for,
+ * because Pacemaker starts its worker only after the promotion.
+ */
 bool peer_was_fenced(const struct vc_state *s)
 {
-	return s->quorate && !s->peer_member && fenced_since_pairing(s);
+	bool restarted = s->peer_master && s->peer_master != s->pair_master;
+	return s->quorate && (!s->peer_member || restarted) && fenced_since_pairing(s);
 }
 
 static bool link_hopeless(const struct vc_state *s)

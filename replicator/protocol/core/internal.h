@@ -64,7 +64,7 @@ unsigned tail_flag(const struct vc_state *s, enum vc_transition by);
 bool has_token(const struct vc_state *s, uint64_t now);
 /* One of the two hosts was fenced since they paired. */
 bool fenced_since_pairing(const struct vc_state *s);
-/* It was the peer, and it is gone: this host may go on alone. */
+/* It was the peer, and it is gone or has restarted: this host may go on alone. */
 bool peer_was_fenced(const struct vc_state *s);
 /* Writes are held or a promotion waits: only the gate (or the peer's return) helps. */
 bool gate_needed(const struct vc_state *s);

@@ -58,7 +58,7 @@ enum vc_machine {
 	X(SOLO_BY_PROCDOWN, STANDING, F(PAIRED), SOLO,                                             \
 	  "gate: token, and the paired incarnation is known to have ended")                        \
 	X(SOLO_BY_FENCE, STANDING, F(PAIRED), SOLO,                                                \
-	  "gate: token, quorum, the peer no member and fenced since the pairing")                  \
+	  "gate: token, quorum, the peer fenced since the pairing, and gone or restarted")         \
 	X(SOLO_BY_LEAVE, STANDING, F(PAIRED), SOLO, "gate: the peer left cleanly")                 \
 	X(SOLO_AS_SOURCE, STANDING, F(PAIRED) | F(OUTDATED), SOLO,                                 \
 	  "the target gave up its copy: this one is the only one until the resync ends")           \

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Stories of the decision core. Going alone: evidence, token, lease. */
+#include "protocol/core/advice.h"
 #include "tests/unit/protocol/core/story.h"
 
 static void primary_dies_and_is_fenced(void **state)
@@ -17,6 +18,38 @@ static void primary_dies_and_is_fenced(void **state)
 	settle(3000);
 	assert_int_equal(look(0).show, VT_MIRROR_SECOND);
 	assert_int_equal(look(0).colour, VT_GREEN);
+}
+
+/* The host is a member again, without a worker, when the fencer tells of its reboot. */
+static void boots_before_its_fencing_is_told(unsigned h)
+{
+	world_power_off(&w, h);
+	settle(500);
+	world_power_on(&w, h);
+	world_kill_worker(&w, h);
+	settle(500);
+	assert_true(w.host[1 - h].core.peer_member);
+	assert_false(vc_gate_is_open(&w.host[1 - h].core));
+	w.host[1 - h].fence_record_of_peer = ++w.serial;
+	world_tell_fence(&w, 1 - h);
+}
+
+static void fenced_primary_is_back_early(void **state)
+{
+	(void)state;
+	boots_before_its_fencing_is_told(0);
+	assert_int_equal(promote(1, VC_HEAR_MS + 300), 0);
+	world_start_worker(&w, 0);
+	settle(3000);
+	assert_int_equal(look(0).colour, VT_GREEN);
+}
+
+static void fenced_secondary_is_back_early(void **state)
+{
+	(void)state;
+	boots_before_its_fencing_is_told(1);
+	settle(300);
+	assert_int_equal(w.host[0].core.policy, VC_POLICY_SOLO);
 }
 
 /* The fencing record that was there before the pairing proves nothing (TRAPS 7). */
@@ -308,6 +341,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    STORY(primary_dies_and_is_fenced),
+	    STORY(fenced_primary_is_back_early),
+	    STORY(fenced_secondary_is_back_early),
 	    STORY(old_fence_record_is_no_evidence),
 	    STORY(secondary_dies_primary_freezes_until_fenced),
 	    STORY(no_quorum_ends_with_the_lease),
