@@ -27,12 +27,13 @@ bool fenced_since_pairing(const struct vc_state *s)
 
 /*
  * A member with the vmtwind of the pairing shows that the fencer is wrong. One with another vmtwind
- * does not: a host may boot before its BMC has confirmed the reboot. It can't be waited for,
- * because Pacemaker starts its worker only after the promotion.
+ * does not: a host may boot before its BMC has confirmed the reboot. A worker that is heard there
+ * is paired with. None can be waited for, because Pacemaker starts it only after the promotion.
  */
 bool peer_was_fenced(const struct vc_state *s)
 {
-	bool restarted = s->peer_master && s->peer_master != s->pair_master;
+	bool restarted =
+	    s->peer_master && s->peer_master != s->pair_master && !s->theirs.incarnation;
 	return s->quorate && (!s->peer_member || restarted) && fenced_since_pairing(s);
 }
 

@@ -52,6 +52,27 @@ static void fenced_secondary_is_back_early(void **state)
 	assert_int_equal(w.host[0].core.policy, VC_POLICY_SOLO);
 }
 
+/* Only its vmtwind was restarted, so the fencer is wrong. */
+static void fenced_worker_that_is_heard_lives(void **state)
+{
+	(void)state;
+	const struct vc_state *s = &w.host[1].core;
+	world_cut_ring(&w);
+	settle(500);
+	world_kill_master(&w, 0);
+	w.fence_wanted[0] = true; /* so they do not pair yet */
+	w.host[1].fence_record_of_peer = ++w.serial;
+	world_mend_ring(&w);
+	world_start_master(&w, 0);
+	settle(500);
+	assert_true(s->peer_member && vc_gate_is_open(s));
+	struct vc_event hello = {.type = VC_E_MSG, .u.msg.sender = s->peer_master};
+	hello.u.msg.msg.type = VC_M_HELLO;
+	hello.u.msg.msg.u.hello.incarnation = s->pair_incarnation;
+	world_event(&w, 1, &hello);
+	assert_false(vc_gate_is_open(s));
+}
+
 /* The fencing record that was there before the pairing proves nothing (TRAPS 7). */
 static void old_fence_record_is_no_evidence(void **state)
 {
@@ -343,6 +364,7 @@ int main(void)
 	    STORY(primary_dies_and_is_fenced),
 	    STORY(fenced_primary_is_back_early),
 	    STORY(fenced_secondary_is_back_early),
+	    STORY(fenced_worker_that_is_heard_lives),
 	    STORY(old_fence_record_is_no_evidence),
 	    STORY(secondary_dies_primary_freezes_until_fenced),
 	    STORY(no_quorum_ends_with_the_lease),
