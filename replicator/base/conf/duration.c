@@ -20,13 +20,13 @@ static bool read_time(const char *text, size_t len, uint64_t *ms)
 	char *number = copy + strspn(copy, " \t\r\n");
 	for (char *end = number + strlen(number); end > number && strchr(" \t\r\n", end[-1]);)
 		*--end = '\0';
-	/* Pacemaker drops a fraction, and knows neither days nor sums. */
+	/* Pacemaker drops a fraction, and knows no days, weeks or sums. */
 	char *point = number + strspn(number, DIGITS);
 	if (*point == '.')
 		memset(point, ' ', 1 + strspn(point + 1, DIGITS));
 	const char *unit = point + strspn(point, " \t");
 	snprintf(one, sizeof one, "1 %s", unit);
-	if (point == number || *unit == 'd' || *unit == 'D' || strpbrk(unit, DIGITS) ||
+	if (point == number || strspn(unit, "dDwW") || strpbrk(unit, DIGITS) ||
 	    !vt_duration_parse(one, 1000, ms))
 		return false;
 	uint64_t count = strtoull(number, NULL, 10);

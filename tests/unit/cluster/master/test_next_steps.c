@@ -34,6 +34,8 @@ static void fencing_is_as_configured(void **state)
 	assert_int_equal(f.timeout_s, VT_TIME_MAX_S);
 	assert_true(ma_next_fences(GRAPH("25h") FENCING(""), 2, &f));
 	assert_int_equal(f.timeout_s, VT_TIME_MAX_S);
+	assert_true(ma_next_fences(GRAPH("1w") FENCING(""), 2, &f));
+	assert_int_equal(f.timeout_s, 60);
 	assert_true(ma_next_fences(GRAPH("15sek") FENCING(""), 2, &f));
 	assert_int_equal(f.timeout_s, 60);
 	assert_true(ma_next_fences(GRAPH("-5") FENCING(""), 2, &f));
