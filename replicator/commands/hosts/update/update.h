@@ -3,8 +3,10 @@
  * vmtwin update has no coordinator. Each host updates itself in a service of systemd, and only the
  * last step of the first host starts the second one. So any trouble stops the update by itself.
  *
- *   command.c  the plan, the question, and the progress    site.c    what must hold before a
- * standby host.c     the service: one step after the other       system.c  packages and the reboot
+ *   command.c  the plan, the question, and the progress
+ *   site.c     what must hold before a standby
+ *   host.c     the service: one step after the other
+ *   system.c   packages and the reboot
  *
  * Functions with a vt_fail return 0, or a negative errno with it.
  */

@@ -2,11 +2,16 @@
 /*
  * The state of resync/, for its own files only.
  *
- *   tree_source.c  reads and sends the tree of names      tree_target.c  takes it over
- *   scope.c        which content is looked at             withheld.c     the guest's writes until
- * then source.c       compares and copies it, in batches     batch.c        one of them stage.c so
- * that it can go on after a break     need.c         the target's half of one repair.c       what
- * the target could not write        older_copy.c   what the target had before
+ *   tree_source.c  reads and sends the tree of names
+ *   tree_target.c  takes it over
+ *   scope.c        which content is looked at
+ *   withheld.c     the guest's writes until then
+ *   source.c       compares and copies the content, in batches
+ *   batch.c        one of them
+ *   need.c         the target's half of one
+ *   stage.c        so that it can go on after a break
+ *   repair.c       what the target could not write
+ *   older_copy.c   what the target had before
  */
 #ifndef VMTWIN_MIRROR_PATH_RESYNC_INTERNAL_H
 #define VMTWIN_MIRROR_PATH_RESYNC_INTERNAL_H
