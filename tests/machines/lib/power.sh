@@ -12,10 +12,13 @@ bmc_on() { # HOST
 }
 bmc_off() { ip address del "$(bmc_address "$1")/32" dev br0 && bmc_stop "$lab_dir/bmc/$1"; } # HOST
 
-# A machine tests itself before it boots: longer than the cluster takes to notice that it was gone.
+# A machine tests itself before it boots: longer than the cluster takes to notice that it was gone, and than a slow BMC takes to
+# confirm. Pacemaker ends on a host that hears of its own fencing (docs/reference/FAILURE-MODES.md).
 bmc_switches() { # HOST on|off
+	local slow_s
+	slow_s=$(cat "$lab_dir/bmc/$1/slow" 2>/dev/null)
 	power_log "BMC: $2 $1"
-	if [ "$2" = on ]; then machine_switch_on "$1" "$firmware_s"; else machine_kill "$1"; fi
+	if [ "$2" = on ]; then machine_switch_on "$1" $((firmware_s + 4 * slow_s)); else machine_kill "$1"; fi
 }
 
 plug_pull() { bmc_off "$1" && machine_kill "$1"; } # HOST
