@@ -6,7 +6,8 @@
 
 readonly units=50
 watched_s=$(short_or_long 10 60)
-readonly call=$build/tests/ctl-call
+readonly call=/run/world/ctl-call
+cp "$build/tests/ctl-call" "$world/" # the hosts have their own /var and /tmp, where the source may lie
 
 # Directory, unit, worker: as `vmtwin create` and the agent do it, without 50 mirrors for Pacemaker to run.
 units_made() { # HOST
