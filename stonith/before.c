@@ -6,11 +6,11 @@
  */
 #include <poll.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 #include <sys/wait.h>
 
+#include "base/conf/duration.h"
 #include "base/conf/timing.h"
 #include "base/os/spawn.h"
 #include "base/paths.h"
@@ -53,7 +53,9 @@ static int answer_ms_of(const char *device)
 		 device);
 	vt_run(ARGV(CIBADMIN, "--query", "--xpath", pair), ANSWER_MS, said, sizeof said);
 	const char *value = strstr(said, " value=\"");
-	unsigned long limit_s = value ? strtoul(value + strlen(" value=\""), NULL, 10) : 0;
+	char limit[32];
+	bool given = value && sscanf(value, " value=\"%31[^\"]", limit) == 1;
+	unsigned limit_s = given ? vt_time_capped_s(limit, 0) : 0;
 	return MAX(ANSWER_MS, (int)MIN(limit_s, MOST_S) * 1000 / CALLS);
 }
 
