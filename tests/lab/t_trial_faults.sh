@@ -59,8 +59,6 @@ devices="<controller type='usb' model='qemu-xhci'/><interface type='network'><so
 # The exit code of check says nothing here: the lab's hosts have no systemd, which is an error too.
 trial_says() { # PATTERN
 	local out
-	# libvirt examines QEMU anew when a module has come or gone. On a busy machine, that takes longer than check waits.
-	there timeout 120 virsh capabilities >/dev/null || return 1
 	out=$(quiet_on "$standby" timeout 120 vmtwin check vm1)
 	grep -qE -- "$1" <<<"$out" || { grep -v '^ok' <<<"$out"; return 1; }
 }
