@@ -63,6 +63,8 @@ static void fenced_worker_that_is_heard_lives(void **state)
 	w.fence_wanted[0] = true; /* so they do not pair yet */
 	w.host[1].fence_record_of_peer = ++w.serial;
 	world_mend_ring(&w);
+	settle(500);
+	assert_false(vc_gate_is_open(s)); /* a member without vmtwind may have its worker */
 	world_start_master(&w, 0);
 	settle(500);
 	assert_true(s->peer_member && vc_gate_is_open(s));
