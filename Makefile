@@ -171,7 +171,7 @@ uninstall:
 	rm -rf $(DESTDIR)$(PREFIX)/share/vmtwin $(DESTDIR)$(PREFIX)/share/cockpit/vmtwin $(DESTDIR)$(PREFIX)/share/doc/vmtwin
 
 # The manual keeps the layout of the source, so that its links work in both places.
-MANUAL := README.md NEWS.md CONTRIBUTING.md $(wildcard docs/*.md docs/*.png docs/*/*.md) $(shell find $(PRODUCT) -name README.md) \
+MANUAL := README.md NEWS.md CONTRIBUTING.md $(wildcard docs/*.md docs/*.png docs/*/*.md) $(shell find $(PRODUCT) console -name README.md) \
 	$(addprefix crm-config/examples/,first-cluster.pcs vm1.conf vmtwin-fencing.pcs)
 .PHONY: install-docs
 install: install-docs
