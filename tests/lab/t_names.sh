@@ -7,8 +7,8 @@ readonly conf=/etc/corosync/corosync.conf
 
 lab_ip() { echo "10.$(sed -n 's/^lab_net=//p' "$lab_dir/conf").1$2.${1#host}"; } # HOST RINGNUMBER
 reload() { on host1 corosync-cfgtool -R; }
-# The other end of the data link, as HOST's kernel has it; "": there is none.
-link_peer() { quiet_on "$1" ss -Htn state established '( sport = :7790 or dport = :7790 )' | awk '{ print $4; exit }' | sed 's/:[0-9]*$//'; }
+# The other end of the data link, as HOST's kernel has it; "": there is none. There are two while it tries a better ring.
+link_peer() { quiet_on "$1" ss -Htn state established '( sport = :7790 or dport = :7790 )' | awk '{ print $4 }' | sed 's/:[0-9]*$//' | sort -u; }
 links_to() { [ "$(link_peer "$1")" = "$2" ]; }
 no_link() { [ -z "$(link_peer host1)$(link_peer host2)" ]; }
 break_link() { drop_ports "$data_ports" && wait_for 30 no_link && mend_ports; }
@@ -44,7 +44,7 @@ new=${new%.*}.77
 check "host2 gets another address" on host2 ip addr add "$new/24" dev ring0
 check "corosync takes it" move_host2 "$new"
 check "the data goes there" wait_for 90 links_to host1 "$new" || tell_state
-check "status names the ring" says 0 '"ring": 0' on host1 vmtwin status --json
+check "status names the ring" wait_for 5 says 0 '"ring": 0' on host1 vmtwin status --json
 check "the old address again" move_host2 "$(lab_ip host2 0)"
 check "the data goes there" wait_for 90 links_to host1 "$(lab_ip host2 0)" || tell_state
 on host2 ip addr del "$new/24" dev ring0
