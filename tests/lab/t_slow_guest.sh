@@ -9,7 +9,6 @@
 
 readonly usual_s=60 # on a busy machine
 
-controller() { quiet_on host1 timeout 15 crmadmin -D | grep -o 'host[12]'; }
 settled() { on "$1" timeout 120 crm_resource --wait; }
 app_is_stopping() { quiet_on "$1" timeout 15 vmtwin status app | grep -qE 'stopping.* [0-9]+ s left'; }
 app_is_off() { not app_runs_on "$1"; }
@@ -74,7 +73,7 @@ secondary_lost() { # WHAT HOST FAULT...
 }
 fenced_hosts() { quiet_on "$dc" timeout 15 stonith_admin --history '*' --verbose --output-as=xml | grep 'status="success"' | grep -o 'target="[^"]*"'; }
 
-dc=$(controller)
+dc=$(coordinator)
 need "a second unit" app_up "$dc"
 takeover "on the controller's host" "$dc"
 
@@ -118,9 +117,9 @@ if [ "$VT_SOAK" = yes ]; then
 	check "no fencing was asked for its absence once it was back" not has_said "$dc" "$since" "asks for the fencing"
 	on "$dc" sh -c 'pcs resource meta vm1 priority=10 && pcs property set priority-fencing-delay=2s'
 
-	takeover "the controller's host is lost" "$(other "$(controller)")"
+	takeover "the controller's host is lost" "$(other "$(coordinator)")"
 
-	dc=$(controller) lost=$(other "$dc")
+	dc=$(coordinator) lost=$(other "$dc")
 	need "a start that waits: app runs on $dc, vm1 on $lost" arrange "$dc" "$lost"
 	stop_app "$dc" && end_app "$dc" && settled "$dc"
 	reads=$(founds)

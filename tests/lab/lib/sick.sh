@@ -40,7 +40,7 @@ disk_dies() { # HOST
 # With the VM on Pacemaker's coordinator, or on the other host.
 primary_disk_dies() { # coordinator|other SECONDS
 	local host began
-	host=$(quiet_on host1 timeout 15 crmadmin -D | grep -o 'host[12]')
+	host=$(coordinator)
 	[ "$1" = coordinator ] || host=$(other "$host")
 	need "$1: the VM is on $host" on "$host" timeout 120 vmtwin move vm1 "$host"
 	sick_begins

@@ -140,6 +140,7 @@ vm_host() {
 	}
 	echo "$at"
 }
+coordinator() { quiet_on host1 timeout 15 crmadmin -D | grep -o 'host[12]'; } # Pacemaker's
 
 # stays_on HOST: the VM runs there. If not, the logs say what has failed and what Pacemaker has decided.
 stays_on() {
