@@ -3,6 +3,9 @@
 # After: readme
 # host2 is lost with its disk. docs/guide/REPLACE-HOST.md is typed on a new machine, while the VM runs on host1.
 
+# shellcheck source=SCRIPTDIR/../lab/lib/backup.sh
+. "$test_home/lib/backup.sh"
+
 lose_host2() { plug_pull host2 && mv "$lab_dir/host2" "$lab_dir/host2.lost"; }
 # The lost one may have got other addresses since it was installed: the new one has them, as the page says.
 new_host2() {
@@ -13,13 +16,21 @@ new_host2() {
 }
 shows_state() { wait_for 60 eval 'host host1 "vmtwin status" | grep -qw '"$1"; }
 is_alone() { [[ "$(state_of host1)" == "ALONE green"* ]]; }
+# The timer would add points of its own.
+prepare_backups() { # HOST
+	type_line "$1" "apt-get install $backup_packages" && nas_begins && on_both systemctl stop vmtwin-backup.timer
+}
 
 [ "$(vm_host)" = host1 ] || need "the VM moves to host1" type_line host1 "vmtwin move vm1 host1"
 need "PRIM and SECOND green" becomes_green 300
+need "host1 has borg and a share" prepare_backups host1
+need "and a repository" type_line host1 "echo 'borg = $repository' >/etc/vmtwin/backup.conf && vmtwin backup --init"
 need "the VM writes" goes_on 10 120 # or its start after the move would count as one of the scenario
 scenario "lost host replaced"
 need "$scenario: host2 and its disk are gone" lose_host2
 need "$scenario: host1 goes on alone" wait_for 120 is_alone
+need "$scenario: host1 makes a backup alone" type_line host1 "vmtwin backup"
+need "$scenario: pcs forgets all logins, as after a theft" type_line host1 "pcs pcsd deauth"
 need "host1 has ssh" ssh_install host1
 need "$scenario: a new machine with its name" new_host2
 typed=0
@@ -36,6 +47,11 @@ while read -r -u 4 step where command; do
 	need "the network that the VM uses" host host2 "virsh net-start default && virsh net-autostart default"
 done 4< <(readme_steps "$repo/docs/guide/REPLACE-HOST.md" | own_words)
 check "$scenario: all lines of the page were found" test "$typed" = 5
+for host in host1 host2; do check "$scenario: pcs on $host may use both hosts" on $host pcs pcsd status; done
+need "$scenario: host2 gets borg and the share" prepare_backups host2
+check "$scenario: it makes a backup with the settings that it has fetched" type_line host2 "vmtwin backup && vmtwin check"
+check "$scenario: it lists both points" has_points 2 host2
+need "the backups are removed" backups_end
 settled
 check "$scenario: the VM never stopped" same_vm
 need "$scenario: the VM moves to the new machine" type_line host1 "vmtwin move vm1 host2"
