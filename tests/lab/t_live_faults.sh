@@ -65,11 +65,20 @@ fails_in_copy() {
 	wait_for 60 is_copying "$1" && "${@:2}" && ! wait "$typed" && set_speed "$1" 1000
 }
 
+# The source gives a move up before it has connected. The next move's receiver would wait only 8 s for this one's end.
+receiver_ends_soon() { # FROM
+	local receives=(on "$(other "$1")" pgrep -f '^[^ ]*vmtwin/vm receive')
+	cp "$build/tests/ctl-call" "$world/" && wait_for 30 not "${receives[@]}" &&
+		on "$1" /run/world/ctl-call --worker vm1 move-begin && wait_for 5 "${receives[@]}" && let_run 1 &&
+		on "$1" /run/world/ctl-call --worker vm1 move-end && wait_for 5 not "${receives[@]}"
+}
+
 # Three failures in a day keep the VM off a host.
 forget_failures() { unconstrain && quiet_on host1 timeout 60 crm_resource --cleanup && is_quiet && goes_on 20 90 && becomes_green; }
 
 need "no failure is counted" forget_failures
 from=$(vm_host) || exit
+need "the destination does not wait for a move that is over" receiver_ends_soon "$from"
 need "the destination's QEMU dies during the copy: the guest keeps running" \
 	keeps_running "$from" fails_in_copy "$from" wait_for 30 kill_one "$(other "$from")" qemu-system-x86_64
 need "... green" becomes_green

@@ -2,6 +2,8 @@
 /*
  * Sends one request to vmtwind and prints the reply, a line a pair, for tests:
  *   ctl-call [-t MS | --old] cmd=monitor unit=vm1
+ * or to a worker, as the agents do, and prints only what has failed:
+ *   ctl-call --worker UNIT CMD
  * Exit status: 0 the reply's rc is 0, 1 it is not, 2 usage, 3 no reply.
  */
 #include <errno.h>
@@ -12,6 +14,7 @@
 #include <string.h>
 
 #include "base/paths.h"
+#include "protocol/ipc/ask_worker.h"
 #include "protocol/ipc/client.h"
 #include "protocol/wire/ctl.h"
 
@@ -43,6 +46,12 @@ int main(int argc, char **argv)
 	static struct vt_kv request, reply;
 	struct vt_fail fail = {0};
 	int timeout_ms = 20000, at = 1;
+	if (argc == 4 && strcmp(argv[1], "--worker") == 0) {
+		if (worker_ask(argv[2], argv[3], timeout_ms, &reply, &fail) == 0)
+			return 0;
+		puts(fail.text);
+		return 1;
+	}
 	bool old = argc > 1 && strcmp(argv[1], "--old") == 0;
 	if (old) {
 		at = 2;

@@ -114,7 +114,7 @@ static int connect_hosts(const struct vm *vm, const struct vt_kv *seen, struct v
 	const char *id = vt_kv_get(seen, "move-id");
 	if (id && vm_stream_prepare(stream, vm->domain, id, false))
 		vt_kv_add(hello, "stream", "1");
-	int rc = vm_role_tunnel(seen, libvirt, fail);
+	int rc = vm_role_tunnel(seen, NULL, NULL, libvirt, fail);
 	if (rc != 0 || (rc = vm_role_keep_alive(vm->unit, fail)) != 0 ||
 	    (rc = greet(vm, libvirt, hello, fail)) != 0)
 		return rc;
@@ -123,7 +123,7 @@ static int connect_hosts(const struct vm *vm, const struct vt_kv *seen, struct v
 		return 0;
 	}
 	rc = vm_role_keep_alive(vm->unit, fail);
-	return rc != 0 ? rc : vm_role_tunnel(seen, &stream->tunnel, fail);
+	return rc != 0 ? rc : vm_role_tunnel(seen, NULL, NULL, &stream->tunnel, fail);
 }
 
 static bool comes_to_say(const struct vm *vm, const char *key, const char *value)

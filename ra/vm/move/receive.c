@@ -44,8 +44,10 @@ struct arrival {
 	bool prepared;
 };
 
-static bool is_under_way(const struct arrival *a)
+/* Nothing waits long for a move that is over, because the source may try again at once. */
+static bool is_under_way(const void *ctx)
 {
+	const struct arrival *a = ctx;
 	struct vt_kv now;
 	vm_role_look(a->vm, &now);
 	return vm_role_says(&now, "move-id", vt_kv_get(&a->move, "move-id"));
@@ -142,7 +144,7 @@ static void carry(struct arrival *a, struct vl_tunnel *tunnel, int libvirt, stru
 {
 	pid_t child = 0;
 	bool direct = vm_stream_is_used(&a->stream);
-	if (direct && vm_role_tunnel(&a->move, &a->stream.tunnel, fail) != 0)
+	if (direct && vm_role_tunnel(&a->move, is_under_way, a, &a->stream.tunnel, fail) != 0)
 		return;
 	if (direct && (child = vt_child_fork()) == 0) {
 		vm_stream_receive(&a->stream, a->vm->domain);
@@ -156,7 +158,7 @@ static void carry(struct arrival *a, struct vl_tunnel *tunnel, int libvirt, stru
 static void serve(struct arrival *a, struct vt_fail *fail)
 {
 	struct vl_tunnel tunnel;
-	int fd = vm_role_tunnel(&a->move, &tunnel, fail);
+	int fd = vm_role_tunnel(&a->move, is_under_way, a, &tunnel, fail);
 	if (fd == 0 && (fd = vl_tunnel_hear(&tunnel, &a->hello, BEGIN_MS, fail)) == 0)
 		fd = prepare(a, &tunnel, fail);
 	if (fd >= 0) {

@@ -47,7 +47,8 @@ bool vm_role_has_left(const struct vm *vm)
 	return vm_role_says(&seen, "move-left", "1");
 }
 
-int vm_role_tunnel(const struct vt_kv *seen, struct vl_tunnel *tunnel, struct vt_fail *fail)
+int vm_role_tunnel(const struct vt_kv *seen, bool (*is_wanted)(const void *ctx), const void *ctx,
+		   struct vl_tunnel *tunnel, struct vt_fail *fail)
 {
 	const struct vl_tunnel_config config = {
 	    .authkey = VT_AUTHKEY,
@@ -57,6 +58,8 @@ int vm_role_tunnel(const struct vt_kv *seen, struct vl_tunnel *tunnel, struct vt
 	    .others = word(seen, "move-others"),
 	    .port = (uint16_t)vt_kv_long(seen, "move-port", 0),
 	    .listens = vm_role_says(seen, "move-listens", "1"),
+	    .is_wanted = is_wanted,
+	    .ctx = ctx,
 	};
 	return vl_tunnel_open(tunnel, &config, TUNNEL_MS, fail);
 }

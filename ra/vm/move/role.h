@@ -19,7 +19,8 @@ bool vm_role_has_left(const struct vm *vm);
  * VM_ALIVE_MS. As worker_ask. */
 int vm_role_keep_alive(const char *unit, struct vt_fail *fail);
 /* The connection of the move that was seen. As vl_tunnel_open. */
-int vm_role_tunnel(const struct vt_kv *seen, struct vl_tunnel *tunnel, struct vt_fail *fail);
+int vm_role_tunnel(const struct vt_kv *seen, bool (*is_wanted)(const void *ctx), const void *ctx,
+		   struct vl_tunnel *tunnel, struct vt_fail *fail);
 
 /* Until this host is the primary, at most limit_ms. expected: Pacemaker takes it for that already.
  * 0 or negative errno. */

@@ -19,6 +19,7 @@
 #define HANDSHAKE_MS 3000 /* a stranger keeps the other host waiting no longer */
 #define SILENCE_S 20	  /* then the connection counts as lost */
 #define WAIT_MS 200
+#define ROUND_MS 1000
 #define BULK_TOS 0x20 /* class 1: behind everything else, where the network knows classes */
 
 /* ---- TCP ------------------------------------------------------------------------------------- */
@@ -216,6 +217,17 @@ static int make_key(struct vl_tunnel *t, const struct vl_tunnel_config *c, struc
 	return rc;
 }
 
+static int meet(struct vl_tunnel *t, const struct vl_tunnel_config *c, struct pollfd *listener,
+		int count, uint64_t end_ns)
+{
+	int rc;
+	do {
+		t->fd = c->listens ? accept_once(listener, count, end_ns) : connect_once(c, end_ns);
+		rc = t->fd < 0 ? t->fd : shake_hands(t);
+	} while (rc < 0 && poll(NULL, 0, AGAIN_MS) == 0 && vt_boottime_ns() < end_ns);
+	return rc;
+}
+
 int vl_tunnel_open(struct vl_tunnel *t, const struct vl_tunnel_config *c, int limit_ms,
 		   struct vt_fail *fail)
 {
@@ -230,11 +242,15 @@ int vl_tunnel_open(struct vl_tunnel *t, const struct vl_tunnel_config *c, int li
 		return vt_fail(fail, count, "can't listen at %s, port %u: %s", c->self, c->port,
 			       strerror(-count));
 	do {
-		t->fd = c->listens ? accept_once(listener, count, end_ns) : connect_once(c, end_ns);
-		rc = t->fd < 0 ? t->fd : shake_hands(t);
-	} while (rc < 0 && poll(NULL, 0, AGAIN_MS) == 0 && vt_boottime_ns() < end_ns);
+		bool asks = c->is_wanted && vt_ms_until(end_ns) > ROUND_MS;
+		rc = meet(t, c, listener, count, asks ? vt_boottime_in_ms(ROUND_MS) : end_ns);
+		if (rc < 0 && asks && !c->is_wanted(c->ctx))
+			rc = -ECANCELED;
+	} while (rc < 0 && rc != -ECANCELED && vt_boottime_ns() < end_ns);
 	for (int i = 0; i < count; i++)
 		close(listener[i].fd);
+	if (rc == -ECANCELED)
+		return vt_fail(fail, rc, "the move is over");
 	if (rc < 0)
 		return vt_fail(fail, rc,
 			       "no connection from %s to %s, TCP port %u, for the VM's memory: %s; "

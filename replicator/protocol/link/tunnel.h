@@ -21,6 +21,9 @@ struct vl_tunnel_config {
 	const char *others;
 	uint16_t port;
 	bool listens;
+	/* Asked once a second while the other end does not come, or NULL. */
+	bool (*is_wanted)(const void *ctx);
+	const void *ctx;
 };
 
 struct vl_tunnel {

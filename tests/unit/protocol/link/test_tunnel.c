@@ -131,6 +131,28 @@ static void the_other_host_may_come_on_another_ring(void **state)
 	assert_int_equal(rc, 0);
 }
 
+static int asked;
+
+static bool is_wanted_once(const void *ctx)
+{
+	(void)ctx;
+	return ++asked == 1;
+}
+
+static void neither_end_waits_for_a_move_that_is_over(void **state)
+{
+	struct vl_tunnel t;
+	(void)state;
+	config.is_wanted = is_wanted_once;
+	for (int listens = 0; listens < 2; listens++) {
+		asked = 0;
+		assert_int_equal(open_end(&t, listens, ID, LIMIT_MS), -ECANCELED);
+		assert_int_equal(asked, 2);
+		vl_tunnel_close(&t);
+	}
+	config.is_wanted = NULL;
+}
+
 static void what_is_on_its_way_follows_the_rate(void **state)
 {
 	(void)state;
@@ -145,6 +167,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(only_its_own_move_gets_through_and_all_of_it),
 	    cmocka_unit_test(the_other_host_may_come_on_another_ring),
+	    cmocka_unit_test(neither_end_waits_for_a_move_that_is_over),
 	    cmocka_unit_test(what_is_on_its_way_follows_the_rate),
 	};
 	return cmocka_run_group_tests(tests, set_up, NULL);
