@@ -127,6 +127,8 @@ static void the_other_host_may_come_on_another_ring(void **state)
 	pid_t other = echo();
 	int rc = open_end(&t, false, ID, LIMIT_MS);
 	vl_tunnel_close(&t);
+	config.self = config.peer;
+	config.others = NULL;
 	assert_int_equal(waitpid(other, NULL, 0), other);
 	assert_int_equal(rc, 0);
 }
@@ -153,6 +155,36 @@ static void neither_end_waits_for_a_move_that_is_over(void **state)
 	config.is_wanted = NULL;
 }
 
+static pid_t latecomer;
+
+static bool starts_the_other_end(const void *listens)
+{
+	struct vl_tunnel t;
+	if (latecomer == 0 && (latecomer = fork()) == 0) {
+		config.is_wanted = NULL;
+		_exit(open_end(&t, !*(const int *)listens, ID, LIMIT_MS) < 0);
+	}
+	return true;
+}
+
+static void either_end_waits_for_a_move_that_goes_on(void **state)
+{
+	static int listens;
+	struct vl_tunnel t;
+	(void)state;
+	config.is_wanted = starts_the_other_end;
+	config.ctx = &listens;
+	for (listens = 0; listens < 2; listens++) {
+		int status = -1;
+		latecomer = 0;
+		assert_int_equal(open_end(&t, listens, ID, LIMIT_MS), 0);
+		assert_int_equal(waitpid(latecomer, &status, 0), latecomer);
+		assert_int_equal(status, 0);
+		vl_tunnel_close(&t);
+	}
+	config.is_wanted = NULL;
+}
+
 static void what_is_on_its_way_follows_the_rate(void **state)
 {
 	(void)state;
@@ -168,6 +200,7 @@ int main(void)
 	    cmocka_unit_test(only_its_own_move_gets_through_and_all_of_it),
 	    cmocka_unit_test(the_other_host_may_come_on_another_ring),
 	    cmocka_unit_test(neither_end_waits_for_a_move_that_is_over),
+	    cmocka_unit_test(either_end_waits_for_a_move_that_goes_on),
 	    cmocka_unit_test(what_is_on_its_way_follows_the_rate),
 	};
 	return cmocka_run_group_tests(tests, set_up, NULL);
