@@ -44,7 +44,7 @@ new=${new%.*}.77
 check "host2 gets another address" on host2 ip addr add "$new/24" dev ring0
 check "corosync takes it" move_host2 "$new"
 check "the data goes there" wait_for 90 links_to host1 "$new" || tell_state
-check "status names the ring" wait_for 5 says 0 '"ring": 0' on host1 vmtwin status --json
+check "status names the ring" says 0 '"ring": 0' on host1 vmtwin status --json
 check "the old address again" move_host2 "$(lab_ip host2 0)"
 check "the data goes there" wait_for 90 links_to host1 "$(lab_ip host2 0)" || tell_state
 on host2 ip addr del "$new/24" dev ring0
