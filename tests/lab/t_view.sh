@@ -63,9 +63,11 @@ wait $!
 check "no view is left" has_no_view "$second"
 need "green again" becomes_green
 
+lab fence-mode "$lab_name" lie # or fencing would boot it, and its resync would end a view
 need "power cut of $second" lab power-cut "$lab_name" "$second"
 need "$host is alone" wait_for 120 state_is "$host" ALONE
 need "it writes" goes_on 10
 check "alone: it stays while the guest writes" stays_the_same "$host"
 check "alone: with a freeze" is_clean "$host" --freeze
+check "it is still alone" state_is "$host" ALONE
 check "$(verdict)" nothing_lost
