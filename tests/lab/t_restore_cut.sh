@@ -56,5 +56,7 @@ while interrupt "$host" '' kill vm1 --as older; do
 done
 check "the same command finishes it after $count kills" eval '[ "$code" = 0 ] && [ $count -gt 4 ] || { cat "$world/said"; false; }'
 check "it is mirrored, and off" says 1 'PRIM +green +uptodate +off' job "$host" status older
+check "it judges no files while an adoption may move them" says 124 'waiting for another vmtwin command' \
+	on "$host" flock /run/vmtwin/.job timeout 10 vmtwin restore vm1 --as older
 check "nothing else is left" says 0 '^\.vmtwin older vm1$' eval 'on "$host" ls -A /var/lib/libvirt/images | xargs'
 check "$(verdict)" nothing_lost

@@ -29,6 +29,14 @@ static bool libvirt_has(struct job *job, const char *vm)
 	return job_try(job, JOB_CALL_MS, VIRSH("domstate", "--domain", vm)) == 0;
 }
 
+/* The `vmtwin adopt` of a killed restore may still be moving the files; it has protect's lock. */
+static int wait_for_adoption(struct job *job)
+{
+	int code = job_lock(job, NULL);
+	job_unlock(job);
+	return code;
+}
+
 static int plan(struct making *m, struct protect *p)
 {
 	struct vt_fail fail = {0};
@@ -175,8 +183,8 @@ int restore_new_vm(struct restore *r, struct protect *p)
 	char parent[DIR_PATH_MAX];
 	m.job->subject = m.name;
 	job_if_interrupted(JOB_NOT_BEGUN);
-	if (plan(&m, p) != EX_DONE || job_claim(m.job, m.name) != EX_DONE ||
-	    job_lock(m.job, m.name) != EX_DONE)
+	if (wait_for_adoption(m.job) != EX_DONE || plan(&m, p) != EX_DONE ||
+	    job_claim(m.job, m.name) != EX_DONE || job_lock(m.job, m.name) != EX_DONE)
 		return EX_FAILED;
 	r->task = vt_task_begin(r->unit, VT_TASK_RESTORE);
 	dir_parent(parent, m.conf.directory);
