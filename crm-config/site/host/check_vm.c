@@ -233,7 +233,7 @@ void hc_check_domains(const struct hc_judge *j)
 	else if (v->told == HC_LATE)
 		cf_say(j->out, CF_ERROR,
 		       "libvirt does not answer in time: its daemon hangs; `systemctl restart "
-		       "%s` (VMs continue)",
+		       "%s` (VMs continue), but not while `vmtwin status` shows a VM as paused",
 		       vt_libvirt_daemon());
 	else if (v->told == HC_TOLD && v->trouble[0])
 		cf_say(j->out, CF_ERROR, "libvirt: %s; `systemctl enable --now %s`", v->trouble,

@@ -108,6 +108,7 @@ static void test_domains(void **state)
 	assert_int_equal(found.errors, 2);
 	host.vms.told = HC_LATE;
 	only(CF_ERROR, "libvirt does not answer in time");
+	only(CF_ERROR, "not while `vmtwin status` shows a VM as paused");
 }
 
 int main(void)
