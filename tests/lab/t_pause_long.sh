@@ -4,16 +4,15 @@
 # Fencing: vmtwin
 # Lease: short
 # Guest: debian
-# A guest with its root file system on the mirror, and errors=remount-ro, outlasts ten minutes without the switch.
+# A guest with its root file system on the mirror, and errors=remount-ro, outlasts ten minutes without the switch, and notices nothing.
 
 # shellcheck source=SCRIPTDIR/lib/pause.sh
 . "$test_home/lib/pause.sh"
+# shellcheck source=SCRIPTDIR/lib/ready.sh
+. "$test_home/lib/ready.sh"
 
+need "the disk gets libvirt's default for io" redefine host1 "s/ io='native'//"
+need "the VM is restarted" on host1 timeout 200 vmtwin restart vm1
+need "it writes" goes_on 5 120
 need "guests are paused" pauses_are_configured
-starts=$(boots) lines=$(wc -l <"$console")
-need "the switch goes" switch_goes host1
-let_run 600
-need "it returns, and the guest writes" switch_returns
-check "and still does after a while" goes_on 200
-check "it is the same boot" test "$(boots)" = "$starts"
-check "its kernel and systemd have noticed nothing" lacks 'rror|read-only|lockup|stall|blocked for|atchdog' tail -n +"$lines" "$console"
+outlasts_ten_minutes 'rror|read-only|lockup|stall|blocked for|atchdog'

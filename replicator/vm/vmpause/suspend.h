@@ -2,7 +2,8 @@
 /*
  * The gentle half of a pause. QEMU stops the guest's processors and its clock at once, so that no
  * timeout or watchdog of the guest fires. But it answers only when its held writes have ended, and
- * libvirt may hang. So a thread does this, and nothing relies on it.
+ * libvirt may hang. Unless QEMU writes by threads, a held write can even keep it from reading the
+ * command. So a thread does this, and nothing relies on it.
  */
 #ifndef VMTWIN_VM_VMPAUSE_SUSPEND_H
 #define VMTWIN_VM_VMPAUSE_SUSPEND_H

@@ -12,3 +12,14 @@ pauses_are_configured() {
 is_held() { grep -qs '^State:.T' /proc/"$(qemu_of "$1")"/task/*/status; } # HOST
 switch_goes() { lab cut "$lab_name" all both && wait_for $((lease_ms / 1000 + 10)) is_held "$1"; } # THE-VM'S-HOST
 switch_returns() { lab mend "$lab_name" all && becomes_green 180 && goes_on 10 120; }
+
+outlasts_ten_minutes() { # COMPLAINTS: what the guest's console must not show
+	local starts lines
+	starts=$(boots) lines=$(wc -l <"$console")
+	need "the switch goes" switch_goes "$(vm_host)"
+	let_run 600
+	need "it returns, and the guest writes" switch_returns
+	check "and still does after a while" goes_on 200
+	check "it is the same boot" test "$(boots)" = "$starts"
+	check "its kernel and systemd do not complain" lacks "$1" tail -n +"$lines" "$console"
+}
