@@ -15,4 +15,4 @@ need "the disk gets libvirt's default for io" redefine host1 "s/ io='native'//"
 need "the VM is restarted" on host1 timeout 200 vmtwin restart vm1
 need "it writes" goes_on 5 120
 need "guests are paused" pauses_are_configured
-outlasts_ten_minutes 'rror|read-only|lockup|stall|blocked for|atchdog'
+outlasts_ten_minutes

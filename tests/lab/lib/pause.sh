@@ -13,7 +13,7 @@ is_held() { grep -qs '^State:.T' /proc/"$(qemu_of "$1")"/task/*/status; } # HOST
 switch_goes() { lab cut "$lab_name" all both && wait_for $((lease_ms / 1000 + 10)) is_held "$1"; } # THE-VM'S-HOST
 switch_returns() { lab mend "$lab_name" all && becomes_green 180 && goes_on 10 120; }
 
-outlasts_ten_minutes() { # COMPLAINTS: what the guest's console must not show
+outlasts_ten_minutes() {
 	local starts lines
 	starts=$(boots) lines=$(wc -l <"$console")
 	need "the switch goes" switch_goes "$(vm_host)"
@@ -21,5 +21,5 @@ outlasts_ten_minutes() { # COMPLAINTS: what the guest's console must not show
 	need "it returns, and the guest writes" switch_returns
 	check "and still does after a while" goes_on 200
 	check "it is the same boot" test "$(boots)" = "$starts"
-	check "its kernel and systemd do not complain" lacks "$1" tail -n +"$lines" "$console"
+	check "its kernel and systemd have noticed nothing" lacks 'rror|read-only|lockup|stall|blocked for|atchdog' tail -n +"$lines" "$console"
 }
