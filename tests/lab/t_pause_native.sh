@@ -4,8 +4,8 @@
 # Fencing: vmtwin
 # Lease: short
 # Guest: debian
-# As t_pause_long.sh, with the lab's io='native'. A held write can block this QEMU's main thread. The guest's clock then runs on, and its
-# watchdog fires (docs/reference/FENCING-DETAILS.md). So this fails now and then, until a pause frees that thread.
+# As t_pause_long.sh, with the lab's io='native'. A held write can block this QEMU's main thread, so it has to be handed back before QEMU
+# can stop the guest's clock.
 
 # shellcheck source=SCRIPTDIR/lib/pause.sh
 . "$test_home/lib/pause.sh"

@@ -11,6 +11,9 @@
 /* With the id of a power device, that of the fence_vmtwin which delays it. */
 #define VT_WAIT_DEVICE "wait-"
 
+/* What vmtwin-vmpause says to the worker, a byte in each packet. */
+enum vt_pause_word { VT_GUEST_GOES_ON, VT_HAND_WRITES_BACK };
+
 /* obstacle: "the cluster has ..."; NULL: there is none. */
 void vt_pause_note(const char *unit, const char *obstacle);
 /* NULL, or a text that may lie in room. It never blocks. */

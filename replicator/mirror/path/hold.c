@@ -4,7 +4,8 @@
  * the core sets the policy PATH_FROZEN, under which no write does either. The write stays in the
  * stream's window meanwhile, and path_set_policy looks at each one again when the link is back or
  * the core has decided. In mode async the policy stays PATH_PAIR at first, and lag.c holds writes
- * at the bound. docs/internals/WRITE.md has the states.
+ * at the bound. A held write can keep QEMU from pausing its guest, so then it is handed back.
+ * docs/internals/WRITE.md has the states.
  */
 #include <string.h>
 
@@ -18,8 +19,25 @@
 void path_set_policy(struct data_path *path, enum path_policy policy)
 {
 	path->policy = policy;
-	if (policy != PATH_FROZEN)
-		path_finish_all(path);
+	if (policy == PATH_FROZEN)
+		return;
+	path->pipeline->hands_back = false;
+	path_finish_all(path);
+}
+
+void path_hand_back(struct data_path *path)
+{
+	if (path->policy != PATH_FROZEN)
+		return;
+	path->pipeline->hands_back = true;
+	path_finish_all(path);
+}
+
+/* Not while this disk has it: after its answer, a write must change nothing here any more. */
+bool hold_hands_back(const struct path_op *op)
+{
+	return op->path->pipeline->hands_back && op->of_qemu && !path_is_answered(op) &&
+	       op->life.local != LOCAL_RUNNING;
 }
 
 /* ---- before it starts ---- */
@@ -126,6 +144,8 @@ bool hold_may_answer(struct path_op *op, enum write_transition *how)
 bool hold_may_end(struct path_op *op)
 {
 	const struct data_path *path = op->path;
+	if (op->life.guest == GUEST_GIVEN_UP && path->pipeline->hands_back)
+		return false; /* as any held write, it is marked dirty when a solo era begins */
 	if (op->life.guest != GUEST_ANSWERED_EARLY || path->role != STREAM_SOURCE ||
 	    path->policy == PATH_FAILED || path->policy == PATH_READONLY)
 		return true;

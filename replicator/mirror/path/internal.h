@@ -43,7 +43,8 @@ struct pipeline {
 	/* They overlap no earlier operation: the guest's, which hold.c may hold; the others. */
 	struct path_queue held, ready;
 	bool pumping;
-	uint32_t early; /* operations that are GUEST_ANSWERED_EARLY */
+	bool hands_back; /* path_hand_back */
+	uint32_t early;	 /* operations that are GUEST_ANSWERED_EARLY */
 	uint64_t early_bytes;
 	void (*drain_done)(void *ctx);
 	void *drain_ctx;
@@ -98,6 +99,7 @@ void path_report_deferred(struct vr_timer *defer_timer);
 
 /* hold.c, about an operation of the guest */
 bool hold_may_start(const struct path_op *op);
+bool hold_hands_back(const struct path_op *op);
 /* It is done here and not answered. False: it is held; else *how it is answered now. */
 bool hold_may_answer(struct path_op *op, enum write_transition *how);
 /* It is done here and answered. False: it is kept for the peer. */

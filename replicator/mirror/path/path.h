@@ -84,6 +84,9 @@ struct path_events {
  * came first.
  */
 void path_set_policy(struct data_path *path, enum path_policy policy);
+/* For as long as the policy stays FROZEN, QEMU gets ENOSPC for the writes to its disks, instead of
+ * waiting for them. The caller knows that it repeats them. */
+void path_hand_back(struct data_path *path);
 /*
  * done(ctx), from the loop, once no changing operation is in flight or held, here or received from
  * the peer, and what only one side could write for lack of space was repaired: on a full disk that

@@ -158,6 +158,14 @@ void path_pump(struct data_path *path)
 	path->pipeline->pumping = false;
 }
 
+static void hand_back_if_due(struct path_op *op)
+{
+	if (!hold_hands_back(op))
+		return;
+	path_take(op, WRITE_HANDED_BACK);
+	op->path->hooks->answer(op, ENOSPC);
+}
+
 void path_guest_submit(struct path_op *op)
 {
 	struct data_path *path = op->path;
@@ -170,6 +178,7 @@ void path_guest_submit(struct path_op *op)
 		path->oldest_op = op;
 	path->pipeline->newest_op = op;
 	path->guest_count++;
+	hand_back_if_due(op);
 	if (op->frame == VF_META)
 		path_wait_all(op);
 	else if (op->frame == VF_FLUSH)
@@ -195,6 +204,7 @@ void path_local_done(struct path_op *op, int res)
 void path_try_finish(struct path_op *op)
 {
 	struct data_path *path = op->path;
+	hand_back_if_due(op);
 	if (op->life.local != LOCAL_DONE || path->hooks->unfinished(op))
 		return;
 	if (!path_is_answered(op)) {

@@ -75,7 +75,8 @@ struct path_op {
 	uint64_t offset, length;
 	uint32_t zero_mode; /* FALLOC_FL_*, VF_IF_ROOM */
 	bool of_disk;	    /* a guest will flush it: VC_DISK_WRITE */
-	bool cuts_tail;	    /* a hole that is a part of a truncation: see local_tail_next */
+	bool of_qemu;	/* QEMU asks for it, for a disk that it does not cache: path_hand_back */
+	bool cuts_tail; /* a hole that is a part of a truncation: see local_tail_next */
 	uint64_t space_due; /* VF_IF_ROOM: bytes that it takes from the disk */
 	struct vp_buf *buf; /* referenced; payload and names lie in it */
 	const uint8_t *payload;

@@ -20,7 +20,7 @@
 	X(GUEST, ANSWERED, "the guest has this host's result, and the peer is not waited for") \
 	X(GUEST, ANSWERED_EARLY,                                                               \
 	  "the guest has this host's result; the write is kept for the peer")                  \
-	X(GUEST, GIVEN_UP, "the guest got EIO, whatever the disks do with it")
+	X(GUEST, GIVEN_UP, "the guest got an error, whatever the disks do with it")
 #define WRITE_LOCAL_STATES(X)                                                    \
 	X(LOCAL, WAITING, "not started; only a guest's write leaves this state") \
 	X(LOCAL, RUNNING, "this host's disk has it")                             \
@@ -145,6 +145,9 @@ struct write_life {
 	  "the lag is within its bounds, and the lease lasts (S1F in mode flush)")                 \
 	X(GIVEN_UP, GUEST, GIVEN_UP, IS(GUEST, WAITING) | UNDER(FAILED) | UNDER(READONLY),         \
 	  "this host may not write any more")                                                      \
+	X(HANDED_BACK, GUEST, GIVEN_UP,                                                            \
+	  IS(GUEST, WAITING) | IS(LOCAL, WAITING) | IS(LOCAL, DONE) | UNDER(FROZEN),               \
+	  "the guest is being paused; QEMU gets ENOSPC, and repeats the write when it is resumed") \
                                                                                                    \
 	X(ENDED, LOCAL, ENDED,                                                                     \
 	  IS(GUEST, ANSWERED) | IS(GUEST, ANSWERED_EARLY) | IS(GUEST, GIVEN_UP) | IS(LOCAL, DONE), \

@@ -107,8 +107,11 @@ void wk_vm_pause_follow(struct worker *w)
 	if (!p->fd)
 		return;
 	ssize_t n = recv(p->fd, &byte, 1, MSG_DONTWAIT);
+	bool hands_back = n > 0 && byte == VT_HAND_WRITES_BACK;
+	if (hands_back && p->since_ns)
+		path_hand_back(w->path);
 	bool of_earlier_pause = n > 0 && p->since_ns;
-	if ((n < 0 && errno == EAGAIN) || of_earlier_pause)
+	if ((n < 0 && errno == EAGAIN) || hands_back || of_earlier_pause)
 		return;
 	hang_up(p);
 	if (p->since_ns)

@@ -106,6 +106,9 @@ static void read_disk(struct def_vm *def, xmlNode *n, struct def_disk *d)
 	    .shareable = vt_xml_child(n, "shareable"),
 	    .transient = vt_xml_child(n, "transient"),
 	    .discards = vt_xml_has(driver, "discard", "unmap"),
+	    .reports_full = vt_xml_has(driver, "error_policy", "report") ||
+			    vt_xml_has(driver, "error_policy", "ignore") ||
+			    vt_xml_has(driver, "copy_on_read", "on"),
 	    .mirror = read_image(def, mirror, "format"),
 	    .mirror_is_copy = vt_xml_has(mirror, "job", "copy"),
 	    .mirror_ready = vt_xml_has(mirror, "ready", "yes"),

@@ -44,11 +44,12 @@ struct def_disk {
 	const char *policy;		       /* startupPolicy */
 	bool drive;			       /* for CDs or floppy disks */
 	bool lun, readonly, shareable, transient, discards;
-	bool written;	/* the guest writes to it: it is neither a drive nor read-only */
-	bool own;	/* written, and not shared with other VMs */
-	bool lasting;	/* own, and not transient: the guest expects to find its data again */
-	bool optional;	/* the VM is started without its medium */
-	bool encrypted; /* any layer is */
+	bool reports_full; /* on ENOSPC the guest gets an error, or nothing, instead of a pause */
+	bool written;	   /* the guest writes to it: it is neither a drive nor read-only */
+	bool own;	   /* written, and not shared with other VMs */
+	bool lasting;	   /* own, and not transient: the guest expects to find its data again */
+	bool optional;	   /* the VM is started without its medium */
+	bool encrypted;	   /* any layer is */
 	struct def_image mirror; /* where a block job writes; without one its node is NULL */
 	bool mirror_is_copy, mirror_ready; /* the job is no commit; it has caught up */
 };

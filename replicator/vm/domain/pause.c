@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "vm/domain/cache.h"
 #include "vm/domain/definition.h"
 
 /* By its name alone: a server's file would not answer while the network is away. */
@@ -27,4 +28,26 @@ const char *vm_pause_obstacle(const char *status, const char *directory)
 			return "it writes to a disk outside of the unit, and would keep its lock "
 			       "on that";
 	return NULL;
+}
+
+/* Once the flush of a cached file has failed, QEMU fails all later ones. Controllers of floppy
+ * disks, SD cards and NVMe have no error policy. */
+static bool repeats_writes(const struct def_disk *disk)
+{
+	static const char *const buses[] = {"virtio", "scsi", "sata", "ide"};
+	if (disk->reports_full || vm_cache_of(disk->cache) != VM_CACHE_DIRECT)
+		return false;
+	for (size_t i = 0; i < sizeof buses / sizeof *buses; i++)
+		if (strcmp(disk->bus, buses[i]) == 0)
+			return true;
+	return false;
+}
+
+bool vm_repeats_writes(const char *status)
+{
+	DEF_AUTO struct def_vm def = def_read_wrapped(status);
+	for (const struct def_disk *disk = def.disks; disk; disk = disk->next)
+		if (!disk->readonly && !repeats_writes(disk))
+			return false;
+	return def.valid && !def.block_job_runs && !def.backup_runs; /* a job would fail */
 }

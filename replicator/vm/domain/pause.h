@@ -1,10 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What makes a paused VM a danger or a hindrance to its successor on the other host. */
+/* What a VM's definition means for a pause. */
 #ifndef VMTWIN_VM_DOMAIN_PAUSE_H
 #define VMTWIN_VM_DOMAIN_PAUSE_H
 
-/* status: as vm_status_read() gives it, or NULL. directory: the unit's. "it uses ..."; NULL:
- * nothing. */
+#include <stdbool.h>
+
+/* What makes the paused VM a danger or a hindrance to its successor on the other host. status: as
+ * vm_status_read() gives it, or NULL. directory: the unit's. "it uses ..."; NULL: nothing. */
 const char *vm_pause_obstacle(const char *status, const char *directory);
+/* If a write to one of its disks gets ENOSPC, QEMU repeats it later, and nobody sees an error. */
+bool vm_repeats_writes(const char *status);
 
 #endif

@@ -7,22 +7,28 @@
  * Each packet of the worker is a uint64_t: the time by which the guest must stand still, or 0: it
  * may go on. A byte answers that it does. If the worker hangs up during a pause, QEMU is killed. If
  * this program ends during a pause, the worker takes that for a failure, and ends the VM.
+ *
+ * The guest's clock stops only if QEMU suspends it before that time. But QEMU's main thread may
+ * wait in the kernel for a held write (io='native', 'io_uring'), and QEMU 10 waits for all of them
+ * before it stops KVM's clock. So the worker is asked to hand them back.
  */
 #include <poll.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
 #include "base/conf/unitconf.h"
 #include "base/os/clock.h"
+#include "base/report/pause.h"
 #include "vm/vmpause/suspend.h"
 #include "vm/domain/live.h"
 #include "vm/domain/pause.h"
 #include "vm/domain/qemu_proc.h"
 
-enum { LOOK_MS = 100, KILL_MS = 5000 };
+enum { LOOK_MS = 100, HURRY_MS = 10, KILL_MS = 5000 };
 
 struct pause {
 	int fd;
@@ -39,11 +45,17 @@ static void take_orders(struct pause *p, int wait_ms)
 		p->hung_up = recv(p->fd, &p->by_ns, sizeof p->by_ns, 0) != sizeof p->by_ns;
 }
 
+static void say(const struct pause *p, enum vt_pause_word word)
+{
+	send(p->fd, &(char){(char)word}, 1, MSG_NOSIGNAL | MSG_DONTWAIT);
+}
+
 /* Until the guest may go on. NULL, or why it must be ended. */
 static const char *hold(struct pause *p)
 {
 	char *status = vm_status_read(p->domain);
 	const char *obstacle = vm_pause_obstacle(status, p->directory);
+	bool wants_writes = vm_repeats_writes(status);
 	free(status);
 	if (obstacle)
 		return obstacle;
@@ -58,7 +70,11 @@ static const char *hold(struct pause *p)
 		/* Again and again, because others may send SIGCONT. */
 		if (left_ms == 0 && p->qemu && qemu_proc_stop(p->qemu) < 0)
 			return "its QEMU cannot be stopped";
-		take_orders(p, left_ms ? left_ms : LOOK_MS);
+		if (wants_writes && suspend_will_resume()) {
+			say(p, VT_HAND_WRITES_BACK);
+			wants_writes = false;
+		}
+		take_orders(p, left_ms ? MIN(left_ms, HURRY_MS) : LOOK_MS);
 	}
 	return NULL;
 }
@@ -74,7 +90,7 @@ static void release(struct pause *p)
 		if (done && p->hung_up)
 			return;
 		if (done)
-			send(p->fd, "", 1, MSG_NOSIGNAL | MSG_DONTWAIT);
+			say(p, VT_GUEST_GOES_ON);
 		take_orders(p, done ? -1 : LOOK_MS);
 	}
 }

@@ -10,7 +10,7 @@
 #define LOOK_MS 50
 #define AGAIN_MS 1000
 
-static _Atomic bool wanted, begun;
+static _Atomic bool wanted, begun, will_resume;
 
 static void be_quiet(void *ctx, virErrorPtr error)
 {
@@ -29,6 +29,7 @@ static bool suspend(virDomainPtr dom)
 {
 	if (state_of(dom) != VIR_DOMAIN_RUNNING)
 		return false;
+	will_resume = true;
 	virDomainSuspend(dom);
 	return true;
 }
@@ -64,6 +65,7 @@ static void *follow(void *domain)
 		bool suspended = wanted && take_step(domain, suspend);
 		while (wanted)
 			poll(NULL, 0, LOOK_MS);
+		will_resume = false;
 		while (suspended && !take_step(domain, resume))
 			poll(NULL, 0, AGAIN_MS);
 		begun = false;
@@ -81,6 +83,11 @@ void suspend_start(const char *domain)
 void suspend_want(bool suspended)
 {
 	wanted = suspended;
+}
+
+bool suspend_will_resume(void)
+{
+	return will_resume;
 }
 
 bool suspend_is_undone(void)

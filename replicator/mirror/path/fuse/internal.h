@@ -67,6 +67,8 @@ struct vs_inode *front_inode_of(fuse_req_t req, fuse_ino_t ino);
 struct vp_buf *front_buffer(struct data_path *path, size_t length);
 
 /* open.c */
+/* A handle is its kind, and above that the life of the QEMU that has it. */
+enum { FH_UNCOUNTED, FH_WRITER, FH_QEMU, FH_KINDS = 4 };
 /* A request that may have to wait for the role. */
 struct front_call {
 	void (*run)(const struct front_call *call);
@@ -75,9 +77,12 @@ struct front_call {
 	const char *bytes; /* in the request's buffer */
 	off_t offset, length;
 	int mode;
+	uint64_t fh; /* the handle, if it has one */
 };
-/* Runs a change through the handle fh now or later, or refuses it. */
-void front_change_through(uint64_t fh, const struct front_call *call);
+/* Runs a change through its handle now or later, or refuses it. */
+void front_change_through(const struct front_call *call);
+/* Sets op->of_qemu of a change of op->inode through the handle fh. */
+void front_note_handle(struct path_op *op, uint64_t fh);
 void front_open_ops(struct fuse_lowlevel_ops *ops);
 void front_count_change(fuse_req_t req);
 bool front_is_writable(const struct data_path *path);

@@ -212,7 +212,6 @@ static void ll_setattr(fuse_req_t req, fuse_ino_t ino, struct stat *attr, int va
 	struct vs_inode *inode = front_inode_of(req, ino);
 	struct mo_op m = {.kind = MO_SETATTR};
 	struct stat st;
-	(void)fi;
 	fill_setattr(&m, attr, valid);
 	struct front *front = front_path_of(req)->front;
 	int rc = front_change_owner(front, inode, &m);
@@ -231,6 +230,8 @@ static void ll_setattr(fuse_req_t req, fuse_ino_t ino, struct stat *attr, int va
 		return;
 	op->inode = vs_ref(inode);
 	op->meta = m;
+	if (fi) /* the kernel cuts a file back if a write beyond its end has failed */
+		front_note_handle(op, fi->fh);
 	front_cut(op);
 }
 

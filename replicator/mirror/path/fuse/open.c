@@ -19,9 +19,6 @@
 
 #define WAITING_MAX 4096
 
-/* A handle is its kind, and above that the life of the QEMU that has it. */
-enum { FH_UNCOUNTED, FH_WRITER, FH_QEMU, FH_KINDS = 4 };
-
 struct front_waiter {
 	struct front_waiter *next;
 	struct front_call call;
@@ -49,6 +46,12 @@ static bool comes_from_qemu(fuse_req_t req)
 static uint64_t qemus_handle(const struct front *front)
 {
 	return FH_QEMU + (uint64_t)front->life * FH_KINDS;
+}
+
+/* QEMU repeats no write to NVRAM or a log, and no flush of a file that it caches. */
+void front_note_handle(struct path_op *op, uint64_t fh)
+{
+	op->of_qemu = fh % FH_KINDS == FH_QEMU && op->inode->is_disk;
 }
 
 /* ---- writers --------------------------------------------------------------------------------- */
@@ -202,9 +205,10 @@ void front_answer_opens(struct data_path *path, bool granted)
 	front->current = dispatched;
 }
 
-void front_change_through(uint64_t fh, const struct front_call *call)
+void front_change_through(const struct front_call *call)
 {
 	const struct data_path *path = front_path_of(call->req);
+	uint64_t fh = call->fh;
 	if (fh % FH_KINDS == FH_QEMU && fh != qemus_handle(path->front))
 		fuse_reply_err(call->req, EROFS);
 	else if (fh % FH_KINDS == FH_QEMU && lacks_role(path))

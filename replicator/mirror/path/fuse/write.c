@@ -180,6 +180,7 @@ static void write_file(const struct front_call *call)
 	    op->buf == path->front->current ? call->bytes : memcpy(op->buf->mem, call->bytes, size);
 	/* With O_DSYNC too: the answer waits for the flush that follows it at once. */
 	op->of_disk = op->inode->is_disk = call->mode & O_DIRECT;
+	front_note_handle(op, call->fh);
 	op->frame = VF_WRITE;
 	op->start = write_start;
 	path_guest_submit(op);
@@ -188,13 +189,14 @@ static void write_file(const struct front_call *call)
 static void ll_write(fuse_req_t req, fuse_ino_t ino, const char *data, size_t size, off_t off,
 		     struct fuse_file_info *fi)
 {
-	const struct front_call call = {write_file, req, ino, data, off, (off_t)size, fi->flags};
+	const struct front_call call = {write_file, req,	 ino,	    data,
+					off,	    (off_t)size, fi->flags, fi->fh};
 	if (size > VF_PAYLOAD_MAX || off < 0 || size > (uint64_t)(INT64_MAX - off))
 		fuse_reply_err(req, EINVAL);
 	else if (size == 0)
 		fuse_reply_write(req, 0);
 	else
-		front_change_through(fi->fh, &call);
+		front_change_through(&call);
 }
 
 static void zero_start(struct path_op *op)
@@ -213,6 +215,7 @@ static void allocate(const struct front_call *call)
 	op->length = (uint64_t)call->length;
 	op->zero_mode = (uint32_t)call->mode;
 	op->of_disk = op->inode->is_disk; /* this request does not have the flags of its open */
+	front_note_handle(op, call->fh);
 	op->frame = VF_ZERO;
 	op->start = zero_start;
 	path_guest_submit(op);
@@ -222,11 +225,11 @@ static void ll_fallocate(fuse_req_t req, fuse_ino_t ino, int mode, off_t off, of
 			 struct fuse_file_info *fi)
 {
 	const int known = FALLOC_FL_KEEP_SIZE | FALLOC_FL_PUNCH_HOLE | FALLOC_FL_ZERO_RANGE;
-	const struct front_call call = {allocate, req, ino, NULL, off, length, mode};
+	const struct front_call call = {allocate, req, ino, NULL, off, length, mode, fi->fh};
 	if ((mode & ~known) || off < 0 || length <= 0 || length > INT64_MAX - off)
 		fuse_reply_err(req, mode & ~known ? EOPNOTSUPP : EINVAL);
 	else
-		front_change_through(fi->fh, &call);
+		front_change_through(&call);
 }
 
 void front_cut(struct path_op *cut)
@@ -241,6 +244,7 @@ void front_cut(struct path_op *cut)
 	}
 	front_request_of(op)->reply = REPLY_TAIL;
 	op->cuts_tail = true;
+	op->of_qemu = cut->of_qemu;
 	op->owner = cut;
 	op->inode = vs_ref(cut->inode);
 	op->offset = offset;
@@ -287,6 +291,7 @@ static void make_durable(struct path_op *write)
 	if (!op)
 		return;
 	op->inode = vs_ref(write->inode);
+	op->of_qemu = write->of_qemu;
 	op->length = write->length;
 	op->datasync = true;
 	op->frame = VF_FLUSH;
@@ -326,7 +331,6 @@ static void flushed(struct path_op *change, int error)
 static void ll_fsync(fuse_req_t req, fuse_ino_t ino, int datasync, struct fuse_file_info *fi)
 {
 	struct data_path *path = front_path_of(req);
-	(void)fi;
 	if (!front_is_writable(path)) { /* nothing of this reader's could be lost */
 		fuse_reply_err(req, 0);
 		return;
@@ -335,6 +339,7 @@ static void ll_fsync(fuse_req_t req, fuse_ino_t ino, int datasync, struct fuse_f
 	if (!op)
 		return;
 	op->inode = vs_ref(front_inode_of(req, ino));
+	front_note_handle(op, fi ? fi->fh : 0);
 	op->datasync = datasync;
 	op->frame = VF_FLUSH;
 	op->start = fsync_start;
