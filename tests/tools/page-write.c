@@ -27,7 +27,7 @@ static const struct {
 	 {[PATH_READONLY] = {"READONLY", "this host is secondary; a change gets EROFS"},
 	  [PATH_PAIR] = {"PAIR", "a write counts when both hosts have it"},
 	  [PATH_SOLO] = {"SOLO", "a write counts when this host has it"},
-	  [PATH_FROZEN] = {"FROZEN", "writes are held: none starts, none is answered"},
+	  [PATH_FROZEN] = {"FROZEN", "writes are held: none starts, none is acknowledged"},
 	  [PATH_FAILED] = {"FAILED", "writes are answered with EIO"}}},
 };
 #undef X

@@ -32,7 +32,8 @@ static int start_helper(struct worker *w)
 	if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, end) < 0)
 		return -errno;
 	snprintf(number, sizeof number, "%d", end[1]);
-	pid_t pid = vt_spawn(ARGV(program, number, w->conf.name, w->conf.domain, w->conf.directory),
+	pid_t pid = vt_spawn(ARGV(program, number, w->conf.name, w->conf.domain, w->conf.directory,
+				  w->paths.data),
 			     end[1], VT_SPAWN_DETACHED);
 	close(end[1]);
 	w->vmpause.fd = end[0];

@@ -98,7 +98,7 @@ enum vc_machine {
 	X(POLICY_SOLO, POLICY, F(POLICY_READONLY) | F(POLICY_FROZEN), POLICY_SOLO,                 \
 	  "a write is acknowledged when this host has it; the solo era is durable (S5)")           \
 	X(POLICY_FROZEN, POLICY, F(POLICY_PAIR) | F(POLICY_SOLO), POLICY_FROZEN,                   \
-	  "writes are held, neither acknowledged nor failed: the peer is lost, or a resync ends")  \
+	  "writes are held, and none is acknowledged: the peer is lost, or a resync ends")         \
 	X(POLICY_FAILED, POLICY, F(POLICY_PAIR) | F(POLICY_SOLO) | F(POLICY_FROZEN),               \
 	  POLICY_FAILED, "writes are answered with EIO until this host is demoted")                \
 	X(POLICY_CLOSED, POLICY, F(POLICY_PAIR) | F(POLICY_SOLO) | F(POLICY_FAILED),               \

@@ -92,7 +92,8 @@ static const struct def_image *new_image(struct def_vm *def, xmlNode *n)
 static void read_disk(struct def_vm *def, xmlNode *n, struct def_disk *d)
 {
 	xmlNode *target = vt_xml_child(n, "target"), *driver = vt_xml_child(n, "driver"),
-		*mirror = vt_xml_child(n, "mirror");
+		*mirror = vt_xml_child(n, "mirror"),
+		*metadata = vt_xml_child(vt_xml_child(driver, "metadata_cache"), "max_size");
 	*d = (struct def_disk){
 	    .image = read_image(def, n, "driver"),
 	    .target = attr(def, target, "dev"),
@@ -109,6 +110,7 @@ static void read_disk(struct def_vm *def, xmlNode *n, struct def_disk *d)
 	    .reports_full = vt_xml_has(driver, "error_policy", "report") ||
 			    vt_xml_has(driver, "error_policy", "ignore") ||
 			    vt_xml_has(driver, "copy_on_read", "on"),
+	    .metadata_kib = vm_kib_of(vt_xml_text(metadata), vt_xml_attr(metadata, "unit")),
 	    .mirror = read_image(def, mirror, "format"),
 	    .mirror_is_copy = vt_xml_has(mirror, "job", "copy"),
 	    .mirror_ready = vt_xml_has(mirror, "ready", "yes"),

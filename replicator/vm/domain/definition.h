@@ -44,6 +44,7 @@ struct def_disk {
 	const char *policy;		       /* startupPolicy */
 	bool drive;			       /* for CDs or floppy disks */
 	bool lun, readonly, shareable, transient, discards;
+	uint64_t metadata_kib; /* of QEMU's cache for a qcow2 image; 0: its default */
 	bool reports_full; /* on ENOSPC the guest gets an error, or nothing, instead of a pause */
 	bool written;	   /* the guest writes to it: it is neither a drive nor read-only */
 	bool own;	   /* written, and not shared with other VMs */

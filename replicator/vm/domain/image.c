@@ -9,6 +9,7 @@
 
 #define QCOW2_MAGIC 0x514649fbu /* "QFI", 0xfb */
 #define DATA_FILE 4u		/* incompatible feature of version 3: the data is in another file */
+#define EXTENDED_L2 16u		/* another one: entries have 16 bytes, not 8 */
 #define VERSION_2_HEAD 72
 #define EXTENSION_FORMAT 0xe2792acau
 #define EXTENSION_DATA_FILE 0x44415441u
@@ -95,7 +96,14 @@ bool vt_image_parse(const uint8_t head[VT_IMAGE_HEAD], struct vt_image *out)
 				 .len = (uint32_t)big_endian(head + 16, 4)};
 	if (big_endian(head, 4) != QCOW2_MAGIC || version < 2)
 		return false;
-	out->data_file = version > 2 && (big_endian(head + 72, 8) & DATA_FILE);
+	uint64_t features = version > 2 ? big_endian(head + 72, 8) : 0;
+	uint64_t bits = big_endian(head + 20, 4), size = big_endian(head + 24, 8);
+	out->data_file = features & DATA_FILE;
+	if (bits >= 9 && bits <= 21 && size <= INT64_MAX) {
+		out->cluster = 1ull << bits;
+		uint64_t covered = out->cluster * out->cluster / (features & EXTENDED_L2 ? 16 : 8);
+		out->map = (size + covered - 1) / covered * out->cluster;
+	}
 	if (out->offset < 20 || out->len >= VT_PATH_MAX)
 		out->len = 0;
 	return true;

@@ -21,9 +21,10 @@ bool vt_path_inside(const char *path, const char *dir);
 bool vt_path_beside(const char *path, const char *name, char out[VT_PATH_MAX]);
 
 struct vt_image {
-	uint64_t offset; /* of the backing file's name in the file */
-	uint32_t len;	 /* of that name; 0: it has none */
-	bool data_file;	 /* its data is in yet another file */
+	uint64_t offset;       /* of the backing file's name in the file */
+	uint32_t len;	       /* of that name; 0: it has none */
+	bool data_file;	       /* its data is in yet another file */
+	uint64_t cluster, map; /* bytes of one, and of its L2 tables; 0: the head is damaged */
 };
 
 /* An image of qcow2 by the beginning of its file, short ones filled up with zeros. False: it is

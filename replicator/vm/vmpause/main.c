@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * vmtwin-vmpause FD UNIT DOMAIN DIRECTORY: keeps a guest paused for the unit's worker (S6, S12).
- * What makes that certain is SIGSTOP, which needs no libvirt, and which `virsh resume` does not
- * undo.
+ * vmtwin-vmpause FD UNIT DOMAIN DIRECTORY DATA: keeps a guest paused for the unit's worker (S6,
+ * S12). What makes that certain is SIGSTOP, which needs no libvirt, and which `virsh resume` does
+ * not undo.
  *
  * Each packet of the worker is a uint64_t: the time by which the guest must stand still, or 0: it
  * may go on. A byte answers that it does. If the worker hangs up during a pause, QEMU is killed. If
@@ -13,6 +13,7 @@
  * before it stops KVM's clock. So the worker is asked to hand them back.
  */
 #include <poll.h>
+#include <pthread.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -33,9 +34,11 @@ enum { LOOK_MS = 100, HURRY_MS = 10, KILL_MS = 5000 };
 struct pause {
 	int fd;
 	const char *unit, *domain, *directory;
-	pid_t qemu;	/* 0: the VM is off */
-	uint64_t by_ns; /* the last order */
+	const char *data; /* the store's: closing a file of the mount may wait for held writes */
+	pid_t qemu;	  /* 0: the VM is off */
+	uint64_t by_ns;	  /* the last order */
 	bool hung_up;
+	_Atomic bool wants_writes; /* QEMU would repeat them, and the worker does not know yet */
 };
 
 static void take_orders(struct pause *p, int wait_ms)
@@ -50,17 +53,31 @@ static void say(const struct pause *p, enum vt_pause_word word)
 	send(p->fd, &(char){(char)word}, 1, MSG_NOSIGNAL | MSG_DONTWAIT);
 }
 
+/* In a thread, because the signal must not wait for a disk. */
+static void *judge_disks(void *pause)
+{
+	struct pause *p = pause;
+	char *status = vm_status_read(p->domain);
+	p->wants_writes =
+	    vm_repeats_writes(status, (struct vt_disks){.directory = p->directory, .at = p->data});
+	free(status);
+	return NULL;
+}
+
 /* Until the guest may go on. NULL, or why it must be ended. */
 static const char *hold(struct pause *p)
 {
 	char *status = vm_status_read(p->domain);
 	const char *obstacle = vm_pause_obstacle(status, p->directory);
-	bool wants_writes = vm_repeats_writes(status);
 	free(status);
 	if (obstacle)
 		return obstacle;
 	p->qemu = qemu_proc_find(p->domain);
 	suspend_want(true);
+	pthread_t judge;
+	p->wants_writes = false;
+	if (pthread_create(&judge, NULL, judge_disks, p) == 0)
+		pthread_detach(judge);
 	while (p->by_ns) {
 		int left_ms = vt_ms_until(p->by_ns);
 		if (p->hung_up)
@@ -70,9 +87,9 @@ static const char *hold(struct pause *p)
 		/* Again and again, because others may send SIGCONT. */
 		if (left_ms == 0 && p->qemu && qemu_proc_stop(p->qemu) < 0)
 			return "its QEMU cannot be stopped";
-		if (wants_writes && suspend_will_resume()) {
+		if (p->wants_writes && suspend_will_resume()) {
 			say(p, VT_HAND_WRITES_BACK);
-			wants_writes = false;
+			p->wants_writes = false;
 		}
 		take_orders(p, left_ms ? MIN(left_ms, HURRY_MS) : LOOK_MS);
 	}
@@ -117,13 +134,14 @@ static int run(struct pause *p)
 int main(int argc, char **argv)
 {
 	vt_log_setup("vmtwin-vmpause", VT_INFO);
-	if (argc != 5 || !vt_unit_name_ok(argv[2])) {
-		vt_log(VT_ERR, NULL, "usage: vmtwin-vmpause FD UNIT DOMAIN DIRECTORY");
+	if (argc != 6 || !vt_unit_name_ok(argv[2])) {
+		vt_log(VT_ERR, NULL, "usage: vmtwin-vmpause FD UNIT DOMAIN DIRECTORY DATA");
 		return 2;
 	}
-	/* The other thread may be inside libvirt, which exit() would take apart. */
+	/* Another thread may be inside libvirt, which exit() would take apart. */
 	_exit(run(&(struct pause){.fd = atoi(argv[1]),
 				  .unit = argv[2],
 				  .domain = argv[3],
-				  .directory = argv[4]}));
+				  .directory = argv[4],
+				  .data = argv[5]}));
 }

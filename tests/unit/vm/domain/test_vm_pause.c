@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Which VMs must be ended, because a pause would not release what they use, and which may get
  * their held writes back. */
-#include "tests/unit/unit.h"
+#include "tests/unit/scratch.h"
 
 #include "vm/domain/pause.h"
 
@@ -22,10 +22,15 @@ static void obstacles(void **state)
 	assert_non_null(OBSTACLE("<filesystem type='mount'/>"));
 }
 
-#define REPEATS(around, disks)                                           \
-	vm_repeats_writes("<domstatus>" around "<domain><devices>" disks \
-			  "</devices></domain></domstatus>")
-#define DRIVEN(driver, bus) DISK("/vm/a/d", "<driver " driver "/><target bus='" bus "'/>")
+static bool repeats(const char *status)
+{
+	return vm_repeats_writes(status, (struct vt_disks){.directory = "/vm/a", .at = top});
+}
+
+#define REPEATS(around, disks) \
+	repeats("<domstatus>" around "<domain><devices>" disks "</devices></domain></domstatus>")
+#define DRIVEN(driver, bus) \
+	DISK("/vm/a/d", "<driver type='raw' " driver "/><target bus='" bus "'/>")
 #define USUAL DRIVEN("cache='none'", "virtio")
 
 static void who_repeats_writes(void **state)
@@ -41,7 +46,27 @@ static void who_repeats_writes(void **state)
 	assert_false(REPEATS("", USUAL DRIVEN("cache='none'", "sd")));
 	assert_false(REPEATS("<blockjobs active='yes'/>", USUAL));
 	assert_false(REPEATS("<backups><domainbackup/></backups>", USUAL));
-	assert_false(vm_repeats_writes(NULL));
+	assert_false(repeats(NULL));
+}
+
+#define IMAGE(name, format, more) \
+	DISK("/vm/a/" name,       \
+	     "<driver type='" format "' cache='none'>" more "</driver><target bus='virtio'/>")
+#define CACHE(bytes) "<metadata_cache><max_size unit='bytes'>" #bytes "</max_size></metadata_cache>"
+
+static void a_read_must_not_have_to_write(void **state)
+{
+	(void)state;
+	scratch_make(
+	    "$c fits 256G; $c -o compat=0.10 large 262145M; $c -o extended_l2=on fine 129G; "
+	    "$c -o cluster_size=2M coarse 8T");
+	assert_true(REPEATS("", IMAGE("fits", "qcow2", "") IMAGE("coarse", "qcow2", "")));
+	assert_false(REPEATS("", IMAGE("large", "qcow2", "")));
+	assert_false(REPEATS("", IMAGE("fine", "qcow2", "")));
+	assert_false(REPEATS("", IMAGE("missing", "qcow2", "")));
+	assert_false(REPEATS("", IMAGE("fits", "qed", "")));
+	assert_false(REPEATS("", IMAGE("fits", "qcow2", CACHE(33554432))));
+	assert_true(REPEATS("", IMAGE("large", "qcow2", CACHE(34603008))));
 }
 
 int main(void)
@@ -49,6 +74,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(obstacles),
 	    cmocka_unit_test(who_repeats_writes),
+	    cmocka_unit_test_teardown(a_read_must_not_have_to_write, scratch_remove),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
