@@ -27,6 +27,8 @@ static bool because(struct vm_cause *c, bool wanted, const char *command, const 
 	vsnprintf(c->text, sizeof c->text, fmt, ap);
 	va_end(ap);
 	vt_advice_keep(c->command, sizeof c->command, command);
+	if (command[0] && !c->command[0]) /* a name in it is too long, or cannot be shown */
+		vt_advice_keep(c->command, sizeof c->command, "crm_mon -1rf");
 	c->wanted = wanted;
 	c->wait = VM_WAIT_OTHER;
 	return true;
@@ -155,7 +157,7 @@ static bool by_standby(const struct question *q, const struct pacemaker_node *aw
 		       struct vm_cause *c)
 {
 	const char *words[PACEMAKER_NODES_MAX + 3] = {"vmtwin", "unstandby"}, **next = words + 2;
-	char text[PACEMAKER_NAME_MAX * 2] = "", all[sizeof c->command];
+	char text[PACEMAKER_NAME_MAX * 2] = "", all[VT_SHELL_MAX];
 	for (unsigned i = 0; i < q->v->nodes; i++) {
 		const struct pacemaker_node *n = &q->v->node[i];
 		size_t said = strlen(text);

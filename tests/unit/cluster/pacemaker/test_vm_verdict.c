@@ -402,6 +402,14 @@ static void only_a_person_bars_a_destination(void **state)
 		assert_string_equal(barred_from_host2(RUNS("host1", .bans = of_others[i])), "");
 }
 
+static void a_name_that_cannot_be_shown_leaves_a_command(void **state)
+{
+	(void)state;
+	is(OFF(.bans = BAN_OF("a\x7f", "vm1", "host1", "false")
+		   BAN_OF("b\x7f", "vm1", "host2", "false")),
+	   "off", VT_RED, "a constraint keeps vm1 off", "crm_mon -1rf");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -420,6 +428,7 @@ int main(void)
 	    cmocka_unit_test(test_unknown),
 	    cmocka_unit_test(test_under_way),
 	    cmocka_unit_test(test_tied),
+	    cmocka_unit_test(a_name_that_cannot_be_shown_leaves_a_command),
 	};
 	int rc = cmocka_run_group_tests(tests, NULL, NULL);
 	return rc;
