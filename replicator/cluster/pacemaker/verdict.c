@@ -7,7 +7,8 @@
 
 #include "base/text/advice.h"
 
-#define PARTNERS_MAX 64 /* resources that a VM needs; further ones are not looked at */
+#define PARTNERS_MAX 64		/* resources that a VM needs; further ones are not looked at */
+#define SHOW_ALL "crm_mon -1rf" /* where no better command is known */
 
 /* What is asked: a resource, on one host, or ("") on any. */
 struct question {
@@ -28,7 +29,7 @@ static bool because(struct vm_cause *c, bool wanted, const char *command, const 
 	va_end(ap);
 	vt_advice_keep(c->command, sizeof c->command, command);
 	if (command[0] && !c->command[0]) /* a name in it is too long, or cannot be shown */
-		vt_advice_keep(c->command, sizeof c->command, "crm_mon -1rf");
+		vt_advice_keep(c->command, sizeof c->command, SHOW_ALL);
 	c->wanted = wanted;
 	c->wait = VM_WAIT_OTHER;
 	return true;
@@ -468,7 +469,7 @@ void vm_judge(const struct pacemaker_state *v, const char *unit, const char *dom
 			"the cluster has not promoted the mirror on any host");
 		out->cause.wait = VM_WAIT_PROMOTION;
 	} else if (!found && !out->cause.text[0]) {
-		because(&out->cause, false, "crm_mon -1rf",
+		because(&out->cause, false, SHOW_ALL,
 			"no reason is known; the cluster will probably start it soon");
 	}
 	/* What it needs may just be following it, after a live move. */
@@ -524,7 +525,7 @@ bool vm_mirror_cause(const struct pacemaker_state *v, const char *unit, const ch
 			       "the cluster has no resource %s", mirror);
 	if (find_cause(&q, out))
 		return true;
-	because(out, false, "crm_mon -1rf",
+	because(out, false, SHOW_ALL,
 		"no reason is known why the cluster does not start %s on %s; it will probably do "
 		"so soon",
 		mirror, host);
