@@ -18,6 +18,12 @@ is_reset() { # WHAT
 	check "$scenario: the BMC has switched it off and on" diff <(echo "BMC: off $primary BMC: on $primary") <(switched)
 }
 
+# As the device wait-power-HOST asks. The third question lasts until the agents of the others have ended.
+answers_two_at_once() { # HOST
+	local ask="/usr/libexec/vmtwin/vmtwin-fencewatch --monitor power-$1 30"
+	host "$(other "$1")" "$ask & sleep 2; $ask && wait \$! && $ask"
+}
+
 # Dell's names. Nothing is switched, so files are enough.
 redfish_start() {
 	mkdir -p "$lab_dir/redfish/redfish" && cd "$lab_dir/redfish" || exit
@@ -43,6 +49,7 @@ check "setup has found one" on host1 grep -e '-C 3' /etc/vmtwin/bmc/host2
 
 host=$(vm_host)
 answers_take "$host" 3
+check "Pacemaker's fencer survives two monitors of one BMC" answers_two_at_once "$host"
 is_reset "a BMC that needs 3 s"
 answers_take "$host" 0
 

@@ -67,6 +67,17 @@ static void add_delay(xmlNode *resources, const struct cf_site *site, const char
 	el_operation(n, "monitor", "60s", NULL, NULL);
 }
 
+/* The delay asks the device whether it answers. If Pacemaker's own monitor runs at the same time,
+ * its fencer frees the slower of the two while that still runs, and crashes. */
+static void one_action_at_a_time(const xmlNode *device)
+{
+	for (const xmlNode *set = device->children; set; set = set->next) {
+		xmlNode *limit = cf_pair(set, "pcmk_action_limit");
+		if (limit && cf_set_is_plain(set, "instance_attributes"))
+			vt_xml_set(limit, "value", "1");
+	}
+}
+
 static const xmlNode *first_device(xmlNode *resources, const char *devices)
 {
 	char id[CF_ID_MAX];
@@ -83,10 +94,12 @@ static void configure_level(xmlNode *resources, xmlNode *level, const struct cf_
 		rest = strchr(rest, ',') ? strchr(rest, ',') + 1 : "";
 	const xmlNode *power = first_device(resources, rest);
 	if (delayed && power && vt_xml_attr(level, "target")[0] &&
-	    strcmp(vt_xml_attr(power, "type"), "fence_vmtwin") != 0)
+	    strcmp(vt_xml_attr(power, "type"), "fence_vmtwin") != 0) {
 		snprintf(id, sizeof id, VT_WAIT_DEVICE "%s", vt_xml_attr(power, "id"));
-	if (id[0] && !cf_is_delay(cf_resource_of_id(resources, id)))
-		add_delay(resources, site, id);
+		if (!cf_is_delay(cf_resource_of_id(resources, id)))
+			add_delay(resources, site, id);
+		one_action_at_a_time(power);
+	}
 	snprintf(devices, sizeof devices, "%s%s%s", id, id[0] ? "," : "", rest);
 	if (devices[0])
 		vt_xml_set(level, "devices", devices);

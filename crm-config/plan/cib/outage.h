@@ -20,7 +20,7 @@ bool cf_is_delay(const xmlNode *n);
 /*
  * Completes doc as wanted->pauses says. A VM that is found on both hosts is stopped only on one.
  * With wanted->site, each power device before fence_vmtwin gets a device that delays it, or loses
- * that.
+ * that. A device that is delayed runs one action at a time.
  */
 void cf_outage_configure(xmlDoc *doc, const struct cf_model *m, const struct cf_wanted *wanted);
 

@@ -3,6 +3,7 @@
 #include "tests/unit/unit.h"
 
 #include "crm-config/plan/cib/element.h"
+#include "crm-config/plan/cib/nvset.h"
 #include "crm-config/plan/cib/outage.h"
 #include "crm-config/plan/cib/read.h"
 #include "crm-config/plan/cib/tree.h"
@@ -58,6 +59,27 @@ static void it_needs_pauses_and_a_quorum_device(void **state)
 	xmlFreeDoc(doc);
 }
 
+static void a_device_that_is_asked_runs_one_action_at_a_time(void **state)
+{
+	static const char kind[] = "instance_attributes", limit[] = "pcmk_action_limit";
+	xmlDoc *doc = site();
+	xmlNode *bmc = cf_resource_of_id(cf_section(doc, "resources"), "bmc"),
+		*twin = cf_resource_of_id(cf_section(doc, "resources"), "twin");
+	(void)state;
+	el_param(bmc, limit, "2");
+	el_param(twin, limit, "-1");
+	configured(doc, true, false);
+	assert_string_equal(cf_pair_value(bmc, kind, limit), "2");
+	configured(doc, true, true);
+	assert_string_equal(cf_pair_value(bmc, kind, limit), "1");
+	assert_string_equal(cf_pair_value(twin, kind, limit), "-1");
+	/* Each apply first merges the site's file, which has the higher limit. */
+	vt_xml_set(cf_pair(vt_xml_child(bmc, kind), limit), "value", "2");
+	configured(doc, true, true);
+	assert_string_equal(cf_pair_value(bmc, kind, limit), "1");
+	xmlFreeDoc(doc);
+}
+
 static void a_level_that_always_fails_does_not_count(void **state)
 {
 	xmlDoc *doc = site();
@@ -78,6 +100,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(it_needs_pauses_and_a_quorum_device),
+	    cmocka_unit_test(a_device_that_is_asked_runs_one_action_at_a_time),
 	    cmocka_unit_test(a_level_that_always_fails_does_not_count),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
