@@ -122,7 +122,8 @@ static int choose(struct setup *s, const char *host)
 			 w->bmc_agent ? w->bmc_agent : "fence_ipmilan");
 		set(&p, "lanplus", uses_ipmitool(&p) ? "1" : NULL);
 		set(&p, script_option(&p), files_of(s, VT_BMC_DIR, host).script);
-		/* A fencing does not wait behind a monitor that a dead BMC does not answer. */
+		/* A fencing does not wait behind a monitor that a dead BMC does not answer. Behind
+		 * a wait device, plan/cib/outage.c lowers this again. */
 		set(&p, "pcmk_action_limit", "2");
 	}
 	if (!w->bmc_user && !cf_power_option(&p, "username") && setup_may_ask(s))
