@@ -471,7 +471,7 @@ check-docs: $(PAGES:%=$(BUILD)/tests/page-%)
 QUICK_SIZES ?= SIM_SEEDS=2000 VT_QUICK=yes
 CHECK_SIZES ?= SIM_SEEDS=8000 FUZZ_SECONDS=5 MODEL_OPTIONS=--brief VMTWIN_PLAN_SHORT=1 DEB_BUILD_OPTIONS=noautodbgsym
 SOAK_SIZES ?= SOAK_SEEDS=50000 SOAK_SCOPE_S=30 SOAK_OPS=500000 VT_ROUNDS=32
-.PHONY: deps demo demo-console soak-demo check-quick check check-topics soak check-fuzz check-suite build-product build-unit build-lab build-npm build-release
+.PHONY: deps demo demo-console soak-demo check-quick check check-topics soak check-fuzz check-suite check-queue build-product build-unit build-lab build-npm build-release
 # Parts run side by side, so each file is built by one of these before any part needs it.
 build-product: all $(TOOLS) $(BUILD)/tests/sim $(BUILD)/tests/model $(OCF_NEEDS) $(BUILD)/watchdog-guest
 build-unit: build-product $(UNIT_TESTS)
@@ -500,6 +500,8 @@ check check-topics:
 soak:
 	@packaging/deps check
 	@MAKE='$(MAKE)' $(SOAK_SIZES) tests/check $(BUILD) soak '$(SOAK_PARTS)'
+check-queue:
+	@tests/lib/queue-test
 check-suite:
 	@tests/lib/selftest
 check-fuzz: fuzz
