@@ -19,13 +19,29 @@ is_restored() { # WHAT TITLE SNAPSHOTS
 	check "$1: and those snapshots" snapshots_are "$host" "$3"
 }
 
+# A VM boots without these, so only a comparison shows that a backup lacks one.
+add_other_files() { # HOST
+	on "$1" bash -ec 'cd "$1" && mkdir -p notes/deep && echo a >notes/deep/a && echo z >notes/.z && touch notes/empty && ln -s deep/a notes/link' - "$vm_dir"
+}
+other_files() { on "$1" bash -ec 'cd "$1" && find notes -printf "%p %y %l\n" | sort && cat notes/deep/a notes/.z' - "$vm_dir"; } # HOST
+names_in_unit() { on "$1" find "$vm_dir" -mindepth 1 -printf 'files/%P\n'; }                                                    # HOST
+point_has() { # NAMES
+	local saved
+	saved=$(by_hand "$to" "borg list --short ::$point") && says_nothing comm -23 <(sort <<<"$1") <(sort <<<"$saved")
+}
+
 use_engine borg
 host=$(vm_host) to=$(second) old=''
 if [ "$VT_SOAK" = yes ]; then
 	old=early
 	need "the VM gets a title and a snapshot" change early
 fi
+need "the unit has other files too" add_other_files "$host"
+names=$(names_in_unit "$host") || exit
+others=$(other_files "$host") || exit
 back_up
+check "the backup has each file of the unit, and the unit's own file" point_has "$names"$'\n'unit.conf
+need "the other files are deleted" on "$host" rm -r "$vm_dir/notes"
 need "the VM gets a later title and snapshot" change late
 if [ "$VT_SOAK" = yes ]; then
 	need "it moves, so that both hosts know these" job "$host" move vm1
@@ -46,6 +62,7 @@ need "the same command finishes it, on the other host" type_on "$to" "$(block 'I
 find_kept
 check "it says where the old files are" test -n "$kept"
 is_restored restored "$old" "$old"
+check "the other files are back" diff <(echo "$others") <(other_files "$(vm_host)")
 check "the later writes are gone" has_gone_back
 need "the guest has all that it had flushed before the backup" has_point
 need "green" becomes_green
